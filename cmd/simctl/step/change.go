@@ -8,18 +8,15 @@ import (
 	"strings"
 	"time"
 
+	"distsim/cmd/simctl/whatif"
 	"distsim/faults"
 	"distsim/faults/planfile"
 	"distsim/sim"
 )
 
 // decide is an override of a decision about a message.
-func (p *path) decide(send uint64, purpose sim.Purpose, kind sim.OutcomeKind, value int64) faults.Override {
-	id := p.trace.Identity(p.at(send))
-	if id.Purpose = purpose; purpose != sim.ForLatency {
-		id.Copy = 0
-	}
-	return faults.Override{ID: id, Kind: kind, Value: value}
+func (p *path) decide(send uint64, purpose sim.Purpose, value int64) faults.Override {
+	return whatif.Decide(p.trace, p.at(send), purpose, value)
 }
 
 // override runs again with decisions about messages.
@@ -63,15 +60,15 @@ func (s *Session) drop(args []string) error {
 		case r.Fate.Gone():
 			return nil, fmt.Errorf("%s is lost already: %s", s.now.called(send), fate(r))
 		case r.Fate == sim.Duplicated:
-			return []faults.Override{s.now.decide(send, sim.ForDuplicate, sim.Chance, 0)}, nil
+			return []faults.Override{s.now.decide(send, sim.ForDuplicate, 0)}, nil
 		}
-		return []faults.Override{s.now.decide(send, sim.ForLoss, sim.Chance, 1)}, nil
+		return []faults.Override{s.now.decide(send, sim.ForLoss, 1)}, nil
 	})
 }
 
 func (s *Session) duplicate(args []string) error {
 	return s.override(args, s.atHand(), "duplicated", func(send uint64) ([]faults.Override, error) {
-		return []faults.Override{s.now.decide(send, sim.ForDuplicate, sim.Chance, 1)}, nil
+		return []faults.Override{s.now.decide(send, sim.ForDuplicate, 1)}, nil
 	})
 }
 
@@ -85,7 +82,7 @@ func (s *Session) delay(args []string) error {
 	}
 	return s.override(args[1:], s.atHand(), fmt.Sprintf("delayed by %v:", by), func(send uint64) ([]faults.Override, error) {
 		took, err := s.now.flight(send)
-		return []faults.Override{s.now.decide(send, sim.ForLatency, sim.Value, int64(took+by))}, err
+		return []faults.Override{s.now.decide(send, sim.ForLatency, int64(took+by))}, err
 	})
 }
 
@@ -109,20 +106,16 @@ func (s *Session) deliver(args []string) error {
 		if end := p.arrived[send]; end != 0 && p.at(end).Kind == sim.KindMiss {
 			r = p.at(end)
 		}
-		switch {
-		case r.Fate == sim.Cut:
-			return []faults.Override{p.decide(send, sim.ForCut, sim.Chance, 0)}, nil
-		case r.Fate == sim.Lost:
-			return []faults.Override{p.decide(send, sim.ForLoss, sim.Chance, 0)}, nil
-		case r.Fate == sim.Corrupted:
-			return []faults.Override{p.decide(send, sim.ForCorrupt, sim.Chance, 0)}, nil
+		switch purpose, decided := whatif.Culprit(r.Fate); {
+		case decided:
+			return []faults.Override{p.decide(send, purpose, 0)}, nil
 		case r.Kind == sim.KindMiss || r.Fate.Gone():
 			return nil, fmt.Errorf("%s cannot get through: %s", p.called(send), fate(r))
 		case p.arrived[send] != 0 && p.arrived[send] <= p.end(s.at):
 			return nil, fmt.Errorf("%s has arrived already", p.called(send))
 		}
 		now := time.Duration(p.event(s.at).At-r.At) + 1 // right after this step
-		return []faults.Override{p.decide(send, sim.ForLatency, sim.Value, int64(now))}, nil
+		return []faults.Override{p.decide(send, sim.ForLatency, int64(now))}, nil
 	})
 }
 

@@ -1,0 +1,100 @@
+// Package whatif repeats a run with a change that is written in a few words:
+//
+//	first, err := whatif.Start(scenarios.All(), whatif.Origin{Scenario: "split-brain", Seed: 1})
+//	short, err := first.With("fault 1 for 100ms")
+//	run, err := short.Run()
+//
+// Lessons write their experiments this way, and the site keeps them in its links. Each change is an
+// edit of the plan, so the changed run can be saved and replayed like any other. docs/teaching.md
+// lists the changes.
+//
+// Contents: branch.go a run and how it came about · change.go faults, parameters and futures ·
+// message.go single messages · explain.go the causes of a failure.
+package whatif
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"distsim/faults"
+	"distsim/scenarios"
+)
+
+// MaxRecords is the size of the largest run whose records are kept: WebAssembly has 4 GiB at most.
+const MaxRecords = 1_000_000
+
+// Origin names an unchanged run.
+type Origin struct {
+	Scenario string   `json:"scenario"`
+	Seed     uint64   `json:"seed,string"` // JavaScript's numbers have 53 bits
+	Set      []string `json:"set"`         // NAME=VALUE
+}
+
+// Path names any run: an unchanged one, and the changes made to it in order.
+type Path struct {
+	Origin
+	Changes []string `json:"changes"`
+}
+
+// Branch is a plan that a Path leads to. It is not safe for concurrent use.
+type Branch struct {
+	Path     Path
+	Scenario *scenarios.Scenario
+
+	all    []*scenarios.Scenario
+	plan   faults.Plan
+	edited bool           // its faults are no longer those of the scenario
+	run    *scenarios.Run // nil until it is needed
+}
+
+// Start executes an unchanged run.
+func Start(all []*scenarios.Scenario, o Origin) (*Branch, error) {
+	b := &Branch{Path: Path{Origin: o}, all: all, plan: faults.Plan{Seed: o.Seed}}
+	if err := b.switchTo(o.Scenario); err != nil {
+		return nil, err
+	}
+	for _, setting := range o.Set {
+		if err := b.set(setting); err != nil {
+			return nil, err
+		}
+	}
+	run, err := b.Run()
+	if err != nil {
+		return nil, err
+	}
+	b.plan = run.Plan.Clone()
+	return b, nil
+}
+
+// With is the branch with one more change. Errors quote the change.
+func (b *Branch) With(change string) (*Branch, error) {
+	words := strings.Fields(change)
+	change = strings.Join(words, " ")
+	next := *b
+	next.plan, next.run = b.plan.Clone(), nil
+	next.Path.Changes = append(slices.Clip(b.Path.Changes), change)
+	if err := next.change(b, words); err != nil {
+		return nil, fmt.Errorf("%q: %w", change, err)
+	}
+	return &next, nil
+}
+
+// Plan is a copy of the branch's plan.
+func (b *Branch) Plan() faults.Plan { return b.plan.Clone() }
+
+// Run executes the plan with records, once.
+func (b *Branch) Run() (*scenarios.Run, error) {
+	if b.run != nil {
+		return b.run, nil
+	}
+	run, err := b.Scenario.Run(b.Plan(), scenarios.Options{Records: true, MaxRecords: MaxRecords})
+	if err != nil {
+		return nil, err
+	}
+	if run.Result.Limited {
+		return nil, fmt.Errorf("the run has more than %d records; choose fewer operations or machines", MaxRecords)
+	}
+	b.run = run
+	return run, nil
+}
