@@ -58,11 +58,21 @@ what was answered is kept.`,
 }
 
 func completeLesson(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-	all, err := lesson.All()
+	all, err := course()
 	if err != nil {
 		return nil, cobra.ShellCompDirectiveError
 	}
 	return lessonNames(all), cobra.ShellCompDirectiveDefault
+}
+
+// course is the lessons between the two tests.
+func course() ([]*lesson.Lesson, error) {
+	all, err := lesson.All()
+	if err != nil {
+		return nil, err
+	}
+	before, after, err := lesson.Tests()
+	return append(append([]*lesson.Lesson{before}, all...), after), err
 }
 
 func lessonNames(all []*lesson.Lesson) []string {
@@ -143,7 +153,7 @@ func (a *app) play(name string, p *progressFile) error {
 
 // findLesson reads a lesson, and says under which name its progress is kept.
 func findLesson(name string) (l *lesson.Lesson, key string, err error) {
-	if filepath.Ext(name) == ".md" {
+	if strings.EqualFold(filepath.Ext(name), ".md") {
 		data, err := readBounded(name, largestLesson)
 		if err != nil {
 			return nil, "", err
@@ -151,7 +161,7 @@ func findLesson(name string) (l *lesson.Lesson, key string, err error) {
 		l, err := lesson.Parse(name, string(data))
 		return l, filepath.Clean(name), err
 	}
-	all, err := lesson.All()
+	all, err := course()
 	if err != nil {
 		return nil, "", err
 	}
@@ -196,7 +206,17 @@ func (a *app) listLessons(done *lesson.State, asJSON bool) error {
 		a.out.printf("%s", page.line(fmt.Sprintf("%s %-*s  %2d min  ", doneMark(done.Lessons[l.Name]), names, l.Name, l.Minutes), l.Title+" · "+l.Teaches))
 	}
 	a.out.printf("\n%d lessons, %d hours. Play one with '%s'.\n", len(all), (minutes+30)/60, strings.TrimSpace(a.command("lesson", all[0].Name)))
+	a.out.printf("Take test-before first%s, and test-after at the end%s.\n", score(done.Lessons["test-before"]), score(done.Lessons["test-after"]))
+	a.out.printf("In a browser, with pictures: '%s'.\n", a.command("serve"))
 	return nil
+}
+
+// score is that of a finished test, in brackets.
+func score(r lesson.Result) string {
+	if !r.Done {
+		return ""
+	}
+	return fmt.Sprintf(" (%d of %d right)", r.Right, r.Questions)
 }
 
 // doneMark shows how far a lesson is.

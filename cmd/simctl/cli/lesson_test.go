@@ -67,6 +67,12 @@ func TestBadLesson(t *testing.T) {
 		in.write(name, text)
 	}
 	for line, want := range map[string]string{
+		"site":                               "needs a directory",
+		"site .":                             "has other files than a site",
+		"site bad.md":                        "is not a directory",
+		"site new --lesson bad.md":           "bad.md:2: there is no scenario",
+		"site new --lesson quorum":           `has a lesson "quorum" already`,
+		"serve --port 70000":                 "out of range",
 		"lesson qorum":                       `did you mean "quorum"?`,
 		"lesson quorum shards":               "does not know what to do with",
 		"lesson quorum --json":               "--json is for the list",

@@ -18,7 +18,7 @@ type signals struct {
 }
 
 func catchSignals(stderr io.Writer) (context.Context, *signals) {
-	signal.Ignore(syscall.SIGPIPE) // a closed pipe is an error of Write; see results
+	ignoreClosedPipes()
 	ctx, cancel := context.WithCancel(context.Background())
 	s := &signals{}
 	came := make(chan os.Signal, 2)

@@ -4,6 +4,7 @@ import (
 	"embed"
 	"fmt"
 	"path"
+	"strings"
 )
 
 //go:embed lessons
@@ -32,4 +33,16 @@ func All() ([]*Lesson, error) {
 		}
 	}
 	return all, nil
+}
+
+//go:embed test.md
+var test string
+
+// Tests are the tests before and after the course. They ask the same questions.
+func Tests() (before, after *Lesson, err error) {
+	if before, err = Parse("test-before.md", test); err != nil {
+		return nil, nil, err
+	}
+	after, err = Parse("test-after.md", strings.NewReplacer("# Before", "# After", string(Pretest), string(Posttest)).Replace(test))
+	return before, after, err
 }

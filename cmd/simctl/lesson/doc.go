@@ -18,13 +18,14 @@
 // No answer is stored. The line of code below the list says how the run is asked for it, and the right
 // answer is the one that equals what the run says, or after "about" the one that is nearest (judge.go,
 // truth.go). Answers may be experiments instead: code behind an answer says what is changed, the run is
-// repeated with it, and the right answer is the one with which the promise is kept (experiment.go):
+// repeated with it, and the right answer is the one with which the promise is kept (package whatif):
 //
 //   - [ ] the partition had been shorter `fault 1 for 100ms`
 //
 // A line of code without a list shows something: `story`, `run split-brain-quorum` or a measure over many
 // seeds (show.go). Code between fences is shown as it is. docs/teaching.md has all of it in tables.
 //
-// Contents: parse.go the file · judge.go, truth.go, experiment.go who is right · show.go what is shown ·
-// play.go a lesson with a student · state.go what the student has done · catalogue.go the lessons of this project.
+// Contents: parse.go the file · session.go its runs · judge.go, truth.go, experiment.go who is right ·
+// show.go, measure.go, exhibit.go what is shown · play.go a lesson in a terminal ·
+// state.go what the student has done · catalogue.go the lessons of this project.
 package lesson

@@ -1,81 +1,90 @@
 package lesson
 
 import (
+	"errors"
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"distsim/cmd/simctl/whatif"
 )
 
-// verdict is what the runs say about a question.
-type verdict struct {
-	right  []bool   // by choice
-	says   string   // what the run answered; "" for experiments
-	shows  []string // by choice: what the experiment came to
-	choice int      // the one that is right
+// Feedback is what the runs say about one answer.
+type Feedback struct {
+	Right bool         `json:"right"`
+	Text  string       `json:"text"`          // may be empty; of a wrong answer it does not quote the right one
+	Run   *whatif.Path `json:"run,omitempty"` // the single run that shows it
+}
+
+// rightOne is the index of the right answer, or -1.
+func rightOne(all []Feedback) int {
+	return slices.IndexFunc(all, func(f Feedback) bool { return f.Right })
 }
 
 // judge asks the runs. A question must have one right answer.
-func (r *room) judge(q *Question) (*verdict, error) {
-	v := &verdict{right: make([]bool, len(q.Choices)), shows: make([]string, len(q.Choices)), choice: -1}
-	var err error
-	if q.Truth != "" {
-		err = r.compare(v, q)
-	} else {
-		err = r.experiments(v, q)
+func (s *Session) judge(q *Question) ([]Feedback, error) {
+	by := s.compare
+	if q.Truth == "" {
+		by = s.experiments
 	}
-	if err != nil {
+	all := make([]Feedback, len(q.Choices))
+	if err := by(all, q); err != nil {
 		return nil, err
 	}
-	for i, right := range v.right {
-		if right && v.choice >= 0 {
-			return nil, fmt.Errorf("%q and %q are both right", q.Choices[v.choice].Text, q.Choices[i].Text)
+	first := rightOne(all)
+	for i, c := range q.Choices {
+		if all[i].Right && i != first {
+			return nil, fmt.Errorf("%q and %q are both right", q.Choices[first].Text, c.Text)
 		}
-		if right {
-			v.choice = i
-		}
+		all[i].Text = strings.TrimSpace(all[i].Text + " " + c.Why)
 	}
-	switch {
-	case v.choice >= 0:
-		return v, nil
-	case q.Truth != "":
-		return nil, fmt.Errorf("no answer is right; the run says %s", v.says)
-	default:
-		return nil, fmt.Errorf("no answer is right: with each of them the promise is broken")
-	}
+	return all, nil
 }
 
 // compare finds the answer that equals what the run says; after about, the one that is nearest to it.
-func (r *room) compare(v *verdict, q *Question) (err error) {
+func (s *Session) compare(all []Feedback, q *Question) error {
 	truth, about := strings.CutPrefix(q.Truth, "about ")
-	if v.says, err = r.ask(truth); err != nil {
+	says, run, err := s.ask(truth)
+	if err != nil {
 		return err
 	}
-	if about {
-		return nearest(v, q)
-	}
 	for i, c := range q.Choices {
-		v.right[i] = plain(c.Text) == plain(v.says)
+		all[i].Right = plain(c.Text) == plain(says)
 	}
+	if about {
+		if err := nearest(all, q, says); err != nil {
+			return err
+		}
+	}
+	right := rightOne(all)
+	if right < 0 {
+		return fmt.Errorf("no answer is right; the run says %s", says)
+	}
+	all[right].Text, all[right].Run = "The run says: "+says+".", run
 	return nil
 }
 
 // experiments run one for each answer.
-func (r *room) experiments(v *verdict, q *Question) error {
+func (s *Session) experiments(all []Feedback, q *Question) error {
 	for i, c := range q.Choices {
-		o, err := r.try(c.Try)
+		o, err := s.try(c.Try)
 		if err != nil {
 			return fmt.Errorf("%q: %w", c.Text, err)
 		}
-		v.right[i], v.shows[i] = o.Broken == 0, o.String()
+		all[i] = Feedback{Right: o.Broken == 0, Text: fmt.Sprintf("The run was repeated with this change, and %v.", o), Run: o.Run}
+	}
+	if rightOne(all) < 0 {
+		return errors.New("no answer is right: with each of them the promise is broken")
 	}
 	return nil
 }
 
 // nearest finds the answer whose ratio to what the run says is nearest to 1.
-func nearest(v *verdict, q *Question) error {
-	says, err := amount(v.says)
+func nearest(all []Feedback, q *Question, text string) error {
+	says, err := amount(text)
 	if err != nil {
 		return err
 	}
@@ -87,9 +96,9 @@ func nearest(v *verdict, q *Question) error {
 		}
 		if far := math.Abs(math.Log((n + 1e-9) / (says + 1e-9))); far <= best {
 			if far < best {
-				clear(v.right)
+				clear(all)
 			}
-			best, v.right[i] = far, true
+			best, all[i].Right = far, true
 		}
 	}
 	return nil

@@ -72,9 +72,9 @@ func TestLessons(t *testing.T) {
 }
 
 func TestSweepLessons(t *testing.T) {
-	for i, l := range lessons(t) {
+	sweep.Only(t)
+	for _, l := range lessons(t) {
 		t.Run(l.Name, func(t *testing.T) {
-			sweep.Turn(t, i)
 			t.Parallel()
 			complete(t, l)
 		})

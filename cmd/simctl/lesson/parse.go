@@ -10,7 +10,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"distsim/scenarios"
+	xunicode "golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // Lesson is a file, read.
@@ -22,12 +23,24 @@ type Lesson struct {
 	Minutes  int
 	Scenario string
 	Seed     uint64
-	Set      []scenarios.Value
-	About    string // the property that it is about; "": the first that is violated
+	Set      []string // NAME=VALUE
+	About    string   // the property that it is about; "": the first that is violated
+	Mode     Mode
 	Parts    []Part
+	Source   string // the file's text, in UTF-8
 
 	line int // that names the scenario
 }
+
+// Mode says how questions are asked.
+type Mode string
+
+// The modes of a lesson.
+const (
+	Practice Mode = ""         // the student tries until the answer is right
+	Pretest  Mode = "pretest"  // one try; only the score is told, so the test can be taken again
+	Posttest Mode = "posttest" // one try, then the right answer
+)
 
 // Part is a heading and what comes below it.
 type Part struct {
@@ -81,7 +94,12 @@ type parser struct {
 // Parse reads a lesson. Errors name file and line.
 func Parse(file, text string) (*Lesson, error) {
 	p := &parser{lesson: &Lesson{Name: strings.TrimSuffix(filepath.Base(file), ".md"), File: file, Seed: 1, line: 1}}
-	text = strings.ReplaceAll(strings.TrimPrefix(text, "\ufeff"), "\r\n", "\n")
+	text, _, err := transform.String(xunicode.BOMOverride(transform.Nop), text)
+	if err != nil {
+		return nil, p.lesson.at(1, fmt.Errorf("%w; save the file as UTF-8", err))
+	}
+	text = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\u00a0", " ").Replace(text)
+	p.lesson.Source = text
 	for i, line := range strings.Split(text, "\n") {
 		if err := p.line(line, i+1); err != nil {
 			return nil, p.lesson.at(i+1, err)
@@ -144,7 +162,7 @@ func (p *parser) line(raw string, at int) error {
 	code := directive.FindStringSubmatch(line)
 	switch {
 	case !utf8.ValidString(raw) || strings.ContainsFunc(line, steers):
-		return fmt.Errorf("%q is no plain text", line)
+		return fmt.Errorf("%q is no plain text; save the file as UTF-8, without control characters", line)
 	case strings.HasPrefix(line, fence):
 		p.fence()
 	case p.code != nil:
@@ -245,7 +263,7 @@ func (p *parser) facts(line string, at int) error {
 		key, value, _ := strings.Cut(strings.TrimSpace(fact), ":")
 		value = strings.TrimSpace(value)
 		var err error
-		switch l := p.lesson; key {
+		switch l := p.lesson; strings.ToLower(strings.TrimSpace(key)) {
 		case "minutes":
 			l.Minutes, err = strconv.Atoi(value)
 		case "scenario":
@@ -257,13 +275,16 @@ func (p *parser) facts(line string, at int) error {
 		case "about":
 			l.About = value
 		case "set":
-			name, text, ok := strings.Cut(value, "=")
-			if !ok {
+			if !strings.Contains(value, "=") {
 				return fmt.Errorf("set: want NAME=VALUE, not %q", value)
 			}
-			l.Set = append(l.Set, scenarios.Value{Name: name, Text: text})
+			l.Set = append(l.Set, value)
+		case "mode":
+			if l.Mode = Mode(strings.ToLower(value)); l.Mode != Pretest && l.Mode != Posttest {
+				return fmt.Errorf("mode: want %s or %s, not %q", Pretest, Posttest, value)
+			}
 		default:
-			return fmt.Errorf("%q is not known; there are minutes, scenario, seed, set, about and teaches", key)
+			return fmt.Errorf("%q is not known; there are minutes, scenario, seed, set, about, mode and teaches", key)
 		}
 		if err != nil {
 			return fmt.Errorf("%s: %q is no number", key, value)

@@ -31,9 +31,9 @@ type Result struct {
 // asked again.
 func (l *Lesson) Play(all []*scenarios.Scenario, s *Student) (Result, error) {
 	var done Result
-	room, err := enter(all, l)
+	session, err := l.Open(all)
 	if err != nil {
-		return done, l.at(l.line, err)
+		return done, err
 	}
 	fmt.Fprintf(s.Out, "%s\n", strings.ToUpper(l.Title))
 	for _, part := range l.Parts {
@@ -42,7 +42,7 @@ func (l *Lesson) Play(all []*scenarios.Scenario, s *Student) (Result, error) {
 		}
 		for _, item := range part.Items {
 			fmt.Fprintln(s.Out)
-			goOn, err := s.item(room, item, &done)
+			goOn, err := s.item(session, item, &done)
 			if err != nil || !goOn {
 				return done, err
 			}
@@ -60,28 +60,30 @@ func (s *Student) report(r Result) error {
 	return s.Progress(r)
 }
 
-func (s *Student) item(r *room, item Item, done *Result) (goOn bool, err error) {
+func (s *Student) item(session *Session, item Item, done *Result) (goOn bool, err error) {
 	switch x := item.(type) {
 	case Text:
 		s.say(string(x))
 	case Code:
 		fmt.Fprintf(s.Out, "    %s\n", strings.ReplaceAll(string(x), "\n", "\n    "))
 	case Show:
-		if err := r.show(s.Out, s.Width, x.What); err != nil {
-			return false, r.lesson.at(x.Line, err)
-		}
-	case *Question:
-		v, err := r.judge(x)
+		exhibit, err := session.Show(x)
 		if err != nil {
-			return false, r.lesson.at(x.Line, err)
+			return false, err
 		}
-		return s.question(x, v, done)
+		return true, exhibit.WriteText(s.Out, s.Width)
+	case *Question:
+		graded, err := session.Grade(x)
+		if err != nil {
+			return false, err
+		}
+		return s.question(x, session.lesson.Mode, graded, done)
 	}
 	return true, nil
 }
 
 // question asks one, or repeats the answer that was given before.
-func (s *Student) question(q *Question, v *verdict, done *Result) (goOn bool, err error) {
+func (s *Student) question(q *Question, mode Mode, graded []Feedback, done *Result) (goOn bool, err error) {
 	if q.Text != "" {
 		s.say(q.Text)
 	}
@@ -89,13 +91,17 @@ func (s *Student) question(q *Question, v *verdict, done *Result) (goOn bool, er
 		s.hang(fmt.Sprintf("  %c) ", 'a'+i), c.Text)
 	}
 	if done.Questions < s.Before.Questions {
-		fmt.Fprintf(s.Out, "You found out before: %c.\n", 'a'+v.choice)
+		if mode == Pretest {
+			fmt.Fprintln(s.Out, "You have answered this one.")
+		} else {
+			fmt.Fprintf(s.Out, "You found out before: %c.\n", 'a'+rightOne(graded))
+		}
 		if done.Questions++; done.Questions == s.Before.Questions {
 			done.Right = s.Before.Right
 		}
 		return true, nil
 	}
-	first, goOn := s.answer(q, v)
+	first, goOn := s.answer(mode, graded)
 	if !goOn {
 		return false, nil
 	}
@@ -106,53 +112,43 @@ func (s *Student) question(q *Question, v *verdict, done *Result) (goOn bool, er
 	return true, s.report(*done)
 }
 
-// answer reads until the answer is right, and reports whether the first one was.
-func (s *Student) answer(q *Question, v *verdict) (first, goOn bool) {
-	for first = true; ; {
+// answer reads as many answers as the mode allows, and reports whether the first one was right.
+func (s *Student) answer(mode Mode, graded []Feedback) (first, goOn bool) {
+	for first = true; ; first = false {
+		i, ok := s.letter(len(graded))
+		switch right := rightOne(graded); {
+		case !ok:
+			return false, false
+		case mode == Pretest:
+			return i == right, true
+		case i == right:
+			s.say("Right. " + graded[i].Text)
+			return first, true
+		case mode == Posttest:
+			s.say(fmt.Sprintf("Not so: it is %c. %s", 'a'+right, graded[right].Text))
+			return false, true
+		}
+		s.say("Not so. " + graded[i].Text + " Try again.")
+	}
+}
+
+// letter reads which of n answers is chosen; false at the end of the input.
+func (s *Student) letter(n int) (int, bool) {
+	for {
 		if s.Ask {
 			fmt.Fprint(s.Out, "your answer: ")
 		}
 		line, err := s.In.ReadString('\n')
 		line = strings.ToLower(strings.Trim(strings.TrimSpace(line), ")"))
-		if err != nil && line == "" {
+		switch {
+		case err != nil && line == "":
 			fmt.Fprintln(s.Out)
-			return false, false
+			return 0, false
+		case len(line) == 1 && line[0] >= 'a' && int(line[0]-'a') < n:
+			return int(line[0] - 'a'), true
 		}
-		i := -1
-		if len(line) == 1 {
-			i = int(line[0]) - 'a'
-		}
-		if i < 0 || i >= len(q.Choices) {
-			fmt.Fprintf(s.Out, "Type a letter from a to %c.\n", 'a'+len(q.Choices)-1)
-			continue
-		}
-		s.feedback(q, v, i)
-		if v.right[i] {
-			return first, true
-		}
-		first = false
+		fmt.Fprintf(s.Out, "Type a letter from a to %c.\n", 'a'+n-1)
 	}
-}
-
-// feedback says what the run says about an answer.
-func (s *Student) feedback(q *Question, v *verdict, i int) {
-	text := "Not so."
-	if v.right[i] {
-		text = "Right."
-	}
-	switch {
-	case v.shows[i] != "":
-		text += " The run was repeated with this change, and " + v.shows[i] + "."
-	case v.right[i]:
-		text += " The run says: " + v.says + "."
-	}
-	if c := q.Choices[i]; c.Why != "" {
-		text += " " + c.Why
-	}
-	if !v.right[i] {
-		text += " Try again."
-	}
-	s.say(text)
 }
 
 // say wraps a text.

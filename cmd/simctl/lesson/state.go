@@ -19,7 +19,7 @@ type State struct {
 // ReadState reads a file that Encode wrote; of an empty one nothing is done.
 func ReadState(data []byte) (*State, error) {
 	s := &State{Version: stateVersion, Lessons: map[string]Result{}}
-	if len(data) == 0 {
+	if data = bytes.TrimPrefix(data, []byte("\ufeff")); len(data) == 0 {
 		return s, nil
 	}
 	var head struct{ Version int }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"distsim/checker/story"
+	"distsim/cmd/simctl/whatif"
 	"distsim/scenarios"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -30,43 +31,36 @@ var truths = map[string]func(t *told, rest string) (string, error){
 
 // told is a run that is asked.
 type told struct {
-	room    *room
+	session *Session
 	run     *scenarios.Run
 	beliefs []story.Belief
 }
 
-func (r *room) told(run *scenarios.Run) *told {
-	x := run.Result
-	return &told{r, run, story.New(x.Trace, x.Servers, x.Clients).Beliefs()}
-}
-
-// ask is what the first run says, or that with the changes behind "with".
-func (r *room) ask(question string) (string, error) {
-	question, changes, changed := strings.Cut(question, " with ")
-	t := r.first
-	if changed {
-		e, err := r.changed(changes)
-		if err != nil {
-			return "", err
-		}
-		run, err := r.run(e.scenario, e.plan, true)
-		if err != nil {
-			return "", err
-		}
-		t = r.told(run)
-	}
+// ask is what the first run says, or that with the changes behind "with", and which run that is; nil
+// if many were asked.
+func (s *Session) ask(question string) (says string, asked *whatif.Path, err error) {
+	question, changes, _ := strings.Cut(question, " with ")
 	word, rest, _ := strings.Cut(question, " ")
 	f := truths[word]
 	if f == nil {
-		return "", fmt.Errorf("a run cannot be asked %q; it can be asked %s", word, strings.Join(slices.Sorted(maps.Keys(truths)), ", "))
+		return "", nil, fmt.Errorf("a run cannot be asked %q; it can be asked %s", word, strings.Join(slices.Sorted(maps.Keys(truths)), ", "))
 	}
-	return f(t, strings.TrimSpace(rest))
+	b, run, err := s.single(changes)
+	if err != nil {
+		return "", nil, err
+	}
+	if word != "often" && word != "least" {
+		asked = new(b.Path)
+	}
+	x := run.Result
+	says, err = f(&told{s, run, story.New(x.Trace, x.Servers, x.Clients).Beliefs()}, strings.TrimSpace(rest))
+	return says, asked, err
 }
 
 // holds says whether a property does, or everything: yes or no.
 func (t *told) holds(property string) (string, error) {
 	if property == "" {
-		property = t.room.about
+		property = t.session.about
 	}
 	if property == "" || property == "everything" {
 		return yes(t.run.Report.Verdict == "holds"), nil
@@ -81,7 +75,7 @@ func (t *told) holds(property string) (string, error) {
 
 // often says whether the promise is broken never, sometimes or always, over 20 seeds.
 func (t *told) often(over string) (string, error) {
-	o, err := t.room.try(over)
+	o, err := t.session.try(over)
 	switch {
 	case err != nil:
 		return "", err
@@ -100,7 +94,7 @@ func (t *told) least(text string) (string, error) {
 		return "", err
 	}
 	for _, value := range m.values {
-		o, err := t.room.try(m.with(value))
+		o, err := t.session.try(m.with(value))
 		if err != nil {
 			return "", err
 		}

@@ -7,27 +7,13 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
 	"distsim/cmd/simctl/page"
-	"distsim/cmd/simctl/page/browser"
+	"distsim/cmd/simctl/page/browser/browsertest"
 )
-
-// tab is one of a real Chromium; without one the test is skipped.
-func tab(t *testing.T, width, height int) context.Context {
-	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
-	t.Cleanup(cancel)
-	ctx, stop, err := browser.Open(ctx, width, height, false)
-	if err != nil {
-		t.Skip(err)
-	}
-	t.Cleanup(stop)
-	return ctx
-}
 
 // open writes a page and opens it as a local file.
 func open(t *testing.T, ctx context.Context, r page.Run) (address string) {
@@ -37,82 +23,57 @@ func open(t *testing.T, ctx context.Context, r page.Run) (address string) {
 		t.Fatal(err)
 	}
 	address = "file://" + filepath.ToSlash(file)
-	do(t, ctx, chromedp.Navigate(address), chromedp.WaitVisible(chromedp.CSS("html[data-ready=yes] h1")))
+	browsertest.Do(t, ctx, chromedp.Navigate(address), chromedp.WaitVisible(chromedp.CSS("html[data-ready=yes] h1")))
 	return address
-}
-
-func do(t *testing.T, ctx context.Context, actions ...chromedp.Action[chromedp.Void]) {
-	t.Helper()
-	if err := chromedp.Do(ctx, actions...); err != nil {
-		t.Fatal(err)
-	}
-}
-
-// ask evaluates an expression in the page.
-func ask[T any](t *testing.T, ctx context.Context, expression string) T {
-	t.Helper()
-	answer, err := chromedp.Run(ctx, chromedp.Evaluate[T](expression))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return answer
-}
-
-// eventually waits until an expression is true.
-func eventually(t *testing.T, ctx context.Context, expression string) {
-	t.Helper()
-	if err := chromedp.Do(ctx, chromedp.Poll[chromedp.Void](expression, chromedp.WithPollingTimeout(time.Minute))); err != nil {
-		t.Fatalf("%s: %v", expression, err)
-	}
 }
 
 const current = `document.querySelector('.card[aria-current=true]')?.textContent ?? ''`
 
 func TestSplitBrainInABrowser(t *testing.T) {
-	ctx := tab(t, 1600, 1000)
+	ctx := browsertest.Tab(t, 1600, 1000)
 	address := open(t, ctx, page.Run{Title: "split-brain, seed 1", Result: recorded(t, "split-brain")})
-	if h1 := ask[string](t, ctx, `document.querySelector('h1').textContent`); h1 != "c1 reads an old value of k1" {
+	if h1 := browsertest.Ask[string](t, ctx, `document.querySelector('h1').textContent`); h1 != "c1 reads an old value of k1" {
 		t.Errorf("the headline is %q", h1)
 	}
-	do(t, ctx, chromedp.KeyEvent(kb.ArrowRight), chromedp.KeyEvent(kb.ArrowRight))
-	if step := ask[string](t, ctx, current); !strings.Contains(step, "n3 takes over as primary") {
+	browsertest.Do(t, ctx, chromedp.KeyEvent(kb.ArrowRight), chromedp.KeyEvent(kb.ArrowRight))
+	if step := browsertest.Ask[string](t, ctx, current); !strings.Contains(step, "n3 takes over as primary") {
 		t.Errorf("the second step is %q, want the second primary", step)
 	}
-	do(t, ctx, chromedp.KeyEvent(kb.ArrowLeft))
-	if step := ask[string](t, ctx, current); !strings.Contains(step, "splits in two") {
+	browsertest.Do(t, ctx, chromedp.KeyEvent(kb.ArrowLeft))
+	if step := browsertest.Ask[string](t, ctx, current); !strings.Contains(step, "splits in two") {
 		t.Errorf("back from it is %q, want the partition", step)
 	}
-	do(t, ctx, chromedp.Click(chromedp.CSS(".card.bad")))
-	if step := ask[string](t, ctx, current); !strings.Contains(step, `get(k1) → "c1#19"`) || !strings.Contains(step, "impossible") {
+	browsertest.Do(t, ctx, chromedp.Click(chromedp.CSS(".card.bad")))
+	if step := browsertest.Ask[string](t, ctx, current); !strings.Contains(step, `get(k1) → "c1#19"`) || !strings.Contains(step, "impossible") {
 		t.Errorf("the red step is %q, want the impossible read", step)
 	}
 
-	do(t, ctx, chromedp.SendKeys(chromedp.CSS("input[type=search]"), `put(k1`))
-	eventually(t, ctx, `/^[1-9][0-9]* records$/.test(document.querySelector('.count').textContent)`)
-	do(t, ctx, chromedp.SetValue(chromedp.CSS("select[aria-label='only this machine']"), "1"),
+	browsertest.Do(t, ctx, chromedp.SendKeys(chromedp.CSS("input[type=search]"), `put(k1`))
+	browsertest.Eventually(t, ctx, `/^[1-9][0-9]* records$/.test(document.querySelector('.count').textContent)`)
+	browsertest.Do(t, ctx, chromedp.SetValue(chromedp.CSS("select[aria-label='only this machine']"), "1"),
 		chromedp.Evaluate[chromedp.Void](`document.querySelector("select[aria-label='only this machine']").dispatchEvent(new Event('change'))`))
-	eventually(t, ctx, `/[1-9][0-9]* hidden by filters$/.test(document.querySelector('.count').textContent)`)
+	browsertest.Eventually(t, ctx, `/[1-9][0-9]* hidden by filters$/.test(document.querySelector('.count').textContent)`)
 
-	eventually(t, ctx, `location.hash.includes('machine=n1') && location.hash.includes('step=5')`)
-	hash := ask[string](t, ctx, `location.hash`)
+	browsertest.Eventually(t, ctx, `location.hash.includes('machine=n1') && location.hash.includes('step=5')`)
+	hash := browsertest.Ask[string](t, ctx, `location.hash`)
 	again := "about:blank"
-	do(t, ctx, chromedp.Navigate(again), chromedp.Navigate(address+hash), chromedp.WaitVisible(chromedp.CSS("html[data-ready=yes] h1")))
-	if step := ask[string](t, ctx, current); !strings.Contains(step, "impossible") {
+	browsertest.Do(t, ctx, chromedp.Navigate(again), chromedp.Navigate(address+hash), chromedp.WaitVisible(chromedp.CSS("html[data-ready=yes] h1")))
+	if step := browsertest.Ask[string](t, ctx, current); !strings.Contains(step, "impossible") {
 		t.Errorf("the link %s opens at %q, want the impossible read", hash, step)
 	}
-	if found := ask[string](t, ctx, `document.querySelector('input[type=search]').value`); found != "put(k1" {
+	if found := browsertest.Ask[string](t, ctx, `document.querySelector('input[type=search]').value`); found != "put(k1" {
 		t.Errorf("the link has forgotten what was searched: %q", found)
 	}
 }
 
 // The page asks nobody for anything, and runs no script but its own.
 func TestPageIsOnItsOwn(t *testing.T) {
-	ctx := tab(t, 800, 600)
+	ctx := browsertest.Tab(t, 800, 600)
 	open(t, ctx, page.Run{Title: "split-brain, seed 1", Result: recorded(t, "split-brain")})
-	if n := ask[int](t, ctx, `performance.getEntriesByType('resource').length`); n != 0 {
+	if n := browsertest.Ask[int](t, ctx, `performance.getEntriesByType('resource').length`); n != 0 {
 		t.Errorf("the page has asked for %d files", n)
 	}
-	if ask[bool](t, ctx, `{
+	if browsertest.Ask[bool](t, ctx, `{
 		const strange = document.createElement('script');
 		strange.textContent = 'window.strange = true';
 		document.body.append(strange);
@@ -124,13 +85,13 @@ func TestPageIsOnItsOwn(t *testing.T) {
 
 // The page may not be wider than the screen, and everything in it can be reached by keys.
 func TestPhone(t *testing.T) {
-	ctx := tab(t, 390, 800)
+	ctx := browsertest.Tab(t, 390, 800)
 	open(t, ctx, page.Run{Title: "stale-read, seed 1", Result: recorded(t, "stale-read")})
-	if wide := ask[int](t, ctx, `document.documentElement.scrollWidth - innerWidth`); wide > 0 {
+	if wide := browsertest.Ask[int](t, ctx, `document.documentElement.scrollWidth - innerWidth`); wide > 0 {
 		t.Errorf("the page is %d pixels wider than a phone", wide)
 	}
-	do(t, ctx, chromedp.Click(chromedp.CSS("button[aria-label='a line for each record']")))
-	eventually(t, ctx, `document.querySelectorAll('.row').length > 5`)
+	browsertest.Do(t, ctx, chromedp.Click(chromedp.CSS("button[aria-label='a line for each record']")))
+	browsertest.Eventually(t, ctx, `document.querySelectorAll('.row').length > 5`)
 }
 
 // A large run opens and moves. How fast is in the log, as it depends on what else the machine does.
@@ -138,12 +99,12 @@ func TestLargeRunInABrowser(t *testing.T) {
 	if testing.Short() {
 		t.Skip("runs 5,000 operations")
 	}
-	ctx := tab(t, 1600, 1000)
+	ctx := browsertest.Tab(t, 1600, 1000)
 	open(t, ctx, page.Run{Title: "raft", Result: large(t)})
-	ready := ask[float64](t, ctx, `performance.now()`)
-	ask[chromedp.Void](t, ctx, fmt.Sprintf(pan, 60))
-	eventually(t, ctx, `document.documentElement.dataset.frames`)
-	frames := ask[float64](t, ctx, `Number(document.documentElement.dataset.frames)`)
+	ready := browsertest.Ask[float64](t, ctx, `performance.now()`)
+	browsertest.Ask[chromedp.Void](t, ctx, fmt.Sprintf(pan, 60))
+	browsertest.Eventually(t, ctx, `document.documentElement.dataset.frames`)
+	frames := browsertest.Ask[float64](t, ctx, `Number(document.documentElement.dataset.frames)`)
 	t.Logf("ready after %.0f ms or less; %.0f frames a second while panning", ready, frames)
 	if frames <= 0 {
 		t.Error("the page does not move")

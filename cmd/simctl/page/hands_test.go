@@ -10,6 +10,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"distsim/cmd/simctl/page"
+	"distsim/cmd/simctl/page/browser/browsertest"
 )
 
 // touch puts fingers on the screen, at these x and one y, or moves them; without any they leave.
@@ -27,16 +28,16 @@ func touch(kind input.DispatchTouchEventType, y float64, xs ...float64) chromedp
 
 // One finger moves the window through time; two fingers that part make it smaller.
 func TestFingers(t *testing.T) {
-	ctx := tab(t, 800, 1000)
+	ctx := browsertest.Tab(t, 800, 1000)
 	open(t, ctx, page.Run{Title: "split-brain, seed 1", Result: recorded(t, "split-brain")})
-	y := ask[float64](t, ctx, `{ const c = document.querySelector('.tracks'); c.scrollIntoView({block: 'center'}); c.getBoundingClientRect().top + 60 }`)
+	y := browsertest.Ask[float64](t, ctx, `{ const c = document.querySelector('.tracks'); c.scrollIntoView({block: 'center'}); c.getBoundingClientRect().top + 60 }`)
 	window := func() (from, to float64) {
-		eventually(t, ctx, `/from=/.test(location.hash)`)
-		at := ask[[]float64](t, ctx, `['from', 'to'].map(name => Number(new URLSearchParams(location.hash.slice(1)).get(name)))`)
+		browsertest.Eventually(t, ctx, `/from=/.test(location.hash)`)
+		at := browsertest.Ask[[]float64](t, ctx, `['from', 'to'].map(name => Number(new URLSearchParams(location.hash.slice(1)).get(name)))`)
 		return at[0], at[1]
 	}
 	drag := func(from, to []float64) {
-		do(t, ctx, chromedp.Evaluate[chromedp.Void](`history.replaceState(null, '', '#')`),
+		browsertest.Do(t, ctx, chromedp.Evaluate[chromedp.Void](`history.replaceState(null, '', '#')`),
 			touch(input.DispatchTouchEventTypeTouchStart, y, from...), touch(input.DispatchTouchEventTypeTouchMove, y, to...),
 			touch(input.DispatchTouchEventTypeTouchEnd, y))
 	}
@@ -56,9 +57,9 @@ func TestFingers(t *testing.T) {
 
 // Pointing at the tracks tells what each machine believed at that moment, and what a client asked.
 func TestPointing(t *testing.T) {
-	ctx := tab(t, 1600, 1000)
+	ctx := browsertest.Tab(t, 1600, 1000)
 	open(t, ctx, page.Run{Title: "split-brain, seed 1", Result: recorded(t, "split-brain")})
-	said := ask[string](t, ctx, `{
+	said := browsertest.Ask[string](t, ctx, `{
 		const canvas = document.querySelector('.tracks'), tip = document.querySelector('.tip'), at = canvas.getBoundingClientRect();
 		const said = new Set();
 		for (let x = at.width / 2; x < at.width; x += 23)

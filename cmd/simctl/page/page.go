@@ -47,20 +47,25 @@ var dist embed.FS
 
 // Write writes the page of a run that kept its records.
 func Write(w io.Writer, r Run) error {
-	if r.Result.Trace == nil || len(r.Result.Trace.Records()) == 0 {
-		return fmt.Errorf("page: the run kept no records")
-	}
-	if r.Whole != filepath.Base(r.Whole) && r.Whole != "" {
-		return fmt.Errorf("page: %q is no file of the same folder", r.Whole)
-	}
-	if r.Stories == nil {
-		r.Stories = r.Result.Stories()
-	}
-	data, err := pack(&r)
+	data, err := Pack(r)
 	if err != nil {
 		return err
 	}
 	return assemble(w, r.Title, data)
+}
+
+// Pack is a run that kept its records, as src/data.ts reads it.
+func Pack(r Run) ([]byte, error) {
+	if r.Result.Trace == nil || len(r.Result.Trace.Records()) == 0 {
+		return nil, fmt.Errorf("page: the run kept no records")
+	}
+	if r.Whole != filepath.Base(r.Whole) && r.Whole != "" {
+		return nil, fmt.Errorf("page: %q is no file of the same folder", r.Whole)
+	}
+	if r.Stories == nil {
+		r.Stories = r.Result.Stories()
+	}
+	return pack(&r)
 }
 
 // assemble puts title and data into the page.

@@ -7,6 +7,7 @@ import (
 
 	"distsim/checker"
 	"distsim/cmd/simctl/page"
+	"distsim/cmd/simctl/page/browser/browsertest"
 	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -70,22 +71,22 @@ func evilRun(t *testing.T) *run.Result {
 }
 
 func TestTextsOfUsersInABrowser(t *testing.T) {
-	ctx := tab(t, 1600, 1000)
+	ctx := browsertest.Tab(t, 1600, 1000)
 	r := evilRun(t)
 	if n := len(write(t, page.Run{Title: evil()[1], Result: r})); n > 100_000 {
 		t.Errorf("the page has %d bytes: a long text is not cut", n)
 	}
 	open(t, ctx, page.Run{Title: evil()[1], Shows: evil()[0], Replay: evil()[2], Result: r})
-	if n := ask[int](t, ctx, `document.querySelectorAll('img, script[src], main script').length`); n != 0 {
+	if n := browsertest.Ask[int](t, ctx, `document.querySelectorAll('img, script[src], main script').length`); n != 0 {
 		t.Errorf("texts became %d elements", n)
 	}
-	if title := ask[string](t, ctx, `document.title`); title != evil()[1] {
+	if title := browsertest.Ask[string](t, ctx, `document.title`); title != evil()[1] {
 		t.Errorf("the title is %q", title)
 	}
-	if tab := ask[string](t, ctx, `document.querySelector('[role=tab]').textContent`); tab != "✗ "+evil()[1] {
+	if tab := browsertest.Ask[string](t, ctx, `document.querySelector('[role=tab]').textContent`); tab != "✗ "+evil()[1] {
 		t.Errorf("the tab says %q", tab)
 	}
-	if text := ask[string](t, ctx, `document.querySelector('#strip').textContent`); strings.ContainsAny(text, "\u202E\u2066\x07") {
+	if text := browsertest.Ask[string](t, ctx, `document.querySelector('.strip').textContent`); strings.ContainsAny(text, "\u202E\u2066\x07") {
 		t.Errorf("the story has marks that steer: %q", text)
 	}
 }

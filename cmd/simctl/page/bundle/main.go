@@ -1,4 +1,4 @@
-// Command bundle makes the page's script and style sheet from src/, for page.go to embed:
+// Command bundle makes the scripts and style sheets of page and site from their src/, to be embedded:
 //
 //	go run ./cmd/simctl/page/bundle          writes dist/
 //	go run ./cmd/simctl/page/bundle -check   only says whether dist/ is what src/ makes
@@ -16,7 +16,7 @@ import (
 
 func main() {
 	check := flag.Bool("check", false, "compare, and write nothing")
-	dir := flag.String("dir", filepath.Join("cmd", "simctl", "page"), "the `folder` that holds src and dist")
+	dir := flag.String("dir", filepath.Join("cmd", "simctl"), "the `folder` that holds page and site")
 	flag.Parse()
 	if err := bundle(*dir, *check); err != nil {
 		fmt.Fprintln(os.Stderr, "bundle:", err)
@@ -24,13 +24,19 @@ func main() {
 	}
 }
 
-func bundle(dir string, check bool) error {
-	for _, file := range [][2]string{{"main.ts", "page.js"}, {"page.css", "page.css"}} {
-		built, err := build(filepath.Join(dir, "src", file[0]))
+var files = []struct{ folder, source, built string }{
+	{"page", "main.ts", "page.js"}, {"page", "page.css", "page.css"},
+	{"site", "main.ts", "site.js"}, {"site", "site.css", "site.css"}, {"site", "worker.ts", "worker.js"},
+}
+
+func bundle(root string, check bool) error {
+	for _, file := range files {
+		dir := filepath.Join(root, file.folder)
+		built, err := build(filepath.Join(dir, "src", file.source))
 		if err != nil {
 			return err
 		}
-		path := filepath.Join(dir, "dist", file[1])
+		path := filepath.Join(dir, "dist", file.built)
 		if !check {
 			if err := os.WriteFile(path, built, 0o644); err != nil {
 				return err

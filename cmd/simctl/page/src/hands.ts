@@ -2,6 +2,7 @@
 
 import { type Margin } from "./margin";
 import { type Tracks } from "./tracks";
+import { type View } from "./view";
 
 export function hands(tracks: Tracks, margin: Margin): void {
   const { view, canvas } = tracks;
@@ -42,15 +43,19 @@ export function hands(tracks: Tracks, margin: Margin): void {
   }
   canvas.addEventListener("pointerleave", () => margin.leave());
   canvas.addEventListener("dblclick", (e) => view.zoom(0.4, tracks.time(e.offsetX)));
+}
+
+// keys steer the one view of a page.
+export function keys(view: View): void {
   addEventListener("keydown", (e) => {
     if (e.ctrlKey || e.metaKey || e.altKey || (e.target as Element).closest("input, select, .rows")) return;
-    const keys: Record<string, () => void> = {
+    const acts: Record<string, () => void> = {
       ArrowRight: () => view.go(view.step + 1), ArrowLeft: () => view.go(view.step < 0 ? Infinity : view.step - 1),
       "+": () => view.zoom(0.5), "=": () => view.zoom(0.5), "-": () => view.zoom(2),
       "0": () => view.look(0, view.run.end), s: () => view.lookAtStory(),
       "/": () => document.querySelector<HTMLInputElement>("input[type=search]")?.focus(),
     };
-    const act = keys[e.key];
+    const act = acts[e.key];
     if (!act) return;
     e.preventDefault();
     act();

@@ -17,7 +17,7 @@ export interface Lanes {
 
 export function lanes(view: View, top: number, narrow: boolean): Lanes {
   const run = view.run;
-  const wall = run.wall(view.story);
+  const wall = run.wall(view.story) ?? view.wall;
   const order: number[] = [];
   const breaks: number[] = [];
   const sides = wall ? wall.sides.filter((side) => side.length > 0) : [run.doc.nodes.map((_, i) => i + 1)];

@@ -40,7 +40,7 @@ export function why(view: View): HTMLElement[] {
 }
 
 export function strip(view: View): HTMLElement {
-  const list = h("ol", { id: "strip", "aria-label": "what happened, step by step" });
+  const list = h("ol", { class: "strip", "aria-label": "what happened, step by step" });
   const fill = () => {
     const steps = view.story?.steps ?? [];
     list.replaceChildren(...steps.map((step, i) => h("li", {}, card(view, step, i))));

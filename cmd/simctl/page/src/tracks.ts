@@ -88,6 +88,7 @@ export class Tracks {
     this.drawWalls();
     crossing();
     this.drawHits();
+    this.drawMarks();
     this.drawPins();
     g.restore();
   }
@@ -288,6 +289,23 @@ export class Tracks {
     });
   }
 
+  private drawMarks(): void {
+    const { g, ink, height, width } = this;
+    this.font(11.5, 650);
+    g.textAlign = "left";
+    for (const { at, text } of this.view.marks) {
+      const x = this.x(at);
+      if (x < this.gutter || x > width) continue;
+      const wide = g.measureText(text).width + 10;
+      const left = Math.min(x - 1, width - wide);
+      g.fillStyle = ink.lock;
+      g.fillRect(x - 1, axis, 2, height);
+      g.fillRect(left, height - 17, wide, 17);
+      g.fillStyle = ink.card;
+      g.fillText(text, left + 5, height - 8);
+    }
+  }
+
   private drawPins(): void {
     const { g, ink } = this;
     const used: [number, number][] = [];
@@ -326,8 +344,9 @@ export class Tracks {
     return node ? (y[node] as number) - height * 0.42 : top - 4;
   }
 
-  // chosen are the messages that led to the selected step.
+  // chosen are the messages that led to the selected step, or the one that is pointed out.
   chosen(): Set<number> {
+    if (this.view.message) return new Set([this.view.message]);
     const step = this.view.story?.steps[this.view.step];
     return new Set(step ? path(this.view.run, step.record) : []);
   }

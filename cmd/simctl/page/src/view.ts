@@ -1,10 +1,10 @@
 // What the page shows at the moment. Every part looks here, and is told when it changes.
 
-import { type Story } from "./data";
+import { type Story, type Wall } from "./data";
 import { clamp } from "./dom";
 import { type Run } from "./run";
 
-export type Change = "window" | "step" | "story" | "layout" | "find";
+export type Change = "window" | "step" | "story" | "layout" | "find" | "marks";
 
 export class View {
   from = 0; // the window, in µs
@@ -18,6 +18,9 @@ export class View {
   key = "";
   hits: number[] = []; // records that the search found and filters let through
   hit = -1;
+  marks: { at: number; text: string }[] = []; // instants that are named below the tracks
+  message = 0; // the send of one that is drawn bold; 0: none
+  wall: Wall | undefined; // by which tracks are sorted, if the story has none
   private readonly listeners: ((change: Change) => void)[] = [];
 
   constructor(readonly run: Run) { this.to = run.end; }

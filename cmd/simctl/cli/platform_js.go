@@ -1,0 +1,19 @@
+package cli
+
+import (
+	"github.com/spf13/cobra"
+
+	"distsim/cmd/simctl/site/engine"
+	"distsim/scenarios"
+)
+
+// answerBrowser is Main in a worker of the site.
+func answerBrowser(all []*scenarios.Scenario) int {
+	(&engine.Engine{Scenarios: all}).Work()
+	return exitOK
+}
+
+// A browser has no pipes and no commands.
+
+func ignoreClosedPipes()           {}
+func (*app) serve() *cobra.Command { return nil }

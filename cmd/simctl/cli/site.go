@@ -1,0 +1,160 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"runtime/debug"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"distsim/cmd/simctl/lesson"
+	"distsim/cmd/simctl/site"
+	"distsim/scenarios"
+)
+
+// lessonFlag is the help of --lesson.
+const lessonFlag = "add your own lesson `FILE.md`; may be repeated"
+
+func (a *app) site() *cobra.Command {
+	var own []string
+	cmd := &cobra.Command{
+		Use:   "site DIR",
+		Short: "Write the lessons and all scenarios as a static web site",
+		Long: `Write a site for any web server. Its runs happen in the visitor's browser, and
+it sends nothing anywhere. DIR is new, empty, or an earlier site.
+
+This program is compiled to WebAssembly for it, with your own scenarios if it
+has any. That needs the go command and the program's sources.
+
+Exit codes: 0 written, 2 bad usage or input, 130 interrupted.`,
+		Example: `  simctl site public
+  simctl site public --lesson mine.md`,
+		Args: exactArgs("directory"),
+		RunE: func(cmd *cobra.Command, args []string) error { return a.writeSite(cmd.Context(), args[0], own) },
+	}
+	cmd.Flags().StringArrayVar(&own, "lesson", nil, lessonFlag)
+	return cmd
+}
+
+func (a *app) writeSite(ctx context.Context, dir string, own []string) error {
+	dir = filepath.Clean(dir)
+	if err := checkSiteDir(dir); err != nil {
+		return err
+	}
+	files, err := a.siteFiles(ctx, own)
+	if err != nil {
+		return err
+	}
+	size := 0
+	for _, f := range files {
+		if err := a.writeInto(dir, f.Name, f.Data); err != nil {
+			return err
+		}
+		size += len(f.Data)
+	}
+	a.out.printf("%s: %d files, %.1f MB; copy them to any web server\n", printable(dir), len(files), float64(size)/1e6)
+	return nil
+}
+
+// checkSiteDir refuses a folder whose files a site could overwrite. Hidden ones, such as .git, are safe.
+func checkSiteDir(dir string) error {
+	if err := checkOutDir(dir); err != nil {
+		return err
+	}
+	entries, _ := os.ReadDir(dir) // it need not exist
+	if !slices.ContainsFunc(entries, func(e os.DirEntry) bool { return !strings.HasPrefix(e.Name(), ".") }) {
+		return nil
+	}
+	if index, err := readBounded(filepath.Join(dir, site.Index), 1<<20); err != nil || !site.IsIndex(index) {
+		return fmt.Errorf("%s has other files than a site; name a new or empty directory", dir)
+	}
+	return nil
+}
+
+func (a *app) siteFiles(ctx context.Context, own []string) ([]site.File, error) {
+	lessons, err := a.siteLessons(own)
+	if err != nil {
+		return nil, err
+	}
+	fmt.Fprintln(a.err, "compiling the simulator to WebAssembly; the first time takes about a minute")
+	dir, pkg := ownSources()
+	simulator, err := site.Compile(ctx, dir, pkg)
+	if err != nil {
+		return nil, err
+	}
+	return site.Files(site.Content{Lessons: lessons, Sections: siteSections(a.scenarios)}, simulator)
+}
+
+// ownSources says how to build this program again: where it was built, or else by its import path.
+func ownSources() (dir, pkg string) {
+	dir = mainFolder()
+	_, err := os.Stat(dir)
+	if info, ok := debug.ReadBuildInfo(); ok && (err != nil || !filepath.IsAbs(dir)) {
+		return "", info.Path
+	}
+	return dir, "."
+}
+
+// siteLessons are the user's, each played once to find its errors, and the course if this program has
+// the scenarios for it.
+func (a *app) siteLessons(own []string) ([]*lesson.Lesson, error) {
+	all, err := course()
+	if err != nil {
+		return nil, err
+	}
+	names := scenarios.Names(a.scenarios)
+	if slices.ContainsFunc(all, func(l *lesson.Lesson) bool { return !slices.Contains(names, l.Scenario) }) {
+		all = nil
+	}
+	for i, file := range own {
+		l, _, err := findLesson(file)
+		if err != nil {
+			return nil, in("--lesson", err)
+		}
+		if slices.Contains(lessonNames(all), l.Name) {
+			return nil, fmt.Errorf("--lesson: the site has a lesson %q already; rename %s", l.Name, file)
+		}
+		if err := l.Check(a.scenarios); err != nil {
+			return nil, err
+		}
+		all = slices.Insert(all, i, l)
+	}
+	return all, nil
+}
+
+// siteSections group the scenarios as simctl list does.
+func siteSections(all []*scenarios.Scenario) []site.Section {
+	byProblem := map[string][]site.Scenario{}
+	for _, family := range families(all) {
+		problem := ""
+		if about := family[0].Problems; len(about) > 0 && meanings[about[0]] != "" {
+			problem = about[0]
+		}
+		for _, e := range family {
+			byProblem[problem] = append(byProblem[problem], siteScenario(e))
+		}
+	}
+	var sections []site.Section
+	for _, problem := range append(scenarios.Problems(), "") {
+		if listed := byProblem[problem]; listed != nil {
+			sections = append(sections, site.Section{Title: strings.TrimSpace(sectionTitle(problem, len(byProblem))), Scenarios: listed})
+		}
+	}
+	return sections
+}
+
+func siteScenario(e entry) site.Scenario {
+	s := site.Scenario{Name: e.Name, Kind: kinds[e.kind].name, Shows: e.Shows, Twin: e.Twin, Knobs: []site.Knob{}}
+	for _, p := range e.Params {
+		knob := site.Knob{Name: p.Name, Help: p.Help, Words: p.Words}
+		if p.Kind == scenarios.Bool {
+			knob.Words = []string{"false", "true"}
+		}
+		s.Knobs = append(s.Knobs, knob)
+	}
+	return s
+}

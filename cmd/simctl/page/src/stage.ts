@@ -1,0 +1,75 @@
+// A run to look into: tools, the whole run as a thin strip, and tracks or lines.
+
+import { h } from "./dom";
+import { finder } from "./find";
+import { hands } from "./hands";
+import { Margin } from "./margin";
+import { Overview } from "./overview";
+import { Rows } from "./rows";
+import { summary } from "./strip";
+import { Tracks } from "./tracks";
+import { type View } from "./view";
+
+function toolbar(view: View): HTMLElement {
+  const button = (text: string, label: string, act: () => void) => h("button", { type: "button", "aria-label": label, title: label, onclick: act }, text);
+  const tracks = button("tracks", "a track for each machine", () => choose(false));
+  const records = button("records", "a line for each record", () => choose(true));
+  const choose = (rows: boolean) => {
+    view.rows = rows;
+    tracks.setAttribute("aria-pressed", String(!rows));
+    records.setAttribute("aria-pressed", String(rows));
+    view.tell("layout");
+  };
+  choose(view.rows);
+  return h("div", { class: "tools" },
+    button("+", "zoom in", () => view.zoom(0.5)), button("−", "zoom out", () => view.zoom(2)),
+    button("story", "show all steps of the story", () => view.lookAtStory()), button("whole run", "show the whole run", () => view.look(0, view.run.end)),
+    tracks, records, finder(view));
+}
+
+export function legend(): HTMLElement {
+  const sign = (kind: string, text: string) => h("span", { class: "key" }, h("i", { class: kind }), text);
+  return h("p", { class: "legend" }, sign("leads", "★ believes it leads"), sign("follows", "follows the leader of that colour"),
+    sign("request", "request, in the colour of who answered"), sign("lost", "✗ message lost"), sign("cut", "partition"));
+}
+
+// stage follows a view. A page that removes it again says so by gone, or the run stays in memory.
+export function stage(view: View, gone?: AbortSignal): { element: HTMLElement; tracks: Tracks } {
+  const tracks = new Tracks(view);
+  const margin = new Margin(tracks);
+  const overview = new Overview(tracks);
+  const rows = new Rows(view);
+  tracks.canvas.setAttribute("aria-label", summary(view));
+  const plot = h("div", { class: "plot" }, tracks.canvas, margin.canvas, margin.tip);
+  const element = h("section", { class: "stage", "aria-label": "the whole run" }, toolbar(view), h("div", { class: "box" }, overview.canvas, plot, rows.element));
+
+  const fit = () => {
+    tracks.fit(element.querySelector(".box")?.clientWidth ?? 0);
+    overview.fit();
+    margin.fit();
+  };
+  const show = () => {
+    plot.hidden = view.rows;
+    rows.element.hidden = !view.rows;
+    if (view.rows) rows.fill();
+  };
+  view.listen((change) => {
+    if (change === "story") fit();
+    if (change === "layout") show();
+    if (view.rows) rows.fill();
+    else tracks.later();
+    overview.draw();
+    if (change === "window") margin.moved();
+    else margin.draw();
+  });
+  let width = 0;
+  new ResizeObserver(() => {
+    if (element.clientWidth === width || element.clientWidth === 0) return;
+    width = element.clientWidth;
+    fit();
+  }).observe(element);
+  matchMedia("(prefers-color-scheme: dark)").addEventListener("change", fit, gone && { signal: gone });
+  hands(tracks, margin);
+  show();
+  return { element, tracks };
+}

@@ -1,0 +1,185 @@
+package site_test
+
+import (
+	"bufio"
+	"flag"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+
+	"distsim/cmd/simctl/lesson"
+	"distsim/cmd/simctl/page/browser/browsertest"
+	"distsim/faults"
+	"distsim/scenarios"
+	"distsim/sim/simtest/sweep"
+)
+
+var picture = flag.String("picture", "", "write the picture of docs/site.md to this `file`")
+
+const markup = `</script><img src=x onerror=alert(1)>`
+
+// The site is written by the real command, and served from a subfolder by a plain file server.
+func TestSweepSite(t *testing.T) {
+	sweep.Only(t)
+	tab, dir := browsertest.Tab(t, 1440, 1100), t.TempDir()
+	simctl, own := filepath.Join(dir, "simctl"), filepath.Join(dir, "own.md")
+	text := strings.ReplaceAll("# X\n> scenario: split-brain · teaches: X\n## X\nX\n- [ ] X — X\n- [ ] two\n\n`leaders at 1s`\n", "X", markup)
+	if err := os.WriteFile(own, []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	for _, command := range [][]string{{"go", "build", "-o", simctl, ".."}, {simctl, "site", filepath.Join(dir, "course"), "--lesson", own}} {
+		if out, err := exec.Command(command[0], command[1:]...).CombinedOutput(); err != nil {
+			t.Fatalf("%v: %v\n%s", command, err, out)
+		}
+	}
+	server := httptest.NewServer(http.FileServer(http.Dir(dir)))
+	defer server.Close()
+	run := func(name string, test func(visitor)) {
+		t.Run(name, func(t *testing.T) { test(visitor{t, tab, server.URL + "/course/"}) })
+	}
+	run("heartbeat", heartbeat)
+	run("changes", changes)
+	run("texts", texts)
+	run("hashes", hashes)
+	run("lessons", lessons)
+	run("serve", func(v visitor) { serve(v, simctl) })
+}
+
+// A student predicts, leaves and comes back, drops the heartbeat, and sees the verdict turn.
+func heartbeat(v visitor) {
+	v.open("")
+	v.clicks(".card", "Two leaders")
+	v.clicks(".choice button", "one")
+	v.sees("[data-right=false]", "Not so.")
+	if v.eval(`document.querySelector('figure')`) != "null" {
+		v.Error("the run is shown before the question is answered")
+	}
+	v.clicks(".choice button", "two")
+	v.sees("figure", "n3 takes over as primary")
+
+	v.open("#/lesson?name=split-brain")
+	v.clicks(".choice button", "a tenth of a second")
+	v.sees("figcaption", "✓")
+	v.clicks("a", "Change this run")
+	v.types("instant in seconds", "0.650")
+	v.clicks(labelled("drop n1 → n3 Heartbeat at 0.650 s"), "")
+	v.changed("lose n1>n3", "The verdict turns: holds → violated. Now broken: one-primary. The runs part at 0.650 s.")
+	v.sees(".pane[data-verdict=holds] + .pane h2", "n1 and n3 both believe they are the primary")
+	if *picture != "" {
+		png, err := chromedp.Run(v.tab, chromedp.CaptureScreenshot())
+		if err != nil || os.WriteFile(*picture, png, 0o644) != nil {
+			v.Errorf("no picture in %s: %v", *picture, err)
+		}
+	}
+	v.clicks("a", "Back to the lesson")
+	v.clicks(".choice button", "n1 and n3")
+	v.sees(".end", "2 of 3")
+	state, err := lesson.ReadState([]byte(v.eval(`localStorage.getItem('distsim.progress.1')`)))
+	if err != nil || state.Lessons["split-brain"] != (lesson.Result{Questions: 3, Right: 2, Done: true}) {
+		v.Errorf("simctl reads the progress as %+v, %v", state, err)
+	}
+	if foreign := v.eval(`performance.getEntriesByType('resource').map(r => r.name).filter(n => !n.startsWith(%q))`, v.site); foreign != "" {
+		v.Errorf("the site has asked for %s", foreign)
+	}
+}
+
+func changes(v visitor) {
+	v.open("#/run?scenario=split-brain")
+	v.types("ops", "20")
+	v.changed("turn ops=20", "stays: violated")
+	v.types("fault 1 for", "200 ms")
+	v.changed("fault 1 for 200ms", "stays: violated")
+	v.types("instant in seconds", "0.650")
+	v.clicks(labelled("deliver n1 → n3 Heartbeat at 0.650 s"), "")
+	v.changed("deliver n1>n3", "violated → holds")
+	v.clicks(labelled("delay n1 → n3 Heartbeat at 0.650 s"), "")
+	v.changed("by 100ms", "stays: violated")
+	v.clicks("button", "Find the cause")
+	v.sees(".causes", "takes over as primary")
+	v.eval("history.back()")
+	v.sees(".turn", "violated → holds")
+
+	hash := func() string { return v.eval("%s.dataset.hash", v.sees(".pane", "What if")) }
+	before := hash()
+	v.clicks("button", "new future")
+	v.changed("reseed at 650ms salt 1", "")
+	anew := hash()
+	v.types("nodes", "many")
+	v.sees(".complaint", "want a whole number")
+	v.open(v.eval("location.hash"))
+	if linked := hash(); anew == before || linked != anew {
+		v.Errorf("hash %s, with a new future %s, from its link %s", before, anew, linked)
+	}
+}
+
+// A teacher's words stay text, and a simulator that was stopped starts again.
+func texts(v visitor) {
+	v.open("#/lesson?name=own")
+	v.sees("legend", markup)
+	v.clicks(".busy button", "Stop")
+	v.clicks(".choice button", markup)
+	v.sees(".choice p", markup)
+	if v.eval(`document.querySelector('img')`) != "null" {
+		v.Error("a text has become an element")
+	}
+}
+
+// Each scenario has the same trace in the browser as here.
+func hashes(v visitor) {
+	v.open("")
+	for _, s := range sweep.Of(v, 1, scenarios.All()) {
+		v.clicks("nav a", "Scenarios")
+		v.clicks(fmt.Sprintf(`.scenarios a[href$="=%s"]`, s.Name), "")
+		run, err := s.Run(faults.Plan{Version: faults.Version, Seed: 1}, scenarios.Options{})
+		if err != nil {
+			v.Fatal(err)
+		}
+		if got, want := v.eval("%s.dataset.hash", v.sees(".pane", "")), fmt.Sprintf("%016x", run.Result.Hash); got != want {
+			v.Errorf("%s: hash %s, want %s", s.Name, got, want)
+		}
+	}
+}
+
+// A student who tries the answers from the top gets through every lesson.
+func lessons(v visitor) {
+	all, err := lesson.All()
+	before, after, errTests := lesson.Tests()
+	if err != nil || errTests != nil {
+		v.Fatal(err, errTests)
+	}
+	for _, l := range sweep.Of(v, 1, append(all, before, after)) {
+		v.open("#/lesson?name=" + l.Name)
+		v.eval(`setInterval(() => document.querySelector('.question:last-child .choice:not([data-right]) button')?.click(), 100)`)
+		v.sees(".end", "answers were right")
+		v.Logf("%s: %s ms", l.Name, v.eval("Math.round(performance.now())"))
+		want := v.eval(`document.querySelectorAll('.question').length`)
+		if l.Mode == lesson.Pretest {
+			want = "0"
+		}
+		if got := v.eval(`document.querySelectorAll('[data-right=true]').length`); got != want {
+			v.Errorf("%s: %s answers are shown as right, want %s", l.Name, got, want)
+		}
+	}
+}
+
+func serve(v visitor, simctl string) {
+	cmd := exec.CommandContext(v.Context(), simctl, "serve", "--port", "0")
+	out, err := cmd.StdoutPipe()
+	if err != nil || cmd.Start() != nil {
+		v.Fatalf("simctl serve does not start: %v", err)
+	}
+	v.Cleanup(func() { _ = cmd.Wait() }) // the context has ended it
+	line, err := bufio.NewReader(out).ReadString(' ')
+	if v.site = strings.TrimSpace(line); !strings.HasPrefix(v.site, "http://127.0.0.1:") {
+		v.Fatalf("it listens on %q, %v", line, err)
+	}
+	v.open("#/run?scenario=split-brain")
+	v.sees(".pane h2", "c1 reads an old value of k1")
+}

@@ -1,0 +1,69 @@
+package site
+
+import (
+	"bytes"
+	"compress/gzip"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+)
+
+// Simulator is a program for browsers.
+type Simulator struct {
+	wasm    []byte // gzipped: the page unpacks it, as not every server compresses
+	runtime []byte // the script that starts it, which must come from the same toolchain
+}
+
+// Compile builds a main package that calls cli.Main. The go command runs in dir; "": here.
+func Compile(ctx context.Context, dir, pkg string) (*Simulator, error) {
+	tmp, err := os.MkdirTemp("", "simctl-site")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(tmp)
+	built := filepath.Join(tmp, "simulator.wasm")
+	// A site is public: -trimpath keeps the author's folders out of it.
+	if _, err := goCommand(ctx, dir, "build", "-trimpath", "-ldflags=-s -w", "-o", built, pkg); err != nil {
+		return nil, err
+	}
+	root, err := goCommand(ctx, dir, "env", "GOROOT")
+	if err != nil {
+		return nil, err
+	}
+	s := &Simulator{}
+	if s.runtime, err = os.ReadFile(filepath.Join(root, "lib", "wasm", "wasm_exec.js")); err != nil {
+		return nil, fmt.Errorf("this installation of Go lacks its support for browsers: %w", err)
+	}
+	s.wasm, err = gzipped(built)
+	return s, err
+}
+
+func goCommand(ctx context.Context, dir string, args ...string) (string, error) {
+	cmd := exec.CommandContext(ctx, "go", args...)
+	cmd.Dir = dir
+	cmd.Env = append(cmd.Environ(), "GOOS=js", "GOARCH=wasm", "CGO_ENABLED=0")
+	out, err := cmd.Output()
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
+		return "", fmt.Errorf("cannot compile the simulator to WebAssembly; run this in the module that it was built from: %s", bytes.TrimSpace(exit.Stderr))
+	}
+	if err != nil {
+		return "", fmt.Errorf("the go command is needed to compile the simulator to WebAssembly: %w", err)
+	}
+	return strings.TrimSpace(string(out)), nil
+}
+
+func gzipped(path string) ([]byte, error) {
+	data, err := os.ReadFile(path)
+	if err != nil {
+		return nil, err
+	}
+	var out bytes.Buffer
+	z := gzip.NewWriter(&out)
+	_, err = z.Write(data)
+	err = errors.Join(err, z.Close())
+	return out.Bytes(), err
+}

@@ -1,0 +1,44 @@
+// Two runs beside each other.
+
+import { seconds } from "../../page/src/dom";
+import { type View } from "../../page/src/view";
+import { type Shown } from "./pane";
+
+// turn says what the changes have done to the verdict.
+export function turn(before: Shown, now: Shown): string {
+  const at = now.outcome.parts_ns;
+  if (at === undefined) return "The run is exactly the same.";
+  const broken = (run: Shown) => (run.view.run.doc.stories ?? []).map((s) => s.property).filter(Boolean);
+  const list = (label: string, names: string[]) => (names.length > 0 ? ` ${label}: ${names.join(", ")}.` : "");
+  const [was, is] = [before.outcome.verdict, now.outcome.verdict];
+  return (was === is ? `The verdict stays: ${is}.` : `The verdict turns: ${was} → ${is}.`) +
+    list("Now broken", broken(now).filter((p) => !broken(before).includes(p))) +
+    list("Now kept", broken(before).filter((p) => now.view.run.doc.holds.includes(p))) + ` The runs part at ${seconds(at / 1000, 1e5)}.`;
+}
+
+// align shows both runs from where they part to where a promise is broken, if possible one that the other keeps.
+export function align(before: Shown, now: Shown): void {
+  for (const [one, other] of [[before, now], [now, before]] as const) {
+    const own = (one.view.run.doc.stories ?? []).filter((s) => other.view.run.doc.holds.includes(s.property));
+    if (own.length > 0) one.view.tellStory(own.find((s) => s.property === one.about) ?? own[0]);
+  }
+  together(before.view, now.view);
+  if (now.outcome.parts_ns === undefined) return;
+  const at = now.outcome.parts_ns / 1000;
+  const views = [now.view, before.view];
+  const end = views.flatMap((v) => (v.story?.property ? (v.story.steps.at(-1)?.at_ns ?? 0) / 1000 : [])).find((t) => t > at);
+  const span = Math.max(1.5e5, (end ?? at + 1e6) - at);
+  for (const view of views) view.marks = [{ at, text: "the runs part" }];
+  (now.view.run.end > before.view.run.end ? now : before).view.look(at - span * 0.3, at + span * 1.1);
+}
+
+// together makes two views show the same time.
+function together(a: View, b: View): void {
+  for (const [one, other] of [[a, b], [b, a]] as const) {
+    one.listen((change) => {
+      if (change !== "window" || (other.from === one.from && other.to === one.to)) return;
+      [other.from, other.to] = [one.from, one.to];
+      other.tell("window");
+    });
+  }
+}

@@ -1,0 +1,36 @@
+// Faults and knobs as fields. An edit becomes a change in the words of package whatif.
+
+import { h } from "../../page/src/dom";
+import { type Knob } from "./content";
+import { type Outcome } from "./engine";
+import { button } from "./widgets";
+
+// Change reports whether the simulator has taken it.
+export type Change = (words: string) => Promise<boolean>;
+
+// field calls edit with what is typed or chosen, and shows its old value again if that is refused.
+export function field(label: string, value: string, words: string[] | null, edit: Change): HTMLElement {
+  const input = words ? h("select", {}, ...words.map((w) => h("option", {}, w))) : h("input", { placeholder: "–", spellcheck: "false" });
+  input.value = value;
+  input.setAttribute("aria-label", label);
+  input.addEventListener("change", async () => {
+    if (!(await edit(words ? input.value : input.value.replace(/\s/g, "")))) input.value = value;
+  });
+  return input;
+}
+
+export function faults(outcome: Outcome, change: Change): HTMLElement {
+  const rows = outcome.faults.map((f, i) => {
+    const name = `fault ${i + 1}`;
+    const time = (key: "at" | "for") => h("label", {}, key + " ", field(`${name} ${key}`, f[key], null, (to) => change(`${name} ${key} ${to || "0s"}`)));
+    return h("li", {}, h("code", {}, `${i + 1}. ${f.text}`),
+      h("p", { class: "line" }, time("at"), time("for"), button("remove", () => change("without " + name), { "aria-label": "remove " + name })));
+  });
+  return h("details", { open: rows.length < 6 }, h("summary", {}, `Faults (${rows.length})`), h("ul", { class: "faults" }, ...rows));
+}
+
+export function knobs(all: Knob[], outcome: Outcome, change: Change): HTMLElement {
+  return h("details", { open: true }, h("summary", {}, "Knobs"), ...all.map((k) =>
+    h("label", { class: "knob" }, h("span", {}, h("b", {}, k.name), h("span", { class: "soft" }, k.help)),
+      field(k.name, outcome.params[k.name] ?? "", k.words, (to) => change(`turn ${k.name}=${to}`)))));
+}

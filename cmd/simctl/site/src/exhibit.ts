@@ -1,0 +1,38 @@
+// What a lesson shows between its questions: a run in pictures, its causes, or a measure.
+
+import { h, seconds } from "../../page/src/dom";
+import { legend, stage } from "../../page/src/stage";
+import { strip } from "../../page/src/strip";
+import { type Engine, type Exhibit, type Outcome, type Path, type Table, type Why } from "./engine";
+import { viewOf } from "./unpack";
+
+export async function exhibit(x: Exhibit, engine: Engine, link: (run: Path) => string, gone: AbortSignal): Promise<HTMLElement> {
+  if (x.table) return table(x.table);
+  if (x.why) return causes(x.why);
+  if (!x.run || !x.story) return h("pre", {}, (x.lines ?? []).join("\n"));
+  const view = await viewOf(await engine.ask<Outcome>({ op: "run", path: x.run }), x.story.property);
+  const broken = x.story.property !== "";
+  return h("figure", {},
+    h("figcaption", { class: "line" }, h("b", { class: broken ? "wrong" : "fine" }, (broken ? "✗ " : "✓ ") + x.story.headline),
+      h("span", { class: "soft" }, view.run.doc.title), h("a", { class: "act", href: link(x.run) }, "Change this run")),
+    strip(view), h("details", {}, h("summary", {}, "Every machine and message over time"), stage(view, gone).element, legend()));
+}
+
+function table(t: Table): HTMLElement {
+  const share = (broken: number, of: number) =>
+    h("td", {}, h("progress", { value: broken, max: of, "aria-hidden": "true" }), h("span", { class: broken ? "wrong" : "fine" }, `${broken} of ${of}`));
+  return h("div", { class: "table" }, h("table", {}, h("tr", {}, ...t.head.map((text) => h("th", {}, text))),
+    ...t.rows.map((r) => h("tr", {}, ...r.cells.map((text) => h("td", {}, text)), r.of > 0 && share(r.broken, r.of)))));
+}
+
+// causes is an explanation, with what each step's absence does to the promise.
+export function causes(why: Why): HTMLElement {
+  const rows = why.steps.map((step) => {
+    const without: Record<string, string> = { holds: "kept", later: "broken later", several: `kept without all ${step.alike} like it`, irrelevant: "still broken" };
+    return h("tr", { class: step.impossible && "wrong" }, h("td", {}, seconds(step.at_ns / 1000, 1e5)),
+      h("td", {}, (step.impossible ? "✗ " : "") + step.text, step.note && h("span", { class: "soft" }, ` (${step.note})`)), h("td", {}, without[step.without ?? ""]));
+  });
+  return h("div", { class: "table causes" }, h("table", {}, h("caption", {}, h("b", {}, why.headline), ", in a run cut down to what it takes"),
+    h("tr", {}, h("th", {}, "when"), h("th", {}, "what happened"), h("th", {}, "without it, the promise is")), ...rows),
+    why.nearest && h("p", {}, `It would have held, had ${why.nearest.text}.`));
+}

@@ -1,0 +1,79 @@
+// The site: the part of the address behind # says which page is shown.
+
+import { h } from "../../page/src/dom";
+import { experiment } from "./address";
+import { type Content, load } from "./content";
+import { Engine } from "./engine";
+import { lessonList, scenarioList } from "./home";
+import { Lab } from "./lab";
+import { LessonPage } from "./lesson";
+import { button, complaint } from "./widgets";
+
+const page = document.getElementById("page") as HTMLElement;
+
+class Site {
+  private readonly engine: Engine;
+  private lab: Lab | undefined;
+  private reading: { page: LessonPage; gone: AbortController; scrolled: number } | undefined; // kept during its experiments
+
+  constructor(private readonly content: Content) {
+    const doing = h("span");
+    const busy = h("div", { class: "busy line", hidden: true }, doing, button("Stop", () => this.engine.stop("You have stopped the simulator.")));
+    this.engine = new Engine((what) => {
+      doing.textContent = what + " …";
+      busy.hidden = what === "";
+    });
+    this.engine.start();
+    page.before(h("nav", { class: "line" }, h("b", {}, "distsim"), content.lessons.length > 0 && h("a", { href: "#/" }, "Lessons"), h("a", { href: "#/scenarios" }, "Scenarios")), busy);
+  }
+
+  route(): void {
+    const [path, rest] = location.hash.split("?");
+    const query = new URLSearchParams(rest);
+    if (this.reading?.page.element.isConnected) this.reading.scrolled = scrollY;
+    if (path === "#/run") {
+      this.lab ??= new Lab(this.content, this.engine);
+      void this.lab.open(experiment(query));
+      return this.show(query.get("scenario") ?? "", this.lab.element);
+    }
+    this.lab?.close();
+    this.lab = undefined;
+    if (path === "#/lesson") return this.lesson(query.get("name") ?? "");
+    this.closeLesson();
+    if (path === "#/scenarios" || this.content.lessons.length === 0) this.show("Scenarios", scenarioList(this.content));
+    else this.show("Lessons", lessonList(this.content, this.engine));
+  }
+
+  private lesson(name: string): void {
+    const { lessons } = this.content;
+    const i = lessons.findIndex((l) => l.name === name);
+    const lesson = lessons[i];
+    if (!lesson) return this.show(name, complaint(`There is no lesson "${name}"; choose one under Lessons.`));
+    if (this.reading?.page.lesson !== lesson) {
+      this.closeLesson();
+      const gone = new AbortController();
+      this.reading = { page: new LessonPage(lesson, lessons[i + 1], this.engine, gone.signal), gone, scrolled: 0 };
+    }
+    this.show(lesson.title, this.reading.page.element, this.reading.scrolled);
+  }
+
+  private closeLesson(): void {
+    this.reading?.gone.abort();
+    this.reading = undefined;
+  }
+
+  private show(title: string, element: HTMLElement, scrolled = 0): void {
+    document.title = title + " · distsim";
+    if (element.isConnected) return;
+    page.replaceChildren(element);
+    scrollTo(0, scrolled);
+  }
+}
+
+load().then((content) => {
+  const site = new Site(content);
+  history.scrollRestoration = "manual";
+  addEventListener("hashchange", () => site.route());
+  site.route();
+}).catch((problem: unknown) => page.replaceChildren(complaint(location.protocol === "file:"
+  ? "Browsers do not start the simulator from a local file. Put this folder on a web server, or run 'simctl serve'." : problem)));

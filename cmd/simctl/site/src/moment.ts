@@ -1,0 +1,118 @@
+// The messages around an instant that the user picks, and what can be done to them.
+
+import { after, clamp, h, lasting, seconds } from "../../page/src/dom";
+import { type Tracks } from "../../page/src/tracks";
+import { type View } from "../../page/src/view";
+import { button } from "./widgets";
+
+// Focus is what the user looks at. It outlives a change of the run.
+export interface Focus {
+  at: number; // µs
+  from: string; // machines; "": any
+  to: string;
+  delay: string;
+}
+
+export interface Actions {
+  message(verb: string, record: number, rest: string): void;
+  reseed(at: number): void;
+}
+
+const listed = 5;
+
+export class Moment {
+  readonly element: HTMLElement;
+  private readonly list = h("ul", { class: "messages" });
+  private readonly time = h("input", { type: "number", min: 0, step: 0.001, "aria-label": "instant in seconds" });
+  private readonly ends: Record<"from" | "to", HTMLSelectElement>;
+  private readonly marks: View["marks"];
+
+  constructor(private readonly view: View, private readonly focus: Focus, private readonly actions: Actions) {
+    this.marks = view.marks;
+    this.ends = { from: this.machines("from"), to: this.machines("to") };
+    this.time.addEventListener("input", () => this.typed());
+    const delay = h("input", { value: focus.delay, oninput: () => (focus.delay = delay.value.replace(/\s/g, "")) });
+    this.element = h("details", { open: true }, h("summary", {}, "Messages"),
+      h("p", { class: "soft" }, "Click a message or an instant on the tracks."),
+      h("p", { class: "line" }, h("label", {}, "at ", this.time, " s"), this.ends.from, "→", this.ends.to), this.list,
+      h("p", { class: "line" }, h("label", {}, "delay by ", delay)),
+      h("p", {}, button("Draw a new future from this instant", () => actions.reseed(focus.at), { title: "keep all up to this instant, and draw later delays, losses and timeouts anew" })));
+    this.point(focus.at, focus.from, focus.to);
+  }
+
+  // watch takes clicks on tracks, but not the end of a drag.
+  watch(tracks: Tracks): void {
+    let down = 0;
+    tracks.canvas.addEventListener("pointerdown", (e) => (down = e.offsetX));
+    tracks.canvas.addEventListener("click", (e) => {
+      if (Math.abs(e.offsetX - down) > 4 || e.offsetX < tracks.gutter) return;
+      const { run } = tracks.view;
+      const send = run.messages.record[tracks.near(e.offsetX, e.offsetY)];
+      if (send === undefined) this.point(tracks.time(e.offsetX), "", "");
+      else this.point(run.time(send), run.name(run.col.node[send] as number), run.name(run.col.peer[send] as number));
+    });
+  }
+
+  private machines(end: "from" | "to"): HTMLSelectElement {
+    const select = h("select", { "aria-label": end === "from" ? "sender" : "receiver", onchange: () => {
+      this.focus[end] = select.value;
+      this.fill();
+    } }, h("option", { value: "" }, "any"), ...this.view.run.doc.nodes.map((name) => h("option", {}, name)));
+    return select;
+  }
+
+  private point(at: number, from: string, to: string): void {
+    const { run } = this.view;
+    this.focus.at = clamp(Math.round(at), 0, run.end);
+    this.ends.from.value = this.focus.from = run.number(from) ? from : "";
+    this.ends.to.value = this.focus.to = run.number(to) ? to : "";
+    this.time.value = (this.focus.at / 1e6).toFixed(3);
+    this.fill();
+  }
+
+  private typed(): void {
+    const { from, to, run } = this.view;
+    const at = (this.focus.at = clamp(Math.round(Number(this.time.value) * 1e6), 0, run.end));
+    if (at < from || at > to) this.view.look(at - (to - from) / 2, at + (to - from) / 2);
+    this.fill();
+  }
+
+  private fill(): void {
+    const rows = this.nearest().map((j) => this.row(j));
+    this.list.replaceChildren(...(rows.length > 0 ? rows : [h("li", { class: "soft" }, "No such message is sent.")]));
+    this.view.marks = [{ at: this.focus.at, text: seconds(this.focus.at, 1e5) }, ...this.marks];
+    this.view.tell("marks");
+  }
+
+  // nearest are the messages that were sent closest to the instant, in order.
+  private nearest(): number[] {
+    const { run } = this.view;
+    const { from: sent, record } = run.messages;
+    const [at, from, to] = [this.focus.at, run.number(this.focus.from), run.number(this.focus.to)];
+    const copy = run.doc.fates.indexOf("duplicated");
+    const found: number[] = [];
+    for (let late = after(sent, at - 1), early = late - 1; found.length < listed && (early >= 0 || late < sent.length); ) {
+      const j = at - (sent[early] ?? -Infinity) < (sent[late] ?? Infinity) - at ? early-- : late++;
+      const send = record[j] as number;
+      if ((!from || run.col.node[send] === from) && (!to || run.col.peer[send] === to) && run.col.fate[send] !== copy) found.push(j);
+    }
+    return found.sort((a, b) => a - b);
+  }
+
+  private row(j: number): HTMLElement {
+    const { view, view: { run } } = this;
+    const send = run.messages.record[j] as number;
+    const fate = run.messages.lost[j] ? (run.doc.fates[run.messages.lost[j] as number] as string) : "";
+    const name = `${run.name(run.col.node[send] as number)} → ${run.name(run.col.peer[send] as number)} ${run.type(send).replace(/^.*\./, "")}`;
+    const when = seconds(run.time(send), 1e5);
+    const act = (text: string, verb: string) =>
+      button(text, () => this.actions.message(verb, send, verb === "delay" ? " by " + this.focus.delay : ""), { "aria-label": `${text} ${name} at ${when}` });
+    const bold = (message: number) => () => {
+      view.message = message;
+      view.tell("marks");
+    };
+    return h("li", { onpointerenter: bold(send), onfocusin: bold(send), onpointerleave: bold(0), onfocusout: bold(0), title: run.said(send) },
+      h("span", {}, h("b", {}, name), h("span", { class: "soft" }, `${when}, ` + (fate ? "✗ " + fate : "takes " + lasting((run.messages.to[j] as number) - run.time(send))))),
+      ...(fate === "" ? [act("drop", "lose"), act("delay", "delay")] : ["lost", "cut", "corrupted"].includes(fate) ? [act("deliver", "deliver")] : []));
+  }
+}

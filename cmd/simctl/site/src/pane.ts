@@ -1,0 +1,52 @@
+// One run of an experiment: verdict, tracks and story.
+
+import { counted, h } from "../../page/src/dom";
+import { stage } from "../../page/src/stage";
+import { strip } from "../../page/src/strip";
+import { type Tracks } from "../../page/src/tracks";
+import { type View } from "../../page/src/view";
+import { type Engine, type Outcome, type Path, type Why } from "./engine";
+import { causes } from "./exhibit";
+import { button, insist, save } from "./widgets";
+
+export interface Shown {
+  path: Path;
+  outcome: Outcome;
+  view: View;
+  about: string; // the property that matters most; "": none
+}
+
+export function pane(label: string, run: Shown, engine: Engine, gone: AbortSignal): { element: HTMLElement; tracks: Tracks } {
+  const { outcome, view } = run;
+  const { element, tracks } = stage(view, gone);
+  const notes = outcome.notes.length > 0 &&
+    h("details", { class: "notes", open: outcome.notes.length < 3 }, h("summary", {}, counted(outcome.notes.length, "note")), ...outcome.notes.map((n) => h("p", {}, n)));
+  return { tracks, element: h("section", { class: "pane", "aria-label": label, "data-verdict": outcome.verdict, "data-hash": outcome.hash },
+    verdict(label, run), element, h("div", {}, notes, strip(view), footer(run, engine))) };
+}
+
+function verdict(label: string, { outcome, view, about }: Shown): HTMLElement {
+  const broken = (view.run.doc.stories ?? []).filter((s) => s.property !== "");
+  const tabs = broken.map((story) => h("button", { type: "button", role: "tab", onclick: () => view.tellStory(story) }, "✗ " + story.property));
+  const kept = outcome.verdict === "holds" ? "all promises kept" : view.run.doc.holds.includes(about) && about;
+  const headline = h("h2");
+  const update = () => {
+    headline.textContent = view.story?.headline ?? "The checker could not decide";
+    tabs.forEach((tab, i) => tab.setAttribute("aria-selected", String(broken[i] === view.story)));
+  };
+  view.listen((change) => change === "story" && update());
+  update();
+  return h("header", {}, h("div", { class: "verdicts" }, h("b", {}, label), h("div", { class: "tabs", role: "tablist", "aria-label": "broken promises" }, ...tabs),
+    kept && h("span", { class: "kept" }, "✓ " + kept)), headline);
+}
+
+function footer({ path, outcome, view }: Shown, engine: Engine): HTMLElement {
+  const why = h("div");
+  const explain = async () => {
+    why.replaceChildren();
+    why.replaceChildren(causes(await insist(why, () => engine.ask<Why>({ op: "why", path, property: view.story?.property }))));
+  };
+  const name = `${outcome.scenario}-${path.seed}.yaml`;
+  return h("div", {}, h("p", { class: "line soft" }, Boolean(view.story?.property) && button("Find the cause", explain),
+    button("Save the plan", () => save(name, outcome.plan), { title: `simctl replay ${name} repeats this run` }), `trace hash ${outcome.hash}`), why);
+}

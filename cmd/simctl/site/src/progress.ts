@@ -1,0 +1,63 @@
+// What the student has done, in the format of `simctl lesson --state`. It stays in this browser.
+
+import { h } from "../../page/src/dom";
+import { type Engine } from "./engine";
+import { button, complaint, save } from "./widgets";
+
+export interface Result {
+  questions: number;
+  right: number;
+  done: boolean;
+}
+
+interface State {
+  version: number;
+  lessons: Record<string, Result>;
+}
+
+const key = "distsim.progress.1";
+const largestFile = 1 << 20;
+
+// known is all there is where the browser refuses to store anything.
+const known = new Map<string, Result>();
+
+// results reads the store each time, as another tab may have written it.
+export function results(): Map<string, Result> {
+  try {
+    const stored = JSON.parse(localStorage.getItem(key) ?? "") as State;
+    for (const [name, result] of Object.entries(stored.lessons)) known.set(name, result);
+  } catch { /* nothing is stored */ }
+  return known;
+}
+
+function encoded(): string {
+  return JSON.stringify({ version: 1, lessons: Object.fromEntries(known) }, null, 2) + "\n";
+}
+
+// enter keeps how far a lesson came. One that was done stays so when it is begun again.
+export function enter(name: string, result: Result): void {
+  if (results().get(name)?.done && !result.done) return;
+  known.set(name, { ...result });
+  try {
+    localStorage.setItem(key, encoded());
+  } catch { /* it can still be saved as a file */ }
+}
+
+// progressFile lets the student take the progress along. loaded is called when a file was read.
+export function progressFile(engine: Engine, loaded: () => void): HTMLElement {
+  const problems = h("div");
+  const read = async (file: File) => {
+    if (file.size > largestFile) throw new Error("larger than 1 MiB, so it is no progress of lessons");
+    const state = await engine.ask<State>({ op: "state", text: await file.text() });
+    for (const [name, result] of Object.entries(state.lessons)) {
+      if (result.questions >= (results().get(name)?.questions ?? 0)) enter(name, result);
+    }
+    loaded();
+  };
+  const chooser = h("input", { type: "file", accept: ".json", hidden: true, onchange: () => {
+    const file = chooser.files?.[0];
+    if (file) read(file).catch((e: Error) => problems.replaceChildren(complaint(`${file.name}: ${e.message}`)));
+  } });
+  return h("div", {}, h("p", { class: "line soft" }, "Your progress stays in this browser.",
+    button("Save it as a file", () => save("progress.json", encoded())), button("Load a file", () => chooser.click()), chooser), problems);
+}

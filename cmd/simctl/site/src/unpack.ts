@@ -1,0 +1,15 @@
+// From an answer of the simulator to what the parts of a run's page look at.
+
+import { read } from "../../page/src/data";
+import { Run } from "../../page/src/run";
+import { View } from "../../page/src/view";
+import { type Outcome } from "./engine";
+
+// viewOf opens a run at the story of a property, or at its first one.
+export async function viewOf(outcome: Outcome, property: string): Promise<View> {
+  const view = new View(new Run(...(await read(outcome.packed))));
+  const { stories, walls } = view.run.doc;
+  if (walls.length === 1) view.wall = walls[0]; // so that two runs have their tracks in one order
+  view.tellStory(stories?.find((s) => s.property === property) ?? stories?.[0]);
+  return view;
+}
