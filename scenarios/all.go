@@ -9,6 +9,8 @@ func All() []*Scenario {
 		splitBrainQuorum(),
 		evenCluster(),
 		evenClusterMajority(),
+		figure8(),
+		figure8OwnTerm(),
 		livelock(),
 		livelockRandomized(),
 		livelockSpread(),

@@ -34,7 +34,8 @@
 // once, several by joint consensus, learners and the leader itself included.
 //
 // Contents: messages.go what nodes say · raft.go state and Step · election.go,
-// replication.go, commit.go the handlers · prevote.go, checkquorum.go elections
+// replication.go, commit.go the handlers · commitrule.go which entries commit by counting ·
+// prevote.go, checkquorum.go elections
 // that leave a healthy leader alone · transfer.go leaders that hand over · readindex.go,
 // lease.go reads without the log · membership.go, package members the group's configuration ·
 // package log entries in memory · snapshot.go compaction · install.go snapshots
