@@ -11,7 +11,7 @@ var files embed.FS
 
 // order is in which a course takes them.
 var order = []string{
-	"split-brain", "quorum", "even-clusters", "stale-reads", "save-then-say",
+	"split-brain", "quorum", "even-clusters", "stale-reads", "save-then-say", "figure-8",
 	"livelock", "random-timeouts", "partial-partition",
 	"two-phase-commit", "backup-coordinator",
 	"fencing", "clock-drift", "redlock", "unique-ids",
