@@ -13,10 +13,10 @@ import (
 // what counts.
 
 // BenchmarkW1 is the kernel with handlers, faults and hash on, beside a bare loop
-// over the same queue; with pooled messages, and with plain values in interfaces.
+// over the same queue and the frozen one; with pooled messages, and with plain values in interfaces.
 func BenchmarkW1(b *testing.B) {
 	w, tally := newW1(Config{Seed: 1})
-	inTurns(b, worldLane("handlers", w, tally), bareLane())
+	inTurns(b, worldLane("handlers", w, tally), bareLane(), frozenLane())
 }
 
 func BenchmarkW1Any(b *testing.B) {
@@ -25,7 +25,7 @@ func BenchmarkW1Any(b *testing.B) {
 	for range 5 {
 		w.AddServer(func() Node { return &plainEcho{echo{w: tally}} })
 	}
-	inTurns(b, worldLane("any", w, tally), bareLane())
+	inTurns(b, worldLane("any", w, tally), frozenLane())
 }
 
 // plainEcho is echo with messages that are values.
@@ -55,7 +55,7 @@ func (n *plainEcho) Step(env *Env, from NodeID, m Message) {
 func BenchmarkFaults(b *testing.B) {
 	w, tally := newW1(Config{Seed: 1})
 	w.Disturb(LinkRule{Delay: Fixed(time.Millisecond), Name: "slow"})
-	inTurns(b, worldLane("faults", w, tally), bareLane())
+	inTurns(b, worldLane("faults", w, tally), frozenLane())
 }
 
 // BenchmarkHour is the reference workload whole, a virtual hour of 53 million
@@ -84,10 +84,10 @@ func BenchmarkHour(b *testing.B) {
 	b.ReportMetric(float64(took[0])/float64(took[1]), "ratio:handlers")
 }
 
-// BenchmarkContracts is experiment 4: what the contracts cost over the bare loop
-// on the same queue when nothing else is in the way.
+// BenchmarkContracts is experiment 4: what the contracts cost over the frozen loop
+// when nothing else is in the way.
 func BenchmarkContracts(b *testing.B) {
-	inTurns(b, contractLane("contracts", ringTraced), bareLane())
+	inTurns(b, contractLane("contracts", ringTraced), frozenLane())
 }
 
 func contractLane(name string, how tracing) lane {
@@ -185,7 +185,7 @@ func crowdLane(n int) lane {
 func BenchmarkProcs(b *testing.B) {
 	w, tally := procEchoes(5)
 	defer w.Close()
-	inTurns(b, worldLane("coroutines", w, tally), bareLane())
+	inTurns(b, worldLane("coroutines", w, tally), frozenLane())
 }
 
 func procEchoes(n int) (*World, *w1) {

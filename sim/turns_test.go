@@ -1,11 +1,10 @@
 package sim
 
 import (
-	"slices"
 	"testing"
 	"time"
 
-	"golang.org/x/sys/unix"
+	"distsim/sim/simtest/bench"
 )
 
 // lane is one of the loops that a benchmark compares. turn does the i-th piece of
@@ -15,58 +14,19 @@ type lane struct {
 	turn func(i int) (events int)
 }
 
-// inTurns lets lanes take turns in one process, so that whatever the machine is
-// doing beside hits them alike, and reports the median ns/event of each and its
-// ratio to the last lane, the reference. Time is what the process computed, the
-// collector included: others on the machine slow a lane down, but their turns on
-// the processor are not counted.
-func inTurns(b *testing.B, lanes ...lane) {
-	b.Helper()
-	inTurnsBy(b, cpuTime, lanes...)
-}
+// inTurns compares lanes with the last one, by CPU time.
+func inTurns(b *testing.B, lanes ...lane) { inTurnsBy(b, cpuTime, lanes...) }
 
 // inTurnsBy is inTurns by another clock.
 func inTurnsBy(b *testing.B, clock func() int64, lanes ...lane) {
-	b.Helper()
-	per := make([][]float64, len(lanes))
-	for _, l := range lanes { // steady state first
-		l.turn(0)
+	var all []bench.Lane
+	for _, l := range lanes {
+		all = append(all, bench.Lane{Name: l.name, Turn: l.turn})
 	}
-	b.ReportAllocs()
-	b.ResetTimer()
-	for i := 1; b.Loop(); i++ {
-		for j, l := range lanes {
-			start := clock()
-			events := l.turn(i)
-			per[j] = append(per[j], float64(clock()-start)/float64(events))
-		}
-	}
-	reference := median(per[len(lanes)-1])
-	for j, l := range lanes {
-		m := median(per[j])
-		b.ReportMetric(m, "ns/event:"+l.name)
-		if j < len(lanes)-1 {
-			b.ReportMetric(m/reference, "ratio:"+l.name)
-		}
-	}
+	bench.InTurnsBy(b, clock, all...)
 }
 
-// cpuTime is how many nanoseconds the process has computed.
-func cpuTime() int64 {
-	var t unix.Timespec
-	if err := unix.ClockGettime(unix.CLOCK_PROCESS_CPUTIME_ID, &t); err != nil {
-		panic(err)
-	}
-	return t.Nano()
-}
-
-// wallTime is what a clock on the wall shows.
-func wallTime() int64 { return time.Now().UnixNano() }
-
-func median(xs []float64) float64 {
-	slices.Sort(xs)
-	return xs[len(xs)/2]
-}
+var cpuTime, wallTime = bench.CPUTime, bench.WallTime
 
 const turnLength = Time(100 * time.Millisecond) // short: noise hits all lanes alike
 
@@ -87,4 +47,15 @@ func bareLane() lane {
 		w.run(Time(i+1) * turnLength)
 		return w.w1.events() - before
 	}}
+}
+
+// frozenLane is the reference: the bare loop on a queue that never changes.
+func frozenLane() lane { return lane{"frozen", bench.Frozen(time.Duration(turnLength)).Turn} }
+
+// The reference does the same work as the bare loop, whose counts are those of W1.
+func TestFrozenLaneIsW1(t *testing.T) {
+	frozen, bare := frozenLane(), bareLane()
+	for i := range 50 {
+		equal(t, "events of a turn", frozen.turn(i), bare.turn(i))
+	}
 }

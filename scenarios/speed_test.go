@@ -1,0 +1,44 @@
+package scenarios
+
+import (
+	"testing"
+	"time"
+
+	"distsim/sim/simtest/bench"
+)
+
+// BenchmarkEvent is what an event costs in a hunt, with all checks, over one of the frozen loop.
+func BenchmarkEvent(b *testing.B) {
+	for _, name := range []string{"raft", "lock", "twopc"} {
+		b.Run(name, func(b *testing.B) {
+			s, _ := Find(All(), name)
+			bench.InTurns(b, bench.Lane{Name: "hunt", Turn: func(int) int {
+				h := Hunt{Scenario: s, From: 1, To: 50, Workers: 1}
+				r, err := h.Run(b.Context())
+				if err != nil || r.Ran != 50 {
+					b.Fatalf("%+v, %v", r, err)
+				}
+				return int(r.Events)
+			}}, bench.Frozen(time.Minute))
+		})
+	}
+}
+
+// BenchmarkCases is what one case of an enumeration costs, in events of the frozen loop.
+func BenchmarkCases(b *testing.B) {
+	for _, protocol := range []string{"alone", "backup"} {
+		b.Run(protocol, func(b *testing.B) {
+			s := twopcExhaustive()
+			for i := range s.Cases.Of {
+				s.Cases.Of[i].Bounds.Limit = 1000
+			}
+			bench.InTurns(b, bench.Lane{Name: "case", Turn: func(int) int {
+				r, err := s.Explore(b.Context(), []Value{{"protocol", protocol}, {"participants", "2"}}, 1, 1, nil)
+				if err != nil {
+					b.Fatal(err)
+				}
+				return r.Families[0].Cases
+			}}, bench.Frozen(time.Minute))
+		})
+	}
+}
