@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"context"
+	"runtime/debug"
 	"strings"
 	"sync"
 
@@ -94,6 +95,7 @@ func (s *Scenario) Explore(ctx context.Context, given []Value, seed uint64, work
 		chosen = append(chosen, Family{params, f.Bounds})
 		r.Families = append(r.Families, FamilyCases{Params: f.Params})
 	}
+	defer debug.SetGCPercent(debug.SetGCPercent(400)) // short-lived worlds: trade memory for time
 	t := &tally{progress: progress}
 	var wg sync.WaitGroup
 	next := make(chan int, len(chosen))

@@ -192,7 +192,7 @@ func oneEach(n int) ops.Transaction {
 
 // inTransaction reports whether the transaction is under way: from when it is asked for
 // until the audit is.
-func inTransaction(w *sim.World) bool { return len(w.History()) == 1 }
+func inTransaction(w *sim.World) bool { return w.Invoked() == 1 }
 
 func judgeCases(v Values, w *sim.World) ([]checker.Result, error) {
 	bank := Values{{"accounts", v.text("participants")}}

@@ -1,5 +1,7 @@
 package sim
 
+import "fmt"
+
 // Outcomes declares what a decision may come to.
 type Outcomes struct {
 	Kind OutcomeKind
@@ -38,13 +40,13 @@ func (f ChooserFunc) Choose(id Identity, o Outcomes, drawn int64) int64 { return
 // choose asks the chooser and checks that it stayed within what was declared.
 func (w *World) choose(id Identity, o Outcomes, drawn int64) int64 {
 	v := w.chooser.Choose(id, o, drawn)
-	switch o.Kind {
-	case Chance:
-		assert(v == 0 || v == 1, "the chooser answered %d to a yes-or-no decision (%v)", v, id)
-	case Pick:
-		assert(v >= 0 && v < o.N, "the chooser picked %d of %d (%v)", v, o.N, id)
-	default:
-		assert(v >= 0, "the chooser gave the negative duration %d (%v)", v, id)
+	switch { // no assert: its arguments would be allocated for every decision
+	case o.Kind == Chance && v != 0 && v != 1:
+		panic(fmt.Sprintf("sim: the chooser answered %d to a yes-or-no decision (%v)", v, id))
+	case o.Kind == Pick && (v < 0 || v >= o.N):
+		panic(fmt.Sprintf("sim: the chooser picked %d of %d (%v)", v, o.N, id))
+	case v < 0:
+		panic(fmt.Sprintf("sim: the chooser gave the negative duration %d (%v)", v, id))
 	}
 	return v
 }

@@ -20,7 +20,7 @@ func mixedWorld(seed uint64) *World { return mixedAgain(New(Config{}), seed) }
 func mixedAgain(w *World, seed uint64) *World {
 	chaoticAgain(w, Config{Seed: seed, Fingerprint: true, FreezeCheck: true})
 	w.net.cfg.FIFO = seed%2 == 1
-	w.net.plain = false
+	w.net.rulesChanged(nil)
 	for i := range 4 {
 		at := ms(60 + 250*i)
 		w.At(at, func(w *World) {

@@ -32,7 +32,10 @@ const (
 // decides what the short way decides, in the same order.
 func (w *World) leaveDisturbed(m, dst *machine, s *messageStream, o *outgoing) {
 	effect := w.between(m, dst, o.typ)
-	queued, fits := effect.queue(w, m, dst, o.msg)
+	queued, fits := uint64(0), true
+	if len(effect.narrow) > 0 && !effect.cut {
+		queued, fits = effect.queue(w, m, dst, o.msg)
+	}
 	switch {
 	case effect.cut && !w.passes(m.id, o.to, o.typ, s.k):
 		w.breakStream(m, dst)
@@ -42,10 +45,10 @@ func (w *World) leaveDisturbed(m, dst *machine, s *messageStream, o *outgoing) {
 		w.transmit(m, dst, s, o, 0, Overflow, 0)
 	case w.net.cfg.FIFO:
 		l := m.links.get(dst.index)
-		l.lastDue = max(l.lastDue, addTime(w.in(w.latency(s, o, m.id, &effect, 0)), queued))
+		l.lastDue = max(l.lastDue, addTime(w.in(w.latency(s, o, m.id, effect, 0)), queued))
 		w.transmit(m, dst, s, o, 0, Delivered, l.lastDue)
 	default:
-		w.leaveDatagram(m, dst, s, o, &effect, queued)
+		w.leaveDatagram(m, dst, s, o, effect, queued)
 	}
 }
 
@@ -56,14 +59,21 @@ func (w *World) passes(from, to NodeID, typ int32, k uint64) bool {
 
 // leaveDatagram decides loss, latency and duplication.
 func (w *World) leaveDatagram(m, dst *machine, s *messageStream, o *outgoing, e *linkEffect, queued uint64) {
-	due := func(copy uint8) Time { return addTime(w.in(w.latency(s, o, m.id, e, copy)), queued) }
-	if w.decide(s, o, m.id, ForLoss, e.loss) {
+	lost := e.loss > 0 && chance(drawKeyed(s.key, s.k, 0, ForLoss), e.loss)
+	doubled := e.duplicate > 0 && chance(drawKeyed(s.key, s.k, 0, ForDuplicate), e.duplicate)
+	if w.chooser != nil {
+		lost = w.decide(s, o, m.id, ForLoss, e.loss, lost)
+	}
+	if lost {
 		w.transmit(m, dst, s, o, 0, Lost, 0)
 	} else {
-		w.transmit(m, dst, s, o, 0, Delivered, due(0))
+		w.transmit(m, dst, s, o, 0, Delivered, addTime(w.in(w.latency(s, o, m.id, e, 0)), queued))
 	}
-	if w.decide(s, o, m.id, ForDuplicate, e.duplicate) {
-		w.transmit(m, dst, s, o, 1, Duplicated, due(1))
+	if w.chooser != nil {
+		doubled = w.decide(s, o, m.id, ForDuplicate, e.duplicate, doubled)
+	}
+	if doubled {
+		w.transmit(m, dst, s, o, 1, Duplicated, addTime(w.in(w.latency(s, o, m.id, e, 1)), queued))
 	}
 }
 
@@ -86,7 +96,7 @@ func (w *World) underway(m, dst *machine, ev *event, s *messageStream, due Time)
 	}
 	effect := w.between(m, dst, ev.typ)
 	if !w.net.cfg.FIFO && ev.copy == 0 {
-		w.corrupt(m, ev, s, &effect)
+		w.corrupt(m, ev, s, effect)
 	}
 	if effect.clog != nil {
 		effect.clog.waiting = append(effect.clog.waiting, parked{*ev, due - w.now, true})
@@ -125,7 +135,7 @@ type parked struct {
 
 // frozenInFlight parks a message that would arrive over a link that is held.
 func (w *World) frozenInFlight(m *machine, ev *event) bool {
-	if !w.net.holds || ev.from == m.id {
+	if ev.from == m.id {
 		return false
 	}
 	hold := w.between(w.machine(ev.from), m, ev.typ).hold
@@ -194,13 +204,9 @@ func (r *LinkRule) transmission(now Time, from, to, bytes int) (wait uint64, fit
 	return uint64(l.freeAt - now), true
 }
 
-// decide is one yes-or-no decision about a message.
-func (w *World) decide(s *messageStream, o *outgoing, from NodeID, p Purpose, ppm uint32) bool {
-	if w.chooser == nil {
-		return ppm > 0 && chance(drawKeyed(s.key, s.k, 0, p), ppm)
-	}
+// decide lets the chooser have its say in a yes-or-no decision about a message.
+func (w *World) decide(s *messageStream, o *outgoing, from NodeID, p Purpose, ppm uint32, yes bool) bool {
 	id := w.messageIdentity(s, from, o.to, 0, p)
-	yes := ppm > 0 && chance(drawKeyed(s.key, s.k, 0, p), ppm)
 	return w.choose(id, Outcomes{Kind: Chance, PPM: ppm}, outcome(yes)) == 1
 }
 

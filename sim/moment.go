@@ -53,7 +53,7 @@ func (w *World) Lurk(at Moment, name string, fn func(w *World, node NodeID) (don
 // comes tells who lurks that m has come to a moment; named is whether a name, a
 // type's index, has to do with it.
 func (w *World) comes(m *machine, at Moment, named func(typ int32) bool) {
-	if !m.up || m.paused {
+	if !m.up || m.paused || !slices.ContainsFunc(w.lurkers, func(x *lurker) bool { return x.at == at }) {
 		return
 	}
 	for _, x := range slices.Clone(w.lurkers) {
@@ -81,15 +81,14 @@ func (w *World) named(name string, about func(typ int32) bool) bool {
 
 // comesToSyncing is for after the event: the step that issued the sync is over.
 func (w *World) comesToSyncing() {
-	for len(w.syncers) > 0 {
-		m := w.syncers[0]
-		w.syncers = w.syncers[1:]
+	for i := 0; i < len(w.syncers); i++ { // it may grow
+		m := w.syncers[i]
 		w.cause, w.cause2 = 0, 0
 		w.comes(m, Syncing, func(typ int32) bool {
 			return slices.ContainsFunc(m.held, func(h heldSend) bool { return h.typ == typ && h.need > m.disk.done })
 		})
 	}
-	w.syncers = nil
+	w.syncers = w.syncers[:0]
 }
 
 func (w *World) comesToSynced(m *machine) {

@@ -56,6 +56,12 @@ func TestRadixAgainstAHeap(t *testing.T) {
 					push(at)
 				}
 			},
+			"push a crowd": func(t *rapid.T) { // about as many as are sorted, in any order
+				at := instants(now).Draw(t, "at")
+				for _, later := range rapid.SliceOfN(rapid.Uint64Max(5000), mostSorted-4, 2*mostSorted).Draw(t, "later") {
+					push(addTime(at, later))
+				}
+			},
 			"pop": func(*rapid.T) { pop(Never) },
 			"pop some": func(t *rapid.T) {
 				until := instants(now).Draw(t, "until")
@@ -88,7 +94,7 @@ func TestRadixAgainstAHeap(t *testing.T) {
 		})
 		for pop(Never) {
 		}
-		if r.levels != 0 || r.head != 0 {
+		if r.levels != 0 || r.head != len(r.front) {
 			t.Fatalf("an empty queue has levels %b and head %d", r.levels, r.head)
 		}
 	})

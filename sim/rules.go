@@ -37,6 +37,7 @@ type LinkRule struct {
 	Name string
 
 	id          int
+	combined    bool // into the network's effect
 	key         uint64
 	from        []bool // by machine index; nil: all
 	to          []bool
@@ -99,6 +100,7 @@ func (n *network) rulesChanged(c Chooser) {
 		n.holds = n.holds || r.Hold
 		n.tampers = n.tampers || r.Clog || r.Corrupt > 0 || r.Altered > 0
 	}
+	n.freeFlight, n.stale = c == nil && !n.cfg.FIFO && !n.cuts && !n.holds && !n.tampers, true
 }
 
 // nextID is the least number no rule in force has: it keys the rule's extra
@@ -124,18 +126,44 @@ func (w *World) members(ids []NodeID, n int) []bool {
 	return in
 }
 
-// between combines the rules in force on the link from a to b for messages of a
-// type; 0 is a message of no particular type.
-func (w *World) between(a, b *machine, typ int32) linkEffect {
+// between combines the rules in force on the link from a to b for messages of a type. The
+// result is good until the next call, which mostly meets the same rules and has nothing to combine.
+func (w *World) between(a, b *machine, typ int32) *linkEffect {
 	n := &w.net
-	e := linkEffect{loss: n.cfg.Loss, duplicate: n.cfg.Duplicate}
 	for _, r := range n.rules {
-		if r.covers(a.index, b.index) && (r.Type == "" || w.Means(r.Type, w.trace.Names[typ].Name)) {
-			e.add(r)
+		if applies := r.covers(a.index, b.index) && (r.Type == "" || w.Means(r.Type, w.trace.Names[typ].Name)); applies != r.combined {
+			r.combined, n.stale = applies, true
+		}
+		if r.combined {
 			notice(r.Met)
 		}
 	}
-	return e
+	if n.stale {
+		n.combine()
+	}
+	return &n.effect
+}
+
+// combine makes the effect that of the rules which are marked for it.
+func (n *network) combine() {
+	n.effect, n.stale = linkEffect{loss: n.cfg.Loss, duplicate: n.cfg.Duplicate, narrow: n.effect.narrow[:0]}, false
+	for _, r := range n.rules {
+		if r.combined {
+			n.effect.add(r)
+		}
+	}
+}
+
+// isCut is between for cuts alone; 0 is a message of no particular type.
+// It leaves the result of between as it is.
+func (w *World) isCut(a, b *machine, typ int32) (cut bool) {
+	for _, r := range w.net.rules {
+		if r.covers(a.index, b.index) && (r.Type == "" || w.Means(r.Type, w.trace.Names[typ].Name)) {
+			cut = cut || r.Cut
+			notice(r.Met)
+		}
+	}
+	return cut
 }
 
 // notice remembers, for whoever wants to know, that a rule has met something.
@@ -171,9 +199,6 @@ func (e *linkEffect) add(r *LinkRule) {
 // queue is how long a message waits for and takes on lines of limited bandwidth,
 // and whether it found room.
 func (e *linkEffect) queue(w *World, from, to *machine, m Message) (wait uint64, fits bool) {
-	if len(e.narrow) == 0 || e.cut {
-		return 0, true
-	}
 	bytes := DefaultSize
 	if s, ok := m.(Sized); ok {
 		bytes = max(0, s.Size())
@@ -200,5 +225,5 @@ func in(set []bool, i int) bool { return set == nil || i < len(set) && set[i] }
 
 // Reachable reports whether a message from a to b would now pass every rule.
 func (w *World) Reachable(a, b NodeID) bool {
-	return a == b || !w.between(w.mustMachine(a), w.mustMachine(b), 0).cut
+	return a == b || !w.isCut(w.mustMachine(a), w.mustMachine(b), 0)
 }

@@ -140,7 +140,7 @@ type Trace struct {
 	Struck      []Struck // whom faults meant, in order; likewise
 	hashes      []uint64 // of Names
 	ring        [ringSize / pageSize]*page
-	page        *page // the one being written
+	page        *page // where the next record goes
 	keep        bool
 	between     uint64 // mask: records with none of these bits in their number are for sealed, too
 	kept        kept   // every record, when the configuration asks for it
@@ -153,20 +153,17 @@ type Name struct {
 }
 
 func (t *Trace) init(keep bool) {
-	t.keep, t.between = keep, checkpointEvery-1
+	t.keep, t.between = keep, pageSize-1
 	if keep {
 		t.between = 0
 	}
 	t.Names, t.hashes = append(t.Names, Name{}), append(t.hashes, 0)
+	t.turn()
 }
 
 // next returns the place of the next record, zeroed. Fill it in, then call seal.
 func (t *Trace) next() *Core {
-	i := t.Len % pageSize
-	if i == 0 {
-		t.turn()
-	}
-	c := &t.page[i]
+	c := &t.page[t.Len%pageSize]
 	*c = Core{}
 	t.Len++
 	return c
@@ -199,7 +196,7 @@ func (w *World) seal(c *Core) uint64 {
 		uint64(c.Inc)<<32|uint64(c.Effect)<<16|uint64(c.Kind)<<8|uint64(c.Fate)<<4|uint64(c.Copy))
 	t.Hash = h
 	if t.Len&t.between == 0 {
-		w.sealed(c)
+		return w.sealed(c)
 	}
 	return t.Len
 }
@@ -216,11 +213,7 @@ func actOf(kind Kind, fate Fate, copy uint8, effect uint16) act {
 // registers, once into the ring and once into the hash.
 func (w *World) record(m *machine, a act, peer NodeID, typ int32, k uint64, due Time, cause, cause2 uint64) uint64 {
 	t := &w.trace
-	i := t.Len % pageSize
-	if i == 0 {
-		t.turn()
-	}
-	c := &t.page[i]
+	c := &t.page[t.Len%pageSize]
 	c.Cause, c.Cause2, c.Due = cause, cause2, due
 	c.Effect, c.Kind, c.Fate, c.Copy = uint16(a>>16), Kind(a>>8), Fate(a>>4&15), uint8(a&15)
 	now, node, inc := w.now, m.id, m.inc
@@ -229,24 +222,32 @@ func (w *World) record(m *machine, a act, peer NodeID, typ int32, k uint64, due 
 	t.Hash = fold(h^(t.hashes[typ]+k*mixC), uint64(inc)<<32|uint64(a))
 	t.Len++
 	if t.Len&t.between == 0 {
-		w.sealed(c)
+		return w.sealed(c)
 	}
 	return t.Len
 }
 
-// sealed is what few records need, or all when they are kept.
-func (w *World) sealed(c *Core) {
+// sealed is what few records need, or all when they are kept. Calls come last on the hot
+// paths, here and in the queue: then no register has to be saved for them.
+func (w *World) sealed(c *Core) (seq uint64) {
 	t := &w.trace
+	if t.Len%pageSize == 0 {
+		t.turn()
+	}
 	if t.Len%checkpointEvery == 0 {
 		t.Checkpoints = append(t.Checkpoints, t.Hash)
 	}
 	if t.keep {
 		w.keep(c)
 	}
+	return t.Len
 }
 
 // mix folds extra words (disk bytes, client operations, outcomes) into the hash.
 func (t *Trace) mix(x uint64) { t.Hash = fold(t.Hash, x) }
+
+// Keeps reports whether records and their texts are kept, and not only hashed.
+func (t *Trace) Keeps() bool { return t.keep }
 
 // Records is every record so far, in order, when the configuration asked for
 // them; Seq 1 is the first. They are kept in few bytes each and written out for

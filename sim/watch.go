@@ -104,6 +104,9 @@ func (ws *watches) stepBegins(w *World, m *machine) {
 			ws.happens(nil, x, 0)
 		}
 	}
+	if len(ws.by) == 0 {
+		return
+	}
 	c := w.trace.slot(w.trace.Len - 1)
 	switch c.Kind {
 	case KindDeliver:

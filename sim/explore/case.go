@@ -77,7 +77,7 @@ func (c *Case) String() string {
 func (c *Case) Choose(id sim.Identity, _ sim.Outcomes, drawn int64) int64 {
 	switch id.Purpose {
 	case sim.ForLoss, sim.ForCrash:
-		if drawn == 0 && c.deviates(id) {
+		if spent := c.met == max(0, c.bounds.Crashes)+max(0, c.bounds.Losses); !spent && drawn == 0 && c.deviates(id) {
 			return 1
 		}
 	case sim.ForRestart:
