@@ -37,6 +37,8 @@ type Hunt struct {
 	Resume *HuntState      // where an equal hunt was, to go on from there; For includes its time
 
 	Patience time.Duration // for runs that are under way when time is up; 0: half a minute
+
+	Crew Crew // runs the seeds in place of Workers; nil: they run here
 }
 
 // HuntReport is what a hunt found, as `simctl hunt --json` prints it. Apart
@@ -62,9 +64,10 @@ type HuntReport struct {
 	Interrupted bool      `json:"interrupted,omitempty"`
 	Measures    []Spread  `json:"measures,omitempty"`
 
-	Coverage run.Coverage `json:"coverage"`         // what all runs together have exercised
-	Stuck    []uint64     `json:"stuck,omitempty"`  // seeds whose runs had not ended long after time was up
-	Causes   []Cause      `json:"causes,omitempty"` // that the failures seem to have
+	Coverage run.Coverage `json:"coverage"`          // what all runs together have exercised
+	Stuck    []uint64     `json:"stuck,omitempty"`   // seeds whose runs had not ended long after time was up
+	Causes   []Cause      `json:"causes,omitempty"`  // that the failures seem to have
+	Setback  *Setback     `json:"setback,omitempty"` // that has ended the hunt of a Crew
 
 	promise Promise
 	listed  int // how many Seen may be
@@ -96,6 +99,7 @@ type Small struct {
 // outcome is what the hunt keeps of one run.
 type outcome struct {
 	seed   uint64
+	hash   uint64
 	report *Report
 	plan   faults.Plan
 	first  *run.Result // of one of the seeds that run again
@@ -110,8 +114,7 @@ func (h *Hunt) Run(ctx context.Context) (*HuntReport, error) {
 		return nil, err
 	}
 	start := time.Now()
-	rep := &HuntReport{Scenario: h.Scenario.Name, From: h.From, To: &h.To, Failures: []Failure{}, Seen: []Failure{}, Coverage: noCoverage()}
-	rep.listed = cmp.Or(h.Declared, seenFirst)
+	rep := h.emptyReport()
 	defer debug.SetGCPercent(debug.SetGCPercent(400)) // short-lived worlds: trade memory for time
 	c := &chase{hunt: h, rep: rep, next: h.From, stopAt: h.To, due: h.From, early: map[uint64]outcome{}, running: map[uint64]bool{}, start: start}
 	c.over = c.next > c.stopAt
@@ -143,6 +146,11 @@ func (h *Hunt) Run(ctx context.Context) (*HuntReport, error) {
 	}
 	rep.WallNS = int64(c.wall())
 	return rep, nil
+}
+
+func (h *Hunt) emptyReport() *HuntReport {
+	return &HuntReport{Scenario: h.Scenario.Name, From: h.From, To: &h.To, Failures: []Failure{}, Seen: []Failure{},
+		Coverage: noCoverage(), listed: cmp.Or(h.Declared, seenFirst)}
 }
 
 // chase is a hunt at work. Workers take seeds in order, and what they find is
@@ -192,6 +200,10 @@ func (c *chase) run(ctx context.Context) {
 			<-saved
 		}()
 	}
+	if c.hunt.Crew != nil {
+		c.delegate(ctx)
+		return
+	}
 	news, over := make(chan struct{}, 1), make(chan struct{})
 	defer close(over)
 	go func() { // Found may take its time
@@ -221,7 +233,9 @@ func (c *chase) run(ctx context.Context) {
 		})
 	}
 	c.wait(ctx, &wg)
-	c.repeat(ctx)
+	if c.rep.Ran >= repeatFrom {
+		c.repeat(ctx)
+	}
 }
 
 func (c *chase) take(ctx context.Context) (seed uint64, ok bool) {
@@ -288,7 +302,7 @@ func (h *Hunt) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
 	if err != nil {
 		return outcome{}, w, err
 	}
-	o := outcome{seed: seed, report: ran.Report, build: ran.Result.Build}
+	o := outcome{seed: seed, hash: ran.Result.Hash, report: ran.Report, build: ran.Result.Build}
 	if repeated {
 		o.first = ran.Result
 	} else if ran.World != nil {
@@ -370,7 +384,7 @@ func (r *HuntReport) Exit() int {
 	switch {
 	case r.Interrupted:
 		return 130
-	case len(r.Failures) > 0 || r.Missing > 0:
+	case len(r.Failures) > 0 || r.Missing > 0 || r.Setback != nil:
 		return 1
 	case r.promise == Sometimes && r.Declared == 0 && r.Ran > 0, len(r.Coverage.Missing()) > 0:
 		return 1

@@ -26,15 +26,32 @@ func (p *pool) add(v int64) {
 	if v < 0 {
 		panic(fmt.Sprintf("scenarios: a measure is %d, and measures are not negative", v))
 	}
+	p.sum += v
+	p.most = max(p.most, v)
+	p.tally(v, 1)
+}
+
+// merge adds all values of another pool.
+func (p *pool) merge(other *pool) {
+	p.sum += other.sum
+	p.most = max(p.most, other.most)
+	if other.rounded && !p.rounded {
+		p.round()
+	}
+	for v, n := range other.count {
+		p.tally(v, n)
+	}
+}
+
+// tally counts a value n times.
+func (p *pool) tally(v, n int64) {
 	if p.count == nil {
 		p.count = map[int64]int64{}
 	}
-	p.sum += v
-	p.most = max(p.most, v)
 	if p.rounded {
 		v = roundUp(v)
 	}
-	p.count[v]++
+	p.count[v] += n
 	if !p.rounded && len(p.count) > poolExact {
 		p.round()
 	}

@@ -93,16 +93,15 @@ func (c *chase) state(over bool) HuntState {
 	return HuntState{Ran: c.rep.Ran, Over: over, Data: data}
 }
 
-// resume goes on where another hunt for the same was.
-func (c *chase) resume(from *HuntState) error {
+// readHuntData decodes the Data of a state, and completes its report.
+func readHuntData(data []byte) (*huntData, error) {
 	var k huntData
-	if err := json.Unmarshal(from.Data, &k); err != nil {
-		return fmt.Errorf("this is not how far a hunt is: %w", err)
+	if err := json.Unmarshal(data, &k); err != nil {
+		return nil, fmt.Errorf("this is not how far a hunt is: %w", err)
 	}
-	h, r := c.hunt, &k.Report
-	finds := len(r.Failures) + len(r.Seen)
-	if r.Scenario != h.Scenario.Name || r.From != h.From || r.Ran > 0 && r.Ran-1 > h.To-h.From || len(k.Replay) != finds || len(k.Pools) != len(r.Measures) {
-		return fmt.Errorf("this is how far another hunt is, in %q from seed %d on", r.Scenario, r.From)
+	r := &k.Report
+	if len(k.Replay) != len(r.Failures)+len(r.Seen) || len(k.Pools) != len(r.Measures) {
+		return nil, fmt.Errorf("this is not how far a hunt is: parts of its report are missing")
 	}
 	for i := range k.Pools {
 		r.Measures[i].pool = k.Pools[i].pool()
@@ -113,7 +112,21 @@ func (c *chase) resume(from *HuntState) error {
 	for i := range r.Seen {
 		r.Seen[i].Replay = k.Replay[len(r.Failures)+i]
 	}
-	r.To, r.promise, r.listed = c.rep.To, k.Promise, c.rep.listed
+	r.promise = k.Promise
+	return &k, nil
+}
+
+// resume goes on where another hunt for the same was.
+func (c *chase) resume(from *HuntState) error {
+	k, err := readHuntData(from.Data)
+	if err != nil {
+		return err
+	}
+	h, r := c.hunt, &k.Report
+	if r.Scenario != h.Scenario.Name || r.From != h.From || r.Ran > 0 && r.Ran-1 > h.To-h.From {
+		return fmt.Errorf("this is how far another hunt is, in %q from seed %d on", r.Scenario, r.From)
+	}
+	r.To, r.listed = c.rep.To, c.rep.listed
 	*c.rep = *r
 	c.build, c.before, c.ran = k.Build, time.Duration(r.WallNS), r.Ran
 	c.next, c.due = h.From+r.Ran, h.From+r.Ran

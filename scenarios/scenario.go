@@ -8,7 +8,8 @@
 //
 // Contents: scenario.go what a scenario is · params.go its knobs, shape.go what hunts draw of them · run.go one
 // run, phases.go its phases, liveness.go, measure.go what it takes of them · report.go its
-// verdict · unapplied.go what of its plan came to nothing · hunt.go many runs, spread.go,
+// verdict · unapplied.go what of its plan came to nothing · hunt.go many runs, batch.go, crew.go on other
+// machines, spread.go,
 // pool.go what they measured · vary.go experiments · weaken.go guarantees taken away · all.go
 // the list · one file for each scenario family.
 package scenarios

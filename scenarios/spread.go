@@ -67,6 +67,19 @@ func (s *Spread) add(m Measured) {
 	}
 }
 
+// merge enters the figures of other runs.
+func (s *Spread) merge(other *Spread) {
+	s.Runs, s.Never = s.Runs+other.Runs, s.Never+other.Never
+	if other.Quotient != nil {
+		s.addRatio(*other.Quotient)
+	}
+	if other.Samples != nil {
+		s.addSamples(nil)
+		*s.Samples += *other.Samples
+	}
+	s.pool.merge(&other.pool)
+}
+
 func (s *Spread) addRatio(q Quotient) bool {
 	if s.Quotient == nil {
 		s.Quotient = &Quotient{}

@@ -26,6 +26,10 @@ type finds struct {
 	trouble error // why a plan could not be written
 }
 
+func (a *app) newFinds(h *scenarios.Hunt, f *huntFlags) *finds {
+	return &finds{app: a, hunt: h, dir: f.out, declared: f.seen, files: map[uint64]bool{}, before: map[uint64]bool{}}
+}
+
 // found takes the next find of the hunt.
 func (f *finds) found(x scenarios.Failure, declared bool) {
 	if declared {
@@ -35,7 +39,7 @@ func (f *finds) found(x scenarios.Failure, declared bool) {
 	}
 	if err := f.save(&x); err != nil && f.trouble == nil {
 		f.trouble = err
-		fmt.Fprintf(f.app.err, "simctl: --out: %s; the hunt goes on, and tries again at its end\n", printable(err.Error()))
+		fmt.Fprintf(f.app.err, "%s: --out: %s; the hunt goes on, and tries again at its end\n", f.app.program, printable(err.Error()))
 	}
 }
 
@@ -49,7 +53,7 @@ func (f *finds) save(x *scenarios.Failure) error {
 		x.Artifact = file
 		return nil
 	}
-	if x.Report == nil { // from before the hunt was resumed
+	if x.Plan.Version == 0 { // from before the hunt was resumed, or from another machine
 		_, err := os.Stat(file)
 		if there := err == nil && f.before[x.Seed]; !there {
 			err = f.hunt.Again(x)
@@ -58,7 +62,7 @@ func (f *finds) save(x *scenarios.Failure) error {
 			return err
 		}
 	}
-	if x.Report != nil {
+	if x.Plan.Version != 0 {
 		if err := f.app.saveInto(f.dir, file, x.Plan); err != nil {
 			return err
 		}

@@ -9,7 +9,6 @@ import (
 	"path"
 	"runtime"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -40,7 +39,12 @@ type huntFlags struct {
 	json    bool
 }
 
-func (a *app) hunt() *cobra.Command {
+// hunter carries out a hunt whose flags have been checked.
+type hunter func(context.Context, *scenarios.Hunt, *huntFlags) error
+
+func (a *app) hunt() *cobra.Command { return a.huntCommand(a.huntHere) }
+
+func (a *app) huntCommand(by hunter) *cobra.Command {
 	f := &huntFlags{seeds: seedRange{from: 1, to: 1000}, workers: defaultWorkers(), shape: drawnShape}
 	cmd := &cobra.Command{
 		Use:   "hunt SCENARIO | hunt FILE | hunt --test PACKAGE.TEST",
@@ -86,7 +90,7 @@ run without its expected one, or none that shows one declared for some seeds),
 			if !cmd.Flags().Changed("shape") && (what.file != "" || f.test != "") {
 				f.shape = defaultShape
 			}
-			return a.huntFor(cmd.Context(), what, f)
+			return a.huntFor(cmd.Context(), what, f, by)
 		},
 	}
 	cmd.Flags().Var(&f.seeds, "seeds", "the seeds to try, or one seed")
@@ -97,14 +101,31 @@ run without its expected one, or none that shows one declared for some seeds),
 	cmd.Flags().IntVarP(&f.workers, "jobs", "j", f.workers, "how many worlds run at once")
 	cmd.Flags().Lookup("jobs").DefValue = "one per processor"
 	cmd.Flags().BoolVar(&f.keep, "keep-going", false, "continue after a failing seed")
+	cmd.Flags().BoolVar(&f.resume, "resume", false, "go on where the same command was when it was interrupted or killed")
+	a.budget.add(cmd)
+	f.addOutput(cmd)
+	return cmd
+}
+
+// addOutput adds the flags that say what becomes of the results.
+func (f *huntFlags) addOutput(cmd *cobra.Command) {
 	cmd.Flags().IntVar(&f.seen, "declared", 0, "also write plans of the first `N` runs with declared violations")
 	cmd.Flags().StringVar(&f.out, "out", "failures", "write plans into this `DIR`, named SCENARIO-SEED.yaml")
 	cmd.Flags().StringVar(&f.html, "html", "", "write a web page of each run found into this `DIR`, and an index.html")
-	cmd.Flags().BoolVar(&f.resume, "resume", false, "go on where the same command was when it was interrupted or killed")
 	cmd.Flags().BoolVar(&f.shrink, "shrink", false, "also write each run found as the smallest one that fails in the same way, named SCENARIO-SEED-small.yaml")
-	a.budget.add(cmd)
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")
-	return cmd
+}
+
+func (f *huntFlags) checkDirs() error {
+	if err := checkOutDir(f.out); err != nil {
+		return in("--out", err)
+	}
+	if f.html != "" {
+		if err := checkOutDir(f.html); err != nil {
+			return in("--html", err)
+		}
+	}
+	return nil
 }
 
 // defaultWorkers is one world per processor.
@@ -132,9 +153,8 @@ func (f *huntFlags) check(cmd *cobra.Command) error {
 	return nil
 }
 
-// huntFor is the command: try the seeds, write the plans of those that fail,
-// report.
-func (a *app) huntFor(ctx context.Context, what subject, f *huntFlags) error {
+// huntFor is the command.
+func (a *app) huntFor(ctx context.Context, what subject, f *huntFlags, by hunter) error {
 	s, err := a.huntedBy(what, f)
 	if err != nil {
 		return err
@@ -142,25 +162,33 @@ func (a *app) huntFor(ctx context.Context, what subject, f *huntFlags) error {
 	if _, err := s.Resolve(f.set); err != nil {
 		return fmt.Errorf("--set: %w", err)
 	}
-	if err := checkOutDir(f.out); err != nil {
-		return in("--out", err)
-	}
-	if f.html != "" {
-		if err := checkOutDir(f.html); err != nil {
-			return in("--html", err)
-		}
+	if err := f.checkDirs(); err != nil {
+		return err
 	}
 	h := &scenarios.Hunt{Scenario: s, Params: f.set, From: f.seeds.from, To: f.seeds.to, For: f.limit,
 		Workers: f.workers, Keep: f.keep, Declared: max(f.seen, listedDeclared), Drawn: f.shape == drawnShape}
-	plans := &finds{app: a, hunt: h, dir: f.out, declared: f.seen, files: map[uint64]bool{}, before: map[uint64]bool{}}
-	j, err := a.openJournal(s.Name, f, plans)
+	return by(ctx, h, f)
+}
+
+// huntHere hunts in this process, with a journal.
+func (a *app) huntHere(ctx context.Context, h *scenarios.Hunt, f *huntFlags) error {
+	plans := a.newFinds(h, f)
+	j, err := a.openJournal(h.Scenario.Name, f, plans)
 	if err != nil {
 		return err
 	}
-	h.Found, h.Save, h.Every, h.Resume = plans.found, j.save, journalEvery, j.resumed()
+	h.Save, h.Every, h.Resume = j.save, journalEvery, j.resumed()
+	return a.chase(ctx, plans, f, j.close)
+}
+
+// chase tries the seeds, writes the plans of those that fail, and reports. end is told whether something
+// is left to resume.
+func (a *app) chase(ctx context.Context, plans *finds, f *huntFlags, end func(unfinished bool)) error {
+	h := plans.hunt
+	h.Found = plans.found
 	rep, err := a.sweep(ctx, h, f)
 	if err != nil {
-		j.close(true)
+		end(true)
 		return err
 	}
 	var failed error
@@ -182,7 +210,7 @@ func (a *app) huntFor(ctx context.Context, what subject, f *huntFlags) error {
 	} else if err := a.out.json(rep); err != nil {
 		return err
 	}
-	j.close(rep.Interrupted || len(rep.Stuck) > 0 || failed != nil || a.out.flush() != nil)
+	end(rep.Interrupted || len(rep.Stuck) > 0 || failed != nil || a.out.flush() != nil)
 	return cmp.Or(failed, status(rep.Exit()))
 }
 
@@ -217,7 +245,7 @@ func (a *app) sweep(ctx context.Context, h *scenarios.Hunt, f *huntFlags) (*scen
 	}
 	all := rep.Ran > 0 && f.seeds.from+(rep.Ran-1) == f.seeds.to
 	cutShort := !all && (f.keep || len(rep.Failures) == 0)
-	rep.Interrupted = ctx.Err() != nil && cutShort
+	rep.Interrupted = rep.Interrupted || ctx.Err() != nil && cutShort
 	return rep, nil
 }
 
@@ -229,146 +257,4 @@ func fileName(scenario string) string {
 		full = path.Base(full[:at[0]]) + full[at[0]:]
 	}
 	return strings.ReplaceAll(full, "/", "-")
-}
-
-// showHunt prints what a hunt found.
-func (a *app) showHunt(rep *scenarios.HuntReport, f *huntFlags) {
-	a.out.printf("hunt %s, %s: %s\n\n", rep.Scenario, f.seeds.heading(), outcome(rep))
-	if len(rep.Failures) > 0 {
-		a.showFailures(rep, f.keep)
-	}
-	if len(rep.Measures) > 0 {
-		a.showMeasures(rep)
-	}
-	for _, line := range a.huntFacts(rep, f) {
-		a.out.printf("%-11s%s\n", line.name, line.text)
-	}
-	fmt.Fprintf(a.err, "%s in %v\n", scenarios.Plural(rep.Ran, "seed"), time.Duration(rep.WallNS).Round(time.Millisecond))
-}
-
-// showFailures lists the failing seeds, or with --keep-going the first one of each cause.
-func (a *app) showFailures(rep *scenarios.HuntReport, grouped bool) {
-	head := []any{"seed", "property", "detail"}
-	if grouped {
-		head = append([]any{"runs"}, head...)
-	}
-	t := a.sheet(head...)
-	wide := 0
-	var firsts []scenarios.Failure
-	for _, c := range rep.Causes {
-		i, _ := slices.BinarySearchFunc(rep.Failures, c.Seeds[0], func(x scenarios.Failure, seed uint64) int { return cmp.Compare(x.Seed, seed) })
-		x := rep.Failures[i]
-		row := []any{x.Seed, x.Property, oneLine(x.Detail)}
-		if grouped {
-			row = append([]any{len(c.Seeds)}, row...)
-		}
-		t.row(row...)
-		wide = max(wide, len(x.Property))
-		firsts = append(firsts, x)
-	}
-	t.wrap(len(head), wide+20)
-	a.out.printf("%s\n", t)
-	for _, x := range firsts {
-		a.out.printf("%s\n", a.replayFound(x))
-		if x.Small != nil {
-			a.out.printf("%s\n", a.replaySmall(x))
-		}
-	}
-	a.out.printf("\n")
-}
-
-// replayFound is the command that repeats a run, from its plan if one was written.
-func (a *app) replayFound(x scenarios.Failure) string {
-	if x.Artifact != "" {
-		return a.command("replay", asPath(x.Artifact))
-	}
-	if _, ok := scenarios.Find(a.scenarios, x.Replay[1]); !ok { // replay SCENARIO …
-		return ""
-	}
-	return a.command(x.Replay...)
-}
-
-// outcome says in words what the exit code says.
-func outcome(rep *scenarios.HuntReport) string {
-	switch rep.Exit() {
-	case exitOK:
-		return "as declared"
-	case exitInterrupted:
-		return "interrupted"
-	case 3:
-		if rep.Doubtful != nil {
-			return fmt.Sprintf("undecided: the checkers could not judge seed %d", *rep.Doubtful)
-		}
-		return "undecided"
-	}
-	switch {
-	case len(rep.Failures) > 0:
-		return fmt.Sprintf("not as declared: seed %d fails", rep.Failures[0].Seed)
-	case rep.Missing > 0:
-		return fmt.Sprintf("not as declared: seed %d lacks the violation that every run should show", *rep.Lacking)
-	case len(rep.Coverage.Missing()) > 0:
-		return fmt.Sprintf("not as declared: no run has had %s", rep.Coverage.Missing()[0].What)
-	default:
-		return "not as declared: no run shows the violation that some runs should show"
-	}
-}
-
-func (a *app) huntFacts(rep *scenarios.HuntReport, f *huntFlags) []fact {
-	out := []fact{
-		{"covered", fmt.Sprintf("%s (%s)", rep.Covered, scenarios.Plural(rep.Ran, "run"))},
-		{"failures", fmt.Sprintf("%d undeclared%s", len(rep.Failures), causesOf(rep, f))},
-		{"declared", fmt.Sprintf("%s with declared violations%s, %s missing an expected violation", scenarios.Plural(rep.Declared, "run"), seenSeeds(rep), scenarios.Plural(rep.Missing, "run"))},
-	}
-	if len(rep.Seen) > 0 {
-		out = append(out, fact{"replay", a.replayFound(rep.Seen[0])})
-		if rep.Seen[0].Small != nil {
-			out = append(out, fact{"", a.replaySmall(rep.Seen[0])})
-		}
-	}
-	out = append(out, []fact{
-		{"undecided", fmt.Sprint(rep.Undecided)},
-		{"events", fmt.Sprintf("%d in %v of virtual time", rep.Events, time.Duration(rep.VirtualNS))},
-	}...)
-	if len(rep.Stuck) > 0 {
-		out = append(out, fact{"stuck", fmt.Sprintf("seed %d was under way long after time was up; what comes after it was not judged", rep.Stuck[0])})
-	}
-	out = append(out, coverageFacts(&rep.Coverage)...)
-	for _, d := range append(rep.Coverage.Missing(), rep.Coverage.Open()...) {
-		out = append(out, fact{"demand", d.String()})
-	}
-	if len(f.set) > 0 {
-		out = append(out, fact{"params", strings.TrimSpace(f.set.String())})
-	}
-	return out
-}
-
-// causesOf says how many causes the failures seem to have, and where the plans of all are.
-func causesOf(rep *scenarios.HuntReport, f *huntFlags) string {
-	if len(rep.Causes) == len(rep.Failures) {
-		return ""
-	}
-	return fmt.Sprintf(" with %s; all plans are in %s", scenarios.Plural(len(rep.Causes), "cause"), asPath(f.out))
-}
-
-// mostSeeds is how many seeds a line names.
-const mostSeeds = 5
-
-// seenSeeds names the first runs with declared violations, if there are any.
-func seenSeeds(rep *scenarios.HuntReport) string {
-	named := rep.Seen[:min(mostSeeds, len(rep.Seen))]
-	if len(named) == 0 {
-		return ""
-	}
-	seeds := make([]string, len(named))
-	for i, x := range named {
-		seeds[i] = strconv.FormatUint(x.Seed, 10)
-	}
-	line := strings.Join(seeds, ", ")
-	if more := rep.Declared - uint64(len(named)); more > 0 {
-		line += fmt.Sprintf(" and %d more", more)
-	}
-	if rep.Declared == 1 {
-		return " (seed " + line + ")"
-	}
-	return " (seeds " + line + ")"
 }

@@ -17,7 +17,7 @@ type signals struct {
 	graceful atomic.Bool
 }
 
-func catchSignals(stderr io.Writer) (context.Context, *signals) {
+func catchSignals(program string, stderr io.Writer) (context.Context, *signals) {
 	ignoreClosedPipes()
 	ctx, cancel := context.WithCancel(context.Background())
 	s := &signals{}
@@ -26,11 +26,11 @@ func catchSignals(stderr io.Writer) (context.Context, *signals) {
 	go func() {
 		<-came
 		if !s.graceful.Load() {
-			fmt.Fprintln(stderr, "simctl: interrupted")
+			fmt.Fprintln(stderr, program+": interrupted")
 			os.Exit(exitInterrupted)
 		}
-		fmt.Fprintln(stderr, "simctl: interrupted; finishing the runs under way (once more to stop at once)")
 		cancel()
+		fmt.Fprintln(stderr, program+": interrupted; finishing the runs under way (once more to stop at once)")
 		<-came
 		os.Exit(exitInterrupted)
 	}()

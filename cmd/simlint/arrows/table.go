@@ -16,6 +16,8 @@ func Design() Rules {
 		Soles: []Sole{
 			{yaml, "distsim/faults/planfile", "plans are values, and YAML is one way to write them"},
 			{gitdiff, "distsim/cmd/simctl/zoo", "bugs are patched in nowhere else"},
+			{"github.com/nats-io/...", "distsim/cmd/simfleet/broker", "a fleet needs little of its engine"},
+			{"distsim/cmd/simfleet/...", "distsim/cmd/simfleet/...", "its server would double the time that simctl takes to build"},
 		},
 		Reach: []Reach{
 			{"distsim/sim", []string{"std", "distsim/sim", history},

@@ -1,0 +1,87 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"io"
+	"math"
+
+	"github.com/spf13/cobra"
+
+	"distsim/scenarios"
+)
+
+// Extend is Main for a program of another name that changes simctl's commands first, as simfleet does.
+func Extend(program string, change func(root *cobra.Command, k Kit), all ...*scenarios.Scenario) int {
+	return start(program, change, all)
+}
+
+// Kit is what the commands of such a program share with those of simctl.
+type Kit struct{ a *app }
+
+// Hunt is simctl's hunt command. prepare gives each hunt a Crew, which must keep its own journal.
+func (k Kit) Hunt(prepare func(context.Context, *scenarios.Hunt) error) *cobra.Command {
+	cmd := k.a.huntCommand(func(ctx context.Context, h *scenarios.Hunt, f *huntFlags) error {
+		switch {
+		case f.resume:
+			return errors.New("--resume: use '" + k.a.program + " resume ID'; '" + k.a.program + " status' lists the hunts")
+		case h.Scenario.Elsewhere != nil:
+			return errors.New("other machines cannot run a go test; make its system a scenario of this program, or use 'simctl hunt'")
+		}
+		if err := prepare(ctx, h); err != nil {
+			return err
+		}
+		return k.a.chase(ctx, k.a.newFinds(h, f), f, func(bool) {})
+	})
+	cmd.Flags().Lookup("resume").Hidden, cmd.Flags().Lookup("test").Hidden = true, true
+	return cmd
+}
+
+// Report makes a command run the hunt that open finds for its argument, and print it as hunt does.
+func (k Kit) Report(cmd *cobra.Command, open func(ctx context.Context, id string) (*scenarios.Hunt, error)) *cobra.Command {
+	f := &huntFlags{workers: defaultWorkers()}
+	f.addOutput(cmd)
+	cmd.Args = exactArgs("hunt's ID")
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if err := errors.Join(f.check(cmd), f.checkDirs()); err != nil {
+			return err
+		}
+		h, err := open(cmd.Context(), args[0])
+		if err != nil {
+			return err
+		}
+		f.seeds = seedRange{from: h.From, to: h.To, open: h.To == math.MaxUint64 && h.For > 0}
+		f.set, f.keep, k.a.budget = h.Params, h.Keep, budgetValue(h.Scenario.Budget)
+		return k.a.chase(cmd.Context(), k.a.newFinds(h, f), f, func(bool) {})
+	}
+	return cmd
+}
+
+// Graceful makes the first Ctrl-C end the command's context, not the process.
+func (k Kit) Graceful() { k.a.signals.graceful.Store(true) }
+
+// Interrupted is the error of a command that has ended well after Ctrl-C.
+func (Kit) Interrupted() error { return status(exitInterrupted) }
+
+// Command is a command line of this program, to be copied.
+func (k Kit) Command(words ...string) string { return k.a.command(words...) }
+
+// Note writes a line of diagnostics, without characters that would steer a terminal.
+func (k Kit) Note(text string) { io.WriteString(k.a.err, k.a.program+": "+printable(text)+"\n") }
+
+// JSON prints a result as one document.
+func (k Kit) JSON(v any) error { return k.a.out.json(v) }
+
+// Table prints a result in columns, the first row as their heads.
+func (k Kit) Table(rows [][]any) {
+	t := k.a.sheet(rows[0]...)
+	for _, row := range rows[1:] {
+		for i, cell := range row {
+			if text, ok := cell.(string); ok {
+				row[i] = printable(text)
+			}
+		}
+		t.row(row...)
+	}
+	k.a.out.printf("%s", t)
+}

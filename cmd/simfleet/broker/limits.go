@@ -1,0 +1,30 @@
+package broker
+
+import "time"
+
+// The limits of JetStream that matter here, by the names of jetstream.ConsumerConfig. Each that
+// differs from the server's default says why.
+const (
+	// DefaultLease is AckWait: an item whose worker is silent for so long is delivered again.
+	DefaultLease = 30 * time.Second
+	// Heartbeat is how often a worker renews its lease, and MinLease lets two in a row get lost.
+	Heartbeat = time.Second
+	MinLease  = 3 * Heartbeat
+
+	// maxDeliver is unlimited. At a limit the server leaves an item lying without telling those who
+	// connect later, and it also counts deliveries that were handed back or never arrived.
+	maxDeliver = -1
+
+	// MostLanes is MaxWaiting and MaxAckPending: threads that work for one build. The defaults,
+	// 512 and 1,000, would leave a larger fleet idle.
+	MostLanes = 1 << 16
+
+	// unused is when items and consumers of a build without workers are deleted.
+	unused = 7 * 24 * time.Hour
+
+	clusterReplicas = 3 // one server may fail
+)
+
+// LargestValue is how many bytes go into one message. The server refuses more than its max_payload,
+// 1 MiB by default and headers included; half of it leaves room for those and for base64.
+func (b *Broker) LargestValue() int { return int(min(b.conn.MaxPayload()/2, 128<<10)) }

@@ -1,0 +1,82 @@
+//go:build unix
+
+package fleet_test
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"distsim/sim/simtest/sweep"
+)
+
+const allSeeds = "hunt dice --seeds 1-6000 --keep-going --json"
+
+func TestTheLowestFailingSeed(t *testing.T) {
+	const hunt = "hunt dice --seeds 1-100000 --json"
+	h := newHarness(t)
+	p := h.start("simfleet %s -j 4", hunt)
+	p.equals(hunt)
+	h.start("simfleet results %s --json --out again", strings.ToUpper(p.id())).equals(hunt)
+	h.start("simfleet forget %s", p.id()).exits(0, "is forgotten")
+	h.start("simfleet status").exits(0, "no hunts")
+}
+
+func TestBadUsage(t *testing.T) {
+	h := newHarness(t)
+	h.write("file", "")
+	for line, want := range map[string]string{
+		"hunt dise":                          `did you mean "dice"`,
+		"hunt dice --resume":                 "simfleet resume ID",
+		"hunt dice --lease 1s":               "at least 3s",
+		"hunt dice --nats=":                  "want a URL",
+		"hunt dice --nats nats://a:secret@[": `want a URL such as nats://host:4222\n$`,
+		"hunt dice --creds file":             "name it with --nats",
+		"hunt dice --store file":             "--store file: .*not a directory",
+		"worker":                             "needs a server",
+		"status":                             "no hunt has run",
+		"stop":                               "needs one hunt's ID",
+	} {
+		h.start("simfleet %s", line).exits(2, "^$").says("^simfleet: .*" + want)
+	}
+}
+
+// One hunt is killed, interrupted and stopped from outside, and ends as if nothing had happened.
+func TestSweepResume(t *testing.T) {
+	sweep.Only(t)
+	h := newHarness(t)
+	g := h.gate("3000")
+	id := h.start("simfleet %s", allSeeds).id()
+	p, _ := g.next()
+	h.start("simfleet status").exits(0, id+" +dice +running")
+	h.start("simfleet hunt dice").exits(2, "").says("another simfleet is using it")
+	h.start("simfleet forget %s", id).exits(2, "").says("stop it first")
+	p.kill()
+	h.start("simfleet status %s", id).exits(0, "abandoned")
+	h.start("simfleet results %s", id).exits(130, `covered +1-\d+`)
+
+	h.start("simfleet resume %s", id)
+	p, _ = g.next()
+	h.ok(p.Process.Signal(os.Interrupt))
+	p.exits(130, "interrupted").says("go on with: .* resume " + id)
+
+	h.start("simfleet resume %s", id)
+	p, _ = g.next()
+	h.start("simfleet stop %s", id).exits(0, "is stopped")
+	p.exits(130, "interrupted")
+
+	g.Close()
+	h.start("simfleet resume %s --json", id).equals(allSeeds)
+}
+
+func TestSweepTimeLimit(t *testing.T) {
+	sweep.Only(t)
+	h := newHarness(t)
+	p := h.start("simfleet hunt figure-8-own-term --for 8s -j 1").exits(0, "seeds from 1 on: as declared")
+	h.start("simfleet resume %s", p.id()).exits(0, "seeds from 1 on: as declared")
+}
+
+func TestSweepMillionSeeds(t *testing.T) {
+	sweep.Turn(t, 4)
+	newHarness(t).start("simfleet hunt dice --seeds 1-1000000 --keep-going").exits(1, `covered +1-1000000 \(1000000 runs\)`)
+}

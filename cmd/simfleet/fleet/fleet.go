@@ -1,0 +1,65 @@
+// Package fleet is the command line of simfleet, for any scenarios:
+//
+//	func main() { os.Exit(fleet.Main(myScenarios()...)) }
+//
+// Hunts take the flags and print the reports of simctl's. Package work says how they are divided.
+//
+// Contents: fleet.go the commands · connect.go which server · hunt.go hunt, resume, results ·
+// worker.go worker · status.go status, stop, forget.
+package fleet
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"distsim/cmd/simctl/cli"
+	"distsim/cmd/simfleet/broker"
+	"distsim/scenarios"
+)
+
+// fleet is one invocation.
+type fleet struct {
+	cli.Kit
+	scenarios []*scenarios.Scenario
+
+	url, creds, store string
+	build             string
+	broker            *broker.Broker // nil until a command connects
+	alone             bool           // the server is in this process
+}
+
+// Main runs the command that os.Args asks for, and returns its exit code.
+func Main(all ...*scenarios.Scenario) int {
+	f := &fleet{scenarios: all}
+	code := cli.Extend("simfleet", f.commands, all...)
+	if f.broker != nil {
+		f.broker.Close()
+	}
+	return code
+}
+
+// commands keeps those of simctl that look into a find: they are best run by the build that found it.
+func (f *fleet) commands(root *cobra.Command, kit cli.Kit) {
+	f.Kit = kit
+	for _, c := range slices.Clone(root.Commands()) {
+		c.Example = strings.ReplaceAll(c.Example, "  simctl ", "  simfleet ")
+		if !slices.Contains([]string{"list", "replay", "shrink", "explain", "version"}, c.Name()) {
+			root.RemoveCommand(c)
+		}
+	}
+	root.AddCommand(f.hunt(), f.resume(), f.results(), f.worker(), f.status(), f.stop(), f.forget())
+	root.Long = `simfleet hunts failing seeds on many machines, over NATS JetStream. The result
+is that of 'simctl hunt', whichever workers and servers fail on the way.
+
+Exit codes:
+  0    the outcome is as declared
+  1    it is not, a seed is not deterministic, or seeds kill their workers
+  2    bad usage or input, or the server fails
+  3    undecided: a checker ran out of budget
+  130  interrupted or stopped, after reporting what was covered`
+	root.Example = `  simfleet hunt raft --for 10m                    on this machine, no set-up
+  simfleet worker --nats nats://hub               on every machine
+  simfleet hunt raft --for 1h --nats nats://hub   on all of them`
+}

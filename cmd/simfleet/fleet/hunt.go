@@ -1,0 +1,122 @@
+package fleet
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"distsim/cmd/simfleet/broker"
+	"distsim/cmd/simfleet/work"
+	"distsim/scenarios"
+)
+
+func (f *fleet) hunt() *cobra.Command {
+	var cmd *cobra.Command
+	cmd = f.Hunt(func(ctx context.Context, h *scenarios.Hunt) error {
+		lanes, lease, err := f.crewFlags(cmd)
+		if err == nil {
+			err = f.connect(ctx, toBegin)
+		}
+		if err == nil {
+			h.Crew = f.crew(work.NewHunt(h, f.build), lanes, lease)
+		}
+		return err
+	})
+	cmd.Use, cmd.Short = "hunt SCENARIO | hunt FILE", "Divide seeds among workers and look for a failing one"
+	cmd.Long = `Hunt as 'simctl hunt' does, with the same report. Without --nats the server and
+the worker are in this process. With it, workers of this very build run the
+seeds; this process only hands them out, unless -j lets it work too.
+
+The server keeps all results: after Ctrl-C or a crash, 'simfleet resume' goes on.`
+	cmd.Example = `  simfleet hunt raft --seeds 1-100000
+  simfleet hunt raft --for 8h --keep-going --nats nats://hub --creds me.creds`
+	return f.served(leased(cmd))
+}
+
+func (f *fleet) resume() *cobra.Command {
+	cmd := leased(withJobs(&cobra.Command{Use: "resume ID", Short: "Go on with a hunt that was stopped, or take over one that runs"}))
+	return f.served(f.Report(cmd, func(ctx context.Context, id string) (*scenarios.Hunt, error) {
+		lanes, lease, err := f.crewFlags(cmd)
+		if err != nil {
+			return nil, err
+		}
+		return f.reopen(ctx, id, toResume, func(h *work.Hunt) scenarios.Crew { return f.crew(h, lanes, lease) })
+	}))
+}
+
+func (f *fleet) results() *cobra.Command {
+	cmd := &cobra.Command{Use: "results ID", Short: "Report what a hunt has found so far, and fetch its plans",
+		Long: "Report what a hunt has found, and fetch its plans. An unfinished hunt is\nreported as interrupted, with exit code 130."}
+	return f.served(f.Report(cmd, func(ctx context.Context, id string) (*scenarios.Hunt, error) {
+		return f.reopen(ctx, id, toLook, func(h *work.Hunt) scenarios.Crew { return (&work.Watcher{Broker: f.broker, Hunt: h}).Read })
+	}))
+}
+
+func (f *fleet) reopen(ctx context.Context, id string, n need, crew func(*work.Hunt) scenarios.Crew) (*scenarios.Hunt, error) {
+	record, err := f.find(ctx, id, n)
+	if err != nil {
+		return nil, err
+	}
+	if record.Build != f.build {
+		return nil, fmt.Errorf("hunt %s is of build %s, and this is %s; use the program that began it", record.ID, record.Build, f.build)
+	}
+	h, err := record.Open(f.scenarios)
+	if err == nil {
+		h.Crew = crew(record)
+	}
+	return h, err
+}
+
+func leased(cmd *cobra.Command) *cobra.Command {
+	cmd.Flags().Duration("lease", broker.DefaultLease, "give a silent worker's seeds to another after this time")
+	return cmd
+}
+
+// crewFlags says how many lanes this process has, and how long a lease lasts.
+func (f *fleet) crewFlags(cmd *cobra.Command) (lanes int, lease time.Duration, err error) {
+	if lease, _ = cmd.Flags().GetDuration("lease"); lease < broker.MinLease {
+		return 0, 0, fmt.Errorf("--lease %v: want at least %v, three heartbeats", lease, broker.MinLease)
+	}
+	if f.url == "" || cmd.Flags().Changed("jobs") {
+		lanes, err = jobs(cmd)
+	}
+	return lanes, lease, err
+}
+
+// crew watches a hunt, beside a worker of so many lanes.
+func (f *fleet) crew(h *work.Hunt, lanes int, lease time.Duration) scenarios.Crew {
+	f.Note(fmt.Sprintf("hunt %s, build %s", h.ID, h.Build))
+	return func(ctx context.Context, enter func(*scenarios.Batch) (bool, error)) error {
+		if lanes > 0 {
+			defer f.workBeside(ctx, lanes)()
+		}
+		err := (&work.Watcher{Broker: f.broker, Hunt: h, Lease: lease, Note: f.Note}).Watch(ctx, enter)
+		if h.State != work.Done {
+			f.Note(fmt.Sprintf("the server has %s of this hunt; go on with: %s", scenarios.Plural(h.Ran, "seed"), f.again("resume", h.ID)))
+		}
+		if errors.Is(err, broker.ErrFull) {
+			return fmt.Errorf("%w; give it more, or delete old hunts with 'simfleet forget'", err)
+		}
+		return err
+	}
+}
+
+// workBeside starts a worker in this process. stop waits for it to hand back its items, but not for a
+// run that takes long.
+func (f *fleet) workBeside(ctx context.Context, lanes int) (stop func()) {
+	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
+	working, ended := context.WithCancel(context.Background())
+	go func() {
+		defer ended()
+		if err := f.newWorker(lanes).Work(ctx); ctx.Err() == nil {
+			f.Note("this process no longer works on the hunt: " + err.Error())
+		}
+	}()
+	return func() {
+		cancel()
+		broker.Sleep(working, 2*broker.MinLease)
+	}
+}

@@ -1,0 +1,85 @@
+package scenarios
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"distsim/sim/run"
+)
+
+// Crew has the seeds of a hunt run elsewhere, by Hunt.Batch. It enters the batches in order and without
+// gaps, until enter wants no more or the context ends. However the seeds are divided, the report is
+// that of a hunt without a crew. An error that is a *Setback goes into the report, and
+// context.Canceled marks it as interrupted.
+type Crew func(ctx context.Context, enter func(*Batch) (more bool, err error)) error
+
+// Setback is a fault of the code under test that no run can report, and that ends a hunt.
+type Setback struct {
+	Kind   string `json:"kind"` // fatal: its process dies; nondeterministic: two processes disagree
+	From   uint64 `json:"from"` // the seeds
+	To     uint64 `json:"to"`
+	Detail string `json:"detail"`
+}
+
+// Error is the detail.
+func (s *Setback) Error() string { return s.Detail }
+
+// delegate lets the crew do the hunt.
+func (c *chase) delegate(ctx context.Context) {
+	err := c.hunt.Crew(ctx, c.enterBatch)
+	if c.rep.Interrupted = errors.Is(err, context.Canceled); !c.rep.Interrupted && !errors.As(err, &c.rep.Setback) {
+		c.err = err
+	}
+	// A first seed that does not repeat is found out after later ones.
+	slices.SortStableFunc(c.rep.Failures, func(a, b Failure) int { return cmp.Compare(a.Seed, b.Seed) })
+}
+
+func (c *chase) enterBatch(b *Batch) (more bool, err error) {
+	defer c.tell()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if b.From != c.due {
+		return false, fmt.Errorf("the batch from seed %d on is entered where seed %d is due", b.From, c.due)
+	}
+	for i := 0; i < len(b.Parts) && !c.over; i++ {
+		part, err := readHuntData(b.Parts[i])
+		if err != nil {
+			return false, err
+		}
+		for k := range part.Report.Failures {
+			x := &part.Report.Failures[k]
+			if x.Plan = b.Plans[x.Seed]; x.Property == run.HangProperty {
+				c.hangs++
+			}
+		}
+		c.rep.merge(&part.Report)
+		c.due += part.Report.Ran
+		c.over = c.due-1 == c.stopAt || c.hangs == mostHangs || len(c.rep.Failures) > 0 && !c.hunt.Keep
+	}
+	if c.hunt.Progress != nil {
+		c.hunt.Progress(c.rep.Ran)
+	}
+	return !c.over, nil
+}
+
+// merge is enter for the sums of the next seeds.
+func (r *HuntReport) merge(next *HuntReport) {
+	r.Ran += next.Ran
+	r.Events += next.Events
+	r.VirtualNS += next.VirtualNS
+	r.Declared, r.FirstSeen = r.Declared+next.Declared, cmp.Or(r.FirstSeen, next.FirstSeen)
+	r.Undecided, r.Doubtful = r.Undecided+next.Undecided, cmp.Or(r.Doubtful, next.Doubtful)
+	r.Missing, r.Lacking = r.Missing+next.Missing, cmp.Or(r.Lacking, next.Lacking)
+	r.Failures = append(r.Failures, next.Failures...)
+	r.Seen = append(r.Seen, next.Seen[:min(len(next.Seen), max(0, r.listed-len(r.Seen)))]...)
+	r.promise = r.promise.or(next.promise)
+	r.Coverage.Add(&next.Coverage)
+	both := min(len(r.Measures), len(next.Measures))
+	for i := range both {
+		r.Measures[i].merge(&next.Measures[i])
+	}
+	r.Measures = slices.Concat(r.Measures, next.Measures[both:])
+}
