@@ -30,7 +30,8 @@ type Broker struct {
 	ledger  jetstream.KeyValue
 	objects jetstream.ObjectStore
 	note    func(string)
-	stop    func() // ends the embedded server; nil: there is none
+	log     *serverLog // of the embedded server; nil: there is none
+	stop    func()     // ends it
 }
 
 // Connect reaches one of some servers, which commas separate. creds is a credentials file, or "".
@@ -40,16 +41,16 @@ func Connect(ctx context.Context, urls, creds string, note func(string)) (*Broke
 	if creds != "" {
 		options = append(options, nats.UserCredentials(creds))
 	}
-	return connect(ctx, urls, note, options...)
+	return connect(ctx, urls, note, nil, options...)
 }
 
-func connect(ctx context.Context, urls string, note func(string), options ...nats.Option) (*Broker, error) {
+func connect(ctx context.Context, urls string, note func(string), log *serverLog, options ...nats.Option) (*Broker, error) {
 	conn, err := nats.Connect(urls, append(options, nats.Name("simfleet"), nats.MaxReconnects(-1), nats.PingInterval(requestTime),
 		nats.ErrorHandler(func(_ *nats.Conn, _ *nats.Subscription, err error) { note(err.Error()) }))...)
 	if err != nil {
 		return nil, refusal(err)
 	}
-	b := &Broker{conn: conn, note: note}
+	b := &Broker{conn: conn, note: note, log: log}
 	if b.js, err = jetstream.New(conn); err == nil {
 		err = b.open(ctx)
 	}

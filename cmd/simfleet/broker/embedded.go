@@ -7,6 +7,9 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
+	"sync/atomic"
+	"syscall"
 	"time"
 
 	"github.com/gofrs/flock"
@@ -65,7 +68,8 @@ func makeStore(dir string) error {
 
 // join starts a server, says in its folder where it is, and connects.
 func join(ctx context.Context, s *server.Server, dir, token string, note func(string)) (*Broker, error) {
-	s.SetLogger(serverLog(note), false, false)
+	log := &serverLog{note: note}
+	s.SetLogger(log, false, false)
 	s.Start()
 	if !s.JetStreamEnabled() || !s.ReadyForConnections(time.Minute) {
 		return nil, errors.New("the embedded server does not start")
@@ -74,7 +78,7 @@ func join(ctx context.Context, s *server.Server, dir, token string, note func(st
 	if err := os.WriteFile(filepath.Join(dir, addressFile), []byte(address), 0o600); err != nil {
 		return nil, err
 	}
-	return connect(ctx, address, note)
+	return connect(ctx, address, note, log)
 }
 
 // Visit connects to the server that another process has embedded.
@@ -83,15 +87,24 @@ func Visit(ctx context.Context, dir string, note func(string)) (*Broker, error) 
 	if err != nil {
 		return nil, err
 	}
-	return connect(ctx, string(address), note, nats.NoReconnect()) // it never comes back at that address
+	return connect(ctx, string(address), note, nil, nats.NoReconnect()) // it never comes back at that address
 }
 
 // serverLog passes on the errors of an embedded server, which reports them in no other way.
-type serverLog func(string)
+type serverLog struct {
+	note     func(string)
+	diskFull atomic.Bool
+}
 
-func (l serverLog) Errorf(format string, v ...any) { l("server: " + fmt.Sprintf(format, v...)) }
-func (l serverLog) Fatalf(format string, v ...any) { l.Errorf(format, v...) }
-func (serverLog) Warnf(string, ...any)             {}
-func (serverLog) Noticef(string, ...any)           {}
-func (serverLog) Debugf(string, ...any)            {}
-func (serverLog) Tracef(string, ...any)            {}
+func (l *serverLog) Errorf(format string, v ...any) {
+	text := fmt.Sprintf(format, v...)
+	if again := strings.Contains(text, syscall.ENOSPC.Error()) && l.diskFull.Swap(true); !again {
+		l.note("server: " + text)
+	}
+}
+
+func (l *serverLog) Fatalf(format string, v ...any) { l.Errorf(format, v...) }
+func (*serverLog) Warnf(string, ...any)             {}
+func (*serverLog) Noticef(string, ...any)           {}
+func (*serverLog) Debugf(string, ...any)            {}
+func (*serverLog) Tracef(string, ...any)            {}

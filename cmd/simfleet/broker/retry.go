@@ -26,6 +26,9 @@ var ErrFull = errors.New("the server's storage is full")
 func (b *Broker) retry(ctx context.Context, request func(context.Context) error) error {
 	start, noted := time.Now(), false
 	for {
+		if b.log != nil && b.log.diskFull.Load() {
+			return fmt.Errorf("%w; make room on the disk of --store", ErrFull)
+		}
 		attempt, cancel := context.WithTimeout(ctx, requestTime+time.Since(start)/2)
 		err := request(attempt)
 		cancel()
@@ -35,11 +38,11 @@ func (b *Broker) retry(ctx context.Context, request func(context.Context) error)
 		case ctx.Err() != nil:
 			return ctx.Err()
 		case isFull(err):
-			return fmt.Errorf("%w (%v)", ErrFull, err)
+			return fmt.Errorf("%w (%v); give it more, or delete old hunts with 'simfleet forget'", ErrFull, err)
 		case b.conn.IsClosed() || errors.Is(err, nats.ErrMaxPayload) || errors.Is(b.conn.LastError(), nats.ErrPermissionViolation):
 			return errors.Join(err, b.conn.LastError())
 		case waited > patience:
-			return fmt.Errorf("JetStream has failed for %v (%v); see the server's log, and whether its disk is full", patience, err)
+			return fmt.Errorf("JetStream has failed for %v (%v); if the server's disk is full, make room and restart it", patience, err)
 		case waited > 2*requestTime && !noted:
 			b.note(fmt.Sprintf("waiting for JetStream: %v", err))
 			noted = true
@@ -48,7 +51,8 @@ func (b *Broker) retry(ctx context.Context, request func(context.Context) error)
 	}
 }
 
-// isFull knows the limits of a server, an account and a stream, and a disk that is full before them.
+// isFull knows the limits of a server, an account and a stream. A server whose disk is full before
+// them mostly stops answering instead.
 func isFull(err error) bool {
 	const account, server, storage, storeFailed = 10002, 10023, 10047, 10077
 	api, ok := errors.AsType[*jetstream.APIError](err)

@@ -2,7 +2,6 @@ package fleet
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
@@ -96,9 +95,6 @@ func (f *fleet) crew(h *work.Hunt, lanes int, lease time.Duration) scenarios.Cre
 		err := (&work.Watcher{Broker: f.broker, Hunt: h, Lease: lease, Note: f.Note}).Watch(ctx, enter)
 		if h.State != work.Done {
 			f.Note(fmt.Sprintf("the server has %s of this hunt; go on with: %s", scenarios.Plural(h.Ran, "seed"), f.again("resume", h.ID)))
-		}
-		if errors.Is(err, broker.ErrFull) {
-			return fmt.Errorf("%w; give it more, or delete old hunts with 'simfleet forget'", err)
 		}
 		return err
 	}

@@ -2,7 +2,6 @@ package work
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
@@ -62,14 +61,7 @@ func (w *Worker) run(ctx context.Context, it *item, r result) error {
 		return w.write(ctx, it, r, nil)
 	}
 	w.hangs.Add(int64(batch.Hangs))
-	for noted := false; ; noted = true { // the result is kept until there is room for it
-		if err := w.write(ctx, it, r, batch); !errors.Is(err, broker.ErrFull) {
-			return err
-		} else if !noted {
-			w.Note(fmt.Sprintf("the result of seeds %d-%d waits: %v", it.From, it.To, err))
-		}
-		broker.Sleep(ctx, broker.MinLease)
-	}
+	return w.write(ctx, it, r, batch)
 }
 
 // write stores a result, or compares it with the one that an earlier delivery has left.

@@ -13,6 +13,7 @@
 //	hunts.ID              what is hunted, and how far it is
 //	hunt.ID.over.ROUND    why a round has ended; workers drop its items. Each resume is a new round
 //	hunt.ID.tries.FROM    how often the range was begun and not handed back
+//	hunt.ID.trouble.ROUND why a worker could not store a result
 //	hunt.ID.differs       two results of one range disagree
 //
 // Contents: hunt.go the record of a hunt · build.go who may run it · result.go what a range came to ·

@@ -134,7 +134,7 @@ func (h *Hunt) End(ctx context.Context, b *broker.Broker, as State) error {
 // Forget deletes the record, results and plans. That its rounds are over stays known, for the items
 // that are still queued.
 func (h *Hunt) Forget(ctx context.Context, b *broker.Broker) error {
-	for _, keys := range []string{"result.>", "range.>", "tries.>", "differs"} {
+	for _, keys := range []string{"result.>", "range.>", "tries.>", "trouble.>", "differs"} {
 		if err := b.Purge(ctx, h.key(keys)); err != nil {
 			return err
 		}

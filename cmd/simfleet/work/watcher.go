@@ -141,6 +141,9 @@ func (w *Watcher) review(ctx context.Context) (err error) {
 		w.Note("another simfleet has stopped or resumed the hunt")
 		return context.Canceled
 	}
+	if trouble, _ := broker.Get[string](ctx, w.Broker, w.Hunt.key("trouble", w.Hunt.Round)); trouble != nil {
+		return errors.New(*trouble)
+	}
 	if w.supply.lanes == 0 {
 		w.missWorkers(ctx)
 	}

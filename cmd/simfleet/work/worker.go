@@ -90,9 +90,18 @@ func (w *Worker) handle(ctx context.Context, lease broker.Lease) {
 	case ctx.Err() != nil:
 		_ = lease.Nak()
 	default:
-		w.Note(fmt.Sprintf("seeds %d-%d of hunt %s are handed back: %v", it.From, it.To, it.Hunt.ID, err))
-		_ = lease.NakWithDelay(broker.MinLease)
+		_ = lease.NakWithDelay(broker.DefaultLease)
+		w.complain(ctx, &it, err)
 	}
+}
+
+// complain tells the watcher, too. If only results cannot be stored, it would wait for ever.
+func (w *Worker) complain(ctx context.Context, it *item, err error) {
+	text := fmt.Sprintf("worker %s cannot store seeds %d-%d of hunt %s: %v", w.Name, it.From, it.To, it.Hunt.ID, err)
+	w.Note(text)
+	ctx, cancel := context.WithTimeout(ctx, broker.MinLease)
+	defer cancel()
+	_ = w.Broker.Put(ctx, it.Hunt.key("trouble", it.Hunt.Round), text) // if this fails, the watcher's writes fail too
 }
 
 // keep renews a lease, and stops the work when its round is over.
