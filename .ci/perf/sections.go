@@ -1,0 +1,95 @@
+package main
+
+// sections lists all that is measured. The columns of a row are:
+//
+//	limit for -check (0: not checked), goal, unit, source, metric, text
+func sections() []section {
+	return []section{
+		{"kernel", "the kernel, per event over the frozen loop", kernelRows()},
+		{"hunts", "hunts and enumeration", huntRows()},
+		{"growth", "growth of the time per event", growthRows()},
+		{"memory", "traces and memory", memoryRows()},
+		{"parallel", "two processors over one", parallelRows()},
+		{"peers", "CPU time of peers over ours", peerRows()},
+		{"release", "speed over commit " + released, releaseRows()},
+	}
+}
+
+func kernelRows() []row {
+	return []row{
+		{3.2, atMost(1.7), times, inSim("W1"), "ratio:handlers", "W1 with handlers, loss and hash"},
+		{4.2, atMost(2.2), times, inSim("Faults"), "ratio:faults", "W1 with a rule on every link"},
+		{0, atMost(2), times, inSim("W1Any"), "ratio:any", "W1 with plain values as messages"},
+		{0, atMost(3.5), times, inSim("Procs"), "ratio:coroutines", "W1 with coroutines as nodes"},
+		{0, atMost(0.75), times, inSim("W1"), "ratio:bare", "a bare loop on the kernel's queue"},
+		{0, goal{}, nanos, inSim("W1"), "ns/event:frozen", "the frozen loop itself"},
+	}
+}
+
+func huntRows() []row {
+	return []row{
+		{50, atMost(12), times, inScenarios("Event/raft"), "ratio:hunt", "an event of hunt raft, over the frozen loop"},
+		{60, atMost(12), times, inScenarios("Event/lock"), "ratio:hunt", "an event of hunt lock"},
+		{70, atMost(18), times, inScenarios("Event/twopc"), "ratio:hunt", "an event of hunt twopc"},
+		{15000, goal{}, count, inScenarios("Cases/alone"), "ratio:case", "a case of twopc-exhaustive (alone, 2 participants), in frozen events"},
+		{0, atLeast(10_000), count, inScenarios("Cases/alone"), "per-second:case", "such cases per CPU-second"},
+		{25000, goal{}, count, inScenarios("Cases/backup"), "ratio:case", "a case of twopc-exhaustive (backup, 2 participants), in frozen events"},
+		{0, atLeast(10_000), count, inScenarios("Cases/backup"), "per-second:case", "such cases per CPU-second"},
+	}
+}
+
+func growthRows() []row {
+	return []row{
+		{0, atMost(1.5), times, inSim("Nodes/100"), "ratio:100", "5 → 100 nodes"},
+		{6.5, atMost(3), times, inSim("Nodes/1000"), "ratio:1000", "5 → 1,000 nodes"},
+		{0, atMost(6), times, inSim("Nodes/10000"), "ratio:10000", "5 → 10,000 nodes"},
+		{0, atMost(1.3), times, inSim("QueueGrowth"), "ratio:1k", "queue, 64 → 1,000 pending events"},
+		{0, atMost(8), times, inSim("QueueGrowth"), "ratio:1M", "queue, 64 → 1,000,000 pending events"},
+		{2.5, atMost(1.3), times, benchmark{"nodes/kv", "W2Growth", "1x", 1}, "ratio:100k", "W2, 10,000 → 100,000 operations"},
+	}
+}
+
+func memoryRows() []row {
+	memory := benchmark{"sim", "Memory", "1x", 1}
+	return []row{
+		{0, atMost(1.4), times, inSim("FullTrace"), "ratio:full", "W1 with every record kept, over W1"},
+		{0, atMost(16), size, inSim("FullTrace"), "bytes/event", "an event of that trace"},
+		{0, atMost(64 << 10), size, memory, "bytes/world-of-5", "a world of five nodes after a hundred events"},
+		{0, atMost(8 << 10), size, memory, "bytes/node-of-10000", "one of 10,000 nodes with 64 peers each"},
+	}
+}
+
+func parallelRows() []row {
+	return []row{
+		{0, atLeast(1.8), times, benchmark{"sim", "Parallel", "1s", 2}, "ratio:one-by-one", "two worlds at once, with equal hashes"},
+		{0, atLeast(1.8), times, benchmark{"scenarios", "Hunt", "1x", 2}, "ratio:j2", "hunt raft -j 2"},
+		{0, goal{}, times, benchmark{"sim", "Processors", "1s", 2}, "ratio:one-by-one", "two bare loops: what this machine allows now"},
+	}
+}
+
+func peerRows() []row {
+	return []row{
+		{0, atLeast(10), times, peer("turmoil"), "over:handlers", "W1 on turmoil"},
+		{0, atLeast(10), times, peer("turmoil"), "over:faults", "the same, over ours with a rule on every link"},
+		{0, atLeast(10), times, peer("madsim"), "over:handlers", "W1 on madsim"},
+		{0, atLeast(10), times, peer("madsim"), "over:faults", "the same, over ours with a rule on every link"},
+		{0, atLeast(10), times, inSim("Rivals"), "ratio:synctest", "W1 in testing/synctest"},
+		{0, atLeast(1), times, benchmark{"adapters/etcdraft", "W2", "3x", 1}, "ratio:etcd", "W2 with etcd/raft and its adapter"},
+	}
+}
+
+func releaseRows() []row {
+	hunt := func(scenario string) source {
+		return besideRelease{args: "hunt " + scenario + " -j 1 --seeds 1-100", extra: "--shape default", turns: 2}
+	}
+	cases := besideRelease{args: "run twopc-exhaustive --set protocol=alone --set participants=2", turns: 1}
+	return []row{
+		{0, atLeast(2), times, hunt("raft"), "speedup", "hunt raft"},
+		{0, atLeast(2), times, hunt("lock"), "speedup", "hunt lock"},
+		{0, atLeast(2), times, hunt("twopc"), "speedup", "hunt twopc"},
+		{0, atLeast(10), times, cases, "speedup", "twopc-exhaustive (alone, 2 participants)"},
+	}
+}
+
+func inSim(name string) benchmark       { return benchmark{"sim", name, "1s", 1} }
+func inScenarios(name string) benchmark { return benchmark{"scenarios", name, "3x", 1} }
