@@ -39,16 +39,20 @@ const mostSeeds = 10_000
 // experiment is a changed run, or many.
 type experiment struct {
 	*whatif.Branch
-	seeds int // each draws its own faults; 0: the one run of the branch
+	about string // the promise
+	seeds int    // each draws its own faults; 0: the one run of the branch
 }
 
 // changed is the first run with changes, which commas separate.
 func (s *Session) changed(changes string) (e experiment, err error) {
-	e.Branch = s.first
+	e.Branch, e.about = s.first, s.about
 	for change := range strings.SplitSeq(changes, ",") {
-		if over, many := strings.CutPrefix(strings.TrimSpace(change), "over "); many {
-			e.seeds, err = readSeeds(over)
-		} else {
+		switch word, rest, _ := strings.Cut(strings.TrimSpace(change), " "); word {
+		case "over":
+			e.seeds, err = readSeeds(rest)
+		case "about":
+			e.about = rest
+		default:
 			e.Branch, err = e.With(change)
 		}
 		if err != nil {
@@ -96,7 +100,7 @@ func (s *Session) try(changes string) (o Outcome, err error) {
 	switch {
 	case err != nil:
 	case e.seeds == 0:
-		o, err = s.tryOnce(e.Branch)
+		o, err = e.tryOnce()
 	default:
 		o, err = s.trySeeds(e)
 	}
@@ -106,14 +110,14 @@ func (s *Session) try(changes string) (o Outcome, err error) {
 	return o, err
 }
 
-func (s *Session) tryOnce(b *whatif.Branch) (Outcome, error) {
-	run, err := b.Run()
+func (e experiment) tryOnce() (Outcome, error) {
+	run, err := e.Run()
 	if err != nil {
 		return Outcome{}, err
 	}
-	o := Outcome{Of: 1, Run: new(b.Path)}
-	if breaks(run, s.about) {
-		o.Broken, o.Headline = 1, storyOf(run, s.about).Headline
+	o := Outcome{Of: 1, Run: new(e.Path)}
+	if breaks(run, e.about) {
+		o.Broken, o.Headline = 1, storyOf(run, e.about).Headline
 	}
 	return o, nil
 }
@@ -129,7 +133,7 @@ func (s *Session) trySeeds(e experiment) (o Outcome, err error) {
 		if err != nil {
 			return o, err
 		}
-		if breaks(run, s.about) {
+		if breaks(run, e.about) {
 			o.Broken++
 		}
 	}
