@@ -19,6 +19,7 @@ type kept struct {
 	messages [][]Message
 	texts    []keptText
 	changes  []keptChange
+	digests  map[uint64]uint64 // of the bytes of each write, by record
 
 	reader keptReader
 }
@@ -208,6 +209,14 @@ func (k *kept) change(seq, mask uint64, fields []Field) {
 
 func (k *kept) text(seq uint64, text string) {
 	k.texts = append(k.texts, keptText{seq, text})
+}
+
+// digest notes the hash of the bytes that record seq wrote.
+func (k *kept) digest(seq, sum uint64) {
+	if k.digests == nil {
+		k.digests = map[uint64]uint64{}
+	}
+	k.digests[seq] = sum
 }
 
 // remark adds words to a text.

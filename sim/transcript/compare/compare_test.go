@@ -66,6 +66,26 @@ func run(seed uint64, s server, fault func(*sim.World)) *portable.Run {
 	return portable.Of(portable.Header{Scenario: "toy", Seed: seed, Build: "b", End: w.Now()}, w.Trace(), w.History(), nil)
 }
 
+func TestWritesThatDifferOnlyInTheirBytes(t *testing.T) {
+	writing := func(data string) *portable.Run {
+		return run(1, server{bug: func(env *sim.Env, _ *server) { _ = env.File("state").Append([]byte(data)) }}, nil)
+	}
+	a, b := writing("vote n1"), writing("vote n2")
+	s := compare.Runs(a, b).Step
+	if s == nil || s.A.Then == s.B.Then || !strings.HasPrefix(s.A.Then, "writes state: 7 B with hash ") {
+		t.Fatalf("want the step that writes:\n%s", told(t, compare.Runs(a, b), 0))
+	}
+	if r := compare.Runs(a, writing("vote n1")); !r.Equal || r.Step != nil {
+		t.Errorf("equal writes differ: %+v", r)
+	}
+	for i := range b.Records {
+		b.Records[i].Digest = ""
+	}
+	if s := compare.Runs(a, b).Step; s != nil {
+		t.Errorf("a run without digests differs in %+v", s)
+	}
+}
+
 func TestEqualRuns(t *testing.T) {
 	r := compare.Runs(run(1, server{}, nil), run(1, server{}, nil))
 	if !r.Equal || r.Record != nil || r.Step != nil || told(t, r, 80) != "" {

@@ -7,7 +7,7 @@
 // longer. The first step that came out differently is where a machine went through something else, or
 // made something else of the same: steps are compared machine by machine and in order, by what
 // happened, what it changed in the machine's view, and what the machine then wrote, synced and sent,
-// but not by their instants.
+// but not by their instants. If no step differs in these, the bytes of writes are compared too.
 //
 // Runs of different builds, and of different systems with one protocol, compare as well: a field that
 // only one of them shows is no difference, and neither is the view at the first start.

@@ -75,7 +75,7 @@ func (c *comparison) outcome(x, y *step) (keys []string) {
 	}{
 		{"kind", x.Kind == y.Kind}, {"name", x.Name == y.Name}, {"peer", x.Peer == y.Peer}, {"text", x.Text == y.Text},
 		{"view", x.Kind == sim.KindBoot.String() && x.Inc == 1 || slices.Equal(c.both(x.View), c.both(y.View))},
-		{"effects", slices.EqualFunc(x.effects, y.effects, sameEffect)},
+		{"effects", slices.EqualFunc(x.effects, y.effects, c.sameEffect)},
 	} {
 		if !f.same {
 			keys = append(keys, f.key)
@@ -95,7 +95,10 @@ func (c *comparison) both(v portable.Values) (out portable.Values) {
 }
 
 // sameEffect compares what a step did. Whether a message left before a crash is not up to the step.
-func sameEffect(x, y *portable.Record) bool {
+func (c *comparison) sameEffect(x, y *portable.Record) bool {
+	if c.bytes && x.Digest != "" && y.Digest != "" && x.Digest != y.Digest {
+		return false
+	}
 	sent := func(r *portable.Record) bool { return r.Peer != "" }
 	return (x.Kind == y.Kind || sent(x) && sent(y)) && x.Name == y.Name && x.Peer == y.Peer && x.Text == y.Text
 }

@@ -12,6 +12,10 @@ import (
 func Runs(a, b *portable.Run) *Report {
 	c := &comparison{a: newSide(a), b: newSide(b)}
 	r := &Report{Asked: asked(&a.Header, &b.Header), SameBuild: a.Header.Build == b.Header.Build, Record: c.record(), Step: c.step(), Later: c.later()}
+	if r.Step == nil { // only now: another file format would otherwise hide the step that matters
+		c.bytes = true
+		r.Step = c.step()
+	}
 	if r.Record != nil {
 		r.Asked = changes(r.Asked, "fault", fault(r.Record.A, a), "")
 		r.Asked = changes(r.Asked, "fault", "", fault(r.Record.B, b))
@@ -21,7 +25,10 @@ func Runs(a, b *portable.Run) *Report {
 }
 
 // comparison is two runs side by side.
-type comparison struct{ a, b *side }
+type comparison struct {
+	a, b  *side
+	bytes bool // writes with different contents count as different
+}
 
 // side is one run.
 type side struct {

@@ -49,11 +49,19 @@ func (c *comparison) tell(x, y *step, keys []string) (a, b *Event) {
 		return a, b
 	}
 	i := 0
-	for i < min(len(x.effects), len(y.effects)) && sameEffect(x.effects[i], y.effects[i]) {
+	for i < min(len(x.effects), len(y.effects)) && c.sameEffect(x.effects[i], y.effects[i]) {
 		i++
 	}
 	a.Then, b.Then = x.does(i), y.does(i)
+	if c.bytes && i < min(len(x.effects), len(y.effects)) {
+		a.Then, b.Then = a.Then+contents(x.effects[i]), b.Then+contents(y.effects[i])
+	}
 	return a, b
+}
+
+// contents tells a write from another one to the same file.
+func contents(write *portable.Record) string {
+	return fmt.Sprintf(": %d B with hash %.8s", write.K, write.Digest)
 }
 
 func (s *step) event(view portable.Values) *Event {

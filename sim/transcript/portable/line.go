@@ -50,7 +50,8 @@ type Record struct {
 	Due    sim.Time `json:"due,omitempty"`
 	Skew   sim.Time `json:"skew,omitempty"` // the node's monotonic clock minus true time
 	Text   string   `json:"text,omitempty"`
-	View   Values   `json:"view,omitempty"` // fields of the node's view that changed, with their new values
+	Digest string   `json:"digest,omitempty"` // of a write: a hash of its bytes, 16 hex digits; "": not known
+	View   Values   `json:"view,omitempty"`   // fields of the node's view that changed, with their new values
 }
 
 // Operation is one operation of a client, in words.

@@ -26,6 +26,9 @@ func RecordOf(t *sim.Trace, r *sim.Record) Record {
 	if r.Node != 0 {
 		out.Skew = sim.Time(r.Local) - r.At
 	}
+	if sum, ok := t.Written(r.Seq); ok {
+		out.Digest = fmt.Sprintf("%016x", sum)
+	}
 	for _, f := range r.Fields {
 		out.View = out.View.set(clean(f.Name), clean(f.Value()))
 	}
