@@ -69,7 +69,7 @@ func (e *explainer) explain() *Explanation {
 	e.collect(told)
 	e.without()
 	out := &Explanation{Property: e.finding.Property, Headline: told.Headline, Promise: story.Promise(e.finding.Property), Detail: e.finding.Detail,
-		Size: Size{len(e.result.Servers), len(e.result.Clients), len(e.plan.Faults) + len(e.plan.Overrides), e.operations(), e.seen.Records}, Plan: e.plan}
+		Size: Size{len(e.result.Servers), len(e.result.Clients), len(e.plan.Faults) + len(e.plan.Overrides), e.operations(), e.records()}, Plan: e.plan}
 	out.Steps = e.steps()
 	out.Seeds = e.otherSeeds()
 	out.NoReturn = e.foresee(out.Steps)
@@ -94,6 +94,16 @@ func (e *explainer) start() explain.Start {
 		return explain.OfHistory(e.finding.Ops)
 	}
 	return explain.OfViolation(e.finding.Violation)
+}
+
+// records counts those up to the failure as shrinking does: of a stall, until it is plain to see.
+func (e *explainer) records() uint64 {
+	if e.finding.Verdict == checker.Stalled {
+		if seen, fails := e.fails(e.plan.Clone()); fails {
+			return seen.Records
+		}
+	}
+	return e.seen.Records
 }
 
 // operations counts those that clients had begun.
