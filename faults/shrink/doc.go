@@ -17,5 +17,6 @@
 //
 // Contents: shrink.go the order of things · list.go removing from a list ·
 // milder.go shorter and weaker faults · search.go what a search lowers · passes.go how, times.go and
-// in time · worlds.go other seeds and smaller worlds · ahead.go several plans at once.
+// in time · worlds.go other seeds and smaller worlds · leaps.go large random reductions ·
+// ahead.go several plans at once.
 package shrink

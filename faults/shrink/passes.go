@@ -6,9 +6,14 @@ import (
 	"distsim/faults"
 )
 
-// reduce removes what it can until nothing changes.
+// reduce lists the operations, which may make the failure larger at first, and descends from there.
 func (s *searcher) reduce() {
 	s.list()
+	s.descend()
+}
+
+// descend removes what it can until nothing changes.
+func (s *searcher) descend() {
 	for before := s.best.weight() + 1; s.best.weight() < before && !s.over(); {
 		before = s.best.weight()
 		s.calm()
@@ -18,6 +23,7 @@ func (s *searcher) reduce() {
 		s.milder()
 		s.sooner()
 	}
+	s.unfinished = s.over()
 }
 
 // list puts the operations into the plan, where single ones can be removed. Clients with a list take

@@ -116,8 +116,8 @@ func (f *Found) weight() int {
 }
 
 // Search looks for the smallest failure like the one of a plan whose faults are listed. It removes what
-// can go; where much stays, other seeds and smaller worlds are tried too. The result is a function of
-// plan, system and budget, unless it is stopped.
+// can go; where much stays, other seeds, smaller worlds and large random reductions are tried too. The
+// result is a function of plan, system and budget, unless it is stopped.
 func Search(p faults.Plan, system System, o SearchOptions) (Found, error) {
 	if p.Faults == nil {
 		return Found{}, ErrDrawn
@@ -133,31 +133,57 @@ func Search(p faults.Plan, system System, o SearchOptions) (Found, error) {
 	_, s.limited = s.ask(p, Ask{Records: s.limit()})
 	_, s.quick = s.ask(p, Ask{Quick: true})
 	first := s.best
-	s.reduce()
+	s.lightest = first.weight()
+	if !s.within(opening, s.reduce) {
+		s.within(s.share(60), s.leap)
+		s.within(s.share(30), s.descend)
+	}
 	if !s.best.Small() {
 		s.elsewhere(first)
+	}
+	if s.unfinished {
+		s.descend()
 	}
 	s.tidy()
 	s.best.Before, s.best.Runs, s.best.Least = first.Size(), s.runs, !s.over()
 	return s.best, nil
 }
 
+// opening is after how many records single removals give way to leaps.
+const opening = 1_000_000
+
 // searcher is a search under way.
 type searcher struct {
 	System
-	o       SearchOptions
-	best    Found
-	limited bool // a failure shows in a run that ends soon after it
-	quick   bool // and at first sight
-	seeds   int  // how many are tried for a plan
-	tried   map[string]bool
-	ahead   map[string]Answer // first impressions of what may be asked next
-	runs    int
-	spent   uint64 // records
-	until   uint64 // so many may be
+	o          SearchOptions
+	best       Found
+	limited    bool // a failure shows in a run that ends soon after it
+	quick      bool // and at first sight
+	unfinished bool // single removals have not all been tried on the best
+	seeds      int  // how many are tried for a plan
+	tried      map[string]bool
+	ahead      map[string]Answer // first impressions of what may be asked next
+	lightest   int               // the weight last reported as better
+	runs       int
+	spent      uint64 // records
+	until      uint64 // so many may be
 }
 
 func (s *searcher) over() bool { return s.spent >= s.until || s.o.Stop != nil && s.o.Stop() }
+
+// share is a percentage of the remaining budget, in records.
+func (s *searcher) share(percent uint64) uint64 {
+	return (s.until - min(s.spent, s.until)) / 100 * percent
+}
+
+// within runs a pass on at most so many records of the budget, and reports whether they were enough.
+func (s *searcher) within(records uint64, pass func()) bool {
+	end := s.until
+	defer func() { s.until = end }()
+	s.until = min(end, s.spent+records)
+	pass()
+	return !s.over()
+}
 
 // limit is how many records a run may have that is to be smaller than the best.
 func (s *searcher) limit() uint64 { return s.best.Seen.Records + s.best.Seen.Records/8 + 50 }
@@ -208,7 +234,10 @@ func (s *searcher) first(candidates []faults.Plan, slack int) bool {
 	return false
 }
 
-func (s *searcher) tryOne(p faults.Plan, slack int) bool {
+func (s *searcher) tryOne(p faults.Plan, slack int) bool { return s.tryUpTo(p, slack, s.most()) }
+
+// tryUpTo tries a candidate under its own seed, for at most limit records; 0: any number.
+func (s *searcher) tryUpTo(p faults.Plan, slack int, limit uint64) bool {
 	if s.over() {
 		return false
 	}
@@ -217,7 +246,7 @@ func (s *searcher) tryOne(p faults.Plan, slack int) bool {
 		return false
 	}
 	s.tried[name] = true
-	seen, fails := s.glance(p, s.most())
+	seen, fails := s.glance(p, limit)
 	f := Found{Plan: p, Seen: seen}
 	if !fails {
 		return false
@@ -237,8 +266,8 @@ func (s *searcher) tryOne(p faults.Plan, slack int) bool {
 }
 
 func (s *searcher) keep(f Found) {
-	better := f.weight() < s.best.weight()
-	s.best = f
+	better := f.weight() < s.lightest
+	s.best, s.lightest = f, min(s.lightest, f.weight())
 	if better && s.o.Better != nil {
 		s.o.Better(f.Plan.Clone(), f.Seen, s.runs)
 	}

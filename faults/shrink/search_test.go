@@ -96,6 +96,19 @@ func searchAtOnce(y *toy, width int) string {
 	return fmt.Sprintf("%+v %v", found, err)
 }
 
+// Under its own seed this failure needs every fault, and no seed near that one fails at all.
+func TestSearchLeapsFromABrittleFailure(t *testing.T) {
+	brittle := func(p faults.Plan, _ Ask) (Seen, bool) {
+		records := uint64(100 * len(p.Faults))
+		fails := p.Seed == 1 && len(p.Faults) == 30 || p.Seed > 1000 && p.Seed%10 == 0 && len(p.Faults) > 0
+		return Seen{At: sim.Time(time.Second), Records: records, Took: 10 * records}, fails
+	}
+	found, err := Search(crowded(), System{Run: brittle}, SearchOptions{})
+	if err != nil || len(found.Plan.Faults) != 1 || !found.Least {
+		t.Errorf("got %v, %v, least: %v; want one fault", found.Size(), err, found.Least)
+	}
+}
+
 func TestSearchEndsEarly(t *testing.T) {
 	for name, o := range map[string]SearchOptions{"budget": {Budget: 5000}, "stop": {Stop: func() bool { return true }}} {
 		y := &toy{}

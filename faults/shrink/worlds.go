@@ -7,7 +7,7 @@ import (
 )
 
 // elsewhere leaves a local minimum: by other seeds for each plan, by small worlds whose faults are drawn
-// anew, and by another search from the first failure on.
+// anew, by another search from the first failure on, and by leaps.
 func (s *searcher) elsewhere(first Found) {
 	best, end := s.best, s.until
 	if f := best.Size(); f.Faults+f.Operations <= bare { // what is left is time that must pass
@@ -31,8 +31,13 @@ func (s *searcher) elsewhere(first Found) {
 	for _, f := range s.hunt(end) {
 		try(40, f, 1)
 	}
-	try(50, first, 8)
-	s.best = best
+	try(30, first, 8)
+	s.best, s.seeds = best, 1
+	if !best.Small() && !s.over() {
+		_, s.quick = s.ask(best.Plan, Ask{Quick: true})
+		s.within(s.share(75), s.leap)
+		s.descend()
+	}
 }
 
 // bare is how many faults and operations leave little to look for.

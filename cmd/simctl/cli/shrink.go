@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"runtime/debug"
 
 	"github.com/spf13/cobra"
 
@@ -126,6 +127,7 @@ func insteadOf(found string) string {
 // shrinkRun searches until it is done or interrupted, and shows how far it is.
 func (a *app) shrinkRun(s *scenarios.Scenario, failing *run.Result, property string) (*scenarios.Shrunk, error) {
 	a.signals.graceful.Store(true)
+	defer debug.SetGCPercent(debug.SetGCPercent(400)) // short-lived worlds: trade memory for time
 	bar := a.searchBar("shrink " + s.Name)
 	defer bar.stop()
 	return s.Shrink(failing, property, reduce.Options{Width: defaultWorkers(), Better: bar.better, Stop: func() bool {
