@@ -8,61 +8,142 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
+	"time"
 
 	"distsim/cmd/simctl/zoo"
+	"distsim/sim/run/causes"
+	"distsim/sim/run/certify"
 	"distsim/sim/simtest/sweep"
+	"distsim/sim/transcript/compare"
 )
 
-// unclear are the bugs whose first find no comparison with the healthy build explains, and why.
-var unclear = map[string]string{
-	"30-put-then-check":      "both builds take the same steps; what differs is in no view",
-	"38-no-expected-version": "the small plan lists what the clients ask, and the bug is in that",
-	"71-vote-never-written":  "both builds take the same steps; what differs is on the disks",
+// The base seeds are those of a zoo.Visit: 1, 1000001, and so on.
+const (
+	bases      = 5
+	baseStride = 1_000_000
+)
+
+// shortfall lists the finds of a bug, numbered from 1 by base seed, that may miss a goal.
+type shortfall struct {
+	large   []int // more than 6 faults, 8 operations or 499 records
+	unnamed []int // the comparison with a healthy build names no step
+	moved   []int // after the fix, simctl fixed cannot tell
+	there   []int // the small plan fails on the healthy build, too
 }
 
-// explanation is what simctl explain --json says, as far as it is looked at.
-type explanation struct {
-	Property string `json:"property"`
-	Size     struct {
-		Faults, Operations, Records int
-	} `json:"size"`
-	Steps []struct {
-		AtNS int64  `json:"at_ns"`
-		Node string `json:"node"`
-	} `json:"steps"`
+// shortfalls are the known ones, by bug; docs/explaining.md gives their sizes and reasons.
+var shortfalls = map[string]shortfall{
+	"8-no-prevote-checkquorum":      {large: []int{1, 2, 3, 4, 5}},
+	"10-truncate-always":            {moved: []int{1}},
+	"11-commit-beyond-matched":      {large: []int{1, 4}},
+	"12-ack-last-index":             {large: []int{1, 3}, moved: []int{1}},
+	"16-confchange-no-term-barrier": {large: []int{2, 5}, moved: []int{2}},
+	"17-concurrent-confchange":      {large: []int{1, 3, 5}, moved: []int{1}},
+	"18-snapshot-drops-suffix":      {large: []int{1, 2, 4}, moved: []int{1, 4}},
+	"20-snapshot-aliases-state":     {large: []int{2, 3}, moved: []int{2, 3}},
+	"23-lease-drift":                {large: []int{1, 2, 3, 5}, moved: []int{5}},
+	"30-put-then-check":             {unnamed: []int{1, 2, 3, 4, 5}},
+	"32-grant-after-expiry":         {large: []int{3, 4}},
+	"38-no-expected-version":        {unnamed: []int{1, 2, 3, 4, 5}, there: []int{1, 2, 3, 4, 5}},
+	"41-lww-skew":                   {large: []int{1}},
+	"42-tombstone-gc":               {large: []int{5}},
+}
+
+// find is a failure of a zoo bug: what simctl explain --json says, and what was measured around it.
+type find struct {
+	causes.Explanation
 	Against struct {
-		Verdict string `json:"verdict"`
-		Step    *struct {
-			A, B *struct {
-				AtNS int64  `json:"at_ns"`
-				Node string `json:"node"`
-			}
-		} `json:"first_step"`
+		Verdict string           `json:"verdict"`
+		Step    *compare.Parting `json:"first_step"`
 	} `json:"against"`
+
+	cpu   time.Duration   // of simctl explain
+	after certify.Verdict // on the healthy build
 }
 
-// told says where the step appears that comes out differently without the bug: in the explanation, or only
-// in the comparison with a healthy build.
-func (x *explanation) told() string {
-	s := x.Against.Step
-	if s == nil {
-		return "–"
+func (f *find) small() bool {
+	return f.Size.Faults <= 6 && f.Size.Operations <= 8 && f.Size.Records < 500
+}
+
+// lines counts those of the text with --against, which has two for the comparison in place of the nearest
+// passing run, and ends in one about the small run.
+func (f *find) lines() int {
+	x, more := f.Explanation, 2
+	if f.Against.Step != nil {
+		x.Nearest, more = nil, 3
+	}
+	var text strings.Builder
+	_ = x.WriteText(&text, 0) // a Builder does not fail
+	return strings.Count(text.String(), "\n") + more
+}
+
+// unnamed marks a find whose wrong step does not come to light.
+const unnamed = "–"
+
+// named says where the step appears that comes out differently without the bug: E in the explanation, A
+// only with --against.
+func (f *find) named() string {
+	s := f.Against.Step
+	if s == nil || f.Against.Verdict != "holds" {
+		return unnamed
 	}
 	wrong := s.A
 	if wrong == nil {
 		wrong = s.B
 	}
-	for _, step := range x.Steps {
-		if wrong != nil && step.AtNS == wrong.AtNS && step.Node == wrong.Node {
-			return "told"
-		}
+	if slices.ContainsFunc(f.Steps, func(x causes.Step) bool { return x.AtNS == int64(wrong.At) && x.Node == wrong.Node }) {
+		return "E"
 	}
-	return "compared"
+	return "A"
 }
 
-// simctl runs one and decodes what it prints. An exit code is no error.
-func simctl(t *testing.T, out any, path string, args ...string) {
+// check holds the n-th find of a bug to the goals. Processor time depends on the machine, and is only reported.
+func (f *find) check(t *testing.T, n int, known shortfall) {
+	t.Logf("find %d: %s, %+v, %d lines, %.1f CPU-seconds, wrong step %s, %s", n, f.Property, f.Size, f.lines(), f.cpu.Seconds(), f.named(), f.after)
+	for _, goal := range []struct {
+		missed  bool
+		allowed []int
+		problem string
+	}{
+		{f.lines() > 20, nil, "the explanation has more than 20 lines"},
+		{!f.small(), known.large, "the run is not small"},
+		{f.named() == unnamed, known.unnamed, "no wrong step is named"},
+		{f.after == certify.Moved, known.moved, "the fix is not certified"},
+		{f.after == certify.There, known.there, "the healthy build fails, too"},
+	} {
+		if goal.missed && !slices.Contains(goal.allowed, n) {
+			t.Errorf("find %d: %s", n, goal.problem)
+		}
+	}
+}
+
+// row is a bug's line in the table of docs/explaining.md.
+func row(bug string, finds []*find) string {
+	var sizes, cpu, named []string
+	fixed := 0
+	for _, f := range finds {
+		sizes = append(sizes, bold(fmt.Sprintf("%d/%d/%d", f.Size.Faults, f.Size.Operations, f.Size.Records), !f.small()))
+		cpu = append(cpu, bold(fmt.Sprintf("%.0f", f.cpu.Seconds()), f.cpu > 10*time.Second))
+		named = append(named, f.named())
+		if f.after == certify.Fixed {
+			fixed++
+		}
+	}
+	return fmt.Sprintf("| %s | %s | %s | %s | %s |", bug, strings.Join(sizes, ", "), strings.Join(cpu, ", "), strings.Join(named, " "),
+		bold(fmt.Sprint(fixed), fixed < len(finds)))
+}
+
+func bold(text string, short bool) string {
+	if short {
+		return "**" + text + "**"
+	}
+	return text
+}
+
+// simctl runs one, decodes what it prints, and returns its processor time. An exit code is no error.
+func simctl(t *testing.T, out any, path string, args ...string) time.Duration {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), path, args...)
 	cmd.Dir = t.TempDir()
@@ -73,11 +154,12 @@ func simctl(t *testing.T, out any, path string, args ...string) {
 	if err := json.Unmarshal(text, out); err != nil {
 		t.Fatalf("%v: %v", args, err)
 	}
+	return cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 }
 
-// The first find of each bug is explained: the step that is wrong comes to light by the comparison with a
-// healthy build, and after the fix nobody says that the bug is still there. With -v it prints the table of
-// docs/explaining.md.
+// The first find of each bug from five base seeds is made small and explained in 20 lines, the comparison
+// with a healthy build names the wrong step, and that build is certified as fixed. A sample is one bug from
+// the first base seed. With -v it prints the table of docs/explaining.md.
 func TestSweepZooExplained(t *testing.T) {
 	sweep.Only(t)
 	all := patches(t)
@@ -86,28 +168,39 @@ func TestSweepZooExplained(t *testing.T) {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	from, to := sweep.Few(t, 1, len(all), 1)
+	each := bases
+	if os.Getenv("DISTSIM_SAMPLE") != "" {
+		each = 1
+	}
 	for _, p := range all[from-1 : to] {
-		t.Run(p.Name, func(t *testing.T) { explainBug(t, p, healthy) })
+		t.Run(p.Name, func(t *testing.T) {
+			buggy := filepath.Join(t.TempDir(), "buggy")
+			if err := p.Build(t.Context(), root(t), "./cmd/simctl", buggy); err != nil {
+				t.Fatal(err)
+			}
+			finds := make([]*find, each)
+			for i := range finds {
+				finds[i] = explainFrom(t, p, 1+i*baseStride, buggy, healthy)
+				finds[i].check(t, i+1, shortfalls[p.Name])
+			}
+			fmt.Fprintln(os.Stderr, row(p.Name, finds))
+		})
 	}
 }
 
-func explainBug(t *testing.T, p *zoo.Patch, healthy string) {
+// explainFrom hunts a bug from a base seed, explains the first failure, and tries its small plan without the bug.
+func explainFrom(t *testing.T, p *zoo.Patch, base int, buggy, healthy string) *find {
 	dir := t.TempDir()
-	buggy, small := filepath.Join(dir, "buggy"), filepath.Join(dir, "small.yaml")
-	if err := p.Build(t.Context(), root(t), "./cmd/simctl", buggy); err != nil {
-		t.Fatal(err)
-	}
-	simctl(t, new(any), buggy, slices.Concat([]string{"hunt"}, p.Hunt(), []string{"--seeds", "1-20000", "--out", dir, "--json"})...)
+	seeds := fmt.Sprintf("%d-%d", base, base+19_999)
+	simctl(t, new(any), buggy, slices.Concat([]string{"hunt"}, p.Hunt(), []string{"--seeds", seeds, "--out", dir, "--json"})...)
 	found, err := filepath.Glob(filepath.Join(dir, "*.yaml"))
 	if err != nil || len(found) == 0 {
-		t.Fatalf("found %v, %v", found, err)
+		t.Fatalf("seeds %s: found %v, %v", seeds, found, err)
 	}
-	var x explanation
-	simctl(t, &x, buggy, "explain", found[0], "--against", healthy, "--json", "-o", small)
-	var after struct{ Verdict string }
+	f, small := &find{}, filepath.Join(dir, "small.yaml")
+	f.cpu = simctl(t, f, buggy, "explain", found[0], "--against", healthy, "--json", "-o", small)
+	var after struct{ Verdict certify.Verdict }
 	simctl(t, &after, healthy, "fixed", small, "--json")
-	fmt.Fprintf(os.Stderr, "| %s | %s | %d/%d/%d | %s | %s |\n", p.Name, x.Property, x.Size.Faults, x.Size.Operations, x.Size.Records, x.told(), after.Verdict)
-	if clear := x.Against.Verdict == "holds" && x.Against.Step != nil && after.Verdict != "still there"; clear == (unclear[p.Name] != "") {
-		t.Errorf("the healthy build: %+v; the certificate: %s; expected to be unclear: %q", x.Against, after.Verdict, unclear[p.Name])
-	}
+	f.after = after.Verdict
+	return f
 }
