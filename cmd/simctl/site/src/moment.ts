@@ -111,7 +111,7 @@ export class Moment {
       view.message = message;
       view.tell("marks");
     };
-    return h("li", { onpointerenter: bold(send), onfocusin: bold(send), onpointerleave: bold(0), onfocusout: bold(0), title: run.said(send) },
+    return h("li", { class: run.time(send) === this.focus.at && "picked", onpointerenter: bold(send), onfocusin: bold(send), onpointerleave: bold(0), onfocusout: bold(0), title: run.said(send) },
       h("span", {}, h("b", {}, name), h("span", { class: "soft" }, `${when}, ` + (fate ? "✗ " + fate : "takes " + lasting((run.messages.to[j] as number) - run.time(send))))),
       ...(fate === "" ? [act("drop", "lose"), act("delay", "delay")] : ["lost", "cut", "corrupted"].includes(fate) ? [act("deliver", "deliver")] : []));
   }
