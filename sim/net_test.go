@@ -248,13 +248,13 @@ func TestEndlessLatency(t *testing.T) {
 	}))
 	w.AddServer(sink(w, &l))
 	last := Time(0)
-	w.cfg.Invariants = []Invariant{Assert("time", func(w *World, _ NodeID) error {
+	w.AddInvariant(Assert("time", func(w *World, _ NodeID) error {
 		if w.Now() < last {
 			return fmt.Errorf("went back from %v to %v", last, w.Now())
 		}
 		last = w.Now()
 		return nil
-	})}
+	}))
 	w.RunUntil(ms(1000))
 	holds(t, w)
 	equal(t, "got", l.String(), "")

@@ -25,7 +25,7 @@ type ID struct {
 }
 
 // String prints the name as plans and transcripts spell it: c2#7.
-func (id ID) String() string { return fmt.Sprintf("c%d#%d", id.Client, id.N) }
+func (id ID) String() string { return "c" + strconv.Itoa(id.Client) + "#" + strconv.Itoa(id.N) }
 
 // ParseID reads what String prints.
 func ParseID(s string) (ID, error) {

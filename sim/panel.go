@@ -1,0 +1,109 @@
+package sim
+
+import "slices"
+
+// Panel is several invariants, its rules, that share one look at each event. An event then
+// costs one call however many rules there are. It is for one world:
+//
+//	p = sim.NewPanel(look, "one-leader", "log-matching") // look calls p.Report
+//	w.AddInvariant(p.Invariants()...)
+type Panel struct {
+	look  func(w *World, node NodeID)
+	rules []Invariant
+	found []*Violation // by rule, the first of each
+	news  bool         // the world has yet to hear of one of them
+
+	// For rules that are checked one by one: the latest look, and a count of all.
+	event uint64
+	node  NodeID
+	looks uint64
+}
+
+// NewPanel makes a rule for each name, numbered from 0; one whose name is empty is left out. look
+// is called as Invariant.Check is, and reports what it finds to the panel.
+func NewPanel(look func(w *World, node NodeID), names ...string) *Panel {
+	p := &Panel{look: look, rules: make([]Invariant, 0, len(names)), found: make([]*Violation, len(names))}
+	for i, name := range names {
+		if name != "" {
+			p.rules = append(p.rules, &panelRule{panel: p, number: i, name: name})
+		}
+	}
+	return p
+}
+
+// Invariants are the rules. They may be filtered, reordered or wrapped, at the cost of a call for
+// each.
+func (p *Panel) Invariants() []Invariant { return slices.Clone(p.rules) }
+
+// Report enters a violation of a rule, unless v is nil. The first of each rule counts.
+func (p *Panel) Report(rule int, v *Violation) {
+	if v != nil && !p.Violated(rule) {
+		p.found[rule], p.news = v, true
+	}
+}
+
+// Violated reports whether a rule has been violated, and so need not be judged again.
+func (p *Panel) Violated(rule int) bool { return p.found[rule] != nil }
+
+// panelRule is one rule as an Invariant.
+type panelRule struct {
+	panel  *Panel
+	number int
+	name   string
+	seen   uint64 // the look that it has answered from last
+}
+
+func (r *panelRule) Name() string { return r.name }
+
+// Check has the panel look, unless it has just done so for another rule.
+func (r *panelRule) Check(w *World, node NodeID) *Violation {
+	p := r.panel
+	if r.seen == p.looks || p.event != w.events || p.node != node {
+		p.event, p.node = w.events, node
+		p.looks++
+		p.look(w, node)
+	}
+	r.seen = p.looks
+	return p.found[r.number]
+}
+
+// wholePanel stands for all rules of a panel, and enters their violations itself.
+type wholePanel struct{ *Panel }
+
+func (wholePanel) Name() string { return "" }
+
+func (p wholePanel) Check(w *World, node NodeID) *Violation {
+	if p.look(w, node); !p.news {
+		return nil
+	}
+	p.news = false
+	for _, inv := range p.rules {
+		if v := p.found[inv.(*panelRule).number]; v != nil {
+			v.Property = inv.Name()
+			w.violate(*v)
+		}
+	}
+	return nil
+}
+
+// inspectorsAmong are the invariants to call after an event: a panel in place of its rules
+// where they stand together, and no observers of messages.
+func inspectorsAmong(all []Invariant) []Invariant {
+	var out []Invariant
+	for len(all) > 0 {
+		inv, n := all[0], 1
+		if r, ok := inv.(*panelRule); ok && r.panel.heads(all) {
+			inv, n = wholePanel{r.panel}, len(r.panel.rules)
+		}
+		if _, sends := inv.(sendObserver); !sends {
+			out = append(out, inv)
+		}
+		all = all[n:]
+	}
+	return out
+}
+
+// heads reports whether a list begins with all rules of the panel.
+func (p *Panel) heads(list []Invariant) bool {
+	return len(list) >= len(p.rules) && slices.Equal(list[:len(p.rules)], p.rules)
+}
