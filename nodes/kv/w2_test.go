@@ -1,7 +1,9 @@
 package kv_test
 
 import (
+	"runtime"
 	"runtime/debug"
+	"slices"
 	"syscall"
 	"testing"
 	"time"
@@ -47,20 +49,20 @@ func w2(seed uint64, n int, servers kv.Config, invariants []sim.Invariant) *sim.
 	for i := range 3 {
 		w.AddClient(kv.Client{
 			Ops: (n + i) / 3, Keys: 5, Mix: kv.Mix{Get: 1, Put: 1},
-			Timeout: 300 * time.Millisecond, Deadline: w2Limit,
+			Timeout: 300 * time.Millisecond, Deadline: w2Limit(n),
 		}.Node)
 	}
-	for t := 10 * time.Second; t < w2Limit; t += 10 * time.Second {
+	for t := 10 * time.Second; t < w2Limit(n); t += 10 * time.Second {
 		w.At(sim.Time(t), isolateTwo)
 	}
-	for t := 15 * time.Second; t < w2Limit; t += 20 * time.Second {
+	for t := 15 * time.Second; t < w2Limit(n); t += 20 * time.Second {
 		w.At(sim.Time(t), crashOne)
 	}
 	return w
 }
 
-// w2Limit is far more time than 10,000 replies take.
-const w2Limit = 10 * time.Minute
+// w2Limit is far more time than n replies take.
+func w2Limit(n int) time.Duration { return time.Duration(n) * 60 * time.Millisecond }
 
 // pick draws i of n for the script above: a pure function of seed and time.
 func pick(w *sim.World, k uint64, n int) int {
@@ -90,10 +92,15 @@ func crashOne(w *sim.World) {
 
 // runW2 ends at the last reply.
 func runW2(t testing.TB, servers kv.Config, invariants []sim.Invariant) *sim.World {
+	return runW2Of(t, 10_000, servers, invariants)
+}
+
+// runW2Of is runW2 with n operations.
+func runW2Of(t testing.TB, n int, servers kv.Config, invariants []sim.Invariant) *sim.World {
 	const seed = 1
-	w := w2(seed, 10_000, servers, invariants)
+	w := w2(seed, n, servers, invariants)
 	defer w.Close()
-	if !w.RunClients(sim.Time(w2Limit)) || !w.ClientsDone() {
+	if !w.RunClients(sim.Time(w2Limit(n))) || !w.ClientsDone() {
 		t.Fatalf("seed %d: not done after %v: %v", seed, w.Now(), w.Violations())
 	}
 	for _, v := range w.Violations() {
@@ -153,6 +160,36 @@ func BenchmarkW2Check(b *testing.B) {
 		wantLinearizable(b, w)
 		return w
 	})
+}
+
+// BenchmarkW2Growth is ten runs of 10,000 operations and one of 100,000, in turns: the ratio is
+// the median of how many times more CPU an event of the long run takes. W2 takes no snapshots,
+// so each restart reads and applies the whole log again; W2SnapshotsGrowth is without that work.
+func BenchmarkW2Growth(b *testing.B) { benchmarkGrowth(b, w2Servers()) }
+
+func BenchmarkW2SnapshotsGrowth(b *testing.B) {
+	servers := w2Servers()
+	servers.Raft.SnapshotEvery = 1000
+	benchmarkGrowth(b, servers)
+}
+
+func benchmarkGrowth(b *testing.B, servers kv.Config) {
+	defer debug.SetGCPercent(debug.SetGCPercent(400)) // as a hunt does
+	perEvent := func(runs, n int) float64 {
+		runtime.GC()
+		before, events := cpu(), uint64(0)
+		for range runs {
+			events += runW2Of(b, n, servers, nil).Events()
+		}
+		return float64(cpu()-before) / float64(events)
+	}
+	var ratios []float64
+	for b.Loop() {
+		short := perEvent(10, 10_000)
+		ratios = append(ratios, perEvent(1, 100_000)/short)
+	}
+	slices.Sort(ratios)
+	b.ReportMetric(ratios[len(ratios)/2], "ratio:100k")
 }
 
 func wantLinearizable(b *testing.B, w *sim.World) {

@@ -19,7 +19,7 @@ func payload(term Term, entries ...Entry) []byte {
 }
 
 func TestReplay(t *testing.T) {
-	var im image
+	im := newImage()
 	for _, b := range [][]byte{payload(1, run(1, 1, 1)...), payload(2, run(3, 2)...), payload(3, run(2, 3, 3)...)} {
 		if err := im.replay(b); err != nil {
 			t.Fatal(err)
@@ -27,13 +27,13 @@ func TestReplay(t *testing.T) {
 		clear(b) // a payload is the disk's: what is kept must be a copy
 	}
 	var terms []Term
-	for _, e := range im.entries {
+	for _, e := range im.log.Unsaved() {
 		terms = append(terms, e.Term)
 	}
 	if want := []Term{1, 3, 3}; !slices.Equal(terms, want) {
 		t.Errorf("entries of terms %v, want %v: an entry replaces those from its index on", terms, want)
 	}
-	if im.term != 3 || im.vote != sim.Server(1) || string(im.entries[1].Command) != "\x03\x00" {
+	if im.term != 3 || im.vote != sim.Server(1) || string(im.log.At(2).Command) != "\x03\x00" {
 		t.Errorf("got %+v", im)
 	}
 }
@@ -45,7 +45,7 @@ func TestReplayRefusesWhatItCannotHaveWritten(t *testing.T) {
 		if size == len(payload(7)) {
 			continue // where a record ends
 		}
-		if err := new(image).replay(whole[:size]); err == nil {
+		if err := newImage().replay(whole[:size]); err == nil {
 			t.Errorf("cut to %d of %d bytes, the records are read", size, len(whole))
 		}
 	}
@@ -53,7 +53,7 @@ func TestReplayRefusesWhatItCannotHaveWritten(t *testing.T) {
 		"holds no records":        {3, 1, 1},
 		"entry 3 follows entry 1": payload(1, append(run(1, 1), run(3, 1)...)...),
 	} {
-		if err := new(image).replay(b); err == nil || !strings.Contains(err.Error(), what) {
+		if err := newImage().replay(b); err == nil || !strings.Contains(err.Error(), what) {
 			t.Errorf("got %v, want %q", err, what)
 		}
 	}

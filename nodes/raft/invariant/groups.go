@@ -13,23 +13,19 @@ type Stepper interface {
 // events that are not its own.
 func Groups(name string, groups []Group) []sim.Invariant {
 	c := &crowd{}
+	panel := newPanel(name+".", c.look)
 	for _, g := range groups {
-		c.groups = append(c.groups, newKnowledge(g))
+		k := newKnowledge(g)
+		k.panel, k.label = panel, g.Part+": "
+		c.groups = append(c.groups, k)
 	}
-	var all []sim.Invariant
-	for i, j := range judges {
-		all = append(all, &crowdCheck{crowd: c, name: name + "." + j.name, bit: 1 << i, judge: j.judge})
-	}
-	return append(all, &witness{name + "." + savedBeforeSaid, c.groups})
+	return append(panel.Invariants(), &witness{name + "." + savedBeforeSaid, c.groups})
 }
 
-// crowd is what is known of all groups, and which of them the event at hand has changed.
+// crowd is what is known of all groups.
 type crowd struct {
-	groups  []*knowledge
-	hosts   []host // by ordinal − 1
-	node    sim.NodeID
-	asked   uint32 // the invariants that have judged the event
-	changed []*knowledge
+	groups []*knowledge
+	hosts  sim.PerNode[host]
 }
 
 // host is a server, with its nodes.
@@ -47,41 +43,12 @@ type present struct {
 	steps uint64
 }
 
-type crowdCheck struct {
-	*crowd
-	name  string
-	bit   uint32
-	judge func(*knowledge, *member) *sim.Violation
-}
-
-// Name is the invariant's name behind that of the groups.
-func (c *crowdCheck) Name() string { return c.name }
-
-// Check judges the event that touched a node.
-func (c *crowdCheck) Check(w *sim.World, node sim.NodeID) *sim.Violation {
-	if !node.IsServer() {
-		return nil
-	}
-	if c.node != node || c.asked == 0 || c.asked&c.bit != 0 {
-		c.node, c.asked, c.changed = node, 0, c.changed[:0]
-		c.look(w, node)
-	}
-	c.asked |= c.bit
-	for _, k := range c.changed {
-		if v := c.judge(k, k.current); v != nil {
-			v.Detail = k.group.Part + ": " + v.Detail
-			return v
-		}
-	}
-	return nil
-}
-
-// look finds the groups that the event has changed.
+// look judges the groups that the event has changed.
 func (c *crowd) look(w *sim.World, id sim.NodeID) {
-	for len(c.hosts) < id.Ordinal() {
-		c.hosts = append(c.hosts, host{})
+	if !id.IsServer() {
+		return
 	}
-	h := &c.hosts[id.Ordinal()-1]
+	h := c.hosts.Of(id)
 	if h.incarnation != w.Incarnation(id) || h.up != w.Up(id) {
 		c.meet(w, id, h)
 		return
@@ -89,7 +56,7 @@ func (c *crowd) look(w *sim.World, id sim.NodeID) {
 	for i := range h.members {
 		if m := &h.members[i]; m.steps != *m.now {
 			m.steps = *m.now
-			c.update(w, id, m.group, m.node)
+			m.group.inspect(w, id, m.node)
 		}
 	}
 }
@@ -97,21 +64,11 @@ func (c *crowd) look(w *sim.World, id sim.NodeID) {
 // meet looks at all groups, as a server has begun or ended an incarnation.
 func (c *crowd) meet(w *sim.World, id sim.NodeID, h *host) {
 	*h = host{w.Incarnation(id), w.Up(id), h.members[:0]}
-	server, _ := w.Node(id).(Host)
 	for _, k := range c.groups {
-		var node Node
-		if server != nil {
-			node = server.Group(k.group.Part)
-		}
-		c.update(w, id, k, node)
+		node := k.find(w, id)
+		k.inspect(w, id, node)
 		if s, here := node.(Stepper); here {
 			h.members = append(h.members, present{k, node, s.Steps(), *s.Steps()})
 		}
-	}
-}
-
-func (c *crowd) update(w *sim.World, id sim.NodeID, k *knowledge, node Node) {
-	if k.look(w, id, node); k.current != nil {
-		c.changed = append(c.changed, k)
 	}
 }

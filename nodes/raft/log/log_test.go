@@ -22,7 +22,7 @@ func run(from Index, terms ...Term) []Entry {
 }
 
 func (l *Log) terms() (out []Term) {
-	for _, e := range l.entries[1:] {
+	for _, e := range l.From(l.First(), int(l.Last())) {
 		out = append(out, e.Term)
 	}
 	return out

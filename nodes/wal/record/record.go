@@ -39,6 +39,7 @@ func AppendBool(b []byte, x bool) []byte {
 // gives zeros: ask End or Good when all is read, not after each value.
 type Decoder struct {
 	b   []byte
+	at  int // what comes before has been read
 	bad bool
 }
 
@@ -46,32 +47,31 @@ type Decoder struct {
 func Decode(b []byte) Decoder { return Decoder{b: b} }
 
 // More reports whether there is something left to read.
-func (d *Decoder) More() bool { return len(d.b) > 0 }
+func (d *Decoder) More() bool { return d.left() > 0 }
 
 // Good reports whether everything asked for was there.
 func (d *Decoder) Good() bool { return !d.bad }
 
 // End reports whether everything asked for was there, and nothing else.
-func (d *Decoder) End() bool { return !d.bad && len(d.b) == 0 }
+func (d *Decoder) End() bool { return !d.bad && d.left() == 0 }
 
 // Uint reads a number.
 func (d *Decoder) Uint() uint64 {
-	if len(d.b) > 0 && d.b[0] < 0x80 { // most are short
-		x := d.b[0]
-		d.b = d.b[1:]
-		return uint64(x)
+	if d.at < len(d.b) && d.b[d.at] < 0x80 { // most are short
+		d.at++
+		return uint64(d.b[d.at-1])
 	}
 	return d.long()
 }
 
 // long is Uint for a number of several bytes.
 func (d *Decoder) long() uint64 {
-	x, n := binary.Uvarint(d.b)
+	x, n := binary.Uvarint(d.b[d.at:])
 	if n <= 0 {
 		d.fail()
 		return 0
 	}
-	d.b = d.b[n:]
+	d.at += n
 	return x
 }
 
@@ -88,7 +88,7 @@ func (d *Decoder) Int() int {
 // Count reads how many things are to come, each at least a byte long.
 func (d *Decoder) Count() int {
 	n := d.Uint()
-	if n > uint64(len(d.b)) {
+	if n > uint64(d.left()) {
 		d.fail()
 		return 0
 	}
@@ -112,13 +112,15 @@ func (d *Decoder) Bool() bool {
 
 // Take reads n bytes without a length before them.
 func (d *Decoder) Take(n uint64) []byte {
-	if n > uint64(len(d.b)) {
+	if n > uint64(d.left()) {
 		d.fail()
 		return nil
 	}
-	out := d.b[:n:n]
-	d.b = d.b[n:]
-	return out
+	from := d.at
+	d.at += int(n)
+	return d.b[from:d.at:d.at]
 }
 
-func (d *Decoder) fail() { d.b, d.bad = nil, true }
+func (d *Decoder) left() int { return len(d.b) - d.at }
+
+func (d *Decoder) fail() { *d = Decoder{bad: true} }
