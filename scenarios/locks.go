@@ -207,14 +207,15 @@ func measureLocks(b *Build) {
 
 // granted is an operation that was granted a lock.
 type granted struct {
-	op    history.Op
+	op    *history.Op
 	lock  string
 	token uint64
 }
 
 func grantsOf(h []history.Op) []granted {
 	var all []granted
-	for _, op := range h {
+	for i := range h {
+		op := &h[i]
 		if r, ok := op.Output.(ops.LockResult); ok && r.Answer == ops.Granted && op.Outcome == history.OK {
 			all = append(all, granted{op, op.Input.(ops.Lock).Name, r.Token})
 		}

@@ -102,7 +102,7 @@ func (s *Server) change(o owed) {
 }
 
 func (s *Server) propose(r *Request) (ok bool) {
-	_, ok = s.raft.Propose(appendCommand(nil, r))
+	_, ok = s.raft.Propose(appendCommand(make([]byte, 0, 32), r))
 	return ok
 }
 

@@ -7,35 +7,34 @@ import "distsim/sim"
 // earlier one. What nobody was told of may have been forgotten in a crash.
 type staleWrite struct {
 	name      string
-	resources map[sim.NodeID]*resource
-	told      map[toldOf]told
+	resources sim.PerNode[resource]
 }
 
 // resource is the mirror of one.
 type resource struct {
 	incarnation uint32
 	seen        uint64
-	highest     map[string]Acceptance // of each lock, the write with the largest token
+	fences      map[string]*fence // by lock
 }
 
-// toldOf is a lock at a resource.
-type toldOf struct {
-	at   sim.NodeID
-	lock string
+// fence is the writes with the largest tokens, of one lock at one resource.
+type fence struct {
+	incarnation    uint32
+	accepted, told Acceptance // in that incarnation
+	toldBefore     Acceptance // in earlier ones
 }
 
-// told is what a resource has told of a lock: the write with the largest token.
-type told struct {
-	incarnation uint32
-	now, before Acceptance // told in that incarnation, and before it
-}
-
-// in is what has been told when an incarnation looks back.
-func (t told) in(incarnation uint32) told {
-	if t.incarnation == incarnation {
-		return t
+// fence is that of a lock, in the present incarnation.
+func (r *resource) fence(lock string) *fence {
+	f := r.fences[lock]
+	if f == nil {
+		f = &fence{}
+		r.fences[lock] = f
 	}
-	return told{incarnation: incarnation, before: larger(t.now, t.before)}
+	if f.incarnation != r.incarnation {
+		*f = fence{incarnation: r.incarnation, toldBefore: larger(f.told, f.toldBefore)}
+	}
+	return f
 }
 
 func larger(a, b Acceptance) Acceptance {
@@ -59,33 +58,32 @@ func (s *staleWrite) Check(w *sim.World, id sim.NodeID) *sim.Violation {
 	for n := node.Accepted(); r.seen < n; {
 		r.seen++
 		a := node.Acceptance(r.seen)
-		if v := s.stale(id, r, a); v != nil && found == nil {
+		f := r.fence(a.Lock)
+		if v := f.stale(id, a); v != nil && found == nil {
 			found = v
 		}
-		r.highest[a.Lock] = larger(a, r.highest[a.Lock])
+		f.accepted = larger(a, f.accepted)
 	}
 	return found
 }
 
 func (s *staleWrite) resource(id sim.NodeID, incarnation uint32) *resource {
-	r := s.resources[id]
-	if r == nil {
-		r = &resource{highest: map[string]Acceptance{}}
-		s.resources[id] = r
+	r := s.resources.Of(id)
+	if r.fences == nil {
+		r.fences = map[string]*fence{}
 	}
 	if r.incarnation != incarnation {
 		r.incarnation, r.seen = incarnation, 0
-		clear(r.highest)
 	}
 	return r
 }
 
 // stale judges a write by those before it. What is found on the disk was accepted before
 // anything that has been told since.
-func (s *staleWrite) stale(at sim.NodeID, r *resource, a Acceptance) *sim.Violation {
-	before := r.highest[a.Lock]
+func (f *fence) stale(at sim.NodeID, a Acceptance) *sim.Violation {
+	before := f.accepted
 	if !a.Recovered {
-		before = larger(s.told[toldOf{at, a.Lock}].in(r.incarnation).before, before)
+		before = larger(f.toldBefore, before)
 	}
 	if a.Token >= before.Token {
 		return nil
@@ -103,10 +101,8 @@ func (s *staleWrite) Leaves(w *sim.World, from, _ sim.NodeID, m sim.Message) *si
 		return nil
 	}
 	if a, ok := answer.AcceptedWrite(); ok {
-		key := toldOf{from, a.Lock}
-		t := s.told[key].in(w.Incarnation(from))
-		t.now = larger(t.now, a)
-		s.told[key] = t
+		f := s.resource(from, w.Incarnation(from)).fence(a.Lock)
+		f.told = larger(f.told, a)
 	}
 	return nil
 }
