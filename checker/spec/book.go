@@ -12,7 +12,8 @@ import (
 // whatever order, so each balance in an answer says which those can be.
 type book struct {
 	*bank
-	deals []deal // by invocation
+	deals []deal    // by invocation
+	moved [][]*deal // by account: the deals that add to it, or may, by invocation
 	page  page
 }
 
@@ -42,7 +43,7 @@ const (
 )
 
 func (b *bank) read(part []history.Op) *book {
-	k := &book{bank: b, deals: make([]deal, len(part))}
+	k := &book{bank: b, deals: make([]deal, len(part)), moved: make([][]*deal, len(b.accounts))}
 	amounts := make([]int64, len(part)*len(b.accounts))
 	for i, o := range part {
 		d := &k.deals[i]
@@ -54,7 +55,11 @@ func (b *bank) read(part []history.Op) *book {
 		d.moves = o.Outcome != history.Failed && d.out.Short == "" && !d.in.ReadOnly()
 		d.amount, amounts = amounts[:len(b.accounts)], amounts[len(b.accounts):]
 		for _, leg := range d.in.Legs {
-			d.amount[b.index[leg.Account]] = leg.Amount
+			account := b.index[leg.Account]
+			d.amount[account] = leg.Amount
+			if d.moves && leg.Amount != 0 {
+				k.moved[account] = append(k.moved[account], d)
+			}
 		}
 	}
 	return k
@@ -81,15 +86,12 @@ func (k *book) turn(x *deal, i int) *page {
 	account := k.index[x.in.Legs[i].Account]
 	p := &k.page
 	p.rest, p.open = x.out.Balances[i]-x.in.Legs[i].Amount-k.initial, p.open[:0]
-	for j := range k.deals {
-		d := &k.deals[j]
-		if d.lo > x.hi {
-			continue // no break: windows begin in another order than invocations
-		}
-		switch amount := d.amount[account]; {
-		case amount == 0 || !d.moves || d == x || d.seen == hidden:
+	for _, d := range k.moved[account] {
+		switch {
+		case d.lo > x.hi: // no break: windows begin in another order than invocations
+		case d == x || d.seen == hidden:
 		case d.seen == shown || d.hi < x.lo:
-			p.rest -= amount
+			p.rest -= d.amount[account]
 		default:
 			p.open = append(p.open, d)
 		}
@@ -132,18 +134,24 @@ func (k *book) narrow() {
 const narrowings = 3
 
 // relate finds what an answer says about the other transactions. What one balance
-// says helps to read the next, so they are read twice.
+// says helps to read the next, so those that leave something open are read twice.
 func (k *book) relate(x *deal) {
 	k.forget()
 	if !x.settled() {
 		return
 	}
+	var done uint64 // a bit for each of the first 64 balances that has nothing more to say
 	for i := range 2 * len(x.in.Legs) {
-		i %= len(x.in.Legs)
+		if i %= len(x.in.Legs); done>>i&1 == 1 {
+			continue
+		}
 		p := k.turn(x, i)
 		all, some, found := p.solve(k.index[x.in.Legs[i].Account])
 		if !found {
 			return // impossible; nothing follows from it
+		}
+		if all == some {
+			done |= 1 << i
 		}
 		for j, d := range p.open {
 			switch {

@@ -2,6 +2,7 @@ package twopc
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"time"
 
@@ -139,17 +140,24 @@ type share struct {
 
 // shares splits a transaction among the keepers of its accounts, in the order of its legs.
 func shares(t ops.Transaction, keeper func(account string) sim.NodeID) []share {
-	var all []share
-	for i, leg := range t.Legs {
-		at := keeper(leg.Account)
-		k := 0
-		for k < len(all) && all[k].at != at {
-			k++
+	keepers := make([]sim.NodeID, 0, 16) // beside t.Legs
+	for _, leg := range t.Legs {
+		keepers = append(keepers, keeper(leg.Account))
+	}
+	n := len(t.Legs)
+	all := slices.Grow([]share(nil), min(n, 4))
+	legs, slots := make([]ops.Leg, 0, n), make([]int, 0, n)
+	for first, at := range keepers {
+		if slices.Contains(keepers[:first], at) {
+			continue
 		}
-		if k == len(all) {
-			all = append(all, share{at: at})
+		from := len(legs)
+		for i := first; i < n; i++ {
+			if keepers[i] == at {
+				legs, slots = append(legs, t.Legs[i]), append(slots, i)
+			}
 		}
-		all[k].legs, all[k].slot = append(all[k].legs, leg), append(all[k].slot, i)
+		all = append(all, share{at, slices.Clip(legs[from:]), slots[from:]})
 	}
 	return all
 }

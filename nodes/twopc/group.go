@@ -12,12 +12,14 @@ import (
 type group struct {
 	table *table
 	hash  uint64 // of all that was applied, in order
+	last  line   // the result of the latest Apply
 }
 
 // Apply carries out one record.
 func (g *group) Apply(_ raft.Index, command []byte) any {
 	d := record.Decode(command)
-	r := readLine(&d)
+	g.last = readLine(&d)
+	r := &g.last
 	if r.kind == 0 || !d.End() {
 		panic(fmt.Sprintf("twopc: %x is no command", command))
 	}
@@ -30,7 +32,7 @@ func (g *group) Apply(_ raft.Index, command []byte) any {
 	for _, b := range command {
 		g.hash = (g.hash ^ uint64(b)) * 1099511628211
 	}
-	return &r
+	return r
 }
 
 // Snapshot captures the table; decisions never change.

@@ -84,7 +84,7 @@ func (c *Coordinator) activate(epoch uint64, t *table) {
 		c.sessions[d.tx.Process] = &session{tx: d.tx, outcome: d.outcome()}
 	}
 	for _, d := range t.open {
-		o := &open{tx: d.tx, state: Committed, heard: make([]bool, len(d.participants))}
+		o := &open{tx: d.tx, participants: d.participants, state: Committed, heard: make([]bool, len(d.participants))}
 		for _, id := range d.participants {
 			o.shares = append(o.shares, share{at: id})
 		}

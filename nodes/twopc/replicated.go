@@ -66,7 +66,7 @@ func (r *replicated) Deposed() {
 }
 
 func (r *replicated) commit(d *decision) {
-	if _, ok := r.raft.Propose(appendCommit(nil, d)); !ok {
+	if _, ok := r.raft.Propose(appendCommit(make([]byte, 0, 32), d)); !ok {
 		r.refused = append(r.refused, d)
 	}
 }

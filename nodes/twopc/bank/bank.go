@@ -44,7 +44,9 @@ type leg struct {
 func New(accounts []string, initial int64) *Bank {
 	b := &Bank{byName: map[string]*account{}, attempts: map[Tx]*attempt{}}
 	for _, name := range slices.Sorted(slices.Values(accounts)) {
-		assert(b.byName[name] == nil, "account %s is opened twice", name)
+		if b.byName[name] != nil {
+			bug("account %s is opened twice", name)
+		}
 		acc := &account{name: name, key: hashText(name), balance: initial}
 		b.accounts = append(b.accounts, acc)
 		b.byName[name] = acc
@@ -67,7 +69,8 @@ func (b *Bank) Execute(tx Tx) (balances []int64, short string) {
 			return nil, l.account.name
 		}
 	}
-	a.before, a.balances = make([]int64, len(a.legs)), make([]int64, len(a.legs))
+	both := make([]int64, 2*len(a.legs))
+	a.before, a.balances = both[:len(a.legs)], both[len(a.legs):]
 	for i, l := range a.legs {
 		a.before[i], a.balances[i] = l.account.balance, l.account.balance+l.amount
 		b.set(l.account, a.balances[i])
@@ -79,7 +82,9 @@ func (b *Bank) Execute(tx Tx) (balances []int64, short string) {
 // It returns the waiters that have got all of theirs now, oldest first.
 func (b *Bank) Commit(tx Tx) (granted []Tx) {
 	a := b.mustHold(tx)
-	assert(a.before != nil, "%v commits, but has not been executed", tx)
+	if a.before == nil {
+		bug("%v commits, but has not been executed", tx)
+	}
 	return b.forget(a)
 }
 
@@ -105,11 +110,15 @@ func (b *Bank) undo(a *attempt) {
 // Redo repeats what a log says was prepared before a crash: the locks, which must be
 // free, and the changes.
 func (b *Bank) Redo(tx Tx, legs []ops.Leg) {
-	assert(len(b.waiting) == 0, "%v is redone while others wait", tx)
-	granted := b.Acquire(tx, legs)
-	assert(granted, "%v is redone, but %v holds a lock of its", tx, b.conflicts(tx))
-	_, short := b.Execute(tx)
-	assert(short == "", "%v is redone, but account %s is short of money", tx, short)
+	if len(b.waiting) > 0 {
+		bug("%v is redone while others wait", tx)
+	}
+	if !b.Acquire(tx, legs) {
+		bug("%v is redone, but %v holds a lock of its", tx, b.conflicts(tx))
+	}
+	if _, short := b.Execute(tx); short != "" {
+		bug("%v is redone, but account %s is short of money", tx, short)
+	}
 }
 
 // Holds reports whether the transaction has its locks.
@@ -145,19 +154,20 @@ func (b *Bank) set(acc *account, balance int64) {
 
 func (b *Bank) mustFind(name string) *account {
 	acc := b.byName[name]
-	assert(acc != nil, "there is no account %q here", name)
+	if acc == nil {
+		bug("there is no account %q here", name)
+	}
 	return acc
 }
 
 func (b *Bank) mustHold(tx Tx) *attempt {
 	a := b.attempts[tx]
-	assert(a != nil && a.granted, "%v does not hold its locks", tx)
+	if a == nil || !a.granted {
+		bug("%v does not hold its locks", tx)
+	}
 	return a
 }
 
-// assert panics when a condition that only a bug can break does not hold.
-func assert(ok bool, format string, args ...any) {
-	if !ok {
-		panic("bank: " + fmt.Sprintf(format, args...))
-	}
-}
+// bug panics about what only a bug can bring about. Callers test the condition themselves, as
+// passing the arguments allocates.
+func bug(format string, args ...any) { panic("bank: " + fmt.Sprintf(format, args...)) }

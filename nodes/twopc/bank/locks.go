@@ -58,16 +58,22 @@ func (b *Bank) conflicts(tx Tx) []Tx {
 			continue
 		}
 		for _, h := range l.account.holders {
-			holders = append(holders, h.tx)
+			if !slices.Contains(holders, h.tx) {
+				holders = append(holders, h.tx)
+			}
 		}
 	}
 	slices.SortFunc(holders, Tx.Compare)
-	return slices.Compact(holders)
+	return holders
 }
 
 // Held lists the locked accounts in order of their names, and by whom, oldest first.
 func (b *Bank) Held() []Lock {
-	var held []Lock
+	n := 0
+	for _, acc := range b.accounts {
+		n += len(acc.holders)
+	}
+	held := slices.Grow([]Lock(nil), n)
 	for _, acc := range b.accounts {
 		for _, h := range acc.holders {
 			held = append(held, Lock{acc.name, h.tx, acc.exclusive})
@@ -99,7 +105,9 @@ func (b *Bank) admit(tx Tx, legs []ops.Leg) *attempt {
 	a := &attempt{tx: tx, legs: make([]leg, 0, len(legs))}
 	for _, l := range legs {
 		acc := b.mustFind(l.Account)
-		assert(!slices.ContainsFunc(a.legs, func(l leg) bool { return l.account == acc }), "%v has two legs on account %s", tx, acc.name)
+		if slices.ContainsFunc(a.legs, func(l leg) bool { return l.account == acc }) {
+			bug("%v has two legs on account %s", tx, acc.name)
+		}
 		a.legs = append(a.legs, leg{acc, l.Amount})
 	}
 	b.attempts[tx] = a

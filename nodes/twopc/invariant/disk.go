@@ -49,16 +49,17 @@ func (s *witness) Leaves(w *sim.World, from, to sim.NodeID, m sim.Message) *sim.
 }
 
 func (s *witness) hear(tx bank.Tx, state State) {
-	done := s.speaker.saved(tx, state)
+	f := s.fates.of(tx)
+	done := s.speaker.saved(f, state)
 	if s.system.CrashStop {
 		done = s.hasNoted(tx, state)
-		s.fate(tx).said(s.speaker.id, state)
+		f.said(s.speaker.id, state)
 	}
 	if !done {
 		s.unsaved = Change{Tx: tx, State: state}
 	}
-	if f := s.fate(tx); state == Committed {
-		f.told = with(f.told, s.speaker.id)
+	if state == Committed {
+		f.at(s.speaker.id).told = true
 	}
 }
 
@@ -77,7 +78,7 @@ func (s *witness) hasNoted(tx bank.Tx, state State) bool {
 func (f *fate) said(id sim.NodeID, state State) {
 	switch state {
 	case Prepared:
-		f.promised = with(f.promised, id)
+		f.at(id).promised = true
 	case Committed:
 		f.committed = with(f.committed, id)
 	case Aborted:

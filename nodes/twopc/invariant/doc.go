@@ -21,6 +21,6 @@
 // decide.
 //
 // Contents: node.go what a machine must show · all.go the invariants · member.go what
-// is known of one machine · disk.go saved-before-said · doubt.go how long anybody is
-// in doubt.
+// is known of one machine · fate.go and of one transaction · disk.go saved-before-said ·
+// doubt.go how long anybody is in doubt.
 package invariant

@@ -26,7 +26,8 @@ type InDoubt struct {
 	idle    []*downtime // of each machine that was ever in doubt
 	looked  sim.Time    // the event before
 	longest spell       // that is over
-	members map[sim.NodeID]*progress
+	bounded bool        // by Within, which alone needs downtimes
+	members sim.PerNode[progress]
 }
 
 // Doubt is one participant in doubt about one transaction.
@@ -78,8 +79,10 @@ func (d *InDoubt) Watch() sim.Invariant {
 		if d.CrashStop {
 			d.bury(func(x Doubt) bool { return !w.Up(x.At) })
 		}
-		for _, m := range d.idle {
-			m.look(w, w.Now()-d.looked)
+		if d.bounded {
+			for _, m := range d.idle {
+				m.look(w, w.Now()-d.looked)
+			}
 		}
 		d.looked = w.Now()
 		if node, ok := w.Node(id).(Node); ok && id.IsServer() {
@@ -89,8 +92,10 @@ func (d *InDoubt) Watch() sim.Invariant {
 }
 
 // Within is the property that no machine is in doubt for longer than a bound. The time
-// does not count while it is down or paused: it cannot learn the decision then.
+// does not count while it is down or paused: it cannot learn the decision then. Call it before
+// the run.
 func (d *InDoubt) Within(property string, bound time.Duration) sim.Invariant {
+	d.bounded = true
 	return within{d, property, bound}
 }
 
@@ -124,14 +129,7 @@ func (d within) Check(w *sim.World, _ sim.NodeID) *sim.Violation {
 }
 
 func (d *InDoubt) follow(w *sim.World, id sim.NodeID, node Node) {
-	if d.members == nil {
-		d.members = map[sim.NodeID]*progress{}
-	}
-	p := d.members[id]
-	if p == nil {
-		p = &progress{}
-		d.members[id] = p
-	}
+	p := d.members.Of(id)
 	if inc := w.Incarnation(id); inc != p.incarnation {
 		*p = progress{incarnation: inc}
 		if d.CrashStop {

@@ -1,37 +1,36 @@
 package invariant
 
 import (
-	"slices"
-
 	"distsim/nodes/twopc/bank"
 	"distsim/sim"
 )
 
 // judge judges one change by every rule, then takes it for known.
 func (k *knowledge) judge(m *member, c *Change) {
-	f := k.fate(c.Tx)
+	f := k.fates.of(c.Tx)
+	m.touched = append(m.touched, f)
 	if len(c.Of) > 0 {
 		f.participants = c.Of
 	}
-	k.report(noReversal, m.reverses(c))
+	k.panel.Report(noReversal, m.reverses(c, f.at(m.id).state))
 	switch c.State {
 	case Voted:
-		m.vote(c)
+		f.votes = with(f.votes, vote{by: c.By, heard: m.id})
 		return // of somebody else
 	case Prepared:
-		f.promised = with(f.promised, m.id)
+		f.at(m.id).promised = true
 	case Committed:
-		k.report(agreement, disagrees(c.Tx, m.id, "commits", f.aborted, "aborted"))
+		k.panel.Report(agreement, disagrees(c.Tx, m.id, "commits", f.aborted, "aborted"))
 		if len(f.committed) == 0 || len(f.committed) == 1 && f.committed[0] == m.id { // it may have said so
-			k.report(allVotedYes, k.unpromised(m.id, c.Tx, f))
+			k.panel.Report(allVotedYes, k.unpromised(m.id, c.Tx, f))
 		}
 		f.committed = with(f.committed, m.id)
 	case Aborted:
-		k.report(agreement, disagrees(c.Tx, m.id, "aborts", f.committed, "committed"))
-		k.report(noNeedlessAbort, m.needless(c.Tx, f))
+		k.panel.Report(agreement, disagrees(c.Tx, m.id, "aborts", f.committed, "committed"))
+		k.panel.Report(noNeedlessAbort, m.needless(c.Tx, f))
 		f.aborted = with(f.aborted, m.id)
 	}
-	m.set(c)
+	f.at(m.id).state = c.State
 }
 
 // AC1: no two machines decide a transaction differently.
@@ -43,8 +42,7 @@ func disagrees(tx bank.Tx, id sim.NodeID, does string, others []sim.NodeID, did 
 }
 
 // AC2: a machine does not go back on a decision, nor on its word.
-func (m *member) reverses(c *Change) *sim.Violation {
-	was := m.state[c.Tx]
+func (m *member) reverses(c *Change, was State) *sim.Violation {
 	gone := was == Committed && c.State != Committed && c.State != Ended ||
 		was == Aborted && c.State != Aborted ||
 		was == Ended && c.State != Ended && c.State != Committed
@@ -58,10 +56,10 @@ func (m *member) reverses(c *Change) *sim.Violation {
 // disk.
 func (k *knowledge) unpromised(id sim.NodeID, tx bank.Tx, f *fate) *sim.Violation {
 	for _, p := range f.participants {
-		if !slices.Contains(f.promised, p) {
+		if !f.at(p).promised {
 			return violation([]sim.NodeID{id, p}, tx, "%v commits %v, although %v has not voted yes", id, tx, p)
 		}
-		if m := k.members[p]; !m.saved(tx, Prepared) {
+		if !k.members.Of(p).saved(f, Prepared) {
 			return violation([]sim.NodeID{id, p}, tx, "%v commits %v, although the yes vote of %v is not on disk", id, tx, p).
 				Titled("%v commits %v without a saved yes vote of %v", id, tx, p)
 		}
@@ -69,16 +67,15 @@ func (k *knowledge) unpromised(id sim.NodeID, tx bank.Tx, f *fate) *sim.Violatio
 	return nil
 }
 
-func (m *member) vote(c *Change) {
-	if m.votes == nil {
-		m.votes = map[bank.Tx][]sim.NodeID{}
-	}
-	m.votes[c.Tx] = with(m.votes[c.Tx], c.By)
-}
-
 // AC4: a coordinator that has heard yes from all commits.
 func (m *member) needless(tx bank.Tx, f *fate) *sim.Violation {
-	if n := len(m.votes[tx]); n == 0 || n < len(f.participants) {
+	n := 0
+	for _, v := range f.votes {
+		if v.heard == m.id {
+			n++
+		}
+	}
+	if n == 0 || n < len(f.participants) {
 		return nil
 	}
 	return violation([]sim.NodeID{m.id}, tx, "%v aborts %v, although all %d participants have voted yes", m.id, tx, len(f.participants))
@@ -91,7 +88,7 @@ func (m *member) strayLock() *sim.Violation {
 		return nil
 	}
 	for _, lock := range node.Held() {
-		if s := m.state[lock.Tx]; s != Prepared && s != PreCommitted {
+		if s := m.fates.of(lock.Tx).at(m.id).state; s != Prepared && s != PreCommitted {
 			return violation([]sim.NodeID{m.id}, lock.Tx, "%v keeps %s locked for %v, which is %v there", m.id, lock.Account, lock.Tx, s.orUnknown())
 		}
 	}
