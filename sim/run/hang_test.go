@@ -120,13 +120,14 @@ func newStuck(t *testing.T) *stuck {
 	return s
 }
 
-// watched lets the watchdog look until it has seen enough.
+// watched lets the watchdog look until it has seen enough. A timer does that: a goroutine that the stuck code
+// started could be taken for what hangs.
 func (s *stuck) watched() {
-	go func() {
+	time.AfterFunc(0, func() {
 		for range run.InVain {
 			s.look <- time.Time{}
 		}
-	}()
+	})
 }
 
 func (s *stuck) loop() {

@@ -72,7 +72,8 @@ func (p *pulse) watch(look <-chan time.Time, code func() error) ending {
 			return e
 		case <-look:
 			vain++
-			if now := checker.Steps(); !p.asked.Swap(true) || now != steps {
+			// Steps are those of all runs of the process: they only speak for one that is being judged.
+			if now := checker.Steps(); !p.asked.Swap(true) || now != steps && p.stage.Load() == judging {
 				vain, steps = 0, now
 			}
 		}
