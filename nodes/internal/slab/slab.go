@@ -10,7 +10,7 @@ type Of[T any] struct {
 }
 
 // most is the size up to which blocks double: a node that sends little takes little memory.
-const most = 8
+const most = 4
 
 // New is a pointer to a copy of x.
 func (s *Of[T]) New(x T) *T {
