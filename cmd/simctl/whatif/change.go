@@ -94,8 +94,12 @@ func (b *Branch) move(parent *Branch, words []string) error {
 		return errors.New("want fault 1 for 100ms, or fault 1 at 2s")
 	}
 	d, err := duration(words[2])
-	if err != nil {
+	switch lasts := words[1] == "for"; {
+	case lasts && words[2] == "ever": // which a plan writes as 0
+	case err != nil:
 		return err
+	case lasts && d == 0:
+		return errors.New(`a fault needs some time; remove it, or write "ever"`)
 	}
 	i, err := b.editFault(parent, words[0])
 	if err != nil {

@@ -35,17 +35,18 @@ func must(t *testing.T, changes ...string) *scenarios.Run {
 func TestChangesTurnTheVerdict(t *testing.T) {
 	const brink, beat = "fault 1 for 120ms,lose n2>n3 primary.Heartbeat 14", " n1>n3 primary.Heartbeat 14"
 	for changes, want := range map[string]string{
-		"fault 1 at 1s":               "violated",
-		"without fault 1":             "holds",
-		"without faults":              "holds",
-		"scenario split-brain-quorum": "holds",
+		"fault 1 for 1ms,fault 1 for ever":                "violated",
+		"fault 1 at 1s":                                   "violated",
+		"without fault 1":                                 "holds",
+		"without faults":                                  "holds",
+		"scenario split-brain-quorum":                     "holds",
 		"scenario split-brain,set ops=20,without fault 1": "holds",
-		"fault 1 for 200ms":                "violated",
-		"fault 1 for 200ms,deliver" + beat: "holds",
-		brink:                              "holds",
-		brink + ",lose" + beat:             "violated",
-		brink + ",lose" + beat + ",deliver" + beat:                     "holds",
-		brink + ",delay" + beat + " by 30ms":                           "holds",
+		"fault 1 for 200ms":                               "violated",
+		"fault 1 for 200ms,deliver" + beat:                "holds",
+		brink:                                             "holds",
+		brink + ",lose" + beat:                            "violated",
+		brink + ",lose" + beat + ",deliver" + beat:        "holds",
+		brink + ",delay" + beat + " by 30ms":              "holds",
 		brink + ",delay" + beat + " by 30ms,delay" + beat + " by 30ms": "violated",
 	} {
 		if r := must(t, strings.Split(changes, ",")...).Result; r.Verdict().String() != want || len(r.Unapplied) > 0 {
@@ -81,6 +82,7 @@ func TestBadChanges(t *testing.T) {
 	for change, want := range map[string]string{
 		"":                                       "no experiment",
 		"fault 1 for 100":                        "want a number with a unit",
+		"fault 1 for 0s":                         "needs some time",
 		"fault 1 at -1s":                         "is no time",
 		"fault 1 at 1s for 2s":                   "want fault 1 for",
 		"without fault 0":                        "the run has 1",

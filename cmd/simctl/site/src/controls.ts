@@ -22,7 +22,7 @@ export function field(label: string, value: string, words: string[] | null, edit
 export function faults(outcome: Outcome, change: Change): HTMLElement {
   const rows = outcome.faults.map((f, i) => {
     const name = `fault ${i + 1}`;
-    const time = (key: "at" | "for") => h("label", {}, key + " ", field(`${name} ${key}`, f[key], null, (to) => change(`${name} ${key} ${to || "0s"}`)));
+    const time = (key: "at" | "for") => h("label", {}, key + " ", field(`${name} ${key}`, f[key], null, (to) => change(`${name} ${key} ${to || (key === "for" ? "ever" : "0s")}`)));
     return h("li", {}, h("code", {}, `${i + 1}. ${f.text}`),
       h("p", { class: "line" }, time("at"), time("for"), button("remove", () => change("without " + name), { "aria-label": "remove " + name })));
   });

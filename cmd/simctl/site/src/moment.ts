@@ -36,7 +36,7 @@ export class Moment {
       h("p", { class: "soft" }, "Click a message or an instant on the tracks."),
       h("p", { class: "line" }, h("label", {}, "at ", this.time, " s"), this.ends.from, "→", this.ends.to), this.list,
       h("p", { class: "line" }, h("label", {}, "delay by ", delay)),
-      h("p", {}, button("Draw a new future from this instant", () => actions.reseed(focus.at), { title: "keep all up to this instant, and draw later delays, losses and timeouts anew" })));
+      h("p", {}, button("Draw a new future from this instant", () => actions.reseed(focus.at), { title: "draws later delays, losses and timeouts anew, in place of a future that you drew before" })));
     this.point(focus.at, focus.from, focus.to);
   }
 
