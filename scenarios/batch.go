@@ -35,9 +35,6 @@ func (h *Hunt) Batch(ctx context.Context, from, to uint64) (*Batch, error) {
 		w, b.Hashes = next, append(b.Hashes, o.hash)
 		c.rep.enter(o)
 		c.note(o)
-		if seed-h.From == repeatFrom-1 {
-			c.checkFirst(ctx)
-		}
 		last = seed >= c.stopAt || len(c.rep.Failures) > 0 && !h.Keep
 		if last || c.hangs > b.Hangs {
 			b.endPart(c)
@@ -46,22 +43,7 @@ func (h *Hunt) Batch(ctx context.Context, from, to uint64) (*Batch, error) {
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
-	return b, c.err
-}
-
-// checkFirst runs the first seeds of the hunt twice, whichever batch had them.
-func (c *chase) checkFirst(ctx context.Context) {
-	c.first = nil
-	for i := range uint64(repeatedSeeds) {
-		o, _, err := c.hunt.try(nil, c.hunt.From+i)
-		if c.err = err; err != nil {
-			return
-		}
-		if _, bad := o.failure(); !bad {
-			c.first = append(c.first, o)
-		}
-	}
-	c.repeat(ctx)
+	return b, nil
 }
 
 func (b *Batch) endPart(c *chase) {

@@ -11,7 +11,8 @@ import (
 )
 
 // Crew has the seeds of a hunt run elsewhere, by Hunt.Batch. It enters the batches in order and without
-// gaps, until enter wants no more or the context ends. However the seeds are divided, the report is
+// gaps, until enter wants no more, the context ends, or the time of Hunt.For is up.
+// However the seeds are divided, the report is
 // that of a hunt without a crew. An error that is a *Setback goes into the report, and
 // context.Canceled marks it as interrupted.
 type Crew func(ctx context.Context, enter func(*Batch) (more bool, err error)) error
@@ -29,12 +30,41 @@ func (s *Setback) Error() string { return s.Detail }
 
 // delegate lets the crew do the hunt.
 func (c *chase) delegate(ctx context.Context) {
-	err := c.hunt.Crew(ctx, c.enterBatch)
+	var hashes []uint64 // of the first seeds
+	err := c.hunt.Crew(ctx, func(b *Batch) (bool, error) {
+		hashes = append(hashes, b.Hashes[:min(len(b.Hashes), repeatedSeeds-len(hashes))]...)
+		return c.enterBatch(b)
+	})
+	if err == nil && c.rep.Ran >= repeatFrom {
+		err = c.repeatHere(ctx, hashes)
+	}
 	if c.rep.Interrupted = errors.Is(err, context.Canceled); !c.rep.Interrupted && !errors.As(err, &c.rep.Setback) {
 		c.err = err
 	}
-	// A first seed that does not repeat is found out after later ones.
-	slices.SortStableFunc(c.rep.Failures, func(a, b Failure) int { return cmp.Compare(a.Seed, b.Seed) })
+}
+
+// repeatHere is repeat for first seeds that ran elsewhere. If they are steady here, they must still have
+// the hashes that they had there.
+func (c *chase) repeatHere(ctx context.Context, hashes []uint64) (differs error) {
+	for i, there := range hashes {
+		seed := c.hunt.From + uint64(i)
+		if slices.ContainsFunc(c.rep.Failures, func(x Failure) bool { return x.Seed == seed }) {
+			continue
+		}
+		o, _, err := c.hunt.try(nil, seed)
+		if err != nil {
+			return err
+		}
+		if c.first = append(c.first, o); o.hash != there && differs == nil {
+			differs = &Setback{"nondeterministic", seed, seed, fmt.Sprintf(
+				"seed %d is not deterministic: its trace hash was %016x, and is %016x when it runs again", seed, there, o.hash)}
+		}
+	}
+	before := len(c.rep.Failures)
+	if c.repeat(ctx); c.err != nil || len(c.rep.Failures) > before {
+		return c.err
+	}
+	return differs
 }
 
 func (c *chase) enterBatch(b *Batch) (more bool, err error) {

@@ -70,15 +70,28 @@ func TestCrewFindsTheSameFailures(t *testing.T) {
 	}
 }
 
+// State that runs share is noticed, also if only the very first run differs.
 func TestCrewRepeatsTheFirstSeeds(t *testing.T) {
-	var runs time.Duration
-	s := &Scenario{Name: "leaky", Declare: func(Values) Declaration { return Declaration{Chaos: time.Second} },
-		Config: func(Values) sim.Config { return sim.Config{} },
-		Build:  func(b *Build) { b.World.AddServer(sim.Go(func(p *sim.Proc) { runs++; p.Sleep(runs) })) }}
-	h := Hunt{Scenario: s, From: 1, To: 30}
-	h.Crew = inBatches(h)
-	if r, err := h.Run(t.Context()); err != nil || len(r.Failures) != 1 || r.Failures[0].Property != run.DeterministicProperty {
-		t.Errorf("%+v, %v", r, err)
+	hunt := func(unsteady time.Duration) *HuntReport {
+		var runs time.Duration
+		s := &Scenario{Name: "leaky", Declare: func(Values) Declaration { return Declaration{Chaos: time.Second} },
+			Config: func(Values) sim.Config { return sim.Config{} },
+			Build: func(b *Build) {
+				b.World.AddServer(sim.Go(func(p *sim.Proc) { runs++; p.Sleep(min(runs-1, unsteady)) }))
+			}}
+		h := Hunt{Scenario: s, From: 1, To: 30}
+		h.Crew = inBatches(h)
+		r, err := h.Run(t.Context())
+		if err != nil || r.Ran != 30 || r.Exit() != 1 {
+			t.Fatalf("%+v, %v", r, err)
+		}
+		return r
+	}
+	if r := hunt(1000); len(r.Failures) != 1 || r.Failures[0].Property != run.DeterministicProperty {
+		t.Errorf("every run differs: %+v", r)
+	}
+	if r := hunt(1); r.Setback == nil || r.Setback.From != 1 {
+		t.Errorf("the first run differs: %+v", r)
 	}
 }
 

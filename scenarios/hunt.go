@@ -184,7 +184,7 @@ type chase struct {
 }
 
 func (c *chase) run(ctx context.Context) {
-	if c.hunt.For > 0 {
+	if c.hunt.For > 0 && c.hunt.Crew == nil {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, c.hunt.For-c.before)
 		defer cancel()
@@ -233,9 +233,7 @@ func (c *chase) run(ctx context.Context) {
 		})
 	}
 	c.wait(ctx, &wg)
-	if c.rep.Ran >= repeatFrom {
-		c.repeat(ctx)
-	}
+	c.repeat(ctx)
 }
 
 func (c *chase) take(ctx context.Context) (seed uint64, ok bool) {

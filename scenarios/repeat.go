@@ -32,7 +32,7 @@ func (c *chase) note(o outcome) {
 // others is a failure: the code is not deterministic.
 func (c *chase) repeat(ctx context.Context) {
 	interrupted := errors.Is(ctx.Err(), context.Canceled)
-	if c.err != nil || interrupted || c.left {
+	if c.err != nil || interrupted || c.left || c.rep.Ran < repeatFrom {
 		return
 	}
 	for _, o := range slices.Backward(c.first) {

@@ -25,7 +25,7 @@ var ErrFull = errors.New("the server's storage is full")
 // retry repeats a request until it succeeds, cannot succeed, or the patience is used up.
 func (b *Broker) retry(ctx context.Context, request func(context.Context) error) error {
 	start, noted := time.Now(), false
-	for {
+	for ctx.Err() == nil { // a request for work that is sent after the end would take an item along
 		if b.log != nil && b.log.diskFull.Load() {
 			return fmt.Errorf("%w; make room on the disk of --store", ErrFull)
 		}
@@ -49,6 +49,7 @@ func (b *Broker) retry(ctx context.Context, request func(context.Context) error)
 		}
 		Sleep(ctx, pause)
 	}
+	return ctx.Err()
 }
 
 // isFull knows the limits of a server, an account and a stream. A server whose disk is full before

@@ -3,6 +3,7 @@
 package fleet_test
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -15,6 +16,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 	"github.com/nats-io/nkeys"
 
+	"distsim/cmd/simfleet/broker"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -38,7 +40,7 @@ func TestSweepCluster(t *testing.T) {
 	for range 4 {
 		h.start(worker, url).says("build")
 	}
-	watcher := h.start("simfleet %s --lease 5s --nats %s", allSeeds, url)
+	watcher := h.start("simfleet %s --lease 10s --nats %s", allSeeds, url)
 
 	victim, _ := g.next()
 	leader := h.ledgerLeader(url)
@@ -61,7 +63,7 @@ func TestSweepCluster(t *testing.T) {
 	for i := range servers {
 		boot(i)
 	}
-	h.start("simfleet resume %s --json --lease 5s --nats %s", watcher.id(), url).equals(allSeeds)
+	h.start("simfleet resume %s --json --lease 10s --nats %s", watcher.id(), url).equals(allSeeds)
 }
 
 // ledgerLeader is the number of the server that takes the results.
@@ -71,11 +73,15 @@ func (h *harness) ledgerLeader(url string) (n int) {
 	defer conn.Close()
 	js, err := jetstream.New(conn)
 	h.ok(err)
-	stream, err := js.Stream(h.ctx, "KV_SIMFLEET")
-	h.ok(err)
-	_, err = fmt.Sscanf(stream.CachedInfo().Cluster.Leader, "s%d", &n)
-	h.ok(err)
-	return n
+	for goOn := true; goOn; goOn = broker.Sleep(h.ctx, broker.Heartbeat) { // an election may be under way
+		if stream, err := js.Stream(context.Background(), "KV_SIMFLEET"); err == nil {
+			if _, err := fmt.Sscanf(stream.CachedInfo().Cluster.Leader, "s%d", &n); err == nil {
+				return n
+			}
+		}
+	}
+	h.Fatal("the ledger has no leader")
+	return 0
 }
 
 func TestSweepSecondDeliveryShowsNondeterminism(t *testing.T) {
@@ -105,13 +111,15 @@ func TestSweepARangeThatKillsWorkers(t *testing.T) {
 	for range 5 {
 		h.start(worker+" -j 2", url).exits(9, "")
 	}
-	h.start(worker, url)
+	last := h.start(worker, url)
 	var from, to int
 	_, err := fmt.Sscanf(watcher.exits(1, "").stdout.String(), "hunt dice, seeds 1-40: not as declared: seeds %d-%d have killed 5 workers", &from, &to)
 	if err != nil || from > 21 || to < 21 {
 		t.Errorf("%v in %s", err, &watcher.stdout)
 	}
 	watcher.exits(1, fmt.Sprintf(`covered .* \(%d runs?\)`, from-1))
+	h.start("simfleet resume %s --nats %s", watcher.id(), url)
+	last.exits(9, "") // the range gets another chance
 }
 
 // A worker that is told to stop hands its range back at once, and the range is not blamed for it.

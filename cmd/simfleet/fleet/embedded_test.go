@@ -4,6 +4,7 @@ package fleet_test
 
 import (
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -72,8 +73,10 @@ func TestSweepResume(t *testing.T) {
 func TestSweepTimeLimit(t *testing.T) {
 	sweep.Only(t)
 	h := newHarness(t)
-	p := h.start("simfleet hunt figure-8-own-term --for 8s -j 1").exits(0, "seeds from 1 on: as declared")
-	h.start("simfleet resume %s", p.id()).exits(0, "seeds from 1 on: as declared")
+	p := h.start("simfleet hunt figure-8-own-term --for 3s -j 4").exits(0, "seeds from 1 on: as declared")
+	for _, command := range []string{"results", "resume"} {
+		h.start("simfleet %s %s", command, p.id()).exits(0, regexp.QuoteMeta(p.stdout.String()))
+	}
 }
 
 func TestSweepMillionSeeds(t *testing.T) {

@@ -181,7 +181,12 @@ func (g gate) next() (p *process, pass func()) {
 	var pid int
 	_, err = fmt.Fscanln(conn, &pid)
 	g.h.ok(err)
-	return g.h.byPID[pid], func() { conn.Close() }
+	select {
+	case <-g.h.byPID[pid].ended: // it came twice before it was killed
+		return g.next()
+	default:
+		return g.h.byPID[pid], func() { conn.Close() }
+	}
 }
 
 // server starts one with JetStream. A name keeps its data, and port -1 is any.

@@ -89,10 +89,15 @@ func (f *fleet) crewFlags(cmd *cobra.Command) (lanes int, lease time.Duration, e
 func (f *fleet) crew(h *work.Hunt, lanes int, lease time.Duration) scenarios.Crew {
 	f.Note(fmt.Sprintf("hunt %s, build %s", h.ID, h.Build))
 	return func(ctx context.Context, enter func(*scenarios.Batch) (bool, error)) error {
+		ctx, fail := context.WithCancelCause(ctx)
+		defer fail(nil)
 		if lanes > 0 {
-			defer f.workBeside(ctx, lanes)()
+			defer f.workBeside(ctx, lanes, fail)()
 		}
 		err := (&work.Watcher{Broker: f.broker, Hunt: h, Lease: lease, Note: f.Note}).Watch(ctx, enter)
+		if err != nil && ctx.Err() != nil {
+			err = context.Cause(ctx)
+		}
 		if h.State != work.Done {
 			f.Note(fmt.Sprintf("the server has %s of this hunt; go on with: %s", scenarios.Plural(h.Ran, "seed"), f.again("resume", h.ID)))
 		}
@@ -102,13 +107,13 @@ func (f *fleet) crew(h *work.Hunt, lanes int, lease time.Duration) scenarios.Cre
 
 // workBeside starts a worker in this process. stop waits for it to hand back its items, but not for a
 // run that takes long.
-func (f *fleet) workBeside(ctx context.Context, lanes int) (stop func()) {
+func (f *fleet) workBeside(ctx context.Context, lanes int, fail func(error)) (stop func()) {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	working, ended := context.WithCancel(context.Background())
 	go func() {
 		defer ended()
 		if err := f.newWorker(lanes).Work(ctx); ctx.Err() == nil {
-			f.Note("this process no longer works on the hunt: " + err.Error())
+			fail(err)
 		}
 	}()
 	return func() {

@@ -8,7 +8,7 @@
 //	hunt.ID.range.FROM    where the range that begins at FROM ends
 //	hunt.ID.result.FROM   what it came to; a later result is compared with it, and dropped
 //
-// The other keys may be stale without harm:
+// Only a result that cannot be entered is deleted, when the hunt is resumed. The other keys may be stale without harm:
 //
 //	hunts.ID              what is hunted, and how far it is
 //	hunt.ID.over.ROUND    why a round has ended; workers drop its items. Each resume is a new round

@@ -1,9 +1,11 @@
 package work
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -59,7 +61,7 @@ func NewHunt(h *scenarios.Hunt, build string) *Hunt {
 		From: h.From, To: h.To, For: h.For, Keep: h.Keep, Declared: h.Declared, Drawn: h.Drawn, Budget: h.Scenario.Budget}
 }
 
-// Open is the hunt that the record describes, with the time that is left of it.
+// Open is the hunt that the record describes.
 func (h *Hunt) Open(all []*scenarios.Scenario) (*scenarios.Hunt, error) {
 	found, ok := scenarios.Find(all, h.Scenario)
 	if !ok {
@@ -67,11 +69,12 @@ func (h *Hunt) Open(all []*scenarios.Scenario) (*scenarios.Hunt, error) {
 	}
 	s := *found
 	s.Budget = h.Budget
-	hunt := &scenarios.Hunt{Scenario: &s, Params: h.Params, From: h.From, To: h.To, Keep: h.Keep, Declared: h.Declared, Drawn: h.Drawn}
-	if h.For > 0 {
-		hunt.For = max(h.For-h.Spent, 1)
-	}
-	return hunt, nil
+	return &scenarios.Hunt{Scenario: &s, Params: h.Params, From: h.From, To: h.To, Keep: h.Keep, Declared: h.Declared, Drawn: h.Drawn, For: h.For}, nil
+}
+
+// timeLeft is how long new ranges may be begun, while the hunt is watched.
+func (h *Hunt) timeLeft() time.Duration {
+	return cmp.Or(h.For, math.MaxInt64) - h.Spent - time.Since(h.Watched)
 }
 
 // key is one of the hunt's in the ledger: see the package comment.
@@ -134,6 +137,9 @@ func (h *Hunt) End(ctx context.Context, b *broker.Broker, as State) error {
 // Forget deletes the record, results and plans. That its rounds are over stays known, for the items
 // that are still queued.
 func (h *Hunt) Forget(ctx context.Context, b *broker.Broker) error {
+	if h.State == Abandoned && h.End(ctx, b, Stopped) == nil { // with full storage nothing is written anyway
+		broker.Sleep(ctx, broker.MinLease) // until its workers have noticed
+	}
 	for _, keys := range []string{"result.>", "range.>", "tries.>", "trouble.>", "differs"} {
 		if err := b.Purge(ctx, h.key(keys)); err != nil {
 			return err

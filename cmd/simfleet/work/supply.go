@@ -13,6 +13,7 @@ const (
 	mostSeeds    = 100_000         // of an item, whose result has a hash for each
 	trust        = 8               // an item has at most so many times the seeds that were timed
 	mostAhead    = 64              // items for each lane, behind one that lacks its result
+	firstStall   = 5 * time.Minute // likewise, of a queue that other hunts keep busy; it doubles
 	lostAfter    = 5 * time.Second // of an empty queue while a result is lacking
 )
 
@@ -28,6 +29,8 @@ type supply struct {
 	open    int           // ranges before next that are not entered
 	lanes   int           // of workers, at the last look
 	busy    time.Time     // when the queue last had an item
+	moved   time.Time     // when the last result was entered
+	stall   time.Duration // after which the ranges are offered again
 	perSeed time.Duration // 0: not known yet
 }
 
@@ -38,6 +41,7 @@ func (s *supply) finished(seeds int, took time.Duration) {
 		each = (3*s.perSeed + each) / 4
 	}
 	s.perSeed, s.open = each, max(0, s.open-1)
+	s.moved, s.stall = time.Now(), firstStall
 }
 
 func (s *supply) refill(ctx context.Context) error {
@@ -49,7 +53,11 @@ func (s *supply) refill(ctx context.Context) error {
 		s.busy = time.Now()
 	}
 	// A server that loses power forgets up to two minutes of writes (sync_interval), items and results too.
-	if lost := time.Since(s.busy) > lostAfter; lost || s.open == 0 {
+	stalled := s.lanes > 0 && time.Since(s.moved) > s.stall
+	if stalled {
+		s.stall = 2 * time.Since(s.moved)
+	}
+	if stalled || time.Since(s.busy) > lostAfter || s.open == 0 {
 		s.next, s.all, s.open, s.busy = s.hunt.From+s.hunt.Ran, false, 0, time.Now()
 	}
 	wanted := s.lanes + load.Idle - load.Queued
@@ -63,12 +71,10 @@ func (s *supply) refill(ctx context.Context) error {
 
 // offer queues the next range, unless an earlier round has its result.
 func (s *supply) offer(ctx context.Context) error {
-	h, from, aim := s.hunt, s.next, itemTime
-	if deadline, ok := ctx.Deadline(); ok {
-		aim = min(aim, time.Until(deadline)/4)
-	}
-	to, err := broker.First(ctx, s.broker, h.key("range", from), from+min(h.To-from, s.size(h.To-from, aim)-1))
-	if err != nil {
+	h, from := s.hunt, s.next
+	to, err := s.cut(ctx, from)
+	if to == nil {
+		s.all = true
 		return err
 	}
 	s.next, s.all, s.open = *to+1, *to == h.To, s.open+1
@@ -76,6 +82,15 @@ func (s *supply) offer(ctx context.Context) error {
 		return err
 	}
 	return s.queue.Offer(ctx, item{*h, from, *to})
+}
+
+// cut says where the range that begins at a seed ends. Once time is up only those exist that were cut before.
+func (s *supply) cut(ctx context.Context, from uint64) (to *uint64, err error) {
+	h, left := s.hunt, s.hunt.timeLeft()
+	if left <= 0 {
+		return broker.Get[uint64](ctx, s.broker, h.key("range", from))
+	}
+	return broker.First(ctx, s.broker, h.key("range", from), from+min(h.To-from, s.size(h.To-from, min(itemTime, left/4))-1))
 }
 
 // size is how many of the seeds that are left the next item gets. Towards the end items shrink (guided

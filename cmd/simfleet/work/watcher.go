@@ -10,10 +10,12 @@ import (
 
 	"distsim/cmd/simfleet/broker"
 	"distsim/scenarios"
+	"distsim/sim/run"
 )
 
 const (
 	poll     = 50 * time.Millisecond // between two looks at the queue and the next result
+	overtime = 2 * run.DefaultHang   // for the last ranges, beyond a lease
 	farewell = 10 * time.Second      // for ending a round
 )
 
@@ -24,22 +26,26 @@ type Watcher struct {
 	Lease  time.Duration
 	Note   func(string)
 
-	enter   func(*scenarios.Batch) (bool, error)
-	supply  supply
-	over    bool   // the hunt wants no more results
-	lacking string // the last note about workers
+	enter    func(*scenarios.Batch) (bool, error)
+	supply   supply
+	over     bool   // the hunt wants no more results
+	unusable bool   // the result that is due cannot be entered
+	lacking  string // the last note about workers
 }
 
 // Read enters the results that there are, and changes nothing. It reports an unfinished hunt as
 // interrupted.
 func (w *Watcher) Read(ctx context.Context, enter func(*scenarios.Batch) (bool, error)) error {
-	ctx = context.WithoutCancel(ctx) // the hunt's time may be up, and its results count all the same
-	w.enter, w.Hunt.Ran, w.Hunt.Failures = enter, 0, 0
+	h, recorded := w.Hunt, w.Hunt.Ran
+	w.enter, h.Ran, h.Failures = enter, 0, 0
 	err := w.collect(ctx)
+	if h.State == Done && h.Ran < recorded { // the server has lost some
+		h.State = Stopped
+	}
 	if err == nil {
 		err = w.disagreement(ctx)
 	}
-	if err == nil && !w.over && w.Hunt.State != Done {
+	if err == nil && !w.over && h.State != Done {
 		return context.Canceled
 	}
 	return err
@@ -48,18 +54,15 @@ func (w *Watcher) Read(ctx context.Context, enter func(*scenarios.Batch) (bool, 
 // Watch begins a round, and offers work and enters results until the hunt is over or stopped.
 func (w *Watcher) Watch(ctx context.Context, enter func(*scenarios.Batch) (bool, error)) error {
 	err := w.Read(ctx, enter)
-	if w.Hunt.State == Done {
+	if w.Hunt.State == Done || ctx.Err() != nil {
 		return err
 	}
 	w.Hunt.Watched = time.Now()
-	if errors.Is(err, context.Canceled) {
+	if errors.Is(err, context.Canceled) || w.unusable {
 		err = w.round(ctx)
 	}
-	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() != nil {
-		err = nil // its time is up
-	}
 	state := Stopped
-	if err == nil || errors.As(err, new(*scenarios.Setback)) {
+	if err == nil || !w.unusable && errors.As(err, new(*scenarios.Setback)) {
 		state = Done
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), farewell)
@@ -77,6 +80,9 @@ func (w *Watcher) round(ctx context.Context) error {
 	for !w.over {
 		if err := w.supply.refill(ctx); err != nil {
 			return err
+		}
+		if w.supply.open == 0 { // time is up, and all that was begun is entered
+			break
 		}
 		if time.Since(w.Hunt.Watched) > broker.Heartbeat {
 			if err := w.review(ctx); err != nil {
@@ -101,9 +107,13 @@ func (w *Watcher) begin(ctx context.Context) (err error) {
 		h.Round++
 		h.State, err = h.state(ctx, w.Broker)
 	}
+	if err == nil && w.unusable { // what killed its workers may have been mended
+		w.unusable, err = false, errors.Join(w.Broker.Purge(ctx, h.key("tries.>")), w.Broker.Purge(ctx, h.key("result", h.From+h.Ran)))
+	}
 	if err != nil {
 		return err
 	}
+	w.supply.moved, w.supply.stall = time.Now(), firstStall
 	w.supply.broker, w.supply.hunt, w.supply.next = w.Broker, h, h.From+h.Ran
 	if w.supply.queue, err = w.Broker.Queue(ctx, h.Build, w.Lease); err != nil {
 		return err
@@ -119,7 +129,7 @@ func (w *Watcher) collect(ctx context.Context) error {
 			return err
 		}
 		batch, err := r.unpack(ctx, w.Broker)
-		if err != nil {
+		if w.unusable = err != nil; w.unusable {
 			return err
 		}
 		more, err := w.enter(batch)
@@ -143,6 +153,9 @@ func (w *Watcher) review(ctx context.Context) (err error) {
 	}
 	if trouble, _ := broker.Get[string](ctx, w.Broker, w.Hunt.key("trouble", w.Hunt.Round)); trouble != nil {
 		return errors.New(*trouble)
+	}
+	if wait := w.Lease + overtime; w.Hunt.timeLeft() < -wait && time.Since(w.supply.moved) > wait {
+		return fmt.Errorf("time is up, and seed %d has had no result for %v; see whether there are workers", w.Hunt.From+w.Hunt.Ran, wait)
 	}
 	if w.supply.lanes == 0 {
 		w.missWorkers(ctx)

@@ -52,6 +52,25 @@ func TestTwoDeliveriesCountOnce(t *testing.T) {
 	}
 }
 
+// A finished hunt whose server has lost a result is not reported as finished.
+func TestLostResult(t *testing.T) {
+	w, h, watcher := harness(t, func(uint64) {})
+	go w.Work(t.Context())
+	must(h.Run(t.Context()))
+	must(0, w.Broker.Purge(t.Context(), watcher.Hunt.key("result", 2)))
+	again := func() *Watcher {
+		return &Watcher{Broker: w.Broker, Hunt: must(Find(t.Context(), w.Broker, watcher.Hunt.ID)), Note: w.Note}
+	}
+	h.Crew = again().Read
+	if r := must(h.Run(t.Context())); r.Ran != 1 || !r.Interrupted {
+		t.Errorf("read: %+v", r)
+	}
+	h.Crew = again().Watch
+	if r := must(h.Run(t.Context())); r.Ran != 10 || r.Exit() != 0 {
+		t.Errorf("resumed: %+v", r)
+	}
+}
+
 func TestMessageSize(t *testing.T) {
 	w, _, _ := harness(t, nil)
 	b, large := w.Broker, strings.Repeat("x", 1<<20)
@@ -64,18 +83,19 @@ func TestMessageSize(t *testing.T) {
 	}
 }
 
-// While a run takes longer than two leases, no other lane gets its item.
+// While a run takes longer than the lease, no other lane gets its item.
 func TestSweepHeartbeatsRenewTheLease(t *testing.T) {
 	sweep.Only(t)
+	const lease = 8 * time.Second
 	var queue *broker.Queue
 	w, h, watcher := harness(t, func(uint64) {
-		ctx, cancel := context.WithTimeout(t.Context(), 2*broker.MinLease)
+		ctx, cancel := context.WithTimeout(t.Context(), lease+broker.MinLease)
 		defer cancel()
-		if lease, _ := queue.Take(ctx); lease != nil {
+		if again, _ := queue.Take(ctx); again != nil {
 			t.Error("the item was delivered again")
 		}
 	})
-	h.To, watcher.Hunt.To = 1, 1
+	h.To, watcher.Hunt.To, watcher.Lease = 1, 1, lease
 	queue = must(w.Broker.Queue(t.Context(), "b", 0))
 	go w.Work(t.Context())
 	if r := must(h.Run(t.Context())); r.Ran != 1 {
@@ -86,12 +106,12 @@ func TestSweepHeartbeatsRenewTheLease(t *testing.T) {
 // An item that is gone without a result, as after a server's loss of power, is offered again.
 func TestSweepLostItem(t *testing.T) {
 	sweep.Only(t)
-	w, h, _ := harness(t, func(uint64) {})
+	w, h, watcher := harness(t, func(uint64) {})
 	go func() {
 		must(0, must(must(w.Broker.Queue(t.Context(), "b", 0)).Take(t.Context())).Ack())
 		_ = w.Work(t.Context())
 	}()
-	h.For = time.Minute
+	watcher.Hunt.For = time.Minute
 	if r := must(h.Run(t.Context())); r.Ran != 10 {
 		t.Errorf("%+v", r)
 	}
