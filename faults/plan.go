@@ -114,12 +114,21 @@ type Expect struct {
 	Sealed     bool       // a file of the plan has a fingerprint of it, which shows later edits
 	Edited     bool       // there was such an edit, so Hash is left out
 	Near       Near       // how plans beside this one ended
+	Futures    Futures    // how other futures of this run ended; zero: not counted
 }
 
 // Near counts the plans right beside one, and those of them that violated the same.
 type Near struct {
 	Broken int `json:"broken"`
 	Of     int `json:"of"`
+}
+
+// Futures counts runs that begin as a plan's does and are drawn anew after a record, and those of them that
+// violated the same.
+type Futures struct {
+	After uint64 // the record; 0: they are runs under other seeds
+	Hash  string // trace hash up to that record, 16 hex digits; "" if After is 0
+	Near
 }
 
 // Property is a named verdict.
@@ -254,8 +263,13 @@ func (e *Expect) Check() error {
 	if n := e.Near; n.Broken < 0 || n.Broken > n.Of || n.Of > maxNear {
 		return fmt.Errorf("expect: near is %d of %d, want at most %d, of which so many or fewer are broken", n.Broken, n.Of, maxNear)
 	}
-	if e.Hash != "" && (len(e.Hash) != 16 || strings.Trim(e.Hash, "0123456789abcdef") != "") {
-		return fmt.Errorf("expect: hash is %q, want 16 hex digits in lower case", e.Hash)
+	if n := e.Futures; n.Broken < 0 || n.Broken > n.Of || n.Of > maxNear {
+		return fmt.Errorf("expect: futures is %d of %d, want at most %d, of which so many or fewer are broken", n.Broken, n.Of, maxNear)
+	}
+	for _, hash := range []string{e.Hash, e.Futures.Hash} {
+		if hash != "" && (len(hash) != 16 || strings.Trim(hash, "0123456789abcdef") != "") {
+			return fmt.Errorf("expect: hash is %q, want 16 hex digits in lower case", hash)
+		}
 	}
 	return nil
 }

@@ -25,6 +25,33 @@ func Beside(p faults.Plan, n uint64) faults.Plan {
 	return e.plan
 }
 
+// ShiftedAfter is the n-th of the plans that are the same as one up to an instant. Later faults and operations
+// move by up to a tenth of their time, but not to that instant or before it.
+func ShiftedAfter(p faults.Plan, after sim.Time, n uint64) faults.Plan {
+	e := editor{plan: p.Clone(), n: n}
+	e.plan.Expect = nil
+	move := func(t sim.Time) sim.Time {
+		if to := sim.Time(e.about(time.Duration(t))); min(t, to) > after {
+			return to
+		}
+		return t
+	}
+	for i := range e.plan.Faults {
+		if f := &e.plan.Faults[i]; f.After.Subject == 0 {
+			f.At = move(f.At)
+			if lasts := e.about(f.For); f.At+sim.Time(min(f.For, lasts)) > after {
+				f.For = lasts
+			}
+		}
+	}
+	if w := e.plan.Workload; w != nil {
+		for i := range w.Calls {
+			w.Calls[i].At = move(w.Calls[i].At)
+		}
+	}
+	return e.plan
+}
+
 // shift moves faults and operations by up to a tenth of their time.
 func (e *editor) shift() {
 	for i := range e.plan.Faults {

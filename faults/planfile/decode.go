@@ -149,17 +149,14 @@ func (d *decoder) expect(n *node, now string) *faults.Expect {
 	}
 	if v := f.take("near"); v != nil {
 		near := d.mapping(v, "near")
-		count := func(key string) int {
-			if n := near.need(key, "20"); n != nil {
-				return int(min(d.natural(n, key, 0), math.MaxInt32))
-			}
-			return 0
-		}
-		e.Near = faults.Near{Broken: count("broken"), Of: count("of")}
+		e.Near = d.share(near)
 		near.done()
 		if err := (&faults.Expect{Near: e.Near}).Check(); err != nil {
 			d.fail(v, "%v", err)
 		}
+	}
+	if v := f.take("futures"); v != nil {
+		e.Futures = d.futures(v)
 	}
 	if h := f.take("hash"); h != nil {
 		e.Hash, _ = d.text(h, "hash")
@@ -178,6 +175,34 @@ func (d *decoder) expect(n *node, now string) *faults.Expect {
 	}
 	f.done()
 	return e
+}
+
+// share reads how many runs were broken, and of how many.
+func (d *decoder) share(f *fields) faults.Near {
+	count := func(key string) int {
+		if n := f.need(key, "20"); n != nil {
+			return int(min(d.natural(n, key, 0), math.MaxInt32))
+		}
+		return 0
+	}
+	return faults.Near{Broken: count("broken"), Of: count("of")}
+}
+
+// futures reads how other futures of the recorded run ended.
+func (d *decoder) futures(n *node) faults.Futures {
+	f := d.mapping(n, "futures")
+	out := faults.Futures{Near: d.share(f)}
+	if after := f.take("after"); after != nil {
+		out.After = d.natural(after, "after", 1)
+		if h := f.need("hash", "0123456789abcdef"); h != nil {
+			out.Hash, _ = d.text(h, "hash")
+		}
+	}
+	f.done()
+	if err := (&faults.Expect{Futures: out}).Check(); err != nil {
+		d.fail(n, "%v", err)
+	}
+	return out
 }
 
 // overrides reads the list of fixed decisions.

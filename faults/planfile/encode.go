@@ -176,6 +176,13 @@ func (w *writer) expect(e *faults.Expect) string {
 	if e.Near.Of > 0 {
 		say("near", fmt.Sprintf("{broken: %d, of: %d}", e.Near.Broken, e.Near.Of))
 	}
+	if f := e.Futures; f.Of > 0 {
+		from := ""
+		if f.After > 0 {
+			from = fmt.Sprintf(", after: %d, hash: %s", f.After, w.quote(f.Hash))
+		}
+		say("futures", fmt.Sprintf("{broken: %d, of: %d%s}", f.Broken, f.Of, from))
+	}
 	if e.Hash != "" {
 		say("hash", w.quote(e.Hash))
 	}

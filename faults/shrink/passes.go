@@ -29,7 +29,7 @@ func (s *searcher) descend() {
 // list puts the operations into the plan, where single ones can be removed. Clients with a list take
 // other pauses, so other seeds may have to help.
 func (s *searcher) list() {
-	if s.best.Plan.Workload != nil || s.Listed == nil {
+	if s.best.Plan.Workload != nil || s.Listed == nil || s.o.KeepClients {
 		return
 	}
 	listed, ok := s.Listed(s.best.Plan.Clone())

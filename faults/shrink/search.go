@@ -51,6 +51,10 @@ type SearchOptions struct {
 	Width  int    // how many plans run at once, if the system can; 0: one. The result is the same
 	Stop   func() bool
 	Better func(p faults.Plan, s Seen, runs int) // called whenever there is a smaller failure; may be nil
+
+	// KeepClients leaves a drawn workload drawn, and only lowers its quotas. The result may be larger than
+	// with a list, but the code that chooses the operations still runs.
+	KeepClients bool
 }
 
 // Found is a small failure.

@@ -86,3 +86,22 @@ func TestExplainAgainstNothing(t *testing.T) {
 		}
 	}
 }
+
+// A bug in the clients stays out of the small plan, if a flag or the comparison calls for that.
+func TestKeepClients(t *testing.T) {
+	for args, want := range map[string]string{
+		"shrink":                    "workload:\n",
+		"shrink --keep-clients":     "workload: {c1: ",
+		"explain --keep-clients":    "workload: {c1: ",
+		"explain --against es":      "workload: {c1: ",
+		"explain --against ./other": "workload:\n", // has the bug, too
+	} {
+		in := &invocation{t: t, dir: t.TempDir(), real: true}
+		script(t, in.dir, "exec "+simctlPath+` "$@"`)
+		r := in.run(strings.Fields(args + " es-naive --seed 1 -o small.yaml")...)
+		plan, err := os.ReadFile(filepath.Join(in.dir, "small.yaml"))
+		if r.code != 0 || err != nil || !strings.Contains(string(plan), want) {
+			t.Errorf("%s: exit %d, %v, want %q in\n%s%s", args, r.code, err, want, plan, r.stderr)
+		}
+	}
+}

@@ -26,6 +26,8 @@ type explainFlags struct {
 	control  *control // what against names; nil: nothing
 	json     bool
 	format   string
+
+	keepClients bool
 }
 
 func (a *app) explain() *cobra.Command {
@@ -43,7 +45,8 @@ The run is repeated without each fault, operation and message that is told:
 
 --against runs the small run without the bug, too, and adds the first step that comes out
 differently there: often it is the one that is wrong. Its argument is a simctl built from
-sources without the bug, or a scenario that differs only in the fix.
+sources without the bug, or a scenario that differs only in the fix. If the listed
+operations fail there too, the bug may be in the clients, and --keep-clients is tried.
 
 Exit codes: 0 the failure is explained, 1 the run violates nothing, or not --property,
 2 bad usage or input, 130 interrupted.`,
@@ -79,6 +82,7 @@ Exit codes: 0 the failure is explained, 1 the run violates nothing, or not --pro
 	cmd.Flags().StringVar(&f.against, "against", "", "compare with `OTHER`: a simctl without the bug, or the fixed scenario")
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")
 	cmd.Flags().StringVar(&f.format, "format", "text", "text, json, or mermaid: a sequence diagram of the steps")
+	cmd.Flags().BoolVar(&f.keepClients, "keep-clients", false, keepClientsUsage)
 	a.budget.add(cmd)
 	return cmd
 }
@@ -112,20 +116,16 @@ func (a *app) explainPlan(file *planFile, f *explainFlags) error {
 	if err != nil || property == "" {
 		return cmp.Or(err, error(exitStatus(1)))
 	}
-	small, err := a.shrinkRun(file.scenario, failing.Result, property)
+	small, compared, err := a.shrinkAgainst(file.scenario, failing.Result, property, f.control, f.keepClients)
 	if err != nil {
-		return in("cannot explain", err)
+		return err
 	}
 	doc, err := a.explainRun(file.scenario, small, property)
 	if err != nil {
 		return in("cannot explain", err)
 	}
 	doc.Scenario, doc.Seed, doc.Before = failing.Report.Scenario, failing.Report.Seed, sizeOf(failing.Result, small.Search.Before)
-	if f.control != nil {
-		if doc.Against, err = f.control.compare(context.WithoutCancel(a.ctx), file.scenario, small.Search.Plan, property); err != nil {
-			return in("--against", err)
-		}
-	}
+	doc.Against = compared
 	if out != nil {
 		if err := out.savePlan(a.recordSmall(file.scenario, small, property)); err != nil {
 			return in("--out", err)
@@ -139,6 +139,31 @@ func (a *app) explainPlan(file *planFile, f *explainFlags) error {
 		return fmt.Errorf("--against %s: %s", doc.Against.Other, doc.Against.Problem)
 	}
 	return err
+}
+
+// shrinkAgainst makes a run small and compares it with a control, if there is one. Listing the operations
+// copies a bug of the clients into the plan, so a list that fails on the control gives way to a drawn
+// workload that does not.
+func (a *app) shrinkAgainst(s *scenarios.Scenario, failing *run.Result, property string, c *control, keepClients bool) (*scenarios.Shrunk, *against, error) {
+	small, err := a.shrinkRun(s, failing, property, keepClients)
+	if err != nil {
+		return nil, nil, in("cannot explain", err)
+	}
+	if c == nil {
+		return small, nil, nil
+	}
+	compared, err := c.compare(context.WithoutCancel(a.ctx), s, small.Search.Plan, property)
+	if err != nil {
+		return nil, nil, in("--against", err)
+	}
+	listed := failing.Plan.Workload == nil && small.Search.Plan.Workload != nil
+	failsToo := compared.Verdict == "violated" || compared.Verdict == "stalled"
+	if listed && failsToo && a.ctx.Err() == nil {
+		if drawn, again, err := a.shrinkAgainst(s, failing, property, c, true); err == nil && again.Verdict == "holds" {
+			return drawn, again, nil
+		}
+	}
+	return small, compared, nil
 }
 
 // explainRun runs a small plan with its records, and explains it.

@@ -20,7 +20,11 @@ type shrinkFlags struct {
 	pickFlags
 	property string
 	out      string
+
+	keepClients bool
 }
+
+const keepClientsUsage = "let clients choose their operations instead of listing them: for a bug in a client"
 
 func (a *app) shrink() *cobra.Command {
 	f := &shrinkFlags{}
@@ -57,6 +61,7 @@ Exit codes: 0 the failure was shrunk, 1 the run violates nothing, or not --prope
 	f.pickFlags.add(cmd, "shrink the run of")
 	cmd.Flags().StringVar(&f.property, "property", "", "the property whose violation must stay, by its `NAME`")
 	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write the plan to `FILE` and the summary to standard output")
+	cmd.Flags().BoolVar(&f.keepClients, "keep-clients", false, keepClientsUsage)
 	a.budget.add(cmd)
 	return cmd
 }
@@ -78,7 +83,7 @@ func (a *app) shrinkTo(file *planFile, f *shrinkFlags) error {
 	if err != nil || property == "" {
 		return cmp.Or(err, error(exitStatus(1)))
 	}
-	small, err := a.shrinkRun(file.scenario, failing.Result, property)
+	small, err := a.shrinkRun(file.scenario, failing.Result, property, f.keepClients)
 	if err != nil {
 		return in("cannot shrink", err)
 	}
@@ -125,12 +130,12 @@ func insteadOf(found string) string {
 }
 
 // shrinkRun searches until it is done or interrupted, and shows how far it is.
-func (a *app) shrinkRun(s *scenarios.Scenario, failing *run.Result, property string) (*scenarios.Shrunk, error) {
+func (a *app) shrinkRun(s *scenarios.Scenario, failing *run.Result, property string, keepClients bool) (*scenarios.Shrunk, error) {
 	a.signals.graceful.Store(true)
 	defer debug.SetGCPercent(debug.SetGCPercent(400)) // short-lived worlds: trade memory for time
 	bar := a.searchBar("shrink " + s.Name)
 	defer bar.stop()
-	return s.Shrink(failing, property, reduce.Options{Width: defaultWorkers(), Better: bar.better, Stop: func() bool {
+	return s.Shrink(failing, property, reduce.Options{Width: defaultWorkers(), KeepClients: keepClients, Better: bar.better, Stop: func() bool {
 		bar.tick()
 		return a.ctx.Err() != nil
 	}})

@@ -12,4 +12,8 @@
 //
 // How many it takes: so many that a bug which had only moved would have shown itself but for one case in a
 // thousand.
+//
+// Where no plan beside it failed, MeasureFutures gives Expect.Futures: many more seeds, or other futures from
+// a record on. Those of a record count only if the changed code runs exactly as before up to there, since a
+// shift of timing would lead all of them past the bug at once.
 package certify

@@ -1,0 +1,34 @@
+package planfile
+
+import (
+	"strings"
+	"testing"
+
+	"distsim/faults"
+)
+
+func TestFuturesRoundTrip(t *testing.T) {
+	share := faults.Near{Broken: 3, Of: 900}
+	for _, want := range []faults.Futures{{Near: share}, {Near: share, After: 70, Hash: "0000000000000012"}} {
+		data, err := Encode(faults.Plan{Version: 1, Scenario: "raft", Expect: &faults.Expect{Futures: want}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, err := Decode("p.yaml", data); err != nil || got.Expect.Futures != want {
+			t.Errorf("%s\nis read as %+v, %v", data, got.Expect, err)
+		}
+	}
+}
+
+func TestMistakesInFutures(t *testing.T) {
+	for text, want := range map[string]string{
+		"{broken: 3, of: 2}":                    "futures is 3 of 2",
+		"{broken: 1, of: 2, after: 5}":          "hash",
+		"{broken: 1, of: 2, after: 5, hash: x}": "want 16 hex digits",
+	} {
+		_, err := Decode("p.yaml", []byte(head+"expect: {futures: "+text+"}\n"))
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %q", text, err, want)
+		}
+	}
+}
