@@ -27,26 +27,21 @@ const (
 
 // shortfall lists the finds of a bug, numbered from 1 by base seed, that may miss a goal.
 type shortfall struct {
-	large   []int // more than 6 faults, 8 operations or 499 records
-	unnamed []int // the comparison with a healthy build names no step
-	moved   []int // after the fix, simctl fixed cannot tell
-	there   []int // the small plan fails on the healthy build, too
+	large []int // more than 6 faults, 8 operations or 499 records
+	moved []int // after the fix, simctl fixed cannot tell
 }
 
 // shortfalls are the known ones, by bug; docs/explaining.md gives their sizes and reasons.
 var shortfalls = map[string]shortfall{
 	"8-no-prevote-checkquorum":      {large: []int{1, 2, 3, 4, 5}},
-	"10-truncate-always":            {moved: []int{1}},
 	"11-commit-beyond-matched":      {large: []int{1, 4}},
 	"12-ack-last-index":             {large: []int{1, 3}, moved: []int{1}},
-	"16-confchange-no-term-barrier": {large: []int{2, 5}, moved: []int{2}},
-	"17-concurrent-confchange":      {large: []int{1, 3, 5}, moved: []int{1}},
-	"18-snapshot-drops-suffix":      {large: []int{1, 2, 4}, moved: []int{1, 4}},
-	"20-snapshot-aliases-state":     {large: []int{2, 3}, moved: []int{2, 3}},
-	"23-lease-drift":                {large: []int{1, 2, 3, 5}, moved: []int{5}},
-	"30-put-then-check":             {unnamed: []int{1, 2, 3, 4, 5}},
+	"16-confchange-no-term-barrier": {large: []int{2, 5}},
+	"17-concurrent-confchange":      {large: []int{1, 3, 5}},
+	"18-snapshot-drops-suffix":      {large: []int{1, 2, 4}, moved: []int{1}},
+	"20-snapshot-aliases-state":     {large: []int{2, 3}},
+	"23-lease-drift":                {large: []int{1, 2, 3, 5}},
 	"32-grant-after-expiry":         {large: []int{3, 4}},
-	"38-no-expected-version":        {unnamed: []int{1, 2, 3, 4, 5}, there: []int{1, 2, 3, 4, 5}},
 	"41-lww-skew":                   {large: []int{1}},
 	"42-tombstone-gc":               {large: []int{5}},
 }
@@ -109,9 +104,9 @@ func (f *find) check(t *testing.T, n int, known shortfall) {
 	}{
 		{f.lines() > 20, nil, "the explanation has more than 20 lines"},
 		{!f.small(), known.large, "the run is not small"},
-		{f.named() == unnamed, known.unnamed, "no wrong step is named"},
+		{f.named() == unnamed, nil, "no wrong step is named"},
 		{f.after == certify.Moved, known.moved, "the fix is not certified"},
-		{f.after == certify.There, known.there, "the healthy build fails, too"},
+		{f.after == certify.There, nil, "the healthy build fails, too"},
 	} {
 		if goal.missed && !slices.Contains(goal.allowed, n) {
 			t.Errorf("find %d: %s", n, goal.problem)
