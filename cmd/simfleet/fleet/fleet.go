@@ -9,6 +9,7 @@
 package fleet
 
 import (
+	"runtime"
 	"slices"
 	"strings"
 
@@ -32,6 +33,7 @@ type fleet struct {
 
 // Main runs the command that os.Args asks for, and returns its exit code.
 func Main(all ...*scenarios.Scenario) int {
+	runtime.MemProfileRate = 0 // the server links the profiler in, which would slow down every run
 	f := &fleet{scenarios: all}
 	code := cli.Extend("simfleet", f.commands, all...)
 	if f.broker != nil {

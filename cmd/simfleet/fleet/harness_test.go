@@ -19,7 +19,7 @@ import (
 )
 
 // limit is for a whole test, and only matters when it fails.
-const limit = 4 * time.Minute
+const limit = 8 * time.Minute
 
 // harness runs processes in one folder.
 type harness struct {

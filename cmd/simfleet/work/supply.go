@@ -8,13 +8,13 @@ import (
 )
 
 const (
-	itemTime     = 4 * time.Second // long beside its few messages, short to do again
-	shortestItem = 2 * poll        // at the end of a hunt, so that all lanes finish together
-	mostSeeds    = 100_000         // of an item, whose result has a hash for each
-	trust        = 8               // an item has at most so many times the seeds that were timed
-	mostAhead    = 64              // items for each lane, behind one that lacks its result
-	firstStall   = 5 * time.Minute // likewise, of a queue that other hunts keep busy; it doubles
-	lostAfter    = 5 * time.Second // of an empty queue while a result is lacking
+	itemTime     = 4 * time.Second        // long beside its few messages, short to do again
+	shortestItem = 100 * time.Millisecond // at the end of a hunt, so that all lanes finish together
+	mostSeeds    = 100_000                // of an item, whose result has a hash for each
+	trust        = 8                      // an item has at most so many times the seeds that were timed
+	mostAhead    = 64                     // items for each lane, behind one that lacks its result
+	firstStall   = 5 * time.Minute        // likewise, of a queue that other hunts keep busy; it doubles
+	lostAfter    = 5 * time.Second        // of an empty queue while a result is lacking
 )
 
 // supply keeps an item queued for each lane. It offers no more, so that later items can be sized by
@@ -30,6 +30,7 @@ type supply struct {
 	lanes   int           // of workers, at the last look
 	busy    time.Time     // when the queue last had an item
 	moved   time.Time     // when the last result was entered
+	latest  time.Duration // what the range that was offered last will take
 	stall   time.Duration // after which the ranges are offered again
 	perSeed time.Duration // 0: not known yet
 }
@@ -69,6 +70,13 @@ func (s *supply) refill(ctx context.Context) error {
 	return nil
 }
 
+// pause is how long the queue can be left alone: a fraction of an item. Each look takes a processor from
+// an embedded worker.
+func (s *supply) pause() time.Duration {
+	const shortest = 10 * time.Millisecond
+	return min(max(shortest, s.latest/8, time.Since(s.moved)/16), itemTime/8)
+}
+
 // offer queues the next range, unless an earlier round has its result.
 func (s *supply) offer(ctx context.Context) error {
 	h, from := s.hunt, s.next
@@ -78,6 +86,7 @@ func (s *supply) offer(ctx context.Context) error {
 		return err
 	}
 	s.next, s.all, s.open = *to+1, *to == h.To, s.open+1
+	s.latest = s.perSeed * time.Duration(*to-from+1)
 	if done, err := broker.Get[result](ctx, s.broker, h.key("result", from)); done != nil || err != nil {
 		return err
 	}

@@ -14,9 +14,8 @@ import (
 )
 
 const (
-	poll     = 50 * time.Millisecond // between two looks at the queue and the next result
-	overtime = 2 * run.DefaultHang   // for the last ranges, beyond a lease
-	farewell = 10 * time.Second      // for ending a round
+	overtime = 2 * run.DefaultHang // for the last ranges, beyond a lease
+	farewell = 10 * time.Second    // for ending a round
 )
 
 // Watcher drives a hunt. Watch and Read are each a scenarios.Crew.
@@ -89,7 +88,7 @@ func (w *Watcher) round(ctx context.Context) error {
 				return err
 			}
 		}
-		broker.Sleep(ctx, poll)
+		broker.Sleep(ctx, w.supply.pause())
 		if err := w.collect(ctx); err != nil {
 			return err
 		}
