@@ -84,10 +84,10 @@ func BenchmarkHour(b *testing.B) {
 	b.ReportMetric(float64(took[0])/float64(took[1]), "ratio:handlers")
 }
 
-// BenchmarkContracts is experiment 4: what the contracts cost over the frozen loop
-// when nothing else is in the way.
+// BenchmarkContracts is experiment 4: what the contracts cost over the bare loop
+// on the same queue when nothing else is in the way.
 func BenchmarkContracts(b *testing.B) {
-	inTurns(b, contractLane("contracts", ringTraced), frozenLane())
+	inTurns(b, contractLane("contracts", ringTraced), bareLane())
 }
 
 func contractLane(name string, how tracing) lane {

@@ -17,8 +17,8 @@ func sections() []section {
 
 func kernelRows() []row {
 	return []row{
-		{3.2, atMost(1.7), times, inSim("W1"), "ratio:handlers", "W1 with handlers, loss and hash"},
-		{4.2, atMost(2.2), times, inSim("Faults"), "ratio:faults", "W1 with a rule on every link"},
+		{2.7, atMost(1.7), times, inSim("W1"), "ratio:handlers", "W1 with handlers, loss and hash"},
+		{3.2, atMost(2.2), times, inSim("Faults"), "ratio:faults", "W1 with a rule on every link"},
 		{0, atMost(2), times, inSim("W1Any"), "ratio:any", "W1 with plain values as messages"},
 		{0, atMost(3.5), times, inSim("Procs"), "ratio:coroutines", "W1 with coroutines as nodes"},
 		{0, atMost(0.75), times, inSim("W1"), "ratio:bare", "a bare loop on the kernel's queue"},
@@ -28,12 +28,12 @@ func kernelRows() []row {
 
 func huntRows() []row {
 	return []row{
-		{50, atMost(12), times, inScenarios("Event/raft"), "ratio:hunt", "an event of hunt raft, over the frozen loop"},
-		{60, atMost(12), times, inScenarios("Event/lock"), "ratio:hunt", "an event of hunt lock"},
-		{70, atMost(18), times, inScenarios("Event/twopc"), "ratio:hunt", "an event of hunt twopc"},
-		{15000, goal{}, count, inScenarios("Cases/alone"), "ratio:case", "a case of twopc-exhaustive (alone, 2 participants), in frozen events"},
+		{32, atMost(12), times, inScenarios("Event/raft"), "ratio:hunt", "an event of hunt raft, over the frozen loop"},
+		{30, atMost(12), times, inScenarios("Event/lock"), "ratio:hunt", "an event of hunt lock"},
+		{44, atMost(18), times, inScenarios("Event/twopc"), "ratio:hunt", "an event of hunt twopc"},
+		{6000, goal{}, count, inScenarios("Cases/alone"), "ratio:case", "a case of twopc-exhaustive (alone, 2 participants), in frozen events"},
 		{0, atLeast(10_000), count, inScenarios("Cases/alone"), "per-second:case", "such cases per CPU-second"},
-		{25000, goal{}, count, inScenarios("Cases/backup"), "ratio:case", "a case of twopc-exhaustive (backup, 2 participants), in frozen events"},
+		{9500, goal{}, count, inScenarios("Cases/backup"), "ratio:case", "a case of twopc-exhaustive (backup, 2 participants), in frozen events"},
 		{0, atLeast(10_000), count, inScenarios("Cases/backup"), "per-second:case", "such cases per CPU-second"},
 	}
 }
@@ -41,11 +41,11 @@ func huntRows() []row {
 func growthRows() []row {
 	return []row{
 		{0, atMost(1.5), times, inSim("Nodes/100"), "ratio:100", "5 → 100 nodes"},
-		{6.5, atMost(3), times, inSim("Nodes/1000"), "ratio:1000", "5 → 1,000 nodes"},
+		{5.5, atMost(3), times, inSim("Nodes/1000"), "ratio:1000", "5 → 1,000 nodes"},
 		{0, atMost(6), times, inSim("Nodes/10000"), "ratio:10000", "5 → 10,000 nodes"},
 		{0, atMost(1.3), times, inSim("QueueGrowth"), "ratio:1k", "queue, 64 → 1,000 pending events"},
 		{0, atMost(8), times, inSim("QueueGrowth"), "ratio:1M", "queue, 64 → 1,000,000 pending events"},
-		{2.5, atMost(1.3), times, benchmark{"nodes/kv", "W2Growth", "1x", 1}, "ratio:100k", "W2, 10,000 → 100,000 operations"},
+		{4, atMost(1.3), times, benchmark{"nodes/kv", "W2Growth", "1x", 1}, "ratio:100k", "W2, 10,000 → 100,000 operations"},
 	}
 }
 
