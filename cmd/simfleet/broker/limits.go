@@ -15,9 +15,9 @@ const (
 	// connect later, and it also counts deliveries that were handed back or never arrived.
 	maxDeliver = -1
 
-	// MostLanes is MaxWaiting and MaxAckPending: threads that work for one build. The defaults,
+	// mostLanes is MaxWaiting and MaxAckPending: threads that work for one build. The defaults,
 	// 512 and 1,000, would leave a larger fleet idle.
-	MostLanes = 1 << 16
+	mostLanes = 1 << 16
 
 	// unused is when items and consumers of a build without workers are deleted.
 	unused = 7 * 24 * time.Hour

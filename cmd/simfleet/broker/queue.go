@@ -40,7 +40,7 @@ func (b *Broker) Queue(ctx context.Context, build string, lease time.Duration) (
 		}
 		q.consumer, err = create(ctx, workStream, jetstream.ConsumerConfig{Durable: build, FilterSubject: workSubject + build,
 			AckPolicy: jetstream.AckExplicitPolicy, AckWait: cmp.Or(lease, DefaultLease), MaxDeliver: maxDeliver,
-			MaxWaiting: MostLanes, MaxAckPending: MostLanes, InactiveThreshold: unused})
+			MaxWaiting: mostLanes, MaxAckPending: mostLanes, InactiveThreshold: unused})
 		return err
 	})
 }

@@ -24,6 +24,7 @@ func (f *fleet) hunt() *cobra.Command {
 		}
 		return err
 	})
+	cmd.Flags().Lookup("shape").Usage = "where --set leaves parameters open: drawn for each seed, or default; a plan file means default"
 	cmd.Use, cmd.Short = "hunt SCENARIO | hunt FILE", "Divide seeds among workers and look for a failing one"
 	cmd.Long = `Hunt as 'simctl hunt' does, with the same report. Without --nats the server and
 the worker are in this process. With it, workers of this very build run the
@@ -37,6 +38,9 @@ The server keeps all results: after Ctrl-C or a crash, 'simfleet resume' goes on
 
 func (f *fleet) resume() *cobra.Command {
 	cmd := leased(withJobs(&cobra.Command{Use: "resume ID", Short: "Go on with a hunt that was stopped, or take over one that runs"}))
+	cmd.Long = `Go on with a hunt that was stopped, or take over one that runs, and report all
+of it. Use the build and the --nats or --store that it began with; 'simfleet
+status' lists the IDs. Seeds that killed their workers are tried again.`
 	return f.served(f.Report(cmd, func(ctx context.Context, id string) (*scenarios.Hunt, error) {
 		lanes, lease, err := f.crewFlags(cmd)
 		if err != nil {
@@ -69,7 +73,9 @@ func (f *fleet) reopen(ctx context.Context, id string, n need, crew func(*work.H
 	return h, err
 }
 
+// leased adds --lease to a command that watches a hunt, and says what its -j defaults to.
 func leased(cmd *cobra.Command) *cobra.Command {
+	cmd.Flags().Lookup("jobs").DefValue = "one per processor; with --nats none"
 	cmd.Flags().Duration("lease", broker.DefaultLease, "give a silent worker's seeds to another after this time")
 	return cmd
 }
