@@ -25,7 +25,7 @@
 // A line of code without a list shows something: `story`, `run split-brain-quorum` or a measure over many
 // seeds (show.go). Code between fences is shown as it is. docs/teaching.md has all of it in tables.
 //
-// Contents: parse.go the file · session.go its runs · judge.go, truth.go, experiment.go who is right ·
+// Contents: parse.go the file · session.go its runs · judge.go, truth.go, experiment.go grading ·
 // show.go, measure.go, exhibit.go what is shown · play.go a lesson in a terminal ·
 // state.go what the student has done · catalogue.go the lessons of this project.
 package lesson

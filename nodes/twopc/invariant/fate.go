@@ -68,9 +68,9 @@ func (f *fate) crash(id sim.NodeID) {
 	f.votes = slices.DeleteFunc(f.votes, func(v vote) bool { return v.heard == id })
 }
 
-// bound is what a crash leaves the machine bound to. A commit that it has told others of
-// it is, whoever keeps that for it. One that is on its disk, but that it neither promised
-// nor told, may be what a coordinator wanted to decide, and had yet to agree on.
+// bound is the state that binds the machine after a crash. An announced commit binds it, wherever
+// that is stored. A commit on its disk that it neither promised nor announced may be only a
+// coordinator's proposal.
 func (s *stance) bound() State {
 	switch {
 	case s.told:

@@ -12,7 +12,7 @@ export function lessonList(content: Content, engine: Engine): HTMLElement {
   fill();
   return h("div", { class: "list" }, h("h1", {}, "Watch distributed systems fail"),
     h("p", { class: "lead" }, "Predict what a cluster will do, watch it, find the cause, and measure the fix. Real code runs in a simulator in your browser, " +
-      "and the run says who is right. You need no knowledge of distributed systems."),
+      "and the run checks your answers. You need no knowledge of distributed systems."),
     list, progressFile(engine, fill));
 }
 
