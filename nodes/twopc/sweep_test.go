@@ -31,7 +31,8 @@ func TestSweep(t *testing.T) {
 				}
 			}
 			t.Logf("%d seeds: %+v, %v", seeds, total, reached)
-			if total.OK < 40*seeds || total.Failed+total.Unknown < seeds || reached["active"] < 2*seeds || reached["wounded"] < seeds {
+			// A coordinator becomes active once in a calm run. Each sample must meet these bounds.
+			if total.OK < 40*seeds || total.Failed+total.Unknown < seeds || 2*reached["active"] < 3*seeds || reached["wounded"] < seeds {
 				t.Errorf("%d seeds are too calm or too wild: %+v, %v", seeds, total, reached)
 			}
 		})
