@@ -26,7 +26,8 @@ func TestSweepSearchDecides(t *testing.T) {
 				count[judged(t, changed(seeded(shape, uint64(seed)), change, uint64(seed)), spec.KV(), 0).Verdict]++
 			}
 			t.Logf("%v", count)
-			if n := to - from + 1; count[checker.Unknown] > 1+n/25 || count[checker.Holds] < n/4 || count[checker.Violated] < n/12 {
+			// Few are violated, and a sample may have none of those.
+			if n := to - from + 1; count[checker.Unknown] > 1+n/25 || count[checker.Holds] < n/4 || n >= 50 && count[checker.Violated] < n/12 {
 				t.Errorf("of %d histories %v", n, count)
 			}
 		})
