@@ -68,22 +68,20 @@ func (w *contractW1) push(at Time, m contractMessage) {
 
 func (w *contractW1) record(now Time, kind Kind, fate Fate, node, peer uint8, typ int32, k uint64, due Time) uint64 {
 	t := &w.world.trace
-	var scratch Core
-	c := &scratch
+	ends, what := uint64(node)<<32|uint64(peer), 1<<32|uint64(actOf(kind, fate, 0, w.nodes[node].effect))
 	switch w.traced {
+	case hashTraced:
+		t.Hash = fold(fold(t.Hash^uint64(now), ends)^(t.hashes[typ]+k*mixC), what)
+		fallthrough
 	case untraced:
 		t.Len++
 		return t.Len
-	case hashTraced:
-		t.Len++
-	default:
-		c = t.next()
 	}
-	c.At, c.Kind, c.Fate, c.Node, c.Peer, c.Inc = now, kind, fate, NodeID(node), NodeID(peer), 1
-	c.Type, c.K, c.Due, c.Cause, c.Effect = typ, k, due, w.cause, w.nodes[node].effect
-	seq := w.world.seal(c)
+	w.world.now = now
+	seq := w.world.record(ends, what, typ, k, due, w.cause, 0)
 	if w.traced == fullTraced {
-		t.kept.add(seq, c, int64(now))
+		c := t.slot(seq - 1)
+		t.kept.add(seq, &c, int64(now))
 	}
 	return seq
 }

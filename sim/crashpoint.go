@@ -54,6 +54,14 @@ func (p CrashPoint) String() string {
 	return s
 }
 
+// spell is the text of a crash, if the trace keeps texts.
+func (w *World) spell(p CrashPoint) string {
+	if !w.trace.keep {
+		return ""
+	}
+	return p.String()
+}
+
 func (x *Explore) check() {
 	for _, d := range x.RestartAfter {
 		assert(d > 0, "Explore.RestartAfter has %v; a machine is down for more than no time", d)
@@ -70,7 +78,9 @@ func (w *World) offers(m *machine) {
 // comesToEffect reports whether a strike hits before the current effect: one that has
 // waited for it, or a crash that the Chooser wants. Otherwise the next effect asks.
 func (w *World) comesToEffect(m *machine) bool {
-	assert(m.effect < math.MaxUint16, "a step of %v has more effects than can be numbered", m.id)
+	if m.effect == math.MaxUint16 {
+		panic("sim: a step of " + m.id.String() + " has more effects than can be numbered")
+	}
 	m.strikeAt = m.effect + 1
 	if m.strike != nil && m.strike.effect == m.effect {
 		return true
@@ -88,8 +98,7 @@ func (w *World) wantsCrash(m *machine) bool {
 		return false
 	}
 	m.points++
-	id := Identity{Subject: OfEffect, Node: m.id, K: m.points, Purpose: ForCrash}
-	return w.choose(id, Outcomes{Kind: Chance}, 0) == 1
+	return w.choose(Identity{Subject: OfEffect, Node: m.id, K: m.points, Purpose: ForCrash}, Outcomes{Kind: Chance}, 0) == 1
 }
 
 // exploredStrike is a strike before an effect, in place of any that waits for a later one
@@ -99,7 +108,7 @@ func (w *World) exploredStrike(m *machine, effect uint16) *strike {
 	var begun uint64
 	return &strike{
 		node: m.id, effect: effect, model: p.Model,
-		begins: func(w *World) { begun = w.FaultBegins(p.String()) },
+		begins: func(w *World) { begun = w.FaultBegins(w.spell(p)) },
 		then: func(w *World, _ bool) {
 			if other != nil {
 				other.then(w, false)
@@ -118,7 +127,7 @@ func (w *World) stepIsOver(m *machine) {
 	w.watches.active = true
 	w.watches.due = append(w.watches.due, &watch{fn: func(w *World) {
 		if m.up && m.inc == inc {
-			begun := w.FaultBegins(p.String())
+			begun := w.FaultBegins(w.spell(p))
 			w.Crash(m.id, p.Model)
 			w.restartLater(p, begun)
 		}
@@ -157,7 +166,7 @@ func (w *World) restartLater(p CrashPoint, begun uint64) {
 	}
 	inc := w.Incarnation(p.Node)
 	w.After(Time(p.Restart), func(w *World) {
-		w.FaultEnds(begun, p.String())
+		w.FaultEnds(begun, w.spell(p))
 		if w.Incarnation(p.Node) == inc {
 			w.Restart(p.Node)
 		}

@@ -221,7 +221,7 @@ func (d *disk) refuses(path string, op *diskOp) error {
 		return nil
 	}
 	end := op.off + len(op.data)
-	if n := d.names[path]; n != nil && end <= len(n.visible) {
+	if n := d.names.get(path); n != nil && end <= len(n.visible) {
 		return nil
 	}
 	return ErrNoSpace
@@ -236,10 +236,10 @@ func (w *World) FlipBit(id NodeID, file string, bit int) {
 			b[at] ^= 1 << (bit % 8)
 		}
 	}
-	if n := d.durable[file]; n != nil {
+	if n := d.durable.get(file); n != nil {
 		flip(n.durable)
 	}
-	if n := d.names[file]; n != nil && n == d.durable[file] {
+	if n := d.names.get(file); n != nil && n == d.durable.get(file) {
 		flip(n.visible)
 	}
 	w.trace.mix(uint64(bit))
@@ -248,7 +248,7 @@ func (w *World) FlipBit(id NodeID, file string, bit int) {
 // DurableFiles lists the names that the machine's disk would have after a crash now
 // that keeps nothing un-synced, sorted.
 func (w *World) DurableFiles(id NodeID) []string {
-	return sortedNames(w.mustMachine(id).disk.durable)
+	return w.mustMachine(id).disk.durable.sorted()
 }
 
 // stalls parks the end of a sync while a rule stalls it, or one that was issued
@@ -306,7 +306,7 @@ func (f File) Read() ([]byte, error) {
 	if len(d.rules.list) > 0 && d.any(f.path, func(r *DiskRule) bool { return r.ReadError }) {
 		return nil, ErrIO
 	}
-	if n := d.names[f.path]; n != nil {
+	if n := d.names.get(f.path); n != nil {
 		return n.visible, nil
 	}
 	return nil, nil

@@ -52,6 +52,13 @@ func (w *World) leaveDisturbed(m, dst *machine, s *messageStream, o *outgoing) {
 	}
 }
 
+// transmit is launch on a link where something may happen to a message in flight.
+func (w *World) transmit(m, dst *machine, s *messageStream, o *outgoing, copy uint8, fate Fate, due Time) {
+	if ev := w.launch(m, o, s.k, copy, fate, due); ev != nil && !w.net.freeFlight {
+		w.underway(m, dst, ev, s, due)
+	}
+}
+
 // passes reports whether a message gets through a link that is cut.
 func (w *World) passes(from, to NodeID, typ int32, k uint64) bool {
 	return w.net.pass != nil && w.net.pass.Passes(Identity{Subject: OfMessage, Node: from, Peer: to, Name: w.trace.Names[typ].Name, K: k, Purpose: ForCut})
@@ -192,8 +199,11 @@ func (r *LinkRule) transmission(now Time, from, to, bytes int) (wait uint64, fit
 		i = len(r.lines) - 1
 	}
 	l := &r.lines[i]
-	for len(l.ends) > 0 && l.ends[0] <= now {
-		l.ends = l.ends[1:]
+	through, _ := slices.BinarySearch(l.ends, addTime(now, 1))
+	if through == len(l.ends) {
+		l.ends = l.ends[:0]
+	} else {
+		l.ends = l.ends[through:]
 	}
 	if len(l.ends) > r.Queue { // one is on the line, the others wait
 		return 0, false

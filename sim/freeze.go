@@ -76,7 +76,12 @@ func (h *hasher) value(v reflect.Value, acc uint64) uint64 {
 	if h.depth++; h.depth > 64 {
 		panic("sim: a payload points to itself, or is more than 64 levels deep")
 	}
-	defer func() { h.depth-- }()
+	acc = h.content(v, acc)
+	h.depth--
+	return acc
+}
+
+func (h *hasher) content(v reflect.Value, acc uint64) uint64 {
 	switch v.Kind() {
 	case reflect.Bool:
 		return fold(acc, uint64(outcome(v.Bool())))

@@ -1,9 +1,6 @@
 package sim
 
-import (
-	"maps"
-	"slices"
-)
+import "slices"
 
 // A handler that a pause strikes runs to its end, and its effects from there on are
 // postponed. What it writes it must be able to read, so its writes go into the journal
@@ -13,7 +10,7 @@ import (
 
 // pageCache is what the processes of a machine see without the ghosts.
 type pageCache struct {
-	names   map[string]*inode
+	names   folder
 	visible map[*inode][]byte
 }
 
@@ -22,8 +19,8 @@ func (d *disk) haunt() {
 	if d.real != nil {
 		return
 	}
-	d.real = &pageCache{maps.Clone(d.names), map[*inode][]byte{}}
-	for _, f := range d.names { //simlint:allow maprange each file is copied by itself
+	d.real = &pageCache{d.names.clone(), map[*inode][]byte{}}
+	for _, f := range d.names.files { //simlint:allow maprange each file is copied by itself
 		d.real.visible[f] = slices.Clone(f.visible)
 	}
 }
@@ -61,12 +58,13 @@ func (c *pageCache) apply(op *diskOp) {
 	case truncateOp:
 		c.visible[op.file] = resize(c.visible[op.file], op.off)
 	case linkOp:
-		c.names[op.name], c.visible[op.file] = op.file, nil
+		c.names.set(op.name, op.file)
+		c.visible[op.file] = nil
 	case renameOp:
-		c.names[op.name] = op.file
-		delete(c.names, op.old)
+		c.names.set(op.name, op.file)
+		c.names.remove(op.old)
 	case unlinkOp:
-		delete(c.names, op.name)
+		c.names.remove(op.name)
 	}
 }
 

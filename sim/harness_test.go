@@ -88,7 +88,7 @@ func output(t testing.TB, cmd *exec.Cmd) ([]byte, error) {
 // cached is what the next process of a machine will read, whether it is durable or
 // not.
 func cached(w *World, id NodeID, file string) string {
-	if f := w.machine(id).disk.names[file]; f != nil {
+	if f := w.machine(id).disk.names.get(file); f != nil {
 		return string(f.visible)
 	}
 	return ""

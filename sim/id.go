@@ -24,12 +24,17 @@ func Server(i int) NodeID { return NodeID(ordinal(i)) }
 func Client(i int) NodeID { return clientBit | NodeID(ordinal(i)) }
 
 func ordinal(i int) int {
-	assert(i >= 1 && i <= ordinalMask, "node ordinal %d is outside 1..%d", i, ordinalMask)
+	if i < 1 || i > ordinalMask {
+		panic(fmt.Sprintf("sim: node ordinal %d is outside 1..%d", i, ordinalMask))
+	}
 	return i
 }
 
 // Ordinal is the number within the class, from 1; 0 for nobody.
 func (id NodeID) Ordinal() int { return int(id & ordinalMask) }
+
+// place numbers servers and clients in turn, for tables of both.
+func (id NodeID) place() uint { return uint(id&ordinalMask<<1 | id>>classShift&1) }
 
 // IsServer reports whether id names a server.
 func (id NodeID) IsServer() bool { return id != 0 && id&clientBit == 0 }

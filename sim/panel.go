@@ -67,40 +67,14 @@ func (r *panelRule) Check(w *World, node NodeID) *Violation {
 	return p.found[r.number]
 }
 
-// wholePanel stands for all rules of a panel, and enters their violations itself.
-type wholePanel struct{ *Panel }
-
-func (wholePanel) Name() string { return "" }
-
-func (p wholePanel) Check(w *World, node NodeID) *Violation {
-	if p.look(w, node); !p.news {
-		return nil
-	}
+// tell enters what the panel has found into the world.
+func (p *Panel) tell(w *World) {
 	p.news = false
 	for _, inv := range p.rules {
 		if v := p.found[inv.(*panelRule).number]; v != nil {
-			v.Property = inv.Name()
-			w.violate(*v)
+			w.breaks(inv, v)
 		}
 	}
-	return nil
-}
-
-// inspectorsAmong are the invariants to call after an event: a panel in place of its rules
-// where they stand together, and no observers of messages.
-func inspectorsAmong(all []Invariant) []Invariant {
-	var out []Invariant
-	for len(all) > 0 {
-		inv, n := all[0], 1
-		if r, ok := inv.(*panelRule); ok && r.panel.heads(all) {
-			inv, n = wholePanel{r.panel}, len(r.panel.rules)
-		}
-		if _, sends := inv.(sendObserver); !sends {
-			out = append(out, inv)
-		}
-		all = all[n:]
-	}
-	return out
 }
 
 // heads reports whether a list begins with all rules of the panel.

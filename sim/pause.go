@@ -11,7 +11,8 @@ type postponed struct {
 func (w *World) Pause(id NodeID) {
 	m := w.mustMachine(id)
 	if m.up && !m.paused {
-		m.waits, m.paused, m.pausedIn = true, true, w.cause
+		m.waits, m.pausedIn = true, w.cause
+		w.setPaused(m, true)
 		w.seal(w.rec(KindPause, m))
 	}
 }
@@ -32,7 +33,8 @@ func (w *World) resume(m *machine, inc uint32) {
 	if !m.up || !m.paused || m.inc != inc {
 		return
 	}
-	m.paused, m.waits = false, m.busy
+	m.waits = m.busy
+	w.setPaused(m, false)
 	resume := w.seal(w.rec(KindResume, m))
 	w.release(m, resume)
 	w.finishStep(m, resume)

@@ -9,8 +9,8 @@ type PerNode[T any] struct {
 
 // Of is the value of a machine. The pointer stays valid.
 func (p *PerNode[T]) Of(id NodeID) *T {
-	i := 2*id.Ordinal() + int(id>>classShift)
-	for len(p.all) <= i {
+	i := id.place()
+	for uint(len(p.all)) <= i {
 		p.all = append(p.all, nil)
 	}
 	if p.all[i] == nil {

@@ -179,7 +179,7 @@ func (e *linkEffect) add(r *LinkRule) {
 	e.duplicate = min(million, e.duplicate+r.Duplicate)
 	e.damaged = min(million, e.damaged+r.Corrupt)
 	e.altered = min(million, e.altered+r.Altered)
-	if r.Delay != (Dist{}) {
+	if r.Delay.Max() > 0 {
 		r.next, e.delays = e.delays, r
 	}
 	if r.Reorder > 0 && r.Window > 0 {

@@ -75,7 +75,7 @@ func (w *World) stepTime(m *machine) uint64 {
 // for a boot by the incarnation.
 func (w *World) stepIdentity(seq uint64) Identity {
 	c := w.trace.slot(seq - 1)
-	id := Identity{Node: c.Node, Name: w.trace.NameOf(c), K: c.K, Copy: c.Copy, Purpose: ForStep}
+	id := Identity{Node: c.Node, Name: w.trace.NameOf(&c), K: c.K, Copy: c.Copy, Purpose: ForStep}
 	switch c.Kind {
 	case KindDeliver:
 		id.Subject, id.Node, id.Peer = OfMessage, c.Peer, c.Node

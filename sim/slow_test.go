@@ -73,7 +73,7 @@ func TestEffectsOfASlowStep(t *testing.T) {
 	})
 	noteAt(w, ms(2), "go")
 	w.RunUntil(ms(3))
-	equal(t, "written at its begin", w.machine(Server(1)).disk.names["f"] != nil, true)
+	equal(t, "written at its begin", w.machine(Server(1)).disk.names.get("f") != nil, true)
 	w.RunUntil(ms(6))
 	equal(t, "syncs done at 6ms", len(ofKind(w, KindSynced)), 1)
 	w.RunUntil(ms(40))

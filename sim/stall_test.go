@@ -36,7 +36,7 @@ func TestAStallOfOneFileHoldsWhatIsBehindIt(t *testing.T) {
 	end := w.DisturbDisk(n1, DiskRule{File: "a", Stall: true})
 	w.RunUntil(ms(50))
 	equal(t, "received while a stalls", l.String(), "")
-	equal(t, "a on the platter", string(w.machine(n1).disk.names["a"].durable), "")
+	equal(t, "a on the platter", string(w.machine(n1).disk.names.get("a").durable), "")
 	end()
 	w.RunUntil(ms(200))
 	equal(t, "received in the end", l.String(), "behind a later")

@@ -161,88 +161,6 @@ func (t *Trace) init(keep bool) {
 	t.turn()
 }
 
-// next returns the place of the next record, zeroed. Fill it in, then call seal.
-func (t *Trace) next() *Core {
-	c := &t.page[t.Len%pageSize]
-	*c = Core{}
-	t.Len++
-	return c
-}
-
-// page is a piece of the flight ring.
-type page [pageSize]Core
-
-// turn goes to the next page of the ring.
-func (t *Trace) turn() {
-	p := &t.ring[t.Len/pageSize%uint64(len(t.ring))]
-	if *p == nil {
-		*p = new(page)
-	}
-	t.page = *p
-}
-
-// slot is the place in the ring of the record after the first n.
-func (t *Trace) slot(n uint64) *Core {
-	return &t.ring[n/pageSize%uint64(len(t.ring))][n%pageSize]
-}
-
-// seal finishes a filled-in record: it goes into the hash and, if asked for, to the
-// kept records. Every field is a fixed scalar; texts and views never enter. It
-// returns the record's number.
-func (w *World) seal(c *Core) uint64 {
-	t := &w.trace
-	h := fold(t.Hash^uint64(c.At), uint64(c.Node)<<32|uint64(c.Peer))
-	h = fold(h^(t.hashes[c.Type]+c.K*mixC),
-		uint64(c.Inc)<<32|uint64(c.Effect)<<16|uint64(c.Kind)<<8|uint64(c.Fate)<<4|uint64(c.Copy))
-	t.Hash = h
-	if t.Len&t.between == 0 {
-		return w.sealed(c)
-	}
-	return t.Len
-}
-
-// act is the effect, kind, fate and copy of a record in one word, as the hash has it.
-type act uint32
-
-func actOf(kind Kind, fate Fate, copy uint8, effect uint16) act {
-	return act(effect)<<16 | act(kind)<<8 | act(fate)<<4 | act(copy)
-}
-
-// record makes and finishes a record about m in one go: rec, filling in and seal for
-// the four kinds that nearly all records are of. What it says passes through
-// registers, once into the ring and once into the hash.
-func (w *World) record(m *machine, a act, peer NodeID, typ int32, k uint64, due Time, cause, cause2 uint64) uint64 {
-	t := &w.trace
-	c := &t.page[t.Len%pageSize]
-	c.Cause, c.Cause2, c.Due = cause, cause2, due
-	c.Effect, c.Kind, c.Fate, c.Copy = uint16(a>>16), Kind(a>>8), Fate(a>>4&15), uint8(a&15)
-	now, node, inc := w.now, m.id, m.inc
-	c.At, c.Node, c.Peer, c.Type, c.Inc, c.K = now, node, peer, typ, inc, k
-	h := fold(t.Hash^uint64(now), uint64(node)<<32|uint64(peer))
-	t.Hash = fold(h^(t.hashes[typ]+k*mixC), uint64(inc)<<32|uint64(a))
-	t.Len++
-	if t.Len&t.between == 0 {
-		return w.sealed(c)
-	}
-	return t.Len
-}
-
-// sealed is what few records need, or all when they are kept. Calls come last on the hot
-// paths, here and in the queue: then no register has to be saved for them.
-func (w *World) sealed(c *Core) (seq uint64) {
-	t := &w.trace
-	if t.Len%pageSize == 0 {
-		t.turn()
-	}
-	if t.Len%checkpointEvery == 0 {
-		t.Checkpoints = append(t.Checkpoints, t.Hash)
-	}
-	if t.keep {
-		w.keep(c)
-	}
-	return t.Len
-}
-
 // mix folds extra words (disk bytes, client operations, outcomes) into the hash.
 func (t *Trace) mix(x uint64) { t.Hash = fold(t.Hash, x) }
 
@@ -278,7 +196,7 @@ func (t *Trace) Last(n int) []Record {
 	out := make([]Record, n)
 	for i := range out {
 		seq := t.Len - uint64(n-1-i)
-		out[i] = Record{Seq: seq, Core: *t.slot(seq - 1)}
+		out[i] = Record{Seq: seq, Core: t.slot(seq - 1)}
 	}
 	return out
 }

@@ -111,10 +111,10 @@ func (ws *watches) stepBegins(w *World, m *machine) {
 	switch c.Kind {
 	case KindDeliver:
 		if c.Copy == 0 {
-			ws.sees(m, Identity{Subject: OfMessage, Node: c.Peer, Peer: c.Node, Name: w.trace.NameOf(c), K: c.K}, 1)
+			ws.sees(m, Identity{Subject: OfMessage, Node: c.Peer, Peer: c.Node, Name: w.trace.NameOf(&c), K: c.K}, 1)
 		}
 	case KindTimer:
-		ws.sees(m, Identity{Subject: OfTimer, Node: c.Node, Name: w.trace.NameOf(c), K: c.K}, 1)
+		ws.sees(m, Identity{Subject: OfTimer, Node: c.Node, Name: w.trace.NameOf(&c), K: c.K}, 1)
 	case KindBoot:
 		ws.sees(m, Identity{Subject: OfNode, Node: c.Node, Name: bootName, K: uint64(c.Inc)}, 1)
 	}
@@ -243,6 +243,7 @@ func (w *World) strikes(m *machine) {
 		m.die()
 		return
 	}
-	m.waits, m.paused, m.pausedIn = true, true, w.cause
+	m.waits, m.pausedIn = true, w.cause
+	w.setPaused(m, true)
 	w.seal(w.rec(KindPause, m))
 }

@@ -17,8 +17,8 @@ func (w *World) Wipe(id NodeID) {
 }
 
 func (d *disk) wipe() {
-	clear(d.names)
-	clear(d.durable)
+	d.names.clear()
+	d.durable.clear()
 	clear(d.journal)
 	d.journal = d.journal[:0]
 }

@@ -39,10 +39,14 @@ const (
 // beat says that the run goes on. One that was abandoned ends here.
 func (p *pulse) beat() {
 	if p.asked.Load() {
-		p.asked.Store(false)
-		if p.abandoned.Load() {
-			runtime.Goexit()
-		}
+		p.answer()
+	}
+}
+
+func (p *pulse) answer() {
+	p.asked.Store(false)
+	if p.abandoned.Load() {
+		runtime.Goexit()
 	}
 }
 
