@@ -44,6 +44,6 @@
 //
 // All numbers are 32 bits, little-endian; checksums are CRC-32 (IEEE).
 //
-// Contents: wal.go writing · replace.go a shorter file in its place · recovery.go opening · frame.go one frame · reader.go
+// Contents: wal.go writing · replace.go a shorter file in its place · recovery.go opening · frame.go, checksum.go one frame · reader.go
 // the durable part, for invariants · package record numbers and bytes of records.
 package wal

@@ -1,9 +1,6 @@
 package wal
 
-import (
-	"encoding/binary"
-	"hash/crc32"
-)
+import "encoding/binary"
 
 // Where in a frame its header's fields are; see the package's documentation.
 const (
@@ -14,19 +11,21 @@ const (
 
 // frame is one frame read back.
 type frame struct {
-	payload []byte
-	mark    int
-	sum     uint32
-	end     int
+	mark int
+	sum  uint32
+	end  int
 }
 
+// payload is what the frame holds, which begins at a place of a file.
+func (f frame) payload(file []byte, at int) []byte { return file[at+headerSize : f.end] }
+
 // sealFrame fills in the header of a frame and returns its checksum.
-func sealFrame(b []byte, at, mark int, prev uint32) (sum uint32) {
+func (s *summer) sealFrame(b []byte, at, mark int, prev uint32) (sum uint32) {
 	binary.LittleEndian.PutUint32(b[atSize:], uint32(len(b)))
 	binary.LittleEndian.PutUint32(b[atPlace:], uint32(at))
 	binary.LittleEndian.PutUint32(b[atMark:], uint32(mark))
 	binary.LittleEndian.PutUint32(b[atPrev:], prev)
-	sum = checksum(b)
+	sum = s.checksum(b)
 	binary.LittleEndian.PutUint32(b[atSum:], sum)
 	return sum
 }
@@ -34,13 +33,9 @@ func sealFrame(b []byte, at, mark int, prev uint32) (sum uint32) {
 // sumOf is the checksum that a frame says it has.
 func sumOf(frame []byte) uint32 { return binary.LittleEndian.Uint32(frame[atSum:]) }
 
-func checksum(b []byte) uint32 {
-	return crc32.Update(crc32.ChecksumIEEE(b[:atSum]), crc32.IEEETable, b[headerSize:])
-}
-
 // readFrame reads the frame at a place of the file; damage says why there is
 // none. It does not look at what came before.
-func readFrame(file []byte, at int) (f frame, prev uint32, damage string) {
+func (s *summer) readFrame(file []byte, at int) (f frame, prev uint32, damage string) {
 	b := file[at:]
 	if len(b) < headerSize {
 		return frame{}, 0, "the file ends within a frame's header"
@@ -54,16 +49,16 @@ func readFrame(file []byte, at int) (f frame, prev uint32, damage string) {
 	}
 	b = b[:size]
 	sum := sumOf(b)
-	if checksum(b) != sum {
+	if s.checksum(b) != sum {
 		return frame{}, 0, "the checksum does not match"
 	}
 	mark := int(binary.LittleEndian.Uint32(b[atMark:]))
-	return frame{b[headerSize:], mark, sum, at + len(b)}, binary.LittleEndian.Uint32(b[atPrev:]), ""
+	return frame{mark, sum, at + len(b)}, binary.LittleEndian.Uint32(b[atPrev:]), ""
 }
 
 // nextFrame is readFrame for a frame that must follow the one of checksum prev.
-func nextFrame(file []byte, at int, prev uint32) (frame, string) {
-	f, follows, damage := readFrame(file, at)
+func (s *summer) nextFrame(file []byte, at int, prev uint32) (frame, string) {
+	f, follows, damage := s.readFrame(file, at)
 	if damage == "" && follows != prev {
 		damage = "a frame of an older tail"
 	}

@@ -4,9 +4,10 @@ package wal
 // a disk from outside, such as invariants. The zero Reader is at the beginning. When another file has
 // taken the log's place, it begins again with that one.
 type Reader struct {
-	end   int
-	sum   uint32
-	first uint32 // checksum of the first frame
+	end    int
+	sum    uint32
+	first  uint32 // checksum of the first frame
+	summer summer
 }
 
 // Next is the payload of the next frame of the file's durable content that this
@@ -20,14 +21,14 @@ func (r *Reader) Next(file []byte) (payload []byte, ok bool) {
 		if r.end >= len(file) {
 			return nil, false
 		}
-		f, damage := nextFrame(file, r.end, r.sum)
+		f, damage := r.summer.nextFrame(file, r.end, r.sum)
 		if damage != "" {
 			return nil, false
 		}
 		if r.end == 0 {
 			r.first = f.sum
 		}
-		payload, r.end, r.sum = f.payload, f.end, f.sum
+		payload, r.end, r.sum = f.payload(file, r.end), f.end, f.sum
 	}
 	return payload, true
 }

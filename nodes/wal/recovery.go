@@ -84,13 +84,14 @@ type contents struct {
 // scan reads a whole file. Damage below the highest sync mark is corruption, an
 // error. Any other is a tail that was never durable.
 func scan(file []byte, replay func(payload []byte) error) (c contents, err error) {
+	var s summer
 	for c.end < len(file) {
-		f, damage := nextFrame(file, c.end, c.sum)
+		f, damage := s.nextFrame(file, c.end, c.sum)
 		if damage != "" {
 			c.damage = damage
 			break
 		}
-		if err := replayed(f.payload, replay); err != nil {
+		if err := replayed(f.payload(file, c.end), replay); err != nil {
 			return c, err
 		}
 		c.mark, c.end, c.sum = max(c.mark, f.mark), f.end, f.sum
@@ -114,8 +115,9 @@ func replayed(payload []byte, replay func(payload []byte) error) error {
 
 // highestMark looks for frames behind damage and what they say was durable.
 func highestMark(file []byte, from int) (mark int) {
+	var s summer
 	for at := from; at+headerSize <= len(file); at++ {
-		if f, _, damage := readFrame(file, at); damage == "" {
+		if f, _, damage := s.readFrame(file, at); damage == "" {
 			mark = max(mark, f.mark)
 		}
 	}

@@ -57,15 +57,10 @@ func (d *Decoder) End() bool { return !d.bad && d.left() == 0 }
 
 // Uint reads a number.
 func (d *Decoder) Uint() uint64 {
-	if d.at < len(d.b) && d.b[d.at] < 0x80 { // most are short
+	if at := uint(d.at); at < uint(len(d.b)) && d.b[at] < 0x80 { // most are short
 		d.at++
-		return uint64(d.b[d.at-1])
+		return uint64(d.b[at])
 	}
-	return d.long()
-}
-
-// long is Uint for a number of several bytes.
-func (d *Decoder) long() uint64 {
 	x, n := binary.Uvarint(d.b[d.at:])
 	if n <= 0 {
 		d.fail()
