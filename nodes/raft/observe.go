@@ -98,8 +98,8 @@ func (d *diskReader) Next(file []byte) (r invariant.Record, ok bool) {
 		}
 		d.rest = record.Decode(payload)
 	}
-	rec, ok := readSaved(&d.rest)
-	if !ok {
+	var rec saved
+	if !rec.read(&d.rest) {
 		return r, false
 	}
 	return invariant.Record{Index: uint64(rec.Index), Term: uint64(rec.Term), Vote: rec.vote, Command: rec.Command, Snapshot: rec.snapshot}, true

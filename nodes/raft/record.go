@@ -59,9 +59,10 @@ func appendEntry(b []byte, e *Entry) []byte {
 	return append(b, e.Command...)
 }
 
-// readSaved takes one record off a payload; the command is part of it. ok is
+// read takes one record off a payload; the command is part of it. It reports
 // false when the bytes are no record.
-func readSaved(d *record.Decoder) (r saved, ok bool) {
+func (r *saved) read(d *record.Decoder) bool {
+	*r = saved{}
 	switch kind := d.Uint(); kind {
 	case stateRecord:
 		r.Term, r.vote = Term(d.Uint()), sim.NodeID(d.Uint())
@@ -74,7 +75,7 @@ func readSaved(d *record.Decoder) (r saved, ok bool) {
 		r.Term, r.Index, r.snapshot = Term(d.Uint()), Index(d.Uint()), true
 		r.members, r.Command = d.Bytes(), d.Bytes()
 	default:
-		return r, false
+		return false
 	}
-	return r, d.Good()
+	return d.Good()
 }

@@ -24,7 +24,7 @@
 // Limits: membership is taken to be what the committing node says at that time.
 //
 // Contents: node.go what a node must show · group.go All, and what is shared ·
-// groups.go many groups at once ·
+// groups.go many groups at once · judges.go which rules a change can break ·
 // member.go the mirror of one node · elections.go R1, R2, R4 · logs.go R3, R5,
 // R7, R12 · snapshots.go R11, and compacted logs · disks.go R6, R8, R9 · reads.go R10 · said.go R13.
 package invariant

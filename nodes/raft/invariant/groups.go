@@ -19,7 +19,7 @@ func Groups(name string, groups []Group) []sim.Invariant {
 		k.panel, k.label = panel, g.Part+": "
 		c.groups = append(c.groups, k)
 	}
-	return append(panel.Invariants(), &witness{name + "." + savedBeforeSaid, c.groups})
+	return append(panel.Invariants(), witness(name+"."+savedBeforeSaid, c.groups...))
 }
 
 // crowd is what is known of all groups.
@@ -56,7 +56,7 @@ func (c *crowd) look(w *sim.World, id sim.NodeID) {
 	for i := range h.members {
 		if m := &h.members[i]; m.steps != *m.now {
 			m.steps = *m.now
-			m.group.inspect(w, id, m.node)
+			m.group.inspect(m.group.member(w, id), m.node)
 		}
 	}
 }
@@ -66,7 +66,7 @@ func (c *crowd) meet(w *sim.World, id sim.NodeID, h *host) {
 	*h = host{w.Incarnation(id), w.Up(id), h.members[:0]}
 	for _, k := range c.groups {
 		node := k.find(w, id)
-		k.inspect(w, id, node)
+		k.inspect(k.member(w, id), node)
 		if s, here := node.(Stepper); here {
 			h.members = append(h.members, present{k, node, s.Steps(), *s.Steps()})
 		}

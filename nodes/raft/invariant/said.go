@@ -57,32 +57,22 @@ func (m *member) hasSaved(p Promised, vote sim.NodeID) bool {
 }
 
 // witness is R13 for all groups of a world.
-type witness struct {
-	name   string
-	groups []*knowledge
-}
-
-// Name is the invariant's name.
-func (s *witness) Name() string { return s.name }
-
-// Check has nothing to say about events.
-func (s *witness) Check(*sim.World, sim.NodeID) *sim.Violation { return nil }
-
-// Leaves judges a message that leaves.
-func (s *witness) Leaves(w *sim.World, from, to sim.NodeID, m sim.Message) *sim.Violation {
-	said, ok := m.(Promise)
-	if !ok {
-		return nil
-	}
-	promised := said.Promises()
-	if promised == (Promised{}) {
-		return nil
-	}
-	part := w.LeavingPart()
-	for _, k := range s.groups {
-		if k.group.Part == part {
-			return k.saidIsSaved(w, from, to, promised)
+func witness(name string, groups ...*knowledge) sim.Witness {
+	return sim.AssertSends(name, func(w *sim.World, from, to sim.NodeID, m sim.Message) *sim.Violation {
+		said, ok := m.(Promise)
+		if !ok {
+			return nil
 		}
-	}
-	return nil
+		promised := said.Promises()
+		if promised == (Promised{}) {
+			return nil
+		}
+		part := w.LeavingPart()
+		for _, k := range groups {
+			if k.group.Part == part {
+				return k.saidIsSaved(w, from, to, promised)
+			}
+		}
+		return nil
+	})
 }
