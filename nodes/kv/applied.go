@@ -47,7 +47,8 @@ func places(commands iter.Seq[[]byte]) map[asked]int {
 	place, i := map[asked]int{}, 0
 	for encoded := range commands {
 		i++
-		c, err := decodeCommand(encoded)
+		var c command
+		err := c.decode(encoded)
 		if id := (asked{c.process, c.n}); err == nil && place[id] == 0 {
 			place[id] = i
 		}

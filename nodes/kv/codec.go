@@ -29,9 +29,9 @@ func Command(r *Request) []byte {
 
 // Asked is the session that a command belongs to and the number of its operation, for servers that
 // run a Store of their own.
-func Asked(command []byte) (process, n int) {
-	c, err := decodeCommand(command)
-	if err != nil {
+func Asked(encoded []byte) (process, n int) {
+	var c command
+	if err := c.decode(encoded); err != nil {
 		panic(err)
 	}
 	return c.process, c.n
@@ -39,19 +39,19 @@ func Asked(command []byte) (process, n int) {
 
 // Touches is the key that a command is about, which shares the command's bytes, and whether the
 // command may change it.
-func Touches(command []byte) (key []byte, writes bool) {
-	c, err := decodeCommand(command)
-	if err != nil {
+func Touches(encoded []byte) (key []byte, writes bool) {
+	var c command
+	if err := c.decode(encoded); err != nil {
 		panic(err)
 	}
 	return c.key, !c.kind.ReadOnly()
 }
 
-func decodeCommand(b []byte) (c command, err error) {
+func (c *command) decode(b []byte) error {
 	d := record.Decode(b)
 	c.process, c.n, c.kind = d.Int(), d.Int(), ops.Kind(d.Int())
 	c.key, c.value, c.expect = d.Bytes(), d.Bytes(), d.Bytes()
-	return c, whole(&d)
+	return whole(&d)
 }
 
 // whole is an error if bytes were missing, or some are left.

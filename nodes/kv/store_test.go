@@ -114,3 +114,8 @@ func TestNumbersAreNotCut(t *testing.T) {
 		t.Errorf("process %d was read as %d", uint64(process), c.process)
 	}
 }
+
+func decodeCommand(b []byte) (c command, err error) {
+	err = c.decode(b)
+	return c, err
+}

@@ -18,8 +18,8 @@ type group struct {
 // Apply carries out one record.
 func (g *group) Apply(_ raft.Index, command []byte) any {
 	d := record.Decode(command)
-	g.last = readLine(&d)
 	r := &g.last
+	r.read(&d)
 	if r.kind == 0 || !d.End() {
 		panic(fmt.Sprintf("twopc: %x is no command", command))
 	}

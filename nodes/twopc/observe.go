@@ -120,7 +120,8 @@ type diskReader struct {
 func (r *diskReader) Next(file []byte) (Change, bool) {
 	for {
 		for r.lines.More() {
-			if l := readLine(&r.lines); l.says() != 0 {
+			var l line
+			if l.read(&r.lines); l.says() != 0 {
 				return Change{Tx: l.tx, State: l.says()}, true
 			}
 		}

@@ -134,9 +134,9 @@ func appendTable(b []byte, epoch, number uint64, t *table) []byte {
 	return b
 }
 
-// readLine takes one record off a payload.
-func readLine(d *record.Decoder) line {
-	r := line{kind: int(d.Uint())}
+// read takes one record off a payload.
+func (r *line) read(d *record.Decoder) {
+	*r = line{kind: int(d.Uint())}
 	switch r.kind {
 	case prepareRecord:
 		r.local = readPrepare(d)
@@ -154,13 +154,13 @@ func readLine(d *record.Decoder) line {
 	default:
 		r.kind = 0
 	}
-	return r
 }
 
 // readLines hands the records of a payload to replay.
 func readLines(payload []byte, replay func(*line)) error {
 	for d := record.Decode(payload); d.More(); {
-		r := readLine(&d)
+		var r line
+		r.read(&d)
 		if r.kind == 0 || !d.Good() {
 			return fmt.Errorf("a frame with a good checksum holds no records")
 		}

@@ -23,9 +23,6 @@ func (s *witness) Name() string {
 	return s.system.Prefix + "saved-before-said"
 }
 
-// Check has nothing to say about events.
-func (s *witness) Check(*sim.World, sim.NodeID) *sim.Violation { return nil }
-
 // Leaves judges a message that leaves.
 func (s *witness) Leaves(w *sim.World, from, to sim.NodeID, m sim.Message) *sim.Violation {
 	said, ok := m.(Speaker)
@@ -34,8 +31,10 @@ func (s *witness) Leaves(w *sim.World, from, to sim.NodeID, m sim.Message) *sim.
 	}
 	s.speaker, s.unsaved = s.member(w, from), Change{}
 	lacks := ", which is not on its disk"
-	if node, ok := w.Node(from).(Node); ok && s.system.CrashStop {
-		s.noted, lacks = node.Changes(), " before it has reached that state"
+	if s.system.CrashStop {
+		if node, ok := w.Node(from).(Node); ok {
+			s.noted, lacks = node.Changes(), " before it has reached that state"
+		}
 	}
 	said.Says(s.hears)
 	if s.unsaved.State == 0 {

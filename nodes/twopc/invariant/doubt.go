@@ -70,6 +70,7 @@ type spell struct {
 // progress is how much has been seen of a machine.
 type progress struct {
 	incarnation uint32
+	node        Node
 	seen        int
 }
 
@@ -85,8 +86,8 @@ func (d *InDoubt) Watch() sim.Invariant {
 			}
 		}
 		d.looked = w.Now()
-		if node, ok := w.Node(id).(Node); ok && id.IsServer() {
-			d.follow(w, id, node)
+		if id.IsServer() && w.Up(id) {
+			d.follow(w, id)
 		}
 	})
 }
@@ -128,19 +129,24 @@ func (d within) Check(w *sim.World, _ sim.NodeID) *sim.Violation {
 	return v
 }
 
-func (d *InDoubt) follow(w *sim.World, id sim.NodeID, node Node) {
+func (d *InDoubt) follow(w *sim.World, id sim.NodeID) {
 	p := d.members.Of(id)
 	if inc := w.Incarnation(id); inc != p.incarnation {
-		*p = progress{incarnation: inc}
+		node, ok := w.Node(id).(Node)
+		if !ok {
+			return
+		}
+		*p = progress{incarnation: inc, node: node}
 		if d.CrashStop {
 			d.bury(func(x Doubt) bool { return x.At == id })
 		}
 	}
-	all := node.Changes()
-	for _, c := range all[p.seen:] {
-		d.note(w, id, c)
+	all := p.node.Changes()
+	for ; p.seen < len(all); p.seen++ {
+		if c := &all[p.seen]; c.State == Prepared || c.State == Committed || c.State == Aborted {
+			d.note(w, id, c)
+		}
 	}
-	p.seen = len(all)
 }
 
 // bury forgets the doubts of the dead.
@@ -156,13 +162,13 @@ func (d *InDoubt) remove(i int) {
 	d.open, d.able = slices.Delete(d.open, i, i+1), slices.Delete(d.able, i, i+1)
 }
 
-func (d *InDoubt) note(w *sim.World, id sim.NodeID, c Change) {
+func (d *InDoubt) note(w *sim.World, id sim.NodeID, c *Change) {
 	i := slices.IndexFunc(d.open, func(x Doubt) bool { return x.At == id && x.Tx == c.Tx })
 	switch {
 	case c.State == Prepared && i < 0:
 		m := d.downtime(id)
 		d.open, d.able = append(d.open, Doubt{id, c.Tx, w.Now()}), append(d.able, able{m, w.Now() - m.total})
-	case (c.State == Committed || c.State == Aborted) && i >= 0:
+	case c.State != Prepared && i >= 0:
 		if lasted := time.Duration(w.Now() - d.able[i].since()); lasted > d.longest.lasted {
 			d.longest = spell{d.open[i], lasted}
 		}

@@ -8,15 +8,25 @@ import (
 )
 
 // fates is all that is known of all transactions.
-type fates map[bank.Tx]*fate
+type fates struct {
+	all    map[bank.Tx]*fate
+	recent [16]*fate // by client: events are about the few that are under way
+}
 
 // fate is all that is known of a transaction.
 type fate struct {
+	tx           bank.Tx
 	participants []sim.NodeID
 	committed    []sim.NodeID // who has, and has not forgotten it
 	aborted      []sim.NodeID // likewise
 	votes        []vote       // that were heard, and not forgotten
 	stances      []stance
+
+	room struct { // in which the lists begin
+		committed, aborted [few]sim.NodeID
+		votes              [few]vote
+		stances            [few]stance
+	}
 }
 
 // vote is a yes that a coordinator has heard.
@@ -35,12 +45,18 @@ type stance struct {
 // few is the room that a transaction's lists begin with: most involve no more machines.
 const few = 4
 
-func (all fates) of(tx bank.Tx) *fate {
-	f := all[tx]
-	if f == nil {
-		f = &fate{stances: make([]stance, 0, few)}
-		all[tx] = f
+func (fs *fates) of(tx bank.Tx) *fate {
+	recent := &fs.recent[uint(2*tx.Process+tx.N&1)%uint(len(fs.recent))]
+	if f := *recent; f != nil && f.tx == tx {
+		return f
 	}
+	f := fs.all[tx]
+	if f == nil {
+		f = &fate{tx: tx}
+		f.committed, f.aborted, f.votes, f.stances = f.room.committed[:0], f.room.aborted[:0], f.room.votes[:0], f.room.stances[:0]
+		fs.all[tx] = f
+	}
+	*recent = f
 	return f
 }
 
@@ -91,9 +107,6 @@ func without(list []sim.NodeID, id sim.NodeID) []sim.NodeID {
 func with[T comparable](list []T, x T) []T {
 	if slices.Contains(list, x) {
 		return list
-	}
-	if list == nil {
-		list = make([]T, 0, few)
 	}
 	return append(list, x)
 }

@@ -7,8 +7,9 @@ type member struct {
 	id          sim.NodeID
 	world       *sim.World
 	incarnation uint32
+	node        Node    // of that incarnation; nil: down, or none
 	seen        int     // of its changes
-	fates       fates   // shared by all
+	fates       *fates  // shared by all
 	touched     []*fate // those of which it said something in this incarnation, once for each time
 
 	file   string
@@ -17,15 +18,14 @@ type member struct {
 
 // update finds what is new.
 func (m *member) update(w *sim.World, k *knowledge) []Change {
-	node, up := w.Node(m.id).(Node)
-	if inc := w.Incarnation(m.id); inc != m.incarnation || !up {
+	if m.node == nil || !w.Up(m.id) || w.Incarnation(m.id) != m.incarnation {
 		m.crash(k)
-		m.incarnation = inc
+		m.incarnation = w.Incarnation(m.id)
+		if m.node, _ = w.Node(m.id).(Node); m.node == nil {
+			return nil
+		}
 	}
-	if !up {
-		return nil
-	}
-	all := node.Changes()
+	all := m.node.Changes()
 	fresh := all[m.seen:]
 	m.seen = len(all)
 	return fresh

@@ -83,7 +83,7 @@ func (m *member) needless(tx bank.Tx, f *fate) *sim.Violation {
 
 // strayLock: a lock is held by a promise that has not been kept yet.
 func (m *member) strayLock() *sim.Violation {
-	node, ok := m.world.Node(m.id).(Locker)
+	node, ok := m.node.(Locker)
 	if !ok {
 		return nil
 	}
