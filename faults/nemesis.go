@@ -21,8 +21,11 @@ func aimed(m Model, w *sim.World, chaos time.Duration) []Entry {
 	if len(m.Moments) == 0 {
 		d.servers = nil // they come to none: all is for clients
 	}
+	if d.below("on", 2) == 0 {
+		return nil
+	}
 	arms := aimable(m)
-	if len(arms) == 0 || d.below("on", 2) == 0 {
+	if len(arms) == 0 {
 		return nil
 	}
 	var plan []Entry

@@ -23,13 +23,20 @@ func Cuts(k Kind) bool {
 // this world are listed even if there is no fault of theirs. busy says whether a client was
 // waiting for an answer at an instant; it is asked in the order of the list.
 func (in *Installed) Tally(drawn Model, busy func(at sim.Time) bool) []Tally {
+	if len(in.entries) == 0 && len(drawn.Kinds) == 0 {
+		return []Tally{}
+	}
+	kinds := make([]Kind, len(in.entries))
+	for i := range kinds {
+		kinds[i] = in.entries[i].Fault.Kind()
+	}
 	all := All()
 	out := make([]Tally, 0, len(all))
 	servers := in.stage.World.ServerCount()
 	for _, f := range all {
 		t := Tally{Kind: f.Kind()}
-		for i := range in.entries {
-			if in.entries[i].Fault.Kind() == t.Kind {
+		for i, kind := range kinds {
+			if kind == t.Kind {
 				in.count(&t, i, busy)
 			}
 		}

@@ -158,10 +158,7 @@ func measuresOf(all []run.Measured) []Measured {
 		case run.OfRatio:
 			out[i].Quotient = &Quotient{m.Num, m.Den}
 		case run.OfSamples:
-			var p pool
-			p.addAll(m.Samples)
-			n := int64(len(m.Samples))
-			out[i].Unit, out[i].Sampled = OfTime, &Sampled{n, p.times(n), m.Samples}
+			out[i].Unit, out[i].Sampled = OfTime, &Sampled{int64(len(m.Samples)), timesOf(m.Samples), m.Samples}
 		}
 	}
 	return out

@@ -180,6 +180,9 @@ func TestPool(t *testing.T) {
 			sum += values[i]
 		}
 		got := pooled(values)
+		if sorted := timesOf(values); sorted != got {
+			t.Errorf("%d values: %+v of one run, %+v in a pool", c.n, sorted, got)
+		}
 		r.Shuffle(len(values), func(i, j int) { values[i], values[j] = values[j], values[i] })
 		if again := pooled(values); again != got {
 			t.Errorf("%d values: %+v, in another order %+v", c.n, got, again)

@@ -83,7 +83,7 @@ func roundUp(v int64) int64 {
 func (p *pool) times(of int64) Times {
 	values := slices.Sorted(maps.Keys(p.count))
 	rank := func(percent int64) int64 {
-		left := max((of*percent+99)/100, 1) // the rank-th value, from 1
+		left := rankOf(percent, of)
 		for _, v := range values {
 			if left -= p.count[v]; left <= 0 {
 				return min(v, p.most)
@@ -92,4 +92,24 @@ func (p *pool) times(of int64) Times {
 		return -1
 	}
 	return Times{P50: rank(50), P99: rank(99), Max: rank(100), Sum: p.sum}
+}
+
+// rankOf is the place of a percentile among so many values, from 1.
+func rankOf(percent, of int64) int64 { return max((of*percent+99)/100, 1) }
+
+// timesOf is what a pool of the values says; for the few of one run it is faster to sort them.
+func timesOf(values []int64) Times {
+	n := int64(len(values))
+	if n == 0 || n > poolExact || slices.Min(values) < 0 {
+		var p pool
+		p.addAll(values)
+		return p.times(n)
+	}
+	sorted := slices.Clone(values)
+	slices.Sort(sorted)
+	t := Times{P50: sorted[rankOf(50, n)-1], P99: sorted[rankOf(99, n)-1], Max: sorted[n-1]}
+	for _, v := range values {
+		t.Sum += v
+	}
+	return t
 }

@@ -3,6 +3,7 @@ package scenarios
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"time"
 
 	"distsim/checker"
@@ -152,6 +153,7 @@ func reportOf(r *run.Result) *Report {
 	for _, p := range r.Phases {
 		out.Phases = append(out.Phases, Phase{p.Name, int64(p.From), int64(p.To)})
 	}
+	out.Properties = slices.Grow(out.Properties, len(r.Properties))
 	for i := range r.Properties {
 		out.Properties = append(out.Properties, propertyReport(&r.Properties[i]))
 	}

@@ -9,13 +9,14 @@ import (
 
 // BenchmarkEvent is what an event costs in a hunt, with all checks, over one of the frozen loop.
 func BenchmarkEvent(b *testing.B) {
+	const seeds = 200 // every hunt ends with five runs that check determinism
 	for _, name := range []string{"raft", "lock", "twopc"} {
 		b.Run(name, func(b *testing.B) {
 			s, _ := Find(All(), name)
 			bench.InTurns(b, bench.Lane{Name: "hunt", Turn: func(int) int {
-				h := Hunt{Scenario: s, From: 1, To: 50, Workers: 1}
+				h := Hunt{Scenario: s, From: 1, To: seeds, Workers: 1}
 				r, err := h.Run(b.Context())
-				if err != nil || r.Ran != 50 {
+				if err != nil || r.Ran != seeds {
 					b.Fatalf("%+v, %v", r, err)
 				}
 				return int(r.Events)

@@ -28,9 +28,9 @@ func kernelRows() []row {
 
 func huntRows() []row {
 	return []row{
-		{32, atMost(12), times, inScenarios("Event/raft"), "ratio:hunt", "an event of hunt raft, over the frozen loop"},
-		{30, atMost(12), times, inScenarios("Event/lock"), "ratio:hunt", "an event of hunt lock"},
-		{44, atMost(18), times, inScenarios("Event/twopc"), "ratio:hunt", "an event of hunt twopc"},
+		{22, atMost(12), times, inScenarios("Event/raft"), "ratio:hunt", "an event of hunt raft, over the frozen loop"},
+		{22, atMost(12), times, inScenarios("Event/lock"), "ratio:hunt", "an event of hunt lock"},
+		{32, atMost(18), times, inScenarios("Event/twopc"), "ratio:hunt", "an event of hunt twopc"},
 		{6000, goal{}, count, inScenarios("Cases/alone"), "ratio:case", "a case of twopc-exhaustive (alone, 2 participants), in frozen events"},
 		{0, atLeast(10_000), count, inScenarios("Cases/alone"), "per-second:case", "such cases per CPU-second"},
 		{9500, goal{}, count, inScenarios("Cases/backup"), "ratio:case", "a case of twopc-exhaustive (backup, 2 participants), in frozen events"},
@@ -78,9 +78,10 @@ func peerRows() []row {
 	}
 }
 
+// releaseRows leave out seed 160, whose run a fix of nodes/wal has changed.
 func releaseRows() []row {
 	hunt := func(scenario string) source {
-		return besideRelease{args: "hunt " + scenario + " -j 1 --seeds 1-100", extra: "--shape default", turns: 2}
+		return besideRelease{args: "hunt " + scenario + " -j 1 --seeds 201-500", extra: "--shape default", turns: 2}
 	}
 	cases := besideRelease{args: "run twopc-exhaustive --set protocol=alone --set participants=2", turns: 1}
 	return []row{

@@ -178,7 +178,7 @@ func (r ruling) outdated() checker.Explanation {
 	defer r.forget()
 	for i := len(r.deals) - 1; i >= 0; i-- {
 		d := &r.deals[i]
-		d.seen = hidden
+		r.tell(d, hidden)
 		if _, count := r.touched(d); count == 0 || !d.moves || d.hi >= r.x.lo || !r.explained() {
 			continue
 		}

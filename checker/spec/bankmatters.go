@@ -52,9 +52,9 @@ func (k *book) showTo(x *deal) {
 // looksAt reports whether x's answer depends on an account that d adds to. A
 // refusal speaks of one account only.
 func (k *book) looksAt(x, d *deal) bool {
-	for _, leg := range x.in.Legs {
+	for i, leg := range x.in.Legs {
 		looks := x.out.Short == "" || x.out.Short == leg.Account
-		if looks && d.amount[k.index[leg.Account]] != 0 {
+		if looks && d.amount[x.accounts[i]] != 0 {
 			return true
 		}
 	}

@@ -2,6 +2,7 @@ package spec
 
 import (
 	"math/bits"
+	"slices"
 
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -15,15 +16,18 @@ type book struct {
 	deals []deal    // by invocation
 	moved [][]*deal // by account: the deals that add to it, or may, by invocation
 	page  page
+	told  []int // the deals that the answer at hand says something about
 }
 
 // deal is what is known of one transaction.
 type deal struct {
 	history.Op
-	in     ops.Transaction
-	out    ops.Settlement
-	moves  bool    // it took effect, or may have
-	amount []int64 // what it then adds, by account
+	in       ops.Transaction
+	out      ops.Settlement
+	moves    bool    // it took effect, or may have
+	number   int     // among the deals
+	accounts []int   // beside its legs
+	amount   []int64 // what it then adds, by account
 
 	// lo and hi enclose the instant at which it took effect: at first the moments of
 	// its invocation and its answer.
@@ -45,6 +49,7 @@ const (
 func (b *bank) read(part []history.Op) *book {
 	k := &book{bank: b, deals: make([]deal, len(part)), moved: make([][]*deal, len(b.accounts))}
 	amounts := make([]int64, len(part)*len(b.accounts))
+	var accounts []int
 	for i, o := range part {
 		d := &k.deals[i]
 		d.Op, d.in, d.lo, d.hi = o, o.Input.(ops.Transaction), o.Invoked, never
@@ -56,11 +61,12 @@ func (b *bank) read(part []history.Op) *book {
 		d.amount, amounts = amounts[:len(b.accounts)], amounts[len(b.accounts):]
 		for _, leg := range d.in.Legs {
 			account := b.index[leg.Account]
-			d.amount[account] = leg.Amount
+			d.amount[account], accounts = leg.Amount, append(accounts, account)
 			if d.moves && leg.Amount != 0 {
 				k.moved[account] = append(k.moved[account], d)
 			}
 		}
+		d.number, d.accounts = i, accounts[len(accounts)-len(d.in.Legs):]
 	}
 	return k
 }
@@ -83,10 +89,13 @@ const openLimit = 12
 
 // turn opens the page of the i-th balance of an answer.
 func (k *book) turn(x *deal, i int) *page {
-	account := k.index[x.in.Legs[i].Account]
+	account := x.accounts[i]
 	p := &k.page
 	p.rest, p.open = x.out.Balances[i]-x.in.Legs[i].Amount-k.initial, p.open[:0]
 	for _, d := range k.moved[account] {
+		if d.Invoked > x.hi {
+			break
+		}
 		switch {
 		case d.lo > x.hi: // no break: windows begin in another order than invocations
 		case d == x || d.seen == hidden:
@@ -146,7 +155,7 @@ func (k *book) relate(x *deal) {
 			continue
 		}
 		p := k.turn(x, i)
-		all, some, found := p.solve(k.index[x.in.Legs[i].Account])
+		all, some, found := p.solve(x.accounts[i])
 		if !found {
 			return // impossible; nothing follows from it
 		}
@@ -156,24 +165,29 @@ func (k *book) relate(x *deal) {
 		for j, d := range p.open {
 			switch {
 			case all>>j&1 == 1:
-				d.seen = shown
+				k.tell(d, shown)
 			case some>>j&1 == 0:
-				d.seen = hidden
+				k.tell(d, hidden)
 			}
 		}
 	}
 }
 
+// tell notes what the answer at hand says about a transaction.
+func (k *book) tell(d *deal, r relation) { d.seen, k.told = r, append(k.told, d.number) }
+
 // forget what the last answer said.
 func (k *book) forget() {
-	for i := range k.deals {
+	for _, i := range k.told {
 		k.deals[i].seen = open
 	}
+	k.told = k.told[:0]
 }
 
 // tighten: what was shown came before x, and what was hidden after it or never.
 func (k *book) tighten(x *deal) {
-	for i := range k.deals {
+	slices.Sort(k.told)
+	for _, i := range k.told {
 		switch d := &k.deals[i]; d.seen {
 		case shown:
 			x.lo, d.hi = max(x.lo, d.lo), min(d.hi, x.hi)
