@@ -60,6 +60,11 @@ var unnoticed = map[string][]string{
 	"snowflake-epoch": {"lying-disk", "erased-disk"}, // one server in twenty crashes
 }
 
+// moreSeeds are for scenarios that seldom need a guarantee.
+var moreSeeds = map[string]uint64{
+	"snowflake-rollback": 1000, // a server crashes in one run of ten, and two of those miss its disk
+}
+
 // correct are the scenarios that keep all promises, but for experiments and those without runs.
 func correct() []*Scenario {
 	return slices.DeleteFunc(All(), func(s *Scenario) bool {
@@ -73,7 +78,7 @@ func TestSweepWeakened(t *testing.T) {
 	sweep.Only(t)
 	for _, s := range sweep.Of(t, 0, correct()) {
 		t.Run(s.Name, func(t *testing.T) {
-			r := weakened(t, s.Name, 50)
+			r := weakened(t, s.Name, max(50, moreSeeds[s.Name]))
 			holes := slices.DeleteFunc(r.Unnoticed(), func(x weaken.Row) bool { return slices.Contains(unnoticed[s.Name], x.Name) })
 			if r.Control.Noticed > 0 || len(holes)+len(r.Needed()) > 0 {
 				t.Errorf("%s", r.Text())
