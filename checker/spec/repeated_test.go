@@ -27,7 +27,7 @@ func TestSweepSearchDecides(t *testing.T) {
 			}
 			t.Logf("%v", count)
 			// Few are violated, and a sample may have none of those.
-			if n := to - from + 1; count[checker.Unknown] > 1+n/25 || count[checker.Holds] < n/4 || n >= 50 && count[checker.Violated] < n/12 {
+			if n := to - from + 1; count[checker.Unknown] > 1+n/25 || count[checker.Holds] < n/4 || !sweep.Sampled() && count[checker.Violated] < n/12 {
 				t.Errorf("of %d histories %v", n, count)
 			}
 		})

@@ -31,8 +31,11 @@ func TestSweep(t *testing.T) {
 				}
 			}
 			t.Logf("%d seeds: %+v, %v", seeds, total, reached)
-			// A coordinator becomes active once in a calm run. Each sample must meet these bounds.
-			if total.OK < 40*seeds || total.Failed+total.Unknown < seeds || 2*reached["active"] < 3*seeds || reached["wounded"] < seeds {
+			active := 2 * seeds
+			if sweep.Sampled() { // twenty seeds scatter around the mean of all
+				active -= seeds / 10
+			}
+			if total.OK < 40*seeds || total.Failed+total.Unknown < seeds || reached["active"] < active || reached["wounded"] < seeds {
 				t.Errorf("%d seeds are too calm or too wild: %+v, %v", seeds, total, reached)
 			}
 		})

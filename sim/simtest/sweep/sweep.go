@@ -17,6 +17,10 @@ const parts = 10
 // On reports whether sweeps run.
 func On() bool { return os.Getenv("DISTSIM_SWEEP") != "" }
 
+// Sampled reports whether sweeps run in part. A bound on how often something happens must then
+// hold for every sample.
+func Sampled() bool { return On() && os.Getenv("DISTSIM_SAMPLE") != "" }
+
 // Only skips a test that is nothing but a sweep when they do not run.
 func Only(t testing.TB) {
 	t.Helper()
