@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// folder is the files of a disk by name. It remembers the last one that was asked for, as most
+// folder is the files of a disk by name. It remembers the last name that changed, as most
 // machines write to one file again and again. The zero folder is empty.
 type folder struct {
 	files map[string]*inode
@@ -13,12 +13,12 @@ type folder struct {
 	last  *inode // of that name; nil: there is none
 }
 
-// get is the file of a name, or nil.
+// get is the file of a name, or nil. It writes nothing, so that a finished world can have several readers.
 func (f *folder) get(name string) *inode {
-	if name != f.name {
-		f.name, f.last = name, f.files[name]
+	if name == f.name {
+		return f.last
 	}
-	return f.last
+	return f.files[name]
 }
 
 func (f *folder) set(name string, file *inode) {
