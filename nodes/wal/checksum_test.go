@@ -8,7 +8,7 @@ import (
 
 // Whatever its length, and whatever was summed before, a frame has the plain CRC-32 of its bytes.
 func TestChecksumIsCRC32(t *testing.T) {
-	var s summer
+	var s checksummer
 	for size := 3 * len(s); size >= headerSize; size-- {
 		frame := make([]byte, size)
 		for i := range frame {

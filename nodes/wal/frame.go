@@ -20,7 +20,7 @@ type frame struct {
 func (f frame) payload(file []byte, at int) []byte { return file[at+headerSize : f.end] }
 
 // sealFrame fills in the header of a frame and returns its checksum.
-func (s *summer) sealFrame(b []byte, at, mark int, prev uint32) (sum uint32) {
+func (s *checksummer) sealFrame(b []byte, at, mark int, prev uint32) (sum uint32) {
 	binary.LittleEndian.PutUint32(b[atSize:], uint32(len(b)))
 	binary.LittleEndian.PutUint32(b[atPlace:], uint32(at))
 	binary.LittleEndian.PutUint32(b[atMark:], uint32(mark))
@@ -35,7 +35,7 @@ func sumOf(frame []byte) uint32 { return binary.LittleEndian.Uint32(frame[atSum:
 
 // readFrame reads the frame at a place of the file; damage says why there is
 // none. It does not look at what came before.
-func (s *summer) readFrame(file []byte, at int) (f frame, prev uint32, damage string) {
+func (s *checksummer) readFrame(file []byte, at int) (f frame, prev uint32, damage string) {
 	b := file[at:]
 	if len(b) < headerSize {
 		return frame{}, 0, "the file ends within a frame's header"
@@ -57,7 +57,7 @@ func (s *summer) readFrame(file []byte, at int) (f frame, prev uint32, damage st
 }
 
 // nextFrame is readFrame for a frame that must follow the one of checksum prev.
-func (s *summer) nextFrame(file []byte, at int, prev uint32) (frame, string) {
+func (s *checksummer) nextFrame(file []byte, at int, prev uint32) (frame, string) {
 	f, follows, damage := s.readFrame(file, at)
 	if damage == "" && follows != prev {
 		damage = "a frame of an older tail"

@@ -4,10 +4,10 @@ package wal
 // a disk from outside, such as invariants. The zero Reader is at the beginning. When another file has
 // taken the log's place, it begins again with that one.
 type Reader struct {
-	end    int
-	sum    uint32
-	first  uint32 // checksum of the first frame
-	summer summer
+	end         int
+	sum         uint32
+	first       uint32 // checksum of the first frame
+	checksummer checksummer
 }
 
 // Next is the payload of the next frame of the file's durable content that this
@@ -21,7 +21,7 @@ func (r *Reader) Next(file []byte) (payload []byte, ok bool) {
 		if r.end >= len(file) {
 			return nil, false
 		}
-		f, damage := r.summer.nextFrame(file, r.end, r.sum)
+		f, damage := r.checksummer.nextFrame(file, r.end, r.sum)
 		if damage != "" {
 			return nil, false
 		}

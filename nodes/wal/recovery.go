@@ -84,7 +84,7 @@ type contents struct {
 // scan reads a whole file. Damage below the highest sync mark is corruption, an
 // error. Any other is a tail that was never durable.
 func scan(file []byte, replay func(payload []byte) error) (c contents, err error) {
-	var s summer
+	var s checksummer
 	for c.end < len(file) {
 		f, damage := s.nextFrame(file, c.end, c.sum)
 		if damage != "" {
@@ -115,7 +115,7 @@ func replayed(payload []byte, replay func(payload []byte) error) error {
 
 // highestMark looks for frames behind damage and what they say was durable.
 func highestMark(file []byte, from int) (mark int) {
-	var s summer
+	var s checksummer
 	for at := from; at+headerSize <= len(file); at++ {
 		if f, _, damage := s.readFrame(file, at); damage == "" {
 			mark = max(mark, f.mark)

@@ -15,7 +15,7 @@ func fileOf(payloads ...string) (file []byte, ends []int) {
 	var sum uint32
 	for _, p := range payloads {
 		b := append(l.Begin(), p...)
-		sum = new(summer).sealFrame(b, len(file), len(file), sum)
+		sum = new(checksummer).sealFrame(b, len(file), len(file), sum)
 		file = append(file, b...)
 		ends = append(ends, len(file))
 	}
@@ -127,8 +127,8 @@ func TestOlderTailIsTorn(t *testing.T) {
 	}
 	// Both of their marks are at most ends[0]; only what is behind differs.
 	mixed := append(young, old[ends[1]:]...)
-	_, prev, _ := new(summer).readFrame(old, ends[1])
-	new(summer).sealFrame(mixed[ends[1]:], ends[1], 0, prev)
+	_, prev, _ := new(checksummer).readFrame(old, ends[1])
+	new(checksummer).sealFrame(mixed[ends[1]:], ends[1], 0, prev)
 	got, c, err := read(mixed)
 	if err != nil || c.damage != "a frame of an older tail" || !slices.Equal(got, []string{"same", "newer"}) {
 		t.Errorf("%v, %q, %+v", err, got, c)
@@ -140,7 +140,7 @@ func TestOlderTailIsTorn(t *testing.T) {
 func TestEnormousFrame(t *testing.T) {
 	file, _ := threeFrames()
 	file[atSize+3] |= 0x80
-	if _, _, damage := new(summer).readFrame(file, 0); damage != "the file ends within a frame" {
+	if _, _, damage := new(checksummer).readFrame(file, 0); damage != "the file ends within a frame" {
 		t.Errorf("a frame of more than 2 GiB: %q", damage)
 	}
 }

@@ -354,12 +354,12 @@ func TestMisuse(t *testing.T) {
 // need not.
 func TestCanonicalKnowsEveryField(t *testing.T) {
 	notShown := map[string]string{
-		"env":    "the kernel's to show",
-		"name":   "never changes",
-		"file":   "a name",
-		"sum":    "is written, and decides nothing until it is read",
-		"buf":    "scratch",
-		"summer": "scratch",
+		"env":         "the kernel's to show",
+		"name":        "never changes",
+		"file":        "a name",
+		"sum":         "is written, and decides nothing until it is read",
+		"buf":         "scratch",
+		"checksummer": "scratch",
 
 		"successor": "shown while there is one",
 		"since":     "shown once the log was replaced",
