@@ -25,10 +25,11 @@ func (m Model) spares(f Fault) error {
 		return nil
 	}
 	var err error
+	kinds := m.ClientKinds // or all of the model would be allocated for the closure
 	f.Fields(aims(func(t *Target) {
 		if t.mayBeClient() {
 			err = firstError(err, fmt.Errorf("it may hit a client (%v), and the fault model aims %s at clients",
-				t, noneOr(m.ClientKinds)))
+				t, noneOr(kinds)))
 		}
 	}))
 	return err

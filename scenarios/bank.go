@@ -196,13 +196,14 @@ func servers(first, n int) []sim.NodeID {
 // audit found another sum than there is.
 func judgeBank(v Values, w *sim.World) ([]checker.Result, error) {
 	names := twopc.AccountNames(v.Int("accounts"))
-	results, err := checker.Linearizable(w.History(), spec.Bank(names, initialBalance), 0)
+	h := w.History()
+	results, err := checker.Linearizable(h, spec.Bank(names, initialBalance), 0)
 	if err != nil {
 		return nil, err
 	}
 	merged := checker.Merge(results)
 	merged.Property = serializable
-	return []checker.Result{merged, judgeAudits(v, w.History())}, nil
+	return []checker.Result{merged, judgeAudits(v, h)}, nil
 }
 
 func judgeAudits(v Values, h []history.Op) checker.Result {

@@ -10,6 +10,7 @@ import (
 	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/explore"
+	"distsim/sim/run"
 )
 
 // Cases makes a scenario the search of all runs of a small system: those with at most so
@@ -161,13 +162,15 @@ func (s *Scenario) family(ctx context.Context, f Family, shown Values, seed uint
 	}
 	f.Bounds.Stop = func() bool { return ctx.Err() != nil }
 	res := explore.Run(f.Bounds, func(c *explore.Case) string {
-		run, err := s.runIn(w, plan, Options{explored: c})
+		r, err := s.resultIn(w, plan, Options{explored: c})
 		if err != nil {
 			panic(err)
 		}
 		t.one()
-		out.enter(run.Report, c, plan)
-		return run.Report.Verdict
+		if asDeclared, _ := run.AsDeclared(r.Properties); !asDeclared || len(r.Findings) > 0 {
+			out.enter(reportOf(r), c, plan)
+		}
+		return r.Verdict().String()
 	})
 	out.settle(res)
 	return out
@@ -182,7 +185,7 @@ func (f *FamilyCases) Name() string {
 	return strings.Join(parts, " ")
 }
 
-// enter adds a case.
+// enter adds a case that has something to tell.
 func (f *FamilyCases) enter(r *Report, c *explore.Case, plan faults.Plan) {
 	f.AsDeclared = f.AsDeclared && r.Exit() != 1 // an undecided one is among the Unknown
 	for _, p := range r.Properties {

@@ -2,6 +2,8 @@ package scenarios
 
 import (
 	"fmt"
+	"slices"
+	"sync"
 	"time"
 
 	"distsim/checker"
@@ -33,7 +35,7 @@ func twopcExhaustive() *Scenario {
 		Declare: func(v Values) Declaration {
 			p := protocolOf(v)
 			return Declaration{Model: casesModel(), Least: p.least, Chaos: seconds(20), Quiet: seconds(20),
-				Properties: append(p.declares, Declared{serializable, Holds}, Declared{conserved, Holds}, Declared{settled, Holds})}
+				Properties: append(slices.Clip(p.declares), Declared{serializable, Holds}, Declared{conserved, Holds}, Declared{settled, Holds})}
 		},
 		Config: func(Values) sim.Config {
 			return sim.Config{Net: sim.NetConfig{Latency: sim.Fixed(time.Millisecond)}, Disk: sim.DiskConfig{Sync: sim.Fixed(time.Millisecond)}}
@@ -68,7 +70,7 @@ type system struct {
 
 // protocols are the systems. Where heartbeats make runs longest, a crash and a loss are
 // not combined.
-func protocols() []protocol {
+var protocols = sync.OnceValue(func() []protocol {
 	forgotten := []Declared{{agreementOf, Sometimes}, {serializable, Sometimes}, {conserved, Sometimes}, {savedBeforeSaid, Always}}
 	return []protocol{
 		{name: "alone", crashes: 1, losses: 1},
@@ -87,7 +89,7 @@ func protocols() []protocol {
 		}},
 		{name: "3pc", crashes: 1, stops: true, least: seconds(3), declares: []Declared{{"threepc.agreement", Holds}, {inDoubt, Holds}}},
 	}
-}
+})
 
 // The invariants of a commit protocol that a naive twin breaks.
 const (
@@ -105,12 +107,13 @@ func protocolNames() []string {
 }
 
 func protocolOf(v Values) protocol {
+	name := v.Choice("protocol")
 	for _, p := range protocols() {
-		if p.name == v.Choice("protocol") {
+		if p.name == name {
 			return p
 		}
 	}
-	panic("scenarios: no protocol " + v.Choice("protocol"))
+	panic("scenarios: no protocol " + name)
 }
 
 // families are every protocol with two and with three participants.
@@ -119,6 +122,7 @@ func families() []Family {
 	for _, p := range protocols() {
 		for _, n := range []string{"2", "3"} {
 			for _, b := range p.bounds() {
+				b.Skim = true // inTransaction goes by the world alone
 				all = append(all, Family{Params: []Value{{"protocol", p.name}, {"participants", n}}, Bounds: b})
 			}
 		}
@@ -161,9 +165,11 @@ func buildCases(b *Build) {
 func (b *Build) twophaseCases(p protocol) {
 	n := b.Values.Int("participants")
 	cfg := twopc.Config{Keeping: p.keeping, Coordinators: coordinators(p.keeping), AskPeers: p.peers, Accounts: n, Initial: initialBalance}
-	x := system{cfg.Coordinator, cfg.Participant, cfg.Invariants()}
+	var x system
 	if p.system != nil {
 		x = p.system(cfg)
+	} else {
+		x = system{cfg.Coordinator, cfg.Participant, cfg.Invariants()}
 	}
 	for range cfg.Coordinators {
 		b.World.AddServer(x.coordinator)

@@ -74,7 +74,7 @@ func (c *canon) conditions() {
 	w := c.w
 	cfg := &w.cfg
 	switch {
-	case w.chooser != nil:
+	case w.cfg.Chooser != nil:
 		c.refuse("decisions are overridden")
 	case len(w.lurkers) > 0 || len(w.watches.by) > 0 || len(w.watches.records) > 0:
 		c.refuse("a fault waits for its moment")

@@ -37,6 +37,18 @@ type ChooserFunc func(id Identity, o Outcomes, drawn int64) int64
 // Choose calls f.
 func (f ChooserFunc) Choose(id Identity, o Outcomes, drawn int64) int64 { return f(id, o, drawn) }
 
+// seat gives the Chooser, if there is one, its say, or takes it away.
+func (w *World) seat(asked bool) {
+	cfg := &w.cfg
+	w.chooser, w.explore = nil, nil
+	if asked && cfg.Chooser != nil {
+		w.chooser, w.explore = cfg.Chooser, cfg.Explore
+	}
+	w.net.pass, _ = w.chooser.(Passer)
+	w.net.rulesChanged(w.chooser)
+	w.observed = cfg.Records || cfg.Fingerprint || cfg.FreezeCheck || w.explore != nil
+}
+
 // choose asks the chooser and checks that it stayed within what was declared.
 func (w *World) choose(id Identity, o Outcomes, drawn int64) int64 {
 	v := w.chooser.Choose(id, o, drawn)

@@ -25,6 +25,12 @@ type Explore struct {
 	RestartAfter []time.Duration
 
 	Crashed func(CrashPoint) // if not nil, is told of each crash as it is decided
+
+	// Next, if not nil, lets the world run as fast as without a Chooser where that has nothing to
+	// say. It gets the number of the event that begins (World.Events), and returns that of the first
+	// one, this or a later, whose decisions the Chooser wants. Until then the seed decides alone, k
+	// stands still and Next is not asked. What happens between two events belongs to the earlier one.
+	Next func(event uint64) uint64
 }
 
 // CrashPoint is a crash that a Chooser has wanted, in the words of a plan: a crash of
@@ -66,6 +72,13 @@ func (x *Explore) check() {
 	for _, d := range x.RestartAfter {
 		assert(d > 0, "Explore.RestartAfter has %v; a machine is down for more than no time", d)
 	}
+}
+
+// consult begins an event with the Chooser or without it, as Explore.Next says.
+func (w *World) consult() {
+	next := w.cfg.Explore.Next(w.events)
+	w.consultAt = max(next, w.events+1)
+	w.seat(next <= w.events)
 }
 
 // offers makes the step of m that the latest record begins ask before its first effect.

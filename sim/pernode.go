@@ -10,8 +10,8 @@ type PerNode[T any] struct {
 // Of is the value of a machine. The pointer stays valid.
 func (p *PerNode[T]) Of(id NodeID) *T {
 	i := id.place()
-	for uint(len(p.all)) <= i {
-		p.all = append(p.all, nil)
+	if uint(len(p.all)) <= i {
+		p.all = append(p.all, make([]*T, i+16-uint(len(p.all)))...)
 	}
 	if p.all[i] == nil {
 		p.all[i] = new(T)

@@ -123,6 +123,9 @@ func (p *Proc) start(env *Env) {
 // body is the coroutine.
 func (p *Proc) body(yield func(struct{}) bool) {
 	p.yield = yield
+	if len(p.w.all) <= 64 { // in a large world memory counts more
+		growStack(0)
+	}
 	over := false
 	defer func() {
 		p.finish()
@@ -146,6 +149,15 @@ func (p *Proc) body(yield func(struct{}) bool) {
 	}()
 	p.fn(p)
 	over = true
+}
+
+// growStack has the runtime enlarge a new coroutine's stack while there are hardly any frames to move.
+// Otherwise that happens twice, deep in the kernel, which a short run feels.
+//
+//go:noinline
+func growStack(i int) byte {
+	var frame [4096]byte
+	return frame[i]
 }
 
 func (p *Proc) finish() {

@@ -217,5 +217,7 @@ func (s *Server) View(v *sim.View) {
 	}
 	v.Part(raftPart, s.raft)
 	v.Int("sessions", int64(len(s.table.live)))
-	v.Text("held", s.table.held())
+	if v.Wants("held") {
+		v.Text("held", s.table.held())
+	}
 }

@@ -17,7 +17,9 @@ func (c *Coordinator) View(v *sim.View) {
 	}
 	v.Text("role", role)
 	v.Int("term", int64(c.epoch))
-	v.Text("transactions", c.transactions())
+	if v.Wants("transactions") {
+		v.Text("transactions", c.transactions())
+	}
 	if r, ok := c.keeper.(*replicated); ok {
 		v.Part(raftPart, r.raft)
 	}
@@ -27,9 +29,13 @@ func (c *Coordinator) View(v *sim.View) {
 func (p *Participant) View(v *sim.View) {
 	v.Text("role", "participant")
 	v.Int("term", int64(p.granted.epoch))
-	v.Text("transactions", p.transactions())
+	if v.Wants("transactions") {
+		v.Text("transactions", p.transactions())
+	}
 	if p.bank != nil {
-		v.Text("locked", bank.List(p.bank.Held()))
+		if v.Wants("locked") {
+			v.Text("locked", bank.List(p.bank.Held()))
+		}
 		v.Int("total", p.bank.Total())
 	}
 }

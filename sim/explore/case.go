@@ -2,6 +2,7 @@ package explore
 
 import (
 	"fmt"
+	"math"
 	"slices"
 
 	"distsim/sim"
@@ -15,7 +16,8 @@ type Case struct {
 	bounds     *Bounds
 	deviations []deviation // in the order in which the run comes to them
 	met        int         // how many it has come to
-	decisions  int         // that the run has come to and that may deviate
+	event      uint64      // the current one, if the run is skimmed
+	decisions  int         // that may deviate, so far: in that event, or else in the run
 	branches   []deviation // past the last deviation, those that one more run can have
 	crashes    []sim.CrashPoint
 }
@@ -23,8 +25,9 @@ type Case struct {
 // deviation is a decision that comes out otherwise than drawn: a loss or a crash.
 type deviation struct {
 	id      sim.Identity
-	at      int   // its number among the decisions of the run that may deviate
-	restart int64 // crash: which of the times
+	event   uint64 // Case.event and
+	at      int    // Case.decisions, when the run comes to it
+	restart int64  // crash: which of the times
 }
 
 func newCase(b *Bounds, number int, deviations []deviation) *Case {
@@ -33,9 +36,28 @@ func newCase(b *Bounds, number int, deviations []deviation) *Case {
 
 // Explore is what the run's sim.Config needs beside the case as its Chooser.
 func (c *Case) Explore() *sim.Explore {
-	return &sim.Explore{Model: c.bounds.Model, RestartAfter: c.bounds.RestartAfter,
+	x := &sim.Explore{Model: c.bounds.Model, RestartAfter: c.bounds.RestartAfter,
 		Crashed: func(p sim.CrashPoint) { c.crashes = append(c.crashes, p) }}
+	if c.bounds.Skim {
+		x.Next = c.next
+	}
+	return x
 }
+
+// next is the first event, from this one on, in which the case deviates or can branch.
+func (c *Case) next(event uint64) uint64 {
+	c.event, c.decisions = event, 0
+	switch {
+	case c.met < len(c.deviations):
+		return c.deviations[c.met].event
+	case c.spent():
+		return math.MaxUint64
+	}
+	return event
+}
+
+// spent reports whether the run has had as many deviations as the bounds allow.
+func (c *Case) spent() bool { return c.met == max(0, c.bounds.Crashes)+max(0, c.bounds.Losses) }
 
 // Crashes are the crashes of the run so far, in order; faults.Explored puts them into
 // the words of a plan.
@@ -77,7 +99,7 @@ func (c *Case) String() string {
 func (c *Case) Choose(id sim.Identity, _ sim.Outcomes, drawn int64) int64 {
 	switch id.Purpose {
 	case sim.ForLoss, sim.ForCrash:
-		if spent := c.met == max(0, c.bounds.Crashes)+max(0, c.bounds.Losses); !spent && drawn == 0 && c.deviates(id) {
+		if !c.spent() && drawn == 0 && c.deviates(id) {
 			return 1
 		}
 	case sim.ForRestart:
@@ -92,14 +114,17 @@ func (c *Case) deviates(id sim.Identity) bool {
 	if c.bounds.May != nil && !c.bounds.May(id) {
 		return false
 	}
+	if c.bounds.Skim && id.Purpose == sim.ForCrash {
+		id.K = 0 // it counts only what was asked
+	}
 	at := c.decisions
 	c.decisions++
 	if c.met == len(c.deviations) {
-		c.branch(deviation{id: id, at: at})
+		c.branch(deviation{id: id, event: c.event, at: at})
 		return false
 	}
 	next := c.deviations[c.met]
-	if next.at != at {
+	if next.event != c.event || next.at != at {
 		return false
 	}
 	if next.id != id {

@@ -53,6 +53,11 @@ type Bounds struct {
 	// same point. Nil: all may.
 	May func(id sim.Identity) bool
 
+	// Skim makes runs faster: a case is not asked about events that it shares with the case it
+	// branched from, nor after its last possible deviation. The cases are the same if no Chooser of yours
+	// stands before the case, and if May neither remembers what it was asked nor looks at the k of a crash.
+	Skim bool
+
 	Limit int         // stop after so many cases; 0: go through all of them
 	Stop  func() bool // stop when it says so, asked before each case; nil: never
 }

@@ -147,9 +147,19 @@ func (t *Trial) config() sim.Config {
 	}
 	if len(t.plan.Overrides) > 0 {
 		t.overrides = faults.Overrides(t.plan.Overrides, cfg.Chooser)
-		cfg.Chooser = t.overrides
+		cfg.Chooser, cfg.Explore = t.overrides, skippingNothing(cfg.Explore)
 	}
 	return cfg
+}
+
+// skippingNothing is an explore mode in which the Chooser is asked at every event, as overrides need.
+func skippingNothing(x *sim.Explore) *sim.Explore {
+	if x == nil || x.Next == nil {
+		return x
+	}
+	all := *x
+	all.Next = func(event uint64) uint64 { return min(x.Next(event), event) }
+	return &all
 }
 
 // build fills the world and arranges what the plan says about it.

@@ -120,6 +120,9 @@ func (s *Server) Acceptance(i uint64) invariant.Acceptance { return s.accepted[i
 
 // View shows the writes that were accepted and refused last.
 func (s *Server) View(v *sim.View) {
+	if !v.Wants("written") && !v.Wants("refused") {
+		return
+	}
 	written := ""
 	if n := len(s.accepted); n > 0 {
 		last := s.accepted[n-1]
