@@ -35,6 +35,7 @@ const logName = "log"
 // openLog replays what is on the disk. It reports false if that is corrupt: the
 // process ends.
 func (d *desk) openLog(replay func(*line)) bool {
+	d.buf, d.out = slices.Grow(d.buf, 64), slices.Grow(d.out, 4)
 	mended, ok := d.log.Open(d.env, logName, func(payload []byte) error { return readLines(payload, replay) })
 	if mended && ok {
 		d.env.Send(d.self, durable{d.log.End()})
@@ -65,8 +66,8 @@ func (d *desk) finish() {
 	}
 	for i := range d.out {
 		d.post(i)
+		d.out[i].msg = nil
 	}
-	clear(d.out)
 	d.out = d.out[:0]
 }
 

@@ -1,6 +1,8 @@
 package twopc
 
 import (
+	"slices"
+
 	"distsim/nodes/raft"
 	"distsim/nodes/twopc/bank"
 	"distsim/nodes/twopc/invariant"
@@ -26,9 +28,17 @@ const (
 // Change is a transaction that has come to a state.
 type Change = invariant.Change
 
-func (c *Coordinator) changed(x Change) { c.changes = append(c.changes, x) }
+func (c *Coordinator) changed(x Change) { c.changes = noted(c.changes, x) }
 
-func (p *Participant) changed(x Change) { p.changes = append(p.changes, x) }
+func (p *Participant) changed(x Change) { p.changes = noted(p.changes, x) }
+
+// noted is append with room for a few transactions at first, and for a run's after that.
+func noted(changes []Change, x Change) []Change {
+	if n := len(changes); n == cap(changes) {
+		changes = slices.Grow(changes, max(6, n, min(3*n, 256)))
+	}
+	return append(changes, x)
+}
 
 // Changes lists what became of transactions here in this incarnation, oldest first.
 func (c *Coordinator) Changes() []Change { return c.changes }
@@ -118,10 +128,10 @@ type diskReader struct {
 // Next is the next durable record about a transaction. What a coordinator has noted
 // as ended is still committed.
 func (r *diskReader) Next(file []byte) (Change, bool) {
+	var l line
 	for {
 		for r.lines.More() {
-			var l line
-			if l.read(&r.lines); l.says() != 0 {
+			if l.skim(&r.lines); l.says() != 0 {
 				return Change{Tx: l.tx, State: l.says()}, true
 			}
 		}

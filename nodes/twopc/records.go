@@ -156,6 +156,34 @@ func (r *line) read(d *record.Decoder) {
 	}
 }
 
+// skim is read without the lists of a prepare or a decision, and so allocates nothing.
+func (r *line) skim(d *record.Decoder) {
+	whole := *d
+	switch r.kind = int(d.Uint()); r.kind {
+	case prepareRecord:
+		r.tx = readTx(d)
+		d.Uint() // coordinator
+		skipNumbers(d)
+		for range d.Count() { // legs
+			d.Bytes()
+			d.Uint()
+		}
+	case commitRecord, latestRecord:
+		r.tx = readTx(d)
+		skipNumbers(d)
+		skipNumbers(d)
+	default:
+		*d = whole
+		r.read(d)
+	}
+}
+
+func skipNumbers(d *record.Decoder) {
+	for range d.Count() {
+		d.Uint()
+	}
+}
+
 // readLines hands the records of a payload to replay.
 func readLines(payload []byte, replay func(*line)) error {
 	for d := record.Decode(payload); d.More(); {

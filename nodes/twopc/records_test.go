@@ -178,3 +178,18 @@ func TestCommitmentRecordsByteByByte(t *testing.T) {
 		}
 	}
 }
+
+// Skimming finds what reading does, and ends where that ends, also in half a record.
+func TestSkimmingAgreesWithReading(t *testing.T) {
+	for _, e := range everyRecord() {
+		for n := range len(e.bytes) + 1 {
+			var read, skimmed line
+			a, b := record.Decode(e.bytes[:n]), record.Decode(e.bytes[:n])
+			read.read(&a)
+			skimmed.skim(&b)
+			if skimmed.says() != read.says() || skimmed.tx != read.tx || !reflect.DeepEqual(a, b) {
+				t.Errorf("%s, %d bytes: skimmed %+v up to %v, read %+v up to %v", e.name, n, skimmed, b, read, a)
+			}
+		}
+	}
+}

@@ -32,6 +32,7 @@ type attempt struct {
 	granted  bool
 	before   []int64 // the balances that its changes have replaced; nil: not executed
 	balances []int64 // and those that have replaced them
+	few      [2]leg  // room for the legs of most
 }
 
 // leg is what a transaction does to an account, and so the lock it wants.
@@ -43,7 +44,10 @@ type leg struct {
 // New opens accounts, each with the same balance.
 func New(accounts []string, initial int64) *Bank {
 	b := &Bank{byName: map[string]*account{}, attempts: map[Tx]*attempt{}}
-	for _, name := range slices.Sorted(slices.Values(accounts)) {
+	if !slices.IsSorted(accounts) {
+		accounts = slices.Sorted(slices.Values(accounts))
+	}
+	for _, name := range accounts {
 		if b.byName[name] != nil {
 			bug("account %s is opened twice", name)
 		}

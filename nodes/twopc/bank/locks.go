@@ -102,7 +102,8 @@ func (b *Bank) Waiting() []Tx {
 
 // admit notes a transaction that neither holds nor waits yet.
 func (b *Bank) admit(tx Tx, legs []ops.Leg) *attempt {
-	a := &attempt{tx: tx, legs: make([]leg, 0, len(legs))}
+	a := &attempt{tx: tx}
+	a.legs = slices.Grow(a.few[:0], len(legs))
 	for _, l := range legs {
 		acc := b.mustFind(l.Account)
 		if slices.ContainsFunc(a.legs, func(l leg) bool { return l.account == acc }) {

@@ -39,6 +39,7 @@ type stance struct {
 	saved    State  // what is last on its disk
 	ever     uint16 // a bit for each state that has been on its disk
 	promised bool   // it has voted yes
+	touched  bool   // the transaction is in member.touched
 	told     bool   // it has told others that it has committed
 }
 
@@ -74,7 +75,7 @@ func (f *fate) at(id sim.NodeID) *stance {
 // crash leaves of what a machine had in memory what it is bound to.
 func (f *fate) crash(id sim.NodeID) {
 	s := f.at(id)
-	s.state = s.bound()
+	s.state, s.touched = s.bound(), false
 	if s.state != Committed {
 		f.committed = without(f.committed, id)
 	}

@@ -10,7 +10,7 @@ type member struct {
 	node        Node    // of that incarnation; nil: down, or none
 	seen        int     // of its changes
 	fates       *fates  // shared by all
-	touched     []*fate // those of which it said something in this incarnation, once for each time
+	touched     []*fate // those of which it said something in this incarnation
 
 	file   string
 	reader Disk // nil: it need not save anything itself

@@ -8,11 +8,14 @@ import (
 // judge judges one change by every rule, then takes it for known.
 func (k *knowledge) judge(m *member, c *Change) {
 	f := k.fates.of(c.Tx)
-	m.touched = append(m.touched, f)
+	own := f.at(m.id)
+	if !own.touched {
+		own.touched, m.touched = true, append(m.touched, f)
+	}
 	if len(c.Of) > 0 {
 		f.participants = c.Of
 	}
-	k.panel.Report(noReversal, m.reverses(c, f.at(m.id).state))
+	k.panel.Report(noReversal, m.reverses(c, own.state))
 	switch c.State {
 	case Voted:
 		f.votes = with(f.votes, vote{by: c.By, heard: m.id})
