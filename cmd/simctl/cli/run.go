@@ -42,7 +42,7 @@ value of one parameter. It prints a table of its measures and a plot of the firs
 --set fixes that parameter, it is a single run.
 
 An exhaustive scenario (twopc-exhaustive) checks every case of small systems: every
-crash and every lost message within bounds. It takes a minute or two. --set selects
+crash and every lost message within bounds. It takes under a minute. --set selects
 the systems, and --out writes the plan of a smallest case that violates a property.
 
 --test takes the system that a go test defines with package simtest, in place of a

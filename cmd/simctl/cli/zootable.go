@@ -5,6 +5,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/jedib0t/go-pretty/v6/text"
+
 	"distsim/cmd/simctl/zoo"
 	"distsim/scenarios"
 )
@@ -20,12 +22,34 @@ func (a *app) listZoo(patches []*zoo.Patch, asJSON bool) error {
 	}
 	t := a.sheet("zoo", "name", "scenario", "breaks", "shows")
 	for _, p := range patches {
-		with := strings.Join(append([]string{p.Scenario}, p.Settings()...), " ")
-		t.row(p.Zoo, p.Short(), with, strings.Join(p.Breaks, ", "), p.Shows)
+		t.row(p.Zoo, p.Short(), huntedIn(p), strings.Join(p.Breaks, ", "), p.Shows)
 	}
-	t.wrap(5, 110)
-	a.out.printf("%s", t)
+	list := t.String()
+	if width := a.term.width; width > 0 && text.LongestLineLen(list) > width {
+		list = zooParagraphs(patches, width)
+	}
+	a.out.printf("%s", list)
 	return nil
+}
+
+// huntedIn is the scenario of a bug, with its settings.
+func huntedIn(p *zoo.Patch) string {
+	return strings.Join(append([]string{p.Scenario}, p.Settings()...), " ")
+}
+
+// zooParagraphs lists the bugs on a terminal that is too narrow for a row each.
+func zooParagraphs(patches []*zoo.Patch, width int) string {
+	const indent = "     "
+	var b strings.Builder
+	for _, p := range patches {
+		fmt.Fprintf(&b, "%3d  %s\n", p.Zoo, p.Short())
+		for _, paragraph := range []string{p.Shows, "scenario: " + huntedIn(p), "breaks: " + strings.Join(p.Breaks, ", ")} {
+			for line := range strings.Lines(text.WrapSoft(paragraph, max(24, width-len(indent)))) {
+				fmt.Fprintln(&b, indent+strings.TrimSpace(line))
+			}
+		}
+	}
+	return b.String()
 }
 
 // showZoo prints what was found: a row for each bug, then what went wrong.
