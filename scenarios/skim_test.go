@@ -24,6 +24,14 @@ func TestSweepSkimmedCases(t *testing.T) {
 	}
 }
 
+func TestAllFamiliesAreSkimmed(t *testing.T) {
+	for _, f := range twopcExhaustive().Cases.Of {
+		if !f.Bounds.Skim {
+			t.Errorf("%v asks about every decision", f.Params)
+		}
+	}
+}
+
 func TestSkimmedCasesKeepOverrides(t *testing.T) {
 	f := families()[0]
 	f.Bounds.Limit = 300

@@ -30,6 +30,17 @@ type deviation struct {
 	restart int64  // crash: which of the times
 }
 
+// String names the decision. In a skimmed run only its event tells one crash from another.
+func (d deviation) String() string {
+	switch {
+	case d.event == 0:
+		return d.id.String()
+	case d.id.Purpose == sim.ForCrash:
+		return fmt.Sprintf("a crash of %v in event %d", d.id.Node, d.event)
+	}
+	return fmt.Sprintf("%v in event %d", d.id, d.event)
+}
+
 func newCase(b *Bounds, number int, deviations []deviation) *Case {
 	return &Case{Number: number, bounds: b, deviations: deviations}
 }
@@ -128,7 +139,7 @@ func (c *Case) deviates(id sim.Identity) bool {
 		return false
 	}
 	if next.id != id {
-		panic(fmt.Sprintf("explore: decision %d was %v, and is now %v: the run is not a function of its decisions", at, next.id, id))
+		panic(fmt.Sprintf("explore: decision %d was %v, and is now %v: the run is not a function of its decisions", at, next, deviation{id: id, event: c.event}))
 	}
 	c.met++
 	return true
@@ -163,6 +174,6 @@ func (c *Case) have(p sim.Purpose) (n int) {
 func (c *Case) mustHaveDeviated() {
 	if c.met < len(c.deviations) {
 		panic(fmt.Sprintf("explore: the run has not come to %v: it is not a function of its decisions, or did not use the case as its Chooser",
-			c.deviations[c.met].id))
+			c.deviations[c.met]))
 	}
 }
