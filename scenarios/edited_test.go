@@ -21,6 +21,7 @@ func TestSweepEditedPlans(t *testing.T) {
 			if !sweep.On() && !slices.Contains([]string{"raft", "lock-fencing", "twopc-backup"}, s.Name) {
 				t.Skip("takes long: set DISTSIM_SWEEP=1, as .ci/run does")
 			}
+			t.Parallel()
 			from, to := sweep.Few(t, 3, 290, 6)
 			inside, more := 0, []faults.Entry(nil)
 			for seed := uint64(from); seed <= uint64(to); seed++ {
