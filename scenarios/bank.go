@@ -128,11 +128,11 @@ func measureBank(b *Build, watch *invariant.InDoubt, work func(sim.Message) int,
 		})
 	}
 	b.Ratio(unanswered, func() (num, den int64) {
-		n := history.Count(w.History())
+		n := history.Count(w.PeekHistory())
 		return int64(n.Unknown), int64(n.Ops)
 	})
 	b.SamplesOf(latency, func(add func(time.Duration)) {
-		for _, op := range w.History() {
+		for _, op := range w.PeekHistory() {
 			if op.Outcome == history.OK {
 				add(op.ReturnedAt - op.InvokedAt)
 			}
@@ -144,7 +144,7 @@ func measureBank(b *Build, watch *invariant.InDoubt, work func(sim.Message) int,
 
 // committed counts the transactions that have.
 func committed(w *sim.World) (n int64) {
-	for _, op := range w.History() {
+	for _, op := range w.PeekHistory() {
 		if len(settlement(op).Balances) > 0 {
 			n++
 		}

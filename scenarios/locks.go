@@ -185,13 +185,13 @@ func (b *Build) judgeLocks(ended func() []lock.Lapse) {
 func measureLocks(b *Build) {
 	w := b.World
 	b.SamplesOf(grantTook, func(add func(time.Duration)) {
-		for _, g := range grantsOf(w.History()) {
+		for _, g := range grantsOf(w.PeekHistory()) {
 			add(g.op.ReturnedAt - g.op.InvokedAt)
 		}
 	})
-	b.SamplesOf(handOver, func(add func(time.Duration)) { handOvers(w.History(), add) })
+	b.SamplesOf(handOver, func(add func(time.Duration)) { handOvers(w.PeekHistory(), add) })
 	b.Ratio(notInTime, func() (num, den int64) {
-		for _, op := range w.History() {
+		for _, op := range w.PeekHistory() {
 			if r, _ := op.Output.(ops.LockResult); op.Input.(ops.Lock).Kind == ops.Acquire && op.Outcome == history.OK {
 				den++
 				if r.Answer == ops.TimedOut {
@@ -201,7 +201,7 @@ func measureLocks(b *Build) {
 		}
 		return num, den
 	})
-	b.Ratio(overtaken, func() (num, den int64) { return overtakes(w.History()) })
+	b.Ratio(overtaken, func() (num, den int64) { return overtakes(w.PeekHistory()) })
 	measureOverlap(b)
 }
 

@@ -41,7 +41,7 @@
 // goes wrong with them · clock.go clocks · rand.go, choose.go decisions ·
 // crashpoint.go crashes as decisions, for package explore · queue.go, radix.go,
 // event.go what is to come · trace.go, kept.go, view.go, story.go, diskstory.go,
-// ring.go, diverge.go records · watch.go, moment.go faults aimed at events · invariant.go, inspect.go, panel.go, pernode.go
+// ring.go, diverge.go records · watch.go, moment.go faults aimed at events · invariant.go, inspect.go, panel.go, focus.go, pernode.go
 // properties, of states and of what is said · canonical.go, lasso.go proofs of going
 // round in circles · reset.go the next run in the memory of the last · freeze.go
 // payload check · guard.go panics, and code that ends its goroutine.

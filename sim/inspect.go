@@ -2,6 +2,7 @@ package sim
 
 // inspector is what runs after every event: an observer, a whole panel or any other invariant.
 type inspector struct {
+	lenses    *lenses              // in place of look; nil: it is not focused
 	look      func(*World, NodeID) // nil: the invariant is checked
 	panel     *Panel               // that look reports to, or nil
 	invariant Invariant
@@ -17,9 +18,11 @@ func inspectorsAmong(all []Invariant) (out []inspector) {
 			continue
 		case observer:
 			next.look = x.look
+		case *lenses:
+			next.lenses = x
 		case *panelRule:
 			if x.panel.heads(all[i:]) {
-				next.look, next.panel = x.panel.look, x.panel
+				next.lenses, next.look, next.panel = x.panel.lenses, x.panel.look, x.panel
 				i += len(x.panel.rules) - 1
 			}
 		}
@@ -29,10 +32,20 @@ func inspectorsAmong(all []Invariant) (out []inspector) {
 }
 
 // inspect runs the invariants after an event that touched a node.
-func (w *World) inspect(node NodeID) {
-	all := w.inspectors
+func (w *World) inspect(m *machine) {
+	all, node := w.inspectors, m.id
 	for i := range all {
 		switch x := &all[i]; {
+		case x.lenses != nil:
+			if !x.lenses.current(w, m) {
+				x.lenses.prepare(w, m)
+			}
+			if look := x.lenses.of[m.index].look; look != nil {
+				look()
+			}
+			if x.panel != nil && x.panel.news {
+				x.panel.tell(w)
+			}
 		case x.look != nil:
 			if x.look(w, node); x.panel != nil && x.panel.news {
 				x.panel.tell(w)

@@ -8,10 +8,11 @@ import "slices"
 //	p = sim.NewPanel(look, "one-leader", "log-matching") // look calls p.Report
 //	w.AddInvariant(p.Invariants()...)
 type Panel struct {
-	look  func(w *World, node NodeID)
-	rules []Invariant
-	found []*Violation // by rule, the first of each
-	news  bool         // the world has yet to hear of one of them
+	look   func(w *World, node NodeID)
+	lenses *lenses // what look goes through; nil: it is not focused
+	rules  []Invariant
+	found  []*Violation // by rule, the first of each
+	news   bool         // the world has yet to hear of one of them
 
 	// For rules that are checked one by one: the latest look, and a count of all.
 	event uint64

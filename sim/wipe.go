@@ -12,7 +12,7 @@ func (w *World) Wipe(id NodeID) {
 	m.disk.wipe()
 	w.cause = cause
 	w.seal(w.rec(KindWipe, m))
-	w.inspect(id)
+	w.inspect(m)
 	w.cause = cause
 }
 

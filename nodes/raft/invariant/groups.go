@@ -13,7 +13,7 @@ type Stepper interface {
 // events that are not its own.
 func Groups(name string, groups []Group) []sim.Invariant {
 	c := &crowd{}
-	panel := newPanel(name+".", c.look)
+	panel := newPanel(name+".", c.focus)
 	for _, g := range groups {
 		k := newKnowledge(g)
 		k.panel, k.label = panel, g.Part+": "
@@ -25,14 +25,6 @@ func Groups(name string, groups []Group) []sim.Invariant {
 // crowd is what is known of all groups.
 type crowd struct {
 	groups []*knowledge
-	hosts  sim.PerNode[host]
-}
-
-// host is a server, with its nodes.
-type host struct {
-	incarnation uint32
-	up          bool
-	members     []present
 }
 
 // present is a node, and how much it had done when it was last looked at.
@@ -43,32 +35,26 @@ type present struct {
 	steps uint64
 }
 
-// look judges the groups that the event has changed.
-func (c *crowd) look(w *sim.World, id sim.NodeID) {
+// focus judges all groups, as a server has begun or ended an incarnation, and from then on those
+// that an event has changed.
+func (c *crowd) focus(w *sim.World, id sim.NodeID) func() {
 	if !id.IsServer() {
-		return
+		return nil
 	}
-	h := c.hosts.Of(id)
-	if h.incarnation != w.Incarnation(id) || h.up != w.Up(id) {
-		c.meet(w, id, h)
-		return
-	}
-	for i := range h.members {
-		if m := &h.members[i]; m.steps != *m.now {
-			m.steps = *m.now
-			m.group.inspect(m.group.member(w, id), m.node)
-		}
-	}
-}
-
-// meet looks at all groups, as a server has begun or ended an incarnation.
-func (c *crowd) meet(w *sim.World, id sim.NodeID, h *host) {
-	*h = host{w.Incarnation(id), w.Up(id), h.members[:0]}
+	var members []present
 	for _, k := range c.groups {
 		node := k.find(w, id)
 		k.inspect(k.member(w, id), node)
 		if s, here := node.(Stepper); here {
-			h.members = append(h.members, present{k, node, s.Steps(), *s.Steps()})
+			members = append(members, present{k, node, s.Steps(), *s.Steps()})
+		}
+	}
+	return func() {
+		for i := range members {
+			if m := &members[i]; m.steps != *m.now {
+				m.steps = *m.now
+				m.group.inspect(m.group.member(w, id), m.node)
+			}
 		}
 	}
 }

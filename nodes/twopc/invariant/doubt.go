@@ -70,26 +70,46 @@ type spell struct {
 // progress is how much has been seen of a machine.
 type progress struct {
 	incarnation uint32
-	node        Node
 	seen        int
 }
 
 // Watch is what takes note of every event; it comes before Within.
-func (d *InDoubt) Watch() sim.Invariant {
-	return sim.Observe(func(w *sim.World, id sim.NodeID) {
+func (d *InDoubt) Watch() sim.Invariant { return sim.ObserveFocused(d.focus) }
+
+// focus follows the transactions of a server. Time passes at the events of any machine.
+func (d *InDoubt) focus(w *sim.World, id sim.NodeID) func() {
+	if d.CrashStop {
+		d.bury(func(x Doubt) bool { return !w.Up(x.At) })
+	}
+	node, ok := w.Node(id).(Node)
+	if !ok || !id.IsServer() {
+		return func() { d.passes(w) }
+	}
+	p := d.members.Of(id)
+	if inc := w.Incarnation(id); inc != p.incarnation {
+		*p = progress{incarnation: inc}
 		if d.CrashStop {
-			d.bury(func(x Doubt) bool { return !w.Up(x.At) })
+			d.bury(func(x Doubt) bool { return x.At == id })
 		}
-		if d.bounded {
-			for _, m := range d.idle {
-				m.look(w, w.Now()-d.looked)
+	}
+	return func() {
+		d.passes(w)
+		for all := node.Changes(); p.seen < len(all); p.seen++ {
+			if c := &all[p.seen]; c.State == Prepared || c.State == Committed || c.State == Aborted {
+				d.note(w, id, c)
 			}
 		}
-		d.looked = w.Now()
-		if id.IsServer() && w.Up(id) {
-			d.follow(w, id)
+	}
+}
+
+// passes counts the time since the event before.
+func (d *InDoubt) passes(w *sim.World) {
+	if d.bounded {
+		for _, m := range d.idle {
+			m.look(w, w.Now()-d.looked)
 		}
-	})
+	}
+	d.looked = w.Now()
 }
 
 // Within is the property that no machine is in doubt for longer than a bound. The time
@@ -127,26 +147,6 @@ func (d within) Check(w *sim.World, _ sim.NodeID) *sim.Violation {
 		}
 	}
 	return v
-}
-
-func (d *InDoubt) follow(w *sim.World, id sim.NodeID) {
-	p := d.members.Of(id)
-	if inc := w.Incarnation(id); inc != p.incarnation {
-		node, ok := w.Node(id).(Node)
-		if !ok {
-			return
-		}
-		*p = progress{incarnation: inc, node: node}
-		if d.CrashStop {
-			d.bury(func(x Doubt) bool { return x.At == id })
-		}
-	}
-	all := p.node.Changes()
-	for ; p.seen < len(all); p.seen++ {
-		if c := &all[p.seen]; c.State == Prepared || c.State == Committed || c.State == Aborted {
-			d.note(w, id, c)
-		}
-	}
 }
 
 // bury forgets the doubts of the dead.

@@ -4,31 +4,15 @@ import "distsim/sim"
 
 // member is the mirror of one machine.
 type member struct {
-	id          sim.NodeID
-	world       *sim.World
-	incarnation uint32
-	node        Node    // of that incarnation; nil: down, or none
-	seen        int     // of its changes
-	fates       *fates  // shared by all
-	touched     []*fate // those of which it said something in this incarnation
+	id      sim.NodeID
+	world   *sim.World
+	locker  Locker  // its node, if that has locks
+	seen    int     // of its changes
+	fates   *fates  // shared by all
+	touched []*fate // those of which it said something in this incarnation
 
 	file   string
 	reader Disk // nil: it need not save anything itself
-}
-
-// update finds what is new.
-func (m *member) update(w *sim.World, k *knowledge) []Change {
-	if m.node == nil || !w.Up(m.id) || w.Incarnation(m.id) != m.incarnation {
-		m.crash(k)
-		m.incarnation = w.Incarnation(m.id)
-		if m.node, _ = w.Node(m.id).(Node); m.node == nil {
-			return nil
-		}
-	}
-	all := m.node.Changes()
-	fresh := all[m.seen:]
-	m.seen = len(all)
-	return fresh
 }
 
 // crash leaves of what the machine had in memory what its disk has. What it has

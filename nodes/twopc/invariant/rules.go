@@ -86,11 +86,10 @@ func (m *member) needless(tx bank.Tx, f *fate) *sim.Violation {
 
 // strayLock: a lock is held by a promise that has not been kept yet.
 func (m *member) strayLock() *sim.Violation {
-	node, ok := m.node.(Locker)
-	if !ok {
+	if m.locker == nil {
 		return nil
 	}
-	for _, lock := range node.Held() {
+	for _, lock := range m.locker.Held() {
 		if s := m.fates.of(lock.Tx).at(m.id).state; s != Prepared && s != PreCommitted {
 			return violation([]sim.NodeID{m.id}, lock.Tx, "%v keeps %s locked for %v, which is %v there", m.id, lock.Account, lock.Tx, s.orUnknown())
 		}
