@@ -28,9 +28,9 @@ func kernelRows() []row {
 
 func huntRows() []row {
 	return []row{
-		{22, atMost(12), times, inScenarios("Event/raft"), "ratio:hunt", "an event of hunt raft, over the frozen loop"},
-		{22, atMost(12), times, inScenarios("Event/lock"), "ratio:hunt", "an event of hunt lock"},
-		{32, atMost(18), times, inScenarios("Event/twopc"), "ratio:hunt", "an event of hunt twopc"},
+		{19, atMost(12), times, inScenarios("Event/raft"), "ratio:hunt", "an event of hunt raft, over the frozen loop"},
+		{19, atMost(12), times, inScenarios("Event/lock"), "ratio:hunt", "an event of hunt lock"},
+		{26, atMost(18), times, inScenarios("Event/twopc"), "ratio:hunt", "an event of hunt twopc"},
 		{4500, goal{}, count, inScenarios("Cases/alone"), "ratio:case", "a case of twopc-exhaustive (alone, 2 participants), in frozen events"},
 		{0, atLeast(10_000), count, inScenarios("Cases/alone"), "per-second:case", "such cases per CPU-second"},
 		{6500, goal{}, count, inScenarios("Cases/backup"), "ratio:case", "a case of twopc-exhaustive (backup, 2 participants), in frozen events"},
