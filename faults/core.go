@@ -29,6 +29,10 @@ type Core struct {
 	Partial func(w *sim.World) bool
 
 	Cuts *UnderCuts // what is promised while partial cuts last; nil: nothing
+
+	// ProbeFirst starts the probe just before the servers are stopped, at the same instant, which
+	// preserves the trace hashes of earlier releases. It is sound only if every message takes time.
+	ProbeFirst bool
 }
 
 // Group is servers of which so many are well in a core; which of them is drawn. A
@@ -49,6 +53,7 @@ func AnyOf(n int) []Group { return []Group{{Well: n}} }
 // Progress is what became of the promise.
 type Progress struct {
 	Core     []sim.NodeID  // who was well
+	Stopped  []sim.NodeID  // the servers that were stopped for the check
 	Lacking  string        // why they are fewer than promised, and nothing was asked
 	Answered bool          // within the bound
 	After    time.Duration // when
@@ -59,7 +64,7 @@ type Progress struct {
 }
 
 // RunCore is the liveness phase of a run: it heals the world, leaves a core (see
-// LeaveCore) and runs until the probe is answered or the bound has passed. A stall is
+// LeaveCore), starts the probe and runs until it is answered or the bound has passed. A stall is
 // reported to the world, after a search for a lasso that may last as long again;
 // stalls, if not nil, is called before it. None of the three, Answered, Stalled or
 // Lacking: the run was ended by something else.
@@ -69,18 +74,18 @@ type Progress struct {
 func (in *Installed) RunCore(c Core, stalls func()) Progress {
 	w := in.stage.World
 	began := w.Now()
-	probe := c.Probe(w)
-	in.HealAll()
-	if !w.RunUntil(began) { // machines start again
+	probe, ok := in.healForProbe(&c)
+	if !ok {
 		return Progress{}
 	}
 	p := Progress{Bound: c.Bound}
 	if p.Core = in.coreUnderCuts(&c, probe); p.Core != nil {
 		p.Bound = c.Cuts.Bound
-	} else if p.Core, p.Lacking = in.leaveCore(c.Partial != nil && c.Partial(w), c.Groups); p.Lacking != "" {
-		return p
+	} else {
+		p.Core, p.Lacking = in.leaveCore(c.Partial != nil && c.Partial(w), c.Groups)
+		p.Stopped = others(w, p.Core, false)
 	}
-	if !w.RunWhile(began+sim.Time(p.Bound), func() bool { return w.Answers(probe) == 0 }) {
+	if p.Lacking != "" || !w.RunWhile(began+sim.Time(p.Bound), func() bool { return w.Answers(probe) == 0 }) {
 		return p
 	}
 	if w.Answers(probe) > 0 {
@@ -97,6 +102,20 @@ func (in *Installed) RunCore(c Core, stalls func()) Progress {
 	v.At, v.Seq = at, seq
 	w.Report(v)
 	return p
+}
+
+// healForProbe heals the world and adds the probe, which boots with the next events. It must exist
+// before a server is isolated, or it could still reach that server. ok is false if the run has ended.
+func (in *Installed) healForProbe(c *Core) (probe sim.NodeID, ok bool) {
+	w := in.stage.World
+	if c.ProbeFirst {
+		probe = c.Probe(w)
+	}
+	in.HealAll()
+	if ok = w.RunUntil(w.Now()); ok && !c.ProbeFirst { // crashed nodes have restarted
+		probe = c.Probe(w)
+	}
+	return probe, ok
 }
 
 // prove looks for a lasso until an instant, and asks for an answer until then.
@@ -126,6 +145,9 @@ func (p *Progress) stall() sim.Violation {
 		v.Fields = append(v.Fields, sim.Place{Node: id, Field: "role"})
 	}
 	v.Detail = fmt.Sprintf("no operation was answered within %v after the faults stopped, although these servers were healthy: %s", p.Bound, strings.Join(names, ", "))
+	if len(p.Stopped) > 0 {
+		v.Detail += " (the liveness check had stopped " + people(p.Stopped) + ")"
+	}
 	switch {
 	case p.Lasso == nil:
 	case p.Lasso.Still:

@@ -36,6 +36,7 @@ type Liveness struct {
 // LivenessReport is how the core fared.
 type LivenessReport struct {
 	Core       []string     `json:"core"`
+	Stopped    []string     `json:"stopped,omitempty"` // the servers that were stopped for the check
 	BoundNS    int64        `json:"bound_ns"`
 	Why        string       `json:"bound_why"`          // how the bound is derived
 	AnsweredNS *int64       `json:"answered_ns"`        // after this long; null: not within the bound
@@ -59,7 +60,7 @@ func livenessOf(l *run.Liveness) *LivenessReport {
 	if l == nil {
 		return nil
 	}
-	r := &LivenessReport{Core: nodeNames(l.Core), BoundNS: int64(l.Bound), Why: l.Why, NoLasso: l.NoLasso,
+	r := &LivenessReport{Core: nodeNames(l.Core), Stopped: nodeNames(l.Stopped), BoundNS: int64(l.Bound), Why: l.Why, NoLasso: l.NoLasso,
 		AnsweredNS: known(int64(l.After), l.Answered)}
 	if x := l.Lasso; x != nil {
 		r.Lasso = &LassoReport{FromNS: int64(x.From), ToNS: int64(x.To), Events: x.Events, Still: x.Still,

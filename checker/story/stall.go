@@ -28,7 +28,7 @@ func (t *Teller) Stall(v sim.Violation, lasso *sim.Lasso) *Story {
 		end.seq, end.note = lasso.ToSeq, "no operation will ever be answered"
 		end.text = fmt.Sprintf("%s later everything is as it was, and the round begins again", span(time.Duration(lasso.Period())))
 	}
-	return t.story(v.Property, short, v.Detail, append(moments, end))
+	return t.story(v.Property, short, v.Detail, append(moments, t.livenessFaults(), end))
 }
 
 // stuck is how operations came to wait for ever: the first two, and the messages whose loss

@@ -11,6 +11,7 @@ import (
 // Liveness is how the core of a run fared that promises progress.
 type Liveness struct {
 	Core     []sim.NodeID  // who was well
+	Stopped  []sim.NodeID  // the servers that were stopped for the check
 	Bound    time.Duration // for the answer
 	Why      string        // how the bound is derived
 	Answered bool          // within the bound
@@ -42,12 +43,12 @@ func (t *Trial) core() bool {
 	p := t.installed.RunCore(faults.Core{
 		Groups: promise.Core, Bound: promise.Bound,
 		Probe:   func(*sim.World) sim.NodeID { return t.setup.Probe(2 * longest) },
-		Partial: promise.Partial, Cuts: promise.Cuts,
+		Partial: promise.Partial, Cuts: promise.Cuts, ProbeFirst: promise.ProbeFirst,
 	}, t.measure) // the search for a lasso runs on
 	if p.Core == nil {
 		return false
 	}
-	t.result.Liveness = &Liveness{Core: p.Core, Bound: p.Bound, Why: promise.Why, Answered: p.Answered, After: p.After,
+	t.result.Liveness = &Liveness{Core: p.Core, Stopped: p.Stopped, Bound: p.Bound, Why: promise.Why, Answered: p.Answered, After: p.After,
 		Stalled: p.Stalled, Lacking: p.Lacking, Lasso: p.Lasso, NoLasso: p.NoLasso}
 	return p.Answered
 }

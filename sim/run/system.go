@@ -101,6 +101,8 @@ type Progress struct {
 	Partial func(w *sim.World) bool
 
 	Cuts *faults.UnderCuts // what is promised while partial cuts last; nil: nothing
+
+	ProbeFirst bool // see faults.Core
 }
 
 // Options change what a run records and where it ends early. The zero Options run the

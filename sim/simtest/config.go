@@ -93,14 +93,6 @@ type Config struct {
 // Demand is something that the runs of a test must exercise.
 type Demand = run.Demand
 
-// Live is a promise of progress, for Config.Live. A run that breaks it has stalled:
-// the property progress is violated.
-type Live struct {
-	Servers int               // how many are well, such as a majority
-	Bound   time.Duration     // for the answer, faults having stopped
-	Probe   func(p *sim.Proc) // asks for one operation, again and again until it is answered
-}
-
 // Judge decides over a finished run's history. An error means that no run can
 // have produced it, which is a bug of the clients.
 type Judge func(h []history.Op) ([]checker.Result, error)

@@ -60,7 +60,7 @@ func ExampleLive() {
 	// shy false, seed 3: holds
 	// shy true, seed 1: holds
 	// shy true, seed 2: holds
-	// shy true, seed 3: progress stalled at 3s: no operation was answered within 2s after the faults stopped, although these servers were healthy: n2, n3
+	// shy true, seed 3: progress stalled at 3s: no operation was answered within 2s after the faults stopped, although these servers were healthy: n2, n3 (the liveness check had stopped n1)
 }
 
 // An invariant is asked after every event, about the node that it touched. It may look

@@ -9,6 +9,9 @@ import (
 	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/history/ops"
+	"distsim/sim/run"
+	"distsim/sim/run/causes"
+	"distsim/sim/run/reduce"
 )
 
 // spring answers whoever asks, if it is one of those that do.
@@ -91,6 +94,88 @@ func TestLiveOfAStoppedRun(t *testing.T) {
 		})
 		if o.Failed() {
 			t.Errorf("stopped at %v: %v", at, o)
+		}
+	}
+}
+
+// askMasterAndReplica needs an answer from n1 and from any one of n2 to n4.
+func askMasterAndReplica(p *sim.Proc) {
+	get := ops.Op{Kind: ops.Get, Key: "k"}
+	record := p.Invoke(p.NextOp(), get)
+	for i := 0; ; i++ {
+		_, master := sim.Call[ops.Result](p, sim.Server(1), get, 100*time.Millisecond)
+		r, replica := sim.Call[ops.Result](p, sim.Server(2+i%3), get, 100*time.Millisecond)
+		if master && replica {
+			record.OK(r)
+			return
+		}
+	}
+}
+
+func fourServers(w *sim.World) {
+	for range 4 {
+		w.AddServer(func() sim.Node { return spring{true} })
+	}
+}
+
+// The run stalls exactly when n1 is stopped, even if messages take no time, and the report names n1.
+func TestLiveStopsServersBeforeTheProbe(t *testing.T) {
+	for _, latency := range []time.Duration{0, time.Millisecond} {
+		cfg := Config{Net: sim.NetConfig{Latency: sim.Fixed(latency)}, Live: &Live{Servers: 3, Bound: time.Second, Probe: askMasterAndReplica}}
+		stalls := 0
+		for seed := uint64(1); seed <= 20; seed++ {
+			o := Try(cfg, seed, fourServers)
+			stopped := o.Result.Liveness.Stopped
+			if len(stopped) != 1 || o.Failed() != (stopped[0] == sim.Server(1)) {
+				t.Fatalf("latency %v: %v with %v stopped, want a stall exactly when n1 is", latency, o, stopped)
+			}
+			if o.Failed() {
+				stalls++
+				contains(t, o.Findings[0].Detail, "the liveness check had stopped n1")
+				contains(t, o.stories[0].Steps[0].Text, "The liveness check begins: n1 ")
+				contains(t, explanationOf(t, cfg, o).Steps[0].Text, "The liveness check begins: n1 ")
+			}
+		}
+		if stalls == 0 {
+			t.Errorf("latency %v: n1 was never stopped", latency)
+		}
+	}
+}
+
+func explanationOf(t *testing.T, cfg Config, o *Outcome) *causes.Explanation {
+	t.Helper()
+	r := newRunner(t, cfg, func(_ testing.TB, w *sim.World) { fourServers(w) })
+	subject := reduce.Subject{Run: func(p faults.Plan, opt run.Options) (*run.Result, error) { return r.candidate(t, p, opt) }}
+	why, err := causes.Explain(subject, o.record, faults.ProgressProperty, causes.Options{Budget: 1000})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return why
+}
+
+func TestLiveExemptsServers(t *testing.T) {
+	cfg := Config{Live: &Live{Servers: 2, Exempt: []sim.NodeID{sim.Server(1)}, Bound: time.Second, Probe: askMasterAndReplica}}
+	var seen sightings
+	for seed := uint64(1); seed <= 20; seed++ {
+		o := Try(cfg, seed, fourServers)
+		if o.Failed() || len(o.Result.Liveness.Stopped) != 2 {
+			t.Fatalf("%v with %v stopped, want a pass with two replicas stopped", o, o.Result.Liveness.Stopped)
+		}
+		seen.enter(o)
+	}
+	contains(t, seen.covered(), "stopped by the liveness check: n2 in ", ", n3 in ", ", n4 in ")
+}
+
+func TestLiveRejectsBadExemptions(t *testing.T) {
+	for want, exempt := range map[string][]sim.NodeID{
+		"lists 3 servers, but Servers is 2": {sim.Server(1), sim.Server(2), sim.Server(3)},
+		"lists n1 twice":                    {sim.Server(1), sim.Server(1)},
+		"lists c1, which is not a server":   {sim.Client(1)},
+		"lists n5, but the test has 4":      {sim.Server(5)},
+	} {
+		cfg := Config{Live: &Live{Servers: 2, Exempt: exempt, Bound: time.Second, Probe: askAround}}
+		if _, err := Replay(cfg, faults.Plan{Version: faults.Version, Seed: 1}, fourServers); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("Exempt %v: got %v, want an error with %q", exempt, err, want)
 		}
 	}
 }

@@ -2,11 +2,13 @@ package simtest
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
 
+	"distsim/sim"
 	"distsim/sim/run"
 )
 
@@ -18,6 +20,8 @@ type sightings struct {
 	seen     []string
 	skipped  int          // runs that the test has skipped in the middle
 	coverage run.Coverage // of all runs together
+
+	stopped map[sim.NodeID]int // in how many runs the liveness check stopped each server
 }
 
 func (s *sightings) skip() {
@@ -34,6 +38,9 @@ func (s *sightings) enter(o *Outcome) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.coverage.Add(o.Result.Coverage)
+	if l := o.Result.Liveness; l != nil {
+		s.countStopped(l.Stopped)
+	}
 	for i := range o.Result.Properties {
 		p := &o.Result.Properties[i]
 		if p.Promise != run.Occasionally {
@@ -45,6 +52,15 @@ func (s *sightings) enter(o *Outcome) {
 		if p.Verdict.Broken() {
 			s.seen = append(s.seen, p.Name)
 		}
+	}
+}
+
+func (s *sightings) countStopped(servers []sim.NodeID) {
+	if s.stopped == nil {
+		s.stopped = map[sim.NodeID]int{}
+	}
+	for _, id := range servers {
+		s.stopped[id]++
 	}
 }
 
@@ -70,6 +86,13 @@ func (s *sightings) covered() string {
 	var out strings.Builder
 	for _, line := range s.coverage.Lines() {
 		fmt.Fprintf(&out, "  %s\n", line)
+	}
+	var stopped []string
+	for _, id := range slices.Sorted(maps.Keys(s.stopped)) {
+		stopped = append(stopped, fmt.Sprintf("%v in %s", id, count(s.stopped[id], "run")))
+	}
+	if len(stopped) > 0 {
+		fmt.Fprintf(&out, "  stopped by the liveness check: %s\n", strings.Join(stopped, ", "))
 	}
 	for _, d := range s.coverage.Open() {
 		fmt.Fprintf(&out, "  %v\n", d)

@@ -107,7 +107,7 @@ func (c Config) system(plan faults.Plan, build func(w *sim.World)) (*run.System,
 		s.Script = func(uint64) []faults.Entry { return c.Script }
 	}
 	if c.Live != nil {
-		s.Progress = &run.Progress{Core: faults.AnyOf(c.Live.Servers), Bound: c.Live.Bound}
+		s.Progress = &run.Progress{Core: c.Live.groups(), Bound: c.Live.Bound}
 	}
 	return s, nil, nil
 }
@@ -148,6 +148,7 @@ func (c Config) build(s *run.Setup, build func(w *sim.World), drawn bool) {
 		s.Check = func() error { return c.askCheck(s.World) }
 	}
 	if c.Live != nil {
+		s.Err = cmp.Or(s.Err, c.Live.checkExempt(s.World.ServerCount()))
 		s.Probe = func(time.Duration) sim.NodeID { return s.World.AddClient(sim.Go(c.Live.Probe)) }
 	}
 }

@@ -37,6 +37,7 @@ type runDocument struct {
 		ToNS   *int64 `json:"to_ns"`
 	} `json:"phases"`
 	Liveness *struct {
+		Stopped    []string `json:"stopped"`
 		Core       []string `json:"core"`
 		BoundNS    int64    `json:"bound_ns"`
 		Why        string   `json:"bound_why"`

@@ -18,6 +18,9 @@ func livenessFacts(r *scenarios.Report) []fact {
 			how = "answered after " + time.Duration(*l.AnsweredNS).String()
 		}
 		out = append(out, fact{"core", fmt.Sprintf("%s: %s, bound %v", strings.Join(l.Core, ", "), how, time.Duration(l.BoundNS))})
+		if len(l.Stopped) > 0 {
+			out = append(out, fact{"stopped", strings.Join(l.Stopped, ", ") + ", by the liveness check"})
+		}
 		if l.AnsweredNS == nil {
 			out = append(out, fact{"bound", l.Why})
 		}
