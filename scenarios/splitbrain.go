@@ -116,12 +116,13 @@ func declareSplit(v Values) Declaration {
 	}
 }
 
-// splitFaults cuts the servers into a smaller half with the lowest names and a
-// larger one, and the clients likewise.
+// splitFaults cuts off a minority of the servers, those with the lowest names, with half of the
+// clients. It has at most two servers: the other clients try them one after the other, and
+// must reach their own side long before the partition heals.
 func splitFaults(v Values, _ uint64) []faults.Entry {
-	side := func(n int, name func(int) sim.NodeID) (a, b []sim.NodeID) {
+	side := func(first, n int, name func(int) sim.NodeID) (a, b []sim.NodeID) {
 		for i := 1; i <= n; i++ {
-			if i <= n/2 {
+			if i <= first {
 				a = append(a, name(i))
 			} else {
 				b = append(b, name(i))
@@ -129,8 +130,8 @@ func splitFaults(v Values, _ uint64) []faults.Entry {
 		}
 		return a, b
 	}
-	few, many := side(v.Int("nodes"), sim.Server)
-	c1, c2 := side(v.Int("clients"), sim.Client)
+	few, many := side(min(v.Int("nodes")/2, 2), v.Int("nodes"), sim.Server)
+	c1, c2 := side(v.Int("clients")/2, v.Int("clients"), sim.Client)
 	return []faults.Entry{{
 		Fault: faults.Partition{Groups: [][]sim.NodeID{append(few, c1...), append(many, c2...)}},
 		At:    splitAt,

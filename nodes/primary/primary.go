@@ -2,9 +2,9 @@
 // terms, as it is often written first: everybody sends heartbeats, and the
 // lowest name heard from lately is the primary.
 //
-// The primary answers a write when every backup it believes alive has it, which
-// looks safe. It is not: whoever cannot hear a lower name believes itself
-// primary, so a partition makes two, each acknowledging writes that the other
+// The primary executes each request once, and answers a write when every backup it believes
+// alive has it, which looks safe. It is not: a server that cannot hear a lower name
+// believes itself primary, so a partition makes two, each acknowledging writes that the other
 // never sees. When the partition heals the higher one steps down and takes the
 // lower one's store whole, and what it had acknowledged is gone. That mistake is
 // the lesson of this package; nodes/raft is the same service done right.
@@ -29,6 +29,8 @@ type (
 	Replicate struct {
 		Number uint64 // of the write, counted by its primary
 		Entry  Entry
+
+		request session // that made the write
 	}
 
 	// Replicated acknowledges a write.
@@ -38,7 +40,11 @@ type (
 	WantCopy struct{}
 
 	// Copy is a primary's whole store.
-	Copy struct{ Entries []Entry }
+	Copy struct {
+		Entries []Entry
+
+		sessions sessions
+	}
 )
 
 // Entry is a key and its value; a key without a value is absent.
@@ -86,6 +92,9 @@ type Server struct {
 	writes  uint64
 	waiting []waiting
 
+	sessions sessions
+	newest   map[source]uint64 // the number of the latest write that was replicated here
+
 	acked []Entry // writes acknowledged in this reign, oldest first
 	lost  []Entry // those of them that were thrown away since
 }
@@ -97,13 +106,18 @@ type peer struct {
 	alive bool
 }
 
+// source is a key as one primary writes it.
+type source struct {
+	primary sim.NodeID
+	key     string
+}
+
 // waiting is a write that backups have not all acknowledged.
 type waiting struct {
-	number uint64
-	entry  Entry
-	result ops.Result
-	to     sim.ReplyTo
-	on     []sim.NodeID
+	write *Replicate
+	to    sim.ReplyTo
+	on    []sim.NodeID
+	since time.Duration
 }
 
 // New is the build function of a server.
@@ -114,7 +128,7 @@ func New(cfg Config) func() sim.Node {
 	if cfg.DeadAfter == 0 {
 		cfg.DeadAfter = 200 * time.Millisecond
 	}
-	return func() sim.Node { return &Server{cfg: cfg} }
+	return func() sim.Node { return &Server{cfg: cfg, newest: map[source]uint64{}} }
 }
 
 // Step handles one message.
@@ -197,6 +211,7 @@ func (s *Server) onHeartbeat(env *sim.Env, from sim.NodeID) {
 	p := &s.peers[i]
 	p.heard = env.Elapsed()
 	if p.alive {
+		s.resend(env, from)
 		return
 	}
 	p.alive = true
@@ -204,9 +219,18 @@ func (s *Server) onHeartbeat(env *sim.Env, from sim.NodeID) {
 	s.stale = s.stale || from < s.id
 }
 
+// resend repeats the writes that a live backup has not acknowledged within a heartbeat interval.
+func (s *Server) resend(env *sim.Env, backup sim.NodeID) {
+	for _, w := range s.waiting {
+		if env.Elapsed()-w.since >= s.cfg.HeartbeatEvery && slices.Contains(w.on, backup) {
+			env.Send(backup, w.write)
+		}
+	}
+}
+
 func (s *Server) onWantCopy(env *sim.Env, from sim.NodeID) {
 	if s.Leads() {
-		env.Send(from, &Copy{slices.Clone(s.store)})
+		env.Send(from, &Copy{slices.Clone(s.store), slices.Clone(s.sessions)})
 	}
 }
 
@@ -215,15 +239,23 @@ func (s *Server) onRequest(env *sim.Env, req *kv.Request) {
 		env.Reply(env.ReplyTo(), &kv.Reply{Status: kv.Refused, Leader: s.primary})
 		return
 	}
+	if last := s.sessions.of(req.Process); req.N > 0 && req.N <= last.n {
+		s.onRetry(env, req, last)
+		return
+	}
 	result, entry, wrote := s.apply(req.Op)
+	request := session{req.Process, req.N, result}
+	if req.Op.Kind != ops.Get {
+		s.sessions.record(request)
+	}
 	if !wrote {
 		env.Reply(env.ReplyTo(), &kv.Reply{Status: kv.Done, Result: result})
 		return
 	}
 	s.writes++
-	w := waiting{number: s.writes, entry: entry, result: result, to: env.ReplyTo()}
+	w := waiting{write: &Replicate{s.writes, entry, request}, to: env.ReplyTo(), since: env.Elapsed()}
 	for _, p := range s.peers {
-		env.Send(p.id, &Replicate{s.writes, entry}) // it may have been wrong about the dead
+		env.Send(p.id, w.write) // it may have been wrong about the dead
 		if p.alive {
 			w.on = append(w.on, p.id)
 		}
@@ -232,14 +264,31 @@ func (s *Server) onRequest(env *sim.Env, req *kv.Request) {
 	s.answer(env)
 }
 
+// onRetry answers a request that was executed before, but not before the backups have its write.
+func (s *Server) onRetry(env *sim.Env, req *kv.Request, last session) {
+	if req.N < last.n { // the client has moved on
+		return
+	}
+	if i := slices.IndexFunc(s.waiting, func(w waiting) bool { return w.write.request == last }); i >= 0 {
+		s.waiting[i].to = env.ReplyTo()
+		return
+	}
+	env.Reply(env.ReplyTo(), &kv.Reply{Status: kv.Done, Result: last.result})
+}
+
+// onReplicate applies a write, unless a later one to its key has overtaken it.
 func (s *Server) onReplicate(env *sim.Env, from sim.NodeID, m *Replicate) {
-	s.put(m.Entry)
+	if at := (source{from, m.Entry.Key}); m.Number > s.newest[at] {
+		s.newest[at] = m.Number
+		s.put(m.Entry)
+	}
+	s.sessions.record(m.request)
 	env.Send(from, Replicated{m.Number})
 }
 
 func (s *Server) onReplicated(env *sim.Env, from sim.NodeID, m Replicated) {
 	for i := range s.waiting {
-		if w := &s.waiting[i]; w.number == m.Number {
+		if w := &s.waiting[i]; w.write.Number == m.Number {
 			w.on = slices.DeleteFunc(w.on, func(id sim.NodeID) bool { return id == from })
 		}
 	}
@@ -253,7 +302,7 @@ func (s *Server) onCopy(m *Copy) {
 		return
 	}
 	s.stale = false
-	s.store = slices.Clone(m.Entries)
+	s.store, s.sessions = slices.Clone(m.Entries), slices.Clone(m.sessions)
 	s.lost = append(s.lost, s.missing()...)
 	s.acked, s.waiting = nil, nil
 }
@@ -291,8 +340,8 @@ func (s *Server) answer(env *sim.Env) {
 		if len(w.on) > 0 {
 			return false
 		}
-		s.acked = append(s.acked, w.entry)
-		env.Reply(w.to, &kv.Reply{Status: kv.Done, Result: w.result})
+		s.acked = append(s.acked, w.write.Entry)
+		env.Reply(w.to, &kv.Reply{Status: kv.Done, Result: w.write.request.result})
 		return true
 	})
 }
