@@ -1,7 +1,6 @@
 package main
 
 import (
-	"syscall"
 	"testing"
 	"time"
 
@@ -10,6 +9,7 @@ import (
 	"distsim/nodes/raft"
 	"distsim/sim"
 	"distsim/sim/history"
+	"distsim/sim/simtest/bench"
 )
 
 // BenchmarkCommits compares our own Raft with the library by the commits that a second of
@@ -45,21 +45,13 @@ func writes(b *testing.B, server func() sim.Node) time.Duration {
 	for range writers {
 		w.AddClient(kv.Client{Ops: each, Keys: 4, Mix: kv.Mix{Put: 1}}.Node)
 	}
-	before := processorTime(b)
+	before := bench.CPUTime()
 	w.RunClients(sim.Time(time.Hour))
-	spent := processorTime(b) - before
+	spent := time.Duration(bench.CPUTime() - before)
 	for _, op := range w.History() {
 		if op.Outcome != history.OK {
 			b.Fatalf("%v was not committed", op.ID)
 		}
 	}
 	return spent
-}
-
-func processorTime(b *testing.B) time.Duration {
-	var u syscall.Rusage
-	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &u); err != nil {
-		b.Fatal(err)
-	}
-	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
 }

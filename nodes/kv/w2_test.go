@@ -4,7 +4,6 @@ import (
 	"runtime"
 	"runtime/debug"
 	"slices"
-	"syscall"
 	"testing"
 	"time"
 
@@ -15,6 +14,7 @@ import (
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
+	"distsim/sim/simtest/bench"
 )
 
 // w2Servers are those of the Raft reference workload W2: heartbeats every 50 ms,
@@ -177,11 +177,11 @@ func benchmarkGrowth(b *testing.B, servers kv.Config) {
 	defer debug.SetGCPercent(debug.SetGCPercent(400)) // as a hunt does
 	perEvent := func(runs, n int) float64 {
 		runtime.GC()
-		before, events := cpu(), uint64(0)
+		before, events := bench.CPUTime(), uint64(0)
 		for range runs {
 			events += runW2Of(b, n, servers, nil).Events()
 		}
-		return float64(cpu()-before) / float64(events)
+		return float64(bench.CPUTime()-before) / float64(events)
 	}
 	var ratios []float64
 	for b.Loop() {
@@ -206,19 +206,12 @@ func benchmarkW2(b *testing.B, run func() *sim.World) {
 	defer debug.SetGCPercent(debug.SetGCPercent(400)) // as a hunt does
 	var events uint64
 	b.ReportAllocs()
-	before := cpu()
+	before := bench.CPUTime()
 	for b.Loop() {
 		events = run().Events()
 	}
-	used := float64(cpu()-before) / float64(b.N)
+	used := float64(bench.CPUTime()-before) / float64(b.N)
 	b.ReportMetric(used/1e9, "cpu-s/op")
 	b.ReportMetric(used/float64(events), "ns/event")
 	b.ReportMetric(float64(events), "events")
-}
-
-// cpu is the time that the process has computed so far, in nanoseconds.
-func cpu() int64 {
-	var u syscall.Rusage
-	syscall.Getrusage(syscall.RUSAGE_SELF, &u)
-	return u.Utime.Nano() + u.Stime.Nano()
 }

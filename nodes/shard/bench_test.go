@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"runtime/debug"
 	"slices"
-	"syscall"
 	"testing"
 	"time"
 
 	"distsim/nodes/kv"
 	"distsim/nodes/shard"
 	"distsim/sim"
+	"distsim/sim/simtest/bench"
 )
 
 // BenchmarkGroups runs one group on three servers, and a hundred groups of three, with a shard each,
@@ -46,16 +46,9 @@ func costOf(b *testing.B, seed uint64, servers, groups int, d time.Duration) flo
 		c.AddClient(shard.Client{Config: c.cfg, Ops: 1 << 30, Keys: 10 * groups, Mix: kv.Mix{Get: 1, Put: 1}, Think: sim.Uniform(0, 40*time.Millisecond)}.Node)
 	}
 	c.run(time.Second)
-	events, from := c.Events(), cpu()
+	events, from := c.Events(), bench.CPUTime()
 	c.run(d)
-	return float64(cpu()-from) / float64(c.Events()-events)
-}
-
-// cpu is the time that the process has computed so far, in nanoseconds.
-func cpu() int64 {
-	var u syscall.Rusage
-	syscall.Getrusage(syscall.RUSAGE_SELF, &u)
-	return u.Utime.Nano() + u.Stime.Nano()
+	return float64(bench.CPUTime()-from) / float64(c.Events()-events)
 }
 
 // cuts gives each group about ten of k1 … k1000.

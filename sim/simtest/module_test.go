@@ -280,6 +280,9 @@ func (a app) writeProperty(t *testing.T, version string) {
 // run runs a command as a person would, in the module's root.
 func (a app) run(t *testing.T, command string) (output string, ok bool) {
 	t.Helper()
+	if _, err := exec.LookPath("sh"); err != nil {
+		t.Skip("needs a POSIX shell")
+	}
 	cmd := exec.Command("sh", "-c", command)
 	cmd.Dir = a.dir
 	cmd.Env = append(withoutSim(os.Environ()), "GOFLAGS=-mod=mod", "GOPROXY=off", "GOSUMDB=off", "GOWORK=off")

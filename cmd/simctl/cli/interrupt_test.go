@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"os"
 	"os/exec"
+	"runtime"
 	"strings"
 	"syscall"
 	"testing"
@@ -20,6 +21,7 @@ type underway struct {
 
 func start(t *testing.T, args ...string) *underway {
 	t.Helper()
+	needSignals(t)
 	u := &underway{t: t, cmd: fixtureIn(t, t.TempDir()).command(args...)}
 	u.cmd.Stdout = &u.stdout
 	pipe, err := u.cmd.StderrPipe()
@@ -32,6 +34,13 @@ func start(t *testing.T, args ...string) *underway {
 	}
 	u.line()
 	return u
+}
+
+func needSignals(t *testing.T) {
+	t.Helper()
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows cannot send a process an interrupt")
+	}
 }
 
 // line waits for the next line on stderr.

@@ -62,6 +62,7 @@ func stopping(all []*scenarios.Scenario) []*scenarios.Scenario {
 
 // A hunt that is killed and interrupted again and again ends as one that was left alone.
 func TestResumedHuntIsTheSame(t *testing.T) {
+	needSignals(t)
 	rng := rand.New(rand.NewPCG(1, 2))
 	for _, args := range []string{
 		"hunt broken --seeds 1-120 --keep-going --json",

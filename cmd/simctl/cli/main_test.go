@@ -5,6 +5,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -37,7 +38,7 @@ func testWithBinary(m *testing.M) int {
 		return 1
 	}
 	defer os.RemoveAll(dir)
-	simctlPath = filepath.Join(dir, "simctl")
+	simctlPath = filepath.Join(dir, "simctl.exe") // Windows needs the suffix
 	if out, err := exec.Command("go", "build", "-ldflags=-w", "-o", simctlPath, "distsim/cmd/simctl").CombinedOutput(); err != nil {
 		fmt.Fprintf(os.Stderr, "%v\n%s", err, out)
 		return 1
@@ -95,6 +96,24 @@ func (i *invocation) run(args ...string) result {
 	var stdout, stderr bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
 	return result{code: exitCode(i.t, cmd.Run()), stdout: stdout.String(), stderr: stderr.String()}
+}
+
+// mode is how a path stands, itself and not what a link leads to.
+func (i *invocation) mode(name string) fs.FileMode {
+	i.t.Helper()
+	info, err := os.Lstat(filepath.Join(i.dir, name))
+	if err != nil {
+		i.t.Fatal(err)
+	}
+	return info.Mode()
+}
+
+// do fails the test unless a step of its preparation works.
+func (i *invocation) do(err error) {
+	i.t.Helper()
+	if err != nil {
+		i.t.Fatal(err)
+	}
 }
 
 func exitCode(t *testing.T, err error) int {

@@ -51,15 +51,37 @@ func mainFolder() string {
 	}
 }
 
-// quoted is a word as a shell must be given it.
+// quoted is a word as this system's shell must be given it.
 func quoted(word string) string {
-	plain := func(r rune) bool {
-		return r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || strings.ContainsRune("-_./=:,+@%#", r)
+	if runtime.GOOS == "windows" {
+		return quotedForWindows(word)
 	}
-	if word != "" && word[0] != '#' && strings.IndexFunc(word, func(r rune) bool { return !plain(r) }) < 0 {
+	return quotedForPOSIX(word)
+}
+
+func quotedForPOSIX(word string) string {
+	if isPlain(word, "-_./=:,+@%#") && word[0] != '#' {
 		return word
 	}
 	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+}
+
+// beforeQuote matches the backslashes that a Windows program would read as escapes.
+var beforeQuote = regexp.MustCompile(`(\\+)("|$)`)
+
+// quotedForWindows uses double quotes, as cmd.exe passes single quotes on to the program.
+func quotedForWindows(word string) string {
+	if isPlain(word, `-_./=:+\`) {
+		return word
+	}
+	return `"` + strings.ReplaceAll(beforeQuote.ReplaceAllString(word, "$1$1$2"), `"`, `\"`) + `"`
+}
+
+// isPlain reports whether a word is not empty and has only ASCII letters, digits and the given punctuation.
+func isPlain(word, punctuation string) bool {
+	return word != "" && !strings.ContainsFunc(word, func(r rune) bool {
+		return !(r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || strings.ContainsRune(punctuation, r))
+	})
 }
 
 // command is a command line of this simctl.

@@ -17,7 +17,7 @@ func TestCallAgain(t *testing.T) {
 		"./simctl":                                "./simctl",
 		"/usr/local/bin/simctl":                   "/usr/local/bin/simctl",
 		"/home/me/go-builder/simctl":              "/home/me/go-builder/simctl",
-		"/home/me/my tools/simctl":                "'/home/me/my tools/simctl'",
+		"/home/me/my tools/simctl":                quoted("/home/me/my tools/simctl"),
 	} {
 		if got := callAgain(typed, imported); got != want {
 			t.Errorf("%s: got %s, want %s", typed, got, want)
@@ -37,8 +37,24 @@ func TestQuoted(t *testing.T) {
 		"~/x":               "'~/x'",
 		"#1":                "'#1'",
 	} {
-		if got := quoted(word); got != want {
+		if got := quotedForPOSIX(word); got != want {
 			t.Errorf("quoted(%q) = %s, want %s", word, got, want)
+		}
+	}
+}
+
+func TestQuotedForWindows(t *testing.T) {
+	for word, want := range map[string]string{
+		`failures\r-7.yaml`: `failures\r-7.yaml`,
+		`C:\my plans\a`:     `"C:\my plans\a"`,
+		`my plans\`:         `"my plans\\"`,
+		`say "a\"`:          `"say \"a\\\""`,
+		"it's":              `"it's"`,
+		"a&b":               `"a&b"`,
+		"":                  `""`,
+	} {
+		if got := quotedForWindows(word); got != want {
+			t.Errorf("quotedForWindows(%s) = %s, want %s", word, got, want)
 		}
 	}
 }

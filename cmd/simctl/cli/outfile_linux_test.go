@@ -9,24 +9,6 @@ import (
 	"testing"
 )
 
-// mode is how a path stands, itself and not what a link leads to.
-func (i *invocation) mode(name string) fs.FileMode {
-	i.t.Helper()
-	info, err := os.Lstat(filepath.Join(i.dir, name))
-	if err != nil {
-		i.t.Fatal(err)
-	}
-	return info.Mode()
-}
-
-// do fails the test unless a step of its preparation works.
-func (i *invocation) do(err error) {
-	i.t.Helper()
-	if err != nil {
-		i.t.Fatal(err)
-	}
-}
-
 // A new plan has the mode that the umask gives; one that is there keeps its own.
 func TestOutKeepsModes(t *testing.T) {
 	defer syscall.Umask(syscall.Umask(0o027))

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -126,6 +127,9 @@ func (a *app) buildBug(ctx context.Context, root string, patches []*zoo.Patch, f
 		return fmt.Errorf("--build makes a simctl with one bug, and %d were asked for; name one, such as %s", len(patches), patches[0].Name)
 	}
 	p := patches[0]
+	if runtime.GOOS == "windows" && filepath.Ext(f.build) == "" {
+		f.build += ".exe"
+	}
 	to, err := filepath.Abs(f.build)
 	if err != nil {
 		return in("--build", err)
@@ -134,7 +138,7 @@ func (a *app) buildBug(ctx context.Context, root string, patches []*zoo.Patch, f
 		return err
 	}
 	a.out.printf("%s has the bug: %s\n", printable(f.build), printable(p.Shows))
-	a.out.printf("hunt it: %s\n", printable(strings.Join(slices.Concat([]string{asPath(f.build), "hunt"}, p.Hunt()), " ")))
+	a.out.printf("hunt it: %s\n", printable(strings.Join(slices.Concat([]string{quoted(asPath(f.build)), "hunt"}, p.Hunt()), " ")))
 	return nil
 }
 

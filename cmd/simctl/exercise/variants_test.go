@@ -117,7 +117,7 @@ func build(t *testing.T, e Exercise, all []variant) string {
 	if err := os.WriteFile(filepath.Join(dir, "overlay.json"), overlay, 0o666); err != nil {
 		t.Fatal(err)
 	}
-	binary := filepath.Join(dir, e.Name+".test")
+	binary := filepath.Join(dir, e.Name+".test.exe")
 	cmd := exec.Command("go", "test", "-c", "-vet=off", "-ldflags=-w", "-overlay", filepath.Join(dir, "overlay.json"), "-o", binary, "./built")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("%s does not compile: %v\n%s", e.Name, err, out)

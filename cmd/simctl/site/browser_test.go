@@ -29,7 +29,7 @@ const markup = `</script><img src=x onerror=alert(1)>`
 func TestSweepSite(t *testing.T) {
 	sweep.Only(t)
 	tab, dir := browsertest.Tab(t, 1440, 1100), t.TempDir()
-	simctl, own := filepath.Join(dir, "simctl"), filepath.Join(dir, "own.md")
+	simctl, own := filepath.Join(dir, "simctl.exe"), filepath.Join(dir, "own.md")
 	text := strings.ReplaceAll("# X\n> scenario: split-brain · teaches: X\n## X\nX\n- [ ] X — X\n- [ ] two\n\n`leaders at 1s`\n", "X", markup)
 	if err := os.WriteFile(own, []byte(text), 0o644); err != nil {
 		t.Fatal(err)

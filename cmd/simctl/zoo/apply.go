@@ -84,6 +84,7 @@ func (p *Patch) edit(source string, d *gitdiff.File) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	text = []byte(withLF(string(text)))
 	settle(string(text), d.TextFragments)
 	var edited bytes.Buffer
 	if err := gitdiff.Apply(&edited, bytes.NewReader(text), d); err != nil {

@@ -69,6 +69,19 @@ func TestApply(t *testing.T) {
 	}
 }
 
+// Line endings do not matter, in the patch or in the source.
+func TestApplyWithCRLF(t *testing.T) {
+	for _, ends := range [][2]string{{"\r\n", "\n"}, {"\n", "\r\n"}, {"\r\n", "\r\n"}} {
+		root, dir := source(t, strings.ReplaceAll(healthy, "\n", ends[0])), t.TempDir()
+		if _, err := read(t, strings.ReplaceAll(header+diff, "\n", ends[1])).apply(root, dir); err != nil {
+			t.Fatalf("source and patch with %q: %v", ends, err)
+		}
+		if got, _ := os.ReadFile(filepath.Join(dir, "0-a.go")); string(got) != "package pkg\n\nconst A = 2\n" {
+			t.Errorf("source and patch with %q: got %q", ends, got)
+		}
+	}
+}
+
 const secondHunk = `@@ -8,3 +8,3 @@
  // e
  

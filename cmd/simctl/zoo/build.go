@@ -11,6 +11,10 @@ import (
 	"strings"
 )
 
+// exe ends the name of each executable that the zoo builds and starts. Windows needs the
+// suffix, and other systems ignore it.
+const exe = ".exe"
+
 // Root is the root of the module that a folder belongs to; "" is the current folder.
 func Root(ctx context.Context, dir string) (string, error) {
 	if dir != "" {
@@ -34,7 +38,7 @@ func run(ctx context.Context, dir string, args ...string) ([]byte, error) {
 	cmd := exec.CommandContext(ctx, "go", args...)
 	cmd.Dir = dir
 	apart(cmd)
-	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
+	cmd.Cancel = func() error { return stop(cmd) }
 	var out, problems bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &problems
 	err := cmd.Run()

@@ -158,7 +158,7 @@ func simctl(t *testing.T, out any, path string, args ...string) time.Duration {
 func TestSweepZooExplained(t *testing.T) {
 	sweep.Only(t)
 	all := patches(t)
-	healthy := filepath.Join(t.TempDir(), "healthy")
+	healthy := filepath.Join(t.TempDir(), "healthy.exe")
 	if out, err := exec.CommandContext(t.Context(), "go", "build", "-C", root(t), "-o", healthy, "./cmd/simctl").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
@@ -169,7 +169,7 @@ func TestSweepZooExplained(t *testing.T) {
 	}
 	for _, p := range all[from-1 : to] {
 		t.Run(p.Name, func(t *testing.T) {
-			buggy := filepath.Join(t.TempDir(), "buggy")
+			buggy := filepath.Join(t.TempDir(), "buggy.exe")
 			if err := p.Build(t.Context(), root(t), "./cmd/simctl", buggy); err != nil {
 				t.Fatal(err)
 			}

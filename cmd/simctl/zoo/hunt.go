@@ -174,7 +174,7 @@ func (s *search) command(ctx context.Context, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, s.simctl, args...)
 	cmd.Dir = s.dir
 	apart(cmd)
-	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
+	cmd.Cancel = func() error { return stop(cmd) }
 	cmd.WaitDelay = 5 * time.Second
 	return cmd
 }

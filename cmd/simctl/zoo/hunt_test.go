@@ -7,9 +7,10 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
+
+	"distsim/sim/simtest/bench"
 )
 
 // asSimctl makes the test's own executable a simctl that fails as it is told.
@@ -58,14 +59,8 @@ func fake(args []string) int {
 
 // burn uses processor time.
 func burn(d time.Duration) {
-	for start := cpu(); cpu()-start < d; {
+	for start := bench.CPUTime(); bench.CPUTime()-start < int64(d); {
 	}
-}
-
-func cpu() time.Duration {
-	var u syscall.Rusage
-	syscall.Getrusage(syscall.RUSAGE_SELF, &u)
-	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
 }
 
 // hunting is a search with the fake.

@@ -74,9 +74,12 @@ func Read(file string, known []*scenarios.Scenario) (*Patch, error) {
 }
 
 func parse(file, text string) (*Patch, error) {
-	p := &Patch{Name: strings.TrimSuffix(filepath.Base(file), Extension), File: file, text: text, lines: map[string]int{}}
+	p := &Patch{Name: strings.TrimSuffix(filepath.Base(file), Extension), File: file, text: withLF(text), lines: map[string]int{}}
 	return p, p.readHeader()
 }
+
+// withLF converts CRLF line endings, which Git and editors on Windows give to patches and sources.
+func withLF(text string) string { return strings.ReplaceAll(text, "\r\n", "\n") }
 
 // Is reports whether a user means this patch: by its name, its number or the name
 // behind the number.

@@ -126,7 +126,7 @@ func (t *tour) run(ctx context.Context) error {
 		}
 		t.overlays = append(t.overlays, o)
 	}
-	t.healthy = filepath.Join(t.dir, "healthy")
+	t.healthy = filepath.Join(t.dir, "healthy"+exe)
 	t.Progress("building %s without a bug", t.Main)
 	if err := build(ctx, t.Root, t.Main, nil, t.healthy); err != nil {
 		return err
@@ -154,7 +154,7 @@ func (t *tour) mkdir(name string) string {
 func (t *tour) bug(ctx context.Context, i int) (*Bug, error) {
 	p := t.Patches[i]
 	dir := filepath.Dir(t.overlays[i].file)
-	simctl := filepath.Join(dir, "simctl")
+	simctl := filepath.Join(dir, "simctl"+exe)
 	t.Progress("%s: building", p.Name)
 	if err := build(ctx, t.Root, t.Main, t.overlays[i], simctl); err != nil {
 		return nil, fmt.Errorf("%s does not compile: %w", p.File, err)
