@@ -63,6 +63,9 @@ Each seed draws its own shape where --set leaves it open: how many servers and c
 which options of the protocol ('simctl list SCENARIO' says what). The plans that are written
 have it. --shape default keeps the defaults.
 
+--shrink and --html work on the first failing run of each cause, for at most 20 causes.
+They start when the hunt has ended, so --for does not limit them.
+
 A plan file stands for its scenario with its parameters; the seeds draw their own faults.
 --test takes the system that a go test defines with package simtest.
 
@@ -111,8 +114,8 @@ run without its expected one, or none that shows one declared for some seeds),
 func (f *huntFlags) addOutput(cmd *cobra.Command) {
 	cmd.Flags().IntVar(&f.seen, "declared", 0, "also write plans of the first `N` runs with declared violations")
 	cmd.Flags().StringVar(&f.out, "out", "failures", "write plans into this `DIR`, named SCENARIO-SEED.yaml")
-	cmd.Flags().StringVar(&f.html, "html", "", "write a web page of each run found into this `DIR`, and an index.html")
-	cmd.Flags().BoolVar(&f.shrink, "shrink", false, "also write each run found as the smallest one that fails in the same way, named SCENARIO-SEED-small.yaml")
+	cmd.Flags().StringVar(&f.html, "html", "", "write an HTML report of one run per cause into this `DIR`, and an index.html")
+	cmd.Flags().BoolVar(&f.shrink, "shrink", false, "shrink one run per cause, and write it as SCENARIO-SEED-small.yaml")
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")
 }
 
@@ -201,7 +204,7 @@ func (a *app) chase(ctx context.Context, plans *finds, f *huntFlags, end func(un
 		}
 	}
 	if f.html != "" {
-		if err := a.savePages(ctx, h, f.html, slices.Concat(rep.Failures, rep.Seen)); err != nil {
+		if err := a.savePages(ctx, h, f.html, rep); err != nil {
 			failed = cmp.Or(failed, in("--html", err))
 		}
 	}

@@ -1,9 +1,7 @@
 package cli
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -36,8 +34,7 @@ func (a *app) showFailures(rep *scenarios.HuntReport, grouped bool) {
 	wide := 0
 	var firsts []scenarios.Failure
 	for _, c := range rep.Causes {
-		i, _ := slices.BinarySearchFunc(rep.Failures, c.Seeds[0], func(x scenarios.Failure, seed uint64) int { return cmp.Compare(x.Seed, seed) })
-		x := rep.Failures[i]
+		x := *firstOf(rep, c)
 		row := []any{x.Seed, x.Property, oneLine(x.Detail)}
 		if grouped {
 			row = append([]any{len(c.Seeds)}, row...)
@@ -114,6 +111,7 @@ func (a *app) huntFacts(rep *scenarios.HuntReport, f *huntFlags) []fact {
 		{"undecided", fmt.Sprint(rep.Undecided)},
 		{"events", fmt.Sprintf("%d in %v of virtual time", rep.Events, time.Duration(rep.VirtualNS))},
 	}...)
+	out = append(out, selectionFacts(rep, f)...)
 	if len(rep.Stuck) > 0 {
 		out = append(out, fact{"stuck", fmt.Sprintf("seed %d was under way long after time was up; what comes after it was not judged", rep.Stuck[0])})
 	}

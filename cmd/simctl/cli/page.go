@@ -69,9 +69,10 @@ func (a *app) openSide(flag, example, path string, asJSON, given bool) (*outFile
 	return out, nil
 }
 
-// savePages writes a page for every run that a hunt found, and an index. Interrupted, it
+// savePages writes a page for each representative run of a hunt, and an index. Interrupted, it
 // lists those that it has.
-func (a *app) savePages(ctx context.Context, h *scenarios.Hunt, dir string, runs []scenarios.Failure) error {
+func (a *app) savePages(ctx context.Context, h *scenarios.Hunt, dir string, rep *scenarios.HuntReport) error {
+	runs := representatives(rep)
 	bar := a.progress("pages", "run", uint64(len(runs)))
 	defer bar.stop()
 	entries := []page.Entry{}
@@ -79,15 +80,19 @@ func (a *app) savePages(ctx context.Context, h *scenarios.Hunt, dir string, runs
 		if ctx.Err() != nil {
 			break
 		}
-		entry, err := a.savePageOf(h, dir, &runs[i])
+		entry, err := a.savePageOf(h, dir, runs[i])
 		if err != nil {
 			return err
 		}
 		entries = append(entries, entry)
 		bar.update(uint64(i + 1))
 	}
+	title := scenarios.Plural(len(entries), "run")
+	if which := selection(rep); which != "" && len(entries) == len(runs) {
+		title += ", with " + which
+	}
 	var text bytes.Buffer
-	if err := page.Index(&text, h.Scenario.Name+": "+scenarios.Plural(len(entries), "run"), entries); err != nil {
+	if err := page.Index(&text, h.Scenario.Name+": "+title, entries); err != nil {
 		return err
 	}
 	return a.writeInto(dir, "index.html", text.Bytes())
@@ -125,11 +130,11 @@ func (a *app) savePageOf(h *scenarios.Hunt, dir string, x *scenarios.Failure) (p
 
 // saveSmallPage writes the page of the small run of a find, explained, with a link to that of the whole one.
 func (a *app) saveSmallPage(h *scenarios.Hunt, dir, whole string, x *scenarios.Failure) (file string, err error) {
-	small, err := a.loadPlan(x.Small.Artifact)
+	small, err := a.foundPlan(x.Small.Artifact)
 	if err != nil {
 		return "", err
 	}
-	run, err := h.Scenario.Run(small.plan, scenarios.Options{Records: true})
+	run, err := h.Scenario.Run(small, scenarios.Options{Records: true})
 	if err != nil {
 		return "", err
 	}

@@ -1,6 +1,8 @@
 package cli_test
 
 import (
+	"io/fs"
+	"os"
 	"os"
 	"path/filepath"
 	"strings"
@@ -65,18 +67,28 @@ func TestShrinkInterrupted(t *testing.T) {
 	}
 }
 
-// A hunt writes the small plan beside the whole one, and names both.
-func TestHuntShrinks(t *testing.T) {
-	dir := t.TempDir()
-	in := fixtureIn(t, dir)
-	r := in.run("hunt", "broken", "--seeds", "1-20", "--keep-going", "--shrink")
-	for _, seed := range []string{"7", "14"} {
-		file := filepath.Join("failures", "broken-"+seed+"-small.yaml")
-		if replay := in.run("replay", file); replay.code != 0 || !strings.Contains(replay.stdout, "the same trace hash") {
-			t.Errorf("replay of %s: exit %d\n%s%s", file, replay.code, replay.stdout, replay.stderr)
+// A hunt shrinks and draws the first run of each cause, and says so.
+func TestHuntShrinksOneRunPerCause(t *testing.T) {
+	in := fixtureIn(t, t.TempDir())
+	r := in.run("hunt", "broken", "--seeds", "1-30", "--keep-going", "--shrink", "--html", "pages")
+	for _, want := range []string{
+		"simctl replay failures/broken-7-small.yaml   # 0 faults, 1 operation, ",
+		"--shrink and --html: only the first run of each cause (1 of 4 failures)\n",
+	} {
+		if r.code != 1 || !strings.Contains(r.stdout, want) {
+			t.Errorf("hunt: exit %d, want %q in\n%s%s", r.code, want, r.stdout, r.stderr)
 		}
 	}
-	if want := "simctl replay failures/broken-7-small.yaml   # 0 faults, 1 operation, "; r.code != 1 || !strings.Contains(r.stdout, want) {
-		t.Errorf("hunt: exit %d, want %q in\n%s%s", r.code, want, r.stdout, r.stderr)
+	files, _ := fs.Glob(os.DirFS(in.dir), "*/*")
+	const want = "failures/broken-14.yaml failures/broken-21.yaml failures/broken-28.yaml failures/broken-7-small.yaml failures/broken-7.yaml " +
+		"pages/broken-7-small.html pages/broken-7.html pages/index.html"
+	if got := strings.Join(files, " "); got != want {
+		t.Errorf("files: got %s, want %s", got, want)
+	}
+	if index := in.read("pages/index.html"); !strings.Contains(index, "1 of 4 failures") {
+		t.Errorf("the index does not say that it omits failures:\n%s", index)
+	}
+	if replay := in.run("replay", "failures/broken-7-small.yaml"); replay.code != 0 || !strings.Contains(replay.stdout, "the same trace hash") {
+		t.Errorf("replay: exit %d\n%s%s", replay.code, replay.stdout, replay.stderr)
 	}
 }

@@ -3,26 +3,21 @@ package cli
 import (
 	"cmp"
 	"errors"
+	"slices"
 	"strings"
 	"sync"
 
+	"distsim/faults"
 	"distsim/faults/planfile"
 	"distsim/faults/shrink"
 	"distsim/scenarios"
 	"distsim/sim/run/reduce"
 )
 
-// shrinkAll writes a small plan beside each one of the report, several at a time. It returns the first
-// error.
+// shrinkAll writes a small plan beside the plan of each representative run, several at a time. It
+// returns the first error.
 func (f *finds) shrinkAll(rep *scenarios.HuntReport, workers int) error {
-	var all []*scenarios.Failure
-	for _, list := range [][]scenarios.Failure{rep.Failures, rep.Seen} {
-		for i := range list {
-			if list[i].Artifact != "" {
-				all = append(all, &list[i])
-			}
-		}
-	}
+	all := slices.DeleteFunc(representatives(rep), func(x *scenarios.Failure) bool { return x.Artifact == "" })
 	if len(all) == 0 || f.app.ctx.Err() != nil {
 		return nil
 	}
@@ -50,11 +45,7 @@ func (f *finds) shrinkAll(rep *scenarios.HuntReport, workers int) error {
 // shrink writes the small plan of one find, and runs so many plans at once for it. One that hangs has
 // none.
 func (f *finds) shrink(x *scenarios.Failure, width int) error {
-	data, err := readBounded(x.Artifact, maxPlan)
-	if err != nil {
-		return err
-	}
-	plan, err := planfile.DecodeFor(x.Artifact, data, f.app.operationsOf)
+	plan, err := f.app.foundPlan(x.Artifact)
 	if err != nil {
 		return err
 	}
@@ -75,6 +66,16 @@ func (f *finds) shrink(x *scenarios.Failure, width int) error {
 	}
 	x.Small = &scenarios.Small{Artifact: file, Size: small.Search.Size()}
 	return nil
+}
+
+// foundPlan reads a plan that this hunt wrote. Unlike loadPlan it does not look up the scenario,
+// which would start a go test again.
+func (a *app) foundPlan(path string) (faults.Plan, error) {
+	data, err := readBounded(path, maxPlan)
+	if err != nil {
+		return faults.Plan{}, err
+	}
+	return planfile.DecodeFor(path, data, a.operationsOf)
 }
 
 // replaySmall is the command that repeats the small run, with what it has.

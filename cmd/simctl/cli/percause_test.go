@@ -1,0 +1,37 @@
+package cli
+
+import (
+	"slices"
+	"testing"
+
+	"distsim/scenarios"
+)
+
+// However many runs fail, and with however many causes, a bounded number is shrunk and drawn.
+func TestRepresentatives(t *testing.T) {
+	for _, tt := range []struct {
+		failures, causes, want int
+		says                   string
+	}{
+		{0, 0, 0, ""},
+		{3, 3, 3, ""},
+		{900, 2, 2, "the first run of each cause (2 of 900 failures)"},
+		{900, 900, 20, "the first run of each of the first 20 causes (20 of 900 failures)"},
+	} {
+		rep := &scenarios.HuntReport{Causes: make([]scenarios.Cause, tt.causes), Seen: []scenarios.Failure{{Seed: 5}}}
+		var got, want []uint64
+		for i := range tt.failures {
+			seed, cause := uint64(10*i), &rep.Causes[i%tt.causes]
+			rep.Failures, cause.Seeds = append(rep.Failures, scenarios.Failure{Seed: seed}), append(cause.Seeds, seed)
+			if i < tt.want {
+				want = append(want, seed)
+			}
+		}
+		for _, x := range representatives(rep) {
+			got = append(got, x.Seed)
+		}
+		if want = append(want, 5); !slices.Equal(got, want) || selection(rep) != tt.says {
+			t.Errorf("%d failures with %d causes: got seeds %v and %q, want %v and %q", tt.failures, tt.causes, got, selection(rep), want, tt.says)
+		}
+	}
+}
