@@ -35,8 +35,9 @@ func (a *app) zoo() *cobra.Command {
 	f := &zooFlags{}
 	cmd := &cobra.Command{
 		Use:   "zoo [NAME|NUMBER|FILE]...",
-		Short: "Put bugs of real systems into the code, one at a time, and hunt each",
-		Long: `Bugs of real systems are kept as patches over the correct code, in ` + zoo.Dir + `. Each
+		Short: "Put known bugs into the code, one at a time, and hunt each",
+		Long: `Known bugs are kept as patches over the correct code, in ` + zoo.Dir + `. Most were reported
+in real code; the others come from the literature or are close to a report. Each patch
 is applied in a build overlay, so the sources stay as they are; the simctl built with it
 hunts from several base seeds, 1, 1000001, 2000001 and so on, until the first undeclared
 violation or until its processor time is up. The same seeds, and at least 500 in all,

@@ -1,4 +1,4 @@
-// Package zoo keeps bugs of real systems as patches over correct code, and shows that
+// Package zoo keeps known bugs as patches over correct code, and shows that
 // a hunt finds each.
 //
 //	patches, err := zoo.ReadDir(filepath.Join(root, zoo.Dir), scenarios.All())

@@ -24,7 +24,7 @@ type Patch struct {
 	File     string // as it was named
 	Zoo      int    // its number
 	Shows    string
-	Source   string // where it was published
+	Source   string // a report of the bug; after "literature:" or "related:", another kind of source
 	Scenario string
 	Set      []scenarios.Value
 	Shape    string   // of the runs: drawn by the hunt, or "" for the scenario's defaults

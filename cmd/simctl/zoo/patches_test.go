@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -85,24 +84,6 @@ func properties(t *testing.T, p *zoo.Patch) []string {
 		names = append(names, x.Name)
 	}
 	return names
-}
-
-// The page lists every patch, and no other.
-func TestNamesOfTheDocs(t *testing.T) {
-	text, err := os.ReadFile(filepath.Join(root(t), "docs", "zoo.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	var listed, want []string
-	for _, row := range regexp.MustCompile(`(?m)^\| (\d+) \| ([a-z0-9-]+) \|`).FindAllStringSubmatch(string(text), -1) {
-		listed = append(listed, row[1]+"-"+row[2])
-	}
-	for _, p := range patches(t) {
-		want = append(want, p.Name)
-	}
-	if !slices.Equal(listed, want) {
-		t.Errorf("docs/zoo.md lists %q\nand the zoo has %q", listed, want)
-	}
 }
 
 // Every bug is found from five base seeds, within a minute of processor time each, and

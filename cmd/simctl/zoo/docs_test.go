@@ -1,0 +1,58 @@
+package zoo_test
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func document(t *testing.T, name string) string {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join(root(t), name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
+
+// The table lists every patch with its source, and no other.
+func TestDocsListThePatches(t *testing.T) {
+	var listed []string
+	for _, row := range regexp.MustCompile(`(?m)^\| (\d+) \| ([a-z0-9-]+) \| [^|]+ \| ([^|]+) \|`).FindAllStringSubmatch(document(t, "docs/zoo.md"), -1) {
+		listed = append(listed, row[1]+"-"+row[2]+": "+row[3])
+	}
+	all := patches(t)
+	for _, p := range all {
+		if row := p.Name + ": " + p.Source; !slices.Contains(listed, row) {
+			t.Errorf("docs/zoo.md has no row for %s", row)
+		}
+	}
+	if len(listed) != len(all) {
+		t.Errorf("docs/zoo.md lists %d bugs, and the zoo has %d", len(listed), len(all))
+	}
+}
+
+// The docs count as reported only the bugs whose source is not marked as something else.
+func TestDocsCountTheSources(t *testing.T) {
+	all, others := patches(t), 0
+	for _, p := range all {
+		if strings.HasPrefix(p.Source, "literature: ") || strings.HasPrefix(p.Source, "related: ") {
+			others++
+		}
+	}
+	for _, name := range []string{"README.md", "docs/zoo.md"} {
+		text := strings.Join(strings.Fields(document(t, name)), " ")
+		for _, want := range []string{
+			fmt.Sprintf(" %d known bugs", len(all)),
+			fmt.Sprintf(" %d were reported in real code, %d come from the literature or are close to a report", len(all)-others, others),
+		} {
+			if !strings.Contains(text, want) {
+				t.Errorf("%s does not say %q", name, want)
+			}
+		}
+	}
+}
