@@ -3,7 +3,6 @@ package cli_test
 import (
 	"io/fs"
 	"os"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
