@@ -34,6 +34,9 @@ func Embed(ctx context.Context, dir string, note func(string)) (*Broker, error) 
 	} else if !ours {
 		return nil, ErrInUse
 	}
+	if err := checkFolder(dir); err != nil {
+		return nil, errors.Join(err, lock.Unlock())
+	}
 	token := rand.Text()
 	s, err := server.NewServer(&server.Options{Host: "127.0.0.1", Port: server.RANDOM_PORT, Authorization: token,
 		JetStream: true, StoreDir: dir, NoSigs: true})

@@ -63,6 +63,9 @@ func First[T any](ctx context.Context, b *Broker, key string, value T) (*T, erro
 }
 
 func decode[T any](key string, data []byte) (*T, error) {
+	if len(data) > maxValue {
+		return nil, tooLarge(fmt.Sprintf("key %s of bucket %s", key, bucket), uint64(len(data)), maxValue)
+	}
 	value := new(T)
 	if err := json.Unmarshal(data, value); err != nil {
 		return nil, fmt.Errorf("key %s of bucket %s is damaged: %w", key, bucket, err)
@@ -77,11 +80,16 @@ func (b *Broker) Keys(ctx context.Context, prefix string) ([]string, error) {
 
 // Purge deletes a key, or with ".>" at its end all below it. It needs no free storage.
 func (b *Broker) Purge(ctx context.Context, keys string) error {
+	return b.purge(ctx, ledgerStream, ledgerSubject+keys)
+}
+
+// purge deletes the messages of some subjects from a stream, in this order.
+func (b *Broker) purge(ctx context.Context, name string, subjects ...string) error {
 	return b.retry(ctx, func(ctx context.Context) error {
-		stream, err := b.js.Stream(ctx, ledgerStream)
-		if err != nil {
-			return err
+		stream, err := b.js.Stream(ctx, name)
+		for i := 0; i < len(subjects) && err == nil; i++ {
+			err = stream.Purge(ctx, jetstream.WithPurgeSubject(subjects[i]))
 		}
-		return stream.Purge(ctx, jetstream.WithPurgeSubject(ledgerSubject+keys))
+		return err
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -38,11 +39,32 @@ func (b *Broker) Queue(ctx context.Context, build string, lease time.Duration) (
 			}
 			create = b.js.CreateConsumer
 		}
-		q.consumer, err = create(ctx, workStream, jetstream.ConsumerConfig{Durable: build, FilterSubject: workSubject + build,
+		config := jetstream.ConsumerConfig{Durable: build, FilterSubject: workSubject + build,
 			AckPolicy: jetstream.AckExplicitPolicy, AckWait: cmp.Or(lease, DefaultLease), MaxDeliver: maxDeliver,
-			MaxWaiting: mostLanes, MaxAckPending: mostLanes, InactiveThreshold: unused})
+			MaxWaiting: mostLanes, MaxAckPending: mostLanes, InactiveThreshold: unused}
+		for again := true; again; again = lower(&config, apiError(err)) {
+			q.consumer, err = create(ctx, workStream, config)
+		}
 		return err
 	})
+}
+
+// lower reduces the setting that the server has refused, and reports whether it did. Only the refusal tells
+// a server's own limit, as its last word. Zero selects a default that is within all limits.
+func lower(config *jetstream.ConsumerConfig, refusal jetstream.APIError) bool {
+	switch {
+	case refusal.ErrorCode == codeMaxAckPending && config.MaxAckPending > 0:
+		limit, _ := strconv.Atoi(refusal.Description[strings.LastIndex(refusal.Description, " ")+1:])
+		if limit >= config.MaxAckPending {
+			limit = 0
+		}
+		config.MaxAckPending = limit
+	case refusal.ErrorCode == codeInactiveThreshold && config.InactiveThreshold > 0:
+		config.InactiveThreshold = 0
+	default:
+		return false
+	}
+	return true
 }
 
 // Offer adds an item, as JSON.

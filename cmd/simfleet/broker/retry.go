@@ -4,13 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
-	"net/url"
-	"strings"
 	"time"
-
-	"github.com/nats-io/nats.go"
-	"github.com/nats-io/nats.go/jetstream"
 )
 
 const (
@@ -22,61 +16,49 @@ const (
 // ErrFull is in the errors of writes that the server has no room for.
 var ErrFull = errors.New("the server's storage is full")
 
-// retry repeats a request until it succeeds, cannot succeed, or the patience is used up.
+// retry repeats a request until it succeeds, cannot succeed, or the patience is used up. A permanent
+// error is confirmed by one immediate retry, since a race with another process or a shutdown can cause it once.
 func (b *Broker) retry(ctx context.Context, request func(context.Context) error) error {
-	start, noted := time.Now(), false
+	start, noted, refused := time.Now(), false, false
 	for ctx.Err() == nil { // a request for work that is sent after the end would take an item along
 		if b.log != nil && b.log.diskFull.Load() {
 			return fmt.Errorf("%w; make room on the disk of --store", ErrFull)
 		}
-		attempt, cancel := context.WithTimeout(ctx, requestTime+time.Since(start)/2)
-		err := request(attempt)
-		cancel()
-		switch waited := time.Since(start); {
-		case err == nil:
+		err := b.attempt(ctx, requestTime+time.Since(start)/2, request)
+		if err == nil {
 			return nil
+		}
+		final := permanent(err)
+		switch waited := time.Since(start); {
 		case ctx.Err() != nil:
 			return ctx.Err()
+		case b.denied.Err() != nil:
+			return context.Cause(b.denied)
 		case isFull(err):
-			return fmt.Errorf("%w (%v); give it more, or delete old hunts with 'simfleet forget'", ErrFull, err)
-		case b.conn.IsClosed() || errors.Is(err, nats.ErrMaxPayload) || errors.Is(b.conn.LastError(), nats.ErrPermissionViolation):
+			return full(err)
+		case b.conn.IsClosed():
 			return errors.Join(err, b.conn.LastError())
+		case final != nil && refused:
+			return final
 		case waited > patience:
-			return fmt.Errorf("JetStream has failed for %v (%v); if the server's disk is full, make room and restart it", patience, err)
+			return b.lasting(err)
 		case waited > 2*requestTime && !noted:
 			b.note(fmt.Sprintf("waiting for JetStream: %v", err))
 			noted = true
 		}
-		Sleep(ctx, pause)
+		if refused = final != nil; !refused {
+			Sleep(ctx, pause)
+		}
 	}
 	return ctx.Err()
 }
 
-// isFull knows the limits of a server, an account and a stream. A server whose disk is full before
-// them mostly stops answering instead.
-func isFull(err error) bool {
-	const account, server, storage, storeFailed = 10002, 10023, 10047, 10077
-	api, ok := errors.AsType[*jetstream.APIError](err)
-	if !ok {
-		return false
-	}
-	if api.ErrorCode == storeFailed {
-		return strings.Contains(api.Description, "no space") || strings.Contains(api.Description, "maximum")
-	}
-	return api.ErrorCode == account || api.ErrorCode == server || api.ErrorCode == storage
-}
-
-// refusal says what to do about a failed connect. It does not repeat the URL, which may hold a password.
-func refusal(err error) error {
-	switch {
-	case errors.Is(err, nats.ErrAuthorization), errors.Is(err, nats.ErrAuthExpired):
-		return errors.New("the server refuses these credentials; name a valid file with --creds, or put user and password into the URL")
-	case errors.As(err, new(*fs.PathError)):
-		return fmt.Errorf("--creds: %w", err)
-	case errors.As(err, new(*url.Error)):
-		return errors.New("--nats: want a URL such as nats://host:4222")
-	}
-	return fmt.Errorf("cannot connect: %w; check --nats and --creds", err)
+// attempt makes a request once. A permission error ends it, as no answer will come.
+func (b *Broker) attempt(ctx context.Context, limit time.Duration, request func(context.Context) error) error {
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	defer context.AfterFunc(b.denied, cancel)()
+	return request(ctx)
 }
 
 // Sleep waits, and reports whether the context has outlasted that.
