@@ -30,12 +30,15 @@ func (s *Setback) Error() string { return s.Detail }
 
 // delegate lets the crew do the hunt.
 func (c *chase) delegate(ctx context.Context) {
+	c.mu.Lock()
+	c.before += c.hunt.Spent
+	c.mu.Unlock()
 	var hashes []uint64 // of the first seeds
 	err := c.hunt.Crew(ctx, func(b *Batch) (bool, error) {
 		hashes = append(hashes, b.Hashes[:min(len(b.Hashes), repeatedSeeds-len(hashes))]...)
 		return c.enterBatch(b)
 	})
-	if err == nil && c.rep.Ran >= repeatFrom {
+	if err == nil && c.rep.Ran >= repeatFrom && !c.hunt.OtherBuild {
 		err = c.repeatHere(ctx, hashes)
 	}
 	if c.rep.Interrupted = errors.Is(err, context.Canceled); !c.rep.Interrupted && !errors.As(err, &c.rep.Setback) {
@@ -74,19 +77,18 @@ func (c *chase) enterBatch(b *Batch) (more bool, err error) {
 	if b.From != c.due {
 		return false, fmt.Errorf("the batch from seed %d on is entered where seed %d is due", b.From, c.due)
 	}
-	for i := 0; i < len(b.Parts) && !c.over; i++ {
-		part, err := readHuntData(b.Parts[i])
-		if err != nil {
-			return false, err
-		}
-		for k := range part.Report.Failures {
-			x := &part.Report.Failures[k]
-			if x.Plan = b.Plans[x.Seed]; x.Property == run.HangProperty {
+	parts, err := b.reports()
+	if err != nil {
+		return false, err
+	}
+	for i := 0; i < len(parts) && !c.over; i++ {
+		for _, x := range parts[i].Failures {
+			if x.Property == run.HangProperty {
 				c.hangs++
 			}
 		}
-		c.rep.merge(&part.Report)
-		c.due += part.Report.Ran
+		c.rep.merge(parts[i])
+		c.due += parts[i].Ran
 		c.over = c.due-1 == c.stopAt || c.hangs == mostHangs || len(c.rep.Failures) > 0 && !c.hunt.Keep
 	}
 	if c.hunt.Progress != nil {

@@ -39,6 +39,11 @@ type Hunt struct {
 	Patience time.Duration // for runs that are under way when time is up; 0: half a minute
 
 	Crew Crew // runs the seeds in place of Workers; nil: they run here
+
+	// OtherBuild is set if Crew enters what another build has stored. The first seeds then do not run
+	// again, and Again fails for a seed whose trace is different here.
+	OtherBuild bool
+	Spent      time.Duration // wall time that Crew has taken before; the report includes it
 }
 
 // HuntReport is what a hunt found, as `simctl hunt --json` prints it. Apart
@@ -88,6 +93,8 @@ type Failure struct {
 	Plan   faults.Plan `json:"-"` // of a find from before a hunt was resumed only after Hunt.Again, and so is Report
 	Report *Report     `json:"-"`
 	Replay []string    `json:"-"` // how simctl is asked to repeat it without the plan: replay raft --seed 57
+
+	hash uint64 // of its trace, if it came in a Batch
 }
 
 // Small is a smaller run that fails as a find does.
@@ -110,7 +117,7 @@ type outcome struct {
 // Run tries the seeds in parallel and reports them in order. An error means that the
 // arguments are wrong, or that the process with the scenario cannot run its plans.
 func (h *Hunt) Run(ctx context.Context) (*HuntReport, error) {
-	if _, err := h.Scenario.Resolve(h.Params); err != nil {
+	if _, err := h.Scenario.Resolve(h.Params); err != nil && !h.OtherBuild {
 		return nil, err
 	}
 	start := time.Now()

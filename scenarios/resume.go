@@ -158,7 +158,13 @@ func (c *chase) wall() time.Duration { return c.before + time.Since(c.start) }
 
 // Again runs the seed of a find again, for what a resumed hunt does not have: Plan and Report.
 func (h *Hunt) Again(x *Failure) error {
+	if h.OtherBuild && h.Scenario.Declare == nil {
+		return fmt.Errorf("seed %d cannot run here: this program has no scenario %q", x.Seed, h.Scenario.Name)
+	}
 	o, _, err := h.try(nil, x.Seed)
+	if err == nil && h.OtherBuild && !o.reproduces(x) {
+		err = fmt.Errorf("seed %d runs differently in this build; use the program that began the hunt", x.Seed)
+	}
 	if err == nil {
 		x.Plan, x.Report = o.plan, o.report
 	}
