@@ -29,9 +29,7 @@ func TestSweepCluster(t *testing.T) {
 	h := newHarness(t)
 	ports, servers, urls := h.freePorts(6), make([]*process, 3), make([]string, 3)
 	boot := func(i int) {
-		cluster := fmt.Sprintf(`cluster {name: c, listen: "127.0.0.1:%d", routes: ["nats://127.0.0.1:%d", "nats://127.0.0.1:%d"]}`,
-			ports[3+i], ports[3+(i+1)%3], ports[3+(i+2)%3])
-		servers[i], urls[i] = h.server(fmt.Sprint("s", i), ports[i], "", cluster)
+		servers[i], urls[i] = h.server(fmt.Sprint("s", i), ports[i], "", cluster(ports[3:], i))
 	}
 	for i := range servers {
 		boot(i)
@@ -64,6 +62,32 @@ func TestSweepCluster(t *testing.T) {
 		boot(i)
 	}
 	h.start("simfleet resume %s --json --lease 10s --nats %s", watcher.id(), url).equals(allSeeds)
+}
+
+// cluster is the configuration of server i of three.
+func cluster(ports []int, i int) string {
+	return fmt.Sprintf("cluster {name: c, listen: \"127.0.0.1:%d\", routes: [\"nats://127.0.0.1:%d\", \"nats://127.0.0.1:%d\"]}\n",
+		ports[i], ports[(i+1)%3], ports[(i+2)%3])
+}
+
+// A cluster whose account requires sizes, and has limits for one number of replicas only.
+func TestSweepAccountTiers(t *testing.T) {
+	sweep.Only(t)
+	h := newHarness(t)
+	ports := h.freePorts(12)[6:] // TestSweepCluster has the first six
+	for n, replicas := range []int{1, 3} {
+		name := fmt.Sprint("R", replicas)
+		config := h.operator(name+".creds", jwt.JetStreamTieredLimits{name: {DiskStorage: 2e6, Streams: 3, Consumer: 2, MaxAckPending: 50, MaxBytesRequired: true}})
+		var url string
+		for i := range 3 {
+			_, url = h.server(fmt.Sprint(name, "-", i), -1, "", cluster(ports[3*n:], i)+config)
+		}
+		h.findsTwoFailures(url + " --creds " + name + ".creds")
+		info := h.stream(h.jetStream(url, nats.UserCredentials(filepath.Join(h.dir, name+".creds"))), "KV_SIMFLEET")
+		if info.Config.Replicas != replicas || info.Config.MaxBytes != 5e5 {
+			t.Errorf("%s: got %d replicas of %d bytes, want a quarter of the tier", name, info.Config.Replicas, info.Config.MaxBytes)
+		}
+	}
 }
 
 // ledgerLeader is the number of the server that takes the results.
@@ -179,8 +203,8 @@ func TestSweepFullStorage(t *testing.T) {
 func TestSweepCredentials(t *testing.T) {
 	sweep.Only(t)
 	h := newHarness(t)
-	_, url := h.server("s", -1, "", h.operator("good.creds"))
-	h.operator("foreign.creds")
+	_, url := h.server("s", -1, "", h.operator("good.creds", nil))
+	h.operator("foreign.creds", nil)
 	h.write("empty.creds", "")
 	for flag, want := range map[string]string{"": "refuses these credentials", "--creds foreign.creds": "refuses these credentials",
 		"--creds empty.creds": "refuses these credentials", "--creds none": "--creds: .*no such file"} {
@@ -190,7 +214,7 @@ func TestSweepCredentials(t *testing.T) {
 }
 
 // operator writes the credentials of a new user, and returns the configuration of a server that trusts them.
-func (h *harness) operator(creds string) string {
+func (h *harness) operator(creds string, tiers jwt.JetStreamTieredLimits) string {
 	key := func(pair nkeys.KeyPair, err error) (nkeys.KeyPair, string) {
 		h.ok(err)
 		public, err := pair.PublicKey()
@@ -212,7 +236,9 @@ func (h *harness) operator(creds string) string {
 	h.ok(err)
 	h.write(creds, string(text))
 	claims := jwt.NewAccountClaims(accountID)
-	claims.Limits.JetStreamLimits = jwt.JetStreamLimits{MemoryStorage: -1, DiskStorage: -1, Streams: -1, Consumer: -1}
+	if claims.Limits.JetStreamTieredLimits = tiers; tiers == nil {
+		claims.Limits.JetStreamLimits = jwt.JetStreamLimits{MemoryStorage: -1, DiskStorage: -1, Streams: -1, Consumer: -1}
+	}
 	return fmt.Sprintf("operator: %s\nsystem_account: %s\nresolver: MEMORY\nresolver_preload: {%[2]s: %q, %s: %q}",
 		signed(jwt.NewOperatorClaims(operatorID), operator), systemID, signed(jwt.NewAccountClaims(systemID), operator), accountID, signed(claims, operator))
 }

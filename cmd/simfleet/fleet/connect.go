@@ -18,16 +18,20 @@ const defaultStore = ".simfleet"
 // served adds the flags that name a server.
 func (f *fleet) served(cmd *cobra.Command) *cobra.Command {
 	flags := cmd.Flags()
-	flags.StringVar(&f.url, "nats", "", "the `URL` of a NATS server, or several with commas")
-	flags.StringVar(&f.creds, "creds", "", "log in with this NATS credentials `FILE`")
+	flags.StringVar(&f.server.URLs, "nats", "", "the `URL` of a NATS server, or several with commas")
+	flags.StringVar(&f.server.Creds, "creds", "", "log in with this NATS credentials `FILE`")
+	flags.StringVar(&f.server.TLSCA, "tls-ca", "", "verify the server with the CA certificates in this PEM `FILE`, not the system's")
+	flags.StringVar(&f.server.TLSCert, "tls-cert", "", "present the client certificate in this PEM `FILE`")
+	flags.StringVar(&f.server.TLSKey, "tls-key", "", "the PEM `FILE` with the private key of --tls-cert")
 	flags.StringVar(&f.store, "store", defaultStore, "without --nats: the `DIR` in which an embedded server keeps hunts")
 	cmd.PreRunE = func(*cobra.Command, []string) error {
-		switch f.url = strings.Trim(f.url, " ,"); {
-		case flags.Changed("nats") && f.url == "":
+		f.server.URLs = strings.Trim(f.server.URLs, " ,")
+		switch url, files := f.server.URLs, f.fileFlags(); {
+		case flags.Changed("nats") && url == "":
 			return errors.New("--nats: want a URL such as nats://host:4222")
-		case f.url == "" && f.creds != "":
-			return errors.New("--creds is for a server; name it with --nats")
-		case f.url != "" && flags.Changed("store"):
+		case url == "" && len(files) > 0:
+			return fmt.Errorf("%s is for a server; name it with --nats", files[0])
+		case url != "" && flags.Changed("store"):
 			return errors.New("--store is for the embedded server, and --nats names another; leave one out")
 		case f.store == "":
 			return errors.New("--store: want a directory, such as " + defaultStore)
@@ -35,6 +39,17 @@ func (f *fleet) served(cmd *cobra.Command) *cobra.Command {
 		return nil
 	}
 	return cmd
+}
+
+// fileFlags are the flags for credentials and TLS that were given, each followed by its file.
+func (f *fleet) fileFlags() (words []string) {
+	s := f.server
+	for _, flag := range [][]string{{"--creds", s.Creds}, {"--tls-ca", s.TLSCA}, {"--tls-cert", s.TLSCert}, {"--tls-key", s.TLSKey}} {
+		if flag[1] != "" {
+			words = append(words, flag...)
+		}
+	}
+	return words
 }
 
 // need is what a command wants of an embedded server.
@@ -50,8 +65,8 @@ func (f *fleet) connect(ctx context.Context, n need) (err error) {
 	if f.build, err = work.Build(); err != nil {
 		return err
 	}
-	if f.url != "" {
-		f.broker, err = broker.Connect(ctx, f.url, f.creds, f.Note)
+	if f.server.URLs != "" {
+		f.broker, err = f.server.Connect(ctx, f.Note)
 		return err
 	}
 	if _, err := os.Stat(f.store); err != nil && n != toBegin {
@@ -89,15 +104,12 @@ func (f *fleet) correct(h *work.Hunt) {
 // again is a command for the same server. It leaves out a URL that has a password.
 func (f *fleet) again(words ...string) string {
 	switch {
-	case strings.Contains(f.url, "@"):
+	case strings.Contains(f.server.URLs, "@"):
 		words = append(words, "--nats", "URL")
-	case f.url != "":
-		words = append(words, "--nats", f.url)
+	case f.server.URLs != "":
+		words = append(words, "--nats", f.server.URLs)
 	case f.store != defaultStore:
 		words = append(words, "--store", f.store)
 	}
-	if f.creds != "" {
-		words = append(words, "--creds", f.creds)
-	}
-	return f.Command(words...)
+	return f.Command(append(words, f.fileFlags()...)...)
 }

@@ -33,6 +33,7 @@ func TestBadUsage(t *testing.T) {
 		"hunt dice --nats=":                  "want a URL",
 		"hunt dice --nats nats://a:secret@[": `want a URL such as nats://host:4222\n$`,
 		"hunt dice --creds file":             "name it with --nats",
+		"hunt dice --tls-ca file":            "--tls-ca is for a server",
 		"hunt dice --store file":             "--store file: .*not a directory",
 		"worker":                             "needs a server",
 		"status":                             "no hunt has run",

@@ -25,10 +25,10 @@ type fleet struct {
 	cli.Kit
 	scenarios []*scenarios.Scenario
 
-	url, creds, store string
-	build             string
-	broker            *broker.Broker // nil until a command connects
-	alone             bool           // the server is in this process
+	server       broker.Server
+	store, build string
+	broker       *broker.Broker // nil until a command connects
+	alone        bool           // the server is in this process
 }
 
 // Main runs the command that os.Args asks for, and returns its exit code.

@@ -20,7 +20,7 @@ func (f *fleet) hunt() *cobra.Command {
 			err = f.connect(ctx, toBegin)
 		}
 		if err == nil {
-			h.Crew = f.crew(work.NewHunt(h, f.build), lanes, lease)
+			f.watch(h, work.NewHunt(h, f.build), lanes, lease)
 		}
 		return err
 	})
@@ -46,31 +46,57 @@ status' lists the IDs. Seeds that killed their workers are tried again.`
 		if err != nil {
 			return nil, err
 		}
-		return f.reopen(ctx, id, toResume, func(h *work.Hunt) scenarios.Crew { return f.crew(h, lanes, lease) })
+		record, err := f.find(ctx, id, toResume)
+		if err != nil {
+			return nil, err
+		}
+		if record.Build != f.build {
+			return nil, fmt.Errorf("hunt %s is of build %s, and this is %s, whose runs may differ; resume it with the program that began it, or see its results with: %s",
+				record.ID, record.Build, f.build, f.again("results", record.ID))
+		}
+		h, err := record.Open(f.scenarios)
+		if err == nil {
+			f.watch(h, record, lanes, lease)
+		}
+		return h, err
 	}))
 }
 
 func (f *fleet) results() *cobra.Command {
-	cmd := &cobra.Command{Use: "results ID", Short: "Report what a hunt has found so far, and fetch its plans",
-		Long: "Report what a hunt has found, and fetch its plans. An unfinished hunt is\nreported as interrupted, with exit code 130."}
+	cmd := &cobra.Command{Use: "results ID", Short: "Report what a hunt has found so far, and fetch its plans"}
+	cmd.Long = `Report what a hunt has found, and fetch its plans. An unfinished hunt is
+reported as interrupted, with exit code 130.
+
+This also opens hunts of other builds. --declared and --html then work for seeds
+that still have the same trace, and --shrink for plans that still fail.`
 	return f.served(f.Report(cmd, func(ctx context.Context, id string) (*scenarios.Hunt, error) {
-		return f.reopen(ctx, id, toLook, func(h *work.Hunt) scenarios.Crew { return (&work.Watcher{Broker: f.broker, Hunt: h}).Read })
+		record, err := f.find(ctx, id, toLook)
+		if err != nil {
+			return nil, err
+		}
+		w := &work.Watcher{Broker: f.broker, Hunt: record, Note: f.Note}
+		if record.Build != f.build {
+			return f.stored(cmd, w)
+		}
+		h, err := record.Open(f.scenarios)
+		if err == nil {
+			h.Crew = w.Read
+		}
+		return h, err
 	}))
 }
 
-func (f *fleet) reopen(ctx context.Context, id string, n need, crew func(*work.Hunt) scenarios.Crew) (*scenarios.Hunt, error) {
-	record, err := f.find(ctx, id, n)
-	if err != nil {
-		return nil, err
+// stored opens a hunt of another build.
+func (f *fleet) stored(cmd *cobra.Command, w *work.Watcher) (*scenarios.Hunt, error) {
+	if _, ok := scenarios.Find(f.scenarios, w.Hunt.Scenario); !ok {
+		for _, name := range []string{"declared", "html", "shrink"} {
+			if flag := cmd.Flags().Lookup(name); flag.Value.String() != flag.DefValue {
+				return nil, fmt.Errorf("--%s has to run scenario %q, which this program lacks; leave it out to get the report and the plans", name, w.Hunt.Scenario)
+			}
+		}
 	}
-	if record.Build != f.build {
-		return nil, fmt.Errorf("hunt %s is of build %s, and this is %s; use the program that began it", record.ID, record.Build, f.build)
-	}
-	h, err := record.Open(f.scenarios)
-	if err == nil {
-		h.Crew = crew(record)
-	}
-	return h, err
+	f.Note(fmt.Sprintf("hunt %s was run by build %s; this is %s, so a replay may differ from the report", w.Hunt.ID, w.Hunt.Build, f.build))
+	return w.Stored(f.scenarios), nil
 }
 
 // leased adds --lease to a command that watches a hunt, and says what its -j defaults to.
@@ -85,22 +111,24 @@ func (f *fleet) crewFlags(cmd *cobra.Command) (lanes int, lease time.Duration, e
 	if lease, _ = cmd.Flags().GetDuration("lease"); lease < broker.MinLease {
 		return 0, 0, fmt.Errorf("--lease %v: want at least %v, three heartbeats", lease, broker.MinLease)
 	}
-	if f.url == "" || cmd.Flags().Changed("jobs") {
+	if f.server.URLs == "" || cmd.Flags().Changed("jobs") {
 		lanes, err = jobs(cmd)
 	}
 	return lanes, lease, err
 }
 
-// crew watches a hunt, beside a worker of so many lanes.
-func (f *fleet) crew(h *work.Hunt, lanes int, lease time.Duration) scenarios.Crew {
+// watch gives a hunt its crew: a watcher, beside a worker of so many lanes.
+func (f *fleet) watch(hunt *scenarios.Hunt, h *work.Hunt, lanes int, lease time.Duration) {
 	f.Note(fmt.Sprintf("hunt %s, build %s", h.ID, h.Build))
-	return func(ctx context.Context, enter func(*scenarios.Batch) (bool, error)) error {
+	w := &work.Watcher{Broker: f.broker, Hunt: h, Lease: lease, Note: f.Note}
+	w.SaveRecheck(hunt)
+	hunt.Crew = func(ctx context.Context, enter func(*scenarios.Batch) (bool, error)) error {
 		ctx, fail := context.WithCancelCause(ctx)
 		defer fail(nil)
 		if lanes > 0 {
 			defer f.workBeside(ctx, lanes, fail)()
 		}
-		err := (&work.Watcher{Broker: f.broker, Hunt: h, Lease: lease, Note: f.Note}).Watch(ctx, enter)
+		err := w.Watch(ctx, enter)
 		if err != nil && ctx.Err() != nil {
 			err = context.Cause(ctx)
 		}

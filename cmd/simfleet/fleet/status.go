@@ -1,6 +1,7 @@
 package fleet
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -94,7 +95,9 @@ func (f *fleet) stop() *cobra.Command {
 func (f *fleet) forget() *cobra.Command {
 	return f.onHunt("forget ID", "Delete a hunt's results and plans from the server", func(ctx context.Context, h *work.Hunt) (string, error) {
 		if h.State == work.Running {
-			return "", fmt.Errorf("hunt %s is running; stop it first: %s", h.ID, f.again("stop", h.ID))
+			if stuck, err := h.Stuck(ctx, f.broker); !stuck {
+				return "", cmp.Or(err, fmt.Errorf("hunt %s is running; stop it first: %s", h.ID, f.again("stop", h.ID)))
+			}
 		}
 		return "forgotten", h.Forget(ctx, f.broker)
 	})

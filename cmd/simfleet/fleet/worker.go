@@ -22,7 +22,8 @@ func (f *fleet) worker() *cobra.Command {
 then go to another worker at once. A worker keeps nothing on its disk.
 
 Let a supervisor start it again: code under test can kill it, and it exits with
-code 2 after three runs that hang, or two minutes without a server.`,
+code 2 after three runs that hang, or two minutes without a server, also at its
+start.`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return f.work(cmd) },
 	}))
@@ -31,13 +32,14 @@ code 2 after three runs that hang, or two minutes without a server.`,
 }
 
 func (f *fleet) work(cmd *cobra.Command) error {
-	if f.url == "" {
+	if f.server.URLs == "" {
 		return errors.New("a worker needs a server: --nats nats://host:4222")
 	}
 	lanes, err := jobs(cmd)
 	if err != nil {
 		return err
 	}
+	f.server.Wait = true // workers are often started together with their servers
 	if err := f.connect(cmd.Context(), toLook); err != nil {
 		return err
 	}

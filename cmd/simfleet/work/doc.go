@@ -15,7 +15,9 @@
 //	hunt.ID.tries.FROM    how often the range was begun and not handed back
 //	hunt.ID.trouble.ROUND why a worker could not store a result
 //	hunt.ID.differs       two results of one range disagree
+//	hunt.ID.recheck       whether the first seeds had the same traces when they ran again
 //
 // Contents: hunt.go the record of a hunt · build.go who may run it · result.go what a range came to ·
-// watcher.go results in order · supply.go ranges and their sizes · worker.go leases · attempt.go one range.
+// watcher.go results in order · supply.go ranges and their sizes · worker.go leases · attempt.go one range ·
+// stored.go hunts of other builds.
 package work

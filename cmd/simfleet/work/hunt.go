@@ -4,8 +4,11 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
+	"errors"
 	"fmt"
 	"math"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -15,7 +18,7 @@ import (
 	"distsim/scenarios"
 )
 
-// Hunt is the record of one. Any build may list it, but only its own reads its results.
+// Hunt is the record of one. Any build may list it and read its results, but only its own resumes it.
 type Hunt struct {
 	ID    string    `json:"id"`
 	Build string    `json:"build"`
@@ -67,10 +70,17 @@ func (h *Hunt) Open(all []*scenarios.Scenario) (*scenarios.Hunt, error) {
 	if !ok {
 		return nil, fmt.Errorf("this program has no scenario %q", h.Scenario)
 	}
-	s := *found
-	s.Budget = h.Budget
-	return &scenarios.Hunt{Scenario: &s, Params: h.Params, From: h.From, To: h.To, Keep: h.Keep, Declared: h.Declared, Drawn: h.Drawn, For: h.For}, nil
+	return h.of(*found), nil
 }
+
+func (h *Hunt) of(s scenarios.Scenario) *scenarios.Hunt {
+	s.Budget = h.Budget
+	return &scenarios.Hunt{Scenario: &s, Params: h.Params, From: h.From, To: h.To, Keep: h.Keep, Declared: h.Declared, Drawn: h.Drawn,
+		For: h.For, Spent: h.Spent}
+}
+
+// validID matches one word of a key. nats.go refuses most other characters, and a purge takes some as wildcards.
+var validID = regexp.MustCompile(`^[\w-]{1,64}$`)
 
 // timeLeft is how long new ranges may be begun, while the hunt is watched.
 func (h *Hunt) timeLeft() time.Duration {
@@ -88,15 +98,15 @@ func (h *Hunt) key(words ...any) string {
 
 // Find reads the record of a hunt whose ID a person has typed.
 func Find(ctx context.Context, b *broker.Broker, typed string) (*Hunt, error) {
-	all, err := List(ctx, b)
-	if err != nil {
-		return nil, err
+	ids, err := b.Keys(ctx, huntKeys)
+	var h *Hunt
+	if i := slices.IndexFunc(ids, func(id string) bool { return strings.EqualFold(id, strings.TrimSpace(typed)) }); i >= 0 {
+		h, err = load(ctx, b, ids[i])
 	}
-	i := slices.IndexFunc(all, func(h *Hunt) bool { return strings.EqualFold(h.ID, strings.TrimSpace(typed)) })
-	if i < 0 {
-		return nil, fmt.Errorf("there is no hunt %q; 'simfleet status' with the same --nats or --store lists them", typed)
+	if h == nil && err == nil {
+		err = fmt.Errorf("there is no hunt %q; 'simfleet status' with the same --nats or --store lists them", typed)
 	}
-	return all[i], nil
+	return h, err
 }
 
 // List reads all records, the oldest first.
@@ -105,15 +115,30 @@ func List(ctx context.Context, b *broker.Broker) ([]*Hunt, error) {
 	all := []*Hunt{}
 	for i := 0; i < len(ids) && err == nil; i++ {
 		var h *Hunt
-		if h, err = broker.Get[Hunt](ctx, b, huntKeys+ids[i]); h != nil {
+		if h, err = load(ctx, b, ids[i]); h != nil {
 			all = append(all, h)
-			if h.State, err = h.state(ctx, b); h.State == Running && time.Since(h.Watched) > silence {
-				h.State = Abandoned
-			}
 		}
 	}
 	slices.SortFunc(all, func(a, b *Hunt) int { return a.Begun.Compare(b.Begun) })
 	return all, err
+}
+
+// load reads a record, with its present state; nil if there is none.
+func load(ctx context.Context, b *broker.Broker, id string) (*Hunt, error) {
+	if !validID.MatchString(id) { // not written by simfleet
+		return nil, nil
+	}
+	h, err := broker.Get[Hunt](ctx, b, huntKeys+id)
+	if h == nil {
+		return nil, err
+	}
+	if h.ID != id || h.From > h.To || !filepath.IsLocal(strings.ReplaceAll(h.Scenario, "/", "-")+"-") { // plans are named after it
+		return nil, fmt.Errorf("the record of hunt %s is damaged; delete it with 'nats kv purge SIMFLEET %s%[1]s'", id, huntKeys)
+	}
+	if h.State, err = h.state(ctx, b); h.State == Running && time.Since(h.Watched) > silence {
+		h.State = Abandoned
+	}
+	return h, err
 }
 
 // state is Running until the round has been ended.
@@ -134,13 +159,25 @@ func (h *Hunt) End(ctx context.Context, b *broker.Broker, as State) error {
 	return err
 }
 
+// Stuck reports whether the storage is too full to end the round. Its watcher cannot write either, so the
+// hunt has stopped, whatever its record says.
+func (h *Hunt) Stuck(ctx context.Context, b *broker.Broker) (bool, error) {
+	probe := h.key("trouble.probe", h.Round) // no smaller than what End writes
+	if _, err := broker.First(ctx, b, probe, Stopped); errors.Is(err, broker.ErrFull) {
+		return true, nil
+	} else if err != nil {
+		return false, err
+	}
+	return false, b.Purge(ctx, probe)
+}
+
 // Forget deletes the record, results and plans. That its rounds are over stays known, for the items
 // that are still queued.
 func (h *Hunt) Forget(ctx context.Context, b *broker.Broker) error {
 	if h.State == Abandoned && h.End(ctx, b, Stopped) == nil { // with full storage nothing is written anyway
 		broker.Sleep(ctx, broker.MinLease) // until its workers have noticed
 	}
-	for _, keys := range []string{"result.>", "range.>", "tries.>", "trouble.>", "differs"} {
+	for _, keys := range []string{"result.>", "range.>", "tries.>", "trouble.>", "differs", "recheck"} {
 		if err := b.Purge(ctx, h.key(keys)); err != nil {
 			return err
 		}
@@ -148,7 +185,7 @@ func (h *Hunt) Forget(ctx context.Context, b *broker.Broker) error {
 	if err := b.DeleteObjects(ctx, h.ID+"/"); err != nil {
 		return err
 	}
-	if err := h.End(ctx, b, Stopped); err != nil {
+	if err := h.End(ctx, b, Stopped); err != nil && !errors.Is(err, broker.ErrFull) { // other hunts may still fill it
 		return err
 	}
 	return b.Purge(ctx, huntKeys+h.ID)

@@ -19,6 +19,25 @@ type item struct {
 	From, To uint64
 }
 
+const maxItem = 1 << 20 // bytes
+
+// parseItem refuses what no watcher would offer.
+func parseItem(data []byte) (*item, error) {
+	if len(data) > maxItem {
+		return nil, fmt.Errorf("it has %d bytes, more than the limit of %d MiB", len(data), maxItem>>20)
+	}
+	var it item
+	switch err := json.Unmarshal(data, &it); {
+	case err != nil:
+		return nil, err
+	case !validID.MatchString(it.Hunt.ID):
+		return nil, fmt.Errorf("%.70q is not a hunt ID", it.Hunt.ID)
+	case it.From > it.To || it.To-it.From >= mostSeeds:
+		return nil, fmt.Errorf("seeds %d-%d are not a range of 1 to %d seeds", it.From, it.To, mostSeeds)
+	}
+	return &it, nil
+}
+
 // result is what a range came to. Of Data, Object, Fatal and Error one is set.
 type result struct {
 	Worker string
@@ -76,8 +95,8 @@ func (r *result) unpack(ctx context.Context, b *broker.Broker) (batch *scenarios
 		}
 	}
 	p := packed{Batch: &scenarios.Batch{Plans: map[uint64]faults.Plan{}}}
-	if err := json.Unmarshal(data, &p); err != nil || len(p.Hashes) == 0 {
-		return nil, fmt.Errorf("a result of worker %s is damaged; begin the hunt anew", r.Worker)
+	if err := json.Unmarshal(data, &p); err != nil || len(p.Hashes) == 0 || len(p.Hashes) > mostSeeds || len(p.PlanObjects) > len(p.Hashes) {
+		return nil, fmt.Errorf("a result of worker %s is damaged", r.Worker)
 	}
 	for seed, name := range p.PlanObjects {
 		text, err := b.Object(ctx, name)

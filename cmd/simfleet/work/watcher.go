@@ -127,13 +127,13 @@ func (w *Watcher) collect(ctx context.Context) error {
 		if r == nil {
 			return err
 		}
+		var more bool
 		batch, err := r.unpack(ctx, w.Broker)
-		if w.unusable = err != nil; w.unusable {
-			return err
+		if err == nil {
+			more, err = w.enter(batch)
 		}
-		more, err := w.enter(batch)
-		if err != nil {
-			return err
+		if w.unusable = err != nil; w.unusable {
+			return fmt.Errorf("hunt %s, seeds from %d on: %w", h.ID, h.From+h.Ran, err)
 		}
 		w.over, h.Ran, h.Failures = !more, h.Ran+uint64(len(batch.Hashes)), h.Failures+len(batch.Plans)
 		w.supply.finished(len(batch.Hashes), r.Took)

@@ -2,7 +2,6 @@ package work
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"runtime/debug"
@@ -72,16 +71,16 @@ var errRoundOver = errors.New("the round is over")
 
 // handle settles a lease. What it tells the server may get lost: then the item comes again.
 func (w *Worker) handle(ctx context.Context, lease broker.Lease) {
-	var it item
-	if err := json.Unmarshal(lease.Data(), &it); err != nil || it.Hunt.ID == "" || it.From > it.To {
-		w.Note("dropped a message that is no work item")
+	it, err := parseItem(lease.Data())
+	if err != nil {
+		w.Note(fmt.Sprintf("dropped a message that is no work item: %v", err))
 		_ = lease.Term()
 		return
 	}
 	working, stop := context.WithCancelCause(ctx)
 	var beats sync.WaitGroup
 	beats.Go(func() { w.keep(working, lease, &it.Hunt, stop) })
-	err := w.attempt(working, &it)
+	err = w.attempt(working, it)
 	stop(err)
 	beats.Wait()
 	switch {
@@ -91,7 +90,7 @@ func (w *Worker) handle(ctx context.Context, lease broker.Lease) {
 		_ = lease.Nak()
 	default:
 		_ = lease.NakWithDelay(broker.DefaultLease)
-		w.complain(ctx, &it, err)
+		w.complain(ctx, it, err)
 	}
 }
 
