@@ -104,6 +104,7 @@ func (r *HuntReport) merge(next *HuntReport) {
 	r.VirtualNS += next.VirtualNS
 	r.Declared, r.FirstSeen = r.Declared+next.Declared, cmp.Or(r.FirstSeen, next.FirstSeen)
 	r.Undecided, r.Doubtful = r.Undecided+next.Undecided, cmp.Or(r.Doubtful, next.Doubtful)
+	r.Reason = cmp.Or(r.Reason, next.Reason)
 	r.Missing, r.Lacking = r.Missing+next.Missing, cmp.Or(r.Lacking, next.Lacking)
 	r.Failures = append(r.Failures, next.Failures...)
 	r.Seen = append(r.Seen, next.Seen[:min(len(next.Seen), max(0, r.listed-len(r.Seen)))]...)

@@ -62,6 +62,7 @@ type HuntReport struct {
 	Missing     uint64    `json:"missing"` // runs without their violated-always
 	Lacking     *uint64   `json:"first_missing,omitempty"`
 	Doubtful    *uint64   `json:"first_undecided,omitempty"`
+	Reason      string    `json:"first_undecided_reason,omitempty"`
 	Covered     string    `json:"covered"` // the seeds judged, such as 1-2000
 	Events      uint64    `json:"events"`
 	VirtualNS   int64     `json:"virtual_ns"`
@@ -354,7 +355,7 @@ func (r *HuntReport) enter(o outcome) {
 	}
 	if o.report.Verdict == "unknown" || o.report.undecided() {
 		r.Undecided++
-		r.Doubtful = first(r.Doubtful, o.seed)
+		r.Doubtful, r.Reason = first(r.Doubtful, o.seed), cmp.Or(r.Reason, o.report.whyUndecided())
 	}
 	if o.report.AsDeclared != nil && !*o.report.AsDeclared {
 		r.Missing++

@@ -142,6 +142,16 @@ func (r *Report) Exit() int {
 // verdict; whatever else was violated was declared.
 func (r *Report) undecided() bool { return r.AsDeclared == nil && r.OutsideOf == "" }
 
+// whyUndecided is the detail of the first property without a verdict.
+func (r *Report) whyUndecided() string {
+	for _, p := range r.Properties {
+		if p.verdict == checker.Unknown {
+			return p.Name + ": " + p.Detail
+		}
+	}
+	return ""
+}
+
 // reportOf is the report on a finished run.
 func reportOf(r *run.Result) *Report {
 	out := &Report{

@@ -40,17 +40,30 @@ func (t *Trial) core() bool {
 	if promise.Cuts != nil && t.installed.Lasting() {
 		longest = max(longest, promise.Cuts.Bound)
 	}
+	from := t.world.Now()
 	p := t.installed.RunCore(faults.Core{
 		Groups: promise.Core, Bound: promise.Bound,
-		Probe:   func(*sim.World) sim.NodeID { return t.setup.Probe(2 * longest) },
+		Probe:   func(*sim.World) sim.NodeID { return t.probe(2 * longest) },
 		Partial: promise.Partial, Cuts: promise.Cuts, ProbeFirst: promise.ProbeFirst,
-	}, t.measure) // the search for a lasso runs on
+	}, func() { // before the search for a lasso runs on
+		t.measure()
+		t.late = lateReplies(t.world, from)
+	})
 	if p.Core == nil {
 		return false
 	}
 	t.result.Liveness = &Liveness{Core: p.Core, Stopped: p.Stopped, Bound: p.Bound, Why: promise.Why, Answered: p.Answered, After: p.After,
 		Stalled: p.Stalled, Lacking: p.Lacking, Lasso: p.Lasso, NoLasso: p.NoLasso}
 	return p.Answered
+}
+
+// probe adds the client that asks for progress.
+func (t *Trial) probe(patience time.Duration) sim.NodeID {
+	id := t.setup.Probe(patience)
+	if t.unloaded {
+		pauseWorkload(t.world, id)
+	}
+	return id
 }
 
 // judgeProgress is the verdict on progress where the run reported none itself: unknown, if

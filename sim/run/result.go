@@ -23,7 +23,7 @@ type Result struct {
 	// Prepared is the history as its specification takes it; nil: Operations are.
 	Prepared func() []history.Op
 
-	OutsideModel error // why the faults lie outside the model: the run proves nothing then
+	OutsideModel error // why the faults, or the load, lie outside the model: the run proves nothing then
 
 	Facts
 }
@@ -124,6 +124,7 @@ func (t *Trial) Result() *Result {
 		}
 	}
 	r.Findings = append(r.Findings, t.result.Findings...)
+	t.excuseOverload(&r)
 	r.Properties = t.properties(&r)
 	if n := begun(h, t.setup.Askers); n < t.setup.Asks && len(t.plan.Quotas) == 0 {
 		r.CutShort = &CutShort{Asked: t.setup.Asks, Begun: n}

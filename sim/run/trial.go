@@ -29,6 +29,10 @@ type Trial struct {
 	drawn     bool // the faults, within the model
 	usual     weather
 	result    Result
+
+	late     string // evidence of overload at a stall; see overload.go
+	overload string // why the stall is one of overload
+	unloaded bool   // the workload stops when the liveness phase begins
 }
 
 // weather is how networks and disks do while no fault disturbs them.
@@ -71,12 +75,16 @@ func (t *Trial) contained() (*Result, error) {
 
 // run reports whether code under test has ended its goroutine.
 func (t *Trial) run() (exited bool, err error) {
+	plan := t.plan
 	end, pulse := t.attempt()
 	if end.hung {
 		return false, t.hung(pulse)
 	}
 	if end.signal != nil {
 		panic(end.signal)
+	}
+	if !end.exited && end.err == nil {
+		t.checkOverload(plan)
 	}
 	return end.exited, end.err
 }

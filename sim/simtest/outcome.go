@@ -73,7 +73,7 @@ func outcomeOf(r *run.Result, own bool) *Outcome {
 	o := &Outcome{Plan: r.Plan, World: r.World, Result: r}
 	for i := range r.Findings {
 		f := &r.Findings[i]
-		endedEarly := f.Property == faults.ProgressProperty && f.Verdict == checker.Unknown && (r.Liveness == nil || r.Liveness.Lacking == "")
+		endedEarly := f.Property == faults.ProgressProperty && f.Verdict == checker.Unknown && (r.Liveness == nil || r.Liveness.Lacking == "" && !r.Liveness.Stalled)
 		if own && endedEarly {
 			continue
 		}

@@ -108,7 +108,7 @@ func (a *app) huntFacts(rep *scenarios.HuntReport, f *huntFlags) []fact {
 		}
 	}
 	out = append(out, []fact{
-		{"undecided", fmt.Sprint(rep.Undecided)},
+		{"undecided", fmt.Sprint(rep.Undecided) + firstUndecided(rep)},
 		{"events", fmt.Sprintf("%d in %v of virtual time", rep.Events, time.Duration(rep.VirtualNS))},
 	}...)
 	out = append(out, selectionFacts(rep, f)...)
@@ -123,6 +123,14 @@ func (a *app) huntFacts(rep *scenarios.HuntReport, f *huntFlags) []fact {
 		out = append(out, fact{"params", strings.TrimSpace(f.set.String())})
 	}
 	return out
+}
+
+// firstUndecided says why the first undecided run is.
+func firstUndecided(rep *scenarios.HuntReport) string {
+	if rep.Doubtful == nil || rep.Reason == "" {
+		return ""
+	}
+	return fmt.Sprintf("; seed %d: %s", *rep.Doubtful, oneLine(rep.Reason))
 }
 
 // causesOf says how many causes the failures seem to have, and where the plans of all are.

@@ -134,6 +134,7 @@ type huntDocument struct {
 	Missing     *uint64         `json:"missing"`
 	Lacking     *uint64         `json:"first_missing"`
 	Doubtful    *uint64         `json:"first_undecided"`
+	Reason      string          `json:"first_undecided_reason"`
 	Covered     string          `json:"covered"`
 	Events      *uint64         `json:"events"`
 	VirtualNS   *int64          `json:"virtual_ns"`

@@ -31,7 +31,7 @@ func (a *app) showReport(r *scenarios.Report) {
 func asDeclared(r *scenarios.Report) string {
 	switch {
 	case r.OutsideOf != "":
-		return "; nothing is declared about faults outside the model (" + oneLine(r.OutsideOf) + ")"
+		return "; nothing is declared about runs outside the model (" + oneLine(r.OutsideOf) + ")"
 	case r.AsDeclared == nil:
 		return ", undecided"
 	case *r.AsDeclared:
