@@ -18,7 +18,37 @@ import (
 //
 // Swaps in doubt count as seeing what they expect. Those that had no effect in
 // the stretch can be put off to the end, so that postponing gives them none.
+//
+// A refused swap that does not say what it found can depend on any write before it.
 func matters(part []history.Op, read func(*history.Op) deed) func(history.Op) (uint64, bool) {
+	var lastRefusal uint64 // return of the last one that does not say what it found
+	readers := map[sight]*intervals{}
+	firstUse := func(u *deed) (uint64, bool) { return readers[u.leaves().class()].firstOpenAt(u.Invoked) }
+	appended := false
+	for i := range part {
+		d := read(&part[i])
+		appended = appended || d.effect == appends
+		if d.sight.kind != nothing {
+			intervalsOf(readers, d.sight).add(d.Invoked, end(&d))
+		} else if d.refused {
+			lastRefusal = max(lastRefusal, d.Returned)
+		}
+	}
+	if appended {
+		firstUse = firstUseWithAppends(part, read)
+	}
+	return func(unknown history.Op) (from uint64, ever bool) {
+		if unknown.Invoked <= lastRefusal {
+			return unknown.Invoked, true
+		}
+		u := read(&unknown)
+		return firstUse(&u)
+	}
+}
+
+// firstUseWithAppends finds the first operation that can see a write or append to it. A write can
+// be any part of a text, so each call scans the partition.
+func firstUseWithAppends(part []history.Op, read func(*history.Op) deed) func(*deed) (uint64, bool) {
 	sights, added := make([]deed, 0, len(part)), []deed(nil) // by invocation
 	for i := range part {
 		d := read(&part[i])
@@ -29,15 +59,14 @@ func matters(part []history.Op, read func(*history.Op) deed) func(history.Op) (u
 			added = append(added, d)
 		}
 	}
-	return func(unknown history.Op) (from uint64, ever bool) {
-		u := read(&unknown)
-		v := sightings(&u, sights)
+	return func(u *deed) (from uint64, ever bool) {
+		v := sightings(u, sights)
 		for i := range added {
 			a := &added[i]
 			if v.seen && a.Invoked >= v.first {
 				break
 			}
-			if a.ID != u.ID && !a.before(&u) && v.begins(text(a.value)) {
+			if a.ID != u.ID && !a.before(u) && v.begins(text(a.value)) {
 				return a.Invoked, true
 			}
 		}
@@ -60,7 +89,7 @@ func sightings(u *deed, sights []deed) visibility {
 		if d.ID == u.ID || d.before(u) {
 			continue
 		}
-		if !v.seen && u.shows(d.sight) {
+		if !v.seen && (u.shows(d.sight) || u.leaves().class() == d.sight.class()) {
 			v.seen, v.first = true, d.Invoked
 		}
 		if d.sight.kind != present {

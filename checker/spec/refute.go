@@ -13,43 +13,13 @@ import (
 // is wrong. Some answers are wrong whatever else happened, and those are found at once: nothing
 // can have written what was seen, or something else was written after all that can have.
 
-// writes are those of one value, by invocation.
-type writes struct {
-	asked []uint64
-	over  []uint64 // by when this one and all before it had ended
-}
-
-func (w *writes) add(asked, over uint64) {
-	if n := len(w.over); n > 0 {
-		over = max(over, w.over[n-1])
-	}
-	w.asked, w.over = append(w.asked, asked), append(w.over, over)
-}
-
-// until is when those that were asked for by a moment had all ended; false if there are none.
-func (w *writes) until(at uint64) (over uint64, ok bool) {
-	n := sort.Search(len(w.asked), func(i int) bool { return w.asked[i] > at })
-	if n == 0 {
-		return 0, false
-	}
-	return w.over[n-1], true
-}
-
 // refuted finds the earliest answer of a partition that is wrong whatever else happened. Texts that
 // were put together are left to the search.
 func refuted(part []history.Op, first sight, read func(*history.Op) deed) (culprit int, ok bool) {
 	type change struct{ over, asked uint64 }
 	var changes []change              // acknowledged ones
-	sources := map[sight]*writes{}    // of what can be seen
-	source := func(s sight) *writes { // makes one if there is none
-		if s.kind != present || s.value == "" { // to some an absent key and "" are the same
-			s = sight{}
-		}
-		if sources[s] == nil {
-			sources[s] = &writes{}
-		}
-		return sources[s]
-	}
+	sources := map[sight]*intervals{} // the writes of each value
+	source := func(s sight) *intervals { return intervalsOf(sources, s) }
 	source(first).add(0, 0)
 	deeds := make([]deed, len(part))
 	for i := range part {
@@ -64,11 +34,7 @@ func refuted(part []history.Op, first sight, read func(*history.Op) deed) (culpr
 		if d.did() {
 			changes = append(changes, change{d.Returned, d.Invoked})
 		}
-		makes := sight{present, d.value}
-		if d.effect == clears {
-			makes = sight{kind: missing}
-		}
-		source(makes).add(d.Invoked, end(d))
+		source(d.leaves()).add(d.Invoked, end(d))
 	}
 	slices.SortFunc(changes, func(a, b change) int { return cmp.Compare(a.over, b.over) })
 	for i := 1; i < len(changes); i++ { // the latest of those that were over by then
