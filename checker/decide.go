@@ -10,7 +10,35 @@ type finding struct {
 	// once everything that returned before has its place, so the answers before
 	// reach do have a legal order.
 	reach   uint64
+	depth   int  // the most answered operations that our own search placed in one order
 	settled bool // by the specification's order
+	full    bool // unknown, because the search reached its limit on memory
+}
+
+// allowance is how many steps a search may take.
+type allowance struct {
+	steps int64
+	perOp int64 // more for each answered operation of the longest order found so far
+	quick bool  // leave out Porcupine
+}
+
+// Even an easy history takes some steps for each operation, so no fixed budget fits all lengths.
+// From longHistory operations on, our search earns stepsPerOp for each one that it places.
+const (
+	longHistory = 2_000
+	stepsPerOp  = 256
+)
+
+// allow is the allowance of one round. A budget below the default is never exceeded. The first round
+// on a long history only looks for a violation that is easy to find.
+func (b Budget) allow(limit int64, ops int) allowance {
+	switch {
+	case ops < longHistory || b.steps() < int64(DefaultBudget):
+		return allowance{steps: limit}
+	case limit <= firstRound:
+		return allowance{steps: limit, quick: true}
+	}
+	return allowance{steps: limit, perOp: stepsPerOp}
 }
 
 // Two searches take turns, as each is lost where the other is not: ours goes first. Both begin
@@ -34,19 +62,21 @@ func (s Spec[S, I, O]) decide(view []history.Op, budget Budget) finding {
 		return f
 	}
 	budget.rounds(func(limit int64) bool {
-		f = s.search(view, limit)
+		f = s.search(view, budget.allow(limit, len(view)))
 		return f.verdict != Unknown
 	})
 	return f
 }
 
 // search is one round.
-func (s Spec[S, I, O]) search(view []history.Op, limit int64) finding {
+func (s Spec[S, I, O]) search(view []history.Op, limit allowance) finding {
 	f := s.byDescent(view, limit)
-	if f.verdict == Unknown {
-		f = s.byPorcupine(view, limit)
+	if f.verdict == Unknown && !limit.quick && porcupineCanReach(f.depth, len(view), limit.steps) {
+		if other := s.byPorcupine(view, limit.steps); !other.full {
+			f = other
+		}
 	}
-	if f.verdict == Unknown && limit <= firstRound && s.Culprit != nil {
+	if f.verdict == Unknown && limit.steps <= firstRound && s.Culprit != nil {
 		if _, found := s.Culprit(view); found {
 			return finding{verdict: Violated, steps: f.steps, settled: true}
 		}

@@ -29,6 +29,6 @@
 //
 // Contents: spec.go what a specification is · validate.go what a history must be, clock.go ties
 // between times · linearizable.go the judgement · decide.go whether an order exists: order.go
-// checks one, descent.go and porcupine.go search, guard.go for panics there · evidence.go why a
-// history is impossible · verdict.go what comes out.
+// checks one, descent.go (with placing.go and deadends.go) and porcupine.go search, guard.go for
+// panics there · evidence.go why a history is impossible · verdict.go what comes out.
 package checker

@@ -29,5 +29,22 @@ func ByDescent[S, I, O any](h []history.Op, spec Spec[S, I, O]) Verdict {
 		panic(err)
 	}
 	q := inquiry[S, I, O]{spec: spec, ops: h}
-	return spec.byDescent(q.view(everything, nil), 1_000_000).verdict
+	return spec.byDescent(q.view(everything, nil), allowance{steps: 1_000_000}).verdict
+}
+
+// ByPorcupine is the verdict of Porcupine alone.
+func ByPorcupine[S, I, O any](h []history.Op, spec Spec[S, I, O], limit int64) Verdict {
+	spec, err := spec.complete()
+	if err != nil {
+		panic(err)
+	}
+	q := inquiry[S, I, O]{spec: spec, ops: h}
+	return spec.byPorcupine(q.view(everything, nil), limit).verdict
+}
+
+// SetMemory lowers the searches' limits on memory, until the function that it returns is called.
+func SetMemory(choices int, porcupineBytes int64) (reset func()) {
+	oldChoices, oldBytes := mostChoices, porcupineMemory
+	mostChoices, porcupineMemory = choices, porcupineBytes
+	return func() { mostChoices, porcupineMemory = oldChoices, oldBytes }
 }

@@ -66,7 +66,7 @@ func (s Spec[S, I, O]) judge(h []history.Op, order []int, budget Budget) []Resul
 			if q.known == nil {
 				q.known = q.view(everything, nil)
 			}
-			f := s.search(q.known, limit)
+			f := s.search(q.known, budget.allow(limit, len(q.known)))
 			results[i] = q.result(f)
 			violated = violated || f.verdict == Violated
 			if f.verdict != Unknown {
@@ -116,7 +116,10 @@ func (q *inquiry[S, I, O]) result(found finding) Result {
 		r.Detail = fmt.Sprintf("undecided: searching an order of the %d operations on %s used up the budget of %d steps; "+
 			"raise the budget (simctl --budget, or Budget of a simtest.Config), or leave fewer operations without an answer",
 			q.checked, q.spec.subject(q.key), q.budget.steps())
-		if found.steps < q.budget.steps() {
+		if found.full {
+			r.Detail = fmt.Sprintf("undecided: searching an order of the %d operations on %s needs too much memory; check a shorter history",
+				q.checked, q.spec.subject(q.key))
+		} else if found.steps < q.budget.steps() {
 			r.Detail = fmt.Sprintf("undecided: an order of the %d operations on %s was not searched to the end, as another part of the history is violated",
 				q.checked, q.spec.subject(q.key))
 		}

@@ -19,6 +19,7 @@ type porcupineRun[S, I, O any] struct {
 	steps    int64
 	compared int64 // states, which takes most of the time without a Hash
 	broken   bool  // a step was refused for lack of budget
+	room     int64 // points that Porcupine may still store
 	reach    uint64
 	guard    *guard
 }
@@ -50,9 +51,25 @@ type place[S any] struct {
 	over  bool
 }
 
+// porcupineMemory bounds the bytes that Porcupine stores: a bit for each operation at each point
+// of its search, which is quadratic in the length of a history.
+var porcupineMemory int64 = 1 << 30
+
+// porcupineRoom is how many points of a history of so many operations fit into porcupineMemory.
+func porcupineRoom(ops int) int64 {
+	const overhead = 128 // the entry of its cache, and the state
+	return porcupineMemory / int64(ops/8+overhead)
+}
+
+// porcupineCanReach reports whether Porcupine has the steps and the memory to place so many
+// operations. If they are known to have an order, it can decide nothing without.
+func porcupineCanReach(depth, ops int, limit int64) bool {
+	return int64(depth) <= min(limit, porcupineRoom(ops))
+}
+
 // byPorcupine searches within the budget.
 func (s Spec[S, I, O]) byPorcupine(view []history.Op, limit int64) finding {
-	run := &porcupineRun[S, I, O]{spec: s, limit: limit, guard: newGuard()}
+	run := &porcupineRun[S, I, O]{spec: s, limit: limit, room: porcupineRoom(len(view)), guard: newGuard()}
 	model := porcupine.Model{
 		Init:  func() any { return &place[S]{state: s.Init()} },
 		Step:  run.step,
@@ -67,13 +84,13 @@ func (s Spec[S, I, O]) byPorcupine(view []history.Op, limit int64) finding {
 	case legal:
 		f.verdict = Holds
 	case run.broken:
-		f.verdict = Unknown
+		f.verdict, f.full = Unknown, run.steps < limit
 	}
 	return f
 }
 
 func (r *porcupineRun[S, I, O]) step(state, input, _ any) (ok bool, next any) {
-	if r.steps >= r.limit || r.guard.fault != nil {
+	if r.steps >= r.limit || r.room <= 0 || r.guard.fault != nil {
 		r.broken = true
 		return false, nil
 	}
@@ -83,6 +100,9 @@ func (r *porcupineRun[S, I, O]) step(state, input, _ any) (ok bool, next any) {
 	r.guard.inside = true
 	ok, next = r.take(state, input)
 	r.guard.inside = false
+	if ok {
+		r.room--
+	}
 	return ok, next
 }
 
@@ -114,6 +134,9 @@ func (r *porcupineRun[S, I, O]) equal(a, b any) (same bool) {
 	x, y := a.(*place[S]), b.(*place[S])
 	same = x == y || x.over == y.over && r.spec.Equal(x.state, y.state)
 	r.guard.inside = false
+	if same { // the point of the last step was stored before
+		r.room++
+	}
 	return same
 }
 

@@ -94,6 +94,9 @@ type Explanation struct {
 
 // Budget bounds the search, in steps of the specification per partition, so
 // that the same history always gets the same verdict. Zero means DefaultBudget.
+// With that or more, a partition of 2,000 operations or more gets another 256
+// steps for each operation that the search has placed, so that length alone
+// does not use up the budget.
 type Budget int64
 
 // Steps is how many steps all searches of this process have taken so far, nearly. It goes up while any

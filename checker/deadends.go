@@ -1,0 +1,118 @@
+package checker
+
+import (
+	"hash/maphash"
+	"reflect"
+	"slices"
+)
+
+// deadEnd is a point of a search from which no order exists.
+type deadEnd[S any] struct {
+	state  S
+	window []int32 // the answered operations that can come next
+	used   *use    // the doubtful ones that have a place
+}
+
+// deadEnds is a cache: a missing entry costs time, and changes no verdict.
+type deadEnds[S any] struct {
+	hash    func(S) uint64
+	byKey   map[uint64][]deadEnd[S]
+	count   int
+	numbers int   // in all windows
+	cleaned int32 // how far the search was when old entries were last dropped
+}
+
+// These bound the memory of the cache.
+const (
+	mostDeadEnds   = 1 << 19
+	mostDeadWindow = 1 << 25 // numbers in all windows
+	deadEndSpan    = 4096    // operations behind the search for which entries are kept
+)
+
+func (e *deadEnds[S]) key(state S, window []int32) uint64 {
+	key := e.hash(state)
+	for _, i := range window {
+		key = key*1099511628211 ^ uint64(i)
+	}
+	return key
+}
+
+// advance drops the entries that the search has left far behind, so that a long history does not
+// fill the cache. first is its first pending operation.
+func (e *deadEnds[S]) advance(first int32) {
+	if first < e.cleaned+deadEndSpan {
+		return
+	}
+	e.cleaned = first
+	for key, list := range e.byKey {
+		e.byKey[key] = slices.DeleteFunc(list, func(end deadEnd[S]) bool {
+			old := end.window[len(end.window)-1] < first-deadEndSpan
+			if old {
+				e.count, e.numbers = e.count-1, e.numbers-len(end.window)
+			}
+			return old
+		})
+		if len(e.byKey[key]) == 0 {
+			delete(e.byKey, key)
+		}
+	}
+}
+
+// markDead records that no order exists from here.
+func (d *descent[S, I, O]) markDead(state S) {
+	e := &d.dead
+	if e.count >= mostDeadEnds || e.numbers >= mostDeadWindow {
+		return
+	}
+	if e.byKey == nil {
+		e.byKey = map[uint64][]deadEnd[S]{}
+	}
+	window, _ := d.candidates()
+	key := e.key(state, window)
+	e.byKey[key] = append(e.byKey[key], deadEnd[S]{state, slices.Clone(window), d.lastUse()})
+	e.count, e.numbers = e.count+1, e.numbers+len(window)
+}
+
+// isDead reports whether it is known that no order exists from here: with the same or more
+// doubtful operations to use there was none.
+func (d *descent[S, I, O]) isDead(state S) bool {
+	if d.dead.count == 0 {
+		return false
+	}
+	window, _ := d.candidates()
+	for _, end := range d.dead.byKey[d.dead.key(state, window)] {
+		if slices.Equal(end.window, window) && d.allPlaced(end.used) && d.spec.Equal(end.state, state) {
+			return true
+		}
+	}
+	return false
+}
+
+// hasher is the specification's hash, or one for states that are plain values.
+func (s Spec[S, I, O]) hasher() func(S) uint64 {
+	switch {
+	case s.Hash != nil:
+		return s.Hash
+	case plain(reflect.TypeFor[S]()):
+		seed := maphash.MakeSeed()
+		return func(state S) uint64 { return maphash.Comparable(seed, any(state)) }
+	}
+	return func(S) uint64 { return 0 }
+}
+
+// plain reports whether values of a type can always be compared with ==.
+func plain(t reflect.Type) bool {
+	switch t.Kind() {
+	case reflect.Interface:
+		return false
+	case reflect.Array:
+		return plain(t.Elem())
+	case reflect.Struct:
+		for i := range t.NumField() {
+			if !plain(t.Field(i).Type) {
+				return false
+			}
+		}
+	}
+	return t.Comparable()
+}

@@ -1,0 +1,119 @@
+package checker
+
+import (
+	"math"
+	"slices"
+)
+
+// unplaced is a doubly linked list of the numbers below n, with n as its head. Removals are undone
+// in reverse order, each in constant time.
+type unplaced struct {
+	next, prev []int32
+	len        int
+}
+
+func newUnplaced(n int) unplaced {
+	u := unplaced{next: make([]int32, n+1), prev: make([]int32, n+1), len: n}
+	for i := range n + 1 {
+		after := (i + 1) % (n + 1)
+		u.next[i], u.prev[after] = int32(after), int32(i)
+	}
+	return u
+}
+
+// first is the lowest number in the list, or n if it is empty.
+func (u *unplaced) first() int32 { return u.next[len(u.next)-1] }
+
+func (u *unplaced) remove(i int32) {
+	u.next[u.prev[i]], u.prev[u.next[i]] = u.next[i], u.prev[i]
+	u.len--
+}
+
+func (u *unplaced) restore(i int32) {
+	u.next[u.prev[i]], u.prev[u.next[i]] = i, i
+	u.len++
+}
+
+// use is a doubtful operation in an order. With those before it, it is a set that dead ends share.
+type use struct {
+	doubtful int32
+	index    int32 // in descent.used
+	before   *use
+}
+
+// lastUse is the set of doubtful operations that have a place; nil if it is empty.
+func (d *descent[S, I, O]) lastUse() *use {
+	if len(d.used) == 0 {
+		return nil
+	}
+	return d.used[len(d.used)-1]
+}
+
+// allPlaced reports whether all operations of a set have a place. It stops where the set joins the
+// current order.
+func (d *descent[S, I, O]) allPlaced(set *use) bool {
+	for u := set; u != nil && (int(u.index) >= len(d.used) || d.used[u.index] != u); u = u.before {
+		if !d.doubtful[u.doubtful].placed {
+			return false
+		}
+	}
+	return true
+}
+
+// place appends an operation to the order.
+func (d *descent[S, I, O]) place(task int32) {
+	t := d.task(task)
+	t.placed = true
+	d.reach = max(d.reach, t.from)
+	if !d.isDoubtful(task) {
+		d.pending.remove(task)
+		d.deepest = max(d.deepest, len(d.answered)-d.pending.len)
+		return
+	}
+	i := task - int32(len(d.answered))
+	d.used = append(d.used, &use{i, int32(len(d.used)), d.lastUse()})
+	d.usable = without(d.usable, i)
+	if t.twin != 0 {
+		d.usable = with(d.usable, t.twin)
+	}
+}
+
+// unplace undoes the last call of place.
+func (d *descent[S, I, O]) unplace(task int32) {
+	t := d.task(task)
+	t.placed = false
+	if !d.isDoubtful(task) {
+		d.pending.restore(task)
+		return
+	}
+	d.used = d.used[:len(d.used)-1]
+	if t.twin != 0 {
+		d.usable = without(d.usable, t.twin)
+	}
+	d.usable = with(d.usable, task-int32(len(d.answered)))
+}
+
+func with(sorted []int32, x int32) []int32 {
+	at, _ := slices.BinarySearch(sorted, x)
+	return slices.Insert(sorted, at, x)
+}
+
+func without(sorted []int32, x int32) []int32 {
+	at, _ := slices.BinarySearch(sorted, x)
+	return slices.Delete(sorted, at, at+1)
+}
+
+// candidates are the pending operations that began by the first return among all pending ones, that
+// of urgent: only they can come next. All others that began by then have a place, and no later one
+// has, so the list also identifies the placed ones. It is valid until the next call.
+func (d *descent[S, I, O]) candidates() (window []int32, urgent int32) {
+	d.window = d.window[:0]
+	until := uint64(math.MaxUint64)
+	for i := d.pending.first(); int(i) < len(d.answered) && d.answered[i].from <= until; i = d.pending.next[i] {
+		d.window = append(d.window, i)
+		if to := d.answered[i].to; to < until {
+			urgent, until = i, to
+		}
+	}
+	return d.window, urgent
+}
