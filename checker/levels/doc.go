@@ -28,10 +28,13 @@
 //
 // In all of them a get sees only what had been asked for by then.
 //
-// Limits: operations are get, put and delete, and every value of a key is written once. All levels
-// but the last two take O(n·clients). Sequential consistency is NP-complete, and the search for an
-// order has a budget; a store that knows its order of writes can propose it.
+// Limits: operations are get, put and delete, and every value of a key is written once. Up to causal,
+// a get costs about as much as the sessions that were active since the value it returned was
+// written, times log(sessions); a get of all versions looks at every session that wrote its key.
+// Sequential consistency is NP-complete, and the search for an order has a budget; a store that knows
+// its order of writes can propose it. A history whose clocks or search need more than about 600 MB
+// is undecided.
 //
-// Contents: levels.go the levels · graph.go what comes before what · session.go, known.go the levels
-// up to causal · sequential.go · final.go the end of a run · words.go sentences.
+// Contents: levels.go the levels · graph.go, clocks.go what comes before what · session.go, known.go the
+// levels up to causal · sequential.go, search.go · final.go the end of a run · words.go sentences.
 package levels

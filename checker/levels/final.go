@@ -33,6 +33,12 @@ func Final(h []history.Op, last func(*history.Op) bool) ([]checker.Result, error
 		return results, nil
 	}
 	f := newEnd(g, last)
+	if f.store.full {
+		for i := range results {
+			results[i].Detail = g.tooLarge()
+		}
+		return results, nil
+	}
 	for i, look := range []func() (string, []int32){f.differing, f.undone, f.resurrected, f.missing} {
 		r := &results[i]
 		r.Checked = f.gets
@@ -64,7 +70,7 @@ type end struct {
 }
 
 func newEnd(g *graph, last func(*history.Op) bool) *end {
-	f := &end{knowledge: newKnowledge(g), last: map[int32][]int32{}}
+	f := &end{knowledge: newKnowledge(g, ReadYourWrites), last: map[int32][]int32{}}
 	for i := range g.events {
 		e := &g.events[i]
 		if e.hidden {
@@ -124,7 +130,7 @@ func (f *end) back(deleted bool) (string, []int32) {
 					continue
 				}
 				for w := range f.writesOf(key) {
-					if f.events[w].deletes == deleted && f.replaces(ReadYourWrites, w, v) && !slices.Contains(f.events[get].saw, w) {
+					if f.events[w].deletes == deleted && f.replaces(w, v) && !slices.Contains(f.events[get].saw, w) {
 						return fmt.Sprintf("at the end %s, although %s had replaced it and was acknowledged", f.heard(get), f.named(w)), []int32{get, w, v}
 					}
 				}
@@ -152,14 +158,7 @@ func (f *end) missing() (string, []int32) {
 }
 
 // wasReplaced reports whether some write replaced another, whatever became of it.
-func (f *end) wasReplaced(v int32) bool {
-	for w := range f.past {
-		if f.events[w].key == f.events[v].key && f.replaces(ReadYourWrites, w, v) {
-			return true
-		}
-	}
-	return false
-}
+func (f *end) wasReplaced(v int32) bool { return !isEmpty(f.replacers(v)) }
 
 // writesOf are the acknowledged writes of a key, in order.
 func (f *end) writesOf(key int32) func(yield func(int32) bool) {

@@ -15,6 +15,7 @@ type event struct {
 	session int32 // a client, or an unanswered write, which nothing waits for
 	index   int32 // in its session, from 1
 	key     int32
+	series  int32   // of a write
 	write   bool    // put or delete
 	deletes bool    // delete
 	saw     []int32 // versions that a get returned, as events
@@ -23,9 +24,18 @@ type event struct {
 	parent  int32   // the event of the same client before it; -1: none
 	hidden  bool    // an unanswered put that no get saw: as if it had never been asked for
 
-	// clock says how much of each session comes before the event, itself included.
-	clock []int32
+	// clock says how much of each other session comes before the event.
+	clock clock
 }
+
+// series are the writes of one key in one session.
+type series struct {
+	session int32
+	writes  []int32
+}
+
+// pair is a key of a map: a session, and a key or a series.
+type pair struct{ session, of int32 }
 
 // graph is a history as what comes before what.
 type graph struct {
@@ -33,13 +43,14 @@ type graph struct {
 	clients  int     // the first sessions are clients
 	sessions int
 	keys     []string
-	writes   []map[int32][]int32 // by session and key: its writes
-	deletes  map[int32][]int32   // by key
+	series   []series
+	clocks   *clocks
+	deletes  map[int32][]int32 // by key
 }
 
 // newGraph reads a history. doubt says why it cannot be judged.
 func newGraph(h []history.Op) (g *graph, doubt string, err error) {
-	g = &graph{deletes: map[int32][]int32{}}
+	g = &graph{events: make([]event, 0, len(h)), deletes: map[int32][]int32{}}
 	for _, i := range topological(h) {
 		e, counts, err := read(&h[i])
 		if err != nil {
@@ -60,15 +71,16 @@ func newGraph(h []history.Op) (g *graph, doubt string, err error) {
 		return nil, doubt, nil
 	}
 	g.number()
-	if len(g.events)*g.sessions > mostClocks {
-		return nil, fmt.Sprintf("undecided: %d operations in %d sessions are too many, an unanswered write counting as a session; judge a shorter run", len(g.events), g.sessions), nil
+	if g.tick(); g.clocks.full {
+		return nil, g.tooLarge(), nil
 	}
-	g.tick()
 	return g, "", nil
 }
 
-// mostClocks bounds the memory of the clocks: 400 MB.
-const mostClocks = 100_000_000
+// tooLarge says that the clocks have reached mostNodes.
+func (g *graph) tooLarge() string {
+	return fmt.Sprintf("undecided: %d operations in %d sessions need too much memory, an unanswered write counting as a session; check a shorter history", len(g.events), g.sessions)
+}
 
 // read translates an operation. One that failed, or was not answered and reads, does not count.
 func read(o *history.Op) (e event, counts bool, err error) {
@@ -184,7 +196,7 @@ func (g *graph) number() {
 		latest[s] = -1
 	}
 	length := make([]int32, g.clients)
-	g.writes = make([]map[int32][]int32, g.clients)
+	numbered := numbers[pair]{}
 	for i := range g.events {
 		e := &g.events[i]
 		e.parent = latest[e.session]
@@ -194,17 +206,16 @@ func (g *graph) number() {
 		if e.op.Outcome == history.Unknown {
 			e.session, e.index = int32(g.sessions), 1
 			g.sessions++
-			g.writes = append(g.writes, nil)
 		} else {
 			latest[e.session] = int32(i)
 			length[e.session]++
 			e.index = length[e.session]
 		}
 		if e.write {
-			if g.writes[e.session] == nil {
-				g.writes[e.session] = map[int32][]int32{}
+			if e.series = numbered.of(pair{e.session, e.key}); int(e.series) == len(g.series) {
+				g.series = append(g.series, series{session: e.session})
 			}
-			g.writes[e.session][e.key] = append(g.writes[e.session][e.key], int32(i))
+			g.series[e.series].writes = append(g.series[e.series].writes, int32(i))
 		}
 		if e.deletes {
 			g.deletes[e.key] = append(g.deletes[e.key], int32(i))
@@ -212,46 +223,63 @@ func (g *graph) number() {
 	}
 }
 
-// tick computes the clocks.
+// tick computes the clocks, until their memory is full.
 func (g *graph) tick() {
-	memory := make([]int32, len(g.events)*g.sessions)
-	for i := range g.events {
+	g.clocks = newClocks(g.sessions, mostNodes)
+	for i := 0; i < len(g.events) && !g.clocks.full; i++ {
 		e := &g.events[i]
 		if e.hidden {
 			continue
 		}
-		e.clock, memory = memory[:g.sessions:g.sessions], memory[g.sessions:]
-		if e.parent >= 0 {
-			copy(e.clock, g.events[e.parent].clock)
+		if e.parent != never && g.events[e.parent].session == e.session {
+			e.clock = g.events[e.parent].clock
+		} else {
+			g.follow(e, e.parent)
 		}
 		for _, w := range e.saw {
-			if w != never {
-				join(e.clock, g.events[w].clock)
-			}
+			g.follow(e, w)
 		}
-		e.clock[e.session] = e.index
 	}
 }
 
-// join takes the later of each session.
-func join(into, other []int32) {
-	for s, index := range other {
-		into[s] = max(into[s], index)
+// follow adds an event, if it is not never, and all that comes before it to the clock of another.
+func (g *graph) follow(e *event, earlier int32) {
+	if earlier == never {
+		return
 	}
+	if x := &g.events[earlier]; g.includes(e, x.session) < x.index {
+		e.clock = g.clocks.merge(e.clock, x.clock, x.session, x.index)
+	}
+}
+
+// includes is how much of a session comes before an event, itself included.
+func (g *graph) includes(e *event, session int32) int32 {
+	if session == e.session {
+		return e.index
+	}
+	return g.clocks.at(e.clock, session)
 }
 
 // before reports whether one event comes before another.
 func (g *graph) before(a, b int32) bool {
 	x := &g.events[a]
-	return a != b && g.events[b].clock[x.session] >= x.index
+	return a != b && g.includes(&g.events[b], x.session) >= x.index
 }
 
-// latest is the last write of a key in a session up to an index; never if there is none.
-func (g *graph) latest(session, key, upTo int32) int32 {
-	list := g.writes[session][key]
+// latest is the last write of a series up to an index of its session; never if there is none.
+func (g *graph) latest(series, upTo int32) int32 {
+	list := g.series[series].writes
 	n, _ := slices.BinarySearchFunc(list, upTo+1, func(i, index int32) int { return cmp.Compare(g.events[i].index, index) })
 	if n == 0 {
 		return never
 	}
 	return list[n-1]
+}
+
+// deletesBetween are the deletes of a get's key after an event and before the get.
+func (g *graph) deletesBetween(after, get int32) []int32 {
+	list := g.deletes[g.events[get].key]
+	from, _ := slices.BinarySearch(list, after+1)
+	to, _ := slices.BinarySearch(list, get)
+	return list[from:to]
 }

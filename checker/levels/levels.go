@@ -94,7 +94,10 @@ func Judge(h []history.Op, opt Options) ([]checker.Result, error) {
 
 // linearizable leaves the question to the checker of single objects.
 func linearizable(h []history.Op, budget checker.Budget) (checker.Result, error) {
-	single := Newest(h)
+	single := h
+	if slices.ContainsFunc(h, func(o history.Op) bool { _, all := o.Output.(ops.Versions); return all }) {
+		single = Newest(h)
+	}
 	for i := range h {
 		if all, ok := h[i].Output.(ops.Versions); ok && h[i].Outcome == history.OK && len(all.Values) > 1 {
 			return checker.Result{Property: Linearizable.String(), Verdict: checker.Violated, Anomaly: "several values", Ops: h[i : i+1],

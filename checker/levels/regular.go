@@ -83,8 +83,8 @@ func (g *graph) missed(get int32, acknowledged []answer) int32 {
 		}
 	}
 	if e.absent {
-		for _, d := range g.deletes[e.key] {
-			if d < get && ended(g.events[d].op) >= g.events[latest].op.Invoked {
+		for _, d := range slices.Backward(g.deletesBetween(never, get)) {
+			if ended(g.events[d].op) >= g.events[latest].op.Invoked {
 				return never
 			}
 		}

@@ -2,6 +2,7 @@ package levels
 
 import (
 	"cmp"
+	"encoding/binary"
 	"slices"
 
 	"distsim/checker/internal/steps"
@@ -15,6 +16,7 @@ type search struct {
 	ranks []int
 	limit int64
 	steps int64
+	bytes int // in dead and on the path
 
 	list    [][]int32 // of each session
 	done    []int32   // by session: how many have a place
@@ -22,6 +24,7 @@ type search struct {
 	readers []int32   // by write: gets that have yet to see it
 	left    int       // events of clients without a place
 	undo    []change
+	buffer  []byte          // memory for key
 	dead    map[string]bool // states from which there is no order
 }
 
@@ -56,6 +59,7 @@ func (s *search) run() bool {
 		choices []int32
 		undo    int
 		key     string
+		bytes   int
 	}
 	var path []turn
 	for {
@@ -69,19 +73,19 @@ func (s *search) run() bool {
 		if !s.dead[key] {
 			choices = s.choices()
 		}
-		path = append(path, turn{choices, begin, key})
+		size := len(key) + 4*cap(choices)
+		path, s.bytes = append(path, turn{choices, begin, key, size}), s.bytes+size
 		for len(path[len(path)-1].choices) == 0 {
 			last := path[len(path)-1]
-			if len(s.dead) < mostDead {
-				s.dead[last.key] = true
-			}
+			s.bytes -= last.bytes
+			s.markDead(last.key)
 			s.back(last.undo)
 			if path = path[:len(path)-1]; len(path) == 0 {
 				return false
 			}
 			s.back(len(s.undo) - 1) // the write that led there
 		}
-		if s.steps++; s.steps >= s.limit {
+		if s.steps++; s.gaveUp() {
 			return false
 		}
 		steps.Count(s.steps)
@@ -91,8 +95,20 @@ func (s *search) run() bool {
 	}
 }
 
-// mostDead bounds the memory of a search.
+// These bound the memory of a search. The size of a state grows with sessions and keys.
 const mostDead = 1 << 20
+
+var mostSearchBytes = 1 << 29
+
+// gaveUp reports that the search has used up its steps or its memory.
+func (s *search) gaveUp() bool { return s.steps >= s.limit || s.bytes > mostSearchBytes }
+
+func (s *search) markDead(key string) {
+	if len(s.dead) < mostDead && !s.dead[key] {
+		s.dead[key] = true
+		s.bytes += len(key)
+	}
+}
 
 // read gives a place to every get whose answer is right.
 func (s *search) read() {
@@ -185,11 +201,11 @@ func (s *search) back(to int) {
 
 // key names the state: who has done how much, and what each key holds.
 func (s *search) key() string {
-	b := make([]byte, 0, 4*(len(s.done)+len(s.now)))
+	s.buffer = s.buffer[:0]
 	for _, list := range [][]int32{s.done, s.now} {
 		for _, n := range list {
-			b = append(b, byte(n), byte(n>>8), byte(n>>16), byte(n>>24))
+			s.buffer = binary.AppendUvarint(s.buffer, uint64(n-never))
 		}
 	}
-	return string(b)
+	return string(s.buffer)
 }

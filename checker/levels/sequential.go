@@ -28,6 +28,9 @@ func (g *graph) sequential(opt Options) checker.Result {
 	case s.steps >= budget:
 		r.Verdict = checker.Unknown
 		r.Detail = fmt.Sprintf("undecided: searching an order of the %d operations used up the budget of %d steps; raise the budget, or judge a shorter run", r.Checked, budget)
+	case s.gaveUp():
+		r.Verdict = checker.Unknown
+		r.Detail = fmt.Sprintf("undecided: searching an order of the %d operations in %d sessions needs too much memory; check a shorter history", r.Checked, g.sessions)
 	default:
 		r.Verdict, r.Anomaly = checker.Violated, "no common order"
 		r.Detail, r.Ops = g.disorder(ranks, budget)
@@ -66,7 +69,7 @@ func (g *graph) sequences(n int, without map[int32]bool) [][]int32 {
 func (g *graph) disorder(ranks []int, budget int64) (detail string, named []history.Op) {
 	impossible := func(n int, without map[int32]bool, limit int64) (bool, int64) {
 		s := newSearch(g, ranks, g.sequences(n, without), limit)
-		return !s.run() && s.steps < limit, s.steps
+		return !s.run() && !s.gaveUp(), s.steps
 	}
 	n := 1 + gallop.First(0, len(g.events)-1, func(i int) bool {
 		if i+1 == len(g.events) { // that is known, and may have taken long

@@ -2,6 +2,8 @@ package levels
 
 import (
 	"fmt"
+	"iter"
+	"slices"
 
 	"distsim/checker"
 	"distsim/sim/history"
@@ -12,7 +14,7 @@ const okOutcome = history.OK
 // guarantee judges one of the levels up to causal.
 func (g *graph) guarantee(level Level) checker.Result {
 	r := checker.Result{Property: level.String(), Verdict: checker.Holds}
-	k := newKnowledge(g)
+	k := newKnowledge(g, level)
 	for i := range g.events {
 		e := &g.events[i]
 		if e.hidden {
@@ -20,13 +22,16 @@ func (g *graph) guarantee(level Level) checker.Result {
 		}
 		r.Checked++
 		if !e.write {
-			if b := k.broken(level, int32(i)); b != nil {
+			if b := k.broken(int32(i)); b != nil {
 				r.Verdict = checker.Violated
 				r.Anomaly, r.Detail, r.Ops = k.explain(level, b)
 				return r
 			}
 		}
-		k.learn(int32(i))
+		if k.learn(int32(i)); k.store.full {
+			r.Verdict, r.Detail = checker.Unknown, g.tooLarge()
+			return r
+		}
 	}
 	r.Detail = fmt.Sprintf("in %d operations no get went behind what its client had to know of", r.Checked)
 	return r
@@ -40,57 +45,81 @@ type breach struct {
 }
 
 // broken finds what a get ignored.
-func (k *knowledge) broken(level Level, get int32) *breach {
+func (k *knowledge) broken(get int32) *breach {
 	e := &k.events[get]
-	for _, v := range e.saw {
-		if v == never {
-			return &breach{get, never, never}
-		}
+	old, newer := int32(never), int32(never)
+	switch {
+	case slices.Contains(e.saw, never):
+		return &breach{get, never, never}
+	case !e.all && !e.absent:
+		old = e.saw[0]
+		newer = k.lowest(k.replacements(e, old))
+	case e.all || !k.maySeeDelete(get):
+		newer = k.lowest(k.missedPuts(get))
 	}
-	known := k.of(level, e)
-	if !e.all && !e.absent {
-		if w := k.replacement(level, e.saw[0], known); w != never {
-			return &breach{get, e.saw[0], w}
-		}
+	if newer == never {
 		return nil
 	}
-	for s := range known {
-		w := k.latest(int32(s), e.key, known[s])
-		if w != never && !k.events[w].deletes && !k.mayMiss(level, get, w, known) {
-			return &breach{get, never, w}
-		}
-	}
-	return nil
+	return &breach{get, old, newer}
 }
 
-// replacement is a known write that replaced a version; never: there is none.
-func (k *knowledge) replacement(level Level, v int32, known []int32) int32 {
-	for s := range known {
-		if w := k.latest(int32(s), k.events[v].key, known[s]); w != never && k.replaces(level, w, v) {
-			return w
+// lowest is the write with the lowest session; never if there is none.
+func (k *knowledge) lowest(writes iter.Seq[int32]) int32 {
+	found := int32(never)
+	for w := range writes {
+		if found == never || k.events[w].session < k.events[found].session {
+			found = w
 		}
 	}
-	return never
+	return found
 }
 
-// mayMiss reports whether a get may return nothing of a write that its client has to know of: it
-// returned a version that replaced it, or the key may have been deleted.
-func (k *knowledge) mayMiss(level Level, get, w int32, known []int32) bool {
-	e := &k.events[get]
-	for _, v := range e.saw {
-		if v == w || k.before(w, v) {
-			return true
+// replacements are the writes that replaced a version and that a get has to respect: the last of
+// each session.
+func (k *knowledge) replacements(e *event, v int32) iter.Seq[int32] {
+	return func(yield func(int32) bool) {
+		for series := range k.replacers(v) {
+			if w := k.known(e, series, v); w > v && k.replaces(w, v) && !yield(w) {
+				return
+			}
 		}
 	}
-	for _, d := range k.deletes[e.key] {
-		switch {
-		case d > get:
-			return false
-		case e.all && k.before(w, d): // a delete removes the versions that its client knew of
-			return true
-		case !e.all && k.replacement(level, d, known) == never:
+}
+
+// maySeeDelete reports whether a get that found nothing can have seen a delete that was not
+// replaced, as far as its client has to know.
+func (k *knowledge) maySeeDelete(get int32) bool {
+	for _, d := range slices.Backward(k.deletesBetween(never, get)) {
+		if isEmpty(k.replacements(&k.events[get], d)) {
 			return true
 		}
 	}
 	return false
+}
+
+func isEmpty(seq iter.Seq[int32]) bool {
+	for range seq {
+		return false
+	}
+	return true
+}
+
+// missedPuts are the puts that a get has to respect and does not show: the last of each session.
+func (k *knowledge) missedPuts(get int32) iter.Seq[int32] {
+	return func(yield func(int32) bool) {
+		e := &k.events[get]
+		for _, series := range k.written[e.key] {
+			w := k.known(e, series, never)
+			if w != never && !k.events[w].deletes && !(e.all && k.accountsFor(get, w)) && !yield(w) {
+				return
+			}
+		}
+	}
+}
+
+// accountsFor reports whether a get of all versions returned a write or one that replaced it, or
+// whether the write may have been deleted: a delete removes the versions that its client knew of.
+func (k *knowledge) accountsFor(get, w int32) bool {
+	replaced := func(by int32) bool { return by == w || k.before(w, by) }
+	return slices.ContainsFunc(k.events[get].saw, replaced) || slices.ContainsFunc(k.deletesBetween(w, get), replaced)
 }
