@@ -40,7 +40,7 @@ func (f Bridge) Blocked(s *Stage) error {
 func (f Bridge) Apply(s *Stage) func() {
 	rest := others(s.World, f.Target.Known(), false)
 	half := len(rest) / 2
-	return s.World.Disturb(sim.LinkRule{Groups: [][]sim.NodeID{rest[:half], rest[half:]}, Cut: true})
+	return s.World.Disturb(sim.LinkRule{Groups: [][]sim.NodeID{rest[:half], rest[half:]}, Cut: true, Hit: s.hit()})
 }
 
 func (Bridge) servers() int       { return 3 }

@@ -42,7 +42,7 @@ func (f ClockDrift) Check() error {
 func (ClockDrift) Blocked(*Stage) error { return nil }
 
 func (f ClockDrift) Apply(s *Stage) func() {
-	return onEach(f.Target.Known(), func(id sim.NodeID) func() { return s.drift(id, f.PPM) })
+	return s.onEachClock(f.Target.Known(), func(id sim.NodeID) func() { return s.drift(id, f.PPM) })
 }
 
 func (f ClockDrift) Within(m Model) error { return atMost("ppm", f.PPM, m.DriftPPM) }

@@ -22,7 +22,7 @@ func (f ClockFreeze) Fields(v Fields) Fault {
 
 func (f ClockFreeze) Check() error          { return f.Target.required() }
 func (ClockFreeze) Blocked(*Stage) error    { return nil }
-func (f ClockFreeze) Apply(s *Stage) func() { return onEach(f.Target.Known(), s.freeze) }
+func (f ClockFreeze) Apply(s *Stage) func() { return s.onEachClock(f.Target.Known(), s.freeze) }
 func (ClockFreeze) Within(Model) error      { return nil }
 func (ClockFreeze) Weaker() []Fault         { return nil }
 func (ClockFreeze) draw(d *dice) Fault      { return ClockFreeze{d.aim(4, 2)} }

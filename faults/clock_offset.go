@@ -46,7 +46,7 @@ func checkShift(by time.Duration, what string) error {
 func (ClockOffset) Blocked(*Stage) error { return nil }
 
 func (f ClockOffset) Apply(s *Stage) func() {
-	return onEach(f.Target.Known(), func(id sim.NodeID) func() {
+	return s.onEachObserved(f.Target.Known(), wallReads, func(id sim.NodeID) func() {
 		s.World.StepWall(id, f.By)
 		return func() { s.World.StepWall(id, -f.By) }
 	})

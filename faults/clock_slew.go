@@ -69,7 +69,7 @@ func (f ClockSlew) Apply(s *Stage) func() {
 			over()
 		}
 	}
-	return onEach(f.Target.Known(), func(id sim.NodeID) func() {
+	return s.onEachClock(f.Target.Known(), func(id sim.NodeID) func() {
 		return s.slew(id, int64(f.By), f.ppm(), done)
 	})
 }

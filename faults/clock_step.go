@@ -27,6 +27,7 @@ func (f ClockStep) Check() error {
 func (ClockStep) Blocked(*Stage) error { return nil }
 
 func (f ClockStep) Apply(s *Stage) func() {
+	s.observe(f.Target.Known(), wallReads)
 	for _, id := range f.Target.Known() {
 		s.World.StepWall(id, f.By)
 	}

@@ -38,16 +38,16 @@ func (f Clog) scope() Scope { return Scope{Target: f.Target, Way: f.Way} }
 
 func (Clog) Blocked(*Stage) error { return nil }
 
-func (f Clog) Apply(s *Stage) func() { return clog(s, f.Target.Known(), f.Way) }
+func (f Clog) Apply(s *Stage) func() { return clog(s, f.Target.Known(), f.Way, s.hit()) }
 
 // clog stops the interfaces of some machines.
-func clog(s *Stage, nodes []sim.NodeID, way string) (end func()) {
+func clog(s *Stage, nodes []sim.NodeID, way string, hit *bool) (end func()) {
 	var ends []func()
 	if way != In {
-		ends = append(ends, s.World.Disturb(sim.LinkRule{From: nodes, Clog: true}))
+		ends = append(ends, s.World.Disturb(sim.LinkRule{From: nodes, Clog: true, Hit: hit}))
 	}
 	if way != Out {
-		ends = append(ends, s.World.Disturb(sim.LinkRule{To: nodes, Hold: true}))
+		ends = append(ends, s.World.Disturb(sim.LinkRule{To: nodes, Hold: true, Hit: hit}))
 	}
 	return inTurn(ends)
 }

@@ -42,7 +42,7 @@ func (Filter) otherwise(field string) string {
 func (Filter) Blocked(*Stage) error { return nil }
 
 func (f Filter) Apply(s *Stage) func() {
-	return s.World.Disturb(sim.LinkRule{From: f.From, To: f.To, Type: f.Type, Cut: true, Met: s.met})
+	return s.World.Disturb(sim.LinkRule{From: f.From, To: f.To, Type: f.Type, Cut: true, Met: s.met, Hit: s.hit()})
 }
 
 func (f Filter) missed() string {

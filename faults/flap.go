@@ -46,7 +46,7 @@ func (Flap) Blocked(*Stage) error { return nil }
 func (f Flap) Apply(s *Stage) func() {
 	over := false
 	var end, down, up func()
-	name := s.name
+	name, hit := s.name, s.hit()
 	later := func(d time.Duration, do func()) {
 		s.World.After(sim.Time(d), func(*sim.World) {
 			if !over {
@@ -56,7 +56,7 @@ func (f Flap) Apply(s *Stage) func() {
 	}
 	down = func() {
 		s.name = name
-		end = f.disturb(s, sim.LinkRule{Cut: true})
+		end = f.disturb(s, sim.LinkRule{Cut: true, Hit: hit})
 		later(f.Down, up)
 	}
 	up = func() {

@@ -37,7 +37,7 @@ func (f Isolate) Blocked(s *Stage) error {
 func (f Isolate) Apply(s *Stage) func() {
 	victims := f.Target.Known()
 	rest := others(s.World, victims, f.Clients)
-	return s.World.Disturb(sim.LinkRule{Groups: [][]sim.NodeID{victims, rest}, Cut: true})
+	return s.World.Disturb(sim.LinkRule{Groups: [][]sim.NodeID{victims, rest}, Cut: true, Hit: s.hit()})
 }
 
 func (Isolate) Within(Model) error { return nil }

@@ -66,7 +66,7 @@ func (f MajoritiesRing) Apply(s *Stage) func() {
 		}
 		if unseen := without(ring, seen); len(unseen) > 0 {
 			slices.Sort(unseen)
-			ends = append(ends, s.World.Disturb(sim.LinkRule{From: []sim.NodeID{id}, To: unseen, Cut: true}))
+			ends = append(ends, s.World.Disturb(sim.LinkRule{From: []sim.NodeID{id}, To: unseen, Cut: true, Hit: s.hit()}))
 		}
 	}
 	return inTurn(ends)

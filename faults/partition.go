@@ -62,7 +62,7 @@ func (f Partition) Apply(s *Stage) func() {
 		side := f.Target.Known()
 		groups = [][]sim.NodeID{side, others(s.World, side, false)}
 	}
-	return s.World.Disturb(sim.LinkRule{Groups: groups, Cut: true})
+	return s.World.Disturb(sim.LinkRule{Groups: groups, Cut: true, Hit: s.hit()})
 }
 
 func (Partition) servers() int       { return 2 }

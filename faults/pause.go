@@ -37,7 +37,9 @@ func (f Pause) Check() error {
 
 func (f Pause) Blocked(s *Stage) error { return s.allDown(f.Target.Known()) }
 
-func (f Pause) Apply(s *Stage) func() { return onEach(s.up(f.Target.Known()), s.pause) }
+func (f Pause) Apply(s *Stage) func() {
+	return s.onEachObserved(s.up(f.Target.Known()), func(a sim.Activity) uint64 { return a.Waits }, s.pause)
+}
 
 func (f Pause) strike(on sim.Identity) (sim.Strike, bool) {
 	return midStep(on, f.Target, f.BeforeEffect, sim.Strike{Pause: true})

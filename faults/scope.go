@@ -53,6 +53,9 @@ func either(first bool, a, b string) string {
 // disturb puts a rule in force on every link of the scope, once each.
 func (c Scope) disturb(s *Stage, rule sim.LinkRule) (end func()) {
 	rule.Name = s.name
+	if rule.Hit == nil {
+		rule.Hit = s.hit()
+	}
 	if c.Target.None() {
 		return s.World.Disturb(rule)
 	}

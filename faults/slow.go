@@ -43,7 +43,8 @@ func (f Slow) Check() error {
 func (Slow) Blocked(*Stage) error { return nil }
 
 func (f Slow) Apply(s *Stage) func() {
-	return onEach(f.Target.Known(), func(id sim.NodeID) func() { return s.World.Slow(id, f.By, s.name) })
+	slowSteps := func(a sim.Activity) uint64 { return a.SlowSteps }
+	return s.onEachObserved(f.Target.Known(), slowSteps, func(id sim.NodeID) func() { return s.World.Slow(id, f.By, s.name) })
 }
 
 func (f Slow) Within(m Model) error { return atMost("by", f.By.Max(), m.Slow) }

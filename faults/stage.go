@@ -16,9 +16,10 @@ type Stage struct {
 	clocks map[sim.NodeID]*clockwork // looked up, never walked
 	claims int                       // made so far; numbers holds
 
-	met  *bool         // becomes true once what the fault being applied names has turned up
-	over func()        // ends the fault that is being applied: for those that end by themselves
-	did  func() string // what a fault that is over at once has done
+	effect *effect       // of the fault that is being applied; nil at other times
+	met    *bool         // becomes true once what the fault being applied names has turned up
+	over   func()        // ends the fault that is being applied: for those that end by themselves
+	did    func() string // what a fault that is over at once has done
 
 	name      string            // of the fault that is being resolved
 	picks     map[string]uint64 // draws made for each of them

@@ -34,7 +34,7 @@ func (f Storage) missed() string {
 // of its disk starts again when the rule ends: somebody has replaced the disk, or
 // made room.
 func (f Storage) disturb(s *Stage, rule sim.DiskRule) (end func()) {
-	rule.File, rule.Met = f.File, s.met
+	rule.File, rule.Met, rule.Hit = f.File, s.met, s.hit()
 	return onEach(f.Target.Known(), func(id sim.NodeID) func() {
 		end := s.World.DisturbDisk(id, rule)
 		return func() {

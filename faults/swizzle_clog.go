@@ -43,7 +43,7 @@ func (SwizzleClog) Blocked(*Stage) error { return nil }
 func (f SwizzleClog) Apply(s *Stage) func() {
 	in, out := s.shuffled(f.Target.Known()), s.shuffled(f.Target.Known())
 	ends := map[sim.NodeID]func(){}
-	over := false
+	over, hit := false, s.hit()
 	at := sim.Time(0)
 	step := func(do func()) {
 		s.World.After(at, func(*sim.World) {
@@ -54,7 +54,7 @@ func (f SwizzleClog) Apply(s *Stage) func() {
 		at += sim.Time(f.Step)
 	}
 	for _, id := range in {
-		step(func() { ends[id] = clog(s, []sim.NodeID{id}, "") })
+		step(func() { ends[id] = clog(s, []sim.NodeID{id}, "", hit) })
 	}
 	for _, id := range out {
 		step(func() { ends[id](); delete(ends, id) })

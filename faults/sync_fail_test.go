@@ -94,7 +94,7 @@ func TestWithoutALeader(t *testing.T) {
 			}
 			w.RunUntil(2000 * ms)
 			for _, tally := range in.Tally(faults.Model{}, func(sim.Time) bool { return false }) {
-				planned, struck = planned+tally.Planned, struck+tally.Struck
+				planned, struck = planned+tally.Planned, struck+tally.Struck+tally.NoEffect
 			}
 			w.Close()
 		}

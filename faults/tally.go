@@ -8,8 +8,19 @@ import (
 type Tally struct {
 	Kind    Kind `json:"kind"`
 	Planned int  `json:"planned"` // drawn, or listed in a plan
-	Struck  int  `json:"struck"`  // those that found something to strike
-	During  int  `json:"during"`  // those that struck while a client waited for an answer
+	Struck  int  `json:"struck"`  // those that were injected and had an effect
+	During  int  `json:"during"`  // of Struck, those injected while a client waited for an answer
+
+	// NoEffect counts those that were injected and changed nothing, such as a partition that
+	// dropped no message. The rest of Planned were skipped.
+	NoEffect int `json:"no_effect,omitempty"`
+	NoView   int `json:"no_view,omitempty"` // skipped because they aim at a role, and no server has a View
+}
+
+// Add adds the counts of another tally.
+func (t *Tally) Add(other Tally) {
+	t.Planned, t.Struck, t.During = t.Planned+other.Planned, t.Struck+other.Struck, t.During+other.During
+	t.NoEffect, t.NoView = t.NoEffect+other.NoEffect, t.NoView+other.NoView
 }
 
 // Cuts reports whether faults of a kind cut machines off from others.
@@ -50,12 +61,17 @@ func (in *Installed) Tally(drawn Model, busy func(at sim.Time) bool) []Tally {
 // count enters one fault.
 func (in *Installed) count(t *Tally, i int, busy func(at sim.Time) bool) {
 	t.Planned++
-	if !in.touched(i) {
-		return
-	}
-	t.Struck++
-	if busy(in.took[i]) {
-		t.During++
+	switch {
+	case in.noView[i]:
+		t.NoView++
+	case !in.struck[i]:
+	case !in.effects[i].occurred():
+		t.NoEffect++
+	default:
+		t.Struck++
+		if busy(in.took[i]) {
+			t.During++
+		}
 	}
 }
 

@@ -75,6 +75,8 @@ func declareFigure8(Values) Declaration {
 		Least:      2200 * time.Millisecond,
 		Chaos:      3 * time.Second,
 		Quiet:      30 * time.Second,
+
+		AllowNoSuccess: true, // the invariants decide; the only write is never acknowledged
 	}
 }
 

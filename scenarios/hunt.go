@@ -385,6 +385,15 @@ func first(seed *uint64, next uint64) *uint64 {
 	return &next
 }
 
+// Vacuous says why a hunt of several seeds that found no violation proves nothing: it has a checker,
+// and no operation succeeded. Otherwise it returns "".
+func (r *HuntReport) Vacuous() string {
+	if r.Ran < 2 || r.Declared > 0 || len(r.Failures) > 0 {
+		return ""
+	}
+	return r.Coverage.Vacuous()
+}
+
 // Exit is the exit code a hunt deserves (DESIGN section 8).
 func (r *HuntReport) Exit() int {
 	switch {
@@ -392,7 +401,7 @@ func (r *HuntReport) Exit() int {
 		return 130
 	case len(r.Failures) > 0 || r.Missing > 0 || r.Setback != nil:
 		return 1
-	case r.promise == Sometimes && r.Declared == 0 && r.Ran > 0, len(r.Coverage.Missing()) > 0:
+	case r.promise == Sometimes && r.Declared == 0 && r.Ran > 0, len(r.Coverage.Missing()) > 0, r.Vacuous() != "":
 		return 1
 	case r.Undecided > 0 || r.Ran == 0 || len(r.Stuck) > 0:
 		return 3

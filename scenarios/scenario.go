@@ -139,6 +139,10 @@ type Declaration struct {
 
 	// Demand is what a hunt must have exercised; one that has not fails.
 	Demand []run.Demand
+
+	// AllowNoSuccess lets the runs of a hunt pass although no operation succeeds in any of them, as in a
+	// staged run whose only write is never acknowledged.
+	AllowNoSuccess bool
 }
 
 // Declared is the promise about one property.

@@ -34,6 +34,7 @@ type DiskRule struct {
 	Stall     bool // no sync finishes until the rule ends, nor does any behind one that does not
 
 	Met *bool // if not nil, becomes true once the rule has had a say: a sync, a read, a change or a stall
+	Hit *bool // if not nil, becomes true once the rule has failed, faked, misdirected or stalled an operation
 
 	world *World
 }
@@ -116,6 +117,7 @@ func (w *World) syncFails(e *Env, typ int32, scope syncScope) bool {
 	if !fails {
 		return false
 	}
+	m.disk.hit(w.trace.Names[typ].Name, func(r *DiskRule) bool { return r.SyncFail > 0 })
 	s.k++
 	if len(m.disk.rules.list) > 0 && m.disk.any(w.trace.Names[typ].Name, func(r *DiskRule) bool { return r.SyncKeeps }) {
 		w.savesSome(m, s, &scope)
@@ -186,6 +188,7 @@ func (w *World) distort(m *machine, s *syncStream, scope *syncScope) (tale strin
 	}
 	file := w.trace.Names[s.typ].Name
 	if w.syncDecision(m, s, ForPhantom, d.sum(file, func(r *DiskRule) uint32 { return r.Phantom })) {
+		d.hit(file, func(r *DiskRule) bool { return r.Phantom > 0 })
 		tale = w.tellPhantom(d, scope)
 		d.lose(scope)
 		return tale
@@ -208,6 +211,7 @@ func (w *World) misdirect(d *disk, s *syncStream, scope *syncScope, file string)
 		}
 	}
 	if len(writes) > 0 {
+		d.hit(file, func(r *DiskRule) bool { return r.Misdirect > 0 })
 		raw := drawKeyed(s.key, s.k, 1, ForMisdirect)
 		op := writes[below(raw, uint64(len(writes)))]
 		away := 1 + int(below(fold(raw, 1), uint64(len(op.file.visible)-1)))
@@ -224,6 +228,7 @@ func (d *disk) refuses(path string, op *diskOp) error {
 	if n := d.names.get(path); n != nil && end <= len(n.visible) {
 		return nil
 	}
+	d.hit(path, func(r *DiskRule) bool { return r.Full })
 	return ErrNoSpace
 }
 
@@ -257,6 +262,7 @@ func (w *World) stalls(m *machine, ev *event) bool {
 	d := &m.disk
 	switch {
 	case len(d.rules.stalled) > 0 || len(d.rules.list) > 0 && d.any(w.trace.Names[ev.typ].Name, func(r *DiskRule) bool { return r.Stall }):
+		d.hit(w.trace.Names[ev.typ].Name, func(r *DiskRule) bool { return r.Stall })
 		d.rules.stalled = append(d.rules.stalled, *ev)
 		return true
 	case ev.k != d.done+1: // those before it have just been let go, and are due at this instant too
@@ -304,6 +310,7 @@ func (f File) Read() ([]byte, error) {
 	f.env.w.unforeseen++
 	d := &f.env.m.disk
 	if len(d.rules.list) > 0 && d.any(f.path, func(r *DiskRule) bool { return r.ReadError }) {
+		d.hit(f.path, func(r *DiskRule) bool { return r.ReadError })
 		return nil, ErrIO
 	}
 	if n := d.names.get(f.path); n != nil {

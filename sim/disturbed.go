@@ -38,6 +38,7 @@ func (w *World) leaveDisturbed(m, dst *machine, s *messageStream, o *outgoing) {
 	}
 	switch {
 	case effect.cut && !w.passes(m.id, o.to, o.typ, s.k):
+		w.net.hit(cutsLink)
 		w.breakStream(m, dst)
 		w.transmit(m, dst, s, o, 0, Cut, 0)
 	case !fits:
@@ -72,6 +73,9 @@ func (w *World) leaveDatagram(m, dst *machine, s *messageStream, o *outgoing, e 
 		lost = w.decide(s, o, m.id, ForLoss, e.loss, lost)
 	}
 	if lost {
+		if decidedByRule(s, ForLoss, w.net.cfg.Loss, e.loss) {
+			w.net.hit(func(r *LinkRule) bool { return r.Loss > 0 })
+		}
 		w.transmit(m, dst, s, o, 0, Lost, 0)
 	} else {
 		w.transmit(m, dst, s, o, 0, Delivered, addTime(w.in(w.latency(s, o, m.id, e, 0)), queued))
@@ -80,8 +84,18 @@ func (w *World) leaveDatagram(m, dst *machine, s *messageStream, o *outgoing, e 
 		doubled = w.decide(s, o, m.id, ForDuplicate, e.duplicate, doubled)
 	}
 	if doubled {
+		if decidedByRule(s, ForDuplicate, w.net.cfg.Duplicate, e.duplicate) {
+			w.net.hit(func(r *LinkRule) bool { return r.Duplicate > 0 })
+		}
 		w.transmit(m, dst, s, o, 1, Duplicated, addTime(w.in(w.latency(s, o, m.id, e, 1)), queued))
 	}
+}
+
+// decidedByRule reports whether a message's draw says yes at the chance that rules have raised, but
+// not at the network's usual one.
+func decidedByRule(s *messageStream, p Purpose, usual, raised uint32) bool {
+	raw := drawKeyed(s.key, s.k, 0, p)
+	return chance(raw, raised) && !chance(raw, usual)
 }
 
 // breakStream ends a stream whose segment will never arrive: nothing that is sent
@@ -106,6 +120,7 @@ func (w *World) underway(m, dst *machine, ev *event, s *messageStream, due Time)
 		w.corrupt(m, ev, s, effect)
 	}
 	if effect.clog != nil {
+		w.net.hit(func(r *LinkRule) bool { return r.Clog })
 		effect.clog.waiting = append(effect.clog.waiting, parked{*ev, due - w.now, true})
 		ev.kind = evNothing // its slot in the queue comes up and does nothing
 		ev.msg = nil
@@ -124,6 +139,7 @@ func (w *World) corrupt(m *machine, ev *event, s *messageStream, e *linkEffect) 
 	if !yes {
 		return
 	}
+	w.net.hit(func(r *LinkRule) bool { return r.Corrupt > 0 || r.Altered > 0 })
 	ev.harm = damaged
 	if c, can := ev.msg.(Corruptible); can && e.altered > 0 && below(fold(raw, 1), uint64(e.altered+e.damaged)) < uint64(e.altered) {
 		ev.harm, ev.msg = altered, c.Corrupt(fold(raw, 2))
@@ -149,6 +165,7 @@ func (w *World) frozenInFlight(m *machine, ev *event) bool {
 	if hold == nil {
 		return false
 	}
+	w.net.hit(func(r *LinkRule) bool { return r.Hold })
 	hold.waiting = append(hold.waiting, parked{ev: *ev})
 	return true
 }
@@ -163,6 +180,7 @@ func (w *World) letGo(r *LinkRule) {
 		src, dst := w.machine(p.ev.from), w.machine(p.ev.to)
 		rules := w.between(src, dst, p.ev.typ)
 		if rules.clog != nil && p.clogged {
+			notice(rules.clog.Hit)
 			rules.clog.waiting = append(rules.clog.waiting, *p)
 			continue
 		}
@@ -226,6 +244,7 @@ func (w *World) latency(s *messageStream, o *outgoing, from NodeID, e *linkEffec
 	raw := drawKeyed(s.key, s.k, copy, ForLatency)
 	d := Time(w.net.cfg.Latency.sample(raw))
 	for r := e.delays; r != nil; r = r.next {
+		notice(r.Hit)
 		d = addTime(d, uint64(r.Delay.sample(fold(raw, r.key))))
 	}
 	if w.chooser != nil {
@@ -245,6 +264,7 @@ func (w *World) reorder(s *messageStream, o *outgoing, from NodeID, e *linkEffec
 	for r := e.reorders; r != nil; r = r.nextReorder {
 		most += uint64(r.Window)
 		if own := fold(raw, r.key); chance(own, r.Reorder) {
+			notice(r.Hit)
 			extra += 1 + below(fold(own, 1), uint64(r.Window))
 		}
 	}

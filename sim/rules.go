@@ -32,6 +32,9 @@ type LinkRule struct {
 	// as it would have arrived.
 	Met *bool
 
+	// Hit, if not nil, becomes true once the rule has dropped, duplicated, damaged or held up a message.
+	Hit *bool
+
 	// Name keys the draws of Delay and Reorder, so that removing one of two rules
 	// changes nothing about the other. Rules without one are told apart by number.
 	Name string
@@ -205,6 +208,9 @@ func (e *linkEffect) queue(w *World, from, to *machine, m Message) (wait uint64,
 	}
 	for _, r := range e.narrow {
 		took, fits := r.transmission(w.now, from.index, to.index, bytes)
+		if took > 0 || !fits {
+			notice(r.Hit)
+		}
 		if !fits {
 			return 0, false
 		}

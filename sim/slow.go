@@ -46,6 +46,7 @@ func (w *World) occupy(m *machine) {
 	if took == 0 {
 		return
 	}
+	m.activity.SlowSteps++
 	m.busy, m.waits = true, true
 	m.busyUntil = addTime(w.now, took)
 	ev := w.queue.push(m.busyUntil)
@@ -97,6 +98,7 @@ func (w *World) ready(m *machine, inc uint32) {
 	}
 	m.busy, m.waits = false, m.paused
 	if m.paused { // the sends leave when it resumes
+		m.noteHeldUp(w.now)
 		return
 	}
 	w.release(m, 0)
@@ -128,6 +130,7 @@ func (w *World) comesToLateTimeout(m *machine, ev *event) bool {
 	}
 	if m.paused {
 		m.inbox = slices.Insert(m.inbox, 0, *ev)
+		m.activity.Waits++
 	}
 	return !m.paused
 }

@@ -19,6 +19,9 @@ type Coverage struct {
 	Overlapped int            `json:"overlapped"` // those under way while another client asked about the same key
 	Marks      []Mark         `json:"marks"`      // those of System.Marks, then others by name
 	Demands    []Demanded     `json:"demands,omitempty"`
+
+	Outcomes     *Outcomes `json:"outcomes,omitempty"`      // of the operations; nil: some were stored by a version that did not count them
+	NeedsSuccess bool      `json:"needs_success,omitempty"` // the runs have a checker, so some operation must succeed; see Vacuous
 }
 
 // Mark is a situation that the code under test has a name for: env.Reached.
@@ -28,8 +31,9 @@ type Mark struct {
 }
 
 // coverage sums up the finished run.
-func (t *Trial) coverage(h []history.Op) *Coverage {
-	c := &Coverage{Runs: 1, Operations: len(h)}
+func (t *Trial) coverage(h []history.Op, n history.Counts) *Coverage {
+	c := &Coverage{Runs: 1, Operations: len(h), Outcomes: &Outcomes{n.OK, n.Failed, n.Unknown}}
+	c.NeedsSuccess = t.setup.Judge != nil && !t.system.AllowNoSuccess
 	drawn := faults.Model{}
 	if t.drawn {
 		drawn = t.system.Model
@@ -128,13 +132,13 @@ func (c *Coverage) Add(other *Coverage) {
 	if other == nil {
 		return
 	}
+	c.Outcomes, c.NeedsSuccess = sumOutcomes(c, other), c.NeedsSuccess || other.NeedsSuccess
 	c.Runs += other.Runs
 	c.Operations += other.Operations
 	c.Overlapped += other.Overlapped
 	for i := range other.Faults {
 		x := &other.Faults[i]
-		t := entry(&c.Faults, i, func(t *faults.Tally) bool { return t.Kind == x.Kind }, faults.Tally{Kind: x.Kind})
-		t.Planned, t.Struck, t.During = t.Planned+x.Planned, t.Struck+x.Struck, t.During+x.During
+		entry(&c.Faults, i, func(t *faults.Tally) bool { return t.Kind == x.Kind }, faults.Tally{Kind: x.Kind}).Add(*x)
 	}
 	for i := range other.Marks {
 		x := &other.Marks[i]

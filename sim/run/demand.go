@@ -15,8 +15,8 @@ import (
 // It is judged once so many runs are over: if none of them has met it, the test or hunt fails.
 // Fewer runs cannot tell, and only say so.
 type Demand struct {
-	Strikes faults.Kind // a fault of this kind has struck
-	During  faults.Kind // the same, while a client waited for an answer
+	Strikes faults.Kind // a fault of this kind has had an effect
+	During  faults.Kind // the same, injected while a client waited for an answer
 	Overlap bool        // two clients have waited for answers about the same key
 	Mark    string      // the code under test has called env.Reached with this name
 

@@ -8,7 +8,7 @@ import (
 )
 
 func TestDemands(t *testing.T) {
-	seen := Coverage{Runs: 1, Overlapped: 2, Faults: []faults.Tally{{Kind: "crash", Planned: 1, Struck: 1}, {Kind: "pause", Planned: 1}},
+	seen := Coverage{Runs: 1, Overlapped: 2, Faults: []faults.Tally{{Kind: "crash", Planned: 1, Struck: 1}, {Kind: "pause", Planned: 2, NoEffect: 1}},
 		Marks: []Mark{{"here", 1}, {"there", 0}}}
 	for d, met := range map[Demand]bool{
 		{Strikes: "crash"}: true, {Strikes: "pause"}: false, {During: "crash"}: false,

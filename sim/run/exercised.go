@@ -2,6 +2,7 @@ package run
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"distsim/faults"
@@ -27,8 +28,9 @@ func (c *Coverage) Lines() []string {
 		return nil
 	}
 	lines := []string{"faults that struck: " + c.struck()}
+	lines = append(lines, c.wasted()...)
 	if c.Operations > 0 {
-		lines = append(lines, fmt.Sprintf("%d of %s overlapped another on the same key", c.Overlapped, plural(c.Operations, "operation")))
+		lines = append(lines, c.operations())
 	}
 	if never := c.never(); len(never) > 0 {
 		lines = append(lines, "never: "+strings.Join(never, ", "))
@@ -36,7 +38,43 @@ func (c *Coverage) Lines() []string {
 	return lines
 }
 
-// struck counts the faults by class, those in vain last.
+// operations counts them. It leaves out outcomes that are not known.
+func (c *Coverage) operations() string {
+	all := plural(c.Operations, "operation")
+	if c.Outcomes == nil {
+		return fmt.Sprintf("%d of %s overlapped another on the same key", c.Overlapped, all)
+	}
+	return fmt.Sprintf("%s: %v; %d overlapped another on the same key", all, c.Outcomes, c.Overlapped)
+}
+
+// wasted lists the faults that had no effect, and those that were skipped.
+func (c *Coverage) wasted() []string {
+	var lines, kinds []string
+	all := sum(c.Faults, func(faults.Kind) bool { return true })
+	for _, t := range slices.SortedStableFunc(slices.Values(c.Faults), func(a, b faults.Tally) int { return b.NoEffect - a.NoEffect }) {
+		if t.NoEffect > 0 {
+			kinds = append(kinds, fmt.Sprintf("%d %s", t.NoEffect, t.Kind))
+		}
+	}
+	if len(kinds) > kindsListed {
+		kinds = append(kinds[:kindsListed], "...")
+	}
+	if all.NoEffect > 0 {
+		lines = append(lines, fmt.Sprintf("%s had no effect (%s)", plural(all.NoEffect, "fault"), strings.Join(kinds, ", ")))
+	}
+	if skipped := all.Planned - all.Struck - all.NoEffect; skipped > 0 {
+		lines = append(lines, plural(skipped, "fault")+" skipped: no target, or the run was over")
+	}
+	if all.NoView > 0 {
+		lines = append(lines, fmt.Sprintf("warning: no server has a View method, so %s aimed at a leader, candidate or follower had no target; add a View with a field \"role\"", plural(all.NoView, "fault")))
+	}
+	return lines
+}
+
+// kindsListed is how many kinds of faults without an effect are named.
+const kindsListed = 4
+
+// struck counts the faults that had an effect, by class.
 func (c *Coverage) struck() string {
 	all := sum(c.Faults, func(faults.Kind) bool { return true })
 	var parts []string
@@ -53,24 +91,20 @@ func (c *Coverage) struck() string {
 	case others > 0:
 		parts = append(parts, fmt.Sprintf("others %d", others))
 	}
-	text := strings.Join(parts, ", ")
-	if vain := all.Planned - all.Struck; vain > 0 {
-		text += fmt.Sprintf("; %d found nothing to strike", vain)
-	}
-	return text
+	return strings.Join(parts, ", ")
 }
 
 // sum adds up the faults of some kinds.
 func sum(all []faults.Tally, of func(faults.Kind) bool) (sum faults.Tally) {
 	for _, t := range all {
 		if of(t.Kind) {
-			sum.Planned, sum.Struck, sum.During = sum.Planned+t.Planned, sum.Struck+t.Struck, sum.During+t.During
+			sum.Add(t)
 		}
 	}
 	return sum
 }
 
-// never lists the kinds of faults that struck nobody, and the marks that were not reached. A
+// never lists the kinds of faults that had no effect, and the marks that were not reached. A
 // single run is not blamed for kinds that it had no fault of.
 func (c *Coverage) never() []string {
 	var out []string

@@ -130,7 +130,7 @@ func (t *Trial) Result() *Result {
 		r.CutShort = &CutShort{Asked: t.setup.Asks, Begun: n}
 	}
 	t.unapplied(&r)
-	r.Coverage, r.DrawnFaults = t.coverage(h), t.drawn
+	r.Coverage, r.DrawnFaults = t.coverage(h, r.History), t.drawn
 	return &r
 }
 

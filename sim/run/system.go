@@ -49,6 +49,10 @@ type System struct {
 
 	// Demand is what many runs together must have exercised.
 	Demand []Demand
+
+	// AllowNoSuccess lets the runs of a test or hunt pass although no operation succeeds in any of them, as in a
+	// staged run whose only write is never acknowledged.
+	AllowNoSuccess bool
 }
 
 // Definition is a system with parameters, such as a scenario. System settles them: it

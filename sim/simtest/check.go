@@ -53,7 +53,12 @@ func Check(t *testing.T, cfg Config, build func(w *sim.World)) {
 		return
 	}
 	h.seen.demand(t)
-	say(t, fmt.Sprintf("simtest: %s: %s hold\n%s", t.Name(), count(h.seen.coverage.Runs, "plan"), h.seen.covered()))
+	h.seen.requireSuccess(t, cfg.Judge, false)
+	outcome := "hold"
+	if t.Failed() {
+		outcome = "tried, and the test fails for the reason above"
+	}
+	say(t, fmt.Sprintf("simtest: %s: %s %s\n%s", t.Name(), count(h.seen.coverage.Runs, "plan"), outcome, h.seen.covered()))
 }
 
 // hunt is a property over plans: none of them fails.

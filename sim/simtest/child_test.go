@@ -129,6 +129,13 @@ var systems = map[string]system{
 	"no seeds":                 {cfg: Config{Seeds: -1}, build: serve(durable)},
 	"refusing plans":           {cfg: Config{System: refusing{}}, build: serve(durable)},
 
+	"mute":                   {cfg: checkedKV(10), build: putTo(false)},
+	"mute with one seed":     {cfg: checkedKV(1), build: putTo(false)},
+	"mute under any plan":    {cfg: checkedKV(10), build: putTo(false), check: true},
+	"mute without a checker": {cfg: Config{Seeds: 10}, build: putTo(false)},
+	"without operations":     {cfg: checkedKV(10), build: func(_ *testing.T, w *sim.World) { springs(3)(w) }},
+	"without a view":         {cfg: checkedKV(10), build: putTo(true)},
+
 	"forgetful under any plan": {storm, serve(forgetful), true, false},
 	"durable under any plan":   {storm, serve(durable), true, false},
 	"scripted under any plan":  {bolt(), serve(durable), true, false},

@@ -89,11 +89,14 @@ func (r *runner) sum(t *testing.T, o order, last uint64, ok bool) {
 	}
 	if ok {
 		r.seen.demand(t)
+		r.seen.requireSuccess(t, r.cfg.Judge, r.cfg.Seeds == 1 && !o.chosen)
 	}
 	outcome := "hold"
 	switch n := len(r.seen.seen); {
 	case r.seen.skipped > 0:
 		outcome = fmt.Sprintf("tried, %d of them skipped by the test itself", r.seen.skipped)
+	case ok && t.Failed():
+		outcome = "tried, and the test fails for the reason above"
 	case t.Failed():
 		outcome = "tried, the last of them fails"
 	case n > 0:

@@ -18,6 +18,7 @@ type sightings struct {
 	mu       sync.Mutex
 	declared []string
 	seen     []string
+	violated bool         // some run had a declared violation
 	skipped  int          // runs that the test has skipped in the middle
 	coverage run.Coverage // of all runs together
 
@@ -38,6 +39,7 @@ func (s *sightings) enter(o *Outcome) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.coverage.Add(o.Result.Coverage)
+	s.violated = s.violated || o.Result.Verdict().Broken()
 	if l := o.Result.Liveness; l != nil {
 		s.countStopped(l.Stopped)
 	}
@@ -78,6 +80,19 @@ func (s *sightings) demand(t *testing.T) {
 	t.Helper()
 	for _, d := range s.coverage.Missing() {
 		t.Errorf("simtest: %v", d)
+	}
+}
+
+// requireSuccess fails a test with a checker if no operation succeeded in any run, unless the runs
+// showed a declared violation. A single run is a replay, and exempt, unless the test has only one seed.
+func (s *sightings) requireSuccess(t *testing.T, judge Judge, oneSeed bool) {
+	t.Helper()
+	switch c := &s.coverage; {
+	case s.violated || c.Runs == 0 || c.Runs == 1 && !oneSeed:
+	case judge != nil && c.Operations == 0:
+		t.Errorf("simtest: no operation was recorded in %s, so the checker had nothing to check; clients record operations with Invoke", count(c.Runs, "run"))
+	case c.Vacuous() != "":
+		t.Errorf("simtest: %s", c.Vacuous())
 	}
 }
 

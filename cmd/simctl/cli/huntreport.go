@@ -88,6 +88,8 @@ func outcome(rep *scenarios.HuntReport) string {
 		return fmt.Sprintf("not as declared: seed %d fails", rep.Failures[0].Seed)
 	case rep.Missing > 0:
 		return fmt.Sprintf("not as declared: seed %d lacks the violation that every run should show", *rep.Lacking)
+	case rep.Vacuous() != "":
+		return "not as declared: " + rep.Vacuous()
 	case len(rep.Coverage.Missing()) > 0:
 		return fmt.Sprintf("not as declared: no run has had %s", rep.Coverage.Missing()[0].What)
 	default:

@@ -71,14 +71,22 @@ type runDocument struct {
 type coverageDocument struct {
 	Runs   *int `json:"runs"`
 	Faults []struct {
-		Kind    string `json:"kind"`
-		Planned *int   `json:"planned"`
-		Struck  *int   `json:"struck"`
-		During  *int   `json:"during"`
+		Kind     string `json:"kind"`
+		Planned  *int   `json:"planned"`
+		Struck   *int   `json:"struck"`
+		During   *int   `json:"during"`
+		NoEffect int    `json:"no_effect"`
+		NoView   int    `json:"no_view"`
 	} `json:"faults"`
-	Operations *int `json:"operations"`
-	Overlapped *int `json:"overlapped"`
-	Marks      []struct {
+	Operations   *int `json:"operations"`
+	Overlapped   *int `json:"overlapped"`
+	NeedsSuccess bool `json:"needs_success"`
+	Outcomes     *struct {
+		OK      *int `json:"ok"`
+		Failed  *int `json:"failed"`
+		Unknown *int `json:"unknown"`
+	} `json:"outcomes"`
+	Marks []struct {
 		Name  string `json:"name"`
 		Times *int   `json:"times"`
 	} `json:"marks"`

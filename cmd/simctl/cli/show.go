@@ -66,7 +66,11 @@ func facts(r *scenarios.Report) []fact {
 	}
 	out = append(out, fact{"phases", strings.Join(phases, ", ")})
 	out = append(out, livenessFacts(r)...)
-	out = append(out, coverageFacts(r.Coverage)...)
+	if r.Coverage != nil {
+		c := *r.Coverage
+		c.Outcomes = nil // the history line has them
+		out = append(out, coverageFacts(&c)...)
+	}
 	out = append(out, fact{"events", fmt.Sprintf("%d in %v of virtual time", r.Events, r.Duration())}, fact{"hash", r.TraceHash})
 	if len(list) > 0 {
 		out = append(out, fact{"params", list.String()})

@@ -1,0 +1,41 @@
+package run
+
+import "fmt"
+
+// Outcomes counts operations by how they ended.
+type Outcomes struct {
+	OK      int `json:"ok"`
+	Failed  int `json:"failed"`
+	Unknown int `json:"unknown"`
+}
+
+// String is the three counts in words.
+func (o Outcomes) String() string {
+	return fmt.Sprintf("%d ok, %d failed, %d unknown", o.OK, o.Failed, o.Unknown)
+}
+
+// sumOutcomes adds the outcomes of two coverages. It returns nil if either has operations whose
+// outcomes were not counted, since a partial sum would be wrong.
+func sumOutcomes(a, b *Coverage) *Outcomes {
+	var sum Outcomes
+	for _, c := range []*Coverage{a, b} {
+		switch o := c.Outcomes; {
+		case o != nil:
+			sum = Outcomes{sum.OK + o.OK, sum.Failed + o.Failed, sum.Unknown + o.Unknown}
+		case c.Operations > 0:
+			return nil
+		}
+	}
+	return &sum
+}
+
+// Vacuous says why the runs prove nothing although they have a checker: no operation succeeded in
+// any of them, and a history without a result satisfies every model. Otherwise it returns "",
+// also for a system without operations, whose checker may look at the world instead.
+func (c *Coverage) Vacuous() string {
+	if !c.NeedsSuccess || c.Operations == 0 || c.Outcomes == nil || c.Outcomes.OK > 0 {
+		return ""
+	}
+	return fmt.Sprintf("no operation succeeded in %s (%d failed, %d unknown), so the checker had nothing to check; make sure that servers reply and clients call OK",
+		plural(c.Runs, "run"), c.Outcomes.Failed, c.Outcomes.Unknown)
+}

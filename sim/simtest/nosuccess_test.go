@@ -1,0 +1,54 @@
+package simtest
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"distsim/checker/spec"
+	"distsim/faults"
+	"distsim/sim"
+	"distsim/sim/history/ops"
+)
+
+func checkedKV(seeds int) Config {
+	return Config{Seeds: seeds, Chaos: time.Second, Judge: Linearizable(spec.KV()), Faults: faults.Model{Kinds: []faults.Kind{"crash"}, MaxDown: 1}}
+}
+
+// putTo builds three servers without a View, and a client that puts once.
+func putTo(answering bool) func(*testing.T, *sim.World) {
+	return func(_ *testing.T, w *sim.World) {
+		for range 3 {
+			w.AddServer(func() sim.Node { return spring{answering} })
+		}
+		w.AddClient(sim.Go(func(p *sim.Proc) {
+			put := ops.Op{Kind: ops.Put, Key: "k", Value: "v"}
+			op := p.Invoke(p.NextOp(), put)
+			if r, ok := sim.Call[ops.Result](p, sim.Server(1), put, time.Second); ok {
+				op.OK(r)
+			}
+			op.Unknown("no answer")
+			p.Sleep(time.Second)
+		}))
+	}
+}
+
+func TestCheckerNeedsASuccessfulOperation(t *testing.T) {
+	m := newModule(t)
+	m.fails(t, "mute", "", "no operation succeeded in 10 runs (0 failed, 10 unknown)", "10 operations: 0 ok, 0 failed, 10 unknown")
+	m.fails(t, "mute with one seed", "", "no operation succeeded in 1 run")
+	m.fails(t, "mute under any plan", "", "no operation succeeded in")
+	m.fails(t, "without operations", "", "no operation was recorded in 10 runs")
+	m.passes(t, "mute", "SIM_SEED=3", "1 operation: 0 ok, 0 failed, 1 unknown")
+	m.passes(t, "mute without a checker", "")
+	if o := Try(checkedKV(1), 1, func(w *sim.World) { putTo(false)(t, w) }); o.Failed() {
+		t.Errorf("Try: got %v, want a pass", o)
+	}
+}
+
+func TestMissingViewIsReportedOnce(t *testing.T) {
+	output := newModule(t).passes(t, "without a view", "", "10 operations: 10 ok, 0 failed, 0 unknown")
+	if n := strings.Count(output, "warning: no server has a View method"); n != 1 {
+		t.Errorf("got %d warnings, want 1:\n%s", n, output)
+	}
+}
