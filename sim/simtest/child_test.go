@@ -121,6 +121,7 @@ var systems = map[string]system{
 	"panicking judge":  {cfg: judging(nil, firstResult), build: serve(durable)},
 
 	"check that ends the test": checkThatEnds(),
+	"editing a message":        {cfg: calm(), build: twoEditors},
 	"in parallel":              {cfg: sideBySide(), build: serve(durable)},
 	"traced":                   {cfg: traced(), build: serve(durable)},
 	"mistyped":                 {cfg: under(faults.Model{Kinds: []faults.Kind{"crsh"}, MaxDown: 1}), build: serve(durable)},

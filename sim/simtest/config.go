@@ -62,7 +62,7 @@ type Config struct {
 	Sometimes uint32
 
 	// FreezeCheck reports messages that are changed after they were sent. It is
-	// slow: for a few seeds.
+	// slow, so without it only a run that fails is checked, in a rerun.
 	FreezeCheck bool
 
 	// System is a system that is defined elsewhere, such as a *scenarios.Scenario, with

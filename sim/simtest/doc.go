@@ -31,7 +31,8 @@
 //
 // The smallest run found that fails in the same way is told, too, and kept as
 // seed-<N>-small.yaml: fewer faults and operations, no chance in the network. The callback
-// runs many times to find it. While a small plan fails, the whole one does not run.
+// runs many times to find it. While a small plan fails, the whole one does not run. A saved
+// plan that fails is shrunk and explained in the same way.
 //
 // The environment chooses what runs:
 //

@@ -38,9 +38,8 @@ func (o *Outcome) report(whole bool) string {
 		return m.String()
 	}
 	first := o.Findings[0]
-	m.line(0, "%s, seed %d", first.head(), o.Plan.Seed)
-	if o.why != "" && !whole {
-		m.line(1, "%s", o.why)
+	m.opening(first)
+	if o.small != nil && o.small.why != "" {
 		if first.Stack != "" {
 			m.evidence(first)
 		}
@@ -71,6 +70,31 @@ func (o *Outcome) report(whole bool) string {
 	}
 	m.hash()
 	return m.String()
+}
+
+// opening is the verdict and the explanation. A shrunk counterexample is another run than the
+// original, with other times and operations, so each gets a heading.
+func (m *message) opening(first Finding) {
+	o := m.o
+	shrunk := o.small != nil && o.small.plan != ""
+	if shrunk {
+		m.line(0, "%s %v, seed %d", first.Property, first.Verdict, o.Plan.Seed)
+	} else {
+		m.line(0, "%s, seed %d", first.head(), o.Plan.Seed)
+	}
+	if o.modified != "" {
+		m.line(1, "%s", o.modified)
+	}
+	if shrunk {
+		m.line(0, "\nShrunk counterexample (%v):", o.small.size)
+	}
+	if o.small != nil && o.small.why != "" {
+		m.line(1, "%s", o.small.why)
+	}
+	if shrunk {
+		m.WriteString(o.small.plan)
+		m.line(0, "\nOriginal run (%v at %v):", first.Verdict, first.At)
+	}
 }
 
 // hash is what a replay must have.

@@ -24,7 +24,9 @@ type Outcome struct {
 
 	record  *run.Result    // of a failed run: the same with its records
 	stories []*story.Story // and told
-	why     string         // explained, by a small run that fails in the same way; "": it was not
+
+	modified string // what a rerun with FreezeCheck found
+	small    *small // nil: the run was neither shrunk nor explained
 }
 
 // Finding is a property that does not hold, or could not be decided.

@@ -20,14 +20,14 @@ func TestFailureLeavesAPlanThatReplaysIt(t *testing.T) {
 	m := newModule(t)
 	first := m.fails(t, "forgetful", "",
 		"--- FAIL: TestInChild/seed-1 ",
-		"child_test.go:", ": linearizable violated at ", "ms, seed 1\n", "An acknowledged write is lost\n", " read() returned 0 although c1#1 write(1) was acknowledged before",
+		"child_test.go:", ": linearizable violated, seed 1\n", "An acknowledged write is lost\n", " read() returned 0 although c1#1 write(1) was acknowledged before",
 		"without it  futures  what happened\n", " c1: write(1) → ok (answered by n1)\n",
 		" holds          100%  0.010s  n1 crashes (for 100µs)\n",
 		"trace hash ",
 		"plan: testdata/sim/TestInChild/seed-1.yaml",
 		"page: testdata/sim/TestInChild/seed-1.html",
 		"replay: SIM_PLAN=testdata/sim/TestInChild/seed-1.yaml go test -C store -run '^TestInChild$'",
-		"the smallest run found that fails in the same way has 1 fault, 2 operations, 21 records:\n", " workload: {c1: 2}\n",
+		"Shrunk counterexample (1 fault, 2 operations, 21 records):\n", "Original run (violated at ", " workload: {c1: 2}\n",
 		"page: testdata/sim/TestInChild/seed-1-small.html",
 		"replay the small run: SIM_PLAN=testdata/sim/TestInChild/seed-1-small.yaml go test -C store -run '^TestInChild$'",
 	)

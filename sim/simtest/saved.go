@@ -68,6 +68,13 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 	}
 	tr := r.try(t, attempt{plan: plan, whole: whole,
 		tell: func(o *Outcome) string {
+			switch {
+			case t.Failed(): // by itself, and each further run would say so again
+			case whole:
+				r.analyze(t, o, file, 0)
+			default:
+				r.analyze(t, o, file, r.shrink)
+			}
 			_, compared := o.compare(plan.Expect)
 			return "  plan: " + file + "\n" + r.page(o, file) + o.idle() + compared + r.howToReplay(file)
 		},

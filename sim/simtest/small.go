@@ -28,62 +28,82 @@ const (
 	whyWidth         = 140       // characters in a line of an explanation
 )
 
-// withSmall saves a failed run's plan, and the smallest one that fails in the same way. It says where
-// they are, the small one first.
+// small is what shrinking and explaining have made of a failed run.
+type small struct {
+	why  string // the explanation; "": there is none
+	plan string // the shrunk plan and how to replay it; "": the explanation is of the run itself
+	size shrink.Size
+}
+
+// withSmall saves a failed run's plan, and says where. It adds to the outcome the smallest run that
+// fails in the same way.
 func (r *runner) withSmall(t testing.TB, o *Outcome, budget time.Duration) string {
 	saved, file := r.keep(o)
-	if file == "" || budget == 0 {
-		return saved
+	r.analyze(t, o, file, budget)
+	return saved
+}
+
+// analyze looks for modified messages in a failed run, shrinks it and explains it. The shrunk plan
+// is kept beside the run's own, which is in a file.
+func (r *runner) analyze(t testing.TB, o *Outcome, file string, budget time.Duration) {
+	if f := o.Findings[0]; !f.Verdict.Broken() || f.Property == run.DeterministicProperty {
+		return
 	}
-	small := ""
 	done := make(chan struct{})
 	go func() { // which the test may end, by t.Fatal where it builds a world
 		defer close(done)
-		small = r.small(t, o, file, budget)
+		o.modified = run.ModifiedMessage(o.Result, func(opt run.Options) (*run.Result, error) { return r.candidate(t, o.Plan, opt) })
+		if file != "" && budget > 0 {
+			o.small = r.small(t, o, file, budget)
+		}
 	}()
 	<-done
-	return small + saved
 }
 
-// small looks for the smallest run that fails like a failed one, whose plan is in a file, and keeps its
-// plan beside that; "" if there is none.
-func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Duration) string {
-	if f := o.Findings[0]; !f.Verdict.Broken() || f.Property == run.DeterministicProperty {
-		return ""
-	}
+// small shrinks and explains a failed run; nil if it cannot. A plan that is the result of shrinking is
+// only explained.
+func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Duration) *small {
 	failedBefore, end := t.Failed(), time.Now().Add(slowest*budget)
-	records := uint64(budget.Seconds() * recordsPerSecond)
-	width := 1
+	late := func() bool { return time.Now().After(end) }
+	search := reduce.Options{Budget: uint64(budget.Seconds() * recordsPerSecond), Width: 1, Stop: func() bool { return t.Failed() != failedBefore || late() }}
 	if r.cfg.Parallel {
-		records /= parallelShare
-		width = runtime.GOMAXPROCS(0)
+		search.Budget, search.Width = search.Budget/parallelShare, runtime.GOMAXPROCS(0)
 	}
 	subject := reduce.Subject{Run: func(plan faults.Plan, opt run.Options) (*run.Result, error) { return r.candidate(t, plan, opt) }}
-	found, err := reduce.Reduce(subject, o.Result, o.Findings[0].Property, reduce.Options{Budget: records, Width: width, Stop: func() bool {
-		return t.Failed() != failedBefore || time.Now().After(end)
-	}})
-	if err != nil || t.Failed() != failedBefore {
-		return ""
+	property, plan, shrunk, out := o.Findings[0].Property, o.Plan, false, &small{}
+	if !isSmall.MatchString(file) {
+		found, err := reduce.Reduce(subject, o.Result, property, search)
+		if err != nil || t.Failed() != failedBefore {
+			return nil
+		}
+		if out.size = found.Size(); out.size != found.Before {
+			plan, shrunk = found.Plan, true
+		}
 	}
-	last, err := r.candidate(t, found.Plan, run.Options{Records: true})
+	last, err := r.candidate(t, plan, run.Options{Records: true})
 	if err != nil {
-		return ""
+		return nil
 	}
-	why, err := causes.Explain(subject, last, o.Findings[0].Property, causes.Options{Budget: records, Stop: func() bool { return time.Now().After(end) }})
+	why, err := causes.Explain(subject, last, property, causes.Options{Budget: search.Budget, Stop: late})
 	if err == nil {
-		o.why = toldBy(why.WriteText)
+		out.why = toldBy(why.WriteText)
 	}
-	if found.Size() == found.Before {
-		return ""
+	if shrunk {
+		plan = r.planOf(&Outcome{Result: last})
+		plan.Expect.Near = certify.Measure(subject, plan, property, certify.Options{Stop: late})
+		out.plan = r.keepShrunk(plan, last, why, file)
 	}
-	plan := r.planOf(&Outcome{Result: last})
-	plan.Expect.Near = certify.Measure(subject, plan, o.Findings[0].Property, certify.Options{Stop: func() bool { return time.Now().After(end) }})
-	place, err := r.site.keepSmall(file, plan)
+	return out
+}
+
+// keepShrunk writes the plan and the page of a shrunk run beside the original's file, and says where.
+func (r *runner) keepShrunk(plan faults.Plan, last *run.Result, why *causes.Explanation, original string) string {
+	place, err := r.site.keepSmall(original, plan)
 	if err != nil {
-		return fmt.Sprintf("  the small plan could not be kept: %v\n", err)
+		return tellSmall(plan) + fmt.Sprintf("  the small plan could not be kept: %v\n", err)
 	}
-	return tellSmall(found.Size(), plan) + r.smallPage(last, filepath.ToSlash(place), file, why) +
-		"  replay the small run: " + r.site.replay(filepath.ToSlash(place)) + "\n"
+	place = filepath.ToSlash(place)
+	return tellSmall(plan) + r.smallPage(last, place, original, why) + "  replay the small run: " + r.site.replay(place) + "\n"
 }
 
 // candidate runs a plan that may fail in the same way.
@@ -99,14 +119,14 @@ func (r *runner) candidate(t testing.TB, plan faults.Plan, opt run.Options) (*ru
 }
 
 // tellSmall shows what a small plan says about its run.
-func tellSmall(size shrink.Size, plan faults.Plan) string {
+func tellSmall(plan faults.Plan) string {
 	plan.Expect = nil
 	data, err := planfile.Encode(plan)
 	if err != nil {
 		return ""
 	}
 	var s strings.Builder
-	fmt.Fprintf(&s, "  the smallest run found that fails in the same way has %v:\n", size)
+	s.WriteString("  its plan:\n")
 	lines := strings.Split(strings.TrimSpace(string(data)), "\n")
 	for i, l := range lines {
 		switch {

@@ -62,7 +62,7 @@ func (c Config) trial(plan faults.Plan, build func(w *sim.World), opt run.Option
 	return &trial{
 		Trial: system.Trial(plan, opt), told: opt.Records, own: c.System == nil, free: c.System == nil && len(c.Faults.Kinds) == 0,
 		again: func(more run.Options) (*run.Result, error) {
-			more.FreezeCheck, more.Budget, more.Hang = opt.FreezeCheck, opt.Budget, opt.Hang
+			more.FreezeCheck, more.Budget, more.Hang = more.FreezeCheck || opt.FreezeCheck, opt.Budget, opt.Hang
 			return system.Run(plan, more)
 		},
 	}, nil

@@ -116,6 +116,7 @@ func (a *app) explainPlan(file *planFile, f *explainFlags) error {
 	if err != nil || property == "" {
 		return cmp.Or(err, error(exitStatus(1)))
 	}
+	a.noteModified(file.scenario, failing)
 	small, compared, err := a.shrinkAgainst(file.scenario, failing.Result, property, f.control, f.keepClients)
 	if err != nil {
 		return err

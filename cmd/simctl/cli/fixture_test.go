@@ -148,7 +148,7 @@ func fixtures() []*scenarios.Scenario {
 				env.Send(sim.Server(1), nudge{})
 			}
 		}},
-		{name: "meddler", shows: "a server that changes a message it has sent", before: func(env *sim.Env, a ask) {
+		{name: "meddler", shows: "a server that changes a message it has sent", judge: every(9, "c1#1 got the wrong answer"), before: func(env *sim.Env, a ask) {
 			if a.N == 2 {
 				sent := &nudge{}
 				env.Send(sim.Server(1), sent)

@@ -65,6 +65,7 @@ Exit codes: 0 as the plan expects (without expectations: as declared), 1 not,
 			if err != nil {
 				return err
 			}
+			a.noteModified(file.scenario, run)
 			if f.steps {
 				return a.steps(file, run, f)
 			}

@@ -163,6 +163,7 @@ func (a *app) runOnce(name string, f *runFlags) error {
 		return in("--history", err)
 	}
 	a.noteExpectation(plan)
+	a.noteModified(s, run)
 	a.noteListing(drawn, run.Report)
 	if f.twice {
 		addDeterministic(run.Report, d)

@@ -1,7 +1,10 @@
 package cli
 
 import (
+	"fmt"
+
 	"distsim/scenarios"
+	"distsim/sim/run"
 )
 
 // tellStories adds to the report of a run that broke a promise how that came about. For that,
@@ -22,6 +25,17 @@ func tellStories(s *scenarios.Scenario, run *scenarios.Run, needed bool) (*scena
 		run.Report.Stories = recorded.Result.Stories()
 	}
 	return recorded, nil
+}
+
+// noteModified warns if a run with an unexpected violation modifies a message after sending it.
+func (a *app) noteModified(s *scenarios.Scenario, failed *scenarios.Run) {
+	if p, broken := failed.Report.Violated(); !broken || !p.Undeclared() {
+		return
+	}
+	again := func(o run.Options) (*run.Result, error) { return s.Subject().Run(failed.Plan, o) }
+	if text := run.ModifiedMessage(failed.Result, again); text != "" {
+		fmt.Fprintf(a.err, "simctl: %s\n", printable(text))
+	}
 }
 
 // showStories prints the first story, and of the others the headlines.

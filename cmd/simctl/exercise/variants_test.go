@@ -27,7 +27,7 @@ func variants(t *testing.T, e Exercise) []variant {
 	root := filepath.Join("testdata", e.Name)
 	skeleton := sources(t, root, nil)
 	solution := sources(t, filepath.Join(root, "solution"), skeleton)
-	all := []variant{{name: "skeleton", files: skeleton, says: " violated at "}, {name: "solution", files: solution}}
+	all := []variant{{name: "skeleton", files: skeleton, says: " violated"}, {name: "solution", files: solution}}
 	mistakes, _ := filepath.Glob(filepath.Join(root, "wrong", "*.patch"))
 	for _, file := range mistakes {
 		all = append(all, mistake(t, file, solution))
