@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/escape"
 )
 
 // Param is one knob of a scenario.
@@ -85,7 +86,7 @@ func (e *ParamError) Error() string {
 	if e.Known != nil {
 		return fmt.Sprintf("scenario %s has no parameter %q%s", e.Scenario, e.Name, Suggest(e.Name, e.Known))
 	}
-	return fmt.Sprintf("scenario %s: %s=%s: want %s", e.Scenario, e.Name, e.Text, e.Want)
+	return fmt.Sprintf("scenario %s: %s=%s: want %s", e.Scenario, e.Name, escape.Short(e.Text), e.Want)
 }
 
 // PlanKeys says where in a plan the parameter stands.
@@ -204,6 +205,9 @@ func Suggest(typed string, known []string) string {
 func nearest(typed string, words []string) int {
 	best, at := 3, -1
 	for i, k := range words {
+		if len(typed) > 2*len(k)+16 { // far, and slow to compare
+			continue
+		}
 		if d := faults.Distance(strings.ToLower(typed), strings.ToLower(k)); d < best {
 			best, at = d, i
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distsim/faults"
+	"distsim/internal/escape"
 )
 
 // Error is one thing wrong with a plan, and where.
@@ -16,7 +17,9 @@ type Error struct {
 }
 
 // Error prints file:line:column: message.
-func (e *Error) Error() string { return fmt.Sprintf("%s:%d:%d: %s", e.File, e.Line, e.Column, e.Msg) }
+func (e *Error) Error() string {
+	return fmt.Sprintf("%s:%d:%d: %s", escape.Line(e.File), e.Line, e.Column, escape.Line(escape.Message(e.Msg)))
+}
 
 // Errors is everything found wrong with a plan, in the order of the file, but
 // no more than maxErrors.

@@ -7,18 +7,15 @@ import (
 	"path/filepath" //simlint:allow os the file's own directory, on whatever platform this is
 
 	"distsim/faults"
+	"distsim/internal/limited"
 )
 
 // Read reads a plan from a file.
 func Read(path string) (faults.Plan, error) {
-	info, err := os.Stat(path)
-	if err != nil {
-		return faults.Plan{}, err
+	data, err := limited.ReadFile(path, limited.Plan)
+	if errors.As(err, new(limited.TooLarge)) {
+		return faults.Plan{}, &Error{path, 1, 1, fmt.Sprintf("the file is too large; a plan has at most %d bytes", maxBytes)}
 	}
-	if info.Size() > maxBytes { // before it fills the memory
-		return faults.Plan{}, &Error{path, 1, 1, fmt.Sprintf("the file has %d bytes; a plan has at most %d", info.Size(), maxBytes)}
-	}
-	data, err := os.ReadFile(path)
 	if err != nil {
 		return faults.Plan{}, err
 	}

@@ -70,6 +70,7 @@ func (d *decoder) operationOf(verb string, n *node) ops.Operation {
 		try := &decoder{file: d.file}
 		op := try.fill(proto, n)
 		if len(try.errs) == 0 {
+			d.refuseEmpty(op, n)
 			return op
 		}
 		if out == nil {
@@ -105,6 +106,32 @@ func (d *decoder) fill(proto ops.Operation, n *node) ops.Operation {
 		d.fail(n, "this is no %s; write %s", verb, new(writer).operation(op))
 	}
 	return op
+}
+
+// refuseEmpty rejects an empty field that the operation would take for an omitted one, and fill in.
+func (d *decoder) refuseEmpty(op ops.Operation, n *node) {
+	var field string
+	switch op.(type) {
+	case ops.Op, ops.CRDT:
+		field = "value"
+	case ops.LogAppend:
+		field = "record"
+	case ops.EventOp:
+		field = "data"
+	default:
+		return
+	}
+	if isEmpty(n.find(field)) {
+		d.fail(n.find(field), "%s cannot be empty; write a text, or leave %[1]s out to write the operation's name", field)
+	}
+	if kv, ok := op.(ops.Op); ok && n.find("value") == nil && kv.Kind == ops.CAS && isEmpty(n.find("expect")) {
+		d.fail(n.find("expect"), "an empty expect needs a value: without both, a cas expects what its client saw last")
+	}
+}
+
+// isEmpty reports whether a field is there, and is "", [] or a list with "" in it.
+func isEmpty(n *node) bool {
+	return n != nil && (n.shape == scalar && n.text == "" || n.shape == list && (len(n.items) == 0 || slices.ContainsFunc(n.items, isEmpty)))
 }
 
 // operand is the visitor that fills an operation's fields in.

@@ -1,6 +1,7 @@
 package planfile
 
 import (
+	"fmt"
 	"reflect"
 	"strings"
 	"testing"
@@ -80,6 +81,24 @@ func TestMistakesInOwnOperations(t *testing.T) {
 		_, err := DecodeFor("p.yaml", []byte(shelvesHead+"  - {op: c1#1, "+line+", at: 1s}\n"), shelves)
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", line, err, want)
+		}
+	}
+}
+
+// An empty field would be filled in like an omitted one, and the run would write something else than the plan says.
+func TestEmptyValuesAreRefused(t *testing.T) {
+	for line, want := range map[string]string{
+		`put: {key: k, value: ""}`:             "5:37: value cannot be empty",
+		`cas: {key: k, expect: a, value: ''}`:  "value cannot be empty",
+		`cas: {key: k, expect: ""}`:            "an empty expect needs a value",
+		`assign: {key: k, item: i, value: ""}`: "value cannot be empty",
+		`append: {record: ""}`:                 "record cannot be empty",
+		`append: {stream: s, data: [a, ""]}`:   "data cannot be empty",
+		`cas: {key: k, expect: "", value: a}`:  "<nil>",
+	} {
+		_, err := Decode("p.yaml", []byte(shelvesHead+"  - {op: c1#1, "+line+", at: 1s}\n"))
+		if !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("%s: got %v, want %s", line, err, want)
 		}
 	}
 }

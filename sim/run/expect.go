@@ -6,6 +6,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/escape"
 )
 
 // Recorded is the plan that repeats the run, with what it was for the next one to expect.
@@ -38,7 +39,7 @@ type Difference struct {
 
 // String is the difference in words.
 func (d Difference) String() string {
-	return fmt.Sprintf("%s: the plan expects %s, this run has %s", d.What, d.Expected, d.Got)
+	return fmt.Sprintf("%s: the plan expects %s, this run has %s", escape.Line(d.What), escape.Line(d.Expected), d.Got)
 }
 
 // Differences compares the run with what its plan expects, the verdict first. The hash is

@@ -62,17 +62,17 @@ func (r *runner) retrace(t *testing.T, seed uint64, first *run.Result) {
 	t.Helper()
 	tr, err := r.cfg.trial(faults.Plan{Version: faults.Version, Seed: seed}, func(w *sim.World) { r.build(t, w) }, run.Options{})
 	if err != nil {
-		t.Fatalf("simtest: %v", err)
+		fatalf(t, "simtest: %v", err)
 	}
 	unsteady, err := run.Retrace(first, tr.again, seed == r.first.from)
 	switch {
 	case err != nil:
-		t.Fatalf("simtest: %v", err)
+		fatalf(t, "simtest: %v", err)
 	case unsteady != nil:
-		t.Errorf("%s violated, seed %d\n  %v\n  see docs/determinism.md; repeat: SIM_SEEDS=%d-%d go test -run %s\n",
+		errorf(t, "%s violated, seed %d\n  %v\n  see docs/determinism.md; repeat: SIM_SEEDS=%d-%d go test -run %s\n",
 			run.DeterministicProperty, seed, unsteady, r.first.from, r.first.to, r.site.pattern())
 	case t.Failed():
-		t.Errorf("%s violated, seed %d\n  non-determinism: the test passed this seed, and reports an error (above) when it runs again after others: "+
+		errorf(t, "%s violated, seed %d\n  non-determinism: the test passed this seed, and reports an error (above) when it runs again after others: "+
 			"look for state that earlier runs left behind", run.DeterministicProperty, seed)
 	}
 }

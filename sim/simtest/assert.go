@@ -78,7 +78,7 @@ func (s selected[E]) Count() int { return len(s.list) }
 func (s selected[E]) Want(n int) {
 	s.t.Helper()
 	if len(s.list) != n {
-		s.t.Errorf("%s: got %d, want %d%s", s.what, len(s.list), n, s.lines())
+		errorf(s.t, "%s: got %d, want %d%s", s.what, len(s.list), n, s.lines())
 	}
 }
 
@@ -86,7 +86,7 @@ func (s selected[E]) Want(n int) {
 func (s selected[E]) Some() {
 	s.t.Helper()
 	if len(s.list) == 0 {
-		s.t.Errorf("%s: got none, want some", s.what)
+		errorf(s.t, "%s: got none, want some", s.what)
 	}
 }
 
@@ -94,7 +94,7 @@ func (s selected[E]) Some() {
 func (s selected[E]) None() {
 	s.t.Helper()
 	if len(s.list) > 0 {
-		s.t.Errorf("%s: got %d, want none%s", s.what, len(s.list), s.lines())
+		errorf(s.t, "%s: got %d, want none%s", s.what, len(s.list), s.lines())
 	}
 }
 
@@ -137,7 +137,7 @@ func wantEach[E, V any](s selected[E], want []V, got func(E) V, same func(a, b V
 	for i := range s.list {
 		values[i] = got(s.list[i])
 	}
-	s.t.Errorf("%s:\ngot  %s\nwant %s", s.what, quoted(values), quoted(want))
+	errorf(s.t, "%s:\ngot  %s\nwant %s", s.what, quoted(values), quoted(want))
 }
 
 func quoted[V any](values []V) string {

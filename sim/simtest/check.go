@@ -29,7 +29,7 @@ func Check(t *testing.T, cfg Config, build func(w *sim.World)) {
 		space, err = cfg.space(build)
 	}
 	if err != nil {
-		t.Fatalf("simtest: %v", err)
+		fatalf(t, "simtest: %v", err)
 	}
 	r := newRunner(t, cfg, func(_ testing.TB, w *sim.World) { add(build, w) })
 	r.shrink = o.shrink
@@ -111,7 +111,7 @@ func (h *hunt) property(t *rapid.T) {
 	}
 	v := h.judge(plan)
 	if v.err != nil {
-		t.Fatalf("simtest: %v", v.err)
+		fatalf(t, "simtest: %v", v.err)
 	}
 	if h.broken == "" && len(v.broken) > 0 {
 		h.broken, h.first = v.broken[0], &plan
@@ -120,7 +120,7 @@ func (h *hunt) property(t *rapid.T) {
 		return
 	}
 	h.failing = &plan
-	t.Fatalf("%s", v.text)
+	fatalf(t, "%s", v.text)
 }
 
 // judge runs a plan, unless it has been run: a run is a function of its plan.
@@ -185,10 +185,10 @@ func (h *hunt) report(t *testing.T, r *runner) {
 	t.Helper()
 	how, outcome, err := h.explain()
 	if err != nil {
-		t.Fatalf("simtest: %v", err)
+		fatalf(t, "simtest: %v", err)
 	}
 	told := r.withSmall(t, outcome, r.shrink)
-	t.Errorf("%s%s%s", outcome.Report(), how, told)
+	errorf(t, "%s%s%s", outcome.Report(), how, told)
 }
 
 // explain runs the smallest failing plan once more, with records, and says how it was found. One that

@@ -24,7 +24,7 @@ func Fuzz(f *testing.F, cfg Config, build func(w *sim.World)) {
 		space, err = cfg.space(build)
 	}
 	if err != nil {
-		f.Fatalf("simtest: %v", err)
+		fatalf(f, "simtest: %v", err)
 	}
 	finds := &finds{runner: newRunner(f, cfg, func(_ testing.TB, w *sim.World) { add(build, w) })}
 	if finds.served(f) {
@@ -40,7 +40,7 @@ func Fuzz(f *testing.F, cfg Config, build func(w *sim.World)) {
 		one.known = map[string]*verdict{}
 		defer func() {
 			if one.failing != nil {
-				t.Log(finds.tell(&one))
+				logf(t, "%s", finds.tell(&one))
 			}
 		}()
 		one.property(t)

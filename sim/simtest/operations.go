@@ -83,7 +83,7 @@ func (s Operations) Before(those Operations) {
 	for _, a := range s.list {
 		for _, b := range those.list {
 			if a.Outcome == history.Unknown || a.Returned >= b.Invoked {
-				s.t.Errorf("%s are not all before %s:\n  %s\n  %s", s.what, those.what, s.say(a), s.say(b))
+				errorf(s.t, "%s are not all before %s:\n  %s\n  %s", s.what, those.what, s.say(a), s.say(b))
 				return
 			}
 		}

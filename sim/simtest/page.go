@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"distsim/cmd/simctl/page"
+	"distsim/internal/escape"
 	"distsim/sim/run"
 	"distsim/sim/run/causes"
 )
@@ -45,7 +46,7 @@ func written(file string, text []byte, err error) string {
 	if err != nil {
 		return fmt.Sprintf("  the page of the run could not be written: %v\n", err)
 	}
-	return "  page: " + file + "\n"
+	return "  page: " + escape.Line(file) + "\n"
 }
 
 // page writes a failed run as a web page beside its plan, and says where.

@@ -28,7 +28,7 @@ func Trace(t T, w *sim.World) Records {
 	tr := w.Trace()
 	list := tr.Records()
 	if len(list) == 0 && tr.Len > 0 {
-		t.Fatalf("%s", noRecords)
+		fatalf(t, "%s", noRecords)
 	}
 	say := func(r sim.Record) string { return fmt.Sprintf("record %d: %s", r.Seq, tr.Describe(&r)) }
 	return Records{selected[sim.Record]{t, "records", list, say}, tr}
@@ -155,6 +155,6 @@ func (s Records) Before(those Records) {
 	}
 	last, first := s.list[len(s.list)-1], those.list[0]
 	if last.Seq >= first.Seq {
-		s.t.Errorf("%s are not all before %s:\n  %s\n  %s", s.what, those.what, s.say(last), those.say(first))
+		errorf(s.t, "%s are not all before %s:\n  %s\n  %s", s.what, those.what, s.say(last), those.say(first))
 	}
 }

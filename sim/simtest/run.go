@@ -17,7 +17,7 @@ import (
 func Run(t *testing.T, cfg Config, build func(t *testing.T, w *sim.World)) {
 	t.Helper()
 	if err := cfg.check(); err != nil {
-		t.Fatalf("simtest: %v", err)
+		fatalf(t, "simtest: %v", err)
 	}
 	if build == nil && cfg.System == nil {
 		t.Fatal("simtest: Run needs a function that builds the world, or a Config.System")
@@ -28,7 +28,7 @@ func Run(t *testing.T, cfg Config, build func(t *testing.T, w *sim.World)) {
 	r := newRunner(t, cfg, func(t testing.TB, w *sim.World) { build(t.(*testing.T), w) })
 	o, err := environment(r.cfg.Seeds)
 	if err != nil {
-		t.Fatalf("simtest: %v", err)
+		fatalf(t, "simtest: %v", err)
 	}
 	r.shrink = o.shrink
 	switch {
@@ -110,7 +110,7 @@ func (r *runner) sum(t *testing.T, o order, last uint64, ok bool) {
 func (r *runner) missing(t *testing.T, from, to uint64) {
 	t.Helper()
 	for _, property := range r.seen.missing() {
-		t.Errorf("simtest: %s is declared as violated sometimes, but holds for all seeds %d-%d", property, from, to)
+		errorf(t, "simtest: %s is declared as violated sometimes, but holds for all seeds %d-%d", property, from, to)
 	}
 }
 
@@ -118,10 +118,10 @@ func (r *runner) missing(t *testing.T, from, to uint64) {
 func say(t testing.TB, text string) {
 	t.Helper()
 	if testing.Verbose() || t.Failed() {
-		t.Log(strings.TrimSuffix(text, "\n"))
+		logf(t, "%s", strings.TrimSuffix(text, "\n"))
 		return
 	}
-	fmt.Print(text)
+	fmt.Print(printable("%s", text))
 }
 
 // batch tries a few seeds, in parallel if there are several.
@@ -150,7 +150,7 @@ func stopwatch(t *testing.T, d time.Duration) (over func() bool) {
 	if deadline, ok := t.Deadline(); ok {
 		if left := time.Until(deadline); d > left-left/10 {
 			end = time.Now().Add(left - left/10)
-			t.Logf("simtest: SIM_TIME=%v, but go test's timeout leaves %v; see its -timeout flag", d, left.Round(time.Second))
+			logf(t, "simtest: SIM_TIME=%v, but go test's timeout leaves %v; see its -timeout flag", d, left.Round(time.Second))
 		}
 	}
 	return func() bool { return !time.Now().Before(end) }
@@ -194,7 +194,7 @@ func (r *runner) try(t testing.TB, a attempt) *trial {
 		err = a.blame(err)
 	}
 	if err != nil {
-		t.Fatalf("simtest: %v", err)
+		fatalf(t, "simtest: %v", err)
 	}
 	return tr
 }
@@ -222,7 +222,7 @@ func (r *runner) report(t testing.TB, tr *trial, a attempt) {
 	defer func() { // even if the second run ends the test
 		t.Helper()
 		told := a.tell(outcome) // which may find out why it failed
-		t.Errorf("%s%s", outcome.report(a.whole), told)
+		errorf(t, "%s%s", outcome.report(a.whole), told)
 	}()
 	outcome = outcome.recorded(tr)
 }

@@ -13,6 +13,8 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/planfile"
+	"distsim/internal/escape"
+	"distsim/internal/limited"
 	"distsim/sim/history/ops"
 	"distsim/sim/run"
 )
@@ -24,7 +26,7 @@ func (r *runner) saved(t *testing.T) (ok bool) {
 	folder := r.site.folder()
 	entries, err := os.ReadDir(filepath.FromSlash(folder))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		t.Fatalf("simtest: cannot look for plans of earlier failures: %v", err)
+		fatalf(t, "simtest: cannot look for plans of earlier failures: %v", err)
 	}
 	ok = true
 	told := map[string]bool{} // plans whose small ones fail, which come before them
@@ -58,13 +60,13 @@ func (r *runner) replay(t *testing.T, file string) {
 // is for whoever asked for this plan.
 func (r *runner) rerun(t testing.TB, file string, whole bool) {
 	t.Helper()
-	data, err := os.ReadFile(file)
+	data, err := limited.ReadFile(file, limited.Plan)
 	if err != nil {
-		t.Fatalf("simtest: cannot read a plan: %v", err)
+		fatalf(t, "simtest: cannot read a plan: %s", escape.Line(err.Error()))
 	}
 	plan, err := r.decode(file, data)
 	if err != nil {
-		t.Fatalf("simtest: %v", err)
+		fatalf(t, "simtest: %v", err)
 	}
 	tr := r.try(t, attempt{plan: plan, whole: whole,
 		tell: func(o *Outcome) string {
@@ -76,7 +78,7 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 				r.analyze(t, o, file, r.shrink)
 			}
 			_, compared := o.compare(plan.Expect)
-			return "  plan: " + file + "\n" + r.page(o, file) + o.idle() + compared + r.howToReplay(file)
+			return "  plan: " + escape.Line(file) + "\n" + r.page(o, file) + o.idle() + compared + r.howToReplay(file)
 		},
 		blame: func(err error) error { return inFile(file, data, err) },
 	})
@@ -86,14 +88,14 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 	o := tr.outcome()
 	same, compared := o.compare(plan.Expect)
 	if whole && !same {
-		t.Errorf("simtest: %s\n%s%s", file, compared, o.idle())
+		errorf(t, "simtest: %s\n%s%s", escape.Line(file), compared, o.idle())
 		return
 	}
-	text := fmt.Sprintf("simtest: %s holds now; keep it as a regression test, or delete it\n%s%s%s", file, o.report(whole), o.idle(), compared)
+	text := fmt.Sprintf("simtest: %s holds now; keep it as a regression test, or delete it\n%s%s%s", escape.Line(file), o.report(whole), o.idle(), compared)
 	if whole {
 		say(t, text)
 	} else {
-		t.Log(text)
+		logf(t, "%s", text)
 	}
 }
 
@@ -102,15 +104,15 @@ func inFile(file string, data []byte, err error) error {
 	if placed := planfile.Blame(file, data, err); placed != err {
 		return placed
 	}
-	return fmt.Errorf("%s: %w", file, err)
+	return fmt.Errorf("%s: %w", escape.Line(file), err)
 }
 
 // idle lists what of the plan came to nothing: its faults found no target, or the plan
 // is older than the code, or was edited.
 func (o *Outcome) idle() string {
 	var s strings.Builder
-	for _, u := range o.Result.Unapplied {
-		fmt.Fprintf(&s, "  not applied: %v\n", u)
+	for _, line := range escape.List(o.Result.Unapplied) {
+		fmt.Fprintf(&s, "  not applied: %s\n", line)
 	}
 	return s.String()
 }
@@ -122,7 +124,7 @@ func (r *runner) decode(file string, data []byte) (faults.Plan, error) {
 		return faults.Plan{}, err
 	}
 	if want := r.site.scenario(); plan.Scenario != want {
-		return faults.Plan{}, fmt.Errorf("%s: scenario: it is a plan of %s, but this test is %s%s", file, plan.Scenario, want,
+		return faults.Plan{}, fmt.Errorf("%s: scenario: it is a plan of %s, but this test is %s%s", escape.Line(file), escape.Short(plan.Scenario), want,
 			"\n(after renaming a test, change the plan's scenario or delete the plan; with SIM_PLAN, select the plan's test by -run)")
 	}
 	return plan, nil
@@ -161,7 +163,7 @@ func inFull(plan faults.Plan) string {
 }
 
 func (r *runner) howToReplay(file string) string {
-	return "  replay: " + r.site.replay(filepath.ToSlash(file)) + "\n"
+	return "  replay: " + escape.Line(r.site.replay(filepath.ToSlash(file))) + "\n"
 }
 
 // keep stores a plan in its file.

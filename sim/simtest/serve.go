@@ -26,7 +26,7 @@ func (r *runner) served(t testing.TB) bool {
 	}
 	decode := func(data []byte) (faults.Plan, error) { return r.decode("plan", data) }
 	if err := remote.Serve(connections, decode, func(plan faults.Plan, opt run.Options) (*run.Result, error) { return r.answer(t, plan, opt) }); err != nil {
-		t.Errorf("simtest: %v", err)
+		errorf(t, "simtest: %v", err)
 	}
 	return true
 }

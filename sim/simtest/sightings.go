@@ -79,7 +79,7 @@ func (s *sightings) missing() []string {
 func (s *sightings) demand(t *testing.T) {
 	t.Helper()
 	for _, d := range s.coverage.Missing() {
-		t.Errorf("simtest: %v", d)
+		errorf(t, "simtest: %v", d)
 	}
 }
 

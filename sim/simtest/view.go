@@ -21,7 +21,7 @@ func View(t T, w *sim.World, node sim.NodeID) NodeView {
 	t.Helper()
 	v := NodeView{t, node, w.ViewOf(node)}
 	if len(v.view.Fields) == 0 {
-		t.Errorf("%v shows nothing: it is down, or has no View method", node)
+		errorf(t, "%v shows nothing: it is down, or has no View method", node)
 	}
 	return v
 }
@@ -36,15 +36,15 @@ func (v NodeView) Want(pairs ...any) {
 	for i := 0; i < len(pairs); i += 2 {
 		name := fmt.Sprint(pairs[i])
 		if i+1 == len(pairs) {
-			v.t.Errorf("View(%v).Want: no value for %s", v.node, name)
+			errorf(v.t, "View(%v).Want: no value for %s", v.node, name)
 			return
 		}
 		want := fmt.Sprint(pairs[i+1])
 		switch field, ok := v.view.Get(name); {
 		case !ok:
-			v.t.Errorf("%v shows no %s, want %s (%v)", v.node, name, want, v)
+			errorf(v.t, "%v shows no %s, want %s (%v)", v.node, name, want, v)
 		case field.Value() != want:
-			v.t.Errorf("%v: %s is %s, want %s (%v)", v.node, name, field.Value(), want, v)
+			errorf(v.t, "%v: %s is %s, want %s (%v)", v.node, name, field.Value(), want, v)
 		}
 	}
 }

@@ -42,7 +42,7 @@ func Weaken(t *testing.T, cfg Config, build func(w *sim.World), own ...Weakening
 	r := newRunner(t, cfg, func(_ testing.TB, w *sim.World) { add(build, w) })
 	o, err := environment(r.cfg.Seeds)
 	if err != nil {
-		t.Fatalf("simtest: %v", err)
+		fatalf(t, "simtest: %v", err)
 	}
 	out := &Weakened{t: t}
 	if r.served(t) || o.plan != "" {
@@ -50,7 +50,7 @@ func Weaken(t *testing.T, cfg Config, build func(w *sim.World), own ...Weakening
 	}
 	test, err := cfg.weakened(build, own)
 	if err != nil {
-		t.Fatalf("simtest: %v", err)
+		fatalf(t, "simtest: %v", err)
 	}
 	ctx := context.Background()
 	if o.keepOn > 0 {
@@ -60,7 +60,7 @@ func Weaken(t *testing.T, cfg Config, build func(w *sim.World), own ...Weakening
 	}
 	test.Scenario, test.From, test.To = t.Name(), o.from, o.to
 	if out.Report, err = test.Run(ctx); err != nil {
-		t.Fatalf("simtest: %v", err)
+		fatalf(t, "simtest: %v", err)
 	}
 	tell(t, out.Report)
 	return out
@@ -107,9 +107,9 @@ func (c Config) weakened(build func(w *sim.World), own []Weakening) (*weaken.Tes
 func tell(t *testing.T, r *weaken.Report) {
 	t.Helper()
 	if r.Control.Noticed > 0 {
-		t.Errorf("simtest: seed %d violates %s with every guarantee in place; Run tells more", *r.Control.First, r.Control.By[0].Name)
+		errorf(t, "simtest: seed %d violates %s with every guarantee in place; Run tells more", *r.Control.First, r.Control.By[0].Name)
 	}
-	t.Logf("simtest: guarantees taken away, in seeds %d-%d:\n%s", r.From, r.From+r.Ran-1, r.Text())
+	logf(t, "simtest: guarantees taken away, in seeds %d-%d:\n%s", r.From, r.From+r.Ran-1, r.Text())
 	if lost := r.Unnoticed(); len(lost) > 0 && !testing.Verbose() {
 		say(t, fmt.Sprintf("simtest: %s: no run notices %s (go test -v shows more)\n", t.Name(), strings.Join(namesOf(lost), ", ")))
 	}
@@ -129,10 +129,10 @@ func (w *Weakened) Want(names ...string) {
 		at := slices.IndexFunc(w.Report.Weakenings, func(x weaken.Row) bool { return x.Name == name })
 		switch {
 		case at < 0:
-			w.t.Errorf("simtest: there is no weakening %q here; there are %s", name, strings.Join(namesOf(w.Report.Weakenings), ", "))
+			errorf(w.t, "simtest: there is no weakening %q here; there are %s", name, strings.Join(namesOf(w.Report.Weakenings), ", "))
 		case w.Report.Weakenings[at].Noticed == 0:
 			x := w.Report.Weakenings[at]
-			w.t.Errorf("simtest: no run notices %s: %s (%s)", name, x.Shows, count(int(x.Runs), "run"))
+			errorf(w.t, "simtest: no run notices %s: %s (%s)", name, x.Shows, count(int(x.Runs), "run"))
 		}
 	}
 }

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"bytes"
 	"fmt"
 
 	"distsim/cmd/simctl/export"
@@ -11,9 +10,6 @@ import (
 	"distsim/sim/transcript/compare"
 	"distsim/sim/transcript/portable"
 )
-
-// maxRun bounds an exported run: several million records.
-const maxRun = 2 << 30
 
 // side is one of two runs that are compared.
 type side struct {
@@ -25,19 +21,12 @@ type side struct {
 
 // side runs a plan, or reads a run that was exported.
 func (a *app) side(path string) (*side, error) {
-	data, err := readBounded(path, maxRun)
+	exported, data, err := readRunOrPlan(path)
 	if err != nil {
 		return nil, err
 	}
-	if isRun(data) {
-		exported, err := portable.Read(bytes.NewReader(data))
-		if err != nil {
-			return nil, in(path, err)
-		}
+	if exported != nil {
 		return &side{Run: exported, file: path}, nil
-	}
-	if len(data) > maxPlan {
-		return nil, fmt.Errorf("%s is neither a plan nor a run that 'simctl export --format jsonl' has written", path)
 	}
 	file, err := a.readPlan(path, data)
 	if err != nil {
@@ -48,12 +37,6 @@ func (a *app) side(path string) (*side, error) {
 		return nil, err
 	}
 	return &side{Run: export.Portable(done.Result), file: path, plan: &file.plan, result: done.Result}, nil
-}
-
-// isRun tells an exported run from a plan.
-func isRun(data []byte) bool {
-	first, _, _ := bytes.Cut(data, []byte("\n"))
-	return bytes.HasPrefix(first, []byte("{")) && bytes.Contains(first, []byte(`"`+portable.Format+`"`))
 }
 
 func (s *side) summary() comparedSide {

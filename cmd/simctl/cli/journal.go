@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/json"
 	"errors"
@@ -16,6 +17,7 @@ import (
 	"syscall"
 	"time"
 
+	"distsim/internal/limited"
 	"distsim/scenarios"
 	"distsim/sim/run"
 )
@@ -127,9 +129,12 @@ func readJournal(path string) (*journalFile, error) {
 	if !info.Mode().IsRegular() {
 		return nil, fmt.Errorf("%s is no journal but %s", path, info.Mode())
 	}
-	data, err := os.ReadFile(path)
+	data, err := limited.ReadFile(path, maxJournal)
 	if err != nil {
 		return nil, cannot("read", path, err)
+	}
+	if err := checkJournalSize(data); err != nil {
+		return nil, in(path, err)
 	}
 	var file journalFile
 	if err := json.Unmarshal(data, &file); err != nil {
@@ -139,6 +144,20 @@ func readJournal(path string) (*journalFile, error) {
 		return nil, fmt.Errorf("%s has version %d, and this simctl reads %d", path, file.Version, journalVersion)
 	}
 	return &file, nil
+}
+
+// The limits of a journal, for about 100,000 failing seeds. A value may take a hundred times as much
+// memory as it takes in the file, so values are counted too.
+const (
+	maxJournal       = 64 << 20
+	maxJournalValues = 2_000_000
+)
+
+func checkJournalSize(data []byte) error {
+	if len(data) > maxJournal || bytes.Count(data, []byte(",")) > maxJournalValues {
+		return fmt.Errorf("a journal has at most %d MiB and %d values", maxJournal>>20, maxJournalValues)
+	}
+	return nil
 }
 
 // nothing is what --resume does without a journal: the hunt was ended before its first one, or it
@@ -206,8 +225,11 @@ func (j *journal) write() {
 	file := journalFile{Version: journalVersion, Hunt: j.hunt, Build: run.BuildID(), Covered: fmt.Sprintf("%d-%d", j.from, j.from+j.last.Ran-1),
 		MadeDir: j.madeDir, Plans: j.finds.written(), State: j.last}
 	data, err := json.Marshal(&file)
+	if data = append(data, '\n'); err == nil {
+		err = checkJournalSize(data) // the last one that can be read stays
+	}
 	if err == nil {
-		err = j.app.writeInto(j.dir, filepath.Base(j.path), append(data, '\n'))
+		err = j.app.writeInto(j.dir, filepath.Base(j.path), data)
 	}
 	if err != nil && j.trouble == nil {
 		fmt.Fprintf(j.app.err, "simctl: --out: %s; the hunt goes on without its journal\n", printable(err.Error()))
@@ -233,6 +255,6 @@ func (j *journal) close(unfinished bool) {
 		fmt.Fprintf(j.app.err, "simctl: the hunt's journal could not be written: %s\n", printable(j.trouble.Error()))
 	}
 	if kept, err := readJournal(j.path); err == nil {
-		fmt.Fprintf(j.app.err, "simctl: %s has seeds %s; the same command with --resume goes on from there\n", j.path, kept.Covered)
+		fmt.Fprintf(j.app.err, "simctl: %s has seeds %s; the same command with --resume goes on from there\n", j.path, printable(kept.Covered))
 	}
 }

@@ -140,7 +140,7 @@ func (a *app) play(name string, p *progressFile) error {
 		return err
 	}
 	s := &lesson.Student{
-		In: bufio.NewReader(os.Stdin), Out: prompt{a.out}, Width: a.term.width,
+		In: bufio.NewReader(os.Stdin), Out: prompt{a.out, a.out}, Width: a.term.width,
 		Ask:      a.term.width > 0 && term.IsTerminal(int(os.Stdin.Fd())),
 		Progress: func(r lesson.Result) error { return a.enter(p, key, r) },
 	}

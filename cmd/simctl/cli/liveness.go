@@ -51,5 +51,5 @@ func (a *app) showLasso(run *scenarios.Run) error {
 		"growing terms (--json prints it), and nothing in between depends on chance. One round, %d events:\n",
 		l.Lasso.To-l.Lasso.From, l.Lasso.Events)
 	o := transcript.Options{Width: a.term.width, Colour: a.term.colour, From: l.Lasso.From + 1, To: l.Lasso.To, Nodes: run.Result.Servers}
-	return transcript.Write(a.out, run.Result.Trace, o)
+	return transcript.Write(a.colored(), run.Result.Trace, o)
 }

@@ -1,12 +1,15 @@
 package cli
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
 	"runtime"
 	"runtime/debug"
 	"strings"
+
+	"distsim/internal/escape"
 )
 
 // builtToRun matches the executables that `go run` and `go tool` make: in a
@@ -63,7 +66,26 @@ func quotedForPOSIX(word string) string {
 	if isPlain(word, "-_./=:,+@%#") && word[0] != '#' {
 		return word
 	}
+	if escape.Text(word) != word || strings.Contains(word, "\n") {
+		return dollarQuoted(word)
+	}
 	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+}
+
+// dollarQuoted spells out all but printable ASCII, in a form that bash and zsh read back.
+func dollarQuoted(word string) string {
+	var b strings.Builder
+	for _, c := range []byte(word) {
+		switch {
+		case c == '\n':
+			b.WriteString(`\n`)
+		case c < ' ' || c > '~' || c == '\'' || c == '\\':
+			fmt.Fprintf(&b, `\x%02x`, c)
+		default:
+			b.WriteByte(c)
+		}
+	}
+	return "$'" + b.String() + "'"
 }
 
 // beforeQuote matches the backslashes that a Windows program would read as escapes.

@@ -11,6 +11,7 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/planfile"
+	"distsim/internal/escape"
 	"distsim/scenarios"
 )
 
@@ -38,7 +39,7 @@ func (a *app) openOut(path string) (*outFile, error) {
 	case isSame(info, os.Stdout):
 		return &outFile{path: path, through: a.out}, nil
 	case isSame(info, os.Stderr):
-		return &outFile{path: path, through: a.err}, nil
+		return &outFile{path: path, through: escape.NewWriter(os.Stderr)}, nil
 	case info.Mode().IsRegular():
 		return newOut(path, info)
 	case info.Mode()&(fs.ModeDevice|fs.ModeCharDevice) == fs.ModeDevice:
@@ -143,8 +144,11 @@ func (o *outFile) fill(write func(io.Writer) error) error {
 	if o.through == nil {
 		return o.replace(write)
 	}
+	if stdout, ok := o.through.(*results); ok {
+		return write(stdout.data)
+	}
 	err := write(o.through)
-	if f, ok := o.through.(*os.File); ok && f != os.Stderr {
+	if f, ok := o.through.(*os.File); ok {
 		err = errors.Join(err, f.Close())
 	}
 	return err

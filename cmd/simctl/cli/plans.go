@@ -3,19 +3,19 @@ package cli
 import (
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"strings"
 
 	"distsim/faults"
 	"distsim/faults/planfile"
+	"distsim/internal/limited"
 	"distsim/scenarios"
 	"distsim/sim/history/ops"
 )
 
-// maxPlan bounds a plan file: a thousand times what a hunt writes.
-const maxPlan = 16 << 20
+// maxPlan bounds a plan file.
+const maxPlan = limited.Plan
 
 // planFile is a plan and where it came from.
 type planFile struct {
@@ -91,26 +91,22 @@ func (p *planFile) blame(err error) error {
 
 // readBounded reads a file that a person named, and says what is wrong with it.
 func readBounded(path string, limit int64) ([]byte, error) {
-	f, err := os.Open(path)
+	data, err := limited.ReadFile(path, limit)
 	if err != nil {
-		return nil, cannot("read", path, err)
-	}
-	defer f.Close()
-	info, err := f.Stat()
-	switch {
-	case err != nil:
-		return nil, cannot("read", path, err)
-	case info.IsDir():
-		return nil, fmt.Errorf("%s is a directory; name a file in it", path)
-	}
-	data, err := io.ReadAll(io.LimitReader(f, limit+1))
-	switch {
-	case err != nil:
-		return nil, cannot("read", path, err)
-	case int64(len(data)) > limit:
-		return nil, fmt.Errorf("%s is larger than %d MiB; name another file", path, limit>>20)
+		return nil, readError(path, err)
 	}
 	return data, nil
+}
+
+// readError explains why a file could not be read.
+func readError(path string, err error) error {
+	if limit, ok := errors.AsType[limited.TooLarge](err); ok {
+		return fmt.Errorf("%s is larger than %d MiB; name another file", path, limit>>20)
+	}
+	if info, statErr := os.Stat(path); statErr == nil && info.IsDir() {
+		return fmt.Errorf("%s is a directory; name a file in it", path)
+	}
+	return cannot("read", path, err)
 }
 
 // cannot says what could not be done to a path, without repeating the path.

@@ -48,7 +48,7 @@ func TestBadPlans(t *testing.T) {
 		"fault.yaml":    {calmPlan + "faults:\n  - crush: {target: n1}\n    at: 1s\n", "fault.yaml:5:"},
 		"bomb.yaml":     {strings.Repeat("[", 100000), "bomb.yaml:"},
 		"escape.yaml":   {"version: 1\nscenario: \"\\x1b[31mred\"\nseed: 1\n", "escape.yaml"},
-		"huge.yaml":     {strings.Repeat("# nothing\n", 2<<20), "larger than 16 MiB"},
+		"huge.yaml":     {strings.Repeat("# nothing\n", 2<<20), "larger than 8 MiB"},
 		"missing.yaml":  {"", "cannot read missing.yaml: no such file"},
 		"folder.yaml":   {"", "folder.yaml is a directory"},
 		"gotest.yaml":   {"version: 1\nscenario: go-test/example.com/app/store.TestX/a+b\nseed: 1\n", "gotest.yaml:2:1: go finds no package example.com/app/store from here; change into its module"},

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"os"
 	"time"
 
 	bar "github.com/jedib0t/go-pretty/v6/progress"
@@ -22,7 +23,7 @@ type progress interface {
 // that nobody knows the end.
 func (a *app) progress(label, unit string, total uint64) progress {
 	if a.term.live {
-		return newLiveBar(a.err, label, total)
+		return newLiveBar(os.Stderr, printable(label), total)
 	}
 	return &plainLines{w: a.err, label: label, unit: unit, total: total, every: 5 * time.Second}
 }

@@ -8,7 +8,8 @@ import (
 	"io"
 	"strings"
 	"syscall"
-	"unicode"
+
+	"distsim/internal/escape"
 )
 
 // results is stdout: buffered, remembering the first error. A reader that went
@@ -16,15 +17,40 @@ import (
 // exit code still tells the verdict. A stdout that was closed before the start is
 // none either: in its place the Go runtime opens /dev/null, which looks like that of
 // any parent that wants no results.
+//
+// Everything written to it is escaped, so no text can control the terminal.
 type results struct {
+	text io.Writer // for people: data, with the line breaks of arguments escaped too
+	data io.Writer // for documents, whose meaning the escaping keeps
+	raw  *buffer
+}
+
+func newResults(w io.Writer, args []string) *results {
+	raw := &buffer{w: bufio.NewWriterSize(w, 64<<10)}
+	data := escape.NewWriter(raw)
+	return &results{text: escape.Arguments(data, args), data: data, raw: raw}
+}
+
+// Write never fails, so that printing needs no checks; flush tells.
+func (r *results) Write(p []byte) (int, error) { return r.text.Write(p) }
+
+func (r *results) flush() error { return r.raw.flush() }
+
+// colored is stdout for output that has colors on a terminal. The caller must escape its texts.
+func (a *app) colored() io.Writer {
+	if a.term.colour {
+		return a.out.raw
+	}
+	return a.out
+}
+
+// buffer remembers the first error of its writer.
+type buffer struct {
 	w   *bufio.Writer
 	err error
 }
 
-func newResults(w io.Writer) *results { return &results{w: bufio.NewWriterSize(w, 64<<10)} }
-
-// Write never fails, so that printing needs no checks; flush tells.
-func (r *results) Write(p []byte) (int, error) {
+func (r *buffer) Write(p []byte) (int, error) {
 	if r.err == nil {
 		_, r.err = r.w.Write(p)
 	}
@@ -32,7 +58,7 @@ func (r *results) Write(p []byte) (int, error) {
 }
 
 // flush writes what is left and returns the first error worth telling.
-func (r *results) flush() error {
+func (r *buffer) flush() error {
 	if r.err == nil {
 		r.err = r.w.Flush()
 	}
@@ -44,7 +70,7 @@ func (r *results) flush() error {
 
 // json prints one document.
 func (r *results) json(v any) error {
-	enc := json.NewEncoder(r)
+	enc := json.NewEncoder(r.data)
 	enc.SetEscapeHTML(false)
 	enc.SetIndent("", "  ")
 	return enc.Encode(v)
@@ -52,32 +78,9 @@ func (r *results) json(v any) error {
 
 func (r *results) printf(format string, args ...any) { fmt.Fprintf(r, format, args...) }
 
-// printable spells control characters out: texts come from the code under test
-// and from files, and must not steer a terminal.
-func printable(s string) string {
-	if !strings.ContainsFunc(s, steers) {
-		return s
-	}
-	var b strings.Builder
-	for _, r := range s {
-		switch {
-		case r == '\n':
-			b.WriteString("\n")
-		case r == '\t':
-			b.WriteString("  ")
-		case steers(r):
-			fmt.Fprintf(&b, "\\x%02x", r)
-		default:
-			b.WriteRune(r)
-		}
-	}
-	return b.String()
-}
+// printable is a text from a file, an argument or the code under test, for use within a line. The output
+// escapes control characters anyway, but cannot know which line breaks are ours.
+func printable(s string) string { return escape.Line(s) }
 
-// oneLine is printable text without line breaks, for tables.
-func oneLine(s string) string { return strings.Join(strings.Fields(printable(s)), " ") }
-
-// steers reports a control character, or one that changes the direction of text.
-func steers(r rune) bool {
-	return unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r)
-}
+// oneLine is printable text in which runs of white space are one space, for tables.
+func oneLine(s string) string { return printable(strings.Join(strings.Fields(s), " ")) }

@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 	"io"
+	"os"
 	"time"
 
 	"distsim/faults"
@@ -23,7 +24,7 @@ type searchBar struct {
 func (a *app) searchBar(label string) *searchBar {
 	b := &searchBar{w: a.err, label: printable(label), live: a.term.live, every: 5 * time.Second, start: time.Now()}
 	if b.live {
-		b.every = 100 * time.Millisecond
+		b.w, b.every = os.Stderr, 100*time.Millisecond
 	}
 	b.due = b.start.Add(b.every)
 	return b

@@ -50,7 +50,7 @@ func (a *app) serveSite(ctx context.Context, own []string, port uint16, open boo
 		return err
 	}
 	address := fmt.Sprintf("http://%v/", listener.Addr())
-	if _, err := fmt.Fprintf(prompt{a.out}, "%s has the lessons and scenarios; Ctrl-C stops it\n", address); err != nil {
+	if _, err := fmt.Fprintf(prompt{a.out, a.out}, "%s has the lessons and scenarios; Ctrl-C stops it\n", address); err != nil {
 		return err
 	}
 	if open {

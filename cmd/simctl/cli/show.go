@@ -5,25 +5,31 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/escape"
 	"distsim/scenarios"
 )
 
 // showReport prints the verdict on one run.
 func (a *app) showReport(r *scenarios.Report) {
-	a.out.printf("%s, seed %d: %s%s\n\n", r.Scenario, r.Seed, a.term.verdict(r.Verdict), asDeclared(r))
+	fmt.Fprintf(a.colored(), "%s, seed %d: %s%s\n\n", printable(r.Scenario), r.Seed, a.term.verdict(r.Verdict), asDeclared(r))
 	t := a.sheet("property", "declared", "verdict", "at", "detail")
 	wide := 0
 	for _, p := range r.Properties {
-		t.row(p.Name, p.Declared, a.term.verdict(p.Verdict), instant(p), oneLine(p.Detail))
+		t.row(printable(p.Name), p.Declared, a.term.verdict(p.Verdict), instant(p), oneLine(p.Detail))
 		wide = max(wide, len(p.Name)+len(p.Declared))
 	}
 	t.wrap(5, wide+36)
-	a.out.printf("%s\n", t)
+	fmt.Fprintln(a.colored(), t)
 	for _, line := range facts(r) {
 		a.out.printf("%-9s%s\n", line.name, line.text)
 	}
-	for _, u := range r.Unapplied {
-		a.out.printf("not applied: %s\n", oneLine(u.String()))
+	showUnapplied(a.out, r.Unapplied)
+}
+
+// showUnapplied lists the first parts of a plan that had no effect on its run, and counts the others.
+func showUnapplied[T any](out *results, all []T) {
+	for _, line := range escape.List(all) {
+		out.printf("not applied: %s\n", line)
 	}
 }
 
@@ -83,7 +89,7 @@ func facts(r *scenarios.Report) []fact {
 func (a *app) explainPanic(r *scenarios.Report) {
 	for _, p := range r.Properties {
 		if p.Violation.Stack != "" {
-			fmt.Fprintf(a.err, "%s: %s\n%s\n", p.Name, printable(p.Detail), printable(p.Violation.Stack))
+			fmt.Fprintf(a.err, "%s: %s\n%s\n", p.Name, printable(p.Detail), p.Violation.Stack)
 		}
 	}
 }

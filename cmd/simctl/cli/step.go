@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"io"
 	"os"
 
 	"github.com/spf13/cobra"
@@ -39,7 +40,7 @@ func (a *app) steps(file *planFile, recorded *scenarios.Run, f *replayFlags) err
 	if a.term.width > 0 && term.IsTerminal(int(os.Stdin.Fd())) {
 		o.Prompt = "> "
 	}
-	s, err := step.New(prompt{a.out}, recorded.Result, o)
+	s, err := step.New(prompt{a.colored(), a.out}, recorded.Result, o)
 	if err != nil {
 		return err
 	}
@@ -56,10 +57,13 @@ func (a *app) saveBranch(file string, r *run.Result) (string, error) {
 }
 
 // prompt is standard output for a person, who waits for each answer.
-type prompt struct{ *results }
+type prompt struct {
+	w   io.Writer // a view of out
+	out *results
+}
 
 // Write passes on at once what it gets.
 func (p prompt) Write(b []byte) (int, error) {
-	n, _ := p.results.Write(b)
-	return n, p.results.flush()
+	n, _ := p.w.Write(b)
+	return n, p.out.flush()
 }

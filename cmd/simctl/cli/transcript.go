@@ -82,7 +82,7 @@ func (a *app) transcript(run *scenarios.Run, v *viewFlags) error {
 	if v.prose {
 		tell = transcript.Prose
 	}
-	if err := tell(a.out, run.Result.Trace, o); err != nil {
+	if err := tell(a.colored(), run.Result.Trace, o); err != nil {
 		return err
 	}
 	a.out.printf("\n")

@@ -126,6 +126,14 @@ func weakenOutcome(r *weaken.Report) string {
 	}
 }
 
+// whyNoPlan explains a weakening that has no plan.
+func whyNoPlan(x weaken.Row) string {
+	if x.First == nil {
+		return "no run detected it"
+	}
+	return fmt.Sprintf("it changes the protocol, which a plan cannot express; repeat it with --only %s --seeds %d", x.Name, *x.First)
+}
+
 // saveWeakened writes a plan of the first run that noticed, for each weakening that a plan can show.
 func (a *app) saveWeakened(dir string, r *weaken.Report) error {
 	if dir == "" {
@@ -133,6 +141,7 @@ func (a *app) saveWeakened(dir string, r *weaken.Report) error {
 	}
 	for _, x := range r.Weakenings {
 		if x.Plan == nil {
+			fmt.Fprintf(a.err, "simctl: --out: no plan for %s: %s\n", x.Name, whyNoPlan(x))
 			continue
 		}
 		if err := a.saveInto(dir, filepath.Join(dir, fmt.Sprintf("%s-%s.yaml", fileName(r.Scenario), x.Name)), *x.Plan); err != nil {

@@ -7,7 +7,12 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"distsim/internal/limited"
 )
+
+// maxFile bounds the files that are read from a student's module.
+const maxFile = 1 << 20
 
 // HintsGiven is the file in a student's module that has the hints so far.
 const HintsGiven = "HINTS.md"
@@ -34,7 +39,7 @@ func (e Exercise) Hints() ([]string, error) {
 // after the exercise; "" if neither is.
 func (e Exercise) Module(dir string) string {
 	for _, folder := range []string{dir, filepath.Join(dir, e.Name)} {
-		text, err := os.ReadFile(filepath.Join(folder, "go.mod"))
+		text, err := limited.ReadFile(filepath.Join(folder, "go.mod"), maxFile)
 		if err == nil && strings.HasPrefix(string(text), "module "+e.module()+"\n") {
 			return folder
 		}
@@ -44,7 +49,7 @@ func (e Exercise) Module(dir string) string {
 
 // Given counts the hints that a student's module has got.
 func Given(module string) (int, error) {
-	text, err := os.ReadFile(filepath.Join(module, HintsGiven))
+	text, err := limited.ReadFile(filepath.Join(module, HintsGiven), maxFile)
 	if errors.Is(err, fs.ErrNotExist) {
 		return 0, nil
 	}

@@ -2,6 +2,7 @@ package lesson
 
 import (
 	"bufio"
+	"errors"
 	"fmt"
 	"io"
 	"regexp"
@@ -101,9 +102,12 @@ func (s *Student) question(q *Question, mode Mode, graded []Feedback, done *Resu
 		}
 		return true, nil
 	}
-	first, goOn := s.answer(mode, graded)
-	if !goOn {
+	first, err := s.answer(mode, graded)
+	if errors.Is(err, io.EOF) {
 		return false, nil
+	}
+	if err != nil {
+		return false, err
 	}
 	done.Questions++
 	if first {
@@ -113,39 +117,41 @@ func (s *Student) question(q *Question, mode Mode, graded []Feedback, done *Resu
 }
 
 // answer reads as many answers as the mode allows, and reports whether the first one was right.
-func (s *Student) answer(mode Mode, graded []Feedback) (first, goOn bool) {
+func (s *Student) answer(mode Mode, graded []Feedback) (first bool, err error) {
 	for first = true; ; first = false {
-		i, ok := s.letter(len(graded))
+		i, err := s.letter(len(graded))
 		switch right := rightOne(graded); {
-		case !ok:
-			return false, false
+		case err != nil:
+			return false, err
 		case mode == Pretest:
-			return i == right, true
+			return i == right, nil
 		case i == right:
 			s.say("Right. " + graded[i].Text)
-			return first, true
+			return first, nil
 		case mode == Posttest:
 			s.say(fmt.Sprintf("Not so: it is %c. %s", 'a'+right, graded[right].Text))
-			return false, true
+			return false, nil
 		}
 		s.say("Not so. " + graded[i].Text + " Try again.")
 	}
 }
 
-// letter reads which of n answers is chosen; false at the end of the input.
-func (s *Student) letter(n int) (int, bool) {
+// letter reads which of n answers is chosen; the error is io.EOF at the end of the input.
+func (s *Student) letter(n int) (int, error) {
 	for {
 		if s.Ask {
 			fmt.Fprint(s.Out, "your answer: ")
 		}
-		line, err := s.In.ReadString('\n')
-		line = strings.ToLower(strings.Trim(strings.TrimSpace(line), ")"))
+		typed, err := s.In.ReadSlice('\n')
+		line := strings.ToLower(strings.Trim(strings.TrimSpace(string(typed)), ")"))
 		switch {
+		case errors.Is(err, bufio.ErrBufferFull):
+			return 0, fmt.Errorf("cannot read the answers: a line is longer than %d bytes; type one letter", len(typed))
 		case err != nil && line == "":
 			fmt.Fprintln(s.Out)
-			return 0, false
+			return 0, io.EOF
 		case len(line) == 1 && line[0] >= 'a' && int(line[0]-'a') < n:
-			return int(line[0] - 'a'), true
+			return int(line[0] - 'a'), nil
 		}
 		fmt.Fprintf(s.Out, "Type a letter from a to %c.\n", 'a'+n-1)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/escape"
 	"distsim/sim"
 	"distsim/sim/run"
 )
@@ -29,10 +30,14 @@ func (s *Session) branch(what string, plan faults.Plan) error {
 	s.at = old.path.like(s.now, old.at)
 	s.say("", "%s", what)
 	s.changed(old.path.result, r)
+	var unapplied []faults.Unapplied
 	for _, u := range r.Unapplied {
 		if u.Key != "faults" || u.Index >= len(old.path.result.Plan.Faults) { // of those that were there many never strike
-			s.say("  ", "not applied: %v", u)
+			unapplied = append(unapplied, u)
 		}
+	}
+	for _, line := range escape.List(unapplied) {
+		s.say("  ", "not applied: %s", line)
 	}
 	s.card()
 	return nil

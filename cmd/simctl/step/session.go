@@ -57,6 +57,9 @@ func New(out io.Writer, r *run.Result, o Options) (*Session, error) {
 // longestLine is how much of an input line is read.
 const longestLine = 4096
 
+// longestSkipped is how much of a longer line is skipped before the input counts as something else than commands.
+const longestSkipped = 1 << 20
+
 // Read greets, and does what each line of the input says until its end, or quit.
 func (s *Session) Read(in io.Reader) error {
 	lines := bufio.NewReaderSize(in, longestLine)
@@ -67,7 +70,10 @@ func (s *Session) Read(in io.Reader) error {
 		}
 		line, long, err := lines.ReadLine()
 		text := string(line)
-		for cut := long; cut && err == nil; {
+		for cut, size := long, 0; cut && err == nil; size += longestLine {
+			if size >= longestSkipped {
+				return errors.New("cannot read the commands: a line is longer than 1 MiB")
+			}
 			_, cut, err = lines.ReadLine()
 		}
 		switch {

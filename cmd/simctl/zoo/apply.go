@@ -24,6 +24,9 @@ type overlay struct {
 
 // apply writes what the patch changes of the sources under root into dir.
 func (p *Patch) apply(root, dir string) (*overlay, error) {
+	if strings.Contains(p.text, "\nGIT binary patch") { // Parse would inflate it, to any size
+		return nil, fmt.Errorf("%s is a binary patch; a zoo patch edits Go files", p.File)
+	}
 	diffs, _, err := gitdiff.Parse(strings.NewReader(p.text))
 	if err != nil {
 		return nil, fmt.Errorf("%s is no patch: %w", p.File, err)

@@ -45,6 +45,14 @@ func TestPatchesApply(t *testing.T) {
 	}
 }
 
+// A binary patch is refused before it is inflated.
+func TestBinaryPatchIsRefused(t *testing.T) {
+	p := &Patch{File: "1-x.patch", text: "diff --git a/a.go b/a.go\nGIT binary patch\nliteral 1000000000\n"}
+	if _, err := p.apply(source(t, healthy), t.TempDir()); err == nil || !strings.Contains(err.Error(), "is a binary patch") {
+		t.Errorf("got %v", err)
+	}
+}
+
 // The overlay has the patched file, and the sources are as they were.
 func TestApply(t *testing.T) {
 	root := source(t, healthy)

@@ -3,12 +3,12 @@ package zoo
 import (
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 
+	"distsim/internal/limited"
 	"distsim/scenarios"
 )
 
@@ -17,6 +17,9 @@ const Dir = "testdata/zoo"
 
 // Extension is that of a patch file.
 const Extension = ".patch"
+
+// maxPatch bounds a patch file.
+const maxPatch = 1 << 20
 
 // Patch is one bug.
 type Patch struct {
@@ -62,7 +65,7 @@ func byNumber(all []*Patch) {
 
 // Read reads one patch, for one of the scenarios known. Errors name the line.
 func Read(file string, known []*scenarios.Scenario) (*Patch, error) {
-	text, err := os.ReadFile(file)
+	text, err := limited.ReadFile(file, maxPatch)
 	if err != nil {
 		return nil, err
 	}

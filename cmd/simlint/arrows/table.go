@@ -7,6 +7,7 @@ const (
 	gitdiff   = "github.com/bluekeyes/go-gitdiff/..."
 
 	history = "distsim/sim/history/..."
+	input   = "distsim/internal/..."
 )
 
 // Design is DESIGN §2 as a table.
@@ -40,13 +41,13 @@ func arrows() []Arrow {
 			"runs of any build and protocol compare"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/..."},
+		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input},
 			"a plan means one run, for every caller and every protocol"},
-		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/cmd/simctl/page", rapid},
+		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/cmd/simctl/page", input, rapid},
 			"simtest drives any protocol, so it knows none"},
 		{"distsim/faults/...", []string{"std", "distsim/sim", history, "distsim/faults"},
 			"faults are values; they strike whatever runs"},
-		{"distsim/faults/planfile", []string{"std", "distsim/sim", history, "distsim/faults", yaml},
+		{"distsim/faults/planfile", []string{"std", "distsim/sim", history, "distsim/faults", input, yaml},
 			"the codec is the only part of faults that sees YAML"},
 		{"distsim/nodes/...", []string{"std", "distsim/sim", history, "distsim/nodes/..."},
 			"a system under test must not know how it is tested"},
@@ -72,9 +73,11 @@ func arrows() []Arrow {
 			"what tests compare with files knows nothing of what they tell"},
 		{"distsim/sim/simtest/sweep", []string{"std"},
 			"how much of a test runs is no matter of what it tests"},
+		{input, []string{"std"},
+			"limits and escaping know nothing of what is read or printed"},
 		{"distsim/testdata/zoo", []string{"std"},
 			"patches are data"},
-		{"distsim/scenarios/...", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/..."},
+		{"distsim/scenarios/...", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/...", input},
 			"scenarios put the parts together, and leave presentation to cmd"},
 		{"distsim/cmd/simctl/page", []string{"std", "distsim/sim", "distsim/sim/run", "distsim/checker/story"},
 			"a page is of any run, and go tests write one too"},

@@ -50,7 +50,7 @@ func (l Leg) String() string {
 	if l.Amount == 0 {
 		return l.Account
 	}
-	return fmt.Sprintf("%s%+d", l.Account, l.Amount)
+	return fmt.Sprintf("%s%+d", printed(l.Account), l.Amount)
 }
 
 // Settlement is the answer to a transaction that was decided on its merits.

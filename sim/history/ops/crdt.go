@@ -42,13 +42,13 @@ type CRDT struct {
 func (c CRDT) String() string {
 	switch c.Kind {
 	case Add:
-		return fmt.Sprintf("add(%s,%d)", c.Key, c.Amount)
+		return fmt.Sprintf("add(%s,%d)", printed(c.Key), c.Amount)
 	case Insert, Remove:
-		return fmt.Sprintf("%v(%s,%s)", c.Kind, c.Key, c.Item)
+		return fmt.Sprintf("%v(%s,%s)", c.Kind, printed(c.Key), printed(c.Item))
 	case Assign:
-		return fmt.Sprintf("assign(%s,%s,%q)", c.Key, c.Item, c.Value)
+		return fmt.Sprintf("assign(%s,%s,%q)", printed(c.Key), printed(c.Item), c.Value)
 	default:
-		return fmt.Sprintf("%v(%s)", c.Kind, c.Key)
+		return fmt.Sprintf("%v(%s)", c.Kind, printed(c.Key))
 	}
 }
 
@@ -74,7 +74,7 @@ func (v CRDTValue) String() string {
 	}
 	registers := make([]string, len(v.Items))
 	for i := range v.Items {
-		registers[i] = fmt.Sprintf("%s: %q", v.Items[i], v.Values[i])
+		registers[i] = fmt.Sprintf("%s: %q", printed(v.Items[i]), v.Values[i])
 	}
 	return "{" + strings.Join(registers, ", ") + "}"
 }

@@ -61,7 +61,7 @@ type EventOp struct {
 // String prints the operation as a call: append(s1,expect 3,["a"]), read(s1,from 4,limit 2).
 func (o EventOp) String() string {
 	if o.Kind == AppendEvents {
-		return fmt.Sprintf("append(%s,expect %v,%q)", o.Stream, o.Expect, o.Data)
+		return fmt.Sprintf("append(%s,expect %v,%q)", printed(o.Stream), o.Expect, o.Data)
 	}
 	s := fmt.Sprintf("from %d", o.From)
 	if o.Kind == ReadStream {
@@ -76,7 +76,7 @@ func (o EventOp) String() string {
 	if o.Wait != 0 {
 		s += fmt.Sprintf(",wait %v", o.Wait)
 	}
-	return fmt.Sprintf("%v(%s)", o.Kind, s)
+	return fmt.Sprintf("%v(%s)", o.Kind, printed(s))
 }
 
 // Event is an event as the store keeps it.

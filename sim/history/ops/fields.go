@@ -3,7 +3,10 @@ package ops
 import (
 	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
+	"unicode"
 )
 
 // Fields sees the fields of an operation one by one: it may read them, to write a plan, or
@@ -94,4 +97,12 @@ func (l *lister) Names(name string, v *[]string) {
 func (l *lister) Amounts(name string, v *[]Leg) {
 	*v = slices.Clone(*v)
 	l.add(name, *v, len(*v) == 0)
+}
+
+// printed is a key or another name in a printed operation: quoted if it has a control character.
+func printed(name string) string {
+	if strings.ContainsFunc(name, unicode.IsControl) {
+		return strconv.Quote(name)
+	}
+	return name
 }

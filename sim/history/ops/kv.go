@@ -51,11 +51,11 @@ type Op struct {
 func (o Op) String() string {
 	switch o.Kind {
 	case Put, Append:
-		return fmt.Sprintf("%v(%s,%q)", o.Kind, o.Key, o.Value)
+		return fmt.Sprintf("%v(%s,%q)", o.Kind, printed(o.Key), o.Value)
 	case CAS:
-		return fmt.Sprintf("cas(%s,%q,%q)", o.Key, o.Expect, o.Value)
+		return fmt.Sprintf("cas(%s,%q,%q)", printed(o.Key), o.Expect, o.Value)
 	default:
-		return fmt.Sprintf("%v(%s)", o.Kind, o.Key)
+		return fmt.Sprintf("%v(%s)", o.Kind, printed(o.Key))
 	}
 }
 

@@ -37,11 +37,11 @@ type Lock struct {
 func (l Lock) String() string {
 	switch {
 	case l.Kind == Release && l.Token != 0:
-		return fmt.Sprintf("release(%s,%d)", l.Name, l.Token)
+		return fmt.Sprintf("release(%s,%d)", printed(l.Name), l.Token)
 	case l.Kind == Acquire:
-		return fmt.Sprintf("acquire(%s,%v)", l.Name, l.Wait)
+		return fmt.Sprintf("acquire(%s,%v)", printed(l.Name), l.Wait)
 	default:
-		return fmt.Sprintf("%v(%s)", l.Kind, l.Name)
+		return fmt.Sprintf("%v(%s)", l.Kind, printed(l.Name))
 	}
 }
 

@@ -5,6 +5,8 @@ import (
 	"io"
 	"strings"
 	"unicode/utf8"
+
+	"distsim/internal/escape"
 )
 
 // WriteText tells the explanation in at most 20 lines of at most width characters.
@@ -89,7 +91,7 @@ func (x *Explanation) sentences() (out []string) {
 
 // line writes one, cut to the width; 0: of any length.
 func line(b *strings.Builder, width int, format string, args ...any) {
-	text := fmt.Sprintf(format, args...)
+	text := escape.Line(fmt.Sprintf(format, args...))
 	if width > 0 && utf8.RuneCountInString(text) > width {
 		text = strings.TrimRight(string([]rune(text)[:width-1]), " ") + "…"
 	}

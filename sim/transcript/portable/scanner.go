@@ -2,6 +2,7 @@ package portable
 
 import (
 	"bufio"
+	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -29,8 +30,7 @@ func (s *Scanner) Scan() bool {
 	if s.err != nil {
 		return false
 	}
-	s.number++
-	if !s.in.Scan() {
+	if !s.nextLine() {
 		s.err = s.end()
 		return false
 	}
@@ -45,6 +45,16 @@ func (s *Scanner) Scan() bool {
 	}
 	s.err = s.at(err)
 	return err == nil
+}
+
+// nextLine goes to the next line that is not blank: editors and shells add such lines.
+func (s *Scanner) nextLine() bool {
+	for s.number++; s.in.Scan(); s.number++ {
+		if len(bytes.TrimSpace(s.in.Bytes())) > 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // Line is where the scanner is: the Header at first, then the records, the operations and the

@@ -1,0 +1,33 @@
+package simtest
+
+import (
+	"fmt"
+
+	"distsim/internal/escape"
+)
+
+// All messages of this package go through these functions. Messages repeat texts from plans and from the
+// code under test, and go test passes them on to the terminal unchanged.
+
+// logger is what testing.T and rapid.T have in common.
+type logger interface {
+	T
+	Logf(format string, args ...any)
+}
+
+func logf(t logger, format string, args ...any) {
+	t.Helper()
+	t.Logf("%s", printable(format, args...))
+}
+
+func errorf(t T, format string, args ...any) {
+	t.Helper()
+	t.Errorf("%s", printable(format, args...))
+}
+
+func fatalf(t T, format string, args ...any) {
+	t.Helper()
+	t.Fatalf("%s", escape.Message(fmt.Sprintf(format, args...)))
+}
+
+func printable(format string, args ...any) string { return escape.Text(fmt.Sprintf(format, args...)) }
