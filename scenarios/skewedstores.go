@@ -12,7 +12,8 @@ import (
 
 // Where the latest write wins, clocks decide which one that is. With wall clocks that differ, a write
 // loses to an older one that came through a fast server, though it was acknowledged. A hybrid logical
-// clock (Kulkarni et al. 2014) is never behind what it has seen.
+// clock (Kulkarni et al. 2014) is never behind what it has seen, and a quorum read before each write
+// makes it see all acknowledged ones.
 
 // lostWrites is the share of keys whose last write is lost: an older one has replaced it for good.
 const lostWrites = "keys with a lost write"
@@ -28,7 +29,7 @@ func kvLWWSkew() *Scenario {
 }
 
 func kvHLC() *Scenario {
-	return skewedStore("kv-hlc", "no write is lost with hybrid clocks, by skew", "kv-lww-skew", eventual.Hybrid{},
+	return skewedStore("kv-hlc", "hybrid clocks and a quorum read, by clock skew", "kv-lww-skew", eventual.Hybrid{},
 		func(Values) []Declared { return nil })
 }
 
