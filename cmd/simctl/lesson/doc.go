@@ -4,13 +4,13 @@
 // A lesson is one Markdown file. Its second line says which run it is about:
 //
 //	# Two leaders
-//	> minutes: 8 · scenario: split-brain · seed: 1 · about: one-primary
+//	> minutes: 8, scenario: split-brain, seed: 1, about: one-primary
 //
 //	Text for the student. A question is a paragraph above a list of answers:
 //
 //	How many servers believe that they are the primary after 0.8 seconds?
 //
-//	- [ ] one — A server that is cut off is not told that another one took over.
+//	- [ ] one - A server that is cut off is not told that another one took over.
 //	- [ ] two
 //
 //	`leaders at 800ms`
@@ -25,7 +25,8 @@
 // A line of code without a list shows something: `story`, `run split-brain-quorum` or a measure over many
 // seeds (show.go). Code between fences is shown as it is. docs/teaching.md has all of it in tables.
 //
-// Contents: parse.go the file · session.go its runs · judge.go, truth.go, experiment.go grading ·
+// Contents: parse.go, markdown.go, facts.go, answers.go, text.go the file ·
+// session.go its runs · judge.go, truth.go, experiment.go grading ·
 // show.go, measure.go, exhibit.go what is shown · play.go a lesson in a terminal ·
 // state.go what the student has done · catalogue.go the lessons of this project.
 package lesson

@@ -40,7 +40,10 @@ const mostSeeds = 10_000
 type experiment struct {
 	*whatif.Branch
 	about string // the promise
-	seeds int    // each draws its own faults; 0: the one run of the branch
+	seeds int    // 0: the one run of the branch
+
+	named       bool // about was named in the changes, so each run must have it
+	fixedFaults bool // they were changed, so seeds do not generate their own
 }
 
 // changed is the first run with changes, which commas separate.
@@ -51,8 +54,9 @@ func (s *Session) changed(changes string) (e experiment, err error) {
 		case "over":
 			e.seeds, err = readSeeds(rest)
 		case "about":
-			e.about = rest
+			e.about, e.named = rest, true
 		default:
+			e.fixedFaults = word == "fault" || word == "without" || e.fixedFaults && word != "scenario"
 			e.Branch, err = e.With(change)
 		}
 		if err != nil {
@@ -66,20 +70,18 @@ func (s *Session) changed(changes string) (e experiment, err error) {
 }
 
 // single is changed for one run; without changes it is the first.
-func (s *Session) single(changes string) (*whatif.Branch, *scenarios.Run, error) {
-	b := s.first
+func (s *Session) single(changes string) (e experiment, run *scenarios.Run, err error) {
+	e = experiment{Branch: s.first, about: s.about}
 	if changes != "" {
-		e, err := s.changed(changes)
-		if err != nil {
-			return nil, nil, err
+		if e, err = s.changed(changes); err != nil {
+			return e, nil, err
 		}
-		if e.seeds > 0 {
-			return nil, nil, errors.New(`this is about one run; leave out "over"`)
-		}
-		b = e.Branch
 	}
-	run, err := b.Run()
-	return b, run, err
+	if e.seeds > 0 {
+		return e, nil, errors.New(`this is about one run; leave out "over"`)
+	}
+	run, err = e.Run()
+	return e, run, err
 }
 
 // readSeeds reads 20 seeds.
@@ -116,10 +118,11 @@ func (e experiment) tryOnce() (Outcome, error) {
 		return Outcome{}, err
 	}
 	o := Outcome{Of: 1, Run: new(e.Path)}
-	if breaks(run, e.about) {
+	broken, err := e.breaks(run)
+	if broken {
 		o.Broken, o.Headline = 1, storyOf(run, e.about).Headline
 	}
-	return o, nil
+	return o, err
 }
 
 func (s *Session) trySeeds(e experiment) (o Outcome, err error) {
@@ -128,12 +131,19 @@ func (s *Session) trySeeds(e experiment) (o Outcome, err error) {
 			s.Progress(o.Of, e.seeds)
 		}
 		plan := e.Plan()
-		plan.Seed, plan.Faults = plan.Seed+uint64(o.Of), nil
+		plan.Seed += uint64(o.Of)
+		if !e.fixedFaults {
+			plan.Faults = nil
+		}
 		run, err := e.Scenario.Run(plan, scenarios.Options{})
 		if err != nil {
 			return o, err
 		}
-		if breaks(run, e.about) {
+		broken, err := e.breaks(run)
+		if err != nil {
+			return o, err
+		}
+		if broken {
 			o.Broken++
 		}
 	}
@@ -154,13 +164,17 @@ func (e experiment) hunt() ([]scenarios.Spread, error) {
 	return r.Measures, nil
 }
 
-// breaks reports whether a run violates a property. Where the scenario does not have it, any other counts.
-func breaks(run *scenarios.Run, property string) bool {
+// breaks reports whether a run violates the property. If another scenario does not have that of the
+// lesson, any other counts.
+func (e experiment) breaks(run *scenarios.Run) (bool, error) {
 	all := run.Report.Properties
-	if i := slices.IndexFunc(all, func(p scenarios.PropertyReport) bool { return p.Name == property }); i >= 0 {
-		return all[i].IsViolated()
+	if i := slices.IndexFunc(all, func(p scenarios.PropertyReport) bool { return p.Name == e.about }); i >= 0 {
+		return all[i].IsViolated(), nil
 	}
-	return slices.ContainsFunc(all, scenarios.PropertyReport.IsViolated)
+	if e.named {
+		return false, fmt.Errorf("the run has no property %q", e.about)
+	}
+	return slices.ContainsFunc(all, scenarios.PropertyReport.IsViolated), nil
 }
 
 // storyOf tells how a property was broken, or else the run's first story; nil if it is undecided.

@@ -61,10 +61,18 @@ func (s *Session) compare(all []Feedback, q *Question) error {
 	}
 	right := rightOne(all)
 	if right < 0 {
-		return fmt.Errorf("no answer is right; the run says %s", says)
+		return fmt.Errorf("no answer is right; the run says %s%s", says, dashHint(q))
 	}
 	all[right].Text, all[right].Run = "The run says: "+says+".", run
 	return nil
+}
+
+// dashHint helps where a hyphen was taken for part of an answer.
+func dashHint(q *Question) string {
+	if slices.ContainsFunc(q.Choices, func(c Choice) bool { return strings.Contains(c.Text, " - ") }) {
+		return "; if a dash begins an explanation, use the same kind of dash in all answers"
+	}
+	return ""
 }
 
 // experiments run one for each answer.
@@ -120,7 +128,7 @@ func amount(text string) (float64, error) {
 // plain compares answers without quotes and case.
 func plain(text string) string {
 	numbers := map[string]string{"none": "0", "one": "1", "two": "2", "three": "3", "four": "4", "five": "5"}
-	text = strings.ToLower(strings.Trim(strings.TrimSpace(text), "\"`."))
+	text = strings.ToLower(strings.Trim(unmarked(strings.TrimSpace(text)), "\"“”`."))
 	if n, ok := numbers[text]; ok {
 		return n
 	}

@@ -25,7 +25,7 @@ func readMeasure(text string) (m measure, err error) {
 	}
 	values, over, _ := strings.Cut(text, " over ")
 	name, list, ok := strings.Cut(values, "=")
-	m.name, m.values = name, strings.Split(list, ",")
+	m.name, m.values = name, strings.Split(strings.ReplaceAll(list, ", ", ","), ",")
 	if !ok || over == "" {
 		return m, fmt.Errorf("want NAME=A,B over 20 seeds, not %q", text)
 	}

@@ -4,11 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
-	"regexp"
-	"strconv"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	xunicode "golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
@@ -51,7 +47,8 @@ type Part struct {
 // Item is a Text, a Code, a *Question or a Show.
 type Item interface{ item() }
 
-// Text is a paragraph.
+// Text is a paragraph. Each list item and quotation in it has a line of its own, which begins
+// with "- ", "1. " or "> ", after two spaces for each level of nesting.
 type Text string
 
 // Code is shown line by line.
@@ -83,14 +80,6 @@ func (Code) item()      {}
 func (Show) item()      {}
 func (*Question) item() {}
 
-// parser reads a file line by line.
-type parser struct {
-	lesson    *Lesson
-	paragraph []string
-	question  *Question // the list that is being read
-	code      []string  // between fences; nil: outside
-}
-
 // Parse reads a lesson. Errors name file and line.
 func Parse(file, text string) (*Lesson, error) {
 	p := &parser{lesson: &Lesson{Name: strings.TrimSuffix(filepath.Base(file), ".md"), File: file, Seed: 1, line: 1}}
@@ -106,14 +95,15 @@ func Parse(file, text string) (*Lesson, error) {
 		}
 	}
 	p.end()
-	if p.code != nil {
-		return nil, p.lesson.at(strings.Count(text, "\n")+1, errors.New("the code has no end; close it with ```"))
-	}
 	switch l := p.lesson; {
+	case p.fence != "":
+		return nil, l.at(strings.Count(text, "\n")+1, fmt.Errorf("the code has no end; close it with %s", p.fence))
+	case p.comment != 0:
+		return nil, l.at(p.comment, errors.New("the comment has no end; close it with -->"))
 	case l.Title == "":
 		return nil, l.at(1, errors.New("there is no title; begin with # TITLE"))
 	case l.Scenario == "":
-		return nil, l.at(2, errors.New("no scenario; below the title write > minutes: 8 · scenario: split-brain · seed: 1"))
+		return nil, l.at(2, errors.New("no scenario; below the title write > minutes: 8, scenario: split-brain, seed: 1"))
 	}
 	return p.lesson, p.lesson.check()
 }
@@ -145,149 +135,6 @@ func (q *Question) check() error {
 			return fmt.Errorf("no run can judge %q; write an experiment behind each answer, or below the list a line such as `holds`", c.Text)
 		case q.Truth != "" && c.Try != "":
 			return fmt.Errorf("%q has an experiment, and the others are judged by `%s`; leave one out", c.Text, q.Truth)
-		}
-	}
-	return nil
-}
-
-const fence = "```"
-
-var (
-	directive = regexp.MustCompile("^`([^`]+)`$")
-	choice    = regexp.MustCompile("^- \\[[ x]\\] (.+?)(?: `([^`]+)`)?(?: — (.+))?$")
-)
-
-func (p *parser) line(raw string, at int) error {
-	line := strings.TrimSpace(raw)
-	code := directive.FindStringSubmatch(line)
-	switch {
-	case !utf8.ValidString(raw) || strings.ContainsFunc(line, steers):
-		return fmt.Errorf("%q is no plain text; save the file as UTF-8, without control characters", line)
-	case strings.HasPrefix(line, fence):
-		p.fence()
-	case p.code != nil:
-		p.code = append(p.code, strings.ReplaceAll(strings.TrimRight(raw, " "), "\t", "    "))
-	case strings.HasPrefix(line, "# "):
-		p.lesson.Title = line[2:]
-	case strings.HasPrefix(line, "> "):
-		return p.facts(line[2:], at)
-	case strings.HasPrefix(line, "## "):
-		p.end()
-		p.lesson.Parts = append(p.lesson.Parts, Part{Title: line[3:]})
-	case strings.HasPrefix(line, "- ["):
-		return p.choice(line, at)
-	case code != nil && p.question != nil && p.question.Choices[0].Try == "":
-		p.question.Truth = code[1]
-		p.question = nil
-	case code != nil:
-		p.end()
-		p.add(Show{code[1], at})
-	case line == "":
-		if p.question == nil {
-			p.end()
-		}
-	default:
-		p.question = nil
-		p.paragraph = append(p.paragraph, line)
-	}
-	return nil
-}
-
-// steers reports what could steer a terminal.
-func steers(r rune) bool {
-	return r != '\t' && unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r)
-}
-
-// fence begins or ends code.
-func (p *parser) fence() {
-	if p.code == nil {
-		p.end()
-		p.code = []string{}
-		return
-	}
-	p.add(Code(strings.Join(p.code, "\n")))
-	p.code = nil
-}
-
-// end finishes a paragraph.
-func (p *parser) end() {
-	if len(p.paragraph) > 0 {
-		p.add(Text(strings.Join(p.paragraph, " ")))
-	}
-	p.paragraph, p.question = nil, nil
-}
-
-func (p *parser) add(i Item) {
-	if len(p.lesson.Parts) == 0 {
-		p.lesson.Parts = append(p.lesson.Parts, Part{})
-	}
-	last := &p.lesson.Parts[len(p.lesson.Parts)-1]
-	last.Items = append(last.Items, i)
-}
-
-// choice is an answer; the first one makes a question of the paragraph before it.
-func (p *parser) choice(line string, at int) error {
-	m := choice.FindStringSubmatch(line)
-	if m == nil {
-		return fmt.Errorf("%q is no answer; want - [ ] TEXT, and behind it an experiment in backquotes, and — WHY", line)
-	}
-	if p.question == nil && !p.begin(at) {
-		return errors.New("there is no question above these answers")
-	}
-	p.question.Choices = append(p.question.Choices, Choice{Text: m[1], Try: m[2], Why: m[3]})
-	return nil
-}
-
-// begin makes a question of the paragraph above a list; without one the heading asks.
-func (p *parser) begin(at int) bool {
-	p.end()
-	if len(p.lesson.Parts) == 0 {
-		return false
-	}
-	last := &p.lesson.Parts[len(p.lesson.Parts)-1]
-	q := &Question{Line: at}
-	if n := len(last.Items); n > 0 {
-		if text, ok := last.Items[n-1].(Text); ok {
-			q.Text = string(text)
-			last.Items = last.Items[:n-1]
-		}
-	}
-	last.Items = append(last.Items, q)
-	p.question = q
-	return q.Text != "" || last.Title != ""
-}
-
-// facts reads minutes: 8 · scenario: split-brain · seed: 1.
-func (p *parser) facts(line string, at int) error {
-	for fact := range strings.SplitSeq(line, "·") {
-		key, value, _ := strings.Cut(strings.TrimSpace(fact), ":")
-		value = strings.TrimSpace(value)
-		var err error
-		switch l := p.lesson; strings.ToLower(strings.TrimSpace(key)) {
-		case "minutes":
-			l.Minutes, err = strconv.Atoi(value)
-		case "scenario":
-			l.Scenario, l.line = value, at
-		case "teaches":
-			l.Teaches = value
-		case "seed":
-			l.Seed, err = strconv.ParseUint(value, 10, 64)
-		case "about":
-			l.About = value
-		case "set":
-			if !strings.Contains(value, "=") {
-				return fmt.Errorf("set: want NAME=VALUE, not %q", value)
-			}
-			l.Set = append(l.Set, value)
-		case "mode":
-			if l.Mode = Mode(strings.ToLower(value)); l.Mode != Pretest && l.Mode != Posttest {
-				return fmt.Errorf("mode: want %s or %s, not %q", Pretest, Posttest, value)
-			}
-		default:
-			return fmt.Errorf("%q is not known; there are minutes, scenario, seed, set, about, mode and teaches", key)
-		}
-		if err != nil {
-			return fmt.Errorf("%s: %q is no number", key, value)
 		}
 	}
 	return nil

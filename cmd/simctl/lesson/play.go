@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
 	"strings"
 
 	"distsim/scenarios"
@@ -157,18 +156,20 @@ func (s *Student) letter(n int) (int, error) {
 	}
 }
 
-// say wraps a text.
-func (s *Student) say(text string) { s.hang("", text) }
-
-// emphasis is for readers of the Markdown file.
-var emphasis = regexp.MustCompile(`\*([^*]+)\*`)
+// say wraps each line of a text.
+func (s *Student) say(text string) {
+	for line := range strings.SplitSeq(text, "\n") {
+		marker := lineMarker.FindString(line)
+		s.hang(marker, line[len(marker):])
+	}
+}
 
 // hang wraps a text behind a label, and below itself.
 func (s *Student) hang(label, text string) {
 	margin := len([]rune(label))
 	fmt.Fprint(s.Out, label)
 	at := margin
-	for word := range strings.FieldsSeq(emphasis.ReplaceAllString(text, "$1")) {
+	for word := range strings.FieldsSeq(unmarked(text)) {
 		n := len([]rune(word))
 		switch {
 		case at == margin:

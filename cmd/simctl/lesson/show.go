@@ -36,7 +36,7 @@ func (s *Session) story(changes string) (*Exhibit, error) {
 	if err != nil {
 		return nil, err
 	}
-	told := storyOf(run, s.about)
+	told := storyOf(run, b.about)
 	if told == nil {
 		return nil, errors.New("the run is undecided and has no story; choose another seed")
 	}

@@ -29,9 +29,17 @@ var truths = map[string]func(t *told, rest string) (string, error){
 	"least":     (*told).least,
 }
 
+// isTruth reports whether a line of code asks a run.
+func isTruth(code string) bool {
+	word, _, _ := strings.Cut(code, " ")
+	return word == "about" || truths[word] != nil
+}
+
 // told is a run that is asked.
 type told struct {
 	session *Session
+	changes string // that made it of the first run
+	about   string // the property
 	run     *scenarios.Run
 	beliefs []story.Belief
 }
@@ -45,22 +53,22 @@ func (s *Session) ask(question string) (says string, asked *whatif.Path, err err
 	if f == nil {
 		return "", nil, fmt.Errorf("a run cannot be asked %q; it can be asked %s", word, strings.Join(slices.Sorted(maps.Keys(truths)), ", "))
 	}
-	b, run, err := s.single(changes)
+	e, run, err := s.single(changes)
 	if err != nil {
 		return "", nil, err
 	}
 	if word != "often" && word != "least" {
-		asked = new(b.Path)
+		asked = new(e.Path)
 	}
 	x := run.Result
-	says, err = f(&told{s, run, story.New(x.Trace, x.Servers, x.Clients).Beliefs()}, strings.TrimSpace(rest))
+	says, err = f(&told{s, changes, e.about, run, story.New(x.Trace, x.Servers, x.Clients).Beliefs()}, strings.TrimSpace(rest))
 	return says, asked, err
 }
 
 // holds says whether a property does, or everything: yes or no.
 func (t *told) holds(property string) (string, error) {
 	if property == "" {
-		property = t.session.about
+		property = t.about
 	}
 	if property == "" || property == "everything" {
 		return yes(t.run.Report.Verdict == "holds"), nil
@@ -73,9 +81,20 @@ func (t *told) holds(property string) (string, error) {
 	return "", fmt.Errorf("the run has no property %q", property)
 }
 
+// try runs an experiment that starts from the asked run, which must have the property.
+func (t *told) try(changes string) (Outcome, error) {
+	if _, err := t.holds(""); err != nil {
+		return Outcome{}, err
+	}
+	if t.changes != "" {
+		changes = t.changes + ", " + changes
+	}
+	return t.session.try(changes)
+}
+
 // often says whether the promise is broken never, sometimes or always, over 20 seeds.
 func (t *told) often(over string) (string, error) {
-	o, err := t.session.try(over)
+	o, err := t.try(over)
 	switch {
 	case err != nil:
 		return "", err
@@ -94,7 +113,7 @@ func (t *told) least(text string) (string, error) {
 		return "", err
 	}
 	for _, value := range m.values {
-		o, err := t.session.try(m.with(value))
+		o, err := t.try(m.with(value))
 		if err != nil {
 			return "", err
 		}

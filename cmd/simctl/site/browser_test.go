@@ -25,12 +25,14 @@ var picture = flag.String("picture", "", "write the picture of docs/site.md to t
 
 const markup = `</script><img src=x onerror=alert(1)>`
 
+const lists = "Steps:\n1. **split**\n   * [Raft](raft.html)\n   * [no](javascript:alert(1))\n1. wait\n\n> Note: X\n\n<!-- hidden -->\n\n"
+
 // The site is written by the real command, and served from a subfolder by a plain file server.
 func TestSweepSite(t *testing.T) {
 	sweep.Only(t)
 	tab, dir := browsertest.Tab(t, 1440, 1100), t.TempDir()
 	simctl, own := filepath.Join(dir, "simctl.exe"), filepath.Join(dir, "own.md")
-	text := strings.ReplaceAll("# X\n> scenario: split-brain · teaches: X\n## X\nX\n- [ ] X — X\n- [ ] two\n\n`leaders at 1s`\n", "X", markup)
+	text := strings.ReplaceAll("# X\n> scenario: split-brain · teaches: X\n## X\n"+lists+"X\n- [ ] X — X\n- [ ] two\n\n`leaders at 1s`\n", "X", markup)
 	if err := os.WriteFile(own, []byte(text), 0o644); err != nil {
 		t.Fatal(err)
 	}
@@ -123,6 +125,13 @@ func changes(v visitor) {
 func texts(v visitor) {
 	v.open("#/lesson?name=own")
 	v.sees("legend", markup)
+	v.sees(".lesson > ol > li[value='1'] > strong", "split")
+	v.sees(".lesson > ol > li > ul > li > a[href='raft.html']", "Raft")
+	v.sees(".lesson > ol > li[value='2']", "wait")
+	v.sees("blockquote", "Note: "+markup)
+	if v.eval(`document.querySelector('a[href^=javascript]')`) != "null" || v.eval(`document.body.innerText.includes('hidden')`) != "false" {
+		v.Error("a script has become a link, or a comment is shown")
+	}
 	v.clicks(".busy button", "Stop")
 	v.clicks(".choice button", markup)
 	v.sees(".choice p", markup)

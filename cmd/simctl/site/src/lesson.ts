@@ -6,7 +6,7 @@ import { type Item, type Lesson } from "./content";
 import { type Engine, type Exhibit, type Feedback, type Path } from "./engine";
 import { exhibit } from "./exhibit";
 import { enter, type Result, results } from "./progress";
-import { button, insist, prose } from "./widgets";
+import { button, insist, paragraphs, prose } from "./widgets";
 
 export class LessonPage {
   readonly element: HTMLElement;
@@ -26,7 +26,7 @@ export class LessonPage {
     for (const [i, item] of this.lesson.items.entries()) {
       if (this.gone.aborted) return;
       if (item.heading) page.append(h("h2", {}, item.heading));
-      if (item.kind === "text") page.append(h("p", {}, ...prose(item.text)));
+      if (item.kind === "text") page.append(...paragraphs(item.text));
       else if (item.kind === "code") page.append(h("pre", {}, item.text));
       else if (item.kind === "question") await this.question(item, i);
       else page.append(await insist(page, () => this.show(i)));
@@ -60,11 +60,11 @@ export class LessonPage {
   // question ends when it is answered. In practice the other answers can still be tried after that.
   private async question(item: Item, index: number): Promise<void> {
     const { mode } = this.lesson;
-    const box = this.element.appendChild(h("fieldset", { class: "question" }, item.text && h("legend", {}, ...prose(item.text))));
+    const box = this.element.appendChild(h("fieldset", { class: "question" }, item.text && h("legend", {}, ...paragraphs(item.text))));
     let chosen: (i: number) => void;
     const choice = () => new Promise<number>((resolve) => (chosen = resolve));
     const rows = (item.choices ?? []).map((text, i) =>
-      box.appendChild(h("div", { class: "choice", "aria-live": "polite" }, button(text.replace(/\*([^*]+)\*/g, "$1"), () => chosen?.(i)))));
+      box.appendChild(h("div", { class: "choice", "aria-live": "polite" }, button(h("span", {}, ...prose(text)).textContent, () => chosen?.(i)))));
     const early = this.ask<Feedback[]>(index).catch(() => undefined); // while the student thinks
     const first = this.result.questions++ < this.answeredBefore ? -1 : await choice();
     rows[first]?.classList.add("chosen");

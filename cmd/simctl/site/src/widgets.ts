@@ -24,9 +24,46 @@ export async function insist<T>(place: HTMLElement, work: () => Promise<T>): Pro
   }
 }
 
-// prose is a text with the *emphasis* and `code` of Markdown, and no other markup.
+// inline matches the markup within a line, as in lesson/text.go.
+const inline = /(`[^`]+`)|\\([*_[\]<>#|])|!?\[([^[\]]+)\]\(((?:[^()\s]|\([^()\s]*\))+)\)|\*\*([^*]+)\*\*|\b__([^_]+)__\b|\*([^*\s](?:[^*]*[^*\s])?)\*|\b_([^_]+)_\b/g;
+
+// prose is a text with the emphasis, code and links of Markdown, and no other markup.
 export function prose(text: string): (HTMLElement | string)[] {
-  return text.split(/(\*[^*]+\*|`[^`]+`)/).map((part, i) => (i % 2 === 0 ? part : h(part[0] === "*" ? "em" : "code", {}, part.slice(1, -1))));
+  const parts: (HTMLElement | string)[] = [];
+  let done = 0;
+  for (const m of text.matchAll(inline)) {
+    parts.push(text.slice(done, m.index), marked(m));
+    done = m.index + m[0].length;
+  }
+  return [...parts, text.slice(done)];
+}
+
+function marked([, code, escaped, words, address, stars, bars, star, bar]: RegExpMatchArray): HTMLElement | string {
+  if (code) return h("code", {}, code.slice(1, -1));
+  if (address) {
+    const safe = /^(https?:\/\/|[^:]*$)/.test(address); // no javascript: or data:
+    return safe ? h("a", { href: address, target: "_blank", rel: "noopener" }, words) : `${words} (${address})`;
+  }
+  return escaped ?? h((stars ?? bars) ? "strong" : "em", {}, ...prose(stars ?? bars ?? star ?? bar ?? ""));
+}
+
+// paragraphs shows a Text of package lesson, in which each list item and quotation has a line.
+export function paragraphs(text: string): HTMLElement[] {
+  const top = h("div");
+  const items: HTMLElement[] = [top]; // the last one at each level
+  for (const line of text.split("\n")) {
+    const [, margin = "", marker, rest = line] = /^( *)(-|\d+\.|>) (.*)$/s.exec(line) ?? [];
+    if (marker === undefined || marker === ">") {
+      top.append(h(marker ? "blockquote" : "p", {}, ...prose(rest)));
+      continue;
+    }
+    items.splice(margin.length / 2 + 1);
+    const [parent, tag] = [items.at(-1) ?? top, marker === "-" ? "ul" : "ol"] as const;
+    const last = parent.lastElementChild;
+    const list = last?.localName === tag ? last : parent.appendChild(h(tag));
+    items.push(list.appendChild(h("li", { value: tag === "ol" && parseInt(marker) }, ...prose(rest))));
+  }
+  return [...top.children] as HTMLElement[];
 }
 
 // save hands a text to the browser as a download.
