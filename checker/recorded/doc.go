@@ -5,10 +5,11 @@
 //	results, err := h.Judge(0)
 //
 // Files are read as people save them: compressed by gzip, with a byte-order mark, in UTF-16, with
-// any line ends. A mistake is placed by line and column. Of the text only the operation that is
-// being read is in memory.
+// any line ends. A mistake is placed by line and column. Errors and the details of results are
+// one line, with the file's control characters escaped.
 //
-// Contents: model.go, simple.go what operations mean · history.go invocations and their ends, made into
-// operations · event.go the formats · edn.go EDN, of which a log line of Jepsen is a few forms ·
-// source.go characters and their places · write.go a history of ours.
+// Contents: history.go Read and its options · judge.go verdicts · choose.go which model a file needs ·
+// model.go, kv.go, simple.go the models · call.go requests paired with responses · clock.go timestamps ·
+// value.go typed values · event.go, edn.go, json.go, log.go the formats · source.go characters and
+// their places · limits.go · write.go a history of ours.
 package recorded

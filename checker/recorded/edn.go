@@ -6,38 +6,34 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
+	"unicode/utf16"
 	"unicode/utf8"
 )
 
 // EDN is read by our own reader, as those that there are take a whole history into memory and do
 // not say where a mistake is.
 
-// form is a value of EDN: nil, bool, int64, string, keyword, symbol, list or dict. Other numbers
-// are symbols. Tags are left out: #inst "…" is the text.
+// form is a value of EDN: nil, bool, int64, string, keyword, symbol, list, set or dict. Other numbers
+// and tagged strings, such as #inst "…", are symbols. Other tags are left out.
 type form any
 
 type (
 	keyword string // without its colon
 	symbol  string
-	list    []form // a vector, a list or a set
+	list    []form // a vector or a list
+	set     []form
 	dict    []form // keys and values in turn
 )
 
 // get is the value of a keyword in a map.
-func (d dict) get(key keyword) (value form, ok bool) {
+func (d dict) get(key keyword) Value {
 	for i := 0; i+1 < len(d); i += 2 {
-		if d[i] == form(key) {
-			return d[i+1], true
+		if k, ok := d[i].(keyword); ok && k == key {
+			return canonical(d[i+1])
 		}
 	}
-	return nil, false
+	return absent
 }
-
-// Limits of one value. Real histories stay far below.
-const (
-	deepest = 100
-	longest = 1 << 20 // characters of a text, values of a list
-)
 
 // blank skips spaces, commas and comments, and peeks at what comes next.
 func (s *source) blank() (rune, error) {
@@ -68,7 +64,7 @@ func (s *source) form(depth int) (form, error) {
 	at := s.upcoming()
 	switch {
 	case depth > deepest:
-		return nil, s.at(at, "values are nested more than %d deep", deepest)
+		return nil, s.at(at, tooDeep)
 	case r == end:
 		return nil, s.at(at, "the file ends in the middle of a value")
 	case r == '"':
@@ -103,11 +99,11 @@ func (s *source) values(closer rune, opened place, depth int) ([]form, error) {
 			return nil, err
 		case r == end:
 			return nil, s.at(opened, "this bracket is never closed")
+		case s.limit > 0 && s.offset() > s.limit:
+			return nil, s.at(opened, tooLong)
 		case r == closer:
 			s.next()
 			return slices.Clone(s.items[begin:]), nil
-		case len(s.items)-begin > longest:
-			return nil, s.at(opened, "more than %d values in a list", longest)
 		}
 		if skipped, err := s.skipped(depth); err != nil || skipped {
 			if err != nil {
@@ -142,14 +138,19 @@ func (s *source) tagged(at place, depth int) (form, error) {
 			s.next()
 			var items []form
 			items, err = s.values('}', at, depth)
-			return list(items), err
+			return set(items), err
 		}
 		return nil, err
 	}
-	if _, err := s.atom(at); err != nil {
-		return nil, err
+	tag, err := s.atom(at)
+	if err != nil || r == '#' { // ##Inf and ##NaN are whole values
+		return symbol("#" + canonical(tag)), err
 	}
-	return s.form(depth + 1)
+	value, err := s.form(depth + 1)
+	if _, ok := value.(string); ok {
+		value = symbol("#" + canonical(tag) + canonical(value))
+	}
+	return value, err
 }
 
 // quoted reads a text.
@@ -166,7 +167,7 @@ func (s *source) quoted(at place) (form, error) {
 		case r == '"':
 			return text.String(), nil
 		case text.Len() > longest:
-			return nil, s.at(at, "a text is longer than %d characters", longest)
+			return nil, s.at(at, tooLong)
 		case r == '\\':
 			if r, err = s.escaped(); err != nil {
 				return nil, err
@@ -189,6 +190,18 @@ func (s *source) escaped() (rune, error) {
 	if r != 'u' {
 		return 0, s.mistake("\\%c is no escape", r)
 	}
+	code, err := s.codeUnit()
+	if ahead, _ := s.text.Peek(2); err != nil || !utf16.IsSurrogate(code) || string(ahead) != `\u` {
+		return code, err
+	}
+	s.next()
+	s.next()
+	low, err := s.codeUnit()
+	return utf16.DecodeRune(code, low), err
+}
+
+// codeUnit reads the four digits after \u.
+func (s *source) codeUnit() (_ rune, err error) {
 	digits := make([]rune, 4)
 	for i := range digits {
 		if digits[i], err = s.next(); err != nil {
@@ -233,7 +246,7 @@ func (s *source) atom(at place) (form, error) {
 			return s.meaning(text), nil
 		}
 		if len(text) > longest {
-			return nil, s.at(at, "a word is longer than %d characters", longest)
+			return nil, s.at(at, tooLong)
 		}
 		s.next()
 		text = utf8.AppendRune(text, r)
@@ -252,8 +265,13 @@ func (s *source) meaning(word []byte) form {
 	value := form(symbol(word))
 	if bytes.HasPrefix(word, []byte(":")) {
 		value = keyword(word[1:])
+	} else if number, ok := normalDecimal(string(digits)); ok {
+		if bytes.ContainsAny(digits, ".eE") && !strings.ContainsAny(number, ".e") {
+			number += ".0" // in EDN, 1.0 is not 1
+		}
+		value = symbol(number)
 	}
-	if len(s.words) < mostWords {
+	if len(s.words) < mostWords && len(word) < 100 {
 		s.words[string(word)] = value
 	}
 	return value

@@ -1,39 +1,51 @@
 package recorded
 
 import (
+	"errors"
 	"fmt"
 	"io"
-	"strconv"
+	"slices"
+	"strings"
 
-	"distsim/checker"
 	"distsim/sim/history"
 )
 
-// Options say what a file leaves open.
+// Options say what a file leaves open. Those that name other models than the history's are unused.
 type Options struct {
-	Name    string // of the file, for messages
-	Format  Format // "" is Auto
-	Model   *Model // nil: what the first operation is one of
-	Initial string // what a register holds at first; "" is nil
+	Name   string // of the file, for messages
+	Format Format // "" is Auto
+	Model  *Model // nil: the one that fits all operations
 
-	// NilIsUnknown: a read that is answered nil may have seen anything, as in knossos.
+	// Initial is the initial value of a register or of every key, in EDN, or the total of a bank.
+	// "" is nil. Strings need no quotes.
+	Initial string
+
+	// NilIsUnknown: a read of a register, a key or a bank that is answered nil may have seen
+	// anything, as in knossos.
 	NilIsUnknown bool
 
 	// RefusalsTell: a compare-and-set that failed has found another value than it expected.
 	// Jepsen only says that it did nothing, whatever the reason.
 	RefusalsTell bool
+
+	// NegativeBalances allows the accounts of a bank to be overdrawn.
+	NegativeBalances bool
 }
 
 // History is what was read.
 type History struct {
 	Ops   []history.Op
 	Model *Model
-	opt   Options
-}
 
-// Judge decides whether the history is linearizable.
-func (h *History) Judge(budget checker.Budget) ([]checker.Result, error) {
-	return h.Model.judge(h.Ops, &h.opt, budget)
+	// Counts are the operations by their type in the file. In Ops a failed compare-and-set that shows
+	// what it found counts as answered, and a read that shows nothing as failed.
+	Counts history.Counts
+
+	opt     Options
+	initial Value                 // Options.Initial as a value of this file
+	cells   cells                 // of a map
+	locks   map[history.ID]string // the key of each operation, if there are several mutexes
+	hint    string                // follows a violation: another way to read the file
 }
 
 // Read makes operations of a recorded history. Those without an end are of unknown outcome.
@@ -42,122 +54,74 @@ func Read(r io.Reader, opt Options) (*History, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := builder{source: s, model: opt.Model, opt: opt, processes: map[string]*process{}}
-	if err := s.events(opt.Format, b.take); err != nil {
+	b := builder{source: s, processes: map[string]*process{}, invoked: map[int]int{}}
+	switch err := s.events(opt.Format, b.take); {
+	case err != nil:
 		return nil, err
+	case b.events == 0:
+		return nil, fmt.Errorf("%s: there is no operation in it; the first could be {:process 0, :type :invoke, :f :read, :value nil}, "+
+			"the same in JSON, or a line of Jepsen's jepsen.log or history.txt", opt.Name)
+	case b.clock.wentBack():
+		return nil, s.at(place{b.clock.to.line, 1}, outOfOrder, b.clock.from.line)
 	}
-	if b.events == 0 {
-		return nil, fmt.Errorf("%s: there is no operation in it; the first could be {:process 0, :type :invoke, :f :read, :value nil}", opt.Name)
+	h := &History{Model: opt.Model, opt: opt}
+	err = h.interpret(&b.calls, s.format)
+	if wrong := new(callError); errors.As(err, &wrong) {
+		return nil, s.at(wrong.at, "%v", wrong.error)
+	} else if err != nil {
+		return nil, fmt.Errorf("%s: %s", opt.Name, oneLine(err.Error()))
 	}
-	return &History{b.ops.join(), b.model, opt}, nil
+	return h, nil
 }
 
-// unnumbered is the first client number of processes that have a name.
-const unnumbered = 1_000_000
-
-// process is who does one thing after the other.
-type process struct {
-	client, number int // its number, and the one that it has since its last unknown outcome
-	asked          int
-	open           int // its operation that has not ended; -1: none
-	line           int
-}
-
-type builder struct {
-	*source
-	model     *Model
-	opt       Options
-	processes map[string]*process
-	ops       pile
-	events    uint64
-	numbers   int
-}
-
-// take enters an event.
-func (b *builder) take(e *event) error {
-	b.events++
-	if b.model == nil {
-		b.model = modelOf(e)
-	}
-	p := b.processes[e.process]
-	if p == nil {
-		b.numbers++
-		client, err := strconv.Atoi(e.process)
-		if err != nil {
-			client = unnumbered + len(b.processes)
+// interpret chooses the model, and has it translate the calls.
+func (h *History) interpret(calls *pile, format Format) (err error) {
+	if h.Model == nil {
+		if h.Model, h.hint, err = choose(calls, &h.opt); err != nil {
+			return err
 		}
-		p = &process{client: client, number: b.numbers, open: -1}
-		b.processes[e.process] = p
 	}
-	if e.kind == "invoke" {
-		return b.ask(p, e)
+	if c := calls.find(func(c *call) bool { return !h.Model.has(c.f) }); c != nil {
+		return c.errorf("%s is not an operation of the %s model, which has %s", brief(c.f), h.Model.Name, strings.Join(h.Model.fs, ", "))
 	}
-	if p.open < 0 {
-		if e.kind == "info" {
-			return nil // a remark
+	if err := h.Model.prepare(h, calls, format); err != nil {
+		return err
+	}
+	h.Ops = make([]history.Op, 0, calls.n)
+	for c := range calls.drain() {
+		o := history.Op{ID: c.id, Process: c.process, Outcome: c.outcome, Invoked: c.invoked, Returned: c.returned}
+		if err := h.Model.translate(h, c, &o); err != nil {
+			return err
 		}
-		return b.at(e.at, "process %s hears %s, but has not asked for anything", e.process, e.kind)
+		if o.Outcome != history.OK {
+			o.Output = nil
+		}
+		h.Ops = append(h.Ops, o)
+		h.count(c.outcome)
 	}
-	o := b.ops.at(p.open)
-	p.open = -1
-	if e.kind == "info" {
-		b.numbers++
-		p.number = b.numbers // goes on as somebody else
-		return nil
-	}
-	out, outcome, err := b.model.answer(o, e, &b.opt)
-	if err != nil {
-		return b.at(e.at, "%v", err)
-	}
-	o.Output, o.Outcome, o.Returned = out, outcome, b.events
 	return nil
 }
 
-// mostOps are read, which takes about 2.5 GB.
-var mostOps = 5_000_000
-
-func (b *builder) ask(p *process, e *event) error {
-	if b.ops.n == mostOps {
-		return b.at(e.at, "more than %d operations; split the history, by key or by time", mostOps)
+func (h *History) count(outcome history.Outcome) {
+	h.Counts.Ops++
+	switch outcome {
+	case history.OK:
+		h.Counts.OK++
+	case history.Failed:
+		h.Counts.Failed++
+	default:
+		h.Counts.Unknown++
 	}
-	if p.open >= 0 {
-		return b.at(e.at, "process %s asks again, though what it asked for in line %d has not ended", e.process, p.line)
-	}
-	in, err := b.model.ask(e, &b.opt)
-	if err != nil {
-		return b.at(e.at, "%v", err)
-	}
-	p.asked++
-	p.open, p.line = b.ops.n, e.at.line
-	b.ops.add(history.Op{ID: history.ID{Client: p.client, N: p.asked}, Process: p.number, Input: in, Outcome: history.Unknown, Invoked: b.events})
-	return nil
 }
 
-// pile is a list that may grow large: its parts are not copied as it does.
-type pile struct {
-	parts [][]history.Op
-	n     int
+func (m *Model) has(f string) bool { return slices.Contains(m.fs, f) }
+
+// callError is a mistake in an operation.
+type callError struct {
+	at place
+	error
 }
 
-const partSize = 1 << 12
-
-func (p *pile) add(o history.Op) {
-	if p.n%partSize == 0 {
-		p.parts = append(p.parts, nil)
-	}
-	last := &p.parts[len(p.parts)-1]
-	*last = append(*last, o)
-	p.n++
-}
-
-func (p *pile) at(i int) *history.Op { return &p.parts[i/partSize][i%partSize] }
-
-// join makes one list, and gives up each part as soon as it is copied.
-func (p *pile) join() []history.Op {
-	all := make([]history.Op, 0, p.n)
-	for i, part := range p.parts {
-		all = append(all, part...)
-		p.parts[i] = nil
-	}
-	return all
+func (c *call) errorf(format string, args ...any) error {
+	return &callError{c.at, fmt.Errorf(format, args...)}
 }

@@ -2,13 +2,12 @@ package recorded
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
-	"strings"
 
 	"distsim/checker"
 	"distsim/checker/spec"
 	"distsim/sim/history"
-	"distsim/sim/history/ops"
 )
 
 // Model is an object that a history can be about.
@@ -16,44 +15,14 @@ type Model struct {
 	Name  string
 	Shows string // its operations, in a line
 
-	ask    func(e *event, opt *Options) (in any, err error)
-	answer func(o *history.Op, e *event, opt *Options) (out any, outcome history.Outcome, err error)
-	judge  func(h []history.Op, opt *Options, budget checker.Budget) ([]checker.Result, error)
+	fs        []string                                           // the names of its operations
+	prepare   func(h *History, calls *pile, format Format) error // sees all calls before any is translated
+	translate func(h *History, c *call, o *history.Op) error     // sets Input and Output, and may correct Outcome
+	judge     func(h *History, budget checker.Budget) ([]checker.Result, error)
 }
 
 // Models are all that there are.
 func Models() []*Model { return []*Model{Register, KV, Mutex, Bank, IDs} }
-
-// modelOf guesses what an operation is about.
-func modelOf(e *event) *Model {
-	switch {
-	case e.f == "acquire" || e.f == "release":
-		return Mutex
-	case e.f == "transfer", e.f == "read" && isMap(e.value):
-		return Bank
-	case e.f == "generate":
-		return IDs
-	case e.keyed || e.f == "get" || e.f == "put" || e.f == "append" || e.f == "delete":
-		return KV
-	}
-	if _, _, err := pair(e.value); err == nil && (e.f != "cas" || isPair(e.value.(list)[1])) {
-		return KV // [key value]; a register that holds lists needs --model register
-	}
-	return Register
-}
-
-func isMap(v form) bool {
-	_, ok := v.(dict)
-	return ok
-}
-
-func isPair(v form) bool {
-	_, _, err := pair(v)
-	return err == nil
-}
-
-// Value is what a register of a recorded history holds, as text.
-type Value string
 
 type (
 	registerOp  = spec.RegisterOp[Value]
@@ -64,145 +33,160 @@ type (
 var Register = &Model{
 	Name:  "register",
 	Shows: "read, write 3, cas [3 4]",
-	ask: func(e *event, _ *Options) (any, error) {
-		switch e.f {
-		case "read":
-			return registerOp{Access: spec.Read}, nil
-		case "write":
-			return registerOp{Access: spec.Write, Value: Value(show(e.value))}, nil
-		case "cas":
-			old, new, err := pair(e.value)
-			return registerOp{Access: spec.Swap, Expect: Value(show(old)), Value: Value(show(new))}, err
+	fs:    []string{"read", "write", "cas"},
+	prepare: func(h *History, calls *pile, format Format) error {
+		if err := oneObject(calls, "register"); err != nil {
+			return err
 		}
-		return nil, unknown(e, "a register", "read, write and cas")
+		return h.prepareValues(calls, format)
 	},
-	answer: func(o *history.Op, e *event, opt *Options) (any, history.Outcome, error) {
-		in := o.Input.(registerOp)
-		access := in.Access
+	translate: translateRegister,
+	judge: func(h *History, budget checker.Budget) ([]checker.Result, error) {
+		return checker.Linearizable(h.Ops, spec.Register(h.initial.orNil()), budget)
+	},
+}
+
+func translateRegister(h *History, c *call, o *history.Op) error {
+	in, out := registerOp{Access: spec.Write, Value: c.request.orNil()}, registerHas{OK: true}
+	switch c.f {
+	case "read":
+		in, out = registerOp{Access: spec.Read}, registerHas{Value: c.response.orNil()}
+		h.ignoreNil(c, o)
+	case "cas":
+		in.Access = spec.Swap
+		in.Expect, in.Value, _ = c.request.pair()
+		if c.outcome == history.Failed && c.saw != absent {
+			out, o.Outcome = registerHas{Value: c.saw}, history.OK
+		} else if c.outcome == history.Failed && h.opt.RefusalsTell {
+			in.Access, o.Outcome = spec.Differ, history.OK
+		}
+	}
+	o.Input, o.Output = in, out
+	return nil
+}
+
+// ignoreNil takes a read of nil out of the check, if the options say that it shows nothing.
+func (h *History) ignoreNil(c *call, o *history.Op) {
+	if h.opt.NilIsUnknown && c.outcome == history.OK && c.response.isNil() {
+		o.Outcome = history.Failed
+	}
+}
+
+// oneObject refuses several keys for a model that has none.
+func oneObject(calls *pile, model string) error {
+	first := calls.find(func(c *call) bool { return c.key != absent })
+	if c := calls.find(func(c *call) bool { return c.key != absent && c.key != first.key }); c != nil {
+		return c.errorf("there are several keys (%s and %s), but the %s model has none", brief(first.key), brief(c.key), model)
+	}
+	return nil
+}
+
+// prepareValues checks the values of reads and writes, and reads the initial one.
+func (h *History) prepareValues(calls *pile, format Format) (err error) {
+	answered := func(c *call) bool { return c.reads() && c.outcome == history.OK }
+	late := calls.has(valueInResponse)
+	for c := range calls.all {
+		if err := settle(c, late); err != nil {
+			return err
+		}
+	}
+	if c := calls.find(answered); c != nil && !calls.has(func(c *call) bool { return answered(c) && c.response != absent }) {
+		return c.errorf("no response to a read has a field named value (the first is in line %d); a read that found nothing has the value nil, or null", c.endLine)
+	}
+	h.initial, err = initialValue(&h.opt, calls, format)
+	return err
+}
+
+// acknowledges reports a response that only says that a write was done.
+func acknowledges(v Value) bool { return v.isNil() || v.text() == "ok" || v.text() == "OK" }
+
+// valueInResponse reports a write whose invocation does not have its value.
+func valueInResponse(c *call) bool {
+	return !c.reads() && c.outcome == history.OK && c.request.isNil() && !acknowledges(c.response)
+}
+
+// settle makes the request of a write say what it wrote. late: the file has values in responses.
+func settle(c *call, late bool) error {
+	if c.reads() || c.f == "delete" {
+		return nil
+	}
+	switch {
+	case valueInResponse(c): // as in knossos
+		c.request = c.response
+	case c.request == absent && c.response != null:
+		return c.errorf("this %s has no field named value", c.f)
+	case c.request.isNil() && late && c.outcome == history.Unknown:
+		return c.errorf("the value of this %s is unknown: it has no response, and the file has the values of writes in their responses", c.f)
+	case c.outcome == history.OK && c.response != c.request && !acknowledges(c.response) && c.response != "true" && c.response != `""`:
+		return c.errorf("this %s has the value %s, but its response in line %d has %s", c.f, brief(c.request), c.endLine, brief(c.response))
+	}
+	if _, _, ok := c.request.pair(); c.f == "cas" && !ok {
+		return c.errorf("want two values in brackets, not %s", brief(c.request.orNil()))
+	}
+	return nil
+}
+
+// values goes through all that was written, expected or read, but for nil.
+func (p *pile) values(yield func(Value) bool) {
+	for c := range p.all {
+		values := [3]Value{c.request}
 		switch {
-		case access == spec.Swap && e.saw != nil:
-			return registerHas{Value: Value(show(*e.saw))}, history.OK, nil
-		case e.kind == "fail" && access == spec.Swap && opt.RefusalsTell:
-			in.Access = spec.Differ
-			o.Input = in
-			return registerHas{OK: true}, history.OK, nil
-		case e.kind == "fail", access == spec.Read && e.value == nil && opt.NilIsUnknown:
-			return nil, history.Failed, nil // it tells nothing
-		case access == spec.Read:
-			return registerHas{Value: Value(show(e.value))}, history.OK, nil
+		case c.f == "cas":
+			values[0], values[1], _ = c.request.pair()
+			values[2] = c.saw
+		case c.reads() && c.outcome == history.OK:
+			values[0] = c.response
+		case c.reads() || c.f == "delete":
+			continue
 		}
-		return registerHas{OK: true}, history.OK, nil
-	},
-	judge: func(h []history.Op, opt *Options, budget checker.Budget) ([]checker.Result, error) {
-		return checker.Linearizable(h, spec.Register(Value(cmp.Or(opt.Initial, "nil"))), budget)
-	},
-}
-
-// KV is a map of texts by key. An absent key and an empty text are the same there, as some
-// services answer "" for both.
-var KV = &Model{
-	Name:  "kv",
-	Shows: `get, put "a", append "a", delete, cas ["a" "b"], each with a key`,
-	ask: func(e *event, _ *Options) (any, error) {
-		value := e.value
-		if !e.keyed { // Jepsen's independent keys: [key value]
-			var err error
-			if e.key, value, err = pair(e.value); err != nil {
-				return nil, fmt.Errorf("%s has no key: want :key, or the value [key value]", e.f)
+		for _, v := range values {
+			if !v.isNil() && !yield(v) {
+				return
 			}
 		}
-		op := ops.Op{Key: show(e.key), Value: show(value)}
-		switch e.f {
-		case "get", "read":
-			op.Kind, op.Value = ops.Get, ""
-		case "put", "write":
-			op.Kind = ops.Put
-		case "append":
-			op.Kind = ops.Append
-		case "delete":
-			op.Kind, op.Value = ops.Delete, ""
-		case "cas":
-			old, new, err := pair(value)
-			op.Kind, op.Expect, op.Value = ops.CAS, text(old), show(new)
-			return op, err
-		default:
-			return nil, unknown(e, "a map", "get, put, append, delete and cas")
-		}
-		return op, nil
-	},
-	answer: func(o *history.Op, e *event, opt *Options) (any, history.Outcome, error) {
-		switch in, value := o.Input, e.value; {
-		case in.(ops.Op).Kind == ops.CAS && e.saw == nil && e.kind == "fail" && opt.RefusalsTell:
-			return ops.Refused(), history.OK, nil
-		case in.(ops.Op).Kind == ops.CAS && e.saw != nil:
-			return ops.Result{Value: text(*e.saw), Found: text(*e.saw) != ""}, history.OK, nil
-		case e.kind == "fail":
-			return nil, history.Failed, nil
-		case in.(ops.Op).Kind == ops.Get:
-			if !e.keyed {
-				var err error
-				if _, value, err = pair(e.value); err != nil {
-					return nil, 0, err
-				}
-			}
-			return ops.Result{Value: text(value), Found: text(value) != ""}, history.OK, nil
-		}
-		return ops.Result{OK: true}, history.OK, nil
-	},
-	judge: func(h []history.Op, _ *Options, budget checker.Budget) ([]checker.Result, error) {
-		s := spec.KV()
-		step := s.Step
-		s.Step = func(c spec.Cell, in ops.Op, out ops.Result, known bool) (spec.Cell, bool) {
-			next, ok := step(c, in, out, known)
-			if next.Text == "" {
-				next.Found = false
-			}
-			return next, ok
-		}
-		return checker.Linearizable(h, s, budget)
-	},
-}
-
-// Mutex is a lock without leases.
-var Mutex = &Model{
-	Name:  "mutex",
-	Shows: "acquire, release",
-	ask: func(e *event, _ *Options) (any, error) {
-		switch e.f {
-		case "acquire":
-			return spec.Acquire, nil
-		case "release":
-			return spec.Release, nil
-		}
-		return nil, unknown(e, "a mutex", "acquire and release")
-	},
-	answer: func(_ *history.Op, e *event, _ *Options) (any, history.Outcome, error) {
-		if e.kind == "fail" {
-			return nil, history.Failed, nil
-		}
-		return spec.Done{}, history.OK, nil
-	},
-	judge: func(h []history.Op, _ *Options, budget checker.Budget) ([]checker.Result, error) {
-		return checker.Linearizable(h, spec.Mutex(), budget)
-	},
-}
-
-func unknown(e *event, what, known string) error {
-	return fmt.Errorf("%s is no operation of %s: there are %s", e.f, what, known)
-}
-
-// pair takes [a b] apart.
-func pair(v form) (a, b form, err error) {
-	if l, ok := v.(list); ok && len(l) == 2 {
-		return l[0], l[1], nil
 	}
-	return nil, nil, fmt.Errorf("want two values in brackets, not %s", strings.TrimSpace(show(v)))
 }
 
-// text is a value of a map: absent if it is nil.
-func text(v form) string {
-	if v == nil {
-		return ""
+func (o *Options) hasInitial() bool { return o.Initial != "" && o.Initial != "nil" }
+
+// initialValue reads Options.Initial. A shell removes quotes, so where the file has no value of the
+// type that was typed, it stands for a string or a keyword if the file has those.
+func initialValue(opt *Options, calls *pile, format Format) (Value, error) {
+	if !opt.hasInitial() {
+		return absent, nil
 	}
-	return show(v)
+	typed, valid := parseValue(opt.Initial, format)
+	asString, asKeyword := canonical(opt.Initial), canonical(keyword(opt.Initial))
+	kinds, spelled := map[string]bool{}, absent
+	for v := range calls.values {
+		kinds[v.kind()] = true
+		if v == asString || v == asKeyword {
+			spelled = v
+		}
+	}
+	word := !valid || typed.kind() == "symbol"
+	switch {
+	case valid && kinds[typed.kind()]:
+		return typed, nil
+	case spelled != absent:
+		return spelled, nil
+	case word && (kinds[kindString] || len(kinds) == 0):
+		return asString, nil
+	case word && !kinds[kindKeyword]:
+		return absent, fmt.Errorf("--initial %s: want one value like those of the history, such as 1000", brief(opt.Initial))
+	}
+	return cmp.Or(typed, asString), nil
+}
+
+// parseValue reads a text that is one value.
+func parseValue(text string, format Format) (Value, bool) {
+	if (format == JSONLines || format == jsonArray) && json.Valid([]byte(text)) {
+		return fromJSON([]byte(text)), true
+	}
+	s := (&source{words: words()}).within(text, place{1, 1})
+	f, err := s.form(0)
+	if r, _ := s.blank(); err != nil || r != end {
+		return absent, false
+	}
+	return canonical(f), true
 }

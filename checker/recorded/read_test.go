@@ -128,10 +128,10 @@ func TestMistakesHaveAPlace(t *testing.T) {
 		{"{:process 0, :type :invoke, :f :read, :value \"a}\n", "h:1:46: this text is never closed"},
 		{"{:process 0, :type [:invoke, :f :read", "h:1:20: this bracket is never closed"},
 		{"{:process 0 :type}", "h:1:1: a map has a key without a value"},
-		{"{:process 0, :type :ok, :f :read}", "h:1:1: process 0 hears ok, but has not asked for anything"},
-		{"{:process 0, :type :invoke, :f :read}\n{:process 0, :type :invoke, :f :read}", "h:2:1: process 0 asks again, though what it asked for in line 1 has not ended"},
+		{"{:process 0, :type :ok, :f :read}", "h:1:1: process 0 has a response (ok) without an invocation"},
+		{"{:process 0, :type :invoke, :f :read}\n{:process 0, :type :invoke, :f :read}", "h:2:1: process 0 invokes an operation while that of line 1 is still pending"},
 		{"{:process 0, :type :invoke, :f :cas, :value 3}", "h:1:1: want two values in brackets, not 3"},
-		{"{:process 0, :type :invoke, :f :inc, :value 3}", "h:1:1: inc is no operation of a register: there are read, write and cas"},
+		{"{:process 0, :type :invoke, :f :inc, :value 3}", "h:1:1: there is no model for counters; the models are register, kv, mutex, bank and ids"},
 		{"{:type :invoke, :f :read}", "h:1:1: the operation has no process"},
 		{strings.Repeat("[", 200), "h:1:103: values are nested more than 100 deep"},
 		{"{\"process\":0,\n", "h:1:13: unexpected end of JSON input"},
@@ -195,11 +195,11 @@ func TestBankAndIDs(t *testing.T) {
 		opt        Options
 	}{
 		{transfer + read("1", "{0 5, 1 15}") + read("2", "{0 10, 1 10}"), "all 2 reads found the same total", Options{}},
-		{transfer + read("1", "{0 5, 1 15}") + read("2", "{0 5, 1 10}"), "wrong total: c2#1 saw {0 5 1 10}, which is 15 in all instead of 20", Options{}},
+		{transfer + read("1", "{0 5, 1 15}") + read("2", "{0 5, 1 10}"), "wrong total: c2#1 saw {0 5, 1 10}, which is 15 in all instead of 20", Options{}},
 		{`{"process":1,"type":"invoke","f":"read"}
 {"process":0,"type":"invoke","f":"transfer","value":{"from":0}}
-{"process":1,"type":"ok","f":"read","value":{"b":1,"a":2}}`, "wrong total: c1#1 saw {a 2 b 1}, which is 3 in all instead of 4", Options{Initial: "4", Model: Bank}},
-		{transfer + read("1", "{0 5, 1 15}"), "wrong total: c1#1 saw {0 5 1 15}, which is 20 in all instead of 30", Options{Initial: "30"}},
+{"process":1,"type":"ok","f":"read","value":{"b":1,"a":2}}`, `wrong total: c1#1 saw {"a" 2, "b" 1}, which is 3 in all instead of 4`, Options{Initial: "4", Model: Bank}},
+		{transfer + read("1", "{0 5, 1 15}"), "wrong total: c1#1 saw {0 5, 1 15}, which is 20 in all instead of 30", Options{Initial: "30"}},
 		{ids, "the 2 ids differ", Options{}},
 		{strings.ReplaceAll(ids, ":value 0", ":value 17"), "duplicate id: 17 was given to c0#1 and to c1#1", Options{}},
 	} {

@@ -6,6 +6,7 @@ import (
 	"compress/gzip"
 	"fmt"
 	"io"
+	"strings"
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding/unicode"
@@ -22,6 +23,9 @@ type source struct {
 	ended        bool   // nextLine has read all
 	items        []form // of the lists that are being read
 	words        map[string]form
+	meter        *meter // counts what text has taken in
+	limit        int64  // the offset at which the current operation is too long; 0: none
+	format       Format
 }
 
 // end is what next returns at the end of the file.
@@ -29,19 +33,47 @@ const end = -1
 
 // open prepares a file for reading, whatever it was saved as.
 func open(name string, r io.Reader) (*source, error) {
-	raw := bufio.NewReader(r)
+	file := &meter{Reader: r}
+	raw := bufio.NewReader(file)
 	if magic, _ := raw.Peek(2); bytes.Equal(magic, []byte{0x1f, 0x8b}) {
 		unzipped, err := gzip.NewReader(raw)
 		if err != nil {
 			return nil, fmt.Errorf("%s: it looks compressed, but: %w", name, err)
 		}
-		raw = bufio.NewReader(unzipped)
+		raw = bufio.NewReader(&meter{Reader: unzipped, compressed: file})
 	}
 	var decoder transform.Transformer = unicode.BOMOverride(transform.Nop)
 	if start, _ := raw.Peek(2); len(start) == 2 && start[0] != 0 && start[1] == 0 { // UTF-16 without a mark
 		decoder = unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM).NewDecoder()
+	} else if len(start) == 2 && start[0] == 0 && start[1] != 0 {
+		decoder = unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM).NewDecoder()
 	}
-	return &source{name: name, text: bufio.NewReaderSize(transform.NewReader(raw, decoder), 1<<16), line: 1, words: words()}, nil
+	decoded := &meter{Reader: transform.NewReader(raw, decoder)}
+	return &source{name: name, text: bufio.NewReaderSize(decoded, 1<<16), line: 1, words: words(), meter: decoded}, nil
+}
+
+// offset is the number of bytes that were consumed.
+func (s *source) offset() int64 { return s.meter.n - int64(s.text.Buffered()) }
+
+// within reads a text that is already in memory, and begins at a place of the file.
+func (s *source) within(text string, at place) *source {
+	return &source{name: s.name, text: bufio.NewReaderSize(strings.NewReader(text), 64), line: at.line, column: at.column - 1, words: s.words}
+}
+
+// latin1 reads the bytes that are not UTF-8 as Latin-1, so that different ones stay different.
+func latin1(text []byte) []byte {
+	if utf8.Valid(text) {
+		return text
+	}
+	var out []byte
+	for len(text) > 0 {
+		r, size := utf8.DecodeRune(text)
+		if size == 1 {
+			r = rune(text[0])
+		}
+		out, text = utf8.AppendRune(out, r), text[size:]
+	}
+	return out
 }
 
 // words are those whose meaning is fixed.
@@ -49,13 +81,18 @@ func words() map[string]form { return map[string]form{"nil": nil, "true": true, 
 
 // next is the next character, or end.
 func (s *source) next() (rune, error) {
-	r, _, err := s.text.ReadRune()
+	r, size, err := s.text.ReadRune()
 	if err == io.EOF {
 		s.last = end
 		return end, nil
 	}
 	if err != nil {
-		return end, s.mistake("cannot read on: %v", err)
+		return end, s.mistake("%s", unreadable(err))
+	}
+	if r == utf8.RuneError && size == 1 { // see latin1
+		s.text.UnreadByte()
+		c, _ := s.text.ReadByte()
+		r = rune(c)
 	}
 	if r == '\r' { // lines end with \r\n, \n or \r
 		r = '\n'
@@ -86,8 +123,10 @@ func (s *source) nextLine() ([]byte, error) {
 				s.ended = true
 			} else if err == bufio.ErrBufferFull && len(s.rest) < longest {
 				continue
+			} else if err == bufio.ErrBufferFull {
+				return nil, s.at(place{s.line + 1, 1}, tooLong)
 			} else if err != nil {
-				return nil, s.at(place{s.line + 1, 1}, "cannot read on: %v (a line has at most %d characters)", err, longest)
+				return nil, s.at(place{s.line + 1, 1}, "%s", unreadable(err))
 			}
 			break
 		}
@@ -105,7 +144,7 @@ func (s *source) nextLine() ([]byte, error) {
 	} else {
 		s.rest = nil
 	}
-	return line, nil
+	return latin1(line), nil
 }
 
 // peek is the next character, which stays.
@@ -118,7 +157,7 @@ func (s *source) peek() (rune, error) {
 		return end, nil
 	}
 	if err != nil {
-		return end, s.mistake("cannot read on: %v", err)
+		return end, s.mistake("%s", unreadable(err))
 	}
 	return r, s.text.UnreadRune()
 }
@@ -139,5 +178,5 @@ func (s *source) mistake(format string, args ...any) error {
 }
 
 func (s *source) at(p place, format string, args ...any) error {
-	return fmt.Errorf("%s:%d:%d: %s", s.name, p.line, p.column, fmt.Sprintf(format, args...))
+	return fmt.Errorf("%s:%d:%d: %s", s.name, p.line, p.column, oneLine(fmt.Sprintf(format, args...)))
 }

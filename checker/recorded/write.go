@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -13,7 +14,8 @@ import (
 )
 
 // Write writes a history as JSON lines, in the order of time. Read takes those of the key-value
-// store back; other operations are written as they are printed, for people and scripts.
+// store back. Operations that have no model are written as they are printed, for people and scripts,
+// with names such as call/acquire, so that Read does not take them for those of a model.
 func Write(w io.Writer, h []history.Op) error {
 	type line struct {
 		at uint64
@@ -24,6 +26,9 @@ func Write(w io.Writer, h []history.Op) error {
 		o := &h[i]
 		asked := asked(o.Input)
 		asked.Process, asked.Type = value(o.Process), "invoke"
+		if o.Process != o.ID.Client {
+			asked.Continues = value(o.ID.Client)
+		}
 		lines = append(lines, line{o.Invoked, asked})
 		if o.Outcome != history.Unknown {
 			lines = append(lines, line{o.Returned, heard(asked, o)})
@@ -45,9 +50,12 @@ func asked(in any) object {
 	op, ok := in.(ops.Op)
 	if !ok {
 		name, rest, _ := strings.Cut(history.Call(in), "(")
+		if typ := fmt.Sprintf("%T", in); typ != "spec.MutexOp" && !strings.HasPrefix(typ, "spec.RegisterOp[") {
+			name = "call/" + name
+		}
 		return object{F: name, Value: value(strings.TrimSuffix(rest, ")"))}
 	}
-	o := object{F: op.Kind.String(), Key: &op.Key}
+	o := object{F: op.Kind.String(), Key: value(op.Key)}
 	switch op.Kind {
 	case ops.Put, ops.Append:
 		o.Value = value(op.Value)
@@ -66,7 +74,13 @@ func heard(o object, op *history.Op) object {
 	}
 	in, asked := op.Input.(ops.Op)
 	out, ok := op.Output.(ops.Result)
+	versions, several := op.Output.(ops.Versions)
 	switch {
+	case several && len(versions.Values) > 1:
+		o.Value, o.Siblings = value(versions.Values), value(true)
+	case several && len(versions.Values) == 1:
+		o.Value = value(versions.Values[0])
+	case several:
 	case !ok || !asked:
 		o.Value = value(history.Call(op.Output))
 	case in.Kind == ops.Get && out.Found:

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"runtime/debug"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -21,6 +22,7 @@ type checkFlags struct {
 	initial  string
 	nil      string
 	refusals bool
+	negative bool
 	level    string
 	json     bool
 }
@@ -31,11 +33,11 @@ func (a *app) check() *cobra.Command {
 		Use:   "check FILE...",
 		Short: "Judge histories that other programs recorded",
 		Long: `Judge histories that other programs recorded: is each correct? It reads those of
-Jepsen (EDN, or its log), of Porcupine's tests, and JSON lines, compressed or not. The
-file - is the standard input.
+Jepsen (history.edn, history.txt, jepsen.log), of Porcupine's tests, and JSON lines,
+compressed or not. The file - is the standard input.
 
 Exit codes: 0 all hold, 1 one is violated, 2 bad usage or an unreadable file,
-3 undecided.`,
+3 undecided, or no operation succeeded.`,
 		Example: `  simctl check history.edn
   simctl check --model register --initial 0 store/*/history.edn.gz
   simctl check --json - < history.jsonl`,
@@ -54,10 +56,11 @@ Exit codes: 0 all hold, 1 one is violated, 2 bad usage or an unreadable file,
 		},
 	}
 	cmd.Flags().StringVar(&f.model, "model", "auto", "what the history is about: register, kv, mutex, bank, ids, or auto")
-	cmd.Flags().StringVar(&f.format, "format", "auto", "how it is written: edn, log (of jepsen.util), jsonl, or auto")
-	cmd.Flags().StringVar(&f.initial, "initial", "nil", "what a register holds at first")
+	cmd.Flags().StringVar(&f.format, "format", "auto", "how it is written: edn, log (jepsen.log, history.txt), jsonl, or auto")
+	cmd.Flags().StringVar(&f.initial, "initial", "nil", "the initial value of a register or of every key, or the total of a bank")
 	cmd.Flags().StringVar(&f.nil, "nil", "value", "what a read answered nil has seen: value (that there is none) or unknown")
 	cmd.Flags().BoolVar(&f.refusals, "refusals-tell", false, "a compare-and-set that failed has found another value than it expected")
+	cmd.Flags().BoolVar(&f.negative, "negative-balances", false, "allow the accounts of a bank to be overdrawn")
 	cmd.Flags().StringVar(&f.level, "level", "linearizable", "what a map (kv) has to keep, such as causal; or strongest, to find out")
 	a.budget.add(cmd)
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")
@@ -65,7 +68,7 @@ Exit codes: 0 all hold, 1 one is violated, 2 bad usage or an unreadable file,
 }
 
 func (f *checkFlags) options() (recorded.Options, error) {
-	opt := recorded.Options{Initial: f.initial, RefusalsTell: f.refusals, Format: recorded.Format(strings.ToLower(f.format))}
+	opt := recorded.Options{Initial: f.initial, RefusalsTell: f.refusals, NegativeBalances: f.negative, Format: recorded.Format(strings.ToLower(f.format))}
 	name := strings.TrimPrefix(strings.ToLower(f.model), "cas-")
 	for _, m := range recorded.Models() {
 		if m.Name == name {
@@ -87,15 +90,47 @@ func (f *checkFlags) options() (recorded.Options, error) {
 	return opt, nil
 }
 
+// applyTo refuses an option that would have no effect on a history of a model.
+func (f *checkFlags) applyTo(m *recorded.Model) error {
+	for _, o := range []struct {
+		name   string
+		given  bool
+		models []string
+	}{
+		{"--initial", f.initial != "nil" && f.initial != "", []string{"register", "kv", "bank"}},
+		{"--nil unknown", f.nil == "unknown", []string{"register", "kv", "bank"}},
+		{"--refusals-tell", f.refusals, []string{"register", "kv"}},
+		{"--negative-balances", f.negative, []string{"bank"}},
+	} {
+		if o.given && !slices.Contains(o.models, m.Name) {
+			return fmt.Errorf("%s does not apply to the %s model, only to %s; leave it out", o.name, m.Name, strings.Join(o.models, ", "))
+		}
+	}
+	return nil
+}
+
 // checked is the verdict on a file, as check --json prints it.
 type checked struct {
 	File       string `json:"file"`
 	Model      string `json:"model,omitempty"`
 	Operations int    `json:"operations"`
+	OK         int    `json:"ok"`
+	Failed     int    `json:"failed"`
+	Unknown    int    `json:"unknown"`
+	Property   string `json:"property,omitempty"` // what was checked; "" for --level strongest
 	Verdict    string `json:"verdict,omitempty"`
 	Anomaly    string `json:"anomaly,omitempty"`
 	Detail     string `json:"detail,omitempty"`
 	Error      string `json:"error,omitempty"` // why there is no verdict
+}
+
+// line is the verdict for people.
+func (c *checked) line() string {
+	counts := fmt.Sprintf("%d ok, %d failed, %d unknown", c.OK, c.Failed, c.Unknown)
+	if c.Property != "" {
+		counts = c.Property + "; " + counts
+	}
+	return fmt.Sprintf("%s: %s: %s (%s)", c.File, c.Verdict, c.Detail, counts)
 }
 
 // checkFiles judges file after file, a line each. One that cannot be read keeps no other waiting.
@@ -107,15 +142,15 @@ func (a *app) checkFiles(files []string, opt recorded.Options, f *checkFlags) er
 	all, wrong := []checked{}, []error{}
 	verdicts := []checker.Verdict{checker.Holds}
 	for _, file := range files {
-		c, verdict, err := a.checkFile(file, opt, f.level)
+		c, verdict, err := a.checkFile(file, opt, f)
 		if err != nil {
-			wrong = append(wrong, err)
+			wrong = append(wrong, errors.New(singleLine(err.Error())))
 			all = append(all, checked{File: file, Error: err.Error()})
 			continue
 		}
 		verdicts, all = append(verdicts, verdict), append(all, c)
 		if !f.json {
-			a.out.printf("%s: %s: %s\n", printable(file), c.Verdict, printable(c.Detail))
+			a.out.printf("%s\n", singleLine(c.line()))
 		}
 	}
 	if f.json {
@@ -135,14 +170,23 @@ func (a *app) checkFiles(files []string, opt recorded.Options, f *checkFlags) er
 	return exitStatus(1)
 }
 
-func (a *app) checkFile(file string, opt recorded.Options, level string) (checked, checker.Verdict, error) {
+func (a *app) checkFile(file string, opt recorded.Options, f *checkFlags) (checked, checker.Verdict, error) {
 	h, err := a.readHistory(file, opt)
 	if err != nil {
 		return checked{}, 0, err
 	}
-	r, err := judgeAt(h, level, checker.Budget(a.budget))
+	if err := f.applyTo(h.Model); err != nil {
+		return checked{}, 0, in(file, err)
+	}
+	r, err := judgeAt(h, f.level, checker.Budget(a.budget))
 	if err != nil {
 		return checked{}, 0, in(file, err)
 	}
-	return checked{File: file, Model: h.Model.Name, Operations: len(h.Ops), Verdict: r.Verdict.String(), Anomaly: r.Anomaly, Detail: r.Detail}, r.Verdict, nil
+	return checked{
+		File: file, Model: h.Model.Name, Operations: len(h.Ops), OK: h.Counts.OK, Failed: h.Counts.Failed, Unknown: h.Counts.Unknown,
+		Property: r.Property, Verdict: r.Verdict.String(), Anomaly: r.Anomaly, Detail: r.Detail,
+	}, r.Verdict, nil
 }
+
+// singleLine escapes what a file's name may hold, line breaks included.
+func singleLine(s string) string { return strings.ReplaceAll(printable(s), "\n", `\n`) }

@@ -17,6 +17,9 @@ func TestCheck(t *testing.T) {
 	in := fixtureIn(t, t.TempDir())
 	in.write("sound.edn", sound)
 	in.write("lost.edn", lost)
+	in.write("silent.edn", "{:process 0, :type :invoke, :f :put, :key 1, :value 1}")
+	in.write("ids.edn", strings.ReplaceAll(sound, ":write", ":generate"))
+	in.write("bank.edn", "{:process 0, :type :invoke, :f :read} {:process 0, :type :ok, :f :read, :value {0 -1, 1 1}}")
 	if err := os.Mkdir(filepath.Join(in.dir, "folder"), 0o755); err != nil {
 		t.Fatal(err)
 	}
@@ -25,13 +28,22 @@ func TestCheck(t *testing.T) {
 		code int
 		want string
 	}{
-		{"sound.edn", 0, "sound.edn: holds: the only operation on the register is legal\n"},
+		{"sound.edn", 0, "sound.edn: holds: the only operation on the register is legal (linearizable; 1 ok, 0 failed, 0 unknown)\n"},
 		{"lost.edn sound.edn --initial 0", 1, "lost.edn: violated: lost write: c1#1 read() returned 0"},
 		{"lost.edn --nil unknown --model cas-register --format EDN", 1, "phantom value"},
 		{"lost.edn --model kv", 2, "lost.edn:1:1: write has no key"},
 		{"lost.edn --model queue", 2, "--model queue: want register, kv, mutex, bank, ids or auto"},
 		{"lost.edn --format xml", 2, "--format xml: want edn, log, jsonl or auto"},
 		{"lost.edn --nil none", 2, "--nil none: want value or unknown"},
+		{"silent.edn", 3, "unknown: no operation succeeded, so the history is inconclusive (linearizable; 0 ok, 0 failed, 1 unknown)"},
+		{"silent.edn --level strongest", 3, "unknown: no operation succeeded"},
+		{"silent.edn --json", 3, `"unknown": 1`},
+		{"silent.edn --level causal --initial 0", 2, "--initial applies to linearizability only"},
+		{"ids.edn --initial 0", 2, "ids.edn: --initial does not apply to the ids model"},
+		{"ids.edn --nil unknown", 2, "--nil unknown does not apply"},
+		{"bank.edn --refusals-tell", 2, "--refusals-tell does not apply to the bank model"},
+		{"sound.edn --negative-balances", 2, "--negative-balances does not apply"},
+		{"bank.edn --negative-balances", 0, "holds"},
 		{"missing.edn", 2, "cannot read missing.edn: no such file"},
 		{"folder", 2, "folder is a directory"},
 		{"missing.edn folder sound.edn", 2, "sound.edn: holds"},
@@ -43,6 +55,9 @@ func TestCheck(t *testing.T) {
 		if r.code != c.code || !strings.Contains(r.stdout+r.stderr, c.want) {
 			t.Errorf("check %s: exit code %d, want %d and %q:\n%s%s", c.args, r.code, c.code, c.want, r.stdout, r.stderr)
 		}
+	}
+	if r := in.run("check", "a\nb\x1b.edn"); r.code != 2 || !strings.Contains(r.stderr, `a\nb\x1b.edn`) {
+		t.Errorf("a name is not escaped: exit code %d, %q", r.code, r.stderr)
 	}
 	r := in.run("check", "--json", "sound.edn", "lost.edn")
 	var all []struct {
@@ -60,6 +75,8 @@ func TestCheckLevels(t *testing.T) {
 	in.write("old.edn", `{:process 0, :type :invoke, :f :put, :key 1, :value 1} {:process 0, :type :ok, :f :put, :key 1, :value 1}
 {:process 1, :type :invoke, :f :get, :key 1} {:process 1, :type :ok, :f :get, :key 1, :value nil}`)
 	in.write("register.edn", lost)
+	twice := strings.ReplaceAll(sound, ":value", ":key 1, :value")
+	in.write("twice.edn", twice+twice+`{:process 1, :type :invoke, :f :get, :key 1} {:process 1, :type :ok, :f :get, :key 1, :value nil}`)
 	for _, c := range []struct {
 		args string
 		code int
@@ -68,8 +85,9 @@ func TestCheckLevels(t *testing.T) {
 		{"old.edn", 1, "violated: lost write"},
 		{"old.edn --level sequential", 0, "holds: the 2 operations have an order that keeps that of each client"},
 		{"old.edn --level strongest", 0, "old.edn: holds: sequential; not linearizable: lost write: c1#1 get(1) returned nil"},
+		{"twice.edn --level strongest", 3, "twice.edn: unknown: undecided"},
 		{"old.edn --level strict", 2, "--level strict: want read-your-writes,"},
-		{"register.edn --level causal", 2, "register.edn: --level causal is for maps, and this is a history of a register"},
+		{"register.edn --level causal", 2, "register.edn: --level causal applies to the kv model only, and this history has the register model"},
 	} {
 		r := in.run(append([]string{"check"}, strings.Fields(c.args)...)...)
 		if r.code != c.code || !strings.Contains(r.stdout+r.stderr, c.want) {
@@ -96,5 +114,23 @@ func TestHistoryOfARun(t *testing.T) {
 	}
 	if r := in.run("run", "raft", "--history", ""); r.code != 2 || !strings.Contains(r.stderr, "--history: want a file") {
 		t.Errorf("exit code %d: %s", r.code, r.stderr)
+	}
+}
+
+// Knossos misjudges a history with keys, so export says how to get one without.
+func TestExportForKnossos(t *testing.T) {
+	for _, c := range []struct {
+		args           string
+		code           int
+		stdout, stderr string
+	}{
+		{"--format jepsen", 0, `:value ["k`, "for Knossos, export one key, such as --key k"},
+		{"--format jepsen --key k1", 0, `:f :read, :value nil, :key "k1"`, ""},
+		{"--format jsonl --key k1", 2, "", "--key applies to --format jepsen only"},
+	} {
+		r := simctl(t, strings.Fields("export stale-read-index --seed 1 "+c.args)...)
+		if r.code != c.code || !strings.Contains(r.stdout, c.stdout) || !strings.Contains(r.stderr, c.stderr) || c.stderr == "" && r.stderr != "" {
+			t.Errorf("%s: exit code %d: %.200s%s", c.args, r.code, r.stdout, r.stderr)
+		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"distsim/cmd/simctl/export"
 	"distsim/scenarios"
+	"distsim/sim/history/ops"
 )
 
 // exportFlags are what a user says about an export.
@@ -18,6 +19,7 @@ type exportFlags struct {
 	pickFlags
 	format string
 	out    string
+	key    string
 }
 
 func (a *app) export() *cobra.Command {
@@ -37,7 +39,7 @@ Exit codes: 0 the run is written, whatever its verdict, 2 bad usage or input,
 		Args:              subjectArgs("plan file or scenario", &f.test),
 		ValidArgsFunction: a.completeScenario,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			format, err := formatOf(f.format)
+			format, err := f.chosen(cmd.Flags().Changed("key"))
 			if err != nil {
 				return err
 			}
@@ -61,14 +63,39 @@ Exit codes: 0 the run is written, whatever its verdict, 2 bad usage or input,
 			if err != nil {
 				return err
 			}
+			if format.Name == "jepsen" && !cmd.Flags().Changed("key") {
+				a.noteKeys(run)
+			}
 			return a.exportTo(out, format, run)
 		},
 	}
 	cmd.Flags().StringVar(&f.format, "format", "", "how to write the run: "+strings.Join(formatNames(), ", "))
 	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write to `FILE` instead of the standard output")
+	cmd.Flags().StringVar(&f.key, "key", "", "with --format jepsen: write only `KEY`, as a register that Knossos can check")
 	f.pickFlags.add(cmd, "export")
 	a.budget.add(cmd)
 	return cmd
+}
+
+// chosen is the format that the flags ask for.
+func (f *exportFlags) chosen(oneKey bool) (export.Format, error) {
+	format, err := formatOf(f.format)
+	switch {
+	case err != nil || !oneKey:
+		return format, err
+	case format.Name != "jepsen":
+		return format, errors.New("--key applies to --format jepsen only")
+	}
+	return export.JepsenKey(f.key), nil
+}
+
+// noteKeys warns that Knossos would misjudge the history of a key-value store.
+func (a *app) noteKeys(run *scenarios.Run) {
+	if h := run.Result.Operations; len(h) > 0 {
+		if op, ok := h[0].Input.(ops.Op); ok {
+			fmt.Fprintf(a.err, "simctl: this history has keys, which simctl check reads and Knossos does not; for Knossos, export one key, such as --key %s\n", singleLine(op.Key))
+		}
+	}
 }
 
 // suits refuses the system of a go test for a format that it cannot have.

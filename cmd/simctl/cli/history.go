@@ -3,9 +3,12 @@ package cli
 import (
 	"bytes"
 	"errors"
+	"slices"
 
+	"distsim/checker/levels"
 	"distsim/checker/recorded"
 	"distsim/scenarios"
+	"distsim/sim/history"
 )
 
 const historyFlag = "write what the clients asked and heard to `FILE`, as JSON lines for 'simctl check'"
@@ -19,7 +22,7 @@ func saveHistory(out *outFile, run *scenarios.Run) error {
 		return errors.New("the history of a go test stays in its process; judge it there")
 	}
 	var text bytes.Buffer
-	err := recorded.Write(&text, run.World.History())
+	err := recorded.Write(&text, checkedHistory(run))
 	if err == nil {
 		err = out.write(text.Bytes())
 	}
@@ -27,4 +30,13 @@ func saveHistory(out *outFile, run *scenarios.Run) error {
 		return cannot("write", out.path, err)
 	}
 	return nil
+}
+
+// checkedHistory is the history as the checkers of the run saw it.
+func checkedHistory(run *scenarios.Run) []history.Op {
+	h := run.World.History()
+	if slices.ContainsFunc(run.Report.Properties, func(p scenarios.PropertyReport) bool { return p.Name == levels.Sequential.String() }) {
+		h = levels.Newest(h) // such a store lists all past values of a key, and is checked by the last
+	}
+	return h
 }

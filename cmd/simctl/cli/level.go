@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"distsim/checker"
@@ -28,34 +29,43 @@ func judgeAt(h *recorded.History, level string, budget checker.Budget) (checker.
 		return checker.Merge(results), err
 	}
 	if h.Model != recorded.KV {
-		return checker.Result{}, fmt.Errorf("--level %s is for maps, and this is a history of a %s", level, h.Model.Name)
+		return checker.Result{}, fmt.Errorf("--level %s applies to the kv model only, and this history has the %s model", level, h.Model.Name)
 	}
 	opt := levels.Options{Budget: budget}
 	if level != strongest {
 		opt.Levels = []levels.Level{l}
 	}
-	results, err := levels.Judge(h.Ops, opt)
+	results, err := h.JudgeLevels(opt)
 	if err != nil || level != strongest {
 		return checker.Merge(results), err
 	}
 	return ladder(results), nil
 }
 
-// ladder says which levels hold, and why the next one does not.
+// ladder says which levels hold, and why the next one does not. That none holds is a violation only
+// if each was decided.
 func ladder(results []checker.Result) checker.Result {
-	held := levels.Strongest(results)
-	out := checker.Result{Verdict: checker.Holds}
 	var names []string
-	for _, l := range held {
+	for _, l := range levels.Strongest(results) {
 		names = append(names, l.String())
 	}
-	if out.Detail = strings.Join(names, ", "); len(held) == 0 {
+	out := checker.Result{Verdict: checker.Holds, Detail: strings.Join(names, ", ")}
+	if len(names) == 0 {
+		if i := slices.IndexFunc(results, func(r checker.Result) bool { return r.Verdict == checker.Unknown }); i >= 0 {
+			return checker.Result{Detail: results[i].Detail}
+		}
 		out.Verdict, out.Detail = checker.Violated, "no level of consistency"
 	}
 	for _, r := range results {
-		if r.Verdict != checker.Holds {
+		switch r.Verdict {
+		case checker.Violated:
 			out.Detail += fmt.Sprintf("; not %s: %s", r.Property, r.Detail)
-			break
+			return out
+		case checker.Unknown:
+			if !slices.Contains(names, levels.Linearizable.String()) {
+				out.Detail += fmt.Sprintf("; perhaps %s: %s", r.Property, r.Detail)
+				return out
+			}
 		}
 	}
 	return out

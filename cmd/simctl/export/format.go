@@ -26,10 +26,10 @@ type Format struct {
 func Formats() []Format {
 	return []Format{
 		{Name: "jsonl", Shows: "the whole run as JSON lines, for programs", write: jsonLines},
-		{Name: "perfetto", Shows: "a timeline for ui.perfetto.dev or chrome://tracing", write: perfettoTrace},
+		{Name: "perfetto", Shows: "a timeline for ui.perfetto.dev", write: perfettoTrace},
 		{Name: "shiviz", Shows: "a log with vector clocks for ShiViz", write: shiviz},
 		{Name: "mermaid", Shows: "a sequence diagram for pages and issues: what the violation rests on", write: mermaid},
-		{Name: "jepsen", Shows: "the history in EDN, for Jepsen, Knossos and simctl check", Values: true, write: jepsen},
+		{Name: "jepsen", Shows: "the history in EDN, for simctl check; with --key, for Knossos too", Values: true, write: jepsen},
 		{Name: "porcupine", Shows: "Porcupine's page of the history, with the orders it tried", Values: true, write: porcupinePage},
 		{Name: "html", Shows: "the page of the run, as --html writes it", write: wholePage},
 	}

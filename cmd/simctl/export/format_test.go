@@ -118,7 +118,7 @@ func TestJepsenRegistersAndMutexes(t *testing.T) {
 func TestOtherHistoriesHaveNoModel(t *testing.T) {
 	for _, name := range []string{"lock", "es"} {
 		_, err := recorded.Read(bytes.NewReader(written(t, "jepsen", ofScenario(t, name, 1))), recorded.Options{Name: name})
-		if err == nil || !strings.Contains(err.Error(), "is no operation of a register") {
+		if err == nil || !strings.Contains(err.Error(), "there is no model for the operation call/") {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

@@ -22,15 +22,20 @@ type moment struct {
 
 // jepsen writes the history as Jepsen does, a map a line. Faults are what its nemesis does.
 func jepsen(w io.Writer, r *Run) error {
-	x := r.Result
-	ops := x.Operations
-	speak := dialectOf(ops)
+	return writeJepsen(w, r.Result, dialectOf(r.Result.Operations), nil)
+}
+
+// writeJepsen adds the entries of extra to each line of a client.
+func writeJepsen(w io.Writer, x *run.Result, speak dialect, extra table) error {
 	for i, m := range momentsOf(x) {
 		line := table{{keyword("process"), keyword("nemesis")}, {keyword("type"), keyword("info")}, {keyword("f"), keyword(m.kind)}, {keyword("value"), m.text}}
 		if m.op != nil {
 			f, value := speak(m.op, m.kind == "ok")
 			line = table{{keyword("process"), thread(m.op, len(x.Clients))}, {keyword("type"), keyword(m.kind)}, {keyword("f"), f}, {keyword("value"), value}}
-			line = append(line, m.why()...)
+			line = append(append(line, extra...), m.why()...)
+			if m.kind == "invoke" && m.op.Process>>20 > 0 {
+				line = append(line, entry{keyword("continues"), int64(m.op.ID.Client)})
+			}
 		}
 		line = append(line, entry{keyword("time"), int64(m.at)}, entry{keyword("index"), int64(i)})
 		if _, err := fmt.Fprintln(w, spell(line)); err != nil {

@@ -1,0 +1,166 @@
+package recorded
+
+import (
+	"cmp"
+	"iter"
+	"strconv"
+
+	"distsim/sim/history"
+)
+
+// call is an invocation with its completion, before a model gives them a meaning.
+type call struct {
+	id                history.ID
+	process           int
+	f                 string
+	key               Value
+	request, response Value
+	saw               Value
+	outcome           history.Outcome // as the file has it
+	invoked, returned uint64
+	at                place // of the invocation
+	endLine           int   // of the completion; 0: there is none
+}
+
+func (c *call) reads() bool { return c.f == "read" || c.f == "get" }
+
+// unnumbered is the first client number of processes that have a name.
+const unnumbered = 1_000_000
+
+// process does one operation after the other.
+type process struct {
+	client, number int   // its number, and the one that it has since its last unknown outcome
+	open           int   // its operation that has not ended; -1: none
+	since          stamp // the latest time before that was invoked
+}
+
+// builder pairs the events of a file.
+type builder struct {
+	*source
+	processes map[string]*process
+	invoked   map[int]int // operations so far, by client
+	calls     pile
+	clock     clock
+	events    uint64
+	numbers   int
+	kept      int64 // bytes of text
+}
+
+// take enters an event.
+func (b *builder) take(e *event) error {
+	b.events++
+	if b.kept += int64(len(e.process) + len(e.f) + len(e.key) + len(e.value) + len(e.saw)); b.kept > mostValueBytes {
+		return b.at(e.at, "the values have more than %d MiB; %s", mostValueBytes>>20, split)
+	}
+	switch p := b.processes[e.process]; {
+	case e.siblings:
+		return b.at(e.at, "%v", noModel("reads that return concurrent versions (siblings)"))
+	case e.kind == "invoke":
+		return b.invoke(p, e)
+	case p != nil && p.open >= 0:
+		return b.complete(p, e)
+	case e.kind == "info":
+		return nil // a remark
+	}
+	return b.at(e.at, "process %s has a response (%s) without an invocation", brief(e.process), e.kind)
+}
+
+func (b *builder) invoke(p *process, e *event) error {
+	if b.calls.n == mostOps {
+		return b.at(e.at, "more than %d operations; %s", mostOps, split)
+	}
+	if p == nil {
+		b.numbers++
+		client, err := strconv.Atoi(cmp.Or(string(e.continues), e.process))
+		if err != nil {
+			client = unnumbered + len(b.processes)
+		}
+		p = &process{client: client, number: b.numbers}
+		b.processes[e.process] = p
+	} else if p.open >= 0 {
+		return b.at(e.at, "process %s invokes an operation while that of line %d is still pending", brief(e.process), b.calls.at(p.open).at.line)
+	}
+	p.open, p.since = b.calls.n, b.clock.latest
+	b.clock.tick(stampOf(e))
+	b.invoked[p.client]++
+	b.calls.add(call{id: history.ID{Client: p.client, N: b.invoked[p.client]}, process: p.number, f: e.f, key: e.key, request: e.value, invoked: b.events, at: e.at})
+	return nil
+}
+
+func (b *builder) complete(p *process, e *event) error {
+	c, now := b.calls.at(p.open), stampOf(e)
+	switch {
+	case e.f != c.f:
+		return b.at(e.at, "this response is to %s, but process %s invoked %s in line %d", brief(e.f), brief(e.process), brief(c.f), c.at.line)
+	case !e.key.isNil() && !c.key.isNil() && e.key != c.key:
+		return b.at(e.at, "this response is for key %s, but the invocation in line %d is for key %s", brief(e.key), c.at.line, brief(c.key))
+	case now.line > 0 && p.since.line > 0 && now.time < p.since.time:
+		return b.at(e.at, outOfOrder, p.since.line)
+	}
+	b.clock.tick(now)
+	p.open = -1
+	if c.key.isNil() {
+		c.key = cmp.Or(e.key, c.key)
+	}
+	if c.response, c.saw, c.endLine = e.value, e.saw, e.at.line; c.response == c.request {
+		c.response = c.request // one copy
+	}
+	switch e.kind {
+	case "ok":
+		c.outcome, c.returned = history.OK, b.events
+	case "fail":
+		c.outcome, c.returned = history.Failed, b.events
+	default:
+		b.numbers++
+		p.number = b.numbers // the operation stays pending, so the client goes on as a new process
+	}
+	return nil
+}
+
+// pile is a list that may grow large: its parts are not copied as it does.
+type pile struct {
+	parts [][]call
+	n     int
+}
+
+const partSize = 1 << 12
+
+func (p *pile) add(c call) {
+	if p.n%partSize == 0 {
+		p.parts = append(p.parts, nil)
+	}
+	last := &p.parts[len(p.parts)-1]
+	*last = append(*last, c)
+	p.n++
+}
+
+func (p *pile) at(i int) *call { return &p.parts[i/partSize][i%partSize] }
+
+// all goes through the calls in order.
+func (p *pile) all(yield func(*call) bool) {
+	for i := 0; i < p.n && yield(p.at(i)); i++ {
+	}
+}
+
+// drain is all, and frees each part as soon as it is done.
+func (p *pile) drain() iter.Seq[*call] {
+	return func(yield func(*call) bool) {
+		for i := 0; i < p.n && yield(p.at(i)); i++ {
+			if (i+1)%partSize == 0 {
+				p.parts[i/partSize] = nil
+			}
+		}
+	}
+}
+
+// find is the first call that fits, or nil.
+func (p *pile) find(fits func(*call) bool) *call {
+	for c := range p.all {
+		if fits(c) {
+			return c
+		}
+	}
+	return nil
+}
+
+func (p *pile) has(fits func(*call) bool) bool { return p.find(fits) != nil }

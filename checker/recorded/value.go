@@ -1,0 +1,185 @@
+package recorded
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// Value is a value of a recorded history in canonical EDN, so that == compares type and content:
+// 4, "4" and :4 differ, and the entries of maps and sets are sorted.
+type Value string
+
+const (
+	absent Value = "" // the field is not there
+	null   Value = "nil"
+)
+
+// canonical spells a parsed value.
+func canonical(f form) Value {
+	switch f := f.(type) {
+	case nil:
+		return null
+	case int64:
+		return Value(strconv.FormatInt(f, 10))
+	case string:
+		return Value(strconv.Quote(f))
+	case keyword:
+		return Value(":" + f)
+	case list:
+		return Value("[" + strings.Join(spelled(f), " ") + "]")
+	case set:
+		return Value("#{" + strings.Join(slices.Compact(sorted(spelled(f))), " ") + "}")
+	case dict:
+		words, entries := spelled(f), make([]string, len(f)/2)
+		for i := range entries {
+			entries[i] = words[2*i] + " " + words[2*i+1]
+		}
+		return Value("{" + strings.Join(sorted(entries), ", ") + "}")
+	}
+	return Value(fmt.Sprint(f))
+}
+
+func spelled(items []form) []string {
+	words := make([]string, len(items))
+	for i := range items {
+		words[i] = string(canonical(items[i]))
+	}
+	return words
+}
+
+// sorted puts shorter first words first, so that 9 precedes 10.
+func sorted(words []string) []string {
+	first := func(s string) int { word, _, _ := strings.Cut(s, " "); return len(word) }
+	slices.SortFunc(words, func(a, b string) int { return cmp.Or(first(a)-first(b), strings.Compare(a, b)) })
+	return words
+}
+
+var decimal = regexp.MustCompile(`^([+-]?)(\d+)\.?(\d*)(?:[eE]([+-]?\d{1,9}))?$`)
+
+// normalDecimal gives equal decimal numbers one spelling, without rounding: 1.50e1 is 15.
+func normalDecimal(text string) (string, bool) {
+	m := decimal.FindStringSubmatch(text)
+	if m == nil {
+		return text, false
+	}
+	sign, significant := strings.TrimPrefix(m[1], "+"), strings.TrimLeft(m[2]+m[3], "0")
+	digits := strings.TrimRight(significant, "0")
+	exponent, _ := strconv.Atoi(m[4])
+	exponent += len(significant) - len(digits) - len(m[3])
+	const mostZeros = 40
+	switch point := len(digits) + exponent; {
+	case digits == "":
+		return "0", true
+	case exponent > mostZeros || point < -mostZeros:
+		return sign + digits + "e" + strconv.Itoa(exponent), true
+	case exponent >= 0:
+		return sign + digits + strings.Repeat("0", exponent), true
+	case point > 0:
+		return sign + digits[:point] + "." + digits[point:], true
+	default:
+		return sign + "0." + strings.Repeat("0", -point) + digits, true
+	}
+}
+
+// The kinds of values, as messages name them.
+const (
+	kindNil     = "nil"
+	kindString  = "string"
+	kindKeyword = "keyword"
+	kindInteger = "integer"
+	kindNumber  = "number"
+	kindList    = "list"
+	kindSet     = "set"
+	kindMap     = "map"
+)
+
+func (v Value) kind() string {
+	switch digits := strings.TrimPrefix(string(v), "-"); {
+	case v.isNil():
+		return kindNil
+	case v == "true" || v == "false":
+		return "boolean"
+	case v[0] == '"':
+		return kindString
+	case v[0] == ':':
+		return kindKeyword
+	case v[0] == '[':
+		return kindList
+	case v[0] == '{':
+		return kindMap
+	case strings.HasPrefix(digits, "#{"):
+		return kindSet
+	case digits == "" || digits[0] < '0' || digits[0] > '9':
+		return "symbol"
+	case strings.Trim(digits, "0123456789") == "":
+		return kindInteger
+	}
+	return kindNumber
+}
+
+func (v Value) isNil() bool { return v == absent || v == null }
+
+func (v Value) orNil() Value { return cmp.Or(v, null) }
+
+// text is a string without its quotes, a keyword without its colon, and any other value as it is.
+func (v Value) text() string {
+	if v != absent && v[0] == '"' {
+		if s, err := strconv.Unquote(string(v)); err == nil {
+			return s
+		}
+	}
+	return strings.TrimPrefix(string(v), ":")
+}
+
+// items are the elements of a list, or the keys and values of a map in turn.
+func (v Value) items() []Value {
+	if v == absent || v[0] != '[' && v[0] != '{' {
+		return nil
+	}
+	var items []Value
+	inner, start, n := v[1:len(v)-1]+" ", 0, nesting{}
+	for i := range len(inner) {
+		if n.step(inner[i]); n.depth == 0 && !n.quoted && inner[i] == ' ' && i > start {
+			items = append(items, Value(strings.TrimSuffix(string(inner[start:i]), ",")))
+			start = i + 1
+		}
+	}
+	return items
+}
+
+// pair takes [a b] apart.
+func (v Value) pair() (a, b Value, ok bool) {
+	if v == absent || v[0] != '[' {
+		return absent, absent, false
+	}
+	if items := v.items(); len(items) == 2 {
+		return items[0], items[1], true
+	}
+	return absent, absent, false
+}
+
+// nesting follows the brackets and strings of JSON or canonical EDN, byte by byte.
+type nesting struct {
+	depth           int
+	quoted, escaped bool
+}
+
+func (n *nesting) step(c byte) {
+	switch {
+	case n.escaped:
+		n.escaped = false
+	case c == '\\':
+		n.escaped = true
+	case c == '"':
+		n.quoted = !n.quoted
+	case n.quoted:
+	case c == '[' || c == '{':
+		n.depth++
+	case c == ']' || c == '}':
+		n.depth--
+	}
+}
