@@ -77,7 +77,7 @@ func TestDescribedOperations(t *testing.T) {
 		t.Fatal(err)
 	}
 	r := results[0]
-	if want := "lost write: c1#2 step 1 of 0 returned 0 although c1#1 step 2 of 7 was acknowledged before c1#2 began and nothing wrote 0 in between"; r.Detail != want {
+	if want := "stale read: c1#2 step 1 of 0 returned 0 although c1#1 step 2 of 7 was acknowledged before c1#2 began and nothing wrote 0 in between"; r.Detail != want {
 		t.Errorf("%s\nwant\n%s", r.Detail, want)
 	}
 	if len(r.Ops) != 2 || r.Ops[0].String() != "c1#2 step 1 of 0 -> 0" || r.Ops[1].Call() != "step 2 of 7" || r.Ops[1].Invoked != 1 {

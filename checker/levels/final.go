@@ -49,6 +49,9 @@ func Final(h []history.Op, last func(*history.Op) bool) ([]checker.Result, error
 		}
 		r.Verdict, r.Detail = checker.Violated, detail
 		r.Anomaly = endAnomalies[properties[i]]
+		if lost := properties[i] == NoLostUpdate || properties[i] == NoLostWrite; lost && f.survives(named[1]) {
+			r.Anomaly = "stale read"
+		}
 		r.Detail = r.Anomaly + ": " + detail
 		for _, e := range named {
 			r.Ops = append(r.Ops, *g.events[e].op)
@@ -155,6 +158,11 @@ func (f *end) missing() (string, []int32) {
 		}
 	}
 	return "", nil
+}
+
+// survives reports whether any replica still returns a write at the end.
+func (f *end) survives(w int32) bool {
+	return slices.ContainsFunc(f.last[f.events[w].key], func(get int32) bool { return slices.Contains(f.events[get].saw, w) })
 }
 
 // wasReplaced reports whether some write replaced another, whatever became of it.

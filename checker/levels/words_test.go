@@ -132,6 +132,19 @@ func TestFinal(t *testing.T) {
 	}
 }
 
+// A write that one replica still returns at the end is not lost.
+func TestWriteOnAnotherReplicaIsNotLost(t *testing.T) {
+	results, err := Final(script("1 x=a\n2 x a\n2 x=b\n9 x a\n9 x b"), func(o *history.Op) bool { return o.ID.Client == 9 })
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, r := range results {
+		if (r.Property == NoLostUpdate || r.Property == NoLostWrite) && r.Anomaly != "stale read" {
+			t.Errorf("%s: got %q, want a stale read", r.Property, r.Detail)
+		}
+	}
+}
+
 func TestWhatCannotBeJudged(t *testing.T) {
 	h := script("1 x=a\n2 x=a")
 	results, err := Judge(h, Options{Levels: []Level{Causal, Sequential}})

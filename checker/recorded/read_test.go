@@ -69,7 +69,7 @@ func TestFormats(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			r, h := verdict(t, text, Options{Initial: "0"})
-			if r.Verdict != checker.Violated || r.Anomaly != "lost write" || len(h) != 2 || h[1].ID != (history.ID{Client: 1, N: 1}) {
+			if r.Verdict != checker.Violated || r.Anomaly != "stale read" || len(h) != 2 || h[1].ID != (history.ID{Client: 1, N: 1}) {
 				t.Errorf("%v: %s\n%v", r.Verdict, r.Detail, h)
 			}
 		})

@@ -158,18 +158,16 @@ func (p *proof) doubleSwap() checker.Explanation {
 	return checker.Explanation{}
 }
 
-// stale: after all sources, and before x began, another write was acknowledged.
+// stale: after all sources, and before x began, another write was acknowledged. That does not show
+// that the write is lost, even if nothing else saw it: x may have asked a replica that is behind.
 func (p *proof) stale() checker.Explanation {
 	u := p.latest(func(d *deed) bool { return d.did() && !d.makes(p.x.sight) })
 	if u == nil {
 		return checker.Explanation{}
 	}
 	anomaly := "stale read"
-	switch {
-	case p.x.swap:
+	if p.x.swap {
 		anomaly = "stale compare-and-swap"
-	case p.start.makes(p.x.sight) && !p.everSeen(u):
-		anomaly = "lost write"
 	}
 	return p.because(anomaly, append([]*deed{u}, p.witnesses()...),
 		"%s although %s was acknowledged before %v began and %s", p.x.heard(), u.call(), p.x.ID, p.nothingBetween())

@@ -66,12 +66,12 @@ var impossible = []struct {
 		evidence: "c2#1 c1#2 c1#1",
 	},
 	{
-		name: "lost write",
+		name: "a write that nothing else saw may still be on another replica",
 		h: []history.Op{
 			Done(1, 5, 1, 2, Put("c1#5"), Ok()),
 			Done(3, 2, 3, 4, Get(), Nil()),
 		},
-		detail: `lost write: c3#2 get(k1) returned nil although c1#5 put(k1,"c1#5") was acknowledged ` +
+		detail: `stale read: c3#2 get(k1) returned nil although c1#5 put(k1,"c1#5") was acknowledged ` +
 			`before c3#2 began and nothing deleted it in between`,
 		evidence: "c3#2 c1#5",
 	},
@@ -201,6 +201,17 @@ var impossible = []struct {
 		detail: `lost append: c2#1 get(k1) returned "c1#12c1#13" although c1#1 append(k1,"c1#1") was acknowledged ` +
 			`before c2#1 began and nothing overwrote it in between`,
 		evidence: "c2#1 c1#1",
+	},
+	{
+		name: "only the last append is missing: stale, not lost",
+		h: []history.Op{
+			Done(1, 1, 1, 2, Append("a"), Ok()),
+			Done(1, 2, 3, 4, Append("b"), Ok()),
+			Done(2, 1, 5, 6, Get(), Saw("a")),
+		},
+		detail: `stale read: c2#1 get(k1) returned "a" although c1#2 append(k1,"b") was acknowledged ` +
+			`before c2#1 began and nothing overwrote it in between`,
+		evidence: "c2#1 c1#2",
 	},
 	{
 		name: "append to nothing, the value before it lost",

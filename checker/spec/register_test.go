@@ -39,10 +39,10 @@ func TestRegister(t *testing.T) {
 			answer(1, 2, 3, 4, swap(7, 9), regRes{Value: 8}),
 			answer(1, 3, 5, 6, read(), regRes{Value: 8}),
 		}, "the 3 operations on the register have a legal order"},
-		{"lost write", []history.Op{
+		{"the initial value after a write", []history.Op{
 			answer(1, 1, 1, 2, write(3), ok),
 			answer(2, 1, 3, 4, read(), regRes{Value: 7}),
-		}, "lost write: c2#1 read() returned 7 although c1#1 write(3) was acknowledged before c2#1 began and nothing wrote 7 in between"},
+		}, "stale read: c2#1 read() returned 7 although c1#1 write(3) was acknowledged before c2#1 began and nothing wrote 7 in between"},
 		{"stale read", []history.Op{
 			answer(1, 1, 1, 2, write(3), ok),
 			answer(1, 2, 3, 4, write(4), ok),

@@ -1,6 +1,7 @@
 package spec
 
 import (
+	"slices"
 	"strings"
 
 	"distsim/checker"
@@ -155,14 +156,25 @@ func (p *proof) lostBeginning() checker.Explanation {
 	return p.lost("lost write", u)
 }
 
-// lost words the loss of a write that only an overwrite could have removed. If
-// somebody may have seen it, it was not lost: x is behind.
+// lost words the absence of a write that only an overwrite could have removed. It is lost if the
+// value went on without it and no other answer shows it. Otherwise x may only be behind.
 func (p *proof) lost(anomaly string, w *deed) checker.Explanation {
-	if p.everSeen(w) {
+	if p.everSeen(w) || !p.skipped(w) {
 		anomaly = "stale read"
 	}
 	return p.because(anomaly, []*deed{w}, "%s although %s was acknowledged before %v began and nothing overwrote it in between",
 		p.x.heard(), w.call(), p.x.ID)
+}
+
+// skipped reports whether what x saw holds an append that began after w was acknowledged.
+func (p *proof) skipped(w *deed) bool {
+	if p.spelling.ways != 1 {
+		return false
+	}
+	return slices.ContainsFunc(p.spelling.tokens, func(token string) bool {
+		writers := p.writers(token)
+		return len(writers) == 1 && writers[0].effect == appends && w.before(writers[0])
+	})
 }
 
 // lastOverwrites finds, among the deeds that replace the value and can have done

@@ -26,7 +26,7 @@ func TestSweepFromAnotherModule(t *testing.T) {
 	if ok {
 		t.Fatal("nothing was found")
 	}
-	contains(t, found, "register_test.go:", "linearizable violated at ", "An acknowledged write is lost\n", "faults:\n", "crash: {target: ",
+	contains(t, found, "register_test.go:", "linearizable violated at ", " reads an old value\n", "faults:\n", "crash: {target: ",
 		"plan: testdata/sim/TestRegister/seed-")
 	_, replay, _ := strings.Cut(found, "replay: ")
 	replay, _, _ = strings.Cut(replay, "\n")

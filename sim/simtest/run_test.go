@@ -20,7 +20,7 @@ func TestFailureLeavesAPlanThatReplaysIt(t *testing.T) {
 	m := newModule(t)
 	first := m.fails(t, "forgetful", "",
 		"--- FAIL: TestInChild/seed-1 ",
-		"child_test.go:", ": linearizable violated, seed 1\n", "An acknowledged write is lost\n", " read() returned 0 although c1#1 write(1) was acknowledged before",
+		"child_test.go:", ": linearizable violated, seed 1\n", " reads an old value\n", " read() returned 0 although c1#1 write(1) was acknowledged before",
 		"without it  futures  what happened\n", " c1: write(1) → ok (answered by n1)\n",
 		" holds          100%  0.010s  n1 crashes (for 100µs)\n",
 		"trace hash ",

@@ -29,7 +29,7 @@ func TestCheck(t *testing.T) {
 		want string
 	}{
 		{"sound.edn", 0, "sound.edn: holds: the only operation on the register is legal (linearizable; 1 ok, 0 failed, 0 unknown)\n"},
-		{"lost.edn sound.edn --initial 0", 1, "lost.edn: violated: lost write: c1#1 read() returned 0"},
+		{"lost.edn sound.edn --initial 0", 1, "lost.edn: violated: stale read: c1#1 read() returned 0"},
 		{"lost.edn --nil unknown --model cas-register --format EDN", 1, "phantom value"},
 		{"lost.edn --model kv", 2, "lost.edn:1:1: write has no key"},
 		{"lost.edn --model queue", 2, "--model queue: want register, kv, mutex, bank, ids or auto"},
@@ -82,9 +82,9 @@ func TestCheckLevels(t *testing.T) {
 		code int
 		want string
 	}{
-		{"old.edn", 1, "violated: lost write"},
+		{"old.edn", 1, "violated: stale read"},
 		{"old.edn --level sequential", 0, "holds: the 2 operations have an order that keeps that of each client"},
-		{"old.edn --level strongest", 0, "old.edn: holds: sequential; not linearizable: lost write: c1#1 get(1) returned nil"},
+		{"old.edn --level strongest", 0, "old.edn: holds: sequential; not linearizable: stale read: c1#1 get(1) returned nil"},
 		{"twice.edn --level strongest", 3, "twice.edn: unknown: undecided"},
 		{"old.edn --level strict", 2, "--level strict: want read-your-writes,"},
 		{"register.edn --level causal", 2, "register.edn: --level causal applies to the kv model only, and this history has the register model"},
