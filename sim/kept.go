@@ -14,9 +14,8 @@ type kept struct {
 	at    Time  // of the latest record
 	flags *byte // of the latest record
 
-	// Messages are summarised when somebody wants to read the trace: they are frozen
-	// once sent. The records that have one say so, in order.
-	messages [][]Message
+	// Summaries of messages. The records that have one say so, in order.
+	messages [][]string
 	texts    []keptText
 	changes  []keptChange
 	digests  map[uint64]uint64 // of the bytes of each write, by record
@@ -230,12 +229,12 @@ func (k *kept) remark(seq uint64, words string) {
 	k.text(seq, words)
 }
 
-// message notes what the latest record's message is.
-func (k *kept) message(m Message) {
+// message notes the summary of the latest record's message.
+func (k *kept) message(m string) {
 	*k.flags |= hasMessage
 	last := len(k.messages) - 1
 	if last < 0 || len(k.messages[last]) == msgsPage {
-		k.messages = append(k.messages, make([]Message, 0, msgsPage))
+		k.messages = append(k.messages, make([]string, 0, msgsPage))
 		last++
 	}
 	k.messages[last] = append(k.messages[last], m)
@@ -247,7 +246,9 @@ func (k *kept) bytes() (records, messages int) {
 		records += len(p)
 	}
 	for _, p := range k.messages {
-		messages += len(p) * 16
+		for _, text := range p {
+			messages += 16 + len(text)
+		}
 	}
 	return records, messages
 }

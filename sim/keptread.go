@@ -74,7 +74,7 @@ func (r *keptReader) record(k *kept, page []byte) {
 		rec.Local = timeDuration(int64(r.at) + g.offset)
 	}
 	if flags&hasMessage != 0 {
-		rec.Text = Summary(k.messages[r.messages/msgsPage][r.messages%msgsPage])
+		rec.Text = k.messages[r.messages/msgsPage][r.messages%msgsPage]
 		r.messages++
 	}
 	r.records = append(r.records, rec)

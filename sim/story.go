@@ -1,33 +1,21 @@
 package sim
 
-import "fmt"
-
-// summarize keeps what a message says with its record, when records are kept. The
-// records of its arrival need not say it again. Messages are put into words when
-// somebody reads them, but at once while they are checked for changes.
-func (w *World) summarize(seq uint64, m Message) {
-	switch {
-	case !w.trace.keep:
-	case w.cfg.FreezeCheck:
-		w.trace.kept.text(seq, Summary(m))
-	default:
-		w.trace.kept.message(m) // seq is the latest record
+// summary is a message's text if records are kept, else nil. It is taken when the message is
+// sent, because a sender with a bug may change the message later.
+func (w *World) summary(m Message) *string {
+	if !w.trace.keep {
+		return nil
 	}
+	text := Summary(m)
+	return &text
 }
 
-// Summary is a message in words: its own, or its fields.
-func Summary(m Message) string {
-	if s, ok := m.(Summarizer); ok {
-		return s.Summary()
+// summarize keeps a message's text, if any, with the latest record. The records of its arrival
+// need not repeat it.
+func (w *World) summarize(text *string) {
+	if text != nil {
+		w.trace.kept.message(*text)
 	}
-	return trimPointer(fmt.Sprintf("%+v", m))
-}
-
-func trimPointer(s string) string {
-	if len(s) > 0 && s[0] == '&' {
-		return s[1:]
-	}
-	return s
 }
 
 // FaultBegins records that a fault takes hold, as it is written in a plan, and
