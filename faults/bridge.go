@@ -20,7 +20,7 @@ func (Bridge) Kind() Kind       { return "bridge" }
 func (Bridge) cuts()            {}
 func (f Bridge) String() string { return spell(f) }
 func (f Bridge) tells() string {
-	return "only " + people(f.Target.Known()) + " reaches both halves of the servers"
+	return "only " + people(f.Target.Known()) + verb(f.Target, " reaches", " reach") + " both halves of the servers"
 }
 
 func (f Bridge) Fields(v Fields) Fault {

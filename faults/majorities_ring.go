@@ -22,7 +22,9 @@ type MajoritiesRing struct {
 func (MajoritiesRing) Kind() Kind       { return "majorities_ring" }
 func (MajoritiesRing) cuts()            {}
 func (f MajoritiesRing) String() string { return spell(f) }
-func (MajoritiesRing) tells() string    { return "each server reaches another majority" }
+func (MajoritiesRing) tells() string {
+	return "a ring partition gives each member a different majority"
+}
 
 func (f MajoritiesRing) Fields(v Fields) Fault {
 	v.Nodes("order", &f.Order)

@@ -1,6 +1,11 @@
 package faults
 
-import "distsim/sim"
+import (
+	"fmt"
+	"slices"
+
+	"distsim/sim"
+)
 
 // Partition cuts the links between groups of machines, in both directions. Groups lists
 // them; machines in no group keep all their links, so [[n1], [n2]] cuts one link. With a
@@ -18,7 +23,23 @@ type Partition struct {
 func (Partition) Kind() Kind       { return "partition" }
 func (Partition) cuts()            {}
 func (f Partition) String() string { return spell(f) }
-func (Partition) tells() string    { return "the network splits in two" }
+
+// tellsAmong names the shape of the partition in a world with these servers.
+func (f Partition) tellsAmong(servers []sim.NodeID) string {
+	groups := f.Groups
+	if groups == nil {
+		groups = [][]sim.NodeID{f.Target.Known(), without(servers, f.Target.Known())}
+	}
+	switch all := slices.Concat(groups...); {
+	case len(groups) > 2:
+		return fmt.Sprintf("the network splits into %d groups", len(groups))
+	case len(all) == 2:
+		return people(all) + " cannot reach each other"
+	case len(without(servers, all)) > 0:
+		return "a partial partition separates two groups"
+	}
+	return "the network splits in two"
+}
 
 func (f Partition) Fields(v Fields) Fault {
 	v.Groups("groups", &f.Groups)

@@ -19,7 +19,8 @@ func (PartitionOneWay) Kind() Kind       { return "partition_one_way" }
 func (PartitionOneWay) cuts()            {}
 func (f PartitionOneWay) String() string { return spell(f) }
 func (f PartitionOneWay) tells() string {
-	return people(f.Target.Known()) + either(f.Way == In, " can send but not receive", " can receive but not send")
+	peers := either(f.Peers == nil, "the other servers", people(f.Peers))
+	return people(f.Target.Known()) + either(f.Way == In, " cannot receive from ", " cannot send to ") + peers
 }
 
 func (f PartitionOneWay) Fields(v Fields) Fault {

@@ -7,11 +7,14 @@ import (
 )
 
 // teller is a fault that says in plain words what happens when it strikes, its targets
-// being known. Every kind is one; package story begins sentences with it.
+// being known. Every kind but Partition is one; package story begins sentences with it.
 type teller interface{ tells() string }
 
 // told is a fault in plain words.
-func told(f Fault) string {
+func told(f Fault, w *sim.World) string {
+	if p, ok := f.(Partition); ok {
+		return p.tellsAmong(w.Servers())
+	}
 	if t, ok := f.(teller); ok {
 		return t.tells()
 	}
@@ -49,7 +52,21 @@ func (c Scope) links() string {
 	if c.Target.None() {
 		return "all links"
 	}
-	return "the links " + either(c.Way == In, "to ", either(c.Way == Out, "from ", "of ")) + people(c.Target.Known())
+	return "the links " + c.between()
+}
+
+// between names the ends of the scope's links.
+func (c Scope) between() string {
+	target := people(c.Target.Known())
+	switch {
+	case c.Way == In:
+		return ends("from ", c.Peers) + "to " + target
+	case c.Way == Out:
+		return strings.TrimSpace("from " + target + " " + ends("to ", c.Peers))
+	case len(c.Peers) > 0:
+		return "between " + target + either(len(c.Peers)+len(c.Target.Known()) > 2, " on one side and ", " and ") + people(c.Peers)
+	}
+	return "of " + target
 }
 
 // disks are those of the storage.

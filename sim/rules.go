@@ -87,7 +87,7 @@ func (w *World) Disturb(r LinkRule) (end func()) {
 		if !slices.Contains(w.net.rules, rule) {
 			return
 		}
-		w.trace.mended(wall)
+		w.trace.mended(wall, w.now)
 		w.net.rules = slices.DeleteFunc(w.net.rules, func(x *LinkRule) bool { return x == rule })
 		w.net.rulesChanged(w.chooser)
 		w.letGo(rule)

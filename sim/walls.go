@@ -5,9 +5,10 @@ import "slices"
 // Wall is a stretch of a run in which links were cut for messages of every type, as by a
 // partition. It began after record Began and ended after record Ended.
 type Wall struct {
-	Began, Ended uint64     // Ended 0: it was in force when the run ended
-	From, To     []NodeID   // links from any of these to any of those; nil: all machines
-	Groups       [][]NodeID // in their place: the links between different groups
+	Began, Ended     uint64     // Ended 0: it was in force when the run ended
+	BeganAt, EndedAt Time       // a flapping link changes between records
+	From, To         []NodeID   // links from any of these to any of those; nil: all machines
+	Groups           [][]NodeID // in their place: the links between different groups
 }
 
 // Covers reports whether the link from a to b was cut.
@@ -48,12 +49,12 @@ func (w *World) noteWall(r *LinkRule) int {
 	if !t.keep || !r.Cut || r.Type != "" {
 		return 0
 	}
-	t.Walls = append(t.Walls, Wall{Began: t.Len, From: r.From, To: r.To, Groups: r.Groups})
+	t.Walls = append(t.Walls, Wall{Began: t.Len, BeganAt: w.now, From: r.From, To: r.To, Groups: r.Groups})
 	return len(t.Walls)
 }
 
-func (t *Trace) mended(wall int) {
+func (t *Trace) mended(wall int, now Time) {
 	if wall != 0 {
-		t.Walls[wall-1].Ended = t.Len
+		t.Walls[wall-1].Ended, t.Walls[wall-1].EndedAt = t.Len, now
 	}
 }

@@ -48,5 +48,5 @@ func (t *Teller) Faults() []Fault {
 	return out
 }
 
-// Sides groups the machines by the walls in force right after a record: servers, then clients.
-func (t *Teller) Sides(record uint64) [][]string { return t.sides(record) }
+// Sides are the sides of the partition at a record, as in a Map.
+func (t *Teller) Sides(record uint64) [][]string { return t.linksAt(record).partition().Sides }

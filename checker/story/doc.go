@@ -21,5 +21,5 @@
 // Contents: story.go what a story is · violation.go which steps a violation gets · round.go
 // a run that is stuck, holds.go one that keeps its promises · moment.go one step in words ·
 // cast.go what machines believed · fault.go whom faults hit, and which mattered · map.go the
-// cluster at an instant · headline.go headlines · text.go the story as text.
+// cluster at an instant · partition.go which links are cut · headline.go headlines · text.go the story as text.
 package story

@@ -69,39 +69,33 @@ func (t *Teller) faultOf(seq uint64) int {
 	return slices.IndexFunc(t.faults, func(f fault) bool { return f.Fault == seq })
 }
 
-// behind is the fault that kept a message from arriving, or -1.
+// behind is the fault that kept a message from arriving, or -1 if there is none or the trace
+// does not say which.
 func (t *Teller) behind(r *sim.Record) int {
-	kinds := map[sim.Fate][]string{
-		sim.Cut:       {"filter", "flap"},
-		sim.Lost:      {"loss"},
-		sim.Corrupted: {"corrupt"},
-		sim.Overflow:  {"bandwidth"},
-	}
-	if r.Fate == sim.Cut {
-		for _, wall := range t.trace.Walls {
-			if wall.Began <= r.Seq && (wall.Ended == 0 || r.Seq <= wall.Ended) && wall.Covers(r.From(), r.To()) {
-				return t.builder(&wall)
+	for i := range t.trace.Walls {
+		if wall := &t.trace.Walls[i]; r.Fate == sim.Cut && cutDuring(wall, r.Seq) && wall.Covers(r.From(), r.To()) {
+			if own := t.faultOf(wall.Began); own >= 0 && t.cutAt(wall, wall.Began) {
+				return own
 			}
+			return t.only("flap", r) // which cuts links long after it began
 		}
 	}
-	return slices.IndexFunc(t.faults, func(f fault) bool { return f.inForce(r.Seq) && slices.Contains(kinds[r.Fate], f.Kind) })
+	kinds := map[sim.Fate]string{sim.Cut: "filter", sim.Lost: "loss", sim.Corrupted: "corrupt", sim.Overflow: "bandwidth"}
+	return t.only(kinds[r.Fate], r)
 }
 
-// builder is the fault that a wall belongs to: the last one that struck before it and was in
-// force; flapping links are cut long after their fault began.
-func (t *Teller) builder(wall *sim.Wall) int {
-	best := -1
+// only is the one fault of a kind that was in force on an end of a message's link, or -1.
+func (t *Teller) only(kind string, r *sim.Record) int {
+	found := -1
 	for i := range t.faults {
 		f := &t.faults[i]
-		if f.Fault > wall.Began || !f.inForce(wall.Began) {
+		if f.Kind != kind || !f.inForce(r.Seq) || len(f.Nodes) > 0 && !slices.Contains(f.Nodes, r.From()) && !slices.Contains(f.Nodes, r.To()) {
 			continue
 		}
-		if f.Fault == wall.Began {
-			return i
+		if found >= 0 {
+			return -1
 		}
-		if f.Kind == "flap" || best < 0 {
-			best = i
-		}
+		found = i
 	}
-	return best
+	return found
 }

@@ -62,6 +62,12 @@ var headlines = map[string]string{
 func headline(v sim.Violation, ops []history.Op) string {
 	anomaly, _, _ := strings.Cut(v.Detail, ":")
 	if text, ok := headlines[anomaly]; ok && len(ops) > 0 {
+		switch {
+		case strings.HasPrefix(v.Detail, "lost update: at the end"): // %c only reads
+			text = "an acknowledged update of %k is undone"
+		case anomaly == "two holders" && len(ops) == 1:
+			text = "%c is granted a lock that is already held"
+		}
 		key := subject(ops)
 		if key == "" { // a system with one value
 			text = strings.NewReplacer(" of %k", "", " to %k", "", "%k", "the value").Replace(text)
@@ -75,16 +81,19 @@ func headline(v sim.Violation, ops []history.Op) string {
 	return clause(sentence(v))
 }
 
-// sentence is what an invariant says. A panic says that it is one, instead of naming its
-// package.
+// sentence is what an invariant says. A panic names its node instead of its package.
 func sentence(v sim.Violation) string {
 	if v.Stack == "" {
 		return v.Detail
 	}
-	if name, rest, ok := strings.Cut(v.Detail, ": "); ok && !strings.Contains(name, " ") {
-		return "panic: " + rest
+	who := "panic: "
+	if len(v.Nodes) > 0 {
+		who = v.Nodes[0].String() + " panics: "
 	}
-	return "panic: " + v.Detail
+	if name, rest, ok := strings.Cut(v.Detail, ": "); ok && !strings.Contains(name, " ") {
+		return who + rest
+	}
+	return who + v.Detail
 }
 
 // subject is what all of the operations were about: k1 of get(k1) and put(k1,"x"). It is ""

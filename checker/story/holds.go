@@ -47,7 +47,10 @@ func (t *Teller) outcome(promises int) moment {
 
 // survived is a fault that hit a leader, and how another one took over; nil if it did not.
 func (t *Teller) survived(f *fault) []moment {
-	i := slices.IndexFunc(t.servers, func(id sim.NodeID) bool { return t.cast.at(id, f.Fault-1).leads() && t.hit(id, f) })
+	i := slices.IndexFunc(t.servers, func(id sim.NodeID) bool {
+		b := t.cast.at(id, f.Fault-1)
+		return b.leads() && !b.down && t.hit(id, f)
+	})
 	if i < 0 {
 		return nil
 	}

@@ -13,7 +13,7 @@ import (
 // lostFor is the first message between servers about an operation that did not arrive.
 func (t *Teller) lostFor(op string, from, until uint64) moment {
 	for seq := from; seq <= until; seq++ {
-		if r := t.trace.At(seq); isLost(r) && isFor(r.Text, op) {
+		if r := t.trace.At(seq); t.isLost(r) && isFor(r.Text, op) {
 			return t.loss(r)
 		}
 	}
@@ -31,7 +31,7 @@ func (t *Teller) lostForGood(until uint64) []moment {
 	heard := map[word]bool{}
 	for seq := until; seq > 0 && len(out) < 2; seq-- {
 		r := t.trace.At(seq)
-		if r == nil || r.Kind != sim.KindDeliver && !isLost(r) {
+		if r == nil || r.Kind != sim.KindDeliver && !t.isLost(r) {
 			continue
 		}
 		silence := false
@@ -40,7 +40,7 @@ func (t *Teller) lostForGood(until uint64) []moment {
 			silence = silence || !heard[w]
 			heard[w] = true
 		}
-		if isLost(r) && silence {
+		if t.isLost(r) && silence {
 			out = append(out, t.loss(r))
 		}
 	}
@@ -48,9 +48,39 @@ func (t *Teller) lostForGood(until uint64) []moment {
 }
 
 // isLost reports whether a record is of a message between servers that does not arrive.
-func isLost(r *sim.Record) bool {
-	return r != nil && (r.Kind == sim.KindSend && r.Fate.Gone() || r.Kind == sim.KindMiss) && r.From().IsServer() && r.To().IsServer()
+func (t *Teller) isLost(r *sim.Record) bool {
+	return r != nil && (r.Kind == sim.KindSend && r.Fate.Gone() || r.Kind == sim.KindMiss && r.Fate != sim.Late) &&
+		r.From().IsServer() && r.To().IsServer() && t.neverArrives(r)
 }
+
+// neverArrives reports whether the message of a record is dropped, and no duplicate of it arrives.
+func (t *Teller) neverArrives(r *sim.Record) bool {
+	if t.dropped == nil {
+		t.dropped = droppedMessages(t.trace)
+	}
+	return t.dropped[original(r)]
+}
+
+// droppedMessages has true for the send record of each message of which nothing arrived.
+func droppedMessages(t *sim.Trace) map[uint64]bool {
+	dropped := map[uint64]bool{}
+	records := t.Records()
+	for i := range records {
+		r := &records[i]
+		switch {
+		case r.Kind == sim.KindDeliver, r.Kind == sim.KindMiss && r.Fate == sim.Late:
+			dropped[original(r)] = false
+		case r.Kind == sim.KindMiss, r.Kind == sim.KindSend && r.Fate.Gone():
+			if _, known := dropped[original(r)]; !known {
+				dropped[original(r)] = true
+			}
+		}
+	}
+	return dropped
+}
+
+// original is the send record of a record's message. A duplicate is recorded right after it.
+func original(r *sim.Record) uint64 { return r.Message() - uint64(r.Copy) }
 
 // loss is a message that did not arrive, and the fault behind it.
 func (t *Teller) loss(r *sim.Record) moment {

@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -49,7 +50,12 @@ func (t *Teller) event(seq uint64, subject string) moment {
 	case r.Kind == sim.KindBoot:
 		m.text = fmt.Sprintf("%v starts", r.Node)
 	case m.from != 0:
-		m.text = t.said(r)
+		m.text, m.lost = t.said(r), t.neverArrives(r)
+		if m.lost {
+			m.note = "never arrives"
+		} else if sent := t.trace.At(r.Message()); sent != nil && sent.Text != r.Text {
+			m.note = "corrupted in flight to " + plain(r.Text)
+		}
 	default:
 		m.text = t.changed(r, subject)
 	}
@@ -71,7 +77,7 @@ func (t *Teller) turn(id sim.NodeID, was, now belief, seq uint64) string {
 		return fmt.Sprintf("%v takes over as %s%s", id, now.role, term)
 	case now.leads() && !was.leads():
 		return fmt.Sprintf("%v becomes %s%s", id, now.role, term)
-	case was.leads() && !now.leads() && !now.down:
+	case was.leads() && !now.leads() && !now.down && !was.down:
 		return fmt.Sprintf("%v steps down as %s", id, was.role)
 	case now.stands() && (!was.stands() || was.term != now.term):
 		return fmt.Sprintf("%v stands for election%s", id, term)
@@ -86,7 +92,7 @@ func (t *Teller) rivals(id sim.NodeID, now belief, seq uint64) string {
 		b := t.cast.at(other, seq)
 		switch {
 		case other == id || b.down:
-		case now.leads() && b.leads():
+		case now.leads() && b.role == now.role:
 			leaders = append(leaders, other)
 		case now.lock != "" && b.lock == now.lock:
 			holders = append(holders, other)
@@ -113,12 +119,12 @@ func (t *Teller) said(r *sim.Record) string {
 	return fmt.Sprintf("%v %s %v: %s", r.From(), verb, r.To(), t.quote(r))
 }
 
-// quote is what a message says. Its type comes first where the summary begins with a name or
+// quote is what a message said when it was sent. Its type comes first where the summary begins with a name or
 // a number, as such a summary is made to stand beside the type: PreCommit c1#1.
 func (t *Teller) quote(r *sim.Record) string {
 	name := t.trace.NameOf(&r.Core)
 	name = name[strings.LastIndexAny(name, "/.")+1:]
-	words := plain(r.Text)
+	words := plain(cmp.Or(t.trace.At(r.Message()), r).Text)
 	end := strings.IndexFunc(words+" ", func(r rune) bool { return !unicode.IsLetter(r) && r != '-' })
 	switch {
 	case words == "" || words == "{}":
@@ -166,23 +172,20 @@ func (t *Teller) answeredBy(op history.Op) sim.NodeID {
 func (t *Teller) struck(f *fault, subject string) moment {
 	m := moment{seq: f.Fault, text: f.Words}
 	if len(f.Nodes) == 1 {
-		if b := t.cast.at(f.Nodes[0], f.Fault-1); b.leads() {
+		if b := t.cast.at(f.Nodes[0], f.Fault-1); b.leads() && !b.down {
 			m.text = strings.Replace(m.text, f.Nodes[0].String()+" ", fmt.Sprintf("%v, the %s, ", f.Nodes[0], b.role), 1)
 		} else if b.lock != "" {
 			m.note = "in the critical section of " + plain(b.lock)
 		}
 	}
-	var notes []string
-	if sides := t.sides(f.Fault + 1); len(sides) > 1 && f.Kind == "partition" {
-		for i := range sides {
-			notes = append(notes, strings.Join(sides[i], " "))
-		}
-		notes = []string{strings.Join(notes, " | ")}
-	}
+	notes := t.shape(f)
 	if m.note != "" {
 		notes = append(notes, m.note)
 	}
-	if f.lasts > 0 {
+	switch {
+	case f.lasts > 0 && (f.Kind == "upgrade" || f.Kind == "wipe"): // which are not undone
+		notes = append(notes, "down for "+span(f.lasts))
+	case f.lasts > 0:
 		notes = append(notes, "for "+span(f.lasts))
 	}
 	if len(f.Nodes) == 1 && t.trace.At(f.Fault+1) != nil {

@@ -42,22 +42,29 @@ func (t *Teller) Partitions() []Partition {
 		if len(p.Sides) < 2 && len(p.Cuts) == 0 {
 			continue
 		}
-		if p.From = after; !t.is(after, sim.KindFault) && !t.is(after, sim.KindHeal) { // a flapping link has no record of its own
+		if p.From = after; !t.settledAt(after) {
 			p.From++
 		}
 		if i+1 < len(changes) {
 			p.To = changes[i+1]
 		}
-		if p.From <= t.trace.Len {
+		if p.From <= t.trace.Len && (p.To == 0 || p.From < p.To || !t.changesLinks(p.To)) {
 			out = append(out, p)
 		}
 	}
 	return out
 }
 
-func (t *Teller) is(seq uint64, kind sim.Kind) bool {
+// changesLinks reports whether a record is the start or the end of a fault.
+func (t *Teller) changesLinks(seq uint64) bool {
 	r := t.trace.At(seq)
-	return r != nil && r.Kind == kind
+	return r != nil && (r.Kind == sim.KindFault || r.Kind == sim.KindHeal)
+}
+
+// settledAt reports whether the links at a record stay as they are until the next record. A
+// flapping link changes without a record.
+func (t *Teller) settledAt(seq uint64) bool {
+	return !slices.ContainsFunc(t.trace.Walls, func(w sim.Wall) bool { return t.cutAt(&w, seq) != cutDuring(&w, seq+1) })
 }
 
 // cutDuring reports whether a wall stood when a record was made.
@@ -65,12 +72,18 @@ func cutDuring(w *sim.Wall, seq uint64) bool {
 	return w.Began < seq && (w.Ended == 0 || seq <= w.Ended)
 }
 
-// linksAt is the network at a record. The start or end of a fault has taken effect.
-func (t *Teller) linksAt(seq uint64) *links {
-	if t.is(seq, sim.KindFault) || t.is(seq, sim.KindHeal) {
-		seq++
+// cutAt is cutDuring, except that the start or end of a fault has taken effect at its own record.
+func (t *Teller) cutAt(w *sim.Wall, seq uint64) bool {
+	if w.Began != seq && w.Ended != seq || !t.changesLinks(seq) {
+		return cutDuring(w, seq)
 	}
-	return t.links(func(w *sim.Wall) bool { return cutDuring(w, seq) })
+	now := t.trace.At(seq).At
+	return w.BeganAt <= now && (w.Ended != seq || w.EndedAt > now)
+}
+
+// linksAt is the network at a record.
+func (t *Teller) linksAt(seq uint64) *links {
+	return t.links(func(w *sim.Wall) bool { return t.cutAt(w, seq) })
 }
 
 // links says which links of a network are cut.
@@ -209,7 +222,7 @@ const maxCutsListed = 8
 
 // shape says which links a fault cuts, where its own words leave that open.
 func (t *Teller) shape(f *fault) []string {
-	p := t.links(func(w *sim.Wall) bool { return w.Began == f.Fault && w.Ended != w.Began || w.Began == f.Fault && f.ended == 0 }).partition()
+	p := t.links(func(w *sim.Wall) bool { return w.Began == f.Fault && t.cutAt(w, f.Fault) }).partition()
 	switch {
 	case f.Kind == "partition_one_way":
 		return []string{"one-way cut"}

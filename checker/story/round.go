@@ -13,15 +13,12 @@ func (t *Teller) round(lasso *sim.Lasso) []moment {
 	var out []moment
 	who := map[string][]sim.NodeID{} // by what they do and when
 	var last *sim.Record
-	count := 0
+	counts := map[int32]int{} // of messages, by type
 	for seq := lasso.FromSeq + 1; seq <= lasso.ToSeq; seq++ {
 		r := t.trace.At(seq)
 		if r.Kind == sim.KindDeliver && r.Peer != r.Node && r.Node.IsServer() && r.Peer.IsServer() {
-			if last == nil || last.Type != r.Type {
-				count = 0
-			}
 			last = r
-			count++
+			counts[r.Type]++
 		}
 		m := t.event(seq, "")
 		if !m.turns {
@@ -44,9 +41,9 @@ func (t *Teller) round(lasso *sim.Lasso) []moment {
 		}
 	}
 	if last != nil {
-		m := t.event(last.Seq, "")
-		if m.weight = evidence; count > 1 {
-			m.note = fmt.Sprintf("and %d more answers like it", count-1)
+		m, count := t.event(last.Seq, ""), counts[last.Type]
+		if m.weight = evidence; count > 1 && m.text == t.said(last) {
+			m.note = fmt.Sprintf("and %d more of this type", count-1)
 		}
 		out = append(out, m)
 	}

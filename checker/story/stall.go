@@ -8,6 +8,7 @@ import (
 
 	"distsim/checker/explain"
 	"distsim/sim"
+	"distsim/sim/history"
 )
 
 // Stall is the story of a run that makes no progress. lasso is the proof that it never will;
@@ -40,7 +41,7 @@ func (t *Teller) stuck(until uint64) []moment {
 			break
 		}
 		id, call, _ := strings.Cut(r.Text, " ")
-		asked = append(asked, moment{seq: r.Seq, text: fmt.Sprintf("%v asks: %s", r.Node, plain(short(call))), note: "never answered", weight: named})
+		asked = append(asked, moment{seq: r.Seq, text: fmt.Sprintf("%v asks: %s", r.Node, plain(short(call))), note: t.answerTo(r), weight: named})
 		lost = append(lost, t.lostFor(id, r.Seq, until))
 		last = append(last, t.lastAbout(keyOf(call), until, t.servers))
 	}
@@ -51,6 +52,16 @@ func (t *Teller) stuck(until uint64) []moment {
 		lost = last
 	}
 	return append(asked, lost...)
+}
+
+// answerTo says how an operation ended that was still waiting when the run stalled.
+func (t *Teller) answerTo(invoke *sim.Record) string {
+	for _, r := range t.trace.Records()[invoke.Seq:] {
+		if r.Kind == sim.KindReturn && r.Node == invoke.Node && r.K == invoke.K && !strings.HasSuffix(r.Text, " -> "+history.Unknown.String()) {
+			return "answered only at " + seconds(int64(r.At))
+		}
+	}
+	return "never answered"
 }
 
 // unanswered are the invocations before a record of which no client has heard the end, by time.

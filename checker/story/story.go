@@ -41,6 +41,7 @@ type Teller struct {
 	cast             *cast
 	faults           []fault
 	logs             map[uint64]string // log lines, by the step that wrote them
+	dropped          map[uint64]bool   // see droppedMessages; nil until needed
 }
 
 // New reads a trace that kept its records.

@@ -117,8 +117,9 @@ func names(ids []sim.NodeID) []string {
 }
 
 // people lists machines as a sentence does: n1, n2 and n3.
-func people(ids []sim.NodeID) string {
-	all := names(ids)
+func people(ids []sim.NodeID) string { return enumerate(names(ids)) }
+
+func enumerate(all []string) string {
 	if len(all) < 2 {
 		return strings.Join(all, "")
 	}

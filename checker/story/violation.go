@@ -25,6 +25,7 @@ const (
 // Violation is the story of a broken property. ops are the operations that the verdict on a
 // history names, the culprit first; nil if it was no history that was judged.
 func (t *Teller) Violation(v sim.Violation, ops []history.Op) *Story {
+	v.Seq = cmp.Or(v.Seq, t.trace.Len) // a verdict on the whole run
 	start := explain.OfViolation(v)
 	if len(ops) > 0 {
 		start, v.Subject = explain.OfHistory(ops), subject(ops)
@@ -67,7 +68,7 @@ func (t *Teller) testimony(ops []history.Op) (moments []moment, cast []witness) 
 	}
 	last := &moments[0]
 	last.impossible, last.weight = true, final
-	if len(ops) > 1 && ops[1].Returned != 0 && ops[1].Returned < ops[0].Invoked {
+	if len(ops) > 1 && ops[1].Outcome == history.OK && ops[1].Returned < ops[0].Invoked {
 		said := fmt.Sprintf("after %v had been told %s", sim.Client(ops[1].ID.Client), plain(fmt.Sprint(ops[1].Output)))
 		last.note = join2(last.note, said)
 	}
@@ -98,16 +99,17 @@ func (t *Teller) exhibits(v sim.Violation, why explain.Result) (moments []moment
 
 // ending is the last step: what the invariant says of it, and what happened in it.
 func (t *Teller) ending(m moment, v sim.Violation) moment {
-	switch {
+	switch r := t.trace.At(v.Seq); {
+	case r != nil && r.At > t.trace.At(m.seq).At: // found later than the last step
+		m = moment{seq: v.Seq, text: sentence(v)}
+	case v.Stack != "" && (m.turns || m.own):
+		m.text, m.note = sentence(v), m.text
 	case m.turns || m.own:
 		m.note = cmp.Or(m.note, v.Detail)
 	case m.from == 0 || !m.about(v.Subject) && !(m.from.IsClient() && len(t.namesIn(m.text)) == 0): // the detail says it better
 		m.text, m.note = sentence(v), ""
 	default:
 		m.text, m.note = sentence(v), m.text
-	}
-	if r := t.trace.At(v.Seq); r != nil && r.At > t.trace.At(m.seq).At { // it was said later than done
-		m.seq = v.Seq
 	}
 	m.impossible, m.weight = true, final
 	return m

@@ -48,10 +48,13 @@ type fault struct {
 	Nodes []int  `json:"nodes"`
 }
 
+// wall is a story.Partition with nodes by number.
 type wall struct {
-	From  uint64  `json:"from"`
-	To    uint64  `json:"to"`
-	Sides [][]int `json:"sides"`
+	From    uint64      `json:"from"`
+	To      uint64      `json:"to"`
+	Sides   [][]int     `json:"sides"`
+	Neither []int       `json:"neither,omitempty"`
+	Cuts    []story.Cut `json:"cuts,omitempty"`
 }
 
 // pack is the run as the page reads it: a document and the columns, deflated.
@@ -125,21 +128,23 @@ func (d *document) scenes(s *story.Teller, t *sim.Trace, index map[sim.NodeID]in
 		}
 		d.Faults = append(d.Faults, x)
 	}
-	for i := range t.Walls {
-		sides := s.Sides(t.Walls[i].Began + 1)
-		if len(sides) < 2 {
-			continue
-		}
-		x := wall{From: t.Walls[i].Began, To: t.Walls[i].Ended}
-		for _, side := range sides {
-			members := []int{}
-			for _, name := range side {
-				members = append(members, byName[name])
-			}
-			x.Sides = append(x.Sides, members)
-		}
-		d.Walls = append(d.Walls, x)
+	for _, p := range s.Partitions() {
+		d.Walls = append(d.Walls, wallOf(p, byName))
 	}
+}
+
+func wallOf(p story.Partition, byName map[string]int) wall {
+	numbers := func(names []string) (out []int) {
+		for _, name := range names {
+			out = append(out, byName[name])
+		}
+		return out
+	}
+	w := wall{From: p.From, To: p.To, Neither: numbers(p.Neither), Cuts: p.Cuts}
+	for _, side := range p.Sides {
+		w.Sides = append(w.Sides, numbers(side))
+	}
+	return w
 }
 
 // deflate packs parts behind their lengths.

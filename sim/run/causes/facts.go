@@ -75,22 +75,42 @@ func (e *explainer) known(record uint64) bool {
 	return slices.ContainsFunc(e.facts, func(f fact) bool { return f.Record == record })
 }
 
-// collectFaults are those of the plan that struck before the end.
-func (e *explainer) collectFaults() {
-	left := slices.Clone(e.plan.Faults)
+// injection is a fault of the trace, and its place in the plan.
+type injection struct {
+	story.Fault
+	entry int
+}
+
+// injected are the faults of the plan that were injected before the end.
+func (e *explainer) injected() (out []injection) {
+	taken := make([]bool, len(e.plan.Faults))
 	for _, struck := range e.teller.Faults() {
-		r := e.trace.At(struck.Fault)
-		i := slices.IndexFunc(left, func(x faults.Entry) bool { return x.Fault != nil && strings.HasPrefix(r.Text, x.Fault.String()) })
-		if struck.Fault > e.seen.Records || i < 0 {
-			continue
-		}
-		entry := left[i]
-		left[i].Fault = nil
-		text, note := e.teller.Event(struck.Fault, e.finding.Subject)
-		e.facts = append(e.facts, fact{Step: Step{AtNS: int64(r.At), Record: r.Seq, Text: text, Note: note}, weight: aFault, drop: func(p *faults.Plan) {
-			if i := slices.IndexFunc(p.Faults, func(x faults.Entry) bool { return x.String() == entry.String() }); i >= 0 {
-				p.Faults = slices.Delete(p.Faults, i, i+1)
+		r, best := e.trace.At(struck.Struck.Fault), -1
+		for i, x := range e.plan.Faults {
+			if !taken[i] && strings.HasPrefix(r.Text, x.Fault.String()) && (best < 0 || fit(x, r) > fit(e.plan.Faults[best], r)) {
+				best = i
 			}
+		}
+		if best >= 0 && r.Seq <= e.seen.Records {
+			taken[best] = true
+			out = append(out, injection{struck, best})
+		}
+	}
+	return out
+}
+
+// fit ranks entries with the same fault by how well their duration and start match its record.
+func fit(x faults.Entry, r *sim.Record) int {
+	return 4*boolean(x.At <= r.At) + 2*boolean(strings.HasSuffix(r.Text, " for "+x.For.String())) + boolean(x.At == r.At)
+}
+
+// collectFaults makes a fact of each injected fault.
+func (e *explainer) collectFaults() {
+	for _, f := range e.injected() {
+		r := e.trace.At(f.Struck.Fault)
+		text, note := e.teller.Event(r.Seq, e.finding.Subject)
+		e.facts = append(e.facts, fact{Step: Step{AtNS: int64(r.At), Record: r.Seq, Text: text, Note: note}, weight: aFault, drop: func(p *faults.Plan) {
+			p.Faults = slices.Delete(p.Faults, f.entry, f.entry+1)
 		}})
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"distsim/checker/story"
 	"distsim/faults"
 	"distsim/sim"
 )
@@ -59,22 +60,34 @@ func (e *explainer) stopped() []*sim.Record {
 
 // sooner ends a fault a little earlier.
 func (e *explainer) sooner() *Nearest {
+	struck := e.injected()
 	for _, part := range []time.Duration{16, 8, 4, 2} {
-		for i, f := range e.plan.Faults {
-			if f.For == 0 || e.over() {
+		for _, f := range struck {
+			planned := e.plan.Faults[f.entry].For
+			if planned == 0 || e.over() {
 				continue
 			}
 			p := e.plan.Clone()
-			less := f.For / part
-			p.Faults[i].For -= less
-			if seen, fails := e.fails(p); fails || seen.Open {
-				continue
+			less := planned / part
+			p.Faults[f.entry].For -= less
+			if seen, fails := e.fails(p); !fails && !seen.Open {
+				return e.shortened(f.Fault, planned-e.least(f.entry, less/2, less))
 			}
-			less = e.least(i, less/2, less)
-			return &Nearest{AtNS: int64(f.At) + int64(f.For), Text: fmt.Sprintf("the %s been over %v earlier", strings.ReplaceAll(string(f.Fault.Kind()), "_", " "), less)}
 		}
 	}
 	return nil
+}
+
+// shortened describes a fault that lasts only so long. Its times come from the trace: a fault may
+// start later than planned, when it waits for an event, and end sooner, when the fault phase does.
+func (e *explainer) shortened(f story.Fault, lasts time.Duration) *Nearest {
+	began, kind := e.trace.At(f.Struck.Fault).At, strings.ReplaceAll(f.Kind, "_", " ")
+	end := e.trace.At(f.Ended)
+	if end == nil {
+		return &Nearest{AtNS: int64(began), Text: fmt.Sprintf("the %s ended %v after it began", kind, lasts)}
+	}
+	earlier := time.Duration(end.At-began) - lasts
+	return &Nearest{AtNS: int64(end.At), Text: fmt.Sprintf("the %s that began at %s ended %v before it did", kind, seconds(int64(began)), earlier)}
 }
 
 // least narrows down by how much a fault must be shorter: enough is, little may not be.

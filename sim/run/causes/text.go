@@ -3,6 +3,7 @@ package causes
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -43,7 +44,9 @@ func (x *Explanation) WriteCauses(w io.Writer, width int) error {
 		}
 		line(&b, width, "%s %-10s  %7s  %s  %s", mark, s.alone(), s.Futures.percent(), seconds(s.AtNS), text)
 	}
-	b.WriteString("\n")
+	if len(x.Steps) < mostSteps || !x.rare() { // at most 20 lines
+		b.WriteString("\n")
+	}
 	for _, sentence := range x.sentences() {
 		line(&b, width, "%s", sentence)
 	}
@@ -78,8 +81,16 @@ func (s *Share) percent() string {
 	return fmt.Sprintf("%d%%", 100*s.Broken/s.Of)
 }
 
+// rare reports whether some step has a fail rate of 0%.
+func (x *Explanation) rare() bool {
+	return slices.ContainsFunc(x.Steps, func(s Step) bool { return s.Futures != nil && s.Futures.Of > 0 && s.Futures.Broken == 0 })
+}
+
 // sentences are what the other runs have shown.
 func (x *Explanation) sentences() (out []string) {
+	if x.rare() {
+		out = append(out, fmt.Sprintf("0%%: none of %d reruns reseeded there fails; the bug needs a rare event later on", futures))
+	}
 	if x.NoReturn != nil {
 		out = append(out, fmt.Sprintf("● too late: of %d futures drawn from here on, all end alike", futures))
 	}

@@ -9,8 +9,17 @@ export interface Step {
   map: Cluster;
 }
 
+// Cut is a cut link that the sides do not show.
+export interface Cut {
+  from: string;
+  to: string;
+  one_way?: boolean;
+}
+
 export interface Cluster {
   sides: string[][];
+  neither?: string[]; // nodes that reach more than one side
+  cuts?: Cut[];
   nodes: Machine[];
   arrow?: { from: string; to: string; lost?: boolean };
 }
@@ -45,6 +54,8 @@ export interface Wall {
   from: number;
   to: number;
   sides: number[][];
+  neither?: number[];
+  cuts?: Cut[];
 }
 
 // Belief: node, record, role, leader, flags, lock.

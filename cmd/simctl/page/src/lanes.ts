@@ -1,5 +1,6 @@
 // Which track each machine has: by the sides of the partition that the story is about, with a
-// wall between; clients on the outside, servers next to each other.
+// wall between; clients on the outside, servers next to each other. Nodes on neither side come
+// after the first side.
 
 import { type Wall } from "./data";
 import { type Run } from "./run";
@@ -11,7 +12,8 @@ export interface Lanes {
   height: number; // of one track
   top: number; // where tracks begin
   bottom: number;
-  walls: number[]; // y of each wall
+  walls: number[]; // y of each gap between groups of tracks
+  sides: number[][]; // the nodes of each side, from top to bottom
   wall: Wall | undefined;
 }
 
@@ -20,18 +22,20 @@ export function lanes(view: View, top: number, narrow: boolean): Lanes {
   const wall = run.wall(view.story) ?? view.wall;
   const order: number[] = [];
   const breaks: number[] = [];
-  const sides = wall ? wall.sides.filter((side) => side.length > 0) : [run.doc.nodes.map((_, i) => i + 1)];
-  sides.forEach((side, i) => {
+  const sides = (wall?.sides ?? [run.doc.nodes.map((_, i) => i + 1)]).map((side, i, all) => {
     const servers = side.filter((n) => run.isServer(n));
     const clients = side.filter((n) => !run.isServer(n));
-    if (i > 0) breaks.push(order.length);
-    order.push(...(i === 0 && sides.length > 1 ? [...clients, ...servers] : [...servers, ...clients]));
+    return i === 0 && all.length > 1 ? [...clients, ...servers] : [...servers, ...clients];
   });
+  for (const group of [...sides.slice(0, 1), wall?.neither ?? [], ...sides.slice(1)]) {
+    if (group.length > 0 && order.length > 0) breaks.push(order.length);
+    order.push(...group);
+  }
   const crowd = order.length;
   const height = Math.max(crowd > 40 ? 16 : 24, Math.min(narrow ? 34 : 42, 520 / crowd));
   const gap = 14;
   const y = new Float64Array(run.doc.nodes.length + 1);
-  let at = top;
+  let at = top + (wall?.cuts ? gap : 0); // room to list them
   const walls: number[] = [];
   order.forEach((node, i) => {
     if (breaks.includes(i)) {
@@ -41,7 +45,7 @@ export function lanes(view: View, top: number, narrow: boolean): Lanes {
     y[node] = at + height / 2;
     at += height;
   });
-  return { order, y, height, top, bottom: at, walls, wall };
+  return { order, y, height, top, bottom: at, walls, wall, sides };
 }
 
 // fault rows: those that overlap in time lie below each other.

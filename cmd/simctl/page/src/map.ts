@@ -1,6 +1,7 @@
 // The small map of the cluster on a step: servers above, clients below, a wall between sides.
+// Nodes on neither side are in a row below the end of the wall.
 
-import { type Cluster, type Machine } from "./data";
+import { type Cluster, type Cut, type Machine } from "./data";
 import { s } from "./dom";
 import { type Run } from "./run";
 
@@ -9,36 +10,81 @@ const wallGap = 26;
 const serverY = 30;
 const clientY = 92;
 
-export function drawMap(cluster: Cluster, run: Run, impossible: boolean): SVGElement {
-  const places = new Map<string, [number, number]>();
+type Point = [number, number];
+
+interface Layout {
+  places: Map<string, Point>;
+  walls: number[]; // x of each
+  wallEnd: number; // y
+  width: number;
+  height: number;
+}
+
+function layOut(cluster: Cluster, run: Run): Layout {
+  const places = new Map<string, Point>();
   const walls: number[] = [];
-  let x = 4;
-  for (const side of cluster.sides) {
-    if (side.length === 0) continue;
-    if (places.size > 0) {
-      walls.push(x + wallGap / 2 - 3);
-      x += wallGap;
-    }
-    const servers = side.filter((name) => run.isServer(run.number(name)));
-    const clients = side.filter((name) => !run.isServer(run.number(name)));
-    const width = Math.max(servers.length, clients.length, 1) * gap;
-    for (const [row, y] of [[servers, serverY], [clients, clientY]] as const) {
-      row.forEach((name, i) => places.set(name, [x + (width * (i + 0.5)) / row.length, y]));
-    }
-    x += width;
+  const isServer = (name: string) => run.isServer(run.number(name));
+  const spread = (row: string[], x: number, width: number, y: number) => row.forEach((name, i) => places.set(name, [x + (width * (i + 0.5)) / row.length, y]));
+  const neither = cluster.neither ?? [];
+  const sides = cluster.sides.filter((side) => side.length > 0).map((side) => [side.filter(isServer), side.filter((name) => !isServer(name))] as const);
+  const widths = sides.map(([servers, clients]) => Math.max(servers.length, clients.length) * gap);
+  const inner = widths.reduce((sum, w) => sum + w + wallGap, -wallGap);
+  const width = Math.max(inner, neither.length * gap, 172);
+  let x = 4 + (width - inner) / 2;
+  sides.forEach(([servers, clients], i) => {
+    if (i > 0) walls.push(x - wallGap / 2);
+    spread(servers, x, widths[i] as number, serverY);
+    spread(clients, x, widths[i] as number, clientY);
+    x += (widths[i] as number) + wallGap;
+  });
+  const below = neither.length > 0 && sides.some(([, clients]) => clients.length > 0) ? clientY - serverY : 0;
+  spread(neither, 4, width, clientY + below);
+  return { places, walls, wallEnd: neither.length > 0 ? 52 + below : 114, width: width + 8, height: 116 + below };
+}
+
+export function drawMap(cluster: Cluster, run: Run, impossible: boolean): SVGElement {
+  const { places, walls, wallEnd, width, height } = layOut(cluster, run);
+  const svg = s("svg", { viewBox: `0 0 ${width} ${height}`, "aria-hidden": "true", class: "map" });
+  for (const at of walls) svg.append(s("line", { x1: at, x2: at, y1: 2, y2: wallEnd, class: "wall" }));
+  for (const cut of cluster.cuts ?? []) {
+    const [from, to] = [places.get(cut.from), places.get(cut.to)];
+    if (from && to) svg.append(drawCut(cut, from, to));
   }
-  const svg = s("svg", { viewBox: `0 0 ${Math.max(x + 4, 180)} 116`, "aria-hidden": "true", class: "map" });
-  for (const at of walls) svg.append(s("line", { x1: at, x2: at, y1: 2, y2: 114, class: "wall" }));
   const arrow = cluster.arrow;
-  const ends = arrow && [places.get(arrow.from), places.get(arrow.to)];
   for (const machine of cluster.nodes) {
     const at = places.get(machine.name);
     if (!at) continue;
     const involved = arrow !== undefined && (arrow.from === machine.name || arrow.to === machine.name);
     svg.append(run.isServer(run.number(machine.name)) ? server(machine, at, run) : client(machine, at, involved));
   }
-  if (ends?.[0] && ends[1]) svg.append(drawArrow(ends[0], ends[1], Boolean(arrow?.lost), impossible));
+  const [from, to] = [places.get(arrow?.from ?? ""), places.get(arrow?.to ?? "")];
+  if (!arrow || !from || !to) return svg;
+  const around = !arrow.lost && from[1] > wallEnd !== to[1] > wallEnd && walls.some((x) => (x - from[0]) * (x - to[0]) < 0);
+  svg.append(around ? drawDetour(from, to, wallEnd + 12, impossible) : drawArrow(from, to, Boolean(arrow.lost), impossible));
   return svg;
+}
+
+// drawCut is a dashed link with a cross on it, and an arrowhead if only that direction is cut.
+function drawCut(cut: Cut, from: Point, to: Point): SVGElement {
+  const level = from[1] === to[1];
+  const down = Math.sign(to[1] - from[1]);
+  const [y0, y1] = level ? [from[1] + 16, to[1] + 16] : [from[1] + 16 * down, to[1] - 16 * down];
+  const sag = level ? Math.min(from[1] === serverY ? 28 : 6, 6 + Math.abs(to[0] - from[0]) / 8) : 0;
+  const [x, y] = [(from[0] + to[0]) / 2, (y0 + y1) / 2 + sag];
+  const angle = (Math.atan2(y1 - y - sag, to[0] - x) * 180) / Math.PI;
+  return s("g", { class: "cut" },
+    s("path", { d: `M${from[0]},${y0}Q${x},${y + sag} ${to[0]},${y1}`, class: "link" }),
+    s("path", { d: `M${x - 4},${y - 4}l8,8m0,-8l-8,8` }),
+    cut.one_way ? s("path", { d: "M-8,-4L0,0L-8,4", transform: `translate(${to[0]},${y1}) rotate(${angle})` }) : null);
+}
+
+// drawDetour is an arrow that passes below the end of a wall.
+function drawDetour(from: Point, to: Point, below: number, impossible: boolean): SVGElement {
+  const down = Math.sign(to[1] - from[1]);
+  const end = to[1] - 17 * down;
+  return s("g", { class: "arrow" + (impossible ? " bad" : "") },
+    s("path", { d: `M${from[0]},${from[1] + 17 * down}V${below}H${to[0]}V${end}`, class: "shaft" }),
+    s("path", { d: `M${to[0]},${end}l-5,${-8 * down}h10Z`, class: "head" }));
 }
 
 function server(m: Machine, [x, y]: [number, number], run: Run): SVGElement {

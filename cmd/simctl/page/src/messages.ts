@@ -123,10 +123,9 @@ function words(t: Tracks, a: number, b: number): void {
     const part = 0.5 + (((j * 7) % 5) - 2) * 0.07;
     const lost = run.messages.lost[j] as number;
     const [x, y] = [p[0] + (lost ? 0 : (p[2] - p[0]) * part), p[1] + (p[3] - p[1]) * part];
-    const said = run.said(send);
-    let text = said && said !== "{}" ? said : run.type(send).replace(/^.*\./, "");
+    let text = run.label(send);
     if (lost) text = `✗ ${run.doc.fates[lost]}: ${text}`;
-    if (text.length > 36) text = text.slice(0, 35) + "…";
+    if (text.length > 44) text = text.slice(0, 43) + "…";
     const half = g.measureText(text).width / 2 + 4;
     const taken = t.lanes.order.some((n) => Math.abs((t.lanes.y[n] as number) - y) < 13) ||
       put.some(([px, py, ph]) => Math.abs(py - y) < 15 && Math.abs(px - x) < ph + half);

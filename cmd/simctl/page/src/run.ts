@@ -74,6 +74,13 @@ export class Run {
     return full.slice(full.lastIndexOf("/") + 1);
   }
 
+  // label is a message's type and text. A text that begins with the type does not repeat it.
+  label(send: number): string {
+    const [type, said] = [this.type(send).replace(/^[^[]*\.|\[.*/g, ""), this.said(send)];
+    if (said === "" || said === "{}") return type;
+    return said.toLowerCase().startsWith(type.toLowerCase()) ? said : `${type} ${said}`;
+  }
+
   // scene is what a machine believed at an instant.
   scene(node: number, at: number): Scene | undefined {
     const list = this.scenes[node] ?? [];
@@ -98,7 +105,7 @@ export class Run {
   // wall is the partition that a story is about: the last that was in force in one of its steps.
   wall(story: Story | undefined): Wall | undefined {
     for (const step of [...(story?.steps ?? [])].reverse()) {
-      if (step.map.sides.length < 2) continue;
+      if (step.map.sides.length < 2 && !step.map.cuts) continue;
       const found = this.doc.walls.filter((w) => w.from <= step.record && (w.to === 0 || step.record < w.to + 1));
       if (found.length > 0) return found[found.length - 1];
     }
@@ -152,21 +159,24 @@ export class Run {
   private readOperations(): void {
     const { kind, node, peer, cause } = this.col;
     const [invoke, answer, deliver] = [this.kind("invoke"), this.kind("return"), this.kind("deliver")];
-    const open = new Map<number, Operation>();
+    const open = new Map<string, Operation>(); // by id, as a client may have several
+    const last = new Map<number, Operation>(); // by client
+    const id = (record: number) => this.text(record).split(" ", 1)[0] ?? "";
     for (let i = 1; i < kind.length; i++) {
       const client = node[i] as number;
       if (kind[i] === invoke) {
         const op = { client, begun: i, ended: 0, from: this.time(i), to: this.end, by: 0, asked: this.text(i), heard: "" };
-        const before = open.get(client);
-        if (before) before.to = op.from;
-        open.set(client, op);
+        const before = last.get(client);
+        if (before && !before.ended) before.to = op.from;
+        last.set(client, op);
+        open.set(id(i), op);
         this.operations.push(op);
       } else if (kind[i] === answer) {
-        const op = open.get(client);
+        const op = open.get(id(i));
         if (!op) continue;
         const by = cause[i] as number;
         Object.assign(op, { ended: i, to: this.time(i), heard: this.text(i), by: kind[by] === deliver ? peer[by] : 0 });
-        open.delete(client);
+        open.delete(id(i));
       }
     }
   }

@@ -4,6 +4,7 @@ import { type Colours, colours } from "./colours";
 import { after, clamp } from "./dom";
 import { type Lanes, lanes, stack } from "./lanes";
 import { drawMessages, path } from "./messages";
+import { drawPartition, shadePartition } from "./partition";
 import { type Scene } from "./run";
 import { type View } from "./view";
 
@@ -85,7 +86,7 @@ export class Tracks {
       if (this.view.run.isServer(node)) this.drawServer(node);
       else this.drawClient(node);
     }
-    this.drawWalls();
+    drawPartition(this);
     crossing();
     this.drawHits();
     this.drawMarks();
@@ -97,12 +98,7 @@ export class Tracks {
     const { g, ink, width, gutter } = this;
     const { from, to } = this.view;
     const span = to - from;
-    const wall = this.lanes.wall;
-    if (wall) {
-      const [a, b] = [this.x(this.view.run.time(wall.from)), this.x(wall.to ? this.view.run.time(wall.to) : this.view.run.end)];
-      g.fillStyle = ink.band;
-      g.fillRect(clamp(a, gutter, width), this.lanes.top, clamp(b, gutter, width) - clamp(a, gutter, width), this.lanes.bottom - this.lanes.top);
-    }
+    shadePartition(this);
     const rough = span / Math.max(2, (width - gutter) / 110);
     const unit = 10 ** Math.floor(Math.log10(rough));
     const tick = unit * ([1, 2, 5, 10].find((m) => m * unit >= rough) ?? 10);
@@ -255,18 +251,6 @@ export class Tracks {
         if (this.lanes.height >= 30) this.label(words, a - 4, b, y - thick / 2 - 5, 650, 11);
       }
       if (s.paused) this.stripes(a, b, y, thick, s.lock === "");
-    }
-  }
-
-  private drawWalls(): void {
-    const { g, ink, lanes: { wall, walls } } = this;
-    if (!wall) return;
-    const run = this.view.run;
-    const [a, b] = [this.x(run.time(wall.from)), this.x(wall.to ? run.time(wall.to) : run.end)];
-    g.fillStyle = ink.wall;
-    for (const y of walls) {
-      const start = Math.max(a, this.gutter - ((this.gutter - a) % 5));
-      for (let x = start; x < Math.min(b, this.width); x += 5) g.fillRect(x, y - 2, 2.5, 5);
     }
   }
 
