@@ -1,6 +1,9 @@
 package sim
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // Kind says what a trace record records.
 type Kind uint8
@@ -186,11 +189,11 @@ func (t *Trace) Add(r Record) {
 	}
 }
 
-// Last returns up to n of the latest records, oldest first: the flight ring.
+// Last returns a copy of up to n of the latest records, oldest first: the flight ring.
 func (t *Trace) Last(n int) []Record {
 	if t.keep {
 		all := t.Records()
-		return all[max(0, len(all)-n):]
+		return slices.Clone(all[max(0, len(all)-n):])
 	}
 	n = min(n, int(min(t.Len, ringSize)))
 	out := make([]Record, n)

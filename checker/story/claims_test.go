@@ -215,6 +215,18 @@ var role = regexp.MustCompile(`([nc]\d+), the (\w+),`)
 
 // fault checks the sentence of a fault: its nodes, their roles, and the shape of a partition.
 func (o *oracle) fault(x step, r *sim.Record) {
+	if list, ok := strings.CutPrefix(x.Text, "The liveness check begins: "); ok { // the faults up to this record
+		for _, words := range slices.Backward(strings.Split(list, "; ")) {
+			for r.Seq > 1 && r.Kind != sim.KindFault {
+				r = o.at(r.Seq - 1)
+			}
+			if !strings.HasSuffix(list, "…") {
+				o.faultWords(words, r)
+			}
+			r = o.at(r.Seq - 1)
+		}
+		return
+	}
 	if m := role.FindStringSubmatch(x.Text); m != nil {
 		s := o.state(m[1], r.Seq-1)
 		o.require(!s.down && s.fields["role"] == m[2], "%s is %+v", m[1], s)

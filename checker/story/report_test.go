@@ -142,7 +142,7 @@ func (o *oracle) rows(d *report) {
 		if got.text != want.text && quotes(got.text, want.text) {
 			want.text = got.text
 		}
-		if got != want || r.Kind == sim.KindSend && leak.MatchString(got.text) {
+		if got != want || r.Seq != uint64(i+1) || r.Kind == sim.KindSend && leak.MatchString(got.text) {
 			o.require(false, "record %d is %+v, want %+v without internals", r.Seq, got, want)
 			return
 		}
