@@ -157,7 +157,7 @@ func TestOptionsApplyOrAreRefused(t *testing.T) {
 		{"nil with keys", put + key("nil"), Options{NilIsUnknown: true}, "kv holds"},
 		{"without the option", put + key("nil"), Options{}, "kv violated"},
 		{"initial with keys", key("0") + done("cas", "[:y [0 2]]", "nil") + put + key("1"), Options{Initial: "0"}, "kv holds"},
-		{"initial, overwritten", put + key("0"), Options{Initial: "0"}, "kv violated: lost write…on key x"},
+		{"initial, overwritten", put + key("0"), Options{Initial: "0"}, "kv violated: stale read…on key x"},
 		{"initial, not nil", key("nil"), Options{Initial: "0"}, "kv violated"},
 		{"initial and a refusal", key("0") + edn("0 invoke cas [:x [0 1]]", "0 fail cas [:x [0 1]]"), Options{Initial: "0", RefusalsTell: true}, "kv violated"},
 		{"initial with append", done("append", `[:x "a"]`, "nil"), Options{Initial: "b"}, "refused: h:1:1: --initial is not supported"},
