@@ -121,6 +121,10 @@ type Expect struct {
 type Near struct {
 	Broken int `json:"broken"`
 	Of     int `json:"of"`
+
+	// Distinct says that each run had its own seed and trace. Counts without it, which earlier versions
+	// wrote, may include one run many times and are no evidence.
+	Distinct bool `json:"distinct,omitempty"`
 }
 
 // Futures counts runs that begin as a plan's does and are drawn anew after a record, and those of them that

@@ -185,7 +185,11 @@ func (d *decoder) share(f *fields) faults.Near {
 		}
 		return 0
 	}
-	return faults.Near{Broken: count("broken"), Of: count("of")}
+	share := faults.Near{Broken: count("broken"), Of: count("of")}
+	if n := f.take("distinct"); n != nil {
+		share.Distinct = d.flag(n, "distinct")
+	}
+	return share
 }
 
 // futures reads how other futures of the recorded run ended.

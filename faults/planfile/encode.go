@@ -174,14 +174,14 @@ func (w *writer) expect(e *faults.Expect) string {
 		say("properties", "{"+strings.Join(names, ", ")+"}")
 	}
 	if e.Near.Of > 0 {
-		say("near", fmt.Sprintf("{broken: %d, of: %d}", e.Near.Broken, e.Near.Of))
+		say("near", "{"+shareText(e.Near)+"}")
 	}
 	if f := e.Futures; f.Of > 0 {
 		from := ""
 		if f.After > 0 {
 			from = fmt.Sprintf(", after: %d, hash: %s", f.After, w.quote(f.Hash))
 		}
-		say("futures", fmt.Sprintf("{broken: %d, of: %d%s}", f.Broken, f.Of, from))
+		say("futures", "{"+shareText(f.Near)+from+"}")
 	}
 	if e.Hash != "" {
 		say("hash", w.quote(e.Hash))
@@ -195,6 +195,14 @@ func (w *writer) expect(e *faults.Expect) string {
 		}
 	}
 	return strings.Join(parts, ", ")
+}
+
+func shareText(n faults.Near) string {
+	text := fmt.Sprintf("broken: %d, of: %d", n.Broken, n.Of)
+	if n.Distinct {
+		text += ", distinct: true"
+	}
+	return text
 }
 
 func sortErrors(es Errors) {

@@ -9,7 +9,7 @@ import (
 
 func TestFuturesRoundTrip(t *testing.T) {
 	share := faults.Near{Broken: 3, Of: 900}
-	for _, want := range []faults.Futures{{Near: share}, {Near: share, After: 70, Hash: "0000000000000012"}} {
+	for _, want := range []faults.Futures{{Near: share}, {Near: faults.Near{Broken: 3, Of: 900, Distinct: true}}, {Near: share, After: 70, Hash: "0000000000000012"}} {
 		data, err := Encode(faults.Plan{Version: 1, Scenario: "raft", Expect: &faults.Expect{Futures: want}})
 		if err != nil {
 			t.Fatal(err)

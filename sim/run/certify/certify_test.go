@@ -46,8 +46,8 @@ workload:
 		t.Fatal(err)
 	}
 	plan.Expect = &faults.Expect{Near: certify.Measure(subject(t, "stale-read"), plan, "linearizable", certify.Options{})}
-	if n := plan.Expect.Near; n.Of != 100 || n.Broken < 10 || n.Broken > 90 {
-		t.Fatalf("near is %+v, want some of 100", n)
+	if n := plan.Expect.Near; n.Of < 50 || n.Broken < 3 || n.Broken == n.Of {
+		t.Fatalf("near is %+v, want some of 50 or more", n)
 	}
 	return plan
 }

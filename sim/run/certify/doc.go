@@ -1,19 +1,19 @@
-// Package certify tells a bug that is fixed from one whose path has only moved.
+// Package certify tells a bug that is fixed from one that has only moved.
 //
-// A plan that used to break a promise and keeps it after a change to the code proves little: the
-// smallest shift of a message may lead the same bug past this one run. So plans right beside it run, too:
-// other seeds, latencies, and faults and operations a little earlier or later. While the bug was there, some
-// part of them broke the promise as well; the plan records how many (Measure). If none of as many as it
-// takes does now, the bug is fixed.
+// A failing plan that passes after a change proves little: a small shift in timing can steer this one run
+// past the same bug. So perturbed plans run too, each with a seed of its own, and some with other latencies
+// or slightly shifted faults and operations. Measure counts how many fail while the bug is there, and Check
+// runs them again after the change. Runs with the same trace count once.
 //
 //	share := certify.Measure(subject, plan, "linearizable", certify.Options{}) // with the bug
 //	plan.Expect.Near = share
 //	certificate, err := certify.Check(subject, plan, "linearizable", certify.Options{}) // after the change
 //
-// How many it takes: so many that a bug which had only moved would have shown itself but for one case in a
-// thousand.
+// The verdict is Fixed if so many pass that Fisher's exact test rejects an unchanged failure rate at 1 in
+// 1,000, and a search that aims the plan's faults at other events finds no failure either. A change that
+// makes the bug much rarer, or moves it beyond that search, can still pass for a fix.
 //
-// Where no plan beside it failed, MeasureFutures gives Expect.Futures: many more seeds, or other futures from
-// a record on. Those of a record count only if the changed code runs exactly as before up to there, since a
-// shift of timing would lead all of them past the bug at once.
+// If too few perturbed plans failed (Enough is 0), MeasureFutures gives Expect.Futures: many more seeds, or
+// reruns that are reseeded from a record on. The latter count only if the changed code runs exactly as
+// before up to that record, since a shift in timing would steer all of them past the bug at once.
 package certify

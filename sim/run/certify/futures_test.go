@@ -1,29 +1,21 @@
 package certify_test
 
 import (
-	"fmt"
 	"testing"
 	"time"
 
 	"distsim/faults"
-	"distsim/faults/near"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/certify"
 	"distsim/sim/run/reduce"
 )
 
-// rare is a subject that holds under other seeds, and for the plans that Measure puts beside one.
+// rare is a subject that holds under other seeds.
 func rare(s reduce.Subject, only faults.Plan) reduce.Subject {
-	beside := map[string]bool{}
-	for n := range uint64(100) {
-		if p := near.Beside(only, n); p.Seed == only.Seed {
-			beside[fmt.Sprint(p.Faults, p.Workload)] = true
-		}
-	}
 	return reduce.Subject{Run: func(p faults.Plan, o run.Options) (*run.Result, error) {
-		if p.Seed != only.Seed || beside[fmt.Sprint(p.Faults, p.Workload)] {
-			return &run.Result{Trace: &sim.Trace{}}, nil
+		if p.Seed != only.Seed {
+			return &run.Result{Trace: &sim.Trace{}, Facts: run.Facts{Hash: p.Seed}}, nil
 		}
 		return s.Run(p, o)
 	}}
@@ -33,7 +25,7 @@ func check(t *testing.T, s reduce.Subject, plan faults.Plan, f faults.Futures) *
 	t.Helper()
 	plan.Expect = &faults.Expect{Near: faults.Near{Of: 100}, Futures: f}
 	c, err := certify.Check(rare(s, plan), plan, "linearizable", certify.Options{})
-	if err != nil || c.Futures == nil {
+	if err != nil || c.Futures == nil && c.Example == nil {
 		t.Fatalf("got %+v, %v, want futures", c, err)
 	}
 	return c
@@ -62,14 +54,15 @@ func TestFutures(t *testing.T) {
 
 // The fewer futures failed, the more must hold; a single failure, or a race already decided, proves nothing.
 func TestEnoughFutures(t *testing.T) {
-	plan, fix := small(t), subject(t, "stale-read-index")
+	plan, fix := faults.Plan{Version: faults.Version, Seed: 1}, store{}.subject()
 	for before, want := range map[faults.Near]int{
-		{Broken: 10, Of: 1027}: 3 * 1018,
-		{Broken: 3, Of: 100}:   3 * 891,
+		{Broken: 10, Of: 1027}: 1018,
+		{Broken: 3, Of: 100}:   891,
 		{Broken: 1, Of: 1000}:  0,
 		{Broken: 0, Of: 1000}:  0,
 		{Broken: 10, Of: 12}:   0,
 	} {
+		before.Distinct = true
 		c := check(t, fix, plan, faults.Futures{Near: before})
 		if c.Futures.Enough != want || (c.Verdict == certify.Fixed) != (want > 0) {
 			t.Errorf("%+v: got %s after %d futures, want %d", before, c.Verdict, c.Futures.Enough, want)
