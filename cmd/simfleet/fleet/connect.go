@@ -76,8 +76,11 @@ func (f *fleet) connect(ctx context.Context, n need) (err error) {
 	if f.alone = err == nil; errors.Is(err, broker.ErrInUse) && n == toLook {
 		f.broker, err = broker.Visit(ctx, f.store, f.Note)
 	}
+	if errors.Is(err, broker.ErrInUse) || errors.As(err, new(*os.PathError)) {
+		err = fmt.Errorf("%w; name another directory", err)
+	}
 	if err != nil {
-		return fmt.Errorf("--store %s: %w; name another directory", f.store, err)
+		return fmt.Errorf("--store %s: %w", f.store, err)
 	}
 	return nil
 }
