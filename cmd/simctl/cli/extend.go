@@ -67,7 +67,7 @@ func (Kit) Interrupted() error { return status(exitInterrupted) }
 func (k Kit) Command(words ...string) string { return k.a.command(words...) }
 
 // Note writes a line of diagnostics, without characters that would steer a terminal.
-func (k Kit) Note(text string) { io.WriteString(k.a.err, k.a.program+": "+text+"\n") }
+func (k Kit) Note(text string) { io.WriteString(k.a.err, k.a.program+": "+printable(text)+"\n") }
 
 // JSON prints a result as one document.
 func (k Kit) JSON(v any) error { return k.a.out.json(v) }

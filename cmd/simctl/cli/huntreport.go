@@ -11,7 +11,7 @@ import (
 
 // showHunt prints what a hunt found.
 func (a *app) showHunt(rep *scenarios.HuntReport, f *huntFlags) {
-	a.out.printf("hunt %s, %s: %s\n\n", rep.Scenario, f.seeds.heading(), outcome(rep))
+	a.out.printf("hunt %s, %s: %s\n\n", printable(rep.Scenario), f.seeds.heading(), printable(outcome(rep)))
 	if len(rep.Failures) > 0 {
 		a.showFailures(rep, f.keep)
 	}
@@ -19,7 +19,7 @@ func (a *app) showHunt(rep *scenarios.HuntReport, f *huntFlags) {
 		a.showMeasures(rep)
 	}
 	for _, line := range a.huntFacts(rep, f) {
-		a.out.printf("%-11s%s\n", line.name, line.text)
+		a.out.printf("%-11s%s\n", line.name, printable(line.text))
 	}
 	fmt.Fprintf(a.err, "%s in %v\n", scenarios.Plural(rep.Ran, "seed"), time.Duration(rep.WallNS).Round(time.Millisecond))
 }
@@ -35,7 +35,7 @@ func (a *app) showFailures(rep *scenarios.HuntReport, grouped bool) {
 	var firsts []scenarios.Failure
 	for _, c := range rep.Causes {
 		x := *firstOf(rep, c)
-		row := []any{x.Seed, x.Property, oneLine(x.Detail)}
+		row := []any{x.Seed, printable(x.Property), oneLine(x.Detail)}
 		if grouped {
 			row = append([]any{len(c.Seeds)}, row...)
 		}
@@ -83,7 +83,7 @@ func outcome(rep *scenarios.HuntReport) string {
 	}
 	switch {
 	case rep.Setback != nil:
-		return "not as declared: " + printable(rep.Setback.Detail)
+		return "not as declared: " + rep.Setback.Detail
 	case len(rep.Failures) > 0:
 		return fmt.Sprintf("not as declared: seed %d fails", rep.Failures[0].Seed)
 	case rep.Missing > 0:

@@ -95,7 +95,7 @@ func (a *app) showMeasures(rep *scenarios.HuntReport) {
 	t := a.sheet(head...)
 	for i := range rep.Measures {
 		m := &rep.Measures[i]
-		row := []any{m.Name, m.Runs, m.Never, "-", "-", "-"}
+		row := []any{printable(m.Name), m.Runs, m.Never, "-", "-", "-"}
 		if _, ranked := m.Ranks(); ranked {
 			for j, text := range columnsOf(m) {
 				row[3+j] = text

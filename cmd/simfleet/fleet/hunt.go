@@ -9,6 +9,7 @@ import (
 
 	"distsim/cmd/simfleet/broker"
 	"distsim/cmd/simfleet/work"
+	"distsim/internal/escape"
 	"distsim/scenarios"
 )
 
@@ -52,7 +53,7 @@ status' lists the IDs. Seeds that killed their workers are tried again.`
 		}
 		if record.Build != f.build {
 			return nil, fmt.Errorf("hunt %s is of build %s, and this is %s, whose runs may differ; resume it with the program that began it, or see its results with: %s",
-				record.ID, record.Build, f.build, f.again("results", record.ID))
+				record.ID, escape.Short(record.Build), f.build, f.again("results", record.ID))
 		}
 		h, err := record.Open(f.scenarios)
 		if err == nil {

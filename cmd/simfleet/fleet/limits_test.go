@@ -177,15 +177,18 @@ func TestWorkerWaitsForServer(t *testing.T) {
 	first, err := proxy.Accept()
 	h.ok(err)
 	first.Close()
-	w.says("waiting up to 2m0s for a server")
+	go forward(proxy, strings.TrimPrefix(url, "nats://"))
+	w.says(`waiting up to 2m0s for a server.*\n.*worker \S+, build`)
+}
 
-	client, err := proxy.Accept()
-	h.ok(err)
-	defer client.Close()
-	server, err := net.Dial("tcp", strings.TrimPrefix(url, "nats://"))
-	h.ok(err)
-	defer server.Close()
-	go io.Copy(client, server)
-	go io.Copy(server, client)
-	w.says(`worker \S+, build`)
+// forward passes connections on to a server, until the listener is closed.
+func forward(proxy net.Listener, address string) {
+	for client, err := proxy.Accept(); err == nil; client, err = proxy.Accept() {
+		defer client.Close()
+		if server, err := net.Dial("tcp", address); err == nil {
+			defer server.Close()
+			go io.Copy(client, server)
+			go io.Copy(server, client)
+		}
+	}
 }

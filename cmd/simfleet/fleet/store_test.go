@@ -4,9 +4,11 @@ package fleet_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"reflect"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -60,6 +62,11 @@ func TestResultsOfFirstRelease(t *testing.T) {
 	r := h.start("simfleet results old --json --nats %s", url).report()
 	if plan := r["failures"].([]any)[0].(map[string]any)["artifact"]; plan != oldPlan || r["events"] != 300.0 || r["declared"] != 1.0 {
 		t.Errorf("got %v", r)
+	}
+	// That release counted neither outcomes nor faults without an effect, so no number may stand for them.
+	counts := regexp.MustCompile(`\b(ok|failed|unknown|no effect)\b`)
+	if text := p.stdout.String(); counts.MatchString(text) || !strings.Contains(text, "60 operations") || strings.Contains(fmt.Sprint(r), "outcomes") {
+		t.Errorf("got %s\nand %v", text, r["coverage"])
 	}
 	h.start("simfleet results old --shrink --nats %s", url).exits(2, "^$").says(`--shrink has to run scenario "retired"`)
 	h.start("simfleet resume old --nats %s", url).exits(2, "^$").says("is of build exe-0123456789ab.* results old")
@@ -185,5 +192,22 @@ func TestDamagedStoreIsRefused(t *testing.T) {
 			_, url := h.oldStore(tt.old, tt.new)
 			h.start("simfleet results old --nats %s", url).exits(2, "^$").says(tt.want)
 		})
+	}
+}
+
+func TestStoredTextIsEscaped(t *testing.T) {
+	h := newHarness(t)
+	var oldnew []string
+	for _, word := range []string{"retired", "gone", "lucky", "fair", "threw", "crash", "rolled", "exe-", "--seed"} {
+		oldnew = append(oldnew, word, word+`\u001b[2J\u009b\u202e\nFORGED`)
+	}
+	oldnew = append(oldnew, `"events":300`, `"events":300,"measures":[{"name":"m\u001b\nFORGED","unit":"\u001b","runs":3}]`,
+		`"promise":2`, `"promise":2,"pools":[{"count":[1,3]}]`)
+	_, url := h.oldStore(oldnew...)
+	for command, exit := range map[string]int{"results old": 1, "results old --json": 1, "resume old": 2, "status": 0, "status --json": 0} {
+		p := h.start("simfleet %s --nats %s", command, url).exits(exit, "")
+		if text := p.stdout.String() + p.stderr; strings.ContainsAny(text, "\x1b\u009b\u202e") || strings.Contains(text, "\nFORGED") || !strings.Contains(text, "[2J") {
+			t.Errorf("%s prints %q", command, text)
+		}
 	}
 }
