@@ -19,6 +19,10 @@ type control struct {
 
 	// always are properties that report the bug itself, whether or not a fault turns it into harm.
 	always []string
+
+	// inRequests says that the bug is in what the clients ask. Shrinking must then leave the workload to
+	// them: a twin would repeat listed requests, bug included.
+	inRequests bool
 }
 
 var (
@@ -41,7 +45,7 @@ var controls = map[string]control{
 	"kv-sloppy":              {faults: anyFault, twin: "kv-eventual"},
 	"kv-replica-switch":      {twin: "kv-sequential"},
 	"kv-causal-broken":       {twin: "kv-causal"},
-	"es-naive":               {set: Value{"clients", "1"}, twin: "es"},
+	"es-naive":               {twin: "es", inRequests: true},
 	"es-projection-naive":    {faults: crashes, twin: "es-projection"},
 	"es-snapshot-naive":      {faults: crashes, twin: "es-snapshot"},
 	"es-upgrade-naive":       {faults: []faults.Kind{"upgrade"}, twin: "es-upgrade"},
@@ -131,7 +135,7 @@ func TestSweepShrinkingKeepsTheCause(t *testing.T) {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
 			for _, base := range []uint64{1, 1_000, 2_000} {
-				if failing := firstFailing(t, s, base); failing != nil {
+				if failing := firstFailing(t, s, base); failing != nil && (base == 1 || sweep.On()) {
 					shrinkAndControl(t, s, failing)
 				}
 			}
@@ -146,7 +150,7 @@ func shrinkAndControl(t *testing.T, s *Scenario, failing *Run) {
 		if !p.Verdict.Broken() || slices.Contains(c.always, p.Name) {
 			continue
 		}
-		small, err := s.Shrink(failing.Result, p.Name, reduce.Options{})
+		small, err := s.Shrink(failing.Result, p.Name, reduce.Options{KeepClients: c.inRequests})
 		if err != nil {
 			t.Fatal(err)
 		}

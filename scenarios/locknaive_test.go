@@ -2,9 +2,12 @@ package scenarios
 
 import (
 	"context"
+	"math/rand/v2"
+	"slices"
 	"testing"
 
 	"distsim/faults"
+	"distsim/sim/simtest/sweep"
 )
 
 // naiveLocks are the two, their knobs, and the least that they declare Always for.
@@ -68,5 +71,33 @@ func huntNaiveLock(t *testing.T, s *Scenario, h Hunt, params ...Value) {
 	}
 	if r.Exit() != 0 || r.Ran != h.To-h.From+1 {
 		t.Errorf("%s with %v: exit %d after %d runs: %+v", s.Name, params, r.Exit(), r.Ran, r.Failures)
+	}
+}
+
+// Shrinking drops listed operations, so clients release locks that they never acquired, and acquire
+// locks that they still hold. Correct locks pass that.
+func TestSweepLocksPassWithOperationsDropped(t *testing.T) {
+	for _, c := range []struct {
+		scenario *Scenario
+		set      []faults.Param
+	}{
+		{lockNaivePut(), []faults.Param{{Name: "take", Value: "if-absent"}}},
+		{lockNaiveDelete(), []faults.Param{{Name: "unlock", Value: "compare"}}},
+		{redlockScenario(), nil}, {lockScenario(), nil}, {lockFencing(), nil},
+	} {
+		from, to := sweep.Seeds(t, 4, 300)
+		for seed := from; seed <= to; seed++ {
+			plan := seeded(uint64(seed))
+			plan.Params = append([]faults.Param{{Name: "ops", Value: "20"}}, c.set...)
+			plan, _, err := c.scenario.ListOperations(plan)
+			if err != nil {
+				t.Fatal(err)
+			}
+			r := rand.New(rand.NewPCG(plan.Seed, 0))
+			plan.Workload.Calls = slices.DeleteFunc(plan.Workload.Calls, func(faults.Call) bool { return r.IntN(2) == 0 })
+			if p, bad := mustRun(t, c.scenario, plan, Options{}).Report.Violated(); bad {
+				t.Errorf("%s, seed %d: %s: %s", c.scenario.Name, seed, p.Name, p.Detail)
+			}
+		}
 	}
 }

@@ -94,12 +94,13 @@ func (p *preparation) rank() {
 	}
 }
 
-// lapse notes it at the last such grant that was asked for before.
+// lapse notes it at the last such grant that was asked for before. Without tokens, a process that
+// asks again for a lock that it still holds has two: then it is the lease of the first that ends.
 func (p *preparation) lapse(l Lapse) {
-	var of *history.Op
-	for _, i := range p.grants[grantKey{l.Lock, l.Process, l.Token}] {
-		if o := &p.ops[i]; o.Invoked <= l.Seq && (of == nil || o.Invoked > of.Invoked) {
-			of = o
+	of := p.lastGrant(l, l.Seq)
+	if of != nil && of.Returned > l.Seq {
+		if held := p.lastGrant(l, of.Invoked-1); held != nil && p.holdsUntil(held, of.Invoked) {
+			of = held
 		}
 	}
 	if of != nil {
@@ -107,6 +108,25 @@ func (p *preparation) lapse(l Lapse) {
 		in.ends = min(in.ends, l.Seq)
 		of.Input = in
 	}
+}
+
+// lastGrant is the last grant to the process of a lapse that was requested up to a record; nil: none.
+func (p *preparation) lastGrant(l Lapse, until uint64) (last *history.Op) {
+	for _, i := range p.grants[grantKey{l.Lock, l.Process, l.Token}] {
+		if o := &p.ops[i]; o.Invoked <= until && (last == nil || o.Invoked > last.Invoked) {
+			last = o
+		}
+	}
+	return last
+}
+
+// holdsUntil reports whether a grant has no lapse yet, and its process no release before a record.
+func (p *preparation) holdsUntil(grant *history.Op, until uint64) bool {
+	held := grant.Input.(LockOp)
+	return held.ends == never && !slices.ContainsFunc(p.ops, func(o history.Op) bool {
+		in, ok := o.Input.(LockOp)
+		return ok && in.Kind == ops.Release && in.Name == held.Name && o.Process == grant.Process && o.Invoked > grant.Invoked && o.Invoked < until
+	})
 }
 
 // release: one that was never answered takes effect at some instant after it was asked

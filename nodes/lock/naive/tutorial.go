@@ -60,7 +60,7 @@ func (u *user) giveBack(p *sim.Proc, h *holding) outcome {
 		return became(ok, ok && r.Alive)
 	}
 	found, ok := sim.Call[*Found](p, store, &Get{h.lock}, u.Timeout)
-	if !ok || found.Value != h.value {
+	if !ok || !found.Existed || found.Value != h.value {
 		return became(ok, false)
 	}
 	m := &Delete{Key: h.lock, Lease: h.lease}
