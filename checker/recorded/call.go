@@ -43,6 +43,7 @@ type builder struct {
 	clock     clock
 	events    uint64
 	numbers   int
+	maxOps    int   // see Options
 	kept      int64 // bytes of text
 }
 
@@ -68,6 +69,9 @@ func (b *builder) take(e *event) error {
 func (b *builder) invoke(p *process, e *event) error {
 	if b.calls.n == mostOps {
 		return b.at(e.at, "more than %d operations; %s", mostOps, split)
+	}
+	if b.maxOps > 0 && b.calls.n == b.maxOps {
+		return b.at(e.at, "more than %d operations, too many for the memory that this process may use; raise that limit or %s", b.maxOps, split)
 	}
 	if p == nil {
 		b.numbers++

@@ -30,6 +30,9 @@ type Options struct {
 
 	// NegativeBalances allows the accounts of a bank to be overdrawn.
 	NegativeBalances bool
+
+	// MaxOps lowers the limit of 5,000,000 operations, for a caller with little memory; 0 does not.
+	MaxOps int
 }
 
 // History is what was read.
@@ -54,7 +57,7 @@ func Read(r io.Reader, opt Options) (*History, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := builder{source: s, processes: map[string]*process{}, invoked: map[int]int{}}
+	b := builder{source: s, maxOps: opt.MaxOps, processes: map[string]*process{}, invoked: map[int]int{}}
 	switch err := s.events(opt.Format, b.take); {
 	case err != nil:
 		return nil, err

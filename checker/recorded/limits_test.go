@@ -76,3 +76,10 @@ func TestMessagesAreOneShortLine(t *testing.T) {
 		}
 	}
 }
+
+func TestCallerLowersTheLimitOfOperations(t *testing.T) {
+	checkReadings(t, []reading{
+		{"at the limit", lost, Options{MaxOps: 2}, "register violated"},
+		{"beyond it", lost, Options{MaxOps: 1}, "refused: h:3:1: more than 1 operations, too many for the memory"},
+	})
+}

@@ -207,11 +207,14 @@ func TestJepsenLogsAndTables(t *testing.T) {
 	const violated = "register violated: phantom value: c1#1 read() returned 2"
 	file := rows("2024-05-01 10:00:01,000{GMT}\tINFO\t[jepsen worker 0] jepsen.util: ")
 	checkReadings(t, []reading{
-		{"jepsen.log", "INFO jepsen.util: retrying (1 of \"\n" + file, Options{}, violated},
+		{"jepsen.log", "INFO jepsen.util: retrying (1 of \"\n :type :ok :f\n" + file, Options{}, violated},
 		{"the console", rows("INFO [2024-05-01 10:00:01,000] jepsen worker 0 - jepsen.util "), Options{}, violated},
 		{"a later logger", rows("[worker 0] INFO jepsen.print - "), Options{}, violated},
 		{"a report at the end", file + "1\t:ok\t:read\t2\n", Options{}, violated},
 		{"history.txt", rows(""), Options{}, violated},
+		{"named processes", strings.ReplaceAll(rows(""), "1\t:", "reader\t:"), Options{}, "register violated: phantom value"},
+		{"a damaged line", rows("") + "1\t:okay\t:read\t1", Options{}, "refused: h:6:1: want process, type"},
+		{"a damaged line of a log", file + "jepsen.util: 1\t:okay\t:read\t1", Options{}, "refused: h:6:1: want process, type"},
 		{"a cut line", rows("") + "1\t:invoke\t:write", Options{}, "refused: h:6:1: the line is incomplete"},
 	})
 }

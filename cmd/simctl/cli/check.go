@@ -3,6 +3,7 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"math"
 	"os"
 	"runtime/debug"
 	"slices"
@@ -67,6 +68,10 @@ Exit codes: 0 all hold, 1 one is violated, 2 bad usage or an unreadable file,
 	return cmd
 }
 
+// bytesPerOp is the address space to allow for each operation of a history. About 500 bytes are in
+// use at the peak; the Go runtime reserves far more than it uses.
+const bytesPerOp = 2048
+
 func (f *checkFlags) options() (recorded.Options, error) {
 	opt := recorded.Options{Initial: f.initial, RefusalsTell: f.refusals, NegativeBalances: f.negative, Format: recorded.Format(strings.ToLower(f.format))}
 	name := strings.TrimPrefix(strings.ToLower(f.model), "cas-")
@@ -87,6 +92,7 @@ func (f *checkFlags) options() (recorded.Options, error) {
 		return opt, fmt.Errorf("--level %s: want %s or %s", f.level, strings.Join(levelNames(), ", "), strongest)
 	}
 	opt.NilIsUnknown = f.nil == "unknown"
+	opt.MaxOps = int(min(addressSpace()/bytesPerOp, math.MaxInt32))
 	return opt, nil
 }
 
