@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/escape"
 	"distsim/sim/history"
 )
 
@@ -72,7 +73,7 @@ func Read(r io.Reader, opt Options) (*History, error) {
 	if wrong := new(callError); errors.As(err, &wrong) {
 		return nil, s.at(wrong.at, "%v", wrong.error)
 	} else if err != nil {
-		return nil, fmt.Errorf("%s: %s", opt.Name, oneLine(err.Error()))
+		return nil, fmt.Errorf("%s: %s", opt.Name, escape.Line(err.Error()))
 	}
 	return h, nil
 }

@@ -10,6 +10,7 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/levels"
+	"distsim/internal/escape"
 	"distsim/sim/history"
 )
 
@@ -30,7 +31,7 @@ func (h *History) JudgeLevels(opt levels.Options) ([]checker.Result, error) {
 // report turns a vacuous success into no verdict, and words the results in the terms of the file.
 func (h *History) report(results []checker.Result, err error) ([]checker.Result, error) {
 	if err != nil {
-		return nil, errors.New(oneLine(err.Error()))
+		return nil, errors.New(escape.Line(err.Error()))
 	}
 	vacuous := ""
 	if h.Counts.Ops > 0 && h.Counts.OK == 0 || len(h.Ops) == 0 {
@@ -52,7 +53,7 @@ func (h *History) report(results []checker.Result, err error) ([]checker.Result,
 		} else if vacuous != "" {
 			r.Verdict, r.Detail = checker.Unknown, vacuous
 		}
-		r.Detail = oneLine(r.Detail)
+		r.Detail = escape.Line(r.Detail)
 	}
 	return results, nil
 }

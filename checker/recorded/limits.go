@@ -4,9 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"strconv"
-	"strings"
-	"unicode/utf8"
+
+	"distsim/internal/escape"
 )
 
 // Limits of one operation. Real histories stay far below.
@@ -69,25 +68,4 @@ func unreadable(err error) string {
 }
 
 // brief shortens a text of the file for a message.
-func brief[T ~string](text T) string { return shortened(string(text), 60) }
-
-// shortened cuts the middle out of a text of more than about so many bytes.
-func shortened(s string, most int) string {
-	if len(s) <= most {
-		return s
-	}
-	return strings.ToValidUTF8(s[:most*2/3], "") + "…" + strings.ToValidUTF8(s[len(s)-most/3:], "")
-}
-
-// oneLine escapes line breaks and all else that is not printable, and bounds the length.
-func oneLine(s string) string {
-	var b strings.Builder
-	for _, r := range shortened(s, 3000) {
-		if strconv.IsPrint(r) || r == utf8.RuneError {
-			b.WriteRune(r)
-		} else {
-			b.WriteString(strings.Trim(strconv.QuoteRune(r), "'"))
-		}
-	}
-	return b.String()
-}
+func brief[T ~string](text T) string { return escape.Short(string(text)) }

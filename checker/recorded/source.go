@@ -11,6 +11,8 @@ import (
 
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
+
+	"distsim/internal/escape"
 )
 
 // source gives the characters of a file, and knows where it is.
@@ -178,5 +180,5 @@ func (s *source) mistake(format string, args ...any) error {
 }
 
 func (s *source) at(p place, format string, args ...any) error {
-	return fmt.Errorf("%s:%d:%d: %s", s.name, p.line, p.column, oneLine(fmt.Sprintf(format, args...)))
+	return fmt.Errorf("%s:%d:%d: %s", s.name, p.line, p.column, escape.Line(fmt.Sprintf(format, args...)))
 }

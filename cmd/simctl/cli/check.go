@@ -150,13 +150,13 @@ func (a *app) checkFiles(files []string, opt recorded.Options, f *checkFlags) er
 	for _, file := range files {
 		c, verdict, err := a.checkFile(file, opt, f)
 		if err != nil {
-			wrong = append(wrong, errors.New(singleLine(err.Error())))
+			wrong = append(wrong, errors.New(printable(err.Error())))
 			all = append(all, checked{File: file, Error: err.Error()})
 			continue
 		}
 		verdicts, all = append(verdicts, verdict), append(all, c)
 		if !f.json {
-			a.out.printf("%s\n", singleLine(c.line()))
+			a.out.printf("%s\n", printable(c.line()))
 		}
 	}
 	if f.json {
@@ -193,6 +193,3 @@ func (a *app) checkFile(file string, opt recorded.Options, f *checkFlags) (check
 		Property: r.Property, Verdict: r.Verdict.String(), Anomaly: r.Anomaly, Detail: r.Detail,
 	}, r.Verdict, nil
 }
-
-// singleLine escapes what a file's name may hold, line breaks included.
-func singleLine(s string) string { return strings.ReplaceAll(printable(s), "\n", `\n`) }

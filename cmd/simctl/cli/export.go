@@ -93,7 +93,7 @@ func (f *exportFlags) chosen(oneKey bool) (export.Format, error) {
 func (a *app) noteKeys(run *scenarios.Run) {
 	if h := run.Result.Operations; len(h) > 0 {
 		if op, ok := h[0].Input.(ops.Op); ok {
-			fmt.Fprintf(a.err, "simctl: this history has keys, which simctl check reads and Knossos does not; for Knossos, export one key, such as --key %s\n", singleLine(op.Key))
+			fmt.Fprintf(a.err, "simctl: this history has keys, which simctl check reads and Knossos does not; for Knossos, export one key, such as --key %s\n", printable(op.Key))
 		}
 	}
 }

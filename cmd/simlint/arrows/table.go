@@ -67,7 +67,7 @@ func arrows() []Arrow {
 			"an encoding knows neither who uses it nor where it runs"},
 		{"distsim/checker/...", []string{"std", "distsim/sim", history, "distsim/checker/...", porcupine},
 			"a bug in a server must not hide in the checker that judges it"},
-		{"distsim/checker/recorded", []string{"std", history, "distsim/checker/...", "golang.org/x/text/..."},
+		{"distsim/checker/recorded", []string{"std", history, input, "distsim/checker/...", "golang.org/x/text/..."},
 			"files from elsewhere come in any encoding"},
 		{"distsim/sim/simtest/golden", []string{"std"},
 			"what tests compare with files knows nothing of what they tell"},
