@@ -89,7 +89,10 @@ func (a *app) savePages(ctx context.Context, h *scenarios.Hunt, dir string, rep 
 	}
 	title := scenarios.Plural(len(entries), "run")
 	if which := selection(rep); which != "" && len(entries) == len(runs) {
-		title += ", with " + which
+		title = which
+		if len(rep.Seen) > 0 {
+			title += ", and " + scenarios.Plural(len(rep.Seen), "run") + " with declared violations"
+		}
 	}
 	var text bytes.Buffer
 	if err := page.Index(&text, h.Scenario.Name+": "+title, entries); err != nil {
