@@ -177,3 +177,36 @@ func serverIDs(ordinals ...int) []sim.NodeID {
 	}
 	return out
 }
+
+// With instant messages, a probe that started before the servers stop would hear from all three.
+func TestProbeStartsAfterServersStop(t *testing.T) {
+	for seed := range uint64(10) {
+		w := sim.New(sim.Config{Seed: seed})
+		var heard []sim.NodeID
+		for range 3 {
+			w.AddServer(func() sim.Node { return listener{&heard} })
+		}
+		in, err := faults.Install(w, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		greet := sim.Go(func(p *sim.Proc) {
+			for _, id := range p.Servers() {
+				p.Send(id, "hello")
+			}
+		})
+		p := in.RunCore(faults.Core{Groups: faults.AnyOf(2), Bound: time.Second, Probe: func(w *sim.World) sim.NodeID { return w.AddClient(greet) }}, nil)
+		if !slices.Equal(heard, p.Core) || len(p.Stopped) != 1 {
+			t.Errorf("seed %d: the probe reached %v with %v stopped, want %v", seed, heard, p.Stopped, p.Core)
+		}
+		w.Close()
+	}
+}
+
+type listener struct{ heard *[]sim.NodeID }
+
+func (l listener) Step(env *sim.Env, from sim.NodeID, _ sim.Message) {
+	if from.IsClient() {
+		*l.heard = append(*l.heard, env.ID())
+	}
+}

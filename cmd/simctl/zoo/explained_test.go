@@ -117,17 +117,12 @@ func (f *find) check(t *testing.T, n int, known shortfall) {
 // row is a bug's line in the table of docs/explaining.md.
 func row(bug string, finds []*find) string {
 	var sizes, cpu, named []string
-	fixed := 0
 	for _, f := range finds {
 		sizes = append(sizes, bold(fmt.Sprintf("%d/%d/%d", f.Size.Faults, f.Size.Operations, f.Size.Records), !f.small()))
 		cpu = append(cpu, bold(fmt.Sprintf("%.0f", f.cpu.Seconds()), f.cpu > 10*time.Second))
 		named = append(named, f.named())
-		if f.after == certify.Fixed {
-			fixed++
-		}
 	}
-	return fmt.Sprintf("| %s | %s | %s | %s | %s |", bug, strings.Join(sizes, ", "), strings.Join(cpu, ", "), strings.Join(named, " "),
-		bold(fmt.Sprint(fixed), fixed < len(finds)))
+	return fmt.Sprintf("| %s | %s | %s | %s |", bug, strings.Join(sizes, ", "), strings.Join(cpu, ", "), strings.Join(named, " "))
 }
 
 func bold(text string, short bool) string {
