@@ -10,13 +10,28 @@ type Activity struct {
 	Timers     uint64 // timers that were running while the clock's rate was off
 }
 
-// Activity returns a node's counts so far, over all its incarnations.
-func (w *World) Activity(id NodeID) Activity { return w.mustMachine(id).activity }
+// Activity returns a node's counts, over all its incarnations. Counting may begin as late as the first
+// call, so only the difference between two calls has a meaning.
+func (w *World) Activity(id NodeID) Activity {
+	m := w.mustMachine(id)
+	for len(w.activity) <= m.index {
+		w.activity = append(w.activity, Activity{})
+	}
+	return w.activity[m.index]
+}
+
+// counts is where a node's activity is counted. It is kept outside of machine, whose size is tuned.
+func (w *World) counts(m *machine) *Activity {
+	if m.index < len(w.activity) {
+		return &w.activity[m.index]
+	}
+	return &w.uncounted
+}
 
 // noteHeldUp counts a wait if a pause is all that keeps a send or the inbox from going on.
-func (m *machine) noteHeldUp(now Time) {
-	if m.paused && (m.nextMayLeave(now) || len(m.inbox) > 0) {
-		m.activity.Waits++
+func (w *World) noteHeldUp(m *machine) {
+	if m.paused && (m.nextMayLeave(w.now) || len(m.inbox) > 0) {
+		w.counts(m).Waits++
 	}
 }
 

@@ -46,7 +46,7 @@ func (w *World) occupy(m *machine) {
 	if took == 0 {
 		return
 	}
-	m.activity.SlowSteps++
+	w.counts(m).SlowSteps++
 	m.busy, m.waits = true, true
 	m.busyUntil = addTime(w.now, took)
 	ev := w.queue.push(m.busyUntil)
@@ -98,7 +98,7 @@ func (w *World) ready(m *machine, inc uint32) {
 	}
 	m.busy, m.waits = false, m.paused
 	if m.paused { // the sends leave when it resumes
-		m.noteHeldUp(w.now)
+		w.noteHeldUp(m)
 		return
 	}
 	w.release(m, 0)
@@ -130,7 +130,7 @@ func (w *World) comesToLateTimeout(m *machine, ev *event) bool {
 	}
 	if m.paused {
 		m.inbox = slices.Insert(m.inbox, 0, *ev)
-		m.activity.Waits++
+		w.counts(m).Waits++
 	}
 	return !m.paused
 }
