@@ -198,7 +198,7 @@ var notes = []claim{
 		}
 		return true
 	}),
-	says(`\d, ([^|]*) reach(?:es)? (?:both|all) sides`, func(o *oracle, r *sim.Record, m []string) bool {
+	says(`; ([^|]*) reach(?:es)? (?:both|all) sides`, func(o *oracle, r *sim.Record, m []string) bool {
 		return all(strings.Replace(m[1], "all clients", fmt.Sprint(o.result.Clients), 1), func(node string) bool {
 			return !slices.ContainsFunc(o.nodes, func(other string) bool { return o.isCut(node, other, r) || o.isCut(other, node, r) })
 		})

@@ -19,18 +19,20 @@ func (t *Teller) culprits(why explain.Result, v sim.Violation, moments []moment)
 		out = append(out, t.clocks(moments[0].seq, v, inSection)...)
 	}
 	if len(out) == 0 {
-		out = t.latest(moments[0].seq, v)
+		out = t.latest(moments, v)
 	}
 	return out
 }
 
-// latest is the last fault before a record that may have hit a machine of the violation, but for
-// those of clocks. It fills up a short story.
-func (t *Teller) latest(end uint64, v sim.Violation) []moment {
+// latest is the last fault before the end that may have hit a machine of the violation, or cut
+// off one that answered in it, but for those of clocks. It fills up a short story.
+func (t *Teller) latest(moments []moment, v sim.Violation) []moment {
+	end := moments[0].seq
 	for i := len(t.faults) - 1; i >= 0; i-- {
 		f := &t.faults[i]
 		elsewhere := len(f.Nodes) > 0 && len(v.Nodes) > 0 && !slices.ContainsFunc(f.Nodes, func(id sim.NodeID) bool { return slices.Contains(v.Nodes, id) })
-		if f.Fault < end && !f.disturbsClock() && !elsewhere {
+		cutOff := slices.ContainsFunc(moments, func(m moment) bool { return m.to.IsClient() && f.inForce(m.seq) && t.cutsOff(m.from, f) })
+		if f.Fault < end && !f.disturbsClock() && (!elsewhere || cutOff) {
 			m := t.struck(f, v.Subject)
 			m.weight = context + 1
 			return []moment{m}

@@ -73,7 +73,12 @@ func (t *Teller) survived(f *fault) []moment {
 
 // hit reports whether a fault was aimed at a server, or put a wall between it and another.
 func (t *Teller) hit(id sim.NodeID, f *fault) bool {
-	return slices.Contains(f.Nodes, id) || slices.ContainsFunc(t.trace.Walls, func(x sim.Wall) bool {
+	return slices.Contains(f.Nodes, id) || t.cutsOff(id, f)
+}
+
+// cutsOff reports whether a fault cut a link from a node to a server.
+func (t *Teller) cutsOff(id sim.NodeID, f *fault) bool {
+	return slices.ContainsFunc(t.trace.Walls, func(x sim.Wall) bool {
 		return x.Began == f.Fault && slices.ContainsFunc(t.servers, func(other sim.NodeID) bool { return x.Covers(id, other) })
 	})
 }

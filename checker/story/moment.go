@@ -178,7 +178,10 @@ func (t *Teller) struck(f *fault, subject string) moment {
 			m.note = "in the critical section of " + plain(b.lock)
 		}
 	}
-	notes := t.shape(f)
+	var notes []string
+	if shape := t.shape(f); shape != "" {
+		notes = append(notes, shape)
+	}
 	if m.note != "" {
 		notes = append(notes, m.note)
 	}

@@ -221,33 +221,33 @@ func (l *links) partition() (p Partition) {
 const maxCutsListed = 8
 
 // shape says which links a fault cuts, where its own words leave that open.
-func (t *Teller) shape(f *fault) []string {
+func (t *Teller) shape(f *fault) string {
 	p := t.links(func(w *sim.Wall) bool { return w.Began == f.Fault && t.cutAt(w, f.Fault) }).partition()
 	switch {
 	case f.Kind == "partition_one_way":
-		return []string{"one-way cut"}
+		return "one-way cut"
 	case f.Kind == "majorities_ring" && len(p.Cuts) > 0 && len(p.Cuts) <= maxCutsListed:
 		var cuts []string
 		for _, c := range p.Cuts {
 			cuts = append(cuts, c.From+"-"+c.To)
 		}
-		return []string{"cuts " + strings.Join(cuts, " ")}
+		return "cuts " + strings.Join(cuts, " ")
 	case f.Kind != "partition" && f.Kind != "bridge" || len(p.Sides) < 2 || len(slices.Concat(p.Sides...)) == 2:
-		return nil
+		return ""
 	}
 	var sides []string
 	for _, side := range p.Sides {
 		sides = append(sides, strings.Join(side, " "))
 	}
-	return append([]string{strings.Join(sides, " | ")}, t.reachAll(f, len(sides))...)
+	return strings.Join(sides, " | ") + t.reachAll(f, len(sides))
 }
 
-// reachAll names the nodes that keep all their links when a partition begins.
-func (t *Teller) reachAll(f *fault, sides int) []string {
+// reachAll is a clause about the nodes that keep all their links when a partition begins, if any.
+func (t *Teller) reachAll(f *fault, sides int) string {
 	now := t.linksAt(f.Fault)
 	ids := now.ids(now.where(func(i int) bool { return now.intact(i) && !slices.Contains(f.Nodes, now.nodes[i]) }))
 	if len(ids) == 0 {
-		return nil
+		return ""
 	}
 	who, which := names(ids), "all"
 	if servers := len(ids) - len(t.clients); len(t.clients) > 1 && servers >= 0 && ids[servers].IsClient() {
@@ -256,5 +256,5 @@ func (t *Teller) reachAll(f *fault, sides int) []string {
 	if sides == 2 {
 		which = "both"
 	}
-	return []string{fmt.Sprintf("%s %s %s sides", enumerate(who), agree(ids, "reaches", "reach"), which)}
+	return fmt.Sprintf("; %s %s %s sides", enumerate(who), agree(ids, "reaches", "reach"), which)
 }

@@ -156,11 +156,11 @@ func TestPartitionShapes(t *testing.T) {
 		fault         faults.Fault
 		text, network string
 	}{
-		{partition(nodes{n1}, nodes{n2, n3, n4, n5}), "The network splits in two (n1 | n2 n3 n4 n5, c1 reaches both sides, for 1s)", "{[[n1] [n2 n3 n4 n5]] [c1] []}"},
+		{partition(nodes{n1}, nodes{n2, n3, n4, n5}), "The network splits in two (n1 | n2 n3 n4 n5; c1 reaches both sides, for 1s)", "{[[n1] [n2 n3 n4 n5]] [c1] []}"},
 		{partition(nodes{n1}, nodes{n2}), "n1 and n2 cannot reach each other (for 1s)", "{[[n1] [n2]] [n3 n4 n5 c1] []}"},
 		{partition(nodes{n1}, nodes{n2, n3}, nodes{n4, n5, sim.Client(1)}), "The network splits into 3 groups (n1 | n2 n3 | n4 n5 c1, for 1s)", "{[[n1] [n2 n3] [n4 n5 c1]] [] []}"},
-		{partition(nodes{n1}, nodes{n2, n3}), "A partial partition separates two groups (n1 | n2 n3, n4, n5 and c1 reach both sides, for 1s)", "{[[n1] [n2 n3]] [n4 n5 c1] []}"},
-		{faults.Bridge{Target: faults.On(n3)}, "Only n3 reaches both halves of the servers (n1 n2 | n4 n5, c1 reaches both sides, for 1s)", "{[[n1 n2] [n4 n5]] [n3 c1] []}"},
+		{partition(nodes{n1}, nodes{n2, n3}), "A partial partition separates two groups (n1 | n2 n3; n4, n5 and c1 reach both sides, for 1s)", "{[[n1] [n2 n3]] [n4 n5 c1] []}"},
+		{faults.Bridge{Target: faults.On(n3)}, "Only n3 reaches both halves of the servers (n1 n2 | n4 n5; c1 reaches both sides, for 1s)", "{[[n1 n2] [n4 n5]] [n3 c1] []}"},
 		{faults.PartitionOneWay{Scope: faults.Scope{Target: faults.On(n1), Way: faults.Out, Peers: nodes{n2}}},
 			"n1 cannot send to n2 (one-way cut, for 1s)", "{[[n1 n2 n3 n4 n5 c1]] [] [{n1 n2 true}]}"},
 		{faults.MajoritiesRing{Order: nodes{n1, n3, n2, n4}},

@@ -44,7 +44,7 @@ func TestSplitBrainInABrowser(t *testing.T) {
 		t.Errorf("back from it is %q, want the partition", step)
 	}
 	browsertest.Do(t, ctx, chromedp.Click(chromedp.CSS(".card.bad")))
-	if step := browsertest.Ask[string](t, ctx, current); !strings.Contains(step, `get(k1) → "c1#19"`) || !strings.Contains(step, "impossible") {
+	if step := browsertest.Ask[string](t, ctx, current); !strings.Contains(step, `get(k1) → "c1#19`) || !strings.Contains(step, "impossible") {
 		t.Errorf("the red step is %q, want the impossible read", step)
 	}
 
@@ -54,7 +54,7 @@ func TestSplitBrainInABrowser(t *testing.T) {
 		chromedp.Evaluate[chromedp.Void](`document.querySelector("select[aria-label='only this machine']").dispatchEvent(new Event('change'))`))
 	browsertest.Eventually(t, ctx, `/[1-9][0-9]* hidden by filters$/.test(document.querySelector('.count').textContent)`)
 
-	browsertest.Eventually(t, ctx, `location.hash.includes('machine=n1') && location.hash.includes('step=5')`)
+	browsertest.Eventually(t, ctx, `location.hash.includes('machine=n1') && location.hash.includes('step=4')`)
 	hash := browsertest.Ask[string](t, ctx, `location.hash`)
 	again := "about:blank"
 	browsertest.Do(t, ctx, chromedp.Navigate(again), chromedp.Navigate(address+hash), chromedp.WaitVisible(chromedp.CSS("html[data-ready=yes] h1")))

@@ -82,8 +82,10 @@ function drawCut(cut: Cut, from: Point, to: Point): SVGElement {
 function drawDetour(from: Point, to: Point, below: number, impossible: boolean): SVGElement {
   const down = Math.sign(to[1] - from[1]);
   const end = to[1] - 17 * down;
+  const passesClients = from[1] === serverY && below > clientY;
+  const start = passesClients ? `M${from[0] + 17},${from[1]}h6` : `M${from[0]},${from[1] + 17 * down}`;
   return s("g", { class: "arrow" + (impossible ? " bad" : "") },
-    s("path", { d: `M${from[0]},${from[1] + 17 * down}V${below}H${to[0]}V${end}`, class: "shaft" }),
+    s("path", { d: `${start}V${below}H${to[0]}V${end}`, class: "shaft" }),
     s("path", { d: `M${to[0]},${end}l-5,${-8 * down}h10Z`, class: "head" }));
 }
 
