@@ -146,11 +146,11 @@ func readJournal(path string) (*journalFile, error) {
 	return &file, nil
 }
 
-// The limits of a journal, for about 100,000 failing seeds. A value may take a hundred times as much
+// The limits of a journal, for tens of thousands of failing seeds. A value may take a hundred times as much
 // memory as it takes in the file, so values are counted too.
 const (
 	maxJournal       = 64 << 20
-	maxJournalValues = 2_000_000
+	maxJournalValues = 1_000_000
 )
 
 func checkJournalSize(data []byte) error {

@@ -60,7 +60,7 @@ func TestJournalHasLimits(t *testing.T) {
 	dir, journal := t.TempDir(), fmt.Sprintf("raft-%.4x.journal", sha256.Sum256([]byte("hunt raft --seeds 1 --set ops=4")))
 	for fill, want := range map[string]string{
 		"truncate -s 5G ":                         "larger than 64 MiB",
-		`head -c 3000000 /dev/zero | tr '\0' , >`: "at most 64 MiB and 2000000 values",
+		`head -c 3000000 /dev/zero | tr '\0' , >`: "at most 64 MiB and 1000000 values",
 		`head -c 3000000 /dev/zero | tr '\0' [ >`: "exceeded max depth",
 	} {
 		refuses(t, capped(t, dir, fill+journal+"; "+hunt+" --resume"), want)

@@ -61,8 +61,8 @@ func isRun(text []byte) bool {
 
 // readRun reads an exported run, unless it is too large for the memory that the process may use.
 func readRun(path string, text io.Reader) (*portable.Run, error) {
-	budget := &memoryBudget{r: text, left: min(addressSpace()/8, 8*maxRun)} // for each of two runs, and their comparison
-	if info, err := os.Stat(path); err == nil && info.Size()/2 > budget.left {
+	budget := &memoryBudget{r: text, left: min(addressSpace()/5, 32*maxRun)} // for each of two runs; the Go runtime maps much
+	if info, err := os.Stat(path); err == nil && info.Size() > budget.left {
 		return nil, in(path, errRunTooLarge)
 	}
 	run, err := portable.Read(budget)
@@ -86,9 +86,9 @@ type memoryBudget struct {
 }
 
 func (m *memoryBudget) Read(p []byte) (int, error) {
-	const perLine, perValue = 128, 16
+	const perByte, perLine, perQuote = 2, 640, 16 // at the peak, with garbage and the comparison
 	n, err := m.r.Read(p)
-	m.left -= int64(n + perLine*bytes.Count(p[:n], []byte("\n")) + perValue*bytes.Count(p[:n], []byte(",")))
+	m.left -= int64(perByte*n + perLine*bytes.Count(p[:n], []byte("\n")) + perQuote*bytes.Count(p[:n], []byte(`"`)))
 	if m.left < 0 {
 		return 0, errRunTooLarge
 	}
