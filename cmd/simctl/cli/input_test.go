@@ -1,6 +1,7 @@
 package cli_test
 
 import (
+	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -27,6 +28,27 @@ func TestDiffReadsExportedRunsInAnyEncoding(t *testing.T) {
 		if r := in.run("diff", "plan.yaml", "run.jsonl"); r.code != 0 {
 			t.Errorf("%v: exit code %d, want equal runs\n%s%s", e, r.code, r.stdout, r.stderr)
 		}
+	}
+}
+
+// Tools such as jq -S reorder the keys of JSON objects.
+func TestDiffIgnoresTheOrderOfKeys(t *testing.T) {
+	in := &invocation{t: t, dir: t.TempDir(), real: true}
+	in.run("export", "split-brain", "--set", "ops=4", "--format", "jsonl", "-o", "run.jsonl")
+	var sorted []byte
+	for line := range strings.Lines(in.read("run.jsonl")) {
+		var object map[string]any
+		if err := json.Unmarshal([]byte(line), &object); err != nil {
+			t.Fatal(err)
+		}
+		data, _ := json.Marshal(object)
+		sorted = append(append(sorted, data...), '\n')
+	}
+	if err := os.WriteFile(filepath.Join(in.dir, "sorted.jsonl"), sorted, 0o666); err != nil {
+		t.Fatal(err)
+	}
+	if r := in.run("diff", "run.jsonl", "sorted.jsonl"); r.code != 0 {
+		t.Errorf("exit code %d, want equal runs\n%s%s", r.code, r.stdout, r.stderr)
 	}
 }
 

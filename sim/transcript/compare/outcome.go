@@ -74,7 +74,7 @@ func (c *comparison) outcome(x, y *step) (keys []string) {
 		same bool
 	}{
 		{"kind", x.Kind == y.Kind}, {"name", x.Name == y.Name}, {"peer", x.Peer == y.Peer}, {"text", x.Text == y.Text},
-		{"view", x.Kind == sim.KindBoot.String() && x.Inc == 1 || slices.Equal(c.both(x.View), c.both(y.View))},
+		{"view", x.Kind == sim.KindBoot.String() && x.Inc == 1 || sameFields(c.both(x.View), c.both(y.View))},
 		{"effects", slices.EqualFunc(x.effects, y.effects, c.sameEffect)},
 	} {
 		if !f.same {

@@ -106,7 +106,7 @@ func differing(x, y *portable.Record) (keys []string) {
 	}{
 		{"at", x.At == y.At}, {"node", x.Node == y.Node && x.Inc == y.Inc}, {"kind", x.Kind == y.Kind}, {"name", x.Name == y.Name},
 		{"peer", x.Peer == y.Peer}, {"fate", x.Fate == y.Fate}, {"due", x.Due == y.Due}, {"text", x.Text == y.Text},
-		{"view", slices.Equal(x.View, y.View)}, {"skew", x.Skew == y.Skew}, {"k", x.K == y.K && x.Copy == y.Copy},
+		{"view", sameFields(x.View, y.View)}, {"skew", x.Skew == y.Skew}, {"k", x.K == y.K && x.Copy == y.Copy},
 		{"cause", x.Cause == y.Cause && x.Cause2 == y.Cause2 && x.Effect == y.Effect},
 	} {
 		if !f.same {
@@ -135,4 +135,9 @@ func shared(records []portable.Record) []Event {
 		}
 	}
 	return []Event{}
+}
+
+// sameFields ignores the order of the fields, which JSON tools do not keep.
+func sameFields(a, b portable.Values) bool {
+	return slices.Equal(a, b) || len(a) == len(b) && len(without(a, b)) == 0
 }

@@ -156,6 +156,8 @@ func TestDamagedFilesAreRefused(t *testing.T) {
 		{"a wrong type", strings.Replace(text, `"seq":2,"at":0`, `"seq":2,"at":"noon"`, 1), "line 3: at: a string cannot be a sim.Time"},
 		{"fewer than none", strings.Replace(text, `"findings":1`, `"findings":-1`, 1), "line 1: the header counts fewer than no lines"},
 		{"a view of numbers", lines[0] + `{"seq":1,"at":0,"kind":"boot","view":{"term":3}}` + "\n", `line 2: it is no JSON object of a run: "term" is not a text: 3`},
+		{"a wrong type in the header", strings.Replace(text, `"findings":1`, `"findings":"1"`, 1), "line 1: findings: a string cannot be"},
+		{"a huge view", lines[0] + `{"view":{` + strings.Repeat(`"":"",`, 10_000) + `"":""}}`, "an object has more than 10000 keys"},
 		{"too long", lines[0] + strings.Repeat(" ", portable.MaxLine+2), "line 2: it has more than 16777216 bytes"},
 	} {
 		if _, err := portable.Read(strings.NewReader(c.text)); err == nil || !strings.Contains(err.Error(), c.want) {

@@ -89,11 +89,11 @@ func (s *Scanner) at(err error) error {
 func unpack(text []byte, l Line) error {
 	err := json.Unmarshal(text, l)
 	var kind *json.UnmarshalTypeError
-	switch _, first := l.(*Header); {
+	switch h, first := l.(*Header); {
 	case err == nil:
 		return nil
-	case first:
-		return (&Header{}).check()
+	case first && h.Format != Format, first && h.Version > Version:
+		return h.check()
 	case errors.As(err, &kind) && kind.Field != "":
 		return fmt.Errorf("%s: a %s cannot be a %v", kind.Field, kind.Value, kind.Type)
 	default:

@@ -55,6 +55,9 @@ func (v Values) MarshalJSON() ([]byte, error) {
 	return b.Bytes(), nil
 }
 
+// maxValues bounds the objects that are read: comparing two takes quadratic time.
+const maxValues = 10_000
+
 // UnmarshalJSON reads such an object.
 func (v *Values) UnmarshalJSON(data []byte) error {
 	*v = Values{}
@@ -63,6 +66,9 @@ func (v *Values) UnmarshalJSON(data []byte) error {
 		return fmt.Errorf("want an object of texts, not %.40s", data)
 	}
 	for d.More() {
+		if len(*v) == maxValues {
+			return fmt.Errorf("an object has more than %d keys", maxValues)
+		}
 		name, err := d.Token()
 		if err != nil {
 			return err
