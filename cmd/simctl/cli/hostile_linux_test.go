@@ -15,8 +15,10 @@ import (
 // hostile clears the screen, reverses the text, and tries to start a line of its own.
 const hostile = "x\x1b[2J\r\u009b\u202e\nFORGED"
 
-// unescaped matches what is left of it where it is printed as it is.
-var unescaped = regexp.MustCompile(`[\x00-\x08\x0b-\x1f\x7f-\x9f\x{202e}]|202e\n\s*FORGED`)
+const stepperInput = "story\nto 1s\nnext 30\nmessages\nwhy\n" + hostile
+
+// unescaped matches what is left of it where it is printed as it is. Tables wrap at a deeper indentation.
+var unescaped = regexp.MustCompile(`[\x00-\x08\x0b-\x1f\x7f-\x9f\x{202e}]|202e\n {0,20}FORGED`)
 
 // hostileFiles writes a file of each kind, with hostile text in its name and wherever else it may be.
 func hostileFiles(t *testing.T) *invocation {
@@ -27,7 +29,7 @@ func hostileFiles(t *testing.T) *invocation {
 	run := in.run("export", "split-brain", "--set", "ops=4", "--format", "jsonl").stdout
 	for name, text := range map[string]string{
 		hostile + ".yaml": head + "workload:\n- {op: c1#1, put: {key: TEXT, value: TEXT}, at: 900ms}\n" +
-			"- {op: c3#1, put: {key: TEXT}, at: 1100ms}\n- {op: c2#1, get: {key: TEXT}, at: 1500ms}\n- {op: c2#2, get: {key: TEXT}, at: 1h}\n",
+			"- {op: c3#1, put: {key: TEXT}, at: 1100ms}\n- {op: c2#1, get: {key: TEXT}, at: 1500ms}\n",
 		"unapplied.yaml": head + "params: {ops: 4}\nfaults:\n- {filter: {type: TEXT}, at: 1ms}\noverrides:\n- {message: {from: c1, to: n1, type: TEXT, k: 1}, lost: true}\n",
 		"expect.yaml":    head + "params: {ops: 4}\nexpect: {verdict: violated, properties: {TEXT: violated}, hash: 0123456789abcdef, build: TEXT}\n",
 		"scenario.yaml":  "version: 1\nscenario: TEXT\nseed: 1\n",
@@ -108,7 +110,7 @@ func TestHostileTextIsEscapedByEveryCommand(t *testing.T) {
 	for line := range strings.SplitSeq(strings.TrimSpace(hostileCommands), "\n") {
 		words := strings.Split(strings.ReplaceAll(line, "@", hostile), " ")
 		cmd := in.command(words[1:]...)
-		cmd.Stdin = strings.NewReader("story\nops\nnext 30\nwhy\n" + strings.ReplaceAll(hostile, "\n", " "))
+		cmd.Stdin = strings.NewReader(stepperInput)
 		out, err := cmd.CombinedOutput()
 		if code := exitCode(t, err); fmt.Sprint(code) != words[0] {
 			t.Errorf("%s: exit code %d: %.300q", line, code, out)
@@ -121,6 +123,20 @@ func TestHostileTextIsEscapedByEveryCommand(t *testing.T) {
 	for _, m := range regexp.MustCompile(`(?m)^  ([a-z]+)  +[A-Z]`).FindAllStringSubmatch(in.run("help").stdout, -1) {
 		if !strings.Contains(hostileCommands, " "+m[1]+" ") {
 			t.Errorf("the command %s is not tried", m[1])
+		}
+	}
+}
+
+// Output with colors bypasses the filter, and escapes its texts itself.
+func TestHostileTextIsEscapedAmongColors(t *testing.T) {
+	in := hostileFiles(t)
+	for _, line := range []string{"run @.yaml", "run unapplied.yaml", "replay @.yaml", "replay @.yaml --prose", "replay @.yaml -i"} {
+		cmd := in.command(strings.Split(strings.ReplaceAll(line, "@", hostile), " ")...)
+		cmd.Stdin = strings.NewReader(stepperInput)
+		out := terminalOutput(t, cmd)
+		text := regexp.MustCompile(`\x1b\[\d+m`).ReplaceAllString(out, "")
+		if found := unescaped.FindString(strings.ReplaceAll(text, "\r\n", "\n")); text == out || found != "" {
+			t.Errorf("%s: no colors, or %q is not escaped:\n%s", line, found, out)
 		}
 	}
 }

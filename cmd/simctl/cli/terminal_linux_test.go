@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"os/exec"
 	"strings"
 	"testing"
 
@@ -38,10 +39,14 @@ func openPTY(t *testing.T) (near, far *os.File) {
 // onTerminal runs a command whose stdout and stderr are a terminal of 100 columns.
 func onTerminal(t *testing.T, env []string, args ...string) string {
 	t.Helper()
-	near, far := openPTY(t)
 	in := fixtureIn(t, t.TempDir())
 	in.env = env
-	cmd := in.command(args...)
+	return terminalOutput(t, in.command(args...))
+}
+
+func terminalOutput(t *testing.T, cmd *exec.Cmd) string {
+	t.Helper()
+	near, far := openPTY(t)
 	cmd.Stdout, cmd.Stderr = far, far
 	seen := make(chan string)
 	go func() {
