@@ -17,9 +17,10 @@ type finding struct {
 
 // allowance is how many steps a search may take.
 type allowance struct {
-	steps int64
-	perOp int64 // more for each answered operation of the longest order found so far
-	quick bool  // leave out Porcupine
+	steps  int64
+	perOp  int64 // more for each answered operation of the longest order found so far
+	recent int   // try only so many operations of unknown outcome at a time, the latest; 0: all
+	quick  bool  // leave out Porcupine
 }
 
 // Even an easy history takes some steps for each operation, so no fixed budget fits all lengths.
@@ -29,6 +30,10 @@ const (
 	stepsPerOp  = 256
 )
 
+// recentUnknown: operations of unknown outcome pile up in a long history, and most take effect soon
+// or never. So the second round tries only the latest.
+const recentUnknown = 32
+
 // allow is the allowance of one round. A budget below the default is never exceeded. The first round
 // on a long history only looks for a violation that is easy to find.
 func (b Budget) allow(limit int64, ops int) allowance {
@@ -37,6 +42,8 @@ func (b Budget) allow(limit int64, ops int) allowance {
 		return allowance{steps: limit}
 	case limit <= firstRound:
 		return allowance{steps: limit, quick: true}
+	case limit <= firstRound*nextRound:
+		return allowance{steps: limit, perOp: stepsPerOp, recent: recentUnknown}
 	}
 	return allowance{steps: limit, perOp: stepsPerOp}
 }

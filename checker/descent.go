@@ -14,12 +14,13 @@ import (
 // order exists (Lowe 2017): the object's state, and who has a place. The cost of a turn grows with
 // concurrency and with the distinct inputs of unknown outcome, not with the length of the history.
 type descent[S, I, O any] struct {
-	spec   Spec[S, I, O]
-	limit  allowance
-	steps  int64
-	broken bool // a step was refused for lack of budget
-	full   bool // the choices reached mostChoices
-	reach  uint64
+	spec    Spec[S, I, O]
+	limit   allowance
+	steps   int64
+	broken  bool // a step was refused for lack of budget
+	full    bool // the choices reached mostChoices
+	skipped bool // doubtful operations were left out, so a failure proves nothing
+	reach   uint64
 
 	answered []task[I, O] // by invocation
 	doubtful []task[I, O] // likewise
@@ -78,7 +79,7 @@ func (s Spec[S, I, O]) byDescent(view []history.Op, limit allowance) finding {
 	switch {
 	case found:
 		f.verdict = Holds
-	case d.broken:
+	case d.broken || d.skipped:
 		f.verdict = Unknown
 	}
 	return f
@@ -266,12 +267,8 @@ func (d *descent[S, I, O]) offer(at *turn[S], c choice[S]) {
 // listDoubtful adds operations that were never answered to the last turn, where they change something.
 func (d *descent[S, I, O]) listDoubtful(at *turn[S]) {
 	at.listed = true
-	for _, i := range d.usable {
-		t := &d.doubtful[i]
-		if t.from > at.until {
-			break
-		}
-		next, ok := d.step(at.state, t)
+	for _, i := range d.begun(at.until) {
+		next, ok := d.step(at.state, &d.doubtful[i])
 		if number := int32(len(d.answered)) + i; ok && !d.spec.Equal(next, at.state) && d.needed(at, number, next) {
 			d.choices = append(d.choices, choice[S]{number, 2, next})
 		}

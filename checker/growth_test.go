@@ -63,21 +63,53 @@ func TestCostOfARegisterWithTimeoutsGrowsLinearly(t *testing.T) {
 	}
 }
 
-// Here every answer takes about 100 steps, so that the budget alone is too little.
-func TestLengthAloneDoesNotUseUpTheBudget(t *testing.T) {
+// picky is a counter that takes only the additions named "yes".
+var picky = checker.Spec[int, add, int]{Init: counters.Init, Step: func(sum int, in add, out int, known bool) (int, bool) {
+	return sum + in.much, in.counter == "yes" && (!known || out == sum+in.much)
+}}
+
+// Each read needs the addition that timed out just before it, while useless ones pile up.
+func TestOldTimeoutsDoNotSlowTheSearch(t *testing.T) {
+	const reads = 2_000
 	var h []history.Op
-	for i := range 100 { // never usable, but tried whenever an addition of unknown outcome is needed
-		h = append(h, histories.Doubt(2, i+1, uint64(i+1), add{"no", i}))
+	for i := range reads {
+		at := uint64(1 + 4*i)
+		h = append(h, histories.Doubt(2+2*i, 1, at, add{"no", i}), histories.Doubt(3+2*i, 1, at+1, add{"yes", 1}),
+			histories.Done(1, i+1, at+2, at+3, add{"yes", 0}, i+1))
 	}
-	for i := range 25_000 {
-		at := uint64(200 + 3*i)
-		h = append(h, histories.Doubt(3+i, 1, at, add{"yes", 1}), histories.Done(1, i+1, at+1, at+2, add{"yes", 0}, i+1))
+	results, err := checker.Linearizable(h, picky, 0)
+	if r := checker.Merge(results); err != nil || r.Verdict != checker.Holds || r.Steps > 50*reads {
+		t.Errorf("%v after %d steps, want holds after at most 50 for each read: %v", r.Verdict, r.Steps, err)
 	}
-	s := checker.Spec[int, add, int]{Init: counters.Init, Step: func(sum int, in add, out int, known bool) (int, bool) {
-		return sum + in.much, in.counter == "yes" && (!known || out == sum+in.much)
-	}}
-	for budget, want := range map[checker.Budget]checker.Verdict{0: checker.Holds, 20_000: checker.Unknown} {
-		results, err := checker.Linearizable(h, s, budget)
+}
+
+// The round that tries only the latest timeouts fails here, which must not count as a violation.
+func TestAnOldTimeoutCanStillTakeEffect(t *testing.T) {
+	h := []history.Op{histories.Doubt(2, 1, 1, add{"yes", 1})}
+	for i := range 100 {
+		h = append(h, histories.Doubt(3+i, 1, uint64(2+i), add{"no", i}))
+	}
+	for i := range 5_000 {
+		h = append(h, histories.Done(1, i+1, uint64(200+2*i), uint64(201+2*i), add{"yes", 0}, 1))
+	}
+	results, err := checker.Linearizable(h, picky, 0)
+	if r := checker.Merge(results); err != nil || r.Verdict != checker.Holds {
+		t.Errorf("%v: %s %v", r.Verdict, r.Detail, err)
+	}
+}
+
+// 200 slow reads are tried again after each addition, so the whole takes more than the default budget.
+func TestLengthAloneDoesNotUseUpTheBudget(t *testing.T) {
+	const additions = 11_000
+	var h []history.Op
+	for i := range 200 {
+		h = append(h, histories.Done(2+i, 1, uint64(1+i), 3*additions, add{"yes", 0}, additions))
+	}
+	for i := range additions {
+		h = append(h, histories.Done(1, i+1, uint64(300+2*i), uint64(301+2*i), add{"yes", 1}, i+1))
+	}
+	for budget, want := range map[checker.Budget]checker.Verdict{0: checker.Holds, 1_000: checker.Unknown} {
+		results, err := checker.Linearizable(h, picky, budget)
 		r := checker.Merge(results)
 		if err != nil || r.Verdict != want || (r.Steps > int64(checker.DefaultBudget)) != (want == checker.Holds) {
 			t.Errorf("budget %d: %v after %d steps, want %v: %v", budget, r.Verdict, r.Steps, want, err)

@@ -3,6 +3,7 @@ package checker
 import (
 	"math"
 	"slices"
+	"sort"
 )
 
 // unplaced is a doubly linked list of the numbers below n, with n as its head. Removals are undone
@@ -91,6 +92,16 @@ func (d *descent[S, I, O]) unplace(task int32) {
 		d.usable = without(d.usable, t.twin)
 	}
 	d.usable = with(d.usable, task-int32(len(d.answered)))
+}
+
+// begun are the usable doubtful operations that began by a moment, or the latest of them.
+func (d *descent[S, I, O]) begun(until uint64) []int32 {
+	n := sort.Search(len(d.usable), func(i int) bool { return d.doubtful[d.usable[i]].from > until })
+	if recent := d.limit.recent; recent > 0 && n > recent {
+		d.skipped = true
+		return d.usable[n-recent : n]
+	}
+	return d.usable[:n]
 }
 
 func with(sorted []int32, x int32) []int32 {
