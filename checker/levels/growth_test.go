@@ -106,6 +106,15 @@ func TestTooLittleMemoryIsUndecided(t *testing.T) {
 	undecided("causal", verdictOf(t, h, Causal))
 }
 
+func TestTooManySessionsAreNotSearched(t *testing.T) {
+	defer func(size int64) { mostSearchSize = size }(mostSearchSize)
+	mostSearchSize = 1_000
+	g, _, _ := newGraph(withTimeouts(500, getsAndPuts...))
+	if r := g.sequential(Options{}); r.Verdict != checker.Unknown || r.Steps > 0 || !strings.Contains(r.Detail, "too many to search") {
+		t.Errorf("%v after %d steps: %s", r.Verdict, r.Steps, r.Detail)
+	}
+}
+
 func BenchmarkLevelsWithTimeouts(b *testing.B) {
 	for _, c := range []struct {
 		name   string

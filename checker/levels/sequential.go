@@ -17,6 +17,11 @@ func (g *graph) sequential(opt Options) checker.Result {
 	if r.Verdict == checker.Violated { // then there is no such order
 		return r
 	}
+	if int64(len(g.events))*int64(g.sessions) > mostSearchSize {
+		r.Verdict = checker.Unknown
+		r.Detail = fmt.Sprintf("undecided: %d operations in %d sessions are too many to search an order, an unanswered write counting as a session; check a shorter history", len(g.events), g.sessions)
+		return r
+	}
 	budget := int64(cmp.Or(opt.Budget, checker.DefaultBudget))
 	ranks := g.ranks(opt.Writes)
 	s := newSearch(g, ranks, g.sequences(len(g.events), nil), budget)
@@ -37,6 +42,9 @@ func (g *graph) sequential(opt Options) checker.Result {
 	}
 	return r
 }
+
+// mostSearchSize bounds events times sessions, as each step of the search looks at every session.
+var mostSearchSize int64 = 100_000_000
 
 // ranks says how early each write should come: as the store says, or as it was asked for.
 func (g *graph) ranks(proposed []history.ID) []int {
