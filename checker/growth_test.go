@@ -12,6 +12,7 @@ import (
 	"distsim/checker/spec"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
+	"distsim/sim/simtest/bench"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -152,9 +153,11 @@ func BenchmarkRegisterWithTimeouts(b *testing.B) {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {
 			h := register(10, n, 2, 1)
 			b.ReportAllocs()
+			start := bench.CPUTime()
 			for b.Loop() {
 				cost(b, h, checker.Holds)
 			}
+			b.ReportMetric(float64(bench.CPUTime()-start)/1e6/float64(b.N), "cpu-ms/op")
 		})
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"distsim/checker/internal/histories"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
+	"distsim/sim/simtest/bench"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -124,12 +125,14 @@ func BenchmarkLevelsWithTimeouts(b *testing.B) {
 			b.Run(fmt.Sprint(c.name, "/", n), func(b *testing.B) {
 				h := withTimeouts(n, getsAndPuts...)
 				b.ReportAllocs()
+				start := bench.CPUTime()
 				for b.Loop() {
 					results, err := Judge(h, Options{Levels: c.levels})
 					if r := checker.Merge(results); err != nil || r.Verdict != checker.Holds {
 						b.Fatal(r, err)
 					}
 				}
+				b.ReportMetric(float64(bench.CPUTime()-start)/1e6/float64(b.N), "cpu-ms/op")
 			})
 		}
 	}
