@@ -143,7 +143,7 @@ func (t *Teller) operation(op history.Op) moment {
 	m := moment{seq: op.Returned, text: fmt.Sprintf("%v: %s → ", client, plain(short(op.Call())))}
 	switch op.Outcome {
 	case history.OK:
-		m.text += plain(fmt.Sprint(op.Output))
+		m.text += t.output(op)
 	case history.Failed:
 		m.text += "refused"
 	default:
@@ -153,6 +153,16 @@ func (t *Teller) operation(op history.Op) moment {
 		m.from, m.to, m.note = by, client, fmt.Sprintf("answered by %v", by)
 	}
 	return m
+}
+
+// output is an operation's answer as the trace has it. A checker may have simplified op.Output.
+func (t *Teller) output(op history.Op) string {
+	if call, end := t.trace.At(op.Invoked), t.trace.At(op.Returned); call != nil && end != nil {
+		if answer, ok := strings.CutPrefix(end.Text, call.Text+" -> "); ok {
+			return plain(answer)
+		}
+	}
+	return plain(fmt.Sprint(op.Output))
 }
 
 // answeredBy is the machine whose message ended an operation, or 0.

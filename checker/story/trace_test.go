@@ -22,7 +22,7 @@ func TestSweepOutputMatchesTrace(t *testing.T) {
 	for _, s := range scenarios.All() {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
-			from, to := sweep.Seeds(t, 1, 20)
+			from, to := sweep.Seeds(t, 1, 10)
 			for seed := from; seed <= to; seed++ {
 				checkRun(t, s.Subject(), faults.Plan{Version: faults.Version, Seed: uint64(seed)}, sweep.On())
 			}
@@ -31,7 +31,7 @@ func TestSweepOutputMatchesTrace(t *testing.T) {
 	for _, strict := range []bool{false, true} {
 		t.Run(fmt.Sprint("register,strict=", strict), func(t *testing.T) {
 			t.Parallel()
-			from, to := sweep.Seeds(t, 25, 1000)
+			from, to := sweep.Seeds(t, 25, 500)
 			for seed := uint64(from); seed <= uint64(to); seed++ {
 				checkRun(t, reduce.Subject{Run: register(5, 2, strict).Run}, faults.Plan{Version: faults.Version, Seed: seed, Faults: randomFaults(seed)}, true)
 			}

@@ -69,7 +69,7 @@ func (t *Teller) testimony(ops []history.Op) (moments []moment, cast []witness) 
 	last := &moments[0]
 	last.impossible, last.weight = true, final
 	if len(ops) > 1 && ops[1].Outcome == history.OK && ops[1].Returned < ops[0].Invoked {
-		said := fmt.Sprintf("after %v had been told %s", sim.Client(ops[1].ID.Client), plain(fmt.Sprint(ops[1].Output)))
+		said := fmt.Sprintf("after %v had been told %s", sim.Client(ops[1].ID.Client), t.output(ops[1]))
 		last.note = join2(last.note, said)
 	}
 	return moments, cast
