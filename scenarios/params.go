@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/escape"
+	"distsim/sim/input/escape"
 )
 
 // Param is one knob of a scenario.

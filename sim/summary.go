@@ -119,7 +119,7 @@ func (p *printer) fields(v reflect.Value, depth int) {
 		}
 		f := v.Field(i)
 		if !f.CanInterface() {
-			f = reflect.NewAt(f.Type(), f.Addr().UnsafePointer()).Elem()
+			f = reflect.NewAt(f.Type(), f.Addr().UnsafePointer()).Elem() //simlint:allow pointer reads the field; the address is not used
 		}
 		p.write(t.Field(i).Name)
 		p.write(":")

@@ -10,8 +10,8 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/levels"
-	"distsim/internal/escape"
 	"distsim/sim/history"
+	"distsim/sim/input/escape"
 )
 
 // Judge decides whether the history is linearizable; for a bank and for ids, whether it has their

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io"
 
-	"distsim/internal/escape"
+	"distsim/sim/input/escape"
 )
 
 // Limits of one operation. Real histories stay far below.

@@ -21,7 +21,7 @@ import (
 // runs inside a simulation. Packages run and simtest run simulations, from outside.
 func simulated(path string) bool {
 	under := func(root string) bool { return path == root || strings.HasPrefix(path, root+"/") }
-	outside := under("distsim/sim/simtest") || under("distsim/sim/run")
+	outside := under("distsim/sim/simtest") || under("distsim/sim/run") || under("distsim/sim/input")
 	return (under("distsim/sim") || under("distsim/nodes") || under("distsim/faults")) && !outside
 }
 

@@ -39,7 +39,7 @@ func notice(t *testing.T, roots ...string) {
 func TestExempt(t *testing.T) {
 	tests := map[string]bool{
 		"distsim/sim": false, "distsim/sim/history": false, "distsim/nodes/simtest": false, "distsim/faults/planfile": false,
-		"distsim/sim/simtest": true, "distsim/sim/simtest/gen": true, "distsim/sim/run": true, "distsim/sim/simtester": false,
+		"distsim/sim/simtest": true, "distsim/sim/simtest/gen": true, "distsim/sim/run": true, "distsim/sim/input/escape": true, "distsim/sim/simtester": false,
 		"distsim": true, "distsim/cmd/simctl": true, "distsim/scenarios": true, "distsim/checker": true,
 		"example.com/app/cmd": false, "example.com/distsim/cmd": false, "distsimulator/cmd": false, "distsim/simple": true,
 	}

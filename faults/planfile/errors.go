@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"distsim/faults"
-	"distsim/internal/escape"
+	"distsim/sim/input/escape"
 )
 
 // Error is one thing wrong with a plan, and where.

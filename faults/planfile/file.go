@@ -7,7 +7,7 @@ import (
 	"path/filepath" //simlint:allow os the file's own directory, on whatever platform this is
 
 	"distsim/faults"
-	"distsim/internal/limited"
+	"distsim/sim/input/limited"
 )
 
 // Read reads a plan from a file.

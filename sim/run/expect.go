@@ -6,7 +6,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
-	"distsim/internal/escape"
+	"distsim/sim/input/escape"
 )
 
 // Recorded is the plan that repeats the run, with what it was for the next one to expect.

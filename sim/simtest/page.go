@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"distsim/cmd/simctl/page"
-	"distsim/internal/escape"
+	"distsim/sim/input/escape"
 	"distsim/sim/run"
 	"distsim/sim/run/causes"
 )

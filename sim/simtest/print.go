@@ -3,7 +3,7 @@ package simtest
 import (
 	"fmt"
 
-	"distsim/internal/escape"
+	"distsim/sim/input/escape"
 )
 
 // All messages of this package go through these functions. Messages repeat texts from plans and from the

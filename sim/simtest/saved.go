@@ -13,9 +13,9 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/planfile"
-	"distsim/internal/escape"
-	"distsim/internal/limited"
 	"distsim/sim/history/ops"
+	"distsim/sim/input/escape"
+	"distsim/sim/input/limited"
 	"distsim/sim/run"
 )
 

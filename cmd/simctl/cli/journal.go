@@ -17,8 +17,8 @@ import (
 	"syscall"
 	"time"
 
-	"distsim/internal/limited"
 	"distsim/scenarios"
+	"distsim/sim/input/limited"
 	"distsim/sim/run"
 )
 

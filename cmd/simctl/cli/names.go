@@ -9,7 +9,7 @@ import (
 	"runtime/debug"
 	"strings"
 
-	"distsim/internal/escape"
+	"distsim/sim/input/escape"
 )
 
 // builtToRun matches the executables that `go run` and `go tool` make: in a

@@ -11,8 +11,8 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/planfile"
-	"distsim/internal/escape"
 	"distsim/scenarios"
+	"distsim/sim/input/escape"
 )
 
 // outFile is a place for one plan. A regular file, new or there already, is

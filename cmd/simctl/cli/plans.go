@@ -9,9 +9,9 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/planfile"
-	"distsim/internal/limited"
 	"distsim/scenarios"
 	"distsim/sim/history/ops"
+	"distsim/sim/input/limited"
 )
 
 // maxPlan bounds a plan file.

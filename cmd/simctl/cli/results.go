@@ -9,7 +9,7 @@ import (
 	"strings"
 	"syscall"
 
-	"distsim/internal/escape"
+	"distsim/sim/input/escape"
 )
 
 // results is stdout: buffered, remembering the first error. A reader that went

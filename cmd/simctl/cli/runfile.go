@@ -12,7 +12,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 
-	"distsim/internal/limited"
+	"distsim/sim/input/limited"
 	"distsim/sim/transcript/portable"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"distsim/internal/escape"
 	"distsim/scenarios"
+	"distsim/sim/input/escape"
 )
 
 // showReport prints the verdict on one run.

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"distsim/internal/limited"
+	"distsim/sim/input/limited"
 )
 
 // maxFile bounds the files that are read from a student's module.

@@ -6,8 +6,8 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
-	"distsim/internal/escape"
 	"distsim/sim"
+	"distsim/sim/input/escape"
 	"distsim/sim/run"
 )
 

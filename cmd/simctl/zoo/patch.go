@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"distsim/internal/limited"
 	"distsim/scenarios"
+	"distsim/sim/input/limited"
 )
 
 // Dir is where a module keeps its patches, below its root.

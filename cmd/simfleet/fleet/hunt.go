@@ -9,8 +9,8 @@ import (
 
 	"distsim/cmd/simfleet/broker"
 	"distsim/cmd/simfleet/work"
-	"distsim/internal/escape"
 	"distsim/scenarios"
+	"distsim/sim/input/escape"
 )
 
 func (f *fleet) hunt() *cobra.Command {

@@ -7,7 +7,7 @@ const (
 	gitdiff   = "github.com/bluekeyes/go-gitdiff/..."
 
 	history = "distsim/sim/history/..."
-	input   = "distsim/internal/..."
+	input   = "distsim/sim/input/..."
 )
 
 // Design is DESIGN §2 as a table.

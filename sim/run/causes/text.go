@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"distsim/internal/escape"
+	"distsim/sim/input/escape"
 )
 
 // WriteText tells the explanation in at most 20 lines of at most width characters.
