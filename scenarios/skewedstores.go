@@ -29,7 +29,7 @@ func kvLWWSkew() *Scenario {
 }
 
 func kvHLC() *Scenario {
-	return skewedStore("kv-hlc", "hybrid clocks and a quorum read, by clock skew", "kv-lww-skew", eventual.Hybrid{},
+	return skewedStore("kv-hlc", "hybrid clocks with a quorum read, by skew", "kv-lww-skew", eventual.Hybrid{},
 		func(Values) []Declared { return nil })
 }
 

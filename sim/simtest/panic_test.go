@@ -32,7 +32,7 @@ func TestPanicsOfCheckAndJudge(t *testing.T) {
 				t.Errorf("%s tells more than the code under test: %q in\n%s", system, tell, first)
 			}
 		}
-		m.fails(t, system, "SIM_PLAN=testdata/sim/TestInChild/seed-1.yaml", "panic violated, seed 1", "the very run that was recorded")
+		m.fails(t, system, "SIM_PLAN=testdata/sim/TestInChild/seed-1.yaml", "panic violated at ", "the very run that was recorded")
 	}
 	newModule(t).fails(t, "panicking under any plan", "RAPID_SEED=1 RAPID_NOFAILFILE=true", "panic violated, seed 1", "seed-0.yaml", "simtest.View(")
 }

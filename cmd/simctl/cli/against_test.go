@@ -51,7 +51,7 @@ func TestExplainAgainst(t *testing.T) {
 	if err := json.Unmarshal([]byte(r.stdout), &doc); err != nil || doc.Against.Verdict != "holds" || doc.Against.Step.Only != "A" {
 		t.Errorf("%v: %+v", err, doc)
 	}
-	if r := in.run("explain", "even-cluster", "--seed", "1", "--against", simctlPath); r.code != 0 || !strings.Contains(r.stdout, "simctl breaks the promise, too") {
+	if r := in.run("explain", "even-cluster", "--seed", "1", "--against", simctlPath); r.code != 0 || !strings.Contains(r.stdout, filepath.Base(simctlPath)+" breaks the promise, too") {
 		t.Errorf("the same build: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 }
