@@ -280,7 +280,7 @@ func TestTextsStayTexts(t *testing.T) {
 		if !logged[valid] {
 			t.Errorf("jsonl has lost %q", text)
 		}
-		if !strings.Contains(calls, "get("+valid+")") {
+		if !strings.Contains(calls, "get("+valid+")") && !strings.Contains(calls, fmt.Sprintf("get(%q)", valid)) {
 			t.Errorf("jepsen has lost %q", text)
 		}
 	}
