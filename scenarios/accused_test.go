@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim"
 )
 
@@ -19,13 +20,13 @@ func TestFaultsAreNotBlamedOnTheSystem(t *testing.T) {
 		e    faults.Entry
 	}{
 		"a lock is granted while its client is paused, and is over when the client hears of it": {
-			lockFencing(), 1, faults.Entry{Fault: faults.Pause{Target: faults.On(sim.Client(1))}, At: millis(1900), For: 1400 * time.Millisecond}},
+			named("lock-fencing"), 1, faults.Entry{Fault: faults.Pause{Target: faults.On(sim.Client(1))}, At: millis(1900), For: 1400 * time.Millisecond}},
 		"a participant that is down cannot learn the decision": {
-			twopcBackup(), 2, faults.Entry{Fault: faults.Crash{Target: faults.On(sim.Server(3))}, At: millis(1743), For: 8 * time.Second}},
+			named("twopc-backup"), 2, faults.Entry{Fault: faults.Crash{Target: faults.On(sim.Server(3))}, At: millis(1743), For: 8 * time.Second}},
 	} {
-		plan := seeded(x.seed)
+		plan := scenariotest.Seeded(x.seed)
 		plan.Faults = []faults.Entry{x.e}
-		r := mustRun(t, x.s, plan, Options{}).Report
+		r := scenariotest.MustRun(t, x.s, plan, Options{}).Report
 		if r.AsDeclared == nil || !*r.AsDeclared {
 			t.Errorf("%s: %s, outside the model: %q", name, r.Verdict, r.OutsideOf)
 		}
@@ -50,9 +51,9 @@ func TestOverridesOutsideTheModel(t *testing.T) {
 		"a timeout that is drawn":       {boot("raft/election timeout", 200*time.Millisecond), ""},
 		"a timeout that is not":         {boot("raft/election timeout", time.Millisecond), "the run draws from 150ms..290ms"},
 	} {
-		plan := seeded(1)
+		plan := scenariotest.Seeded(1)
 		plan.Faults, plan.Overrides = []faults.Entry{}, []faults.Override{x.o}
-		r := mustRun(t, raftScenario(), plan, Options{})
+		r := scenariotest.MustRun(t, named("raft"), plan, Options{})
 		if len(r.Report.Unapplied) > 0 {
 			t.Errorf("%s: not applied: %v", name, r.Report.Unapplied)
 		}

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/scenarios/internal/kit"
+	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim/run/reduce"
 	"distsim/sim/simtest/sweep"
 )
@@ -28,14 +30,14 @@ type control struct {
 var (
 	splits   = []faults.Kind{"partition", "isolate"}
 	crashes  = []faults.Kind{"crash"}
-	anyFault = raftModel(3).Kinds
+	anyFault = kit.RaftModel(3).Kinds
 )
 
 var controls = map[string]control{
 	"split-brain":            {faults: splits, twin: "split-brain-quorum"},
 	"even-cluster":           {twin: "even-cluster-majority"},
 	"raft-joint-naive":       {twin: "raft-membership"},
-	"livelock":               {set: Value{"spread", "150ms"}},
+	"livelock":               {set: Value{Name: "spread", Text: "150ms"}},
 	"raft-partial-partition": {faults: []faults.Kind{"majorities_ring", "partition", "isolate"}, twin: "raft-partial-prevote"},
 	"figure-8":               {faults: splits, twin: "figure-8-own-term"},
 	"stale-read":             {faults: splits, twin: "stale-read-index"},
@@ -55,16 +57,16 @@ var controls = map[string]control{
 	"twopc-naive-timeout":    {faults: []faults.Kind{"filter"}},
 	"twopc-blocking":         {faults: crashes, twin: "twopc-raft"},
 	"twopc-timeout":          {faults: crashes, twin: "twopc-raft"},
-	"twopc-variants":         {faults: crashes, set: Value{"variant", "raft"}},
+	"twopc-variants":         {faults: crashes, set: Value{Name: "variant", Text: "raft"}},
 	"3pc-partition":          {faults: splits},
 	"snowflake-naive":        {twin: "snowflake-rollback"},
-	"snowflake-worker":       {set: Value{"distinct", "true"}},
+	"snowflake-worker":       {set: Value{Name: "distinct", Text: "true"}},
 	"shard-stale-owner":      {twin: "shard-move"},
-	"lock-naive-put":         {set: Value{"take", "if-absent"}},
-	"lock-naive-delete":      {faults: []faults.Kind{"delay"}, set: Value{"unlock", "compare"}},
+	"lock-naive-put":         {set: Value{Name: "take", Text: "if-absent"}},
+	"lock-naive-delete":      {faults: []faults.Kind{"delay"}, set: Value{Name: "unlock", Text: "compare"}},
 	"lock-pause":             {faults: []faults.Kind{"pause"}, twin: "lock-fencing"},
 	"redlock-clock":          {faults: []faults.Kind{"clock_step"}},
-	"redlock-amnesia":        {faults: crashes, set: Value{"restart", "1.1s"}},
+	"redlock-amnesia":        {faults: crashes, set: Value{Name: "restart", Text: "1.1s"}},
 }
 
 // without returns plans that each lack one cause, by a description of that cause.
@@ -85,7 +87,9 @@ func (c control) without(plan faults.Plan) map[string]faults.Plan {
 	if twin, ok := Find(All(), c.twin); ok {
 		p := plan
 		p.Scenario = twin.Name
-		p.Params = slices.DeleteFunc(slices.Clone(plan.Params), func(x faults.Param) bool { return twin.param(x.Name) < 0 })
+		p.Params = slices.DeleteFunc(slices.Clone(plan.Params), func(x faults.Param) bool {
+			return !slices.ContainsFunc(twin.Params, func(p Param) bool { return p.Name == x.Name })
+		})
 		all["as "+twin.Name] = p
 	}
 	return all
@@ -117,7 +121,7 @@ func TestSweepControls(t *testing.T) {
 			c := controls[s.Name]
 			from, to := sweep.Seeds(t, 2, 200)
 			for seed := from; seed <= to; seed++ {
-				plan := mustRun(t, s, seeded(uint64(seed)), Options{}).Plan
+				plan := scenariotest.MustRun(t, s, scenariotest.Seeded(uint64(seed)), Options{}).Plan
 				if len(c.without(plan)) == 0 {
 					t.Fatal("it names no cause: add it to controls")
 				}
@@ -162,8 +166,8 @@ func shrinkAndControl(t *testing.T, s *Scenario, failing *Run) {
 
 // The control fails for a scenario that names the wrong cause.
 func TestControlDetectsWrongCause(t *testing.T) {
-	plan := mustRun(t, splitBrain(), seeded(1), Options{}).Plan
-	for _, wrong := range []control{{faults: crashes}, {set: Value{"keys", "5"}}, {twin: "split-brain"}} {
+	plan := scenariotest.MustRun(t, named("split-brain"), scenariotest.Seeded(1), Options{}).Plan
+	for _, wrong := range []control{{faults: crashes}, {set: Value{Name: "keys", Text: "5"}}, {twin: "split-brain"}} {
 		if len(wrong.check(plan)) == 0 {
 			t.Errorf("%+v passes as the cause of split-brain", wrong)
 		}

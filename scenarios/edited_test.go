@@ -7,6 +7,7 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/near"
+	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -48,7 +49,10 @@ func TestSweepEditedPlans(t *testing.T) {
 func editable(t *testing.T, s *Scenario, seed uint64) *near.Source {
 	t.Helper()
 	listed := seed%2 == 0 && (s.Operations == nil || len(s.Operations) > 0)
-	run := mustRun(t, s, seeded(seed), Options{Records: true, listed: listed})
+	run := scenariotest.MustRun(t, s, scenariotest.Seeded(seed), Options{Records: true})
+	if listed {
+		run.Plan = listOperations(t, s, scenariotest.Seeded(seed)).Plan
+	}
 	values, err := s.Resolve(nil)
 	if err != nil {
 		t.Fatal(err)
@@ -60,7 +64,7 @@ func editable(t *testing.T, s *Scenario, seed uint64) *near.Source {
 // tryEdit runs a plan, and reports whether it is inside the model.
 func tryEdit(t *testing.T, s *Scenario, plan faults.Plan) (inside bool) {
 	t.Helper()
-	r := mustRun(t, s, plan, Options{})
+	r := scenariotest.MustRun(t, s, plan, Options{})
 	if r.Result.OutsideModel != nil {
 		return false
 	}

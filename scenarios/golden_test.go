@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim"
 	"distsim/sim/simtest/sweep"
 )
@@ -46,7 +47,7 @@ func TestGoldenHashes(t *testing.T) {
 func hashes(t *testing.T, s *Scenario, seeds uint64) string {
 	var out strings.Builder
 	for seed := uint64(1); seed <= seeds; seed++ {
-		run := mustRun(t, s, faults.Plan{Version: faults.Version, Seed: seed}, Options{Records: *records != ""})
+		run := scenariotest.MustRun(t, s, faults.Plan{Version: faults.Version, Seed: seed}, Options{Records: *records != ""})
 		fmt.Fprintf(&out, "%d %s %s\n", seed, run.Report.TraceHash, run.Report.Verdict)
 		if *records != "" {
 			writeRecords(t, fmt.Sprintf("%s-%d.txt", s.Name, seed), run.World.Trace())
@@ -71,15 +72,6 @@ func writeRecords(t *testing.T, name string, tr *sim.Trace) {
 	if err := os.WriteFile(filepath.Join(*records, name), []byte(out.String()), 0o644); err != nil {
 		t.Fatal(err)
 	}
-}
-
-func mustRun(t *testing.T, s *Scenario, plan faults.Plan, opt Options) *Run {
-	t.Helper()
-	run, err := s.Run(plan, opt)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return run
 }
 
 // golden compares with a file, or with its beginning, or rewrites it.
@@ -141,10 +133,10 @@ func TestHashesInAnotherProcess(t *testing.T) {
 // Written out as a plan, the faults that a seed drew make the same run: whom they
 // meant, and when, included.
 func TestSweepRecordedPlansRepeatTheirRuns(t *testing.T) {
-	s, h := raftScenario(), seeds(t, 10, 1000)
+	s, h := named("raft"), scenariotest.Seeds(t, 10, 1000)
 	for seed := h.From; seed <= h.To; seed++ {
-		first := mustRun(t, s, seeded(seed), Options{})
-		again := mustRun(t, s, first.Plan, Options{})
+		first := scenariotest.MustRun(t, s, scenariotest.Seeded(seed), Options{})
+		again := scenariotest.MustRun(t, s, first.Plan, Options{})
 		if d := sim.Diverge(first.World.Trace(), again.World.Trace()); !d.Same {
 			t.Errorf("seed %d: the recorded plan makes another run: %s", seed, d.Message)
 		}
@@ -172,13 +164,13 @@ func TestSweepChecksKeepTheHash(t *testing.T) {
 
 func keepTheHash(t *testing.T, s *Scenario, modes map[string]Options) {
 	t.Helper()
-	bare := mustRun(t, s, faults.Plan{Version: faults.Version, Seed: 7}, Options{})
+	bare := scenariotest.MustRun(t, s, faults.Plan{Version: faults.Version, Seed: 7}, Options{})
 	for name, opt := range modes {
-		if r := mustRun(t, s, faults.Plan{Version: faults.Version, Seed: 7}, opt).Report; r.TraceHash != bare.Report.TraceHash {
+		if r := scenariotest.MustRun(t, s, faults.Plan{Version: faults.Version, Seed: 7}, opt).Report; r.TraceHash != bare.Report.TraceHash {
 			t.Errorf("with %s the hash is %s, without %s", name, r.TraceHash, bare.Report.TraceHash)
 		}
 	}
-	if r := mustRun(t, s, bare.Plan, Options{}).Report; r.TraceHash != bare.Report.TraceHash {
+	if r := scenariotest.MustRun(t, s, bare.Plan, Options{}).Report; r.TraceHash != bare.Report.TraceHash {
 		t.Errorf("the recorded plan runs to %s, the seed to %s", r.TraceHash, bare.Report.TraceHash)
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/planfile"
+	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/simtest/sweep"
@@ -19,15 +20,6 @@ func TestScenariosSayWhatTheirClientsRead(t *testing.T) {
 			t.Errorf("%s: Operations is nil; want a vocabulary, or an empty one", s.Name)
 		}
 	}
-}
-
-func mustFind(t *testing.T, name string) *Scenario {
-	t.Helper()
-	s, ok := Find(All(), name)
-	if !ok {
-		t.Fatalf("there is no scenario %s", name)
-	}
-	return s
 }
 
 // listing is a plan without faults that lists some operations.
@@ -58,7 +50,7 @@ func TestListedOperationsRunAsListed(t *testing.T) {
 	} {
 		t.Run(scenario, func(t *testing.T) {
 			plan := listing(t, scenario, operations...)
-			run := mustRun(t, mustFind(t, scenario), plan, Options{listed: true})
+			run := listOperations(t, scenariotest.MustFind(t, All(), scenario), plan)
 			if len(run.Report.Unapplied) > 0 {
 				t.Errorf("not applied: %v", run.Report.Unapplied)
 			}
@@ -76,7 +68,7 @@ func TestListedOperationsRunAsListed(t *testing.T) {
 
 // A line that somebody has added at the end is asked by its number.
 func TestOperationsMayBeListedInAnyOrder(t *testing.T) {
-	run := mustRun(t, mustFind(t, "raft"), listing(t, "raft", "op: c1#2, get: {key: k1}, at: 2s", "op: c1#1, put: {key: k1}, at: 1s"), Options{})
+	run := scenariotest.MustRun(t, scenariotest.MustFind(t, All(), "raft"), listing(t, "raft", "op: c1#2, get: {key: k1}, at: 2s", "op: c1#1, put: {key: k1}, at: 1s"), Options{})
 	h := run.World.History()
 	if got := fmt.Sprint(h[0], h[1]); got != `c1#1 put(k1,"c1#1") -> ok c1#2 get(k1) -> "c1#1"` {
 		t.Errorf("asked were %s", got)
@@ -90,7 +82,7 @@ func TestSweepDrawnOperationsAsAList(t *testing.T) {
 			continue
 		}
 		t.Run(s.Name, func(t *testing.T) {
-			plan, _, err := s.ListOperations(seeded(1))
+			plan, _, err := s.ListOperations(scenariotest.Seeded(1))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -102,7 +94,7 @@ func TestSweepDrawnOperationsAsAList(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, u := range mustRun(t, s, read, Options{}).Report.Unapplied {
+			for _, u := range scenariotest.MustRun(t, s, read, Options{}).Report.Unapplied {
 				t.Errorf("not applied: %v", u)
 			}
 		})
@@ -115,7 +107,7 @@ func TestOperationsThatDoNotFitTheScenario(t *testing.T) {
 		{"raft", "op: c1#1, acquire: {lock: l1}, at: 50ms", "workload 0 acquire", "cannot acquire; want one of get, put, append, delete, cas"},
 		{"3pc", "op: c1#1, transfer: {a1: -1, a9: 1}, at: 50ms", "workload 0 transfer a9", `there is no account "a9"; this bank has a1 … a6`},
 	} {
-		_, err := mustFind(t, c.scenario).Run(listing(t, c.scenario, c.operation), Options{})
+		_, err := scenariotest.MustFind(t, All(), c.scenario).Run(listing(t, c.scenario, c.operation), Options{})
 		var place *faults.PlaceError
 		if !errors.As(err, &place) || strings.Join(place.Path, " ") != c.place || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%s: %v, want %s at %s", c.scenario, err, c.want, c.place)
@@ -125,10 +117,10 @@ func TestOperationsThatDoNotFitTheScenario(t *testing.T) {
 
 // Whoever wrote a scenario before there were vocabularies reads Build.Workload, or does not.
 func TestAScenarioWithoutVocabularyReadsStoreOperations(t *testing.T) {
-	s := *mustFind(t, "raft")
+	s := *scenariotest.MustFind(t, All(), "raft")
 	s.Operations = nil
 	plan := listing(t, "raft", "op: c1#1, put: {key: k1}, at: 1s")
-	if r := mustRun(t, &s, plan, Options{}).Report; len(r.Unapplied) > 0 {
+	if r := scenariotest.MustRun(t, &s, plan, Options{}).Report; len(r.Unapplied) > 0 {
 		t.Errorf("not applied: %v", r.Unapplied)
 	}
 	build := s.Build
@@ -136,8 +128,26 @@ func TestAScenarioWithoutVocabularyReadsStoreOperations(t *testing.T) {
 		b.Workload = nil
 		build(b)
 	}
-	r := mustRun(t, &s, plan, Options{}).Report
+	r := scenariotest.MustRun(t, &s, plan, Options{}).Report
 	if got := fmt.Sprint(r.Unapplied); !strings.Contains(got, "operation 1 (c1#1 put(k1,\"\") at 1s): its client asked something else by this name") {
 		t.Errorf("its clients draw their own: not applied is %s", got)
 	}
+}
+
+// listOperations is a run whose plan lists what the clients asked.
+func listOperations(t *testing.T, s *Scenario, plan faults.Plan) *Run {
+	t.Helper()
+	_, run, err := s.ListOperations(plan)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return run
+}
+
+func named(name string) *Scenario {
+	s, ok := Find(All(), name)
+	if !ok {
+		panic("there is no scenario " + name)
+	}
+	return s
 }

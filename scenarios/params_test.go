@@ -4,18 +4,20 @@ import (
 	"context"
 	"testing"
 	"time"
+
+	"distsim/scenarios/internal/scenariotest"
 )
 
 // What a scenario declares depends on its parameters: with too little load or
 // too short a partition the violations of split-brain are not certain.
 func TestSweepSplitBrainDeclaresByItsParameters(t *testing.T) {
-	h := seeds(t, 10, 600)
+	h := scenariotest.Seeds(t, 10, 600)
 	for _, set := range [][]Value{
-		{{"ops", "1"}}, {{"ops", "60"}}, {{"partition", "500ms"}}, {{"partition", "1s"}}, {{"partition", "10s"}},
-		{{"nodes", "3"}}, {{"nodes", "9"}}, {{"keys", "1"}}, {{"keys", "2"}}, {{"keys", "8"}}, {{"keys", "100"}},
-		{{"clients", "2"}}, {{"clients", "9"}, {"ops", "450"}}, {{"clients", "9"}, {"ops", "1000"}, {"keys", "8"}},
+		{{Name: "ops", Text: "1"}}, {{Name: "ops", Text: "60"}}, {{Name: "partition", Text: "500ms"}}, {{Name: "partition", Text: "1s"}}, {{Name: "partition", Text: "10s"}},
+		{{Name: "nodes", Text: "3"}}, {{Name: "nodes", Text: "9"}}, {{Name: "keys", Text: "1"}}, {{Name: "keys", Text: "2"}}, {{Name: "keys", Text: "8"}}, {{Name: "keys", Text: "100"}},
+		{{Name: "clients", Text: "2"}}, {{Name: "clients", Text: "9"}, {Name: "ops", Text: "450"}}, {{Name: "clients", Text: "9"}, {Name: "ops", Text: "1000"}, {Name: "keys", Text: "8"}},
 	} {
-		h.Scenario, h.Params = splitBrain(), set
+		h.Scenario, h.Params = named("split-brain"), set
 		r, err := h.Run(context.Background())
 		if err != nil {
 			t.Fatal(err)
@@ -36,7 +38,7 @@ func TestResolveRefusesWhatDoesNotFit(t *testing.T) {
 		{"partition", "1h", "scenario split-brain: partition=1h: want a duration from 500ms to 1m0s, such as 150ms"},
 		{"clients", "1", "scenario split-brain: clients=1: each side of the partition needs one; want 2 or more"},
 	} {
-		_, err := splitBrain().Resolve([]Value{{c.name, c.text}})
+		_, err := named("split-brain").Resolve([]Value{{Name: c.name, Text: c.text}})
 		if err == nil || err.Error() != c.want {
 			t.Errorf("%s=%s: got %v, want %s", c.name, c.text, err, c.want)
 		}
@@ -46,10 +48,10 @@ func TestResolveRefusesWhatDoesNotFit(t *testing.T) {
 // A parameter without bounds takes any number or duration that is not negative.
 func TestResolveWithoutBounds(t *testing.T) {
 	s := &Scenario{Name: "free", Params: []Param{{Name: "n", Default: "1"}, {Name: "d", Kind: Duration, Default: "1s"}}}
-	if v, err := s.Resolve([]Value{{"n", "12"}, {"d", "3h"}}); err != nil || v.Int("n") != 12 || v.Duration("d") != 3*time.Hour {
+	if v, err := s.Resolve([]Value{{Name: "n", Text: "12"}, {Name: "d", Text: "3h"}}); err != nil || v.Int("n") != 12 || v.Duration("d") != 3*time.Hour {
 		t.Errorf("got %v, %v", v, err)
 	}
-	if _, err := s.Resolve([]Value{{"n", "-1"}}); err == nil {
+	if _, err := s.Resolve([]Value{{Name: "n", Text: "-1"}}); err == nil {
 		t.Error("n=-1 is accepted")
 	}
 }
@@ -62,7 +64,7 @@ func TestResolveChoices(t *testing.T) {
 		{"Log", `scenario raft: reads=Log: want one of log, index, local (did you mean "log"?)`},
 		{"", "scenario raft: reads=: want one of log, index, local"},
 	} {
-		_, err := raftScenario().Resolve([]Value{{"reads", c.text}})
+		_, err := named("raft").Resolve([]Value{{Name: "reads", Text: c.text}})
 		if err == nil || err.Error() != c.want {
 			t.Errorf("reads=%s: got %v, want %s", c.text, err, c.want)
 		}
@@ -70,9 +72,9 @@ func TestResolveChoices(t *testing.T) {
 	for given, want := range map[string]string{"": "log", "index": "index", "local": "local"} {
 		var set []Value
 		if given != "" {
-			set = []Value{{"reads", given}}
+			set = []Value{{Name: "reads", Text: given}}
 		}
-		v, err := raftScenario().Resolve(set)
+		v, err := named("raft").Resolve(set)
 		if err != nil || v.Choice("reads") != want {
 			t.Errorf("reads=%s: got %v, %v", given, v, err)
 		}

@@ -27,7 +27,7 @@ func broken() []*Scenario {
 			return true
 		}
 		values, err := s.Resolve(nil)
-		return err != nil || s.Declare(values).strongest() == Holds
+		return err != nil || !expectsViolation(s.Declare(values))
 	})
 }
 
@@ -79,4 +79,9 @@ func TestSweepShrinking(t *testing.T) {
 			}
 		}
 	}
+}
+
+// expectsViolation reports whether a property is violated in all runs or in some.
+func expectsViolation(d Declaration) bool {
+	return slices.ContainsFunc(d.Properties, func(p Declared) bool { return p.Promise == Always || p.Promise == Sometimes })
 }

@@ -29,12 +29,12 @@ func BenchmarkEvent(b *testing.B) {
 func BenchmarkCases(b *testing.B) {
 	for _, protocol := range []string{"alone", "backup"} {
 		b.Run(protocol, func(b *testing.B) {
-			s := twopcExhaustive()
+			s := named("twopc-exhaustive")
 			for i := range s.Cases.Of {
 				s.Cases.Of[i].Bounds.Limit = 1000
 			}
 			bench.InTurns(b, bench.Lane{Name: "case", Turn: func(int) int {
-				r, err := s.Explore(b.Context(), []Value{{"protocol", protocol}, {"participants", "2"}}, 1, 1, nil)
+				r, err := s.Explore(b.Context(), []Value{{Name: "protocol", Text: protocol}, {Name: "participants", Text: "2"}}, 1, 1, nil)
 				if err != nil {
 					b.Fatal(err)
 				}

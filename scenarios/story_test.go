@@ -7,6 +7,7 @@ import (
 
 	"distsim/checker/story/storytest"
 	"distsim/faults"
+	"distsim/scenarios/internal/scenariotest"
 )
 
 // Every scenario that may break a promise has its stories in testdata/stories: a story for
@@ -17,7 +18,7 @@ func TestStories(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if s.Declare(values).strongest() == Holds {
+		if !expectsViolation(s.Declare(values)) {
 			continue
 		}
 		t.Run(s.Name, func(t *testing.T) {
@@ -34,9 +35,9 @@ func firstBroken(t *testing.T, s *Scenario) *Run {
 	t.Helper()
 	const enough = 200
 	for seed := uint64(1); seed <= enough; seed++ {
-		run := mustRun(t, s, faults.Plan{Version: faults.Version, Seed: seed}, Options{})
+		run := scenariotest.MustRun(t, s, faults.Plan{Version: faults.Version, Seed: seed}, Options{})
 		if _, broken := run.Report.Violated(); broken {
-			return mustRun(t, s, run.Plan, Options{Records: true})
+			return scenariotest.MustRun(t, s, run.Plan, Options{Records: true})
 		}
 	}
 	t.Fatalf("%s breaks no promise in %d seeds", s.Name, enough)

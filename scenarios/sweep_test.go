@@ -4,14 +4,14 @@ import (
 	"context"
 	"testing"
 
-	"distsim/sim/simtest/sweep"
+	"distsim/scenarios/internal/scenariotest"
 )
 
 // Every scenario turns out as declared over a few seeds, and in a sweep over many.
 func TestSweep(t *testing.T) {
 	for _, s := range All() {
 		t.Run(s.Name, func(t *testing.T) {
-			h := seeds(t, 8, 2000)
+			h := scenariotest.Seeds(t, 8, 2000)
 			h.Scenario = s
 			r, err := h.Run(context.Background())
 			if err != nil {
@@ -27,11 +27,4 @@ func TestSweep(t *testing.T) {
 			t.Logf("%s: seeds %s, %d violated as declared, %d events", s.Name, r.Covered, r.Declared, r.Events)
 		})
 	}
-}
-
-// seeds is a hunt over as many as sweep.Seeds says.
-func seeds(t *testing.T, quick, whole int) Hunt {
-	t.Helper()
-	from, to := sweep.Seeds(t, quick, whole)
-	return Hunt{From: uint64(from), To: uint64(to), Workers: 2}
 }

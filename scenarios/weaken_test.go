@@ -69,7 +69,7 @@ var moreSeeds = map[string]uint64{
 func correct() []*Scenario {
 	return slices.DeleteFunc(All(), func(s *Scenario) bool {
 		values, err := s.Resolve(nil)
-		return err != nil || s.Vary != nil && s.Name != "raft-lease" || s.Cases != nil || s.Declare(values).strongest() != Holds
+		return err != nil || s.Vary != nil && s.Name != "raft-lease" || s.Cases != nil || expectsViolation(s.Declare(values))
 	})
 }
 

@@ -1,0 +1,116 @@
+package engine
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+
+	"distsim/faults"
+	"distsim/sim"
+)
+
+// Batch is the result of consecutive seeds of a hunt. It travels and is stored as JSON, which later builds read.
+type Batch struct {
+	From   uint64   `json:"from"`
+	Hashes []uint64 `json:"hashes"` // of each seed that ran; fewer than were asked for if the hunt ends here
+	Hangs  int      `json:"hangs"`  // runs that still keep a processor busy
+
+	// Parts are the sums. Each run that hangs ends one, as it may end the whole hunt.
+	Parts []json.RawMessage `json:"parts"`
+
+	// Plans are those of the failing seeds. They travel apart, as plan files.
+	Plans map[uint64]faults.Plan `json:"-"`
+}
+
+// Batch runs the seeds from to to, inclusive, on one thread. It fails when the context ends.
+func (h *Hunt) Batch(ctx context.Context, from, to uint64) (*Batch, error) {
+	b := &Batch{From: from, Plans: map[uint64]faults.Plan{}}
+	c := &chase{hunt: h, rep: h.emptyReport(), stopAt: to}
+	w := sim.New(sim.Config{})
+	for seed, last := from, false; !last && ctx.Err() == nil; seed++ {
+		o, next, err := h.try(w, seed)
+		if err != nil {
+			return nil, fmt.Errorf("seed %d: %w", seed, err)
+		}
+		w, b.Hashes = next, append(b.Hashes, o.hash)
+		c.rep.enter(o)
+		c.note(o)
+		last = seed >= c.stopAt || len(c.rep.Failures) > 0 && !h.Keep
+		if last || c.hangs > b.Hangs {
+			b.endPart(c)
+		}
+	}
+	if ctx.Err() != nil {
+		return nil, ctx.Err()
+	}
+	return b, nil
+}
+
+func (b *Batch) endPart(c *chase) {
+	for _, x := range c.rep.Failures {
+		b.Plans[x.Seed] = x.Plan
+	}
+	b.Parts, b.Hangs = append(b.Parts, c.state(false).Data), c.hangs
+	c.rep = c.hunt.emptyReport()
+}
+
+var errDamagedBatch = errors.New("the stored result is damaged")
+
+// maxMeasures is far more than any scenario has.
+const maxMeasures = 10_000
+
+// reports decodes the parts, which must cover exactly the batch's seeds.
+func (b *Batch) reports() (all []*HuntReport, err error) {
+	left := uint64(len(b.Hashes))
+	for _, data := range b.Parts {
+		if !plausiblePart(data, left) {
+			return nil, errDamagedBatch
+		}
+		part, err := readHuntData(data)
+		if err != nil {
+			return nil, errDamagedBatch
+		}
+		r := &part.Report
+		if !b.complete(r.Failures) || !b.complete(r.Seen) || r.Missing > 0 && r.Lacking == nil {
+			return nil, errDamagedBatch
+		}
+		all, left = append(all, r), left-r.Ran
+	}
+	if left > 0 {
+		return nil, errDamagedBatch
+	}
+	return all, nil
+}
+
+// plausiblePart counts the long lists without allocating them: three bytes of JSON can become hundreds.
+func plausiblePart(data []byte, seeds uint64) bool {
+	var counted struct {
+		Report struct {
+			Ran                        uint64
+			Failures, Measures, Causes []struct{}
+			Seen                       []struct{} `json:"declared_runs"`
+		}
+	}
+	r := &counted.Report
+	return json.Unmarshal(data, &counted) == nil && 0 < r.Ran && r.Ran <= seeds &&
+		uint64(len(r.Failures)+len(r.Seen)) <= r.Ran && len(r.Causes) == 0 && len(r.Measures) <= maxMeasures
+}
+
+// complete gives finds their plans and hashes, and reports whether they are of this batch, in order.
+func (b *Batch) complete(finds []Failure) bool {
+	for i := range finds {
+		x := &finds[i]
+		if x.Seed-b.From >= uint64(len(b.Hashes)) || i > 0 && x.Seed <= finds[i-1].Seed || len(x.Replay) == 1 {
+			return false
+		}
+		x.Plan, x.hash, x.Artifact, x.Small = b.Plans[x.Seed], b.Hashes[x.Seed-b.From], "", nil
+	}
+	return true
+}
+
+// reproduces reports whether a run has the trace and the violation of a find from a batch.
+func (o outcome) reproduces(x *Failure) bool {
+	p, violated := o.report.Violated()
+	return violated && p.Name == x.Property && o.hash == x.hash
+}

@@ -1,0 +1,28 @@
+package engine
+
+import (
+	"context"
+	"strings"
+	"testing"
+)
+
+// This seed draws batch=1, and the retries of 30 clients arrive faster than Raft commits them.
+func TestOverloadedRaftIsOutsideTheModel(t *testing.T) {
+	h := Hunt{Scenario: named("raft"), Params: []Value{{"clients", "30"}, {"ops", "4000"}}, From: 21, To: 21, Workers: 1, Drawn: true}
+	rep, err := h.Run(context.Background())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(rep.Failures) > 0 || rep.Undecided != 1 || !strings.HasPrefix(rep.Reason, "progress: overload") {
+		t.Errorf("got %d failures and %d undecided runs (%s), want one run undecided by overload", len(rep.Failures), rep.Undecided, rep.Reason)
+	}
+	values, err := h.shape(21)
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan := seeded(21)
+	plan.Params = planParams(values)
+	if r := mustRun(t, h.Scenario, plan, Options{Drawn: true}).Report; !strings.HasPrefix(r.OutsideOf, "overload") || r.Exit() != 3 {
+		t.Errorf("got exit %d, outside the model by %q; want exit 3 and overload", r.Exit(), r.OutsideOf)
+	}
+}

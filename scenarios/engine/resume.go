@@ -1,0 +1,172 @@
+package engine
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"time"
+)
+
+// HuntState is how far a hunt is: what Hunt.Save is told, and Hunt.Resume goes on from.
+// Runs that are found are listed without what their seeds give again.
+type HuntState struct {
+	Ran  uint64          `json:"ran"`  // seeds, from the first on without gaps
+	Over bool            `json:"over"` // nothing is left to try
+	Data json.RawMessage `json:"data"`
+}
+
+// huntData is the Data of a HuntState: the report so far, and what it does not show.
+type huntData struct {
+	Report  HuntReport `json:"report"`
+	Build   string     `json:"build,omitempty"` // that ran the seeds, if it is in another process
+	Promise Promise    `json:"promise"`
+	Pools   []keptPool `json:"pools,omitempty"` // of Report.Measures
+	Replay  [][]string `json:"replay"`          // of Report.Failures, then of Report.Seen
+}
+
+// keptPool is a pool.
+type keptPool struct {
+	Count   []int64 `json:"count"` // value, its number, next value, …
+	Sum     int64   `json:"sum"`
+	Most    int64   `json:"most"`
+	Rounded bool    `json:"rounded"`
+}
+
+func keep(p *pool) keptPool {
+	out := keptPool{make([]int64, 0, 2*len(p.count)), p.sum, p.most, p.rounded}
+	for v, n := range p.count {
+		out.Count = append(out.Count, v, n)
+	}
+	return out
+}
+
+func (k *keptPool) pool() pool {
+	out := pool{count: map[int64]int64{}, sum: k.Sum, most: k.Most, rounded: k.Rounded}
+	for i := 0; i+1 < len(k.Count); i += 2 {
+		out.count[k.Count[i]] = k.Count[i+1]
+	}
+	return out
+}
+
+// saveEvery is how often a hunt tells how far it is by default, or so seldom that it takes one
+// part in saveShare of the time.
+const saveEvery, saveShare = time.Second, 100
+
+// saving tells now and then how far the hunt is, until it is done.
+func (c *chase) saving(done <-chan struct{}) {
+	told := uint64(0)
+	for wait := cmp.Or(c.hunt.Every, saveEvery); ; {
+		select {
+		case <-done:
+			return
+		case <-time.After(wait):
+		}
+		start := time.Now()
+		if state := c.state(false); state.Ran > told {
+			told = state.Ran
+			c.hunt.Save(state)
+		}
+		if c.hunt.Every == 0 {
+			wait = max(saveEvery, saveShare*time.Since(start))
+		}
+	}
+}
+
+// state is how far the hunt is.
+func (c *chase) state(over bool) HuntState {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	k := huntData{Report: *c.rep, Build: c.build, Promise: c.rep.promise}
+	k.Report.WallNS = int64(c.wall())
+	for i := range c.rep.Measures {
+		k.Pools = append(k.Pools, keep(&c.rep.Measures[i].pool))
+	}
+	for _, list := range [][]Failure{c.rep.Failures, c.rep.Seen} {
+		for i := range list {
+			k.Replay = append(k.Replay, list[i].Replay)
+		}
+	}
+	data, err := json.Marshal(&k)
+	if err != nil {
+		panic(fmt.Sprintf("scenarios: a hunt cannot be written down: %v", err)) // it is made of numbers and texts
+	}
+	return HuntState{Ran: c.rep.Ran, Over: over, Data: data}
+}
+
+// readHuntData decodes the Data of a state, and completes its report.
+func readHuntData(data []byte) (*huntData, error) {
+	var k huntData
+	if err := json.Unmarshal(data, &k); err != nil {
+		return nil, fmt.Errorf("this is not how far a hunt is: %w", err)
+	}
+	r := &k.Report
+	if len(k.Replay) != len(r.Failures)+len(r.Seen) || len(k.Pools) != len(r.Measures) {
+		return nil, fmt.Errorf("this is not how far a hunt is: parts of its report are missing")
+	}
+	for i := range k.Pools {
+		r.Measures[i].pool = k.Pools[i].pool()
+	}
+	for i := range r.Failures {
+		r.Failures[i].Replay = k.Replay[i]
+	}
+	for i := range r.Seen {
+		r.Seen[i].Replay = k.Replay[len(r.Failures)+i]
+	}
+	r.promise = k.Promise
+	return &k, nil
+}
+
+// resume goes on where another hunt for the same was.
+func (c *chase) resume(from *HuntState) error {
+	k, err := readHuntData(from.Data)
+	if err != nil {
+		return err
+	}
+	h, r := c.hunt, &k.Report
+	if r.Scenario != h.Scenario.Name || r.From != h.From || r.Ran > 0 && r.Ran-1 > h.To-h.From {
+		return fmt.Errorf("this is how far another hunt is, in %q from seed %d on", r.Scenario, r.From)
+	}
+	r.To, r.listed = c.rep.To, c.rep.listed
+	*c.rep = *r
+	c.build, c.before, c.ran = k.Build, time.Duration(r.WallNS), r.Ran
+	c.next, c.due = h.From+r.Ran, h.From+r.Ran
+	c.over = r.Ran > 0 && r.Ran-1 == h.To-h.From || len(r.Failures) > 0 && !h.Keep
+	return nil
+}
+
+// tell tells what is listed and was not told yet.
+func (c *chase) tell() {
+	if c.hunt.Found == nil {
+		return
+	}
+	c.telling.Lock()
+	defer c.telling.Unlock()
+	c.mu.Lock()
+	failures, seen := c.rep.Failures[c.told.failures:], c.rep.Seen[c.told.seen:]
+	c.told.failures, c.told.seen = len(c.rep.Failures), len(c.rep.Seen)
+	c.mu.Unlock()
+	for _, x := range failures {
+		c.hunt.Found(x, false)
+	}
+	for _, x := range seen {
+		c.hunt.Found(x, true)
+	}
+}
+
+// wall is how long the hunt has taken, in all processes.
+func (c *chase) wall() time.Duration { return c.before + time.Since(c.start) }
+
+// Again runs the seed of a find again, for what a resumed hunt does not have: Plan and Report.
+func (h *Hunt) Again(x *Failure) error {
+	if h.OtherBuild && h.Scenario.Declare == nil {
+		return fmt.Errorf("seed %d cannot run here: this program has no scenario %q", x.Seed, h.Scenario.Name)
+	}
+	o, _, err := h.try(nil, x.Seed)
+	if err == nil && h.OtherBuild && !o.reproduces(x) {
+		err = fmt.Errorf("seed %d runs differently in this build; use the program that began the hunt", x.Seed)
+	}
+	if err == nil {
+		x.Plan, x.Report = o.plan, o.report
+	}
+	return err
+}

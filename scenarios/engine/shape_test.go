@@ -1,0 +1,90 @@
+package engine
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"distsim/faults"
+)
+
+// A shape is a function of the seed and of what is given, and each parameter draws by itself.
+func TestShapes(t *testing.T) {
+	s := named("raft")
+	seen := map[string]bool{}
+	for seed := range uint64(200) {
+		v, err := s.Shape(seed, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		again, _ := s.Shape(seed, nil)
+		if !slices.Equal(v, again) {
+			t.Fatalf("seed %d has the shapes %v and %v", seed, v, again)
+		}
+		fixed, _ := s.Shape(seed, []Value{{"nodes", "9"}})
+		for i := range v {
+			if v[i].Name != "nodes" && v[i] != fixed[i] {
+				t.Errorf("seed %d: with nodes=9, %v becomes %v", seed, v[i], fixed[i])
+			}
+			seen[v[i].Name+"="+v[i].Text] = true
+		}
+		if fixed.Int("nodes") != 9 {
+			t.Errorf("seed %d: nodes=9 is given, and there are %d", seed, fixed.Int("nodes"))
+		}
+	}
+	for _, want := range []string{"nodes=1", "nodes=4", "nodes=7", "batch=1", "reads=index", "prevote=true", "checkquorum=true", "ops=200"} {
+		if !seen[want] {
+			t.Errorf("no seed has %s", want)
+		}
+	}
+	if seen["reads=local"] {
+		t.Error("a hunt reads from memory, about which nothing is declared")
+	}
+}
+
+// Every value that hunts draw is one that the parameter takes.
+func TestDrawnValuesAreValid(t *testing.T) {
+	for _, s := range All() {
+		for _, p := range s.Params {
+			for _, text := range p.Draw {
+				if _, want := p.read(text); want != "" {
+					t.Errorf("%s draws %s=%s: want %s", s.Name, p.Name, text, want)
+				}
+			}
+			if len(p.Draw) > 0 && !slices.Contains(p.Draw, p.Default) {
+				t.Errorf("%s never draws the default of %s, %s", s.Name, p.Name, p.Default)
+			}
+		}
+	}
+}
+
+// A drawn hunt finds in a seed what its plan and its command repeat, and other hunts keep the
+// defaults.
+func TestDrawnHunt(t *testing.T) {
+	s := named("raft")
+	for _, drawn := range []bool{true, false} {
+		h := &Hunt{Scenario: s, Params: []Value{{"ops", "50"}}, From: 2, To: 5, Workers: 1, Drawn: drawn}
+		w, err := h.shape(3)
+		if err != nil {
+			t.Fatal(err)
+		}
+		usual, _ := s.Resolve(h.Params)
+		if slices.Equal(w, usual) == drawn {
+			t.Errorf("drawn is %t, and seed 3 has %v", drawn, w)
+		}
+		run, err := s.runIn(nil, faults.Plan{Version: faults.Version, Seed: 3, Params: planParams(w)}, Options{Drawn: drawn})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if again := mustRun(t, s, run.Result.Recorded(), Options{}); again.Report.TraceHash != run.Report.TraceHash {
+			t.Errorf("drawn is %t: the plan of seed 3 makes another run", drawn)
+		}
+		want := "replay raft --seed 3 --set ops=50"
+		if drawn {
+			want = "replay raft --seed 3 --shape drawn --set ops=50"
+		}
+		if got := strings.Join(h.replayArgs(run.Report), " "); got != want {
+			t.Errorf("it is repeated by %q, want %q", got, want)
+		}
+	}
+}

@@ -1,0 +1,86 @@
+package engine
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"distsim/faults"
+	"distsim/sim"
+	"distsim/sim/explore"
+	"distsim/sim/run"
+	"distsim/sim/simtest/sweep"
+)
+
+// Skimmed or not, an enumeration has the same cases with the same hashes.
+func TestSweepSkimmedCases(t *testing.T) {
+	all := named("twopc-exhaustive").Cases.Of
+	from, to := sweep.Few(t, 1, len(all), 1)
+	for _, f := range all[from-1 : to] {
+		if !sweep.On() {
+			f.Bounds.Limit = 1000
+		}
+		wantSameSkimmed(t, f, nil)
+	}
+}
+
+func TestAllFamiliesAreSkimmed(t *testing.T) {
+	for _, f := range named("twopc-exhaustive").Cases.Of {
+		if !f.Bounds.Skim {
+			t.Errorf("%v asks about every decision", f.Params)
+		}
+	}
+}
+
+func TestSkimmedCasesKeepOverrides(t *testing.T) {
+	f := named("twopc-exhaustive").Cases.Of[0]
+	f.Bounds.Limit = 300
+	_, lost := faults.Explored(nil, []sim.Identity{
+		{Subject: sim.OfMessage, Node: sim.Server(1), Peer: sim.Server(2), Name: "twopc.Prepare", K: 1, Purpose: sim.ForLoss}})
+	wantSameSkimmed(t, f, lost)
+}
+
+func wantSameSkimmed(t *testing.T, f Family, overrides []faults.Override) {
+	t.Helper()
+	s, w := named("twopc-exhaustive"), sim.New(sim.Config{})
+	plan := faults.Plan{Seed: 1, Params: planParams(f.Params), Overrides: overrides}
+	f.Bounds.May = func(sim.Identity) bool { return s.Cases.May(w) }
+	search := func(skim bool) (cases []string) {
+		f.Bounds.Skim = skim
+		explore.Run(f.Bounds, func(c *explore.Case) string {
+			r, err := s.resultIn(w, plan, Options{explored: c})
+			if err != nil {
+				t.Fatal(err)
+			}
+			cases = append(cases, fmt.Sprint(c, r.Verdict(), r.Hash))
+			return ""
+		})
+		return cases
+	}
+	if got, want := search(true), search(false); !slices.Equal(got, want) || len(want) < 30 {
+		t.Errorf("%v: %d skimmed cases are not the %d others", f.Params, len(got), len(want))
+	}
+}
+
+// A Chooser that agrees with the seed changes no run by coming and going, whatever the faults.
+func TestSweepChooserComesAndGoes(t *testing.T) {
+	s, _ := Find(All(), "raft")
+	from, to := sweep.Seeds(t, 10, 500)
+	for seed := uint64(from); seed <= uint64(to); seed++ {
+		w, asked := sim.New(sim.Config{}), 0
+		agrees := sim.ChooserFunc(func(id sim.Identity, _ sim.Outcomes, drawn int64) int64 {
+			if asked++; w.Events()%3 != 0 {
+				t.Errorf("seed %d: asked about %v in event %d", seed, id, w.Events())
+			}
+			return drawn
+		})
+		everyThird := &sim.Explore{Next: func(event uint64) uint64 { return (event + 2) / 3 * 3 }}
+		got, err := s.here(seeded(seed), run.Options{World: w, Chooser: agrees, Explore: everyThird}, false)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if want := mustRun(t, s, seeded(seed), Options{}).Result; got.Hash != want.Hash || asked == 0 {
+			t.Fatalf("seed %d: hash %x after %d questions, and %x without a Chooser", seed, got.Hash, asked, want.Hash)
+		}
+	}
+}

@@ -1,0 +1,72 @@
+package kit
+
+import (
+	"fmt"
+	"slices"
+
+	"distsim/checker"
+	"distsim/checker/spec"
+	"distsim/nodes/twopc"
+	"distsim/scenarios/engine"
+	"distsim/sim"
+	"distsim/sim/history"
+	"distsim/sim/history/ops"
+)
+
+// JudgeBank asks Porcupine whether the history is that of one bank, and whether any
+// audit found another sum than there is.
+func JudgeBank(v engine.Values, w *sim.World) ([]checker.Result, error) {
+	names := twopc.AccountNames(v.Int("accounts"))
+	h := w.History()
+	results, err := checker.Linearizable(h, spec.Bank(names, InitialBalance), 0)
+	if err != nil {
+		return nil, err
+	}
+	merged := checker.Merge(results)
+	merged.Property = Serializable
+	return []checker.Result{merged, judgeAudits(v, h)}, nil
+}
+
+func judgeAudits(v engine.Values, h []history.Op) checker.Result {
+	want := int64(v.Int("accounts")) * InitialBalance
+	for _, op := range h {
+		t, s := op.Input.(ops.Transaction), Settlement(op)
+		if !t.ReadOnly() || len(s.Balances) < v.Int("accounts") {
+			continue
+		}
+		var sum int64
+		for _, x := range s.Balances {
+			sum += x
+		}
+		if sum != want {
+			return checker.Result{Property: Conserved, Verdict: checker.Violated, Ops: []history.Op{op},
+				Detail: fmt.Sprintf("%v found a total of %d in all accounts instead of %d", op.ID, sum, want)}
+		}
+	}
+	return checker.Result{Property: Conserved, Verdict: checker.Holds}
+}
+
+func Settlement(op history.Op) ops.Settlement {
+	s, _ := op.Output.(ops.Settlement)
+	return s
+}
+
+// AccountsExist makes sure that a listed transaction is on accounts of this bank.
+func AccountsExist(v engine.Values, op ops.Operation) error {
+	names := twopc.AccountNames(v.Int("accounts"))
+	for _, leg := range op.(ops.Transaction).Legs {
+		if !slices.Contains(names, leg.Account) {
+			return &ops.FieldError{Field: leg.Account, Why: fmt.Sprintf("there is no account %q; this bank has %s … %s", leg.Account, names[0], names[len(names)-1])}
+		}
+	}
+	return nil
+}
+
+const InitialBalance = 100
+
+// The properties of a bank that its clients can see, and how long anybody is in doubt.
+const (
+	Serializable = "strictly-serializable" // its answers are those of transactions one at a time
+	Conserved    = "money-conserved"       // no audit finds money missing, or too much
+	InDoubt      = "in-doubt-bounded"      // no participant is in doubt for longer than the parameter bound
+)

@@ -1,0 +1,151 @@
+package raft
+
+import (
+	"time"
+
+	"distsim/nodes/kv"
+	"distsim/nodes/raft"
+	"distsim/nodes/raft/quorum"
+	"distsim/scenarios/engine"
+	"distsim/scenarios/internal/kit"
+	"distsim/sim"
+	"distsim/sim/history/ops"
+)
+
+// raftScenario is a Raft key-value store under everything its fault model
+// allows.
+func raftScenario() *engine.Scenario {
+	s := raftFamily("raft", "a Raft store under every fault it tolerates", knobs)
+	s.Problems = []string{"split-brain", "data-inconsistency"}
+	s.Params = kit.Drawing(append(kit.KVParams("5", 1),
+		kit.ReadsParam(kv.FromLog),
+		engine.Param{Name: "prevote", Kind: engine.Bool, Default: "false", Help: "a node asks whether it would be elected before it enters a new term"},
+		kit.SnapshotsParam("0"),
+		engine.Param{Name: "window", Default: "0", Max: 1_000_000, Help: "entries that a leader sends to a server before that answers; 0: one message"},
+		engine.Param{Name: "handover", Kind: engine.Duration, Default: "0s", Max: int64(time.Minute), Help: "after this time a leader hands over to another server; 0: never"},
+		engine.Param{Name: "checkquorum", Kind: engine.Bool, Default: "false", Help: "a leader steps down without answers from a quorum; servers that hear it ignore other candidates"},
+		partialParam("needs prevote and checkquorum, and 7 nodes at most"),
+		engine.Param{Name: "batch", Default: "64", Min: 1, Max: 1_000_000, Help: "entries in one message to a server, at most"}),
+		kit.Draws{"nodes": kit.Counts(1, 2, 3, 3, 4, 5, 5, 5, 6, 7), "clients": kit.Counts(1, 2, 3, 3, 4, 8), "keys": kit.Counts(1, 2, 4, 4, 8),
+			"batch": kit.Counts(1, 2, 8, 64, 64), "window": kit.Counts(0, 0, 0, 10), "snapshots": kit.Counts(0, 0, 0, 10), "handover": {"0s", "0s", "0s", "500ms"},
+			"reads": {"log", "log", "index"}, "prevote": {"false", "true"}, "checkquorum": {"false", "true"}, "partial": {"false", "true"}})
+	s.Weaker = func(v engine.Values) []engine.Weakening {
+		return kit.SmallerQuorum(v.Int("nodes"), func(b *engine.Build, rule quorum.Rule) {
+			cfg := knobs(b.Values)
+			cfg.Raft.Quorum = rule
+			buildRaft(b, cfg)
+		})
+	}
+	s.Declare = func(v engine.Values) engine.Declaration {
+		d := declareRaft(v)
+		d.Demand = kit.StruckInTime(v)
+		// Rarely: of 4,000 seeds 18. A client that writes at a deposed leader gets
+		// no answer and leaves it. The scenario stale-read shows it better.
+		if kit.ReadsOf(v) == kv.FromMemory {
+			d.Properties = []engine.Declared{{Property: kit.Linearizable, Promise: engine.Open}}
+		}
+		if v.Bool("prevote") && v.Bool("checkquorum") {
+			partly(d.Live, v)
+		}
+		return d
+	}
+	return s
+}
+
+// partialParam lets servers that fail for good be cut off from a part of the core only.
+func partialParam(needs string) engine.Param {
+	return engine.Param{Name: "partial", Kind: engine.Bool, Default: "false", Help: "servers that fail for good may still reach a part of the others; " + needs}
+}
+
+// partly does so, if the parameter is set and progress is promised under partial cuts. A server of the
+// next build has neither PreVote nor CheckQuorum.
+func partly(l *engine.Liveness, v engine.Values) {
+	if l == nil || l.Cuts == nil || !v.Bool("partial") {
+		return
+	}
+	l.Bound, l.Partial = l.Cuts.Bound, l.Cuts.If
+}
+
+// knobs are the servers as the parameters of raft want them.
+func knobs(v engine.Values) kv.Config {
+	return kv.Config{
+		Raft:  raft.Config{PreVote: v.Bool("prevote"), CheckQuorum: v.Bool("checkquorum"), SnapshotEvery: v.Int("snapshots"), Window: v.Int("window"), MaxBatch: v.Int("batch")},
+		Reads: kit.ReadsOf(v),
+
+		HandOver: v.Duration("handover"),
+	}
+}
+
+// counting is servers with a quorum rule.
+func counting(rule quorum.Rule) func(engine.Values) kv.Config {
+	return func(engine.Values) kv.Config { return kv.Config{Raft: raft.Config{Quorum: rule}} }
+}
+
+// raftFamily is Raft with some configuration.
+func raftFamily(name, shows string, servers func(engine.Values) kv.Config) *engine.Scenario {
+	return &engine.Scenario{
+		Name:    name,
+		Shows:   shows,
+		Declare: declareRaft,
+		Config: func(engine.Values) sim.Config {
+			return sim.Config{Net: kit.LAN(), Disk: kit.Disks()}
+		},
+		Build:      func(b *engine.Build) { buildRaft(b, servers(b.Values)) },
+		Judge:      kit.JudgeKV,
+		Operations: ops.KV(),
+		Tolerates:  []string{kit.AllDown, kit.ClockRates},
+	}
+}
+
+func buildRaft(b *engine.Build, cfg kv.Config) {
+	kit.AddServers(b, cfg)
+	addNextBuild(b, cfg)
+	kit.AddKVClients(b, sim.Uniform(0, 40*time.Millisecond))
+}
+
+func addNextBuild(b *engine.Build, cfg kv.Config) {
+	cfg.Raft.PreVote, cfg.Raft.CheckQuorum = !cfg.Raft.PreVote, !cfg.Raft.CheckQuorum
+	for _, id := range b.World.Servers() {
+		b.World.AddBuild(id, kit.NextBuild, func() sim.Node { return kv.New(cfg) })
+	}
+}
+
+func declareRaft(v engine.Values) engine.Declaration {
+	return engine.Declaration{
+		Marks:      snapshotMarks(v),
+		Model:      kit.RaftModel(v.Int("nodes")),
+		Properties: []engine.Declared{{Property: kit.Linearizable, Promise: engine.Holds}},
+		Chaos:      6 * time.Second,
+		Quiet:      30 * time.Second,
+		Live:       kit.KVLive(v.Int("nodes")),
+	}
+}
+
+// evenCluster is Raft that counts more than half of the others: with four nodes
+// two halves can each elect a leader and commit.
+func evenCluster() *engine.Scenario {
+	s := raftFamily("even-cluster", "2 of 4 votes win: two leaders in one term", counting(quorum.OfOthers))
+	s.Problems, s.Twin = []string{"split-brain"}, "even-cluster-majority"
+	s.Params = kit.KVParams("4", 1)
+	s.Declare = func(v engine.Values) engine.Declaration {
+		d := declareRaft(v)
+		if v.Int("nodes")%2 == 1 {
+			return d // with an odd number, half of the others and oneself are a majority
+		}
+		d.Properties, d.Live = nil, nil
+		for _, name := range []string{kit.Linearizable, "raft.one-leader-per-term", "raft.commit-on-disk", "raft.log-matching",
+			"raft.leader-completeness", "raft.state-machine-safety", "raft.match-is-true", "panic"} {
+			d.Properties = append(d.Properties, engine.Declared{Property: name, Promise: engine.Sometimes})
+		}
+		return d
+	}
+	return s
+}
+
+// evenClusterMajority is its fix: three of four.
+func evenClusterMajority() *engine.Scenario {
+	s := raftFamily("even-cluster-majority", "3 of 4 votes win: one leader per term", counting(quorum.Size))
+	s.Problems, s.Twin = []string{"split-brain"}, "even-cluster"
+	s.Params = kit.Drawing(kit.KVParams("4", 1), kit.Draws{"nodes": kit.Counts(2, 4, 4, 6), "clients": kit.Counts(2, 3, 5), "keys": kit.Counts(1, 4)})
+	return s
+}

@@ -1,0 +1,61 @@
+package raft
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"distsim/faults"
+	"distsim/scenarios/engine"
+	"distsim/scenarios/internal/kit"
+	"distsim/scenarios/internal/scenariotest"
+	"distsim/sim/run/causes"
+	"distsim/sim/run/reduce"
+	"distsim/sim/simtest/sweep"
+)
+
+func TestSweepSplitBrainOfEverySize(t *testing.T) {
+	sizes := []int{20, 3, 4, 6}
+	for n := 5; n <= 99; n++ {
+		if !slices.Contains(sizes, n) {
+			sizes = append(sizes, n)
+		}
+	}
+	for _, n := range sweep.Of(t, 4, sizes) {
+		plan := scenariotest.Seeded(uint64(n))
+		plan.Params = []faults.Param{{Name: "nodes", Value: strconv.Itoa(n)}}
+		r := scenariotest.MustRun(t, splitBrain(), plan, engine.Options{}).Report
+		if r.Exit() != 0 || r.History.OK != r.History.Ops {
+			t.Errorf("%d nodes: exit %d with %+v, want all three violations and all operations answered", n, r.Exit(), r.History)
+		}
+		if most := uint64(n*n*150 + 3000); r.Events > most {
+			t.Errorf("%d nodes: %d events, want at most %d: heartbeats for some seconds", n, r.Events, most)
+		}
+	}
+}
+
+func TestSweepSplitBrainIsExplainedByItsPartition(t *testing.T) {
+	s := splitBrain()
+	from, to := sweep.Seeds(t, 1, 60)
+	for seed := from; seed <= to; seed++ {
+		failing := scenariotest.MustRun(t, s, scenariotest.Seeded(uint64(seed)), engine.Options{})
+		for _, property := range []string{onePrimary, ackedKept, kit.Linearizable} {
+			small, err := s.Shrink(failing.Result, property, reduce.Options{})
+			if err != nil {
+				t.Fatal(err)
+			}
+			why, err := causes.Explain(s.Subject(), scenariotest.MustRun(t, s, small.Plan, engine.Options{Records: true}).Result, property, causes.Options{})
+			if err != nil {
+				t.Fatal(err)
+			}
+			if !slices.ContainsFunc(why.Steps, func(x causes.Step) bool { return x.Without == causes.Needed && namesPartition(x.Text) }) {
+				t.Errorf("seed %d, %s: no step names a partition as needed: %+v", seed, property, why.Steps)
+			}
+		}
+	}
+}
+
+func namesPartition(text string) bool {
+	return strings.Contains(text, "network splits") || strings.Contains(text, "cut off") || strings.Contains(text, "cannot reach")
+}
