@@ -10,9 +10,9 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/cmd/simctl/page"
 	"distsim/sim"
 	"distsim/sim/run"
+	"distsim/sim/run/page"
 )
 
 // report is the data of an HTML report, read as its script reads it.

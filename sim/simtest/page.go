@@ -8,10 +8,10 @@ import (
 	"path"
 	"strings"
 
-	"distsim/cmd/simctl/page"
 	"distsim/sim/input/escape"
 	"distsim/sim/run"
 	"distsim/sim/run/causes"
+	"distsim/sim/run/page"
 )
 
 // smallPage writes the page of a small run beside its plan, with a link to that of the whole one.

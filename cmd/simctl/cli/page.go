@@ -7,9 +7,9 @@ import (
 	"path/filepath"
 	"strings"
 
-	"distsim/cmd/simctl/page"
 	"distsim/scenarios"
 	"distsim/sim/run/causes"
+	"distsim/sim/run/page"
 )
 
 // pageFlag is the help of --html for one run.

@@ -4,7 +4,7 @@ import (
 	"bufio"
 	"io"
 
-	"distsim/cmd/simctl/page"
+	"distsim/sim/run/page"
 )
 
 // Run is what can be exported: a run that kept its records.

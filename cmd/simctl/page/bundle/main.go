@@ -1,4 +1,4 @@
-// Command bundle makes the scripts and style sheets of page and site from their src/, to be embedded:
+// Command bundle makes the scripts and style sheets of sim/run/page and cmd/simctl/site from their src/, to be embedded:
 //
 //	go run ./cmd/simctl/page/bundle          writes dist/
 //	go run ./cmd/simctl/page/bundle -check   only says whether dist/ is what src/ makes
@@ -16,7 +16,7 @@ import (
 
 func main() {
 	check := flag.Bool("check", false, "compare, and write nothing")
-	dir := flag.String("dir", filepath.Join("cmd", "simctl"), "the `folder` that holds page and site")
+	dir := flag.String("dir", filepath.Join("cmd", "simctl"), "the `folder` that holds site; the report is in ../../sim/run/page from there")
 	flag.Parse()
 	if err := bundle(*dir, *check); err != nil {
 		fmt.Fprintln(os.Stderr, "bundle:", err)
@@ -24,8 +24,11 @@ func main() {
 	}
 }
 
+// report is the folder of the HTML report, relative to -dir.
+const report = "../../sim/run/page"
+
 var files = []struct{ folder, source, built string }{
-	{"page", "main.ts", "page.js"}, {"page", "page.css", "page.css"},
+	{report, "main.ts", "page.js"}, {report, "page.css", "page.css"},
 	{"site", "main.ts", "site.js"}, {"site", "site.css", "site.css"}, {"site", "worker.ts", "worker.js"},
 }
 

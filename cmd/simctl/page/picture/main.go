@@ -19,10 +19,10 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"distsim/cmd/simctl/page"
 	"distsim/cmd/simctl/page/browser"
 	"distsim/faults"
 	"distsim/scenarios"
+	"distsim/sim/run/page"
 )
 
 func main() {

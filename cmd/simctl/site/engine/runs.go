@@ -5,12 +5,12 @@ import (
 	"slices"
 	"time"
 
-	"distsim/cmd/simctl/page"
 	"distsim/cmd/simctl/whatif"
 	"distsim/faults"
 	"distsim/faults/planfile"
 	"distsim/scenarios"
 	"distsim/sim"
+	"distsim/sim/run/page"
 )
 
 const (

@@ -1,7 +1,7 @@
 // Two runs beside each other.
 
-import { seconds } from "../../page/src/dom";
-import { type View } from "../../page/src/view";
+import { seconds } from "../../../../sim/run/page/src/dom";
+import { type View } from "../../../../sim/run/page/src/view";
 import { type Shown } from "./pane";
 
 // turn says what the changes have done to the verdict.

@@ -1,8 +1,8 @@
 // What a lesson shows between its questions: a run in pictures, its causes, or a measure.
 
-import { h, seconds } from "../../page/src/dom";
-import { legend, stage } from "../../page/src/stage";
-import { strip } from "../../page/src/strip";
+import { h, seconds } from "../../../../sim/run/page/src/dom";
+import { legend, stage } from "../../../../sim/run/page/src/stage";
+import { strip } from "../../../../sim/run/page/src/strip";
 import { type Engine, type Exhibit, type Outcome, type Path, type Table, type Why } from "./engine";
 import { viewOf } from "./unpack";
 

@@ -1,6 +1,6 @@
 // The lists of lessons and of scenarios.
 
-import { h } from "../../page/src/dom";
+import { h } from "../../../../sim/run/page/src/dom";
 import { lessonAddress } from "./address";
 import { type Content, type Lesson, type Scenario } from "./content";
 import { type Engine } from "./engine";

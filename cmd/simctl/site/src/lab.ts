@@ -1,7 +1,7 @@
 // What if? A run, the same run with changes beside it, and the means to make more.
 
-import { h } from "../../page/src/dom";
-import { legend } from "../../page/src/stage";
+import { h } from "../../../../sim/run/page/src/dom";
+import { legend } from "../../../../sim/run/page/src/stage";
 import { address, changed, type Experiment, lessonAddress } from "./address";
 import { align, turn } from "./compare";
 import { type Content, findScenario } from "./content";

@@ -1,6 +1,6 @@
 // The site: the part of the address behind # says which page is shown.
 
-import { h } from "../../page/src/dom";
+import { h } from "../../../../sim/run/page/src/dom";
 import { experiment } from "./address";
 import { type Content, load } from "./content";
 import { Engine } from "./engine";

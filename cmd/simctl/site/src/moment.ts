@@ -1,8 +1,8 @@
 // The messages around an instant that the user picks, and what can be done to them.
 
-import { after, clamp, h, lasting, seconds } from "../../page/src/dom";
-import { type Tracks } from "../../page/src/tracks";
-import { type View } from "../../page/src/view";
+import { after, clamp, h, lasting, seconds } from "../../../../sim/run/page/src/dom";
+import { type Tracks } from "../../../../sim/run/page/src/tracks";
+import { type View } from "../../../../sim/run/page/src/view";
 import { button } from "./widgets";
 
 // Focus is what the user looks at. It outlives a change of the run.

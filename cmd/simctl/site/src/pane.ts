@@ -1,10 +1,10 @@
 // One run of an experiment: verdict, tracks and story.
 
-import { counted, h } from "../../page/src/dom";
-import { stage } from "../../page/src/stage";
-import { strip } from "../../page/src/strip";
-import { type Tracks } from "../../page/src/tracks";
-import { type View } from "../../page/src/view";
+import { counted, h } from "../../../../sim/run/page/src/dom";
+import { stage } from "../../../../sim/run/page/src/stage";
+import { strip } from "../../../../sim/run/page/src/strip";
+import { type Tracks } from "../../../../sim/run/page/src/tracks";
+import { type View } from "../../../../sim/run/page/src/view";
 import { type Engine, type Outcome, type Path, type Why } from "./engine";
 import { causes } from "./exhibit";
 import { button, insist, save } from "./widgets";

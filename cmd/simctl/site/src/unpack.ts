@@ -1,8 +1,8 @@
 // From an answer of the simulator to what the parts of a run's page look at.
 
-import { read } from "../../page/src/data";
-import { Run } from "../../page/src/run";
-import { View } from "../../page/src/view";
+import { read } from "../../../../sim/run/page/src/data";
+import { Run } from "../../../../sim/run/page/src/run";
+import { View } from "../../../../sim/run/page/src/view";
 import { type Outcome } from "./engine";
 
 // viewOf opens a run at the story of a property, or at its first one.

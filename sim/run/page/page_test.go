@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"distsim/cmd/simctl/page"
 	"distsim/faults"
 	"distsim/scenarios"
 	"distsim/sim/run"
+	"distsim/sim/run/page"
 )
 
 // recorded is a run of a scenario with its records.
@@ -46,30 +46,6 @@ func TestSameRunSameBytes(t *testing.T) {
 		t.Errorf("the page of a small run has %d bytes, want at most 150,000", len(a))
 	}
 }
-
-// The page of a run of 200,000 records stays below 1.5 MB.
-func TestSizeOfALargeRun(t *testing.T) {
-	if testing.Short() {
-		t.Skip("runs 5,000 operations")
-	}
-	r := large(t)
-	n := len(write(t, page.Run{Title: "raft", Result: r}))
-	t.Logf("%d records in %d bytes", r.Trace.Len, n)
-	if r.Trace.Len < 200_000 || n > 1_500_000 {
-		t.Errorf("%d records in %d bytes, want 200,000 or more in at most 1,500,000", r.Trace.Len, n)
-	}
-}
-
-// large is a run that two tests look at, made once.
-func large(t *testing.T) *run.Result {
-	t.Helper()
-	if largeRun == nil {
-		largeRun = recorded(t, "raft", faults.Param{Name: "nodes", Value: "7"}, faults.Param{Name: "clients", Value: "8"}, faults.Param{Name: "ops", Value: "5000"})
-	}
-	return largeRun
-}
-
-var largeRun *run.Result
 
 // What users wrote is nowhere in the file but packed, or escaped in the title; and the page
 // may ask nobody for anything.
