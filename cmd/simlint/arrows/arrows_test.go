@@ -69,6 +69,7 @@ func TestBrokenArrowsAreReported(t *testing.T) {
 		{"distsim/sim/simtest", "distsim/nodes/raft"},
 		{"distsim/sim/simtest", "distsim/scenarios"},
 		{"distsim/sim/simtest", yaml},
+		{"distsim/sim/simtest", "distsim/cmd/simctl/page"},
 		{"distsim/faults", "distsim/nodes/raft"},
 		{"distsim/faults", "distsim/checker"},
 		{"distsim/faults", "distsim/faults/planfile"},

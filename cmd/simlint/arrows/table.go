@@ -80,6 +80,8 @@ func arrows() []Arrow {
 			"patches are data"},
 		{"distsim/scenarios/...", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/...", input},
 			"scenarios put the parts together, and leave presentation to cmd"},
+		{"distsim/scenarios/internal/scenariotest", []string{"std", "distsim/sim/...", "distsim/faults/...", "distsim/checker/...", "distsim/scenarios/..."},
+			"only the scenarios' tests import it"},
 		{"distsim/sim/run/page", []string{"std", "distsim/sim", "distsim/sim/run", "distsim/checker/story"},
 			"a page is of any run, and go tests write one too"},
 		{"distsim/cmd/...", []string{"any"},
