@@ -188,11 +188,21 @@ const (
 
 // The values of [Promise].
 const (
-	Holds     = engine.Holds     // in every run
-	Always    = engine.Always    // violated in every run
-	Sometimes = engine.Sometimes // violated in some runs of a hunt
-	Open      = engine.Open      // nothing: it may be violated, in however many runs
+	Holds          = engine.Holds          // in every run
+	AlwaysFails    = engine.AlwaysFails    // violated in every run
+	SometimesFails = engine.SometimesFails // violated in some runs of a hunt
+	Open           = engine.Open           // nothing: it may be violated, in however many runs
 )
+
+// Always declares that a property is violated in every run.
+//
+// Deprecated: other tools use this word for a property that always holds. Use [AlwaysFails].
+const Always = AlwaysFails
+
+// Sometimes declares that a property is violated in some runs of a hunt.
+//
+// Deprecated: other tools use this word for a property that holds at least once. Use [SometimesFails].
+const Sometimes = SometimesFails
 
 // Suggest is ` (did you mean "x"?)` when one of the known names is near to what
 // was typed, else a list of them.

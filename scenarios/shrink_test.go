@@ -83,5 +83,5 @@ func TestSweepShrinking(t *testing.T) {
 
 // expectsViolation reports whether a property is violated in all runs or in some.
 func expectsViolation(d Declaration) bool {
-	return slices.ContainsFunc(d.Properties, func(p Declared) bool { return p.Promise == Always || p.Promise == Sometimes })
+	return slices.ContainsFunc(d.Properties, func(p Declared) bool { return p.Promise == AlwaysFails || p.Promise == SometimesFails })
 }

@@ -3,7 +3,7 @@ package sim
 import "time"
 
 // contractW1 is the experiment that settled the contracts: W1 written out like
-// bareW1, but with everything DESIGN asks of every event: identity counters per
+// bareW1, but with everything the kernel requires of every event: identity counters per
 // link and type, numbered effects, the hold queue's check, a record in the
 // flight ring and in the hash for every timer, send, draw and delivery. It
 // bounds from below what a kernel that keeps the contracts must cost.

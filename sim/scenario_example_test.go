@@ -24,7 +24,7 @@ func registerScenario() *scenarios.Scenario {
 		Declare: func(v scenarios.Values) scenarios.Declaration {
 			d := scenarios.Declaration{Model: config.Faults, Chaos: config.Chaos, Quiet: time.Second}
 			if v.Bool("hasty") {
-				d.Properties = []scenarios.Declared{{Property: "linearizable", Promise: scenarios.Sometimes}}
+				d.Properties = []scenarios.Declared{{Property: "linearizable", Promise: scenarios.SometimesFails}}
 			}
 			return d
 		},

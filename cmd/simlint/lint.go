@@ -17,7 +17,7 @@ import (
 	"distsim/cmd/simlint/rules"
 )
 
-// simulated are the packages of distsim that DESIGN §4 bans nondeterminism from: what
+// simulated are the packages of distsim that must be deterministic: what
 // runs inside a simulation. Packages run and simtest run simulations, from outside.
 func simulated(path string) bool {
 	under := func(root string) bool { return path == root || strings.HasPrefix(path, root+"/") }

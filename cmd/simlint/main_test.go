@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// TestRepoIsDeterministic applies the bans of DESIGN §4 to the packages they are
+// TestRepoIsDeterministic applies the determinism rules to the packages they are
 // meant for.
 func TestRepoIsDeterministic(t *testing.T) {
 	notice(t, "../../sim", "../../nodes", "../../faults")

@@ -228,7 +228,7 @@ func (f *FamilyCases) settle(res *explore.Result) {
 	}
 	f.Holds, f.Violated = res.Of(checker.Holds.String()), res.Of(checker.Violated.String())
 	f.Stalled, f.Unknown = res.Of(checker.Stalled.String()), res.Of(checker.Unknown.String())
-	if f.promise == Sometimes && f.Complete && f.Violated+f.Stalled == 0 {
+	if f.promise == SometimesFails && f.Complete && f.Violated+f.Stalled == 0 {
 		f.AsDeclared = false
 	}
 }
@@ -249,7 +249,7 @@ func (r *CasesReport) FirstBroken() *CasesOf {
 
 // telling ranks promises by how much a case that breaks them tells.
 func (p Promise) telling() int {
-	return [...]int{Holds: 2, Sometimes: 1, Open: 1, Always: 0}[p]
+	return [...]int{Holds: 2, SometimesFails: 1, Open: 1, AlwaysFails: 0}[p]
 }
 
 // Exit is the exit code a search deserves.

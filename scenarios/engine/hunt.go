@@ -394,14 +394,14 @@ func (r *HuntReport) Vacuous() string {
 	return r.Coverage.Vacuous()
 }
 
-// Exit is the exit code a hunt deserves (DESIGN section 8).
+// Exit is the exit code a hunt deserves.
 func (r *HuntReport) Exit() int {
 	switch {
 	case r.Interrupted:
 		return 130
 	case len(r.Failures) > 0 || r.Missing > 0 || r.Setback != nil:
 		return 1
-	case r.promise == Sometimes && r.Declared == 0 && r.Ran > 0, len(r.Coverage.Missing()) > 0, r.Vacuous() != "":
+	case r.promise == SometimesFails && r.Declared == 0 && r.Ran > 0, len(r.Coverage.Missing()) > 0, r.Vacuous() != "":
 		return 1
 	case r.Undecided > 0 || r.Ran == 0 || len(r.Stuck) > 0:
 		return 3

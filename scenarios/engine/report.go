@@ -122,7 +122,7 @@ func (p PropertyReport) Undeclared() bool { return p.verdict.Broken() && p.promi
 // IsViolated reports whether the property was violated, or stalled.
 func (p PropertyReport) IsViolated() bool { return p.verdict.Broken() }
 
-// Exit is the exit code a single run deserves (DESIGN section 8).
+// Exit is the exit code a single run deserves.
 func (r *Report) Exit() int {
 	switch {
 	case r.AsDeclared != nil && *r.AsDeclared:

@@ -110,10 +110,10 @@ func (b *Build) PrepareBy(prepare func() []history.Op) { b.prepared = prepare }
 type Promise uint8
 
 const (
-	Holds     Promise = iota // in every run
-	Always                   // violated in every run
-	Sometimes                // violated in some runs of a hunt
-	Open                     // nothing: it may be violated, in however many runs
+	Holds          Promise = iota // in every run
+	AlwaysFails                   // violated in every run
+	SometimesFails                // violated in some runs of a hunt
+	Open                          // nothing: it may be violated, in however many runs
 )
 
 var promises = [...]string{"holds", "violated always", "violated sometimes", "may be violated"}
@@ -169,7 +169,7 @@ func (d Declaration) strongest() Promise {
 
 // or is the stronger of two promises, as far as what must be seen in a hunt goes.
 func (p Promise) or(other Promise) Promise {
-	for _, strong := range []Promise{Always, Sometimes} {
+	for _, strong := range []Promise{AlwaysFails, SometimesFails} {
 		if p == strong || other == strong {
 			return strong
 		}

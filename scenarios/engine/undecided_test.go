@@ -41,9 +41,9 @@ func TestFirstBroken(t *testing.T) {
 		families []FamilyCases
 		want     string
 	}{
-		{[]FamilyCases{{Properties: []CasesOf{of("a", Always), of("b", Sometimes), of("c", Open)}}}, "b"},
-		{[]FamilyCases{{Properties: []CasesOf{of("a", Always), of("b", Sometimes)}}, {Properties: []CasesOf{of("c", Holds), of("d", Holds)}}}, "c"},
-		{[]FamilyCases{{}, {Properties: []CasesOf{of("a", Always), of("b", Always)}}}, "a"},
+		{[]FamilyCases{{Properties: []CasesOf{of("a", AlwaysFails), of("b", SometimesFails), of("c", Open)}}}, "b"},
+		{[]FamilyCases{{Properties: []CasesOf{of("a", AlwaysFails), of("b", SometimesFails)}}, {Properties: []CasesOf{of("c", Holds), of("d", Holds)}}}, "c"},
+		{[]FamilyCases{{}, {Properties: []CasesOf{of("a", AlwaysFails), of("b", AlwaysFails)}}}, "a"},
 	} {
 		if got := (&CasesReport{Families: c.families}).FirstBroken(); got == nil || got.Property != c.want {
 			t.Errorf("got %+v, want %s", got, c.want)

@@ -22,7 +22,7 @@ func thorough() *scenarios.Scenario {
 	s.Declare = func(v scenarios.Values) scenarios.Declaration {
 		d := scenarios.Declaration{Model: faults.Model{Kinds: []faults.Kind{"crash"}, MaxDown: 1}, Chaos: time.Minute, Quiet: time.Minute}
 		if v.Choice("mood") == "hasty" {
-			d.Properties = []scenarios.Declared{{Property: "never-again", Promise: scenarios.Sometimes}}
+			d.Properties = []scenarios.Declared{{Property: "never-again", Promise: scenarios.SometimesFails}}
 		}
 		return d
 	}

@@ -49,9 +49,9 @@ func kindOf(s *scenarios.Scenario) kind {
 	switch {
 	case s.Vary != nil:
 		return comparison
-	case promised(scenarios.Always):
+	case promised(scenarios.AlwaysFails):
 		return faulty
-	case promised(scenarios.Sometimes), promised(scenarios.Open):
+	case promised(scenarios.SometimesFails), promised(scenarios.Open):
 		return sometimes
 	default:
 		return sound

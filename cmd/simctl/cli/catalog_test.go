@@ -55,7 +55,7 @@ func TestListShowsFixesBesideBrokenOnes(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		always := slices.ContainsFunc(s.Declare(values).Properties, func(d scenarios.Declared) bool { return d.Promise == scenarios.Always })
+		always := slices.ContainsFunc(s.Declare(values).Properties, func(d scenarios.Declared) bool { return d.Promise == scenarios.AlwaysFails })
 		if !always || s.Vary != nil {
 			continue
 		}

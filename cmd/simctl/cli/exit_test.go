@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// Each command returns the exit code that DESIGN section 8 promises.
+// Each command returns the exit code that the help promises.
 func TestExitCodes(t *testing.T) {
 	for _, tt := range []struct {
 		args string

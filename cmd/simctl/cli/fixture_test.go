@@ -115,10 +115,10 @@ func fixtures() []*scenarios.Scenario {
 	var visits atomic.Int64 // of the whole process: what no simulated node may look at
 	list := []fixture{
 		{name: "calm", shows: "a client that is answered", problems: []string{"blocking"}},
-		{name: "doomed", shows: "a violation in every run", promise: scenarios.Always, judge: every(1, "c1#1 got the wrong answer")},
-		{name: "spared", shows: "a violation declared that never comes", promise: scenarios.Always},
-		{name: "flaky", shows: "a violation in some runs", promise: scenarios.Sometimes, judge: every(5, "c1#1 got the wrong answer")},
-		{name: "never", shows: "a violation declared for some runs that never comes", promise: scenarios.Sometimes},
+		{name: "doomed", shows: "a violation in every run", promise: scenarios.AlwaysFails, judge: every(1, "c1#1 got the wrong answer")},
+		{name: "spared", shows: "a violation declared that never comes", promise: scenarios.AlwaysFails},
+		{name: "flaky", shows: "a violation in some runs", promise: scenarios.SometimesFails, judge: every(5, "c1#1 got the wrong answer")},
+		{name: "never", shows: "a violation declared for some runs that never comes", promise: scenarios.SometimesFails},
 		{name: "broken", shows: "an undeclared violation in every seventh run", judge: every(7, "c1#1 got the wrong answer")},
 		{name: "undecided", shows: "a checker out of budget", judge: func(uint64) (checker.Verdict, string) {
 			return checker.Unknown, "the budget of 10 steps is spent"
@@ -128,7 +128,7 @@ func fixtures() []*scenarios.Scenario {
 			time.Sleep(time.Hour)
 			return checker.Unknown, ""
 		}},
-		{name: "stubborn", shows: "a violation that needs all operations", promise: scenarios.Always, world: func(w *sim.World) (checker.Verdict, string) {
+		{name: "stubborn", shows: "a violation that needs all operations", promise: scenarios.AlwaysFails, world: func(w *sim.World) (checker.Verdict, string) {
 			if visits.Add(1) == 3 {
 				fmt.Fprintln(os.Stderr, "searching")
 			}

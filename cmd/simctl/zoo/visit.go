@@ -73,7 +73,7 @@ type Control struct {
 	Problem string   `json:"problem,omitempty"`
 }
 
-// Exit is the exit code that a visit deserves (DESIGN section 8).
+// Exit is the exit code that a visit deserves.
 func (r *Report) Exit() int {
 	if r.Interrupted {
 		return 130

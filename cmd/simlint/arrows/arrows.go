@@ -1,4 +1,4 @@
-// Package arrows keeps the import graph of the repository as DESIGN §2 draws it: a
+// Package arrows keeps the import graph of the repository as its table allows it: a
 // table says what each part may import, and [Check] names every import that the
 // table does not allow and the file that contains it.
 //

@@ -10,7 +10,7 @@ const (
 	input   = "distsim/sim/input/..."
 )
 
-// Design is DESIGN §2 as a table.
+// Design is the import rules of the repository.
 func Design() Rules {
 	return Rules{
 		Arrows: append(arrows(), adapters()...),
@@ -83,6 +83,12 @@ func arrows() []Arrow {
 		{"distsim/scenarios/internal/scenariotest", []string{"std", "distsim/sim/...", "distsim/faults/...", "distsim/checker/...", "distsim/scenarios/..."},
 			"only the scenarios' tests import it"},
 		{"distsim/sim/run/page", []string{"std", "distsim/sim", "distsim/sim/run", "distsim/checker/story"},
+		{"distsim/scenarios/engine", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/client", "distsim/checker/...", input},
+			"the engine knows no scenario and no protocol"},
+		{"distsim/scenarios/internal/...", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/engine", "distsim/scenarios/internal/kit"},
+			"what families share is in kit"},
+		{"distsim/scenarios/internal/scenariotest", []string{"std", "distsim/faults", "distsim/scenarios/engine", "distsim/sim/simtest/sweep"},
+			"helpers for tests know no family"},
 			"a page is of any run, and go tests write one too"},
 		{"distsim/cmd/...", []string{"any"},
 			"cmd is where everything meets"},

@@ -88,7 +88,7 @@ func TestCasesAreAsDeclared(t *testing.T) {
 		exit  int
 	}{
 		{"never", func(s *engine.Scenario) {
-			s.Declare = also(s.Declare, engine.Declared{Property: "nobody-crashes", Promise: engine.Always})
+			s.Declare = also(s.Declare, engine.Declared{Property: "nobody-crashes", Promise: engine.AlwaysFails})
 		}, 1},
 		{"unknown", func(s *engine.Scenario) {
 			s.Judge = func(engine.Values, *sim.World) ([]checker.Result, error) {

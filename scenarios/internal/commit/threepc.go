@@ -64,7 +64,7 @@ func threepcPartition() *engine.Scenario {
 			engine.Param{Name: "partition", Kind: engine.Duration, Default: "1s", Min: int64(100 * time.Millisecond), Max: int64(10 * time.Second), Help: "how long the partition lasts"}),
 		Validate: twoParticipants,
 		Declare: func(v engine.Values) engine.Declaration {
-			seen := engine.Sometimes
+			seen := engine.SometimesFails
 			if v.Int("ops") < 10*v.Int("participants") { // the vote that the cut waits for may never come
 				seen = engine.Open
 			}

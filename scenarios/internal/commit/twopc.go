@@ -166,8 +166,8 @@ func declareComparison(which string, v engine.Values) engine.Declaration {
 		for _, name := range []string{kit.InDoubt, kit.Serializable, kit.Conserved, "threepc.agreement"} {
 			d.Properties = append(d.Properties, engine.Declared{Property: name, Promise: engine.Open})
 		}
-	case d.Promise(kit.InDoubt) == engine.Always:
-		d.Properties[0].Promise = engine.Sometimes
+	case d.Promise(kit.InDoubt) == engine.AlwaysFails:
+		d.Properties[0].Promise = engine.SometimesFails
 	}
 	return d
 }
@@ -270,9 +270,9 @@ func blocks(which string, v engine.Values) engine.Promise {
 	case down <= bound+time.Second || v.Int("ops") < 40*v.Int("clients"): // the clients may be done before
 		return engine.Open
 	case which == blockingVariant && v.Choice("failure") == "crash":
-		return engine.Always
+		return engine.AlwaysFails
 	default:
-		return engine.Sometimes
+		return engine.SometimesFails
 	}
 }
 

@@ -75,10 +75,10 @@ type system struct {
 // not combined.
 var protocols = sync.OnceValue(func() []protocol {
 	forgotten := []engine.Declared{
-		{Property: agreementOf, Promise: engine.Sometimes},
-		{Property: kit.Serializable, Promise: engine.Sometimes},
-		{Property: kit.Conserved, Promise: engine.Sometimes},
-		{Property: savedBeforeSaid, Promise: engine.Always},
+		{Property: agreementOf, Promise: engine.SometimesFails},
+		{Property: kit.Serializable, Promise: engine.SometimesFails},
+		{Property: kit.Conserved, Promise: engine.SometimesFails},
+		{Property: savedBeforeSaid, Promise: engine.AlwaysFails},
 	}
 	return []protocol{
 		{name: "alone", crashes: 1, losses: 1},
@@ -88,10 +88,10 @@ var protocols = sync.OnceValue(func() []protocol {
 		{name: "naive-decision", crashes: 1, losses: 1, declares: forgotten, system: func(c twopc.Config) system {
 			return system{func() sim.Node { return naive.Decision(c) }, c.Participant, c.Invariants()}
 		}},
-		{name: "naive-prepare", crashes: 1, losses: 1, declares: append(forgotten, engine.Declared{Property: allVotedYes, Promise: engine.Always}), system: func(c twopc.Config) system {
+		{name: "naive-prepare", crashes: 1, losses: 1, declares: append(forgotten, engine.Declared{Property: allVotedYes, Promise: engine.AlwaysFails}), system: func(c twopc.Config) system {
 			return system{c.Coordinator, func() sim.Node { return naive.Prepare(c) }, naive.PrepareInvariants()}
 		}},
-		{name: "naive-timeout", crashes: 1, losses: 1, declares: []engine.Declared{{Property: settled, Promise: engine.Sometimes}}, system: func(c twopc.Config) system {
+		{name: "naive-timeout", crashes: 1, losses: 1, declares: []engine.Declared{{Property: settled, Promise: engine.SometimesFails}}, system: func(c twopc.Config) system {
 			coordinator, participant := naive.Timeout(c)
 			return system{coordinator, participant, naive.TimeoutInvariants()}
 		}},

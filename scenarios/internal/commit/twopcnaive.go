@@ -22,7 +22,7 @@ import (
 func twopcNaiveDecision() *engine.Scenario {
 	s := naiveTwin("twopc-naive-decision", "the coordinator announces an unsaved commit", "data-inconsistency", enoughToBeHit)
 	s.Declare = func(v engine.Values) engine.Declaration {
-		return declareForgotten(engine.Declared{Property: "twopc.saved-before-said", Promise: engine.Always})
+		return declareForgotten(engine.Declared{Property: "twopc.saved-before-said", Promise: engine.AlwaysFails})
 	}
 	s.Script = crashInMidBroadcast
 	s.Build = func(b *engine.Build) {
@@ -38,7 +38,7 @@ func twopcNaiveDecision() *engine.Scenario {
 func twopcNaivePrepare() *engine.Scenario {
 	s := naiveTwin("twopc-naive-prepare", "a participant forgets its yes vote in a crash", "data-inconsistency", enoughToCount)
 	s.Declare = func(v engine.Values) engine.Declaration {
-		return declareForgotten(engine.Declared{Property: "twopc.saved-before-said", Promise: engine.Always}, engine.Declared{Property: "twopc.all-voted-yes", Promise: engine.Always})
+		return declareForgotten(engine.Declared{Property: "twopc.saved-before-said", Promise: engine.AlwaysFails}, engine.Declared{Property: "twopc.all-voted-yes", Promise: engine.AlwaysFails})
 	}
 	s.Script = crashAfterVote
 	s.Build = func(b *engine.Build) {
@@ -58,7 +58,7 @@ func twopcNaiveTimeout() *engine.Scenario {
 		return engine.Declaration{
 			Model: faults.Model{Kinds: []faults.Kind{"filter"}, Types: lostTypes[:], Most: time.Minute},
 			Properties: []engine.Declared{
-				{Property: kit.Progress, Promise: engine.Always},
+				{Property: kit.Progress, Promise: engine.AlwaysFails},
 				{Property: kit.Serializable, Promise: engine.Holds},
 				{Property: kit.Conserved, Promise: engine.Holds},
 			},
@@ -133,9 +133,9 @@ func declareForgotten(always ...engine.Declared) engine.Declaration {
 	return engine.Declaration{
 		Model: faults.Model{Kinds: []faults.Kind{"crash", "filter"}, MaxDown: 1, Types: lostTypes[:], Most: time.Minute},
 		Properties: append([]engine.Declared{
-			{Property: "twopc.agreement", Promise: engine.Always},
-			{Property: kit.Serializable, Promise: engine.Always},
-			{Property: kit.Conserved, Promise: engine.Sometimes},
+			{Property: "twopc.agreement", Promise: engine.AlwaysFails},
+			{Property: kit.Serializable, Promise: engine.AlwaysFails},
+			{Property: kit.Conserved, Promise: engine.SometimesFails},
 		}, always...),
 		Least: kit.Seconds(5),
 		Chaos: 20 * time.Second,

@@ -208,7 +208,7 @@ func crashAfterCuts(v engine.Values, seed uint64) (plan []faults.Entry) {
 func kvLWW() *engine.Scenario {
 	return eventualStore{name: "kv-lww", shows: "of two concurrent writes one is lost", twin: "kv-siblings",
 		cfg: eventual.Config{Resolve: eventual.Hybrid{}}, holds: []string{levels.Converges},
-		broken: []engine.Declared{{Property: levels.NoLostWrite, Promise: engine.Sometimes}},
+		broken: []engine.Declared{{Property: levels.NoLostWrite, Promise: engine.SometimesFails}},
 	}.scenario()
 }
 
@@ -226,7 +226,7 @@ func kvTombstone() *engine.Scenario {
 		cfg:    eventual.Config{Resolve: eventual.Hybrid{}, Grace: 300 * time.Millisecond, AntiEntropy: 50 * time.Millisecond},
 		mix:    eventual.Mix{Get: 2, Put: 3, Delete: 3},
 		script: cutOffOne, holds: []string{levels.Converges},
-		broken: []engine.Declared{{Property: levels.NoResurrection, Promise: engine.Sometimes}},
+		broken: []engine.Declared{{Property: levels.NoResurrection, Promise: engine.SometimesFails}},
 	}.scenario()
 	s.Params = kit.Defaults(s.Params, engine.Value{Name: "keys", Text: "40"}) // one that is written again hides what came back
 	return s
@@ -247,7 +247,7 @@ func kvSloppy() *engine.Scenario {
 	s := eventualStore{name: "kv-sloppy", shows: "R+W>N, but stand-ins count: a stale read", twin: "kv-eventual",
 		cfg:    eventual.Config{Resolve: eventual.Hybrid{}, Sloppy: true},
 		script: cutOffReplicas, holds: []string{levels.Converges},
-		broken: []engine.Declared{{Property: levels.Regular, Promise: engine.Sometimes}},
+		broken: []engine.Declared{{Property: levels.Regular, Promise: engine.SometimesFails}},
 	}.scenario()
 	s.Params = kit.Defaults(s.Params, engine.Value{Name: "nodes", Text: "5"})
 	return s

@@ -83,9 +83,9 @@ func kvReplicaSwitch() *engine.Scenario {
 	s := sequentialFamily("kv-replica-switch", "a client switches replicas: reads old values", sequential.Client{Forgetful: true})
 	s.Twin = "kv-sequential"
 	s.Declare = func(v engine.Values) engine.Declaration {
-		return declareLevels(v, engine.Declared{Property: levels.MonotonicReads.String(), Promise: engine.Sometimes}, engine.Declared{Property: levels.ReadYourWrites.String(), Promise: engine.Open},
+		return declareLevels(v, engine.Declared{Property: levels.MonotonicReads.String(), Promise: engine.SometimesFails}, engine.Declared{Property: levels.ReadYourWrites.String(), Promise: engine.Open},
 			engine.Declared{Property: levels.MonotonicWrites.String(), Promise: engine.Open}, engine.Declared{Property: levels.WritesFollowReads.String(), Promise: engine.Open},
-			engine.Declared{Property: levels.Causal.String(), Promise: engine.Sometimes}, engine.Declared{Property: levels.Sequential.String(), Promise: engine.Sometimes})
+			engine.Declared{Property: levels.Causal.String(), Promise: engine.SometimesFails}, engine.Declared{Property: levels.Sequential.String(), Promise: engine.SometimesFails})
 	}
 	return s
 }
@@ -162,7 +162,7 @@ func kvCausalBroken() *engine.Scenario {
 	s := causalFamily("kv-causal-broken", "replicas show an answer before its question", causal.Config{Apply: causal.OnArrival})
 	s.Twin = "kv-causal"
 	s.Declare = func(v engine.Values) engine.Declaration {
-		return declareLevels(v, engine.Declared{Property: levels.Causal.String(), Promise: engine.Sometimes}, engine.Declared{Property: levels.ReadYourWrites.String(), Promise: engine.Open},
+		return declareLevels(v, engine.Declared{Property: levels.Causal.String(), Promise: engine.SometimesFails}, engine.Declared{Property: levels.ReadYourWrites.String(), Promise: engine.Open},
 			engine.Declared{Property: levels.MonotonicReads.String(), Promise: engine.Open}, engine.Declared{Property: levels.MonotonicWrites.String(), Promise: engine.Open}, engine.Declared{Property: levels.WritesFollowReads.String(), Promise: engine.Open})
 	}
 	return kit.Marked(s, staleReplica)

@@ -26,7 +26,7 @@ func kvLWWSkew() *engine.Scenario {
 			if v.Duration("skew") < 100*time.Millisecond {
 				return []engine.Declared{{Property: levels.Regular, Promise: engine.Open}}
 			}
-			return []engine.Declared{{Property: levels.Regular, Promise: engine.Sometimes}}
+			return []engine.Declared{{Property: levels.Regular, Promise: engine.SometimesFails}}
 		})
 }
 

@@ -35,7 +35,7 @@ func esNaive() *engine.Scenario {
 		d := declareEvents(v)
 		if v.Int("clients") > 1 {
 			d.Properties = []engine.Declared{
-				{Property: levels.NoLostUpdate, Promise: engine.Sometimes},
+				{Property: levels.NoLostUpdate, Promise: engine.SometimesFails},
 				{Property: kit.Linearizable, Promise: engine.Holds},
 			}
 		}

@@ -52,7 +52,7 @@ func esProjectionNaive() *engine.Scenario {
 	s.Params = append(s.Params, engine.Param{Name: "late", Kind: engine.Choice, Default: projection.Checkpoint.String(),
 		Words: []string{projection.Checkpoint.String(), projection.Effect.String()},
 		Help:  "what is stored every 500ms only: the checkpoint (events count twice) or the effect (events are lost)"})
-	s.Declare = func(v engine.Values) engine.Declaration { return declareReadModel(v, engine.Sometimes) }
+	s.Declare = func(v engine.Values) engine.Declaration { return declareReadModel(v, engine.SometimesFails) }
 	return kit.Marked(s, "read model replaced", "subscription waits")
 }
 

@@ -33,7 +33,7 @@ func esSaga() *engine.Scenario {
 func esSagaNaive() *engine.Scenario {
 	s := orders("es-saga-naive", "a crash leaves orders charged, not delivered", true)
 	s.Twin = "es-saga"
-	s.Declare = func(v engine.Values) engine.Declaration { return declareSaga(v, engine.Sometimes) }
+	s.Declare = func(v engine.Values) engine.Declaration { return declareSaga(v, engine.SometimesFails) }
 	return s
 }
 

@@ -33,7 +33,7 @@ func esSnapshotNaive() *engine.Scenario {
 		if v.Int("accounts")*v.Int("every") > 30 || v.Int("crashes") > 10 {
 			return declareSnapshots(v, engine.Open) // a snapshot is rarely restored and then used
 		}
-		return declareSnapshots(v, engine.Sometimes)
+		return declareSnapshots(v, engine.SometimesFails)
 	}
 	return s
 }

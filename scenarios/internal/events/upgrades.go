@@ -31,7 +31,7 @@ func esUpgradeNaive() *engine.Scenario {
 		case v.Int("accounts") > 100:
 			return declareUpgrade(v, engine.Open) // tellers rarely use the same account
 		}
-		return declareUpgrade(v, engine.Sometimes)
+		return declareUpgrade(v, engine.SometimesFails)
 	}
 	return s
 }

@@ -134,7 +134,7 @@ func collides(v engine.Values) engine.Promise {
 	case v.Bool("distinct") || v.Int("nodes") == 1:
 		return engine.Holds
 	case each >= 2 && v.Int("ops") >= 20*v.Int("clients") && v.Int("batch") >= 5*snowflake.PerMilli:
-		return engine.Always
+		return engine.AlwaysFails
 	default:
 		return engine.Open
 	}
@@ -158,8 +158,8 @@ func snowflakeNaive() *engine.Scenario {
 			return engine.Declaration{
 				Model: faults.Model{Kinds: []faults.Kind{"clock_step"}, Step: idStep},
 				Properties: []engine.Declared{
-					{Property: idsUnique, Promise: engine.Always},
-					{Property: idsIncreasing, Promise: engine.Always},
+					{Property: idsUnique, Promise: engine.AlwaysFails},
+					{Property: idsIncreasing, Promise: engine.AlwaysFails},
 					{Property: "snowflake.positive", Promise: engine.Open},
 				}, // a clock before the epoch
 				Chaos: 10 * time.Second,

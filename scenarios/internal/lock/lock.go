@@ -115,8 +115,8 @@ func pausedHolder(name, shows string, fenced bool) *engine.Scenario {
 			}
 			if !fenced {
 				d.Properties = []engine.Declared{
-					{Property: noStaleWrite, Promise: engine.Sometimes},
-					{Property: oneHolder, Promise: engine.Sometimes},
+					{Property: noStaleWrite, Promise: engine.SometimesFails},
+					{Property: oneHolder, Promise: engine.SometimesFails},
 					{Property: kit.Linearizable, Promise: engine.Holds},
 				}
 			}

@@ -103,9 +103,9 @@ func naivePromise(mistaken, busy bool) engine.Promise {
 	case !mistaken:
 		return engine.Holds
 	case busy:
-		return engine.Always
+		return engine.AlwaysFails
 	default:
-		return engine.Sometimes
+		return engine.SometimesFails
 	}
 }
 

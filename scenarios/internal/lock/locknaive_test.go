@@ -13,7 +13,7 @@ import (
 	"distsim/sim/simtest/sweep"
 )
 
-// naiveLocks are the two, their knobs, and the least that they declare Always for.
+// naiveLocks are the two, their knobs, and the least that they declare AlwaysFails for.
 var naiveLocks = []struct {
 	make  func() *engine.Scenario
 	right engine.Value
@@ -59,7 +59,7 @@ func TestSweepSmallestNaiveLocks(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if p := c.make().Declare(v).Promise("lock.one-holder"); p != engine.Always {
+		if p := c.make().Declare(v).Promise("lock.one-holder"); p != engine.AlwaysFails {
 			t.Errorf("%s: %v is declared, not always", c.make().Name, p)
 		}
 	}

@@ -116,12 +116,12 @@ func redlockProperties(promise engine.Promise) []engine.Declared {
 	return []engine.Declared{{Property: oneHolder, Promise: promise}, {Property: kit.Linearizable, Promise: promise}}
 }
 
-// seenIfSought is Sometimes if clients contend for one lock for long enough. If the nodes
+// seenIfSought is SometimesFails if clients contend for one lock for long enough. If the nodes
 // are even in number, one more than half of them can lose one and still leave nobody
 // else a majority.
 func seenIfSought(v engine.Values) engine.Promise {
 	if v.Int("locks") == 1 && v.Int("ops") >= 10*v.Int("clients") && v.Int("nodes")%2 == 1 {
-		return engine.Sometimes
+		return engine.SometimesFails
 	}
 	return engine.Open
 }

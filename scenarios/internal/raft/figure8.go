@@ -28,7 +28,7 @@ func figure8() *engine.Scenario {
 	s := figure8Family("figure-8", "a committed entry is overwritten", raft.AnyTerm)
 	s.Twin = "figure-8-own-term"
 	s.Declare = func(v engine.Values) engine.Declaration {
-		lost := engine.Sometimes
+		lost := engine.SometimesFails
 		if v.Int("batch") > 1 {
 			lost = engine.Open // the script's old entry travels together with the new leader's own
 		}

@@ -100,7 +100,7 @@ func declareElections(v engine.Values) engine.Declaration {
 	promise := engine.Open
 	switch spread := v.Duration("spread"); {
 	case spread == 0:
-		promise = engine.Always
+		promise = engine.AlwaysFails
 	case spread > 4*request:
 		promise = engine.Holds
 	}

@@ -29,7 +29,7 @@ func partialPartition() *engine.Scenario {
 	declare := s.Declare
 	s.Declare = func(v engine.Values) engine.Declaration {
 		d := declare(v)
-		d.Properties = append(d.Properties, engine.Declared{Property: lastingLeader, Promise: engine.Always})
+		d.Properties = append(d.Properties, engine.Declared{Property: lastingLeader, Promise: engine.AlwaysFails})
 		return d
 	}
 	return s

@@ -135,7 +135,7 @@ func evenCluster() *engine.Scenario {
 		d.Properties, d.Live = nil, nil
 		for _, name := range []string{kit.Linearizable, "raft.one-leader-per-term", "raft.commit-on-disk", "raft.log-matching",
 			"raft.leader-completeness", "raft.state-machine-safety", "raft.match-is-true", "panic"} {
-			d.Properties = append(d.Properties, engine.Declared{Property: name, Promise: engine.Sometimes})
+			d.Properties = append(d.Properties, engine.Declared{Property: name, Promise: engine.SometimesFails})
 		}
 		return d
 	}

@@ -31,12 +31,12 @@ func splitBrain() *engine.Scenario {
 		Validate: twoClients,
 		Declare: func(v engine.Values) engine.Declaration {
 			d := declareSplit(v)
-			seen := engine.Sometimes
+			seen := engine.SometimesFails
 			if busy(v) {
-				seen = engine.Always
+				seen = engine.AlwaysFails
 			}
 			d.Properties = []engine.Declared{
-				{Property: onePrimary, Promise: engine.Always},
+				{Property: onePrimary, Promise: engine.AlwaysFails},
 				{Property: ackedKept, Promise: seen},
 				{Property: kit.Linearizable, Promise: seen},
 			}

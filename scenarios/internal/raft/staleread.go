@@ -20,7 +20,7 @@ func staleRead() *engine.Scenario {
 	declare := s.Declare
 	s.Declare = func(v engine.Values) engine.Declaration {
 		d := declare(v)
-		d.Properties = []engine.Declared{{Property: kit.Linearizable, Promise: engine.Sometimes}}
+		d.Properties = []engine.Declared{{Property: kit.Linearizable, Promise: engine.SometimesFails}}
 		return d
 	}
 	return s

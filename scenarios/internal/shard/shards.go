@@ -164,9 +164,9 @@ func declareStaleOwner(v engine.Values) engine.Declaration {
 	d := declareMoves(v)
 	if v.Int("groups") > 1 && v.Int("moves") > 0 {
 		d.Properties = []engine.Declared{
-			{Property: kit.Linearizable, Promise: engine.Sometimes},
-			{Property: "shard.one-owner", Promise: engine.Sometimes},
-			{Property: "shard.handover", Promise: engine.Sometimes},
+			{Property: kit.Linearizable, Promise: engine.SometimesFails},
+			{Property: "shard.one-owner", Promise: engine.SometimesFails},
+			{Property: "shard.handover", Promise: engine.SometimesFails},
 		}
 	}
 	return d
