@@ -1,4 +1,4 @@
-package raft
+package scenarios
 
 import (
 	"strconv"
@@ -9,7 +9,6 @@ import (
 	"distsim/faults"
 	"distsim/nodes/raft"
 	"distsim/nodes/raft/invariant"
-	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim"
 	"distsim/sim/simtest/sweep"
@@ -22,7 +21,7 @@ var owners = []string{"es", "shard", "shard-txn", "lock", "twopc"}
 func compacted(t *testing.T, scenario string, plan faults.Plan, every int) (installed int) {
 	t.Helper()
 	plan.Version, plan.Params = faults.Version, []faults.Param{{Name: "snapshots", Value: strconv.Itoa(every)}}
-	run := scenariotest.MustRun(t, scenariotest.MustFind(t, All(), scenario), plan, engine.Options{})
+	run := scenariotest.MustRun(t, scenariotest.MustFind(t, All(), scenario), plan, Options{})
 	if r := run.Report; r.AsDeclared == nil || !*r.AsDeclared {
 		t.Errorf("seed %d: %s, %+v; %s", plan.Seed, r.Verdict, r.Properties, r.Replay)
 	}
@@ -71,13 +70,13 @@ func TestOwnersProposeAgainAfterAHandOver(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s, refused := *scenariotest.MustFind(t, All(), name), 0
 			build := s.Build
-			s.Build = func(b *engine.Build) {
+			s.Build = func(b *Build) {
 				build(b)
 				for at := 500 * time.Millisecond; at < 4*time.Second; at += 400 * time.Millisecond {
 					b.World.After(sim.Time(at), func(w *sim.World) { refused += handOverAll(w) })
 				}
 			}
-			run := scenariotest.MustRun(t, &s, faults.Plan{Version: faults.Version, Seed: 1, Faults: []faults.Entry{}}, engine.Options{})
+			run := scenariotest.MustRun(t, &s, faults.Plan{Version: faults.Version, Seed: 1, Faults: []faults.Entry{}}, Options{})
 			if r := run.Report; refused == 0 || r.AsDeclared == nil || !*r.AsDeclared {
 				t.Errorf("%d hand-overs: %s, %+v", refused, r.Verdict, r.Properties)
 			}
