@@ -40,12 +40,12 @@ A target is a node, ~n1~, a list, ~[n1, c2]~, or a symbol, which is resolved whe
 | symbol | target |
 |---|---|
 | ~any~ | a drawn server |
-| ~leader~ | the server whose view has the ~role~ leader, primary or coordinator; of several, the one with the highest term |
+| ~leader~ | the server whose view has the ~role~ leader, primary, master or coordinator; of several, the one with the highest term |
 | ~candidate~ | a server with that role |
-| ~follower~ | a server with the role follower, backup or participant |
+| ~follower~ | a server with the role follower, backup, replica, secondary or participant |
 | ~dirty~ | a server with unsynced writes |
 | ~majority~, ~minority~ | more than half of the servers, or fewer, drawn; ~with:~ names one that must be among them by a symbol (not ~holder~) |
-| ~holder~ | a server or client that believes it holds a lock: its view names the lock in the field ~section~, or has the role holder |
+| ~holder~ | a server or client that believes it holds a lock: its view names the lock in the field ~section~, or has the role holder or owner |
 
 A recorded plan also has ~was:~, the nodes that the symbol meant. In the transcripts [moment.txt](../testdata/faults/moment.txt)
 and [holder.txt](../testdata/faults/holder.txt) a fault waits for its moment or its target.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distsim/sim"
+	"distsim/sim/role"
 )
 
 // belief is what a machine shows of itself at an instant.
@@ -18,11 +19,9 @@ type belief struct {
 	paused bool
 }
 
-func (b belief) leads() bool {
-	return b.role == "leader" || b.role == "primary" || b.role == "coordinator"
-}
+func (b belief) leads() bool { return role.Of(b.role) == role.Leader }
 
-func (b belief) stands() bool { return b.role == "candidate" }
+func (b belief) stands() bool { return role.Of(b.role) == role.Candidate }
 
 // cast is what all machines of a run believed, and when.
 type cast struct {
@@ -70,8 +69,8 @@ func shown(views map[sim.NodeID]map[string]sim.Field, r *sim.Record, now belief)
 		views[r.Node] = view
 	}
 	for _, f := range r.Fields {
-		switch last := f.Name[strings.LastIndexByte(f.Name, '.')+1:]; last {
-		case "role", "term", "section", "leader", "primary", "coordinator":
+		last := f.Name[strings.LastIndexByte(f.Name, '.')+1:]
+		if last == "role" || last == "term" || last == "section" || role.Of(last) == role.Leader {
 			if first, ok := view[last]; !ok || first.Name == f.Name { // of several parts the first speaks
 				view[last] = f
 			}
@@ -84,7 +83,7 @@ func shown(views map[sim.NodeID]map[string]sim.Field, r *sim.Record, now belief)
 	if now.lock == "-" {
 		now.lock = ""
 	}
-	for _, name := range []string{"leader", "primary", "coordinator"} {
+	for _, name := range role.Leader.Names() {
 		now.leader = cmp.Or(now.leader, sim.NodeID(view[name].Int))
 	}
 	if now.leads() {

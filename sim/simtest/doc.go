@@ -66,7 +66,7 @@
 //	simtest.History(t, w).By(c1).Unknown().None()
 //
 // A node shows itself to View, to invariants and in transcripts by a method of its own.
-// By its field role (leader, primary or coordinator; follower, backup or participant)
+// By its field role (leader, follower and the other names that package sim/role lists)
 // faults know whom to aim at; a holder is a server or client whose field section names the
 // lock that it holds. An invariant is added where the world is built, and asked after every
 // event about the node that it touched:

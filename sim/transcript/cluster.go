@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distsim/sim"
+	"distsim/sim/role"
 )
 
 // cluster is what the nodes show of themselves at the point the telling has
@@ -55,16 +56,12 @@ func survey(t *sim.Trace, only []sim.NodeID) *cluster {
 }
 
 // meet takes in a role that somebody has, be it one that has a column or not.
-func (c *cluster) meet(role string, column bool) {
-	if column && signless(role) && !slices.Contains(c.others, role) {
-		c.others = append(c.others, role)
-	}
-	for _, words := range [][]string{leads[:], follows[:]} {
-		for _, w := range words {
-			if has(role, w) && !slices.Contains(c.met, w) {
-				c.met = append(c.met, w)
-			}
-		}
+func (c *cluster) meet(name string, column bool) {
+	switch custom := role.Of(name) == role.Custom; {
+	case !custom && !slices.Contains(c.met, name):
+		c.met = append(c.met, name)
+	case custom && column && name != "" && !slices.Contains(c.others, name):
+		c.others = append(c.others, name)
 	}
 }
 

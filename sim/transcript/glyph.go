@@ -4,6 +4,9 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
+
+	"distsim/sim/role"
 )
 
 // glyphs are the signs of a table.
@@ -19,13 +22,6 @@ func glyphsOf(ascii bool) glyphs {
 	return glyphs{"★", "?", "·", "○", "✗", "‖", "▸", "»", "«", "━"}
 }
 
-// Words in the names of roles. A legend has the first two of each, and of the others
-// those that turn up.
-var (
-	leads   = [...]string{"leader", "primary", "master", "coordinator", "holder", "owner"}
-	follows = [...]string{"follower", "backup", "replica", "secondary", "participant", "standby"}
-)
-
 // of is the sign of a node's state.
 func (g *glyphs) of(n *node) string {
 	switch {
@@ -34,40 +30,34 @@ func (g *glyphs) of(n *node) string {
 	case n.paused:
 		return g.paused
 	}
-	switch role := strings.ToLower(n.value("role")); {
-	case role == "":
-		return g.up
-	case has(role, "candidate"):
-		return g.candidate
-	case has(role, leads[:]...):
+	name := strings.ToLower(n.value("role"))
+	switch role.Of(name) {
+	case role.Leader, role.Holder:
 		return g.leader
-	case has(role, follows[:]...):
+	case role.Candidate, role.PreCandidate:
+		return g.candidate
+	case role.Follower, role.Standby:
 		return g.follower
-	default:
-		return plain(role[:1], true)
 	}
+	if name == "" {
+		return g.up
+	}
+	return plain(initial(name), true)
 }
 
-// signless reports whether a role is shown by its first letter.
-func signless(role string) bool {
-	return role != "" && !has(role, "candidate") && !has(role, leads[:]...) && !has(role, follows[:]...)
-}
-
-func has(role string, words ...string) bool {
-	for _, w := range words {
-		if strings.Contains(role, w) {
-			return true
-		}
-	}
-	return false
+// initial is the first character of a custom role, which is its sign.
+func initial(name string) string {
+	_, size := utf8.DecodeRuneInString(name)
+	return name[:size]
 }
 
 // legend explains the signs; met are the rarer words that turn up, others the roles that
 // are shown by a letter.
 func (g *glyphs) legend(met, others []string) string {
-	text := g.leader + " " + either(leads[:], met) + "   " + g.candidate + " candidate   " + g.follower + " " + either(follows[:], met) + "   "
-	for _, role := range others {
-		text += plain(role[:1], true) + " " + plain(role, true) + "   "
+	leads, follows := append(role.Leader.Names(), role.Holder.Names()...), append(role.Follower.Names(), role.Standby.Names()...)
+	text := g.leader + " " + either(leads, met) + "   " + g.candidate + " candidate   " + g.follower + " " + either(follows, met) + "   "
+	for _, name := range others {
+		text += plain(initial(name), true) + " " + plain(name, true) + "   "
 	}
 	return text + g.up + " up   " + g.paused + " paused   " + g.down + " down"
 }

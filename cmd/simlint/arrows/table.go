@@ -8,6 +8,7 @@ const (
 
 	history = "distsim/sim/history/..."
 	input   = "distsim/sim/input/..."
+	role    = "distsim/sim/role"
 )
 
 // Design is the import rules of the repository.
@@ -34,7 +35,9 @@ func arrows() []Arrow {
 			"a history is data that any checker can read"},
 		{"distsim/sim", []string{"std", "distsim/sim/history"},
 			"the kernel knows no protocol, fault or checker"},
-		{"distsim/sim/transcript", []string{"std", "distsim/sim"},
+		{role, []string{"std"},
+			"role names mean the same to faults, checkers and reports"},
+		{"distsim/sim/transcript", []string{"std", "distsim/sim", role},
 			"a transcript is told from the trace alone"},
 		{"distsim/sim/transcript/portable", []string{"std", "distsim/sim", history},
 			"other builds read a run, so it knows no protocol"},
@@ -46,7 +49,7 @@ func arrows() []Arrow {
 			"a plan means one run, for every caller and every protocol"},
 		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", input, rapid},
 			"simtest drives any protocol, so it knows none"},
-		{"distsim/faults/...", []string{"std", "distsim/sim", history, "distsim/faults"},
+		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, "distsim/faults"},
 			"faults are values; they strike whatever runs"},
 		{"distsim/faults/planfile", []string{"std", "distsim/sim", history, "distsim/faults", input, yaml},
 			"the codec is the only part of faults that sees YAML"},
@@ -66,7 +69,7 @@ func arrows() []Arrow {
 			"a write-ahead log knows no protocol that writes it"},
 		{"distsim/nodes/wal/record", []string{"std"},
 			"an encoding knows neither who uses it nor where it runs"},
-		{"distsim/checker/...", []string{"std", "distsim/sim", history, "distsim/checker/...", porcupine},
+		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, "distsim/checker/...", porcupine},
 			"a bug in a server must not hide in the checker that judges it"},
 		{"distsim/checker/recorded", []string{"std", history, input, "distsim/checker/...", "golang.org/x/text/..."},
 			"files from elsewhere come in any encoding"},
