@@ -17,6 +17,7 @@ import (
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/run"
+	"distsim/sim/run/reduce"
 )
 
 // Scenario is a named, parameterised set-up. Name, Declare, Config and Build are needed; the
@@ -79,6 +80,9 @@ type Scenario struct {
 	// Elsewhere executes plans in another process, which alone has the system with its
 	// parameters and declarations: only Name counts beside it. nil: this one.
 	Elsewhere func(faults.Plan, run.Options) (*run.Result, error)
+
+	// SizesElsewhere are the smaller parameters that the other process offers for shrinking; nil: none.
+	SizesElsewhere reduce.Sizes
 }
 
 // Build is what a scenario's Build gets to work with.

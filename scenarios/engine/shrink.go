@@ -5,6 +5,7 @@ import (
 	"distsim/faults/shrink"
 	"distsim/sim/run"
 	"distsim/sim/run/reduce"
+	"distsim/sim/run/triage"
 )
 
 // Shrunk is a small run that fails as a larger one did.
@@ -16,15 +17,15 @@ type Shrunk struct {
 // Shrink looks for a small plan that violates a property as a finished run of the scenario did. An
 // error means that there is none to look for; see package reduce.
 func (s *Scenario) Shrink(failing *run.Result, property string, o reduce.Options) (*Shrunk, error) {
-	found, err := reduce.Reduce(s.Subject(), failing, property, o)
+	f, err := triage.Run(s.Subject(), failing, triage.Options{Property: property, Search: o})
 	if err != nil {
 		return nil, err
 	}
-	small, err := s.Run(found.Plan, Options{})
+	small, err := s.Run(f.Search.Plan, Options{})
 	if err != nil {
 		return nil, err
 	}
-	return &Shrunk{small, found}, nil
+	return &Shrunk{small, f.Search}, nil
 }
 
 // Subject is the scenario as package reduce runs it.
@@ -33,7 +34,7 @@ func (s *Scenario) Subject() reduce.Subject {
 	if execute == nil {
 		execute = func(plan faults.Plan, o run.Options) (*run.Result, error) { return s.here(plan, o, true) }
 	}
-	subject := reduce.Subject{Run: func(plan faults.Plan, o run.Options) (*run.Result, error) {
+	subject := reduce.Subject{Sizes: s.SizesElsewhere, Run: func(plan faults.Plan, o run.Options) (*run.Result, error) {
 		plan.Scenario, o.Budget, o.Hang = s.Name, s.Budget, s.Hang
 		return execute(plan, o)
 	}}

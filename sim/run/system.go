@@ -118,6 +118,9 @@ type Options struct {
 	Fingerprint bool // hash payloads and views too
 	FreezeCheck bool // report messages that were changed after they were sent
 
+	// Thorough draws the faults of a plan that lists none as faults.Model.Thorough does.
+	Thorough bool
+
 	// ListOperations lists in the Result's plan what the clients asked. That plan is of another
 	// run: clients with a list draw no pauses.
 	ListOperations bool

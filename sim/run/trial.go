@@ -189,7 +189,9 @@ func (t *Trial) build() error {
 		t.drawn = entries == nil
 	}
 	if t.drawn {
-		entries = faults.Draw(t.system.Model, w, t.system.Chaos)
+		model := t.system.Model
+		model.Thorough = model.Thorough || t.opt.Thorough
+		entries = faults.Draw(model, w, t.system.Chaos)
 	}
 	installed, err := faults.Install(w, entries)
 	if err == nil && !t.system.AnyNode {

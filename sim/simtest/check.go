@@ -8,9 +8,9 @@ import (
 	"pgregory.net/rapid"
 
 	"distsim/faults"
-	"distsim/faults/shrink"
 	"distsim/sim"
 	"distsim/sim/run"
+	"distsim/sim/run/triage"
 )
 
 // Check is a property run: rapid draws plans (see Plans), each runs in a world of
@@ -170,14 +170,7 @@ func (h *hunt) fails(plan faults.Plan) bool {
 // faults of it or of the one that was found first: making a fault milder than a
 // planner draws it may make another superfluous, and a smaller seed may need another.
 func (h *hunt) smallest() faults.Plan {
-	best := *h.failing
-	for _, start := range []faults.Plan{*h.failing, *h.first} {
-		less, err := shrink.Shrink(start, h.fails, shrink.Options{Model: &h.model})
-		if err == nil && len(less.Plan.Faults) < len(best.Faults) {
-			best = less.Plan
-		}
-	}
-	return best
+	return triage.FewestFaults([]faults.Plan{*h.failing, *h.first}, &h.model, h.fails)
 }
 
 // report fails t with what the smallest failing plan shows.

@@ -9,20 +9,16 @@ import (
 	"strings"
 
 	"distsim/sim/input/escape"
-	"distsim/sim/run"
-	"distsim/sim/run/causes"
 	"distsim/sim/run/page"
+	"distsim/sim/run/triage"
 )
 
 // smallPage writes the page of a small run beside its plan, with a link to that of the whole one.
-func (r *runner) smallPage(small *run.Result, plan, whole string, why *causes.Explanation) string {
+func (r *runner) smallPage(f *triage.Failure, plan, whole string) string {
+	report := f.Page(r.site.test)
+	report.Shows, report.Replay, report.Whole = r.site.pkg, r.site.replay(plan), path.Base(pageFile(whole))
 	var text bytes.Buffer
-	told := ""
-	if why != nil {
-		told = toldBy(why.WriteCauses)
-	}
-	err := page.Write(&text, page.Run{Title: fmt.Sprintf("%s, seed %d, made small", r.site.test, small.Plan.Seed), Shows: r.site.pkg,
-		Replay: r.site.replay(plan), Result: small, Why: told, Whole: path.Base(pageFile(whole))})
+	err := page.Write(&text, report)
 	return written(pageFile(plan), text.Bytes(), err)
 }
 

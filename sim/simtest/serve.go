@@ -9,6 +9,7 @@ import (
 	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/run"
+	"distsim/sim/run/reduce"
 	"distsim/sim/run/remote"
 )
 
@@ -25,7 +26,8 @@ func (r *runner) served(t testing.TB) bool {
 		connections = runtime.GOMAXPROCS(0)
 	}
 	decode := func(data []byte) (faults.Plan, error) { return r.decode("plan", data) }
-	if err := remote.Serve(connections, decode, func(plan faults.Plan, opt run.Options) (*run.Result, error) { return r.answer(t, plan, opt) }); err != nil {
+	subject := reduce.Subject{Sizes: r.cfg.sizes(), Run: func(plan faults.Plan, opt run.Options) (*run.Result, error) { return r.answer(t, plan, opt) }}
+	if err := remote.ServeSubject(connections, decode, subject); err != nil {
 		errorf(t, "simtest: %v", err)
 	}
 	return true

@@ -14,9 +14,8 @@ import (
 	"distsim/faults/shrink"
 	"distsim/sim"
 	"distsim/sim/run"
-	"distsim/sim/run/causes"
-	"distsim/sim/run/certify"
 	"distsim/sim/run/reduce"
+	"distsim/sim/run/triage"
 )
 
 const (
@@ -69,41 +68,48 @@ func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Durati
 	if r.cfg.Parallel {
 		search.Budget, search.Width = search.Budget/parallelShare, runtime.GOMAXPROCS(0)
 	}
-	subject := reduce.Subject{Run: func(plan faults.Plan, opt run.Options) (*run.Result, error) { return r.candidate(t, plan, opt) }}
-	property, plan, shrunk, out := o.Findings[0].Property, o.Plan, false, &small{}
+	subject, property, plan, shrunk, out := r.subject(t), o.Findings[0].Property, o.Plan, false, &small{}
 	if !isSmall.MatchString(file) {
-		found, err := reduce.Reduce(subject, o.Result, property, search)
+		f, err := triage.Run(subject, o.Result, triage.Options{Property: property, Search: search})
 		if err != nil || t.Failed() != failedBefore {
 			return nil
 		}
-		if out.size = found.Size(); out.size != found.Before {
-			plan, shrunk = found.Plan, true
+		if out.size = f.Search.Size(); out.size != f.Search.Before {
+			plan, shrunk = f.Search.Plan, true
 		}
 	}
-	last, err := r.candidate(t, plan, run.Options{Records: true})
+	f, err := triage.Analyze(subject, plan, triage.Options{Property: property, Search: reduce.Options{Stop: late},
+		Explain: true, ExplainBudget: search.Budget, Certify: shrunk})
 	if err != nil {
 		return nil
 	}
-	why, err := causes.Explain(subject, last, property, causes.Options{Budget: search.Budget, Stop: late})
-	if err == nil {
-		out.why = toldBy(why.WriteText)
-	}
-	if shrunk {
-		plan = r.planOf(&Outcome{Result: last})
-		plan.Expect.Near = certify.Measure(subject, plan, property, certify.Options{Stop: late})
-		out.plan = r.keepShrunk(plan, last, why, file)
+	if out.why = toldBy(f.Why.WriteText); shrunk {
+		out.plan = r.keepShrunk(f, file)
 	}
 	return out
 }
 
+// subject is the test as triage runs it. A Config.System with sizes, such as a scenario, is tried in smaller worlds too.
+func (r *runner) subject(t testing.TB) reduce.Subject {
+	return reduce.Subject{Sizes: r.cfg.sizes(), Run: func(plan faults.Plan, opt run.Options) (*run.Result, error) { return r.candidate(t, plan, opt) }}
+}
+
+// sizes are those of Config.System; nil if it has none.
+func (c Config) sizes() reduce.Sizes {
+	sizes, _ := c.System.(reduce.Sizes)
+	return sizes
+}
+
 // keepShrunk writes the plan and the page of a shrunk run beside the original's file, and says where.
-func (r *runner) keepShrunk(plan faults.Plan, last *run.Result, why *causes.Explanation, original string) string {
+func (r *runner) keepShrunk(f *triage.Failure, original string) string {
+	plan := f.Plan
+	plan.Scenario = r.site.scenario()
 	place, err := r.site.keepSmall(original, plan)
 	if err != nil {
 		return tellSmall(plan) + fmt.Sprintf("  the small plan could not be kept: %v\n", err)
 	}
 	place = filepath.ToSlash(place)
-	return tellSmall(plan) + r.smallPage(last, place, original, why) + "  replay the small run: " + r.site.replay(place) + "\n"
+	return tellSmall(plan) + r.smallPage(f, place, original) + "  replay the small run: " + r.site.replay(place) + "\n"
 }
 
 // candidate runs a plan that may fail in the same way.

@@ -15,6 +15,8 @@ import (
 	"distsim/scenarios"
 	"distsim/sim/run"
 	"distsim/sim/run/causes"
+	"distsim/sim/run/reduce"
+	"distsim/sim/run/triage"
 )
 
 // explainFlags are what a user says about an explanation.
@@ -121,14 +123,15 @@ func (a *app) explainPlan(file *planFile, f *explainFlags) error {
 	if err != nil {
 		return err
 	}
-	doc, err := a.explainRun(file.scenario, small, property)
+	failure, err := triage.Analyze(file.scenario.Subject(), small.Search.Plan,
+		triage.Options{Property: property, Search: reduce.Options{Stop: a.interrupted}, Explain: true, Certify: out != nil})
 	if err != nil {
 		return in("cannot explain", err)
 	}
+	doc := &explained{Explanation: failure.Why, Against: compared, run: failure.Small}
 	doc.Scenario, doc.Seed, doc.Before = failing.Report.Scenario, failing.Report.Seed, sizeOf(failing.Result, small.Search.Before)
-	doc.Against = compared
 	if out != nil {
-		if err := out.savePlan(a.recordSmall(file.scenario, small, property)); err != nil {
+		if err := out.savePlan(failure.Plan); err != nil {
 			return in("--out", err)
 		}
 		doc.Replay = a.command("replay", asPath(out.path))
@@ -145,8 +148,8 @@ func (a *app) explainPlan(file *planFile, f *explainFlags) error {
 // shrinkAgainst makes a run small and compares it with a control, if there is one. Listing the operations
 // copies a bug of the clients into the plan, so a list that fails on the control gives way to a drawn
 // workload that does not.
-func (a *app) shrinkAgainst(s *scenarios.Scenario, failing *run.Result, property string, c *control, keepClients bool) (*scenarios.Shrunk, *against, error) {
-	small, err := a.shrinkRun(s, failing, property, keepClients)
+func (a *app) shrinkAgainst(s *scenarios.Scenario, failing *run.Result, property string, c *control, keepClients bool) (*triage.Failure, *against, error) {
+	small, err := a.shrinkRun(s, failing, triage.Options{Property: property, Search: reduce.Options{KeepClients: keepClients}})
 	if err != nil {
 		return nil, nil, in("cannot explain", err)
 	}
@@ -165,17 +168,6 @@ func (a *app) shrinkAgainst(s *scenarios.Scenario, failing *run.Result, property
 		}
 	}
 	return small, compared, nil
-}
-
-// explainRun runs a small plan with its records, and explains it.
-func (a *app) explainRun(s *scenarios.Scenario, small *scenarios.Shrunk, property string) (*explained, error) {
-	subject := s.Subject()
-	recorded, err := subject.Run(small.Search.Plan, run.Options{Records: true})
-	if err != nil {
-		return nil, err
-	}
-	why, err := causes.Explain(subject, recorded, property, causes.Options{Stop: func() bool { return a.ctx.Err() != nil }})
-	return &explained{Explanation: why, run: recorded}, err
 }
 
 func sizeOf(r *run.Result, s shrink.Size) causes.Size {

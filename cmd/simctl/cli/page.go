@@ -8,8 +8,9 @@ import (
 	"strings"
 
 	"distsim/scenarios"
-	"distsim/sim/run/causes"
 	"distsim/sim/run/page"
+	"distsim/sim/run/reduce"
+	"distsim/sim/run/triage"
 )
 
 // pageFlag is the help of --html for one run.
@@ -137,20 +138,12 @@ func (a *app) saveSmallPage(h *scenarios.Hunt, dir, whole string, x *scenarios.F
 	if err != nil {
 		return "", err
 	}
-	run, err := h.Scenario.Run(small, scenarios.Options{Records: true})
-	if err != nil {
-		return "", err
+	failure, err := triage.Analyze(h.Scenario.Subject(), small, triage.Options{Property: x.Property, Search: reduce.Options{Stop: a.interrupted}, Explain: true})
+	if failure == nil { // a run that cannot be explained still gets its report
+		return "", in(x.Small.Artifact, err)
 	}
-	run.Report.Replay = a.command("replay", asPath(x.Small.Artifact))
-	shown := a.pageRun(run)
-	shown.Title, shown.Whole = shown.Title+", made small", whole
-	if why, err := causes.Explain(h.Scenario.Subject(), run.Result, x.Property, causes.Options{Stop: func() bool { return a.ctx.Err() != nil }}); err == nil {
-		var text bytes.Buffer
-		if err := why.WriteCauses(&text, 0); err != nil {
-			return "", err
-		}
-		shown.Why = text.String()
-	}
+	shown := failure.Page(h.Scenario.Name)
+	shown.Shows, shown.Replay, shown.Whole = h.Scenario.Shows, a.command("replay", asPath(x.Small.Artifact)), whole
 	var text bytes.Buffer
 	if err := page.Write(&text, shown); err != nil {
 		return "", err

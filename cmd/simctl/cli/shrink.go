@@ -13,6 +13,7 @@ import (
 	"distsim/scenarios"
 	"distsim/sim/run"
 	"distsim/sim/run/reduce"
+	"distsim/sim/run/triage"
 )
 
 // shrinkFlags are what a user says about a search for a smaller failure.
@@ -83,11 +84,11 @@ func (a *app) shrinkTo(file *planFile, f *shrinkFlags) error {
 	if err != nil || property == "" {
 		return cmp.Or(err, error(exitStatus(1)))
 	}
-	small, err := a.shrinkRun(file.scenario, failing.Result, property, f.keepClients)
+	small, err := a.shrinkRun(file.scenario, failing.Result, triage.Options{Property: property, Search: reduce.Options{KeepClients: f.keepClients}, Certify: true})
 	if err != nil {
 		return in("cannot shrink", err)
 	}
-	if err := out.savePlan(a.recordSmall(file.scenario, small, property)); err != nil {
+	if err := out.savePlan(small.Plan); err != nil {
 		return in("--out", err)
 	}
 	a.showShrunk(out, failing, small, property)
@@ -130,19 +131,24 @@ func insteadOf(found string) string {
 }
 
 // shrinkRun searches until it is done or interrupted, and shows how far it is.
-func (a *app) shrinkRun(s *scenarios.Scenario, failing *run.Result, property string, keepClients bool) (*scenarios.Shrunk, error) {
+func (a *app) shrinkRun(s *scenarios.Scenario, failing *run.Result, o triage.Options) (*triage.Failure, error) {
 	a.signals.graceful.Store(true)
 	defer debug.SetGCPercent(debug.SetGCPercent(400)) // short-lived worlds: trade memory for time
 	bar := a.searchBar("shrink " + s.Name)
 	defer bar.stop()
-	return s.Shrink(failing, property, reduce.Options{Width: defaultWorkers(), KeepClients: keepClients, Better: bar.better, Stop: func() bool {
+	o.Search.Width, o.Search.Better = defaultWorkers(), bar.better
+	o.Search.Stop = func() bool {
 		bar.tick()
-		return a.ctx.Err() != nil
-	}})
+		return a.interrupted()
+	}
+	return triage.Run(s.Subject(), failing, o)
 }
 
+// interrupted reports whether the user has asked the command to stop.
+func (a *app) interrupted() bool { return a.ctx.Err() != nil }
+
 // showShrunk compares both failures: on standard output, unless that has the plan.
-func (a *app) showShrunk(out *outFile, failing *scenarios.Run, small *scenarios.Shrunk, property string) {
+func (a *app) showShrunk(out *outFile, failing *scenarios.Run, small *triage.Failure, property string) {
 	var w io.Writer = a.out
 	if out.through == a.out {
 		w = a.err
@@ -152,12 +158,12 @@ func (a *app) showShrunk(out *outFile, failing *scenarios.Run, small *scenarios.
 	t := a.sheet("", "before", "after")
 	t.row("faults", before.Faults, after.Faults)
 	t.row("operations", before.Operations, after.Operations)
-	t.row("machines", machines(failing.Result), machines(small.Result))
+	t.row("machines", machines(failing.Result), machines(small.Small))
 	t.row("records", before.Records, after.Records)
 	fmt.Fprintf(w, "%s\n", t)
-	for _, p := range small.Report.Properties {
-		if p.Name == property {
-			fmt.Fprintf(w, "%s\n", oneLine(p.Detail))
+	for _, p := range small.Small.Properties {
+		if p.Name == property && p.Finding != nil {
+			fmt.Fprintf(w, "%s\n", oneLine(p.Finding.Detail))
 		}
 	}
 	if out.through == nil {

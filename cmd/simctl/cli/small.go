@@ -12,6 +12,7 @@ import (
 	"distsim/faults/shrink"
 	"distsim/scenarios"
 	"distsim/sim/run/reduce"
+	"distsim/sim/run/triage"
 )
 
 // shrinkAll writes a small plan beside the plan of each representative run, several at a time. It
@@ -53,7 +54,8 @@ func (f *finds) shrink(x *scenarios.Failure, width int) error {
 	if err != nil {
 		return in(x.Artifact, err)
 	}
-	small, err := f.hunt.Scenario.Shrink(whole.Result, x.Property, reduce.Options{Width: width, Stop: func() bool { return f.app.ctx.Err() != nil }})
+	small, err := triage.Run(f.hunt.Scenario.Subject(), whole.Result,
+		triage.Options{Property: x.Property, Search: reduce.Options{Width: width, Stop: f.app.interrupted}, Certify: true})
 	if errors.Is(err, reduce.ErrHangs) || errors.Is(err, shrink.ErrHolds) {
 		return nil
 	}
@@ -61,7 +63,7 @@ func (f *finds) shrink(x *scenarios.Failure, width int) error {
 		return in(x.Artifact, err)
 	}
 	file := strings.TrimSuffix(x.Artifact, ".yaml") + "-small.yaml"
-	if err := f.app.saveInto(f.dir, file, f.app.recordSmall(f.hunt.Scenario, small, x.Property)); err != nil {
+	if err := f.app.saveInto(f.dir, file, small.Plan); err != nil {
 		return err
 	}
 	x.Small = &scenarios.Small{Artifact: file, Size: small.Search.Size()}

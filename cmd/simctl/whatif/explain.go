@@ -1,9 +1,9 @@
 package whatif
 
 import (
-	"distsim/sim/run"
 	"distsim/sim/run/causes"
 	"distsim/sim/run/reduce"
+	"distsim/sim/run/triage"
 )
 
 // shrinkBudget is how many records all runs of a shrink may have together: a few seconds of waiting.
@@ -15,14 +15,9 @@ func (b *Branch) Explain(property string) (*causes.Explanation, error) {
 	if err != nil {
 		return nil, err
 	}
-	subject := b.Scenario.Subject()
-	small, err := reduce.Reduce(subject, whole.Result, property, reduce.Options{Budget: shrinkBudget})
+	f, err := triage.Run(b.Scenario.Subject(), whole.Result, triage.Options{Property: property, Search: reduce.Options{Budget: shrinkBudget}, Explain: true})
 	if err != nil {
 		return nil, err
 	}
-	recorded, err := subject.Run(small.Plan, run.Options{Records: true})
-	if err != nil {
-		return nil, err
-	}
-	return causes.Explain(subject, recorded, property, causes.Options{})
+	return f.Why, nil
 }

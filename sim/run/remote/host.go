@@ -32,6 +32,8 @@ type conn struct {
 	net.Conn
 	in  *gob.Decoder
 	out *gob.Encoder
+
+	said hello
 }
 
 // Start builds and starts the test of a package, as go test names it from the folder dir, and
@@ -147,13 +149,12 @@ func accept(l net.Listener) (all []*conn, err error) {
 		if err != nil {
 			return all, err
 		}
-		x := &conn{c, gob.NewDecoder(c), gob.NewEncoder(c)}
-		var said hello
+		x := &conn{Conn: c, in: gob.NewDecoder(c), out: gob.NewEncoder(c)}
 		all = append(all, x)
-		if err := x.in.Decode(&said); err != nil {
+		if err := x.in.Decode(&x.said); err != nil {
 			return all, err
 		}
-		wanted = said.Connections
+		wanted = x.said.Connections
 	}
 	return all, nil
 }
@@ -165,16 +166,26 @@ func (h *Host) Run(plan faults.Plan, opt run.Options) (*run.Result, error) {
 	if err != nil {
 		return nil, err
 	}
+	r, err := h.ask(q)
+	if err != nil {
+		return nil, err
+	}
+	return r.result()
+}
+
+// ask sends a request on a free connection and waits for the reply.
+func (h *Host) ask(q *request) (*reply, error) {
 	c := <-h.conns
 	defer func() { h.conns <- c }()
 	var r reply
-	if err = c.out.Encode(q); err == nil {
+	err := c.out.Encode(q)
+	if err == nil {
 		err = c.in.Decode(&r)
 	}
 	if err != nil {
 		return nil, h.lost(err)
 	}
-	return r.result()
+	return &r, nil
 }
 
 // lost says what became of a test that does not answer any more.

@@ -10,6 +10,7 @@ import (
 
 	"distsim/faults"
 	"distsim/sim/run"
+	"distsim/sim/run/reduce"
 )
 
 // Serves reports whether a test, by its full name, is to answer another process instead of
@@ -27,6 +28,11 @@ type (
 
 // Serve answers requests on so many connections at once, until the other side hangs up.
 func Serve(connections int, decode Decode, answer Run) error {
+	return ServeSubject(connections, decode, reduce.Subject{Run: answer})
+}
+
+// ServeSubject is Serve for a system that may have sizes, which the other side then shrinks too.
+func ServeSubject(connections int, decode Decode, s reduce.Subject) error {
 	conns := make([]net.Conn, connections)
 	for i := range conns {
 		c, err := net.Dial("unix", os.Getenv(AddressVariable))
@@ -39,17 +45,17 @@ func Serve(connections int, decode Decode, answer Run) error {
 	errs := make([]error, connections)
 	var wg sync.WaitGroup
 	for i, c := range conns {
-		wg.Go(func() { errs[i] = serve(c, connections, decode, answer) })
+		wg.Go(func() { errs[i] = serve(c, connections, decode, s) })
 	}
 	wg.Wait()
 	return errors.Join(errs...)
 }
 
 // serve answers one connection.
-func serve(c net.Conn, connections int, decode Decode, answer Run) error {
+func serve(c net.Conn, connections int, decode Decode, s reduce.Subject) error {
 	gob.Register(text(""))
 	in, out := gob.NewDecoder(c), gob.NewEncoder(c)
-	if err := out.Encode(hello{connections}); err != nil {
+	if err := out.Encode(hello{connections, s.Sizes != nil}); err != nil {
 		return err
 	}
 	requests, over := make(chan request), make(chan struct{})
@@ -66,16 +72,23 @@ func serve(c net.Conn, connections int, decode Decode, answer Run) error {
 		}
 	}()
 	for q := range requests {
-		plan, err := decode(q.Plan)
-		var r *run.Result
-		if err == nil {
-			r, err = answer(plan, q.options())
-		}
-		if err := out.Encode(replyOf(r, err)); err != nil {
+		if err := out.Encode(q.answer(decode, s)); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// answer carries out a request.
+func (r *request) answer(decode Decode, s reduce.Subject) *reply {
+	if r.Sizes != nil {
+		return &reply{Sizes: r.Sizes.answer(s.Sizes)}
+	}
+	plan, err := decode(r.Plan)
+	if err != nil {
+		return replyOf(nil, err)
+	}
+	return replyOf(s.Run(plan, r.options()))
 }
 
 // exitUnless ends the process if the run under way does not end soon: nobody waits for it any

@@ -22,7 +22,8 @@ const (
 
 // hello is what the other side says first, on each connection.
 type hello struct {
-	Connections int // how many there will be in all
+	Connections int  // how many there will be in all
+	Sized       bool // the system has sizes
 }
 
 // request is a plan to run, and the options that make sense between processes.
@@ -34,6 +35,9 @@ type request struct {
 	MaxRecords                        uint64
 	MinChaos, Bound                   time.Duration
 	Budget                            checker.Budget
+	Thorough                          bool
+
+	Sizes *sizesRequest // in place of all the above
 }
 
 // reply is a finished run, or why there is none.
@@ -45,6 +49,8 @@ type reply struct {
 	Trace      *sim.Trace
 	Records    []sim.Record
 	Operations []history.Op // as texts, with the records
+
+	Sizes [][]faults.Param // in place of all the above, for a sizesRequest
 }
 
 // problem is an error about a plan, with its place there.
@@ -62,12 +68,12 @@ func requestOf(plan faults.Plan, opt run.Options) (*request, error) {
 		return nil, errors.New("a run in another process cannot be explored")
 	}
 	data, err := planfile.Encode(plan)
-	return &request{data, opt.Records, opt.Fingerprint, opt.FreezeCheck, opt.ListOperations, opt.Property, opt.MaxRecords, opt.MinChaos, opt.Bound, opt.Budget}, err
+	return &request{data, opt.Records, opt.Fingerprint, opt.FreezeCheck, opt.ListOperations, opt.Property, opt.MaxRecords, opt.MinChaos, opt.Bound, opt.Budget, opt.Thorough, nil}, err
 }
 
 func (r *request) options() run.Options {
 	return run.Options{Records: r.Records, Fingerprint: r.Fingerprint, FreezeCheck: r.FreezeCheck, ListOperations: r.ListOperations,
-		Property: r.Property, MaxRecords: r.MaxRecords, MinChaos: r.MinChaos, Bound: r.Bound, Budget: r.Budget}
+		Property: r.Property, MaxRecords: r.MaxRecords, MinChaos: r.MinChaos, Bound: r.Bound, Budget: r.Budget, Thorough: r.Thorough}
 }
 
 // replyOf packs a run, or the error in its place.

@@ -1,0 +1,66 @@
+package cli_test
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+
+	"distsim/faults/planfile"
+)
+
+// One seed and one budget give one shrunk plan, with the same baseline for simctl fixed: from a
+// scenario, from a failing go test, and from that test through --test.
+func TestSimctlAndGoTestShrinkAlike(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compiles a test binary")
+	}
+	const pkg, test = "distsim/sim/run/triage", "TestFailingScenario"
+	binary := filepath.Join(t.TempDir(), "triage.exe")
+	if out, err := exec.Command("go", "test", "-c", "-vet=off", "-ldflags=-w", "-o", binary, pkg).CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	for _, scenario := range []string{"even-cluster"} {
+		t.Run(scenario, func(t *testing.T) {
+			dir, env := t.TempDir(), []string{"TRIAGE_SCENARIO=" + scenario}
+			shrunk := func(subject ...string) string {
+				in, file := inModule(t, ""), filepath.Join(dir, "small.yaml")
+				in.env = env
+				if r := in.run(append([]string{"shrink", "--seed", "1", "-o", file}, subject...)...); r.code != 0 {
+					t.Fatalf("shrink %v: exit %d\n%s%s", subject, r.code, r.stdout, r.stderr)
+				}
+				return anonymousPlan(t, file)
+			}
+			want := shrunk(scenario)
+			goTest := exec.Command(binary, "-test.run=^"+test+"$")
+			goTest.Dir, goTest.Env = dir, append(os.Environ(), env[0], "SIM_SEED=1", "SIM_SHRINK=10s") // simctl's 10 million records
+			if out, err := goTest.CombinedOutput(); err == nil {
+				t.Fatalf("the go test passes:\n%s", out)
+			}
+			if got := anonymousPlan(t, filepath.Join(dir, "testdata", "sim", test, "seed-1-small.yaml")); got != want {
+				t.Errorf("go test wrote\n%s\nsimctl wrote\n%s", got, want)
+			}
+			if got := shrunk("--test", pkg+"."+test); got != want {
+				t.Errorf("simctl --test wrote\n%s\nsimctl wrote\n%s", got, want)
+			}
+		})
+	}
+}
+
+// anonymousPlan is a plan file without the names of its scenario and its build.
+func anonymousPlan(t *testing.T, file string) string {
+	t.Helper()
+	data, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan, err := planfile.DecodeFor(file, data, planfile.Verbatim)
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan.Scenario, plan.Expect.Build = "any", "any"
+	if data, err = planfile.Encode(plan); err != nil {
+		t.Fatal(err)
+	}
+	return string(data)
+}

@@ -1,0 +1,139 @@
+// Package triage takes a failed run through shrinking, explaining and certifying. It is the only caller
+// of those steps, so simctl and go test make the same plan from the same run and budget.
+//
+//	f, err := triage.Run(subject, failed, triage.Options{Property: "linearizable", Explain: true, Certify: true})
+//	// f.Plan replays the shrunk run, f.Why explains it, and f.Page(name) is its HTML report
+//
+// Callers choose budgets, file names and replay commands. Results are deterministic unless
+// Options.Search.Stop ends a step early.
+package triage
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"distsim/faults"
+	"distsim/faults/shrink"
+	"distsim/sim/run"
+	"distsim/sim/run/causes"
+	"distsim/sim/run/certify"
+	"distsim/sim/run/page"
+	"distsim/sim/run/reduce"
+)
+
+// Options select the steps and bound them.
+type Options struct {
+	Property string         // the violated property to preserve
+	Search   reduce.Options // bounds shrinking; its Stop also ends the later steps
+
+	Explain       bool   // fill in Failure.Why
+	ExplainBudget uint64 // records of all reruns for the explanation; 0: 5 million
+
+	// Certify records in Failure.Plan how many similar runs fail: the baseline for [CheckFix].
+	Certify bool
+}
+
+// Failure is a counterexample and what is known about it.
+type Failure struct {
+	Search shrink.Found        // the outcome of shrinking; zero after [Analyze]
+	Small  *run.Result         // the counterexample's run; with its records if it was explained
+	Plan   faults.Plan         // replays Small, with its expectations
+	Why    *causes.Explanation // nil without Options.Explain
+}
+
+// Run shrinks a failed run and passes the result to [Analyze]. It returns [reduce.ErrHangs] for a run
+// that hangs, and [shrink.ErrHolds] if the failure does not reproduce.
+func Run(s reduce.Subject, failed *run.Result, o Options) (*Failure, error) {
+	found, err := reduce.Reduce(searched(s), failed, o.Property, o.Search)
+	if err != nil {
+		return nil, err
+	}
+	f, err := Analyze(s, found.Plan, o)
+	if err != nil {
+		return nil, err
+	}
+	f.Search = found
+	return f, nil
+}
+
+// searched is the subject as shrinking runs it. For a system with sizes, such as a scenario, the other
+// seeds that the search tries draw their faults as a hunt does.
+func searched(s reduce.Subject) reduce.Subject {
+	if s.Sizes == nil {
+		return s
+	}
+	return reduce.Subject{Sizes: s.Sizes, Run: func(plan faults.Plan, o run.Options) (*run.Result, error) {
+		o.Thorough = true
+		return s.Run(plan, o)
+	}}
+}
+
+// Analyze explains and certifies a failing plan without shrinking it. If the plan runs but cannot be
+// explained, because it no longer fails, Analyze returns both the run and an error.
+func Analyze(s reduce.Subject, plan faults.Plan, o Options) (*Failure, error) {
+	small, err := s.Run(plan, run.Options{Records: o.Explain})
+	if err != nil {
+		return nil, err
+	}
+	f := &Failure{Small: small, Plan: recorded(small, o.Property)}
+	if o.Explain {
+		if f.Why, err = causes.Explain(s, small, o.Property, causes.Options{Budget: o.ExplainBudget, Stop: o.Search.Stop}); err != nil {
+			return f, err
+		}
+	}
+	if o.Certify {
+		measure(s, f.Plan, o)
+	}
+	return f, nil
+}
+
+// recorded is the plan of a run. It lists the given property first, which is the one that simctl fixed checks.
+func recorded(r *run.Result, property string) faults.Plan {
+	plan := r.Recorded()
+	list := plan.Expect.Properties
+	if i := slices.IndexFunc(list, func(p faults.Property) bool { return p.Name == property }); i > 0 {
+		first := list[i]
+		copy(list[1:], list[:i])
+		list[0] = first
+	}
+	return plan
+}
+
+// measure fills in plan.Expect: how many perturbed plans fail and, if those are too few, how many reseeded runs.
+func measure(s reduce.Subject, plan faults.Plan, o Options) {
+	bounds := certify.Options{Stop: o.Search.Stop}
+	plan.Expect.Near = certify.Measure(s, plan, o.Property, bounds)
+	if near := plan.Expect.Near; near.Of > 0 && certify.Enough(near) == 0 {
+		plan.Expect.Futures = certify.MeasureFutures(s, plan, o.Property, bounds)
+	}
+}
+
+// Page is the HTML report of an explained failure of the named scenario or test. The caller adds the
+// replay command and the link to the original run's report.
+func (f *Failure) Page(name string) page.Run {
+	var why strings.Builder
+	if f.Why != nil {
+		_ = f.Why.WriteCauses(&why, 0) // a Builder cannot fail
+	}
+	return page.Run{Title: fmt.Sprintf("%s, seed %d, made small", name, f.Plan.Seed), Result: f.Small, Why: why.String()}
+}
+
+// CheckFix runs a plan that used to violate a property, and similar plans, against the changed system.
+// It compares their failure rate with the one that Options.Certify recorded.
+func CheckFix(s reduce.Subject, plan faults.Plan, property string, o certify.Options) (*certify.Certificate, error) {
+	return certify.Check(s, plan, property, o)
+}
+
+// FewestFaults delta-debugs the faults of one or more failing plans, within a fault model, and returns
+// the result with the fewest: the first plan, unchanged, if none has fewer. Property tests use it before [Run].
+func FewestFaults(plans []faults.Plan, model *faults.Model, fails func(faults.Plan) bool) faults.Plan {
+	best := plans[0]
+	for _, start := range plans {
+		less, err := shrink.Shrink(start, fails, shrink.Options{Model: model})
+		if err == nil && len(less.Plan.Faults) < len(best.Faults) {
+			best = less.Plan
+		}
+	}
+	return best
+}

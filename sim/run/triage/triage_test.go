@@ -1,0 +1,103 @@
+package triage_test
+
+import (
+	"errors"
+	"os"
+	"strings"
+	"testing"
+
+	"distsim/faults"
+	"distsim/faults/shrink"
+	"distsim/scenarios"
+	"distsim/sim/run"
+	"distsim/sim/run/certify"
+	"distsim/sim/run/reduce"
+	"distsim/sim/run/triage"
+	"distsim/sim/simtest"
+)
+
+func scenario(t *testing.T, name string) *scenarios.Scenario {
+	t.Helper()
+	s, ok := scenarios.Find(scenarios.All(), name)
+	if !ok {
+		t.Fatalf("no scenario %s", name)
+	}
+	return s
+}
+
+// failing is seed 1 of a scenario, and the property that it violates.
+func failing(t *testing.T, name string) (reduce.Subject, *run.Result, string) {
+	t.Helper()
+	s := scenario(t, name)
+	r, err := s.Run(faults.Plan{Version: faults.Version, Seed: 1}, scenarios.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s.Subject(), r.Result, reduce.Broken(r.Result, nil)
+}
+
+// strict is a scenario without its expected violations, so that they fail a go test.
+type strict struct{ *scenarios.Scenario }
+
+func (s strict) System(given []faults.Param) (*run.System, []faults.Param, error) {
+	system, params, err := s.Scenario.System(given)
+	if err == nil {
+		system.Declared = nil
+	}
+	return system, params, err
+}
+
+// TestFailingScenario is the go test that TestSimctlAndGoTestShrinkAlike in cmd/simctl/cli runs.
+func TestFailingScenario(t *testing.T) {
+	name := os.Getenv("TRIAGE_SCENARIO")
+	if name == "" {
+		t.Skip("run by another test")
+	}
+	simtest.Run(t, simtest.Config{System: strict{scenario(t, name)}, Seeds: 1}, nil)
+}
+
+func TestRunShrinksExplainsAndCertifies(t *testing.T) {
+	s, failed, property := failing(t, "even-cluster")
+	f, err := triage.Run(s, failed, triage.Options{Property: property, Explain: true, Certify: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got, was := len(f.Small.Servers), len(failed.Servers); got >= was || f.Search.Size().Records >= f.Search.Before.Records {
+		t.Errorf("%d servers and %v, want less than %d and %v", got, f.Search.Size(), was, f.Search.Before)
+	}
+	if p := f.Page("even-cluster"); p.Why == "" || !strings.HasPrefix(p.Title, "even-cluster, seed ") || len(p.Result.Trace.Records()) == 0 {
+		t.Errorf("the report %q lacks its name, its records or its explanation %q", p.Title, p.Why)
+	}
+	c, err := triage.CheckFix(s, f.Plan, property, certify.Options{})
+	if err != nil || c.Verdict != certify.There || c.Before.Broken == 0 {
+		t.Errorf("the unchanged system: got %+v, %v; want the bug still there, and a baseline", c, err)
+	}
+}
+
+func TestAnalyzeListsThePropertyFirst(t *testing.T) {
+	s, failed, _ := failing(t, "split-brain")
+	violated := failed.Recorded().Expect.Properties
+	if len(violated) < 2 {
+		t.Fatalf("the run violates %v, want two properties", violated)
+	}
+	for _, p := range violated {
+		f, err := triage.Analyze(s, failed.Plan, triage.Options{Property: p.Name})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if e := f.Plan.Expect; e.Properties[0] != p || len(e.Properties) != len(violated) || e.Near.Of != 0 || f.Why != nil {
+			t.Errorf("%s: got %+v and %v, want it first, and no step that was not asked for", p.Name, e, f.Why)
+		}
+	}
+}
+
+func TestPropertyThatHolds(t *testing.T) {
+	s, failed, _ := failing(t, "split-brain")
+	o := triage.Options{Property: "panic", Explain: true}
+	if _, err := triage.Run(s, failed, o); !errors.Is(err, shrink.ErrHolds) {
+		t.Errorf("Run: got %v, want %v", err, shrink.ErrHolds)
+	}
+	if f, err := triage.Analyze(s, failed.Plan, o); err == nil || f == nil || f.Why != nil {
+		t.Errorf("Analyze: got %v, %v; want the run without an explanation, and an error", f, err)
+	}
+}
