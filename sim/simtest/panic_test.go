@@ -34,7 +34,7 @@ func TestPanicsOfCheckAndJudge(t *testing.T) {
 		}
 		m.fails(t, system, "SIM_PLAN=testdata/sim/TestInChild/seed-1.yaml", "panic violated at ", "the very run that was recorded")
 	}
-	newModule(t).fails(t, "panicking under any plan", "RAPID_SEED=1 RAPID_NOFAILFILE=true", "panic violated, seed 1", "seed-0.yaml", "simtest.View(")
+	newModule(t).fails(t, "panicking under any plan", "RAPID_SEED=1 RAPID_NOFAILFILE=true", "panic violated, seed 0", "seed-0.yaml", "simtest.View(")
 }
 
 // After a panic neither the world nor the history is worth judging.
