@@ -33,7 +33,7 @@ func commands() []command {
 		{names: []string{"why", "w"}, usage: "[NODE.FIELD] [all]", help: "what led to this step, or to the value of a field", do: (*Session).why},
 		{names: []string{"story"}, help: "the run in a few steps", do: (*Session).story},
 		{},
-		{names: []string{"drop", "d"}, usage: "[MESSAGE]", help: "run again, and lose the message", changes: true, do: (*Session).drop},
+		{names: []string{"drop", "d", "lose"}, usage: "[MESSAGE]", help: "run again, and lose the message", changes: true, do: (*Session).drop},
 		{names: []string{"delay"}, usage: "TIME [MESSAGE]", help: "run again, and have it arrive so much later", changes: true, do: (*Session).delay},
 		{names: []string{"deliver"}, usage: "[MESSAGE]", help: "run again, and let a lost one through, or a late one arrive now", changes: true, do: (*Session).deliver},
 		{names: []string{"duplicate", "dup"}, usage: "[MESSAGE]", help: "run again, and have it arrive twice", changes: true, do: (*Session).duplicate},

@@ -166,6 +166,8 @@ func TestBranches(t *testing.T) {
 	for _, c := range []struct{ line, want string }{
 		{"drop", "dropped n1's Heartbeat to n2"},
 		{"undo", "undone (dropped n1's Heartbeat to n2); the run before: holds"},
+		{"lose", "dropped n1's Heartbeat to n2"},
+		{"undo", "undone"},
 		{"delay 20ms", "delayed by 20ms: n1's Heartbeat to n2"},
 		{"undo", "n1 tells n2: Heartbeat"},
 		{"duplicate", "#"},

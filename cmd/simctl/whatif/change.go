@@ -14,7 +14,7 @@ import (
 	"distsim/sim"
 )
 
-var errNoChange = errors.New("that is no experiment; there are without, fault, set, turn, scenario, lose, deliver, delay and reseed")
+var errNoChange = errors.New("that is no experiment; there are without, fault, set, turn, scenario, drop (or lose), deliver, delay and reseed")
 
 // change edits the plan, which is a copy of its parent's.
 func (b *Branch) change(parent *Branch, words []string) error {
@@ -32,7 +32,7 @@ func (b *Branch) change(parent *Branch, words []string) error {
 		return b.turn(strings.Join(rest, " "))
 	case "scenario":
 		return b.switchTo(strings.Join(rest, " "))
-	case "lose", "deliver", "delay":
+	case "drop", "lose", "deliver", "delay":
 		return b.message(parent, verb, rest)
 	case "reseed":
 		return b.reseed(parent, rest)

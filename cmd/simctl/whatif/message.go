@@ -45,7 +45,7 @@ func Culprit(fate sim.Fate) (sim.Purpose, bool) {
 func (b *Branch) message(parent *Branch, verb string, words []string) error {
 	name, by, delayed := strings.Cut(strings.Join(words, " "), " by ")
 	if len(words) < 3 || delayed != (verb == "delay") {
-		return errors.New("want lose n1>n2 TYPE 3, deliver n1>n2 TYPE 3 or delay n1>n2 TYPE 3 by 50ms")
+		return errors.New("want drop n1>n2 TYPE 3, deliver n1>n2 TYPE 3 or delay n1>n2 TYPE 3 by 50ms")
 	}
 	run, err := parent.Run()
 	if err != nil {
@@ -57,7 +57,7 @@ func (b *Branch) message(parent *Branch, verb string, words []string) error {
 	}
 	var o faults.Override
 	switch verb {
-	case "lose":
+	case "drop", "lose":
 		o, err = f.lose()
 	case "deliver":
 		o, err = f.deliver()

@@ -44,6 +44,7 @@ func TestChangesTurnTheVerdict(t *testing.T) {
 		"fault 1 for 200ms":                               "violated",
 		"fault 1 for 200ms,deliver" + beat:                "holds",
 		brink:                                             "holds",
+		brink + ",drop" + beat:                            "violated",
 		brink + ",lose" + beat:                            "violated",
 		brink + ",lose" + beat + ",deliver" + beat:        "holds",
 		brink + ",delay" + beat + " by 30ms":              "holds",
