@@ -14,7 +14,8 @@ import (
 // graceful: then its context ends, and it reports what it has. The second ends
 // the process whatever it is doing.
 type signals struct {
-	graceful atomic.Bool
+	graceful   atomic.Bool
+	beforeExit atomic.Pointer[func()] // restores the terminal
 }
 
 func catchSignals(program string, stderr io.Writer) (context.Context, *signals) {
@@ -25,6 +26,9 @@ func catchSignals(program string, stderr io.Writer) (context.Context, *signals) 
 	signal.Notify(came, os.Interrupt, syscall.SIGTERM)
 	go func() {
 		<-came
+		if restore := s.beforeExit.Load(); restore != nil {
+			(*restore)()
+		}
 		if !s.graceful.Load() {
 			fmt.Fprintln(stderr, program+": interrupted")
 			os.Exit(exitInterrupted)

@@ -37,14 +37,18 @@ func (a *app) steps(file *planFile, recorded *scenarios.Run, f *replayFlags) err
 	if o.Width == 0 {
 		o.Width = a.term.width // 0 in a pipe: the session's own
 	}
-	if a.term.width > 0 && term.IsTerminal(int(os.Stdin.Fd())) {
+	var input io.Reader = os.Stdin
+	switch typed := a.term.width > 0 && term.IsTerminal(int(os.Stdin.Fd())); {
+	case typed && os.Getenv("TERM") == "dumb": // it cannot move the cursor
 		o.Prompt = "> "
+	case typed:
+		input = a.newLineEditor("> ")
 	}
 	s, err := step.New(prompt{a.colored(), a.out}, recorded.Result, o)
 	if err != nil {
 		return err
 	}
-	return s.Read(os.Stdin)
+	return s.Read(input)
 }
 
 // saveBranch writes the plan of a run, and says how to repeat it.
