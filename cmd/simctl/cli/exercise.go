@@ -67,8 +67,8 @@ func (a *app) newExercise() *cobra.Command {
 		Long: `Writes a module with the task (README.md), the skeleton and its test into a folder that
 is new or empty, by default one named after the exercise. Nothing is overwritten.
 
-The module uses the sources of distsim where they are: those of the module that the current
-folder belongs to, or --root.`,
+The module uses the sources of distsim where they are: in --root, in the current module or
+its dependencies, or else where this simctl was built.`,
 		Args: nameAndMore("an exercise", 2),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			e, err := exercise.Find(args[0])
@@ -79,11 +79,11 @@ folder belongs to, or --root.`,
 			if len(args) > 1 {
 				dir = args[1]
 			}
-			from, err := exercise.FindCheckout(cmd.Context(), root)
+			from, err := distsimSources(cmd.Context(), root)
 			if err != nil {
 				return err
 			}
-			if err := e.Write(cmd.Context(), from, dir); err != nil {
+			if err := e.Write(cmd.Context(), exercise.Checkout{Dir: from.Dir, Go: from.Go}, dir); err != nil {
 				return err
 			}
 			a.out.printf("%s: the task is in %s\nrun its test: go test -C %s\n",

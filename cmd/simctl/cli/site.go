@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"runtime/debug"
 	"slices"
 	"strings"
 
@@ -28,7 +27,8 @@ func (a *app) site() *cobra.Command {
 it sends nothing anywhere. DIR is new, empty, or an earlier site.
 
 This program is compiled to WebAssembly for it, with your own scenarios if it
-has any. That needs the go command and the program's sources.
+has any. That needs the go command and the program's sources; 'simctl serve'
+needs neither.
 
 Exit codes: 0 written, 2 bad usage or input, 130 interrupted.`,
 		Example: `  simctl site public
@@ -80,23 +80,16 @@ func (a *app) siteFiles(ctx context.Context, own []string) ([]site.File, error) 
 	if err != nil {
 		return nil, err
 	}
+	dir, pkg, err := ownSources(ctx)
+	if err != nil {
+		return nil, fmt.Errorf("site compiles this program to WebAssembly, but %w ('%s' needs neither sources nor Go)", err, a.command("serve"))
+	}
 	fmt.Fprintln(a.err, "compiling the simulator to WebAssembly; the first time takes about a minute")
-	dir, pkg := ownSources()
 	simulator, err := site.Compile(ctx, dir, pkg)
 	if err != nil {
 		return nil, err
 	}
 	return site.Files(site.Content{Lessons: lessons, Sections: siteSections(a.scenarios)}, simulator)
-}
-
-// ownSources says how to build this program again: where it was built, or else by its import path.
-func ownSources() (dir, pkg string) {
-	dir = mainFolder()
-	_, err := os.Stat(dir)
-	if info, ok := debug.ReadBuildInfo(); ok && (err != nil || !filepath.IsAbs(dir)) {
-		return "", info.Path
-	}
-	return dir, "."
 }
 
 // siteLessons are the user's, each played once to find its errors, and the course if this program has

@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"distsim/cmd/simctl/internal/sources"
 	"distsim/cmd/simctl/zoo"
 	"distsim/scenarios"
 )
@@ -43,8 +44,9 @@ hunts from several base seeds, 1, 1000001, 2000001 and so on, until the first un
 violation or until its processor time is up. The same seeds, and at least 500 in all,
 must find nothing without the patch.
 
-It needs the go command and the sources: run it anywhere in a checkout. Only --list works
-without them. A patch that no longer applies is an error. Without names, all bugs are hunted.
+It needs the go command and the sources, which it finds in --root, in the current module
+or its dependencies, or else where this simctl was built. Only --list works without them.
+A patch that no longer applies is an error. Without names, all bugs are hunted.
 
 Exit codes: 0 every bug was found from every base seed, and nothing without it,
 1 otherwise, 2 bad usage or input, 130 interrupted, after reporting what was covered.`,
@@ -85,10 +87,7 @@ func (f *zooFlags) check() error {
 
 // visitZoo is the command.
 func (a *app) visitZoo(ctx context.Context, args []string, f *zooFlags) error {
-	root, err := zoo.Root(ctx, f.root)
-	if f.list && f.root == "" && !zoo.Has(root) {
-		root, err = "", nil // this program's own catalogue
-	}
+	root, err := zooRoot(ctx, args, f)
 	if err != nil {
 		return err
 	}
@@ -99,9 +98,34 @@ func (a *app) visitZoo(ctx context.Context, args []string, f *zooFlags) error {
 	if f.list {
 		return a.listZoo(patches, f.json)
 	}
+	root, done, err := sources.Patchable(ctx, root)
+	if err != nil {
+		return err
+	}
+	defer done()
 	if f.build != "" {
 		return a.buildBug(ctx, root, patches, f)
 	}
+	return a.huntBugs(ctx, root, patches, f)
+}
+
+// zooRoot is the module to patch: the user's if it has a zoo or only patch files are named, otherwise
+// distsim. It is "" for a list of this program's own catalogue.
+func zooRoot(ctx context.Context, args []string, f *zooFlags) (string, error) {
+	root, err := zoo.Root(ctx, f.root)
+	onlyFiles := len(args) > 0 && !slices.ContainsFunc(args, func(name string) bool { return filepath.Ext(name) != zoo.Extension })
+	switch {
+	case err == nil && (zoo.Has(root) || onlyFiles):
+		return root, nil
+	case f.list && f.root == "":
+		return "", nil
+	}
+	m, err := distsimSources(ctx, f.root)
+	return m.Dir, err
+}
+
+// huntBugs hunts each bug, and prints the report.
+func (a *app) huntBugs(ctx context.Context, root string, patches []*zoo.Patch, f *zooFlags) error {
 	if f.out != "" {
 		if err := checkOutDir(f.out); err != nil {
 			return in("--out", err)

@@ -221,7 +221,7 @@ func TestZooList(t *testing.T) {
 	}
 }
 
-// Without a checkout the list is what this build has; a hunt says that it needs one.
+// Without a checkout the list is what this build has; a hunt needs sources.
 func TestZooOutsideACheckout(t *testing.T) {
 	in := &invocation{t: t, dir: t.TempDir(), real: true}
 	all := decode[[]bugFacts](t, in.run("zoo", "--list", "--json").stdout)
@@ -229,13 +229,13 @@ func TestZooOutsideACheckout(t *testing.T) {
 	if err != nil || len(all) != len(files) || len(all) == 0 {
 		t.Fatalf("%d bugs are listed, and the checkout has %d (%v)", len(all), len(files), err)
 	}
-	refuses(t, in.run("zoo", "24"), "change into a checkout")
+	refuses(t, in.run("zoo", "24", "--root", "."), "change into a checkout")
 
 	in.write("go.mod", "module example.org/own\n\ngo 1.26\n")
 	if own := in.run("zoo", "--list"); own.code != 0 || !strings.Contains(own.stdout, "coord-amnesia") {
 		t.Errorf("in another module: exit %d\n%s%s", own.code, own.stdout, own.stderr)
 	}
-	refuses(t, in.run("zoo", "24"), "change into a checkout")
+	refuses(t, in.run("zoo", "24", "--root", "."), "change into a checkout")
 }
 
 // What is wrong with a visit or with a patch is said before anything is hunted.

@@ -10,6 +10,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+
+	find "distsim/cmd/simctl/internal/sources"
 )
 
 // Checkout is where the sources of distsim are.
@@ -18,21 +20,8 @@ type Checkout struct{ Dir, Go string } // and the version of Go that they need
 // FindCheckout asks the module that a folder belongs to, which may be distsim or one that uses it; "" is the
 // current folder.
 func FindCheckout(ctx context.Context, dir string) (Checkout, error) {
-	if dir != "" {
-		if info, err := os.Stat(dir); err != nil || !info.IsDir() {
-			return Checkout{}, fmt.Errorf("%s is no directory", dir)
-		}
-	}
-	out, err := run(ctx, dir, "list", "-m", "-f", "{{.Dir}}\n{{.GoVersion}}", "distsim")
-	if errors.Is(err, exec.ErrNotFound) {
-		return Checkout{}, err
-	}
-	root, version, ok := strings.Cut(strings.TrimSpace(out), "\n")
-	if err != nil || !ok || root == "" {
-		return Checkout{}, errors.New("an exercise needs the sources of distsim, and this folder belongs to no module that has them; " +
-			"change into a checkout of distsim, or name one with --root DIR")
-	}
-	return Checkout{root, version}, nil
+	m, err := find.Distsim(ctx, dir)
+	return Checkout{m.Dir, m.Go}, err
 }
 
 // run runs the go command, in a module and not in a workspace around it.
