@@ -6,36 +6,49 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"os"
 	"os/exec"
+	"os/signal"
 	"runtime"
 
 	"github.com/spf13/cobra"
 
+	"distsim/cmd/simctl/internal/loopback"
 	"distsim/cmd/simctl/site"
+	"distsim/cmd/simctl/site/engine"
 )
 
 func (a *app) serve() *cobra.Command {
 	var own []string
 	var port uint16
-	var open bool
+	var open, worker bool
 	cmd := &cobra.Command{
 		Use:   "serve",
 		Short: "Open the lessons and all scenarios in a browser",
-		Long: `Serve what 'simctl site' writes, to this machine alone, until Ctrl-C. In the
+		Long: `Serve the lessons and scenarios to this machine alone, until Ctrl-C. In the
 browser you play the lessons, and change any run: drop a message, move a fault,
 turn a knob. The browser keeps your progress for each port.
+
+The simulations run in this program, so it needs neither sources nor the go
+command. 'simctl site' writes the same pages for a web server.
 
 Exit codes: 2 bad usage or input, 130 interrupted.`,
 		Example: `  simctl serve
   simctl serve --lesson mine.md --port 9000`,
 		Args: maximumArgs(0),
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			if worker {
+				a.answerServer()
+				return nil
+			}
 			return a.serveSite(cmd.Context(), own, port, open && a.term.width > 0)
 		},
 	}
 	cmd.Flags().StringArrayVar(&own, "lesson", nil, lessonFlag)
 	cmd.Flags().Uint16Var(&port, "port", 8347, "listen on this `PORT`; 0: any free one")
 	cmd.Flags().BoolVar(&open, "open", true, "start a browser, if this is a terminal")
+	cmd.Flags().BoolVar(&worker, "worker", false, "be a child process of the server")
+	cmd.Flags().Lookup("worker").Hidden = true
 	return cmd
 }
 
@@ -45,10 +58,20 @@ func (a *app) serveSite(ctx context.Context, own []string, port uint16, open boo
 		return fmt.Errorf("%w; choose another with --port", err)
 	}
 	defer listener.Close()
-	files, err := a.siteFiles(ctx, own)
+	files, err := a.servedFiles(own)
 	if err != nil {
 		return err
 	}
+	self, err := os.Executable()
+	if err != nil {
+		return fmt.Errorf("cannot find this program's executable, which runs the simulations: %w", err)
+	}
+	workers := loopback.NewWorkers(func() *exec.Cmd {
+		cmd := exec.Command(self, "serve", "--worker")
+		cmd.Stderr = os.Stderr
+		return cmd
+	})
+	defer workers.Close()
 	address := fmt.Sprintf("http://%v/", listener.Addr())
 	if _, err := fmt.Fprintf(prompt{a.out, a.out}, "%s has the lessons and scenarios; Ctrl-C stops it\n", address); err != nil {
 		return err
@@ -56,7 +79,31 @@ func (a *app) serveSite(ctx context.Context, own []string, port uint16, open boo
 	if open {
 		go openBrowser(address)
 	}
-	return site.Serve(ctx, listener, files)
+	return loopback.Serve(ctx, listener, files, workers)
+}
+
+// servedFiles are the files of the site, by name, without a compiled simulator.
+func (a *app) servedFiles(own []string) (map[string][]byte, error) {
+	lessons, err := a.siteLessons(own)
+	if err != nil {
+		return nil, err
+	}
+	files, err := site.Files(site.Content{Lessons: lessons, Sections: siteSections(a.scenarios)}, nil)
+	byName := map[string][]byte{}
+	for _, f := range files {
+		byName[f.Name] = f.Data
+	}
+	return byName, err
+}
+
+// answerServer runs the engine for the parent process, until that ends.
+func (a *app) answerServer() {
+	signal.Ignore(os.Interrupt) // Ctrl-C reaches the parent too, which reports it
+	answers := os.Stdout
+	os.Stdout = os.Stderr // keeps a scenario's debug output out of the answers
+	loopback.Work(os.Stdin, answers, func(progress func(done, of int)) func([]byte) []byte {
+		return (&engine.Engine{Scenarios: a.scenarios, Progress: progress}).Answer
+	})
 }
 
 // openBrowser may fail in silence: the address has been printed.

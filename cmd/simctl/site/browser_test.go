@@ -51,7 +51,7 @@ func TestSweepSite(t *testing.T) {
 	run("texts", texts)
 	run("hashes", hashes)
 	run("lessons", lessons)
-	run("serve", func(v visitor) { serve(v, simctl) })
+	run("serve", func(v visitor) { serve(v, simctl, own) })
 }
 
 // A student predicts, leaves and comes back, drops the heartbeat, and sees the verdict turn.
@@ -178,8 +178,9 @@ func lessons(v visitor) {
 	}
 }
 
-func serve(v visitor, simctl string) {
-	cmd := exec.CommandContext(v.Context(), simctl, "serve", "--port", "0")
+// The same pages work with the engine in the server.
+func serve(v visitor, simctl, own string) {
+	cmd := exec.CommandContext(v.Context(), simctl, "serve", "--port", "0", "--lesson", own)
 	out, err := cmd.StdoutPipe()
 	if err != nil || cmd.Start() != nil {
 		v.Fatalf("simctl serve does not start: %v", err)
@@ -191,4 +192,6 @@ func serve(v visitor, simctl string) {
 	}
 	v.open("#/run?scenario=split-brain")
 	v.sees(".pane h2", "c1 reads an old value of k1")
+	changes(v)
+	texts(v)
 }

@@ -7,8 +7,8 @@
 // Any web server will do, under any path and without configuration. The Content Security Policy lets
 // the page ask only its own origin. Texts go onto the page as text.
 //
-// Contents: site.go the files · content.go what they list · compile.go the simulator · serve.go a server
-// on loopback · engine/ what the simulator answers · src/ the pages, in TypeScript: main.ts first ·
+// Contents: site.go the files · content.go what they list · compile.go the simulator · serve.go a compiled
+// site on loopback · engine/ what the simulator answers · src/ the pages, in TypeScript: main.ts first ·
 // dist/ what `go run ./cmd/simctl/page/bundle` makes of them.
 package site
 
@@ -48,19 +48,23 @@ const index = `<!doctype html>
 //go:embed dist
 var dist embed.FS
 
-// Files are those of a site, Index first.
+// Files are those of a site, Index first. With a nil Simulator they are those of simctl serve: the page
+// sends its requests to the server.
 func Files(c Content, s *Simulator) ([]File, error) {
 	content, err := c.encode()
 	if err != nil {
 		return nil, err
 	}
-	files := []File{{"site.json", content}, {"simulator.wasm.gz", s.wasm}, {"wasm_exec.js", s.runtime}}
-	for _, name := range []string{"site.js", "site.css", "worker.js"} {
-		data, err := dist.ReadFile("dist/" + name)
+	files, worker := []File{{"site.json", content}}, "relay.js"
+	if s != nil {
+		files, worker = append(files, File{"simulator.wasm.gz", s.wasm}, File{"wasm_exec.js", s.runtime}), "worker.js"
+	}
+	for _, f := range []struct{ name, source string }{{"site.js", "site.js"}, {"site.css", "site.css"}, {"worker.js", worker}} {
+		data, err := dist.ReadFile("dist/" + f.source)
 		if err != nil {
 			return nil, err
 		}
-		files = append(files, File{name, data})
+		files = append(files, File{f.name, data})
 	}
 	version := sha256.New()
 	for _, f := range files {

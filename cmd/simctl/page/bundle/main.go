@@ -30,6 +30,7 @@ const report = "../../sim/run/page"
 var files = []struct{ folder, source, built string }{
 	{report, "main.ts", "page.js"}, {report, "page.css", "page.css"},
 	{"site", "main.ts", "site.js"}, {"site", "site.css", "site.css"}, {"site", "worker.ts", "worker.js"},
+	{"site", "relay.ts", "relay.js"},
 }
 
 func bundle(root string, check bool) error {

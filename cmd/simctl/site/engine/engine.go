@@ -1,5 +1,6 @@
 // Package engine is the simulator behind the site. Compiled to WebAssembly it lives in a worker of
-// the browser, and answers requests in JSON: src/engine.ts is the other end.
+// the browser, and answers requests in JSON: src/engine.ts is the other end. Under simctl serve it runs
+// natively, in a child process of the server.
 //
 // Each request names all that its answer depends on. The engine only keeps caches, so the page can end
 // it in the middle of a run and start another.

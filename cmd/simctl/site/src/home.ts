@@ -11,7 +11,7 @@ export function lessonList(content: Content, engine: Engine): HTMLElement {
   const fill = () => list.replaceChildren(...content.lessons.map(tile));
   fill();
   return h("div", { class: "list" }, h("h1", {}, "Watch distributed systems fail"),
-    h("p", { class: "lead" }, "Predict what a cluster will do, watch it, find the cause, and measure the fix. Real code runs in a simulator in your browser, " +
+    h("p", { class: "lead" }, "Predict what a cluster will do, watch it, find the cause, and measure the fix. Real code runs in a simulator on your computer, " +
       "and the run checks your answers. You need no knowledge of distributed systems."),
     list, progressFile(engine, fill));
 }

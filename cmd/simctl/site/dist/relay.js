@@ -1,0 +1,2 @@
+(()=>{var i="the connection is lost; start 'simctl serve' again";async function g(t){let e=await fetch("engine",{method:"POST",body:t});if(!e.ok||!e.body)return postMessage(JSON.stringify({error:await e.text()}));let a=e.body.pipeThrough(new TextDecoderStream).getReader(),o="";for(let s=await a.read();!s.done;s=await a.read()){let n=(o+s.value).split(`
+`);o=n.pop()??"";for(let r of n)postMessage(r)}}onmessage=t=>g(t.data).catch(()=>postMessage(JSON.stringify({dead:i})));postMessage(JSON.stringify({ready:!0}));})();
