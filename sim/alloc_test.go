@@ -24,7 +24,7 @@ func busySteps() map[string]func(env *Env, from NodeID, m Message) {
 			env.Intn("a", 5)
 			env.Uint64("b")
 			env.Chance("c", 5)
-			env.Sometimes("d")
+			env.Buggify("d")
 			env.Duration("e", Uniform(millis(1), millis(2)))
 			env.Duration("f", Exponential(millis(1), millis(2), millis(20)))
 			env.Arm(tick{}, millis(2))

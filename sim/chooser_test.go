@@ -15,7 +15,7 @@ func chaoticWorld(cfg Config) *World { return chaoticAgain(New(Config{}), cfg) }
 func chaoticAgain(w *World, cfg Config) *World {
 	cfg.Net = NetConfig{Latency: Uniform(millis(1), millis(20)), Loss: 100_000, Duplicate: 100_000}
 	cfg.Disk = DiskConfig{Sync: Exponential(millis(1), millis(2), millis(20))}
-	cfg.Sometimes = 200_000
+	cfg.Buggify = 200_000
 	w.Reset(cfg)
 	for range 3 {
 		w.AddServer(func() Node { return &chaotic{} })
@@ -61,7 +61,7 @@ func (n *chaotic) Step(env *Env, from NodeID, m Message) {
 	case note:
 		n.heard++
 		n.last = from
-		if env.Sometimes("forget") {
+		if env.Buggify("forget") {
 			return
 		}
 		env.Part("book").File("log").Append([]byte(m))

@@ -198,15 +198,15 @@ func TestClientDrawsBelongToTheirOperation(t *testing.T) {
 	equal(t, "identity of a client's draw", all[3]>>2, Draw(9, Identity{Subject: OfNode, Node: Client(1), Name: "x", K: 3<<20 | 1})>>2)
 }
 
-// Sometimes says yes with its weight in chaos only, and then as the seed says.
-func TestSometimesOnlyInChaos(t *testing.T) {
-	w := testWorld(t, Config{Seed: 4, Sometimes: 300_000})
+// Buggify says yes with its weight in chaos only, and then as the seed says.
+func TestBuggifyOnlyInChaos(t *testing.T) {
+	w := testWorld(t, Config{Seed: 4, Buggify: 300_000})
 	w.AddServer(idle)
 	w.RunUntil(0)
 	env := w.machine(Server(1)).envs[0]
 	count := func() (n int) {
 		for range 10_000 {
-			if env.Sometimes("x") {
+			if env.Buggify("x") {
 				n++
 			}
 		}

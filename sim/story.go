@@ -43,7 +43,7 @@ func (w *World) Remark(seq uint64, words func() string) {
 // FaultSkipped records that a fault found nothing to act on, and why.
 func (w *World) FaultSkipped(text string) { w.story(KindSkip, 0, text) }
 
-// Phase records that the run enters a phase; env.Sometimes says yes in the
+// Phase records that the run enters a phase; env.Buggify returns true in the
 // phase called chaos only, in which every run begins.
 func (w *World) Phase(name string) {
 	w.chaos = name == "chaos"

@@ -57,8 +57,13 @@ type Config struct {
 	// has. Fewer runs than Seeds cannot tell, and only say so.
 	Demand []Demand
 
-	// Sometimes is the chance, in parts per million, that env.Sometimes says
-	// yes during chaos.
+	// Buggify is the probability, in parts per million, that [sim.Env.Buggify] returns true
+	// during the fault phase.
+	Buggify uint32
+
+	// Sometimes is the old name of Buggify. Setting both is an error.
+	//
+	// Deprecated: Use Buggify.
 	Sometimes uint32
 
 	// FreezeCheck reports messages that are changed after they were sent. It is
@@ -151,6 +156,8 @@ func (c Config) check() error {
 	switch {
 	case len(c.Params) > 0:
 		return errors.New("Config.Params are for a Config.System, and there is none")
+	case c.Buggify != 0 && c.Sometimes != 0:
+		return errors.New("Config.Buggify and its old name Config.Sometimes are both set: remove Sometimes")
 	case c.Seeds < 0:
 		return fmt.Errorf("Config.Seeds is %d; it must be positive", c.Seeds)
 	case c.Live != nil && (c.Live.Servers < 1 || c.Live.Bound <= 0 || c.Live.Probe == nil):
@@ -164,7 +171,8 @@ func (c Config) check() error {
 // checkDefined says what a Config says twice, of itself and by its System.
 func (c Config) checkDefined() error {
 	own := map[string]bool{"Net": c.Net != (sim.NetConfig{}), "Disk": c.Disk != (sim.DiskConfig{}), "Faults": len(c.Faults.Kinds) > 0,
-		"Script": c.Script != nil, "Live": c.Live != nil, "Judge": c.Judge != nil, "Check": c.Check != nil, "Sometimes": c.Sometimes != 0, "Marks": c.Marks != nil}
+		"Script": c.Script != nil, "Live": c.Live != nil, "Judge": c.Judge != nil, "Check": c.Check != nil,
+		"Buggify": c.Buggify != 0, "Sometimes": c.Sometimes != 0, "Marks": c.Marks != nil}
 	for _, name := range slices.Sorted(maps.Keys(own)) {
 		if own[name] {
 			return fmt.Errorf("Config.%s and Config.System are both set, but the system brings its own: leave one out", name)

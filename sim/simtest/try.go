@@ -99,7 +99,7 @@ func (c Config) system(plan faults.Plan, build func(w *sim.World)) (*run.System,
 		return nil, nil, errors.New("the plan lists a workload, but this test's clients draw their own; those of a Config.System can follow one")
 	}
 	s := &run.System{
-		World: sim.Config{Net: c.Net, Disk: c.Disk, Sometimes: c.Sometimes},
+		World: sim.Config{Net: c.Net, Disk: c.Disk, Buggify: cmp.Or(c.Buggify, c.Sometimes)},
 		Build: func(s *run.Setup) { c.build(s, build, plan.Faults == nil && c.Script == nil) },
 		Model: c.Faults, AnyNode: true, Chaos: c.Chaos, Quiet: c.Quiet, Marks: c.Marks, Demand: c.demands(),
 	}
