@@ -2,7 +2,7 @@ package faults
 
 import "distsim/sim"
 
-// Isolate cuts a target off from all other servers, in both directions. Clients still
+// Isolate cuts a target off from all other servers, in both directions. All clients still
 // reach it, so a deposed leader can answer them; with Clients they are cut off too.
 //
 // Messages in flight across the cut are lost if they would arrive during the fault.

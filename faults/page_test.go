@@ -21,15 +21,19 @@ import (
 // docs/faults.md is made from what the types say of themselves and from their golden
 // stories, so that it cannot be out of date: go test ./faults -update rewrites it.
 func TestFaultsPage(t *testing.T) {
-	golden.File(t, "docs/faults.md", faultsPage(t))
+	page := faultsPage(t)
+	if leak := goSpelling.Find(codeSpan.ReplaceAll(page, nil)); leak != nil {
+		t.Errorf("docs/faults.md has the Go spelling %q in its prose: extend inPlanTerms, or reword the comment", leak)
+	}
+	golden.File(t, "docs/faults.md", page)
 }
 
 // A tilde stands for a backquote.
 const pageHead = `# Faults
 
 All kinds of faults, with their fields: what a fault does, what happens to messages in flight, timers and disks, how
-overlapping faults combine, and what healing does. Each kind links to a story, the transcript of a run in which it strikes.
-[plans.md](plans.md#faults) explains when a fault strikes (~at:~, ~after:~, ~moment:~) and how long it lasts (~for:~).
+overlapping faults combine, and what healing does. Each kind links to the transcript of a run in which it is injected.
+[plans.md](plans.md#faults) explains when a fault is injected (~at:~, ~after:~, ~moment:~) and how long it lasts (~for:~).
 
 This page is generated: ~go test ./faults -update~ writes it from the comments on the fault types.
 
@@ -64,7 +68,7 @@ func faultsPage(t *testing.T) []byte {
 		if doc == "" {
 			t.Errorf("docs/faults.md has nothing to say of %s: write a comment on the type %s", f.Kind(), name)
 		}
-		fmt.Fprintf(&page, "\n## %s\n\n%s\n%s", f.Kind(), strings.TrimSpace(doc), conditions(f.Kind()))
+		fmt.Fprintf(&page, "\n## %s\n\n%s\n%s", f.Kind(), inPlanTerms(f, doc), conditions(f.Kind()))
 		stories := storiesOf(t, f.Kind())
 		if len(stories) == 0 {
 			t.Logf("docs/faults.md has no section on %s: go test ./faults -update writes it, from the comment on the type %s and a story of one that is drawn; read both", f.Kind(), name)
@@ -72,11 +76,12 @@ func faultsPage(t *testing.T) []byte {
 			stories = storiesOf(t, f.Kind())
 		}
 		if example := plainExample(t, stories, f.Kind()); example != "" {
-			fmt.Fprintf(&page, "\n%s", fieldTable(parsed(t, example)))
+			fmt.Fprintf(&page, "\n%s", strings.ReplaceAll(fieldTable(parsed(t, example)), "h0m0s", "h"))
 		}
 		page.WriteString("\n")
 		for _, s := range stories {
-			fmt.Fprintf(&page, "- `%s` ([story](../testdata/faults/%s))\n", exampleIn(t, s, f.Kind()), s)
+			example := strings.ReplaceAll(exampleIn(t, s, f.Kind()), "faults_test.number", "raft.Append") // a type that readers know
+			fmt.Fprintf(&page, "- `%s` ([transcript](../testdata/faults/%s))\n", example, s)
 		}
 	}
 	return page.Bytes()
@@ -86,7 +91,7 @@ func faultsPage(t *testing.T) []byte {
 func conditions(k faults.Kind) string {
 	var out string
 	if needs := faults.Needs(k); needs != "" {
-		out += "\nA seed draws it only if the fault model has " + needs + ".\n"
+		out += "\nSeeds generate it only if the fault model (`faults.Model`) has " + boundsInWords(needs) + ".\n"
 	}
 	m, servers := faults.Model{Kinds: []faults.Kind{k}}, 0
 	for m.CheckWorld(servers) != nil {
