@@ -1,0 +1,135 @@
+package cli
+
+import (
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/spf13/cobra"
+
+	"distsim/scenarios"
+)
+
+// The reference pages are generated from the commands and the scenarios.
+func TestReferencePages(t *testing.T) {
+	for name, text := range map[string]string{"docs/simctl.md": commandsPage(), "docs/scenarios.md": scenariosPage()} {
+		path := "../../../" + name
+		if flag.Lookup("update").Value.String() == "true" {
+			if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if old, err := os.ReadFile(path); err != nil || string(old) != text {
+			t.Errorf("%s is missing or out of date: run go test ./cmd/simctl/cli -run ReferencePages -update", name)
+		}
+	}
+}
+
+// In the heads of the pages, a tilde stands for a backquote.
+const (
+	generatedNote = "\nThis page is generated from the code by ~go test ./cmd/simctl/cli -run ReferencePages -update~.\n"
+
+	commandsHead = `# simctl reference
+
+Every command with its flags, as ~simctl help COMMAND~ prints it. [hunting.md](hunting.md) shows how to use them together.
+Build the program with ~go build -o simctl ./cmd/simctl~; ~go run~ works too, but turns every nonzero exit code into 1.
+` + generatedNote
+
+	scenariosHead = `# Scenarios
+
+Every built-in scenario with its parameters. Run one with ~simctl run NAME --set PARAMETER=VALUE~.
+
+The expected results are those with the default parameters. Every property that is not named must hold. Unless ~--set~ fixes a
+parameter, a hunt picks one of its *hunt values* for each seed; if it has none, the hunt uses the default.
+` + generatedNote
+)
+
+func commandsPage() string {
+	a := &app{program: "simctl", name: "simctl", scenarios: scenarios.All(), out: newResults(io.Discard, nil), err: io.Discard}
+	root := a.root()
+	var index, sections strings.Builder
+	for _, c := range visibleCommands(root) {
+		c.InitDefaultHelpFlag()
+		fmt.Fprintf(&index, "| [%s](#%s) | %s |\n", strings.TrimPrefix(c.CommandPath(), "simctl "), strings.ReplaceAll(c.CommandPath(), " ", "-"), tableCell(c.Short))
+		fmt.Fprintf(&sections, "\n## %s\n\n%s", c.CommandPath(), helpBlock(c))
+	}
+	return strings.ReplaceAll(commandsHead, "~", "`") + "\n| command | purpose |\n|---|---|\n" + index.String() + "\n## simctl\n\n" + helpBlock(root) + sections.String()
+}
+
+// visibleCommands lists the commands below parent, depth first.
+func visibleCommands(parent *cobra.Command) (all []*cobra.Command) {
+	for _, c := range parent.Commands() {
+		if c.IsAvailableCommand() {
+			all = append(append(all, c), visibleCommands(c)...)
+		}
+	}
+	return all
+}
+
+func helpBlock(c *cobra.Command) string {
+	var help strings.Builder
+	c.SetOut(&help)
+	c.HelpFunc()(c, nil)
+	return "````text\n" + help.String() + "````\n"
+}
+
+func scenariosPage() string {
+	var index, sections strings.Builder
+	for _, s := range scenarios.All() {
+		fmt.Fprintf(&index, "| [%s](#%[1]s) | %s | %s |\n", s.Name, expectedResult(s), tableCell(s.Shows))
+		fmt.Fprintf(&sections, "\n## %s\n\nShows: %s.\n\n%s%s", s.Name, s.Shows, scenarioFacts(s), parameterTable(s))
+	}
+	return strings.ReplaceAll(scenariosHead, "~", "`") + "\n| scenario | expected result | shows |\n|---|---|---|\n" + index.String() + sections.String()
+}
+
+func expectedResult(s *scenarios.Scenario) string {
+	return map[kind]string{faulty: "always fails", sometimes: "fails on some seeds", sound: "passes", comparison: "a table of measurements"}[kindOf(s)]
+}
+
+// scenarioFacts is a Markdown list of what a scenario declares.
+func scenarioFacts(s *scenarios.Scenario) string {
+	var facts strings.Builder
+	for _, promise := range []scenarios.Promise{scenarios.AlwaysFails, scenarios.SometimesFails, scenarios.Open} {
+		var names []string
+		for _, p := range declared(s) {
+			if p.Promise == promise.String() {
+				names = append(names, p.Property)
+			}
+		}
+		if len(names) > 0 {
+			fmt.Fprintf(&facts, "- Expected, %s: `%s`\n", promise, strings.Join(names, "`, `"))
+		}
+	}
+	if facts.Len() == 0 {
+		facts.WriteString("- Expected: every property holds\n")
+	}
+	if s.Vary != nil {
+		fmt.Fprintf(&facts, "- `simctl run` compares many runs for each value of `%s`\n", s.Vary.Param)
+	}
+	if s.Cases != nil {
+		facts.WriteString("- `simctl run` explores every case within the scenario's bounds\n")
+	}
+	if s.Twin != "" {
+		fmt.Fprintf(&facts, "- Compare with [%s](#%[1]s)\n", s.Twin)
+	}
+	return facts.String()
+}
+
+func parameterTable(s *scenarios.Scenario) string {
+	if len(s.Params) == 0 {
+		return ""
+	}
+	table := "\n| parameter | default | values | hunt values | meaning |\n|---|---|---|---|---|\n"
+	for _, p := range s.Params {
+		values := strings.NewReplacer("h0m0s", "h", "m0s", "m").Replace(listParam(p).values())
+		hunted := strings.Join(slices.Compact(slices.Clone(p.Draw)), ", ")
+		table += fmt.Sprintf("| `%s` | %s | %s | %s | %s |\n", p.Name, p.Default, values, hunted, tableCell(p.Help))
+	}
+	return table
+}
+
+func tableCell(text string) string { return strings.ReplaceAll(text, "|", `\|`) }
