@@ -11,7 +11,7 @@ import (
 // is in one of these files, as it is.
 func TestCodeOfThePages(t *testing.T) {
 	code := ""
-	for _, path := range []string{"../example_test.go", "../property_test.go", "../scenario_example_test.go", "doc.go"} {
+	for _, path := range []string{"../example_test.go", "../property_test.go", "../scenario_example_test.go", "../manual_example_test.go", "doc.go"} {
 		text, err := os.ReadFile(path)
 		if err != nil {
 			t.Fatal(err)
@@ -19,7 +19,7 @@ func TestCodeOfThePages(t *testing.T) {
 		code += string(text) + strings.ReplaceAll(string(text), "\n//\t", "\n")
 	}
 	shown := 0
-	for _, page := range []string{"docs/own-protocol.md", "docs/property-runs.md"} {
+	for _, page := range []string{"docs/own-protocol.md", "docs/property-runs.md", "docs/sim.md"} {
 		for _, block := range regexp.MustCompile("(?s)\n```go\n(.*?)```").FindAllStringSubmatch(pageText(t, page), -1) {
 			shown++
 			if !strings.Contains(code, block[1]) {

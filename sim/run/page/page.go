@@ -7,7 +7,7 @@
 // Security Policy lets only its own script and style act. Texts of users go into it as data
 // and onto it as text. The same run gives the same bytes.
 //
-// Limits: a text of more than 1,000 characters is cut. A run of 205,514 records takes about 1.5 MB.
+// Limits: a text of more than 1,000 characters is cut. A run of 205,514 records takes less than 1.5 MB.
 //
 // Contents: page.go the file · pack.go the run as data · columns.go how records are packed ·
 // src/ the page itself, in TypeScript: main.ts first · dist/ what `go run
