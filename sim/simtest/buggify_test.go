@@ -21,7 +21,6 @@ func TestSometimesIsBuggify(t *testing.T) {
 			}))
 		}).Hash()
 	}
-	//lint:ignore SA1019 the old name is under test
 	sometimes := (*sim.Env).Sometimes
 	want := hash(Config{Buggify: 300_000}, (*sim.Env).Buggify)
 	if hash(Config{}, (*sim.Env).Buggify) == want {
