@@ -32,7 +32,7 @@ func (s *Scenario) Shrink(failing *run.Result, property string, o reduce.Options
 func (s *Scenario) Subject() reduce.Subject {
 	execute := s.Elsewhere
 	if execute == nil {
-		execute = func(plan faults.Plan, o run.Options) (*run.Result, error) { return s.here(plan, o, true) }
+		execute = func(plan faults.Plan, o run.Options) (*run.Result, error) { return s.here(plan, o, false) }
 	}
 	subject := reduce.Subject{Sizes: s.SizesElsewhere, Run: func(plan faults.Plan, o run.Options) (*run.Result, error) {
 		plan.Scenario, o.Budget, o.Hang = s.Name, s.Budget, s.Hang

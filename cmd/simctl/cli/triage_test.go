@@ -15,35 +15,31 @@ func TestSimctlAndGoTestShrinkAlike(t *testing.T) {
 	if testing.Short() {
 		t.Skip("compiles a test binary")
 	}
-	const pkg, test = "distsim/sim/run/triage", "TestFailingScenario"
+	const pkg, test, scenario = "distsim/sim/run/triage", "TestFailingScenario", "even-cluster"
 	binary := filepath.Join(t.TempDir(), "triage.exe")
 	if out, err := exec.Command("go", "test", "-c", "-vet=off", "-ldflags=-w", "-o", binary, pkg).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	for _, scenario := range []string{"even-cluster"} {
-		t.Run(scenario, func(t *testing.T) {
-			dir, env := t.TempDir(), []string{"TRIAGE_SCENARIO=" + scenario}
-			shrunk := func(subject ...string) string {
-				in, file := inModule(t, ""), filepath.Join(dir, "small.yaml")
-				in.env = env
-				if r := in.run(append([]string{"shrink", "--seed", "1", "-o", file}, subject...)...); r.code != 0 {
-					t.Fatalf("shrink %v: exit %d\n%s%s", subject, r.code, r.stdout, r.stderr)
-				}
-				return anonymousPlan(t, file)
-			}
-			want := shrunk(scenario)
-			goTest := exec.Command(binary, "-test.run=^"+test+"$")
-			goTest.Dir, goTest.Env = dir, append(os.Environ(), env[0], "SIM_SEED=1", "SIM_SHRINK=10s") // simctl's 10 million records
-			if out, err := goTest.CombinedOutput(); err == nil {
-				t.Fatalf("the go test passes:\n%s", out)
-			}
-			if got := anonymousPlan(t, filepath.Join(dir, "testdata", "sim", test, "seed-1-small.yaml")); got != want {
-				t.Errorf("go test wrote\n%s\nsimctl wrote\n%s", got, want)
-			}
-			if got := shrunk("--test", pkg+"."+test); got != want {
-				t.Errorf("simctl --test wrote\n%s\nsimctl wrote\n%s", got, want)
-			}
-		})
+	dir, env := t.TempDir(), []string{"TRIAGE_SCENARIO=" + scenario}
+	shrunk := func(subject ...string) string {
+		in, file := inModule(t, ""), filepath.Join(dir, "small.yaml")
+		in.env = env
+		if r := in.run(append([]string{"shrink", "--seed", "1", "-o", file}, subject...)...); r.code != 0 {
+			t.Fatalf("shrink %v: exit %d\n%s%s", subject, r.code, r.stdout, r.stderr)
+		}
+		return anonymousPlan(t, file)
+	}
+	want := shrunk(scenario)
+	goTest := exec.Command(binary, "-test.run=^"+test+"$")
+	goTest.Dir, goTest.Env = dir, append(os.Environ(), env[0], "SIM_SEED=1", "SIM_SHRINK=10s") // simctl's 10 million records
+	if out, err := goTest.CombinedOutput(); err == nil {
+		t.Fatalf("the go test passes:\n%s", out)
+	}
+	if got := anonymousPlan(t, filepath.Join(dir, "testdata", "sim", test, "seed-1-small.yaml")); got != want {
+		t.Errorf("go test wrote\n%s\nsimctl wrote\n%s", got, want)
+	}
+	if got := shrunk("--test", pkg+"."+test); got != want {
+		t.Errorf("simctl --test wrote\n%s\nsimctl wrote\n%s", got, want)
 	}
 }
 

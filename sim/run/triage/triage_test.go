@@ -5,10 +5,12 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"time"
 
 	"distsim/faults"
 	"distsim/faults/shrink"
 	"distsim/scenarios"
+	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/certify"
 	"distsim/sim/run/reduce"
@@ -41,10 +43,13 @@ type strict struct{ *scenarios.Scenario }
 
 func (s strict) System(given []faults.Param) (*run.System, []faults.Param, error) {
 	system, params, err := s.Scenario.System(given)
-	if err == nil {
-		system.Declared = nil
+	if err != nil {
+		return nil, nil, err
 	}
-	return system, params, err
+	for i := range system.Declared {
+		system.Declared[i].Promise = run.Holds
+	}
+	return system, params, nil
 }
 
 // TestFailingScenario is the go test that TestSimctlAndGoTestShrinkAlike in cmd/simctl/cli runs.
@@ -99,5 +104,72 @@ func TestPropertyThatHolds(t *testing.T) {
 	}
 	if f, err := triage.Analyze(s, failed.Plan, o); err == nil || f == nil || f.Why != nil {
 		t.Errorf("Analyze: got %v, %v; want the run without an explanation, and an error", f, err)
+	}
+}
+
+// unlucky panics for one seed in 200, and has another trace for each seed.
+type unlucky struct{}
+
+func (unlucky) Step(env *sim.Env, _ sim.NodeID, m sim.Message) {
+	if _, boot := m.(sim.Boot); boot {
+		env.Arm(struct{}{}, time.Duration(1+env.Intn("delay", 1_000_000))*time.Microsecond)
+	} else if env.Intn("luck", 200) == 0 {
+		panic("unlucky")
+	}
+}
+
+func TestRareFailureGetsFutures(t *testing.T) {
+	system := &run.System{Chaos: 2 * time.Second, MinChaos: 2 * time.Second,
+		Build: func(s *run.Setup) { s.World.AddServer(func() sim.Node { return unlucky{} }) }}
+	for seed := range uint64(2000) {
+		r, err := system.Run(faults.Plan{Version: faults.Version, Seed: seed}, run.Options{})
+		if err != nil || reduce.Broken(r, nil) == "" {
+			continue
+		}
+		f, err := triage.Analyze(reduce.Subject{Run: system.Run}, r.Plan, triage.Options{Property: "panic", Certify: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if e := f.Plan.Expect; certify.Enough(e.Near) != 0 || e.Futures.Broken == 0 {
+			t.Errorf("got %+v, want too few perturbed plans that fail, and futures that do", e)
+		}
+		return
+	}
+	t.Fatal("no seed fails")
+}
+
+// A seed means the same faults to simctl fixed as to simctl run. Only shrinking asks for those of a hunt.
+func TestSubjectDrawsAsAHuntOnlyWhenAsked(t *testing.T) {
+	s, differ := scenario(t, "raft"), false
+	for seed := range uint64(8) {
+		plan, hashes := faults.Plan{Version: faults.Version, Seed: seed}, map[uint64]bool{}
+		for _, thorough := range []bool{false, true} {
+			want, err1 := s.Run(plan, scenarios.Options{Drawn: thorough})
+			got, err2 := s.Subject().Run(plan, run.Options{Thorough: thorough})
+			if err := errors.Join(err1, err2); err != nil {
+				t.Fatal(err)
+			}
+			if hashes[got.Hash] = true; got.Hash != want.Result.Hash {
+				t.Errorf("seed %d, thorough %t: the subject runs other faults than the scenario", seed, thorough)
+			}
+		}
+		differ = differ || len(hashes) == 2
+	}
+	if !differ {
+		t.Error("Thorough changes no run")
+	}
+}
+
+func TestShrinkingDrawsAsAHuntForSystemsWithSizes(t *testing.T) {
+	s, failed, property := failing(t, "split-brain")
+	for _, sizes := range []reduce.Sizes{s.Sizes, nil} {
+		thorough := false
+		watched := reduce.Subject{Sizes: sizes, Run: func(plan faults.Plan, o run.Options) (*run.Result, error) {
+			thorough = thorough || o.Thorough
+			return s.Run(plan, o)
+		}}
+		if _, err := triage.Run(watched, failed, triage.Options{Property: property}); err != nil || thorough != (sizes != nil) {
+			t.Errorf("with sizes %t: thorough %t, %v", sizes != nil, thorough, err)
+		}
 	}
 }
