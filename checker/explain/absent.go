@@ -177,11 +177,11 @@ func (s *slicer) unanswered(timer *sim.Record) {
 		}
 	}
 	for _, seq := range between(s.missed[timer.Node], armed, timer.Seq) {
-		s.miss(seq, Absence{Item: Item{For: timer.Seq, Why: "was an answer missed by"}})
+		s.miss(seq, Absence{Item: Item{For: timer.Seq, Why: "was a response missed by"}})
 	}
 	late := between(s.diary(timer.Node).late, timer.Seq, s.until)
 	if len(late) > 0 && s.sendOf(late[0]).Seq > armed {
-		s.miss(late[0], Absence{Item: Item{For: timer.Seq, Why: "was an answer too late for"}})
+		s.miss(late[0], Absence{Item: Item{For: timer.Seq, Why: "was a response too late for"}})
 	}
 }
 

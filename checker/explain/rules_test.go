@@ -95,20 +95,20 @@ func TestRulesOfASlice(t *testing.T) {
 		without []string
 	}{
 		{"an answer held until the sync", nothing, op(1),
-			[]string{"n1 synced directory: released", "n1 sync directory: was completed by", "sends c1 explain_test.saved: was received as", "hears from c1 explain_test.save {value:a}: led to"},
+			[]string{"n1 has synced directory: released", "n1 syncs directory: was completed by", "sends to c1: explain_test.saved: was received as", "receives from c1: explain_test.save {value:a}: led to"},
 			[]string{"value:b", "✗"}},
 		{"a request cut", cut(0, 20), op(1),
-			[]string{"✗ n1 does not hear from c1 explain_test.save {value:a}, cut: was a lost attempt at", "fault isolate n1: was in force at", "c1 times out: sim.wake: led to"}, nil},
+			[]string{"✗ n1 does not receive from c1: explain_test.save {value:a} (cut in flight): was a lost attempt at", "fault: isolate n1: was in force at", "c1: timer sim.wake fires: led to"}, nil},
 		{"an answer cut", cut(2, 40), op(1),
-			[]string{"✗ n1 sends c1 explain_test.saved, cut: was an answer missed by"}, nil},
+			[]string{"✗ n1 sends to c1: explain_test.saved (cut): was a response missed by"}, nil},
 		{"a request waiting in a paused machine", func(w *sim.World) {
 			w.At(0, func(w *sim.World) { w.Pause(sim.Server(1)) })
 			w.At(ms(30), func(w *sim.World) { w.Resume(sim.Server(1)) })
-		}, op(1), []string{"n1 resume: let in the waiting", "n1 pause: was ended by"}, nil},
+		}, op(1), []string{"n1 resumes: let in the waiting", "n1 is paused: was ended by"}, nil},
 		{"an answer too late", func(w *sim.World) {
 			w.At(ms(5), func(w *sim.World) { w.Pause(sim.Server(1)) })
 			w.At(ms(60), func(w *sim.World) { w.Resume(sim.Server(1)) })
-		}, op(1), []string{"✗ c1 does not hear from n1 explain_test.saved, late: was an answer too late for"}, nil},
+		}, op(1), []string{"✗ c1 does not receive from n1: explain_test.saved (too late: the call has ended): was a response too late for"}, nil},
 	} {
 		w := registerRun(test.trouble)
 		check(t, test.name, lines(w, explain.Slice(w.Trace(), test.start)), test.want, test.without)
@@ -118,7 +118,7 @@ func TestRulesOfASlice(t *testing.T) {
 		w := registerRun(crash(model))
 		value.Seq = lastBoot(w.Trace())
 		check(t, "a crash, "+model.String(), lines(w, explain.Slice(w.Trace(), value)),
-			[]string{want, "n1 crash: made necessary the boot", "n1 restart: led to the boot"}, nil)
+			[]string{want, "n1 crashes: made necessary the boot", "n1 is started again: led to the boot"}, nil)
 		check(t, "the retry after a crash, "+model.String(), lines(w, explain.Slice(w.Trace(), op(2))), []string{want}, nil)
 	}
 }

@@ -1,7 +1,6 @@
 package story
 
 import (
-	"fmt"
 	"slices"
 
 	"distsim/checker/explain"
@@ -118,9 +117,9 @@ func (t *Teller) beginning(v sim.Violation, ops []history.Op, end moment) []mome
 	switch {
 	case len(ops) > 0:
 		client := sim.Client(ops[0].ID.Client)
-		return []moment{end, {seq: ops[0].Invoked, text: fmt.Sprintf("%v asks: %s", client, plain(ops[0].Call()))}}
+		return []moment{end, {seq: ops[0].Invoked, text: invoked(client, ops[0].Call())}}
 	case end.from != 0 && r != nil && r.Kind == sim.KindDeliver && end.note == t.said(r):
-		asks := moment{seq: r.Cause, text: end.note, from: end.from, to: end.to}
+		asks := moment{seq: r.Cause, text: t.said(t.trace.At(r.Message())), from: end.from, to: end.to}
 		end.note = ""
 		return []moment{end, asks}
 	}

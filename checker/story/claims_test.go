@@ -34,7 +34,7 @@ func all(list string, holds func(node string) bool) bool {
 func (o *oracle) sentence(x step, r *sim.Record, f *run.Finding) {
 	if x.Impossible && f != nil && isVerdict(x.Text, f) {
 		o.require(r.At == f.At || len(f.Ops) > 0, "the violation was at %v", f.At)
-	} else if r.Kind == sim.KindFault && !strings.HasPrefix(x.Text, "No fault") && !strings.Contains(x.Text, "promise") {
+	} else if r.Kind == sim.KindFault && !strings.HasPrefix(x.Text, "No fault") && !strings.Contains(x.Text, "propert") {
 		o.fault(x, r)
 	} else if !slices.ContainsFunc(sentences, func(c claim) bool { return o.holds(c, x.Text, r) }) {
 		o.require(false, "is not true of %+v", *r)
@@ -90,7 +90,7 @@ func isOperation(r *sim.Record, client, call string) bool {
 
 func answered(r *sim.Record, answer string) bool {
 	_, recorded, _ := strings.Cut(r.Text, " -> ")
-	return r.Kind == sim.KindReturn && (quotes(answer, recorded) || answer == "refused" && recorded == "failed")
+	return r.Kind == sim.KindReturn && quotes(answer, recorded)
 }
 
 // turned reports whether nodes got a value of a view field at the instant of a record.
@@ -102,17 +102,28 @@ func (o *oracle) turned(nodes string, r *sim.Record, field, value, term string) 
 	})
 }
 
-var message = says(`^NODE (?:tells|asks|answers) NODE: (.*)$`, func(o *oracle, r *sim.Record, m []string) bool { return o.isMessage(r, m[1], m[2], m[3]) })
+var message = says(`^NODE (sends to|receives from) NODE: (.*)$`, func(o *oracle, r *sim.Record, m []string) bool {
+	if m[2] == "sends to" {
+		return r.Kind == sim.KindSend && o.isMessage(r, m[1], m[3], m[4])
+	}
+	return r.Kind == sim.KindDeliver && o.isMessage(r, m[3], m[1], m[4])
+})
 
 var sentences = []claim{
 	message,
 	says(`^A message from NODE to NODE is lost: (.*)$`, func(o *oracle, r *sim.Record, m []string) bool {
 		return o.isMessage(r, m[1], m[2], m[3]) && o.dropped(r)
 	}),
-	says(`^NODE: (.*?) → (.*)$`, func(o *oracle, r *sim.Record, m []string) bool {
-		return isOperation(r, m[1], m[2]) && (answered(r, m[3]) || m[3] == "no answer" && o.answer(r) == nil)
+	says(`^NODE (.*?) = (.*)$`, func(_ *oracle, r *sim.Record, m []string) bool {
+		return isOperation(r, m[1], m[2]) && answered(r, m[3])
 	}),
-	says(`^NODE asks: (.*)$`, func(_ *oracle, r *sim.Record, m []string) bool {
+	says(`^NODE (.*) fails$`, func(_ *oracle, r *sim.Record, m []string) bool {
+		return isOperation(r, m[1], m[2]) && answered(r, "failed")
+	}),
+	says(`^NODE (.*) gets no response$`, func(o *oracle, r *sim.Record, m []string) bool {
+		return isOperation(r, m[1], m[2]) && o.answer(r) == nil
+	}),
+	says(`^NODE invokes (.*)$`, func(_ *oracle, r *sim.Record, m []string) bool {
 		return r.Kind == sim.KindInvoke && isOperation(r, m[1], m[2])
 	}),
 	says(`^NODE: (.*)$`, func(o *oracle, r *sim.Record, m []string) bool {
@@ -141,8 +152,8 @@ var sentences = []claim{
 		return r.Seq == lasso.ToSeq && about(m[1], lasso.To-lasso.From)
 	}),
 	says(`^Nothing will ever happen again`, func(o *oracle, _ *sim.Record, _ []string) bool { return o.result.Liveness.Lasso.Still }),
-	says(`^(All \d+ promises hold|The promise holds)$`, func(o *oracle, _ *sim.Record, _ []string) bool { return len(o.result.Findings) == 0 }),
-	says(`^No fault strikes$`, func(o *oracle, _ *sim.Record, _ []string) bool {
+	says(`^(All \d+ properties hold|The property holds)$`, func(o *oracle, _ *sim.Record, _ []string) bool { return len(o.result.Findings) == 0 }),
+	says(`^No fault is injected$`, func(o *oracle, _ *sim.Record, _ []string) bool {
 		return o.find(func(r *sim.Record) bool { return r.Kind == sim.KindFault }) == nil
 	}),
 }
@@ -172,13 +183,14 @@ func (o *oracle) apart(a, b string, r *sim.Record) bool {
 
 var notes = []claim{
 	message,
-	says(`^answered by NODE`, func(o *oracle, r *sim.Record, m []string) bool {
-		return o.at(r.Cause).Kind == sim.KindDeliver && o.at(r.Cause).Peer.String() == m[1]
+	says(`^via NODE(?:, the ([^,]+))?`, func(o *oracle, r *sim.Record, m []string) bool {
+		response := o.at(r.Cause)
+		return response.Kind == sim.KindDeliver && response.Peer.String() == m[1] && (m[2] == "" || o.state(m[1], response.Message()).fields["role"] == m[2])
 	}),
-	says(`after NODE had been told (.*)$`, func(o *oracle, r *sim.Record, m []string) bool {
+	says(`after NODE got (.*)$`, func(o *oracle, r *sim.Record, m []string) bool {
 		return o.find(func(x *sim.Record) bool { return x.Seq < r.Seq && x.Node.String() == m[1] && answered(x, m[2]) }) != nil
 	}),
-	says(`^never answered$`, func(o *oracle, r *sim.Record, _ []string) bool { return o.answer(r) == nil }),
+	says(`^never completes$`, func(o *oracle, r *sim.Record, _ []string) bool { return o.answer(r) == nil }),
 	says(`^never arrives$`, func(o *oracle, r *sim.Record, _ []string) bool { return o.dropped(r) }),
 	says(`^NODES (?:still believes? it is the|(?:is|are) still in it) ?(\w*)$`, func(o *oracle, r *sim.Record, m []string) bool {
 		return all(m[1], func(node string) bool {
@@ -280,15 +292,15 @@ var faultClaims = []claim{
 }
 
 var (
-	savingMessage = regexp.MustCompile(`^this message arrived: (.*)$`)
-	shorterFault  = regexp.MustCompile(`^the ([a-z ]+?) (?:that began at (\S+) ended (\S+) before it did|ended \S+ after it began)$`)
+	savingMessage = regexp.MustCompile(`^(\S+)'s message to (\S+) is delivered: (.*)$`)
+	shorterFault  = regexp.MustCompile(`^the ([a-z ]+?) (?:that began at (\S+) ends (\S+) earlier|ends \S+ after it began)$`)
 )
 
 // nearest checks the change that would have saved the run.
 func (o *oracle) nearest(n *nearest) {
 	if m := savingMessage.FindStringSubmatch(n.Text); m != nil {
 		sent := o.find(func(r *sim.Record) bool {
-			return r.Kind == sim.KindSend && int64(r.At) == n.AtNS && o.holds(message, m[1], r) && o.find(func(x *sim.Record) bool { return x.Kind == sim.KindDeliver && x.Cause == r.Seq }) == nil
+			return r.Kind == sim.KindSend && int64(r.At) == n.AtNS && o.isMessage(r, m[1], m[2], m[3]) && o.find(func(x *sim.Record) bool { return x.Kind == sim.KindDeliver && x.Cause == r.Seq }) == nil
 		})
 		o.require(sent != nil, "no such message was sent then and dropped")
 		return

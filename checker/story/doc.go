@@ -13,8 +13,8 @@
 // that came to lead, operations that the verdict names, and the values that it rests on.
 //
 // A protocol is told in its own words. What counts as leading, following and standing for
-// election is read from the fields of a view that are called role, and leader, primary or
-// coordinator; a field section names the lock in whose critical section a machine is. A
+// election is read from a view's field role, and from a field named like a leader's role (see
+// package sim/role). Any other role, such as head, is shown by its name. A field section names the lock in whose critical section a machine is. A
 // message is quoted by its Summary, an invariant by the Headline and Detail of its
 // Violation, and a step that wrote a log line (Env.Logf) is told by that line.
 //

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"distsim/sim"
+	"distsim/sim/transcript/phrase"
 )
 
 // Holds is the story of a run that keeps its promises, of which there are so many: what the
@@ -24,9 +25,9 @@ func (t *Teller) Holds(promises int) *Story {
 		}
 	}
 	if len(t.faults) == 0 {
-		moments = append(moments, moment{seq: 1, text: "no fault strikes", weight: context})
+		moments = append(moments, moment{seq: 1, text: "no fault is injected", weight: context})
 	}
-	return t.story("", "everything that was promised holds", "", moments)
+	return t.story("", "no property is violated", "", moments)
 }
 
 // outcome is how the run ended.
@@ -37,10 +38,10 @@ func (t *Teller) outcome(promises int) moment {
 			answered++
 		}
 	}
-	m := moment{seq: t.trace.Len, weight: final, note: count(answered, "operation") + " and " + count(len(t.faults), "fault")}
-	m.text = fmt.Sprintf("all %d promises hold", promises)
+	m := moment{seq: t.trace.Len, weight: final, note: phrase.Count(answered, "operation", "operations") + " and " + phrase.Count(len(t.faults), "fault", "faults")}
+	m.text = fmt.Sprintf("all %d properties hold", promises)
 	if promises == 1 {
-		m.text = "the promise holds"
+		m.text = "the property holds"
 	}
 	return m
 }
@@ -62,11 +63,11 @@ func (t *Teller) survived(f *fault) []moment {
 	struck, takes := t.struck(f, ""), t.event(seq, "")
 	struck.weight, takes.weight = named, evidence
 	if !t.cast.at(old, seq).down {
-		whom := "nobody"
+		whom := "no requests"
 		if n := t.answers(old, f.Fault, seq); n > 0 {
-			whom = count(n, "request")
+			whom = phrase.Count(n, "request", "requests")
 		}
-		takes.note = fmt.Sprintf("%v has answered %s since it was hit", old, whom)
+		takes.note = fmt.Sprintf("%v has served %s since the fault", old, whom)
 	}
 	return []moment{struck, takes}
 }
@@ -106,12 +107,4 @@ func (t *Teller) answers(by sim.NodeID, from, to uint64) int {
 		}
 	}
 	return n
-}
-
-// count is a number of things: 1 fault, 2 faults.
-func count(n int, thing string) string {
-	if n != 1 {
-		thing += "s"
-	}
-	return fmt.Sprintf("%d %s", n, thing)
 }

@@ -10,6 +10,7 @@ import (
 
 	"distsim/sim"
 	"distsim/sim/history"
+	"distsim/sim/transcript/phrase"
 )
 
 // moment is a step that a story may have.
@@ -45,10 +46,8 @@ func (t *Teller) event(seq uint64, subject string) moment {
 		return m
 	}
 	switch {
-	case r.Kind == sim.KindBoot && r.Inc > 1:
-		m.text = fmt.Sprintf("%v starts again", r.Node)
 	case r.Kind == sim.KindBoot:
-		m.text = fmt.Sprintf("%v starts", r.Node)
+		m.text = phrase.Of(r, "").Sentence()
 	case m.from != 0:
 		m.text, m.lost = t.said(r), t.neverArrives(r)
 		if m.lost {
@@ -81,6 +80,8 @@ func (t *Teller) turn(id sim.NodeID, was, now belief, seq uint64) string {
 		return fmt.Sprintf("%v steps down as %s", id, was.role)
 	case now.stands() && (!was.stands() || was.term != now.term):
 		return fmt.Sprintf("%v stands for election%s", id, term)
+	case id.IsServer() && now.custom() && was.role != "" && was.role != now.role && !was.down:
+		return fmt.Sprintf("%v becomes %s%s", id, plain(now.role), term)
 	}
 	return ""
 }
@@ -107,23 +108,20 @@ func (t *Teller) rivals(id sim.NodeID, now belief, seq uint64) string {
 	return ""
 }
 
-// said quotes a message.
+// said describes the sending or the receipt of a message. Its loss is left to the note.
 func (t *Teller) said(r *sim.Record) string {
-	verb := "tells"
-	switch {
-	case r.From().IsClient() && r.To().IsServer():
-		verb = "asks"
-	case r.To().IsClient():
-		verb = "answers"
-	}
-	return fmt.Sprintf("%v %s %v: %s", r.From(), verb, r.To(), t.quote(r))
+	return phrase.Event{Kind: r.Kind.String(), Node: r.Node.String(), Peer: r.Peer.String(), Type: t.quote(r)}.Sentence()
+}
+
+// invoked describes the invocation of an operation.
+func invoked(client sim.NodeID, call string) string {
+	return phrase.Event{Kind: sim.KindInvoke.String(), Node: client.String(), Text: plain(call)}.Sentence()
 }
 
 // quote is what a message said when it was sent. Its type comes first where the summary begins with a name or
 // a number, as such a summary is made to stand beside the type: PreCommit c1#1.
 func (t *Teller) quote(r *sim.Record) string {
-	name := t.trace.NameOf(&r.Core)
-	name = name[strings.LastIndexAny(name, "/.")+1:]
+	name := phrase.Bare(t.trace.NameOf(&r.Core))
 	words := plain(cmp.Or(t.trace.At(r.Message()), r).Text)
 	end := strings.IndexFunc(words+" ", func(r rune) bool { return !unicode.IsLetter(r) && r != '-' })
 	switch {
@@ -140,17 +138,17 @@ func (t *Teller) quote(r *sim.Record) string {
 // operation is what a client asked and heard, at the instant of the answer.
 func (t *Teller) operation(op history.Op) moment {
 	client := sim.Client(op.ID.Client)
-	m := moment{seq: op.Returned, text: fmt.Sprintf("%v: %s → ", client, plain(short(op.Call())))}
+	m := moment{seq: op.Returned, text: fmt.Sprintf("%v %s ", client, plain(short(op.Call())))}
 	switch op.Outcome {
 	case history.OK:
-		m.text += t.output(op)
+		m.text += "= " + t.output(op)
 	case history.Failed:
-		m.text += "refused"
+		m.text += "fails"
 	default:
-		m.seq, m.text = op.Invoked, m.text+"no answer"
+		m.seq, m.text = op.Invoked, m.text+"gets no response"
 	}
 	if by := t.answeredBy(op); by != 0 {
-		m.from, m.to, m.note = by, client, fmt.Sprintf("answered by %v", by)
+		m.from, m.to, m.note = by, client, "via "+t.withRole(by, t.sentAt(op))
 	}
 	return m
 }
@@ -186,6 +184,8 @@ func (t *Teller) struck(f *fault, subject string) moment {
 			m.text = strings.Replace(m.text, f.Nodes[0].String()+" ", fmt.Sprintf("%v, the %s, ", f.Nodes[0], b.role), 1)
 		} else if b.lock != "" {
 			m.note = "in the critical section of " + plain(b.lock)
+		} else if name := t.withRole(f.Nodes[0], f.Fault-1); name != f.Nodes[0].String() {
+			m.text = strings.Replace(m.text, f.Nodes[0].String()+" ", name+", ", 1)
 		}
 	}
 	var notes []string

@@ -101,7 +101,7 @@ func (o *oracle) find(match func(*sim.Record) bool) *sim.Record {
 
 // leak matches addresses, raw client IDs, internal structs, formatting errors and the value that
 // the test protocol writes into messages after it has sent them.
-var leak = regexp.MustCompile(`0x[0-9a-f]{8}|\b2684354\d\d\b|\{node:|%!|told <nil>|` + fmt.Sprint(poison))
+var leak = regexp.MustCompile(`0x[0-9a-f]{8}|\b2684354\d\d\b|\{node:|%!|got <nil>|` + fmt.Sprint(poison))
 
 func (o *oracle) summary(s *summary) {
 	o.where = fmt.Sprintf("%s, %q", s.Property, s.Headline)

@@ -129,9 +129,9 @@ func TestStoryOfOnesOwnProtocol(t *testing.T) {
 }
 
 func TestStoryWithoutFaults(t *testing.T) {
-	want := `Everything that was promised holds
-  1   0.000s  No fault strikes
-  2   1.000s  The promise holds (0 operations and 0 faults)
+	want := `No property is violated
+  1   0.000s  No fault is injected
+  2   1.000s  The property holds (0 operations and 0 faults)
 `
 	if got := written(t, told(t, "")); got != want {
 		t.Errorf("got:\n%s\nwant:\n%s", got, want)

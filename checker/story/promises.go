@@ -7,7 +7,7 @@ import (
 
 // promises says what properties promise that have no protocol in their names.
 var promises = map[string]string{
-	"linearizable":             "each operation takes effect at one instant between its question and its answer",
+	"linearizable":             "each operation takes effect at one instant between its invocation and its completion",
 	"strictly-serializable":    "transactions take effect one after the other, in the order in which clients saw them end",
 	"sequential":               "all operations fit into one order that keeps the order of each client",
 	"causal":                   "what follows from something is not seen before it",
@@ -27,7 +27,7 @@ var promises = map[string]string{
 	"exactly-once":             "a read model counts each event once",
 	"same-as-replay":           "a state from a snapshot equals the one from all events",
 
-	"progress":         "once faults stop, an operation is answered in time",
+	"progress":         "once faults stop, an operation completes in time",
 	"in-doubt-bounded": "no participant waits for a decision longer than a bound",
 	"one-primary":      "at most one server accepts writes at a time",
 	"panic":            "the code does not panic",
@@ -47,12 +47,12 @@ var ofProtocols = map[string]string{
 	"applied-commit-last":   "a server applies only what is committed, and commits only what it has",
 	"commit-on-disk":        "a committed entry is on the disks of a majority",
 	"match-is-true":         "a leader believes of its followers only what is true",
-	"read-is-current":       "a read sees all that was committed when it was asked",
+	"read-is-current":       "a read sees all that was committed when it was invoked",
 	"commits-own-term":      "a leader commits by counting entries of its own term only",
-	"saved-before-said":     "a server says only what is on its disk",
-	"noted-before-said":     "a server says only what is on its disk",
+	"saved-before-said":     "a server persists its state before replying",
+	"noted-before-said":     "a server persists its state before replying",
 
-	"agreement":         "no two machines decide differently about a transaction",
+	"agreement":         "no two nodes decide differently about a transaction",
 	"all-voted-yes":     "a transaction commits only if every participant has said yes",
 	"no-needless-abort": "a transaction that all agree to is not aborted without a reason",
 	"no-reversal":       "a decision is never changed",
@@ -63,7 +63,7 @@ var ofProtocols = map[string]string{
 	"tokens-increase":            "each grant has a larger token than the one before",
 	"owner-removes":              "a lock is removed by its holder or by time",
 	"failed-try-changes-nothing": "a refused attempt changes nothing",
-	"first-come-first-served":    "clients get a lock in the order in which they asked",
+	"first-come-first-served":    "clients get a lock in the order of their requests",
 
 	"unique":     "no id is given twice",
 	"increasing": "a generator's ids grow",

@@ -77,3 +77,8 @@ func TestMasterIsLeaderForFaultsAndSummaries(t *testing.T) {
 	got := chainSummary(t, faults.Aim(faults.Leader), "master", "replica", "replica")
 	wantLines(t, got, "n1, the master, crashes", "n2 takes over as master")
 }
+
+func TestCustomRolesAppearInSummaries(t *testing.T) {
+	got := chainSummary(t, faults.On(sim.Server(1)), "head", "middle", "tail")
+	wantLines(t, got, "n1, the head, crashes", "n2 becomes head")
+}

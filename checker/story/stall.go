@@ -9,6 +9,7 @@ import (
 	"distsim/checker/explain"
 	"distsim/sim"
 	"distsim/sim/history"
+	"distsim/sim/transcript/phrase"
 )
 
 // Stall is the story of a run that makes no progress. lasso is the proof that it never will;
@@ -16,17 +17,17 @@ import (
 func (t *Teller) Stall(v sim.Violation, lasso *sim.Lasso) *Story {
 	end := moment{seq: v.Seq, text: v.Detail, impossible: true, weight: final}
 	var moments []moment
-	short := "no operation is answered any more"
+	short := "no operation completes any more"
 	switch {
 	case lasso == nil:
-		short = "no operation is answered in time"
+		short = "no operation completes in time"
 		moments = t.stuck(v.Seq)
 	case lasso.Still:
 		moments = t.stuck(lasso.FromSeq)
-		end.seq, end.text = lasso.FromSeq, "nothing will ever happen again: no message is on its way, and no timer is set"
+		end.seq, end.text = lasso.FromSeq, "nothing will ever happen again: no message is in flight, and no timer is set"
 	default:
 		moments = t.round(lasso)
-		end.seq, end.note = lasso.ToSeq, "no operation will ever be answered"
+		end.seq, end.note = lasso.ToSeq, "no operation will ever complete"
 		end.text = fmt.Sprintf("%s later everything is as it was, and the round begins again", span(time.Duration(lasso.Period())))
 	}
 	return t.story(v.Property, short, v.Detail, append(moments, t.livenessFaults(), end))
@@ -41,7 +42,7 @@ func (t *Teller) stuck(until uint64) []moment {
 			break
 		}
 		id, call, _ := strings.Cut(r.Text, " ")
-		asked = append(asked, moment{seq: r.Seq, text: fmt.Sprintf("%v asks: %s", r.Node, plain(short(call))), note: t.answerTo(r), weight: named})
+		asked = append(asked, moment{seq: r.Seq, text: invoked(r.Node, short(call)), note: t.answerTo(r), weight: named})
 		lost = append(lost, t.lostFor(id, r.Seq, until))
 		last = append(last, t.lastAbout(keyOf(call), until, t.servers))
 	}
@@ -58,10 +59,10 @@ func (t *Teller) stuck(until uint64) []moment {
 func (t *Teller) answerTo(invoke *sim.Record) string {
 	for _, r := range t.trace.Records()[invoke.Seq:] {
 		if r.Kind == sim.KindReturn && r.Node == invoke.Node && r.K == invoke.K && !strings.HasSuffix(r.Text, " -> "+history.Unknown.String()) {
-			return "answered only at " + seconds(int64(r.At))
+			return "completes only at " + phrase.Seconds(int64(r.At))
 		}
 	}
-	return "never answered"
+	return "never completes"
 }
 
 // unanswered are the invocations before a record of which no client has heard the end, by time.

@@ -10,14 +10,18 @@ import (
 	"unicode/utf8"
 
 	"distsim/sim"
+	"distsim/sim/transcript/phrase"
 )
+
+// minTextWidth is the narrowest column that a step is wrapped to.
+const minTextWidth = 20
 
 // WriteText tells the story in lines of at most width characters; 0: of any length.
 //
 //	c1 reads an old value of k1
 //	  1   0.500s  The network splits in two (n1 n2 c1 c2 | n3 n4 n5 c3 c4, for 2s)
 //	  …
-//	✗ 5   1.338s  c1: get(k1) → "c1#19" (answered by n1, after c3 had been told ok)
+//	✗ 5   1.338s  c1 get(k1) = "c1#19" (via n1, after c3 got ok)
 func (s *Story) WriteText(w io.Writer, width int) error {
 	var b strings.Builder
 	fmt.Fprintln(&b, s.Headline)
@@ -30,37 +34,16 @@ func (s *Story) WriteText(w io.Writer, width int) error {
 		if step.Note != "" {
 			text += " (" + step.Note + ")"
 		}
-		head := fmt.Sprintf("%s %d %8s  ", mark, i+1, seconds(step.AtNS))
+		head := fmt.Sprintf("%s %d %8s  ", mark, i+1, phrase.Seconds(step.AtNS))
 		margin := utf8.RuneCountInString(head)
-		b.WriteString(head + strings.Join(wrap(text, width-margin), "\n"+strings.Repeat(" ", margin)) + "\n")
+		if room := width - margin; room >= minTextWidth {
+			text = strings.Join(phrase.Wrap(text, room), "\n"+strings.Repeat(" ", margin))
+		}
+		b.WriteString(head + text + "\n")
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
 }
-
-// wrap breaks a text into lines at its spaces. Where there is hardly room it does not.
-func wrap(text string, width int) []string {
-	const least = 20
-	if width < least {
-		return []string{text}
-	}
-	lines := []string{""}
-	for word := range strings.SplitSeq(text, " ") {
-		line := &lines[len(lines)-1]
-		switch {
-		case *line == "":
-			*line = word
-		case utf8.RuneCountInString(*line)+1+utf8.RuneCountInString(word) <= width:
-			*line += " " + word
-		default:
-			lines = append(lines, word)
-		}
-	}
-	return lines
-}
-
-// seconds prints a time to the millisecond.
-func seconds(ns int64) string { return fmt.Sprintf("%d.%03ds", ns/1e9, ns/1e6%1000) }
 
 // plain makes a text fit for a line, and cuts a long one.
 func plain(text string) string { return fit(printable(text), 90) }
@@ -78,12 +61,7 @@ func printable(text string) string {
 	if len(text) > most {
 		text = strings.ToValidUTF8(text[:most], "") + "…"
 	}
-	return strings.Map(func(r rune) rune {
-		if !unicode.IsPrint(r) {
-			return ' '
-		}
-		return r
-	}, text)
+	return phrase.Printable(text)
 }
 
 // fit cuts a text at a word so that it has at most so many characters.

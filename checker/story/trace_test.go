@@ -102,8 +102,9 @@ func replace(text *string, old, new string) { *text = strings.Replace(*text, old
 var untruths = map[string]func(x output){
 	"a step at another time":       func(x output) { x.story.Steps[1].AtNS++ },
 	"another client":               func(x output) { replace(&x.story.Steps[1].Text, "c1", "c2") },
-	"another answer":               func(x output) { replace(&x.story.Steps[2].Text, "→ 0", "→ 1") },
-	"another server answers":       func(x output) { replace(&x.story.Steps[2].Note, "by n2", "by n3") },
+	"another answer":               func(x output) { replace(&x.story.Steps[2].Text, "= 0", "= 1") },
+	"another server answers":       func(x output) { replace(&x.story.Steps[2].Note, "via n2", "via n3") },
+	"a role that the server lacks": func(x output) { replace(&x.story.Steps[2].Note, "via n2", "via n2, the tail") },
 	"a client on a side, in text":  func(x output) { replace(&x.story.Steps[0].Note, "n1 |", "n1 c1 |") },
 	"a server reaches both sides":  func(x output) { replace(&x.story.Steps[0].Note, "c1 reaches", "n3 reaches") },
 	"another duration":             func(x output) { replace(&x.story.Steps[0].Note, "for ", "for 1") },
@@ -123,7 +124,7 @@ var untruths = map[string]func(x output){
 	"a message at another time":     func(x output) { x.why.Nearest.AtNS++ },
 	"a step on another node":        func(x output) { x.why.Steps[len(x.why.Steps)-1].Node = "n3" },
 	"a fault ends before it begins": func(x output) {
-		x.why.Nearest = &nearest{Text: "the partition that began at 0.000s ended 3ms before it did"}
+		x.why.Nearest = &nearest{Text: "the partition that began at 0.000s ends 3ms earlier"}
 	},
 }
 

@@ -69,7 +69,7 @@ func (t *Teller) testimony(ops []history.Op) (moments []moment, cast []witness) 
 	last := &moments[0]
 	last.impossible, last.weight = true, final
 	if len(ops) > 1 && ops[1].Outcome == history.OK && ops[1].Returned < ops[0].Invoked {
-		said := fmt.Sprintf("after %v had been told %s", sim.Client(ops[1].ID.Client), t.output(ops[1]))
+		said := fmt.Sprintf("after %v got %s", sim.Client(ops[1].ID.Client), t.output(ops[1]))
 		last.note = join2(last.note, said)
 	}
 	return moments, cast
@@ -136,6 +136,9 @@ func (t *Teller) takeovers(cast []witness) []moment {
 	var out []moment
 	for _, x := range cast {
 		since, until := t.cast.reign(x.node, x.seq)
+		if since == 0 && x.node.IsServer() {
+			since, until = t.cast.promoted(x.node, x.seq), 0
+		}
 		if r := t.trace.At(since); r == nil || r.Kind == sim.KindBoot && r.Inc == 1 {
 			continue
 		}

@@ -23,11 +23,11 @@ func TestTranscripts(t *testing.T) {
 		crucial []string
 	}{
 		{"a-conflict", []func() sim.Node{sim.Go(books), sim.Go(books)}, []string{
-			`hears c1#1 read(flight,from 1) -> version 0`, `hears c2#1 read(flight,from 1) -> version 0`,
-			`hears c1#2 append(flight,expect none,["seat 1: c1"]) -> version 1`,
-			`hears c2#2 append(flight,expect none,["seat 1: c2"]) -> conflict: version 1`,
-			`hears c2#3 read(flight,from 1) -> [1:flight@1 "seat 1: c1"]`,
-			`hears c2#4 append(flight,expect 1,["seat 2: c2"]) -> version 2`,
+			`completes c1#1 read(flight,from 1) -> version 0`, `completes c2#1 read(flight,from 1) -> version 0`,
+			`completes c1#2 append(flight,expect none,["seat 1: c1"]) -> version 1`,
+			`completes c2#2 append(flight,expect none,["seat 1: c2"]) -> conflict: version 1`,
+			`completes c2#3 read(flight,from 1) -> [1:flight@1 "seat 1: c1"]`,
+			`completes c2#4 append(flight,expect 1,["seat 2: c2"]) -> version 2`,
 		}},
 		{"a-saga-compensates", []func() sim.Node{
 			saga.Manager{Steps: []saga.Step{saga.Payment(1), saga.Stock(0)}, Until: 500 * time.Millisecond}.Node,

@@ -43,6 +43,6 @@ func TestShardTranscripts(t *testing.T) {
 	if err := transcript.Prose(&got, c.Trace(), transcript.Options{Talk: true, Fields: []string{"map"}}); err != nil {
 		t.Fatal(err)
 	}
-	golden.InOrder(t, got.String(), "g1 copies shard 1", `append(k1,"+") -> ok`, "g1 seals shard 1", "refused: n1 leads, g2 owns", "g2 owns shard 1", `get(k1) -> "a+" (n2)`)
+	golden.InOrder(t, got.String(), "g1 copies shard 1", `append(k1,"+") -> ok`, "g1 seals shard 1", "refused: n1 leads, g2 owns", "g2 owns shard 1", `get(k1) -> "a+" via n2`)
 	golden.Compare(t, "shard/a-shard-moves.txt", got.Bytes())
 }

@@ -77,25 +77,3 @@ func (c *columns) term(n *node) string {
 func padded(s string, width int) string {
 	return s + strings.Repeat(" ", max(0, width-utf8.RuneCountInString(s)))
 }
-
-// wrap breaks a text into lines of at most width characters, at spaces where
-// it can.
-func wrap(s string, width int) []string {
-	if s == "" {
-		return nil
-	}
-	var lines []string
-	runes, width := []rune(s), max(width, 1)
-	for len(runes) > width {
-		cut := width
-		for cut > 0 && runes[cut] != ' ' {
-			cut--
-		}
-		if cut <= width/2 {
-			cut = width
-		}
-		lines = append(lines, strings.TrimRight(string(runes[:cut]), " "))
-		runes = []rune(strings.TrimLeft(string(runes[cut:]), " "))
-	}
-	return append(lines, string(runes))
-}

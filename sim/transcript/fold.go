@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distsim/sim"
+	"distsim/sim/transcript/phrase"
 )
 
 // fold gathers traffic that changed nothing.
@@ -52,7 +53,7 @@ func (f *fold) String() string {
 	for i, q := range f.kinds {
 		words[i] = q.String()
 	}
-	return fmt.Sprintf("… since %s: %s", seconds(f.since), strings.Join(words, "; "))
+	return fmt.Sprintf("… since %s: %s", phrase.Seconds(f.since), strings.Join(words, "; "))
 }
 
 func (q *quiet) String() string {
@@ -154,17 +155,17 @@ func (t *tally) String() string {
 	var words []string
 	add := func(n uint64, one, many string) {
 		if n > 0 {
-			words = append(words, counted(n, one, many))
+			words = append(words, phrase.Count(n, one, many))
 		}
 	}
 	add(t.timers, "timer", "timers")
 	add(t.clients, "quiet client message", "quiet client messages")
-	add(t.notices, "notice to oneself", "notices to oneself")
-	add(t.reached, "mark reached again", "marks reached again")
-	add(t.draws, "draw", "draws")
+	add(t.notices, "message to self", "messages to self")
+	add(t.reached, "repeated coverage probe", "repeated coverage probes")
+	add(t.draws, "random choice", "random choices")
 	add(t.writes, "write", "writes")
 	add(t.syncs, "sync", "syncs")
-	add(uint64(max(t.flying, 0)), "message on its way at the end", "messages on their way at the end")
+	add(uint64(max(t.flying, 0)), "message in flight at the end", "messages in flight at the end")
 	if len(words) == 0 {
 		return ""
 	}

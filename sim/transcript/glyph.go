@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"distsim/sim/role"
+	"distsim/sim/transcript/phrase"
 )
 
 // glyphs are the signs of a table.
@@ -81,15 +82,11 @@ const longest = 72
 // space, and in ASCII the other characters their nearest kin.
 func plain(s string, ascii bool) string {
 	return strings.Map(func(r rune) rune {
-		switch {
-		case !unicode.IsPrint(r):
-			return ' '
-		case ascii && r > unicode.MaxASCII:
+		if ascii && r > unicode.MaxASCII {
 			return '?'
-		default:
-			return r
 		}
-	}, spelled(s, ascii))
+		return r
+	}, phrase.Printable(spelled(s, ascii)))
 }
 
 // spelled writes the signs that this package uses in texts in ASCII.
@@ -98,16 +95,4 @@ func spelled(s string, ascii bool) string {
 		return s
 	}
 	return strings.NewReplacer("…", "...", "→", "->", "←", "<-", "✗", "x", "×", "x", "–", "-", "·", ".").Replace(s)
-}
-
-// short cuts a text that is too long for a line.
-func short(s string) string {
-	if len(s) <= longest {
-		return s
-	}
-	runes := []rune(s)
-	if len(runes) <= longest {
-		return s
-	}
-	return string(runes[:longest-1]) + "…"
 }

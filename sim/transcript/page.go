@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"distsim/sim"
+	"distsim/sim/transcript/phrase"
 )
 
 // table puts lines into columns.
@@ -25,7 +26,7 @@ func newTable(out *bufio.Writer, o *Options, c *cluster) *table {
 
 // begin prints the heading.
 func (t *table) begin() {
-	for _, part := range wrap(t.g.legend(t.cluster.met, t.cluster.others), t.o.Width) {
+	for _, part := range phrase.Wrap(t.g.legend(t.cluster.met, t.cluster.others), t.o.Width) {
 		t.out.WriteString(part + "\n")
 	}
 	var cells strings.Builder
@@ -34,7 +35,7 @@ func (t *table) begin() {
 	}
 	calls := ""
 	if t.columns.calls > 0 {
-		calls = "what clients ask and hear"
+		calls = "client operations"
 	}
 	t.row("", cells.String(), "what happens", calls, plainPaint)
 }
@@ -43,7 +44,7 @@ func (t *table) put(l line) {
 	text := plain(l.text, t.o.ASCII)
 	switch l.kind {
 	case bannerLine, alarmLine:
-		t.across(seconds(l.at)+" "+text, l.kind)
+		t.across(phrase.Seconds(l.at)+" "+text, l.kind)
 	case askLine, hearLine:
 		t.call(l, text)
 	case lastLine:
@@ -69,7 +70,7 @@ func (t *table) call(l line, text string) {
 
 // time is empty when it is the same as on the line before.
 func (t *table) time(at sim.Time) string {
-	s := seconds(at)
+	s := phrase.Seconds(at)
 	if s == t.last {
 		return ""
 	}
@@ -108,7 +109,7 @@ func after(n *node, r *sim.Record) *node {
 // row prints one line, wrapping its text and its call below themselves.
 func (t *table) row(time, cells, text, call string, p paint) {
 	c := &t.columns
-	texts, calls := wrap(text, c.text), wrap(call, c.calls)
+	texts, calls := phrase.Wrap(text, c.text), phrase.Wrap(call, c.calls)
 	for i := range max(len(texts), len(calls), 1) {
 		left := strings.Repeat(" ", c.time+1+c.cells())
 		if i == 0 {
@@ -125,7 +126,7 @@ func (t *table) row(time, cells, text, call string, p paint) {
 // across prints a line over the whole width.
 func (t *table) across(text string, kind lineKind) {
 	t.last = ""
-	for _, part := range wrap(text, t.o.Width-6) {
+	for _, part := range phrase.Wrap(text, t.o.Width-6) {
 		rest := max(0, t.o.Width-4-utf8.RuneCountInString(part))
 		s := strings.Repeat(t.g.rule, 2) + " " + part + " " + strings.Repeat(t.g.rule, rest)
 		t.out.WriteString(paintOf(kind).on(t.o.Colour, s) + "\n")

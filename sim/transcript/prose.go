@@ -2,6 +2,8 @@ package transcript
 
 import (
 	"bufio"
+
+	"distsim/sim/transcript/phrase"
 )
 
 // prose puts every line into words.
@@ -15,13 +17,13 @@ func (p *prose) begin() {}
 func (p *prose) put(l line) {
 	text := l.text
 	switch l.kind {
-	case askLine:
-		text = "client asks " + text
-	case hearLine:
-		text = "client hears " + text
+	case askLine, hearLine:
+		e := phrase.Of(l.r, "")
+		e.Text = text
+		text = e.Sentence()
 	case lastLine:
 		p.out.WriteString("(" + plain(text, p.o.ASCII) + ")\n")
 		return
 	}
-	p.out.WriteString(seconds(l.at) + " " + plain(text, p.o.ASCII) + "\n")
+	p.out.WriteString(phrase.Seconds(l.at) + " " + plain(text, p.o.ASCII) + "\n")
 }

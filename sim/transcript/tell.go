@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"distsim/sim"
+	"distsim/sim/transcript/phrase"
 )
 
 // line is one thing told.
@@ -100,15 +101,15 @@ func (t *teller) record(r *sim.Record) {
 	case sim.KindMiss, sim.KindUnsent:
 		t.lost(r)
 	case sim.KindInvoke:
-		t.put(askLine, r, short(r.Text))
+		t.put(askLine, r, t.event(r).Text)
 	case sim.KindReturn:
 		t.put(hearLine, r, t.answer(r))
 	case sim.KindCrash, sim.KindPause, sim.KindHalt:
 		t.flush()
-		t.put(stepLine, r, t.stops(r))
+		t.put(stepLine, r, t.event(r).Sentence())
 	case sim.KindViolated:
 		t.flush()
-		t.put(alarmLine, r, t.banner(r))
+		t.put(alarmLine, r, banner(r))
 	default:
 		t.rest(r)
 	}
@@ -119,23 +120,13 @@ func (t *teller) rest(r *sim.Record) {
 	switch {
 	case isBanner(r.Kind):
 		t.flush()
-		t.put(bannerLine, r, t.banner(r))
-	case r.Kind == sim.KindRestart:
-		t.put(stepLine, r, fmt.Sprintf("%v is started again", r.Node))
-	case r.Kind == sim.KindUpgrade:
-		t.put(stepLine, r, fmt.Sprintf("%v gets build %s", r.Node, r.Text))
-	case r.Kind == sim.KindWipe:
-		t.put(stepLine, r, fmt.Sprintf("the disk of %v is emptied", r.Node))
-	case r.Kind == sim.KindLog:
-		t.put(stepLine, r, fmt.Sprintf("%v says: %s", r.Node, short(r.Text)))
-	case r.Kind == sim.KindSync && r.Fate == sim.Lost:
-		t.put(stepLine, r, fmt.Sprintf("%v: the sync of %s fails", r.Node, t.t.NameOf(&r.Core)))
-	case r.Text != "" && (r.Kind == sim.KindSync || r.Kind == sim.KindSynced):
-		t.put(stepLine, r, t.sync(r))
-	case r.Kind == sim.KindClock:
-		t.put(stepLine, r, clock(r))
-	case r.Kind == sim.KindReached && r.K == 1:
-		t.put(stepLine, r, fmt.Sprintf("%v reached: %s", r.Node, t.t.NameOf(&r.Core)))
+		t.put(bannerLine, r, banner(r))
+	case r.Kind == sim.KindLog: // "n1: …" is a timer here
+		t.put(stepLine, r, fmt.Sprintf("%v logs: %s", r.Node, t.event(r).Action()))
+	case r.Kind == sim.KindRestart, r.Kind == sim.KindUpgrade, r.Kind == sim.KindWipe, r.Kind == sim.KindClock,
+		r.Kind == sim.KindSync && (r.Fate == sim.Lost || r.Text != ""), r.Kind == sim.KindSynced && r.Text != "",
+		r.Kind == sim.KindReached && r.K == 1:
+		t.put(stepLine, r, phrase.Of(r, t.t.NameOf(&r.Core)).Sentence())
 	}
 }
 
@@ -174,7 +165,7 @@ func (t *teller) lost(r *sim.Record) {
 		t.told[other.Seq] = true
 		to = append(to, other.To())
 	}
-	t.put(lostLine, r, fmt.Sprintf("✗ %v→%s %s: %s", r.From(), names(to), t.message(r), missed(r)))
+	t.put(lostLine, r, fmt.Sprintf("✗ %v→%s %s: %s", r.From(), names(to), t.event(r).Message(), t.event(r).Loss()))
 }
 
 // matters reports whether a lost message deserves a line: its step changed
@@ -208,9 +199,9 @@ func (t *teller) companions(r *sim.Record) []*sim.Record {
 
 // answer is how an operation ended, and who answered it.
 func (t *teller) answer(r *sim.Record) string {
-	text := short(r.Text)
+	text := t.event(r).Text
 	if step := t.t.At(r.Cause); step != nil && step.Kind == sim.KindDeliver {
-		text += fmt.Sprintf(" (%v)", step.Peer)
+		text += fmt.Sprintf(" via %v", step.Peer)
 	}
 	return text
 }

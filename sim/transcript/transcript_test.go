@@ -166,7 +166,7 @@ func TestViewlessAndHostileNodes(t *testing.T) {
 	w.AddServer(func() sim.Node { return shouter{} })
 	w.RunUntil(ms(10))
 	text := string(write(t, w, transcript.Options{}))
-	for _, want := range []string{"n2 ← n1 string", "n1 ← n2 string", "n1 halts: heard", "n1 says:  [31mred", "n1 reached: boot"} {
+	for _, want := range []string{"n2 ← n1 string", "n1 ← n2 string", "n1 halts: heard", "n1 logs:  [31mred", "n1 reached: boot"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the transcript does not say %q:\n%s", want, text)
 		}

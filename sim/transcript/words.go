@@ -1,13 +1,11 @@
 package transcript
 
 import (
-	"cmp"
 	"fmt"
-	"strconv"
 	"strings"
-	"time"
 
 	"distsim/sim"
+	"distsim/sim/transcript/phrase"
 )
 
 // nameOf is the name of a record's type, without the part when no other part
@@ -35,27 +33,25 @@ func shortNames(all []sim.Name) []string {
 	return out
 }
 
-// message names a message: its type and, if it says anything, its summary.
-func (t *teller) message(r *sim.Record) string {
-	name := t.nameOf(r)
-	if r.Text == "" || r.Text == "{}" {
-		return name
-	}
-	return name + " " + short(r.Text)
+// event is a record with the short name of its type, and no more text than fits a line.
+func (t *teller) event(r *sim.Record) phrase.Event {
+	e := phrase.Of(r, t.nameOf(r))
+	e.Text = phrase.Cut(e.Text, longest)
+	return e
 }
 
-// step is what a step did: what came, and what it changed.
+// step is the compact notation for what a step did: what came, and what it changed.
 func (t *teller) step(r *sim.Record) string {
 	var came string
 	switch r.Kind {
 	case sim.KindTimer:
 		came = fmt.Sprintf("%v: %s", r.Node, t.nameOf(r))
 	case sim.KindResume:
-		came = fmt.Sprintf("%v resumes", r.Node)
+		came = t.event(r).Sentence()
 	case sim.KindBoot:
-		came = fmt.Sprintf("%v boots, incarnation %d", r.Node, r.Inc)
+		came = fmt.Sprintf("%s, incarnation %d", t.event(r).Sentence(), r.Inc)
 	default:
-		came = fmt.Sprintf("%v ← %v %s", r.Node, r.Peer, t.message(r))
+		came = fmt.Sprintf("%v ← %v %s", r.Node, r.Peer, t.event(r).Message())
 	}
 	return came + t.changes(r)
 }
@@ -85,7 +81,7 @@ func (t *teller) sentence(r *sim.Record) string {
 	case sim.KindTimer:
 		return fmt.Sprintf("%v%s%s, after %s", r.Node, becomes, list, t.nameOf(r))
 	case sim.KindDeliver:
-		return fmt.Sprintf("%v%s%s, on %s from %v", r.Node, becomes, list, t.message(r), r.Peer)
+		return fmt.Sprintf("%v%s%s, on %s from %v", r.Node, becomes, list, t.event(r).Message(), r.Peer)
 	default:
 		return t.step(r)
 	}
@@ -110,10 +106,10 @@ func changed(n *node, f sim.Field) string {
 	value := f.Value()
 	for _, old := range n.fields {
 		if old.Name == f.Name && !empty(old.Value()) && n.up {
-			return f.Name + " " + short(old.Value()) + "→" + short(shown(value))
+			return f.Name + " " + phrase.Cut(old.Value(), longest) + "→" + phrase.Cut(shown(value), longest)
 		}
 	}
-	return f.Name + " " + short(shown(value))
+	return f.Name + " " + phrase.Cut(shown(value), longest)
 }
 
 func empty(value string) bool { return value == "" || value == "-" }
@@ -125,101 +121,16 @@ func shown(value string) string {
 	return value
 }
 
-// missed says why a message did not arrive.
-func missed(r *sim.Record) string {
-	switch {
-	case r.Kind == sim.KindUnsent && r.Due != 0:
-		return "never sent: its step had not finished"
-	case r.Kind == sim.KindUnsent:
-		return "never sent: it was waiting for a sync"
-	case r.Fate == sim.Cut && r.Kind == sim.KindMiss:
-		return "cut in flight"
-	case r.Fate == sim.Down:
-		return r.Node.String() + " is down"
-	case r.Fate == sim.Late:
-		return "too late: the call has ended"
-	case r.Fate == sim.Broken:
-		return "its stream broke"
-	case r.Fate == sim.Corrupted:
-		return "corrupted in flight and dropped"
-	case r.Fate == sim.Overflow:
-		return "dropped: the queue of its link is full"
-	default:
-		return r.Fate.String()
-	}
-}
-
 // banner is the text of a full-width line.
-func (t *teller) banner(r *sim.Record) string {
-	switch r.Kind {
-	case sim.KindFault:
-		return "fault: " + r.Text
-	case sim.KindHeal:
-		return "ended: " + r.Text
-	case sim.KindSkip:
-		return "skipped: " + r.Text
-	case sim.KindPhase:
-		return "phase: " + r.Text
+func banner(r *sim.Record) string {
+	switch {
+	case r.Kind != sim.KindViolated:
+		return phrase.Of(r, "").Action()
+	case r.K == 1:
+		return "STALLED " + r.Text
 	default:
-		if r.K == 1 {
-			return "STALLED " + r.Text
-		}
 		return "VIOLATED " + r.Text
 	}
-}
-
-// stops says how a node stops.
-func (t *teller) stops(r *sim.Record) string {
-	switch r.Kind {
-	case sim.KindCrash:
-		return fmt.Sprintf("%v %s", r.Node, cmp.Or(r.Text, "crashes"))
-	case sim.KindPause:
-		return fmt.Sprintf("%v is paused", r.Node)
-	default:
-		return fmt.Sprintf("%v halts: %s", r.Node, short(r.Text))
-	}
-}
-
-// sync says what a sync did that it should not: it lies, or a write went astray.
-func (t *teller) sync(r *sim.Record) string {
-	who := fmt.Sprintf("%v: sync %d of %s", r.Node, r.K, t.t.NameOf(&r.Core))
-	if r.Kind == sim.KindSynced {
-		return who + ": " + r.Text
-	}
-	return who + " " + r.Text
-}
-
-// clock says what happened to a clock.
-func clock(r *sim.Record) string {
-	if r.Due != 0 {
-		return fmt.Sprintf("%v: the wall clock steps by %v", r.Node, time.Duration(r.Due))
-	}
-	switch ppm := int64(r.K); ppm {
-	case -1_000_000:
-		return fmt.Sprintf("%v: the clocks stop", r.Node)
-	case 0:
-		return fmt.Sprintf("%v: the clocks run at the right rate again%s", r.Node, gained(r.Local-time.Duration(r.At)))
-	default:
-		return fmt.Sprintf("%v: the clocks run at %+d ppm", r.Node, ppm)
-	}
-}
-
-// gained says how far off clocks are that run right.
-func gained(by time.Duration) string {
-	switch {
-	case by > 0:
-		return fmt.Sprintf(", %v ahead", by)
-	case by < 0:
-		return fmt.Sprintf(", %v behind", -by)
-	default:
-		return ""
-	}
-}
-
-// seconds prints a time to the millisecond.
-func seconds(at sim.Time) string {
-	ms := int64(at) / int64(time.Millisecond)
-	return fmt.Sprintf("%d.%03ds", ms/1000, ms%1000)
 }
 
 // names lists nodes: n1,n2.
@@ -229,12 +140,4 @@ func names(ids []sim.NodeID) string {
 		words[i] = id.String()
 	}
 	return strings.Join(words, ",")
-}
-
-// counted is a number of things: 1 timer, 2 timers.
-func counted(n uint64, one, many string) string {
-	if n == 1 {
-		return "1 " + one
-	}
-	return strconv.FormatUint(n, 10) + " " + many
 }

@@ -5,27 +5,8 @@ import (
 	"testing"
 
 	"distsim/sim"
+	"distsim/sim/transcript/phrase"
 )
-
-func TestWrap(t *testing.T) {
-	for _, test := range []struct {
-		text  string
-		width int
-		want  []string
-	}{
-		{"", 10, nil},
-		{"one two", 10, []string{"one two"}},
-		{"one two three", 7, []string{"one two", "three"}},
-		{"abcdefghijkl", 5, []string{"abcde", "fghij", "kl"}},
-		{"a bcdefghijkl", 6, []string{"a bcde", "fghijk", "l"}},
-		{"→→→→ →→", 4, []string{"→→→→", "→→"}},
-		{"xy", 0, []string{"x", "y"}},
-	} {
-		if got := wrap(test.text, test.width); !slices.Equal(got, test.want) {
-			t.Errorf("wrap(%q, %d): got %q, want %q", test.text, test.width, got, test.want)
-		}
-	}
-}
 
 func TestRoutes(t *testing.T) {
 	n := sim.Server
@@ -74,7 +55,7 @@ func TestMissedSaysWhy(t *testing.T) {
 		"its stream broke":                      {Core: sim.Core{Kind: sim.KindMiss, Fate: sim.Broken}},
 		"never sent: it was waiting for a sync": {Core: sim.Core{Kind: sim.KindUnsent}},
 	} {
-		if got := missed(&r); got != want {
+		if got := phrase.Of(&r, "").Loss(); got != want {
 			t.Errorf("missed: got %q, want %q", got, want)
 		}
 	}

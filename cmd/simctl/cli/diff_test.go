@@ -26,7 +26,7 @@ func TestDiff(t *testing.T) {
 	}
 	for _, a := range []string{"a.yaml", "a.jsonl"} {
 		r := in.run("diff", a, "b.yaml")
-		for _, want := range []string{"only in B: c1", "asked: asks 4 | 5", "nothing more happens", "c1#5 "} {
+		for _, want := range []string{"only in B: c1", "input: asks 4 | 5", "nothing more happens", "c1#5 "} {
 			if !strings.Contains(r.stdout, want) {
 				t.Errorf("%q is missing in\n%s", want, r.stdout)
 			}

@@ -40,10 +40,10 @@ func (a *app) explain() *cobra.Command {
 		Long: `Make a failing run small, as shrink does, and say in a few lines what led to the end.
 The run is repeated without each fault, operation and message that is told:
 
-  without it  holds: the promise is kept; 1 of 3: not by itself, but without all three alike;
-              fails later: it is broken later
-  futures     of 20 futures drawn anew from there on, how many end alike
-  ●           from here on all of them do
+  needed     yes: the run passes without this event; no: it still fails; timing: it fails later;
+             1 of 3: it passes only without all three events of this kind
+  fail rate  how many of 20 reruns, reseeded from this event, still fail
+  ●          the point of no return: from here on all of them fail
 
 --against runs the small run without the bug, too, and adds the first step that comes out
 differently there: often it is the one that is wrong. Its argument is a simctl built from

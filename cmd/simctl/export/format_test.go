@@ -154,7 +154,7 @@ func TestShiVizLog(t *testing.T) {
 				}
 				if other != host && n > latest[host][other] {
 					heard++
-					if !strings.Contains(m[0], " hears from ") {
+					if !strings.Contains(m[0], " receives from ") {
 						t.Fatalf("line %d: %s learns of %s without a message: %s", i+3, host, other, m[0])
 					}
 				}

@@ -9,6 +9,7 @@ import (
 
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
+	"distsim/sim/transcript/phrase"
 )
 
 // JepsenKey is the format jepsen for one key of a key-value store, written as a register with plain
@@ -43,7 +44,7 @@ func onKey(h []history.Op, key string) (one []history.Op, err error) {
 	}
 	if len(one) == 0 {
 		slices.Sort(keys)
-		return nil, fmt.Errorf("the run has no operation on key %q; its keys are: %s", key, short(plain(strings.Join(slices.Compact(keys), ", ")), 200))
+		return nil, fmt.Errorf("the run has no operation on key %q; its keys are: %s", key, phrase.Cut(plain(strings.Join(slices.Compact(keys), ", ")), 200))
 	}
 	return one, nil
 }

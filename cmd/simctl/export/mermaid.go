@@ -14,6 +14,7 @@ import (
 	"distsim/scenarios"
 	"distsim/sim"
 	"distsim/sim/run"
+	"distsim/sim/transcript/phrase"
 )
 
 // mostSteps is how many messages and notes a diagram has: pages and issues show no more.
@@ -49,7 +50,7 @@ func mermaid(w io.Writer, r *Run) error {
 		s.cast = slices.Concat(x.Servers, x.Clients)
 	}
 	if len(s.cast) == 0 {
-		return errors.New("the run has no machines to draw")
+		return errors.New("the run has no nodes to draw")
 	}
 	return s.write(w, r.Title, scope)
 }
@@ -245,7 +246,7 @@ func (s *sequence) write(w io.Writer, title, scope string) error {
 func paragraph(text string) string {
 	var lines []string
 	line := ""
-	for _, word := range strings.Fields(short(text, 600)) {
+	for _, word := range strings.Fields(phrase.Cut(text, 600)) {
 		if line != "" && len(line)+len(word) > 90 {
 			lines, line = append(lines, symbols(line)), ""
 		}
@@ -258,7 +259,7 @@ func paragraph(text string) string {
 // and harmless signs stay, others have their codes. Long ones are cut.
 func symbols(text string) string {
 	var b strings.Builder
-	for i, r := range short(text, 160) {
+	for i, r := range phrase.Cut(text, 160) {
 		directive := r == ':' && (strings.EqualFold(text[:i], "wrap") || strings.EqualFold(text[:i], "nowrap"))
 		if directive || strings.ContainsRune("#;<>&\"'`\\%$|*~", r) {
 			fmt.Fprintf(&b, "#%d;", r)

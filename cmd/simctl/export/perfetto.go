@@ -9,6 +9,7 @@ import (
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run"
+	"distsim/sim/transcript/phrase"
 )
 
 // Processes of the trace; the threads of the first two are machines.
@@ -115,7 +116,7 @@ func (p *perfetto) nameTracks(r *Run) {
 	}
 	for _, id := range r.Result.Clients {
 		name("thread_name", clientTracks, p.of(id).tid, id.String())
-		name("thread_name", clientTracks, p.of(id).tid+1, id.String()+" asks")
+		name("thread_name", clientTracks, p.of(id).tid+1, id.String()+" operations")
 	}
 }
 
@@ -172,9 +173,9 @@ func (p *perfetto) slice(r *sim.Record, name string) {
 	t := p.of(r.Node)
 	t.at, t.from = r.At, max(r.At, t.to)
 	t.to = t.from + stepTakes
-	p.put(traceEvent{Name: short(name, 200), Phase: "X", At: µs(t.from), Takes: µs(stepTakes), PID: t.pid, TID: t.tid, Args: p.args(r)})
+	p.put(traceEvent{Name: phrase.Cut(name, 200), Phase: "X", At: µs(t.from), Takes: µs(stepTakes), PID: t.pid, TID: t.tid, Args: p.args(r)})
 	if len(r.Fields) > 0 {
-		p.put(traceEvent{Name: short(changes(r), 200), Cat: "view", Phase: "i", At: µs(t.from), PID: t.pid, TID: t.tid, Scope: "t"})
+		p.put(traceEvent{Name: phrase.Cut(changes(r), 200), Cat: "view", Phase: "i", At: µs(t.from), PID: t.pid, TID: t.tid, Scope: "t"})
 	}
 }
 
@@ -210,7 +211,7 @@ func (p *perfetto) flow(r *sim.Record, from place) {
 
 func (p *perfetto) instant(r *sim.Record, name string) {
 	t := p.of(r.Node)
-	p.put(traceEvent{Name: short(name, 200), Phase: "i", At: µs(r.At), PID: t.pid, TID: t.tid, Scope: "t", Args: p.args(r)})
+	p.put(traceEvent{Name: phrase.Cut(name, 200), Phase: "i", At: µs(r.At), PID: t.pid, TID: t.tid, Scope: "t", Args: p.args(r)})
 }
 
 // wake draws for how long a machine was down or paused.
@@ -229,7 +230,7 @@ func (p *perfetto) stop(t *track, until sim.Time) {
 
 // interval begins or ends a fault.
 func (p *perfetto) interval(phase string, fault uint64, at sim.Time) {
-	p.put(traceEvent{Name: short(p.open[fault], 200), Cat: "fault", Phase: phase, At: µs(at), PID: runTrack, ID: fmt.Sprintf("%#x", fault)})
+	p.put(traceEvent{Name: phrase.Cut(p.open[fault], 200), Cat: "fault", Phase: phase, At: µs(at), PID: runTrack, ID: fmt.Sprintf("%#x", fault)})
 }
 
 // operations draws what clients ask beside their steps.
@@ -255,7 +256,7 @@ func (p *perfetto) operation(o *history.Op, until sim.Time) {
 		to = max(from, until)
 	}
 	t := p.of(sim.Client(o.ID.Client))
-	e := traceEvent{Name: short(plain(o.Call()), 200), Cat: o.Outcome.String(), Phase: "X", At: µs(from), Takes: µs(to - from), PID: t.pid, TID: t.tid + 1,
+	e := traceEvent{Name: phrase.Cut(plain(o.Call()), 200), Cat: o.Outcome.String(), Phase: "X", At: µs(from), Takes: µs(to - from), PID: t.pid, TID: t.tid + 1,
 		Args: map[string]string{"operation": plain(o.String())}}
 	if to > until {
 		e.Phase, e.Takes, e.ID = "b", "", fmt.Sprintf("%#x", o.Invoked)
@@ -280,7 +281,7 @@ func (p *perfetto) finish(x *run.Result) {
 	}
 	for i := range x.Findings {
 		f := &x.Findings[i]
-		p.put(traceEvent{Name: short(plain(f.Property+" "+f.Verdict.String()), 200), Cat: "finding", Phase: "i", At: µs(f.At), PID: runTrack, Scope: "g",
+		p.put(traceEvent{Name: phrase.Cut(plain(f.Property+" "+f.Verdict.String()), 200), Cat: "finding", Phase: "i", At: µs(f.At), PID: runTrack, Scope: "g",
 			Args: map[string]string{"detail": plain(f.Detail)}})
 	}
 }

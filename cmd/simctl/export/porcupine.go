@@ -14,6 +14,7 @@ import (
 	"distsim/checker/spec"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
+	"distsim/sim/transcript/phrase"
 )
 
 // porcupinePage writes Porcupine's own page of the history.
@@ -24,7 +25,7 @@ func porcupinePage(w io.Writer, r *Run) error {
 	}
 	switch {
 	case len(h) == 0:
-		return errors.New("the clients asked for nothing, so there is no history to draw")
+		return errors.New("the clients invoked no operations, so there is no history to draw")
 	case !slices.ContainsFunc(h, func(o history.Op) bool { return !isOf[ops.Op, ops.Result](&o) }):
 		return draw(w, h, spec.KV())
 	case !slices.ContainsFunc(h, func(o history.Op) bool { return !isOf[ops.EventOp, ops.EventAnswer](&o) }):
@@ -80,8 +81,8 @@ func modelOf[S, I, O any](s checker.Spec[S, I, O]) porcupine.Model {
 			return ok, next
 		},
 		Equal:             func(a, b any) bool { return s.Equal(a.(S), b.(S)) },
-		DescribeOperation: func(in, _ any) string { return short(plain(in.(call).String()), 100) },
-		DescribeState:     func(state any) string { return html.EscapeString(short(plain(fmt.Sprintf("%+v", state)), 1000)) },
+		DescribeOperation: func(in, _ any) string { return phrase.Cut(plain(in.(call).String()), 100) },
+		DescribeState:     func(state any) string { return html.EscapeString(phrase.Cut(plain(fmt.Sprintf("%+v", state)), 1000)) },
 	}
 	if s.Hash != nil {
 		m.Hash = func(state any) uint64 { return s.Hash(state.(S)) }

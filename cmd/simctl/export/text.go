@@ -1,13 +1,13 @@
 package export
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"distsim/sim"
+	"distsim/sim/transcript/phrase"
 )
 
 // plain makes a text of one line of anything that a user wrote: what is not UTF-8 and what cannot
@@ -35,45 +35,14 @@ func plain(s string) string {
 	return b.String()
 }
 
-// short cuts a text that is longer than so many characters.
-func short(s string, most int) string {
-	if utf8.RuneCountInString(s) <= most {
-		return s
-	}
-	return string([]rune(s)[:most-1]) + "…"
-}
-
-// message is the type of a message and what it says.
+// message is the type of a message and its summary.
 func message(t *sim.Trace, r *sim.Record) string {
-	name := plain(t.NameOf(&r.Core))
-	if r.Text == "" || r.Text == "{}" {
-		return name
-	}
-	return name + " " + plain(r.Text)
+	return plain(phrase.Of(r, t.NameOf(&r.Core)).Message())
 }
 
-// event says in one line what a record records, but for its node.
+// event describes a record in one line, without its node.
 func event(t *sim.Trace, r *sim.Record) string {
-	switch r.Kind {
-	case sim.KindSend:
-		words := "sends " + r.Peer.String() + " " + message(t, r)
-		if r.Fate != sim.Delivered && r.Fate != sim.Duplicated {
-			words += ", " + r.Fate.String()
-		}
-		return words
-	case sim.KindDeliver:
-		return "hears from " + r.Peer.String() + " " + message(t, r)
-	case sim.KindMiss:
-		return "does not hear from " + r.Peer.String() + " " + message(t, r) + ", " + r.Fate.String()
-	case sim.KindTimer:
-		return "timer " + plain(t.NameOf(&r.Core))
-	case sim.KindInvoke, sim.KindReturn, sim.KindLog:
-		return plain(r.Text)
-	case sim.KindCrash:
-		return cmp.Or(plain(r.Text), "crash") // or how else it stopped
-	default:
-		return strings.TrimSpace(r.Kind.String() + " " + plain(r.Text))
-	}
+	return plain(phrase.Of(r, t.NameOf(&r.Core)).Action())
 }
 
 // changes are the view fields that a step changed, in words.

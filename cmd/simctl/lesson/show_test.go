@@ -16,7 +16,7 @@ func TestShow(t *testing.T) {
 	text.WriteString("# Show\n> scenario: split-brain · about: one-primary · set: ops=100\n")
 	want := []struct{ what, says string }{
 		{"story", "n3 takes over as primary"},
-		{"why", "without it"},
+		{"why", "needed  fail rate"},
 		{"faults", "fault 1  partition: {groups: [[n1, n2, c1, c2], [n3, n4, n5, c3, c4]]} at 500ms for 2s"},
 		{split, "fault 1 for 200ms: the promise is broken all the same: n1 and n3 both believe they are the primary"},
 		{split + ", deliver n1>n3 primary.Heartbeat 12", "Heartbeat 12: the promise is kept"},

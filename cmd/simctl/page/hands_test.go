@@ -69,7 +69,7 @@ func TestPointing(t *testing.T) {
 			}
 		[...said].join('\n');
 	}`)
-	for _, want := range []string{"n1 ★ primary", "n3 ★ primary", "n4 follows n3", "faults at", "get(k", "answered by n1", "did not arrive"} {
+	for _, want := range []string{"n1 ★ primary", "n3 ★ primary", "n4 follows n3", "faults at", "get(k", "via n1", "did not arrive"} {
 		if !strings.Contains(said, want) {
 			t.Errorf("nothing on the page says %q", want)
 		}

@@ -9,6 +9,7 @@ import (
 	"distsim/sim"
 	"distsim/sim/input/escape"
 	"distsim/sim/run"
+	"distsim/sim/transcript/phrase"
 )
 
 // plan is that of this run, to be changed.
@@ -60,7 +61,7 @@ func (s *Session) changed(was, now *run.Result) {
 	d := sim.Diverge(was.Trace, now.Trace)
 	if d.Seq > 0 && d.Seq <= uint64(len(s.now.records)) {
 		r := s.now.at(d.Seq)
-		s.say("  ", "the runs part at %s, #%d: %s", seconds(r.At), r.Seq, s.now.plainly(r))
+		s.say("  ", "the runs part at %s, #%d: %s", phrase.Seconds(r.At), r.Seq, s.now.plainly(r))
 	}
 }
 

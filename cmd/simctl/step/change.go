@@ -12,6 +12,7 @@ import (
 	"distsim/faults"
 	"distsim/faults/planfile"
 	"distsim/sim"
+	"distsim/sim/transcript/phrase"
 )
 
 // decide is an override of a decision about a message.
@@ -44,7 +45,7 @@ func (p *path) called(sends ...uint64) string {
 	text, before := "", ""
 	for _, seq := range sends {
 		r := p.at(seq)
-		what := fmt.Sprintf("%v's %s to", r.Node, short(p.trace.NameOf(&r.Core)))
+		what := fmt.Sprintf("%v's %s to", r.Node, phrase.Bare(p.trace.NameOf(&r.Core)))
 		if what != before {
 			text += ", " + what
 		}
@@ -132,7 +133,7 @@ func (s *Session) reseed(args []string) error {
 			return fmt.Errorf("want one whole number as the salt, such as reseed 2")
 		}
 	}
-	what := fmt.Sprintf("drawn anew all that follows this step, with salt %d", salt)
+	what := fmt.Sprintf("reseeded after this step, with salt %d", salt)
 	if plan.Reseed != nil && plan.Reseed.After != s.here() {
 		what += ", and no longer after an earlier one"
 	}

@@ -48,7 +48,7 @@ func (s *Session) alone(p, other *path) {
 		shown++
 	}
 	if shown == 0 {
-		s.say("  ", "no machine shows anything else")
+		s.say("  ", "no node shows anything else")
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"distsim/scenarios"
 	"distsim/sim"
+	"distsim/sim/transcript/phrase"
 )
 
 // condition is what a step must be like: all terms hold for one of its records.
@@ -148,13 +149,13 @@ func (p *path) place(word string) (sim.NodeID, string, error) {
 		return id, field, nil
 	}
 	for i, name := range names {
-		names[i] = short(name)
+		names[i] = phrase.Bare(name)
 	}
 	if id != 0 {
 		return 0, "", fmt.Errorf("%v shows no field %q%s", id, field, scenarios.Suggest(field, names))
 	}
 	for _, n := range p.trace.Names[1:] {
-		names = append(names, short(n.Name))
+		names = append(names, phrase.Bare(n.Name))
 	}
 	names = append(names, slices.Sorted(maps.Keys(kinds()))...)
 	return 0, "", fmt.Errorf("no node, field, message or timer is called %q%s", word, scenarios.Suggest(word, names))

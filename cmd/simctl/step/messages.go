@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"distsim/sim"
+	"distsim/sim/transcript/phrase"
 )
 
 // inFlight are the messages between machines that are under way right after a step, and then those that the
@@ -45,12 +46,12 @@ func (s *Session) messages(args []string) error {
 	}
 	flying, lost := s.now.inFlight(s.at)
 	if len(flying)+len(lost) == 0 {
-		s.say("", "no message is in flight at %s", seconds(s.now.event(s.at).At))
+		s.say("", "no message is in flight at %s", phrase.Seconds(s.now.event(s.at).At))
 		return nil
 	}
 	for i, seq := range slices.Concat(flying, lost) {
 		r := s.now.at(seq)
-		s.say(fmt.Sprintf("%3d  %-8s ", i+1, fmt.Sprintf("#%d", seq)), "%v → %v %s: %s", r.Node, r.Peer, message(short(s.now.trace.NameOf(&r.Core)), r.Text), s.now.fortune(seq))
+		s.say(fmt.Sprintf("%3d  %-8s ", i+1, fmt.Sprintf("#%d", seq)), "%v → %v %s: %s", r.Node, r.Peer, phrase.Of(r, phrase.Bare(s.now.trace.NameOf(&r.Core))).Message(), s.now.fortune(seq))
 	}
 	return nil
 }
@@ -66,9 +67,9 @@ func (p *path) fortune(send uint64) string {
 		return "under way when the run ends"
 	}
 	if end := p.at(seq); end.Kind == sim.KindMiss {
-		return fmt.Sprintf("✗ at %s: %s", seconds(end.At), fate(end))
+		return fmt.Sprintf("✗ at %s: %s", phrase.Seconds(end.At), fate(end))
 	}
-	return "arrives at " + seconds(p.at(seq).At)
+	return "arrives at " + phrase.Seconds(p.at(seq).At)
 }
 
 // operations lists what clients have asked and not heard the end of.
@@ -87,11 +88,11 @@ func (s *Session) operations(args []string) error {
 	}
 	for _, id := range s.now.result.Clients {
 		if r := open[id]; r != nil {
-			s.say(fmt.Sprintf("  %-4v ", id), "%s, since %s", r.Text, seconds(r.At))
+			s.say(fmt.Sprintf("  %-4v ", id), "%s, since %s", r.Text, phrase.Seconds(r.At))
 		}
 	}
 	if len(open) == 0 {
-		s.say("", "no client is waiting for an answer at %s", seconds(s.now.event(s.at).At))
+		s.say("", "no client is waiting for a response at %s", phrase.Seconds(s.now.event(s.at).At))
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distsim/sim"
+	"distsim/sim/transcript/phrase"
 )
 
 // mostLines is how many steps a long move prints; the others are counted.
@@ -36,7 +37,7 @@ func (s *Session) move(args []string, way int) error {
 		return fmt.Errorf("this is the first step")
 	}
 	if way > 0 && s.at == last {
-		return fmt.Errorf("this is the last step: the run ends at %s; back goes back", seconds(s.now.result.End))
+		return fmt.Errorf("this is the last step: the run ends at %s; back goes back", phrase.Seconds(s.now.result.End))
 	}
 	to := max(s.at-n, 0)
 	if way > 0 {
@@ -82,7 +83,7 @@ func (s *Session) to(args []string) error {
 			return fmt.Errorf("%q is neither a time such as 1.2s nor a record such as #412; for a kind of step: until %s", args[0], args[0])
 		}
 		if sim.Time(d) > p.result.End {
-			return fmt.Errorf("the run ends at %s", seconds(p.result.End))
+			return fmt.Errorf("the run ends at %s", phrase.Seconds(p.result.End))
 		}
 		s.at = p.since(sim.Time(d))
 	}

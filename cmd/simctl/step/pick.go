@@ -84,7 +84,7 @@ func (p *path) sentIn(text string) ([]uint64, error) {
 	if sent := p.sent(p.of[seq-1]); p.steps[p.of[seq-1]].seq == seq && len(sent) > 0 {
 		return sent, nil
 	}
-	return nil, fmt.Errorf("record #%d is no message between machines", seq)
+	return nil, fmt.Errorf("record #%d is not a message between nodes", seq)
 }
 
 // atHand are the messages of this step: the one that began it, or else those that it sent.

@@ -10,6 +10,7 @@ import (
 	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/run"
+	"distsim/sim/transcript/phrase"
 )
 
 // Options are what a session needs from its surroundings.
@@ -122,7 +123,7 @@ func (s *Session) Do(line string) {
 // greet says what run this is, its story, and where one stands.
 func (s *Session) greet() {
 	r := s.now.result
-	s.say("", "%s, seed %d: %v. %d steps in %s; ? lists the commands.", r.Plan.Scenario, r.Plan.Seed, r.Verdict(), len(s.now.steps), seconds(r.End))
+	s.say("", "%s, seed %d: %v. %d steps in %s; ? lists the commands.", r.Plan.Scenario, r.Plan.Seed, r.Verdict(), len(s.now.steps), phrase.Seconds(r.End))
 	_ = s.story(nil)
 	s.card()
 }

@@ -103,10 +103,10 @@ func TestCommands(t *testing.T) {
 		{"back 2", "n3 starts"},
 		{"next 0", "want 1 or more"},
 		{"next 2 3", `there is "3"`},
-		{"to end", "the phase quiet begins"},
+		{"to end", "phase: quiet"},
 		{"next", "this is the last step"},
 		{"back fault", "ended: partition"},
-		{"to start", "the phase chaos begins"},
+		{"to start", "phase: chaos"},
 		{"back", "this is the first step"},
 		{"to", "to what?"},
 		{"to 9m", "the run ends at"},
@@ -119,7 +119,7 @@ func TestCommands(t *testing.T) {
 		{"until n2.rol", `n2 shows no field "rol" (did you mean "role"?)`},
 		{"until Heartbeet", `did you mean "Heartbeat"?`},
 		{"until violation", "there is no later step with: violation. You are still at #814"},
-		{"until n1>n3 lost", "✗ Heartbeat to n2 n3 n4 n5: the link is cut"},
+		{"until n1>n3 lost", "✗ Heartbeat to n2 n3 n4 n5: cut"},
 		{"until", "until what?"},
 		{"break n9>n1", `there is no node "n9"`},
 		{"break fault", "continue stops at: fault"},
@@ -132,14 +132,14 @@ func TestCommands(t *testing.T) {
 		{"messages", "n1 → n2 Heartbeat: arrives at 0.652s"},
 		{"why n1.role", "n1 becomes primary"},
 		{"why role", "role of which node?"},
-		{"story", "All 3 promises hold"},
+		{"story", "All 3 properties hold"},
 		{"compare", "nothing to compare with yet"},
 		{"undo", "nothing to undo"},
 		{"delay", "by how much?"},
 		{"delay -3ms", "no time to delay by"},
 		{"deliver", "there is no such message at this step"},
 		{"drop 99", "there is no message 99 here"},
-		{"drop #814", "record #814 is no message between machines"},
+		{"drop #814", "record #814 is not a message between nodes"},
 		{"drop it", `"it" names no message`},
 		{"reseed never", "want one whole number"},
 		{"fault crsh: {target: n1}", "did you mean crash?"},
@@ -169,9 +169,9 @@ func TestBranches(t *testing.T) {
 		{"lose", "dropped n1's Heartbeat to n2"},
 		{"undo", "undone"},
 		{"delay 20ms", "delayed by 20ms: n1's Heartbeat to n2"},
-		{"undo", "n1 tells n2: Heartbeat"},
+		{"undo", "n2 receives from n1: Heartbeat"},
 		{"duplicate", "#"},
-		{"until n1>n2 Heartbeat", "n1 tells n2: Heartbeat"},
+		{"until n1>n2 Heartbeat", "n2 receives from n1: Heartbeat"},
 		{"undo", "undone (duplicated n1's Heartbeat to n2)"},
 		{"fault crash: {target: n1}, for: 300ms", "verdict: holds → violated"},
 		{"next fault", "n1, the primary, crashes"},
@@ -201,7 +201,7 @@ func TestRead(t *testing.T) {
 		t.Fatal(err)
 	}
 	got := s.out.String()
-	for _, want := range []string{"split-brain, seed 1: holds", "All 3 promises hold", "n1 becomes primary", "longer than"} {
+	for _, want := range []string{"split-brain, seed 1: holds", "All 3 properties hold", "n1 becomes primary", "longer than"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("no %q in\n%s", want, got)
 		}

@@ -8,6 +8,7 @@ import (
 
 	"distsim/checker/story"
 	"distsim/sim"
+	"distsim/sim/transcript/phrase"
 )
 
 // show is the cluster right after this step, or all that one machine shows.
@@ -33,7 +34,7 @@ func (s *Session) show(args []string) error {
 // machine prints all that one shows of itself.
 func (s *Session) machine(id sim.NodeID) {
 	fields := s.now.view(id, s.now.end(s.at))
-	s.say("", "%v at %s%s", id, seconds(s.now.event(s.at).At), state(s.belief(id)))
+	s.say("", "%v at %s%s", id, phrase.Seconds(s.now.event(s.at).At), state(s.belief(id)))
 	wide := 0
 	for _, f := range fields {
 		wide = max(wide, len(f.Name))
@@ -83,7 +84,7 @@ func (s *Session) cluster() {
 		roles[i] = plain(role(beliefs[id]))
 		wide = max(wide, len([]rune(roles[i])))
 	}
-	s.say("", "at %s, after #%d:", seconds(p.event(s.at).At), p.event(s.at).Seq)
+	s.say("", "at %s, after #%d:", phrase.Seconds(p.event(s.at).At), p.event(s.at).Seq)
 	for i, id := range all {
 		reached := p.reached(id, all, end)
 		if beliefs[id].Down {
@@ -141,7 +142,7 @@ func (p *path) reached(id sim.NodeID, all []sim.NodeID, seq uint64) string {
 	case len(cut) == 0:
 		return reachesAll
 	case len(open) == 0:
-		return "reaches nobody"
+		return "reaches no node"
 	case len(open) <= len(cut):
 		return "reaches only " + strings.Join(open, " ")
 	default:

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"distsim/sim"
+	"distsim/sim/transcript/phrase"
 )
 
 // headline is a step in a sentence.
@@ -27,84 +28,21 @@ func (p *path) headline(i int) string {
 	return p.plainly(r)
 }
 
-// plainly says what a record records, whatever it led to.
+// plainly describes a record, whatever it led to. A message that does not arrive is marked.
 func (p *path) plainly(r *sim.Record) string {
-	name := short(p.trace.NameOf(&r.Core))
-	switch r.Kind {
-	case sim.KindTimer:
-		return fmt.Sprintf("%v: its timer %s fires", r.Node, name)
-	case sim.KindDeliver:
-		return fmt.Sprintf("%v to itself: %s", r.Node, message(name, r.Text))
-	case sim.KindSend:
-		text := fmt.Sprintf("%v sends %v: %s", r.Node, r.Peer, message(name, r.Text))
-		if r.Fate.Gone() {
-			text = "✗ " + text + ", but " + gone(r)
-		}
-		return text
-	case sim.KindMiss:
-		return fmt.Sprintf("✗ %v does not get %v's %s: %s", r.Node, r.Peer, name, fate(r))
-	case sim.KindSynced:
-		return fmt.Sprintf("%v has saved %s", r.Node, p.trace.NameOf(&r.Core))
-	case sim.KindFault:
-		return "fault: " + r.Text
-	case sim.KindHeal:
-		return "ended: " + r.Text
-	case sim.KindSkip:
-		return "a fault found no target: " + r.Text
-	case sim.KindPhase:
-		return "the phase " + r.Text + " begins"
-	case sim.KindInvoke:
-		return fmt.Sprintf("%v begins %s", r.Node, r.Text)
-	case sim.KindReturn:
-		return fmt.Sprintf("%v ends %s", r.Node, r.Text)
-	case sim.KindLog:
-		return fmt.Sprintf("%v: %s", r.Node, r.Text)
-	case sim.KindCrash:
-		return fmt.Sprintf("%v %s", r.Node, cmp.Or(r.Text, "crashes"))
-	case sim.KindHalt:
-		return fmt.Sprintf("%v ends: %s", r.Node, r.Text)
-	case sim.KindClock:
-		return fmt.Sprintf("the clocks of %v change", r.Node)
-	default:
-		verbs := map[sim.Kind]string{sim.KindRestart: "is started again", sim.KindPause: "is paused", sim.KindResume: "goes on",
-			sim.KindUpgrade: "gets another build", sim.KindWipe: "loses its disk"}
-		return fmt.Sprintf("%v %s", r.Node, cmp.Or(verbs[r.Kind], r.Kind.String()))
+	name := p.trace.NameOf(&r.Core)
+	if r.Peer != 0 || r.Kind == sim.KindTimer {
+		name = phrase.Bare(name)
 	}
-}
-
-// message is a type, and what the message says if it says anything.
-func message(name, text string) string {
-	if text == "" || text == "{}" {
-		return name
+	text := phrase.Of(r, name).Sentence()
+	if r.Kind == sim.KindMiss || r.Kind == sim.KindSend && r.Fate.Gone() {
+		return "✗ " + text
 	}
-	return name + " " + text
+	return text
 }
 
 // fate says why a message did not arrive.
-func fate(r *sim.Record) string {
-	switch r.Fate {
-	case sim.Cut:
-		return "the link is cut"
-	case sim.Down:
-		return fmt.Sprintf("%v is down", r.To())
-	case sim.Late:
-		return "too late, the call has ended"
-	case sim.Broken:
-		return "its stream broke"
-	case sim.Overflow:
-		return "the queue of the link is full"
-	default:
-		return r.Fate.String()
-	}
-}
-
-// gone is fate for the middle of a sentence.
-func gone(r *sim.Record) string {
-	if r.Fate == sim.Lost {
-		return "it is lost"
-	}
-	return fate(r)
-}
+func fate(r *sim.Record) string { return phrase.Of(r, "").Loss() }
 
 // details are what else there is to say of a step, a line each.
 func (p *path) details(i int) []string {
@@ -113,7 +51,7 @@ func (p *path) details(i int) []string {
 	if len(r.Fields) > 0 {
 		out = append(out, p.changes(r))
 	}
-	if on := short(p.trace.NameOf(&r.Core)); len(r.Fields) > 0 && r.Kind == sim.KindTimer {
+	if on := phrase.Bare(p.trace.NameOf(&r.Core)); len(r.Fields) > 0 && r.Kind == sim.KindTimer {
 		out = append(out, "on its timer "+on)
 	} else if len(r.Fields) > 0 && r.Kind == sim.KindDeliver && r.Peer != r.Node {
 		out = append(out, fmt.Sprintf("on %s from %v", on, r.Peer))
@@ -124,7 +62,7 @@ func (p *path) details(i int) []string {
 		case sim.KindInvoke, sim.KindReturn, sim.KindLog, sim.KindCrash, sim.KindRestart, sim.KindPause, sim.KindHalt, sim.KindClock, sim.KindWipe:
 			out = append(out, p.plainly(x))
 		case sim.KindUnsent:
-			out = append(out, fmt.Sprintf("✗ never sent: %s to %v", short(p.trace.NameOf(&x.Core)), x.Peer))
+			out = append(out, fmt.Sprintf("✗ never sent: %s to %v", phrase.Bare(p.trace.NameOf(&x.Core)), x.Peer))
 		}
 	}
 	head := plain(p.headline(i))
@@ -163,7 +101,7 @@ func (p *path) sends(i int) []string {
 		if x.Kind != sim.KindSend || x.Peer == x.Node {
 			continue
 		}
-		name := short(p.trace.NameOf(&x.Core))
+		name := phrase.Bare(p.trace.NameOf(&x.Core))
 		kind := "sends " + name + " to %s"
 		if x.Fate.Gone() {
 			kind = "✗ " + name + " to %s: " + fate(x)

@@ -9,6 +9,7 @@ const (
 	history = "distsim/sim/history/..."
 	input   = "distsim/sim/input/..."
 	role    = "distsim/sim/role"
+	phrase  = "distsim/sim/transcript/phrase"
 )
 
 // Design is the import rules of the repository.
@@ -37,15 +38,17 @@ func arrows() []Arrow {
 			"the kernel knows no protocol, fault or checker"},
 		{role, []string{"std"},
 			"role names mean the same to faults, checkers and reports"},
-		{"distsim/sim/transcript", []string{"std", "distsim/sim", role},
+		{"distsim/sim/transcript", []string{"std", "distsim/sim", role, phrase},
 			"a transcript is told from the trace alone"},
+		{phrase, []string{"std", "distsim/sim"},
+			"an event reads the same in every report"},
 		{"distsim/sim/transcript/portable", []string{"std", "distsim/sim", history},
 			"other builds read a run, so it knows no protocol"},
-		{"distsim/sim/transcript/compare", []string{"std", "distsim/sim", "distsim/sim/transcript/portable"},
+		{"distsim/sim/transcript/compare", []string{"std", "distsim/sim", "distsim/sim/transcript/portable", phrase},
 			"runs of any build and protocol compare"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input},
+		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input},
 			"a plan means one run, for every caller and every protocol"},
 		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", input, rapid},
 			"simtest drives any protocol, so it knows none"},
@@ -69,7 +72,7 @@ func arrows() []Arrow {
 			"a write-ahead log knows no protocol that writes it"},
 		{"distsim/nodes/wal/record", []string{"std"},
 			"an encoding knows neither who uses it nor where it runs"},
-		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, "distsim/checker/...", porcupine},
+		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, "distsim/checker/...", porcupine},
 			"a bug in a server must not hide in the checker that judges it"},
 		{"distsim/checker/recorded", []string{"std", history, input, "distsim/checker/...", "golang.org/x/text/..."},
 			"files from elsewhere come in any encoding"},

@@ -13,5 +13,5 @@
 //
 // Contents: explanation.go what an explanation is · explain.go how it is found · facts.go what may be told ·
 // without.go running again without it · futures.go the point of no return · nearest.go what little would
-// have saved the run · text.go the explanation in at most 20 lines.
+// have saved the run · text.go the explanation as text.
 package causes

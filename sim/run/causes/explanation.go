@@ -67,5 +67,5 @@ type Share struct {
 // Nearest is a change that would have saved the run.
 type Nearest struct {
 	AtNS int64  `json:"at_ns"`
-	Text string `json:"text"` // completes "had"
+	Text string `json:"text"` // completes "The run also passes if"
 }

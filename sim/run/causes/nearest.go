@@ -9,6 +9,7 @@ import (
 	"distsim/checker/story"
 	"distsim/faults"
 	"distsim/sim"
+	"distsim/sim/transcript/phrase"
 )
 
 // tries is how many messages are let through, one at a time.
@@ -34,7 +35,8 @@ func (e *explainer) nearest() *Nearest {
 		if seen, fails := e.fails(p); !fails && !seen.Open {
 			sent := e.trace.At(r.Message())
 			text, _ := e.teller.Event(sent.Seq, "")
-			return &Nearest{AtNS: int64(sent.At), Text: "this message arrived: " + text}
+			_, message, _ := strings.Cut(text, ": ") // after "n1 sends to n2"
+			return &Nearest{AtNS: int64(sent.At), Text: fmt.Sprintf("%v's message to %v is delivered: %s", sent.Node, sent.Peer, message)}
 		}
 	}
 	return e.sooner()
@@ -84,10 +86,10 @@ func (e *explainer) shortened(f story.Fault, lasts time.Duration) *Nearest {
 	began, kind := e.trace.At(f.Struck.Fault).At, strings.ReplaceAll(f.Kind, "_", " ")
 	end := e.trace.At(f.Ended)
 	if end == nil {
-		return &Nearest{AtNS: int64(began), Text: fmt.Sprintf("the %s ended %v after it began", kind, lasts)}
+		return &Nearest{AtNS: int64(began), Text: fmt.Sprintf("the %s ends %v after it began", kind, lasts)}
 	}
 	earlier := time.Duration(end.At-began) - lasts
-	return &Nearest{AtNS: int64(end.At), Text: fmt.Sprintf("the %s that began at %s ended %v before it did", kind, seconds(int64(began)), earlier)}
+	return &Nearest{AtNS: int64(end.At), Text: fmt.Sprintf("the %s that began at %s ends %v earlier", kind, phrase.Seconds(began), earlier)}
 }
 
 // least narrows down by how much a fault must be shorter: enough is, little may not be.

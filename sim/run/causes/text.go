@@ -5,20 +5,20 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"distsim/sim/input/escape"
+	"distsim/sim/transcript/phrase"
 )
 
-// WriteText tells the explanation in at most 20 lines of at most width characters.
+// WriteText tells the explanation in at most ten steps and a legend, in lines of at most width characters.
 func (x *Explanation) WriteText(w io.Writer, width int) error {
 	var b strings.Builder
 	fmt.Fprintln(&b, x.Headline)
 	if x.Promise != "" {
-		line(&b, width, "promised  %s (%s)", x.Promise, x.Property)
+		line(&b, width, "property  %s (%s)", x.Promise, x.Property)
 	}
 	if last := x.last(); x.Detail != x.Headline && (last == nil || last.Text != x.Detail) {
-		line(&b, width, "broken    %s", x.Detail)
+		line(&b, width, "violation %s", x.Detail)
 	}
 	b.WriteString("\n")
 	if _, err := io.WriteString(w, b.String()); err != nil {
@@ -30,7 +30,7 @@ func (x *Explanation) WriteText(w io.Writer, width int) error {
 // WriteCauses tells the steps and what other runs have shown, without what was promised and broken.
 func (x *Explanation) WriteCauses(w io.Writer, width int) error {
 	var b strings.Builder
-	b.WriteString("  without it  futures  what happened\n")
+	b.WriteString("  needed  fail rate    time  event\n")
 	for i, s := range x.Steps {
 		mark := " "
 		if s.Impossible {
@@ -42,12 +42,10 @@ func (x *Explanation) WriteCauses(w io.Writer, width int) error {
 		if s.Note != "" {
 			text += " (" + s.Note + ")"
 		}
-		line(&b, width, "%s %-10s  %7s  %s  %s", mark, s.alone(), s.Futures.percent(), seconds(s.AtNS), text)
+		line(&b, width, "%s %-6s  %9s %7s  %s", mark, s.alone(), s.Futures.percent(), phrase.Seconds(s.AtNS), text)
 	}
-	if len(x.Steps) < mostSteps || !x.rare() { // at most 20 lines
-		b.WriteString("\n")
-	}
-	for _, sentence := range x.sentences() {
+	b.WriteString("\n")
+	for _, sentence := range append(x.legend(), x.sentences()...) {
 		line(&b, width, "%s", sentence)
 	}
 	_, err := io.WriteString(w, b.String())
@@ -65,9 +63,11 @@ func (x *Explanation) last() *Step {
 func (s *Step) alone() string {
 	switch s.Without {
 	case Needed:
-		return "holds"
+		return "yes"
+	case Irrelevant:
+		return "no"
 	case Later:
-		return "fails later"
+		return "timing"
 	case Several:
 		return fmt.Sprintf("1 of %d", s.Alike)
 	}
@@ -86,28 +86,38 @@ func (x *Explanation) rare() bool {
 	return slices.ContainsFunc(x.Steps, func(s Step) bool { return s.Futures != nil && s.Futures.Of > 0 && s.Futures.Broken == 0 })
 }
 
+// legend explains the columns that are not empty, and the rarer values in them.
+func (x *Explanation) legend() (out []string) {
+	if slices.ContainsFunc(x.Steps, func(s Step) bool { return s.alone() != "" }) {
+		out = append(out, "needed: the run passes without this event.")
+	}
+	if slices.ContainsFunc(x.Steps, func(s Step) bool { return s.Without == Later }) {
+		out = append(out, "  timing: without it, the run still fails, but later.")
+	}
+	if i := slices.IndexFunc(x.Steps, func(s Step) bool { return s.Without == Several }); i >= 0 {
+		out = append(out, fmt.Sprintf("  1 of %d: the run passes only without all %[1]d events of this kind.", x.Steps[i].Alike))
+	}
+	if slices.ContainsFunc(x.Steps, func(s Step) bool { return s.Futures.percent() != "" }) {
+		out = append(out, fmt.Sprintf("fail rate: how many of %d reruns, reseeded from here, still fail.", futures))
+	}
+	return out
+}
+
 // sentences are what the other runs have shown.
 func (x *Explanation) sentences() (out []string) {
 	if x.rare() {
 		out = append(out, fmt.Sprintf("0%%: none of %d reruns reseeded there fails; the bug needs a rare event later on", futures))
 	}
 	if x.NoReturn != nil {
-		out = append(out, fmt.Sprintf("● too late: of %d futures drawn from here on, all end alike", futures))
+		out = append(out, fmt.Sprintf("● point of no return: all %d reruns reseeded from here fail", futures))
 	}
 	if n := x.Nearest; n != nil {
-		out = append(out, fmt.Sprintf("It would have held, had %s (%s)", n.Text, seconds(n.AtNS)))
+		out = append(out, fmt.Sprintf("The run also passes if %s (%s)", n.Text, phrase.Seconds(n.AtNS)))
 	}
 	return out
 }
 
 // line writes one, cut to the width; 0: of any length.
 func line(b *strings.Builder, width int, format string, args ...any) {
-	text := escape.Line(fmt.Sprintf(format, args...))
-	if width > 0 && utf8.RuneCountInString(text) > width {
-		text = strings.TrimRight(string([]rune(text)[:width-1]), " ") + "…"
-	}
-	b.WriteString(text + "\n")
+	b.WriteString(phrase.Cut(escape.Line(fmt.Sprintf(format, args...)), width) + "\n")
 }
-
-// seconds prints a time to the millisecond.
-func seconds(ns int64) string { return fmt.Sprintf("%d.%03ds", ns/1e9, ns/1e6%1000) }

@@ -82,7 +82,7 @@ func textOf(t *testing.T, why *causes.Explanation) string {
 
 func TestShorterFaultHasTheTimesOfTheTrace(t *testing.T) {
 	text := textOf(t, afterTick(t, 1))
-	for _, want := range []string{"n2 panics: no answer\n", "had the crash that began at 0.021s ended 1.25ms before it did (0.031s)"} {
+	for _, want := range []string{"n2 panics: no answer\n", "The run also passes if the crash that began at 0.021s ends 1.25ms earlier (0.031s)"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("%q is missing from\n%s", want, text)
 		}

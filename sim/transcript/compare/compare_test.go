@@ -99,7 +99,7 @@ func TestOnlyInstantsDiffer(t *testing.T) {
 	if r.Equal || r.Record == nil || r.Step != nil || len(r.Asked) != 1 || r.Asked[0] != (compare.Change{What: "seed", A: "1", B: "2"}) {
 		t.Errorf("%+v", r)
 	}
-	if text := told(t, r, 80); !strings.Contains(text, "first record that differs, in what chance has drawn") {
+	if text := told(t, r, 80); !strings.Contains(text, "first record that differs, in a random choice") {
 		t.Error(text)
 	}
 }
@@ -109,7 +109,7 @@ func TestStepWithAnotherView(t *testing.T) {
 	b := run(1, server{bug: func(_ *sim.Env, s *server) { s.asked = 7 }}, nil)
 	r := compare.Runs(run(1, server{}, nil), b)
 	p := r.Step
-	if p == nil || p.A.Then != "asked 3" || p.B.Then != "asked 7" || p.A.Text != "n1 hears ask {N:2} from c1" || !strings.Contains(p.Why, "n1 had gone through the same steps") {
+	if p == nil || p.A.Then != "asked 3" || p.B.Then != "asked 7" || p.A.Text != "n1 receives from c1: ask {N:2}" || !strings.Contains(p.Why, "n1 had gone through the same steps") {
 		t.Fatalf("%+v", p)
 	}
 	if len(r.Later.Operations) != 3 || len(r.Later.Views) != 1 || r.Later.Views[0].Fields[0] != (compare.Change{What: "toy.asked", A: "5", B: "9"}) {
@@ -121,7 +121,7 @@ func TestStepWithAnotherView(t *testing.T) {
 func TestStepWithOtherEffects(t *testing.T) {
 	b := run(1, server{bug: func(env *sim.Env, _ *server) { env.Send(sim.Server(1), answer{0}) }}, nil)
 	p := compare.Runs(run(1, server{}, nil), b).Step
-	if p == nil || p.Only != "B" && p.Only != "A" || p.A.Then != "sends answer {N:5} to c1" || p.B.Then != "sends answer {N:0} to n1" {
+	if p == nil || p.Only != "B" && p.Only != "A" || p.A.Then != "sends to c1: answer {N:5}" || p.B.Then != "sends to itself: answer {N:0}" {
 		t.Errorf("%+v %+v %+v", p, p.A, p.B)
 	}
 }
@@ -147,7 +147,7 @@ func TestFieldsOfOneBuild(t *testing.T) {
 
 // Lines are cut where they matter least.
 func TestWidth(t *testing.T) {
-	e := compare.Event{Text: "n1 hears " + strings.Repeat("words ", 30), Then: "role leader"}
+	e := compare.Event{Text: "n1 receives " + strings.Repeat("words ", 30), Then: "role leader"}
 	if line := e.Line("A", 80); len([]rune(line)) > 80 || !strings.HasSuffix(line, "… → role leader") {
 		t.Error(line)
 	}

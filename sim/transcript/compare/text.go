@@ -4,8 +4,9 @@ import (
 	"fmt"
 	"io"
 	"strings"
-	"unicode"
 	"unicode/utf8"
+
+	"distsim/sim/transcript/phrase"
 )
 
 // How much of a list is told.
@@ -37,8 +38,8 @@ func (r *Report) WriteText(w io.Writer, width int) error {
 
 // keys says in what records differ.
 func keys(differ []string) string {
-	words := map[string]string{"at": "its instant", "due": "what chance has drawn", "skew": "a clock", "k": "its number", "cause": "its cause",
-		"fate": "the fate of a message", "text": "its text", "view": "what the machine shows"}
+	words := map[string]string{"at": "its time", "due": "a random choice", "skew": "a clock", "k": "its number", "cause": "its cause",
+		"fate": "the fate of a message", "text": "its text", "view": "the node's view"}
 	if word, ok := words[differ[0]]; ok {
 		return word
 	}
@@ -63,19 +64,8 @@ func (t *text) line(format string, args ...any) {
 	t.WriteString(strings.TrimRight(fit(fmt.Sprintf(format, args...), t.width), " ") + "\n")
 }
 
-// fit cuts a text to a width, 0 being any, and leaves out what could steer a terminal.
-func fit(line string, width int) string {
-	line = strings.Map(func(r rune) rune {
-		if !unicode.IsPrint(r) {
-			return ' '
-		}
-		return r
-	}, line)
-	if width <= 0 || utf8.RuneCountInString(line) <= width {
-		return line
-	}
-	return strings.TrimRight(string([]rune(line)[:width-1]), " ") + "…"
-}
+// fit makes a line printable and cuts it to a width; 0 is no limit.
+func fit(line string, width int) string { return phrase.Cut(phrase.Printable(line), width) }
 
 // asked says why the runs part at all.
 func (t *text) asked(r *Report) {
@@ -86,17 +76,17 @@ func (t *text) asked(r *Report) {
 		case x.A == "":
 			t.line("only in B: %s %s", x.What, x.B)
 		default:
-			t.line("asked: %s", x.versus())
+			t.line("input: %s", x.versus())
 		}
 	}
 	switch more := len(r.Asked) - mostAsked; {
 	case more > 0:
-		t.line("asked: %d more that differ", more)
+		t.line("input: %d more that differ", more)
 	case len(r.Asked) > 0:
 	case r.SameBuild:
-		t.line("asked: the same, of the same build. The run is not deterministic, or was exported from another plan")
+		t.line("input: the same, of the same build. The run is not deterministic, or was exported from another plan")
 	default:
-		t.line("asked: the same, of two builds")
+		t.line("input: the same, of two builds")
 	}
 }
 
@@ -124,7 +114,7 @@ func (t *text) event(mark string, e *Event) {
 // Line tells an event in one line, with a mark at its beginning. Where the width is short, 0 being any,
 // what the machine made of it matters more than what it heard.
 func (e *Event) Line(mark string, width int) string {
-	head := fmt.Sprintf("%s %8s  ", mark, seconds(e.At))
+	head := fmt.Sprintf("%s %8s  ", mark, phrase.Seconds(e.At))
 	if e.Then == "" {
 		return fit(head+e.Text, width)
 	}
@@ -141,12 +131,12 @@ func (t *text) later(l *Later) {
 		return
 	}
 	t.WriteString("\n")
-	t.line("in the end, different in %s:", counted(len(l.Operations), "answer", len(l.Views), "machine"))
+	t.line("in the end, different in %s:", counted(len(l.Operations), len(l.Views)))
 	for _, x := range l.Findings[:min(len(l.Findings), mostFindings)] {
 		t.line("  %-9s %s", "verdict", x.versus())
 	}
 	for _, x := range l.Operations[:min(len(l.Operations), mostOperations)] {
-		t.line("  %-9s %s", "answer", x.versus())
+		t.line("  %-9s %s", "result", x.versus())
 	}
 	for _, v := range l.Views[:min(len(l.Views), mostMachines)] {
 		t.line("  %-9s %s", v.Node, list(v.Fields))
@@ -156,20 +146,16 @@ func (t *text) later(l *Later) {
 	}
 }
 
-func counted(n int, one string, m int, other string) string {
-	plural := func(n int, what string) string {
-		if n == 1 {
-			return "1 " + what
-		}
-		return fmt.Sprintf("%d %ss", n, what)
-	}
+// counted says how many results and nodes differ, leaving out a zero.
+func counted(results, nodes int) string {
+	a, b := phrase.Count(results, "result", "results"), phrase.Count(nodes, "node", "nodes")
 	switch {
-	case m == 0:
-		return plural(n, one)
-	case n == 0:
-		return plural(m, other)
+	case nodes == 0:
+		return a
+	case results == 0:
+		return b
 	}
-	return plural(n, one) + " and " + plural(m, other)
+	return a + " and " + b
 }
 
 func list(changes []Change) string {

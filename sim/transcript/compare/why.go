@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"distsim/sim"
+	"distsim/sim/transcript/phrase"
 	"distsim/sim/transcript/portable"
 )
 
@@ -39,7 +40,7 @@ func (s *side) fate(heard *portable.Record) string {
 		case r.Node == heard.Node && r.Peer == heard.Peer && r.Kind == heard.Kind && r.Text != heard.Text:
 			return fmt.Sprintf("this message says something else: %s", r.Text)
 		case r.Node == heard.Node && r.Peer == heard.Peer && r.Kind == heard.Kind:
-			return fmt.Sprintf("this message arrives at %s", seconds(r.At))
+			return fmt.Sprintf("this message arrives at %s", phrase.Seconds(r.At))
 		}
 	}
 	if sent {

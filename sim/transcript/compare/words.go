@@ -4,8 +4,10 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"distsim/sim"
+	"distsim/sim/transcript/phrase"
 	"distsim/sim/transcript/portable"
 )
 
@@ -107,55 +109,18 @@ func fields(r *portable.Record, view portable.Values) string {
 
 // sentence says what happened.
 func sentence(r *portable.Record) string {
-	name := r.Name[strings.LastIndexAny(r.Name, "/.")+1:]
-	says := strings.TrimRight(name+" "+r.Text, " ")
-	if first, _, _ := strings.Cut(r.Text, " "); strings.EqualFold(first, name) {
-		says = r.Text
+	e := phrase.Event{Kind: r.Kind, Node: r.Node, Peer: r.Peer, Type: r.Name, Text: r.Text, Fate: r.Fate,
+		Incarnation: r.Inc, K: r.K, Due: r.Due, Skew: time.Duration(r.Skew)}
+	switch {
+	case r.Peer != "", r.Kind == sim.KindTimer.String():
+		e.Type = phrase.Bare(r.Name)
+	case r.Kind == sim.KindDraw.String():
+		e.Type = r.Name[strings.LastIndexByte(r.Name, '/')+1:]
 	}
-	switch r.Kind {
-	case "boot":
-		if r.Inc > 1 {
-			return r.Node + " starts again"
-		}
-		return r.Node + " starts"
-	case "timer":
-		return fmt.Sprintf("%s: timer %s", r.Node, name)
-	case "deliver":
-		if r.Peer == r.Node {
-			return fmt.Sprintf("%s tells itself %s", r.Node, says)
-		}
-		return fmt.Sprintf("%s hears %s from %s", r.Node, says, r.Peer)
-	case "send":
-		return fmt.Sprintf("%s sends %s to %s%s", r.Node, says, r.Peer, became(r))
-	case "unsent":
-		return fmt.Sprintf("%s never sends %s to %s", r.Node, says, r.Peer)
-	case "miss":
-		return fmt.Sprintf("%s misses %s from %s%s", r.Node, says, r.Peer, became(r))
-	case "write", "sync":
-		return fmt.Sprintf("%s %ss %s", r.Node, r.Kind, r.Name)
-	case "synced":
-		return fmt.Sprintf("%s has synced %s", r.Node, r.Name)
-	case "draw":
-		return fmt.Sprintf("%s draws its %s", r.Node, r.Name[strings.LastIndexByte(r.Name, '/')+1:])
-	case "invoke":
-		return fmt.Sprintf("%s begins %s", r.Node, r.Text)
-	case "return":
-		return fmt.Sprintf("%s ends %s", r.Node, r.Text)
-	case "crash":
-		return strings.TrimSpace(fmt.Sprintf("%s crashes %s", r.Node, r.Text))
-	case "pause", "resume", "halt":
-		return strings.TrimSpace(fmt.Sprintf("%s %ss %s", r.Node, r.Kind, r.Text))
-	case "log":
-		return fmt.Sprintf("%s: %s", r.Node, r.Text)
+	if first, _, _ := strings.Cut(r.Text, " "); r.Peer != "" && strings.EqualFold(first, e.Type) {
+		e.Type = "" // the summary begins with it
 	}
-	return strings.TrimSpace(fmt.Sprintf("%s %s %s", r.Node, r.Kind, r.Text))
-}
-
-func became(r *portable.Record) string {
-	if r.Fate == "" {
-		return ""
-	}
-	return ": " + r.Fate
+	return e.Sentence()
 }
 
 // until says when a message arrives or a sync is over, and which duration was drawn.
@@ -165,6 +130,3 @@ func until(r *portable.Record) string {
 	}
 	return fmt.Sprintf(", until %v", r.Due)
 }
-
-// seconds prints an instant to the millisecond.
-func seconds(t sim.Time) string { return fmt.Sprintf("%d.%03ds", t/1e9, t/1e6%1000) }

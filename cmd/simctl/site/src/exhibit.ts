@@ -25,14 +25,14 @@ function table(t: Table): HTMLElement {
     ...t.rows.map((r) => h("tr", {}, ...r.cells.map((text) => h("td", {}, text)), r.of > 0 && share(r.broken, r.of)))));
 }
 
-// causes is an explanation, with what each step's absence does to the promise.
+// causes is an explanation, with what each step's absence does to the property.
 export function causes(why: Why): HTMLElement {
   const rows = why.steps.map((step) => {
-    const without: Record<string, string> = { holds: "kept", later: "broken later", several: `kept without all ${step.alike} like it`, irrelevant: "still broken" };
+    const without: Record<string, string> = { holds: "yes", later: "no, but it fails later without it", several: `1 of ${step.alike} of this kind`, irrelevant: "no" };
     return h("tr", { class: step.impossible && "wrong" }, h("td", {}, seconds(step.at_ns / 1000, 1e5)),
       h("td", {}, (step.impossible ? "✗ " : "") + step.text, step.note && h("span", { class: "soft" }, ` (${step.note})`)), h("td", {}, without[step.without ?? ""]));
   });
-  return h("div", { class: "table causes" }, h("table", {}, h("caption", {}, h("b", {}, why.headline), ", in a run cut down to what it takes"),
-    h("tr", {}, h("th", {}, "when"), h("th", {}, "what happened"), h("th", {}, "without it, the promise is")), ...rows),
-    why.nearest && h("p", {}, `It would have held, had ${why.nearest.text}.`));
+  return h("div", { class: "table causes" }, h("table", {}, h("caption", {}, h("b", {}, why.headline), ", in a shrunk counterexample"),
+    h("tr", {}, h("th", {}, "time"), h("th", {}, "event"), h("th", {}, "needed to fail")), ...rows),
+    why.nearest && h("p", {}, `The run also passes if ${why.nearest.text}.`));
 }

@@ -84,7 +84,7 @@ export class Margin {
     if (node !== undefined && !run.isServer(node)) {
       const op = run.operations.find((o) => o.client === node && o.from - slack <= at && at <= o.to + slack);
       if (op) {
-        const how = op.ended ? `after ${lasting(op.to - op.from)}` + (op.by ? `, answered by ${run.name(op.by)}` : "") : "never answered";
+        const how = op.ended ? `after ${lasting(op.to - op.from)}` + (op.by ? `, via ${run.name(op.by)}` : "") : "never completes";
         return [(op.heard || op.asked).replace(" -> ", " → "), how];
       }
     }
@@ -112,7 +112,7 @@ export function believed(s: Scene, name: (node: number) => string): string {
   if (s.leads) return "★ " + s.role;
   if (s.stands) return "? candidate";
   if (s.lock) return "in " + s.lock;
-  return s.leader ? "follows " + name(s.leader) : s.role;
+  return s.leader ? "follows " + name(s.leader) + (s.role ? " as " + s.role : "") : s.role;
 }
 
 

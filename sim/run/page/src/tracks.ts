@@ -204,6 +204,8 @@ export class Tracks {
         this.label(b - a > 110 ? "? stands for election" : "?", a, b, y + 0.5, 600, 11);
       } else if (hue === 0) {
         for (let x = a; x < b; x += 9) g.fillRect(x, y - 1.5, Math.min(6, b - x), 3);
+        g.fillStyle = ink.soft;
+        if (s.role && b - a > 76 && this.lanes.height >= 30) this.label(s.role, a - 3, b, y - 10, 600, 11);
       } else {
         g.fillRect(a, y - 2.5, b - a, 5);
         g.fillStyle = ink.soft;
@@ -240,7 +242,7 @@ export class Tracks {
       g.globalAlpha = 1;
       if (b - a < 40) continue;
       g.fillStyle = ink.ink;
-      const text = (op.heard || op.asked + " → no answer").replace(/^\S+ /, "").replace(" -> ", " → ");
+      const text = (op.heard || op.asked + " → no response").replace(/^\S+ /, "").replace(" -> ", " → ");
       this.label(text, a - 2, b, y + 0.5, 400, 11.5);
     }
     for (const [s, a, b] of this.visible(node)) {
