@@ -44,7 +44,7 @@ func TestSplitBrainInABrowser(t *testing.T) {
 		t.Errorf("back from it is %q, want the partition", step)
 	}
 	browsertest.Do(t, ctx, chromedp.Click(chromedp.CSS(".card.bad")))
-	if step := browsertest.Ask[string](t, ctx, current); !strings.Contains(step, `get(k1) → "c1#19`) || !strings.Contains(step, "impossible") {
+	if step := browsertest.Ask[string](t, ctx, current); !strings.Contains(step, `get(k1) = "c1#19`) || !strings.Contains(step, "impossible") {
 		t.Errorf("the red step is %q, want the impossible read", step)
 	}
 
