@@ -27,6 +27,13 @@ func TestCodeOfThePages(t *testing.T) {
 			}
 		}
 	}
+	_, sample, _ := strings.Cut(pageText(t, "README.md"), "```go\n")
+	sample, _, _ = strings.Cut(sample, "```")
+	for declaration := range strings.SplitSeq(sample, "\n\n") {
+		if declaration == "" || !strings.Contains(code, declaration) {
+			t.Errorf("README.md shows code that is not there:\n%s", declaration)
+		}
+	}
 	if shown < 10 {
 		t.Errorf("the pages show %d blocks of code, want 10 or more", shown)
 	}

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -71,8 +72,11 @@ func (f *find) lines() int {
 	}
 	var text strings.Builder
 	_ = x.WriteText(&text, 0) // a Builder does not fail
-	return strings.Count(text.String(), "\n") + more
+	return strings.Count(legend.ReplaceAllString(text.String(), ""), "\n") + more
 }
+
+// legend matches the lines that explain the columns, which do not grow with the failure.
+var legend = regexp.MustCompile(`(?m)^(needed|fail rate|  timing|  1 of \d+): .*\n`)
 
 // unnamed marks a find whose wrong step does not come to light.
 const unnamed = "–"
@@ -102,7 +106,7 @@ func (f *find) check(t *testing.T, n int, known shortfall) {
 		allowed []int
 		problem string
 	}{
-		{f.lines() > 20, nil, "the explanation has more than 20 lines"},
+		{f.lines() > 20, nil, "the explanation has more than 20 lines beside its legend"},
 		{!f.small(), known.large, "the run is not small"},
 		{f.named() == unnamed, nil, "no wrong step is named"},
 		{f.after == certify.Moved, known.moved, "the fix is not certified"},

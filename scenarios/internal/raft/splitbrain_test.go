@@ -1,9 +1,9 @@
 package raft
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
-	"strings"
 	"testing"
 
 	"distsim/faults"
@@ -49,13 +49,11 @@ func TestSweepSplitBrainIsExplainedByItsPartition(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if !slices.ContainsFunc(why.Steps, func(x causes.Step) bool { return x.Without == causes.Needed && namesPartition(x.Text) }) {
+			if !slices.ContainsFunc(why.Steps, func(x causes.Step) bool { return x.Without == causes.Needed && partitionStep.MatchString(x.Text) }) {
 				t.Errorf("seed %d, %s: no step names a partition as needed: %+v", seed, property, why.Steps)
 			}
 		}
 	}
 }
 
-func namesPartition(text string) bool {
-	return strings.Contains(text, "network splits") || strings.Contains(text, "cut off") || strings.Contains(text, "cannot reach")
-}
+var partitionStep = regexp.MustCompile(`network splits|cannot reach each other|partial partition`)
