@@ -35,8 +35,10 @@ func runClient(t *testing.T, w *sim.World) {
 func TestRetriedRequestIsExecutedOnce(t *testing.T) {
 	n1, n2 := sim.Server(1), sim.Server(2)
 	w := world(3, func(p *sim.Proc) {
-		if !appendX(p, n1, 1, time.Second) || !appendX(p, n1, 1, time.Second) || !appendX(p, n1, 2, time.Second) {
-			t.Error("a request or its retry was not answered")
+		for _, n := range []int{1, 1, 2} {
+			if !appendX(p, n1, n, time.Second) {
+				t.Errorf("request %d was not answered", n)
+			}
 		}
 		if appendX(p, n1, 1, 10*time.Millisecond) {
 			t.Error("a late copy of an earlier request was answered")
@@ -55,8 +57,10 @@ func TestRetriedRequestIsExecutedOnce(t *testing.T) {
 func TestRetryWaitsUntilBackupsHaveTheWrite(t *testing.T) {
 	n1, n2 := sim.Server(1), sim.Server(2)
 	w := world(2, func(p *sim.Proc) {
-		if appendX(p, n1, 1, 10*time.Millisecond) || appendX(p, n1, 1, 10*time.Millisecond) {
-			t.Error("a write was acknowledged that the backup does not have")
+		for range 2 {
+			if appendX(p, n1, 1, 10*time.Millisecond) {
+				t.Error("a write was acknowledged that the backup does not have")
+			}
 		}
 		if !appendX(p, n1, 1, 150*time.Millisecond) {
 			t.Error("the lost write was not sent again")
