@@ -16,6 +16,7 @@ import (
 // moment is a step that a story may have.
 type moment struct {
 	seq        uint64
+	at         sim.Time // if later than the record: a deadline that passed without an event
 	text, note string
 	from, to   sim.NodeID // of the message that matters
 	lost       bool       // it did not arrive

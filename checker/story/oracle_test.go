@@ -114,7 +114,11 @@ func (o *oracle) summary(s *summary) {
 	for _, x := range s.Steps {
 		o.where = fmt.Sprintf("%s, record %d, %q (%s)", s.Property, x.Record, x.Text, x.Note)
 		r := o.at(x.Record)
-		if !o.require(r.Seq != 0 && int64(r.At) == x.AtNS, "the time is %d, the record's %d", x.AtNS, r.At) {
+		at := r.At
+		if strings.HasPrefix(x.Text, "No operation was answered") { // the bound ends after the last record
+			at = finding.At
+		}
+		if !o.require(r.Seq != 0 && int64(at) == x.AtNS, "the time is %d, the trace's %d", x.AtNS, at) {
 			continue
 		}
 		o.require(x.Node == "" || x.Node == r.Node.String(), "the node is %s, the record's %v", x.Node, r.Node)

@@ -149,3 +149,16 @@ func TestOddTextsInAStory(t *testing.T) {
 		t.Errorf("the story has signs that steer: %q", got)
 	}
 }
+
+// No event happens when a liveness bound ends, so the last record is earlier.
+func TestStallIsDatedAtItsBound(t *testing.T) {
+	w := sim.New(sim.Config{Records: true})
+	defer w.Close()
+	w.AddClient(sim.Go(func(p *sim.Proc) { p.Invoke(p.NextOp(), "ask"); p.Sleep(time.Hour) }))
+	w.RunUntil(sim.Time(5 * time.Second))
+	v := sim.Violation{Property: "progress", Stalled: true, Detail: "no answer within 5s", At: w.Now(), Seq: w.Trace().Len}
+	steps := story.New(w.Trace(), nil, w.Clients()).Stall(v, nil).Steps
+	if last := steps[len(steps)-1]; last.AtNS != int64(5*time.Second) {
+		t.Errorf("the stall is dated %v, want 5s", time.Duration(last.AtNS))
+	}
+}

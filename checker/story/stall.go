@@ -21,7 +21,7 @@ func (t *Teller) Stall(v sim.Violation, lasso *sim.Lasso) *Story {
 	switch {
 	case lasso == nil:
 		short = "no operation completes in time"
-		moments = t.stuck(v.Seq)
+		moments, end.at = t.stuck(v.Seq), v.At
 	case lasso.Still:
 		moments = t.stuck(lasso.FromSeq)
 		end.seq, end.text = lasso.FromSeq, "nothing will ever happen again: no message is in flight, and no timer is set"

@@ -78,7 +78,7 @@ func (t *Teller) story(property, headline, detail string, moments []moment) *Sto
 			continue
 		}
 		s.Steps = append(s.Steps, Step{
-			AtNS: int64(r.At), Record: m.seq, Text: fit(capital(m.text), longestText), Note: fit(m.note, longestText),
+			AtNS: int64(max(r.At, m.at)), Record: m.seq, Text: fit(capital(m.text), longestText), Note: fit(m.note, longestText),
 			Impossible: m.impossible, Map: t.mapAt(m),
 		})
 	}

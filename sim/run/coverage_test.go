@@ -91,7 +91,7 @@ func TestCoverage(t *testing.T) {
 	all.Add(&Coverage{Runs: 1, Faults: []faults.Tally{{Kind: "wipe"}}})
 	all.Add(c)
 	want := []string{
-		"faults that struck: crashes 2 (1 during operations)",
+		"faults that struck: crashes 2 (1 injected during operations)",
 		"1 fault skipped: no target, or the run was over",
 		"1 operation: 1 ok, 0 failed, 0 unknown; 0 overlapped another on the same key",
 		`never: wipe, isolate, "never asked"`,

@@ -78,7 +78,7 @@ const kindsListed = 4
 func (c *Coverage) struck() string {
 	all := sum(c.Faults, func(faults.Kind) bool { return true })
 	var parts []string
-	others, during := all.Struck, " during operations"
+	others, during := all.Struck, " injected during operations"
 	for _, class := range classes() {
 		if of := sum(c.Faults, class.has); of.Struck > 0 {
 			parts = append(parts, fmt.Sprintf("%s %d (%d%s)", class.name, of.Struck, of.During, during))
