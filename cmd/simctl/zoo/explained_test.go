@@ -32,7 +32,7 @@ type shortfall struct {
 	moved []int // after the fix, simctl fixed cannot tell
 }
 
-// shortfalls are the known ones, by bug; docs/explaining.md gives their sizes and reasons.
+// shortfalls are the known ones, by bug; docs/explaining.md gives the reasons.
 var shortfalls = map[string]shortfall{
 	"8-no-prevote-checkquorum":      {large: []int{1, 2, 3, 4, 5}},
 	"11-commit-beyond-matched":      {large: []int{1, 4}},
@@ -118,7 +118,7 @@ func (f *find) check(t *testing.T, n int, known shortfall) {
 	}
 }
 
-// row is a bug's line in the table of docs/explaining.md.
+// row is the line that -v prints for a bug.
 func row(bug string, finds []*find) string {
 	var sizes, cpu, named []string
 	for _, f := range finds {
@@ -153,7 +153,7 @@ func simctl(t *testing.T, out any, path string, args ...string) time.Duration {
 
 // The first find of each bug from five base seeds is made small and explained in 20 lines, the comparison
 // with a healthy build names the wrong step, and that build is certified as fixed. A sample is one bug from
-// the first base seed. With -v it prints the table of docs/explaining.md.
+// the first base seed. With -v it prints a row for each bug.
 func TestSweepZooExplained(t *testing.T) {
 	sweep.Only(t)
 	all := patches(t)
