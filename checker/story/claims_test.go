@@ -114,8 +114,13 @@ var sentences = []claim{
 	says(`^A message from NODE to NODE is lost: (.*)$`, func(o *oracle, r *sim.Record, m []string) bool {
 		return o.isMessage(r, m[1], m[2], m[3]) && o.dropped(r)
 	}),
-	says(`^NODE (.*?) = (.*)$`, func(_ *oracle, r *sim.Record, m []string) bool {
-		return isOperation(r, m[1], m[2]) && answered(r, m[3])
+	says(`^NODE (.* = .*)$`, func(_ *oracle, r *sim.Record, m []string) bool {
+		for i := range m[2] { // the call and its result may contain " = " themselves
+			if result, ok := strings.CutPrefix(m[2][i:], " = "); ok && isOperation(r, m[1], m[2][:i]) && answered(r, result) {
+				return true
+			}
+		}
+		return false
 	}),
 	says(`^NODE (.*) fails$`, func(_ *oracle, r *sim.Record, m []string) bool {
 		return isOperation(r, m[1], m[2]) && answered(r, "failed")

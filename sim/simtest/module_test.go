@@ -26,7 +26,7 @@ func TestSweepFromAnotherModule(t *testing.T) {
 	if ok {
 		t.Fatal("nothing was found")
 	}
-	contains(t, found, "register_test.go:", "linearizable violated at ", " reads an old value\n", "faults:\n", "crash: {target: ",
+	contains(t, found, "register_test.go:", "linearizable violated, seed 8", " reads an old value\n", "faults:\n", "crash: {target: ",
 		"plan: testdata/sim/TestRegister/seed-")
 	_, replay, _ := strings.Cut(found, "replay: ")
 	replay, _, _ = strings.Cut(replay, "\n")
@@ -71,7 +71,7 @@ func TestSweepPropertyRunFromAnotherModule(t *testing.T) {
 		t.Error("the corpus of FuzzRegister does not undo the hasty register")
 	}
 	contains(t, fuzzed, "FAIL: FuzzRegister/undone-1 ", "FAIL: FuzzRegister/undone-2 ", "FAIL: FuzzRegister/undone-3 ",
-		"linearizable violated at ", "shrunk from 3 faults to 1 by ")
+		"linearizable violated, seed ", "shrunk from 3 faults to 1 by ")
 	_, replay, _ = strings.Cut(fuzzed, "replay: ")
 	replay, _, _ = strings.Cut(replay, "\n")
 	contains(t, replay, "SIM_PLAN=testdata/sim/FuzzRegister/seed-", " go test -C store -run '^FuzzRegister$'")
@@ -213,6 +213,7 @@ func shown(t *testing.T, command string) *regexp.Regexp {
 		t.Fatalf("docs/property-runs.md does not show %s", command)
 	}
 	pattern := regexp.QuoteMeta(took.ReplaceAllString(block, "…"))
+	pattern = regexp.MustCompile(`(?m)^ *$`).ReplaceAllString(pattern, " *") // go test indents empty lines
 	return regexp.MustCompile("^" + strings.ReplaceAll(pattern, "…", "(?s:.*)"))
 }
 

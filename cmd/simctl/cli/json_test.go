@@ -109,7 +109,13 @@ type storyDocument struct {
 		Note       string `json:"note"`
 		Impossible bool   `json:"impossible"`
 		Map        struct {
-			Sides [][]string `json:"sides"`
+			Sides   [][]string `json:"sides"`
+			Neither []string   `json:"neither"`
+			Cuts    []struct {
+				From   string `json:"from"`
+				To     string `json:"to"`
+				OneWay bool   `json:"one_way"`
+			} `json:"cuts"`
 			Nodes []struct {
 				Name    string `json:"name"`
 				Role    string `json:"role"`

@@ -164,9 +164,9 @@ func TestMermaidDiagramSweep(t *testing.T) {
 			r := nastyRun(t)
 			r.Stories = nil
 			return string(written(t, "mermaid", r))
-		}, []string{`not UTF-8: \xff\xfe`, `[k v] #inst "x" ${x} {{x}} $$x$$ <!--`, `two\nlines\x0d\n\tand \x00 \x1b[31m \u2028 \u202e`}},
+		}, []string{`not UTF-8: \xff\xfe`, `[k v] #inst "x" ${x} {{x}} $$x$$ <!--`, `two\nlines\r\n\tand \x00 \x1b[31m \u2028 \u202e`}},
 		{"split-brain", func() string { return string(written(t, "mermaid", ofScenario(t, "split-brain", 1))) },
-			[]string{`c1#21 get(k1) -> "c1#19"`, "✗ linearizable violated", "primary.Heartbeat (cut)"}},
+			[]string{`c1#21 get(k1) -> "c1#19c2#21"`, "✗ linearizable violated", "primary.Heartbeat (cut)"}},
 		{"raft", func() string { return string(written(t, "mermaid", ofScenario(t, "raft", 1))) },
 			[]string{"the first 100 of ", "raft.Vote"}},
 	} {
