@@ -71,7 +71,7 @@ func TestSweepPropertyRunFromAnotherModule(t *testing.T) {
 		t.Error("the corpus of FuzzRegister does not undo the hasty register")
 	}
 	contains(t, fuzzed, "FAIL: FuzzRegister/undone-1 ", "FAIL: FuzzRegister/undone-2 ", "FAIL: FuzzRegister/undone-3 ",
-		"linearizable violated, seed ", "shrunk from 3 faults to 1 by ")
+		"linearizable violated at ", "shrunk from 3 faults to 1 by ")
 	_, replay, _ = strings.Cut(fuzzed, "replay: ")
 	replay, _, _ = strings.Cut(replay, "\n")
 	contains(t, replay, "SIM_PLAN=testdata/sim/FuzzRegister/seed-", " go test -C store -run '^FuzzRegister$'")
