@@ -8,11 +8,11 @@ import (
 	"testing"
 )
 
-// The code that docs/foreign-code.md shows is that of this module.
+// The code that docs/interop.md shows is that of this module.
 func TestCodeOfThePage(t *testing.T) {
 	files, _ := filepath.Glob("[eh]*/*.go")
 	var code strings.Builder
-	for _, file := range append(files, "../../docs/foreign-code.md") {
+	for _, file := range append(files, "../../docs/interop.md") {
 		text, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)

@@ -13,7 +13,7 @@ import (
 	"distsim/sim/simtest/sweep"
 )
 
-// TestSweepFromAnotherModule follows docs/own-protocol.md: a module of its own takes the
+// TestSweepFromAnotherModule follows docs/tutorial.md: a module of its own takes the
 // worked example, finds the bug, replays it by the command that the failure
 // names, and fixes it. It needs no network: the modules are those of this one.
 func TestSweepFromAnotherModule(t *testing.T) {
@@ -45,7 +45,7 @@ func TestSweepFromAnotherModule(t *testing.T) {
 	contains(t, app.mustRun(t, "go test -v ./..."), ".yaml holds now", "seeds 1-200 hold")
 }
 
-// TestSweepPropertyRunFromAnotherModule does the same with docs/property-runs.md: what it
+// TestSweepPropertyRunFromAnotherModule does the same with docs/testing.md: what it
 // shows is what comes out.
 func TestSweepPropertyRunFromAnotherModule(t *testing.T) {
 	sweep.Only(t)
@@ -93,7 +93,7 @@ func TestSweepPropertyRunFromAnotherModule(t *testing.T) {
 		"PASS: FuzzRegister/undone-1 ")
 }
 
-// TestSweepCommandsFromAnotherModule does what docs/modules.md says about simctl, with a
+// TestSweepCommandsFromAnotherModule does what docs/tutorial.md says about simctl, with a
 // scenario of one's own too, and about the lint, which has nothing against either file.
 func TestSweepCommandsFromAnotherModule(t *testing.T) {
 	sweep.Only(t)
@@ -126,7 +126,7 @@ func TestSweepLintInAWorkspace(t *testing.T) {
 	contains(t, found, "store/clock.go:5:20: clock: time.Now depends on the machine's clock")
 }
 
-// TestSweepDefinedOnceInAnotherModule follows docs/own-protocol.md with the register as a scenario:
+// TestSweepDefinedOnceInAnotherModule follows docs/testing.md with the register as a scenario:
 // its go test is all that simctl needs to run, hunt and replay it, and to break it.
 func TestSweepDefinedOnceInAnotherModule(t *testing.T) {
 	sweep.Only(t)
@@ -150,17 +150,17 @@ func TestSweepDefinedOnceInAnotherModule(t *testing.T) {
 		"fault: crash: {target: dirty, was: n1} for 59.8ms", "seed 8: violated, as declared", "hasty=true")
 }
 
-// ownPage is about protocols of one's own.
-const ownPage = "docs/own-protocol.md"
+// ownPage is about scenarios of one's own.
+const ownPage = "docs/testing.md"
 
 // writeSimctl puts the page's program into the module, with the scenario that it
 // names.
 func (a app) writeSimctl(t *testing.T) {
 	t.Helper()
-	_, program, ok := strings.Cut(pageText(t, modulesPage), "\n```go\npackage main\n")
+	_, program, ok := strings.Cut(pageText(t, ownPage), "\n```go\npackage main\n")
 	program, _, end := strings.Cut(program, "```")
 	if !ok || !end {
-		t.Fatalf("%s has lost its program", modulesPage)
+		t.Fatalf("%s has lost its program", ownPage)
 	}
 	example, err := os.ReadFile("../../scenarios/example_test.go")
 	if err != nil {
@@ -178,7 +178,7 @@ func (a app) writeSimctl(t *testing.T) {
 }
 
 // modulesPage is about using distsim from another module.
-const modulesPage = "docs/modules.md"
+const modulesPage = "docs/tutorial.md"
 
 // shellBlock is the page's block of shell commands that begins so, as one command that
 // ends where one of them fails.
@@ -203,14 +203,14 @@ func pageText(t *testing.T, page string) string {
 
 var took = regexp.MustCompile(`\(\d+\.\d\ds\)`)
 
-// shown is what docs/property-runs.md says that a command prints: … stands for anything, and
+// shown is what docs/testing.md says that a command prints: … stands for anything, and
 // so do times of the real clock.
 func shown(t *testing.T, command string) *regexp.Regexp {
 	t.Helper()
-	_, block, ok := strings.Cut(pageText(t, "docs/property-runs.md"), "\n$ "+command+"\n")
+	_, block, ok := strings.Cut(pageText(t, "docs/testing.md"), "\n$ "+command+"\n")
 	block, _, end := strings.Cut(block, "\n```")
 	if !ok || !end {
-		t.Fatalf("docs/property-runs.md does not show %s", command)
+		t.Fatalf("docs/testing.md does not show %s", command)
 	}
 	pattern := regexp.QuoteMeta(took.ReplaceAllString(block, "…"))
 	pattern = regexp.MustCompile(`(?m)^ *$`).ReplaceAllString(pattern, " *") // go test indents empty lines

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// TestFromAGitServer follows docs/modules.md where distsim is on a git server, with a
+// TestFromAGitServer follows docs/tutorial.md where distsim is on a git server, with a
 // repository in a folder as the server: git is told to look there, and never to use https.
 func TestFromAGitServer(t *testing.T) {
 	if testing.Short() {

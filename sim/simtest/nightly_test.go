@@ -15,7 +15,7 @@ import (
 var workflowScript = regexp.MustCompile(`(?m)^ {8}run: \|\n((?: {10}.*\n)+)`)
 
 // TestSweepNightlyJob runs the scripts of the workflow in docs/ci.md, in a module that was set up
-// as docs/modules.md says. Only the hunt's seeds are fewer.
+// as docs/tutorial.md says. Only the hunt's seeds are fewer.
 func TestSweepNightlyJob(t *testing.T) {
 	sweep.Only(t)
 	t.Parallel()

@@ -19,10 +19,11 @@ func TestCodeOfThePages(t *testing.T) {
 		code += string(text) + strings.ReplaceAll(string(text), "\n//\t", "\n")
 	}
 	shown := 0
-	for _, page := range []string{"docs/own-protocol.md", "docs/property-runs.md", "docs/sim.md"} {
+	for _, page := range []string{"docs/tutorial.md", "docs/testing.md", "docs/sim.md"} {
 		for _, block := range regexp.MustCompile("(?s)\n```go\n(.*?)```").FindAllStringSubmatch(pageText(t, page), -1) {
 			shown++
-			if !strings.Contains(code, block[1]) {
+			program := strings.HasPrefix(block[1], "package main\n") // TestSweepCommandsFromAnotherModule runs it
+			if !program && !strings.Contains(code, block[1]) {
 				t.Errorf("%s shows code that is not there:\n%s", page, block[1])
 			}
 		}

@@ -29,7 +29,7 @@ func (a *app) lesson() *cobra.Command {
 asks what a run will do, and the run says who is right. Answers are lines with a
 letter, from the keyboard or a pipe.
 
-A FILE.md is a lesson of your own: docs/teaching.md shows how to write one.
+A FILE.md is a lesson of your own: docs/course.md shows how to write one.
 
 Exit codes: 0 played or listed, 2 bad usage or input, 130 interrupted; with --state
 what was answered is kept.`,

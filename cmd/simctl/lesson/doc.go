@@ -23,7 +23,7 @@
 //   - [ ] the partition had been shorter `fault 1 for 100ms`
 //
 // A line of code without a list shows something: `story`, `run split-brain-quorum` or a measure over many
-// seeds (show.go). Code between fences is shown as it is. docs/teaching.md has all of it in tables.
+// seeds (show.go). Code between fences is shown as it is. docs/course.md has the format.
 //
 // Contents: parse.go, markdown.go, facts.go, answers.go, text.go the file ·
 // session.go its runs · judge.go, truth.go, experiment.go grading ·

@@ -21,7 +21,7 @@ import (
 	"distsim/sim/simtest/sweep"
 )
 
-var picture = flag.String("picture", "", "write the picture of docs/site.md to this `file`")
+var picture = flag.String("picture", "", "write the picture of docs/course.md to this `file`")
 
 const markup = `</script><img src=x onerror=alert(1)>`
 

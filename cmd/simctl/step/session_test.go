@@ -66,7 +66,7 @@ func (s *session) answer(line string) string {
 	return s.out.String()
 }
 
-// One heartbeat decides whether a store without quorum splits: the story of docs/stepping.md.
+// One heartbeat decides whether a store without quorum splits.
 func TestOneHeartbeat(t *testing.T) {
 	s := begin(t, "brief-cut.yaml")
 	script, err := os.ReadFile("testdata/heartbeat.txt")

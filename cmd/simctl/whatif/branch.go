@@ -5,7 +5,7 @@
 //	run, err := short.Run()
 //
 // Lessons write their experiments this way, and the site keeps them in its links. Each change is an
-// edit of the plan, so the changed run can be saved and replayed like any other. docs/teaching.md
+// edit of the plan, so the changed run can be saved and replayed like any other. docs/simctl.md
 // lists the changes.
 //
 // Contents: branch.go a run and how it came about · change.go faults, parameters and futures ·

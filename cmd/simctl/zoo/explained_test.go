@@ -32,7 +32,7 @@ type shortfall struct {
 	moved []int // after the fix, simctl fixed cannot tell
 }
 
-// shortfalls are the known ones, by bug; docs/explaining.md gives the reasons.
+// shortfalls are the known ones, by bug; docs/evaluation.md gives the reasons.
 var shortfalls = map[string]shortfall{
 	"8-no-prevote-checkquorum":      {large: []int{1, 2, 3, 4, 5}},
 	"11-commit-beyond-matched":      {large: []int{1, 4}},

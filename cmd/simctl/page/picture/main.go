@@ -1,4 +1,4 @@
-// Command picture takes pictures of pages, as docs/page.md shows them:
+// Command picture takes pictures of pages, as docs/debugging.md shows them:
 //
 //	go run ./cmd/simctl/page/picture docs/split-brain.png=split-brain docs/stale-read.png=stale-read@390x1300
 //
