@@ -112,7 +112,7 @@ func TestPlatformsCompareWhatThereIs(t *testing.T) {
 
 // The page on determinism names only tests that .ci/platforms compares.
 func TestTheDeterminismPageIsUpToDate(t *testing.T) {
-	const path = "docs/determinism.md"
+	const path = "docs/design.md"
 	_, golden, _ := strings.Cut(read(t, path), "## What is compared")
 	golden, _, found := strings.Cut(golden, "Other tests that run on every platform")
 	names := regexp.MustCompile("`(Test\\w+)`").FindAllStringSubmatch(golden, -1)

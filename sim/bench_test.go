@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// The benchmarks below answer PERF's goals, one each; docs/performance.md has the
+// Each benchmark below measures one cost of the kernel; docs/evaluation.md has a
 // table. All absolute figures depend on the machine and the hour: the ratios are
 // what counts.
 

@@ -22,17 +22,17 @@ func document(t *testing.T, name string) string {
 // The table lists every patch with its source, and no other.
 func TestDocsListThePatches(t *testing.T) {
 	var listed []string
-	for _, row := range regexp.MustCompile(`(?m)^\| (\d+) \| ([a-z0-9-]+) \| [^|]+ \| ([^|]+) \|`).FindAllStringSubmatch(document(t, "docs/zoo.md"), -1) {
+	for _, row := range regexp.MustCompile(`(?m)^\| (\d+) \| ([a-z0-9-]+) \| [^|]+ \| ([^|]+) \|`).FindAllStringSubmatch(document(t, "docs/evaluation.md"), -1) {
 		listed = append(listed, row[1]+"-"+row[2]+": "+row[3])
 	}
 	all := patches(t)
 	for _, p := range all {
 		if row := p.Name + ": " + p.Source; !slices.Contains(listed, row) {
-			t.Errorf("docs/zoo.md has no row for %s", row)
+			t.Errorf("docs/evaluation.md has no row for %s", row)
 		}
 	}
 	if len(listed) != len(all) {
-		t.Errorf("docs/zoo.md lists %d bugs, and the zoo has %d", len(listed), len(all))
+		t.Errorf("docs/evaluation.md lists %d bugs, and the zoo has %d", len(listed), len(all))
 	}
 }
 
@@ -44,7 +44,7 @@ func TestDocsCountTheSources(t *testing.T) {
 			others++
 		}
 	}
-	for _, name := range []string{"README.md", "docs/zoo.md"} {
+	for _, name := range []string{"README.md", "docs/evaluation.md"} {
 		text := strings.Join(strings.Fields(document(t, name)), " ")
 		for _, want := range []string{
 			fmt.Sprintf(" %d known bugs", len(all)),
