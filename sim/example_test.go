@@ -11,8 +11,8 @@ import (
 	"distsim/sim/simtest"
 )
 
-// A protocol of one's own: one register on one server. It promises that a write
-// it has acknowledged is never forgotten. The messages are the operations.
+// The tutorial's protocol: one register on one server, which must never lose an
+// acknowledged write. Its messages are the specification's operations and results.
 type (
 	ask    = spec.RegisterOp[byte]
 	answer = spec.RegisterResult[byte]
@@ -47,19 +47,19 @@ func (r *register) save(env *sim.Env, value byte) {
 	env.SyncDir()
 }
 
-// hasty says, then saves: the answer is out while the disk still writes.
+// hasty replies before the write is durable.
 func hasty(r *register, env *sim.Env, value byte) {
 	env.Reply(env.ReplyTo(), answer{OK: true})
 	r.save(env, value)
 }
 
-// careful saves, then says: a message waits for every sync issued before it.
+// careful persists first: a message is held until all earlier syncs are done.
 func careful(r *register, env *sim.Env, value byte) {
 	r.save(env, value)
 	env.Reply(env.ReplyTo(), answer{OK: true})
 }
 
-// client writes and reads, and records what it asked and heard.
+// client performs nine random reads and writes, and records them in the history.
 func client(p *sim.Proc) {
 	for n := 1; n <= 9; n++ {
 		id := p.NextOp()
@@ -86,7 +86,7 @@ func cluster(onWrite func(*register, *sim.Env, byte)) func(w *sim.World) {
 	}
 }
 
-// config is where the register lives, what may go wrong and what must hold.
+// config describes the network, the disk, the faults and the checker.
 var config = simtest.Config{
 	Seeds: 200,
 	Net:   sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 5*time.Millisecond)},
@@ -105,7 +105,7 @@ func TestRegister(t *testing.T) {
 	simtest.Run(t, config, func(t *testing.T, w *sim.World) { cluster(careful)(w) })
 }
 
-// Would TestRegister notice a bug? Without each of these guarantees some run must fail.
+// Would TestRegister detect a bug? Some run must fail under each wanted weakening.
 func TestRegisterNotices(t *testing.T) {
 	few := config
 	few.Seeds = 50 // each runs once for every weakening
