@@ -37,6 +37,9 @@ type Arrow struct {
 	Lost bool   `json:"lost,omitempty"`
 }
 
+// Map returns the state of the cluster right after a record, with the record's message as its arrow.
+func (t *Teller) Map(record uint64) Map { return t.mapAt(t.event(record, "")) }
+
 // mapAt draws the cluster as it was right after a moment; a fault has then done its work.
 func (t *Teller) mapAt(m moment) Map {
 	at := m.seq

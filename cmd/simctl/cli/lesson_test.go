@@ -34,8 +34,8 @@ func TestLesson(t *testing.T) {
 	in := &invocation{t: t, dir: t.TempDir(), real: true}
 	in.write("mine.md", ownLesson)
 	for _, sitting := range []struct{ answers, says string }{
-		{"a\nb\n", "Not so."},
-		{"a\n", "The end. 1 of 2 answers were right at the first try."},
+		{"a\nb\n", "Wrong."},
+		{"a\n", "Done. 1 of 2 answers were right on the first try."},
 	} {
 		r := in.study(sitting.answers, "lesson", "./mine.md", "--state", "me.json")
 		if r.code != 0 || r.stderr != "" || !strings.Contains(r.stdout, sitting.says) || strings.Contains(r.stdout, "your answer") {

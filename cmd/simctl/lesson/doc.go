@@ -18,15 +18,19 @@
 // No answer is stored. The line of code below the list says how the run is asked for it, and the right
 // answer is the one that equals what the run says, or after "about" the one that is nearest (judge.go,
 // truth.go). Answers may be experiments instead: code behind an answer says what is changed, the run is
-// repeated with it, and the right answer is the one with which the promise is kept (package whatif):
+// repeated with it, and the right answer is the one with which the property holds (package whatif):
 //
 //   - [ ] the partition had been shorter `fault 1 for 100ms`
 //
 // A line of code without a list shows something: `story`, `run split-brain-quorum` or a measure over many
-// seeds (show.go). Code between fences is shown as it is. docs/course.md has the format.
+// seeds (show.go). Lines below `story` or `run` name the steps to show (steps.go):
+//
+//	`step n3 send vote yes as "n3 votes yes"`
+//
+// Code between fences is shown as it is. docs/course.md has the format.
 //
 // Contents: parse.go, markdown.go, facts.go, answers.go, text.go the file ·
 // session.go its runs · judge.go, truth.go, experiment.go grading ·
-// show.go, measure.go, exhibit.go what is shown · play.go a lesson in a terminal ·
+// show.go, steps.go, measure.go, exhibit.go what is shown · play.go a lesson in a terminal ·
 // state.go what the student has done · catalogue.go the lessons of this project.
 package lesson

@@ -18,6 +18,7 @@ type Exhibit struct {
 	Run   *whatif.Path        `json:"run,omitempty"` // that the story tells
 	Why   *causes.Explanation `json:"why,omitempty"`
 	Table *Table              `json:"table,omitempty"`
+	Hint  string              `json:"hint,omitempty"` // about the site's controls; a terminal does not show it
 }
 
 // Table is a measure over many seeds, with a row for each value of a parameter.

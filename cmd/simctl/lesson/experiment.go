@@ -12,6 +12,7 @@ import (
 	"distsim/checker/story"
 	"distsim/cmd/simctl/whatif"
 	"distsim/scenarios"
+	"distsim/sim/run"
 )
 
 // Outcome is what an experiment came to.
@@ -21,15 +22,15 @@ type Outcome struct {
 	Run        *whatif.Path // nil if there were many
 }
 
-// String completes "the run was repeated with this change, and …".
+// String completes "With this change, …".
 func (o Outcome) String() string {
 	switch {
 	case o.Run == nil:
-		return fmt.Sprintf("%d of %d runs break the promise", o.Broken, o.Of)
+		return fmt.Sprintf("%d of %d runs violate the property", o.Broken, o.Of)
 	case o.Broken > 0:
-		return "the promise is broken all the same: " + o.Headline
+		return "the property is still violated: " + o.Headline
 	default:
-		return "the promise is kept"
+		return "the property holds"
 	}
 }
 
@@ -64,7 +65,7 @@ func (s *Session) changed(changes string) (e experiment, err error) {
 		}
 	}
 	if s.lesson.Seed > math.MaxUint64-uint64(e.seeds) {
-		return e, fmt.Errorf("there are not %d seeds from %d on", e.seeds, s.lesson.Seed)
+		return e, fmt.Errorf("%d seeds starting at %d exceed the largest seed", e.seeds, s.lesson.Seed)
 	}
 	return e, nil
 }
@@ -78,7 +79,7 @@ func (s *Session) single(changes string) (e experiment, run *scenarios.Run, err 
 		}
 	}
 	if e.seeds > 0 {
-		return e, nil, errors.New(`this is about one run; leave out "over"`)
+		return e, nil, errors.New(`this needs a single run; remove "over"`)
 	}
 	run, err = e.Run()
 	return e, run, err
@@ -120,7 +121,7 @@ func (e experiment) tryOnce() (Outcome, error) {
 	o := Outcome{Of: 1, Run: new(e.Path)}
 	broken, err := e.breaks(run)
 	if broken {
-		o.Broken, o.Headline = 1, storyOf(run, e.about).Headline
+		o.Broken, o.Headline = 1, storyOf(run.Result, e.about).Headline
 	}
 	return o, err
 }
@@ -178,8 +179,8 @@ func (e experiment) breaks(run *scenarios.Run) (bool, error) {
 }
 
 // storyOf tells how a property was broken, or else the run's first story; nil if it is undecided.
-func storyOf(run *scenarios.Run, property string) *story.Story {
-	stories := run.Result.Stories()
+func storyOf(r *run.Result, property string) *story.Story {
+	stories := r.Stories()
 	if len(stories) == 0 {
 		return nil
 	}

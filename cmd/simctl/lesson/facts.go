@@ -82,10 +82,10 @@ func (l *Lesson) fact(fact string, at int) (err error) {
 			return fmt.Errorf("mode: want %s or %s, not %q", Pretest, Posttest, value)
 		}
 	default:
-		return fmt.Errorf("%q is not known; there are minutes, scenario, seed, set, about, mode and teaches", key)
+		return fmt.Errorf("%q is not a known key; use minutes, scenario, seed, set, about, mode or teaches", key)
 	}
 	if err != nil {
-		return fmt.Errorf("%s: %q is no number; separate facts with commas", key, value)
+		return fmt.Errorf("%s: %q is not a number; separate settings with commas", key, value)
 	}
 	return nil
 }

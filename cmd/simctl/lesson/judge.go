@@ -61,9 +61,9 @@ func (s *Session) compare(all []Feedback, q *Question) error {
 	}
 	right := rightOne(all)
 	if right < 0 {
-		return fmt.Errorf("no answer is right; the run says %s%s", says, dashHint(q))
+		return fmt.Errorf("no answer is right; the result of the run is %s%s", says, dashHint(q))
 	}
-	all[right].Text, all[right].Run = "The run says: "+says+".", run
+	all[right].Text, all[right].Run = "Result of the run: "+says+".", run
 	return nil
 }
 
@@ -82,10 +82,10 @@ func (s *Session) experiments(all []Feedback, q *Question) error {
 		if err != nil {
 			return fmt.Errorf("%q: %w", c.Text, err)
 		}
-		all[i] = Feedback{Right: o.Broken == 0, Text: fmt.Sprintf("The run was repeated with this change, and %v.", o), Run: o.Run}
+		all[i] = Feedback{Right: o.Broken == 0, Text: fmt.Sprintf("With this change, %v.", o), Run: o.Run}
 	}
 	if rightOne(all) < 0 {
-		return errors.New("no answer is right: with each of them the promise is broken")
+		return errors.New("no answer is right: the property is violated with each of them")
 	}
 	return nil
 }

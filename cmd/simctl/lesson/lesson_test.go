@@ -146,7 +146,7 @@ func TestResume(t *testing.T) {
 	if done, err := l.Play(scenarios.All(), s); err != nil || done != (Result{Questions: 2, Right: 1, Done: true}) {
 		t.Fatalf("the second half: %+v, %v\n%s", done, err, out.String())
 	}
-	for _, want := range []string{"You found out before: b.", "Type a letter from a to b.", "Not so.", "the promise is kept"} {
+	for _, want := range []string{"the right answer is b.", "Type a letter from a to b,", "Wrong.", "the property holds"} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("%q was not said:\n%s", want, out.String())
 		}

@@ -43,7 +43,7 @@ var (
 
 func (p *parser) line(raw string, at int) error {
 	if line := strings.TrimSpace(raw); !utf8.ValidString(raw) || strings.ContainsFunc(line, steers) {
-		return fmt.Errorf("%q is no plain text; save the file as UTF-8, without control characters", line)
+		return fmt.Errorf("%q is not plain text; save the file as UTF-8, without control characters", line)
 	}
 	raw = strings.ReplaceAll(raw, "\t", "    ")
 	if p.fence != "" {
@@ -81,7 +81,7 @@ func (p *parser) markdown(raw string, at int) error {
 	case previous == answerLine && p.continuesAnswer(raw):
 		return p.wrapAnswer(line)
 	case directive.MatchString(line):
-		p.directive(strings.Trim(line, "`"), at)
+		return p.directive(strings.Trim(line, "`"), at)
 	default:
 		p.text(raw)
 	}
@@ -150,14 +150,18 @@ func (p *parser) quote(text string, previous lineKind, at int) error {
 }
 
 // directive reads a line of code: what grades the answers above it, or something to show.
-func (p *parser) directive(code string, at int) {
+func (p *parser) directive(code string, at int) error {
 	if p.question != nil && (isTruth(code) || readChoice(p.answers[0], false, false).Try == "") {
 		p.question.Truth = code
 		p.endQuestion()
-		return
+		return nil
 	}
 	p.end()
-	p.add(Show{code, at})
+	if strings.HasPrefix(code, "step ") {
+		return p.addStep(code)
+	}
+	p.add(Show{What: code, Line: at})
+	return nil
 }
 
 func (p *parser) text(raw string) {

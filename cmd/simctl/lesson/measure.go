@@ -49,7 +49,7 @@ func (s *Session) measure(text string) (*Exhibit, error) {
 	}
 	t, row := &Table{Head: append([]string{m.name}, m.figures...)}, s.figures
 	if m.figures == nil {
-		t.Head, row = append(t.Head, "runs that break the promise"), s.failures
+		t.Head, row = append(t.Head, "failing runs"), s.failures
 	}
 	for _, value := range m.values {
 		r, err := row(m, value)

@@ -21,7 +21,7 @@ func TestModes(t *testing.T) {
 		if done := play(t, l, strings.NewReader("a\na\n"), &out); done.Right != 1 {
 			t.Errorf("%s: %+v, want one right answer", mode, done)
 		}
-		for _, text := range []string{"Not so: it is b.", "Right."} {
+		for _, text := range []string{"Wrong: the answer is b.", "Right."} {
 			if strings.Contains(out.String(), text) != tells {
 				t.Errorf("%s: says %q: want %v:\n%s", mode, text, tells, &out)
 			}

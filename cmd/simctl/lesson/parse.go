@@ -58,6 +58,8 @@ type Code string
 type Show struct {
 	What string
 	Line int
+
+	steps string // the step lines below it, each with its line break
 }
 
 // Question has one right answer, which a run gives.
@@ -97,9 +99,9 @@ func Parse(file, text string) (*Lesson, error) {
 	p.end()
 	switch l := p.lesson; {
 	case p.fence != "":
-		return nil, l.at(strings.Count(text, "\n")+1, fmt.Errorf("the code has no end; close it with %s", p.fence))
+		return nil, l.at(strings.Count(text, "\n")+1, fmt.Errorf("the code block is not closed; end it with %s", p.fence))
 	case p.comment != 0:
-		return nil, l.at(p.comment, errors.New("the comment has no end; close it with -->"))
+		return nil, l.at(p.comment, errors.New("the comment is not closed; end it with -->"))
 	case l.Title == "":
 		return nil, l.at(1, errors.New("there is no title; begin with # TITLE"))
 	case l.Scenario == "":
@@ -132,9 +134,9 @@ func (q *Question) check() error {
 	for _, c := range q.Choices {
 		switch {
 		case q.Truth == "" && c.Try == "":
-			return fmt.Errorf("no run can judge %q; write an experiment behind each answer, or below the list a line such as `holds`", c.Text)
+			return fmt.Errorf("cannot grade %q; put an experiment after each answer, or a line such as `holds` below the list", c.Text)
 		case q.Truth != "" && c.Try != "":
-			return fmt.Errorf("%q has an experiment, and the others are judged by `%s`; leave one out", c.Text, q.Truth)
+			return fmt.Errorf("%q has an experiment, but the question is graded by `%s`; remove one of them", c.Text, q.Truth)
 		}
 	}
 	return nil

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"distsim/scenarios"
@@ -41,6 +42,9 @@ func (l *Lesson) Play(all []*scenarios.Scenario, s *Student) (Result, error) {
 			fmt.Fprintf(s.Out, "\n── %s ──\n", part.Title)
 		}
 		for _, item := range part.Items {
+			if show, ok := item.(Show); ok && strings.HasPrefix(show.What, "hint ") {
+				continue
+			}
 			fmt.Fprintln(s.Out)
 			goOn, err := s.item(session, item, &done)
 			if err != nil || !goOn {
@@ -49,7 +53,7 @@ func (l *Lesson) Play(all []*scenarios.Scenario, s *Student) (Result, error) {
 		}
 	}
 	done.Done = true
-	fmt.Fprintf(s.Out, "\nThe end. %d of %d answers were right at the first try.\n", done.Right, done.Questions)
+	fmt.Fprintf(s.Out, "\nDone. %d of %d answers were right on the first try.\n", done.Right, done.Questions)
 	return done, s.report(done)
 }
 
@@ -87,21 +91,19 @@ func (s *Student) question(q *Question, mode Mode, graded []Feedback, done *Resu
 	if q.Text != "" {
 		s.say(q.Text)
 	}
-	for i, c := range q.Choices {
-		s.hang(fmt.Sprintf("  %c) ", 'a'+i), c.Text)
-	}
+	s.list(q.Choices)
 	if done.Questions < s.Before.Questions {
 		if mode == Pretest {
-			fmt.Fprintln(s.Out, "You have answered this one.")
+			fmt.Fprintln(s.Out, "Already answered.")
 		} else {
-			fmt.Fprintf(s.Out, "You found out before: %c.\n", 'a'+rightOne(graded))
+			fmt.Fprintf(s.Out, "Already answered; the right answer is %c.\n", 'a'+rightOne(graded))
 		}
 		if done.Questions++; done.Questions == s.Before.Questions {
 			done.Right = s.Before.Right
 		}
 		return true, nil
 	}
-	first, err := s.answer(mode, graded)
+	first, err := s.answer(q, mode, graded)
 	if errors.Is(err, io.EOF) {
 		return false, nil
 	}
@@ -116,9 +118,9 @@ func (s *Student) question(q *Question, mode Mode, graded []Feedback, done *Resu
 }
 
 // answer reads as many answers as the mode allows, and reports whether the first one was right.
-func (s *Student) answer(mode Mode, graded []Feedback) (first bool, err error) {
+func (s *Student) answer(q *Question, mode Mode, graded []Feedback) (first bool, err error) {
 	for first = true; ; first = false {
-		i, err := s.letter(len(graded))
+		i, err := s.choice(q.Choices)
 		switch right := rightOne(graded); {
 		case err != nil:
 			return false, err
@@ -128,31 +130,43 @@ func (s *Student) answer(mode Mode, graded []Feedback) (first bool, err error) {
 			s.say("Right. " + graded[i].Text)
 			return first, nil
 		case mode == Posttest:
-			s.say(fmt.Sprintf("Not so: it is %c. %s", 'a'+right, graded[right].Text))
+			s.say(fmt.Sprintf("Wrong: the answer is %c. %s", 'a'+right, graded[right].Text))
 			return false, nil
 		}
-		s.say("Not so. " + graded[i].Text + " Try again.")
+		s.say("Wrong. " + graded[i].Text + " Try again.")
 	}
 }
 
-// letter reads which of n answers is chosen; the error is io.EOF at the end of the input.
-func (s *Student) letter(n int) (int, error) {
+// choice reads an answer: its letter or its text. The error is io.EOF at the end of the input.
+func (s *Student) choice(all []Choice) (int, error) {
 	for {
 		if s.Ask {
 			fmt.Fprint(s.Out, "your answer: ")
 		}
 		typed, err := s.In.ReadSlice('\n')
 		line := strings.ToLower(strings.Trim(strings.TrimSpace(string(typed)), ")"))
+		byText := slices.IndexFunc(all, func(c Choice) bool { return plain(c.Text) == plain(line) })
 		switch {
 		case errors.Is(err, bufio.ErrBufferFull):
 			return 0, fmt.Errorf("cannot read the answers: a line is longer than %d bytes; type one letter", len(typed))
 		case err != nil && line == "":
 			fmt.Fprintln(s.Out)
 			return 0, io.EOF
-		case len(line) == 1 && line[0] >= 'a' && int(line[0]-'a') < n:
+		case len(line) == 1 && line[0] >= 'a' && int(line[0]-'a') < len(all):
 			return int(line[0] - 'a'), nil
+		case byText >= 0 && line != "":
+			return byText, nil
+		case line == "?" || line == "help":
+			s.say("If you are not sure, guess. The choices are:")
+			s.list(all)
 		}
-		fmt.Fprintf(s.Out, "Type a letter from a to %c.\n", 'a'+n-1)
+		s.say(fmt.Sprintf("Type a letter from a to %c, or the answer itself. Ctrl-C quits.", 'a'+len(all)-1))
+	}
+}
+
+func (s *Student) list(all []Choice) {
+	for i, c := range all {
+		s.hang(fmt.Sprintf("  %c) ", 'a'+i), c.Text)
 	}
 }
 

@@ -54,7 +54,7 @@ func (s *Session) Grade(q *Question) ([]Feedback, error) {
 
 // Show executes what a directive asks for.
 func (s *Session) Show(directive Show) (*Exhibit, error) {
-	x, err := s.show(directive.What)
+	x, err := s.show(directive.What, directive.steps)
 	if err != nil {
 		return nil, s.lesson.at(directive.Line, err)
 	}

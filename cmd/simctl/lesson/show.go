@@ -7,17 +7,19 @@ import (
 )
 
 // show executes a directive.
-func (s *Session) show(what string) (*Exhibit, error) {
+func (s *Session) show(what, steps string) (*Exhibit, error) {
 	switch word, rest, _ := strings.Cut(what, " "); word {
 	case "story":
-		return s.story(strings.TrimPrefix(rest, "with "))
+		return s.story(strings.TrimPrefix(rest, "with "), steps)
 	case "why":
 		why, err := s.first.Explain(s.about)
 		return &Exhibit{Why: why}, err
 	case "run":
-		return s.other(strings.Fields(rest))
+		return s.other(strings.Fields(rest), steps)
 	case "measure":
 		return s.measure(rest)
+	case "hint":
+		return &Exhibit{Hint: rest}, nil
 	case "faults":
 		return s.faults(), nil
 	case "ask":
@@ -27,20 +29,20 @@ func (s *Session) show(what string) (*Exhibit, error) {
 		o, err := s.try(rest)
 		return &Exhibit{Lines: []string{fmt.Sprintf("  %s: %v", rest, o)}}, err
 	}
-	return nil, fmt.Errorf("%q cannot be shown; there are story, why, faults, ask QUESTION, try EXPERIMENT, run SCENARIO and measure NAME=A,B over 20 seeds", what)
+	return nil, fmt.Errorf("%q is not a directive; use story, why, faults, step, hint TEXT, ask QUESTION, try EXPERIMENT, run SCENARIO or measure NAME=A,B over 20 seeds", what)
 }
 
 // story tells the first run, or a changed one.
-func (s *Session) story(changes string) (*Exhibit, error) {
+func (s *Session) story(changes, steps string) (*Exhibit, error) {
 	b, run, err := s.single(changes)
 	if err != nil {
 		return nil, err
 	}
-	told := storyOf(run, b.about)
+	told, err := summary(run.Result, b.about, steps)
 	if told == nil {
-		return nil, errors.New("the run is undecided and has no story; choose another seed")
+		return nil, errors.New("the run is inconclusive and has no summary; choose another seed")
 	}
-	return &Exhibit{Story: told, Run: new(b.Path)}, nil
+	return &Exhibit{Story: told, Run: new(b.Path)}, err
 }
 
 // faults lists those of the first run, by the numbers that experiments give them.
@@ -53,7 +55,7 @@ func (s *Session) faults() *Exhibit {
 }
 
 // other shows the first seed with another scenario, or with other values: run NAME SET….
-func (s *Session) other(words []string) (*Exhibit, error) {
+func (s *Session) other(words []string, steps string) (*Exhibit, error) {
 	if len(words) == 0 {
 		return nil, errors.New("want run SCENARIO")
 	}
@@ -61,6 +63,12 @@ func (s *Session) other(words []string) (*Exhibit, error) {
 	if err != nil {
 		return nil, err
 	}
-	verdict := fmt.Sprintf("%s: %s", strings.Join(words, " "), run.Report.Verdict)
-	return &Exhibit{Lines: []string{verdict}, Story: storyOf(run, ""), Run: new(b.Path)}, nil
+	told, err := summary(run.Result, "", steps)
+	verdict := "FAIL"
+	if told == nil {
+		verdict = "inconclusive"
+	} else if told.Property == "" {
+		verdict = "PASS"
+	}
+	return &Exhibit{Lines: []string{strings.Join(words, " ") + ": " + verdict}, Story: told, Run: new(b.Path)}, err
 }

@@ -18,9 +18,9 @@ func TestShow(t *testing.T) {
 		{"story", "n3 takes over as primary"},
 		{"why", "needed  fail rate"},
 		{"faults", "fault 1  partition: {groups: [[n1, n2, c1, c2], [n3, n4, n5, c3, c4]]} at 500ms for 2s"},
-		{split, "fault 1 for 200ms: the promise is broken all the same: n1 and n3 both believe they are the primary"},
-		{split + ", deliver n1>n3 primary.Heartbeat 12", "Heartbeat 12: the promise is kept"},
-		{"try without fault 1", "without fault 1: the promise is kept"},
+		{split, "fault 1 for 200ms: the property is still violated: n1 and n3 both believe they are the primary"},
+		{split + ", deliver n1>n3 primary.Heartbeat 12", "Heartbeat 12: the property holds"},
+		{"try without fault 1", "without fault 1: the property holds"},
 		{"ask leader at 800ms", "leader at 800ms: n1 and n3"},
 		{"ask leader at 800ms with fault 1 at 1s", "with fault 1 at 1s: n1"},
 		{"ask takeovers", "takeovers: 2"},
@@ -29,7 +29,7 @@ func TestShow(t *testing.T) {
 		{"ask often over 3 seeds", "often over 3 seeds: always"},
 		{"ask least scenario=split-brain,split-brain-quorum over 2 seeds", "over 2 seeds: split-brain-quorum"},
 		{"ask figure first leader with scenario livelock-randomized", "with scenario livelock-randomized: 234ms"},
-		{"run split-brain-quorum ops=50", "split-brain-quorum ops=50: holds"},
+		{"run split-brain-quorum ops=50", "split-brain-quorum ops=50: PASS"},
 		{"measure partition=500ms,1s over 2 seeds", "1s           2 of 2  ████████████████████"},
 	}
 	for _, w := range want {

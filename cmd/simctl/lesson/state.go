@@ -24,13 +24,13 @@ func ReadState(data []byte) (*State, error) {
 	}
 	var head struct{ Version int }
 	if err := json.Unmarshal(data, &head); err != nil {
-		return nil, fmt.Errorf("no progress of lessons, or damaged: %w; name another file", err)
+		return nil, fmt.Errorf("not a lesson progress file, or damaged: %w; name another file", err)
 	}
 	switch {
 	case head.Version > stateVersion:
 		return nil, fmt.Errorf("version %d was written by a newer simctl; this one reads version %d", head.Version, stateVersion)
 	case head.Version < 1:
-		return nil, errors.New("no progress of lessons: there is no version; name another file")
+		return nil, errors.New("not a lesson progress file: there is no version; name another file")
 	}
 	d := json.NewDecoder(bytes.NewReader(data))
 	d.DisallowUnknownFields()

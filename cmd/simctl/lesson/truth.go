@@ -51,7 +51,7 @@ func (s *Session) ask(question string) (says string, asked *whatif.Path, err err
 	word, rest, _ := strings.Cut(question, " ")
 	f := truths[word]
 	if f == nil {
-		return "", nil, fmt.Errorf("a run cannot be asked %q; it can be asked %s", word, strings.Join(slices.Sorted(maps.Keys(truths)), ", "))
+		return "", nil, fmt.Errorf("%q is not a query; use one of %s", word, strings.Join(slices.Sorted(maps.Keys(truths)), ", "))
 	}
 	e, run, err := s.single(changes)
 	if err != nil {
@@ -181,7 +181,7 @@ func yes(b bool) string {
 func (t *told) leading(at string) ([]sim.NodeID, error) {
 	d, err := time.ParseDuration(strings.TrimPrefix(at, "at "))
 	if err != nil {
-		return nil, fmt.Errorf("%q is no instant; want at 800ms", at)
+		return nil, fmt.Errorf("%q is not a time; want at 800ms", at)
 	}
 	last := map[sim.NodeID]story.Belief{}
 	for _, b := range t.beliefs {

@@ -44,22 +44,22 @@ func TestSplitBrainInABrowser(t *testing.T) {
 		t.Errorf("back from it is %q, want the partition", step)
 	}
 	browsertest.Do(t, ctx, chromedp.Click(chromedp.CSS(".card.bad")))
-	if step := browsertest.Ask[string](t, ctx, current); !strings.Contains(step, `get(k1) = "c1#19`) || !strings.Contains(step, "impossible") {
-		t.Errorf("the red step is %q, want the impossible read", step)
+	if step := browsertest.Ask[string](t, ctx, current); !strings.Contains(step, `get(k1) = "c1#19`) || !strings.Contains(step, "violation") {
+		t.Errorf("the red step is %q, want the stale read", step)
 	}
 
 	browsertest.Do(t, ctx, chromedp.SendKeys(chromedp.CSS("input[type=search]"), `put(k1`))
 	browsertest.Eventually(t, ctx, `/^[1-9][0-9]* records$/.test(document.querySelector('.count').textContent)`)
-	browsertest.Do(t, ctx, chromedp.SetValue(chromedp.CSS("select[aria-label='only this machine']"), "1"),
-		chromedp.Evaluate[chromedp.Void](`document.querySelector("select[aria-label='only this machine']").dispatchEvent(new Event('change'))`))
+	browsertest.Do(t, ctx, chromedp.SetValue(chromedp.CSS("select[aria-label='filter by node']"), "1"),
+		chromedp.Evaluate[chromedp.Void](`document.querySelector("select[aria-label='filter by node']").dispatchEvent(new Event('change'))`))
 	browsertest.Eventually(t, ctx, `/[1-9][0-9]* hidden by filters$/.test(document.querySelector('.count').textContent)`)
 
 	browsertest.Eventually(t, ctx, `location.hash.includes('machine=n1') && location.hash.includes('step=4')`)
 	hash := browsertest.Ask[string](t, ctx, `location.hash`)
 	again := "about:blank"
 	browsertest.Do(t, ctx, chromedp.Navigate(again), chromedp.Navigate(address+hash), chromedp.WaitVisible(chromedp.CSS("html[data-ready=yes] h1")))
-	if step := browsertest.Ask[string](t, ctx, current); !strings.Contains(step, "impossible") {
-		t.Errorf("the link %s opens at %q, want the impossible read", hash, step)
+	if step := browsertest.Ask[string](t, ctx, current); !strings.Contains(step, "violation") {
+		t.Errorf("the link %s opens at %q, want the stale read", hash, step)
 	}
 	if found := browsertest.Ask[string](t, ctx, `document.querySelector('input[type=search]').value`); found != "put(k1" {
 		t.Errorf("the link has forgotten what was searched: %q", found)

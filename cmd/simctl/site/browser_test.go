@@ -48,6 +48,7 @@ func TestSweepSite(t *testing.T) {
 	}
 	run("heartbeat", heartbeat)
 	run("changes", changes)
+	run("steps", namedSteps)
 	run("texts", texts)
 	run("hashes", hashes)
 	run("lessons", lessons)
@@ -59,7 +60,7 @@ func heartbeat(v visitor) {
 	v.open("")
 	v.clicks(".card", "Two leaders")
 	v.clicks(".choice button", "one")
-	v.sees("[data-right=false]", "Not so.")
+	v.sees("[data-right=false]", "Wrong.")
 	if v.eval(`document.querySelector('figure')`) != "null" {
 		v.Error("the run is shown before the question is answered")
 	}
@@ -69,10 +70,11 @@ func heartbeat(v visitor) {
 	v.open("#/lesson?name=split-brain")
 	v.clicks(".choice button", "a tenth of a second")
 	v.sees("figcaption", "✓")
+	v.sees(".lesson > p", "drop the heartbeat from n1 to n3")
 	v.clicks("a", "Change this run")
-	v.types("instant in seconds", "0.650")
+	v.types("time in seconds", "0.650")
 	v.clicks(labelled("drop n1 → n3 Heartbeat at 0.650 s"), "")
-	v.changed("lose n1>n3", "The verdict turns: holds → violated. Now broken: one-primary. The runs part at 0.650 s.")
+	v.changed("lose n1>n3", "PASS → FAIL. Now violated: one-primary. The runs diverge at 0.650 s.")
 	v.sees(".pane[data-verdict=holds] + .pane h2", "n1 and n3 both believe they are the primary")
 	if *picture != "" {
 		png, err := chromedp.Run(v.tab, chromedp.CaptureScreenshot())
@@ -92,32 +94,42 @@ func heartbeat(v visitor) {
 	}
 }
 
+// The pictures of a lesson are the steps that it names, with a key to their signs.
+func namedSteps(v visitor) {
+	v.open("#/lesson?name=fencing")
+	v.clicks(".choice button", "no")
+	v.sees("figure .card", "lease expires")
+	v.sees("figure .client.paused .state", "paused")
+	v.sees("figure .card.bad", "violation")
+	v.sees("figure .signs", "★ believes it is the leader")
+}
+
 func changes(v visitor) {
 	v.open("#/run?scenario=split-brain")
 	v.types("ops", "20")
-	v.changed("turn ops=20", "stays: violated")
+	v.changed("turn ops=20", "Still FAIL")
 	v.types("fault 1 for", "200 ms")
-	v.changed("fault 1 for 200ms", "stays: violated")
-	v.types("instant in seconds", "0.650")
+	v.changed("fault 1 for 200ms", "Still FAIL")
+	v.types("time in seconds", "0.650")
 	v.clicks(labelled("deliver n1 → n3 Heartbeat at 0.650 s"), "")
-	v.changed("deliver n1>n3", "violated → holds")
+	v.changed("deliver n1>n3", "FAIL → PASS")
 	v.clicks(labelled("delay n1 → n3 Heartbeat at 0.650 s"), "")
-	v.changed("by 100ms", "stays: violated")
+	v.changed("by 100ms", "Still FAIL")
 	v.clicks("button", "Find the cause")
 	v.sees(".causes", "takes over as primary")
 	v.eval("history.back()")
-	v.sees(".turn", "violated → holds")
+	v.sees(".turn", "FAIL → PASS")
 
 	hash := func() string { return v.eval("%s.dataset.hash", v.sees(".pane", "What if")) }
 	before := hash()
-	v.clicks("button", "new future")
+	v.clicks("button", "Reseed")
 	v.changed("reseed at 650ms salt 1", "")
 	anew := hash()
 	v.types("nodes", "many")
 	v.sees(".complaint", "want a whole number")
 	v.open(v.eval("location.hash"))
 	if linked := hash(); anew == before || linked != anew {
-		v.Errorf("hash %s, with a new future %s, from its link %s", before, anew, linked)
+		v.Errorf("hash %s, reseeded %s, from its link %s", before, anew, linked)
 	}
 }
 

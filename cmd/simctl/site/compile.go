@@ -36,7 +36,7 @@ func Compile(ctx context.Context, dir, pkg string) (*Simulator, error) {
 	}
 	s := &Simulator{}
 	if s.runtime, err = os.ReadFile(filepath.Join(root, "lib", "wasm", "wasm_exec.js")); err != nil {
-		return nil, fmt.Errorf("this installation of Go lacks its support for browsers: %w", err)
+		return nil, fmt.Errorf("this Go installation has no WebAssembly support files: %w", err)
 	}
 	s.wasm, err = gzipped(built)
 	return s, err

@@ -41,7 +41,7 @@ const index = `<!doctype html>
 <title>distsim</title>
 <link rel="icon" href="data:,">
 <link rel="stylesheet" href="site.css?%[1]x"></head>
-<body><main id="page"><p class="problem">Loading. This site needs scripts, and a web server such as 'simctl serve'.</p></main>
+<body><main id="page"><p class="problem">Loading. This site needs JavaScript and a web server such as 'simctl serve'.</p></main>
 <script src="site.js?%[1]x"></script></body></html>
 `
 

@@ -93,7 +93,7 @@ func (b *Branch) Run() (*scenarios.Run, error) {
 		return nil, err
 	}
 	if run.Result.Limited {
-		return nil, fmt.Errorf("the run has more than %d records; choose fewer operations or machines", MaxRecords)
+		return nil, fmt.Errorf("the run has more than %d records; choose fewer operations or nodes", MaxRecords)
 	}
 	b.run = run
 	return run, nil

@@ -14,7 +14,7 @@ import (
 	"distsim/sim"
 )
 
-var errNoChange = errors.New("that is no experiment; there are without, fault, set, turn, scenario, drop (or lose), deliver, delay and reseed")
+var errNoChange = errors.New("unknown change; use without, fault, set, turn, scenario, drop (or lose), deliver, delay or reseed")
 
 // change edits the plan, which is a copy of its parent's.
 func (b *Branch) change(parent *Branch, words []string) error {
@@ -99,7 +99,7 @@ func (b *Branch) move(parent *Branch, words []string) error {
 	case err != nil:
 		return err
 	case lasts && d == 0:
-		return errors.New(`a fault needs some time; remove it, or write "ever"`)
+		return errors.New(`a fault cannot last 0s; remove it, or write "ever"`)
 	}
 	i, err := b.editFault(parent, words[0])
 	if err != nil {
@@ -142,7 +142,7 @@ func (b *Branch) reseed(parent *Branch, words []string) error {
 	}
 	salt, err := strconv.ParseUint(words[3], 10, 64)
 	if err != nil {
-		return fmt.Errorf("the salt %q is no whole number", words[3])
+		return fmt.Errorf("the salt %q is not a whole number", words[3])
 	}
 	past := *parent
 	if past.plan.Reseed != nil {
@@ -155,7 +155,7 @@ func (b *Branch) reseed(parent *Branch, words []string) error {
 	records := run.Result.Trace.Records()
 	n := sort.Search(len(records), func(i int) bool { return records[i].At > sim.Time(at) })
 	if n == len(records) {
-		return fmt.Errorf("the run is over at %v; choose an earlier instant", run.Result.End)
+		return fmt.Errorf("the run ends at %v; choose an earlier time", run.Result.End)
 	}
 	b.plan.Reseed = &faults.Reseed{After: sim.Identity{Subject: sim.OfRecord, K: uint64(max(n, 1))}, Salt: salt}
 	return nil
@@ -164,7 +164,7 @@ func (b *Branch) reseed(parent *Branch, words []string) error {
 func duration(text string) (time.Duration, error) {
 	d, err := time.ParseDuration(text)
 	if err != nil || d < 0 || d > faults.MaxDuration {
-		return 0, fmt.Errorf("%q is no time; want a number with a unit, such as 150ms or 2s", text)
+		return 0, fmt.Errorf("%q is not a duration; want a number with a unit, such as 150ms or 2s", text)
 	}
 	return d, nil
 }

@@ -88,14 +88,14 @@ func findFlight(t *sim.Trace, name string) (f flight, err error) {
 		}
 	}
 	if f.send == nil {
-		return f, errors.New("the run sends no such message; click on the tracks of 'simctl serve' to see their names")
+		return f, errors.New("the run sends no such message; click a message on the timeline in 'simctl serve' to get its name")
 	}
 	return f, nil
 }
 
 func (f flight) lose() (faults.Override, error) {
 	if f.send.Fate.Gone() {
-		return faults.Override{}, fmt.Errorf("the message does not arrive anyway (%v)", f.fate)
+		return faults.Override{}, fmt.Errorf("the message is already lost (%v)", f.fate)
 	}
 	return Decide(f.trace, f.send, sim.ForLoss, 1), nil
 }

@@ -79,22 +79,37 @@ func TestReseedKeepsThePast(t *testing.T) {
 	}
 }
 
+// Shrinking must not tighten the bound that defines the property.
+func TestExplainKeepsDurations(t *testing.T) {
+	b, err := Start(scenarios.All(), Origin{Scenario: "twopc-timeout", Seed: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	why, err := b.Explain("in-doubt-bounded")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !strings.Contains(why.Detail, "more than 4s") || why.Size.Operations > 10 {
+		t.Errorf("%q after %d operations, want the bound of 4s in a shrunk run", why.Detail, why.Size.Operations)
+	}
+}
+
 func TestBadChanges(t *testing.T) {
 	for change, want := range map[string]string{
-		"":                                       "no experiment",
+		"":                                       "unknown change",
 		"fault 1 for 100":                        "want a number with a unit",
-		"fault 1 for 0s":                         "needs some time",
-		"fault 1 at -1s":                         "is no time",
+		"fault 1 for 0s":                         "cannot last 0s",
+		"fault 1 at -1s":                         "is not a duration",
 		"fault 1 at 1s for 2s":                   "want fault 1 for",
 		"without fault 0":                        "the run has 1",
 		"turn nodes":                             "want NAME=VALUE",
 		"turn nodse=3":                           `did you mean "nodes"`,
 		"lose n1>n3 Heartbeat 1":                 "no such message",
-		"lose n1>n3 primary.Heartbeat 12":        "does not arrive anyway (cut)",
+		"lose n1>n3 primary.Heartbeat 12":        "is already lost (cut)",
 		"deliver n1>n3 primary.Heartbeat 1":      "this one is: delivered",
 		"delay n1>n3 primary.Heartbeat 1":        "by 50ms",
 		"delay n1>n3 primary.Heartbeat 12 by 1s": "deliver it first",
-		"reseed at 1h salt 1":                    "the run is over",
+		"reseed at 1h salt 1":                    "the run ends at",
 	} {
 		if _, err := follow(change); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v, want %s", change, err, want)

@@ -24,7 +24,7 @@ var index = template.Must(template.New("index").Parse(`<!doctype html>
 <title>{{.Title}}</title>
 <style>{{.Style}}</style></head>
 <body><h1>{{.Title}}</h1>
-{{if not .Entries}}<p>No run broke a promise.</p>
+{{if not .Entries}}<p>No run violated a property.</p>
 {{end}}<ul>
 {{range .Entries}}<li><a href="{{.File}}">{{.Headline}}</a><small>{{.Title}}</small><small>{{.Detail}}</small></li>
 {{end}}</ul></body></html>

@@ -86,7 +86,7 @@ func assemble(w io.Writer, title string, data []byte) error {
 <meta name="referrer" content="no-referrer">
 <title>%s</title>
 <style>%s</style></head>
-<body><main id="page"><noscript>This page draws a run with a script, and scripts are off.</noscript></main>
+<body><main id="page"><noscript>This report needs JavaScript.</noscript></main>
 <script type="text/plain" id="data">`, digest(script), digest(style), html.EscapeString(title), style)
 	b.WriteString(base64.StdEncoding.EncodeToString(data))
 	fmt.Fprintf(&b, "</script>\n<script>%s</script></body></html>\n", script)

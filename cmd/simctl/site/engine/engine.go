@@ -74,5 +74,5 @@ func (e *Engine) dispatch(message []byte) (any, error) {
 	case "state":
 		return lesson.ReadState([]byte(r.Text))
 	}
-	return nil, fmt.Errorf("this simulator does not know %q; write the site again", r.Op)
+	return nil, fmt.Errorf("this simulator does not know %q; rebuild the site", r.Op)
 }

@@ -48,7 +48,7 @@ func TestASavedPlanRepeatsTheChangedRun(t *testing.T) {
 
 func TestBadRequests(t *testing.T) {
 	for request, want := range map[string]string{
-		`{"op":"fly"}`: "write the site again",
+		`{"op":"fly"}`: "rebuild the site",
 		`{"op":"run"}`: "there is no scenario",
 		`{"op":"run","path":` + path(strings.Repeat(`"x",`, mostChanges)+`"x"`) + `}`: "100 changes",
 		`{"op":"name","path":` + path("") + `}`:                                       "record 0 sends no message",

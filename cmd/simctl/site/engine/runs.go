@@ -110,7 +110,7 @@ func describe(run *scenarios.Run) (*outcome, error) {
 		o.Faults = append(o.Faults, faultOf(entry))
 	}
 	if r.OutsideModel != nil {
-		o.Notes = append(o.Notes, fmt.Sprintf("This goes beyond the faults that the scenario is made for: %v.", r.OutsideModel))
+		o.Notes = append(o.Notes, fmt.Sprintf("This run is outside the scenario's fault model: %v.", r.OutsideModel))
 	}
 	for _, u := range r.Unapplied {
 		o.Notes = append(o.Notes, fmt.Sprintf("No effect: %s: %s.", u.What, u.Why))

@@ -4,16 +4,20 @@ import { seconds } from "../../../../sim/run/page/src/dom";
 import { type View } from "../../../../sim/run/page/src/view";
 import { type Shown } from "./pane";
 
+function verdictOf({ outcome }: Shown): string {
+  return { holds: "PASS", unknown: "inconclusive" }[outcome.verdict] ?? "FAIL";
+}
+
 // turn says what the changes have done to the verdict.
 export function turn(before: Shown, now: Shown): string {
   const at = now.outcome.parts_ns;
-  if (at === undefined) return "The run is exactly the same.";
+  if (at === undefined) return "The change has no effect on the run.";
   const broken = (run: Shown) => (run.view.run.doc.stories ?? []).map((s) => s.property).filter(Boolean);
   const list = (label: string, names: string[]) => (names.length > 0 ? ` ${label}: ${names.join(", ")}.` : "");
-  const [was, is] = [before.outcome.verdict, now.outcome.verdict];
-  return (was === is ? `The verdict stays: ${is}.` : `The verdict turns: ${was} → ${is}.`) +
-    list("Now broken", broken(now).filter((p) => !broken(before).includes(p))) +
-    list("Now kept", broken(before).filter((p) => now.view.run.doc.holds.includes(p))) + ` The runs part at ${seconds(at / 1000, 1e5)}.`;
+  const [was, is] = [verdictOf(before), verdictOf(now)];
+  return (was === is ? `Still ${is}.` : `${was} → ${is}.`) +
+    list("Now violated", broken(now).filter((p) => !broken(before).includes(p))) +
+    list("No longer violated", broken(before).filter((p) => now.view.run.doc.holds.includes(p))) + ` The runs diverge at ${seconds(at / 1000, 1e5)}.`;
 }
 
 // align shows both runs from where they part to where a promise is broken, if possible one that the other keeps.
@@ -28,7 +32,7 @@ export function align(before: Shown, now: Shown): void {
   const views = [now.view, before.view];
   const end = views.flatMap((v) => (v.story?.property ? (v.story.steps.at(-1)?.at_ns ?? 0) / 1000 : [])).find((t) => t > at);
   const span = Math.max(1.5e5, (end ?? at + 1e6) - at);
-  for (const view of views) view.marks = [{ at, text: "the runs part" }];
+  for (const view of views) view.marks = [{ at, text: "runs diverge" }];
   (now.view.run.end > before.view.run.end ? now : before).view.look(at - span * 0.3, at + span * 1.1);
 }
 

@@ -44,7 +44,7 @@ export function file(name: string): string {
 
 export async function load(): Promise<Content> {
   const response = await fetch(file("site.json"));
-  if (!response.ok) throw new Error(`site.json: the server answers ${response.status}`);
+  if (!response.ok) throw new Error(`site.json: the server returned status ${response.status}`);
   return (await response.json()) as Content;
 }
 

@@ -30,7 +30,7 @@ export function faults(outcome: Outcome, change: Change): HTMLElement {
 }
 
 export function knobs(all: Knob[], outcome: Outcome, change: Change): HTMLElement {
-  return h("details", { open: true }, h("summary", {}, "Knobs"), ...all.map((k) =>
+  return h("details", { open: true }, h("summary", {}, "Parameters"), ...all.map((k) =>
     h("label", { class: "knob" }, h("span", {}, h("b", {}, k.name), h("span", { class: "soft" }, k.help)),
       field(k.name, outcome.params[k.name] ?? "", k.words, (to) => change(`turn ${k.name}=${to}`)))));
 }

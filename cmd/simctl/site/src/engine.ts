@@ -35,6 +35,7 @@ export interface Exhibit {
   run?: Path;
   why?: Why;
   table?: Table;
+  hint?: string;
 }
 
 export interface Table {
@@ -101,7 +102,7 @@ export class Engine {
   }
 
   private hear(reply: Reply): void {
-    if (reply.dead) return this.stop("The simulator does not run: " + reply.dead);
+    if (reply.dead) return this.stop("The simulator has failed: " + reply.dead);
     if (reply.progress) return this.busy(`Simulating run ${reply.progress[0] + 1} of ${reply.progress[1]}`);
     if (reply.ready) this.ready = true;
     else if (reply.error) this.jobs.shift()?.reject(new Error(reply.error));

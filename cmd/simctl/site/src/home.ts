@@ -12,24 +12,24 @@ export function lessonList(content: Content, engine: Engine): HTMLElement {
   fill();
   return h("div", { class: "list" }, h("h1", {}, "Watch distributed systems fail"),
     h("p", { class: "lead" }, "Predict what a cluster will do, watch it, find the cause, and measure the fix. Real code runs in a simulator on your computer, " +
-      "and the run checks your answers. You need no knowledge of distributed systems."),
+      "and the run checks your answers. No background in distributed systems is needed."),
     list, progressFile(engine, fill));
 }
 
 function tile(lesson: Lesson): HTMLElement {
   const result = results().get(lesson.name);
-  const state = result?.done ? `✓ ${result.right} of ${result.questions} right` : result && "begun";
+  const state = result?.done ? `✓ ${result.right} of ${result.questions} right` : result && "started";
   return h("li", {}, h("a", { class: "card", href: lessonAddress(lesson.name) }, h("b", {}, lesson.title), h("span", { class: "note" }, lesson.teaches),
     h("span", { class: "when" }, `${lesson.name} · ${lesson.minutes} min`, state && h("span", { class: "fine" }, state))));
 }
 
 export function scenarioList(content: Content): HTMLElement {
   return h("div", { class: "list" }, h("h1", {}, "Scenarios"),
-    h("p", { class: "lead" }, "Open a run and change it: drop a message, move a fault, turn a knob. A scenario marked broken* fails with some seeds only."),
+    h("p", { class: "lead" }, "Open a run and change it: drop a message, move a fault, set a parameter. Many scenarios are broken on purpose, and some of those fail only on certain seeds."),
     ...content.sections.flatMap((s) => [h("h2", {}, s.title), h("ul", { class: "scenarios" }, ...s.scenarios.map(line))]));
 }
 
 function line(s: Scenario): HTMLElement {
-  const tone = s.kind.startsWith("broken") ? "wrong" : s.kind === "compare" ? "soft" : "fine";
+  const tone = /broken|fail/.test(s.kind) ? "wrong" : /compare|experiment/.test(s.kind) ? "soft" : "fine";
   return h("li", {}, h("span", { class: tone }, s.kind), h("a", { href: "#/run?scenario=" + encodeURIComponent(s.name) }, s.name), h("span", {}, s.shows));
 }

@@ -58,7 +58,7 @@ export class Lab {
 
   // simulate gives one run twice if nothing is changed.
   private async simulate(e: Experiment): Promise<[Shown, Shown]> {
-    if (!/^\d+$/.test(e.base.seed) || BigInt(e.base.seed) >> 64n) throw new Error(`"${e.base.seed}" is no seed; want a whole number, such as 57`);
+    if (!/^\d+$/.test(e.base.seed) || BigInt(e.base.seed) >> 64n) throw new Error(`"${e.base.seed}" is not a seed; use a whole number, such as 57`);
     const shown = async (path: Path, outcome: Outcome) => ({ path, outcome, about: e.about, view: await viewOf(outcome, e.about) });
     const key = JSON.stringify(e.base);
     if (this.base?.key !== key) [this.base, this.focus] = [{ key, outcome: await this.engine.ask<Outcome>({ op: "run", path: e.base }) }, undefined];
@@ -70,7 +70,7 @@ export class Lab {
   private draw(e: Experiment, before: Shown, now: Shown): void {
     this.drawn.abort();
     this.drawn = new AbortController();
-    const runs: [string, Shown][] = before === now ? [["The run", now]] : [["Before", before], ["What if", now]];
+    const runs: [string, Shown][] = before === now ? [["Original run", now]] : [["Original run", before], ["What if", now]];
     const panes = runs.map(([label, run]) => pane(label, run, this.engine, this.drawn.signal));
     if (before !== now) align(before, now);
     const moment = this.moment(e, now);

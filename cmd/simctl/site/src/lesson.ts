@@ -32,7 +32,7 @@ export class LessonPage {
       else page.append(await insist(page, () => this.show(i)));
     }
     enter(this.lesson.name, { ...this.result, done: true });
-    page.append(h("p", { class: "end line" }, `${this.result.right} of ${this.result.questions} answers were right at the first try.`,
+    page.append(h("p", { class: "end line" }, `${this.result.right} of ${this.result.questions} answers were right on the first try.`,
       h("a", { class: "act main", href: this.next ? lessonAddress(this.next.name) : "#/" }, this.next ? "Next: " + this.next.title : "All lessons")));
   }
 
@@ -86,7 +86,7 @@ export class LessonPage {
     const { right, text, run } = feedback;
     const compared = run?.changes && this.lesson.mode === "";
     row.dataset["right"] = String(right);
-    row.append(h("p", {}, h("b", {}, right ? "✓ Right. " : "✗ Not so. "), ...prose(text + " "),
+    row.append(h("p", {}, h("b", {}, right ? "✓ Right. " : "✗ Wrong. "), ...prose(text + " "),
       compared && h("a", { href: this.comparison(run) }, "Compare the runs")));
   }
 }

@@ -18,7 +18,7 @@ class Site {
 
   constructor(private readonly content: Content) {
     const doing = h("span");
-    const busy = h("div", { class: "busy line", hidden: true }, doing, button("Stop", () => this.engine.stop("You have stopped the simulator.")));
+    const busy = h("div", { class: "busy line", hidden: true }, doing, button("Stop", () => this.engine.stop("You stopped the simulator.")));
     this.engine = new Engine((what) => {
       doing.textContent = what + " …";
       busy.hidden = what === "";

@@ -23,7 +23,7 @@ const listed = 5;
 export class Moment {
   readonly element: HTMLElement;
   private readonly list = h("ul", { class: "messages" });
-  private readonly time = h("input", { type: "number", min: 0, step: 0.001, "aria-label": "instant in seconds" });
+  private readonly time = h("input", { type: "number", min: 0, step: 0.001, "aria-label": "time in seconds" });
   private readonly ends: Record<"from" | "to", HTMLSelectElement>;
   private readonly marks: View["marks"];
 
@@ -33,10 +33,10 @@ export class Moment {
     this.time.addEventListener("input", () => this.typed());
     const delay = h("input", { value: focus.delay, oninput: () => (focus.delay = delay.value.replace(/\s/g, "")) });
     this.element = h("details", { open: true }, h("summary", {}, "Messages"),
-      h("p", { class: "soft" }, "Click a message or an instant on the tracks."),
+      h("p", { class: "soft" }, "Click a message or a point in time on the timeline."),
       h("p", { class: "line" }, h("label", {}, "at ", this.time, " s"), this.ends.from, "→", this.ends.to), this.list,
       h("p", { class: "line" }, h("label", {}, "delay by ", delay)),
-      h("p", {}, button("Draw a new future from this instant", () => actions.reseed(focus.at), { title: "draws later delays, losses and timeouts anew, in place of a future that you drew before" })));
+      h("p", {}, button("Reseed from this time", () => actions.reseed(focus.at), { title: "Keeps the run up to this time and picks new random delays, losses and timeouts after it. Replaces an earlier reseed." })));
     this.point(focus.at, focus.from, focus.to);
   }
 
@@ -79,7 +79,7 @@ export class Moment {
 
   private fill(): void {
     const rows = this.nearest().map((j) => this.row(j));
-    this.list.replaceChildren(...(rows.length > 0 ? rows : [h("li", { class: "soft" }, "No such message is sent.")]));
+    this.list.replaceChildren(...(rows.length > 0 ? rows : [h("li", { class: "soft" }, "No matching messages.")]));
     this.view.marks = [{ at: this.focus.at, text: seconds(this.focus.at, 1e5) }, ...this.marks];
     this.view.tell("marks");
   }
@@ -112,7 +112,7 @@ export class Moment {
       view.tell("marks");
     };
     return h("li", { class: run.time(send) === this.focus.at && "picked", onpointerenter: bold(send), onfocusin: bold(send), onpointerleave: bold(0), onfocusout: bold(0), title: run.said(send) },
-      h("span", {}, h("b", {}, name), h("span", { class: "soft" }, `${when}, ` + (fate ? "✗ " + fate : "takes " + lasting((run.messages.to[j] as number) - run.time(send))))),
+      h("span", {}, h("b", {}, name), h("span", { class: "soft" }, `${when}, ` + (fate ? "✗ " + run.fate(run.messages.lost[j] as number) : "takes " + lasting((run.messages.to[j] as number) - run.time(send))))),
       ...(fate === "" ? [act("drop", "lose"), act("delay", "delay")] : ["lost", "cut", "corrupted"].includes(fate) ? [act("deliver", "deliver")] : []));
   }
 }

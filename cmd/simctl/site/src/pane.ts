@@ -2,7 +2,7 @@
 
 import { counted, h } from "../../../../sim/run/page/src/dom";
 import { stage } from "../../../../sim/run/page/src/stage";
-import { strip } from "../../../../sim/run/page/src/strip";
+import { mapKey, strip } from "../../../../sim/run/page/src/strip";
 import { type Tracks } from "../../../../sim/run/page/src/tracks";
 import { type View } from "../../../../sim/run/page/src/view";
 import { type Engine, type Outcome, type Path, type Why } from "./engine";
@@ -22,21 +22,21 @@ export function pane(label: string, run: Shown, engine: Engine, gone: AbortSigna
   const notes = outcome.notes.length > 0 &&
     h("details", { class: "notes", open: outcome.notes.length < 3 }, h("summary", {}, counted(outcome.notes.length, "note")), ...outcome.notes.map((n) => h("p", {}, n)));
   return { tracks, element: h("section", { class: "pane", "aria-label": label, "data-verdict": outcome.verdict, "data-hash": outcome.hash },
-    verdict(label, run), element, h("div", {}, notes, strip(view), footer(run, engine))) };
+    verdict(label, run), element, h("div", {}, notes, strip(view), mapKey(view), footer(run, engine))) };
 }
 
 function verdict(label: string, { outcome, view, about }: Shown): HTMLElement {
   const broken = (view.run.doc.stories ?? []).filter((s) => s.property !== "");
   const tabs = broken.map((story) => h("button", { type: "button", role: "tab", onclick: () => view.tellStory(story) }, "✗ " + story.property));
-  const kept = outcome.verdict === "holds" ? "all promises kept" : view.run.doc.holds.includes(about) && about;
+  const kept = outcome.verdict === "holds" ? "all properties hold" : view.run.doc.holds.includes(about) && about;
   const headline = h("h2");
   const update = () => {
-    headline.textContent = view.story?.headline ?? "The checker could not decide";
+    headline.textContent = view.story?.headline ?? "Inconclusive: a checker could not decide";
     tabs.forEach((tab, i) => tab.setAttribute("aria-selected", String(broken[i] === view.story)));
   };
   view.listen((change) => change === "story" && update());
   update();
-  return h("header", {}, h("div", { class: "verdicts" }, h("b", {}, label), h("div", { class: "tabs", role: "tablist", "aria-label": "broken promises" }, ...tabs),
+  return h("header", {}, h("div", { class: "verdicts" }, h("b", {}, label), h("div", { class: "tabs", role: "tablist", "aria-label": "violated properties" }, ...tabs),
     kept && h("span", { class: "kept" }, "✓ " + kept)), headline);
 }
 
@@ -48,5 +48,5 @@ function footer({ path, outcome, view }: Shown, engine: Engine): HTMLElement {
   };
   const name = `${outcome.scenario}-${path.seed}.yaml`;
   return h("div", {}, h("p", { class: "line soft" }, Boolean(view.story?.property) && button("Find the cause", explain),
-    button("Save the plan", () => save(name, outcome.plan), { title: `simctl replay ${name} repeats this run` }), `trace hash ${outcome.hash}`), why);
+    button("Save the plan", () => save(name, outcome.plan), { title: `simctl replay ${name} reproduces this run` }), `trace hash ${outcome.hash}`), why);
 }

@@ -47,7 +47,7 @@ export function enter(name: string, result: Result): void {
 export function progressFile(engine: Engine, loaded: () => void): HTMLElement {
   const problems = h("div");
   const read = async (file: File) => {
-    if (file.size > largestFile) throw new Error("larger than 1 MiB, so it is no progress of lessons");
+    if (file.size > largestFile) throw new Error("over 1 MiB, too large for a progress file");
     const state = await engine.ask<State>({ op: "state", text: await file.text() });
     for (const [name, result] of Object.entries(state.lessons)) {
       if (result.questions >= (results().get(name)?.questions ?? 0)) enter(name, result);

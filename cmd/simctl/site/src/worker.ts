@@ -11,7 +11,7 @@ declare class Go {
 
 async function program(): Promise<ArrayBuffer> {
   const response = await fetch("simulator.wasm.gz" + location.search);
-  if (!response.ok) throw new Error(`simulator.wasm.gz: the server answers ${response.status}`);
+  if (!response.ok) throw new Error(`simulator.wasm.gz: the server returned status ${response.status}`);
   const bytes = await response.arrayBuffer();
   if (new Uint8Array(bytes)[0] !== 0x1f) return bytes; // sent with Content-Encoding: the browser has unpacked it
   return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"))).arrayBuffer();
@@ -21,7 +21,7 @@ async function work(): Promise<never> {
   importScripts("wasm_exec.js" + location.search);
   const go = new Go();
   await go.run((await WebAssembly.instantiate(await program(), go.importObject)).instance);
-  throw new Error("it has crashed, perhaps for lack of memory");
+  throw new Error("it crashed, possibly because it ran out of memory");
 }
 
 work().catch((problem: unknown) => postMessage(JSON.stringify({ dead: problem instanceof Error ? problem.message : String(problem) })));

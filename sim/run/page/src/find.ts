@@ -7,15 +7,15 @@ import { type View } from "./view";
 
 export function finder(view: View): HTMLElement {
   const run = view.run;
-  const input = h("input", { type: "search", placeholder: "find a value, a word …", "aria-label": "find in the run" });
+  const input = h("input", { type: "search", placeholder: "search the trace …", "aria-label": "search the trace" });
   const option = (value: string | number, text: string) => h("option", { value }, text);
-  const machine = h("select", { "aria-label": "only this machine" }, option(0, "all machines"), ...run.doc.nodes.map((name, i) => option(i + 1, name)));
+  const machine = h("select", { "aria-label": "filter by node" }, option(0, "all nodes"), ...run.doc.nodes.map((name, i) => option(i + 1, name)));
   const types = [...new Set(run.messages.record.map((r) => run.col.type[r] as number))].sort((a, b) => a - b);
   const { verbs, keys } = asked(run);
-  const type = h("select", { "aria-label": "only this message or operation" }, option("", "all messages, calls"),
+  const type = h("select", { "aria-label": "filter by message or operation" }, option("", "all types"),
     h("optgroup", { label: "operations" }, ...verbs.map((verb) => option("op " + verb, verb))),
     h("optgroup", { label: "messages" }, ...types.map((t) => option(t, (run.doc.types[t] ?? "").replace(/^.*\//, "")))));
-  const key = h("select", { "aria-label": "only this key" }, option("", "all keys"), ...keys.map((k) => option(k, k)));
+  const key = h("select", { "aria-label": "filter by key" }, option("", "all keys"), ...keys.map((k) => option(k, k)));
   key.hidden = keys.length < 2;
   const count = h("span", { class: "count", role: "status" });
   const search = () => {
@@ -48,7 +48,7 @@ export function finder(view: View): HTMLElement {
   }
   const arrow = (sign: string, by: number, label: string) =>
     h("button", { type: "button", "aria-label": label, title: label, onclick: () => next(view, by) }, sign);
-  return h("div", { class: "find", role: "search" }, input, arrow("‹", -1, "previous find"), arrow("›", 1, "next find"), machine, type, key, count);
+  return h("div", { class: "find", role: "search" }, input, arrow("‹", -1, "previous match"), arrow("›", 1, "next match"), machine, type, key, count);
 }
 
 // searching reports whether anything is looked for, or filtered.
@@ -74,7 +74,7 @@ function asked(run: Run): { verbs: string[]; keys: string[] } {
   return { verbs: [...verbs].sort(), keys: keys.size > few ? [] : [...keys].sort((a, b) => a.localeCompare(b, "en", { numeric: true })) };
 }
 
-// next shows the next find from the middle of the window on, or the one after the last.
+// next shows the next match from the middle of the window on, or the one after the last.
 function next(view: View, by: number): void {
   const { hits, run } = view;
   if (hits.length === 0) return;

@@ -6,7 +6,7 @@ import { keys } from "./hands";
 import { keep, restore } from "./link";
 import { Run } from "./run";
 import { legend, stage } from "./stage";
-import { header, strip, why } from "./strip";
+import { header, mapKey, strip, why } from "./strip";
 import { View } from "./view";
 
 async function main(): Promise<void> {
@@ -14,7 +14,7 @@ async function main(): Promise<void> {
   const [doc, columns] = await read((document.getElementById("data") as HTMLElement).textContent ?? "");
   const view = new View(new Run(doc, columns));
   restore(view);
-  page.replaceChildren(header(view), strip(view), ...why(view), stage(view).element, legend());
+  page.replaceChildren(header(view), strip(view), mapKey(view), ...why(view), stage(view).element, legend());
   keys(view);
   keep(view);
   document.documentElement.dataset["ready"] = "yes";
@@ -23,6 +23,6 @@ async function main(): Promise<void> {
 main().catch((problem: unknown) => {
   const text = problem instanceof Error ? problem.message : String(problem);
   document.getElementById("page")?.replaceChildren(h("p", { class: "problem" },
-    `This page could not read its run: ${text}. A browser of 2023 or later can; else 'simctl replay' shows the run in a terminal.`));
+    `Cannot load this report: ${text}. Use a browser from 2023 or later, or print the run with 'simctl replay'.`));
   document.documentElement.dataset["ready"] = "failed";
 });

@@ -99,8 +99,8 @@ function server(m: Machine, [x, y]: [number, number], run: Run): SVGElement {
     m.leads ? s("path", { d: star(x + 14, y - 14, 8), class: "star" }) : null,
     m.stands ? s("text", { x: x + 15, y: y - 9, class: "mark" }, "?") : null,
     m.state === "down" ? s("path", { d: `M${x - 13},${y + 13}L${x + 13},${y - 13}`, class: "dead" }) : null,
-    m.state === "paused" ? s("text", { x: x + 17, y: y - 9, class: "mark" }, "‖") : null,
-    m.lock ? s("text", { x, y: y + 30, class: "lock" }, "in " + m.lock.slice(0, 8)) : null);
+    m.state === "paused" ? s("text", { x, y: y - 20, class: "state" }, "paused") : null,
+    m.lock ? s("text", { x, y: y + 30, class: "lock" }, "holds " + m.lock.slice(0, 8)) : null);
 }
 
 function client(m: Machine, [x, y]: [number, number], involved: boolean): SVGElement {
@@ -108,8 +108,8 @@ function client(m: Machine, [x, y]: [number, number], involved: boolean): SVGEle
   return s("g", { class: `client ${state}` },
     s("rect", { x: x - 15, y: y - 10, width: 30, height: 20, rx: 5 }),
     s("text", { x, y: y + 4 }, m.name),
-    m.lock ? s("text", { x, y: y + 22, class: "lock" }, "in " + m.lock.slice(0, 8)) : null,
-    m.state === "paused" ? s("text", { x: x + 20, y: y - 6, class: "mark" }, "‖") : null,
+    m.lock ? s("text", { x, y: y + 22, class: "lock" }, "holds " + m.lock.slice(0, 8)) : null,
+    m.state === "paused" ? s("text", { x, y: y - 14, class: "state" }, "paused") : null,
     m.state === "down" ? s("path", { d: `M${x - 13},${y + 9}L${x + 13},${y - 9}`, class: "dead" }) : null);
 }
 

@@ -100,7 +100,7 @@ export class Margin {
     const { record, lost, from, to } = run.messages;
     const send = record[j] as number;
     const ends = `${run.name(run.col.node[send] as number)} → ${run.name(run.col.peer[send] as number)}`;
-    const fate = lost[j] ? `did not arrive: ${run.doc.fates[lost[j] as number]}` : `under way for ${lasting((to[j] as number) - (from[j] as number))}`;
+    const fate = lost[j] ? `did not arrive: ${run.fate(lost[j] as number)}` : `in flight for ${lasting((to[j] as number) - (from[j] as number))}`;
     return [`${ends}  ${run.type(send)}`, run.said(send), `${seconds(from[j] as number, 1e4)}, ${fate}`].filter((line) => line !== "" && line !== "{}");
   }
 }
@@ -111,7 +111,7 @@ export function believed(s: Scene, name: (node: number) => string): string {
   if (s.paused) return "paused";
   if (s.leads) return "★ " + s.role;
   if (s.stands) return "? candidate";
-  if (s.lock) return "in " + s.lock;
+  if (s.lock) return "holds " + s.lock;
   return s.leader ? "follows " + name(s.leader) + (s.role ? " as " + s.role : "") : s.role;
 }
 

@@ -124,7 +124,7 @@ function words(t: Tracks, a: number, b: number): void {
     const lost = run.messages.lost[j] as number;
     const [x, y] = [p[0] + (lost ? 0 : (p[2] - p[0]) * part), p[1] + (p[3] - p[1]) * part];
     let text = run.label(send);
-    if (lost) text = `✗ ${run.doc.fates[lost]}: ${text}`;
+    if (lost) text = `✗ ${run.fate(lost)}: ${text}`;
     if (text.length > 44) text = text.slice(0, 43) + "…";
     const half = g.measureText(text).width / 2 + 4;
     const taken = t.lanes.order.some((n) => Math.abs((t.lanes.y[n] as number) - y) < 13) ||

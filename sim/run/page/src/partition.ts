@@ -34,7 +34,7 @@ export function drawPartition(t: Tracks): void {
   const [a, b] = extent(t);
   const names = (nodes: number[]) => nodes.map((n) => t.view.run.name(n)).join(" ");
   t.g.fillStyle = t.ink.wall;
-  if (wall.cuts) t.label("cut links: " + wall.cuts.map((c) => c.from + (c.one_way ? "→" : "–") + c.to).join(", "), a + 12, b, top + 7, 650, 11);
+  if (wall.cuts) t.label("failed links: " + wall.cuts.map((c) => c.from + (c.one_way ? "→" : "–") + c.to).join(", "), a + 12, b, top + 7, 650, 11);
   if (!wall.neither) {
     for (const y of walls) for (let x = a; x < b; x += 5) t.g.fillRect(x, y - 2, 2.5, 5);
     return;

@@ -8,7 +8,7 @@ import { type View } from "./view";
 const line = 26;
 
 export class Rows {
-  readonly element = h("div", { class: "rows", tabindex: 0, role: "table", "aria-label": "records of the run", hidden: true });
+  readonly element = h("div", { class: "rows", tabindex: 0, role: "table", "aria-label": "trace of the run", hidden: true });
   private readonly space = h("div", { class: "space" });
   private records: number[] = [];
   private pending = 0;
@@ -59,7 +59,7 @@ export class Rows {
     const last = Math.min(this.records.length, first + Math.ceil(this.element.clientHeight / line) + 9);
     const lines: HTMLElement[] = [];
     for (let i = first; i < last; i++) lines.push(this.row(this.records[i] as number, i));
-    if (this.records.length === 0) lines.push(h("p", { class: "none" }, "Nothing in this window; zoom out, or change the search."));
+    if (this.records.length === 0) lines.push(h("p", { class: "none" }, "No records in this time range. Zoom out, or change the search."));
     this.space.replaceChildren(...lines);
   }
 
@@ -82,7 +82,7 @@ export class Rows {
       h("span", { class: "t" }, (Math.floor(run.time(record) / 100) / 1e4).toFixed(4)),
       h("span", { class: "pin" }, pin >= 0 ? String(pin + 1) : ""),
       h("span", { class: `who l${run.hue(scene?.leads ? (node[record] as number) : (scene?.leader ?? 0))}`, title: scene ? believed(scene, (n) => run.name(n)) : "" }, head),
-      h("span", { class: "what" }, words, gone ? h("b", {}, ` ✗ ${run.doc.fates[fate[record] as number]}`) : null, changes ? h("em", {}, "  " + changes) : null));
+      h("span", { class: "what" }, words, gone ? h("b", {}, ` ✗ ${run.fate(fate[record] as number)}`) : null, changes ? h("em", {}, "  " + changes) : null));
     element.style.top = place * line + "px";
     return element;
   }

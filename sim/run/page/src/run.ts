@@ -54,6 +54,12 @@ export class Run {
     this.colourLeaders();
   }
 
+  // fate says why a message did not arrive.
+  fate(number: number): string {
+    const name = this.doc.fates[number] ?? "";
+    return { cut: "partitioned", down: "receiver down", late: "caller timed out", broken: "stream broke", overflow: "queue full" }[name] ?? name;
+  }
+
   kind(name: string): number { return this.kinds.get(name) ?? -1; }
   name(node: number): string { return this.doc.nodes[node - 1] ?? ""; }
   number(name: string): number { return this.doc.nodes.indexOf(name) + 1; }

@@ -12,8 +12,8 @@ import { type View } from "./view";
 
 function toolbar(view: View): HTMLElement {
   const button = (text: string, label: string, act: () => void) => h("button", { type: "button", "aria-label": label, title: label, onclick: act }, text);
-  const tracks = button("tracks", "a track for each machine", () => choose(false));
-  const records = button("records", "a line for each record", () => choose(true));
+  const tracks = button("timeline", "one track per node", () => choose(false));
+  const records = button("trace", "one line per trace record", () => choose(true));
   const choose = (rows: boolean) => {
     view.rows = rows;
     tracks.setAttribute("aria-pressed", String(!rows));
@@ -23,14 +23,14 @@ function toolbar(view: View): HTMLElement {
   choose(view.rows);
   return h("div", { class: "tools" },
     button("+", "zoom in", () => view.zoom(0.5)), button("−", "zoom out", () => view.zoom(2)),
-    button("story", "show all steps of the story", () => view.lookAtStory()), button("whole run", "show the whole run", () => view.look(0, view.run.end)),
+    button("fit summary", "zoom to the steps of the summary", () => view.lookAtStory()), button("fit run", "zoom out to the whole run", () => view.look(0, view.run.end)),
     tracks, records, finder(view));
 }
 
 export function legend(): HTMLElement {
   const sign = (kind: string, text: string) => h("span", { class: "key" }, h("i", { class: kind }), text);
-  return h("p", { class: "legend" }, sign("leads", "★ believes it leads"), sign("follows", "follows the leader of that colour"),
-    sign("request", "request, in the colour of who answered"), sign("lost", "✗ message lost"), sign("cut", "partition"));
+  return h("p", { class: "legend" }, sign("leads", "★ believes it is the leader"), sign("follows", "follows the leader of that color"),
+    sign("request", "client request, in the color of the server that replied"), sign("lost", "✗ message lost"), sign("cut", "partition"));
 }
 
 // stage follows a view. A page that removes it again says so by gone, or the run stays in memory.
@@ -41,7 +41,7 @@ export function stage(view: View, gone?: AbortSignal): { element: HTMLElement; t
   const rows = new Rows(view);
   tracks.canvas.setAttribute("aria-label", summary(view));
   const plot = h("div", { class: "plot" }, tracks.canvas, margin.canvas, margin.tip);
-  const element = h("section", { class: "stage", "aria-label": "the whole run" }, toolbar(view), h("div", { class: "box" }, overview.canvas, plot, rows.element));
+  const element = h("section", { class: "stage", "aria-label": "timeline of the run" }, toolbar(view), h("div", { class: "box" }, overview.canvas, plot, rows.element));
 
   const fit = () => {
     tracks.fit(element.querySelector(".box")?.clientWidth ?? 0);

@@ -17,11 +17,11 @@ export function header(view: View): HTMLElement {
   }
   const others = [
     doc.holds.length > 0 && h("span", { class: "fine", title: doc.holds.join("\n") }, `✓ ${doc.holds.length} ${doc.holds.length === 1 ? "property holds" : "properties hold"}`),
-    doc.open.length > 0 && h("span", { class: "open", title: doc.open.join("\n") }, `? ${doc.open.length} undecided`),
+    doc.open.length > 0 && h("span", { class: "open", title: doc.open.join("\n") }, `? ${doc.open.length} inconclusive`),
   ];
   const update = () => {
     const story = view.story;
-    title.textContent = story?.headline ?? (doc.open.length > 0 ? "Not all could be decided" : "There is no story to tell");
+    title.textContent = story?.headline ?? (doc.open.length > 0 ? "Inconclusive: a checker could not decide" : "No summary is available");
     detail.textContent = story && story.detail !== story.headline ? story.detail : "";
     for (const tab of tabs.querySelectorAll("button")) tab.setAttribute("aria-selected", String(tab.id === "tab-" + story?.property));
   };
@@ -29,18 +29,18 @@ export function header(view: View): HTMLElement {
   update();
   return h("header", {},
     h("div", { class: "run" }, h("b", {}, doc.title), h("span", {}, doc.shows), h("code", {}, doc.replay),
-      doc.whole !== undefined && h("a", { href: "./" + encodeURIComponent(doc.whole) }, "the whole run")),
+      doc.whole !== undefined && h("a", { href: "./" + encodeURIComponent(doc.whole) }, "original run, before shrinking")),
     h("div", { class: "verdicts" }, tabs, ...others), title, detail);
 }
 
 // why is the explanation of a small run.
 export function why(view: View): HTMLElement[] {
   const text = view.run.doc.why;
-  return text === undefined ? [] : [h("details", { class: "why", open: true }, h("summary", {}, "why it happened"), h("pre", {}, text))];
+  return text === undefined ? [] : [h("details", { class: "why", open: true }, h("summary", {}, "Explanation"), h("pre", {}, text))];
 }
 
 export function strip(view: View): HTMLElement {
-  const list = h("ol", { class: "strip", "aria-label": "what happened, step by step" });
+  const list = h("ol", { class: "strip", "aria-label": "summary of the run" });
   const fill = () => {
     const steps = view.story?.steps ?? [];
     list.replaceChildren(...steps.map((step, i) => h("li", {}, card(view, step, i))));
@@ -59,11 +59,34 @@ export function strip(view: View): HTMLElement {
   return list;
 }
 
+// mapKey explains the signs that the maps of the current summary use.
+export function mapKey(view: View): HTMLElement {
+  const key = h("p", { class: "legend signs" });
+  const fill = () => {
+    const maps = (view.story?.steps ?? []).map((step) => step.map);
+    const nodes = maps.flatMap((m) => m.nodes);
+    const signs: [boolean, string][] = [
+      [nodes.length > 0, "circles: servers, boxes: clients"],
+      [nodes.some((n) => n.leads), "★ believes it is the " + (nodes.find((n) => n.leads)?.role ?? "leader")],
+      [nodes.some((n) => n.follows), "ring color: whom a server follows"],
+      [nodes.some((n) => n.stands), "? candidate"],
+      [nodes.some((n) => n.state === "down"), "crossed out: down"],
+      [maps.some((m) => m.sides.length > 1), "dashed wall: partition"],
+      [maps.some((m) => m.cuts), "dashed line with ×: failed link"],
+      [maps.some((m) => m.arrow), "arrow: message"],
+    ];
+    key.replaceChildren(...signs.filter(([used]) => used).map(([, text]) => h("span", {}, text)));
+  };
+  view.listen((change) => change === "story" && fill());
+  fill();
+  return key;
+}
+
 function card(view: View, step: Step, i: number): HTMLElement {
   const bad = Boolean(step.impossible);
   return h("button", { type: "button", class: "card" + (bad ? " bad" : ""), onclick: () => view.go(i) },
     drawMap(step.map, view.run, bad),
-    h("span", { class: "when" }, h("span", { class: "num" }, String(i + 1)), ` ${(Math.floor(step.at_ns / 1e6) / 1e3).toFixed(3)} s`, bad && h("b", {}, "✗ impossible")),
+    h("span", { class: "when" }, h("span", { class: "num" }, String(i + 1)), ` ${(Math.floor(step.at_ns / 1e6) / 1e3).toFixed(3)} s`, bad && h("b", {}, "✗ violation")),
     h("span", { class: "text" }, step.text),
     step.note ? h("span", { class: "note" }, step.note) : null);
 }

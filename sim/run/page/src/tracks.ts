@@ -135,7 +135,7 @@ export class Tracks {
     }
     if (seen > 0 || this.faults.length === 0) return;
     g.fillStyle = ink.soft;
-    this.label("no fault in this window", this.gutter, this.width, axis + 7.5, 400, 11.5);
+    this.label("no faults in this time range", this.gutter, this.width, axis + 7.5, 400, 11.5);
   }
 
   // label writes a text where there is room for it, or as much of it as says something.
@@ -201,7 +201,7 @@ export class Tracks {
         g.lineWidth = 1.5;
         g.strokeRect(a, y - thick / 2 + 1, Math.max(1, b - a), thick - 2);
         g.fillStyle = ink.soft;
-        this.label(b - a > 110 ? "? stands for election" : "?", a, b, y + 0.5, 600, 11);
+        this.label(b - a > 110 ? "? candidate" : "?", a, b, y + 0.5, 600, 11);
       } else if (hue === 0) {
         for (let x = a; x < b; x += 9) g.fillRect(x, y - 1.5, Math.min(6, b - x), 3);
         g.fillStyle = ink.soft;
@@ -249,7 +249,7 @@ export class Tracks {
       if (s.lock) {
         g.fillStyle = ink.lock;
         g.fillRect(a, y + thick / 2 + 1, Math.max(1, b - a), 5);
-        const words = `in ${s.lock}${s.paused ? ", paused" : ""}`;
+        const words = `holds ${s.lock}${s.paused ? ", paused" : ""}`;
         if (this.lanes.height >= 30) this.label(words, a - 4, b, y - thick / 2 - 5, 650, 11);
       }
       if (s.paused) this.stripes(a, b, y, thick, s.lock === "");
