@@ -126,7 +126,7 @@ func found() *simtest.Outcome {
 func Example_found() {
 	fmt.Println(found())
 	// Output:
-	// seed 8: linearizable violated at 155.58594ms: stale read: c2#7 read() returned 14 although c1#5 write(15) was acknowledged before c2#7 began and nothing wrote 14 in between
+	// seed 8: linearizable violated at 0.155s: stale read: c2#7 read() returned 14 although c1#5 write(15) was acknowledged before c2#7 began and nothing wrote 14 in between
 }
 
 // Replayed: the outcome's plan is the run, to the bit.
@@ -157,6 +157,6 @@ func Example_fixed() {
 	}
 	fmt.Println("failures:", failures)
 	// Output:
-	// seed 8: holds <nil>
+	// seed 8: PASS <nil>
 	// failures: 0
 }

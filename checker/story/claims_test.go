@@ -297,7 +297,7 @@ var faultClaims = []claim{
 }
 
 var (
-	savingMessage = regexp.MustCompile(`^(\S+)'s message to (\S+) is delivered: (.*)$`)
+	savingMessage = regexp.MustCompile(`^(\S+)'s message to (\S+) at (\S+) \((.*)\) is delivered$`)
 	shorterFault  = regexp.MustCompile(`^the ([a-z ]+?) (?:that began at (\S+) ends (\S+) earlier|ends \S+ after it began)$`)
 )
 
@@ -305,9 +305,10 @@ var (
 func (o *oracle) nearest(n *nearest) {
 	if m := savingMessage.FindStringSubmatch(n.Text); m != nil {
 		sent := o.find(func(r *sim.Record) bool {
-			return r.Kind == sim.KindSend && int64(r.At) == n.AtNS && o.isMessage(r, m[1], m[2], m[3]) && o.find(func(x *sim.Record) bool { return x.Kind == sim.KindDeliver && x.Cause == r.Seq }) == nil
+			return r.Kind == sim.KindSend && int64(r.At) == n.AtNS && o.isMessage(r, m[1], m[2], m[4]) && o.find(func(x *sim.Record) bool { return x.Kind == sim.KindDeliver && x.Cause == r.Seq }) == nil
 		})
-		o.require(sent != nil, "no such message was sent then and dropped")
+		at, _ := time.ParseDuration(m[3])
+		o.require(sent != nil && at == time.Duration(n.AtNS).Truncate(time.Millisecond), "no such message was sent then and dropped")
 		return
 	}
 	m := shorterFault.FindStringSubmatch(n.Text)

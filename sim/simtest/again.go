@@ -69,10 +69,10 @@ func (r *runner) retrace(t *testing.T, seed uint64, first *run.Result) {
 	case err != nil:
 		fatalf(t, "simtest: %v", err)
 	case unsteady != nil:
-		errorf(t, "%s violated, seed %d\n  %v\n  see docs/design.md#determinism; repeat: SIM_SEEDS=%d-%d go test -run %s\n",
+		errorf(t, "%s violated, seed %d\n  %v\n  see docs/design.md#determinism; to reproduce: SIM_SEEDS=%d-%d go test -run %s\n",
 			run.DeterministicProperty, seed, unsteady, r.first.from, r.first.to, r.site.pattern())
 	case t.Failed():
-		errorf(t, "%s violated, seed %d\n  non-determinism: the test passed this seed, and reports an error (above) when it runs again after others: "+
-			"look for state that earlier runs left behind", run.DeterministicProperty, seed)
+		errorf(t, "%s violated, seed %d\n  non-determinism: this seed passed, but reported the error above when it was rerun after other seeds; "+
+			"look for state shared between runs", run.DeterministicProperty, seed)
 	}
 }

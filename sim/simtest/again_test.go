@@ -43,8 +43,8 @@ func skipping(t *testing.T, w *sim.World) {
 
 func TestSkippedRunsDoNotHold(t *testing.T) {
 	m := newModule(t)
-	m.passes(t, "skipping", "SIM_SEEDS=1-3", "seeds 1-3 tried, 3 of them skipped by the test itself")
-	m.passes(t, "skipping", "SIM_SEED=7", "seeds 7-7 tried, 1 of them skipped by the test itself")
+	m.passes(t, "skipping", "SIM_SEEDS=1-3", "seeds 1-3 (the test skipped 3 of them)")
+	m.passes(t, "skipping", "SIM_SEED=7", "seed 7 (the test skipped 1 of them)")
 }
 
 // What ends a case of rapid passes through a Proc: a case that is skipped is none, and hides no failure.

@@ -88,7 +88,7 @@ func TestAssertionsOnHistories(t *testing.T) {
 		{"all", func(o Operations) { o.By(sim.Client(1)).Want(12) }, ""},
 		{"of a client that is none", func(o Operations) { o.By(sim.Server(1)).Some() }, "operations by n1: got none, want some"},
 		{"outcomes", func(o Operations) { o.Asking(write1).WantOutcomes(history.OK) }, ""},
-		{"other outcomes", func(o Operations) { o.Asking(write1).WantOutcomes(history.Failed) }, "operations asking [write(1)]:\ngot  [ok]\nwant [failed]"},
+		{"other outcomes", func(o Operations) { o.Asking(write1).WantOutcomes(history.Failed) }, "operations with input [write(1)]:\ngot  [ok]\nwant [failed]"},
 		{"outputs", func(o Operations) { o.Asking(write1).WantOutputs(answer{OK: true}) }, ""},
 		{"other outputs", func(o Operations) { o.Asking(write1).WantOutputs(answer{Value: 3}, 4) }, "got  [ok]\nwant [3, 4]"},
 		{"none failed", func(o Operations) { o.Failed().None() }, ""},
@@ -121,9 +121,9 @@ func TestAssertionsOnViews(t *testing.T) {
 	}{
 		{"as wanted", 1, []any{"role", "leader"}, ""},
 		{"otherwise", 2, []any{"role", "leader"}, "n2: role is follower, want leader (role=follower)"},
-		{"no such field", 1, []any{"term", 3, "role", "leader"}, "n1 shows no term, want 3 (role=leader)"},
+		{"no such field", 1, []any{"term", 3, "role", "leader"}, "n1 has no view field term, want 3 (role=leader)"},
 		{"no value", 1, []any{"role"}, "no value for role"},
-		{"no view", 3, []any{"role", "leader"}, "n3 shows nothing: it is down, or has no View method"},
+		{"no view", 3, []any{"role", "leader"}, "n3 has no view: it is down, or has no View method"},
 	} {
 		var got recorder
 		View(&got, w, sim.Server(c.node)).Want(c.pairs...)

@@ -54,11 +54,11 @@ func Check(t *testing.T, cfg Config, build func(w *sim.World)) {
 	}
 	h.seen.demand(t)
 	h.seen.requireSuccess(t, cfg.Judge, false)
-	outcome := "hold"
+	verdict := "PASS, no violations in"
 	if t.Failed() {
-		outcome = "tried, and the test fails for the reason above"
+		verdict = "FAIL (see above) after"
 	}
-	say(t, fmt.Sprintf("simtest: %s: %s %s\n%s", t.Name(), count(h.seen.coverage.Runs, "plan"), outcome, h.seen.covered()))
+	say(t, fmt.Sprintf("simtest: %s: %s %s\n%s", t.Name(), verdict, count(h.seen.coverage.Runs, "plan"), h.seen.covered()))
 }
 
 // hunt is a property over plans: none of them fails.
@@ -180,15 +180,15 @@ func (h *hunt) report(t *testing.T, r *runner) {
 	if err != nil {
 		fatalf(t, "simtest: %v", err)
 	}
-	told := r.withSmall(t, outcome, r.shrink)
-	errorf(t, "%s%s%s", outcome.Report(), how, told)
+	told := r.withSmall(t, outcome, how)
+	errorf(t, "%s%s", outcome.Report(), told)
 }
 
 // explain runs the smallest failing plan once more, with records, and says how it was found. One that
 // hangs is told as it is.
 func (h *hunt) explain() (how string, o *Outcome, err error) {
 	if o := h.hung.outcome; o != nil {
-		return fmt.Sprintf("  not shrunk, because each run would hang: %#v\n", *h.failing), o, nil
+		return fmt.Sprintf("not shrunk, because each run would hang: %#v\n", *h.failing), o, nil
 	}
 	plan := h.smallest()
 	tr, err := h.run(plan)
@@ -196,7 +196,7 @@ func (h *hunt) explain() (how string, o *Outcome, err error) {
 		return "", nil, err
 	}
 	o = tr.outcome().recorded(tr)
-	how = fmt.Sprintf("  %s: %#v\n", shrunk(len(h.first.Faults), len(plan.Faults), len(h.known)), plan)
+	how = fmt.Sprintf("%s: %#v\n", shrunk(len(h.first.Faults), len(plan.Faults), len(h.known)), plan)
 	return how, o, nil
 }
 
@@ -204,9 +204,9 @@ func (h *hunt) explain() (how string, o *Outcome, err error) {
 func shrunk(from, to, runs int) string {
 	switch {
 	case from == 0:
-		return fmt.Sprintf("found with no faults, in %s", count(runs, "run"))
+		return fmt.Sprintf("rapid found it with no faults (%s)", count(runs, "run"))
 	case from == to:
-		return fmt.Sprintf("found with %s, and not with fewer, in %s", count(from, "fault"), count(runs, "run"))
+		return fmt.Sprintf("rapid found it with %s and could remove none (%s)", count(from, "fault"), count(runs, "run"))
 	}
-	return fmt.Sprintf("shrunk from %s to %d by %s", count(from, "fault"), to, count(runs, "run"))
+	return fmt.Sprintf("rapid's plan was shrunk from %s to %d (%s)", count(from, "fault"), to, count(runs, "run"))
 }

@@ -21,26 +21,26 @@ func TestCheckLeavesTheSmallestPlan(t *testing.T) {
 		"--- FAIL: TestInChild/plans ", "[rapid] failed after ", "[rapid] draw plan: seed ",
 		"child_test.go:", ": linearizable violated at ", " although c1#1 write(1) was acknowledged before",
 		"crash: {target: ", "  n1 crashes (for ", "trace hash ",
-		"shrunk from ", " faults to 1 by ", " runs: seed ",
-		"plan: testdata/sim/TestInChild/seed-",
-		"replay: SIM_PLAN=testdata/sim/TestInChild/seed-",
+		"shrunk from ", " faults to 1 (", " runs): seed ",
+		"SIM_PLAN=testdata/sim/TestInChild/seed-",
+		"replay:   SIM_PLAN=testdata/sim/TestInChild/seed-",
 	)
 	plan := strings.Join(m.plans(t), " ")
 	if n := strings.Count(first, "was acknowledged before"); n != 1 {
 		t.Errorf("the violation is told %d times, want once:\n%s", n, first)
 	}
-	again := m.fails(t, "forgetful under any plan", "", "the very run that was recorded: the trace hashes are equal")
+	again := m.fails(t, "forgetful under any plan", "", "exact replay (trace hash matches)")
 	if got := subtests(again); got != plan {
 		t.Errorf("next time it ran %q, want the plan alone", got)
 	}
 	if a, b := hashLine(first), hashLine(again); a == "" || a != b {
 		t.Errorf("found with %q, run again with %q", a, b)
 	}
-	replay := m.fails(t, "forgetful under any plan", "SIM_PLAN=store/testdata/sim/TestInChild/"+plan, "the very run that was recorded")
+	replay := m.fails(t, "forgetful under any plan", "SIM_PLAN=store/testdata/sim/TestInChild/"+plan, "exact replay")
 	if got := subtests(replay); got != "replay" {
 		t.Errorf("with SIM_PLAN it ran %q, want the replay alone", got)
 	}
-	fixed := m.passes(t, "durable under any plan", "RAPID_CHECKS=7", plan+" holds now", "[rapid] OK, passed 7 tests")
+	fixed := m.passes(t, "durable under any plan", "RAPID_CHECKS=7", plan+" passes now", "[rapid] OK, passed 7 tests")
 	if got := subtests(fixed); got != plan+" plans" {
 		t.Errorf("after the fix it ran %q, want the plan first, then those of rapid", got)
 	}
@@ -53,7 +53,7 @@ func TestHangsEndTheSearch(t *testing.T) {
 		"spinning when fuzzed":    "not run, because another plan hangs",
 	} {
 		out := newModule(t).fails(t, system, "RAPID_SEED=1 RAPID_NOFAILFILE=true", more,
-			"hang violated at ", "the step of n1 in event ", "not shrunk, because each run would hang: seed ", "child_test.go:", "plan: testdata/sim/")
+			"hang violated at ", "the step of n1 in event ", "not shrunk, because each run would hang: seed ", "child_test.go:", "SIM_PLAN=testdata/sim/")
 		if n := strings.Count(out, "hang violated at "); n > 3 {
 			t.Errorf("%s: the hang is told %d times:\n%s", system, n, out)
 		}
@@ -71,7 +71,7 @@ func TestCheckRepeatsItself(t *testing.T) {
 
 func TestCheckRefusesWhatItCannotDo(t *testing.T) {
 	for system, want := range map[string]string{
-		"scripted under any plan": "simtest: Config.Script lists the faults of every run: nothing is left to draw",
+		"scripted under any plan": "simtest: Config.Script fixes the faults of every run, so there are no plans to generate",
 		"dwindling":               "simtest: fault 1 (crash): there is no node n",
 	} {
 		newModule(t).fails(t, system, "RAPID_SEED=1 RAPID_NOFAILFILE=true", want)
@@ -80,10 +80,10 @@ func TestCheckRefusesWhatItCannotDo(t *testing.T) {
 
 func TestShrunkInWords(t *testing.T) {
 	for want, n := range map[string][3]int{
-		"shrunk from 3 faults to 1 by 58 runs":               {3, 1, 58},
-		"shrunk from 1 fault to 0 by 2 runs":                 {1, 0, 2},
-		"found with 1 fault, and not with fewer, in 17 runs": {1, 1, 17},
-		"found with no faults, in 1 run":                     {0, 0, 1},
+		"rapid's plan was shrunk from 3 faults to 1 (58 runs)":        {3, 1, 58},
+		"rapid's plan was shrunk from 1 fault to 0 (2 runs)":          {1, 0, 2},
+		"rapid found it with 1 fault and could remove none (17 runs)": {1, 1, 17},
+		"rapid found it with no faults (1 run)":                       {0, 0, 1},
 	} {
 		if got := shrunk(n[0], n[1], n[2]); got != want {
 			t.Errorf("got %q, want %q", got, want)

@@ -40,7 +40,7 @@ func fromEnvironment(getenv func(string) string, seeds int) (order, error) {
 		err = named("SIM_SEED", seed, "a number such as 7", err)
 	case span != "":
 		o.from, o.to, err = parseSeeds(span)
-		err = named("SIM_SEEDS", span, "a range such as 1-500, or how many, such as 500", err)
+		err = named("SIM_SEEDS", span, "a range such as 1-500, or a count, such as 500", err)
 	}
 	if err == nil && keepOn != "" {
 		o.keepOn, err = parseTime(keepOn)
@@ -59,7 +59,7 @@ func atMostOne(pairs ...string) error {
 		switch name, value := pairs[i], pairs[i+1]; {
 		case value == "":
 		case first != "":
-			return fmt.Errorf("%s and %s are both set, but they ask for different runs: unset one", first, name)
+			return fmt.Errorf("%s and %s are both set, but they select different runs: unset one", first, name)
 		default:
 			first = name
 		}

@@ -39,7 +39,7 @@ func TestEnvironmentErrors(t *testing.T) {
 	for env, want := range map[string]string{
 		"SIM_SEED=x":                     `SIM_SEED=x: want a number such as 7: "x" is not a whole number`,
 		"SIM_SEED=-1":                    `SIM_SEED=-1: want a number`,
-		"SIM_SEEDS=0":                    "SIM_SEEDS=0: want a range such as 1-500, or how many, such as 500: the number of seeds must be positive",
+		"SIM_SEEDS=0":                    "SIM_SEEDS=0: want a range such as 1-500, or a count, such as 500: the number of seeds must be positive",
 		"SIM_SEEDS=9-3":                  "the range ends before it begins",
 		"SIM_SEEDS=1-":                   `"" is not a whole number`,
 		"SIM_SEEDS=1-2-3":                `"2-3" is not a whole number`,

@@ -55,12 +55,12 @@ func ExampleLive() {
 		}
 	}
 	// Output:
-	// shy false, seed 1: holds
-	// shy false, seed 2: holds
-	// shy false, seed 3: holds
-	// shy true, seed 1: holds
-	// shy true, seed 2: holds
-	// shy true, seed 3: progress stalled at 3s: no operation was answered within 2s after the faults stopped, although these servers were healthy: n2, n3 (the liveness check had stopped n1)
+	// shy false, seed 1: PASS
+	// shy false, seed 2: PASS
+	// shy false, seed 3: PASS
+	// shy true, seed 1: PASS
+	// shy true, seed 2: PASS
+	// shy true, seed 3: progress (liveness) violated at 3.000s: no operation was answered within 2s after the faults stopped, although these servers were healthy: n2, n3 (the liveness check had stopped n1)
 }
 
 // An invariant is asked after every event, about the node that it touched. It may look
@@ -80,5 +80,5 @@ func Example_invariant() {
 		}))
 	}))
 	// Output:
-	// seed 1: hears-little violated at 51ms: n2 has heard 5 beats
+	// seed 1: hears-little violated at 0.051s: n2 has heard 5 beats
 }

@@ -60,7 +60,7 @@ func (f *finds) tell(h *hunt) string {
 		return "simtest: " + err.Error()
 	}
 	f.replace(f.site.fileFor(f.planOf(outcome)))
-	return outcome.Report() + how + f.save(outcome)
+	return outcome.Report() + f.save(outcome, how)
 }
 
 // replace forgets the plan before, if this process works for go test -fuzz: that one

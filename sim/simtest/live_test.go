@@ -63,7 +63,7 @@ func TestLive(t *testing.T) {
 		}
 		stalled++
 		f := o.Findings[0]
-		if f.Property != "progress" || f.Verdict != checker.Stalled || !strings.Contains(f.String(), "progress stalled at") {
+		if f.Property != "progress" || f.Verdict != checker.Stalled || !strings.Contains(f.String(), "progress (liveness) violated at") {
 			t.Errorf("got %v, want a stall", f)
 		}
 	}
@@ -77,7 +77,7 @@ func TestLiveIsUndecidedWithoutEnoughServers(t *testing.T) {
 	cfg := Config{Live: &Live{Servers: 4, Bound: time.Second, Probe: askAround}}
 	o := Try(cfg, 1, springs(3))
 	if len(o.Findings) != 1 || o.Findings[0].Verdict != checker.Unknown || !strings.Contains(o.Findings[0].Detail, "only 3 servers") {
-		t.Errorf("got %v, want progress undecided", o.Findings)
+		t.Errorf("got %v, want progress inconclusive", o.Findings)
 	}
 	if err := (Config{Live: &Live{}}).check(); err == nil {
 		t.Error("a promise without servers, bound and probe is accepted")

@@ -7,9 +7,11 @@ import (
 	"strings"
 	"time"
 
+	"distsim/checker/story"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/transcript"
+	"distsim/sim/transcript/phrase"
 )
 
 const (
@@ -21,85 +23,134 @@ const (
 	headLines  = 10                     // of those, from its beginning
 )
 
-// Report is everything a person needs to understand a failed run, in lines: the
-// property that does not hold with instant and evidence, the faults that
-// struck, the records that led there, and the hash that a replay must have.
+// Report describes the run in several lines. For a failed run it gives the violated property, the
+// events that led to the violation, the injected faults, the last trace records and the trace hash.
 func (o *Outcome) Report() string { return o.report(false) }
 
-// report is the same, and if it is to be the whole story, with a transcript in place of the
-// last records.
+// report is Report; with whole, a transcript replaces the last records. If the run was shrunk, report
+// describes only the shrunk counterexample, and the footer describes the original.
 func (o *Outcome) report(whole bool) string {
 	m := &message{o: o}
-	if !o.Failed() {
+	switch {
+	case !o.Failed():
 		m.line(0, "%v", o)
 		if whole {
 			m.faults(o.World.Trace().Len)
 		}
-		return m.String()
+	case o.small != nil:
+		m.counterexample(o.small)
+	default:
+		m.failure(o.Findings[0], whole)
 	}
-	first := o.Findings[0]
-	m.opening(first)
-	if o.small != nil && o.small.why != "" {
-		if first.Stack != "" {
-			m.evidence(first)
-		}
-		for _, f := range o.Findings[1:] {
-			m.line(1, "also: %v", f)
-		}
-		m.hash()
-		return m.String()
+	return m.String()
+}
+
+// failure describes a run that has no explanation.
+func (m *message) failure(first Finding, whole bool) {
+	o := m.o
+	i := slices.IndexFunc(o.stories, func(s *story.Story) bool { return s.Property == first.Property })
+	if i >= 0 {
+		m.headline(o.stories[i].Headline)
 	}
-	m.story()
-	m.line(1, "%s", first.Detail)
+	m.line(0, "%s, seed %d", first.head(), o.Plan.Seed)
+	last := ""
+	if i >= 0 {
+		for _, s := range o.stories[i].Steps {
+			m.step(s.Impossible, s.AtNS, s.Text, s.Note)
+			last = s.Text
+		}
+	} else if o.modified != "" {
+		m.line(1, "%s", o.modified)
+	}
+	if !strings.HasPrefix(last, first.Detail) {
+		m.line(1, "%s", first.Detail)
+	}
 	m.evidence(first)
-	for _, f := range o.Findings[1:] {
-		m.line(1, "also: %v", f)
-	}
-	until := first.Seq
-	if until == 0 {
-		until = o.World.Trace().Len
-	}
+	until := cmp.Or(first.Seq, o.World.Trace().Len)
 	m.faults(until)
 	if whole {
 		m.transcript(first)
 	} else {
 		m.records(until)
 	}
-	if out := o.Result.OutsideModel; out != nil {
-		m.line(1, "the plan lies outside the fault model, so the system has promised nothing about it: %v", out)
+	m.WriteString(indented("  ", o.facts()))
+}
+
+// headline is the first line, and a warning that may account for the whole failure.
+func (m *message) headline(text string) {
+	m.line(0, "%s (%s)", text, m.o.Findings[0].Property)
+	if m.o.modified != "" {
+		m.line(0, "%s", m.o.modified)
 	}
-	m.hash()
+	m.line(0, "")
+}
+
+// counterexample describes an explained run: the shrunk one, if there is one.
+func (m *message) counterexample(s *small) {
+	m.headline(s.why.Headline)
+	size := amounts(s.why.Size.Faults, s.why.Size.Operations)
+	if s.shrunk {
+		m.line(0, "Shrunk counterexample (%s):", size)
+	} else {
+		m.line(0, "Counterexample (seed %d, %s):", m.o.Plan.Seed, size)
+	}
+	last := ""
+	for _, step := range s.why.Steps {
+		m.step(step.Impossible, step.AtNS, step.Text, step.Note)
+		last = step.Text
+	}
+	if d := s.why.Detail; d != last && d != s.why.Headline {
+		m.line(0, "%s", d)
+	}
+	if ways := s.waysToPass(); len(ways) > 0 {
+		m.line(0, "The run passes %s.", strings.Join(ways, ", or "))
+	}
+	m.stack(s.stack())
+	if !s.shrunk {
+		m.WriteString(m.o.facts())
+	}
+}
+
+// amounts is the size of a counterexample, without zeros.
+func amounts(faults, operations int) string {
+	if operations == 0 {
+		return count(faults, "fault")
+	}
+	return count(faults, "fault") + ", " + count(operations, "operation")
+}
+
+// step writes one event; ✗ is at the violation.
+func (m *message) step(violation bool, atNS int64, text, note string) {
+	sign := " "
+	if violation {
+		sign = "✗"
+	}
+	if note != "" {
+		text += " (" + note + ")"
+	}
+	m.line(0, "%s %s  %s", sign, phrase.Seconds(atNS), text)
+}
+
+// facts are the lines that end the description of a failed run: its other findings and its trace hash.
+func (o *Outcome) facts() string {
+	var m message
+	for _, f := range o.Findings[1:] {
+		m.line(0, "also: %v", f)
+	}
+	if out := o.Result.OutsideModel; out != nil {
+		m.line(0, "the plan is outside the fault model, so the failure may not be a bug: %v", out)
+	}
+	m.line(0, "trace hash %016x (%s, %s simulated)", o.Hash(), count(int(o.World.Events()), "event"), phrase.Seconds(o.World.Now()))
 	return m.String()
 }
 
-// opening is the verdict and the explanation. A shrunk counterexample is another run than the
-// original, with other times and operations, so each gets a heading.
-func (m *message) opening(first Finding) {
-	o := m.o
-	shrunk := o.small != nil && o.small.plan != ""
-	if shrunk {
-		m.line(0, "%s %v, seed %d", first.Property, first.Verdict, o.Plan.Seed)
-	} else {
-		m.line(0, "%s, seed %d", first.head(), o.Plan.Seed)
+// indented puts a margin before each line of a text.
+func indented(margin, text string) string {
+	var s strings.Builder
+	for line := range strings.Lines(text) {
+		s.WriteString(margin + line)
 	}
-	if o.modified != "" {
-		m.line(1, "%s", o.modified)
-	}
-	if shrunk {
-		m.line(0, "\nShrunk counterexample (%v):", o.small.size)
-	}
-	if o.small != nil && o.small.why != "" {
-		m.line(1, "%s", o.small.why)
-	}
-	if shrunk {
-		m.WriteString(o.small.plan)
-		m.line(0, "\nOriginal run (%v at %v):", first.Verdict, first.At)
-	}
-}
-
-// hash is what a replay must have.
-func (m *message) hash() {
-	m.line(1, "trace hash %016x after %d events, %v of virtual time", m.o.Hash(), m.o.World.Events(), m.o.World.Now())
+	return s.String()
 }
 
 // message is text in the making.
@@ -126,25 +177,19 @@ func count(n int, what string) string {
 	return fmt.Sprintf("%d %ss", n, what)
 }
 
-// story tells in a few steps how it came about.
-func (m *message) story() {
-	if len(m.o.stories) == 0 {
-		return
-	}
-	var text strings.Builder
-	if err := m.o.stories[0].WriteText(&text, 0); err == nil { // a Builder takes everything
-		m.line(1, "%s", strings.TrimSpace(text.String()))
-	}
-}
-
 // evidence shows what the finding rests on.
 func (m *message) evidence(f Finding) {
 	if len(f.Ops) > 0 {
 		m.operations(f.Ops)
 	}
-	if f.Stack != "" {
+	m.stack(f.Stack)
+}
+
+// stack shows that of a panic, if there is one.
+func (m *message) stack(stack string) {
+	if stack != "" {
 		m.line(1, "stack:")
-		for _, l := range trimStack(f.Stack) {
+		for _, l := range trimStack(stack) {
 			m.line(2, "%s", l)
 		}
 	}
@@ -166,9 +211,9 @@ func (m *message) operations(ops []history.Op) {
 // span is when an operation was asked and answered.
 func span(op history.Op) string {
 	if op.Outcome == history.OK {
-		return fmt.Sprintf("%v to %v", op.InvokedAt, op.ReturnedAt)
+		return fmt.Sprintf("%s to %s", phrase.Seconds(op.InvokedAt), phrase.Seconds(op.ReturnedAt))
 	}
-	return fmt.Sprintf("from %v", op.InvokedAt)
+	return fmt.Sprintf("from %s", phrase.Seconds(op.InvokedAt))
 }
 
 // faults lists what struck before the finding, as plans write it. Only a run
@@ -190,7 +235,7 @@ func (m *message) faults(until uint64) {
 		if r.Kind == sim.KindSkip {
 			how = "skipped: "
 		}
-		m.line(2, "at %v %s%s", r.At, how, r.Text)
+		m.line(2, "%s  %s%s", phrase.Seconds(r.At), how, r.Text)
 	}
 }
 
@@ -211,7 +256,7 @@ func (m *message) records(until uint64) {
 	if len(last) == 0 {
 		return
 	}
-	m.line(1, "the last %d records until then, of %d in all:", len(last), tr.Len)
+	m.line(1, "last %d trace records up to the failure (of %d):", len(last), tr.Len)
 	for _, l := range slices.Backward(last) {
 		m.line(2, "%s", l)
 	}
@@ -227,15 +272,15 @@ func (m *message) transcript(f Finding) {
 	var text strings.Builder
 	o := transcript.Options{From: max(0, from), To: f.At}
 	if err := transcript.Write(&text, m.o.World.Trace(), o); err != nil {
-		m.line(1, "there is no transcript: %v", err)
+		m.line(1, "cannot write the transcript: %v", err)
 		return
 	}
 	lines := strings.Split(strings.TrimSpace(text.String()), "\n")
-	m.line(1, "transcript from %v to %v:", time.Duration(o.From), time.Duration(o.To))
+	m.line(1, "transcript from %s to %s:", phrase.Seconds(o.From), phrase.Seconds(o.To))
 	for i, l := range lines {
 		if cut := len(lines) - mostLines; i >= headLines && i < headLines+cut {
 			if i == headLines {
-				m.line(0, "… %s left out", count(cut, "line"))
+				m.line(0, "… %s omitted", count(cut, "line"))
 			}
 			continue
 		}

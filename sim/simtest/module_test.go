@@ -26,23 +26,24 @@ func TestSweepFromAnotherModule(t *testing.T) {
 	if ok {
 		t.Fatal("nothing was found")
 	}
-	contains(t, found, "register_test.go:", "linearizable violated, seed 8", " reads an old value\n", "faults:\n", "crash: {target: ",
-		"plan: testdata/sim/TestRegister/seed-")
+	contains(t, found, "register_test.go:", " (linearizable)\n", "Shrunk counterexample (1 fault, ", "The run passes without the crash at ",
+		"original: seed-8.yaml and seed-8.html in the same directory")
 	_, replay, _ := strings.Cut(found, "replay: ")
 	replay, _, _ = strings.Cut(replay, "\n")
 	again, ok := app.run(t, replay)
 	if ok {
 		t.Errorf("%s passes", replay)
 	}
-	contains(t, again, "the very run that was recorded: the trace hashes are equal")
+	contains(t, again, "exact replay (trace hash matches)")
+	again, _ = app.run(t, strings.Replace(replay, "-small.yaml", ".yaml", 1))
 	if a, b := hashLine(found), hashLine(again); a == "" || a != b {
 		t.Errorf("found with %q, replayed with %q", a, b)
 	}
 
 	app.write(t, "careful")
-	contains(t, app.mustRun(t, replay), ".yaml holds now", "seed 8: holds", "crash: {target: ") // without -v
-	contains(t, app.mustRun(t, "go test -C store"), "simtest: TestRegister: seeds 1-200 hold (200 runs)")
-	contains(t, app.mustRun(t, "go test -v ./..."), ".yaml holds now", "seeds 1-200 hold")
+	contains(t, app.mustRun(t, replay), ".yaml passes now", "seed 8: PASS", "crash: {target: ") // without -v
+	contains(t, app.mustRun(t, "go test -C store"), "simtest: TestRegister: PASS, no violations in seeds 1-200")
+	contains(t, app.mustRun(t, "go test -v ./..."), ".yaml passes now", "no violations in seeds 1-200")
 }
 
 // TestSweepPropertyRunFromAnotherModule does the same with docs/testing.md: what it
@@ -64,14 +65,14 @@ func TestSweepPropertyRunFromAnotherModule(t *testing.T) {
 	if ok {
 		t.Errorf("%s passes", replay)
 	}
-	contains(t, again, "the very run that was recorded: the trace hashes are equal")
+	contains(t, again, "exact replay (trace hash matches)")
 
 	fuzzed, ok := app.run(t, "go test -run FuzzRegister ./store")
 	if ok {
 		t.Error("the corpus of FuzzRegister does not undo the hasty register")
 	}
 	contains(t, fuzzed, "FAIL: FuzzRegister/undone-1 ", "FAIL: FuzzRegister/undone-2 ", "FAIL: FuzzRegister/undone-3 ",
-		"linearizable violated at ", "shrunk from 3 faults to 1 by ")
+		"linearizable violated at ", "shrunk from 3 faults to 1 (")
 	_, replay, _ = strings.Cut(fuzzed, "replay: ")
 	replay, _, _ = strings.Cut(replay, "\n")
 	contains(t, replay, "SIM_PLAN=testdata/sim/FuzzRegister/seed-", " go test -C store -run '^FuzzRegister$'")
@@ -79,17 +80,17 @@ func TestSweepPropertyRunFromAnotherModule(t *testing.T) {
 	if ok {
 		t.Errorf("%s passes", replay)
 	}
-	contains(t, again, "the very run that was recorded: the trace hashes are equal")
+	contains(t, again, "exact replay (trace hash matches)")
 	app.write(t, "careful")
 	app.writeProperty(t, "careful")
-	contains(t, app.mustRun(t, replay), ".yaml holds now") // without -v
+	contains(t, app.mustRun(t, replay), ".yaml passes now") // without -v
 	if strings.Contains(fuzzed, "FAIL: FuzzRegister/unharmed") {
 		t.Errorf("inputs that should do no harm do:\n%s", fuzzed)
 	}
 
 	app.write(t, "careful")
 	app.writeProperty(t, "careful")
-	contains(t, app.mustRun(t, "go test -v -run 'UnderAnyPlan|Fuzz' ./store"), "seed-0.yaml holds now", "[rapid] OK, passed 100 tests",
+	contains(t, app.mustRun(t, "go test -v -run 'UnderAnyPlan|Fuzz' ./store"), "seed-0.yaml passes now", "[rapid] OK, passed 100 tests",
 		"PASS: FuzzRegister/undone-1 ")
 }
 
@@ -101,7 +102,7 @@ func TestSweepCommandsFromAnotherModule(t *testing.T) {
 	app := newApp(t)
 	app.writeSimctl(t)
 	ran := app.mustRun(t, shellBlock(t, modulesPage, "go get -tool distsim/cmd/simctl\n"))
-	contains(t, ran, "raft, seed 1: holds, as declared", "replay   go run distsim/cmd/simctl replay raft --seed 1\n")
+	contains(t, ran, "raft, seed 1: PASS, as declared", "replay   go run distsim/cmd/simctl replay raft --seed 1\n")
 	app.mustRun(t, shellBlock(t, modulesPage, "go get -tool distsim/cmd/simlint\n"))
 	contains(t, app.mustRun(t, "go run ./simctl list"), "counting", "a counter that forgets", "split-brain")
 	contains(t, app.mustRun(t, "go run ./simctl run counting --seed 25"), "counting, seed 25: violated, as declared", "1 after 2")
@@ -138,7 +139,7 @@ func TestSweepDefinedOnceInAnotherModule(t *testing.T) {
 		t.Fatal(err)
 	}
 	write(t, filepath.Join(app.dir, "store", "scenario_test.go"), strings.Replace(string(scenario), "package sim_test", "package store", 1))
-	contains(t, app.mustRun(t, "go test -C store -run RegisterScenario"), "TestRegisterScenario: seeds 1-100 hold (100 runs)", "seeds 1-50 are as declared, with ")
+	contains(t, app.mustRun(t, "go test -C store -run RegisterScenario"), "TestRegisterScenario: PASS, no violations in seeds 1-100", " expected violations in seeds 1-50")
 	simctl := func(command string) string {
 		return strings.ReplaceAll(shellBlock(t, ownPage, command), "go tool simctl", "go run distsim/cmd/simctl")
 	}
@@ -146,7 +147,7 @@ func TestSweepDefinedOnceInAnotherModule(t *testing.T) {
 	if !ok {
 		t.Error("a command of the page fails")
 	}
-	contains(t, output, "seed 1: holds, as declared", "clients=5", "seeds 1-1000: as declared", "runs with declared violations (seeds 8, ",
+	contains(t, output, "seed 1: PASS, as declared", "clients=5", "seeds 1-1000: as declared", "runs with declared violations (seeds 8, ",
 		"fault: crash: {target: dirty, was: n1} for 59.8ms", "seed 8: violated, as declared", "hasty=true")
 }
 

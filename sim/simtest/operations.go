@@ -55,7 +55,7 @@ func (s Operations) outcome(want history.Outcome) Operations {
 
 // Asking keeps those that asked one of some things: ops.Op{Kind: ops.Get, Key: "k"}.
 func (s Operations) Asking(inputs ...any) Operations {
-	return s.Where("asking "+quoted(inputs), func(o *history.Op) bool {
+	return s.Where("with input "+quoted(inputs), func(o *history.Op) bool {
 		return slices.ContainsFunc(inputs, func(in any) bool { return reflect.DeepEqual(in, o.Input) })
 	})
 }

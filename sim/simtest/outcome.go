@@ -9,6 +9,7 @@ import (
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run"
+	"distsim/sim/transcript/phrase"
 )
 
 // Outcome is what one run showed.
@@ -50,7 +51,7 @@ func (o *Outcome) Hash() uint64 { return o.World.Hash() }
 // String is the outcome in one line.
 func (o *Outcome) String() string {
 	if !o.Failed() {
-		return fmt.Sprintf("seed %d: holds", o.Plan.Seed)
+		return fmt.Sprintf("seed %d: PASS", o.Plan.Seed)
 	}
 	return fmt.Sprintf("seed %d: %v", o.Plan.Seed, o.Findings[0])
 }
@@ -61,11 +62,11 @@ func (f Finding) String() string { return f.head() + ": " + f.Detail }
 func (f Finding) head() string {
 	switch f.Verdict {
 	case checker.Unknown:
-		return f.Property + " undecided"
+		return f.Property + " inconclusive"
 	case checker.Stalled:
-		return fmt.Sprintf("%s stalled at %v", f.Property, f.At)
+		return fmt.Sprintf("%s (liveness) violated at %s", f.Property, phrase.Seconds(f.At))
 	}
-	return fmt.Sprintf("%s violated at %v", f.Property, f.At)
+	return fmt.Sprintf("%s violated at %s", f.Property, phrase.Seconds(f.At))
 }
 
 // outcomeOf tells findings that are declared from those that are not. A violation that is
@@ -88,7 +89,7 @@ func outcomeOf(r *run.Result, own bool) *Outcome {
 	for _, p := range r.Properties {
 		if p.Promise == run.Always && p.Verdict == checker.Holds && r.OutsideModel == nil {
 			o.Findings = append(o.Findings, Finding{Property: p.Name, Verdict: checker.Violated, At: r.World.Now(),
-				Detail: "the expected violation is missing: it is declared for every run"})
+				Detail: "this property is expected to fail in every run, but it held"})
 		}
 	}
 	return o
@@ -121,8 +122,8 @@ func (o *Outcome) recorded(tr *trial) *Outcome {
 
 // unsteady says that the plan did not repeat its own run.
 func (o *Outcome) unsteady(how string) *Outcome {
-	f := Finding{Property: "deterministic", Verdict: checker.Violated, At: o.World.Now(), Detail: "run again, the same plan diverged: " + how +
-		"; look for map order, goroutines, the wall clock, global randomness and state that worlds share"}
+	f := Finding{Property: "deterministic", Verdict: checker.Violated, At: o.World.Now(), Detail: "a second run of the same plan diverged: " + how +
+		"; look for map iteration order, goroutines, the wall clock, global randomness and state shared between runs"}
 	o.Findings = append([]Finding{f}, o.Findings...)
 	return o
 }

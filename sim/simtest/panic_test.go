@@ -25,16 +25,16 @@ func TestPanicsOfCheckAndJudge(t *testing.T) {
 		"panicking judge": {"index out of range [0] with length 0", "simtest.firstResult("},
 	} {
 		m := newModule(t)
-		first := m.fails(t, system, "", append(want, "child_test.go:", "panic violated, seed 1", "    stack:\n",
-			"plan: testdata/sim/TestInChild/seed-1.yaml", "replay: SIM_PLAN=testdata/sim/TestInChild/seed-1.yaml")...)
+		first := m.fails(t, system, "", append(want, "child_test.go:", "(panic)", "    stack:\n",
+			"original: seed-1.yaml", "replay:   SIM_PLAN=testdata/sim/TestInChild/seed-1-small.yaml")...)
 		for _, tell := range []string{"goroutine ", "simtest.(*trial).guarded", "panic: "} {
 			if strings.Contains(first, tell) {
 				t.Errorf("%s tells more than the code under test: %q in\n%s", system, tell, first)
 			}
 		}
-		m.fails(t, system, "SIM_PLAN=testdata/sim/TestInChild/seed-1.yaml", "panic violated at ", "the very run that was recorded")
+		m.fails(t, system, "SIM_PLAN=testdata/sim/TestInChild/seed-1.yaml", "panic violated at ", "exact replay")
 	}
-	newModule(t).fails(t, "panicking under any plan", "RAPID_SEED=1 RAPID_NOFAILFILE=true", "panic violated, seed 0", "seed-0.yaml", "simtest.View(")
+	newModule(t).fails(t, "panicking under any plan", "RAPID_SEED=1 RAPID_NOFAILFILE=true", "(panic)", "seed-0.yaml", "simtest.View(")
 }
 
 // After a panic neither the world nor the history is worth judging.
@@ -55,7 +55,7 @@ func firstResult([]history.Op) ([]checker.Result, error) {
 // What ends a test by itself, testing's or rapid's, is no panic.
 func TestEndsThatAreNoPanics(t *testing.T) {
 	output := newModule(t).fails(t, "check that ends the test", "SIM_SEED=1", "the check has had enough", "test violated at ")
-	if strings.Contains(output, "panic violated") {
+	if strings.Contains(output, "panic violated") || strings.Contains(output, "(panic)") {
 		t.Errorf("t.Fatal is told as a panic:\n%s", output)
 	}
 	setRapid(t, "nofailfile", "true")

@@ -77,7 +77,7 @@ func below(n int64) *rapid.Generator[int64] {
 // the world that build makes. An error says why no plan could be drawn.
 func (c Config) space(build func(w *sim.World)) (Config, error) {
 	if c.Script != nil {
-		return c, errors.New("Config.Script lists the faults of every run: nothing is left to draw")
+		return c, errors.New("Config.Script fixes the faults of every run, so there are no plans to generate; use Run, or remove Script")
 	}
 	if err := c.check(); err != nil {
 		return c, err

@@ -94,7 +94,7 @@ func (s Records) Lost() Records {
 
 // Saying keeps those whose text contains a word: logs, faults, reasons.
 func (s Records) Saying(text string) Records {
-	return s.Where(fmt.Sprintf("saying %q", text), func(r *sim.Record) bool { return strings.Contains(r.Text, text) })
+	return s.Where(fmt.Sprintf("containing %q", text), func(r *sim.Record) bool { return strings.Contains(r.Text, text) })
 }
 
 // Between keeps those from one instant to another, both included.

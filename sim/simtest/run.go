@@ -91,18 +91,21 @@ func (r *runner) sum(t *testing.T, o order, last uint64, ok bool) {
 		r.seen.demand(t)
 		r.seen.requireSuccess(t, r.cfg.Judge, r.cfg.Seeds == 1 && !o.chosen)
 	}
-	outcome := "hold"
-	switch n := len(r.seen.seen); {
-	case r.seen.skipped > 0:
-		outcome = fmt.Sprintf("tried, %d of them skipped by the test itself", r.seen.skipped)
-	case ok && t.Failed():
-		outcome = "tried, and the test fails for the reason above"
-	case t.Failed():
-		outcome = "tried, the last of them fails"
-	case n > 0:
-		outcome = "are as declared, with " + count(n, "violation")
+	seeds := fmt.Sprintf("seeds %d-%d", o.from, last)
+	if last == o.from {
+		seeds = fmt.Sprintf("seed %d", last)
 	}
-	say(t, fmt.Sprintf("simtest: %s: seeds %d-%d %s (%s)\n%s", t.Name(), o.from, last, outcome, count(int(last-o.from+1), "run"), r.seen.covered()))
+	verdict := "PASS, no violations in " + seeds
+	switch n := len(r.seen.seen); {
+	case t.Failed():
+		verdict = "FAIL (see above) after " + seeds
+	case n > 0:
+		verdict = fmt.Sprintf("PASS, %s in %s", count(n, "expected violation"), seeds)
+	}
+	if r.seen.skipped > 0 {
+		verdict += fmt.Sprintf(" (the test skipped %d of them)", r.seen.skipped)
+	}
+	say(t, fmt.Sprintf("simtest: %s: %s\n%s", t.Name(), verdict, r.seen.covered()))
 }
 
 // missing fails the test if a property that is declared as violated in some runs was
@@ -110,7 +113,7 @@ func (r *runner) sum(t *testing.T, o order, last uint64, ok bool) {
 func (r *runner) missing(t *testing.T, from, to uint64) {
 	t.Helper()
 	for _, property := range r.seen.missing() {
-		errorf(t, "simtest: %s is declared as violated sometimes, but holds for all seeds %d-%d", property, from, to)
+		errorf(t, "simtest: %s is expected to fail on some seeds, but holds in all of seeds %d-%d", property, from, to)
 	}
 }
 
@@ -166,9 +169,9 @@ func (r *runner) seed(t *testing.T, seed uint64) (ok bool) {
 		}
 		r.try(t, attempt{plan: faults.Plan{Version: faults.Version, Seed: seed}, tell: func(o *Outcome) string {
 			if t.Failed() { // by itself, and each attempt would say so
-				return r.save(o)
+				return r.save(o, "")
 			}
-			return r.withSmall(t, o, r.shrink)
+			return r.withSmall(t, o, "")
 		}})
 	})
 }
@@ -205,7 +208,7 @@ func (r *runner) report(t testing.TB, tr *trial, a attempt) {
 	if t.Skipped() {
 		r.seen.skip()
 		if a.whole {
-			say(t, fmt.Sprintf("simtest: %s skipped itself: nothing was judged\n", t.Name()))
+			say(t, fmt.Sprintf("simtest: %s was skipped, so nothing was checked\n", t.Name()))
 		}
 		return
 	}

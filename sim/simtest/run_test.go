@@ -20,16 +20,12 @@ func TestFailureLeavesAPlanThatReplaysIt(t *testing.T) {
 	m := newModule(t)
 	first := m.fails(t, "forgetful", "",
 		"--- FAIL: TestInChild/seed-1 ",
-		"child_test.go:", ": linearizable violated, seed 1\n", " reads an old value\n", " read() returned 0 although c1#1 write(1) was acknowledged before",
-		"needed  fail rate    time  event\n", " c1 write(1) = ok (via n1)\n",
-		" yes          100%  0.010s  n1 crashes (for 100µs)\n",
-		"trace hash ",
-		"plan: testdata/sim/TestInChild/seed-1.yaml",
-		"page: testdata/sim/TestInChild/seed-1.html",
-		"replay: SIM_PLAN=testdata/sim/TestInChild/seed-1.yaml go test -C store -run '^TestInChild$'",
-		"Shrunk counterexample (1 fault, 2 operations, 21 records):\n", "Original run (violated at ", " workload: {c1: 2}\n",
-		"page: testdata/sim/TestInChild/seed-1-small.html",
-		"replay the small run: SIM_PLAN=testdata/sim/TestInChild/seed-1-small.yaml go test -C store -run '^TestInChild$'",
+		"child_test.go:", " (linearizable)\n", " read() returned 0 although c1#1 write(1) was acknowledged before",
+		"Shrunk counterexample (1 fault, 2 operations):\n", " c1 write(1) = ok", "  0.010s  n1 crashes",
+		"The run passes without the crash at 0.010s.\n",
+		"replay:   SIM_PLAN=testdata/sim/TestInChild/seed-1-small.yaml go test -C store -run '^TestInChild$'\n",
+		"report:   testdata/sim/TestInChild/seed-1-small.html\n",
+		"original: seed-1.yaml and seed-1.html in the same directory\n", ", seed 1\n", "trace hash ",
 	)
 	if n := strings.Count(first, "linearizable violated"); n != 1 {
 		t.Errorf("the violation is told %d times, want once:\n%s", n, first)
@@ -38,13 +34,13 @@ func TestFailureLeavesAPlanThatReplaysIt(t *testing.T) {
 		t.Fatalf("plans: got %q, want that of seed 1 and a small one", got)
 	}
 
-	again := m.fails(t, "forgetful", "", "linearizable violated", "the very run that was recorded: the trace hashes are equal")
+	again := m.fails(t, "forgetful", "", "Counterexample (seed 1, 1 fault, 2 operations):", "exact replay (trace hash matches)")
 	if got := subtests(again); got != "seed-1-small.yaml" {
 		t.Errorf("next time it ran %q, want the small plan alone", got)
 	}
 
 	for _, file := range []string{"testdata/sim/TestInChild/seed-1.yaml", "store/testdata/sim/TestInChild/seed-1.yaml"} {
-		replay := m.fails(t, "forgetful", "SIM_PLAN="+file, "linearizable violated", "the very run that was recorded",
+		replay := m.fails(t, "forgetful", "SIM_PLAN="+file, "linearizable violated", "exact replay",
 			"transcript from ", "fault: crash: {target: any, was: n1} for 5ms")
 		if got := subtests(replay); got != "replay" {
 			t.Errorf("with SIM_PLAN it ran %q, want the replay alone", got)
@@ -54,7 +50,7 @@ func TestFailureLeavesAPlanThatReplaysIt(t *testing.T) {
 		}
 	}
 
-	fixed := m.passes(t, "durable", "", "seed-1.yaml holds now; keep it as a regression test, or delete it", "seed 1: holds")
+	fixed := m.passes(t, "durable", "", "seed-1.yaml passes now; keep it as a regression test, or delete it", "seed 1: PASS")
 	if got := subtests(fixed); !strings.HasPrefix(got, "seed-1-small.yaml seed-1.yaml seed-1 seed-2 ") {
 		t.Errorf("after the fix it ran %q, want the plans first, then the seeds", got)
 	}
@@ -66,7 +62,7 @@ func TestFailureLeavesAPlanThatReplaysIt(t *testing.T) {
 // hashLine is the line that gives the trace hash of a run.
 func hashLine(output string) string {
 	for _, l := range strings.Split(output, "\n") {
-		if strings.Contains(l, "trace hash ") && strings.Contains(l, "after") {
+		if strings.Contains(l, "trace hash ") && strings.Contains(l, "simulated") {
 			return strings.TrimSpace(l)
 		}
 	}
@@ -137,7 +133,7 @@ func TestBadPlans(t *testing.T) {
 	for name, c := range map[string]struct{ plan, want string }{
 		"not a plan":       {"hello\n", "TestInChild/bad.yaml:1:1: "},
 		"unknown key":      {head + "sneeds: 4\n", "TestInChild/bad.yaml:4:1: "},
-		"other test":       {"version: 1\nscenario: go-test/example.com/app.TestOld\nseed: 1\n", "TestInChild/bad.yaml: scenario: it is a plan of go-test/example.com/app.TestOld"},
+		"other test":       {"version: 1\nscenario: go-test/example.com/app.TestOld\nseed: 1\n", "TestInChild/bad.yaml: scenario: the plan belongs to go-test/example.com/app.TestOld"},
 		"no such node":     {head + "faults:\n  - crash: {target: n7}\n    at: 1ms\n", "TestInChild/bad.yaml:5:21: crash: there is no node n7"},
 		"params":           {head + "params: {nodes: 5}\n", "TestInChild/bad.yaml: the plan has params"},
 		"listed workload":  {head + "workload: []\n", "TestInChild/bad.yaml: the plan lists a workload"},
@@ -185,7 +181,7 @@ overrides:
 }
 
 func TestPanicIsAProperty(t *testing.T) {
-	output := newModule(t).fails(t, "panicking", "", "panic violated at ", "three is too many", "simtest.loseTemper(", "child_test.go:")
+	output := newModule(t).fails(t, "panicking", "", "(panic)", "three is too many", "simtest.loseTemper(", "child_test.go:")
 	if strings.Contains(output, "sim.(*World).step(") {
 		t.Errorf("the stack shows the scheduler:\n%s", output)
 	}
@@ -194,12 +190,12 @@ func TestPanicIsAProperty(t *testing.T) {
 // t.FailNow inside a Proc ends the subtest, and its run is kept all the same.
 func TestFatalInsideAProc(t *testing.T) {
 	m := newModule(t)
-	output := m.fails(t, "failing itself", "", "the client has had enough", "test violated at 12ms, seed 1",
-		"plan: testdata/sim/TestInChild/seed-1.yaml")
+	output := m.fails(t, "failing itself", "", "the client has had enough", "test violated at 0.012s, seed 1",
+		"SIM_PLAN=testdata/sim/TestInChild/seed-1.yaml")
 	if n := strings.Count(output, "had enough"); n != 1 {
 		t.Errorf("the test's own message is there %d times, want once:\n%s", n, output)
 	}
-	m.fails(t, "failing itself", "SIM_PLAN=testdata/sim/TestInChild/seed-1.yaml", "the very run that was recorded")
+	m.fails(t, "failing itself", "SIM_PLAN=testdata/sim/TestInChild/seed-1.yaml", "exact replay")
 }
 
 func TestFailureBeforeTheRunLeavesNoPlan(t *testing.T) {
@@ -219,7 +215,7 @@ func TestFailureBeforeTheRunLeavesNoPlan(t *testing.T) {
 
 // A system that does not repeat itself is found out when its failure is.
 func TestUnsteadySystem(t *testing.T) {
-	newModule(t).fails(t, "unsteady", "", "deterministic violated", "run again, the same plan diverged: ",
+	newModule(t).fails(t, "unsteady", "", "deterministic violated", "a second run of the same plan diverged: ",
 		"record 4 differs: 2ms timer c1 sim.wake #1 | 3ms timer c1", "also: panic violated")
 }
 
@@ -227,10 +223,10 @@ func TestUnsteadySystem(t *testing.T) {
 // a process of its own. Its replay does not pass for a fix.
 func TestReplayOfSharedStateIsRed(t *testing.T) {
 	m := newModule(t)
-	found := m.fails(t, "sharing state", "", "linearizable violated", "plan: testdata/sim/TestInChild/seed-")
-	_, file, _ := strings.Cut(found, "plan: ")
-	file, _, _ = strings.Cut(file, "\n")
-	m.fails(t, "sharing state", "SIM_PLAN="+file, "not the run that was recorded", "state")
+	found := m.fails(t, "sharing state", "", "linearizable violated", "SIM_PLAN=testdata/sim/TestInChild/seed-")
+	_, file, _ := strings.Cut(found, "SIM_PLAN=")
+	file, _, _ = strings.Cut(file, " ")
+	m.fails(t, "sharing state", "SIM_PLAN="+file, "replay diverged", "state")
 }
 
 // A test whose worlds report errors themselves is not run again for a smaller one; nor is any if
@@ -243,7 +239,7 @@ func TestNothingIsShrunk(t *testing.T) {
 		}
 	}
 	m := newModule(t)
-	output := m.fails(t, "picky", "", "linearizable violated at ", "small worlds are refused", "plan: testdata/sim/TestInChild/seed-1.yaml")
+	output := m.fails(t, "picky", "", "linearizable violated at ", "small worlds are refused", "SIM_PLAN=testdata/sim/TestInChild/seed-1.yaml")
 	if strings.Count(output, "small worlds are refused") != 1 || len(m.plans(t)) != 1 {
 		t.Errorf("after a test has ended a run of the search there are %v, and it says\n%s", m.plans(t), output)
 	}
@@ -253,7 +249,7 @@ func TestNothingIsShrunk(t *testing.T) {
 func TestPlanThatCannotBeKept(t *testing.T) {
 	m := newModule(t)
 	write(t, filepath.Join(m.dir, "testdata"), "in the way")
-	m.fails(t, "forgetful", "SIM_SEED=1", "the plan could not be kept: ", "here it is", "\n        version: 1\n", "  - crash: {target: any, was: n1}")
+	m.fails(t, "forgetful", "SIM_SEED=1", "cannot save the plan: ", "copy this plan to a file", "\n        version: 1\n", "  - crash: {target: any, was: n1}")
 }
 
 // A plan that was edited is not overwritten by what its seed finds.
@@ -324,7 +320,7 @@ func TestPhases(t *testing.T) {
 	if healed < sim.Time(50*time.Millisecond) || outcome.World.Now() != sim.Time(120*time.Millisecond) {
 		t.Errorf("the server answers again at %v and the run ends at %v, want from 50ms on and 120ms", healed, outcome.World.Now())
 	}
-	contains(t, outcome.String(), "check violated at 120ms: a client is still waiting at 120ms, after the quiet phase")
+	contains(t, outcome.String(), "check violated at 0.120s: a client is still waiting at 120ms, after the quiet phase")
 }
 
 // A loop in which no time passes is found, not waited for.
@@ -338,7 +334,7 @@ func TestStandstill(t *testing.T) {
 			}
 		}))
 	})
-	contains(t, outcome.Report(), "standstill violated at 1s, seed 1\n  100000 events and no time has passed")
+	contains(t, outcome.Report(), "standstill violated at 1.000s, seed 1\n", "✗ 1.000s  100000 events and no time has passed")
 }
 
 // What Check and the callback's invariants find is told together.
@@ -354,14 +350,14 @@ func TestCheckAndInvariants(t *testing.T) {
 		}))
 		serve(func() sim.Node { return &memory{} })(nil, w)
 	})
-	contains(t, outcome.Report(), "quiet violated at 2", "file already closed", "also: check violated at ", "invalid argument")
+	contains(t, outcome.Report(), "quiet violated at 0.02", "file already closed", "also: check violated at ", "invalid argument")
 }
 
 // What a checker cannot decide does not pass, and neither does a history that
 // no run can have produced.
 func TestVerdictsThatAreNotHolds(t *testing.T) {
 	for want, judge := range map[string]Judge{
-		"seed 1: linearizable undecided: out of steps": func([]history.Op) ([]checker.Result, error) {
+		"seed 1: linearizable inconclusive: out of steps": func([]history.Op) ([]checker.Result, error) {
 			return []checker.Result{{Property: "linearizable", Verdict: checker.Unknown, Detail: "out of steps"}}, nil
 		},
 		"history violated at ": func([]history.Op) ([]checker.Result, error) { return nil, os.ErrInvalid },

@@ -26,7 +26,7 @@ func (r *runner) saved(t *testing.T) (ok bool) {
 	folder := r.site.folder()
 	entries, err := os.ReadDir(filepath.FromSlash(folder))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		fatalf(t, "simtest: cannot look for plans of earlier failures: %v", err)
+		fatalf(t, "simtest: cannot list the saved plans: %v", err)
 	}
 	ok = true
 	told := map[string]bool{} // plans whose small ones fail, which come before them
@@ -78,7 +78,7 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 				r.analyze(t, o, file, r.shrink)
 			}
 			_, compared := o.compare(plan.Expect)
-			return "  plan: " + escape.Line(file) + "\n" + r.page(o, file) + o.idle() + compared + r.howToReplay(file)
+			return o.footer(r.filesOf(o, file), o.idle()+compared)
 		},
 		blame: func(err error) error { return inFile(file, data, err) },
 	})
@@ -88,10 +88,10 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 	o := tr.outcome()
 	same, compared := o.compare(plan.Expect)
 	if whole && !same {
-		errorf(t, "simtest: %s\n%s%s", escape.Line(file), compared, o.idle())
+		errorf(t, "simtest: %s\n%s", escape.Line(file), indented("  ", compared+o.idle()))
 		return
 	}
-	text := fmt.Sprintf("simtest: %s holds now; keep it as a regression test, or delete it\n%s%s%s", escape.Line(file), o.report(whole), o.idle(), compared)
+	text := fmt.Sprintf("simtest: %s passes now; keep it as a regression test, or delete it\n%s%s", escape.Line(file), o.report(whole), indented("  ", o.idle()+compared))
 	if whole {
 		say(t, text)
 	} else {
@@ -112,7 +112,7 @@ func inFile(file string, data []byte, err error) error {
 func (o *Outcome) idle() string {
 	var s strings.Builder
 	for _, line := range escape.List(o.Result.Unapplied) {
-		fmt.Fprintf(&s, "  not applied: %s\n", line)
+		fmt.Fprintf(&s, "not applied: %s\n", line)
 	}
 	return s.String()
 }
@@ -124,26 +124,23 @@ func (r *runner) decode(file string, data []byte) (faults.Plan, error) {
 		return faults.Plan{}, err
 	}
 	if want := r.site.scenario(); plan.Scenario != want {
-		return faults.Plan{}, fmt.Errorf("%s: scenario: it is a plan of %s, but this test is %s%s", escape.Line(file), escape.Short(plan.Scenario), want,
-			"\n(after renaming a test, change the plan's scenario or delete the plan; with SIM_PLAN, select the plan's test by -run)")
+		return faults.Plan{}, fmt.Errorf("%s: scenario: the plan belongs to %s, but this test is %s%s", escape.Line(file), escape.Short(plan.Scenario), want,
+			"\n(after renaming a test, change the plan's scenario or delete the plan; with SIM_PLAN, select the plan's test with -run)")
 	}
 	return plan, nil
 }
 
-// save writes a failed run's plan and says where and how to repeat it.
-func (r *runner) save(o *Outcome) string {
-	text, _ := r.keep(o)
-	return text
-}
+// save writes a failed run's files and returns the footer.
+func (r *runner) save(o *Outcome, notes string) string { return o.footer(r.keep(o), notes) }
 
-// keep is save, and names the file; "" if there is none.
-func (r *runner) keep(o *Outcome) (text, file string) {
+// keep writes a failed run's plan and HTML report.
+func (r *runner) keep(o *Outcome) files {
 	plan := r.planOf(o)
 	file, err := r.site.keep(plan)
 	if err != nil {
-		return fmt.Sprintf("  the plan could not be kept: %v\n%s", err, inFull(plan)), ""
+		return unsaved(plan, err)
 	}
-	return "  plan: " + file + "\n" + r.page(o, file) + r.howToReplay(file), file
+	return r.filesOf(o, file)
 }
 
 // planOf is the plan that repeats an outcome, for a file of this test.
@@ -151,19 +148,6 @@ func (r *runner) planOf(o *Outcome) faults.Plan {
 	plan := o.Result.Recorded()
 	plan.Scenario = r.site.scenario()
 	return plan
-}
-
-// inFull is a plan that no file could take.
-func inFull(plan faults.Plan) string {
-	data, err := planfile.Encode(plan)
-	if err != nil {
-		return ""
-	}
-	return "  here it is, for a file of your own and SIM_PLAN:\n" + string(data)
-}
-
-func (r *runner) howToReplay(file string) string {
-	return "  replay: " + escape.Line(r.site.replay(filepath.ToSlash(file))) + "\n"
 }
 
 // keep stores a plan in its file.
@@ -208,17 +192,17 @@ func (o *Outcome) compare(want *faults.Expect) (same bool, text string) {
 	case want == nil:
 		return true, ""
 	case want.Edited:
-		return true, "  the plan was edited after it was recorded: trace hashes are not compared\n"
+		return true, "the plan was edited after it was recorded, so trace hashes are not compared\n"
 	case want.Hash == "":
 		return true, ""
 	}
 	switch got := fmt.Sprintf("%016x", o.Hash()); {
 	case got == want.Hash:
-		return true, "  the very run that was recorded: the trace hashes are equal\n"
+		return true, "exact replay (trace hash matches)\n"
 	case run.SameBuild(want.Build, run.BuildID()):
-		return false, "  not the run that was recorded (trace hash " + want.Hash + "), though the build is the same: if the plan was edited," +
-			" delete its expect; if not, the code is not deterministic, or it needs what earlier runs left in shared state\n"
+		return false, "replay diverged: the same build recorded trace hash " + want.Hash + ". If you edited the plan, delete its expect key.\n" +
+			"Otherwise the code is not deterministic, or depends on state left by earlier runs.\n"
 	default:
-		return true, "  another build recorded the plan (trace hash " + want.Hash + "): it may have seen another run\n"
+		return true, "another build recorded the plan (trace hash " + want.Hash + "), so this run may differ from the recorded one\n"
 	}
 }

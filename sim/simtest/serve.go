@@ -46,7 +46,7 @@ func (r *runner) answer(t testing.TB, plan faults.Plan, opt run.Options) (result
 			case t.Failed():
 				tr.Find(failedItself(r.site.test, showsMessages))
 			case t.Skipped():
-				tr.Find(checker.Result{Property: "test", Verdict: checker.Unknown, Detail: r.site.test + " skipped itself: nothing was judged"})
+				tr.Find(checker.Result{Property: "test", Verdict: checker.Unknown, Detail: r.site.test + " was skipped, so nothing was checked"})
 			}
 			result = tr.shown()
 		}()
@@ -58,7 +58,7 @@ func (r *runner) answer(t testing.TB, plan faults.Plan, opt run.Options) (result
 		once(t) // a fuzz target has no subtests before it fuzzes
 	}
 	if result == nil && err == nil {
-		err = fmt.Errorf("%s ended itself while it built the world of seed %d; %s", t.Name(), plan.Seed, showsMessages)
+		err = fmt.Errorf("%s stopped while building the world for seed %d; %s", t.Name(), plan.Seed, showsMessages)
 	}
 	return result, err
 }
@@ -67,5 +67,5 @@ const showsMessages = "run go test with SIM_SEED or SIM_PLAN to see its messages
 
 // failedItself is the verdict on a test that has called t.Error or t.Fatal.
 func failedItself(test, where string) checker.Result {
-	return checker.Result{Property: "test", Verdict: checker.Violated, Detail: test + " reported an error itself; " + where}
+	return checker.Result{Property: "test", Verdict: checker.Violated, Detail: test + " called t.Error or t.Fatal; " + where}
 }

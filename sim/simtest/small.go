@@ -11,11 +11,12 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/planfile"
-	"distsim/faults/shrink"
 	"distsim/sim"
 	"distsim/sim/run"
+	"distsim/sim/run/causes"
 	"distsim/sim/run/reduce"
 	"distsim/sim/run/triage"
+	"distsim/sim/transcript/phrase"
 )
 
 const (
@@ -23,23 +24,46 @@ const (
 	recordsPerSecond = 1_000_000 // that a processor simulates, about: what SIM_SHRINK counts, so that results do not depend on the machine
 	slowest          = 10        // times SIM_SHRINK in wall time: where checkers or machines are slow, the search ends there
 	parallelShare    = 8         // of the budget, as many seeds of a batch may fail
-	shownLines       = 30        // of a small plan
-	whyWidth         = 140       // characters in a line of an explanation
 )
 
 // small is what shrinking and explaining have made of a failed run.
 type small struct {
-	why  string // the explanation; "": there is none
-	plan string // the shrunk plan and how to replay it; "": the explanation is of the run itself
-	size shrink.Size
+	why    *causes.Explanation
+	run    *run.Result // that is explained, with its records
+	shrunk bool        // false: it is the failed run itself
+	files  files       // of a shrunk run
 }
 
-// withSmall saves a failed run's plan, and says where. It adds to the outcome the smallest run that
-// fails in the same way.
-func (r *runner) withSmall(t testing.TB, o *Outcome, budget time.Duration) string {
-	saved, file := r.keep(o)
-	r.analyze(t, o, file, budget)
-	return saved
+// waysToPass completes "The run passes": without each needed fault, and with the nearest change.
+func (s *small) waysToPass() (ways []string) {
+	for _, step := range s.why.Steps {
+		if r := s.run.Trace.At(step.Record); r != nil && r.Kind == sim.KindFault && step.Without == causes.Needed {
+			kind, _, _ := strings.Cut(r.Text, ":")
+			ways = append(ways, fmt.Sprintf("without the %s at %s", strings.ReplaceAll(kind, "_", " "), phrase.Seconds(r.At)))
+		}
+	}
+	if n := s.why.Nearest; n != nil {
+		ways = append(ways, "if "+n.Text)
+	}
+	return ways
+}
+
+// stack is that of the explained panic; "" for any other violation.
+func (s *small) stack() string {
+	for i := range s.run.Findings {
+		if f := &s.run.Findings[i]; f.Property == s.why.Property {
+			return f.Stack
+		}
+	}
+	return ""
+}
+
+// withSmall saves a failed run's plan, adds the shrunk counterexample to the outcome, and returns the
+// footer. The notes are lines about the failed run.
+func (r *runner) withSmall(t testing.TB, o *Outcome, notes string) string {
+	saved := r.keep(o)
+	r.analyze(t, o, saved.plan, r.shrink)
+	return o.footer(saved, notes)
 }
 
 // analyze looks for modified messages in a failed run, shrinks it and explains it. The shrunk plan
@@ -68,13 +92,13 @@ func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Durati
 	if r.cfg.Parallel {
 		search.Budget, search.Width = search.Budget/parallelShare, runtime.GOMAXPROCS(0)
 	}
-	subject, property, plan, shrunk, out := r.subject(t), o.Findings[0].Property, o.Plan, false, &small{}
+	subject, property, plan, shrunk := r.subject(t), o.Findings[0].Property, o.Plan, false
 	if !isSmall.MatchString(file) {
 		f, err := triage.Run(subject, o.Result, triage.Options{Property: property, Search: search})
 		if err != nil || t.Failed() != failedBefore {
 			return nil
 		}
-		if out.size = f.Search.Size(); out.size != f.Search.Before {
+		if f.Search.Size() != f.Search.Before {
 			plan, shrunk = f.Search.Plan, true
 		}
 	}
@@ -83,8 +107,9 @@ func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Durati
 	if err != nil {
 		return nil
 	}
-	if out.why = toldBy(f.Why.WriteText); shrunk {
-		out.plan = r.keepShrunk(f, file)
+	out := &small{why: f.Why, run: f.Small, shrunk: shrunk}
+	if shrunk {
+		out.files = r.keepShrunk(f, file)
 	}
 	return out
 }
@@ -100,16 +125,17 @@ func (c Config) sizes() reduce.Sizes {
 	return sizes
 }
 
-// keepShrunk writes the plan and the page of a shrunk run beside the original's file, and says where.
-func (r *runner) keepShrunk(f *triage.Failure, original string) string {
+// keepShrunk writes the plan and the HTML report of a shrunk run beside the original's file.
+func (r *runner) keepShrunk(f *triage.Failure, original string) files {
 	plan := f.Plan
 	plan.Scenario = r.site.scenario()
 	place, err := r.site.keepSmall(original, plan)
 	if err != nil {
-		return tellSmall(plan) + fmt.Sprintf("  the small plan could not be kept: %v\n", err)
+		return unsaved(plan, err)
 	}
-	place = filepath.ToSlash(place)
-	return tellSmall(plan) + r.smallPage(f, place, original) + "  replay the small run: " + r.site.replay(place) + "\n"
+	report := f.Page(r.site.test)
+	report.Whole = filepath.Base(pageFile(original))
+	return r.withReport(place, report)
 }
 
 // candidate runs a plan that may fail in the same way.
@@ -122,28 +148,6 @@ func (r *runner) candidate(t testing.TB, plan faults.Plan, opt run.Options) (*ru
 		return nil, err
 	}
 	return tr.shown(), nil
-}
-
-// tellSmall shows what a small plan says about its run.
-func tellSmall(plan faults.Plan) string {
-	plan.Expect = nil
-	data, err := planfile.Encode(plan)
-	if err != nil {
-		return ""
-	}
-	var s strings.Builder
-	s.WriteString("  its plan:\n")
-	lines := strings.Split(strings.TrimSpace(string(data)), "\n")
-	for i, l := range lines {
-		switch {
-		case i == shownLines:
-			fmt.Fprintf(&s, "    … %s left out\n", count(len(lines)-i, "line"))
-			return s.String()
-		case !strings.HasPrefix(l, "version:") && !strings.HasPrefix(l, "scenario:"):
-			fmt.Fprintf(&s, "    %s\n", l)
-		}
-	}
-	return s.String()
 }
 
 // isSmall matches the file of a small plan, after the name of the whole one's.

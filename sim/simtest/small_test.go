@@ -49,7 +49,7 @@ func twoEditors(_ *testing.T, w *sim.World) {
 func TestFailingSeedIsRerunWithFreezeCheck(t *testing.T) {
 	const found = "a rerun with FreezeCheck found a message that was modified after it was sent"
 	m := newModule(t)
-	m.fails(t, "editing a message", "", "panic violated", found, "At 10ms: a simtest.numbers sent by n1 at 0s was changed")
+	m.fails(t, "editing a message", "", "(panic)", found, "At 10ms: a simtest.numbers sent by n1 at 0s was changed")
 	m.fails(t, "editing a message", "", found) // by its saved plan
 	if out := newModule(t).fails(t, "forgetful", ""); strings.Contains(out, "FreezeCheck") {
 		t.Errorf("no message is modified, and yet:\n%s", out)
@@ -60,7 +60,7 @@ func TestFailingSeedIsRerunWithFreezeCheck(t *testing.T) {
 func TestReportSeparatesShrunkAndOriginalRun(t *testing.T) {
 	out := newModule(t).fails(t, "forgetful", "")
 	head, rest, _ := strings.Cut(out, "Shrunk counterexample (")
-	shrunk, original, _ := strings.Cut(rest, "Original run (violated at ")
+	shrunk, original, _ := strings.Cut(rest, "original: ")
 	contains(t, shrunk, "n1 crashes (for 100µs)", "seed-1-small.yaml")
 	contains(t, original, "trace hash ", "seed-1.yaml")
 	if strings.Contains(head, "violated at") || strings.Contains(shrunk, "trace hash") || strings.Contains(original, "-small") {
@@ -72,7 +72,7 @@ func TestFailingSavedPlanIsShrunkAndExplained(t *testing.T) {
 	m := newModule(t)
 	m.fails(t, "forgetful", "")
 	const explanation = "n1 crashes (for 100µs)\n"
-	if out := m.fails(t, "forgetful", "", explanation); strings.Contains(out, "Shrunk counterexample") || strings.Contains(out, "records until then") {
+	if out := m.fails(t, "forgetful", "", explanation); strings.Contains(out, "Shrunk counterexample") || strings.Contains(out, "trace records up to") {
 		t.Errorf("a small plan should be explained, and not shrunk again:\n%s", out)
 	}
 	if err := os.Remove(filepath.Join(m.dir, "testdata/sim/TestInChild/seed-1-small.yaml")); err != nil {

@@ -94,9 +94,9 @@ func (c Config) system(plan faults.Plan, build func(w *sim.World)) (*run.System,
 	}
 	switch {
 	case len(plan.Params) > 0:
-		return nil, nil, errors.New("the plan has params, but this test has none; Config.System can have some")
+		return nil, nil, errors.New("the plan has params, but this test takes none; only a test with Config.System does")
 	case plan.Workload != nil:
-		return nil, nil, errors.New("the plan lists a workload, but this test's clients draw their own; those of a Config.System can follow one")
+		return nil, nil, errors.New("the plan lists a workload, but this test's clients generate their own operations; only a test with Config.System can use a listed workload")
 	}
 	s := &run.System{
 		World: sim.Config{Net: c.Net, Disk: c.Disk, Buggify: cmp.Or(c.Buggify, c.Sometimes)},

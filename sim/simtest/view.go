@@ -21,7 +21,7 @@ func View(t T, w *sim.World, node sim.NodeID) NodeView {
 	t.Helper()
 	v := NodeView{t, node, w.ViewOf(node)}
 	if len(v.view.Fields) == 0 {
-		errorf(t, "%v shows nothing: it is down, or has no View method", node)
+		errorf(t, "%v has no view: it is down, or has no View method", node)
 	}
 	return v
 }
@@ -42,7 +42,7 @@ func (v NodeView) Want(pairs ...any) {
 		want := fmt.Sprint(pairs[i+1])
 		switch field, ok := v.view.Get(name); {
 		case !ok:
-			errorf(v.t, "%v shows no %s, want %s (%v)", v.node, name, want, v)
+			errorf(v.t, "%v has no view field %s, want %s (%v)", v.node, name, want, v)
 		case field.Value() != want:
 			errorf(v.t, "%v: %s is %s, want %s (%v)", v.node, name, field.Value(), want, v)
 		}

@@ -90,7 +90,7 @@ func (c Config) weakened(build func(w *sim.World), own []Weakening) (*weaken.Tes
 	}
 	for _, x := range own {
 		if x.Name == "" || x.Build == nil && x.Params == nil {
-			return nil, fmt.Errorf("the weakening %q needs a name, and a Build or Params that take something away", x.Name)
+			return nil, fmt.Errorf("the weakening %q needs a name, and a Build or Params that remove an assumption", x.Name)
 		}
 		weaker := c
 		weaker.Params = slices.Concat(c.Params, x.Params)
@@ -107,11 +107,11 @@ func (c Config) weakened(build func(w *sim.World), own []Weakening) (*weaken.Tes
 func tell(t *testing.T, r *weaken.Report) {
 	t.Helper()
 	if r.Control.Noticed > 0 {
-		errorf(t, "simtest: seed %d violates %s with every guarantee in place; Run tells more", *r.Control.First, r.Control.By[0].Name)
+		errorf(t, "simtest: seed %d violates %s with no assumption removed; use simtest.Run to debug it", *r.Control.First, r.Control.By[0].Name)
 	}
-	logf(t, "simtest: guarantees taken away, in seeds %d-%d:\n%s", r.From, r.From+r.Ran-1, r.Text())
+	logf(t, "simtest: assumptions removed one at a time, seeds %d-%d:\n%s", r.From, r.From+r.Ran-1, r.Text())
 	if lost := r.Unnoticed(); len(lost) > 0 && !testing.Verbose() {
-		say(t, fmt.Sprintf("simtest: %s: no run notices %s (go test -v shows more)\n", t.Name(), strings.Join(namesOf(lost), ", ")))
+		say(t, fmt.Sprintf("simtest: %s: no run detects %s (go test -v shows more)\n", t.Name(), strings.Join(namesOf(lost), ", ")))
 	}
 }
 
@@ -129,10 +129,10 @@ func (w *Weakened) Want(names ...string) {
 		at := slices.IndexFunc(w.Report.Weakenings, func(x weaken.Row) bool { return x.Name == name })
 		switch {
 		case at < 0:
-			errorf(w.t, "simtest: there is no weakening %q here; there are %s", name, strings.Join(namesOf(w.Report.Weakenings), ", "))
+			errorf(w.t, "simtest: unknown weakening %q; this test has %s", name, strings.Join(namesOf(w.Report.Weakenings), ", "))
 		case w.Report.Weakenings[at].Noticed == 0:
 			x := w.Report.Weakenings[at]
-			errorf(w.t, "simtest: no run notices %s: %s (%s)", name, x.Shows, count(int(x.Runs), "run"))
+			errorf(w.t, "simtest: no run detects %s: %s (%s)", name, x.Shows, count(int(x.Runs), "run"))
 		}
 	}
 }

@@ -58,7 +58,7 @@ func TestWantFailsForWhatNobodyNotices(t *testing.T) {
 			t.Errorf("impatient %t: %v", impatient, rec)
 		}
 		w.Want("lost-mesages")
-		if !strings.Contains(rec.String(), `there is no weakening "lost-mesages" here; there are lost-messages`) {
+		if !strings.Contains(rec.String(), `unknown weakening "lost-mesages"; this test has lost-messages`) {
 			t.Errorf("a misspelt name: %v", rec)
 		}
 	}

@@ -5,8 +5,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -17,6 +17,7 @@ import (
 	"distsim/sim/run/causes"
 	"distsim/sim/run/reduce"
 	"distsim/sim/run/triage"
+	"distsim/sim/transcript/phrase"
 )
 
 // explainFlags are what a user says about an explanation.
@@ -186,13 +187,17 @@ func (a *app) showExplained(x *explained, format string) error {
 	if x.Against != nil && x.Against.Step != nil { // which says more than what would have saved the run
 		told.Nearest = nil
 	}
-	if err := told.WriteText(a.out, a.term.width); err != nil {
-		return err
-	}
+	var text strings.Builder
+	_ = told.WriteText(&text, a.term.width) // a Builder cannot fail
+	headline, rest, _ := strings.Cut(text.String(), "\n")
+	_, err := fmt.Fprintf(a.out, "%s\n%s\n%s", headline, x.origin(), rest)
 	if x.Against != nil {
 		a.showAgainst(x.Against)
 	}
-	return a.showSmall(a.out, x)
+	if x.Replay != "" {
+		a.out.printf("\nreplay: %s\n", printable(x.Replay))
+	}
+	return err
 }
 
 // drawExplained prints the steps as a diagram.
@@ -203,19 +208,26 @@ func (a *app) drawExplained(x *explained) error {
 	}
 	for _, p := range x.run.Properties {
 		if p.Name == x.Property && p.Finding != nil {
-			return export.Diagram(a.out, &export.Run{Title: fmt.Sprintf("%s, seed %d, made small", x.Scenario, x.Seed), Result: x.run}, p.Finding, records)
+			return export.Diagram(a.out, &export.Run{Title: fmt.Sprintf("%s, seed %d, shrunk", x.Scenario, x.Seed), Result: x.run}, p.Finding, records)
 		}
 	}
-	return fmt.Errorf("the small run does not violate %s", x.Property)
+	return fmt.Errorf("the shrunk counterexample does not violate %s", x.Property)
 }
 
-// showSmall says which run it was that is explained.
-func (a *app) showSmall(w io.Writer, x *explained) error {
-	how := "-o FILE keeps it"
-	if x.Replay != "" {
-		how = x.Replay
+// origin says which run is explained and how far it was shrunk.
+func (x *explained) origin() string {
+	how := "which could not be shrunk"
+	switch from, to := x.Before, x.Size; {
+	case to.Operations < from.Operations:
+		how = fmt.Sprintf("shrunk from %s to %d", phrase.Count(from.Operations, "operation", "operations"), to.Operations)
+	case to.Faults < from.Faults:
+		how = fmt.Sprintf("shrunk from %s to %d", phrase.Count(from.Faults, "fault", "faults"), to.Faults)
+	case to.Records < from.Records:
+		how = fmt.Sprintf("shrunk from %d trace records to %d", from.Records, to.Records)
 	}
-	_, err := fmt.Fprintf(w, "%s, seed %d, made small: %s of %s, %d of %d records; %s\n", printable(x.Scenario), x.Seed,
-		fmt.Sprint(x.Size.Operations), scenarios.Plural(x.Before.Operations, "operation"), x.Size.Records, x.Before.Records, printable(how))
-	return err
+	text := fmt.Sprintf("Seed %d, %s.", x.Seed, how)
+	if x.Replay == "" {
+		text += " Save the plan with -o FILE."
+	}
+	return text
 }

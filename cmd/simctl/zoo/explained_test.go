@@ -75,8 +75,9 @@ func (f *find) lines() int {
 	return strings.Count(legend.ReplaceAllString(text.String(), ""), "\n") + more
 }
 
-// legend matches the lines that explain the columns, which do not grow with the failure.
-var legend = regexp.MustCompile(`(?m)^(needed|fail rate|  timing|  1 of \d+): .*\n`)
+// legend matches the lines that explain the columns, which do not grow with the failure, and those that
+// continue a wrapped event.
+var legend = regexp.MustCompile(`(?m)^((needed|fail rate|  timing|  1 of \d+): | {9,}).*\n`)
 
 // unnamed marks a find whose wrong step does not come to light.
 const unnamed = "–"

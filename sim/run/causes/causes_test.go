@@ -61,7 +61,7 @@ func TestSplitBrain(t *testing.T) {
 	if len(why.Steps) != 2 || why.Steps[0].Without != causes.Needed || !why.Steps[1].Impossible {
 		t.Errorf("the steps are %+v", why.Steps)
 	}
-	if why.Nearest == nil || !strings.Contains(why.Nearest.Text, "n2's message to n3 is delivered: Heartbeat") {
+	if why.Nearest == nil || !strings.Contains(why.Nearest.Text, "n2's message to n3 at 0.200s (Heartbeat) is delivered") {
 		t.Errorf("the nearest run that holds has %+v", why.Nearest)
 	}
 	if why.NoReturn == nil || *why.NoReturn != 0 || why.Seeds != (causes.Share{Broken: 20, Of: 20}) {
@@ -102,7 +102,7 @@ workload:
   - {op: c1#62, get: {key: k1}, at: 820ms}
 `
 
-// An explanation has at most 21 lines, and says the same each time.
+// An explanation has at most 24 lines of 100 characters, and says the same each time.
 func TestText(t *testing.T) {
 	var first string
 	for range 2 {
@@ -116,7 +116,7 @@ func TestText(t *testing.T) {
 				t.Errorf("a line has %d characters: %s", n, line)
 			}
 		}
-		if n := strings.Count(b.String(), "\n"); n > 21 || n < 8 {
+		if n := strings.Count(b.String(), "\n"); n > 24 || n < 8 {
 			t.Errorf("%d lines:\n%s", n, b.String())
 		}
 		if first == "" {
@@ -126,7 +126,7 @@ func TestText(t *testing.T) {
 			t.Errorf("the second time it is\n%s\nand was\n%s", b.String(), first)
 		}
 	}
-	if !strings.Contains(first, "\n  yes ") || !strings.Contains(first, "n1 takes over as leader") {
+	if !strings.Contains(first, "  yes  ") || !strings.Contains(first, "n1 takes over as leader") {
 		t.Errorf("got\n%s", first)
 	}
 }

@@ -36,7 +36,7 @@ func (e *explainer) nearest() *Nearest {
 			sent := e.trace.At(r.Message())
 			text, _ := e.teller.Event(sent.Seq, "")
 			_, message, _ := strings.Cut(text, ": ") // after "n1 sends to n2"
-			return &Nearest{AtNS: int64(sent.At), Text: fmt.Sprintf("%v's message to %v is delivered: %s", sent.Node, sent.Peer, message)}
+			return &Nearest{AtNS: int64(sent.At), Text: fmt.Sprintf("%v's message to %v at %s (%s) is delivered", sent.Node, sent.Peer, phrase.Seconds(sent.At), message)}
 		}
 	}
 	return e.sooner()

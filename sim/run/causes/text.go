@@ -5,51 +5,96 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"distsim/sim/input/escape"
 	"distsim/sim/transcript/phrase"
 )
 
-// WriteText tells the explanation in at most ten steps and a legend, in lines of at most width characters.
+// WriteText writes the headline, a table of at most ten events, the violation and a legend, in lines of at
+// most width characters; 0: no limit.
 func (x *Explanation) WriteText(w io.Writer, width int) error {
-	var b strings.Builder
-	fmt.Fprintln(&b, x.Headline)
-	if x.Promise != "" {
-		line(&b, width, "property  %s (%s)", x.Promise, x.Property)
-	}
+	var notes []string
 	if last := x.last(); x.Detail != x.Headline && (last == nil || last.Text != x.Detail) {
-		line(&b, width, "violation %s", x.Detail)
+		notes = append(notes, "violation: "+x.Detail)
 	}
-	b.WriteString("\n")
-	if _, err := io.WriteString(w, b.String()); err != nil {
-		return err
+	if x.Promise != "" {
+		notes = append(notes, x.Property+": "+x.Promise+".")
 	}
-	return x.WriteCauses(w, width)
+	return x.write(w, width, fmt.Sprintf("%s (%s)\n\n", x.Headline, escape.Line(x.Property)), notes)
 }
 
-// WriteCauses tells the steps and what other runs have shown, without what was promised and broken.
-func (x *Explanation) WriteCauses(w io.Writer, width int) error {
+// WriteCauses writes only the table and its legend.
+func (x *Explanation) WriteCauses(w io.Writer, width int) error { return x.write(w, width, "", nil) }
+
+func (x *Explanation) write(w io.Writer, width int, heading string, notes []string) error {
 	var b strings.Builder
-	b.WriteString("  needed  fail rate    time  event\n")
-	for i, s := range x.Steps {
-		mark := " "
-		if s.Impossible {
-			mark = "✗"
-		} else if x.NoReturn != nil && *x.NoReturn == i {
-			mark = "●"
-		}
-		text := s.Text
-		if s.Note != "" {
-			text += " (" + s.Note + ")"
-		}
-		line(&b, width, "%s %-6s  %9s %7s  %s", mark, s.alone(), s.Futures.percent(), phrase.Seconds(s.AtNS), text)
-	}
+	b.WriteString(heading)
+	x.table(&b, width)
 	b.WriteString("\n")
-	for _, sentence := range append(x.legend(), x.sentences()...) {
-		line(&b, width, "%s", sentence)
+	for _, sentence := range slices.Concat(notes, x.legend(), x.sentences()) {
+		lines := []string{escape.Line(sentence)}
+		if width > narrowestEvent && utf8.RuneCountInString(lines[0]) > width {
+			lines = phrase.Wrap(lines[0], width-2)
+		}
+		b.WriteString(strings.Join(lines, "\n  ") + "\n")
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
+}
+
+// The event column wraps at widestEvent, or sooner in a narrow terminal.
+const (
+	widestEvent    = 72
+	narrowestEvent = 20
+)
+
+// table writes the steps in the columns time, event, needed and fail rate.
+func (x *Explanation) table(b *strings.Builder, width int) {
+	timeWidth, eventWidth := len("time"), len("event")
+	for _, s := range x.Steps {
+		timeWidth = max(timeWidth, len(phrase.Seconds(s.AtNS)))
+	}
+	room := widestEvent
+	if width > 0 {
+		room = min(room, max(narrowestEvent, width-timeWidth-len("      needed  fail rate")))
+	}
+	events := make([][]string, len(x.Steps))
+	for i, s := range x.Steps {
+		events[i] = phrase.Wrap(escape.Line(s.event()), room)
+		for _, l := range events[i] {
+			eventWidth = max(eventWidth, utf8.RuneCountInString(l))
+		}
+	}
+	row := func(sign, at, event, needed, rate string) {
+		text := fmt.Sprintf("%1s %-*s  %-*s  %-6s  %s", sign, timeWidth, at, eventWidth, event, needed, rate)
+		b.WriteString(phrase.Cut(strings.TrimRight(text, " "), width) + "\n")
+	}
+	row("", "time", "event", "needed", "fail rate")
+	for i, s := range x.Steps {
+		row(x.sign(i), phrase.Seconds(s.AtNS), events[i][0], s.alone(), s.Futures.percent())
+		for _, l := range events[i][1:] {
+			row("", "", l, "", "")
+		}
+	}
+}
+
+// sign is ✗ for the violation and ● for the point of no return.
+func (x *Explanation) sign(step int) string {
+	switch {
+	case x.Steps[step].Impossible:
+		return "✗"
+	case x.NoReturn != nil && *x.NoReturn == step:
+		return "●"
+	}
+	return ""
+}
+
+func (s *Step) event() string {
+	if s.Note == "" {
+		return s.Text
+	}
+	return s.Text + " (" + s.Note + ")"
 }
 
 func (x *Explanation) last() *Step {
@@ -106,18 +151,13 @@ func (x *Explanation) legend() (out []string) {
 // sentences are what the other runs have shown.
 func (x *Explanation) sentences() (out []string) {
 	if x.rare() {
-		out = append(out, fmt.Sprintf("0%%: none of %d reruns reseeded there fails; the bug needs a rare event later on", futures))
+		out = append(out, fmt.Sprintf("0%%: none of the %d reruns fails; the bug also needs a rare event later in the run.", futures))
 	}
 	if x.NoReturn != nil {
-		out = append(out, fmt.Sprintf("● point of no return: all %d reruns reseeded from here fail", futures))
+		out = append(out, fmt.Sprintf("● point of no return: all %d reruns reseeded from here fail.", futures))
 	}
 	if n := x.Nearest; n != nil {
-		out = append(out, fmt.Sprintf("The run also passes if %s (%s)", n.Text, phrase.Seconds(n.AtNS)))
+		out = append(out, fmt.Sprintf("The run also passes if %s.", n.Text))
 	}
 	return out
-}
-
-// line writes one, cut to the width; 0: of any length.
-func line(b *strings.Builder, width int, format string, args ...any) {
-	b.WriteString(phrase.Cut(escape.Line(fmt.Sprintf(format, args...)), width) + "\n")
 }

@@ -82,7 +82,7 @@ func textOf(t *testing.T, why *causes.Explanation) string {
 
 func TestShorterFaultHasTheTimesOfTheTrace(t *testing.T) {
 	text := textOf(t, afterTick(t, 1))
-	for _, want := range []string{"n2 panics: no answer\n", "The run also passes if the crash that began at 0.021s ends 1.25ms earlier (0.031s)"} {
+	for _, want := range []string{"n2 panics: no answer (panic)\n", "The run also passes if the crash that began at 0.021s ends 1.25ms earlier."} {
 		if !strings.Contains(text, want) {
 			t.Errorf("%q is missing from\n%s", want, text)
 		}
@@ -98,7 +98,7 @@ func TestZeroFailRateIsExplained(t *testing.T) {
 	if got := why.Steps[0].Futures; got == nil || *got != (causes.Share{Of: 20}) {
 		t.Errorf("after the crash %+v fail, want 0 of 20", got)
 	}
-	if text := textOf(t, why); !strings.Contains(text, "0%: none of 20 reruns reseeded there fails") {
+	if text := textOf(t, why); !strings.Contains(text, "0%: none of the 20 reruns fails") {
 		t.Errorf("the 0%% is not explained:\n%s", text)
 	}
 }

@@ -116,7 +116,7 @@ func (f *Failure) Page(name string) page.Run {
 	if f.Why != nil {
 		_ = f.Why.WriteCauses(&why, 0) // a Builder cannot fail
 	}
-	return page.Run{Title: fmt.Sprintf("%s, seed %d, made small", name, f.Plan.Seed), Result: f.Small, Why: why.String()}
+	return page.Run{Title: fmt.Sprintf("%s, seed %d, shrunk", name, f.Plan.Seed), Result: f.Small, Why: why.String()}
 }
 
 // CheckFix runs a plan that used to violate a property, and similar plans, against the changed system.

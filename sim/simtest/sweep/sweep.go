@@ -101,7 +101,7 @@ func sample(t testing.TB) (n uint64, sampled bool) {
 	}
 	n, err := strconv.ParseUint(text, 10, 64)
 	if err != nil {
-		t.Fatalf("DISTSIM_SAMPLE: %q is no whole number from 0 on", text)
+		t.Fatalf("DISTSIM_SAMPLE: %q is not a non-negative integer", text)
 	}
 	return n, true
 }
@@ -110,5 +110,5 @@ func again(n uint64, sampled bool) string {
 	if !sampled {
 		return ""
 	}
-	return fmt.Sprintf(", as DISTSIM_SAMPLE=%d says", n)
+	return fmt.Sprintf(" (DISTSIM_SAMPLE=%d)", n)
 }

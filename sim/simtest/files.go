@@ -1,0 +1,93 @@
+package simtest
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"path"
+	"path/filepath"
+	"strings"
+
+	"distsim/faults"
+	"distsim/faults/planfile"
+	"distsim/sim/input/escape"
+	"distsim/sim/run/page"
+)
+
+// files are what a failed run has left on disk.
+type files struct {
+	plan, report string // "": not written
+	replay       string // the command
+	problem      string // lines that say why a file is missing
+}
+
+// unsaved prints a plan that could not be written, so that it is not lost.
+func unsaved(plan faults.Plan, err error) files {
+	problem := fmt.Sprintf("cannot save the plan: %v\n", err)
+	if data, err := planfile.Encode(plan); err == nil {
+		problem += "To replay the run, copy this plan to a file and set SIM_PLAN to its path:\n" + string(data)
+	}
+	return files{problem: problem}
+}
+
+// filesOf writes the HTML report of a failed run beside its plan.
+func (r *runner) filesOf(o *Outcome, plan string) files {
+	return r.withReport(plan, page.Run{Title: fmt.Sprintf("%s, seed %d", r.site.test, o.Plan.Seed), Result: o.record, Stories: o.stories})
+}
+
+// withReport writes an HTML report beside a plan, if the run was recorded.
+func (r *runner) withReport(plan string, report page.Run) files {
+	f := files{plan: plan, replay: r.site.replay(filepath.ToSlash(plan))}
+	if report.Result == nil {
+		return f
+	}
+	report.Shows, report.Replay = r.site.pkg, f.replay
+	var text bytes.Buffer
+	err := page.Write(&text, report)
+	if err == nil {
+		err = os.WriteFile(pageFile(plan), text.Bytes(), 0o644)
+	}
+	if err != nil {
+		f.problem = fmt.Sprintf("cannot write the HTML report: %v\n", err)
+		return f
+	}
+	f.report = pageFile(plan)
+	return f
+}
+
+// pageFile is where the HTML report of a plan's run is.
+func pageFile(plan string) string { return strings.TrimSuffix(plan, path.Ext(plan)) + ".html" }
+
+// labelled is a line of a footer; "" without a value.
+func labelled(label, value string) string {
+	if value == "" {
+		return ""
+	}
+	return fmt.Sprintf("%-9s %s\n", label+":", escape.Line(value))
+}
+
+// lines say how to look at the run.
+func (f files) lines() string {
+	return labelled("replay", f.replay) + labelled("report", f.report) + f.problem
+}
+
+// footer ends the message of a failed run, whose files and notes are given. After a shrunk
+// counterexample, everything about the failed run itself is under the label "original".
+func (o *Outcome) footer(own files, notes string) string {
+	if o.small == nil {
+		return indented("  ", notes) + "\n" + own.lines()
+	}
+	if !o.small.shrunk {
+		return notes + "\n" + own.lines()
+	}
+	where := own.replay
+	if o.small.files.plan != "" {
+		where = filepath.Base(own.plan)
+		if own.report != "" {
+			where += " and " + filepath.Base(own.report)
+		}
+		where += " in the same directory"
+	}
+	about := fmt.Sprintf("%s, seed %d\n", o.Findings[0].head(), o.Plan.Seed) + o.facts() + notes + own.problem
+	return "\n" + o.small.files.lines() + labelled("original", where) + indented("          ", about)
+}
