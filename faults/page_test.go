@@ -31,31 +31,72 @@ func TestFaultsPage(t *testing.T) {
 // A tilde stands for a backquote.
 const pageHead = `# Faults
 
-All kinds of faults, with their fields: what a fault does, what happens to messages in flight, timers and disks, how
-overlapping faults combine, and what healing does. Each kind links to the transcript of a run in which it is injected.
-[plans.md](plans.md#faults) explains when a fault is injected (~at:~, ~after:~, ~moment:~) and how long it lasts (~for:~).
+Every kind of fault with its fields: what it does to messages in flight, timers and disks, how overlapping faults combine, and
+what healing does. [plans.md](plans.md#faults) explains when a fault is injected (~at:~, ~after:~, ~moment:~) and how long it
+lasts (~for:~). [testing.md](testing.md#choose-the-faults) shows how to choose the faults of a test.
 
 This page is generated: ~go test ./faults -update~ writes it from the comments on the fault types.
 
+## Kinds
+
+| kinds | effect |
+|---|---|
+| [~partition~](#partition), [~partition_one_way~](#partition_one_way), [~isolate~](#isolate) | cut the links between groups, in one direction, or around a node |
+| [~bridge~](#bridge), [~majorities_ring~](#majorities_ring) | partial partitions: one node reaches both sides; each node reaches a different majority |
+| [~flap~](#flap), [~filter~](#filter) | cut and restore links repeatedly; drop one type of message |
+| [~loss~](#loss), [~delay~](#delay), [~duplicate~](#duplicate), [~reorder~](#reorder), [~corrupt~](#corrupt) | affect individual messages, on all links or some |
+| [~bandwidth~](#bandwidth) | limits the rate of links, so that messages queue |
+| [~hold~](#hold), [~clog~](#clog), [~swizzle_clog~](#swizzle_clog) | hold messages back and deliver them later |
+| [~crash~](#crash), [~pause~](#pause), [~slow~](#slow) | restart a process from its disk; suspend it; make its steps take time |
+| [~wipe~](#wipe), [~upgrade~](#upgrade) | restart a node with an empty disk, or with another build |
+| [~clock_drift~](#clock_drift), [~clock_slew~](#clock_slew), [~clock_freeze~](#clock_freeze) | both clocks of a node run fast or slow, shift gradually, or stop |
+| [~clock_step~](#clock_step), [~clock_offset~](#clock_offset) | move the wall clock permanently, or temporarily |
+| [~sync_fail~](#sync_fail), [~phantom_write~](#phantom_write), [~misdirect~](#misdirect), [~bit_rot~](#bit_rot) | a disk fails a sync, silently drops a write, writes to the wrong place, or corrupts stored data |
+| [~read_error~](#read_error), [~disk_full~](#disk_full), [~disk_stall~](#disk_stall) | reads fail; writes fail; syncs do not complete |
+
 ## Targets
 
-A target is a node, ~n1~, a list, ~[n1, c2]~, or a symbol, which is resolved when the fault strikes:
+A target is a node, ~n1~, a list, ~[n1, c2]~, or a symbol, which is resolved when the fault is injected:
 
 | symbol | target |
 |---|---|
-| ~any~ | a drawn server |
-| ~leader~ | the server whose view has the ~role~ leader, primary, master or coordinator; of several, the one with the highest term |
+| ~any~ | a random server |
+| ~leader~ | the server whose [view](sim.md#views) has the ~role~ leader, primary, master or coordinator; of several, the one with the highest term |
 | ~candidate~ | a server with that role |
 | ~follower~ | a server with the role follower, backup, replica, secondary or participant |
 | ~dirty~ | a server with unsynced writes |
-| ~majority~, ~minority~ | more than half of the servers, or fewer, drawn; ~with:~ names one that must be among them by a symbol (not ~holder~) |
+| ~majority~, ~minority~ | a random majority or minority of the servers; ~with:~ takes a symbol (not ~holder~) for a server that must be included |
 | ~holder~ | a server or client that believes it holds a lock: its view names the lock in the field ~section~, or has the role holder or owner |
 
-A recorded plan also has ~was:~, the nodes that the symbol meant. In the transcripts [moment.txt](../testdata/faults/moment.txt)
-and [holder.txt](../testdata/faults/holder.txt) a fault waits for its moment or its target.
+- A fault waits up to 100ms for a ~dirty~, ~candidate~ or ~holder~ target ([transcript](../testdata/faults/holder.txt)). A fault
+  without a target is skipped.
+- A recorded plan also names the node that a symbol resolved to: ~{target: leader, was: n2}~. ~was~ takes precedence, even after
+  you edit the plan. Delete it to resolve the symbol again.
+- Most network faults have the fields ~target~, ~way~ and ~peers~. They restrict the fault to the target's links, to one
+  direction as seen from the target, and to the links with those peers.
 
-Most network faults have the fields ~target~, ~way~ and ~peers~, which limit them to some links: those of the target, in one
-direction as seen from it, to these peers.
+## How a seed generates faults
+
+A *fault model* (~faults.Model~) lists the kinds that a system must tolerate, and their limits. Each seed generates faults within it:
+
+- Each kind is disabled in half of the runs, so that runs have different mixes of faults (swarm testing).
+- In half of the runs a *nemesis* adds faults that target roles and [moments](plans.md#faults), such as a crash during a sync.
+- Clients are targets only for the kinds in ~ClientKinds~.
+
+~simctl run --out FILE~ saves the generated faults as a plan.
+
+## When a fault counts
+
+Coverage reports and required coverage count only the faults that had an effect:
+
+| fault | has an effect if |
+|---|---|
+| network faults | it drops, duplicates, corrupts or delays a message |
+| disk faults | it fails, drops, misdirects or stalls a read, write or sync |
+| ~pause~, ~slow~ | a message, timer or send has to wait; a step takes time |
+| ~clock_step~, ~clock_offset~ | the node reads its wall clock while that is wrong |
+| ~clock_drift~, ~clock_slew~, ~clock_freeze~ | a timer runs during the fault, or the node reads a clock during or after it |
+| ~crash~, ~wipe~, ~upgrade~, ~bit_rot~ | it has a target |
 `
 
 func faultsPage(t *testing.T) []byte {

@@ -13,7 +13,7 @@ import (
 // The plans of the docs are plans: they run, all that they list is applied, and what
 // they expect comes true.
 func TestPlansOfTheDocs(t *testing.T) {
-	blocks := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(page(t, "fault-injection")+page(t, "plans"), -1)
+	blocks := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(page(t, "plans"), -1)
 	if len(blocks) < 9 {
 		t.Fatalf("the docs have %d plans", len(blocks))
 	}

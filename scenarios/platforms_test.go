@@ -110,11 +110,11 @@ func TestPlatformsCompareWhatThereIs(t *testing.T) {
 	}
 }
 
-// The page on determinism names only tests that .ci/platforms compares.
+// The table of golden runs names only tests that .ci/platforms compares.
 func TestTheDeterminismPageIsUpToDate(t *testing.T) {
-	const path = "docs/design.md"
-	_, golden, _ := strings.Cut(read(t, path), "## What is compared")
-	golden, _, found := strings.Cut(golden, "Other tests that run on every platform")
+	const path = "CONTRIBUTING.md"
+	_, golden, _ := strings.Cut(read(t, path), "### Golden runs")
+	golden, _, found := strings.Cut(golden, "lists all tests that run on every platform")
 	names := regexp.MustCompile("`(Test\\w+)`").FindAllStringSubmatch(golden, -1)
 	if !found || len(names) == 0 {
 		t.Fatalf("%s names no tests", path)

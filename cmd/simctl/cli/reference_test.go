@@ -16,7 +16,11 @@ import (
 
 // The reference pages are generated from the commands and the scenarios.
 func TestReferencePages(t *testing.T) {
-	for name, text := range map[string]string{"docs/simctl.md": commandsPage(), "docs/scenarios.md": scenariosPage()} {
+	head, err := os.ReadFile("testdata/reference.md") // the hand-written part of docs/simctl.md
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, text := range map[string]string{"docs/simctl.md": commandsPage(string(head)), "docs/scenarios.md": scenariosPage()} {
 		path := "../../../" + name
 		if flag.Lookup("update").Value.String() == "true" {
 			if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
@@ -33,12 +37,6 @@ func TestReferencePages(t *testing.T) {
 const (
 	generatedNote = "\nThis page is generated from the code by ~go test ./cmd/simctl/cli -run ReferencePages -update~.\n"
 
-	commandsHead = `# simctl reference
-
-Every command with its flags, as ~simctl help COMMAND~ prints it. [hunting.md](hunting.md) shows how to use them together.
-Build the program with ~go build -o simctl ./cmd/simctl~; ~go run~ works too, but turns every nonzero exit code into 1.
-` + generatedNote
-
 	scenariosHead = `# Scenarios
 
 Every built-in scenario with its parameters. Run one with ~simctl run NAME --set PARAMETER=VALUE~.
@@ -48,7 +46,7 @@ parameter, a hunt picks one of its *hunt values* for each seed; if it has none, 
 ` + generatedNote
 )
 
-func commandsPage() string {
+func commandsPage(head string) string {
 	a := &app{program: "simctl", name: "simctl", scenarios: scenarios.All(), out: newResults(io.Discard, nil), err: io.Discard}
 	root := a.root()
 	var index, sections strings.Builder
@@ -57,7 +55,7 @@ func commandsPage() string {
 		fmt.Fprintf(&index, "| [%s](#%s) | %s |\n", strings.TrimPrefix(c.CommandPath(), "simctl "), strings.ReplaceAll(c.CommandPath(), " ", "-"), tableCell(c.Short))
 		fmt.Fprintf(&sections, "\n## %s\n\n%s", c.CommandPath(), helpBlock(c))
 	}
-	return strings.ReplaceAll(commandsHead, "~", "`") + "\n| command | purpose |\n|---|---|\n" + index.String() + "\n## simctl\n\n" + helpBlock(root) + sections.String()
+	return head + strings.ReplaceAll(generatedNote, "~", "`") + "\n| command | purpose |\n|---|---|\n" + index.String() + "\n## simctl\n\n" + helpBlock(root) + sections.String()
 }
 
 // visibleCommands lists the commands below parent, depth first.
