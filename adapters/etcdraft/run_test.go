@@ -65,7 +65,7 @@ func TestSweepHolds(t *testing.T) {
 		case broken && v.Undeclared():
 			t.Errorf("%s: %s\nreplay: %s", v.Name, v.Detail, r.Replay)
 		case broken:
-			t.Logf("as declared, %s: %s\nreplay: %s", v.Name, v.Detail, r.Replay)
+			t.Logf("expected violation of %s: %s\nreplay: %s", v.Name, v.Detail, r.Replay)
 		}
 	}
 	t.Logf("%d runs, %d operations answered, runs with %v", to-from+1, answered, reached)

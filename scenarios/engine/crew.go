@@ -60,7 +60,7 @@ func (c *chase) repeatHere(ctx context.Context, hashes []uint64) (differs error)
 		}
 		if c.first = append(c.first, o); o.hash != there && differs == nil {
 			differs = &Setback{"nondeterministic", seed, seed, fmt.Sprintf(
-				"seed %d is not deterministic: its trace hash was %016x, and is %016x when it runs again", seed, there, o.hash)}
+				"seed %d is not deterministic: its trace hash was %016x, but a rerun gives %016x", seed, there, o.hash)}
 		}
 	}
 	before := len(c.rep.Failures)
@@ -75,7 +75,7 @@ func (c *chase) enterBatch(b *Batch) (more bool, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if b.From != c.due {
-		return false, fmt.Errorf("the batch from seed %d on is entered where seed %d is due", b.From, c.due)
+		return false, fmt.Errorf("got the batch that starts at seed %d, but the next seed is %d", b.From, c.due)
 	}
 	parts, err := b.reports()
 	if err != nil {

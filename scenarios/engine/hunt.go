@@ -267,7 +267,7 @@ func (c *chase) done(o outcome, err error) (found bool) {
 	}
 	delete(c.running, o.seed)
 	if err == nil && c.build != o.build && c.ran > 0 {
-		err = fmt.Errorf("%s has changed since the first seeds of this hunt ran; start anew", c.hunt.Scenario.Name)
+		err = fmt.Errorf("%s has changed since the first seeds of this hunt ran; start a new hunt", c.hunt.Scenario.Name)
 	}
 	if err != nil {
 		c.err = cmp.Or(c.err, err)

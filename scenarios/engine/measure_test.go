@@ -269,7 +269,7 @@ func TestVaryRefusesBeforeItRuns(t *testing.T) {
 	s, _ := Find(All(), "twopc-variants")
 	ran := false
 	_, err := s.Experiment(context.Background(), []Value{{"participants", "1"}}, 1, 1, func(uint64) { ran = true })
-	if err == nil || ran || !strings.Contains(err.Error(), "variant=VALUE makes it one run") {
+	if err == nil || ran || !strings.Contains(err.Error(), "variant=VALUE selects a single run") {
 		t.Errorf("error %v, any run %t", err, ran)
 	}
 }

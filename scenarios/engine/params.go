@@ -23,7 +23,7 @@ type Param struct {
 	Words   []string // Choice: the words to choose from
 
 	// Draw is the values that hunts draw from, evenly: one that is listed twice comes twice as
-	// often. nil: the default. Whatever is drawn must turn out as declared.
+	// often. nil: the default. Every value must give the expected results.
 	Draw []string
 }
 

@@ -24,7 +24,7 @@ const poolExact = 1 << 18
 
 func (p *pool) add(v int64) {
 	if v < 0 {
-		panic(fmt.Sprintf("scenarios: a measure is %d, and measures are not negative", v))
+		panic(fmt.Sprintf("scenarios: a measure is %d, but measures must not be negative", v))
 	}
 	p.sum += v
 	p.most = max(p.most, v)

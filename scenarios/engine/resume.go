@@ -88,7 +88,7 @@ func (c *chase) state(over bool) HuntState {
 	}
 	data, err := json.Marshal(&k)
 	if err != nil {
-		panic(fmt.Sprintf("scenarios: a hunt cannot be written down: %v", err)) // it is made of numbers and texts
+		panic(fmt.Sprintf("scenarios: cannot encode the state of a hunt: %v", err)) // it is made of numbers and texts
 	}
 	return HuntState{Ran: c.rep.Ran, Over: over, Data: data}
 }
@@ -97,11 +97,11 @@ func (c *chase) state(over bool) HuntState {
 func readHuntData(data []byte) (*huntData, error) {
 	var k huntData
 	if err := json.Unmarshal(data, &k); err != nil {
-		return nil, fmt.Errorf("this is not how far a hunt is: %w", err)
+		return nil, fmt.Errorf("the saved state of the hunt is damaged: %w", err)
 	}
 	r := &k.Report
 	if len(k.Replay) != len(r.Failures)+len(r.Seen) || len(k.Pools) != len(r.Measures) {
-		return nil, fmt.Errorf("this is not how far a hunt is: parts of its report are missing")
+		return nil, fmt.Errorf("the saved state of the hunt is damaged: parts of its report are missing")
 	}
 	for i := range k.Pools {
 		r.Measures[i].pool = k.Pools[i].pool()
@@ -124,7 +124,7 @@ func (c *chase) resume(from *HuntState) error {
 	}
 	h, r := c.hunt, &k.Report
 	if r.Scenario != h.Scenario.Name || r.From != h.From || r.Ran > 0 && r.Ran-1 > h.To-h.From {
-		return fmt.Errorf("this is how far another hunt is, in %q from seed %d on", r.Scenario, r.From)
+		return fmt.Errorf("the saved state belongs to another hunt, of %q from seed %d", r.Scenario, r.From)
 	}
 	r.To, r.listed = c.rep.To, c.rep.listed
 	*c.rep = *r

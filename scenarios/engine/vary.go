@@ -124,7 +124,7 @@ func (s *Scenario) fits(given []Value) error {
 	}
 	for _, value := range s.Vary.Values {
 		if _, err := s.Resolve(append(slices.Clone(given), Value{s.Vary.Param, value})); err != nil {
-			return fmt.Errorf("%w; %s=VALUE makes it one run", err, s.Vary.Param)
+			return fmt.Errorf("%w; %s=VALUE selects a single run", err, s.Vary.Param)
 		}
 	}
 	return nil

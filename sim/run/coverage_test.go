@@ -91,10 +91,11 @@ func TestCoverage(t *testing.T) {
 	all.Add(&Coverage{Runs: 1, Faults: []faults.Tally{{Kind: "wipe"}}})
 	all.Add(c)
 	want := []string{
-		"faults that struck: crashes 2 (1 injected during operations)",
-		"1 fault skipped: no target, or the run was over",
-		"1 operation: 1 ok, 0 failed, 0 unknown; 0 overlapped another on the same key",
-		`never: wipe, isolate, "never asked"`,
+		"faults      2 crashes",
+		"            1 more skipped: no target, or the run had ended",
+		"            never took effect: wipe, isolate",
+		"operations  1 (1 ok), none concurrent with another on the same key",
+		`probes      never reached: "never asked"`,
 	}
 	if got := all.Lines(); !slices.Equal(got, want) {
 		t.Errorf("in words\n%q, want\n%q", got, want)

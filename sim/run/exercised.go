@@ -1,72 +1,109 @@
 package run
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"distsim/faults"
+	"distsim/sim/transcript/phrase"
 )
 
 // class is the faults of some kinds under one name.
 type class struct {
-	name string
-	has  func(faults.Kind) bool
+	one, many string
+	has       func(faults.Kind) bool
 }
 
 func classes() []class {
 	only := func(kind faults.Kind) func(faults.Kind) bool {
 		return func(k faults.Kind) bool { return k == kind }
 	}
-	return []class{{"crashes", only("crash")}, {"cuts", faults.Cuts}, {"pauses", only("pause")}}
+	return []class{{"partition", "partitions", faults.Cuts}, {"crash", "crashes", only("crash")}, {"pause", "pauses", only("pause")}}
 }
 
-// Lines are the coverage in words: the faults that struck, the operations that met each other,
-// and what never happened.
+// Lines describes the coverage for people: the faults, the operations, and the coverage probes that
+// were never reached. Each line has a label, or spaces, in its first 12 columns.
 func (c *Coverage) Lines() []string {
 	if c == nil || c.Runs == 0 {
 		return nil
 	}
-	lines := []string{"faults that struck: " + c.struck()}
-	lines = append(lines, c.wasted()...)
-	if c.Operations > 0 {
-		lines = append(lines, c.operations())
+	var lines []string
+	add := func(label string, texts ...string) {
+		for _, text := range texts {
+			lines, label = append(lines, fmt.Sprintf("%-12s%s", label, text)), ""
+		}
 	}
-	if never := c.never(); len(never) > 0 {
-		lines = append(lines, "never: "+strings.Join(never, ", "))
+	add("faults", cmp.Or(c.FaultSummary(), "none"))
+	add("", c.wasted()...)
+	if kinds := c.idleKinds(); len(kinds) > 0 {
+		add("", "never took effect: "+strings.Join(kinds, ", "))
+	}
+	if n := sum(c.Faults, anyKind).NoView; n > 0 {
+		add("warning", fmt.Sprintf("no server has a View method, so %s aimed at a leader, candidate or follower had no target; add a View with a field \"role\"", plural(n, "fault")))
+	}
+	if c.Operations > 0 {
+		add("operations", c.operations())
+	}
+	if probes := c.unreached(); len(probes) > 0 {
+		add("probes", "never reached: "+strings.Join(probes, ", "))
 	}
 	return lines
 }
 
 // operations counts them. It leaves out outcomes that are not known.
 func (c *Coverage) operations() string {
-	all := plural(c.Operations, "operation")
-	if c.Outcomes == nil {
-		return fmt.Sprintf("%d of %s overlapped another on the same key", c.Overlapped, all)
+	text := phrase.Thousands(c.Operations)
+	if c.Outcomes != nil {
+		text += " (" + c.Outcomes.Summary() + ")"
 	}
-	return fmt.Sprintf("%s: %v; %d overlapped another on the same key", all, c.Outcomes, c.Overlapped)
+	share := fmt.Sprintf("%d%%", 100*int64(c.Overlapped)/int64(c.Operations))
+	switch {
+	case c.Overlapped == 0:
+		share = "none"
+	case share == "0%":
+		share = "under 1%"
+	}
+	return text + ", " + share + " concurrent with another on the same key"
+}
+
+// Summary lists the outcomes that occurred: "198 ok, 3 unknown", or "all ok".
+func (o Outcomes) Summary() string {
+	var parts []string
+	names := [...]string{"ok", "failed", "unknown"}
+	for i, n := range [...]int{o.OK, o.Failed, o.Unknown} {
+		switch {
+		case n > 1 && n == o.OK+o.Failed+o.Unknown:
+			return "all " + names[i]
+		case n > 0:
+			parts = append(parts, phrase.Thousands(n)+" "+names[i])
+		}
+	}
+	return strings.Join(parts, ", ")
 }
 
 // wasted lists the faults that had no effect, and those that were skipped.
 func (c *Coverage) wasted() []string {
 	var lines, kinds []string
-	all := sum(c.Faults, func(faults.Kind) bool { return true })
+	all := sum(c.Faults, anyKind)
 	for _, t := range slices.SortedStableFunc(slices.Values(c.Faults), func(a, b faults.Tally) int { return b.NoEffect - a.NoEffect }) {
 		if t.NoEffect > 0 {
-			kinds = append(kinds, fmt.Sprintf("%d %s", t.NoEffect, t.Kind))
+			kinds = append(kinds, phrase.Thousands(t.NoEffect)+" "+string(t.Kind))
 		}
 	}
 	if len(kinds) > kindsListed {
 		kinds = append(kinds[:kindsListed], "...")
 	}
+	more := ""
+	if all.Struck > 0 {
+		more = " more"
+	}
 	if all.NoEffect > 0 {
-		lines = append(lines, fmt.Sprintf("%s had no effect (%s)", plural(all.NoEffect, "fault"), strings.Join(kinds, ", ")))
+		lines = append(lines, fmt.Sprintf("%s%s had no effect (%s)", phrase.Thousands(all.NoEffect), more, strings.Join(kinds, ", ")))
 	}
 	if skipped := all.Planned - all.Struck - all.NoEffect; skipped > 0 {
-		lines = append(lines, plural(skipped, "fault")+" skipped: no target, or the run was over")
-	}
-	if all.NoView > 0 {
-		lines = append(lines, fmt.Sprintf("warning: no server has a View method, so %s aimed at a leader, candidate or follower had no target; add a View with a field \"role\"", plural(all.NoView, "fault")))
+		lines = append(lines, phrase.Thousands(skipped)+more+" skipped: no target, or the run had ended")
 	}
 	return lines
 }
@@ -74,25 +111,33 @@ func (c *Coverage) wasted() []string {
 // kindsListed is how many kinds of faults without an effect are named.
 const kindsListed = 4
 
-// struck counts the faults that had an effect, by class.
-func (c *Coverage) struck() string {
-	all := sum(c.Faults, func(faults.Kind) bool { return true })
+// FaultSummary counts the faults that had an effect: "8 partitions, 1 crash, 7 other". It is ""
+// if there were none.
+func (c *Coverage) FaultSummary() string {
 	var parts []string
-	others, during := all.Struck, " injected during operations"
+	others := sum(c.Faults, anyKind).Struck
 	for _, class := range classes() {
-		if of := sum(c.Faults, class.has); of.Struck > 0 {
-			parts = append(parts, fmt.Sprintf("%s %d (%d%s)", class.name, of.Struck, of.During, during))
-			others, during = others-of.Struck, ""
+		if n := sum(c.Faults, class.has).Struck; n > 0 {
+			parts, others = append(parts, counted(n, class.one, class.many)), others-n
 		}
 	}
 	switch {
-	case len(parts) == 0:
-		parts = []string{fmt.Sprint(all.Struck)}
+	case others > 0 && len(parts) == 0:
+		return counted(others, "fault", "faults")
 	case others > 0:
-		parts = append(parts, fmt.Sprintf("others %d", others))
+		parts = append(parts, counted(others, "other fault", "other faults"))
 	}
 	return strings.Join(parts, ", ")
 }
+
+func counted(n int, one, many string) string {
+	if n == 1 {
+		return "1 " + one
+	}
+	return phrase.Thousands(n) + " " + many
+}
+
+func anyKind(faults.Kind) bool { return true }
 
 // sum adds up the faults of some kinds.
 func sum(all []faults.Tally, of func(faults.Kind) bool) (sum faults.Tally) {
@@ -104,15 +149,21 @@ func sum(all []faults.Tally, of func(faults.Kind) bool) (sum faults.Tally) {
 	return sum
 }
 
-// never lists the kinds of faults that had no effect, and the marks that were not reached. A
-// single run is not blamed for kinds that it had no fault of.
-func (c *Coverage) never() []string {
+// idleKinds lists the kinds of faults that never had an effect. A single run is not blamed for
+// kinds that it had no fault of.
+func (c *Coverage) idleKinds() []string {
 	var out []string
 	for _, t := range c.Faults {
 		if t.Struck == 0 && (t.Planned > 0 || c.Runs > 1) {
 			out = append(out, string(t.Kind))
 		}
 	}
+	return out
+}
+
+// unreached lists the coverage probes that no run reached.
+func (c *Coverage) unreached() []string {
+	var out []string
 	for _, m := range c.Marks {
 		if m.Times == 0 {
 			out = append(out, fmt.Sprintf("%q", m.Name))

@@ -102,10 +102,10 @@ func TestSweepCommandsFromAnotherModule(t *testing.T) {
 	app := newApp(t)
 	app.writeSimctl(t)
 	ran := app.mustRun(t, shellBlock(t, modulesPage, "go get -tool distsim/cmd/simctl\n"))
-	contains(t, ran, "raft, seed 1: PASS, as declared", "replay   go run distsim/cmd/simctl replay raft --seed 1\n")
+	contains(t, ran, "raft, seed 1: PASS", "replay: go run distsim/cmd/simctl replay raft --seed 1\n")
 	app.mustRun(t, shellBlock(t, modulesPage, "go get -tool distsim/cmd/simlint\n"))
 	contains(t, app.mustRun(t, "go run ./simctl list"), "counting", "a counter that forgets", "split-brain")
-	contains(t, app.mustRun(t, "go run ./simctl run counting --seed 25"), "counting, seed 25: violated, as declared", "1 after 2")
+	contains(t, app.mustRun(t, "go run ./simctl run counting --seed 25"), "counting, seed 25: FAIL (expected)", "1 after 2")
 }
 
 // In a workspace, commands are run by their paths.
@@ -147,8 +147,8 @@ func TestSweepDefinedOnceInAnotherModule(t *testing.T) {
 	if !ok {
 		t.Error("a command of the page fails")
 	}
-	contains(t, output, "seed 1: PASS, as declared", "clients=5", "seeds 1-1000: as declared", "runs with declared violations (seeds 8, ",
-		"fault: crash: {target: dirty, was: n1} for 59.8ms", "seed 8: violated, as declared", "hasty=true")
+	contains(t, output, "seed 1: PASS", "clients=5", " of 1,000 seeds", "seeds fail as expected: 8, ",
+		"fault: crash: {target: dirty, was: n1} for 59.8ms", "seed 8: FAIL (expected)", "hasty=true")
 }
 
 // ownPage is about scenarios of one's own.

@@ -127,7 +127,7 @@ func banner(r *sim.Record) string {
 	case r.Kind != sim.KindViolated:
 		return phrase.Of(r, "").Action()
 	case r.K == 1:
-		return "STALLED " + r.Text
+		return "VIOLATED (liveness) " + r.Text
 	default:
 		return "VIOLATED " + r.Text
 	}

@@ -15,7 +15,7 @@ import (
 type budgetValue checker.Budget
 
 func (b *budgetValue) add(cmd *cobra.Command) {
-	cmd.Flags().Var(b, "budget", fmt.Sprintf("how many steps a checker may search before it gives up, if more than %d", checker.DefaultBudget))
+	cmd.Flags().Var(b, "budget", fmt.Sprintf("the search steps that a checker may take before it gives up (default and minimum %d)", checker.DefaultBudget))
 }
 
 // String is the number as --budget takes it.
@@ -33,7 +33,7 @@ func (b *budgetValue) Type() string { return "steps" }
 func (b *budgetValue) Set(text string) error {
 	n, err := strconv.ParseInt(strings.NewReplacer("_", "", ",", "").Replace(strings.TrimSpace(text)), 10, 64)
 	if err != nil || n < int64(checker.DefaultBudget) {
-		return fmt.Errorf("want a whole number from %d on, such as %d", checker.DefaultBudget, 10*checker.DefaultBudget)
+		return fmt.Errorf("want a whole number of at least %d, such as %d", checker.DefaultBudget, 10*checker.DefaultBudget)
 	}
 	*b = budgetValue(n)
 	return nil

@@ -3,17 +3,19 @@ package cli
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"distsim/scenarios"
+	"distsim/sim/transcript/phrase"
 )
 
 // cases goes through a scenario's Cases and prints its table.
 func (a *app) cases(ctx context.Context, s *scenarios.Scenario, f *runFlags) error {
 	switch {
 	case f.twice:
-		return fmt.Errorf("--check-determinism: %s is many runs; --plan FILE makes it one", s.Name)
+		return fmt.Errorf("--check-determinism: %s is many runs; select a single case with --plan FILE", s.Name)
 	case f.list:
-		return fmt.Errorf("--list-operations: %s is many runs; --plan FILE makes it one", s.Name)
+		return fmt.Errorf("--list-operations: %s is many runs; select a single case with --plan FILE", s.Name)
 	}
 	out, err := a.outFor(f)
 	if err != nil {
@@ -27,7 +29,7 @@ func (a *app) cases(ctx context.Context, s *scenarios.Scenario, f *runFlags) err
 		return fmt.Errorf("--set: %w", err)
 	}
 	if len(r.Families) == 0 {
-		return fmt.Errorf("--set: %s has no family of cases with these parameters; 'simctl list --json' shows which values there are", s.Name)
+		return fmt.Errorf("--set: %s has no configuration with these parameters; run it without --set to see all", s.Name)
 	}
 	if err := a.saveCase(s, r, out); err != nil {
 		return in("--out", err)
@@ -49,29 +51,44 @@ func (a *app) saveCase(s *scenarios.Scenario, r *scenarios.CasesReport, out *out
 	}
 	p := r.FirstBroken()
 	if p == nil {
-		fmt.Fprintf(a.err, "simctl: --out: no property was broken in any case; nothing is written\n")
+		fmt.Fprintf(a.err, "simctl: --out: no case violates a property, so no plan was written\n")
 		return nil
 	}
 	run, err := s.Run(p.Plan, scenarios.Options{})
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(a.err, "simctl: --out: %s, in which %s is broken\n", printable(p.First), p.Property)
+	fmt.Fprintf(a.err, "simctl: --out: the plan is for the case %s, which violates %s\n", printable(p.First), p.Property)
 	return out.saveRun(run)
 }
 
 func (a *app) showCases(r *scenarios.CasesReport) {
-	a.out.printf("%s, seed %d: every case of %s: %s\n\n", r.Scenario, r.Seed, scenarios.Plural(len(r.Families), "small system"), exitWords(r.Exit()))
+	verdict, reason := casesVerdict(r)
+	a.showVerdict(fmt.Sprintf("%s, seed %d", r.Scenario, r.Seed), verdict, reason)
+	a.showBroken(r)
 	var head []any
 	for _, p := range r.Families[0].Params {
 		head = append(head, p.Name)
 	}
-	t := a.sheet(append(head, "crashes", "losses", "cases", "holds", "violated", "stalled", "declared", "as declared")...)
+	t := a.sheet(append(head, "crashes", "lost messages", "cases", "pass", "safety failures", "liveness failures", "expected", "verdict")...)
 	for i := range r.Families {
 		t.row(familyCells(&r.Families[i])...)
 	}
-	a.out.printf("%s", t)
-	a.showBroken(r)
+	a.out.printf("\n%s", t)
+}
+
+// casesVerdict is the verdict on an exhaustive search, and its reason.
+func casesVerdict(r *scenarios.CasesReport) (verdict, reason string) {
+	var all, failing uint64
+	for i := range r.Families {
+		f := &r.Families[i]
+		all, failing = all+uint64(f.Cases), failing+uint64(f.Violated+f.Stalled)
+	}
+	cases := amount(all, "case") + " of " + amount(len(r.Families), "configuration")
+	if failing == 0 {
+		return exitVerdict(r.Exit(), false), "no violations in " + cases
+	}
+	return exitVerdict(r.Exit(), true), "violations in " + phrase.Thousands(failing) + " of " + cases
 }
 
 func familyCells(f *scenarios.FamilyCases) []any {
@@ -83,11 +100,15 @@ func familyCells(f *scenarios.FamilyCases) []any {
 	if !f.Complete {
 		cases = "the first " + cases
 	}
-	declared := "as declared"
-	if !f.AsDeclared {
-		declared = "not as declared"
+	code := exitOK
+	switch {
+	case !f.Complete && f.Violated+f.Stalled == 0:
+		code = exitInconclusive
+	case !f.AsDeclared:
+		code = exitUnexpected
 	}
-	return append(out, atMost(f.Crashes), atMost(f.Losses), cases, f.Holds, f.Violated, f.Stalled, f.Declared, declared)
+	expected := strings.Replace(expectation(f.Declared), "on some seeds", "in some cases", 1)
+	return append(out, atMost(f.Crashes), atMost(f.Losses), cases, f.Holds, f.Violated, f.Stalled, expected, exitVerdict(code, f.Violated+f.Stalled > 0))
 }
 
 func atMost(n int) string {
@@ -102,7 +123,7 @@ func (a *app) showBroken(r *scenarios.CasesReport) {
 	for i := range r.Families {
 		f := &r.Families[i]
 		for _, p := range f.Properties {
-			a.out.printf("\n%s: %s broken in %s\n  %s\n  %s\n", f.Name(), p.Property, scenarios.Plural(p.Cases, "case"), p.Detail, p.First)
+			a.out.printf("\n%s: %s is violated in %s\n  %s\n  smallest case: %s\n", f.Name(), p.Property, amount(p.Cases, "case"), p.Detail, p.First)
 		}
 	}
 }

@@ -54,11 +54,11 @@ func TestCasesLeaveAPlan(t *testing.T) {
 	if r := in.run("replay", "case.yaml"); r.code != 0 || !strings.Contains(r.stdout, "VIOLATED never-again") {
 		t.Errorf("replay: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
-	if r := in.run("run", "thorough", "--plan", "case.yaml"); r.code != 0 || !strings.Contains(r.stdout, "thorough, seed 1: violated, as declared") {
+	if r := in.run("run", "thorough", "--plan", "case.yaml"); r.code != 0 || !strings.Contains(r.stdout, "thorough, seed 1: FAIL (expected)") {
 		t.Errorf("run --plan: exit %d\n%s", r.code, r.stdout)
 	}
 	r := in.run("run", "thorough", "--set", "mood=calm", "--out", "none.yaml")
-	if r.code != 0 || !strings.Contains(r.stderr, "no property was broken in any case; nothing is written") {
+	if r.code != 0 || !strings.Contains(r.stderr, "no case violates a property, so no plan was written") {
 		t.Errorf("exit %d, %s", r.code, r.stderr)
 	}
 }
@@ -66,7 +66,7 @@ func TestCasesLeaveAPlan(t *testing.T) {
 // What makes no sense for all cases is refused, and so are systems that there are not.
 func TestCasesRefuse(t *testing.T) {
 	refuses(t, on(t, "run", "thorough", "--check-determinism"), "thorough is many runs")
-	refuses(t, on(t, "run", "thorough", "--set", "mood=sad"), "no family of cases with these parameters")
+	refuses(t, on(t, "run", "thorough", "--set", "mood=sad"), "no configuration with these parameters")
 	refuses(t, on(t, "run", "thorough", "--set", "mood=odd"), "mood=odd: want one of calm, hasty, sad")
 	refuses(t, on(t, "run", "thorough", "--out", "missing/case.yaml"), "missing")
 }

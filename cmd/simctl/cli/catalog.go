@@ -17,8 +17,8 @@ import (
 var meanings = map[string]string{
 	"split-brain":        "two nodes lead at the same time",
 	"livelock":           "all nodes are busy, and nothing gets done",
-	"data-inconsistency": "clients see lost, old or contradictory data",
-	"single-writer":      "only one may write: two do, or one is too slow",
+	"data-inconsistency": "clients see lost, stale or contradictory data",
+	"single-writer":      "two nodes write at once, or the only writer is too slow",
 	"blocking":           "nodes wait for a failed one and keep their locks",
 }
 
@@ -29,18 +29,11 @@ type kind int
 const (
 	faulty    kind = iota
 	sometimes      // broken with some seeds
-	fixed          // holds, beside a broken one
-	sound          // holds, beside none
+	sound
 	comparison
 )
 
-var kinds = [...]struct{ name, means string }{
-	faulty:     {"broken", "every run violates a property, as declared"},
-	sometimes:  {"broken*", "runs with some seeds do; 'simctl hunt NAME' finds them"},
-	fixed:      {"fixed", "no run does, where the broken ones above it fail"},
-	sound:      {"holds", "no run violates a property"},
-	comparison: {"compare", "many runs for each value of a parameter, in one table"},
-}
+var kindNames = [...]string{faulty: "always fails", sometimes: "fails on some seeds", sound: "passes", comparison: "experiment"}
 
 func kindOf(s *scenarios.Scenario) kind {
 	promised := func(p scenarios.Promise) bool {
@@ -83,23 +76,12 @@ func families(chosen []*scenarios.Scenario) [][]entry {
 		out = append(apart, append(joined, entry{kindOf(s), s}))
 	}
 	for _, family := range out {
-		brokenFirst(family)
+		slices.SortStableFunc(family, byKind)
 	}
 	return out
 }
 
-func brokenFirst(family []entry) {
-	byKind := func(a, b entry) int { return int(a.kind - b.kind) }
-	slices.SortStableFunc(family, byKind)
-	if family[0].kind > sometimes {
-		return
-	}
-	for i := range family {
-		if family[i].kind == sound {
-			family[i].kind = fixed
-		}
-	}
-}
+func byKind(a, b entry) int { return int(a.kind - b.kind) }
 
 // catalog lists scenarios under the problem that was asked for, or each family under
 // the one that its first member is mainly about. A width of 0 wraps nothing.
@@ -117,29 +99,35 @@ func catalog(chosen []*scenarios.Scenario, asked string, width int) string {
 		if sections[problem] == nil {
 			sections[problem] = &section{}
 		}
-		sections[problem].add(page.family(family), len(family) == 1)
+		sections[problem].add(family)
 	}
 	var b strings.Builder
 	for _, problem := range append(scenarios.Problems(), "") {
 		if s := sections[problem]; s != nil {
-			b.WriteString(sectionTitle(problem, len(sections)) + strings.Join(s.paragraphs, "\n") + "\n")
+			b.WriteString(sectionTitle(problem, len(sections)))
+			for _, p := range s.paragraphs {
+				slices.SortStableFunc(p, byKind)
+				b.WriteString(page.paragraph(p) + "\n")
+			}
 		}
 	}
-	return b.String() + page.legend() + "\nRun one with 'simctl run NAME'.\n"
+	return b.String() + page.legend()
 }
 
 // section is what is listed under one problem.
 type section struct {
-	paragraphs []string
+	paragraphs [][]entry
 	single     bool // the last one has scenarios without a twin
 }
 
 // add begins a paragraph, except that scenarios without a twin share one.
-func (s *section) add(lines string, single bool) {
+func (s *section) add(family []entry) {
+	single := len(family) == 1
 	if single && s.single {
-		s.paragraphs[len(s.paragraphs)-1] += lines
+		last := &s.paragraphs[len(s.paragraphs)-1]
+		*last = append(*last, family...)
 	} else {
-		s.paragraphs = append(s.paragraphs, lines)
+		s.paragraphs = append(s.paragraphs, family)
 	}
 	s.single = single
 }
@@ -159,26 +147,32 @@ func sectionTitle(problem string, sections int) string {
 // layout writes lines in columns and remembers which kinds it has shown.
 type layout struct {
 	width, names int
-	shown        [len(kinds)]bool
+	shown        [len(kindNames)]bool
 }
 
-func (l *layout) family(family []entry) string {
+// paragraph lists scenarios below their expected results.
+func (l *layout) paragraph(entries []entry) string {
 	var b strings.Builder
-	for _, e := range family {
-		l.shown[e.kind] = true
-		b.WriteString(l.line(fmt.Sprintf("  %-7s  %-*s  ", kinds[e.kind].name, l.names, e.Name), oneLine(e.Shows)))
+	for i, e := range entries {
+		if i == 0 || e.kind != entries[i-1].kind {
+			l.shown[e.kind] = true
+			b.WriteString("  " + kindNames[e.kind] + ":\n")
+		}
+		b.WriteString(l.line(fmt.Sprintf("    %-*s  ", l.names, e.Name), oneLine(e.Shows)))
 	}
 	return b.String()
 }
 
+// legend explains the kinds that were shown, and says what to do next.
 func (l *layout) legend() string {
 	var b strings.Builder
-	for k, shown := range l.shown {
-		if shown {
-			b.WriteString(l.line(fmt.Sprintf("%-7s  ", kinds[k].name), kinds[k].means))
-		}
+	if l.shown[faulty] || l.shown[sometimes] {
+		b.WriteString(l.line("", "Scenarios that fail are broken on purpose; their fixes are listed below them."))
 	}
-	return b.String()
+	if l.shown[comparison] {
+		b.WriteString(l.line("", "An experiment measures many runs for each value of a parameter."))
+	}
+	return b.String() + l.line("", "Use 'simctl run NAME' for one seed, and 'simctl hunt NAME' for many.")
 }
 
 // line puts text beside its label, and wraps it there.

@@ -18,8 +18,8 @@ func TestListFitsEightyColumns(t *testing.T) {
 		if n := utf8.RuneCountInString(line); n > 80 {
 			t.Errorf("%d columns: %s", n, line)
 		}
-		if words := strings.Fields(line); strings.HasPrefix(line, "  ") && len(words) > 1 {
-			listed[words[1]]++
+		if words := strings.Fields(line); strings.HasPrefix(line, "    ") && len(words) > 1 {
+			listed[words[0]]++
 		}
 	}
 	for _, s := range scenarios.All() {
@@ -37,7 +37,7 @@ func TestListFitsEightyColumns(t *testing.T) {
 // The name of a scenario shows what --set takes, and what is declared.
 func TestListOfOneScenario(t *testing.T) {
 	r := simctl(t, "list", "stale-read")
-	for _, want := range []string{"\nnodes ", "3 to 99", "clients  ", "\nlinearizable  violated sometimes\n", "simctl run stale-read --set nodes="} {
+	for _, want := range []string{"\nnodes ", "3 to 99", "clients  ", "\nlinearizable  fails on some seeds\n", "simctl run stale-read --set nodes="} {
 		if r.code != 0 || !strings.Contains(r.stdout, want) {
 			t.Errorf("exit %d, want %q in\n%s%s", r.code, want, r.stdout, r.stderr)
 		}
@@ -60,8 +60,9 @@ func TestListShowsFixesBesideBrokenOnes(t *testing.T) {
 			continue
 		}
 		pair := slices.ContainsFunc(paragraphs, func(p string) bool {
-			at, fix := strings.Index(p, "broken   "+s.Name+" "), strings.Index(p, "fixed    "+s.Twin+" ")
-			return at >= 0 && at < fix
+			broken, fixes, _ := strings.Cut(p, "  passes:\n")
+			broken, _, _ = strings.Cut(broken, "  fails on some seeds:\n")
+			return strings.Contains(broken, "  always fails:\n") && strings.Contains(broken, "    "+s.Name+" ") && strings.Contains(fixes, "    "+s.Twin+" ")
 		})
 		if !pair {
 			t.Errorf("%s has no fix below it, want %s", s.Name, s.Twin)

@@ -14,6 +14,7 @@ import (
 	"distsim/checker"
 	"distsim/checker/levels"
 	"distsim/checker/recorded"
+	"distsim/sim/run"
 )
 
 // checkFlags are what a user says about recorded histories.
@@ -32,19 +33,19 @@ func (a *app) check() *cobra.Command {
 	f := &checkFlags{}
 	cmd := &cobra.Command{
 		Use:   "check FILE...",
-		Short: "Judge histories that other programs recorded",
-		Long: `Judge histories that other programs recorded: is each correct? It reads those of
-Jepsen (history.edn, history.txt, jepsen.log), of Porcupine's tests, and JSON lines,
-compressed or not. The file - is the standard input.
+		Short: "Check a recorded history, such as one from Jepsen",
+		Long: `Check histories that other programs recorded, by default for linearizability. It reads
+Jepsen's formats (history.edn, history.txt, jepsen.log), Porcupine's test data and JSON
+lines, compressed or not. The file - is standard input.
 
-Exit codes: 0 all hold, 1 one is violated, 2 bad usage or an unreadable file,
-3 undecided, or no operation succeeded.`,
+Exit status: 0 all pass, 1 a history fails, 2 usage error or unreadable file,
+3 inconclusive (the budget ran out, or no operation succeeded).`,
 		Example: `  simctl check history.edn
   simctl check --model register --initial 0 store/*/history.edn.gz
   simctl check --json - < history.jsonl`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) == 0 {
-				return errors.New("which file? such as history.edn")
+				return errors.New("check needs a history file, such as history.edn; see 'simctl check --help'")
 			}
 			return nil
 		},
@@ -56,13 +57,13 @@ Exit codes: 0 all hold, 1 one is violated, 2 bad usage or an unreadable file,
 			return a.checkFiles(args, opt, f)
 		},
 	}
-	cmd.Flags().StringVar(&f.model, "model", "auto", "what the history is about: register, kv, mutex, bank, ids, or auto")
-	cmd.Flags().StringVar(&f.format, "format", "auto", "how it is written: edn, log (jepsen.log, history.txt), jsonl, or auto")
+	cmd.Flags().StringVar(&f.model, "model", "auto", "the object that the history operates on: register, kv, mutex, bank, ids, or auto")
+	cmd.Flags().StringVar(&f.format, "format", "auto", "the file format: edn, log (jepsen.log, history.txt), jsonl, or auto")
 	cmd.Flags().StringVar(&f.initial, "initial", "nil", "the initial value of a register or of every key, or the total of a bank")
-	cmd.Flags().StringVar(&f.nil, "nil", "value", "what a read answered nil has seen: value (that there is none) or unknown")
-	cmd.Flags().BoolVar(&f.refusals, "refusals-tell", false, "a compare-and-set that failed has found another value than it expected")
+	cmd.Flags().StringVar(&f.nil, "nil", "value", "what a read of nil means: value (the key is absent) or unknown (no information)")
+	cmd.Flags().BoolVar(&f.refusals, "refusals-tell", false, "treat a failed compare-and-set as proof that the value differed")
 	cmd.Flags().BoolVar(&f.negative, "negative-balances", false, "allow the accounts of a bank to be overdrawn")
-	cmd.Flags().StringVar(&f.level, "level", "linearizable", "what a map (kv) has to keep, such as causal; or strongest, to find out")
+	cmd.Flags().StringVar(&f.level, "level", "linearizable", "the consistency level of a kv history, such as causal; strongest finds the strongest that holds")
 	a.budget.add(cmd)
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")
 	return cmd
@@ -132,11 +133,21 @@ type checked struct {
 
 // line is the verdict for people.
 func (c *checked) line() string {
-	counts := fmt.Sprintf("%d ok, %d failed, %d unknown", c.OK, c.Failed, c.Unknown)
+	verdict, detail := verdictInconclusive, withBudgetHint(c.Detail)
+	switch c.Verdict {
+	case checker.Holds.String():
+		verdict, detail = verdictPass, c.Detail
+	case checker.Violated.String():
+		verdict, detail = verdictFail, c.Detail
+	}
+	counts := amount(c.Operations, "operation")
+	if outcomes := (run.Outcomes{OK: c.OK, Failed: c.Failed, Unknown: c.Unknown}).Summary(); outcomes != "" {
+		counts += ": " + outcomes
+	}
 	if c.Property != "" {
 		counts = c.Property + "; " + counts
 	}
-	return fmt.Sprintf("%s: %s: %s (%s)", c.File, c.Verdict, c.Detail, counts)
+	return fmt.Sprintf("%s: %s, %s (%s)", c.File, verdict, detail, counts)
 }
 
 // checkFiles judges file after file, a line each. One that cannot be read keeps no other waiting.
@@ -171,9 +182,9 @@ func (a *app) checkFiles(files []string, opt recorded.Options, f *checkFlags) er
 	case checker.Holds:
 		return nil
 	case checker.Unknown:
-		return exitStatus(3)
+		return exitStatus(exitInconclusive)
 	}
-	return exitStatus(1)
+	return exitStatus(exitUnexpected)
 }
 
 func (a *app) checkFile(file string, opt recorded.Options, f *checkFlags) (checked, checker.Verdict, error) {

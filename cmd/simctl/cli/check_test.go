@@ -28,28 +28,28 @@ func TestCheck(t *testing.T) {
 		code int
 		want string
 	}{
-		{"sound.edn", 0, "sound.edn: holds: the only operation on the register is legal (linearizable; 1 ok, 0 failed, 0 unknown)\n"},
-		{"lost.edn sound.edn --initial 0", 1, "lost.edn: violated: stale read: c1#1 read() returned 0"},
+		{"sound.edn", 0, "sound.edn: PASS, the only operation on the register is legal (linearizable; 1 operation: 1 ok)\n"},
+		{"lost.edn sound.edn --initial 0", 1, "lost.edn: FAIL, stale read: c1#1 read() returned 0"},
 		{"lost.edn --nil unknown --model cas-register --format EDN", 1, "phantom value"},
 		{"lost.edn --model kv", 2, "lost.edn:1:1: write has no key"},
 		{"lost.edn --model queue", 2, "--model queue: want register, kv, mutex, bank, ids or auto"},
 		{"lost.edn --format xml", 2, "--format xml: want edn, log, jsonl or auto"},
 		{"lost.edn --nil none", 2, "--nil none: want value or unknown"},
-		{"silent.edn", 3, "unknown: no operation succeeded, so the history is inconclusive (linearizable; 0 ok, 0 failed, 1 unknown)"},
-		{"silent.edn --level strongest", 3, "unknown: no operation succeeded"},
+		{"silent.edn", 3, "INCONCLUSIVE, no operation succeeded, so the history is inconclusive (linearizable; 1 operation: 1 unknown)"},
+		{"silent.edn --level strongest", 3, "INCONCLUSIVE, no operation succeeded"},
 		{"silent.edn --json", 3, `"unknown": 1`},
 		{"silent.edn --level causal --initial 0", 2, "--initial applies to linearizability only"},
 		{"ids.edn --initial 0", 2, "ids.edn: --initial does not apply to the ids model"},
 		{"ids.edn --nil unknown", 2, "--nil unknown does not apply"},
 		{"bank.edn --refusals-tell", 2, "--refusals-tell does not apply to the bank model"},
 		{"sound.edn --negative-balances", 2, "--negative-balances does not apply"},
-		{"bank.edn --negative-balances", 0, "holds"},
+		{"bank.edn --negative-balances", 0, "PASS"},
 		{"missing.edn", 2, "cannot read missing.edn: no such file"},
 		{"folder", 2, "folder is a directory"},
-		{"missing.edn folder sound.edn", 2, "sound.edn: holds"},
+		{"missing.edn folder sound.edn", 2, "sound.edn: PASS"},
 		{"missing.edn folder sound.edn", 2, "no such file or directory\nfolder is a directory"},
 		{"missing.edn sound.edn --json", 2, `"error": "cannot read missing.edn: no such file or directory"`},
-		{"", 2, "which file?"},
+		{"", 2, "needs a history file"},
 	} {
 		r := in.run(append([]string{"check"}, strings.Fields(c.args)...)...)
 		if r.code != c.code || !strings.Contains(r.stdout+r.stderr, c.want) {
@@ -82,10 +82,10 @@ func TestCheckLevels(t *testing.T) {
 		code int
 		want string
 	}{
-		{"old.edn", 1, "violated: stale read"},
-		{"old.edn --level sequential", 0, "holds: the 2 operations have an order that keeps that of each client"},
-		{"old.edn --level strongest", 0, "old.edn: holds: sequential; not linearizable: stale read: c1#1 get(1) returned nil"},
-		{"twice.edn --level strongest", 3, "twice.edn: unknown: undecided"},
+		{"old.edn", 1, "FAIL, stale read"},
+		{"old.edn --level sequential", 0, "PASS, the 2 operations have an order that keeps that of each client"},
+		{"old.edn --level strongest", 0, "old.edn: PASS, sequential; not linearizable: stale read: c1#1 get(1) returned nil"},
+		{"twice.edn --level strongest", 3, "twice.edn: INCONCLUSIVE, undecided"},
 		{"old.edn --level strict", 2, "--level strict: want read-your-writes,"},
 		{"register.edn --level causal", 2, "register.edn: --level causal applies to the kv model only, and this history has the register model"},
 	} {

@@ -13,10 +13,12 @@ func (a *app) showDetails(s *scenarios.Scenario) {
 	if len(s.Params) > 0 {
 		a.out.printf("\n%s", a.parameters(s))
 	}
+	others := "Every property must hold."
 	if promises := declared(s); len(promises) > 0 {
-		t := a.sheet("property", "declared")
+		others = "Every other property must hold."
+		t := a.sheet("property", "expected")
 		for _, p := range promises {
-			t.row(p.Property, p.Promise)
+			t.row(p.Property, expectation(p.Promise))
 		}
 		a.out.printf("\n%s", t)
 	}
@@ -24,7 +26,7 @@ func (a *app) showDetails(s *scenarios.Scenario) {
 	if len(s.Params) > 0 {
 		example = append(example, "--set", s.Params[0].Name+"="+s.Params[0].Default)
 	}
-	a.out.printf("\nA property that is not listed must hold. Run it with '%s'.\n", a.command(example...))
+	a.out.printf("\n%s Run it with '%s'.\n", others, a.command(example...))
 }
 
 // parameters are a row each, with what hunts draw if they draw anything.
@@ -37,7 +39,7 @@ func (a *app) parameters(s *scenarios.Scenario) *sheet {
 		}
 		return t
 	}
-	t := a.sheet("parameter", "default", "values", "hunts draw", "meaning")
+	t := a.sheet("parameter", "default", "values", "hunt values", "meaning")
 	for _, p := range s.Params {
 		t.row(p.Name, p.Default, listParam(p).values(), strings.Join(slices.Compact(slices.Clone(p.Draw)), " "), p.Help)
 	}

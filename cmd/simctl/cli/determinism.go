@@ -43,7 +43,7 @@ func firstDifference(s *scenarios.Scenario, plan faults.Plan, seen sim.Divergenc
 	}
 	d := sim.Diverge(first.Result.Trace, second.Result.Trace)
 	if d.Same {
-		seen.Message += "; two more runs, with records, agreed with each other"
+		seen.Message += "; two further runs did not reproduce the difference"
 		return seen, nil
 	}
 	return d, nil
@@ -53,10 +53,10 @@ func firstDifference(s *scenarios.Scenario, plan faults.Plan, seen sim.Divergenc
 func addDeterministic(r *scenarios.Report, d sim.Divergence) {
 	p := scenarios.PropertyReport{Name: "deterministic", Declared: scenarios.Holds.String(), Verdict: "holds", Nodes: []string{}}
 	if d.Same {
-		p.Detail = fmt.Sprintf("two runs agree on %s, payloads and views included", scenarios.Plural(d.Seq, "record"))
+		p.Detail = fmt.Sprintf("two runs agree on %s, including payloads and views", scenarios.Plural(d.Seq, "record"))
 	} else {
 		no := false
-		p.Verdict, p.Detail = "violated", d.Message
+		p.Verdict, p.Detail = "violated", "two runs of this seed diverge: "+d.Message
 		if d.A != nil && d.A.Node != 0 {
 			p.AtNS, p.Nodes = int64(d.A.At), append(p.Nodes, d.A.Node.String())
 		}

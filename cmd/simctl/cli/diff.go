@@ -14,19 +14,19 @@ func (a *app) diff() *cobra.Command {
 	asJSON := false
 	cmd := &cobra.Command{
 		Use:   "diff A B",
-		Short: "Say where two runs part, and why",
-		Long: `Compare two runs. Each is a plan, which is run, or a run that was written by
-'simctl export --format jsonl', perhaps by another build. Told are:
+		Short: "Show where two runs diverge",
+		Long: `Compare two runs. Each is a plan, which is run, or a file from 'simctl export --format
+jsonl', possibly written by another build. The report shows:
 
-  asked   what the plans differ in, if anything
-  first   the first record that differs, and the first step of a machine that came out
-          differently: the instants of steps do not count
-  end     verdicts, answers, views and lost messages that differ when the runs are over
+  - how the plans differ, if they do
+  - the first record that differs, and the first step of a node with a different outcome
+    (ignoring the times of steps)
+  - the verdicts, responses, views and lost messages that differ at the end
 
-Exit codes: 0 the runs are equal, 1 they part, 2 bad usage or input, 130 interrupted.`,
+Exit status: 0 the runs are equal, 1 they diverge, 2 usage error, 130 interrupted.`,
 		Example: `  simctl diff failures/raft-57.yaml edited.yaml
   simctl export failures/raft-57.yaml --format jsonl -o before.jsonl
-  simctl diff before.jsonl failures/raft-57.yaml      the same plan after a change of the code`,
+  simctl diff before.jsonl failures/raft-57.yaml      the same plan after a code change`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			switch {
 			case len(args) < 2:

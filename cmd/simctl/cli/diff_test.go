@@ -64,7 +64,7 @@ func TestDiffBadInput(t *testing.T) {
 		"old.jsonl notes":               "export it again",
 		"notes cut.jsonl":               "notes:1",
 		"nowhere.yaml cut.jsonl":        "cannot read nowhere.yaml",
-		"cut.jsonl cut.jsonl cut.jsonl": "does not know what to do with",
+		"cut.jsonl cut.jsonl cut.jsonl": "unexpected argument",
 	} {
 		r := fixtureIn(t, dir).run(append([]string{"diff"}, strings.Fields(line)...)...)
 		if r.code != 2 || !strings.Contains(r.stderr, want) || r.stdout != "" {

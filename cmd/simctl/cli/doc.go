@@ -4,6 +4,6 @@
 //	func main() { os.Exit(cli.Main(append(scenarios.All(), mine)...)) }
 //
 // Results go to stdout, progress and diagnostics to stderr; the same command
-// prints the same bytes. Exit codes: 0 as declared, 1 not, 2 bad usage or input,
-// 3 undecided, 130 interrupted.
+// prints the same bytes. Exit status: 0 expected result, 1 unexpected result,
+// 2 usage error, 3 inconclusive, 130 interrupted.
 package cli

@@ -15,7 +15,7 @@ import (
 // number of the record, the effect of its step that it is, and the identity of the
 // message, timer, sync, draw or crash.
 func (a *app) events(run *scenarios.Run, v *viewFlags) {
-	t := a.sheet("at", "record", "on", "what", "effect", "as a plan calls it")
+	t := a.sheet("time", "record", "node", "event", "effect", "identity in a plan")
 	trace := run.Result.Trace
 	for i, r := range trace.Records() {
 		if !v.shows(&r) {

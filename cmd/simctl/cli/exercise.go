@@ -17,12 +17,12 @@ func (a *app) exercise() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "exercise",
-		Short: "Learn distributed systems: tasks with a skeleton, a failing test and hints",
+		Short: "Start a programming exercise",
 		Long: `Each exercise is a small Go module: a task, a skeleton that compiles, and a test that
-fails until the task is solved. The test runs the code in many simulated worlds, in which
-messages get lost and servers crash, and explains the smallest run that breaks it.
+fails until the task is solved. The test simulates your code with many seeds, with lost
+messages and crashes, and explains a shrunk counterexample.
 
-Without a command the exercises are listed, the easiest first.`,
+Without a command, list the exercises, easiest first.`,
 		Example: `  simctl exercise                    the exercises
   simctl exercise new echo ~/echo    begin with the first
   simctl exercise hint echo          the next hint
@@ -63,12 +63,12 @@ func (a *app) newExercise() *cobra.Command {
 	var root string
 	cmd := &cobra.Command{
 		Use:   "new NAME [DIR]",
-		Short: "Write the module of an exercise",
-		Long: `Writes a module with the task (README.md), the skeleton and its test into a folder that
-is new or empty, by default one named after the exercise. Nothing is overwritten.
+		Short: "Create the module of an exercise",
+		Long: `Write a module with the task (README.md), the skeleton and its test into a new or empty
+directory, by default named after the exercise. Nothing is overwritten.
 
-The module uses the sources of distsim where they are: in --root, in the current module or
-its dependencies, or else where this simctl was built.`,
+The module refers to the sources of distsim. They are looked for in --root, in the current
+module or its dependencies, and where this simctl was built.`,
 		Args: nameAndMore("an exercise", 2),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			e, err := exercise.Find(args[0])
@@ -91,17 +91,17 @@ its dependencies, or else where this simctl was built.`,
 			return nil
 		},
 	}
-	cmd.Flags().StringVar(&root, "root", "", "the checkout of distsim, if not the current folder: a `DIR` in its module")
+	cmd.Flags().StringVar(&root, "root", "", "a `DIR` in the checkout of distsim (default: the current directory)")
 	return cmd
 }
 
 func (a *app) hintExercise() *cobra.Command {
 	return &cobra.Command{
 		Use:   "hint NAME [N]",
-		Short: "Give the next hint, or hint N",
-		Long: `Gives a hint, from a nudge to nearly the solution. In the folder of the exercise or the one
-above, it is the next one that you have not had; those before are in HINTS.md. Elsewhere it
-is the first, unless you say which.`,
+		Short: "Show the next hint, or hint N",
+		Long: `Show a hint; the hints go from a nudge to nearly the solution. In the exercise's directory
+or its parent, this shows the next new hint, and HINTS.md keeps the earlier ones. Elsewhere
+it shows the first, unless you give N.`,
 		Args: nameAndMore("an exercise", 2),
 		RunE: func(_ *cobra.Command, args []string) error {
 			e, err := exercise.Find(args[0])
@@ -150,11 +150,11 @@ func (a *app) checkExercise() *cobra.Command {
 	var seeds int
 	cmd := &cobra.Command{
 		Use:   "check [DIR]",
-		Short: "Run the tests of an exercise over many seeds",
-		Long: `Runs the tests in the current folder or in DIR over many more seeds than go test does, and
-shows the first one that fails. From then on go test runs that one first.
+		Short: "Run the tests of an exercise with many seeds",
+		Long: `Run the tests in the current directory or in DIR with many more seeds than go test uses,
+and show the first failing seed. From then on, go test runs that seed first.
 
-Exit codes: 0 all seeds hold, 1 one fails, 2 the code does not compile.`,
+Exit status: 0 all seeds pass, 1 a seed fails, 2 the code does not compile.`,
 		Args: maximumArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if seeds < 1 {

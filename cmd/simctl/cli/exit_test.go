@@ -13,7 +13,7 @@ func TestExitCodes(t *testing.T) {
 	}{
 		{"list", 0},
 		{"run calm", 0},
-		{"run doomed", 0}, // violated, as declared
+		{"run doomed", 0}, // FAIL (expected)
 		{"run flaky --seed 5", 0},
 		{"run flaky --seed 6", 0},
 		{"run never", 0}, // sometimes needs a hunt
@@ -64,7 +64,7 @@ func TestBadUsage(t *testing.T) {
 		{"list calm doomed", `"doomed"`},
 		{"list calm --problem livelock", "leave one out"},
 		{"run TestCalm", "--test ./PACKAGE.TestCalm"},
-		{"run ./store.TestCalm", "there is no file ./store.TestCalm; to take the system of that go test: --test ./store.TestCalm"},
+		{"run ./store.TestCalm", "there is no file ./store.TestCalm; to run that go test, use --test ./store.TestCalm"},
 		{"list --problem split-brian", `did you mean "split-brain"`},
 		{"list --problem quorum", "there are: split-brain, livelock"},
 		{"list --problem=", "there is no problem"},
@@ -107,7 +107,7 @@ func TestBadUsage(t *testing.T) {
 		{"hunt calm --seeds 1..5", "not a seed (want N or A-B"},
 		{"hunt calm --seeds 1-18446744073709551616", "too large"},
 		{"hunt calm --seeds +1-5", "not a seed"},
-		{"hunt calm -j 0", "want 1 to 1024"},
+		{"hunt calm -j 0", "want 1 to 1024 parallel runs"},
 		{"hunt calm -j -3", "want 1 to 1024"},
 		{"hunt calm -j 5000", "want 1 to 1024"},
 		{"hunt calm -j x", "invalid argument"},

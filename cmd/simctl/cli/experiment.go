@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math"
+	"strings"
 
 	"distsim/scenarios"
 )
@@ -33,20 +34,21 @@ func (a *app) experiment(ctx context.Context, s *scenarios.Scenario, f *runFlags
 
 // experimentFlags refuses what makes no sense for many runs.
 func (a *app) experimentFlags(s *scenarios.Scenario, f *runFlags) error {
-	one := fmt.Sprintf("--set %s=VALUE makes it one run", s.Vary.Param)
+	one := fmt.Sprintf("--set %s=VALUE selects a single run", s.Vary.Param)
 	switch {
 	case f.out != "":
-		return fmt.Errorf("--out: %s is many runs, and a plan is one: %s", s.Name, one)
+		return fmt.Errorf("--out: %s is many runs, but a plan describes one; %s", s.Name, one)
 	case f.twice:
-		return fmt.Errorf("--check-determinism: %s is many runs: %s", s.Name, one)
+		return fmt.Errorf("--check-determinism: %s is many runs; %s", s.Name, one)
 	case uint64(f.seed) > math.MaxUint64-(s.Vary.Seeds-1):
-		return fmt.Errorf("--seed %d: %s runs %d seeds from there on, and the last is %d", uint64(f.seed), s.Name, s.Vary.Seeds, uint64(math.MaxUint64))
+		return fmt.Errorf("--seed %d: %s needs %d consecutive seeds, and the largest seed is %d", uint64(f.seed), s.Name, s.Vary.Seeds, uint64(math.MaxUint64))
 	}
 	return nil
 }
 
 func (a *app) showExperiment(r *scenarios.VaryReport) {
-	a.out.printf("%s: %s, seeds %d-%d for each: %s\n\n", r.Scenario, r, r.From, r.To, exitWords(r.Exit()))
+	a.showVerdict(r.Scenario, experimentVerdict(r), fmt.Sprintf("seeds %d-%d for each value of %s", r.From, r.To, r.Param))
+	a.out.printf("\nMeasured: %s\n", printable(strings.Join(r.Measures, ", ")))
 	t := a.sheet(heading(r)...)
 	columns := len(columnsOf(&r.Rows[0].Spread)) // of the first measure
 	for _, row := range r.Rows {
@@ -67,15 +69,15 @@ func thresholdWords(r *scenarios.VaryReport) string {
 	t := r.Threshold
 	switch {
 	case t.From == nil && t.Zero == nil:
-		return fmt.Sprintf("%s: not taken for any %s", r.Measure, r.Param)
+		return fmt.Sprintf("%s: not measured for any value of %s", r.Measure, r.Param)
 	case t.From == nil && r.Rows[len(r.Rows)-1].Hunt.Interrupted:
 		return fmt.Sprintf("%s: 0 up to %s=%s, and interrupted there", r.Measure, r.Param, *t.Zero)
 	case t.From == nil:
-		return fmt.Sprintf("%s: 0 up to %s=%s, the last", r.Measure, r.Param, *t.Zero)
+		return fmt.Sprintf("%s: 0 for all values, up to %s=%s", r.Measure, r.Param, *t.Zero)
 	case t.Zero == nil:
-		return fmt.Sprintf("%s: more than 0 from the first %s on, %s", r.Measure, r.Param, *t.From)
+		return fmt.Sprintf("%s: above 0 from the first value, %s=%s", r.Measure, r.Param, *t.From)
 	default:
-		return fmt.Sprintf("%s: 0 up to %s=%s, more from %s=%s on", r.Measure, r.Param, *t.Zero, r.Param, *t.From)
+		return fmt.Sprintf("%s: 0 up to %s=%s, above 0 from %s=%s", r.Measure, r.Param, *t.Zero, r.Param, *t.From)
 	}
 }
 
@@ -107,7 +109,7 @@ func heading(r *scenarios.VaryReport) []any {
 	for _, v := range first.Beside {
 		out = append(out, v.Name)
 	}
-	return append(out, "as declared")
+	return append(out, "verdict")
 }
 
 // cells are a row of an experiment, under a heading with so many columns for the first
@@ -127,19 +129,26 @@ func cells(row scenarios.VaryRow, columns int, tails bool) []any {
 	for _, v := range row.Beside {
 		out = append(out, v.Text)
 	}
-	return append(out, outcome(row.Hunt))
+	return append(out, rowVerdict(row.Hunt))
 }
 
-// exitWords says what an exit code means of many runs.
-func exitWords(code int) string {
-	switch code {
-	case exitOK:
-		return "as declared"
-	case exitInterrupted:
-		return "interrupted"
-	case 3:
-		return "undecided"
-	default:
-		return "not as declared"
+// rowVerdict is the verdict on the runs of one row, with the reason if it is unexpected.
+func rowVerdict(rep *scenarios.HuntReport) string {
+	verdict, reason := huntVerdict(rep)
+	if rep.Exit() == exitOK || rep.Interrupted {
+		return verdict
 	}
+	return verdict + ", " + printable(reason)
+}
+
+// experimentVerdict is the verdict on all rows together.
+func experimentVerdict(r *scenarios.VaryReport) string {
+	violations := false
+	for _, row := range r.Rows {
+		if verdict, _ := huntVerdict(row.Hunt); row.Hunt.Exit() == r.Exit() && r.Exit() != exitOK {
+			return verdict
+		}
+		violations = violations || row.Hunt.Declared > 0
+	}
+	return exitVerdict(r.Exit(), violations)
 }

@@ -37,25 +37,25 @@ func (a *app) explain() *cobra.Command {
 	f := &explainFlags{}
 	cmd := &cobra.Command{
 		Use:   "explain FILE | explain SCENARIO --seed N | explain --test PACKAGE.TEST --seed N",
-		Short: "Say why a run broke a promise, and what it takes",
-		Long: `Make a failing run small, as shrink does, and say in a few lines what led to the end.
-The run is repeated without each fault, operation and message that is told:
+		Short: "Show which events caused a failure",
+		Long: `Shrink a failing run, and list the events that led to the violation. To test each listed
+fault, operation and message, the run is repeated without it:
 
   needed     yes: the run passes without this event; no: it still fails; timing: it fails later;
              1 of 3: it passes only without all three events of this kind
   fail rate  how many of 20 reruns, reseeded from this event, still fail
   ●          the point of no return: from here on all of them fail
 
---against runs the small run without the bug, too, and adds the first step that comes out
-differently there: often it is the one that is wrong. Its argument is a simctl built from
-sources without the bug, or a scenario that differs only in the fix. If the listed
-operations fail there too, the bug may be in the clients, and --keep-clients is tried.
+--against also runs the shrunk plan without the bug, and shows the first step that differs,
+which is often the faulty one. Its argument is a simctl built from sources without the bug,
+or a scenario that differs only in the fix. If the listed operations fail there too, the
+bug may be in the clients, and --keep-clients is tried.
 
-Exit codes: 0 the failure is explained, 1 the run violates nothing, or not --property,
-2 bad usage or input, 130 interrupted.`,
+Exit status: 0 explained, 1 the run passes or does not violate --property, 2 usage error,
+130 interrupted.`,
 		Example: `  simctl explain failures/raft-57.yaml
   simctl explain stale-read --seed 1
-  simctl explain stale-read --seed 1 -o small.yaml     keep the small run, too
+  simctl explain stale-read --seed 1 -o small.yaml     also save the shrunk plan
   simctl explain failures/raft-57.yaml --against ./simctl-fixed`,
 		Args:              subjectArgs("plan file or scenario", &f.test),
 		ValidArgsFunction: a.completeScenario,
@@ -80,8 +80,8 @@ Exit codes: 0 the failure is explained, 1 the run violates nothing, or not --pro
 		},
 	}
 	f.pickFlags.add(cmd, "explain")
-	cmd.Flags().StringVar(&f.property, "property", "", "the property whose violation to explain, by its `NAME`")
-	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write the plan of the small run to `FILE`")
+	cmd.Flags().StringVar(&f.property, "property", "", "the `NAME` of the violated property to explain")
+	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write the shrunk plan to `FILE`")
 	cmd.Flags().StringVar(&f.against, "against", "", "compare with `OTHER`: a simctl without the bug, or the fixed scenario")
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")
 	cmd.Flags().StringVar(&f.format, "format", "text", "text, json, or mermaid: a sequence diagram of the steps")

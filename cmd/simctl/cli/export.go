@@ -26,13 +26,11 @@ func (a *app) export() *cobra.Command {
 	f := &exportFlags{}
 	cmd := &cobra.Command{
 		Use:   "export FILE --format F | export SCENARIO --seed N --format F | export --test PACKAGE.TEST --seed N --format F",
-		Short: "Write a run for another program",
-		Long: `Repeat the run of a plan or a seed, as replay does, and write it in a format that
-another program reads:
+		Short: "Convert a run to Perfetto, ShiViz, Jepsen, Mermaid or HTML",
+		Long: `Reproduce the run of a plan or a seed, and write it in a format for another program:
 
 ` + formatList() + `
-Exit codes: 0 the run is written, whatever its verdict, 2 bad usage or input,
-130 interrupted.`,
+Exit status: 0 written, whatever the verdict, 2 usage error, 130 interrupted.`,
 		Example: `  simctl export failures/raft-57.yaml --format perfetto -o raft-57.json
   simctl export split-brain --seed 1 --format mermaid
   simctl export raft --seed 57 --format jsonl | jq 'select(.kind == "crash")'`,
@@ -69,8 +67,8 @@ Exit codes: 0 the run is written, whatever its verdict, 2 bad usage or input,
 			return a.exportTo(out, format, run)
 		},
 	}
-	cmd.Flags().StringVar(&f.format, "format", "", "how to write the run: "+strings.Join(formatNames(), ", "))
-	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write to `FILE` instead of the standard output")
+	cmd.Flags().StringVar(&f.format, "format", "", "the output format: "+strings.Join(formatNames(), ", "))
+	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write to `FILE` instead of standard output")
 	cmd.Flags().StringVar(&f.key, "key", "", "with --format jepsen: write only `KEY`, as a register that Knossos can check")
 	f.pickFlags.add(cmd, "export")
 	a.budget.add(cmd)

@@ -39,7 +39,7 @@ func (f *finds) found(x scenarios.Failure, declared bool) {
 	}
 	if err := f.save(&x); err != nil && f.trouble == nil {
 		f.trouble = err
-		fmt.Fprintf(f.app.err, "%s: --out: %s; the hunt goes on, and tries again at its end\n", f.app.program, printable(err.Error()))
+		fmt.Fprintf(f.app.err, "%s: --out: %s; the hunt continues, and will retry when it ends\n", f.app.program, printable(err.Error()))
 	}
 }
 

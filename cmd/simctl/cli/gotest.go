@@ -81,7 +81,7 @@ func importPath(dir, pkg string) (string, error) {
 		}
 		return "", fmt.Errorf("go finds no package %s from here; change into its module\n  %s", pkg, why)
 	case err != nil:
-		return "", fmt.Errorf("the system is in a go test, and go cannot be run: %w", err)
+		return "", fmt.Errorf("running a go test needs the go command: %w", err)
 	}
 	return strings.TrimSpace(string(out)), nil
 }
@@ -120,13 +120,13 @@ func subjectArgs(what string, test *string) cobra.PositionalArgs {
 		case *test == "":
 			return errors.New("--test: want PACKAGE.TEST, such as ./store.TestRegister")
 		case len(args) > 0:
-			return fmt.Errorf("--test says what to run, and so does %q; leave one out", args[0])
+			return fmt.Errorf("both --test and %q say what to run; leave one out", args[0])
 		}
 		return nil
 	}
 }
 
-const testFlag = "the system that the go test `PACKAGE.TEST` defines, such as ./store.TestRegister, in place of a scenario"
+const testFlag = "use the system of the go test `PACKAGE.TEST`, such as ./store.TestRegister, instead of a scenario"
 
 // isFile decides what the user means: a path or a name that ends like a plan is
 // a file, a known scenario is a scenario, and so is what does not exist.

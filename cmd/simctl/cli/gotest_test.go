@@ -28,15 +28,15 @@ func TestSystemOfAGoTest(t *testing.T) {
 	out := t.TempDir()
 	const name = "go-test/distsim/sim/run/remote.TestRegister"
 	hunt := inModule(t, "sim").run("hunt", "--test", "./run/remote.TestRegister", "--seeds", "1-200", "--out", out, "-j", "2")
-	if hunt.code != 1 || !strings.Contains(hunt.stdout, "hunt "+name+", seeds 1-200: not as declared: seed ") || !strings.Contains(hunt.stdout, "linearizable") {
+	if hunt.code != 1 || !strings.Contains(hunt.stdout, name+": FAIL, seed ") || !strings.Contains(hunt.stdout, "linearizable") {
 		t.Fatalf("hunt: exit %d\n%s%s", hunt.code, hunt.stdout, hunt.stderr)
 	}
 	plans, err := filepath.Glob(filepath.Join(out, "remote.TestRegister-*.yaml"))
 	if err != nil || len(plans) != 1 {
 		t.Fatalf("the hunt left %v, want one plan", plans)
 	}
-	replay := inModule(t, "").run("replay", plans[0])
-	for _, want := range []string{"fault: crash: {", "c1#1 write(1) -> ok", name + ", seed ", "linearizable  holds     violated", "small         holds     holds", "the same trace hash"} {
+	replay := inModule(t, "").run("replay", plans[0], "-v")
+	for _, want := range []string{"fault: crash: {", "c1#1 write(1) -> ok", name + ", seed ", "linearizable  holds     violated", "small         holds     holds", "Exact replay"} {
 		if replay.code != 0 || !strings.Contains(replay.stdout, want) {
 			t.Errorf("replay: exit %d, and want %q in\n%s%s", replay.code, want, replay.stdout, replay.stderr)
 		}
@@ -47,7 +47,7 @@ func TestSystemOfAGoTest(t *testing.T) {
 	if shrunk.code != 0 || err != nil || len(plan.Faults) != 1 || len(plan.Quotas) != 1 {
 		t.Errorf("shrink: exit %d, %v; want a plan with one crash and fewer operations: %+v\n%s%s", shrunk.code, err, plan, shrunk.stdout, shrunk.stderr)
 	}
-	if again := inModule(t, "").run("run", plans[0], "--check-determinism"); again.code != 1 || !strings.Contains(again.stdout, "two runs agree") {
+	if again := inModule(t, "").run("run", plans[0], "--check-determinism", "-v"); again.code != 1 || !strings.Contains(again.stdout, "two runs agree") {
 		t.Errorf("run of the plan: exit %d\n%s%s", again.code, again.stdout, again.stderr)
 	}
 }
@@ -70,7 +70,7 @@ func TestGoTestThatObjects(t *testing.T) {
 	if r := inModule(t, "").run("hunt", "--test", test, "--seeds", "98"); r.code != 2 || !strings.Contains(r.stderr, "ended itself while it built the world of seed 98") {
 		t.Errorf("a test that ends itself while it builds the world: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
-	if r := inModule(t, "").run("run", "--test", "distsim/sim/run/remote.FuzzRegister"); r.code != 0 || !strings.Contains(r.stdout, "8 operations: 8 ok") {
+	if r := inModule(t, "").run("run", "--test", "distsim/sim/run/remote.FuzzRegister"); r.code != 0 || !strings.Contains(r.stdout, "8 operations (all ok)") {
 		t.Errorf("a fuzz target: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 	write("faults:\n  - crash: {target: n7}\n    at: 1ms\n")

@@ -11,7 +11,7 @@ import (
 	"distsim/sim/history"
 )
 
-const historyFlag = "write what the clients asked and heard to `FILE`, as JSON lines for 'simctl check'"
+const historyFlag = "write the history of client operations to `FILE`, as JSON lines for 'simctl check'"
 
 // saveHistory writes the history of a run; to nil, nothing.
 func saveHistory(out *outFile, run *scenarios.Run) error {
@@ -19,7 +19,7 @@ func saveHistory(out *outFile, run *scenarios.Run) error {
 		return nil
 	}
 	if run.World == nil {
-		return errors.New("the history of a go test stays in its process; judge it there")
+		return errors.New("simctl cannot export the history of a go test; check it in the test")
 	}
 	var text bytes.Buffer
 	err := recorded.Write(&text, checkedHistory(run))

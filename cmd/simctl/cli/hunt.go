@@ -48,41 +48,37 @@ func (a *app) huntCommand(by hunter) *cobra.Command {
 	f := &huntFlags{seeds: seedRange{from: 1, to: 1000}, workers: defaultWorkers(), shape: drawnShape}
 	cmd := &cobra.Command{
 		Use:   "hunt SCENARIO | hunt FILE | hunt --test PACKAGE.TEST",
-		Short: "Run many seeds in parallel and look for a failing one",
-		Long: `Run a range of seeds, one world per worker, and stop at the first undeclared
-violation. The lowest failing seed is reported, regardless of timing, and each failing
-seed is written as a plan that replays it. Declared violations are not failures: the
-first seeds that show them are named, and --declared writes their plans too. Ctrl-C
-reports what was covered.
+		Short: "Run many seeds in parallel until one fails",
+		Long: `Run a range of seeds in parallel, and stop at the first unexpected violation. The lowest
+failing seed is reported, regardless of timing, and each failing seed is saved as a plan.
+Expected violations do not stop a hunt; --declared saves their plans too.
 
-Until a hunt is over it keeps a journal in the folder of its plans. After Ctrl-C, a crash or
-a full disk the same command with --resume goes on from there, and ends as if nothing had
-happened.
+Each seed gets a randomized configuration (swarm testing): the numbers of servers and
+clients, and options of the protocol. 'simctl list SCENARIO' shows the values. --set
+fixes a parameter, and --shape default uses the defaults for all others.
 
-Each seed draws its own shape where --set leaves it open: how many servers and clients,
-which options of the protocol ('simctl list SCENARIO' says what). The plans that are written
-have it. --shape default keeps the defaults.
+Ctrl-C reports the seeds run so far. An unfinished hunt keeps a journal in --out. After
+Ctrl-C, a crash or a full disk, add --resume to the same command to continue; the result
+is that of an uninterrupted hunt.
 
---shrink and --html work on the first failing run of each cause, for at most 20 causes.
+--shrink and --html apply to the first failing seed of each cause, for at most 20 causes.
 They start when the hunt has ended, so --for does not limit them.
 
-A plan file stands for its scenario with its parameters; the seeds draw their own faults.
---test takes the system that a go test defines with package simtest.
+A plan file supplies the scenario and its parameters; each seed generates its own faults.
 
-Measures are summarised over all runs. A duration or a count has one value per run;
-samples are pooled. p50 and p99 are nearest ranks, exact for up to 262,144 different
+Measures are summarized over all runs. A duration or a count has one value per run;
+samples are pooled. p50 and p99 are nearest ranks, exact for up to 262,144 distinct
 values and at most 1/1024 too high beyond that. A run without a value counts as never,
 which is longer than any duration. A ratio is the ratio of the sums.
 
-Exit codes: 0 the outcome is as declared, 1 it is not (an undeclared violation, a
-run without its expected one, or none that shows one declared for some seeds),
-2 bad usage or input, 3 undecided, 130 interrupted.`,
+Exit status: 0 PASS or FAIL (expected), 1 an unexpected violation, a missing expected
+one or missing required coverage, 2 usage error, 3 inconclusive, 130 interrupted.`,
 		Example: `  simctl hunt raft --seeds 1-2000
   simctl hunt raft --for 10m --set nodes=7 -j 8
   simctl hunt --test ./store.TestRegister --seeds 1-5000
-  simctl hunt raft --shrink                               and the few events that matter
-  simctl hunt raft --keep-going --out found --json        a plan of every failure
-  simctl hunt even-cluster --declared 3 --out found       plans of declared violations`,
+  simctl hunt raft --shrink                               also shrink the failure
+  simctl hunt raft --keep-going --out found --json        save a plan of every failure
+  simctl hunt even-cluster --declared 3 --out found       save plans of expected violations`,
 		Args:              subjectArgs("scenario or plan file", &f.test),
 		ValidArgsFunction: a.completeScenario,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -96,15 +92,15 @@ run without its expected one, or none that shows one declared for some seeds),
 			return a.huntFor(cmd.Context(), what, f, by)
 		},
 	}
-	cmd.Flags().Var(&f.seeds, "seeds", "the seeds to try, or one seed")
+	cmd.Flags().Var(&f.seeds, "seeds", "the seeds to run, or one seed")
 	cmd.Flags().Var(&f.set, "set", "set a parameter; repeat for more ('simctl list SCENARIO' shows them)")
-	cmd.Flags().Var(&f.shape, "shape", "where --set leaves parameters open: drawn for each seed, or default; a plan file and --test mean default")
+	cmd.Flags().Var(&f.shape, "shape", "parameters without --set: drawn (randomized per seed) or default; a plan file and --test use default")
 	cmd.Flags().StringVar(&f.test, "test", "", testFlag)
 	cmd.Flags().DurationVar(&f.limit, "for", 0, "stop after this much time, such as 30s or 10m; without --seeds, start at seed 1")
-	cmd.Flags().IntVarP(&f.workers, "jobs", "j", f.workers, "how many worlds run at once")
+	cmd.Flags().IntVarP(&f.workers, "jobs", "j", f.workers, "the number of parallel runs")
 	cmd.Flags().Lookup("jobs").DefValue = "one per processor"
 	cmd.Flags().BoolVar(&f.keep, "keep-going", false, "continue after a failing seed")
-	cmd.Flags().BoolVar(&f.resume, "resume", false, "go on where the same command was when it was interrupted or killed")
+	cmd.Flags().BoolVar(&f.resume, "resume", false, "continue the same command after it was interrupted or killed")
 	a.budget.add(cmd)
 	f.addOutput(cmd)
 	return cmd
@@ -112,7 +108,7 @@ run without its expected one, or none that shows one declared for some seeds),
 
 // addOutput adds the flags that say what becomes of the results.
 func (f *huntFlags) addOutput(cmd *cobra.Command) {
-	cmd.Flags().IntVar(&f.seen, "declared", 0, "also write plans of the first `N` runs with declared violations")
+	cmd.Flags().IntVar(&f.seen, "declared", 0, "also write plans of the first `N` seeds with expected violations")
 	cmd.Flags().StringVar(&f.out, "out", "failures", "write plans into this `DIR`, named SCENARIO-SEED.yaml")
 	cmd.Flags().StringVar(&f.html, "html", "", "write an HTML report of one run per cause into this `DIR`, and an index.html")
 	cmd.Flags().BoolVar(&f.shrink, "shrink", false, "shrink one run per cause, and write it as SCENARIO-SEED-small.yaml")
@@ -138,13 +134,13 @@ func (f *huntFlags) check(cmd *cobra.Command) error {
 	changed := cmd.Flags().Changed
 	switch {
 	case f.workers < 1 || f.workers > maxWorkers:
-		return fmt.Errorf("-j %d: want 1 to %d worlds at once", f.workers, maxWorkers)
+		return fmt.Errorf("-j %d: want 1 to %d parallel runs", f.workers, maxWorkers)
 	case changed("for") && f.limit <= 0:
 		return fmt.Errorf("--for %v: want a positive duration, such as 30s", f.limit)
 	case f.seen < 0 || f.seen > maxDeclared:
 		return fmt.Errorf("--declared %d: want 0 to %d plans", f.seen, maxDeclared)
 	case f.test != "" && changed("shape"):
-		return errors.New("--shape is about scenarios; a go test has one shape, and its seeds are those of go test")
+		return errors.New("--shape applies to scenarios only: a go test has one configuration; omit --shape")
 	case f.out == "":
 		return errors.New("--out: want a directory, such as failures")
 	case changed("html") && f.html == "":

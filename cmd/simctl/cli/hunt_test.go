@@ -50,8 +50,8 @@ func TestKeepGoing(t *testing.T) {
 func TestDeclaredRunsAreNamed(t *testing.T) {
 	r := on(t, "hunt", "flaky", "--seeds", "1-62", "--set", "asks=2")
 	for _, want := range []string{
-		"\ndeclared   12 runs with declared violations (seeds 5, 10, 15, 20, 25 and 7 more), 0 runs missing",
-		"\nreplay     simctl replay flaky --seed 5 --set asks=2\n",
+		"\n  12 seeds fail as expected: 5, 10, 15, 20, 25 and 7 more\n",
+		"\nreplay: simctl replay flaky --seed 5 --set asks=2\n",
 	} {
 		if !strings.Contains(r.stdout, want) {
 			t.Errorf("the report does not say %q:\n%s", want, r.stdout)
@@ -79,7 +79,7 @@ func TestDeclaredRunsAsPlans(t *testing.T) {
 	if err != nil || len(files) != 11 || len(doc.Seen) != 11 || doc.Seen[10].Artifact != "found/flaky-55.yaml" || r.code != 0 {
 		t.Fatalf("plans: %v, %v; want 11\n%s%s", files, err, r.stdout, r.stderr)
 	}
-	if again := in.run("replay", doc.Seen[10].Artifact); again.code != 0 || !strings.Contains(again.stdout, "expected yes") {
+	if again := in.run("replay", doc.Seen[10].Artifact); again.code != 0 || !strings.Contains(again.stdout, "Exact replay") {
 		t.Errorf("replay: exit %d\n%s%s", again.code, again.stdout, again.stderr)
 	}
 	if text := in.run("hunt", "flaky", "--seeds", "1-9", "--out", "found", "--declared", "1").stdout; !strings.Contains(text, "simctl replay found/flaky-5.yaml\n") {
@@ -101,7 +101,7 @@ func TestHuntPrintsAReplayThatWorks(t *testing.T) {
 	dir := t.TempDir()
 	in := fixtureIn(t, dir)
 	r := in.run("hunt", "broken", "--seeds", "1-30", "--out", "with space", "--set", "asks=3")
-	line := regexp.MustCompile(`(?m)^simctl (replay) '(.*)'$`).FindStringSubmatch(r.stdout)
+	line := regexp.MustCompile(`(?m)^replay: simctl (replay) '(.*)'$`).FindStringSubmatch(r.stdout)
 	if line == nil {
 		t.Fatalf("no replay command in\n%s", r.stdout)
 	}
@@ -126,14 +126,14 @@ func TestSeedForms(t *testing.T) {
 // A hunt without an end says so, and does not make one up.
 func TestHuntByTime(t *testing.T) {
 	r := on(t, "hunt", "calm", "--for", "200ms")
-	if !strings.HasPrefix(r.stdout, "hunt calm, seeds from 1 on: as declared\n") || strings.Contains(r.stderr, " of ") || r.code != 0 {
+	if !regexp.MustCompile(`^calm: PASS, no violations in (seed 1|seeds 1-\d{1,9})\n`).MatchString(r.stdout) || strings.Contains(r.stderr, " of ") || r.code != 0 {
 		t.Errorf("exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 	if r := on(t, "hunt", "calm", "--for", "200ms", "--json"); !strings.Contains(r.stdout, `"to": null`) {
 		t.Errorf("got %s", r.stdout)
 	}
 	whole := on(t, "hunt", "calm", "--for", "200ms", "--seeds", "0-18446744073709551615")
-	if !strings.HasPrefix(whole.stdout, "hunt calm, seeds 0-18446744073709551615: as declared\n") || strings.Contains(whole.stderr, "551615") {
+	if !regexp.MustCompile(`^calm: PASS, no violations in (seed 0|seeds 0-\d{1,9})\n`).MatchString(whole.stdout) || strings.Contains(whole.stderr, "551615") {
 		t.Errorf("one more seed than fits is not counted:\n%s%s", whole.stdout, whole.stderr)
 	}
 }
@@ -141,7 +141,7 @@ func TestHuntByTime(t *testing.T) {
 // One is not many.
 func TestOneSeed(t *testing.T) {
 	r := on(t, "hunt", "flaky", "--seeds", "5", "--set", "asks=1")
-	for _, want := range []string{"hunt flaky, seed 5: as declared\n", "(1 run)\n", "1 run with declared violations (seed 5), 0 runs missing"} {
+	for _, want := range []string{"flaky: FAIL (expected), violations in 1 of 1 seed\n", "Expected, in seed 5: "} {
 		if !strings.Contains(r.stdout, want) {
 			t.Errorf("no %q in\n%s", want, r.stdout)
 		}
@@ -151,7 +151,7 @@ func TestOneSeed(t *testing.T) {
 			t.Errorf("no %q in %q", want, r.stderr)
 		}
 	}
-	if r := on(t, "run", "calm", "--set", "asks=1"); !strings.Contains(r.stdout, "history  1 operation: 1 ok") {
+	if r := on(t, "run", "calm", "--set", "asks=1"); !strings.Contains(r.stdout, "\n1 operation (1 ok), ") {
 		t.Errorf("got\n%s", r.stdout)
 	}
 }
@@ -160,8 +160,8 @@ func TestOneSeed(t *testing.T) {
 func TestShapeMisuse(t *testing.T) {
 	for args, want := range map[string]string{
 		"hunt calm --shape round":                         "want drawn or default",
-		"hunt --test ./store.TestRegister --shape drawn":  "--shape is about scenarios",
-		"replay found.yaml --shape drawn":                 "leave --seed, --set and --shape out",
+		"hunt --test ./store.TestRegister --shape drawn":  "--shape applies to scenarios only",
+		"replay found.yaml --shape drawn":                 "omit --seed, --set and --shape",
 		"hunt calm --seeds 1-2 --shape default":           "",
 		"replay calm --seed 2 --shape drawn --set asks=2": "",
 	} {

@@ -2,56 +2,194 @@ package cli
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"distsim/scenarios"
+	"distsim/sim/transcript/phrase"
 )
 
-// showHunt prints what a hunt found.
+// showHunt prints the report on a hunt: the verdict, the failures, statistics, and what to do next.
 func (a *app) showHunt(rep *scenarios.HuntReport, f *huntFlags) {
-	a.out.printf("hunt %s, %s: %s\n\n", printable(rep.Scenario), f.seeds.heading(), printable(outcome(rep)))
-	if len(rep.Failures) > 0 {
-		a.showFailures(rep, f.keep)
+	verdict, reason := huntVerdict(rep)
+	a.showVerdict(rep.Scenario, verdict, reason)
+	if findings := huntFindings(rep, verdict); len(findings) > 0 {
+		a.out.printf("\n%s\n", strings.Join(findings, "\n"))
 	}
-	if len(rep.Measures) > 0 {
-		a.showMeasures(rep)
+	if rep.Ran > 0 {
+		a.out.printf("\n")
+		if len(rep.Measures) > 0 {
+			a.showMeasures(rep)
+		}
+		if !strings.HasSuffix(reason, seedsRun(rep)) {
+			a.showFacts([]fact{{"seeds", seedsCovered(rep).String()}})
+		}
+		a.showFacts(nil, rep.Coverage.Lines()...)
+		a.showFacts(huntFacts(rep, f))
 	}
-	for _, line := range a.huntFacts(rep, f) {
-		a.out.printf("%-11s%s\n", line.name, printable(line.text))
+	if next := a.huntNextSteps(rep, f); len(next) > 0 {
+		a.out.printf("\n%s\n", strings.Join(next, "\n"))
 	}
+	a.out.flush() // before the line on stderr; execute reports an error
 	fmt.Fprintf(a.err, "%s in %v\n", scenarios.Plural(rep.Ran, "seed"), time.Duration(rep.WallNS).Round(time.Millisecond))
 }
 
-// showFailures lists the failing seeds, or with --keep-going the first one of each cause.
-func (a *app) showFailures(rep *scenarios.HuntReport, grouped bool) {
-	head := []any{"seed", "property", "detail"}
-	if grouped {
-		head = append([]any{"runs"}, head...)
+// huntVerdict is the verdict on a hunt, and its reason.
+func huntVerdict(rep *scenarios.HuntReport) (verdict, reason string) {
+	switch code := rep.Exit(); {
+	case code == exitInconclusive && rep.Undecided > 0:
+		return verdictInconclusive, shareOfSeeds(rep.Undecided, rep) + " undecided"
+	case code == exitInconclusive && len(rep.Stuck) > 0:
+		return verdictInconclusive, fmt.Sprintf("seed %d did not finish", rep.Stuck[0])
+	case code != exitUnexpected:
+		return exitVerdict(code, rep.Declared > 0), violationsFound(rep)
+	case rep.Setback != nil:
+		return verdictFail, rep.Setback.Detail
+	case len(rep.Failures) > 0:
+		return verdictFail, violationsFound(rep)
+	case rep.Missing > 0:
+		return verdictMissing, "an expected violation is missing in " + shareOfSeeds(rep.Missing, rep)
+	case rep.Vacuous() != "":
+		return verdictFail, rep.Vacuous()
+	case len(rep.Coverage.Missing()) > 0:
+		return verdictFail, "required coverage was not reached"
 	}
-	t := a.sheet(head...)
-	wide := 0
-	var firsts []scenarios.Failure
+	return verdictMissing, violationsFound(rep)
+}
+
+// violationsFound counts the seeds with unexpected violations or, without any, with expected ones.
+func violationsFound(rep *scenarios.HuntReport) string {
+	switch n := uint64(len(rep.Failures)); {
+	case n == 1:
+		return fmt.Sprintf("seed %d violates %s", rep.Failures[0].Seed, rep.Failures[0].Property)
+	case n > 1:
+		return "violations in " + shareOfSeeds(n, rep)
+	case rep.Declared > 0 && rep.Exit() != exitOK:
+		return "only expected violations in " + seedsRun(rep)
+	case rep.Declared > 0:
+		return "violations in " + shareOfSeeds(rep.Declared, rep)
+	case rep.Ran == 0:
+		return "no seed was run"
+	}
+	return "no violations in " + seedsRun(rep)
+}
+
+// shareOfSeeds is "2 of 10 seeds". Failures found beyond a seed that never finished are not in rep.Ran.
+func shareOfSeeds(n uint64, rep *scenarios.HuntReport) string {
+	if len(rep.Stuck) > 0 {
+		return amount(n, "seed")
+	}
+	return phrase.Thousands(n) + " of " + amount(rep.Ran, "seed")
+}
+
+// seedsRun is "seed 5" or "seeds 1-50".
+func seedsRun(rep *scenarios.HuntReport) string { return seedsCovered(rep).heading() }
+
+func seedsCovered(rep *scenarios.HuntReport) *seedRange {
+	return &seedRange{from: rep.From, to: rep.From + rep.Ran - 1}
+}
+
+// huntFindings are the lines on all that did not simply pass, the most serious first.
+func huntFindings(rep *scenarios.HuntReport, verdict string) []string {
+	var out []string
+	add := func(format string, args ...any) { out = append(out, fmt.Sprintf(format, args...)) }
 	for _, c := range rep.Causes {
-		x := *firstOf(rep, c)
-		row := []any{x.Seed, printable(x.Property), oneLine(x.Detail)}
-		if grouped {
-			row = append([]any{len(c.Seeds)}, row...)
+		add("Seed %s", failureLine(*firstOf(rep, c)))
+		if n := uint64(len(c.Seeds)); n > 1 {
+			add("  %s fail this way: %s", amount(n, "seed"), firstSeeds(c.Seeds, n))
 		}
-		t.row(row...)
-		wide = max(wide, len(x.Property))
-		firsts = append(firsts, x)
 	}
-	t.wrap(len(head), wide+20)
-	a.out.printf("%s\n", t)
-	for _, x := range firsts {
-		a.out.printf("%s\n", a.replayFound(x))
+	if rep.Missing > 0 {
+		add("Every seed is expected to fail, but seed %d lacks an expected violation.", *rep.Lacking)
+	} else if verdict == verdictMissing {
+		add("Some seeds are expected to fail, but none did. Try more with --seeds or --for.")
+	}
+	for _, d := range rep.Coverage.Missing() {
+		add("Required coverage: %s", printable(d.String()))
+	}
+	if rep.Doubtful != nil {
+		add("Seed %d is undecided: %s", *rep.Doubtful, withBudgetHint(oneLine(rep.Reason)))
+	}
+	if len(rep.Stuck) > 0 {
+		add("Seed %d was still running long after the time limit; the statistics end before it.", rep.Stuck[0])
+	}
+	return append(out, expectedFindings(rep)...)
+}
+
+// expectedFindings shows the first expected violation, and names the first seeds that have one.
+func expectedFindings(rep *scenarios.HuntReport) []string {
+	if len(rep.Seen) == 0 {
+		return nil
+	}
+	out := []string{"Expected, in seed " + failureLine(rep.Seen[0])}
+	if rep.Declared > 1 {
+		seeds := make([]uint64, len(rep.Seen))
+		for i, x := range rep.Seen {
+			seeds[i] = x.Seed
+		}
+		out = append(out, fmt.Sprintf("  %s fail as expected: %s", amount(rep.Declared, "seed"), firstSeeds(seeds, rep.Declared)))
+	}
+	return out
+}
+
+func failureLine(x scenarios.Failure) string {
+	return fmt.Sprintf("%d: %s (%s)", x.Seed, oneLine(x.Detail), printable(x.Property))
+}
+
+// mostSeeds is how many seeds a line names.
+const mostSeeds = 5
+
+// firstSeeds names the first of so many seeds in total, and counts the rest.
+func firstSeeds(seeds []uint64, total uint64) string {
+	var named []string
+	for _, seed := range seeds[:min(mostSeeds, len(seeds))] {
+		named = append(named, strconv.FormatUint(seed, 10))
+	}
+	line := strings.Join(named, ", ")
+	if more := total - uint64(len(named)); more > 0 {
+		line += " and " + phrase.Thousands(more) + " more"
+	}
+	return line
+}
+
+// huntFacts are the statistics below the coverage.
+func huntFacts(rep *scenarios.HuntReport, f *huntFlags) []fact {
+	var out []fact
+	for _, d := range rep.Coverage.Open() {
+		out = append(out, fact{"coverage", d.String()})
+	}
+	out = append(out, fact{"simulated", simulated(rep.VirtualNS) + ", " + amount(rep.Events, "event")})
+	if rep.Undecided > 0 && rep.Exit() != exitInconclusive {
+		out = append(out, fact{"undecided", amount(rep.Undecided, "seed")})
+	}
+	if len(f.set) > 0 {
+		out = append(out, fact{"parameters", f.set.String()})
+	}
+	return append(out, selectionFacts(rep, f)...)
+}
+
+// huntNextSteps are the commands that replay one failure of each cause, or else the first expected one.
+func (a *app) huntNextSteps(rep *scenarios.HuntReport, f *huntFlags) []string {
+	var shown []scenarios.Failure
+	for _, c := range rep.Causes {
+		shown = append(shown, *firstOf(rep, c))
+	}
+	var out []string
+	for _, x := range append(shown, rep.Seen[:min(1, len(rep.Seen))]...) {
+		if command := a.replayFound(x); command != "" {
+			out = append(out, "replay: "+printable(command))
+		}
 		if x.Small != nil {
-			a.out.printf("%s\n", a.replaySmall(x))
+			out = append(out, "shrunk: "+printable(a.replaySmall(x)))
 		}
 	}
-	a.out.printf("\n")
+	unsaved := func(x scenarios.Failure) bool { return x.Artifact == "" }
+	if len(rep.Causes) < len(rep.Failures) && !slices.ContainsFunc(rep.Failures, unsaved) {
+		out = append(out, fmt.Sprintf("The plans of all %d failing seeds are in %s.", len(rep.Failures), printable(asPath(f.out))))
+	}
+	return out
 }
 
 // replayFound is the command that repeats a run, from its plan if one was written.
@@ -66,102 +204,4 @@ func (a *app) replayFound(x scenarios.Failure) string {
 		return ""
 	}
 	return a.command(x.Replay...)
-}
-
-// outcome says in words what the exit code says.
-func outcome(rep *scenarios.HuntReport) string {
-	switch rep.Exit() {
-	case exitOK:
-		return "as declared"
-	case exitInterrupted:
-		return "interrupted"
-	case 3:
-		if rep.Doubtful != nil {
-			return fmt.Sprintf("undecided: the checkers could not judge seed %d", *rep.Doubtful)
-		}
-		return "undecided"
-	}
-	switch {
-	case rep.Setback != nil:
-		return "not as declared: " + rep.Setback.Detail
-	case len(rep.Failures) > 0:
-		return fmt.Sprintf("not as declared: seed %d fails", rep.Failures[0].Seed)
-	case rep.Missing > 0:
-		return fmt.Sprintf("not as declared: seed %d lacks the violation that every run should show", *rep.Lacking)
-	case rep.Vacuous() != "":
-		return "not as declared: " + rep.Vacuous()
-	case len(rep.Coverage.Missing()) > 0:
-		return fmt.Sprintf("not as declared: no run has had %s", rep.Coverage.Missing()[0].What)
-	default:
-		return "not as declared: no run shows the violation that some runs should show"
-	}
-}
-
-func (a *app) huntFacts(rep *scenarios.HuntReport, f *huntFlags) []fact {
-	out := []fact{
-		{"covered", fmt.Sprintf("%s (%s)", rep.Covered, scenarios.Plural(rep.Ran, "run"))},
-		{"failures", fmt.Sprintf("%d undeclared%s", len(rep.Failures), causesOf(rep, f))},
-		{"declared", fmt.Sprintf("%s with declared violations%s, %s missing an expected violation", scenarios.Plural(rep.Declared, "run"), seenSeeds(rep), scenarios.Plural(rep.Missing, "run"))},
-	}
-	if len(rep.Seen) > 0 {
-		out = append(out, fact{"replay", a.replayFound(rep.Seen[0])})
-		if rep.Seen[0].Small != nil {
-			out = append(out, fact{"", a.replaySmall(rep.Seen[0])})
-		}
-	}
-	out = append(out, []fact{
-		{"undecided", fmt.Sprint(rep.Undecided) + firstUndecided(rep)},
-		{"events", fmt.Sprintf("%d in %v of virtual time", rep.Events, time.Duration(rep.VirtualNS))},
-	}...)
-	out = append(out, selectionFacts(rep, f)...)
-	if len(rep.Stuck) > 0 {
-		out = append(out, fact{"stuck", fmt.Sprintf("seed %d was under way long after time was up; what comes after it was not judged", rep.Stuck[0])})
-	}
-	out = append(out, coverageFacts(&rep.Coverage)...)
-	for _, d := range append(rep.Coverage.Missing(), rep.Coverage.Open()...) {
-		out = append(out, fact{"demand", d.String()})
-	}
-	if len(f.set) > 0 {
-		out = append(out, fact{"params", strings.TrimSpace(f.set.String())})
-	}
-	return out
-}
-
-// firstUndecided says why the first undecided run is.
-func firstUndecided(rep *scenarios.HuntReport) string {
-	if rep.Doubtful == nil || rep.Reason == "" {
-		return ""
-	}
-	return fmt.Sprintf("; seed %d: %s", *rep.Doubtful, oneLine(rep.Reason))
-}
-
-// causesOf says how many causes the failures seem to have, and where the plans of all are.
-func causesOf(rep *scenarios.HuntReport, f *huntFlags) string {
-	if len(rep.Causes) == len(rep.Failures) {
-		return ""
-	}
-	return fmt.Sprintf(" with %s; all plans are in %s", scenarios.Plural(len(rep.Causes), "cause"), asPath(f.out))
-}
-
-// mostSeeds is how many seeds a line names.
-const mostSeeds = 5
-
-// seenSeeds names the first runs with declared violations, if there are any.
-func seenSeeds(rep *scenarios.HuntReport) string {
-	named := rep.Seen[:min(mostSeeds, len(rep.Seen))]
-	if len(named) == 0 {
-		return ""
-	}
-	seeds := make([]string, len(named))
-	for i, x := range named {
-		seeds[i] = strconv.FormatUint(x.Seed, 10)
-	}
-	line := strings.Join(seeds, ", ")
-	if more := rep.Declared - uint64(len(named)); more > 0 {
-		line += fmt.Sprintf(" and %d more", more)
-	}
-	if rep.Declared == 1 {
-		return " (seed " + line + ")"
-	}
-	return " (seeds " + line + ")"
 }

@@ -101,9 +101,9 @@ func (a *app) openJournal(scenario string, f *huntFlags, finds *finds) (*journal
 	case f.resume && errors.Is(err, fs.ErrNotExist):
 		return j, j.nothing(fileName(scenario))
 	case f.resume && err != nil:
-		return nil, fmt.Errorf("--resume: %w; delete it, or leave --resume out, to start anew", err)
+		return nil, fmt.Errorf("--resume: %w; to start over, delete it or omit --resume", err)
 	case f.resume && old.Build != run.BuildID():
-		return nil, fmt.Errorf("--resume: %s is of build %s, and this is %s, whose runs may differ; leave --resume out to start anew",
+		return nil, fmt.Errorf("--resume: %s was written by build %s, but this is %s, whose runs may differ; omit --resume to start over",
 			j.path, printable(old.Build), run.BuildID())
 	case f.resume:
 		j.madeDir = old.MadeDir
@@ -113,7 +113,7 @@ func (a *app) openJournal(scenario string, f *huntFlags, finds *finds) (*journal
 		}
 	case err == nil && old.Build == run.BuildID():
 		j.ahead = old.State.Ran
-		fmt.Fprintf(a.err, "simctl: an equal hunt has covered %s; --resume goes on from there\n", printable(old.Covered))
+		fmt.Fprintf(a.err, "simctl: an earlier run of this hunt covered seeds %s; add --resume to continue from there\n", printable(old.Covered))
 	}
 	return j, nil
 }
@@ -127,7 +127,7 @@ func readJournal(path string) (*journalFile, error) {
 		return nil, cannot("read", path, err)
 	}
 	if !info.Mode().IsRegular() {
-		return nil, fmt.Errorf("%s is no journal but %s", path, info.Mode())
+		return nil, fmt.Errorf("%s is not a regular file (mode %s)", path, info.Mode())
 	}
 	data, err := limited.ReadFile(path, maxJournal)
 	if err != nil {
@@ -141,7 +141,7 @@ func readJournal(path string) (*journalFile, error) {
 		return nil, fmt.Errorf("%s is damaged: %w", path, err)
 	}
 	if file.Version != journalVersion {
-		return nil, fmt.Errorf("%s has version %d, and this simctl reads %d", path, file.Version, journalVersion)
+		return nil, fmt.Errorf("%s has version %d, but this simctl reads %d", path, file.Version, journalVersion)
 	}
 	return &file, nil
 }
@@ -170,11 +170,11 @@ func (j *journal) nothing(scenario string) error {
 			continue
 		}
 		if other, err := readJournal(filepath.Join(j.dir, e.Name())); err == nil {
-			return fmt.Errorf("--resume: %s has a journal of another hunt: %s\n  give its arguments to go on with it, or leave --resume out to start this one: %s",
+			return fmt.Errorf("--resume: %s has a journal of another hunt: %s\n  use its arguments to continue it, or omit --resume to start this one: %s",
 				j.dir, printable(other.Hunt), j.hunt)
 		}
 	}
-	fmt.Fprintf(j.app.err, "simctl: %s has no journal of this hunt, which starts at seed %d\n", j.dir, j.from)
+	fmt.Fprintf(j.app.err, "simctl: %s has no journal of this hunt; starting at seed %d\n", j.dir, j.from)
 	return nil
 }
 
@@ -232,7 +232,7 @@ func (j *journal) write() {
 		err = j.app.writeInto(j.dir, filepath.Base(j.path), data)
 	}
 	if err != nil && j.trouble == nil {
-		fmt.Fprintf(j.app.err, "simctl: --out: %s; the hunt goes on without its journal\n", printable(err.Error()))
+		fmt.Fprintf(j.app.err, "simctl: --out: %s; the hunt continues without its journal\n", printable(err.Error()))
 	}
 	j.trouble = err
 }
@@ -255,6 +255,6 @@ func (j *journal) close(unfinished bool) {
 		fmt.Fprintf(j.app.err, "simctl: the hunt's journal could not be written: %s\n", printable(j.trouble.Error()))
 	}
 	if kept, err := readJournal(j.path); err == nil {
-		fmt.Fprintf(j.app.err, "simctl: %s has seeds %s; the same command with --resume goes on from there\n", j.path, printable(kept.Covered))
+		fmt.Fprintf(j.app.err, "simctl: %s covers seeds %s; add --resume to the same command to continue\n", j.path, printable(kept.Covered))
 	}
 }

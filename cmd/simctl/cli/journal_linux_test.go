@@ -22,15 +22,15 @@ func TestHuntOnAFullDisk(t *testing.T) {
 	}
 	r := in.run(words...)
 	for _, want := range []string{
-		"simctl: --out: cannot write found/broken-7.yaml: no space left on device; the hunt goes on",
-		".journal: no space left on device; the hunt goes on",
+		"simctl: --out: cannot write found/broken-7.yaml: no space left on device; the hunt continues",
+		".journal: no space left on device; the hunt continues",
 		"the hunt's journal could not be written",
 	} {
 		if !strings.Contains(r.stderr, want) {
 			t.Errorf("no %q in\n%s", want, r.stderr)
 		}
 	}
-	if r.code != 2 || !strings.Contains(r.stdout, "\nsimctl replay broken --seed 7\n") {
+	if r.code != 2 || !strings.Contains(r.stdout, "\nreplay: simctl replay broken --seed 7\n") {
 		t.Errorf("exit %d, want 2 and the report all the same\n%s", r.code, r.stdout)
 	}
 	for _, path := range full {
@@ -47,7 +47,7 @@ func TestHuntWithAPipeInItsFolder(t *testing.T) {
 	in.do(os.Mkdir(filepath.Join(in.dir, "found"), 0o755))
 	in.do(syscall.Mkfifo(filepath.Join(in.dir, "found", "broken-7.yaml"), 0o600))
 	r := in.run("hunt", "broken", "--seeds", "1-20", "--out", "found")
-	if r.code != 2 || !strings.Contains(r.stderr, "broken-7.yaml is a named pipe") || !strings.Contains(r.stdout, "seed 7 fails") {
+	if r.code != 2 || !strings.Contains(r.stderr, "broken-7.yaml is a named pipe") || !strings.Contains(r.stdout, "FAIL, seed 7 violates answered") {
 		t.Errorf("exit %d, want 2 and the report all the same\n%s%s", r.code, r.stdout, r.stderr)
 	}
 }

@@ -119,10 +119,10 @@ func TestResumeRefuses(t *testing.T) {
 
 	refuses(t, in.run("hunt", "broken", "--seeds", "1-21", "--out", "found", "--resume"), "journal of another hunt: hunt broken --seeds 1-20 --set asks=3\n")
 	for _, tt := range []struct{ old, new, want string }{
-		{`"build":"`, `"build":"git-`, "is of build git-"},
-		{`"version":1`, `"version":2`, "has version 2, and this simctl reads 1"},
+		{`"build":"`, `"build":"git-`, "was written by build git-"},
+		{`"version":1`, `"version":2`, "has version 2, but this simctl reads 1"},
 		{`}`, ``, "is damaged"},
-		{`"from":1`, `"from":2`, "how far another hunt is"},
+		{`"from":1`, `"from":2`, "belongs to another hunt"},
 	} {
 		in.do(os.WriteFile(path, bytes.Replace(data, []byte(tt.old), []byte(tt.new), 1), 0o644))
 		refuses(t, in.run(resumed...), tt.want)
@@ -130,7 +130,7 @@ func TestResumeRefuses(t *testing.T) {
 	if r := in.run(words...); r.code != 1 || in.mode("found/broken-7.yaml") == 0 {
 		t.Errorf("without --resume: exit %d\n%s", r.code, r.stderr)
 	}
-	if r := in.run(resumed...); r.code != 1 || !strings.Contains(r.stderr, "found has no journal of this hunt, which starts at seed 1\n") {
+	if r := in.run(resumed...); r.code != 1 || !strings.Contains(r.stderr, "found has no journal of this hunt; starting at seed 1\n") {
 		t.Errorf("with nothing to resume: exit %d\n%s", r.code, r.stderr)
 	}
 }
@@ -139,8 +139,8 @@ func TestResumeRefuses(t *testing.T) {
 func TestCausesOfFailures(t *testing.T) {
 	r := on(t, "hunt", "broken", "--seeds", "1-30", "--keep-going", "--out", "found")
 	for _, want := range []string{
-		"\nruns  seed  property  detail\n   4     7  answered  c1#1 got the wrong answer\n\nsimctl replay found/broken-7.yaml\n\n",
-		"\nfailures   4 undeclared with 1 cause; all plans are in ./found\n",
+		"\nSeed 7: c1#1 got the wrong answer (answered)\n  4 seeds fail this way: 7, 14, 21, 28\n\n",
+		"\n\nreplay: simctl replay found/broken-7.yaml\nThe plans of all 4 failing seeds are in ./found.\n",
 	} {
 		if !strings.Contains(r.stdout, want) {
 			t.Errorf("no %q in\n%s", want, r.stdout)

@@ -24,18 +24,17 @@ func (a *app) lesson() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "lesson [NAME|FILE.md]",
-		Short: "Learn by real runs: predict, watch, experiment and measure",
-		Long: `Without a name, list the lessons in the order of a course. With one, play it: it
-asks what a run will do, and the run says who is right. Answers are lines with a
-letter, from the keyboard or a pipe.
+		Short: "Take an interactive lesson",
+		Long: `Without a name, list the lessons in course order. With a name, start that lesson: you
+predict what a run will do, then watch it and change it. Answer with a letter on a line,
+from the keyboard or a pipe.
 
-A FILE.md is a lesson of your own: docs/course.md shows how to write one.
+FILE.md is a lesson of your own; docs/course.md shows how to write one.
 
-Exit codes: 0 played or listed, 2 bad usage or input, 130 interrupted; with --state
-what was answered is kept.`,
+Exit status: 0 success, 2 usage error, 130 interrupted (--state keeps your answers).`,
 		Example: `  simctl lesson                                the list
   simctl lesson split-brain
-  simctl lesson split-brain --state me.json    go on there next time
+  simctl lesson split-brain --state me.json    resume there next time
   simctl lesson ./mine.md`,
 		Args:              maximumArgs(1),
 		ValidArgsFunction: completeLesson,
@@ -52,7 +51,7 @@ what was answered is kept.`,
 			return a.play(args[0], p)
 		},
 	}
-	cmd.Flags().StringVar(&state, "state", "", "keep what you have done in `FILE`")
+	cmd.Flags().StringVar(&state, "state", "", "save your progress in `FILE`")
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print the list as a JSON array")
 	return cmd
 }

@@ -74,7 +74,7 @@ func TestBadLesson(t *testing.T) {
 		"site new --lesson quorum":           `has a lesson "quorum" already`,
 		"serve --port 70000":                 "out of range",
 		"lesson qorum":                       `did you mean "quorum"?`,
-		"lesson quorum shards":               "does not know what to do with",
+		"lesson quorum shards":               "unexpected argument",
 		"lesson quorum --json":               "--json is for the list",
 		"lesson ./none.md":                   "cannot read ./none.md",
 		"lesson ./bad.md":                    `./bad.md:2: there is no scenario "nowhere"`,

@@ -54,7 +54,7 @@ func ladder(results []checker.Result) checker.Result {
 		if i := slices.IndexFunc(results, func(r checker.Result) bool { return r.Verdict == checker.Unknown }); i >= 0 {
 			return checker.Result{Detail: results[i].Detail}
 		}
-		out.Verdict, out.Detail = checker.Violated, "no level of consistency"
+		out.Verdict, out.Detail = checker.Violated, "no consistency level holds"
 	}
 	for _, r := range results {
 		switch r.Verdict {
@@ -63,7 +63,7 @@ func ladder(results []checker.Result) checker.Result {
 			return out
 		case checker.Unknown:
 			if !slices.Contains(names, levels.Linearizable.String()) {
-				out.Detail += fmt.Sprintf("; perhaps %s: %s", r.Property, r.Detail)
+				out.Detail += fmt.Sprintf("; undecided whether %s: %s", r.Property, r.Detail)
 				return out
 			}
 		}

@@ -16,23 +16,24 @@ func (a *app) list() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "list [SCENARIO]",
-		Short: "List the scenarios by problem, broken ones beside their fixes",
-		Long: `List the scenarios by the problem that they are about, broken ones beside their
-fixes. With the name of one, show its parameters, for --set, and what it declares
-about its properties; a property that it does not declare must hold. --json has
-the same of all.
+		Short: "List the scenarios",
+		Long: `List the scenarios by the problem that they show, with their expected results. Those that
+fail are broken on purpose, and are listed above their fixes.
 
-Exit codes: 0 listed, 2 bad usage.`,
+With a name, show that scenario's parameters (for --set) and the properties that it is
+expected to violate. --json includes both for every scenario.
+
+Exit status: 0 success, 2 usage error.`,
 		Example: `  simctl list
-  simctl list --problem split-brain     the broken ones and their fixes
-  simctl list raft                      what can be set
+  simctl list --problem split-brain     the scenarios about one problem
+  simctl list raft                      its parameters
   simctl list --json | jq '.[].name'`,
 		Args:              maximumArgs(1),
 		ValidArgsFunction: a.completeScenario,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) > 0 {
 				if cmd.Flags().Changed("problem") {
-					return fmt.Errorf("%s is one scenario, and --problem chooses several; leave one out", args[0])
+					return fmt.Errorf("%s is one scenario, but --problem selects several; leave one out", args[0])
 				}
 				return a.listOne(args[0], asJSON)
 			}

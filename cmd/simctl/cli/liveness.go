@@ -7,49 +7,47 @@ import (
 
 	"distsim/scenarios"
 	"distsim/sim/transcript"
+	"distsim/sim/transcript/phrase"
 )
 
-// livenessFacts are the lines below the table about progress and measures.
-func livenessFacts(r *scenarios.Report) []fact {
-	var out []fact
-	if l := r.Liveness; l != nil {
-		how := "no answer"
-		if l.AnsweredNS != nil {
-			how = "answered after " + time.Duration(*l.AnsweredNS).String()
-		}
-		out = append(out, fact{"core", fmt.Sprintf("%s: %s, bound %v", strings.Join(l.Core, ", "), how, time.Duration(l.BoundNS))})
-		if len(l.Stopped) > 0 {
-			out = append(out, fact{"stopped", strings.Join(l.Stopped, ", ") + ", by the liveness check"})
-		}
-		if l.AnsweredNS == nil {
-			out = append(out, fact{"bound", l.Why})
-		}
-		if l.NoLasso != "" {
-			out = append(out, fact{"lasso", "none: " + l.NoLasso})
-		}
+// livenessFacts describe the liveness check of a run, if it had one.
+func livenessFacts(l *scenarios.LivenessReport) []fact {
+	if l == nil {
+		return nil
 	}
-	for _, m := range r.Measures {
-		out = append(out, fact{"measure", m.Name + " " + measuredText(m)})
+	result := "no response within the bound of"
+	if l.AnsweredNS != nil {
+		result = "response after " + phrase.Seconds(*l.AnsweredNS) + ", within the bound of"
+	}
+	servers := "healthy: " + strings.Join(l.Core, ", ")
+	if len(l.Stopped) > 0 {
+		servers += "; stopped by the liveness check: " + strings.Join(l.Stopped, ", ")
+	}
+	out := []fact{{"liveness", fmt.Sprintf("%s %v", result, time.Duration(l.BoundNS).Round(time.Millisecond))}, {"", servers}}
+	if l.Why != "" {
+		out = append(out, fact{"", "basis of the bound: " + l.Why})
+	}
+	if l.NoLasso != "" {
+		out = append(out, fact{"", "no proof of a livelock (lasso): " + l.NoLasso})
 	}
 	return out
 }
 
-// showLasso prints one round of a recorded run that goes round in circles, or says that it
-// stands still.
+// showLasso prints one cycle of a recorded run that is in a livelock, or says that it is in a deadlock.
 func (a *app) showLasso(run *scenarios.Run) error {
 	l := run.Report.Liveness
 	if l == nil || l.Lasso == nil {
 		return nil
 	}
 	if l.Lasso.Still {
-		a.out.printf("\na standstill: at %v no message is in flight between the servers, and none of their timers will ever fire\n"+
-			"(--json prints the state). Client requests up to %v changed nothing, and repeating them will not either:\n"+
-			"the servers stay as they are until a client sends something else.\n", l.Lasso.From, l.Lasso.To)
+		a.out.printf("\nDeadlock: at %s no message is in flight between the servers, and none of their timers will ever fire.\n"+
+			"Client requests until %s changed nothing, and neither will their retries. --json prints the state.\n",
+			phrase.Seconds(l.Lasso.From), phrase.Seconds(l.Lasso.To))
 		return nil
 	}
-	a.out.printf("\na lasso: every %v the servers and the messages between them return to the same state, apart from\n"+
-		"growing terms (--json prints it), and nothing in between depends on chance. One round, %d events:\n",
-		l.Lasso.To-l.Lasso.From, l.Lasso.Events)
+	a.out.printf("\nLivelock: every %v the servers and their messages return to the same state, apart from growing\n"+
+		"terms, with no randomness in between (a lasso; --json prints the state). One cycle of %s:\n",
+		span(time.Duration(l.Lasso.To-l.Lasso.From)), amount(l.Lasso.Events, "event"))
 	o := transcript.Options{Width: a.term.width, Colour: a.term.colour, From: l.Lasso.From + 1, To: l.Lasso.To, Nodes: run.Result.Servers}
 	return transcript.Write(a.colored(), run.Result.Trace, o)
 }

@@ -7,11 +7,11 @@ import (
 	"distsim/sim/simtest/sweep"
 )
 
-// A livelock is stalled as declared, with the lasso that proves it.
+// A livelock is an expected liveness violation, with the lasso that proves it.
 func TestLassoIsShown(t *testing.T) {
 	in := &invocation{t: t, dir: t.TempDir(), real: true}
-	r := in.run("run", "livelock")
-	for _, want := range []string{"livelock, seed 1: stalled, as declared", "a lasso: every 150ms", "One round, 70 events:", "bound    300 elections, each of which succeeds", "n5: raft.electionDue: raft.term 306→307"} {
+	r := in.run("run", "livelock", "-v")
+	for _, want := range []string{"livelock, seed 1: FAIL (expected)", "Livelock: every 150ms", "One cycle of 70 events:", "basis of the bound: 300 elections, each of which succeeds", "n5: raft.electionDue: raft.term 306→307"} {
 		if !strings.Contains(r.stdout, want) {
 			t.Errorf("run livelock does not say %q:\n%s", want, r.stdout)
 		}
@@ -25,16 +25,16 @@ func TestLassoIsShown(t *testing.T) {
 	}
 }
 
-// Servers that wait for ever are stalled as declared, and said to stand still.
+// Servers that wait for ever are reported as a deadlock.
 func TestStandstillIsShown(t *testing.T) {
 	in := &invocation{t: t, dir: t.TempDir(), real: true}
 	r := in.run("run", "twopc-naive-timeout")
-	for _, want := range []string{"twopc-naive-timeout, seed 1: stalled, as declared", "\na standstill: at 24.", "none of their timers will ever fire"} {
+	for _, want := range []string{"twopc-naive-timeout, seed 1: FAIL (expected)", "\nDeadlock: at 24.", "none of their timers will ever fire"} {
 		if !strings.Contains(r.stdout, want) {
 			t.Errorf("run twopc-naive-timeout does not say %q:\n%s", want, r.stdout)
 		}
 	}
-	if strings.Contains(r.stdout, "One round") {
+	if strings.Contains(r.stdout, "One cycle") {
 		t.Errorf("run twopc-naive-timeout shows a round:\n%s", r.stdout)
 	}
 	doc := decode[runDocument](t, in.run("run", "twopc-naive-timeout", "--json").stdout)
@@ -66,7 +66,7 @@ func TestSweepExperiment(t *testing.T) {
 	in := &invocation{t: t, dir: t.TempDir(), real: true}
 	r := in.run("run", "livelock-spread", "--set", "nodes=2")
 	lines := strings.Split(r.stdout, "\n")
-	if r.code != 0 || !strings.Contains(lines[0], "first leader against spread, seeds 1-200 for each: as declared") {
+	if r.code != 0 || !strings.Contains(lines[0], "livelock-spread: FAIL (expected), seeds 1-200 for each value of spread") {
 		t.Errorf("exit %d:\n%s%s", r.code, r.stdout, r.stderr)
 	}
 	for _, want := range []string{"0s       200    200  never", "> never", "(logarithmic)"} {
@@ -93,7 +93,7 @@ func TestExperimentsRefuseWhatIsAboutOneRun(t *testing.T) {
 	for _, c := range [][]string{
 		{"--out: livelock-spread is many runs", "--out", "x.yaml"},
 		{"--check-determinism: livelock-spread is many runs", "--check-determinism"},
-		{"--seed 18446744073709551600: livelock-spread runs 200 seeds from there on", "--seed", "18446744073709551600"},
+		{"--seed 18446744073709551600: livelock-spread needs 200 consecutive seeds", "--seed", "18446744073709551600"},
 		{"scenario livelock-spread: nodes=77: want a whole number from 2 to 9", "--set", "nodes=77"},
 	} {
 		r := in.run(append([]string{"run", "livelock-spread"}, c[1:]...)...)

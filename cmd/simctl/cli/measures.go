@@ -26,7 +26,7 @@ func measuredText(m scenarios.Measured) string {
 			return strconv.FormatInt(*v, 10)
 		}
 	case m.Took.Value != nil:
-		return time.Duration(*m.Took.Value).String()
+		return span(time.Duration(*m.Took.Value))
 	}
 	return never
 }

@@ -20,9 +20,9 @@ func TestRowsOfAnInterruptedExperiment(t *testing.T) {
 		{Value: "2", Spread: nothing, Others: []scenarios.Spread{nothing}, Beside: beside, Hunt: &scenarios.HuntReport{Interrupted: true}},
 	}}
 	for got, want := range map[string]string{
-		line(heading(r)):                 "k|runs|never|messages|latency p50|textbook|as declared",
-		line(cells(r.Rows[0], 1, false)): "1|5|0|2.25|1µs|2k|as declared",
-		line(cells(r.Rows[1], 1, false)): "2|0|0|-|-|2k|interrupted",
+		line(heading(r)):                 "k|runs|never|messages|latency p50|textbook|verdict",
+		line(cells(r.Rows[0], 1, false)): "1|5|0|2.25|1µs|2k|PASS",
+		line(cells(r.Rows[1], 1, false)): "2|0|0|-|-|2k|INTERRUPTED",
 	} {
 		if got != want {
 			t.Errorf("got  %s\nwant %s", got, want)

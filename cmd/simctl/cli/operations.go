@@ -26,6 +26,6 @@ func listOperations(s *scenarios.Scenario, file *planFile) (drawn string, err er
 // noteListing tells when the list came to something else than the run that it was taken from.
 func (a *app) noteListing(drawn string, r *scenarios.Report) {
 	if drawn != "" && drawn != r.Verdict {
-		fmt.Fprintf(a.err, "simctl: the run that the operations were taken from came to %s, the list comes to %s: clients with a list draw no pauses\n", drawn, r.Verdict)
+		fmt.Fprintf(a.err, "simctl: listing the operations changed the verdict from %s to %s: clients that follow a list make no random pauses\n", drawn, r.Verdict)
 	}
 }

@@ -16,7 +16,7 @@ func TestListedOperationsOfADrawnRun(t *testing.T) {
 	if n := len(regexp.MustCompile(`(?m)^  - \{op: c[123]#\d+, \w+: \{key: k\d.*\}, at: .*s\}$`).FindAllString(plan, -1)); n != 12 {
 		t.Errorf("%d operations are listed, want 12:\n%s", n, plan)
 	}
-	if r := in.run("replay", "r.yaml"); r.code != 0 || !strings.Contains(r.stdout, "the same trace hash") {
+	if r := in.run("replay", "r.yaml"); r.code != 0 || !strings.Contains(r.stdout, "Exact replay") {
 		t.Errorf("replay: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 }

@@ -37,7 +37,7 @@ func TestOutRefusesReadOnlyFiles(t *testing.T) {
 	in.do(os.Mkdir(filepath.Join(in.dir, "found"), 0o755))
 	in.do(os.WriteFile(filepath.Join(in.dir, "found", "broken-7.yaml"), []byte("keep me"), 0o400))
 	r := in.run("hunt", "broken", "--seeds", "1-20", "--out", "found")
-	if r.code != 2 || !strings.Contains(r.stderr, "found/broken-7.yaml is read-only") || !strings.Contains(r.stdout, "\nsimctl replay broken --seed 7\n") {
+	if r.code != 2 || !strings.Contains(r.stderr, "found/broken-7.yaml is read-only") || !strings.Contains(r.stdout, "\nreplay: simctl replay broken --seed 7\n") {
 		t.Errorf("hunt: exit %d, want 2 and the report all the same\n%s%s", r.code, r.stdout, r.stderr)
 	}
 	for _, name := range []string{"kept.yaml", "found/broken-7.yaml"} {
@@ -92,14 +92,14 @@ func TestOutIntoAPipe(t *testing.T) {
 func TestOutIsStdout(t *testing.T) {
 	in := fixtureIn(t, t.TempDir())
 	for _, name := range []string{"/dev/stdout", "/proc/self/fd/1"} {
-		if r := in.run("run", "calm", "--out", name); r.code != 0 || !strings.HasPrefix(r.stdout, "version: 1") || !strings.Contains(r.stdout, "calm, seed 1: holds") {
+		if r := in.run("run", "calm", "--out", name); r.code != 0 || !strings.HasPrefix(r.stdout, "version: 1") || !strings.Contains(r.stdout, "calm, seed 1: PASS") {
 			t.Errorf("--out %s: exit %d\n%s%s", name, r.code, r.stdout, r.stderr)
 		}
 	}
 	if r := in.run("run", "calm", "--out", "/dev/stderr"); r.code != 0 || !strings.HasPrefix(r.stderr, "version: 1") {
 		t.Errorf("--out /dev/stderr: exit %d\n%s", r.code, r.stderr)
 	}
-	refuses(t, in.run("run", "calm", "--json", "--out", "/dev/stdout"), "is where the document of --json goes")
+	refuses(t, in.run("run", "calm", "--json", "--out", "/dev/stdout"), "--json also writes to /dev/stdout")
 
 	file, err := os.Create(filepath.Join(in.dir, "report"))
 	in.do(err)
@@ -107,7 +107,7 @@ func TestOutIsStdout(t *testing.T) {
 	cmd := in.command("run", "calm", "--out", "/dev/stdout")
 	cmd.Stdout = file
 	in.do(cmd.Run())
-	if got := in.read("report"); !strings.HasPrefix(got, "version: 1") || !strings.Contains(got, "calm, seed 1: holds") {
+	if got := in.read("report"); !strings.HasPrefix(got, "version: 1") || !strings.Contains(got, "calm, seed 1: PASS") {
 		t.Errorf("stdout is a file, and has\n%s", got)
 	}
 }

@@ -14,7 +14,7 @@ import (
 )
 
 // pageFlag is the help of --html for one run.
-const pageFlag = "write the run as a web page to `FILE`: its story in pictures, and all of it to look into"
+const pageFlag = "write an HTML report of the run to `FILE`"
 
 // savePage writes the page of a recorded run.
 func (a *app) savePage(out *outFile, run *scenarios.Run) error {
@@ -65,7 +65,7 @@ func (a *app) openSide(flag, example, path string, asJSON, given bool) (*outFile
 		return nil, in(flag, err)
 	}
 	if out.through == a.out && asJSON {
-		return nil, fmt.Errorf("%s is where the document of --json goes; name a file, or leave --json out", path)
+		return nil, fmt.Errorf("--json also writes to %s; name a file, or omit --json", path)
 	}
 	return out, nil
 }
@@ -92,7 +92,7 @@ func (a *app) savePages(ctx context.Context, h *scenarios.Hunt, dir string, rep 
 	if which := selection(rep); which != "" && len(entries) == len(runs) {
 		title = which
 		if len(rep.Seen) > 0 {
-			title += ", and " + scenarios.Plural(len(rep.Seen), "run") + " with declared violations"
+			title += ", and " + scenarios.Plural(len(rep.Seen), "run") + " with expected violations"
 		}
 	}
 	var text bytes.Buffer

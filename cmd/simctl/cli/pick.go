@@ -20,7 +20,7 @@ func (f *pickFlags) add(cmd *cobra.Command, what string) {
 	f.seed, f.shape = 1, defaultShape
 	cmd.Flags().Var(&f.seed, "seed", what+" this seed of a scenario")
 	cmd.Flags().Var(&f.set, "set", "set a parameter of a scenario; repeat for more")
-	cmd.Flags().Var(&f.shape, "shape", "drawn: the parameters and faults that a hunt draws from this seed")
+	cmd.Flags().Var(&f.shape, "shape", "drawn: use the randomized configuration that a hunt gives this seed")
 	cmd.Flags().StringVar(&f.test, "test", "", testFlag)
 }
 
@@ -36,7 +36,7 @@ func (a *app) picked(cmd *cobra.Command, args []string, f *pickFlags) (*planFile
 		return &planFile{plan: plan, scenario: s}, err
 	}
 	if cmd.Flags().Changed("seed") || len(f.set) > 0 || cmd.Flags().Changed("shape") {
-		return nil, fmt.Errorf("%s already says seed and parameters: edit it, or leave --seed, --set and --shape out", what.file)
+		return nil, fmt.Errorf("%s already sets the seed and the parameters; edit it, or omit --seed, --set and --shape", what.file)
 	}
 	return a.loadPlan(what.file)
 }

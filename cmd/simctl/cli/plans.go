@@ -29,7 +29,7 @@ type planFile struct {
 func (a *app) loadPlan(path string) (*planFile, error) {
 	data, err := readBounded(path, maxPlan)
 	if errors.Is(err, fs.ErrNotExist) && testName.MatchString(path) {
-		return nil, fmt.Errorf("there is no file %s; to take the system of that go test: --test %s", path, path)
+		return nil, fmt.Errorf("there is no file %s; to run that go test, use --test %s", path, path)
 	}
 	if err != nil {
 		return nil, err

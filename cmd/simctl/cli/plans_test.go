@@ -92,7 +92,7 @@ func TestRecordAndReplay(t *testing.T) {
 	if a, b := in.read("plan.yaml"), in.read("again.yaml"); a != b {
 		t.Errorf("recorded\n%s\nrecorded again\n%s", a, b)
 	}
-	if r := in.run("replay", "plan.yaml"); r.code != 0 || !strings.Contains(r.stdout, "the same trace hash") {
+	if r := in.run("replay", "plan.yaml"); r.code != 0 || !strings.Contains(r.stdout, "Exact replay") {
 		t.Errorf("replay: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 }
@@ -108,16 +108,16 @@ func TestReplayExpectations(t *testing.T) {
 		code     int
 		want     string
 	}{
-		"nothing changed":       {"", "", 0, "expected yes: the same verdicts and the same trace hash"},
+		"nothing changed":       {"", "", 0, "Exact replay: the results and the trace hash match the plan."},
 		"another verdict":       {"verdict: violated", "verdict: holds", 1, "verdict: the plan expects holds, this run has violated"},
 		"another property":      {"{answered: violated}", "{answered: unknown}", 1, "property answered: the plan expects unknown, this run has violated"},
 		"a property not judged": {"{answered: violated}", "{aswered: violated}", 1, "property aswered: the plan expects violated, this run has not judged"},
 		"another hash":          {hash, "0123456789abcdef", 1, "trace hash: the plan expects 0123456789abcdef, this run has " + hash},
-		"a hash of other code":  {"build: sha256-", "build: git-", 0, "another build recorded the plan"},
-		"a verdict of others":   {"{answered: violated}, hash: " + hash + ", build: sha256-", "{answered: unknown}, hash: " + hash + ", build: git-", 1, "expected no (this build did not record the plan)\n"},
+		"a hash of other code":  {"build: sha256-", "build: git-", 0, "Another build recorded it"},
+		"a verdict of others":   {"{answered: violated}, hash: " + hash + ", build: sha256-", "{answered: unknown}, hash: " + hash + ", build: git-", 1, "MISMATCH: the results differ from those in the plan, which this build did not record.\n"},
 		"another seed":          {"seed: 7", "seed: 8", 1, "verdict: the plan expects violated, this run has holds"},
-		"edited, as violated":   {"asks: 4", "asks: 5", 0, "expected yes: the same verdicts (the plan was edited, so hashes are not compared)"},
-		"a comment":             {"seed: 7", "seed: 7 # the first", 0, "expected yes: the same verdicts and the same trace hash"},
+		"edited, as violated":   {"asks: 4", "asks: 5", 0, "The results match the plan. It was edited, so the trace hash is not compared."},
+		"a comment":             {"seed: 7", "seed: 7 # the first", 0, "Exact replay: the results and the trace hash match the plan."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			text := strings.Replace(recorded, tt.old, tt.new, 1)
@@ -136,7 +136,7 @@ func TestReplayExpectations(t *testing.T) {
 		})
 	}
 	in.write("bare.yaml", strings.Split(recorded, "expect:")[0])
-	if r := in.run("replay", "bare.yaml"); r.code != 1 || strings.Contains(r.stdout, "expected") {
+	if r := in.run("replay", "bare.yaml"); r.code != 1 || strings.Contains(r.stdout, "the plan") {
 		t.Errorf("without expectations the declaration counts: exit %d\n%s", r.code, r.stdout)
 	}
 }
@@ -150,7 +150,7 @@ func TestRunLeavesExpectationsToReplay(t *testing.T) {
 		t.Errorf("nothing is expected: exit %d, %q", r.code, r.stderr)
 	}
 	r := in.run("run", "calm", "--plan", "other.yaml")
-	if r.code != 0 || !strings.HasSuffix(r.stderr, "to compare with what the plan expects: simctl replay other.yaml\n") {
+	if r.code != 0 || !strings.HasSuffix(r.stderr, "to compare with it: simctl replay other.yaml\n") {
 		t.Errorf("exit %d, %q", r.code, r.stderr)
 	}
 	if r := in.run("replay", "other.yaml"); r.code != 1 {

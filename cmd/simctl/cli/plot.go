@@ -17,7 +17,7 @@ const plotWidth = 60
 func (a *app) plot(r *scenarios.VaryReport) {
 	s, ok := scaleOf(r)
 	if !ok {
-		a.out.printf("no plot: there is nothing to draw\n")
+		a.out.printf("no plot: no run has a value\n")
 		return
 	}
 	wide := 0

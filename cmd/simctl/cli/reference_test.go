@@ -99,7 +99,7 @@ func scenarioFacts(s *scenarios.Scenario) string {
 			}
 		}
 		if len(names) > 0 {
-			fmt.Fprintf(&facts, "- Expected, %s: `%s`\n", promise, strings.Join(names, "`, `"))
+			fmt.Fprintf(&facts, "- Expected, %s: `%s`\n", expectation(promise.String()), strings.Join(names, "`, `"))
 		}
 	}
 	if facts.Len() == 0 {

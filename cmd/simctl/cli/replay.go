@@ -23,17 +23,16 @@ func (a *app) replay() *cobra.Command {
 	f := &replayFlags{}
 	cmd := &cobra.Command{
 		Use:   "replay FILE | replay SCENARIO --seed N | replay --test PACKAGE.TEST --seed N",
-		Short: "Repeat a run exactly and print it step by step",
-		Long: `Repeat the run of a plan or a seed, and print its transcript, its verdict and its
-story in two to six steps. If the plan says what to expect, the run is compared with
-that: the verdict and the properties always, the trace hash only if the same build
-recorded the plan and it has not been edited since.
+		Short: "Reproduce a run and print its trace (-i to step through it)",
+		Long: `Reproduce the run of a plan or a seed, and print its trace, its verdict and a summary of
+the failure. If the plan has an expect: section, the results are compared with it. So is
+the trace hash, if the same build recorded the plan and it has not been edited since.
 
-With -i, go through the run forwards and backwards, look at its machines and messages,
-and branch it: drop, delay or deliver a message, and go on from there.
+With -i, step through the run forwards and backwards, inspect its nodes and messages,
+and branch it: drop, delay or deliver a message, and continue from there.
 
-Exit codes: 0 as the plan expects (without expectations: as declared), 1 not,
-2 bad usage or input, 3 undecided, 130 interrupted.`,
+Exit status: 0 the run matches the plan's expect: section, 1 it does not; without that
+section, 0 and 1 are as for 'simctl run'. 2 usage error, 3 inconclusive, 130 interrupted.`,
 		Example: `  simctl replay failures/raft-57.yaml
   simctl replay store/testdata/sim/TestRegister/seed-8.yaml     a plan that go test wrote
   simctl replay raft --seed 57 --from 1s --to 2s
@@ -74,8 +73,9 @@ Exit codes: 0 as the plan expects (without expectations: as declared), 1 not,
 	}
 	f.pickFlags.add(cmd, "replay")
 	a.budget.add(cmd)
+	cmd.Flags().BoolVarP(&a.verbose, "verbose", "v", false, verboseFlag)
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document instead of the transcript")
-	cmd.Flags().BoolVarP(&f.steps, "interactive", "i", false, "go through the run step by step, and change it, by commands from standard input (? lists them)")
+	cmd.Flags().BoolVarP(&f.steps, "interactive", "i", false, "step through the run and change it, with commands from standard input (? lists them)")
 	cmd.Flags().StringVar(&f.html, "html", "", pageFlag)
 	cmd.Flags().StringVar(&f.ops, "history", "", historyFlag)
 	f.view.add(cmd)
@@ -113,8 +113,9 @@ func (a *app) retell(run *scenarios.Run, e *faults.Expect, f *replayFlags) error
 		return err
 	}
 	a.explainPanic(run.Report)
-	a.showReport(run.Report)
-	a.showStories(run.Report)
+	if err := a.showReport(run.Report, nil); err != nil {
+		return err
+	}
 	a.showExpectation(doc)
 	return doc.status()
 }
@@ -138,7 +139,7 @@ func (d *replayDocument) status() error {
 	case *d.AsExpected:
 		return nil
 	default:
-		return exitStatus(1)
+		return exitStatus(exitUnexpected)
 	}
 }
 
@@ -147,19 +148,19 @@ func (a *app) showExpectation(d *replayDocument) {
 	case d.AsExpected == nil:
 		return
 	case *d.AsExpected && d.HashCompared:
-		a.out.printf("expected yes: the same verdicts and the same trace hash\n")
+		a.out.printf("\nExact replay: the results and the trace hash match the plan.\n")
 	case *d.AsExpected && d.edited:
-		a.out.printf("expected yes: the same verdicts (the plan was edited, so hashes are not compared)\n")
+		a.out.printf("\nThe results match the plan. It was edited, so the trace hash is not compared.\n")
 	case *d.AsExpected:
-		a.out.printf("expected yes: the same verdicts (another build recorded the plan, so hashes are not compared)\n")
+		a.out.printf("\nThe results match the plan. Another build recorded it, so the trace hash is not compared.\n")
 	case d.HashCompared:
-		a.out.printf("expected no\n")
+		a.out.printf("\nMISMATCH: this run differs from the one that the plan recorded.\n")
 	case d.edited:
-		a.out.printf("expected no (the plan was edited after it was recorded)\n")
+		a.out.printf("\nMISMATCH: the results differ from those in the plan, which was edited after it was recorded.\n")
 	default:
-		a.out.printf("expected no (this build did not record the plan)\n")
+		a.out.printf("\nMISMATCH: the results differ from those in the plan, which this build did not record.\n")
 	}
 	for _, x := range d.Differences {
-		a.out.printf("         %s\n", x)
+		a.out.printf("  %s\n", x)
 	}
 }

@@ -32,34 +32,40 @@ func (a *app) run() *cobra.Command {
 	f := &runFlags{seed: 1}
 	cmd := &cobra.Command{
 		Use:   "run SCENARIO | run FILE | run --test PACKAGE.TEST",
-		Short: "Run a scenario once and judge it",
-		Long: `Run a scenario once, from a seed or a plan, and judge its properties. A run that
-breaks a promise ends with its story: how that came about, in two to six steps. If
-the run stalls and provably repeats itself, one round of the loop is printed too.
+		Short: "Run one seed and check its properties",
+		Long: `Run a scenario once, from a seed or a plan, and check its properties. The first line
+is the verdict:
 
-An experiment (such as livelock-spread) runs the same seeds, from --seed on, for each
-value of one parameter. It prints a table of its measures and a plot of the first. If
---set fixes that parameter, it is a single run.
+  PASS                    every property holds
+  FAIL (expected)         a scenario that is broken on purpose violates a property
+  FAIL                    a property that must hold is violated
+  FAIL (unexpected pass)  a scenario that should always fail did not
+  INCONCLUSIVE            a checker could not decide; try a larger --budget
 
-An exhaustive scenario (twopc-exhaustive) checks every case of small systems: every
-crash and every lost message within bounds. It takes under a minute. --set selects
-the systems, and --out writes the plan of a smallest case that violates a property.
+A violation comes with the few steps that led to it, and a livelock with one cycle.
 
---test takes the system that a go test defines with package simtest, in place of a
-scenario. go test then builds and runs it. So it does for a plan that such a test wrote.
+An experiment (such as livelock-spread) runs the same seeds, starting at --seed, for
+each value of one parameter. It prints a table of its measures and a plot of the first.
+If --set fixes that parameter, it is a single run.
 
-run judges by what the scenario declares and ignores what a plan expects (expect:).
-'simctl replay' compares with that.
+An exhaustive scenario (twopc-exhaustive) checks every combination of crashes and lost
+messages within bounds. --set selects its configurations, and --out writes the plan of
+a smallest failing case.
 
-Exit codes: 0 the outcome is as declared, 1 it is not (or two runs differ with
---check-determinism), 2 bad usage or input, 3 undecided, 130 interrupted.`,
+With --test, or a plan that a test wrote, go test builds and runs the system that the
+test defines with package simtest.
+
+run ignores the expect: section of a plan; 'simctl replay' compares with it.
+
+Exit status: 0 PASS or FAIL (expected), 1 any other FAIL, 2 usage error,
+3 inconclusive, 130 interrupted.`,
 		Example: `  simctl run raft --seed 57
   simctl run raft --set nodes=7 --set ops=500 --check-determinism
-  simctl run raft --seed 57 --out raft-57.yaml    write the plan that repeats it
-  simctl run raft --seed 57 --out raft-57.yaml --list-operations    with every operation, to edit
-  simctl run --test ./store.TestRegister --seed 8               the system of your own test
-  simctl run livelock-spread                      time to elect a leader, by timeout spread
-  simctl run twopc-exhaustive                     every crash and loss in one transaction`,
+  simctl run raft --seed 57 --out raft-57.yaml       save the run as a plan
+  simctl run raft --out p.yaml --list-operations     with every operation, for editing
+  simctl run --test ./store.TestRegister --seed 8    run your own test's system
+  simctl run livelock-spread                         election time by timeout spread
+  simctl run twopc-exhaustive                        every crash and loss in one transaction`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 && f.plan != "" { // which names the scenario
 				return nil
@@ -86,20 +92,21 @@ Exit codes: 0 the outcome is as declared, 1 it is not (or two runs differ with
 	}
 	f.add(cmd)
 	a.budget.add(cmd)
+	cmd.Flags().BoolVarP(&a.verbose, "verbose", "v", false, verboseFlag)
 	return cmd
 }
 
 func (f *runFlags) add(cmd *cobra.Command) {
-	cmd.Flags().Var(&f.seed, "seed", "the seed that decides everything; for an experiment, the first seed")
+	cmd.Flags().Var(&f.seed, "seed", "the seed of the run; for an experiment, the first seed")
 	cmd.Flags().Var(&f.set, "set", "set a parameter; repeat for more ('simctl list SCENARIO' shows them)")
 	cmd.Flags().StringVar(&f.test, "test", "", testFlag)
 	cmd.Flags().StringVar(&f.plan, "plan", "", "run the plan in this `FILE`")
-	cmd.Flags().BoolVar(&f.twice, "check-determinism", false, "run twice and compare everything, payloads and views included")
+	cmd.Flags().BoolVar(&f.twice, "check-determinism", false, "run twice and compare the traces, including payloads and views")
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")
-	cmd.Flags().StringVar(&f.out, "out", "", "write the plan that repeats this run to `FILE`; devices and pipes are written through")
+	cmd.Flags().StringVar(&f.out, "out", "", "write the plan of this run to `FILE`, which may be a pipe or a device")
 	cmd.Flags().StringVar(&f.html, "html", "", pageFlag)
 	cmd.Flags().StringVar(&f.ops, "history", "", historyFlag)
-	cmd.Flags().BoolVar(&f.list, "list-operations", false, "list in the plan of --out what the clients asked, and when, in place of workload: drawn")
+	cmd.Flags().BoolVar(&f.list, "list-operations", false, "list every client operation in the plan of --out, instead of workload: drawn")
 }
 
 func (f *runFlags) check(cmd *cobra.Command, what subject) error {
@@ -115,9 +122,9 @@ func (f *runFlags) check(cmd *cobra.Command, what subject) error {
 	case changed("plan") && f.plan == "":
 		return errors.New("--plan: want a file, such as failures/raft-57.yaml")
 	case f.list && f.out == "":
-		return errors.New("--list-operations is about the plan that --out writes: add --out FILE")
+		return errors.New("--list-operations changes the plan that --out writes; add --out FILE")
 	case changed("plan") && (changed("seed") || len(f.set) > 0):
-		return fmt.Errorf("a plan already says seed and parameters: edit %s, or leave --seed and --set out", f.plan)
+		return fmt.Errorf("a plan already sets the seed and the parameters; edit %s, or omit --seed and --set", f.plan)
 	}
 	return nil
 }
@@ -176,21 +183,13 @@ func (a *app) runOnce(name string, f *runFlags) error {
 	if err := a.savePage(html, recorded); err != nil {
 		return in("--html", err)
 	}
-	if f.json {
-		return a.deliver(run.Report, true)
-	}
-	verdict := a.deliver(run.Report, false)
-	if err := a.showLasso(recorded); err != nil {
-		return err
-	}
-	a.showStories(run.Report)
-	return verdict
+	return a.deliver(run.Report, recorded, f.json)
 }
 
 // noteExpectation says who compares a run with what its plan expects.
 func (a *app) noteExpectation(file *planFile) {
 	if file.plan.Expect != nil {
-		fmt.Fprintf(a.err, "simctl: run judges by the declaration; to compare with what the plan expects: %s\n",
+		fmt.Fprintf(a.err, "simctl: run ignores the expect: section of a plan; to compare with it: %s\n",
 			printable(a.command("replay", asPath(file.path))))
 	}
 }
@@ -202,7 +201,7 @@ func (a *app) outFor(f *runFlags) (*outFile, error) {
 	}
 	out, err := a.openOut(f.out)
 	if err == nil && f.json && out.through == a.out {
-		return nil, fmt.Errorf("%s is where the document of --json goes; name a file, or leave --json out", f.out)
+		return nil, fmt.Errorf("--json also writes to %s; name a file, or omit --json", f.out)
 	}
 	return out, err
 }
@@ -253,14 +252,12 @@ func execute(s *scenarios.Scenario, plan faults.Plan, twice bool) (*scenarios.Ru
 }
 
 // deliver prints a report and returns its verdict as the exit code.
-func (a *app) deliver(r *scenarios.Report, asJSON bool) error {
+func (a *app) deliver(r *scenarios.Report, recorded *scenarios.Run, asJSON bool) error {
 	a.explainPanic(r)
-	if !asJSON {
-		a.showReport(r)
-	} else if err := a.out.json(r); err != nil {
-		return err
+	if asJSON {
+		return cmp.Or(a.out.json(r), status(r.Exit()))
 	}
-	return status(r.Exit())
+	return cmp.Or(a.showReport(r, recorded), status(r.Exit()))
 }
 
 // replayLine is the command that repeats a run exactly: from the plan it wrote, if

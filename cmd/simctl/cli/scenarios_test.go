@@ -8,7 +8,7 @@ import (
 	"distsim/sim/simtest/sweep"
 )
 
-// Every scenario that simctl comes with is listed and as declared, and its recorded plan
+// Every scenario that simctl comes with is listed and gives its expected result, and its recorded plan
 // replays to the same hash.
 func TestSweepOwnScenarios(t *testing.T) {
 	for _, s := range sweep.Of(t, 4, ownScenarios(t)) {
@@ -16,7 +16,7 @@ func TestSweepOwnScenarios(t *testing.T) {
 			in := &invocation{t: t, dir: t.TempDir(), real: true}
 			in.runOne(s, "--out", "plan.yaml")
 			again := in.run("replay", "plan.yaml")
-			if again.code != 0 || !strings.Contains(again.stdout, "the same trace hash") {
+			if again.code != 0 || !strings.Contains(again.stdout, "Exact replay") {
 				t.Errorf("replay: exit %d\n%s", again.code, again.stderr)
 			}
 		})
@@ -48,7 +48,7 @@ func ownScenarios(t *testing.T) listDocument {
 	return list
 }
 
-// runOne makes one run of a scenario, which must be as declared.
+// runOne makes one run of a scenario, which must give the expected result.
 func (in *invocation) runOne(s listedScenario, flags ...string) {
 	in.t.Helper()
 	args := append([]string{"run", s.Name, "--seed", "2", "--json"}, flags...)
@@ -90,7 +90,7 @@ func TestChoices(t *testing.T) {
 // A report says how much of the workload a run had no time for.
 func TestWorkloadCutShort(t *testing.T) {
 	in := &invocation{t: t, dir: t.TempDir(), real: true}
-	if r := in.run("run", "split-brain", "--set", "ops=1000000"); !regexp.MustCompile(`(?m)^workload cut short: the run ended when \d+ of 1000000 operations were begun$`).MatchString(r.stdout) {
+	if r := in.run("run", "split-brain", "--set", "ops=1000000"); !regexp.MustCompile(`(?m)^warning: the run ended after only [\d,]+ of 1,000,000 operations had been invoked$`).MatchString(r.stdout) {
 		t.Errorf("exit %d:\n%s", r.code, r.stdout)
 	}
 	doc := decode[runDocument](t, in.run("run", "raft", "--set", "ops=1000000", "--json").stdout)

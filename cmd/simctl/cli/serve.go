@@ -24,15 +24,15 @@ func (a *app) serve() *cobra.Command {
 	var open, worker bool
 	cmd := &cobra.Command{
 		Use:   "serve",
-		Short: "Open the lessons and all scenarios in a browser",
-		Long: `Serve the lessons and scenarios to this machine alone, until Ctrl-C. In the
-browser you play the lessons, and change any run: drop a message, move a fault,
-turn a knob. The browser keeps your progress for each port.
+		Short: "Open the lessons and scenarios in a browser",
+		Long: `Serve the lessons and scenarios on localhost, until Ctrl-C. In the browser you can take
+the lessons and change any run: drop a message, move a fault, set a parameter. The browser
+keeps your progress for each port.
 
-The simulations run in this program, so it needs neither sources nor the go
-command. 'simctl site' writes the same pages for a web server.
+The simulations run in this program, so it needs neither sources nor the go command.
+'simctl site' writes the same pages for a web server.
 
-Exit codes: 2 bad usage or input, 130 interrupted.`,
+Exit status: 2 usage error, 130 interrupted.`,
 		Example: `  simctl serve
   simctl serve --lesson mine.md --port 9000`,
 		Args: maximumArgs(0),

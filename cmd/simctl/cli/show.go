@@ -1,27 +1,135 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	"distsim/scenarios"
 	"distsim/sim/input/escape"
+	"distsim/sim/run"
+	"distsim/sim/transcript/phrase"
 )
 
-// showReport prints the verdict on one run.
-func (a *app) showReport(r *scenarios.Report) {
-	fmt.Fprintf(a.colored(), "%s, seed %d: %s%s\n\n", printable(r.Scenario), r.Seed, a.term.verdict(r.Verdict), asDeclared(r))
-	t := a.sheet("property", "declared", "verdict", "at", "detail")
+const verboseFlag = "also print every property, the phases, the coverage, the parameters and the trace hash"
+
+// showReport prints the report on one run: the verdict, the failure, statistics, and what to do
+// next. If recorded, the run with its trace, is not nil, it prints the run's lasso too.
+func (a *app) showReport(r *scenarios.Report, recorded *scenarios.Run) error {
+	verdict, reason := runVerdict(r)
+	a.showVerdict(fmt.Sprintf("%s, seed %d", r.Scenario, r.Seed), verdict, reason)
+	if note := expectationNote(r, verdict); note != "" {
+		a.out.printf("%s\n", note)
+	}
+	a.showViolations(r)
+	a.showUndecided(r)
+	if recorded != nil {
+		if err := a.showLasso(recorded); err != nil {
+			return err
+		}
+	}
+	if a.verbose {
+		a.showProperties(r)
+		a.showFacts(facts(r), r.Coverage.Lines()...)
+	}
+	a.out.printf("\n%s\n", statistics(r))
+	a.showCaveats(r)
+	a.out.printf("replay: %s\n", r.Replay)
+	if args, ok := strings.CutPrefix(r.Replay, a.command("replay")); ok && len(r.Stories) > 0 && slices.ContainsFunc(r.Properties, scenarios.PropertyReport.IsViolated) {
+		a.out.printf("explain: %s%s\n", a.command("explain"), args)
+	}
+	return nil
+}
+
+// expectationNote says what the scenario expects, where the verdict alone would puzzle.
+func expectationNote(r *scenarios.Report, verdict string) string {
+	failsOnSome := func(p scenarios.PropertyReport) bool { return p.Declared == scenarios.SometimesFails.String() }
+	switch {
+	case r.OutsideOf != "":
+		return "This plan is outside the scenario's fault model, so no result is guaranteed: " + oneLine(r.OutsideOf)
+	case verdict == verdictMissing:
+		return "The scenario expects this violation in every run."
+	case verdict == verdictPass && slices.ContainsFunc(r.Properties, failsOnSome):
+		return "This scenario fails on some seeds; 'simctl hunt' finds them."
+	case verdict == verdictInconclusive && r.Exit() == exitOK:
+		return "The exit status is 0, because the scenario allows the undecided properties to fail."
+	}
+	return ""
+}
+
+// showUndecided says why each undecided property is.
+func (a *app) showUndecided(r *scenarios.Report) {
+	for i, p := range propertiesThat(r, isUndecided) {
+		if i == 0 {
+			a.out.printf("\n")
+		}
+		a.out.printf("Undecided: %s\n", printable(p.Name)+": "+withBudgetHint(oneLine(p.Detail)))
+	}
+}
+
+// withBudgetHint adds the remedy to the reason of a checker that has used up its budget.
+func withBudgetHint(reason string) string {
+	if strings.Contains(reason, "budget") && !strings.Contains(reason, "--budget") {
+		return reason + " (raise it with --budget)"
+	}
+	return reason
+}
+
+func (a *app) showProperties(r *scenarios.Report) {
+	results := map[string]string{"stalled": "violated", "unknown": "undecided"}
+	t := a.sheet("property", "expected", "result", "time", "detail")
 	wide := 0
 	for _, p := range r.Properties {
-		t.row(printable(p.Name), p.Declared, a.term.verdict(p.Verdict), instant(p), oneLine(p.Detail))
-		wide = max(wide, len(p.Name)+len(p.Declared))
+		expected := expectation(p.Declared)
+		t.row(printable(p.Name), expected, a.term.verdict(cmp.Or(results[p.Verdict], p.Verdict)), instant(p), oneLine(p.Detail))
+		wide = max(wide, len(p.Name)+len(expected))
 	}
-	t.wrap(5, wide+36)
-	fmt.Fprintln(a.colored(), t)
-	for _, line := range facts(r) {
-		a.out.printf("%-9s%s\n", line.name, line.text)
+	t.wrap(5, wide+30)
+	fmt.Fprintf(a.colored(), "\n%s\n", t)
+}
+
+// instant is when a property was violated.
+func instant(p scenarios.PropertyReport) string {
+	if p.AtNS == 0 {
+		return "-"
+	}
+	return phrase.Seconds(p.AtNS)
+}
+
+// statistics is the size of a run in one line.
+func statistics(r *scenarios.Report) string {
+	var parts []string
+	if h := r.History; h.Ops > 0 {
+		parts = append(parts, fmt.Sprintf("%s (%s)", amount(h.Ops, "operation"), run.Outcomes{OK: h.OK, Failed: h.Failed, Unknown: h.Unknown}.Summary()))
+	}
+	if r.Coverage != nil {
+		parts = append(parts, cmp.Or(r.Coverage.FaultSummary(), "no faults"))
+	}
+	return strings.Join(append(parts, amount(r.Events, "event"), simulated(r.VirtualNS)+" simulated"), ", ")
+}
+
+// simulated is an amount of virtual time: to the millisecond, or from a minute on to the second.
+func simulated(ns int64) string {
+	if d := time.Duration(ns); d >= time.Minute {
+		return d.Round(time.Second).String()
+	}
+	return phrase.Seconds(ns)
+}
+
+// showCaveats prints what the reader must know beside the statistics, with or without -v.
+func (a *app) showCaveats(r *scenarios.Report) {
+	for _, m := range r.Measures {
+		a.out.printf("%s: %s\n", printable(m.Name), measuredText(m))
+	}
+	if c := r.CutShort; c != nil {
+		a.out.printf("warning: the run ended after only %s of %s had been invoked\n", phrase.Thousands(c.Begun), amount(c.Asked, "operation"))
+	}
+	for _, line := range r.Coverage.Lines() {
+		if text, ok := strings.CutPrefix(line, "warning"); ok && !a.verbose {
+			a.out.printf("warning: %s\n", strings.TrimSpace(text))
+		}
 	}
 	showUnapplied(a.out, r.Unapplied)
 }
@@ -33,55 +141,35 @@ func showUnapplied[T any](out *results, all []T) {
 	}
 }
 
-// asDeclared says in words what as_declared and the exit code say.
-func asDeclared(r *scenarios.Report) string {
-	switch {
-	case r.OutsideOf != "":
-		return "; nothing is declared about runs outside the model (" + oneLine(r.OutsideOf) + ")"
-	case r.AsDeclared == nil:
-		return ", undecided"
-	case *r.AsDeclared:
-		return ", as declared"
-	default:
-		return ", not as declared"
-	}
-}
-
-func instant(p scenarios.PropertyReport) string {
-	if p.AtNS == 0 {
-		return "-"
-	}
-	return time.Duration(p.AtNS).String()
-}
-
+// fact is a line with a label.
 type fact struct{ name, text string }
 
-// facts are the lines below the table.
+// showFacts prints facts, and then lines that already have a label of the same width.
+func (a *app) showFacts(all []fact, labelled ...string) {
+	for _, f := range all {
+		a.out.printf("%-12s%s\n", f.name, printable(f.text))
+	}
+	for _, line := range labelled {
+		a.out.printf("%s\n", printable(line))
+	}
+}
+
+// facts are what -v prints below the properties.
 func facts(r *scenarios.Report) []fact {
-	h := r.History
-	phases := make([]string, len(r.Phases))
-	for i, p := range r.Phases {
-		phases[i] = fmt.Sprintf("%s %v to %v", p.Name, time.Duration(p.FromNS), time.Duration(p.ToNS))
+	out := []fact{{"trace hash", r.TraceHash}}
+	if list := settings(r.Params); len(list) > 0 {
+		out = append(out, fact{"parameters", list.String()})
 	}
-	list := settings(r.Params)
-	out := []fact{
-		{"history", fmt.Sprintf("%s: %d ok, %d failed, %d unknown", scenarios.Plural(h.Ops, "operation"), h.OK, h.Failed, h.Unknown)},
+	var phases []string
+	for _, p := range r.Phases {
+		if p.ToNS > p.FromNS {
+			phases = append(phases, phrase.PhaseName(p.Name)+" until "+phrase.Seconds(p.ToNS))
+		}
 	}
-	if c := r.CutShort; c != nil {
-		out = append(out, fact{"workload", fmt.Sprintf("cut short: the run ended when %d of %s were begun", c.Begun, scenarios.Plural(c.Asked, "operation"))})
+	if len(phases) > 0 {
+		out = append(out, fact{"phases", strings.Join(phases, ", ")})
 	}
-	out = append(out, fact{"phases", strings.Join(phases, ", ")})
-	out = append(out, livenessFacts(r)...)
-	if r.Coverage != nil {
-		c := *r.Coverage
-		c.Outcomes = nil // the history line has them
-		out = append(out, coverageFacts(&c)...)
-	}
-	out = append(out, fact{"events", fmt.Sprintf("%d in %v of virtual time", r.Events, r.Duration())}, fact{"hash", r.TraceHash})
-	if len(list) > 0 {
-		out = append(out, fact{"params", list.String()})
-	}
-	return append(out, fact{"replay", r.Replay})
+	return append(out, livenessFacts(r.Liveness)...)
 }
 
 // explainPanic shows on stderr where the code under test panicked: a stack

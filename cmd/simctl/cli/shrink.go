@@ -25,23 +25,22 @@ type shrinkFlags struct {
 	keepClients bool
 }
 
-const keepClientsUsage = "let clients choose their operations instead of listing them: for a bug in a client"
+const keepClientsUsage = "run the clients' own code instead of a list of operations, for a bug in a client"
 
 func (a *app) shrink() *cobra.Command {
 	f := &shrinkFlags{}
 	cmd := &cobra.Command{
 		Use:   "shrink FILE | shrink SCENARIO --seed N | shrink --test PACKAGE.TEST --seed N",
-		Short: "Reduce a failing run to the few events that matter",
-		Long: `Look for the smallest run that violates the same property: with fewer faults, operations
-and machines, on a network without chance, and with less time between events. The result
-is a plan, written to --out or printed, that 'simctl replay' repeats. The same input gives
-the same plan.
+		Short: "Reduce a failing run to a small counterexample",
+		Long: `Search for a smaller run that violates the same property: fewer faults, operations and
+nodes, a network without randomness, and less time between events. The result is a plan
+for 'simctl replay', written to --out or printed. The same input gives the same plan.
 
 The property is the one that the plan expects to be violated, or else the first that is.
 Ctrl-C writes the smallest plan so far.
 
-Exit codes: 0 the failure was shrunk, 1 the run violates nothing, or not --property,
-2 bad usage or input, 130 interrupted, after writing the plan.`,
+Exit status: 0 shrunk, 1 the run passes or does not violate --property, 2 usage error,
+130 interrupted (the plan is still written).`,
 		Example: `  simctl shrink failures/raft-57.yaml -o small.yaml
   simctl shrink even-cluster --seed 1 -o small.yaml
   simctl shrink --test ./store.TestRegister --seed 8 -o small.yaml
@@ -60,7 +59,7 @@ Exit codes: 0 the failure was shrunk, 1 the run violates nothing, or not --prope
 		},
 	}
 	f.pickFlags.add(cmd, "shrink the run of")
-	cmd.Flags().StringVar(&f.property, "property", "", "the property whose violation must stay, by its `NAME`")
+	cmd.Flags().StringVar(&f.property, "property", "", "the `NAME` of the property that must stay violated")
 	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write the plan to `FILE` and the summary to standard output")
 	cmd.Flags().BoolVar(&f.keepClients, "keep-clients", false, keepClientsUsage)
 	a.budget.add(cmd)

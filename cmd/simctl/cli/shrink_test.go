@@ -26,7 +26,7 @@ func TestShrink(t *testing.T) {
 	if err != nil || len(plan.Faults) > 0 || plan.Expect.Properties[0].Name != "raft.commit-on-disk" {
 		t.Errorf("%v, want a plan without faults that expects the violation:\n%s", err, data)
 	}
-	if replay := in.run("replay", "small.yaml"); replay.code != 0 || !strings.Contains(replay.stdout, "the same trace hash") {
+	if replay := in.run("replay", "small.yaml"); replay.code != 0 || !strings.Contains(replay.stdout, "Exact replay") {
 		t.Errorf("replay: exit %d\n%s%s", replay.code, replay.stdout, replay.stderr)
 	}
 	if again := in.run("shrink", "even-cluster", "--seed", "1"); again.code != 0 || again.stdout != string(data) || !strings.Contains(again.stderr, "operations") {
@@ -45,7 +45,7 @@ func TestShrinkNothing(t *testing.T) {
 		"calm --property answered":         {1, "does not violate answered, or anything else"},
 		"flaky --seed 5 -o no/such/folder": {2, "--out: "},
 		"nowhere.yaml":                     {2, "nowhere.yaml"},
-		"nowhere.yaml --seed 3":            {2, "already says seed"},
+		"nowhere.yaml --seed 3":            {2, "already sets the seed"},
 		"calm --out=":                      {2, "want a file"},
 		"":                                 {2, "needs a plan file or scenario"},
 	} {
@@ -87,7 +87,7 @@ func TestHuntShrinksOneRunPerCause(t *testing.T) {
 	if index := in.read("pages/index.html"); !strings.Contains(index, "1 of 4 failures") {
 		t.Errorf("the index does not say that it omits failures:\n%s", index)
 	}
-	if replay := in.run("replay", "failures/broken-7-small.yaml"); replay.code != 0 || !strings.Contains(replay.stdout, "the same trace hash") {
+	if replay := in.run("replay", "failures/broken-7-small.yaml"); replay.code != 0 || !strings.Contains(replay.stdout, "Exact replay") {
 		t.Errorf("replay: exit %d\n%s%s", replay.code, replay.stdout, replay.stderr)
 	}
 }

@@ -34,7 +34,7 @@ func catchSignals(program string, stderr io.Writer) (context.Context, *signals) 
 			os.Exit(exitInterrupted)
 		}
 		cancel()
-		fmt.Fprintln(stderr, program+": interrupted; finishing the runs under way (once more to stop at once)")
+		fmt.Fprintln(stderr, program+": interrupted; finishing the current runs (interrupt again to stop now)")
 		<-came
 		os.Exit(exitInterrupted)
 	}()

@@ -22,15 +22,14 @@ func (a *app) site() *cobra.Command {
 	var own []string
 	cmd := &cobra.Command{
 		Use:   "site DIR",
-		Short: "Write the lessons and all scenarios as a static web site",
-		Long: `Write a site for any web server. Its runs happen in the visitor's browser, and
-it sends nothing anywhere. DIR is new, empty, or an earlier site.
+		Short: "Build the lessons and scenarios as a static site",
+		Long: `Write a static site for any web server. Simulations run in the visitor's browser, and the
+site sends no data anywhere. DIR must be new, empty, or an earlier site.
 
-This program is compiled to WebAssembly for it, with your own scenarios if it
-has any. That needs the go command and the program's sources; 'simctl serve'
-needs neither.
+This program, with any scenarios of your own, is compiled to WebAssembly. That needs the
+go command and the program's sources; 'simctl serve' needs neither.
 
-Exit codes: 0 written, 2 bad usage or input, 130 interrupted.`,
+Exit status: 0 success, 2 usage error, 130 interrupted.`,
 		Example: `  simctl site public
   simctl site public --lesson mine.md`,
 		Args: exactArgs("directory"),
@@ -141,7 +140,7 @@ func siteSections(all []*scenarios.Scenario) []site.Section {
 }
 
 func siteScenario(e entry) site.Scenario {
-	s := site.Scenario{Name: e.Name, Kind: kinds[e.kind].name, Shows: e.Shows, Twin: e.Twin, Knobs: []site.Knob{}}
+	s := site.Scenario{Name: e.Name, Kind: kindNames[e.kind], Shows: e.Shows, Twin: e.Twin, Knobs: []site.Knob{}}
 	for _, p := range e.Params {
 		knob := site.Knob{Name: p.Name, Help: p.Help, Words: p.Words}
 		if p.Kind == scenarios.Bool {

@@ -37,17 +37,3 @@ func (a *app) noteModified(s *scenarios.Scenario, failed *scenarios.Run) {
 		fmt.Fprintf(a.err, "simctl: %s\n", printable(text))
 	}
 }
-
-// showStories prints the first story, and of the others the headlines.
-func (a *app) showStories(r *scenarios.Report) {
-	for i, s := range r.Stories {
-		if i > 0 {
-			a.out.printf("  also: %s\n", s.Headline)
-			continue
-		}
-		a.out.printf("\n")
-		if err := s.WriteText(a.out, a.term.width); err != nil {
-			return // a.out remembers it
-		}
-	}
-}

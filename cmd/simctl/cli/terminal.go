@@ -27,10 +27,13 @@ func detectTerminal() terminal {
 	return t
 }
 
-// verdict colours a verdict on a terminal: green holds, red violated, yellow
-// undecided. The word carries the meaning; the colour only repeats it.
+// verdict colours a verdict on a terminal: green passes, red fails, yellow is
+// expected or undecided. The word carries the meaning; the colour only repeats it.
 func (t terminal) verdict(word string) string {
-	codes := map[string]string{"holds": "32", "violated": "31", "unknown": "33"}
+	codes := map[string]string{
+		"holds": "32", "violated": "31", "undecided": "33",
+		verdictPass: "32", verdictFail: "31", verdictMissing: "31", verdictExpected: "33", verdictInconclusive: "33",
+	}
 	code, ok := codes[word]
 	if !t.colour || !ok {
 		return word

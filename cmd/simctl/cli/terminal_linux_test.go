@@ -64,9 +64,13 @@ func terminalOutput(t *testing.T, cmd *exec.Cmd) string {
 // On a terminal verdicts are coloured, unless NO_COLOR says otherwise or the
 // terminal cannot.
 func TestColour(t *testing.T) {
-	const red = "\x1b[31mviolated"
-	if got := onTerminal(t, nil, "run", "doomed"); !strings.Contains(got, red) {
-		t.Errorf("no colour on a terminal:\n%q", got)
+	for scenario, want := range map[string]string{"calm": "\x1b[32mPASS", "doomed": "\x1b[33mFAIL (expected)"} {
+		if got := onTerminal(t, nil, "run", scenario); !strings.Contains(got, want) {
+			t.Errorf("no %q on a terminal:\n%q", want, got)
+		}
+	}
+	if got := onTerminal(t, nil, "run", "doomed", "-v"); !strings.Contains(got, "\x1b[31mviolated") {
+		t.Errorf("no colour in the table of properties:\n%q", got)
 	}
 	for _, env := range []string{"NO_COLOR=1", "TERM=dumb"} {
 		if got := onTerminal(t, []string{env}, "run", "doomed"); strings.Contains(got, "\x1b") {
@@ -90,7 +94,7 @@ func TestProgressBar(t *testing.T) {
 	if !strings.Contains(got, "hunt calm") || !strings.Contains(got, "%") {
 		t.Errorf("no progress bar in\n%q", got)
 	}
-	if !strings.Contains(got, "covered") {
+	if !strings.Contains(got, "no violations in seeds 1-") {
 		t.Errorf("no report in\n%q", got)
 	}
 }

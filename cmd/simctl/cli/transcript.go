@@ -28,12 +28,12 @@ type viewFlags struct {
 }
 
 func (v *viewFlags) add(cmd *cobra.Command) {
-	cmd.Flags().IntVar(&v.width, "width", 0, "columns of the transcript (default the terminal's, or 110)")
+	cmd.Flags().IntVar(&v.width, "width", 0, "the width of the transcript in columns (default the terminal's, or 110)")
 	cmd.Flags().DurationVar(&v.from, "from", 0, "start at this virtual time, such as 1.5s")
 	cmd.Flags().DurationVar(&v.to, "to", 0, "stop at this virtual time (default the end)")
 	cmd.Flags().StringSliceVar(&v.nodes, "node", nil, "show only these nodes, such as n1,c2")
 	cmd.Flags().BoolVar(&v.ascii, "ascii", false, "use ASCII characters only")
-	cmd.Flags().BoolVar(&v.events, "events", false, "list the events instead, with their record numbers and the names that a plan uses")
+	cmd.Flags().BoolVar(&v.events, "events", false, "list the events instead, with their record numbers and their identities for plans")
 	cmd.Flags().BoolVar(&v.prose, "prose", false, "print sentences instead of columns")
 }
 

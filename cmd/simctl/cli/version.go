@@ -19,12 +19,12 @@ func (a *app) version() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "version",
-		Short: "Show which build this is",
-		Long: `Show which build this is, as the plans that it records name it (expect.build):
-the revision of an unmodified checkout, otherwise a hash of the executable.
-'simctl replay' compares trace hashes only if the same build recorded the plan.
+		Short: "Show the version of this build",
+		Long: `Show the ID of this build, as plans record it in expect.build: the revision of an
+unmodified checkout, or else a hash of the executable. 'simctl replay' compares trace
+hashes only if the same build recorded the plan.
 
-Exit codes: 0 shown, 2 bad usage.`,
+Exit status: 0 success, 2 usage error.`,
 		Args: maximumArgs(0),
 		RunE: func(*cobra.Command, []string) error {
 			v := versionDocument{Build: run.BuildID(), Go: runtime.Version(), Platform: runtime.GOOS + "/" + runtime.GOARCH}

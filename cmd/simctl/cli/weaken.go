@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -26,21 +27,21 @@ func (a *app) weaken() *cobra.Command {
 	f := &weakenFlags{seeds: seedRange{from: 1, to: 50}, workers: defaultWorkers()}
 	cmd := &cobra.Command{
 		Use:   "weaken SCENARIO",
-		Short: "Take guarantees away and see whether a run notices",
-		Long: `Take one guarantee at a time away from a scenario, and count the seeds in which a
-property fails that must hold. If no run notices, the workload has a hole, or the system
-does not need that guarantee.
+		Short: "Remove an assumption and check that the tests detect it",
+		Long: `Remove one assumption of a scenario at a time, and count the seeds that then violate a
+property that must hold. If no seed does, either the workload and the checkers have a
+gap, or the system does not need that assumption.
 
-The world is weakened by what the fault model rules out: disks that lie, messages that
-arrive twice, clocks beyond their bound. A scenario can add weakenings of its protocol,
-such as a smaller quorum, and declare which of the world's it tolerates. Each seed first
-runs as it is: the control, which must hold.
+The built-in weakenings inject what the fault model rules out, such as disks that lose
+synced data, duplicate messages, or clocks beyond their bound. A scenario can add
+weakenings of its protocol, such as a smaller quorum, and list the built-in ones that it
+tolerates. Each seed first runs unchanged, as a control that must pass.
 
-Exit codes: 0 every weakening was noticed, except tolerated ones, 1 one was not, or the
-control fails, 2 bad usage or input, 130 interrupted.`,
+Exit status: 0 every weakening was detected, except tolerated ones, 1 one was not or the
+control fails, 2 usage error, 130 interrupted.`,
 		Example: `  simctl weaken raft
   simctl weaken lock --seeds 1-200 --set ttl=500ms -j 8
-  simctl weaken raft --out weakened       a plan of the first run that noticed each`,
+  simctl weaken raft --out weakened       save a failing plan for each weakening`,
 		Args:              exactArgs("scenario"),
 		ValidArgsFunction: a.completeScenario,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -50,12 +51,12 @@ control fails, 2 bad usage or input, 130 interrupted.`,
 			return a.weakenBy(cmd.Context(), args[0], f)
 		},
 	}
-	cmd.Flags().Var(&f.seeds, "seeds", "the seeds to try, or one seed")
+	cmd.Flags().Var(&f.seeds, "seeds", "the seeds to run, or one seed")
 	cmd.Flags().Var(&f.set, "set", "set a parameter; repeat for more ('simctl list SCENARIO' shows them)")
-	cmd.Flags().StringSliceVar(&f.only, "only", nil, "take away only these guarantees, by the `NAME` of the weakening")
-	cmd.Flags().IntVarP(&f.workers, "jobs", "j", f.workers, "how many worlds run at once")
+	cmd.Flags().StringSliceVar(&f.only, "only", nil, "apply only the weakening with this `NAME`; separate several with commas")
+	cmd.Flags().IntVarP(&f.workers, "jobs", "j", f.workers, "the number of parallel runs")
 	cmd.Flags().Lookup("jobs").DefValue = "one per processor"
-	cmd.Flags().StringVar(&f.out, "out", "", "write plans of runs that noticed into this `DIR`, named SCENARIO-WEAKENING.yaml")
+	cmd.Flags().StringVar(&f.out, "out", "", "write the first failing plan of each weakening into this `DIR`, named SCENARIO-WEAKENING.yaml")
 	a.budget.add(cmd)
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")
 	return cmd
@@ -64,7 +65,7 @@ control fails, 2 bad usage or input, 130 interrupted.`,
 func (f *weakenFlags) check(cmd *cobra.Command) error {
 	switch {
 	case f.workers < 1 || f.workers > maxWorkers:
-		return fmt.Errorf("-j %d: want 1 to %d worlds at once", f.workers, maxWorkers)
+		return fmt.Errorf("-j %d: want 1 to %d parallel runs", f.workers, maxWorkers)
 	case cmd.Flags().Changed("out") && f.out == "":
 		return fmt.Errorf("--out: want a directory, such as weakened")
 	}
@@ -74,7 +75,7 @@ func (f *weakenFlags) check(cmd *cobra.Command) error {
 // weakenBy is the command.
 func (a *app) weakenBy(ctx context.Context, name string, f *weakenFlags) error {
 	if strings.HasPrefix(name, goTestPrefix) {
-		return fmt.Errorf("%s: the system of a go test is weakened there: call simtest.Weaken", name)
+		return fmt.Errorf("%s: simctl cannot weaken a go test; call simtest.Weaken in the test", name)
 	}
 	s, err := a.find(name)
 	if err != nil {
@@ -99,7 +100,9 @@ func (a *app) weakenBy(ctx context.Context, name string, f *weakenFlags) error {
 	if f.json {
 		err = a.out.json(r)
 	} else {
-		a.out.printf("weaken %s, %s: %s\n\n%s", s.Name, f.seeds.heading(), weakenOutcome(r), r.Text())
+		verdict, reason := weakenVerdict(r)
+		a.showVerdict(s.Name+", "+f.seeds.heading(), verdict, reason)
+		a.out.printf("\n%s", r.Text())
 	}
 	if err != nil {
 		return err
@@ -110,20 +113,25 @@ func (a *app) weakenBy(ctx context.Context, name string, f *weakenFlags) error {
 	return status(r.Exit())
 }
 
-// weakenOutcome says in words what the exit code says.
-func weakenOutcome(r *weaken.Report) string {
-	switch n := len(r.Unnoticed()); {
+// weakenVerdict is the verdict on the weakenings, and its reason.
+func weakenVerdict(r *weaken.Report) (verdict, reason string) {
+	tried := slices.DeleteFunc(slices.Clone(r.Weakenings), func(x weaken.Row) bool { return x.Runs == 0 })
+	detectable := slices.DeleteFunc(slices.Clone(tried), func(x weaken.Row) bool { return x.Tolerated })
+	switch missed := len(r.Unnoticed()); {
 	case r.Interrupted:
-		return "interrupted after " + scenarios.Plural(r.Ran, "seed")
+		return verdictInterrupted, amount(r.Ran, "seed") + " run"
 	case r.Control.Noticed > 0:
-		return "the control fails"
-	case n > 0:
-		return scenarios.Plural(n, "weakening") + " not noticed"
+		return verdictFail, "the scenario fails without any weakening"
+	case missed > 0:
+		return verdictFail, fmt.Sprintf("%d of %s not detected", missed, amount(len(detectable), "weakening"))
 	case len(r.Needed()) > 0:
-		return "not as declared"
-	default:
-		return "all noticed"
+		return verdictFail, amount(len(r.Needed()), "tolerated weakening") + " caused a violation"
+	case len(tried) == 0:
+		return verdictPass, "no weakening applies"
+	case len(tried) > len(detectable):
+		return verdictPass, fmt.Sprintf("%s detected, %d tolerated", amount(len(detectable), "weakening"), len(tried)-len(detectable))
 	}
+	return verdictPass, amount(len(tried), "weakening") + " detected"
 }
 
 // whyNoPlan explains a weakening that has no plan.

@@ -36,20 +36,21 @@ func (a *app) zoo() *cobra.Command {
 	f := &zooFlags{}
 	cmd := &cobra.Command{
 		Use:   "zoo [NAME|NUMBER|FILE]...",
-		Short: "Put known bugs into the code, one at a time, and hunt each",
-		Long: `Known bugs are kept as patches over the correct code, in ` + zoo.Dir + `. Most were reported
-in real code; the others come from the literature or are close to a report. Each patch
-is applied in a build overlay, so the sources stay as they are; the simctl built with it
-hunts from several base seeds, 1, 1000001, 2000001 and so on, until the first undeclared
-violation or until its processor time is up. The same seeds, and at least 500 in all,
-must find nothing without the patch.
+		Short: "Reintroduce a published bug and hunt for it",
+		Long: `Known bugs are kept as patches to the correct code, in ` + zoo.Dir + `. Most were reported
+in real code; the others come from the literature or are close to a report. Without
+names, all of them are hunted.
 
-It needs the go command and the sources, which it finds in --root, in the current module
-or its dependencies, or else where this simctl was built. Only --list works without them.
-A patch that no longer applies is an error. Without names, all bugs are hunted.
+Each patch is applied in a build overlay, so the sources do not change. The patched simctl
+hunts from several base seeds (1, 1000001, 2000001 and so on) until the first unexpected
+violation or until --cpu is used up. As a control, the same seeds, and at least 500 in
+all, must pass without the patch. A patch that no longer applies is an error.
 
-Exit codes: 0 every bug was found from every base seed, and nothing without it,
-1 otherwise, 2 bad usage or input, 130 interrupted, after reporting what was covered.`,
+Except for --list, this needs the go command and the sources. It looks for them in --root,
+in the current module or its dependencies, and where this simctl was built.
+
+Exit status: 0 every bug was found from every base seed and the controls pass,
+1 otherwise, 2 usage error, 130 interrupted.`,
 		Example: `  simctl zoo --list                   the bugs
   simctl zoo 24 late-prepare          two of them
   simctl zoo --out found              all, with the plans that found them
@@ -62,10 +63,10 @@ Exit codes: 0 every bug was found from every base seed, and nothing without it,
 			return a.visitZoo(cmd.Context(), args, f)
 		},
 	}
-	cmd.Flags().StringVar(&f.root, "root", "", "the checkout, if not the current folder: a `DIR` in its module")
+	cmd.Flags().StringVar(&f.root, "root", "", "a `DIR` in the checkout to patch (default: the current directory)")
 	cmd.Flags().StringVar(&f.main, "main", "./cmd/simctl", "the `PACKAGE` of the simctl to build, in the module")
 	cmd.Flags().IntVar(&f.bases, "bases", 5, "how many base seeds to hunt each bug from")
-	cmd.Flags().DurationVar(&f.cpu, "cpu", time.Minute, "processor time for a hunt from one base seed")
+	cmd.Flags().DurationVar(&f.cpu, "cpu", time.Minute, "the CPU time limit for the hunt from one base seed")
 	cmd.Flags().StringVar(&f.out, "out", "", "write the plans that found the bugs into this `DIR`, named NAME-SEED.yaml")
 	cmd.Flags().StringVar(&f.build, "build", "", "only build a simctl that has the bug, and write it to `FILE`")
 	cmd.Flags().BoolVar(&f.list, "list", false, "only list the bugs")

@@ -21,7 +21,7 @@ type Section struct {
 // Scenario is one as it is listed.
 type Scenario struct {
 	Name  string `json:"name"`
-	Kind  string `json:"kind"` // as in simctl list: broken, fixed, …
+	Kind  string `json:"kind"` // as in simctl list: always fails, passes, …
 	Shows string `json:"shows"`
 	Twin  string `json:"twin"`
 	Knobs []Knob `json:"knobs"`

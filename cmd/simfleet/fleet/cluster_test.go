@@ -123,7 +123,7 @@ func TestSweepSecondDeliveryShowsNondeterminism(t *testing.T) {
 	pass()
 	passToo()
 	h.ok(frozen.Process.Signal(syscall.SIGCONT))
-	watcher.exits(1, "not as declared: seed 30 is not deterministic")
+	watcher.exits(1, "FAIL, seed 30 is not deterministic")
 	h.start("simfleet results %s --json --nats %s", watcher.id(), url).exits(1, `"kind": "nondeterministic"`)
 }
 
@@ -137,11 +137,11 @@ func TestSweepARangeThatKillsWorkers(t *testing.T) {
 	}
 	last := h.start(worker, url)
 	var from, to int
-	_, err := fmt.Sscanf(watcher.exits(1, "").stdout.String(), "hunt dice, seeds 1-40: not as declared: seeds %d-%d have killed 5 workers", &from, &to)
+	_, err := fmt.Sscanf(watcher.exits(1, "").stdout.String(), "dice: FAIL, seeds %d-%d have killed 5 workers", &from, &to)
 	if err != nil || from > 21 || to < 21 {
 		t.Errorf("%v in %s", err, &watcher.stdout)
 	}
-	watcher.exits(1, fmt.Sprintf(`covered .* \(%d runs?\)`, from-1))
+	watcher.exits(1, fmt.Sprintf(`\nseeds +(1-)?%d\n`, from-1))
 	h.start("simfleet resume %s --nats %s", watcher.id(), url)
 	last.exits(9, "") // the range gets another chance
 }
@@ -163,7 +163,7 @@ func TestSweepRestartsAreNoDeaths(t *testing.T) {
 	}
 	g.Close()
 	h.start(worker, url)
-	watcher.exits(0, "seed 1: as declared")
+	watcher.exits(0, "PASS, no violations in seed 1\n")
 }
 
 func TestSweepAnotherBuildTakesNothing(t *testing.T) {

@@ -55,17 +55,17 @@ func TestSweepResume(t *testing.T) {
 	h.start("simfleet forget %s", id).exits(2, "").says("stop it first")
 	p.kill()
 	h.start("simfleet status %s", id).exits(0, "abandoned")
-	h.start("simfleet results %s", id).exits(130, `covered +1-\d+`)
+	h.start("simfleet results %s", id).exits(130, `seeds +1-\d+`)
 
 	h.start("simfleet resume %s", id)
 	p, _ = g.next()
 	h.ok(p.Process.Signal(os.Interrupt))
-	p.exits(130, "interrupted").says("go on with: .* resume " + id)
+	p.exits(130, "INTERRUPTED").says("go on with: .* resume " + id)
 
 	h.start("simfleet resume %s", id)
 	p, _ = g.next()
 	h.start("simfleet stop %s", id).exits(0, "is stopped")
-	p.exits(130, "interrupted")
+	p.exits(130, "INTERRUPTED")
 
 	g.Close()
 	h.start("simfleet resume %s --json", id).equals(allSeeds)
@@ -74,7 +74,7 @@ func TestSweepResume(t *testing.T) {
 func TestSweepTimeLimit(t *testing.T) {
 	sweep.Only(t)
 	h := newHarness(t)
-	p := h.start("simfleet hunt figure-8-own-term --for 3s -j 4").exits(0, "seeds from 1 on: as declared")
+	p := h.start("simfleet hunt figure-8-own-term --for 3s -j 4").exits(0, "PASS, no violations in seeds? 1")
 	for _, command := range []string{"results", "resume"} {
 		h.start("simfleet %s %s", command, p.id()).exits(0, regexp.QuoteMeta(p.stdout.String()))
 	}
@@ -82,5 +82,5 @@ func TestSweepTimeLimit(t *testing.T) {
 
 func TestSweepMillionSeeds(t *testing.T) {
 	sweep.Turn(t, 4)
-	newHarness(t).start("simfleet hunt dice --seeds 1-1000000 --keep-going").exits(1, `covered +1-1000000 \(1000000 runs\)`)
+	newHarness(t).start("simfleet hunt dice --seeds 1-1000000 --keep-going").exits(1, `(?s) of 1,000,000 seeds\n.*seeds +1-1000000\n`)
 }

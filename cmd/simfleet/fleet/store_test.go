@@ -56,7 +56,7 @@ func (h *harness) put(ledger jetstream.KeyValue, key, value string) {
 func TestResultsOfFirstRelease(t *testing.T) {
 	h := newHarness(t)
 	_, url := h.oldStore()
-	p := h.start("simfleet results old --nats %s", url).exits(1, `(?s)lucky +threw 0.*replay failures/retired-2.yaml.*1-3.*gone=5`)
+	p := h.start("simfleet results old --nats %s", url).exits(1, `(?s)threw 0 \(lucky\).*1-3.*gone=5.*replay failures/retired-2.yaml`)
 	p.says("(?s)was run by build exe-0123456789ab.*does not say whether.*3 seeds in 7")
 
 	r := h.start("simfleet results old --json --nats %s", url).report()
@@ -65,7 +65,7 @@ func TestResultsOfFirstRelease(t *testing.T) {
 	}
 	// That release counted neither outcomes nor faults without an effect, so no number may stand for them.
 	counts := regexp.MustCompile(`\b(ok|failed|unknown|no effect)\b`)
-	if text := p.stdout.String(); counts.MatchString(text) || !strings.Contains(text, "60 operations") || strings.Contains(fmt.Sprint(r), "outcomes") {
+	if text := p.stdout.String(); counts.MatchString(text) || !strings.Contains(text, "operations  60, ") || strings.Contains(fmt.Sprint(r), "outcomes") {
 		t.Errorf("got %s\nand %v", text, r["coverage"])
 	}
 	h.start("simfleet results old --shrink --nats %s", url).exits(2, "^$").says(`--shrink has to run scenario "retired"`)

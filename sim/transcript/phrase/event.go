@@ -163,12 +163,27 @@ func (e Event) remark() string {
 		return e.Text
 	case "clock":
 		return e.clock()
+	case "phase":
+		return PhaseName(e.Text) + " begins"
 	case "heal":
 		return "ended: " + e.Text
 	case "skip":
 		return "skipped: " + e.Text
 	}
-	return explained(e.Kind, e.Text) // fault, phase, violated, or a kind of a later build
+	return explained(e.Kind, e.Text) // fault, violated, or a kind of a later build
+}
+
+// PhaseName names a phase of a run, given as traces and JSON spell it: "chaos" is the "fault phase".
+func PhaseName(name string) string {
+	switch name {
+	case "chaos":
+		return "fault phase"
+	case "core":
+		return "liveness phase"
+	case "quiet":
+		return "recovery phase"
+	}
+	return "phase " + name
 }
 
 func (e Event) clock() string {
