@@ -26,9 +26,4 @@
 // Limits: deciding linearizability in general is NP-complete, and what makes a search slow is
 // operations of unknown outcome, each of which may take effect at any later
 // point. Spec.ReadOnly and Spec.Matters remove those that make no difference.
-//
-// Contents: spec.go what a specification is · validate.go what a history must be, clock.go ties
-// between times · linearizable.go the judgement · decide.go whether an order exists: order.go
-// checks one, descent.go (with placing.go and deadends.go) and porcupine.go search, guard.go for
-// panics there · evidence.go why a history is impossible · verdict.go what comes out.
 package checker

@@ -15,14 +15,5 @@
 // between steps, or before an effect of a step that `after:` names; they see
 // roles and terms only through a node's View.
 //
-// Contents: fault.go what a fault is, and the list of all · one file per fault ·
-// target.go whom it hits · scope.go which links · strike.go in mid-step ·
-// stage.go, clocks.go how overlapping faults compose · install.go a plan's faults
-// on a world · plan.go, entry.go what a plan says, and whether that makes sense ·
-// override.go single decisions · unapplied.go what of a plan came to nothing, tally.go how much struck ·
-// wrong.go, place.go, roster.go what is wrong with a plan, and where · model.go
-// what a scenario allows, needs.go what a kind needs of it · draw.go, nemesis.go,
-// answers.go faults from a seed or by answers · clients.go faults that aim at clients ·
-// moment.go worst instants · core.go the liveness phase · fields.go, text.go, distance.go
-// spelling · planfile plans as YAML · shrink failing plans made small.
+// Package planfile reads and writes plans as YAML, and package shrink reduces failing plans.
 package faults

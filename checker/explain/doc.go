@@ -55,8 +55,4 @@
 //
 // Cost: one pass over the trace for an index, then work in proportion to the
 // slice and to the absences in its span.
-//
-// Contents: explain.go the public face · index.go what happened where ·
-// follow.go back through the causes · start.go where that begins · absent.go what
-// did not arrive · words.go the slice as text.
 package explain

@@ -34,7 +34,4 @@
 // Sequential consistency is NP-complete, and the search for an order has a budget; a store that knows
 // its order of writes can propose it. A history whose clocks or search need more than about 600 MB
 // is undecided.
-//
-// Contents: levels.go the levels · graph.go, clocks.go what comes before what · session.go, known.go the
-// levels up to causal · sequential.go, search.go · final.go the end of a run · words.go sentences.
 package levels

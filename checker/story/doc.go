@@ -17,9 +17,4 @@
 // package sim/role). Any other role, such as head, is shown by its name. A field section names the lock in whose critical section a machine is. A
 // message is quoted by its Summary, an invariant by the Headline and Detail of its
 // Violation, and a step that wrote a log line (Env.Logf) is told by that line.
-//
-// Contents: story.go what a story is · violation.go which steps a violation gets · round.go
-// a run that is stuck, holds.go one that keeps its promises · moment.go one step in words ·
-// cast.go what machines believed · fault.go whom faults hit, and which mattered · map.go the
-// cluster at an instant · partition.go which links are cut · headline.go headlines · text.go the story as text.
 package story

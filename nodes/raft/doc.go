@@ -32,14 +32,4 @@
 //
 // With Config.Change a group changes its members while it works (ChangeMembers): a single voter at
 // once, several by joint consensus, learners and the leader itself included.
-//
-// Contents: messages.go what nodes say · raft.go state and Step · election.go,
-// replication.go, commit.go the handlers · commitrule.go which entries commit by counting ·
-// prevote.go, checkquorum.go elections
-// that leave a healthy leader alone · transfer.go leaders that hand over · readindex.go,
-// lease.go reads without the log · membership.go, package members the group's configuration ·
-// package log entries in memory · snapshot.go compaction · install.go snapshots
-// for followers · storage.go, record.go entries on disk · view.go, observe.go what
-// a node shows · package quorum majorities · package invariant what must hold after
-// every event.
 package raft

@@ -20,10 +20,4 @@
 // recorded or where a run ends early, never what happens until then. An error means that
 // the plan does not fit the system; whatever goes wrong inside a run is a Finding, a panic
 // included.
-//
-// Contents: system.go what runs · trial.go one run, phases.go its phases, progress.go the
-// one that asks for progress, guard.go what ends it early · judge.go its verdict · result.go
-// what it showed, coverage.go what it exercised, demand.go what it must · promise.go what was declared
-// about it · pulse.go a watchdog, hands.go whom it watches, hang.go what it reports · retrace.go the
-// same plan again · build.go whose hashes compare.
 package run

@@ -15,9 +15,4 @@
 // crypto/rand, so each call has the machine's own draws in its place (call.go); it shares
 // memory between messages and its log, so messages are copied (wire.go); what it logs goes into the
 // trace (logger.go). A panic of the library is a violation of the property panic.
-//
-// Contents: node.go the node · ready.go what the library asks for · apply.go committed entries
-// and snapshots · reads.go · log.go, disk.go what is kept · observe.go for the invariants ·
-// server.go the key-value store on top · applied.go for its checker · wire.go, packet.go
-// messages · call.go, logger.go.
 package host

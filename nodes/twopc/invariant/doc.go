@@ -19,8 +19,4 @@
 // and nobody need have heard of it. If somebody has, AC1 knows. Nor is a commit that
 // a coordinator has not told anybody of: its disk may hold what it never came to
 // decide.
-//
-// Contents: node.go what a machine must show · all.go the invariants · member.go what
-// is known of one machine · fate.go and of one transaction · disk.go saved-before-said ·
-// doubt.go how long anybody is in doubt.
 package invariant

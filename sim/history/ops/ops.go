@@ -23,9 +23,6 @@
 //
 // if its clients take them from the Build.Operations of package scenarios, whose example is a
 // whole scenario that does.
-//
-// Contents: kv.go, bank.go, lock.go, ids.go, log.go, crdt.go, events.go one protocol each · versions.go an
-// answer of several values · ops.go vocabularies · fields.go the fields of an operation.
 package ops
 
 import (

@@ -6,7 +6,4 @@
 // The search is that of package shrink; this package runs its candidates. What holds: the small plan
 // violates the property as it stands, with no option set; it lies inside the fault model if the first
 // one did; and the same run gives the same plan, unless the search was stopped.
-//
-// Contents: reduce.go the search · broken.go what to shrink a run for · judge.go which failures are
-// alike, and what came before.
 package reduce

@@ -5,7 +5,4 @@
 // test that was asked for calls Serve instead of running seeds, and answers requests until
 // simctl hangs up. A request is a plan, a reply all that the run showed, the trace included:
 // whoever asked presents it as it does any other run.
-//
-// Contents: wire.go what is said · serve.go the test's side · host.go the side of simctl ·
-// sizes.go smaller parameters, for shrinking.
 package remote

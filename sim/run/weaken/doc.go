@@ -5,7 +5,4 @@
 //
 // Each seed first runs as it is: the control. What a [Weakening] changes is the world or the
 // configuration, never code.
-//
-// Contents: weakening.go what can be taken away · world.go, links.go, disks.go, clocks.go,
-// machines.go the guarantees of the world · runs.go many runs · report.go what they showed.
 package weaken
