@@ -73,7 +73,7 @@ func doubt(results, loose []Result) {
 			*r = loose[i]
 		} else if r.Verdict == Violated {
 			*r = Result{Property: r.Property, Key: r.Key, Checked: r.Checked, Steps: r.Steps,
-				Detail: "undecided: several processes are answered and go on at the same instant, and the verdict depends on their order; record finer times"}
+				Detail: "undecided: several processes complete and invoke operations at the same instant, and the verdict depends on their order; record more precise times"}
 		}
 	}
 }

@@ -73,11 +73,11 @@ func (q *inquiry[S, I, O]) generalExplanation(culprit history.Op, others []histo
 		Anomaly: "unexplainable answer",
 		Ops:     append([]history.Op{culprit}, others...),
 	}
-	start := fmt.Sprintf("no order of the %d operations on %s up to %v explains its answer, %s -> %v",
+	start := fmt.Sprintf("no order of the %d operations on %s up to %v explains its result, %s -> %v",
 		n, q.spec.subject(q.key), culprit.ID, culprit.Call(), culprit.Output)
 	switch {
 	case len(others) == 0:
-		e.Sentence = start + ", whatever the others answered"
+		e.Sentence = start + ", whatever the others returned"
 	case len(others) <= 5:
 		e.Sentence = fmt.Sprintf("%s, together with %s", start, list(others))
 	default:

@@ -114,13 +114,13 @@ func (q *inquiry[S, I, O]) result(found finding) Result {
 			return q.result(q.spec.decide(q.known, budget))
 		}
 		r.Detail = fmt.Sprintf("undecided: searching an order of the %d operations on %s used up the budget of %d steps; "+
-			"raise the budget (simctl --budget, or Budget of a simtest.Config), or leave fewer operations without an answer",
+			"raise the budget (simctl --budget, or Budget of a simtest.Config), or reduce the operations with an unknown outcome",
 			q.checked, q.spec.subject(q.key), q.budget.steps())
 		if found.full {
 			r.Detail = fmt.Sprintf("undecided: searching an order of the %d operations on %s needs too much memory; check a shorter history",
 				q.checked, q.spec.subject(q.key))
 		} else if found.steps < q.budget.steps() {
-			r.Detail = fmt.Sprintf("undecided: an order of the %d operations on %s was not searched to the end, as another part of the history is violated",
+			r.Detail = fmt.Sprintf("undecided: the search for an order of the %d operations on %s was stopped, because another part of the history has a violation",
 				q.checked, q.spec.subject(q.key))
 		}
 	case Violated:

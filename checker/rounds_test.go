@@ -44,7 +44,7 @@ func TestHardPartitionsDoNotStarveAnEasyOne(t *testing.T) {
 	if r := checker.Merge(results); r.Verdict != checker.Violated || r.Key != "e" || steps > 50_000 {
 		t.Errorf("%v after %d steps: %s", r.Verdict, steps, r.Detail)
 	}
-	if r := results[0]; r.Verdict != checker.Unknown || !strings.Contains(r.Detail, "another part of the history is violated") {
+	if r := results[0]; r.Verdict != checker.Unknown || !strings.Contains(r.Detail, "another part of the history has a violation") {
 		t.Errorf("the first counter is %v: %s", r.Verdict, r.Detail)
 	}
 }

@@ -100,7 +100,7 @@ func validateProcesses(h []history.Op, order []int) (touches bool, err error) {
 		switch {
 		case before == nil:
 		case before.Outcome == history.Unknown:
-			return false, fmt.Errorf("operation %v: process %d goes on after %v, whose outcome is unknown; it must retire",
+			return false, fmt.Errorf("operation %v: process %d continues after %v, whose outcome is unknown; use a new process number after an unknown outcome",
 				o.ID, o.Process, before.ID)
 		case before.Returned > o.Invoked:
 			return false, fmt.Errorf("operation %v: process %d invoked it at %d, before %v returned at %d",

@@ -40,7 +40,7 @@ func TestImpossibleRecordingsAreErrors(t *testing.T) {
 		{"same name twice", []history.Op{Done(2, 7, 1, 2, Get(), Nil()), Done(2, 7, 3, 4, Get(), Nil())}, "twice"},
 		{"two things at once", []history.Op{Done(2, 6, 1, 3, Get(), Nil()), Done(2, 7, 2, 4, Get(), Nil())},
 			"process 2 invoked it at 2, before c2#6 returned at 3"},
-		{"process goes on in doubt", []history.Op{doubt, Done(2, 7, 2, 4, Get(), Nil())}, "process 2 goes on after c2#6"},
+		{"process goes on in doubt", []history.Op{doubt, Done(2, 7, 2, 4, Get(), Nil())}, "process 2 continues after c2#6"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, err := checker.Linearizable(c.h, spec.KV(), 0)

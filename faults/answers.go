@@ -68,7 +68,7 @@ func (p Plan) GoString() string {
 	what := strings.Join(list, "; ")
 	switch {
 	case p.Faults == nil:
-		what = "faults drawn from the seed"
+		what = "faults generated from the seed"
 	case what == "":
 		what = "no faults"
 	}

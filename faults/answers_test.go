@@ -72,7 +72,7 @@ func TestAPlanInALogIsOneLine(t *testing.T) {
 		faults []faults.Entry
 		want   string
 	}{
-		{nil, "seed 7: faults drawn from the seed"},
+		{nil, "seed 7: faults generated from the seed"},
 		{[]faults.Entry{}, "seed 7: no faults"},
 		{
 			[]faults.Entry{between(1000*ms, 1005*ms, faults.Pause{Target: faults.On(n(1))}), from1s(faults.Crash{Target: faults.Aim(faults.Any)})},

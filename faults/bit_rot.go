@@ -7,8 +7,8 @@ import (
 	"distsim/sim"
 )
 
-// BitRot flips Bits drawn bits of durable data at once, in the named file or, without
-// one, in drawn files of each target. The process reads the flipped bits from then on. It
+// BitRot flips Bits random bits of durable data at once, in the named file or, without
+// one, in random files of each target. The process reads the flipped bits from then on. It
 // is permanent: only writing the data again repairs it. Protocols detect it by checksums,
 // if at all, when they start again.
 type BitRot struct {
@@ -42,7 +42,7 @@ func (f BitRot) Blocked(s *Stage) error {
 			return nil
 		}
 	}
-	return reason{text: "nothing durable is there to rot"}
+	return reason{text: "there is no durable data to corrupt"}
 }
 
 // files lists what can rot on a machine.

@@ -32,7 +32,7 @@ func (f Bridge) Check() error { return f.Target.required() }
 
 func (f Bridge) Blocked(s *Stage) error {
 	if rest := others(s.World, f.Target.Known(), false); len(rest) < 2 {
-		return reason{text: fmt.Sprintf("%d servers beside the bridge are no two halves", len(rest))}
+		return reason{text: fmt.Sprintf("%d other servers cannot form two halves", len(rest))}
 	}
 	return nil
 }

@@ -28,7 +28,7 @@ func (m Model) spares(f Fault) error {
 	kinds := m.ClientKinds // or all of the model would be allocated for the closure
 	f.Fields(aims(func(t *Target) {
 		if t.mayBeClient() {
-			err = firstError(err, fmt.Errorf("it may hit a client (%v), and the fault model aims %s at clients",
+			err = firstError(err, fmt.Errorf("it may target a client (%v), but the fault model allows %s on clients",
 				t, noneOr(kinds)))
 		}
 	}))
@@ -50,16 +50,16 @@ func (m Model) checkClients() error {
 		_, spares := f.(sparing)
 		switch {
 		case !m.Allows(k):
-			return fmt.Errorf("ClientKinds has %s, and Kinds does not: it would never be drawn", k)
+			return fmt.Errorf("ClientKinds has %s, but Kinds does not, so it would never be generated; add it to Kinds", k)
 		case spares:
-			return fmt.Errorf("ClientKinds has %s, which no planner aims at clients", k)
+			return fmt.Errorf("ClientKinds has %s, which cannot be generated for clients", k)
 		}
 	}
 	switch {
 	case len(m.ClientKinds) == 0 && m.Holders:
-		return fmt.Errorf("Holders is set, and ClientKinds is empty: no fault would be aimed at them")
+		return fmt.Errorf("Holders is set, but ClientKinds is empty, so no fault would target a holder")
 	case len(m.ClientMoments) > 0 && !slices.ContainsFunc(All(), func(f Fault) bool { return m.aimsAtClients(f.Kind()) && canAim(f) }):
-		return fmt.Errorf("ClientMoments needs a kind among ClientKinds that ends: no fault would be aimed at them")
+		return fmt.Errorf("ClientMoments needs a kind in ClientKinds that has a duration; otherwise no fault would target those moments")
 	}
 	return nil
 }

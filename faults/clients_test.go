@@ -36,8 +36,8 @@ func TestModelsSayWhatMayHitClients(t *testing.T) {
 	wantJudged(t, lockModel(), []judged{
 		{"a client", list(pause(faults.On(c1()))), ""},
 		{"a holder", list(from1s(faults.ClockStep{Target: holder, By: time.Second})), ""},
-		{"another kind", list(from1s(faults.Isolate{Target: faults.On(c1())})), "it may hit a client (c1), and the fault model aims only pause, crash, clock_drift, clock_step at clients"},
-		{"another kind at a holder", list(from1s(faults.ClockFreeze{Target: holder})), "it may hit a client (holder)"},
+		{"another kind", list(from1s(faults.Isolate{Target: faults.On(c1())})), "it may target a client (c1), but the fault model allows only pause, crash, clock_drift, clock_step on clients"},
+		{"another kind at a holder", list(from1s(faults.ClockFreeze{Target: holder})), "it may target a client (holder)"},
 		{"too far", list(from1s(faults.ClockDrift{Target: faults.On(c1()), PPM: 101})), "ppm is 101, at most 100"},
 		{"clients are not down", list(pause(faults.On(n(1), n(2), c1())), crash(faults.On(c1()), 0, 1000)), ""},
 		{"nor are holders", both, ""},

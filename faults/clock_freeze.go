@@ -1,8 +1,8 @@
 package faults
 
-// ClockFreeze stops the clocks of machines, wall and monotonic, as on a virtual machine
-// whose host does not let it see time pass. The machine handles messages, but no timer
-// fires, except one that is set for no time, and a sleeping Proc does not wake up. Steps
+// ClockFreeze stops the clocks of nodes, wall and monotonic, as on a virtual machine
+// whose host does not let it see time pass. The node handles messages, but no timer
+// fires, except one that is set with zero delay, and a sleeping Proc does not wake up. Steps
 // and offsets of the wall clock take effect at once; a clock_drift applies again after
 // the freeze, and a clock_slew waits for its end. Clocks survive crashes, and so does the
 // freeze; messages in flight are not affected.

@@ -6,10 +6,10 @@ import (
 	"distsim/sim"
 )
 
-// ClockOffset makes the wall clocks of machines wrong by By, ahead or behind, while it
+// ClockOffset makes the wall clocks of nodes wrong by By, ahead or behind, while it
 // lasts, as with a faulty time server. The clocks jump when it begins and when it ends.
 // Monotonic clocks, timers and messages in flight are not affected. Clocks survive
-// crashes, and so does the offset. Overlapping offsets of a machine add up. Healing
+// crashes, and so does the offset. Overlapping offsets of a node add up. Healing
 // removes the offset, whereas a clock_step is permanent.
 type ClockOffset struct {
 	Target Target
@@ -19,7 +19,7 @@ type ClockOffset struct {
 func (ClockOffset) Kind() Kind       { return "clock_offset" }
 func (f ClockOffset) String() string { return spell(f) }
 func (f ClockOffset) tells() string {
-	return clocks("the wall", f.Target) + " is wrong by " + f.By.String()
+	return clocks("the wall", f.Target) + " is offset by " + f.By.String()
 }
 
 func (f ClockOffset) Fields(v Fields) Fault {
@@ -29,7 +29,7 @@ func (f ClockOffset) Fields(v Fields) Fault {
 }
 
 func (f ClockOffset) Check() error {
-	return firstError(checkShift(f.By, "how wrong the wall clock is"), f.Target.required())
+	return firstError(checkShift(f.By, "the offset of the wall clock"), f.Target.required())
 }
 
 // checkShift says whether a clock can be moved that far.
@@ -38,7 +38,7 @@ func checkShift(by time.Duration, what string) error {
 	case by == 0:
 		return missing("by", what+", such as 2s or -500ms")
 	case abs(by) > MaxDuration:
-		return outside("by", by, "-%v … %v", MaxDuration, MaxDuration)
+		return outside("by", by, "-%v … %v", maxDurationText(), maxDurationText())
 	}
 	return nil
 }

@@ -7,14 +7,14 @@ import (
 	"distsim/sim"
 )
 
-// ClockSlew corrects the clocks of machines gradually, as adjtime and time servers do
+// ClockSlew corrects the clocks of nodes gradually, as adjtime and time servers do
 // instead of a step: wall and monotonic clocks run PPM parts per million fast until they
 // have gained By, or slow until they have lost it. Then the slew ends by itself. Healing
-// before that, by `for` or at the end of the chaos phase, restores the rate. What the
+// before that, by `for` or at the end of the fault phase, restores the rate. What the
 // clocks have gained remains in both cases.
 //
 // A slew takes By·10⁶/PPM of true time. It waits while the clocks are frozen. Slews of a
-// machine add up, also with its drift. A clock whose rate would be negative stands still,
+// node add up, also with its drift. A clock whose rate would be negative stands still,
 // and the slew loses that time. Timers keep their deadlines on the local clock. Clocks
 // survive crashes, and so does the slew; messages in flight are not affected.
 type ClockSlew struct {
@@ -43,7 +43,7 @@ func (f ClockSlew) Fields(v Fields) Fault {
 
 func (f ClockSlew) Check() error {
 	if f.PPM < 0 || f.PPM > maxSlew {
-		return outside("ppm", f.PPM, "1 … %d (how fast the clocks gain or lose; by says which)", maxSlew)
+		return outside("ppm", f.PPM, "1 … %d (parts per million; the sign of by gives the direction)", maxSlew)
 	}
 	return firstError(checkShift(f.By, "how much the clocks gain or lose"), f.Target.required())
 }

@@ -2,7 +2,7 @@ package faults
 
 import "time"
 
-// ClockStep moves the wall clocks of machines by By at once, forward or back, as an
+// ClockStep moves the wall clocks of nodes by By at once, forward or back, as an
 // operator or a faulty time server does. Monotonic clocks, timers and messages in flight
 // are not affected. A step is permanent: only another step undoes it.
 type ClockStep struct {

@@ -3,10 +3,10 @@ package faults
 import "distsim/sim"
 
 // Clog blocks the network interface of its target, as in FoundationDB's simulator. With
-// Way out, messages that the target sends wait there, and start their way, with normal
+// Way out, messages that the target sends wait there, and are sent on, with normal
 // latency, when the clog ends. With Way in, messages to the target wait, and arrive at
 // once and in order when the clog ends. Without Way both directions are clogged. The
-// process keeps running and does not notice. Messages sent by a clogged machine survive
+// process keeps running and does not notice. Messages sent by a clogged node survive
 // its crash.
 //
 // A hold makes messages wait at the end of a link. A clog makes outgoing ones wait at its
@@ -21,7 +21,7 @@ type Clog struct {
 func (Clog) Kind() Kind       { return "clog" }
 func (f Clog) String() string { return spell(f) }
 func (f Clog) tells() string {
-	return "messages " + either(f.Way == In, "to ", either(f.Way == Out, "from ", "to and from ")) + people(f.Target.Known()) + " wait"
+	return "messages " + either(f.Way == In, "to ", either(f.Way == Out, "from ", "to and from ")) + people(f.Target.Known()) + " are held"
 }
 
 func (f Clog) Fields(v Fields) Fault {

@@ -130,7 +130,7 @@ func (p *Progress) prove(w *sim.World, probe sim.NodeID, until sim.Time) {
 		if l.Still {
 			how = "did nothing, but by"
 		}
-		p.NoLasso = fmt.Sprintf("the servers %s %v the probe was answered or the run ended", how, w.Now())
+		p.NoLasso = fmt.Sprintf("the servers %s %v the liveness request had completed or the run had ended", how, w.Now())
 		return
 	}
 	p.Lasso = l
@@ -144,7 +144,7 @@ func (p *Progress) stall() sim.Violation {
 		names = append(names, id.String())
 		v.Fields = append(v.Fields, sim.Place{Node: id, Field: "role"})
 	}
-	v.Detail = fmt.Sprintf("no operation was answered within %v after the faults stopped, although these servers were healthy: %s", p.Bound, strings.Join(names, ", "))
+	v.Detail = fmt.Sprintf("no operation completed within %v after the faults stopped, although these servers were healthy: %s", p.Bound, strings.Join(names, ", "))
 	if len(p.Stopped) > 0 {
 		v.Detail += " (the liveness check had stopped " + people(p.Stopped) + ")"
 	}

@@ -22,7 +22,7 @@ type Corrupt struct {
 
 func (Corrupt) Kind() Kind       { return "corrupt" }
 func (f Corrupt) String() string { return spell(f) }
-func (f Corrupt) tells() string  { return f.links() + " damage messages" }
+func (f Corrupt) tells() string  { return f.links() + " corrupt messages" }
 
 func (f Corrupt) Fields(v Fields) Fault {
 	v.Int("ppm", &f.PPM)

@@ -6,15 +6,15 @@ import (
 	"distsim/sim"
 )
 
-// Crash stops machines at once. Memory, timers and held sends are lost, and unsynced
-// writes as the crash model says. Messages that the machine sent still arrive; those to
-// it are lost while it is down. BeforeEffect, with `after:`, crashes the machine inside
+// Crash stops nodes at once. Memory, timers and held sends are lost, and unsynced
+// writes as the crash model says. Messages that the node sent still arrive; those to
+// it are lost while it is down. BeforeEffect, with `after:`, crashes the node inside
 // the step that `after:` names: that effect and all later ones of the step never happen.
 //
-// Healing starts the machine again with what its disk has kept. It leaves a machine alone
+// Healing starts the node again with what its disk has kept. It leaves a node alone
 // that was already down, or that has terminated itself since. A client starts its Proc
 // from the beginning and repeats its work. Its operations get new numbers, the
-// interrupted one is never answered, and the run does not wait for the client while it is
+// interrupted one never completes, and the run does not wait for the client while it is
 // down.
 type Crash struct {
 	Target       Target
@@ -53,7 +53,7 @@ func crashModels() []string {
 }
 
 func (f Crash) otherwise(field string) string {
-	return map[string]string{"model": sim.LoseAll.String(), "before_effect": "a strike between steps"}[field]
+	return map[string]string{"model": sim.LoseAll.String(), "before_effect": "between two steps"}[field]
 }
 
 func (f Crash) Check() error {

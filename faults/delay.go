@@ -6,7 +6,7 @@ import (
 	"distsim/sim"
 )
 
-// Delay adds a time drawn from Extra to the latency of every message, on all links or
+// Delay adds a random time from Extra to the latency of every message, on all links or
 // those of its Scope, so that messages can overtake each other. It applies when a message
 // is sent: those in flight keep their latency. After healing, new messages have the
 // normal latency again; delayed ones still arrive late.
@@ -30,7 +30,7 @@ func (f Delay) Check() error {
 		return missing("extra", "the extra latency, such as 5ms or 1ms..50ms")
 	}
 	if f.Extra.Max() > MaxDuration {
-		return outside("extra", f.Extra, "at most %v", MaxDuration)
+		return outside("extra", f.Extra, "at most %v", maxDurationText())
 	}
 	return f.Scope.check()
 }

@@ -4,7 +4,7 @@ import "distsim/sim"
 
 // DiskFull makes operations fail that need disk space: creating a file and extending one.
 // Writes within a file, syncs, renames and removals still work. The process may terminate
-// itself, so the machine counts as down. Healing frees space, and restarts a process that
+// itself, so the node counts as down. Healing frees space, and restarts a process that
 // has terminated itself.
 type DiskFull struct{ Storage }
 

@@ -50,7 +50,7 @@ func (e Entry) timed() string {
 // Check says what is wrong with the entry by itself, or nil.
 func (e Entry) Check() error {
 	if e.Fault == nil {
-		return fmt.Errorf("there is no fault")
+		return fmt.Errorf("the entry has no fault")
 	}
 	_, stays := e.Fault.(staying)
 	s, strikes := e.Fault.(striker)
@@ -58,11 +58,11 @@ func (e Entry) Check() error {
 	case e.After.Subject != 0 && e.At != 0:
 		return fmt.Errorf("at and after are both set; keep one")
 	case e.At < 0 || e.At > sim.Time(MaxDuration):
-		return misplaced("at", "at is %v, want 0s … %v", e.At, MaxDuration)
+		return misplaced("at", "at is %v, want 0s … %v", e.At, maxDurationText())
 	case e.For < 0 || e.For > MaxDuration:
-		return misplaced("for", "for is %v, want more than 0s and at most %v", e.For, MaxDuration)
+		return misplaced("for", "for is %v, want more than 0s and at most %v", e.For, maxDurationText())
 	case stays && e.For != 0:
-		return misplaced("for", "for has no meaning: a %s stays; a second one can undo it", e.Fault.Kind())
+		return misplaced("for", "for does not apply: a %s is permanent; a second one can undo it", e.Fault.Kind())
 	}
 	if err := firstError(e.Fault.Check(), within("after", checkEvent(e.After)), e.checkMoment()); err != nil {
 		return err
@@ -71,7 +71,7 @@ func (e Entry) Check() error {
 		return nil
 	}
 	if _, mid := s.strike(e.After); mid {
-		return wrong("before_effect", "before_effect goes with after: it counts the effects of the step that after names")
+		return wrong("before_effect", "before_effect needs after: it counts the effects of the step that after names")
 	}
 	return nil
 }
@@ -86,7 +86,7 @@ func checkEvent(id sim.Identity) error {
 		return fmt.Errorf("after cannot wait for %v: name a message, timer, sync, draw or record", id)
 	}
 	if id.Copy != 0 || id.Purpose != 0 {
-		return fmt.Errorf("after waits for an event, not for one decision about it: leave out copy and purpose")
+		return fmt.Errorf("after names an event, not a decision about it: remove copy and purpose")
 	}
 	return CheckIdentity(id)
 }

@@ -6,7 +6,7 @@ import (
 	"distsim/sim"
 )
 
-// Filter drops all messages of one Type from some machines to others; without From or To,
+// Filter drops all messages of one Type from some nodes to others; without From or To,
 // from or to all. Type is a name from the trace: raft/raft.Append for one part, or
 // raft.Append for every part. Messages in flight that would arrive during the fault are
 // dropped too, and a FIFO stream breaks. Healing lets new ones through.
@@ -36,7 +36,7 @@ func (f Filter) Check() error {
 }
 
 func (Filter) otherwise(field string) string {
-	return map[string]string{"from": "all machines", "to": "all machines"}[field]
+	return map[string]string{"from": "all nodes", "to": "all nodes"}[field]
 }
 
 func (Filter) Blocked(*Stage) error { return nil }
@@ -46,7 +46,7 @@ func (f Filter) Apply(s *Stage) func() {
 }
 
 func (f Filter) missed() string {
-	return fmt.Sprintf("no %s came its way while it was in force", f.Type)
+	return fmt.Sprintf("no %s was sent on these links while it was active", f.Type)
 }
 
 func (Filter) serversOnly() {}

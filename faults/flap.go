@@ -36,7 +36,7 @@ func checkSpell(field string, d time.Duration) error {
 	case d == 0:
 		return missing(field, "how long the links are "+field+" in each cycle, such as 200ms")
 	case d < time.Microsecond || d > MaxDuration:
-		return outside(field, d, "1µs … %v", MaxDuration)
+		return outside(field, d, "1µs … %v", maxDurationText())
 	}
 	return nil
 }

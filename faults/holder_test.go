@@ -36,7 +36,7 @@ func TestTheHolderIsWhoeverBelievesThatItHoldsALock(t *testing.T) {
 				t.Errorf("hit {%s}, want {%s}", got, c.want)
 			}
 			nobody := !strings.Contains(c.want, "was")
-			if nobody != (len(skips) == 1) || nobody && skips[0].Why != "no machine is up and holds a lock" {
+			if nobody != (len(skips) == 1) || nobody && skips[0].Why != "no node is up and holds a lock" {
 				t.Errorf("skips are %v", skips)
 			}
 		})

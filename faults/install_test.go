@@ -142,12 +142,12 @@ func TestInstallRefusesWhatDoesNotFit(t *testing.T) {
 		{at(faults.Loss{PPM: 1, Scope: faults.Scope{Target: faults.On(n(1)), Peers: []sim.NodeID{n(8)}}}), "there is no node n8"},
 		{faults.Entry{Fault: faults.Isolate{Target: faults.On(n(1))}, After: timer(n(6), 1)}, "there is no node n6"},
 		{at(faults.Isolate{}), "target is missing"},
-		{at(nil), "there is no fault"},
+		{at(nil), "the entry has no fault"},
 		{faults.Entry{Fault: faults.Isolate{Target: faults.On(n(1))}, At: -1}, "at is -1ns"},
 		{faults.Entry{Fault: faults.Isolate{Target: faults.On(n(1))}, At: 1, After: timer(n(1), 1)}, "both set"},
-		{faults.Entry{Fault: faults.ClockStep{Target: faults.On(n(1)), By: 1}, For: 1}, "a clock_step stays"},
+		{faults.Entry{Fault: faults.ClockStep{Target: faults.On(n(1)), By: 1}, For: 1}, "a clock_step is permanent"},
 		{faults.Entry{Fault: faults.Isolate{Target: faults.On(n(1))}, After: sim.Identity{Subject: sim.OfCrash, Node: n(1), K: 1}}, "after cannot wait for crash n1 #1"},
-		{at(faults.CrashAt(n(1), 1)), "before_effect goes with after"},
+		{at(faults.CrashAt(n(1), 1)), "before_effect needs after"},
 	} {
 		club := newClub(3, sim.Config{})
 		_, err := faults.Install(club.world, []faults.Entry{at(faults.Pause{Target: faults.On(n(1))}), c.entry})

@@ -3,9 +3,9 @@ package faults
 import "distsim/sim"
 
 // Isolate cuts a target off from all other servers, in both directions. All clients still
-// reach it, so a deposed leader can answer them; with Clients they are cut off too.
+// reach it, so a deposed leader can reply to them; with Clients they are cut off too.
 //
-// Messages in flight across the cut are lost if they would arrive during the fault.
+// Messages in flight across the partition are lost if they would arrive during the fault.
 // Healing lets new messages through.
 type Isolate struct {
 	Target  Target
@@ -16,7 +16,7 @@ func (Isolate) Kind() Kind       { return "isolate" }
 func (Isolate) cuts()            {}
 func (f Isolate) String() string { return spell(f) }
 func (f Isolate) tells() string {
-	return people(f.Target.Known()) + verb(f.Target, " is", " are") + " cut off from the other " + either(f.Clients, "machines", "servers")
+	return people(f.Target.Known()) + verb(f.Target, " is", " are") + " isolated from the other " + either(f.Clients, "nodes", "servers")
 }
 
 func (f Isolate) Fields(v Fields) Fault {
@@ -29,7 +29,7 @@ func (f Isolate) Check() error { return f.Target.required() }
 
 func (f Isolate) Blocked(s *Stage) error {
 	if len(others(s.World, f.Target.Known(), f.Clients)) == 0 {
-		return reason{text: "there is no other server to cut it off from"}
+		return reason{text: "there is no other server to isolate it from"}
 	}
 	return nil
 }

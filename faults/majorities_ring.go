@@ -32,12 +32,12 @@ func (f MajoritiesRing) Fields(v Fields) Fault {
 }
 
 func (MajoritiesRing) otherwise(field string) string {
-	return map[string]string{"order": "by name"}[field]
+	return map[string]string{"order": "in order of name"}[field]
 }
 
 func (f MajoritiesRing) Check() error {
 	if n := len(f.Order); n > 0 && n < 4 {
-		return outside("order", listText(f.Order), "four servers or more: in a ring of %d every server sees all others", n)
+		return outside("order", listText(f.Order), "four servers or more: in a ring of %d every server reaches all others", n)
 	}
 	return distinct("order", f.Order)
 }
@@ -51,7 +51,7 @@ func (f MajoritiesRing) circle(s *Stage) []sim.NodeID {
 
 func (f MajoritiesRing) Blocked(s *Stage) error {
 	if n := len(f.circle(s)); n < 4 {
-		return reason{text: fmt.Sprintf("in a ring of %d every server sees all others", n)}
+		return reason{text: fmt.Sprintf("in a ring of %d every server reaches all others", n)}
 	}
 	return nil
 }

@@ -34,14 +34,14 @@ func (e Entry) checkMoment() error {
 	case e.Moment.Of == 0:
 		return nil
 	case e.After.Subject != 0:
-		return misplaced("moment", "after and moment are both set: an event or a kind of event; keep one")
+		return misplaced("moment", "after and moment are both set; keep one")
 	case e.Moment.Name == "any":
-		return misplaced("moment", "a moment called any is every moment of its kind: leave the name empty")
+		return misplaced("moment", "to match every moment of this kind, leave the name empty instead of writing any")
 	case !slices.Contains(sim.Moments(), e.Moment.Of):
-		return misplaced("moment", "moment %d is none of %v", e.Moment.Of, sim.Moments())
+		return misplaced("moment", "moment %d is not one of %v", e.Moment.Of, sim.Moments())
 	}
 	if t, ok := onlyTarget(e.Fault); !ok || !t.single() {
-		return misplaced("moment", "a moment needs a fault with one machine as its target: a name, leader, candidate, follower, dirty, holder or any")
+		return misplaced("moment", "a moment needs a fault that targets one node: a name, leader, candidate, follower, dirty, holder or any")
 	}
 	return nil
 }
@@ -78,7 +78,7 @@ func (t Target) mayMean(s *Stage, id sim.NodeID) bool {
 func (in *Installed) lurk(i int) {
 	w, m := in.stage.World, in.entries[i].Moment
 	if in.over {
-		in.skip(i, reason{text: "the chaos is over"})
+		in.skip(i, reason{text: "the fault phase is over"})
 		return
 	}
 	met := false

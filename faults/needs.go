@@ -21,7 +21,7 @@ func (m Model) CheckKinds() error {
 		}
 		for _, n := range needsOf(f, m) {
 			if !n.met && !(n.field == "MaxDown" && m.aimsAtClients(k)) {
-				return fmt.Errorf("%s needs %s, which is %v: it would never be drawn", k, n, n.got)
+				return fmt.Errorf("%s needs %s, which is %v: it would never be generated", k, n, n.got)
 			}
 		}
 	}
@@ -36,7 +36,7 @@ func (m Model) checkLengths() error {
 	case m.Most != 0 && m.Least > m.Most:
 		return fmt.Errorf("Least is %v and Most %v: no fault lasts that long and that short", m.Least, m.Most)
 	case m.Most != 0 && m.Most < grain:
-		return fmt.Errorf("Most is %v, less than the %v that a drawn fault lasts", m.Most, grain)
+		return fmt.Errorf("Most is %v, less than the %v that a generated fault lasts", m.Most, grain)
 	}
 	return nil
 }

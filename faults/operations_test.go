@@ -41,10 +41,10 @@ func TestACallAsksOneThing(t *testing.T) {
 	both := call(1, transferred(5))
 	both.Op = ops.Op{Kind: ops.Get, Key: "k"}
 	for want, c := range map[string]faults.Call{
-		"it does two things: get(k) and transfer(a1-5,a2+5)": both,
-		"it does nothing":       {ID: history.ID{Client: 1, N: 1}},
-		"try lacks lock":        call(1, ops.Lock{Kind: ops.Try}),
-		"c0#1 names no operati": {ID: history.ID{N: 1}},
+		"it has two operations: get(k) and transfer(a1-5,a2+5)": both,
+		"the operation is missing":                              {ID: history.ID{Client: 1, N: 1}},
+		"try lacks lock":                                        call(1, ops.Lock{Kind: ops.Try}),
+		"c0#1 is not an operation id":                           {ID: history.ID{N: 1}},
 	} {
 		if err := c.Check(); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%+v: %v, want %s", c, err, want)
@@ -97,8 +97,8 @@ func TestOperationsThatRanOtherwiseAreListed(t *testing.T) {
 		call(1, ops.Op{Kind: ops.Put, Key: "k"}), call(2, get), call(3, get), call(4, ops.NextID{Count: 1}), call(5, transferred(6)), call(6, get),
 	}}
 	wantUnapplied(t, load.Unapplied(w),
-		`operation 2 (c1#2 get(k) at 2ms): its client asked something else by this name: try(l1)`,
-		`operation 3 (c1#3 get(k) at 3ms): its client asked something else by this name: {}`,
-		`operation 5 (c1#5 transfer(a1-6,a2+6) at 5ms): its client asked something else by this name: transfer(a1-5,a2+5)`,
-		`operation 6 (c1#6 get(k) at 6ms): the run was over at 0s`)
+		`operation 2 (c1#2 get(k) at 2ms): its client invoked a different operation with this id: try(l1)`,
+		`operation 3 (c1#3 get(k) at 3ms): its client invoked a different operation with this id: {}`,
+		`operation 5 (c1#5 transfer(a1-6,a2+6) at 5ms): its client invoked a different operation with this id: transfer(a1-5,a2+5)`,
+		`operation 6 (c1#6 get(k) at 6ms): the run ended at 0s`)
 }

@@ -76,9 +76,9 @@ func (o *Overriding) OutsideModel(m Model) error {
 func (o Override) beyond(among sim.Outcomes, m Model) string {
 	switch {
 	case among.Kind == sim.Chance && o.Value == 1 && among.PPM == 0 && !slices.ContainsFunc(causes(o.ID), m.Allows):
-		return "this never happens by itself, and the fault model has no fault that causes it"
+		return "this never happens without a fault, and the fault model has none that causes it"
 	case among.Kind == sim.Value && (o.Value > int64(among.Dist.Max()+m.longest(o.ID)) || o.ID.Purpose == sim.ForValue && o.Value < int64(among.Dist.Min())):
-		return fmt.Sprintf("the run draws from %v, and the fault model adds at most %v", among.Dist, m.longest(o.ID))
+		return fmt.Sprintf("the run samples from %v, and the fault model adds at most %v", among.Dist, m.longest(o.ID))
 	default:
 		return ""
 	}

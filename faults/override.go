@@ -71,9 +71,9 @@ func (o Override) Check() error {
 	case o.Kind == sim.Chance && o.Value > 1:
 		return fmt.Errorf("%s is %d, want 0 or 1", o.Outcome(), o.Value)
 	case o.ID.Purpose == sim.ForCut && o.Value == 1:
-		return fmt.Errorf("cut can only be false, which lets the message through; to lose one: lost: true")
+		return fmt.Errorf("cut can only be false, which delivers the message; to drop a message, write lost: true")
 	case o.Kind == sim.Value && o.ID.Purpose != sim.ForValue && o.Value > int64(MaxDuration):
-		return fmt.Errorf("%s is %s, want at most %v", o.Outcome(), o.ValueText(), MaxDuration)
+		return fmt.Errorf("%s is %s, want at most %v", o.Outcome(), o.ValueText(), maxDurationText())
 	}
 	return nil
 }
@@ -104,11 +104,11 @@ func (o Override) checkPurpose() error {
 	at := shape{o.ID.Subject, o.ID.Purpose}
 	draw := at == shape{sim.OfNode, sim.ForValue} && o.Kind >= sim.Chance && o.Kind <= sim.Value
 	if !draw && (want[at] == 0 || want[at] != o.Kind) {
-		return fmt.Errorf("nothing called %s is decided about %v", o.Outcome(), o.ID)
+		return fmt.Errorf("%s cannot be overridden for %v", o.Outcome(), o.ID)
 	}
 	copies := at == shape{sim.OfMessage, sim.ForLatency} || at == shape{sim.OfMessage, sim.ForStep}
 	if o.ID.Copy > 1 || o.ID.Copy == 1 && !copies {
-		return fmt.Errorf("copy is %d; only the latency of a message's one copy and its step are decided apart", o.ID.Copy)
+		return fmt.Errorf("copy is %d; a message has at most one duplicate, of which only the latency and the step time can be overridden", o.ID.Copy)
 	}
 	return nil
 }
@@ -120,7 +120,7 @@ func checkOverrides(list []Override) error {
 			return fmt.Errorf("override %d: %w", i+1, err)
 		}
 		if seen[o.ID] {
-			return fmt.Errorf("override %d: %v is decided twice (%s)", i+1, o.ID, o.Outcome())
+			return fmt.Errorf("override %d: %v is overridden twice (%s)", i+1, o.ID, o.Outcome())
 		}
 		seen[o.ID] = true
 	}
@@ -191,10 +191,10 @@ func (o Override) fit(out sim.Outcomes) (int64, bool) {
 // misfit says why the override does not fit the declared outcomes.
 func (o Override) misfit(out sim.Outcomes) string {
 	if o.Kind == out.Kind {
-		return fmt.Sprintf("value is %d, but it is one of 0 … %d that is decided", o.Value, out.N-1)
+		return fmt.Sprintf("value is %d, but this decision takes 0 … %d", o.Value, out.N-1)
 	}
 	kinds := map[sim.OutcomeKind]string{sim.Chance: "true or false", sim.Pick: "a whole number", sim.Value: "a duration"}
-	return fmt.Sprintf("what is decided there is %s, not %s", kinds[out.Kind], kinds[o.Kind])
+	return fmt.Sprintf("this decision takes %s, not %s", kinds[out.Kind], kinds[o.Kind])
 }
 
 // Unused lists the overrides that decided nothing so far: the run never came to

@@ -89,14 +89,14 @@ func TestOverridesThatMakeNoSenseAreRefused(t *testing.T) {
 		o    faults.Override
 		want string
 	}{
-		{faults.Override{hello(sim.ForLoss), sim.Value, 1}, "nothing called lost is decided"},
-		{faults.Override{hello(sim.ForKept), sim.Pick, 1}, "nothing called kept is decided about message"},
+		{faults.Override{hello(sim.ForLoss), sim.Value, 1}, "lost cannot be overridden"},
+		{faults.Override{hello(sim.ForKept), sim.Pick, 1}, "kept cannot be overridden for message"},
 		{faults.Override{hello(sim.ForLoss), sim.Chance, 2}, "lost is 2, want 0 or 1"},
 		{faults.Override{hello(sim.ForLatency), sim.Value, -1}, "cannot be negative"},
 		{faults.Override{withCopy(hello(sim.ForLoss)), sim.Chance, 1}, "copy is 1"},
 		{faults.Override{message(n(1), n(2), 0, sim.ForLoss), sim.Chance, 1}, "k is missing"},
 		{faults.Override{message(n(1), 0, 1, sim.ForLoss), sim.Chance, 1}, "the receiver is missing"},
-		{faults.Override{sim.Identity{Subject: sim.OfRecord, K: 1}, sim.Pick, 1}, "nothing called value is decided about record 1"},
+		{faults.Override{sim.Identity{Subject: sim.OfRecord, K: 1}, sim.Pick, 1}, "value cannot be overridden for record 1"},
 	} {
 		if err := c.o.Check(); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%v: %v, want %q", c.o, err, c.want)
@@ -104,7 +104,7 @@ func TestOverridesThatMakeNoSenseAreRefused(t *testing.T) {
 	}
 	twice := faults.Override{hello(sim.ForLoss), sim.Chance, 1}
 	p := faults.Plan{Version: faults.Version, Scenario: "s", Overrides: []faults.Override{twice, twice}}
-	if err := p.Check(); err == nil || !strings.Contains(err.Error(), "override 2: message n1>n2 faults_test.hello #1 is decided twice (lost)") {
+	if err := p.Check(); err == nil || !strings.Contains(err.Error(), "override 2: message n1>n2 faults_test.hello #1 is overridden twice (lost)") {
 		t.Errorf("two overrides of one decision: %v", err)
 	}
 }

@@ -117,7 +117,7 @@ func faultsPage(t *testing.T) []byte {
 			stories = storiesOf(t, f.Kind())
 		}
 		if example := plainExample(t, stories, f.Kind()); example != "" {
-			fmt.Fprintf(&page, "\n%s", strings.ReplaceAll(fieldTable(parsed(t, example)), "h0m0s", "h"))
+			fmt.Fprintf(&page, "\n%s", fieldTable(parsed(t, example)))
 		}
 		page.WriteString("\n")
 		for _, s := range stories {

@@ -7,12 +7,12 @@ import (
 	"distsim/sim"
 )
 
-// Partition cuts the links between groups of machines, in both directions. Groups lists
-// them; machines in no group keep all their links, so [[n1], [n2]] cuts one link. With a
+// Partition cuts the links between groups of nodes, in both directions. Groups lists
+// them; nodes in no group keep all their links, so [[n1], [n2]] cuts one link. With a
 // Target instead, such as a minority that contains the leader, the target is one side and
 // all other servers are the other; clients then reach both sides.
 //
-// Messages sent across the cut are lost. So are those in flight that would arrive during
+// Messages sent across the partition are lost. So are those in flight that would arrive during
 // the partition, and a FIFO stream breaks. Healing lets new messages through; lost ones
 // do not come back.
 type Partition struct {
@@ -55,7 +55,7 @@ func (f Partition) Check() error {
 		return f.Target.Check()
 	}
 	if !f.Target.None() {
-		return wrong("groups", "groups and target are two ways to say one thing; keep one")
+		return wrong("groups", "groups and target are both set; keep one")
 	}
 	if len(f.Groups) < 2 {
 		return wrong("groups", "a partition needs two groups or more")
@@ -72,7 +72,7 @@ func (f Partition) Check() error {
 
 func (f Partition) Blocked(s *Stage) error {
 	if f.Groups == nil && len(others(s.World, f.Target.Known(), false)) == 0 {
-		return reason{text: "there is no other side to cut it from"}
+		return reason{text: "there is no other server to partition it from"}
 	}
 	return nil
 }

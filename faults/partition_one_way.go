@@ -7,7 +7,7 @@ import (
 // PartitionOneWay cuts links in one direction: what the target sends (Way: Out) or what
 // it receives (Way: In). So a node can still receive but not send, or the reverse. By
 // default the links to all other servers are cut and clients are not affected; Peers
-// names other machines instead.
+// names other nodes instead.
 //
 // Messages in flight in that direction are lost if they would arrive during the fault.
 // Healing lets new messages through.
@@ -34,14 +34,14 @@ func (PartitionOneWay) otherwise(field string) string {
 
 func (f PartitionOneWay) Check() error {
 	if f.Way == "" {
-		return missing("way", Out+" cuts what the target sends, "+In+" what it receives")
+		return missing("way", Out+" drops what the target sends, "+In+" what it receives")
 	}
 	return firstError(f.Target.required(), f.Scope.check())
 }
 
 func (f PartitionOneWay) Blocked(s *Stage) error {
 	if f.Peers == nil && len(others(s.World, f.Target.Known(), false)) == 0 {
-		return reason{text: "there is no other server to cut it from"}
+		return reason{text: "there is no other server to partition it from"}
 	}
 	return nil
 }

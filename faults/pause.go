@@ -2,7 +2,7 @@ package faults
 
 import "distsim/sim"
 
-// Pause stops processes, while the clocks and disks of their machines continue. Messages
+// Pause stops processes, while the clocks and disks of their nodes continue. Messages
 // wait in the inbox in order, timers fire late, and held sends leave on resume. The
 // process does not know that it was paused. BeforeEffect, with `after:`, pauses it inside
 // the step that `after:` names: that effect and all later ones of the step happen on
@@ -28,7 +28,7 @@ func (f Pause) Fields(v Fields) Fault {
 }
 
 func (f Pause) otherwise(field string) string {
-	return map[string]string{"before_effect": "a strike between steps"}[field]
+	return map[string]string{"before_effect": "between two steps"}[field]
 }
 
 func (f Pause) Check() error {

@@ -14,7 +14,9 @@ type PhantomWrite struct {
 
 func (PhantomWrite) Kind() Kind       { return "phantom_write" }
 func (f PhantomWrite) String() string { return spell(f) }
-func (f PhantomWrite) tells() string  { return f.disks() + " reports writes as saved that are not" }
+func (f PhantomWrite) tells() string {
+	return f.disks() + " acknowledges writes without persisting them"
+}
 
 func (f PhantomWrite) Fields(v Fields) Fault {
 	v.Int("ppm", &f.PPM)

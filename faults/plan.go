@@ -198,11 +198,11 @@ func (w *Workload) clone() *Workload {
 // checkQuotas says what is wrong with the quotas by themselves.
 func (p *Plan) checkQuotas() error {
 	if len(p.Quotas) > 0 && p.Workload != nil {
-		return fmt.Errorf("the workload is a list, and quotas are for drawn ones; leave operations out of the list")
+		return fmt.Errorf("quotas apply only to a generated workload, and this one is a list; remove operations from the list instead")
 	}
 	for i, q := range p.Quotas {
 		if q.Client < 1 || q.Ops < 0 || slices.ContainsFunc(p.Quotas[:i], func(x Quota) bool { return x.Client == q.Client }) {
-			return fmt.Errorf("workload: c%d: %d is no quota, or its client has two; want a client and how many operations it asks", q.Client, q.Ops)
+			return fmt.Errorf("workload: c%d: the quota %d is invalid, or the client is listed twice; want each client once, with its number of operations", q.Client, q.Ops)
 		}
 	}
 	return nil
@@ -229,11 +229,11 @@ func (w *Workload) check() error {
 func (c Call) Check() error {
 	switch {
 	case c.ID.Client < 1 || c.ID.N < 1:
-		return fmt.Errorf("%v names no operation; clients and operations count from 1", c.ID)
+		return fmt.Errorf("%v is not an operation id; clients and operations count from 1", c.ID)
 	case c.Input != nil && c.Op != ops.Op{}:
-		return fmt.Errorf("it does two things: %v and %v", c.Op, c.Input)
+		return fmt.Errorf("it has two operations: %v and %v", c.Op, c.Input)
 	case c.At < 0 || c.At > sim.Time(MaxDuration):
-		return fmt.Errorf("at is %v, want 0s … %v", c.At, MaxDuration)
+		return fmt.Errorf("at is %v, want 0s … %v", c.At, maxDurationText())
 	}
 	return c.Operation().Check()
 }
@@ -265,10 +265,10 @@ func (e *Expect) Check() error {
 		}
 	}
 	if n := e.Near; n.Broken < 0 || n.Broken > n.Of || n.Of > maxNear {
-		return fmt.Errorf("expect: near is %d of %d, want at most %d, of which so many or fewer are broken", n.Broken, n.Of, maxNear)
+		return fmt.Errorf("expect: near is %d of %d; want a total of at most %d, and broken no larger than the total", n.Broken, n.Of, maxNear)
 	}
 	if n := e.Futures; n.Broken < 0 || n.Broken > n.Of || n.Of > maxNear {
-		return fmt.Errorf("expect: futures is %d of %d, want at most %d, of which so many or fewer are broken", n.Broken, n.Of, maxNear)
+		return fmt.Errorf("expect: futures is %d of %d; want a total of at most %d, and broken no larger than the total", n.Broken, n.Of, maxNear)
 	}
 	for _, hash := range []string{e.Hash, e.Futures.Hash} {
 		if hash != "" && (len(hash) != 16 || strings.Trim(hash, "0123456789abcdef") != "") {

@@ -33,7 +33,7 @@ func (f Reorder) Check() error {
 	case f.Window == 0:
 		return missing("window", "the largest extra latency, such as 50ms")
 	case f.Window < 0 || f.Window > MaxDuration:
-		return outside("window", f.Window, "more than 0s and at most %v", MaxDuration)
+		return outside("window", f.Window, "more than 0s and at most %v", maxDurationText())
 	}
 	return firstError(checkPPM(f.PPM), f.Scope.check())
 }

@@ -119,7 +119,7 @@ func (p *Plan) CheckOperations(vocabulary ops.Vocabulary) error {
 		vocabulary = ops.KV()
 	}
 	if len(vocabulary) == 0 {
-		return &PlaceError{[]string{"workload"}, errors.New("the clients of this scenario cannot take a list of operations; write workload: drawn, or leave it out")}
+		return &PlaceError{[]string{"workload"}, errors.New("the clients of this scenario cannot take a list of operations; write workload: drawn, or omit workload")}
 	}
 	for i, c := range p.Workload.Calls {
 		if op := c.Operation(); !vocabulary.Has(op) {

@@ -30,12 +30,12 @@ func (Scope) servers() int { return 0 }
 
 // otherwise is which links those are that a plan does not narrow down.
 func (Scope) otherwise(field string) string {
-	return map[string]string{"target": "all links", "way": "both ways", "peers": "all machines"}[field]
+	return map[string]string{"target": "all links", "way": "both ways", "peers": "all nodes"}[field]
 }
 
 func (c Scope) check() error {
 	if c.Target.None() && (c.Way != "" || len(c.Peers) > 0) {
-		return wrong(either(c.Way != "", "way", "peers"), "way and peers are about the links of a target, and there is none")
+		return wrong(either(c.Way != "", "way", "peers"), "way and peers select links of a target, but target is missing")
 	}
 	if c.Way != "" && c.Way != Out && c.Way != In {
 		return outside("way", c.Way, "%s or %s", Out, In)

@@ -2,14 +2,14 @@ package faults
 
 import "distsim/sim"
 
-// Slow makes every step of a machine take a time drawn from By, as on a busy processor;
+// Slow makes every step of a node take a random time from By, as on a busy processor;
 // that includes boots and the steps of Procs. The code of a step that begins at t runs at
 // t: it reads clocks, writes, issues syncs and sets timers then. If the step takes s, its
 // messages leave at t+s, or later if they wait for a sync. Messages and timers that are
 // due before t+s wait in the inbox, in order. A crash before t+s drops both the outgoing
 // messages and the inbox. A pause does not extend the step: it ends at t+s or on resume.
 //
-// The duration is decided when a step begins, so the step during which the fault strikes
+// The duration is decided when a step begins, so the step during which the fault is injected
 // takes no time. Messages in flight are not affected. The durations of overlapping faults
 // add up. After healing, new steps take no time; the current one completes first, and
 // then the inbox is handled at once.
@@ -35,7 +35,7 @@ func (f Slow) Check() error {
 	case f.By == (sim.Dist{}):
 		return missing("by", "how long a step takes, such as 5ms or 1ms..50ms")
 	case f.By.Max() > MaxDuration:
-		return outside("by", f.By, "at most %v", MaxDuration)
+		return outside("by", f.By, "at most %v", maxDurationText())
 	}
 	return f.Target.required()
 }

@@ -27,7 +27,7 @@ func (f Storage) missed() string {
 	if f.File == "" {
 		return ""
 	}
-	return fmt.Sprintf("it had nothing to do with a file %s while it was in force", f.File)
+	return fmt.Sprintf("no file %s was accessed while it was active", f.File)
 }
 
 // disturb puts a rule in force on every disk. A process that ended itself because

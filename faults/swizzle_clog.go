@@ -7,7 +7,7 @@ import (
 )
 
 // SwizzleClog clogs the servers of its target one after another, one each Step, in a
-// drawn order. When all are clogged it unclogs them in another drawn order, also one each
+// random order. When all are clogged it unclogs them in another random order, also one each
 // Step (FoundationDB's swizzle). This happens once. Healing unclogs the remaining ones at
 // once. Messages wait and arrive as with clog. With fewer than two servers it is an
 // ordinary clog.
@@ -19,7 +19,7 @@ type SwizzleClog struct {
 func (SwizzleClog) Kind() Kind       { return "swizzle_clog" }
 func (f SwizzleClog) String() string { return spell(f) }
 func (f SwizzleClog) tells() string {
-	return "messages to and from " + people(f.Target.Known()) + " wait, one server after another"
+	return "messages to and from " + people(f.Target.Known()) + " are held, one server after another"
 }
 
 func (f SwizzleClog) Fields(v Fields) Fault {
@@ -33,7 +33,7 @@ func (f SwizzleClog) Check() error {
 	case f.Step == 0:
 		return missing("step", "the time from one clog to the next, such as 100ms")
 	case f.Step < 0 || f.Step > MaxDuration:
-		return outside("step", f.Step, "more than 0s and at most %v", MaxDuration)
+		return outside("step", f.Step, "more than 0s and at most %v", maxDurationText())
 	}
 	return f.Target.required()
 }

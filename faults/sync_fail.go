@@ -4,13 +4,13 @@ import "distsim/sim"
 
 // SyncFail makes syncs fail with a probability of PPM parts per million. The call returns
 // an error at once. The data it covered stays readable, but no later sync makes it
-// durable, not even after the process has restarted on the same machine: it must be
+// durable, not even after the process has restarted on the same node: it must be
 // written again (PostgreSQL's fsync problem of 2018). After a power loss it is gone. With
-// Keeps: some, a drawn part of it, from the first change on, had reached the disk, and is
+// Keeps: some, a random part of it, from the first change on, had reached the disk, and is
 // still there: POSIX leaves that open.
 //
 // Syncs in progress are not affected. Healing ends the failures; lost data stays lost.
-// The process may terminate itself, so the machine counts as down. The probabilities of
+// The process may terminate itself, so the node counts as down. The probabilities of
 // overlapping faults add up.
 type SyncFail struct {
 	PPM int64

@@ -103,7 +103,7 @@ func parseLatency(s string) (time.Duration, error) {
 	case err != nil:
 		return 0, fmt.Errorf("%q is not a duration such as 5ms", s)
 	case d < 0 || d > MaxDuration:
-		return 0, fmt.Errorf("%v is not within 0s … %v", d, MaxDuration)
+		return 0, fmt.Errorf("%v is not within 0s … %v", d, maxDurationText())
 	}
 	return d, nil
 }
@@ -118,3 +118,6 @@ func badDist(s string, err error, why string) error {
 // MaxDuration bounds every duration and instant of a plan: sums of a few stay
 // far from overflow.
 const MaxDuration = 1000 * 24 * time.Hour
+
+// maxDurationText is MaxDuration as a plan spells it.
+func maxDurationText() string { return fmt.Sprintf("%dh", MaxDuration/time.Hour) }

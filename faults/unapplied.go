@@ -85,9 +85,9 @@ func alike(w *sim.World, f Fault) string {
 		}
 	}
 	if len(found) == 0 {
-		return "; the run has nothing of that name"
+		return "; nothing in the run has that name"
 	}
-	return "; the run has nothing of that name: did you mean " + strings.Join(found, " or ") + "?"
+	return "; nothing in the run has that name: did you mean " + strings.Join(found, " or ") + "?"
 }
 
 // lastOf is a type or a file without its package, folder and part.
@@ -98,13 +98,13 @@ func (in *Installed) waits(e Entry) string {
 	w := in.stage.World
 	switch {
 	case e.After.Subject != 0:
-		return "what it waits for never came while faults could strike" + inParts(w, e.After)
+		return "the event that it waits for did not occur in the fault phase" + inParts(w, e.After)
 	case e.Moment.Of != 0 && e.At <= w.Now():
 		return fmt.Sprintf("trigger %v had not fired when faults ended", e.Moment)
 	case in.over:
-		return fmt.Sprintf("faults were over at %v", in.until)
+		return fmt.Sprintf("the fault phase ended at %v", in.until)
 	default:
-		return fmt.Sprintf("the run was over at %v", w.Now())
+		return fmt.Sprintf("the run ended at %v", w.Now())
 	}
 }
 
@@ -156,11 +156,11 @@ func (c Call) unapplied(w *sim.World, asked []any) string {
 	}
 	switch {
 	case len(asked) > 0:
-		return fmt.Sprintf("its client asked something else by this name: %v", asked[0])
+		return fmt.Sprintf("its client invoked a different operation with this id: %v", asked[0])
 	case c.At > w.Now():
-		return fmt.Sprintf("the run was over at %v", w.Now())
+		return fmt.Sprintf("the run ended at %v", w.Now())
 	default:
-		return "its client never got that far"
+		return "its client never reached this operation"
 	}
 }
 
@@ -169,7 +169,7 @@ func (r *Reseed) Unapplied(w *sim.World, came bool) []Unapplied {
 	if r == nil || came {
 		return nil
 	}
-	return []Unapplied{{"reseed", 0, "after " + r.After.String(), "that never came" + inParts(w, r.After)}}
+	return []Unapplied{{"reseed", 0, "after " + r.After.String(), "that event never occurred" + inParts(w, r.After)}}
 }
 
 // inParts tells who left the part out of a name how the name is spelled here.
@@ -186,5 +186,5 @@ func inParts(w *sim.World, id sim.Identity) string {
 	if len(full) == 0 {
 		return ""
 	}
-	return "; the part belongs to the name: " + strings.Join(full, " or ")
+	return "; the name must include the part: " + strings.Join(full, " or ")
 }

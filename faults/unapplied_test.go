@@ -44,14 +44,14 @@ func TestFaultsThatNeverStruckAreListed(t *testing.T) {
 	in.HealAll()
 	club.runTo(1500 * ms)
 	wantUnapplied(t, in.Unapplied(),
-		`fault 2 (pause: {target: n1} at 1h0m0s): faults were over at 1s`,
-		`fault 3 (pause: {target: n1} after message n1>n2 faults_test.hello #900000): what it waits for never came while faults could strike`,
-		`fault 4 (crash: {target: n1, before_effect: 1} after message n1>n2 faults_test.hello #900000): what it waits for never came while faults could strike`,
+		`fault 2 (pause: {target: n1} at 1h0m0s): the fault phase ended at 1s`,
+		`fault 3 (pause: {target: n1} after message n1>n2 faults_test.hello #900000): the event that it waits for did not occur in the fault phase`,
+		`fault 4 (crash: {target: n1, before_effect: 1} after message n1>n2 faults_test.hello #900000): the event that it waits for did not occur in the fault phase`,
 		`fault 5 (pause: {target: n2} from 0s when synced: any): trigger synced: any had not fired when faults ended`,
 		`fault 6 (isolate: {target: candidate} at 100ms): no server is up as a candidate`,
-		`fault 8 (filter: {type: faults_test.helo} at 100ms): no faults_test.helo came its way while it was in force; the run has nothing of that name: did you mean faults_test.hello?`,
-		`fault 9 (filter: {type: Hello} at 100ms): no Hello came its way while it was in force; the run has nothing of that name: did you mean faults_test.hello?`,
-		`fault 11 (disk_stall: {target: n1, file: date} at 100ms): it had nothing to do with a file date while it was in force; the run has nothing of that name: did you mean data?`)
+		`fault 8 (filter: {type: faults_test.helo} at 100ms): no faults_test.helo was sent on these links while it was active; nothing in the run has that name: did you mean faults_test.hello?`,
+		`fault 9 (filter: {type: Hello} at 100ms): no Hello was sent on these links while it was active; nothing in the run has that name: did you mean faults_test.hello?`,
+		`fault 11 (disk_stall: {target: n1, file: date} at 100ms): no file date was accessed while it was active; nothing in the run has that name: did you mean data?`)
 }
 
 func TestOverridesThatDecidedNothingAreListed(t *testing.T) {
@@ -64,7 +64,7 @@ func TestOverridesThatDecidedNothingAreListed(t *testing.T) {
 	club.runTo(300 * ms)
 	wantUnapplied(t, chooser.Unapplied(club.world),
 		`override 2 (message n1>n2 faults_test.hello #900000 lost: true): the run never made this decision`,
-		`override 3 (message n1>n2 faults_test.hello #13 latency: 1): what is decided there is a duration, not a whole number`)
+		`override 3 (message n1>n2 faults_test.hello #13 latency: 1): this decision takes a duration, not a whole number`)
 }
 
 func TestOperationsAndReseedsThatNeverCameAreListed(t *testing.T) {
@@ -73,8 +73,8 @@ func TestOperationsAndReseedsThatNeverCameAreListed(t *testing.T) {
 	reseed := &faults.Reseed{After: sim.Identity{Subject: sim.OfRecord, K: 1 << 40}, Salt: 1}
 	came := reseed.Install(club.world)
 	club.runTo(1000 * ms)
-	wantUnapplied(t, load.Unapplied(club.world), `operation 1 (c1#1 get(k) at 1h0m0s): the run was over at 1s`)
-	wantUnapplied(t, reseed.Unapplied(club.world, came()), `reseed (after record 1099511627776): that never came`)
+	wantUnapplied(t, load.Unapplied(club.world), `operation 1 (c1#1 get(k) at 1h0m0s): the run ended at 1s`)
+	wantUnapplied(t, reseed.Unapplied(club.world, came()), `reseed (after record 1099511627776): that event never occurred`)
 	var none *faults.Reseed
 	wantUnapplied(t, none.Unapplied(club.world, none.Install(club.world)()))
 }

@@ -7,15 +7,15 @@ import (
 	"distsim/sim"
 )
 
-// Upgrade moves machines to another build, To, of their program. The process is stopped
+// Upgrade moves nodes to another build, To, of their program. The process is stopped
 // as by a signal (memory, timers and held sends are lost, all writes are kept) and
-// started on the new build. `for` is the downtime; messages to the machine are lost
-// meanwhile. Healing starts the machine, unless it has been up since. It then stays on
+// started on the new build. `for` is the downtime; messages to the node are lost
+// meanwhile. Healing starts the node, unless it has been up since. It then stays on
 // that build until another upgrade, which may also go back to an older build. A rolling
-// upgrade is one such fault for each machine.
+// upgrade is one such fault for each node.
 //
-// A machine that is already down gets the build for its next start, but is started by the
-// fault that stopped it; one that has terminated itself is started by this one. A machine
+// A node that is already down gets the build for its next start, but is started by the
+// fault that stopped it; one that has terminated itself is started by this one. A node
 // that already runs the build is left alone.
 //
 // World.AddBuild names the builds; the first is v1. A build that cannot read the files of

@@ -2,13 +2,13 @@ package faults
 
 import "distsim/sim"
 
-// Wipe replaces machines with new ones of the same name: the process stops as in a crash,
+// Wipe replaces nodes with new ones of the same name: the process stops as in a crash,
 // and the disk is erased, with everything that was durable. Memory, timers and held sends
-// are lost. Messages that the machine sent still arrive; those to it are lost while it is
+// are lost. Messages that the node sent still arrive; those to it are lost while it is
 // down. Clocks and counters continue, because they belong to the name. Healing boots the
-// machine with an empty disk.
+// node with an empty disk.
 //
-// A machine that is already down loses its disk too, but is started by the fault that
+// A node that is already down loses its disk too, but is started by the fault that
 // stopped it; one that has terminated itself is started by this one.
 //
 // Protocols that rely on their disks need not survive a wipe: a voter that has forgotten
@@ -17,7 +17,7 @@ type Wipe struct{ Target Target }
 
 func (Wipe) Kind() Kind       { return "wipe" }
 func (f Wipe) String() string { return spell(f) }
-func (f Wipe) tells() string  { return "the disk of " + people(f.Target.Known()) + " is emptied" }
+func (f Wipe) tells() string  { return "the disk of " + people(f.Target.Known()) + " is erased" }
 
 func (f Wipe) Fields(v Fields) Fault {
 	v.Target(&f.Target)

@@ -47,9 +47,9 @@ func TestOverridesOutsideTheModel(t *testing.T) {
 		outside string
 	}{
 		"a disk that fails and says so": {sync(sim.ForFailure), ""},
-		"a disk that lies":              {sync(sim.ForPhantom), "override 1 (sync n1 raft/log #1 phantom: true): this never happens by itself"},
+		"a disk that lies":              {sync(sim.ForPhantom), "override 1 (sync n1 raft/log #1 phantom: true): this never happens without a fault"},
 		"a timeout that is drawn":       {boot("raft/election timeout", 200*time.Millisecond), ""},
-		"a timeout that is not":         {boot("raft/election timeout", time.Millisecond), "the run draws from 150ms..290ms"},
+		"a timeout that is not":         {boot("raft/election timeout", time.Millisecond), "the run samples from 150ms..290ms"},
 	} {
 		plan := scenariotest.Seeded(1)
 		plan.Faults, plan.Overrides = []faults.Entry{}, []faults.Override{x.o}

@@ -58,7 +58,7 @@ func TestIdentitiesNeedTheirPart(t *testing.T) {
 		t.Fatalf("not applied: %v, want both", run.Report.Unapplied)
 	}
 	for _, u := range run.Report.Unapplied {
-		if want := "the part belongs to the name: raft/raft.Append"; !strings.Contains(u.Why, want) {
+		if want := "the name must include the part: raft/raft.Append"; !strings.Contains(u.Why, want) {
 			t.Errorf("%v: want %q", u, want)
 		}
 	}

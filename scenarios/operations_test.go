@@ -129,7 +129,7 @@ func TestAScenarioWithoutVocabularyReadsStoreOperations(t *testing.T) {
 		build(b)
 	}
 	r := scenariotest.MustRun(t, &s, plan, Options{}).Report
-	if got := fmt.Sprint(r.Unapplied); !strings.Contains(got, "operation 1 (c1#1 put(k1,\"\") at 1s): its client asked something else by this name") {
+	if got := fmt.Sprint(r.Unapplied); !strings.Contains(got, "operation 1 (c1#1 put(k1,\"\") at 1s): its client invoked a different operation with this id") {
 		t.Errorf("its clients draw their own: not applied is %s", got)
 	}
 }

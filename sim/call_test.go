@@ -124,7 +124,7 @@ func TestAnswerOfTheWrongType(t *testing.T) {
 	w.AddServer(slowServer)
 	w.AddClient(Go(func(p *Proc) { Call[alarm](p, Server(1), ask{"x", 1}, millis(50)) }))
 	equal(t, "reached its end", w.RunUntil(ms(100)), false)
-	violates(t, w, "panic", "n1 answered sim.ask with sim.note, want sim.alarm")
+	violates(t, w, "panic", "n1 replied to sim.ask with sim.note, want sim.alarm")
 }
 
 // Answering nobody is nothing: a boot and a timer have no one to answer.

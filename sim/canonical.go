@@ -77,15 +77,15 @@ func (c *canon) conditions() {
 	case w.cfg.Chooser != nil:
 		c.refuse("decisions are overridden")
 	case len(w.lurkers) > 0 || len(w.watches.by) > 0 || len(w.watches.records) > 0:
-		c.refuse("a fault waits for its moment")
+		c.refuse("a fault is waiting for its trigger")
 	case w.diskRules > 0:
-		c.refuse("disks are disturbed")
+		c.refuse("a disk fault is active")
 	case unsure(cfg.Net.Loss) || unsure(cfg.Net.Duplicate) || cfg.Net.Latency.varies():
-		c.chance = "the network draws latency, loss or duplication"
+		c.chance = "the network has random latency, loss or duplication"
 	case cfg.Disk.Sync.varies():
-		c.chance = "disks draw their latency"
+		c.chance = "disks have random latency"
 	case w.slowRules > 0:
-		c.chance = "machines are slow"
+		c.chance = "nodes are slowed down"
 	}
 	for _, r := range w.net.rules {
 		if len(r.waiting) > 0 {
@@ -95,7 +95,7 @@ func (c *canon) conditions() {
 			c.refuse("links alter messages")
 		}
 		if r.draws() {
-			c.chance = cmp.Or(c.chance, "links are disturbed by chance")
+			c.chance = cmp.Or(c.chance, "links have random faults")
 		}
 	}
 }
@@ -127,7 +127,7 @@ func (c *canon) machine(m *machine) {
 	}
 	n, ok := m.node.(Canonical)
 	if !ok {
-		c.refuse(m.id.String() + "'s node does not say all that its future depends on (sim.Canonical)")
+		c.refuse(m.id.String() + "'s node does not describe its complete state (sim.Canonical)")
 		return
 	}
 	c.parts(m)
@@ -170,7 +170,7 @@ func (c *canon) parts(m *machine) {
 			continue
 		}
 		if _, ok := e.node.(Canonical); !ok {
-			c.refuse(m.id.String() + "'s part " + e.PartName() + " does not say all that its future depends on (sim.Canonical)")
+			c.refuse(m.id.String() + "'s part " + e.PartName() + " does not describe its complete state (sim.Canonical)")
 		}
 	}
 }
@@ -243,12 +243,12 @@ func (c *canon) pending() {
 func (c *canon) matters(ev *event) bool {
 	switch ev.kind {
 	case evControl:
-		c.refuse("an action from outside is scheduled")
+		c.refuse("an external action is scheduled")
 		return false
 	case evNothing:
 		return false
 	case evResume:
-		c.refuse("a process is about to go on")
+		c.refuse("a process is about to resume")
 		return false
 	}
 	if to := c.w.machine(ev.to); to.paused {
@@ -318,7 +318,7 @@ func (c *canon) content(m Message) string {
 	h := hasher{exact: true}
 	sum := h.whole(m)
 	if h.opaque {
-		c.refuse("a " + typeName(m) + " holds what has no content to compare, such as a function")
+		c.refuse("a " + typeName(m) + " contains a value that cannot be compared, such as a function")
 	}
 	return strconv.FormatUint(sum, 16)
 }

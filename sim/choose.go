@@ -54,7 +54,7 @@ func (w *World) choose(id Identity, o Outcomes, drawn int64) int64 {
 	v := w.chooser.Choose(id, o, drawn)
 	switch { // no assert: its arguments would be allocated for every decision
 	case o.Kind == Chance && v != 0 && v != 1:
-		panic(fmt.Sprintf("sim: the chooser answered %d to a yes-or-no decision (%v)", v, id))
+		panic(fmt.Sprintf("sim: the chooser returned %d for a yes-or-no decision (%v)", v, id))
 	case o.Kind == Pick && (v < 0 || v >= o.N):
 		panic(fmt.Sprintf("sim: the chooser picked %d of %d (%v)", v, o.N, id))
 	case v < 0:

@@ -252,7 +252,7 @@ func TestOverrideOfACrash(t *testing.T) {
 func TestChooserOutOfRange(t *testing.T) {
 	for v, want := range map[int64]string{
 		-1: "the chooser gave the negative duration -1 (message n1>n2 sim.note #1)",
-		2:  "the chooser answered 2 to a yes-or-no decision (message n1>n2 sim.note #1)",
+		2:  "the chooser returned 2 for a yes-or-no decision (message n1>n2 sim.note #1)",
 	} {
 		purpose := ForLoss
 		if v < 0 {

@@ -70,7 +70,7 @@ func (w *World) spell(p CrashPoint) string {
 
 func (x *Explore) check() {
 	for _, d := range x.RestartAfter {
-		assert(d > 0, "Explore.RestartAfter has %v; a machine is down for more than no time", d)
+		assert(d > 0, "Explore.RestartAfter has %v; downtimes must be positive", d)
 	}
 }
 

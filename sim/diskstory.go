@@ -61,9 +61,9 @@ func (w *World) tellPhantom(d *disk, scope *syncScope) string {
 		words = append(words, fmt.Sprintf("%d more", more))
 	}
 	if words == nil {
-		return "lies, and covers nothing"
+		return "reports success, but had nothing to write"
 	}
-	return "lies, and loses " + strings.Join(words, ", ")
+	return "reports success, but loses " + strings.Join(words, ", ")
 }
 
 // String is an operation in words.

@@ -37,9 +37,9 @@ func TestPhantomsSayWhatTheyLose(t *testing.T) {
 		hashes = append(hashes, w.Hash())
 		if keep {
 			equalSlices(t, "syncs", textsOf(w, KindSync), []string{
-				"lies, and loses 1 byte at 0, 2 bytes at 3, the size 4, 1 byte at 4, 2 more",
-				"lies, and covers nothing",
-				"lies, and loses the name f, the name g, the name h instead of g, the end of the name h",
+				"reports success, but loses 1 byte at 0, 2 bytes at 3, the size 4, 1 byte at 4, 2 more",
+				"reports success, but had nothing to write",
+				"reports success, but loses the name f, the name g, the name h instead of g, the end of the name h",
 			})
 			equalSlices(t, "ends of syncs", textsOf(w, KindSynced), []string{"", "", ""})
 		}

@@ -42,7 +42,7 @@ func Diverge(a, b *Trace) Divergence {
 		d.A, d.B, d.Message = held.A, held.B, held.Message
 		return d
 	}
-	d.Message = fmt.Sprintf("the runs part between records %d and %d", d.Seq+1, d.Before)
+	d.Message = fmt.Sprintf("the runs diverge between records %d and %d", d.Seq+1, d.Before)
 	if a.Hash == b.Hash {
 		d.Message = "the runs differ only in payloads or views (fingerprint)"
 	}
@@ -93,7 +93,7 @@ func firstRecord(a, b *Trace) (Divergence, bool) {
 		if x, y := &as[i], &bs[i]; x.Text != y.Text || !slices.Equal(x.Fields, y.Fields) {
 			d := differ(a, b, x, y)
 			if x.Text == y.Text {
-				d.Message += fmt.Sprintf(" in what %v shows: %v | %v", x.Node, x.Fields, y.Fields)
+				d.Message += fmt.Sprintf(" in the view of %v: %v | %v", x.Node, x.Fields, y.Fields)
 			}
 			return d, true
 		}

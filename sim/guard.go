@@ -52,7 +52,7 @@ func (w *World) exits() {
 	if w.exited != nil {
 		return
 	}
-	v := w.here("the code ended its goroutine, as t.FailNow and runtime.Goexit do")
+	v := w.here("the code exited its goroutine, for example with t.FailNow or runtime.Goexit")
 	v.At, v.Seq = w.now, w.trace.Len
 	w.exited = &v
 }

@@ -62,7 +62,7 @@ func TestNoLassoWithCodeInMessages(t *testing.T) {
 	w.AddServer(func() Node { return &boots{sends(task{func() {}})} })
 	w.AddServer(func() Node { return &boots{nothing} })
 	w.RunUntil(ms(1))
-	if _, why := w.FindLasso(ms(100)); why != "a sim.task holds what has no content to compare, such as a function" {
+	if _, why := w.FindLasso(ms(100)); why != "a sim.task contains a value that cannot be compared, such as a function" {
 		t.Errorf("got %q", why)
 	}
 }
@@ -133,7 +133,7 @@ func TestNoLassoWithAPartThatShowsNothing(t *testing.T) {
 		}}
 	})
 	w.RunUntil(ms(1))
-	if _, why := w.FindLasso(ms(100)); why != "n1's part nemesis does not say all that its future depends on (sim.Canonical)" {
+	if _, why := w.FindLasso(ms(100)); why != "n1's part nemesis does not describe its complete state (sim.Canonical)" {
 		t.Errorf("got %q", why)
 	}
 }
@@ -150,7 +150,7 @@ func TestNoLassoOverDisturbedLinks(t *testing.T) {
 	} {
 		w := ring(t, Config{}, nil)
 		w.Disturb(r)
-		if l, why := w.FindLasso(ms(1000)); l != nil || why != "links are disturbed by chance" {
+		if l, why := w.FindLasso(ms(1000)); l != nil || why != "links have random faults" {
 			t.Errorf("%s: got %+v, %q", what, l, why)
 		}
 	}

@@ -153,21 +153,21 @@ func TestNoStandstillWhereSomethingMoves(t *testing.T) {
 		with func(w *World)
 		why  string
 	}{
-		{"a timer", chancy(), func(env *Env) { env.Arm(alarm("later"), time.Hour) }, poke{}, nil, "the network draws"},
+		{"a timer", chancy(), func(env *Env) { env.Arm(alarm("later"), time.Hour) }, poke{}, nil, "the network has random"},
 		{"a timer that is due at once", Config{}, func(env *Env) { env.Arm(alarm("now"), 0) }, poke{}, nil, "clients changed their state"},
 		{"a message to oneself", Config{}, func(env *Env) { env.Send(env.ID(), nudge{}) }, poke{}, nil, "clients changed their state"},
-		{"a message", chancy(), func(env *Env) { env.Send(Server(2), nudge{}) }, poke{}, nil, "the network draws"},
+		{"a message", chancy(), func(env *Env) { env.Send(Server(2), nudge{}) }, poke{}, nil, "the network has random"},
 		{"a message that is lost, and may not be next time", Config{}, func(env *Env) { env.Send(Server(2), nudge{}) }, poke{}, func(w *World) {
 			w.Disturb(LinkRule{From: w.Servers(), To: w.Servers(), Loss: million - 1})
-		}, "disturbed by chance"},
-		{"a sync", chancy(), func(env *Env) { env.File("f").Append([]byte("x")); env.File("f").Sync() }, poke{}, nil, "the network draws"},
-		{"an answer that may be lost", chancy(), func(env *Env) { env.Reply(env.ReplyTo(), note("yes")) }, poke{}, nil, "the network draws"},
+		}, "links have random faults"},
+		{"a sync", chancy(), func(env *Env) { env.File("f").Append([]byte("x")); env.File("f").Sync() }, poke{}, nil, "the network has random"},
+		{"an answer that may be lost", chancy(), func(env *Env) { env.Reply(env.ReplyTo(), note("yes")) }, poke{}, nil, "the network has random"},
 		{"a timer that is always set anew", Config{}, func(env *Env) { env.Arm(alarm("later"), time.Hour) }, poke{}, nil, "did not repeat a state"},
 		{"a client that changes something", chancy(), nil, note("one more"), nil, "clients changed their state"},
 		{"a draw that may come out otherwise", Config{}, func(env *Env) { env.Intn("coin", 2) }, poke{}, nil, "clients changed their state"},
 		{"a look at the clock", Config{}, func(env *Env) { env.Elapsed() }, poke{}, nil, "clients changed their state"},
 		{"a look at the disk", Config{}, func(env *Env) { env.File("f").Size() }, poke{}, nil, "clients changed their state"},
-		{"a disk that may fail next time", chancy(), nil, poke{}, func(w *World) { w.DisturbDisk(Server(1), DiskRule{Stall: true}) }, "disks are disturbed"},
+		{"a disk that may fail next time", chancy(), nil, poke{}, func(w *World) { w.DisturbDisk(Server(1), DiskRule{Stall: true}) }, "a disk fault is active"},
 		{"more records than are kept", Config{}, func(env *Env) {
 			for range ringSize {
 				env.Reached("the shelf")
@@ -178,20 +178,20 @@ func TestNoStandstillWhereSomethingMoves(t *testing.T) {
 		{"a link that is clogged with it", chancy(), nil, poke{}, func(w *World) { w.Disturb(LinkRule{Clog: true}) }, "hold messages"},
 		{"a wrong clock", chancy(), nil, poke{}, func(w *World) { w.Drift(Server(2), -million) }, "wrong clock"},
 		{"a step that takes time", chancy(), nil, poke{}, func(w *World) { w.Slow(Server(1), Fixed(millis(1)), "slow") }, "middle of a step"},
-		{"a machine that starts again", chancy(), nil, poke{}, func(w *World) { w.Crash(Server(2), LoseAll); w.Restart(Server(2)) }, "the network draws"},
+		{"a machine that starts again", chancy(), nil, poke{}, func(w *World) { w.Crash(Server(2), LoseAll); w.Restart(Server(2)) }, "the network has random"},
 		{"a machine that will", chancy(), nil, poke{}, func(w *World) {
 			w.Crash(Server(2), LoseAll)
 			w.After(ms(500), func(w *World) { w.Restart(Server(2)) })
-		}, "from outside"},
-		{"a process that goes on", chancy(), nil, poke{}, func(w *World) { w.Pause(Server(2)); w.Resume(Server(2)) }, "about to go on"},
+		}, "external action"},
+		{"a process that goes on", chancy(), nil, poke{}, func(w *World) { w.Pause(Server(2)); w.Resume(Server(2)) }, "about to resume"},
 		{"overridden decisions", Config{Chooser: ChooserFunc(func(_ Identity, _ Outcomes, v int64) int64 { return v })}, nil, poke{}, nil, "overridden"},
 		{"a fault that waits for a message", chancy(), nil, poke{}, func(w *World) {
 			w.When(Identity{Subject: OfMessage, Node: Client(1), Peer: Server(1), Name: "sim.poke", K: 7}, func(*World) {})
-		}, "waits for its moment"},
+		}, "waiting for its trigger"},
 		{"a fault that waits for a record", chancy(), nil, poke{}, func(w *World) {
 			w.When(Identity{Subject: OfRecord, K: 1 << 20}, func(*World) {})
-		}, "waits for its moment"},
-		{"a fault to come", chancy(), nil, poke{}, func(w *World) { w.At(ms(500), func(*World) {}) }, "from outside"},
+		}, "waiting for its trigger"},
+		{"a fault to come", chancy(), nil, poke{}, func(w *World) { w.At(ms(500), func(*World) {}) }, "external action"},
 		{"an end to come", chancy(), nil, poke{}, func(w *World) {
 			w.AddInvariant(Observe(func(w *World, id NodeID) {
 				if id.IsServer() { // with the message that changes nothing

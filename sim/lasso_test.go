@@ -110,8 +110,8 @@ func TestLassoBesideAPausedProcess(t *testing.T) {
 		t.Errorf("no lasso beside a paused process: %s", why)
 	}
 	w.Resume(idler)
-	if l, why := w.FindLasso(ms(400)); l != nil || !strings.Contains(why, "about to go on") {
-		t.Errorf("a process is about to go on: got %v, %q", l, why)
+	if l, why := w.FindLasso(ms(400)); l != nil || !strings.Contains(why, "about to resume") {
+		t.Errorf("a process is about to resume: got %v, %q", l, why)
 	}
 }
 
@@ -138,16 +138,16 @@ func TestNoLassoWhereThingsDiffer(t *testing.T) {
 		{"a draw", Config{}, func(c *carousel) { c.each = func(env *Env) { env.Intn("coin", 2) } }, nil, "the servers keep depending on"},
 		{"a look at the clock", Config{}, func(c *carousel) { c.each = func(env *Env) { env.Elapsed() } }, nil, "the servers keep depending on"},
 		{"a look at the disk", Config{}, func(c *carousel) { c.each = func(env *Env) { env.File("f").Size() } }, nil, "the servers keep depending on"},
-		{"random latency", Config{Net: NetConfig{Latency: Uniform(millis(1), millis(2))}}, silent, nil, "the network draws"},
-		{"random loss", Config{Net: NetConfig{Loss: 1}}, silent, nil, "the network draws"},
-		{"random disks", Config{Disk: DiskConfig{Sync: Uniform(0, millis(1))}}, silent, nil, "disks draw"},
+		{"random latency", Config{Net: NetConfig{Latency: Uniform(millis(1), millis(2))}}, silent, nil, "the network has random"},
+		{"random loss", Config{Net: NetConfig{Loss: 1}}, silent, nil, "the network has random"},
+		{"random disks", Config{Disk: DiskConfig{Sync: Uniform(0, millis(1))}}, silent, nil, "disks have random"},
 		{"overrides", Config{Chooser: ChooserFunc(func(_ Identity, _ Outcomes, v int64) int64 { return v })}, silent, nil, "overridden"},
-		{"a fault to come", Config{}, silent, func(w *World) { w.At(ms(500), func(*World) {}) }, "from outside"},
+		{"a fault to come", Config{}, silent, func(w *World) { w.At(ms(500), func(*World) {}) }, "external action"},
 		{"a drifting clock", Config{}, silent, func(w *World) { w.Drift(Server(2), 10) }, "wrong clock"},
-		{"a slow machine", Config{}, silent, func(w *World) { w.Slow(Server(2), Fixed(millis(1)), "slow") }, "machines are slow"},
-		{"a lossy link", Config{}, silent, func(w *World) { w.Disturb(LinkRule{Loss: 10}) }, "disturbed by chance"},
+		{"a slow machine", Config{}, silent, func(w *World) { w.Slow(Server(2), Fixed(millis(1)), "slow") }, "nodes are slowed down"},
+		{"a lossy link", Config{}, silent, func(w *World) { w.Disturb(LinkRule{Loss: 10}) }, "links have random faults"},
 		{"a held link", Config{}, silent, func(w *World) { w.Disturb(LinkRule{Hold: true}); w.RunUntil(ms(30)) }, "hold messages"},
-		{"a fault that waits", Config{}, silent, func(w *World) { w.Lurk(Timeout, "", func(*World, NodeID) bool { return true }) }, "waits for its moment"},
+		{"a fault that waits", Config{}, silent, func(w *World) { w.Lurk(Timeout, "", func(*World, NodeID) bool { return true }) }, "waiting for its trigger"},
 		{"a node that shows nothing", Config{}, silent, func(w *World) { w.AddServer(idleNode); w.RunUntil(ms(21)) }, "sim.Canonical"},
 	} {
 		w := ring(t, c.cfg, c.node)

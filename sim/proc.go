@@ -82,7 +82,7 @@ func (p *Proc) Step(env *Env, from NodeID, m Message) {
 	case procDue:
 		p.timeout = true
 	case procDone:
-		assert(p.wants == wantsSync, "a Proc was told of a sync it did not wait for")
+		assert(p.wants == wantsSync, "a Proc received a sync completion that it did not wait for")
 	default:
 		if !p.deliver(Envelope{from, m, env.replyTo}, env.gotReply) {
 			return
@@ -283,7 +283,7 @@ func Call[R any](p *Proc, to NodeID, req Message, timeout time.Duration) (R, boo
 	}
 	r, is := reply.(R)
 	if !is {
-		panic(fmt.Sprintf("sim: %v answered %T with %T, want %T", to, req, reply, r))
+		panic(fmt.Sprintf("sim: %v replied to %T with %T, want %T", to, req, reply, r))
 	}
 	return r, true
 }

@@ -64,7 +64,7 @@ type Strike struct {
 // when the step ended, or was on another machine, before it came to the effect.
 // Once called off, between events, it neither strikes nor calls then.
 func (w *World) StrikeAt(s Strike, then func(w *World, struck bool)) (callOff func()) {
-	assert(s.Effect >= 1 && s.Effect < 1<<16, "a fault strikes before effect 1 or later, not %d", s.Effect)
+	assert(s.Effect >= 1 && s.Effect < 1<<16, "a fault is injected before effect 1 or later, not %d", s.Effect)
 	if then == nil {
 		then = func(*World, bool) {}
 	}

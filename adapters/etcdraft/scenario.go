@@ -12,7 +12,7 @@ import (
 
 // etcdRaft is the scenario raft on the Raft library of etcd.
 func etcdRaft() *scenarios.Scenario {
-	s := scenarios.RaftStore("etcd-raft", "the Raft library of etcd under every fault it tolerates", addServers, host.Applied)
+	s := scenarios.RaftStore("etcd-raft", "etcd's Raft library under all tolerated faults", addServers, host.Applied)
 	s.Problems = []string{"split-brain", "data-inconsistency"}
 	s.Params = append(s.Params, knobs()...)
 	s.Validate = validate
@@ -31,32 +31,32 @@ func etcdRaft() *scenarios.Scenario {
 func knobs() []scenarios.Param {
 	return []scenarios.Param{
 		{Name: "reads", Kind: scenarios.Choice, Default: "log", Words: []string{"log", "index", "lease"},
-			Help: "how gets are answered: through the log, by read index, or by read index on the leader's lease"},
-		{Name: "prevote", Kind: scenarios.Bool, Default: "true", Help: "a node asks whether it would be elected before it enters a new term"},
+			Help: "how reads are served: through the log, by read index, or by read index with the leader's lease"},
+		{Name: "prevote", Kind: scenarios.Bool, Default: "true", Help: "PreVote: a node checks that it could win before it starts an election"},
 		{Name: "checkquorum", Kind: scenarios.Bool, Default: "true",
-			Help: "a leader steps down without answers from a quorum; servers that hear it ignore candidates"},
+			Help: "CheckQuorum: a leader steps down without responses from a quorum; followers in contact with a leader ignore candidates"},
 		{Name: "async", Kind: scenarios.Bool, Default: "false",
 			Help: "messages do not wait for the disk, unless the library attaches them to a write (AsyncStorageWrites)"},
 		{Name: "votefirst", Kind: scenarios.Bool, Default: "false",
-			Help: "with async: a candidate's own vote is on its disk before it asks for others, which the library does not demand"},
-		{Name: "snapshot", Default: "50", Max: 1_000_000, Help: "entries from one snapshot of the state to the next; 0: none are taken"},
-		{Name: "keep", Default: "10", Max: 1_000_000, Help: "entries before a snapshot that stay in the log"},
-		{Name: "spares", Max: 8, Default: "0", Help: "servers that are no members at first and replace others, one after the other"},
+			Help: "with async: a candidate persists its own vote before it requests votes, which the library does not require"},
+		{Name: "snapshot", Default: "50", Max: 1_000_000, Help: "log entries between snapshots; 0: no snapshots"},
+		{Name: "keep", Default: "10", Max: 1_000_000, Help: "entries kept in the log after compaction"},
+		{Name: "spares", Max: 8, Default: "0", Help: "servers that start outside the group and replace members one after another"},
 		{Name: "resize", Kind: scenarios.Choice, Default: "none", Words: []string{"none", "single", "joint"},
-			Help: "leaders keep taking votes from servers and giving them back: never, one server at a time, or several by joint consensus"},
+			Help: "leaders keep removing and adding voters: never, one server at a time, or several by joint consensus"},
 		{Name: "every", Kind: scenarios.Duration, Default: "200ms", Min: int64(time.Millisecond), Max: int64(time.Minute),
-			Help: "with resize: time between two changes, the first of which follows the election"},
+			Help: "with resize: time between changes; the first follows the election"},
 		{Name: "ring", Kind: scenarios.Bool, Default: "false",
-			Help: "instead of drawn faults, each server reaches another majority for 8s, and a leader must last"},
+			Help: "instead of random faults, each server reaches a different majority for 8s, and the leader must stay stable"},
 		{Name: "drift", Default: "0", Max: 500_000,
-			Help: "with reads=lease: instead of drawn faults, clocks are wrong by so many parts per million and leaders are isolated; leases allow for it"},
-		{Name: "bytes", Default: "4096", Max: 1 << 20, Help: "of entries in one message, which has at least one; 0: one entry"},
+			Help: "with reads=lease: instead of random faults, clocks drift by this many parts per million and leaders are isolated; leases allow for the drift"},
+		{Name: "bytes", Default: "4096", Max: 1 << 20, Help: "maximum bytes of entries per message, which always carries at least one; 0: one entry"},
 	}
 }
 
 func validate(v scenarios.Values) error {
 	if v.Int("spares") >= v.Int("nodes") {
-		return errors.New("spares must be fewer than nodes: the others are the group")
+		return errors.New("spares must be fewer than nodes: the other nodes form the initial group")
 	}
 	if v.Choice("reads") == "lease" && !v.Bool("checkquorum") {
 		return errors.New("reads=lease needs checkquorum=true: without it a leader has no lease")
@@ -65,13 +65,13 @@ func validate(v scenarios.Values) error {
 	case v.Int("drift") > 0 && v.Choice("reads") != "lease":
 		return errors.New("drift needs reads=lease: other reads do not depend on clocks")
 	case v.Int("drift") > 0 && v.Bool("ring"):
-		return errors.New("drift and ring both say which faults there are: choose one")
+		return errors.New("drift and ring both replace the random faults: choose one")
 	case v.Bool("ring") && v.Int("nodes") < 4:
-		return errors.New("ring needs nodes=4 or more: each of three servers reaches all others")
+		return errors.New("ring needs nodes=4 or more: in a ring of three, every server reaches all others")
 	case v.Choice("resize") != "none" && v.Int("spares") > 0:
 		return errors.New("resize and spares both change the group: choose one")
 	case v.Choice("resize") != "none" && v.Int("nodes") < 2:
-		return errors.New("resize needs nodes=2 or more: a leader keeps its vote")
+		return errors.New("resize needs nodes=2 or more: the leader always remains a voter")
 	}
 	return nil
 }

@@ -73,7 +73,7 @@ func (s *slicer) unheard(step *sim.Record, last map[sim.NodeID]uint64) {
 		}
 		if field := s.movedBy(r); field != "" {
 			s.miss(s.missOf(r), Absence{Item: Item{For: step.Seq,
-				Why: fmt.Sprintf("failed to tell %v of", r.Peer), Note: "such messages change " + field}})
+				Why: fmt.Sprintf("would have informed %v of", r.Peer), Note: "such messages change " + field}})
 		}
 	}
 }
@@ -97,7 +97,7 @@ func (s *slicer) stale(p sim.Place, u use) {
 	for _, seq := range between(s.missed[p.Node], u.set, u.used) {
 		send := s.sendOf(seq)
 		if s.isMissed(send) && s.wouldChange(send, p.Field) {
-			f.add(send, Item{Seq: seq, For: u.set, Why: "would have overtaken", Note: p.Field})
+			f.add(send, Item{Seq: seq, For: u.set, Why: "would have superseded", Note: p.Field})
 		}
 	}
 	s.keep(&f)
@@ -137,7 +137,7 @@ func (s *slicer) overslept(timer *sim.Record) {
 	for _, seq := range between(s.missed[timer.Node], timer.Cause, timer.Seq) {
 		send := s.sendOf(seq)
 		if s.isMissed(send) && slices.Contains(pushedBy, s.t.NameOf(&send.Core)) && !s.indifferent(timer, send) {
-			f.add(send, Item{Seq: seq, For: timer.Seq, Why: "would have pushed back"})
+			f.add(send, Item{Seq: seq, For: timer.Seq, Why: "would have postponed the timeout"})
 		}
 	}
 	s.keep(&f)
@@ -160,7 +160,7 @@ func (s *slicer) silent(timer *sim.Record) {
 			send := s.sendOf(seq)
 			heard := lastUpTo(s.diary(timer.Node).delivered[flow{send.Node, send.Type}], timer.Seq)
 			if s.isMissed(send) && s.moves[send.Type][field.Name] && heard < seq {
-				f.add(send, Item{Seq: seq, For: timer.Seq, Why: "would have forestalled", Note: field.Name})
+				f.add(send, Item{Seq: seq, For: timer.Seq, Why: "would have prevented", Note: field.Name})
 			}
 		}
 	}
@@ -206,12 +206,12 @@ func (s *slicer) miss(seq uint64, a Absence) {
 	a.Seq, a.Send = seq, r.Message()
 	s.absent[seq] = &a
 	s.add(a.Item)
-	s.add(Item{Seq: a.Send, For: seq, Why: "was the sending of"})
+	s.add(Item{Seq: a.Send, For: seq, Why: "sent the message lost at"})
 	switch r.Fate {
 	case sim.Cut, sim.Lost, sim.Broken, sim.Corrupted, sim.Overflow:
 		for _, f := range s.faults {
 			if f.from < seq && (f.to == 0 || seq < f.to) {
-				s.add(Item{Seq: f.from, For: seq, Why: "was in force at"})
+				s.add(Item{Seq: f.from, For: seq, Why: "was active at"})
 			}
 		}
 	case sim.Down:

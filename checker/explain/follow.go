@@ -84,7 +84,7 @@ func (s *slicer) cause(r *sim.Record, reach int) {
 	case sim.KindDeliver:
 		s.take(Item{Seq: r.Cause, For: r.Seq, Why: "was received as"}, reach)
 		if s.at(r.Cause).Due < r.At {
-			s.take(Item{Seq: lastUpTo(d.resumes, r.Seq), For: r.Seq, Why: "let in the waiting"}, 0)
+			s.take(Item{Seq: lastUpTo(d.resumes, r.Seq), For: r.Seq, Why: "released the waiting"}, 0)
 		}
 	case sim.KindSend:
 		s.sender(r, reach)
@@ -92,7 +92,7 @@ func (s *slicer) cause(r *sim.Record, reach int) {
 		s.armed(r, reach)
 	case sim.KindBoot:
 		s.take(Item{Seq: r.Cause, For: r.Seq, Why: "led to the boot"}, 0)
-		s.take(Item{Seq: lastUpTo(d.crashes, r.Seq), For: r.Seq, Why: "made necessary the boot"}, 0)
+		s.take(Item{Seq: lastUpTo(d.crashes, r.Seq), For: r.Seq, Why: "forced the restart"}, 0)
 	case sim.KindResume:
 		s.take(Item{Seq: lastUpTo(d.pauses, r.Seq), For: r.Seq, Why: "was ended by"}, reach)
 	case sim.KindSynced:
@@ -108,7 +108,7 @@ func (s *slicer) sender(r *sim.Record, reach int) {
 	s.take(Item{Seq: r.Cause2, For: r.Seq, Why: "released"}, 0)
 	if r.Node.IsClient() {
 		if invoke := lastUpTo(s.diary(r.Node).invokes, r.Seq); invoke > r.Cause {
-			s.take(Item{Seq: invoke, For: r.Seq, Why: "asked for"}, 0)
+			s.take(Item{Seq: invoke, For: r.Seq, Why: "requested"}, 0)
 			return
 		}
 	}
@@ -140,7 +140,7 @@ func (s *slicer) armed(r *sim.Record, reach int) {
 		s.take(Item{Seq: first.Cause, For: r.Seq, Why: "armed"}, reach-1)
 		return
 	}
-	s.take(Item{Seq: first.Cause, For: r.Seq, Why: "started the clock behind",
+	s.take(Item{Seq: first.Cause, For: r.Seq, Why: "started the timer behind",
 		Note: fmt.Sprintf("%d ticks", r.K-first.K+1)}, reach-1)
 }
 
@@ -166,7 +166,7 @@ func (s *slicer) field(p sim.Place, step uint64, reach int) {
 		return
 	}
 	s.uses[p] = with(s.uses[p], use{set, step})
-	s.take(Item{Seq: set, For: step, Why: "set what is known in", Note: s.valueWords(p, r)}, reach)
+	s.take(Item{Seq: set, For: step, Why: "set state used in", Note: s.valueWords(p, r)}, reach)
 	s.recovered(p, r, reach)
 }
 
@@ -192,9 +192,9 @@ func (s *slicer) recovered(p sim.Place, boot *sim.Record, reach int) {
 	if r == nil {
 		return
 	}
-	how := "set what came back in"
+	how := "set state recovered in"
 	if s.value(p, r) != s.value(p, boot) {
-		how = "set what was gone in"
+		how = "set state lost in"
 	}
 	s.take(Item{Seq: before, For: boot.Seq, Why: how, Note: s.valueWords(p, r)}, reach)
 }

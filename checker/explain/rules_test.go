@@ -98,13 +98,13 @@ func TestRulesOfASlice(t *testing.T) {
 			[]string{"n1 has synced directory: released", "n1 syncs directory: was completed by", "sends to c1: explain_test.saved: was received as", "receives from c1: explain_test.save {value:a}: led to"},
 			[]string{"value:b", "✗"}},
 		{"a request cut", cut(0, 20), op(1),
-			[]string{"✗ n1 does not receive from c1: explain_test.save {value:a} (cut in flight): was a lost attempt at", "fault: isolate n1: was in force at", "c1: timer sim.wake fires: led to"}, nil},
+			[]string{"✗ n1 does not receive from c1: explain_test.save {value:a} (cut in flight): was a lost attempt at", "fault: isolate n1: was active at", "c1: timer sim.wake fires: led to"}, nil},
 		{"an answer cut", cut(2, 40), op(1),
 			[]string{"✗ n1 sends to c1: explain_test.saved (cut): was a response missed by"}, nil},
 		{"a request waiting in a paused machine", func(w *sim.World) {
 			w.At(0, func(w *sim.World) { w.Pause(sim.Server(1)) })
 			w.At(ms(30), func(w *sim.World) { w.Resume(sim.Server(1)) })
-		}, op(1), []string{"n1 resumes: let in the waiting", "n1 is paused: was ended by"}, nil},
+		}, op(1), []string{"n1 resumes: released the waiting", "n1 is paused: was ended by"}, nil},
 		{"an answer too late", func(w *sim.World) {
 			w.At(ms(5), func(w *sim.World) { w.Pause(sim.Server(1)) })
 			w.At(ms(60), func(w *sim.World) { w.Resume(sim.Server(1)) })
@@ -114,11 +114,11 @@ func TestRulesOfASlice(t *testing.T) {
 		check(t, test.name, lines(w, explain.Slice(w.Trace(), test.start)), test.want, test.without)
 	}
 	for model, want := range map[sim.CrashModel]string{
-		sim.LoseAll: "{value:b}: set what was gone in", sim.KeepAll: "{value:b}: set what came back in"} {
+		sim.LoseAll: "{value:b}: set state lost in", sim.KeepAll: "{value:b}: set state recovered in"} {
 		w := registerRun(crash(model))
 		value.Seq = lastBoot(w.Trace())
 		check(t, "a crash, "+model.String(), lines(w, explain.Slice(w.Trace(), value)),
-			[]string{want, "n1 crashes: made necessary the boot", "n1 is started again: led to the boot"}, nil)
+			[]string{want, "n1 crashes: forced the restart", "n1 is started again: led to the boot"}, nil)
 		check(t, "the retry after a crash, "+model.String(), lines(w, explain.Slice(w.Trace(), op(2))), []string{want}, nil)
 	}
 }
@@ -192,8 +192,8 @@ func TestAbsencesBehindATimer(t *testing.T) {
 		copied   bool
 		want     string
 	}{
-		{"beats push it back, but not those of n3, which came", []string{"beat"}, false, "n2 would have pushed back"},
-		{"it names nothing", nil, false, "n2 would have forestalled"},
+		{"beats push it back, but not those of n3, which came", []string{"beat"}, false, "n2 would have postponed the timeout"},
+		{"it names nothing", nil, false, "n2 would have prevented"},
 		{"the copy arrived", []string{"beat"}, true, ""},
 		{"other messages push it back", []string{"vote"}, false, ""},
 	} {

@@ -44,7 +44,7 @@ func Final(h []history.Op, last func(*history.Op) bool) ([]checker.Result, error
 		r.Checked = f.gets
 		detail, named := look()
 		if detail == "" {
-			r.Verdict, r.Detail = checker.Holds, fmt.Sprintf("%d gets at the end, on %d keys, show no breach", f.gets, len(f.keys))
+			r.Verdict, r.Detail = checker.Holds, fmt.Sprintf("%d final reads of %d keys show no violation", f.gets, len(f.keys))
 			continue
 		}
 		r.Verdict, r.Detail = checker.Violated, detail
@@ -134,7 +134,7 @@ func (f *end) back(deleted bool) (string, []int32) {
 				}
 				for w := range f.writesOf(key) {
 					if f.events[w].deletes == deleted && f.replaces(w, v) && !slices.Contains(f.events[get].saw, w) {
-						return fmt.Sprintf("at the end %s, although %s had replaced it and was acknowledged", f.heard(get), f.named(w)), []int32{get, w, v}
+						return fmt.Sprintf("at the end %s, although the acknowledged %s had overwritten it", f.heard(get), f.named(w)), []int32{get, w, v}
 					}
 				}
 			}
@@ -154,7 +154,7 @@ func (f *end) missing() (string, []int32) {
 			if slices.Contains(f.events[get].saw, w) || f.wasReplaced(w) {
 				continue
 			}
-			return fmt.Sprintf("at the end %s; %s was acknowledged, and no client replaced it", f.heard(get), f.named(w)), []int32{get, w}
+			return fmt.Sprintf("at the end %s; %s was acknowledged, and no client overwrote it", f.heard(get), f.named(w)), []int32{get, w}
 		}
 	}
 	return "", nil

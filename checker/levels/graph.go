@@ -79,14 +79,14 @@ func newGraph(h []history.Op) (g *graph, doubt string, err error) {
 
 // tooLarge says that the clocks have reached mostNodes.
 func (g *graph) tooLarge() string {
-	return fmt.Sprintf("undecided: %d operations in %d sessions need too much memory, an unanswered write counting as a session; check a shorter history", len(g.events), g.sessions)
+	return fmt.Sprintf("undecided: %d operations in %d sessions need too much memory (each write with an unknown outcome counts as a session); check a shorter history", len(g.events), g.sessions)
 }
 
 // read translates an operation. One that failed, or was not answered and reads, does not count.
 func read(o *history.Op) (e event, counts bool, err error) {
 	in, ok := o.Input.(ops.Op)
 	if !ok || in.Kind != ops.Get && in.Kind != ops.Put && in.Kind != ops.Delete {
-		return e, false, fmt.Errorf("operation %v: levels of consistency are for get, put and delete, not for %s", o.ID, o.Call())
+		return e, false, fmt.Errorf("operation %v: consistency levels apply to get, put and delete, not to %s", o.ID, o.Call())
 	}
 	e = event{op: o, write: in.Kind != ops.Get, deletes: in.Kind == ops.Delete, parent: -1}
 	if e.write || o.Outcome != history.OK {
@@ -98,7 +98,7 @@ func read(o *history.Op) (e event, counts bool, err error) {
 	case ops.Versions:
 		e.all, e.absent = true, len(out.Values) == 0
 	default:
-		return e, false, fmt.Errorf("operation %v: a get answers an ops.Result or ops.Versions, not a %T", o.ID, o.Output)
+		return e, false, fmt.Errorf("operation %v: a get must return an ops.Result or ops.Versions, not a %T", o.ID, o.Output)
 	}
 	return e, true, nil
 }
@@ -156,7 +156,7 @@ func (g *graph) findSources() (doubt string) {
 		}
 		v := version{e.key, e.op.Input.(ops.Op).Value}
 		if before, again := wrote[v]; again {
-			return fmt.Sprintf("undecided: %v and %v write the same value, so no get says which of them it saw; write different ones", g.events[before].op.ID, e.op.ID)
+			return fmt.Sprintf("undecided: %v and %v write the same value, so it is unclear which one a get saw; write unique values", g.events[before].op.ID, e.op.ID)
 		}
 		wrote[v] = int32(i)
 		e.hidden = e.op.Outcome == history.Unknown

@@ -38,7 +38,7 @@ func JudgeRegular(h []history.Op) (checker.Result, error) {
 			return r, nil
 		}
 	}
-	r.Verdict, r.Detail = checker.Holds, fmt.Sprintf("all %d gets returned the last write acknowledged before them, or one that was under way", r.Checked)
+	r.Verdict, r.Detail = checker.Holds, fmt.Sprintf("all %d gets returned the last write acknowledged before them, or a concurrent one", r.Checked)
 	return r, nil
 }
 

@@ -19,7 +19,7 @@ func (g *graph) sequential(opt Options) checker.Result {
 	}
 	if int64(len(g.events))*int64(g.sessions) > mostSearchSize {
 		r.Verdict = checker.Unknown
-		r.Detail = fmt.Sprintf("undecided: %d operations in %d sessions are too many to search an order, an unanswered write counting as a session; check a shorter history", len(g.events), g.sessions)
+		r.Detail = fmt.Sprintf("undecided: %d operations in %d sessions are too many to search (each write with an unknown outcome counts as a session); check a shorter history", len(g.events), g.sessions)
 		return r
 	}
 	budget := int64(cmp.Or(opt.Budget, checker.DefaultBudget))
@@ -29,10 +29,10 @@ func (g *graph) sequential(opt Options) checker.Result {
 	r.Steps = s.steps
 	switch {
 	case found:
-		r.Detail = fmt.Sprintf("the %d operations have an order that keeps that of each client", r.Checked)
+		r.Detail = fmt.Sprintf("the %d operations have a legal order that preserves each client's order", r.Checked)
 	case s.steps >= budget:
 		r.Verdict = checker.Unknown
-		r.Detail = fmt.Sprintf("undecided: searching an order of the %d operations used up the budget of %d steps; raise the budget, or judge a shorter run", r.Checked, budget)
+		r.Detail = fmt.Sprintf("undecided: searching an order of the %d operations used up the budget of %d steps; raise the budget, or check a shorter run", r.Checked, budget)
 	case s.gaveUp():
 		r.Verdict = checker.Unknown
 		r.Detail = fmt.Sprintf("undecided: searching an order of the %d operations in %d sessions needs too much memory; check a shorter history", r.Checked, g.sessions)
@@ -115,9 +115,9 @@ func (g *graph) disorder(ranks []int, budget int64) (detail string, named []hist
 	for _, i := range needed {
 		named = append(named, *g.events[i].op)
 	}
-	detail = fmt.Sprintf("no common order: no order of all operations that keeps that of each client explains %v", named[0])
+	detail = fmt.Sprintf("no common order: no total order that preserves each client's order explains %v", named[0])
 	if len(needed) > 6 {
-		return fmt.Sprintf("%s together with %d earlier answers", detail, len(needed)), named
+		return fmt.Sprintf("%s together with %d earlier results", detail, len(needed)), named
 	}
 	for i, o := range named[1:] {
 		detail += map[bool]string{true: " together with ", false: ", "}[i == 0] + o.String()

@@ -33,7 +33,7 @@ func (g *graph) guarantee(level Level) checker.Result {
 			return r
 		}
 	}
-	r.Detail = fmt.Sprintf("in %d operations no get went behind what its client had to know of", r.Checked)
+	r.Detail = fmt.Sprintf("in %d operations no get missed a write that its client had to see", r.Checked)
 	return r
 }
 

@@ -45,11 +45,11 @@ func (k *knowledge) explain(level Level, b *breach) (anomaly, detail string, nam
 	var text string
 	switch own := len(hops) == 0; {
 	case own && b.old != never:
-		text = fmt.Sprintf("%s, which the same client had replaced by %s", heard, put)
+		text = fmt.Sprintf("%s, which the same client had overwritten with %s", heard, put)
 	case own:
-		text = fmt.Sprintf("%s, although the same client had asked for %s", heard, put)
+		text = fmt.Sprintf("%s, although the same client had invoked %s", heard, put)
 	case b.old != never:
-		text = fmt.Sprintf("%s, which %s had replaced, and the client had to know: %s", heard, put, chain)
+		text = fmt.Sprintf("%s, which %s had overwritten, and the client had to see that: %s", heard, put, chain)
 	default:
 		text = fmt.Sprintf("%s, although %s came before it: %s", heard, put, chain)
 	}

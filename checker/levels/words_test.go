@@ -49,20 +49,20 @@ func TestWhatIsBroken(t *testing.T) {
 		broken        string // first property that is broken, of those up to sequential
 		detail        string
 	}{
-		{"own write", "1 x=a\n1 x -", "read-your-writes", `own write not read: c1#2 get(x) returned nil, although the same client had asked for c1#1 put(x,"a")`},
-		{"own newer write", "1 x=a\n1 x=b\n1 x a", "read-your-writes", `own write not read: c1#3 get(x) returned "a", which the same client had replaced by c1#2 put(x,"b")`},
-		{"back in time", "1 x=a\n1 x=b\n2 x b\n2 x a", "monotonic-reads", `non-monotonic read: c2#2 get(x) returned "a", which c1#2 put(x,"b") had replaced, and the client had to know: c2#1 saw it`},
+		{"own write", "1 x=a\n1 x -", "read-your-writes", `own write not read: c1#2 get(x) returned nil, although the same client had invoked c1#1 put(x,"a")`},
+		{"own newer write", "1 x=a\n1 x=b\n1 x a", "read-your-writes", `own write not read: c1#3 get(x) returned "a", which the same client had overwritten with c1#2 put(x,"b")`},
+		{"back in time", "1 x=a\n1 x=b\n2 x b\n2 x a", "monotonic-reads", `non-monotonic read: c2#2 get(x) returned "a", which c1#2 put(x,"b") had overwritten, and the client had to see that: c2#1 saw it`},
 		{"later write first", "1 x=a\n1 y=b\n2 y b\n2 x -", "monotonic-writes", `writes out of order: c2#2 get(x) returned nil, although c1#1 put(x,"a") came before it: c2#1 saw the later c1#2`},
 		{"answer without question", "1 x=a\n2 x a\n2 y=b\n3 y b\n3 x -", "writes-follow-reads", `write without what it followed: c3#2 get(x) returned nil, although c1#1 put(x,"a") came before it: c2#1 saw it, c3#1 saw the later c2#2`},
 		{"through two clients", "1 x=a\n1 y=b\n2 y b\n2 z=c\n3 z c\n3 x -", "causal", `causality broken: c3#2 get(x) returned nil, although c1#1 put(x,"a") came before it: c2#1 saw the later c1#2, c3#1 saw the later c2#2`},
-		{"two orders", "1 x=a\n2 x=b\n3 x a\n3 x b\n4 x b\n4 x a", "sequential", `no common order: no order of all operations that keeps that of each client explains c4#2 get(x) -> "a" together with c3#1 get(x) -> "a", c3#2 get(x) -> "b", c4#1 get(x) -> "b"`},
+		{"two orders", "1 x=a\n2 x=b\n3 x a\n3 x b\n4 x b\n4 x a", "sequential", `no common order: no total order that preserves each client's order explains c4#2 get(x) -> "a" together with c3#1 get(x) -> "a", c3#2 get(x) -> "b", c4#1 get(x) -> "b"`},
 		{"from nowhere", "1 x a", "read-your-writes", `phantom value: c1#1 get(x) returned "a", which no operation had written by then`},
 		{"an old value", "1 x=a\n2 x -", "", ""},
-		{"a delete that the get does not see", "1 x=a\n1 x=b\n2 x=\n1 x a", "read-your-writes", `own write not read: c1#3 get(x) returned "a", which the same client had replaced by c1#2 put(x,"b")`},
+		{"a delete that the get does not see", "1 x=a\n1 x=b\n2 x=\n1 x a", "read-your-writes", `own write not read: c1#3 get(x) returned "a", which the same client had overwritten with c1#2 put(x,"b")`},
 		{"a delete by another", "1 x=a\n2 x=\n1 x -", "", ""},
 		{"an unanswered put is seen late", "1 x=a ?\n1 x=b\n1 x b\n1 x a", "", ""},
 		{"both versions", "1 x=a\n2 x=b\n1 x a,b\n2 x b,a", "", ""},
-		{"a version is missing", "1 x=a\n2 x=b\n3 x=c\n1 x c,b", "read-your-writes", `own write not read: c1#2 get(x) returned ["c" "b"], although the same client had asked for c1#1 put(x,"a")`},
+		{"a version is missing", "1 x=a\n2 x=b\n3 x=c\n1 x c,b", "read-your-writes", `own write not read: c1#2 get(x) returned ["c" "b"], although the same client had invoked c1#1 put(x,"a")`},
 	} {
 		results, err := Judge(script(c.history), Options{Levels: All()[:Linearizable]})
 		if err != nil {
@@ -106,9 +106,9 @@ func TestFinal(t *testing.T) {
 	for _, c := range []struct{ name, history, broken, detail string }{
 		{"all agree", "1 x=a\n9 x a\n9 x a", "", ""},
 		{"replicas differ", "1 x=a\n2 x=b\n9 x a\n9 x b", "converges no-lost-write", `replicas differ: at the end c9#1 get(x) returned "a", and c9#2 get(x) returned "b"`},
-		{"a concurrent write is lost", "1 x=a\n2 x=b\n9 x b\n9 x b", "no-lost-write", `lost write: at the end c9#1 get(x) returned "b"; c1#1 put(x,"a") was acknowledged, and no client replaced it`},
-		{"a replacement is undone", "1 x=a\n2 x a\n2 x=b\n9 x a", "no-lost-update no-lost-write", `lost update: at the end c9#1 get(x) returned "a", although c2#2 put(x,"b") had replaced it and was acknowledged`},
-		{"a deleted value is back", "1 x=a\n1 x=\n9 x a", "no-resurrection", `resurrected value: at the end c9#1 get(x) returned "a", although c1#2 delete(x) had replaced it and was acknowledged`},
+		{"a concurrent write is lost", "1 x=a\n2 x=b\n9 x b\n9 x b", "no-lost-write", `lost write: at the end c9#1 get(x) returned "b"; c1#1 put(x,"a") was acknowledged, and no client overwrote it`},
+		{"a replacement is undone", "1 x=a\n2 x a\n2 x=b\n9 x a", "no-lost-update no-lost-write", `lost update: at the end c9#1 get(x) returned "a", although the acknowledged c2#2 put(x,"b") had overwritten it`},
+		{"a deleted value is back", "1 x=a\n1 x=\n9 x a", "no-resurrection", `resurrected value: at the end c9#1 get(x) returned "a", although the acknowledged c1#2 delete(x) had overwritten it`},
 		{"siblings", "1 x=a\n2 x=b\n9 x a,b", "", ""},
 		{"deleted", "1 x=a\n1 x=\n9 x -", "", ""},
 	} {
@@ -152,7 +152,7 @@ func TestWhatCannotBeJudged(t *testing.T) {
 		t.Errorf("%v, %v", results, err)
 	}
 	h[0].Input = ops.Op{Kind: ops.Append, Key: "x", Value: "a"}
-	if _, err := Judge(h, Options{}); err == nil || !strings.Contains(err.Error(), `operation c1#1: levels of consistency are for get, put and delete, not for append(x,"a")`) {
+	if _, err := Judge(h, Options{}); err == nil || !strings.Contains(err.Error(), `operation c1#1: consistency levels apply to get, put and delete, not to append(x,"a")`) {
 		t.Error(err)
 	}
 }

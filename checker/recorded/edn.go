@@ -83,7 +83,7 @@ func (s *source) form(depth int) (form, error) {
 		s.next()
 		return s.tagged(at, depth)
 	case strings.ContainsRune(")]}", r):
-		return nil, s.at(at, "%q closes nothing", r)
+		return nil, s.at(at, "unexpected %q: no bracket is open", r)
 	}
 	return s.atom(at)
 }
@@ -163,7 +163,7 @@ func (s *source) quoted(at place) (form, error) {
 		case err != nil:
 			return nil, err
 		case r == end:
-			return nil, s.at(at, "this text is never closed")
+			return nil, s.at(at, "this string is never closed")
 		case r == '"':
 			return text.String(), nil
 		case text.Len() > longest:
@@ -188,7 +188,7 @@ func (s *source) escaped() (rune, error) {
 		return known, nil
 	}
 	if r != 'u' {
-		return 0, s.mistake("\\%c is no escape", r)
+		return 0, s.mistake("\\%c is not a valid escape", r)
 	}
 	code, err := s.codeUnit()
 	if ahead, _ := s.text.Peek(2); err != nil || !utf16.IsSurrogate(code) || string(ahead) != `\u` {

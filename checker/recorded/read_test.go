@@ -125,7 +125,7 @@ func TestMistakesHaveAPlace(t *testing.T) {
 		{"hello", "h: there is no operation in it"},
 		{"{:process 0, :type :invoke, :f :read}\n {:process 0, :type :okay, :f :read}", "h:2:2: type okay: want invoke, ok, fail or info"},
 		{"[{:process 0, :type :invoke, :f :read}\n", "h:2:1: the file ends before the list does: it was cut off"},
-		{"{:process 0, :type :invoke, :f :read, :value \"a}\n", "h:1:46: this text is never closed"},
+		{"{:process 0, :type :invoke, :f :read, :value \"a}\n", "h:1:46: this string is never closed"},
 		{"{:process 0, :type [:invoke, :f :read", "h:1:20: this bracket is never closed"},
 		{"{:process 0 :type}", "h:1:1: a map has a key without a value"},
 		{"{:process 0, :type :ok, :f :read}", "h:1:1: process 0 has a response (ok) without an invocation"},
@@ -200,7 +200,7 @@ func TestBankAndIDs(t *testing.T) {
 {"process":0,"type":"invoke","f":"transfer","value":{"from":0}}
 {"process":1,"type":"ok","f":"read","value":{"b":1,"a":2}}`, `wrong total: c1#1 saw {"a" 2, "b" 1}, which is 3 in all instead of 4`, Options{Initial: "4", Model: Bank}},
 		{transfer + read("1", "{0 5, 1 15}"), "wrong total: c1#1 saw {0 5, 1 15}, which is 20 in all instead of 30", Options{Initial: "30"}},
-		{ids, "the 2 ids differ", Options{}},
+		{ids, "the 2 ids are unique", Options{}},
 		{strings.ReplaceAll(ids, ":value 0", ":value 17"), "duplicate id: 17 was given to c0#1 and to c1#1", Options{}},
 	} {
 		if r, _ := verdict(t, c.text, c.opt); r.Detail != c.want || (r.Verdict == checker.Holds) != (r.Anomaly == "") {

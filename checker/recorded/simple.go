@@ -38,7 +38,7 @@ func prepareMutex(h *History, calls *pile, _ Format) error {
 	if c := calls.find(func(c *call) bool {
 		return c.outcome == history.OK && c.request.kind() == kindString && c.response.kind() == kindString && c.response != c.request && !acknowledges(c.response)
 	}); c != nil {
-		return c.errorf("%s %s is answered by %s, unlike a mutex: %v", c.f, brief(c.request), brief(c.response), noModel("locks with leases"))
+		return c.errorf("%s %s returns %s, unlike a mutex: %v", c.f, brief(c.request), brief(c.response), noModel("locks with leases"))
 	}
 	if !calls.has(func(c *call) bool { _, value, _ := c.request.pair(); return c.key != absent || value == null }) {
 		return nil
@@ -92,7 +92,7 @@ func judgeIDs(h []history.Op) checker.Result {
 		}
 		first[id] = i
 	}
-	r.Detail = fmt.Sprintf("the %d ids differ", r.Checked)
+	r.Detail = fmt.Sprintf("the %d ids are unique", r.Checked)
 	return r
 }
 

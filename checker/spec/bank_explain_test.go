@@ -42,7 +42,7 @@ var impossibleBank = []struct {
 			Doubt(2, 1, 1, Transfer("a1", "a3", 20)),
 			Done(1, 1, 2, 3, Transfer("a1", "a2", 30), ShortOf("a1")),
 		},
-		detail:   `unfounded refusal: c1#1 transfer(a1-30,a2+30) was refused as short of a1, which held at least 80 then`,
+		detail:   `unfounded refusal: c1#1 transfer(a1-30,a2+30) was refused as short of a1, although that account held at least 80`,
 		evidence: "c1#1",
 	},
 	{
@@ -160,7 +160,7 @@ var impossibleBank = []struct {
 			Done(3, 1, 3, 5, Audit("a1", "a3"), Left(99, 100)),
 			Done(4, 1, 4, 6, Audit("a1", "a3"), Left(100, 95)),
 		},
-		detail: `unexplainable answer: no order of the 4 operations on the bank up to c4#1 explains its answer, ` +
+		detail: `unexplainable answer: no order of the 4 operations on the bank up to c4#1 explains its result, ` +
 			`audit(a1,a3) -> [100 95], together with c3#1 audit(a1,a3) -> [99 100]`,
 		evidence: "c4#1 c3#1",
 	},

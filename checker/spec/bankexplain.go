@@ -96,7 +96,7 @@ func (r ruling) unfoundedRefusal() checker.Explanation {
 	if least < r.needed() {
 		return checker.Explanation{}
 	}
-	return r.because("unfounded refusal", nil, "%s was refused as %v, which held at least %d then",
+	return r.because("unfounded refusal", nil, "%s was refused as %v, although that account held at least %d",
 		r.x.call(), r.x.out, least)
 }
 

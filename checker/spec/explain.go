@@ -136,7 +136,7 @@ func (p *proof) unwritten() checker.Explanation {
 func (p *proof) aborted(d *deed) checker.Explanation {
 	what := "which"
 	if d.effect == appends {
-		what = "whose end"
+		what = "whose suffix"
 	}
 	return p.because("aborted read", []*deed{d}, "%s, %s by then only failed or refused operations had tried to write: %s",
 		p.x.heard(), what, d.call())
@@ -152,7 +152,7 @@ func (p *proof) doubleSwap() checker.Explanation {
 		y := &p.deeds[i]
 		if y != p.x && y.swap && y.done && y.Returned <= p.x.Returned && y.sight == p.x.sight && y != p.sources[0] {
 			return p.because("double compare-and-swap", []*deed{y, p.sources[0]},
-				"%s and %s both succeeded although %v was there only once", p.x.call(), y.call(), p.x.sight)
+				"%s and %s both succeeded although %v was written only once", p.x.call(), y.call(), p.x.sight)
 		}
 	}
 	return checker.Explanation{}

@@ -133,7 +133,7 @@ var impossible = []struct {
 			Done(3, 2, 4, 5, CAS("a", "c3#2"), Ok()),
 		},
 		detail: `double compare-and-swap: c2#7 cas(k1,"a","c2#7") and c3#2 cas(k1,"a","c3#2") both succeeded ` +
-			`although "a" was there only once`,
+			`although "a" was written only once`,
 		evidence: "c2#7 c3#2 c1#1",
 	},
 	{
@@ -143,7 +143,7 @@ var impossible = []struct {
 			Done(3, 2, 4, 5, CAS("", "c3#2"), Ok()),
 		},
 		detail: `double compare-and-swap: c2#7 cas(k1,"","c2#7") and c3#2 cas(k1,"","c3#2") both succeeded ` +
-			`although "" was there only once`,
+			`although "" was written only once`,
 		evidence: "c2#7 c3#2",
 	},
 	{
@@ -186,7 +186,7 @@ var impossible = []struct {
 			Done(1, 5, 3, 4, Append("c1#5"), Ok()),
 			Done(2, 1, 5, 6, Get(), Saw("ac1#5c1#5")),
 		},
-		detail: `applied twice: c2#1 get(k1) returned "ac1#5c1#5", which holds "c1#5" twice although only ` +
+		detail: `applied twice: c2#1 get(k1) returned "ac1#5c1#5", which contains "c1#5" twice although only ` +
 			`c1#5 append(k1,"c1#5") can have written it`,
 		evidence: "c2#1 c1#5",
 	},
@@ -250,7 +250,7 @@ var impossible = []struct {
 			Done(1, 2, 3, 4, Append("b"), Ok()),
 			Done(2, 1, 5, 6, Get(), Saw("ab")),
 		},
-		detail:   `phantom value: c2#1 get(k1) returned "ab", which holds "a" although no operation can have written that by then`,
+		detail:   `phantom value: c2#1 get(k1) returned "ab", which contains "a" although no operation can have written that by then`,
 		evidence: "c2#1",
 	},
 	{
@@ -280,7 +280,7 @@ var impossible = []struct {
 			Done(4, 1, 4, 5, Get(), Saw("b")),
 			Done(4, 2, 8, 9, Get(), Saw("a")),
 		},
-		detail:   `unexplainable answer: no order of the 6 operations on k1 up to c3#2 explains its answer, get(k1) -> "b", together with c3#1 get(k1) -> "a", c4#1 get(k1) -> "b" and c4#2 get(k1) -> "a"`,
+		detail:   `unexplainable answer: no order of the 6 operations on k1 up to c3#2 explains its result, get(k1) -> "b", together with c3#1 get(k1) -> "a", c4#1 get(k1) -> "b" and c4#2 get(k1) -> "a"`,
 		evidence: "c3#2 c3#1 c4#1 c4#2",
 	},
 }

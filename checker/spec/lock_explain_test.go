@@ -155,7 +155,7 @@ var impossibleLocks = []struct {
 			Done(1, 1, 1, 2, Try(), Grant(7)),
 			Done(1, 2, 3, 4, Try(), Said(ops.Busy)),
 		},
-		detail:   `holder refused: c1#2 try(l1) was answered busy although c1#1 try(l1), granted 7, had neither been released nor expired`,
+		detail:   `holder refused: c1#2 try(l1) returned busy although c1#1 try(l1), granted 7, had neither been released nor expired`,
 		evidence: "c1#2 c1#1",
 	},
 	{
@@ -165,7 +165,7 @@ var impossibleLocks = []struct {
 			Done(1, 2, 3, 4, Release(7), Said(ops.Released)),
 			Done(1, 3, 5, 6, Try(), Said(ops.AlreadyHeld)),
 		},
-		detail:   `not the holder: c1#3 try(l1) was answered already held although c1#2 release(l1,7) was accepted before c1#3 began`,
+		detail:   `not the holder: c1#3 try(l1) returned already held although c1#2 release(l1,7) was accepted before c1#3 began`,
 		evidence: "c1#3 c1#2",
 	},
 	{
@@ -174,7 +174,7 @@ var impossibleLocks = []struct {
 			Done(1, 1, 1, 2, Try(), Grant(7)),
 			Done(2, 1, 3, 4, Try(), Said(ops.AlreadyHeld)),
 		},
-		detail:   `not the holder: c2#1 try(l1) was answered already held although its process had never been granted the lock`,
+		detail:   `not the holder: c2#1 try(l1) returned already held although its process had never been granted the lock`,
 		evidence: "c2#1",
 	},
 	{
@@ -238,7 +238,7 @@ var impossibleLocks = []struct {
 	{
 		name:     "busy although nobody ever held it",
 		h:        []history.Op{Done(1, 1, 1, 2, Try(), Said(ops.Busy)), Doubt(2, 1, 3, Try())},
-		detail:   `busy although free: c1#1 try(l1) was answered busy although no client can have been granted the lock by then`,
+		detail:   `busy although free: c1#1 try(l1) returned busy although no client can have been granted the lock by then`,
 		evidence: "c1#1",
 	},
 	{
@@ -248,7 +248,7 @@ var impossibleLocks = []struct {
 			Done(1, 2, 3, 4, Release(7), Said(ops.Released)),
 			Done(2, 1, 5, 6, Try(), Said(ops.Busy)),
 		},
-		detail: `busy although free: c2#1 try(l1) was answered busy although c1#2 release(l1,7) was accepted before c2#1 began ` +
+		detail: `busy although free: c2#1 try(l1) returned busy although c1#2 release(l1,7) was accepted before c2#1 began ` +
 			`and no client can have been granted the lock since`,
 		evidence: "c2#1 c1#2",
 	},
@@ -258,7 +258,7 @@ var impossibleLocks = []struct {
 			Done(1, 1, 1, 4, Acquire(), Said(ops.TimedOut)),
 			Done(2, 1, 2, 3, Try(), Said(ops.Busy)),
 		},
-		detail:   `busy although free: c2#1 try(l1) was answered busy although no client can have been granted the lock by then`,
+		detail:   `busy although free: c2#1 try(l1) returned busy although no client can have been granted the lock by then`,
 		evidence: "c2#1",
 	},
 	{
@@ -282,7 +282,7 @@ var impossibleLocks = []struct {
 			Done(3, 1, 3, 4, Inspect(), SeenUnder(2)),
 			Done(1, 2, 7, 8, Release(1), Said(ops.Released)),
 		},
-		detail: `unexplainable answer: no order of the 3 operations on l1 up to c1#1 explains its answer, ` +
+		detail: `unexplainable answer: no order of the 3 operations on l1 up to c1#1 explains its result, ` +
 			`try(l1) -> granted 1, together with c3#1 inspect(l1) -> held 2`,
 		evidence: "c1#1 c3#1",
 	},

@@ -135,6 +135,6 @@ func (d *lockDeed) heard() string {
 	case ops.NotOwner:
 		return d.call() + " was refused"
 	default:
-		return d.call() + " was answered " + d.out.String()
+		return d.call() + " returned " + d.out.String()
 	}
 }

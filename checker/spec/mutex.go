@@ -60,10 +60,10 @@ func explainMutex(culprit history.Op, part []history.Op) checker.Explanation {
 	switch in := culprit.Input.(MutexOp); {
 	case in == Acquire && did > asked+1:
 		return checker.Explanation{Anomaly: "two holders", Ops: []history.Op{culprit},
-			Sentence: fmt.Sprintf("%v was the %s acquisition, although only %d releases had been asked for", culprit, ordinal(did), asked)}
+			Sentence: fmt.Sprintf("%v was the %s acquisition, although only %d releases had been invoked", culprit, ordinal(did), asked)}
 	case in == Release && did > asked:
 		return checker.Explanation{Anomaly: "release of a free mutex", Ops: []history.Op{culprit},
-			Sentence: fmt.Sprintf("%v was the %s release, although only %d acquisitions had been asked for", culprit, ordinal(did), asked)}
+			Sentence: fmt.Sprintf("%v was the %s release, although only %d acquisitions had been invoked", culprit, ordinal(did), asked)}
 	}
 	return checker.Explanation{}
 }

@@ -53,7 +53,7 @@ func TestRegister(t *testing.T) {
 		{"two leaders", []history.Op{
 			answer(1, 1, 1, 4, swap(7, 1), ok),
 			answer(2, 1, 2, 3, swap(7, 2), ok),
-		}, "double compare-and-swap: c1#1 cas(7,1) and c2#1 cas(7,2) both succeeded although 7 was there only once"},
+		}, "double compare-and-swap: c1#1 cas(7,1) and c2#1 cas(7,2) both succeeded although 7 was written only once"},
 		{"refused for nothing", []history.Op{answer(1, 1, 1, 2, swap(7, 1), regRes{Value: 7})},
 			"impossible answer: c1#1 cas(7,1) returned 7, which is impossible in any state"},
 	} {

@@ -92,7 +92,7 @@ func (p *proof) misspelt() checker.Explanation {
 	}
 	for _, token := range s.tokens {
 		if len(p.writers(token)) == 0 {
-			return p.because("phantom value", nil, "%s, which holds %q although no operation can have written that by then",
+			return p.because("phantom value", nil, "%s, which contains %q although no operation can have written that by then",
 				p.x.heard(), token)
 		}
 	}
@@ -106,7 +106,7 @@ func (p *proof) appliedTwice() checker.Explanation {
 	for _, token := range s.tokens {
 		times[token]++
 		if w := p.writers(token); len(w) == 1 && times[token] == 2 {
-			return p.because("applied twice", w, "%s, which holds %q twice although only %s can have written it",
+			return p.because("applied twice", w, "%s, which contains %q twice although only %s can have written it",
 				p.x.heard(), token, w[0].call())
 		}
 	}

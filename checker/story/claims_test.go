@@ -143,7 +143,7 @@ var sentences = []claim{
 		return r.Node.String() == m[1] && slices.ContainsFunc(r.Fields, func(f sim.Field) bool { return f.Name == m[3] && !strings.Contains(f.Value(), m[2]) })
 	}),
 	says(`^NODES (?:becomes?|takes? over as) (\w+)(?: in term (\d+))?$`, func(o *oracle, r *sim.Record, m []string) bool { return o.turned(m[1], r, "role", m[2], m[3]) }),
-	says(`^NODES stands? for election(?: in term (\d+))?$`, func(o *oracle, r *sim.Record, m []string) bool { return o.turned(m[1], r, "role", "candidate", m[2]) }),
+	says(`^NODES starts? an election(?: in term (\d+))?$`, func(o *oracle, r *sim.Record, m []string) bool { return o.turned(m[1], r, "role", "candidate", m[2]) }),
 	says(`^NODE enters the critical section of (.*)$`, func(o *oracle, r *sim.Record, m []string) bool { return o.turned(m[1], r, "section", m[2], "") }),
 	says(`^NODE (?:steps down as|leaves the critical section of) (.*)$`, func(o *oracle, r *sim.Record, m []string) bool {
 		has := func(s state) bool { return !s.down && (s.fields["role"] == m[2] || s.fields["section"] == m[2]) }
@@ -152,7 +152,7 @@ var sentences = []claim{
 	says(`^NODE starts( again)?$`, func(_ *oracle, r *sim.Record, m []string) bool {
 		return r.Kind == sim.KindBoot && r.Node.String() == m[1] && (r.Inc > 1) == (m[2] != "")
 	}),
-	says(`^(\S+) later everything is as it was`, func(o *oracle, r *sim.Record, m []string) bool {
+	says(`^(\S+) later the state is the same`, func(o *oracle, r *sim.Record, m []string) bool {
 		lasso := o.result.Liveness.Lasso
 		return r.Seq == lasso.ToSeq && about(m[1], lasso.To-lasso.From)
 	}),
@@ -274,7 +274,7 @@ func (o *oracle) otherServers(list string) string {
 
 var faultClaims = []claim{
 	says(`^NODE and NODE cannot reach each other$`, func(o *oracle, r *sim.Record, m []string) bool { return o.apart(m[1], m[2], r) }),
-	says(`^NODES (?:is|are) cut off from the other`, func(o *oracle, r *sim.Record, m []string) bool { return o.apart(m[1], o.otherServers(m[1]), r) }),
+	says(`^NODES (?:is|are) isolated from the other`, func(o *oracle, r *sim.Record, m []string) bool { return o.apart(m[1], o.otherServers(m[1]), r) }),
 	says(`^NODES can(not)? (send|receive) (?:to|from|but not \w+) ?(.*)$`, func(o *oracle, r *sim.Record, m []string) bool {
 		peers := strings.Replace(m[4], "the other servers", o.otherServers(m[1]), 1)
 		return m[2] != "" && all(m[1], func(node string) bool {

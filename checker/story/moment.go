@@ -80,7 +80,7 @@ func (t *Teller) turn(id sim.NodeID, was, now belief, seq uint64) string {
 	case was.leads() && !now.leads() && !now.down && !was.down:
 		return fmt.Sprintf("%v steps down as %s", id, was.role)
 	case now.stands() && (!was.stands() || was.term != now.term):
-		return fmt.Sprintf("%v stands for election%s", id, term)
+		return fmt.Sprintf("%v starts an election%s", id, term)
 	case id.IsServer() && now.custom() && was.role != "" && was.role != now.role && !was.down:
 		return fmt.Sprintf("%v becomes %s%s", id, plain(now.role), term)
 	}

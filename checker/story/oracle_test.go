@@ -115,7 +115,7 @@ func (o *oracle) summary(s *summary) {
 		o.where = fmt.Sprintf("%s, record %d, %q (%s)", s.Property, x.Record, x.Text, x.Note)
 		r := o.at(x.Record)
 		at := r.At
-		if strings.HasPrefix(x.Text, "No operation was answered") { // the bound ends after the last record
+		if strings.HasPrefix(x.Text, "No operation completed") { // the bound ends after the last record
 			at = finding.At
 		}
 		if !o.require(r.Seq != 0 && int64(at) == x.AtNS, "the time is %d, the trace's %d", x.AtNS, at) {

@@ -225,7 +225,7 @@ func (t *Teller) shape(f *fault) string {
 	p := t.links(func(w *sim.Wall) bool { return w.Began == f.Fault && t.cutAt(w, f.Fault) }).partition()
 	switch {
 	case f.Kind == "partition_one_way":
-		return "one-way cut"
+		return "one-way partition"
 	case f.Kind == "majorities_ring" && len(p.Cuts) > 0 && len(p.Cuts) <= maxCutsListed:
 		var cuts []string
 		for _, c := range p.Cuts {

@@ -52,7 +52,7 @@ func (t *Teller) round(lasso *sim.Lasso) []moment {
 
 // plural is a verb phrase for as many machines.
 func plural(ids []sim.NodeID, does string) string {
-	for one, many := range map[string]string{" stands ": " stand ", " takes ": " take ", " becomes ": " become ", " steps ": " step ",
+	for one, many := range map[string]string{" starts ": " start ", " takes ": " take ", " becomes ": " become ", " steps ": " step ",
 		" enters ": " enter ", " leaves ": " leave "} { // at most one of them is there
 		if len(ids) > 1 && len(does) > len(one) && does[:len(one)] == one {
 			return many + does[len(one):]

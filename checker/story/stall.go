@@ -28,7 +28,7 @@ func (t *Teller) Stall(v sim.Violation, lasso *sim.Lasso) *Story {
 	default:
 		moments = t.round(lasso)
 		end.seq, end.note = lasso.ToSeq, "no operation will ever complete"
-		end.text = fmt.Sprintf("%s later everything is as it was, and the round begins again", span(time.Duration(lasso.Period())))
+		end.text = fmt.Sprintf("%s later the state is the same, and the cycle repeats", span(time.Duration(lasso.Period())))
 	}
 	return t.story(v.Property, short, v.Detail, append(moments, t.livenessFaults(), end))
 }

@@ -163,7 +163,7 @@ func TestPartitionShapes(t *testing.T) {
 		{partition(nodes{n1}, nodes{n2, n3}), "A partial partition separates two groups (n1 | n2 n3; n4, n5 and c1 reach both sides, for 1s)", "{[[n1] [n2 n3]] [n4 n5 c1] []}"},
 		{faults.Bridge{Target: faults.On(n3)}, "Only n3 reaches both halves of the servers (n1 n2 | n4 n5; c1 reaches both sides, for 1s)", "{[[n1 n2] [n4 n5]] [n3 c1] []}"},
 		{faults.PartitionOneWay{Scope: faults.Scope{Target: faults.On(n1), Way: faults.Out, Peers: nodes{n2}}},
-			"n1 cannot send to n2 (one-way cut, for 1s)", "{[[n1 n2 n3 n4 n5 c1]] [] [{n1 n2 true}]}"},
+			"n1 cannot send to n2 (one-way partition, for 1s)", "{[[n1 n2 n3 n4 n5 c1]] [] [{n1 n2 true}]}"},
 		{faults.MajoritiesRing{Order: nodes{n1, n3, n2, n4}},
 			"A ring partition gives each member a different majority (cuts n1-n2 n3-n4, for 1s)", "{[[n1 n2 n3 n4 n5 c1]] [] [{n1 n2 false} {n3 n4 false}]}"},
 	} {

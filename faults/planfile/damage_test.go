@@ -107,9 +107,9 @@ func TestHostileFilesAreRefusedQuickly(t *testing.T) {
 // what is as deep as a plan gets is not.
 func TestNestingAndKeysAreBounded(t *testing.T) {
 	for text, want := range map[string]string{
-		head + "params: " + strings.Repeat("[", 16):                              "4:24: this is nested deeper than the 16 levels",
-		head + "params: " + strings.Repeat("{a: ", 40) + strings.Repeat("}", 40): "this is nested deeper than the 16 levels",
-		stairs(17):                 "17:17: this is nested deeper than the 16 levels",
+		head + "params: " + strings.Repeat("[", 16):                              "4:24: this is nested deeper than the limit of 16 levels",
+		head + "params: " + strings.Repeat("{a: ", 40) + strings.Repeat("}", 40): "this is nested deeper than the limit of 16 levels",
+		stairs(17):                 "17:17: this is nested deeper than the limit of 16 levels",
 		numberedLines(maxKeys + 1): "1001:1: this mapping has more than 1000 keys",
 	} {
 		if _, err := Decode("p.yaml", []byte(text)); err == nil || !strings.Contains(err.Error(), want) {
@@ -128,7 +128,7 @@ func TestTextsBeyondTheLimitsAreNotParsed(t *testing.T) {
 		{"params: {", "a,", "this mapping has more than 1000 keys"},
 		{"faults:\n", "- a\n", "this list has more than 100000 items"},
 		{"faults:\n", "- - a\n", "this list has more than 100000 items"},
-		{"", "- ", "this is nested deeper than the 16 levels"},
+		{"", "- ", "this is nested deeper than the limit of 16 levels"},
 		{"", "]", "this closing bracket has no opening one"},
 	} {
 		text := []byte(head + c.begins + strings.Repeat(c.goesOn, size/len(c.goesOn)))

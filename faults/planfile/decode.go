@@ -222,7 +222,7 @@ func (d *decoder) overrides(n *node) []faults.Override {
 		if err := o.Check(); err != nil {
 			d.fail(x, "%v", err)
 		} else if seen[o.ID] {
-			d.fail(x, "%v is decided twice (%s); keep one", o.ID, o.Outcome())
+			d.fail(x, "%v is overridden twice (%s); keep one", o.ID, o.Outcome())
 		}
 		seen[o.ID] = true
 		out = append(out, o)

@@ -39,7 +39,7 @@ func Encode(p faults.Plan) ([]byte, error) {
 		w.line("expect: {%s}", w.expect(p.Expect))
 	}
 	if w.garbled {
-		return nil, fmt.Errorf("this plan cannot be written: a text in it is not UTF-8")
+		return nil, fmt.Errorf("this plan cannot be written: a string in it is not UTF-8")
 	}
 	return []byte(w.String()), nil
 }

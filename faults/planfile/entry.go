@@ -16,7 +16,7 @@ func (d *decoder) entries(n *node) []faults.Entry {
 		return nil
 	}
 	if n.shape == scalar {
-		d.fail(n, "faults is %s; want a list, [] for none, or drawn from the seed", show(n.text))
+		d.fail(n, "faults is %s; want a list, [] for none, or drawn to generate them from the seed", show(n.text))
 		return out
 	}
 	for _, x := range d.items(n, "faults") {
@@ -33,20 +33,20 @@ func (d *decoder) entry(n *node) faults.Entry {
 	at, after, moment, lasts := f.take("at"), f.take("after"), f.take("moment"), f.take("for")
 	switch {
 	case at != nil && after != nil:
-		d.fail(after, "at and after are both there; a fault strikes at a time or after an event: keep one")
+		d.fail(after, "at and after are both set; keep one")
 	case at != nil:
 		e.At = d.instant(at, "at")
 	case after != nil:
 		e.After = d.event(after, "after")
 	case len(d.errs) == before:
-		d.fail(n, "it is not said when this fault strikes; write at: 1.5s, or after: {…}")
+		d.fail(n, "this fault has no time; write at: 1.5s, or after: {…}")
 	}
 	if moment != nil {
 		e.Moment = d.moment(moment)
 	}
 	if lasts != nil {
 		if e.For = d.duration(lasts, "for", false); e.For == 0 && len(d.errs) == before {
-			d.fail(lasts, "for is 0s; leave it out for a fault that lasts until the chaos is over")
+			d.fail(lasts, "for is 0s; omit it for a fault that lasts until the end of the fault phase")
 		}
 	}
 	f.done()
@@ -80,7 +80,7 @@ func (d *decoder) moment(n *node) faults.Moment {
 		case name == nil:
 			continue
 		case out.Of != 0:
-			d.fail(name, "a fault waits for one moment, and there is %v already", out.Of)
+			d.fail(name, "a fault can wait for only one moment, and this one already has %v", out.Of)
 			continue
 		}
 		out.Of = of
@@ -90,7 +90,7 @@ func (d *decoder) moment(n *node) faults.Moment {
 	}
 	f.done()
 	if out.Of == 0 && n.shape == mapping && len(n.pairs) == 0 {
-		d.fail(n, "moment names nothing; write {syncing: any}, {synced: raft.VoteReply} or {timeout: any}")
+		d.fail(n, "moment is empty; write {syncing: any}, {synced: raft.VoteReply} or {timeout: any}")
 	}
 	return out
 }
@@ -105,7 +105,7 @@ func (f *fields) fault() faults.Fault {
 		case n == nil:
 			continue
 		case out != nil:
-			f.d.fail(n, "there is one fault here already (%s); another begins with a dash: - %s: {…}", out.Kind(), kind)
+			f.d.fail(n, "this entry already has a fault (%s); start another entry with a dash: - %s: {…}", out.Kind(), kind)
 			continue
 		}
 		in := f.d.mapping(n, kind)
@@ -133,5 +133,5 @@ func (f *fields) noFault() {
 			return
 		}
 	}
-	f.d.fail(f.at, "there is no fault here; write one of %s", strings.Join(kinds, ", "))
+	f.d.fail(f.at, "this entry has no fault; write one of %s", strings.Join(kinds, ", "))
 }

@@ -43,7 +43,7 @@ func TestOperationsOnEventStores(t *testing.T) {
 		"append: {stream: s1, version: -1}":              "version must be at least 1",
 		"append: {stream: s1, version: 3, expect: none}": "version must be at least 1 and excludes expect",
 		"append: {stream: s1, expect: some}":             "none",
-		"read_all: {stream: s1}":                         `read_all has nothing called "stream"`,
+		"read_all: {stream: s1}":                         `read_all has no key "stream"`,
 	} {
 		_, err := DecodeFor("p.yaml", []byte(listing(text)), func(string) ops.Vocabulary { return ops.Events() })
 		if err == nil || !strings.Contains(err.Error(), want) {

@@ -69,7 +69,7 @@ func (f filler) Groups(name string, groups *[][]sim.NodeID) {
 	}
 	for _, g := range f.d.items(n, name) {
 		if g.shape != list {
-			f.d.fail(g, "%s holds %v; want lists of nodes: [[n1, n2], [n3]]", name, g.shape)
+			f.d.fail(g, "%s contains %v; want lists of nodes: [[n1, n2], [n3]]", name, g.shape)
 			continue
 		}
 		*groups = append(*groups, f.d.nodes(g, name))

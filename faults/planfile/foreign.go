@@ -36,17 +36,17 @@ const slashes = "comments begin with #, not with // or /*"
 func notYAML(line string, near bool) (column int, msg string) {
 	switch begins := strings.TrimLeft(line, " \t"); {
 	case strings.HasPrefix(begins, "```"), strings.HasPrefix(begins, "~~~"):
-		return 1, "this line belongs to the page that the plan was copied from; leave out the lines with " + begins[:3]
+		return 1, "this line is Markdown, not part of the plan; remove the lines with " + begins[:3]
 	case strings.HasPrefix(line, "<<<<<<< "), strings.HasPrefix(line, ">>>>>>> "):
-		return 1, "this is a conflict that git has left; keep one of its sides, without the lines that mark them"
+		return 1, "this is a git conflict marker; keep one side of the conflict and remove the markers"
 	case strings.HasPrefix(line, ">"):
-		return 1, "this line is quoted, as in a mail; take away the > that lines begin with"
+		return 1, "this line is quoted, as in an email; remove the leading >"
 	case strings.HasPrefix(strings.ToLower(begins), "<!doctype"), strings.HasPrefix(strings.ToLower(begins), "<html"):
 		return 1, "this is a web page; save the plan itself"
 	case !near:
 		return 0, ""
 	case strings.HasPrefix(line, "+"), strings.HasPrefix(line, "@@ "), strings.HasPrefix(line, "diff "):
-		return 1, "this line comes from a diff; save the file itself, or take away what the diff has added"
+		return 1, "this line comes from a diff; save the file itself, or remove the diff markers"
 	case strings.HasPrefix(begins, "//"), strings.HasPrefix(begins, "/*"):
 		return 1 + len(line) - len(begins), slashes
 	}
@@ -56,7 +56,7 @@ func notYAML(line string, near bool) (column int, msg string) {
 		}
 	}
 	if at := strings.Index(line, " #"); at >= 0 && strings.Count(line[:at], "{") > strings.Count(line[:at], "}") {
-		return columnOf(line, at+1), "a # after a space begins a comment, which hides the rest of this line; leave out the space, or put the text in double quotes"
+		return columnOf(line, at+1), "a # after a space begins a comment, which hides the rest of this line; remove the space, or put the text in double quotes"
 	}
 	return 0, ""
 }

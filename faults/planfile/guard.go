@@ -39,13 +39,13 @@ func badByte(name string, data []byte, i int, what string) error {
 func refused(t *token.Token) string {
 	switch t.Type {
 	case token.AnchorType, token.AliasType, token.MergeKeyType:
-		return "anchors, aliases and merges are not part of plans; write the text out"
+		return "plans do not support anchors, aliases or merges; write the values out"
 	case token.TagType, token.DirectiveType:
-		return "tags and directives are not part of plans; leave them out"
+		return "plans do not support tags or directives; remove them"
 	case token.MappingKeyType:
-		return "keys are plain words here; write key: value"
+		return "keys must be plain words; write key: value"
 	case token.LiteralType, token.FoldedType:
-		return "block texts are not part of plans; write the text in double quotes"
+		return "plans do not support block scalars; write the text in double quotes"
 	default:
 		return ""
 	}

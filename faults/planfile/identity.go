@@ -29,13 +29,13 @@ func (f *fields) identity(kinds []string) (sim.Identity, *node) {
 		switch {
 		case n == nil:
 		case found != nil:
-			f.d.fail(n, "%s names two things; keep one", f.what)
+			f.d.fail(n, "%s names two events; keep one", f.what)
 		default:
 			id, found = f.d.identityOf(kind, n), n
 		}
 	}
 	if found == nil && !f.none && len(f.taken) == 0 && len(f.at.pairs) == 0 {
-		f.d.fail(f.at, "%s names nothing; write {message: …}, or another of %v", f.what, kinds)
+		f.d.fail(f.at, "%s names no event; write {message: …}, or another of %v", f.what, kinds)
 	}
 	return id, found
 }
@@ -84,7 +84,7 @@ func (f *fields) more(id *sim.Identity) {
 	}
 	op := f.d.natural(n, "op", 1)
 	if op >= 1<<(64-opShift) || id.K >= 1<<opShift {
-		f.d.fail(n, "op %d with k %d is more than any client draws", op, id.K)
+		f.d.fail(n, "op %d with k %d is out of range", op, id.K)
 	}
 	id.K |= op << opShift
 }

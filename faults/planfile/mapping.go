@@ -63,7 +63,7 @@ func (f *fields) take(key string) *node {
 	}
 	f.taken = append(f.taken, key)
 	if n.shape == nothing {
-		f.d.fail(n, "%s has no value; write one or leave the line out", key)
+		f.d.fail(n, "%s has no value; write one or remove the line", key)
 		return nil
 	}
 	return n
@@ -77,7 +77,7 @@ func (f *fields) need(key, example string) *node {
 	}
 	if at := f.garbled(key); at != nil {
 		f.taken = append(f.taken, at.text)
-		f.d.fail(at, "%s has nothing called %s; did you mean %s?", f.what, show(at.text), key)
+		f.d.fail(at, "%s has no key %s; did you mean %s?", f.what, show(at.text), key)
 		return nil
 	}
 	f.d.fail(f.at, "%s lacks %s; write %s: %s", f.what, key, key, example)
@@ -104,7 +104,7 @@ func (f *fields) done() {
 		case strings.HasPrefix(p.key.text, "//"), strings.HasPrefix(p.key.text, "/*"):
 			f.d.fail(p.key, slashes)
 		default:
-			f.d.fail(p.key, "%s has nothing called %s; %s", f.what, show(p.key.text), suggestion(p.key.text, f.asked))
+			f.d.fail(p.key, "%s has no key %s; %s", f.what, show(p.key.text), suggestion(p.key.text, f.asked))
 		}
 	}
 }

@@ -54,11 +54,11 @@ func odd(text string) string {
 		case r >= '！' && r <= '～':
 			return fmt.Sprintf("%c is a full-width character; type %c instead", r, r-'！'+'!')
 		case r == '\u00a0':
-			return "there is a no-break space; put an ordinary one in its place"
+			return "there is a no-break space; replace it with an ordinary space"
 		case isBlank(r):
-			return fmt.Sprintf("there is a character that cannot be seen (%U); leave it out", r)
+			return fmt.Sprintf("there is an invisible character (%U); remove it", r)
 		case unicode.In(r, unicode.Cyrillic, unicode.Greek) && r != 'μ':
-			return fmt.Sprintf("%c is no Latin letter (%U)", r, r)
+			return fmt.Sprintf("%c is not a Latin letter (%U)", r, r)
 		}
 	}
 	return ""

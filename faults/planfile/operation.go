@@ -25,7 +25,7 @@ func (f *fields) operation() ops.Operation {
 		switch {
 		case n == nil:
 		case seen != "":
-			f.d.fail(n, "an operation does one thing, and this one is %s already", seen)
+			f.d.fail(n, "this entry already has an operation (%s)", seen)
 		default:
 			out = f.d.operationOf(verb, n)
 		}
@@ -51,7 +51,7 @@ func (f *fields) noOperation() {
 			return
 		}
 	}
-	f.d.fail(f.at, "it is not said what this operation does; write one of %s", strings.Join(verbs, ", "))
+	f.d.fail(f.at, "this entry has no operation; write one of %s", strings.Join(verbs, ", "))
 }
 
 // operationOf reads an operation by the scenario's own protocol, or else by the first that has
@@ -103,7 +103,7 @@ func (d *decoder) fill(proto ops.Operation, n *node) ops.Operation {
 		}
 		d.fail(n, "%v", err)
 	} else if op.Verb() != verb {
-		d.fail(n, "this is no %s; write %s", verb, new(writer).operation(op))
+		d.fail(n, "this is not a valid %s; write %s", verb, new(writer).operation(op))
 	}
 	return op
 }
@@ -122,10 +122,10 @@ func (d *decoder) refuseEmpty(op ops.Operation, n *node) {
 		return
 	}
 	if isEmpty(n.find(field)) {
-		d.fail(n.find(field), "%s cannot be empty; write a text, or leave %[1]s out to write the operation's name", field)
+		d.fail(n.find(field), "%s cannot be empty; write a string, or omit %[1]s to write the operation's id", field)
 	}
 	if kv, ok := op.(ops.Op); ok && n.find("value") == nil && kv.Kind == ops.CAS && isEmpty(n.find("expect")) {
-		d.fail(n.find("expect"), "an empty expect needs a value: without both, a cas expects what its client saw last")
+		d.fail(n.find("expect"), "an empty expect needs a value; with neither, a cas expects the value that its client last saw")
 	}
 }
 

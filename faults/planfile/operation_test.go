@@ -63,7 +63,7 @@ func TestOwnOperationsAreReadAndWritten(t *testing.T) {
 	if got, err := Encode(p); err != nil || string(got) != text {
 		t.Errorf("written again (%v):\n%s\nwant\n%s", err, got, text)
 	}
-	if _, err := Decode("p.yaml", []byte(text)); err == nil || !strings.Contains(err.Error(), `5:22: put has nothing called "shelf"`) {
+	if _, err := Decode("p.yaml", []byte(text)); err == nil || !strings.Contains(err.Error(), `5:22: put has no key "shelf"`) {
 		t.Errorf("without their vocabulary: %v, want the key-value store's put", err)
 	}
 }
@@ -74,7 +74,7 @@ func TestMistakesInOwnOperations(t *testing.T) {
 		"put: {shelf: s1, how: high}":         `5:38: how is "high"; want one of upright, flat`,
 		"put: {shelf: s1, labels: {a: 1}}":    `5:41: labels is a mapping; want a list of names`,
 		"put: {shelf: s1, weights: {a: 1.5}}": `5:46: a is "1.5"; want a whole number`,
-		"put: {key: k1, value: x}":            `put has nothing called "key"`,
+		"put: {key: k1, value: x}":            `put has no key "key"`,
 		"pt: {shelf: s1}":                     `5:16: there is no operation called "pt"; did you mean put?`,
 		"fetch: {shelf: s1}":                  `5:16: there is no operation called "fetch"; want put`,
 	} {
@@ -120,7 +120,7 @@ func TestOperationsOfAnotherProgram(t *testing.T) {
 	if got := p.Workload.Calls[1].String(); got != "c1#2 fetch: [s1, s2] at 1s" {
 		t.Errorf("it prints as %s", got)
 	}
-	for line, want := range map[string]string{"": "it is not said what this operation does", "tidy: , ": "tidy has no value", "a: {}, b: {}, ": `nothing called "b"`} {
+	for line, want := range map[string]string{"": "this entry has no operation", "tidy: , ": "tidy has no value", "a: {}, b: {}, ": `no key "b"`} {
 		if _, err := DecodeFor("p.yaml", []byte(shelvesHead+"  - {op: c1#1, "+line+"at: 1s}\n"), Verbatim); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v, want %s", line, err, want)
 		}

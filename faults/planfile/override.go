@@ -15,7 +15,7 @@ func (d *decoder) override(n *node) faults.Override {
 	o := faults.Override{ID: id}
 	if at == nil {
 		if len(f.at.pairs) > 0 {
-			d.fail(f.at, "it is not said which decision this overrides; write message, timer, sync, draw or crash: {…}")
+			d.fail(f.at, "this override names no decision; write message, timer, sync, draw or crash: {…}")
 		}
 		return o
 	}
@@ -31,7 +31,7 @@ func (d *decoder) override(n *node) faults.Override {
 	switch {
 	case len(d.errs) > before:
 	case found == 0:
-		d.fail(n, "it is not said how the decision falls; write one of %v", outcomes(id.Subject))
+		d.fail(n, "this override has no outcome; write one of %v", outcomes(id.Subject))
 	case found > 1:
 		d.fail(n, "an override fixes one decision; write one for each of %v", outcomes(id.Subject))
 	}

@@ -30,10 +30,10 @@ func TestFormsOfQuotas(t *testing.T) {
 func TestMistakesInQuotas(t *testing.T) {
 	wantMistakes(t, []mistake{
 		{"no flag", head + "calm: very\n", `4:7: calm is "very"; want true or false`},
-		{"a server", head + "workload: {n1: 3}\n", `4:12: "n1" is no client; want how many`},
-		{"a word", head + "workload: {ops: 3}\n", `4:12: "ops" is no client; want how many`},
+		{"a server", head + "workload: {n1: 3}\n", `4:12: "n1" is not a client; want the number`},
+		{"a word", head + "workload: {ops: 3}\n", `4:12: "ops" is not a client; want the number`},
 		{"negative", head + "workload: {c1: -3}\n", `4:16: the number of operations is "-3"; want a whole number of at least 0`},
-		{"twice", head + "workload: {c1: 3, C1: 2}\n", `4:19: c1 is listed twice; leave one out`},
+		{"twice", head + "workload: {c1: 3, C1: 2}\n", `4:19: c1 is listed twice; remove one`},
 		{"none", head + "workload: {c1}\n", `4:12: `},
 	})
 }

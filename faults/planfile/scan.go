@@ -148,7 +148,7 @@ func (s *scanner) inBlock(r rune, ends bool) bool {
 		s.begin(':')
 		s.open(r)
 	case r == ']':
-		s.fail("this closing bracket has no opening one; take it away")
+		s.fail("this closing bracket has no opening one; remove it")
 	default:
 		return false
 	}
@@ -223,7 +223,7 @@ func (s *scanner) indent(kind rune) {
 
 func (s *scanner) depth() {
 	if len(s.flow)+len(s.block) > maxDepth {
-		s.fail("this is nested deeper than the %d levels that a plan has use for", maxDepth)
+		s.fail("this is nested deeper than the limit of %d levels", maxDepth)
 	}
 }
 

@@ -24,21 +24,21 @@ var twice = regexp.MustCompile(`mapping key "(.*)" already defined at \[(\d+):`)
 // advice is what the parser says, for people who do not know its terms.
 func advice(msg string) string {
 	if m := twice.FindStringSubmatch(msg); m != nil {
-		return fmt.Sprintf("%s is there already, on line %s; leave one out, or begin a new item of the list with a dash", m[1], m[2])
+		return fmt.Sprintf("%s is already on line %s; remove one, or begin a new list item with a dash", m[1], m[2])
 	}
 	for _, a := range []struct{ parser, ours string }{
 		{"found character '\t'", "there is a tab; indent with spaces"},
 		{"mapping value is not allowed", "there is a second key on this line, or the line is indented differently from its neighbours; give every key a line of its own, at one column, and put text with a colon in double quotes"},
-		{"value is not allowed", "this does not belong to what stands before it; indent it like the other lines of its list or mapping, and look for a bracket too many"},
-		{"unexpected key name", "this line is no key with a value; write key: value, or begin it with # if it is a comment"},
-		{"non-map value is specified", "this line is no key with a value; write key: value, with a space after the colon"},
+		{"value is not allowed", "unexpected value; indent it like the other lines of its list or mapping, and look for an extra bracket"},
+		{"unexpected key name", "this line is not a key with a value; write key: value, or begin it with # if it is a comment"},
+		{"non-map value is specified", "this line is not a key with a value; write key: value, with a space after the colon"},
 		{"mapping end token", "this { is never closed; end it with }"},
 		{"sequence end token", "this [ is never closed; end it with ]"},
-		{"',' or '}' must be", "there is no comma or } before this; end what stands before it with one"},
-		{"',' or ']' must be", "there is no comma or ] before this; end what stands before it with one"},
-		{"could not find '", "this closing bracket has no opening one; take it away"},
-		{"-quoted text", "this quote is never closed; end the text with another"},
-		{"is a reserved character", "a text cannot begin with this character; put it in double quotes"},
+		{"',' or '}' must be", "a comma or } is missing before this"},
+		{"',' or ']' must be", "a comma or ] is missing before this"},
+		{"could not find '", "this closing bracket has no opening one; remove it"},
+		{"-quoted text", "this quote is never closed; add the closing quote"},
+		{"is a reserved character", "a string cannot begin with this character; put it in double quotes"},
 	} {
 		if strings.Contains(msg, a.parser) {
 			return a.ours

@@ -178,7 +178,7 @@ func (b *builder) build(n ast.Node) *node {
 	case *ast.IntegerNode, *ast.FloatNode, *ast.BoolNode, *ast.InfinityNode, *ast.NanNode:
 		out.shape, out.text = scalar, n.GetToken().Value
 	default:
-		b.fail(n.GetToken(), "a plan has no use for this piece of YAML")
+		b.fail(n.GetToken(), "plans do not support this YAML construct")
 	}
 	return out
 }
@@ -194,10 +194,10 @@ func at(t *token.Token) *node {
 func (b *builder) add(m *node, v *ast.MappingValueNode) {
 	key := b.build(v.Key)
 	if key.shape != scalar {
-		b.fail(v.Key.GetToken(), "a key is a plain word")
+		b.fail(v.Key.GetToken(), "a key must be a plain word")
 	}
 	if b.err == nil && m.value(key.text) != nil {
-		b.fail(v.Key.GetToken(), fmt.Sprintf("%s is there twice", key.text))
+		b.fail(v.Key.GetToken(), fmt.Sprintf("%s appears twice", key.text))
 	}
 	value := b.build(v.Value)
 	if value.shape == nothing {

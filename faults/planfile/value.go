@@ -59,7 +59,7 @@ func (d *decoder) duration(n *node, what string, negative bool) time.Duration {
 	case v < 0 && !negative:
 		d.fail(n, "%s is %v; it cannot be negative", what, v)
 	case v > faults.MaxDuration || v < -faults.MaxDuration:
-		d.fail(n, "%s is %v; want at most %v", what, v, faults.MaxDuration)
+		d.fail(n, "%s is %s; want at most %dh", what, s, faults.MaxDuration/time.Hour)
 	default:
 		return v
 	}

@@ -62,7 +62,7 @@ func (f *fields) verbatim() ops.Operation {
 		}
 		return op
 	}
-	f.d.fail(f.at, "it is not said what this operation does")
+	f.d.fail(f.at, "this entry has no operation")
 	return nil
 }
 
@@ -81,7 +81,7 @@ func (d *decoder) spelled(n *node, what string) any {
 	case scalar:
 		return n.text
 	default:
-		d.fail(n, "%s has no value; write one or leave it out", what)
+		d.fail(n, "%s has no value; write one or remove it", what)
 		return ""
 	}
 }

@@ -22,11 +22,11 @@ func (d *decoder) quotas(n *node) (out []faults.Quota) {
 	for _, p := range n.pairs {
 		id, err := sim.ParseNodeID(bare(p.key.text))
 		if err != nil || !id.IsClient() {
-			d.fail(p.key, "%s is no client; want how many of its drawn operations each client asks, such as {c1: 3, c2: 0}, or a list of operations", show(p.key.text))
+			d.fail(p.key, "%s is not a client; want the number of generated operations for each client, such as {c1: 3, c2: 0}, or a list of operations", show(p.key.text))
 			continue
 		}
 		if slices.ContainsFunc(out, func(q faults.Quota) bool { return q.Client == id.Ordinal() }) {
-			d.fail(p.key, "%v is listed twice; leave one out", id)
+			d.fail(p.key, "%v is listed twice; remove one", id)
 		}
 		out = append(out, faults.Quota{Client: id.Ordinal(), Ops: int(min(d.natural(p.value, "the number of operations", 0), math.MaxInt32))})
 	}

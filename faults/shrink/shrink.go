@@ -25,7 +25,7 @@ type Result struct {
 
 // Two ways for a plan not to be shrunk.
 var (
-	ErrDrawn = errors.New("the faults of this plan are drawn from its seed; record the run first, so that they are listed")
+	ErrDrawn = errors.New("this plan's faults are generated from its seed; record the run first, so that they are listed")
 	ErrHolds = errors.New("the plan does not fail")
 )
 

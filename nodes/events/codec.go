@@ -42,7 +42,7 @@ func decodeID(d *record.Decoder) history.ID { return history.ID{Client: d.Int(),
 // complete is an error if bytes are missing or left over.
 func complete(d *record.Decoder) error {
 	if !d.End() {
-		return errors.New("events: the bytes are no command or snapshot")
+		return errors.New("events: cannot decode a command or snapshot")
 	}
 	return nil
 }

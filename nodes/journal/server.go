@@ -96,7 +96,7 @@ func (s *Server) replay(payload []byte) error {
 	d := record.Decode(payload)
 	m := &Append{Process: d.Int(), N: d.Int(), Record: d.Text()}
 	if !d.End() {
-		return errors.New("a frame with a good checksum holds no record")
+		return errors.New("a frame has a valid checksum but an invalid record")
 	}
 	s.keep(m)
 	return nil

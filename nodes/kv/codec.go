@@ -57,7 +57,7 @@ func (c *command) decode(b []byte) error {
 // whole is an error if bytes were missing, or some are left.
 func whole(d *record.Decoder) error {
 	if !d.End() {
-		return errors.New("kv: the bytes are no command or snapshot")
+		return errors.New("kv: cannot decode a command or snapshot")
 	}
 	return nil
 }

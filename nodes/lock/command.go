@@ -29,7 +29,7 @@ func readCommand(b []byte) (r Request, err error) {
 	r.Session = readSession(&d)
 	r.N, r.Lock, r.Token, r.Value, r.TTL = d.Uint(), d.Text(), d.Uint(), d.Text(), time.Duration(d.Uint())
 	if !d.End() || verb == 0 || verb > uint64(expire) || r.Verb.reads() {
-		return r, errors.New("lock: the bytes are no command")
+		return r, errors.New("lock: cannot decode a command")
 	}
 	return r, nil
 }

@@ -197,7 +197,7 @@ func (s *Session) Close() {
 // begin begins a request; while another is under way that is a mistake.
 func (s *Session) begin(r Request, wait time.Duration) {
 	if s.ask != nil {
-		panic("lock: " + s.env.ID().String() + " asks before its last request is answered")
+		panic("lock: " + s.env.ID().String() + " sends a request before its previous one has completed")
 	}
 	s.ask = &ask{request: r}
 	s.env.Arm(giveUp{}, wait+s.cfg.Patience)

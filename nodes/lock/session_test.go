@@ -244,7 +244,7 @@ func TestOneRequestAtATime(t *testing.T) {
 	d := newDesk(t, Config{})
 	d.leads()
 	defer func() {
-		if text := fmt.Sprint(recover()); !strings.Contains(text, "c1 asks before its last request is answered") {
+		if text := fmt.Sprint(recover()); !strings.Contains(text, "c1 sends a request before its previous one has completed") {
 			t.Errorf("got %s", text)
 		}
 	}()

@@ -92,7 +92,7 @@ func (t *Table) Restore(snapshot []byte) error {
 		fresh.lockChanged(l)
 	}
 	if !d.End() {
-		return errors.New("lock: the bytes are no snapshot")
+		return errors.New("lock: cannot decode a snapshot")
 	}
 	fresh.deeds, fresh.unseen = t.deeds, t.unseen
 	*t = *fresh

@@ -27,7 +27,7 @@ func (c *Config) leaseTime() time.Duration {
 // checkLease refuses leases that do not protect anything.
 func (c *Config) checkLease() {
 	if c.Lease && !c.CheckQuorum {
-		panic("raft: Config.Lease needs CheckQuorum: else voters listen to candidates while they hear the leader")
+		panic("raft: Config.Lease needs CheckQuorum: without it, followers vote for candidates while the leader's lease is valid")
 	}
 }
 

@@ -50,7 +50,7 @@ func TestReplayRefusesWhatItCannotHaveWritten(t *testing.T) {
 		}
 	}
 	for what, b := range map[string][]byte{
-		"holds no records":        {3, 1, 1},
+		"but invalid records":     {3, 1, 1},
 		"entry 3 follows entry 1": payload(1, append(run(1, 1), run(3, 1)...)...),
 	} {
 		if err := newImage().replay(b); err == nil || !strings.Contains(err.Error(), what) {

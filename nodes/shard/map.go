@@ -122,7 +122,7 @@ func decodeMap(b []byte) (*Map, error) {
 	d := record.Decode(b)
 	m := &Map{Version: d.Uint(), Last: d.Int(), Shards: readShards(&d)}
 	if !d.End() {
-		return nil, errors.New("shard: the bytes are no map")
+		return nil, errors.New("shard: cannot decode a shard map")
 	}
 	return m, nil
 }

@@ -83,7 +83,7 @@ func (s *State) Apply(_ raft.Index, encoded []byte) any {
 		result = s.settle(&d)
 	}
 	if !d.End() {
-		panic(fmt.Sprintf("shard: the bytes are no command: %x", encoded))
+		panic(fmt.Sprintf("shard: cannot decode the command %x", encoded))
 	}
 	return result
 }
@@ -206,7 +206,7 @@ func (s *State) Restore(snapshot []byte) error {
 		fresh.hash += uint64(epoch) * uint64(id) * 0xd1342543de82ef95
 	}
 	if !d.End() {
-		return fmt.Errorf("shard: the bytes are no snapshot")
+		return fmt.Errorf("shard: cannot decode a snapshot")
 	}
 	fresh.changes = changes
 	*s = *fresh

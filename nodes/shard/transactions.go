@@ -115,7 +115,7 @@ func (s *State) balance(account string) int64 {
 	}
 	n, err := strconv.ParseInt(value, 10, 64)
 	if err != nil {
-		panic("shard: " + account + " holds " + value + ", which is no balance")
+		panic("shard: " + account + " holds " + value + ", which is not a balance")
 	}
 	return n
 }

@@ -62,7 +62,7 @@ func (w Worker) String() string { return fmt.Sprintf("%d/%d", w.Datacenter, w.Nu
 // bits is the worker's part of its ids.
 func (w Worker) bits() ID {
 	if w.Datacenter > MaxDatacenter || w.Number > MaxWorker {
-		panic(fmt.Sprintf("snowflake: there is no worker %v: both numbers are below 32", w))
+		panic(fmt.Sprintf("snowflake: invalid worker %v: both numbers must be below 32", w))
 	}
 	return ID(w.Datacenter)<<datacenterShift | ID(w.Number)<<workerShift
 }

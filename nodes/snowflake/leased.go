@@ -149,7 +149,7 @@ func markOf(value string) Milli {
 	}
 	m, err := strconv.ParseInt(value, 10, 64)
 	if err != nil || m < 1 || m > int64(MaxMilli) {
-		panic("snowflake: the mark of a worker id is " + value)
+		panic("snowflake: the high-water mark of a worker id is " + value)
 	}
 	return Milli(m)
 }

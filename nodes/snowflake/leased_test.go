@@ -236,7 +236,7 @@ func TestAMarkThatGoesBackIsFound(t *testing.T) {
 			b.Close()
 		}))
 		w.RunUntil(w.Now() + sim.Time(100*ms))
-		if found := w.finds(n1, "the mark of worker 7/7 goes back from 100 to 99"); found != (mark == "99") {
+		if found := w.finds(n1, "the high-water mark of worker 7/7 goes back from 100 to 99"); found != (mark == "99") {
 			t.Errorf("mark %s: found %v, violations %v", mark, found, w.Violations())
 		}
 	}

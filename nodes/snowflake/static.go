@@ -66,7 +66,7 @@ func readMark(payload []byte) (Milli, error) {
 	d := record.Decode(payload)
 	m := d.Uint()
 	if !d.End() || m == 0 || m > uint64(MaxMilli) {
-		return 0, fmt.Errorf("a frame with a good checksum holds no mark")
+		return 0, fmt.Errorf("a frame has a valid checksum but an invalid high-water mark")
 	}
 	return Milli(m), nil
 }

@@ -56,7 +56,7 @@ func (s *stored) note(by sim.NodeID, d lockinvariant.Deed) *sim.Violation {
 		return nil
 	}
 	return &sim.Violation{Nodes: []sim.NodeID{by}, Fields: []sim.Place{{Node: by, Field: "held"}},
-		Detail: fmt.Sprintf("the mark of worker %v goes back from %d to %d on %v", w, before, after, by)}
+		Detail: fmt.Sprintf("the high-water mark of worker %v goes back from %d to %d on %v", w, before, after, by)}
 }
 
 // Leaves judges an answer.
@@ -68,8 +68,8 @@ func (s *stored) Leaves(_ *sim.World, from, _ sim.NodeID, m sim.Message) *sim.Vi
 	for _, run := range r.Runs {
 		if f := run.First.Decode(); f.Milli > s.marks[f.Worker] {
 			return &sim.Violation{Nodes: []sim.NodeID{from}, Fields: []sim.Place{{Node: from, Field: "last"}},
-				Headline: fmt.Sprintf("%v issues ids beyond the mark stored for its worker", from),
-				Detail:   fmt.Sprintf("%v issues %v, but the service has stored the mark %d for worker %v", from, run.First, s.marks[f.Worker], f.Worker)}
+				Headline: fmt.Sprintf("%v issues ids beyond its worker's stored high-water mark", from),
+				Detail:   fmt.Sprintf("%v issues %v, but the service has stored the high-water mark %d for worker %v", from, run.First, s.marks[f.Worker], f.Worker)}
 		}
 	}
 	return nil

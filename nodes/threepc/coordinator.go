@@ -190,7 +190,7 @@ func (c *Coordinator) in(tx bank.Tx, s State) *transaction {
 
 func (c *Coordinator) home(account string) sim.NodeID {
 	id, ok := c.homes[account]
-	assert(ok, "no participant keeps account %q", account)
+	assert(ok, "no participant stores account %q", account)
 	return id
 }
 

@@ -49,6 +49,6 @@ func (c *Client) elsewhere(from int, servers []sim.NodeID) (accounts []int) {
 			accounts = append(accounts, i)
 		}
 	}
-	assert(len(accounts) > 0, "all %d accounts are kept by one participant: there is nothing to transfer between", c.Config.Accounts)
+	assert(len(accounts) > 0, "all %d accounts are on one participant; a transfer needs two participants", c.Config.Accounts)
 	return accounts
 }

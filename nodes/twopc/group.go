@@ -21,7 +21,7 @@ func (g *group) Apply(_ raft.Index, command []byte) any {
 	r := &g.last
 	r.read(&d)
 	if r.kind == 0 || !d.End() {
-		panic(fmt.Sprintf("twopc: %x is no command", command))
+		panic(fmt.Sprintf("twopc: cannot decode the command %x", command))
 	}
 	switch r.kind {
 	case commitRecord:

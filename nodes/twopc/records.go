@@ -190,7 +190,7 @@ func readLines(payload []byte, replay func(*line)) error {
 		var r line
 		r.read(&d)
 		if r.kind == 0 || !d.Good() {
-			return fmt.Errorf("a frame with a good checksum holds no records")
+			return fmt.Errorf("a frame has a valid checksum but invalid records")
 		}
 		replay(&r)
 	}

@@ -17,10 +17,10 @@ func TestCauses(t *testing.T) {
 		},
 		{`lost write: c2#61 get(k1) returned nil although c3#39 put(k1,"c3#39") was acknowledged before c2#61 began`},
 		{"half done: order-c1#4 is neither confirmed nor cancelled"},
-		{"half done: order-c3#1 is placed, and stays charged", "half done: order-c2#12 is placed, and stays charged"},
+		{"half done: order-c3#1 is placed, but is still charged", "half done: order-c2#12 is placed, but is still charged"},
 		{
-			"no operation was answered within 46s, although these servers were healthy: n1, n2, n3, n4, n5; the state repeats every 150ms",
-			"no operation was answered within 9.5s, although these servers were healthy: n2, n4 and n5; the state repeats every 3s",
+			"no operation completed within 46s, although these servers were healthy: n1, n2, n3, n4, n5; the state repeats every 150ms",
+			"no operation completed within 9.5s, although these servers were healthy: n2, n4 and n5; the state repeats every 3s",
 		},
 		{"runtime error: index out of range [5] with length 3", "runtime error: index out of range [12] with length 12"},
 		{`got "a \"quoted\" word", want nothing`, `got "", want nothing`},

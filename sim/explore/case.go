@@ -101,7 +101,7 @@ func (c *Case) String() string {
 		s += fmt.Sprintf(" %v after %v;", p, p.Step)
 	}
 	if len(c.deviations) == 0 {
-		return s + " nothing deviates"
+		return s + " no faults"
 	}
 	return s[:len(s)-1]
 }
@@ -139,7 +139,7 @@ func (c *Case) deviates(id sim.Identity) bool {
 		return false
 	}
 	if next.id != id {
-		panic(fmt.Sprintf("explore: decision %d was %v, and is now %v: the run is not a function of its decisions", at, next, deviation{id: id, event: c.event}))
+		panic(fmt.Sprintf("explore: decision %d was %v, and is now %v: the run is not deterministic", at, next, deviation{id: id, event: c.event}))
 	}
 	c.met++
 	return true
@@ -173,7 +173,7 @@ func (c *Case) have(p sim.Purpose) (n int) {
 // mustHaveDeviated complains about a run that ended before its last deviation.
 func (c *Case) mustHaveDeviated() {
 	if c.met < len(c.deviations) {
-		panic(fmt.Sprintf("explore: the run has not come to %v: it is not a function of its decisions, or did not use the case as its Chooser",
+		panic(fmt.Sprintf("explore: the run did not reach %v: it is not deterministic, or did not use the case as its Chooser",
 			c.deviations[c.met]))
 	}
 }

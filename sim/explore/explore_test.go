@@ -223,7 +223,7 @@ func TestRunsMustBeFunctions(t *testing.T) {
 	} {
 		func() {
 			defer func() {
-				if r := fmt.Sprint(recover()); !strings.Contains(r, "not a function of its decisions") {
+				if r := fmt.Sprint(recover()); !strings.Contains(r, "not deterministic") {
 					t.Errorf("%s: %s", what, r)
 				}
 			}()

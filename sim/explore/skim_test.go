@@ -35,7 +35,7 @@ func TestSkimmingRunsTheSameCasesAndAsksLess(t *testing.T) {
 
 func TestSkimmedRunsMustBeFunctions(t *testing.T) {
 	defer func() {
-		if r := fmt.Sprint(recover()); !strings.Contains(r, "not a function of its decisions") || !strings.Contains(r, " in event ") {
+		if r := fmt.Sprint(recover()); !strings.Contains(r, "not deterministic") || !strings.Contains(r, " in event ") {
 			t.Errorf("panic: %s", r)
 		}
 	}()

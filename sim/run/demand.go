@@ -53,11 +53,11 @@ func (d Demand) Check() error {
 	_, known := faults.OfKind(kind)
 	switch {
 	case given != 1:
-		return errors.New("a demand has one of Strikes, During, Overlap and Mark")
+		return errors.New("a Demand needs exactly one of Strikes, During, Overlap and Mark")
 	case kind != "" && !known:
-		return fmt.Errorf("a demand is about the fault %q, and there is none; see docs/faults.md", kind)
+		return fmt.Errorf("a Demand names the unknown fault kind %q; see docs/faults.md", kind)
 	case d.Runs < 0:
-		return fmt.Errorf("a demand has Runs %d; want 1 or more, or 0 for the usual", d.Runs)
+		return fmt.Errorf("a Demand has Runs %d; want 1 or more, or 0 for the default", d.Runs)
 	}
 	return nil
 }

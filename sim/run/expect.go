@@ -66,7 +66,7 @@ func (r *Result) Differences(e *faults.Expect) (list []Difference, hashCompared 
 func (r *Result) verdictOn(property string) string {
 	i := slices.IndexFunc(r.Properties, func(p Property) bool { return p.Name == property })
 	if i < 0 {
-		return "not judged"
+		return "not checked"
 	}
 	return r.Properties[i].Verdict.String()
 }

@@ -59,7 +59,7 @@ func (g *guard) clock(w *sim.World, node sim.NodeID) {
 		return
 	}
 	w.Report(sim.Violation{Property: "standstill", Nodes: []sim.NodeID{node}, Detail: fmt.Sprintf(
-		"%d events and no time has passed: a loop without latency or sleep", atOneInstant)})
+		"%d events without simulated time advancing: look for a loop without latency or sleep", atOneInstant)})
 	w.Stop()
 }
 

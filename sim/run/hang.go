@@ -27,7 +27,7 @@ func (t *Trial) hung(p *pulse) error {
 	limit := cmp.Or(t.opt.Hang, DefaultHang)
 	stack, stage := stackOf(*p.goroutine.Load()), p.stage.Load()
 	if stage == building {
-		return fmt.Errorf("building the world of seed %d does not end: nothing has moved for %v\n%s", t.plan.Seed, limit, stack)
+		return fmt.Errorf("building the world of seed %d does not return: no progress for %v\n%s", t.plan.Seed, limit, stack)
 	}
 	event, node := last(p.world.Load())
 	at := cut{events: event - 1, whole: stage == judging}
@@ -36,7 +36,7 @@ func (t *Trial) hung(p *pulse) error {
 		again = t.prefix(cut{})
 	}
 	if again == nil {
-		return fmt.Errorf("seed %d hangs: nothing has moved for %v\n%s", t.plan.Seed, limit, stack)
+		return fmt.Errorf("seed %d hangs: no progress for %v\n%s", t.plan.Seed, limit, stack)
 	}
 	*t = *again
 	t.result.Findings = append(t.result.Findings, hanging(t.world, event, node, at.whole, limit, stack))
@@ -60,11 +60,11 @@ func (t *Trial) prefix(at cut) *Trial {
 
 func hanging(w *sim.World, event uint64, node sim.NodeID, judged bool, limit time.Duration, stack string) Finding {
 	v := sim.Violation{Property: HangProperty, At: w.Now(), Seq: w.Trace().Len, Stack: stack,
-		Detail: fmt.Sprintf("a judge does not return: nothing has moved for %v", limit)}
+		Detail: fmt.Sprintf("a checker does not return: no progress for %v", limit)}
 	if !judged {
-		v.Detail = fmt.Sprintf("event %d does not end: nothing has moved for %v", event, limit)
+		v.Detail = fmt.Sprintf("event %d does not end: no progress for %v", event, limit)
 		if node != 0 {
-			v.Detail = fmt.Sprintf("the step of %v in event %d does not return: nothing has moved for %v", node, event, limit)
+			v.Detail = fmt.Sprintf("the step of %v in event %d does not return: no progress for %v", node, event, limit)
 			v.Nodes = []sim.NodeID{node}
 		}
 	}

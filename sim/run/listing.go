@@ -23,7 +23,7 @@ func (t *Trial) listing() (*faults.Workload, error) {
 		}
 		input, ok := ops.Listed(op.ID, op.Input)
 		if !ok {
-			return nil, fmt.Errorf("a plan cannot list %v %s: %T is no ops.Operation; 'go doc distsim/sim/history/ops' has an example of one",
+			return nil, fmt.Errorf("a plan cannot list %v %s: %T does not implement ops.Operation; see the example in 'go doc distsim/sim/history/ops'",
 				op.ID, op.Call(), op.Input)
 		}
 		list.Calls = append(list.Calls, faults.CallOf(op.ID, input, sim.Time(op.InvokedAt)))

@@ -73,7 +73,7 @@ func (t *Trial) checkOverload(plan faults.Plan) {
 		return
 	}
 	if l := second.result.Liveness; l != nil && l.Answered {
-		t.overload = fmt.Sprintf("overload: the probe had no answer within %v, but has one after %.3fs if the other clients stop; %s. "+
+		t.overload = fmt.Sprintf("overload: the liveness request did not complete within %v, but completes after %.3fs if the other clients stop; %s. "+
 			"Use fewer clients or longer timeouts to check liveness", l.Bound, l.After.Seconds(), t.late)
 	}
 }
@@ -90,6 +90,6 @@ func (t *Trial) excuseOverload(r *Result) {
 		}
 	}
 	if r.OutsideModel == nil && !r.Verdict().Broken() {
-		r.OutsideModel = errors.New("overload: the clients retry faster than the servers answer")
+		r.OutsideModel = errors.New("overload: the clients retry faster than the servers respond")
 	}
 }

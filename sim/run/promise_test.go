@@ -42,7 +42,7 @@ func TestDifferences(t *testing.T) {
 	}
 	e.Hash, e.Properties[0].Verdict = "0", "holds"
 	e.Properties = append(e.Properties, faults.Property{Name: "large", Verdict: "holds"})
-	if list, _ := r.Differences(e); len(list) != 3 || list[0].Got != "violated" || list[1].Got != "not judged" || list[2].What != "trace hash" {
+	if list, _ := r.Differences(e); len(list) != 3 || list[0].Got != "violated" || list[1].Got != "not checked" || list[2].What != "trace hash" {
 		t.Errorf("differences: %v, want two properties and the hash", list)
 	}
 	e.Build = "another"

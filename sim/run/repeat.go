@@ -21,6 +21,6 @@ func Repeat(first *Result, again func(Options) (*Result, error)) (*Result, sim.D
 	if exact := sim.Diverge(second.Trace, third.Trace); !exact.Same {
 		return second, exact, nil
 	}
-	d.Message += "; two more runs, with records, agreed with each other"
+	d.Message += "; two more runs with full traces agreed with each other"
 	return second, d, nil
 }

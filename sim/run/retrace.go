@@ -17,7 +17,7 @@ type Unsteady struct {
 
 // String names the first difference, the likely cause and what to do.
 func (u *Unsteady) String() string {
-	return fmt.Sprintf("non-determinism: run again, the same plan took another course: %s; likely cause: %s; simlint finds most of these in the sources",
+	return fmt.Sprintf("non-determinism: a second run of the same plan diverged: %s; likely cause: %s; simlint finds most of these in the sources",
 		u.Message, u.Likely)
 }
 
@@ -31,7 +31,7 @@ func Retrace(first *Result, again func(Options) (*Result, error), closely bool) 
 	}
 	if second.Hash == first.Hash && second.Verdict() != first.Verdict() {
 		return &Unsteady{sim.Divergence{Message: fmt.Sprintf("the events are equal, but the verdict is %v, and was %v", second.Verdict(), first.Verdict())},
-			"a judge, a check or a specification with a state that outlives a run"}, nil
+			"a checker, check or specification that keeps state between runs"}, nil
 	}
 	same := second.Hash == first.Hash
 	if same && closely {
@@ -79,15 +79,15 @@ func panics(r *Result) bool {
 
 // likely guesses from the first records that differ why two runs in a row do.
 func likely(d *sim.Divergence) string {
-	const outside = "the wall clock, randomness outside env, an address or a global variable"
+	const outside = "the wall clock, randomness outside env, a memory address or a global variable"
 	a, b := d.A, d.B
 	switch {
 	case a == nil || b == nil || a.Kind != b.Kind || a.Node != b.Node:
-		return "a decision that depends on the order of a map, goroutines, a select, " + outside
+		return "a decision that depends on map iteration order, goroutines, a select, " + outside
 	case a.Peer != b.Peer || a.Type != b.Type:
-		return "effects in the order of a map, of goroutines or of a select; or a choice by " + outside
+		return "effects ordered by map iteration, goroutines or a select; or a choice based on " + outside
 	case a.At != b.At || a.Due != b.Due:
 		return "a duration that comes from " + outside
 	}
-	return "a value in a message or a view that comes from the order of a map, " + outside
+	return "a value in a message or a view that comes from map iteration order, " + outside
 }

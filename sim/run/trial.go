@@ -66,7 +66,7 @@ func (t *Trial) contained() (*Result, error) {
 	case err != nil:
 		return nil, err
 	case exited && t.installed == nil:
-		return nil, fmt.Errorf("the code that builds the world of seed %d ended its goroutine, as t.FailNow and runtime.Goexit do", t.plan.Seed)
+		return nil, fmt.Errorf("the code that builds the world of seed %d exited its goroutine, for example with t.FailNow or runtime.Goexit", t.plan.Seed)
 	case exited:
 		t.world.Report(*t.world.Exited())
 	}

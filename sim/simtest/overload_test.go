@@ -76,7 +76,7 @@ func TestOverloadIsNotAStall(t *testing.T) {
 			t.Fatalf("%s: got %v (%v), want %v", c.name, got, o, c.want)
 		}
 		if c.want == checker.Unknown {
-			contains(t, o.Report(), "progress inconclusive", "overload: the probe had no answer within 3s", "replies after their timeouts")
+			contains(t, o.Report(), "progress inconclusive", "overload: the liveness request did not complete within 3s", "replies after their timeouts")
 		}
 	}
 }

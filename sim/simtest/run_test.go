@@ -334,7 +334,7 @@ func TestStandstill(t *testing.T) {
 			}
 		}))
 	})
-	contains(t, outcome.Report(), "standstill violated at 1.000s, seed 1\n", "✗ 1.000s  100000 events and no time has passed")
+	contains(t, outcome.Report(), "standstill violated at 1.000s, seed 1\n", "✗ 1.000s  100000 events without simulated time advancing")
 }
 
 // What Check and the callback's invariants find is told together.

@@ -88,7 +88,7 @@ func (im *image) replay(payload []byte) error {
 		r, ok := readSaved(&d)
 		switch {
 		case !ok:
-			return fmt.Errorf("a frame with a good checksum holds no records")
+			return fmt.Errorf("a frame has a valid checksum but invalid records")
 		case r.state != nil:
 			im.state = r.state
 		case r.snapshot != nil:

@@ -19,7 +19,7 @@ func changesInTurn() sim.Invariant {
 			return nil
 		}
 		if open := changes(s.group.log.all[s.group.applied+1:]); len(open) > 1 {
-			return fmt.Errorf("%v, leader of term %d, has two changes of members in its log, entries %d and %d, and has applied neither", node, s.Leads(), open[0], open[1])
+			return fmt.Errorf("%v, leader of term %d, has two unapplied membership changes in its log, entries %d and %d", node, s.Leads(), open[0], open[1])
 		}
 		return nil
 	})

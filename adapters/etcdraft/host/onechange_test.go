@@ -21,7 +21,7 @@ func TestOneChangeAtATime(t *testing.T) {
 		w.AddInvariant(changesInTurn())
 		w.RunUntil(sim.Time(time.Second))
 		found := w.Violations()
-		if got := len(found) > 0 && strings.Contains(found[0].Detail, "two changes of members"); got != unchecked {
+		if got := len(found) > 0 && strings.Contains(found[0].Detail, "two unapplied membership changes"); got != unchecked {
 			t.Errorf("unchecked %v: violations %v", unchecked, found)
 		}
 	}

@@ -55,6 +55,6 @@ func typed(m *Message) sim.Message {
 	case pb.MsgReadIndexResp:
 		return msgReadIndexResp{m}
 	default:
-		panic("host: the library sends a " + m.Kind.String() + " to another machine")
+		panic("host: the library sends a " + m.Kind.String() + " to another node")
 	}
 }

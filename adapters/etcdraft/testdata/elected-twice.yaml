@@ -6,7 +6,7 @@ scenario: etcd-raft
 params: {nodes: 3, clients: 5, keys: 1, async: true, prevote: false, checkquorum: false}
 seed: 1
 faults:
-  - clock_freeze: {target: n2} # only n1 stands for election
+  - clock_freeze: {target: n2} # only n1 starts an election
     at: 0s
     for: 2s
   - clock_freeze: {target: n3}

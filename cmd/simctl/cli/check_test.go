@@ -83,7 +83,7 @@ func TestCheckLevels(t *testing.T) {
 		want string
 	}{
 		{"old.edn", 1, "FAIL, stale read"},
-		{"old.edn --level sequential", 0, "PASS, the 2 operations have an order that keeps that of each client"},
+		{"old.edn --level sequential", 0, "PASS, the 2 operations have a legal order that preserves each client's order"},
 		{"old.edn --level strongest", 0, "old.edn: PASS, sequential; not linearizable: stale read: c1#1 get(1) returned nil"},
 		{"twice.edn --level strongest", 3, "twice.edn: INCONCLUSIVE, undecided"},
 		{"old.edn --level strict", 2, "--level strict: want read-your-writes,"},

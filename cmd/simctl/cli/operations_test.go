@@ -35,7 +35,7 @@ func TestOperationsThatCannotBeListedOrRead(t *testing.T) {
 			t.Errorf("%s: exit %d\n%s%s\nwant exit 2 and %s", c.args, r.code, r.stdout, r.stderr, c.want)
 		}
 	}
-	if r := on(t, "run", "calm", "--list-operations", "--out", "x.yaml"); r.code != 2 || !strings.Contains(r.stderr, "a plan cannot list c1#1 ask: string is no ops.Operation") {
+	if r := on(t, "run", "calm", "--list-operations", "--out", "x.yaml"); r.code != 2 || !strings.Contains(r.stderr, "a plan cannot list c1#1 ask: string does not implement ops.Operation") {
 		t.Errorf("operations without a spelling: exit %d\n%s", r.code, r.stderr)
 	}
 }

@@ -111,7 +111,7 @@ func TestReplayExpectations(t *testing.T) {
 		"nothing changed":       {"", "", 0, "Exact replay: the results and the trace hash match the plan."},
 		"another verdict":       {"verdict: violated", "verdict: holds", 1, "verdict: the plan expects holds, this run has violated"},
 		"another property":      {"{answered: violated}", "{answered: unknown}", 1, "property answered: the plan expects unknown, this run has violated"},
-		"a property not judged": {"{answered: violated}", "{aswered: violated}", 1, "property aswered: the plan expects violated, this run has not judged"},
+		"a property not judged": {"{answered: violated}", "{aswered: violated}", 1, "property aswered: the plan expects violated, this run has not checked"},
 		"another hash":          {hash, "0123456789abcdef", 1, "trace hash: the plan expects 0123456789abcdef, this run has " + hash},
 		"a hash of other code":  {"build: sha256-", "build: git-", 0, "Another build recorded it"},
 		"a verdict of others":   {"{answered: violated}, hash: " + hash + ", build: sha256-", "{answered: unknown}, hash: " + hash + ", build: git-", 1, "MISMATCH: the results differ from those in the plan, which this build did not record.\n"},

@@ -23,11 +23,11 @@ reseed: {after: {record: 900000}, salt: 1}
 	for _, args := range [][]string{{"run", "calm", "--plan", "late.yaml"}, {"replay", "late.yaml"}} {
 		r := in.run(args...)
 		for _, want := range []string{
-			"not applied: fault 1 (crash: {target: n1} at 1m40s): faults were over at ",
-			"not applied: fault 2 (filter: {type: cli_test.aks} at 1ms): no cli_test.aks came its way",
+			"not applied: fault 1 (crash: {target: n1} at 1m40s): the fault phase ended at ",
+			"not applied: fault 2 (filter: {type: cli_test.aks} at 1ms): no cli_test.aks was sent on these links",
 			"not applied: override 1 (message c1>n1 ask #1 lost: true): the run never made this decision",
 			"not applied: operation 1 (c1#77 put(",
-			"not applied: reseed (after record 900000): that never came",
+			"not applied: reseed (after record 900000): that event never occurred",
 		} {
 			if r.code != 0 || !strings.Contains(r.stdout, want) {
 				t.Errorf("%v: exit %d, want %q in\n%s%s", args, r.code, want, r.stdout, r.stderr)

@@ -45,7 +45,7 @@ func unsettled(order string, latest map[string]string, steps []Step) string {
 		case state == confirmed && !taken:
 			return fmt.Sprintf("%s is confirmed, but not %s", order, s.Taken)
 		case state != confirmed && taken:
-			return fmt.Sprintf("%s is %s, and stays %s", order, state, s.Taken)
+			return fmt.Sprintf("%s is %s, but is still %s", order, state, s.Taken)
 		}
 	}
 	if state == placed {

@@ -101,10 +101,10 @@ func TestAudit(t *testing.T) {
 		"order-1:placed payment:charged order-1 stock:reserved order-1 order-1:confirmed":                             "",
 		"order-1:placed payment:charged order-1 stock:unavailable order-1 order-1:cancelled payment:refunded order-1": "",
 		"order-1:placed":                                                          "order-1 is neither confirmed nor cancelled",
-		"order-1:placed payment:charged order-1":                                  "order-1 is placed, and stays charged",
-		"order-1:placed payment:charged order-1 order-1:cancelled":                "order-1 is cancelled, and stays charged",
+		"order-1:placed payment:charged order-1":                                  "order-1 is placed, but is still charged",
+		"order-1:placed payment:charged order-1 order-1:cancelled":                "order-1 is cancelled, but is still charged",
 		"order-1:placed payment:charged order-1 order-1:confirmed":                "order-1 is confirmed, but not reserved",
-		"order-1:placed order-1:cancelled order-2:placed payment:charged order-2": "order-2 is placed, and stays charged",
+		"order-1:placed order-1:cancelled order-2:placed payment:charged order-2": "order-2 is placed, but is still charged",
 	} {
 		var all []ops.Event
 		for _, field := range strings.Fields(told) {

@@ -34,7 +34,7 @@ func (l *Log) Open(env *sim.Env, adopt func(*Index)) {
 		}
 		x, ok := readIndex(file)
 		if !ok || x.After != l.entry() || x.First != l.Last()+1 {
-			env.Logf("%s is damaged or out of date: what follows %d events is applied again", nameOf(len(l.files)+1), l.Last())
+			env.Logf("%s is damaged or out of date: replaying the log after event %d", nameOf(len(l.files)+1), l.Last())
 			return
 		}
 		l.files = append(l.files, x)
@@ -56,7 +56,7 @@ func (l *Log) Write(s Segment) bool {
 		err = f.Sync()
 	}
 	if err != nil {
-		l.env.Logf("no segment is written: %v", err)
+		l.env.Logf("cannot write a segment: %v", err)
 		return false
 	}
 	l.writing = x
@@ -98,7 +98,7 @@ func (l *Log) Event(position int64) ops.Event {
 	e, ok := l.files[n-1].event(l.env.File(nameOf(n)).Bytes(), position)
 	if !ok {
 		l.env.Remove(nameOf(n))
-		l.env.Fatal("%s is damaged at event %d; a restart applies the log again", nameOf(n), position)
+		l.env.Fatal("%s is damaged at event %d; a restart replays the log", nameOf(n), position)
 	}
 	return e
 }

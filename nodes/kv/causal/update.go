@@ -61,7 +61,7 @@ func decodeUpdate(b []byte) (*Update, error) {
 		u.After = append(u.After, d.Int())
 	}
 	if !d.End() {
-		return nil, errors.New("a frame with a good checksum holds no update")
+		return nil, errors.New("a frame has a valid checksum but an invalid update")
 	}
 	return u, nil
 }

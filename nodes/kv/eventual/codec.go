@@ -9,7 +9,7 @@ import (
 )
 
 // errNoRow is about bytes that no row was encoded to.
-var errNoRow = errors.New("a frame with a good checksum holds no record")
+var errNoRow = errors.New("a frame has a valid checksum but an invalid record")
 
 func appendName(b []byte, n Name) []byte {
 	return record.AppendText(record.AppendText(b, n.Key), n.Field)

@@ -55,7 +55,7 @@ func difference(a, b *Server) string {
 			}
 		}
 	}
-	return "in nothing but their sums"
+	return "only in their checksums"
 }
 
 func (h held) words() string {

@@ -135,10 +135,10 @@ var ownerMutants = []mutant{
 	}, "on n1, a write by c2/1 removes l1 from c1/1, which still holds it"},
 	{"lock.owner-removes", "it lapses while the lease lasts", func(b *bench) {
 		b.does(1, frees(invariant.Lapse, invariant.Owner{}))
-	}, "n1 takes locks from c1/1 as if its lease had expired, but the lease is still valid"},
+	}, "n1 revokes the locks of c1/1 although its lease is still valid"},
 	{"lock.owner-removes", "it lapses while the lease lasts and goes to another", func(b *bench) {
 		b.does(1, frees(invariant.Lapse, invariant.Owner{}), grant(two, 6))
-	}, "n1 takes locks from c1/1 as if its lease had expired, but the lease is still valid"},
+	}, "n1 revokes the locks of c1/1 although its lease is still valid"},
 	{"lock.failed-try-changes-nothing", "a longer lease", func(b *bench) {
 		b.does(1, refuse(invariant.State{Owner: one, Token: 5, Ends: 9}))
 	}, "on n1, c2/1 was refused l1 but changed it from c1/1 token 5 to c1/1 token 5 until 9"},

@@ -90,7 +90,7 @@ func (f *fence) stale(at sim.NodeID, a Acceptance) *sim.Violation {
 	}
 	v := violation([]sim.NodeID{at}, a.Lock, "%v accepts a write to %s by %v with token %d after one by %v with token %d",
 		at, a.Lock, a.By, a.Token, before.By, before.Token)
-	return rests(v.Titled("%v accepts a write to %s by %v, no longer its holder", at, a.Lock, a.By), "written")
+	return rests(v.Titled("%v accepts a write to %s from %v, a former holder", at, a.Lock, a.By), "written")
 }
 
 // Leaves takes note of what the resource tells. Within the incarnation the order in which

@@ -66,7 +66,7 @@ type lease struct {
 
 // run is the client's life.
 func (u *user) run(p *sim.Proc) {
-	assert(len(p.Servers()) >= u.Config.Nodes, "%d nodes are to keep locks, and there are %d servers", u.Config.Nodes, len(p.Servers()))
+	assert(len(p.Servers()) >= u.Config.Nodes, "Config.Nodes is %d, but there are only %d servers", u.Config.Nodes, len(p.Servers()))
 	u.nodes = p.Servers()[:u.Config.Nodes]
 	u.held = map[string]lease{}
 	w := client.Workload[ops.Lock]{List: u.Workload, Ops: u.Ops, Think: u.Think, Draw: u.draw}

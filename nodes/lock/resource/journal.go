@@ -58,7 +58,7 @@ func readEntry(b []byte) (e entry, err error) {
 	e.write = invariant.Acceptance{Lock: d.Text(), Token: d.Uint(), By: sim.NodeID(d.Uint())}
 	e.process, e.n, e.value = d.Int(), d.Uint(), d.Text()
 	if !d.End() {
-		return e, errors.New("a frame with a good checksum holds no record")
+		return e, errors.New("a frame has a valid checksum but an invalid record")
 	}
 	return e, nil
 }

@@ -68,7 +68,7 @@ func (s *Server) onBoot(env *sim.Env) {
 // onWrite accepts a write, once, or refuses it.
 func (s *Server) onWrite(env *sim.Env, from sim.NodeID, m *Write) {
 	if m.N == 0 {
-		panic("resource: a write has no number; they count from 1")
+		panic("resource: a write has no number; numbers start at 1")
 	}
 	v := s.value(m.Lock)
 	known := s.writers[m.Process]

@@ -11,8 +11,8 @@ func (k *knowledge) logMatching(m *member) *sim.Violation {
 			continue
 		}
 		return k.violation([]string{"log.last", "log.lastTerm"}, []sim.NodeID{m.id, seen.by},
-			"%v and %v have each held an entry %d of term %d, but their logs up to it differ", m.id, seen.by, i, seen.term).
-			Titled("the logs of %v and %v differ before the same entry", m.id, seen.by)
+			"%v and %v have both held entry %d of term %d, but their logs differ before it", m.id, seen.by, i, seen.term).
+			Titled("the logs of %v and %v differ before a matching entry", m.id, seen.by)
 	}
 	return nil
 }
@@ -62,7 +62,7 @@ func (k *knowledge) stateMachineSafety(m *member) *sim.Violation {
 		case a.state != b.state:
 			return k.violation([]string{"applied"}, []sim.NodeID{m.id, b.by},
 				"%v and %v have applied the same entries up to %d but are in different states", m.id, b.by, i).
-				Titled("%v and %v applied the same and are in different states", m.id, b.by)
+				Titled("%v and %v diverge after applying the same entries", m.id, b.by)
 		}
 	}
 	return nil
@@ -75,7 +75,7 @@ func (k *knowledge) conflict(m *member, i uint64) *sim.Violation {
 	}
 	c := k.committed[i]
 	return k.violation([]string{"commit", "log.last"}, []sim.NodeID{m.id, c.by},
-		"%v and %v have committed different entries at %d (of terms %d and %d)", m.id, c.by, i, m.log[i].term, c.term)
+		"%v and %v have committed different entries at index %d (of terms %d and %d)", m.id, c.by, i, m.log[i].term, c.term)
 }
 
 // R7: applied ≤ commit ≤ last, and in an incarnation neither applied nor commit
@@ -107,5 +107,5 @@ func (k *knowledge) commitsOwnTerm(m *member) *sim.Violation {
 		return nil
 	}
 	return k.violation([]string{"commit", "term"}, []sim.NodeID{m.id},
-		"%v, leader of term %d, has committed up to entry %d, which is of term %d", m.id, m.now.Term, c, m.log[c].term)
+		"%v, leader of term %d, advanced its commit index to entry %d, which is from term %d", m.id, m.now.Term, c, m.log[c].term)
 }

@@ -20,7 +20,7 @@ func (k *knowledge) readIsCurrent(m *member) *sim.Violation {
 	}
 	if least := m.servedAfter(m.now.Served); m.now.ReadIndex < least {
 		return k.violation([]string{"read.index", "commit", "term"}, []sim.NodeID{m.id, k.committed[least].by},
-			"%v, leader of term %d, served a read at index %d that came after entry %d had been committed, by %v in term %d",
+			"%v, leader of term %d, served a read at index %d that began after entry %d was committed by %v in term %d",
 			m.id, m.now.Term, m.now.ReadIndex, least, k.committed[least].by, k.committed[least].in).
 			Titled("%v serves a read that misses a committed entry", m.id)
 	}

@@ -36,12 +36,12 @@ func (k *knowledge) saidIsSaved(w *sim.World, from, to sim.NodeID, p Promised) *
 	}
 	if vote != 0 {
 		return k.violation([]string{"vote", "term"}, []sim.NodeID{from},
-			"%v tells %v of its vote for %v in term %d before that is on its disk", from, to, vote, p.Term).
-			Titled("%v tells of a vote before it is on its disk", from)
+			"%v sends %v its vote for %v in term %d before persisting it", from, to, vote, p.Term).
+			Titled("%v sends a vote before persisting it", from)
 	}
 	return k.violation([]string{"log.last"}, []sim.NodeID{from},
-		"%v tells %v that it has the log up to %d, and has it up to %d on its disk", from, to, p.Last, len(m.stored)-1).
-		Titled("%v acknowledges entries before they are on its disk", from)
+		"%v acknowledges to %v entries up to %d, but has persisted them only up to %d", from, to, p.Last, len(m.stored)-1).
+		Titled("%v acknowledges entries before persisting them", from)
 }
 
 // hasSaved compares a promise with what is known of the disk. A disk that is in a later term proves

@@ -75,7 +75,7 @@ func Decode(b []byte) (c Config, err error) {
 		}
 	}
 	if !d.End() {
-		return c, fmt.Errorf("members: the bytes are no configuration: %x", b)
+		return c, fmt.Errorf("members: cannot decode the configuration %x", b)
 	}
 	return c, nil
 }

@@ -150,7 +150,7 @@ func (k *knowledge) oneOwner(h *holder) *sim.Violation {
 		for _, a := range h.Shards {
 			for _, b := range other.Shards {
 				if a.Serves && b.Serves && overlap(a, b) {
-					return violation(h, other, "g%d executes commands on shard %d at epoch %d, and g%d on shard %d at epoch %d, which has the same keys",
+					return violation(h, other, "g%d serves shard %d at epoch %d while g%d serves shard %d at epoch %d, which overlaps it",
 						h.Group, a.ID, a.Epoch, other.Group, b.ID, b.Epoch).
 						Titled("g%d and g%d both own shard %d", min(h.Group, other.Group), max(h.Group, other.Group), a.ID)
 				}
@@ -189,8 +189,8 @@ func (k *knowledge) handover(h *holder) *sim.Violation {
 		if s.Sealed {
 			k.sealed[r] = s.Handed
 		} else if given, known := k.sealed[before]; s.Handed != 0 && (!known || given != s.Handed) {
-			return violation(h, h, "g%d owns shard %d from epoch %d on, and began with other contents than the shard had when it was sealed", h.Group, s.ID, s.Epoch).
-				Titled("shard %d was handed over with other contents", s.ID)
+			return violation(h, h, "g%d owns shard %d from epoch %d on, but its initial contents differ from those that the previous owner sealed", h.Group, s.ID, s.Epoch).
+				Titled("the contents of shard %d changed during its move", s.ID)
 		}
 	}
 	return nil

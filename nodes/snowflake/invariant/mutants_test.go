@@ -70,22 +70,22 @@ var mutants = []mutant{
 		b.says(sim.Server(1), answer{{make1(100, 0, 1, 20), 2}, {make1(100, 0, 1, 10), 2}})
 	}, "sequence 10) after", nil},
 	{"fields", "a worker that it never was", func(b *bench) { b.gives(1, make1(100, 0, 3, 0), 1) },
-		"but has another worker id", nil},
+		"but has a different worker id", nil},
 	{"fields", "the right worker of the wrong datacenter", func(b *bench) { b.gives(1, make1(100, 1, 1, 0), 1) },
-		"worker 1/1, sequence 0), but has another worker id", nil},
+		"worker 1/1, sequence 0), but has a different worker id", nil},
 	{"fields", "a millisecond that is yet to come", func(b *bench) { b.gives(1, make1(101, 0, 1, 0), 1) },
 		"but its clock has only reached millisecond 100", nil},
 	{"fields", "a sequence that runs over into the worker", func(b *bench) { b.gives(1, make1(100, 0, 1, 4095), 2) },
-		"more ids after it than a millisecond has", []string{"unique"}},
+		"that overflows the sequence number", []string{"unique"}},
 	{"saved-before-said", "beyond the mark", func(b *bench) {
 		b.passes(time.Second)
 		b.gives(1, make1(1001, 0, 1, 0), 1)
-	}, "(millisecond 1001, worker 0/1, sequence 0), but the mark on its disk is 1000", nil},
+	}, "(millisecond 1001, worker 0/1, sequence 0), but its persisted high-water mark is 1000", nil},
 	{"saved-before-said", "with the mark of another", func(b *bench) {
 		b.nodes[1].marks = append(b.nodes[1].marks, 2000)
 		b.passes(time.Second)
 		b.gives(1, make1(1100, 0, 1, 0), 1)
-	}, "but the mark on its disk is 1000", nil},
+	}, "but its persisted high-water mark is 1000", nil},
 }
 
 // What looks alike but is allowed is accepted.

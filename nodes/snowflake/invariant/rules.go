@@ -84,7 +84,7 @@ func (i *increasing) judges(_ *sim.World, server sim.NodeID, first id, n int) *s
 	last, some := i.last[by]
 	if some && first <= last {
 		return violation(only(server), "%v issues %v after %v", server, first, last).
-			Titled("%v issues an id that is smaller than the one before", server)
+			Titled("%v issues a smaller id than its previous one", server)
 	}
 	i.last[by] = first + id(n-1)
 	return nil
@@ -110,9 +110,9 @@ func (f *fields) judges(w *sim.World, server sim.NodeID, first id, n int) *sim.V
 	shown := (f.latest[server.Ordinal()-1] - f.epoch) / 1_000_000
 	switch g, ok := w.Node(server).(Generator); {
 	case last.milli() != first.milli() || last.worker() != first.worker() || last.datacenter() != first.datacenter():
-		return violation(only(server), "%v issues %v and more ids after it than a millisecond has", server, first)
+		return violation(only(server), "%v issues a batch from %v that overflows the sequence number", server, first)
 	case ok && !g.Has(first.datacenter(), first.worker()):
-		return violation(only(server), "%v issues %v, but has another worker id", server, first)
+		return violation(only(server), "%v issues %v, but has a different worker id", server, first)
 	case first.milli() > shown:
 		return violation(only(server), "%v issues %v, but its clock has only reached millisecond %d", server, first, shown)
 	}
@@ -141,8 +141,8 @@ func (s *saved) judges(w *sim.World, server sim.NodeID, first id, _ int) *sim.Vi
 	for first.milli() > d.mark {
 		mark, ok := d.reader.Next(w.Durable(server, s.system.File))
 		if !ok {
-			return violation(only(server), "%v issues %v, but the mark on its disk is %d", server, first, d.mark).
-				Titled("%v issues an id beyond the mark on its disk", server)
+			return violation(only(server), "%v issues %v, but its persisted high-water mark is %d", server, first, d.mark).
+				Titled("%v issues an id beyond its persisted high-water mark", server)
 		}
 		d.mark = max(d.mark, mark)
 	}

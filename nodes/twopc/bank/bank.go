@@ -115,13 +115,13 @@ func (b *Bank) undo(a *attempt) {
 // free, and the changes.
 func (b *Bank) Redo(tx Tx, legs []ops.Leg) {
 	if len(b.waiting) > 0 {
-		bug("%v is redone while others wait", tx)
+		bug("%v is redone while other transactions wait", tx)
 	}
 	if !b.Acquire(tx, legs) {
-		bug("%v is redone, but %v holds a lock of its", tx, b.conflicts(tx))
+		bug("%v is redone, but %v holds one of its locks", tx, b.conflicts(tx))
 	}
 	if _, short := b.Execute(tx); short != "" {
-		bug("%v is redone, but account %s is short of money", tx, short)
+		bug("%v is redone, but account %s has insufficient funds", tx, short)
 	}
 }
 

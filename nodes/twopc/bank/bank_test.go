@@ -120,13 +120,13 @@ func TestTheQueue(t *testing.T) {
 
 func TestMisusePanics(t *testing.T) {
 	for want, misuse := range map[string]func(b *Bank){
-		"there is no account":   func(b *Bank) { b.Acquire(tx(1), on("z")) },
-		"does not hold":         func(b *Bank) { b.Execute(tx(1)) },
-		"has not been executed": func(b *Bank) { b.Acquire(tx(1), on("a")); b.Commit(tx(1)) },
-		"has two legs on":       func(b *Bank) { b.Acquire(tx(1), on("a+1 b a")) },
-		"is opened twice":       func(*Bank) { New([]string{"a", "a"}, 1) },
-		"holds a lock of":       func(b *Bank) { b.Redo(tx(1), on("a+1")); b.Redo(tx(2), on("a")) },
-		"is short of money":     func(b *Bank) { b.Redo(tx(1), on("a-11")) },
+		"there is no account":    func(b *Bank) { b.Acquire(tx(1), on("z")) },
+		"does not hold":          func(b *Bank) { b.Execute(tx(1)) },
+		"has not been executed":  func(b *Bank) { b.Acquire(tx(1), on("a")); b.Commit(tx(1)) },
+		"has two legs on":        func(b *Bank) { b.Acquire(tx(1), on("a+1 b a")) },
+		"is opened twice":        func(*Bank) { New([]string{"a", "a"}, 1) },
+		"holds one of its locks": func(b *Bank) { b.Redo(tx(1), on("a+1")); b.Redo(tx(2), on("a")) },
+		"has insufficient funds": func(b *Bank) { b.Redo(tx(1), on("a-11")) },
 	} {
 		func() {
 			defer func() {

@@ -30,21 +30,21 @@ func (s *witness) Leaves(w *sim.World, from, to sim.NodeID, m sim.Message) *sim.
 		return nil
 	}
 	s.speaker, s.unsaved = s.member(w, from), Change{}
-	lacks := ", which is not on its disk"
+	lacks := " before persisting that state"
 	if s.system.CrashStop {
 		if node, ok := w.Node(from).(Node); ok {
-			s.noted, lacks = node.Changes(), " before it has reached that state"
+			s.noted, lacks = node.Changes(), " before reaching that state"
 		}
 	}
 	said.Says(s.hears)
 	if s.unsaved.State == 0 {
 		return nil
 	}
-	v := violation([]sim.NodeID{from}, s.unsaved.Tx, "%v tells %v that %v is %v%s", from, to, s.unsaved.Tx, s.unsaved.State, lacks)
+	v := violation([]sim.NodeID{from}, s.unsaved.Tx, "%v reports to %v that %v is %v%s", from, to, s.unsaved.Tx, s.unsaved.State, lacks)
 	if s.system.CrashStop {
-		return v.Titled("%v says too early that %v is %v", from, s.unsaved.Tx, s.unsaved.State)
+		return v.Titled("%v reports too early that %v is %v", from, s.unsaved.Tx, s.unsaved.State)
 	}
-	return v.Titled("%v says that %v is %v before saving it", from, s.unsaved.Tx, s.unsaved.State)
+	return v.Titled("%v reports that %v is %v before persisting it", from, s.unsaved.Tx, s.unsaved.State)
 }
 
 func (s *witness) hear(tx bank.Tx, state State) {

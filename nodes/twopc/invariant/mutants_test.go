@@ -71,25 +71,25 @@ var decisionMutants = []mutant{
 	{"twopc.no-reversal", "a participant aborts what it has committed", func(b *bench) {
 		b.ends(2, tx, invariant.Committed)
 		b.becomes(2, tx, invariant.Aborted)
-	}, "n2 had committed c1#1@1, but it is now aborted there", []string{"twopc.agreement"}},
+	}, "n2 had committed c1#1@1, but has changed it to aborted", []string{"twopc.agreement"}},
 	{"twopc.no-reversal", "a participant commits what it has aborted", func(b *bench) {
 		b.ends(2, tx, invariant.Aborted)
 		b.becomes(2, tx, invariant.Committed)
-	}, "n2 had aborted c1#1@1, but it is now committed there", []string{"twopc.agreement"}},
+	}, "n2 had aborted c1#1@1, but has changed it to committed", []string{"twopc.agreement"}},
 	{"twopc.no-reversal", "a participant prepares again what it has aborted", func(b *bench) {
 		b.ends(2, tx, invariant.Aborted)
 		b.becomes(2, tx, invariant.Prepared)
-	}, "n2 had aborted c1#1@1, but it is now prepared there", nil},
+	}, "n2 had aborted c1#1@1, but has changed it to prepared", nil},
 	{"twopc.no-reversal", "an abort on disk that is forgotten in a crash", func(b *bench) {
 		b.ends(2, tx, invariant.Aborted)
 		b.crash(2)
 		b.boot(2, tx)
-	}, "n2 had aborted c1#1@1, but it is now prepared there", nil},
+	}, "n2 had aborted c1#1@1, but has changed it to prepared", nil},
 	{"twopc.no-reversal", "a coordinator aborts what has ended", func(b *bench) {
 		b.commits(tx)
 		b.becomes(1, tx, invariant.Ended)
 		b.becomes(1, tx, invariant.Aborted)
-	}, "n1 had ended c1#1@1, but it is now aborted there", []string{"twopc.agreement", "twopc.no-needless-abort"}},
+	}, "n1 had ended c1#1@1, but has changed it to aborted", []string{"twopc.agreement", "twopc.no-needless-abort"}},
 	{"twopc.all-voted-yes", "a commit without a vote", func(b *bench) {
 		b.becomes(1, other, invariant.Waiting)
 		b.prepares(2, other)
@@ -115,36 +115,36 @@ var promiseMutants = []mutant{
 		b.commits(tx)
 		b.writes(2, tx, invariant.Committed)
 		b.becomes(2, tx, invariant.Committed)
-	}, "n2 keeps a1 locked for c1#1@1, which is committed there", nil},
+	}, "n2 keeps a1 locked for c1#1@1, which is committed on that node", nil},
 	{"twopc.no-stray-lock", "a lock that is kept after an abort", func(b *bench) {
 		b.writes(2, tx, invariant.Aborted)
 		b.becomes(2, tx, invariant.Aborted)
-	}, "n2 keeps a1 locked for c1#1@1, which is aborted there", nil},
+	}, "n2 keeps a1 locked for c1#1@1, which is aborted on that node", nil},
 	{"twopc.no-stray-lock", "a lock of one that has not voted", func(b *bench) {
 		b.lock(2, "a2", other)
 		b.ends(2, tx, invariant.Aborted)
-	}, "n2 keeps a2 locked for c2#1@1, which is unknown there", nil},
+	}, "n2 keeps a2 locked for c2#1@1, which is unknown on that node", nil},
 	{"twopc.no-stray-lock", "a lock that is back after a crash without its promise", func(b *bench) {
 		b.becomes(3, other, invariant.Prepared)
 		b.crash(3)
 		b.lock(3, "a2", other)
 		b.boot(3, tx)
-	}, "n3 keeps a2 locked for c2#1@1, which is unknown there", nil},
+	}, "n3 keeps a2 locked for c2#1@1, which is unknown on that node", nil},
 	{"twopc.saved-before-said", "a vote before it is on disk", func(b *bench) {
 		b.becomes(2, other, invariant.Prepared)
 		b.says(2, other, invariant.Prepared)
-	}, "n2 tells n1 that c2#1@1 is prepared, which is not on its disk", nil},
+	}, "n2 reports to n1 that c2#1@1 is prepared before persisting that state", nil},
 	{"twopc.saved-before-said", "a decision before it is on disk", func(b *bench) {
 		b.becomes(1, tx, invariant.Deciding)
 		b.says(1, tx, invariant.Committed)
-	}, "n1 tells n1 that c1#1@1 is committed, which is not on its disk", nil},
+	}, "n1 reports to n1 that c1#1@1 is committed before persisting that state", nil},
 	{"twopc.saved-before-said", "an acknowledgement with only the promise on disk", func(b *bench) {
 		b.says(3, tx, invariant.Committed)
-	}, "n3 tells n1 that c1#1@1 is committed, which is not on its disk", nil},
+	}, "n3 reports to n1 that c1#1@1 is committed before persisting that state", nil},
 	{"twopc.saved-before-said", "a no that a crash could make it forget", func(b *bench) {
 		b.becomes(2, other, invariant.Aborted)
 		b.says(2, other, invariant.Aborted)
-	}, "n2 tells n1 that c2#1@1 is aborted, which is not on its disk", nil},
+	}, "n2 reports to n1 that c2#1@1 is aborted before persisting that state", nil},
 }
 
 var doubtMutants = []mutant{

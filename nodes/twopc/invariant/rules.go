@@ -52,7 +52,7 @@ func (m *member) reverses(c *Change, was State) *sim.Violation {
 	if !gone {
 		return nil
 	}
-	return violation([]sim.NodeID{m.id}, c.Tx, "%v had %v %v, but it is now %v there", m.id, was, c.Tx, c.State)
+	return violation([]sim.NodeID{m.id}, c.Tx, "%v had %v %v, but has changed it to %v", m.id, was, c.Tx, c.State)
 }
 
 // AC3: whoever commits first, every participant has promised to, and has it on its
@@ -64,7 +64,7 @@ func (k *knowledge) unpromised(id sim.NodeID, tx bank.Tx, f *fate) *sim.Violatio
 		}
 		if !k.members.Of(p).saved(f, Prepared) {
 			return violation([]sim.NodeID{id, p}, tx, "%v commits %v, although the yes vote of %v is not on disk", id, tx, p).
-				Titled("%v commits %v without a saved yes vote of %v", id, tx, p)
+				Titled("%v commits %v before %v persists its yes vote", id, tx, p)
 		}
 	}
 	return nil
@@ -91,7 +91,7 @@ func (m *member) strayLock() *sim.Violation {
 	}
 	for _, lock := range m.locker.Held() {
 		if s := m.fates.of(lock.Tx).at(m.id).state; s != Prepared && s != PreCommitted {
-			return violation([]sim.NodeID{m.id}, lock.Tx, "%v keeps %s locked for %v, which is %v there", m.id, lock.Account, lock.Tx, s.orUnknown())
+			return violation([]sim.NodeID{m.id}, lock.Tx, "%v keeps %s locked for %v, which is %v on that node", m.id, lock.Account, lock.Tx, s.orUnknown())
 		}
 	}
 	return nil

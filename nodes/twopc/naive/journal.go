@@ -39,7 +39,7 @@ func (j *journal) open(env *sim.Env, replay func(entry)) bool {
 		d := record.Decode(payload)
 		e := readEntry(&d)
 		if !d.End() {
-			return fmt.Errorf("a frame with a good checksum holds no record")
+			return fmt.Errorf("a frame has a valid checksum but an invalid record")
 		}
 		replay(e)
 		return nil

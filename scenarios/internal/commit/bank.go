@@ -29,12 +29,12 @@ const (
 // bankParams are the knobs of every bank scenario.
 func bankParams(ops string) []engine.Param {
 	return []engine.Param{
-		{Name: "participants", Default: "3", Min: 1, Max: 20, Help: "servers that keep accounts, which are assigned in turn"},
+		{Name: "participants", Default: "3", Min: 1, Max: 20, Help: "servers that store accounts, assigned round-robin"},
 		{Name: "clients", Default: "4", Min: 1, Max: 99, Help: "clients, each with one transaction at a time"},
-		{Name: "accounts", Default: "6", Min: 2, Max: 1000, Help: "accounts of the bank, each with 100 at first"},
+		{Name: "accounts", Default: "6", Min: 2, Max: 1000, Help: "bank accounts, each with an initial balance of 100"},
 		{Name: "ops", Default: ops, Min: 1, Max: 100_000, Help: "transactions in total, spread evenly over the clients"},
-		{Name: "audits", Default: "2", Max: 10, Help: "how many of ten transactions read all accounts; the others are transfers"},
-		{Name: "width", Default: "3", Min: 2, Max: 20, Help: "accounts in a transfer, at most"},
+		{Name: "audits", Default: "2", Max: 10, Help: "audits (reads of all accounts) per ten transactions; the rest are transfers"},
+		{Name: "width", Default: "3", Min: 2, Max: 20, Help: "maximum accounts per transfer"},
 	}
 }
 
@@ -153,7 +153,7 @@ func bankLive(v engine.Values, cfg twopc.Config, well int) *engine.Liveness {
 	return &engine.Liveness{
 		Core:  []faults.Group{{Members: participants, Well: len(participants)}, {Members: kit.Servers(1, n), Well: well}},
 		Bound: kit.Seconds(300),
-		Why:   "elections as for Raft, and 40 rounds of 600 ms of which each succeeds with a chance of 0.7 or more; false alarm below 1e-9",
+		Why:   "elections as for Raft, plus 40 rounds of 600 ms that each succeed with probability 0.7 or more; false alarm below 1e-9",
 		Probe: func(b *engine.Build, patience time.Duration) sim.NodeID {
 			return b.World.AddClient(twopc.Client{Config: cfg, Ops: 1, Audits: 10, Deadline: patience}.Node)
 		},

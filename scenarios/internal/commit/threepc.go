@@ -106,7 +106,7 @@ func threepcParams() (params []engine.Param) {
 // twoParticipants makes sure that there is somebody to agree with.
 func twoParticipants(v engine.Values) error {
 	if v.Int("participants") < 2 {
-		return fmt.Errorf("participants=%d: a transfer needs two; want 2 or more", v.Int("participants"))
+		return fmt.Errorf("participants=%d: a transfer needs two participants; want 2 or more", v.Int("participants"))
 	}
 	return nil
 }

@@ -18,12 +18,12 @@ import (
 func twopcScenario() *engine.Scenario {
 	return &engine.Scenario{
 		Name:     "twopc",
-		Shows:    "a bank on 2PC under every fault it tolerates",
+		Shows:    "a bank on 2PC under all tolerated faults",
 		Problems: []string{"data-inconsistency", "blocking"},
 		Params: kit.Drawing(append(bankParams("80"),
-			engine.Param{Name: "decisions", Kind: engine.Choice, Default: "raft", Words: keepings[:], Help: "where decisions are kept: one coordinator, two, or a Raft group of three"},
-			engine.Param{Name: "peers", Kind: engine.Bool, Default: "true", Help: "participants in doubt ask each other too (cooperative termination)"},
-			engine.Param{Name: "batch", Default: "1", Min: 1, Max: 100, Help: "transactions that are prepared, saved and answered together"},
+			engine.Param{Name: "decisions", Kind: engine.Choice, Default: "raft", Words: keepings[:], Help: "what stores the decisions: one coordinator, a primary and a backup, or a Raft group of three"},
+			engine.Param{Name: "peers", Kind: engine.Bool, Default: "true", Help: "participants in doubt also ask each other (cooperative termination)"},
+			engine.Param{Name: "batch", Default: "1", Min: 1, Max: 100, Help: "transactions that are prepared, persisted and acknowledged together"},
 			kit.SnapshotsParam("0")),
 			kit.Draws{"participants": kit.Counts(1, 2, 3, 3, 4, 5), "clients": kit.Counts(1, 2, 4, 4, 8), "accounts": kit.Counts(2, 4, 6, 6, 12), "audits": kit.Counts(1, 2, 2, 5),
 				"width": kit.Counts(2, 3, 3, 5), "decisions": keepings[:], "peers": {"true", "true", "false"}, "batch": kit.Counts(1, 1, 4, 16), "snapshots": kit.Counts(0, 0, 5)}),
@@ -98,7 +98,7 @@ func twopcBlocking() *engine.Scenario {
 
 // twopcTimeout adds cooperative termination.
 func twopcTimeout() *engine.Scenario {
-	s := variant("twopc-timeout", "asking peers helps unless none of them knows", timeoutVariant)
+	s := variant("twopc-timeout", "asking peers fails if all are in doubt", timeoutVariant)
 	s.Twin = "twopc-raft"
 	return s
 }
@@ -112,14 +112,14 @@ func twopcBackup() *engine.Scenario {
 
 // twopcRaft keeps decisions in a Raft group.
 func twopcRaft() *engine.Scenario {
-	s := variant("twopc-raft", "a Raft group keeps the commit decisions", raftVariant)
+	s := variant("twopc-raft", "a Raft group stores the commit decisions", raftVariant)
 	s.Twin, s.Tolerates = "twopc-blocking", kit.AnyNetwork
 	return s
 }
 
 // twopcVariants compares them.
 func twopcVariants() *engine.Scenario {
-	s := variant("twopc-variants", "time in doubt and cost of each remedy", blockingVariant)
+	s := variant("twopc-variants", "blocking time and cost of 2PC variants", blockingVariant)
 	s.Twin = "twopc-blocking"
 	s.Params = append([]engine.Param{{Name: "variant", Kind: engine.Choice, Default: blockingVariant, Words: variants[:], Help: "what a participant in doubt can do: wait; ask its peers; ask a backup; ask a Raft group; run the termination protocol (3pc: permanent crashes, bounded delays)"}}, s.Params...)
 	s.Vary = &engine.Vary{Param: "variant", Values: variants[:], Seeds: 200, Measures: []string{longestInDoubt, blockedRuns, unanswered, kit.Latency, messagesPerTx, syncsPerTx}}
@@ -179,7 +179,7 @@ func variant(name, shows, which string) *engine.Scenario {
 		Problems: []string{"blocking"},
 		Params: append(bankParams("160"),
 			engine.Param{Name: "failure", Kind: engine.Choice, Default: "crash", Words: []string{"crash", "pause"}, Help: "how the coordinator fails"},
-			engine.Param{Name: "down", Kind: engine.Duration, Default: "8s", Min: int64(100 * time.Millisecond), Max: int64(time.Minute), Help: "how long the coordinator is away"},
+			engine.Param{Name: "down", Kind: engine.Duration, Default: "8s", Min: int64(100 * time.Millisecond), Max: int64(time.Minute), Help: "how long the coordinator is unavailable"},
 			engine.Param{Name: "bound", Kind: engine.Duration, Default: "4s", Min: int64(time.Second), Max: int64(time.Minute), Help: "how long a participant may be in doubt"}),
 		Declare: func(v engine.Values) engine.Declaration { return declareVariant(which, v) },
 		Config:  func(engine.Values) sim.Config { return variantWorld(which) },

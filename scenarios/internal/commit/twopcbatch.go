@@ -22,9 +22,9 @@ func twopcBatch() *engine.Scenario {
 		Problems: []string{"blocking"},
 		Twin:     "twopc",
 		Params: append(kit.Defaults(bankParams("640"), engine.Value{Name: "clients", Text: "64"}, engine.Value{Name: "accounts", Text: "192"}, engine.Value{Name: "audits", Text: "0"}),
-			engine.Param{Name: "batch", Default: "1", Min: 1, Max: 99, Help: "transactions that are prepared, saved and answered together"},
-			engine.Param{Name: "window", Kind: engine.Duration, Default: "2ms", Max: int64(time.Second), Help: "how long a batch that is not full waits"},
-			engine.Param{Name: "retry", Kind: engine.Duration, Default: "1s", Min: int64(time.Millisecond), Max: int64(time.Minute), Help: "retry timeout; if it is too short, a queue at a disk looks like a lost message"},
+			engine.Param{Name: "batch", Default: "1", Min: 1, Max: 99, Help: "transactions that are prepared, persisted and acknowledged together"},
+			engine.Param{Name: "window", Kind: engine.Duration, Default: "2ms", Max: int64(time.Second), Help: "how long to wait for a batch to fill"},
+			engine.Param{Name: "retry", Kind: engine.Duration, Default: "1s", Min: int64(time.Millisecond), Max: int64(time.Minute), Help: "retry timeout; if it is too short, disk queueing is mistaken for message loss"},
 			engine.Param{Name: "latency", Kind: engine.Duration, Default: "1ms", Min: int64(10 * time.Microsecond), Max: int64(20 * time.Millisecond), Help: "latency of every message"},
 			engine.Param{Name: "sync", Kind: engine.Duration, Default: "1ms", Max: int64(20 * time.Millisecond), Help: "duration of every disk sync"}),
 		Validate: enoughAccounts,
@@ -54,7 +54,7 @@ func twopcBatch() *engine.Scenario {
 // enoughAccounts makes sure that each client has one of its own at each participant.
 func enoughAccounts(v engine.Values) error {
 	if need := v.Int("clients") * v.Int("participants"); v.Int("accounts") < need {
-		return fmt.Errorf("accounts=%d: each of %d clients needs one of its own at each of %d participants; want %d or more",
+		return fmt.Errorf("accounts=%d: each of %d clients needs its own account on each of %d participants; want %d or more",
 			v.Int("accounts"), v.Int("clients"), v.Int("participants"), need)
 	}
 	return nil

@@ -32,7 +32,7 @@ func twopcExhaustive() *engine.Scenario {
 		Problems: []string{"data-inconsistency", "blocking"},
 		Twin:     "twopc",
 		Params: []engine.Param{
-			{Name: "protocol", Kind: engine.Choice, Default: "alone", Words: protocolNames(), Help: "the protocol: decisions kept by one coordinator, two, or a Raft group; a naive version; or three-phase commit, where crashes are permanent"},
+			{Name: "protocol", Kind: engine.Choice, Default: "alone", Words: protocolNames(), Help: "the protocol: 2PC with one coordinator, a backup, or a Raft group; a naive 2PC; or three-phase commit, where crashes are permanent"},
 			{Name: "participants", Default: "2", Min: 2, Max: 3, Help: "participants in the transaction"},
 		},
 		Declare: func(v engine.Values) engine.Declaration {
@@ -230,7 +230,7 @@ func judgeSettled(h []history.Op) checker.Result {
 	case len(h) == 2 && h[1].Outcome == history.OK:
 		r.Verdict = checker.Holds
 	case len(h) == 2:
-		r.Ops, r.Detail = h[1:], fmt.Sprintf("%v was not settled: %s", h[1].ID, h[1].Note)
+		r.Ops, r.Detail = h[1:], fmt.Sprintf("%v did not complete: %s", h[1].ID, h[1].Note)
 	default:
 		r.Detail = "the audit was never started"
 	}

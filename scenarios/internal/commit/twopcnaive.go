@@ -20,7 +20,7 @@ import (
 
 // twopcNaiveDecision does not save the decision.
 func twopcNaiveDecision() *engine.Scenario {
-	s := naiveTwin("twopc-naive-decision", "the coordinator announces an unsaved commit", "data-inconsistency", enoughToBeHit)
+	s := naiveTwin("twopc-naive-decision", "the coordinator commits before persisting", "data-inconsistency", enoughToBeHit)
 	s.Declare = func(v engine.Values) engine.Declaration {
 		return declareForgotten(engine.Declared{Property: "twopc.saved-before-said", Promise: engine.AlwaysFails})
 	}
@@ -88,9 +88,9 @@ func naiveTwin(name, shows, problem string, each int) *engine.Scenario {
 		Problems: []string{problem},
 		Twin:     "twopc",
 		Params: []engine.Param{
-			{Name: "participants", Default: "3", Min: 2, Max: 5, Help: "servers that keep accounts, which are assigned in turn"},
-			{Name: "clients", Default: "4", Min: 1, Max: 20, Help: "clients, each with one transfer at a time among accounts of its own"},
-			{Name: "accounts", Default: "12", Min: 2, Max: 100, Help: "accounts of the bank, each with 100 at first"},
+			{Name: "participants", Default: "3", Min: 2, Max: 5, Help: "servers that store accounts, assigned round-robin"},
+			{Name: "clients", Default: "4", Min: 1, Max: 20, Help: "clients, each with its own accounts and one transfer at a time"},
+			{Name: "accounts", Default: "12", Min: 2, Max: 100, Help: "bank accounts, each with an initial balance of 100"},
 			{Name: "ops", Default: "60", Min: 8, Max: 1000, Help: "transfers in total, spread evenly over the clients"},
 		},
 		Validate: func(v engine.Values) error { return errors.Join(enoughAccounts(v), enoughTransfers(v, each)) },
@@ -237,7 +237,7 @@ func naiveLive(v engine.Values) *engine.Liveness {
 	return &engine.Liveness{
 		Core:  faults.AnyOf(1 + v.Int("participants")),
 		Bound: kit.Seconds(10),
-		Why:   "two round trips and three syncs, 7 ms, after whatever is under way; nothing is drawn, so there is no false alarm",
+		Why:   "two round trips and three syncs (7 ms) after the work in progress; nothing is random, so there is no false alarm",
 		Probe: func(b *engine.Build, patience time.Duration) sim.NodeID {
 			return b.World.AddClient(twopc.Client{Config: cfg, Ops: 1, Audits: 10, Deadline: patience}.Node)
 		},

@@ -17,7 +17,7 @@ const counterExact = "counter-exact"
 
 // kvCRDT is counters that merge without conflict (Shapiro et al. 2011).
 func kvCRDT() *engine.Scenario {
-	s := eventualStore{name: "kv-crdt", shows: "counters merge: every increment counts once", twin: "kv-lww",
+	s := eventualStore{name: "kv-crdt", shows: "CRDT counters: every increment counts once", twin: "kv-lww",
 		cfg: eventual.Config{Resolve: eventual.CRDTs{}}}.scenario()
 	s.Build = func(b *engine.Build) {
 		for range b.Values.Int("nodes") {

@@ -63,7 +63,7 @@ func (e eventualStore) scenario() *engine.Scenario {
 			if !slices.Contains(e.holds, levels.Regular) {
 				return nil
 			}
-			return []engine.Weakening{{Name: "one-replica", Shows: "a get and a write wait for one replica each", Build: func(b *engine.Build) {
+			return []engine.Weakening{{Name: "one-replica", Shows: "reads and writes wait for only one replica (R=W=1)", Build: func(b *engine.Build) {
 				cfg := e.cfg
 				cfg.R, cfg.W = 1, 1
 				e.build(b, cfg)
@@ -124,7 +124,7 @@ func judgeEventual(properties []string) func(engine.Values, *sim.World) ([]check
 		}
 		if o := lateWrite(v, h); o != nil {
 			for i := range results {
-				results[i] = checker.Result{Property: results[i].Property, Detail: fmt.Sprintf("undecided: %v came when replicas should have agreed; let the clients end sooner", *o)}
+				results[i] = checker.Result{Property: results[i].Property, Detail: fmt.Sprintf("undecided: %v ran after the replicas should have converged; make the clients finish earlier", *o)}
 			}
 		}
 		results = slices.DeleteFunc(results, func(r checker.Result) bool { return !slices.Contains(properties, r.Property) })
@@ -152,7 +152,7 @@ func lateWrite(v engine.Values, h []history.Op) *history.Op {
 
 // kvEventual is the store as it should be.
 func kvEventual() *engine.Scenario {
-	s := eventualStore{name: "kv-eventual", shows: "quorums and repair: replicas agree in the end",
+	s := eventualStore{name: "kv-eventual", shows: "quorums and repair: replicas converge",
 		cfg:    eventual.Config{Resolve: eventual.Hybrid{}, Grace: eventualChaos}, // no fault lasts longer
 		script: cutOffSome,
 		holds:  []string{levels.Converges, levels.NoLostUpdate, levels.NoResurrection, levels.Regular},
@@ -164,7 +164,7 @@ func kvEventual() *engine.Scenario {
 // crashing lets hunts draw runs in which many servers crash, which a store needs its disks for.
 func crashing(s *engine.Scenario) *engine.Scenario {
 	s.Params = append(s.Params, engine.Param{Name: "crashes", Kind: engine.Bool, Default: "false", Draw: []string{"false", "false", "true"},
-		Help: "servers crash one after the other, each soon after another has missed writes"})
+		Help: "servers crash one after another, each soon after another server has missed writes"})
 	s.Strain = []engine.Value{{Name: "crashes", Text: "true"}}
 	script := s.Script
 	s.Script = func(v engine.Values, seed uint64) []faults.Entry {
@@ -206,7 +206,7 @@ func crashAfterCuts(v engine.Values, seed uint64) (plan []faults.Entry) {
 
 // kvLWW loses one of two concurrent writes, with the best of clocks.
 func kvLWW() *engine.Scenario {
-	return eventualStore{name: "kv-lww", shows: "of two concurrent writes one is lost", twin: "kv-siblings",
+	return eventualStore{name: "kv-lww", shows: "last write wins: a concurrent write is lost", twin: "kv-siblings",
 		cfg: eventual.Config{Resolve: eventual.Hybrid{}}, holds: []string{levels.Converges},
 		broken: []engine.Declared{{Property: levels.NoLostWrite, Promise: engine.SometimesFails}},
 	}.scenario()
@@ -214,7 +214,7 @@ func kvLWW() *engine.Scenario {
 
 // kvSiblings keeps both, and lets a client that has read them decide.
 func kvSiblings() *engine.Scenario {
-	return crashing(eventualStore{name: "kv-siblings", shows: "concurrent writes stay until a client merges",
+	return crashing(eventualStore{name: "kv-siblings", shows: "concurrent writes are kept as siblings",
 		twin: "kv-lww", cfg: eventual.Config{Resolve: eventual.Siblings{}},
 		holds: []string{levels.Converges, levels.NoLostWrite, levels.NoLostUpdate, levels.NoResurrection},
 	}.scenario())
@@ -222,7 +222,7 @@ func kvSiblings() *engine.Scenario {
 
 // kvTombstone forgets deletes while a replica that missed them is still cut off.
 func kvTombstone() *engine.Scenario {
-	s := eventualStore{name: "kv-tombstone", shows: "a tombstone goes too early: the key is back", twin: "kv-eventual",
+	s := eventualStore{name: "kv-tombstone", shows: "early tombstone GC: a deleted key returns", twin: "kv-eventual",
 		cfg:    eventual.Config{Resolve: eventual.Hybrid{}, Grace: 300 * time.Millisecond, AntiEntropy: 50 * time.Millisecond},
 		mix:    eventual.Mix{Get: 2, Put: 3, Delete: 3},
 		script: cutOffOne, holds: []string{levels.Converges},
@@ -244,7 +244,7 @@ func cutOffOne(v engine.Values, seed uint64) []faults.Entry {
 
 // kvSloppy counts servers that are no homes of the key.
 func kvSloppy() *engine.Scenario {
-	s := eventualStore{name: "kv-sloppy", shows: "R+W>N, but stand-ins count: a stale read", twin: "kv-eventual",
+	s := eventualStore{name: "kv-sloppy", shows: "sloppy quorum: a stale read despite R+W>N", twin: "kv-eventual",
 		cfg:    eventual.Config{Resolve: eventual.Hybrid{}, Sloppy: true},
 		script: cutOffReplicas, holds: []string{levels.Converges},
 		broken: []engine.Declared{{Property: levels.Regular, Promise: engine.SometimesFails}},

@@ -39,10 +39,10 @@ const (
 func kvLadder() *engine.Scenario {
 	return &engine.Scenario{
 		Name:     "kv-ladder",
-		Shows:    "what each consistency level costs and keeps",
+		Shows:    "latency and availability by consistency level",
 		Problems: []string{"data-inconsistency"},
 		Params: append(kit.Defaults(storeParams(), engine.Value{Name: "ops", Text: "240"}),
-			engine.Param{Name: "store", Kind: engine.Choice, Default: "causal", Words: ladderStores, Help: "what the store promises"}),
+			engine.Param{Name: "store", Kind: engine.Choice, Default: "causal", Words: ladderStores, Help: "the consistency level of the store"}),
 		Declare:    declareLadder,
 		Config:     func(engine.Values) sim.Config { return sim.Config{Net: kit.LAN(), Disk: kit.Disks()} },
 		Script:     splitLadder,

@@ -70,7 +70,7 @@ const staleReplica = "replica behind its client"
 
 // kvSequential has one order of all writes and local reads, as ZooKeeper.
 func kvSequential() *engine.Scenario {
-	s := sequentialFamily("kv-sequential", "local reads may be old, but never go back", sequential.Client{})
+	s := sequentialFamily("kv-sequential", "local reads are stale but monotonic", sequential.Client{})
 	s.Twin = "kv-replica-switch"
 	s.Params = kit.Drawing(s.Params, storeDraws())
 	s.Declare = func(v engine.Values) engine.Declaration { return declareLevels(v) }
@@ -80,7 +80,7 @@ func kvSequential() *engine.Scenario {
 // kvReplicaSwitch is the same store with clients that change replicas without saying what they have
 // seen (kubernetes#59848).
 func kvReplicaSwitch() *engine.Scenario {
-	s := sequentialFamily("kv-replica-switch", "a client switches replicas: reads old values", sequential.Client{Forgetful: true})
+	s := sequentialFamily("kv-replica-switch", "a client switches replicas: stale reads", sequential.Client{Forgetful: true})
 	s.Twin = "kv-sequential"
 	s.Declare = func(v engine.Values) engine.Declaration {
 		return declareLevels(v, engine.Declared{Property: levels.MonotonicReads.String(), Promise: engine.SometimesFails}, engine.Declared{Property: levels.ReadYourWrites.String(), Promise: engine.Open},
@@ -150,7 +150,7 @@ func switchToOld(v engine.Values, seed uint64) (plan []faults.Entry) {
 
 // kvCausal shows a write only after all that its client had seen.
 func kvCausal() *engine.Scenario {
-	s := causalFamily("kv-causal", "replicas answer alone; effects follow causes", causal.Config{})
+	s := causalFamily("kv-causal", "local replies, causally consistent", causal.Config{})
 	s.Twin = "kv-causal-broken"
 	s.Params = kit.Drawing(s.Params, storeDraws())
 	s.Declare = func(v engine.Values) engine.Declaration { return declareLevels(v) }
@@ -159,7 +159,7 @@ func kvCausal() *engine.Scenario {
 
 // kvCausalBroken applies updates as they arrive.
 func kvCausalBroken() *engine.Scenario {
-	s := causalFamily("kv-causal-broken", "replicas show an answer before its question", causal.Config{Apply: causal.OnArrival})
+	s := causalFamily("kv-causal-broken", "replicas show an effect before its cause", causal.Config{Apply: causal.OnArrival})
 	s.Twin = "kv-causal"
 	s.Declare = func(v engine.Values) engine.Declaration {
 		return declareLevels(v, engine.Declared{Property: levels.Causal.String(), Promise: engine.SometimesFails}, engine.Declared{Property: levels.ReadYourWrites.String(), Promise: engine.Open},

@@ -31,7 +31,7 @@ func kvLWWSkew() *engine.Scenario {
 }
 
 func kvHLC() *engine.Scenario {
-	return skewedStore("kv-hlc", "hybrid clocks with a quorum read, by skew", "kv-lww-skew", eventual.Hybrid{},
+	return skewedStore("kv-hlc", "hybrid logical clocks, by clock skew", "kv-lww-skew", eventual.Hybrid{},
 		func(engine.Values) []engine.Declared { return nil })
 }
 
@@ -40,7 +40,7 @@ func skewedStore(name, shows, twin string, by eventual.Resolver, declare func(en
 	s := eventualStore{name: name, shows: shows, twin: twin, cfg: eventual.Config{Resolve: by},
 		script: skewClocks, holds: []string{levels.Converges, levels.Regular}}.scenario()
 	s.Params = append(s.Params, engine.Param{Name: "skew", Kind: engine.Duration, Default: "300ms", Max: int64(10 * time.Second),
-		Help: "how far a clock may be ahead or behind; drawn for each server"})
+		Help: "maximum clock offset, ahead or behind; random for each server"})
 	declared := s.Declare
 	s.Declare = func(v engine.Values) engine.Declaration {
 		d := declared(v)

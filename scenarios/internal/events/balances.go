@@ -23,7 +23,7 @@ func judgeBalances(h []history.Op) checker.Result {
 		result.Checked++
 		if sums[e.Stream] += change; sums[e.Stream] != balance {
 			result.Verdict, result.Anomaly, result.Ops = checker.Violated, "wrong balance", decided(h, e)
-			result.Detail = fmt.Sprintf("wrong balance: event %d of %s is %q, but all events up to it add up to %d euros", e.Version, e.Stream, e.Data, sums[e.Stream]/100)
+			result.Detail = fmt.Sprintf("wrong balance: event %d of %s is %q, but the events up to it add up to %d euros", e.Version, e.Stream, e.Data, sums[e.Stream]/100)
 			return result
 		}
 	}

@@ -22,14 +22,14 @@ func esScenario() *engine.Scenario {
 	s.Twin, s.Declare = "es-naive", declareEvents
 	s.Params = kit.Drawing(s.Params, eventDraws())
 	s.Weaker = func(engine.Values) []engine.Weakening {
-		return []engine.Weakening{{Name: "unchecked-versions", Shows: "appends do not expect the version that was read", Build: buildEvents(events.Overwrite)}}
+		return []engine.Weakening{{Name: "unchecked-versions", Shows: "appends do not check the expected version", Build: buildEvents(events.Overwrite)}}
 	}
 	return s
 }
 
 // esNaive appends at any version, so a decision may miss events.
 func esNaive() *engine.Scenario {
-	s := eventStore("es-naive", "appends at any version: lost updates", events.Overwrite)
+	s := eventStore("es-naive", "appends without a version check: lost updates", events.Overwrite)
 	s.Twin = "es"
 	s.Declare = func(v engine.Values) engine.Declaration {
 		d := declareEvents(v)

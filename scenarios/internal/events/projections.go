@@ -41,7 +41,7 @@ func esProjection() *engine.Scenario {
 
 // esProjectionNaive stores one of the two only now and then.
 func esProjectionNaive() *engine.Scenario {
-	s := readModel("es-projection-naive", "a crash before the checkpoint: counted twice", func(v engine.Values) func() projection.Model {
+	s := readModel("es-projection-naive", "a crash before the checkpoint: double counts", func(v engine.Values) func() projection.Model {
 		late := projection.Checkpoint
 		if v.Choice("late") == projection.Effect.String() {
 			late = projection.Effect
@@ -51,7 +51,7 @@ func esProjectionNaive() *engine.Scenario {
 	s.Twin = "es-projection"
 	s.Params = append(s.Params, engine.Param{Name: "late", Kind: engine.Choice, Default: projection.Checkpoint.String(),
 		Words: []string{projection.Checkpoint.String(), projection.Effect.String()},
-		Help:  "what is stored every 500ms only: the checkpoint (events count twice) or the effect (events are lost)"})
+		Help:  "which is persisted only every 500ms: the checkpoint (events count twice) or the effect (events are lost)"})
 	s.Declare = func(v engine.Values) engine.Declaration { return declareReadModel(v, engine.SometimesFails) }
 	return kit.Marked(s, "read model replaced", "subscription waits")
 }
@@ -126,7 +126,7 @@ func besides(v engine.Values) sim.NodeID { return sim.Client(v.Int("clients") + 
 
 // crashesParam is how often that process crashes.
 func crashesParam() engine.Param {
-	return engine.Param{Name: "crashes", Default: "4", Min: 1, Max: 20, Help: "how often the process that works beside the clients crashes"}
+	return engine.Param{Name: "crashes", Default: "4", Min: 1, Max: 20, Help: "number of crashes of the background process"}
 }
 
 // judgeReadModels compares each read model with the distinct events that clients have read, up to
@@ -146,7 +146,7 @@ func judgeReadModels(h []history.Op, models map[string]projection.Model) checker
 			if got[stream] > want[stream] {
 				result.Anomaly, result.Ops = "event counted twice", redelivery(h, stream)
 			}
-			result.Detail = fmt.Sprintf("%s: of %s the read model %s counts %s, and there are %d up to position %d",
+			result.Detail = fmt.Sprintf("%s: for %s the read model %s counts %s, but there are %d up to position %d",
 				result.Anomaly, stream, name, engine.Plural(uint64(got[stream]), "event"), want[stream], next-1)
 			return result
 		}

@@ -23,7 +23,7 @@ const allOrNothing = "all-or-nothing"
 
 // esSaga resumes all orders after a crash.
 func esSaga() *engine.Scenario {
-	s := orders("es-saga", "after a crash, orders are completed or undone", false)
+	s := orders("es-saga", "a saga completes or compensates after a crash", false)
 	s.Twin = "es-saga-naive"
 	s.Declare = func(v engine.Values) engine.Declaration { return declareSaga(v, engine.Holds) }
 	return s
@@ -40,7 +40,7 @@ func esSagaNaive() *engine.Scenario {
 func orders(name, shows string, forgetful bool) *engine.Scenario {
 	s := business(name, shows,
 		engine.Param{Name: "clients", Default: "3", Min: 1, Max: 99, Help: "customers"},
-		engine.Param{Name: "orders", Default: "6", Min: 1, Max: 100, Help: "orders of each customer"},
+		engine.Param{Name: "orders", Default: "6", Min: 1, Max: 100, Help: "orders per customer"},
 		engine.Param{Name: "items", Default: "10", Min: 0, Max: 10_000, Help: "items in stock; later orders are refunded"},
 		crashesParam())
 	s.Script = crashProcess(faults.Moment{})
@@ -74,7 +74,7 @@ func judgeOrders(v engine.Values, h []history.Op) checker.Result {
 	result := checker.Result{Property: allOrNothing}
 	last := lastRead(h, besides(v))
 	if last == nil {
-		result.Detail = "undecided: the manager did not end"
+		result.Detail = "undecided: the saga manager did not finish"
 		return result
 	}
 	r := saga.Audit(answerOf(last).Events, sagaSteps(v))

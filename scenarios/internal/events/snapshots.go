@@ -19,7 +19,7 @@ const sameAsReplay = "same-as-replay"
 
 // esSnapshot keeps the version of each snapshot.
 func esSnapshot() *engine.Scenario {
-	s := restarted("es-snapshot", "snapshot and later events equal a full replay", snapshot.Numbers())
+	s := restarted("es-snapshot", "snapshot plus later events equals full replay", snapshot.Numbers())
 	s.Twin = "es-snapshot-naive"
 	s.Declare = func(v engine.Values) engine.Declaration { return declareSnapshots(v, engine.Holds) }
 	return kit.Marked(s, "snapshot without later events")
@@ -27,7 +27,7 @@ func esSnapshot() *engine.Scenario {
 
 // esSnapshotNaive forgets it.
 func esSnapshotNaive() *engine.Scenario {
-	s := restarted("es-snapshot-naive", "a snapshot without its version: applied twice", snapshot.Versionless[int]{Files: snapshot.Numbers()})
+	s := restarted("es-snapshot-naive", "snapshot without version: events apply twice", snapshot.Versionless[int]{Files: snapshot.Numbers()})
 	s.Twin = "es-snapshot"
 	s.Declare = func(v engine.Values) engine.Declaration {
 		if v.Int("accounts")*v.Int("every") > 30 || v.Int("crashes") > 10 {
@@ -46,7 +46,7 @@ func restarted(name, shows string, snapshots snapshot.Keeper[int]) *engine.Scena
 			b.World.AddClient(t.Node)
 		}
 	},
-		engine.Param{Name: "clients", Default: "2", Min: 1, Max: 99, Help: "tellers, beside one that crashes"},
+		engine.Param{Name: "clients", Default: "2", Min: 1, Max: 99, Help: "tellers, in addition to one that crashes"},
 		engine.Param{Name: "every", Default: "3", Min: 1, Max: 1000, Help: "events between two snapshots of an account"},
 		crashesParam())
 	s.Script = crashProcess(faults.Moment{Of: sim.Syncing})

@@ -25,7 +25,7 @@ func judgeUpdates(h []history.Op) checker.Result {
 			continue
 		}
 		result.Verdict, result.Anomaly, result.Ops = checker.Violated, "lost update", []history.Op{*d.append}
-		result.Detail = fmt.Sprintf("lost update: %v was decided on version %d, but the stream was at version %d", *d.append, d.on, d.found)
+		result.Detail = fmt.Sprintf("lost update: %v was based on version %d, but the stream was at version %d", *d.append, d.on, d.found)
 		for _, o := range []*history.Op{missed(h, d), d.read} {
 			if o != nil {
 				result.Ops = append(result.Ops, *o)

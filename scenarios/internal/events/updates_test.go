@@ -45,12 +45,12 @@ func TestLostUpdates(t *testing.T) {
 			h.append(1, ops.AnyVersion, 1)
 			h.append(2, ops.AnyVersion, 2)
 		},
-			"c2#4 append(s1,expect any,[\"a\"]) -> version 2, position 2 was decided on version 0, but the stream was at version 1", 2},
+			"c2#4 append(s1,expect any,[\"a\"]) -> version 2, position 2 was based on version 0, but the stream was at version 1", 2},
 		"a conflict": {func(h *told) {
 			h.append(1, 0, 1)
 			h.tell(2, ops.EventOp{Kind: ops.AppendEvents, Data: []string{"b"}}, ops.EventAnswer{Conflict: true, Version: 1})
 		}, "", 1},
-		"the expected version is ignored": {func(h *told) { h.append(1, 0, 1); h.append(2, 0, 2) }, "was decided on version 0", 2},
+		"the expected version is ignored": {func(h *told) { h.append(1, 0, 1); h.append(2, 0, 2) }, "was based on version 0", 2},
 		"nothing was read":                {func(h *told) { h.append(1, 0, 1); h.append(2, ops.AnyVersion, 2) }, "", 1},
 	} {
 		var h told

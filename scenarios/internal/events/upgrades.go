@@ -14,7 +14,7 @@ import (
 
 // esUpgrade writes the old format until all tellers can read the new one.
 func esUpgrade() *engine.Scenario {
-	s := upgraded("es-upgrade", "a new event format, after all can read it", func(tellers int) int { return tellers })
+	s := upgraded("es-upgrade", "a new event format, after all nodes upgrade", func(tellers int) int { return tellers })
 	s.Twin = "es-upgrade-naive"
 	s.Declare = func(v engine.Values) engine.Declaration { return declareUpgrade(v, engine.Holds) }
 	return s
@@ -22,7 +22,7 @@ func esUpgrade() *engine.Scenario {
 
 // esUpgradeNaive writes the new format at once.
 func esUpgradeNaive() *engine.Scenario {
-	s := upgraded("es-upgrade-naive", "a new event format, which old builds misread", func(int) int { return 0 })
+	s := upgraded("es-upgrade-naive", "a new event format that old builds misread", func(int) int { return 0 })
 	s.Twin = "es-upgrade"
 	s.Declare = func(v engine.Values) engine.Declaration {
 		switch {

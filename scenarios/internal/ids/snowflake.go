@@ -36,15 +36,15 @@ func idParams(nodes, clients, ops, batch string) []engine.Param {
 		{Name: "nodes", Default: nodes, Min: 1, Max: 31, Help: "generators"},
 		{Name: "clients", Default: clients, Min: 1, Max: 99, Help: "clients, each with one batch at a time"},
 		{Name: "ops", Default: ops, Min: 1, Max: 100_000, Help: "batches in total, spread evenly over the clients"},
-		{Name: "batch", Default: batch, Min: 1, Max: 1_000_000, Help: "ids in a batch; a millisecond has 4,096"},
+		{Name: "batch", Default: batch, Min: 1, Max: 1_000_000, Help: "ids per batch; a generator can issue 4,096 per millisecond"},
 	}
 }
 
 // policyParams say what becomes of a clock that is behind.
 func policyParams() []engine.Param {
 	return []engine.Param{
-		{Name: "policy", Kind: engine.Choice, Default: "wait", Words: policies[:], Help: "what a generator does while its clock is behind its last id: answer with an error, or hold requests"},
-		{Name: "patience", Kind: engine.Duration, Default: "2s", Min: int64(time.Millisecond), Max: int64(time.Minute), Help: "policy=wait: how long a request is held at most"},
+		{Name: "policy", Kind: engine.Choice, Default: "wait", Words: policies[:], Help: "what a generator does while its clock is behind its last id: return an error, or delay requests"},
+		{Name: "patience", Kind: engine.Duration, Default: "2s", Min: int64(time.Millisecond), Max: int64(time.Minute), Help: "with policy=wait: maximum delay of a request"},
 	}
 }
 
@@ -175,7 +175,7 @@ func idLive(v engine.Values) *engine.Liveness {
 	return &engine.Liveness{
 		Core:  faults.AnyOf(1),
 		Bound: kit.Seconds(16) + 2*time.Duration(v.Int("nodes"))*timeout,
-		Why:   "the clock catches up with what it has shown in 15 s, and two rounds of attempts at all generators; nothing is left to chance, so there is no false alarm",
+		Why:   "15 s for the clock to catch up, plus two rounds of attempts at all generators; nothing is random, so there is no false alarm",
 		Probe: func(b *engine.Build, patience time.Duration) sim.NodeID {
 			return b.World.AddClient(snowflake.Client{Ops: 1, Timeout: timeout, Deadline: patience}.Node)
 		},

@@ -14,7 +14,7 @@ import (
 
 // snowflakeRollback sets clocks back under generators that are busy.
 func snowflakeRollback() *engine.Scenario {
-	s := clockFamily("snowflake-rollback", "a clock goes back: requests wait or fail")
+	s := clockFamily("snowflake-rollback", "clock rollback: requests wait or fail")
 	s.Params = append(s.Params, backParam("500ms"))
 	s.Script = func(v engine.Values, seed uint64) []faults.Entry {
 		var steps []faults.Entry
@@ -30,9 +30,9 @@ func snowflakeRollback() *engine.Scenario {
 
 // snowflakeRestart sets a clock back while its generator is down.
 func snowflakeRestart() *engine.Scenario {
-	s := clockFamily("snowflake-restart", "a clock goes back while the generator is down")
+	s := clockFamily("snowflake-restart", "clock rollback while the generator is down")
 	s.Params = append(s.Params, backParam("1s"),
-		engine.Param{Name: "down", Kind: engine.Duration, Default: "200ms", Min: int64(time.Millisecond), Max: int64(3 * time.Second), Help: "how long it is down"})
+		engine.Param{Name: "down", Kind: engine.Duration, Default: "200ms", Min: int64(time.Millisecond), Max: int64(3 * time.Second), Help: "how long the generator is down"})
 	s.Script = func(v engine.Values, seed uint64) []faults.Entry {
 		target := faults.On(sim.Server(1 + kit.DrawnBelow(seed, "who crashes", v.Int("nodes"))))
 		at, down := sim.Time(kit.DrawnTime(seed, "crash", 1, 300*time.Millisecond, 2*time.Second)), v.Duration("down")
@@ -82,7 +82,7 @@ func clockFamily(name, shows string) *engine.Scenario {
 }
 
 func backParam(by string) engine.Param {
-	return engine.Param{Name: "back", Kind: engine.Duration, Default: by, Min: int64(time.Millisecond), Max: int64(idStep), Help: "how far a clock goes back"}
+	return engine.Param{Name: "back", Kind: engine.Duration, Default: by, Min: int64(time.Millisecond), Max: int64(idStep), Help: "how far the clock is set back"}
 }
 
 // afterRestart is how long after a restart the first ids leave.
@@ -109,9 +109,9 @@ func measureRestarts(b *engine.Build) {
 
 // snowflakeEpoch comes to the end of the 41 bits while clients ask.
 func snowflakeEpoch() *engine.Scenario {
-	s := clockFamily("snowflake-epoch", "41 time bits run out: errors, no wraparound")
+	s := clockFamily("snowflake-epoch", "timestamp overflow: errors, no wraparound")
 	s.Params = append(s.Params,
-		engine.Param{Name: "left", Kind: engine.Duration, Default: "1500ms", Min: int64(time.Millisecond), Max: int64(time.Minute), Help: "when the 41 bits run out, in true time from the start of the run"})
+		engine.Param{Name: "left", Kind: engine.Duration, Default: "1500ms", Min: int64(time.Millisecond), Max: int64(time.Minute), Help: "when the 41-bit timestamp overflows, in simulated time from the start of the run"})
 	s.Declare = func(v engine.Values) engine.Declaration {
 		return engine.Declaration{
 			Model: idModel(v.Int("nodes")),

@@ -106,7 +106,7 @@ func leasedLive(v engine.Values) *engine.Liveness {
 	return &engine.Liveness{
 		Core:  []faults.Group{{Members: kit.Servers(1, kit.LockServers), Well: kit.LockServers/2 + 1}, {Members: kit.Servers(kit.LockServers+1, v.Int("nodes")), Well: 1}},
 		Bound: kit.Seconds(300) + 2*v.Duration("ttl") + kit.Seconds(16) + 10*time.Duration(v.Int("nodes"))*timeout,
-		Why:   "elections as for Raft; two leases; 16 s for the clock; ten rounds of attempts, each lost with a chance of 0.02; false alarm below 1e-9",
+		Why:   "elections as for Raft; two leases; 16 s for the clock; ten rounds of attempts, each lost with probability 0.02; false alarm below 1e-9",
 		Probe: func(b *engine.Build, patience time.Duration) sim.NodeID {
 			return b.World.AddClient(snowflake.Client{Ops: 1, Skip: kit.LockServers, Timeout: timeout, Deadline: patience}.Node)
 		},

@@ -18,11 +18,11 @@ import (
 func snowflakeBurst() *engine.Scenario {
 	return &engine.Scenario{
 		Name:     "snowflake-burst",
-		Shows:    "demand beyond 4,096 ids per ms: no repeats",
+		Shows:    "over 4,096 ids per ms: no duplicates",
 		Problems: []string{"data-inconsistency"},
 		Twin:     "snowflake-naive",
 		Params: append(append(idParams("2", "12", "96", "40960"), policyParams()...),
-			engine.Param{Name: "faults", Kind: engine.Bool, Default: "false", Help: "whether the seed draws faults; without them, only the generators are measured"}),
+			engine.Param{Name: "faults", Kind: engine.Bool, Default: "false", Help: "inject random faults; without them, the run only measures the generators"}),
 		Declare: func(v engine.Values) engine.Declaration {
 			return engine.Declaration{
 				Model: idModel(v.Int("nodes")),
@@ -99,7 +99,7 @@ func snowflakeWorker() *engine.Scenario {
 		Problems: []string{"single-writer", "data-inconsistency"},
 		Twin:     "snowflake",
 		Params: append(idParams("2", "4", "80", "20480"),
-			engine.Param{Name: "distinct", Kind: engine.Bool, Default: "false", Help: "each generator has a worker id of its own"}),
+			engine.Param{Name: "distinct", Kind: engine.Bool, Default: "false", Help: "each generator has its own worker id"}),
 		Declare: func(v engine.Values) engine.Declaration {
 			return engine.Declaration{
 				Properties: []engine.Declared{{Property: idsUnique, Promise: collides(v)}},
@@ -150,7 +150,7 @@ func snowflakeNaive() *engine.Scenario {
 		Params:   append(idParams("2", "4", "80", "8192"), backParam("50ms")),
 		Validate: func(v engine.Values) error {
 			if v.Int("batch") <= snowflake.PerMilli {
-				return fmt.Errorf("batch=%d: it may fit into one millisecond; want %d or more", v.Int("batch"), snowflake.PerMilli+1)
+				return fmt.Errorf("batch=%d: such a batch may fit into one millisecond; want %d or more", v.Int("batch"), snowflake.PerMilli+1)
 			}
 			return nil
 		},

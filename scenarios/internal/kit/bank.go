@@ -40,7 +40,7 @@ func judgeAudits(v engine.Values, h []history.Op) checker.Result {
 		}
 		if sum != want {
 			return checker.Result{Property: Conserved, Verdict: checker.Violated, Ops: []history.Op{op},
-				Detail: fmt.Sprintf("%v found a total of %d in all accounts instead of %d", op.ID, sum, want)}
+				Detail: fmt.Sprintf("%v read a total of %d over all accounts instead of %d", op.ID, sum, want)}
 		}
 	}
 	return checker.Result{Property: Conserved, Verdict: checker.Holds}

@@ -44,7 +44,7 @@ func Disks() sim.DiskConfig {
 // ReadsParam is how gets are answered.
 func ReadsParam(mode kv.Reads) engine.Param {
 	return engine.Param{Name: "reads", Kind: engine.Choice, Default: mode.String(), Words: kv.ReadsNames()[:kv.ByLease], // leases need another configuration
-		Help: "how gets are answered: through the log, by read index, or from the leader's memory"}
+		Help: "how reads are served: through the log, by read index, or from the leader's memory"}
 }
 
 // ReadsOf is the value of the parameter reads.
@@ -106,7 +106,7 @@ func KVLive(nodes int) *engine.Liveness {
 		bound = Seconds(1200)
 	}
 	return &engine.Liveness{Core: faults.AnyOf(nodes/2 + 1), Bound: bound, Probe: KVProbe, Cuts: CutsLive(nodes),
-		Why: "1,000 elections of 290 ms, each of which succeeds with a chance of 0.1/3 or more (nine servers: 3,800 of 0.028/5), and 6 s for the client to find the leader; false alarm below 1e-9"}
+		Why: "1,000 elections of 290 ms that each succeed with probability 0.1/3 or more (nine servers: 3,800 with 0.028/5), plus 6 s for the client to find the leader; false alarm below 1e-9"}
 }
 
 // CutsLive promises the same while partial cuts last, if all servers have PreVote and CheckQuorum. All

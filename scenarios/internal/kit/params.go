@@ -24,7 +24,7 @@ func Drawing(params []engine.Param, from Draws) []engine.Param {
 		}
 	}
 	if known < len(from) {
-		panic(fmt.Sprintf("scenarios: a hunt is to draw parameters among %v, and there are only %d of them", slices.Sorted(maps.Keys(from)), known))
+		panic(fmt.Sprintf("scenarios: hunt values are given for the parameters %v, but only %d of them exist", slices.Sorted(maps.Keys(from)), known))
 	}
 	return params
 }
@@ -52,7 +52,7 @@ func Defaults(params []engine.Param, to ...engine.Value) []engine.Param {
 
 // SnapshotsParam is how often servers compact their log.
 func SnapshotsParam(every string) engine.Param {
-	return engine.Param{Name: "snapshots", Default: every, Max: 1_000_000, Help: "entries between two snapshots of a server, which then compacts its log; 0: none"}
+	return engine.Param{Name: "snapshots", Default: every, Max: 1_000_000, Help: "log entries between snapshots, after which a server compacts its log; 0: no snapshots"}
 }
 
 // Progress is the property that a healed core gets something done.

@@ -21,6 +21,6 @@ func SmallerQuorum(servers int, build func(*engine.Build, quorum.Rule)) []engine
 	if servers < 2 {
 		return nil
 	}
-	return []engine.Weakening{{Name: "smaller-quorum", Shows: "one vote fewer than a majority decides",
+	return []engine.Weakening{{Name: "smaller-quorum", Shows: "a quorum is one vote short of a majority",
 		Build: func(b *engine.Build) { build(b, func(n int) int { return max(1, quorum.Size(n)-1) }) }}}
 }

@@ -21,7 +21,7 @@ func lockScenario() *engine.Scenario {
 		Problems: []string{"single-writer", "split-brain"},
 		Twin:     "lock-naive-put",
 		Params: append(kit.Drawing(lockParams("80"), lockDraws()),
-			engine.Param{Name: "late", Kind: engine.Bool, Default: "false", Draw: []string{"false", "true"}, Help: "in a third of the runs holders are cut off while a write of theirs is on its way, which comes after the lease"}),
+			engine.Param{Name: "late", Kind: engine.Bool, Default: "false", Draw: []string{"false", "true"}, Help: "in a third of the runs, a holder is partitioned while its write is in flight, and the write arrives after the lease has expired"}),
 		Strain:   []engine.Value{{Name: "late", Text: "true"}},
 		Validate: leaseFits,
 		Script:   leaseTrials,
@@ -44,7 +44,7 @@ func lockScenario() *engine.Scenario {
 			return []engine.Weakening{
 				{Name: uncheckedTokens, Shows: tokensUnchecked,
 					Build: func(b *engine.Build) { buildLocks(b, lockConfig(b.Values), resource.Config{}) }},
-				{Name: "no-drift-margin", Shows: "users believe in leases as if all clocks ran true", Build: func(b *engine.Build) {
+				{Name: "no-drift-margin", Shows: "clients trust their leases without allowing for clock drift", Build: func(b *engine.Build) {
 					cfg := lockConfig(b.Values)
 					cfg.Drift = 1
 					buildLocks(b, cfg, resource.Config{ChecksTokens: true})
@@ -82,7 +82,7 @@ func lockClient() lock.Client {
 
 // lockPause is a resource that does not check tokens.
 func lockPause() *engine.Scenario {
-	s := pausedHolder("lock-pause", "a paused holder writes after its lease ended", false)
+	s := pausedHolder("lock-pause", "a paused holder writes after lease expiry", false)
 	s.Twin = "lock-fencing"
 	return s
 }
@@ -102,7 +102,7 @@ func pausedHolder(name, shows string, fenced bool) *engine.Scenario {
 		Shows:    shows,
 		Problems: []string{"single-writer", "split-brain"},
 		Params: append(lockParams("120"),
-			engine.Param{Name: "pauses", Default: "3", Min: 1, Max: 20, Help: "how often a holder is paused"}),
+			engine.Param{Name: "pauses", Default: "3", Min: 1, Max: 20, Help: "number of times that a holder is paused"}),
 		Validate: leaseFits,
 		Declare: func(v engine.Values) engine.Declaration {
 			d := engine.Declaration{

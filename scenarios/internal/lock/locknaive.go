@@ -21,7 +21,7 @@ import (
 func lockNaivePut() *engine.Scenario {
 	s := naiveLock("lock-naive-put", "a failed acquire overwrites the owner")
 	s.Params = append(s.Params, engine.Param{Name: "take", Kind: engine.Choice, Default: "put", Words: []string{"put", "if-absent"},
-		Help: "how a lock is acquired: by a put, or by a put if the key is absent"})
+		Help: "how a lock is acquired: by an unconditional put, or by put-if-absent"})
 	s.Declare = func(v engine.Values) engine.Declaration {
 		p := naivePromise(v.Choice("take") == "put", v.Int("locks") == 1 && v.Int("ops") >= 10)
 		return engine.Declaration{
@@ -52,7 +52,7 @@ func lockNaiveDelete() *engine.Scenario {
 	s.Params = append(s.Params,
 		engine.Param{Name: "unlock", Kind: engine.Choice, Default: "delete", Words: []string{"delete", "compare"},
 			Help: "how a lock is deleted after it was read: unconditionally, or only if it is unchanged"},
-		engine.Param{Name: "delays", Default: "8", Min: 1, Max: 100, Help: "how many deletes of the first client are late"})
+		engine.Param{Name: "delays", Default: "8", Min: 1, Max: 100, Help: "number of the first client's deletes that are delayed"})
 	s.Declare = func(v engine.Values) engine.Declaration {
 		p := naivePromise(v.Choice("unlock") == "delete", enoughToHit(v))
 		return engine.Declaration{

@@ -43,7 +43,7 @@ func lockParams(ops string) []engine.Param {
 		{Name: "locks", Default: "2", Min: 1, Max: 100, Help: "locks that the clients share"},
 		{Name: "ops", Default: ops, Min: 1, Max: 100_000, Help: "operations in total, spread evenly over the clients; releases are not counted"},
 		{Name: "ttl", Kind: engine.Duration, Default: "1s", Min: int64(100 * time.Millisecond), Max: int64(time.Minute), Help: "how long a session lasts without renewal"},
-		{Name: "bound", Default: "50000", Min: 1, Max: 500_000, Help: "the clock-rate bound that clients rely on, in parts per million"},
+		{Name: "bound", Default: "50000", Min: 1, Max: 500_000, Help: "the maximum clock drift that clients assume, in parts per million"},
 		kit.SnapshotsParam("0"),
 	}
 }
@@ -59,7 +59,7 @@ func leaseFits(v engine.Values) error { return viewFits(v, lockConfig(v)) }
 
 func viewFits(v engine.Values, cfg lock.Config) error {
 	if view := cfg.View(); view < 50*time.Millisecond {
-		return fmt.Errorf("ttl=%v, bound=%d: a client could believe in its lease for %v only; want 50ms or more", v.Duration("ttl"), v.Int("bound"), view)
+		return fmt.Errorf("ttl=%v, bound=%d: a client could rely on its lease for only %v; want 50ms or more", v.Duration("ttl"), v.Int("bound"), view)
 	}
 	return nil
 }
@@ -151,7 +151,7 @@ func lockLive(v engine.Values) *engine.Liveness {
 	return &engine.Liveness{
 		Core:  []faults.Group{{Members: kit.Servers(1, kit.LockServers), Well: kit.LockServers/2 + 1}, {Members: kit.Servers(kit.LockServers+1, 1), Well: 1}},
 		Bound: kit.Seconds(300+5*12*v.Int("clients")) + 8*v.Duration("ttl"),
-		Why:   "elections as for Raft, 300 s; then all other clients are ahead in line at most five times, for sections of 12 s; 8 TTL for sessions whose users are gone; false alarm below 1e-9",
+		Why:   "elections as for Raft, 300 s; every other client is ahead in the queue at most five times, with critical sections of 12 s; 8 TTL for abandoned sessions; false alarm below 1e-9",
 		Probe: func(b *engine.Build, patience time.Duration) sim.NodeID {
 			c := lock.Client{Config: lockConfig(b.Values), Ops: 1_000_000, Locks: b.Values.Int("locks"), Once: true, Wait: sim.Fixed(patience)}
 			return b.World.AddClient(c.Node)

@@ -19,9 +19,9 @@ import (
 
 // lockSkew lets clocks drift apart.
 func lockSkew() *engine.Scenario {
-	s := skewed("lock-skew", "how often two hold a lock, by clock drift")
+	s := skewed("lock-skew", "rate of two lock holders, by clock drift")
 	s.Params = append(s.Params,
-		engine.Param{Name: "ppm", Default: "100000", Max: 500_000, Help: "how fast or slow a clock may run, in parts per million; drawn for each clock"})
+		engine.Param{Name: "ppm", Default: "100000", Max: 500_000, Help: "maximum clock drift, fast or slow, in parts per million; random for each clock"})
 	s.Declare = func(v engine.Values) engine.Declaration { return declareSkew(v, v.Int("ppm") <= v.Int("bound")) }
 	s.Script = func(v engine.Values, seed uint64) []faults.Entry {
 		return append(cutOffHolder(v, seed), drifts(v, seed)...)
@@ -34,10 +34,10 @@ func lockSkew() *engine.Scenario {
 
 // lockSkewStep sets clocks.
 func lockSkewStep() *engine.Scenario {
-	s := skewed("lock-skew-step", "how often two hold a lock, by clock step")
+	s := skewed("lock-skew-step", "rate of two lock holders, by clock step")
 	s.Params = append(kit.Defaults(s.Params, engine.Value{Name: "bound", Text: "1000"}),
-		engine.Param{Name: "step", Kind: engine.Duration, Default: "300ms", Max: int64(10 * time.Second), Help: "how far a clock may jump, forward or back, while the holder is cut off; drawn for each clock"},
-		engine.Param{Name: "margin", Kind: engine.Duration, Default: "100ms", Max: int64(10 * time.Second), Help: "the bound on steps that clients rely on"})
+		engine.Param{Name: "step", Kind: engine.Duration, Default: "300ms", Max: int64(10 * time.Second), Help: "maximum clock step, forward or back, while the holder is partitioned; random for each clock"},
+		engine.Param{Name: "margin", Kind: engine.Duration, Default: "100ms", Max: int64(10 * time.Second), Help: "the maximum clock step that clients assume"})
 	s.Declare = func(v engine.Values) engine.Declaration {
 		return declareSkew(v, v.Duration("step") <= v.Duration("margin"))
 	}

@@ -62,7 +62,7 @@ func redlockClock() *engine.Scenario {
 
 // redlockAmnesia lets nodes that have lost their keys go on as if nobody had had any.
 func redlockAmnesia() *engine.Scenario {
-	s := redlockFamily("redlock-amnesia", "a restart forgets a node's keys: two holders")
+	s := redlockFamily("redlock-amnesia", "a restarted node loses its keys: two holders")
 	s.Twin = "redlock"
 	s.Params = kit.Defaults(s.Params, engine.Value{Name: "restart", Text: "0s"})
 	s.Declare = func(v engine.Values) engine.Declaration {
@@ -83,14 +83,14 @@ func redlockFamily(name, shows string) *engine.Scenario {
 		Shows:    shows,
 		Problems: []string{"single-writer", "split-brain"},
 		Params: []engine.Param{
-			{Name: "nodes", Default: "5", Min: 3, Max: 9, Help: "servers that keep locks"},
+			{Name: "nodes", Default: "5", Min: 3, Max: 9, Help: "lock servers"},
 			{Name: "clients", Default: "3", Min: 2, Max: 20, Help: "clients, each with one lock at a time"},
 			{Name: "locks", Default: "1", Min: 1, Max: 100, Help: "locks that the clients share"},
 			{Name: "ops", Default: "30", Min: 1, Max: 100_000, Help: "acquisitions in total, spread evenly over the clients"},
-			{Name: "ttl", Kind: engine.Duration, Default: "1s", Min: int64(500 * time.Millisecond), Max: int64(time.Minute), Help: "how long a key lives at a node"},
-			{Name: "restart", Kind: engine.Duration, Default: "1.1s", Max: int64(time.Hour), Help: "how long a crashed node stays out: longer than ttl, or 0s for amnesia"},
-			{Name: "drift", Default: "5000", Max: 500_000, Help: "how fast or slow clocks are at most, in parts per million: 5000 is what Redlock allows for"},
-			{Name: "extensions", Default: "1", Max: 100, Help: "how often a holder extends its lock in one section, at most"},
+			{Name: "ttl", Kind: engine.Duration, Default: "1s", Min: int64(500 * time.Millisecond), Max: int64(time.Minute), Help: "time to live of a key on a server"},
+			{Name: "restart", Kind: engine.Duration, Default: "1.1s", Max: int64(time.Hour), Help: "how long a crashed node waits before it serves again: longer than ttl, or 0s for amnesia"},
+			{Name: "drift", Default: "5000", Max: 500_000, Help: "maximum clock drift, in parts per million; Redlock allows for 5000"},
+			{Name: "extensions", Default: "1", Max: 100, Help: "maximum lock extensions per critical section"},
 		},
 		Config:     func(engine.Values) sim.Config { return sim.Config{Net: kit.LAN()} },
 		Build:      buildRedlock,
@@ -308,7 +308,7 @@ func redlockLive(v engine.Values) *engine.Liveness {
 	return &engine.Liveness{
 		Core:  faults.AnyOf(v.Int("nodes")/2 + 1),
 		Bound: v.Duration("restart") + time.Duration(42*(k+1))*round,
-		Why:   strconv.Itoa(42*(k+1)) + " rounds in which the lock becomes free, each of which succeeds with a chance of 0.5/(clients + 1) or more; false alarm below 1e-9",
+		Why:   strconv.Itoa(42*(k+1)) + " rounds in which the lock becomes free, each of which succeeds with probability 0.5/(clients + 1) or more; false alarm below 1e-9",
 		Probe: func(b *engine.Build, patience time.Duration) sim.NodeID {
 			c := redlockClient(b.Values)
 			c.Ops, c.Locks, c.Wait, c.Think = 1, 1, patience, sim.Dist{}

@@ -48,7 +48,7 @@ func figure8() *engine.Scenario {
 
 // figure8OwnTerm is its fix: the same entry is overwritten, but was never committed.
 func figure8OwnTerm() *engine.Scenario {
-	s := figure8Family("figure-8-own-term", "old entries commit only with a new one", raft.OwnTerm)
+	s := figure8Family("figure-8-own-term", "old entries commit only via the current term", raft.OwnTerm)
 	s.Twin = "figure-8"
 	return s
 }
@@ -60,7 +60,7 @@ func figure8Family(name, shows string, rule raft.CommitRule) *engine.Scenario {
 		Name:     name,
 		Shows:    shows,
 		Problems: []string{"data-inconsistency"},
-		Params:   []engine.Param{{Name: "batch", Default: "1", Min: 1, Max: 1_000_000, Help: "entries in one message to a server, at most"}},
+		Params:   []engine.Param{{Name: "batch", Default: "1", Min: 1, Max: 1_000_000, Help: "maximum entries per append message"}},
 		Declare:  declareFigure8,
 		Config: func(engine.Values) sim.Config {
 			return sim.Config{Net: sim.NetConfig{Latency: sim.Uniform(18*time.Millisecond, 22*time.Millisecond)}, Disk: kit.Disks()}

@@ -24,7 +24,7 @@ func livelock() *engine.Scenario {
 
 // livelockRandomized is the paper's remedy.
 func livelockRandomized() *engine.Scenario {
-	s := elections("livelock-randomized", "random election timeouts: a leader in time",
+	s := elections("livelock-randomized", "random election timeouts: a leader is elected",
 		"livelock", "150ms")
 	s.Tolerates = append([]string{"partitions", "crashes", "pauses", "too-few-servers"}, kit.AnyNetwork...)
 	return s
@@ -78,9 +78,9 @@ func electionParams(spread string) []engine.Param {
 	return []engine.Param{
 		{Name: "nodes", Default: "5", Min: 2, Max: 9, Help: "servers"},
 		{Name: "timeout", Kind: engine.Duration, Default: "150ms", Min: int64(60 * time.Millisecond), Max: int64(time.Second), Help: "shortest election timeout"},
-		{Name: "spread", Kind: engine.Duration, Default: spread, Max: int64(time.Second), Help: "width of the range from which election timeouts are drawn"},
+		{Name: "spread", Kind: engine.Duration, Default: spread, Max: int64(time.Second), Help: "width of the range of random election timeouts"},
 		{Name: "latency", Kind: engine.Duration, Default: "5ms", Min: int64(100 * time.Microsecond), Max: int64(20 * time.Millisecond), Help: "latency of every message"},
-		{Name: "keys", Default: "1", Min: 1, Max: 1, Help: "keys of the store"},
+		{Name: "keys", Default: "1", Min: 1, Max: 1, Help: "keys in the store"},
 	}
 }
 
@@ -96,7 +96,7 @@ func declareElections(v engine.Values) engine.Declaration {
 	request := v.Duration("latency") + electionSync
 	bound := 300*(v.Duration("timeout")+v.Duration("spread")) + time.Second
 	d := engine.Declaration{Live: &engine.Liveness{Core: faults.AnyOf(v.Int("nodes")), Bound: bound, Probe: kit.KVProbe,
-		Why: "300 elections, each of which succeeds with a chance of 0.075 or more, and a second for the client; false alarm below 1e-9"}}
+		Why: "300 elections that each succeed with probability 0.075 or more, plus a second for the client; false alarm below 1e-9"}}
 	promise := engine.Open
 	switch spread := v.Duration("spread"); {
 	case spread == 0:

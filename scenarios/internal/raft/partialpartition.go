@@ -24,7 +24,7 @@ const lastingLeader = "lasting-leader"
 
 // partialPartition is Raft as in the paper.
 func partialPartition() *engine.Scenario {
-	s := someLinksDown("raft-partial-partition", "some links fail, and no leader lasts", raft.Config{})
+	s := someLinksDown("raft-partial-partition", "a partial partition: leaders keep changing", raft.Config{})
 	s.Twin = "raft-partial-prevote"
 	declare := s.Declare
 	s.Declare = func(v engine.Values) engine.Declaration {
@@ -39,7 +39,7 @@ func partialPartition() *engine.Scenario {
 func partialPartitionPreVote() *engine.Scenario {
 	s := someLinksDown("raft-partial-prevote", "PreVote and CheckQuorum keep the leader", raft.Config{PreVote: true, CheckQuorum: true})
 	s.Twin = "raft-partial-partition"
-	s.Params = kit.Drawing(append(s.Params, partialParam("7 nodes at most")),
+	s.Params = kit.Drawing(append(s.Params, partialParam("at most 7 nodes")),
 		kit.Draws{"nodes": kit.Counts(5, 5, 6, 7), "clients": kit.Counts(1, 3, 6), "keys": kit.Counts(1, 4), "partial": {"false", "true"}})
 	declare := s.Declare
 	s.Declare = func(v engine.Values) engine.Declaration {

@@ -15,17 +15,17 @@ import (
 // raftScenario is a Raft key-value store under everything its fault model
 // allows.
 func raftScenario() *engine.Scenario {
-	s := raftFamily("raft", "a Raft store under every fault it tolerates", knobs)
+	s := raftFamily("raft", "a Raft store under all tolerated faults", knobs)
 	s.Problems = []string{"split-brain", "data-inconsistency"}
 	s.Params = kit.Drawing(append(kit.KVParams("5", 1),
 		kit.ReadsParam(kv.FromLog),
-		engine.Param{Name: "prevote", Kind: engine.Bool, Default: "false", Help: "a node asks whether it would be elected before it enters a new term"},
+		engine.Param{Name: "prevote", Kind: engine.Bool, Default: "false", Help: "PreVote: a node checks that it could win before it starts an election"},
 		kit.SnapshotsParam("0"),
-		engine.Param{Name: "window", Default: "0", Max: 1_000_000, Help: "entries that a leader sends to a server before that answers; 0: one message"},
-		engine.Param{Name: "handover", Kind: engine.Duration, Default: "0s", Max: int64(time.Minute), Help: "after this time a leader hands over to another server; 0: never"},
-		engine.Param{Name: "checkquorum", Kind: engine.Bool, Default: "false", Help: "a leader steps down without answers from a quorum; servers that hear it ignore other candidates"},
-		partialParam("needs prevote and checkquorum, and 7 nodes at most"),
-		engine.Param{Name: "batch", Default: "64", Min: 1, Max: 1_000_000, Help: "entries in one message to a server, at most"}),
+		engine.Param{Name: "window", Default: "0", Max: 1_000_000, Help: "maximum unacknowledged entries in flight to a follower; 0: one message"},
+		engine.Param{Name: "handover", Kind: engine.Duration, Default: "0s", Max: int64(time.Minute), Help: "a leader transfers leadership after this time; 0: never"},
+		engine.Param{Name: "checkquorum", Kind: engine.Bool, Default: "false", Help: "CheckQuorum: a leader steps down without responses from a quorum; followers in contact with a leader ignore candidates"},
+		partialParam("needs prevote, checkquorum and at most 7 nodes"),
+		engine.Param{Name: "batch", Default: "64", Min: 1, Max: 1_000_000, Help: "maximum entries per append message"}),
 		kit.Draws{"nodes": kit.Counts(1, 2, 3, 3, 4, 5, 5, 5, 6, 7), "clients": kit.Counts(1, 2, 3, 3, 4, 8), "keys": kit.Counts(1, 2, 4, 4, 8),
 			"batch": kit.Counts(1, 2, 8, 64, 64), "window": kit.Counts(0, 0, 0, 10), "snapshots": kit.Counts(0, 0, 0, 10), "handover": {"0s", "0s", "0s", "500ms"},
 			"reads": {"log", "log", "index"}, "prevote": {"false", "true"}, "checkquorum": {"false", "true"}, "partial": {"false", "true"}})
@@ -54,7 +54,7 @@ func raftScenario() *engine.Scenario {
 
 // partialParam lets servers that fail for good be cut off from a part of the core only.
 func partialParam(needs string) engine.Param {
-	return engine.Param{Name: "partial", Kind: engine.Bool, Default: "false", Help: "servers that fail for good may still reach a part of the others; " + needs}
+	return engine.Param{Name: "partial", Kind: engine.Bool, Default: "false", Help: "in the liveness phase, failed servers may still reach some of the others; " + needs}
 }
 
 // partly does so, if the parameter is set and progress is promised under partial cuts. A server of the

@@ -17,10 +17,10 @@ import (
 
 // raftLease lets the clocks of the servers drift apart.
 func raftLease() *engine.Scenario {
-	s := readFamily("raft-lease", "how often leases outlast elections, by drift", kv.ByLease)
+	s := readFamily("raft-lease", "rate of unsafe leader leases, by clock drift", kv.ByLease)
 	s.Twin = "stale-read"
 	s.Params = append(s.Params,
-		engine.Param{Name: "ppm", Default: "200000", Max: 500_000, Help: "how fast or slow clocks run, in parts per million; whether a server's is fast, slow or right is drawn"},
+		engine.Param{Name: "ppm", Default: "200000", Max: 500_000, Help: "clock drift, in parts per million; each server's clock is fast, slow or exact at random"},
 		engine.Param{Name: "bound", Default: "200000", Max: 500_000, Help: "the drift that leases allow for, in parts per million"})
 	s.Declare = declareLease
 	s.Script = func(v engine.Values, seed uint64) []faults.Entry {

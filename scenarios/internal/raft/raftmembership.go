@@ -15,7 +15,7 @@ import (
 
 // raftMembership changes several voters by joint consensus.
 func raftMembership() *engine.Scenario {
-	s := changing("raft-membership", "servers join and leave, by joint consensus", members.Safest)
+	s := changing("raft-membership", "membership changes by joint consensus", members.Safest)
 	s.Twin = "raft-joint-naive"
 	s.Params = kit.Drawing(s.Params, kit.Draws{"nodes": kit.Counts(3, 4, 5, 5, 6, 7), "clients": kit.Counts(1, 3, 3, 6), "keys": kit.Counts(1, 4, 4),
 		"snapshots": kit.Counts(0, 5, 20, 20), "every": {"50ms", "200ms", "200ms", "1s"}})
@@ -25,7 +25,7 @@ func raftMembership() *engine.Scenario {
 // raftJointNaive goes over to any configuration at once: the majorities before and after need not have a
 // server in common, and each elects a leader.
 func raftJointNaive() *engine.Scenario {
-	s := changing("raft-joint-naive", "many join and leave at once: split brain", members.AtOnce)
+	s := changing("raft-joint-naive", "changes without joint consensus: split brain", members.AtOnce)
 	s.Twin = "raft-membership"
 	declare := s.Declare
 	s.Declare = func(v engine.Values) engine.Declaration {
@@ -48,7 +48,7 @@ func changing(name, shows string, change members.Path) *engine.Scenario {
 	})
 	s.Problems = []string{"split-brain"}
 	s.Params = append(kit.KVParams("5", 1), kit.SnapshotsParam("20"),
-		engine.Param{Name: "every", Kind: engine.Duration, Default: "200ms", Min: int64(time.Millisecond), Max: int64(time.Minute), Help: "time between two changes that a leader asks for"})
+		engine.Param{Name: "every", Kind: engine.Duration, Default: "200ms", Min: int64(time.Millisecond), Max: int64(time.Minute), Help: "time between membership changes"})
 	s.Declare = func(v engine.Values) engine.Declaration {
 		d := declareRaft(v)
 		d.Live = nil // no majority of the servers need be one of the group

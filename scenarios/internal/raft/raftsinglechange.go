@@ -20,12 +20,12 @@ import (
 
 // raftSingleChange lets servers leave and join again, one by one.
 func raftSingleChange() *engine.Scenario {
-	s := raftFamily("raft-single-change", "leaders fail while servers leave and join", func(v engine.Values) kv.Config {
+	s := raftFamily("raft-single-change", "single-server changes while leaders fail", func(v engine.Values) kv.Config {
 		return kv.Config{Reshape: v.Duration("every"), Rolling: true, Raft: raft.Config{Change: members.Safest, PreVote: true, CheckQuorum: true}}
 	})
 	s.Problems = []string{"split-brain"}
 	s.Params = append(kit.KVParams("4", 3),
-		engine.Param{Name: "every", Kind: engine.Duration, Default: "30ms", Min: int64(time.Millisecond), Max: int64(time.Minute), Help: "time between two changes that a leader asks for"})
+		engine.Param{Name: "every", Kind: engine.Duration, Default: "30ms", Min: int64(time.Millisecond), Max: int64(time.Minute), Help: "time between membership changes"})
 	s.Declare = func(v engine.Values) engine.Declaration {
 		d := declareRaft(v)
 		d.Chaos, d.Model.MaxDown = 8*time.Second, changesFail

@@ -25,8 +25,8 @@ func raftSnapshot() *engine.Scenario {
 	s := raftFamily("raft-snapshot", "a Raft store that compacts its logs", compacting)
 	s.Problems = []string{"data-inconsistency"}
 	s.Params = kit.Drawing(append(kit.KVParams("5", 1), kit.SnapshotsParam("10"),
-		engine.Param{Name: "chunk", Default: "64", Min: 1, Max: 1_000_000, Help: "bytes of a snapshot in one message"},
-		engine.Param{Name: "trailing", Default: "0", Max: 1_000_000, Help: "entries that a server keeps in memory behind a snapshot, for others that are a little behind"}),
+		engine.Param{Name: "chunk", Default: "64", Min: 1, Max: 1_000_000, Help: "bytes per snapshot message"},
+		engine.Param{Name: "trailing", Default: "0", Max: 1_000_000, Help: "entries kept in memory after compaction, for followers that lag slightly"}),
 		kit.Draws{"nodes": kit.Counts(2, 3, 3, 4, 5, 5, 7), "clients": kit.Counts(1, 3, 3, 6), "keys": kit.Counts(1, 4, 4, 10),
 			"snapshots": kit.Counts(3, 10, 10, 30), "chunk": kit.Counts(16, 64, 64, 1000), "trailing": kit.Counts(0, 0, 5)})
 	s.Declare = func(v engine.Values) engine.Declaration {

@@ -60,7 +60,7 @@ func splitBrain() *engine.Scenario {
 func splitBrainQuorum() *engine.Scenario {
 	return &engine.Scenario{
 		Name:     "split-brain-quorum",
-		Shows:    "a partition of Raft: only the majority acts",
+		Shows:    "Raft in a partition: only the majority serves",
 		Problems: []string{"split-brain", "data-inconsistency", "single-writer"},
 		Twin:     "split-brain",
 		Params:   splitParams(),
@@ -186,7 +186,7 @@ func (nothingThrownAway) Check(w *sim.World, node sim.NodeID) *sim.Violation {
 	}
 	last := s.Lost()[len(s.Lost())-1]
 	return &sim.Violation{
-		Headline: fmt.Sprintf("%v throws away acknowledged writes", node),
+		Headline: fmt.Sprintf("%v discards acknowledged writes", node),
 		Detail: fmt.Sprintf("%v stepped down and discarded acknowledged writes to %s, such as %s = %q",
 			node, engine.Plural(len(s.Lost()), "key"), last.Key, last.Value),
 		Nodes:  []sim.NodeID{node},

@@ -15,7 +15,7 @@ import (
 // deposed and has not heard of it gives values that have been overwritten
 // (Jepsen on etcd 0.4.1).
 func staleRead() *engine.Scenario {
-	s := readFamily("stale-read", "a deposed leader reads old values from memory", kv.FromMemory)
+	s := readFamily("stale-read", "a deposed leader serves stale reads", kv.FromMemory)
 	s.Twin = "stale-read-index"
 	declare := s.Declare
 	s.Declare = func(v engine.Values) engine.Declaration {

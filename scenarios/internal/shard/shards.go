@@ -20,7 +20,7 @@ import (
 
 // shardScenario is the store with all that it can do, under every fault it tolerates.
 func shardScenario() *engine.Scenario {
-	s := shardFamily("shard", "a sharded store under every fault", declareShards, func(v engine.Values) shard.Config {
+	s := shardFamily("shard", "a sharded store under all tolerated faults", declareShards, func(v engine.Values) shard.Config {
 		cfg := shardConfig(v)
 		cfg.Policy = shard.Policy{MaxKeys: 5, MaxLoad: 12, MinKeys: 4, Balance: true, Every: 300 * time.Millisecond}
 		return cfg
@@ -38,7 +38,7 @@ func shardDraws() kit.Draws {
 
 // shardMove moves shards again and again.
 func shardMove() *engine.Scenario {
-	s := shardFamily("shard-move", "a shard's old owner refuses late writes", declareMoves, shardConfig)
+	s := shardFamily("shard-move", "a shard's old owner rejects late writes", declareMoves, shardConfig)
 	s.Problems, s.Twin = []string{"single-writer", "data-inconsistency"}, "shard-stale-owner"
 	s.Tolerates = append(s.Tolerates, "clock-jumps")
 	s.Params = kit.Drawing(s.Params, shardDraws())
@@ -47,7 +47,7 @@ func shardMove() *engine.Scenario {
 
 // shardStaleOwner is the same with groups that execute what they still have the data for.
 func shardStaleOwner() *engine.Scenario {
-	s := shardFamily("shard-stale-owner", "a shard's old owner still takes writes", declareStaleOwner, func(v engine.Values) shard.Config {
+	s := shardFamily("shard-stale-owner", "a shard's old owner still accepts writes", declareStaleOwner, func(v engine.Values) shard.Config {
 		cfg := shardConfig(v)
 		cfg.Owner = shard.Holder
 		return cfg
@@ -58,7 +58,7 @@ func shardStaleOwner() *engine.Scenario {
 
 // shardSplit begins with one shard. Its clients favour ten keys, and others after a while.
 func shardSplit() *engine.Scenario {
-	s := shardFamily("shard-split", "hot shards split and spread, cold ones merge", declareShards, func(v engine.Values) shard.Config {
+	s := shardFamily("shard-split", "hot shards split and move, cold ones merge", declareShards, func(v engine.Values) shard.Config {
 		cfg := shardConfig(v)
 		cfg.Cuts = nil
 		cfg.Policy = shard.Policy{MaxKeys: 12, MaxLoad: 12, MinKeys: 8, Balance: true, Every: 200 * time.Millisecond}
@@ -95,7 +95,7 @@ func shardFamily(name, shows string, declare func(engine.Values) engine.Declarat
 func groupParams() []engine.Param {
 	return []engine.Param{
 		{Name: "nodes", Default: "5", Min: 1, Max: 99, Help: "servers"},
-		{Name: "groups", Default: "3", Min: 1, Max: 99, Help: "Raft groups that keep shards"},
+		{Name: "groups", Default: "3", Min: 1, Max: 99, Help: "Raft groups that store shards"},
 		{Name: "replicas", Default: "3", Min: 1, Max: 9, Help: "servers in each group"},
 		kit.SnapshotsParam("0"),
 	}
@@ -103,12 +103,12 @@ func groupParams() []engine.Param {
 
 func shardParams() []engine.Param {
 	reads := kit.ReadsParam(kv.FromLog)
-	reads.Help = "how gets are answered: through the log, by read index, or from the memory of any replica"
+	reads.Help = "how reads are served: through the log, by read index, or from the memory of any replica"
 	return append(groupParams(), []engine.Param{
 		{Name: "clients", Default: "3", Min: 1, Max: 99, Help: "clients, each with one operation at a time"},
 		{Name: "keys", Default: "9", Min: 1, Max: 1000, Help: "keys that the clients share"},
 		{Name: "ops", Default: "200", Min: 1, Max: 1_000_000, Help: "operations in total, spread evenly over the clients"},
-		{Name: "moves", Default: "10", Min: 0, Max: 10_000, Help: "shards that an operator moves, one after the other"},
+		{Name: "moves", Default: "10", Min: 0, Max: 10_000, Help: "shard moves, performed one after another"},
 		reads,
 	}...)
 }
@@ -184,7 +184,7 @@ func shardLive(v engine.Values, cfg shard.Config) *engine.Liveness {
 	}
 	live.Core = faults.AnyOf(v.Int("nodes") - (replicas-1)/2)
 	live.Bound *= 2
-	live.Why = "the elections of two groups, each with the bound of scenario raft, and 30 s for a shard between them to arrive; false alarm below 1e-9"
+	live.Why = "elections in two groups, each with the bound of scenario raft, plus 30 s to move a shard between them; false alarm below 1e-9"
 	live.Probe = func(b *engine.Build, patience time.Duration) sim.NodeID {
 		return b.World.AddClient(shard.Client{Config: cfg, Ops: 1, Keys: b.Values.Int("keys"), Mix: kv.Mix{Put: 1}, Deadline: patience}.Node)
 	}

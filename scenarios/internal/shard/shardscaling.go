@@ -25,18 +25,18 @@ const staleReads = "stale reads"
 func shardScaling() *engine.Scenario {
 	return &engine.Scenario{
 		Name:     "shard-scaling",
-		Shows:    "answers per second on 1 to 16 shards",
+		Shows:    "throughput on 1 to 16 shards",
 		Problems: []string{"single-writer"},
 		Twin:     "single-writer",
 		Params: append([]engine.Param{
 			{Name: "nodes", Default: "16", Min: 1, Max: 99, Help: "servers"},
 			{Name: "shards", Default: "4", Min: 1, Max: 64, Help: "shards, each on a Raft group of three servers"},
-			{Name: "clients", Default: "400", Min: 1, Max: 10_000, Help: "clients, each with one operation at a time and no pause"},
+			{Name: "clients", Default: "400", Min: 1, Max: 10_000, Help: "clients, each with one operation at a time and no think time"},
 			{Name: "ops", Default: "6000", Min: 1, Max: 1_000_000, Help: "operations in total, spread evenly over the clients"},
 			{Name: "keys", Default: "1000", Min: 1, Max: 100_000, Help: "keys that the clients share"},
-			{Name: "hot", Default: "0", Max: 100, Help: "percent of the operations that are on one key"},
-			{Name: "crossing", Default: "0", Max: 100, Help: "percent of the clients that move money between two accounts, in any shards"},
-			{Name: "accounts", Default: "1000", Min: 2, Max: 10_000, Help: "accounts that they use"},
+			{Name: "hot", Default: "0", Max: 100, Help: "percentage of operations on one hot key"},
+			{Name: "crossing", Default: "0", Max: 100, Help: "percentage of clients that transfer money between two accounts, in any shards"},
+			{Name: "accounts", Default: "1000", Min: 2, Max: 10_000, Help: "accounts for the transfers"},
 			kit.ReadsParam(kv.FromLog),
 		}, capacityParams()...),
 		Declare: declareScaling,

@@ -16,15 +16,15 @@ import (
 func shardTxn() *engine.Scenario {
 	return &engine.Scenario{
 		Name:     "shard-txn",
-		Shows:    "2PC across shards that move meanwhile",
+		Shows:    "2PC across shards while they move",
 		Problems: []string{"data-inconsistency"},
 		Params: kit.Drawing(append(groupParams(), []engine.Param{
 			{Name: "clients", Default: "4", Min: 1, Max: 99, Help: "clients, each with one transaction at a time"},
-			{Name: "accounts", Default: "9", Min: 2, Max: 1000, Help: "accounts of the bank, each with 100 at first"},
+			{Name: "accounts", Default: "9", Min: 2, Max: 1000, Help: "bank accounts, each with an initial balance of 100"},
 			{Name: "ops", Default: "80", Min: 1, Max: 100_000, Help: "transactions in total, spread evenly over the clients"},
-			{Name: "audits", Default: "1", Max: 10, Help: "how many of ten transactions read all accounts; the others are transfers"},
-			{Name: "width", Default: "3", Min: 2, Max: 20, Help: "accounts in a transfer, at most"},
-			{Name: "moves", Default: "5", Min: 0, Max: 10_000, Help: "shards that an operator moves, one after the other"},
+			{Name: "audits", Default: "1", Max: 10, Help: "audits (reads of all accounts) per ten transactions; the rest are transfers"},
+			{Name: "width", Default: "3", Min: 2, Max: 20, Help: "maximum accounts per transfer"},
+			{Name: "moves", Default: "5", Min: 0, Max: 10_000, Help: "shard moves, performed one after another"},
 		}...), kit.Draws{"nodes": kit.Counts(3, 4, 5, 5, 6), "groups": kit.Counts(1, 2, 3, 3), "replicas": kit.Counts(1, 2, 3, 3), "clients": kit.Counts(1, 4, 4),
 			"accounts": kit.Counts(4, 9, 9, 20), "width": kit.Counts(2, 3, 3, 5)}),
 		Declare: func(v engine.Values) engine.Declaration {

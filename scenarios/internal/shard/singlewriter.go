@@ -25,7 +25,7 @@ const (
 func singleWriter() *engine.Scenario {
 	return &engine.Scenario{
 		Name:     "single-writer",
-		Shows:    "the load at which one leader's queue grows",
+		Shows:    "the load at which a single leader saturates",
 		Problems: []string{"single-writer"},
 		Twin:     "shard-scaling",
 		Params: append([]engine.Param{{Name: "nodes", Default: "3", Min: 1, Max: 9, Help: "servers"}},
@@ -53,18 +53,18 @@ func singleWriter() *engine.Scenario {
 
 func loadParams(load string) []engine.Param {
 	return append([]engine.Param{
-		{Name: "load", Default: load, Min: 1, Max: 10_000, Help: "users per second; each asks for one operation"},
-		{Name: "seconds", Default: "3", Min: 1, Max: 60, Help: "how long they come"},
-		{Name: "keys", Default: "100", Min: 1, Max: 100_000, Help: "keys that they use"},
+		{Name: "load", Default: load, Min: 1, Max: 10_000, Help: "arrival rate, in operations per second"},
+		{Name: "seconds", Default: "3", Min: 1, Max: 60, Help: "how long operations keep arriving"},
+		{Name: "keys", Default: "100", Min: 1, Max: 100_000, Help: "keys that the operations use"},
 	}, capacityParams()...)
 }
 
 // capacityParams are what servers, disks and links can do.
 func capacityParams() []engine.Param {
 	return []engine.Param{
-		{Name: "step", Kind: engine.Duration, Default: "1ms", Min: 0, Max: int64(100 * time.Millisecond), Help: "how long a message keeps a server busy"},
-		{Name: "sync", Kind: engine.Duration, Default: "100us", Min: 0, Max: int64(100 * time.Millisecond), Help: "how long a disk takes to sync; it does one at a time"},
-		{Name: "bandwidth", Default: "1000000", Min: 1000, Max: 1_000_000_000, Help: "bytes per second that a link between servers carries; a message has 64"},
+		{Name: "step", Kind: engine.Duration, Default: "1ms", Min: 0, Max: int64(100 * time.Millisecond), Help: "processing time per message on a server"},
+		{Name: "sync", Kind: engine.Duration, Default: "100us", Min: 0, Max: int64(100 * time.Millisecond), Help: "duration of a disk sync; a disk does one at a time"},
+		{Name: "bandwidth", Default: "1000000", Min: 1000, Max: 1_000_000_000, Help: "bandwidth of a link between servers, in bytes per second; a message is 64 bytes"},
 		{Name: "timeout", Kind: engine.Duration, Default: "1s", Min: int64(100 * time.Millisecond), Max: int64(10 * time.Second), Help: "shortest election timeout; a leader whose messages wait longer is deposed"},
 	}
 }

@@ -125,7 +125,7 @@ func (t Transaction) Check() error {
 		sum += leg.Amount
 	}
 	if sum != 0 {
-		return fmt.Errorf("the amounts of this transfer add up to %d, want 0: what one account gets, another gives", sum)
+		return fmt.Errorf("the amounts of this transfer add up to %d, want 0: debits must equal credits", sum)
 	}
 	return nil
 }

@@ -111,7 +111,7 @@ func (c CRDT) Check() error {
 	named := c.Kind == Insert || c.Kind == Assign || c.Kind == Remove
 	switch {
 	case c.Kind < Add || c.Kind > Remove:
-		return fmt.Errorf("it does nothing: want %s", strings.Join(crdtKindNames[1:], ", "))
+		return fmt.Errorf("the operation is missing: want %s", strings.Join(crdtKindNames[1:], ", "))
 	case c.Amount != 0 && c.Kind != Add:
 		return fmt.Errorf("%v takes no amount; add does", c.Kind)
 	case c.Value != "" && c.Kind != Assign:

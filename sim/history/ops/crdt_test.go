@@ -44,7 +44,7 @@ func TestCRDTsInPlans(t *testing.T) {
 		{ops.CRDT{Kind: ops.Total, Key: "k1", Item: "x"}, []ops.Field{{"key", "k1"}}, "total takes no item"},
 		{ops.CRDT{Kind: ops.Total, Key: "k1", Amount: 1}, []ops.Field{{"key", "k1"}}, "total takes no amount"},
 		{ops.CRDT{Kind: ops.Insert, Key: "k1", Item: "x", Value: "a"}, []ops.Field{{"key", "k1"}, {"item", "x"}}, "insert takes no value"},
-		{ops.CRDT{Key: "k1"}, []ops.Field{{"key", "k1"}}, "it does nothing"},
+		{ops.CRDT{Key: "k1"}, []ops.Field{{"key", "k1"}}, "the operation is missing"},
 	} {
 		if got := ops.FieldsOf(c.op); !reflect.DeepEqual(got, c.want) {
 			t.Errorf("%#v has the fields %v, want %v", c.op, got, c.want)

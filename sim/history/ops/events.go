@@ -176,7 +176,7 @@ func (e Expected) fields(v Fields) Expected {
 func (o EventOp) Check() error {
 	switch {
 	case o.Kind < AppendEvents || o.Kind > ReadAll:
-		return fmt.Errorf("it does nothing: want append, read or read_all")
+		return fmt.Errorf("the operation is missing: want append, read or read_all")
 	case o.Expect < AnyVersion:
 		return &FieldError{"version", "version must be at least 1 and excludes expect; for a stream without events write expect: none"}
 	case o.From < 0:

@@ -44,7 +44,7 @@ func TestMistakesInEventOps(t *testing.T) {
 		op   ops.EventOp
 		want string
 	}{
-		{ops.EventOp{}, "it does nothing"},
+		{ops.EventOp{}, "the operation is missing"},
 		{ops.EventOp{Kind: ops.ReadStream}, "read lacks stream"},
 		{ops.EventOp{Kind: ops.AppendEvents, Stream: "s1", Expect: -2}, "version must be at least 1"},
 		{ops.EventOp{Kind: ops.ReadAll, From: -1}, "from must not be negative"},

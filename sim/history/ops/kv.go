@@ -111,7 +111,7 @@ func (o Op) Fields(v Fields) Operation {
 func (o Op) Check() error {
 	switch {
 	case o.Kind < Get || o.Kind > CAS:
-		return fmt.Errorf("it does nothing: want get, put, append, delete or cas")
+		return fmt.Errorf("the operation is missing: want get, put, append, delete or cas")
 	case o.Value != "" && (o.Kind == Get || o.Kind == Delete):
 		return fmt.Errorf("a %v takes no value", o.Kind)
 	case o.Expect != "" && o.Kind != CAS:

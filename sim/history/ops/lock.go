@@ -109,7 +109,7 @@ func (l Lock) Fields(v Fields) Operation {
 func (l Lock) Check() error {
 	switch {
 	case l.Kind < Try || l.Kind > Inspect:
-		return errors.New("it does nothing: want try, acquire, release or inspect")
+		return errors.New("the operation is missing: want try, acquire, release or inspect")
 	case l.Wait != 0 && l.Kind != Acquire:
 		return fmt.Errorf("%v takes no wait; acquire does", l.Kind)
 	case l.Wait < 0:

@@ -73,7 +73,7 @@ func TestMistakesInOperations(t *testing.T) {
 		op   ops.Operation
 		want string
 	}{
-		{ops.Op{}, "it does nothing"},
+		{ops.Op{}, "the operation is missing"},
 		{ops.Op{Kind: ops.Get}, "get lacks key; write key: k1"},
 		{ops.Op{Kind: ops.Get, Key: "k", Value: "x"}, "a get takes no value"},
 		{ops.Op{Kind: ops.Put, Key: "k", Expect: "x"}, "a put takes no expect"},
@@ -81,7 +81,7 @@ func TestMistakesInOperations(t *testing.T) {
 		{ops.Transaction{Legs: []ops.Leg{{Account: "a1"}, {Account: "a1"}}}, `account "a1" is empty or listed twice`},
 		{ops.Transaction{Legs: []ops.Leg{{Account: "a1", Amount: 5}}}, "add up to 5, want 0"},
 		{ops.Transaction{Legs: []ops.Leg{{Account: "a1", Amount: 1 << 50}, {Account: "a2", Amount: -1 << 50}}}, "more than a plan can move"},
-		{ops.Lock{Name: "l1"}, "it does nothing"},
+		{ops.Lock{Name: "l1"}, "the operation is missing"},
 		{ops.Lock{Kind: ops.Try}, "try lacks lock; write lock: l1"},
 		{ops.Lock{Kind: ops.Try, Name: "l1", Wait: 1}, "try takes no wait"},
 		{ops.Lock{Kind: ops.Acquire, Name: "l1", Wait: -1}, "wait is -1ns"},

@@ -34,7 +34,7 @@ func Explain(s reduce.Subject, failing *run.Result, property string, o Options) 
 		return nil, fmt.Errorf("the run does not violate %s", property)
 	}
 	if e.trace = failing.Trace; len(e.trace.Records()) == 0 {
-		return nil, fmt.Errorf("the run has not kept its records")
+		return nil, fmt.Errorf("the run was made without keeping its trace records")
 	}
 	e.seen = seen
 	for i := range failing.Findings {

@@ -194,7 +194,7 @@ func (h *Host) lost(err error) error {
 	case <-h.ended:
 		return fmt.Errorf("the test ended in the middle of a run:\n%s", indented(h.output.String()))
 	case <-time.After(grace):
-		return fmt.Errorf("the test does not answer: %w", err)
+		return fmt.Errorf("the test does not respond: %w", err)
 	}
 }
 
