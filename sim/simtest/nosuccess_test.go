@@ -35,11 +35,11 @@ func putTo(answering bool) func(*testing.T, *sim.World) {
 
 func TestCheckerNeedsASuccessfulOperation(t *testing.T) {
 	m := newModule(t)
-	m.fails(t, "mute", "", "no operation succeeded in 10 runs (0 failed, 10 unknown)", "10 operations: 0 ok, 0 failed, 10 unknown")
+	m.fails(t, "mute", "", "no operation succeeded in 10 runs (0 failed, 10 unknown)", "operations  10 (all unknown)")
 	m.fails(t, "mute with one seed", "", "no operation succeeded in 1 run")
 	m.fails(t, "mute under any plan", "", "no operation succeeded in")
 	m.fails(t, "without operations", "", "no operation was recorded in 10 runs")
-	m.passes(t, "mute", "SIM_SEED=3", "1 operation: 0 ok, 0 failed, 1 unknown")
+	m.passes(t, "mute", "SIM_SEED=3", "operations  1 (1 unknown)")
 	m.passes(t, "mute without a checker", "")
 	if o := Try(checkedKV(1), 1, func(w *sim.World) { putTo(false)(t, w) }); o.Failed() {
 		t.Errorf("Try: got %v, want a pass", o)
@@ -47,7 +47,7 @@ func TestCheckerNeedsASuccessfulOperation(t *testing.T) {
 }
 
 func TestMissingViewIsReportedOnce(t *testing.T) {
-	output := newModule(t).passes(t, "without a view", "", "10 operations: 10 ok, 0 failed, 0 unknown")
+	output := newModule(t).passes(t, "without a view", "", "operations  10 (all ok)")
 	if n := strings.Count(output, "warning: no server has a View method"); n != 1 {
 		t.Errorf("got %d warnings, want 1:\n%s", n, output)
 	}

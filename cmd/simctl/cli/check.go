@@ -137,6 +137,9 @@ func (c *checked) line() string {
 	switch c.Verdict {
 	case checker.Holds.String():
 		verdict, detail = verdictPass, c.Detail
+		if c.Property == "" {
+			detail = "strongest level: " + detail
+		}
 	case checker.Violated.String():
 		verdict, detail = verdictFail, c.Detail
 	}

@@ -84,7 +84,7 @@ func TestCheckLevels(t *testing.T) {
 	}{
 		{"old.edn", 1, "FAIL, stale read"},
 		{"old.edn --level sequential", 0, "PASS, the 2 operations have a legal order that preserves each client's order"},
-		{"old.edn --level strongest", 0, "old.edn: PASS, sequential; not linearizable: stale read: c1#1 get(1) returned nil"},
+		{"old.edn --level strongest", 0, "old.edn: PASS, strongest level: sequential; not linearizable: stale read: c1#1 get(1) returned nil"},
 		{"twice.edn --level strongest", 3, "twice.edn: INCONCLUSIVE, undecided"},
 		{"old.edn --level strict", 2, "--level strict: want read-your-writes,"},
 		{"register.edn --level causal", 2, "register.edn: --level causal applies to the kv model only, and this history has the register model"},
