@@ -48,7 +48,7 @@ func TestCheckerNeedsASuccessfulOperation(t *testing.T) {
 
 func TestMissingViewIsReportedOnce(t *testing.T) {
 	output := newModule(t).passes(t, "without a view", "", "operations  10 (all ok)")
-	if n := strings.Count(output, "warning: no server has a View method"); n != 1 {
+	if n := strings.Count(output, "warning     no server has a View method"); n != 1 {
 		t.Errorf("got %d warnings, want 1:\n%s", n, output)
 	}
 }
