@@ -8,6 +8,12 @@ type inspector struct {
 	invariant Invariant
 }
 
+// sortInvariants files the world's invariants under the occasions on which they are called.
+func (w *World) sortInvariants() {
+	all := w.cfg.Invariants
+	w.inspectors, w.witnesses, w.agreements = inspectorsAmong(all), witnessesAmong(all), agreementsAmong(all)
+}
+
 // inspectorsAmong are the calls that an event costs: one for the rules of a panel where they stand
 // together, and none for what only judges messages.
 func inspectorsAmong(all []Invariant) (out []inspector) {

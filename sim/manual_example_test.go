@@ -183,3 +183,39 @@ func Example_explore() {
 	// holds 6
 	// violated 2
 }
+
+func replicatedSystem(w *sim.World) {
+	for range 2 {
+		w.AddServer(newPrimary)
+	}
+	w.AddInvariant(sim.OneLeaderPerTerm("epoch"), sim.ReplicasAgree())
+}
+
+type primary struct {
+	*sim.Proc
+	epoch uint64
+}
+
+func newPrimary() sim.Node {
+	return &primary{epoch: 1, Proc: sim.NewProc(func(p *sim.Proc) {
+		p.Applied(1, "x="+p.ID().String())
+	})}
+}
+
+func (p *primary) View(v *sim.View) {
+	v.Text("role", "primary")
+	v.Epoch("epoch", p.epoch)
+}
+
+func Example_replicated() {
+	w := sim.New(sim.Config{})
+	defer w.Close()
+	replicatedSystem(w)
+	w.RunUntil(sim.Time(time.Second))
+	for _, v := range w.Violations() {
+		fmt.Printf("%s: %s\n", v.Property, v.Detail)
+	}
+	// Output:
+	// one-leader-per-term: n2 is primary in epoch 1, which n1 already led at 0.000s
+	// replicas-agree: n2 applied "x=n2" at position 1, where n1 had applied "x=n1" at 0.000s
+}

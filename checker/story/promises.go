@@ -27,13 +27,15 @@ var promises = map[string]string{
 	"exactly-once":             "a read model counts each event once",
 	"same-as-replay":           "a state restored from a snapshot equals a replay of all events",
 
-	"progress":         "once faults stop, an operation completes in time",
-	"in-doubt-bounded": "no participant waits for a decision longer than a bound",
-	"one-primary":      "at most one server accepts writes at a time",
-	"panic":            "the code does not panic",
-	"hang":             "the code terminates",
-	"deterministic":    "the same plan gives the same run",
-	"lasting-leader":   "the leader is stable while it can reach a majority",
+	"progress":            "once faults stop, an operation completes in time",
+	"in-doubt-bounded":    "no participant waits for a decision longer than a bound",
+	"one-primary":         "at most one server accepts writes at a time",
+	"one-leader-per-term": "a term has at most one leader",
+	"replicas-agree":      "all replicas apply the same value at each position",
+	"panic":               "the code does not panic",
+	"hang":                "the code terminates",
+	"deterministic":       "the same plan gives the same run",
+	"lasting-leader":      "the leader is stable while it can reach a majority",
 }
 
 // ofProtocols says it for the invariants of our protocols, by the last part of their names.

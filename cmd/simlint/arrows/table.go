@@ -24,7 +24,7 @@ func Design() Rules {
 			{"distsim/cmd/simfleet/...", "distsim/cmd/simfleet/...", "its server would double the time that simctl takes to build"},
 		},
 		Reach: []Reach{
-			{"distsim/sim", []string{"std", "distsim/sim", history},
+			{"distsim/sim", []string{"std", "distsim/sim", history, role},
 				"whoever imports sim compiles only the standard library"},
 		},
 	}
@@ -34,7 +34,7 @@ func arrows() []Arrow {
 	return []Arrow{
 		{history, []string{"std", history},
 			"a history is data that any checker can read"},
-		{"distsim/sim", []string{"std", "distsim/sim/history"},
+		{"distsim/sim", []string{"std", "distsim/sim/history", role},
 			"the kernel knows no protocol, fault or checker"},
 		{role, []string{"std"},
 			"role names mean the same to faults, checkers and reports"},

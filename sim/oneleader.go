@@ -1,0 +1,120 @@
+package sim
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"distsim/sim/role"
+)
+
+// OneLeaderPerTerm returns the invariant one-leader-per-term, for one world: no two servers ever
+// lead the same term, at the same time or not.
+//
+// It reads two fields of each server's view: the text "role", whose names package role lists, and
+// the field named term, such as "term", "view", "epoch" or "ballot". A server that lacks either
+// violates the invariant. If servers are given, only they are checked.
+func OneLeaderPerTerm(term string, servers ...NodeID) Invariant {
+	return &oneLeader{term: term, servers: servers, leaders: map[Field]leadership{}}
+}
+
+type oneLeader struct {
+	term    string
+	servers group
+	leaders map[Field]leadership // by term
+	last    PerNode[shownRole]
+}
+
+type leadership struct {
+	by    NodeID
+	since Time
+}
+
+// shownRole is what a server showed after its previous event, so that most events cost two comparisons.
+type shownRole struct {
+	role  Field
+	leads bool
+	led   Field // the last term that it led
+}
+
+func (*oneLeader) Name() string { return "one-leader-per-term" }
+
+func (o *oneLeader) Check(w *World, id NodeID) *Violation {
+	if !o.servers.has(id) || !w.Up(id) {
+		return nil
+	}
+	last, now := o.last.Of(id), w.PeekAt(id, "role")
+	if now.Name == "" || now.kind != textField {
+		return lacksField(w, id, `text field "role"`)
+	}
+	changed := now != last.role
+	if changed {
+		last.role, last.leads = now, role.Of(now.Text) == role.Leader
+	}
+	if !changed && !last.leads {
+		return nil
+	}
+	term := w.PeekAt(id, o.term)
+	if term.Name == "" {
+		return lacksField(w, id, fmt.Sprintf("field %q", o.term))
+	}
+	if !last.leads || term == last.led {
+		return nil
+	}
+	last.led = term
+	return o.leads(w, id, now.Text, term)
+}
+
+// leads records that a server leads a term, unless another one has.
+func (o *oneLeader) leads(w *World, id NodeID, title string, term Field) *Violation {
+	key := Field{Int: term.Int, Text: term.Text}
+	first, taken := o.leaders[key]
+	if !taken {
+		o.leaders[key] = leadership{id, w.now}
+	}
+	if !taken || first.by == id {
+		return nil
+	}
+	v := &Violation{
+		Nodes:  []NodeID{id, first.by},
+		Fields: append(places(w, id, "role", o.term), places(w, first.by, "role", o.term)...),
+		Detail: fmt.Sprintf("%v is %s in %s %s, which %v already led at %s", id, title, o.term, term.Value(), first.by, seconds(first.since)),
+	}
+	return v.Titled("%v and %v both lead %s %s", first.by, id, o.term, term.Value())
+}
+
+// group is the servers that an invariant checks; empty means all.
+type group []NodeID
+
+func (g group) has(id NodeID) bool {
+	return len(g) == 0 && id.IsServer() || slices.Contains(g, id)
+}
+
+// lacksField is the violation of an invariant that cannot read a server's view.
+func lacksField(w *World, id NodeID, what string) *Violation {
+	var names []string
+	for _, f := range w.ViewOf(id).Fields {
+		names = append(names, f.Name)
+	}
+	has := "it has no View method, or an empty view"
+	if len(names) > 0 {
+		has = "its view has " + strings.Join(names, ", ")
+	}
+	v := &Violation{Nodes: []NodeID{id}, Detail: fmt.Sprintf(
+		"cannot be checked: %v shows no %s (%s); add the field, or list the servers to check", id, what, has)}
+	return v.Titled("%v shows no %s", id, what)
+}
+
+// places are fields of a node's view, by their full names.
+func places(w *World, id NodeID, names ...string) (all []Place) {
+	view := w.ViewOf(id)
+	for _, name := range names {
+		if f, ok := view.Get(name); ok {
+			all = append(all, Place{id, f.Name})
+		}
+	}
+	return all
+}
+
+// seconds prints a time to the millisecond: 1.250s.
+func seconds(t Time) string { return fmt.Sprintf("%d.%03ds", t/1e9, t%1e9/1e6) }
