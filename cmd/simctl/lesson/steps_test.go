@@ -93,6 +93,30 @@ func TestFencingShowsOneLockAndTheEndOfTheLease(t *testing.T) {
 	runs[1].step(t, "rejects")
 }
 
+// The simulator's own summaries of these runs leave out the step that the lesson is about.
+func TestLessonsShowTheStepTheyTeach(t *testing.T) {
+	for _, c := range []struct {
+		lesson, caption string
+		node            sim.NodeID
+		record          string // its kind and type
+	}{
+		{"backup-coordinator", "n2 votes yes", sim.Server(2), "send twopc.Vote"},
+		{"save-then-say", "n3 votes yes", sim.Server(3), "send twopc.Vote"},
+		{"clock-drift", "lease expires", sim.Server(1), "timer lock.expiryDue"},
+		{"even-clusters", "n1 votes for n4", sim.Server(1), "send raft/raft.VoteReply"},
+		{"last-write-wins", "later timestamp", sim.Server(2), "deliver eventual.Write"},
+		{"partial-partition", "n1 steps down", sim.Server(1), "deliver raft/raft.AppendReply"},
+	} {
+		t.Run(c.lesson, func(t *testing.T) {
+			run := runsOf(t, c.lesson)[0]
+			_, r := run.step(t, c.caption)
+			if got := r.Kind.String() + " " + run.trace.NameOf(&r.Core); r.Node != c.node || got != c.record {
+				t.Errorf("%q is %v %s, want %v %s", c.caption, r.Node, got, c.node, c.record)
+			}
+		})
+	}
+}
+
 // The liveness check adds a client and faults, and Raft has invariants that the lesson never names.
 func TestSplitBrainShowsOnlyWhatItIntroduces(t *testing.T) {
 	runs := runsOf(t, "split-brain")

@@ -35,6 +35,12 @@ func TestSplitBrainInABrowser(t *testing.T) {
 	if h1 := browsertest.Ask[string](t, ctx, `document.querySelector('h1').textContent`); h1 != "c1 reads an old value of k1" {
 		t.Errorf("the headline is %q", h1)
 	}
+	if verdict := browsertest.Ask[string](t, ctx, `document.querySelector('.verdict').textContent`); verdict != "FAIL" {
+		t.Errorf("the verdict is %q, want FAIL", verdict)
+	}
+	if key := browsertest.Ask[string](t, ctx, `document.querySelector('.signs').textContent`); !strings.Contains(key, "operation 11 of client c3") {
+		t.Errorf("the key %q does not explain the value c3#11", key)
+	}
 	browsertest.Do(t, ctx, chromedp.KeyEvent(kb.ArrowRight), chromedp.KeyEvent(kb.ArrowRight))
 	if step := browsertest.Ask[string](t, ctx, current); !strings.Contains(step, "n3 takes over as primary") {
 		t.Errorf("the second step is %q, want the second primary", step)

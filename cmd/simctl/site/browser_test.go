@@ -75,6 +75,7 @@ func heartbeat(v visitor) {
 	v.types("time in seconds", "0.650")
 	v.clicks(labelled("drop n1 → n3 Heartbeat at 0.650 s"), "")
 	v.changed("lose n1>n3", "PASS → FAIL. Now violated: one-primary. The runs diverge at 0.650 s.")
+	v.sees(".pane[data-verdict=holds] .verdict", "PASS")
 	v.sees(".pane[data-verdict=holds] + .pane h2", "n1 and n3 both believe they are the primary")
 	if *picture != "" {
 		png, err := chromedp.Run(v.tab, chromedp.CaptureScreenshot())

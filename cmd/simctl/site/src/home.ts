@@ -30,6 +30,6 @@ export function scenarioList(content: Content): HTMLElement {
 }
 
 function line(s: Scenario): HTMLElement {
-  const tone = /broken|fail/.test(s.kind) ? "wrong" : /compare|experiment/.test(s.kind) ? "soft" : "fine";
+  const tone = s.kind.includes("fails") ? "wrong" : s.kind === "experiment" ? "soft" : "fine";
   return h("li", {}, h("span", { class: tone }, s.kind), h("a", { href: "#/run?scenario=" + encodeURIComponent(s.name) }, s.name), h("span", {}, s.shows));
 }

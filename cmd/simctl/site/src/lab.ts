@@ -1,7 +1,6 @@
 // What if? A run, the same run with changes beside it, and the means to make more.
 
 import { h } from "../../../../sim/run/page/src/dom";
-import { legend } from "../../../../sim/run/page/src/stage";
 import { address, changed, type Experiment, lessonAddress } from "./address";
 import { align, turn } from "./compare";
 import { type Content, findScenario } from "./content";
@@ -81,7 +80,7 @@ export class Lab {
     const restore = remember(this.body.querySelector("aside"));
     this.problems.replaceChildren();
     this.body.replaceChildren(this.header(e, before, now), h("div", { class: "lab" },
-      h("div", {}, before !== now && this.changes(e, before, now), h("div", { class: "panes" }, ...panes.map((p) => p.element)), legend()), side));
+      h("div", {}, before !== now && this.changes(e, before, now), h("div", { class: "panes" }, ...panes.map((p) => p.element))), side));
     restore(side);
   }
 

@@ -1,8 +1,8 @@
 // One run of an experiment: verdict, tracks and story.
 
 import { counted, h } from "../../../../sim/run/page/src/dom";
-import { stage } from "../../../../sim/run/page/src/stage";
-import { mapKey, strip } from "../../../../sim/run/page/src/strip";
+import { legend, stage } from "../../../../sim/run/page/src/stage";
+import { mapKey, strip, verdict } from "../../../../sim/run/page/src/strip";
 import { type Tracks } from "../../../../sim/run/page/src/tracks";
 import { type View } from "../../../../sim/run/page/src/view";
 import { type Engine, type Outcome, type Path, type Why } from "./engine";
@@ -22,10 +22,10 @@ export function pane(label: string, run: Shown, engine: Engine, gone: AbortSigna
   const notes = outcome.notes.length > 0 &&
     h("details", { class: "notes", open: outcome.notes.length < 3 }, h("summary", {}, counted(outcome.notes.length, "note")), ...outcome.notes.map((n) => h("p", {}, n)));
   return { tracks, element: h("section", { class: "pane", "aria-label": label, "data-verdict": outcome.verdict, "data-hash": outcome.hash },
-    verdict(label, run), element, h("div", {}, notes, strip(view), mapKey(view), footer(run, engine))) };
+    header(label, run), element, h("div", {}, legend(), notes, strip(view), mapKey(view), footer(run, engine))) };
 }
 
-function verdict(label: string, { outcome, view, about }: Shown): HTMLElement {
+function header(label: string, { outcome, view, about }: Shown): HTMLElement {
   const broken = (view.run.doc.stories ?? []).filter((s) => s.property !== "");
   const tabs = broken.map((story) => h("button", { type: "button", role: "tab", onclick: () => view.tellStory(story) }, "✗ " + story.property));
   const kept = outcome.verdict === "holds" ? "all properties hold" : view.run.doc.holds.includes(about) && about;
@@ -36,7 +36,7 @@ function verdict(label: string, { outcome, view, about }: Shown): HTMLElement {
   };
   view.listen((change) => change === "story" && update());
   update();
-  return h("header", {}, h("div", { class: "verdicts" }, h("b", {}, label), h("div", { class: "tabs", role: "tablist", "aria-label": "violated properties" }, ...tabs),
+  return h("header", {}, h("div", { class: "verdicts" }, h("b", {}, label), verdict(view), h("div", { class: "tabs", role: "tablist", "aria-label": "violated properties" }, ...tabs),
     kept && h("span", { class: "kept" }, "✓ " + kept)), headline);
 }
 

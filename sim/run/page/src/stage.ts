@@ -30,7 +30,8 @@ function toolbar(view: View): HTMLElement {
 export function legend(): HTMLElement {
   const sign = (kind: string, text: string) => h("span", { class: "key" }, h("i", { class: kind }), text);
   return h("p", { class: "legend" }, sign("leads", "★ believes it is the leader"), sign("follows", "follows the leader of that color"),
-    sign("request", "client request, in the color of the server that replied"), sign("lost", "✗ message lost"), sign("cut", "partition"));
+    sign("request", "client request, in the color of the server that replied"), sign("lost", "✗ message lost"), sign("cut", "partition"),
+    h("span", {}, h("span", { class: "wrong" }, "▲"), " violation"));
 }
 
 // stage follows a view. A page that removes it again says so by gone, or the run stays in memory.

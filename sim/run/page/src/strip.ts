@@ -30,7 +30,14 @@ export function header(view: View): HTMLElement {
   return h("header", {},
     h("div", { class: "run" }, h("b", {}, doc.title), h("span", {}, doc.shows), h("code", {}, doc.replay),
       doc.whole !== undefined && h("a", { href: "./" + encodeURIComponent(doc.whole) }, "original run, before shrinking")),
-    h("div", { class: "verdicts" }, tabs, ...others), title, detail);
+    h("div", { class: "verdicts" }, verdict(view), tabs, ...others), title, detail);
+}
+
+// verdict is the result of the whole run in a word.
+export function verdict({ run: { doc } }: View): HTMLElement | false {
+  if (doc.stories?.some((story) => story.property !== "")) return h("b", { class: "verdict wrong" }, "FAIL");
+  if (doc.open.length > 0) return h("b", { class: "verdict" }, "INCONCLUSIVE");
+  return Boolean(doc.stories?.length) && h("b", { class: "verdict fine" }, "PASS");
 }
 
 // why is the explanation of a small run.
@@ -63,7 +70,9 @@ export function strip(view: View): HTMLElement {
 export function mapKey(view: View): HTMLElement {
   const key = h("p", { class: "legend signs" });
   const fill = () => {
-    const maps = (view.story?.steps ?? []).map((step) => step.map);
+    const steps = view.story?.steps ?? [];
+    const maps = steps.map((step) => step.map);
+    const [id, client, n] = /\b(c\d+)#(\d+)/.exec(steps.map((step) => step.text).join(" ")) ?? [];
     const nodes = maps.flatMap((m) => m.nodes);
     const signs: [boolean, string][] = [
       [nodes.length > 0, "circles: servers, boxes: clients"],
@@ -74,6 +83,8 @@ export function mapKey(view: View): HTMLElement {
       [maps.some((m) => m.sides.length > 1), "dashed wall: partition"],
       [maps.some((m) => m.cuts), "dashed line with ×: failed link"],
       [maps.some((m) => m.arrow), "arrow: message"],
+      [nodes.some((n) => n.lock), "holds: believes it holds that lock"],
+      [id !== undefined, `${id}: named after operation ${n} of client ${client}`],
     ];
     key.replaceChildren(...signs.filter(([used]) => used).map(([, text]) => h("span", {}, text)));
   };
