@@ -42,7 +42,7 @@ Without a command, list the exercises, easiest first.`,
 
 func unknownExerciseCommand(cmd *cobra.Command, typed string) error {
 	if _, err := exercise.Find(typed); err == nil {
-		return fmt.Errorf("to begin with the exercise: simctl exercise new %s", typed)
+		return fmt.Errorf("to start this exercise: simctl exercise new %s", typed)
 	}
 	return fmt.Errorf("simctl exercise has no command %q%s", typed, scenarios.Suggest(typed, []string{"new", "hint", "check"}))
 }
@@ -51,11 +51,11 @@ func (a *app) listExercises(asJSON bool) error {
 	if asJSON {
 		return a.out.json(exercise.All())
 	}
-	t := a.sheet("name", "you build", "it teaches", "takes")
+	t := a.sheet("name", "you build", "topics", "time")
 	for _, e := range exercise.All() {
 		t.row(e.Name, e.Builds, e.Teaches, fmt.Sprintf("%d min", e.Minutes))
 	}
-	a.out.printf("%s\nbegin with one: simctl exercise new %s\n", t, exercise.All()[0].Name)
+	a.out.printf("%s\nstart with: simctl exercise new %s\n", t, exercise.All()[0].Name)
 	return nil
 }
 
@@ -131,7 +131,7 @@ func (a *app) hint(e exercise.Exercise, asked []string) error {
 			return err
 		}
 		if had >= len(hints) {
-			a.out.printf("you have had all %d hints; they are in %s\n", len(hints), printable(filepath.Join(module, exercise.HintsGiven)))
+			a.out.printf("you have seen all %d hints; they are in %s\n", len(hints), printable(filepath.Join(module, exercise.HintsGiven)))
 			return nil
 		}
 		n = had + 1
@@ -141,7 +141,7 @@ func (a *app) hint(e exercise.Exercise, asked []string) error {
 	}
 	a.out.printf("hint %d of %d\n\n%s\n", n, len(hints), hints[n-1])
 	if module == "" && n < len(hints) {
-		a.out.printf("\nthe next one: simctl exercise hint %s %d\n", e.Name, n+1)
+		a.out.printf("\nnext hint: simctl exercise hint %s %d\n", e.Name, n+1)
 	}
 	return nil
 }
@@ -158,7 +158,7 @@ Exit status: 0 all seeds pass, 1 a seed fails, 2 the code does not compile.`,
 		Args: maximumArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if seeds < 1 {
-				return fmt.Errorf("--seeds %d: want how many, from 1 on", seeds)
+				return fmt.Errorf("--seeds %d: want a positive number", seeds)
 			}
 			dir := "."
 			if len(args) > 0 {
@@ -177,10 +177,10 @@ func (a *app) checkSolution(ctx context.Context, dir string, seeds int) error {
 	case err != nil:
 		return err
 	case !ok:
-		a.out.printf("not solved yet: the seed above fails, and go test runs it first from now on\n")
+		a.out.printf("not solved yet: the seed above fails; go test will now run it first\n")
 		return exitStatus(1)
 	}
-	a.out.printf("solved: %s hold\n", scenarios.Plural(uint64(seeds), "seed"))
+	a.out.printf("solved: no violations in %s\n", scenarios.Plural(uint64(seeds), "seed"))
 	return nil
 }
 

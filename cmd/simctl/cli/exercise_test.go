@@ -28,7 +28,7 @@ func TestExercise(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	refuses(t, in.run("exercise", "new", "echo", "--root", checkout), "echo is not empty, and nothing is overwritten")
+	refuses(t, in.run("exercise", "new", "echo", "--root", checkout), "echo is not empty; name another directory")
 
 	inside := &invocation{t: t, dir: filepath.Join(in.dir, "echo"), real: true}
 	for _, x := range []struct {
@@ -41,7 +41,7 @@ func TestExercise(t *testing.T) {
 		{inside, "1", "hint 1 of 4\n"},
 		{in, "", "hint 3 of 4\n"},
 		{in, "", "hint 4 of 4\n"},
-		{in, "", "you have had all 4 hints; they are in echo/HINTS.md\n"},
+		{in, "", "you have seen all 4 hints; they are in echo/HINTS.md\n"},
 	} {
 		r := x.from.run(append([]string{"exercise", "hint", "echo"}, strings.Fields(x.args)...)...)
 		if r.code != 0 || !strings.HasPrefix(r.stdout, x.want) {
@@ -85,13 +85,13 @@ func TestExerciseRefuses(t *testing.T) {
 		{"exercise new ehco", `there is no exercise "ehco" (did you mean "echo"?)`},
 		{"exercise new echo a b", `"b"`},
 		{"exercise new echo", "change into a checkout of distsim, or name one with --root DIR"},
-		{"exercise new echo --root nowhere", "nowhere is no directory"},
+		{"exercise new echo --root nowhere", "nowhere is not a directory"},
 		{"exercise hint", "needs the name of an exercise"},
 		{"exercise hint echo 9", `echo has no hint "9"; want a number from 1 to 4`},
 		{"exercise hint echo x", `echo has no hint "x"`},
-		{"exercise check", ". has no tests; name the folder of an exercise"},
+		{"exercise check", ". has no tests; name a directory created by"},
 		{"exercise check nowhere", "nowhere has no tests"},
-		{"exercise check --seeds 0", "want how many, from 1 on"},
+		{"exercise check --seeds 0", "want a positive number"},
 	} {
 		t.Run(tt.args, func(t *testing.T) { refuses(t, on(t, strings.Fields(tt.args)...), tt.want) })
 	}

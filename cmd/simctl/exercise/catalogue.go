@@ -22,13 +22,13 @@ type Exercise struct {
 // All are the exercises, the easiest first.
 func All() []Exercise {
 	return []Exercise{
-		{"echo", "a server that repeats what it hears", "lost messages, timeouts, retries", 15},
-		{"broadcast", "five servers that come to know every message", "timers, gossip", 25},
-		{"counter", "three servers that count together", "crashes, disks, state that can be merged", 30},
-		{"register", "a variable on three servers", "majorities, versions, linearizability", 45},
-		{"lock", "a lock that comes back when its holder crashes", "leases, clocks, late messages", 45},
-		{"election", "three servers that choose a leader", "terms, votes, random timeouts", 60},
-		{"log", "a log that keeps what it has confirmed", "replication and commitment, as in Raft", 90},
+		{"echo", "an echo server and a client that retries", "lost messages, timeouts, retries", 15},
+		{"broadcast", "reliable broadcast among five servers", "timers, gossip", 25},
+		{"counter", "a replicated grow-only counter", "crashes, persistence, CRDTs", 30},
+		{"register", "a register replicated on three servers", "quorums, versions, linearizability", 45},
+		{"lock", "a lock that survives the crash of its holder", "leases, clocks, late messages", 45},
+		{"election", "leader election among three servers", "terms, votes, random timeouts", 60},
+		{"log", "a replicated log that loses no acknowledged entry", "replication and commitment, as in Raft", 90},
 	}
 }
 

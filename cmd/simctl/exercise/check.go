@@ -13,14 +13,14 @@ import (
 )
 
 // ErrBuild says that there was nothing to run.
-var ErrBuild = errors.New("the code does not compile; the messages of the go command are above")
+var ErrBuild = errors.New("the code does not compile; see the errors above")
 
 // Check runs the tests of a student's module over so many seeds, from the first on, and reports whether they
 // pass. What go test prints goes to out.
 func Check(ctx context.Context, dir string, seeds int, out io.Writer) (ok bool, err error) {
 	tests, err := filepath.Glob(filepath.Join(dir, "*_test.go"))
 	if err != nil || len(tests) == 0 {
-		return false, fmt.Errorf("%s has no tests; name the folder of an exercise, as 'simctl exercise new' has made it", dir)
+		return false, fmt.Errorf("%s has no tests; name a directory created by 'simctl exercise new'", dir)
 	}
 	cmd := exec.CommandContext(ctx, "go", "test", "-count=1", "-timeout=0", ".")
 	cmd.Dir = dir

@@ -93,7 +93,7 @@ func checkEmpty(dir string) error {
 	case err != nil:
 		return fmt.Errorf("cannot write an exercise there: %w", err)
 	case len(entries) > 0:
-		return fmt.Errorf("%s is not empty, and nothing is overwritten; name another folder", dir)
+		return fmt.Errorf("%s is not empty; name another directory", dir)
 	}
 	return nil
 }

@@ -11,7 +11,7 @@ import (
 	"distsim/sim/simtest"
 )
 
-// For a second, the network loses messages and splits in two. Then it is well.
+// For a second, the network loses messages and is partitioned. Then it recovers.
 var config = simtest.Config{
 	Seeds: 200,
 	Net:   sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 5*time.Millisecond)},
@@ -35,7 +35,7 @@ func TestBroadcast(t *testing.T) {
 	})
 }
 
-// client gives five texts to servers.
+// client sends five texts to random servers.
 func client(p *sim.Proc) {
 	for n := 1; n <= 5; n++ {
 		add := Add{fmt.Sprintf("text %d of %v", n, p.ID())}
@@ -44,20 +44,20 @@ func client(p *sim.Proc) {
 		if answer, ok := sim.Call[Added](p, to, add, 50*time.Millisecond); ok {
 			added.OK(answer)
 		} else {
-			added.Unknown("no answer")
+			added.Unknown("no response")
 		}
 		p.Sleep(p.Duration("pause", sim.Uniform(0, 200*time.Millisecond)))
 	}
 }
 
-// allKnow wants all servers to know every text that a server has confirmed.
+// allKnow checks that every server has every acknowledged text.
 func allKnow(w *sim.World) error {
 	for _, op := range w.History() {
 		text := op.Input.(Add).Text
 		for _, id := range w.Servers() {
 			if op.Outcome == history.OK && !w.Node(id).(*server).known[text] {
 				w.Report(sim.Violation{Property: "broadcast", Nodes: []sim.NodeID{id},
-					Detail: fmt.Sprintf("%v does not know %q, which was confirmed", id, text)})
+					Detail: fmt.Sprintf("%v does not have %q, which was acknowledged", id, text)})
 				return nil
 			}
 		}
@@ -65,5 +65,5 @@ func allKnow(w *sim.World) error {
 	return nil
 }
 
-// View shows the server in stories and on the page of a run.
+// View shows the server in summaries and HTML reports.
 func (s *server) View(v *sim.View) { v.Int("known", int64(len(s.known))) }

@@ -6,8 +6,8 @@ import (
 	"distsim/sim"
 )
 
-// save writes a number to the disk of this server. Messages sent after it leave when the number is safe, and
-// those sent before do not wait.
+// save writes a number to the disk of this server. Messages sent afterwards are held until the write
+// is durable; earlier ones are not.
 func save(env *sim.Env, n int) {
 	f := env.File("number")
 	f.Truncate(0)

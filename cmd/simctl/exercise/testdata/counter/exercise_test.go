@@ -11,7 +11,7 @@ import (
 	"distsim/sim/simtest"
 )
 
-// For a second, messages get lost, servers are cut off, and one at a time crashes. Then all is well.
+// For a second, messages are lost, servers are partitioned, and one at a time crashes. Then all faults heal.
 var config = simtest.Config{
 	Seeds: 200,
 	Net:   sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 5*time.Millisecond)},
@@ -44,13 +44,13 @@ func client(p *sim.Proc) {
 		if answer, ok := sim.Call[Added](p, to, Add{}, 50*time.Millisecond); ok {
 			added.OK(answer)
 		} else {
-			added.Unknown("no answer") // it may have been counted, or not
+			added.Unknown("no response") // it may have been counted, or not
 		}
 		p.Sleep(p.Duration("pause", sim.Uniform(0, 100*time.Millisecond)))
 	}
 }
 
-// allAgree wants all servers to have the same value, which has everything that was confirmed.
+// allAgree checks that all servers have the same value, and that it includes every acknowledged Add.
 func allAgree(w *sim.World) error {
 	counts := history.Count(w.History())
 	least, most := counts.OK, counts.OK+counts.Unknown
@@ -59,11 +59,11 @@ func allAgree(w *sim.World) error {
 		detail := ""
 		switch got := w.Node(id).(*server).value(); {
 		case got < least:
-			detail = fmt.Sprintf("%v counts %d, fewer than the %d confirmed", id, got, least)
+			detail = fmt.Sprintf("%v counts %d, fewer than the %d acknowledged", id, got, least)
 		case got > most:
 			detail = fmt.Sprintf("%v counts %d, more than the %d sent", id, got, most)
 		case got != first:
-			detail = fmt.Sprintf("%v counts %d, and n1 counts %d", id, got, first)
+			detail = fmt.Sprintf("%v counts %d, but n1 counts %d", id, got, first)
 		default:
 			continue
 		}
@@ -73,5 +73,5 @@ func allAgree(w *sim.World) error {
 	return nil
 }
 
-// View shows the server in stories and on the page of a run.
+// View shows the server in summaries and HTML reports.
 func (s *server) View(v *sim.View) { v.Int("value", int64(s.value())) }

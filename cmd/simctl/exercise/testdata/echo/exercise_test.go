@@ -12,7 +12,7 @@ import (
 	"distsim/sim/simtest"
 )
 
-// For a second, the network loses or delays messages, in some runs all of them for a while. Then it is well.
+// For a second, the network loses or delays messages, in some runs all of them for a while. Then it recovers.
 var config = simtest.Config{
 	Seeds: 200,
 	Net:   sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 5*time.Millisecond)},
@@ -33,7 +33,7 @@ func TestEcho(t *testing.T) {
 	})
 }
 
-// client says ten texts, one after the other.
+// client sends ten texts, one after the other.
 func client(p *sim.Proc) {
 	for n := 1; n <= 10; n++ {
 		text := fmt.Sprintf("text %d of %v", n, p.ID())
@@ -43,18 +43,18 @@ func client(p *sim.Proc) {
 	}
 }
 
-// echoed wants every text to come back as it was said.
+// echoed checks that every text comes back unchanged.
 func echoed(h []history.Op) ([]checker.Result, error) {
 	for _, op := range h {
 		text := op.Input.(Say).Text
 		detail := ""
 		switch heard, _ := op.Output.(Said); {
 		case op.Outcome != history.OK:
-			detail = fmt.Sprintf("c%d asks %q and waits for ever, although messages arrive again", op.ID.Client, text)
+			detail = fmt.Sprintf("c%d sent %q and is still waiting, although the network has recovered", op.ID.Client, text)
 		case heard.Text == "":
-			detail = fmt.Sprintf("c%d asked %q, and ask returned nothing", op.ID.Client, text)
+			detail = fmt.Sprintf("c%d sent %q, and ask returned nothing", op.ID.Client, text)
 		case heard.Text != text:
-			detail = fmt.Sprintf("c%d asked %q and got %q", op.ID.Client, text, heard.Text)
+			detail = fmt.Sprintf("c%d sent %q and got %q", op.ID.Client, text, heard.Text)
 		default:
 			continue
 		}

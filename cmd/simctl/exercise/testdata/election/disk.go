@@ -6,13 +6,13 @@ import (
 	"distsim/sim"
 )
 
-// Saved is what a server must know after a crash.
+// Saved is the state that must survive a crash.
 type Saved struct {
 	Term int
 	Vote sim.NodeID // whom this server has voted for in that term; 0: nobody
 }
 
-// save writes it to the disk. Messages sent after it leave when it is safe.
+// save writes it to the disk. Messages sent afterwards are held until the write is durable.
 func save(env *sim.Env, s Saved) {
 	text, err := json.Marshal(s)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"distsim/sim/simtest"
 )
 
-// For two seconds, messages are late, servers are cut off, and one at a time crashes. Then all is well.
+// For two seconds, messages are delayed, servers are partitioned, and one at a time crashes. Then all faults heal.
 var config = simtest.Config{
 	Seeds: 1000,
 	Net:   sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 20*time.Millisecond)},
@@ -34,7 +34,7 @@ func TestElection(t *testing.T) {
 	})
 }
 
-// oncePerTerm remembers who has led which term, and is asked after every event.
+// oncePerTerm records the leader of each term. It is checked after every event.
 func oncePerTerm() sim.Invariant {
 	leaders := map[int]sim.NodeID{}
 	return sim.Assert("one-leader-per-term", func(w *sim.World, node sim.NodeID) error {
@@ -50,7 +50,7 @@ func oncePerTerm() sim.Invariant {
 	})
 }
 
-// oneLeader wants the servers to agree in the end: one leads, and all others are in its term.
+// oneLeader checks that the servers agree at the end: one leads, and all others are in its term.
 func oneLeader(w *sim.World) error {
 	leaders := 0
 	first := w.Node(sim.Server(1)).(*server)
@@ -61,7 +61,7 @@ func oneLeader(w *sim.World) error {
 			leaders++
 		}
 		if s.term != first.term {
-			detail = fmt.Sprintf("n1 is in term %d, and %v in term %d", first.term, id, s.term)
+			detail = fmt.Sprintf("n1 is in term %d, but %v is in term %d", first.term, id, s.term)
 		}
 	}
 	if leaders != 1 {
@@ -73,7 +73,7 @@ func oneLeader(w *sim.World) error {
 	return nil
 }
 
-// View shows the server in stories and on the page of a run.
+// View shows the server in summaries and HTML reports.
 func (s *server) View(v *sim.View) {
 	v.Text("role", s.role)
 	v.Int("term", int64(s.term))

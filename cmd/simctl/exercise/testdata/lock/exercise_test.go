@@ -10,7 +10,7 @@ import (
 	"distsim/sim/simtest"
 )
 
-// For a second, messages are lost or late, and the server and the clients crash. Then all is well.
+// For a second, messages are lost or delayed, and the server and the clients crash. Then all faults heal.
 var config = simtest.Config{
 	Seeds: 500,
 	Net:   sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 5*time.Millisecond)},
@@ -34,7 +34,7 @@ func TestLock(t *testing.T) {
 	})
 }
 
-// user is a client. It takes the lock five times, works for a while, and gives it back.
+// user is a client. It takes the lock five times, works for a while, and releases it.
 type user struct {
 	*sim.Proc
 	holds bool
@@ -62,7 +62,7 @@ func (u *user) run(p *sim.Proc) {
 	}
 }
 
-// View shows the client in stories: the lock in whose section it is.
+// View shows in summaries and HTML reports which lock the client holds.
 func (u *user) View(v *sim.View) {
 	section := "-"
 	if u.holds {
@@ -71,7 +71,7 @@ func (u *user) View(v *sim.View) {
 	v.Text("section", section)
 }
 
-// oneHolder is asked after every event.
+// oneHolder is checked after every event.
 func oneHolder(w *sim.World, _ sim.NodeID) error {
 	first := sim.NodeID(0)
 	for i := 1; i <= 3; i++ {
@@ -87,7 +87,7 @@ func oneHolder(w *sim.World, _ sim.NodeID) error {
 	return nil
 }
 
-// allServed wants every client to get the lock in the end, whichever machine has crashed.
+// allServed checks that every client eventually gets the lock, whichever node has crashed.
 func allServed(w *sim.World) error {
 	if !w.ClientsDone() {
 		w.Report(sim.Violation{Property: "progress", Detail: "a client still waits for the lock, seconds after the last fault"})

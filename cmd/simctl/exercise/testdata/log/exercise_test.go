@@ -12,7 +12,7 @@ import (
 	"distsim/sim/simtest"
 )
 
-// For two seconds, messages are late, servers are cut off, and one at a time crashes. Then all is well.
+// For two seconds, messages are delayed, servers are partitioned, and one at a time crashes. Then all faults heal.
 var config = simtest.Config{
 	Seeds: 500,
 	Net:   sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 10*time.Millisecond)},
@@ -38,8 +38,8 @@ func TestLog(t *testing.T) {
 	})
 }
 
-// client appends ten texts. It asks one server after the other until one says that it is done; if one is silent, the
-// text may be in the log or not, and the client goes on with the next.
+// client appends ten texts. It tries the servers in turn until one acknowledges. After a timeout the
+// text may or may not be in the log, and the client moves on to the next text.
 func client(p *sim.Proc) {
 	for n := 1; n <= 10; n++ {
 		text := fmt.Sprintf("text %d of %v", n, p.ID())
@@ -47,7 +47,7 @@ func client(p *sim.Proc) {
 		for to := 0; ; to++ {
 			answer, ok := sim.Call[Appended](p, sim.Server(1+to%3), Append{text}, 200*time.Millisecond)
 			if !ok {
-				op.Unknown("no answer")
+				op.Unknown("no response")
 				break
 			}
 			if answer.OK {
@@ -60,7 +60,7 @@ func client(p *sim.Proc) {
 	}
 }
 
-// sameLog remembers what was committed, and is asked after every event: no server may ever have something else there.
+// sameLog records the committed entries, and checks after every event that no server has committed different ones.
 func sameLog() sim.Invariant {
 	var committed []Entry
 	return sim.Assert("same-log", func(w *sim.World, node sim.NodeID) error {
@@ -83,7 +83,7 @@ func sameLog() sim.Invariant {
 	})
 }
 
-// allKept wants every text that was confirmed to be committed on all servers in the end.
+// allKept checks that, at the end, every server has committed every acknowledged text.
 func allKept(w *sim.World) error {
 	for _, op := range w.History() {
 		text := op.Input.(Append).Text
@@ -92,7 +92,7 @@ func allKept(w *sim.World) error {
 			has := slices.ContainsFunc(s.log[:min(s.committed, len(s.log))], func(e Entry) bool { return e.Text == text })
 			if op.Outcome == history.OK && !has {
 				w.Report(sim.Violation{Property: "kept", Nodes: []sim.NodeID{id},
-					Detail: fmt.Sprintf("%v does not have %q, which was confirmed", id, text)})
+					Detail: fmt.Sprintf("%v does not have %q, which was acknowledged", id, text)})
 				return nil
 			}
 		}
@@ -103,7 +103,7 @@ func allKept(w *sim.World) error {
 	return nil
 }
 
-// View shows the server in stories and on the page of a run.
+// View shows the server in summaries and HTML reports.
 func (s *server) View(v *sim.View) {
 	v.Text("role", s.role)
 	v.Int("term", int64(s.term))

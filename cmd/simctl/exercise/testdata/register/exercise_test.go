@@ -10,7 +10,7 @@ import (
 	"distsim/sim/simtest"
 )
 
-// For half a second, messages are lost or late, and one server at a time crashes. Then all is well.
+// For half a second, messages are lost or delayed, and one server at a time crashes. Then all faults heal.
 var config = simtest.Config{
 	Seeds: 500,
 	Net:   sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 5*time.Millisecond)},

@@ -7,8 +7,8 @@ import (
 	"distsim/sim"
 )
 
-// majority sends a message to the servers until more than half of them have answered, and returns these answers.
-// It begins with any server, and repeats what gets lost.
+// majority sends a message to the servers until more than half of them have replied, and returns their responses.
+// It starts with a random server, and retries lost messages.
 func majority[Answer any](p *sim.Proc, m sim.Message) []Answer {
 	servers := p.Servers()
 	answered := map[sim.NodeID]bool{}
@@ -26,7 +26,7 @@ func majority[Answer any](p *sim.Proc, m sim.Message) []Answer {
 	return answers
 }
 
-// save writes what a server has to its disk. Messages sent after it leave when it is safe.
+// save writes what a server has to its disk. Messages sent afterwards are held until the write is durable.
 func save(env *sim.Env, s Stored) {
 	text, err := json.Marshal(s)
 	if err != nil {
