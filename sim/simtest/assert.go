@@ -8,16 +8,15 @@ import (
 	"distsim/sim"
 )
 
-// T is what the assertions View, Trace and History need of a *testing.T, a
-// *rapid.T or whatever else takes errors.
+// T is the part of *testing.T that the assertions View, Trace and History use. A *rapid.T
+// implements it too.
 type T interface {
 	Helper()
 	Errorf(format string, args ...any)
 	Fatalf(format string, args ...any)
 }
 
-// Asserts makes a Config.Check of assertions: what they would tell a test is the
-// error.
+// Asserts turns assertions into a Config.Check, which returns their failures as its error.
 //
 //	cfg.Check = simtest.Asserts(func(t simtest.T, w *sim.World) {
 //		simtest.History(t, w).Unknown().None()
@@ -68,13 +67,13 @@ type selected[E any] struct {
 
 const listed = 5 // elements that a message shows
 
-// All lists them, in order.
+// All returns the selected elements, in order.
 func (s selected[E]) All() []E { return s.list }
 
-// Count is how many there are.
+// Count returns the number of selected elements.
 func (s selected[E]) Count() int { return len(s.list) }
 
-// Want fails unless there are so many.
+// Want fails the test unless exactly n are selected.
 func (s selected[E]) Want(n int) {
 	s.t.Helper()
 	if len(s.list) != n {
@@ -82,7 +81,7 @@ func (s selected[E]) Want(n int) {
 	}
 }
 
-// Some fails if there is none.
+// Some fails the test if none is selected.
 func (s selected[E]) Some() {
 	s.t.Helper()
 	if len(s.list) == 0 {
@@ -90,7 +89,7 @@ func (s selected[E]) Some() {
 	}
 }
 
-// None fails if there is one.
+// None fails the test if any is selected.
 func (s selected[E]) None() {
 	s.t.Helper()
 	if len(s.list) > 0 {

@@ -13,14 +13,13 @@ import (
 	"distsim/sim/run/triage"
 )
 
-// Check is a property run: rapid draws plans (see Plans), each runs in a world of
-// its own, and one that fails is shrunk until nothing can go, to the smallest plan
-// that breaks the same property. That one is told as Run tells a failing seed, kept
-// as a plan in testdata/sim/<Test>, and runs first until it passes.
+// Check is a property-based test: rapid generates plans (see [Plans]), and each runs in a new world. A
+// failing plan is shrunk, keeping the violated property, and reported like a failing seed of [Run]. It
+// is saved in testdata/sim/<Test>, and runs first until it passes.
 //
-// Rapid's flags say how many plans (-rapid.checks) and which (-rapid.seed: each test
-// run draws others unless it is set). Of the environment only SIM_PLAN counts: seeds
-// are drawn here. build may run many times and must build its world from nothing.
+// The flag -rapid.checks sets the number of plans, and -rapid.seed which ones; without it, every go
+// test generates different plans. SIM_SEED, SIM_SEEDS and SIM_TIME are ignored; SIM_PLAN applies.
+// build may run many times, and must not reuse state between calls.
 func Check(t *testing.T, cfg Config, build func(w *sim.World)) {
 	t.Helper()
 	o, err := environment(1)

@@ -1,12 +1,12 @@
-// Package simtest runs a simulated system in go test: every seed is a subtest,
-// and a seed that fails leaves a plan which repeats the failure exactly.
+// Package simtest runs a simulated system under go test. Each seed is a subtest, and a failing
+// seed is saved as a plan that replays the failure exactly.
 //
 //	func TestRegister(t *testing.T) {
 //		cfg := simtest.Config{
 //			Seeds:  200,
 //			Net:    sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 5*time.Millisecond)},
 //			Disk:   sim.DiskConfig{Sync: sim.Fixed(5 * time.Millisecond)},
-//			Faults: faults.Model{…}, // what may go wrong
+//			Faults: faults.Model{…}, // the faults to inject
 //			Judge:  simtest.Linearizable(spec.Register(0)),
 //		}
 //		simtest.Run(t, cfg, func(t *testing.T, w *sim.World) {
@@ -15,61 +15,74 @@
 //		})
 //	}
 //
-// A run has two phases. In chaos faults strike, until the clients are done or
-// Config.Chaos is over. Then everything heals, and the clients have
-// Config.Quiet to finish. At the end the properties are judged: the invariants
-// that the callback added to the world (they were checked after every event),
-// Config.Check, Config.Judge, that nothing panicked, that virtual time did not
-// stand still, and what the test itself said by t.Error or t.Fatal, inside a
-// Proc as well. A verdict that a checker could not reach fails too.
+// # A run
 //
-// A failing seed is written as a plan, with the faults it drew listed one by
-// one, to testdata/sim/<Test>/seed-<N>.yaml, and no further seed is tried. The
-// plans in that folder run first next time, and seeds only if all of them pass,
-// so that a fix is judged at once by what it was made for; one that fails no
-// more stays, as a regression test. Delete it when it has no more to say.
+// In the fault phase, faults are injected until the clients finish or Config.Chaos has passed. In
+// the recovery phase all faults heal, and the clients have Config.Quiet to finish. Config.Live adds
+// a liveness phase between the two. A run fails if:
 //
-// The smallest run found that fails in the same way is told, too, and kept as
-// seed-<N>-small.yaml: fewer faults and operations, no chance in the network. The callback
-// runs many times to find it. While a small plan fails, the whole one does not run. A saved
-// plan that fails is shrunk and explained in the same way.
+//   - an invariant is violated; invariants are checked after every event
+//   - Config.Check or Config.Judge reports a violation, or a checker is inconclusive
+//   - the code panics, or virtual time stops advancing
+//   - the test calls t.Error or t.Fatal, which it may also do inside a Proc
 //
-// The environment chooses what runs:
+// The callback runs once for each seed or plan, and many more times to record and shrink a failure,
+// so it must build its world from scratch. State shared between worlds is not reset, and is a data
+// race with Config.Parallel. The first seeds run twice to detect such state (Config.Repeat).
 //
-//	SIM_SEED=7       this seed only, and no plan of an earlier failure
-//	SIM_SEEDS=1-500  these seeds only (500 means 1-500), and no such plan either
-//	SIM_TIME=10m     one seed after the other for this long, from 1 or from
-//	                 where SIM_SEEDS begins
-//	SIM_PLAN=FILE    this plan only, with a transcript; a run that is not the one
-//	                 recorded by the same build fails
-//	SIM_SHRINK=30s   how long to look for a smaller failure, in time of a processor
-//	                 that simulates a million records a second; 0: not at all
+// Each kind of fault needs certain limits in the model, such as MaxDown for a crash (see
+// [faults.Needs] and docs/faults.md). A kind without them is an error, because it would never be
+// injected. So is a world with too few servers for any of the model's kinds.
 //
-// Check is the same with plans in place of seeds: rapid draws them (Plans), and a
-// plan that fails is shrunk to the few faults that matter before it is told and
-// kept. Fuzz hands the drawing to go test -fuzz, and keeps plans likewise.
+// # A failure
+//
+// The test stops at the first failing seed, and saves its plan, with every fault listed, as
+// testdata/sim/<Test>/seed-<N>.yaml. It then shrinks the run to fewer faults and operations and a
+// network without randomness, prints that counterexample, and saves it as seed-<N>-small.yaml.
+// Each plan gets an HTML report beside it.
+//
+// Saved plans run first next time, and seeds run only if all of them pass. While a shrunk plan
+// fails, its original does not run. A saved plan that fails is shrunk and explained like a seed.
+// One that passes stays as a regression test until you delete it.
+//
+// simctl can also run, hunt and replay the system of a test: simctl hunt --test ./store.TestRegister.
+//
+// # Environment variables
+//
+//	SIM_SEED=7       run only this seed, and no saved plans
+//	SIM_SEEDS=1-500  run only these seeds (500 means 1-500), and no saved plans
+//	SIM_TIME=10m     run seeds for this long, from 1 or from the start of SIM_SEEDS
+//	SIM_PLAN=FILE    run only this plan, and print a transcript; fails if the same
+//	                 build recorded a different trace hash
+//	SIM_SHRINK=30s   the budget for shrinking, counted as a million trace records
+//	                 per second; 0 turns shrinking off
+//
+// # Generated plans
+//
+// [Check] works like [Run], but rapid generates and shrinks the plans (see [Plans]). [Fuzz] lets
+// go test -fuzz generate them.
 //
 //	func TestRegisterUnderAnyPlan(t *testing.T) {
 //		simtest.Check(t, cfg, func(w *sim.World) { … })
 //	}
 //
-// Three folders may come about beside a test. Commit testdata/sim: plans say what
-// happens, and outlive changes of code and model. Commit testdata/fuzz, the corpus that
-// plain go test runs; its bytes are read as other plans once the model changes. Leave
-// testdata/rapid out: the same bytes, of a failure whose plan is in testdata/sim.
+// Tests may create three directories. Commit testdata/sim: plans stay valid when the code or the
+// fault model changes. Commit testdata/fuzz, the corpus that plain go test runs; its inputs give
+// different plans once the model changes. Ignore testdata/rapid, whose failures are also in testdata/sim.
 //
-// View, Trace and History are assertions that read as what they say, in tests and, by
-// Asserts, as a Config.Check. Trace needs Config.Records.
+// # Assertions and invariants
+//
+// [View], [Trace] and [History] make assertions in a test or, through [Asserts], in Config.Check.
+// Trace needs Config.Records.
 //
 //	simtest.View(t, w, n1).Want("role", "leader", "term", 3)
 //	simtest.Trace(t, w).Sent("raft.Append").From(n1).Lost().Want(2)
 //	simtest.History(t, w).By(c1).Unknown().None()
 //
-// A node shows itself to View, to invariants and in transcripts by a method of its own.
-// By its field role (leader, follower and the other names that package sim/role lists)
-// faults know whom to aim at; a holder is a server or client whose field section names the
-// lock that it holds. An invariant is added where the world is built, and asked after every
-// event about the node that it touched:
+// A node's View method exposes its state to assertions, invariants and transcripts. Faults use two
+// view fields to find their targets: role (leader, follower and the other names in package sim/role),
+// and section, the lock that a server or client holds. Add invariants when you build the world. They
+// are called after every event, with the node that handled it:
 //
 //	func (r *register) View(v *sim.View) { v.Int("value", int64(r.value)) }
 //
@@ -80,31 +93,12 @@
 //		return nil
 //	}))
 //
-// A kind of fault is drawn only under a model that has the bounds that it needs, such as
-// MaxDown for a crash ([faults.Needs]; docs/faults.md lists them); a kind without is an
-// error, for the test would prove nothing about it. So is a world with too few servers for
-// any of the model's kinds.
+// # Coverage
 //
-// A passing test says what its runs have exercised, and fails without what it demands:
+// A passing test prints what its runs covered. It fails if no run reaches its required coverage:
 //
 //	cfg := simtest.Config{
-//		Marks:  simtest.MarksIn("."), // all situations that the code gives a name: env.Reached("snapshot installed")
+//		Marks:  simtest.MarksIn("."), // the coverage probes, such as env.Reached("snapshot installed")
 //		Demand: []simtest.Demand{{During: "crash"}, {Overlap: true}, {Mark: "snapshot installed"}},
 //	}
-//
-// Limits: the callback runs once for each seed or plan, and a failing one's again, to
-// record and to shrink it: it must build its world from nothing. State that several worlds
-// share is not reset between them; with Config.Parallel it is a data race. The first seeds run
-// again to find such state (Config.Repeat).
-//
-// Package distsim/sim/run executes the plans, as it does for simctl, which can also run,
-// hunt and replay the system of a test: simctl hunt --test ./store.TestRegister.
-//
-// Contents: config.go what to run · try.go one run · outcome.go what it showed ·
-// message.go in words · run.go many seeds under go test, sightings.go what they must show, again.go the
-// first ones twice, marks.go the marks of the sources · weaken.go guarantees taken away ·
-// plans.go, check.go, fuzz.go drawn plans · assert.go, view.go, records.go, operations.go
-// assertions · env.go, site.go, saved.go environment, names and files · small.go smaller
-// failures · serve.go runs for
-// simctl.
 package simtest

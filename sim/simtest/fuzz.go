@@ -11,11 +11,10 @@ import (
 	"distsim/sim"
 )
 
-// Fuzz lets go test -fuzz look for a plan that breaks something, guided by the code
-// that it reaches. The bytes of an input are what rapid draws a plan from, as in
-// Check; plain go test runs the corpus in testdata/fuzz/<Fuzz…>. A plan that fails is
-// shrunk, told and kept in testdata/sim/<Fuzz…> as Check does it, to be replayed by
-// SIM_PLAN. It does not run first: go test keeps the input as well, in the corpus.
+// Fuzz lets go test -fuzz search for a failing plan, guided by code coverage. Rapid generates a plan
+// from the bytes of each input, as in [Check]; plain go test runs the corpus in testdata/fuzz/<Fuzz…>.
+// A failing plan is shrunk, reported and saved in testdata/sim/<Fuzz…>, to be replayed with SIM_PLAN.
+// Saved plans do not run first, because go test already adds the failing input to the corpus.
 func Fuzz(f *testing.F, cfg Config, build func(w *sim.World)) {
 	f.Helper()
 	o, err := environment(1)

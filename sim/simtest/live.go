@@ -10,12 +10,12 @@ import (
 )
 
 // Live is a liveness check, for Config.Live. After the faults have healed, it keeps Servers
-// servers healthy, stops the others for good (by a crash, a pause or isolation), and then
-// starts Probe. A run whose probe gets no answer within Bound violates the property progress.
+// servers healthy, stops the others permanently (by a crash, a pause or isolation), and then
+// starts Probe. A run whose probe does not complete within Bound violates the property "progress".
 type Live struct {
 	Servers int               // how many stay healthy, such as a majority; the seed chooses which
-	Bound   time.Duration     // for the answer, faults having stopped
-	Probe   func(p *sim.Proc) // asks for one operation, again and again until it is answered
+	Bound   time.Duration     // time limit for the probe, after faults have stopped
+	Probe   func(p *sim.Proc) // a client that retries one operation until it completes
 
 	// Exempt lists servers that the check never stops, such as a master that the service
 	// cannot do without. They count towards Servers. Config.Faults can still hit them earlier.

@@ -12,10 +12,10 @@ import (
 	"strings"
 )
 
-// MarksIn reads from the sources in some folders which marks the code has: the names, spelled
-// out, that it gives to env.Reached. It is for a Config's Marks, as go test runs in the folder
-// of the package, and for a test that compares a scenario's Marks with the sources. Files of
-// tests do not count. It panics if a folder has no Go code or if that does not parse.
+// MarksIn returns the coverage probes in the Go sources of the given directories: the string literals
+// passed to env.Reached outside test files. Use it for Config.Marks (go test runs in the package's
+// directory), or to compare a scenario's Marks with its sources. It panics if a directory has no Go
+// code, or code that does not parse.
 //
 //	simtest.Config{Marks: simtest.MarksIn("."), …}
 func MarksIn(folders ...string) []string {

@@ -9,12 +9,11 @@ import (
 	"distsim/sim/history"
 )
 
-// Operations is some operations of a run's clients, for assertions. The methods that
-// select can be chained; Want, Some, None, WantOutcomes, WantOutputs and Before fail
-// the test.
+// Operations is a selection of a run's client operations, for assertions. The selecting methods can be
+// chained; Want, Some, None, WantOutcomes, WantOutputs and Before can fail the test.
 type Operations struct{ selected[history.Op] }
 
-// History selects all operations of a run, in the order in which they were asked.
+// History selects all operations of a run, in the order of their invocation.
 //
 //	simtest.History(t, w).By(c1).OK().Want(3)
 //	simtest.History(t, w).By(c2).WantOutcomes(history.OK, history.Unknown)
@@ -28,54 +27,54 @@ func History(t T, w *sim.World) Operations {
 	return Operations{selected[history.Op]{t, "operations", w.History(), say}}
 }
 
-// Where keeps the operations that fit; what completes the sentence of a message.
+// Where selects the operations for which fits is true; what describes them in failure messages.
 func (s Operations) Where(what string, fits func(o *history.Op) bool) Operations {
 	return Operations{s.where(what, fits)}
 }
 
-// By keeps those of a client.
+// By selects the operations of one client.
 func (s Operations) By(client sim.NodeID) Operations {
 	return s.Where("by "+client.String(), func(o *history.Op) bool {
 		return client.IsClient() && o.ID.Client == client.Ordinal()
 	})
 }
 
-// OK keeps those that were answered.
+// OK selects the operations that succeeded.
 func (s Operations) OK() Operations { return s.outcome(history.OK) }
 
-// Failed keeps those that were refused for good.
+// Failed selects the operations that definitely did not take effect.
 func (s Operations) Failed() Operations { return s.outcome(history.Failed) }
 
-// Unknown keeps those that nobody answered.
+// Unknown selects the operations whose outcome is unknown, for example after a timeout.
 func (s Operations) Unknown() Operations { return s.outcome(history.Unknown) }
 
 func (s Operations) outcome(want history.Outcome) Operations {
 	return s.Where("that are "+want.String(), func(o *history.Op) bool { return o.Outcome == want })
 }
 
-// Asking keeps those that asked one of some things: ops.Op{Kind: ops.Get, Key: "k"}.
+// Asking selects the operations with one of the given inputs, such as ops.Op{Kind: ops.Get, Key: "k"}.
 func (s Operations) Asking(inputs ...any) Operations {
 	return s.Where("with input "+quoted(inputs), func(o *history.Op) bool {
 		return slices.ContainsFunc(inputs, func(in any) bool { return reflect.DeepEqual(in, o.Input) })
 	})
 }
 
-// WantOutcomes fails unless they ended so, in this order.
+// WantOutcomes fails the test unless the operations have exactly these outcomes, in order.
 func (s Operations) WantOutcomes(outcomes ...history.Outcome) {
 	s.t.Helper()
 	got := func(o history.Op) history.Outcome { return o.Outcome }
 	wantEach(s.selected, outcomes, got, func(a, b history.Outcome) bool { return a == b })
 }
 
-// WantOutputs fails unless they were answered so, in this order.
+// WantOutputs fails the test unless the operations have exactly these outputs, in order.
 func (s Operations) WantOutputs(outputs ...any) {
 	s.t.Helper()
 	got := func(o history.Op) any { return o.Output }
 	wantEach(s.selected, outputs, got, reflect.DeepEqual)
 }
 
-// Before fails unless there are some of both and each of these was answered before
-// any of those was asked.
+// Before fails the test unless both selections are non-empty, and every operation of s completed
+// before any of those was invoked.
 func (s Operations) Before(those Operations) {
 	s.t.Helper()
 	s.Some()

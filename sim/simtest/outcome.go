@@ -12,16 +12,16 @@ import (
 	"distsim/sim/transcript/phrase"
 )
 
-// Outcome is what one run showed.
+// Outcome is the result of one run.
 type Outcome struct {
-	Plan     faults.Plan // repeats the run: its faults are listed, their targets resolved
+	Plan     faults.Plan // replays the run: lists its faults with their targets resolved
 	World    *sim.World  // as the run left it; read only
-	Findings []Finding   // what is not as it should be; empty if everything is
+	Findings []Finding   // unexpected results; empty if the run passed
 
-	// Declared is what does not hold and need not: a Config.System may declare violations.
+	// Declared lists the violations that a Config.System expects. They do not fail the run.
 	Declared []Finding
 
-	Result *run.Result // all that the run showed
+	Result *run.Result // the full result
 
 	record  *run.Result    // of a failed run: the same with its records
 	stories []*story.Story // and told
@@ -30,19 +30,19 @@ type Outcome struct {
 	small    *small // nil: the run was neither shrunk nor explained
 }
 
-// Finding is a property that does not hold, or could not be decided.
+// Finding is a property that was violated, or whose check was inconclusive.
 type Finding struct {
 	Property string
-	Verdict  checker.Verdict // Violated, Stalled, or Unknown when the checker's budget ran out
-	Detail   string          // what was impossible
-	At       sim.Time        // when it came to light
-	Seq      uint64          // the record that brought it to light; 0: the end of the run
-	Nodes    []sim.NodeID    // where
+	Verdict  checker.Verdict // Violated, Stalled (liveness), or Unknown when the checker's budget ran out
+	Detail   string          // a description of the violation
+	At       sim.Time        // when it was detected
+	Seq      uint64          // the trace record at which it was detected; 0: the end of the run
+	Nodes    []sim.NodeID    // the nodes involved
 	Ops      []history.Op    // the operations that Detail names
 	Stack    string          // of a panic
 }
 
-// Failed reports whether anything does not hold.
+// Failed reports whether the run has any findings.
 func (o *Outcome) Failed() bool { return len(o.Findings) > 0 }
 
 // Hash is the run's trace hash: equal hashes mean equal runs.
@@ -56,7 +56,7 @@ func (o *Outcome) String() string {
 	return fmt.Sprintf("seed %d: %v", o.Plan.Seed, o.Findings[0])
 }
 
-// String is the finding in one line: property, verdict, instant and evidence.
+// String is the finding in one line: property, verdict, time and detail.
 func (f Finding) String() string { return f.head() + ": " + f.Detail }
 
 func (f Finding) head() string {

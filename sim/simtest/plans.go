@@ -17,10 +17,10 @@ import (
 // other, few enough to be shrunk within a second.
 const mostFaults = 12
 
-// Plans generates plans for rapid: a seed, and faults within cfg.Faults for a
-// world of so many servers and of cfg.Faults.Clients clients, of every kind that the
-// model allows, with targets by name and by role, at any instant of cfg.Chaos and, if
-// the model names moments, at those.
+// Plans is a rapid generator of plans: a seed, and faults within cfg.Faults for a world with the given
+// number of servers and cfg.Faults.Clients clients. The faults are of every kind that the model
+// allows, target nodes by name or by role, and start at any time within cfg.Chaos or at the model's
+// moments.
 //
 //	rapid.Check(t, func(t *rapid.T) {
 //		plan := simtest.Plans(cfg, 3).Draw(t, "plan")
@@ -30,11 +30,10 @@ const mostFaults = 12
 //		}
 //	})
 //
-// Check does the same and keeps what it finds. Every plan lies inside the model.
-// Shrinking goes to fewer faults, then to ones that are shorter, milder and
-// earlier and hit a node by name, then to a small seed. A fault is drawn by itself:
-// to drop one moves no other. Plans panics if the model could give no fault of some
-// kind, or for so few servers none at all.
+// [Check] does the same, and also saves failing plans. Every plan is within the model. Shrinking
+// prefers fewer faults, then shorter, milder and earlier ones that target a node by name, then a small
+// seed. Faults are generated independently, so removing one does not change the others. Plans panics
+// if the model allows a kind that it cannot generate, or if there are too few servers for any fault.
 func Plans(cfg Config, servers int) *rapid.Generator[faults.Plan] {
 	cfg = cfg.complete()
 	model := cfg.Faults

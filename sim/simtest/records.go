@@ -7,8 +7,8 @@ import (
 	"distsim/sim"
 )
 
-// Records is some records of a run's trace, for assertions. The methods that select
-// can be chained; Want, Some, None, WantTexts and Before fail the test.
+// Records is a selection of a run's trace records, for assertions. The selecting methods can be
+// chained; Want, Some, None, WantTexts, WantTimes and Before can fail the test.
 type Records struct {
 	selected[sim.Record]
 	trace *sim.Trace
@@ -18,8 +18,8 @@ type Records struct {
 // of the Config: the run itself may be well, and with records it would be another.
 const noRecords = "the world keeps no records: set Records in the simtest.Config (or in the sim.Config of a world that you made yourself)"
 
-// Trace selects all records of a run. The world must keep them: Records of a
-// Config, or of a sim.Config for a world of one's own.
+// Trace selects all trace records of a run. It needs Config.Records, or Records in the sim.Config of a
+// world that you create yourself.
 //
 //	simtest.Trace(t, w).Sent("raft.Append").From(n1).Lost().Want(2)
 //	simtest.Trace(t, w).Of(sim.KindSynced).On(n2).Before(simtest.Trace(t, w).Sent("raft.VoteReply").From(n2))
@@ -34,24 +34,23 @@ func Trace(t T, w *sim.World) Records {
 	return Records{selected[sim.Record]{t, "records", list, say}, tr}
 }
 
-// Where keeps the records that fit; what completes the sentence of a message: "in
-// term 3".
+// Where selects the records for which fits is true; what describes them in failure messages, such as
+// "in term 3".
 func (s Records) Where(what string, fits func(r *sim.Record) bool) Records {
 	return Records{s.where(what, fits), s.trace}
 }
 
-// Of keeps those of a kind.
+// Of selects the records of one kind.
 func (s Records) Of(kind sim.Kind) Records {
 	return s.Where("of kind "+kind.String(), func(r *sim.Record) bool { return r.Kind == kind })
 }
 
-// On keeps those of a machine: of messages, those that it sends or receives.
+// On selects the records of one node, including the messages that it sends or receives.
 func (s Records) On(node sim.NodeID) Records {
 	return s.Where("on "+node.String(), func(r *sim.Record) bool { return r.Node == node })
 }
 
-// Named keeps those about a type of message, a timer key, a file or a draw, in
-// whatever Part.
+// Named selects the records about a message type, timer key, file or random choice, in any Part.
 func (s Records) Named(name string) Records {
 	return s.Where("about "+name, func(r *sim.Record) bool { return s.named(r, name) })
 }
@@ -61,27 +60,27 @@ func (s Records) named(r *sim.Record, name string) bool {
 	return full == name || strings.HasSuffix(full, "/"+name)
 }
 
-// Sent keeps the messages of a type as they leave, the second copy of one too.
+// Sent selects the sends of a message type, including duplicates.
 func (s Records) Sent(message string) Records {
 	return s.Where("of "+message+" sent", func(r *sim.Record) bool { return r.Kind == sim.KindSend && s.named(r, message) })
 }
 
-// Delivered keeps the messages of a type as they arrive.
+// Delivered selects the deliveries of a message type.
 func (s Records) Delivered(message string) Records {
 	return s.Where("of "+message+" delivered", func(r *sim.Record) bool { return r.Kind == sim.KindDeliver && s.named(r, message) })
 }
 
-// From keeps the messages of a sender.
+// From selects the messages from a node.
 func (s Records) From(node sim.NodeID) Records {
 	return s.Where("from "+node.String(), func(r *sim.Record) bool { return r.From() == node })
 }
 
-// To keeps the messages to a receiver.
+// To selects the messages to a node.
 func (s Records) To(node sim.NodeID) Records {
 	return s.Where("to "+node.String(), func(r *sim.Record) bool { return r.To() == node })
 }
 
-// Lost keeps the messages that left and never arrived, whatever took them.
+// Lost selects the messages that were sent and never arrived, for any reason.
 func (s Records) Lost() Records {
 	missed := map[uint64]bool{}
 	for _, r := range s.trace.Records() {
@@ -92,29 +91,29 @@ func (s Records) Lost() Records {
 	})
 }
 
-// Saying keeps those whose text contains a word: logs, faults, reasons.
+// Saying selects the records whose text contains a substring, such as logs and faults.
 func (s Records) Saying(text string) Records {
 	return s.Where(fmt.Sprintf("containing %q", text), func(r *sim.Record) bool { return strings.Contains(r.Text, text) })
 }
 
-// Between keeps those from one instant to another, both included.
+// Between selects the records in a time range, including both ends.
 func (s Records) Between(from, to sim.Time) Records {
 	return s.Where(fmt.Sprintf("from %v to %v", from, to), func(r *sim.Record) bool { return from <= r.At && r.At <= to })
 }
 
-// First keeps the first, if there is one.
+// First selects the first record, if there is one.
 func (s Records) First() Records {
 	s.what, s.list = "first of "+s.what, s.list[:min(1, len(s.list))]
 	return s
 }
 
-// Last keeps the last, if there is one.
+// Last selects the last record, if there is one.
 func (s Records) Last() Records {
 	s.what, s.list = "last of "+s.what, s.list[max(0, len(s.list)-1):]
 	return s
 }
 
-// Texts lists what they say.
+// Texts returns the texts of the records.
 func (s Records) Texts() []string {
 	texts := make([]string, len(s.list))
 	for i := range s.list {
@@ -123,13 +122,13 @@ func (s Records) Texts() []string {
 	return texts
 }
 
-// WantTexts fails unless they say just that, in this order.
+// WantTexts fails the test unless the records have exactly these texts, in order.
 func (s Records) WantTexts(texts ...string) {
 	s.t.Helper()
 	wantEach(s.selected, texts, func(r sim.Record) string { return r.Text }, func(a, b string) bool { return a == b })
 }
 
-// Times lists when they happened.
+// Times returns the times of the records.
 func (s Records) Times() []sim.Time {
 	times := make([]sim.Time, len(s.list))
 	for i := range s.list {
@@ -138,13 +137,13 @@ func (s Records) Times() []sim.Time {
 	return times
 }
 
-// WantTimes fails unless they happened just then.
+// WantTimes fails the test unless the records have exactly these times, in order.
 func (s Records) WantTimes(times ...sim.Time) {
 	s.t.Helper()
 	wantEach(s.selected, times, func(r sim.Record) sim.Time { return r.At }, func(a, b sim.Time) bool { return a == b })
 }
 
-// Before fails unless there are some of both and all of these come before all of
+// Before fails the test unless both selections are non-empty, and every record of s precedes all of
 // those.
 func (s Records) Before(those Records) {
 	s.t.Helper()

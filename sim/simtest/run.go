@@ -11,9 +11,9 @@ import (
 	"distsim/sim/run"
 )
 
-// Run runs seeds as subtests; see the package's introduction for what a failing
-// one leaves behind and for the environment variables. build makes the nodes
-// and clients of one run; t is the subtest's, and may be used from Procs too.
+// Run runs each seed as a subtest. The package documentation describes the files that a failing seed
+// leaves, and the environment variables. build adds the servers and clients of one run; its t is the
+// subtest's, and Procs may use it too.
 func Run(t *testing.T, cfg Config, build func(t *testing.T, w *sim.World)) {
 	t.Helper()
 	if err := cfg.check(); err != nil {

@@ -14,8 +14,8 @@ import (
 	"distsim/sim/run"
 )
 
-// Try runs one seed without a test: for examples, for programs, and to assert
-// that something broken is found. Run does the rest: files, messages, replays.
+// Try runs one seed without a *testing.T: in examples and programs, or to assert that a bug is found.
+// Unlike [Run], it writes no files and prints nothing.
 func Try(cfg Config, seed uint64, build func(w *sim.World)) *Outcome {
 	outcome, err := Replay(cfg, faults.Plan{Version: faults.Version, Seed: seed}, build)
 	if err != nil {
@@ -24,9 +24,8 @@ func Try(cfg Config, seed uint64, build func(w *sim.World)) *Outcome {
 	return outcome
 }
 
-// Replay runs a plan; the Outcome of a seed holds one. An error means that the
-// plan does not fit this world. A run that fails is run again to record it, so
-// build may be called twice.
+// Replay runs a plan, such as Outcome.Plan. It returns an error if the plan does not fit the world. A
+// failing run is repeated to record its trace, so build may be called twice.
 func Replay(cfg Config, plan faults.Plan, build func(w *sim.World)) (*Outcome, error) {
 	if err := cfg.check(); err != nil {
 		return nil, err

@@ -7,14 +7,14 @@ import (
 	"distsim/sim"
 )
 
-// NodeView is what one node shows of itself, for assertions.
+// NodeView holds the view fields of one node, for assertions.
 type NodeView struct {
 	t    T
 	node sim.NodeID
 	view *sim.View
 }
 
-// View looks at a node. It must be up and have a View method.
+// View returns the current view of a node, which must be up and have a View method.
 //
 //	simtest.View(t, w, n1).Want("role", "leader", "term", 3, "vote", n1)
 func View(t T, w *sim.World, node sim.NodeID) NodeView {
@@ -26,8 +26,8 @@ func View(t T, w *sim.World, node sim.NodeID) NodeView {
 	return v
 }
 
-// Want fails for every field that is not as wanted: name, value, name, value and so
-// on. Values are compared as they print; term also finds raft.term.
+// Want takes pairs of a field name and a value, and fails the test for each field that differs. Values
+// are compared as text. The name term also matches raft.term.
 func (v NodeView) Want(pairs ...any) {
 	v.t.Helper()
 	if len(v.view.Fields) == 0 {
@@ -49,7 +49,7 @@ func (v NodeView) Want(pairs ...any) {
 	}
 }
 
-// Get is a field as it prints, "" if there is none.
+// Get returns a field as text, or "" if there is no such field.
 func (v NodeView) Get(name string) string {
 	field, ok := v.view.Get(name)
 	if !ok {

@@ -14,29 +14,30 @@ import (
 	"distsim/sim/run/weaken"
 )
 
-// Weakening is a guarantee of your protocol that Weaken takes away, beside those of the world.
+// Weakening is an assumption of your protocol for [Weaken] to remove, in addition to the built-in ones
+// about network, disks, clocks and processes.
 type Weakening struct {
 	Name  string             // such as smaller-quorum
-	Shows string             // one line: what is different
-	Build func(w *sim.World) // builds the world without the guarantee, in place of Weaken's own
+	Shows string             // a one-line description of the change
+	Build func(w *sim.World) // builds the world without the assumption; replaces Weaken's build
 
-	Params []faults.Param // of Config.System, to take it away by; Build is then added to its world
+	Params []faults.Param // parameters of Config.System that remove it; Build then adds to that world
 }
 
-// Weakened is what the runs of Weaken showed.
+// Weakened is the result of [Weaken].
 type Weakened struct {
-	Report *weaken.Report // nil if nothing ran, as the environment asks for other runs
+	Report *weaken.Report // nil if nothing ran because the environment selects other runs
 	t      T
 }
 
-// Weaken asks whether the test would notice. It takes one guarantee at a time away – disks that
-// lie, messages that arrive twice, clocks beyond their bound, whatever Config.Faults rules out – and
-// logs how many seeds fail without it. The test fails if a seed fails with all guarantees in place.
-// What no run notices is only logged, unless Want asks for it:
+// Weaken checks that the test can detect bugs. It removes one assumption at a time by injecting faults
+// that Config.Faults rules out, such as lost syncs, duplicate messages or excess clock drift, and logs
+// how many seeds then fail. The test fails if a seed fails with no assumption removed. An undetected
+// weakening is only logged, unless Want requires it:
 //
 //	simtest.Weaken(t, cfg, cluster).Want("lying-disk", "erased-disk")
 //
-// It runs as many seeds as [Run], once for each weakening, and heeds SIM_SEED, SIM_SEEDS and SIM_TIME.
+// It runs as many seeds as [Run] for each weakening, and honors SIM_SEED, SIM_SEEDS and SIM_TIME.
 func Weaken(t *testing.T, cfg Config, build func(w *sim.World), own ...Weakening) *Weakened {
 	t.Helper()
 	r := newRunner(t, cfg, func(_ testing.TB, w *sim.World) { add(build, w) })
@@ -115,8 +116,8 @@ func tell(t *testing.T, r *weaken.Report) {
 	}
 }
 
-// Want fails the test unless some run noticed each of the weakenings named; without names, all that
-// were tried.
+// Want fails the test unless each named weakening was detected by some run. Without names, it requires
+// all that were tried.
 func (w *Weakened) Want(names ...string) {
 	w.t.Helper()
 	if w.Report == nil {
