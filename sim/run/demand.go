@@ -31,13 +31,13 @@ const enoughRuns = 100
 func (d Demand) String() string {
 	switch {
 	case d.Strikes != "":
-		return fmt.Sprintf("a fault %s", d.Strikes)
+		return fmt.Sprintf("an injected %s fault", d.Strikes)
 	case d.During != "":
-		return fmt.Sprintf("a fault %s during an operation", d.During)
+		return fmt.Sprintf("an injected %s fault during an operation", d.During)
 	case d.Overlap:
-		return "two operations at once on the same key"
+		return "two concurrent operations on the same key"
 	default:
-		return fmt.Sprintf("the mark %q", d.Mark)
+		return fmt.Sprintf("coverage probe %q", d.Mark)
 	}
 }
 
@@ -122,7 +122,7 @@ func (c *Coverage) unmet(which func(*Demanded) bool) []Demanded {
 // String says that no run has met the demand.
 func (d Demanded) String() string {
 	if d.Runs < d.Enough {
-		return fmt.Sprintf("%s did not occur yet; %s cannot tell, %d can", d.What, plural(d.Runs, "run"), d.Enough)
+		return fmt.Sprintf("required coverage not reached yet: %s (%s; it becomes an error after %d)", d.What, plural(d.Runs, "run"), d.Enough)
 	}
-	return fmt.Sprintf("%s is demanded and never occurred in %s", d.What, plural(d.Runs, "run"))
+	return fmt.Sprintf("required coverage not reached: %s (%s)", d.What, plural(d.Runs, "run"))
 }

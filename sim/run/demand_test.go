@@ -39,8 +39,8 @@ func TestDemandsTakeEnoughRuns(t *testing.T) {
 		all.Add(&one)
 	}
 	if missing, open := all.Missing(), all.Open(); len(missing) != 1 || len(open) != 1 ||
-		missing[0].String() != `the mark "x" is demanded and never occurred in 100 runs` ||
-		open[0].String() != `the mark "y" did not occur yet; 100 runs cannot tell, 1000 can` {
+		missing[0].String() != `required coverage not reached: coverage probe "x" (100 runs)` ||
+		open[0].String() != `required coverage not reached yet: coverage probe "y" (100 runs; it becomes an error after 1000)` {
 		t.Errorf("missing %v, open %v", missing, open)
 	}
 }

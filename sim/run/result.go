@@ -231,9 +231,9 @@ func ofResult(r checker.Result, w *sim.World) Finding {
 func (f *Finding) Head() string {
 	switch f.Verdict {
 	case checker.Unknown:
-		return f.Property + " undecided"
+		return f.Property + " inconclusive"
 	case checker.Stalled:
-		return fmt.Sprintf("%s stalled at %v", f.Property, f.At)
+		return fmt.Sprintf("%s (liveness) violated at %v", f.Property, f.At)
 	}
 	return fmt.Sprintf("%s violated at %v", f.Property, f.At)
 }

@@ -95,28 +95,28 @@ type Config struct {
 	Records bool
 }
 
-// Demand is something that the runs of a test must exercise.
+// Demand is required coverage: something that at least one run of a test must reach.
 type Demand = run.Demand
 
-// Judge decides over a finished run's history. An error means that no run can
-// have produced it, which is a bug of the clients.
+// Judge is a checker for the history of a finished run. It returns an error if the history is
+// malformed, which is a bug in the clients.
 type Judge func(h []history.Op) ([]checker.Result, error)
 
-// Linearizable judges histories against a sequential specification, such as
-// those of package checker/spec.
+// Linearizable checks histories against a sequential specification, such as those of package
+// checker/spec.
 func Linearizable[S, I, O any](spec checker.Spec[S, I, O]) Judge {
 	return func(h []history.Op) ([]checker.Result, error) {
 		return checker.Linearizable(h, spec, checker.DefaultBudget)
 	}
 }
 
-// ClientsDone is a Check: every client has returned before the end. A run that
-// leaves one waiting has lost liveness, or Quiet is too short.
+// ClientsDone is a Config.Check that fails if a client has not returned by the end of the run. That is
+// a liveness bug, or Config.Quiet is too short.
 func ClientsDone(w *sim.World) error {
 	if w.ClientsDone() {
 		return nil
 	}
-	return fmt.Errorf("a client is still waiting at %v, after the quiet phase", w.Now())
+	return fmt.Errorf("a client is still waiting at %v, after the recovery phase", w.Now())
 }
 
 const (
@@ -155,7 +155,7 @@ func (c Config) check() error {
 	}
 	switch {
 	case len(c.Params) > 0:
-		return errors.New("Config.Params are for a Config.System, and there is none")
+		return errors.New("Config.Params needs Config.System")
 	case c.Buggify != 0 && c.Sometimes != 0:
 		return errors.New("Config.Buggify and its old name Config.Sometimes are both set: remove Sometimes")
 	case c.Seeds < 0:

@@ -320,7 +320,7 @@ func TestPhases(t *testing.T) {
 	if healed < sim.Time(50*time.Millisecond) || outcome.World.Now() != sim.Time(120*time.Millisecond) {
 		t.Errorf("the server answers again at %v and the run ends at %v, want from 50ms on and 120ms", healed, outcome.World.Now())
 	}
-	contains(t, outcome.String(), "check violated at 0.120s: a client is still waiting at 120ms, after the quiet phase")
+	contains(t, outcome.String(), "check violated at 0.120s: a client is still waiting at 120ms, after the recovery phase")
 }
 
 // A loop in which no time passes is found, not waited for.

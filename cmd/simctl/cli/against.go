@@ -37,11 +37,11 @@ func (a *app) againstFlag(name string, given bool, of *planFile) (*control, erro
 		return nil, nil
 	}
 	if of.scenario.Elsewhere != nil {
-		return nil, errors.New("--against compares scenarios; the system of a go test is always built from the sources that are here")
+		return nil, errors.New("--against compares scenarios; a go test is always built from the current sources")
 	}
 	if s, ok := scenarios.Find(a.scenarios, name); ok {
 		if s == of.scenario {
-			return nil, fmt.Errorf("--against %s: that is the scenario to explain; want its fixed twin, or a simctl without the bug", name)
+			return nil, fmt.Errorf("--against %s: that is the scenario to explain; want the fixed scenario, or a simctl without the bug", name)
 		}
 		s, err := a.budgeted(s, nil)
 		return &control{name: name, twin: s}, err
@@ -58,7 +58,7 @@ func (a *app) againstFlag(name string, given bool, of *planFile) (*control, erro
 	case err != nil:
 		return nil, in("--against", cannot("read", name, err))
 	case !info.Mode().IsRegular():
-		return nil, fmt.Errorf("--against: %s is no program", name)
+		return nil, fmt.Errorf("--against: %s is not a program", name)
 	}
 	return &control{name: name, simctl: path}, nil
 }
@@ -161,27 +161,28 @@ func (c *control) exported(ctx context.Context, plan faults.Plan) (*portable.Run
 	err = cmd.Wait()
 	switch said, _, _ := strings.Cut(strings.TrimSpace(problems.String()), "\n"); {
 	case errors.Is(ctx.Err(), context.DeadlineExceeded):
-		return nil, fmt.Errorf("it did not finish the small run in %v", patience)
+		return nil, fmt.Errorf("it did not finish the shrunk plan in %v", patience)
 	case strings.Contains(said, `no command "export"`):
 		return nil, errors.New("it is a simctl that cannot export runs yet; build it from newer sources, without the bug")
 	case strings.HasPrefix(said, "simctl: ") && err != nil:
-		return nil, fmt.Errorf("it refuses the small plan: %s", strings.TrimPrefix(said, "simctl: "))
+		return nil, fmt.Errorf("it rejects the shrunk plan: %s", strings.TrimPrefix(said, "simctl: "))
 	case unreadable != nil:
-		return nil, fmt.Errorf("it is no simctl, or of another version: %w", unreadable)
+		return nil, fmt.Errorf("it is not a simctl, or an incompatible version: %w", unreadable)
 	}
 	return run, nil
 }
 
-// showAgainst tells in two lines where the run without the bug parts, or in one that it does not help.
+// showAgainst prints where the run without the bug diverges, or says that it does not.
 func (a *app) showAgainst(x *against) {
 	other := oneLine(filepath.Base(x.Other))
 	switch {
 	case x.Problem != "": // an error says it
 	case x.Verdict != "holds":
-		a.out.printf("%s breaks the promise, too (%s)\n", other, x.Verdict)
+		a.out.printf("%s does not pass this plan either (%s)\n", other, x.Verdict)
 	case x.Step == nil:
-		a.out.printf("%s keeps the promise, though every machine goes through the same steps\n", other)
+		a.out.printf("%s passes this plan, although every node takes the same steps\n", other)
 	default:
+		a.out.printf("\n%s passes this plan. First step that differs:\n", other)
 		a.sideOf("<", x.Step.A, x.here)
 		a.sideOf(">", x.Step.B, other)
 	}

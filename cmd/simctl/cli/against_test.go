@@ -51,7 +51,7 @@ func TestExplainAgainst(t *testing.T) {
 	if err := json.Unmarshal([]byte(r.stdout), &doc); err != nil || doc.Against.Verdict != "holds" || doc.Against.Step.Only != "A" {
 		t.Errorf("%v: %+v", err, doc)
 	}
-	if r := in.run("explain", "even-cluster", "--seed", "1", "--against", simctlPath); r.code != 0 || !strings.Contains(r.stdout, filepath.Base(simctlPath)+" breaks the promise, too") {
+	if r := in.run("explain", "even-cluster", "--seed", "1", "--against", simctlPath); r.code != 0 || !strings.Contains(r.stdout, filepath.Base(simctlPath)+" does not pass this plan either") {
 		t.Errorf("the same build: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 }
@@ -59,14 +59,14 @@ func TestExplainAgainst(t *testing.T) {
 // What is no simctl costs no explanation.
 func TestExplainAgainstOtherPrograms(t *testing.T) {
 	for text, want := range map[string]string{
-		"echo hello": "is no simctl",
-		"exit 7":     "is no simctl",
+		"echo hello": "is not a simctl",
+		"exit 7":     "is not a simctl",
 		`echo 'simctl: there is no command "export"; see help' >&2; exit 2`: "cannot export runs yet",
-		"echo 'simctl: small.yaml:5:1: there is no key calm' >&2; exit 2":   "refuses the small plan: small.yaml:5:1",
+		"echo 'simctl: small.yaml:5:1: there is no key calm' >&2; exit 2":   "rejects the shrunk plan: small.yaml:5:1",
 	} {
 		dir := t.TempDir()
 		r := fixtureIn(t, dir).run("explain", "doomed", "--against", script(t, dir, text))
-		if r.code != 2 || !strings.Contains(r.stderr, want) || !strings.Contains(r.stdout, "made small") {
+		if r.code != 2 || !strings.Contains(r.stderr, want) || !strings.Contains(r.stdout, "fail rate") {
 			t.Errorf("%s: exit %d, want 2 and %q\n%s%s", text, r.code, want, r.stdout, r.stderr)
 		}
 	}
@@ -79,7 +79,7 @@ func TestExplainAgainstNothing(t *testing.T) {
 		"doomed":   "that is the scenario to explain",
 		"clam":     `did you mean "calm"?`,
 		"./simctl": "cannot read ./simctl",
-		"/":        "is no program",
+		"/":        "is not a program",
 	} {
 		if r := on(t, "explain", "doomed", "--against", other); r.code != 2 || !strings.Contains(r.stderr, want) || r.stdout != "" {
 			t.Errorf("--against %q: exit %d, want 2 and %q\n%s%s", other, r.code, want, r.stdout, r.stderr)

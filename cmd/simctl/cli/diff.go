@@ -97,7 +97,7 @@ func (a *app) showCompared(d *compared) error {
 		name string
 		comparedSide
 	}{{"A", d.A}, {"B", d.B}} {
-		a.out.printf("%s %s: %s, seed %d, %s, %d records\n", s.name, oneLine(s.File), oneLine(s.Scenario), s.Seed, oneLine(s.Verdict), s.Records)
+		a.out.printf("%s %s: %s, seed %d, %s, %d trace records\n", s.name, oneLine(s.File), oneLine(s.Scenario), s.Seed, oneLine(s.Verdict), s.Records)
 	}
 	return d.WriteText(a.out, a.term.width)
 }
@@ -106,13 +106,13 @@ func (a *app) showCompared(d *compared) error {
 func headline(r *compare.Report, x, y *side) string {
 	switch p := r.Step; {
 	case r.Equal:
-		return "The runs are equal"
+		return "The runs are identical"
 	case p == nil && r.Record == nil:
-		return "The runs differ only in bytes on disks or in values that records do not show"
+		return "The runs differ only in disk contents or in values that the trace does not show"
 	case p == nil && len(r.Later.Operations) > 0:
-		return "One run ends before the other; until then every machine goes through the same steps"
+		return "One run ends before the other; until then every node takes the same steps"
 	case p == nil:
-		return "The runs part only in instants and chance: every machine goes through the same steps"
+		return "The runs differ only in timing and random choices: every node takes the same steps"
 	case p.Only == "B":
 		return only("B", p.B, y.words(p.B), x.words(p.A))
 	default:

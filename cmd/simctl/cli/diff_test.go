@@ -21,7 +21,7 @@ func TestDiff(t *testing.T) {
 	must("run", "calm", "--seed", "3", "--out", "a.yaml")
 	must("run", "calm", "--seed", "3", "--set", "asks=5", "--out", "b.yaml")
 	must("export", "a.yaml", "--format", "jsonl", "-o", "a.jsonl")
-	if r := in.run("diff", "a.yaml", "a.jsonl"); r.code != 0 || !strings.HasPrefix(r.stdout, "The runs are equal\n") {
+	if r := in.run("diff", "a.yaml", "a.jsonl"); r.code != 0 || !strings.HasPrefix(r.stdout, "The runs are identical\n") {
 		t.Errorf("exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 	for _, a := range []string{"a.yaml", "a.jsonl"} {

@@ -101,8 +101,8 @@ func suits(f export.Format, scenario string) error {
 	if !f.Values || !strings.HasPrefix(scenario, goTestPrefix) {
 		return nil
 	}
-	return fmt.Errorf("--format %s needs the values that clients asked for, and those of a go test reach simctl as texts; "+
-		"another format, such as jsonl, has them as they are", f.Name)
+	return fmt.Errorf("--format %s needs the operations' typed values, but a go test sends them to simctl as text; "+
+		"use another format, such as jsonl", f.Name)
 }
 
 func (a *app) exportTo(out *outFile, f export.Format, run *scenarios.Run) error {
@@ -126,9 +126,9 @@ func formatOf(name string) (export.Format, error) {
 		}
 	}
 	if name == "" {
-		return export.Format{}, errors.New("which format? Add --format with one of these:\n" + strings.TrimSuffix(formatList(), "\n"))
+		return export.Format{}, errors.New("--format is required; choose one of these:\n" + strings.TrimSuffix(formatList(), "\n"))
 	}
-	return export.Format{}, fmt.Errorf("there is no format %q%s; there are:\n%s", name, scenarios.Suggest(name, formatNames()), strings.TrimSuffix(formatList(), "\n"))
+	return export.Format{}, fmt.Errorf("unknown format %q%s; the formats are:\n%s", name, scenarios.Suggest(name, formatNames()), strings.TrimSuffix(formatList(), "\n"))
 }
 
 func formatNames() []string {

@@ -53,15 +53,15 @@ func TestExportRefusesBadInputFirst(t *testing.T) {
 		t.Fatal(err)
 	}
 	for args, want := range map[string]string{
-		"export endless":                                "which format? Add --format with one of these:\n  jsonl",
-		"export endless --format jsonk":                 `there is no format "jsonk" (did you mean "jsonl"?); there are:` + "\n  jsonl",
+		"export endless":                                "--format is required; choose one of these:\n  jsonl",
+		"export endless --format jsonk":                 `unknown format "jsonk" (did you mean "jsonl"?); the formats are:` + "\n  jsonl",
 		"export endless --format jsonl -o none/run":     "--out: cannot write",
 		"export endless --format jsonl -o folder":       "folder is a directory",
 		"export endless --format jsonl --out=":          "--out: want a file",
 		"export --format jsonl":                         "needs a plan file or scenario",
 		"export endles --format jsonl":                  `did you mean "endless"`,
 		"export endless --format jsonl --set asks=many": "--set",
-		"export calm --format porcupine":                "--format porcupine: this page shows histories of key-value maps",
+		"export calm --format porcupine":                "--format porcupine: this format shows histories of key-value maps",
 	} {
 		r := fixtureIn(t, dir).run(strings.Fields(args)...)
 		if r.code != 2 || !strings.Contains(r.stderr, want) || r.stdout != "" {
@@ -87,7 +87,7 @@ func TestExportOfAGoTest(t *testing.T) {
 	if len(run.Operations) != 8 || run.Operations[0].Call != "write(1)" || run.Operations[0].Outcome != "ok" || run.Operations[0].Answer == "" {
 		t.Errorf("operations %+v, want 8 that begin with write(1)", run.Operations)
 	}
-	if r := inModule(t, "").run("export", "--test", test, "--format", "jepsen"); r.code != 2 || !strings.Contains(r.stderr, "those of a go test reach simctl as texts") {
+	if r := inModule(t, "").run("export", "--test", test, "--format", "jepsen"); r.code != 2 || !strings.Contains(r.stderr, "a go test sends them to simctl as text") {
 		t.Errorf("jepsen: exit %d\n%s", r.code, r.stderr)
 	}
 }

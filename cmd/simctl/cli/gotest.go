@@ -28,7 +28,7 @@ func (a *app) goTest(name, near string) (*scenarios.Scenario, error) {
 	full := strings.TrimPrefix(name, goTestPrefix)
 	at := testName.FindStringIndex(full)
 	if at == nil {
-		return nil, fmt.Errorf("%q names no test; want PACKAGE.TEST, such as example.com/app/store.TestRegister or ./store.TestRegister", full)
+		return nil, fmt.Errorf("%q is not a test name; want PACKAGE.TEST, such as example.com/app/store.TestRegister or ./store.TestRegister", full)
 	}
 	pkg, test := full[:at[0]], full[at[0]+1:]
 	dir := packageAbove(near)
@@ -79,7 +79,7 @@ func importPath(dir, pkg string) (string, error) {
 		if strings.Contains(why, ".go:") {
 			return "", fmt.Errorf("go cannot read package %s:\n  %s", pkg, why)
 		}
-		return "", fmt.Errorf("go finds no package %s from here; change into its module\n  %s", pkg, why)
+		return "", fmt.Errorf("go finds no package %s from here; run simctl in its module\n  %s", pkg, why)
 	case err != nil:
 		return "", fmt.Errorf("running a go test needs the go command: %w", err)
 	}

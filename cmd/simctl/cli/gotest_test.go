@@ -64,10 +64,10 @@ func TestGoTestThatObjects(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if r := inModule(t, "").run("run", "--test", test, "--seed", "99"); r.code != 1 || !strings.Contains(r.stdout, "reported an error itself") {
+	if r := inModule(t, "").run("run", "--test", test, "--seed", "99"); r.code != 1 || !strings.Contains(r.stdout, "called t.Error or t.Fatal") {
 		t.Errorf("a test that ends itself: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
-	if r := inModule(t, "").run("hunt", "--test", test, "--seeds", "98"); r.code != 2 || !strings.Contains(r.stderr, "ended itself while it built the world of seed 98") {
+	if r := inModule(t, "").run("hunt", "--test", test, "--seeds", "98"); r.code != 2 || !strings.Contains(r.stderr, "stopped while building the world for seed 98") {
 		t.Errorf("a test that ends itself while it builds the world: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 	if r := inModule(t, "").run("run", "--test", "distsim/sim/run/remote.FuzzRegister"); r.code != 0 || !strings.Contains(r.stdout, "8 operations (all ok)") {
@@ -79,7 +79,7 @@ func TestGoTestThatObjects(t *testing.T) {
 	}
 	for args, want := range map[string]string{
 		"run --test distsim/sim/run/remote.TestNone":   "distsim/sim/run/remote has no test TestNone",
-		"run --test nowhere":                           "names no test",
+		"run --test nowhere":                           "is not a test name",
 		"run raft --test distsim/sim/run.TestRevision": "leave one out",
 	} {
 		if r := inModule(t, "").run(strings.Fields(args)...); r.code != 2 || !strings.Contains(r.stderr, want) {

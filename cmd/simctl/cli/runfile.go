@@ -37,7 +37,7 @@ func readRunOrPlan(path string) (*portable.Run, []byte, error) {
 	case err != nil:
 		return nil, nil, readError(path, err)
 	case len(data) > limited.Plan:
-		return nil, nil, fmt.Errorf("%s is neither a plan nor a run that 'simctl export --format jsonl' has written", path)
+		return nil, nil, fmt.Errorf("%s is neither a plan nor a run written by 'simctl export --format jsonl'", path)
 	}
 	return nil, data, nil
 }

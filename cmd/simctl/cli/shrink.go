@@ -102,7 +102,7 @@ func (a *app) brokenProperty(r *run.Result, e *faults.Expect, wanted string) (st
 	found := reduce.Broken(r, e)
 	if wanted == "" {
 		if found == "" {
-			fmt.Fprintf(a.err, "simctl: seed %d of %s violates nothing, so there is nothing to shrink\n", r.Plan.Seed, printable(r.Plan.Scenario))
+			fmt.Fprintf(a.err, "simctl: seed %d of %s passes, so there is nothing to shrink\n", r.Plan.Seed, printable(r.Plan.Scenario))
 		}
 		return found, nil
 	}
@@ -124,7 +124,7 @@ func (a *app) brokenProperty(r *run.Result, e *faults.Expect, wanted string) (st
 
 func insteadOf(found string) string {
 	if found == "" {
-		return ", or anything else"
+		return " or any other property"
 	}
 	return "; it violates " + printable(found)
 }
@@ -153,20 +153,25 @@ func (a *app) showShrunk(out *outFile, failing *scenarios.Run, small *triage.Fai
 		w = a.err
 	}
 	before, after := small.Search.Before, small.Search.Size()
-	fmt.Fprintf(w, "%s, seed %d: the smallest run found that violates %s\n\n", printable(failing.Report.Scenario), failing.Report.Seed, printable(property))
+	fmt.Fprintf(w, "%s, seed %d: shrunk counterexample for %s\n\n", printable(failing.Report.Scenario), failing.Report.Seed, printable(property))
 	t := a.sheet("", "before", "after")
-	t.row("faults", before.Faults, after.Faults)
-	t.row("operations", before.Operations, after.Operations)
-	t.row("machines", machines(failing.Result), machines(small.Small))
-	t.row("records", before.Records, after.Records)
+	if before.Faults > 0 {
+		t.row("faults", before.Faults, after.Faults)
+	}
+	if before.Operations > 0 {
+		t.row("operations", before.Operations, after.Operations)
+	}
+	t.row("nodes", machines(failing.Result), machines(small.Small))
+	t.row("trace records", before.Records, after.Records)
 	fmt.Fprintf(w, "%s\n", t)
 	for _, p := range small.Small.Properties {
 		if p.Name == property && p.Finding != nil {
-			fmt.Fprintf(w, "%s\n", oneLine(p.Finding.Detail))
+			fmt.Fprintf(w, "violation: %s\n", oneLine(p.Finding.Detail))
 		}
 	}
 	if out.through == nil {
-		fmt.Fprintf(w, "%s\n", printable(a.command("replay", asPath(out.path))))
+		fmt.Fprintf(w, "replay:    %s\n", printable(a.command("replay", asPath(out.path))))
+		fmt.Fprintf(w, "explain:   %s\n", printable(a.command("explain", asPath(out.path))))
 	}
 }
 

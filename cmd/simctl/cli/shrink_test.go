@@ -15,7 +15,7 @@ func TestShrink(t *testing.T) {
 	dir := t.TempDir()
 	in := &invocation{t: t, dir: dir, real: true}
 	r := in.run("shrink", "even-cluster", "--seed", "1", "-o", "small.yaml")
-	if r.code != 0 || !strings.Contains(r.stdout, "violates raft.commit-on-disk") || !strings.Contains(r.stdout, "simctl replay ./small.yaml") && !strings.Contains(r.stdout, "simctl replay small.yaml") {
+	if r.code != 0 || !strings.Contains(r.stdout, "shrunk counterexample for raft.commit-on-disk") || !strings.Contains(r.stdout, "simctl replay ./small.yaml") && !strings.Contains(r.stdout, "simctl replay small.yaml") {
 		t.Fatalf("exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 	data, err := os.ReadFile(filepath.Join(dir, "small.yaml"))
@@ -40,9 +40,9 @@ func TestShrinkNothing(t *testing.T) {
 		code int
 		text string
 	}{
-		"calm":                             {1, "seed 1 of calm violates nothing"},
+		"calm":                             {1, "seed 1 of calm passes"},
 		"doomed --property answerd":        {2, `no property "answerd" (did you mean "answered"?)`},
-		"calm --property answered":         {1, "does not violate answered, or anything else"},
+		"calm --property answered":         {1, "does not violate answered or any other property"},
 		"flaky --seed 5 -o no/such/folder": {2, "--out: "},
 		"nowhere.yaml":                     {2, "nowhere.yaml"},
 		"nowhere.yaml --seed 3":            {2, "already sets the seed"},

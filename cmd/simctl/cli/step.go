@@ -19,7 +19,7 @@ import (
 func checkSteps(cmd *cobra.Command) error {
 	for _, name := range []string{"json", "html", "history", "events", "prose", "ascii", "node", "to"} {
 		if cmd.Flags().Changed(name) {
-			return fmt.Errorf("--%s says what replay prints, and --interactive asks you; leave one out", name)
+			return fmt.Errorf("--%s cannot be combined with --interactive", name)
 		}
 	}
 	return nil

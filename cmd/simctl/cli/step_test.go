@@ -30,7 +30,7 @@ func TestInteractiveReplay(t *testing.T) {
 		t.Errorf("a text of the system reaches the terminal as it is:\n%q", r.stdout)
 	}
 	for _, flags := range []string{"--json", "--html=x", "--events", "--to=1s"} {
-		if r := typed(t, "", "replay", "calm", "-i", flags); r.code != 2 || !strings.Contains(r.stderr, "leave one out") {
+		if r := typed(t, "", "replay", "calm", "-i", flags); r.code != 2 || !strings.Contains(r.stderr, "cannot be combined with --interactive") {
 			t.Errorf("%s: exit %d, %s", flags, r.code, r.stderr)
 		}
 	}

@@ -38,7 +38,7 @@ func TestWeakenExits(t *testing.T) {
 		code int
 		want string
 	}{
-		{"weaken calm --seeds 1-3", 1, "not noticed by any run: "},
+		{"weaken calm --seeds 1-3", 1, "not detected by any run: "},
 		{"weaken broken --seeds 1-8", 1, "the control fails: seed 7 violates answered"},
 		{"weaken doomed --seeds 1-2 --only clock-rates", 1, "0 of 2"},
 	} {
@@ -55,7 +55,7 @@ func TestWeakenRefuses(t *testing.T) {
 		{"weaken calm --seeds 5-1", "the range is empty"},
 		{"weaken calm --set aks=4", `did you mean "asks"`},
 		{"weaken calm -j 0", "want 1 to 1024"},
-		{"weaken calm --only lying-dsk", "there are "},
+		{"weaken calm --only lying-dsk", "want one of "},
 		{"weaken calm --out=", "want a directory"},
 		{"weaken go-test/store.TestX", "simtest.Weaken"},
 	} {

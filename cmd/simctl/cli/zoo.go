@@ -150,7 +150,7 @@ func (a *app) huntBugs(ctx context.Context, root string, patches []*zoo.Patch, f
 // buildBug makes a simctl with one bug, and says how to hunt it.
 func (a *app) buildBug(ctx context.Context, root string, patches []*zoo.Patch, f *zooFlags) error {
 	if len(patches) != 1 {
-		return fmt.Errorf("--build makes a simctl with one bug, and %d were asked for; name one, such as %s", len(patches), patches[0].Name)
+		return fmt.Errorf("--build makes a simctl with one bug, but %d were selected; name one, such as %s", len(patches), patches[0].Name)
 	}
 	p := patches[0]
 	if runtime.GOOS == "windows" && filepath.Ext(f.build) == "" {
@@ -222,7 +222,7 @@ func (a *app) bug(root, name string) ([]*zoo.Patch, error) {
 		names = append(names, p.Short())
 	}
 	if found == nil {
-		return nil, fmt.Errorf("the zoo has no %q%s; 'simctl zoo --list' shows them all", name, scenarios.Suggest(name, names))
+		return nil, fmt.Errorf("the zoo has no %q%s; 'simctl zoo --list' lists the bugs", name, scenarios.Suggest(name, names))
 	}
 	return found, nil
 }

@@ -85,12 +85,12 @@ func zooOf(t *testing.T) string {
 
 // spent is what golden files of the zoo do not pin: processor time, what was covered in
 // it where nothing was found, and how wide that makes the columns.
-var spent = regexp.MustCompile(`(NOT in )?(\d+ seeds?), \d+\.\d\ds|\d{4,} seeds clean`)
+var spent = regexp.MustCompile(`(not found in )?(\d+ seeds?), \d+\.\d\ds|PASS, \d{4,} seeds`)
 
 func settled(table string) string {
 	table = spent.ReplaceAllStringFunc(table, func(cell string) string {
 		seeds, _, _ := strings.Cut(cell, ",")
-		if strings.HasPrefix(cell, "NOT in ") || strings.HasSuffix(cell, "clean") {
+		if strings.HasPrefix(cell, "not found in ") || strings.HasPrefix(cell, "PASS") {
 			return "…"
 		}
 		return seeds + ", …s"
@@ -207,7 +207,7 @@ func TestZooControl(t *testing.T) {
 	bird, _ := os.ReadFile(filepath.Join(dir, "birds", "fine.patch"))
 	os.WriteFile(filepath.Join(dir, "late.patch"), []byte(strings.Replace(string(bird), "failsAt  = 7", "failsAt  = 700", 1)), 0o666)
 	r := fixtureIn(t, dir).run("zoo", "late.patch", "--main", ".", "--bases", "1")
-	if r.code != 1 || !strings.Contains(r.stdout, "NOT CLEAN") || !strings.Contains(r.stdout, "late: without the bug, seed 600 breaks") {
+	if r.code != 1 || !strings.Contains(r.stdout, "s  FAIL\n") || !strings.Contains(r.stdout, "late: without the bug, seed 600 violates") {
 		t.Errorf("exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 }
@@ -252,7 +252,7 @@ func TestZooRefuses(t *testing.T) {
 		{"zoo birds/unknown.patch", `birds/unknown.patch:4: there is no scenario "clam" (did you mean "calm"?)`},
 		{"zoo birds/stale.patch", `birds/stale.patch no longer applies: main.go, hunk 1 (@@ -11,5 +11,5 @@): line 12 is "\tfailsAt  = 0", where the patch has "\tfailsAt  = 1"`},
 		{"zoo --root birds --list birds/unknown.patch", "there is no scenario"},
-		{"zoo --root nowhere", "nowhere is no directory"},
+		{"zoo --root nowhere", "nowhere is not a directory"},
 		{"zoo 1 --out go.mod", "--out: go.mod is not a directory"},
 	} {
 		t.Run(tt.args, func(t *testing.T) { refuses(t, fixtureIn(t, dir).run(strings.Fields(tt.args)...), tt.want) })
@@ -271,7 +271,7 @@ func TestZooRefuses(t *testing.T) {
 // An interrupted visit reports what it has.
 func TestInterruptedZoo(t *testing.T) {
 	u := start(t, "zoo", "forgets", "endless", "--root", zooOf(t), "--main", ".", "--bases", "2", "--json")
-	for !strings.Contains(u.line(), "4-endless: seeds from 1") {
+	for !strings.Contains(u.line(), "4-endless: hunting from seed 1") {
 	}
 	u.signal(os.Interrupt)
 	r := u.wait()

@@ -20,9 +20,9 @@ func (a *app) listZoo(patches []*zoo.Patch, asJSON bool) error {
 		}
 		return a.out.json(all)
 	}
-	t := a.sheet("zoo", "name", "scenario", "breaks", "shows")
+	t := a.sheet("zoo", "name", "scenario", "bug", "violates")
 	for _, p := range patches {
-		t.row(p.Zoo, p.Short(), huntedIn(p), strings.Join(p.Breaks, ", "), p.Shows)
+		t.row(p.Zoo, p.Short(), huntedIn(p), p.Shows, strings.Join(p.Breaks, ", "))
 	}
 	list := t.String()
 	if width := a.term.width; width > 0 && text.LongestLineLen(list) > width {
@@ -43,7 +43,7 @@ func zooParagraphs(patches []*zoo.Patch, width int) string {
 	var b strings.Builder
 	for _, p := range patches {
 		fmt.Fprintf(&b, "%3d  %s\n", p.Zoo, p.Short())
-		for _, paragraph := range []string{p.Shows, "scenario: " + huntedIn(p), "breaks: " + strings.Join(p.Breaks, ", ")} {
+		for _, paragraph := range []string{p.Shows, "scenario: " + huntedIn(p), "violates: " + strings.Join(p.Breaks, ", ")} {
 			for line := range strings.Lines(text.WrapSoft(paragraph, max(24, width-len(indent)))) {
 				fmt.Fprintln(&b, indent+strings.TrimSpace(line))
 			}
@@ -52,20 +52,16 @@ func zooParagraphs(patches []*zoo.Patch, width int) string {
 	return b.String()
 }
 
-// showZoo prints what was found: a row for each bug, then what went wrong.
+// showZoo prints the verdict, a row for each bug, then what went wrong.
 func (a *app) showZoo(rep *zoo.Report) {
-	header := []any{"zoo", "name", "broken"}
+	a.out.printf("%s\n\n", zooVerdict(rep))
+	header := []any{"zoo", "name", "violated"}
 	for _, base := range rep.Bases {
-		header = append(header, fmt.Sprintf("from %d", base))
+		header = append(header, fmt.Sprintf("from seed %d", base))
 	}
-	t := a.sheet(append(header, "control")...)
-	good := 0
+	t := a.sheet(append(header, "without the bug")...)
 	for i := range rep.Bugs {
-		b := &rep.Bugs[i]
-		t.row(zooRow(b, len(rep.Bases))...)
-		if b.OK {
-			good++
-		}
+		t.row(zooRow(&rep.Bugs[i], len(rep.Bases))...)
 	}
 	a.out.printf("%s\n", t)
 	for i := range rep.Bugs {
@@ -73,13 +69,26 @@ func (a *app) showZoo(rep *zoo.Report) {
 			a.out.printf("%s: %s\n", rep.Bugs[i].Name, oneLine(problem))
 		}
 	}
-	so := "as wanted"
-	if rep.Interrupted {
-		so = "interrupted; as wanted so far"
-	}
-	a.out.printf("%s: %d of %s (found from each of %s within %v of processor time, and nothing without it)\n",
-		so, good, scenarios.Plural(uint64(len(rep.Bugs)), "bug"), scenarios.Plural(uint64(len(rep.Bases)), "base seed"), time.Duration(rep.CPULimitNS))
+	a.out.printf("A bug counts as found if every hunt finds it within %v of CPU time, and the same seeds pass without it.\n", time.Duration(rep.CPULimitNS))
 	a.showKept(rep)
+}
+
+// zooVerdict is the first line of the report.
+func zooVerdict(rep *zoo.Report) string {
+	found := 0
+	for i := range rep.Bugs {
+		if rep.Bugs[i].OK {
+			found++
+		}
+	}
+	verdict := "PASS"
+	switch {
+	case rep.Interrupted:
+		verdict = "interrupted"
+	case found < len(rep.Bugs):
+		verdict = "FAIL"
+	}
+	return fmt.Sprintf("zoo: %s, %d of %s found", verdict, found, scenarios.Plural(uint64(len(rep.Bugs)), "bug"))
 }
 
 // zooRow is a bug in the table: what broke, for each base the seeds tried and their
@@ -95,9 +104,9 @@ func zooRow(b *zoo.Bug, bases int) []any {
 	}
 	control := "-"
 	if c := b.Control; c != nil {
-		control = scenarios.Plural(c.Seeds, "seed") + " clean"
+		control = "PASS, " + scenarios.Plural(c.Seeds, "seed")
 		if !c.Clean {
-			control = "NOT CLEAN"
+			control = "FAIL"
 		}
 	}
 	return append(row, control)
@@ -106,7 +115,7 @@ func zooRow(b *zoo.Bug, bases int) []any {
 func huntCell(h *zoo.Hunt) string {
 	so := fmt.Sprintf("%s, %.2fs", scenarios.Plural(h.Seeds, "seed"), time.Duration(h.CPUNS).Seconds())
 	if !h.Found {
-		return "NOT in " + so
+		return "not found in " + so
 	}
 	return so
 }
@@ -131,7 +140,7 @@ func problems(b *zoo.Bug) []string {
 	var all []string
 	for _, h := range b.Hunts {
 		if !h.Found {
-			all = append(all, fmt.Sprintf("not found from %d: %s", h.Base, h.Problem))
+			all = append(all, fmt.Sprintf("not found from seed %d: %s", h.Base, h.Problem))
 		}
 	}
 	if c := b.Control; c != nil && !c.Clean {
@@ -144,7 +153,7 @@ func (a *app) showKept(rep *zoo.Report) {
 	for _, b := range rep.Bugs {
 		for _, h := range b.Hunts {
 			if h.Failure != nil && h.Failure.Artifact != "" {
-				a.out.printf("kept %s\n", asPath(h.Failure.Artifact))
+				a.out.printf("saved %s\n", asPath(h.Failure.Artifact))
 			}
 		}
 	}

@@ -10,7 +10,7 @@ import (
 func TestZooListFitsEightyColumns(t *testing.T) {
 	p := &zoo.Patch{Zoo: 9, Name: "9-figure-8", Shows: strings.Repeat("a leader commits ", 12), Breaks: []string{"raft.commits-own-term"}}
 	list := zooParagraphs([]*zoo.Patch{p}, 80)
-	if !strings.Contains(list, "  9  figure-8\n") || !strings.Contains(list, "breaks: raft.commits-own-term\n") {
+	if !strings.Contains(list, "  9  figure-8\n") || !strings.Contains(list, "violates: raft.commits-own-term\n") {
 		t.Errorf("figure-8 is missing:\n%s", list)
 	}
 	for line := range strings.SplitSeq(list, "\n") {

@@ -28,10 +28,10 @@ func Formats() []Format {
 		{Name: "jsonl", Shows: "the whole run as JSON lines, for programs", write: jsonLines},
 		{Name: "perfetto", Shows: "a timeline for ui.perfetto.dev", write: perfettoTrace},
 		{Name: "shiviz", Shows: "a log with vector clocks for ShiViz", write: shiviz},
-		{Name: "mermaid", Shows: "a sequence diagram for pages and issues: what the violation rests on", write: mermaid},
+		{Name: "mermaid", Shows: "a sequence diagram of the events that led to the violation", write: mermaid},
 		{Name: "jepsen", Shows: "the history in EDN, for simctl check; with --key, for Knossos too", Values: true, write: jepsen},
-		{Name: "porcupine", Shows: "Porcupine's page of the history, with the orders it tried", Values: true, write: porcupinePage},
-		{Name: "html", Shows: "the page of the run, as --html writes it", write: wholePage},
+		{Name: "porcupine", Shows: "Porcupine's visualization of the history and the orders it tried", Values: true, write: porcupinePage},
+		{Name: "html", Shows: "the HTML report, as --html writes it", write: wholePage},
 	}
 }
 

@@ -75,10 +75,10 @@ func scene(x *run.Result, f *run.Finding) (shown []*sim.Record, scope string) {
 	matters, about := func(*sim.Record) bool { return true }, ""
 	switch {
 	case f != nil && f.Verdict == checker.Stalled:
-		matters, about = func(r *sim.Record) bool { return r.Seq <= f.Seq }, " until "+f.Property+" was found stalled"
+		matters, about = func(r *sim.Record) bool { return r.Seq <= f.Seq }, " up to the liveness violation of "+f.Property
 	case f != nil:
 		why := explain.Slice(x.Trace, start(f))
-		matters, about = func(r *sim.Record) bool { return why.Contains(r.Seq) }, " that "+f.Property+" rests on"
+		matters, about = func(r *sim.Record) bool { return why.Contains(r.Seq) }, " that led to the violation of "+f.Property
 	}
 	all := steps(x.Trace, matters)
 	about = scenarios.Plural(len(all), "step") + about
@@ -88,7 +88,7 @@ func scene(x *run.Result, f *run.Finding) (shown []*sim.Record, scope string) {
 	case f == nil:
 		return all[:mostSteps], fmt.Sprintf("the first %d of %s", mostSteps, about)
 	}
-	return latest(all), fmt.Sprintf("%d of %s: faults, and the latest others", mostSteps, about)
+	return latest(all), fmt.Sprintf("%d of %s: the faults, and the last of the others", mostSteps, about)
 }
 
 // latest are the last steps and, though they may be earlier, what happened to machines and links.

@@ -33,7 +33,7 @@ func porcupinePage(w io.Writer, r *Run) error {
 	case !slices.ContainsFunc(h, func(o history.Op) bool { return !isOf[spec.LockOp, ops.LockResult](&o) }):
 		return draw(w, h, spec.Lock())
 	}
-	return fmt.Errorf("this page shows histories of key-value maps, event stores and locks, and here are operations such as %s; use jsonl or html",
+	return fmt.Errorf("this format shows histories of key-value maps, event stores and locks, but the run has operations such as %s; use jsonl or html",
 		plain(h[0].Call()))
 }
 

@@ -23,7 +23,7 @@ func (s *Session) plan() faults.Plan {
 func (s *Session) branch(what string, plan faults.Plan) error {
 	r, err := s.o.Run(plan)
 	if err != nil {
-		return fmt.Errorf("the run stays as it is: %w", err)
+		return fmt.Errorf("the run is unchanged: %w", err)
 	}
 	old := branch{s.now, s.at, what}
 	s.past = append(s.past, old)
@@ -47,7 +47,7 @@ func (s *Session) branch(what string, plan faults.Plan) error {
 // changed says how verdicts differ, and where two runs part.
 func (s *Session) changed(was, now *run.Result) {
 	if was.Hash == now.Hash {
-		s.say("  ", "the run is the same as before: %v", now.Verdict())
+		s.say("  ", "the run is unchanged: %v", now.Verdict())
 		return
 	}
 	verdict := fmt.Sprintf("still %v", now.Verdict())
@@ -61,7 +61,7 @@ func (s *Session) changed(was, now *run.Result) {
 	d := sim.Diverge(was.Trace, now.Trace)
 	if d.Seq > 0 && d.Seq <= uint64(len(s.now.records)) {
 		r := s.now.at(d.Seq)
-		s.say("  ", "the runs part at %s, #%d: %s", phrase.Seconds(r.At), r.Seq, s.now.plainly(r))
+		s.say("  ", "the runs diverge at %s, #%d: %s", phrase.Seconds(r.At), r.Seq, s.now.plainly(r))
 	}
 }
 
@@ -92,24 +92,24 @@ func (s *Session) undo(args []string) error {
 		return err
 	}
 	if len(s.past) == 0 {
-		return fmt.Errorf("nothing to undo: this is the run that you began with")
+		return fmt.Errorf("nothing to undo: this is the original run")
 	}
 	last := s.past[len(s.past)-1]
 	s.past = s.past[:len(s.past)-1]
 	s.now, s.at = last.path, last.at
-	s.say("", "undone (%s); the run before: %v", last.what, s.now.result.Verdict())
+	s.say("", "undone (%s); verdict: %v", last.what, s.now.result.Verdict())
 	s.card()
 	return nil
 }
 
 func (s *Session) save(args []string) error {
 	if len(args) != 1 {
-		return fmt.Errorf("save into which file? save branch.yaml")
+		return fmt.Errorf("save needs a file, such as: save branch.yaml")
 	}
 	repeat, err := s.o.Save(args[0], s.now.result)
 	if err != nil {
 		return err
 	}
-	s.say("", "saved; it runs again with: %s", repeat)
+	s.say("", "saved; replay: %s", repeat)
 	return nil
 }

@@ -59,7 +59,7 @@ func (s *Session) drop(args []string) error {
 		r := s.now.at(send)
 		switch {
 		case r.Fate.Gone():
-			return nil, fmt.Errorf("%s is lost already: %s", s.now.called(send), fate(r))
+			return nil, fmt.Errorf("%s is already lost: %s", s.now.called(send), fate(r))
 		case r.Fate == sim.Duplicated:
 			return []faults.Override{s.now.decide(send, sim.ForDuplicate, 0)}, nil
 		}
@@ -75,11 +75,11 @@ func (s *Session) duplicate(args []string) error {
 
 func (s *Session) delay(args []string) error {
 	if len(args) == 0 {
-		return fmt.Errorf("by how much? delay 20ms")
+		return fmt.Errorf("delay needs a duration, such as: delay 20ms")
 	}
 	by, err := time.ParseDuration(args[0])
 	if err != nil || by <= 0 {
-		return fmt.Errorf("%q is no time to delay by; want such as 20ms", args[0])
+		return fmt.Errorf("%q is not a positive duration, such as 20ms", args[0])
 	}
 	return s.override(args[1:], s.atHand(), fmt.Sprintf("delayed by %v:", by), func(send uint64) ([]faults.Override, error) {
 		took, err := s.now.flight(send)
@@ -91,7 +91,7 @@ func (s *Session) delay(args []string) error {
 func (p *path) flight(send uint64) (time.Duration, error) {
 	r := p.at(send)
 	if r.Fate.Gone() {
-		return 0, fmt.Errorf("%s is lost: %s; deliver lets it through", p.called(send), fate(r))
+		return 0, fmt.Errorf("%s is lost: %s; use 'deliver' first", p.called(send), fate(r))
 	}
 	if seq := p.arrived[send]; seq != 0 {
 		return time.Duration(p.at(seq).At - r.At), nil
@@ -111,9 +111,9 @@ func (s *Session) deliver(args []string) error {
 		case decided:
 			return []faults.Override{p.decide(send, purpose, 0)}, nil
 		case r.Kind == sim.KindMiss || r.Fate.Gone():
-			return nil, fmt.Errorf("%s cannot get through: %s", p.called(send), fate(r))
+			return nil, fmt.Errorf("%s cannot be delivered: %s", p.called(send), fate(r))
 		case p.arrived[send] != 0 && p.arrived[send] <= p.end(s.at):
-			return nil, fmt.Errorf("%s has arrived already", p.called(send))
+			return nil, fmt.Errorf("%s has already arrived", p.called(send))
 		}
 		now := time.Duration(p.event(s.at).At-r.At) + 1 // right after this step
 		return []faults.Override{p.decide(send, sim.ForLatency, int64(now))}, nil
@@ -135,7 +135,7 @@ func (s *Session) reseed(args []string) error {
 	}
 	what := fmt.Sprintf("reseeded after this step, with salt %d", salt)
 	if plan.Reseed != nil && plan.Reseed.After != s.here() {
-		what += ", and no longer after an earlier one"
+		what += ", replacing the earlier reseed"
 	}
 	plan.Reseed = &faults.Reseed{After: s.here(), Salt: salt}
 	return s.branch(what, plan)
@@ -153,7 +153,7 @@ func (s *Session) here() sim.Identity {
 // fault lets one strike after this step.
 func (s *Session) fault(args []string) error {
 	if len(args) == 0 {
-		return fmt.Errorf("which fault? Write it as in a plan: fault crash: {target: n1}, for: 300ms")
+		return fmt.Errorf("fault needs a fault, written as in a plan: fault crash: {target: n1}, for: 300ms")
 	}
 	text := "version: 1\nscenario: x\nseed: 1\nfaults: [{" + strings.Join(args, " ") + ", after: {" + planfile.Identity(s.here()) + "}}]\n"
 	one, err := planfile.Decode("fault", []byte(text))

@@ -18,9 +18,9 @@ func (s *Session) compare(args []string) error {
 		return fmt.Errorf("nothing to compare with yet: drop, delay or deliver a message first")
 	}
 	last := s.past[len(s.past)-1]
-	s.say("", "only in the run before (%v):", last.path.result.Verdict())
+	s.say("", "only in the previous run (%v):", last.path.result.Verdict())
 	s.alone(last.path, s.now)
-	s.say("", "only in this run (%v), which has %s:", s.now.result.Verdict(), last.what)
+	s.say("", "only in this run (%v; %s):", s.now.result.Verdict(), last.what)
 	s.alone(s.now, last.path)
 	return nil
 }
@@ -48,7 +48,7 @@ func (s *Session) alone(p, other *path) {
 		shown++
 	}
 	if shown == 0 {
-		s.say("  ", "no node shows anything else")
+		s.say("  ", "no other state changes")
 	}
 }
 

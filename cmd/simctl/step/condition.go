@@ -118,7 +118,7 @@ func (p *path) node(word string) (sim.NodeID, error) {
 	all := slices.Concat(p.result.Servers, p.result.Clients)
 	id, err := sim.ParseNodeID(strings.ToLower(word))
 	if err != nil || !slices.Contains(all, id) {
-		return 0, fmt.Errorf("there is no node %q: there are %s and %s", word,
+		return 0, fmt.Errorf("unknown node %q; the run has %s and %s", word,
 			scenarios.Plural(len(p.result.Servers), "server"), scenarios.Plural(len(p.result.Clients), "client"))
 	}
 	return id, nil
@@ -152,7 +152,7 @@ func (p *path) place(word string) (sim.NodeID, string, error) {
 		names[i] = phrase.Bare(name)
 	}
 	if id != 0 {
-		return 0, "", fmt.Errorf("%v shows no field %q%s", id, field, scenarios.Suggest(field, names))
+		return 0, "", fmt.Errorf("%v has no view field %q%s", id, field, scenarios.Suggest(field, names))
 	}
 	for _, n := range p.trace.Names[1:] {
 		names = append(names, phrase.Bare(n.Name))

@@ -64,7 +64,7 @@ func (p *path) fortune(send uint64) string {
 	}
 	seq := p.arrived[send]
 	if seq == 0 {
-		return "under way when the run ends"
+		return "still in flight when the run ends"
 	}
 	if end := p.at(seq); end.Kind == sim.KindMiss {
 		return fmt.Sprintf("✗ at %s: %s", phrase.Seconds(end.At), fate(end))

@@ -29,7 +29,7 @@ func (s *Session) move(args []string, way int) error {
 			return err
 		}
 		if n < 1 {
-			return fmt.Errorf("%d steps: want 1 or more; next goes on, back goes back", n)
+			return fmt.Errorf("%d steps: want 1 or more; the command (next or back) sets the direction", n)
 		}
 	}
 	last := len(s.now.steps) - 1
@@ -37,7 +37,7 @@ func (s *Session) move(args []string, way int) error {
 		return fmt.Errorf("this is the first step")
 	}
 	if way > 0 && s.at == last {
-		return fmt.Errorf("this is the last step: the run ends at %s; back goes back", phrase.Seconds(s.now.result.End))
+		return fmt.Errorf("this is the last step: the run ends at %s", phrase.Seconds(s.now.result.End))
 	}
 	to := max(s.at-n, 0)
 	if way > 0 {
@@ -62,7 +62,7 @@ func (s *Session) pass(to, way int) {
 // to goes to an instant or a record.
 func (s *Session) to(args []string) error {
 	if len(args) != 1 {
-		return fmt.Errorf("to what? A time such as 1.2s, a record such as #412, start or end")
+		return fmt.Errorf("'to' needs a time such as 1.2s, a record such as #412, start or end")
 	}
 	p, word := s.now, strings.ToLower(args[0])
 	switch word {
@@ -73,7 +73,7 @@ func (s *Session) to(args []string) error {
 	default:
 		if n, err := strconv.ParseUint(strings.TrimPrefix(word, "#"), 10, 64); err == nil {
 			if n < 1 || n > uint64(len(p.records)) {
-				return fmt.Errorf("there is no record %d: they go from 1 to %d", n, len(p.records))
+				return fmt.Errorf("there is no record %d: the records are 1 to %d", n, len(p.records))
 			}
 			s.at = p.holding(n)
 			break

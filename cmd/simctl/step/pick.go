@@ -31,7 +31,7 @@ func (s *Session) picked(args []string, of []uint64) ([]uint64, error) {
 func (s *Session) only(of []uint64) ([]uint64, error) {
 	switch len(of) {
 	case 0:
-		return nil, fmt.Errorf("there is no such message at this step; messages has those in flight, by numbers")
+		return nil, fmt.Errorf("there is no such message at this step; 'messages' lists those in flight")
 	case 1:
 		return of, nil
 	}
@@ -39,7 +39,7 @@ func (s *Session) only(of []uint64) ([]uint64, error) {
 	for _, seq := range of {
 		words = append(words, s.now.at(seq).Peer.String())
 	}
-	return nil, fmt.Errorf("this step has sent %d messages: say to whom (%s), or all", len(of), strings.Join(words, " "))
+	return nil, fmt.Errorf("this step sent %d messages: name a receiver (%s), or all", len(of), strings.Join(words, " "))
 }
 
 func (s *Session) pick(word string, of []uint64) ([]uint64, error) {
@@ -57,13 +57,13 @@ func (s *Session) pick(word string, of []uint64) ([]uint64, error) {
 		flying, lost := p.inFlight(s.at)
 		list := slices.Concat(flying, lost)
 		if n < 1 || n > len(list) {
-			return nil, fmt.Errorf("there is no message %d here: messages lists %d", n, len(list))
+			return nil, fmt.Errorf("there is no message %d here: 'messages' lists %d", n, len(list))
 		}
 		return list[n-1 : n], nil
 	}
 	id, err := p.node(word)
 	if err != nil {
-		return nil, fmt.Errorf("%q names no message: want its number in the list of messages, #RECORD, the node that it goes to, or all", word)
+		return nil, fmt.Errorf("%q is not a message: want its number in 'messages', #RECORD, its receiver, or all", word)
 	}
 	found := slices.DeleteFunc(slices.Clone(of), func(seq uint64) bool { return p.at(seq).Peer != id })
 	if len(found) == 0 {
@@ -76,7 +76,7 @@ func (s *Session) pick(word string, of []uint64) ([]uint64, error) {
 func (p *path) sentIn(text string) ([]uint64, error) {
 	seq, err := strconv.ParseUint(text, 10, 64)
 	if err != nil || seq < 1 || seq > uint64(len(p.records)) {
-		return nil, fmt.Errorf("there is no record #%s: they go from 1 to %d", text, len(p.records))
+		return nil, fmt.Errorf("there is no record #%s: the records are 1 to %d", text, len(p.records))
 	}
 	if m := p.at(seq).Message(); m != 0 && p.at(m).Peer != p.at(m).Node {
 		return []uint64{m}, nil

@@ -45,7 +45,7 @@ type branch struct {
 // New stands at the first step of a run that has kept its records.
 func New(out io.Writer, r *run.Result, o Options) (*Session, error) {
 	if len(r.Trace.Records()) == 0 {
-		return nil, errors.New("the run has no records to go through")
+		return nil, errors.New("the run has no trace records to step through")
 	}
 	if o.Width == 0 {
 		o.Width = 80
@@ -79,7 +79,7 @@ func (s *Session) Read(in io.Reader) error {
 		}
 		switch {
 		case long:
-			s.say("", "that line is longer than %d characters, and no command", longestLine)
+			s.say("", "that line is longer than %d characters, so it is ignored", longestLine)
 		case errors.Is(err, io.EOF):
 			if s.o.Prompt != "" {
 				fmt.Fprintln(s.out)
@@ -102,7 +102,7 @@ func (s *Session) Do(line string) {
 	}
 	words := strings.Fields(line)
 	if len(words) == 0 {
-		s.say("", "nothing to repeat yet; next goes on, ? lists the commands")
+		s.say("", "nothing to repeat yet; 'next' takes a step, ? lists the commands")
 		return
 	}
 	if strings.HasPrefix(words[0], "#") { // a record

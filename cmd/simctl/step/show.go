@@ -43,7 +43,7 @@ func (s *Session) machine(id sim.NodeID) {
 		s.say(fmt.Sprintf("  %-*s  ", wide, plain(f.Name)), "%s", cmp.Or(f.Value(), "-"))
 	}
 	if len(fields) == 0 {
-		s.say("  ", "it shows nothing of itself")
+		s.say("  ", "it has no view fields")
 	}
 }
 

@@ -7,7 +7,7 @@ import (
 
 func (s *Session) until(args []string) error {
 	if len(args) == 0 {
-		return fmt.Errorf("until what? Such as violation, n1, n1.role, n1.role=leader or a type of message; ? explains them")
+		return fmt.Errorf("until needs a condition, such as violation, n1, n1.role, n1.role=leader or a message type; ? explains them")
 	}
 	return s.search(args, 1)
 }
@@ -48,7 +48,7 @@ func (s *Session) pause(args []string) error {
 	switch {
 	case len(args) == 1 && strings.EqualFold(args[0], "off"):
 		s.breaks = nil
-		s.say("", "no breaks")
+		s.say("", "no breakpoints")
 		return nil
 	case len(args) > 0:
 		c, err := s.now.condition(args)
@@ -58,7 +58,7 @@ func (s *Session) pause(args []string) error {
 		s.breaks = append(s.breaks, c)
 	}
 	if len(s.breaks) == 0 {
-		s.say("", "no breaks: continue stops at violations and at the end")
+		s.say("", "no breakpoints: continue stops at violations and at the end")
 	}
 	for _, c := range s.breaks {
 		s.say("", "continue stops at: %s", c.text)

@@ -26,7 +26,7 @@ func (s *Session) why(args []string) error {
 			return err
 		}
 		if id == 0 {
-			return fmt.Errorf("%s of which node? why n1.%s", field, field)
+			return fmt.Errorf("%s needs a node, such as: why n1.%s", field, field)
 		}
 		start = explain.Start{Places: []sim.Place{{Node: id, Field: p.fullName(id, field)}}, Seq: p.end(s.at)}
 	default:
@@ -37,7 +37,7 @@ func (s *Session) why(args []string) error {
 		return fmt.Errorf("nothing in the run led to it")
 	}
 	if more := len(items) - most; more > 0 {
-		s.say("", "the last %d of %d records that led here; why all has them all", most, len(items))
+		s.say("", "the last %d of %d records that led here; 'why all' lists them all", most, len(items))
 		items = items[more:]
 	}
 	for _, item := range items {
@@ -91,7 +91,7 @@ func (s *Session) story(args []string) error {
 	}
 	stories := s.now.result.Stories()
 	if len(stories) == 0 {
-		return fmt.Errorf("there is no story, as a verdict is open")
+		return fmt.Errorf("there is no summary, because the verdict is inconclusive")
 	}
 	s.say("", "%s:", stories[0].Headline)
 	for _, x := range stories[0].Steps {

@@ -29,7 +29,7 @@ func (p *Patch) apply(root, dir string) (*overlay, error) {
 	}
 	diffs, _, err := gitdiff.Parse(strings.NewReader(p.text))
 	if err != nil {
-		return nil, fmt.Errorf("%s is no patch: %w", p.File, err)
+		return nil, fmt.Errorf("%s is not a patch: %w", p.File, err)
 	}
 	o := &overlay{file: filepath.Join(dir, "overlay.json")}
 	replace := map[string]string{}
@@ -65,11 +65,11 @@ func writeOverlay(file string, replace map[string]string) error {
 func (p *Patch) checkEdits(d *gitdiff.File, before string) error {
 	switch {
 	case d.IsNew || d.IsDelete || d.IsCopy || d.IsRename || d.IsBinary || d.OldName != d.NewName:
-		return fmt.Errorf("%s: a zoo patch edits files that are there, and this one adds, removes or renames %s", p.File, cmp.Or(d.NewName, d.OldName))
+		return fmt.Errorf("%s: a zoo patch only edits existing files, but this one adds, removes or renames %s", p.File, cmp.Or(d.NewName, d.OldName))
 	case !filepath.IsLocal(filepath.FromSlash(d.NewName)):
 		return fmt.Errorf("%s changes %q, which is not below the module's root", p.File, d.NewName)
 	case path.Ext(d.NewName) != ".go":
-		return fmt.Errorf("%s changes %s, which is no Go file", p.File, d.NewName)
+		return fmt.Errorf("%s changes %s, which is not a Go file", p.File, d.NewName)
 	case before != "":
 		return fmt.Errorf("%s changes %s twice; put its hunks together", p.File, d.NewName)
 	case len(d.TextFragments) == 0:
@@ -136,6 +136,6 @@ func conflict(text []byte, d *gitdiff.File, err error) string {
 	if at.FragmentLine < 1 || at.FragmentLine > len(hunk.Lines) || at.Line < 1 || at.Line > int64(len(lines)) {
 		return fmt.Sprintf("%s: %v", so, err)
 	}
-	return fmt.Sprintf("%s: line %d is %q, where the patch has %q; make it anew with git diff",
+	return fmt.Sprintf("%s: line %d is %q, where the patch has %q; regenerate the patch with git diff",
 		so, at.Line, lines[at.Line-1], strings.TrimSuffix(hunk.Lines[at.FragmentLine-1].Line, "\n"))
 }

@@ -142,9 +142,9 @@ func TestNoEdits(t *testing.T) {
 		{"deleted", "diff --git a/pkg/a.go b/pkg/a.go\ndeleted file mode 100644\n--- a/pkg/a.go\n+++ /dev/null\n@@ -1,3 +0,0 @@\n-package pkg\n-\n-const A = 1\n", "adds, removes or renames pkg/a.go"},
 		{"mode", "diff --git a/pkg/a.go b/pkg/a.go\nold mode 100644\nnew mode 100755\n", "no hunks for pkg/a.go"},
 		{"outside", strings.ReplaceAll(diff, "pkg/a.go", "../a.go"), `changes "../a.go", which is not below`},
-		{"no Go", strings.ReplaceAll(diff, "pkg/a.go", "go.mod"), "changes go.mod, which is no Go file"},
+		{"no Go", strings.ReplaceAll(diff, "pkg/a.go", "go.mod"), "changes go.mod, which is not a Go file"},
 		{"twice", diff + diff, "changes pkg/a.go twice"},
-		{"damaged", strings.Replace(diff, "-1,3 +1,3", "-1,4 +1,4", 1), "is no patch: "},
+		{"damaged", strings.Replace(diff, "-1,3 +1,3", "-1,4 +1,4", 1), "is not a patch: "},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			p := read(t, header+tt.diff)
@@ -177,7 +177,7 @@ func TestRoot(t *testing.T) {
 	if _, err := Root(t.Context(), t.TempDir()); err == nil || !strings.Contains(err.Error(), "belongs to no module; change into a checkout, or name one with --root") {
 		t.Errorf("outside: got %v", err)
 	}
-	if _, err := Root(t.Context(), "nowhere"); err == nil || !strings.Contains(err.Error(), "nowhere is no directory") {
+	if _, err := Root(t.Context(), "nowhere"); err == nil || !strings.Contains(err.Error(), "nowhere is not a directory") {
 		t.Errorf("nowhere: got %v", err)
 	}
 	t.Setenv("PATH", t.TempDir())

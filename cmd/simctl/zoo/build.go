@@ -19,7 +19,7 @@ const exe = ".exe"
 func Root(ctx context.Context, dir string) (string, error) {
 	if dir != "" {
 		if info, err := os.Stat(dir); err != nil || !info.IsDir() {
-			return "", fmt.Errorf("%s is no directory", dir)
+			return "", fmt.Errorf("%s is not a directory", dir)
 		}
 	}
 	out, err := run(ctx, dir, "env", "GOMOD")

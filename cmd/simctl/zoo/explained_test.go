@@ -64,7 +64,7 @@ func (f *find) small() bool {
 }
 
 // lines counts those of the text with --against, which has two for the comparison in place of the nearest
-// passing run, and ends in one about the small run.
+// passing run, not counting their heading, and one about the shrunk run.
 func (f *find) lines() int {
 	x, more := f.Explanation, 2
 	if f.Against.Step != nil {

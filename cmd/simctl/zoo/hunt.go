@@ -72,7 +72,7 @@ func (s *search) run(ctx context.Context) (Hunt, error) {
 		}
 		shrunk := s.shrink && h.Failure != nil // which takes time as well
 		if h.Problem == "" && s.limit > 0 && h.CPUNS > int64(s.limit) && !shrunk {
-			h.Problem = fmt.Sprintf("nothing in %v of processor time", s.limit)
+			h.Problem = fmt.Sprintf("no violation in %v of CPU time", s.limit)
 		}
 	}
 	h.judge(s.patch)
@@ -83,10 +83,10 @@ func (s *search) run(ctx context.Context) (Hunt, error) {
 func (h *Hunt) judge(p *Patch) {
 	switch f := h.Failure; {
 	case f == nil && h.Problem == "":
-		h.Problem = "nothing in " + seeds(h.Seeds)
+		h.Problem = "no violation in " + seeds(h.Seeds)
 	case f == nil || h.Problem != "":
 	case !slices.Contains(p.Breaks, f.Property):
-		h.Problem = fmt.Sprintf("seed %d breaks %s, which is not under Breaks: %s", f.Seed, f.Property, f.Detail)
+		h.Problem = fmt.Sprintf("seed %d violates %s, which the patch does not list under Breaks: %s", f.Seed, f.Property, f.Detail)
 	default:
 		h.Found = true
 	}
@@ -192,7 +192,7 @@ func (s *search) enter(doc *document, h *Hunt) error {
 		f.Artifact = ""
 		h.Failure, h.plan = &f, plan
 	case doc.Missing > 0:
-		h.Problem = "a violation that the scenario declares did not come"
+		h.Problem = "a violation that the scenario expects did not occur"
 	}
 	return nil
 }

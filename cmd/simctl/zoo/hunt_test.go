@@ -91,11 +91,11 @@ func TestFound(t *testing.T) {
 // What does not count as found says why.
 func TestNotFound(t *testing.T) {
 	for mode, want := range map[string]string{
-		"40:odd":  "seed 1000040 breaks odd, which is not under Breaks",
+		"40:odd":  "seed 1000040 violates odd, which the patch does not list under Breaks",
 		"dies":    "the hunt of seeds 1000001-1000016 died: panic: no such luck",
 		"stuck":   "a run among the seeds 1000001-1000016 did not end in 300ms",
-		"missing": "a violation that the scenario declares did not come",
-		"busy":    "nothing in 50ms of processor time",
+		"missing": "a violation that the scenario expects did not occur",
+		"busy":    "no violation in 50ms of CPU time",
 	} {
 		s := hunting(t, mode, time.Minute)
 		switch mode {
@@ -110,7 +110,7 @@ func TestNotFound(t *testing.T) {
 	}
 	s := hunting(t, "plain", 0)
 	s.most = 20
-	if h, err := s.run(t.Context()); err != nil || h.Found || h.Seeds != 20 || h.Problem != "nothing in 20 seeds" {
+	if h, err := s.run(t.Context()); err != nil || h.Found || h.Seeds != 20 || h.Problem != "no violation in 20 seeds" {
 		t.Errorf("got %+v, %v", h, err)
 	}
 }
@@ -120,7 +120,7 @@ func TestTooLate(t *testing.T) {
 	if h, err := hunting(t, "9000:safe", time.Nanosecond).run(t.Context()); err != nil || h.Found || h.Seeds != firstSlice {
 		t.Errorf("got %+v, %v", h, err)
 	}
-	late := Hunt{Failure: &Failure{Seed: 3, Property: "safe"}, Problem: "nothing in 1ns of processor time"}
+	late := Hunt{Failure: &Failure{Seed: 3, Property: "safe"}, Problem: "no violation in 1ns of CPU time"}
 	if late.judge(&Patch{Breaks: []string{"safe"}}); late.Found {
 		t.Error("it was found, and late")
 	}
@@ -170,7 +170,7 @@ func TestControl(t *testing.T) {
 		t.Errorf("got %+v", c)
 	}
 	c.add(&Hunt{Seeds: 7, Failure: &Failure{Seed: 1_000_007, Property: "safe", Detail: "lost"}}, 100)
-	if c.Clean || c.Problem != "without the bug, seed 1000007 breaks safe: lost" {
+	if c.Clean || c.Problem != "without the bug, seed 1000007 violates safe: lost" {
 		t.Errorf("got %+v", c)
 	}
 	early := Control{Clean: true}

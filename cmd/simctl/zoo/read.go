@@ -36,13 +36,13 @@ func (p *Patch) readLine(n int, line string) error {
 	value = strings.TrimSpace(value)
 	switch {
 	case !ok:
-		return p.wrong(n, "%q is no header line (want KEY: VALUE, of %s)", line, strings.Join(keys[:], ", "))
+		return p.wrong(n, "%q is not a header line (want KEY: VALUE, of %s)", line, strings.Join(keys[:], ", "))
 	case !slices.Contains(keys[:], key):
 		return p.wrong(n, "there is no key %q%s", key, scenarios.Suggest(key, keys[:]))
 	case value == "":
 		return p.wrong(n, "%s has no value", key)
 	case p.lines[key] != 0 && key != "Set":
-		return p.wrong(n, "%s is there twice, first on line %d", key, p.lines[key])
+		return p.wrong(n, "%s appears twice, first on line %d", key, p.lines[key])
 	}
 	p.lines[key] = n
 	return p.take(n, key, value)
@@ -93,9 +93,9 @@ func (p *Patch) takeBreaks(n int, value string) error {
 		name = strings.TrimSpace(name)
 		switch {
 		case name == "" || strings.ContainsAny(name, " \t"):
-			return p.wrong(n, "Breaks: %q is no property (want PROPERTY[, PROPERTY])", name)
+			return p.wrong(n, "Breaks: %q is not a property (want PROPERTY[, PROPERTY])", name)
 		case slices.Contains(p.Breaks, name):
-			return p.wrong(n, "Breaks: %s is there twice", name)
+			return p.wrong(n, "Breaks: %s appears twice", name)
 		}
 		p.Breaks = append(p.Breaks, name)
 	}

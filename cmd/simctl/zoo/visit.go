@@ -172,7 +172,7 @@ func (t *tour) bug(ctx context.Context, i int) (*Bug, error) {
 
 // hunt searches from one base seed, and keeps what it finds. The first find is told.
 func (t *tour) hunt(ctx context.Context, s *search, b *Bug) error {
-	t.Progress("%s: seeds from %d", s.patch.Name, s.base)
+	t.Progress("%s: hunting from seed %d", s.patch.Name, s.base)
 	h, err := s.run(ctx)
 	if err != nil {
 		return err
@@ -202,7 +202,7 @@ func (t *tour) keep(p *Patch, h *Hunt) error {
 
 // check runs the control, and judges the bug.
 func (t *tour) check(ctx context.Context, p *Patch, b *Bug) error {
-	t.Progress("%s: the same seeds without the bug", p.Name)
+	t.Progress("%s: running the same seeds without the bug", p.Name)
 	c, err := t.control(ctx, p, b.Hunts)
 	if err != nil || ctx.Err() != nil {
 		return err
@@ -246,7 +246,7 @@ func (c *Control) add(h *Hunt, want uint64) {
 	case !c.Clean:
 	case h.Failure != nil:
 		c.Clean, c.Failure = false, h.Failure
-		c.Problem = fmt.Sprintf("without the bug, seed %d breaks %s: %s", h.Failure.Seed, h.Failure.Property, h.Failure.Detail)
+		c.Problem = fmt.Sprintf("without the bug, seed %d violates %s: %s", h.Failure.Seed, h.Failure.Property, h.Failure.Detail)
 	case h.Seeds < want:
 		c.Clean, c.Problem = false, "without the bug, "+h.Problem
 	}

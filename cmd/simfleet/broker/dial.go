@@ -53,7 +53,7 @@ func (s Server) Connect(ctx context.Context, note func(string)) (*Broker, error)
 // reconnect, which picks up renewed certificates.
 func (s Server) options() (options []nats.Option, err error) {
 	if (s.TLSCert == "") != (s.TLSKey == "") {
-		return nil, errors.New("--tls-cert and --tls-key belong together; give both")
+		return nil, errors.New("--tls-cert and --tls-key must be given together")
 	}
 	for _, f := range []struct {
 		flag, file string

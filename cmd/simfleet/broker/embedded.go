@@ -75,7 +75,7 @@ func join(ctx context.Context, s *server.Server, dir, token string, note func(st
 	s.SetLogger(log, false, false)
 	s.Start()
 	if !s.JetStreamEnabled() || !s.ReadyForConnections(time.Minute) {
-		return nil, errors.New("the embedded server does not start")
+		return nil, errors.New("the embedded server failed to start")
 	}
 	address := fmt.Sprintf("nats://%s@%v", token, s.Addr())
 	if err := os.WriteFile(filepath.Join(dir, addressFile), []byte(address), 0o600); err != nil {

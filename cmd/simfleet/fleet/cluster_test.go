@@ -181,9 +181,9 @@ func TestSweepAnotherBuildTakesNothing(t *testing.T) {
 
 	stale := *h
 	stale.executable = other
-	watcher.says("the workers have " + stale.start(worker, url).says("work for build "+build+`, which this worker lacks: it has (\S+)\n`))
+	watcher.says("the workers have " + stale.start(worker, url).says("work for build "+build+`, but this worker is build (\S+)\n`))
 	stale.start("simfleet status --nats %s", url).exits(0, " 0 of 6000")
-	stale.start("simfleet resume %s --nats %s", watcher.id(), url).exits(2, "").says("is of build " + build)
+	stale.start("simfleet resume %s --nats %s", watcher.id(), url).exits(2, "").says("was started by build " + build)
 
 	h.start(worker, url)
 	watcher.equals(allSeeds)

@@ -18,19 +18,19 @@ const defaultStore = ".simfleet"
 // served adds the flags that name a server.
 func (f *fleet) served(cmd *cobra.Command) *cobra.Command {
 	flags := cmd.Flags()
-	flags.StringVar(&f.server.URLs, "nats", "", "the `URL` of a NATS server, or several with commas")
+	flags.StringVar(&f.server.URLs, "nats", "", "the `URL` of a NATS server, or several, separated by commas")
 	flags.StringVar(&f.server.Creds, "creds", "", "log in with this NATS credentials `FILE`")
 	flags.StringVar(&f.server.TLSCA, "tls-ca", "", "verify the server with the CA certificates in this PEM `FILE`, not the system's")
 	flags.StringVar(&f.server.TLSCert, "tls-cert", "", "present the client certificate in this PEM `FILE`")
 	flags.StringVar(&f.server.TLSKey, "tls-key", "", "the PEM `FILE` with the private key of --tls-cert")
-	flags.StringVar(&f.store, "store", defaultStore, "without --nats: the `DIR` in which an embedded server keeps hunts")
+	flags.StringVar(&f.store, "store", defaultStore, "without --nats: the `DIR` where the embedded server stores hunts")
 	cmd.PreRunE = func(*cobra.Command, []string) error {
 		f.server.URLs = strings.Trim(f.server.URLs, " ,")
 		switch url, files := f.server.URLs, f.fileFlags(); {
 		case flags.Changed("nats") && url == "":
 			return errors.New("--nats: want a URL such as nats://host:4222")
 		case url == "" && len(files) > 0:
-			return fmt.Errorf("%s is for a server; name it with --nats", files[0])
+			return fmt.Errorf("%s needs a server; name one with --nats", files[0])
 		case url != "" && flags.Changed("store"):
 			return errors.New("--store is for the embedded server, and --nats names another; leave one out")
 		case f.store == "":

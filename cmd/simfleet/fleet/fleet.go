@@ -52,16 +52,16 @@ func (f *fleet) commands(root *cobra.Command, kit cli.Kit) {
 		}
 	}
 	root.AddCommand(f.hunt(), f.resume(), f.results(), f.worker(), f.status(), f.stop(), f.forget())
-	root.Long = `simfleet hunts failing seeds on many machines, over NATS JetStream. The result
-is that of 'simctl hunt', whichever workers and servers fail on the way.
+	root.Long = `simfleet hunts for failing seeds on many machines, over NATS JetStream. It gives
+the same result as 'simctl hunt', even if workers or servers fail meanwhile.
 
 Exit codes:
-  0    the outcome is as declared
-  1    it is not, a seed is not deterministic, or seeds kill their workers
+  0    expected result
+  1    unexpected result, a non-deterministic seed, or seeds that kill workers
   2    bad usage or input, or the server fails
-  3    undecided: a checker ran out of budget
+  3    inconclusive: a checker ran out of budget
   130  interrupted or stopped, after reporting what was covered`
-	root.Example = `  simfleet hunt raft --for 10m                    on this machine, no set-up
+	root.Example = `  simfleet hunt raft --for 10m                    on this machine, without a server
   simfleet worker --nats nats://hub               on every machine
   simfleet hunt raft --for 1h --nats nats://hub   on all of them`
 }

@@ -25,23 +25,23 @@ func (f *fleet) hunt() *cobra.Command {
 		}
 		return err
 	})
-	cmd.Flags().Lookup("shape").Usage = "where --set leaves parameters open: drawn for each seed, or default; a plan file means default"
-	cmd.Use, cmd.Short = "hunt SCENARIO | hunt FILE", "Divide seeds among workers and look for a failing one"
+	cmd.Flags().Lookup("shape").Usage = "parameters not given by --set: drawn (randomized for each seed) or default; a plan file implies default"
+	cmd.Use, cmd.Short = "hunt SCENARIO | hunt FILE", "Run many seeds on distributed workers until one fails"
 	cmd.Long = `Hunt as 'simctl hunt' does, with the same report. Without --nats the server and
-the worker are in this process. With it, workers of this very build run the
-seeds; this process only hands them out, unless -j lets it work too.
+the worker are in this process. With it, workers of the same build run the
+seeds; this process only distributes them, unless you also give -j.
 
-The server keeps all results: after Ctrl-C or a crash, 'simfleet resume' goes on.`
+The server keeps all results: after Ctrl-C or a crash, use 'simfleet resume'.`
 	cmd.Example = `  simfleet hunt raft --seeds 1-100000
   simfleet hunt raft --for 8h --keep-going --nats nats://hub --creds me.creds`
 	return f.served(leased(cmd))
 }
 
 func (f *fleet) resume() *cobra.Command {
-	cmd := leased(withJobs(&cobra.Command{Use: "resume ID", Short: "Go on with a hunt that was stopped, or take over one that runs"}))
-	cmd.Long = `Go on with a hunt that was stopped, or take over one that runs, and report all
-of it. Use the build and the --nats or --store that it began with; 'simfleet
-status' lists the IDs. Seeds that killed their workers are tried again.`
+	cmd := leased(withJobs(&cobra.Command{Use: "resume ID", Short: "Resume a stopped hunt, or take over a running one"}))
+	cmd.Long = `Resume a stopped hunt, or take over a running one, and report the whole hunt.
+Use the build and the --nats or --store that it started with;
+'simfleet status' lists the IDs. Seeds that killed their workers are tried again.`
 	return f.served(f.Report(cmd, func(ctx context.Context, id string) (*scenarios.Hunt, error) {
 		lanes, lease, err := f.crewFlags(cmd)
 		if err != nil {
@@ -52,7 +52,7 @@ status' lists the IDs. Seeds that killed their workers are tried again.`
 			return nil, err
 		}
 		if record.Build != f.build {
-			return nil, fmt.Errorf("hunt %s is of build %s, and this is %s, whose runs may differ; resume it with the program that began it, or see its results with: %s",
+			return nil, fmt.Errorf("hunt %s was started by build %s, but this is %s, whose runs may differ; resume it with the program that started it, or see its results with: %s",
 				record.ID, escape.Short(record.Build), f.build, f.again("results", record.ID))
 		}
 		h, err := record.Open(f.scenarios)
@@ -103,7 +103,7 @@ func (f *fleet) stored(cmd *cobra.Command, w *work.Watcher) (*scenarios.Hunt, er
 // leased adds --lease to a command that watches a hunt, and says what its -j defaults to.
 func leased(cmd *cobra.Command) *cobra.Command {
 	cmd.Flags().Lookup("jobs").DefValue = "one per processor; with --nats none"
-	cmd.Flags().Duration("lease", broker.DefaultLease, "give a silent worker's seeds to another after this time")
+	cmd.Flags().Duration("lease", broker.DefaultLease, "reassign the seeds of an unresponsive worker after this time")
 	return cmd
 }
 
@@ -134,7 +134,7 @@ func (f *fleet) watch(hunt *scenarios.Hunt, h *work.Hunt, lanes int, lease time.
 			err = context.Cause(ctx)
 		}
 		if h.State != work.Done {
-			f.Note(fmt.Sprintf("the server has %s of this hunt; go on with: %s", scenarios.Plural(h.Ran, "seed"), f.again("resume", h.ID)))
+			f.Note(fmt.Sprintf("the server has %s of this hunt; resume with: %s", scenarios.Plural(h.Ran, "seed"), f.again("resume", h.ID)))
 		}
 		return err
 	}

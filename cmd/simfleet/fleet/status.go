@@ -17,7 +17,7 @@ func (f *fleet) status() *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "status [ID]",
-		Short: "Show how far the hunts are, and which workers there are",
+		Short: "Show the progress of hunts, and list the workers",
 		Args:  cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			hunts, err := f.chosen(cmd.Context(), args)

@@ -69,7 +69,7 @@ func TestResultsOfFirstRelease(t *testing.T) {
 		t.Errorf("got %s\nand %v", text, r["coverage"])
 	}
 	h.start("simfleet results old --shrink --nats %s", url).exits(2, "^$").says(`--shrink has to run scenario "retired"`)
-	h.start("simfleet resume old --nats %s", url).exits(2, "^$").says("is of build exe-0123456789ab.* results old")
+	h.start("simfleet resume old --nats %s", url).exits(2, "^$").says("was started by build exe-0123456789ab.* results old")
 }
 
 // The plan of a declared violation is not stored. A seed that now runs differently must not stand in for it.

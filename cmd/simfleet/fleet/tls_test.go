@@ -42,7 +42,7 @@ func TestMutualTLS(t *testing.T) {
 		"--tls-ca missing.pem":                      "--tls-ca: .*no such file",
 		"--tls-ca .":                                "--tls-ca: .*want a regular file",
 		"--tls-ca server.key":                       "--tls-ca: .*failed to parse",
-		"--tls-cert client.pem":                     "give both",
+		"--tls-cert client.pem":                     "must be given together",
 		"--tls-cert client.pem --tls-key other.key": "--tls-cert: .*does not match",
 	} {
 		h.start(worker+" %s", url, flags).exits(2, "^$").says("^simfleet: .*" + want + ".*\n$")

@@ -18,12 +18,12 @@ func (f *fleet) worker() *cobra.Command {
 	cmd := f.served(withJobs(&cobra.Command{
 		Use:   "worker --nats URL",
 		Short: "Run seeds for all hunts of this build",
-		Long: `Run seeds for all hunts of this build, until Ctrl-C or SIGTERM; unfinished ones
-then go to another worker at once. A worker keeps nothing on its disk.
+		Long: `Run seeds for all hunts of this build, until Ctrl-C or SIGTERM; unfinished seeds
+then go to another worker immediately. A worker stores nothing on disk.
 
-Let a supervisor start it again: code under test can kill it, and it exits with
-code 2 after three runs that hang, or two minutes without a server, also at its
-start.`,
+Run it under a supervisor that restarts it: code under test can kill it, and it
+exits with code 2 after three runs that hang, or after two minutes without a
+server, including at startup.`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return f.work(cmd) },
 	}))
@@ -60,7 +60,7 @@ func (f *fleet) newWorker(lanes int) *work.Worker {
 }
 
 func withJobs(cmd *cobra.Command) *cobra.Command {
-	cmd.Flags().IntP("jobs", "j", runtime.GOMAXPROCS(0), "how many worlds run at once")
+	cmd.Flags().IntP("jobs", "j", runtime.GOMAXPROCS(0), "how many seeds to run in parallel")
 	cmd.Flags().Lookup("jobs").DefValue = "one per processor"
 	return cmd
 }
@@ -68,7 +68,7 @@ func withJobs(cmd *cobra.Command) *cobra.Command {
 func jobs(cmd *cobra.Command) (int, error) {
 	n, _ := cmd.Flags().GetInt("jobs")
 	if n < 1 || n > mostJobs {
-		return 0, fmt.Errorf("-j %d: want 1 to %d worlds at once", n, mostJobs)
+		return 0, fmt.Errorf("-j %d: want 1 to %d parallel runs", n, mostJobs)
 	}
 	return n, nil
 }

@@ -27,7 +27,7 @@ func (w *Worker) attempt(ctx context.Context, it *item) error {
 	r := result{Worker: w.Name}
 	if *lost >= fatalAfter {
 		r.Fatal = &scenarios.Setback{Kind: "fatal", From: it.From, To: it.To, Detail: fmt.Sprintf(
-			"seeds %d-%d have killed %d workers; their logs say how, and so does 'simctl hunt' with these seeds", it.From, it.To, *lost)}
+			"seeds %d-%d have killed %d workers; see their logs, or run 'simctl hunt' with these seeds", it.From, it.To, *lost)}
 		return w.write(ctx, it, r, nil)
 	}
 	share := w.process.RLocker()

@@ -15,7 +15,7 @@ import (
 func Build() (string, error) {
 	info, ok := debug.ReadBuildInfo()
 	if !ok || run.BuildID() == "" {
-		return "", errors.New("this program cannot read its own executable, so it cannot tell which work is meant for it")
+		return "", errors.New("this program cannot read its own executable, so it cannot identify its build")
 	}
 	return buildName(run.BuildID(), info.Path), nil
 }

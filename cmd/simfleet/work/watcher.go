@@ -67,7 +67,7 @@ func (w *Watcher) Watch(ctx context.Context, enter func(*scenarios.Batch) (bool,
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), farewell)
 	defer cancel()
 	if failed := w.end(ctx, state); failed != nil && !errors.Is(err, broker.ErrFull) {
-		w.Note(fmt.Sprintf("the server could not be told that the hunt is %s: %v", state, failed))
+		w.Note(fmt.Sprintf("cannot record on the server that the hunt is %s: %v", state, failed))
 	}
 	return err
 }
@@ -154,7 +154,7 @@ func (w *Watcher) review(ctx context.Context) (err error) {
 		return errors.New(*trouble)
 	}
 	if wait := w.Lease + overtime; w.Hunt.timeLeft() < -wait && time.Since(w.supply.moved) > wait {
-		return fmt.Errorf("time is up, and seed %d has had no result for %v; see whether there are workers", w.Hunt.From+w.Hunt.Ran, wait)
+		return fmt.Errorf("time is up, and seed %d has had no result for %v; check that workers are running", w.Hunt.From+w.Hunt.Ran, wait)
 	}
 	if w.supply.lanes == 0 {
 		w.missWorkers(ctx)
@@ -184,7 +184,7 @@ func (w *Watcher) missWorkers(ctx context.Context) {
 	slices.Sort(builds)
 	text := "waiting for a worker of build " + w.Hunt.Build
 	if len(builds) > 0 {
-		text += "; the workers have " + strings.Join(slices.Compact(builds), ", ") + ", so give them this program"
+		text += "; the workers have " + strings.Join(slices.Compact(builds), ", ") + ", so deploy this binary to them"
 	}
 	if err == nil && !slices.Contains(builds, w.Hunt.Build) && text != w.lacking {
 		w.lacking = text

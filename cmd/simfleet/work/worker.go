@@ -63,7 +63,7 @@ func (w *Worker) lane(ctx context.Context, queue *broker.Queue) error {
 		}
 		w.handle(ctx, lease)
 	}
-	return fmt.Errorf("%d runs hang, and only the end of this process stops them; start the worker again", w.hangs.Load())
+	return fmt.Errorf("%d runs hang and cannot be stopped from within this process; restart the worker", w.hangs.Load())
 }
 
 // errRoundOver ends the work on an item that is no longer wanted.
@@ -73,7 +73,7 @@ var errRoundOver = errors.New("the round is over")
 func (w *Worker) handle(ctx context.Context, lease broker.Lease) {
 	it, err := parseItem(lease.Data())
 	if err != nil {
-		w.Note(fmt.Sprintf("dropped a message that is no work item: %v", err))
+		w.Note(fmt.Sprintf("dropped a message that is not a work item: %v", err))
 		_ = lease.Term()
 		return
 	}
@@ -125,7 +125,7 @@ func (w *Worker) nameOtherBuilds(ctx context.Context) error {
 		for _, build := range builds {
 			if !named[build] {
 				named[build] = true
-				w.Note(fmt.Sprintf("there is work for build %s, which this worker lacks: it has %s", build, w.Build))
+				w.Note(fmt.Sprintf("there is work for build %s, but this worker is build %s", build, w.Build))
 			}
 		}
 	}

@@ -25,7 +25,7 @@ type Sizes interface {
 type Options = shrink.SearchOptions
 
 // ErrHangs is returned for runs that stand still: each candidate would keep a processor busy for good.
-var ErrHangs = errors.New("a run that hangs cannot be shrunk: each attempt would hang, too")
+var ErrHangs = errors.New("a run that hangs cannot be shrunk: each attempt would hang too")
 
 // Reduce looks for a small plan that violates a property as a finished run did.
 func Reduce(s Subject, failing *run.Result, property string, o Options) (shrink.Found, error) {

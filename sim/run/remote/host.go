@@ -136,9 +136,9 @@ func unmet(test, pkg, output string) string {
 	case strings.Contains(output, "[no tests to run]"), strings.Contains(output, "[no test files]"):
 		return fmt.Sprintf("%s has no test %s", pkg, test)
 	case strings.Contains(output, "--- FAIL"):
-		return fmt.Sprintf("%s of %s failed before it called package simtest", test, pkg)
+		return fmt.Sprintf("%s of %s failed before it called simtest", test, pkg)
 	default:
-		return fmt.Sprintf("%s of %s does not call package simtest, which defines a system", test, pkg)
+		return fmt.Sprintf("%s of %s does not call simtest, so it defines no system", test, pkg)
 	}
 }
 

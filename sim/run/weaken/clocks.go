@@ -22,7 +22,7 @@ func clocks(m faults.Model) []Weakening {
 			Allow: "clock_drift (a larger DriftPPM)", Shows: fmt.Sprintf("clocks and timers run %s%% fast or slow, beyond their bound", percent(rate))})
 	}
 	if rulesOut(m, "clock_step", "clock_offset") {
-		all = append(all, Weakening{Name: "clock-jumps", Shows: "wall clocks of servers jump, ten seconds back or ahead", Allow: "clock_step (Step)", Faults: func(c *Control) []faults.Entry {
+		all = append(all, Weakening{Name: "clock-jumps", Shows: "servers' wall clocks jump 10s back or forward", Allow: "clock_step (Step)", Faults: func(c *Control) []faults.Entry {
 			return once(c, c.often(4, func(k int) faults.Fault {
 				return faults.ClockStep{Target: faults.Aim(faults.Any), By: 10 * time.Second * time.Duration(2*(k%2)-1)}
 			}))

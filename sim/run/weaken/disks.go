@@ -14,13 +14,13 @@ func disks(m faults.Model) []Weakening {
 		return nil
 	}
 	if rulesOut(m, "phantom_write") {
-		all = append(all, Weakening{Name: "lying-disk", Shows: "half of the syncs report success and save nothing", Allow: "phantom_write", Idle: noCrash,
+		all = append(all, Weakening{Name: "lying-disk", Shows: "half of all syncs report success but persist nothing", Allow: "phantom_write", Idle: noCrash,
 			Faults: afterCrashes(func(c *Control) []faults.Entry {
 				return c.always(faults.PhantomWrite{PPM: million / 2, Storage: faults.Storage{Target: faults.On(c.Servers...)}})
 			})})
 	}
 	if rulesOut(m, "wipe") {
-		all = append(all, Weakening{Name: "erased-disk", Shows: "a server that crashes starts again with an empty disk", Allow: "wipe", Idle: noCrash,
+		all = append(all, Weakening{Name: "erased-disk", Shows: "a crashed server restarts with an empty disk", Allow: "wipe", Idle: noCrash,
 			Faults: afterCrashes(wiped)})
 	}
 	return all

@@ -25,12 +25,12 @@ func machines(m faults.Model) []Weakening {
 			}})
 	}
 	if rulesOut(m, "pause") {
-		all = append(all, Weakening{Name: "pauses", Shows: "servers stop for a while and do not know it", Allow: "pause (MaxDown)", Faults: func(c *Control) []faults.Entry {
+		all = append(all, Weakening{Name: "pauses", Shows: "server processes pause, as in a long garbage collection", Allow: "pause (MaxDown)", Faults: func(c *Control) []faults.Entry {
 			return c.often(4, func(int) faults.Fault { return faults.Pause{Target: faults.Aim(faults.Any)} })
 		}})
 	}
 	if m.Holders && !slices.Contains(m.ClientKinds, "pause") {
-		all = append(all, Weakening{Name: "paused-holders", Shows: "holders of a lock stop for a while and do not know it",
+		all = append(all, Weakening{Name: "paused-holders", Shows: "lock holders pause, as in a long garbage collection",
 			Allow: "pause (ClientKinds)", Faults: func(c *Control) []faults.Entry {
 				return c.often(2, func(int) faults.Fault { return faults.Pause{Target: faults.Aim(faults.Holder)} })
 			}})
@@ -57,5 +57,5 @@ func fewerWell(s *run.System) (Weakening, bool) {
 	less, progress := *s, *s.Progress
 	progress.Core = core
 	less.Progress = &progress
-	return Weakening{Name: "too-few-servers", Shows: "one server fewer is well than progress is promised for", System: &less, Allow: "a smaller core in the promise of progress"}, true
+	return Weakening{Name: "too-few-servers", Shows: "one server fewer is healthy than liveness requires", System: &less, Allow: "fewer healthy servers in the liveness check"}, true
 }

@@ -31,7 +31,7 @@ func (t *Test) Run(ctx context.Context) (*Report, error) {
 		return nil, fmt.Errorf("there are no seeds from %d to %d", t.From, t.To)
 	}
 	defer debug.SetGCPercent(debug.SetGCPercent(400)) // short-lived worlds: trade memory for time
-	r := &Report{Scenario: t.Scenario, From: t.From, To: t.To, Control: Row{Name: "control", Shows: "nothing is taken away", By: []Property{}}}
+	r := &Report{Scenario: t.Scenario, From: t.From, To: t.To, Control: Row{Name: "control", Shows: "no assumption is removed", By: []Property{}}}
 	for i := range t.Weakenings {
 		x := &t.Weakenings[i]
 		r.Weakenings = append(r.Weakenings, Row{Name: x.Name, Shows: x.Shows, Tolerated: x.Tolerated, By: []Property{}, allow: x.Allow, idle: x.Idle})

@@ -14,7 +14,7 @@ import (
 func (r *Report) Text() string {
 	var b strings.Builder
 	t := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(t, "weakening\tnoticed\tfirst seed\tby\twithout the guarantee")
+	fmt.Fprintln(t, "weakening\tdetected\tfirst seed\tby\twhat changes")
 	tried := slices.DeleteFunc(slices.Clone(r.Weakenings), func(x Row) bool { return x.Runs == 0 })
 	slices.SortStableFunc(tried, func(a, b Row) int { return cmp.Compare(b.Noticed*a.Runs, a.Noticed*b.Runs) })
 	for _, x := range append([]Row{r.Control}, tried...) {
@@ -49,26 +49,26 @@ func (r *Row) cells() string {
 func (r *Report) conclusions() []string {
 	var out []string
 	if r.Ran == 0 {
-		return []string{"No seed was run."}
+		return []string{"No seeds were run."}
 	}
 	if idle := r.idle(); len(idle) > 0 {
 		out = append(out, "not tried: "+strings.Join(idle, "; "))
 	}
 	if needed := r.Needed(); len(needed) > 0 {
-		out = append(out, "noticed although declared as tolerated: "+names(needed)+"\n"+
-			"  The system needs these guarantees: correct the declaration, or the system.")
+		out = append(out, "detected, although listed as tolerated: "+names(needed)+"\n"+
+			"  The system depends on these assumptions: fix the system, or stop listing them as tolerated.")
 	}
 	switch unnoticed := r.Unnoticed(); {
 	case r.Control.Noticed > 0:
-		out = append(out, fmt.Sprintf("the control fails: seed %d violates %s with every guarantee in place\n  Fix that first.", *r.Control.First, r.Control.By[0].Name))
+		out = append(out, fmt.Sprintf("the control fails: seed %d violates %s with no assumption removed\n  Fix that first.", *r.Control.First, r.Control.By[0].Name))
 	case len(unnoticed) > 0:
-		out = append(out, "not noticed by any run: "+names(unnoticed)+"\n"+remedies(unnoticed))
+		out = append(out, "not detected by any run: "+names(unnoticed)+"\n"+remedies(unnoticed))
 	case len(r.idle()) == len(r.Weakenings):
 		out = append(out, "No weakening could be tried.")
 	case slices.ContainsFunc(r.Weakenings, func(x Row) bool { return x.Tolerated }):
-		out = append(out, "Every weakening was noticed, except those that the system is to tolerate.")
+		out = append(out, "Every weakening was detected, except those that the system should tolerate.")
 	default:
-		out = append(out, "Every weakening was noticed.")
+		out = append(out, "Every weakening was detected.")
 	}
 	return out
 }
@@ -78,7 +78,7 @@ func (r *Report) idle() []string {
 	var out []string
 	for _, x := range r.Weakenings {
 		if x.Runs == 0 && r.Control.Noticed < r.Ran {
-			out = append(out, fmt.Sprintf("%s (%s)", x.Name, cmp.Or(x.idle, "nothing to take away")))
+			out = append(out, fmt.Sprintf("%s (%s)", x.Name, cmp.Or(x.idle, "nothing to remove")))
 		}
 	}
 	return out
@@ -86,7 +86,7 @@ func (r *Report) idle() []string {
 
 // remedies say what to do about weakenings that nobody noticed.
 func remedies(rows []Row) string {
-	const hole = "the test has a hole: try more seeds, operations or faults, or add an invariant or a judge."
+	const hole = "the test has a gap: try more seeds, operations or faults, or add an invariant or a checker."
 	var allow []string
 	for _, x := range rows {
 		if x.allow != "" {
@@ -94,9 +94,9 @@ func remedies(rows []Row) string {
 		}
 	}
 	if len(allow) == 0 {
-		return "  Either the system does not need this, or " + hole
+		return "  Either the system does not need this assumption, or " + hole
 	}
-	return "  Either the system does not need this: then allow it in the fault model, and every run checks that:\n" +
+	return "  Either the system does not need this assumption: then add the fault to the model, so that every hunt tests it:\n" +
 		"  " + strings.Join(allow, ", ") + ".\n  Or " + hole
 }
 

@@ -110,7 +110,7 @@ func TestMissedGuarantees(t *testing.T) {
 	if r.Exit() != 1 || r.Control.Noticed != 0 {
 		t.Errorf("exit %d, and %d failures of the control", r.Exit(), r.Control.Noticed)
 	}
-	for _, want := range []string{"erased-disk         6 of 6   1           check", "not noticed by any run: lost-messages", "not tried: partitions (there is one server)"} {
+	for _, want := range []string{"erased-disk         6 of 6    1           check", "not detected by any run: lost-messages", "not tried: partitions (there is one server)"} {
 		if !strings.Contains(r.Text(), want) {
 			t.Errorf("%q is missing:\n%s", want, r.Text())
 		}

@@ -42,7 +42,7 @@ func Only(all []Weakening, names []string) ([]Weakening, error) {
 	}
 	for _, name := range names {
 		if !slices.Contains(known, name) {
-			return nil, fmt.Errorf("there is no weakening %q here; there are %s", name, strings.Join(known, ", "))
+			return nil, fmt.Errorf("unknown weakening %q; want one of %s", name, strings.Join(known, ", "))
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(all), func(w Weakening) bool { return len(names) > 0 && !slices.Contains(names, w.Name) }), nil

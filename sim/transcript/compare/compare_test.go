@@ -109,7 +109,7 @@ func TestStepWithAnotherView(t *testing.T) {
 	b := run(1, server{bug: func(_ *sim.Env, s *server) { s.asked = 7 }}, nil)
 	r := compare.Runs(run(1, server{}, nil), b)
 	p := r.Step
-	if p == nil || p.A.Then != "asked 3" || p.B.Then != "asked 7" || p.A.Text != "n1 receives from c1: ask {N:2}" || !strings.Contains(p.Why, "n1 had gone through the same steps") {
+	if p == nil || p.A.Then != "asked 3" || p.B.Then != "asked 7" || p.A.Text != "n1 receives from c1: ask {N:2}" || !strings.Contains(p.Why, "n1 took the same steps") {
 		t.Fatalf("%+v", p)
 	}
 	if len(r.Later.Operations) != 3 || len(r.Later.Views) != 1 || r.Later.Views[0].Fields[0] != (compare.Change{What: "toy.asked", A: "5", B: "9"}) {

@@ -4,7 +4,7 @@
 //	report.WriteText(os.Stdout, 80)
 //
 // Two places count. The first record that differs may be harmless: a message that takes a microsecond
-// longer. The first step that came out differently is where a machine went through something else, or
+// longer. The first step that differs is where a machine went through something else, or
 // made something else of the same: steps are compared machine by machine and in order, by what
 // happened, what it changed in the machine's view, and what the machine then wrote, synced and sent,
 // but not by their instants. If no step differs in these, the bytes of writes are compared too.

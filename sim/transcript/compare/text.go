@@ -29,7 +29,7 @@ func (r *Report) WriteText(w io.Writer, width int) error {
 		t.parting("first record that differs, in "+keys(r.Record.Differs), r.Record)
 	}
 	if r.Step != nil {
-		t.parting("first step that came out differently", r.Step)
+		t.parting("first step that differs", r.Step)
 	}
 	t.later(&r.Later)
 	_, err := io.WriteString(w, t.String())
@@ -81,12 +81,12 @@ func (t *text) asked(r *Report) {
 	}
 	switch more := len(r.Asked) - mostAsked; {
 	case more > 0:
-		t.line("input: %d more that differ", more)
+		t.line("input: %d more differences", more)
 	case len(r.Asked) > 0:
 	case r.SameBuild:
-		t.line("input: the same, of the same build. The run is not deterministic, or was exported from another plan")
+		t.line("input: same plan, same build. The run is not deterministic, or was exported from another plan")
 	default:
-		t.line("input: the same, of two builds")
+		t.line("input: same plan, different builds")
 	}
 }
 
@@ -131,7 +131,7 @@ func (t *text) later(l *Later) {
 		return
 	}
 	t.WriteString("\n")
-	t.line("in the end, different in %s:", counted(len(l.Operations), len(l.Views)))
+	t.line("differences at the end, in %s (A | B):", counted(len(l.Operations), len(l.Views)))
 	for _, x := range l.Findings[:min(len(l.Findings), mostFindings)] {
 		t.line("  %-9s %s", "verdict", x.versus())
 	}

@@ -12,7 +12,7 @@ import (
 // made something else of the same.
 func (c *comparison) why(x, y *step, only string) string {
 	if x != nil && y != nil && x.Kind == y.Kind && x.Name == y.Name && x.Peer == y.Peer && x.Text == y.Text {
-		return fmt.Sprintf("%s had gone through the same steps until then", x.Node)
+		return fmt.Sprintf("%s took the same steps until then", x.Node)
 	}
 	heard, other, name := x, c.b, "B"
 	if only == "B" {
@@ -38,13 +38,13 @@ func (s *side) fate(heard *portable.Record) string {
 		case out && r.Kind == sim.KindSend.String(), !out && r.Node == heard.Node && r.Peer == heard.Peer && r.Kind == sim.KindMiss.String():
 			return fmt.Sprintf("this message does not arrive: %s", r.Fate)
 		case r.Node == heard.Node && r.Peer == heard.Peer && r.Kind == heard.Kind && r.Text != heard.Text:
-			return fmt.Sprintf("this message says something else: %s", r.Text)
+			return fmt.Sprintf("this message has other contents: %s", r.Text)
 		case r.Node == heard.Node && r.Peer == heard.Peer && r.Kind == heard.Kind:
 			return fmt.Sprintf("this message arrives at %s", phrase.Seconds(r.At))
 		}
 	}
 	if sent {
-		return "this message is still on its way when the run ends"
+		return "this message is still in flight when the run ends"
 	}
 	return "this message is never sent"
 }

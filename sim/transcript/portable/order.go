@@ -92,12 +92,12 @@ func lineName(l Line) string {
 func (h *Header) check() error {
 	switch {
 	case h.Format != Format:
-		return fmt.Errorf("this is no exported run; want a file that 'simctl export --format jsonl' has written")
+		return fmt.Errorf("not an exported run; want a file written by 'simctl export --format jsonl'")
 	case h.Version != Version:
 		return fmt.Errorf("the run is written in version %d of the format, and this build reads version %d; export it again with this build",
 			h.Version, Version)
 	case h.Records < 0 || h.Operations < 0 || h.Findings < 0:
-		return fmt.Errorf("the header counts fewer than no lines")
+		return fmt.Errorf("the header has a negative count")
 	}
 	return nil
 }

@@ -36,7 +36,7 @@ func (s *Scanner) Scan() bool {
 	}
 	s.line = s.left.next()
 	if s.line == nil {
-		s.err = s.at(errors.New("the run is complete, and yet there is more"))
+		s.err = s.at(errors.New("unexpected data after the end of the run"))
 		return false
 	}
 	err := unpack(s.in.Bytes(), s.line)
@@ -97,6 +97,6 @@ func unpack(text []byte, l Line) error {
 	case errors.As(err, &kind) && kind.Field != "":
 		return fmt.Errorf("%s: a %s cannot be a %v", kind.Field, kind.Value, kind.Type)
 	default:
-		return fmt.Errorf("it is no JSON object of a run: %w", err)
+		return fmt.Errorf("not a JSON object of a run: %w", err)
 	}
 }

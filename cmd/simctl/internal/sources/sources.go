@@ -27,7 +27,7 @@ func Find(ctx context.Context, pkg string, dirs ...string) (Module, error) {
 	var reason string
 	for _, dir := range dirs {
 		if info, err := os.Stat(dir); dir != "" && (err != nil || !info.IsDir()) {
-			return Module{}, fmt.Errorf("%s is no directory", dir)
+			return Module{}, fmt.Errorf("%s is not a directory", dir)
 		}
 		for _, env := range [][]string{{"GOWORK=off"}, nil} { // a module comes before the workspace around it
 			out, err := goCommand(ctx, dir, env, "list", "-find", "-f", "{{.Module.GoVersion}},{{.Module.Dir}}", pkg)
