@@ -162,7 +162,7 @@ func (a *app) showShrunk(out *outFile, failing *scenarios.Run, small *triage.Fai
 		t.row("operations", before.Operations, after.Operations)
 	}
 	t.row("nodes", machines(failing.Result), machines(small.Small))
-	t.row("trace records", before.Records, after.Records)
+	t.row("records to violation", before.Records, after.Records)
 	fmt.Fprintf(w, "%s\n", t)
 	for _, p := range small.Small.Properties {
 		if p.Name == property && p.Finding != nil {

@@ -44,7 +44,7 @@ func commands() []command {
 		{},
 		{names: []string{"save"}, usage: "FILE", help: "write the plan of this run", changes: true, do: (*Session).save},
 		{names: []string{"help", "?", "h"}, help: "show this list", do: (*Session).help},
-		{names: []string{"quit", "q", "exit"}, help: "leave", changes: true, do: func(s *Session, _ []string) error { s.done = true; return nil }},
+		{names: []string{"quit", "q", "exit"}, help: "exit", changes: true, do: func(s *Session, _ []string) error { s.done = true; return nil }},
 	}
 }
 
@@ -77,15 +77,15 @@ func find(typed string) (command, error) {
 }
 
 func (s *Session) help([]string) error {
-	const column = 34
+	const column = 36
 	for _, c := range commands() {
 		if len(c.names) == 0 {
 			fmt.Fprintln(s.out)
 			continue
 		}
-		left := "  " + strings.TrimSpace(c.names[0]+" "+c.usage)
+		left := "   " + strings.TrimSpace(c.names[0]+" "+c.usage)
 		if len(c.names) > 1 && len(c.names[1]) < 3 {
-			left = fmt.Sprintf("%s %s", c.names[1], left[1+len(c.names[1]):])
+			left = fmt.Sprintf("%-2s %s", c.names[1], strings.TrimSpace(left))
 		}
 		s.say(fmt.Sprintf("%-*s", column, left), "%s", c.help)
 	}

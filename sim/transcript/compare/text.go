@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -133,6 +134,7 @@ func (t *text) later(l *Later) {
 	t.WriteString("\n")
 	t.line("differences at the end, in %s (A | B):", counted(len(l.Operations), len(l.Views)))
 	for _, x := range l.Findings[:min(len(l.Findings), mostFindings)] {
+		x.A, x.B = cmp.Or(x.A, "not violated"), cmp.Or(x.B, "not violated")
 		t.line("  %-9s %s", "verdict", x.versus())
 	}
 	for _, x := range l.Operations[:min(len(l.Operations), mostOperations)] {
