@@ -71,7 +71,7 @@ func TestSweepExerciseSolved(t *testing.T) {
 		t.Fatal(err)
 	}
 	in.write("server.go", string(solution))
-	if r := in.run("exercise", "check", "--seeds", "300"); r.code != 0 || !strings.Contains(r.stdout, "solved: 300 seeds hold") {
+	if r := in.run("exercise", "check", "--seeds", "300"); r.code != 0 || !strings.Contains(r.stdout, "solved: no violations in 300 seeds") {
 		t.Errorf("the solution: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 }

@@ -60,7 +60,7 @@ func TestSweepResume(t *testing.T) {
 	h.start("simfleet resume %s", id)
 	p, _ = g.next()
 	h.ok(p.Process.Signal(os.Interrupt))
-	p.exits(130, "INTERRUPTED").says("go on with: .* resume " + id)
+	p.exits(130, "INTERRUPTED").says("resume with: .* resume " + id)
 
 	h.start("simfleet resume %s", id)
 	p, _ = g.next()
