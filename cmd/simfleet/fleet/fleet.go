@@ -55,7 +55,7 @@ func (f *fleet) commands(root *cobra.Command, kit cli.Kit) {
 	root.Long = `simfleet hunts for failing seeds on many machines, over NATS JetStream. It gives
 the same result as 'simctl hunt', even if workers or servers fail meanwhile.
 
-Exit codes:
+Exit status:
   0    expected result
   1    unexpected result, a non-deterministic seed, or seeds that kill workers
   2    bad usage or input, or the server fails
