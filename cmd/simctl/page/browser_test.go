@@ -96,7 +96,7 @@ func TestPhone(t *testing.T) {
 	if wide := browsertest.Ask[int](t, ctx, `document.documentElement.scrollWidth - innerWidth`); wide > 0 {
 		t.Errorf("the page is %d pixels wider than a phone", wide)
 	}
-	browsertest.Do(t, ctx, chromedp.Click(chromedp.CSS("button[aria-label='a line for each record']")))
+	browsertest.Do(t, ctx, chromedp.Click(chromedp.CSS("button[aria-label='one line per trace record']")))
 	browsertest.Eventually(t, ctx, `document.querySelectorAll('.row').length > 5`)
 }
 
