@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"runtime/debug"
-	"strings"
 	"sync"
 	"time"
 
@@ -26,6 +25,10 @@ type Hunt struct {
 	Declared int           // list this many runs with declared violations; 0: the first ten
 	Drawn    bool          // draw the parameters that are left open, and faults, as Options.Drawn says
 	Progress func(done uint64)
+
+	// BlackBox ignores the violations of invariants, and generates all faults from the fault model in
+	// place of Scenario.Script. Expected violations are then allowed, but not required.
+	BlackBox bool
 
 	// Found is told of each run that the report lists, in order, as soon as all seeds before it
 	// are done. declared: it is one of HuntReport.Seen. A hunt that is resumed begins with those
@@ -51,6 +54,7 @@ type Hunt struct {
 // that stops at a failure covers exactly the seeds up to it.
 type HuntReport struct {
 	Scenario    string    `json:"scenario"`
+	BlackBox    bool      `json:"black_box,omitempty"`
 	From        uint64    `json:"from"`
 	To          *uint64   `json:"to"` // null: only its time ends it
 	Ran         uint64    `json:"ran"`
@@ -121,6 +125,9 @@ func (h *Hunt) Run(ctx context.Context) (*HuntReport, error) {
 	if _, err := h.Scenario.Resolve(h.Params); err != nil && !h.OtherBuild {
 		return nil, err
 	}
+	if h.BlackBox && h.Scenario.Elsewhere != nil {
+		return nil, errBlackBoxElsewhere
+	}
 	start := time.Now()
 	rep := h.emptyReport()
 	defer debug.SetGCPercent(debug.SetGCPercent(400)) // short-lived worlds: trade memory for time
@@ -157,7 +164,7 @@ func (h *Hunt) Run(ctx context.Context) (*HuntReport, error) {
 }
 
 func (h *Hunt) emptyReport() *HuntReport {
-	return &HuntReport{Scenario: h.Scenario.Name, From: h.From, To: &h.To, Failures: []Failure{}, Seen: []Failure{},
+	return &HuntReport{Scenario: h.Scenario.Name, BlackBox: h.BlackBox, From: h.From, To: &h.To, Failures: []Failure{}, Seen: []Failure{},
 		Coverage: noCoverage(), listed: cmp.Or(h.Declared, seenFirst)}
 }
 
@@ -304,7 +311,7 @@ func (h *Hunt) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
 	if repeated { // its world is compared later
 		in = nil
 	}
-	ran, err := h.Scenario.runIn(in, plan, Options{Drawn: h.Drawn})
+	ran, err := h.Scenario.runIn(in, plan, Options{Drawn: h.Drawn, blackBox: h.BlackBox})
 	if err != nil {
 		return outcome{}, w, err
 	}
@@ -316,7 +323,7 @@ func (h *Hunt) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
 	}
 	if _, broken := o.report.Violated(); broken {
 		o.plan, o.replay = ran.Result.Recorded(), h.replayArgs(o.report)
-		o.report.Replay = "simctl " + strings.Join(o.replay, " ")
+		o.report.Replay = replayLine(o.replay)
 	}
 	return o, w, nil
 }

@@ -42,7 +42,7 @@ func (c *chase) repeat(ctx context.Context) {
 		}
 		plan := faults.Plan{Version: faults.Version, Seed: o.seed, Params: planParams(values)}
 		again := func(opt run.Options) (*run.Result, error) {
-			r, err := c.hunt.Scenario.runIn(nil, plan, Options{Records: opt.Records, Fingerprint: opt.Fingerprint, Drawn: c.hunt.Drawn})
+			r, err := c.hunt.Scenario.runIn(nil, plan, Options{Records: opt.Records, Fingerprint: opt.Fingerprint, Drawn: c.hunt.Drawn, blackBox: c.hunt.BlackBox})
 			if err != nil {
 				return nil, err
 			}

@@ -21,8 +21,11 @@ func (s *Scenario) ReplayArgs(seed uint64, values Values) []string {
 	return words
 }
 
-// replayArgs is how simctl is asked to repeat a seed of the hunt.
+// replayArgs is how simctl is asked to repeat a seed of the hunt; nil: only its plan repeats it.
 func (h *Hunt) replayArgs(r *Report) []string {
+	if h.BlackBox && h.Scenario.Script != nil {
+		return nil
+	}
 	if !h.Drawn || !r.drawnFaults && !h.Scenario.draws(h.Params) {
 		return h.Scenario.ReplayArgs(r.Seed, r.Params)
 	}
@@ -48,7 +51,15 @@ func (p Param) isDefault(text string) bool {
 // replayOf is the command that repeats a run of a plan, for Report.Replay.
 func (s *Scenario) replayOf(asked faults.Plan, r *Report) string {
 	if asked.Faults != nil || asked.Overrides != nil || asked.Workload != nil || asked.Reseed != nil {
+		return replayLine(nil)
+	}
+	return replayLine(s.ReplayArgs(r.Seed, r.Params))
+}
+
+// replayLine is the command with these arguments; without any, the one for a plan.
+func replayLine(args []string) string {
+	if args == nil {
 		return "simctl replay FILE, with the plan of this run in FILE"
 	}
-	return "simctl " + strings.Join(s.ReplayArgs(r.Seed, r.Params), " ")
+	return "simctl " + strings.Join(args, " ")
 }

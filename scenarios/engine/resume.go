@@ -123,7 +123,7 @@ func (c *chase) resume(from *HuntState) error {
 		return err
 	}
 	h, r := c.hunt, &k.Report
-	if r.Scenario != h.Scenario.Name || r.From != h.From || r.Ran > 0 && r.Ran-1 > h.To-h.From {
+	if r.Scenario != h.Scenario.Name || r.BlackBox != h.BlackBox || r.From != h.From || r.Ran > 0 && r.Ran-1 > h.To-h.From {
 		return fmt.Errorf("the saved state belongs to another hunt, of %q from seed %d", r.Scenario, r.From)
 	}
 	r.To, r.listed = c.rep.To, c.rep.listed

@@ -26,6 +26,7 @@ type Options struct {
 
 	explored *explore.Case // decides beside the seed, if set
 	listed   bool          // list in the plan what the clients asked
+	blackBox bool          // see Hunt.BlackBox
 }
 
 // Run is a finished run: its report, the world it left (read only) and the plan
@@ -54,7 +55,11 @@ func (s *Scenario) runIn(w *sim.World, plan faults.Plan, opt Options) (*Run, err
 	if err != nil {
 		return nil, err
 	}
-	return &Run{Report: reportOf(result), World: result.World, Plan: result.Plan, Result: result}, nil
+	reported := result
+	if opt.blackBox {
+		reported = withoutInvariants(result)
+	}
+	return &Run{Report: reportOf(reported), World: result.World, Plan: result.Plan, Result: result}, nil
 }
 
 // resultIn is runIn without the report.
@@ -67,6 +72,9 @@ func (s *Scenario) resultIn(w *sim.World, plan faults.Plan, opt Options) (*run.R
 	plan.Scenario = s.Name
 	if s.Elsewhere != nil {
 		return s.Elsewhere(plan, o)
+	}
+	if opt.blackBox {
+		s = s.unscripted()
 	}
 	return s.here(plan, o, opt.Drawn)
 }

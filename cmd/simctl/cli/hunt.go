@@ -24,19 +24,20 @@ const listedDeclared = 10
 
 // huntFlags are what a user says about a hunt.
 type huntFlags struct {
-	seeds   seedRange
-	set     settings
-	shape   shape
-	test    string
-	limit   time.Duration
-	workers int
-	keep    bool
-	seen    int
-	out     string
-	html    string
-	resume  bool
-	shrink  bool
-	json    bool
+	seeds    seedRange
+	set      settings
+	shape    shape
+	test     string
+	limit    time.Duration
+	workers  int
+	keep     bool
+	seen     int
+	out      string
+	html     string
+	resume   bool
+	shrink   bool
+	json     bool
+	blackBox bool
 }
 
 // hunter carries out a hunt whose flags have been checked.
@@ -56,6 +57,11 @@ Expected violations do not stop a hunt; --declared saves their plans too.
 Each seed gets a randomized configuration (swarm testing): the numbers of servers and
 clients, and options of the protocol. 'simctl list SCENARIO' shows the values. --set
 fixes a parameter, and --shape default uses the defaults for all others.
+
+--black-box counts only what needs no knowledge of the protocol's internals: the checkers,
+the liveness probe, hangs and panics. Violations of invariants are ignored, and faults
+come from the scenario's fault model, never from its script. Expected violations are
+allowed but not required. A replay of a saved plan shows the invariants too.
 
 Ctrl-C reports the seeds run so far. An unfinished hunt keeps a journal in --out. After
 Ctrl-C, a crash or a full disk, add --resume to the same command to continue; the result
@@ -100,6 +106,7 @@ one or missing required coverage, 2 usage error, 3 inconclusive, 130 interrupted
 	cmd.Flags().IntVarP(&f.workers, "jobs", "j", f.workers, "the number of parallel runs")
 	cmd.Flags().Lookup("jobs").DefValue = "one per processor"
 	cmd.Flags().BoolVar(&f.keep, "keep-going", false, "continue after a failing seed")
+	cmd.Flags().BoolVar(&f.blackBox, "black-box", false, "ignore invariants, and generate faults in place of the scenario's script")
 	cmd.Flags().BoolVar(&f.resume, "resume", false, "continue the same command after it was interrupted or killed")
 	a.budget.add(cmd)
 	f.addOutput(cmd)
@@ -141,6 +148,8 @@ func (f *huntFlags) check(cmd *cobra.Command) error {
 		return fmt.Errorf("--declared %d: want 0 to %d plans", f.seen, maxDeclared)
 	case f.test != "" && changed("shape"):
 		return errors.New("--shape applies to scenarios only: a go test has one configuration; omit --shape")
+	case f.test != "" && f.blackBox:
+		return errors.New("--black-box applies to scenarios only; to hunt a go test without its invariants, remove them from the test")
 	case f.out == "":
 		return errors.New("--out: want a directory, such as failures")
 	case changed("html") && f.html == "":
@@ -165,7 +174,7 @@ func (a *app) huntFor(ctx context.Context, what subject, f *huntFlags, by hunter
 		return err
 	}
 	h := &scenarios.Hunt{Scenario: s, Params: f.set, From: f.seeds.from, To: f.seeds.to, For: f.limit,
-		Workers: f.workers, Keep: f.keep, Declared: max(f.seen, listedDeclared), Drawn: f.shape == drawnShape}
+		Workers: f.workers, Keep: f.keep, Declared: max(f.seen, listedDeclared), Drawn: f.shape == drawnShape, BlackBox: f.blackBox}
 	return by(ctx, h, f)
 }
 

@@ -31,6 +31,18 @@ func TestHuntIsIndependentOfTiming(t *testing.T) {
 	}
 }
 
+// A black-box hunt says that it is one, counts panics, and does not require an expected violation.
+func TestBlackBoxHunt(t *testing.T) {
+	if r := on(t, "hunt", "spared", "--seeds", "1-3", "--black-box"); r.code != 0 || !strings.Contains(r.stdout, "invariants ignored") {
+		t.Errorf("exit %d\n%s", r.code, r.stdout)
+	}
+	doc := decode[huntDocument](t, on(t, "hunt", "panicky", "--black-box", "--json").stdout)
+	if !doc.BlackBox || len(doc.Failures) != 1 {
+		t.Errorf("got %+v", doc)
+	}
+	refuses(t, on(t, "hunt", "--test", "./store.TestRegister", "--black-box"), "--black-box applies to scenarios only")
+}
+
 // With --keep-going all failing seeds are reported, each with its plan.
 func TestKeepGoing(t *testing.T) {
 	dir := t.TempDir()

@@ -164,6 +164,9 @@ func huntFacts(rep *scenarios.HuntReport, f *huntFlags) []fact {
 	if rep.Undecided > 0 && rep.Exit() != exitInconclusive {
 		out = append(out, fact{"undecided", amount(rep.Undecided, "seed")})
 	}
+	if rep.BlackBox {
+		out = append(out, fact{"black box", "invariants ignored, no scripted faults"})
+	}
 	if len(f.set) > 0 {
 		out = append(out, fact{"parameters", f.set.String()})
 	}

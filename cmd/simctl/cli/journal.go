@@ -70,6 +70,9 @@ func (f *huntFlags) identity(a *app, scenario string) string {
 	for _, v := range set {
 		words = append(words, "--set", v.Name+"="+v.Text)
 	}
+	if f.blackBox {
+		words = append(words, "--black-box")
+	}
 	if f.keep {
 		words = append(words, "--keep-going")
 	}

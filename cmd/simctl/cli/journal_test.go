@@ -117,6 +117,7 @@ func TestResumeRefuses(t *testing.T) {
 	in.do(err)
 	resumed := append(slices.Clone(words), "--resume")
 
+	refuses(t, in.run("hunt", "broken", "--seeds", "1-20", "--set", "asks=3", "--black-box", "--out", "found", "--resume"), "journal of another hunt")
 	refuses(t, in.run("hunt", "broken", "--seeds", "1-21", "--out", "found", "--resume"), "journal of another hunt: hunt broken --seeds 1-20 --set asks=3\n")
 	for _, tt := range []struct{ old, new, want string }{
 		{`"build":"`, `"build":"git-`, "was written by build git-"},

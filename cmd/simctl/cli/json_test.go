@@ -135,6 +135,7 @@ type storyDocument struct {
 }
 
 type huntDocument struct {
+	BlackBox    bool            `json:"black_box"`
 	Scenario    string          `json:"scenario"`
 	From        *uint64         `json:"from"`
 	To          *uint64         `json:"to"`

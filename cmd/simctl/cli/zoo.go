@@ -18,18 +18,20 @@ import (
 	"distsim/scenarios"
 )
 
-const maxBases = 100
+const maxBases, blackBoxBases = 100, 11
 
 // zooFlags are what a user says about a visit to the zoo.
 type zooFlags struct {
-	root  string
-	main  string
-	bases int
-	cpu   time.Duration
-	out   string
-	build string
-	list  bool
-	json  bool
+	root     string
+	main     string
+	bases    int
+	cpu      time.Duration
+	out      string
+	build    string
+	list     bool
+	json     bool
+	blackBox bool
+	within   uint64
 }
 
 func (a *app) zoo() *cobra.Command {
@@ -46,17 +48,27 @@ hunts from several base seeds (1, 1000001, 2000001 and so on) until the first un
 violation or until --cpu is used up. As a control, the same seeds, and at least 500 in
 all, must pass without the patch. A patch that no longer applies is an error.
 
+--black-box hunts as 'simctl hunt --black-box' does: without invariants and scripted
+faults, and with randomized configurations. Any violation counts. It reports the median
+number of seeds to the first failure, so more than half of the hunts must find the bug.
+A hunt stops once it cannot change the median. A bug whose patch has the header
+InvariantOnly is reported as such, and not hunted.
+
 Except for --list, this needs the go command and the sources. It looks for them in --root,
 in the current module or its dependencies, and where this simctl was built.
 
-Exit status: 0 every bug was found from every base seed and the controls pass,
-1 otherwise, 2 usage error, 130 interrupted.`,
+Exit status: 0 every bug was found from every base seed (with --black-box: from most)
+and the controls pass, 1 otherwise, 2 usage error, 130 interrupted.`,
 		Example: `  simctl zoo --list                   the bugs
   simctl zoo 24 late-prepare          two of them
   simctl zoo --out found              all, with the plans that found them
+  simctl zoo --black-box 3 9          median seeds without invariants
   simctl zoo ./mine.patch --bases 1   a patch that you are writing
   simctl zoo 24 --build /tmp/buggy    a simctl with the bug, to hunt it yourself`,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if f.blackBox && !cmd.Flags().Changed("bases") {
+				f.bases = blackBoxBases
+			}
 			if err := f.check(); err != nil {
 				return err
 			}
@@ -66,6 +78,9 @@ Exit status: 0 every bug was found from every base seed and the controls pass,
 	cmd.Flags().StringVar(&f.root, "root", "", "a `DIR` in the checkout to patch (default: the current directory)")
 	cmd.Flags().StringVar(&f.main, "main", "./cmd/simctl", "the `PACKAGE` of the simctl to build, in the module")
 	cmd.Flags().IntVar(&f.bases, "bases", 5, "how many base seeds to hunt each bug from")
+	cmd.Flags().Lookup("bases").DefValue = "5; with --black-box 11"
+	cmd.Flags().BoolVar(&f.blackBox, "black-box", false, "hunt without invariants and scripted faults, and report medians")
+	cmd.Flags().Uint64Var(&f.within, "within", 0, "with --black-box: only check that each median is at most `N` seeds")
 	cmd.Flags().DurationVar(&f.cpu, "cpu", time.Minute, "the CPU time limit for the hunt from one base seed")
 	cmd.Flags().StringVar(&f.out, "out", "", "write the plans that found the bugs into this `DIR`, named NAME-SEED.yaml")
 	cmd.Flags().StringVar(&f.build, "build", "", "only build a simctl that has the bug, and write it to `FILE`")
@@ -80,6 +95,10 @@ func (f *zooFlags) check() error {
 		return fmt.Errorf("--bases %d: want 1 to %d base seeds", f.bases, maxBases)
 	case f.cpu <= 0:
 		return fmt.Errorf("--cpu %v: want a positive duration, such as 60s", f.cpu)
+	case f.within > 0 && !f.blackBox:
+		return errors.New("--within limits the median of black-box hunts; add --black-box")
+	case f.blackBox && (f.list || f.build != ""):
+		return errors.New("--black-box applies to hunts; omit it with --list and --build")
 	case f.main == "":
 		return errors.New("--main: want a package, such as ./cmd/simctl")
 	}
@@ -133,16 +152,21 @@ func (a *app) huntBugs(ctx context.Context, root string, patches []*zoo.Patch, f
 		}
 	}
 	a.signals.graceful.Store(true)
-	v := &zoo.Visit{Root: root, Main: f.main, Patches: patches, Bases: f.bases, CPU: f.cpu, Out: f.out,
+	v := &zoo.Visit{Root: root, Main: f.main, Patches: patches, Bases: f.bases, CPU: f.cpu, Out: f.out, BlackBox: f.blackBox, Within: f.within,
 		Progress: func(format string, args ...any) { fmt.Fprintf(a.err, "zoo: "+format+"\n", args...) }}
 	rep, err := v.Run(ctx)
 	if err != nil {
 		return err
 	}
-	if !f.json {
+	switch {
+	case f.json:
+		if err := a.out.json(rep); err != nil {
+			return err
+		}
+	case f.blackBox:
+		a.showMedians(rep)
+	default:
 		a.showZoo(rep)
-	} else if err := a.out.json(rep); err != nil {
-		return err
 	}
 	return status(rep.Exit())
 }

@@ -68,6 +68,7 @@ func zooOf(t *testing.T) string {
 		"testdata/zoo/3-other.patch":      strings.Replace(bird("20", "sound", "false"), "Zoo: 9", "Zoo: 3", 1),
 		"testdata/zoo/4-endless.patch":    strings.Replace(bird("0", "durable", "true"), "Zoo: 9", "Zoo: 4", 1),
 		"testdata/zoo/5-uncompiled.patch": strings.Replace(bird("0", "durable", "maybe"), "Zoo: 9", "Zoo: 5", 1),
+		"birds/hidden.patch":              strings.Replace(bird("0", "durable", "maybe"), "Breaks:", "InvariantOnly: no client can tell\nBreaks:", 1),
 		"birds/stale.patch":               strings.Replace(bird("5", "durable", "false"), "-\tfailsAt  = 0", "-\tfailsAt  = 1", 1),
 		"birds/unknown.patch":             strings.Replace(bird("5", "durable", "false"), "calm", "clam", 1),
 		"birds/fine.patch":                bird("7", "answered", "false"),
@@ -102,9 +103,10 @@ func settled(table string) string {
 func TestZoo(t *testing.T) {
 	dir := zooOf(t)
 	for name, args := range map[string][]string{
-		"zoo-found":  {"zoo", "forgets", "birds/fine.patch", "--main", ".", "--bases", "2"},
-		"zoo-missed": {"zoo", "1", "harmless", "3-other", "--main", ".", "--bases", "2", "--cpu", "150ms"},
-		"zoo-list":   {"zoo", "--list"},
+		"zoo-found":     {"zoo", "forgets", "birds/fine.patch", "--main", ".", "--bases", "2"},
+		"zoo-missed":    {"zoo", "1", "harmless", "3-other", "--main", ".", "--bases", "2", "--cpu", "150ms"},
+		"zoo-black-box": {"zoo", "1", "harmless", "3-other", "birds/hidden.patch", "--main", ".", "--black-box", "--bases", "3", "--within", "30"},
+		"zoo-list":      {"zoo", "--list"},
 	} {
 		r := fixtureIn(t, dir).run(args...)
 		if name != "zoo-list" {
@@ -121,6 +123,7 @@ func TestZoo(t *testing.T) {
 type zooDocument struct {
 	Bases       []uint64      `json:"bases"`
 	CPULimitNS  int64         `json:"cpu_limit_ns"`
+	BlackBox    bool          `json:"black_box"`
 	Bugs        []bugDocument `json:"bugs"`
 	Interrupted bool          `json:"interrupted"`
 }
@@ -129,6 +132,7 @@ type bugDocument struct {
 	bugFacts
 	OK      bool             `json:"ok"`
 	Hunts   []zooHunt        `json:"hunts"`
+	Median  *zooMedian       `json:"median"`
 	Stories []storyDocument  `json:"stories"`
 	Control *controlDocument `json:"control"`
 }
@@ -142,6 +146,8 @@ type bugFacts struct {
 	Scenario string   `json:"scenario"`
 	Set      []string `json:"set"`
 	Breaks   []string `json:"breaks"`
+
+	InvariantOnly string `json:"invariant_only"`
 }
 
 type zooHunt struct {
@@ -151,6 +157,11 @@ type zooHunt struct {
 	Found   bool        `json:"found"`
 	Failure *zooFailure `json:"failure"`
 	Problem string      `json:"problem"`
+}
+
+type zooMedian struct {
+	Seeds uint64 `json:"seeds"`
+	CPUNS int64  `json:"cpu_ns"`
 }
 
 type zooFailure struct {
@@ -188,6 +199,23 @@ func TestZooDocument(t *testing.T) {
 		if text, _ := os.ReadFile(filepath.Join(dir, h.Failure.Artifact)); string(text) != "version: 1\n" {
 			t.Errorf("the plan in %s: %q", h.Failure.Artifact, text)
 		}
+	}
+}
+
+// Black-box hunts pass their flag on, use 11 base seeds, and count a violation that Breaks does not list.
+func TestZooBlackBoxDocument(t *testing.T) {
+	dir := zooOf(t)
+	picky := strings.Replace(aviary, "failsAt > 0 &&", `failsAt > 0 && slices.Contains(os.Args, "--black-box") && !slices.Contains(os.Args, "--shape") &&`, 1)
+	if err := os.WriteFile(filepath.Join(dir, "main.go"), []byte(picky), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	r := fixtureIn(t, dir).run("zoo", "other", "--main", ".", "--black-box", "--json")
+	doc := decode[zooDocument](t, r.stdout)
+	if r.code != 0 || !doc.BlackBox || len(doc.Bugs) != 1 || len(doc.Bugs[0].Hunts) != 11 {
+		t.Fatalf("exit %d\n%s%s", r.code, r.stdout, r.stderr)
+	}
+	if b := doc.Bugs[0]; !b.OK || b.Median.Seeds != 20 || b.Median.CPUNS <= 0 || b.Control.Seeds < 500 {
+		t.Errorf("got %+v with median %+v and control %+v", b, b.Median, b.Control)
 	}
 }
 
@@ -245,6 +273,8 @@ func TestZooRefuses(t *testing.T) {
 		{"zoo --bases 0", "want 1 to 100 base seeds"},
 		{"zoo --bases 101", "want 1 to 100 base seeds"},
 		{"zoo --cpu 0s", "want a positive duration"},
+		{"zoo --within 5", "add --black-box"},
+		{"zoo --black-box --list", "omit it with --list and --build"},
 		{"zoo --main=", "want a package"},
 		{"zoo forgest", `the zoo has no "forgest" (did you mean "forgets"?)`},
 		{"zoo 99", `the zoo has no "99"`},

@@ -75,20 +75,27 @@ func (a *app) showZoo(rep *zoo.Report) {
 
 // zooVerdict is the first line of the report.
 func zooVerdict(rep *zoo.Report) string {
-	found := 0
+	found, skipped := 0, 0
 	for i := range rep.Bugs {
-		if rep.Bugs[i].OK {
+		if b := &rep.Bugs[i]; rep.BlackBox && b.InvariantOnly != "" {
+			skipped++
+		} else if b.OK {
 			found++
 		}
 	}
+	hunted := len(rep.Bugs) - skipped
 	verdict := "PASS"
 	switch {
 	case rep.Interrupted:
 		verdict = "interrupted"
-	case found < len(rep.Bugs):
+	case found < hunted:
 		verdict = "FAIL"
 	}
-	return fmt.Sprintf("zoo: %s, %d of %s found", verdict, found, scenarios.Plural(uint64(len(rep.Bugs)), "bug"))
+	line := fmt.Sprintf("zoo: %s, %d of %s found", verdict, found, scenarios.Plural(uint64(hunted), "bug"))
+	if skipped > 0 {
+		line += fmt.Sprintf("; %d more visible only to an invariant", skipped)
+	}
+	return line
 }
 
 // zooRow is a bug in the table: what broke, for each base the seeds tried and their
@@ -102,14 +109,17 @@ func zooRow(b *zoo.Bug, bases int) []any {
 		}
 		row = append(row, cell)
 	}
-	control := "-"
-	if c := b.Control; c != nil {
-		control = "PASS, " + scenarios.Plural(c.Seeds, "seed")
-		if !c.Clean {
-			control = "FAIL"
-		}
+	return append(row, controlCell(b.Control))
+}
+
+func controlCell(c *zoo.Control) string {
+	switch {
+	case c == nil:
+		return "-"
+	case !c.Clean:
+		return "FAIL"
 	}
-	return append(row, control)
+	return "PASS, " + scenarios.Plural(c.Seeds, "seed")
 }
 
 func huntCell(h *zoo.Hunt) string {

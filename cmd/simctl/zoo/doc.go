@@ -16,5 +16,5 @@
 //
 // Contents: patch.go, read.go what a patch file says · apply.go the patch in an
 // overlay · build.go the go command · group_unix.go who gets a Ctrl-C · hunt.go one
-// hunt, in slices · tell.go what it found · visit.go all of it.
+// hunt, in slices · tell.go what it found · median.go black-box hunts · visit.go all of it.
 package zoo

@@ -49,6 +49,8 @@ type search struct {
 	dir    string        // for plans
 	shrink bool          // what is found
 
+	blackBox bool // hunt with --black-box, and count any violation
+
 	// patience is how long a slice may take by the clock, as a run that never ends must
 	// not hold up the others; 0: for ever.
 	patience time.Duration
@@ -75,17 +77,18 @@ func (s *search) run(ctx context.Context) (Hunt, error) {
 			h.Problem = fmt.Sprintf("no violation in %v of CPU time", s.limit)
 		}
 	}
-	h.judge(s.patch)
+	h.judge(s.patch, s.blackBox)
 	return h, nil
 }
 
-// judge decides whether the bug was found.
-func (h *Hunt) judge(p *Patch) {
+// judge decides whether the bug was found. Breaks lists what a bug violates first, not all that
+// may follow from it, so it does not bind a black-box hunt.
+func (h *Hunt) judge(p *Patch, blackBox bool) {
 	switch f := h.Failure; {
 	case f == nil && h.Problem == "":
 		h.Problem = "no violation in " + seeds(h.Seeds)
 	case f == nil || h.Problem != "":
-	case !slices.Contains(p.Breaks, f.Property):
+	case !blackBox && !slices.Contains(p.Breaks, f.Property):
 		h.Problem = fmt.Sprintf("seed %d violates %s, which the patch does not list under Breaks: %s", f.Seed, f.Property, f.Detail)
 	default:
 		h.Found = true
@@ -157,12 +160,18 @@ func (s *search) arguments(from, to uint64) []string {
 	if s.shrink {
 		args = append(args, "--shrink")
 	}
-	return append(args, s.patch.Hunt()...)
+	return append(args, s.patch.hunt(s.blackBox)...)
 }
 
 // Hunt is what simctl hunt is asked for to find the bug: its scenario and parameters.
-func (p *Patch) Hunt() []string {
+func (p *Patch) Hunt() []string { return p.hunt(false) }
+
+// hunt is Hunt. A black-box hunt randomizes the configuration whatever the patch says, as a user's would.
+func (p *Patch) hunt(blackBox bool) []string {
 	args := []string{p.Scenario, "--shape", cmp.Or(p.Shape, "default")}
+	if blackBox {
+		args = []string{p.Scenario, "--black-box"}
+	}
 	for _, set := range p.Settings() {
 		args = append(args, "--set", set)
 	}

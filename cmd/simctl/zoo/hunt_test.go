@@ -121,7 +121,7 @@ func TestTooLate(t *testing.T) {
 		t.Errorf("got %+v, %v", h, err)
 	}
 	late := Hunt{Failure: &Failure{Seed: 3, Property: "safe"}, Problem: "no violation in 1ns of CPU time"}
-	if late.judge(&Patch{Breaks: []string{"safe"}}); late.Found {
+	if late.judge(&Patch{Breaks: []string{"safe"}}, false); late.Found {
 		t.Error("it was found, and late")
 	}
 }

@@ -33,6 +33,9 @@ type Patch struct {
 	Shape    string   // of the runs: drawn by the hunt, or "" for the scenario's defaults
 	Breaks   []string // properties, of which a hunt must find one broken
 
+	// InvariantOnly says why no checker or liveness probe of the scenario can see the bug; "": one may.
+	InvariantOnly string
+
 	text  string
 	lines map[string]int // where each key, or set parameter, stands
 }

@@ -8,9 +8,9 @@ import (
 	"distsim/scenarios"
 )
 
-// keys are what a header says. All but Set and Shape are needed, and only Set may come more
-// than once.
-var keys = [...]string{"Zoo", "Shows", "Source", "Scenario", "Set", "Shape", "Breaks"}
+// keys are what a header says. All but Set, Shape and InvariantOnly are needed, and only Set may
+// come more than once.
+var keys = [...]string{"Zoo", "Shows", "Source", "Scenario", "Set", "Shape", "Breaks", "InvariantOnly"}
 
 // readHeader reads the lines before the diff: Key: value, and empty ones.
 func (p *Patch) readHeader() error {
@@ -69,6 +69,8 @@ func (p *Patch) take(n int, key, value string) error {
 			return p.wrong(n, "Shape: %q (want %s, or leave it out for the defaults)", value, drawnShape)
 		}
 		p.Shape = value
+	case "InvariantOnly":
+		p.InvariantOnly = value
 	case "Breaks":
 		return p.takeBreaks(n, value)
 	}
@@ -105,7 +107,7 @@ func (p *Patch) takeBreaks(n int, value string) error {
 // checkComplete is called where the diff starts.
 func (p *Patch) checkComplete(n int) error {
 	for _, key := range keys {
-		if key != "Set" && key != "Shape" && p.lines[key] == 0 {
+		if key != "Set" && key != "Shape" && key != "InvariantOnly" && p.lines[key] == 0 {
 			return p.wrong(n, "the header lacks %s", key)
 		}
 	}

@@ -20,6 +20,11 @@ type Visit struct {
 	Out     string        // a folder for the plans that found them; "": they are not kept
 	Shrink  bool          // look for the smallest run that fails like each that found one
 
+	// BlackBox hunts as simctl hunt --black-box does, and measures each bug's Median. It skips the
+	// patches that are InvariantOnly.
+	BlackBox bool
+	Within   uint64 // with BlackBox: only check that each median is at most so many seeds; 0: measure it
+
 	Progress func(format string, args ...any)
 }
 
@@ -33,6 +38,8 @@ const (
 type Report struct {
 	Bases       []uint64 `json:"bases"`
 	CPULimitNS  int64    `json:"cpu_limit_ns"`
+	BlackBox    bool     `json:"black_box,omitempty"`
+	Within      uint64   `json:"within,omitempty"`
 	Bugs        []Bug    `json:"bugs"`
 	Interrupted bool     `json:"interrupted,omitempty"`
 }
@@ -42,8 +49,9 @@ type Bug struct {
 	Facts
 	OK      bool           `json:"ok"`
 	Hunts   []Hunt         `json:"hunts"`
-	Stories []*story.Story `json:"stories,omitempty"` // of the first run that showed it
-	Control *Control       `json:"control"`           // null: interrupted before it ended
+	Median  *Median        `json:"median,omitempty"`  // of black-box hunts, if most of them found it
+	Stories []*story.Story `json:"stories,omitempty"` // of the first run that showed it, unless black-box
+	Control *Control       `json:"control"`           // null: interrupted before it ended, or not hunted
 }
 
 // Facts is what a patch file says.
@@ -56,12 +64,14 @@ type Facts struct {
 	Scenario string   `json:"scenario"`
 	Set      []string `json:"set"`
 	Breaks   []string `json:"breaks"`
+
+	InvariantOnly string `json:"invariant_only,omitempty"`
 }
 
 // Facts is what the file says.
 func (p *Patch) Facts() Facts {
 	return Facts{Zoo: p.Zoo, Name: p.Name, File: p.File, Shows: p.Shows, Source: p.Source,
-		Scenario: p.Scenario, Set: p.Settings(), Breaks: p.Breaks}
+		Scenario: p.Scenario, Set: p.Settings(), Breaks: p.Breaks, InvariantOnly: p.InvariantOnly}
 }
 
 // Control is the unpatched code under the seeds of a bug's hunts, and more.
@@ -93,7 +103,7 @@ type tour struct {
 	healthy  string // the unpatched simctl
 	overlays []*overlay
 	rep      *Report
-	sure     map[string]Control // by what was run
+	passed   map[string]uint64 // seeds without a bug, by hunt and base seed
 }
 
 // Run applies all patches, then hunts each. The error is of the patches or of the
@@ -105,8 +115,8 @@ func (v *Visit) Run(ctx context.Context) (*Report, error) {
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
-	t := &tour{Visit: v, dir: dir, sure: map[string]Control{},
-		rep: &Report{CPULimitNS: int64(v.CPU), Bases: make([]uint64, v.Bases), Bugs: []Bug{}}}
+	t := &tour{Visit: v, dir: dir, passed: map[string]uint64{},
+		rep: &Report{CPULimitNS: int64(v.CPU), BlackBox: v.BlackBox, Within: v.Within, Bases: make([]uint64, v.Bases), Bugs: []Bug{}}}
 	for i := range t.rep.Bases {
 		t.rep.Bases[i] = 1 + uint64(i)*stride
 	}
@@ -153,6 +163,11 @@ func (t *tour) mkdir(name string) string {
 // bug builds one, and hunts it.
 func (t *tour) bug(ctx context.Context, i int) (*Bug, error) {
 	p := t.Patches[i]
+	b := &Bug{Facts: p.Facts(), Hunts: []Hunt{}}
+	if t.BlackBox && p.InvariantOnly != "" {
+		b.OK = true
+		return b, nil
+	}
 	dir := filepath.Dir(t.overlays[i].file)
 	simctl := filepath.Join(dir, "simctl"+exe)
 	t.Progress("%s: building", p.Name)
@@ -160,9 +175,12 @@ func (t *tour) bug(ctx context.Context, i int) (*Bug, error) {
 		return nil, fmt.Errorf("%s does not compile: %w", p.File, err)
 	}
 	defer os.Remove(simctl)
-	b := &Bug{Facts: p.Facts(), Hunts: []Hunt{}}
 	for _, base := range t.rep.Bases {
-		s := &search{simctl: simctl, patch: p, base: base, most: stride, limit: t.CPU, dir: dir, shrink: t.Shrink, patience: max(patience*t.CPU, time.Minute)}
+		s := &search{simctl: simctl, patch: p, base: base, most: t.worthTrying(b.Hunts), limit: t.CPU, dir: dir, shrink: t.Shrink,
+			blackBox: t.BlackBox, patience: max(patience*t.CPU, time.Minute)}
+		if s.most == 0 {
+			break
+		}
 		if err := t.hunt(ctx, s, b); err != nil || ctx.Err() != nil {
 			return b, err
 		}
@@ -182,7 +200,7 @@ func (t *tour) hunt(ctx context.Context, s *search, b *Bug) error {
 	}
 	err = t.keep(s.patch, &h)
 	b.Hunts = append(b.Hunts, h)
-	if err == nil && h.Found && b.Stories == nil {
+	if err == nil && h.Found && b.Stories == nil && !t.BlackBox {
 		b.Stories, err = s.tell(ctx, &h)
 	}
 	return err
@@ -207,34 +225,37 @@ func (t *tour) check(ctx context.Context, p *Patch, b *Bug) error {
 	if err != nil || ctx.Err() != nil {
 		return err
 	}
-	b.Control, b.OK = &c, c.Clean
-	for _, h := range b.Hunts {
-		b.OK = b.OK && h.Found
+	found := misses(b.Hunts) == 0
+	if t.BlackBox {
+		b.Median = medianOf(b.Hunts, t.Bases)
+		found = b.Median != nil
 	}
+	b.Control, b.OK = &c, c.Clean && found
 	return nil
 }
 
-// control runs every seed that a hunt has run, and at least so many in all. Bugs that
-// ask for the same share it.
+// control runs every seed that a hunt has run, and at least so many in all. A black-box hunt that
+// missed the bug needs no more than that. Seeds that have passed for an earlier bug do not run again.
 func (t *tour) control(ctx context.Context, p *Patch, hunts []Hunt) (Control, error) {
 	each := uint64((leastSure + len(hunts) - 1) / len(hunts))
-	key := fmt.Sprint(p.Scenario, p.Set, p.Shape)
-	for _, h := range hunts {
-		key += fmt.Sprint(" ", max(each, h.Seeds))
-	}
-	if c, ok := t.sure[key]; ok {
-		return c, nil
-	}
 	c := Control{Clean: true}
 	for _, h := range hunts {
-		s := &search{simctl: t.healthy, patch: p, base: h.Base, most: max(each, h.Seeds), dir: t.dir}
+		want := each
+		if h.Found || !t.BlackBox {
+			want = max(each, h.Seeds)
+		}
+		key := fmt.Sprintf("%q %d", p.hunt(t.BlackBox), h.Base)
+		known := min(t.passed[key], want)
+		s := &search{simctl: t.healthy, patch: p, base: h.Base + known, most: want - known, dir: t.dir, blackBox: t.BlackBox}
 		got, err := s.run(ctx)
 		if err != nil || ctx.Err() != nil {
 			return c, err
 		}
-		c.add(&got, s.most)
+		got.Seeds += known
+		if c.add(&got, want); c.Clean {
+			t.passed[key] = max(t.passed[key], want)
+		}
 	}
-	t.sure[key] = c
 	return c, nil
 }
 

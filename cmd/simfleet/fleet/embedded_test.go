@@ -23,6 +23,11 @@ func TestTheLowestFailingSeed(t *testing.T) {
 	h.start("simfleet status").exits(0, "no hunts")
 }
 
+// Workers run a black-box hunt without the scenario's script, which has no isolate.
+func TestBlackBox(t *testing.T) {
+	newHarness(t).start("simfleet hunt split-brain --seeds 1-20 --black-box --json -j 1").exits(0, `"kind": "isolate"`)
+}
+
 func TestBadUsage(t *testing.T) {
 	h := newHarness(t)
 	h.write("file", "")

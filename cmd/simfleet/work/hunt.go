@@ -32,6 +32,7 @@ type Hunt struct {
 	Keep     bool              `json:"keep_going"`
 	Declared int               `json:"declared"`
 	Drawn    bool              `json:"drawn"`
+	BlackBox bool              `json:"black_box,omitempty"`
 	Budget   checker.Budget    `json:"budget"`
 
 	Round    int           `json:"round"` // from 1
@@ -61,7 +62,7 @@ const (
 // NewHunt is the record of a hunt that has not begun.
 func NewHunt(h *scenarios.Hunt, build string) *Hunt {
 	return &Hunt{ID: strings.ToLower(rand.Text()[:10]), Build: build, Begun: time.Now(), Scenario: h.Scenario.Name, Params: h.Params,
-		From: h.From, To: h.To, For: h.For, Keep: h.Keep, Declared: h.Declared, Drawn: h.Drawn, Budget: h.Scenario.Budget}
+		From: h.From, To: h.To, For: h.For, Keep: h.Keep, Declared: h.Declared, Drawn: h.Drawn, BlackBox: h.BlackBox, Budget: h.Scenario.Budget}
 }
 
 // Open is the hunt that the record describes.
@@ -76,7 +77,7 @@ func (h *Hunt) Open(all []*scenarios.Scenario) (*scenarios.Hunt, error) {
 func (h *Hunt) of(s scenarios.Scenario) *scenarios.Hunt {
 	s.Budget = h.Budget
 	return &scenarios.Hunt{Scenario: &s, Params: h.Params, From: h.From, To: h.To, Keep: h.Keep, Declared: h.Declared, Drawn: h.Drawn,
-		For: h.For, Spent: h.Spent}
+		BlackBox: h.BlackBox, For: h.For, Spent: h.Spent}
 }
 
 // validID matches one word of a key. nats.go refuses most other characters, and a purge takes some as wildcards.

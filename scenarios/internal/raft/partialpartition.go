@@ -32,6 +32,7 @@ func partialPartition() *engine.Scenario {
 		d.Properties = append(d.Properties, engine.Declared{Property: lastingLeader, Promise: engine.AlwaysFails})
 		return d
 	}
+	upgradable(s, kv.Config{})
 	return s
 }
 

@@ -17,6 +17,7 @@ import (
 func staleRead() *engine.Scenario {
 	s := readFamily("stale-read", "a deposed leader serves stale reads", kv.FromMemory)
 	s.Twin = "stale-read-index"
+	upgradable(s, kv.Config{Reads: kv.FromMemory})
 	declare := s.Declare
 	s.Declare = func(v engine.Values) engine.Declaration {
 		d := declare(v)
