@@ -21,6 +21,7 @@ type Answers func(what string, n int64) int64
 // questions depend on the answers before, never on another fault. An Entry without Fault is none:
 // the model leaves no room for what was asked for.
 func DrawBy(answer Answers, m Model, servers int, chaos time.Duration) Entry {
+	m = m.generating()
 	m.Servers = servers
 	d := &dice{answer: answer, model: m, chaos: chaos}
 	for i := range servers {

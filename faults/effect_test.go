@@ -81,6 +81,7 @@ func observableFaults() []string {
 		"majorities_ring: {}", "flap: {down: 4ms, up: 4ms, target: n2}", "filter: {type: faults_test.probePing, to: [n2]}",
 		"loss: {ppm: 30000, target: n2}", "duplicate: {ppm: 30000, target: n2}", "corrupt: {ppm: 30000, target: n2}",
 		"reorder: {ppm: 30000, window: 5ms, target: n2}", "delay: {extra: 5ms, target: n2}", "bandwidth: {bytes_per_second: 62500, queue: 9, target: n2}",
+		"straggler: {type: faults_test.probePing, to: [n2]}",
 		"hold: {target: n2}", "clog: {target: n2}", "swizzle_clog: {target: n2, step: 15ms}", "pause: {target: n1}", "slow: {target: n1, by: 15ms}",
 		"clock_drift: {target: n1, ppm: 500000}", "clock_step: {target: n1, by: -20ms}", "clock_offset: {target: n1, by: 100ms}",
 		"clock_slew: {target: n1, by: 8ms, ppm: 400000}", "clock_freeze: {target: n1}",

@@ -79,6 +79,7 @@ func All() []Fault {
 		DiskFull{},
 		DiskStall{},
 		BitRot{},
+		Straggler{},
 	}
 }
 

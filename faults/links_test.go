@@ -77,6 +77,8 @@ func linkCases() []strike {
 		{faults.SwizzleClog{Target: faults.On(n(2)), Step: 15 * time.Millisecond}, "1@12 2@22 3@40 4@42 5@52 6@62 7@72 8@82 9@92"},
 		{faults.Flap{Down: 10 * time.Millisecond, Up: 10 * time.Millisecond, Scope: to2}, "1@12 2@22 4@42 6@62 7@72 8@82 9@92"},
 		{faults.Filter{Type: "faults_test.number", To: []sim.NodeID{n(2)}}, "1@12 2@22 7@72 8@82 9@92"},
+		{faults.Straggler{Type: "faults_test.number"}, "1@12 2@22 4@42 5@52 6@62 3@65 7@72 8@82 9@92"},
+		{faults.Straggler{To: []sim.NodeID{n(2)}, Count: 3}, "1@12 2@22 5@52 6@62 3@65 4@65 7@72 8@82 9@92"},
 		{faults.Filter{Type: "faults_test.other"}, "1@12 2@22 3@32 4@42 5@52 6@62 7@72 8@82 9@92"},
 	}
 }
@@ -90,7 +92,7 @@ func TestWhatLinkFaultsDo(t *testing.T) {
 func TestLinkFaultsOnStreams(t *testing.T) {
 	const plain = "1@12 2@22 3@32 4@42 5@52 6@62 7@72 8@82 9@92"
 	want := map[faults.Kind]string{
-		"loss": plain, "duplicate": plain, "reorder": plain, "corrupt": plain,
+		"loss": plain, "duplicate": plain, "reorder": plain, "straggler": plain, "corrupt": plain,
 		"delay": "1@12 2@22 3@47 4@57 5@67 6@77 7@77 8@82 9@92", // nobody overtakes
 	}
 	for _, c := range linkCases() {

@@ -42,6 +42,10 @@ func models() *rapid.Generator[faults.Model] {
 			m.Least = time.Duration(rapid.Int64Range(1, int64(time.Second)).Draw(t, "least"))
 			m.Most = m.Least + time.Duration(rapid.Int64Range(0, int64(time.Second)).Draw(t, "most"))
 		}
+		if rapid.Bool().Draw(t, "protected") {
+			m.Protected = []sim.NodeID{n(rapid.IntRange(1, 3).Draw(t, "server"))}
+			m.MinDowntime = time.Duration(rapid.Int64Range(0, int64(m.Most)).Draw(t, "downtime"))
+		}
 		if rapid.Bool().Draw(t, "moments") {
 			m.Moments = []faults.Moment{{Of: sim.Syncing}, {Of: sim.Synced, Name: "a.Vote"}, {Of: sim.Timeout}}
 		}

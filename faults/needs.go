@@ -2,6 +2,7 @@ package faults
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,27 +15,43 @@ func (m Model) CheckKinds() error {
 	if len(m.Kinds) == 0 {
 		return nil
 	}
-	for _, k := range m.Kinds {
+	var missing []string
+	for _, k := range slices.Concat(m.Kinds, m.ThoroughKinds) {
 		f, ok := OfKind(k)
 		if !ok {
-			return noSuchKind(k)
+			missing = append(missing, noSuchKind(k).Error())
+			continue
 		}
 		for _, n := range needsOf(f, m) {
 			if !n.met && !(n.field == "MaxDown" && m.aimsAtClients(k)) {
-				return fmt.Errorf("%s needs %s, which is %v: it would never be generated", k, n, n.got)
+				missing = append(missing, fmt.Sprintf("%s needs %s, which is %v: it would never be generated", k, n, n.got))
 			}
 		}
 	}
-	return firstError(m.checkClients(), m.checkLengths())
+	for _, err := range []error{m.checkClients(), m.checkLengths()} {
+		if err != nil {
+			missing = append(missing, err.Error())
+		}
+	}
+	switch len(missing) {
+	case 0:
+		return nil
+	case 1:
+		return errors.New(missing[0])
+	}
+	return fmt.Errorf("%d problems:\n  %s", len(missing), strings.Join(missing, "\n  "))
 }
 
 // checkLengths says why no drawn fault can last as long as it should.
 func (m Model) checkLengths() error {
+	_, longest := m.lengths()
 	switch {
 	case m.Least < 0 || m.Most < 0:
 		return fmt.Errorf("Least is %v and Most %v: durations must not be negative", m.Least, m.Most)
 	case m.Most != 0 && m.Least > m.Most:
 		return fmt.Errorf("Least is %v and Most %v: no fault lasts that long and that short", m.Least, m.Most)
+	case m.MinDowntime < 0 || m.MinDowntime > longest:
+		return fmt.Errorf("MinDowntime is %v: it must be from 0 to Most, which is %v", m.MinDowntime, longest)
 	case m.Most != 0 && m.Most < grain:
 		return fmt.Errorf("Most is %v, less than the %v that a generated fault lasts", m.Most, grain)
 	}

@@ -137,6 +137,15 @@ func TestCheckKindsSaysWhatToDo(t *testing.T) {
 
 // In a world that is large enough some run has a fault that strikes, in a smaller one
 // none has.
+func TestCheckKindsListsAllMissingBounds(t *testing.T) {
+	err := faults.Model{Kinds: []faults.Kind{"crash", "isolate", "loss", "dely"}, Least: -1}.CheckKinds()
+	for _, want := range []string{"4 problems", "crash needs MaxDown", "loss needs LossPPM", "did you mean delay?", "Least is -1ns"} {
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %q in it", err, want)
+		}
+	}
+}
+
 func TestCheckWorldCountsServers(t *testing.T) {
 	for _, k := range faults.Kinds() {
 		m := barely()

@@ -47,6 +47,7 @@ This page is generated: ~go test ./faults -update~ writes it from the comments o
 | [~loss~](#loss), [~delay~](#delay), [~duplicate~](#duplicate), [~reorder~](#reorder), [~corrupt~](#corrupt) | affect individual messages, on all links or some |
 | [~bandwidth~](#bandwidth) | limits the rate of links, so that messages queue |
 | [~hold~](#hold), [~clog~](#clog), [~swizzle_clog~](#swizzle_clog) | hold messages back and deliver them later |
+| [~straggler~](#straggler) | holds single messages back, while later ones overtake them |
 | [~crash~](#crash), [~pause~](#pause), [~slow~](#slow) | restart a process from its disk; suspend it; make its steps take time |
 | [~wipe~](#wipe), [~upgrade~](#upgrade) | restart a node with an empty disk, or with another build |
 | [~clock_drift~](#clock_drift), [~clock_slew~](#clock_slew), [~clock_freeze~](#clock_freeze) | both clocks of a node run fast or slow, shift gradually, or stop |
@@ -77,13 +78,27 @@ A target is a node, ~n1~, a list, ~[n1, c2]~, or a symbol, which is resolved whe
 
 ## How a seed generates faults
 
-A *fault model* (~faults.Model~) lists the kinds that a system must tolerate, and their limits. Each seed generates faults within it:
+A *fault model* (~faults.Model~) lists the kinds that a system must tolerate, and their limits. Each seed generates faults within it, by one of
+two planners. Hunts and ~simtest.Standard~ set ~Model.Scenes~, which gives 70% of the seeds to the second. Either way a run is a
+function of its seed, and ~simctl run --out FILE~ saves its faults as a plan that replays exactly.
+
+The **timed planner** chooses faults before the run, at random times:
 
 - Each kind is disabled in half of the runs, so that runs have different mixes of faults (swarm testing).
 - In half of the runs a *nemesis* adds faults that target roles and [moments](plans.md#faults), such as a crash during a sync.
 - Clients are targets only for the kinds in ~ClientKinds~.
 
-~simctl run --out FILE~ saves the generated faults as a plan.
+The **scenes planner** chooses them during the run. A *scene* is a short situation, such as "the leader is cut off", that ends after
+2 to 150 steps of servers. So the situation changes while the protocol is busy, whatever its timeouts are. In each scene:
+
+- The faults of the last scene heal, or sometimes last for up to three scenes.
+- Servers may crash and restart within microseconds. Set ~MinDowntime~ if the protocol relies on a longer one.
+- A minority, often with the leader, is partitioned, crashed or paused, or its messages or syncs are held. If no
+  [view](sim.md#views) names a leader, the server that received most of the latest messages counts as one.
+- Single messages may be held for several scenes (~straggler~), and the clocks of the two sides may drift apart.
+
+The seed chooses how likely each of these is. A quarter of these runs also have timed faults that put no server out of reach, such as
+loss. Upgrades, disk errors and crashes of clients come only from the timed planner.
 
 ## When a fault counts
 

@@ -54,6 +54,8 @@ func TestFaultsTellWhatTheyDo(t *testing.T) {
 		{faults.ReadError{Storage: disk}, "reads from the disk of n1 fail"},
 		{faults.Reorder{PPM: 10, Window: time.Millisecond}, "all links reorder messages"},
 		{faults.Slow{Target: one, By: sim.Fixed(time.Millisecond)}, "n1 becomes slow"},
+		{faults.Straggler{Type: "kv.Reply", From: []sim.NodeID{n(1)}}, "the next kv.Reply message from n1 is held back"},
+		{faults.Straggler{To: []sim.NodeID{n(1)}, Count: 2}, "the next 2 messages to n1 are held back"},
 		{faults.SwizzleClog{Target: two, Step: time.Millisecond}, "messages to and from n1 and n3 are held, one server after another"},
 		{faults.SyncFail{PPM: 10, Storage: disk}, "syncs to the disk of n1 fail"},
 		{faults.Upgrade{Target: one, To: "v2"}, "n1 is upgraded to v2"},

@@ -165,8 +165,9 @@ func (w *World) frozenInFlight(m *machine, ev *event) bool {
 	if hold == nil {
 		return false
 	}
-	w.net.hit(func(r *LinkRule) bool { return r.Hold })
+	w.net.hit(func(r *LinkRule) bool { return r.Hold && (r.Limit == 0 || r == hold) })
 	hold.waiting = append(hold.waiting, parked{ev: *ev})
+	hold.full = len(hold.waiting) == hold.Limit
 	return true
 }
 

@@ -1,5 +1,7 @@
 package sim
 
+import "strings"
+
 // kept is a whole trace in little memory: records as differences from what a
 // reader can guess, some seven bytes each, and beside them the texts, messages
 // and views that only some records have.
@@ -222,7 +224,10 @@ func (k *kept) digest(seq, sum uint64) {
 func (k *kept) remark(seq uint64, words string) {
 	for i := len(k.texts) - 1; i >= 0; i-- {
 		if k.texts[i].seq == seq {
-			words = k.texts[i].text + ": " + words
+			if !strings.HasPrefix(words, " ") {
+				words = ": " + words
+			}
+			words = k.texts[i].text + words
 			break
 		}
 	}

@@ -24,6 +24,7 @@ type LinkRule struct {
 	Corrupt uint32 // parts per million, added: damaged, which the receiver notices and drops
 	Altered uint32 // parts per million, added: damaged unnoticed, if the message is Corruptible
 	Hold    bool   // what would arrive waits until the rule ends, and then arrives at once
+	Limit   int    // with Hold: only so many messages wait, and later ones pass; 0: all wait
 	Clog    bool   // what is sent waits until the rule ends, and then sets out
 	Rate    int64  // bytes per second of each direction of each link; 0: no limit
 	Queue   int    // how many messages may wait for a line of limited Rate
@@ -42,6 +43,8 @@ type LinkRule struct {
 	id          int
 	combined    bool // into the network's effect
 	key         uint64
+	full        bool   // it holds Limit messages, and covers no more
+	types       []int8 // by index of the name: 1 if Type means it, -1 if not, 0 if unknown
 	from        []bool // by machine index; nil: all
 	to          []bool
 	group       []int // by machine index, 0: in no group
@@ -134,7 +137,7 @@ func (w *World) members(ids []NodeID, n int) []bool {
 func (w *World) between(a, b *machine, typ int32) *linkEffect {
 	n := &w.net
 	for _, r := range n.rules {
-		if applies := r.covers(a.index, b.index) && (r.Type == "" || w.Means(r.Type, w.trace.Names[typ].Name)); applies != r.combined {
+		if applies := r.covers(a.index, b.index) && (r.Type == "" || w.coversType(r, typ)); applies != r.combined {
 			r.combined, n.stale = applies, true
 		}
 		if r.combined {
@@ -161,7 +164,7 @@ func (n *network) combine() {
 // It leaves the result of between as it is.
 func (w *World) isCut(a, b *machine, typ int32) (cut bool) {
 	for _, r := range w.net.rules {
-		if r.covers(a.index, b.index) && (r.Type == "" || w.Means(r.Type, w.trace.Names[typ].Name)) {
+		if r.covers(a.index, b.index) && (r.Type == "" || w.coversType(r, typ)) {
 			cut = cut || r.Cut
 			notice(r.Met)
 		}
@@ -219,7 +222,21 @@ func (e *linkEffect) queue(w *World, from, to *machine, m Message) (wait uint64,
 	return wait, true
 }
 
+// coversType reports whether the Type of a rule means a message type.
+func (w *World) coversType(r *LinkRule, typ int32) bool {
+	if int(typ) >= len(r.types) {
+		r.types = append(r.types, make([]int8, len(w.trace.Names)-len(r.types))...)
+	}
+	if r.types[typ] == 0 {
+		r.types[typ] = int8(2*outcome(w.Means(r.Type, w.trace.Names[typ].Name)) - 1)
+	}
+	return r.types[typ] > 0
+}
+
 func (r *LinkRule) covers(a, b int) bool {
+	if r.full {
+		return false
+	}
 	if r.group != nil {
 		return a < len(r.group) && b < len(r.group) &&
 			r.group[a] != 0 && r.group[b] != 0 && r.group[a] != r.group[b]

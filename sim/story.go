@@ -33,7 +33,7 @@ func (w *World) FaultBegins(text string) uint64 {
 func (w *World) FaultEnds(begin uint64, text string) uint64 { return w.story(KindHeal, begin, text) }
 
 // Remark adds words to the text of a record, when records are kept; only then are
-// they asked for. No hash knows them.
+// they asked for. They follow a colon, unless they begin with a space. No hash knows them.
 func (w *World) Remark(seq uint64, words func() string) {
 	if w.trace.keep {
 		w.trace.kept.remark(seq, words())

@@ -34,6 +34,8 @@ type System struct {
 type Ask struct {
 	Quick   bool   // a first impression will do
 	Records uint64 // at most; 0: any number
+
+	Excerpt *faults.Excerpt // the scenes to play, in a plan that lists no faults
 }
 
 // Seen is a failure, and what came before.
@@ -43,6 +45,10 @@ type Seen struct {
 	Asked   []faults.Quota // operations that clients had begun
 	Took    uint64         // records of the whole run: what it cost
 	Open    bool           // there was no failure, but no verdict either
+
+	// Of a plan that lists no faults: those that were generated, and how many scenes had begun.
+	Faults []faults.Entry
+	Scenes int
 }
 
 // SearchOptions bound a search.
@@ -138,6 +144,7 @@ func Search(p faults.Plan, system System, o SearchOptions) (Found, error) {
 	_, s.quick = s.ask(p, Ask{Quick: true})
 	first := s.best
 	s.lightest = first.weight()
+	s.within(s.share(60), s.excerpts)
 	if !s.within(opening, s.reduce) {
 		s.within(s.share(60), s.leap)
 		s.within(s.share(30), s.descend)

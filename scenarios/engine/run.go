@@ -85,7 +85,7 @@ func (s *Scenario) here(plan faults.Plan, opt run.Options, thorough bool) (*run.
 	if err != nil {
 		return nil, err
 	}
-	plan.Params, system.Model.Thorough = params, thorough
+	plan.Params, opt.Thorough = params, opt.Thorough || thorough
 	result, err := system.Run(plan, opt)
 	if err != nil {
 		return nil, fmt.Errorf("scenario %s: %w", s.Name, err)

@@ -38,7 +38,8 @@ func (t *Trial) chaos() bool {
 	w, s := t.world, t.system
 	from := w.Now()
 	least := max(s.MinChaos, t.opt.MinChaos, needs(&t.plan, s.Chaos))
-	return w.RunUntil(from+sim.Time(least)) && w.RunClients(from+sim.Time(s.Chaos))
+	busy := func() bool { return !w.ClientsDone() || len(w.Clients()) == 0 }
+	return t.installed.RunWhile(from+sim.Time(least), nil) && t.installed.RunWhile(from+sim.Time(s.Chaos), busy)
 }
 
 // needs is how long chaos lasts at least when a plan lists the operations: clients

@@ -42,6 +42,7 @@ type Facts struct {
 	Servers, Clients []sim.NodeID
 
 	Phases   []Phase
+	Scenes   []sim.Time // when each began, if the scenes planner generated the faults
 	Liveness *Liveness  // nil: the run was not asked for progress, or ended before
 	Measures []Measured // the figures that the system takes of every run
 	CutShort *CutShort  // nil: the clients asked all they were to
@@ -124,13 +125,16 @@ func (t *Trial) Result() *Result {
 		}
 	}
 	r.Findings = append(r.Findings, t.result.Findings...)
+	if t.drawn && len(r.Findings) > 0 && r.OutsideModel == nil { // the planners stay within it, but a failure must not depend on that
+		r.OutsideModel = t.model.Check(r.Plan.Faults)
+	}
 	t.excuseOverload(&r)
 	r.Properties = t.properties(&r)
 	if n := begun(h, t.setup.Askers); n < t.setup.Asks && len(t.plan.Quotas) == 0 {
 		r.CutShort = &CutShort{Asked: t.setup.Asks, Begun: n}
 	}
 	t.unapplied(&r)
-	r.Coverage, r.DrawnFaults = t.coverage(h, r.History), t.drawn
+	r.Coverage, r.DrawnFaults, r.Scenes = t.coverage(h, r.History), t.drawn, t.installed.Scenes()
 	return &r
 }
 

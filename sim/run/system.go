@@ -118,8 +118,12 @@ type Options struct {
 	Fingerprint bool // hash payloads and views too
 	FreezeCheck bool // report messages that were changed after they were sent
 
-	// Thorough draws the faults of a plan that lists none as faults.Model.Thorough does.
+	// Thorough generates the faults of a plan that lists none as a hunt does: with Thorough and
+	// Scenes set in the fault model.
 	Thorough bool
+
+	// Excerpt, if set, is the scenes to play in a plan that lists no faults.
+	Excerpt *faults.Excerpt
 
 	// ListOperations lists in the Result's plan what the clients asked. That plan is of another
 	// run: clients with a list draw no pauses.

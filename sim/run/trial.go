@@ -188,12 +188,7 @@ func (t *Trial) build() error {
 		entries = t.system.scripted(t.plan.Seed)
 		t.drawn = entries == nil
 	}
-	if t.drawn {
-		model := t.system.Model
-		model.Thorough = model.Thorough || t.opt.Thorough
-		entries = faults.Draw(model, w, t.system.Chaos)
-	}
-	installed, err := faults.Install(w, entries)
+	installed, err := t.install(entries)
 	if err == nil && !t.system.AnyNode {
 		err = t.plan.CheckNodes(w, t.later()...)
 	}
@@ -209,9 +204,25 @@ func (t *Trial) build() error {
 	}
 	model := t.system.Model
 	model.Servers, model.Clients = cmp.Or(model.Servers, w.ServerCount()), cmp.Or(model.Clients, len(w.Clients()))
-	t.result.OutsideModel, t.model = model.Check(entries), model
-	t.installed = installed
+	if t.installed, t.model = installed, model; !t.drawn {
+		t.result.OutsideModel = model.Check(entries)
+	}
 	return nil
+}
+
+// install schedules the listed faults, or generates some from the seed.
+func (t *Trial) install(listed []faults.Entry) (*faults.Installed, error) {
+	if !t.drawn {
+		return faults.Install(t.world, listed)
+	}
+	model := t.system.Model
+	if t.opt.Thorough {
+		model.Thorough, model.Scenes = true, true
+	}
+	if x := t.opt.Excerpt; x != nil {
+		return x.Generate(model, t.world, t.system.Chaos)
+	}
+	return faults.Generate(model, t.world, t.system.Chaos)
 }
 
 // Draw is the faults of a run whose plan leaves them to the seed: those of the script, or

@@ -82,7 +82,7 @@ func (j *judge) together(plans []faults.Plan, ask shrink.Ask) []shrink.Answer {
 
 // run runs a candidate.
 func (j *judge) run(plan faults.Plan, ask shrink.Ask) (seen shrink.Seen, fails bool) {
-	o := run.Options{MaxRecords: ask.Records}
+	o := run.Options{MaxRecords: ask.Records, Excerpt: ask.Excerpt}
 	if ask.Quick {
 		o.Property, o.Bound = j.property, j.bound()
 	}
@@ -94,6 +94,10 @@ func (j *judge) run(plan faults.Plan, ask shrink.Ask) (seen shrink.Seen, fails b
 		if fails = f != nil && (j.any || signature(f) == j.alike) && (!j.inside || r.OutsideModel == nil); fails {
 			j.before(r, f, &seen)
 			stalled = f.Verdict == checker.Stalled
+			if plan.Faults == nil {
+				seen.Faults = r.Plan.Faults
+				seen.Scenes, _ = slices.BinarySearch(r.Scenes, seen.At+1)
+			}
 		}
 	})
 	if stalled && !ask.Quick {

@@ -36,6 +36,7 @@ type request struct {
 	MinChaos, Bound                   time.Duration
 	Budget                            checker.Budget
 	Thorough                          bool
+	Excerpt                           *faults.Excerpt
 
 	Sizes *sizesRequest // in place of all the above
 }
@@ -68,12 +69,12 @@ func requestOf(plan faults.Plan, opt run.Options) (*request, error) {
 		return nil, errors.New("a run in another process cannot be explored")
 	}
 	data, err := planfile.Encode(plan)
-	return &request{data, opt.Records, opt.Fingerprint, opt.FreezeCheck, opt.ListOperations, opt.Property, opt.MaxRecords, opt.MinChaos, opt.Bound, opt.Budget, opt.Thorough, nil}, err
+	return &request{data, opt.Records, opt.Fingerprint, opt.FreezeCheck, opt.ListOperations, opt.Property, opt.MaxRecords, opt.MinChaos, opt.Bound, opt.Budget, opt.Thorough, opt.Excerpt, nil}, err
 }
 
 func (r *request) options() run.Options {
 	return run.Options{Records: r.Records, Fingerprint: r.Fingerprint, FreezeCheck: r.FreezeCheck, ListOperations: r.ListOperations,
-		Property: r.Property, MaxRecords: r.MaxRecords, MinChaos: r.MinChaos, Bound: r.Bound, Budget: r.Budget, Thorough: r.Thorough}
+		Property: r.Property, MaxRecords: r.MaxRecords, MinChaos: r.MinChaos, Bound: r.Bound, Budget: r.Budget, Thorough: r.Thorough, Excerpt: r.Excerpt}
 }
 
 // replyOf packs a run, or the error in its place.

@@ -1,0 +1,217 @@
+package faults
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"distsim/sim"
+)
+
+// The scenes planner divides a run into short situations, such as "the leader is cut off", and ends
+// each after a number of server steps. Steps are frequent when the protocol is busy, so the situation
+// changes just then, whatever its timeouts are. The idea is close to Twins (Bano et al. 2021), which
+// chooses a partition for each round.
+//
+// The faults are chosen while the run is under way and recorded as ordinary entries. A replay queues
+// those at the start, which would order them differently among simultaneous events. So a scene acts
+// only at an instant at which the world has no other event, and with as many events as a replay has.
+
+// Generate chooses the faults of a run from the world's seed, within the model, and installs them.
+// With Model.Scenes the seed also chooses the planner. The fault phase must then be run by
+// [Installed.RunWhile].
+func Generate(m Model, w *sim.World, chaos time.Duration) (*Installed, error) {
+	return generate(m, w, chaos, nil)
+}
+
+func generate(m Model, w *sim.World, chaos time.Duration, x *Excerpt) (*Installed, error) {
+	m = m.generating()
+	m.Servers, m.Clients = w.ServerCount(), len(w.Clients())
+	seed := w.Seed()
+	if x != nil {
+		seed = x.Seed
+	}
+	st, ok := drawStyle(m, w, seed)
+	if !ok {
+		return Install(w, Draw(m, w, chaos))
+	}
+	in, err := Install(w, st.background(m, w, chaos))
+	if err == nil {
+		in.scenes = newScenes(in, m, st, x)
+	}
+	return in, err
+}
+
+// tick separates the actions of a scene: the model counts the last instant of a fault as part of it.
+const tick = sim.Time(time.Microsecond)
+
+// scenes is the planner at work on one run.
+type scenes struct {
+	style
+	in    *Installed
+	w     *sim.World
+	model Model
+	steps *stepCounter
+
+	todo []action // what is left to do to begin the next scene
+	at   sim.Time // the earliest instant of todo[0]
+	open []openFault
+
+	excerpt *Excerpt   // nil: all scenes are played
+	begun   []sim.Time // when each scene did
+}
+
+// action begins or ends one fault.
+type action struct {
+	begin Fault // nil: it ends one
+	lasts int   // for so many scenes; 0: until the next action
+	end   int   // index of the entry
+}
+
+// openFault is a fault of a scene that has not ended.
+type openFault struct {
+	index int // of its entry
+	force *inForce
+	until int // the scene with which it ends
+}
+
+func newScenes(in *Installed, m Model, st style, x *Excerpt) *scenes {
+	s := &scenes{style: st, excerpt: x, in: in, w: in.stage.World, model: m}
+	s.steps = newStepCounter(s.w, &s.style)
+	s.w.AddInvariant(sim.Observe(s.steps.observe))
+	return s
+}
+
+// RunWhile is [sim.World.RunWhile] for the fault phase: it also lets the scenes planner act, if the
+// run has one. A nil goOn goes on.
+func (in *Installed) RunWhile(until sim.Time, goOn func() bool) bool {
+	switch {
+	case in.scenes != nil && !in.over && goOn == nil:
+		return in.scenes.runWhile(until, func() bool { return true })
+	case in.scenes != nil && !in.over:
+		return in.scenes.runWhile(until, goOn)
+	case goOn == nil:
+		return in.stage.World.RunUntil(until)
+	}
+	return in.stage.World.RunWhile(until, goOn)
+}
+
+func (s *scenes) runWhile(until sim.Time, goOn func() bool) bool {
+	sceneLasts := func() bool { return s.steps.left > 0 && goOn() }
+	for ok := true; ok; {
+		switch {
+		case !goOn(), len(s.todo) > 0 && s.at > until, len(s.todo) == 0 && s.playedAll():
+			return s.w.RunWhile(until, goOn)
+		case len(s.todo) > 0:
+			ok = s.act(goOn)
+		case s.steps.left <= 0 || s.w.Now() >= s.deadline():
+			s.next()
+		default:
+			stop := min(until, s.deadline())
+			if ok = s.w.RunWhile(stop, sceneLasts); ok && stop == until && s.steps.left > 0 {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// playedAll reports whether an excerpt is over, the healing of its last scene included.
+func (s *scenes) playedAll() bool { return s.excerpt != nil && len(s.begun) > len(s.excerpt.Scenes) }
+
+// deadline is when the scene ends at the latest: in time for no fault to outlast the model's limit.
+func (s *scenes) deadline() sim.Time {
+	since := s.at
+	if len(s.open) > 0 {
+		since = s.in.entries[s.open[0].index].At
+	}
+	return since + s.longest()
+}
+
+// longest is the age at which a fault must end. The rest of the model's limit is left for ending it.
+func (s *scenes) longest() sim.Time {
+	_, most := s.model.lengths()
+	return sim.Time(most - most/4)
+}
+
+// act runs to the instant of the next action, and takes it unless the world has an event there.
+func (s *scenes) act(goOn func() bool) bool {
+	w, at := s.w, s.at
+	if ok := w.RunWhile(at-1, goOn); !ok || !goOn() {
+		return ok
+	}
+	events := w.Events()
+	s.at += tick
+	if ok := w.RunWhile(at, goOn); !ok || w.Events() != events {
+		return ok
+	}
+	a := s.todo[0]
+	s.todo = s.todo[1:]
+	if a.begin != nil {
+		s.begin(a)
+	} else {
+		s.end(a.end, at)
+	}
+	if len(s.todo) == 0 {
+		s.steps.newScene()
+	}
+	return w.RunWhile(at, goOn)
+}
+
+// begin injects a fault now, as an event.
+func (s *scenes) begin(a action) {
+	in := s.in
+	if a.begin.Blocked(&in.stage) != nil || s.exceedsMaxDown(a.begin) {
+		return
+	}
+	i := in.add(Entry{Fault: a.begin, At: s.w.Now()})
+	if a.lasts == 0 {
+		s.todo = slices.Insert(s.todo, 0, action{end: i})
+	}
+	s.w.At(s.w.Now(), func(*sim.World) {
+		in.stage.name = in.entries[i].name()
+		in.begin(i, a.begin)
+		s.open = append(s.open, openFault{i, in.force[len(in.force)-1], len(s.begun) + a.lasts})
+	})
+}
+
+// exceedsMaxDown reports whether f would stop more servers than the model allows at once.
+func (s *scenes) exceedsMaxDown(f Fault) bool {
+	x, stops := f.(stopper)
+	if !stops {
+		return false
+	}
+	down := slices.Clone(x.stops().Known())
+	for _, o := range s.open {
+		if x, stops := s.in.entries[o.index].Fault.(stopper); stops {
+			down = append(down, x.stops().Known()...)
+		}
+	}
+	return servers(down) > s.model.MaxDown
+}
+
+// end heals the fault of an entry at an instant, as an event, and records how long it lasted.
+func (s *scenes) end(index int, at sim.Time) {
+	k := slices.IndexFunc(s.open, func(o openFault) bool { return o.index == index })
+	o, e := s.open[k], &s.in.entries[index]
+	s.open = slices.Delete(s.open, k, k+1)
+	e.For = time.Duration(at - e.At)
+	s.w.Remark(o.force.begun, func() string { return " for " + e.For.String() })
+	s.w.At(at, func(*sim.World) { s.in.end(o.force) })
+}
+
+// finish gives the open faults a length that reaches just past the fault phase, which ends now.
+func (s *scenes) finish() {
+	for len(s.open) > 0 {
+		s.end(s.open[0].index, s.w.Now()+tick)
+	}
+}
+
+// resolved completes a copy of the entries, also those of a run that ended in the middle of a scene.
+func (s *scenes) resolved(entries []Entry) {
+	for _, o := range s.open {
+		e := &entries[o.index]
+		e.For = time.Duration(s.w.Now() + tick - e.At)
+	}
+	slices.SortStableFunc(entries, func(a, b Entry) int { return cmp.Compare(a.At, b.At) })
+}

@@ -1,0 +1,167 @@
+package faults_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+
+	"distsim/faults"
+	"distsim/sim"
+)
+
+const scenesPhase = 500 * ms
+
+// generated runs the fault phase of a club, and a little more. All of a club's timers and messages
+// come at whole milliseconds, so it has as many ties as a protocol can have.
+func generated(t rapid.TB, m faults.Model, servers int, seed uint64) (plan []faults.Entry, hash uint64) {
+	w := newClub(servers, sim.Config{Seed: seed}).world
+	in, err := faults.Generate(m, w, time.Duration(scenesPhase))
+	if err != nil {
+		t.Fatalf("Generate: %v", err)
+	}
+	hash = finish(w, in)
+	return in.Resolved(), hash
+}
+
+func finish(w *sim.World, in *faults.Installed) (hash uint64) {
+	defer w.Close()
+	in.RunWhile(scenesPhase, nil)
+	in.HealAll()
+	w.RunUntil(scenesPhase + 50*ms)
+	return w.Trace().Hash
+}
+
+func TestScenesStayInsideTheModelAndReplay(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		m := models().Draw(t, "model")
+		m.Builds = []string{"v1", "v2"}
+		m.Scenes, m.Servers, m.Clients = true, rapid.IntRange(1, 5).Draw(t, "servers"), 1
+		if m.Most != 0 {
+			m.Most = max(m.Most, 100*time.Microsecond)
+		}
+		seed := rapid.Uint64().Draw(t, "seed")
+		plan, hash := generated(t, m, m.Servers, seed)
+		if err := m.Check(plan); err != nil {
+			t.Errorf("outside its own model: %v", err)
+		}
+		w := newClub(m.Servers, sim.Config{Seed: seed}).world
+		in, err := faults.Install(w, plan)
+		if err != nil {
+			t.Fatalf("Install: %v", err)
+		}
+		if again := finish(w, in); again != hash {
+			t.Errorf("the run has the hash %x, and its plan of %d faults %x", hash, len(plan), again)
+		}
+	})
+}
+
+func scenesModel() faults.Model {
+	return faults.Model{Kinds: []faults.Kind{"partition", "crash", "pause"}, ThoroughKinds: []faults.Kind{"straggler"}, MaxDown: 1, Thorough: true, Scenes: true}
+}
+
+func restartsAtOnce(e faults.Entry) bool {
+	return e.Fault.Kind() == "crash" && e.For < time.Millisecond
+}
+
+func TestTheSeedChoosesThePlanner(t *testing.T) {
+	const seeds = 100
+	timed, restarts, stragglers := 0, 0, 0
+	for seed := range uint64(seeds) {
+		m := scenesModel()
+		plan, hash := generated(t, m, 3, seed)
+		if m.Scenes = false; func() uint64 { _, h := generated(t, m, 3, seed); return h }() == hash {
+			timed++
+		}
+		if slices.ContainsFunc(plan, restartsAtOnce) {
+			restarts++
+		}
+		if slices.ContainsFunc(plan, func(e faults.Entry) bool { f, _ := e.Fault.(faults.Straggler); return f.Type == "faults_test.hello" }) {
+			stragglers++
+		}
+	}
+	if timed < 20 || timed > 45 || restarts < 20 || stragglers < 20 {
+		t.Errorf("of %d seeds %d are timed, %d restart a server at once and %d hold back a hello; want about 30, 40 and 35", seeds, timed, restarts, stragglers)
+	}
+}
+
+func TestPlannersKeepToProtectedServersAndDowntime(t *testing.T) {
+	crashes := 0
+	for seed := range uint64(100) {
+		m := scenesModel()
+		m.Protected, m.MinDowntime = []sim.NodeID{n(1)}, 400*time.Millisecond
+		plan, _ := generated(t, m, 3, seed)
+		for _, e := range plan {
+			crash, _ := e.Fault.(faults.Crash)
+			pause, _ := e.Fault.(faults.Pause)
+			if slices.Contains(slices.Concat(crash.Target.Known(), pause.Target.Known()), n(1)) {
+				t.Errorf("seed %d stops the protected server: %v", seed, e)
+			}
+			if !crash.Target.None() {
+				if crashes++; e.For < m.MinDowntime {
+					t.Errorf("seed %d restarts a server too soon: %v", seed, e)
+				}
+			}
+		}
+	}
+	if crashes == 0 {
+		t.Error("no seed crashes a server")
+	}
+	m := faults.Model{Kinds: []faults.Kind{"crash"}, MaxDown: 1, Protected: []sim.NodeID{n(1)}, MinDowntime: time.Second}
+	for _, e := range []faults.Entry{from1s(faults.Crash{Target: faults.On(n(1))}), from1s(faults.Crash{Target: faults.Aim(faults.Leader)}),
+		between(0, 10*ms, faults.Crash{Target: faults.On(n(2))})} {
+		if m.Check([]faults.Entry{e}) == nil {
+			t.Errorf("the model allows %v", e)
+		}
+	}
+}
+
+func TestAnExcerptPlaysTheScenesOfItsSeed(t *testing.T) {
+	compared := 0
+	for seed := range uint64(20) {
+		play := func(x *faults.Excerpt) ([]faults.Entry, []sim.Time) {
+			w := newClub(3, sim.Config{Seed: seed}).world
+			in, err := x.Generate(scenesModel(), w, time.Duration(scenesPhase))
+			if err != nil {
+				t.Fatal(err)
+			}
+			finish(w, in)
+			return in.Resolved(), in.Scenes()
+		}
+		whole, _ := generated(t, scenesModel(), 3, seed)
+		part, begun := play(&faults.Excerpt{Seed: seed, Scenes: []int{1, 2, 3}})
+		if len(begun) == 0 {
+			continue // of the timed planner
+		}
+		if len(begun) != 4 || len(part) >= len(whole) {
+			t.Fatalf("seed %d: %d of %d faults, in scenes that begin at %v; want three scenes and their end", seed, len(part), len(whole), begun)
+		}
+		for i, e := range part {
+			if compared++; e.At != whole[i].At || e.Fault.String() != whole[i].Fault.String() {
+				t.Errorf("seed %d: got %v, want %v", seed, e, whole[i])
+			}
+		}
+	}
+	if compared == 0 {
+		t.Error("no excerpt has a fault")
+	}
+}
+
+func TestThoroughKindsKeepTheFaultsOfSeeds(t *testing.T) {
+	more := 0
+	for seed := range uint64(20) {
+		m := scenesModel()
+		thorough := drawn(m, 3, seed)
+		m.Thorough = false
+		with := drawn(m, 3, seed)
+		m.ThoroughKinds = nil
+		if without := drawn(m, 3, seed); !slices.EqualFunc(with, without, func(a, b faults.Entry) bool { return a.String() == b.String() }) {
+			t.Errorf("seed %d: got %v, want %v", seed, with, without)
+		}
+		more += len(thorough) - len(with)
+	}
+	if more == 0 {
+		t.Error("Thorough generates no further faults")
+	}
+}

@@ -1,0 +1,101 @@
+package faults
+
+import (
+	"slices"
+
+	"distsim/sim"
+)
+
+// stepCounter watches the servers for the scenes planner. It says when a scene is over, and knows what
+// any protocol shows without a view: its message types, and which server is the busiest.
+type stepCounter struct {
+	w     *sim.World
+	style *style
+	left  int        // of the scene, in tenths of a step
+	last  sim.NodeID // who took the latest step
+
+	seen     [256]uint8     // by kind of step: how often in this scene
+	received [16]sim.NodeID // the servers that received the latest messages
+	messages int
+	types    []int32 // of the messages that servers have received, as indexes of the trace's names
+}
+
+// A timer counts as a tenth of a message, or a protocol that ticks would use up its scenes while idle.
+const (
+	messageCost = 10
+	timerCost   = 1
+)
+
+func newStepCounter(w *sim.World, st *style) *stepCounter {
+	opening := stream{seed: w.Seed(), name: "opening"} // of the world: an excerpt begins at another step in each
+	return &stepCounter{w: w, style: st, left: messageCost * opening.below(st.steps)}
+}
+
+func (c *stepCounter) newScene() {
+	c.left = messageCost * int(c.style.rand.spread(2, int64(c.style.steps)))
+	clear(c.seen[:])
+}
+
+// observe counts the step that a node has just taken.
+func (c *stepCounter) observe(w *sim.World, id sim.NodeID) {
+	if !id.IsServer() || c.left <= 0 {
+		return
+	}
+	trigger, seq := w.Trigger()
+	switch {
+	case trigger.Kind == sim.KindTimer, trigger.Kind == sim.KindDeliver && trigger.Peer == id:
+		c.left -= timerCost
+	case trigger.Kind == sim.KindDeliver:
+		c.left -= messageCost
+		c.received[c.messages%len(c.received)] = id
+		c.messages++
+		if !slices.Contains(c.types, trigger.Type) {
+			c.types = append(c.types, trigger.Type)
+		}
+	default:
+		return
+	}
+	c.last = id
+	if c.style.cues > 0 && c.isCue(trigger.Type, w.Trace().Len-seq) {
+		c.left = 0
+	}
+}
+
+// isCue reports whether a step ends the scene early. The fewer steps of its kind the scene has had, the
+// likelier that is. Steps are of one kind if they have the same trigger and as many effects.
+func (c *stepCounter) isCue(trigger int32, effects uint64) bool {
+	seen := &c.seen[uint8(uint64(trigger)*8+min(effects, 7))]
+	*seen = min(*seen+1, 16)
+	return *seen < 16 && c.style.rand.below(100*int(*seen)*int(*seen)) < c.style.cues
+}
+
+// leader is the server whose view says that it leads. Failing that, it is the one that has received
+// most of the latest messages, as a leader does. It is 0 before any message.
+func (c *stepCounter) leader(s *Stage) sim.NodeID {
+	if id := leader(c.w, s.up(c.w.Servers())); id != 0 {
+		return id
+	}
+	var busiest sim.NodeID
+	most := 0
+	for _, id := range c.received {
+		n := 0
+		for _, other := range c.received {
+			if other == id {
+				n++
+			}
+		}
+		if id != 0 && n > most {
+			busiest, most = id, n
+		}
+	}
+	return busiest
+}
+
+// messageType draws one of the types that servers have received, a rare one as often as a common
+// one; "" if there is none yet.
+func (c *stepCounter) messageType() string {
+	if len(c.types) == 0 {
+		return ""
+	}
+	return c.w.Trace().Names[oneOf(&c.style.rand, c.types...)].Name
+}

@@ -1,0 +1,88 @@
+package faults
+
+import (
+	"cmp"
+	"fmt"
+
+	"distsim/sim"
+)
+
+// Straggler holds back single messages while later ones overtake them: the next Count
+// messages of one Type that would arrive from some nodes at others. Without Type, From or
+// To, any will do. Type is a name from the trace, as for a filter.
+//
+// Healing releases them: they arrive at that instant, even if their sender or receiver has
+// restarted meanwhile. They are lost if the receiver is down or cut off then. FIFO links
+// keep their order, so the fault is skipped there.
+type Straggler struct {
+	Type     string
+	From, To []sim.NodeID
+	Count    int64 // 0 means 1
+}
+
+// maxStragglers bounds Straggler.Count.
+const maxStragglers = 1000
+
+func (Straggler) Kind() Kind       { return "straggler" }
+func (f Straggler) String() string { return spell(f) }
+
+func (f Straggler) tells() string {
+	what := either(f.Type != "", f.Type+" message", "message")
+	if f.Count > 1 {
+		return fmt.Sprintf("the next %d %ss %s%sare held back", f.Count, what, ends("from ", f.From), ends("to ", f.To))
+	}
+	return fmt.Sprintf("the next %s %s%sis held back", what, ends("from ", f.From), ends("to ", f.To))
+}
+
+func (f Straggler) Fields(v Fields) Fault {
+	v.Name("type", &f.Type)
+	v.Nodes("from", &f.From)
+	v.Nodes("to", &f.To)
+	v.Int("count", &f.Count)
+	return f
+}
+
+func (f Straggler) Check() error {
+	if f.Count < 0 || f.Count > maxStragglers {
+		return outside("count", f.Count, "1 … %d", maxStragglers)
+	}
+	return firstError(checkName("type", f.Type), distinct("from", f.From), distinct("to", f.To))
+}
+
+func (Straggler) otherwise(field string) string {
+	return map[string]string{"type": "any type", "from": "all nodes", "to": "all nodes", "count": "1"}[field]
+}
+
+func (Straggler) Blocked(s *Stage) error {
+	if s.World.FIFO() {
+		return reason{text: "FIFO links keep their order"}
+	}
+	return nil
+}
+
+func (f Straggler) Apply(s *Stage) func() {
+	return s.World.Disturb(sim.LinkRule{From: f.From, To: f.To, Type: f.Type, Hold: true, Limit: int(cmp.Or(f.Count, 1)), Met: s.met, Hit: s.hit()})
+}
+
+func (f Straggler) missed() string {
+	return fmt.Sprintf("no matching %s arrived while it was active", cmp.Or(f.Type, "message"))
+}
+
+func (f Straggler) Weaker() []Fault {
+	if f.Count <= 1 {
+		return nil
+	}
+	f.Count = 0
+	return []Fault{f}
+}
+
+func (Straggler) serversOnly()       {}
+func (Straggler) Within(Model) error { return nil }
+
+// draw holds back messages to one server. Scenes also choose a type, among those that the run has shown.
+func (Straggler) draw(d *dice) Fault {
+	if len(d.servers) == 0 {
+		return nil
+	}
+	return Straggler{To: []sim.NodeID{d.servers[d.below("node", int64(len(d.servers)))]}, Count: 2 * d.below("count", 3)}
+}

@@ -1,0 +1,121 @@
+package faults
+
+import (
+	"math/bits"
+	"slices"
+	"time"
+
+	"distsim/sim"
+)
+
+// style is what the scenes of one run have in common. It differs from seed to seed (swarm testing):
+// frequent restarts expose a vote that was not persisted, and hide a bug that needs a stable leader.
+// Chances are in percent.
+type style struct {
+	rand stream
+
+	steps      int   // in a scene, at most
+	cues       int   // that the first step of a kind ends a scene
+	leader     int   // that the leader is the victim
+	calm       int   // that a scene has no victim
+	keep       int   // that its fault lasts into the next scenes
+	restart    int   // for each server, that it restarts at the start of a scene
+	late       int   // that a scene begins a little after the step that ended the one before
+	stragglers int   // that a scene holds back single messages
+	clients    int   // that a partition divides the clients too
+	skew       int   // that the clocks of the two sides drift apart
+	weather    int   // 1: timed faults accompany the scenes
+	weights    []int // of the situations
+}
+
+// scenesShare is the percentage of seeds that use scenes. The others use the timed planner, which has
+// more kinds of faults.
+const scenesShare = 70
+
+// drawStyle is false if the seed chooses the timed planner, or the model allows no scenes.
+func drawStyle(m Model, w *sim.World, seed uint64) (st style, ok bool) {
+	st.rand = stream{seed: seed, name: "style"}
+	r := &st.rand
+	if !m.Scenes || m.Servers == 0 || !r.chance(scenesShare) {
+		return st, false
+	}
+	st.steps = oneOf(r, 30, 30, 60, 60, 150)
+	st.cues = oneOf(r, 0, 0, 3, 10)
+	st.leader = oneOf(r, 0, 50, 90, 90)
+	st.calm = oneOf(r, 5, 30)
+	st.keep = oneOf(r, 0, 0, 25)
+	st.late = oneOf(r, 0, 0, 40)
+	st.clients = oneOf(r, 0, 0, 50)
+	st.weather = oneOf(r, 0, 0, 0, 1)
+	if m.Allows("crash") && m.MaxDown > 0 && m.MinDowntime == 0 {
+		st.restart = oneOf(r, 0, 0, 10, 10, 40)
+	}
+	if m.Allows("straggler") && !w.FIFO() {
+		st.stragglers = oneOf(r, 0, 0, 0, 30, 30, 80)
+	}
+	if m.Allows("clock_drift") && m.DriftPPM > 0 {
+		st.skew = oneOf(r, 0, 0, 90)
+	}
+	st.weights = make([]int, len(situations))
+	for i, s := range situations {
+		if s.possible(m) {
+			st.weights[i], ok = oneOf(r, s.weights...), true
+		}
+	}
+	return st, ok
+}
+
+// background is the timed faults that accompany the scenes in some runs: those that disturb without
+// putting a server out of reach.
+func (st *style) background(m Model, w *sim.World, chaos time.Duration) []Entry {
+	plan := []Entry{}
+	if st.weather > 0 {
+		m.Kinds = slices.DeleteFunc(slices.Clone(m.Kinds), func(k Kind) bool { return !slices.Contains(backgroundKinds, k) })
+		m.Moments, m.ClientMoments = nil, nil
+		return Draw(m, w, chaos)
+	}
+	if st.stragglers > 0 && m.Allows("duplicate") && m.DuplicatePPM > 0 && st.rand.chance(50) {
+		plan = append(plan, Entry{Fault: Duplicate{PPM: min(m.DuplicatePPM, million)}}) // so that some stragglers are copies
+	}
+	return plan
+}
+
+var backgroundKinds = []Kind{"loss", "delay", "duplicate", "reorder", "slow", "clock_drift", "clock_step", "clock_offset"}
+
+// stream is the random numbers of the scenes planner.
+type stream struct {
+	seed uint64
+	name string
+	k    uint64
+}
+
+// seek goes to the numbers for one choice of a scene, which are the same whatever came before.
+func (r *stream) seek(scene int, choice string) { r.name, r.k = choice, uint64(scene)<<32 }
+
+// below draws one of 0 … n−1.
+func (r *stream) below(n int) int { return int(r.below64(int64(n))) }
+
+func (r *stream) below64(n int64) int64 {
+	r.k++
+	hi, _ := bits.Mul64(sim.Draw(r.seed, sim.Identity{Subject: sim.OfPlanner, Name: r.name, K: r.k}), uint64(n))
+	return int64(hi)
+}
+
+func (r *stream) chance(percent int) bool { return percent > 0 && r.below(100) < percent }
+
+// spread draws from least to most, with each octave about as likely as any other.
+func (r *stream) spread(least, most int64) int64 {
+	octaves := bits.Len64(uint64(most / least))
+	from := least << r.below(octaves)
+	return min(from+r.below64(from), most)
+}
+
+func oneOf[T any](r *stream, values ...T) T { return values[r.below(len(values))] }
+
+// take removes a random node from a list.
+func (r *stream) take(ids *[]sim.NodeID) sim.NodeID {
+	i := r.below(len(*ids))
+	id := (*ids)[i]
+	*ids = slices.Delete(*ids, i, i+1)
+	return id
+}

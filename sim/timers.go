@@ -1,0 +1,24 @@
+package sim
+
+import "time"
+
+// Timer describes a timer that is armed. Sleeps and the timeouts of calls are timers too.
+type Timer struct {
+	Type  int32         // of its key: an index into Trace.Names
+	Left  time.Duration // on the node's monotonic clock
+	Cause uint64        // the record of the step that armed it; its record has the same Cause when it fires
+}
+
+// Timers lists the armed timers of a node, for observers.
+func (w *World) Timers(id NodeID) []Timer {
+	m := w.mustMachine(id)
+	var armed []Timer
+	for _, e := range m.envs {
+		for i := 0; e != nil && i < len(e.timers); i++ {
+			if t := &e.timers[i]; t.armed {
+				armed = append(armed, Timer{t.typ, time.Duration(t.deadline - m.clock.local(w.now)), t.cause})
+			}
+		}
+	}
+	return armed
+}
