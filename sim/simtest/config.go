@@ -14,6 +14,7 @@ import (
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/run"
+	"distsim/sim/simtest/internal/timescale"
 )
 
 // Config says how many seeds to run, in what world, and what must hold. The
@@ -24,6 +25,12 @@ type Config struct {
 
 	Net  sim.NetConfig  // the network when no fault disturbs it
 	Disk sim.DiskConfig // the disk when no fault disturbs it
+
+	// Adapt derives the durations that are zero from the protocol's own timers: Net.Latency,
+	// Disk.Sync, Chaos, Quiet, and Most, Delay, Window and Slow of Faults. Two runs without
+	// faults measure them first, so the callback is called twice more. Plans store the result
+	// as the parameters latency, timeout and fault_phase. [Standard] sets it.
+	Adapt bool
 
 	// Faults is what may go wrong: each seed draws its own faults within it. The
 	// zero Model means none; a kind that the model leaves no room for, or a world
@@ -93,6 +100,8 @@ type Config struct {
 	// Records keeps every record of every run, which is slow. Failing seeds are
 	// recorded without it, by running them again; a Check that uses Trace needs it.
 	Records bool
+
+	measured *measured // shared by the runs of one test; see complete
 }
 
 // Demand is required coverage: something that at least one run of a test must reach.
@@ -134,6 +143,10 @@ func (c Config) complete() Config {
 	if c.Repeat == 0 && c.Seeds >= repeatedFrom {
 		c.Repeat = defaultRepeat
 	}
+	if c.Adapt {
+		c.measured = cmp.Or(c.measured, &measured{})
+		return c
+	}
 	if c.Chaos == 0 {
 		c.Chaos = defaultPhase
 	}
@@ -165,6 +178,9 @@ func (c Config) check() error {
 	case c.Chaos < 0 || c.Quiet < 0:
 		return fmt.Errorf("Config.Chaos is %v and Config.Quiet %v: durations must not be negative", c.Chaos, c.Quiet)
 	}
+	if c.Adapt {
+		c = c.scaled(timescale.Default)
+	}
 	return inFaults(c.Faults.CheckKinds())
 }
 
@@ -172,7 +188,7 @@ func (c Config) check() error {
 func (c Config) checkDefined() error {
 	own := map[string]bool{"Net": c.Net != (sim.NetConfig{}), "Disk": c.Disk != (sim.DiskConfig{}), "Faults": len(c.Faults.Kinds) > 0,
 		"Script": c.Script != nil, "Live": c.Live != nil, "Judge": c.Judge != nil, "Check": c.Check != nil,
-		"Buggify": c.Buggify != 0, "Sometimes": c.Sometimes != 0, "Marks": c.Marks != nil}
+		"Buggify": c.Buggify != 0, "Sometimes": c.Sometimes != 0, "Marks": c.Marks != nil, "Adapt": c.Adapt}
 	for _, name := range slices.Sorted(maps.Keys(own)) {
 		if own[name] {
 			return fmt.Errorf("Config.%s and Config.System are both set, but the system brings its own: leave one out", name)

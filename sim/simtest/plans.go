@@ -11,6 +11,7 @@ import (
 	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/run"
+	"distsim/sim/simtest/internal/timescale"
 )
 
 // mostFaults bounds the faults of a generated plan: many enough to meet each
@@ -34,8 +35,12 @@ const mostFaults = 12
 // prefers fewer faults, then shorter, milder and earlier ones that target a node by name, then a small
 // seed. Faults are generated independently, so removing one does not change the others. Plans panics
 // if the model allows a kind that it cannot generate, or if there are too few servers for any fault.
+// It sees no protocol, so for cfg.Adapt it assumes timeouts of 100ms; Check measures them.
 func Plans(cfg Config, servers int) *rapid.Generator[faults.Plan] {
-	cfg = cfg.complete()
+	var params []faults.Param
+	if cfg = cfg.complete(); cfg.Adapt {
+		cfg, params = cfg.scaled(timescale.Default), timescale.Default.Params()
+	}
 	model := cfg.Faults
 	if err := firstError(model.CheckKinds(), model.CheckWorld(servers)); err != nil {
 		panic(fmt.Sprintf("simtest: %v", inFaults(err)))
@@ -43,7 +48,7 @@ func Plans(cfg Config, servers int) *rapid.Generator[faults.Plan] {
 	model.Servers = servers
 	entries := rapid.SliceOfN(entry(cfg, servers), 0, mostFaults)
 	return rapid.Custom(func(t *rapid.T) faults.Plan {
-		plan := faults.Plan{Version: faults.Version, Faults: []faults.Entry{}}
+		plan := faults.Plan{Version: faults.Version, Params: params, Faults: []faults.Entry{}}
 		if len(model.Kinds) > 0 {
 			plan.Faults = model.Fit(entries.Draw(t, "faults"))
 		}

@@ -91,6 +91,15 @@ func (c Config) system(plan faults.Plan, build func(w *sim.World)) (*run.System,
 	if c.System != nil {
 		return c.defined(plan, build)
 	}
+	if c.Adapt {
+		c, params, err := c.adapted(plan, build)
+		if err != nil {
+			return nil, nil, err
+		}
+		plan.Params = nil
+		s, _, err := c.system(plan, build)
+		return s, params, err
+	}
 	switch {
 	case len(plan.Params) > 0:
 		return nil, nil, errors.New("the plan has params, but this test takes none; only a test with Config.System does")
@@ -135,6 +144,7 @@ func (c Config) build(s *run.Setup, build func(w *sim.World), drawn bool) {
 	if drawn {
 		s.Err = inFaults(c.Faults.CheckWorld(s.World.ServerCount()))
 	}
+	s.Err = cmp.Or(s.Err, c.checkProtected(s.World.ServerCount()))
 	if c.Judge != nil {
 		s.Judge = func() ([]checker.Result, error) {
 			if panicked(s.World) { // in the middle of a step

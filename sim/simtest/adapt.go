@@ -1,0 +1,44 @@
+package simtest
+
+import (
+	"cmp"
+	"sync"
+	"time"
+
+	"distsim/faults"
+	"distsim/sim"
+	"distsim/sim/simtest/internal/timescale"
+)
+
+// measured holds the time scale of one test's protocol, once it is known.
+type measured struct {
+	once  sync.Once
+	scale timescale.Scale
+}
+
+// adapted fills in the durations of a Config that has Adapt set, and returns the parameters that stand
+// for them in a plan. The plan's own parameters count first.
+func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []faults.Param, error) {
+	scale, err := timescale.Of(plan.Params, func() timescale.Scale {
+		c.measured.once.Do(func() {
+			c.measured.scale = timescale.Measure(sim.Config{Net: c.Net, Disk: c.Disk}, func(w *sim.World) { add(build, w) }, c.Hang)
+		})
+		return c.measured.scale
+	})
+	return c.scaled(scale), scale.Params(), err
+}
+
+// scaled derives the durations that are zero from a time scale.
+func (c Config) scaled(s timescale.Scale) Config {
+	world := s.Apply(sim.Config{Net: c.Net, Disk: c.Disk})
+	c.Net, c.Disk, c.Adapt = world.Net, world.Disk, false
+	c.Chaos = cmp.Or(c.Chaos, s.Chaos)
+	c.Quiet = cmp.Or(c.Quiet, s.Chaos+10*s.Timeout)
+	const least = 2 * time.Millisecond // that the planner can generate
+	m := &c.Faults
+	m.Most = cmp.Or(m.Most, max(least, m.Least, m.MinDowntime, 4*s.Timeout))
+	m.Delay = cmp.Or(m.Delay, max(least, s.Timeout))
+	m.Window = cmp.Or(m.Window, max(least, 2*s.Timeout))
+	m.Slow = cmp.Or(m.Slow, max(least/20, 5*s.Latency))
+	return c
+}

@@ -1,0 +1,124 @@
+// Package timescale measures how fast a protocol lives, by watching its timers in runs without faults.
+package timescale
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"distsim/faults"
+	"distsim/sim"
+	"distsim/sim/run"
+)
+
+// Scale is the three durations from which a test's other durations follow. A plan stores them as
+// parameters, so that it replays on the same network after the protocol has changed.
+type Scale struct {
+	Latency time.Duration // the least that a message takes
+	Timeout time.Duration // the longest that the protocol waits before it reacts to a fault
+	Chaos   time.Duration // the length of the fault phase
+}
+
+// Default is the scale of a protocol that shows no timers.
+var Default = Scale{Latency: time.Millisecond, Timeout: 100 * time.Millisecond, Chaos: 2 * time.Second}
+
+// Net is the network without faults.
+func (s Scale) Net() sim.Dist { return sim.Uniform(s.Latency, 5*s.Latency) }
+
+// Sync is how long the disk takes.
+func (s Scale) Sync() sim.Dist { return sim.Uniform(s.Latency/2, 3*s.Latency) }
+
+// field is a Scale's duration under its name in plans.
+type field struct {
+	name  string
+	value *time.Duration
+}
+
+func (s *Scale) fields() []field {
+	return []field{{"latency", &s.Latency}, {"timeout", &s.Timeout}, {"fault_phase", &s.Chaos}}
+}
+
+// Params is the scale as the parameters of a plan.
+func (s Scale) Params() []faults.Param {
+	var params []faults.Param
+	for _, f := range s.fields() {
+		params = append(params, faults.Param{Name: f.name, Value: f.value.String()})
+	}
+	return params
+}
+
+// The limits of a scale's durations keep their multiples far from overflow.
+const (
+	shortest = time.Microsecond
+	longest  = 10_000 * time.Hour
+)
+
+// Of reads a scale from the parameters of a plan. It calls measure only if some are missing.
+func Of(params []faults.Param, measure func() Scale) (Scale, error) {
+	var s Scale
+	fields := s.fields()
+	for _, p := range params {
+		i := slices.IndexFunc(fields, func(f field) bool { return f.name == p.Name })
+		if i < 0 {
+			return s, fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout and fault_phase", p.Name)
+		}
+		d, err := time.ParseDuration(p.Value)
+		if err != nil || d < shortest || d > longest {
+			return s, fmt.Errorf("the plan's parameter %s is %q; it must be a duration from 1us to 10000h, such as 20ms", p.Name, p.Value)
+		}
+		*fields[i].value = d
+	}
+	if s.Latency == 0 || s.Timeout == 0 || s.Chaos == 0 {
+		m := measure()
+		s = Scale{cmp.Or(s.Latency, m.Latency), cmp.Or(s.Timeout, m.Timeout), cmp.Or(s.Chaos, m.Chaos)}
+	}
+	return s, nil
+}
+
+// Measure runs the world that build makes twice, with seed 1 and without faults: once to see its timers,
+// and once on the network that suits them, to see how long the clients are busy. The configuration's own
+// latencies are used where it has any. Failures of these runs are left to the runs of the test.
+func Measure(world sim.Config, build func(w *sim.World), hang time.Duration) Scale {
+	var seen timers
+	first := run.System{World: Scale{Latency: 20 * time.Microsecond}.Apply(world), MinChaos: time.Minute, Chaos: time.Hour, Build: func(s *run.Setup) {
+		build(s.World)
+		s.World.AddInvariant(sim.Observe(seen.observe))
+	}}
+	if _, err := first.Run(noFaults(), run.Options{MaxRecords: 50_000, Hang: hang}); err != nil {
+		return Default
+	}
+	s := Default
+	if short, long, ok := seen.timeouts(); ok {
+		s.Latency, s.Timeout = rounded(short/100), rounded(long)
+	}
+	busy := 40 * s.Timeout // if the clients never finish
+	second := run.System{World: s.Apply(world), Chaos: busy, Build: func(s *run.Setup) { build(s.World) }}
+	if r, err := second.Run(noFaults(), run.Options{MaxRecords: 1_000_000, Hang: hang}); err == nil && len(r.Phases) > 0 {
+		busy = time.Duration(r.Phases[0].To)
+	}
+	s.Chaos = rounded(min(3*busy, 40*s.Timeout) + 8*s.Timeout)
+	return s
+}
+
+// Apply gives a world the scale's latencies, where it has none of its own.
+func (s Scale) Apply(world sim.Config) sim.Config {
+	world.Net.Latency, world.Disk.Sync = cmp.Or(world.Net.Latency, s.Net()), cmp.Or(world.Disk.Sync, s.Sync())
+	return world
+}
+
+func noFaults() faults.Plan {
+	return faults.Plan{Version: faults.Version, Seed: 1, Faults: []faults.Entry{}}
+}
+
+// rounded is the nearest of 1, 1.5, 2, 3, 5 and 7 times a power of ten, so that a small change of the
+// protocol seldom changes the runs of its seeds.
+func rounded(d time.Duration) time.Duration {
+	d = min(max(d, shortest), longest)
+	unit := time.Duration(1)
+	for unit*100 <= d {
+		unit *= 10
+	}
+	distance := func(k time.Duration) time.Duration { return (k*unit - d).Abs() }
+	return unit * slices.MinFunc([]time.Duration{10, 15, 20, 30, 50, 70, 100}, func(a, b time.Duration) int { return cmp.Compare(distance(a), distance(b)) })
+}

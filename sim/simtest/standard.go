@@ -1,0 +1,99 @@
+package simtest
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"distsim/faults"
+	"distsim/sim"
+)
+
+// Standard returns a Config with every fault that a crash-tolerant protocol should survive:
+//
+//   - partitions of all shapes, and messages that are lost, duplicated, delayed and reordered;
+//   - crashes of any number of servers, in which unsynced writes are lost, torn or kept;
+//   - paused and slow processes, and stalled disks;
+//   - such faults aimed at the moment of a sync or a timeout.
+//
+// Clocks are exact, unless you call [Config.WithClockFaults]. Disks keep what was synced, and clients
+// do not crash. Latencies and the lengths of faults follow the protocol's timeouts; see Config.Adapt.
+// Set Judge, and run it:
+//
+//	cfg := simtest.Standard()
+//	cfg.Judge = simtest.Linearizable(spec.Register())
+//	simtest.Run(t, cfg, cluster)
+//
+// Later versions may add faults and change the runs of seeds. Saved plans replay as before.
+func Standard() Config {
+	return Config{
+		Seeds: standardSeeds,
+		Adapt: true,
+		Faults: faults.Model{
+			Kinds: []faults.Kind{
+				"partition", "partition_one_way", "isolate", "bridge", "majorities_ring", "flap",
+				"loss", "duplicate", "delay", "reorder", "hold", "clog", "swizzle_clog", "straggler",
+				"crash", "pause", "slow", "disk_stall",
+			},
+			MaxDown:      anyNumber,
+			LossPPM:      300_000,
+			DuplicatePPM: 300_000,
+			CrashModels:  []sim.CrashModel{sim.LoseAll, sim.KeepPrefix, sim.TornTail, sim.KeepSubset, sim.KeepAll},
+			Moments:      []faults.Moment{{Of: sim.Syncing}, {Of: sim.Synced}, {Of: sim.Timeout}},
+			Thorough:     true,
+			Scenes:       true,
+		},
+	}
+}
+
+const (
+	standardSeeds = 3000
+	anyNumber     = 1 << 20 // of servers
+)
+
+// Without returns the Config without some kinds of faults, such as "duplicate" for a protocol that
+// assumes its transport removes duplicates. It panics if there is no such kind.
+func (c Config) Without(kinds ...faults.Kind) Config {
+	for _, k := range kinds {
+		if _, ok := faults.OfKind(k); !ok {
+			panic(fmt.Sprintf("simtest: Config.Without: %v", faults.Model{Kinds: []faults.Kind{k}}.CheckKinds()))
+		}
+	}
+	c.Faults.Kinds = slices.DeleteFunc(slices.Clone(c.Faults.Kinds), func(k faults.Kind) bool { return slices.Contains(kinds, k) })
+	return c
+}
+
+// Protect returns the Config with some servers that are never crashed or paused, such as a coordinator
+// that is not replicated. Their links can still fail.
+func (c Config) Protect(servers ...sim.NodeID) Config {
+	c.Faults.Protected = slices.Concat(c.Faults.Protected, servers)
+	return c
+}
+
+// WithClockFaults returns the Config with server clocks that run fast or slow by up to driftPPM parts
+// per million, and wall clocks that are up to offset ahead or behind, on top of what they have drifted.
+// Zero leaves that fault off. The bounds hold for each clock: two clocks can differ by twice as much.
+func (c Config) WithClockFaults(driftPPM int64, offset time.Duration) Config {
+	c = c.Without("clock_drift", "clock_offset")
+	c.Faults.DriftPPM, c.Faults.Offset = driftPPM, offset
+	if driftPPM != 0 {
+		c.Faults.Kinds = append(c.Faults.Kinds, "clock_drift")
+	}
+	if offset != 0 {
+		c.Faults.Kinds = append(c.Faults.Kinds, "clock_offset")
+	}
+	return c
+}
+
+// checkProtected validates Faults.Protected for a world with the given number of servers.
+func (c Config) checkProtected(servers int) error {
+	for _, id := range c.Faults.Protected {
+		switch {
+		case !id.IsServer() || id.Ordinal() > servers:
+			return fmt.Errorf("Config.Faults.Protected lists %v, but the test has %s, from n1", id, count(servers, "server"))
+		case c.Live != nil && !slices.Contains(c.Live.Exempt, id):
+			return fmt.Errorf("Config.Faults.Protected lists %v, but the liveness check may stop it: add it to Config.Live.Exempt", id)
+		}
+	}
+	return nil
+}
