@@ -50,7 +50,7 @@ func arrows() []Arrow {
 			"which runs there are is a matter of decisions alone"},
 		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input},
 			"a plan means one run, for every caller and every protocol"},
-		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", input, rapid},
+		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", input, rapid},
 			"simtest drives any protocol, so it knows none"},
 		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, "distsim/faults"},
 			"faults are values; they strike whatever runs"},
