@@ -30,7 +30,7 @@ const goldenSeeds = 3
 // TestGoldenHashes pins the trace hash of a few seeds of every scenario. CI runs
 // it under GOMAXPROCS 1 and 2, -race and GOAMD64 v1 and v3, and with -short, which
 // means the first seed only, on other processors: a run is the same everywhere.
-// See docs/design.md.
+// See CONTRIBUTING.md.
 func TestGoldenHashes(t *testing.T) {
 	seeds := uint64(goldenSeeds)
 	if testing.Short() && !*update {

@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// Each benchmark below measures one cost of the kernel; docs/evaluation.md has a
-// table. All absolute figures depend on the machine and the hour: the ratios are
+// Each benchmark below measures one cost of the kernel; docs/evaluation.md has the
+// main results. All absolute figures depend on the machine and the hour: the ratios are
 // what counts.
 
 // BenchmarkW1 is the kernel with handlers, faults and hash on, beside a bare loop
