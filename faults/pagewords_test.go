@@ -38,7 +38,7 @@ func inPlanTerms(f faults.Fault, doc string) string {
 func boundsInWords(needs string) string {
 	needs = strings.NewReplacer(
 		"CrashModels of one or more, or nil", "`CrashModels` unset or with at least one entry",
-		"Most of 1ms/SlewPPM or more", "`Most` long enough to gain 1ms at that rate",
+		"Most of 1ms/SlewPPM or more", "a longest duration (`Most`) that is enough to gain 1ms at that rate",
 	).Replace(needs)
 	needs = regexp.MustCompile(`(\w+) of one or more`).ReplaceAllString(needs, "at least one entry in `$1`")
 	needs = regexp.MustCompile(`(\w+) of (\S+) or more`).ReplaceAllString(needs, "`$1` ≥ $2")
