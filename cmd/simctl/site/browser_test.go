@@ -70,7 +70,6 @@ func heartbeat(v visitor) {
 	v.open("#/lesson?name=split-brain")
 	v.clicks(".choice button", "a tenth of a second")
 	v.sees("figcaption", "✓")
-	v.sees(".lesson > p", "drop the heartbeat from n1 to n3")
 	v.clicks("a", "Change this run")
 	v.types("time in seconds", "0.650")
 	v.clicks(labelled("drop n1 → n3 Heartbeat at 0.650 s"), "")
@@ -85,6 +84,7 @@ func heartbeat(v visitor) {
 	}
 	v.clicks("a", "Back to the lesson")
 	v.clicks(".choice button", "n1 and n3")
+	v.sees(".lesson > p", "drop the heartbeat from n1 to n3")
 	v.sees(".end", "2 of 3")
 	state, err := lesson.ReadState([]byte(v.eval(`localStorage.getItem('distsim.progress.1')`)))
 	if err != nil || state.Lessons["split-brain"] != (lesson.Result{Questions: 3, Right: 2, Done: true}) {
