@@ -51,3 +51,26 @@ func BenchmarkHunt(b *testing.B) {
 	b.ReportMetric(200e9/two, "runs/s:j2")
 	b.ReportMetric(one/two, "ratio:j2")
 }
+
+// BenchmarkPlanners is the runs of a hunt, sorted by the planner that their seeds choose. The ratio is the
+// time of an event with scenes, relative to one with timed faults.
+func BenchmarkPlanners(b *testing.B) {
+	for _, name := range []string{"raft", "twopc", "shard", "es", "kv-crdt"} {
+		b.Run(name, func(b *testing.B) {
+			s, _ := Find(All(), name)
+			var took, events [2]float64
+			w := sim.New(sim.Config{})
+			for seed := uint64(1); b.Loop(); seed++ {
+				before := b.Elapsed()
+				run, err := s.runIn(w, faults.Plan{Version: faults.Version, Seed: seed}, Options{Drawn: true})
+				if err != nil {
+					b.Fatal(err)
+				}
+				i := min(len(run.Result.Scenes), 1)
+				took[i] += float64(b.Elapsed() - before)
+				events[i] += float64(run.Report.Events)
+			}
+			b.ReportMetric(took[1]/events[1]/(took[0]/events[0]), "scenes/timed")
+		})
+	}
+}

@@ -23,7 +23,7 @@ var (
 // Every relative link in the manual leads to a file, and every anchor to a heading.
 func TestLinksOfTheManual(t *testing.T) {
 	repo := os.DirFS("../..")
-	pages := []string{"README.md", "CONTRIBUTING.md"}
+	pages := []string{"README.md", "CONTRIBUTING.md", "CHANGELOG.md"}
 	err := fs.WalkDir(repo, "docs", func(name string, _ fs.DirEntry, err error) error {
 		if path.Ext(name) == ".md" {
 			pages = append(pages, name)

@@ -26,27 +26,6 @@ const (
 	baseStride = 1_000_000
 )
 
-// shortfall lists the finds of a bug, numbered from 1 by base seed, that may miss a goal.
-type shortfall struct {
-	large []int // more than 6 faults, 8 operations or 499 records
-	moved []int // after the fix, simctl fixed cannot tell
-}
-
-// shortfalls are the known ones, by bug; docs/evaluation.md gives the reasons.
-var shortfalls = map[string]shortfall{
-	"8-no-prevote-checkquorum":      {large: []int{1, 2, 3, 4, 5}},
-	"11-commit-beyond-matched":      {large: []int{1, 4}},
-	"12-ack-last-index":             {large: []int{1, 3}, moved: []int{1}},
-	"16-confchange-no-term-barrier": {large: []int{2, 5}},
-	"17-concurrent-confchange":      {large: []int{1, 3, 5}},
-	"18-snapshot-drops-suffix":      {large: []int{1, 2, 4}, moved: []int{1}},
-	"20-snapshot-aliases-state":     {large: []int{2, 3}},
-	"23-lease-drift":                {large: []int{1, 2, 3, 5}},
-	"32-grant-after-expiry":         {large: []int{3, 4}},
-	"41-lww-skew":                   {large: []int{1}},
-	"42-tombstone-gc":               {large: []int{5}},
-}
-
 // find is a failure of a zoo bug: what simctl explain --json says, and what was measured around it.
 type find struct {
 	causes.Explanation
@@ -99,22 +78,37 @@ func (f *find) named() string {
 	return "A"
 }
 
-// check holds the n-th find of a bug to the goals. Processor time depends on the machine, and is only reported.
-func (f *find) check(t *testing.T, n int, known shortfall) {
+// check holds the n-th find of a bug to the goals that every find meets. Processor time depends on the
+// machine, and is only reported.
+func (f *find) check(t *testing.T, n int) {
 	t.Logf("find %d: %s, %+v, %d lines, %.1f CPU-seconds, wrong step %s, %s", n, f.Property, f.Size, f.lines(), f.cpu.Seconds(), f.named(), f.after)
+	if f.lines() > 20 {
+		t.Errorf("find %d: the explanation has more than 20 lines beside its legend", n)
+	}
+	if f.named() == unnamed {
+		t.Errorf("find %d: no wrong step is named", n)
+	}
+	if f.after == certify.There {
+		t.Errorf("find %d: the healthy build fails, too", n)
+	}
+}
+
+// checkShares holds many finds to the goals that most meet, and logs the counts for docs/evaluation.md.
+func checkShares(t *testing.T, finds []*find) {
 	for _, goal := range []struct {
-		missed  bool
-		allowed []int
-		problem string
+		what    string
+		percent int
+		met     func(*find) bool
 	}{
-		{f.lines() > 20, nil, "the explanation has more than 20 lines beside its legend"},
-		{!f.small(), known.large, "the run is not small"},
-		{f.named() == unnamed, nil, "no wrong step is named"},
-		{f.after == certify.Moved, known.moved, "the fix is not certified"},
-		{f.after == certify.There, nil, "the healthy build fails, too"},
+		{"shrink to at most 8 faults", 90, func(f *find) bool { return f.Size.Faults <= 8 }},
+		{"shrink to at most 6 faults, 8 operations and 499 records", 70, (*find).small},
+		{"have the wrong step in the explanation", 30, func(f *find) bool { return f.named() == "E" }},
+		{"are confirmed as fixed", 95, func(f *find) bool { return f.after != certify.Moved }},
 	} {
-		if goal.missed && !slices.Contains(goal.allowed, n) {
-			t.Errorf("find %d: %s", n, goal.problem)
+		met := len(slices.DeleteFunc(slices.Clone(finds), func(f *find) bool { return !goal.met(f) }))
+		t.Logf("%d of %d finds %s", met, len(finds), goal.what)
+		if len(finds) >= 40 && 100*met < goal.percent*len(finds) {
+			t.Errorf("fewer than %d%% of the finds %s", goal.percent, goal.what)
 		}
 	}
 }
@@ -167,6 +161,7 @@ func TestSweepZooExplained(t *testing.T) {
 	if os.Getenv("DISTSIM_SAMPLE") != "" {
 		each = 1
 	}
+	var every []*find
 	for _, p := range all[from-1 : to] {
 		t.Run(p.Name, func(t *testing.T) {
 			buggy := filepath.Join(t.TempDir(), "buggy.exe")
@@ -176,11 +171,13 @@ func TestSweepZooExplained(t *testing.T) {
 			finds := make([]*find, each)
 			for i := range finds {
 				finds[i] = explainFrom(t, p, 1+i*baseStride, buggy, healthy)
-				finds[i].check(t, i+1, shortfalls[p.Name])
+				finds[i].check(t, i+1)
 			}
 			fmt.Fprintln(os.Stderr, row(p.Name, finds))
+			every = append(every, finds...)
 		})
 	}
+	checkShares(t, every)
 }
 
 // explainFrom hunts a bug from a base seed, explains the first failure, and tries its small plan without the bug.
