@@ -52,6 +52,8 @@ func arrows() []Arrow {
 			"a plan means one run, for every caller and every protocol"},
 		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", input, rapid},
 			"simtest drives any protocol, so it knows none"},
+		{"distsim/sim/simtest/internal/fixtures/...", []string{"std", "distsim/sim", history, "distsim/nodes/wal/...", "distsim/checker/spec", "distsim/sim/simtest/internal/fixtures/kv"},
+			"the fixtures are written as a user would, and do not know how they are tested"},
 		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, "distsim/faults"},
 			"faults are values; they strike whatever runs"},
 		{"distsim/faults/planfile", []string{"std", "distsim/sim", history, "distsim/faults", input, yaml},
