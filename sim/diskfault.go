@@ -72,6 +72,7 @@ func (w *World) DisturbDisk(id NodeID, r DiskRule) (end func()) {
 		}
 		rules.list = slices.DeleteFunc(rules.list, func(x *DiskRule) bool { return x == rule })
 		w.diskRules--
+		w.heals(m)
 		stalled := rules.stalled
 		rules.stalled = nil
 		for i := range stalled { // those that another rule stalls come back

@@ -90,6 +90,14 @@ func (g group) has(id NodeID) bool {
 	return len(g) == 0 && id.IsServer() || slices.Contains(g, id)
 }
 
+// in lists the group's servers.
+func (g group) in(w *World) []NodeID {
+	if len(g) == 0 {
+		return w.Servers()
+	}
+	return g
+}
+
 // lacksField is the violation of an invariant that cannot read a server's view.
 func lacksField(w *World, id NodeID, what string) *Violation {
 	var names []string
@@ -101,7 +109,7 @@ func lacksField(w *World, id NodeID, what string) *Violation {
 		has = "its view has " + strings.Join(names, ", ")
 	}
 	v := &Violation{Nodes: []NodeID{id}, Detail: fmt.Sprintf(
-		"cannot be checked: %v shows no %s (%s); add the field, or list the servers to check", id, what, has)}
+		"cannot be checked: %v shows no %s (%s); add the field, or list the nodes to check", id, what, has)}
 	return v.Titled("%v shows no %s", id, what)
 }
 

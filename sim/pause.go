@@ -35,6 +35,7 @@ func (w *World) resume(m *machine, inc uint32) {
 	}
 	m.waits = m.busy
 	w.setPaused(m, false)
+	w.heals(m)
 	resume := w.seal(w.rec(KindResume, m))
 	w.release(m, resume)
 	w.finishStep(m, resume)

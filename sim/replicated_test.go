@@ -105,7 +105,7 @@ func TestOneLeaderPerTermNeedsItsFields(t *testing.T) {
 		{showsRole("backup", 0), `field "term" (its view has role, ballot)`},
 	} {
 		wantDetail(t, puppets(t, c.view, OneLeaderPerTerm("term")),
-			"cannot be checked: n1 shows no "+c.want+"; add the field, or list the servers to check")
+			"cannot be checked: n1 shows no "+c.want+"; add the field, or list the nodes to check")
 	}
 }
 

@@ -91,6 +91,7 @@ func (w *World) Disturb(r LinkRule) (end func()) {
 			return
 		}
 		w.trace.mended(wall, w.now)
+		w.health.ended = append(w.health.ended, endedRule{rule, w.now})
 		w.net.rules = slices.DeleteFunc(w.net.rules, func(x *LinkRule) bool { return x == rule })
 		w.net.rulesChanged(w.chooser)
 		w.letGo(rule)

@@ -37,6 +37,7 @@ func (w *World) Slow(id NodeID, by Dist, name string) (end func()) {
 		}
 		m.slow = slices.DeleteFunc(m.slow, func(x *slowness) bool { return x == rule })
 		w.slowRules--
+		w.heals(m)
 	}
 }
 
@@ -97,6 +98,7 @@ func (w *World) ready(m *machine, inc uint32) {
 		return
 	}
 	m.busy, m.waits = false, m.paused
+	w.heals(m)
 	if m.paused { // the sends leave when it resumes
 		w.noteHeldUp(m)
 		return

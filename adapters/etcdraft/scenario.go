@@ -6,6 +6,7 @@ import (
 
 	"distsim/adapters/etcdraft/host"
 	"distsim/nodes/kv"
+	"distsim/nodes/raft/invariant"
 	"distsim/scenarios"
 	"distsim/sim"
 )
@@ -87,6 +88,7 @@ func addServers(b *scenarios.Build) {
 		b.World.AddBuild(id, "v2", func() sim.Node { return host.NewServer(next) })
 	}
 	b.World.AddInvariant(host.Invariants(cfg.Archive)...)
+	b.World.AddInvariant(invariant.CatchUp(2*time.Second, "raft"))
 	if b.Values.Bool("ring") {
 		b.World.AddInvariant(judgeLeaders()...)
 	}

@@ -27,15 +27,18 @@ var promises = map[string]string{
 	"exactly-once":             "a read model counts each event once",
 	"same-as-replay":           "a state restored from a snapshot equals a replay of all events",
 
-	"progress":            "once faults stop, an operation completes in time",
-	"in-doubt-bounded":    "no participant waits for a decision longer than a bound",
-	"one-primary":         "at most one server accepts writes at a time",
-	"one-leader-per-term": "a term has at most one leader",
-	"replicas-agree":      "all replicas apply the same value at each position",
-	"panic":               "the code does not panic",
-	"hang":                "the code terminates",
-	"deterministic":       "the same plan gives the same run",
-	"lasting-leader":      "the leader is stable while it can reach a majority",
+	"progress":              "once faults stop, an operation completes in time",
+	"in-doubt-bounded":      "no participant waits for a decision longer than a bound",
+	"one-primary":           "at most one server accepts writes at a time",
+	"one-leader-per-term":   "a term has at most one leader",
+	"replicas-catch-up":     "a healthy replica does not stay behind its leader",
+	"replicas-converge":     "whenever the system is quiet, all replicas come to hold the same",
+	"clients-keep-sessions": "a healthy client keeps its session and its locks",
+	"replicas-agree":        "all replicas apply the same value at each position",
+	"panic":                 "the code does not panic",
+	"hang":                  "the code terminates",
+	"deterministic":         "the same plan gives the same run",
+	"lasting-leader":        "the leader is stable while it can reach a majority",
 }
 
 // ofProtocols says it for the invariants of our protocols, by the last part of their names.
@@ -51,6 +54,8 @@ var ofProtocols = map[string]string{
 	"match-is-true":         "a leader's match index never exceeds what the follower has persisted",
 	"read-is-current":       "a read sees everything that was committed before it was invoked",
 	"commits-own-term":      "a leader counts replicas only for entries of its own term",
+	"members-in-force":      "a server uses the latest configuration of its log or snapshot",
+	"replicas-catch-up":     "a healthy replica does not stay behind its leader",
 	"saved-before-said":     "a server persists its state before replying",
 	"noted-before-said":     "a server persists its state before replying",
 
@@ -62,6 +67,7 @@ var ofProtocols = map[string]string{
 
 	"one-holder":                 "a lock has at most one holder",
 	"no-stale-write":             "a write with an old fencing token is rejected",
+	"healthy-keeps-session":      "a healthy client keeps its session and its locks",
 	"tokens-increase":            "each grant has a larger fencing token than the previous one",
 	"owner-removes":              "only its holder or lease expiry releases a lock",
 	"failed-try-changes-nothing": "a failed acquire changes nothing",

@@ -69,6 +69,7 @@ func (s *Session) extend(from int64) {
 // onLeaseOver: the lease ends, unless it was renewed, or the clock was set back.
 func (s *Session) onLeaseOver() {
 	if left := s.Left(); left > 0 {
+		s.leased = true
 		s.env.Arm(leaseOver{}, left)
 		return
 	}
@@ -78,13 +79,16 @@ func (s *Session) onLeaseOver() {
 // over ends the session on this side. A request that is under way is in doubt, if an attempt
 // was made that may have reached somebody.
 func (s *Session) over() {
+	if s.leased {
+		s.lost++
+	}
 	s.reset()
 	s.owner.Lapsed()
 }
 
 // reset forgets the session and what it held.
 func (s *Session) reset() {
-	s.phase, s.held, s.ends = closed, nil, 0
+	s.phase, s.held, s.ends, s.leased = closed, nil, 0, false
 	for _, timer := range []any{leaseOver{}, beatDue{}, beatLost{}} {
 		s.env.Cancel(timer)
 	}

@@ -35,6 +35,8 @@ type Session struct {
 	ends   int64  // when the lease ends, on this machine's clock
 	opened int64  // when the session was asked for first
 	held   []Grant
+	leased bool // the lease of this session has begun
+	lost   int  // see Lost
 
 	ask *ask // under way; nil: none
 }

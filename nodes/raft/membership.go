@@ -118,6 +118,7 @@ func (n *Node) membersAt(i Index) *members.Config {
 // configure puts the latest configuration in force. A leader keeps what it knows of those who stay.
 func (n *Node) configure() {
 	c := &n.history[len(n.history)-1].Config
+	n.configured++
 	peers, followers := n.peers, n.followers
 	all := c.All()
 	n.peers, n.sides, n.own = make([]sim.NodeID, 0, len(all)), make([]members.Side, 0, len(all)), c.Side(n.self)

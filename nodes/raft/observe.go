@@ -1,7 +1,10 @@
 package raft
 
 import (
+	"slices"
+
 	"distsim/nodes/raft/invariant"
+	"distsim/nodes/raft/members"
 	"distsim/nodes/wal"
 	"distsim/nodes/wal/record"
 	"distsim/sim"
@@ -23,7 +26,7 @@ func InvariantsOf(parts []string) []sim.Invariant {
 }
 
 func groupIn(part string) invariant.Group {
-	return invariant.Group{Part: part, Disk: func() invariant.Disk { return &diskReader{} }}
+	return invariant.Group{Part: part, Disk: func() invariant.Disk { return &diskReader{} }, Configured: true}
 }
 
 // Group is this node as the invariants see it, for servers that are Raft nodes
@@ -41,6 +44,7 @@ func (o *Observed) Observe(s *invariant.State) {
 	cuts, cutAt := o.log.Cuts()
 	s.Cuts, s.CutAt = cuts, uint64(cutAt)
 	s.Asked, s.Served, s.ReadIndex = o.reads.asked, o.reads.told, uint64(o.reads.toldAt)
+	s.Configured = o.configured
 	s.Matched = 0
 	if s.Leads {
 		s.Matched = uint64(o.durable)
@@ -59,6 +63,42 @@ func (o *Observed) Voters() []sim.NodeID { return (*Node)(o).Members().Voters }
 
 // Outgoing are the voters before a change that is under way, whose majority must agree, too.
 func (o *Observed) Outgoing() []sim.NodeID { return (*Node)(o).Members().Outgoing }
+
+// Configuration is the one that an entry holds, if any; for 0 the initial one.
+func (o *Observed) Configuration(i uint64) (c members.Config, ok bool) {
+	if i == 0 {
+		return members.Config{Voters: o.cfg.Peers}, true
+	}
+	if e := o.log.At(Index(i)); e.Members {
+		return (*Node)(o).decode(e.Command), true
+	}
+	return c, false
+}
+
+// InUse is the servers whose votes and copies the node counts.
+func (o *Observed) InUse() (c members.Config) {
+	add := func(id sim.NodeID, side members.Side) {
+		if side&members.Incoming != 0 {
+			c.Voters = append(c.Voters, id)
+		}
+		if side&members.Outgoing != 0 {
+			c.Outgoing = append(c.Outgoing, id)
+		}
+	}
+	add(o.self, o.own)
+	for i, id := range o.peers {
+		add(id, o.sides[i])
+	}
+	slices.Sort(c.Voters)
+	slices.Sort(c.Outgoing)
+	return c
+}
+
+// Received changes with each piece of a snapshot that the node accepts.
+func (o *Observed) Received() uint64 {
+	in := &o.snapshots.incoming
+	return uint64(in.last)<<32 + uint64(len(in.state))
+}
 
 // Entry is the term and the command of an entry of the log.
 func (o *Observed) Entry(i uint64) (term uint64, command []byte) {

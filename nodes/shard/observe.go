@@ -10,11 +10,16 @@ import (
 // Invariants are those of the shards, and of the Raft groups of all servers. Pass them to one world
 // only.
 func Invariants(cfg Config) []sim.Invariant {
+	return append(invariant.All(), raft.InvariantsOf(cfg.Parts())...)
+}
+
+// Parts names the parts in which the Raft groups run.
+func (c Config) Parts() []string {
 	parts := []string{mapPart}
-	for g := 1; g <= max(cfg.Groups, 1); g++ {
+	for g := 1; g <= max(c.Groups, 1); g++ {
 		parts = append(parts, partOf(g))
 	}
-	return append(invariant.All(), raft.InvariantsOf(parts)...)
+	return parts
 }
 
 // Changes counts what has changed hands or shape in the groups of this server.

@@ -28,6 +28,14 @@ func (s *Server) Has(datacenter, worker int) bool {
 	return slices.Contains(s.workers, Worker{uint8(datacenter), uint8(worker)})
 }
 
+// SessionsLost counts the sessions with the lock service that have ended against the generator's will.
+func (s *Server) SessionsLost() int {
+	if l, ok := s.who.(*leased); ok {
+		return l.session.Lost()
+	}
+	return 0
+}
+
 // Waiting is how many requests wait.
 func (s *Server) Waiting() int { return len(s.queue) }
 

@@ -18,6 +18,8 @@ type Config struct {
 	Wait     time.Duration // how long a request waits for what its client has seen; 0: 50ms
 }
 
+const defaultExchange = 100 * time.Millisecond
+
 // Apply is when a replica shows an update.
 type Apply uint8
 
@@ -53,7 +55,7 @@ type waiting struct {
 
 // Server is the build function of a replica; for World.AddServer.
 func (c Config) Server() sim.Node {
-	c.Exchange, c.Wait = cmp.Or(c.Exchange, 100*time.Millisecond), cmp.Or(c.Wait, 50*time.Millisecond)
+	c.Exchange, c.Wait = cmp.Or(c.Exchange, defaultExchange), cmp.Or(c.Wait, 50*time.Millisecond)
 	return &Server{cfg: c, updates: map[sim.NodeID][]*Update{}, data: map[string]*Update{}, latest: map[int]int{}}
 }
 

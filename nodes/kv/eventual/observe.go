@@ -2,6 +2,7 @@ package eventual
 
 import (
 	"fmt"
+	"time"
 
 	"distsim/sim"
 )
@@ -28,7 +29,20 @@ func (s *Server) Digest() (sum uint64) {
 
 // Converged says which two running servers differ, and in which row, or nil if every key is
 // the same at all of its homes.
-func Converged(w *sim.World) error {
+func Converged(w *sim.World) error { return converged(w, false) }
+
+// Converges returns the invariant replicas-converge for so many servers, for one world: whenever the
+// system is quiet, all homes of a key come to hold the same. Tombstones are collected at different
+// times, so a missing row equals one.
+//
+// The bound is four rounds of anti-entropy, in each of which two servers compare twice. If the network
+// loses 1 % of all messages, all eight comparisons fail with a chance below 1e-9.
+func (c Config) Converges(servers int) sim.Invariant {
+	within := 4*time.Duration(servers-1)*c.complete(servers).tick() + 200*time.Millisecond
+	return sim.AssertQuiet("replicas-converge", within, func(w *sim.World) error { return converged(w, true) })
+}
+
+func converged(w *sim.World, collecting bool) error {
 	var running []*Server
 	for _, id := range w.Servers() {
 		if s, ok := w.Node(id).(*Server); ok && s.env != nil {
@@ -37,23 +51,35 @@ func Converged(w *sim.World) error {
 	}
 	for i, a := range running {
 		for _, b := range running[i+1:] {
-			if total(a.sums[b.env.ID()]) != total(b.sums[a.env.ID()]) {
-				return fmt.Errorf("%v and %v differ: %s", a.env.ID(), b.env.ID(), difference(a, b))
+			if total(a.sums[b.env.ID()]) == total(b.sums[a.env.ID()]) {
+				continue
+			}
+			if row := difference(a, b, collecting); row != "" {
+				return fmt.Errorf("%v and %v differ: %s", a.env.ID(), b.env.ID(), row)
 			}
 		}
 	}
 	return nil
 }
 
-// difference is the first row that two servers hold differently, in the words of each.
-func difference(a, b *Server) string {
+// difference is the first row that two servers hold differently, in the words of each. While
+// tombstones are being collected, one does not differ from no row, and the result may be "".
+func difference(a, b *Server, collecting bool) string {
+	collected := false
 	for _, side := range []*Server{a, b} {
 		for _, h := range side.own().all() {
 			x, y := a.own().get(h.Name), b.own().get(h.Name)
-			if x.hash != y.hash && a.isHome(h.Key) && b.isHome(h.Key) {
+			switch {
+			case x.hash == y.hash || !a.isHome(h.Key) || !b.isHome(h.Key):
+			case collecting && h.Dead() && (x.hash == 0 || y.hash == 0):
+				collected = true
+			default:
 				return x.words() + " and " + y.words()
 			}
 		}
+	}
+	if collected {
+		return ""
 	}
 	return "only in their checksums"
 }

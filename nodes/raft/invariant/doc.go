@@ -15,11 +15,14 @@
 //	R11 (state-machine-safety) a snapshot is the state after the committed entries up to its last
 //	R12 commits-own-term       a leader commits up to an entry of its own term
 //	R13 saved-before-said      a vote, a candidacy and accepted entries are on disk when a message says so
+//	R14 members-in-force       a node uses the latest configuration of its log or snapshot
 //
 // The paper's figure 3 has R1–R5; R10 is for reads without the log. What an event did is found from a
 // node's State in constant time, and only new entries and new disk records are looked at:
 // logs, disks and what was ever committed are kept as running hashes, so that
 // two prefixes compare in one step. Nothing allocates but the growth of those.
+//
+// CatchUp is separate, because it needs a time bound.
 //
 // Limits: membership is taken to be what the committing node says at that time.
 //

@@ -49,7 +49,7 @@ func newGroup(t *testing.T) *group {
 // disks makes a reader of each node's disk, in order.
 func (g *group) disks() invariant.Group {
 	next := 0
-	return invariant.Group{Disk: func() invariant.Disk {
+	return invariant.Group{Configured: true, Disk: func() invariant.Disk {
 		next++
 		return &script{of: g.nodes[next-1]}
 	}}
@@ -128,6 +128,7 @@ type fake struct {
 	salt, saltAt uint64
 	steps        uint64 // events that it was touched by
 	outgoing     []sim.NodeID
+	inUse        []sim.NodeID // nil: all three
 }
 
 func (f *fake) Step(*sim.Env, sim.NodeID, sim.Message) {}

@@ -1,6 +1,10 @@
 package invariant
 
-import "distsim/sim"
+import (
+	"slices"
+
+	"distsim/sim"
+)
 
 // Stepper is a Node that counts what it does. While the count stays, so does the State.
 type Stepper interface {
@@ -13,7 +17,7 @@ type Stepper interface {
 // events that are not its own.
 func Groups(name string, groups []Group) []sim.Invariant {
 	c := &crowd{}
-	panel := newPanel(name+".", c.focus)
+	panel := newPanel(name+".", slices.ContainsFunc(groups, func(g Group) bool { return g.Configured }), c.focus)
 	for _, g := range groups {
 		k := newKnowledge(g)
 		k.panel, k.label = panel, g.Part+": "
@@ -43,7 +47,7 @@ func (c *crowd) focus(w *sim.World, id sim.NodeID) func() {
 	}
 	var members []present
 	for _, k := range c.groups {
-		node := k.find(w, id)
+		node := find(w, id, k.group.Part)
 		k.inspect(k.member(w, id), node)
 		if s, here := node.(Stepper); here {
 			members = append(members, present{k, node, s.Steps(), *s.Steps()})

@@ -15,6 +15,7 @@ const (
 	matchIsTrue
 	readIsCurrent
 	commitsOwnTerm
+	membersInForce
 )
 
 var judges = [...]struct {
@@ -32,6 +33,7 @@ var judges = [...]struct {
 	matchIsTrue:        {"match-is-true", (*knowledge).matchIsTrue},
 	readIsCurrent:      {"read-is-current", (*knowledge).readIsCurrent},
 	commitsOwnTerm:     {"commits-own-term", (*knowledge).commitsOwnTerm},
+	membersInForce:     {"members-in-force", (*knowledge).membersInForce},
 }
 
 // rules is a set of them.
@@ -40,7 +42,7 @@ type rules uint32
 // What the three frequent changes of a node can break. Any other is judged by all rules.
 const (
 	allRules rules = 1<<len(judges) - 1
-	onAppend rules = 1<<durableTermAndVote | 1<<logMatching
+	onAppend rules = 1<<durableTermAndVote | 1<<logMatching | 1<<membersInForce
 	onMatch  rules = 1<<durableTermAndVote | 1<<matchIsTrue
 	onCommit rules = 1<<durableTermAndVote | 1<<leaderCompleteness | 1<<stateMachineSafety | 1<<appliedCommitLast | 1<<commitOnDisk | 1<<commitsOwnTerm
 )
@@ -50,7 +52,7 @@ func atRisk(a, b *State) (r rules) {
 	role := a.Term != b.Term || a.Vote != b.Vote || a.Leads != b.Leads
 	removed := a.Last > b.Last || a.Cuts != b.Cuts || a.CutAt != b.CutAt || a.Kept != b.Kept || a.Compacted != b.Compacted
 	read := a.Asked != b.Asked || a.Served != b.Served || a.ReadIndex != b.ReadIndex
-	if role || removed || read {
+	if role || removed || read || a.Configured != b.Configured {
 		return allRules
 	}
 	if a.Last != b.Last {

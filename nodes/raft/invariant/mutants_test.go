@@ -12,7 +12,7 @@ import (
 // Every invariant must be able to fail: each of these scripts makes hand-fed
 // nodes do what it forbids, after a prologue that it accepts.
 func TestMutantsAreRejected(t *testing.T) {
-	for _, m := range slices.Concat(electionMutants, logMutants, diskMutants, readMutants, saidMutants) {
+	for _, m := range slices.Concat(electionMutants, logMutants, diskMutants, readMutants, saidMutants, configurationMutants) {
 		t.Run(m.rejected+"/"+strings.ReplaceAll(m.what, " ", "-"), func(t *testing.T) {
 			g := newGroup(t)
 			if len(g.found) > 0 {

@@ -35,6 +35,8 @@ type State struct {
 	CutAt   uint64 // the first entry that was removed last
 	Matched uint64 // while it leads: the sum of Match over all voters
 
+	Configured uint64 // of a Configured node: changes whenever the configuration in use does
+
 	// Compacted is the last entry that the log does not have any more: the one with which the latest snapshot
 	// ends, or an earlier one. If it lacked that entry before, Cuts tells that the log was removed.
 	Compacted uint64

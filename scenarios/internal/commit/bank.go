@@ -61,6 +61,9 @@ func addBank(b *engine.Build, template twopc.Client, bound time.Duration) {
 		b.World.AddServer(cfg.Participant)
 	}
 	b.World.AddInvariant(cfg.Invariants()...)
+	if cfg.Keeping == twopc.OnRaft {
+		b.World.AddInvariant(kit.CatchUp("decisions"))
+	}
 	n, total := b.Values.Int("clients"), b.Values.Int("ops")
 	template.Workload = kit.ListOf[ops.Transaction](b.Workload)
 	for i := range n {

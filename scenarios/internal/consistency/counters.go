@@ -20,9 +20,11 @@ func kvCRDT() *engine.Scenario {
 	s := eventualStore{name: "kv-crdt", shows: "CRDT counters: every increment counts once", twin: "kv-lww",
 		cfg: eventual.Config{Resolve: eventual.CRDTs{}}}.scenario()
 	s.Build = func(b *engine.Build) {
+		cfg := eventual.Config{Resolve: eventual.CRDTs{}}
 		for range b.Values.Int("nodes") {
-			b.World.AddServer(eventual.Config{Resolve: eventual.CRDTs{}}.Server)
+			b.World.AddServer(cfg.Server)
 		}
+		b.World.AddInvariant(cfg.Converges(b.Values.Int("nodes")))
 		addPlainClients(b, func(n, keys int) sim.Node {
 			return eventual.Client{Ops: n, Draw: eventual.Counters(keys), Think: storeThink(), Workload: b.Operations()}.Node()
 		})

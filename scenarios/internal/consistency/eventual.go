@@ -96,6 +96,7 @@ func (e eventualStore) build(b *engine.Build, cfg eventual.Config) {
 	for range b.Values.Int("nodes") {
 		b.World.AddServer(cfg.Server)
 	}
+	b.World.AddInvariant(cfg.Converges(b.Values.Int("nodes")))
 	addPlainClients(b, func(n, keys int) sim.Node {
 		return eventual.Client{Ops: n, Keys: keys, Mix: cmp.Or(e.mix, eventual.Mix{Get: 5, Put: 4, Delete: 1}), Think: storeThink(), Workload: b.Operations()}.Node()
 	})

@@ -131,23 +131,24 @@ func addLadderStore(b *engine.Build) (order func(*sim.World) []history.ID) {
 	list := kit.ListOf[ops.Op](b.Workload)
 	switch b.Values.Choice("store") {
 	case "eventual":
-		add(eventual.Config{Resolve: eventual.Wall{}, R: 1, W: 1}.Server)
+		cfg := eventual.Config{Resolve: eventual.Wall{}, R: 1, W: 1}
+		add(cfg.Server, cfg.Converges(b.Values.Int("nodes")))
 		addPlainClients(b, func(n, keys int) sim.Node {
 			return eventual.Client{Ops: n, Keys: keys, Mix: eventual.Mix{Get: 6, Put: 3, Delete: 1}, Think: storeThink(), Deadline: deadline, Workload: b.Operations()}.Node()
 		})
 	case "causal":
-		add(causal.Config{}.Server)
+		add(causal.Config{}.Server, causal.Config{}.Converges(b.Values.Int("nodes")))
 		addPlainClients(b, func(n, keys int) sim.Node {
 			return causal.Client{Ops: n, Keys: keys, Mix: plainMix, Think: storeThink(), Deadline: deadline, Workload: list}.Node()
 		})
 	case "sequential":
-		add(sequential.New(raft.Config{}), sequential.Invariants()...)
+		add(sequential.New(raft.Config{}), append(sequential.Invariants(), kit.CatchUp("raft"))...)
 		addPlainClients(b, func(n, keys int) sim.Node {
 			return sequential.Client{Ops: n, Keys: keys, Mix: plainMix, Think: storeThink(), Deadline: deadline, Workload: list, Newest: true}.Node()
 		})
 		return sequential.Applied
 	default:
-		add(func() sim.Node { return kv.New(kv.Config{}) }, kv.Invariants()...)
+		add(func() sim.Node { return kv.New(kv.Config{}) }, append(kv.Invariants(), kit.CatchUp("raft"))...)
 		addPlainClients(b, func(n, keys int) sim.Node {
 			return kv.Client{Ops: n, Keys: keys, Mix: plainMix, Think: storeThink(), Deadline: deadline, Workload: kit.Listed(b.Workload, kit.Planned)}.Node()
 		})

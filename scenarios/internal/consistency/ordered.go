@@ -103,6 +103,7 @@ func sequentialFamily(name, shows string, c sequential.Client) *engine.Scenario 
 				b.World.AddServer(sequential.New(raft.Config{}))
 			}
 			b.World.AddInvariant(sequential.Invariants()...)
+			b.World.AddInvariant(kit.CatchUp("raft"))
 			addPlainClients(b, func(n, keys int) sim.Node {
 				c := c
 				c.Ops, c.Keys, c.Mix, c.Think, c.Workload = n, keys, plainMix, storeThink(), kit.ListOf[ops.Op](b.Workload)
@@ -152,7 +153,14 @@ func switchToOld(v engine.Values, seed uint64) (plan []faults.Entry) {
 func kvCausal() *engine.Scenario {
 	s := causalFamily("kv-causal", "local replies, causally consistent", causal.Config{})
 	s.Twin = "kv-causal-broken"
-	s.Params = kit.Drawing(s.Params, storeDraws())
+	s.Params = append(kit.Drawing(s.Params, storeDraws()), engine.Param{Name: "linger", Kind: engine.Bool, Default: "false", Draw: []string{"false", "true"},
+		Help: "an idle client keeps the run going for 35s, so that the replicas must converge"})
+	build := s.Build
+	s.Build = func(b *engine.Build) {
+		if build(b); b.Values.Bool("linger") {
+			b.World.AddClient(sim.Go(func(p *sim.Proc) { p.Sleep(35*time.Second - p.Elapsed()) }))
+		}
+	}
 	s.Declare = func(v engine.Values) engine.Declaration { return declareLevels(v) }
 	return kit.Marked(s, staleReplica)
 }
@@ -181,6 +189,7 @@ func causalFamily(name, shows string, cfg causal.Config) *engine.Scenario {
 			for range b.Values.Int("nodes") {
 				b.World.AddServer(cfg.Server)
 			}
+			b.World.AddInvariant(cfg.Converges(b.Values.Int("nodes")))
 			addPlainClients(b, func(n, keys int) sim.Node {
 				return causal.Client{Ops: n, Keys: keys, Mix: plainMix, Think: storeThink(), Workload: kit.ListOf[ops.Op](b.Workload)}.Node()
 			})

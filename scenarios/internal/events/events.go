@@ -130,6 +130,7 @@ func addEventServers(b *engine.Build) {
 		b.World.AddBuild(id, kit.NextBuild, events.New(raft.Config{SnapshotEvery: every, PreVote: true, CheckQuorum: true}))
 	}
 	b.World.AddInvariant(events.Invariants()...)
+	b.World.AddInvariant(kit.CatchUp("raft"))
 }
 
 func addEventClients(b *engine.Build, updates events.Updates) {

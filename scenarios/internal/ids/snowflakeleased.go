@@ -59,6 +59,7 @@ func buildLeased(b *engine.Build, lease snowflake.Lease) {
 		b.World.AddServer(cfg.Leased(lease))
 	}
 	b.World.AddInvariant(cfg.LeasedInvariants()...)
+	b.World.AddInvariant(append(lease.Service.KeepsSessions(), kit.CatchUp("raft"))...)
 	addIDClients(b, snowflake.Client{Think: idThink(), Skip: kit.LockServers, Timeout: cfg.Patience + time.Second, Deadline: 2 * time.Second})
 }
 

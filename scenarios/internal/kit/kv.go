@@ -60,6 +60,7 @@ func AddServers(b *engine.Build, cfg kv.Config) {
 		b.World.AddServer(func() sim.Node { return kv.New(cfg) })
 	}
 	b.World.AddInvariant(kv.Invariants()...)
+	b.World.AddInvariant(CatchUp("raft"))
 }
 
 // AddKVClients adds the clients of the workload, with writes of every kind.

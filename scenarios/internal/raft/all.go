@@ -7,7 +7,7 @@ import "distsim/scenarios/engine"
 func All() []*engine.Scenario {
 	return []*engine.Scenario{
 		raftScenario(),
-		raftSnapshot(),
+		withBadDisks(raftSnapshot()),
 		splitBrain(),
 		splitBrainQuorum(),
 		evenCluster(),

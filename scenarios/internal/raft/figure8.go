@@ -97,6 +97,7 @@ func buildFigure8(b *engine.Build, rule raft.CommitRule) {
 		b.World.AddServer(func() sim.Node { return kv.NewServer(cfg) })
 	}
 	b.World.AddInvariant(kv.Invariants()...)
+	b.World.AddInvariant(kit.CatchUp("raft"))
 	c := kv.Client{Ops: 1, Mix: kv.Mix{Put: 1}, Think: sim.Fixed(400 * ms), Deadline: 250 * ms, Workload: kit.Listed(b.Workload, kit.Planned)}
 	b.World.AddClient(c.Node)
 	kit.AsksInAll(b, 1)

@@ -211,6 +211,7 @@ func addShardServers(b *engine.Build, cfg shard.Config) {
 		b.World.AddBuild(id, kit.NextBuild, shard.New(next))
 	}
 	b.World.AddInvariant(shard.Invariants(cfg)...)
+	b.World.AddInvariant(kit.CatchUp(cfg.Parts()...))
 }
 
 func addShardClients(b *engine.Build, cfg shard.Config) {

@@ -65,6 +65,7 @@ func buildShardScaling(b *engine.Build) {
 		b.World.AddServer(shard.New(cfg))
 	}
 	b.World.AddInvariant(shard.Invariants(cfg)...)
+	b.World.AddInvariant(kit.CatchUp(cfg.Parts()...))
 	limit(b)
 	n, total := v.Int("clients"), v.Int("ops")
 	for i := range n {

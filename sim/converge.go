@@ -1,0 +1,125 @@
+package sim
+
+import (
+	"fmt"
+	"time"
+)
+
+// AssertQuiet is an invariant, for one world, about what must settle whenever the system is quiet:
+// all servers are healthy (see [World.HealthySince]), and no client operation is in progress. It is
+// violated if check keeps returning an error for the time given, while the system is quiet.
+//
+// Check is called about eight times in that period, so it may be slow.
+func AssertQuiet(name string, within time.Duration, check func(w *World) error) Invariant {
+	return newQuiet(name, within, func(w *World) *Violation {
+		if err := check(w); err != nil {
+			return &Violation{Detail: err.Error()}
+		}
+		return nil
+	})
+}
+
+// ReplicasConverge returns the invariant replicas-converge, for one world: whenever the system is
+// quiet, as [AssertQuiet] defines it, the named field of the servers' views becomes equal within the
+// time given. The field should show the state or a hash of it. If servers are given, only they are
+// compared.
+func ReplicasConverge(state string, within time.Duration, servers ...NodeID) Invariant {
+	return &viewed{servers: servers, fields: []string{state}, Invariant: newQuiet("replicas-converge", within, func(w *World) *Violation {
+		all := group(servers).in(w)
+		first := w.PeekAt(all[0], state)
+		for _, id := range all[1:] {
+			if f := w.PeekAt(id, state); f != first {
+				a, b := differing(first.Value(), f.Value())
+				return &Violation{Nodes: []NodeID{all[0], id}, Fields: append(places(w, all[0], state), places(w, id, state)...),
+					Headline: fmt.Sprintf("%v and %v do not converge", all[0], id),
+					Detail:   fmt.Sprintf("%v has %s=%s and %v has %s=%s", all[0], state, a, id, state, b)}
+			}
+		}
+		return nil
+	})}
+}
+
+// looksPerBound is how often an invariant with a time bound looks at the world in that time.
+const looksPerBound = 8
+
+type quiet struct {
+	name   string
+	within Time
+	check  func(*World) *Violation
+
+	next    Time // of the next look
+	wrong   Time // since when all looks have failed; Never: the last one did not
+	stepped Time // the last event on a server
+	invoked int
+	open    PerNode[int] // operations in progress
+	pending int          // their sum
+	idle    Time         // the last start or end of an operation
+}
+
+func newQuiet(name string, within time.Duration, check func(*World) *Violation) *quiet {
+	assert(within > 0, "the invariant %s needs a positive time, not %v", name, within)
+	return &quiet{name: name, within: Time(within), check: check, wrong: Never}
+}
+
+func (q *quiet) Name() string { return q.name }
+
+// Check looks first, because the event may be the start of an operation that ends a silent period.
+func (q *quiet) Check(w *World, id NodeID) (v *Violation) {
+	if id.IsServer() {
+		q.stepped = w.now
+	}
+	if w.now >= q.next && q.pending == 0 && len(w.violated) == 0 {
+		v = q.look(w)
+	}
+	open, was := w.machine(id).open, q.open.Of(id)
+	if open != *was || len(w.ops) != q.invoked {
+		q.pending += open - *was
+		*was, q.invoked = open, len(w.ops)
+		q.idle, q.next, q.wrong = w.now, w.now+q.within/looksPerBound, Never
+	}
+	return v
+}
+
+func (q *quiet) look(w *World) *Violation {
+	q.next = w.now + q.within/looksPerBound
+	healthy := w.HealthySince(w.Servers()...)
+	var v *Violation
+	if healthy != Never && len(w.servers) > 0 {
+		v = q.check(w)
+	}
+	if v == nil {
+		q.wrong = Never
+		return nil
+	}
+	q.wrong = min(q.wrong, q.stepped)
+	since := max(healthy, q.idle)
+	if w.now-max(since, q.wrong) < q.within {
+		return nil
+	}
+	v.Detail = fmt.Sprintf("%s, although there has been no fault and no operation since %s", v.Detail, seconds(since))
+	return v
+}
+
+// viewed is an invariant that first makes sure that the servers' views have the fields it reads.
+type viewed struct {
+	Invariant
+	servers group
+	fields  []string
+	numeric string // the one that must be a number; "": none
+	checked PerNode[bool]
+}
+
+func (x *viewed) Check(w *World, id NodeID) *Violation {
+	if done := x.checked.Of(id); !*done && x.servers.has(id) && w.Up(id) {
+		*done = true
+		for _, name := range x.fields {
+			switch f := w.PeekAt(id, name); {
+			case name == x.numeric && !f.isNumber():
+				return lacksField(w, id, fmt.Sprintf("numeric field %q", name))
+			case f.Name == "":
+				return lacksField(w, id, fmt.Sprintf("field %q", name))
+			}
+		}
+	}
+	return x.Invariant.Check(w, id)
+}

@@ -1,0 +1,71 @@
+package sim
+
+import (
+	"errors"
+	"fmt"
+	"time"
+)
+
+// AssertHealthy is [Assert] for what only faults may cause, such as the expiry of a session. An error
+// of check counts only if, for the time given, the node and all servers have been
+// [World.HealthySince] and no message from or to the node was lost or delayed.
+func AssertHealthy(name string, after time.Duration, check func(w *World, node NodeID) error) Invariant {
+	assert(after > 0, "the invariant %s needs a positive time, not %v", name, after)
+	return &whileHealthy{name, after, check}
+}
+
+type whileHealthy struct {
+	name  string
+	after time.Duration
+	check func(*World, NodeID) error
+}
+
+func (h *whileHealthy) Name() string { return h.name }
+
+func (h *whileHealthy) Check(w *World, id NodeID) *Violation {
+	err := h.check(w, id)
+	if err == nil || len(w.violated) > 0 {
+		return nil
+	}
+	since := max(w.HealthySince(append(w.Servers(), id)...), w.health.nodes[w.machine(id).index].missed)
+	if w.now-since < Time(h.after) {
+		return nil
+	}
+	return &Violation{Nodes: []NodeID{id}, Headline: fmt.Sprintf("%v is healthy, but %v", id, err),
+		Detail: fmt.Sprintf("%v and all servers have been healthy since %s, but %v", id, seconds(since), err)}
+}
+
+// ClientsKeepSessions returns the invariant clients-keep-sessions, for one world: a client loses no
+// session or lock after it has been healthy for the time given, as [AssertHealthy] defines it.
+//
+// The named field of each client's view must count the sessions and locks that it has lost without
+// giving them up. If clients are given, only they are checked.
+func ClientsKeepSessions(lost string, after time.Duration, clients ...NodeID) Invariant {
+	k := &keepsSessions{field: lost, clients: clients}
+	k.Invariant = AssertHealthy("clients-keep-sessions", after, func(*World, NodeID) error { return errLost })
+	return k
+}
+
+var errLost = errors.New("it lost a session or lock")
+
+type keepsSessions struct {
+	Invariant // is asked when the count has grown
+	field     string
+	clients   group
+	lost      PerNode[int64]
+}
+
+func (k *keepsSessions) Check(w *World, id NodeID) *Violation {
+	if len(k.clients) == 0 && !id.IsClient() || len(k.clients) > 0 && !k.clients.has(id) || !w.Up(id) {
+		return nil
+	}
+	now, before := w.PeekAt(id, k.field), k.lost.Of(id)
+	if !now.isNumber() {
+		return lacksField(w, id, fmt.Sprintf("numeric field %q", k.field))
+	}
+	grown := now.Int > *before
+	if *before = now.Int; !grown {
+		return nil
+	}
+	return k.Invariant.Check(w, id)
+}
