@@ -5,27 +5,23 @@ import (
 	"testing"
 	"time"
 
-	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/simtest"
 )
 
-// For a second, the network loses messages and is partitioned. Then it recovers.
-var config = simtest.Config{
-	Seeds: 200,
-	Net:   sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 5*time.Millisecond)},
-	Faults: faults.Model{
-		Kinds: []faults.Kind{"loss", "partition", "isolate"}, LossPPM: 900_000,
-		Least: 50 * time.Millisecond, Most: 500 * time.Millisecond,
-	},
-	Chaos: time.Second,
-	Quiet: 2 * time.Second,
-	Check: allKnow,
+// config injects the standard faults for a second, except crashes: these servers have no disk.
+func config() simtest.Config {
+	cfg := simtest.Standard().Without("crash")
+	cfg.Seeds = 200
+	cfg.Chaos, cfg.Quiet = time.Second, 2*time.Second
+	cfg.Faults.Delay, cfg.Faults.Window = 200*time.Millisecond, 200*time.Millisecond
+	cfg.Check = allKnow
+	return cfg
 }
 
 func TestBroadcast(t *testing.T) {
-	simtest.Run(t, config, func(t *testing.T, w *sim.World) {
+	simtest.Run(t, config(), func(t *testing.T, w *sim.World) {
 		for range 5 {
 			w.AddServer(func() sim.Node { return &server{} })
 		}

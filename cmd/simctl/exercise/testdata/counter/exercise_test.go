@@ -5,28 +5,23 @@ import (
 	"testing"
 	"time"
 
-	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/simtest"
 )
 
-// For a second, messages are lost, servers are partitioned, and one at a time crashes. Then all faults heal.
-var config = simtest.Config{
-	Seeds: 200,
-	Net:   sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 5*time.Millisecond)},
-	Disk:  sim.DiskConfig{Sync: sim.Fixed(5 * time.Millisecond)},
-	Faults: faults.Model{
-		Kinds: []faults.Kind{"loss", "isolate", "crash"}, LossPPM: 900_000, MaxDown: 1,
-		Least: 50 * time.Millisecond, Most: 300 * time.Millisecond,
-	},
-	Chaos: time.Second,
-	Quiet: 2 * time.Second,
-	Check: allAgree,
+// config injects the standard faults for a second, except duplicates: an Add that arrives twice would count twice.
+func config() simtest.Config {
+	cfg := simtest.Standard().Without("duplicate")
+	cfg.Seeds = 200
+	cfg.Chaos, cfg.Quiet = time.Second, 2*time.Second
+	cfg.Faults.Delay, cfg.Faults.Window = 200*time.Millisecond, 200*time.Millisecond
+	cfg.Check = allAgree
+	return cfg
 }
 
 func TestCounter(t *testing.T) {
-	simtest.Run(t, config, func(t *testing.T, w *sim.World) {
+	simtest.Run(t, config(), func(t *testing.T, w *sim.World) {
 		for range 3 {
 			w.AddServer(func() sim.Node { return &server{} })
 		}

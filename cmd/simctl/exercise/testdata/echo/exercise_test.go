@@ -6,27 +6,21 @@ import (
 	"time"
 
 	"distsim/checker"
-	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/simtest"
 )
 
-// For a second, the network loses or delays messages, in some runs all of them for a while. Then it recovers.
-var config = simtest.Config{
-	Seeds: 200,
-	Net:   sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 5*time.Millisecond)},
-	Faults: faults.Model{
-		Kinds: []faults.Kind{"loss", "delay"}, LossPPM: 1_000_000, Delay: 100 * time.Millisecond,
-		Least: 50 * time.Millisecond, Most: 300 * time.Millisecond,
-	},
-	Chaos: time.Second,
-	Quiet: 2 * time.Second,
-	Judge: echoed,
+// config injects the standard faults, which then heal.
+func config() simtest.Config {
+	cfg := simtest.Standard()
+	cfg.Seeds = 200
+	cfg.Judge = echoed
+	return cfg
 }
 
 func TestEcho(t *testing.T) {
-	simtest.Run(t, config, func(t *testing.T, w *sim.World) {
+	simtest.Run(t, config(), func(t *testing.T, w *sim.World) {
 		w.AddServer(func() sim.Node { return &server{} })
 		w.AddClient(sim.Go(client))
 		w.AddClient(sim.Go(client))

@@ -5,27 +5,22 @@ import (
 	"testing"
 	"time"
 
-	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/simtest"
 )
 
-// For two seconds, messages are delayed, servers are partitioned, and one at a time crashes. Then all faults heal.
-var config = simtest.Config{
-	Seeds: 1000,
-	Net:   sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 20*time.Millisecond)},
-	Disk:  sim.DiskConfig{Sync: sim.Fixed(2 * time.Millisecond)},
-	Faults: faults.Model{
-		Kinds: []faults.Kind{"delay", "isolate", "crash"}, Delay: 200 * time.Millisecond,
-		MaxDown: 1, Least: 10 * time.Millisecond, Most: 200 * time.Millisecond, Each: 20,
-	},
-	Chaos: 2 * time.Second,
-	Quiet: 3 * time.Second,
-	Check: oneLeader,
+// config injects the standard faults for two seconds.
+func config() simtest.Config {
+	cfg := simtest.Standard()
+	cfg.Seeds = 1000
+	cfg.Chaos, cfg.Quiet = 2*time.Second, 3*time.Second
+	cfg.Faults.Delay, cfg.Faults.Window = 200*time.Millisecond, 200*time.Millisecond
+	cfg.Check = oneLeader
+	return cfg
 }
 
 func TestElection(t *testing.T) {
-	simtest.Run(t, config, func(t *testing.T, w *sim.World) {
+	simtest.Run(t, config(), func(t *testing.T, w *sim.World) {
 		for range 3 {
 			w.AddServer(func() sim.Node { return &server{} })
 		}

@@ -10,22 +10,19 @@ import (
 	"distsim/sim/simtest"
 )
 
-// For a second, messages are lost or delayed, and the server and the clients crash. Then all faults heal.
-var config = simtest.Config{
-	Seeds: 500,
-	Net:   sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 5*time.Millisecond)},
-	Faults: faults.Model{
-		Kinds: []faults.Kind{"loss", "delay", "crash"}, LossPPM: 500_000, Delay: 300 * time.Millisecond, MaxDown: 1,
-		ClientKinds: []faults.Kind{"crash"}, Clients: 3,
-		Least: 50 * time.Millisecond, Most: 300 * time.Millisecond,
-	},
-	Chaos: time.Second,
-	Quiet: 5 * time.Second,
-	Check: allServed,
+// config injects the standard faults for a second, and also crashes clients.
+func config() simtest.Config {
+	cfg := simtest.Standard()
+	cfg.Seeds = 500
+	cfg.Chaos, cfg.Quiet = time.Second, 5*time.Second
+	cfg.Faults.Delay = 300 * time.Millisecond // longer than a lease
+	cfg.Faults.ClientKinds, cfg.Faults.Clients = []faults.Kind{"crash"}, 3
+	cfg.Check = allServed
+	return cfg
 }
 
 func TestLock(t *testing.T) {
-	simtest.Run(t, config, func(t *testing.T, w *sim.World) {
+	simtest.Run(t, config(), func(t *testing.T, w *sim.World) {
 		w.AddServer(func() sim.Node { return &server{} })
 		for range 3 {
 			w.AddClient(newUser)

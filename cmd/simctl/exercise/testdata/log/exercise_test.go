@@ -6,28 +6,23 @@ import (
 	"testing"
 	"time"
 
-	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/simtest"
 )
 
-// For two seconds, messages are delayed, servers are partitioned, and one at a time crashes. Then all faults heal.
-var config = simtest.Config{
-	Seeds: 500,
-	Net:   sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 10*time.Millisecond)},
-	Disk:  sim.DiskConfig{Sync: sim.Fixed(2 * time.Millisecond)},
-	Faults: faults.Model{
-		Kinds: []faults.Kind{"delay", "isolate", "crash"}, Delay: 100 * time.Millisecond,
-		MaxDown: 1, Least: 10 * time.Millisecond, Most: 300 * time.Millisecond, Each: 10,
-	},
-	Chaos: 2 * time.Second,
-	Quiet: 5 * time.Second,
-	Check: allKept,
+// config injects the standard faults for two seconds.
+func config() simtest.Config {
+	cfg := simtest.Standard()
+	cfg.Seeds = 500
+	cfg.Chaos, cfg.Quiet = 2*time.Second, 5*time.Second
+	cfg.Faults.Delay, cfg.Faults.Window = 200*time.Millisecond, 200*time.Millisecond
+	cfg.Check = allKept
+	return cfg
 }
 
 func TestLog(t *testing.T) {
-	simtest.Run(t, config, func(t *testing.T, w *sim.World) {
+	simtest.Run(t, config(), func(t *testing.T, w *sim.World) {
 		for range 3 {
 			w.AddServer(func() sim.Node { return &server{} })
 		}

@@ -5,28 +5,21 @@ import (
 	"time"
 
 	"distsim/checker/spec"
-	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/simtest"
 )
 
-// For half a second, messages are lost or delayed, and one server at a time crashes. Then all faults heal.
-var config = simtest.Config{
-	Seeds: 500,
-	Net:   sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 5*time.Millisecond)},
-	Disk:  sim.DiskConfig{Sync: sim.Fixed(2 * time.Millisecond)},
-	Faults: faults.Model{
-		Kinds: []faults.Kind{"loss", "delay", "crash"}, LossPPM: 500_000, Delay: 50 * time.Millisecond, MaxDown: 1,
-		Least: 50 * time.Millisecond, Most: 200 * time.Millisecond,
-	},
-	Chaos: 500 * time.Millisecond,
-	Quiet: 2 * time.Second,
-	Judge: simtest.Linearizable(spec.Register(0)),
-	Check: simtest.ClientsDone,
+// config injects the standard faults, which then heal.
+func config() simtest.Config {
+	cfg := simtest.Standard()
+	cfg.Seeds = 500
+	cfg.Judge = simtest.Linearizable(spec.Register(0))
+	cfg.Check = simtest.ClientsDone
+	return cfg
 }
 
 func TestRegister(t *testing.T) {
-	simtest.Run(t, config, func(t *testing.T, w *sim.World) {
+	simtest.Run(t, config(), func(t *testing.T, w *sim.World) {
 		for range 3 {
 			w.AddServer(func() sim.Node { return &server{} })
 		}
