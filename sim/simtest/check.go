@@ -57,7 +57,7 @@ func Check(t *testing.T, cfg Config, build func(w *sim.World)) {
 	if t.Failed() {
 		verdict = "FAIL (see above) after"
 	}
-	say(t, fmt.Sprintf("simtest: %s: %s %s\n%s", t.Name(), verdict, count(h.seen.coverage.Runs, "plan"), h.seen.covered()))
+	say(t, fmt.Sprintf("simtest: %s: %s %s\n%s", t.Name(), verdict, count(h.seen.coverage.Runs, "plan"), h.seen.covered(cfg)))
 }
 
 // hunt is a property over plans: none of them fails.

@@ -136,6 +136,7 @@ var systems = map[string]system{
 	"mute without a checker": {cfg: Config{Seeds: 10}, build: putTo(false)},
 	"without operations":     {cfg: checkedKV(10), build: func(_ *testing.T, w *sim.World) { springs(3)(w) }},
 	"without a view":         {cfg: checkedKV(10), build: putTo(true)},
+	"standard":               {cfg: standardKV(), build: putTo(true)},
 
 	"forgetful under any plan": {storm, serve(forgetful), true, false},
 	"durable under any plan":   {storm, serve(durable), true, false},

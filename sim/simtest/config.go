@@ -17,14 +17,14 @@ import (
 	"distsim/sim/simtest/internal/timescale"
 )
 
-// Config says how many seeds to run, in what world, and what must hold. The
-// zero Config runs 100 seeds on a perfect network without faults.
+// Config describes a test: the seeds, the network and disk, the faults, and the properties to check.
+// Start from [Standard]. The zero Config runs 100 seeds on a perfect network without faults.
 type Config struct {
-	Seeds    int  // how many, from seed 1; 0 means 100
+	Seeds    int  // the number of seeds, from seed 1; 0 means 100
 	Parallel bool // run seeds in parallel; the callback must share nothing between them
 
-	Net  sim.NetConfig  // the network when no fault disturbs it
-	Disk sim.DiskConfig // the disk when no fault disturbs it
+	Net  sim.NetConfig  // the network without faults
+	Disk sim.DiskConfig // the disk without faults
 
 	// Adapt derives the durations that are zero from the protocol's own timers: Net.Latency,
 	// Disk.Sync, Chaos, Quiet, and Most, Delay, Window and Slow of Faults. Two runs without
@@ -32,36 +32,35 @@ type Config struct {
 	// as the parameters latency, timeout and fault_phase. [Standard] sets it.
 	Adapt bool
 
-	// Faults is what may go wrong: each seed draws its own faults within it. The
-	// zero Model means none; a kind that the model leaves no room for, or a world
-	// without enough servers for any, is an error. Script lists the faults of every
-	// run instead.
+	// Faults is the fault model: each seed generates its own faults within it. The zero Model
+	// injects none. A kind without its limit is an error, and so is a world with too few servers
+	// for any kind. Script lists the faults of every run instead.
 	Faults faults.Model
 	Script []faults.Entry
 
-	// Chaos is how long faults may strike, in virtual time; they are drawn over
-	// all of it, so it should be about as long as the clients are busy. Quiet is
-	// how long the healed system has to finish. Zero means 10 seconds each.
+	// Chaos is the length of the fault phase, in virtual time. Faults are spread over all of it,
+	// so it should be about as long as the clients are busy. Quiet is the length of the recovery
+	// phase, in which all faults have healed and the clients must finish. Zero means 10 seconds
+	// each, unless Adapt is set.
 	Chaos, Quiet time.Duration
 
-	// Live, if set, asks for progress before the quiet phase: some servers are well,
-	// the others have failed for good, and a fresh client must be answered. Probe is
-	// that client's life; it records one operation.
+	// Live, if set, adds a liveness phase before the recovery phase: some servers stay healthy,
+	// the others stop for good, and a new client must get a response.
 	Live *Live
 
-	// Judge decides over the history of the clients' operations; see Linearizable.
+	// Judge checks the history of the clients' operations; see [Linearizable].
 	Judge Judge
 
-	// Check looks at the world when all is over. An error violates the property
-	// "check"; w.Report names others.
+	// Check inspects the world at the end of a run. An error violates the property "check";
+	// use w.Report to name another.
 	Check func(w *sim.World) error
 
-	// Marks are the situations that the code under test has a name for (env.Reached). The test
-	// says which of them no run has come to. MarksIn reads them from the sources.
+	// Marks lists the coverage probes (env.Reached) of the code under test. The test prints those
+	// that no run reached. [MarksIn] reads them from the sources.
 	Marks []string
 
-	// Demand is what the runs of the test must have exercised, all together; it fails if none
-	// has. Fewer runs than Seeds cannot tell, and only say so.
+	// Demand is the required coverage: the test fails unless some run reaches each item. With
+	// fewer runs than Seeds, missing coverage is only logged.
 	Demand []Demand
 
 	// Buggify is the probability, in parts per million, that [sim.Env.Buggify] returns true
@@ -73,32 +72,31 @@ type Config struct {
 	// Deprecated: Use Buggify.
 	Sometimes uint32
 
-	// FreezeCheck reports messages that are changed after they were sent. It is
-	// slow, so without it only a run that fails is checked, in a rerun.
+	// FreezeCheck detects messages that are modified after they were sent. It is slow; without
+	// it, only a failing run is checked, in a rerun.
 	FreezeCheck bool
 
-	// System is a system that is defined elsewhere, such as a *scenarios.Scenario, with
-	// parameters, which Params may set. It brings its own network, faults, phases and
-	// judges, so the fields that say so here must be empty. What it declares as violated
-	// is no failure. The callback adds to its world, and may be nil.
+	// System is a system defined elsewhere, such as a *scenarios.Scenario, and Params sets its
+	// parameters. It has its own network, faults, phases and checkers, so those fields must be
+	// empty here. Its expected violations do not fail the test. The callback adds to its world,
+	// and may be nil.
 	System run.Definition
 	Params []faults.Param
 
-	// Budget is how many steps of a specification a checker may search before it leaves a run
-	// undecided, if more than checker.DefaultBudget; 0: no more.
+	// Budget raises the number of specification steps that a checker may search before it is
+	// inconclusive. Values below checker.DefaultBudget have no effect.
 	Budget checker.Budget
 
-	// Repeat is how many of the first seeds run again, in reverse order: a run that takes another course
-	// then is not deterministic, which fails the test. 0 means 3 of 50 seeds or more, and none of fewer;
-	// negative: none.
+	// Repeat is how many of the first seeds run again, in reverse order, to detect nondeterminism.
+	// 0 means 3 if there are at least 50 seeds, and none otherwise. Negative means none.
 	Repeat int
 
-	// Hang is for how long a run may stand still, in wall time, until it is the violated property hang;
-	// 0 means run.DefaultHang, negative for ever.
+	// Hang is how long a run may make no progress, in wall time, before it violates the property
+	// "hang". 0 means run.DefaultHang, and negative means no limit.
 	Hang time.Duration
 
-	// Records keeps every record of every run, which is slow. Failing seeds are
-	// recorded without it, by running them again; a Check that uses Trace needs it.
+	// Records keeps the trace of every run, which is slow. A Check that uses Trace needs it.
+	// Without it, a failing seed runs again to record its trace.
 	Records bool
 
 	measured *measured // shared by the runs of one test; see complete

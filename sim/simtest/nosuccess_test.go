@@ -52,3 +52,32 @@ func TestMissingViewIsReportedOnce(t *testing.T) {
 		t.Errorf("got %d warnings, want 1:\n%s", n, output)
 	}
 }
+
+func standardKV() Config {
+	cfg := Standard()
+	cfg.Seeds, cfg.Judge = 50, Linearizable(spec.KV())
+	return cfg
+}
+
+func TestStandardReportsOnlyEffectiveFaults(t *testing.T) {
+	output := newModule(t).passes(t, "standard", "", "faults      ", "operations  50 (")
+	for _, noise := range []string{"warning", "skipped", "no effect", "never took effect"} {
+		if strings.Contains(output, noise) {
+			t.Errorf("the output has %q:\n%s", noise, output)
+		}
+	}
+	for seed := range uint64(50) { // simctl --test reads these
+		o := Try(standardKV(), seed, func(w *sim.World) { putTo(true)(t, w) })
+		if lines := strings.Join(o.Result.Coverage.Lines(), "\n"); strings.Contains(lines, "View") {
+			t.Errorf("seed %d:\n%s", seed, lines)
+		}
+	}
+}
+
+// The clients of this test are busy for a small part of the adapted fault phase.
+func TestGeneratedPlansFitTheClientsBusyTime(t *testing.T) {
+	space, err := standardKV().space(func(w *sim.World) { putTo(true)(t, w) })
+	if err != nil || space.Chaos <= 0 || space.Chaos > 2*time.Second {
+		t.Errorf("faults are spread over %v (%v), want about the one second that the client takes", space.Chaos, err)
+	}
+}

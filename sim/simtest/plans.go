@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"pgregory.net/rapid"
 
@@ -95,7 +96,24 @@ func (c Config) space(build func(w *sim.World)) (Config, error) {
 	system.Build(&run.Setup{World: w})
 	model := system.Model
 	model.Servers, model.Clients = w.ServerCount(), len(w.Clients())
-	return Config{Faults: model, Chaos: system.Chaos}, inFaults(model.CheckWorld(model.Servers))
+	if err := model.CheckWorld(model.Servers); err != nil {
+		return c, inFaults(err)
+	}
+	space := Config{Faults: model, Chaos: system.Chaos}
+	if c.Adapt && c.Chaos == 0 {
+		space.Chaos = c.busy(system)
+	}
+	return space, nil
+}
+
+// busy is how long the clients take without faults. An adapted fault phase is several times as long, and
+// ends with the clients, so faults that are spread over all of it would mostly come too late.
+func (c Config) busy(system *run.System) time.Duration {
+	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1, Faults: []faults.Entry{}}, run.Options{Hang: c.Hang})
+	if err != nil || len(r.Phases) == 0 {
+		return system.Chaos
+	}
+	return min(system.Chaos, max(time.Duration(r.Phases[0].To), time.Millisecond))
 }
 
 func firstError(errs ...error) error {

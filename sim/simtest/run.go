@@ -105,7 +105,7 @@ func (r *runner) sum(t *testing.T, o order, last uint64, ok bool) {
 	if r.seen.skipped > 0 {
 		verdict += fmt.Sprintf(" (the test skipped %d of them)", r.seen.skipped)
 	}
-	say(t, fmt.Sprintf("simtest: %s: %s\n%s", t.Name(), verdict, r.seen.covered()))
+	say(t, fmt.Sprintf("simtest: %s: %s\n%s", t.Name(), verdict, r.seen.covered(r.cfg)))
 }
 
 // missing fails the test if a property that is declared as violated in some runs was

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"testing"
 
+	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/run"
 )
@@ -97,9 +98,13 @@ func (s *sightings) requireSuccess(t *testing.T, judge Judge, oneSeed bool) {
 }
 
 // covered is what the runs have exercised, in lines.
-func (s *sightings) covered() string {
+func (s *sightings) covered(cfg Config) string {
 	var out strings.Builder
-	for _, line := range s.coverage.Lines() {
+	coverage := s.coverage
+	if cfg.Faults.Scenes {
+		coverage.Faults = effective(coverage.Faults)
+	}
+	for _, line := range coverage.Lines() {
 		fmt.Fprintf(&out, "  %s\n", line)
 	}
 	var stopped []string
@@ -113,4 +118,15 @@ func (s *sightings) covered() string {
 		fmt.Fprintf(&out, "  %v\n", d)
 	}
 	return out.String()
+}
+
+// effective keeps only the faults that had an effect. Standard tries every kind on every protocol, so
+// the rest says nothing about the test.
+func effective(all []faults.Tally) (out []faults.Tally) {
+	for _, t := range all {
+		if t.Struck > 0 {
+			out = append(out, faults.Tally{Kind: t.Kind, Planned: t.Struck, Struck: t.Struck, During: t.During})
+		}
+	}
+	return out
 }

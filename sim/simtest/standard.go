@@ -21,7 +21,7 @@ import (
 // Set Judge, and run it:
 //
 //	cfg := simtest.Standard()
-//	cfg.Judge = simtest.Linearizable(spec.Register())
+//	cfg.Judge = simtest.Linearizable(spec.Register(0))
 //	simtest.Run(t, cfg, cluster)
 //
 // Later versions may add faults and change the runs of seeds. Saved plans replay as before.

@@ -47,6 +47,7 @@ type trial struct {
 	told  bool // its records are kept: there is no need to repeat it
 	own   bool // no Config.System defines it
 	free  bool // no model says which faults may strike
+	blind bool // its planner needs no View
 }
 
 // trial prepares a run of a plan in the world that build makes.
@@ -60,6 +61,7 @@ func (c Config) trial(plan faults.Plan, build func(w *sim.World), opt run.Option
 	opt.Budget, opt.Hang = max(opt.Budget, c.Budget), cmp.Or(opt.Hang, c.Hang)
 	return &trial{
 		Trial: system.Trial(plan, opt), told: opt.Records, own: c.System == nil, free: c.System == nil && len(c.Faults.Kinds) == 0,
+		blind: c.Faults.Scenes,
 		again: func(more run.Options) (*run.Result, error) {
 			more.FreezeCheck, more.Budget, more.Hang = more.FreezeCheck || opt.FreezeCheck, opt.Budget, opt.Hang
 			return system.Run(plan, more)
@@ -82,6 +84,11 @@ func (tr *trial) shown() *run.Result {
 	r := tr.Result()
 	if r != nil && tr.free {
 		r.OutsideModel = nil
+	}
+	if r != nil && r.Coverage != nil && tr.blind {
+		for i := range r.Coverage.Faults {
+			r.Coverage.Faults[i].NoView = 0
+		}
 	}
 	return r
 }
