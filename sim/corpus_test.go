@@ -47,7 +47,7 @@ func TestCorpus(t *testing.T) {
 func planOf(t *testing.T, input []byte) (plan faults.Plan, ok bool) {
 	t.Run("plan", func(t *testing.T) {
 		rapid.MakeFuzz(func(t *rapid.T) {
-			plan = simtest.Plans(config, 1).Draw(t, "plan")
+			plan = simtest.Plans(crashes, 1).Draw(t, "plan")
 			ok = true
 		})(t, input)
 	})
@@ -55,7 +55,7 @@ func planOf(t *testing.T, input []byte) (plan faults.Plan, ok bool) {
 }
 
 func undoes(t *testing.T, plan faults.Plan) bool {
-	outcome, err := simtest.Replay(config, plan, cluster(hasty))
+	outcome, err := simtest.Replay(crashes, plan, cluster(hasty))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -28,7 +28,7 @@ func (r *register) Step(env *sim.Env, from sim.NodeID, m sim.Message) {
 	switch m := m.(type) {
 	case sim.Boot:
 		if log := env.File("log").Bytes(); len(log) > 0 {
-			r.value = log[len(log)-1]
+			r.save(env, log[len(log)-1]) // the record may not be durable yet
 		}
 	case ask:
 		if m.Access == spec.Write {
@@ -86,8 +86,29 @@ func cluster(onWrite func(*register, *sim.Env, byte)) func(w *sim.World) {
 	}
 }
 
-// config describes the network, the disk, the faults and the checker.
-var config = simtest.Config{
+// config is the standard faults and a checker. The register would apply a duplicated write twice.
+func config() simtest.Config {
+	cfg := simtest.Standard().Without("duplicate")
+	cfg.Judge = simtest.Linearizable(spec.Register[byte](0))
+	return cfg
+}
+
+// The usual way: every seed is a subtest, and one that fails leaves a plan. Put
+// hasty in place of careful to see it.
+func TestRegister(t *testing.T) {
+	simtest.Run(t, config(), func(t *testing.T, w *sim.World) { cluster(careful)(w) })
+}
+
+// Would TestRegister detect a bug? Some run must fail under each wanted weakening.
+func TestRegisterNotices(t *testing.T) {
+	few := config()
+	few.Seeds = 50 // each runs once for every weakening
+	hurry := simtest.Weakening{Name: "hasty", Shows: "a write is acknowledged before it is saved", Build: cluster(hasty)}
+	simtest.Weaken(t, few, cluster(careful), hurry).Want("hasty", "lying-disk")
+}
+
+// crashes is a Config with a hand-written fault model.
+var crashes = simtest.Config{
 	Seeds: 200,
 	Net:   sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 5*time.Millisecond)},
 	Disk:  sim.DiskConfig{Sync: sim.Fixed(5 * time.Millisecond)},
@@ -99,24 +120,10 @@ var config = simtest.Config{
 	Judge: simtest.Linearizable(spec.Register[byte](0)),
 }
 
-// The usual way: every seed is a subtest, and one that fails leaves a plan. Put
-// hasty in place of careful to see it.
-func TestRegister(t *testing.T) {
-	simtest.Run(t, config, func(t *testing.T, w *sim.World) { cluster(careful)(w) })
-}
-
-// Would TestRegister detect a bug? Some run must fail under each wanted weakening.
-func TestRegisterNotices(t *testing.T) {
-	few := config
-	few.Seeds = 50 // each runs once for every weakening
-	hurry := simtest.Weakening{Name: "hasty", Shows: "a write is acknowledged before it is saved", Build: cluster(hasty)}
-	simtest.Weaken(t, few, cluster(careful), hurry).Want("hasty", "lying-disk")
-}
-
 // found is the first seed that shows the hasty register forgetting.
 func found() *simtest.Outcome {
 	for seed := uint64(1); ; seed++ {
-		if outcome := simtest.Try(config, seed, cluster(hasty)); outcome.Failed() {
+		if outcome := simtest.Try(config(), seed, cluster(hasty)); outcome.Failed() {
 			return outcome
 		}
 	}
@@ -126,13 +133,13 @@ func found() *simtest.Outcome {
 func Example_found() {
 	fmt.Println(found())
 	// Output:
-	// seed 8: linearizable violated at 0.155s: stale read: c2#7 read() returned 14 although c1#5 write(15) was acknowledged before c2#7 began and nothing wrote 14 in between
+	// seed 16: linearizable violated at 0.150s: stale read: c2#6 read() returned 23 although c1#4 write(14) was acknowledged before c2#6 began and nothing wrote 23 in between
 }
 
 // Replayed: the outcome's plan is the run, to the bit.
 func Example_replayed() {
 	failure := found()
-	again, err := simtest.Replay(config, failure.Plan, cluster(hasty))
+	again, err := simtest.Replay(config(), failure.Plan, cluster(hasty))
 	if err != nil {
 		fmt.Println(err)
 		return
@@ -147,16 +154,16 @@ func Example_replayed() {
 // Fixed: the faults that undid the hasty register do nothing to the careful
 // one, and neither do those of 200 seeds.
 func Example_fixed() {
-	again, err := simtest.Replay(config, found().Plan, cluster(careful))
+	again, err := simtest.Replay(config(), found().Plan, cluster(careful))
 	fmt.Println(again, err)
 	failures := 0
 	for seed := uint64(1); seed <= 200; seed++ {
-		if simtest.Try(config, seed, cluster(careful)).Failed() {
+		if simtest.Try(config(), seed, cluster(careful)).Failed() {
 			failures++
 		}
 	}
 	fmt.Println("failures:", failures)
 	// Output:
-	// seed 8: PASS <nil>
+	// seed 16: PASS <nil>
 	// failures: 0
 }

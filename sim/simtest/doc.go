@@ -2,18 +2,23 @@
 // seed is saved as a plan that replays the failure exactly.
 //
 //	func TestRegister(t *testing.T) {
-//		cfg := simtest.Config{
-//			Seeds:  200,
-//			Net:    sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 5*time.Millisecond)},
-//			Disk:   sim.DiskConfig{Sync: sim.Fixed(5 * time.Millisecond)},
-//			Faults: faults.Model{…}, // the faults to inject
-//			Judge:  simtest.Linearizable(spec.Register(0)),
-//		}
+//		cfg := simtest.Standard()
+//		cfg.Judge = simtest.Linearizable(spec.Register(0))
 //		simtest.Run(t, cfg, func(t *testing.T, w *sim.World) {
 //			w.AddServer(newRegister)
 //			w.AddClient(sim.Go(client))
 //		})
 //	}
+//
+// # Faults
+//
+// [Standard] injects every fault that a crash-tolerant protocol should survive, scaled to the
+// protocol's timeouts. Adjust it with [Config.Without], [Config.Protect] and [Config.WithClockFaults],
+// or by setting its fields.
+//
+// For full control, write your own model in Config.Faults. Each kind of fault needs certain limits,
+// such as MaxDown for a crash (see [faults.Needs] and docs/faults.md). A kind without them is an error,
+// because it would never be injected. So is a world with too few servers for any of the model's kinds.
 //
 // # A run
 //
@@ -29,10 +34,6 @@
 // The callback runs once for each seed or plan, and many more times to record and shrink a failure,
 // so it must build its world from scratch. State shared between worlds is not reset, and is a data
 // race with Config.Parallel. The first seeds run twice to detect such state (Config.Repeat).
-//
-// Each kind of fault needs certain limits in the model, such as MaxDown for a crash (see
-// [faults.Needs] and docs/faults.md). A kind without them is an error, because it would never be
-// injected. So is a world with too few servers for any of the model's kinds.
 //
 // # A failure
 //
@@ -97,8 +98,6 @@
 //
 // A passing test prints what its runs covered. It fails if no run reaches its required coverage:
 //
-//	cfg := simtest.Config{
-//		Marks:  simtest.MarksIn("."), // the coverage probes, such as env.Reached("snapshot installed")
-//		Demand: []simtest.Demand{{During: "crash"}, {Overlap: true}, {Mark: "snapshot installed"}},
-//	}
+//	cfg.Marks = simtest.MarksIn(".") // the coverage probes, such as env.Reached("snapshot installed")
+//	cfg.Demand = []simtest.Demand{{During: "crash"}, {Overlap: true}, {Mark: "snapshot installed"}}
 package simtest

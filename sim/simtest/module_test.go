@@ -27,7 +27,7 @@ func TestSweepFromAnotherModule(t *testing.T) {
 		t.Fatal("nothing was found")
 	}
 	contains(t, found, "register_test.go:", " (linearizable)\n", "Shrunk counterexample (1 fault, ", "The run passes without the crash at ",
-		"original: seed-8.yaml and seed-8.html in the same directory")
+		"original: seed-16.yaml and seed-16.html in the same directory")
 	_, replay, _ := strings.Cut(found, "replay: ")
 	replay, _, _ = strings.Cut(replay, "\n")
 	again, ok := app.run(t, replay)
@@ -41,9 +41,9 @@ func TestSweepFromAnotherModule(t *testing.T) {
 	}
 
 	app.write(t, "careful")
-	contains(t, app.mustRun(t, replay), ".yaml passes now", "seed 8: PASS", "crash: {target: ") // without -v
-	contains(t, app.mustRun(t, "go test -C store"), "simtest: TestRegister: PASS, no violations in seeds 1-200")
-	contains(t, app.mustRun(t, "go test -v ./..."), ".yaml passes now", "no violations in seeds 1-200")
+	contains(t, app.mustRun(t, replay), ".yaml passes now", "seed 33: PASS", "crash: {target: ") // without -v
+	contains(t, app.mustRun(t, "go test -C store"), "simtest: TestRegister: PASS, no violations in seeds 1-3000")
+	contains(t, app.mustRun(t, "go test -v ./..."), ".yaml passes now", "no violations in seeds 1-3000")
 }
 
 // TestSweepPropertyRunFromAnotherModule does the same with docs/testing.md: what it
