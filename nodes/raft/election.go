@@ -33,6 +33,9 @@ func (n *Node) campaign(transfer bool) {
 // onVoteRequest grants at most one vote per term, and only to a candidate whose
 // log holds everything committed (§5.2, §5.4.1).
 func (n *Node) onVoteRequest(from sim.NodeID, m *VoteRequest) {
+	if n.owesRefusal(m) {
+		return
+	}
 	free := n.vote == 0 || n.vote == from
 	granted := m.Term == n.term && free && !n.log.NewerThan(m.LastTerm, m.LastIndex)
 	if granted {

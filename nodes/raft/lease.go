@@ -34,6 +34,10 @@ func (c *Config) checkLease() {
 // Leased reports whether this node leads and holds a lease, so that it would answer a read now.
 func (n *Node) Leased() bool { return n.role == isLeader && n.hasLease() }
 
+// RefusesCandidates reports whether this node would ignore a candidate now, unless its leader hands over.
+// A lease relies on a quorum of such nodes.
+func (n *Node) RefusesCandidates() bool { return n.cfg.CheckQuorum && n.hearsLeader() }
+
 // hasLease reports whether this leader knows all that is committed, and that it still leads.
 func (n *Node) hasLease() bool {
 	if !n.cfg.Lease || n.handOver.sent || n.own != members.Incoming || n.history[len(n.history)-1].Joint() || n.log.Term(n.commit) != n.term {
@@ -70,4 +74,10 @@ func (n *Node) readNow() {
 // bound reports whether this node may have promised a leader to refuse candidates.
 func (n *Node) bound() bool {
 	return n.cfg.Lease && n.env.Elapsed()-n.heard < n.cfg.ElectionTimeout.Min()
+}
+
+// owesRefusal reports whether a lease forbids a vote in the current term. A node can learn of the
+// candidate's term from another message, and then the request is not one that it ignores.
+func (n *Node) owesRefusal(m *VoteRequest) bool {
+	return m.Term == n.term && n.vote == 0 && n.leader == 0 && !m.Transfer && n.bound()
 }

@@ -67,7 +67,8 @@ func TestVotersKeepTheLease(t *testing.T) {
 			b.w.Restart(sim.Server(1))
 			b.run(0)
 		},
-		"learnt of a later term": func(b *bench) { b.says(3, &raft.VoteReply{Term: 5}) },
+		"learnt of a later term":         func(b *bench) { b.says(3, &raft.VoteReply{Term: 5}) },
+		"learnt of the candidate's term": func(b *bench) { b.says(3, &raft.VoteReply{Term: 9}) },
 	} {
 		b := newBenchOf(t, 3, leased)
 		b.says(2, &raft.Append{Term: 1, Sent: 1})
