@@ -59,10 +59,10 @@ func TestResolveWithoutBounds(t *testing.T) {
 // A choice takes its words and says which there are.
 func TestResolveChoices(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
-		{"lease", "scenario raft: reads=lease: want one of log, index, local"},
-		{"indx", `scenario raft: reads=indx: want one of log, index, local (did you mean "index"?)`},
-		{"Log", `scenario raft: reads=Log: want one of log, index, local (did you mean "log"?)`},
-		{"", "scenario raft: reads=: want one of log, index, local"},
+		{"quorum", "scenario raft: reads=quorum: want one of log, index, local, lease"},
+		{"indx", `scenario raft: reads=indx: want one of log, index, local, lease (did you mean "index"?)`},
+		{"Log", `scenario raft: reads=Log: want one of log, index, local, lease (did you mean "log"?)`},
+		{"", "scenario raft: reads=: want one of log, index, local, lease"},
 	} {
 		_, err := named("raft").Resolve([]Value{{Name: "reads", Text: c.text}})
 		if err == nil || err.Error() != c.want {

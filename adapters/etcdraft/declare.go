@@ -27,7 +27,7 @@ func adapt(d scenarios.Declaration, v scenarios.Values) scenarios.Declaration {
 		d.Chaos = linksFail + linksDown
 		d.Least, d.Model.Most = d.Chaos, linksDown
 	}
-	if v.Int("spares") > 0 || v.Choice("resize") != "none" {
+	if changesMembers(v) {
 		d.Live = nil // the servers that are well may not be a majority of the members
 	}
 	if open := known(v); len(open) > 0 {
@@ -37,6 +37,10 @@ func adapt(d scenarios.Declaration, v scenarios.Values) scenarios.Declaration {
 		}
 	}
 	return d
+}
+
+func changesMembers(v scenarios.Values) bool {
+	return v.Int("spares") > 0 || v.Choice("resize") != "none"
 }
 
 // partsClocks names the kinds of faults that part the clocks of two machines, or a process
@@ -60,7 +64,7 @@ func known(v scenarios.Values) []string {
 		open = append(open, "linearizable", "raft.log-matching", "raft.state-machine-safety", "raft.leader-completeness",
 			"raft.commit-on-disk", "raft.match-is-true", "raft.saved-before-said", "panic")
 	}
-	if v.Bool("ring") && !(v.Bool("prevote") && v.Bool("checkquorum")) {
+	if v.Bool("ring") && (!v.Bool("prevote") || !v.Bool("checkquorum") || changesMembers(v)) {
 		open = append(open, lastingLeader)
 	}
 	slices.Sort(open)

@@ -19,7 +19,7 @@ const (
 // other servers.
 func addReaders(b *scenarios.Build) {
 	c := kv.Client{Ops: readsEach, Keys: b.Values.Int("keys"), Mix: kv.Mix{Get: 1}, Think: sim.Uniform(0, 20*time.Millisecond)}
-	asked := b.Values.Int("ops") + readers*readsEach
+	asked := b.Values.Int("ops")*b.Values.Int("scale") + readers*readsEach
 	if b.Workload != nil {
 		c.Workload, asked = listed(b.Workload.Calls), len(b.Workload.Calls)
 	}

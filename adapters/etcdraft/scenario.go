@@ -16,6 +16,11 @@ func etcdRaft() *scenarios.Scenario {
 	s := scenarios.RaftStore("etcd-raft", "etcd's Raft library under all tolerated faults", addServers, host.Applied)
 	s.Problems = []string{"split-brain", "data-inconsistency"}
 	s.Params = append(s.Params, knobs()...)
+	for i := range s.Params {
+		if values, ok := draws[s.Params[i].Name]; ok {
+			s.Params[i].Draw = values
+		}
+	}
 	s.Validate = validate
 	s.Script = script
 	build := s.Build
@@ -27,6 +32,25 @@ func etcdRaft() *scenarios.Scenario {
 	declare := s.Declare
 	s.Declare = func(v scenarios.Values) scenarios.Declaration { return adapt(declare(v), v) }
 	return s
+}
+
+// draws are the values that hunts choose from. They leave out the combinations with known violations,
+// such as async without votefirst, unless those are set.
+var draws = map[string][]string{
+	"nodes":       {"1", "2", "3", "3", "3", "3", "4", "5", "5", "7"},
+	"clients":     {"1", "2", "3", "3", "8"},
+	"keys":        {"1", "4", "4", "8"},
+	"reads":       {"log", "index"},
+	"prevote":     {"true", "false"},
+	"checkquorum": {"true", "false"},
+	"async":       {"false", "true"},
+	"votefirst":   {"false", "true"},
+	"snapshot":    {"0", "3", "50"},
+	"keep":        {"0", "10"},
+	"spares":      {"0", "0", "0", "0", "2"},
+	"resize":      {"none", "none", "none", "single", "joint"},
+	"every":       {"50ms", "200ms"},
+	"bytes":       {"0", "100", "4096"},
 }
 
 func knobs() []scenarios.Param {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/scenarios"
 )
 
 // set is a plan with some parameters, NAME=VALUE.
@@ -48,5 +49,25 @@ func TestParametersThatExcludeEachOther(t *testing.T) {
 		if _, _, err := etcdRaft().System(set(1, params...).Params); err == nil {
 			t.Errorf("%v is accepted", params)
 		}
+	}
+}
+
+// Hunts draw the library's options, but a known violation only if it is asked for.
+func TestHuntsDrawOptions(t *testing.T) {
+	s, async := etcdRaft(), 0
+	for seed := range uint64(100) {
+		v, err := s.Shape(seed, nil)
+		if err != nil || len(known(v)) > 0 {
+			t.Fatalf("seed %d draws %v, %v", seed, v, err)
+		}
+		if v.Bool("async") && changesMembers(v) {
+			async++
+		}
+		if v, _ = s.Shape(seed, []scenarios.Value{{Name: "async", Text: "true"}}); v.Bool("votefirst") {
+			t.Errorf("seed %d: with async=true, the hunt draws the workaround", seed)
+		}
+	}
+	if async == 0 {
+		t.Error("no seed has asynchronous writes and membership changes")
 	}
 }

@@ -52,6 +52,7 @@ var ofProtocols = map[string]string{
 	"applied-commit-last":   "a server applies only committed entries, and commits only entries in its log",
 	"commit-on-disk":        "a committed entry is on the disks of a majority",
 	"match-is-true":         "a leader's match index never exceeds what the follower has persisted",
+	"lease-is-exclusive":    "no other leader can be elected while one holds a lease",
 	"read-is-current":       "a read sees everything that was committed before it was invoked",
 	"commits-own-term":      "a leader counts replicas only for entries of its own term",
 	"members-in-force":      "a server uses the latest configuration of its log or snapshot",

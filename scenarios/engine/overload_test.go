@@ -6,9 +6,10 @@ import (
 	"testing"
 )
 
-// This seed draws batch=1, and the retries of 30 clients arrive faster than Raft commits them.
+// With batch=1, the retries of 30 clients arrive faster than Raft commits them.
 func TestOverloadedRaftIsOutsideTheModel(t *testing.T) {
-	h := Hunt{Scenario: named("raft"), Params: []Value{{"clients", "30"}, {"ops", "4000"}}, From: 21, To: 21, Workers: 1, Drawn: true}
+	params := []Value{{"nodes", "3"}, {"clients", "30"}, {"ops", "4000"}, {"batch", "1"}, {"handover", "500ms"}, {"checkquorum", "true"}}
+	h := Hunt{Scenario: named("raft"), Params: params, From: 21, To: 21, Workers: 1}
 	rep, err := h.Run(context.Background())
 	if err != nil {
 		t.Fatal(err)
@@ -22,7 +23,7 @@ func TestOverloadedRaftIsOutsideTheModel(t *testing.T) {
 	}
 	plan := seeded(21)
 	plan.Params = planParams(values)
-	if r := mustRun(t, h.Scenario, plan, Options{Drawn: true}).Report; !strings.HasPrefix(r.OutsideOf, "overload") || r.Exit() != 3 {
+	if r := mustRun(t, h.Scenario, plan, Options{}).Report; !strings.HasPrefix(r.OutsideOf, "overload") || r.Exit() != 3 {
 		t.Errorf("got exit %d, outside the model by %q; want exit 3 and overload", r.Exit(), r.OutsideOf)
 	}
 }

@@ -11,19 +11,31 @@ import (
 
 // Shape is the parameters of a seed in a hunt: those given, and the others as drawn from the seed.
 // They are a pure function of both, and each parameter draws by its name. Values that do not go
-// together are drawn anew.
+// together are drawn anew, and so are those that change which properties may be violated.
 func (s *Scenario) Shape(seed uint64, given []Value) (Values, error) {
 	values, err := s.Resolve(given)
 	if err != nil || !s.draws(given) {
 		return values, err
 	}
 	const attempts = 20
+	violable := s.violable(values)
 	for k := uint64(1); k <= attempts; k++ {
-		if drawn, err := s.Resolve(slices.Concat(given, s.drawn(seed, k, given))); err == nil {
+		drawn, err := s.Resolve(slices.Concat(given, s.drawn(seed, k, given)))
+		if err == nil && slices.Equal(s.violable(drawn), violable) {
 			return drawn, nil
 		}
 	}
 	return values, nil
+}
+
+// violable lists the properties that need not hold with these parameters.
+func (s *Scenario) violable(v Values) (names []string) {
+	for _, p := range s.Declare(v).Properties {
+		if p.Promise != Holds {
+			names = append(names, p.Property)
+		}
+	}
+	return names
 }
 
 // draws reports whether a hunt has something to draw.

@@ -42,6 +42,19 @@ func TestShapes(t *testing.T) {
 	}
 }
 
+// A hunt tests the claim of the given parameters: it neither weakens nor strengthens it.
+func TestShapesKeepTheDeclaredProperties(t *testing.T) {
+	s := named("raft-lease")
+	for seed := range uint64(100) {
+		if v, _ := s.Shape(seed, nil); v.Int("ppm") > v.Int("bound") {
+			t.Errorf("seed %d draws more drift than leases allow for: %v", seed, v)
+		}
+		if v, _ := s.Shape(seed, []Value{{"ppm", "500000"}}); v.Int("ppm") <= v.Int("bound") {
+			t.Errorf("seed %d: ppm=500000 exceeds the default bound, but not the drawn one: %v", seed, v)
+		}
+	}
+}
+
 // Every value that hunts draw is one that the parameter takes.
 func TestDrawnValuesAreValid(t *testing.T) {
 	for _, s := range All() {

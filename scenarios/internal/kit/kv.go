@@ -63,13 +63,20 @@ func AddServers(b *engine.Build, cfg kv.Config) {
 	b.World.AddInvariant(CatchUp("raft"))
 }
 
+// AllKinds is a mix with writes of every kind.
+var AllKinds = kv.Mix{Get: 5, Put: 3, Append: 1, Delete: 1, CAS: 1}
+
 // AddKVClients adds the clients of the workload, with writes of every kind.
-func AddKVClients(b *engine.Build, think sim.Dist) {
-	AddClients(b, think, kv.Mix{Get: 5, Put: 3, Append: 1, Delete: 1, CAS: 1})
+func AddKVClients(b *engine.Build, think sim.Dist) { AddClients(b, think, AllKinds) }
+
+// AddClients adds clients for as many operations as the parameter ops says.
+func AddClients(b *engine.Build, think sim.Dist, mix kv.Mix) {
+	AddClientsFor(b, b.Values.Int("ops"), think, mix)
 }
 
-func AddClients(b *engine.Build, think sim.Dist, mix kv.Mix) {
-	n, total := b.Values.Int("clients"), b.Values.Int("ops")
+// AddClientsFor adds clients that share a total of operations.
+func AddClientsFor(b *engine.Build, total int, think sim.Dist, mix kv.Mix) {
+	n := b.Values.Int("clients")
 	for i := range n {
 		c := kv.Client{
 			Ops:      (total + n - 1 - i) / n,

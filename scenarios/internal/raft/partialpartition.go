@@ -24,7 +24,7 @@ const lastingLeader = "lasting-leader"
 
 // partialPartition is Raft as in the paper.
 func partialPartition() *engine.Scenario {
-	s := someLinksDown("raft-partial-partition", "a partial partition: leaders keep changing", raft.Config{})
+	s := someLinksDown("raft-partial-partition", "a partial partition: leaders keep changing")
 	s.Twin = "raft-partial-prevote"
 	declare := s.Declare
 	s.Declare = func(v engine.Values) engine.Declaration {
@@ -38,15 +38,24 @@ func partialPartition() *engine.Scenario {
 
 // partialPartitionPreVote is its fix: a server asks first, and those who hear a leader refuse.
 func partialPartitionPreVote() *engine.Scenario {
-	s := someLinksDown("raft-partial-prevote", "PreVote and CheckQuorum keep the leader", raft.Config{PreVote: true, CheckQuorum: true})
+	s := someLinksDown("raft-partial-prevote", "PreVote and CheckQuorum keep the leader")
 	s.Twin = "raft-partial-partition"
-	s.Params = kit.Drawing(append(s.Params, partialParam("at most 7 nodes")),
-		kit.Draws{"nodes": kit.Counts(5, 5, 6, 7), "clients": kit.Counts(1, 3, 6), "keys": kit.Counts(1, 4), "partial": {"false", "true"}})
+	s.Params = append(s.Params, partialParam("at most 7 nodes"))
 	declare := s.Declare
 	s.Declare = func(v engine.Values) engine.Declaration {
 		d := declare(v)
 		partly(d.Live, v)
 		return d
+	}
+	features{ // transfers and membership changes replace leaders on purpose
+		fixed: map[string]string{"prevote": "true", "checkquorum": "true", "handover": "0s", "changes": "none", "every": "0s", "scale": "1"},
+		draws: kit.Draws{"nodes": kit.Counts(5, 5, 6, 7), "clients": kit.Counts(1, 3, 6), "keys": kit.Counts(1, 4), "partial": {"false", "true"}},
+		think: ringThink,
+	}.addTo(s)
+	build := s.Build
+	s.Build = func(b *engine.Build) {
+		build(b)
+		addLastingLeader(b)
 	}
 	return s
 }
@@ -56,7 +65,10 @@ const (
 	linksDown = 8 * time.Second
 )
 
-func someLinksDown(name, shows string, cfg raft.Config) *engine.Scenario {
+// ringThink spreads the operations over the time in which links are down.
+var ringThink = sim.Uniform(0, 200*time.Millisecond)
+
+func someLinksDown(name, shows string) *engine.Scenario {
 	return &engine.Scenario{
 		Name:     name,
 		Shows:    shows,
@@ -73,8 +85,8 @@ func someLinksDown(name, shows string, cfg raft.Config) *engine.Scenario {
 			return []faults.Entry{{Fault: faults.MajoritiesRing{}, At: sim.Time(linksFail), For: linksDown}}
 		},
 		Build: func(b *engine.Build) {
-			kit.AddServers(b, kv.Config{Raft: cfg})
-			kit.AddKVClients(b, sim.Uniform(0, 200*time.Millisecond))
+			kit.AddServers(b, kv.Config{})
+			kit.AddKVClients(b, ringThink)
 			addLastingLeader(b)
 		},
 		Judge:      kit.JudgeKV,

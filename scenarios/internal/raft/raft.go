@@ -15,39 +15,26 @@ import (
 // raftScenario is a Raft key-value store under everything its fault model
 // allows.
 func raftScenario() *engine.Scenario {
-	s := raftFamily("raft", "a Raft store under all tolerated faults", knobs)
+	s := raftFamily("raft", "a Raft store under all tolerated faults", nil)
 	s.Problems = []string{"split-brain", "data-inconsistency"}
-	s.Params = kit.Drawing(append(kit.KVParams("5", 1),
-		kit.ReadsParam(kv.FromLog),
-		engine.Param{Name: "prevote", Kind: engine.Bool, Default: "false", Help: "PreVote: a node checks that it could win before it starts an election"},
-		kit.SnapshotsParam("0"),
-		engine.Param{Name: "window", Default: "0", Max: 1_000_000, Help: "maximum unacknowledged entries in flight to a follower; 0: one message"},
-		engine.Param{Name: "handover", Kind: engine.Duration, Default: "0s", Max: int64(time.Minute), Help: "a leader transfers leadership after this time; 0: never"},
-		engine.Param{Name: "checkquorum", Kind: engine.Bool, Default: "false", Help: "CheckQuorum: a leader steps down without responses from a quorum; followers in contact with a leader ignore candidates"},
-		partialParam("needs prevote, checkquorum and at most 7 nodes"),
-		engine.Param{Name: "batch", Default: "64", Min: 1, Max: 1_000_000, Help: "maximum entries per append message"}),
-		kit.Draws{"nodes": kit.Counts(1, 2, 3, 3, 4, 5, 5, 5, 6, 7), "clients": kit.Counts(1, 2, 3, 3, 4, 8), "keys": kit.Counts(1, 2, 4, 4, 8),
-			"batch": kit.Counts(1, 2, 8, 64, 64), "window": kit.Counts(0, 0, 0, 10), "snapshots": kit.Counts(0, 0, 0, 10), "handover": {"0s", "0s", "0s", "500ms"},
-			"reads": {"log", "log", "index"}, "prevote": {"false", "true"}, "checkquorum": {"false", "true"}, "partial": {"false", "true"}})
-	s.Weaker = func(v engine.Values) []engine.Weakening {
-		return kit.SmallerQuorum(v.Int("nodes"), func(b *engine.Build, rule quorum.Rule) {
-			cfg := knobs(b.Values)
-			cfg.Raft.Quorum = rule
-			buildRaft(b, cfg)
-		})
-	}
+	s.Params = append(kit.KVParams("5", 1), partialParam("needs prevote, checkquorum and at most 7 nodes"))
 	s.Declare = func(v engine.Values) engine.Declaration {
 		d := declareRaft(v)
 		d.Demand = kit.StruckInTime(v)
-		// Rarely: of 4,000 seeds 18. A client that writes at a deposed leader gets
-		// no answer and leaves it. The scenario stale-read shows it better.
-		if kit.ReadsOf(v) == kv.FromMemory {
-			d.Properties = []engine.Declared{{Property: kit.Linearizable, Promise: engine.Open}}
-		}
 		if v.Bool("prevote") && v.Bool("checkquorum") {
 			partly(d.Live, v)
 		}
 		return d
+	}
+	f := features{draws: kit.Draws{"nodes": kit.Counts(1, 1, 2, 3, 3, 3, 3, 3, 3, 3, 4, 5, 5, 6, 7), "clients": kit.Counts(1, 2, 3, 3, 4, 8),
+		"keys": kit.Counts(1, 2, 4, 4, 8), "partial": {"false", "true"}}}
+	f.addTo(s)
+	s.Weaker = func(v engine.Values) []engine.Weakening {
+		return kit.SmallerQuorum(v.Int("nodes"), func(b *engine.Build, rule quorum.Rule) {
+			cfg := f.servers(b.Values)
+			cfg.Raft.Quorum = rule
+			f.build(s, b, cfg)
+		})
 	}
 	return s
 }
@@ -66,22 +53,12 @@ func partly(l *engine.Liveness, v engine.Values) {
 	l.Bound, l.Partial = l.Cuts.Bound, l.Cuts.If
 }
 
-// knobs are the servers as the parameters of raft want them.
-func knobs(v engine.Values) kv.Config {
-	return kv.Config{
-		Raft:  raft.Config{PreVote: v.Bool("prevote"), CheckQuorum: v.Bool("checkquorum"), SnapshotEvery: v.Int("snapshots"), Window: v.Int("window"), MaxBatch: v.Int("batch")},
-		Reads: kit.ReadsOf(v),
-
-		HandOver: v.Duration("handover"),
-	}
-}
-
 // counting is servers with a quorum rule.
 func counting(rule quorum.Rule) func(engine.Values) kv.Config {
 	return func(engine.Values) kv.Config { return kv.Config{Raft: raft.Config{Quorum: rule}} }
 }
 
-// raftFamily is Raft with some configuration.
+// raftFamily is Raft with some configuration; nil if the caller replaces Build.
 func raftFamily(name, shows string, servers func(engine.Values) kv.Config) *engine.Scenario {
 	return &engine.Scenario{
 		Name:    name,
@@ -100,11 +77,14 @@ func raftFamily(name, shows string, servers func(engine.Values) kv.Config) *engi
 func buildRaft(b *engine.Build, cfg kv.Config) {
 	kit.AddServers(b, cfg)
 	addNextBuild(b, cfg)
-	kit.AddKVClients(b, sim.Uniform(0, 40*time.Millisecond))
+	kit.AddKVClients(b, usualThink)
 }
 
+// addNextBuild adds kit.NextBuild. With leases it has the same options: they rely on those of all servers.
 func addNextBuild(b *engine.Build, cfg kv.Config) {
-	cfg.Raft.PreVote, cfg.Raft.CheckQuorum = !cfg.Raft.PreVote, !cfg.Raft.CheckQuorum
+	if cfg.Reads != kv.ByLease {
+		cfg.Raft.PreVote, cfg.Raft.CheckQuorum = !cfg.Raft.PreVote, !cfg.Raft.CheckQuorum
+	}
 	for _, id := range b.World.Servers() {
 		b.World.AddBuild(id, kit.NextBuild, func() sim.Node { return kv.New(cfg) })
 	}
@@ -144,8 +124,9 @@ func evenCluster() *engine.Scenario {
 
 // evenClusterMajority is its fix: three of four.
 func evenClusterMajority() *engine.Scenario {
-	s := raftFamily("even-cluster-majority", "3 of 4 votes win: one leader per term", counting(quorum.Size))
+	s := raftFamily("even-cluster-majority", "3 of 4 votes win: one leader per term", nil)
 	s.Problems, s.Twin = []string{"split-brain"}, "even-cluster"
-	s.Params = kit.Drawing(kit.KVParams("4", 1), kit.Draws{"nodes": kit.Counts(2, 4, 4, 6), "clients": kit.Counts(2, 3, 5), "keys": kit.Counts(1, 4)})
+	s.Params = kit.KVParams("4", 1)
+	features{draws: kit.Draws{"nodes": kit.Counts(2, 4, 4, 6), "clients": kit.Counts(2, 3, 5), "keys": kit.Counts(1, 4)}}.addTo(s)
 	return s
 }

@@ -5,7 +5,6 @@ import (
 
 	"distsim/faults"
 	"distsim/nodes/kv"
-	"distsim/nodes/raft"
 	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
@@ -20,8 +19,10 @@ func raftLease() *engine.Scenario {
 	s := readFamily("raft-lease", "rate of unsafe leader leases, by clock drift", kv.ByLease)
 	s.Twin = "stale-read"
 	s.Params = append(s.Params,
-		engine.Param{Name: "ppm", Default: "200000", Max: 500_000, Help: "clock drift, in parts per million; each server's clock is fast, slow or exact at random"},
-		engine.Param{Name: "bound", Default: "200000", Max: 500_000, Help: "the drift that leases allow for, in parts per million"})
+		engine.Param{Name: "ppm", Default: "200000", Max: 500_000, Help: "how fast or slow the clock of a server may run, in parts per million"},
+		engine.Param{Name: "bound", Default: "200000", Max: 500_000, Help: "the drift that leases allow for, in parts per million"},
+		engine.Param{Name: "heartbeat", Kind: engine.Duration, Default: "50ms", Min: int64(time.Millisecond), Max: int64(100 * time.Millisecond),
+			Draw: []string{"50ms", "100ms", "100ms", "100ms"}, Help: "time between heartbeats, which renew the lease"})
 	s.Declare = declareLease
 	s.Script = func(v engine.Values, seed uint64) []faults.Entry {
 		plan := isolateLeaders(v, seed)
@@ -32,11 +33,24 @@ func raftLease() *engine.Scenario {
 		}
 		return plan
 	}
+	optionalScript(s, "clocks drift for the whole run, and the leader is isolated twice")
+	features{
+		fixed:    map[string]string{"reads": "lease", "checkquorum": "true"},
+		defaults: map[string]string{"prevote": "true", "mix": "reads"},
+		draws: kit.Draws{"nodes": kit.Counts(3, 3, 3, 3, 3, 4, 5), "clients": kit.Counts(2, 4, 4, 8), "keys": kit.Counts(1, 1, 1, 4), "ops": kit.Counts(250, 250, 400),
+			"ppm": kit.Counts(10_000, 200_000, 500_000, 500_000, 500_000, 500_000), "bound": kit.Counts(10_000, 10_000, 10_000, 200_000, 500_000),
+			"mix": {"all", "reads", "reads", "rare-writes", "rare-writes"}, "pace": {"steady", "sparse", "sparse", "sparse", "sparse", "pauses", "bursts"},
+			"handover": {"0s", "0s", "0s", "0s", "500ms"}, "every": {"200ms", "1s"}},
+		lateLeases: func(v engine.Values) bool { return v.Bool("script") || v.Int("ppm") > v.Int("bound") }, // measured instead
+		think:      sim.Uniform(0, 20*time.Millisecond),
+		adjust: func(v engine.Values, cfg *kv.Config) {
+			cfg.Raft.DriftPPM, cfg.Raft.HeartbeatEvery = uint32(v.Int("bound")), v.Duration("heartbeat")
+			cfg.Raft.ElectionTimeout = sim.Uniform(300*time.Millisecond, 330*time.Millisecond)
+		},
+	}.addTo(s)
+	build := s.Build
 	s.Build = func(b *engine.Build) {
-		cfg := raft.Config{PreVote: true, CheckQuorum: true, DriftPPM: uint32(b.Values.Int("bound")),
-			ElectionTimeout: sim.Uniform(300*time.Millisecond, 330*time.Millisecond)}
-		kit.AddServers(b, kv.Config{Reads: kv.ByLease, Raft: cfg})
-		kit.AddClients(b, sim.Uniform(0, 20*time.Millisecond), kv.Mix{Get: 8, Put: 1})
+		build(b)
 		measureLateLeases(b)
 	}
 	s.Tolerates = []string{kit.AllDown}
@@ -54,7 +68,12 @@ func raftLease() *engine.Scenario {
 func declareLease(v engine.Values) engine.Declaration {
 	d := declareRaft(v)
 	d.Chaos = 12 * time.Second
-	d.Model.DriftPPM, d.Model.Most = 500_000, d.Chaos
+	if v.Bool("script") {
+		d.Model.Most = d.Chaos
+	}
+	if d.Model.DriftPPM = int64(v.Int("ppm")); d.Model.DriftPPM == 0 {
+		d.Model.Kinds = withoutKinds(d.Model.Kinds, "clock_drift")
+	}
 	promise := engine.Holds
 	if v.Int("ppm") > v.Int("bound") {
 		promise = engine.Open
@@ -71,14 +90,8 @@ func measureLateLeases(b *engine.Build) {
 	late := int64(0)
 	b.Ratio(lateLease, func() (num, den int64) { return late, 1 })
 	b.World.AddInvariant(sim.Observe(func(w *sim.World, node sim.NodeID) {
-		if late > 0 || !kit.Leads(w, node) {
-			return
-		}
-		term := w.Node(node).(*kv.Server).Raft().Term()
-		for _, id := range w.Servers() {
-			if kit.Leads(w, id) && w.Node(id).(*kv.Server).Raft().Term() < term && w.Node(id).(*kv.Server).Raft().Leased() {
-				late = 1
-			}
+		if late == 0 && staleLeaseholder(w, node) != 0 {
+			late = 1
 		}
 	}))
 }

@@ -5,9 +5,6 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/nodes/kv"
-	"distsim/nodes/raft"
-	"distsim/nodes/raft/members"
 	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
@@ -20,20 +17,22 @@ import (
 
 // raftSingleChange lets servers leave and join again, one by one.
 func raftSingleChange() *engine.Scenario {
-	s := raftFamily("raft-single-change", "single-server changes while leaders fail", func(v engine.Values) kv.Config {
-		return kv.Config{Reshape: v.Duration("every"), Rolling: true, Raft: raft.Config{Change: members.Safest, PreVote: true, CheckQuorum: true}}
-	})
+	s := raftFamily("raft-single-change", "single-server changes while leaders fail", nil)
 	s.Problems = []string{"split-brain"}
-	s.Params = append(kit.KVParams("4", 3),
-		engine.Param{Name: "every", Kind: engine.Duration, Default: "30ms", Min: int64(time.Millisecond), Max: int64(time.Minute), Help: "time between membership changes"})
+	s.Params = kit.KVParams("4", 3)
 	s.Declare = func(v engine.Values) engine.Declaration {
 		d := declareRaft(v)
 		d.Chaos, d.Model.MaxDown = 8*time.Second, changesFail
 		d.Least = d.Chaos
-		d.Live = nil // the newest log may be that of a server which has left
 		return d
 	}
 	s.Script = failInChanges
+	optionalScript(s, "leaders are isolated as they start a change")
+	features{
+		fixed:    map[string]string{"changes": "single"},
+		defaults: map[string]string{"prevote": "true", "checkquorum": "true", "every": "30ms"},
+		draws:    kit.Draws{"nodes": kit.Counts(3, 4, 4, 4, 4, 5, 6), "clients": kit.Counts(1, 3, 3, 6), "keys": kit.Counts(1, 4), "every": {"10ms", "30ms", "30ms", "200ms"}},
+	}.addTo(s)
 	return s
 }
 

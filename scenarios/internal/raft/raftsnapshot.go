@@ -1,11 +1,8 @@
 package raft
 
 import (
-	"cmp"
 	"slices"
 
-	"distsim/nodes/kv"
-	"distsim/nodes/raft"
 	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/sim/run"
@@ -22,13 +19,9 @@ func snapshotMarks(v engine.Values) []string {
 // raftSnapshot is Raft that compacts its log so often that a server needs a snapshot, in many pieces,
 // when it was down or cut off.
 func raftSnapshot() *engine.Scenario {
-	s := raftFamily("raft-snapshot", "a Raft store that compacts its logs", compacting)
+	s := raftFamily("raft-snapshot", "a Raft store that compacts its logs", nil)
 	s.Problems = []string{"data-inconsistency"}
-	s.Params = kit.Drawing(append(kit.KVParams("5", 1), kit.SnapshotsParam("10"),
-		engine.Param{Name: "chunk", Default: "64", Min: 1, Max: 1_000_000, Help: "bytes per snapshot message"},
-		engine.Param{Name: "trailing", Default: "0", Max: 1_000_000, Help: "entries kept in memory after compaction, for followers that lag slightly"}),
-		kit.Draws{"nodes": kit.Counts(2, 3, 3, 4, 5, 5, 7), "clients": kit.Counts(1, 3, 3, 6), "keys": kit.Counts(1, 4, 4, 10),
-			"snapshots": kit.Counts(3, 10, 10, 30), "chunk": kit.Counts(16, 64, 64, 1000), "trailing": kit.Counts(0, 0, 5)})
+	s.Params = kit.KVParams("5", 1)
 	s.Declare = func(v engine.Values) engine.Declaration {
 		d := declareRaft(v)
 		if every := v.Int("snapshots"); every > 0 && every <= 20 && v.Int("ops") >= 100 && v.Int("nodes") >= 3 {
@@ -36,9 +29,10 @@ func raftSnapshot() *engine.Scenario {
 		}
 		return d
 	}
+	features{
+		defaults: map[string]string{"snapshots": "10", "chunk": "64", "trailing": "0"},
+		draws: kit.Draws{"nodes": kit.Counts(2, 3, 3, 3, 3, 3, 4, 5, 5, 7), "clients": kit.Counts(1, 3, 3, 6, 10), "keys": kit.Counts(1, 4, 4, 10, 30),
+			"snapshots": kit.Counts(1, 3, 3, 10, 30), "chunk": kit.Counts(16, 64, 65536, 65536), "trailing": kit.Counts(0, 0, 0, 5)},
+	}.addTo(s)
 	return s
-}
-
-func compacting(v engine.Values) kv.Config {
-	return kv.Config{Raft: raft.Config{SnapshotEvery: v.Int("snapshots"), SnapshotChunk: v.Int("chunk"), Trailing: cmp.Or(v.Int("trailing"), -1)}}
 }

@@ -32,7 +32,13 @@ func staleRead() *engine.Scenario {
 func staleReadIndex() *engine.Scenario {
 	s := readFamily("stale-read-index", "a quorum confirms the leader before each read", kv.ByIndex)
 	s.Twin = "stale-read"
-	s.Params = kit.Drawing(s.Params, kit.Draws{"nodes": kit.Counts(3, 4, 5, 5, 7), "clients": kit.Counts(2, 4, 4, 6), "keys": kit.Counts(1, 4, 4)})
+	optionalScript(s, "the leader is isolated twice")
+	features{
+		fixed:    map[string]string{"reads": "index"},
+		defaults: map[string]string{"mix": "reads"},
+		draws:    kit.Draws{"nodes": kit.Counts(3, 3, 4, 5, 5, 7), "clients": kit.Counts(2, 4, 4, 6), "keys": kit.Counts(1, 4, 4), "mix": {"all", "reads", "reads", "rare-writes"}},
+		think:    splitThink(),
+	}.addTo(s)
 	return s
 }
 
@@ -56,7 +62,7 @@ func readFamily(name, shows string, reads kv.Reads) *engine.Scenario {
 		Script: isolateLeaders,
 		Build: func(b *engine.Build) {
 			kit.AddServers(b, kv.Config{Reads: reads})
-			kit.AddClients(b, splitThink(), kv.Mix{Get: 8, Put: 1})
+			kit.AddClients(b, splitThink(), mixes["reads"])
 		},
 		Judge:      kit.JudgeKV,
 		Operations: ops.KV(),
