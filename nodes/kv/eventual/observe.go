@@ -73,6 +73,8 @@ func difference(a, b *Server, collecting bool) string {
 			case x.hash == y.hash || !a.isHome(h.Key) || !b.isHome(h.Key):
 			case collecting && h.Dead() && (x.hash == 0 || y.hash == 0):
 				collected = true
+			case x.words() == y.words():
+				return "two versions of " + x.words()
 			default:
 				return x.words() + " and " + y.words()
 			}
