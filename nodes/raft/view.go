@@ -17,6 +17,9 @@ func (n *Node) View(v *sim.View) {
 		m := n.Members()
 		v.Text("members", m.String())
 	}
+	if n.cfg.Lease {
+		v.Bool("lease.promised", n.env != nil && n.bound())
+	}
 	if n.cfg.SnapshotEvery > 0 {
 		v.Int("log.first", int64(n.log.First()))
 	}

@@ -40,7 +40,7 @@ func votersRefuse(w *sim.World, holder sim.NodeID) error {
 	if len(free) < quorum.Size(len(voters)) {
 		return nil
 	}
-	return fmt.Errorf("%v holds a lease in term %d, but %v would elect another leader", holder, raftOf(w, holder).Term(), free)
+	return fmt.Errorf("%d of %d voters would elect another leader while %v holds its lease of term %d", len(free), len(voters), holder, raftOf(w, holder).Term())
 }
 
 // staleLeaseholder is a server that holds a lease although node leads a later term; 0 if there is none.
