@@ -94,7 +94,8 @@ The **scenes planner** chooses them during the run. A *scene* is a short situati
 - The faults of the last scene heal, or sometimes last for up to three scenes.
 - Servers may crash and restart within microseconds. Set ~MinDowntime~ if the protocol relies on a longer one.
 - A minority, often with the leader, is partitioned, crashed or paused, or its messages or syncs are held. If no
-  [view](sim.md#views) names a leader, the server that received most of the latest messages counts as one.
+  [view](sim.md#views) names a leader, the server that received most of the latest messages counts as one. If the servers never talk to
+  each other, any number of them is cut off from some clients instead.
 - Single messages may be held for several scenes (~straggler~), and the clocks of the two sides may drift apart.
 
 The seed chooses how likely each of these is. A quarter of these runs also have timed faults that put no server out of reach, such as

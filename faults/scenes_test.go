@@ -117,6 +117,47 @@ func TestPlannersKeepToProtectedServersAndDowntime(t *testing.T) {
 	}
 }
 
+type answerer struct{}
+
+func (answerer) Step(env *sim.Env, _ sim.NodeID, m sim.Message) {
+	if m, ok := m.(hello); ok {
+		env.Reply(env.ReplyTo(), m)
+	}
+}
+
+// A partition between servers that never talk to each other would have no effect.
+func TestScenesCutServersOffFromTheClientsThatCoordinateThem(t *testing.T) {
+	between, withClient := 0, 0
+	for seed := range uint64(20) {
+		w := sim.New(sim.Config{Seed: seed, Net: sim.NetConfig{Latency: sim.Fixed(time.Millisecond)}})
+		for range 3 {
+			w.AddServer(func() sim.Node { return answerer{} })
+		}
+		w.AddClient(sim.Go(func(p *sim.Proc) {
+			for i := 0; ; i++ {
+				op := p.Invoke(p.NextOp(), i)
+				sim.Call[hello](p, n(1+i%3), hello{}, 5*time.Millisecond)
+				op.OK(i)
+			}
+		}))
+		in, err := faults.Generate(scenesModel(), w, time.Duration(scenesPhase))
+		if err != nil {
+			t.Fatal(err)
+		}
+		finish(w, in)
+		for _, e := range in.Resolved() {
+			if f, ok := e.Fault.(faults.Partition); ok && in.Scenes() != nil && e.At > 10*ms {
+				if between++; slices.Equal(f.Groups[1], []sim.NodeID{sim.Client(1)}) {
+					withClient++
+				}
+			}
+		}
+	}
+	if between == 0 || withClient != between {
+		t.Errorf("%d of %d partitions separate servers from the client, want all", withClient, between)
+	}
+}
+
 func TestAnExcerptPlaysTheScenesOfItsSeed(t *testing.T) {
 	compared := 0
 	for seed := range uint64(20) {

@@ -6,7 +6,8 @@ import (
 	"distsim/sim"
 )
 
-// situation is a way for a scene to put its victims out of reach of the other servers.
+// situation is a way for a scene to put its victims out of reach of the rest: the other servers or, if
+// the clients coordinate the protocol, some clients.
 type situation struct {
 	name    string
 	kind    Kind
@@ -21,8 +22,8 @@ var situations = []situation{
 	{"partial", "partition", rarely, func(s *scenes, victims, rest []sim.NodeID) Fault { // the other servers reach both sides
 		return Partition{Groups: [][]sim.NodeID{victims, {oneOf(&s.rand, rest...)}}}
 	}},
-	{"isolate", "isolate", []int{0, 1, 1}, func(s *scenes, victims, _ []sim.NodeID) Fault {
-		return Isolate{Target: On(victims...), Clients: s.rand.chance(s.clients)}
+	{"isolate", "isolate", []int{0, 1, 1}, func(s *scenes, victims, rest []sim.NodeID) Fault {
+		return Isolate{Target: On(victims...), Clients: rest[0].IsClient() || s.rand.chance(s.clients)}
 	}},
 	{"oneway", "partition_one_way", []int{0, 0, 2, 8}, func(s *scenes, victims, rest []sim.NodeID) Fault {
 		return PartitionOneWay{Scope: Scope{Target: On(victims...), Way: oneOf(&s.rand, In, Out), Peers: rest}}
@@ -126,6 +127,10 @@ func (s *scenes) separate(victim sim.NodeID) {
 	if s.rand.chance(25) {
 		size = 1 + s.rand.below(size)
 	}
+	fromClients := s.steps.clientsCoordinate()
+	if fromClients && s.rand.chance(50) { // a majority, so that an operation takes effect only in part
+		size = s.model.Servers - size
+	}
 	victims, rest := []sim.NodeID{victim}, without(s.w.Servers(), []sim.NodeID{victim})
 	for len(victims) < size {
 		victims = append(victims, s.rand.take(&rest))
@@ -135,12 +140,23 @@ func (s *scenes) separate(victim sim.NodeID) {
 	for lasts < 3 && s.rand.chance(s.keep) {
 		lasts++
 	}
-	s.plan(x.fault(s, victims, rest), lasts)
+	others := rest
+	if fromClients {
+		others = s.someClients()
+	}
+	s.plan(x.fault(s, victims, others), lasts)
 	if s.rand.chance(s.skew) {
 		ppm := s.model.DriftPPM * oneOf[int64](&s.rand, 1, 1, 1, -1) // a lease outlasts its term if its holder's clock is slow
 		s.plan(ClockDrift{On(victims...), max(-ppm, -million)}, lasts)
 		s.plan(ClockDrift{On(rest...), max(ppm, -million)}, lasts)
 	}
+}
+
+// someClients draws one client or more.
+func (s *scenes) someClients() []sim.NodeID {
+	all := s.w.Clients()
+	sure := oneOf(&s.rand, all...)
+	return slices.DeleteFunc(all, func(id sim.NodeID) bool { return id != sure && s.rand.chance(50) })
 }
 
 // situation draws one by the style's weights; false if they are all zero.
@@ -161,7 +177,7 @@ func (s *scenes) situation() (situation, bool) {
 // partition cuts the victims off from the rest. Clients reach both sides, or are divided among them.
 func (s *scenes) partition(victims, rest []sim.NodeID) Fault {
 	groups := [][]sim.NodeID{slices.Clone(victims), slices.Clone(rest)}
-	if s.rand.chance(s.clients) {
+	if rest[0].IsServer() && s.rand.chance(s.clients) {
 		for _, id := range s.w.Clients() {
 			side := &groups[s.rand.below(2)]
 			*side = append(*side, id)

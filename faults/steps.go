@@ -14,10 +14,11 @@ type stepCounter struct {
 	left  int        // of the scene, in tenths of a step
 	last  sim.NodeID // who took the latest step
 
-	seen     [256]uint8     // by kind of step: how often in this scene
-	received [16]sim.NodeID // the servers that received the latest messages
-	messages int
-	types    []int32 // of the messages that servers have received, as indexes of the trace's names
+	seen      [256]uint8     // by kind of step: how often in this scene
+	received  [16]sim.NodeID // the servers that received the latest messages
+	messages  int
+	peersTalk bool    // some came from another server
+	types     []int32 // of the messages that servers have received, as indexes of the trace's names
 }
 
 // A timer counts as a tenth of a message, or a protocol that ticks would use up its scenes while idle.
@@ -49,6 +50,7 @@ func (c *stepCounter) observe(w *sim.World, id sim.NodeID) {
 		c.left -= messageCost
 		c.received[c.messages%len(c.received)] = id
 		c.messages++
+		c.peersTalk = c.peersTalk || trigger.Peer.IsServer()
 		if !slices.Contains(c.types, trigger.Type) {
 			c.types = append(c.types, trigger.Type)
 		}
@@ -89,6 +91,12 @@ func (c *stepCounter) leader(s *Stage) sim.NodeID {
 		}
 	}
 	return busiest
+}
+
+// clientsCoordinate reports whether operations complete although the servers never talk to each other, as
+// in quorum protocols that the clients run.
+func (c *stepCounter) clientsCoordinate() bool {
+	return !c.peersTalk && c.w.ServerCount() > 1 && slices.ContainsFunc(c.w.Clients(), func(id sim.NodeID) bool { return c.w.Answers(id) > 0 })
 }
 
 // messageType draws one of the types that servers have received, a rare one as often as a common
