@@ -178,7 +178,7 @@ func TestSliceIsConnected(t *testing.T) {
 	for _, start := range []explain.Start{explain.OfHistory(l.ops()), explain.OfViolation(w.Violations()[0])} {
 		r := x.Slice(start)
 		for i, item := range r.Records {
-			if item.For != 0 && !r.Contains(item.For) || item.For == 0 && item.Why != "is the evidence" {
+			if item.For != 0 && !r.Contains(item.For) || item.For == 0 && item.Why != "shows the violation" {
 				t.Errorf("#%d %s #%d, which is not in the slice", item.Seq, item.Why, item.For)
 			}
 			if i > 0 && r.Records[i-1].Seq >= item.Seq {

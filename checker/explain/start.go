@@ -35,7 +35,7 @@ func (s *slicer) beginAtField(p sim.Place) {
 		return
 	}
 	s.uses[p] = with(s.uses[p], use{set, s.until})
-	s.take(Item{Seq: set, Why: "is the evidence", Note: s.valueWords(p, r)}, reachOfStart)
+	s.take(Item{Seq: set, Why: "shows the violation", Note: s.valueWords(p, r)}, reachOfStart)
 	s.recovered(p, r, reachOfStart)
 	s.rest(r)
 }
@@ -46,7 +46,7 @@ func (s *slicer) beginAtRecord(seq uint64) {
 	if r == nil {
 		return
 	}
-	s.take(Item{Seq: seq, Why: "is the evidence"}, reachOfStart)
+	s.take(Item{Seq: seq, Why: "shows the violation"}, reachOfStart)
 	if !isStep(r) {
 		r = s.at(r.Cause)
 	}
@@ -62,7 +62,7 @@ func (s *slicer) beginAtOp(id history.ID) {
 	if invoke == 0 {
 		return
 	}
-	s.take(Item{Seq: invoke, Why: "is the evidence"}, 0)
+	s.take(Item{Seq: invoke, Why: "shows the violation"}, 0)
 	last := s.until
 	if answer := s.ofOp(d.returns, id.N); answer != 0 {
 		last = answer
@@ -96,7 +96,7 @@ func (s *slicer) attempt(send, invoke uint64) {
 
 // path goes from an answer back to the invocation, step by step.
 func (s *slicer) path(answer, invoke uint64) {
-	s.take(Item{Seq: answer, Why: "is the evidence"}, 0)
+	s.take(Item{Seq: answer, Why: "shows the violation"}, 0)
 	for last := s.at(answer); ; {
 		step := s.at(last.Cause)
 		if step == nil || step.Seq < invoke {

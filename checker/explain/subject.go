@@ -24,7 +24,7 @@ func (s *slicer) beginAtSubject(p sim.Place, subject string) (found bool) {
 		if now == before || found && (now == "" || now == latest) { // about others, or hidden by another
 			continue
 		}
-		s.take(Item{Seq: r.Seq, Why: "is the evidence", Note: p.Field + " " + cmp.Or(now, subject+" is gone")}, reachOfStart)
+		s.take(Item{Seq: r.Seq, Why: "shows the violation", Note: p.Field + " " + cmp.Or(now, subject+" is gone")}, reachOfStart)
 		s.rest(r)
 		if found {
 			break

@@ -52,7 +52,7 @@ func TestSubjectHiddenByAnother(t *testing.T) {
 	v := sim.Violation{Fields: []sim.Place{{Node: at, Field: "written"}}, Subject: "b1", Seq: w.Trace().Len}
 	var got []string
 	for _, item := range explain.Slice(w.Trace(), explain.OfViolation(v)).Records {
-		if item.Why == "is the evidence" {
+		if item.Why == "shows the violation" {
 			got = append(got, item.Note)
 		}
 	}

@@ -25,6 +25,7 @@ const minTextWidth = 20
 func (s *Story) WriteText(w io.Writer, width int) error {
 	var b strings.Builder
 	fmt.Fprintln(&b, s.Headline)
+	clock := phrase.Clock(s.Steps, func(s Step) int64 { return s.AtNS })
 	for i, step := range s.Steps {
 		mark := " "
 		if step.Impossible {
@@ -34,7 +35,7 @@ func (s *Story) WriteText(w io.Writer, width int) error {
 		if step.Note != "" {
 			text += " (" + step.Note + ")"
 		}
-		head := fmt.Sprintf("%s %d %8s  ", mark, i+1, phrase.Seconds(step.AtNS))
+		head := fmt.Sprintf("%s %d %8s  ", mark, i+1, clock(step.AtNS))
 		margin := utf8.RuneCountInString(head)
 		if room := width - margin; room >= minTextWidth {
 			text = strings.Join(phrase.Wrap(text, room), "\n"+strings.Repeat(" ", margin))

@@ -10,6 +10,7 @@ import (
 	"distsim/checker/story"
 	"distsim/sim"
 	"distsim/sim/history"
+	"distsim/sim/run/causes"
 	"distsim/sim/transcript"
 	"distsim/sim/transcript/phrase"
 )
@@ -55,8 +56,9 @@ func (m *message) failure(first Finding, whole bool) {
 	m.line(0, "%s, seed %d", first.head(), o.Plan.Seed)
 	last := ""
 	if i >= 0 {
+		clock := phrase.Clock(o.stories[i].Steps, func(s story.Step) int64 { return s.AtNS })
 		for _, s := range o.stories[i].Steps {
-			m.step(s.Impossible, s.AtNS, s.Text, s.Note)
+			m.step(s.Impossible, clock(s.AtNS), s.Text, s.Note)
 			last = s.Text
 		}
 	} else if o.modified != "" {
@@ -94,9 +96,9 @@ func (m *message) counterexample(s *small) {
 	} else {
 		m.line(0, "Counterexample (seed %d, %s):", m.o.Plan.Seed, size)
 	}
-	last := ""
+	last, clock := "", phrase.Clock(s.why.Steps, func(s causes.Step) int64 { return s.AtNS })
 	for _, step := range s.why.Steps {
-		m.step(step.Impossible, step.AtNS, step.Text, step.Note)
+		m.step(step.Impossible, clock(step.AtNS), step.Text, step.Note)
 		last = step.Text
 	}
 	if d := s.why.Detail; d != last && d != s.why.Headline {
@@ -120,7 +122,7 @@ func amounts(faults, operations int) string {
 }
 
 // step writes one event; ✗ is at the violation.
-func (m *message) step(violation bool, atNS int64, text, note string) {
+func (m *message) step(violation bool, at, text, note string) {
 	sign := " "
 	if violation {
 		sign = "✗"
@@ -128,7 +130,7 @@ func (m *message) step(violation bool, atNS int64, text, note string) {
 	if note != "" {
 		text += " (" + note + ")"
 	}
-	m.line(0, "%s %s  %s", sign, phrase.Seconds(atNS), text)
+	m.line(0, "%s %s  %s", sign, at, text)
 }
 
 // facts are the lines that end the description of a failed run: its other findings and its trace hash.

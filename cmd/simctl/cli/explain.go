@@ -216,7 +216,7 @@ func (a *app) drawExplained(x *explained) error {
 
 // origin says which run is explained and how far it was shrunk.
 func (x *explained) origin() string {
-	how := "which could not be shrunk"
+	how := "for which shrinking found nothing smaller"
 	switch from, to := x.Before, x.Size; {
 	case to.Operations < from.Operations:
 		how = fmt.Sprintf("shrunk from %s to %d", phrase.Count(from.Operations, "operation", "operations"), to.Operations)

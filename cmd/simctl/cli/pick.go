@@ -21,6 +21,7 @@ func (f *pickFlags) add(cmd *cobra.Command, what string) {
 	cmd.Flags().Var(&f.seed, "seed", what+" this seed of a scenario")
 	cmd.Flags().Var(&f.set, "set", "set a parameter of a scenario; repeat for more")
 	cmd.Flags().Var(&f.shape, "shape", "drawn: use the randomized configuration that a hunt gives this seed")
+	cmd.Flags().Lookup("shape").DefValue = "" // or the help would end in "(default default)"
 	cmd.Flags().StringVar(&f.test, "test", "", testFlag)
 }
 

@@ -68,6 +68,9 @@ func alsoViolated(p scenarios.PropertyReport, unexpectedRun bool) string {
 	return fmt.Sprintf("%s (%s)", printable(p.Name), strings.Join(notes, ", "))
 }
 
+// article matches one at the start of a headline.
+var article = regexp.MustCompile(`^(An?|The) `)
+
 // anomalyName is how the detail of a history checker begins if it can name the anomaly.
 var anomalyName = regexp.MustCompile(`^([a-z]+(?:[ -][a-z]+){1,2}): `)
 
@@ -77,7 +80,7 @@ func summaryText(s story.Story, p scenarios.PropertyReport, width int) string {
 	detail := oneLine(p.Detail)
 	if m := anomalyName.FindStringSubmatch(detail); m != nil && len(p.Ops) > 0 {
 		if !strings.Contains(strings.ToLower(s.Headline), m[1]) {
-			s.Headline = strings.ToUpper(m[1][:1]) + m[1][1:] + ": " + s.Headline
+			s.Headline = strings.ToUpper(m[1][:1]) + m[1][1:] + ": " + article.ReplaceAllStringFunc(s.Headline, strings.ToLower)
 		}
 		detail = ""
 	}

@@ -52,8 +52,9 @@ const (
 // table writes the steps in the columns time, event, needed and fail rate.
 func (x *Explanation) table(b *strings.Builder, width int) {
 	timeWidth, eventWidth := len("time"), len("event")
+	clock := phrase.Clock(x.Steps, func(s Step) int64 { return s.AtNS })
 	for _, s := range x.Steps {
-		timeWidth = max(timeWidth, len(phrase.Seconds(s.AtNS)))
+		timeWidth = max(timeWidth, len(clock(s.AtNS)))
 	}
 	room := widestEvent
 	if width > 0 {
@@ -72,7 +73,7 @@ func (x *Explanation) table(b *strings.Builder, width int) {
 	}
 	row("", "time", "event", "needed", "fail rate")
 	for i, s := range x.Steps {
-		row(x.sign(i), phrase.Seconds(s.AtNS), events[i][0], s.alone(), s.Futures.percent())
+		row(x.sign(i), clock(s.AtNS), events[i][0], s.alone(), s.Futures.percent())
 		for _, l := range events[i][1:] {
 			row("", "", l, "", "")
 		}
@@ -110,7 +111,9 @@ func (s *Step) alone() string {
 	case Needed:
 		return "yes"
 	case Irrelevant:
-		return "no"
+		if !s.Impossible { // without it, another operation shows the same violation
+			return "no"
+		}
 	case Later:
 		return "timing"
 	case Several:

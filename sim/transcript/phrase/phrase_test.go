@@ -9,6 +9,20 @@ import (
 	"distsim/sim/transcript/phrase"
 )
 
+func TestClockShowsMicrosecondsOfFastProtocols(t *testing.T) {
+	for want, times := range map[string][]int64{
+		"0.000480s": {50e3, 200e3, 480e3},
+		"0.082s":    {21e6, 23e6, 82e6},
+		"0.021s":    {21e6, 21e6 + 1e3, 21e6 + 2e3}, // a restart is over in microseconds
+		"1.500s":    {1500e6, 1500.2e6, 1500.4e6},
+	} {
+		clock := phrase.Clock(times, func(ns int64) int64 { return ns })
+		if got := clock(times[2]); got != want {
+			t.Errorf("%v: got %s, want %s", times, got, want)
+		}
+	}
+}
+
 func TestSentence(t *testing.T) {
 	n1, n2 := sim.Server(1), sim.Server(2)
 	for _, test := range []struct {

@@ -10,6 +10,23 @@ import (
 // Seconds prints a time in nanoseconds to the millisecond, rounded down: 1.338s.
 func Seconds[T ~int64](ns T) string { return fmt.Sprintf("%d.%03ds", ns/1e9, ns/1e6%1000) }
 
+// Clock returns how to print the times of some steps, in order: as Seconds does, or to the microsecond
+// if they are of a fast protocol, where milliseconds would tell few of them apart.
+func Clock[S any](steps []S, at func(S) int64) func(ns int64) string {
+	instants, milliseconds := 1, 1
+	for i := 1; i < len(steps); i++ {
+		if a, b := at(steps[i-1]), at(steps[i]); a/1e6 != b/1e6 {
+			instants, milliseconds = instants+1, milliseconds+1
+		} else if a/1e4 != b/1e4 {
+			instants++
+		}
+	}
+	if instants < 3 || 3*milliseconds > 2*instants || at(steps[len(steps)-1]) >= 100e6 {
+		return Seconds[int64]
+	}
+	return func(ns int64) string { return fmt.Sprintf("%d.%06ds", ns/1e9, ns/1e3%1e6) }
+}
+
 // Count prints a number and its noun: 1 fault, 2 faults.
 func Count[T ~int | ~uint64](n T, one, many string) string {
 	if n == 1 {
