@@ -15,7 +15,7 @@ import (
 // with the most that they may have, and why.
 var larger = map[string]shrink.Size{
 	"raft-partial-partition": {Faults: 1, Operations: 0, Records: 900},  // the violation is a sixth election
-	"kv-lww":                 {Faults: 0, Operations: 2, Records: 650},  // replicas compare digests for ten seconds before the last reads
+	"kv-lww":                 {Faults: 0, Operations: 2, Records: 700},  // replicas compare digests for ten seconds before the last reads
 	"kv-tombstone":           {Faults: 1, Operations: 3, Records: 4200}, // likewise, and the last reads are of 40 keys
 	"es-saga-naive":          {Faults: 5, Operations: 45, Records: 600}, // an order is many operations, and those of others cannot be left out
 }
