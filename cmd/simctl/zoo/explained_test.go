@@ -54,9 +54,9 @@ func (f *find) lines() int {
 	return strings.Count(legend.ReplaceAllString(text.String(), ""), "\n") + more
 }
 
-// legend matches the lines that explain the columns, which do not grow with the failure, and those that
-// continue a wrapped event.
-var legend = regexp.MustCompile(`(?m)^((needed|fail rate|  timing|  1 of \d+): | {9,}).*\n`)
+// legend matches the lines that explain the columns, which do not grow with the failure, those that
+// continue a wrapped event, and empty ones.
+var legend = regexp.MustCompile(`(?m)^(((needed|fail rate|0%|● point of no return|  timing|  1 of \d+): | {9,}).*)?\n`)
 
 // unnamed marks a find whose wrong step does not come to light.
 const unnamed = "–"
