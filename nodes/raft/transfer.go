@@ -1,6 +1,10 @@
 package raft
 
-import "distsim/sim"
+import (
+	"slices"
+
+	"distsim/sim"
+)
 
 // A leader can hand over to a server of its choice (dissertation §3.10): it takes no more commands, lets
 // that server catch up and tells it to campaign at once. Voters do not refuse, although they hear the
@@ -13,10 +17,10 @@ type handOver struct {
 }
 
 // TransferTo has this leader hand over to another member. Until that leads, or an election timeout has
-// passed, Propose refuses. It is not ok if this node does not lead, is handing over already, or to is no
-// other voter.
+// passed, Propose refuses. It is not ok if this node does not lead, is handing over already, to is no
+// other voter, or the leader may need a snapshot to arrive before it can commit.
 func (n *Node) TransferTo(to sim.NodeID) (ok bool) {
-	if n.role != isLeader || n.handOver.to != 0 || n.followerOf(to) < 0 {
+	if n.role != isLeader || n.handOver.to != 0 || n.followerOf(to) < 0 || n.awaitsSnapshot() {
 		return false
 	}
 	*n.steps++
@@ -24,6 +28,15 @@ func (n *Node) TransferTo(to sim.NodeID) (ok bool) {
 	n.env.Arm(transferDue{}, n.patience)
 	n.urge(to)
 	return true
+}
+
+// awaitsSnapshot reports whether this leader has committed nothing in its term, and a follower has part
+// of its snapshot. A successor would send another snapshot from the start, so frequent transfers could
+// keep the quorum from ever catching up.
+func (n *Node) awaitsSnapshot() bool {
+	return n.log.Term(n.commit) != n.term && slices.ContainsFunc(n.followers, func(f follower) bool {
+		return f.transfer.snapshot != nil && f.transfer.offset > 0 && f.match < f.transfer.last
+	})
 }
 
 // onTransferDue: the other server does not lead yet, and may be down.
