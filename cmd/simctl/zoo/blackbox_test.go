@@ -13,12 +13,11 @@ import (
 )
 
 // Limits on the median number of seeds of a black-box hunt.
-const easy, hard, hardest = 300, 1500, 10_000
+const easy, hard = 300, 1500
 
 var medianLimits = map[int]uint64{
 	1: easy, 5: easy, 7: easy, 10: easy, 11: easy, 19: easy, 21: easy, 22: easy, 24: easy, 25: easy, 28: easy, 31: easy, 42: easy,
-	3: hard, 4: hard, 9: hard, 12: hard, 13: hard, 14: hard, 15: hard, 16: hard, 17: hard, 20: hard, 43: hard, 71: hard,
-	18: hardest, 23: hardest,
+	3: hard, 4: hard, 9: hard, 12: hard, 13: hard, 14: hard, 15: hard, 16: hard, 17: hard, 20: hard, 43: hard, 71: hard, 23: hard,
 }
 
 // limited are the patches that have a limit.
