@@ -58,3 +58,17 @@ func TestLeaderFillsAGapInTheWindow(t *testing.T) {
 	b.says(2, &raft.AppendReply{Term: 1, Refused: 3, Conflict: 3})
 	b.wantBegan("after a refusal", 3)
 }
+
+// While the leader searches backwards for a common entry, the follower also refuses the batches behind
+// the first, and names positions that the search has passed.
+func TestLaterRefusalsDoNotUndoTheSearch(t *testing.T) {
+	b := newBenchOf(t, 3, raft.Config{Window: 10})
+	b.says(3, &raft.Append{Term: 1, Entries: []raft.Entry{{Index: 1, Term: 1}, {Index: 2, Term: 1}, {Index: 3, Term: 1}, {Index: 4, Term: 1}}})
+	b.elect()
+	b.says(2, &raft.AppendReply{Term: 2, Refused: 4, Conflict: 3})
+	b.n1.Propose([]byte("a"))
+	b.run(5 * diskTime)
+	b.forget()
+	b.says(2, &raft.AppendReply{Term: 2, Refused: 5, Conflict: 5})
+	b.wantBegan("after a refusal of the second batch", 3)
+}
