@@ -25,7 +25,7 @@ func TestSweepNightlyJob(t *testing.T) {
 	}
 	job := checkOut(t)
 	job.step(t, steps[0][1], 0)
-	hunt := job.step(t, strings.NewReplacer("$(date +%s)", "1800000000", "9999999", "199").Replace(steps[1][1]), 1)
+	hunt := job.step(t, strings.NewReplacer("$(date +%s)", "1800000000", "9999999", "2999").Replace(steps[1][1]), 1)
 	if starts := strings.Count(hunt, "building and starting"); starts != 1 {
 		t.Errorf("the hunt started go test %d times, want once:\n%s", starts, hunt)
 	}
