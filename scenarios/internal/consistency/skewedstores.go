@@ -45,7 +45,7 @@ func skewedStore(name, shows, twin string, by eventual.Resolver, declare func(en
 	s.Declare = func(v engine.Values) engine.Declaration {
 		d := declared(v)
 		d.Properties = declare(v)
-		d.Model.Offset = max(d.Model.Offset, v.Duration("skew"))
+		d.Model.Offset = max(d.Model.Offset, time.Duration(v.Int("nodes"))*v.Duration("skew")) // it bounds the sum over all servers
 		return d
 	}
 	build := s.Build
