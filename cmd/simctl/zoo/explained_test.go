@@ -100,10 +100,10 @@ func checkShares(t *testing.T, finds []*find) {
 		percent int
 		met     func(*find) bool
 	}{
-		{"shrink to at most 8 faults", 90, func(f *find) bool { return f.Size.Faults <= 8 }},
-		{"shrink to at most 6 faults, 8 operations and 499 records", 70, (*find).small},
-		{"have the wrong step in the explanation", 30, func(f *find) bool { return f.named() == "E" }},
-		{"are confirmed as fixed", 95, func(f *find) bool { return f.after != certify.Moved }},
+		{"shrink to at most 8 faults", 98, func(f *find) bool { return f.Size.Faults <= 8 }},
+		{"shrink to at most 6 faults, 8 operations and 499 records", 87, (*find).small},
+		{"have the wrong step in the explanation", 43, func(f *find) bool { return f.named() == "E" }},
+		{"are confirmed as fixed", 99, func(f *find) bool { return f.after != certify.Moved }},
 	} {
 		met := len(slices.DeleteFunc(slices.Clone(finds), func(f *find) bool { return !goal.met(f) }))
 		t.Logf("%d of %d finds %s", met, len(finds), goal.what)
