@@ -85,6 +85,9 @@ func (w *World) sealed() (seq uint64) {
 		t.page[(t.Len-1)%pageSize].unpack(&c)
 		w.keep(&c)
 	}
+	if w.cfg.Observer != nil {
+		w.observeRecord()
+	}
 	if t.Len%pageSize == 0 {
 		t.turn()
 	}
