@@ -17,6 +17,9 @@ const (
 	False             // a condition is false; this site follows that of True
 )
 
+// ID is the number of a site. Inserted code uses this name because a package may redefine int32.
+type ID = int32
+
 // Site is a place in the source code, or one outcome of a condition there.
 type Site struct {
 	File string // relative to the root of its module, with slashes
