@@ -117,6 +117,7 @@ func (s *Server) View(v *sim.View) {
 	if s.raft != nil {
 		v.Part(part, s.raft)
 		v.Int("events", s.store.last())
+		v.Int("events.saved", s.store.segments.Last())
 	}
 }
 

@@ -53,7 +53,7 @@
 // users and servers say · table.go the state machine, command.go, snapshot.go its
 // encodings · server.go a server · leases.go the leader's clock, and reads · session.go,
 // lease.go the user's side · blocking.go for straight-line code · client.go a workload ·
-// lapses.go when leases ended, for judges · package resource what holders write to · package
-// invariant what must hold after every event · package redlock locks without consensus ·
-// package naive locks that get one thing wrong.
+// view.go what servers and clients show · lapses.go when leases ended, for judges ·
+// package resource what holders write to · package invariant what must hold after every event ·
+// package redlock locks without consensus · package naive locks that get one thing wrong.
 package lock

@@ -209,15 +209,3 @@ func (s *Server) Group(part string) raftinvariant.Node {
 	}
 	return s.raft.Group(part)
 }
-
-// View shows the Raft node, how many sessions are open, and who holds what.
-func (s *Server) View(v *sim.View) {
-	if s.raft == nil {
-		return
-	}
-	v.Part(raftPart, s.raft)
-	v.Int("sessions", int64(len(s.table.live)))
-	if v.Wants("held") {
-		v.Text("held", s.table.held())
-	}
-}

@@ -2,7 +2,6 @@ package lock
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -184,7 +183,7 @@ func TestWhatTablesDo(t *testing.T) {
 					t.Errorf("%s: %q, want %q", step.r.Summary(), got, step.says)
 				}
 			}
-			if got := heldByName(table); got != s.held {
+			if got := table.held(); got != s.held {
 				t.Errorf("in the end %q is held, want %q", got, s.held)
 			}
 		})
@@ -213,13 +212,6 @@ func says(t *Table, r Request) string {
 		}
 		all = append(all, text)
 	}
-	return strings.Join(all, ", ")
-}
-
-// heldByName is what the view shows, in the order of locks.
-func heldByName(t *Table) string {
-	all := strings.Split(t.held(), ", ")
-	slices.Sort(all)
 	return strings.Join(all, ", ")
 }
 

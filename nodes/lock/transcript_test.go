@@ -31,7 +31,7 @@ func (s story) tell(t *testing.T) {
 	w := newService(t, s.cfg)
 	s.script(w)
 	var got bytes.Buffer
-	if err := transcript.Prose(&got, w.Trace(), transcript.Options{Talk: true, Fields: []string{"role", "held", "section"}}); err != nil {
+	if err := transcript.Prose(&got, w.Trace(), transcript.Options{Talk: true, Fields: []string{"role", "held", "queues", "expiring", "section", "lease"}}); err != nil {
 		t.Fatal(err)
 	}
 	golden.InOrder(t, got.String(), s.crucial...)
@@ -64,7 +64,7 @@ var stories = []story{
 		name: "a-lock-changes-hands",
 		cfg:  Config{Servers: 1},
 		crucial: []string{
-			"n1: held l1 c1/1 token 1", "c1: section l1", "c2 ← n1 lock.Reply queued",
+			"n1: held l1 c1/1 token 1", "c1: section l1", "n1: queues l1 awaited by c2/1", "c2 ← n1 lock.Reply queued",
 			"c1: section l1→-", "n1: held l1 c1/1 token 1→l1 c2/1 token 2", "c2: section l1", "c2: section l1→-",
 		},
 		script: func(w *tale) {
@@ -80,7 +80,8 @@ var stories = []story{
 		cfg:  Config{Servers: 1, TTL: 400 * ms},
 		crucial: []string{
 			"c1: section l1", "c2 ← n1 lock.Reply queued", "c1 is cut off", "c1→n1 lock.KeepAlive c1/1 keep-alive: cut",
-			"c1: section l1→-", "c1 completes c1#2 release(l1,1) -> unknown", "n1: held l1 c1/1 token 1→l1 c2/1 token 2", "c2: section l1",
+			"c1: section l1→-", "lease c1/1→-", "c1 completes c1#2 release(l1,1) -> unknown",
+			"n1: expiring c1/1", "n1: held l1 c1/1 token 1→l1 c2/1 token 2", "c2: section l1",
 		},
 		script: func(w *tale) {
 			w.uses(200*ms, 20, 20*ms)

@@ -20,7 +20,7 @@ func holdsLease(t *testing.T) *bench {
 	b.says(2, &raft.VoteReply{Term: 1, Granted: true})
 	m := heard[*raft.Append](b, 2)[0]
 	b.says(2, &raft.AppendReply{Term: 1, Accepted: true, Match: 1, Sent: m.Sent})
-	b.want("role", "leader", "commit", "1")
+	b.want("role", "leader", "commit", "1", "lease.held", "true")
 	b.forget()
 	return b
 }
@@ -39,6 +39,7 @@ func TestLeaseServesReadsWithoutAMessage(t *testing.T) {
 	if b.n1.Read(); b.owner.readable != 2 {
 		t.Error("the lease lasts longer than clocks allow")
 	}
+	b.want("lease.held", "false")
 }
 
 func TestLeaseNeedsCheckQuorum(t *testing.T) {

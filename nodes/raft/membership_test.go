@@ -40,7 +40,9 @@ func TestChangeWaitsForAnEntryOfTheTerm(t *testing.T) {
 	if b.n1.ChangeMembers(to) {
 		t.Error("n1 changes the members before it has committed an entry of its term")
 	}
+	b.want("committedInTerm", "false")
 	b.has(1, 2)
+	b.want("committedInTerm", "true")
 	if !b.n1.ChangeMembers(to) {
 		t.Fatal("n1 does not change the members")
 	}
@@ -49,9 +51,9 @@ func TestChangeWaitsForAnEntryOfTheTerm(t *testing.T) {
 		t.Error("n1 begins a second change while the first is not committed")
 	}
 	b.has(2, 2)
-	b.want("commit", "1") // two of four
+	b.want("commit", "1", "members.uncommitted", "1") // two of four
 	b.has(2, 4)
-	b.want("commit", "2")
+	b.want("commit", "2", "members.uncommitted", "0")
 }
 
 func TestJointConsensusNeedsBothMajorities(t *testing.T) {

@@ -34,10 +34,10 @@ func piece(from, to int) *raft.InstallSnapshot {
 
 func TestSnapshotTakesThePlaceOfTheLog(t *testing.T) {
 	b := compacts(t)
-	b.want("log.first", "1", "applied", "4")
+	b.want("log.first", "1", "applied", "4", "snapshot", "0", "snapshot.saving", "4")
 	b.says(2, &raft.Append{Term: 1, PrevIndex: 4, PrevTerm: 1, Entries: entries(5, 1, "e"), Commit: 5}) // while it is encoded
 	b.run(encoding + 4*diskTime)
-	b.want("log.first", "5", "log.last", "5", "applied", "5")
+	b.want("log.first", "5", "log.last", "5", "applied", "5", "snapshot", "4", "snapshot.saving", "0")
 	b.w.Crash(sim.Server(1), sim.LoseAll)
 	b.w.Restart(sim.Server(1))
 	b.run(0)
@@ -49,7 +49,7 @@ func TestSnapshotTakesThePlaceOfTheLog(t *testing.T) {
 
 // Lost, repeated and reordered pieces do no harm, and a follower says what it needs.
 func TestPiecesInAnyOrder(t *testing.T) {
-	b := newBench(t, 3)
+	b := newBenchOf(t, 3, raft.Config{SnapshotEvery: 100})
 	for _, c := range []struct {
 		m    *raft.InstallSnapshot
 		have int
@@ -59,9 +59,10 @@ func TestPiecesInAnyOrder(t *testing.T) {
 			t.Errorf("after bytes %d to %d: has %d of the snapshot up to %d, want %d", c.m.Offset, c.m.Offset+len(c.m.Data), r.Offset, r.Last, c.have)
 		}
 	}
+	b.want("snapshot.receiving", "8 (4 bytes)")
 	b.says(2, piece(4, 5))
 	b.run(4 * diskTime)
-	b.want("applied", "8", "commit", "8", "log.last", "8", "log.lastTerm", "2")
+	b.want("applied", "8", "commit", "8", "log.last", "8", "log.lastTerm", "2", "snapshot", "8", "snapshot.receiving", "")
 	if r := answer[*raft.AppendReply](b, 2); !r.Accepted || r.Match != 8 || !slices.Equal(b.tape.applied, []string{"x", "y", "z"}) {
 		t.Errorf("answers %+v with the state %q", r, b.tape.applied)
 	}
@@ -125,8 +126,10 @@ func TestLeaderSendsItsSnapshot(t *testing.T) {
 	if string(got) != "a,b,c" {
 		t.Errorf("the snapshot is %q", got)
 	}
+	b.want("snapshot.sending", "4 to n3")
 	b.forget()
 	b.says(3, &raft.AppendReply{Term: 1, Accepted: true, Match: 4})
+	b.want("snapshot.sending", "")
 	if m := heard[*raft.Append](b, 3)[0]; m.PrevIndex != 4 || len(m.Entries) != 1 {
 		t.Errorf("after the snapshot, n3 gets %v", m.Summary())
 	}

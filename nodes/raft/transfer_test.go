@@ -33,7 +33,9 @@ func TestTransferWaitsForTheSuccessorsLog(t *testing.T) {
 func TestLeaderGoesOnIfItsSuccessorDoesNot(t *testing.T) {
 	b := leads(t, 3)
 	b.n1.TransferTo(sim.Server(2))
+	b.want("transferTo", "n2")
 	b.run(patience + 1)
+	b.want("transferTo", "-")
 	if _, ok := b.n1.Propose([]byte("x")); !ok || !b.n1.TransferTo(sim.Server(3)) {
 		t.Errorf("n1 takes a command: %v, after an election timeout", ok)
 	}

@@ -40,7 +40,7 @@ func TestShardTranscripts(t *testing.T) {
 	c.RunClients(sim.Time(time.Second))
 	c.judge()
 	var got bytes.Buffer
-	if err := transcript.Prose(&got, c.Trace(), transcript.Options{Talk: true, Fields: []string{"map"}}); err != nil {
+	if err := transcript.Prose(&got, c.Trace(), transcript.Options{Talk: true, Fields: []string{"map", "moves", "handover"}}); err != nil {
 		t.Fatal(err)
 	}
 	golden.InOrder(t, got.String(), "g1 copies shard 1", `append(k1,"+") -> ok`, "g1 seals shard 1", "refused: n1 leads, g2 owns", "g2 owns shard 1", `get(k1) -> "a+" via n2`)

@@ -76,19 +76,3 @@ func (n *Node) measure() {
 		n.matches[id-1] = p.Match
 	})
 }
-
-// View shows the node with the fields that stories of Raft are told by.
-func (n *Node) View(v *sim.View) {
-	v.Text("role", roles[n.soft.RaftState])
-	v.Int("term", int64(n.Term()))
-	v.Node("vote", server(n.hard.GetVote()))
-	v.Node("leader", n.Leader())
-	v.Int("commit", int64(n.hard.GetCommit()))
-	v.Int("applied", int64(n.applied))
-	v.Int("log.last", int64(n.log.last()))
-	v.Int("log.lastTerm", int64(n.log.all[n.log.last()].GetTerm()))
-	v.Int("snapshot", int64(n.snapped))
-}
-
-var roles = map[etcd.StateType]string{etcd.StateFollower: "follower", etcd.StateCandidate: "candidate",
-	etcd.StateLeader: "leader", etcd.StatePreCandidate: "pre-candidate"}

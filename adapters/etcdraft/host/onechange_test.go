@@ -19,10 +19,19 @@ func TestOneChangeAtATime(t *testing.T) {
 			w.AddServer(func() sim.Node { return NewServer(cfg) })
 		}
 		w.AddInvariant(changesInTurn())
+		most := int64(0)
+		w.AddInvariant(sim.Observe(func(w *sim.World, id sim.NodeID) {
+			if id.IsServer() && w.PeekAt(id, "role").Text == "leader" {
+				most = max(most, w.PeekAt(id, "members.unapplied").Int)
+			}
+		}))
 		w.RunUntil(sim.Time(time.Second))
 		found := w.Violations()
 		if got := len(found) > 0 && strings.Contains(found[0].Detail, "two unapplied membership changes"); got != unchecked {
 			t.Errorf("unchecked %v: violations %v", unchecked, found)
+		}
+		if got := most > 1; got != unchecked {
+			t.Errorf("unchecked %v: a leader's view shows up to %d unapplied changes", unchecked, most)
 		}
 	}
 }

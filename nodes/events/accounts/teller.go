@@ -2,6 +2,7 @@ package accounts
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"distsim/nodes/events"
@@ -25,9 +26,36 @@ type Teller struct {
 type account = events.Aggregate[int]
 
 // Node builds the teller's Proc, anew for every incarnation; for World.AddClient.
-func (c Teller) Node() sim.Node { return sim.NewProc(c.run) }
+func (c Teller) Node() sim.Node {
+	t := &teller{Teller: c}
+	t.Proc = sim.NewProc(t.run)
+	return t
+}
 
-func (c Teller) run(p *sim.Proc) {
+// teller is a running Teller.
+type teller struct {
+	Teller
+	*sim.Proc
+	opened []*desk // in the order of their first use
+}
+
+// View shows each account as the teller has loaded it, and the version of its latest snapshot.
+func (c *teller) View(v *sim.View) {
+	if !v.Wants("accounts") && !v.Wants("snapshots") {
+		return
+	}
+	var accounts, snapshots []string
+	for _, d := range c.opened {
+		accounts = append(accounts, fmt.Sprintf("%s=%d at version %d", d.Stream, d.State(), d.Version()))
+		if d.saved > 0 {
+			snapshots = append(snapshots, fmt.Sprintf("%s version %d", d.Stream, d.saved))
+		}
+	}
+	v.Text("accounts", strings.Join(accounts, ", "))
+	v.Text("snapshots", strings.Join(snapshots, ", "))
+}
+
+func (c *teller) run(p *sim.Proc) {
 	s, build, desks := events.Open(p), Build(Euros{}), map[string]*desk{}
 	if c.Build != nil {
 		build = c.Build()
@@ -36,7 +64,9 @@ func (c Teller) run(p *sim.Proc) {
 		p.Sleep(p.Duration("think", c.Think))
 		name := fmt.Sprintf("account-%d", 1+p.Intn("account", c.Accounts))
 		if desks[name] == nil {
-			desks[name] = c.restore(p, s, &account{Stream: name, Fold: build.fold})
+			desks[name] = &desk{account: &account{Stream: name, Fold: build.fold}}
+			c.opened = append(c.opened, desks[name])
+			c.restore(p, s, desks[name])
 		}
 		amount := 10 + 10*p.Intn("amount", 9)
 		if p.Intn("out", 3) == 0 {
@@ -56,16 +86,15 @@ type desk struct {
 }
 
 // restore loads an account: its snapshot, and the events after it.
-func (c Teller) restore(p *sim.Proc, s *events.Session, a *account) *desk {
+func (c Teller) restore(p *sim.Proc, s *events.Session, d *desk) {
 	if c.Snapshots == nil {
-		return &desk{account: a}
+		return
 	}
-	found := c.Snapshots.Restore(p.Env, a)
-	at := a.Version()
-	if a.Load(s) && found && a.Version() == at {
+	found := c.Snapshots.Restore(p.Env, d.account)
+	d.saved = d.Version()
+	if d.Load(s) && found && d.Version() == d.saved {
 		p.Reached("snapshot without later events")
 	}
-	return &desk{a, at}
 }
 
 // save saves a snapshot if one is due. One that fails is due again after the next command.

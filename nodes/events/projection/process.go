@@ -43,24 +43,50 @@ const (
 const wait = 200 * time.Millisecond
 
 // Node builds the process, anew for every incarnation; for World.AddClient.
-func (c Process) Node() sim.Node { return sim.NewProc(c.run) }
+func (c Process) Node() sim.Node {
+	n := &process{cfg: c}
+	n.Proc = sim.NewProc(n.run)
+	return n
+}
 
-func (c Process) run(p *sim.Proc) {
-	s, running := events.Open(p), c.open(p, First)
-	var rebuilt Model
-	for running != nil {
-		if rebuilt == nil && c.Rebuild > 0 && p.Elapsed() >= c.Rebuild {
-			rebuilt = c.open(p, Rebuilt)
+// process is a running Process.
+type process struct {
+	*sim.Proc
+	cfg              Process
+	running, rebuilt Model // nil: not open
+}
+
+// View shows the position of the last event that the running model includes, and the same for a model
+// that is being rebuilt.
+func (c *process) View(v *sim.View) {
+	v.Int("checkpoint", checkpoint(c.running))
+	if c.cfg.Rebuild > 0 {
+		v.Int("rebuilt", checkpoint(c.rebuilt))
+	}
+}
+
+func checkpoint(m Model) int64 {
+	if m == nil {
+		return 0
+	}
+	return m.Next() - 1
+}
+
+func (c *process) run(p *sim.Proc) {
+	s := events.Open(p)
+	for c.running = c.cfg.open(p, First); c.running != nil; {
+		if c.rebuilt == nil && c.cfg.Rebuild > 0 && p.Elapsed() >= c.cfg.Rebuild {
+			c.rebuilt = c.cfg.open(p, Rebuilt)
 		}
-		if rebuilt != nil && rebuilt != running {
-			c.follow(s, rebuilt, 0)
-			if rebuilt.Next() >= running.Next() {
+		if c.rebuilt != nil && c.rebuilt != c.running {
+			c.cfg.follow(s, c.rebuilt, 0)
+			if c.rebuilt.Next() >= c.running.Next() {
 				p.Reached("read model replaced")
-				running = rebuilt
+				c.running = c.rebuilt
 			}
 		}
-		idle := c.follow(s, running, wait)
-		if idle && c.Until > 0 && p.Elapsed() >= c.Until {
+		idle := c.cfg.follow(s, c.running, wait)
+		if idle && c.cfg.Until > 0 && p.Elapsed() >= c.cfg.Until {
 			return
 		}
 	}

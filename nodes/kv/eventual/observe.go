@@ -2,6 +2,7 @@ package eventual
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"distsim/sim"
@@ -93,7 +94,7 @@ func (h held) words() string {
 	return h.row(0).String()
 }
 
-// View shows how many rows there are, and a digest of them.
+// View shows how many rows there are, a digest of them, and which of them are tombstones.
 func (s *Server) View(v *sim.View) {
 	if s.env == nil {
 		return
@@ -113,4 +114,18 @@ func (s *Server) View(v *sim.View) {
 	v.Int("tombstones", int64(s.own().size()-live))
 	v.Int("hints", int64(hints))
 	v.Text("digest", fmt.Sprintf("%08x", uint32(s.Digest())))
+	if v.Wants("deleted") {
+		v.Text("deleted", s.deleted())
+	}
+}
+
+// deleted lists the rows that this server holds tombstones for, as their home.
+func (s *Server) deleted() string {
+	var names []string
+	for _, h := range s.own().all() {
+		if h.Dead() {
+			names = append(names, h.Name.String())
+		}
+	}
+	return strings.Join(names, ", ")
 }

@@ -31,7 +31,7 @@ func (s story) tell(t *testing.T) {
 	c := newCluster(t, s.servers, s.cfg)
 	s.script(c)
 	var got bytes.Buffer
-	if err := transcript.Prose(&got, c.Trace(), transcript.Options{Fields: []string{"rows", "tombstones", "hints"}}); err != nil {
+	if err := transcript.Prose(&got, c.Trace(), transcript.Options{Fields: []string{"rows", "tombstones", "hints", "deleted"}}); err != nil {
 		t.Fatal(err)
 	}
 	golden.InOrder(t, got.String(), s.crucial...)
