@@ -17,6 +17,7 @@ import (
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/run"
+	"distsim/sim/run/causes"
 	"distsim/sim/run/reduce"
 )
 
@@ -83,6 +84,9 @@ type Scenario struct {
 
 	// SizesElsewhere are the smaller parameters that the other process offers for shrinking; nil: none.
 	SizesElsewhere reduce.Sizes
+
+	// RankElsewhere finds the unusual steps of a failure in the other process; see triage.Options.
+	RankElsewhere func(*run.Result, string, causes.RankOptions) *causes.Unusual
 }
 
 // Build is what a scenario's Build gets to work with.

@@ -46,7 +46,7 @@ func (t *Trial) hung(p *pulse) error {
 // prefix runs the plan again up to a cut, with records; nil if that fails.
 func (t *Trial) prefix(at cut) *Trial {
 	opt := t.opt
-	opt.World, opt.Records, opt.Chooser, opt.Explore = nil, true, nil, nil
+	opt.World, opt.Records, opt.Chooser, opt.Explore, opt.Observer = nil, true, nil, nil, nil
 	if t.opt.Chooser != nil { // it has decided already, and would not do it again
 		at = cut{}
 	}

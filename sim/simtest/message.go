@@ -107,6 +107,7 @@ func (m *message) counterexample(s *small) {
 	if ways := s.waysToPass(); len(ways) > 0 {
 		m.line(0, "The run passes %s.", strings.Join(ways, ", or "))
 	}
+	m.WriteString(s.why.Unusual.Text(0))
 	m.stack(s.stack())
 	if !s.shrunk {
 		m.WriteString(m.o.facts())

@@ -103,7 +103,7 @@ func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Durati
 		}
 	}
 	f, err := triage.Analyze(subject, plan, triage.Options{Property: property, Search: reduce.Options{Stop: late},
-		Explain: true, ExplainBudget: search.Budget, Certify: shrunk})
+		Explain: true, Rank: true, ExplainBudget: search.Budget, Certify: shrunk})
 	if err != nil {
 		return nil
 	}

@@ -37,7 +37,7 @@ func TestExplainAgainst(t *testing.T) {
 			}
 		}
 		if r.code != 0 || !found || !strings.Contains(here, "→ role leader") || !strings.HasSuffix(here, "  ("+marks[0]+")\n") ||
-			strings.Contains(there, "role leader") || !strings.HasSuffix(there, "  ("+marks[1]+")\n") || strings.Count(r.stdout, "\n") > 20 {
+			strings.Contains(there, "role leader") || !strings.HasSuffix(there, "  ("+marks[1]+")\n") || strings.Count(r.stdout, "\n") > 29 {
 			t.Errorf("--against %s: exit %d\n%s%s", other, r.code, r.stdout, r.stderr)
 		}
 	}

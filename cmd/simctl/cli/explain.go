@@ -125,7 +125,8 @@ func (a *app) explainPlan(file *planFile, f *explainFlags) error {
 		return err
 	}
 	failure, err := triage.Analyze(file.scenario.Subject(), small.Search.Plan,
-		triage.Options{Property: property, Search: reduce.Options{Stop: a.interrupted}, Explain: true, Certify: out != nil})
+		triage.Options{Property: property, Search: reduce.Options{Stop: a.interrupted}, Explain: true, Certify: out != nil,
+			Rank: f.format != "mermaid", RankElsewhere: file.scenario.RankElsewhere})
 	if err != nil {
 		return in("cannot explain", err)
 	}

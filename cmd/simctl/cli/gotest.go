@@ -45,7 +45,7 @@ func (a *app) goTest(name, near string) (*scenarios.Scenario, error) {
 		return nil, err
 	}
 	a.hosts = append(a.hosts, host)
-	return &scenarios.Scenario{Name: goTestPrefix + path + "." + test, Elsewhere: host.Run, SizesElsewhere: host.Sizes()}, nil
+	return &scenarios.Scenario{Name: goTestPrefix + path + "." + test, Elsewhere: host.Run, SizesElsewhere: host.Sizes(), RankElsewhere: host.Rank}, nil
 }
 
 // packageAbove is the folder whose go test has written a plan: the one that holds testdata/sim;

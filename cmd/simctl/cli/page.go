@@ -138,7 +138,8 @@ func (a *app) saveSmallPage(h *scenarios.Hunt, dir, whole string, x *scenarios.F
 	if err != nil {
 		return "", err
 	}
-	failure, err := triage.Analyze(h.Scenario.Subject(), small, triage.Options{Property: x.Property, Search: reduce.Options{Stop: a.interrupted}, Explain: true})
+	failure, err := triage.Analyze(h.Scenario.Subject(), small, triage.Options{Property: x.Property, Search: reduce.Options{Stop: a.interrupted}, Explain: true,
+		Rank: true, RankElsewhere: h.Scenario.RankElsewhere})
 	if failure == nil { // a run that cannot be explained still gets its report
 		return "", in(x.Small.Artifact, err)
 	}

@@ -39,7 +39,7 @@ func (x *Explanation) write(w io.Writer, width int, heading string, notes []stri
 		}
 		b.WriteString(strings.Join(lines, "\n  ") + "\n")
 	}
-	_, err := io.WriteString(w, b.String())
+	_, err := io.WriteString(w, b.String()+x.Unusual.Text(width))
 	return err
 }
 

@@ -88,6 +88,9 @@ func (r *request) answer(decode Decode, s reduce.Subject) *reply {
 	if err != nil {
 		return replyOf(nil, err)
 	}
+	if r.Rank != nil {
+		return r.Rank.answer(s, plan, r.Property)
+	}
 	return replyOf(s.Run(plan, r.options()))
 }
 

@@ -1,0 +1,3 @@
+package rank
+
+func dump(*evidence, []*candidate) {}
