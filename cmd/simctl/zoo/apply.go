@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -22,8 +23,8 @@ type overlay struct {
 	packages []string // those it changes, as ./nodes/raft
 }
 
-// apply writes what the patch changes of the sources under root into dir.
-func (p *Patch) apply(root, dir string) (*overlay, error) {
+// Sources returns the files under root that the patch changes, patched, by their paths with slashes.
+func (p *Patch) Sources(root string) (map[string][]byte, error) {
 	if strings.Contains(p.text, "\nGIT binary patch") { // Parse would inflate it, to any size
 		return nil, fmt.Errorf("%s is a binary patch; a zoo patch edits Go files", p.File)
 	}
@@ -31,22 +32,35 @@ func (p *Patch) apply(root, dir string) (*overlay, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s is not a patch: %w", p.File, err)
 	}
+	patched := map[string][]byte{}
+	for _, d := range diffs {
+		name := path.Clean(d.NewName)
+		_, seen := patched[name]
+		if err := p.checkEdits(d, seen); err != nil {
+			return nil, err
+		}
+		if patched[name], err = p.edit(filepath.Join(root, filepath.FromSlash(name)), d); err != nil {
+			return nil, err
+		}
+	}
+	return patched, nil
+}
+
+// apply writes what the patch changes of the sources under root into dir.
+func (p *Patch) apply(root, dir string) (*overlay, error) {
+	patched, err := p.Sources(root)
+	if err != nil {
+		return nil, err
+	}
 	o := &overlay{file: filepath.Join(dir, "overlay.json")}
 	replace := map[string]string{}
-	for i, d := range diffs {
-		source := filepath.Join(root, filepath.FromSlash(d.NewName))
-		if err := p.checkEdits(d, replace[source]); err != nil {
+	for i, name := range slices.Sorted(maps.Keys(patched)) {
+		source := filepath.Join(root, filepath.FromSlash(name))
+		replace[source] = filepath.Join(dir, fmt.Sprintf("%d-%s", i, path.Base(name)))
+		if err := os.WriteFile(replace[source], patched[name], 0o666); err != nil {
 			return nil, err
 		}
-		text, err := p.edit(source, d)
-		if err != nil {
-			return nil, err
-		}
-		replace[source] = filepath.Join(dir, fmt.Sprintf("%d-%s", i, path.Base(d.NewName)))
-		if err := os.WriteFile(replace[source], text, 0o666); err != nil {
-			return nil, err
-		}
-		o.packages = append(o.packages, "./"+path.Dir(d.NewName))
+		o.packages = append(o.packages, "./"+path.Dir(name))
 	}
 	slices.Sort(o.packages)
 	o.packages = slices.Compact(o.packages)
@@ -62,7 +76,7 @@ func writeOverlay(file string, replace map[string]string) error {
 }
 
 // checkEdits: a bug is an edit of Go files that are there.
-func (p *Patch) checkEdits(d *gitdiff.File, before string) error {
+func (p *Patch) checkEdits(d *gitdiff.File, seen bool) error {
 	switch {
 	case d.IsNew || d.IsDelete || d.IsCopy || d.IsRename || d.IsBinary || d.OldName != d.NewName:
 		return fmt.Errorf("%s: a zoo patch only edits existing files, but this one adds, removes or renames %s", p.File, cmp.Or(d.NewName, d.OldName))
@@ -70,7 +84,7 @@ func (p *Patch) checkEdits(d *gitdiff.File, before string) error {
 		return fmt.Errorf("%s changes %q, which is not below the module's root", p.File, d.NewName)
 	case path.Ext(d.NewName) != ".go":
 		return fmt.Errorf("%s changes %s, which is not a Go file", p.File, d.NewName)
-	case before != "":
+	case seen:
 		return fmt.Errorf("%s changes %s twice; put its hunks together", p.File, d.NewName)
 	case len(d.TextFragments) == 0:
 		return fmt.Errorf("%s: there are no hunks for %s", p.File, d.NewName)

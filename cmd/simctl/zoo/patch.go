@@ -72,7 +72,12 @@ func Read(file string, known []*scenarios.Scenario) (*Patch, error) {
 	if err != nil {
 		return nil, err
 	}
-	p, err := parse(file, string(text))
+	return Parse(file, string(text), known)
+}
+
+// Parse is [Read] for the text of a file.
+func Parse(file, text string, known []*scenarios.Scenario) (*Patch, error) {
+	p, err := parse(file, text)
 	if err != nil {
 		return nil, err
 	}

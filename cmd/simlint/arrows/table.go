@@ -86,6 +86,8 @@ func arrows() []Arrow {
 			"limits and escaping know nothing of what is read or printed"},
 		{"distsim/testdata/zoo", []string{"std"},
 			"patches are data"},
+		{"distsim/testdata/bugswitch", []string{"std"},
+			"generated copies of any protocol import it"},
 		{"distsim/scenarios/...", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/...", input},
 			"scenarios put the parts together, and leave presentation to cmd"},
 		{"distsim/scenarios/engine", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/client", "distsim/checker/...", input},

@@ -1,0 +1,74 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"strings"
+
+	"distsim/cmd/simctl/internal/explaineval/variants"
+)
+
+// merge reads the protocols and adds all bugs to them.
+func merge(root string) (*variants.Merger, []*bug, error) {
+	files, module := map[string][]byte{}, os.DirFS(root)
+	for _, dir := range []string{"nodes", fixturesDir} {
+		err := fs.WalkDir(module, dir, func(name string, d fs.DirEntry, err error) error {
+			switch {
+			case err != nil:
+			case d.Name() == "testdata":
+				return fs.SkipDir
+			case path.Ext(name) == ".go" && !strings.HasSuffix(name, "_test.go"):
+				files[name], err = fs.ReadFile(module, name)
+			}
+			return err
+		})
+		if err != nil {
+			return nil, nil, err
+		}
+	}
+	m, err := variants.NewMerger(files)
+	if err != nil {
+		return nil, nil, err
+	}
+	bugs, err := addBugs(root, m)
+	return m, bugs, err
+}
+
+// buildWorker builds the worker over the merged sources, in dir, and returns its path.
+func buildWorker(ctx context.Context, root, dir string, m *variants.Merger) (string, error) {
+	overlay, err := writeOverlay(root, dir, m)
+	if err != nil {
+		return "", err
+	}
+	worker := filepath.Join(dir, "worker")
+	cmd := exec.CommandContext(ctx, "go", "build", "-C", root, "-trimpath", "-buildvcs=false", "-ldflags=-w", "-tags", "explaineval",
+		"-overlay", overlay, "-o", worker, "./cmd/simctl/internal/explaineval/worker")
+	if out, err := cmd.CombinedOutput(); err != nil {
+		return "", fmt.Errorf("the merged sources do not compile: %w\n%s", err, out)
+	}
+	return worker, nil
+}
+
+func writeOverlay(root, dir string, m *variants.Merger) (string, error) {
+	files, err := m.Files()
+	if err != nil {
+		return "", err
+	}
+	replace := map[string]string{}
+	for name, text := range files {
+		copied := filepath.Join(dir, strings.ReplaceAll(name, "/", "-"))
+		replace[filepath.Join(root, name)] = copied
+		if err := os.WriteFile(copied, text, 0o666); err != nil {
+			return "", err
+		}
+	}
+	data, _ := json.Marshal(map[string]any{"Replace": replace}) // strings cannot fail
+	overlay := filepath.Join(dir, "overlay.json")
+	return overlay, os.WriteFile(overlay, data, 0o666)
+}

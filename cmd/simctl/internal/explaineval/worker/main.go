@@ -1,0 +1,134 @@
+//go:build explaineval && unix
+
+// Command worker scores one run for explaineval, which builds it over the merged sources. It reads a
+// score.Job from standard input and prints a score.Result.
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"os"
+	"runtime/debug"
+	"syscall"
+	"time"
+
+	"distsim/cmd/simctl/internal/explaineval/score"
+	"distsim/scenarios"
+	"distsim/sim/run"
+	"distsim/sim/run/causes"
+	"distsim/sim/run/reduce"
+	"distsim/sim/run/triage"
+	"distsim/sim/simtest"
+	"distsim/testdata/bugswitch"
+)
+
+func main() {
+	if err := serve(); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+}
+
+type worker struct {
+	score.Job
+	scenario *scenarios.Scenario // nil for a fixture
+	subject  reduce.Subject
+	options  triage.Options
+	log      bytes.Buffer
+}
+
+func serve() error {
+	w := &worker{}
+	if err := json.NewDecoder(os.Stdin).Decode(&w.Job); err != nil {
+		return err
+	}
+	bugswitch.Bug = w.Number
+	var ok bool
+	if w.subject, w.options, ok = simtest.Fixture(w.Scenario); !ok {
+		if w.scenario, ok = scenarios.Find(scenarios.All(), w.Scenario); !ok {
+			return fmt.Errorf("there is no scenario or fixture %s", w.Scenario)
+		}
+		w.subject, w.options = w.scenario.Subject(), triage.Options{Search: reduce.Options{Width: 1}}
+	}
+	usual := debug.SetGCPercent(400) // as simctl does while it shrinks
+	c, err := w.counterexample()
+	if err != nil {
+		return err
+	}
+	debug.SetGCPercent(usual)
+	result, err := w.score(c)
+	if err != nil {
+		return err
+	}
+	return json.NewEncoder(os.Stdout).Encode(result)
+}
+
+func (w *worker) score(c *counterexample) (r score.Result, err error) {
+	if c.Problem != "" {
+		return score.Result{Problem: c.Problem}, nil
+	}
+	r = score.Baselines(c.Steps)
+	w.options.Property = c.Property
+	f, err := w.explain(c)
+	if err != nil {
+		return r, err
+	}
+	if w.Plain {
+		r.Plain = w.rank(c, f, false)
+	}
+	if w.Lines {
+		r.Lines = w.rank(c, f, true)
+	}
+	if !w.Verbose {
+		return r, nil
+	}
+	fmt.Fprintf(&w.log, "\n=== %s; patched: %v\n%d of %d steps are faulty:\n", c.Property, w.Funcs, r.Faulty, r.Steps)
+	for _, s := range c.Steps {
+		if s.Faulty {
+			fmt.Fprintf(&w.log, "  record %d  %v  %s  %s\n", s.Record, time.Duration(s.At), s.Node, s.Type)
+		}
+	}
+	return r, writeFile(w.Files+".txt", w.log.Bytes())
+}
+
+// explain returns the run with its records, and an explanation without a ranking. That is empty unless
+// the job asks for it.
+func (w *worker) explain(c *counterexample) (*triage.Failure, error) {
+	if !w.Explain {
+		small, err := w.subject.Run(c.plan, run.Options{Records: true})
+		return &triage.Failure{Small: small, Why: &causes.Explanation{}}, err
+	}
+	o := w.options
+	o.Explain = true
+	f, err := triage.Analyze(w.subject, c.plan, o)
+	if err != nil {
+		return nil, err
+	}
+	return f, f.Why.WriteText(&w.log, 0)
+}
+
+// rank adds a ranking to the explanation, as triage.Options.Rank does, and scores the result.
+func (w *worker) rank(c *counterexample, f *triage.Failure, lines bool) score.Ranking {
+	o, start := w.options, cpuTime()
+	o.Lines = lines
+	f.Why.Unusual = triage.Unusual(w.subject, f.Small, o)
+	spent := cpuTime() - start
+	r := score.Of(f.Why, f.Small.Trace, c.Steps, w.Funcs)
+	r.CPU = spent
+	fmt.Fprintf(&w.log, "\n=== lines: %t; place of the first faulty step: %d\n", lines, r.Place)
+	if u := f.Why.Unusual; u != nil {
+		fmt.Fprint(&w.log, u.Text(0), "records:")
+		for _, s := range u.Steps {
+			fmt.Fprint(&w.log, " ", s.Record)
+		}
+		fmt.Fprintln(&w.log)
+	}
+	return r
+}
+
+func cpuTime() time.Duration {
+	var u syscall.Rusage
+	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &u) // fails only for bad arguments
+	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
+}

@@ -1,0 +1,36 @@
+//go:build explaineval
+
+package simtest
+
+import (
+	"testing"
+
+	"distsim/checker/spec"
+	"distsim/sim"
+	"distsim/sim/run/reduce"
+	"distsim/sim/run/triage"
+	"distsim/sim/simtest/internal/fixtures/abd"
+	"distsim/sim/simtest/internal/fixtures/primarybackup"
+	"distsim/sim/simtest/internal/fixtures/vr"
+)
+
+// Fixture returns a protocol of internal/fixtures as a go test with the Standard configuration runs it,
+// and that test's budgets. It exists only in the worker of cmd/simctl/internal/explaineval.
+func Fixture(name string) (s reduce.Subject, o triage.Options, ok bool) {
+	cfg := Standard()
+	cfg.Judge = Linearizable(spec.KV())
+	var build func(w *sim.World)
+	switch name {
+	case "abd":
+		build, cfg.Judge = abd.Cluster(abd.Correct), Linearizable(spec.Register(0))
+	case "vr":
+		build = vr.Cluster(vr.Correct)
+	case "primarybackup":
+		build, cfg = primarybackup.Cluster(primarybackup.Correct), cfg.Protect(primarybackup.ViewServer).WithClockFaults(primarybackup.DriftPPM, 0)
+	default:
+		return s, o, false
+	}
+	r := &runner{cfg: cfg.complete(), build: func(_ testing.TB, w *sim.World) { build(w) }}
+	budget := uint64(defaultShrink.Seconds() * recordsPerSecond)
+	return r.subject(nil), triage.Options{Search: reduce.Options{Budget: budget, Width: 1}, ExplainBudget: budget}, true
+}
