@@ -101,6 +101,15 @@ The **scenes planner** chooses them during the run. A *scene* is a short situati
 The seed chooses how likely each of these is. A quarter of these runs also have timed faults that put no server out of reach, such as
 loss. Upgrades, disk errors and crashes of clients come only from the timed planner.
 
+Hunts and go tests call the planners for you. To run a world with generated faults yourself, use these:
+
+| Go API | what it does |
+|---|---|
+| ~faults.Generate(model, w, phase)~ | installs the faults of the world's seed for a fault phase of that length, and returns an ~*Installed~ |
+| ~Installed.RunWhile(until, goOn)~ | runs the fault phase. Use it instead of ~w.RunUntil~, under which no scenes are played |
+| ~Installed.Scenes()~ | returns when each scene began; the list is empty under the timed planner |
+| ~faults.Excerpt{Seed, Scenes}~ | its ~Generate~ plays only the listed scenes of a seed, numbered from 1. Shrinking uses it |
+
 ## When a fault counts
 
 Coverage reports and required coverage count only the faults that had an effect:

@@ -58,7 +58,7 @@ func (s *scenes) next() {
 		n = s.excerpt.Scenes[n-1]
 	}
 	if s.rand.seek(n, "late"); s.rand.chance(s.late) {
-		s.at += sim.Time(s.rand.below64(int64(min(2*sim.Time(s.w.Latency().Usual()), s.longest()/8)/tick)+1)) * tick
+		s.at += sim.Time(s.rand.below64(int64(min(2*sim.Time(s.w.Net().Latency.Usual()), s.longest()/8)/tick)+1)) * tick
 	}
 	s.todo = s.todo[:0]
 	for _, o := range s.open {

@@ -54,7 +54,7 @@ func (Straggler) otherwise(field string) string {
 }
 
 func (Straggler) Blocked(s *Stage) error {
-	if s.World.FIFO() {
+	if s.World.Net().FIFO {
 		return reason{text: "FIFO links keep their order"}
 	}
 	return nil

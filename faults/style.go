@@ -50,7 +50,7 @@ func drawStyle(m Model, w *sim.World, seed uint64) (st style, ok bool) {
 	if m.Allows("crash") && m.MaxDown > 0 && m.MinDowntime == 0 {
 		st.restart = oneOf(r, 0, 0, 10, 10, 40)
 	}
-	if m.Allows("straggler") && !w.FIFO() {
+	if m.Allows("straggler") && !w.Net().FIFO {
 		st.stragglers = oneOf(r, 0, 0, 0, 30, 30, 80)
 	}
 	if m.Allows("clock_drift") && m.DriftPPM > 0 {
