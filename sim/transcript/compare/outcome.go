@@ -2,6 +2,7 @@ package compare
 
 import (
 	"slices"
+	"time"
 
 	"distsim/sim"
 	"distsim/sim/transcript/portable"
@@ -28,18 +29,25 @@ func (c *comparison) step() *Parting {
 	if x == nil && y == nil {
 		return nil
 	}
-	p := &Parting{Before: []Event{}, Differs: []string{"step"}}
+	differs := []string{"step"}
+	if x != nil && y != nil {
+		differs = c.outcome(x, y)
+	}
+	p := c.parting(x, y, differs)
 	if last != nil {
 		p.Before = append(p.Before, *contextOf(last.Record))
 	}
-	if x != nil && y != nil {
-		p.Differs = c.outcome(x, y)
-	}
+	p.Why = c.why(x, y, p.Only)
+	return p
+}
+
+// parting tells two steps that differ, one of which may be missing.
+func (c *comparison) parting(x, y *step, differs []string) *Parting {
+	p := &Parting{Before: []Event{}, Differs: differs}
 	p.A, p.B = c.tell(x, y, p.Differs)
 	if p.Only = only(p.A, p.B); p.Only == "" {
 		p.Only = busier(x, y, len(without(c.both(x.View), c.both(y.View))), len(without(c.both(y.View), c.both(x.View))))
 	}
-	p.Why = c.why(x, y, p.Only)
 	return p
 }
 
@@ -73,9 +81,10 @@ func (c *comparison) outcome(x, y *step) (keys []string) {
 		key  string
 		same bool
 	}{
-		{"kind", x.Kind == y.Kind}, {"name", x.Name == y.Name}, {"peer", x.Peer == y.Peer}, {"text", x.Text == y.Text},
+		{"kind", x.Kind == y.Kind}, {"name", x.Name == y.Name}, {"peer", x.Peer == y.Peer}, {"text", c.sameText(x.Record, y.Record)},
 		{"view", x.Kind == sim.KindBoot.String() && x.Inc == 1 || sameFields(c.both(x.View), c.both(y.View))},
 		{"effects", slices.EqualFunc(x.effects, y.effects, c.sameEffect)},
+		{"timers", c.retimed(x, y) == [2]*portable.Record{}},
 	} {
 		if !f.same {
 			keys = append(keys, f.key)
@@ -96,9 +105,35 @@ func (c *comparison) both(v portable.Values) (out portable.Values) {
 
 // sameEffect compares what a step did. Whether a message left before a crash is not up to the step.
 func (c *comparison) sameEffect(x, y *portable.Record) bool {
-	if c.bytes && x.Digest != "" && y.Digest != "" && x.Digest != y.Digest {
+	if c.fine && otherBytes(x, y) {
 		return false
 	}
 	sent := func(r *portable.Record) bool { return r.Peer != "" }
-	return (x.Kind == y.Kind || sent(x) && sent(y)) && x.Name == y.Name && x.Peer == y.Peer && x.Text == y.Text
+	return (x.Kind == y.Kind || sent(x) && sent(y)) && x.Name == y.Name && x.Peer == y.Peer && c.sameText(x, y)
+}
+
+// otherBytes reports whether two records are writes with different contents. Older builds may give only their lengths.
+func otherBytes(x, y *portable.Record) bool {
+	return x.Kind == sim.KindWrite.String() && y.Kind == x.Kind && (x.K != y.K || x.Digest != "" && y.Digest != "" && x.Digest != y.Digest)
+}
+
+// retimed finds a timer that two steps set to different durations. It looks only at steps of one instant
+// and seed, as others may have generated other random durations.
+func (c *comparison) retimed(x, y *step) (timers [2]*portable.Record) {
+	if !c.fine || x.At != y.At || c.a.Header.Seed != c.b.Header.Seed {
+		return timers
+	}
+	for _, t := range x.timers {
+		for _, u := range y.timers {
+			if t.Name == u.Name && x.duration(t) != y.duration(u) {
+				return [2]*portable.Record{t, u}
+			}
+		}
+	}
+	return timers
+}
+
+// duration is what a step set a timer to.
+func (s *step) duration(timer *portable.Record) time.Duration {
+	return time.Duration(timer.Due - s.At - s.Skew)
 }

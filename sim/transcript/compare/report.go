@@ -32,7 +32,7 @@ type Parting struct {
 	Before  []Event  `json:"before"`  // the last that both share
 	A       *Event   `json:"a"`       // null: the run has ended
 	B       *Event   `json:"b"`       // likewise
-	Differs []string `json:"differs"` // the keys of a record that do; of a step also "effects"
+	Differs []string `json:"differs"` // the keys of a record that do; of a step also "effects" and "timers"
 	Only    string   `json:"only"`    // A or B: where something happened that did not in the other
 	Why     string   `json:"why,omitempty"`
 }

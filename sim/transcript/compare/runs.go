@@ -13,7 +13,7 @@ func Runs(a, b *portable.Run) *Report {
 	c := &comparison{a: newSide(a), b: newSide(b)}
 	r := &Report{Asked: asked(&a.Header, &b.Header), SameBuild: a.Header.Build == b.Header.Build, Record: c.record(), Step: c.step(), Later: c.later()}
 	if r.Step == nil { // only now: another file format would otherwise hide the step that matters
-		c.bytes = true
+		c.fine, c.exact = true, true
 		r.Step = c.step()
 	}
 	if r.Record != nil {
@@ -27,14 +27,16 @@ func Runs(a, b *portable.Run) *Report {
 // comparison is two runs side by side.
 type comparison struct {
 	a, b  *side
-	bytes bool // writes with different contents count as different
+	fine  bool // the bytes of writes and the durations of timers count
+	exact bool // so does a field that a message has in only one run
 }
 
 // side is one run.
 type side struct {
 	*portable.Run
-	machines []*machine      // as they first appear
-	fields   map[string]bool // that any of them has shown
+	machines []*machine       // as they first appear
+	fields   map[string]bool  // that any of them has shown
+	steps    map[uint64]*step // by the record that their effects name as their cause
 }
 
 // asked compares what the headers say about the plans.

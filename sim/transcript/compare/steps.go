@@ -18,6 +18,8 @@ type machine struct {
 type step struct {
 	*portable.Record
 	effects []*portable.Record // writes, syncs and sends, in the order of the code
+	timers  []*portable.Record // those that it set and that fired
+	before  portable.Values    // the machine's view
 }
 
 // ofSteps are the kinds of records that begin one.
@@ -38,8 +40,8 @@ func begins(r *portable.Record) bool { return slices.Contains(ofSteps, r.Kind) }
 
 // newSide sorts the records of a run by machine.
 func newSide(run *portable.Run) *side {
-	s := &side{Run: run, fields: map[string]bool{}}
 	steps := map[uint64]*step{}
+	s := &side{Run: run, fields: map[string]bool{}, steps: steps}
 	for i := range run.Records {
 		r := &run.Records[i]
 		for _, f := range r.View {
@@ -51,6 +53,9 @@ func newSide(run *portable.Run) *side {
 			m := s.machine(r.Node)
 			steps[r.Seq] = &step{Record: r}
 			m.steps = append(m.steps, steps[r.Seq])
+			if setter := steps[r.Cause]; setter != nil && r.Kind == sim.KindTimer.String() {
+				setter.timers = append(setter.timers, r)
+			}
 			if r.Kind == sim.KindInvoke.String() || r.Kind == sim.KindReturn.String() { // in the midst of a step: the rest belongs to it
 				steps[r.Cause] = steps[r.Seq]
 			}
@@ -65,11 +70,23 @@ func newSide(run *portable.Run) *side {
 		}
 	}
 	for _, m := range s.machines {
-		for _, x := range m.steps {
-			slices.SortStableFunc(x.effects, func(a, b *portable.Record) int { return cmp.Compare(a.Effect, b.Effect) })
-		}
+		m.complete()
 	}
 	return s
+}
+
+// complete orders the effects of each step, and notes the view before it.
+func (m *machine) complete() {
+	var view portable.Values
+	for _, x := range m.steps {
+		slices.SortStableFunc(x.effects, func(a, b *portable.Record) int { return cmp.Compare(a.Effect, b.Effect) })
+		if x.before = view; len(x.View) > 0 {
+			view = slices.Clone(view)
+		}
+		for _, f := range x.View {
+			view = set(view, f)
+		}
+	}
 }
 
 // machine finds one by its name, or adds it.

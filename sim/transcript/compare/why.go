@@ -11,7 +11,7 @@ import (
 // why says what became, in the other run, of the message with which the runs part; or that a machine
 // made something else of the same.
 func (c *comparison) why(x, y *step, only string) string {
-	if x != nil && y != nil && x.Kind == y.Kind && x.Name == y.Name && x.Peer == y.Peer && x.Text == y.Text {
+	if x != nil && y != nil && x.Kind == y.Kind && x.Name == y.Name && x.Peer == y.Peer && c.sameText(x.Record, y.Record) {
 		return fmt.Sprintf("%s took the same steps until then", x.Node)
 	}
 	heard, other, name := x, c.b, "B"

@@ -43,7 +43,12 @@ func (c *comparison) events(x, y *portable.Record, keys []string) (a, b *Event) 
 // or else the first thing that only one of them did.
 func (c *comparison) tell(x, y *step, keys []string) (a, b *Event) {
 	if x == nil || y == nil || !slices.Contains(keys, "view") && !slices.Contains(keys, "effects") {
-		return x.event(nil), y.event(nil)
+		a, b = x.event(nil), y.event(nil)
+		if slices.Contains(keys, "timers") {
+			timers := c.retimed(x, y)
+			a.Then, b.Then = x.sets(timers[0]), y.sets(timers[1])
+		}
+		return a, b
 	}
 	v, w := c.both(x.View), c.both(y.View)
 	a, b = x.event(without(v, w)), y.event(without(w, v))
@@ -55,7 +60,7 @@ func (c *comparison) tell(x, y *step, keys []string) (a, b *Event) {
 		i++
 	}
 	a.Then, b.Then = x.does(i), y.does(i)
-	if c.bytes && i < min(len(x.effects), len(y.effects)) {
+	if c.fine && i < min(len(x.effects), len(y.effects)) && otherBytes(x.effects[i], y.effects[i]) {
 		a.Then, b.Then = a.Then+contents(x.effects[i]), b.Then+contents(y.effects[i])
 	}
 	return a, b
@@ -63,7 +68,15 @@ func (c *comparison) tell(x, y *step, keys []string) (a, b *Event) {
 
 // contents tells a write from another one to the same file.
 func contents(write *portable.Record) string {
+	if write.Digest == "" {
+		return fmt.Sprintf(": %d B", write.K)
+	}
 	return fmt.Sprintf(": %d B with hash %.8s", write.K, write.Digest)
+}
+
+// sets tells how a step set a timer.
+func (s *step) sets(timer *portable.Record) string {
+	return fmt.Sprintf("sets timer %s to %v", phrase.Bare(timer.Name), s.duration(timer))
 }
 
 func (s *step) event(view portable.Values) *Event {
@@ -73,10 +86,12 @@ func (s *step) event(view portable.Values) *Event {
 	return eventOf(s.Record, view)
 }
 
+const nothingMore = "nothing more"
+
 // does tells one effect of a step.
 func (s *step) does(i int) string {
 	if i >= len(s.effects) {
-		return "nothing more"
+		return nothingMore
 	}
 	r := *s.effects[i]
 	if r.Kind == sim.KindUnsent.String() {
