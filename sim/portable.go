@@ -42,3 +42,6 @@ func TraceOf(of *Trace, records []Record) *Trace {
 	t.Hash, t.Len, t.Checkpoints, t.Fingerprint = of.Hash, of.Len, of.Checkpoints, of.Fingerprint
 	return t
 }
+
+// SetWritten gives a trace from [TraceOf] what [Trace.Written] returned for a record of the original.
+func (t *Trace) SetWritten(seq, digest uint64) { t.kept.digest(seq, digest) }

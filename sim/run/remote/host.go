@@ -11,6 +11,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -39,6 +40,11 @@ type conn struct {
 // Start builds and starts the test of a package, as go test names it from the folder dir, and
 // waits until it answers. The context ends the wait, not the host.
 func Start(ctx context.Context, dir, pkg, test string) (*Host, error) {
+	return StartWith(ctx, nil, dir, pkg, test)
+}
+
+// StartWith is [Start] with more environment variables for the go command, each as NAME=VALUE.
+func StartWith(ctx context.Context, env []string, dir, pkg, test string) (*Host, error) {
 	listener, err := listen()
 	if err != nil {
 		return nil, err
@@ -47,7 +53,7 @@ func Start(ctx context.Context, dir, pkg, test string) (*Host, error) {
 	defer os.RemoveAll(filepath.Dir(address))
 	defer listener.Close()
 	h := &Host{ended: make(chan struct{})}
-	if err = h.start(dir, pkg, test, address); err == nil {
+	if err = h.start(env, dir, pkg, test, address); err == nil {
 		err = h.meet(ctx, listener, pkg, test)
 	}
 	if err != nil {
@@ -74,10 +80,10 @@ func listen() (l net.Listener, err error) {
 }
 
 // start starts go test.
-func (h *Host) start(dir, pkg, test, address string) error {
+func (h *Host) start(env []string, dir, pkg, test, address string) error {
 	h.cmd = exec.Command("go", "test", "-count=1", "-timeout=0", "-run", pattern(test), pkg)
 	h.cmd.Dir = dir
-	h.cmd.Env = append(os.Environ(), AddressVariable+"="+address, TestVariable+"="+test)
+	h.cmd.Env = slices.Concat(h.cmd.Environ(), env, []string{AddressVariable + "=" + address, TestVariable + "=" + test})
 	h.cmd.Stdout, h.cmd.Stderr = &h.output, &h.output
 	apart(h.cmd)
 	err := h.cmd.Start()
@@ -122,6 +128,7 @@ func (h *Host) meet(ctx context.Context, l net.Listener, pkg, test string) error
 		}
 		return err
 	case <-ctx.Done():
+		kill(h.cmd) // it may compile for a long time yet
 		return ctx.Err()
 	case <-h.ended:
 		return fmt.Errorf("%s:\n%s", unmet(test, pkg, h.output.String()), indented(h.output.String()))
