@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/export"
+	"distsim/cmd/simctl/internal/revision"
 	"distsim/faults"
 	"distsim/faults/planfile"
 	"distsim/scenarios"
@@ -21,23 +22,28 @@ import (
 	"distsim/sim/transcript/portable"
 )
 
-// patience is how long another simctl may take for a small run.
+// patience is how long another build may take for a small run.
 const patience = time.Minute
 
-// control is what runs the same plan without the bug: another simctl, or another scenario.
+// control is what runs the same plan without the bug: another scenario, another simctl, or other sources.
 type control struct {
-	name   string
-	simctl string              // its path
-	twin   *scenarios.Scenario // nil: it is a simctl
+	name    string
+	twin    *scenarios.Scenario
+	simctl  string            // its path
+	sources *revision.Version // from which test or simctl is built when it is first needed
+	test    *scenarios.Scenario
+	problem error // why it cannot run anything
 }
 
 // againstFlag finds out what --against names, before any work is done; "": nil.
 func (a *app) againstFlag(name string, given bool, of *planFile) (*control, error) {
-	if !given {
+	switch {
+	case !given:
 		return nil, nil
-	}
-	if of.scenario.Elsewhere != nil {
-		return nil, errors.New("--against compares scenarios; a go test is always built from the current sources")
+	case of.scenario.Elsewhere != nil:
+		return a.otherTest(name)
+	case name == "":
+		return nil, errors.New("--against: want a simctl without the bug, such as ./simctl-fixed, a scenario, a git revision or a folder")
 	}
 	if s, ok := scenarios.Find(a.scenarios, name); ok {
 		if s == of.scenario {
@@ -51,10 +57,8 @@ func (a *app) againstFlag(name string, given bool, of *planFile) (*control, erro
 		return nil, in("--against", err)
 	}
 	switch info, err := os.Stat(path); {
-	case name == "":
-		return nil, errors.New("--against: want a simctl without the bug, such as ./simctl-fixed, or a scenario")
-	case errors.Is(err, os.ErrNotExist) && !strings.ContainsAny(name, `/\`):
-		return nil, in("--against", a.unknown(name))
+	case err == nil && info.IsDir(), errors.Is(err, os.ErrNotExist) && !revision.IsPath(name):
+		return a.otherSimctl(name, err == nil)
 	case err != nil:
 		return nil, in("--against", cannot("read", name, err))
 	case !info.Mode().IsRegular():
@@ -65,46 +69,78 @@ func (a *app) againstFlag(name string, given bool, of *planFile) (*control, erro
 
 // against is how the small run goes without the bug.
 type against struct {
-	Other   string           `json:"other"`
-	Verdict string           `json:"verdict,omitempty"` // on the property that is explained
-	Step    *compare.Parting `json:"first_step"`        // that came out differently: A is the run explained; null: none did
-	Problem string           `json:"problem,omitempty"` // why there was nothing to compare
+	Other   string            `json:"other"`
+	Commit  string            `json:"commit,omitempty"`  // if Other is a revision
+	Verdict string            `json:"verdict,omitempty"` // on the property that is explained
+	Instead string            `json:"instead,omitempty"` // another property that it violates, if that one holds
+	Step    *compare.Parting  `json:"first_step"`        // that came out differently: A is the run explained; null: none did
+	Later   []compare.Parting `json:"later_steps"`       // a few more, which lead to the violation
+	Problem string            `json:"problem,omitempty"` // why there was nothing to compare
 
-	here string // what the run with the bug is called
+	here, there string // what the runs are called
 }
 
-// compare runs a small plan both ways. What goes wrong with the other one costs no explanation.
-func (c *control) compare(ctx context.Context, s *scenarios.Scenario, plan faults.Plan, property string) (*against, error) {
+// compareWith runs a small plan both ways. What goes wrong with the other one costs no explanation.
+func (a *app) compareWith(c *control, s *scenarios.Scenario, plan faults.Plan, property string) (*against, error) {
 	plan.Expect = nil
 	here, err := s.Run(plan, scenarios.Options{Records: true})
 	if err != nil {
 		return nil, err
 	}
-	out := &against{Other: c.name, Verdict: "holds", here: "this build"}
+	out := &against{Other: c.name, Later: []compare.Parting{}, here: "this build", there: filepath.Base(c.name)}
 	if c.twin != nil {
 		out.here = s.Name
 	}
-	there, err := c.run(ctx, s, plan)
+	if c.sources != nil {
+		out.Commit, out.there = c.sources.Commit, c.name
+	}
+	there, err := a.runOn(c, s, plan)
 	if err != nil {
-		out.Verdict, out.Problem = "", err.Error()
+		out.Problem = err.Error()
 		return out, nil
 	}
-	for _, f := range there.Findings {
-		if f.Property == property {
-			out.Verdict = f.Verdict
-			break
-		}
+	out.Verdict, out.Instead = verdictOn(property, there.Findings)
+	out.Step, out.Later = compare.Failure(export.Portable(here.Result), there, property)
+	if c.sources != nil && out.Verdict != "holds" && out.Verdict != "unknown" {
+		out.Problem = fmt.Sprintf("that version violates %s on this plan too; name one without the bug, such as an earlier revision", property)
 	}
-	out.Step = compare.Runs(export.Portable(here.Result), there).Step
 	return out, nil
 }
 
-func (c *control) run(ctx context.Context, s *scenarios.Scenario, plan faults.Plan) (*portable.Run, error) {
-	if c.twin == nil {
-		return c.exported(ctx, plan)
+// verdictOn is a run's verdict on a property and, if that holds, another property that the run violates.
+func verdictOn(property string, findings []portable.Finding) (verdict, instead string) {
+	for _, f := range findings {
+		if f.Property == property {
+			return f.Verdict, ""
+		}
+		if instead == "" && f.Verdict != "unknown" {
+			instead = f.Property
+		}
 	}
-	plan.Scenario, plan.Params = c.twin.Name, sharedParams(s, c.twin, plan.Params)
-	done, err := c.twin.Run(plan, scenarios.Options{Records: true})
+	return "holds", instead
+}
+
+// runOn has a control run a plan of a scenario.
+func (a *app) runOn(c *control, s *scenarios.Scenario, plan faults.Plan) (run *portable.Run, err error) {
+	if c.twin != nil {
+		plan.Scenario, plan.Params = c.twin.Name, sharedParams(s, c.twin, plan.Params)
+		return portableRun(c.twin, plan)
+	}
+	if err := a.build(c); err != nil {
+		return nil, err
+	}
+	if c.test != nil {
+		return runPatiently(c.test, plan)
+	}
+	err = a.signals.hold(func(ctx context.Context, _ func(func())) error {
+		run, err = c.exported(ctx, plan)
+		return err
+	})
+	return run, err
+}
+
+func portableRun(s *scenarios.Scenario, plan faults.Plan) (*portable.Run, error) {
+	done, err := s.Run(plan, scenarios.Options{Records: true})
 	if err != nil {
 		return nil, err
 	}
@@ -174,17 +210,39 @@ func (c *control) exported(ctx context.Context, plan faults.Plan) (*portable.Run
 
 // showAgainst prints where the run without the bug diverges, or says that it does not.
 func (a *app) showAgainst(x *against) {
-	other := oneLine(filepath.Base(x.Other))
+	other, passes := oneLine(x.there), "passes this plan"
+	if x.Instead != "" {
+		passes = "violates " + printable(x.Instead) + " instead"
+	}
 	switch {
 	case x.Problem != "": // an error says it
 	case x.Verdict != "holds":
 		a.out.printf("%s does not pass this plan either (%s)\n", other, x.Verdict)
 	case x.Step == nil:
-		a.out.printf("%s passes this plan, although every node takes the same steps\n", other)
+		a.out.printf("%s %s, although every node takes the same steps: their times or the checks differ\n", other, passes)
 	default:
-		a.out.printf("\n%s passes this plan. First step that differs:\n", other)
+		a.out.printf("\n%s %s. First step that differs:\n", other, passes)
 		a.sideOf("<", x.Step.A, x.here)
 		a.sideOf(">", x.Step.B, other)
+		a.showLater(x.Later, x.here, other)
+	}
+}
+
+// showLater prints the differences after the first.
+func (a *app) showLater(steps []compare.Parting, here, there string) {
+	if len(steps) > 0 {
+		a.out.printf("Later differences that lead to the failure:\n")
+	}
+	for _, p := range steps {
+		switch {
+		case p.B == nil:
+			a.sideOf("<", p.A, "only "+here)
+		case p.A == nil:
+			a.sideOf(">", p.B, "only "+there)
+		default:
+			a.sideOf("<", p.A, here)
+			a.sideOf(">", p.B, there)
+		}
 	}
 }
 

@@ -30,14 +30,16 @@ func TestExplainAgainst(t *testing.T) {
 		r := in.run("explain", "even-cluster", "--seed", "1", "--against", other)
 		here, there, found := "", "", false
 		for line := range strings.Lines(r.stdout) {
-			if strings.HasPrefix(line, "< ") {
+			if strings.HasPrefix(line, "Later differences") {
+				break
+			} else if strings.HasPrefix(line, "< ") {
 				here = line
 			} else if strings.HasPrefix(line, "> ") {
 				there, found = line, true
 			}
 		}
 		if r.code != 0 || !found || !strings.Contains(here, "→ role leader") || !strings.HasSuffix(here, "  ("+marks[0]+")\n") ||
-			strings.Contains(there, "role leader") || !strings.HasSuffix(there, "  ("+marks[1]+")\n") || strings.Count(r.stdout, "\n") > 29 {
+			strings.Contains(there, "role leader") || !strings.HasSuffix(there, "  ("+marks[1]+")\n") || strings.Count(r.stdout, "\n") > 36 {
 			t.Errorf("--against %s: exit %d\n%s%s", other, r.code, r.stdout, r.stderr)
 		}
 	}
@@ -79,7 +81,8 @@ func TestExplainAgainstNothing(t *testing.T) {
 		"doomed":   "that is the scenario to explain",
 		"clam":     `did you mean "calm"?`,
 		"./simctl": "cannot read ./simctl",
-		"/":        "is not a program",
+		os.DevNull: "is not a program",
+		"/":        "the sources of this program are needed",
 	} {
 		if r := on(t, "explain", "doomed", "--against", other); r.code != 2 || !strings.Contains(r.stderr, want) || r.stdout != "" {
 			t.Errorf("--against %q: exit %d, want 2 and %q\n%s%s", other, r.code, want, r.stdout, r.stderr)

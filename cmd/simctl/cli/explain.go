@@ -2,7 +2,6 @@ package cli
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -46,16 +45,18 @@ fault, operation and message, the run is repeated without it:
   fail rate  how many of 20 reruns, reseeded from this event, still fail
   ●          the point of no return: from here on all of them fail
 
---against also runs the shrunk plan without the bug, and shows the first step that differs,
-which is often the faulty one. Its argument is a simctl built from sources without the bug,
-or a scenario that differs only in the fix. If the listed operations fail there too, the
-bug may be in the clients, and --keep-clients is tried.
+--against also runs the shrunk plan without the bug, and shows the first step that differs and
+later ones that lead to the failure. Its argument is a git revision or a folder with other
+sources; a revision is built in a temporary folder. For a scenario it can also be a simctl
+without the bug, or a scenario that differs only in the fix. If the listed operations fail
+there too, the bug may be in the clients, and --keep-clients is tried.
 
-Exit status: 0 explained, 1 the run passes or does not violate --property, 2 usage error,
-130 interrupted.`,
+Exit status: 0 explained, 1 the run passes or does not violate --property, 2 usage error or
+nothing to compare with, 130 interrupted.`,
 		Example: `  simctl explain failures/raft-57.yaml
   simctl explain stale-read --seed 1
   simctl explain stale-read --seed 1 -o small.yaml     also save the shrunk plan
+  simctl explain --test ./store.TestRegister --seed 8 --against HEAD~5
   simctl explain failures/raft-57.yaml --against ./simctl-fixed`,
 		Args:              subjectArgs("plan file or scenario", &f.test),
 		ValidArgsFunction: a.completeScenario,
@@ -82,7 +83,7 @@ Exit status: 0 explained, 1 the run passes or does not violate --property, 2 usa
 	f.pickFlags.add(cmd, "explain")
 	cmd.Flags().StringVar(&f.property, "property", "", "the `NAME` of the violated property to explain")
 	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write the shrunk plan to `FILE`")
-	cmd.Flags().StringVar(&f.against, "against", "", "compare with `OTHER`: a simctl without the bug, or the fixed scenario")
+	cmd.Flags().StringVar(&f.against, "against", "", "compare with `OTHER`, which lacks the bug: a git revision, folder, simctl or scenario")
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")
 	cmd.Flags().StringVar(&f.format, "format", "text", "text, json, or mermaid: a sequence diagram of the steps")
 	cmd.Flags().BoolVar(&f.keepClients, "keep-clients", false, keepClientsUsage)
@@ -158,7 +159,7 @@ func (a *app) shrinkAgainst(s *scenarios.Scenario, failing *run.Result, property
 	if c == nil {
 		return small, nil, nil
 	}
-	compared, err := c.compare(context.WithoutCancel(a.ctx), s, small.Search.Plan, property)
+	compared, err := a.compareWith(c, s, small.Search.Plan, property)
 	if err != nil {
 		return nil, nil, in("--against", err)
 	}

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -35,17 +36,48 @@ func (a *app) goTest(name, near string) (*scenarios.Scenario, error) {
 	if dir != "" {
 		pkg = "." // the plan lies in the package's own testdata
 	}
-	path, err := importPath(dir, pkg)
+	found, err := findPackage(dir, pkg)
 	if err != nil {
 		return nil, err
 	}
-	fmt.Fprintf(a.err, "simctl: building and starting %s of %s\n", printable(test), printable(path))
-	host, err := remote.Start(a.ctx, dir, pkg, test)
+	a.test = testSite{goPackage: found, name: test}
+	fmt.Fprintf(a.err, "simctl: building and starting %s of %s\n", printable(test), printable(found.path))
+	var host *remote.Host
+	err = a.signals.hold(func(ctx context.Context, later func(func())) error {
+		temp, err := tempFolder(ctx, later)
+		if err != nil {
+			return err
+		}
+		if host, err = remote.StartWith(ctx, []string{"GOTMPDIR=" + temp}, dir, pkg, test); err == nil {
+			later(host.Close)
+		}
+		return err
+	})
 	if err != nil {
 		return nil, err
 	}
-	a.hosts = append(a.hosts, host)
-	return &scenarios.Scenario{Name: goTestPrefix + path + "." + test, Elsewhere: host.Run, SizesElsewhere: host.Sizes(), RankElsewhere: host.Rank}, nil
+	return &scenarios.Scenario{Name: goTestPrefix + found.path + "." + test, Elsewhere: host.Run, SizesElsewhere: host.Sizes(), RankElsewhere: host.Rank}, nil
+}
+
+// goPackage is a package by its import path and its folder.
+type goPackage struct{ path, dir string }
+
+// testSite is a go test and its package.
+type testSite struct {
+	goPackage
+	name string // TestRegister, or TestRegister/five_nodes
+}
+
+// tempFolder makes a folder that is removed later. It is also the one for a go command's own temporary
+// files, which go leaves behind when it is stopped.
+func tempFolder(ctx context.Context, later func(func())) (string, error) {
+	parent, _ := exec.CommandContext(ctx, "go", "env", "GOTMPDIR").Output() // without go, the system's will do
+	dir, err := os.MkdirTemp(strings.TrimSpace(string(parent)), "simctl-")
+	if err != nil {
+		return "", fmt.Errorf("cannot make a temporary folder: %w; set TMPDIR or GOTMPDIR", err)
+	}
+	later(func() { os.RemoveAll(dir) })
+	return filepath.Abs(dir)
 }
 
 // packageAbove is the folder whose go test has written a plan: the one that holds testdata/sim;
@@ -67,9 +99,9 @@ func packageAbove(plan string) string {
 	return full[:at]
 }
 
-// importPath asks go how a package is called from everywhere.
-func importPath(dir, pkg string) (string, error) {
-	cmd := exec.Command("go", "list", "-find", "-f", "{{.ImportPath}}", pkg)
+// findPackage asks go about a package, as it is named from a folder.
+func findPackage(dir, pkg string) (goPackage, error) {
+	cmd := exec.Command("go", "list", "-find", "-f", "{{.ImportPath}} {{.Dir}}", pkg)
 	cmd.Dir = dir
 	out, err := cmd.Output()
 	var failed *exec.ExitError
@@ -77,20 +109,14 @@ func importPath(dir, pkg string) (string, error) {
 	case errors.As(err, &failed):
 		why := strings.TrimSpace(string(failed.Stderr))
 		if strings.Contains(why, ".go:") {
-			return "", fmt.Errorf("go cannot read package %s:\n  %s", pkg, why)
+			return goPackage{}, fmt.Errorf("go cannot read package %s:\n  %s", pkg, why)
 		}
-		return "", fmt.Errorf("go finds no package %s from here; run simctl in its module\n  %s", pkg, why)
+		return goPackage{}, fmt.Errorf("go finds no package %s from here; run simctl in its module\n  %s", pkg, why)
 	case err != nil:
-		return "", fmt.Errorf("running a go test needs the go command: %w", err)
+		return goPackage{}, fmt.Errorf("running a go test needs the go command: %w", err)
 	}
-	return strings.TrimSpace(string(out)), nil
-}
-
-// hangUp ends the tests that have run plans.
-func (a *app) hangUp() {
-	for _, h := range a.hosts {
-		h.Close()
-	}
+	path, folder, _ := strings.Cut(strings.TrimSpace(string(out)), " ")
+	return goPackage{path, folder}, nil
 }
 
 // subject is what a command is about: a scenario by its name, or the one of a plan, or the
