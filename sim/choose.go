@@ -46,7 +46,7 @@ func (w *World) seat(asked bool) {
 	}
 	w.net.pass, _ = w.chooser.(Passer)
 	w.net.rulesChanged(w.chooser)
-	w.observed = cfg.Records || cfg.Fingerprint || cfg.FreezeCheck || cfg.Observer != nil || w.explore != nil
+	w.observed = cfg.Records || cfg.Fingerprint || cfg.FreezeCheck || cfg.Observer != nil || cfg.Break != nil || w.explore != nil
 }
 
 // choose asks the chooser and checks that it stayed within what was declared.

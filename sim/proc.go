@@ -22,6 +22,7 @@ type Proc struct {
 	timeout bool // the last wait ended by its timer
 	running bool // its code is on the scheduler's stack
 	ended   bool
+	breaks  bool // at a Breakpoint, when it next returns to its code
 }
 
 // Envelope is a message with where its answer goes.
@@ -225,7 +226,7 @@ func (p *Proc) kill() {
 func (p *Proc) Recv() Envelope {
 	if len(p.mailbox) == 0 {
 		p.wait(wantsMessage)
-		return p.took(p.got)
+		return resumed(p, p.took(p.got))
 	}
 	return p.take()
 }
@@ -236,9 +237,9 @@ func (p *Proc) RecvTimeout(d time.Duration) (e Envelope, ok bool) {
 		return p.take(), true
 	}
 	if !p.waitFor(wantsMessage, d) {
-		return Envelope{}, false
+		return Envelope{}, resumed(p, false)
 	}
-	return p.took(p.got), true
+	return p.took(p.got), resumed(p, true)
 }
 
 func (p *Proc) take() Envelope {
@@ -253,13 +254,13 @@ func (p *Proc) took(e Envelope) Envelope {
 }
 
 // Sleep waits for d on the machine's monotonic clock.
-func (p *Proc) Sleep(d time.Duration) { p.waitFor(wantsTime, d) }
+func (p *Proc) Sleep(d time.Duration) { resumed(p, p.waitFor(wantsTime, d)) }
 
 // Sync makes the earlier writes of a file durable and waits until they are.
-func (p *Proc) Sync(f File) error { return p.durable(f.Sync()) }
+func (p *Proc) Sync(f File) error { return resumed(p, p.durable(f.Sync())) }
 
 // SyncDir makes creations, renames and removals durable and waits until they are.
-func (p *Proc) SyncDir() error { return p.durable(p.Env.SyncDir()) }
+func (p *Proc) SyncDir() error { return resumed(p, p.durable(p.Env.SyncDir())) }
 
 // durable waits for the sync that was just issued: a message to oneself leaves
 // when it is done.
@@ -279,13 +280,13 @@ func Call[R any](p *Proc, to NodeID, req Message, timeout time.Duration) (R, boo
 	reply, ok := p.call(to, req, timeout)
 	if !ok {
 		var none R
-		return none, false
+		return none, resumed(p, false)
 	}
 	r, is := reply.(R)
 	if !is {
 		panic(fmt.Sprintf("sim: %v replied to %T with %T, want %T", to, req, reply, r))
 	}
-	return r, true
+	return r, resumed(p, true)
 }
 
 func (p *Proc) call(to NodeID, req Message, timeout time.Duration) (Message, bool) {

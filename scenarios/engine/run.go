@@ -24,6 +24,8 @@ type Options struct {
 	// MaxRecords ends the run, undecided, after about this many records; 0: no limit.
 	MaxRecords uint64
 
+	Break *sim.Breakpoint // see run.Options
+
 	explored *explore.Case // decides beside the seed, if set
 	listed   bool          // list in the plan what the clients asked
 	blackBox bool          // see Hunt.BlackBox
@@ -65,7 +67,7 @@ func (s *Scenario) runIn(w *sim.World, plan faults.Plan, opt Options) (*Run, err
 // resultIn is runIn without the report.
 func (s *Scenario) resultIn(w *sim.World, plan faults.Plan, opt Options) (*run.Result, error) {
 	o := run.Options{World: w, Records: opt.Records, Fingerprint: opt.Fingerprint, FreezeCheck: opt.FreezeCheck, ListOperations: opt.listed, Budget: s.Budget, Hang: s.Hang,
-		MaxRecords: opt.MaxRecords}
+		MaxRecords: opt.MaxRecords, Break: opt.Break}
 	if c := opt.explored; c != nil {
 		o.Chooser, o.Explore = c, c.Explore()
 	}

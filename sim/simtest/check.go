@@ -31,7 +31,7 @@ func Check(t *testing.T, cfg Config, build func(w *sim.World)) {
 		fatalf(t, "simtest: %v", err)
 	}
 	r := newRunner(t, cfg, func(_ testing.TB, w *sim.World) { add(build, w) })
-	r.shrink = o.shrink
+	r.shrink, r.breakAt = o.shrink, o.breakAt
 	if r.served(t) {
 		return
 	}

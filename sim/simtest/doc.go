@@ -55,6 +55,8 @@
 //	SIM_TIME=10m     run seeds for this long, from 1 or from the start of SIM_SEEDS
 //	SIM_PLAN=FILE    run only this plan, and print a transcript; fails if the same
 //	                 build recorded a different trace hash
+//	SIM_BREAK=126    with SIM_PLAN, in a debugger: stop before the step that begins
+//	                 at this trace record
 //	SIM_SHRINK=30s   the budget for shrinking, counted as a million trace records
 //	                 per second; 0 turns shrinking off
 //

@@ -11,13 +11,14 @@ import (
 // order is what one Run is to try: the environment, over what Config says.
 type order struct {
 	plan     string        // SIM_PLAN: replay this file and nothing else
+	breakAt  uint64        // SIM_BREAK: the record of that plan at which to stop in a debugger; 0: none
 	from, to uint64        // the seeds, both inclusive
 	chosen   bool          // SIM_SEED or SIM_SEEDS: those seeds and nothing else
 	keepOn   time.Duration // SIM_TIME: how long to try seeds; 0: until all are tried
 	shrink   time.Duration // SIM_SHRINK: how long to look for a smaller failure; 0: not at all
 }
 
-// fromEnvironment reads SIM_PLAN, SIM_SEED, SIM_SEEDS, SIM_TIME and SIM_SHRINK. An empty
+// fromEnvironment reads SIM_PLAN, SIM_BREAK, SIM_SEED, SIM_SEEDS, SIM_TIME and SIM_SHRINK. An empty
 // variable counts as unset; a bad one is an error that says what would be good.
 func fromEnvironment(getenv func(string) string, seeds int) (order, error) {
 	o := order{plan: getenv("SIM_PLAN"), from: 1, to: uint64(max(seeds, 1))}
@@ -30,6 +31,9 @@ func fromEnvironment(getenv func(string) string, seeds int) (order, error) {
 	}
 	var err error
 	if o.shrink, err = parseShrink(getenv("SIM_SHRINK")); err != nil {
+		return o, err
+	}
+	if o.breakAt, err = parseBreak(getenv("SIM_BREAK"), o.plan); err != nil {
 		return o, err
 	}
 	o.chosen = seed != "" || span != ""

@@ -22,6 +22,7 @@ func TestEnvironment(t *testing.T) {
 		{"SIM_TIME=90s", order{from: 1, to: all, keepOn: 90 * time.Second}},
 		{"SIM_TIME=1m SIM_SEEDS=100-200", order{from: 100, to: 200, keepOn: time.Minute, chosen: true}},
 		{"SIM_PLAN=a.yaml", order{plan: "a.yaml", from: 1, to: 20}},
+		{"SIM_PLAN=a.yaml SIM_BREAK=#126", order{plan: "a.yaml", breakAt: 126, from: 1, to: 20}},
 		{"SIM_SHRINK=30s", order{from: 1, to: 20, shrink: 30 * time.Second}},
 		{"SIM_SHRINK=0", order{from: 1, to: 20}},
 	} {
@@ -50,6 +51,8 @@ func TestEnvironmentErrors(t *testing.T) {
 		"SIM_SEED=1 SIM_PLAN=x":          "SIM_PLAN and SIM_SEED are both set",
 		"SIM_SEED=1 SIM_TIME=1s":         "SIM_SEED and SIM_TIME are both set",
 		"SIM_PLAN=x SIM_TIME=1s":         "SIM_PLAN and SIM_TIME are both set",
+		"SIM_BREAK=5":                    "SIM_BREAK=5 needs SIM_PLAN",
+		"SIM_PLAN=x SIM_BREAK=0":         "SIM_BREAK=0: want a record number such as 126",
 		"SIM_SHRINK=off":                 "SIM_SHRINK=off: want 0, or a duration such as 30s",
 		"SIM_SEEDS=18446744073709551616": "is not a whole number",
 	} {

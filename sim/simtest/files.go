@@ -16,9 +16,9 @@ import (
 
 // files are what a failed run has left on disk.
 type files struct {
-	plan, report string // "": not written
-	replay       string // the command
-	problem      string // lines that say why a file is missing
+	plan, report  string // "": not written
+	replay, debug string // the commands
+	problem       string // lines that say why a file is missing
 }
 
 // unsaved prints a plan that could not be written, so that it is not lost.
@@ -32,12 +32,13 @@ func unsaved(plan faults.Plan, err error) files {
 
 // filesOf writes the HTML report of a failed run beside its plan.
 func (r *runner) filesOf(o *Outcome, plan string) files {
-	return r.withReport(plan, page.Run{Title: fmt.Sprintf("%s, seed %d", r.site.test, o.Plan.Seed), Result: o.record, Stories: o.stories})
+	return r.withReport(plan, page.Run{Title: fmt.Sprintf("%s, seed %d", r.site.test, o.Plan.Seed), Result: o.record, Stories: o.stories,
+		Debug: r.site.debug(plan, o.step())})
 }
 
 // withReport writes an HTML report beside a plan, if the run was recorded.
 func (r *runner) withReport(plan string, report page.Run) files {
-	f := files{plan: plan, replay: r.site.replay(filepath.ToSlash(plan))}
+	f := files{plan: plan, replay: r.site.replay(filepath.ToSlash(plan)), debug: report.Debug}
 	if report.Result == nil {
 		return f
 	}
@@ -68,7 +69,7 @@ func labelled(label, value string) string {
 
 // lines say how to look at the run.
 func (f files) lines() string {
-	return labelled("replay", f.replay) + labelled("report", f.report) + f.problem
+	return labelled("replay", f.replay) + labelled("debug", f.debug) + labelled("report", f.report) + f.problem
 }
 
 // footer ends the message of a failed run, whose files and notes are given. After a shrunk

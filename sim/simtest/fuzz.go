@@ -30,6 +30,7 @@ func Fuzz(f *testing.F, cfg Config, build func(w *sim.World)) {
 		f.SkipNow()
 	}
 	if o.plan != "" {
+		finds.breakAt = o.breakAt
 		finds.rerun(f, finds.site.locate(o.plan), true)
 		f.SkipNow() // testing wants that, or a call of f.Fuzz; a failure stays one
 	}

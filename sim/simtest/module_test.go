@@ -10,6 +10,7 @@ import (
 	"syscall"
 	"testing"
 
+	"distsim/internal/shell"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -115,7 +116,7 @@ func TestSweepLintInAWorkspace(t *testing.T) {
 	app := newApp(t)
 	app.write(t, "careful")
 	write(t, filepath.Join(app.dir, "store", "clock.go"), "package store\n\nimport \"time\"\n\nvar Started = time.Now()\n")
-	app.mustRun(t, "rm go.mod go.sum && go mod init example.com/app && go work init . "+quoteShell(repository(t)))
+	app.mustRun(t, "rm go.mod go.sum && go mod init example.com/app && go work init . "+shell.Quote(repository(t)))
 	const command = "go run distsim/cmd/simlint ./..."
 	if page := pageText(t, modulesPage); !strings.Contains(page, "In a workspace `"+command+"`") {
 		t.Errorf("%s does not say what to do in a workspace: %s", modulesPage, command)
@@ -228,7 +229,7 @@ func newApp(t *testing.T) app {
 		t.Fatal(err)
 	}
 	a.mustRun(t, "go mod init example.com/app")
-	a.mustRun(t, "go mod edit -require=distsim@v0.0.0 -replace=distsim="+quoteShell(distsim))
+	a.mustRun(t, "go mod edit -require=distsim@v0.0.0 -replace=distsim="+shell.Quote(distsim))
 	sums, err := os.ReadFile(filepath.Join(distsim, "go.sum"))
 	if err != nil {
 		t.Fatal(err)

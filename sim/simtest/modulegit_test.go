@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"distsim/internal/shell"
 )
 
 // TestFromAGitServer follows docs/tutorial.md where distsim is on a git server, with a
@@ -27,8 +29,8 @@ func TestFromAGitServer(t *testing.T) {
 	replace, _, _ := strings.Cut(shellBlock(t, modulesPage, "go mod edit -require=distsim@v0.0.0 -replace=distsim=git."), " && ")
 	app.mustRun(t, replace)
 	got := app.mustRun(t, "export GIT_CONFIG_COUNT=2 GIT_CONFIG_KEY_0=protocol.https.allow GIT_CONFIG_VALUE_0=never"+
-		" GIT_CONFIG_KEY_1="+quoteShell("url.file://"+server+"/.insteadOf")+" GIT_CONFIG_VALUE_1=https://git.example.com/team/"+
-		" GOPRIVATE=git.example.com GOPROXY=\"file://$(go env GOMODCACHE)/cache/download\" GOMODCACHE="+quoteShell(t.TempDir())+
+		" GIT_CONFIG_KEY_1="+shell.Quote("url.file://"+server+"/.insteadOf")+" GIT_CONFIG_VALUE_1=https://git.example.com/team/"+
+		" GOPRIVATE=git.example.com GOPROXY=\"file://$(go env GOMODCACHE)/cache/download\" GOMODCACHE="+shell.Quote(t.TempDir())+
 		" GOFLAGS='-mod=mod -modcacherw' && go list -deps ./... && go list -m distsim")
 	contains(t, got, "distsim/sim\nexample.com/app/store\n", "distsim v0.0.0 => git.example.com/team/distsim.git v0.0.0-2")
 }
@@ -45,5 +47,5 @@ func (a app) serve(t *testing.T, dir string) {
 		t.Fatal(err)
 	}
 	write(t, filepath.Join(dir, "go.mod"), string(module))
-	a.mustRun(t, "cd "+quoteShell(dir)+" && git init -q -b main && git add . && git -c commit.gpgsign=false -c user.name=test -c user.email=test@example.com commit -qm kernel")
+	a.mustRun(t, "cd "+shell.Quote(dir)+" && git init -q -b main && git add . && git -c commit.gpgsign=false -c user.name=test -c user.email=test@example.com commit -qm kernel")
 }

@@ -68,6 +68,12 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 	if err != nil {
 		fatalf(t, "simtest: %v", err)
 	}
+	if r.breakAt != 0 {
+		if err := r.debug(t, plan); err != nil {
+			fatalf(t, "simtest: %v", inFile(file, data, err))
+		}
+		return
+	}
 	tr := r.try(t, attempt{plan: plan, whole: whole,
 		tell: func(o *Outcome) string {
 			switch {

@@ -11,6 +11,7 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/planfile"
+	"distsim/internal/delve"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/causes"
@@ -63,6 +64,9 @@ func (s *small) stack() string {
 func (r *runner) withSmall(t testing.TB, o *Outcome, notes string) string {
 	saved := r.keep(o)
 	r.analyze(t, o, saved.plan, r.shrink)
+	if o.small != nil && !o.small.shrunk { // the explanation may point at another step
+		saved = r.filesOf(o, saved.plan)
+	}
 	return o.footer(saved, notes)
 }
 
@@ -135,6 +139,7 @@ func (r *runner) keepShrunk(f *triage.Failure, original string) files {
 	}
 	report := f.Page(r.site.test)
 	report.Whole = filepath.Base(pageFile(original))
+	report.Debug = r.site.debug(place, delve.Explained(f.Small, f.Why))
 	return r.withReport(place, report)
 }
 

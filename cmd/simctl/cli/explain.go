@@ -99,6 +99,7 @@ type explained struct {
 	Before  causes.Size `json:"before"` // of that run
 	Against *against    `json:"against,omitempty"`
 	Replay  string      `json:"replay,omitempty"`
+	Debug   string      `json:"debug,omitempty"`
 
 	run *run.Result // the small one, with its records
 }
@@ -139,6 +140,7 @@ func (a *app) explainPlan(file *planFile, f *explainFlags) error {
 		}
 		doc.Replay = a.command("replay", asPath(out.path))
 	}
+	doc.Debug = a.debugExplained(failure, file, failing.Result.Hash, out)
 	switch err = a.showExplained(doc, f.format); {
 	case err == nil && a.ctx.Err() != nil:
 		return exitStatus(exitInterrupted)
@@ -196,8 +198,14 @@ func (a *app) showExplained(x *explained, format string) error {
 	if x.Against != nil {
 		a.showAgainst(x.Against)
 	}
+	if x.Replay != "" || x.Debug != "" {
+		a.out.printf("\n")
+	}
 	if x.Replay != "" {
-		a.out.printf("\nreplay: %s\n", printable(x.Replay))
+		a.out.printf("replay: %s\n", printable(x.Replay))
+	}
+	if x.Debug != "" {
+		a.out.printf("debug:  %s\n", printable(x.Debug))
 	}
 	return err
 }

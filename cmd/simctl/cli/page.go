@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"distsim/internal/delve"
 	"distsim/scenarios"
 	"distsim/sim/run/page"
 	"distsim/sim/run/reduce"
@@ -145,6 +146,9 @@ func (a *app) saveSmallPage(h *scenarios.Hunt, dir, whole string, x *scenarios.F
 	}
 	shown := failure.Page(h.Scenario.Name)
 	shown.Shows, shown.Replay, shown.Whole = h.Scenario.Shows, a.command("replay", asPath(x.Small.Artifact)), whole
+	if failure.Why != nil {
+		shown.Debug = a.debugCommand(h.Scenario, "", x.Small.Artifact, delve.Explained(failure.Small, failure.Why))
+	}
 	var text bytes.Buffer
 	if err := page.Write(&text, shown); err != nil {
 		return "", err

@@ -45,7 +45,7 @@ func (a *app) picked(cmd *cobra.Command, args []string, f *pickFlags) (*planFile
 // repeat runs a plan that was picked, with records.
 func (a *app) repeat(file *planFile, f *pickFlags) (*scenarios.Run, error) {
 	drawn := f.shape == drawnShape
-	run, err := file.run(scenarios.Options{Records: true, Drawn: drawn})
+	run, err := file.run(scenarios.Options{Records: true, Drawn: drawn, Break: file.stop})
 	if err != nil {
 		return nil, err
 	}

@@ -10,6 +10,7 @@ import (
 	"distsim/faults"
 	"distsim/faults/planfile"
 	"distsim/scenarios"
+	"distsim/sim"
 	"distsim/sim/history/ops"
 	"distsim/sim/input/limited"
 )
@@ -23,6 +24,7 @@ type planFile struct {
 	data     []byte
 	plan     faults.Plan
 	scenario *scenarios.Scenario
+	stop     *sim.Breakpoint // of replay --break; nil: none
 }
 
 // loadPlan reads a plan for one of the scenarios.

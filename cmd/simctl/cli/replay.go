@@ -4,6 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"distsim/faults"
+	"distsim/internal/delve"
 	"distsim/scenarios"
 	"distsim/sim/run"
 )
@@ -16,7 +17,8 @@ type replayFlags struct {
 	ops           string   // where the history goes
 	page, history *outFile // nil: none
 	json          bool
-	steps         bool // go through the run as the input says
+	steps         bool   // go through the run as the input says
+	breakAt       string // a record
 }
 
 func (a *app) replay() *cobra.Command {
@@ -60,11 +62,18 @@ section, 0 and 1 are as for 'simctl run'. 2 usage error, 3 inconclusive, 130 int
 			if err != nil {
 				return err
 			}
+			if file.stop, err = a.breakpoint(cmd, f.breakAt, file.scenario); err != nil {
+				return err
+			}
 			run, err := a.repeat(file, &f.pickFlags)
 			if err != nil {
 				return err
 			}
-			a.noteModified(file.scenario, run)
+			if file.stop == nil { // or the user's own breakpoints would see a second run
+				a.noteModified(file.scenario, run)
+			} else if err := delve.Missed(file.stop, run.Result.Trace); err != nil {
+				return in("--break "+f.breakAt, err)
+			}
 			if f.steps {
 				return a.steps(file, run, f)
 			}
@@ -76,6 +85,7 @@ section, 0 and 1 are as for 'simctl run'. 2 usage error, 3 inconclusive, 130 int
 	cmd.Flags().BoolVarP(&a.verbose, "verbose", "v", false, verboseFlag)
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document instead of the transcript")
 	cmd.Flags().BoolVarP(&f.steps, "interactive", "i", false, "step through the run and change it, with commands from standard input (? lists them)")
+	cmd.Flags().StringVar(&f.breakAt, "break", "", "in a debugger, stop before the step that begins at this `RECORD`")
 	cmd.Flags().StringVar(&f.html, "html", "", pageFlag)
 	cmd.Flags().StringVar(&f.ops, "history", "", historyFlag)
 	f.view.add(cmd)

@@ -16,6 +16,7 @@ type document struct {
 	Title    string         `json:"title"`
 	Shows    string         `json:"shows"`
 	Replay   string         `json:"replay"`
+	Debug    string         `json:"debug,omitempty"`
 	Why      string         `json:"why,omitempty"`
 	Whole    string         `json:"whole,omitempty"`
 	Holds    []string       `json:"holds"` // properties that were kept
@@ -63,7 +64,7 @@ func pack(r *Run) ([]byte, error) {
 	nodes := slices.Concat(r.Result.Servers, r.Result.Clients)
 	index := map[sim.NodeID]int{}
 	byName := map[string]int{}
-	doc := &document{Title: r.Title, Shows: r.Shows, Replay: r.Replay, Why: r.Why, Whole: r.Whole, Stories: r.Stories, Servers: len(r.Result.Servers),
+	doc := &document{Title: r.Title, Shows: r.Shows, Replay: r.Replay, Debug: r.Debug, Why: r.Why, Whole: r.Whole, Stories: r.Stories, Servers: len(r.Result.Servers),
 		Records: int(t.Len), Holds: []string{}, Open: []string{}, Beliefs: []belief{}, Faults: []fault{}, Walls: []wall{}, Findings: []uint64{}}
 	for i, id := range nodes {
 		index[id], byName[id.String()] = i+1, i+1

@@ -33,6 +33,7 @@ type Run struct {
 	Title   string         // split-brain, seed 1
 	Shows   string         // what the run is about, in a line; may be empty
 	Replay  string         // the command that repeats it
+	Debug   string         // the command that stops it in a debugger; may be empty
 	Result  *run.Result    // with its records
 	Stories []*story.Story // the one to open with first; nil: those of the result
 

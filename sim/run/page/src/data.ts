@@ -65,6 +65,7 @@ export interface Doc {
   title: string;
   shows: string;
   replay: string;
+  debug?: string;
   why?: string;
   whole?: string;
   holds: string[];

@@ -1,0 +1,16 @@
+//go:build !linux && !windows
+
+package delve
+
+import (
+	"bytes"
+	"os"
+	"os/exec"
+	"strconv"
+)
+
+// traced asks ps, which marks a traced process with X on macOS and the BSDs. Without an answer it is true.
+func traced() bool {
+	state, err := exec.Command("ps", "-o", "stat=", "-p", strconv.Itoa(os.Getpid())).Output()
+	return err != nil || bytes.Contains(state, []byte("X"))
+}

@@ -1,0 +1,26 @@
+// Package shell writes the words of commands that users paste into a POSIX shell.
+package shell
+
+import (
+	"regexp"
+	"strings"
+)
+
+var plain = regexp.MustCompile(`^[A-Za-z0-9_./-]+$`)
+
+// Quote returns a text as one word.
+func Quote(text string) string {
+	if plain.MatchString(text) {
+		return text
+	}
+	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
+}
+
+// TestPattern returns the quoted argument of -run that selects one test or subtest.
+func TestPattern(test string) string {
+	parts := strings.Split(test, "/")
+	for i, part := range parts {
+		parts[i] = "^" + regexp.QuoteMeta(part) + "$"
+	}
+	return Quote(strings.Join(parts, "/"))
+}

@@ -1,0 +1,64 @@
+package simtest
+
+import (
+	"fmt"
+	"path/filepath"
+	"testing"
+
+	"distsim/faults"
+	"distsim/internal/delve"
+	"distsim/sim"
+	"distsim/sim/run"
+)
+
+// debug is the command that stops a plan at a record; "" for record 0.
+func (s site) debug(file string, record uint64) string {
+	if record == 0 {
+		return ""
+	}
+	return delve.Test(s.pkg, s.test, filepath.ToSlash(file), record)
+}
+
+// step is the record at which to debug a failed run itself, rather than its shrunk one; 0: none.
+func (o *Outcome) step() uint64 {
+	if s := o.small; s != nil && !s.shrunk {
+		return delve.Explained(s.run, s.why)
+	}
+	if o.record != nil {
+		return delve.Violation(o.record, o.Findings[0].Property)
+	}
+	return delve.Violation(o.Result, o.Findings[0].Property)
+}
+
+// debug runs a plan up to the record of SIM_BREAK, and on to its end. It runs nothing else, so that the
+// user's own breakpoints see one run.
+func (r *runner) debug(t testing.TB, plan faults.Plan) error {
+	t.Helper()
+	if err := delve.Attached(); err != nil {
+		fatalf(t, "simtest: SIM_BREAK=%d: %v", r.breakAt, err)
+	}
+	stop := &sim.Breakpoint{Record: r.breakAt}
+	result, err := r.candidate(t, plan, run.Options{Records: true, Break: stop})
+	if err != nil {
+		return err
+	}
+	if err := delve.Missed(stop, result.Trace); err != nil {
+		fatalf(t, "simtest: SIM_BREAK=%d: %v", r.breakAt, err)
+	}
+	if o := outcomeOf(result, r.cfg.System == nil); o.Failed() {
+		errorf(t, "%v", o)
+	}
+	return nil
+}
+
+// parseBreak reads SIM_BREAK; 0 if it is not set.
+func parseBreak(s, plan string) (uint64, error) {
+	if s == "" {
+		return 0, nil
+	}
+	record, err := delve.ParseRecord(s)
+	if err == nil && plan == "" {
+		return 0, fmt.Errorf("SIM_BREAK=%s needs SIM_PLAN, the plan in which to stop", s)
+	}
+	return record, named("SIM_BREAK", s, "a record number such as 126", err)
+}
