@@ -81,12 +81,12 @@ func (r *Result) Chance() float64 {
 
 // Of scores an explanation of a trace. Funcs are the patched functions, such as nodes/raft.Node.onVote.
 func Of(x *causes.Explanation, trace *sim.Trace, steps []oracle.Step, funcs []string) (r Ranking) {
-	r.Printed = slices.ContainsFunc(x.Steps, func(s causes.Step) bool { return InFaultyStep(trace.At(s.Record), steps) })
+	r.Printed = slices.ContainsFunc(x.Steps, func(s causes.Step) bool { return inFaultyStep(trace.At(s.Record), steps) })
 	if x.Unusual == nil {
 		return r
 	}
 	for i, s := range x.Unusual.Steps {
-		if r.Place == 0 && InFaultyStep(trace.At(s.Record), steps) {
+		if r.Place == 0 && inFaultyStep(trace.At(s.Record), steps) {
 			r.Place, r.Printed = i+1, true
 		}
 		for _, l := range s.Lines {
@@ -98,9 +98,9 @@ func Of(x *causes.Explanation, trace *sim.Trace, steps []oracle.Step, funcs []st
 	return r
 }
 
-// InFaultyStep reports whether a record belongs to a faulty step. So do a message that the step sent but
+// inFaultyStep reports whether a record belongs to a faulty step. So do a message that the step sent but
 // a sync held back, and a violation that an invariant found right after the step.
-func InFaultyStep(r *sim.Record, steps []oracle.Step) bool {
+func inFaultyStep(r *sim.Record, steps []oracle.Step) bool {
 	if r == nil {
 		return false
 	}
