@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"regexp"
@@ -33,6 +34,7 @@ type small struct {
 	run    *run.Result // that is explained, with its records
 	shrunk bool        // false: it is the failed run itself
 	files  files       // of a shrunk run
+	lines  string      // the command that adds source lines
 }
 
 // waysToPass completes "The run passes": without each needed fault, and with the nearest change.
@@ -115,6 +117,7 @@ func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Durati
 	if shrunk {
 		out.files = r.keepShrunk(f, file)
 	}
+	out.lines = r.site.explainLines(cmp.Or(out.files.plan, file))
 	return out
 }
 

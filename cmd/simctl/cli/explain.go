@@ -51,8 +51,11 @@ sources; a revision is built in a temporary folder. For a scenario it can also b
 without the bug, or a scenario that differs only in the fix. If the listed operations fail
 there too, the bug may be in the clients, and --keep-clients is tried.
 
-Exit status: 0 explained, 1 the run passes or does not violate --property, 2 usage error or
-nothing to compare with, 130 interrupted.`,
+--lines compiles the code under test with probes, and adds source lines to the unusual steps
+where the evidence is strong. They are hints. It needs the go command and the sources.
+
+Exit status: 0 explained, 1 the run passes or does not violate --property, 2 usage error,
+nothing to compare with or other sources than this binary's, 130 interrupted.`,
 		Example: `  simctl explain failures/raft-57.yaml
   simctl explain stale-read --seed 1
   simctl explain stale-read --seed 1 -o small.yaml     also save the shrunk plan
@@ -70,8 +73,17 @@ nothing to compare with, 130 interrupted.`,
 			if f.json {
 				f.format = "json"
 			}
+			if err := a.lines.check(f.format); err != nil {
+				return err
+			}
 			file, err := a.picked(cmd, args, &f.pickFlags)
 			if err != nil {
+				return err
+			}
+			if a.lines.result != "" {
+				return a.rankForParent(file, f.property)
+			}
+			if err := a.findOwnPackages(file.scenario); err != nil {
 				return err
 			}
 			if f.control, err = a.againstFlag(f.against, cmd.Flags().Changed("against"), file); err != nil {
@@ -87,6 +99,7 @@ nothing to compare with, 130 interrupted.`,
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")
 	cmd.Flags().StringVar(&f.format, "format", "text", "text, json, or mermaid: a sequence diagram of the steps")
 	cmd.Flags().BoolVar(&f.keepClients, "keep-clients", false, keepClientsUsage)
+	a.lines.add(cmd)
 	a.budget.add(cmd)
 	return cmd
 }
@@ -126,11 +139,15 @@ func (a *app) explainPlan(file *planFile, f *explainFlags) error {
 	if err != nil {
 		return err
 	}
+	probed, noLines := a.rankInChild(file.scenario, small, property)
 	failure, err := triage.Analyze(file.scenario.Subject(), small.Search.Plan,
 		triage.Options{Property: property, Search: reduce.Options{Stop: a.interrupted}, Explain: true, Certify: out != nil,
-			Rank: f.format != "mermaid", RankElsewhere: file.scenario.RankElsewhere})
+			Rank: f.format != "mermaid" && probed == nil, Lines: a.lines.on, RankElsewhere: file.scenario.RankElsewhere})
 	if err != nil {
 		return in("cannot explain", err)
+	}
+	if probed != nil {
+		failure.Why.Unusual = probed.Unusual
 	}
 	doc := &explained{Explanation: failure.Why, Against: compared, run: failure.Small}
 	doc.Scenario, doc.Seed, doc.Before = failing.Report.Scenario, failing.Report.Seed, sizeOf(failing.Result, small.Search.Before)
@@ -144,6 +161,8 @@ func (a *app) explainPlan(file *planFile, f *explainFlags) error {
 	switch err = a.showExplained(doc, f.format); {
 	case err == nil && a.ctx.Err() != nil:
 		return exitStatus(exitInterrupted)
+	case err == nil && noLines != nil:
+		return in("--lines", noLines)
 	case err == nil && doc.Against != nil && doc.Against.Problem != "":
 		return fmt.Errorf("--against %s: %s", doc.Against.Other, doc.Against.Problem)
 	}

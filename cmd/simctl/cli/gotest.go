@@ -48,7 +48,11 @@ func (a *app) goTest(name, near string) (*scenarios.Scenario, error) {
 		if err != nil {
 			return err
 		}
-		if host, err = remote.StartWith(ctx, []string{"GOTMPDIR=" + temp}, dir, pkg, test); err == nil {
+		env, err := a.probesForTest(ctx, temp, dir, pkg)
+		if err != nil {
+			return err
+		}
+		if host, err = remote.StartWith(ctx, append(env, "GOTMPDIR="+temp), dir, pkg, test); err == nil {
 			later(host.Close)
 		}
 		return err

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"distsim/cmd/simctl/internal/child"
 	"distsim/cmd/simctl/internal/revision"
 	"distsim/faults"
 	"distsim/scenarios"
@@ -102,7 +103,7 @@ const tooOld = "\nIts test or its distsim may lack something that the plan uses;
 
 func buildSimctl(ctx context.Context, dir string, env []string, temp string) (string, error) {
 	path := filepath.Join(temp, "simctl.exe") // Windows needs the suffix
-	if _, err := revision.Go(ctx, dir, env, "build", "-trimpath", "-buildvcs=false", "-ldflags=-w", "-o", path, "."); err != nil {
+	if _, err := child.Go(ctx, dir, env, "build", "-trimpath", "-buildvcs=false", "-ldflags=-w", "-o", path, "."); err != nil {
 		return "", fmt.Errorf("that version does not compile: %w%s", err, repairIt)
 	}
 	return path, nil
@@ -114,11 +115,11 @@ func startOther(ctx context.Context, later func(func()), dir string, env []strin
 	if tests := testsIn(dir); !slices.Contains(tests, top) {
 		return nil, fmt.Errorf("that version of the package has no test %s%s%s", top, onlyTests(tests), repairIt)
 	}
-	path, err := revision.Go(ctx, dir, env, "list", "-find", "-e", "-f", "{{.ImportPath}}", ".")
+	path, err := child.Go(ctx, dir, env, "list", "-find", "-e", "-f", "{{.ImportPath}}", ".")
 	if err != nil {
 		return nil, fmt.Errorf("go cannot read that version: %w%s", err, repairIt)
 	}
-	if found, err := revision.Go(ctx, dir, env, "list", "-find", "-e", "-f", "{{if .GoFiles}}{{.Name}}{{end}}", "distsim/sim/simtest", "distsim/sim/run/remote"); err == nil && found == "simtest" {
+	if found, err := child.Go(ctx, dir, env, "list", "-find", "-e", "-f", "{{if .GoFiles}}{{.Name}}{{end}}", "distsim/sim/simtest", "distsim/sim/run/remote"); err == nil && found == "simtest" {
 		return nil, errors.New("that version uses a distsim that is too old to run plans for simctl" + repairIt)
 	}
 	host, err := remote.StartWith(ctx, env, dir, path, test)

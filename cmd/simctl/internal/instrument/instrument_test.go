@@ -2,10 +2,8 @@ package instrument
 
 import (
 	"bytes"
-	"fmt"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -57,15 +55,9 @@ func must[T any](v T, err error) T {
 }
 
 func TestAwkwardCodeBehavesTheSameWithProbes(t *testing.T) {
-	dir := must(filepath.EvalSymlinks(t.TempDir()))
+	dir := userModule(t, map[string]string{"crlf.go": windows})
 	if err := os.CopyFS(dir, os.DirFS("testdata/awkward")); err != nil {
 		t.Fatal(err)
-	}
-	mod := fmt.Sprintf("module awkward\ngo 1.26.0\nrequire distsim v0.0.0\nreplace distsim => %q\n", must(filepath.Abs("../../../..")))
-	for name, text := range map[string]string{"go.mod": mod, "crlf.go": windows} {
-		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666); err != nil {
-			t.Fatal(err)
-		}
 	}
 	files := []string{"crlf.go", "generated.go", "main.go", "names.go", "types.go"}
 	overlay := must(Overlay(t.TempDir(), []Package{{Root: dir, Dir: dir, Files: files}}))

@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"distsim/cmd/simctl/internal/child"
 )
 
 // inRepository resolves a revision of the repository that a folder belongs to.
@@ -79,14 +81,14 @@ var readOnly = []string{"-c", "core.splitIndex=false", "-c", "core.fsmonitor=fal
 
 // git runs a command on the repository of a folder, also within a hook, whose variables may name another.
 func git(ctx context.Context, dir string, env []string, args ...string) (string, error) {
-	cmd := command(ctx, dir, "git", slices.Concat(readOnly, args))
+	cmd := child.Command(ctx, dir, "git", slices.Concat(readOnly, args))
 	for _, v := range cmd.Environ() {
 		if name, _, _ := strings.Cut(v, "="); name != "GIT_DIR" && name != "GIT_WORK_TREE" && name != "GIT_INDEX_FILE" {
 			cmd.Env = append(cmd.Env, v)
 		}
 	}
 	cmd.Env = append(append(cmd.Env, "LC_ALL=C", "GIT_TERMINAL_PROMPT=0"), env...)
-	return output(cmd, "git "+args[0])
+	return child.Output(cmd, "git "+args[0])
 }
 
 func exists(path string) bool {

@@ -8,6 +8,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"distsim/cmd/simctl/internal/child"
 )
 
 // relocate makes the go.mod and go.work files of an export name the right folders, for the package that is
@@ -50,7 +52,7 @@ func vendored(file string) bool {
 // workspace returns the go.work for the export, and the folder of the work tree that its paths start from.
 // It is the revision's own, or else a copy of the current one if git does not track that; "" for none.
 func (e *export) workspace(ctx context.Context, dir string) (file, origin string, err error) {
-	current, err := Go(ctx, dir, nil, "env", "GOWORK")
+	current, err := child.Go(ctx, dir, nil, "env", "GOWORK")
 	if err != nil || current == "off" {
 		return "", "", err
 	}
@@ -89,7 +91,7 @@ func (e *export) edit(ctx context.Context, kind, file, origin string) (used []st
 		return nil, fmt.Errorf("%s is not a regular file in that revision; name a folder with that version instead", e.original(file))
 	}
 	env := []string{"GOWORK=off"}
-	text, err := Go(ctx, e.temp, env, kind, "edit", "-json", file)
+	text, err := child.Go(ctx, e.temp, env, kind, "edit", "-json", file)
 	if err != nil {
 		return nil, err
 	}
@@ -107,7 +109,7 @@ func (e *export) edit(ctx context.Context, kind, file, origin string) (used []st
 			args = append(args, "-replace="+strings.TrimSuffix(r.Old.Path+"@"+r.Old.Version, "@")+"="+e.module(origin, r.New.Path))
 		}
 	}
-	_, err = Go(ctx, e.temp, env, append(args, file)...)
+	_, err = child.Go(ctx, e.temp, env, append(args, file)...)
 	return used, err
 }
 

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/cmd/simctl/internal/child"
 	"distsim/cmd/simctl/internal/revision"
 )
 
@@ -94,7 +95,7 @@ func (x tree) docs(name, pkg string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	out, err := revision.Go(x.Context(), dir, env, "list", "-deps", "-f", "{{.Doc}}", ".")
+	out, err := child.Go(x.Context(), dir, env, "list", "-deps", "-f", "{{.Doc}}", ".")
 	return strings.Join(strings.Fields(out), " "), err
 }
 

@@ -1,4 +1,5 @@
-package revision
+// Package child runs programs that leave no process behind when their context ends.
+package child
 
 import (
 	"bytes"
@@ -12,20 +13,21 @@ import (
 // Go runs the go command in a folder, with more environment variables, and returns what it printed. When
 // the context ends, so do the compilers that go has started.
 func Go(ctx context.Context, dir string, env []string, args ...string) (string, error) {
-	cmd := command(ctx, dir, "go", args)
+	cmd := Command(ctx, dir, "go", args)
 	cmd.Env = append(cmd.Environ(), env...)
-	return output(cmd, "go "+args[0])
+	return Output(cmd, "go "+args[0])
 }
 
-func command(ctx context.Context, dir, program string, args []string) *exec.Cmd {
+// Command is a program to run in a folder. The end of the context kills it and its children.
+func Command(ctx context.Context, dir, program string, args []string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, program, args...)
 	cmd.Dir = dir
 	inGroup(cmd)
 	return cmd
 }
 
-// output runs a command. If that fails, the error has its messages.
-func output(cmd *exec.Cmd, name string) (string, error) {
+// Output runs a command. If that fails, the error has its messages.
+func Output(cmd *exec.Cmd, name string) (string, error) {
 	var problems bytes.Buffer
 	cmd.Stderr = &problems
 	out, err := cmd.Output()
