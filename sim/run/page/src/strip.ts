@@ -30,8 +30,8 @@ export function header(view: View): HTMLElement {
   return h("header", {},
     h("div", { class: "run" }, h("b", {}, doc.title), h("span", {}, doc.shows), h("code", {}, doc.replay),
       doc.whole !== undefined && h("a", { href: "./" + encodeURIComponent(doc.whole) }, "original run, before shrinking")),
-    doc.debug !== undefined && h("p", { class: "debug" }, "debug: ", h("code", {}, doc.debug)),
-    h("div", { class: "verdicts" }, verdict(view), tabs, ...others), title, detail);
+    h("div", { class: "verdicts" }, verdict(view), tabs, ...others), title, detail,
+    doc.debug !== undefined && h("p", { class: "debug" }, "debug: ", h("code", {}, doc.debug)));
 }
 
 // verdict is the result of the whole run in a word.
