@@ -49,7 +49,7 @@ func (a *app) otherSimctl(name string, isFolder bool) (*control, error) {
 	case isFolder:
 		return nil, in("--against "+name, err)
 	}
-	return nil, fmt.Errorf("--against: %w\n  It is not a file, a folder or a revision either: %w", a.unknown(name), err)
+	return nil, fmt.Errorf("--against: %w\n  It is not a file either, and %w", a.unknown(name), err)
 }
 
 // ownPackage is the folder of this program's main package: as go finds it from here, or else where it was built.
@@ -120,7 +120,7 @@ func startOther(ctx context.Context, later func(func()), dir string, env []strin
 		return nil, fmt.Errorf("go cannot read that version: %w%s", err, repairIt)
 	}
 	if found, err := child.Go(ctx, dir, env, "list", "-find", "-e", "-f", "{{if .GoFiles}}{{.Name}}{{end}}", "distsim/sim/simtest", "distsim/sim/run/remote"); err == nil && found == "simtest" {
-		return nil, errors.New("that version uses a distsim that is too old to run plans for simctl" + repairIt)
+		return nil, fmt.Errorf("that version uses a distsim that is too old to run plans for simctl%s", repairIt)
 	}
 	host, err := remote.StartWith(ctx, env, dir, path, test)
 	if err != nil {

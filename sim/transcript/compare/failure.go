@@ -49,7 +49,7 @@ func (c *comparison) rarest(p *pair, often map[string]int) *Parting {
 	told := c.parting(&x, &y, p.differs)
 	for _, e := range []*Event{told.A, told.B} {
 		if e.Then == nothingMore { // which would deny its other effects
-			e.Then = "nothing of that type"
+			e.Then = "does not do that"
 		}
 	}
 	return told
@@ -177,6 +177,9 @@ func (c *comparison) choose(past []*pair) []*pair {
 	var groups []*group // by their first pairs
 	byWay := map[string]*group{}
 	for _, p := range past {
+		if p.either().Peer != "" && slices.Equal(p.differs, []string{"text"}) { // the sender's step shows that
+			continue
+		}
 		way := c.way(p)
 		g := byWay[way]
 		if g == nil {

@@ -91,7 +91,6 @@ func TestDifferencesThatLeadToAFailure(t *testing.T) {
 	writes := func(env *sim.Env) { _ = env.File("log").Append([]byte("x")) }
 	wrongAnswer := []string{
 		"n1 receives from c1: ask {N:4} → sends to c1: answer {N:11}",
-		"c1 receives from n1: answer {N:11} → ",
 		"c1 completes c1#5 4 -> 11 → ",
 	}
 	for name, c := range map[string]struct {
@@ -105,7 +104,7 @@ func TestDifferencesThatLeadToAFailure(t *testing.T) {
 		"every step sends one more message": {a: build{wrong: 7, report: hello{}}, want: []string{
 			"n1 receives from c1: ask {N:0} → sends to n2: hello {N:0}",
 			"n1 receives from c1: ask {N:3} → sends to n2: hello {N:0}",
-			wrongAnswer[0], wrongAnswer[2]}},
+			wrongAnswer[0], wrongAnswer[1]}},
 		"a timer comes first": {a: build{wrong: 7, timeout: 500 * time.Millisecond}, b: build{timeout: 600 * time.Millisecond},
 			want: append([]string{"n1 starts → sets timer tick to 500ms"}, wrongAnswer...)},
 		"only a timer": {a: build{timeout: 500 * time.Millisecond}, b: build{timeout: 600 * time.Millisecond},
@@ -122,8 +121,8 @@ func TestFailureBeginsWithTheBytesOfAWrite(t *testing.T) {
 	a, b := build{wrong: 7, saved: "one"}.run(), build{saved: "two"}.run()
 	i := slices.IndexFunc(a.Records, func(r portable.Record) bool { return r.Digest != "" })
 	want := fmt.Sprintf("n1 receives from c1: ask {N:2} → writes state: 3 B with hash %.8s", a.Records[i].Digest)
-	if got := inA(compare.Failure(a, b, "right")); len(got) != 4 || got[0] != want {
-		t.Errorf("got %q, want four steps that begin with %q", got, want)
+	if got := inA(compare.Failure(a, b, "right")); len(got) != 3 || got[0] != want {
+		t.Errorf("got %q, want three steps that begin with %q", got, want)
 	}
 }
 
