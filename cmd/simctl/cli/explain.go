@@ -55,7 +55,7 @@ there too, the bug may be in the clients, and --keep-clients is tried.
 where the evidence is strong. They are hints. It needs the go command and the sources.
 
 Exit status: 0 explained, 1 the run passes or does not violate --property, 2 usage error,
-nothing to compare with or other sources than this binary's, 130 interrupted.`,
+nothing to compare with, or no build with probes, 130 interrupted.`,
 		Example: `  simctl explain failures/raft-57.yaml
   simctl explain stale-read --seed 1
   simctl explain stale-read --seed 1 -o small.yaml     also save the shrunk plan
