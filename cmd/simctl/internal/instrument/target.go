@@ -126,9 +126,10 @@ func (t Target) underTest(all []listed) (kept []listed) {
 	return kept
 }
 
-// isSystem reports whether a package of distsim is a system under test.
+// isSystem reports whether a package of distsim is a system under test. The allocator is not:
+// whether a step happens to fill a block says nothing about a bug.
 func isSystem(pkg string) bool {
-	return strings.HasPrefix(pkg, "distsim/nodes/") && path.Base(pkg) != "invariant" ||
+	return strings.HasPrefix(pkg, "distsim/nodes/") && path.Base(pkg) != "invariant" && pkg != "distsim/nodes/internal/slab" ||
 		strings.HasPrefix(pkg, "distsim/sim/simtest/internal/fixtures/")
 }
 

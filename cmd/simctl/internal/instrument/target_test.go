@@ -33,7 +33,7 @@ func selected(t *testing.T, target Target) (files []string) {
 func TestSimctlGetsProbesInItsSystemsOnly(t *testing.T) {
 	files := selected(t, Target{Dir: checkout, Package: "./cmd/simctl", Skip: []string{"nodes/wal"}})
 	for _, file := range files {
-		if dir := filepath.ToSlash(filepath.Dir(file)); !strings.HasPrefix(dir, "nodes/") || strings.HasSuffix(dir, "/invariant") || dir == "nodes/wal" {
+		if dir := filepath.ToSlash(filepath.Dir(file)); !strings.HasPrefix(dir, "nodes/") || strings.HasSuffix(dir, "/invariant") || dir == "nodes/wal" || dir == "nodes/internal/slab" {
 			t.Errorf("%s gets probes", file)
 		}
 	}
