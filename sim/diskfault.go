@@ -300,6 +300,7 @@ func (w *World) subset(m *machine, journal []diskOp) {
 		}
 		if keeps {
 			m.disk.apply(&journal[i])
+			journal[i].left = opKept
 		}
 		w.trace.mix(uint64(outcome(keeps)))
 	}

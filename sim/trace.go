@@ -141,6 +141,7 @@ type Trace struct {
 	Names       []Name   // what Core.Type indexes
 	Walls       []Wall   // links that were cut, in the order they began; kept with the records
 	Struck      []Struck // whom faults meant, in order; likewise
+	Erased      []Erased // what crashes took from disks, in order; likewise
 	hashes      []uint64 // of Names
 	ring        [ringSize / pageSize]*page
 	page        *page // where the next record goes

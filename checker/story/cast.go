@@ -46,6 +46,7 @@ func newCast(t *sim.Trace) *cast {
 		switch r.Kind {
 		case sim.KindBoot:
 			now = belief{}
+			delete(views, r.Node)
 		case sim.KindCrash, sim.KindHalt:
 			now.down, now.paused, now.lock = true, false, ""
 		case sim.KindPause:
@@ -69,8 +70,8 @@ func shown(views map[sim.NodeID]map[string]sim.Field, r *sim.Record, now belief)
 		views[r.Node] = view
 	}
 	for _, f := range r.Fields {
-		last := f.Name[strings.LastIndexByte(f.Name, '.')+1:]
-		if last == "role" || last == "term" || last == "section" || role.Of(last) == role.Leader {
+		if isBelief(f.Name) {
+			last := f.Name[strings.LastIndexByte(f.Name, '.')+1:]
 			if first, ok := view[last]; !ok || first.Name == f.Name { // of several parts the first speaks
 				view[last] = f
 			}

@@ -87,10 +87,18 @@ func (t *Teller) forgotten(id sim.NodeID, crash uint64, subject string) string {
 		}
 		for _, f := range r.Fields {
 			if was := explain.About(t.valueBefore(r, f.Name), subject); was != "" && explain.About(f.Value(), subject) == "" {
-				return plain(was)
+				return lostItem(f.Name, was, subject)
 			}
 		}
 		return ""
 	}
 	return ""
+}
+
+// lostItem completes "forgets" for an item of a field.
+func lostItem(field, item, subject string) string {
+	if state, ok := stateOf(item, subject); ok {
+		return fmt.Sprintf("its state of %s, %q", subject, plain(state))
+	}
+	return fmt.Sprintf("%q in its %s", plain(item), plain(field))
 }

@@ -32,6 +32,12 @@ func all(list string, holds func(node string) bool) bool {
 
 // sentence requires that a step's text is a true claim, and so is every claim in its note.
 func (o *oracle) sentence(x step, r *sim.Record, f *run.Finding) {
+	if at := details.FindStringIndex(x.Note); at != nil && r.Kind != sim.KindFault {
+		for _, c := range detailClaims {
+			o.require(!c.pattern.MatchString(x.Note[at[0]:]) || o.holds(c, x.Note[at[0]:], r), "the note is not true: %v", c.pattern)
+		}
+		x.Note = x.Note[:at[0]]
+	}
 	if x.Impossible && f != nil && isVerdict(x.Text, f) {
 		o.require(r.At == f.At || len(f.Ops) > 0, "the violation was at %v", f.At)
 	} else if r.Kind == sim.KindFault && !strings.HasPrefix(x.Text, "No fault") && !strings.Contains(x.Text, "propert") {
@@ -102,7 +108,32 @@ func (o *oracle) turned(nodes string, r *sim.Record, field, value, term string) 
 	})
 }
 
-var message = says(`^NODE (sends to|receives from) NODE: (.*)$`, func(o *oracle, r *sim.Record, m []string) bool {
+// details matches the beginning of what an explanation adds to a note.
+var details = regexp.MustCompile(`(^|; )(on \S+ from [nc]\d|on timer |late, sent|duplicate, sent|the crash erased |writes "|sends \S+ to |likewise |[\w.]+ [^;]*→ )`)
+
+var detailClaims = []claim{
+	says(`(late|duplicate), sent at ([\d.]+s)`, func(o *oracle, r *sim.Record, m []string) bool {
+		at, _ := time.ParseDuration(m[2]) // 0 if malformed
+		early := time.Duration(o.at(r.Cause).At) - at
+		before := o.find(func(x *sim.Record) bool {
+			return x.Seq < r.Seq && x.Kind == sim.KindDeliver && x.K == r.K && x.Type == r.Type && x.Node == r.Node && x.Peer == r.Peer
+		})
+		return r.Kind == sim.KindDeliver && early >= 0 && early < time.Millisecond && (before != nil) == (m[1] == "duplicate")
+	}),
+	says(`(?:^|; )on (\S+) from NODE`, func(o *oracle, r *sim.Record, m []string) bool {
+		return r.Kind == sim.KindDeliver && r.Peer.String() == m[2] && strings.HasSuffix(o.result.Trace.NameOf(&r.Core), m[1])
+	}),
+	says(`(?:^|; |, )([\w.]+) \w+ → (\w+)(?:$|[,;])`, func(_ *oracle, r *sim.Record, m []string) bool {
+		named := func(f sim.Field) bool { return strings.HasSuffix("."+f.Name, "."+m[1]) }
+		return slices.ContainsFunc(r.Fields, func(f sim.Field) bool {
+			return strings.Contains(f.Value(), m[2]) && (named(f) || strings.Contains(f.Value(), " "))
+		})
+	}),
+	says(`the crash erased`, func(_ *oracle, r *sim.Record, _ []string) bool { return r.Kind == sim.KindBoot && r.Inc > 1 }),
+}
+
+var message = says(`^NODE (sends to|receives from) (itself|[nc]\d+): (.*)$`, func(o *oracle, r *sim.Record, m []string) bool {
+	m[3] = strings.Replace(m[3], "itself", m[1], 1)
 	if m[2] == "sends to" {
 		return r.Kind == sim.KindSend && o.isMessage(r, m[1], m[3], m[4])
 	}
@@ -149,8 +180,11 @@ var sentences = []claim{
 		has := func(s state) bool { return !s.down && (s.fields["role"] == m[2] || s.fields["section"] == m[2]) }
 		return has(o.state(m[1], r.Seq-1)) && !has(o.state(m[1], r.Seq))
 	}),
-	says(`^NODE starts( again)?$`, func(_ *oracle, r *sim.Record, m []string) bool {
-		return r.Kind == sim.KindBoot && r.Node.String() == m[1] && (r.Inc > 1) == (m[2] != "")
+	says(`^NODE (re)?starts(?: as (\w+))?$`, func(o *oracle, r *sim.Record, m []string) bool {
+		return r.Kind == sim.KindBoot && r.Node.String() == m[1] && (r.Inc > 1) == (m[2] != "") && (m[3] == "" || o.turned(m[1], r, "role", m[3], ""))
+	}),
+	says(`^NODE: timer (\S+) fires$`, func(o *oracle, r *sim.Record, m []string) bool {
+		return r.Kind == sim.KindTimer && r.Node.String() == m[1] && strings.HasSuffix(o.result.Trace.NameOf(&r.Core), m[2])
 	}),
 	says(`^(\S+) later the state is the same`, func(o *oracle, r *sim.Record, m []string) bool {
 		lasso := o.result.Liveness.Lasso
@@ -191,6 +225,14 @@ var notes = []claim{
 	says(`^via NODE(?:, the ([^,]+))?`, func(o *oracle, r *sim.Record, m []string) bool {
 		response := o.at(r.Cause)
 		return response.Kind == sim.KindDeliver && response.Peer.String() == m[1] && (m[2] == "" || o.state(m[1], response.Message()).fields["role"] == m[2])
+	}),
+	says(`^replies from (.*?)(?:, after .*)?$`, func(o *oracle, r *sim.Record, m []string) bool {
+		invoked := o.find(func(x *sim.Record) bool { return x.Kind == sim.KindInvoke && x.Node == r.Node && x.K == r.K })
+		return all(m[1], func(node string) bool {
+			return o.find(func(x *sim.Record) bool {
+				return invoked.Seq < x.Seq && x.Seq < r.Seq && x.Kind == sim.KindDeliver && x.Node == r.Node && x.Peer.String() == node
+			}) != nil
+		})
 	}),
 	says(`after NODE got (.*)$`, func(o *oracle, r *sim.Record, m []string) bool {
 		return o.find(func(x *sim.Record) bool { return x.Seq < r.Seq && x.Node.String() == m[1] && answered(x, m[2]) }) != nil

@@ -38,6 +38,9 @@ func (t *Teller) event(seq uint64, subject string) moment {
 	if (r.Kind == sim.KindDeliver || r.Kind == sim.KindSend) && r.Peer != r.Node {
 		m.from, m.to = r.From(), r.To()
 	}
+	if r.Kind == sim.KindBoot && r.Inc > 1 {
+		return t.restart(r, now)
+	}
 	if line := t.logs[seq]; line != "" {
 		m.text, m.own = fmt.Sprintf("%v: %s", r.Node, plain(line)), true
 		return m
@@ -58,6 +61,15 @@ func (t *Teller) event(seq uint64, subject string) moment {
 		}
 	default:
 		m.text = t.changed(r, subject)
+	}
+	return m
+}
+
+// restart is a boot after the first, whatever the node was before it.
+func (t *Teller) restart(r *sim.Record, now belief) moment {
+	m := moment{seq: r.Seq, text: t.trigger(r), note: plain(t.logs[r.Seq])}
+	if now.leads() {
+		m.text, m.note = m.text+" as "+now.role, join2(t.rivals(r.Node, now, r.Seq), m.note)
 	}
 	return m
 }
@@ -149,7 +161,7 @@ func (t *Teller) operation(op history.Op) moment {
 		m.seq, m.text = op.Invoked, m.text+"gets no response"
 	}
 	if by := t.answeredBy(op); by != 0 {
-		m.from, m.to, m.note = by, client, "via "+t.withRole(by, t.sentAt(op))
+		m.from, m.to, m.note = by, client, cmp.Or(t.replies(op), "via "+t.withRole(by, t.sentAt(op)))
 	}
 	return m
 }

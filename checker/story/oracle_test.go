@@ -26,6 +26,7 @@ type (
 	summary struct {
 		Property, Headline, Detail string
 		Steps                      []step
+		Setup                      []step   // of an explanation
 		Nearest                    *nearest // of an explanation
 	}
 	nearest struct {
@@ -111,7 +112,7 @@ func (o *oracle) summary(s *summary) {
 		o.headline(s, finding)
 		o.require(len(s.Steps) > 0 && s.Steps[len(s.Steps)-1].Impossible, "the last step is not the violation")
 	}
-	for _, x := range s.Steps {
+	for _, x := range slices.Concat(s.Setup, s.Steps) {
 		o.where = fmt.Sprintf("%s, record %d, %q (%s)", s.Property, x.Record, x.Text, x.Note)
 		r := o.at(x.Record)
 		at := r.At

@@ -40,7 +40,7 @@ func (p *Participant) View(v *sim.View) {
 	}
 }
 
-// transactions lists the open ones: c2#7@1 waiting 1/2.
+// transactions lists the open ones: c2#7@1 waiting with 1 of 2 votes.
 func (c *Coordinator) transactions() string {
 	var all []string
 	for _, o := range c.open {
@@ -50,7 +50,11 @@ func (c *Coordinator) transactions() string {
 				heard++
 			}
 		}
-		all = append(all, fmt.Sprintf("%v %v %d/%d", o.tx, o.state, heard, len(o.heard)))
+		awaited := "acks"
+		if o.state == Waiting {
+			awaited = "votes"
+		}
+		all = append(all, fmt.Sprintf("%v %v with %d of %d %s", o.tx, o.state, heard, len(o.heard), awaited))
 	}
 	return strings.Join(all, ", ")
 }

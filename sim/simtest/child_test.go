@@ -106,6 +106,7 @@ func sideBySide() Config {
 
 var systems = map[string]system{
 	"forgetful":        {cfg: bolt(), build: serve(forgetful)},
+	"nameless":         {cfg: bolt(), build: serve(func() sim.Node { return &memory{durable: true, nameless: true} })},
 	"durable":          {cfg: bolt(), build: serve(durable)},
 	"in a storm":       {cfg: storm, build: serve(durable)},
 	"panicking":        {cfg: calm(), build: serve(func() sim.Node { return grumpy{} })},
@@ -165,8 +166,9 @@ type (
 
 // memory is a register; unless it is durable, a crash forgets its value.
 type memory struct {
-	value   byte
-	durable bool
+	value    byte
+	durable  bool
+	nameless bool // it never syncs the directory
 }
 
 func (r *memory) Step(env *sim.Env, _ sim.NodeID, m sim.Message) {
@@ -185,7 +187,9 @@ func (r *memory) Step(env *sim.Env, _ sim.NodeID, m sim.Message) {
 		if r.durable {
 			f.WriteAt(0, []byte{r.value})
 			f.Sync()
-			env.SyncDir()
+			if !r.nameless {
+				env.SyncDir()
+			}
 		}
 		env.Reply(env.ReplyTo(), answer{OK: true})
 	}

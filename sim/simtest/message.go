@@ -82,36 +82,60 @@ func (m *message) failure(first Finding, whole bool) {
 func (m *message) headline(text string) {
 	m.line(0, "%s (%s)", text, m.o.Findings[0].Property)
 	if m.o.modified != "" {
-		m.line(0, "%s", m.o.modified)
+		m.line(0, "%s", inLines(m.o.modified, 1))
 	}
 	m.line(0, "")
 }
 
+// explanationLines bounds the description of an explained run, up to its unusual steps.
+const explanationLines = 16
+
 // counterexample describes an explained run: the shrunk one, if there is one.
 func (m *message) counterexample(s *small) {
-	m.headline(s.why.Headline)
-	size := amounts(s.why.Size.Faults, s.why.Size.Operations)
-	if s.shrunk {
-		m.line(0, "Shrunk counterexample (%s):", size)
-	} else {
-		m.line(0, "Counterexample (seed %d, %s):", m.o.Plan.Seed, size)
-	}
-	last, clock := "", phrase.Clock(s.why.Steps, func(s causes.Step) int64 { return s.AtNS })
-	for _, step := range s.why.Steps {
-		m.step(step.Impossible, clock(step.AtNS), step.Text, step.Note)
-		last = step.Text
-	}
-	if d := s.why.Detail; d != last && d != s.why.Headline {
-		m.line(0, "%s", d)
-	}
-	if ways := s.waysToPass(); len(ways) > 0 {
-		m.line(0, "The run passes %s.", strings.Join(ways, ", or "))
-	}
+	m.explanation(s)
 	m.WriteString(s.why.Unusual.Text(0))
 	m.stack(s.stack())
 	if !s.shrunk {
 		m.WriteString(m.o.facts())
 	}
+}
+
+// explanation writes the headline, the steps, the violation and the ways to pass.
+func (m *message) explanation(s *small) {
+	m.headline(s.why.Headline)
+	size := amounts(s.why.Size.Faults, s.why.Size.Operations)
+	if n := s.why.MoreFaults; n > 0 {
+		size += "; " + count(n, "fault") + " not shown"
+	}
+	switch seed := m.o.Plan.Seed; {
+	case !s.shrunk:
+		m.line(0, "Counterexample (seed %d, %s):", seed, size)
+	case s.why.Plan.Seed != seed:
+		m.line(0, "Shrunk counterexample (%s; shrinking changed the seed to %d):", size, s.why.Plan.Seed)
+	default:
+		m.line(0, "Shrunk counterexample (%s):", size)
+	}
+	if setup := s.why.SetupText(); setup != "" {
+		m.line(1, "%s", setup)
+	}
+	last, clock := "", phrase.Clock(s.why.Steps, func(s causes.Step) int64 { return s.AtNS })
+	for _, step := range s.why.Steps {
+		m.step(step.Impossible, clock(step.AtNS), step.Text, step.Note)
+		last = step.Text + step.Note
+	}
+	if d := s.why.Detail; !strings.Contains(strings.ToLower(last), strings.ToLower(d)) && d != s.why.Headline {
+		m.line(0, "%s", inLines(d, explanationLines-1-strings.Count(m.String(), "\n")))
+	}
+	if ways := s.waysToPass(); len(ways) > 0 {
+		m.line(0, "The run passes %s.", strings.Join(ways, ", or "))
+	}
+}
+
+// inLines fits a text into n lines, or into one, by joining its last lines.
+func inLines(text string, n int) string {
+	lines := strings.SplitN(text, "\n", max(n, 1))
+	lines[len(lines)-1] = strings.ReplaceAll(lines[len(lines)-1], "\n", " ")
+	return strings.Join(lines, "\n")
 }
 
 // amounts is the size of a counterexample, without zeros.

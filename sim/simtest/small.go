@@ -39,11 +39,19 @@ type small struct {
 
 // waysToPass completes "The run passes": without each needed fault, and with the nearest change.
 func (s *small) waysToPass() (ways []string) {
+	shown := 0
 	for _, step := range s.why.Steps {
-		if r := s.run.Trace.At(step.Record); r != nil && r.Kind == sim.KindFault && step.Without == causes.Needed {
+		r := s.run.Trace.At(step.Record)
+		if r == nil || r.Kind != sim.KindFault {
+			continue
+		}
+		if shown++; step.Without == causes.Needed {
 			kind, _, _ := strings.Cut(r.Text, ":")
 			ways = append(ways, fmt.Sprintf("without the %s at %s", strings.ReplaceAll(kind, "_", " "), phrase.Seconds(r.At)))
 		}
+	}
+	if shown > 1 && len(ways) == shown {
+		ways = []string{"without any one of these faults"}
 	}
 	if n := s.why.Nearest; n != nil {
 		ways = append(ways, "if "+n.Text)

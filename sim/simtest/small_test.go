@@ -7,7 +7,10 @@ import (
 	"testing"
 	"time"
 
+	"distsim/faults"
 	"distsim/sim"
+	"distsim/sim/run"
+	"distsim/sim/run/causes"
 )
 
 type (
@@ -82,4 +85,20 @@ func TestFailingSavedPlanIsShrunkAndExplained(t *testing.T) {
 	if got := strings.Join(m.plans(t), " "); got != "seed-1-small.yaml seed-1.yaml" {
 		t.Errorf("plans: got %q, want the saved one and its small one", got)
 	}
+}
+
+func TestFailureNamesAMissingSyncDir(t *testing.T) {
+	newModule(t).fails(t, "nameless", "", `n1 restarts (the crash erased the new file "value": no env.SyncDir followed)`)
+}
+
+// The longest explanation has a set-up, eight steps, a warning, and a violation of many lines.
+func TestExplanationHasAtMost16Lines(t *testing.T) {
+	why := &causes.Explanation{Headline: "Headline", Detail: strings.Repeat("line\n", 30) + "last", Nearest: &causes.Nearest{Text: "it is"},
+		Setup: make([]causes.Step, 3), Steps: make([]causes.Step, 8), Plan: faults.Plan{Seed: 7}}
+	m := &message{o: &Outcome{Plan: faults.Plan{Seed: 1}, Findings: []Finding{{Property: "check"}}, modified: "a message\nwas modified"}}
+	m.explanation(&small{why: why, run: &run.Result{Trace: &sim.Trace{}}, shrunk: true})
+	if n := strings.Count(m.String(), "\n"); n != 16 {
+		t.Errorf("%d lines, want 16:\n%s", n, m.String())
+	}
+	contains(t, m.String(), "line last\n", "shrinking changed the seed to 7")
 }

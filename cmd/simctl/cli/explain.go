@@ -40,10 +40,15 @@ func (a *app) explain() *cobra.Command {
 		Long: `Shrink a failing run, and list the events that led to the violation. To test each listed
 fault, operation and message, the run is repeated without it:
 
-  needed     yes: the run passes without this event; no: it still fails; timing: it fails later;
+  needed     yes: the run passes without this event; timing: it fails later;
              1 of 3: it passes only without all three events of this kind
-  fail rate  how many of 20 reruns, reseeded from this event, still fail
+  fail rate  how many of 20 reruns, reseeded from this event, still fail; 0% is shown only
+             just before the rate rises
   ●          the point of no return: from here on all of them fail
+
+Steps show the view fields that they changed (old → new), when a late or duplicated message
+was sent, and what a crash erased. Events that the passing reruns have too are folded into
+one line, and faults that do not matter are left out.
 
 --against also runs the shrunk plan without the bug, and shows the first step that differs and
 later ones that lead to the failure. Its argument is a git revision or a folder with other
@@ -253,6 +258,9 @@ func (x *explained) origin() string {
 		how = fmt.Sprintf("shrunk from %s to %d", phrase.Count(from.Faults, "fault", "faults"), to.Faults)
 	case to.Records < from.Records:
 		how = fmt.Sprintf("shrunk from %d trace records to %d", from.Records, to.Records)
+	}
+	if x.Plan.Seed != x.Seed {
+		how += fmt.Sprintf("; shrinking changed the seed to %d", x.Plan.Seed)
 	}
 	text := fmt.Sprintf("Seed %d, %s.", x.Seed, how)
 	if x.Replay == "" {

@@ -7,7 +7,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -42,21 +41,12 @@ func (f *find) small() bool {
 	return f.Size.Faults <= 6 && f.Size.Operations <= 8 && f.Size.Records < 500
 }
 
-// lines counts those of the text with --against, which has two for the comparison in place of the nearest
-// passing run, not counting their heading, and one about the shrunk run.
+// lines counts those that simctl explain prints to a pipe: the text, and one about the shrunk run.
 func (f *find) lines() int {
-	x, more := f.Explanation, 2
-	if f.Against.Step != nil {
-		x.Nearest, more = nil, 3
-	}
 	var text strings.Builder
-	_ = x.WriteText(&text, 0) // a Builder does not fail
-	return strings.Count(legend.ReplaceAllString(text.String(), ""), "\n") + more
+	_ = f.WriteText(&text, 0) // a Builder does not fail
+	return strings.Count(text.String(), "\n") + 1
 }
-
-// legend matches the lines that explain the columns, which do not grow with the failure, those that
-// continue a wrapped event, and empty ones.
-var legend = regexp.MustCompile(`(?m)^(((needed|fail rate|0%|● point of no return|  timing|  1 of \d+): | {9,}).*)?\n`)
 
 // unnamed marks a find whose wrong step does not come to light.
 const unnamed = "–"
@@ -82,8 +72,8 @@ func (f *find) named() string {
 // machine, and is only reported.
 func (f *find) check(t *testing.T, n int) {
 	t.Logf("find %d: %s, %+v, %d lines, %.1f CPU-seconds, wrong step %s, %s", n, f.Property, f.Size, f.lines(), f.cpu.Seconds(), f.named(), f.after)
-	if f.lines() > 20 {
-		t.Errorf("find %d: the explanation has more than 20 lines beside its legend", n)
+	if f.lines() > 25 {
+		t.Errorf("find %d: the explanation has more than 25 lines", n)
 	}
 	if f.named() == unnamed {
 		t.Errorf("find %d: no wrong step is named", n)
@@ -146,7 +136,7 @@ func simctl(t *testing.T, out any, path string, args ...string) time.Duration {
 	return cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 }
 
-// The first find of each bug from five base seeds is made small and explained in 20 lines, the comparison
+// The first find of each bug from five base seeds is made small and explained in 25 lines, the comparison
 // with a healthy build names the wrong step, and that build is certified as fixed. A sample is one bug from
 // the first base seed. With -v it prints a row for each bug.
 func TestSweepZooExplained(t *testing.T) {

@@ -31,7 +31,11 @@ func (c *coordinator) View(v *sim.View) {
 				heard++
 			}
 		}
-		all = append(all, fmt.Sprintf("%v %v %d/%d", o.tx, o.state, heard, len(o.heard)))
+		awaited := "acks"
+		if o.state == twopc.Waiting {
+			awaited = "votes"
+		}
+		all = append(all, fmt.Sprintf("%v %v with %d of %d %s", o.tx, o.state, heard, len(o.heard), awaited))
 	}
 	v.Text("transactions", strings.Join(all, ", "))
 }

@@ -14,6 +14,7 @@ import (
 	"distsim/sim/run"
 	"distsim/sim/run/causes"
 	"distsim/sim/run/reduce"
+	"distsim/sim/simtest/sweep"
 )
 
 // explained runs a plan and explains its violation of a property.
@@ -69,18 +70,72 @@ func TestSplitBrain(t *testing.T) {
 	}
 }
 
-// What does not matter is called no cause.
-func TestIrrelevant(t *testing.T) {
+func TestFaultThatDoesNotMatterIsLeftOut(t *testing.T) {
 	why := explained(t, splitBrain, "one-primary", func(p *faults.Plan) {
 		p.Faults = append(p.Faults, faults.Entry{Fault: faults.Duplicate{PPM: 500_000, Scope: faults.Scope{Target: faults.On(sim.Server(1))}}, At: 1000, For: 10 * time.Millisecond})
 	})
-	for _, s := range why.Steps {
-		if strings.Contains(s.Text, "twice") && s.Without == causes.Needed {
-			t.Errorf("%+v is called needed", s)
-		}
+	if text := textOf(t, why); why.Size.Faults != 2 || why.MoreFaults != 0 || strings.Contains(text, "twice") || !strings.Contains(text, "splits") {
+		t.Errorf("of %d faults, want only the partition:\n%s", why.Size.Faults, text)
 	}
-	if !slices.ContainsFunc(why.Steps, func(s causes.Step) bool { return s.Without == causes.Irrelevant }) {
-		t.Errorf("nothing is irrelevant among %+v", why.Steps)
+}
+
+// Either of two equal partitions is enough, so neither is needed alone.
+func TestFaultsThatMatterTogetherAreTold(t *testing.T) {
+	why := explained(t, splitBrain, "one-primary", func(p *faults.Plan) { p.Faults = append(p.Faults, p.Faults[0]) })
+	if s := why.Steps[0]; s.Without != causes.Several || s.Alike != 2 {
+		t.Errorf("want a partition that is 1 of 2:\n%s", textOf(t, why))
+	}
+}
+
+const tombstone = `
+version: 1
+scenario: kv-tombstone
+params: {nodes: 3, clients: 3, keys: 40, ops: 150}
+seed: 4
+calm: true
+faults:
+  - isolate: {target: n1}
+    at: 622.48764ms
+    for: 3s
+workload:
+  - {op: c3#3, put: {key: k29}, at: 0s}
+  - {op: c3#33, delete: {key: k29}, at: 2.629510239s}
+`
+
+// The cause is a timer, which cannot be left out, and a message that would be sent again.
+func TestStepsThatCannotBeTestedAreTold(t *testing.T) {
+	text := textOf(t, explained(t, tombstone, "no-resurrection", nil))
+	wantAll(t, text, ": timer tickDue fires (", "receives from n1: exchange k29=")
+	if n := strings.Count(text, "\n"); n > 15 {
+		t.Errorf("%d lines:\n%s", n, text)
+	}
+}
+
+// An explanation has at most 15 lines, however large its run is.
+func TestSweepLineLimit(t *testing.T) {
+	sweep.Only(t)
+	for _, s := range scenarios.All() {
+		t.Run(s.Name, func(t *testing.T) {
+			t.Parallel()
+			from, to := sweep.Seeds(t, 1, 3)
+			for seed := from; seed <= to; seed++ {
+				r, err := s.Subject().Run(faults.Plan{Version: faults.Version, Seed: uint64(seed)}, run.Options{Records: true})
+				if err != nil {
+					t.Fatal(err)
+				}
+				property := reduce.Broken(r, nil)
+				if property == "" {
+					continue
+				}
+				why, err := causes.Explain(s.Subject(), r, property, causes.Options{Budget: 100_000})
+				if err != nil {
+					t.Fatal(err)
+				}
+				if text := textOf(t, why); strings.Count(text, "\n") > 15 {
+					t.Errorf("seed %d: more than 15 lines:\n%s", seed, text)
+				}
+			}
+		})
 	}
 }
 
@@ -102,7 +157,7 @@ workload:
   - {op: c1#62, get: {key: k1}, at: 820ms}
 `
 
-// An explanation has at most 24 lines of 100 characters, and says the same each time.
+// An explanation is wrapped to the width, and says the same each time.
 func TestText(t *testing.T) {
 	var first string
 	for range 2 {
@@ -116,7 +171,7 @@ func TestText(t *testing.T) {
 				t.Errorf("a line has %d characters: %s", n, line)
 			}
 		}
-		if n := strings.Count(b.String(), "\n"); n > 24 || n < 8 {
+		if n := strings.Count(b.String(), "\n"); n > 32 || n < 8 {
 			t.Errorf("%d lines:\n%s", n, b.String())
 		}
 		if first == "" {

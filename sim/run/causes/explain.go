@@ -27,7 +27,7 @@ func Explain(s reduce.Subject, failing *run.Result, property string, o Options) 
 	if o.Budget == 0 {
 		o.Budget = defaultBudget
 	}
-	e := &explainer{judge: reduce.NewJudge(s, failing, property), result: failing, plan: failing.Plan.Clone(), o: o}
+	e := &explainer{subject: s, judge: reduce.NewJudge(s, failing, property), result: failing, plan: failing.Plan.Clone(), o: o}
 	e.plan.Expect = nil
 	seen, fails := e.judge.Seen(failing)
 	if !fails {
@@ -48,6 +48,7 @@ func Explain(s reduce.Subject, failing *run.Result, property string, o Options) 
 
 // explainer is an explanation in the making.
 type explainer struct {
+	subject reduce.Subject
 	judge   *reduce.Judge
 	result  *run.Result
 	finding *run.Finding
@@ -56,7 +57,9 @@ type explainer struct {
 	teller  *story.Teller
 	slice   explain.Result
 	seen    shrink.Seen
+	end     uint64 // the record of the last step that is told
 	facts   []fact
+	passing []faults.Plan // some of the reruns that passed
 	o       Options
 	spent   uint64
 	runs    int
@@ -67,11 +70,15 @@ func (e *explainer) explain() *Explanation {
 	told := e.story()
 	e.slice = explain.Slice(e.trace, e.start())
 	e.collect(told)
-	e.without()
+	e.without(func(f *fact) bool { return f.planned })
 	out := &Explanation{Property: e.finding.Property, Headline: told.Headline, Promise: story.Promise(e.finding.Property), Detail: e.finding.Detail,
 		Size: Size{len(e.result.Servers), len(e.result.Clients), len(e.plan.Faults) + len(e.plan.Overrides), e.operations(), e.records()}, Plan: e.plan}
-	out.Steps = e.steps()
 	out.Seeds = e.otherSeeds()
+	e.compare()
+	e.shortlist()
+	e.without(func(f *fact) bool { return !f.planned })
+	out.Steps, out.Setup = e.steps()
+	out.MoreFaults = e.untoldFaults(out.Steps)
 	out.NoReturn = e.foresee(out.Steps)
 	out.Nearest = e.nearest()
 	out.Runs = e.runs

@@ -1,78 +1,70 @@
 package causes
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
 	"distsim/checker/story"
 	"distsim/faults"
 	"distsim/sim"
-	"distsim/sim/history"
 )
 
 // fact is something that happened, and how a plan does without it.
 type fact struct {
 	Step
-	weight int                  // of many facts those of the greatest weight are told
-	drop   func(p *faults.Plan) // nil: it cannot be taken away
-	like   string               // what facts of one sort have in common
+	source  source
+	weight  int
+	planned bool                 // it is a fault or an operation
+	drop    func(p *faults.Plan) // nil: it cannot be taken away
+	also    []string             // other nodes that took the same step
+	like    string               // what facts of one sort have in common
+	traits                       // of a node's step
 }
 
-// How much facts weigh.
+// source is why a fact was collected.
+type source int
+
 const (
-	theEnd    = 100
-	aFault    = 80
-	inStory   = 60
-	needed    = 30
-	delaying  = 10
-	changing  = 5
-	supported = 5 // by the why-slice
+	aStep source = iota
+	inStory
+	aFault
+	theEnd
 )
 
-// mostSteps is how many are told; those that only matter together with others fill up a short list.
-const (
-	mostSteps = 10
-	fewSteps  = 5
-)
-
-// collect gathers what may be told: faults, the steps of the story, and messages that changed something
-// or that the end rests on.
+// collect gathers what may be told: faults, the steps of the story, operations, and the steps of nodes.
 func (e *explainer) collect(told *story.Story) {
 	e.collectFaults()
+	known := map[uint64]bool{}
+	for _, f := range e.facts {
+		known[f.Record] = true
+	}
+	add := func(s Step, from source) {
+		if known[s.Record] && from != theEnd {
+			return
+		}
+		known[s.Record] = true
+		f := fact{Step: s, source: from}
+		e.droppable(&f)
+		e.facts = append(e.facts, f)
+	}
 	for _, s := range told.Steps {
-		if e.known(s.Record) {
-			continue
-		}
-		f := fact{Step: Step{AtNS: s.AtNS, Record: s.Record, Text: s.Text, Note: s.Note, Impossible: s.Impossible}, weight: inStory}
+		from := inStory
 		if s.Impossible {
-			f.weight = theEnd
+			from, e.end = theEnd, s.Record
 		}
-		e.droppable(&f)
-		e.facts = append(e.facts, f)
+		add(Step{AtNS: s.AtNS, Record: s.Record, Text: s.Text, Note: s.Note, Impossible: s.Impossible}, from)
 	}
-	for i := range e.trace.Records() {
-		r := &e.trace.Records()[i]
-		if r.Seq > e.seen.Records {
-			break
+	for _, r := range e.trace.Records()[:min(e.seen.Records, e.trace.Len)] {
+		if isStep(&r) {
+			add(Step{AtNS: int64(r.At), Record: r.Seq}, aStep)
 		}
-		if r.Kind != sim.KindDeliver || r.Peer == r.Node || r.Copy != 0 || e.known(r.Seq) || len(r.Fields) == 0 && !e.slice.Contains(r.Seq) {
-			continue
-		}
-		f := fact{Step: Step{AtNS: int64(r.At), Record: r.Seq}}
-		if len(r.Fields) > 0 {
-			f.weight += changing
-		}
-		if e.slice.Contains(r.Seq) {
-			f.weight += supported
-		}
-		e.droppable(&f)
-		e.facts = append(e.facts, f)
 	}
+	e.describe()
 }
 
-func (e *explainer) known(record uint64) bool {
-	return slices.ContainsFunc(e.facts, func(f fact) bool { return f.Record == record })
+// isStep reports whether a record begins a step of a node, other than its first.
+func isStep(r *sim.Record) bool {
+	return r.Kind == sim.KindDeliver || r.Kind == sim.KindTimer || r.Kind == sim.KindBoot && r.Inc > 1
 }
 
 // injection is a fault of the trace, and its place in the plan.
@@ -106,12 +98,15 @@ func fit(x faults.Entry, r *sim.Record) int {
 
 // collectFaults makes a fact of each injected fault.
 func (e *explainer) collectFaults() {
-	for _, f := range e.injected() {
+	struck := e.injected()
+	slices.SortFunc(struck, func(a, b injection) int { return b.entry - a.entry }) // dropping one leaves the next in its place
+	for _, f := range struck {
 		r := e.trace.At(f.Struck.Fault)
 		text, note := e.teller.Event(r.Seq, e.finding.Subject)
-		e.facts = append(e.facts, fact{Step: Step{AtNS: int64(r.At), Record: r.Seq, Text: text, Note: note}, weight: aFault, drop: func(p *faults.Plan) {
+		drop := func(p *faults.Plan) {
 			p.Faults = slices.Delete(p.Faults, f.entry, f.entry+1)
-		}})
+		}
+		e.facts = append(e.facts, fact{Step: Step{AtNS: int64(r.At), Record: r.Seq, Text: text, Note: note}, source: aFault, planned: true, drop: drop, like: "fault"})
 	}
 }
 
@@ -129,75 +124,25 @@ func (e *explainer) droppable(f *fact) {
 	case (r.Kind == sim.KindDeliver || r.Kind == sim.KindSend && !r.Fate.Gone()) && r.Peer != r.Node:
 		id := e.trace.Identity(r)
 		id.Purpose = sim.ForLoss
+		happens := int64(1)
+		if id.Copy != 0 {
+			id.Copy, id.Purpose, happens = 0, sim.ForDuplicate, 0
+		}
 		f.like = id.Name + id.Node.String()
 		f.drop = func(p *faults.Plan) {
 			p.Overrides = slices.DeleteFunc(p.Overrides, func(o faults.Override) bool { return o.ID == id })
-			p.Overrides = append(p.Overrides, faults.Override{ID: id, Kind: sim.Chance, Value: 1})
+			p.Overrides = append(p.Overrides, faults.Override{ID: id, Kind: sim.Chance, Value: happens})
 		}
 	case r.Kind == sim.KindReturn || r.Kind == sim.KindInvoke:
 		client, n := r.Node.Ordinal(), int(r.K)
 		if e.plan.Workload == nil {
 			return
 		}
+		f.planned = true
 		f.drop = func(p *faults.Plan) {
 			p.Workload.Calls = slices.DeleteFunc(p.Workload.Calls, func(c faults.Call) bool { return c.ID.Client == client && c.ID.N == n })
 		}
 	}
-}
-
-// steps are the facts of the greatest weight, by time. Of several alike the first is told.
-func (e *explainer) steps() []Step {
-	for i := range e.facts {
-		f := &e.facts[i]
-		switch f.Without {
-		case Needed:
-			f.weight += needed
-		case Later, Several:
-			f.weight += delaying
-		}
-		if f.Text == "" {
-			f.Text, f.Note = e.teller.Event(f.Record, e.finding.Subject)
-		}
-	}
-	told := slices.Clone(e.facts)
-	seen := map[string]bool{}
-	told = slices.DeleteFunc(told, func(f fact) bool {
-		if f.Text == "" || e.implied(&f) {
-			return true
-		}
-		again := f.Without == Several && seen[f.like]
-		seen[f.like] = seen[f.like] || f.Without == Several
-		return again || f.weight < inStory && f.Without != Needed && f.Without != Several
-	})
-	slices.SortStableFunc(told, func(a, b fact) int { return b.weight - a.weight })
-	told = told[:min(len(told), mostSteps)]
-	for len(told) > fewSteps && told[len(told)-1].Without == Several {
-		told = told[:len(told)-1]
-	}
-	slices.SortStableFunc(told, func(a, b fact) int {
-		if a.Impossible != b.Impossible {
-			return boolean(a.Impossible) - boolean(b.Impossible)
-		}
-		return cmp.Compare(a.Record, b.Record)
-	})
-	out := make([]Step, len(told))
-	for i, f := range told {
-		out[i] = f.Step
-	}
-	return out
-}
-
-// implied reports whether a fact is what a client and a server say to each other about an operation that
-// the verdict names: the operation itself is told.
-func (e *explainer) implied(f *fact) bool {
-	r := e.trace.At(f.Record)
-	if r.Kind != sim.KindDeliver || f.weight >= inStory || !r.Peer.IsClient() && !r.Node.IsClient() {
-		return false
-	}
-	client := max(r.Peer, r.Node).Ordinal() // clients come after servers
-	return slices.ContainsFunc(e.finding.Ops, func(op history.Op) bool {
-		return op.ID.Client == client && op.Invoked <= r.Seq && (op.Returned == 0 || r.Seq <= op.Returned)
-	})
 }
 
 func boolean(b bool) int {

@@ -14,7 +14,11 @@ func (e *explainer) otherSeeds() (s Share) {
 	for k := uint64(1); k <= futures && !e.over(); k++ {
 		p := e.plan.Clone()
 		p.Seed += k
-		s.add(e.fails(p))
+		seen, fails := e.fails(p)
+		s.add(seen, fails)
+		if !fails && !seen.Open && len(e.passing) < fewPassing {
+			e.passing = append(e.passing, p)
+		}
 	}
 	return s
 }

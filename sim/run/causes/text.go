@@ -11,28 +11,39 @@ import (
 	"distsim/sim/transcript/phrase"
 )
 
-// WriteText writes the headline, a table of at most ten events, the violation and a legend, in lines of at
-// most width characters; 0: no limit.
+// mostLines bounds the text up to the unusual steps, if no line is wrapped. It leaves one line for the
+// caller, which says where the run comes from.
+const mostLines = 15
+
+// WriteText writes the headline, a table of at most nine rows, the violation and a legend: at most 15
+// lines, and then the unusual steps. With a width other than 0, longer lines are wrapped.
 func (x *Explanation) WriteText(w io.Writer, width int) error {
-	var notes []string
-	if last := x.last(); x.Detail != x.Headline && (last == nil || last.Text != x.Detail) {
-		notes = append(notes, "violation: "+x.Detail)
+	const aroundRows = 3 // the headline, an empty line and the heading of the table
+	var violation, promise []string
+	if last := x.last(); x.Detail != x.Headline && (last == nil || !strings.Contains(strings.ToLower(last.event()), strings.ToLower(x.Detail))) {
+		violation = []string{"violation: " + x.Detail}
 	}
-	if x.Promise != "" {
-		notes = append(notes, x.Property+": "+x.Promise+".")
+	spare := mostLines - aroundRows - len(x.rows()) - len(violation) - len(x.notes())
+	if x.Promise != "" && spare > 1 {
+		promise = []string{x.Property + ": " + x.Promise + "."}
+	}
+	notes := slices.Concat(violation, promise, x.notes())
+	if spare > 0 {
+		notes = slices.Insert(notes, 0, "")
 	}
 	return x.write(w, width, fmt.Sprintf("%s (%s)\n\n", x.Headline, escape.Line(x.Property)), notes)
 }
 
-// WriteCauses writes only the table and its legend.
-func (x *Explanation) WriteCauses(w io.Writer, width int) error { return x.write(w, width, "", nil) }
+// WriteCauses writes only the table and its legend, and then the unusual steps.
+func (x *Explanation) WriteCauses(w io.Writer, width int) error {
+	return x.write(w, width, "", slices.Insert(x.notes(), 0, ""))
+}
 
 func (x *Explanation) write(w io.Writer, width int, heading string, notes []string) error {
 	var b strings.Builder
 	b.WriteString(heading)
 	x.table(&b, width)
-	b.WriteString("\n")
-	for _, sentence := range slices.Concat(notes, x.legend(), x.sentences()) {
+	for _, sentence := range notes {
 		lines := []string{escape.Line(sentence)}
 		if width > narrowestEvent && utf8.RuneCountInString(lines[0]) > width {
 			lines = phrase.Wrap(lines[0], width-2)
@@ -43,39 +54,58 @@ func (x *Explanation) write(w io.Writer, width int, heading string, notes []stri
 	return err
 }
 
-// The event column wraps at widestEvent, or sooner in a narrow terminal.
-const (
-	widestEvent    = 72
-	narrowestEvent = 20
-)
+// narrowestEvent is the least width to which an event is wrapped.
+const narrowestEvent = 20
 
-// table writes the steps in the columns time, event, needed and fail rate.
-func (x *Explanation) table(b *strings.Builder, width int) {
-	timeWidth, eventWidth := len("time"), len("event")
+// row is one line of the table.
+type row struct{ sign, at, needed, rate, event string }
+
+// rows are the set-up and the steps.
+func (x *Explanation) rows() (out []row) {
 	clock := phrase.Clock(x.Steps, func(s Step) int64 { return s.AtNS })
-	for _, s := range x.Steps {
-		timeWidth = max(timeWidth, len(clock(s.AtNS)))
+	if len(x.Setup) > 0 {
+		out = append(out, row{event: x.SetupText()})
 	}
-	room := widestEvent
-	if width > 0 {
-		room = min(room, max(narrowestEvent, width-timeWidth-len("      needed  fail rate")))
-	}
-	events := make([][]string, len(x.Steps))
 	for i, s := range x.Steps {
-		events[i] = phrase.Wrap(escape.Line(s.event()), room)
-		for _, l := range events[i] {
-			eventWidth = max(eventWidth, utf8.RuneCountInString(l))
+		out = append(out, row{x.sign(i), clock(s.AtNS), s.alone(), x.rate(i), s.event()})
+	}
+	return out
+}
+
+// SetupText is the one line that stands for Setup; "" if there is none.
+func (x *Explanation) SetupText() string {
+	if len(x.Setup) == 0 {
+		return ""
+	}
+	text := "Set-up, as in the passing reruns: " + phrase.Cut(x.Setup[0].Text, 90)
+	if more := len(x.Setup) - 1; more > 0 {
+		text += ", and " + phrase.Count(more, "more event", "more events")
+	}
+	return text
+}
+
+// table writes the rows in the columns time, needed, fail rate and event, without those that are empty.
+func (x *Explanation) table(b *strings.Builder, width int) {
+	rows, heading := x.rows(), row{at: "time", event: "event"}
+	timeWidth := len(heading.at)
+	for _, r := range rows {
+		timeWidth = max(timeWidth, len(r.at))
+		if r.needed != "" {
+			heading.needed = "needed  "
+		}
+		if r.rate != "" {
+			heading.rate = "fail rate  "
 		}
 	}
-	row := func(sign, at, event, needed, rate string) {
-		text := fmt.Sprintf("%1s %-*s  %-*s  %-6s  %s", sign, timeWidth, at, eventWidth, event, needed, rate)
-		b.WriteString(phrase.Cut(strings.TrimRight(text, " "), width) + "\n")
-	}
-	row("", "time", "event", "needed", "fail rate")
-	for i, s := range x.Steps {
-		row(x.sign(i), clock(s.AtNS), events[i][0], s.alone(), s.Futures.percent())
-		for _, l := range events[i][1:] {
-			row("", "", l, "", "")
+	for _, r := range slices.Insert(rows, 0, heading) {
+		margin := fmt.Sprintf("%1s %-*s  %-*s%-*s", r.sign, timeWidth, r.at, len(heading.needed), r.needed, len(heading.rate), r.rate)
+		lines := []string{escape.Line(r.event)}
+		if indent := utf8.RuneCountInString(margin); width > 0 {
+			lines = phrase.Wrap(lines[0], max(narrowestEvent, width-indent))
+		}
+		for _, l := range lines {
+			b.WriteString(phrase.Cut(margin+l, width) + "\n")
+			margin = strings.Repeat(" ", utf8.RuneCountInString(margin))
 		}
 	}
 }
@@ -105,15 +135,12 @@ func (x *Explanation) last() *Step {
 	return &x.Steps[len(x.Steps)-1]
 }
 
-// alone is what becomes of the run without a step, in a word or two.
+// alone is what becomes of the run without a step, in a word or two. A step is not called unneeded when
+// the run fails without its message, because another message often takes its place.
 func (s *Step) alone() string {
 	switch s.Without {
 	case Needed:
 		return "yes"
-	case Irrelevant:
-		if !s.Impossible { // without it, another operation shows the same violation
-			return "no"
-		}
 	case Later:
 		return "timing"
 	case Several:
@@ -122,45 +149,52 @@ func (s *Step) alone() string {
 	return ""
 }
 
-func (s *Share) percent() string {
+// rate is the fail rate after a step. Rates of 0% say something only where they end, so the others are left out.
+func (x *Explanation) rate(step int) string {
+	s := x.Steps[step].Futures
 	if s == nil || s.Of == 0 {
+		return ""
+	}
+	if s.Broken == 0 && (step+1 == len(x.Steps) || x.Steps[step+1].Futures == nil || x.Steps[step+1].Futures.Broken == 0) {
 		return ""
 	}
 	return fmt.Sprintf("%d%%", 100*s.Broken/s.Of)
 }
 
-// rare reports whether some step has a fail rate of 0%.
-func (x *Explanation) rare() bool {
-	return slices.ContainsFunc(x.Steps, func(s Step) bool { return s.Futures != nil && s.Futures.Of > 0 && s.Futures.Broken == 0 })
-}
-
-// legend explains the columns that are not empty, and the rarer values in them.
-func (x *Explanation) legend() (out []string) {
-	if slices.ContainsFunc(x.Steps, func(s Step) bool { return s.alone() != "" }) {
-		out = append(out, "needed: the run passes without this event.")
-	}
-	if slices.ContainsFunc(x.Steps, func(s Step) bool { return s.Without == Later }) {
-		out = append(out, "  timing: without it, the run still fails, but later.")
-	}
-	if i := slices.IndexFunc(x.Steps, func(s Step) bool { return s.Without == Several }); i >= 0 {
-		out = append(out, fmt.Sprintf("  1 of %d: the run passes only without all %[1]d events of this kind.", x.Steps[i].Alike))
-	}
-	if slices.ContainsFunc(x.Steps, func(s Step) bool { return s.Futures.percent() != "" }) {
-		out = append(out, fmt.Sprintf("fail rate: how many of %d reruns, reseeded from here, still fail.", futures))
-	}
-	return out
-}
-
-// sentences are what the other runs have shown.
-func (x *Explanation) sentences() (out []string) {
-	if x.rare() {
-		out = append(out, fmt.Sprintf("0%%: none of the %d reruns fails; the bug also needs a rare event later in the run.", futures))
-	}
-	if x.NoReturn != nil {
-		out = append(out, fmt.Sprintf("● point of no return: all %d reruns reseeded from here fail.", futures))
+// notes are at most two lines: the legend, and the change with which the run passes.
+func (x *Explanation) notes() (out []string) {
+	if legend := x.legend(); legend != "" {
+		out = append(out, legend)
 	}
 	if n := x.Nearest; n != nil {
 		out = append(out, fmt.Sprintf("The run also passes if %s.", n.Text))
 	}
 	return out
+}
+
+// legend explains the columns that are shown, and the rarer values in them, in one line.
+func (x *Explanation) legend() string {
+	var parts, values []string
+	if slices.ContainsFunc(x.Steps, func(s Step) bool { return s.Without == Later }) {
+		values = append(values, "timing: it fails later")
+	}
+	if i := slices.IndexFunc(x.Steps, func(s Step) bool { return s.Without == Several }); i >= 0 {
+		values = append(values, fmt.Sprintf("1 of %d: only without all %[1]d", x.Steps[i].Alike))
+	}
+	rows := x.rows()
+	if len(values) > 0 {
+		parts = append(parts, "needed: the run passes without it ("+strings.Join(values, "; ")+").")
+	} else if slices.ContainsFunc(rows, func(r row) bool { return r.needed != "" }) {
+		parts = append(parts, "needed: the run passes without it.")
+	}
+	if slices.ContainsFunc(rows, func(r row) bool { return r.rate != "" }) {
+		parts = append(parts, fmt.Sprintf("fail rate: of %d reruns, reseeded from here.", futures))
+	}
+	if x.NoReturn != nil {
+		parts = append(parts, "●: point of no return.")
+	}
+	if x.MoreFaults > 0 {
+		parts = append(parts, "Not shown: "+phrase.Count(x.MoreFaults, "more fault", "more faults")+".")
+	}
+	return strings.Join(parts, " ")
 }

@@ -87,18 +87,18 @@ func TestShorterFaultHasTheTimesOfTheTrace(t *testing.T) {
 			t.Errorf("%q is missing from\n%s", want, text)
 		}
 	}
-	if strings.Contains(text, "0%:") {
+	if strings.Contains(text, " 0%") {
 		t.Errorf("a failure that is certain is called rare:\n%s", text)
 	}
 }
 
-// A fail rate of 0% is true of the steps before a rare draw, and the text says what it means.
-func TestZeroFailRateIsExplained(t *testing.T) {
+// A fail rate of 0% is true of the steps before a rare draw, but a column of zeros says nothing.
+func TestZeroFailRatesAreNotShown(t *testing.T) {
 	why := afterTick(t, 500)
 	if got := why.Steps[0].Futures; got == nil || *got != (causes.Share{Of: 20}) {
 		t.Errorf("after the crash %+v fail, want 0 of 20", got)
 	}
-	if text := textOf(t, why); !strings.Contains(text, "0%: none of the 20 reruns fails") {
-		t.Errorf("the 0%% is not explained:\n%s", text)
+	if text := textOf(t, why); strings.Contains(text, "0%") || strings.Contains(text, "fail rate") {
+		t.Errorf("the fail rate is shown:\n%s", text)
 	}
 }

@@ -2,13 +2,13 @@ package causes
 
 import "slices"
 
-// without runs the plan again without each fact. Messages that do not matter one by one may do so
+// without runs the plan again without each of some facts. Those that do not matter one by one may do so
 // together.
-func (e *explainer) without() {
+func (e *explainer) without(some func(*fact) bool) {
 	var spare []string
 	for i := range e.facts {
 		f := &e.facts[i]
-		if f.drop == nil || e.over() {
+		if f.drop == nil || !some(f) || e.over() {
 			continue
 		}
 		p := e.plan.Clone()
@@ -17,6 +17,9 @@ func (e *explainer) without() {
 		case seen.Open:
 		case !fails:
 			f.Without = Needed
+			if f.planned {
+				e.passing = append(e.passing, p)
+			}
 		case seen.At > e.seen.At:
 			f.Without = Later
 		default:
@@ -35,8 +38,8 @@ func (e *explainer) without() {
 func (e *explainer) together(like string) {
 	p, n := e.plan.Clone(), 0
 	for i := range e.facts {
-		if e.facts[i].like == like {
-			e.facts[i].drop(&p)
+		if f := &e.facts[i]; f.like == like && (!f.planned || f.Without != Needed) {
+			f.drop(&p)
 			n++
 		}
 	}

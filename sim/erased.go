@@ -1,0 +1,94 @@
+package sim
+
+import "fmt"
+
+// Erased is something that a crash took from a disk, for people.
+type Erased struct {
+	Crash uint64 // its record
+	Words string // 2 writes to "log": its Sync had not finished
+}
+
+// survival is how much of an unsynced operation a crash has left.
+type survival uint8
+
+const (
+	opLost survival = iota
+	opTorn
+	opKept
+)
+
+// noteErased lists what the crash of a record has taken, file by file. The disk still has its journal
+// and the names that the process saw.
+func (t *Trace) noteErased(crash uint64, d *disk) {
+	note := func(words string) {
+		if words != "" {
+			t.Erased = append(t.Erased, Erased{crash, words})
+		}
+	}
+	for _, name := range d.names.sorted() {
+		if f := d.names.get(name); d.durable.get(name) != f {
+			note(d.lostName(name, f))
+		} else {
+			note(d.lostData(name, f))
+		}
+	}
+	for i := range d.journal {
+		if op := &d.journal[i]; op.kind == unlinkOp && op.left == opLost && d.names.get(op.name) == nil && d.durable.get(op.name) != nil {
+			note(fmt.Sprintf("the removal of %q: %s", op.name, op.unsynced("env.SyncDir")))
+		}
+	}
+}
+
+// lostName describes a creation or a rename that did not survive.
+func (d *disk) lostName(name string, f *inode) string {
+	for i := len(d.journal) - 1; i >= 0; i-- {
+		switch op := &d.journal[i]; {
+		case op.file != f || op.name != name || op.left != opLost:
+		case op.kind == linkOp:
+			return fmt.Sprintf("the new file %q: %s", name, op.unsynced("env.SyncDir"))
+		case op.kind == renameOp:
+			return fmt.Sprintf("the rename of %q to %q: %s", op.old, name, op.unsynced("env.SyncDir"))
+		}
+	}
+	return ""
+}
+
+// lostData describes the writes and truncations of a file that did not survive whole.
+func (d *disk) lostData(name string, f *inode) string {
+	var first *diskOp
+	n := 0
+	for i := range d.journal {
+		if op := &d.journal[i]; op.file == f && op.left != opKept && (op.kind == writeOp || op.kind == truncateOp) {
+			if n++; first == nil {
+				first = op
+			}
+		}
+	}
+	var what string
+	switch {
+	case n == 0:
+		return ""
+	case first.left == opTorn && n == 1:
+		what = "part of a torn write to"
+	case first.left == opTorn:
+		what = fmt.Sprintf("%d writes, the first one torn, to", n)
+	case n > 1:
+		what = fmt.Sprintf("%d writes to", n)
+	case first.kind == truncateOp:
+		what = "the truncation of"
+	default:
+		what = "1 write to"
+	}
+	return fmt.Sprintf("%s %q: %s", what, name, first.unsynced("Sync"))
+}
+
+// unsynced says why an operation was not durable; call is what would have made it so.
+func (op *diskOp) unsynced(call string) string {
+	switch op.sync {
+	case 0:
+		return "no " + call + " followed"
+	case neverDurable:
+		return "its " + call + " had failed or had no effect"
+	}
+	return "its " + call + " had not finished"
+}
