@@ -17,4 +17,6 @@
 // package sim/role). Any other role, such as head, is shown by its name. A field section names the lock in whose critical section a machine is. A
 // message is quoted by its Summary, an invariant by the Headline and Detail of its
 // Violation, and a step that wrote a log line (Env.Logf) is told by that line.
+//
+// Explanations tell their steps in more detail, by Teller.Elaborate.
 package story
