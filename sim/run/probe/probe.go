@@ -1,5 +1,5 @@
 // Package probe records which places in the source code a step executes. It is the run-time support of
-// simctl explain --lines, which inserts calls of [Hit] and [If] into a copy of the sources. Code that is
+// simctl explain --lines, which inserts calls of [Hit] into a copy of the sources. Code that is
 // written by hand has no use for it.
 //
 // The state is global, so only one world at a time can be recorded.
@@ -62,17 +62,6 @@ func Hit(site int32) {
 	if on {
 		record(site)
 	}
-}
-
-// If records a site if the condition is true, and otherwise the next site. It returns the condition.
-func If[B ~bool](site int32, condition B) B {
-	if on {
-		if !condition {
-			site++
-		}
-		record(site)
-	}
-	return condition
 }
 
 //go:noinline

@@ -11,7 +11,7 @@ import (
 type step struct {
 	*steps.Step
 	arrivals  uint8       // a bit for each of arrivals
-	asked     *steps.Step // the node's own step that this one is the response, notice or timer of
+	asked     *steps.Step // the node's own step that led to this one: by a request, a message to itself or a timer
 	senderNow *steps.Step // the sender's latest step
 	crashed   *steps.Step // of a boot: the last step before the crash
 	erased    []int       // the fields whose change in this step a crash undid
@@ -31,10 +31,10 @@ const (
 // arrivals describes them.
 var arrivals = [...]string{
 	duplicate:       "the network had duplicated the message",
-	repeated:        "it had received the same message before",
+	repeated:        "the message looked like a repeat of an earlier one",
 	overtaken:       "a later message from the sender had already arrived",
 	late:            "the message was late",
-	restartedSince:  "it had restarted since the request or message was sent",
+	restartedSince:  "it had restarted since its own step that led to this one",
 	senderRestarted: "the sender had restarted since it sent the message",
 	afterRestart:    "this was the first such step after a restart",
 }
@@ -53,6 +53,16 @@ func (s *step) sent(schema *steps.Schema) steps.Values {
 }
 
 func (s *step) acts() bool { return s.Wrote || len(s.Sent) > 0 || !slices.Equal(s.Before, s.After) }
+
+// changed lists the fields that a step changed to a value that can be shown.
+func changed(s *step) (fields []int) {
+	for i, f := range s.State.Fields {
+		if f.Kind != steps.Text && s.Kind != sim.KindBoot && s.Before.At(i) != s.After.At(i) && s.After.At(i) != steps.Absent {
+			fields = append(fields, i)
+		}
+	}
+	return fields
+}
 
 func (s *step) mark(arrival int, condition bool) {
 	if condition {
@@ -180,18 +190,4 @@ func (n *nodeHistory) enter(s *step) {
 			}
 		}
 	}
-}
-
-// causalPast marks the steps from which a chain of messages leads to the last step of one of the nodes.
-func causalPast(all []step, nodes []sim.NodeID) []bool {
-	past, reaches, sent := make([]bool, len(all)), map[sim.NodeID]bool{all[len(all)-1].Node: true}, map[*steps.Step]bool{}
-	for _, n := range nodes {
-		reaches[n] = true
-	}
-	for i := len(all) - 1; i >= 0; i-- {
-		if s := &all[i]; reaches[s.Node] || sent[s.Step] {
-			past[i], reaches[s.Node], sent[s.Origin] = true, true, true
-		}
-	}
-	return past
 }

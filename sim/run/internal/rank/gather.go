@@ -16,7 +16,7 @@ import (
 // Work is counted in trace records, so that results do not depend on the machine.
 const (
 	workPerRun  = 150 // for building the world
-	workPerStep = 12  // for recording and describing a step
+	workPerStep = 16  // for recording and describing a step
 )
 
 // The shares of the budget, in percent.
@@ -55,13 +55,13 @@ type evidence struct {
 	work     uint64
 	maxLen   uint64 // records of one run
 
-	failure shrink.Seen
-	nodes   []sim.NodeID // that the violation names
-	steps   []step       // up to the failure
-	tables  []*table
-	byKey   map[handlerKey]*table
-	total   counts
-	hashes  map[uint64]bool // of the runs that are entered: equal runs count once
+	failure   shrink.Seen
+	violating *steps.Step // nil if a history or liveness is violated, and not an invariant
+	steps     []step      // up to the failure
+	tables    []*table
+	byKey     map[handlerKey]*table
+	total     counts
+	hashes    map[uint64]bool // of the runs that are entered: equal runs count once
 }
 
 // outcome is what came of a run.
@@ -138,7 +138,9 @@ func (e *evidence) describe() bool {
 	}
 	e.recorder.Keep()
 	e.failure, e.steps = own.seen, inContext(own.steps, nil)
-	e.nodes = own.Findings[slices.IndexFunc(own.Findings, func(f run.Finding) bool { return f.Property == e.Property })].Nodes
+	if f := own.Findings[slices.IndexFunc(own.Findings, func(f run.Finding) bool { return f.Property == e.Property })]; len(f.Ops) == 0 && !f.Stalled {
+		e.violating = e.recorder.StepOf(f.Seq)
+	}
 	var keys []handlerKey
 	byKey := map[handlerKey][]*step{}
 	for i := range e.steps {
@@ -234,25 +236,12 @@ func (e *evidence) future(k uint64) bool {
 	return k+1 < maxFutures
 }
 
-// skipResult is what becomes of the failing run if a node does not get to handle one step.
-type skipResult uint8
-
-const (
-	untested skipResult = iota
-	needed              // it passes, or fails later
-	spare               // it fails as soon
-)
-
-// skip reruns the plan without a step. A node cannot do without its boot, nor a Proc without what it waits for.
-func (e *evidence) skip(s *step) skipResult {
+// spare reports whether the run fails just as soon if the node does not get to handle a step. A node
+// cannot do without its boot, nor a client without the timer that it waits for.
+func (e *evidence) spare(s *step) bool {
 	if s.Kind == sim.KindBoot || s.Node.IsClient() && s.Kind == sim.KindTimer {
-		return untested
+		return false
 	}
-	switch o := e.run(e.plan, steps.Options{Until: never, Skip: s.Record}); {
-	case o.fails && o.seen.At <= e.failure.At:
-		return spare
-	case o.fails || o.passes:
-		return needed
-	}
-	return untested
+	o := e.run(e.plan, steps.Options{Until: never, Skip: s.Record})
+	return o.fails && o.seen.At <= e.failure.At
 }

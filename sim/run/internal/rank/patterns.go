@@ -23,8 +23,8 @@ type pattern struct {
 	tally
 }
 
-// groups sorts the meaningful facts into groups.
-func (t *table) groups() (all []*group) {
+// group sorts the meaningful facts into groups.
+func (t *table) group() (all []*group) {
 	seed, byHash := maphash.MakeSeed(), map[uint64][]*group{} // the hash only speeds up the search
 	for _, f := range t.facts {
 		if f.topic != site && (!f.meaningful() || !slices.Contains(t.questions, f.question)) {
@@ -60,12 +60,15 @@ func (f *fact) isEffect() bool { return f.topic >= firstEffect }
 // maxPaired is how many effects, and how many conditions, of a handler are combined: the rarest ones.
 const maxPaired = 48
 
-// patterns calls visit with each pattern of the failing run that at least half of the failing runs nearby have.
-func (t *table) patterns(groups []*group, total counts, visit func(*pattern)) {
-	frequent := func(n tally) bool { return n.own > 0 && 2*n.runs[failsNearby] >= total[failsNearby] }
+// patterns calls visit with each pattern of the failing run that most failing runs have.
+func (t *table) patterns(total counts, visit func(*pattern)) {
+	frequent := func(n tally) bool {
+		return n.own > 0 && 2*n.runs[failsNearby] >= total[failsNearby] && 2*n.runs.failing() > total.failing()
+	}
 	ownWords := (len(t.own) + 63) / 64
 	var effects, conditions []*group
-	for _, g := range groups {
+	t.groups = t.group()
+	for _, g := range t.groups {
 		if !frequent(g.tally) {
 			continue
 		}
@@ -93,6 +96,6 @@ func (t *table) patterns(groups []*group, total counts, visit func(*pattern)) {
 }
 
 func rarest(groups []*group) []*group {
-	slices.SortStableFunc(groups, func(a, b *group) int { return a.tally.ordinary - b.tally.ordinary })
+	slices.SortStableFunc(groups, func(a, b *group) int { return a.tally.elsewhere() - b.tally.elsewhere() })
 	return groups[:min(len(groups), maxPaired)]
 }

@@ -77,7 +77,7 @@ func questionsFor(like []*step) (all []*question) {
 	state, got := like[0].State.Fields, like[0].Got.Schema.Fields
 	each := func(t topic, fields []*steps.Field, sent *steps.Schema) {
 		for i, f := range fields {
-			if !f.Keyed || t != sinceAsked && t != restored && t != erased {
+			if telling(t, f) {
 				all = append(all, &question{topic: t, a: i, fa: f, sent: sent})
 			}
 		}
@@ -85,8 +85,8 @@ func questionsFor(like []*step) (all []*question) {
 	pairs := func(t topic, these, those []*steps.Field, sent *steps.Schema) {
 		for i, a := range these {
 			for j, b := range those {
-				if ok, related := comparable(a, b); ok && (i < j || t != stateToState && t != newOrder) {
-					all = append(all, &question{topic: t, a: i, b: j, fa: a, fb: b, sent: sent, related: related})
+				if canCompare(a, b) && (i < j || t != stateToState && t != newOrder) {
+					all = append(all, &question{topic: t, a: i, b: j, fa: a, fb: b, sent: sent, related: related(t, a, b)})
 				}
 			}
 		}
@@ -123,7 +123,7 @@ func questionsFor(like []*step) (all []*question) {
 	if i := slices.IndexFunc(like, func(s *step) bool { return s.senderNow != nil }); i >= 0 {
 		sender := like[i].senderNow.State
 		for i, f := range sender.Fields {
-			if !f.Keyed {
+			if telling(sinceSent, f) {
 				all = append(all, &question{topic: sinceSent, a: i, fa: f, sent: sender})
 			}
 		}
@@ -131,18 +131,35 @@ func questionsFor(like []*step) (all []*question) {
 	return all
 }
 
-// comparable reports whether two fields may hold the same kind of quantity, and whether they evidently do.
-func comparable(a, b *steps.Field) (ok, related bool) {
-	duration, sameWord := reflect.TypeFor[time.Duration](), strings.EqualFold(lastWord(a.Name), lastWord(b.Name))
+// telling reports whether a question about one field can say something about a bug.
+func telling(t topic, f *steps.Field) bool {
+	switch t {
+	case sinceAsked, sinceSent, restored, erased: // other steps select other entries of a map
+		return f.Key == nil
+	case stateValue: // most numbers are 0 in a small run only because it is small
+		return f.Kind != steps.Number && f.Kind != steps.Text
+	}
+	return true
+}
+
+var duration = reflect.TypeFor[time.Duration]()
+
+// canCompare reports whether two fields may hold the same kind of quantity.
+func canCompare(a, b *steps.Field) bool {
 	switch {
 	case a.Kind != b.Kind || a.Kind == steps.Flag:
-		return false, false
+		return false
 	case a.Type != nil && b.Type != nil:
-		return a.Type == b.Type, a.Type != duration || sameWord
-	case a.Kind == steps.Enum || a.Type == duration || b.Type == duration:
-		return false, false
+		return a.Type == b.Type
 	}
-	return true, a.Kind == steps.Node || sameWord
+	return a.Kind != steps.Enum && a.Type != duration && b.Type != duration
+}
+
+// related reports whether two fields evidently belong together: they have the same name, or a message
+// and the node have the same defined type there. Otherwise only their values can show it.
+func related(t topic, a, b *steps.Field) bool {
+	sameType := a.Type != nil && a.Type == b.Type && a.Type != duration
+	return strings.EqualFold(lastWord(a.Name), lastWord(b.Name)) || t == messageToState && sameType && b.Nesting() <= 1
 }
 
 // lastWord is Term for log.lastTerm.
@@ -154,7 +171,7 @@ func lastWord(name string) string {
 
 // meaningful reports whether the question compares nothing, or fields that belong together.
 func (q *question) meaningful() bool {
-	return q.fb == nil || q.related || bits.OnesCount64(q.matched) >= 3 && 3*q.matches >= q.large
+	return q.fb == nil || q.related || bits.OnesCount64(q.matched) >= 3 && 2*q.matches >= q.large
 }
 
 // operands returns the values that a question about two fields compares.
@@ -191,7 +208,7 @@ func (q *question) ask(s *step) int64 {
 	case arrival:
 		return flag(s.arrivals>>q.a&1 == 1, none)
 	case sinceAsked:
-		if s.asked != nil {
+		if s.asked != nil && s.Kind != sim.KindTimer {
 			return moved(q.fa, s.asked.After.At(q.a), s.Before.At(q.a))
 		}
 	case sinceSent:
@@ -205,7 +222,7 @@ func (q *question) ask(s *step) int64 {
 		}
 		return relation(q.fa, now, old)
 	case newValue:
-		if now := s.After.At(q.a); now != s.Before.At(q.a) && (q.fa.Kind != steps.Number && q.fa.Kind != steps.Text || now == 0) {
+		if now := s.After.At(q.a); now != s.Before.At(q.a) {
 			return abstract(q.fa, now, s)
 		}
 	case disk:
@@ -268,13 +285,13 @@ func moved(f *steps.Field, old, now int64) int64 {
 	return relation(f, now, old)
 }
 
-// abstract is what matters of a value by itself.
+// abstract is what matters of a value by itself. Of a number or text, that is only whether it is zero.
 func abstract(f *steps.Field, x int64, s *step) int64 {
 	switch {
-	case x == none || x == 0 || f.Kind == steps.Enum:
+	case x == none || x == 0 || f.Kind == steps.Enum || f.Kind == steps.Flag:
 		return x
 	case f.Kind != steps.Node:
-		return yes
+		return none
 	case sim.NodeID(x) == s.Node:
 		return itself
 	case sim.NodeID(x) == s.Peer:

@@ -51,9 +51,10 @@ type table struct {
 	facts     []*fact
 	sites     map[int32]int // the column of each probe
 
+	groups   []*group // set when the table is complete
 	blocks   []block
 	ordinary int // steps of ordinary runs
-	rows     int
+	apart    int // steps of failing runs of other seeds
 }
 
 type block struct {
@@ -123,6 +124,9 @@ func (t *table) add(s *step, run int, c class) {
 			b.words[column] |= bit
 		}
 	}
+	if c == failsApart {
+		t.apart++
+	}
 	if c == ordinary {
 		if t.ordinary++; t.ordinary%weedAfter == 0 {
 			t.questions = slices.DeleteFunc(t.questions, func(q *question) bool { return q.large >= weedAfter/10 && !q.meaningful() })
@@ -141,8 +145,16 @@ func (t *table) column(f *fact) rowSet {
 	return set
 }
 
-// has reports whether the set has the i-th step of the failing run.
-func (s rowSet) has(i int) bool { return s[i/64]>>(i%64)&1 == 1 }
+// all yields the rows of a set that covers only the failing run.
+func (s rowSet) all(yield func(row int) bool) {
+	for i, word := range s {
+		for ; word != 0; word &= word - 1 {
+			if !yield(64*i + bits.TrailingZeros64(word)) {
+				return
+			}
+		}
+	}
+}
 
 func (s rowSet) within(other rowSet) bool {
 	for i := range s {
@@ -157,8 +169,12 @@ func (s rowSet) within(other rowSet) bool {
 type tally struct {
 	runs     counts // with at least one such step
 	ordinary int    // steps of ordinary runs
+	apart    int    // steps of failing runs of other seeds
 	own      int    // steps of the failing run
 }
+
+// elsewhere counts the steps in the runs of other seeds.
+func (n tally) elsewhere() int { return n.ordinary + n.apart }
 
 func (t *table) tally(set rowSet) (n tally) {
 	counted := -1
@@ -173,6 +189,8 @@ func (t *table) tally(set rowSet) (n tally) {
 		}
 		if b.class == ordinary {
 			n.ordinary += bits.OnesCount64(word)
+		} else if b.class == failsApart {
+			n.apart += bits.OnesCount64(word)
 		} else if b.run == 0 {
 			n.own += bits.OnesCount64(word)
 		}

@@ -3,6 +3,7 @@ package rank
 import (
 	"cmp"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -12,7 +13,8 @@ import (
 )
 
 // reason puts a pattern into words, with the values of this step: "set role to leader although Vote.Term < term (1 < 3)".
-func (c *candidate) reason(p *pattern) string {
+func (c *candidate) reason() string {
+	p := c.pattern
 	effect, condition := clearest(p.effect, (*fact).isEffect), clearest(p.condition, (*fact).isCondition)
 	if effect == nil {
 		effect = c.implied(p.condition)
@@ -32,9 +34,9 @@ func (c *candidate) reason(p *pattern) string {
 // implied is the clearest rare effect that every step with a condition has; naming it does not change the counts.
 func (c *candidate) implied(condition *group) *fact {
 	var best *group
-	for _, g := range c.groups {
+	for _, g := range c.pattern.table.groups {
 		f := clearest(g, (*fact).isEffect)
-		if f != nil && f.topic != site && !f.isOmission() && condition.rows.within(g.rows) && (best == nil || g.tally.ordinary < best.tally.ordinary) {
+		if f != nil && f.topic != site && !f.isOmission() && condition.rows.within(g.rows) && (best == nil || g.tally.elsewhere() < best.tally.elsewhere()) {
 			best = g
 		}
 	}
@@ -65,7 +67,7 @@ func (f *fact) obscurity() int {
 	}
 	for _, field := range []*steps.Field{f.fa, f.fb} {
 		if field != nil && !field.View {
-			n += 1 + 3*max(0, strings.Count(field.Name, ".")-1)
+			n += 1 + 3*max(0, field.Nesting()-1)
 		}
 	}
 	if f.isOmission() || f.fb != nil && !f.related {
@@ -94,24 +96,20 @@ func (f *fact) conjunction() string {
 func (c *candidate) condition(f *fact) string {
 	switch f.topic {
 	case messageValue:
-		return f.fa.Name + " was " + f.value(c.Got.Values.At(f.a))
+		return c.name(f.fa) + " was " + f.value(c.Got.Values.At(f.a))
 	case stateValue:
-		return f.fa.Name + " was " + f.value(c.Before.At(f.a))
+		return c.name(f.fa) + " was " + f.value(c.Before.At(f.a))
 	case arrival:
 		return arrivals[f.a]
 	case sinceAsked:
-		since := "it had asked"
-		if c.Kind == sim.KindTimer {
-			since = "the timer was set"
-		} else if c.Peer == c.Node {
+		since := "it sent the message that led to this one"
+		if c.Peer == c.Node {
 			since = "the message was sent"
 		}
-		return fmt.Sprintf("%s had %s%s since %s", f.fa.Name, f.moved(), f.fromTo(c.asked.After, c.Before), since)
+		return fmt.Sprintf("%s had %s%s since %s", c.name(f.fa), f.moved(), f.fromTo(c.asked.After, c.Before), since)
 	case sinceSent:
-		return fmt.Sprintf("the sender's %s had %s%s since it sent the message", f.fa.Name, f.moved(), f.fromTo(c.Origin.After, c.senderNow.After))
-	case disk:
-		return "it " + c.effect(f)
-	case site:
+		return fmt.Sprintf("the sender's %s had %s%s since it sent the message", c.name(f.fa), f.moved(), f.fromTo(c.Origin.After, c.senderNow.After))
+	case disk, site:
 		return "it " + c.effect(f)
 	}
 	return c.comparison(f)
@@ -121,14 +119,14 @@ func (c *candidate) effect(f *fact) string {
 	switch f.topic {
 	case change:
 		if f.answer == equal {
-			return "left " + f.fa.Name + " unchanged"
+			return "left " + c.name(f.fa) + " unchanged"
 		}
-		return f.moved() + " " + f.fa.Name + f.fromTo(c.Before, c.After)
+		return f.moved() + " " + c.name(f.fa) + f.fromTo(c.Before, c.After)
 	case newValue:
-		return "set " + f.fa.Name + " to " + f.value(c.After.At(f.a))
+		return "set " + c.name(f.fa) + " to " + f.value(c.After.At(f.a))
 	case newToMessage:
 		how := map[int64]string{less: "below", equal: "to", greater: "above", differs: "to another value than"}[f.answer]
-		return fmt.Sprintf("set %s %s %s%s", f.fa.Name, how, f.fb.Name, c.operands(f))
+		return fmt.Sprintf("set %s %s %s%s", c.name(f.fa), how, c.name(f.fb), c.operands(f))
 	case newOrder:
 		return "made " + c.comparison(f)
 	case disk:
@@ -136,13 +134,13 @@ func (c *candidate) effect(f *fact) string {
 	case sends:
 		return fmt.Sprintf([...]string{notSent: "sent no %s", sentAtOnce: "sent %s immediately", sentAfterSync: "sent %s after a sync"}[f.answer], f.sent.Name)
 	case sentValue:
-		return "sent " + f.fa.Name + " = " + f.value(c.sent(f.sent).At(f.a))
+		return "sent " + c.name(f.fa) + " = " + f.value(c.sent(f.sent).At(f.a))
 	case sentToState, sentToGot:
 		return "sent " + c.comparison(f)
 	case restored:
-		return fmt.Sprintf("restarted with %s %s%s", f.fa.Name, f.moved(), f.fromTo(c.crashed.After, c.After))
+		return fmt.Sprintf("restarted with %s %s%s", c.name(f.fa), f.moved(), f.fromTo(c.crashed.After, c.After))
 	case erased:
-		return fmt.Sprintf("made a change of %s%s that a crash undid", f.fa.Name, f.fromTo(c.Before, c.After))
+		return fmt.Sprintf("made a change of %s%s that a crash undid", c.name(f.fa), f.fromTo(c.Before, c.After))
 	case unsynced:
 		return "made a write that was not synced before a crash"
 	case acts:
@@ -171,7 +169,7 @@ func (f *fact) operator() string {
 }
 
 func (c *candidate) comparison(f *fact) string {
-	return fmt.Sprintf("%s %s %s%s", f.fa.Name, f.operator(), f.fb.Name, c.operands(f))
+	return fmt.Sprintf("%s %s %s%s", c.name(f.fa), f.operator(), c.name(f.fb), c.operands(f))
 }
 
 // operands shows the values of a comparison, unless they are texts.
@@ -199,30 +197,34 @@ func (f *fact) fromTo(old, now steps.Values) string {
 
 // value names what the fact keeps of a value; see abstract.
 func (f *fact) value(x int64) string {
-	switch kind := f.fa.Kind; {
-	case kind == steps.Node && f.answer != nobody:
+	if f.fa.Kind == steps.Node && f.answer != nobody {
 		return [...]string{itself: "the node itself", theSender: "the sender", another: "another node"}[f.answer]
-	case kind == steps.Number && x != 0:
-		return "nonzero (" + f.fa.Format(x) + ")"
-	case kind == steps.Text && x != 0:
-		return "nonempty"
 	}
 	return f.fa.Format(x)
 }
 
-// changes lists the fields that the step changed, those with the simplest names first.
+// changes lists the fields that the step changed, those of the View and the simplest names first.
 func (c *candidate) changes() (out []string) {
-	var changed []int
-	for i, f := range c.State.Fields {
-		if f.Kind != steps.Text && c.Kind != sim.KindBoot && c.Before.At(i) != c.After.At(i) && c.After.At(i) != steps.Absent {
-			changed = append(changed, i)
-		}
-	}
-	depth := func(i int) int { return strings.Count(c.State.Fields[i].Name, ".") }
-	slices.SortStableFunc(changed, func(a, b int) int { return cmp.Compare(depth(a), depth(b)) })
-	for _, i := range changed {
-		f := c.State.Fields[i]
-		out = append(out, fmt.Sprintf("%s %s → %s", f.Name, f.Format(c.Before.At(i)), f.Format(c.After.At(i))))
+	fields, all := c.State.Fields, changed(c.step)
+	obscurity := func(i int) int { return fields[i].Nesting() + 10*int(flag(!fields[i].View, no)) }
+	slices.SortStableFunc(all, func(a, b int) int { return cmp.Compare(obscurity(a), obscurity(b)) })
+	for _, i := range all {
+		f := fields[i]
+		out = append(out, fmt.Sprintf("%s %s → %s", c.name(f), f.Format(c.Before.At(i)), f.Format(c.After.At(i))))
 	}
 	return out
+}
+
+// name is that of a field, with the key that selected its map entry in this step: data[Put.Key].
+func (c *candidate) name(f *steps.Field) string {
+	if f.Key == nil {
+		return f.Name
+	}
+	key := "key"
+	if i := slices.IndexFunc(c.Got.Schema.Fields, func(m *steps.Field) bool { return m.Declared == f.Key }); i >= 0 {
+		key = c.Got.Schema.Fields[i].Name
+	} else if f.Key == reflect.TypeFor[sim.NodeID]() {
+		key = c.Peer.String()
+	}
+	return strings.Replace(f.Name, "[…]", "["+key+"]", 1)
 }

@@ -28,7 +28,7 @@ type place struct {
 type path struct {
 	name   string
 	around []reflect.Type // the structs on the way
-	keyed  bool
+	key    reflect.Type   // of the map on the way, if there is one
 }
 
 // maxDepth is how many structs a path may pass through.
@@ -36,10 +36,11 @@ const maxDepth = 4
 
 var nodeType = reflect.TypeFor[sim.NodeID]()
 
-// opaque reports whether a struct is part of the simulator or the test, and not of the protocol.
+// opaque reports whether a struct is part of the simulator, a library or the test, and not of the protocol.
 func opaque(t reflect.Type) bool {
 	pkg := t.PkgPath()
-	return slices.Contains([]string{"distsim/sim", "distsim/nodes/internal/slab", "testing", "sync", "sync/atomic", "time", "reflect",
+	return slices.Contains([]string{"distsim/sim", "distsim/nodes/wal", "distsim/nodes/internal/slab",
+		"testing", "sync", "sync/atomic", "time", "reflect",
 		"os", "log", "log/slog", "context", "bytes", "strings", "bufio"}, pkg) || strings.HasPrefix(pkg, "math/rand")
 }
 
@@ -58,7 +59,7 @@ func (s *Schema) place(t reflect.Type, at path) *place {
 		}
 		s.structs[t] = true
 		for i := range t.NumField() {
-			f, in := t.Field(i), path{at.name, append(slices.Clip(at.around), t), at.keyed}
+			f, in := t.Field(i), path{at.name, append(slices.Clip(at.around), t), at.key}
 			if !f.Anonymous || f.Type.Kind() != reflect.Struct {
 				in.name = strings.TrimPrefix(at.name+"."+f.Name, ".")
 			}
@@ -71,18 +72,18 @@ func (s *Schema) place(t reflect.Type, at path) *place {
 			return nil
 		}
 		if len(at.around) > 0 {
-			p.field = s.add(Field{Name: at.name + " != nil", Kind: Flag, Keyed: at.keyed})
+			p.field = s.add(Field{Name: at.name + " != nil", Kind: Flag, Key: at.key})
 		}
 		hold(t.Elem(), at)
 	case reflect.Slice:
-		p.field = s.add(Field{Name: "len(" + at.name + ")", Keyed: at.keyed})
-		if e := t.Elem().Kind(); e != reflect.Uint8 && e != reflect.Slice {
-			hold(t.Elem(), path{at.name + "[last]", at.around, at.keyed})
+		p.field = s.add(Field{Name: "len(" + at.name + ")", Key: at.key})
+		if e := t.Elem().Kind(); e == reflect.Struct || e == reflect.Pointer {
+			hold(t.Elem(), path{at.name + "[last]", at.around, at.key})
 		}
 	case reflect.Map:
-		p.field = s.add(Field{Name: "len(" + at.name + ")", Keyed: at.keyed})
-		if e := t.Elem().Kind(); !at.keyed && e != reflect.Map {
-			hold(t.Elem(), path{at.name + "[…]", at.around, true})
+		p.field = s.add(Field{Name: "len(" + at.name + ")", Key: at.key})
+		if e := t.Elem().Kind(); at.key == nil && e != reflect.Map {
+			hold(t.Elem(), path{at.name + "[…]", at.around, t.Key()})
 		}
 	case reflect.Interface:
 	default:
@@ -90,7 +91,7 @@ func (s *Schema) place(t reflect.Type, at path) *place {
 		if !ok {
 			return nil
 		}
-		f.Name, f.Keyed = at.name, at.keyed
+		f.Name, f.Declared, f.Key = at.name, t, at.key
 		p.field = s.add(f)
 	}
 	return p

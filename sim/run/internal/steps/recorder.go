@@ -94,6 +94,14 @@ func (r *Recorder) Steps() []*Step {
 	return r.steps
 }
 
+// StepOf returns the step of the latest run that a record belongs to or results from; nil if there is none.
+func (r *Recorder) StepOf(record uint64) *Step {
+	if record >= uint64(len(r.stepOf)) {
+		return nil
+	}
+	return r.stepOf[record]
+}
+
 // Keep makes the steps of the latest run stay valid.
 func (r *Recorder) Keep() { r.steps = nil }
 
@@ -113,10 +121,7 @@ func (r *Recorder) Record(_ uint64, c *sim.Core) {
 	if c.At > r.o.Until {
 		return
 	}
-	var cause *Step
-	if c.Cause < uint64(len(r.stepOf)) {
-		cause = r.stepOf[c.Cause]
-	}
+	cause := r.StepOf(c.Cause)
 	r.stepOf = append(r.stepOf, cause)
 	switch c.Kind {
 	case sim.KindBoot, sim.KindTimer, sim.KindDeliver:

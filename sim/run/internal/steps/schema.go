@@ -1,6 +1,7 @@
 package steps
 
 import (
+	"cmp"
 	"math"
 	"reflect"
 	"strconv"
@@ -38,15 +39,36 @@ func (v Values) At(field int) int64 {
 
 // Field is a scalar that can be read from a node or a message.
 type Field struct {
-	Name  string // as in Go: log.last, len(votes), data[Put.Key].version
-	Kind  Kind
-	Type  reflect.Type // nil unless it is a defined type
-	View  bool         // the node's View shows it
-	Keyed bool         // it is in the map entry that the step's message selects
+	Name string // as in Go: log.last, len(votes), data[…].version
+	Kind Kind
+	Type reflect.Type // nil unless it is a defined type
+	View bool         // the node's View shows it
+
+	Declared reflect.Type // of the scalar itself; nil for a length or a field of a View
+	Key      reflect.Type // of the map that it is in, whose entry the step's message selects; nil: none
 
 	first  int64 // the first value seen
 	varies bool
 	words  map[int64]string // of an Enum or Text, for as many values as an enumeration has
+}
+
+// Nesting is how many selectors the field's name has. That of a View counts as at most one.
+func (f *Field) Nesting() int {
+	n := strings.Count(f.Name, ".")
+	if f.View {
+		return min(n, 1)
+	}
+	return n
+}
+
+// enumerates reports whether the texts seen so far are a few names, such as roles.
+func (f *Field) enumerates() bool {
+	for _, word := range f.words {
+		if strings.ContainsAny(word, "0123456789") {
+			return false
+		}
+	}
+	return len(f.words) > 1 && len(f.words) <= maxWords
 }
 
 // maxWords is how many values a text may have and still count as an enumeration.
@@ -68,7 +90,7 @@ func (f *Field) Format(x int64) string {
 	case f.Kind == Text:
 		return "…"
 	case f.words != nil:
-		return f.words[x]
+		return cmp.Or(f.words[x], `""`)
 	case f.Type == reflect.TypeFor[time.Duration]():
 		return time.Duration(x).Round(time.Microsecond).String()
 	case f.Kind == Enum:
@@ -148,7 +170,7 @@ func (s *Schema) freeze(onlyVarying bool) {
 		if (keep[i] || f.View) && (f.varies || !onlyVarying) {
 			index[i], kept = len(kept), append(kept, f)
 		}
-		if f.Kind == Text && len(f.words) > 0 && len(f.words) <= maxWords {
+		if f.Kind == Text && f.enumerates() {
 			f.Kind = Enum
 		}
 	}

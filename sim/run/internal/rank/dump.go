@@ -1,3 +1,0 @@
-package rank
-
-func dump(*evidence, []*candidate) {}
