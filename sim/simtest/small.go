@@ -86,13 +86,20 @@ func (r *runner) analyze(t testing.TB, o *Outcome, file string, budget time.Dura
 	if f := o.Findings[0]; !f.Verdict.Broken() || f.Property == run.DeterministicProperty {
 		return
 	}
-	done := make(chan struct{})
-	go func() { // which the test may end, by t.Fatal where it builds a world
-		defer close(done)
+	apart(func() {
 		o.modified = run.ModifiedMessage(o.Result, func(opt run.Options) (*run.Result, error) { return r.candidate(t, o.Plan, opt) })
 		if file != "" && budget > 0 {
 			o.small = r.small(t, o, file, budget)
 		}
+	})
+}
+
+// apart calls f in a goroutine of its own, which the test may end by t.Fatal, and waits for it.
+func apart(f func()) {
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		f()
 	}()
 	<-done
 }
@@ -117,10 +124,13 @@ func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Durati
 		}
 	}
 	f, err := triage.Analyze(subject, plan, triage.Options{Property: property, Search: reduce.Options{Stop: late},
-		Explain: true, Rank: true, ExplainBudget: search.Budget, Certify: shrunk})
+		Explain: true, ExplainBudget: search.Budget, Certify: shrunk})
 	if err != nil {
 		return nil
 	}
+	apart(func() { // ranking skips steps, which an assertion of the test may not survive
+		f.Why.Unusual = triage.Unusual(subject, f.Small, triage.Options{Property: property, Search: search, ExplainBudget: search.Budget})
+	})
 	out := &small{why: f.Why, run: f.Small, shrunk: shrunk}
 	if shrunk {
 		out.files = r.keepShrunk(f, file)

@@ -99,9 +99,9 @@ func (s *Server) View(v *sim.View) {
 	if s.env == nil {
 		return
 	}
-	live, hints := 0, 0
-	for _, h := range s.own().all() {
-		if !h.Dead() {
+	live, hints, digest, rows := 0, 0, uint64(0), s.own().all()
+	for _, h := range rows {
+		if digest += h.hash; !h.Dead() {
 			live++
 		}
 	}
@@ -113,16 +113,16 @@ func (s *Server) View(v *sim.View) {
 	v.Int("rows", int64(live))
 	v.Int("tombstones", int64(s.own().size()-live))
 	v.Int("hints", int64(hints))
-	v.Text("digest", fmt.Sprintf("%08x", uint32(s.Digest())))
+	v.Text("digest", fmt.Sprintf("%08x", uint32(digest)))
 	if v.Wants("deleted") {
-		v.Text("deleted", s.deleted())
+		v.Text("deleted", deleted(rows))
 	}
 }
 
-// deleted lists the rows that this server holds tombstones for, as their home.
-func (s *Server) deleted() string {
+// deleted lists the rows that are tombstones.
+func deleted(rows []held) string {
 	var names []string
-	for _, h := range s.own().all() {
+	for _, h := range rows {
 		if h.Dead() {
 			names = append(names, h.Name.String())
 		}

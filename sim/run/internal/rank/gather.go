@@ -90,12 +90,16 @@ func (e *evidence) run(plan faults.Plan, o steps.Options) (out outcome) {
 	}
 	out.Result, out.steps = r, e.recorder.Steps()
 	e.work += r.Trace.Len + workPerStep*uint64(len(out.steps))
+	if r.Limited && !slices.ContainsFunc(r.Findings, func(f run.Finding) bool { return len(f.Ops) > 0 }) {
+		r.Findings = nil // a final check means nothing in the middle of a run
+	}
 	if out.seen, out.fails = e.judge.Seen(r); out.fails {
 		if i := slices.IndexFunc(out.steps, func(s *steps.Step) bool { return s.Record > out.seen.Records }); i >= 0 {
 			out.steps = out.steps[:i]
 		}
 	}
-	out.passes = len(r.Findings) == 0 && !r.Limited
+	panicked := slices.ContainsFunc(r.World.Violations(), func(v sim.Violation) bool { return v.Property == "panic" }) // no finding, if only the property is judged
+	out.passes = len(r.Findings) == 0 && !r.Limited && !panicked
 	return out
 }
 
