@@ -12,9 +12,10 @@ import (
 	"strings"
 
 	"distsim/cmd/simctl/internal/explaineval/variants"
+	"distsim/cmd/simctl/internal/instrument"
 )
 
-// merge reads the protocols and adds all bugs to them.
+// merge reads the packages that explain --lines would instrument, and adds all bugs to them.
 func merge(root string) (*variants.Merger, []*bug, error) {
 	files, module := map[string][]byte{}, os.DirFS(root)
 	for _, dir := range []string{"nodes", fixturesDir} {
@@ -23,7 +24,7 @@ func merge(root string) (*variants.Merger, []*bug, error) {
 			case err != nil:
 			case d.Name() == "testdata":
 				return fs.SkipDir
-			case path.Ext(name) == ".go" && !strings.HasSuffix(name, "_test.go"):
+			case path.Ext(name) == ".go" && !strings.HasSuffix(name, "_test.go") && instrument.IsSystem("distsim/"+path.Dir(name)):
 				files[name], err = fs.ReadFile(module, name)
 			}
 			return err

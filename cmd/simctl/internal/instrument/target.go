@@ -116,7 +116,7 @@ func (t Target) underTest(all []listed) (kept []listed) {
 			continue
 		case module == "distsim" && module != own && t.Test:
 			continue // a library of the test, whereas a simctl runs its scenarios
-		case module == "distsim" && !isSystem(p.ImportPath):
+		case module == "distsim" && !IsSystem(p.ImportPath):
 			p.GoFiles = slices.DeleteFunc(p.GoFiles, func(name string) bool { return !strings.HasSuffix(name, "_test.go") })
 		}
 		if len(p.GoFiles) > 0 {
@@ -126,9 +126,9 @@ func (t Target) underTest(all []listed) (kept []listed) {
 	return kept
 }
 
-// isSystem reports whether a package of distsim is a system under test. The allocator is not:
+// IsSystem reports whether a package of distsim is a system under test. The allocator is not:
 // whether a step happens to fill a block says nothing about a bug.
-func isSystem(pkg string) bool {
+func IsSystem(pkg string) bool {
 	return strings.HasPrefix(pkg, "distsim/nodes/") && path.Base(pkg) != "invariant" && pkg != "distsim/nodes/internal/slab" ||
 		strings.HasPrefix(pkg, "distsim/sim/simtest/internal/fixtures/")
 }
