@@ -12,10 +12,10 @@ import (
 	"distsim/sim/run/causes"
 )
 
-// Explained returns the record that begins the step to debug in an explained run: the most unusual step, or
-// else that of the violation. It returns 0 if there is none.
+// Explained returns the record that begins the step to debug in an explained run: the step that panics, or the
+// most unusual one, or else that of the violation. It returns 0 if there is none.
 func Explained(r *run.Result, why *causes.Explanation) uint64 {
-	if u := why.Unusual; u != nil && len(u.Steps) > 0 {
+	if u := why.Unusual; u != nil && len(u.Steps) > 0 && why.Property != "panic" {
 		return u.Steps[0].Record
 	}
 	return Violation(r, why.Property)
