@@ -93,7 +93,10 @@ const explanationLines = 16
 // counterexample describes an explained run: the shrunk one, if there is one.
 func (m *message) counterexample(s *small) {
 	m.explanation(s)
-	m.WriteString(s.why.Unusual.Text(0))
+	unusual := s.why.Unusual.Text(0)
+	if m.WriteString(unusual); unusual != "" && (s.stack() != "" || !s.shrunk) {
+		m.line(0, "")
+	}
 	m.stack(s.stack())
 	if !s.shrunk {
 		m.WriteString(m.o.facts())
