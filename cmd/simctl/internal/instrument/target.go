@@ -65,7 +65,7 @@ func (t Target) Select(ctx context.Context) (Selection, error) {
 	}
 	switch {
 	case len(unused) > 0:
-		return s, fmt.Errorf("cannot skip %q: no package under test matches it; want an import path, or a directory such as nodes/wal/...", unused[0])
+		return s, fmt.Errorf("cannot skip %q: no package under test matches it; want an import path, or a directory such as nodes/wal or nodes/kv/... with the packages below it", unused[0])
 	case len(s.Packages) == 0 && len(s.Cached) > 0:
 		return s, fmt.Errorf("%s is in the module cache, where Go allows no overlay; use a checkout of its module", s.Cached[0])
 	case len(s.Packages) == 0:
