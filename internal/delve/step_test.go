@@ -70,8 +70,10 @@ func TestChosenStep(t *testing.T) {
 		}
 	}
 	unusual := &causes.Unusual{Steps: []causes.UnusualStep{{Record: atN2}, {Record: atN1}}}
-	if got := Explained(r, &causes.Explanation{Property: "panic", Unusual: unusual}); got != atN2 {
-		t.Errorf("with unusual steps: got record %d, want the first, %d", got, atN2)
+	for property, want := range map[string]uint64{"history": atN2, "panic": atC1} {
+		if got := Explained(r, &causes.Explanation{Property: property, Unusual: unusual}); got != want {
+			t.Errorf("%s with unusual steps: got record %d, want %d", property, got, want)
+		}
 	}
 }
 
