@@ -50,14 +50,18 @@ Steps show the view fields that they changed (old → new), when a late or dupli
 was sent, and what a crash erased. Events that the passing reruns have too are folded into
 one line, and faults that do not matter are left out.
 
+Up to three unusual steps follow: those that most failing runs have and passing runs lack,
+with the counts. They are hints, not tested causes.
+
 --against also runs the shrunk plan without the bug, and shows the first step that differs and
 later ones that lead to the failure. Its argument is a git revision or a folder with other
 sources; a revision is built in a temporary folder. For a scenario it can also be a simctl
 without the bug, or a scenario that differs only in the fix. If the listed operations fail
 there too, the bug may be in the clients, and --keep-clients is tried.
 
---lines compiles the code under test with probes, and adds source lines to the unusual steps
-where the evidence is strong. They are hints. It needs the go command and the sources.
+--lines compiles the code under test with probes, and adds source lines to a step that is
+clearly the most unusual. They say where to start reading; the bug is often in another
+function. It needs the go command and the sources.
 
 Exit status: 0 explained, 1 the run passes or does not violate --property, 2 usage error,
 nothing to compare with, or no build with probes, 130 interrupted.`,

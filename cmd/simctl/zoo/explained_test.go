@@ -136,7 +136,7 @@ func simctl(t *testing.T, out any, path string, args ...string) time.Duration {
 	return cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 }
 
-// The first find of each bug from five base seeds is made small and explained in 25 lines, the comparison
+// The first find of each bug from five base seeds is shrunk and explained in 25 lines, the comparison
 // with a healthy build names the wrong step, and that build is certified as fixed. A sample is one bug from
 // the first base seed. With -v it prints a row for each bug.
 func TestSweepZooExplained(t *testing.T) {
