@@ -18,10 +18,14 @@ import (
 )
 
 // simulated are the packages of distsim that must be deterministic: what
-// runs inside a simulation. Packages run and simtest run simulations, from outside.
+// runs inside a simulation. Packages run and simtest run simulations, from outside, and most
+// of guest builds and runs processes.
 func simulated(path string) bool {
 	under := func(root string) bool { return path == root || strings.HasPrefix(path, root+"/") }
-	outside := under("distsim/sim/simtest") || under("distsim/sim/run") || under("distsim/sim/input")
+	outside := under("distsim/sim/simtest") || under("distsim/sim/run") || under("distsim/sim/input") || under("distsim/sim/guest")
+	if under("distsim/sim/guest/internal/network") || under("distsim/sim/guest/internal/disk") {
+		return true
+	}
 	return (under("distsim/sim") || under("distsim/nodes") || under("distsim/faults")) && !outside
 }
 

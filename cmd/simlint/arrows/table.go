@@ -9,6 +9,7 @@ const (
 	history = "distsim/sim/history/..."
 	input   = "distsim/sim/input/..."
 	role    = "distsim/sim/role"
+	hosted  = "distsim/sim/internal/hosted"
 	phrase  = "distsim/sim/transcript/phrase"
 )
 
@@ -24,7 +25,7 @@ func Design() Rules {
 			{"distsim/cmd/simfleet/...", "distsim/cmd/simfleet/...", "its server would double the time that simctl takes to build"},
 		},
 		Reach: []Reach{
-			{"distsim/sim", []string{"std", "distsim/sim", history, role},
+			{"distsim/sim", []string{"std", "distsim/sim", history, role, hosted},
 				"whoever imports sim compiles only the standard library"},
 		},
 	}
@@ -34,8 +35,14 @@ func arrows() []Arrow {
 	return []Arrow{
 		{history, []string{"std", history},
 			"a history is data that any checker can read"},
-		{"distsim/sim", []string{"std", "distsim/sim/history", role},
+		{"distsim/sim", []string{"std", "distsim/sim/history", role, hosted},
 			"the kernel knows no protocol, fault or checker"},
+		{hosted, []string{"std"},
+			"the kernel imports it"},
+		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, "distsim/sim/guest/...", "golang.org/x/sys/unix", "github.com/gofrs/flock"},
+			"a guest is a node like any other, and does not know how it is tested"},
+		{"distsim/sim/guest/internal/system/...", []string{"std", "distsim/sim/guest/internal/system/..."},
+			"it becomes a part of a guest's standard library"},
 		{role, []string{"std"},
 			"role names mean the same to faults, checkers and reports"},
 		{"distsim/sim/transcript", []string{"std", "distsim/sim", role, phrase},

@@ -1,0 +1,56 @@
+package guest
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+)
+
+// check says what is wrong with the options of a program, or with its arguments.
+func (p Program) check(args []string) error {
+	if err := errors.Join(p.checkTexts(args), p.checkViews(), p.checkRestart()); err != nil {
+		return fmt.Errorf("guest: %s: %w", p.name, err)
+	}
+	return nil
+}
+
+func (p Program) checkTexts(args []string) error {
+	for _, text := range slices.Concat(args, p.Env) {
+		if strings.Contains(text, "\x00") {
+			return fmt.Errorf("%q has a NUL byte, which arguments and variables cannot have", text)
+		}
+	}
+	for _, v := range p.Env {
+		if strings.Index(v, "=") < 1 {
+			return fmt.Errorf("Program.Env has %q; write NAME=VALUE", v)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(p.Files)) {
+		if !path.IsAbs(name) || path.Clean(name) != name || name == "/" {
+			return fmt.Errorf("Program.Files has the name %q; write a clean absolute path, such as /etc/app.conf", name)
+		}
+	}
+	return nil
+}
+
+func (p Program) checkViews() error {
+	for i, v := range p.Views {
+		switch {
+		case v.Match == nil:
+			return fmt.Errorf("Program.Views[%d] has no Match", i)
+		case len(v.Set) == 0 && strings.Join(v.Match.SubexpNames(), "") == "":
+			return fmt.Errorf("Program.Views[%d] sets no field; name a group, as in (?P<role>leader), or use Set", i)
+		}
+	}
+	return nil
+}
+
+func (p Program) checkRestart() error {
+	if p.Restart < 0 || p.RestartOnPanic && p.Restart == 0 {
+		return fmt.Errorf("Program.Restart is %v; a supervisor needs a positive delay, such as time.Second", p.Restart)
+	}
+	return nil
+}

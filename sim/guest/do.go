@@ -1,0 +1,71 @@
+package guest
+
+import (
+	"errors"
+	"fmt"
+	"sync"
+	"sync/atomic"
+
+	"distsim/sim/guest/internal/note"
+	"distsim/sim/history"
+)
+
+// Do records an operation of a client in the history: its input before call runs, and its outcome after.
+// An error means that the outcome is unknown, as after a timeout, unless it is wrapped by [Refused]. Do returns
+// what call returns. Each goroutine that calls it is a process of its own for the checker.
+//
+// Input and output reach the checker through encoding/gob. The types of package ops and Go's basic types work
+// as they are; pass others to gob.Register in an init function. Outside a guest Do only calls the function.
+func Do[O any](input any, call func() (O, error)) (O, error) {
+	if !inGuest() {
+		return call()
+	}
+	op := operations.Add(1)
+	record(&note.Note{Op: op, Value: input})
+	output, err := call()
+	end := note.Note{Op: op, Ends: true, Outcome: history.Unknown}
+	if err == nil {
+		end.Outcome, end.Value = history.OK, output
+	} else if end.Why = err.Error(); errors.As(err, new(refused)) {
+		end.Outcome = history.Failed
+	}
+	record(&end)
+	return output, err
+}
+
+// Refused marks an error after which an operation has certainly not taken effect, and never will: for example,
+// the connection was refused. It returns nil for nil.
+func Refused(err error) error {
+	if err == nil {
+		return nil
+	}
+	return refused{err}
+}
+
+type refused struct{ error }
+
+func (r refused) Unwrap() error { return r.error }
+
+// Unique returns a value that no other call returns in the run, such as "c2.17". Unique values in writes let a
+// checker tell which write a read has seen.
+func Unique() string { return fmt.Sprintf("%s.%d", self, values.Add(1)) }
+
+var operations, values atomic.Uint64
+
+// notes is the stream to the simulator.
+var notes struct {
+	sync.Mutex
+	note.Encoder
+}
+
+func record(n *note.Note) {
+	notes.Lock()
+	defer notes.Unlock()
+	data, err := notes.Encode(n)
+	if err == nil {
+		err = sendNote(data)
+	}
+	if err != nil {
+		panic(err)
+	}
+}

@@ -1,0 +1,96 @@
+package guest
+
+import (
+	"fmt"
+	"os"
+	"path"
+	"runtime"
+	"runtime/debug"
+	"strings"
+	"sync"
+
+	"distsim/sim"
+	"distsim/sim/guest/internal/build"
+	"distsim/sim/guest/internal/system/wire"
+)
+
+// Func returns a program that runs a function in place of main: ordinary Go, with goroutines, sockets and
+// the service's own client library. It finds the arguments of [Program.Node] in os.Args.
+//
+// The test's own package is compiled as a guest and started again, so the function shares no memory with the
+// test. Call Func to initialize a package-level variable; elsewhere it panics.
+func Func(main func()) Program {
+	if !initializing() {
+		panic("guest.Func is called in a running test, where the guest's process would not find the function; " +
+			"declare it at package level: var client = guest.Func(func() { … })")
+	}
+	_, file, line, _ := runtime.Caller(1)
+	name := fmt.Sprintf("%s:%d", path.Base(file), line)
+	id := funcs.add(name)
+	if inGuest() && os.Getenv(wire.FuncEnv) == id {
+		replaceMain(main)
+	}
+	return Program{name: "the Func at " + name, target: ownTarget(), fn: id}
+}
+
+// initializing reports whether the caller is the initialization of a package.
+func initializing() bool {
+	pcs := make([]uintptr, 256)
+	frames := runtime.CallersFrames(pcs[:runtime.Callers(2, pcs)])
+	for f, more := frames.Next(); more; f, more = frames.Next() {
+		if strings.HasPrefix(f.Function, "runtime.doInit") {
+			return true
+		}
+	}
+	return false
+}
+
+// registry counts the Funcs by their places in the source. Initialization is sequential, so it needs no lock.
+type registry map[string]int
+
+var funcs = registry{}
+
+// add returns a name that the same call gets in every build of the package.
+func (r registry) add(place string) string {
+	r[place]++
+	return fmt.Sprintf("%s#%d", place, r[place])
+}
+
+func (r registry) any() bool { return len(r) > 0 }
+
+// ownTarget is the running executable.
+var ownTarget = sync.OnceValue(func() build.Target {
+	t := build.Target{Dir: startDir}
+	if inGuest() {
+		return t
+	}
+	if info, ok := debug.ReadBuildInfo(); ok {
+		t.Package, t.Test = strings.CutSuffix(info.Path, ".test")
+		for _, s := range info.Settings {
+			if s.Key == "-tags" {
+				t.Tags = s.Value
+			}
+		}
+	}
+	return t
+})
+
+// nodeEnv is the variable that tells a guest its node and incarnation, as in c2 or c2r3.
+const nodeEnv = "DISTSIM_NODE"
+
+// ownEnv is what this package needs to know in a guest.
+func (p Program) ownEnv(id sim.NodeID, incarnation uint32) []string {
+	env := []string{nodeEnv + "=" + id.String()}
+	if incarnation > 1 {
+		env[0] += fmt.Sprint("r", incarnation)
+	}
+	if p.fn != "" {
+		env = append(env, wire.FuncEnv+"="+p.fn)
+	}
+	return append(env, strings.Fields(os.Getenv("XENV"))...)
+}
+
+// self is the value of nodeEnv, whatever the program does to its environment; "" outside a guest.
+var self = os.Getenv(nodeEnv)
+
+func inGuest() bool { return self != "" }

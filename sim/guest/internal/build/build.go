@@ -1,0 +1,132 @@
+// Package build compiles programs into guests, with the local go command and the overlay.
+package build
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"sync"
+)
+
+// A Target is what to build.
+type Target struct {
+	Dir     string // where the go command runs
+	Package string // as go build takes it; with @version it is fetched into a module of its own
+	Test    bool   // build the package's test binary
+	Tags    string
+}
+
+// An Executable is a guest. It stays open until this process ends.
+type Executable struct {
+	File     *os.File
+	Digest   string   // of its content
+	Emulator []string // see process.Command
+}
+
+var built sync.Map // Target → func() (*Executable, error)
+
+// Build compiles a target once for each process. An error that is errors.ErrUnsupported means that it
+// cannot be a guest here, although nothing is wrong with it.
+func Build(t Target) (*Executable, error) {
+	once, _ := built.LoadOrStore(t, sync.OnceValues(t.build))
+	return once.(func() (*Executable, error))()
+}
+
+func (t Target) build() (*Executable, error) {
+	arch := cmp.Or(os.Getenv(ArchEnv), runtime.GOARCH)
+	if err := checkPlatform(runtime.GOOS, arch); err != nil {
+		return nil, err
+	}
+	tools, err := findToolchain(t.Dir, arch)
+	if err != nil {
+		return nil, err
+	}
+	name, _, versioned := strings.Cut(t.Package, "@")
+	key := t
+	if versioned {
+		key.Dir = ""
+	}
+	folder, unlock, err := lockFolder("program", fmt.Sprint(key), arch, tools.goroot)
+	if err != nil {
+		return nil, err
+	}
+	defer unlock()
+	job := job{Target: t, tools: tools, output: filepath.Join(folder, "guest")}
+	if versioned {
+		job.Dir, job.Package, job.env = folder, name, []string{"GOWORK=off", "GOFLAGS=-mod=mod"}
+		err = job.fetch(t.Package)
+	}
+	if err == nil {
+		err = job.compile()
+	}
+	if err != nil {
+		return nil, err
+	}
+	return open(job.output, tools)
+}
+
+// A job is a target, ready for the go command.
+type job struct {
+	Target
+	tools  *toolchain
+	env    []string
+	output string
+}
+
+func (j *job) run(args ...string) ([]byte, error) { return j.tools.run(j.Dir, j.env, args...) }
+
+// fetch makes the job's folder a module that requires a package. Unlike go install, this accepts modules
+// with replace directives.
+func (j *job) fetch(packageAtVersion string) error {
+	done := filepath.Join(j.Dir, "fetched")
+	if _, err := os.Stat(done); err == nil {
+		return nil
+	}
+	_ = os.Remove(filepath.Join(j.Dir, "go.mod")) // of an attempt that was interrupted
+	if _, err := j.run("mod", "init", "guest"); err != nil {
+		return err
+	}
+	if _, err := j.run("get", packageAtVersion); err != nil {
+		return err
+	}
+	return os.WriteFile(done, nil, 0o666)
+}
+
+func (j *job) compile() error {
+	args := []string{"build"}
+	if j.Test {
+		args = []string{"test", "-c", "-vet=off"}
+	}
+	// Stacks and stalls need no DWARF, which would double the time to link.
+	args = append(args, "-overlay", j.tools.overlay, "-trimpath", "-buildvcs=false", "-race=false", "-ldflags=-s -w", "-o", j.output)
+	if j.Tags != "" {
+		args = append(args, "-tags", j.Tags)
+	}
+	var inspection error
+	var wait sync.WaitGroup
+	wait.Go(func() { inspection = j.inspect() })
+	_, err := j.run(append(args, j.Package)...)
+	wait.Wait()
+	if err != nil {
+		return cmp.Or(j.needsCgo(), err)
+	}
+	return inspection
+}
+
+func open(path string, tools *toolchain) (*Executable, error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	h := sha256.New()
+	if _, err := io.Copy(h, f); err != nil {
+		f.Close()
+		return nil, err
+	}
+	return &Executable{File: f, Digest: fmt.Sprintf("%x", h.Sum(nil)[:16]), Emulator: tools.emulator()}, nil
+}

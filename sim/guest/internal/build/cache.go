@@ -1,0 +1,58 @@
+package build
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"os"
+	"path/filepath"
+	"sync"
+	"time"
+
+	"github.com/gofrs/flock"
+)
+
+// unusedFor is after how long a folder of the cache is removed.
+const unusedFor = 5 * 24 * time.Hour
+
+// cacheRoot holds overlays and executables between runs, so that the go command can skip what is up to date.
+var cacheRoot = sync.OnceValues(func() (string, error) {
+	root, err := os.UserCacheDir()
+	if err != nil {
+		root = filepath.Join(os.TempDir(), fmt.Sprint("user-", os.Getuid()))
+	}
+	root = filepath.Join(root, "distsim", "guests")
+	if err := os.MkdirAll(root, 0o700); err != nil {
+		return "", fmt.Errorf("guests need a cache folder; set XDG_CACHE_HOME to one that is writable: %w", err)
+	}
+	trim(root, time.Now().Add(-unusedFor))
+	return root, nil
+})
+
+// trim removes what was last used before a time, as far as it can.
+func trim(root string, before time.Time) {
+	entries, _ := os.ReadDir(root)
+	for _, e := range entries {
+		if info, err := e.Info(); err == nil && info.ModTime().Before(before) {
+			_ = os.RemoveAll(filepath.Join(root, e.Name()))
+		}
+	}
+}
+
+// lockFolder returns the folder of the cache that a key selects. Other processes wait for it until unlock.
+func lockFolder(kind string, key ...string) (folder string, unlock func(), err error) {
+	root, err := cacheRoot()
+	if err != nil {
+		return "", nil, err
+	}
+	sum := sha256.Sum256(fmt.Appendf(nil, "%q", key))
+	folder = filepath.Join(root, fmt.Sprintf("%s-%x", kind, sum[:10]))
+	if err := os.MkdirAll(folder, 0o700); err != nil {
+		return "", nil, err
+	}
+	_ = os.Chtimes(folder, time.Time{}, time.Now()) // at worst it is trimmed early
+	lock := flock.New(filepath.Join(folder, "lock"))
+	if err := lock.Lock(); err != nil {
+		return "", nil, err
+	}
+	return folder, func() { _ = lock.Unlock() }, nil
+}

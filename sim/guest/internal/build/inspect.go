@@ -1,0 +1,57 @@
+package build
+
+import (
+	"fmt"
+	"os"
+	"strings"
+)
+
+// sourcesFormat lists the name of each package that was asked for, and the sources that can change.
+const sourcesFormat = `{{if not .DepOnly}}name {{.Name}}
+{{end}}{{with .Module}}{{if or .Main (and .Replace (not .Replace.Version))}}source {{$.Dir}}
+source {{.GoMod}}
+{{range $.EmbedFiles}}source {{$.Dir}}/{{.}}
+{{end}}{{end}}{{end}}`
+
+// inspect checks that the package is a program. It also opens its sources: go test reuses the result of a
+// test until a file changes that the test has opened.
+func (j *job) inspect() error {
+	if j.Test { // the running binary is made of the same sources
+		return nil
+	}
+	out, err := j.run("list", "-e", "-deps", "-buildvcs=false", "-f", sourcesFormat, j.Package)
+	if err != nil {
+		return err
+	}
+	for line := range strings.Lines(string(out)) {
+		switch what, value, _ := strings.Cut(strings.TrimSuffix(line, "\n"), " "); {
+		case what == "name" && value != "main":
+			return fmt.Errorf("%s is package %s, not a program; name a main package, or call the library from a guest.Func", j.Package, value)
+		case what == "source":
+			if f, err := os.Open(value); err == nil {
+				f.Close()
+			}
+		}
+	}
+	return nil
+}
+
+// needsCgo explains a failed build, if the program uses cgo and builds with it.
+func (j *job) needsCgo() error {
+	args := []string{"list", "-deps", "-buildvcs=false", "-f", `{{if and .CgoFiles (not .Standard)}}{{.ImportPath}}{{end}}`}
+	if j.Test {
+		args = append(args, "-test")
+	}
+	withCgo := append([]string{"CGO_ENABLED=1"}, j.env...)
+	out, err := j.tools.run(j.Dir, withCgo, append(args, j.Package)...)
+	packages := strings.Fields(string(out))
+	if err != nil || len(packages) == 0 {
+		return nil
+	}
+	// A mistake in the Go code of a program whose cgo is optional must not skip the test.
+	if _, err := j.tools.run(j.Dir, withCgo, "vet", "-assign", j.Package); err != nil && !strings.Contains(err.Error(), "C compiler") {
+		return nil
+	}
+	return unsupported(fmt.Sprintf("%s needs cgo (in %s), which a guest cannot use; replace that with a package in pure Go, for example behind the build constraint !cgo",
+		j.Package, strings.Join(packages, ", ")))
+}

@@ -1,0 +1,97 @@
+package build
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+
+	"distsim/sim/guest/internal/overlay"
+)
+
+// ArchEnv names the variable that builds guests for another architecture, and runs them under qemu.
+const ArchEnv = "SIM_GUEST_ARCH"
+
+// unsupported is an error for which a test is skipped. It is errors.ErrUnsupported.
+type unsupported string
+
+func (u unsupported) Error() string      { return string(u) }
+func (unsupported) Is(target error) bool { return target == errors.ErrUnsupported }
+
+// checkPlatform says what to do where guests cannot run.
+func checkPlatform(system, arch string) error {
+	if system == "linux" && (arch == "amd64" || arch == "arm64") {
+		return nil
+	}
+	return unsupported(fmt.Sprintf(`guests run on linux/amd64 and linux/arm64, not on %s/%s; run the test in a container, from the folder `+
+		`that holds your module and distsim: docker run --rm -v "$PWD":/src -w /src/YOUR-MODULE golang:1.26 go test ./...`, system, arch))
+}
+
+// A toolchain is the go command that a folder selects, prepared for building guests.
+type toolchain struct {
+	goroot  string
+	arch    string
+	overlay string // the file for -overlay
+}
+
+func findToolchain(dir, arch string) (*toolchain, error) {
+	out, err := output(dir, nil, "go", "env", "-json", "GOROOT", "GOVERSION", "GOMODCACHE")
+	if err != nil {
+		return nil, fmt.Errorf("building a guest needs the go command: %w", err)
+	}
+	var env struct{ GOROOT, GOVERSION, GOMODCACHE string }
+	if err := json.Unmarshal(out, &env); err != nil {
+		return nil, fmt.Errorf("go env: %w", err)
+	}
+	version, _, _ := strings.Cut(env.GOVERSION, " ") // experiments follow
+	if err := overlay.Supported(version); err != nil {
+		return nil, err
+	}
+	folder, unlock, err := lockFolder("overlay", env.GOROOT, env.GOVERSION, overlay.ID())
+	if err != nil {
+		return nil, err
+	}
+	defer unlock()
+	t := &toolchain{goroot: env.GOROOT, arch: arch, overlay: filepath.Join(folder, "overlay.json")}
+	if strings.HasPrefix(env.GOROOT, env.GOMODCACHE+string(filepath.Separator)) { // downloaded; Go allows no overlay there
+		t.goroot = filepath.Join(folder, "goroot")
+		if err := os.Symlink(env.GOROOT, t.goroot); err != nil && !errors.Is(err, os.ErrExist) {
+			return nil, err
+		}
+	}
+	if _, err := os.Stat(t.overlay); err == nil {
+		return t, nil
+	}
+	return t, overlay.Write(t.goroot, t.overlay)
+}
+
+// run runs the go command for a guest; env overrides its environment.
+func (t *toolchain) run(dir string, env []string, args ...string) ([]byte, error) {
+	env = append([]string{"GOROOT=" + t.goroot, "GOTOOLCHAIN=local", "GOOS=linux", "GOARCH=" + t.arch, "CGO_ENABLED=0"}, env...)
+	return output(dir, env, filepath.Join(t.goroot, "bin", "go"), args...)
+}
+
+// emulator is the command that runs a guest which this machine cannot.
+func (t *toolchain) emulator() []string {
+	if t.arch == runtime.GOARCH {
+		return nil
+	}
+	return []string{map[string]string{"amd64": "qemu-x86_64", "arm64": "qemu-aarch64"}[t.arch]}
+}
+
+// output returns what a command prints. Its error is the command's own message, if there is one.
+func output(dir string, env []string, name string, args ...string) ([]byte, error) {
+	cmd := exec.Command(name, args...)
+	cmd.Dir = dir
+	cmd.Env = append(cmd.Environ(), env...)
+	out, err := cmd.Output()
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok && len(exit.Stderr) > 0 {
+		return nil, errors.New(string(bytes.TrimSpace(exit.Stderr)))
+	}
+	return out, err
+}

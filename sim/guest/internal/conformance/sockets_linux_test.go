@@ -1,0 +1,5 @@
+package conformance
+
+import "testing"
+
+var socketCases []testing.InternalTest

@@ -1,0 +1,107 @@
+package host
+
+import (
+	"bytes"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+
+	"distsim/sim"
+)
+
+// The two streams, by descriptor.
+const stdout, stderr = 1, 2
+
+// maxLine is where a line is cut.
+const maxLine = 4096
+
+// A Pattern sets view fields when a line of the log matches; see guest.Pattern.
+type Pattern struct {
+	Match *regexp.Regexp
+	Set   map[string]string
+}
+
+// logs turns the output of a guest into trace records and view fields.
+type logs struct {
+	patterns []Pattern
+	partial  [stderr + 1][]byte // the line under way
+	last     []byte
+	fields   []field // in the order in which they were first set
+}
+
+type field struct {
+	name, text string
+	number     int64
+	numeric    bool
+}
+
+func (l *logs) write(env *sim.Env, stream int, data []byte) {
+	for line := &l.partial[stream]; len(data) > 0; {
+		part, rest, complete := bytes.Cut(data, []byte{'\n'})
+		*line, data = append(*line, part[:min(len(part), maxLine-len(*line))]...), rest
+		if complete {
+			l.line(env, bytes.TrimSuffix(*line, []byte{'\r'}))
+			*line = (*line)[:0]
+		}
+	}
+}
+
+// flush records the last lines of a process, which may lack their ends.
+func (l *logs) flush(env *sim.Env) {
+	for stream, line := range l.partial {
+		if len(line) > 0 {
+			l.write(env, stream, []byte{'\n'})
+		}
+	}
+}
+
+func (l *logs) line(env *sim.Env, line []byte) {
+	env.Logf("%s", line)
+	if len(line) > 0 {
+		l.last = append(l.last[:0], line...)
+	}
+	for _, p := range l.patterns {
+		groups := p.Match.FindSubmatch(line)
+		if groups == nil {
+			continue
+		}
+		for i, name := range p.Match.SubexpNames() {
+			if name != "" && groups[i] != nil {
+				l.set(name, string(groups[i]))
+			}
+		}
+		for _, name := range slices.Sorted(maps.Keys(p.Set)) {
+			l.set(name, p.Set[name])
+		}
+	}
+}
+
+func (l *logs) set(name, text string) {
+	number, err := strconv.ParseInt(text, 10, 64)
+	f := field{name, text, number, err == nil}
+	if i := slices.IndexFunc(l.fields, func(f field) bool { return f.name == name }); i >= 0 {
+		l.fields[i] = f
+		return
+	}
+	l.fields = append(l.fields, f)
+}
+
+func (l *logs) view(v *sim.View) {
+	for _, f := range l.fields {
+		if f.numeric {
+			v.Int(f.name, f.number)
+		} else {
+			v.Text(f.name, f.text)
+		}
+	}
+}
+
+// lastWords completes the sentence about an exit.
+func (l *logs) lastWords() string {
+	if l.last == nil {
+		return ""
+	}
+	return fmt.Sprintf(" after printing %.300q", l.last)
+}

@@ -1,0 +1,231 @@
+// Package host is the simulator's side of a guest: a node that turns the kernel's messages into events for
+// the guest's process, and its effects into calls of the kernel.
+package host
+
+import (
+	"fmt"
+	"hash/crc32"
+	"time"
+
+	"distsim/sim"
+	"distsim/sim/guest/internal/disk"
+	"distsim/sim/guest/internal/network"
+	"distsim/sim/guest/internal/process"
+	"distsim/sim/guest/internal/system/wire"
+	"distsim/sim/internal/hosted"
+)
+
+// Process is a running guest; see [process.Process].
+type Process interface {
+	Step(events []byte) process.Reply
+	Answer(errno int64) process.Reply
+	Kill()
+}
+
+// A Spec describes a guest node.
+type Spec struct {
+	Name   string // of the program, for messages
+	Digest string // of its executable
+	Start  func(id sim.NodeID, incarnation uint32, seed uint64) Process
+	Limit  time.Duration // that Start has given the process for one step
+
+	Expand   func(text string, id sim.NodeID) string // fills in the placeholders in Disk.Files
+	Disk     disk.Options
+	Patterns []Pattern
+
+	MayReturn      bool          // exit status 0 is no failure, even on a server
+	Restart        time.Duration // after an exit; 0: an exit is a failure
+	RestartOnPanic bool
+}
+
+// node is one incarnation.
+type node struct {
+	proc    *sim.Proc
+	spec    *Spec
+	kernel  hosted.Kernel
+	process Process
+	net     *network.Stack
+	disk    *disk.Disk
+	logs    logs
+	ops     operations
+
+	events []byte // for the next step
+	batch  []byte
+	wakeAt int64 // on the guest's clock; 0: never
+	ended  bool
+
+	unsupported []string // the calls that were refused
+}
+
+// New returns a build function for a guest.
+func New(spec Spec) func() sim.Node {
+	return func() sim.Node {
+		n := &node{spec: &spec, logs: logs{patterns: spec.Patterns}}
+		n.proc = sim.NewProc(n.run)
+		return n
+	}
+}
+
+func (n *node) Host(k hosted.Kernel) { n.kernel = k }
+
+func (n *node) View(v *sim.View) { n.logs.view(v) }
+
+// Step leaves the network to the machine once the program has ended.
+func (n *node) Step(env *sim.Env, from sim.NodeID, m sim.Message) {
+	if !n.ended {
+		n.proc.Step(env, from, m)
+	} else if !n.disk.Handle(m) {
+		n.net.Handle(from, m)
+	}
+}
+
+// timerDue wakes the guest for one of its own timers.
+type timerDue struct{}
+
+func (timerDue) TypeName() string { return "guest.timer" }
+
+// uptime is the guest's monotonic clock when its machine's is 0.
+const uptime = int64(time.Second)
+
+// run is a Proc, so that a crash or a pause can fall between two effects, and the end of the incarnation
+// kills the process.
+func (n *node) run(p *sim.Proc) {
+	n.process = n.spec.Start(p.ID(), p.Incarnation(), p.Uint64("guest.seed"))
+	defer n.process.Kill()
+	n.net = network.New(p.Env, n.kernel, n.tell)
+	opt := n.spec.Disk
+	opt.Files = network.Files(p.Env)
+	for name, content := range n.spec.Disk.Files {
+		opt.Files[name] = n.spec.Expand(content, p.ID())
+	}
+	n.disk = disk.New(p.Env, n.kernel, opt, n.tell)
+	n.tell(&wire.Message{Kind: wire.Boot, Name: p.ID().String(), Local: network.Address(p.ID()), N: int64(p.Incarnation())})
+	for n.step(); !n.ended; {
+		e := p.Recv()
+		if _, due := e.Message.(timerDue); due {
+			n.wakeAt = 0
+			n.step()
+			continue
+		}
+		if !n.disk.Handle(e.Message) {
+			n.net.Handle(e.From, e.Message)
+		}
+		if len(n.events) > 0 {
+			n.step()
+		}
+	}
+}
+
+// tell queues an event.
+func (n *node) tell(m *wire.Message) {
+	if !n.ended {
+		n.events = wire.Append(n.events, m)
+	}
+}
+
+// step lets the guest run until it has had all events, those that its own effects cause included.
+func (n *node) step() {
+	for again := true; again && !n.ended; again = len(n.events) > 0 {
+		n.disk.BeginStep()
+		reply := n.process.Step(n.nextBatch())
+		for errno, asked := n.apply(reply); asked; errno, asked = n.apply(reply) {
+			reply = n.process.Answer(errno)
+		}
+	}
+}
+
+// nextBatch takes as many events as fit into the mailbox.
+func (n *node) nextBatch() []byte {
+	n.batch = wire.Append(n.batch[:0], &wire.Message{Kind: wire.Clock, Time: uptime + int64(n.proc.Elapsed()), N: n.proc.Now()})
+	size, room := len(n.events), len(wire.Mailbox{}.Events)-len(n.batch)
+	if size > room {
+		var m wire.Message
+		size = 0
+		for rest, ok := wire.Next(n.events, &m); ok && len(n.events)-len(rest) <= room; rest, ok = wire.Next(rest, &m) {
+			size = len(n.events) - len(rest)
+		}
+		if size == 0 {
+			panic("guest: an event exceeds the limits of the protocol")
+		}
+	}
+	n.batch = append(n.batch, n.events[:size]...)
+	if size == len(n.events) {
+		n.events = n.events[:0]
+	} else {
+		n.events = n.events[size:]
+	}
+	return n.batch
+}
+
+// apply carries out a batch of effects, and reports whether the guest waits for the outcome of the last.
+func (n *node) apply(reply process.Reply) (errno int64, asked bool) {
+	if reply.End != nil && reply.End.Hung { // how far it has got is a matter of chance
+		n.hung(reply.Printed)
+		return 0, false
+	}
+	if reply.End == nil {
+		n.logs.write(n.proc.Env, stderr, reply.Printed)
+	}
+	var m wire.Message
+	for batch := reply.Effects; !n.ended; {
+		rest, ok := wire.Next(batch, &m)
+		switch {
+		case !ok && reply.End != nil:
+			n.crashed(reply.End.Status, reply.Printed)
+		case !ok:
+			n.malformed("an incomplete batch")
+		case m.Kind == wire.Ask && reply.End == nil:
+			return errno, true
+		case m.Kind == wire.Idle && reply.End == nil:
+			n.idle(&m)
+			return 0, false
+		default:
+			errno = n.effect(&m)
+		}
+		batch = rest
+	}
+	return 0, false
+}
+
+var castagnoli = crc32.MakeTable(crc32.Castagnoli)
+
+func (n *node) effect(m *wire.Message) (errno int64) {
+	switch {
+	case m.Kind.OfNetwork():
+		if len(m.Data) > 0 {
+			n.kernel.Digest(uint64(crc32.Checksum(m.Data, castagnoli)))
+		}
+		n.net.Apply(m)
+	case m.Kind.OfDisk():
+		return n.disk.Apply(m)
+	case m.Kind == wire.Log && (m.ID == stdout || m.ID == stderr):
+		n.logs.write(n.proc.Env, int(m.ID), m.Data)
+	case m.Kind == wire.Note:
+		if err := n.ops.note(n.proc.Env, n.kernel, m.ID, m.Data); err != nil {
+			n.fail("panic", err.Error(), "")
+		}
+	case m.Kind == wire.Refused:
+		n.refused(m.Name)
+	case m.Kind == wire.Exit:
+		n.exited(m.N, string(m.Data))
+	case m.Kind == wire.Deadlock:
+		n.fail("deadlock", n.spec.Name+" is deadlocked: "+m.Name, tidyStacks(string(m.Data)))
+	default:
+		n.malformed(fmt.Sprint("an effect of kind ", m.Kind))
+	}
+	return 0
+}
+
+// idle ends a step. The order of goroutines enters the trace hash.
+func (n *node) idle(m *wire.Message) {
+	n.net.Flush()
+	n.kernel.Digest(uint64(m.ID))
+	switch {
+	case m.Time == n.wakeAt:
+	case m.Time <= 0:
+		n.proc.Cancel(timerDue{})
+	default:
+		n.proc.Arm(timerDue{}, max(time.Duration(m.Time-uptime)-n.proc.Elapsed(), 0))
+	}
+	n.wakeAt = m.Time
+}

@@ -1,0 +1,176 @@
+package overlay
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// Versions are the releases of Go that the patches are tested with. CONTRIBUTING.md says how to add one.
+var Versions = []string{"go1.26", "go1.27"}
+
+// programWaits are the runtime's reasons for which a goroutine passes the baton on. With any other it
+// waits for the runtime itself, and keeps it.
+var programWaits = []string{
+	"IOWait", "Sleep", "Semacquire",
+	"ChanReceive", "ChanSend", "ChanReceiveNilChan", "ChanSendNilChan", "Select", "SelectNoCases",
+	"SyncCondWait", "SyncMutexLock", "SyncRWMutexRLock", "SyncRWMutexLock", "SyncWaitGroupWait",
+	"SynctestRun", "SynctestWait", "SynctestChanReceive", "SynctestChanSend", "SynctestSelect", "SynctestWaitGroupWait",
+}
+
+// added maps new files of the standard library to their sources in the folder add.
+var added = map[string]string{
+	"runtime/distsim_sched.go":         "runtime_sched",
+	"runtime/distsim_world.go":         "runtime_world",
+	"internal/runtime/maps/distsim.go": "maps",
+	"internal/sync/distsim.go":         "hashtriemap",
+	"internal/poll/distsim.go":         "poll",
+	"sync/distsim.go":                  "sync",
+	"syscall/distsim.go":               "syscall",
+	"time/distsim.go":                  "time",
+}
+
+// removed are the files that read the real wall clock.
+var removed = []string{"runtime/timeasm.go", "runtime/timestub.go", "runtime/time_linux_amd64.s"}
+
+// patches lists all edits. None adds a line, so stacks and debuggers show the lines of the real source.
+func patches() []patch {
+	return slices.Concat(scheduler(), oneThread(), clocks(), randomness(), collector(), machine(), systemCalls(), speed())
+}
+
+func scheduler() []patch {
+	const proc = "runtime/proc.go"
+	all := []patch{
+		replace("runtime/runtime2.go", "", "\tcoroarg ", "\tsimProgram, simParked, simAsleep bool; simTimer *timer; coroarg "),
+		replace(proc, "main", "gcenable()", "gcenable(); simStart()"),
+		replace(proc, "newproc1", "newg.startpc = fn.fn", "newg.startpc = fn.fn; newg.simProgram = sim.started"),
+		replace(proc, "newproc", "newg := newproc1(", "if sim.started { simEnqueue(newproc1(fn, gp, pc, true, waitReasonSleep)); return }; newg := newproc1("),
+		prepend(proc, "ready", "if gp.simParked { simEnqueue(gp); return }"),
+		prepend(proc, "park_m", "simPass := gp.simProgram && simWaits(gp.waitreason); gp.simParked = simPass"),
+		replace(proc, "park_m", "\tschedule()", "\tif simPass { simPassBaton() }; schedule()"),
+		replace(proc, "goexit0", "\tschedule()", "\tif gp.simProgram { simPassBaton() }; schedule()"),
+		prepend(proc, "Gosched", "simYield(); return"),
+		replace("runtime/select.go", "selectgo", "cheaprandn(", "simPick("),
+		prepend("runtime/select.go", "selectgo", "simSync()"),
+	}
+	all = append(all, prependEach("runtime/chan.go", "simSync()", "chansend", "chanrecv", "closechan")...)
+	all = append(all, prepend("sync/mutex.go", "Mutex.Lock", "simSync()"))
+	return append(all, prependEach("sync/rwmutex.go", "simSync()", "RWMutex.Lock", "RWMutex.RLock")...)
+}
+
+// oneThread removes every reason for the runtime to start a second thread.
+func oneThread() []patch {
+	const proc = "runtime/proc.go"
+	return slices.Concat(
+		[]patch{
+			replace(proc, "main", "if haveSysmon {", "if false {"),
+			replace(proc, "schedinit", "if procresize(procs) != nil", "procs = 1; if procresize(procs) != nil"),
+			prepend("runtime/netpoll.go", "netpollGenericInit", "return"),
+			prepend("runtime/sigqueue.go", "signal_recv", "simAwaitSignal()"),
+			prepend("runtime/cpuprof.go", "SetCPUProfileRate", "return"),
+			prepend("runtime/cpuprof.go", "runtime_pprof_readProfile", "return nil, nil, true"),
+			prepend("runtime/trace.go", "StartTrace", `return errorString("tracing is not supported in a distsim guest")`),
+		},
+		prependEach(proc, "return", "LockOSThread", "UnlockOSThread", "lockOSThread", "unlockOSThread", "wakeNetPoller", "defaultGOMAXPROCSUpdateEnable"),
+		prependEach("runtime/sigqueue.go", "return", "signal_enable", "signal_disable", "signal_ignore", "signalWaitUntilIdle"),
+	)
+}
+
+// clocks gives the whole runtime the virtual clock, so its own timers serve the program.
+func clocks() []patch {
+	return []patch{
+		replace("runtime/time_nofake.go", "nanotime", "nanotime1()", "simMono()"),
+		replace("runtime/time_nofake.go", "", "//go:linkname nanotime\n", "//go:linkname nanotime runtime.simOwnNanotime\n"),
+		replace("runtime/time.go", "time_runtimeNano", "return nanotime()", "return simReadClock()"),
+		prepend("runtime/time.go", "timers.check", "if bubble == nil && !sim.firing { return now, 0, false }"),
+		// golang.org/x/sys/unix jumps here from assembly, to read the real clock without a system call.
+		replace("syscall/asm_linux_amd64.s", "", "TEXT ·gettimeofday(SB),NOSPLIT,$0-16",
+			"TEXT ·gettimeofday(SB),NOSPLIT,$0-16; JMP ·simGettimeofday(SB); TEXT ·simUnused(SB),NOSPLIT,$0-16"),
+	}
+}
+
+func randomness() []patch {
+	const maps, trie = "internal/runtime/maps/", "internal/sync/hashtriemap.go"
+	all := []patch{
+		replace("runtime/rand.go", "randinit", "globalRand.state.Init(*seed)", "simSeed(seed); globalRand.state.Init(*seed)"),
+		prepend("runtime/vgetrandom_linux.go", "vgetrandomInit", "return"),
+		replace("runtime/time.go", "timer.maybeAdd", "cheaprand()", "simPick(1<<31)"),
+
+		replace(maps+"table.go", "Iter.Init", "it.clearSeq = m.clearSeq", "it.clearSeq = m.clearSeq; it.simInit()"),
+		prepend(maps+"table.go", "Iter.Next", "if it.dirIdx == simSnapshot { it.simNext(); return }"),
+		prepend(maps+"map.go", "Map.PutSlot", "simAssign(typ, key)"),
+		prepend(maps+"runtime.go", "runtime_mapassign", "simAssign(typ, key)"),
+		prepend(maps+"runtime_fast64.go", "runtime_mapassign_fast64ptr", "simKey := key; simAssign(typ, abi.NoEscape(unsafe.Pointer(&simKey)))"),
+		replace(trie, "", "\tkey      K\n", "\tkey K; simRank uint64\n"),
+		replace(trie, "newEntryNode", "value: value,", "value: value, simRank: simNextRank(),"),
+		prepend(trie, "HashTrieMap.Range", "ht.init(); ht.simRange(yield); return"),
+	}
+	// A stream of their own, so that one more map does not change the program's next timeout.
+	for _, file := range []string{"math/rand/rand.go", "math/rand/v2/rand.go"} {
+		all = append(all, replace(file, "", "runtime_rand runtime.rand\n", "runtime_rand runtime.simRand\n"))
+	}
+	for _, name := range []string{"cheaprand", "cheaprand64", "cheaprandn"} {
+		link := "//go:linkname " + name
+		all = append(all, replace("runtime/rand.go", "", link+"\n", link+" runtime.simOwn_"+name+"\n"))
+	}
+	return all
+}
+
+// collector hides from the program when collections happen.
+func collector() []patch {
+	return []patch{
+		replace("runtime/mgc.go", "gcStart", "\t\tGosched()", "\t\tmcall(gosched_m)"),
+		replace("runtime/mgc.go", "GC", "\t\tGosched()", "\t\tmcall(gosched_m)"),
+		prepend("runtime/proc.go", "schedEnabled", "if gp.simProgram { return !sched.disable.user }"),
+		prepend("runtime/mgcscavenge.go", "scavengerState.wake", "return"),
+		prepend("sync/pool.go", "poolCleanup", "return"),
+		prepend("runtime/mfinal.go", "SetFinalizer", "return"),
+		prepend("runtime/mcleanup.go", "AddCleanup", "return Cleanup{}"),
+		prepend("runtime/mheap.go", "internal_weak_runtime_registerWeakPointer", "simWeak = append(simWeak, p)"),
+		prepend("runtime/mstats.go", "ReadMemStats", "*m = MemStats{}; return"),
+	}
+}
+
+// machine makes every computer look the same, and reports the end of the process.
+func machine() []patch {
+	return append(prependEach("runtime/debug.go", "return 4", "NumCPU", "GOMAXPROCS"),
+		prepend("runtime/debug.go", "SetDefaultGOMAXPROCS", "return"),
+		replace("runtime/proc.go", "main", "fn := main_main", "fn := simMain(main_main)"),
+		replace("runtime/proc.go", "main", "\texit(0)", "\tsimExit(0); exit(0)"),
+		prepend("runtime/runtime.go", "syscall_Exit", "simExit(code)"),
+		prepend("runtime/time_nofake.go", "write", "if fd == 2 && simPrint(p, n) { return n }"),
+	)
+}
+
+func systemCalls() []patch {
+	const linux = "syscall/syscall_linux.go"
+	divert := func(rest string) string {
+		return fmt.Sprintf("{ r, e := simSyscall(trap, a1, a2, a3, %s); return r, 0, Errno(e) }", rest)
+	}
+	all := slices.Concat(
+		prependEach(linux, divert("0, 0, 0"), "Syscall", "AllThreadsSyscall"),
+		prependEach(linux, divert("a4, a5, a6"), "Syscall6", "RawSyscall6", "AllThreadsSyscall6"),
+		[]patch{
+			prepend("syscall/exec_unix.go", "forkExec", "simSyscall(SYS_CLONE, 0, 0, 0, 0, 0, 0); return 0, ENOSYS"),
+			prepend("runtime/os_linux.go", "fcntl", "return simFcntl(fd, cmd, arg)"),
+			prepend("runtime/fds_unix.go", "checkfds", "return"),
+		},
+	)
+	for _, arch := range []string{"amd64", "arm64"} {
+		all = append(all, replace("syscall/zsyscall_linux_"+arch+".go", "", "rawSyscallNoError(", "simSyscallNoError("))
+	}
+	for _, call := range strings.Fields("Open(uintptr Close(pd Wait(pd Reset(pd SetDeadline(fd Unblock(pd") {
+		all = append(all, replace("internal/poll/fd_poll_runtime.go", "", "runtime_poll"+call, "(*simPoller)."+call))
+	}
+	return all
+}
+
+// speed saves a guest system calls and page faults. Most incarnations live for milliseconds.
+func speed() []patch {
+	return []patch{
+		prepend("runtime/cgroup_linux.go", "defaultGOMAXPROCSInit", "return"),
+		replace("runtime/signal_unix.go", "initsig", "t.flags == 0 ||", "t.flags&(_SigThrow|_SigPanic) == 0 ||"),
+		replace("runtime/mem_linux.go", "sysMapOS", "setVMAName(p, n, vmaName)", `if vmaName == "heap" && simTHP { sysHugePageOS(p, n) }`),
+		prepend("runtime/set_vma_name_linux.go", "setVMAName", "return"),
+	}
+}

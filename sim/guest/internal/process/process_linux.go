@@ -1,0 +1,157 @@
+//go:build linux && (amd64 || arm64)
+
+package process
+
+import (
+	"fmt"
+	"sync/atomic"
+	"syscall"
+	"time"
+	"unsafe"
+
+	"golang.org/x/sys/unix"
+
+	"distsim/sim/guest/internal/system/wire"
+)
+
+// Process is one incarnation. Its first Step starts it, and Kill must follow.
+type Process struct {
+	command Command
+	mailbox *mailbox
+	pid     int           // 0: not started, or reaped
+	began   time.Duration // its CPU time when the step was first seen to take long; 0: not yet
+	answers int
+}
+
+// New prepares a process.
+func New(c Command) *Process { return &Process{command: c} }
+
+// Step sends a batch of events, and waits for the first batch of effects.
+func (p *Process) Step(events []byte) Reply {
+	first := p.mailbox == nil
+	if first {
+		var err error
+		if p.mailbox, err = takeMailbox(); err != nil {
+			return failed(err)
+		}
+	}
+	box := p.mailbox.Mailbox
+	box.EventsLen, p.began = uint32(copy(box.Events[:], events)), 0
+	p.handOver(!first)
+	if first {
+		var err error
+		if p.pid, err = start(&p.command, p.mailbox.fd); err != nil {
+			return failed(err)
+		}
+	}
+	return p.await()
+}
+
+func failed(err error) Reply { return Reply{End: &End{Status: "cannot start: " + err.Error()}} }
+
+// Answer lets a guest go on whose batch has ended with wire.Ask.
+func (p *Process) Answer(errno int64) Reply {
+	if p.answers++; p.answers%16 == 0 && p.overdue() { // a loop that prints is never silent for long
+		return p.quit()
+	}
+	p.mailbox.Errno = uint32(errno)
+	p.handOver(true)
+	return p.await()
+}
+
+// The operations of futex(2).
+const futexWait, futexWake = 0, 1
+
+func (p *Process) handOver(wake bool) {
+	box := p.mailbox.Mailbox
+	box.EffectsLen, box.PrintedLen = 0, 0
+	atomic.StoreUint32(&box.Turn, wire.GuestsTurn)
+	if wake {
+		syscall.RawSyscall(syscall.SYS_FUTEX, uintptr(unsafe.Pointer(&box.Turn)), futexWake, 1)
+	}
+}
+
+// patience is how long await sleeps before it looks at the process.
+var patience = syscall.NsecToTimespec(int64(10 * time.Millisecond))
+
+// await waits in a raw system call: most steps are over before Go's scheduler could use the processor
+// otherwise. The signal with which the scheduler preempts a goroutine ends the wait early.
+func (p *Process) await() Reply {
+	turn := &p.mailbox.Turn
+	for atomic.LoadUint32(turn) == wire.GuestsTurn {
+		_, _, e := syscall.RawSyscall6(syscall.SYS_FUTEX, uintptr(unsafe.Pointer(turn)), futexWait, wire.GuestsTurn, uintptr(unsafe.Pointer(&patience)), 0, 0)
+		if e != syscall.ETIMEDOUT && e != syscall.EINTR {
+			continue
+		}
+		if status, gone := p.reap(syscall.WNOHANG); gone {
+			return p.reply(&End{Status: status})
+		}
+		if p.overdue() {
+			return p.quit()
+		}
+	}
+	return p.reply(nil)
+}
+
+func (p *Process) reply(end *End) Reply {
+	box := p.mailbox.Mailbox
+	return Reply{box.Effects[:min(int(box.EffectsLen), len(box.Effects))], box.Printed[:min(int(box.PrintedLen), len(box.Printed))], end}
+}
+
+// overdue counts CPU time, so that a loaded machine or a debugger does not make a guest hang.
+func (p *Process) overdue() bool {
+	const cpuClock = 2 // CPUCLOCK_SCHED, as clock_getcpuclockid(3) encodes it
+	var t unix.Timespec
+	if p.command.Limit < 0 || unix.ClockGettime(int32(^p.pid<<3|cpuClock), &t) != nil {
+		return false
+	}
+	if p.began == 0 {
+		p.began = time.Duration(t.Nano())
+	}
+	return time.Duration(t.Nano())-p.began > p.command.Limit
+}
+
+// quit has the guest's runtime print its stacks and exit.
+func (p *Process) quit() Reply {
+	p.mailbox.PrintedLen = 0
+	_ = syscall.Kill(p.pid, syscall.SIGQUIT) // it is our child, and not reaped
+	for range 1000 {
+		if _, gone := p.reap(syscall.WNOHANG); gone {
+			break
+		}
+		time.Sleep(5 * time.Millisecond)
+	}
+	return p.reply(&End{Hung: true})
+}
+
+// reap reports whether the process has ended, and how.
+func (p *Process) reap(options int) (status string, gone bool) {
+	var s syscall.WaitStatus
+	pid, err := syscall.Wait4(p.pid, &s, options, nil)
+	for err == syscall.EINTR {
+		pid, err = syscall.Wait4(p.pid, &s, options, nil)
+	}
+	if err == nil && pid == 0 {
+		return "", false
+	}
+	p.pid = 0
+	switch {
+	case err != nil:
+		return err.Error(), true
+	case s.Signaled():
+		return "signal: " + s.Signal().String(), true
+	}
+	return fmt.Sprint("exit status ", s.ExitStatus()), true
+}
+
+// Kill ends the process, and waits until it is gone.
+func (p *Process) Kill() {
+	if p.pid != 0 {
+		_ = syscall.Kill(p.pid, syscall.SIGKILL) // likewise
+		p.reap(0)
+	}
+	if p.mailbox != nil {
+		p.mailbox.release()
+		p.mailbox = nil
+	}
+}

@@ -1,0 +1,88 @@
+// Package hooks is the interface between the patched Go runtime and the system layer. The runtime
+// imports it, so it holds only data, and any change to it rebuilds the whole standard library of a guest.
+//
+// A guest has one thread, and runs one goroutine until that waits. Nothing here needs a lock.
+package hooks
+
+import "unsafe"
+
+// A Goroutine identifies one for Runtime.Ready. Zero is none.
+type Goroutine uintptr
+
+// Runtime is what the runtime offers. It is complete before any package is initialized.
+var Runtime struct {
+	// Current returns the running goroutine, and the number that stacks print for it.
+	Current func() (g Goroutine, id uint64)
+
+	// Park suspends the running goroutine until Ready is called for it, or until the monotonic
+	// clock reaches a deadline; 0 is none.
+	Park func(deadline int64)
+
+	// Ready makes a goroutine runnable if it is in Park.
+	Ready func(Goroutine)
+
+	// OnIdle starts a goroutine that runs only while no other is runnable. Stack dumps leave it out.
+	OnIdle func(func())
+
+	// Run is for that goroutine. It fires the timers that are due, and returns when all other
+	// goroutines wait. next is when the earliest timer is due that one of them waits for, or 0.
+	Run func() (next int64)
+
+	// Random draws from the stream that math/rand uses.
+	Random func() uint64
+
+	// Syscall makes a real system call.
+	Syscall func(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2, errno uintptr)
+}
+
+// The clocks of the guest, in nanoseconds. The system layer sets them at the start of each step.
+var (
+	Mono       int64 = 1 // never decreases
+	WallOffset int64     // the wall clock minus Mono
+)
+
+// What the runtime reports.
+var (
+	Schedule uint64 // a hash of the order in which goroutines have run
+	Switches uint64 // how often another goroutine has got its turn
+	Signals  bool   // the program waits for signals, so it is not deadlocked
+)
+
+// What the system layer provides.
+var (
+	// Syscall answers the program's system calls. While it is nil they fail with ENOSYS.
+	Syscall func(*Call) (result, errno uintptr)
+
+	// Exit ends the process.
+	Exit func(code int)
+
+	// Main, if set, runs in place of the program's main function.
+	Main func()
+
+	// Poller stands in for the runtime's network poller.
+	Poller interface {
+		Open(fd uintptr) (ctx uintptr, errno int)
+		Close(ctx uintptr)
+		Wait(ctx uintptr, mode int) (code int)
+		Reset(ctx uintptr, mode int) (code int)
+		SetDeadline(ctx uintptr, d int64, mode int)
+		Unblock(ctx uintptr)
+	}
+
+	// Stall, if set, is called before each lock or channel operation, and may call Runtime.Park.
+	Stall func()
+
+	// Printed receives what the runtime prints, such as the report of a panic, and PrintedLen counts it.
+	// Both lie in memory that outlives the process.
+	Printed    []byte
+	PrintedLen *uint32
+)
+
+// A Call is a system call.
+type Call struct {
+	Trap uintptr
+	Args [6]uintptr
+
+	// Stack repeats the arguments that point into the caller's stack, as pointers that follow it if it moves.
+	Stack [6]unsafe.Pointer
+}

@@ -1,0 +1,67 @@
+//go:build linux && (amd64 || arm64)
+
+package linux
+
+import (
+	"sync/atomic"
+	"syscall"
+	"unsafe"
+
+	"distsim/sim/guest/internal/system/hooks"
+	"distsim/sim/guest/internal/system/wire"
+)
+
+// The operations of futex(2).
+const futexWait, futexWake = 0, 1
+
+// mailbox is the guest's end of the connection to the simulator.
+type mailbox struct{ box *wire.Mailbox }
+
+// connect maps the mailbox, which holds the first batch of events.
+func (b *mailbox) connect() {
+	at, _, e := hooks.Runtime.Syscall(syscall.SYS_MMAP, 0, unsafe.Sizeof(*b.box), syscall.PROT_READ|syscall.PROT_WRITE, syscall.MAP_SHARED, wire.MailboxFD, 0)
+	if e != 0 {
+		println("this program was built as a guest of distsim, and runs only in a simulation")
+		syscall.Exit(2)
+	}
+	b.box = (*wire.Mailbox)(toPointer(at))
+	hooks.Printed, hooks.PrintedLen = b.box.Printed[:], &b.box.PrintedLen
+}
+
+func (b *mailbox) events() []byte { return b.box.Events[:b.box.EventsLen] }
+
+// emit adds an effect to the batch.
+func (b *mailbox) emit(m *wire.Message) {
+	const room = 2 // for Ask
+	if !wire.Fits(b.box.Effects[:b.box.EffectsLen:len(b.box.Effects)-room], m) {
+		b.ask()
+	}
+	b.append(m)
+}
+
+func (b *mailbox) append(m *wire.Message) {
+	b.box.EffectsLen = uint32(len(wire.Append(b.box.Effects[:b.box.EffectsLen], m)))
+}
+
+// ask has the simulator apply the effects so far, and returns the outcome of the last one. No time passes,
+// and no other goroutine runs. It leaves the batch of events as it is.
+func (b *mailbox) ask() errno {
+	b.append(&wire.Message{Kind: wire.Ask})
+	b.yield()
+	return errno(b.box.Errno)
+}
+
+// send ends the batch with m, and returns when the next step begins.
+func (b *mailbox) send(m *wire.Message) {
+	b.emit(m)
+	b.yield()
+}
+
+func (b *mailbox) yield() {
+	turn := uintptr(unsafe.Pointer(&b.box.Turn))
+	atomic.StoreUint32(&b.box.Turn, wire.HostsTurn)
+	hooks.Runtime.Syscall(syscall.SYS_FUTEX, turn, futexWake, 1, 0, 0, 0)
+	for atomic.LoadUint32(&b.box.Turn) == wire.HostsTurn {
+		hooks.Runtime.Syscall(syscall.SYS_FUTEX, turn, futexWait, wire.HostsTurn, 0, 0, 0)
+	}
+}

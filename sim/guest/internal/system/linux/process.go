@@ -1,0 +1,127 @@
+//go:build linux && (amd64 || arm64)
+
+package linux
+
+import (
+	"syscall"
+
+	"distsim/sim/guest/internal/system/hooks"
+	"distsim/sim/guest/internal/system/wire"
+)
+
+// Every guest is the same process of the user root, on a machine of the same size.
+const (
+	pid      = 100
+	memory   = 8 << 30
+	noLimit  = ^uint64(0)
+	cpuCount = 4
+)
+
+// initProcess registers the calls about the process and its machine.
+func (s *system) initProcess() {
+	s.answer(pid, 0, syscall.SYS_GETPID, syscall.SYS_GETTID, syscall.SYS_GETPGID)
+	s.answer(1, 0, syscall.SYS_GETPPID)
+	s.answer(0, 0, syscall.SYS_GETUID, syscall.SYS_GETEUID, syscall.SYS_GETGID, syscall.SYS_GETEGID, syscall.SYS_GETGROUPS,
+		syscall.SYS_SETRLIMIT, syscall.SYS_SCHED_YIELD, syscall.SYS_MLOCK, syscall.SYS_MUNLOCK, syscall.SYS_MLOCKALL, syscall.SYS_MUNLOCKALL)
+	s.calls[sysGetrandom] = func(c *call) (int, errno) { return fillRandom(c.bytes(0)) }
+	s.calls[syscall.SYS_UNAME] = s.uname
+	s.calls[syscall.SYS_SYSINFO] = sysinfo
+	s.calls[syscall.SYS_GETRUSAGE] = getrusage
+	s.calls[syscall.SYS_GETRLIMIT] = func(c *call) (int, errno) { return limit(c.int(0), (*syscall.Rlimit)(c.pointer(1))) }
+	s.calls[syscall.SYS_PRLIMIT64] = func(c *call) (int, errno) { return limit(c.int(1), (*syscall.Rlimit)(c.pointer(3))) }
+	s.calls[syscall.SYS_SCHED_GETAFFINITY] = affinity
+	s.calls[syscall.SYS_GETTIMEOFDAY] = gettimeofday
+	s.calls[syscall.SYS_CLOCK_GETTIME] = s.clockGettime
+	s.calls[syscall.SYS_NANOSLEEP] = nanosleep
+
+	syscall.Unsetenv("DISTSIM_SEED")
+	if name, ok := syscall.Getenv(wire.FuncEnv); ok { // until that Func replaces it
+		hooks.Main = func() { panic("the guest.Func at " + name + " does not exist in the guest's build of the package") }
+	}
+}
+
+func (s *system) uname(c *call) (int, errno) {
+	u := (*[6][65]byte)(c.pointer(0))
+	*u = [6][65]byte{}
+	for i, field := range [...]string{"Linux", s.hostname, "6.1.0", "distsim", machineName} {
+		copy(u[i][:], field)
+	}
+	return 0, 0
+}
+
+func sysinfo(c *call) (int, errno) {
+	*(*syscall.Sysinfo_t)(c.pointer(0)) = syscall.Sysinfo_t{Uptime: hooks.Mono / 1e9, Totalram: memory, Freeram: memory / 2, Procs: 1, Unit: 1}
+	return 0, 0
+}
+
+func getrusage(c *call) (int, errno) {
+	*(*syscall.Rusage)(c.pointer(1)) = syscall.Rusage{}
+	return 0, 0
+}
+
+func limit(resource int, to *syscall.Rlimit) (int, errno) {
+	switch {
+	case to == nil:
+	case resource == syscall.RLIMIT_NOFILE:
+		*to = syscall.Rlimit{Cur: maxDescriptors, Max: maxDescriptors}
+	default:
+		*to = syscall.Rlimit{Cur: noLimit, Max: noLimit}
+	}
+	return 0, 0
+}
+
+func affinity(c *call) (int, errno) {
+	if c.int(1) < 8 {
+		return 0, syscall.EINVAL
+	}
+	*(*uint64)(c.pointer(2)) = 1<<cpuCount - 1
+	return 8, 0
+}
+
+func wallClock() int64 { return hooks.Mono + hooks.WallOffset }
+
+func gettimeofday(c *call) (int, errno) {
+	if p := c.pointer(0); p != nil {
+		*(*syscall.Timeval)(p) = syscall.NsecToTimeval(wallClock())
+	}
+	return 0, 0
+}
+
+func (s *system) clockGettime(c *call) (int, errno) {
+	const realtime, monotonic, monotonicRaw, realtimeCoarse, monotonicCoarse, boottime = 0, 1, 4, 5, 6, 7
+	hooks.Mono++ // as in time.Now
+	to := (*syscall.Timespec)(c.pointer(1))
+	switch c.int(0) {
+	case realtime, realtimeCoarse:
+		*to = syscall.NsecToTimespec(wallClock())
+	case monotonic, monotonicRaw, monotonicCoarse, boottime:
+		*to = syscall.NsecToTimespec(hooks.Mono)
+	default:
+		return s.refuse("clock_gettime for CPU time", syscall.EINVAL)
+	}
+	return 0, 0
+}
+
+func nanosleep(c *call) (int, errno) {
+	d := (*syscall.Timespec)(c.pointer(0)).Nano()
+	if d < 0 {
+		return 0, syscall.EINVAL
+	}
+	hooks.Runtime.Park(hooks.Mono + min(d, 1<<61))
+	return 0, 0
+}
+
+// callName names the calls that programs are known to try, and numbers the others.
+func callName(trap uintptr) string {
+	switch trap {
+	case syscall.SYS_CLONE, syscall.SYS_EXECVE:
+		return "starting a process"
+	case syscall.SYS_KILL, syscall.SYS_TGKILL:
+		return "sending a signal"
+	case syscall.SYS_EPOLL_CREATE1:
+		return "epoll"
+	case syscall.SYS_INOTIFY_INIT1:
+		return "inotify"
+	}
+	return "system call " + itoa(int(trap)) + " of linux/" + archName
+}

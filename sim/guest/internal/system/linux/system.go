@@ -1,0 +1,156 @@
+//go:build linux && (amd64 || arm64)
+
+// Package linux is the operating system as a guest sees it. It answers the program's system calls from
+// its own state, and exchanges events and effects with the simulator. No call reaches the real system:
+// one that is not simulated fails with ENOSYS, and is reported.
+//
+// It exports nothing, so that a change here does not rebuild the packages that depend on package time.
+package linux
+
+import (
+	"runtime"
+	"syscall"
+
+	"distsim/sim/guest/internal/system/hooks"
+	"distsim/sim/guest/internal/system/wire"
+)
+
+// system is the state of one incarnation.
+type system struct {
+	mailbox
+	calls    [512]handler // by number
+	hostname string
+	refused  map[string]bool // what has been reported
+	waiting  int             // goroutines that wait for the network or the disk
+
+	descriptors
+	network
+	disk
+}
+
+// A handler answers one system call.
+type handler func(c *call) (int, errno)
+
+type errno = syscall.Errno
+
+// init boots the guest. It does nothing in a program that was built without the overlay.
+func init() {
+	if hooks.Runtime.Run == nil {
+		return
+	}
+	s := &system{refused: map[string]bool{}}
+	s.connect()
+	s.initDescriptors()
+	s.initProcess()
+	s.initNetwork()
+	s.initDisk()
+	for s.receive(); s.hostname == ""; s.receive() { // the files may fill several batches
+		s.send(&wire.Message{Kind: wire.Idle})
+	}
+	hooks.Syscall, hooks.Exit = s.syscall, s.exit
+	hooks.Runtime.OnIdle(s.serve)
+	confine()
+}
+
+// serve ends each step, and begins the next.
+func (s *system) serve() {
+	for {
+		next := hooks.Runtime.Run()
+		s.flushNetwork()
+		if next == 0 && s.waiting == 0 && !hooks.Signals {
+			s.deadlock("all goroutines are blocked, and none waits for a timer, the network or the disk")
+		}
+		s.send(&wire.Message{Kind: wire.Idle, Time: next, ID: int64(hooks.Schedule), N: int64(hooks.Switches)})
+		hooks.Switches = 0
+		s.receive()
+	}
+}
+
+// receive handles the batch of events in the mailbox.
+func (s *system) receive() {
+	var m wire.Message
+	for batch, ok := wire.Next(s.events(), &m); ok; batch, ok = wire.Next(batch, &m) {
+		switch {
+		case m.Kind == wire.Clock:
+			hooks.Mono, hooks.WallOffset = max(hooks.Mono, m.Time), m.N-m.Time
+		case m.Kind == wire.Boot:
+			s.hostname = m.Name
+			s.bootNetwork(&m)
+			s.bootDisk()
+		case m.Kind.OfNetwork():
+			s.networkEvent(&m)
+		case m.Kind.OfDisk() || m.Kind == wire.Seed:
+			s.diskEvent(&m)
+		}
+	}
+}
+
+func (s *system) syscall(c *hooks.Call) (result, failure uintptr) {
+	n, e := s.dispatch((*call)(c))
+	if e != 0 {
+		return ^uintptr(0), uintptr(e)
+	}
+	return uintptr(n), 0
+}
+
+func (s *system) dispatch(c *call) (int, errno) {
+	switch {
+	case c.Trap < uintptr(len(s.calls)) && s.calls[c.Trap] != nil:
+		return s.calls[c.Trap](c)
+	case c.Trap == wire.TrapMain:
+		hooks.Main = *(*func())(c.pointer(0))
+		return 0, 0
+	case c.Trap == wire.TrapNote:
+		return s.note(c.bytes(0))
+	}
+	return s.refuse(callName(c.Trap), syscall.ENOSYS)
+}
+
+// refuse fails a call that is not simulated, and reports that once.
+func (s *system) refuse(what string, e errno) (int, errno) {
+	if !s.refused[what] {
+		s.refused[what] = true
+		s.emit(&wire.Message{Kind: wire.Refused, Name: what})
+	}
+	return 0, e
+}
+
+func (s *system) note(data []byte) (int, errno) {
+	if len(data) > wire.MaxData {
+		return 0, syscall.EMSGSIZE
+	}
+	_, id := hooks.Runtime.Current()
+	s.flushNetwork()
+	s.emit(&wire.Message{Kind: wire.Note, ID: int64(id), Data: data})
+	return 0, 0
+}
+
+// exit does not return: the simulator kills the process.
+func (s *system) exit(code int) {
+	s.flushNetwork()
+	s.send(&wire.Message{Kind: wire.Exit, N: int64(code), Data: stacks(false)})
+}
+
+// deadlock does not return either.
+func (s *system) deadlock(what string) {
+	s.send(&wire.Message{Kind: wire.Deadlock, Name: what, Data: stacks(true)})
+}
+
+func stacks(all bool) []byte {
+	b := make([]byte, wire.MaxData)
+	return b[:runtime.Stack(b, all)]
+}
+
+// A waiter is the place of one goroutine that waits for the network or the disk.
+type waiter struct{ g hooks.Goroutine }
+
+// wait parks the running goroutine until w.wake or a deadline on the monotonic clock; 0 is none.
+func (s *system) wait(w *waiter, deadline int64) {
+	w.g, _ = hooks.Runtime.Current()
+	s.waiting++
+	hooks.Runtime.Park(deadline)
+	s.waiting--
+	w.g = 0
+}
+
+func (w *waiter) wake() { hooks.Runtime.Ready(w.g) }

@@ -1,0 +1,159 @@
+package guest
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"distsim/sim"
+	"distsim/sim/guest/internal/build"
+	"distsim/sim/guest/internal/disk"
+	"distsim/sim/guest/internal/host"
+	"distsim/sim/guest/internal/network"
+	"distsim/sim/guest/internal/process"
+)
+
+// A Program is a Go program that can run as a node. [Build], [Package] and [Func] return one. Its fields
+// are options; a copy with other options shares the executable.
+type Program struct {
+	// Env is the whole environment of the process, as NAME=VALUE. It has the placeholders of [Program.Node].
+	Env []string
+
+	// Files are there whenever the node boots, such as its configuration: content by absolute path. The
+	// content has the placeholders of [Program.Node].
+	Files map[string]string
+
+	// Views turn lines of the program's output into the fields of its view.
+	Views []Pattern
+
+	// Restart, if set, is after how long a supervisor starts the program again when it has exited.
+	// Otherwise an exit is a failure, except with status 0 on a client or from a Func.
+	Restart time.Duration
+
+	// RestartOnPanic has the supervisor restart the program after a panic too. It needs Restart.
+	RestartOnPanic bool
+
+	// StrictDirs makes a new, renamed or removed name durable only when its directory is synced, which is all
+	// that POSIX promises. By default the sync of a file also saves the names made before it, as on ext4.
+	StrictDirs bool
+
+	// Hang is the CPU time for which the program may compute without waiting. After that it violates the
+	// property "hang". 0 means 5 seconds, and negative means no limit.
+	Hang time.Duration
+
+	name   string
+	target build.Target
+	fn     string // the value of wire.FuncEnv; "": the program's main runs
+}
+
+// A Pattern sets view fields whenever a line of the program's output matches. Each named group sets the field
+// of that name, and Set gives fields constant values. Integers become numeric fields. The fields "role" and
+// "term" let faults aim at the leader:
+//
+//	guest.Pattern{Match: regexp.MustCompile(`became (?P<role>\w+) at term (?P<term>\d+)`)}
+type Pattern struct {
+	Match *regexp.Regexp
+	Set   map[string]string
+}
+
+const defaultHang = 5 * time.Second
+
+// startDir is the folder of the test's package, even if the test leaves it.
+var startDir, _ = os.Getwd()
+
+// Build compiles a main package as a guest: a folder such as "./cmd/kvd", an import path, or "path@version",
+// which is fetched without changing the module. It fails the test if that does not compile. It skips the
+// test where guests cannot run, and if the program needs cgo.
+func Build(t testing.TB, pkg string) Program {
+	t.Helper()
+	p := Package(pkg)
+	if funcs.any() { // meanwhile; Node reports the error
+		go func() { _, _ = build.Build(ownTarget()) }()
+	}
+	switch _, err := p.executable(); {
+	case errors.Is(err, errors.ErrUnsupported):
+		t.Skip(err)
+	case err != nil:
+		t.Fatal(err)
+	}
+	return p
+}
+
+// Package is [Build] for code that has no test, such as a scenario. The program is compiled by the first
+// call of [Program.Node].
+func Package(pkg string) Program {
+	return Program{name: programName(pkg), target: build.Target{Dir: startDir, Package: pkg}}
+}
+
+var majorVersion = regexp.MustCompile(`/v\d+$`)
+
+// programName is the name that go install gives an executable.
+func programName(pkg string) string {
+	pkg, _, _ = strings.Cut(filepath.ToSlash(pkg), "@")
+	if strings.HasPrefix(pkg, ".") {
+		pkg = path.Join(filepath.ToSlash(startDir), pkg)
+	}
+	return path.Base(majorVersion.ReplaceAllString(pkg, ""))
+}
+
+func (p Program) executable() (*build.Executable, error) {
+	if p.target.Package == "" || strings.HasPrefix(p.target.Package, "-") {
+		return nil, fmt.Errorf("guest: %q is no package; get a Program from Build, Package or Func", p.target.Package)
+	}
+	exe, err := build.Build(p.target)
+	if err != nil {
+		return nil, fmt.Errorf("guest: cannot build %s: %w", p.name, err)
+	}
+	return exe, nil
+}
+
+// Node returns a build function for AddServer, AddClient or AddBuild. Each incarnation is a new process
+// with these arguments, in which {node} stands for the node's name (n2), {n} for its number (2), and {ip} for
+// its address (10.0.0.2). It panics if the program cannot be built, or its options are invalid.
+func (p Program) Node(args ...string) func() sim.Node {
+	exe, err := p.executable()
+	if err = cmp.Or(err, p.check(args)); err != nil {
+		panic(err)
+	}
+	args, env, limit := slices.Clone(args), slices.Clone(p.Env), cmp.Or(p.Hang, defaultHang)
+	spec := host.Spec{
+		Name: p.name, Digest: exe.Digest, Limit: limit, Expand: expand,
+		Disk:      disk.Options{StrictDirs: p.StrictDirs, Files: p.Files},
+		MayReturn: p.fn != "", Restart: p.Restart, RestartOnPanic: p.RestartOnPanic,
+		Start: func(id sim.NodeID, incarnation uint32, seed uint64) host.Process {
+			return process.New(process.Command{
+				Executable: exe.File, Emulator: exe.Emulator, Seed: seed, Limit: limit,
+				Args: append([]string{p.name}, expandAll(args, id)...),
+				Env:  append(expandAll(env, id), p.ownEnv(id, incarnation)...),
+			})
+		},
+	}
+	for _, v := range p.Views {
+		spec.Patterns = append(spec.Patterns, host.Pattern(v))
+	}
+	return host.New(spec)
+}
+
+func expand(text string, id sim.NodeID) string {
+	if !strings.Contains(text, "{") {
+		return text
+	}
+	return strings.NewReplacer("{node}", id.String(), "{n}", strconv.Itoa(id.Ordinal()), "{ip}", network.IP(id)).Replace(text)
+}
+
+func expandAll(texts []string, id sim.NodeID) []string {
+	out := make([]string, len(texts))
+	for i, text := range texts {
+		out[i] = expand(text, id)
+	}
+	return out
+}

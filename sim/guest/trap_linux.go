@@ -1,0 +1,20 @@
+package guest
+
+import (
+	"fmt"
+	"syscall"
+	"unsafe"
+
+	"distsim/sim/guest/internal/system/wire"
+)
+
+func replaceMain(main func()) {
+	syscall.RawSyscall(wire.TrapMain, uintptr(unsafe.Pointer(&main)), 0, 0)
+}
+
+func sendNote(data []byte) error {
+	if _, _, e := syscall.RawSyscall(wire.TrapNote, uintptr(unsafe.Pointer(&data[0])), uintptr(len(data)), 0); e != 0 {
+		return fmt.Errorf("guest.Do cannot record a value of %d bytes; the limit is %d: %w", len(data), wire.MaxData, e)
+	}
+	return nil
+}

@@ -1,0 +1,44 @@
+package sim
+
+import "time"
+
+// hostedKernel implements hosted.Kernel.
+type hostedKernel struct{ e *Env }
+
+func (k hostedKernel) Digest(x uint64) {
+	if !k.e.dead {
+		k.e.w.trace.mix(x)
+	}
+}
+
+func (k hostedKernel) Fail(property, detail, stack string) {
+	if e := k.e; !e.dead {
+		e.w.violate(Violation{Property: property, Detail: detail, Stack: stack, Nodes: []NodeID{e.m.id}})
+		e.w.Stop()
+	}
+}
+
+func (k hostedKernel) RestartAfter(d time.Duration) {
+	id, inc := k.e.m.id, k.e.m.inc
+	if k.e.dead {
+		return
+	}
+	k.e.w.After(Time(d), func(w *World) {
+		if w.Halted(id) && w.Incarnation(id) == inc {
+			w.Restart(id)
+		}
+	})
+}
+
+func (k hostedKernel) InvokedBy(process int) int {
+	e := k.e
+	if e.dead {
+		return process
+	}
+	if process == 0 {
+		process = e.Process()
+		e.m.gen++
+	}
+	e.w.ops[len(e.w.ops)-1].Process = process
+	return process
+}

@@ -1,0 +1,4 @@
+package hosted
+
+// Accounts is the part of Kernel about accounts.
+type Accounts interface{}

@@ -1,0 +1,4 @@
+package hosted
+
+// Disk is the part of Kernel about disk.
+type Disk interface{}

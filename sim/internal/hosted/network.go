@@ -1,0 +1,4 @@
+package hosted
+
+// Network is the part of Kernel about network.
+type Network interface{}
