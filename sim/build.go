@@ -26,6 +26,7 @@ func (w *World) AddBuild(id NodeID, name string, build func() Node) {
 	}
 	assert(!slices.Contains(m.names(), name), "%v has two builds called %s", id, name)
 	m.builds = append(m.builds, namedBuild{name, build})
+	w.noteBuild(id, build)
 }
 
 // Builds lists the builds of a machine by name, in the order in which they were

@@ -10,6 +10,7 @@ const (
 	input   = "distsim/sim/input/..."
 	role    = "distsim/sim/role"
 	hosted  = "distsim/sim/internal/hosted"
+	guests  = "distsim/internal/guests"
 	phrase  = "distsim/sim/transcript/phrase"
 )
 
@@ -25,7 +26,7 @@ func Design() Rules {
 			{"distsim/cmd/simfleet/...", "distsim/cmd/simfleet/...", "its server would double the time that simctl takes to build"},
 		},
 		Reach: []Reach{
-			{"distsim/sim", []string{"std", "distsim/sim", history, role, hosted},
+			{"distsim/sim", []string{"std", "distsim/sim", history, role, hosted, guests},
 				"whoever imports sim compiles only the standard library"},
 		},
 	}
@@ -35,11 +36,13 @@ func arrows() []Arrow {
 	return []Arrow{
 		{history, []string{"std", history},
 			"a history is data that any checker can read"},
-		{"distsim/sim", []string{"std", "distsim/sim/history", role, hosted},
+		{"distsim/sim", []string{"std", "distsim/sim/history", role, hosted, guests},
 			"the kernel knows no protocol, fault or checker"},
-		{hosted, []string{"std"},
+		{hosted, []string{"std", guests},
 			"the kernel imports it"},
-		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, "distsim/sim/guest/...", "golang.org/x/sys/unix", "github.com/gofrs/flock"},
+		{guests, []string{"std"},
+			"the kernel imports it"},
+		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, guests, "distsim/sim/guest/...", "golang.org/x/sys/unix", "github.com/gofrs/flock"},
 			"a guest is a node like any other, and does not know how it is tested"},
 		{"distsim/sim/guest/internal/system/...", []string{"std", "distsim/sim/guest/internal/system/..."},
 			"it becomes a part of a guest's standard library"},
@@ -55,13 +58,13 @@ func arrows() []Arrow {
 			"runs of any build and protocol compare"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input},
+		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests},
 			"a plan means one run, for every caller and every protocol"},
 		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/internal/...", input, rapid},
 			"simtest drives any protocol, so it knows none"},
 		{"distsim/sim/simtest/internal/fixtures/...", []string{"std", "distsim/sim", history, "distsim/nodes/wal/...", "distsim/checker/spec", "distsim/sim/simtest/internal/fixtures/kv"},
 			"the fixtures are written as a user would, and do not know how they are tested"},
-		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, "distsim/faults"},
+		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, guests, "distsim/faults"},
 			"faults are values; they strike whatever runs"},
 		{"distsim/faults/planfile", []string{"std", "distsim/sim", history, "distsim/faults", input, yaml},
 			"the codec is the only part of faults that sees YAML"},

@@ -7,6 +7,7 @@ import (
 	"hash/crc32"
 	"time"
 
+	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/guest/internal/disk"
 	"distsim/sim/guest/internal/network"
@@ -59,11 +60,15 @@ type node struct {
 
 // New returns a build function for a guest.
 func New(spec Spec) func() sim.Node {
-	return func() sim.Node {
+	return guests.Mark(func() sim.Node {
 		n := &node{spec: &spec, logs: logs{patterns: spec.Patterns}}
 		n.proc = sim.NewProc(n.run)
 		return n
-	}
+	})
+}
+
+func (n *node) Program() guests.Program {
+	return guests.Program{Name: n.spec.Name, Digest: n.spec.Digest}
 }
 
 func (n *node) Host(k hosted.Kernel) { n.kernel = k }

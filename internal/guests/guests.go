@@ -1,0 +1,49 @@
+// Package guests tells the planners, the faults and the test drivers which nodes of a world are guests, without
+// adding names to package sim. It knows that before they boot.
+package guests
+
+import "reflect"
+
+// A Machine is a node that runs a guest in at least one of its builds.
+type Machine struct {
+	ID       uint32    // a sim.NodeID
+	Programs []Program // of its builds, in the order in which they were added
+	Stalls   []*Stall  // in force
+}
+
+// A Program is what a guest runs.
+type Program struct {
+	Name   string // for messages
+	Digest string // of its executable
+}
+
+// A Node is an incarnation of a guest.
+type Node interface{ Program() Program }
+
+// Of lists the guests of a *sim.World. Package sim sets it. The caller must not change the slice.
+//
+// A guest whose build function is wrapped in another function is listed only once it has booted.
+var Of func(world any) []*Machine
+
+// Find returns the guest with an ID in a *sim.World, or nil.
+func Find(world any, id uint32) *Machine {
+	for _, m := range Of(world) {
+		if m.ID == id {
+			return m
+		}
+	}
+	return nil
+}
+
+// Mark wraps a build function so that [Marked] recognizes it. The function must return a [Node] and have no other effect.
+//
+//go:noinline
+func Mark[N any](build func() N) func() N {
+	return func() N { return build() }
+}
+
+// Marked reports whether a build function is a result of [Mark], without calling it. All of those share
+// their code, because Mark is never inlined.
+func Marked[N any](build func() N) bool {
+	return reflect.ValueOf(build).Pointer() == reflect.ValueOf(Mark(build)).Pointer()
+}
