@@ -87,7 +87,7 @@ func (p Program) ownEnv(id sim.NodeID, incarnation uint32) []string {
 	if p.fn != "" {
 		env = append(env, wire.FuncEnv+"="+p.fn)
 	}
-	return append(env, strings.Fields(os.Getenv("XENV"))...)
+	return env
 }
 
 // self is the value of nodeEnv, whatever the program does to its environment; "" outside a guest.

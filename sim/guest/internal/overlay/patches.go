@@ -44,12 +44,13 @@ func scheduler() []patch {
 		replace("runtime/runtime2.go", "", "\tcoroarg ", "\tsimProgram, simParked, simAsleep bool; simTimer *timer; coroarg "),
 		replace(proc, "main", "gcenable()", "gcenable(); simStart()"),
 		replace(proc, "newproc1", "newg.startpc = fn.fn", "newg.startpc = fn.fn; newg.simProgram = sim.started"),
-		replace(proc, "newproc", "newg := newproc1(", "if sim.started { simEnqueue(newproc1(fn, gp, pc, true, waitReasonSleep)); return }; newg := newproc1("),
-		prepend(proc, "ready", "if gp.simParked { simEnqueue(gp); return }"),
+		replace(proc, "newproc", "newg := newproc1(", "if sim.started { simEnqueue(newproc1(fn, gp, pc, false, waitReasonZero)); return }; newg := newproc1("),
+		prepend(proc, "ready", "if gp.simParked { simReady(gp); return }"),
 		prepend(proc, "park_m", "simPass := gp.simProgram && simWaits(gp.waitreason); gp.simParked = simPass"),
 		replace(proc, "park_m", "\tschedule()", "\tif simPass { simPassBaton() }; schedule()"),
 		replace(proc, "goexit0", "\tschedule()", "\tif gp.simProgram { simPassBaton() }; schedule()"),
-		prepend(proc, "Gosched", "simYield(); return"),
+		prepend(proc, "Gosched", "if getg().simProgram { simYield(); return }"),
+		replace("runtime/synctest.go", "synctestRun", "runqput(pp, bubble.main, true)", "_ = pp; simEnqueue(bubble.main)"),
 		replace("runtime/select.go", "selectgo", "cheaprandn(", "simPick("),
 		prepend("runtime/select.go", "selectgo", "simSync()"),
 	}
@@ -82,6 +83,7 @@ func clocks() []patch {
 		replace("runtime/time_nofake.go", "nanotime", "nanotime1()", "simMono()"),
 		replace("runtime/time_nofake.go", "", "//go:linkname nanotime\n", "//go:linkname nanotime runtime.simOwnNanotime\n"),
 		replace("runtime/time.go", "time_runtimeNano", "return nanotime()", "return simReadClock()"),
+		replace("runtime/time.go", "time_runtimeNow", "return time_now()", "return simNow()"),
 		prepend("runtime/time.go", "timers.check", "if bubble == nil && !sim.firing { return now, 0, false }"),
 		// golang.org/x/sys/unix jumps here from assembly, to read the real clock without a system call.
 		replace("syscall/asm_linux_amd64.s", "", "TEXT ·gettimeofday(SB),NOSPLIT,$0-16",
@@ -170,7 +172,7 @@ func speed() []patch {
 	return []patch{
 		prepend("runtime/cgroup_linux.go", "defaultGOMAXPROCSInit", "return"),
 		replace("runtime/signal_unix.go", "initsig", "t.flags == 0 ||", "t.flags&(_SigThrow|_SigPanic) == 0 ||"),
-		replace("runtime/mem_linux.go", "sysMapOS", "setVMAName(p, n, vmaName)", `if vmaName == "heap" && simTHP { sysHugePageOS(p, n) }`),
+		replace("runtime/mem_linux.go", "sysMapOS", "setVMAName(p, n, vmaName)", `if vmaName == "heap" { sysHugePageOS(p, n) }`),
 		prepend("runtime/set_vma_name_linux.go", "setVMAName", "return"),
 	}
 }

@@ -17,12 +17,15 @@ const (
 	cpuCount = 4
 )
 
+const sysPidfdOpen = 434 // on every architecture
+
 // initProcess registers the calls about the process and its machine.
 func (s *system) initProcess() {
 	s.answer(pid, 0, syscall.SYS_GETPID, syscall.SYS_GETTID, syscall.SYS_GETPGID)
 	s.answer(1, 0, syscall.SYS_GETPPID)
 	s.answer(0, 0, syscall.SYS_GETUID, syscall.SYS_GETEUID, syscall.SYS_GETGID, syscall.SYS_GETEGID, syscall.SYS_GETGROUPS,
 		syscall.SYS_SETRLIMIT, syscall.SYS_SCHED_YIELD, syscall.SYS_MLOCK, syscall.SYS_MUNLOCK, syscall.SYS_MLOCKALL, syscall.SYS_MUNLOCKALL)
+	s.answer(0, syscall.ENOSYS, sysPidfdOpen) // package os tries it before it starts a process
 	s.calls[sysGetrandom] = func(c *call) (int, errno) { return fillRandom(c.bytes(0)) }
 	s.calls[syscall.SYS_UNAME] = s.uname
 	s.calls[syscall.SYS_SYSINFO] = sysinfo

@@ -1,0 +1,85 @@
+package build
+
+import (
+	"errors"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"testing"
+	"time"
+)
+
+// module writes a module, and skips the test where guests cannot be built.
+func module(t testing.TB, files map[string]string) string {
+	if err := checkPlatform(runtime.GOOS, runtime.GOARCH); err != nil {
+		t.Skip(err)
+	}
+	dir := t.TempDir()
+	files["go.mod"] = "module example.com/m\n\ngo 1.26\n"
+	for name, text := range files {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
+}
+
+func TestWhatCannotBeBuilt(t *testing.T) {
+	const cgo = "package main\n// int one() { return 1; }\nimport \"C\"\nfunc one() int { return int(C.one()) }\n"
+	for _, c := range []struct {
+		name, pkg string
+		files     map[string]string
+		want      string
+		skips     bool
+	}{
+		{"mistake", ".", map[string]string{"a.go": "package main\nfunc main() { f() }\n"}, "a.go:2:15: undefined: f", false},
+		{"library", ".", map[string]string{"a.go": "package kv\n"}, "is package kv, not a program", false},
+		{"no folder", "./cmd/none", map[string]string{}, "cmd/none", false},
+		{"cgo", ".", map[string]string{"a.go": "package main\nfunc main() { one() }\n", "c.go": cgo}, "needs cgo (in example.com/m)", true},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			_, err := Build(Target{Dir: module(t, c.files), Package: c.pkg})
+			if err == nil || !strings.Contains(err.Error(), c.want) || errors.Is(err, errors.ErrUnsupported) != c.skips {
+				t.Errorf("error %v; want %q, unsupported %t", err, c.want, c.skips)
+			}
+		})
+	}
+}
+
+func TestOtherPlatformsAreToldToUseAContainer(t *testing.T) {
+	for _, platform := range []string{"darwin/arm64", "windows/amd64", "linux/386"} {
+		system, arch, _ := strings.Cut(platform, "/")
+		if err := checkPlatform(system, arch); !errors.Is(err, errors.ErrUnsupported) || !strings.Contains(err.Error(), "docker run") {
+			t.Errorf("%s: %v", platform, err)
+		}
+	}
+}
+
+func TestGuestRefusesToRunAlone(t *testing.T) {
+	exe, err := Build(Target{Dir: module(t, map[string]string{"a.go": "package main\nimport \"os\"\nfunc main() { os.Exit(0) }\n"}), Package: "."})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if exe.Emulator != nil {
+		t.Skip("it is for another architecture")
+	}
+	if out, err := exec.Command(exe.File.Name()).CombinedOutput(); err == nil || !strings.Contains(string(out), "runs only in a simulation") {
+		t.Errorf("output %q, error %v", out, err)
+	}
+}
+
+func TestTrimKeepsWhatIsInUse(t *testing.T) {
+	root, now := t.TempDir(), time.Unix(1e9, 0)
+	for name, used := range map[string]time.Time{"old": now.Add(-time.Hour), "new": now.Add(time.Hour)} {
+		folder := filepath.Join(root, name)
+		if err := errors.Join(os.Mkdir(folder, 0o700), os.Chtimes(folder, used, used)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	trim(root, now)
+	if left, _ := os.ReadDir(root); len(left) != 1 || left[0].Name() != "new" {
+		t.Errorf("left: %v", left)
+	}
+}
