@@ -18,11 +18,15 @@ type Divergence struct {
 // the running hashes kept every 1,024 records, and by what the flight rings still
 // hold. Runs whose records are equal but whose hashes are not part in something
 // only the hash covers (disk bytes, operations): then the interval is named.
+// Of guests it also compares what they sent, wrote and printed, byte by byte.
 func Diverge(a, b *Trace) Divergence {
 	if a.Hash == b.Hash && a.Len == b.Len && a.Fingerprint == b.Fingerprint {
 		return Divergence{Same: true, Seq: a.Len, Message: "the runs are equal"}
 	}
 	if a.keep && b.keep {
+		if d, found := firstOutput(a, b); found {
+			return d
+		}
 		if d, found := firstRecord(a, b); found {
 			return d
 		}
@@ -76,7 +80,8 @@ func differ(a, b *Trace, x, y *Record) Divergence {
 		x.Seq, a.Describe(x), b.Describe(y))}
 }
 
-func firstRecord(a, b *Trace) (Divergence, bool) {
+// firstCore is the first record that differs in what the hash covers.
+func firstCore(a, b *Trace) (Divergence, bool) {
 	as, bs := a.Records(), b.Records()
 	n := min(len(as), len(bs))
 	for i := range n {
@@ -89,6 +94,14 @@ func firstRecord(a, b *Trace) (Divergence, bool) {
 		return Divergence{Seq: uint64(n) + 1, A: a.At(uint64(n) + 1), B: b.At(uint64(n) + 1),
 			Message: fmt.Sprintf("one run ends after record %d", n)}, true
 	}
+	return Divergence{}, false
+}
+
+func firstRecord(a, b *Trace) (Divergence, bool) {
+	if d, found := firstCore(a, b); found {
+		return d, true
+	}
+	as, bs := a.Records(), b.Records()
 	for i := range as { // then payloads or views do
 		if x, y := &as[i], &bs[i]; x.Text != y.Text || !slices.Equal(x.Fields, y.Fields) {
 			d := differ(a, b, x, y)

@@ -8,6 +8,7 @@ type hostedKernel struct{ e *Env }
 func (k hostedKernel) Digest(x uint64) {
 	if !k.e.dead {
 		k.e.w.trace.mix(x)
+		k.keep(output{sum: x})
 	}
 }
 

@@ -21,6 +21,7 @@ type kept struct {
 	texts    []keptText
 	changes  []keptChange
 	digests  map[uint64]uint64 // of the bytes of each write, by record
+	outputs  []output          // of guests
 
 	reader keptReader
 }

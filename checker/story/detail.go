@@ -31,11 +31,13 @@ func (t *Teller) Elaborate(s Step, v sim.Violation) Step {
 		turn = m.text
 	}
 	details := []string{t.erased(r), t.changes(r, v, turn)}
-	if len(r.Fields) == 0 && !s.Impossible {
+	if len(r.Fields) == 0 && !s.Impossible && !t.guests {
 		details[1] = t.effects(r)
 	}
 	cause := t.age(r)
 	switch told := strings.Contains(s.Text+s.Note, t.trigger(r)); {
+	case t.guests:
+		cause = ""
 	case told:
 	case (m.turns || m.own) && r.Kind != sim.KindBoot:
 		cause = join2(t.occasion(r), cause)

@@ -83,7 +83,10 @@ func headline(v sim.Violation, ops []history.Op) string {
 
 // sentence is what an invariant says. A panic names its node instead of its package.
 func sentence(v sim.Violation) string {
-	if v.Stack == "" {
+	switch {
+	case (v.Property == "exit" || v.Property == "deadlock") && len(v.Nodes) == 1 && v.Stack != "":
+		return v.Nodes[0].String() + ": " + v.Detail
+	case v.Stack == "" || v.Property == "hang":
 		return v.Detail
 	}
 	who := "panic: "

@@ -8,6 +8,7 @@ import (
 	"time"
 	"unicode"
 
+	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/transcript/phrase"
@@ -41,6 +42,9 @@ func (t *Teller) event(seq uint64, subject string) moment {
 	if r.Kind == sim.KindBoot && r.Inc > 1 {
 		return t.restart(r, now)
 	}
+	if t.guests {
+		return t.guestEvent(r, was, now, subject)
+	}
 	if line := t.logs[seq]; line != "" {
 		m.text, m.own = fmt.Sprintf("%v: %s", r.Node, plain(line)), true
 		return m
@@ -68,6 +72,9 @@ func (t *Teller) event(seq uint64, subject string) moment {
 // restart is a boot after the first, whatever the node was before it.
 func (t *Teller) restart(r *sim.Record, now belief) moment {
 	m := moment{seq: r.Seq, text: t.trigger(r), note: plain(t.logs[r.Seq])}
+	if t.guests && m.note != "" {
+		m.note = "logs: " + plain(logLine(t.logs[r.Seq]))
+	}
 	if now.leads() {
 		m.text, m.note = m.text+" as "+now.role, join2(t.rivals(r.Node, now, r.Seq), m.note)
 	}
@@ -140,7 +147,7 @@ func (t *Teller) quote(r *sim.Record) string {
 	switch {
 	case words == "" || words == "{}":
 		return name
-	case name == "Request" || name == "Reply" || name == "Answer": // says nothing
+	case t.guests, name == "Request" || name == "Reply" || name == "Answer": // says nothing
 		return words
 	case end == 0 || !strings.ContainsAny((words + " ")[end:end+1], " ,:;(?!"):
 		return name + " " + words
@@ -181,6 +188,9 @@ func (t *Teller) answeredBy(op history.Op) sim.NodeID {
 	r := t.trace.At(op.Returned)
 	if r == nil {
 		return 0
+	}
+	if t.guests {
+		return guesttrace.AnsweredBy(t.trace, r)
 	}
 	if d := t.trace.At(r.Cause); d != nil && d.Kind == sim.KindDeliver && d.Peer != d.Node {
 		return d.Peer

@@ -37,6 +37,8 @@ var promises = map[string]string{
 	"replicas-agree":        "all replicas apply the same value at each position",
 	"panic":                 "the code does not panic",
 	"hang":                  "the code terminates",
+	"exit":                  "a guest does not exit, unless it is a client or has a supervisor",
+	"deadlock":              "the goroutines of a guest do not wait for each other forever",
 	"deterministic":         "the same plan gives the same run",
 	"lasting-leader":        "the leader is stable while it can reach a majority",
 }

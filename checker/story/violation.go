@@ -33,6 +33,9 @@ func (t *Teller) Violation(v sim.Violation, ops []history.Op) *Story {
 		v.Subject = t.common(v)
 	}
 	why := t.index.Slice(start)
+	if t.guests {
+		return t.ofGuests(v, ops, why)
+	}
 	var moments []moment
 	var cast []witness // whose leadership matters
 	if len(ops) > 0 {

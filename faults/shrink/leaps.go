@@ -13,7 +13,10 @@ import (
 // leap tries large random reductions of the best plan, each under a new seed, until the failure is small,
 // the budget is spent, or so many in a row have failed to improve it.
 func (s *searcher) leap() {
-	const patience = 3000
+	patience := 3000
+	if s.best.Seen.Costly {
+		patience = 200
+	}
 	d := dice(s.runs)
 	for idle := 0; idle < patience && !s.best.Small() && !s.over(); idle++ {
 		// Short runs are cheap and gain most: a quarter, half or all of the usual length, but enough for a small failure.

@@ -44,6 +44,7 @@ type Seen struct {
 	Records uint64         // up to there; of a run that stands still, up to the end of one round
 	Asked   []faults.Quota // operations that clients had begun
 	Took    uint64         // records of the whole run: what it cost
+	Costly  bool           // Took is far more than the run's own records, as with guests
 	Open    bool           // there was no failure, but no verdict either
 
 	// Of a plan that lists no faults: those that were generated, and how many scenes had begun.
@@ -53,7 +54,7 @@ type Seen struct {
 
 // SearchOptions bound a search.
 type SearchOptions struct {
-	Budget uint64 // records of all runs together; 0: 10 million
+	Budget uint64 // records of all runs together; 0: 10 million, or 120 million if they are costly
 	Width  int    // how many plans run at once, if the system can; 0: one. The result is the same
 	Stop   func() bool
 	Better func(p faults.Plan, s Seen, runs int) // called whenever there is a smaller failure; may be nil
@@ -100,8 +101,12 @@ func (f *Found) Size() Size {
 }
 
 // Small is what a person can take in at a glance: 6 faults and overrides, 8 operations, 500 records.
+// Of a costly run it is 3 faults and 8 operations.
 func (f *Found) Small() bool {
 	s := f.Size()
+	if f.Seen.Costly {
+		return s.Faults <= 3 && s.Operations <= 8
+	}
 	return s.Faults <= 6 && s.Operations <= 8 && s.Records < 500
 }
 
@@ -118,7 +123,11 @@ func (f *Found) operations() (n int) {
 
 // weight is what a search lowers. A fault is worth 60 records, an operation 20.
 func (f *Found) weight() int {
-	n := 60*(len(f.Plan.Faults)+len(f.Plan.Overrides)) + 20*f.operations() + int(min(f.Seen.Records, 1<<30))
+	records := int(min(f.Seen.Records, 1<<30))
+	if f.Seen.Costly {
+		records /= costlyRecords
+	}
+	n := 60*(len(f.Plan.Faults)+len(f.Plan.Overrides)) + 20*f.operations() + records
 	if !f.Plan.Calm {
 		n += 60
 	}
@@ -144,6 +153,19 @@ func Search(p faults.Plan, system System, o SearchOptions) (Found, error) {
 	_, s.quick = s.ask(p, Ask{Quick: true})
 	first := s.best
 	s.lightest = first.weight()
+	if seen.Costly {
+		s.until = cmp.Or(o.Budget, costlyBudget)
+		s.frugal()
+	} else {
+		s.thorough(first)
+	}
+	s.tidy()
+	s.best.Before, s.best.Runs, s.best.Least = first.Size(), s.runs, !s.over() && !(seen.Costly && s.unfinished)
+	return s.best, nil
+}
+
+// thorough is the search for a failure whose runs are cheap.
+func (s *searcher) thorough(first Found) {
 	s.within(s.share(60), s.excerpts)
 	if !s.within(opening, s.reduce) {
 		s.within(s.share(60), s.leap)
@@ -155,9 +177,6 @@ func Search(p faults.Plan, system System, o SearchOptions) (Found, error) {
 	if s.unfinished {
 		s.descend()
 	}
-	s.tidy()
-	s.best.Before, s.best.Runs, s.best.Least = first.Size(), s.runs, !s.over()
-	return s.best, nil
 }
 
 // opening is after how many records single removals give way to leaps.

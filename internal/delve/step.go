@@ -24,9 +24,10 @@ func Explained(r *run.Result, why *causes.Explanation) uint64 {
 // Violation returns the record that begins the step in which a property was violated. For a violation that
 // no step detected, such as one in the history, that is the last step of a server that led to it, or else the
 // last one before it. It returns 0 if there is none, or if the records lack it, as they do a step that hangs.
+// A run with guests has none either: their code runs in other processes.
 func Violation(r *run.Result, property string) uint64 {
 	i := slices.IndexFunc(r.Findings, func(f run.Finding) bool { return f.Property == property })
-	if i < 0 || r.Trace == nil || property == run.HangProperty {
+	if i < 0 || r.Trace == nil || property == run.HangProperty || r.GuestWork > 0 {
 		return 0
 	}
 	f, records := &r.Findings[i], r.Trace.Records()

@@ -8,6 +8,7 @@ import (
 	"runtime/debug"
 	"strings"
 	"sync"
+	"testing"
 
 	"distsim/sim"
 	"distsim/sim/guest/internal/build"
@@ -65,7 +66,7 @@ var ownTarget = sync.OnceValue(func() build.Target {
 		return t
 	}
 	if info, ok := debug.ReadBuildInfo(); ok {
-		t.Package, t.Test = strings.CutSuffix(info.Path, ".test")
+		t.Package, t.Test = strings.TrimSuffix(info.Path, ".test"), testing.Testing() // the test of a main package has no suffix
 		for _, s := range info.Settings {
 			if s.Key == "-tags" {
 				t.Tags = s.Value

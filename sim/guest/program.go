@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/guest/internal/build"
 	"distsim/sim/guest/internal/disk"
@@ -47,7 +48,7 @@ type Program struct {
 	StrictDirs bool
 
 	// Hang is the CPU time for which the program may compute without waiting. After that it violates the
-	// property "hang". 0 means 5 seconds, and negative means no limit.
+	// property "hang". 0 means 5 seconds, and negative means no limit. A shorter Hang of the test also applies.
 	Hang time.Duration
 
 	name   string
@@ -66,6 +67,8 @@ type Pattern struct {
 }
 
 const defaultHang = 5 * time.Second
+
+func init() { guests.Linked = true }
 
 // startDir is the folder of the test's package, even if the test leaves it.
 var startDir, _ = os.Getwd()
@@ -109,6 +112,8 @@ func (p Program) executable() (*build.Executable, error) {
 	if p.target.Package == "" || strings.HasPrefix(p.target.Package, "-") {
 		return nil, fmt.Errorf("guest: %q is no package; get a Program from Build, Package or Func", p.target.Package)
 	}
+	guests.Compiling.Add(1)
+	defer guests.Compiling.Add(-1)
 	exe, err := build.Build(p.target)
 	if err != nil {
 		return nil, fmt.Errorf("guest: cannot build %s: %w", p.name, err)
@@ -122,7 +127,7 @@ func (p Program) executable() (*build.Executable, error) {
 func (p Program) Node(args ...string) func() sim.Node {
 	exe, err := p.executable()
 	if err = cmp.Or(err, p.check(args)); err != nil {
-		panic(err)
+		panic(guests.SetupError{Err: err})
 	}
 	args, env, limit := slices.Clone(args), slices.Clone(p.Env), cmp.Or(p.Hang, defaultHang)
 	spec := host.Spec{

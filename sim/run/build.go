@@ -31,7 +31,8 @@ var BuildID = sync.OnceValue(func() string {
 
 // SameBuild reports whether two identities stand for the same code. On one platform the
 // executables must be equal, as a checkout does not say what files it ignores. Between
-// platforms the revision, the toolchain and the build tags decide.
+// platforms the revision, the toolchain and the build tags decide, unless a run has guests: their
+// executables are part of its build.
 func SameBuild(a, b string) bool {
 	if a == b {
 		return a != ""
@@ -40,7 +41,7 @@ func SameBuild(a, b string) bool {
 	codeB, hereB, _ := strings.Cut(b, "/")
 	platformA, _, fullA := strings.Cut(hereA, "/")
 	platformB, _, fullB := strings.Cut(hereB, "/")
-	return fullA && fullB && codeA == codeB && platformA != platformB
+	return fullA && fullB && codeA == codeB && platformA != platformB && !hasGuests(a) && !hasGuests(b)
 }
 
 // revision is the stamped one with the toolchain, or "" when it does not pin all the code: a

@@ -49,7 +49,20 @@ func (c *Coverage) Lines() []string {
 	if probes := c.unreached(); len(probes) > 0 {
 		add("probes", "never reached: "+strings.Join(probes, ", "))
 	}
+	if calls := c.unsupported(); len(calls) > 0 {
+		add("warning", "guests made system calls that are not simulated, and failed: "+strings.Join(calls, ", "))
+	}
 	return lines
+}
+
+// unsupported lists the system calls that were refused to guests.
+func (c *Coverage) unsupported() (calls []string) {
+	for _, m := range c.Marks {
+		if call, ok := strings.CutPrefix(m.Name, "unsupported: "); ok && m.Times > 0 {
+			calls = append(calls, call)
+		}
+	}
+	return calls
 }
 
 // operations counts them. It leaves out outcomes that are not known.

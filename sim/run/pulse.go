@@ -2,6 +2,7 @@ package run
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"runtime"
 	"runtime/debug"
@@ -9,6 +10,7 @@ import (
 	"time"
 
 	"distsim/checker"
+	"distsim/internal/guests"
 	"distsim/sim"
 )
 
@@ -27,6 +29,7 @@ type pulse struct {
 	stage     atomic.Int32
 	goroutine atomic.Pointer[string]
 	world     atomic.Pointer[sim.World]
+	account   guests.Account
 }
 
 // Stages of a run.
@@ -77,13 +80,18 @@ func (p *pulse) watch(look <-chan time.Time, code func() error) ending {
 		case <-look:
 			vain++
 			// Steps are those of all runs of the process: they only speak for one that is being judged.
-			if now := checker.Steps(); !p.asked.Swap(true) || now != steps && p.stage.Load() == judging {
+			if now := checker.Steps(); !p.asked.Swap(true) || now != steps && p.stage.Load() == judging || p.waitsForGuest() {
 				vain, steps = 0, now
 			}
 		}
 	}
 	p.abandoned.Store(true)
 	return ending{hung: true}
+}
+
+// waitsForGuest reports whether the run may be waiting for the compiler, or for a guest, which has its own limit.
+func (p *pulse) waitsForGuest() bool {
+	return p.account.Computing.Load() || guests.Compiling.Load() > 0
 }
 
 // looking says when to look at a run that may stand still for so long.
@@ -102,7 +110,9 @@ func (p *pulse) follow(h *hand, code func() error, done chan<- ending) {
 	defer func() {
 		if r := recover(); r != nil {
 			e = ending{signal: r}
-			if !sim.EndsTest(r) {
+			if err, ok := r.(error); ok && (errors.Is(err, errors.ErrUnsupported) || errors.As(err, new(guests.SetupError))) {
+				e = ending{err: err}
+			} else if !sim.EndsTest(r) {
 				e = ending{err: fmt.Errorf("panic outside of the run: %v\n%s", r, debug.Stack())}
 			}
 		}

@@ -34,12 +34,16 @@ type Facts struct {
 	Properties []Property // all that were judged, those declared first
 	Declared   []Declared // of the system
 
-	Build            string // that ran it; "": this one
+	Build            string // that ran it, with its guests; "": this one, and there are none
 	Hash             uint64 // of the trace: equal hashes mean equal runs
 	Events           uint64
 	End              sim.Time       // when the run ended
 	History          history.Counts // the operations, by outcome
 	Servers, Clients []sim.NodeID
+
+	// GuestWork is what the guests of the run cost, as the number of trace records that take about as long to
+	// simulate. It is the same on every machine. 0: there are no guests.
+	GuestWork uint64
 
 	Phases   []Phase
 	Scenes   []sim.Time // when each began, if the scenes planner generated the faults
@@ -134,6 +138,7 @@ func (t *Trial) Result() *Result {
 		r.CutShort = &CutShort{Asked: t.setup.Asks, Begun: n}
 	}
 	t.unapplied(&r)
+	t.addGuests(&r)
 	r.Coverage, r.DrawnFaults, r.Scenes = t.coverage(h, r.History), t.drawn, t.installed.Scenes()
 	return &r
 }

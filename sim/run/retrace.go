@@ -17,9 +17,15 @@ type Unsteady struct {
 
 // String names the first difference, the likely cause and what to do.
 func (u *Unsteady) String() string {
-	return fmt.Sprintf("non-determinism: a second run of the same plan diverged: %s; likely cause: %s; simlint finds most of these in the sources",
-		u.Message, u.Likely)
+	text := fmt.Sprintf("non-determinism: a second run of the same plan diverged: %s; likely cause: %s", u.Message, u.Likely)
+	if u.Likely == inGuests {
+		return text
+	}
+	return text + "; simlint finds most of these in the sources"
 }
+
+// inGuests is what is left to chance in a guest, whose goroutines, maps and clocks follow the seed.
+const inGuests = "a guest that prints, hashes or sorts a memory address, or arguments, variables or files that the test changes between runs"
 
 // Retrace runs the plan of a finished run again, after others, and compares the trace hash with that of
 // the first time; closely, it also compares payloads and views of two more runs. It returns nil if all
@@ -34,17 +40,19 @@ func Retrace(first *Result, again func(Options) (*Result, error), closely bool) 
 			"a checker, check or specification that keeps state between runs"}, nil
 	}
 	same := second.Hash == first.Hash
-	if same && closely {
+	if same && closely && first.GuestWork == 0 { // the hash covers the payloads of guests
 		same, err = fingerprintsAgree(first, again)
 	}
 	if same || err != nil {
 		return nil, err
 	}
-	a, b, err := twice(again, Options{Fingerprint: true, Records: true})
+	a, b, err := twice(again, Options{Fingerprint: first.GuestWork == 0, Records: true})
 	if err != nil {
 		return nil, err
 	}
-	if d := sim.Diverge(a.Trace, b.Trace); !d.Same {
+	if d := sim.Diverge(a.Trace, b.Trace); !d.Same && first.GuestWork > 0 {
+		return &Unsteady{d, inGuests}, nil
+	} else if !d.Same {
 		return &Unsteady{d, likely(&d)}, nil
 	}
 	return &Unsteady{sim.Diverge(first.Trace, a.Trace),

@@ -33,7 +33,7 @@ func (c Config) scaled(s timescale.Scale) Config {
 	world := s.Apply(sim.Config{Net: c.Net, Disk: c.Disk})
 	c.Net, c.Disk, c.Adapt = world.Net, world.Disk, false
 	c.Chaos = cmp.Or(c.Chaos, s.Chaos)
-	c.Quiet = cmp.Or(c.Quiet, s.Chaos+10*s.Timeout)
+	c.Quiet = cmp.Or(c.Quiet, s.Quiet, s.Chaos+10*s.Timeout)
 	const least = 2 * time.Millisecond // that the planner can generate
 	m := &c.Faults
 	m.Most = cmp.Or(m.Most, max(least, m.Least, m.MinDowntime, 4*s.Timeout))

@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"cmp"
 	"sync"
 	"testing"
 
@@ -15,19 +16,22 @@ type firstRuns struct {
 	mu       sync.Mutex
 	results  map[uint64]*run.Result
 	done     bool
+
+	guestsOnly bool // runs without guests are not repeated
 }
 
 // newFirstRuns is nil if there is nothing to compare: one seed alone is somebody's replay.
 func newFirstRuns(o order, repeat int) *firstRuns {
-	if repeat < 1 || o.from == o.to {
+	if repeat < 0 || o.from == o.to && o.chosen {
 		return nil
 	}
-	return &firstRuns{from: o.from, to: o.from + min(uint64(repeat-1), o.to-o.from), results: map[uint64]*run.Result{}}
+	more := min(uint64(cmp.Or(repeat, defaultRepeat)-1), o.to-o.from)
+	return &firstRuns{from: o.from, to: o.from + more, results: map[uint64]*run.Result{}, guestsOnly: repeat == 0 || o.from == o.to}
 }
 
 // enter keeps a run that holds, if it is one of the first.
 func (f *firstRuns) enter(o *Outcome) {
-	if f == nil || o == nil || o.Failed() || o.Plan.Seed < f.from || o.Plan.Seed > f.to {
+	if f == nil || o == nil || o.Failed() || o.Plan.Seed < f.from || o.Plan.Seed > f.to || f.guestsOnly && o.Result.GuestWork == 0 {
 		return
 	}
 	f.mu.Lock()
@@ -40,7 +44,7 @@ func (f *firstRuns) enter(o *Outcome) {
 func (r *runner) repeat(t *testing.T, last uint64) (ok bool) {
 	t.Helper()
 	f := r.first
-	if f == nil || f.done || last < f.to {
+	if f == nil || f.done || last < f.to || f.guestsOnly && len(f.results) == 0 {
 		return true
 	}
 	f.done = true

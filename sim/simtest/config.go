@@ -29,7 +29,8 @@ type Config struct {
 	// Adapt derives the durations that are zero from the protocol's own timers: Net.Latency,
 	// Disk.Sync, Chaos, Quiet, and Most, Delay, Window and Slow of Faults. Two runs without
 	// faults measure them first, so the callback is called twice more. Plans store the result
-	// as the parameters latency, timeout and fault_phase. [Standard] sets it.
+	// as the parameters latency, timeout and fault_phase. [Standard] sets it. With guests one run
+	// measures how soon the service answers, and the network is a LAN.
 	Adapt bool
 
 	// Faults is the fault model: each seed generates its own faults within it. The zero Model
@@ -88,17 +89,19 @@ type Config struct {
 	Budget checker.Budget
 
 	// Repeat is how many of the first seeds run again, in reverse order, to detect nondeterminism.
-	// 0 means 3 if there are at least 50 seeds, and none otherwise. Negative means none.
+	// 0 means 3 if there are at least 50 seeds or any guests, and none otherwise. Negative means none.
 	Repeat int
 
 	// Hang is how long a run may make no progress, in wall time, before it violates the property
-	// "hang". 0 means run.DefaultHang, and negative means no limit.
+	// "hang". 0 means run.DefaultHang, and negative means no limit. A positive Hang also bounds
+	// the CPU time for which a guest may compute without waiting.
 	Hang time.Duration
 
 	// Records keeps the trace of every run, which is slow. A Check that uses Trace needs it.
 	// Without it, a failing seed runs again to record its trace.
 	Records bool
 
+	standard bool      // it comes from Standard
 	measured *measured // shared by the runs of one test; see complete
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distsim/checker/story"
+	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run/causes"
@@ -278,8 +279,9 @@ func (m *message) records(until uint64) {
 		rs = tr.Last(int(min(tr.Len, 1<<14)))
 	}
 	var last []string
+	guests := guesttrace.HasGuests(tr)
 	for i := len(rs) - 1; i >= 0 && len(last) < recordsShown; i-- {
-		if r := &rs[i]; r.Seq <= until && r.Kind != sim.KindDraw {
+		if r := &rs[i]; r.Seq <= until && r.Kind != sim.KindDraw && !(guests && guesttrace.Noise(tr, r)) {
 			last = append(last, tr.Describe(r))
 		}
 	}

@@ -39,7 +39,7 @@ type Finding struct {
 	Seq      uint64          // the trace record at which it was detected; 0: the end of the run
 	Nodes    []sim.NodeID    // the nodes involved
 	Ops      []history.Op    // the operations that Detail names
-	Stack    string          // of a panic
+	Stack    string          // of a panic, or of the guest that failed
 }
 
 // Failed reports whether the run has any findings.
@@ -105,7 +105,7 @@ func (o *Outcome) recorded(tr *trial) *Outcome {
 	if !o.Failed() || tr.told {
 		return o
 	}
-	if o.Findings[0].Property == run.HangProperty { // it has its records, and would hang again
+	if o.Findings[0].Property == run.HangProperty && len(o.Result.Trace.Records()) > 0 { // it would hang again
 		o.record, o.stories = o.Result, o.Result.Stories()
 		return o
 	}
@@ -122,8 +122,12 @@ func (o *Outcome) recorded(tr *trial) *Outcome {
 
 // unsteady says that the plan did not repeat its own run.
 func (o *Outcome) unsteady(how string) *Outcome {
+	suspects := "map iteration order, goroutines, the wall clock, global randomness and state shared between runs"
+	if o.Result.GuestWork > 0 {
+		suspects = "a guest that acts on a memory address, and for arguments, variables or files that change between runs"
+	}
 	f := Finding{Property: "deterministic", Verdict: checker.Violated, At: o.World.Now(), Detail: "a second run of the same plan diverged: " + how +
-		"; look for map iteration order, goroutines, the wall clock, global randomness and state shared between runs"}
+		"; look for " + suspects}
 	o.Findings = append([]Finding{f}, o.Findings...)
 	return o
 }

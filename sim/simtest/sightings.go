@@ -23,6 +23,9 @@ type sightings struct {
 	skipped  int          // runs that the test has skipped in the middle
 	coverage run.Coverage // of all runs together
 
+	guestWork uint64 // of all runs together
+	capped    bool   // that has ended the sweep
+
 	stopped map[sim.NodeID]int // in how many runs the liveness check stopped each server
 }
 
@@ -40,6 +43,7 @@ func (s *sightings) enter(o *Outcome) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.coverage.Add(o.Result.Coverage)
+	s.guestWork += o.Result.GuestWork
 	s.violated = s.violated || o.Result.Verdict().Broken()
 	if l := o.Result.Liveness; l != nil {
 		s.countStopped(l.Stopped)

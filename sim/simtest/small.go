@@ -88,7 +88,7 @@ func (r *runner) analyze(t testing.TB, o *Outcome, file string, budget time.Dura
 	}
 	apart(func() {
 		o.modified = run.ModifiedMessage(o.Result, func(opt run.Options) (*run.Result, error) { return r.candidate(t, o.Plan, opt) })
-		if file != "" && budget > 0 {
+		if file != "" && budget > 0 && (o.Result.GuestWork == 0 || o.Findings[0].Property != run.HangProperty) {
 			o.small = r.small(t, o, file, budget)
 		}
 	})
@@ -107,11 +107,12 @@ func apart(f func()) {
 // small shrinks and explains a failed run; nil if it cannot. A plan that is the result of shrinking is
 // only explained.
 func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Duration) *small {
-	failedBefore, end := t.Failed(), time.Now().Add(slowest*budget)
+	shrink, later := r.budgets(t, o.Result, budget)
+	failedBefore, end := t.Failed(), time.Now().Add(slowest*max(budget, duration(shrink), duration(later)))
 	late := func() bool { return time.Now().After(end) }
-	search := reduce.Options{Budget: uint64(budget.Seconds() * recordsPerSecond), Width: 1, Stop: func() bool { return t.Failed() != failedBefore || late() }}
+	search := reduce.Options{Budget: shrink, Width: 1, Stop: func() bool { return t.Failed() != failedBefore || late() }}
 	if r.cfg.Parallel {
-		search.Budget, search.Width = search.Budget/parallelShare, runtime.GOMAXPROCS(0)
+		search.Width = runtime.GOMAXPROCS(0)
 	}
 	subject, property, plan, shrunk := r.subject(t), o.Findings[0].Property, o.Plan, false
 	if !isSmall.MatchString(file) {
@@ -124,18 +125,20 @@ func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Durati
 		}
 	}
 	f, err := triage.Analyze(subject, plan, triage.Options{Property: property, Search: reduce.Options{Stop: late},
-		Explain: true, ExplainBudget: search.Budget, Certify: shrunk})
+		Explain: true, ExplainBudget: later, Certify: shrunk})
 	if err != nil {
 		return nil
 	}
 	apart(func() { // ranking skips steps, which an assertion of the test may not survive
-		f.Why.Unusual = triage.Unusual(subject, f.Small, triage.Options{Property: property, Search: search, ExplainBudget: search.Budget})
+		f.Why.Unusual = triage.Unusual(subject, f.Small, triage.Options{Property: property, Search: search, ExplainBudget: later})
 	})
 	out := &small{why: f.Why, run: f.Small, shrunk: shrunk}
 	if shrunk {
 		out.files = r.keepShrunk(f, file)
 	}
-	out.lines = r.site.explainLines(cmp.Or(out.files.plan, file))
+	if o.Result.GuestWork == 0 {
+		out.lines = r.site.explainLines(cmp.Or(out.files.plan, file))
+	}
 	return out
 }
 

@@ -24,11 +24,16 @@ import (
 //	cfg.Judge = simtest.Linearizable(spec.Register(0))
 //	simtest.Run(t, cfg, cluster)
 //
+// It has 3,000 seeds. A test with guests stops sooner, after about 40 seconds of CPU time, unless Seeds
+// is set to another number.
+//
 // Later versions may add faults and change the runs of seeds. Saved plans replay as before.
 func Standard() Config {
 	return Config{
 		Seeds: standardSeeds,
 		Adapt: true,
+
+		standard: true,
 		Faults: faults.Model{
 			Kinds: []faults.Kind{
 				"partition", "partition_one_way", "isolate", "bridge", "majorities_ring", "flap",

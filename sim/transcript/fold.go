@@ -116,8 +116,8 @@ func route(from sim.NodeID, to, senders []sim.NodeID, receivers map[sim.NodeID][
 
 // tally counts what gets no line.
 type tally struct {
-	timers, notices, clients, reached, draws, writes, syncs uint64
-	flying                                                  int
+	timers, notices, clients, reached, draws, writes, syncs, control uint64
+	flying                                                           int
 }
 
 // count counts a record of a kind that is never told.
@@ -135,6 +135,16 @@ func (t *tally) count(r *sim.Record) {
 		if r.K > 1 {
 			t.reached++
 		}
+	}
+}
+
+// noise counts a record that only keeps guests and their connections going.
+func (t *tally) noise(r *sim.Record) {
+	switch {
+	case r.Kind == sim.KindTimer:
+		t.timers++
+	case r.Kind == sim.KindSend && r.Node != r.Peer:
+		t.control++
 	}
 }
 
@@ -160,6 +170,7 @@ func (t *tally) String() string {
 	}
 	add(t.timers, "timer", "timers")
 	add(t.clients, "quiet client message", "quiet client messages")
+	add(t.control, "packet without data", "packets without data")
 	add(t.notices, "message to self", "messages to self")
 	add(t.reached, "repeated coverage probe", "repeated coverage probes")
 	add(t.draws, "random choice", "random choices")

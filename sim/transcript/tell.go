@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
@@ -49,6 +50,7 @@ type teller struct {
 	now     sim.Time
 	told    map[uint64]bool
 	tally   tally
+	guests  bool     // the run has some
 	short   []string // of t.Names
 }
 
@@ -89,6 +91,10 @@ func (t *teller) record(r *sim.Record) {
 	if r.Kind == sim.KindBoot && r.Inc == 1 {
 		t.boots = append(t.boots, r.Node)
 		t.booted = r.At
+		return
+	}
+	if t.guests && len(t.o.news(r)) == 0 && guesttrace.Noise(t.t, r) {
+		t.tally.noise(r)
 		return
 	}
 	switch r.Kind {
@@ -200,8 +206,14 @@ func (t *teller) companions(r *sim.Record) []*sim.Record {
 // answer is how an operation ended, and who answered it.
 func (t *teller) answer(r *sim.Record) string {
 	text := t.event(r).Text
-	if step := t.t.At(r.Cause); step != nil && step.Kind == sim.KindDeliver {
-		text += fmt.Sprintf(" via %v", step.Peer)
+	var by sim.NodeID
+	if t.guests {
+		by = guesttrace.AnsweredBy(t.t, r)
+	} else if step := t.t.At(r.Cause); step != nil && step.Kind == sim.KindDeliver {
+		by = step.Peer
+	}
+	if by != 0 {
+		text += fmt.Sprintf(" via %v", by)
 	}
 	return text
 }

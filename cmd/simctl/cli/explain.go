@@ -63,6 +63,9 @@ there too, the bug may be in the clients, and --keep-clients is tried.
 clearly the most unusual. They say where to start reading; the bug is often in another
 function. It needs the go command and the sources.
 
+With guests the events are faults, operations and log lines, a fail rate may be of fewer
+reruns, and there are no unusual steps and no --lines.
+
 Exit status: 0 explained, 1 the run passes or does not violate --property, 2 usage error,
 nothing to compare with, or no build with probes, 130 interrupted.`,
 		Example: `  simctl explain failures/raft-57.yaml
@@ -143,11 +146,15 @@ func (a *app) explainPlan(file *planFile, f *explainFlags) error {
 	if err != nil || property == "" {
 		return cmp.Or(err, error(exitStatus(1)))
 	}
+	if err := a.checkGuests(failing.Result, f.control); err != nil {
+		return err
+	}
 	a.noteModified(file.scenario, failing)
 	small, compared, err := a.shrinkAgainst(file.scenario, failing.Result, property, f.control, f.keepClients)
 	if err != nil {
 		return err
 	}
+	a.noteGuests(small.Small, "rerunning the shrunk plan to test its events")
 	probed, noLines := a.rankInChild(file.scenario, small, property)
 	failure, err := triage.Analyze(file.scenario.Subject(), small.Search.Plan,
 		triage.Options{Property: property, Search: reduce.Options{Stop: a.interrupted}, Explain: true, Certify: out != nil,
@@ -226,6 +233,7 @@ func (a *app) showExplained(x *explained, format string) error {
 	if x.Against != nil {
 		a.showAgainst(x.Against)
 	}
+	a.showGuestStack(x.run, x.Property)
 	if x.Replay != "" || x.Debug != "" {
 		a.out.printf("\n")
 	}

@@ -181,7 +181,7 @@ func (a *app) huntFor(ctx context.Context, what subject, f *huntFlags, by hunter
 // huntHere hunts in this process, with a journal.
 func (a *app) huntHere(ctx context.Context, h *scenarios.Hunt, f *huntFlags) error {
 	plans := a.newFinds(h, f)
-	j, err := a.openJournal(h.Scenario.Name, f, plans)
+	j, err := a.openJournal(h, f, plans)
 	if err != nil {
 		return err
 	}

@@ -17,6 +17,7 @@ import (
 	"syscall"
 	"time"
 
+	"distsim/cmd/internal/guestbuild"
 	"distsim/scenarios"
 	"distsim/sim/input/limited"
 	"distsim/sim/run"
@@ -45,6 +46,7 @@ type journal struct {
 	dir     string
 	path    string
 	hunt    string
+	build   string // with the guests
 	from    uint64
 	madeDir bool
 	finds   *finds
@@ -89,8 +91,10 @@ func (f *huntFlags) identity(a *app, scenario string) string {
 }
 
 // openJournal is where a hunt writes down how far it is, and with --resume where it goes on.
-func (a *app) openJournal(scenario string, f *huntFlags, finds *finds) (*journal, error) {
-	j := &journal{app: a, dir: f.out, hunt: f.identity(a, scenario), from: f.seeds.from, finds: finds}
+func (a *app) openJournal(h *scenarios.Hunt, f *huntFlags, finds *finds) (*journal, error) {
+	scenario := h.Scenario.Name
+	guests, _ := guestbuild.Of(h) // the hunt reports an error, with its seed
+	j := &journal{app: a, build: run.BuildID() + guests, dir: f.out, hunt: f.identity(a, scenario), from: f.seeds.from, finds: finds}
 	digest := sha256.Sum256([]byte(j.hunt))
 	j.path = filepath.Join(f.out, fmt.Sprintf("%s-%x.journal", fileName(scenario), digest[:4]))
 	if _, err := os.Stat(f.out); errors.Is(err, fs.ErrNotExist) {
@@ -105,16 +109,16 @@ func (a *app) openJournal(scenario string, f *huntFlags, finds *finds) (*journal
 		return j, j.nothing(fileName(scenario))
 	case f.resume && err != nil:
 		return nil, fmt.Errorf("--resume: %w; to start over, delete it or omit --resume", err)
-	case f.resume && old.Build != run.BuildID():
+	case f.resume && old.Build != j.build:
 		return nil, fmt.Errorf("--resume: %s was written by build %s, but this is %s, whose runs may differ; omit --resume to start over",
-			j.path, printable(old.Build), run.BuildID())
+			j.path, printable(old.Build), j.build)
 	case f.resume:
 		j.madeDir = old.MadeDir
 		j.last = old.State
 		for _, seed := range old.Plans {
 			finds.before[seed] = true
 		}
-	case err == nil && old.Build == run.BuildID():
+	case err == nil && old.Build == j.build:
 		j.ahead = old.State.Ran
 		fmt.Fprintf(a.err, "simctl: an earlier run of this hunt covered seeds %s; add --resume to continue from there\n", printable(old.Covered))
 	}
@@ -225,7 +229,7 @@ func (j *journal) write() {
 	if j.last.Ran == 0 {
 		return
 	}
-	file := journalFile{Version: journalVersion, Hunt: j.hunt, Build: run.BuildID(), Covered: fmt.Sprintf("%d-%d", j.from, j.from+j.last.Ran-1),
+	file := journalFile{Version: journalVersion, Hunt: j.hunt, Build: j.build, Covered: fmt.Sprintf("%d-%d", j.from, j.from+j.last.Ran-1),
 		MadeDir: j.madeDir, Plans: j.finds.written(), State: j.last}
 	data, err := json.Marshal(&file)
 	if data = append(data, '\n'); err == nil {

@@ -133,6 +133,7 @@ func insteadOf(found string) string {
 func (a *app) shrinkRun(s *scenarios.Scenario, failing *run.Result, o triage.Options) (*triage.Failure, error) {
 	a.signals.graceful.Store(true)
 	defer debug.SetGCPercent(debug.SetGCPercent(400)) // short-lived worlds: trade memory for time
+	a.noteGuests(failing, "shrinking")
 	bar := a.searchBar("shrink " + s.Name)
 	defer bar.stop()
 	o.Search.Width, o.Search.Better = defaultWorkers(), bar.better

@@ -2,6 +2,7 @@ package fleet
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -80,6 +81,10 @@ that still have the same trace, and --shrink for plans that still fail.`
 			return f.stored(cmd, w)
 		}
 		h, err := record.Open(f.scenarios)
+		if errors.Is(err, work.ErrOtherGuests) {
+			f.Note(fmt.Sprintf("hunt %s was run with other guests, so a replay may differ from the report", record.ID))
+			return w.Stored(f.scenarios), nil
+		}
 		if err == nil {
 			h.Crew = w.Read
 		}

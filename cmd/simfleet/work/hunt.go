@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"distsim/checker"
+	"distsim/cmd/internal/guestbuild"
 	"distsim/cmd/simfleet/broker"
 	"distsim/scenarios"
 )
@@ -23,6 +24,9 @@ type Hunt struct {
 	ID    string    `json:"id"`
 	Build string    `json:"build"`
 	Begun time.Time `json:"begun"`
+
+	// Guests identifies their executables. Each process compiles its own, so Build does not cover them.
+	Guests string `json:"guests,omitempty"`
 
 	Scenario string            `json:"scenario"`
 	Params   []scenarios.Value `json:"params"`
@@ -61,9 +65,13 @@ const (
 
 // NewHunt is the record of a hunt that has not begun.
 func NewHunt(h *scenarios.Hunt, build string) *Hunt {
-	return &Hunt{ID: strings.ToLower(rand.Text()[:10]), Build: build, Begun: time.Now(), Scenario: h.Scenario.Name, Params: h.Params,
+	guests, _ := guestbuild.Of(h) // the workers report an error
+	return &Hunt{ID: strings.ToLower(rand.Text()[:10]), Build: build, Guests: guests, Begun: time.Now(), Scenario: h.Scenario.Name, Params: h.Params,
 		From: h.From, To: h.To, For: h.For, Keep: h.Keep, Declared: h.Declared, Drawn: h.Drawn, BlackBox: h.BlackBox, Budget: h.Scenario.Budget}
 }
+
+// ErrOtherGuests is what Open returns where a hunt's guests compile to other executables, or not at all.
+var ErrOtherGuests = errors.New("this process cannot build the guests that the hunt began with")
 
 // Open is the hunt that the record describes.
 func (h *Hunt) Open(all []*scenarios.Scenario) (*scenarios.Hunt, error) {
@@ -71,7 +79,17 @@ func (h *Hunt) Open(all []*scenarios.Scenario) (*scenarios.Hunt, error) {
 	if !ok {
 		return nil, fmt.Errorf("this program has no scenario %q", h.Scenario)
 	}
-	return h.of(*found), nil
+	hunt := h.of(*found)
+	if h.Guests == "" {
+		return hunt, nil
+	}
+	switch guests, err := guestbuild.Of(hunt); {
+	case err != nil:
+		return nil, fmt.Errorf("%w: %w", ErrOtherGuests, err)
+	case guests != h.Guests:
+		return nil, fmt.Errorf("%w; run every simfleet of a hunt on the same sources, Go version and architecture", ErrOtherGuests)
+	}
+	return hunt, nil
 }
 
 func (h *Hunt) of(s scenarios.Scenario) *scenarios.Hunt {

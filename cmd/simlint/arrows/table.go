@@ -6,12 +6,13 @@ const (
 	rapid     = "pgregory.net/rapid/..."
 	gitdiff   = "github.com/bluekeyes/go-gitdiff/..."
 
-	history = "distsim/sim/history/..."
-	input   = "distsim/sim/input/..."
-	role    = "distsim/sim/role"
-	hosted  = "distsim/sim/internal/hosted"
-	guests  = "distsim/internal/guests"
-	phrase  = "distsim/sim/transcript/phrase"
+	history    = "distsim/sim/history/..."
+	input      = "distsim/sim/input/..."
+	role       = "distsim/sim/role"
+	hosted     = "distsim/sim/internal/hosted"
+	guests     = "distsim/internal/guests"
+	guestTrace = "distsim/internal/guests/guesttrace"
+	phrase     = "distsim/sim/transcript/phrase"
 )
 
 // Design is the import rules of the repository.
@@ -42,13 +43,15 @@ func arrows() []Arrow {
 			"the kernel imports it"},
 		{guests, []string{"std"},
 			"the kernel imports it"},
+		{guestTrace, []string{"std", "distsim/sim", guests},
+			"transcripts and stories import it"},
 		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, guests, "distsim/sim/guest/...", "golang.org/x/sys/unix", "github.com/gofrs/flock"},
 			"a guest is a node like any other, and does not know how it is tested"},
 		{"distsim/sim/guest/internal/system/...", []string{"std", "distsim/sim/guest/internal/system/..."},
 			"it becomes a part of a guest's standard library"},
 		{role, []string{"std"},
 			"role names mean the same to faults, checkers and reports"},
-		{"distsim/sim/transcript", []string{"std", "distsim/sim", role, phrase},
+		{"distsim/sim/transcript", []string{"std", "distsim/sim", role, phrase, guestTrace},
 			"a transcript is told from the trace alone"},
 		{phrase, []string{"std", "distsim/sim"},
 			"an event reads the same in every report"},
@@ -84,7 +87,7 @@ func arrows() []Arrow {
 			"a write-ahead log knows no protocol that writes it"},
 		{"distsim/nodes/wal/record", []string{"std"},
 			"an encoding knows neither who uses it nor where it runs"},
-		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, "distsim/checker/...", porcupine},
+		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, guestTrace, "distsim/checker/...", porcupine},
 			"a bug in a server must not hide in the checker that judges it"},
 		{"distsim/checker/recorded", []string{"std", history, input, "distsim/checker/...", "golang.org/x/text/..."},
 			"files from elsewhere come in any encoding"},
@@ -108,7 +111,7 @@ func arrows() []Arrow {
 			"what families share is in kit"},
 		{"distsim/scenarios/internal/scenariotest", []string{"std", "distsim/faults", "distsim/scenarios/engine", "distsim/sim/simtest/sweep"},
 			"helpers for tests know no family"},
-		{"distsim/sim/run/page", []string{"std", "distsim/sim", "distsim/sim/run", "distsim/checker/story"},
+		{"distsim/sim/run/page", []string{"std", "distsim/sim", "distsim/sim/run", "distsim/checker/story", guestTrace},
 			"a page is of any run, and go tests write one too"},
 		{"distsim/cmd/...", []string{"any"},
 			"cmd is where everything meets"},

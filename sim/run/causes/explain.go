@@ -1,6 +1,7 @@
 package causes
 
 import (
+	"cmp"
 	"fmt"
 
 	"distsim/checker"
@@ -15,18 +16,22 @@ import (
 
 // Options bound an explanation.
 type Options struct {
-	Budget uint64      // records of all runs together; 0: 5 million
+	Budget uint64      // records of all runs together; 0: 5 million, or 60 million with guests
 	Stop   func() bool // asked between runs; nil: never
 }
 
-const defaultBudget = 5_000_000
+const (
+	defaultBudget = 5_000_000
+	guestBudget   = 60_000_000
+)
 
 // Explain says why a finished run has violated a property. Its plan must list its faults, and its records
 // must have been kept.
 func Explain(s reduce.Subject, failing *run.Result, property string, o Options) (*Explanation, error) {
-	if o.Budget == 0 {
-		o.Budget = defaultBudget
+	if failing.GuestWork > 0 {
+		o.Budget = cmp.Or(o.Budget, guestBudget)
 	}
+	o.Budget = cmp.Or(o.Budget, defaultBudget)
 	e := &explainer{subject: s, judge: reduce.NewJudge(s, failing, property), result: failing, plan: failing.Plan.Clone(), o: o}
 	e.plan.Expect = nil
 	seen, fails := e.judge.Seen(failing)
@@ -73,13 +78,17 @@ func (e *explainer) explain() *Explanation {
 	e.without(func(f *fact) bool { return f.planned })
 	out := &Explanation{Property: e.finding.Property, Headline: told.Headline, Promise: story.Promise(e.finding.Property), Detail: e.finding.Detail,
 		Size: Size{len(e.result.Servers), len(e.result.Clients), len(e.plan.Faults) + len(e.plan.Overrides), e.operations(), e.records()}, Plan: e.plan}
-	out.Seeds = e.otherSeeds()
+	if e.result.GuestWork > 0 {
+		e.explainGuests(out)
+		return out
+	}
+	out.Seeds = e.otherSeeds(futures)
 	e.compare()
 	e.shortlist()
 	e.without(func(f *fact) bool { return !f.planned })
 	out.Steps, out.Setup = e.steps()
 	out.MoreFaults = e.untoldFaults(out.Steps)
-	out.NoReturn = e.foresee(out.Steps)
+	out.NoReturn = e.foresee(out.Steps, futures)
 	out.Nearest = e.nearest()
 	out.Runs = e.runs
 	return out

@@ -10,8 +10,8 @@ import (
 const futures = 20
 
 // otherSeeds runs the plan under other seeds.
-func (e *explainer) otherSeeds() (s Share) {
-	for k := uint64(1); k <= futures && !e.over(); k++ {
+func (e *explainer) otherSeeds(n int) (s Share) {
+	for k := uint64(1); k <= uint64(n) && !e.over(); k++ {
 		p := e.plan.Clone()
 		p.Seed += k
 		seen, fails := e.fails(p)
@@ -34,9 +34,9 @@ func (s *Share) add(seen shrink.Seen, broken bool) {
 	}
 }
 
-// after draws the future anew from a record on, again and again.
-func (e *explainer) after(record uint64) (s Share) {
-	for salt := uint64(1); salt <= futures && !e.over(); salt++ {
+// after draws the future anew from a record on, n times.
+func (e *explainer) after(record uint64, n int) (s Share) {
+	for salt := uint64(1); salt <= uint64(n) && !e.over(); salt++ {
 		p := e.plan.Clone()
 		p.Reseed = &faults.Reseed{After: sim.Identity{Subject: sim.OfRecord, K: record}, Salt: salt}
 		s.add(e.fails(p))
@@ -44,22 +44,22 @@ func (e *explainer) after(record uint64) (s Share) {
 	return s
 }
 
-// foresee draws futures from each step on, and finds the first after which all of them break the promise;
+// foresee draws n futures from each step on, and finds the first after which all of them break the promise;
 // nil: there is none before the end, or the budget is spent.
-func (e *explainer) foresee(steps []Step) *int {
+func (e *explainer) foresee(steps []Step, n int) *int {
 	if e.plan.Reseed != nil || len(steps) == 0 {
 		return nil
 	}
 	before := steps[:len(steps)-1]
 	for i := range before {
-		s := e.after(before[i].Record)
-		if s.Of < futures {
+		s := e.after(before[i].Record, n)
+		if s.Of < n {
 			return nil
 		}
 		before[i].Futures = &s
 	}
 	first := len(before)
-	for first > 0 && before[first-1].Futures.Broken == futures {
+	for first > 0 && before[first-1].Futures.Broken == n {
 		first--
 	}
 	if first == len(before) {

@@ -188,7 +188,8 @@ func (x *Explanation) legend() string {
 		parts = append(parts, "needed: the run passes without it.")
 	}
 	if slices.ContainsFunc(rows, func(r row) bool { return r.rate != "" }) {
-		parts = append(parts, fmt.Sprintf("fail rate: of %d reruns, reseeded from here.", futures))
+		tried := x.Steps[slices.IndexFunc(x.Steps, func(s Step) bool { return s.Futures != nil })].Futures.Of
+		parts = append(parts, fmt.Sprintf("fail rate: of %d reruns, reseeded from here.", tried))
 	}
 	if x.NoReturn != nil {
 		parts = append(parts, "●: point of no return.")

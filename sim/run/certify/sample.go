@@ -32,6 +32,9 @@ func newSampler(s reduce.Subject, p faults.Plan, property string, o Options) (*s
 	return &sampler{Options: o, subject: s, judge: judge, property: property, result: r}, err
 }
 
+// cost is what a run takes of a sample's records. Samples with guests get ten times as long.
+func cost(r *run.Result) uint64 { return r.Trace.Len + r.GuestWork/10 }
+
 func (s *sampler) stopped() bool { return s.Stop != nil && s.Stop() }
 
 // count runs a sample and counts each trace once. It also returns the first plan that fails.
@@ -45,7 +48,7 @@ func (s *sampler) count(x sample) (share faults.Near, example *faults.Plan) {
 		plan := x.plan(i)
 		r, err := s.judge.Run(plan)
 		if err == nil && seen[r.Hash] && plan.Calm && plan.Seed != s.result.Plan.Seed {
-			spent += r.Trace.Len
+			spent += cost(r)
 			plan.Calm = false // fixed latencies often leave the seed nothing to vary
 			r, err = s.judge.Run(plan)
 		}
@@ -55,7 +58,7 @@ func (s *sampler) count(x sample) (share faults.Near, example *faults.Plan) {
 		if err != nil { // the variation does not fit the system
 			continue
 		}
-		if spent += r.Trace.Len; seen[r.Hash] {
+		if spent += cost(r); seen[r.Hash] {
 			repeats++
 			continue
 		}

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"distsim/checker/story"
+	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
 )
 
@@ -34,6 +35,9 @@ type document struct {
 	Faults   []fault        `json:"faults"`
 	Walls    []wall         `json:"walls"`
 	Findings []uint64       `json:"findings"` // records after which something was found violated
+
+	// Answers has, by the record that ends an operation of a guest, the node that answered it; 0: unknown.
+	Answers map[uint64]int `json:"answers,omitempty"`
 }
 
 // belief is story.Belief in few bytes: node, record, role, leader, flags and lock. Flags: 1
@@ -72,6 +76,7 @@ func pack(r *Run) ([]byte, error) {
 	}
 	doc.verdicts(r)
 	doc.names(t)
+	doc.answers(t, index)
 	doc.scenes(story.New(t, r.Result.Servers, r.Result.Clients), t, index, byName)
 	c := columnsOf(t, index)
 	doc.Forms, doc.Fields = c.forms, append([]string{}, c.fields...)
@@ -91,6 +96,18 @@ func (d *document) verdicts(r *Run) {
 			d.Open = append(d.Open, p.Name)
 		default:
 			d.Findings = append(d.Findings, p.Finding.Seq)
+		}
+	}
+}
+
+func (d *document) answers(t *sim.Trace, index map[sim.NodeID]int) {
+	if !guesttrace.HasGuests(t) {
+		return
+	}
+	d.Answers = map[uint64]int{}
+	for _, r := range t.Records() {
+		if r.Kind == sim.KindReturn {
+			d.Answers[r.Seq] = index[guesttrace.AnsweredBy(t, &r)]
 		}
 	}
 }

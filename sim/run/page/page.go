@@ -66,7 +66,18 @@ func Pack(r Run) ([]byte, error) {
 	if r.Stories == nil {
 		r.Stories = r.Result.Stories()
 	}
+	r.Why += guestStacks(r.Result)
 	return pack(&r)
+}
+
+// guestStacks shows where guests have failed. Unlike a stack of this process, theirs is the same in every run.
+func guestStacks(r *run.Result) (text string) {
+	for i := range r.Findings {
+		if f := &r.Findings[i]; r.GuestWork > 0 && f.Stack != "" {
+			text += fmt.Sprintf("\n%s: %s\n\n%s\n", f.Property, f.Detail, f.Stack)
+		}
+	}
+	return text
 }
 
 // assemble puts title and data into the page.

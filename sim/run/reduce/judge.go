@@ -89,7 +89,7 @@ func (j *judge) run(plan faults.Plan, ask shrink.Ask) (seen shrink.Seen, fails b
 	stalled := false
 	seen.Open = true // until there is a result
 	j.result(plan, o, func(r *run.Result) {
-		seen.Took, seen.Open = r.Trace.Len, open(r, j.property)
+		seen.Took, seen.Costly, seen.Open = r.Trace.Len+r.GuestWork, r.GuestWork > 0, open(r, j.property)
 		f := found(r, j.property)
 		if fails = f != nil && (j.any || signature(f) == j.alike) && (!j.inside || r.OutsideModel == nil); fails {
 			j.before(r, f, &seen)
@@ -110,7 +110,7 @@ func (j *judge) run(plan faults.Plan, ask shrink.Ask) (seen shrink.Seen, fails b
 func (j *judge) soonest(plan faults.Plan, seen *shrink.Seen) {
 	took := seen.Took
 	j.result(plan, run.Options{Property: j.property, Bound: soon}, func(r *run.Result) {
-		took += r.Trace.Len
+		took += r.Trace.Len + r.GuestWork
 		if f := found(r, j.property); f != nil && f.Verdict == checker.Stalled {
 			j.before(r, f, seen)
 		}

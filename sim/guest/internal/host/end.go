@@ -39,7 +39,7 @@ func (n *node) crashed(status string, printed []byte) {
 
 func (n *node) hung(printed []byte) {
 	_, _, stack := splitCrash(string(printed))
-	n.fail("hang", fmt.Sprintf("%s on %v is in a busy loop: it has computed for %v without waiting", n.spec.Name, n.proc.ID(), n.spec.Limit), running(stack))
+	n.fail("hang", fmt.Sprintf("%s on %v is in a busy loop: it has computed for %v without waiting", n.spec.Name, n.proc.ID(), n.limit), running(stack))
 }
 
 // malformed handles what the system layer never sends.

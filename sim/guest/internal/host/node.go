@@ -44,7 +44,9 @@ type node struct {
 	proc    *sim.Proc
 	spec    *Spec
 	kernel  hosted.Kernel
+	account *guests.Account
 	process Process
+	limit   time.Duration // of the CPU time of a step; negative: none
 	net     *network.Stack
 	disk    *disk.Disk
 	logs    logs
@@ -71,7 +73,7 @@ func (n *node) Program() guests.Program {
 	return guests.Program{Name: n.spec.Name, Digest: n.spec.Digest}
 }
 
-func (n *node) Host(k hosted.Kernel) { n.kernel = k }
+func (n *node) Host(k hosted.Kernel) { n.kernel, n.account = k, k.Account() }
 
 func (n *node) View(v *sim.View) { n.logs.view(v) }
 
@@ -95,8 +97,9 @@ const uptime = int64(time.Second)
 // run is a Proc, so that a crash or a pause can fall between two effects, and the end of the incarnation
 // kills the process.
 func (n *node) run(p *sim.Proc) {
-	n.process = n.spec.Start(p.ID(), p.Incarnation(), p.Uint64("guest.seed"))
+	n.process = n.spec.Start(p.ID(), p.Incarnation(), p.Uint64(guests.SeedDraw))
 	defer n.process.Kill()
+	n.open()
 	n.net = network.New(p.Env, n.kernel, n.tell)
 	opt := n.spec.Disk
 	opt.Files = network.Files(p.Env)
@@ -132,9 +135,9 @@ func (n *node) tell(m *wire.Message) {
 func (n *node) step() {
 	for again := true; again && !n.ended; again = len(n.events) > 0 {
 		n.disk.BeginStep()
-		reply := n.process.Step(n.nextBatch())
+		reply := n.compute(n.nextBatch())
 		for errno, asked := n.apply(reply); asked; errno, asked = n.apply(reply) {
-			reply = n.process.Answer(errno)
+			reply = n.answer(errno)
 		}
 	}
 }
@@ -195,6 +198,7 @@ func (n *node) apply(reply process.Reply) (errno int64, asked bool) {
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 func (n *node) effect(m *wire.Message) (errno int64) {
+	n.output(m)
 	switch {
 	case m.Kind.OfNetwork():
 		if len(m.Data) > 0 {

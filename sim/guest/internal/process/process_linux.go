@@ -26,6 +26,9 @@ type Process struct {
 // New prepares a process.
 func New(c Command) *Process { return &Process{command: c} }
 
+// SetLimit replaces Command.Limit.
+func (p *Process) SetLimit(d time.Duration) { p.command.Limit = d }
+
 // Step sends a batch of events, and waits for the first batch of effects.
 func (p *Process) Step(events []byte) Reply {
 	first := p.mailbox == nil

@@ -68,6 +68,7 @@ export interface Doc {
   debug?: string;
   why?: string;
   whole?: string;
+  answers?: Record<number, number>; // of guests: by the record that ends an operation, the node that answered it
   holds: string[];
   open: string[];
   stories: Story[] | null;

@@ -22,6 +22,7 @@ export interface Operation {
   from: number; // µs
   to: number;
   by: number; // whose answer it was; 0: nobody's
+  row: number; // within its client's track, from 0: concurrent operations get different ones
   asked: string; // c1#21 get(k1)
   heard: string; // the same with the answer
 }
@@ -171,7 +172,7 @@ export class Run {
     for (let i = 1; i < kind.length; i++) {
       const client = node[i] as number;
       if (kind[i] === invoke) {
-        const op = { client, begun: i, ended: 0, from: this.time(i), to: this.end, by: 0, asked: this.text(i), heard: "" };
+        const op = { client, begun: i, ended: 0, from: this.time(i), to: this.end, by: 0, row: 0, asked: this.text(i), heard: "" };
         const before = last.get(client);
         if (before && !before.ended) before.to = op.from;
         last.set(client, op);
@@ -180,10 +181,23 @@ export class Run {
       } else if (kind[i] === answer) {
         const op = open.get(id(i));
         if (!op) continue;
-        const by = cause[i] as number;
-        Object.assign(op, { ended: i, to: this.time(i), heard: this.text(i), by: kind[by] === deliver ? peer[by] : 0 });
+        const step = cause[i] as number;
+        const by = this.doc.answers ? (this.doc.answers[i] ?? 0) : kind[step] === deliver ? peer[step] : 0;
+        Object.assign(op, { ended: i, to: this.time(i), heard: this.text(i), by });
         open.delete(id(i));
       }
+    }
+    this.stackOperations();
+  }
+
+  private stackOperations(): void {
+    const busy = new Map<number, number[]>(); // by client: until when each row is taken
+    for (const op of this.operations) {
+      const rows = busy.get(op.client) ?? [];
+      const free = rows.findIndex((until) => until <= op.from);
+      op.row = free < 0 ? rows.length : free;
+      rows[op.row] = op.to;
+      busy.set(op.client, rows);
     }
   }
 

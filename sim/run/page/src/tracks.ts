@@ -229,21 +229,24 @@ export class Tracks {
     const run = this.view.run;
     const y = this.lanes.y[node] as number;
     const thick = Math.min(18, this.lanes.height * 0.5);
-    let last = -1;
+    const rows = run.operations.reduce((n, op) => (op.client === node ? Math.max(n, op.row + 1) : n), 1);
+    const high = Math.min(thick, (this.lanes.height * 0.8) / rows);
+    const last: number[] = []; // by row
     for (const op of run.operations) {
       if (op.client !== node || op.to < this.view.from || op.from > this.view.to) continue;
       const [a, b] = [Math.max(this.gutter - 4, this.x(op.from)), Math.min(this.width + 4, this.x(op.to))];
-      if (b - last < 0.7) continue;
-      last = b;
+      if (b - (last[op.row] ?? -1) < 0.7) continue;
+      last[op.row] = b;
+      const middle = y + (op.row - (rows - 1) / 2) * high;
       const hue = run.hue(op.by) || run.hue(run.scene(op.by, op.to)?.leader ?? 0);
       g.globalAlpha = op.ended ? 0.42 : 1;
       g.fillStyle = op.ended ? (ink.leader[hue] as string) : ink.line;
-      g.fillRect(a, y - thick / 2, Math.max(1, b - a - 0.5), thick);
+      g.fillRect(a, middle - high / 2, Math.max(1, b - a - 0.5), high);
       g.globalAlpha = 1;
-      if (b - a < 40) continue;
+      if (b - a < 40 || (rows > 1 && high < 11)) continue;
       g.fillStyle = ink.ink;
       const text = (op.heard || op.asked + " → no response").replace(/^\S+ /, "").replace(" -> ", " → ");
-      this.label(text, a - 2, b, y + 0.5, 400, 11.5);
+      this.label(text, a - 2, b, middle + 0.5, 400, 11.5);
     }
     for (const [s, a, b] of this.visible(node)) {
       if (s.lock) {

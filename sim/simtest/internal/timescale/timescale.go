@@ -8,16 +8,18 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/run"
 )
 
-// Scale is the three durations from which a test's other durations follow. A plan stores them as
+// Scale is the few durations from which a test's other durations follow. A plan stores them as
 // parameters, so that it replays on the same network after the protocol has changed.
 type Scale struct {
 	Latency time.Duration // the least that a message takes
 	Timeout time.Duration // the longest that the protocol waits before it reacts to a fault
 	Chaos   time.Duration // the length of the fault phase
+	Quiet   time.Duration // that of the recovery phase; only guests have one of their own
 }
 
 // Default is the scale of a protocol that shows no timers.
@@ -36,14 +38,16 @@ type field struct {
 }
 
 func (s *Scale) fields() []field {
-	return []field{{"latency", &s.Latency}, {"timeout", &s.Timeout}, {"fault_phase", &s.Chaos}}
+	return []field{{"latency", &s.Latency}, {"timeout", &s.Timeout}, {"fault_phase", &s.Chaos}, {"recovery_phase", &s.Quiet}}
 }
 
 // Params is the scale as the parameters of a plan.
 func (s Scale) Params() []faults.Param {
 	var params []faults.Param
 	for _, f := range s.fields() {
-		params = append(params, faults.Param{Name: f.name, Value: f.value.String()})
+		if *f.value != 0 {
+			params = append(params, faults.Param{Name: f.name, Value: f.value.String()})
+		}
 	}
 	return params
 }
@@ -71,7 +75,7 @@ func Of(params []faults.Param, measure func() Scale) (Scale, error) {
 	}
 	if s.Latency == 0 || s.Timeout == 0 || s.Chaos == 0 {
 		m := measure()
-		s = Scale{cmp.Or(s.Latency, m.Latency), cmp.Or(s.Timeout, m.Timeout), cmp.Or(s.Chaos, m.Chaos)}
+		s = Scale{cmp.Or(s.Latency, m.Latency), cmp.Or(s.Timeout, m.Timeout), cmp.Or(s.Chaos, m.Chaos), cmp.Or(s.Quiet, m.Quiet)}
 	}
 	return s, nil
 }
@@ -84,8 +88,14 @@ func Measure(world sim.Config, build func(w *sim.World), hang time.Duration) Sca
 	first := run.System{World: Scale{Latency: 20 * time.Microsecond}.Apply(world), MinChaos: time.Minute, Chaos: time.Hour, Build: func(s *run.Setup) {
 		build(s.World)
 		s.World.AddInvariant(sim.Observe(seen.observe))
+		if len(guests.Of(s.World)) > 0 {
+			s.Err = errGuests
+		}
 	}}
-	if _, err := first.Run(noFaults(), run.Options{MaxRecords: 50_000, Hang: hang}); err != nil {
+	switch r, err := first.Run(noFaults(), run.Options{MaxRecords: 50_000, Hang: hang}); {
+	case err == errGuests || err == nil && r.GuestWork > 0:
+		return measureGuests(world, build, hang)
+	case err != nil:
 		return Default
 	}
 	s := Default

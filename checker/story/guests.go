@@ -1,0 +1,134 @@
+package story
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"distsim/checker/explain"
+	"distsim/internal/guests/guesttrace"
+	"distsim/sim"
+	"distsim/sim/history"
+)
+
+// The messages of guests are bytes, so their stories are told with what their programs print.
+
+// mostQuoted is how many log lines a story of guests has.
+const mostQuoted = 3
+
+// guestHeadlines are those of the failures that only a guest has.
+var guestHeadlines = map[string]string{"exit": "%v exits", "deadlock": "%v is deadlocked", "hang": "%v is in a busy loop"}
+
+// ofGuests is Violation for a run with guests.
+func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, why explain.Result) *Story {
+	var moments []moment
+	var cast []witness
+	if len(ops) > 0 {
+		moments, cast = t.testimony(ops)
+	} else {
+		moments = []moment{t.guestEnding(v)}
+		for _, id := range v.Nodes {
+			cast = append(cast, witness{id, v.Seq})
+		}
+	}
+	moments = append(moments, t.culprits(why, v, moments)...)
+	moments = append(moments, t.takeovers(cast)...)
+	moments = append(moments, t.quotes(v, ops, moments[0].seq)...)
+	if len(chosen(moments)) == 1 {
+		moments = t.beginning(v, ops, moments[0])
+	}
+	if text, ok := guestHeadlines[v.Property]; ok && len(v.Nodes) > 0 {
+		v.Headline = fmt.Sprintf(text, v.Nodes[0])
+	}
+	return t.story(v.Property, headline(v, ops), v.Detail, moments)
+}
+
+// guestEnding is a violation, with the data whose arrival led to it.
+func (t *Teller) guestEnding(v sim.Violation) moment {
+	m := moment{seq: v.Seq, text: sentence(v), impossible: true, weight: final}
+	if r := t.trace.At(v.Seq + 1); r != nil && r.Kind == sim.KindViolated { // after the step's log lines
+		m.seq = r.Seq
+	}
+	step := t.trace.At(t.stepOf(v.Seq))
+	if step != nil && step.Kind == sim.KindDeliver && step.Peer != step.Node && !guesttrace.Noise(t.trace, step) {
+		m.from, m.to, m.note = step.Peer, step.Node, t.said(step)
+	}
+	return m
+}
+
+// quotes are the log lines before the end that say most about a violation, and of those the latest.
+func (t *Teller) quotes(v sim.Violation, ops []history.Op, end uint64) []moment {
+	values, nodes, since := t.clues(v, ops)
+	var all []moment
+	for seq := end; seq > 0; seq-- {
+		r := t.trace.At(seq)
+		if r.Kind != sim.KindLog || strings.TrimSpace(r.Text) == "" || t.trace.At(r.Cause) != nil && t.restarts(r.Cause) && t.logs[r.Cause] == r.Text {
+			continue // a restart is told with its first line
+		}
+		mentions := func(word string) bool { return explain.Mentions(r.Text, word) }
+		score := 4*boolean(slices.ContainsFunc(values, mentions)) + 2*boolean(slices.Contains(nodes, r.Node)) +
+			boolean(mentions(v.Subject)) + boolean(alarming.MatchString(r.Text))
+		if score > 1 && (seq >= since || score >= 4) {
+			all = append(all, moment{seq: seq, text: fmt.Sprintf("%v logs: %s", r.Node, logLine(r.Text)), own: true, weight: score})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b moment) int { return b.weight - a.weight })
+	all = all[:min(len(all), mostQuoted)]
+	for i := range all {
+		all[i].weight = nextFault + mostQuoted - i
+	}
+	return all
+}
+
+func (t *Teller) restarts(seq uint64) bool {
+	r := t.trace.At(seq)
+	return r.Kind == sim.KindBoot && r.Inc > 1
+}
+
+// clues are the quoted values of the operations, the nodes of the evidence, and the record at which that begins.
+func (t *Teller) clues(v sim.Violation, ops []history.Op) (values []string, nodes []sim.NodeID, since uint64) {
+	nodes = slices.Clone(v.Nodes)
+	for _, op := range ops {
+		since, nodes = min(cmp.Or(since, op.Invoked), op.Invoked), append(nodes, t.answeredBy(op))
+		for _, m := range quoted.FindAllStringSubmatch(op.Call()+" "+t.output(op), -1) {
+			values = append(values, m[1])
+		}
+	}
+	return values, nodes, since
+}
+
+var (
+	quoted   = regexp.MustCompile(`"([^"]+)"`)
+	alarming = regexp.MustCompile(`(?i)\b(warn|error|fail|fatal|corrupt|timeout)`)
+
+	// timestamp is how most loggers begin a line. The story has the time already.
+	timestamp = regexp.MustCompile(`^(time=)?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d\S*\s+`)
+)
+
+// logLine is a guest's line as a story quotes it.
+func logLine(text string) string {
+	return fit(strings.Join(strings.Fields(printable(timestamp.ReplaceAllString(text, ""))), " "), 140)
+}
+
+// guestEvent is event for a run with guests: a change of role, or else a log line, or else the data that arrived.
+func (t *Teller) guestEvent(r *sim.Record, was, now belief, subject string) moment {
+	m, noise := moment{seq: r.Seq}, guesttrace.Noise(t.trace, r)
+	if (r.Kind == sim.KindDeliver || r.Kind == sim.KindSend) && r.Peer != r.Node && !noise {
+		m.from, m.to = r.From(), r.To()
+	}
+	switch turn := t.turn(r.Node, was, now, r.Seq); {
+	case turn != "":
+		m.text, m.turns, m.note = turn, true, t.rivals(r.Node, now, r.Seq)
+	case t.logs[r.Seq] != "":
+		m.text, m.own = fmt.Sprintf("%v logs: %s", r.Node, logLine(t.logs[r.Seq])), true
+	case r.Kind == sim.KindBoot:
+		m.text = t.trigger(r)
+	case m.from != 0:
+		m.text, m.lost = t.said(r), t.neverArrives(r)
+	default:
+		m.text = t.changed(r, subject)
+	}
+	return m
+}

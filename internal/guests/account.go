@@ -1,0 +1,44 @@
+package guests
+
+import (
+	"sync/atomic"
+	"time"
+)
+
+// The work of guests is counted in trace records of other nodes that take as long to simulate: a million a
+// second. The figures are fixed, so that a budget gives the same result on every machine.
+const (
+	BootWork = 10_000
+	StepWork = 100
+)
+
+// SeedDraw is the name of the draw with which each guest boots. It tells a trace with guests from others.
+const SeedDraw = "guest.seed"
+
+// BuildMark separates the identity of this executable from that of the guests in the build of a run.
+const BuildMark = "+guests-"
+
+// Linked is whether this program has package guest.
+var Linked bool
+
+// An Account is what the guests of a run share with the code that drives it.
+type Account struct {
+	Hang time.Duration // if positive, it bounds the CPU time of a step of any guest
+	Work uint64        // so far
+
+	// Computing is set while the simulator waits for a guest. The guest has a limit of its own, which reports
+	// its stack, so the run's watchdog must not give up.
+	Computing atomic.Bool
+}
+
+// An Accountant is an invariant of a world that keeps the Account of its guests.
+type Accountant interface{ Account() *Account }
+
+// Compiling counts the guests that this process is compiling. That can take minutes, in which a run does not hang.
+var Compiling atomic.Int32
+
+// A SetupError is what guest.Program.Node panics with. Its text says all there is to say: it needs no stack.
+type SetupError struct{ Err error }
+
+func (e SetupError) Error() string { return e.Err.Error() }
+func (e SetupError) Unwrap() error { return e.Err }

@@ -1,0 +1,50 @@
+package host
+
+import (
+	"time"
+
+	"distsim/internal/guests"
+	"distsim/sim/guest/internal/process"
+	"distsim/sim/guest/internal/system/wire"
+)
+
+// A limiter is a Process whose limit can be changed before its first step.
+type limiter interface{ SetLimit(time.Duration) }
+
+// open charges the boot, and gives the process the run's limit if that is the lower one.
+func (n *node) open() {
+	n.account.Work += guests.BootWork
+	n.limit = n.spec.Limit
+	if p, ok := n.process.(limiter); ok && n.account.Hang > 0 && (n.limit < 0 || n.account.Hang < n.limit) {
+		n.limit = n.account.Hang
+		p.SetLimit(n.limit)
+	}
+}
+
+// compute is Process.Step, on the run's account.
+func (n *node) compute(events []byte) process.Reply {
+	n.account.Work += guests.StepWork
+	n.account.Computing.Store(true)
+	defer n.account.Computing.Store(false)
+	return n.process.Step(events)
+}
+
+// answer is Process.Answer, on the run's account.
+func (n *node) answer(errno int64) process.Reply {
+	n.account.Work += guests.StepWork / 4
+	n.account.Computing.Store(true)
+	defer n.account.Computing.Store(false)
+	return n.process.Answer(errno)
+}
+
+// output keeps the bytes of an effect, for the comparison with another run.
+func (n *node) output(m *wire.Message) {
+	switch {
+	case m.Kind.OfNetwork():
+		n.kernel.Output("sends", m.Data)
+	case m.Kind.OfDisk():
+		n.kernel.Output("writes", m.Data)
+	case m.Kind == wire.Log:
+		n.kernel.Output("prints", m.Data)
+	}
+}

@@ -1,0 +1,68 @@
+package simtest
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"testing"
+	"time"
+
+	"distsim/sim/run"
+)
+
+// A run with guests costs a hundred times more than one without, so such a test has other defaults. Like
+// SIM_SHRINK, they are counted in work and not by a clock.
+const (
+	guestSweep  = 40 * time.Second // for the seeds of Standard
+	guestShrink = 20 * time.Second // for shrinking; explaining and certifying get a third of that each
+)
+
+// work is how many records a processor simulates in a time.
+func work(d time.Duration) uint64 { return uint64(d.Seconds() * recordsPerSecond) }
+
+// duration is the inverse of work.
+func duration(records uint64) time.Duration {
+	return time.Duration(records) * (time.Second / recordsPerSecond)
+}
+
+// guestsSpent reports whether the seeds so far have used up the work that a sweep of guests gets if nobody has
+// chosen its length. If so they count as all seeds of the test, for the required coverage.
+func (r *runner) guestsSpent(o order) bool {
+	if !r.cfg.standard || r.cfg.Seeds != standardSeeds || o.chosen || o.keepOn > 0 || r.seen.guestWork < work(guestSweep) {
+		return false
+	}
+	for i := range r.seen.coverage.Demands {
+		if d := &r.seen.coverage.Demands[i]; d.Enough == standardSeeds {
+			d.Enough = d.Runs
+		}
+	}
+	r.seen.capped = true
+	return true
+}
+
+// budgets are the work for shrinking a failed run, and that for each later step. With guests that takes
+// long enough to say so.
+func (r *runner) budgets(t testing.TB, failed *run.Result, limit time.Duration) (shrink, later uint64) {
+	if failed.GuestWork > 0 && os.Getenv("SIM_SHRINK") == "" {
+		limit = guestShrink
+	}
+	shrink, later = work(limit), work(limit)
+	if r.cfg.Parallel {
+		shrink, later = shrink/parallelShare, later/parallelShare
+	}
+	if failed.GuestWork > 0 {
+		later = work(limit) / 3
+		fmt.Print(printable("simtest: %s fails; analyzing it for up to about %v of CPU time (SIM_SHRINK=0 skips that)\n",
+			t.Name(), duration(shrink+2*later).Round(time.Second)))
+	}
+	return shrink, later
+}
+
+// skipUnsupported skips a run whose world cannot be built here, such as one with guests on macOS.
+func (r *runner) skipUnsupported(t testing.TB, err error) {
+	t.Helper()
+	if errors.Is(err, errors.ErrUnsupported) {
+		r.unsupported.Store(&err)
+		t.Skip(err)
+	}
+}
