@@ -37,6 +37,7 @@ type DiskRule struct {
 	Hit *bool // if not nil, becomes true once the rule has failed, faked, misdirected or stalled an operation
 
 	world *World
+	disk  *disk
 }
 
 // The errors of a disk.
@@ -49,7 +50,9 @@ var (
 const neverDurable = math.MaxUint64
 
 // covers reports whether the rule is about a file.
-func (r *DiskRule) covers(file string) bool { return r.File == "" || r.world.Means(r.File, file) }
+func (r *DiskRule) covers(file string) bool {
+	return r.File == "" || r.world.Means(r.File, file) || r.disk.volume != nil && r.coversPath(file)
+}
 
 // diskRules are the rules in force on one disk, and what waits for their end.
 type diskRules struct {
@@ -61,7 +64,7 @@ type diskRules struct {
 // outlive crashes.
 func (w *World) DisturbDisk(id NodeID, r DiskRule) (end func()) {
 	m, rule := w.mustMachine(id), &r
-	rule.world = w
+	rule.world, rule.disk = w, &m.disk
 	m.disk.rules.list = append(m.disk.rules.list, rule)
 	w.diskRules++
 	w.watches.active = true // steps that a read error ends need the careful way
@@ -143,6 +146,10 @@ func (w *World) syncDecision(m *machine, s *syncStream, p Purpose, ppm uint32) b
 // savesSome makes a drawn part durable of what a failing sync covers, the first changes first. It is
 // nothing while an earlier sync of the same file is under way: the disk is serial.
 func (w *World) savesSome(m *machine, s *syncStream, scope *syncScope) {
+	if scope.hosted != nil {
+		w.savesSomeHosted(m, s, scope.hosted)
+		return
+	}
 	var covered []*diskOp
 	for i := range m.disk.journal {
 		op := &m.disk.journal[i]
@@ -173,6 +180,9 @@ func (w *World) syncKept(m *machine, s *syncStream, n int64) int64 {
 
 // lose keeps what a scope covers from ever becoming durable.
 func (d *disk) lose(scope *syncScope) {
+	if scope.hosted != nil {
+		scope.hosted.Lose()
+	}
 	for i := range d.journal {
 		if op := &d.journal[i]; op.sync == 0 && scope.covers(op) {
 			op.sync = neverDurable
@@ -205,6 +215,10 @@ func (w *World) distort(m *machine, s *syncStream, scope *syncScope) (tale strin
 // misdirect sends one of the writes that a sync covers astray. It is told when it
 // lands.
 func (w *World) misdirect(d *disk, s *syncStream, scope *syncScope, file string) {
+	if scope.hosted != nil {
+		d.misdirectHosted(s, scope.hosted, file)
+		return
+	}
 	var writes []*diskOp
 	for i := range d.journal {
 		if op := &d.journal[i]; op.kind == writeOp && op.sync == 0 && scope.covers(op) && len(op.file.visible) > 1 {
@@ -248,13 +262,22 @@ func (w *World) FlipBit(id NodeID, file string, bit int) {
 	if n := d.names.get(file); n != nil && n == d.durable.get(file) {
 		flip(n.visible)
 	}
+	if d.volume != nil {
+		d.volume.FlipBit(file, int64(bit))
+	}
 	w.trace.mix(uint64(bit))
 }
 
 // DurableFiles lists the names that the machine's disk would have after a crash now
 // that keeps nothing un-synced, sorted.
 func (w *World) DurableFiles(id NodeID) []string {
-	return w.mustMachine(id).disk.durable.sorted()
+	d := &w.mustMachine(id).disk
+	names := d.durable.sorted()
+	if d.volume != nil {
+		names = append(names, d.volume.DurableFiles()...)
+		slices.Sort(names)
+	}
+	return names
 }
 
 // stalls parks the end of a sync while a rule stalls it, or one that was issued
@@ -290,20 +313,22 @@ func (d *disk) killed(done uint64) {
 // disk without order. What is kept of a file whose name is not is out of reach.
 func (w *World) subset(m *machine, journal []diskOp) {
 	for i := range journal {
-		if journal[i].sync == neverDurable {
-			continue
-		}
-		id := Identity{Subject: OfCrash, Node: m.id, Name: strconv.Itoa(i + 1), K: m.crashes, Purpose: ForKept}
-		keeps := chance(Draw(w.seed, id), million/2)
-		if w.chooser != nil {
-			keeps = w.choose(id, Outcomes{Kind: Chance, PPM: million / 2}, outcome(keeps)) == 1
-		}
-		if keeps {
+		if journal[i].sync != neverDurable && w.keeps(m, i) {
 			m.disk.apply(&journal[i])
 			journal[i].left = opKept
 		}
-		w.trace.mix(uint64(outcome(keeps)))
 	}
+}
+
+// keeps draws whether operation i of the journal survives the machine's latest crash.
+func (w *World) keeps(m *machine, i int) bool {
+	id := Identity{Subject: OfCrash, Node: m.id, Name: strconv.Itoa(i + 1), K: m.crashes, Purpose: ForKept}
+	keeps := chance(Draw(w.seed, id), million/2)
+	if w.chooser != nil {
+		keeps = w.choose(id, Outcomes{Kind: Chance, PPM: million / 2}, outcome(keeps)) == 1
+	}
+	w.trace.mix(uint64(outcome(keeps)))
+	return keeps
 }
 
 // Read is the content as the process sees it, or an error while reads fail. The

@@ -48,13 +48,21 @@ func (w *World) tellPhantom(d *disk, scope *syncScope) string {
 	}
 	var words []string
 	more := 0
-	for i := range d.journal {
-		switch op := &d.journal[i]; {
-		case op.sync != 0 || !scope.covers(op):
-		case len(words) < mostTold:
+	tell := func(op fmt.Stringer) {
+		if len(words) < mostTold {
 			words = append(words, op.String())
-		default:
+		} else {
 			more++
+		}
+	}
+	for i := range d.journal {
+		if op := &d.journal[i]; op.sync == 0 && scope.covers(op) {
+			tell(op)
+		}
+	}
+	if scope.hosted != nil {
+		for _, c := range scope.hosted.Own() {
+			tell(c)
 		}
 	}
 	if more > 0 {

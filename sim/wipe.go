@@ -17,6 +17,7 @@ func (w *World) Wipe(id NodeID) {
 }
 
 func (d *disk) wipe() {
+	d.volume = nil
 	d.names.clear()
 	d.durable.clear()
 	clear(d.journal)

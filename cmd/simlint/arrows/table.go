@@ -10,6 +10,7 @@ const (
 	input      = "distsim/sim/input/..."
 	role       = "distsim/sim/role"
 	hosted     = "distsim/sim/internal/hosted"
+	volume     = "distsim/sim/internal/volume"
 	guests     = "distsim/internal/guests"
 	guestTrace = "distsim/internal/guests/guesttrace"
 	phrase     = "distsim/sim/transcript/phrase"
@@ -27,7 +28,7 @@ func Design() Rules {
 			{"distsim/cmd/simfleet/...", "distsim/cmd/simfleet/...", "its server would double the time that simctl takes to build"},
 		},
 		Reach: []Reach{
-			{"distsim/sim", []string{"std", "distsim/sim", history, role, hosted, guests},
+			{"distsim/sim", []string{"std", "distsim/sim", history, role, hosted, volume, guests},
 				"whoever imports sim compiles only the standard library"},
 		},
 	}
@@ -37,15 +38,17 @@ func arrows() []Arrow {
 	return []Arrow{
 		{history, []string{"std", history},
 			"a history is data that any checker can read"},
-		{"distsim/sim", []string{"std", "distsim/sim/history", role, hosted, guests},
+		{"distsim/sim", []string{"std", "distsim/sim/history", role, hosted, volume, guests},
 			"the kernel knows no protocol, fault or checker"},
-		{hosted, []string{"std", guests},
+		{volume, []string{"std"},
+			"the kernel imports it"},
+		{hosted, []string{"std", volume, guests},
 			"the kernel imports it"},
 		{guests, []string{"std"},
 			"the kernel imports it"},
 		{guestTrace, []string{"std", "distsim/sim", guests},
 			"transcripts and stories import it"},
-		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, guests, "distsim/sim/guest/...", "golang.org/x/sys/unix", "github.com/gofrs/flock"},
+		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, "distsim/sim/guest/...", "golang.org/x/sys/unix", "github.com/gofrs/flock"},
 			"a guest is a node like any other, and does not know how it is tested"},
 		{"distsim/sim/guest/internal/system/...", []string{"std", "distsim/sim/guest/internal/system/..."},
 			"it becomes a part of a guest's standard library"},

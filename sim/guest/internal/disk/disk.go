@@ -1,87 +1,135 @@
-// Package disk applies a guest's changes of files to the simulated disk.
+// Package disk connects a guest's page cache to the simulated disk.
 package disk
 
 import (
+	"errors"
+	"fmt"
 	"slices"
 
 	"distsim/sim"
 	"distsim/sim/guest/internal/system/wire"
 	"distsim/sim/internal/hosted"
+	"distsim/sim/internal/volume"
 )
 
 // Options choose how the disk behaves.
 type Options struct {
 	StrictDirs bool              // the sync of a file does not save its name
-	Files      map[string]string // that the machine starts with, by path
+	Files      map[string]string // that the machine has at each boot, by clean absolute path
 }
 
 // Disk is the disk as one incarnation uses it.
 type Disk struct {
-	env      *sim.Env
-	tell     func(*wire.Message)
-	opt      Options
-	newNames bool
+	env    *sim.Env
+	kernel hosted.Kernel
+	volume *volume.Volume
+	tell   func(*wire.Message)
+	faults int64 // as the guest knows them
+	broken bool  // the guest has sent an invalid effect
 }
 
+// The errors of Linux.
+const eio, einval, enospc = 5, 22, 28
+
+// synced is a message to oneself, which arrives when the syncs before it are done.
 type synced struct{ token, errno int64 }
 
 func (synced) TypeName() string { return "guest.synced" }
 
-// New returns the disk of a node, and passes its files to tell.
-func New(env *sim.Env, _ hosted.Kernel, opt Options, tell func(*wire.Message)) *Disk {
-	for _, name := range env.Files() {
-		tell(&wire.Message{Kind: wire.File, Name: name})
-		for part := range slices.Chunk(env.File(name).Bytes(), wire.MaxData) {
-			tell(&wire.Message{Kind: wire.File, Name: name, Data: part})
-		}
-	}
-	for _, path := range slices.Sorted(func(yield func(string) bool) {
-		for path := range opt.Files {
-			yield(path)
-		}
-	}) {
-		tell(&wire.Message{Kind: wire.Seed, Name: path, Data: []byte(opt.Files[path])})
-	}
-	return &Disk{env: env, tell: tell, opt: opt}
+// New mounts the disk of a node, and passes its files to tell.
+func New(env *sim.Env, kernel hosted.Kernel, opt Options, tell func(*wire.Message)) *Disk {
+	d := &Disk{env: env, kernel: kernel, tell: tell}
+	d.volume = kernel.Mount(volume.Options{Strict: opt.StrictDirs, Dirs: []string{"/dev", "/etc", "/tmp"}, Files: opt.Files, Time: env.Now()})
+	next := d.volume.List(d.tellEntry, d.tellContent)
+	tell(&wire.Message{Kind: wire.Mounted, ID: next})
+	d.BeginStep()
+	return d
 }
 
-// BeginStep is called before each step of the guest, and may add events.
-func (d *Disk) BeginStep() {}
+func (d *Disk) tellEntry(e volume.Entry) {
+	d.tell(&wire.Message{Kind: wire.Entry, Peer: wire.Addr(e.Dir), Name: e.Name, ID: e.File, Local: wire.Addr(e.Mode), N: e.Size, Time: e.Time})
+}
+
+func (d *Disk) tellContent(file, off int64, data []byte) {
+	for part := range slices.Chunk(data, wire.MaxData) {
+		d.tell(&wire.Message{Kind: wire.Content, ID: file, N: off, Data: part})
+		off += int64(len(part))
+	}
+}
+
+// BeginStep tells the guest what faults have done since its last step. A rule that begins within a step, while
+// the node is paused, applies from the next: the guest already takes the rest of its batch for done.
+func (d *Disk) BeginStep() {
+	d.volume.Rotten(d.tellContent)
+	var faults int64
+	full, unreadable := d.kernel.DiskFaults()
+	if full {
+		faults |= wire.DiskFull
+	}
+	if unreadable {
+		faults |= wire.DiskUnreadable
+	}
+	if faults != d.faults {
+		d.faults = faults
+		d.tell(&wire.Message{Kind: wire.Faults, N: faults})
+	}
+}
 
 // Handle reports whether a message of the kernel is the disk's.
 func (d *Disk) Handle(m sim.Message) bool {
 	s, ok := m.(synced)
 	if ok {
-		d.tell(&wire.Message{Kind: wire.Synced, ID: s.token, Errno: s.errno})
+		d.tell(&wire.Message{Kind: wire.Synced, N: s.token, Errno: s.errno})
 	}
 	return ok
 }
 
-// Apply carries out an effect, and returns its errno.
+// Apply carries out an effect, and returns its errno. An invalid one fails the run.
 func (d *Disk) Apply(m *wire.Message) int64 {
-	switch m.Kind {
-	case wire.Write:
-		_ = d.env.File(m.Name).WriteAt(int(m.N), m.Data)
-	case wire.Truncate:
-		d.newNames = d.newNames || !d.env.File(m.Name).Exists()
-		_ = d.env.File(m.Name).Truncate(int(m.N))
-	case wire.Rename:
-		d.newNames = true
-		d.env.Rename(m.Name, string(m.Data))
-	case wire.Remove:
-		d.newNames = true
-		d.env.Remove(m.Name)
-	case wire.Sync:
-		done := synced{token: m.ID}
-		if m.Name != "" && d.env.File(m.Name).Sync() != nil {
-			done.errno = 5
-		}
-		if m.Name == "" || d.newNames && !d.opt.StrictDirs {
-			if d.newNames = false; d.env.SyncDir() != nil {
-				done.errno = 5
-			}
-		}
-		d.env.Send(d.env.ID(), done)
+	switch {
+	case d.broken:
+		return einval
+	case m.Kind == wire.Read:
+		return d.errno(d.kernel.ReadFile(m.ID))
+	case m.Kind == wire.Sync:
+		d.env.Send(d.env.ID(), synced{m.N, d.errno(d.kernel.SyncFile(m.ID))})
+		return 0
+	case m.Kind == wire.Release:
+		d.volume.Release(m.ID)
+		return 0
+	case m.Kind < wire.Write || m.Kind > wire.Rename:
+		return d.errno(fmt.Errorf("an effect of kind %d", m.Kind))
 	}
-	return 0
+	return d.errno(d.kernel.ChangeFile(operation(m), m.Errno != 0))
+}
+
+var kinds = [...]volume.Kind{
+	wire.Write: volume.Write, wire.Truncate: volume.Truncate, wire.Allocate: volume.Allocate, wire.Punch: volume.Punch,
+	wire.Chmod: volume.Chmod, wire.Touch: volume.Touch,
+	wire.Create: volume.Create, wire.Link: volume.Link, wire.Unlink: volume.Unlink, wire.Rename: volume.Rename,
+}
+
+func operation(m *wire.Message) volume.Op {
+	op := volume.Op{Kind: kinds[m.Kind], File: m.ID, Dir: int64(m.Peer), Name: m.Name, Mode: uint32(m.Local), Off: m.N, Time: m.Time, Data: m.Data}
+	switch m.Kind {
+	case wire.Punch:
+		op.Len = int64(m.Peer)
+	case wire.Rename:
+		op.OldDir, op.OldName, op.Off = m.N, string(m.Data), 0
+	}
+	return op
+}
+
+func (d *Disk) errno(err error) int64 {
+	switch {
+	case err == nil:
+		return 0
+	case errors.Is(err, sim.ErrIO):
+		return eio
+	case errors.Is(err, sim.ErrNoSpace):
+		return enospc
+	}
+	d.broken = true
+	d.kernel.Fail("panic", fmt.Sprintf("the guest on %v sent the simulator %v; it may have overwritten memory that is not its own", d.env.ID(), err), "")
+	return einval
 }

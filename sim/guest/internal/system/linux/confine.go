@@ -38,7 +38,7 @@ func confine() {
 		code = append(code, syscall.SockFilter{Code: result, K: outcome})
 	}
 	// The runtime and the mailbox need these.
-	rule(seccompAllow, syscall.SYS_FUTEX, syscall.SYS_MMAP, syscall.SYS_MUNMAP, syscall.SYS_MADVISE, syscall.SYS_MPROTECT, syscall.SYS_PRCTL,
+	rule(seccompAllow, syscall.SYS_FUTEX, syscall.SYS_MMAP, syscall.SYS_MUNMAP, syscall.SYS_MREMAP, syscall.SYS_MADVISE, syscall.SYS_MPROTECT, syscall.SYS_PRCTL,
 		syscall.SYS_RT_SIGRETURN, syscall.SYS_RT_SIGPROCMASK, syscall.SYS_RT_SIGACTION, syscall.SYS_RESTART_SYSCALL,
 		syscall.SYS_SCHED_YIELD, syscall.SYS_NANOSLEEP, syscall.SYS_EXIT, syscall.SYS_EXIT_GROUP)
 	// golang.org/x/sys/unix makes these in assembly, as they cannot fail.

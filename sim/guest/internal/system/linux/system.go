@@ -79,7 +79,7 @@ func (s *system) receive() {
 			s.bootDisk()
 		case m.Kind.OfNetwork():
 			s.networkEvent(&m)
-		case m.Kind.OfDisk() || m.Kind == wire.Seed:
+		case m.Kind.OfDisk():
 			s.diskEvent(&m)
 		}
 	}
@@ -127,6 +127,7 @@ func (s *system) note(data []byte) (int, errno) {
 
 // exit does not return: the simulator kills the process.
 func (s *system) exit(code int) {
+	s.flushDisk()
 	s.flushNetwork()
 	s.send(&wire.Message{Kind: wire.Exit, N: int64(code), Data: stacks(false)})
 }

@@ -1,14 +1,37 @@
 package wire
 
-// Kinds about the disk.
+// Kinds about the disk. ID is an inode, Peer the inode of a directory, and Local a mode as in stat(2).
+// Time is the wall clock.
+//
+// The guest holds the page cache. The simulator fills it before Boot, and then follows its changes.
 const (
-	File     Kind = iota + 128 // event; Name, Data: a part of a file; precedes Boot
-	Synced                     // event; ID: as in Sync; Errno
-	Write                      // effect; Name; N: the offset; Data
-	Truncate                   // effect; Name; N: the size
-	Rename                     // effect; from Name to Data
-	Remove                     // effect; Name
-	Sync                       // effect; ID: a token; Name, or "" for the directories
+	// Events.
+	Entry   Kind = iota + 128 // Name in Peer is ID; Local; N: the size; Time. The root has no Peer
+	Content                   // ID has Data at the offset N; after Boot, that is bit rot
+	Mounted                   // all entries have been sent; ID: the next free inode
+	Faults                    // N: DiskFull and DiskUnreadable, as far as they may apply from now on
+	Synced                    // N: as in Sync; Errno
+
+	// Effects. One that needs space can fail if it has Errno set, and Ask follows.
+	Write    // Data at the offset N of ID; Time
+	Truncate // ID to the size N; Time
+	Allocate // space for ID up to the offset N
+	Punch    // a hole in ID at the offset N; Peer: its length; Time
+	Chmod    // ID to Local
+	Touch    // ID was modified at Time
+	Create   // ID with Local as Name in Peer; Data: the target of a symbolic link; Time
+	Link     // ID as Name in Peer; Time
+	Unlink   // Name in Peer; Time
+	Rename   // the name Data in the directory N to Name in Peer; Time
+	Read     // from ID; Ask follows
+	Sync     // ID, or everything for 0; N: a token
+	Release  // ID has no name, and is closed
+)
+
+// The bits of Faults.
+const (
+	DiskFull = 1 << iota
+	DiskUnreadable
 )
 
 // OfDisk reports whether a kind is about the disk.

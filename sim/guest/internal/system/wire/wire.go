@@ -14,7 +14,6 @@ type Kind byte
 // Events.
 const (
 	Clock Kind = iota + 1 // Time: the monotonic clock; N: the wall clock
-	Seed                  // Name, Data: a file that the machine starts with; precedes Boot
 	Boot                  // Name: of the node; Local: its address; N: its incarnation
 )
 

@@ -1,0 +1,72 @@
+package conformance
+
+import (
+	"os"
+	"testing"
+	"unsafe"
+
+	"golang.org/x/sys/unix"
+)
+
+const readWrite = unix.PROT_READ | unix.PROT_WRITE
+
+func mapFollowsWrites(t *testing.T) {
+	f, _ := newFile(t, "f", "abcdef")
+	_, fd := openFile(t, "f", os.O_RDONLY)
+	m := value(unix.Mmap(fd, 0, 1<<30, unix.PROT_READ, unix.MAP_SHARED))
+	defer unix.Munmap(m)
+	succeed(unix.Madvise(m, unix.MADV_RANDOM))
+	succeed(f.Truncate(2))
+	value(f.WriteAt([]byte("far"), 1<<29))
+	wantSame(t, "after a truncation", string(m[:4]), "ab\x00\x00")
+	wantSame(t, "after a write", string(m[1<<29:][:3]), "far")
+
+	wantErr(t, "mprotect, read-only", unix.Mprotect(m, readWrite), unix.EACCES)
+	wantErr(t, "mmap, read-only", errorOf(unix.Mmap(fd, 0, 1, readWrite, unix.MAP_SHARED)), unix.EACCES)
+	wantErr(t, "an odd offset", errorOf(unix.Mmap(fd, 1, 1, unix.PROT_READ, unix.MAP_SHARED)), unix.EINVAL)
+}
+
+func mapShared(t *testing.T) {
+	page := os.Getpagesize()
+	f, fd := newFile(t, "f", "......")
+	succeed(f.Truncate(int64(2 * page)))
+	a := value(unix.Mmap(fd, 0, page, readWrite, unix.MAP_SHARED))
+	b := value(unix.Mmap(fd, 0, page, readWrite, unix.MAP_SHARED))
+	a[0], b[1], a[2] = 'a', 'b', 'a'
+	value(f.WriteAt([]byte("w"), 3))
+	wantSame(t, "read", bytesAt(f, 0, 6), "abaw..")
+	wantSame(t, "the other mapping", string(b[:6]), "abaw..")
+	succeed(unix.Msync(b, unix.MS_SYNC))
+	succeed(unix.Munmap(b))
+
+	value(f.WriteAt([]byte("2"), int64(page)))
+	succeed(f.Close())
+	a = value(unix.Mremap(a, 2*page, unix.MREMAP_MAYMOVE))
+	a[page+1] = '!'
+	wantSame(t, "after mremap", string(a[page:][:2]), "2!")
+	succeed(unix.Munmap(a))
+	wantSame(t, "after munmap", contentOf("f")[page:][:2], "2!")
+}
+
+func mapPrivate(t *testing.T) {
+	_, fd := newFile(t, "f", "abc")
+	m := value(unix.Mmap(fd, 0, 3, readWrite, unix.MAP_PRIVATE))
+	defer unix.Munmap(m)
+	m[0] = 'x'
+	succeed(unix.Msync(m, unix.MS_SYNC))
+	wantSame(t, "mapping and file", string(m)+contentOf("f"), "xbcabc")
+	succeed(unix.Madvise(m, unix.MADV_DONTNEED))
+	wantSame(t, "after MADV_DONTNEED", string(m), "abc")
+}
+
+func mapAnonymous(t *testing.T) {
+	page := os.Getpagesize()
+	p := value(unix.MmapPtr(-1, 0, nil, uintptr(3*page), unix.PROT_NONE, unix.MAP_PRIVATE|unix.MAP_ANON))
+	m := unsafe.Slice((*byte)(p), 3*page)
+	succeed(unix.Mprotect(m[page:], readWrite))
+	m[page], m[2*page] = 1, 2
+	succeed(unix.MunmapPtr(p, uintptr(page)))
+	succeed(unix.Madvise(m[page:2*page], unix.MADV_DONTNEED))
+	wantSame(t, "bytes", [2]byte{m[page], m[2*page]}, [2]byte{0, 2})
+	succeed(unix.MunmapPtr(unsafe.Pointer(&m[page]), uintptr(2*page)))
+}

@@ -1,0 +1,120 @@
+//go:build linux && (amd64 || arm64)
+
+package linux
+
+import (
+	"syscall"
+
+	"distsim/sim/guest/internal/system/wire"
+)
+
+// These have the same numbers on all architectures.
+const sysFaccessat2, sysFchmodat2 = 439, 452
+
+func (s *system) initAttributes() {
+	s.onPathAt(sysFstatat, 3, func(n *inode, c *call) (int, errno) {
+		n.stat((*syscall.Stat_t)(c.pointer(2)))
+		return 0, 0
+	})
+	s.onPath(syscall.SYS_STATFS, func(_ *inode, c *call) (int, errno) { return statfs(c) })
+	s.onDescriptor(syscall.SYS_FSTATFS, func(_ *description, c *call) (int, errno) { return statfs(c) })
+	s.onPathAt(syscall.SYS_FACCESSAT, 0, access)
+	s.onPathAt(sysFaccessat2, 3, access)
+
+	chmodAt := func(n *inode, c *call) (int, errno) { return s.chmod(n, c.int(2)) }
+	s.onPathAt(syscall.SYS_FCHMODAT, 0, chmodAt)
+	s.onPathAt(sysFchmodat2, 3, chmodAt)
+	s.onFile(syscall.SYS_FCHMOD, 0, func(f *openFile, c *call) (int, errno) { return s.chmod(f.node, c.int(1)) })
+	s.onPathAt(syscall.SYS_FCHOWNAT, 4, func(n *inode, c *call) (int, errno) { return n.chown(c.fd(2), c.fd(3)) })
+	s.onFile(syscall.SYS_FCHOWN, 0, func(f *openFile, c *call) (int, errno) { return f.node.chown(c.fd(1), c.fd(2)) })
+	s.calls[syscall.SYS_UTIMENSAT] = s.utimensat
+	s.calls[syscall.SYS_UMASK] = func(c *call) (int, errno) {
+		old := s.umask
+		s.umask = uint32(c.int(0)) & 0o777
+		return int(old), 0
+	}
+	for trap := syscall.SYS_SETXATTR; trap <= syscall.SYS_FREMOVEXATTR; trap++ {
+		s.calls[trap] = func(*call) (int, errno) { return s.refuse("using extended attributes", syscall.EOPNOTSUPP) }
+	}
+}
+
+// statfs shows an ext4 of 1 TiB that is half full, whatever the files and the faults.
+func statfs(c *call) (int, errno) {
+	const ext4, blocks, inodes = 0xef53, 1 << 40 / filePage, 1 << 26
+	*(*syscall.Statfs_t)(c.pointer(1)) = syscall.Statfs_t{
+		Type: ext4, Bsize: filePage, Frsize: filePage, Namelen: maxFileName,
+		Blocks: blocks, Bfree: blocks / 2, Bavail: blocks / 2, Files: inodes, Ffree: inodes / 2,
+	}
+	return 0, 0
+}
+
+// access denies root only to execute a file that has no x bit.
+func access(n *inode, c *call) (int, errno) {
+	const execute = 1
+	switch {
+	case c.fd(2)&^0o7 != 0:
+		return 0, syscall.EINVAL
+	case c.fd(2)&execute != 0 && !n.isDir() && n.mode&0o111 == 0:
+		return 0, syscall.EACCES
+	}
+	return 0, 0
+}
+
+func (s *system) chmod(n *inode, perm int) (int, errno) {
+	if n.isSymlink() {
+		return 0, syscall.EOPNOTSUPP
+	}
+	if n.device == nil {
+		n.mode, n.ctime = n.mode&syscall.S_IFMT|uint32(perm)&0o7777, wallClock()
+		s.record(&wire.Message{Kind: wire.Chmod, ID: n.number, Local: wire.Addr(n.mode)})
+	}
+	return 0, 0
+}
+
+// chown lasts until the process ends.
+func (n *inode) chown(uid, gid int) (int, errno) {
+	if uid != -1 {
+		n.uid = uint32(uid)
+	}
+	if gid != -1 {
+		n.gid = uint32(gid)
+	}
+	n.ctime = wallClock()
+	return 0, 0
+}
+
+// The nanoseconds that have a meaning for utimensat(2).
+const utimeNow, utimeOmit = 1<<30 - 1, 1<<30 - 2
+
+func (s *system) utimensat(c *call) (int, errno) {
+	flags := c.int(3)
+	if c.pointer(1) == nil {
+		flags |= atEmptyPath
+	}
+	n, e := s.existing(c.fd(0), c.text(1), flags)
+	if e != 0 || n.device != nil {
+		return 0, e
+	}
+	times := [2]syscall.Timespec{{Nsec: utimeNow}, {Nsec: utimeNow}}
+	if p := c.pointer(2); p != nil {
+		times = *(*[2]syscall.Timespec)(p)
+	}
+	atime, okA := newTime(times[0], n.atime)
+	mtime, okM := newTime(times[1], n.mtime)
+	if !okA || !okM {
+		return 0, syscall.EINVAL
+	}
+	n.atime, n.mtime, n.ctime = atime, mtime, wallClock()
+	s.emit(&wire.Message{Kind: wire.Touch, ID: n.number, Time: mtime})
+	return 0, 0
+}
+
+func newTime(t syscall.Timespec, old int64) (nanoseconds int64, valid bool) {
+	switch t.Nsec {
+	case utimeNow:
+		return wallClock(), true
+	case utimeOmit:
+		return old, true
+	}
+	return t.Nano(), t.Nsec >= 0 && t.Nsec < 1e9
+}

@@ -1,0 +1,104 @@
+//go:build linux && (amd64 || arm64)
+
+package linux
+
+import (
+	"syscall"
+	"unsafe"
+)
+
+func (s *system) initDirectories() {
+	s.onFile(syscall.SYS_GETDENTS64, syscall.ENOTDIR, (*openFile).getdents)
+	s.calls[syscall.SYS_GETCWD] = s.getcwd
+	s.onPath(syscall.SYS_CHDIR, func(n *inode, _ *call) (int, errno) { return 0, s.chdir(n) })
+	s.calls[syscall.SYS_FCHDIR] = func(c *call) (int, errno) {
+		n, e := s.inodeAt(c.fd(0), syscall.ENOTDIR)
+		if e == 0 {
+			e = s.chdir(n)
+		}
+		return 0, e
+	}
+}
+
+func (s *system) chdir(n *inode) errno {
+	if !n.isDir() {
+		return syscall.ENOTDIR
+	}
+	s.cwd = n
+	return 0
+}
+
+func (s *system) getcwd(c *call) (int, errno) {
+	if s.cwd.links == 0 {
+		return 0, syscall.ENOENT
+	}
+	path := ""
+	for n := s.cwd; n != s.root; n = n.parent {
+		path = "/" + n.name + path
+	}
+	if path == "" {
+		path = "/"
+	}
+	if len(path) >= c.int(1) {
+		return 0, syscall.ERANGE
+	}
+	return copy(c.bytes(0), path+"\x00"), 0
+}
+
+// getdents lists a directory by name. The offset counts the entries so far, from "." and "..".
+func (f *openFile) getdents(c *call) (int, errno) {
+	switch {
+	case !f.node.isDir():
+		return 0, syscall.ENOTDIR
+	case f.node.links == 0:
+		return 0, syscall.ENOENT
+	}
+	b, n := c.bytes(1), 0
+	for e, ok := f.nextEntry(); ok; e, ok = f.nextEntry() {
+		size := putDirent(b[n:], e, f.offset+1)
+		if size == 0 && n == 0 {
+			return 0, syscall.EINVAL
+		}
+		if size == 0 {
+			break
+		}
+		if n, f.offset = n+size, f.offset+1; f.offset > 2 {
+			f.listed = e.name
+		}
+	}
+	return n, 0
+}
+
+// nextEntry goes on after the last name, so that changes of the directory neither skip nor repeat the others.
+func (f *openFile) nextEntry() (dirEntry, bool) {
+	dir, i := f.node, f.offset-2
+	switch {
+	case f.offset == 0:
+		return dirEntry{".", dir}, true
+	case f.offset == 1:
+		return dirEntry{"..", dir.parent}, true
+	case f.listed != "":
+		var found bool
+		if i, found = dir.search(f.listed); found {
+			i++
+		}
+	}
+	if i >= len(dir.entries) {
+		return dirEntry{}, false
+	}
+	return dir.entries[i], true
+}
+
+// putDirent encodes an entry, and returns its size; 0 if it does not fit.
+func putDirent(b []byte, e dirEntry, next int) int {
+	const header = int(unsafe.Offsetof(syscall.Dirent{}.Name))
+	size := (header + len(e.name) + 8) &^ 7
+	if size > len(b) {
+		return 0
+	}
+	d := syscall.Dirent{Ino: uint64(e.node.number), Off: int64(next), Reclen: uint16(size), Type: uint8(e.node.mode >> 12)}
+	clear(b[:size])
+	copy(b, unsafe.Slice((*byte)(unsafe.Pointer(&d)), header))
+	copy(b[header:], e.name)
+	return size
+}

@@ -1,0 +1,264 @@
+//go:build linux && (amd64 || arm64)
+
+package linux
+
+import (
+	"syscall"
+
+	"distsim/sim/guest/internal/system/wire"
+)
+
+func (s *system) initFiles() {
+	s.calls[syscall.SYS_OPENAT] = s.openat
+	s.onPosition(syscall.SYS_PREAD64, plainAt, readAt)
+	s.onPosition(syscall.SYS_PWRITE64, plainAt, writeAt)
+	s.onPosition(syscall.SYS_PREADV, vectoredAt, readAt)
+	s.onPosition(syscall.SYS_PWRITEV, vectoredAt, writeAt)
+	s.onDescriptor(syscall.SYS_LSEEK, lseek)
+	s.onFile(syscall.SYS_FALLOCATE, syscall.ENODEV, (*openFile).fallocate)
+	s.onPath(syscall.SYS_TRUNCATE, func(n *inode, c *call) (int, errno) { return 0, s.truncate(n, c.int(1)) })
+	s.onFile(syscall.SYS_FTRUNCATE, syscall.EINVAL, func(f *openFile, c *call) (int, errno) {
+		if !f.writable() {
+			return 0, syscall.EINVAL
+		}
+		return 0, s.truncate(f.node, c.int(1))
+	})
+	for _, hint := range [...]int{syscall.SYS_FADVISE64, syscall.SYS_READAHEAD} {
+		s.onFile(hint, syscall.ESPIPE, func(*openFile, *call) (int, errno) { return 0, 0 })
+	}
+}
+
+// A transferAt reads or writes at an offset.
+type transferAt func(d *description, b []byte, off int) (int, errno)
+
+// seekable reports whether a description is a file, or a device other than the two logs.
+func seekable(d *description) bool {
+	if _, ok := d.resource.(*openFile); ok {
+		return true
+	}
+	v, ok := d.resource.(device)
+	return ok && v.kind != devStdout && v.kind != devStderr
+}
+
+// onPosition registers a call whose fourth argument is an offset.
+func (s *system) onPosition(trap int, h func(*description, *call, transferAt) (int, errno), t transferAt) {
+	s.onDescriptor(trap, func(d *description, c *call) (int, errno) {
+		switch {
+		case c.int(3) < 0:
+			return 0, syscall.EINVAL
+		case !seekable(d):
+			return 0, syscall.ESPIPE
+		}
+		return h(d, c, t)
+	})
+}
+
+func plainAt(d *description, c *call, t transferAt) (int, errno) { return t(d, c.bytes(1), c.int(3)) }
+
+func vectoredAt(d *description, c *call, t transferAt) (int, errno) {
+	off := c.int(3)
+	return vectored(d, c, func(d *description, b []byte) (int, errno) {
+		n, e := t(d, b, off)
+		off += n
+		return n, e
+	})
+}
+
+func (f *openFile) read(d *description, b []byte) (int, errno) {
+	n, e := readAt(d, b, f.offset)
+	f.offset += n
+	return n, e
+}
+
+func readAt(d *description, b []byte, off int) (int, errno) {
+	f, ok := d.resource.(*openFile)
+	switch {
+	case !ok:
+		return d.read(d, b)
+	case !f.readable():
+		return 0, syscall.EBADF
+	case f.node.isDir():
+		return 0, syscall.EISDIR
+	case off >= f.node.size || len(b) == 0:
+		return 0, 0
+	}
+	if e := f.s.readError(f.node); e != 0 {
+		return 0, e
+	}
+	b = b[:min(len(b), f.node.size-off)]
+	f.s.writeBack(f.node, off, off+len(b))
+	f.node.pages.read(off, b)
+	return len(b), 0
+}
+
+// write moves the offset before it waits for a sync, while other goroutines run.
+func (f *openFile) write(d *description, b []byte) (int, errno) {
+	n, end, e := f.put(d, b, f.offset)
+	if n > 0 {
+		f.offset = end
+	}
+	return f.settle(n, e)
+}
+
+func writeAt(d *description, b []byte, off int) (int, errno) {
+	f, ok := d.resource.(*openFile)
+	if !ok {
+		return d.write(d, b)
+	}
+	n, _, e := f.put(d, b, off)
+	return f.settle(n, e)
+}
+
+// put writes to the page cache, and returns where it has stopped. Like Linux, it appends under O_APPEND
+// whatever the offset.
+func (f *openFile) put(d *description, b []byte, off int) (n, end int, e errno) {
+	if d.flags&syscall.O_APPEND != 0 {
+		off = f.node.size
+	}
+	switch {
+	case !f.writable():
+		return 0, 0, syscall.EBADF
+	case len(b) > 0 && off > maxFileSize-len(b):
+		return 0, 0, syscall.EFBIG
+	}
+	for n < len(b) && e == 0 {
+		part := b[n:min(len(b), n+wire.MaxData)]
+		if e = f.s.request(&wire.Message{Kind: wire.Write, ID: f.node.number, N: int64(off + n), Data: part}); e == 0 {
+			f.node.store(off+n, part)
+			f.node.modified()
+			n += len(part)
+		}
+	}
+	return n, off + n, e
+}
+
+// settle ends a write of n bytes. One that has got anywhere is short, not failed.
+func (f *openFile) settle(n int, e errno) (int, errno) {
+	switch {
+	case n == 0:
+		return 0, e
+	case f.flags&syscall.O_DSYNC != 0: // O_SYNC includes it
+		return n, f.s.sync(f.node)
+	}
+	return n, 0
+}
+
+// store changes a file's pages and its mappings.
+func (n *inode) store(off int, b []byte) {
+	n.pages.write(off, b)
+	n.size = max(n.size, off+len(b))
+	for _, m := range n.mappings {
+		if at, window := m.window(off, off+len(b)); len(window) > 0 {
+			copy(window, b[at-off:])
+		}
+	}
+}
+
+// erase zeroes a range of a file's pages and of its mappings.
+func (n *inode) erase(from, to int) {
+	for _, m := range n.mappings {
+		n.pages.each(from, to, func(off int, b []byte) {
+			_, window := m.window(off, off+len(b))
+			clear(window)
+		})
+	}
+	n.pages.punch(from, to)
+}
+
+func lseek(d *description, c *call) (int, errno) {
+	f, ok := d.resource.(*openFile)
+	switch {
+	case !seekable(d):
+		return 0, syscall.ESPIPE
+	case !ok:
+		return 0, 0
+	case f.flags&openPath != 0:
+		return 0, syscall.EBADF
+	}
+	off, e := f.seek(c.int(1), c.fd(2))
+	if e == 0 && (off < 0 || off > maxFileSize) {
+		e = syscall.EINVAL
+	}
+	if e != 0 {
+		return 0, e
+	}
+	if off != f.offset {
+		f.offset, f.listed = off, ""
+	}
+	return off, 0
+}
+
+func (f *openFile) seek(off, whence int) (int, errno) {
+	const set, current, end, data, hole = 0, 1, 2, 3, 4
+	switch n := f.node; whence {
+	case set:
+		return off, 0
+	case current:
+		return f.offset + off, 0
+	case end:
+		return n.size + off, 0
+	case data, hole:
+		if off < 0 || off >= n.size {
+			return 0, syscall.ENXIO
+		}
+		if f.s.writeBack(n, off, n.size); whence == hole {
+			return min(n.nextHole(off), n.size), 0
+		}
+		if off = n.nextData(off); off >= n.size {
+			return 0, syscall.ENXIO
+		}
+		return off, 0
+	}
+	return 0, syscall.EINVAL
+}
+
+func (s *system) truncate(n *inode, size int) errno {
+	switch {
+	case size >= 0 && n.isDir():
+		return syscall.EISDIR
+	case size < 0 || !n.isRegular():
+		return syscall.EINVAL
+	case size > maxFileSize:
+		return syscall.EFBIG
+	}
+	s.writeBack(n, size, n.size)
+	if e := s.request(&wire.Message{Kind: wire.Truncate, ID: n.number, N: int64(size)}); e != 0 {
+		return e
+	}
+	n.erase(size, maxFileSize)
+	n.size = size
+	n.modified()
+	return 0
+}
+
+func (f *openFile) fallocate(c *call) (int, errno) {
+	const keepSize, punchHole, zeroRange = 0x1, 0x2, 0x10
+	s, n, mode, off, length := f.s, f.node, c.fd(1), c.int(2), c.int(3)
+	switch {
+	case off < 0 || length <= 0:
+		return 0, syscall.EINVAL
+	case mode == punchHole:
+		return 0, syscall.EOPNOTSUPP
+	case mode&^keepSize != 0 && mode&^keepSize != punchHole && mode&^keepSize != zeroRange:
+		return s.refuse("fallocate that shifts or unshares a range", syscall.EOPNOTSUPP)
+	case !f.writable():
+		return 0, syscall.EBADF
+	case off > maxFileSize-length:
+		return 0, syscall.EFBIG
+	}
+	var e errno
+	switch end := off + length; {
+	case end <= n.size || mode&punchHole != 0:
+	case mode&keepSize != 0:
+		e = s.request(&wire.Message{Kind: wire.Allocate, ID: n.number, N: int64(end)})
+	default:
+		e = s.truncate(n, end)
+	}
+	if e == 0 && mode&(punchHole|zeroRange) != 0 {
+		s.writeBack(n, off, off+length)
+		s.record(&wire.Message{Kind: wire.Punch, ID: n.number, N: int64(off), Peer: wire.Addr(length)})
+		n.erase(off, off+length)
+		n.modified()
+	}
+	return 0, e
+}

@@ -1,0 +1,152 @@
+//go:build linux && (amd64 || arm64)
+
+package linux
+
+import (
+	"slices"
+	"unsafe"
+
+	"distsim/sim/guest/internal/system/wire"
+)
+
+// A mapping is real anonymous memory. One of a file holds a copy of the file's pages, so the rest of it costs
+// nothing. Writes to the file are copied into it, and the program's stores are found by comparing.
+type mapping struct {
+	at     uintptr
+	length int // a multiple of the page size
+
+	node     *inode // nil: anonymous
+	off      int
+	shared   bool
+	mayWrite bool // the descriptor allows PROT_WRITE
+	written  bool // it has had PROT_WRITE
+}
+
+func (m *mapping) end() uintptr { return m.at + uintptr(m.length) }
+
+// window returns the memory that shows a range of the file, and the offset at which it begins.
+func (m *mapping) window(from, to int) (int, []byte) {
+	from, to = max(from, m.off), min(to, m.off+m.length)
+	if from >= to {
+		return from, nil
+	}
+	return from, unsafe.Slice((*byte)(toPointer(m.at+uintptr(from-m.off))), to-from)
+}
+
+// load copies the file's pages from an offset on into memory that is still zero.
+func (m *mapping) load(from int) {
+	m.node.pages.each(from, m.off+m.length, func(off int, b []byte) {
+		_, window := m.window(off, off+len(b))
+		copy(window, b)
+	})
+}
+
+func (s *system) addMapping(m *mapping) {
+	s.mappings = append(s.mappings, m)
+	if m.node == nil {
+		return
+	}
+	if m.node.uses++; m.shared || !m.written {
+		m.node.mappings = append(m.node.mappings, m)
+	}
+}
+
+func (s *system) dropMapping(m *mapping) {
+	s.mappings = withoutMapping(s.mappings, m)
+	if m.node != nil {
+		s.collect(m, 0, maxFileSize)
+		m.node.mappings = withoutMapping(m.node.mappings, m)
+		s.release(m.node)
+	}
+}
+
+func withoutMapping(list []*mapping, m *mapping) []*mapping {
+	return slices.DeleteFunc(list, func(x *mapping) bool { return x == m })
+}
+
+// mappingsIn returns the mappings within a range of addresses, after splitting those that cross its ends.
+// covered is how many bytes they have.
+func (s *system) mappingsIn(at uintptr, length int) (within []*mapping, covered int) {
+	end := at + uintptr(length)
+	s.splitMapping(at)
+	s.splitMapping(end)
+	for _, m := range s.mappings {
+		if at <= m.at && m.at < end {
+			within, covered = append(within, m), covered+m.length
+		}
+	}
+	return within, covered
+}
+
+// mappingAt returns the mapping that holds an address, or nil.
+func (s *system) mappingAt(at uintptr) *mapping {
+	for _, m := range s.mappings {
+		if m.at <= at && at < m.end() {
+			return m
+		}
+	}
+	return nil
+}
+
+func (s *system) splitMapping(at uintptr) {
+	if head := s.mappingAt(at); head != nil && head.at < at {
+		tail, cut := *head, int(at-head.at)
+		tail.at, tail.off, tail.length, head.length = at, head.off+cut, head.length-cut, cut
+		s.addMapping(&tail)
+	}
+}
+
+// writeBack moves what the program has stored in the mappings of a range into the file.
+func (s *system) writeBack(n *inode, from, to int) {
+	for _, m := range n.mappings {
+		s.collect(m, from, to)
+	}
+}
+
+// flushDisk writes back all mappings.
+func (s *system) flushDisk() {
+	for _, m := range s.mappings {
+		s.collect(m, 0, maxFileSize)
+	}
+}
+
+var zeroPage [filePage]byte
+
+// collect is writeBack for one mapping.
+func (s *system) collect(m *mapping, from, to int) {
+	if m.node == nil || !m.shared || !m.written {
+		return
+	}
+	for off, rest := m.window(from, min(to, m.node.size)); len(rest) > 0; {
+		known := zeroPage[off%filePage:]
+		if i, ok := m.node.find(off); ok {
+			known = m.node.pages[i].data[off%filePage:]
+		}
+		n := min(len(known), len(rest))
+		if string(known[:n]) != string(rest[:n]) {
+			s.storeChanged(m.node, off, known[:n], rest[:n])
+		}
+		off, rest = off+n, rest[n:]
+	}
+}
+
+// storeChanged writes the part of a page that differs. The file's other mappings get only the changed bytes,
+// as they may hold stores of their own between them.
+func (s *system) storeChanged(n *inode, off int, old, now []byte) {
+	first, end := -1, 0
+	for i := 0; i < len(now); i++ {
+		if old[i] == now[i] {
+			continue
+		}
+		for end = i; end < len(now) && old[end] != now[end]; {
+			end++
+		}
+		if first < 0 {
+			first = i
+		}
+		n.store(off+i, now[i:end])
+		i = end
+	}
+	s.record(&wire.Message{Kind: wire.Write, ID: n.number, N: int64(off + first), Data: now[first:end]})
+	n.modified()
+}

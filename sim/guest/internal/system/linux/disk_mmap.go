@@ -1,0 +1,206 @@
+//go:build linux && (amd64 || arm64)
+
+package linux
+
+import (
+	"syscall"
+
+	"distsim/sim/guest/internal/system/hooks"
+)
+
+func (s *system) initMappings() {
+	s.calls[syscall.SYS_MMAP] = s.mmap
+	s.onAddresses(syscall.SYS_MUNMAP, s.munmap)
+	s.onAddresses(syscall.SYS_MSYNC, s.msync)
+	s.onAddresses(syscall.SYS_MPROTECT, s.mprotect)
+	s.onAddresses(syscall.SYS_MADVISE, s.madvise)
+	s.onAddresses(syscall.SYS_MREMAP, s.mremap)
+}
+
+// maxMapping is the size of the address space.
+const maxMapping = 1 << 47
+
+// wholePages rounds a length up to the pages of the real system.
+func wholePages(length int) int {
+	size := syscall.Getpagesize()
+	return (length + size - 1) / size * size
+}
+
+// onAddresses registers a call that begins with an address and a length. It reaches only the program's own
+// mappings, never Go's heap.
+func (s *system) onAddresses(trap int, h func(c *call, length int) (int, errno)) {
+	s.calls[trap] = func(c *call) (int, errno) {
+		if wholePages(c.int(0)) != c.int(0) || c.Args[1] > maxMapping {
+			return 0, syscall.EINVAL
+		}
+		return h(c, wholePages(c.int(1)))
+	}
+}
+
+func (s *system) mmap(c *call) (int, errno) {
+	const fixedNoReplace, hugePage = 0x100000, 2 << 20
+	prot, flags := c.fd(2), c.fd(3)
+	m := &mapping{length: wholePages(c.int(1)), off: c.int(5), shared: flags&syscall.MAP_SHARED != 0, written: prot&syscall.PROT_WRITE != 0}
+	switch {
+	case c.int(1) <= 0 || m.off < 0 || wholePages(m.off) != m.off || flags&syscall.MAP_TYPE == 0:
+		return 0, syscall.EINVAL
+	case c.int(1) > maxMapping || m.off > maxMapping:
+		return 0, syscall.ENOMEM
+	case flags&(syscall.MAP_FIXED|fixedNoReplace) != 0:
+		return s.refuse("mmap at a fixed address", syscall.EINVAL)
+	case flags&syscall.MAP_ANON == 0:
+		if e := s.findMapped(m, c.fd(4)); e != 0 {
+			return 0, e
+		}
+	}
+	if m.node != nil { // writes to the file are copied into it
+		prot = syscall.PROT_READ | syscall.PROT_WRITE
+	}
+	at, _, e := hooks.Runtime.Syscall(syscall.SYS_MMAP, 0, uintptr(m.length), uintptr(prot), syscall.MAP_PRIVATE|syscall.MAP_ANON|syscall.MAP_NORESERVE, ^uintptr(0), 0)
+	if e != 0 {
+		return 0, errno(e)
+	}
+	if m.at = at; m.length >= hugePage {
+		m.real(syscall.SYS_MADVISE, syscall.MADV_NOHUGEPAGE)
+	}
+	if m.node != nil {
+		s.writeBack(m.node, m.off, m.off+m.length)
+		m.load(m.off)
+	}
+	s.addMapping(m)
+	return int(at), 0
+}
+
+// findMapped sets the file of a new mapping. /dev/zero is none.
+func (s *system) findMapped(m *mapping, fd int) errno {
+	d := s.description(fd)
+	if d == nil || d.flags&openPath != 0 {
+		return syscall.EBADF
+	}
+	f, ok := d.resource.(*openFile)
+	switch v, isDevice := d.resource.(device); {
+	case isDevice && v.kind == devZero:
+		return 0
+	case !ok || f.node.isDir():
+		return syscall.ENODEV
+	}
+	m.node, m.mayWrite = f.node, !m.shared || f.writable()
+	if !f.readable() || m.written && !m.mayWrite {
+		return syscall.EACCES
+	}
+	return 0
+}
+
+// real makes a real system call on the memory of a mapping.
+func (m *mapping) real(trap uintptr, arg int) errno {
+	_, _, e := hooks.Runtime.Syscall(trap, m.at, uintptr(m.length), uintptr(arg), 0, 0, 0)
+	return errno(e)
+}
+
+func (s *system) munmap(c *call, length int) (int, errno) {
+	if length == 0 {
+		return 0, syscall.EINVAL
+	}
+	s.unmap(c.Args[0], length)
+	return 0, 0
+}
+
+func (s *system) unmap(at uintptr, length int) {
+	within, _ := s.mappingsIn(at, length)
+	for _, m := range within {
+		s.dropMapping(m)
+		m.real(syscall.SYS_MUNMAP, 0)
+	}
+}
+
+// msync syncs the whole file. It splits no mapping, as programs call it often and on ever new ranges.
+func (s *system) msync(c *call, length int) (int, errno) {
+	const both = syscall.MS_SYNC | syscall.MS_ASYNC
+	flags := c.fd(2)
+	if flags&^(both|syscall.MS_INVALIDATE) != 0 || flags&both == both {
+		return 0, syscall.EINVAL
+	}
+	for at, end := c.Args[0], c.Args[0]+uintptr(length); at < end; {
+		m := s.mappingAt(at)
+		if m == nil {
+			return 0, syscall.ENOMEM
+		}
+		s.collect(m, m.off+int(at-m.at), m.off+int(end-m.at))
+		if at = m.end(); m.node != nil && m.shared && flags&syscall.MS_SYNC != 0 {
+			if e := s.awaitSync(m.node.number); e != 0 {
+				return 0, e
+			}
+		}
+	}
+	return 0, 0
+}
+
+func (s *system) mprotect(c *call, length int) (int, errno) {
+	within, covered := s.mappingsIn(c.Args[0], length)
+	if covered < length {
+		return 0, syscall.ENOMEM
+	}
+	for _, m := range within {
+		switch {
+		case m.node == nil:
+			if e := m.real(syscall.SYS_MPROTECT, c.fd(2)); e != 0 {
+				return 0, e
+			}
+		case c.fd(2)&syscall.PROT_WRITE == 0:
+		case !m.mayWrite:
+			return 0, syscall.EACCES
+		default:
+			if m.written = true; !m.shared {
+				m.node.mappings = withoutMapping(m.node.mappings, m)
+			}
+		}
+	}
+	return 0, 0
+}
+
+// madvise ignores all advice but MADV_DONTNEED, which takes back the stores to a private mapping.
+func (s *system) madvise(c *call, length int) (int, errno) {
+	if m := s.mappingAt(c.Args[0]); c.fd(2) != syscall.MADV_DONTNEED || m == nil || m.shared {
+		return 0, 0
+	}
+	within, _ := s.mappingsIn(c.Args[0], length)
+	for _, m := range within {
+		if m.shared {
+			continue
+		}
+		if m.real(syscall.SYS_MADVISE, syscall.MADV_DONTNEED); m.node != nil {
+			m.load(m.off)
+		}
+	}
+	return 0, 0
+}
+
+// mremap grows a mapping only if it may move: whether there is room behind it differs from run to run.
+func (s *system) mremap(c *call, length int) (int, errno) {
+	const mayMove = 1
+	at, wanted, flags := c.Args[0], wholePages(c.int(2)), c.fd(3)
+	if flags&^mayMove != 0 {
+		return s.refuse("mremap with a flag other than MREMAP_MAYMOVE", syscall.EINVAL)
+	}
+	within, covered := s.mappingsIn(at, length)
+	switch {
+	case length == 0 || wanted <= 0:
+		return 0, syscall.EINVAL
+	case covered < length || wanted > length && len(within) > 1:
+		return 0, syscall.EFAULT
+	case wanted <= length:
+		s.unmap(at+uintptr(wanted), length-wanted)
+		return int(at), 0
+	case flags != mayMove:
+		return 0, syscall.ENOMEM
+	}
+	at, _, e := hooks.Runtime.Syscall(syscall.SYS_MREMAP, at, uintptr(length), uintptr(wanted), mayMove, 0, 0)
+	if e != 0 {
+		return 0, errno(e)
+	}
+	m := within[0]
+	if m.at, m.length = at, wanted; m.node != nil {
+		m.load(m.off + length)
+	}
+	return int(at), 0
+}

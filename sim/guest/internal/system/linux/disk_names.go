@@ -1,0 +1,236 @@
+//go:build linux && (amd64 || arm64)
+
+package linux
+
+import (
+	"syscall"
+
+	"distsim/sim/guest/internal/system/wire"
+)
+
+func (s *system) initNames() {
+	s.calls[syscall.SYS_MKDIRAT] = s.mkdirat
+	s.calls[syscall.SYS_SYMLINKAT] = s.symlinkat
+	s.calls[syscall.SYS_READLINKAT] = s.readlinkat
+	s.calls[syscall.SYS_LINKAT] = s.linkat
+	s.calls[syscall.SYS_UNLINKAT] = s.unlinkat
+	s.calls[syscall.SYS_RENAMEAT] = func(c *call) (int, errno) { return s.renameat(c, 0) }
+	s.calls[sysRenameat2] = func(c *call) (int, errno) { return s.renameat(c, c.fd(4)) }
+	s.calls[syscall.SYS_MKNODAT] = func(*call) (int, errno) { return s.refuse("making a named pipe or a device", syscall.EPERM) }
+}
+
+// vacant resolves a path that is about to be created.
+func (s *system) vacant(at int, path string, isDir bool) (location, errno) {
+	l, e := s.locate(at, path, false)
+	switch {
+	case e != 0:
+	case l.node != nil:
+		e = syscall.EEXIST
+	case l.slash && !isDir:
+		e = syscall.ENOENT
+	}
+	return l, e
+}
+
+// mayChange returns an error unless a location can get or lose its name.
+func (s *system) mayChange(l *location) errno {
+	switch {
+	case l.dir.links == 0:
+		return syscall.ENOENT
+	case l.dir == s.devices:
+		return syscall.EROFS
+	case l.node == s.devices:
+		return syscall.EBUSY
+	}
+	return 0
+}
+
+// create makes an inode at a vacant location. A symbolic link has a target.
+func (s *system) create(l *location, mode uint32, target string) (*inode, errno) {
+	e := s.mayChange(l)
+	if e == 0 {
+		e = s.request(&wire.Message{Kind: wire.Create, ID: s.nextInode, Local: wire.Addr(mode), Peer: wire.Addr(l.dir.number), Name: l.name, Data: []byte(target)})
+	}
+	if e != 0 {
+		return nil, e
+	}
+	n := s.newInode(s.nextInode, mode, wallClock())
+	s.nextInode++
+	n.store(0, []byte(target))
+	l.dir.attach(l.name, n)
+	l.dir.modified()
+	return n, 0
+}
+
+func (s *system) mkdirat(c *call) (int, errno) {
+	l, e := s.vacant(c.fd(0), c.text(1), true)
+	if e == 0 {
+		_, e = s.create(&l, syscall.S_IFDIR|uint32(c.int(2))&0o1777&^s.umask, "")
+	}
+	return 0, e
+}
+
+func (s *system) symlinkat(c *call) (int, errno) {
+	target := c.text(0)
+	switch {
+	case target == "":
+		return 0, syscall.ENOENT
+	case len(target) > maxPath:
+		return 0, syscall.ENAMETOOLONG
+	}
+	l, e := s.vacant(c.fd(1), c.text(2), false)
+	if e == 0 {
+		_, e = s.create(&l, syscall.S_IFLNK|0o777, target)
+	}
+	return 0, e
+}
+
+func (s *system) readlinkat(c *call) (int, errno) {
+	n, e := s.existing(c.fd(0), c.text(1), atNoFollow)
+	switch {
+	case e != 0:
+		return 0, e
+	case !n.isSymlink() || c.int(3) <= 0:
+		return 0, syscall.EINVAL
+	}
+	return copy(c.bytes(2), n.target()), 0
+}
+
+func (s *system) linkat(c *call) (int, errno) {
+	how := c.int(4) & atEmptyPath
+	if c.int(4)&atFollow == 0 {
+		how |= atNoFollow
+	}
+	n, e := s.existing(c.fd(0), c.text(1), how)
+	if e != 0 {
+		return 0, e
+	}
+	l, e := s.vacant(c.fd(2), c.text(3), false)
+	if e == 0 {
+		e = s.link(n, &l)
+	}
+	return 0, e
+}
+
+func (s *system) link(n *inode, l *location) errno {
+	switch e := s.mayChange(l); {
+	case e != 0:
+		return e
+	case n.device != nil:
+		return syscall.EXDEV
+	case n.isDir():
+		return syscall.EPERM
+	case n.links == 0:
+		return syscall.ENOENT
+	}
+	e := s.request(&wire.Message{Kind: wire.Link, ID: n.number, Peer: wire.Addr(l.dir.number), Name: l.name})
+	if e == 0 {
+		l.dir.attach(l.name, n)
+		l.dir.modified()
+		n.ctime = wallClock()
+	}
+	return e
+}
+
+func (s *system) unlinkat(c *call) (int, errno) {
+	if c.fd(2)&^atRemoveDir != 0 {
+		return 0, syscall.EINVAL
+	}
+	l, e := s.locate(c.fd(0), c.text(1), false)
+	switch {
+	case e != 0:
+	case l.node == nil:
+		e = syscall.ENOENT
+	case c.fd(2) == atRemoveDir:
+		e = s.mayRemoveDir(&l)
+	case l.node.isDir():
+		e = syscall.EISDIR
+	case l.slash:
+		e = syscall.ENOTDIR
+	default:
+		e = s.mayChange(&l)
+	}
+	if e == 0 {
+		s.record(&wire.Message{Kind: wire.Unlink, Peer: wire.Addr(l.dir.number), Name: l.name})
+		s.remove(&l)
+	}
+	return 0, e
+}
+
+func (s *system) mayRemoveDir(l *location) errno {
+	switch {
+	case l.name == "":
+		return syscall.EBUSY
+	case l.name == ".":
+		return syscall.EINVAL
+	case !l.node.isDir():
+		return syscall.ENOTDIR
+	case l.name == ".." || len(l.node.entries) > 0:
+		return syscall.ENOTEMPTY
+	}
+	return s.mayChange(l)
+}
+
+func (s *system) remove(l *location) {
+	l.dir.detach(l.name)
+	l.dir.modified()
+	s.discard(l.node)
+}
+
+const renameNoReplace = 1
+
+func (s *system) renameat(c *call, flags int) (int, errno) {
+	if flags&^renameNoReplace != 0 {
+		return s.refuse("renameat2 with a flag other than RENAME_NOREPLACE", syscall.EINVAL)
+	}
+	from, e := s.locate(c.fd(0), c.text(1), false)
+	if e != 0 {
+		return 0, e
+	}
+	to, e := s.locate(c.fd(2), c.text(3), false)
+	if e == 0 {
+		e = s.mayRename(&from, &to, flags)
+	}
+	if e != 0 || from.node == to.node {
+		return 0, e
+	}
+	s.record(&wire.Message{Kind: wire.Rename, N: from.dir.number, Data: []byte(from.name), Peer: wire.Addr(to.dir.number), Name: to.name})
+	if to.node != nil {
+		s.remove(&to)
+	}
+	to.dir.attach(to.name, from.node)
+	to.dir.modified()
+	s.remove(&from)
+	return 0, 0
+}
+
+// mayRename checks in the order of Linux.
+func (s *system) mayRename(from, to *location, flags int) errno {
+	switch {
+	case from.special(), to.special() && flags == 0:
+		return syscall.EBUSY
+	case from.node == nil && !to.special():
+		return syscall.ENOENT
+	case to.node != nil && flags == renameNoReplace:
+		return syscall.EEXIST
+	case !from.node.isDir() && (from.slash || to.slash):
+		return syscall.ENOTDIR
+	case from.node.contains(to.dir):
+		return syscall.EINVAL
+	case to.node == nil:
+	case to.node.contains(from.dir):
+		return syscall.ENOTEMPTY
+	case to.node == from.node:
+		return 0
+	case from.node.isDir() && !to.node.isDir():
+		return syscall.ENOTDIR
+	case !from.node.isDir() && to.node.isDir():
+		return syscall.EISDIR
+	case len(to.node.entries) > 0:
+		return syscall.ENOTEMPTY
+	}
+	if e := s.mayChange(from); e != 0 {
+		return e
+	}
+	return s.mayChange(to)
+}

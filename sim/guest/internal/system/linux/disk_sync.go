@@ -1,0 +1,64 @@
+//go:build linux && (amd64 || arm64)
+
+package linux
+
+import (
+	"syscall"
+
+	"distsim/sim/guest/internal/system/wire"
+)
+
+// A pendingSync is a goroutine that waits for the disk.
+type pendingSync struct {
+	waiter
+	done    bool
+	outcome errno
+}
+
+func (s *system) initSyncs() {
+	fsync := func(f *openFile, _ *call) (int, errno) { return 0, s.sync(f.node) }
+	s.onFile(syscall.SYS_FSYNC, syscall.EINVAL, fsync)
+	s.onFile(syscall.SYS_FDATASYNC, syscall.EINVAL, fsync)
+	s.onFile(sysSyncfs, 0, func(*openFile, *call) (int, errno) { return 0, s.syncAll() })
+	s.calls[syscall.SYS_SYNC] = func(*call) (int, errno) {
+		s.syncAll() // sync(2) cannot report an error
+		return 0, 0
+	}
+	// It saves no metadata and does not flush the disk's cache, so it makes nothing durable.
+	s.onFile(syscall.SYS_SYNC_FILE_RANGE, syscall.ESPIPE, func(_ *openFile, c *call) (int, errno) {
+		if c.int(1) < 0 || c.int(2) < 0 || c.fd(3)&^7 != 0 {
+			return 0, syscall.EINVAL
+		}
+		return 0, 0
+	})
+}
+
+// sync makes a file or a directory durable. Only the calling goroutine waits.
+func (s *system) sync(n *inode) errno {
+	s.writeBack(n, 0, n.size)
+	return s.awaitSync(n.number)
+}
+
+func (s *system) syncAll() errno {
+	s.flushDisk()
+	return s.awaitSync(0)
+}
+
+func (s *system) awaitSync(number int64) errno {
+	p := new(pendingSync)
+	s.syncToken++
+	s.syncs[s.syncToken] = p
+	s.flushNetwork() // a crash before the sync does not take back what was sent before it
+	s.emit(&wire.Message{Kind: wire.Sync, ID: number, N: s.syncToken})
+	for !p.done {
+		s.wait(&p.waiter, 0)
+	}
+	return p.outcome
+}
+
+func (s *system) onSynced(token int64, outcome errno) {
+	p := s.syncs[token]
+	delete(s.syncs, token)
+	p.done, p.outcome = true, outcome
+	p.wake()
+}

@@ -1,0 +1,148 @@
+package sim
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"distsim/sim/internal/volume"
+)
+
+// The disk of a hosted node is a volume. It has a journal of its own, and shares the queue of syncs, the
+// rules and the draws with the flat files.
+
+func (k hostedKernel) Mount(opt volume.Options) *volume.Volume {
+	d := &k.e.m.disk
+	if d.volume == nil {
+		d.volume = volume.New()
+	}
+	d.volume.Mount(opt)
+	return d.volume
+}
+
+func (k hostedKernel) ChangeFile(op volume.Op, mayFail bool) error {
+	e, w, m := k.e, k.e.w, k.e.m
+	if !e.effect() {
+		return nil
+	}
+	d := &m.disk
+	c, err := d.volume.Prepare(op)
+	if err != nil {
+		return err
+	}
+	if mayFail && d.any(c.Path, fillsDisk) && c.NeedsSpace() {
+		d.hit(c.Path, fillsDisk)
+		return ErrNoSpace
+	}
+	d.volume.Do(c)
+	File{e, c.Path, w.types.name(c.Path)}.record(&diskOp{kind: diskOpKind(c.Kind), data: c.Data}, c.Off)
+	w.trace.mix(uint64(c.Len) ^ uint64(c.Mode)<<48)
+	return nil
+}
+
+func fillsDisk(r *DiskRule) bool  { return r.Full }
+func failsReads(r *DiskRule) bool { return r.ReadError }
+
+func (k hostedKernel) SyncFile(number int64) error {
+	e, d := k.e, &k.e.m.disk
+	if e.dead {
+		return nil
+	}
+	path, ok := d.volume.SyncPath(number)
+	if !ok {
+		return errors.New("a sync of a file that does not exist")
+	}
+	typ := e.w.types.name(path)
+	if !e.effect() || !e.w.syncNears(e, typ) {
+		return nil
+	}
+	scope := syncScope{hosted: d.volume.Sync(number)}
+	if e.w.syncFails(e, typ, scope) {
+		return ErrIO
+	}
+	e.w.issueSync(e, typ, scope)
+	scope.hosted.Issue(d.issued)
+	return nil
+}
+
+func (k hostedKernel) ReadFile(number int64) error {
+	if k.e.dead {
+		return nil
+	}
+	d := &k.e.m.disk
+	if path, ok := d.volume.Readable(number); ok && d.any(path, failsReads) {
+		d.hit(path, failsReads)
+		return ErrIO
+	}
+	return nil
+}
+
+func (k hostedKernel) DiskFaults() (full, unreadable bool) {
+	rules := k.e.m.disk.rules.list
+	return slices.ContainsFunc(rules, fillsDisk), slices.ContainsFunc(rules, failsReads)
+}
+
+// coversPath reports whether a rule means a path of a volume that it does not spell as traces do.
+func (r *DiskRule) coversPath(path string) bool {
+	if r.File == directory {
+		return strings.HasSuffix(path, "/")
+	}
+	return strings.Trim(r.File, "/") == strings.TrimSuffix(strings.TrimPrefix(path, "./"), "/")
+}
+
+// crashVolume leaves on a volume what the model keeps. The syncs up to number done have finished.
+func (w *World) crashVolume(m *machine, model CrashModel, done uint64) {
+	v := m.disk.volume
+	pick := func(p Purpose) func(int64) int64 {
+		return func(n int64) int64 {
+			k := w.crashDraw(m, p, n)
+			w.trace.mix(uint64(k))
+			return k
+		}
+	}
+	switch model {
+	case KeepAll:
+		v.Kill(done)
+		return
+	case KeepSubset:
+		v.KeepSubset(func(i int) bool { return w.keeps(m, i) }, pick(ForKept))
+	default:
+		kept, torn := w.survivors(m, model, v.Unsynced())
+		if v.KeepPrefix(kept); torn {
+			v.Tear(kept, pick(ForTorn))
+		}
+	}
+	if w.trace.keep {
+		for _, words := range v.Erased() {
+			w.trace.Erased = append(w.trace.Erased, Erased{w.cause, words})
+		}
+	}
+	v.PowerOff()
+	m.disk.collectStrays()
+}
+
+// collectStrays takes over the volume's misdirected writes, to tell them.
+func (d *disk) collectStrays() {
+	for _, s := range d.volume.Strays() {
+		d.strays = append(d.strays, stray{s.Path, int(s.Size), int(s.Off), int(s.At), int(s.Arrived)})
+	}
+}
+
+// savesSomeHosted is savesSome on a volume.
+func (w *World) savesSomeHosted(m *machine, s *syncStream, sync *volume.Sync) {
+	sync.SaveSome(func(n int64) int64 {
+		kept := w.syncKept(m, s, n)
+		w.trace.mix(uint64(kept))
+		return kept
+	})
+}
+
+// misdirectHosted is misdirect on a volume.
+func (d *disk) misdirectHosted(s *syncStream, sync *volume.Sync, file string) {
+	raw := drawKeyed(s.key, s.k, 1, ForMisdirect)
+	which := func(n int64) int64 { return int64(below(raw, uint64(n))) }
+	where := func(n int64) int64 { return int64(below(fold(raw, 1), uint64(n))) }
+	if sync.Misdirect(which, where) {
+		d.hit(file, func(r *DiskRule) bool { return r.Misdirect > 0 })
+	}
+}
