@@ -63,7 +63,6 @@ func (n *node) end() {
 
 // restart does what a supervisor does.
 func (n *node) restart(why string) {
-	n.net.Flush()
 	n.ended = true
 	n.kernel.RestartAfter(n.spec.Restart)
 	n.proc.Fatal("%s", why)

@@ -83,6 +83,7 @@ func (n *node) Step(env *sim.Env, from sim.NodeID, m sim.Message) {
 		n.proc.Step(env, from, m)
 	} else if !n.disk.Handle(m) {
 		n.net.Handle(from, m)
+		n.net.Flush()
 	}
 }
 
@@ -120,6 +121,8 @@ func (n *node) run(p *sim.Proc) {
 		}
 		if len(n.events) > 0 {
 			n.step()
+		} else {
+			n.net.Flush()
 		}
 	}
 }
@@ -179,6 +182,7 @@ func (n *node) apply(reply process.Reply) (errno int64, asked bool) {
 		rest, ok := wire.Next(batch, &m)
 		switch {
 		case !ok && reply.End != nil:
+			n.net.Flush()
 			n.crashed(reply.End.Status, reply.Printed)
 		case !ok:
 			n.malformed("an incomplete batch")
@@ -199,6 +203,9 @@ var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 func (n *node) effect(m *wire.Message) (errno int64) {
 	n.output(m)
+	if !m.Kind.OfNetwork() && m.Kind != wire.Log { // a crash at this effect comes after the writes before it
+		n.net.Flush()
+	}
 	switch {
 	case m.Kind.OfNetwork():
 		if len(m.Data) > 0 {

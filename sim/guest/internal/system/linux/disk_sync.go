@@ -48,7 +48,6 @@ func (s *system) awaitSync(number int64) errno {
 	p := new(pendingSync)
 	s.syncToken++
 	s.syncs[s.syncToken] = p
-	s.flushNetwork() // a crash before the sync does not take back what was sent before it
 	s.emit(&wire.Message{Kind: wire.Sync, ID: number, N: s.syncToken})
 	for !p.done {
 		s.wait(&p.waiter, 0)

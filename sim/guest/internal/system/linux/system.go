@@ -24,7 +24,7 @@ type system struct {
 	waiting  int             // goroutines that wait for the network or the disk
 
 	descriptors
-	network
+	net network
 	disk
 }
 
@@ -56,7 +56,6 @@ func init() {
 func (s *system) serve() {
 	for {
 		next := hooks.Runtime.Run()
-		s.flushNetwork()
 		if next == 0 && s.waiting == 0 && !hooks.Signals {
 			s.deadlock("all goroutines are blocked, and none waits for a timer, the network or the disk")
 		}
@@ -120,7 +119,6 @@ func (s *system) note(data []byte) (int, errno) {
 		return 0, syscall.EMSGSIZE
 	}
 	_, id := hooks.Runtime.Current()
-	s.flushNetwork()
 	s.emit(&wire.Message{Kind: wire.Note, ID: int64(id), Data: data})
 	return 0, 0
 }
@@ -128,7 +126,6 @@ func (s *system) note(data []byte) (int, errno) {
 // exit does not return: the simulator kills the process.
 func (s *system) exit(code int) {
 	s.flushDisk()
-	s.flushNetwork()
 	s.send(&wire.Message{Kind: wire.Exit, N: int64(code), Data: stacks(false)})
 }
 

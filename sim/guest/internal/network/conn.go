@@ -1,0 +1,214 @@
+package network
+
+import (
+	"math"
+	"time"
+
+	"distsim/sim"
+	"distsim/sim/guest/internal/system/wire"
+)
+
+type state int
+
+const (
+	connecting state = iota // Syn is sent
+	accepting               // SynAck is sent, and the guest does not know the connection yet
+	established
+	closed
+)
+
+// A conn is one end of a TCP connection.
+type conn struct {
+	stack          *Stack
+	id             int64 // for the guest
+	peer           sim.NodeID
+	port, peerPort uint16
+	end, peerEnd   uint64 // see packet.source
+	name           string // of its data segments
+
+	state  state
+	orphan bool // the guest has closed it
+	sender
+	receiver
+
+	timeouts wire.Timeouts
+	heardAt  time.Duration // when the latest segment arrived
+	probes   int           // of keep-alive, since then
+	probedAt time.Duration
+
+	touched bool
+	due     time.Duration // its key in the stack's timers; 0: it is not among them
+	index   int           // its place there
+}
+
+func (s *Stack) open(id int64, peer sim.NodeID, port, peerPort uint16) *conn {
+	c := &conn{stack: s, id: id, peer: peer, port: port, peerPort: peerPort, end: uint64(s.env.Incarnation())<<32 | uint64(id)}
+	s.conns[id] = c
+	s.touch(c)
+	return c
+}
+
+func (s *Stack) connect(m *wire.Message) {
+	if m.ID < 0 || m.ID > math.MaxUint32 || m.ID%2 == 0 || s.conns[m.ID] != nil {
+		return
+	}
+	c := s.open(m.ID, s.nodeAt(m.Peer), m.Local.Port(), m.Peer.Port())
+	c.name = s.name("tcp", c.peerPort)
+	c.enqueue(segment{name: syn})
+}
+
+func (s *Stack) onSyn(from sim.NodeID, p *packet) {
+	c := s.incoming[origin{from, p.source}]
+	switch {
+	case c != nil && c.state == accepting:
+		s.touch(c)
+		c.flight[0].due = true
+	case c != nil || s.ports[p.to] == wire.PortFull:
+		return
+	case s.ports[p.to] == wire.PortClosed:
+		s.reject(from, p)
+		return
+	default:
+		s.lastID += 2
+		c = s.open(s.lastID, from, p.to, p.from)
+		c.name, c.state, c.peerEnd, c.expected = s.name("tcp", c.port), accepting, p.source, 1
+		s.incoming[origin{from, p.source}] = c
+		c.enqueue(segment{name: synAck})
+	}
+	c.noteStamp(p)
+}
+
+func (s *Stack) onSegment(from sim.NodeID, p *packet) {
+	c := s.conns[int64(uint32(p.target))]
+	if c == nil || c.end != p.target || c.peer != from || c.state != connecting && c.peerEnd != p.source {
+		s.reject(from, p)
+		return
+	}
+	s.touch(c)
+	if p.name == rst {
+		c.onReset(p)
+		return
+	}
+	if c.state != established && !c.establish(p) {
+		return
+	}
+	c.heardAt, c.probes = s.now(), 0
+	c.onAck(p)
+	switch {
+	case p.name == probe:
+		c.ackNow = true
+	case p.stamp != 0:
+		c.onNumbered(p)
+	}
+}
+
+// reject answers a segment that belongs to no connection. A reset is never answered.
+func (s *Stack) reject(from sim.NodeID, p *packet) {
+	if p.name != rst {
+		s.send(from, &packet{name: rst, from: p.to, to: p.from, source: p.target, target: p.source, seq: p.ack})
+	}
+}
+
+// establish ends the handshake with the peer's answer, if it can.
+func (c *conn) establish(p *packet) bool {
+	s := c.stack
+	switch {
+	case c.state == connecting && p.name == synAck:
+		c.peerEnd = p.source
+		s.tell(&wire.Message{Kind: wire.Connected, ID: c.id})
+	case c.state == connecting || s.ports[c.port] == wire.PortFull:
+		return false
+	case s.ports[c.port] == wire.PortClosed:
+		c.abort(0)
+		return false
+	default:
+		s.tell(&wire.Message{Kind: wire.Accepted, ID: c.id, Peer: Address(c.peer) | wire.Addr(c.peerPort), Local: wire.Addr(c.port)})
+	}
+	c.state = established
+	return true
+}
+
+// onReset lets the data that a reset has overtaken arrive first. If that is lost, the acknowledgement draws
+// another reset.
+func (c *conn) onReset(p *packet) {
+	switch {
+	case c.state == connecting:
+		c.drop(errRefused)
+	case p.seq > c.expected:
+		c.resetAfter = p.seq
+		c.ackLater()
+	default:
+		c.drop(errReset)
+	}
+}
+
+func (c *conn) apply(m *wire.Message) {
+	switch {
+	case m.Kind == wire.Configure:
+		c.timeouts = m.Timeouts()
+	case m.Kind == wire.Close:
+		c.close()
+	case m.Kind == wire.Reset:
+		c.flushData()
+		c.abort(0)
+	case c.state != established:
+	case m.Kind == wire.Data:
+		c.write(m.Data)
+	case m.Kind == wire.Fin:
+		c.shut = true
+	case m.Kind == wire.Credit:
+		c.onRead(m.N)
+	}
+}
+
+// close leaves a connection to finish by itself. The guest reports what it reads in steps, so a whole step
+// that is missing is unread data.
+func (c *conn) close() {
+	switch {
+	case c.orphan:
+	case c.state != established || c.received-c.read >= wire.CreditStep:
+		c.abort(0)
+	default:
+		c.orphan, c.shut, c.progressAt = true, true, c.stack.now()
+	}
+}
+
+// abort is drop with a reset for the peer.
+func (c *conn) abort(errno int64) {
+	known := c.state != connecting
+	c.drop(errno)
+	if known {
+		c.transmit(&packet{name: rst, seq: c.nextSeq})
+	}
+}
+
+// drop forgets a connection, and gives the guest an error unless that is 0.
+func (c *conn) drop(errno int64) {
+	s := c.stack
+	if errno != 0 && !c.orphan && c.state != accepting {
+		s.tell(&wire.Message{Kind: wire.Reset, ID: c.id, Errno: errno})
+	}
+	c.state = closed
+	delete(s.conns, c.id)
+	if key := (origin{c.peer, c.peerEnd}); s.incoming[key] == c {
+		delete(s.incoming, key)
+	}
+}
+
+func (c *conn) flush() {
+	c.flushData()
+	finished := c.finSent && len(c.flight) == 0 && c.finReceived
+	if c.ackNow || finished && c.ackAt != 0 {
+		c.transmit(&packet{name: ack})
+	}
+	if finished {
+		c.drop(0)
+	}
+}
+
+// transmit addresses a segment, adds the acknowledgement and sends it.
+func (c *conn) transmit(p *packet) {
+	p.from, p.to, p.source, p.target = c.port, c.peerPort, c.end, c.peerEnd
+	c.acknowledge(p)
+	c.stack.send(c.peer, p)
+}

@@ -1,0 +1,99 @@
+package network
+
+import (
+	"bytes"
+	"fmt"
+	"hash/crc32"
+	"slices"
+	"time"
+
+	"distsim/sim"
+)
+
+// The names of the packets without a payload. The others are named after the port of their service, as in
+// tcp:7000 and udp:53.
+const (
+	syn         = "tcp.Syn"
+	synAck      = "tcp.SynAck"
+	ack         = "tcp.Ack"
+	fin         = "tcp.Fin"
+	rst         = "tcp.Rst"
+	probe       = "tcp.Probe" // asks for an ack: keep-alive, or a window probe
+	unreachable = "udp.Unreachable"
+)
+
+// A packet is a message of the kernel: a TCP segment or a UDP datagram.
+type packet struct {
+	name     string
+	from, to uint16 // ports
+	data     []byte
+
+	udp       bool
+	connected bool // UDP: the sender wants to know if no socket takes it
+
+	// The two ends of the connection, by numbers that their nodes never use again. This keeps the segments
+	// of earlier connections out, which TCP does with initial sequence numbers and TIME-WAIT.
+	source, target uint64
+
+	// Segments are numbered, not bytes. Syn and SynAck have the number 0.
+	seq    int64
+	last   bool // it carries the FIN
+	resent bool
+	stamp  time.Duration // when it left; 0 if it has no number
+
+	ack    int64         // the first segment that has not arrived
+	sack   uint64        // bit i: segment ack+1+i has
+	window int64         // the offset in the stream up to which there is room
+	echo   time.Duration // the latest stamp that has arrived
+	held   time.Duration // how long ago
+}
+
+func (p *packet) TypeName() string { return p.name }
+
+// Size includes the headers that the payload would have on Ethernet.
+func (p *packet) Size() int {
+	const header, payload = 40, 1460
+	return len(p.data) + header*(1+len(p.data)/payload)
+}
+
+// Corrupt flips a bit of the payload. Headers are never altered.
+func (p *packet) Corrupt(draw uint64) sim.Message {
+	altered := *p
+	if len(p.data) > 0 {
+		altered.data = slices.Clone(p.data)
+		altered.data[draw>>3%uint64(len(p.data))] ^= 1 << (draw & 7)
+	}
+	return &altered
+}
+
+// Summary begins with the first line of a payload that is text.
+func (p *packet) Summary() string {
+	text := fmt.Sprintf("port %d→%d", p.from, p.to)
+	if len(p.data) > 0 {
+		text += fmt.Sprintf(", %d B, crc %08x", len(p.data), crc32.ChecksumIEEE(p.data))
+		if p.last {
+			text += ", fin"
+		}
+	}
+	if p.resent {
+		text += ", resent"
+	}
+	if line := firstLine(p.data); line != "" {
+		return line + " (" + text + ")"
+	}
+	return text
+}
+
+// firstLine returns "" unless the data begins with a line of printable ASCII.
+func firstLine(data []byte) string {
+	const longest = 60
+	line, _, _ := bytes.Cut(data[:min(len(data), longest+1)], []byte{'\n'})
+	line = bytes.TrimSuffix(line, []byte{'\r'})
+	switch {
+	case bytes.ContainsFunc(line, func(r rune) bool { return r < ' ' || r > '~' }):
+		return ""
+	case len(line) > longest:
+		return string(line[:longest]) + "…"
+	}
+	return string(line)
+}

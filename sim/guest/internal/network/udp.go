@@ -1,0 +1,46 @@
+package network
+
+import (
+	"slices"
+
+	"distsim/sim"
+	"distsim/sim/guest/internal/system/wire"
+)
+
+func (s *Stack) sendDatagram(m *wire.Message) {
+	if len(m.Data) > wire.MaxDatagram {
+		return
+	}
+	p := &packet{name: unreachable, udp: true, from: m.Local.Port(), to: m.Peer.Port()}
+	if m.Kind == wire.Datagram {
+		p.name, p.data, p.connected = s.name("udp", servicePort(p.from, p.to)), slices.Clone(m.Data), m.N == 1
+	}
+	s.Flush() // what was written before leaves before
+	s.send(s.nodeAt(m.Peer), p)
+}
+
+// servicePort guesses which of two ports is the server's.
+func servicePort(from, to uint16) uint16 {
+	ephemeral := func(port uint16) bool { return port >= wire.FirstEphemeral && port <= wire.LastEphemeral }
+	if ephemeral(to) && !ephemeral(from) {
+		return from
+	}
+	return to
+}
+
+func (s *Stack) onDatagram(from sim.NodeID, p *packet) {
+	if s.exited {
+		if p.connected {
+			s.send(from, &packet{name: unreachable, udp: true, from: p.to, to: p.from})
+		}
+		return
+	}
+	m := wire.Message{Kind: wire.Datagram, Peer: Address(from) | wire.Addr(p.from), Local: wire.Addr(p.to), Data: p.data}
+	if p.name == unreachable {
+		m.Kind = wire.Unreachable
+	}
+	if p.connected {
+		m.N = 1
+	}
+	s.tell(&m)
+}

@@ -1,0 +1,88 @@
+//go:build linux && (amd64 || arm64)
+
+package linux
+
+import "syscall"
+
+// A netlinkSocket answers the two requests by which package net lists interfaces and their addresses; see rtnetlink(7).
+type netlinkSocket struct {
+	endpoint
+	replies [][]byte
+}
+
+type netInterface struct {
+	name     string
+	ip       uint32 // in a network with a prefix of 8 bits
+	hardware uint16
+	mac      []byte
+	flags    uint32
+	mtu      uint32
+	scope    uint8
+}
+
+func (n *network) interfaces() []netInterface {
+	const up = syscall.IFF_UP | syscall.IFF_RUNNING
+	return []netInterface{
+		{"lo", loopbackIP, syscall.ARPHRD_LOOPBACK, make([]byte, 6), up | syscall.IFF_LOOPBACK, 65536, syscall.RT_SCOPE_HOST},
+		{"eth0", n.ip, syscall.ARPHRD_ETHER, appendIP([]byte{2, 0}, n.ip), up | syscall.IFF_BROADCAST, 1500, syscall.RT_SCOPE_UNIVERSE},
+	}
+}
+
+func (i *netInterface) link(index int) []byte {
+	b := bytesOf(&syscall.IfInfomsg{Type: i.hardware, Index: int32(index), Flags: i.flags})
+	b = appendAttribute(b, syscall.IFLA_IFNAME, []byte(i.name+"\x00"))
+	b = appendAttribute(b, syscall.IFLA_MTU, bytesOf(&i.mtu))
+	return appendAttribute(b, syscall.IFLA_ADDRESS, i.mac)
+}
+
+func (i *netInterface) address(index int) []byte {
+	b := bytesOf(&syscall.IfAddrmsg{Family: syscall.AF_INET, Prefixlen: 8, Scope: i.scope, Index: uint32(index)})
+	b = appendAttribute(b, syscall.IFA_ADDRESS, appendIP(nil, i.ip))
+	return appendAttribute(b, syscall.IFA_LOCAL, appendIP(nil, i.ip))
+}
+
+func appendAttribute(b []byte, kind uint16, value []byte) []byte {
+	b = append(b, bytesOf(&syscall.RtAttr{Len: uint16(syscall.SizeofRtAttr + len(value)), Type: kind})...)
+	return append(append(b, value...), make([]byte, -len(value)&(syscall.RTA_ALIGNTO-1))...)
+}
+
+func (k *netlinkSocket) send(b []byte, _ *sockaddr) (int, errno) {
+	request, ok := load[syscall.NlMsghdr](b)
+	if !ok || len(b) == syscall.SizeofNlMsghdr || request.Flags&syscall.NLM_F_DUMP == 0 ||
+		request.Type != syscall.RTM_GETLINK && request.Type != syscall.RTM_GETADDR {
+		return k.s.refuse("a netlink request other than for the list of interfaces or addresses", syscall.EOPNOTSUPP)
+	}
+	var reply []byte
+	add := func(kind uint16, body []byte) {
+		h := syscall.NlMsghdr{Len: uint32(syscall.SizeofNlMsghdr + len(body)), Type: kind, Flags: syscall.NLM_F_MULTI, Seq: request.Seq}
+		reply = append(append(reply, bytesOf(&h)...), body...)
+	}
+	for i, face := range k.s.net.interfaces() {
+		if request.Type == syscall.RTM_GETLINK {
+			add(syscall.RTM_NEWLINK, face.link(i+1))
+		} else if b[syscall.SizeofNlMsghdr] != syscall.AF_INET6 {
+			add(syscall.RTM_NEWADDR, face.address(i+1))
+		}
+	}
+	add(syscall.NLMSG_DONE, make([]byte, 4))
+	k.replies = append(k.replies, reply)
+	k.readable.signal()
+	return len(b), 0
+}
+
+func (k *netlinkSocket) receive(b []byte, peek bool) (int, sockaddr, errno) {
+	if len(k.replies) == 0 {
+		return 0, sockaddr{}, syscall.EAGAIN
+	}
+	reply := k.replies[0]
+	if !peek {
+		k.replies = k.replies[1:]
+	}
+	copy(b, reply)
+	return len(reply), sockaddr{}, 0
+}
+
+func (*netlinkSocket) bind(sockaddr) errno      { return 0 }
+func (*netlinkSocket) connect(sockaddr) errno   { return 0 }
+func (*netlinkSocket) shutdown(_, _ bool) errno { return syscall.EOPNOTSUPP }
+func (*netlinkSocket) close(*description)       {}

@@ -1,0 +1,104 @@
+//go:build linux && (amd64 || arm64)
+
+package linux
+
+import "syscall"
+
+// A byteQueue is the buffer of a pipe or a stream.
+type byteQueue struct {
+	data []byte
+	head int
+}
+
+func (q *byteQueue) bytes() []byte { return q.data[q.head:] }
+func (q *byteQueue) len() int      { return len(q.data) - q.head }
+
+func (q *byteQueue) push(b []byte) {
+	if q.head >= q.len() {
+		q.data, q.head = q.data[:copy(q.data, q.bytes())], 0
+	}
+	q.data = append(q.data, b...)
+}
+
+func (q *byteQueue) discard(n int) { q.head += n }
+
+// The capacity of a pipe, and the largest write that is atomic.
+const pipeSize, pipeAtom = 64 << 10, 4096
+
+// A pipeEnd is the reading or the writing end of a pipe.
+type pipeEnd struct {
+	readiness
+	s      *system
+	buffer *byteQueue
+	other  *pipeEnd
+	closed bool
+}
+
+func (s *system) pipe2(c *call) (int, errno) {
+	if c.int(1)&^(syscall.O_NONBLOCK|syscall.O_CLOEXEC) != 0 {
+		return s.refuse("a pipe in packet mode", syscall.EINVAL)
+	}
+	r := &pipeEnd{readiness: readiness{private: true}, s: s, buffer: new(byteQueue)}
+	r.other = &pipeEnd{readiness: readiness{private: true}, s: s, buffer: r.buffer, other: r}
+	flags := c.int(1) & syscall.O_NONBLOCK
+	return 0, s.installPair((*[2]int32)(c.pointer(0)), [2]resource{r, r.other}, [2]int{flags | syscall.O_RDONLY, flags | syscall.O_WRONLY})
+}
+
+// installPair opens both ends or neither.
+func (s *system) installPair(fds *[2]int32, ends [2]resource, flags [2]int) errno {
+	first, e := s.install(ends[0], flags[0])
+	if e != 0 {
+		return e
+	}
+	second, e := s.install(ends[1], flags[1])
+	if e != 0 {
+		s.closeDescriptor(first)
+		return e
+	}
+	*fds = [2]int32{int32(first), int32(second)}
+	return 0
+}
+
+func (p *pipeEnd) read(d *description, b []byte) (int, errno) {
+	if d.flags&syscall.O_ACCMODE != syscall.O_RDONLY {
+		return 0, syscall.EBADF
+	}
+	return p.s.blocker(d).retry(&p.readable, func() (int, errno) {
+		if p.buffer.len() == 0 && len(b) > 0 && !p.other.closed {
+			return 0, syscall.EAGAIN
+		}
+		n := copy(b, p.buffer.bytes())
+		p.buffer.discard(n)
+		p.other.writable.signal()
+		return n, 0
+	})
+}
+
+func (p *pipeEnd) write(d *description, b []byte) (int, errno) {
+	if d.flags&syscall.O_ACCMODE != syscall.O_WRONLY {
+		return 0, syscall.EBADF
+	}
+	return p.s.blocker(d).all(&p.writable, b, func(rest []byte) (int, errno) {
+		n := min(len(rest), pipeSize-p.buffer.len())
+		switch {
+		case len(b) == 0:
+			return 0, 0
+		case p.other.closed:
+			return 0, syscall.EPIPE
+		case n == 0 || n < len(b) && len(b) <= pipeAtom:
+			return 0, syscall.EAGAIN
+		}
+		p.buffer.push(rest[:n])
+		p.other.readable.signal()
+		return n, 0
+	})
+}
+
+func (p *pipeEnd) stat(st *syscall.Stat_t) {
+	*st = syscall.Stat_t{Mode: syscall.S_IFIFO | 0o600, Nlink: 1}
+}
+
+func (p *pipeEnd) close(*description) {
+	p.closed = true
+	p.other.signal()
+}

@@ -1,0 +1,61 @@
+//go:build linux && (amd64 || arm64)
+
+package linux
+
+import (
+	"slices"
+	"syscall"
+	"unsafe"
+
+	"distsim/sim/guest/internal/system/wire"
+)
+
+// A sockaddr is the address of a socket, whose family says which field counts.
+type sockaddr struct {
+	inet wire.Addr
+	path string // begins with a zero byte if it is abstract
+}
+
+// parseSockaddr decodes an address for a socket of a family.
+func parseSockaddr(family int, b []byte) (sockaddr, errno) {
+	switch {
+	case len(b) < 2 || family == syscall.AF_INET && len(b) < syscall.SizeofSockaddrInet4:
+		return sockaddr{}, syscall.EINVAL
+	case int(b[0]) != family:
+		return sockaddr{}, syscall.EAFNOSUPPORT
+	case family == syscall.AF_INET:
+		ip := uint32(b[4])<<24 | uint32(b[5])<<16 | uint32(b[6])<<8 | uint32(b[7])
+		return sockaddr{inet: wire.At(ip, uint16(b[2])<<8|uint16(b[3]))}, 0
+	case family == syscall.AF_UNIX:
+		path := b[2:]
+		if end := slices.Index(path, 0); end > 0 {
+			path = path[:end]
+		}
+		return sockaddr{path: string(path)}, 0
+	}
+	return sockaddr{}, 0
+}
+
+// store encodes an address into the program's buffer, whose size it replaces by that of the address.
+func (a sockaddr) store(family int, to unsafe.Pointer, size *uint32) {
+	if to == nil {
+		return
+	}
+	b := append(make([]byte, 0, syscall.SizeofSockaddrAny), byte(family), 0)
+	switch family {
+	case syscall.AF_INET:
+		b = appendIP(append(b, byte(a.inet.Port()>>8), byte(a.inet.Port())), a.inet.IP())[:syscall.SizeofSockaddrInet4]
+	case syscall.AF_NETLINK:
+		b = b[:syscall.SizeofSockaddrNetlink]
+	case syscall.AF_UNIX:
+		if b = append(b, a.path...); a.path != "" && a.path[0] != 0 {
+			b = append(b, 0)
+		}
+	}
+	copy(unsafe.Slice((*byte)(to), *size), b)
+	*size = uint32(len(b))
+}
+
+func appendIP(b []byte, ip uint32) []byte {
+	return append(b, byte(ip>>24), byte(ip>>16), byte(ip>>8), byte(ip))
+}

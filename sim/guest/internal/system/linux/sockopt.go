@@ -1,0 +1,210 @@
+//go:build linux && (amd64 || arm64)
+
+package linux
+
+import (
+	"syscall"
+	"unsafe"
+
+	"distsim/sim/guest/internal/system/wire"
+)
+
+// An option is a socket option that a program can set and get.
+type option int
+
+const (
+	optReuseAddr option = iota
+	optReusePort
+	optLinger         // seconds; -1: off
+	optReceiveTimeout // nanoseconds
+	optSendTimeout
+	optReceiveBuffer // limits the queue of a UDP socket only
+	optKeepAlive
+	optKeepIdle
+	optKeepInterval
+	optKeepCount
+	optUserTimeout
+
+	// These have no effect.
+	optSendBuffer
+	optBroadcast
+	optNoDelay
+	optCork
+	optQuickAck
+	optDeferAccept
+	optFastOpen
+	optTOS
+	optTTL
+	optPacketInfo
+	optMTUDiscover
+
+	optionCount
+)
+
+type optionValues [optionCount]int64
+
+// The options that package syscall lacks.
+const soReusePort, tcpUserTimeout, tcpFastOpen = 15, 18, 23
+
+const (
+	defaultBuffer = 212992
+	maxBuffer     = 8 << 20
+	maxKeepAlive  = 32767
+)
+
+var defaultOptions = optionValues{
+	optLinger: -1, optReceiveBuffer: defaultBuffer, optSendBuffer: defaultBuffer,
+	optKeepIdle: 7200, optKeepInterval: 75, optKeepCount: 9, optQuickAck: 1, optTTL: 64, optMTUDiscover: 1,
+}
+
+// An optionSpec is an option's name in the system calls, and the range of its values; 0 to 0 for a flag.
+type optionSpec struct {
+	level, name int
+	least, most int64
+}
+
+var optionSpecs = [optionCount]optionSpec{
+	optReuseAddr:      {syscall.SOL_SOCKET, syscall.SO_REUSEADDR, 0, 0},
+	optReusePort:      {syscall.SOL_SOCKET, soReusePort, 0, 0},
+	optLinger:         {syscall.SOL_SOCKET, syscall.SO_LINGER, -1, 1 << 32},
+	optReceiveTimeout: {syscall.SOL_SOCKET, syscall.SO_RCVTIMEO, 0, 1 << 62},
+	optSendTimeout:    {syscall.SOL_SOCKET, syscall.SO_SNDTIMEO, 0, 1 << 62},
+	optReceiveBuffer:  {syscall.SOL_SOCKET, syscall.SO_RCVBUF, 2304, maxBuffer},
+	optSendBuffer:     {syscall.SOL_SOCKET, syscall.SO_SNDBUF, 4608, maxBuffer},
+	optKeepAlive:      {syscall.SOL_SOCKET, syscall.SO_KEEPALIVE, 0, 0},
+	optBroadcast:      {syscall.SOL_SOCKET, syscall.SO_BROADCAST, 0, 0},
+	optKeepIdle:       {syscall.SOL_TCP, syscall.TCP_KEEPIDLE, 1, maxKeepAlive},
+	optKeepInterval:   {syscall.SOL_TCP, syscall.TCP_KEEPINTVL, 1, maxKeepAlive},
+	optKeepCount:      {syscall.SOL_TCP, syscall.TCP_KEEPCNT, 1, 127},
+	optUserTimeout:    {syscall.SOL_TCP, tcpUserTimeout, 0, 1 << 31},
+	optNoDelay:        {syscall.SOL_TCP, syscall.TCP_NODELAY, 0, 0},
+	optCork:           {syscall.SOL_TCP, syscall.TCP_CORK, 0, 0},
+	optQuickAck:       {syscall.SOL_TCP, syscall.TCP_QUICKACK, 0, 0},
+	optDeferAccept:    {syscall.SOL_TCP, syscall.TCP_DEFER_ACCEPT, 0, 1 << 31},
+	optFastOpen:       {syscall.SOL_TCP, tcpFastOpen, 0, 1 << 31},
+	optTOS:            {syscall.SOL_IP, syscall.IP_TOS, 0, 255},
+	optTTL:            {syscall.SOL_IP, syscall.IP_TTL, -1, 255},
+	optPacketInfo:     {syscall.SOL_IP, syscall.IP_PKTINFO, 0, 0},
+	optMTUDiscover:    {syscall.SOL_IP, syscall.IP_MTU_DISCOVER, 0, 5},
+}
+
+func (p *endpoint) isTCP() bool { return p.family == syscall.AF_INET && p.kind == syscall.SOCK_STREAM }
+
+// option finds the one that a call names.
+func (c socketCall) option() (option, errno) {
+	level, name := c.int(1), c.int(2)
+	switch {
+	case level != syscall.SOL_SOCKET && c.family != syscall.AF_INET:
+		return 0, syscall.EOPNOTSUPP
+	case level == syscall.SOL_IPV6 || level == syscall.SOL_TCP && !c.isTCP():
+		return 0, syscall.ENOPROTOOPT
+	}
+	for o, spec := range optionSpecs {
+		if spec.level == level && spec.name == name {
+			return option(o), 0
+		}
+	}
+	_, e := c.s.refuse("socket option "+itoa(int(uint32(name)))+" of level "+itoa(int(uint32(level))), syscall.ENOPROTOOPT)
+	return 0, e
+}
+
+func (c socketCall) setsockopt() (int, errno) {
+	o, e := c.option()
+	if e != 0 {
+		return 0, e
+	}
+	value, ok := decodeOption(o, c.bytes(3))
+	switch spec := optionSpecs[o]; {
+	case !ok:
+		return 0, syscall.EINVAL
+	case spec.most == 0:
+		value = int64(min(uint64(value), 1))
+	case o == optReceiveBuffer || o == optSendBuffer:
+		value = min(max(2*value, spec.least), spec.most)
+	case value < spec.least || value > spec.most:
+		return 0, syscall.EINVAL
+	}
+	c.options[o] = value
+	if t, ok := c.socket.(*stream); ok {
+		t.configure()
+	}
+	return 0, 0
+}
+
+func decodeOption(o option, b []byte) (value int64, ok bool) {
+	switch o {
+	case optLinger:
+		l, ok := load[syscall.Linger](b)
+		if l.Onoff == 0 {
+			return -1, ok
+		}
+		return int64(uint32(l.Linger)), ok
+	case optReceiveTimeout, optSendTimeout:
+		t, ok := load[syscall.Timeval](b)
+		return t.Nano(), ok
+	}
+	n, ok := load[int32](b)
+	return int64(n), ok
+}
+
+func (c socketCall) getsockopt() (int, errno) {
+	size := (*uint32)(c.pointer(4))
+	reply := func(b []byte) (int, errno) {
+		*size = uint32(copy(unsafe.Slice((*byte)(c.pointer(3)), *size), b))
+		return 0, 0
+	}
+	if value, ok := c.property(); ok {
+		return reply(bytesOf(&value))
+	}
+	o, e := c.option()
+	switch value := c.options[o]; {
+	case e != 0:
+		return 0, e
+	case o == optLinger:
+		return reply(bytesOf(&syscall.Linger{Onoff: int32(min(value+1, 1)), Linger: int32(max(value, 0))}))
+	case o == optReceiveTimeout || o == optSendTimeout:
+		t := syscall.NsecToTimeval(value)
+		return reply(bytesOf(&t))
+	default:
+		n := int32(value)
+		return reply(bytesOf(&n))
+	}
+}
+
+// property answers the options that can only be read.
+func (c socketCall) property() (value int32, ok bool) {
+	if c.int(1) != syscall.SOL_SOCKET {
+		return 0, false
+	}
+	switch c.int(2) {
+	case syscall.SO_ERROR:
+		return int32(c.takeError()), true
+	case syscall.SO_TYPE:
+		return int32(c.kind), true
+	case syscall.SO_DOMAIN:
+		return int32(c.family), true
+	case syscall.SO_ACCEPTCONN:
+		if isListening(c.socket) {
+			return 1, true
+		}
+		return 0, true
+	}
+	return 0, false
+}
+
+func (v *optionValues) timeouts() wire.Timeouts {
+	t := wire.Timeouts{User: uint32(v[optUserTimeout])}
+	if v[optKeepAlive] != 0 {
+		t.Idle, t.Interval, t.Probes = uint16(v[optKeepIdle]), uint16(v[optKeepInterval]), uint16(v[optKeepCount])
+	}
+	return t
+}
+
+// bytesOf is the memory of a value that has no pointers.
+func bytesOf[T any](v *T) []byte { return unsafe.Slice((*byte)(unsafe.Pointer(v)), unsafe.Sizeof(*v)) }
+
+// load is the inverse of bytesOf. It reports whether there were enough bytes.
+func load[T any](b []byte) (v T, ok bool) {
+	ok = copy(bytesOf(&v), b) == int(unsafe.Sizeof(v))
+	return v, ok
+}

@@ -1,0 +1,301 @@
+//go:build linux && (amd64 || arm64)
+
+package linux
+
+import (
+	"syscall"
+
+	"distsim/sim/guest/internal/system/wire"
+)
+
+// One read of TCP in splitOdds returns only a part of what has arrived.
+const splitOdds = 16
+
+type streamState int
+
+const (
+	streamIdle streamState = iota
+	streamListening
+	streamConnecting
+	streamOpen
+	streamBroken // by a reset or a timeout, or the attempt to connect has failed
+)
+
+// A stream is a TCP socket or a Unix stream socket. The other end of a connection is its twin within the
+// machine, or else lies behind the simulator.
+type stream struct {
+	endpoint
+	state      streamState
+	unreported bool // connect has yet to return the outcome of its attempt
+	backlog         // of a listener
+	unixKey    string
+
+	in                  byteQueue
+	eof                 bool // the peer has finished writing
+	readShut, writeShut bool
+	closed              bool
+
+	twin *stream
+
+	id       int64 // in the protocol; 0: the simulator does not know it
+	unacked  int   // written, and not credited by the simulator
+	consumed int   // read, and not credited to the simulator
+	timeouts wire.Timeouts
+}
+
+func (t *stream) bind(a sockaddr) errno {
+	if t.family == syscall.AF_UNIX {
+		return t.bindUnix(a.path)
+	}
+	return t.s.bindInet(&t.s.net.tcp, t, a.inet)
+}
+
+func (t *stream) connect(to sockaddr) errno {
+	switch {
+	case t.state == streamConnecting:
+		return syscall.EALREADY
+	case t.unreported && t.state == streamBroken:
+		t.unreported, t.state = false, streamIdle
+		if e := t.takeError(); e != 0 {
+			return e
+		}
+		return syscall.ECONNABORTED
+	case t.unreported:
+		t.unreported = false
+		return 0
+	case t.state != streamIdle:
+		return syscall.EISCONN
+	case t.family == syscall.AF_UNIX:
+		return t.connectUnix(to.path)
+	}
+	return t.connectTCP(to.inet)
+}
+
+func (t *stream) connectTCP(to wire.Addr) errno {
+	n := &t.s.net
+	switch {
+	case isGroup(to.IP()):
+		return syscall.ENETUNREACH
+	case isLoopback(t.local.inet.IP()) && !n.isLocal(to.IP()):
+		return syscall.EINVAL
+	}
+	if e := n.tcp.autobind(t); e != 0 {
+		return e
+	}
+	t.local.inet, t.peer.inet = n.route(t.local.inet, to)
+	t.state, t.unreported = streamConnecting, true
+	if n.isLocal(to.IP()) {
+		t.connectLocal()
+		return syscall.EINPROGRESS
+	}
+	n.lastID += 2
+	t.s.emit(&wire.Message{Kind: wire.Connect, ID: n.lastID, Local: t.local.inet, Peer: to})
+	t.attach(n.lastID)
+	return syscall.EINPROGRESS
+}
+
+// attach makes t the guest's end of a connection of the simulator.
+func (t *stream) attach(id int64) {
+	t.id, t.s.net.remote[id], t.timeouts = id, t, wire.Timeouts{}
+	t.configure()
+}
+
+func (t *stream) detach() {
+	delete(t.s.net.remote, t.id)
+	t.id = 0
+}
+
+// configure tells the simulator the options that concern it.
+func (t *stream) configure() {
+	if now := t.options.timeouts(); t.id != 0 && now != t.timeouts {
+		t.timeouts = now
+		t.s.emit(now.Message(t.id))
+	}
+}
+
+func (t *stream) establish() {
+	t.state, t.connected = streamOpen, true
+	t.writable.signal()
+}
+
+// join connects two ends within the machine.
+func (t *stream) join(twin *stream) {
+	t.twin, twin.twin = twin, t
+	t.private, twin.private = true, true
+	t.establish()
+	twin.establish()
+}
+
+// fail breaks the connection. What has arrived can still be read.
+func (t *stream) fail(e errno) {
+	if e == syscall.ECONNRESET && t.eof && t.isTCP() {
+		e = syscall.EPIPE
+	}
+	t.state, t.connected, t.pending, t.twin = streamBroken, false, e, nil
+	t.detach()
+	t.signal()
+}
+
+func (t *stream) onEvent(m *wire.Message) {
+	switch m.Kind {
+	case wire.Connected:
+		t.establish()
+	case wire.Data:
+		t.arrive(m.Data)
+	case wire.Fin:
+		t.finish()
+	case wire.Credit:
+		t.unacked -= int(m.N)
+		t.writable.signal()
+	case wire.Reset:
+		t.fail(errno(m.Errno))
+	}
+}
+
+func (t *stream) arrive(b []byte) {
+	t.in.push(b)
+	t.readable.signal()
+}
+
+func (t *stream) finish() {
+	t.eof = true
+	t.readable.signal()
+}
+
+func (t *stream) receive(b []byte, peek bool) (int, sockaddr, errno) {
+	if t.in.len() == 0 {
+		return 0, sockaddr{}, t.whyEmpty()
+	}
+	n := min(len(b), t.in.len())
+	if n > 1 && !peek && t.isTCP() && t.s.net.draw(splitOdds) == 0 {
+		n = 1 + t.s.net.draw(n-1)
+	}
+	copy(b, t.in.bytes()[:n])
+	if !peek {
+		t.consume(n)
+	}
+	return n, sockaddr{}, 0
+}
+
+// whyEmpty is the outcome of a read that finds no data; 0 is the end of the stream.
+func (t *stream) whyEmpty() errno {
+	switch {
+	case t.eof && t.isTCP():
+		return 0
+	case t.pending != 0:
+		return t.takeError()
+	case t.state == streamIdle || t.state == streamListening:
+		return syscall.ENOTCONN
+	case t.eof || t.readShut || t.state == streamBroken:
+		return 0
+	}
+	return syscall.EAGAIN
+}
+
+// consume frees room for the peer's writes.
+func (t *stream) consume(n int) {
+	t.in.discard(n)
+	if t.consumed += n; t.consumed < wire.CreditStep {
+		return
+	}
+	if t.twin != nil {
+		t.twin.writable.signal()
+	} else if t.id != 0 {
+		t.s.emit(&wire.Message{Kind: wire.Credit, ID: t.id, N: int64(t.consumed)})
+	}
+	t.consumed = 0
+}
+
+// room is how much can be written now.
+func (t *stream) room() int {
+	switch {
+	case t.state == streamConnecting:
+		return 0
+	case t.twin != nil:
+		return 2*wire.SocketBuffer - t.twin.in.len() - t.twin.consumed
+	}
+	return wire.SocketBuffer - t.unacked
+}
+
+func (t *stream) send(b []byte, _ *sockaddr) (int, errno) {
+	n := min(len(b), t.room())
+	switch {
+	case t.pending != 0 && t.isTCP():
+		return 0, t.takeError()
+	case t.writeShut || t.state != streamOpen && t.state != streamConnecting:
+		return 0, syscall.EPIPE
+	case !t.isTCP() && (t.twin.closed || t.twin.readShut):
+		return 0, syscall.EPIPE
+	case len(b) == 0:
+	case n == 0:
+		return 0, syscall.EAGAIN
+	case t.twin == nil:
+		t.unacked += n
+		t.s.emit(&wire.Message{Kind: wire.Data, ID: t.id, Data: b[:n]})
+	case t.twin.closed: // the write succeeds, and draws a reset
+		t.fail(syscall.ECONNRESET)
+	default:
+		t.twin.arrive(b[:n])
+	}
+	return n, 0
+}
+
+func (t *stream) shutdown(read, write bool) errno {
+	switch {
+	case t.state == streamListening:
+		if read {
+			t.stopListening()
+		}
+		return 0
+	case t.state == streamConnecting:
+		t.abort()
+		t.fail(syscall.ECONNRESET)
+		return 0
+	case t.state != streamOpen:
+		return syscall.ENOTCONN
+	}
+	if write && !t.writeShut && t.twin == nil {
+		t.s.emit(&wire.Message{Kind: wire.Fin, ID: t.id})
+	}
+	t.readShut, t.writeShut = t.readShut || read, t.writeShut || write
+	if t.twin != nil {
+		t.twin.eof = t.writeShut
+		t.twin.signal()
+	}
+	t.signal()
+	return 0
+}
+
+// abort resets the other end, or gives up the attempt to reach it.
+func (t *stream) abort() {
+	switch {
+	case t.id != 0:
+		t.s.emit(&wire.Message{Kind: wire.Reset, ID: t.id})
+	case t.twin != nil:
+		t.twin.fail(syscall.ECONNRESET)
+	case t.awaited != nil:
+		t.awaited.forget(t)
+	}
+}
+
+func (t *stream) close(*description) {
+	t.closed = true
+	switch {
+	case t.state == streamListening:
+		t.stopListening()
+	case t.state == streamConnecting || t.in.len() > 0 || t.isTCP() && t.options[optLinger] == 0:
+		t.abort()
+	case t.id != 0:
+		t.s.emit(&wire.Message{Kind: wire.Close, ID: t.id})
+	case t.twin != nil:
+		t.twin.finish()
+		t.twin.writable.signal()
+	}
+	t.detach()
+	t.in = byteQueue{}
+	if t.isTCP() {
+		t.s.net.tcp.release(t)
+	} else if t.s.net.unix[t.unixKey] == t {
+		delete(t.s.net.unix, t.unixKey)
+	}
+}

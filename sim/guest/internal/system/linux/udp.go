@@ -1,0 +1,140 @@
+//go:build linux && (amd64 || arm64)
+
+package linux
+
+import (
+	"slices"
+	"syscall"
+
+	"distsim/sim/guest/internal/system/wire"
+)
+
+// datagramOverhead is about what Linux charges a receive buffer for a datagram, beside its payload.
+const datagramOverhead = 768
+
+type datagram struct {
+	from wire.Addr
+	data []byte
+}
+
+type udpSocket struct {
+	endpoint
+	queue               []datagram
+	queued              int64 // bytes, with overhead
+	readShut, writeShut bool
+}
+
+func (u *udpSocket) bind(a sockaddr) errno { return u.s.bindInet(&u.s.net.udp, u, a.inet) }
+
+// route binds the socket if need be, and returns the addresses of a datagram.
+func (u *udpSocket) route(to wire.Addr) (source, destination wire.Addr, e errno) {
+	n := &u.s.net
+	switch {
+	case isGroup(to.IP()):
+		_, e = u.s.refuse("multicast or broadcast", syscall.ENETUNREACH)
+	case isLoopback(u.local.inet.IP()) && !n.isLocal(to.IP()):
+		e = syscall.EINVAL
+	default:
+		e = n.udp.autobind(u)
+	}
+	source, destination = n.route(u.local.inet, to)
+	return source, destination, e
+}
+
+func (u *udpSocket) connect(to sockaddr) errno {
+	source, destination, e := u.route(to.inet)
+	if e == 0 {
+		u.local.inet, u.peer.inet, u.connected = source, destination, true
+	}
+	return e
+}
+
+func (u *udpSocket) send(b []byte, to *sockaddr) (int, errno) {
+	switch {
+	case to == nil && !u.connected:
+		return 0, syscall.EDESTADDRREQ
+	case to == nil:
+		to = &u.peer
+	case to.inet.Port() == 0:
+		return 0, syscall.EINVAL
+	}
+	source, destination, e := u.route(to.inet)
+	switch {
+	case e != 0:
+		return 0, e
+	case len(b) > wire.MaxDatagram:
+		return 0, syscall.EMSGSIZE
+	case u.pending != 0:
+		return 0, u.takeError()
+	case u.writeShut:
+		return 0, syscall.EPIPE
+	case !u.s.net.isLocal(destination.IP()):
+		m := wire.Message{Kind: wire.Datagram, Local: source, Peer: destination, Data: b}
+		if u.connected {
+			m.N = 1
+		}
+		u.s.emit(&m)
+	case !u.s.deliverDatagram(source, destination, b) && destination == u.peer.inet:
+		u.refused()
+	}
+	return len(b), 0
+}
+
+// refused handles the notice that the peer's port is closed.
+func (u *udpSocket) refused() {
+	if u.connected {
+		u.pending = syscall.ECONNREFUSED
+		u.signal()
+	}
+}
+
+// udpSocketFor returns the socket that gets a datagram, or nil. One that is connected to the sender goes first.
+func (s *system) udpSocketFor(from, to wire.Addr) *udpSocket {
+	k := s.net.udp.lookup(from, to, func(k socket) bool { return k.base().connected && k.base().peer.inet == from })
+	if k == nil {
+		k = s.net.udp.lookup(from, to, func(k socket) bool { return !k.base().connected })
+	}
+	u, _ := k.(*udpSocket)
+	return u
+}
+
+// deliverDatagram reports whether there is a socket for it. That drops it if its queue is full.
+func (s *system) deliverDatagram(from, to wire.Addr, data []byte) bool {
+	u := s.udpSocketFor(from, to)
+	if u != nil && u.queued < u.options[optReceiveBuffer] {
+		u.queue = append(u.queue, datagram{from, slices.Clone(data)})
+		u.queued += int64(len(data)) + datagramOverhead
+		u.readable.signal()
+	}
+	return u != nil
+}
+
+func (u *udpSocket) receive(b []byte, peek bool) (int, sockaddr, errno) {
+	switch {
+	case u.pending != 0:
+		return 0, sockaddr{}, u.takeError()
+	case len(u.queue) == 0 && u.readShut:
+		return 0, sockaddr{}, 0
+	case len(u.queue) == 0:
+		return 0, sockaddr{}, syscall.EAGAIN
+	}
+	g := u.queue[0]
+	if !peek {
+		u.queue[0], u.queue = datagram{}, u.queue[1:]
+		u.queued -= int64(len(g.data)) + datagramOverhead
+	}
+	copy(b, g.data)
+	return len(g.data), sockaddr{inet: g.from}, 0
+}
+
+// shutdown takes effect even where it fails, as on Linux.
+func (u *udpSocket) shutdown(read, write bool) errno {
+	u.readShut, u.writeShut = u.readShut || read, u.writeShut || write
+	u.signal()
+	if !u.connected {
+		return syscall.ENOTCONN
+	}
+	return 0
+}
+
+func (u *udpSocket) close(*description) { u.s.net.udp.release(u) }

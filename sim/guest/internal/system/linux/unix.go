@@ -1,0 +1,78 @@
+//go:build linux && (amd64 || arm64)
+
+package linux
+
+import (
+	"slices"
+	"syscall"
+)
+
+func (s *system) socketpair(c *call) (int, errno) {
+	switch {
+	case c.int(0) != syscall.AF_UNIX:
+		return 0, syscall.EOPNOTSUPP
+	case c.int(1)&socketKindMask != syscall.SOCK_STREAM:
+		return s.refuse("a Unix socket that is no stream", syscall.ESOCKTNOSUPPORT)
+	}
+	p := endpoint{s: s, family: syscall.AF_UNIX, kind: syscall.SOCK_STREAM, options: defaultOptions}
+	a, b, flags := &stream{endpoint: p}, &stream{endpoint: p}, socketFlags(c.int(1))
+	a.join(b)
+	return 0, s.installPair((*[2]int32)(c.pointer(3)), [2]resource{a, b}, [2]int{flags, flags})
+}
+
+// bindUnix puts an empty file at the path, which stays until the program removes it.
+func (t *stream) bindUnix(path string) errno {
+	switch {
+	case t.unixKey != "":
+		return syscall.EINVAL
+	case path == "":
+		_, e := t.s.refuse("binding a Unix socket without a name", syscall.EINVAL)
+		return e
+	case path[0] != 0:
+		fd, err := syscall.Open(path, syscall.O_CREAT|syscall.O_EXCL|syscall.O_WRONLY, 0o755)
+		if err == syscall.EEXIST {
+			return syscall.EADDRINUSE
+		} else if err != nil {
+			return err.(errno)
+		}
+		t.s.closeDescriptor(fd)
+	case t.s.net.unix[path] != nil:
+		return syscall.EADDRINUSE
+	}
+	key, e := unixKey(path)
+	if e == 0 {
+		t.local.path, t.unixKey, t.s.net.unix[key] = path, key, t
+	}
+	return e
+}
+
+// unixKey identifies an address: by its name if it is abstract, and otherwise by its file.
+func unixKey(path string) (string, errno) {
+	if path != "" && path[0] == 0 {
+		return path, 0
+	}
+	var st syscall.Stat_t
+	if err := syscall.Stat(path, &st); err != nil {
+		return "", err.(errno)
+	}
+	return "inode " + string(bytesOf(&st.Ino)), 0
+}
+
+func (t *stream) connectUnix(path string) errno {
+	key, e := unixKey(path)
+	switch l := t.s.net.unix[key]; {
+	case e != 0:
+		return e
+	case l == nil || l.state != streamListening:
+		return syscall.ECONNREFUSED
+	case l.full():
+		if !slices.Contains(l.knocks, t) {
+			l.knocks = append(l.knocks, t)
+		}
+		return syscall.EAGAIN
+	default:
+		t.peer = l.local
+		t.join(l.admit(l.local, t.local))
+		return 0
+	}
+}
