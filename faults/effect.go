@@ -12,6 +12,7 @@ type effect struct {
 	observed bool
 	hit      bool          // set by the kernel
 	checks   []func() bool // evaluated when the run is over
+	lines    []string      // at which a stall has delayed a goroutine, sorted
 }
 
 func (e *effect) occurred() bool {

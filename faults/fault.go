@@ -80,6 +80,7 @@ func All() []Fault {
 		DiskStall{},
 		BitRot{},
 		Straggler{},
+		Stall{},
 	}
 }
 

@@ -26,6 +26,20 @@ type Fields interface {
 	Name(name string, v *string)                    // a name that the plan's author chose: any text
 }
 
+// visitNames shows a list of names to v. Fields cannot gain a method, so a visitor without Names sees one
+// name, with commas.
+func visitNames(v Fields, name string, list *[]string) {
+	if v, ok := v.(interface{ Names(string, *[]string) }); ok {
+		v.Names(name, list)
+		return
+	}
+	text := strings.Join(*list, ",")
+	before := text
+	if v.Name(name, &text); text != before {
+		*list = strings.FieldsFunc(text, func(r rune) bool { return r == ',' })
+	}
+}
+
 // Otherwise is what a field of a fault is where a plan leaves it out, if that is not
 // nothing: 500 for the ppm of a clock_slew, all files for the file of a disk_stall.
 func Otherwise(f Fault, field string) string {
@@ -83,6 +97,14 @@ func (s *speller) Name(name string, v *string) {
 	s.say(name, text, *v == "")
 }
 
+func (s *speller) Names(name string, v *[]string) {
+	texts := mapped(*v, func(text string) string { return either(plainLine.MatchString(text), text, strconv.Quote(text)) })
+	s.say(name, "["+strings.Join(texts, ", ")+"]", len(*v) == 0)
+}
+
+// plainLine matches the source lines that mean themselves in YAML without quotes.
+var plainLine = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9_./@+-]*:[0-9]+$`)
+
 // plainName matches the names that mean themselves in YAML without quotes.
 var plainName = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9_./-]*$`)
 
@@ -107,6 +129,7 @@ func (aims) Dist(string, *sim.Dist)          {}
 func (aims) Word(string, *string, ...string) {}
 func (aims) Flag(string, *bool)              {}
 func (aims) Name(string, *string)            {}
+func (aims) Names(string, *[]string)         {}
 
 // withTargets is f with every target replaced by what change makes of it.
 func withTargets(f Fault, change func(Target) (Target, error)) (Fault, error) {

@@ -83,8 +83,9 @@ func (l *lister) Dist(name string, _ *sim.Dist)          { l.add(name, "distribu
 func (l *lister) Word(name string, _ *string, of ...string) {
 	l.add(name, strings.Join(of, ", "), "none")
 }
-func (l *lister) Flag(name string, _ *bool)   { l.add(name, "true or false", "false") }
-func (l *lister) Name(name string, _ *string) { l.add(name, "name", "none") }
+func (l *lister) Flag(name string, _ *bool)      { l.add(name, "true or false", "false") }
+func (l *lister) Names(name string, _ *[]string) { l.add(name, "list of names", "none") }
+func (l *lister) Name(name string, _ *string)    { l.add(name, "name", "none") }
 
 // setter sets one field: to nothing for 0, else, if it is a quantity, to v.
 type setter struct {

@@ -186,6 +186,7 @@ func strikes(t *testing.T, m faults.Model, servers int, seed uint64) bool {
 	for range servers {
 		id := w.AddServer(func() sim.Node { return still{} })
 		w.AddBuild(id, "v2", func() sim.Node { return still{} })
+		w.AddBuild(id, "guest", guestIn(w))
 	}
 	w.AddClient(func() sim.Node { return still{} })
 	plan := faults.Draw(m, w, time.Second)

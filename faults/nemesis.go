@@ -58,7 +58,8 @@ func (m Model) canAim(f Fault) bool {
 func canAim(f Fault) bool {
 	t, ok := onlyTarget(aimingAt(f, Aim(Any)))
 	_, stays := f.(staying)
-	return ok && !stays && t.Who == Any
+	_, stalls := f.(Stall) // it chooses its own moments
+	return ok && !stays && !stalls && t.Who == Any
 }
 
 // ambush draws one fault, its victim's role and its moment.

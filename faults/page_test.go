@@ -49,6 +49,7 @@ This page is generated: ~go test ./faults -update~ writes it from the comments o
 | [~hold~](#hold), [~clog~](#clog), [~swizzle_clog~](#swizzle_clog) | hold messages back and deliver them later |
 | [~straggler~](#straggler) | holds single messages back, while later ones overtake them |
 | [~crash~](#crash), [~pause~](#pause), [~slow~](#slow) | restart a process from its disk; suspend it; make its steps take time |
+| [~stall~](#stall) | delays goroutines of a [guest](guests.md) at some source lines |
 | [~wipe~](#wipe), [~upgrade~](#upgrade) | restart a node with an empty disk, or with another build |
 | [~clock_drift~](#clock_drift), [~clock_slew~](#clock_slew), [~clock_freeze~](#clock_freeze) | both clocks of a node run fast or slow, shift gradually, or stop |
 | [~clock_step~](#clock_step), [~clock_offset~](#clock_offset) | move the wall clock permanently, or temporarily |
@@ -101,6 +102,9 @@ The **scenes planner** chooses them during the run. A *scene* is a short situati
 The seed chooses how likely each of these is. A quarter of these runs also have timed faults that put no server out of reach, such as
 loss. Upgrades, disk errors and crashes of clients come only from the timed planner.
 
+In a world with guests, both planners also generate stalls in half of the runs. Each samples between all lines and one in 64, and
+its delays range from none to ~Model.Stall~. These runs have more crashes, so that some fall between two statements.
+
 Hunts and go tests call the planners for you. To run a world with generated faults yourself, use these:
 
 | Go API | what it does |
@@ -119,6 +123,7 @@ Coverage reports and required coverage count only the faults that had an effect:
 | network faults | it drops, duplicates, corrupts or delays a message |
 | disk faults | it fails, drops, misdirects or stalls a read, write or sync |
 | ~pause~, ~slow~ | a message, timer or send has to wait; a step takes time |
+| ~stall~ | it delays a goroutine |
 | ~clock_step~, ~clock_offset~ | the node reads its wall clock while that is wrong |
 | ~clock_drift~, ~clock_slew~, ~clock_freeze~ | a timer runs during the fault, or the node reads a clock during or after it |
 | ~crash~, ~wipe~, ~upgrade~, ~bit_rot~ | it has a target |

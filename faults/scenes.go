@@ -37,6 +37,7 @@ func generate(m Model, w *sim.World, chaos time.Duration, x *Excerpt) (*Installe
 	}
 	in, err := Install(w, st.background(m, w, chaos))
 	if err == nil {
+		st.restartDuring(in.entries, m)
 		in.scenes = newScenes(in, m, st, x)
 	}
 	return in, err

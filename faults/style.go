@@ -74,13 +74,18 @@ func (st *style) background(m Model, w *sim.World, chaos time.Duration) []Entry 
 		m.Moments, m.ClientMoments = nil, nil
 		return Draw(m, w, chaos)
 	}
+	if len(m.stallable(w)) > 0 {
+		stalls := m
+		stalls.Kinds, stalls.Moments, stalls.ClientMoments = []Kind{"stall"}, nil, nil
+		plan = Draw(stalls, w, chaos)
+	}
 	if st.stragglers > 0 && m.Allows("duplicate") && m.DuplicatePPM > 0 && st.rand.chance(50) {
-		plan = append(plan, Entry{Fault: Duplicate{PPM: min(m.DuplicatePPM, million)}}) // so that some stragglers are copies
+		plan = slices.Insert(plan, 0, Entry{Fault: Duplicate{PPM: min(m.DuplicatePPM, million)}}) // so that some stragglers are copies
 	}
 	return plan
 }
 
-var backgroundKinds = []Kind{"loss", "delay", "duplicate", "reorder", "slow", "clock_drift", "clock_step", "clock_offset"}
+var backgroundKinds = []Kind{"loss", "delay", "duplicate", "reorder", "slow", "clock_drift", "clock_step", "clock_offset", "stall"}
 
 // stream is the random numbers of the scenes planner.
 type stream struct {

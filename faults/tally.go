@@ -43,7 +43,6 @@ func (in *Installed) Tally(drawn Model, busy func(at sim.Time) bool) []Tally {
 	}
 	all := All()
 	out := make([]Tally, 0, len(all))
-	servers := in.stage.World.ServerCount()
 	for _, f := range all {
 		t := Tally{Kind: f.Kind()}
 		for i, kind := range kinds {
@@ -51,11 +50,19 @@ func (in *Installed) Tally(drawn Model, busy func(at sim.Time) bool) []Tally {
 				in.count(&t, i, busy)
 			}
 		}
-		if t.Planned > 0 || drawn.Allows(t.Kind) && servers >= drawn.serversOf(f) {
+		if t.Planned > 0 || drawn.generates(f, in.stage.World) {
 			out = append(out, t)
 		}
 	}
 	return out
+}
+
+// generates reports whether a planner may generate faults of a kind for a world.
+func (m Model) generates(f Fault, w *sim.World) bool {
+	if _, stalls := f.(Stall); stalls {
+		return len(m.stallable(w)) > 0
+	}
+	return m.Allows(f.Kind()) && w.ServerCount() >= m.serversOf(f)
 }
 
 // count enters one fault.
@@ -78,7 +85,15 @@ func (in *Installed) count(t *Tally, i int, busy func(at sim.Time) bool) {
 // touched reports whether a fault has struck, and what it names, if anything, has come its way.
 func (in *Installed) touched(i int) bool {
 	n, names := in.entries[i].Fault.(naming)
-	return in.struck[i] && (!names || *in.met[i] || n.missed() == "")
+	return in.struck[i] && (!names || *in.met[i] || n.missed() == "") && in.unusedLines(i) == ""
+}
+
+// unusedLines says at which of its lines a stall that was injected has delayed nothing, or "".
+func (in *Installed) unusedLines(i int) string {
+	if f, ok := in.entries[i].Fault.(Stall); ok {
+		return f.unused(in.effects[i].lines)
+	}
+	return ""
 }
 
 // Idle counts the faults that nothing was touched by; Unapplied lists them.

@@ -13,6 +13,7 @@ import (
 func TestFaultsTellWhatTheyDo(t *testing.T) {
 	one, two := faults.On(n(1)), faults.On(n(1), n(3))
 	links, disk := faults.Scope{Target: one, Way: faults.Out}, faults.Storage{Target: one}
+	guest := faults.On(sim.Client(2))
 	told := map[faults.Kind]bool{}
 	for _, c := range []struct {
 		fault faults.Fault
@@ -54,6 +55,9 @@ func TestFaultsTellWhatTheyDo(t *testing.T) {
 		{faults.ReadError{Storage: disk}, "reads from the disk of n1 fail"},
 		{faults.Reorder{PPM: 10, Window: time.Millisecond}, "all links reorder messages"},
 		{faults.Slow{Target: one, By: sim.Fixed(time.Millisecond)}, "n1 becomes slow"},
+		{faults.Stall{Target: guest, Lines: []string{"example.com/kvd/store.go:41"}}, "a goroutine of c2 stalls at store.go:41"},
+		{faults.Stall{Target: guest, Lines: []string{"a.go:1", "a.go:2", "b.go:3", "b.go:4"}}, "a goroutine of c2 stalls at a.go:1, a.go:2 and 2 more lines"},
+		{faults.Stall{Target: guest, OneIn: 8}, "a goroutine of c2 stalls at random lines"},
 		{faults.Straggler{Type: "kv.Reply", From: []sim.NodeID{n(1)}}, "the next kv.Reply message from n1 is held back"},
 		{faults.Straggler{To: []sim.NodeID{n(1)}, Count: 2}, "the next 2 messages to n1 are held back"},
 		{faults.SwizzleClog{Target: two, Step: time.Millisecond}, "messages to and from n1 and n3 are held, one server after another"},
@@ -63,6 +67,9 @@ func TestFaultsTellWhatTheyDo(t *testing.T) {
 	} {
 		told[c.fault.Kind()] = true
 		club := newClub(5, sim.Config{Records: true})
+		if c.fault.Kind() == "stall" {
+			club.world.AddClient(guestIn(club.world))
+		}
 		club.write(n(1), 5*ms)
 		club.world.At(6*ms, func(*sim.World) { club.nodes[n(1)].env.File("data").Sync() })
 		club.install(t, faults.Entry{Fault: c.fault, At: 100 * ms})

@@ -40,6 +40,8 @@ func (in *Installed) Unapplied() []Unapplied {
 			why[i] = in.waits(e)
 		case names && !*in.met[i] && f.missed() != "":
 			why[i] = f.missed() + alike(in.stage.World, e.Fault)
+		default:
+			why[i] = in.unusedLines(i)
 		}
 	}
 	for _, s := range in.skips {

@@ -34,6 +34,7 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, why explain.Result)
 		}
 	}
 	moments = append(moments, t.culprits(why, v, moments)...)
+	moments = t.withDelays(moments)
 	moments = append(moments, t.takeovers(cast)...)
 	moments = append(moments, t.quotes(v, ops, moments[0].seq)...)
 	if len(chosen(moments)) == 1 {
@@ -66,6 +67,9 @@ func (t *Teller) quotes(v sim.Violation, ops []history.Op, end uint64) []moment 
 		r := t.trace.At(seq)
 		if r.Kind != sim.KindLog || strings.TrimSpace(r.Text) == "" || t.trace.At(r.Cause) != nil && t.restarts(r.Cause) && t.logs[r.Cause] == r.Text {
 			continue // a restart is told with its first line
+		}
+		if _, stalls := guesttrace.DelayOf(r); stalls {
+			continue
 		}
 		mentions := func(word string) bool { return explain.Mentions(r.Text, word) }
 		score := 4*boolean(slices.ContainsFunc(values, mentions)) + 2*boolean(slices.Contains(nodes, r.Node)) +

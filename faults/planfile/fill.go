@@ -123,6 +123,23 @@ func (f filler) Name(name string, v *string) {
 	}
 }
 
+func (f filler) Names(name string, v *[]string) {
+	if n := f.take(name); n != nil {
+		for _, item := range f.d.items(n, name) {
+			*v = append(*v, f.withColon(item, name))
+		}
+	}
+}
+
+// withColon reads a text such as store.go:41, which the YAML parser splits into a key and a value between braces.
+func (f filler) withColon(n *node, name string) string {
+	if n.shape == mapping && len(n.pairs) == 1 && n.pairs[0].value.shape == scalar {
+		return n.pairs[0].key.text + ":" + n.pairs[0].value.text
+	}
+	text, _ := f.d.text(n, name)
+	return text
+}
+
 func (f filler) Flag(name string, v *bool) {
 	if n := f.take(name); n != nil {
 		*v = f.d.flag(n, name)

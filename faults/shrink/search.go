@@ -121,13 +121,18 @@ func (f *Found) operations() (n int) {
 	return n
 }
 
-// weight is what a search lowers. A fault is worth 60 records, an operation 20.
+// weight is what a search lowers. A fault is worth 60 records, an operation or a stalled line 20.
 func (f *Found) weight() int {
 	records := int(min(f.Seen.Records, 1<<30))
 	if f.Seen.Costly {
 		records /= costlyRecords
 	}
 	n := 60*(len(f.Plan.Faults)+len(f.Plan.Overrides)) + 20*f.operations() + records
+	for _, e := range f.Plan.Faults {
+		if stall, ok := e.Fault.(faults.Stall); ok {
+			n += 20 * len(stall.Lines)
+		}
+	}
 	if !f.Plan.Calm {
 		n += 60
 	}

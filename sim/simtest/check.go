@@ -91,7 +91,7 @@ type verdict struct {
 
 // newHunt draws plans from a space (see Config.space).
 func newHunt(cfg, space Config, build func(w *sim.World)) *hunt {
-	return &hunt{cfg: cfg.complete(), model: space.Faults, build: build, plans: Plans(space, space.Faults.Servers), known: map[string]*verdict{}, seen: &sightings{}, hung: &hung{}}
+	return &hunt{cfg: cfg.complete(), model: space.Faults, build: build, plans: plansOf(space, space.Faults.Servers), known: map[string]*verdict{}, seen: &sightings{}, hung: &hung{}}
 }
 
 // add lets build, if there is one, add to a world.

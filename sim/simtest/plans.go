@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"distsim/faults"
+	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/simtest/internal/timescale"
@@ -37,7 +38,12 @@ const mostFaults = 12
 // seed. Faults are generated independently, so removing one does not change the others. Plans panics
 // if the model allows a kind that it cannot generate, or if there are too few servers for any fault.
 // It sees no protocol, so for cfg.Adapt it assumes timeouts of 100ms; Check measures them.
+// It sees no guests either, so only Check generates stalls.
 func Plans(cfg Config, servers int) *rapid.Generator[faults.Plan] {
+	return plansOf(cfg.Without("stall"), servers)
+}
+
+func plansOf(cfg Config, servers int) *rapid.Generator[faults.Plan] {
 	var params []faults.Param
 	if cfg = cfg.complete(); cfg.Adapt {
 		cfg, params = cfg.scaled(timescale.Default), timescale.Default.Params()
@@ -100,6 +106,9 @@ func (c Config) space(build func(w *sim.World)) (Config, error) {
 		return c, inFaults(err)
 	}
 	space := Config{Faults: model, Chaos: system.Chaos}
+	if len(guests.Of(w)) == 0 {
+		space = space.Without("stall")
+	}
 	if c.Adapt && c.Chaos == 0 {
 		space.Chaos = c.busy(system)
 	}

@@ -14,6 +14,7 @@ import (
 //   - partitions of all shapes, and messages that are lost, duplicated, delayed and reordered;
 //   - crashes of any number of servers, in which unsynced writes are lost, torn or kept;
 //   - paused and slow processes, and stalled disks;
+//   - in guests, goroutines that stall for up to 20ms before a lock or channel operation;
 //   - such faults aimed at the moment of a sync or a timeout.
 //
 // Clocks are exact, unless you call [Config.WithClockFaults]. Disks keep what was synced, and clients
@@ -38,11 +39,12 @@ func Standard() Config {
 			Kinds: []faults.Kind{
 				"partition", "partition_one_way", "isolate", "bridge", "majorities_ring", "flap",
 				"loss", "duplicate", "delay", "reorder", "hold", "clog", "swizzle_clog", "straggler",
-				"crash", "pause", "slow", "disk_stall",
+				"crash", "pause", "slow", "disk_stall", "stall",
 			},
 			MaxDown:      anyNumber,
 			LossPPM:      300_000,
 			DuplicatePPM: 300_000,
+			Stall:        20 * time.Millisecond,
 			CrashModels:  []sim.CrashModel{sim.LoseAll, sim.KeepPrefix, sim.TornTail, sim.KeepSubset, sim.KeepAll},
 			Moments:      []faults.Moment{{Of: sim.Syncing}, {Of: sim.Synced}, {Of: sim.Timeout}},
 			Thorough:     true,

@@ -48,7 +48,7 @@ func arrows() []Arrow {
 			"the kernel imports it"},
 		{guestTrace, []string{"std", "distsim/sim", guests},
 			"transcripts and stories import it"},
-		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, "distsim/sim/guest/...", "golang.org/x/sys/unix", "github.com/gofrs/flock"},
+		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, guestTrace, "distsim/sim/guest/...", "golang.org/x/sys/unix", "github.com/gofrs/flock"},
 			"a guest is a node like any other, and does not know how it is tested"},
 		{"distsim/sim/guest/internal/system/...", []string{"std", "distsim/sim/guest/internal/system/..."},
 			"it becomes a part of a guest's standard library"},

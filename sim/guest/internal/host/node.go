@@ -51,6 +51,7 @@ type node struct {
 	disk    *disk.Disk
 	logs    logs
 	ops     operations
+	stalls  stalls
 
 	events []byte // for the next step
 	batch  []byte
@@ -98,7 +99,8 @@ const uptime = int64(time.Second)
 // run is a Proc, so that a crash or a pause can fall between two effects, and the end of the incarnation
 // kills the process.
 func (n *node) run(p *sim.Proc) {
-	n.process = n.spec.Start(p.ID(), p.Incarnation(), p.Uint64(guests.SeedDraw))
+	seed := p.Uint64(guests.SeedDraw)
+	n.process, n.stalls.seed = n.spec.Start(p.ID(), p.Incarnation(), seed), seed
 	defer n.process.Kill()
 	n.open()
 	n.net = network.New(p.Env, n.kernel, n.tell)
@@ -138,6 +140,7 @@ func (n *node) tell(m *wire.Message) {
 func (n *node) step() {
 	for again := true; again && !n.ended; again = len(n.events) > 0 {
 		n.disk.BeginStep()
+		n.stalls.update(n.kernel.Stalls(), n.tell)
 		reply := n.compute(n.nextBatch())
 		for errno, asked := n.apply(reply); asked; errno, asked = n.apply(reply) {
 			reply = n.answer(errno)
@@ -219,6 +222,10 @@ func (n *node) effect(m *wire.Message) (errno int64) {
 	case m.Kind == wire.Note:
 		if err := n.ops.note(n.proc.Env, n.kernel, m.ID, m.Data); err != nil {
 			n.fail("panic", err.Error(), "")
+		}
+	case m.Kind == wire.Stalled:
+		if !n.stalls.delayed(n.proc.Env, m) {
+			n.malformed("a delay by a stall that is not in force")
 		}
 	case m.Kind == wire.Refused:
 		n.refused(m.Name)

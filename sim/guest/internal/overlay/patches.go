@@ -35,7 +35,7 @@ var removed = []string{"runtime/timeasm.go", "runtime/timestub.go", "runtime/tim
 
 // patches lists all edits. None adds a line, so stacks and debuggers show the lines of the real source.
 func patches() []patch {
-	return slices.Concat(scheduler(), oneThread(), clocks(), randomness(), collector(), machine(), systemCalls(), speed())
+	return slices.Concat(scheduler(), locks(), oneThread(), clocks(), randomness(), collector(), machine(), systemCalls(), speed())
 }
 
 func scheduler() []patch {
@@ -54,9 +54,39 @@ func scheduler() []patch {
 		replace("runtime/select.go", "selectgo", "cheaprandn(", "simPick("),
 		prepend("runtime/select.go", "selectgo", "simSync()"),
 	}
-	all = append(all, prependEach("runtime/chan.go", "simSync()", "chansend", "chanrecv", "closechan")...)
-	all = append(all, prepend("sync/mutex.go", "Mutex.Lock", "simSync()"))
-	return append(all, prependEach("sync/rwmutex.go", "simSync()", "RWMutex.Lock", "RWMutex.RLock")...)
+	return append(all, prependEach("runtime/chan.go", "simSync()", "chansend", "chanrecv", "closechan")...)
+}
+
+// locks tells hooks.Locks who holds and awaits each lock. The writer of an RWMutex holds the Mutex inside it,
+// which stands for both.
+func locks() []patch {
+	const mutex, rw = "sync/mutex.go", "sync/rwmutex.go"
+	const reader, writer = "runtime_SemacquireRWMutexR(&rw.readerSem, false, 0)", "runtime_SemacquireRWMutex(&rw.writerSem, false, 0)"
+	const end = "if race.Enabled {\n\t\trace.Enable()"
+	const sys = `; import "internal/runtime/sys"`
+	lock := func(m string) string {
+		return "simSync(); simM := " + m + "; if !simM.mu.TryLock() { simWait(simM, simLock); simM.mu.Lock(); simWoken() }; " +
+			"simAcquired(simM, false, sys.GetCallerPC())"
+	}
+	return []patch{
+		replace(mutex, "", "\npackage sync\n", "\npackage sync"+sys+"\n"),
+		replace(rw, "", "\npackage sync\n", "\npackage sync"+sys+"\n"),
+		replace(mutex, "Mutex.Lock", "m.mu.Lock()", lock("m")),
+		replace(mutex, "Mutex.TryLock", "return m.mu.TryLock()", "return m.simTryLock(sys.GetCallerPC())"),
+		prepend(mutex, "Mutex.Unlock", "simReleased(m, false)"),
+		replace(rw, "RWMutex.Lock", "rw.w.Lock()", lock("&rw.w")),
+		replace(rw, "RWMutex.Lock", writer, "simWait(&rw.w, simDrain); "+writer+"; simWoken()"),
+		replace(rw, "RWMutex.TryLock", "rw.w.TryLock()", "rw.w.simTryLock(sys.GetCallerPC())"),
+		prepend(rw, "RWMutex.RLock", "simSync()"),
+		replace(rw, "RWMutex.RLock", reader, "simWait(&rw.w, simRLock); "+reader+"; simWoken()"),
+		replace(rw, "RWMutex.RLock", end, "simAcquired(&rw.w, true, sys.GetCallerPC()); "+end),
+		replace(rw, "RWMutex.TryRLock", "return true", "simAcquired(&rw.w, true, sys.GetCallerPC()); return true"),
+		prepend(rw, "RWMutex.RUnlock", "simReleased(&rw.w, true)"),
+
+		// One thread needs no atomic instructions, which pays for most of the above.
+		prepend("internal/sync/mutex.go", "Mutex.TryLock", "if m.state == 0 { m.state = mutexLocked; return true }"),
+		prepend("internal/sync/mutex.go", "Mutex.Unlock", "if m.state == mutexLocked { m.state = 0; return }"),
+	}
 }
 
 // oneThread removes every reason for the runtime to start a second thread.

@@ -31,6 +31,10 @@ var Runtime struct {
 	// Random draws from the stream that math/rand uses.
 	Random func() uint64
 
+	// Callers lists the return addresses on the stack, from that of the function that calls it. It is much
+	// faster than runtime.Callers, and does not list inlined calls.
+	Callers func(pcs []uintptr) (n int)
+
 	// Syscall makes a real system call.
 	Syscall func(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2, errno uintptr)
 }
@@ -72,10 +76,27 @@ var (
 	// Stall, if set, is called before each lock or channel operation, and may call Runtime.Park.
 	Stall func()
 
+	// Locks, if set, learns what the running goroutine does with a sync.Mutex or sync.RWMutex.
+	Locks interface {
+		Acquired(lock unsafe.Pointer, shared bool, goroutine uint64, pc uintptr)
+		Released(lock unsafe.Pointer, shared bool, goroutine uint64)
+		Wait(lock unsafe.Pointer, why LockWait)
+		Woken()
+	}
+
 	// Printed receives what the runtime prints, such as the report of a panic, and PrintedLen counts it.
 	// Both lie in memory that outlives the process.
 	Printed    []byte
 	PrintedLen *uint32
+)
+
+// A LockWait is why a goroutine waits for a lock.
+type LockWait uint8
+
+const (
+	Lock  LockWait = iota // in Lock, for the holder
+	RLock                 // in RLock, for the writer
+	Drain                 // in RWMutex.Lock, for the readers
 )
 
 // A Call is a system call.

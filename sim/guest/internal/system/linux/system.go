@@ -26,6 +26,10 @@ type system struct {
 	descriptors
 	net network
 	disk
+
+	source source
+	stalls stalls
+	locks  locks
 }
 
 // A handler answers one system call.
@@ -44,10 +48,11 @@ func init() {
 	s.initProcess()
 	s.initNetwork()
 	s.initDisk()
+	s.initStalls()
 	for s.receive(); s.hostname == ""; s.receive() { // the files may fill several batches
 		s.send(&wire.Message{Kind: wire.Idle})
 	}
-	hooks.Syscall, hooks.Exit = s.syscall, s.exit
+	hooks.Syscall, hooks.Exit, hooks.Locks = s.syscall, s.exit, &s.locks
 	hooks.Runtime.OnIdle(s.serve)
 	confine()
 }
@@ -56,9 +61,7 @@ func init() {
 func (s *system) serve() {
 	for {
 		next := hooks.Runtime.Run()
-		if next == 0 && s.waiting == 0 && !hooks.Signals {
-			s.deadlock("all goroutines are blocked, and none waits for a timer, the network or the disk")
-		}
+		next = s.checkDeadlock(next)
 		s.send(&wire.Message{Kind: wire.Idle, Time: next, ID: int64(hooks.Schedule), N: int64(hooks.Switches)})
 		hooks.Switches = 0
 		s.receive()
@@ -76,6 +79,8 @@ func (s *system) receive() {
 			s.hostname = m.Name
 			s.bootNetwork(&m)
 			s.bootDisk()
+		case m.Kind == wire.Stalls || m.Kind == wire.Stall:
+			s.stallEvent(&m)
 		case m.Kind.OfNetwork():
 			s.networkEvent(&m)
 		case m.Kind.OfDisk():
@@ -127,11 +132,6 @@ func (s *system) note(data []byte) (int, errno) {
 func (s *system) exit(code int) {
 	s.flushDisk()
 	s.send(&wire.Message{Kind: wire.Exit, N: int64(code), Data: stacks(false)})
-}
-
-// deadlock does not return either.
-func (s *system) deadlock(what string) {
-	s.send(&wire.Message{Kind: wire.Deadlock, Name: what, Data: stacks(true)})
 }
 
 func stacks(all bool) []byte {

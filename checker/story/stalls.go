@@ -1,0 +1,60 @@
+package story
+
+import (
+	"fmt"
+	"slices"
+
+	"distsim/internal/guests/guesttrace"
+	"distsim/sim"
+)
+
+// withDelays tells a stall by one of its delays, and not by its beginning, which is often that of the run. The first
+// moment is the end of the story.
+func (t *Teller) withDelays(moments []moment) []moment {
+	end := moments[0].seq
+	for i := len(t.faults) - 1; i >= 0; i-- {
+		f := &t.faults[i]
+		if f.Kind != "stall" {
+			continue
+		}
+		if told := t.delay(f, end); told != nil {
+			return append(slices.DeleteFunc(moments, func(m moment) bool { return m.seq == f.Fault }), told...)
+		}
+	}
+	return moments
+}
+
+// delay is the last delay of a stall before a record that a crash has cut short, with that crash, or else the last.
+func (t *Teller) delay(f *fault, end uint64) (told []moment) {
+	for seq := end; seq > f.Fault; seq-- {
+		r := t.trace.At(seq)
+		d, ok := guesttrace.DelayOf(r)
+		if !ok || !f.inForce(seq) || !slices.Contains(f.Nodes, r.Node) {
+			continue
+		}
+		m := moment{seq: seq, text: fmt.Sprintf("a goroutine of %v stalls at %s", r.Node, printable(d.Line)), weight: interruption}
+		if d.For > 0 {
+			m.note = "for " + span(d.For)
+		}
+		if crash := t.crashBefore(r, r.At+sim.Time(d.For)); crash != nil && crash.Fault < end {
+			c := t.struck(crash, "")
+			c.weight = interruption
+			return []moment{m, c}
+		}
+		if told == nil {
+			told = []moment{m}
+		}
+	}
+	return told
+}
+
+// crashBefore is the fault that crashes the node of a record after it, and before an instant; or nil.
+func (t *Teller) crashBefore(r *sim.Record, at sim.Time) *fault {
+	for i := range t.faults {
+		f := &t.faults[i]
+		if f.Kind == "crash" && f.Fault > r.Seq && t.trace.At(f.Fault).At <= at && slices.Contains(f.Nodes, r.Node) {
+			return f
+		}
+	}
+	return nil
+}

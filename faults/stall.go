@@ -1,0 +1,217 @@
+package faults
+
+import (
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"distsim/internal/guests"
+	"distsim/sim"
+)
+
+// Stall delays goroutines of a guest just before they lock a mutex or use a channel, while its other goroutines,
+// timers and connections go on. Without it, computing takes no time, so no message, timer or crash ever falls
+// between two statements.
+//
+// Lines lists where, as `example.com/kvd/store.go:41` or any suffix of whole path elements, such as `store.go:41`.
+// The line of an operation is the innermost one on the stack outside the standard library and distsim, so a call of
+// `log.Print` counts, because it locks. Goroutines that run only the standard library are never delayed. OneIn
+// selects a seeded sample of all lines instead. A recorded plan replaces it with the lines at which a goroutine was
+// delayed, and replays the same run.
+//
+// About every second visit of a line is delayed, for a random time of at most By; with Always every visit is, for
+// all of By. If By is left out, the goroutine only waits until all others are blocked, which takes no time.
+//
+// The fault lasts across restarts, and delays the boot too. If faults overlap, the longest delay counts. After
+// healing, the delays that have begun run to their end. Nodes that are not guests are left alone.
+type Stall struct {
+	Target Target
+	Lines  []string
+	OneIn  int64
+	By     time.Duration
+	Always bool
+}
+
+const maxLines = 1000
+
+func (Stall) Kind() Kind       { return "stall" }
+func (f Stall) String() string { return spell(f) }
+
+func (f Stall) tells() string {
+	who := verb(f.Target, "a goroutine of ", "goroutines of ") + people(f.Target.Known()) + verb(f.Target, " stalls", " stall")
+	if len(f.Lines) == 0 {
+		return who + " at random lines"
+	}
+	return who + " at " + someLines(mapped(f.Lines, path.Base))
+}
+
+// someLines names the first few.
+func someLines(lines []string) string {
+	const most = 3
+	if n := len(lines); n > most {
+		lines = append(lines[:most-1:most-1], fmt.Sprintf("%d more lines", n-most+1))
+	}
+	last := len(lines) - 1
+	if last == 0 {
+		return lines[0]
+	}
+	return strings.Join(lines[:last], ", ") + " and " + lines[last]
+}
+
+func (f Stall) Fields(v Fields) Fault {
+	v.Target(&f.Target)
+	visitNames(v, "lines", &f.Lines)
+	v.Int("one_in", &f.OneIn)
+	v.Duration("by", &f.By)
+	v.Flag("always", &f.Always)
+	return f
+}
+
+func (f Stall) otherwise(field string) string {
+	return map[string]string{"one_in": "no sample", "by": "until the other goroutines are blocked"}[field]
+}
+
+func (f Stall) Check() error {
+	switch {
+	case f.OneIn < 0 || f.OneIn > million:
+		return outside("one_in", f.OneIn, "1 … %d", million)
+	case f.By < 0 || f.By > MaxDuration:
+		return outside("by", f.By, "0s … %v", maxDurationText())
+	case len(f.Lines) == 0 && f.OneIn == 0:
+		return missing("lines", "a list such as [store.go:41], unless one_in is set")
+	case len(f.Lines) > 0 && f.OneIn != 0:
+		return wrong("one_in", "lines and one_in are both set; keep one")
+	}
+	return firstError(f.Target.required(), checkLines(f.Lines))
+}
+
+var sourceLine = regexp.MustCompile(`^[^/\x00][^\x00]*:[1-9][0-9]*$`)
+
+func checkLines(lines []string) error {
+	if len(lines) > maxLines {
+		return wrong("lines", "lines has %d entries; want at most %d, or one_in: 1 for all", len(lines), maxLines)
+	}
+	for _, line := range lines {
+		if !sourceLine.MatchString(line) {
+			return wrong("lines", "lines has %q; write a file and a line number, such as store.go:41 or example.com/kvd/store.go:41", line)
+		}
+		if err := checkName("lines", line); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (f Stall) Blocked(s *Stage) error {
+	if nodes := f.Target.Known(); len(guestsAmong(s.World, nodes)) == 0 {
+		return reason{text: nodesText(nodes) + verb(f.Target, " is not a guest", " are not guests") + ", and only the goroutines of a guest can stall"}
+	}
+	return nil
+}
+
+func (f Stall) Apply(s *Stage) func() {
+	sample := sim.Draw(s.World.Seed(), sim.Identity{Subject: sim.OfPlanner, Name: s.name + " " + f.String(), K: 1})
+	rule := &guests.Stall{Lines: f.Lines, OneIn: f.OneIn, Sample: sample, By: f.By, Always: f.Always, Delayed: f.recorder(s)}
+	return onEach(guestsAmong(s.World, f.Target.Known()), func(id sim.NodeID) func() {
+		m := guests.Find(s.World, uint32(id))
+		m.Stalls = append(slices.Clip(m.Stalls), rule)
+		return func() {
+			m.Stalls = slices.DeleteFunc(slices.Clone(m.Stalls), func(x *guests.Stall) bool { return x == rule })
+		}
+	})
+}
+
+// recorder returns the function that notes each line at which the fault delays a goroutine, for the recorded
+// plan and for the words in the trace.
+func (f Stall) recorder(s *Stage) func(line string) {
+	if s.hit() == nil {
+		return func(string) {}
+	}
+	effect, trace := s.effect, s.World.Trace()
+	struck := len(trace.Struck) - 1
+	return func(line string) {
+		i, known := slices.BinarySearch(effect.lines, line)
+		if known {
+			return
+		}
+		effect.hit, effect.lines = true, slices.Insert(effect.lines, i, line)
+		if struck >= 0 && f.OneIn > 0 {
+			trace.Struck[struck].Words = Stall{Target: f.Target, Lines: effect.lines}.tells()
+		}
+	}
+}
+
+// recorded replaces a sample with the lines at which it has delayed a goroutine, if a plan can list them.
+func (f Stall) recorded(delayed []string) Stall {
+	if f.OneIn > 0 && len(delayed) > 0 && checkLines(delayed) == nil {
+		f.Lines, f.OneIn = slices.Clone(delayed), 0
+	}
+	return f
+}
+
+// unused says at which of the listed lines no goroutine was delayed, or "".
+func (f Stall) unused(delayed []string) string {
+	lines := slices.DeleteFunc(slices.Clone(f.Lines), func(line string) bool {
+		if _, exact := slices.BinarySearch(delayed, line); exact {
+			return true
+		}
+		return slices.ContainsFunc(delayed, func(full string) bool { return strings.HasSuffix(full, "/"+line) })
+	})
+	if len(lines) == 0 {
+		return ""
+	}
+	return "no goroutine was delayed at " + someLines(lines) + "; a line must lock a mutex or use a channel while the fault lasts" +
+		either(f.Always, "", ", and only always: true delays every visit")
+}
+
+func (f Stall) Within(m Model) error { return atMost("by", f.By, m.Stall) }
+
+// Weaker proposes fewer lines, then a single node, then shorter delays.
+func (f Stall) Weaker() []Fault {
+	out := f.fewerLines()
+	if nodes := f.Target.Nodes; len(nodes) > 1 {
+		for _, id := range nodes {
+			g := f
+			g.Target = On(id)
+			out = append(out, g)
+		}
+	}
+	if f.By == 0 {
+		return out
+	}
+	for _, by := range append([]time.Duration{0}, halves(f.By)...) {
+		if g := f; by == 0 || by >= grain {
+			g.By = by.Truncate(grain)
+			out = append(out, g)
+		}
+	}
+	return out
+}
+
+// fewerLines proposes each of a few lines alone, and then the list without a half, a quarter, and so on.
+func (f Stall) fewerLines() (out []Fault) {
+	const few = 8
+	n := len(f.Lines)
+	with := func(lines []string, always bool) {
+		g := f
+		g.Lines, g.Always = lines, always
+		out = append(out, g)
+	}
+	for i := 0; 1 < n && n <= few && i < n; i++ {
+		with(f.Lines[i:i+1:i+1], f.Always)
+	}
+	for size := n; size > 1 && n > 2; {
+		size = (size + 1) / 2
+		for from := 0; from < n; from += size {
+			with(slices.Concat(f.Lines[:from], f.Lines[min(from+size, n):]), f.Always)
+		}
+	}
+	// Removing a line shifts the visits of the others, so the one that mattered may no longer be delayed.
+	for i := 0; 1 < n && n <= few && i < n && !f.Always; i++ {
+		with(f.Lines[i:i+1:i+1], true)
+	}
+	return out
+}

@@ -1,0 +1,42 @@
+package guesttrace
+
+import (
+	"fmt"
+	"regexp"
+	"strconv"
+	"time"
+
+	"distsim/sim"
+)
+
+// A Delay is what a stall does to one goroutine. The trace has it as a log line of the node.
+type Delay struct {
+	Goroutine int64
+	Line      string        // store.go:41
+	For       time.Duration // 0: until the other goroutines are blocked
+}
+
+// String is the log line.
+func (d Delay) String() string {
+	if d.For == 0 {
+		return fmt.Sprintf("goroutine %d stalls at %s until the others are blocked", d.Goroutine, d.Line)
+	}
+	return fmt.Sprintf("goroutine %d stalls at %s for %v", d.Goroutine, d.Line, d.For)
+}
+
+var delayText = regexp.MustCompile(`^goroutine (\d+) stalls at (.+:\d+) (?:for (\S+)|until the others are blocked)$`)
+
+// DelayOf reads the log line, and reports whether a record is one.
+func DelayOf(r *sim.Record) (d Delay, ok bool) {
+	if r.Kind != sim.KindLog {
+		return d, false
+	}
+	m := delayText.FindStringSubmatch(r.Text)
+	if m == nil {
+		return d, false
+	}
+	d.Line = m[2]
+	d.Goroutine, _ = strconv.ParseInt(m[1], 10, 64)
+	d.For, _ = time.ParseDuration(m[3]) // 0 for none
+	return d, true
+}
