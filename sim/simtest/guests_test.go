@@ -1,0 +1,102 @@
+package simtest
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"distsim/faults"
+	"distsim/internal/guests"
+	"distsim/sim"
+	"distsim/sim/internal/hosted"
+)
+
+// standIn is a guest without a process. It costs a second, and makes a system call that is not supported.
+type standIn struct{ digest string }
+
+func (g standIn) Program() guests.Program { return guests.Program{Digest: g.digest} }
+func (standIn) Host(k hosted.Kernel)      { k.Account().Work += work(time.Second) }
+
+func (standIn) Step(env *sim.Env, _ sim.NodeID, _ sim.Message) { env.Reached("unsupported: ptrace") }
+
+func withGuest(digest string) func(*sim.World) {
+	return func(w *sim.World) {
+		w.AddServer(guests.Mark(func() sim.Node { return standIn{digest} }))
+		w.AddClient(sim.Go(func(*sim.Proc) {}))
+	}
+}
+
+// seedsRun counts the runs of each seed of a test with a guest.
+func seedsRun(t *testing.T, cfg Config) map[string]int {
+	runs := map[string]int{}
+	t.Run("run", func(t *testing.T) {
+		Run(t, cfg, func(t *testing.T, w *sim.World) {
+			runs[t.Name()[strings.LastIndexByte(t.Name(), '/')+1:]]++
+			withGuest("a")(w)
+		})
+	})
+	return runs
+}
+
+func TestSeedsOfGuests(t *testing.T) {
+	for _, c := range []struct{ seeds, want, again int }{{standardSeeds, 40, 3}, {60, 60, 3}, {2, 2, 2}, {1, 1, 1}} {
+		cfg := Standard()
+		cfg.Seeds, cfg.Faults = c.seeds, faults.Model{}
+		if runs := seedsRun(t, cfg); len(runs)-1 != c.want || runs["again"] != c.again {
+			t.Errorf("Seeds %d: %d seeds ran and %d were repeated, want %d and %d", c.seeds, len(runs)-1, runs["again"], c.want, c.again)
+		}
+	}
+}
+
+func TestGuestsGetTheTimesOfALAN(t *testing.T) {
+	const want = "[{latency 300µs} {timeout 1s} {fault_phase 7s} {recovery_phase 1m10s}]"
+	cfg := Config{Adapt: true}
+	o := Try(cfg, 1, withGuest("a"))
+	if got := fmt.Sprint(o.Plan.Params); got != want {
+		t.Errorf("the parameters are %s, want %s", got, want)
+	}
+	if again, err := Replay(cfg, o.Plan, withGuest("a")); err != nil || fmt.Sprint(again.Plan.Params) != want {
+		t.Errorf("a replay has the error %v, or other parameters", err)
+	}
+}
+
+func TestAnotherGuestIsAnotherBuild(t *testing.T) {
+	expect := Try(Config{}, 1, withGuest("a")).Result.Recorded().Expect
+	expect.Hash = "0123456789abcdef"
+	for digest, want := range map[string]string{"a": "the same build recorded", "b": "another build recorded"} {
+		if _, text := Try(Config{}, 1, withGuest(digest)).compare(expect); !strings.Contains(text, want) {
+			t.Errorf("guest %s: got %q, want %q", digest, text, want)
+		}
+	}
+}
+
+func TestSummaryListsUnsupportedCalls(t *testing.T) {
+	var s sightings
+	s.enter(Try(Config{}, 1, withGuest("a")))
+	contains(t, s.covered(Config{}), "not simulated, and failed: ptrace")
+}
+
+func TestUnsupportedGuestSkipsTheTest(t *testing.T) {
+	var test *testing.T
+	builds := 0
+	t.Run("run", func(t *testing.T) {
+		test = t
+		Run(t, Config{}, func(*testing.T, *sim.World) {
+			builds++
+			panic(guests.SetupError{Err: fmt.Errorf("guests need Linux: %w", errors.ErrUnsupported)})
+		})
+	})
+	if !test.Skipped() || builds != 1 {
+		t.Errorf("skipped: %t after %d builds, want true after 1", test.Skipped(), builds)
+	}
+}
+
+func TestGuestThatDoesNotCompileHasNoStack(t *testing.T) {
+	const text = "main.go:3: undefined: x"
+	_, err := Replay(Config{}, faults.Plan{Version: faults.Version, Seed: 1}, func(*sim.World) { panic(guests.SetupError{Err: errors.New(text)}) })
+	if err == nil || err.Error() != text {
+		t.Errorf("got the error %v, want %s", err, text)
+	}
+}

@@ -1,0 +1,3 @@
+// Package withguests tests simtest, triage and the reports with real guests. It is a package of its own because
+// its test binary is compiled a second time, as the guest.
+package withguests

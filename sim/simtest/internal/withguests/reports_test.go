@@ -1,0 +1,165 @@
+//go:build linux && (amd64 || arm64)
+
+package withguests
+
+import (
+	"bytes"
+	"compress/flate"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"distsim/checker"
+	"distsim/checker/spec"
+	"distsim/checker/story"
+	"distsim/faults"
+	"distsim/sim"
+	"distsim/sim/run"
+	"distsim/sim/run/causes"
+	"distsim/sim/run/page"
+	"distsim/sim/run/reduce"
+	"distsim/sim/run/triage"
+	"distsim/sim/simtest"
+	"distsim/sim/transcript"
+)
+
+func config() simtest.Config {
+	return simtest.Config{Net: sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 2*time.Millisecond)}, Judge: simtest.Linearizable(spec.KV())}
+}
+
+func pair(how, value string) func(*sim.World) {
+	return func(w *sim.World) {
+		w.AddServer(server.Node(how))
+		w.AddClient(client.Node(value))
+	}
+}
+
+// replay runs seed 1 with some faults, and skips the test where guests cannot run.
+func replay(t *testing.T, cfg simtest.Config, build func(*sim.World), list ...faults.Entry) *simtest.Outcome {
+	t.Helper()
+	o, err := simtest.Replay(cfg, faults.Plan{Version: faults.Version, Seed: 1, Faults: append([]faults.Entry{}, list...)}, build)
+	if errors.Is(err, errors.ErrUnsupported) {
+		t.Skip(err)
+	} else if err != nil {
+		t.Fatal(err)
+	}
+	return o
+}
+
+// check wants a text to have some parts, and to lack those that begin with !.
+func check(t *testing.T, text string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if absent, ok := strings.CutPrefix(part, "!"); ok && strings.Contains(text, absent) {
+			t.Errorf("%q is in:\n%s", absent, text)
+		} else if !ok && !strings.Contains(text, part) {
+			t.Errorf("%q is not in:\n%s", part, text)
+		}
+	}
+}
+
+func TestFailuresShowTheStackOfTheGuest(t *testing.T) {
+	for property, headline := range map[string]string{
+		"panic": "n1 panics: out of luck", "exit": "n1 exits", "deadlock": "n1 is deadlocked", "hang": "n1 is in a busy loop",
+	} {
+		t.Run(property, func(t *testing.T) {
+			cfg := config()
+			cfg.Records = true
+			if property == "hang" {
+				cfg.Hang = 200 * time.Millisecond
+			}
+			o := replay(t, cfg, pair(property, "v"))
+			check(t, o.Report(), property+" violated", "withguests.misbehave", "!internal/host", "!tcp.Ack", "!guest.timer")
+			var told strings.Builder
+			if err := o.Result.Stories()[0].WriteText(&told, 0); err != nil {
+				t.Fatal(err)
+			}
+			check(t, told.String(), headline+"\n")
+			check(t, pageOf(t, o.Result), "withguests.misbehave")
+			if story.Promise(property) == "" {
+				t.Errorf("the property %s has no description", property)
+			}
+		})
+	}
+}
+
+func pageOf(t *testing.T, r *run.Result) string {
+	t.Helper()
+	packed, err := page.Pack(page.Run{Result: r})
+	if err != nil {
+		t.Fatal(err)
+	}
+	data, err := io.ReadAll(flate.NewReader(bytes.NewReader(packed)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(data)
+}
+
+func TestRunThatDoesNotRepeatShowsTheBytes(t *testing.T) {
+	runs := 0
+	o := replay(t, config(), func(w *sim.World) {
+		runs++
+		pair("exit", fmt.Sprint(strings.Repeat("x", 100), runs))(w) // beyond what a record shows
+	})
+	check(t, o.Findings[0].String(), "deterministic violated", "c1 sends different bytes", `x2\n" | …"x`)
+}
+
+func TestTranscriptNamesOnlyCertainAnswers(t *testing.T) {
+	cfg := config()
+	cfg.Records = true
+	o := replay(t, cfg, func(w *sim.World) {
+		w.AddServer(server.Node("well"))
+		w.AddServer(server.Node("well"))
+		w.AddClient(relay.Node())
+	})
+	var text strings.Builder
+	if err := transcript.Prose(&text, o.World.Trace(), transcript.Options{}); err != nil || o.Failed() {
+		t.Fatal(err, o)
+	}
+	check(t, text.String(), `put(b,"2") -> ok via n2`, `put(a,"1") -> ok`+"\n", "n1 logs: ", "packets without data", "!Syn", "!Ack")
+}
+
+func TestFailureIsShrunkAndExplainedWithinItsBudget(t *testing.T) {
+	const budget = 700_000
+	n1, ms := faults.On(sim.Server(1)), sim.Time(time.Millisecond)
+	cfg, build, spent := config(), pair("well", "first"), uint64(0)
+	failed := replay(t, cfg, build,
+		faults.Entry{At: 20 * ms, For: 10 * time.Millisecond, Fault: faults.Pause{Target: n1}},
+		faults.Entry{At: 350 * ms, For: 10 * time.Millisecond, Fault: faults.Crash{Target: n1, Model: sim.LoseAll}})
+	system := run.System{World: sim.Config{Net: cfg.Net}, Chaos: 10 * time.Second, Quiet: 10 * time.Second, Build: func(s *run.Setup) {
+		build(s.World)
+		s.Judge = func() ([]checker.Result, error) { return cfg.Judge(s.World.History()) }
+	}}
+	subject := reduce.Subject{Run: func(plan faults.Plan, o run.Options) (*run.Result, error) {
+		r, err := system.Run(plan, o)
+		if err == nil {
+			spent += r.GuestWork
+		}
+		return r, err
+	}}
+	failed.Result.OutsideModel = errors.New("the system has no model")
+	f, err := triage.Run(subject, failed.Result, triage.Options{Property: "linearizable", Search: reduce.Options{Budget: budget},
+		Explain: true, ExplainBudget: budget, Rank: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if spent < budget || spent > 3*budget {
+		t.Errorf("the guests did %d of work, want about %d", spent, 2*budget)
+	}
+	if size := f.Search.Size(); size.Faults != 1 || f.Why.Unusual != nil {
+		t.Errorf("got %v and the unusual steps %v, want 1 fault and none", size, f.Why.Unusual)
+	}
+	if !slices.ContainsFunc(f.Why.Steps, func(s causes.Step) bool { return s.Without == causes.Needed }) {
+		t.Error("no event is needed, want the crash")
+	}
+	var text strings.Builder
+	if err := f.Why.WriteText(&text, 0); err != nil {
+		t.Fatal(err)
+	}
+	check(t, text.String(), "fail rate", "n1 logs: storing first", `put(k,"first") = ok (via n1)`, "n1 crashes", "!Ack", "!timer")
+}
