@@ -148,7 +148,11 @@ func (t *Teller) erased(boot *sim.Record) string {
 	if more := len(lost) - mostFiles; more > 0 {
 		lost = append(lost[:mostFiles], fmt.Sprintf("%d more", more))
 	}
-	return "the crash erased " + strings.Join(lost, ", and ")
+	words := "the crash erased " + strings.Join(lost, ", and ")
+	if t.guests {
+		return systemCalls.Replace(words)
+	}
+	return words
 }
 
 // effects says which files a step wrote and which types of message it sent.

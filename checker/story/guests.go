@@ -21,6 +21,9 @@ const mostQuoted = 3
 // guestHeadlines are those of the failures that only a guest has.
 var guestHeadlines = map[string]string{"exit": "%v exits", "deadlock": "%v is deadlocked", "hang": "%v is in a busy loop"}
 
+// systemCalls puts the kernel's words about a disk into those of a guest.
+var systemCalls = strings.NewReplacer("no env.SyncDir", "no fsync of its directory", "its env.SyncDir", "the fsync of its directory", " Sync", " fsync")
+
 // ofGuests is Violation for a run with guests.
 func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, why explain.Result) *Story {
 	var moments []moment
