@@ -7,6 +7,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"distsim/sim/guest/internal/disk"
 )
 
 // check says what is wrong with the options of a program, or with its arguments.
@@ -31,6 +33,9 @@ func (p Program) checkTexts(args []string) error {
 	for _, name := range slices.Sorted(maps.Keys(p.Files)) {
 		if !path.IsAbs(name) || path.Clean(name) != name || name == "/" {
 			return fmt.Errorf("Program.Files has the name %q; write a clean absolute path, such as /etc/app.conf", name)
+		}
+		if err := disk.CheckFile(name, p.Files); err != nil {
+			return fmt.Errorf("Program.Files has the name %q, %w; choose another", name, err)
 		}
 	}
 	return nil

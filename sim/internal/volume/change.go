@@ -95,7 +95,7 @@ func (v *Volume) prepareName(c *Change) error {
 	if !v.resolve(c) || c.replaced != nil && len(c.replaced.sides[visible].entries) > 0 {
 		return errors.New("an impossible change of a name")
 	}
-	c.Path = label(visible, c.dir, c.Name, c.file)
+	c.Path = label(c.dir, c.Name, c.file)
 	return nil
 }
 
@@ -122,7 +122,7 @@ func (v *Volume) resolve(c *Change) bool {
 		if c.file = c.oldDir.sides[visible].entries[c.OldName]; c.file == nil || c.file == c.replaced {
 			return false
 		}
-		c.oldPath = label(visible, c.oldDir, c.OldName, c.file)
+		c.oldPath = label(c.oldDir, c.OldName, c.file)
 		return !c.file.contains(visible, c.dir) && (c.replaced == nil || c.replaced.is(Directory) == c.file.is(Directory))
 	}
 	return false

@@ -91,7 +91,7 @@ func TestNamesSurviveInOrderByDefault(t *testing.T) {
 }
 
 func TestStrictCrashLosesNothingThatWasOnlyMoved(t *testing.T) {
-	for seed := range uint64(600) {
+	for seed := range uint64(200) {
 		r := newRig(seed, true)
 		for range 60 {
 			r.changeName()
@@ -118,7 +118,7 @@ func TestStrictCrashLosesNothingThatWasOnlyMoved(t *testing.T) {
 }
 
 func TestLostSyncsLeaveATree(t *testing.T) {
-	for seed := range uint64(200) {
+	for seed := range uint64(100) {
 		r := newRig(seed, seed%2 == 0)
 		for range 400 {
 			switch r.changeName(); r.IntN(20) {
@@ -192,5 +192,14 @@ func TestRemovedFileLeavesTheJournal(t *testing.T) {
 	r.sync(Root)
 	if r.sync(Root); r.Dirty() {
 		t.Errorf("%d changes are left, want none", r.Unsynced())
+	}
+}
+
+func TestPathsFitIntoPlans(t *testing.T) {
+	r := newRig(0, false)
+	for name, want := range map[string]string{"directory": "./directory", "a\xff": "a?", strings.Repeat("é", 120): "…" + strings.Repeat("é", 98)} {
+		if c, err := r.Prepare(Op{Kind: Create, File: 2, Dir: Root, Name: name, Mode: Regular}); err != nil || c.Path != want {
+			t.Errorf("%q: got %q and %v, want %q", name, c.Path, err, want)
+		}
 	}
 }

@@ -55,7 +55,7 @@ func (v *Volume) DurableFiles() []string {
 	var paths []string
 	v.walk(durable, func(dir *inode, name string, n *inode) {
 		if n.is(Regular) && !n.seeded {
-			paths = append(paths, label(durable, dir, name, n))
+			paths = append(paths, fullPath(durable, dir, name, n))
 		}
 	})
 	return paths

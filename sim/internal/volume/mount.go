@@ -73,7 +73,7 @@ func (v *Volume) plantFile(path, text string, time int64) {
 func (v *Volume) plant(dir *inode, name string, mode uint32, time int64) *inode {
 	n := newInode(v.next, mode, time)
 	v.Do(&Change{
-		Op: Op{Kind: Create, Name: name, Time: time}, Path: label(visible, dir, name, n),
+		Op: Op{Kind: Create, Name: name, Time: time}, Path: label(dir, name, n),
 		file: n, dir: dir, replaced: dir.sides[visible].entries[name],
 	})
 	return n

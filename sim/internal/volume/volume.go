@@ -118,9 +118,19 @@ func (v *Volume) walk(s side, visit func(dir *inode, name string, n *inode)) {
 	}
 }
 
-// label is how traces and plans name the entry of a directory: data/raft.db, or data/ for a directory.
-// The kernel reserves the word "directory", so a file of that name in the root is ./directory.
-func label(s side, dir *inode, name string, n *inode) string {
+// label is how traces and plans name the entry of a directory: its path, as far as a plan can hold it.
+func label(dir *inode, name string, n *inode) string {
+	const most, elided = 200, "…"
+	path := strings.ToValidUTF8(fullPath(visible, dir, name, n), "?")
+	if len(path) > most {
+		return elided + strings.ToValidUTF8(path[len(path)-most+len(elided):], "")
+	}
+	return path
+}
+
+// fullPath is data/raft.db, or data/ for a directory. The kernel reserves the word "directory", so a file
+// of that name in the root is ./directory.
+func fullPath(s side, dir *inode, name string, n *inode) string {
 	if dir == nil {
 		return "./"
 	}
@@ -146,7 +156,7 @@ func label(s side, dir *inode, name string, n *inode) string {
 // pathOf labels an inode by its latest visible name.
 func (v *Volume) pathOf(n *inode) string {
 	if n.path == "" || n.pathAt != v.renames {
-		n.path, n.pathAt = label(visible, n.sides[visible].parent, n.sides[visible].name, n), v.renames
+		n.path, n.pathAt = label(n.sides[visible].parent, n.sides[visible].name, n), v.renames
 	}
 	return n.path
 }

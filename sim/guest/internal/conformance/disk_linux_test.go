@@ -165,6 +165,11 @@ func TestNextProcessSavesWhatAKilledOneLeft(t *testing.T) {
 	}
 }
 
+func TestStoresSurviveAKill(t *testing.T) {
+	m := newMachine(t, 1, diskShell, "write f old; store f new; sleep 1h", "cat f")
+	wantSame(t, "after the kill", m.run()+m.reboot(sim.KeepAll), `"new"`)
+}
+
 func TestHolesAndAttributesSurvive(t *testing.T) {
 	m := newMachine(t, 1, diskShell, "write f a; far f z; stamp f; fsync f", "stat f")
 	wantSame(t, "stat", m.run()+m.reboot(sim.LoseAll), "-rw------- 1099511627777 7")

@@ -54,7 +54,11 @@ func (w *fileWalk) changeName() string {
 	case 7:
 		return fmt.Sprintln("rename, no replace", a, b, unix.Renameat2(unix.AT_FDCWD, a, unix.AT_FDCWD, b, unix.RENAME_NOREPLACE))
 	}
-	return fmt.Sprintln("rename", a, b, unix.Rename(a, b))
+	err := unix.Rename(a, b)
+	if strings.HasSuffix(a, "/") || strings.HasSuffix(b, "/") { // two errors may apply, and Linux does not specify which wins
+		return fmt.Sprintln("rename", a, b, err == nil)
+	}
+	return fmt.Sprintln("rename", a, b, err)
 }
 
 func (w *fileWalk) open(fd *int) string {

@@ -97,6 +97,7 @@ func sizeOf(name string) int64 { return value(os.Stat(name)).Size() }
 func openFlags(t *testing.T) {
 	newFile(t, "f", "old")
 	succeed(os.Symlink("loop", "loop"))
+	succeed(os.Symlink("loop/", "slash"))
 	for _, c := range []struct {
 		path  string
 		flags int
@@ -108,6 +109,7 @@ func openFlags(t *testing.T) {
 		{"new/", os.O_CREATE, unix.EISDIR},
 		{".", os.O_WRONLY, unix.EISDIR},
 		{"loop", 0, unix.ELOOP},
+		{"slash", os.O_CREATE, unix.EISDIR},
 		{strings.Repeat("x", 256), os.O_CREATE, unix.ENAMETOOLONG},
 		{strings.Repeat("./", 2048) + "f", 0, unix.ENAMETOOLONG},
 	} {

@@ -4,7 +4,9 @@ package disk
 import (
 	"errors"
 	"fmt"
+	"path"
 	"slices"
+	"strings"
 
 	"distsim/sim"
 	"distsim/sim/guest/internal/system/wire"
@@ -16,6 +18,28 @@ import (
 type Options struct {
 	StrictDirs bool              // the sync of a file does not save its name
 	Files      map[string]string // that the machine has at each boot, by clean absolute path
+}
+
+// directories exist at each boot.
+var directories = []string{"/dev", "/etc", "/tmp"}
+
+// CheckFile says why one of Options.Files cannot exist, or returns nil.
+func CheckFile(name string, files map[string]string) error {
+	switch {
+	case slices.Contains(directories, name):
+		return errors.New("which is a directory")
+	case strings.HasPrefix(name, "/dev/"):
+		return errors.New("which lies among the devices")
+	}
+	for ; name != "/"; name = path.Dir(name) {
+		if base := path.Base(name); len(base) > 255 || strings.Contains(base, "\x00") {
+			return errors.New("of which a part has a NUL byte or more than 255 bytes")
+		}
+		if _, isFile := files[path.Dir(name)]; isFile {
+			return fmt.Errorf("which lies below the file %s", path.Dir(name))
+		}
+	}
+	return nil
 }
 
 // Disk is the disk as one incarnation uses it.
@@ -39,7 +63,7 @@ func (synced) TypeName() string { return "guest.synced" }
 // New mounts the disk of a node, and passes its files to tell.
 func New(env *sim.Env, kernel hosted.Kernel, opt Options, tell func(*wire.Message)) *Disk {
 	d := &Disk{env: env, kernel: kernel, tell: tell}
-	d.volume = kernel.Mount(volume.Options{Strict: opt.StrictDirs, Dirs: []string{"/dev", "/etc", "/tmp"}, Files: opt.Files, Time: env.Now()})
+	d.volume = kernel.Mount(volume.Options{Strict: opt.StrictDirs, Dirs: directories, Files: opt.Files, Time: env.Now()})
 	next := d.volume.List(d.tellEntry, d.tellContent)
 	tell(&wire.Message{Kind: wire.Mounted, ID: next})
 	d.BeginStep()

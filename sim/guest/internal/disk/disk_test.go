@@ -57,6 +57,15 @@ func TestInvalidEffectFailsTheRun(t *testing.T) {
 	}
 }
 
+func TestCheckFile(t *testing.T) {
+	files := map[string]string{"/a": ""}
+	for name, valid := range map[string]bool{"/a": true, "/ab/c": true, "/tmp/x": true, "/a/b/c": false, "/tmp": false, "/dev/x": false, "/x\x00/y": false} {
+		if err := CheckFile(name, files); (err == nil) != valid {
+			t.Errorf("%q: got the error %v, want valid: %v", name, err, valid)
+		}
+	}
+}
+
 // plausibleEffects encodes effects of which many are valid.
 func plausibleEffects(r *rand.Rand) (batch []byte) {
 	numbers := []int64{0, 1, 4, 5, 600, 1 << 40, volume.MaxSize, 1<<63 - 1, -1}

@@ -110,6 +110,17 @@ func (s *system) flushDisk() {
 	}
 }
 
+// flushSmallMappings ends a step, so that stores survive a killed process as they do on Linux. To compare a
+// large mapping so often would cost too much.
+func (s *system) flushSmallMappings() {
+	const small = 1 << 20
+	for _, m := range s.mappings {
+		if m.node != nil && min(m.length, m.node.size-m.off) <= small {
+			s.collect(m, 0, maxFileSize)
+		}
+	}
+}
+
 var zeroPage [filePage]byte
 
 // collect is writeBack for one mapping.

@@ -21,7 +21,7 @@ func (s *system) initNames() {
 
 // vacant resolves a path that is about to be created.
 func (s *system) vacant(at int, path string, isDir bool) (location, errno) {
-	l, e := s.locate(at, path, false)
+	l, e := s.locate(at, path, followNever)
 	switch {
 	case e != 0:
 	case l.node != nil:
@@ -136,7 +136,7 @@ func (s *system) unlinkat(c *call) (int, errno) {
 	if c.fd(2)&^atRemoveDir != 0 {
 		return 0, syscall.EINVAL
 	}
-	l, e := s.locate(c.fd(0), c.text(1), false)
+	l, e := s.locate(c.fd(0), c.text(1), followNever)
 	switch {
 	case e != 0:
 	case l.node == nil:
@@ -183,11 +183,11 @@ func (s *system) renameat(c *call, flags int) (int, errno) {
 	if flags&^renameNoReplace != 0 {
 		return s.refuse("renameat2 with a flag other than RENAME_NOREPLACE", syscall.EINVAL)
 	}
-	from, e := s.locate(c.fd(0), c.text(1), false)
+	from, e := s.locate(c.fd(0), c.text(1), followNever)
 	if e != 0 {
 		return 0, e
 	}
-	to, e := s.locate(c.fd(2), c.text(3), false)
+	to, e := s.locate(c.fd(2), c.text(3), followNever)
 	if e == 0 {
 		e = s.mayRename(&from, &to, flags)
 	}

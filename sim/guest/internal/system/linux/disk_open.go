@@ -89,7 +89,11 @@ func (s *system) findOrCreate(at int, path string, flags int, perm uint32) (n *i
 	if flags&syscall.O_DIRECTORY != 0 {
 		return nil, false, syscall.EINVAL
 	}
-	l, e := s.locate(at, path, flags&(syscall.O_NOFOLLOW|syscall.O_EXCL) == 0 && path != "" && path[len(path)-1] != '/')
+	follow := followToCreate
+	if flags&(syscall.O_NOFOLLOW|syscall.O_EXCL) != 0 {
+		follow = followNever
+	}
+	l, e := s.locate(at, path, follow)
 	switch {
 	case e != 0:
 		return nil, false, e

@@ -30,9 +30,17 @@ type location struct {
 // special reports whether the name is no entry that could be created or removed.
 func (l *location) special() bool { return l.name == "" || l.name == "." || l.name == ".." }
 
+// following says whether the last name of a path is resolved, if it is a symbolic link.
+type following int
+
+const (
+	followNever following = iota
+	followAlways
+	followToCreate // unless a slash comes after it, which already rules out a new file
+)
+
 // locate resolves a path from the directory with descriptor at. Only its last name may be missing.
-// follow says whether that name is resolved too, if it is a symbolic link.
-func (s *system) locate(at int, path string, follow bool) (location, errno) {
+func (s *system) locate(at int, path string, follow following) (location, errno) {
 	switch {
 	case path == "":
 		return location{}, syscall.ENOENT
@@ -65,7 +73,7 @@ func (s *system) inodeAt(at int, other errno) (*inode, errno) {
 	return nil, other
 }
 
-func (s *system) walk(dir *inode, path string, follow bool, budget *int) (l location, e errno) {
+func (s *system) walk(dir *inode, path string, follow following, budget *int) (l location, e errno) {
 	if path[0] == '/' {
 		dir = s.root
 	}
@@ -81,11 +89,15 @@ func (s *system) walk(dir *inode, path string, follow bool, budget *int) (l loca
 			return l, syscall.ENAMETOOLONG
 		}
 		l = location{dir: l.node, name: name, node: l.node.lookup(name)}
-		if l.node != nil && l.node.isSymlink() && (follow || path != "") {
+		how := follow
+		if path != "" {
+			how = followAlways
+		}
+		if l.node != nil && l.node.isSymlink() && (how == followAlways || how == followToCreate && rest == "") {
 			if *budget--; *budget < 0 {
 				return l, syscall.ELOOP
 			}
-			if l, e = s.walk(l.dir, l.node.target(), true, budget); e != 0 {
+			if l, e = s.walk(l.dir, l.node.target(), how, budget); e != 0 {
 				return l, e
 			}
 		}
@@ -114,7 +126,11 @@ func (s *system) existing(at int, path string, flags int) (*inode, errno) {
 	if path == "" && flags&atEmptyPath != 0 {
 		return s.inodeAt(at, syscall.EINVAL)
 	}
-	l, e := s.locate(at, path, flags&atNoFollow == 0 || path != "" && path[len(path)-1] == '/')
+	follow := followNever
+	if flags&atNoFollow == 0 || path != "" && path[len(path)-1] == '/' {
+		follow = followAlways
+	}
+	l, e := s.locate(at, path, follow)
 	switch {
 	case e != 0:
 		return nil, e

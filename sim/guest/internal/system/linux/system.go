@@ -61,6 +61,7 @@ func init() {
 func (s *system) serve() {
 	for {
 		next := hooks.Runtime.Run()
+		s.flushSmallMappings()
 		next = s.checkDeadlock(next)
 		s.send(&wire.Message{Kind: wire.Idle, Time: next, ID: int64(hooks.Schedule), N: int64(hooks.Switches)})
 		hooks.Switches = 0
