@@ -40,9 +40,12 @@ func (m *machine) outlive(model CrashModel, record uint64) {
 	}
 }
 
-// receive passes on a message that has just been recorded as missing the process.
+// receive passes on a message that has just been recorded as missing the process. On a link that
+// is held it is lost instead.
 func (s *survivor) receive(ev *event) {
-	if ev.from != s.m.id && ev.harm != damaged {
+	w := s.w
+	held := w.net.holds && w.between(w.machine(ev.from), s.m, ev.typ).hold != nil
+	if ev.from != s.m.id && ev.harm != damaged && !held {
 		s.node.Receive(uint32(ev.from), ev.msg)
 	}
 }

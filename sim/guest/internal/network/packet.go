@@ -2,6 +2,7 @@ package network
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"hash/crc32"
 	"slices"
@@ -66,6 +67,11 @@ func (p *packet) Corrupt(draw uint64) sim.Message {
 	return &altered
 }
 
+// titles are for the packets that have no payload. A report may show a summary without the name.
+var titles = map[string]string{
+	syn: "SYN", synAck: "SYN-ACK", ack: "ACK", fin: "FIN", rst: "RST", probe: "probe", unreachable: "port unreachable",
+}
+
 // Summary begins with the first line of a payload that is text.
 func (p *packet) Summary() string {
 	text := fmt.Sprintf("port %d→%d", p.from, p.to)
@@ -78,8 +84,8 @@ func (p *packet) Summary() string {
 	if p.resent {
 		text += ", resent"
 	}
-	if line := firstLine(p.data); line != "" {
-		return line + " (" + text + ")"
+	if title := cmp.Or(titles[p.name], firstLine(p.data)); title != "" {
+		return title + " (" + text + ")"
 	}
 	return text
 }

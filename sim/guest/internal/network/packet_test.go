@@ -19,6 +19,9 @@ func TestSummary(t *testing.T) {
 			t.Errorf("the summary of %q is %q, want it to begin with %q", c.data, got, c.want)
 		}
 	}
+	if got, want := (&packet{name: rst, from: port, to: 32769}).Summary(), "RST (port 7000→32769)"; got != want {
+		t.Errorf("the summary of a reset is %q, want %q", got, want)
+	}
 }
 
 func TestCorruptAltersACopy(t *testing.T) {

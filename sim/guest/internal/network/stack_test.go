@@ -280,6 +280,20 @@ func TestProcessDownMachineUp(t *testing.T) {
 	}
 }
 
+func TestMachineDoesNotAnswerOverHeldLink(t *testing.T) {
+	w, client, _ := connected(t)
+	w.Terminate(n1)
+	end := w.Disturb(sim.LinkRule{To: []sim.NodeID{n1}, Hold: true})
+	client.after(0, func() { client = client.dial(Address(n1)) })
+	if w.RunUntil(3 * second); client.errno != 0 {
+		t.Fatalf("errno %d while the link is held", client.errno)
+	}
+	end()
+	if w.RunUntil(5 * second); client.errno != errRefused {
+		t.Errorf("errno %d afterwards, want a refusal", client.errno)
+	}
+}
+
 func TestMachineRetransmitsForEndedProcess(t *testing.T) {
 	w, client, server := connected(t)
 	end := w.Disturb(sim.LinkRule{Cut: true})
