@@ -41,7 +41,7 @@ func (Stall) Kind() Kind       { return "stall" }
 func (f Stall) String() string { return spell(f) }
 
 func (f Stall) tells() string {
-	who := verb(f.Target, "a goroutine of ", "goroutines of ") + people(f.Target.Known()) + verb(f.Target, " stalls", " stall")
+	who := "goroutines of " + people(f.Target.Known()) + " begin to stall"
 	if len(f.Lines) == 0 {
 		return who + " at random lines"
 	}

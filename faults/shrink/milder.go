@@ -12,6 +12,9 @@ const grain = 100 * time.Microsecond
 // milder proposes shorter and weaker versions of an entry, the mildest first.
 func milder(e faults.Entry) []faults.Entry {
 	var out []faults.Entry
+	if f, ok := e.Fault.(faults.Stall); ok && f.Target.Who == 0 && (e.At != 0 || e.For != 0) {
+		out = append(out, faults.Entry{Fault: f}) // then no other fault is needed to move the race into its time
+	}
 	for _, part := range []time.Duration{8, 4, 2} {
 		if d := (e.For / part).Truncate(grain); d > 0 {
 			shorter := e

@@ -13,7 +13,7 @@ var (
 	internals = regexp.MustCompile(`(?m) gp=0x\w+ m=\w+( mp=0x\w+)?| \+0x\w+( fp=0x\w+ sp=0x\w+ pc=0x\w+)?$`)
 
 	// The frames of the system layer and of the runtime, which say nothing about the program.
-	ownFrame = regexp.MustCompile(`(?m)^(0distsim/|runtime\.|syscall\.sim).*\n\t.*\n`)
+	ownFrame = regexp.MustCompile(`(?m)^(0distsim/|runtime\.|internal/sync\.|syscall\.sim).*\n\t.*\n`)
 )
 
 // splitCrash divides what Go's runtime has printed into earlier output, the reason of a crash, and the stacks.
