@@ -121,7 +121,7 @@ func TestRunsAreDeterministic(t *testing.T) {
 	for _, procs := range []string{"GOMAXPROCS=1", "GOMAXPROCS=2"} {
 		cmd := exec.Command(os.Args[0], "-test.run=^TestRunsAreDeterministic$")
 		cmd.Env = append(os.Environ(), printHashes+"=1", procs)
-		out, err := output(t, cmd)
+		out, err := outputOf(t, cmd)
 		if err != nil {
 			t.Fatalf("%s: %v\n%s", procs, err, out)
 		}

@@ -74,9 +74,9 @@ func sink(w *World, l *inboxLog) func() Node {
 	})
 }
 
-// output runs this program again. Where an emulator runs it the kernel may not know
+// outputOf runs this program again. Where an emulator runs it the kernel may not know
 // how: then there is nothing to test.
-func output(t testing.TB, cmd *exec.Cmd) ([]byte, error) {
+func outputOf(t testing.TB, cmd *exec.Cmd) ([]byte, error) {
 	t.Helper()
 	out, err := cmd.CombinedOutput()
 	if errors.Is(err, syscall.ENOEXEC) {
