@@ -68,15 +68,12 @@ func (t *Teller) quotes(v sim.Violation, ops []history.Op, end uint64) []moment 
 	var all []moment
 	for seq := end; seq > 0; seq-- {
 		r := t.trace.At(seq)
-		if r.Kind != sim.KindLog || strings.TrimSpace(r.Text) == "" || t.trace.At(r.Cause) != nil && t.restarts(r.Cause) && t.logs[r.Cause] == r.Text {
-			continue // a restart is told with its first line
-		}
-		if _, stalls := guesttrace.DelayOf(r); stalls {
+		if !t.quotable(r) {
 			continue
 		}
 		mentions := func(word string) bool { return explain.Mentions(r.Text, word) }
 		score := 4*boolean(slices.ContainsFunc(values, mentions)) + 2*boolean(slices.Contains(nodes, r.Node)) +
-			boolean(mentions(v.Subject)) + boolean(alarming.MatchString(r.Text))
+			boolean(mentions(v.Subject)) + boolean(v.Stack == "" && alarming.MatchString(r.Text))
 		if score > 1 && (seq >= since || score >= 4) {
 			all = append(all, moment{seq: seq, text: fmt.Sprintf("%v logs: %s", r.Node, logLine(r.Text)), own: true, weight: score})
 		}
@@ -89,9 +86,19 @@ func (t *Teller) quotes(v sim.Violation, ops []history.Op, end uint64) []moment 
 	return all
 }
 
-func (t *Teller) restarts(seq uint64) bool {
-	r := t.trace.At(seq)
-	return r.Kind == sim.KindBoot && r.Inc > 1
+// quotable reports whether a record is a line that a guest printed, other than the one that its restart is told with.
+func (t *Teller) quotable(r *sim.Record) bool {
+	if !printed(r) || strings.TrimSpace(r.Text) == "" {
+		return false
+	}
+	step := t.trace.At(r.Cause)
+	return step == nil || step.Kind != sim.KindBoot || step.Inc == 1 || t.logs[step.Seq] != r.Text
+}
+
+// printed reports whether a record is a node's own log line, and not the delay of a stall.
+func printed(r *sim.Record) bool {
+	_, stalls := guesttrace.DelayOf(r)
+	return r.Kind == sim.KindLog && !stalls
 }
 
 // clues are the quoted values of the operations, the nodes of the evidence, and the record at which that begins.

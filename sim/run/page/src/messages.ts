@@ -120,6 +120,7 @@ function words(t: Tracks, a: number, b: number): void {
     const p = ends(t, j);
     if (!p) continue;
     const send = run.messages.record[j] as number;
+    if (run.doc.answers && /^(tcp|udp)\./.test(run.doc.types[run.col.type[send] ?? 0] ?? "")) continue; // a guest's packet without data
     const part = 0.5 + (((j * 7) % 5) - 2) * 0.07;
     const lost = run.messages.lost[j] as number;
     const [x, y] = [p[0] + (lost ? 0 : (p[2] - p[0]) * part), p[1] + (p[3] - p[1]) * part];
