@@ -38,8 +38,9 @@ func fixedConfig() simtest.Config {
 
 // BenchmarkSeed runs seeds from 1, with three servers, three clients and 180 operations.
 func BenchmarkSeed(b *testing.B) {
-	cfg, build := fixedConfig(), cluster(raftkv(b))
-	client.Node() // builds it
+	cfg, build := fixedConfig(), cluster(raftkv(b), client)
+	simtest.Try(cfg, 1, build)
+	before := resources(b)
 	began, seed, events := cpuTime(), uint64(0), uint64(0)
 	for b.Loop() {
 		seed++
@@ -51,4 +52,7 @@ func BenchmarkSeed(b *testing.B) {
 	}
 	b.ReportMetric(float64((cpuTime()-began).Milliseconds())/float64(seed), "cpu-ms/op")
 	b.ReportMetric(float64(events)/float64(seed), "events/op")
+	after := resources(b)
+	b.ReportMetric(float64(after.heapKB-before.heapKB), "heap-growth-KB")
+	b.ReportMetric(float64(after.descriptors+after.goroutines-before.descriptors-before.goroutines), "leaks")
 }

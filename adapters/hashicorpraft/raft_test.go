@@ -22,7 +22,7 @@ func raftkv(t testing.TB) guest.Program {
 	return p
 }
 
-func cluster(server guest.Program, flags ...string) func(*sim.World) {
+func cluster(server, client guest.Program, flags ...string) func(*sim.World) {
 	args := append([]string{"-addr", "{ip}", "-peers", "10.0.0.1,10.0.0.2,10.0.0.3", "-data", "/data"}, flags...)
 	return func(w *sim.World) {
 		for range servers {
@@ -39,7 +39,7 @@ func config() simtest.Config {
 }
 
 func TestRaft(t *testing.T) {
-	cfg, build := config(), cluster(raftkv(t))
+	cfg, build := config(), cluster(raftkv(t), client)
 	cfg.Seeds = 20
 	simtest.Run(t, cfg, func(_ *testing.T, w *sim.World) { build(w) })
 }
