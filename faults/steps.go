@@ -3,6 +3,8 @@ package faults
 import (
 	"slices"
 
+	"distsim/internal/guests"
+	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
 )
 
@@ -13,6 +15,7 @@ type stepCounter struct {
 	style *style
 	left  int        // of the scene, in tenths of a step
 	last  sim.NodeID // who took the latest step
+	scale int        // of the length of scenes
 
 	seen      [256]uint8     // by kind of step: how often in this scene
 	received  [16]sim.NodeID // the servers that received the latest messages
@@ -27,13 +30,22 @@ const (
 	timerCost   = 1
 )
 
+// guestScale lengthens the scenes of guests. A program sends more packets than a protocol has messages, and
+// must connect again after a restart: in scenes of the usual length it would hardly ever complete an operation.
+const guestScale = 4
+
 func newStepCounter(w *sim.World, st *style) *stepCounter {
 	opening := stream{seed: w.Seed(), name: "opening"} // of the world: an excerpt begins at another step in each
-	return &stepCounter{w: w, style: st, left: messageCost * opening.below(st.steps)}
+	c := &stepCounter{w: w, style: st, scale: 1}
+	if len(guests.Of(w)) > 0 {
+		c.scale = guestScale
+	}
+	c.left = c.scale * messageCost * opening.below(st.steps)
+	return c
 }
 
 func (c *stepCounter) newScene() {
-	c.left = messageCost * int(c.style.rand.spread(2, int64(c.style.steps)))
+	c.left = c.scale * messageCost * int(c.style.rand.spread(2, int64(c.style.steps)))
 	clear(c.seen[:])
 }
 
@@ -44,6 +56,8 @@ func (c *stepCounter) observe(w *sim.World, id sim.NodeID) {
 	}
 	trigger, seq := w.Trigger()
 	switch {
+	case c.scale > 1 && trigger.Kind == sim.KindDeliver && trigger.Peer != id && guesttrace.Noise(w.Trace(), &sim.Record{Core: trigger}):
+		return // a handshake or an acknowledgement
 	case trigger.Kind == sim.KindTimer, trigger.Kind == sim.KindDeliver && trigger.Peer == id:
 		c.left -= timerCost
 	case trigger.Kind == sim.KindDeliver:
@@ -68,7 +82,7 @@ func (c *stepCounter) observe(w *sim.World, id sim.NodeID) {
 func (c *stepCounter) isCue(trigger int32, effects uint64) bool {
 	seen := &c.seen[uint8(uint64(trigger)*8+min(effects, 7))]
 	*seen = min(*seen+1, 16)
-	return *seen < 16 && c.style.rand.below(100*int(*seen)*int(*seen)) < c.style.cues
+	return *seen < 16 && c.style.rand.below(100*c.scale*int(*seen)*int(*seen)) < c.style.cues
 }
 
 // leader is the server whose view says that it leads. Failing that, it is the one that has received

@@ -38,7 +38,9 @@ func fixedConfig() simtest.Config {
 
 // BenchmarkSeed runs seeds from 1, with three servers, three clients and 180 operations.
 func BenchmarkSeed(b *testing.B) {
-	cfg, build := fixedConfig(), cluster(raftkv(b), client)
+	busy := client
+	busy.Env = []string{"OPERATIONS=60"}
+	cfg, build := fixedConfig(), cluster(raftkv(b), busy)
 	simtest.Try(cfg, 1, build)
 	before := resources(b)
 	began, seed, events := cpuTime(), uint64(0), uint64(0)

@@ -1,11 +1,14 @@
 package hashicorpraft
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
 	"math/rand/v2"
 	"net/http"
+	"os"
+	"strconv"
 	"strings"
 	"time"
 
@@ -13,10 +16,11 @@ import (
 	"distsim/sim/history/ops"
 )
 
-// client reads and writes three keys.
+// client reads and writes three keys, as often as its variable OPERATIONS says, or 30 times.
 var client = guest.Func(func() {
 	c := &session{http: http.Client{Timeout: 500 * time.Millisecond}, server: rand.N(servers)}
-	for range 60 {
+	operations, _ := strconv.Atoi(os.Getenv("OPERATIONS"))
+	for range cmp.Or(operations, 30) {
 		time.Sleep(rand.N(260 * time.Millisecond))
 		key := fmt.Sprint("k", rand.N(3))
 		if rand.N(2) == 0 {

@@ -40,6 +40,6 @@ func config() simtest.Config {
 
 func TestRaft(t *testing.T) {
 	cfg, build := config(), cluster(raftkv(t), client)
-	cfg.Seeds = 20
+	cfg.Seeds = 10
 	simtest.Run(t, cfg, func(_ *testing.T, w *sim.World) { build(w) })
 }

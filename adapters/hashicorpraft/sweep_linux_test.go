@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/simtest"
 	"distsim/sim/simtest/sweep"
@@ -32,9 +33,14 @@ func each(n, goroutines int, f func(i int)) {
 func TestSweepPassesAndRepeats(t *testing.T) {
 	from, to := sweep.Few(t, 2, 2000, 40)
 	server, cfg := raftkv(t), config()
+	first := simtest.Try(cfg, uint64(from), cluster(server, client)) // measures the time scale, once
 	hashes := make([]uint64, to-from+1)
 	try := func(i int, build func(*sim.World)) uint64 {
-		o := simtest.Try(cfg, uint64(from+i), build)
+		o, err := simtest.Replay(cfg, faults.Plan{Version: faults.Version, Seed: uint64(from + i), Params: first.Plan.Params}, build)
+		if err != nil {
+			t.Error(err)
+			return 0
+		}
 		if o.Failed() {
 			t.Error(o)
 		}

@@ -70,7 +70,7 @@ func arrows() []Arrow {
 			"simtest drives any protocol, so it knows none"},
 		{"distsim/sim/simtest/internal/fixtures/...", []string{"std", "distsim/sim", history, "distsim/nodes/wal/...", "distsim/checker/spec", "distsim/sim/simtest/internal/fixtures/kv"},
 			"the fixtures are written as a user would, and do not know how they are tested"},
-		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, guests, "distsim/faults"},
+		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, guests, guestTrace, "distsim/faults"},
 			"faults are values; they strike whatever runs"},
 		{"distsim/faults/planfile", []string{"std", "distsim/sim", history, "distsim/faults", input, yaml},
 			"the codec is the only part of faults that sees YAML"},

@@ -7,6 +7,7 @@ import (
 
 var (
 	crashStart  = regexp.MustCompile(`(?m)^(panic: |fatal error: |SIG[A-Z]+: )`)
+	recovered   = regexp.MustCompile(` \[recovered(, repanicked)?\]`)
 	stacksStart = regexp.MustCompile(`(?m)^(goroutine \d+ .*:|runtime stack:)$`)
 
 	// A header has more about threads in the report of a fatal error, and a frame has its registers.
@@ -27,7 +28,7 @@ func splitCrash(printed string) (before, headline, stacks string) {
 		return printed, "", ""
 	}
 	headline, _, _ = strings.Cut(printed[at[0]:end], "\n[signal ") // addresses
-	return printed[:at[0]], strings.Join(strings.Fields(headline), " "), printed[end:]
+	return printed[:at[0]], strings.Join(strings.Fields(recovered.ReplaceAllString(headline, "")), " "), printed[end:]
 }
 
 // tidyStacks keeps the frames of the program, and the goroutines that have any.
