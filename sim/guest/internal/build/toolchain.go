@@ -8,13 +8,12 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"strings"
 
 	"distsim/sim/guest/internal/overlay"
 )
 
-// ArchEnv names the variable that builds guests for another architecture, and runs them under qemu.
+// ArchEnv names the variable that builds guests for an architecture, and runs them under qemu.
 const ArchEnv = "SIM_GUEST_ARCH"
 
 // unsupported is an error for which a test is skipped. It is errors.ErrUnsupported.
@@ -76,9 +75,9 @@ func (t *toolchain) run(dir string, env []string, args ...string) ([]byte, error
 	return output(dir, env, filepath.Join(t.goroot, "bin", "go"), args...)
 }
 
-// emulator is the command that runs a guest which this machine cannot.
+// emulator is the command that runs guests if ArchEnv is set.
 func (t *toolchain) emulator() []string {
-	if t.arch == runtime.GOARCH {
+	if os.Getenv(ArchEnv) == "" {
 		return nil
 	}
 	return []string{map[string]string{"amd64": "qemu-x86_64", "arm64": "qemu-aarch64"}[t.arch]}
