@@ -13,6 +13,7 @@ const (
 	volume     = "distsim/sim/internal/volume"
 	guests     = "distsim/internal/guests"
 	guestTrace = "distsim/internal/guests/guesttrace"
+	guestSuite = "distsim/internal/guests/suite"
 	phrase     = "distsim/sim/transcript/phrase"
 )
 
@@ -48,7 +49,9 @@ func arrows() []Arrow {
 			"the kernel imports it"},
 		{guestTrace, []string{"std", "distsim/sim", guests},
 			"transcripts and stories import it"},
-		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, guestTrace, "distsim/sim/guest/...", "golang.org/x/sys/unix", "github.com/gofrs/flock"},
+		{guestSuite, []string{"std", "distsim/sim"},
+			"it only connects simctl to the guests"},
+		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, guestTrace, guestSuite, "distsim/sim/guest/...", "golang.org/x/sys/unix", "github.com/gofrs/flock"},
 			"a guest is a node like any other, and does not know how it is tested"},
 		{"distsim/sim/guest/internal/system/...", []string{"std", "distsim/sim/guest/internal/system/..."},
 			"it becomes a part of a guest's standard library"},

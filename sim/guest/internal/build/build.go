@@ -19,6 +19,7 @@ type Target struct {
 	Package string // as go build takes it; with @version it is fetched into a module of its own
 	Test    bool   // build the package's test binary
 	Tags    string
+	DWARF   bool // for a debugger
 }
 
 // An Executable is a guest. It stays open until this process ends.
@@ -102,8 +103,10 @@ func (j *job) compile() error {
 	if j.Test {
 		args = []string{"test", "-c", "-vet=off"}
 	}
-	// Stacks and stalls need no DWARF, which would double the time to link.
-	args = append(args, "-overlay", j.tools.overlay, "-trimpath", "-buildvcs=false", "-race=false", "-ldflags=-s -w", "-o", j.output)
+	args = append(args, "-overlay", j.tools.overlay, "-trimpath", "-buildvcs=false", "-race=false", "-o", j.output)
+	if !j.DWARF { // stacks and stalls need none, and it doubles the time to link
+		args = append(args, "-ldflags=-s -w")
+	}
 	if j.Tags != "" {
 		args = append(args, "-tags", j.Tags)
 	}

@@ -18,6 +18,7 @@ import (
 type Options struct {
 	StrictDirs bool              // the sync of a file does not save its name
 	Files      map[string]string // that the machine has at each boot, by clean absolute path
+	Dirs       []string          // likewise, beside the usual ones
 }
 
 // directories exist at each boot.
@@ -63,7 +64,7 @@ func (synced) TypeName() string { return "guest.synced" }
 // New mounts the disk of a node, and passes its files to tell.
 func New(env *sim.Env, kernel hosted.Kernel, opt Options, tell func(*wire.Message)) *Disk {
 	d := &Disk{env: env, kernel: kernel, tell: tell}
-	d.volume = kernel.Mount(volume.Options{Strict: opt.StrictDirs, Dirs: directories, Files: opt.Files, Time: env.Now()})
+	d.volume = kernel.Mount(volume.Options{Strict: opt.StrictDirs, Dirs: slices.Concat(directories, opt.Dirs), Files: opt.Files, Time: env.Now()})
 	next := d.volume.List(d.tellEntry, d.tellContent)
 	tell(&wire.Message{Kind: wire.Mounted, ID: next})
 	d.BeginStep()

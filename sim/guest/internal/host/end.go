@@ -3,6 +3,8 @@ package host
 import (
 	"fmt"
 	"strings"
+
+	"distsim/internal/guests/suite"
 )
 
 // exited handles os.Exit, and the return of main.
@@ -50,7 +52,7 @@ func (n *node) malformed(what string) {
 // refused shows a system call that is not simulated in the trace, and in the coverage of a test.
 func (n *node) refused(call string) {
 	n.proc.Logf("distsim: %s is not supported in a guest, and has failed", call)
-	n.proc.Reached("unsupported: " + call)
+	n.proc.Reached(suite.Unsupported + call)
 	n.unsupported = append(n.unsupported, call)
 }
 

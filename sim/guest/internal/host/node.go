@@ -33,6 +33,7 @@ type Spec struct {
 	Expand   func(text string, id sim.NodeID) string // fills in the placeholders in Disk.Files
 	Disk     disk.Options
 	Patterns []Pattern
+	Alone    *Alone // nil: the world may have other nodes
 
 	MayReturn      bool          // exit status 0 is no failure, even on a server
 	Restart        time.Duration // after an exit; 0: an exit is a failure
@@ -110,6 +111,9 @@ func (n *node) run(p *sim.Proc) {
 		opt.Files[name] = n.spec.Expand(content, p.ID())
 	}
 	n.disk = disk.New(p.Env, n.kernel, opt, n.tell)
+	if n.spec.Alone != nil {
+		n.tell(n.spec.Alone.event())
+	}
 	n.tell(&wire.Message{Kind: wire.Boot, Name: p.ID().String(), Local: network.Address(p.ID()), N: int64(p.Incarnation())})
 	for n.step(); !n.ended; {
 		e := p.Recv()
@@ -229,6 +233,8 @@ func (n *node) effect(m *wire.Message) (errno int64) {
 		}
 	case m.Kind == wire.Refused:
 		n.refused(m.Name)
+	case m.Kind == wire.Overdue && n.spec.Alone != nil:
+		n.overdue(string(m.Data))
 	case m.Kind == wire.Exit:
 		n.exited(m.N, string(m.Data))
 	case m.Kind == wire.Deadlock:

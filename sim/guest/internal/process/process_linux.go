@@ -31,6 +31,13 @@ func (p *Process) SetLimit(d time.Duration) { p.command.Limit = d }
 
 // Step sends a batch of events, and waits for the first batch of effects.
 func (p *Process) Step(events []byte) Reply {
+	if attach := p.command.Attach; attach != nil {
+		p.command.Attach = nil
+		if reply := p.Step(nil); reply.End != nil {
+			return reply
+		}
+		attach(p.pid)
+	}
 	first := p.mailbox == nil
 	if first {
 		var err error

@@ -17,7 +17,7 @@ const patience = 3e9
 // program wants to be woken, or 0; it returns when the guest must be.
 func (s *system) checkDeadlock(next int64) int64 {
 	l := &s.locks
-	stuck := next == 0 && s.waiting == 0 && !hooks.Signals
+	stuck := next == 0 && !s.mayBeWoken()
 	var cycle []lockEdge
 	if l.suspect && l.waiting > 0 {
 		cycle = l.cycle(hooks.Mono)

@@ -45,8 +45,9 @@ func (s *system) initStalls() {
 func (s *system) stallEvent(m *wire.Message) {
 	st := &s.stalls
 	st.epoch++
+	defer s.beforeSync()
 	if m.Kind == wire.Stalls {
-		st.seed, st.inForce, hooks.Stall = uint64(m.N), nil, nil
+		st.seed, st.inForce = uint64(m.N), nil
 		return
 	}
 	x := &stall{id: m.ID, by: m.Time, always: m.Local != 0, oneIn: uint64(m.N), sample: uint64(m.Peer)}
@@ -54,10 +55,10 @@ func (s *system) stallEvent(m *wire.Message) {
 		end := slices.Index(rest, 0)
 		x.lines, rest = append(x.lines, string(rest[:end])), rest[end+1:]
 	}
-	st.inForce, hooks.Stall = append(st.inForce, x), s.stall
+	st.inForce = append(st.inForce, x)
 }
 
-// stall is hooks.Stall.
+// stall precedes each lock or channel operation.
 func (s *system) stall() {
 	st := &s.stalls
 	const near = 6 // frames, among which the line usually is

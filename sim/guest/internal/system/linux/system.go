@@ -30,6 +30,7 @@ type system struct {
 	source source
 	stalls stalls
 	locks  locks
+	alone  alone
 }
 
 // A handler answers one system call.
@@ -62,7 +63,8 @@ func (s *system) serve() {
 	for {
 		next := hooks.Runtime.Run()
 		s.flushSmallMappings()
-		next = s.checkDeadlock(next)
+		s.alone.computed = 0
+		next = s.checkDeadline(s.checkDeadlock(next))
 		s.send(&wire.Message{Kind: wire.Idle, Time: next, ID: int64(hooks.Schedule), N: int64(hooks.Switches)})
 		hooks.Switches = 0
 		s.receive()
@@ -80,6 +82,9 @@ func (s *system) receive() {
 			s.hostname = m.Name
 			s.bootNetwork(&m)
 			s.bootDisk()
+			s.bootAlone()
+		case m.Kind == wire.Alone:
+			s.aloneEvent(&m)
 		case m.Kind == wire.Stalls || m.Kind == wire.Stall:
 			s.stallEvent(&m)
 		case m.Kind.OfNetwork():

@@ -1,0 +1,32 @@
+// Package suite lets simctl run the test binary of a package as a guest, without adding names to package guest.
+package suite
+
+import (
+	"time"
+
+	"distsim/sim"
+)
+
+// Build compiles the tests of the package in a folder, for a debugger with DWARF. Package sim/guest/testbinary sets it.
+var Build func(dir, pkg string, dwarf bool) (Binary, error)
+
+// A Binary returns the build function of a client that is the only node of its world.
+type Binary func(Process) func() sim.Node
+
+// A Process is one start of a test binary.
+type Process struct {
+	Name      string // of the program
+	Args, Env []string
+
+	Dir   string            // the working directory, which is among Dirs
+	Dirs  []string          // clean absolute paths
+	Files map[string]string // content by clean absolute path
+
+	Timeout time.Duration // of virtual time, after which it violates the property "timeout"
+
+	// Attach, if set, is called before the program's first statement, which waits for it. CPU time is then unlimited.
+	Attach func(pid int)
+}
+
+// Unsupported begins the coverage probe of each system call that was refused.
+const Unsupported = "unsupported: "

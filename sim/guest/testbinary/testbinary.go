@@ -1,0 +1,48 @@
+// Package testbinary runs the existing tests of a package as a guest, for simctl stress. It has no API: importing it
+// connects it to an internal package.
+package testbinary
+
+import (
+	"time"
+
+	"distsim/internal/guests/suite"
+	"distsim/sim"
+	"distsim/sim/guest/internal/build"
+	"distsim/sim/guest/internal/disk"
+	"distsim/sim/guest/internal/host"
+	"distsim/sim/guest/internal/process"
+)
+
+const (
+	hang       = 5 * time.Second      // of CPU time, as for other guests
+	switchCost = 2 * time.Microsecond // at most; on average about what a real switch and a few statements take
+)
+
+func init() { suite.Build = compile }
+
+func compile(dir, pkg string, dwarf bool) (suite.Binary, error) {
+	exe, err := build.Build(build.Target{Dir: dir, Package: pkg, Test: true, DWARF: dwarf})
+	if err != nil {
+		return nil, err
+	}
+	return func(p suite.Process) func() sim.Node { return node(exe, p) }, nil
+}
+
+func node(exe *build.Executable, p suite.Process) func() sim.Node {
+	limit := hang
+	if p.Attach != nil {
+		limit = -1
+	}
+	return host.New(host.Spec{
+		Name: p.Name, Digest: exe.Digest, Limit: limit,
+		Expand: func(text string, _ sim.NodeID) string { return text },
+		Disk:   disk.Options{Dirs: p.Dirs, Files: p.Files},
+		Alone:  &host.Alone{Dir: p.Dir, Timeout: p.Timeout, SwitchCost: switchCost},
+		Start: func(_ sim.NodeID, _ uint32, seed uint64) host.Process {
+			return process.New(process.Command{
+				Executable: exe.File, Emulator: exe.Emulator, Seed: seed, Limit: limit, Attach: p.Attach,
+				Args: append([]string{p.Name}, p.Args...), Env: p.Env,
+			})
+		},
+	})
+}
