@@ -15,5 +15,6 @@ func answerBrowser(all []*scenarios.Scenario) int {
 
 // A browser has no pipes and no commands.
 
-func ignoreClosedPipes()           {}
-func (*app) serve() *cobra.Command { return nil }
+func ignoreClosedPipes()            {}
+func (*app) serve() *cobra.Command  { return nil }
+func (*app) stress() *cobra.Command { return nil }

@@ -1,0 +1,76 @@
+//go:build amd64 || arm64
+
+package cli_test
+
+import (
+	"encoding/json"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"distsim/sim/simtest/sweep"
+)
+
+func TestStressRefusesBadFlags(t *testing.T) {
+	for args, want := range map[string]string{
+		"":                       "needs a package",
+		". -j 0":                 "want 1 to 1024",
+		". --for 0s":             "positive duration",
+		". --timeout 0s":         "positive duration",
+		". --stall -1s":          "want 0s to 1h",
+		". --stall-at store.go":  "a file and a line number",
+		". --run (":              "--run: ",
+		". --run A|B/c":          "in parentheses",
+		". --seed 1 --seeds 1-2": "omit --seeds",
+		". --debug":              "needs --seed",
+	} {
+		if r := on(t, strings.Fields("stress "+args)...); r.code != 2 || !strings.Contains(r.stderr, want) {
+			t.Errorf("stress %s: exit code %d and %q, want 2 and %q", args, r.code, r.stderr, want)
+		}
+	}
+}
+
+// stressed finds a bug, and returns the arguments and the trace hash of its replay.
+func stressed(t *testing.T) (in *invocation, replay []string, hash string) {
+	t.Helper()
+	sweep.Only(t)
+	dir, err := filepath.Abs("../internal/stress/testdata")
+	if err != nil {
+		t.Fatal(err)
+	}
+	in = &invocation{t: t, dir: dir, real: true}
+	r := in.run("stress", "./bugs", "--run", "BugOverdraft", "--json")
+	var report struct {
+		Version int
+		Tests   []struct {
+			Failures []struct{ Example struct{ Replay, Hash string } }
+		}
+	}
+	if err := json.Unmarshal([]byte(r.stdout), &report); err != nil || r.code != 1 || report.Version != 1 {
+		t.Fatalf("exit code %d, %v\n%s%s", r.code, err, r.stdout, r.stderr)
+	}
+	e := report.Tests[0].Failures[0].Example
+	return in, strings.Fields(strings.ReplaceAll(e.Replay, "'", ""))[1:], e.Hash
+}
+
+func TestSweepStressPrintsAnExactReplay(t *testing.T) {
+	in, replay, hash := stressed(t)
+	if r := in.run(replay...); r.code != 1 || !strings.Contains(r.stdout, "trace hash: "+hash) {
+		t.Errorf("%v: exit code %d, want 1 and the hash %s\n%s%s", replay, r.code, hash, r.stdout, r.stderr)
+	}
+}
+
+func TestSweepStressReplaysUnderDelve(t *testing.T) {
+	if _, err := exec.LookPath("dlv"); err != nil {
+		t.Skip(err)
+	}
+	in, replay, hash := stressed(t)
+	cmd := exec.Command(simctlPath, append(replay, "--debug")...)
+	cmd.Dir, cmd.Stdin = in.dir, strings.NewReader("break check_test.go:29\ncontinue\ncontinue\nexit\n")
+	out, _ := cmd.CombinedOutput() // the test fails
+	if !regexp.MustCompile(`(?s)TestBugOverdraft\(\).*check_test.go:29 \(hits.*trace hash: ` + hash).Match(out) {
+		t.Errorf("want a stop in the test, one at line 29, and the hash %s:\n%s", hash, out)
+	}
+}

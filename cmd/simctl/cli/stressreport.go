@@ -1,0 +1,192 @@
+//go:build !js
+
+package cli
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"strconv"
+	"strings"
+	"time"
+
+	"distsim/cmd/simctl/internal/stress"
+)
+
+// How much of a failure a sweep prints. Its replay prints all.
+const shownSeeds, shownOutput, shownStack = 8, 30, 60
+
+func (a *app) reportStress(rep *stress.Report, f *stressFlags) error {
+	if f.seeds.open {
+		rep.To = nil
+	}
+	for _, t := range rep.Tests {
+		for i := range t.Failures {
+			t.Failures[i].Example.Replay = a.stressReplay(&t.Failures[i].Example, f)
+		}
+	}
+	code := stressExit(rep)
+	if f.json {
+		return cmp.Or(a.out.json(rep), status(code))
+	}
+	a.showVerdict(rep.Package, exitVerdict(code, code == exitUnexpected), stressCounts(rep))
+	for _, t := range rep.Tests {
+		a.showStressed(&t)
+	}
+	a.out.flush() // before the line on stderr; execute reports an error
+	fmt.Fprintf(a.err, "%s in %v\n", amount(rep.Runs, "run"), time.Duration(rep.WallNS).Round(time.Millisecond))
+	return status(code)
+}
+
+func stressExit(rep *stress.Report) int {
+	switch {
+	case rep.Interrupted:
+		return exitInterrupted
+	case rep.Count(stress.Fail) > 0:
+		return exitUnexpected
+	case rep.Count(stress.NotRun) > 0:
+		return exitInconclusive
+	}
+	return exitOK
+}
+
+// stressCounts is "1 of 5 tests failed, 3 passed, 1 skipped (500 runs)".
+func stressCounts(rep *stress.Report) string {
+	var parts []string
+	for _, c := range [][2]string{{stress.Fail, "failed"}, {stress.Pass, "passed"}, {stress.Unsupported, "unsupported"}, {stress.Skip, "skipped"}, {stress.NotRun, "not run"}} {
+		switch n := rep.Count(c[0]); {
+		case n > 0 && parts == nil:
+			parts = append(parts, fmt.Sprintf("%d of %s %s", n, amount(len(rep.Tests), "test"), c[1]))
+		case n > 0:
+			parts = append(parts, fmt.Sprintf("%d %s", n, c[1]))
+		}
+	}
+	return fmt.Sprintf("%s (%s)", strings.Join(parts, ", "), amount(rep.Runs, "run"))
+}
+
+func (a *app) showStressed(t *stress.TestReport) {
+	switch t.Result {
+	case stress.Unsupported:
+		first := &t.Failures[0]
+		a.out.printf("\n%s: unsupported, as it fails on every seed but passes with go test\n", t.Name)
+		a.out.printf("  %s\n  %s: %s\n  replay: %s\n", printable(t.Reason), first.Kind, printable(first.Summary), first.Example.Replay)
+	case stress.Fail:
+		for i := range t.Failures {
+			a.showStressFailure(t, &t.Failures[i])
+		}
+	}
+}
+
+func (a *app) showStressFailure(t *stress.TestReport, f *stress.Failure) {
+	e := &f.Example
+	a.out.printf("\n%s: %s in %d of %s: %s\n", t.Name, f.Kind, f.Count, amount(t.Runs, "seed"), someSeeds(f))
+	a.out.printf("  %s\n", printable(f.Summary))
+	if t.Reason != "" {
+		a.out.printf("  %s\n", t.Reason)
+	}
+	a.out.printf("  stalls: %s\n", printable(stallsOf(e)))
+	a.showIndented("output", e.Output, shownOutput)
+	a.showIndented("stacks", stackLines(e.Stack), shownStack)
+	if f.Diverges {
+		a.out.printf("  warning: a second run had another trace hash, so the replay may differ; the test may depend on memory addresses\n")
+	}
+	a.out.printf("  replay: %s\n  debug:  add --debug to run it under Delve\n", e.Replay)
+}
+
+func someSeeds(f *stress.Failure) string {
+	var words []string
+	for _, seed := range f.Seeds[:min(len(f.Seeds), shownSeeds)] {
+		words = append(words, strconv.FormatUint(seed, 10))
+	}
+	if f.Count > shownSeeds {
+		words = append(words, "…")
+	}
+	return strings.Join(words, ", ")
+}
+
+func stallsOf(e *stress.Example) string {
+	switch {
+	case e.Lines == nil:
+		return "a sample of lines"
+	case len(e.Lines) == 0:
+		return "none"
+	}
+	names := make([]string, len(e.Lines))
+	for i, line := range e.Lines {
+		names[i] = path.Base(line)
+	}
+	if e.StallNS == 0 {
+		return "other goroutines run first at " + strings.Join(names, ", ")
+	}
+	return fmt.Sprintf("up to %v at %s", time.Duration(e.StallNS), strings.Join(names, ", "))
+}
+
+func stackLines(stack string) []string {
+	if stack == "" {
+		return nil
+	}
+	return strings.Split(strings.TrimRight(stack, "\n"), "\n")
+}
+
+// showIndented prints the first and last of some lines under a title.
+func (a *app) showIndented(title string, lines []string, most int) {
+	if len(lines) > 0 {
+		a.out.printf("  %s:\n", title)
+	}
+	for i, line := range lines {
+		switch omitted := len(lines) - most; {
+		case i < most/2 || i >= most/2+omitted:
+			a.out.printf("%s\n", strings.TrimRight("    "+untabbed(line), " "))
+		case i == most/2:
+			a.out.printf("    … %s, which the replay prints\n", amount(omitted, "more line"))
+		}
+	}
+}
+
+func untabbed(line string) string { return printable(strings.ReplaceAll(line, "\t", "    ")) }
+
+// stressReplay is the command that repeats a run.
+func (a *app) stressReplay(e *stress.Example, f *stressFlags) string {
+	args := []string{"stress", f.pkg, "--run", e.Test.Pattern(), "--seed", strconv.FormatUint(e.Seed, 10)}
+	if e.Lines != nil {
+		args = append(args, "--stall-at", cmp.Or(strings.Join(e.Lines, ","), "none"))
+	}
+	if e.Lines == nil || len(e.Lines) > 0 {
+		args = append(args, "--stall", strings.Replace(time.Duration(e.StallNS).String(), "µ", "u", 1))
+	}
+	if f.timeout != defaultTestTimeout {
+		args = append(args, "--timeout", f.timeout.String())
+	}
+	return a.command(args...)
+}
+
+// stressRun is the JSON form of one run.
+type stressRun struct {
+	Version int    `json:"version"`
+	Name    string `json:"name"`
+	Result  string `json:"result"`
+	Kind    string `json:"kind,omitempty"`
+	Summary string `json:"summary,omitempty"`
+	stress.Example
+}
+
+func (a *app) reportStressRun(o *stress.Outcome, f *stressFlags) error {
+	r := stressRun{stress.Version, o.Test.Name, stress.Pass, o.Kind, o.Summary, f.stalls.Example(o)}
+	r.Replay = a.stressReplay(&r.Example, f)
+	code, reason := exitOK, "the test passed"
+	if o.Kind != "" {
+		code, r.Result, reason = exitUnexpected, stress.Fail, o.Kind+": "+o.Summary
+	} else if o.Skipped {
+		r.Result, reason = stress.Skip, "the test was skipped"
+	}
+	if f.json {
+		return cmp.Or(a.out.json(r), status(code))
+	}
+	a.showVerdict(fmt.Sprintf("%s, seed %d", r.Name, r.Seed), exitVerdict(code, code != exitOK), reason)
+	a.out.printf("  stalls: %s\n", printable(stallsOf(&r.Example)))
+	stack := stackLines(r.Stack)
+	a.showIndented("output", r.Output, len(r.Output))
+	a.showIndented("stacks", stack, len(stack))
+	a.out.printf("  trace hash: %s\n", r.Hash)
+	return status(code)
+}

@@ -1,0 +1,12 @@
+// Package stress runs the existing tests of a Go package under many seeds, each run as a guest in a world of its own.
+//
+//	package.go   finds and builds the package, and lists its tests
+//	testdata.go  copies the files that its tests see
+//	run.go       one run: a test, a seed and a stall
+//	outcome.go   what a run showed, and which failures are the same
+//	sweep.go     many runs in parallel
+//	support.go   tells tests that cannot work in a guest from those that fail
+//	shrink.go    the fewest stalls that still cause a failure
+//	report.go    the results
+//	debug.go     one run under Delve
+package stress

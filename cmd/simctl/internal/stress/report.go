@@ -1,0 +1,117 @@
+package stress
+
+import (
+	"fmt"
+	"time"
+)
+
+// Version is that of the JSON form of a Report.
+const Version = 1
+
+// The results of a test.
+const (
+	Pass        = "pass"
+	Fail        = "fail"
+	Skip        = "skip"
+	Unsupported = "unsupported" // it fails on every seed, and passes natively
+	NotRun      = "not_run"
+)
+
+// A Report is the result of a sweep, or of one run.
+type Report struct {
+	Version     int          `json:"version"`
+	Package     string       `json:"package"`
+	From        uint64       `json:"from"`
+	To          *uint64      `json:"to"` // null: the range has no end
+	Runs        uint64       `json:"runs"`
+	Tests       []TestReport `json:"tests"`
+	Interrupted bool         `json:"interrupted"`
+	WallNS      int64        `json:"wall_ns"`
+}
+
+// A TestReport is about the seeds of one test, which are the first Runs of the range.
+type TestReport struct {
+	Name     string    `json:"name"`
+	Result   string    `json:"result"`
+	Runs     uint64    `json:"runs"`
+	Failed   uint64    `json:"failed"`
+	Reason   string    `json:"reason,omitempty"` // why it is unsupported, or got no more seeds
+	Failures []Failure `json:"failures"`
+}
+
+// A Failure is the seeds that fail in the same way.
+type Failure struct {
+	Kind    string   `json:"kind"`
+	Summary string   `json:"summary"`
+	Count   uint64   `json:"count"`
+	Seeds   []uint64 `json:"seeds"` // the lowest 100
+	Example Example  `json:"example"`
+
+	Diverges bool `json:"diverges,omitempty"` // a second run of the example had another hash
+}
+
+// An Example is one run of a failure. Shrinking may have changed its seed.
+type Example struct {
+	Seed    uint64   `json:"seed"`
+	Lines   []string `json:"stall_lines"` // null: the seed's own sample
+	StallNS int64    `json:"stall_ns"`    // as Stalls.Longest
+	Hash    string   `json:"hash"`
+	Output  []string `json:"output"`
+	Stack   string   `json:"stack,omitempty"`
+	Replay  string   `json:"replay"` // a command, which the caller fills in
+
+	Test Test `json:"-"`
+}
+
+// Count is how many tests have a result.
+func (r *Report) Count(result string) (n int) {
+	for _, t := range r.Tests {
+		if t.Result == result {
+			n++
+		}
+	}
+	return n
+}
+
+func (s *Sweep) report(tallies []*tally, interrupted bool, took time.Duration) *Report {
+	to := s.To
+	r := &Report{Version: Version, Package: s.Package.ImportPath, From: s.From, To: &to, Runs: s.runs, Interrupted: interrupted, WallNS: int64(took)}
+	for _, t := range tallies {
+		test := TestReport{Name: t.Name, Runs: t.runs, Failed: t.failed, Failures: []Failure{}}
+		test.Result, test.Reason = t.result()
+		for _, g := range t.sorted() {
+			o := g.example
+			test.Failures = append(test.Failures, Failure{o.Kind, o.Summary, g.count, g.seeds, s.Stalls.Example(o), g.diverges})
+		}
+		r.Tests = append(r.Tests, test)
+	}
+	return r
+}
+
+func (t *tally) result() (result, reason string) {
+	switch {
+	case t.unsupported != "":
+		return Unsupported, t.unsupported
+	case t.settled:
+		return Fail, "it fails on every seed, and with go test too"
+	case t.failed > 0:
+		return Fail, ""
+	case t.runs == 0:
+		return NotRun, ""
+	case t.skipped == t.runs:
+		return Skip, ""
+	}
+	return Pass, ""
+}
+
+// Example describes a run that these stalls have led to.
+func (s Stalls) Example(o *Outcome) Example {
+	e := Example{
+		Test: o.Test, Seed: o.Seed, Lines: append([]string{}, o.Stall.Lines...), StallNS: int64(o.Stall.By),
+		Hash: fmt.Sprintf("%016x", o.Hash), Output: append([]string{}, o.Output...), Stack: o.Stack,
+	}
+	if o.Stall.OneIn > 0 {
+		e.Lines, e.StallNS = nil, int64(s.Longest)
+	}
+	return e
+}

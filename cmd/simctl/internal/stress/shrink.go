@@ -1,0 +1,91 @@
+package stress
+
+import (
+	"context"
+	"math"
+
+	"distsim/faults"
+	"distsim/sim/run"
+)
+
+const (
+	shrinkWork = 5_000_000 // for one failure: a few seconds
+	otherSeeds = 16        // for a stall with which the failing seed passes
+)
+
+// size counts the lines of a stall. A sample that is left has too many to list, or has delayed nothing.
+func size(f faults.Stall) int {
+	if f.OneIn > 0 {
+		return math.MaxInt
+	}
+	return len(f.Lines)
+}
+
+// shrink replaces the example of a failure with one that has as few and as short stalls as it can find, and checks
+// that this one repeats.
+func (p *Package) shrink(ctx context.Context, g *group) error {
+	if g.example.Kind == run.HangProperty { // each attempt would take seconds
+		return nil
+	}
+	s := shrinker{ctx: ctx, pkg: p, best: g.example}
+	for s.improve(0, 0) || s.improve(1, otherSeeds) {
+	}
+	if s.err != nil {
+		return s.err
+	}
+	again, err := p.Run(s.best.Attempt)
+	if err == nil {
+		g.example, g.diverges = s.best, again.Hash != s.best.Hash
+	}
+	return err
+}
+
+type shrinker struct {
+	ctx  context.Context
+	pkg  *Package
+	best *Outcome
+	work uint64
+	err  error
+}
+
+// improve tries each weaker stall with the seeds at some distances from the best one, until one fails in the same way.
+// Other seeds help because each stall that is removed changes the order of goroutines.
+func (s *shrinker) improve(nearest, farthest uint64) bool {
+	for _, stall := range weaker(s.best.Stall) {
+		for distance := nearest; distance <= farthest; distance++ {
+			if s.work >= shrinkWork || s.err != nil || s.ctx.Err() != nil {
+				return false
+			}
+			if s.try(Attempt{Test: s.best.Test, Seed: s.best.Seed + distance, Stall: stall}) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func (s *shrinker) try(a Attempt) bool {
+	var o *Outcome
+	if o, s.err = s.pkg.Run(a); s.err != nil {
+		return false
+	}
+	if s.work += o.work; o.key != s.best.key {
+		return false
+	}
+	s.best = o
+	return true
+}
+
+// weaker proposes no stall at all, and then what the fault does, as far as Stalls can say it.
+func weaker(f faults.Stall) []faults.Stall {
+	if size(f) == 0 {
+		return nil
+	}
+	all := []faults.Stall{{}}
+	for _, w := range f.Weaker() {
+		if w := w.(faults.Stall); !w.Always && w.OneIn == 0 {
+			all = append(all, w)
+		}
+	}
+	return all
+}

@@ -1,0 +1,159 @@
+//go:build linux && (amd64 || arm64)
+
+package stress
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"distsim/internal/guests/suite"
+	"distsim/sim/simtest/sweep"
+)
+
+var usual = Stalls{Longest: 5 * time.Millisecond}
+
+var features = sync.OnceValues(func() (*Package, error) {
+	return Open(context.Background(), "", "./testdata/features", time.Minute)
+})
+
+func must[T any](v T, err error) func(*testing.T) T {
+	return func(t *testing.T) T {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+		return v
+	}
+}
+
+func newSweep(t *testing.T, p *Package, pattern string, from, to int) *Sweep {
+	t.Helper()
+	tests := must(p.Tests(must(ParseFilter(pattern))(t)))(t)
+	return &Sweep{Package: p, Tests: tests, From: uint64(from), To: uint64(to), Stalls: usual, Workers: 2}
+}
+
+func sweepFeatures(t *testing.T, pattern string, seeds int) *Report {
+	t.Helper()
+	return must(newSweep(t, must(features())(t), pattern, 1, seeds).Run(t.Context()))(t)
+}
+
+func runOnce(t *testing.T, test string) *Outcome {
+	t.Helper()
+	return must(must(features())(t).Run(Attempt{Test: Test{Name: test}, Seed: 1}))(t)
+}
+
+func TestOrdinaryTestsPass(t *testing.T) {
+	r := sweepFeatures(t, "Pass|Skips", 8)
+	if r.Count(Pass) != 5 || r.Count(Skip) != 1 || r.Runs != 48 {
+		t.Errorf("got %+v, want 5 tests that pass and 1 that is skipped, with 8 seeds each", r)
+	}
+}
+
+func TestPatternSelectsSubtests(t *testing.T) {
+	if r := sweepFeatures(t, "Sub[/t]ests/good", 1); r.Count(Pass) != 1 {
+		t.Errorf("got %+v, want a pass", r)
+	}
+	if o := runOnce(t, "TestSubtests"); !strings.HasSuffix(o.Summary, ": always") {
+		t.Errorf("with all subtests the failure is %q", o.Summary)
+	}
+}
+
+func TestFailureShrinksToItsLineAndReplays(t *testing.T) {
+	p := must(features())(t)
+	s := newSweep(t, p, "LostUpdate", 1, 24)
+	r := must(s.Run(t.Context()))(t)
+	if got := r.Tests[0]; got.Result != Fail || len(got.Failures) != 1 || got.Failed == got.Runs {
+		t.Fatalf("got %+v, want one failure on some seeds", got)
+	}
+	f := r.Tests[0].Failures[0]
+	source := string(must(os.ReadFile("testdata/features/features_test.go"))(t))
+	before, _, _ := strings.Cut(source, "// the stall that matters")
+	want := fmt.Sprintf("%s/features_test.go:%d", p.ImportPath, 1+strings.Count(before, "\n"))
+	if !slices.Equal(f.Example.Lines, []string{want}) || !strings.HasSuffix(f.Summary, "count = 1, want 2") {
+		t.Errorf("the failure is %q with stalls at %v, want the lost update at %s", f.Summary, f.Example.Lines, want)
+	}
+	stalls := Stalls{Lines: f.Example.Lines, Longest: time.Duration(f.Example.StallNS)}
+	if again := stalls.Example(must(p.Run(stalls.Attempt(s.Tests[0], f.Example.Seed)))(t)); f.Diverges || !reflect.DeepEqual(again, f.Example) {
+		t.Errorf("the replay is %+v, want %+v", again, f.Example)
+	}
+	s.Workers = 1
+	if alone := must(s.Run(t.Context()))(t); !reflect.DeepEqual(alone.Tests, r.Tests) {
+		t.Errorf("one worker reports %+v, and two %+v", alone.Tests, r.Tests)
+	}
+}
+
+func TestFailuresHaveStacks(t *testing.T) {
+	for test, kind := range map[string]string{"TestStuckInAccept": "deadlock", "TestNeverEnds": "timeout", "TestPanics": "panic"} {
+		if o := runOnce(t, test); o.Kind != kind || !strings.Contains(o.Stack, "features."+test) {
+			t.Errorf("%s: got %s (%s), want %s in the test's function:\n%s", test, o.Kind, o.Summary, kind, o.Stack)
+		}
+	}
+}
+
+func TestWhyUnsupported(t *testing.T) {
+	for test, want := range map[string]string{
+		"TestNeedsFinalizer": "runtime.GC", "TestNeedsMemStats": "memory statistics", "TestNeedsProcess": "starting a process",
+		"TestNeedsFile": "a file is missing", "TestNeverEnds": "--timeout", "TestPanics": "not known",
+	} {
+		if got := must(features())(t).whyUnsupported(runOnce(t, test)); !strings.Contains(got, want) {
+			t.Errorf("%s: the reason is %q, want %q in it", test, got, want)
+		}
+	}
+}
+
+func TestSweepAsksGoTestAboutTestsThatAlwaysFail(t *testing.T) {
+	sweep.Only(t)
+	r := sweepFeatures(t, "Panics|NeedsFile", 50)
+	if panics, needsFile := r.Tests[0], r.Tests[1]; panics.Result != Fail || needsFile.Result != Unsupported || r.Runs != 2*firstSeeds {
+		t.Errorf("got %+v, want a failure and an unsupported test, after %d seeds each", r, firstSeeds)
+	}
+}
+
+func TestOneFailingSeedIsNotEverySeed(t *testing.T) {
+	seed := int(sweepFeatures(t, "LostUpdate", 24).Tests[0].Failures[0].Seeds[0])
+	r := must(newSweep(t, must(features())(t), "LostUpdate", seed, seed).Run(t.Context()))(t)
+	if got := r.Tests[0]; got.Result != Fail || got.Reason != "" {
+		t.Errorf("got %+v, want a plain failure", got)
+	}
+}
+
+func TestInterruptReportsTheRunsSoFar(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	s := newSweep(t, must(features())(t), "PassMain|PassFiles", 1, 1000)
+	s.Workers, s.Progress = 1, func(uint64) { cancel() }
+	if r := must(s.Run(ctx))(t); !r.Interrupted || r.Count(Pass) != 1 || r.Count(NotRun) != 1 {
+		t.Errorf("got %+v, want one run", r)
+	}
+}
+
+func TestLargeTestdataIsRefused(t *testing.T) {
+	dir := t.TempDir()
+	name := filepath.Join(dir, "testdata", "large")
+	if err := os.CopyFS(filepath.Dir(name), os.DirFS("testdata/features/testdata")); err != nil {
+		t.Fatal(err)
+	}
+	f := must(os.Create(name))(t)
+	defer f.Close()
+	if err := f.Truncate(maxTestdataBytes + 1); err != nil {
+		t.Fatal(err)
+	}
+	if err := copyTestdata(dir, &suite.Process{Files: map[string]string{}}); err == nil || !strings.Contains(err.Error(), "more than 16 MiB") {
+		t.Errorf("got %v, want the limit", err)
+	}
+}
+
+func TestOpenNeedsOnePackageWithTests(t *testing.T) {
+	for name, want := range map[string]string{"../...": "several packages", "distsim/internal/guests/suite": "no test files", "doc.go": "is a file"} {
+		if _, err := Open(t.Context(), "", name, time.Minute); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %q", name, err, want)
+		}
+	}
+}

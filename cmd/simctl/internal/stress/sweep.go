@@ -1,0 +1,180 @@
+package stress
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sync"
+	"time"
+)
+
+// A Sweep runs each of some tests with each seed of a range. Unless it is cut short, its report does not depend
+// on Workers.
+type Sweep struct {
+	Package  *Package
+	Tests    []Test
+	From, To uint64
+	Stalls   Stalls
+	For      time.Duration // of wall time for the seeds; 0: no limit
+	Workers  int
+
+	Progress func(runs uint64) // is called by one worker at a time; may be nil
+
+	mu    sync.Mutex
+	runs  uint64
+	until time.Time
+}
+
+// firstSeeds is after how many seeds a test that has always failed is examined.
+const firstSeeds = 4
+
+// A tally is what the runs of a test have shown.
+type tally struct {
+	Test
+	runs, failed, skipped uint64
+	groups                map[string]*group // by Outcome.key
+
+	settled     bool   // it fails on every seed, so it gets no more
+	unsupported string // why, if it passes natively
+}
+
+// A group is the runs of a test that fail in the same way.
+type group struct {
+	count    uint64
+	seeds    []uint64 // the lowest
+	example  *Outcome // with the fewest stalls
+	diverges bool
+}
+
+const listedSeeds = 100
+
+// Run returns what it has when the context ends.
+func (s *Sweep) Run(ctx context.Context) (*Report, error) {
+	start := time.Now()
+	s.runs, s.until = 0, start.Add(s.For)
+	var tallies []*tally
+	for _, t := range s.Tests {
+		tallies = append(tallies, &tally{Test: t, groups: map[string]*group{}})
+	}
+	last := s.From + min(s.To-s.From, firstSeeds-1)
+	if err := s.seeds(ctx, tallies, s.From, last); err != nil {
+		return nil, err
+	}
+	if err := each(s.Workers, tallies, func(t *tally) error { return s.examine(ctx, t) }); err != nil {
+		return nil, err
+	}
+	if open := slices.DeleteFunc(slices.Clone(tallies), func(t *tally) bool { return t.settled }); last < s.To && len(open) > 0 {
+		if err := s.seeds(ctx, open, last+1, s.To); err != nil {
+			return nil, err
+		}
+	}
+	if err := each(s.Workers, failures(tallies), func(g *group) error { return s.Package.shrink(ctx, g) }); err != nil {
+		return nil, err
+	}
+	return s.report(tallies, ctx.Err() != nil, time.Since(start)), nil
+}
+
+// seeds gives all tests one seed before the next, so that a limit of time is fair to them.
+func (s *Sweep) seeds(ctx context.Context, tallies []*tally, from, to uint64) error {
+	seed, i, done := from, 0, false
+	return parallel(s.Workers, func() func() error {
+		if done || ctx.Err() != nil || s.For > 0 && time.Now().After(s.until) {
+			return nil
+		}
+		t, a := tallies[i], s.Stalls.Attempt(tallies[i].Test, seed)
+		if i++; i == len(tallies) {
+			seed, i, done = seed+1, 0, seed == to
+		}
+		return func() error {
+			o, err := s.Package.Run(a)
+			if err == nil {
+				s.count(t, o)
+			}
+			return err
+		}
+	})
+}
+
+func (s *Sweep) count(t *tally, o *Outcome) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	t.add(o)
+	if s.runs++; s.Progress != nil {
+		s.Progress(s.runs)
+	}
+}
+
+func (t *tally) add(o *Outcome) {
+	if t.runs++; o.Skipped {
+		t.skipped++
+	}
+	if o.Kind == "" {
+		return
+	}
+	g := t.groups[o.key]
+	if g == nil {
+		g = &group{example: o}
+		t.groups[o.key] = g
+	}
+	t.failed++
+	g.count++
+	i, _ := slices.BinarySearch(g.seeds, o.Seed)
+	g.seeds = slices.Insert(g.seeds, i, o.Seed)[:min(len(g.seeds)+1, listedSeeds)]
+	if cmp.Or(cmp.Compare(size(o.Stall), size(g.example.Stall)), cmp.Compare(o.Seed, g.example.Seed)) < 0 {
+		g.example = o
+	}
+}
+
+// sorted lists the groups by their first seeds.
+func (t *tally) sorted() []*group {
+	var all []*group
+	for _, g := range t.groups {
+		all = append(all, g)
+	}
+	slices.SortFunc(all, func(a, b *group) int { return cmp.Compare(a.seeds[0], b.seeds[0]) })
+	return all
+}
+
+func failures(tallies []*tally) (all []*group) {
+	for _, t := range tallies {
+		if t.unsupported == "" {
+			all = append(all, t.sorted()...)
+		}
+	}
+	return all
+}
+
+// each calls a function for all items, in parallel.
+func each[T any](workers int, items []T, do func(T) error) error {
+	return parallel(workers, func() func() error {
+		if len(items) == 0 {
+			return nil
+		}
+		item := items[0]
+		items = items[1:]
+		return func() error { return do(item) }
+	})
+}
+
+// parallel runs jobs until next returns nil or one fails. One worker at a time calls next.
+func parallel(workers int, next func() func() error) (first error) {
+	var mu sync.Mutex
+	take := func(previous error) func() error {
+		mu.Lock()
+		defer mu.Unlock()
+		if first = cmp.Or(first, previous); first != nil {
+			return nil
+		}
+		return next()
+	}
+	var wg sync.WaitGroup
+	for range workers {
+		wg.Go(func() {
+			for job := take(nil); job != nil; {
+				job = take(job())
+			}
+		})
+	}
+	wg.Wait()
+	return first
+}

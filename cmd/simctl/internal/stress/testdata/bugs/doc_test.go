@@ -1,0 +1,3 @@
+// Package bugs has twenty small concurrency bugs as ordinary tests. TestBugX has the bug, and TestFixedX runs the
+// same test on the repaired code.
+package bugs

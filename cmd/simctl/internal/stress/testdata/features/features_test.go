@@ -1,0 +1,157 @@
+// Package features has tests that use what stress offers, and that fail in each way that it knows.
+package features
+
+import (
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"os/exec"
+	"os/signal"
+	"path/filepath"
+	"runtime"
+	"sync"
+	"testing"
+	"time"
+)
+
+var prepared bool
+
+func TestMain(m *testing.M) {
+	prepared = true
+	os.Exit(m.Run())
+}
+
+func TestPassMain(t *testing.T) {
+	if !prepared {
+		t.Fatal("TestMain has not run")
+	}
+}
+
+func TestPassFiles(t *testing.T) {
+	text, err := os.ReadFile("testdata/sub/greeting.txt")
+	if string(text) != "hello {node}\n" {
+		t.Fatalf("read %q, %v", text, err)
+	}
+	if err := os.WriteFile(filepath.Join(t.TempDir(), "copy"), text, 0o666); err != nil {
+		t.Fatal(err)
+	}
+	if dir, err := os.Getwd(); filepath.Base(dir) != "features" {
+		t.Fatalf("the working directory is %q, %v", dir, err)
+	}
+}
+
+func TestPassLoopback(t *testing.T) {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	go func() {
+		if c, err := l.Accept(); err == nil {
+			fmt.Fprint(c, "pong")
+			c.Close()
+		}
+	}()
+	c, err := net.Dial("tcp", l.Addr().String())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.Close()
+	if body, err := io.ReadAll(c); string(body) != "pong" {
+		t.Fatalf("read %q, %v", body, err)
+	}
+}
+
+func TestPassTimerFiresWhileGoroutinesCompute(t *testing.T) {
+	timeout, ping := time.After(50*time.Microsecond), make(chan int)
+	defer close(ping)
+	go func() {
+		for range ping {
+		}
+	}()
+	for range 2000 {
+		select {
+		case ping <- 1:
+		case <-timeout:
+			return
+		}
+	}
+	t.Fatal("2,000 messages took less than 50µs")
+}
+
+func ExamplePass() {
+	fmt.Println("hello")
+	// Output: hello
+}
+
+func TestSkips(t *testing.T) { t.Skip("not today") }
+
+func TestSubtests(t *testing.T) {
+	t.Run("good", func(*testing.T) {})
+	t.Run("bad", func(t *testing.T) { t.Fatal("always") })
+}
+
+func TestLostUpdate(t *testing.T) {
+	var mu sync.Mutex
+	var wg sync.WaitGroup
+	t.Log("before")
+	defer t.Log("after")
+	count := 0
+	for range 2 {
+		wg.Go(func() {
+			mu.Lock()
+			seen := count
+			mu.Unlock()
+			mu.Lock() // the stall that matters
+			count = seen + 1
+			mu.Unlock()
+		})
+	}
+	if wg.Wait(); count != 2 {
+		t.Errorf("count = %d, want 2", count)
+	}
+}
+
+func TestStuckInAccept(t *testing.T) {
+	signal.Notify(make(chan os.Signal, 1), os.Interrupt)
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	l.Accept()
+}
+
+func TestNeverEnds(t *testing.T) {
+	for {
+		time.Sleep(time.Second)
+	}
+}
+
+func TestPanics(t *testing.T) { panic("boom") }
+
+func TestNeedsFinalizer(t *testing.T) {
+	done := make(chan int)
+	runtime.SetFinalizer(new([64]byte), func(*[64]byte) { close(done) })
+	runtime.GC()
+	<-done
+}
+
+func TestNeedsMemStats(t *testing.T) {
+	var m runtime.MemStats
+	if runtime.ReadMemStats(&m); m.Sys == 0 {
+		t.Fatal("no memory")
+	}
+}
+
+func TestNeedsProcess(t *testing.T) {
+	if err := exec.Command("/bin/true").Run(); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestNeedsFile(t *testing.T) {
+	if _, err := os.Stat("features_test.go"); err != nil {
+		t.Fatal(err)
+	}
+}
