@@ -14,7 +14,7 @@ import (
 
 const servers = 3
 
-// conf is the configuration of a server, but for the value of sync_interval.
+// conf is the configuration of a server. The value of sync_interval follows it.
 const conf = `
 server_name: {node}
 debug: true # logs the roles of Raft
@@ -58,7 +58,7 @@ func config() simtest.Config {
 func TestJetStream(t *testing.T) {
 	cfg, build := config(), cluster(natsServer(t, "always"))
 	cfg.Seeds, cfg.Repeat = 3, 1
-	if sweep.On() {
+	if sweep.On() && !sweep.Sampled() {
 		cfg.Seeds = 40
 	}
 	simtest.Run(t, cfg, func(_ *testing.T, w *sim.World) { build(w) })
