@@ -47,7 +47,7 @@ func mixedWorld(t *testing.T, seed uint64) *sim.World {
 	return w
 }
 
-func TestStoryOfAStall(t *testing.T) {
+func TestStoriesOfStalls(t *testing.T) {
 	w := sim.New(sim.Config{Records: true})
 	w.AddServer(guestIn(w))
 	install(t, w, between(5*ms, 25*ms, faults.Stall{Target: faults.On(n(1)), Lines: []string{"store.go:41"}, By: 2 * time.Millisecond}))

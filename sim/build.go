@@ -14,6 +14,12 @@ type namedBuild struct {
 	build func() Node
 }
 
+// builds are those of one machine.
+type builds struct {
+	all  []namedBuild
+	runs string // the name of the machine's build
+}
+
 // AddBuild gives a machine another build under a name that it has not used: an
 // older or newer version of its program, for Upgrade. The machine goes on with the
 // one it has.
@@ -22,10 +28,10 @@ func (w *World) AddBuild(id NodeID, name string, build func() Node) {
 	assert(build != nil, "build %s of %v has no function", name, id)
 	assert(name != "", "a build of %v has no name", id)
 	if m.builds == nil {
-		m.builds, m.runs = []namedBuild{{FirstBuild, m.build}}, FirstBuild
+		m.builds = &builds{[]namedBuild{{FirstBuild, m.build}}, FirstBuild}
 	}
 	assert(!slices.Contains(m.names(), name), "%v has two builds called %s", id, name)
-	m.builds = append(m.builds, namedBuild{name, build})
+	m.builds.all = append(m.builds.all, namedBuild{name, build})
 	w.noteBuild(id, build)
 }
 
@@ -37,7 +43,7 @@ func (w *World) Builds(id NodeID) []string { return w.mustMachine(id).names() }
 // running one may still be of another.
 func (w *World) Build(id NodeID) string {
 	if m := w.mustMachine(id); m.builds != nil {
-		return m.runs
+		return m.builds.runs
 	}
 	return FirstBuild
 }
@@ -46,8 +52,8 @@ func (m *machine) names() []string {
 	if m.builds == nil {
 		return []string{FirstBuild}
 	}
-	names := make([]string, len(m.builds))
-	for i, b := range m.builds {
+	names := make([]string, len(m.builds.all))
+	for i, b := range m.builds.all {
 		names[i] = b.name
 	}
 	return names
@@ -61,10 +67,10 @@ func (w *World) Upgrade(id NodeID, name string) {
 	if i < 0 {
 		panic(fmt.Sprintf("sim: %v has no build %s; it has %v", id, name, m.names()))
 	}
-	if m.builds == nil || m.runs == name {
+	if m.builds == nil || m.builds.runs == name {
 		return
 	}
-	m.build, m.runs = m.builds[i].build, name
+	m.build, m.builds.runs = m.builds.all[i].build, name
 	c := w.rec(KindUpgrade, m)
 	c.Type = w.types.name("build " + name)
 	seq := w.seal(c)

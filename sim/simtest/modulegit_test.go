@@ -39,8 +39,10 @@ func TestFromAGitServer(t *testing.T) {
 func (a app) serve(t *testing.T, dir string) {
 	t.Helper()
 	distsim := repository(t)
-	if err := os.CopyFS(filepath.Join(dir, "sim"), os.DirFS(filepath.Join(distsim, "sim"))); err != nil {
-		t.Fatal(err)
+	for _, folder := range []string{"sim", "internal"} {
+		if err := os.CopyFS(filepath.Join(dir, folder), os.DirFS(filepath.Join(distsim, folder))); err != nil {
+			t.Fatal(err)
+		}
 	}
 	module, err := os.ReadFile(filepath.Join(distsim, "go.mod"))
 	if err != nil {

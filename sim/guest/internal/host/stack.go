@@ -13,6 +13,9 @@ var (
 	// A header has more about threads in the report of a fatal error, and a frame has its registers.
 	internals = regexp.MustCompile(`(?m) gp=0x\w+ m=\w+( mp=0x\w+)?| \+0x\w+( fp=0x\w+ sp=0x\w+ pc=0x\w+)?$`)
 
+	// The arguments of a frame, which are mostly addresses.
+	arguments = regexp.MustCompile(`(?m)\([^()\n]*0x[^()\n]*\)$`)
+
 	// The frames of the system layer and of the runtime, which say nothing about the program.
 	ownFrame = regexp.MustCompile(`(?m)^(0distsim/|runtime\.|internal/sync\.|syscall\.sim).*\n\t.*\n`)
 )
@@ -34,7 +37,8 @@ func splitCrash(printed string) (before, headline, stacks string) {
 // tidyStacks keeps the frames of the program, and the goroutines that have any.
 func tidyStacks(dump string) string {
 	var kept []string
-	for stack := range strings.SplitSeq(internals.ReplaceAllString(dump, ""), "\n\n") {
+	dump = arguments.ReplaceAllString(internals.ReplaceAllString(dump, ""), "(...)")
+	for stack := range strings.SplitSeq(dump, "\n\n") {
 		stack = ownFrame.ReplaceAllString(strings.TrimRight(stack, "\n")+"\n", "")
 		header, frames, _ := strings.Cut(stack, "\n")
 		if strings.HasPrefix(header, "goroutine ") && frames != "" && !strings.HasPrefix(frames, "created by ") {
