@@ -23,7 +23,6 @@ import (
 	"html"
 	"io"
 	"path/filepath"
-	"regexp"
 
 	"distsim/checker/story"
 	"distsim/sim/run"
@@ -71,14 +70,11 @@ func Pack(r Run) ([]byte, error) {
 	return pack(&r)
 }
 
-// arguments are those of a frame. They hold addresses, which differ between equal runs.
-var arguments = regexp.MustCompile(`(?m)\([^()\n]*0x[^()\n]*\)$`)
-
 // guestStacks shows where guests have failed.
 func guestStacks(r *run.Result) (text string) {
 	for i := range r.Findings {
 		if f := &r.Findings[i]; r.GuestWork > 0 && f.Stack != "" {
-			text += fmt.Sprintf("\n%s: %s\n\n%s\n", f.Property, f.Detail, arguments.ReplaceAllString(f.Stack, "(...)"))
+			text += fmt.Sprintf("\n%s: %s\n\n%s\n", f.Property, f.Detail, f.Stack)
 		}
 	}
 	return text

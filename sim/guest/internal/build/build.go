@@ -11,6 +11,7 @@ import (
 	"runtime"
 	"strings"
 	"sync"
+	"time"
 )
 
 // A Target is what to build.
@@ -38,11 +39,17 @@ func Build(t Target) (*Executable, error) {
 	return once.(func() (*Executable, error))()
 }
 
+// longBuild is after how long a build says that it is under way.
+const longBuild = 15 * time.Second
+
 func (t Target) build() (*Executable, error) {
 	arch := cmp.Or(os.Getenv(ArchEnv), runtime.GOARCH)
 	if err := checkPlatform(runtime.GOOS, arch); err != nil {
 		return nil, err
 	}
+	defer time.AfterFunc(longBuild, func() {
+		fmt.Fprintf(os.Stderr, "guest: still compiling %s; a first build takes minutes, and resumes if it is interrupted\n", t.Package)
+	}).Stop()
 	tools, err := findToolchain(t.Dir, arch)
 	if err != nil {
 		return nil, err

@@ -53,6 +53,11 @@ func rangeLocks(t *testing.T) {
 	other := unix.Flock_t{Type: unix.F_WRLCK, Start: 25}
 	succeed(unix.FcntlFlock(b.Fd(), unix.F_OFD_GETLK, &other))
 	wantSame(t, "the lock in the way", other, unix.Flock_t{Type: unix.F_WRLCK, Start: 20, Len: 10, Pid: -1})
+	null := value(os.Open(os.DevNull))
+	defer null.Close()
+	probe := unix.Flock_t{Type: unix.F_RDLCK}
+	succeed(unix.FcntlFlock(null.Fd(), unix.F_OFD_GETLK, &probe))
+	wantSame(t, "the lock on a device", probe.Type, unix.F_UNLCK)
 
 	succeed(lock(a, unix.F_SETLK, unix.F_WRLCK, 50, 0))
 	succeed(lock(b, unix.F_SETLK, unix.F_WRLCK, 50, 0)) // the same owner

@@ -120,6 +120,10 @@ func (s *system) fileControl(d *description, c *call) (int, errno) {
 	default:
 		return s.refuse("fcntl command "+itoa(int(uint32(cmd))), syscall.EINVAL)
 	}
+	if !isFile && (cmd == syscall.F_GETLK || cmd == ofdGetLock) { // etcd tries /dev/null, to see which locks exist
+		(*syscall.Flock_t)(c.pointer(2)).Type = syscall.F_UNLCK
+		return 0, 0
+	}
 	if !isFile {
 		return s.refuse("a lock on a socket or a device", syscall.ENOLCK)
 	}

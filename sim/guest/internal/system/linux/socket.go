@@ -163,7 +163,7 @@ func (s *system) socket(c *call) (int, errno) {
 	case kind == syscall.SOCK_STREAM && (protocol == 0 || protocol == syscall.IPPROTO_TCP):
 		return s.install(&stream{endpoint: p}, flags)
 	case family == syscall.AF_UNIX:
-		return s.refuse("a Unix socket that is no stream", syscall.ESOCKTNOSUPPORT)
+		return s.refuse("a Unix datagram socket", syscall.ESOCKTNOSUPPORT)
 	case kind == syscall.SOCK_DGRAM && (protocol == 0 || protocol == syscall.IPPROTO_UDP):
 		return s.install(&udpSocket{endpoint: p}, flags)
 	case kind == syscall.SOCK_STREAM: // package net tries Multipath TCP first

@@ -12,7 +12,7 @@ func (s *system) socketpair(c *call) (int, errno) {
 	case c.int(0) != syscall.AF_UNIX:
 		return 0, syscall.EOPNOTSUPP
 	case c.int(1)&socketKindMask != syscall.SOCK_STREAM:
-		return s.refuse("a Unix socket that is no stream", syscall.ESOCKTNOSUPPORT)
+		return s.refuse("a Unix datagram socket", syscall.ESOCKTNOSUPPORT)
 	}
 	p := endpoint{s: s, family: syscall.AF_UNIX, kind: syscall.SOCK_STREAM, options: defaultOptions}
 	a, b, flags := &stream{endpoint: p}, &stream{endpoint: p}, socketFlags(c.int(1))
