@@ -49,11 +49,11 @@ var stopwatch = guest.Func(func() {
 			last = time.Now()
 		}
 		mu.Lock() // @lock
-		mu.Unlock()
 		lap("lock")
+		mu.Unlock()
 		mu.RLock() // @rlock
-		mu.RUnlock()
 		lap("rlock")
+		mu.RUnlock()
 		ch <- 1 // @send
 		lap("send")
 		<-ch // @receive

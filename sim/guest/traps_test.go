@@ -292,7 +292,7 @@ func pollingLoops() {
 	began := time.Now()
 	var done atomic.Bool
 	var mu sync.Mutex
-	for _, turn := range []func(){runtime.Gosched, func() { time.Now() }, func() { mu.Lock(); defer mu.Unlock() }} {
+	for _, turn := range []func(){runtime.Gosched, func() { garbage = time.Now() }, func() { mu.Lock(); defer mu.Unlock() }} {
 		done.Store(false)
 		time.AfterFunc(time.Millisecond, func() { done.Store(true) })
 		for !done.Load() {

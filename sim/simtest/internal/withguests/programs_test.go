@@ -10,6 +10,7 @@ import (
 	"os"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"distsim/sim/guest"
@@ -53,7 +54,7 @@ func misbehave(how string) {
 	case "deadlock":
 		select {}
 	case "hang":
-		for how != "" {
+		for never := new(atomic.Bool); !never.Load(); {
 		}
 	}
 }
