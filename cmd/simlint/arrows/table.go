@@ -51,7 +51,7 @@ func arrows() []Arrow {
 			"transcripts and stories import it"},
 		{guestSuite, []string{"std", "distsim/sim"},
 			"it only connects simctl to the guests"},
-		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, guestTrace, guestSuite, "distsim/sim/guest/...", "golang.org/x/sys/unix", "github.com/gofrs/flock"},
+		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, guestTrace, guestSuite, "distsim/sim/guest/...", "golang.org/x/sys/unix"},
 			"a guest is a node like any other, and does not know how it is tested"},
 		{"distsim/sim/guest/internal/system/...", []string{"std", "distsim/sim/guest/internal/system/..."},
 			"it becomes a part of a guest's standard library"},

@@ -7,8 +7,6 @@ import (
 	"path/filepath"
 	"sync"
 	"time"
-
-	"github.com/gofrs/flock"
 )
 
 // unusedFor is after how long a folder of the cache is removed.
@@ -50,9 +48,13 @@ func lockFolder(kind string, key ...string) (folder string, unlock func(), err e
 		return "", nil, err
 	}
 	_ = os.Chtimes(folder, time.Time{}, time.Now()) // at worst it is trimmed early
-	lock := flock.New(filepath.Join(folder, "lock"))
-	if err := lock.Lock(); err != nil {
+	f, err := os.Open(folder)
+	if err != nil {
 		return "", nil, err
 	}
-	return folder, func() { _ = lock.Unlock() }, nil
+	if err := lock(f); err != nil {
+		f.Close()
+		return "", nil, fmt.Errorf("lock %s: %w", folder, err)
+	}
+	return folder, func() { f.Close() }, nil
 }
