@@ -16,6 +16,7 @@ import (
 var localCases = []testing.InternalTest{
 	{Name: "LoopbackAddresses", F: loopbackAddresses},
 	{Name: "LoopbackInterface", F: loopbackInterface},
+	{Name: "Routes", F: routes},
 	{Name: "PipeStream", F: pipeStream},
 	{Name: "PipeWithoutReader", F: pipeWithoutReader},
 	{Name: "PipeCapacity", F: pipeCapacity},
@@ -45,6 +46,22 @@ func loopbackInterface(t *testing.T) {
 	addresses, err := lo.Addrs()
 	if !slices.ContainsFunc(addresses, func(a net.Addr) bool { return a.String() == "127.0.0.1/8" }) {
 		t.Errorf("lo has %v, %v; want 127.0.0.1/8", addresses, err)
+	}
+}
+
+func routes(t *testing.T) {
+	dump, err := syscall.NetlinkRIB(syscall.RTM_GETROUTE, syscall.AF_INET)
+	succeeds(t, err)
+	messages, err := syscall.ParseNetlinkMessage(dump)
+	succeeds(t, err)
+	toLoopback := func(m syscall.NetlinkMessage) bool {
+		attributes, _ := syscall.ParseNetlinkRouteAttr(&m)
+		return m.Header.Type == syscall.RTM_NEWROUTE && slices.ContainsFunc(attributes, func(a syscall.NetlinkRouteAttr) bool {
+			return a.Attr.Type == syscall.RTA_DST && string(a.Value) == "\x7f\x00\x00\x00"
+		})
+	}
+	if !slices.ContainsFunc(messages, toLoopback) {
+		t.Errorf("none of %d messages is a route to 127.0.0.0", len(messages))
 	}
 }
 

@@ -16,6 +16,7 @@ import (
 var tcpCases = []testing.InternalTest{
 	{Name: "TCPConn", F: tcpConn},
 	{Name: "TCPAddresses", F: tcpAddresses},
+	{Name: "TCPInfo", F: tcpInfo},
 	{Name: "TCPRefused", F: tcpRefused},
 	{Name: "TCPHalfClose", F: tcpHalfClose},
 	{Name: "TCPCloseRead", F: tcpCloseRead},
@@ -52,6 +53,15 @@ func tcpAddresses(t *testing.T) {
 	if a, b := client.LocalAddr().(*net.TCPAddr).IP, server.LocalAddr().(*net.TCPAddr).IP; a.IsUnspecified() || !a.Equal(b) {
 		t.Errorf("the local addresses are %v and %v, want the same of an interface", a, b)
 	}
+}
+
+func tcpInfo(t *testing.T) {
+	client, _ := tcpPair(t)
+	onSocket(t, client, func(fd int) {
+		if info, err := unix.GetsockoptTCPInfo(fd, unix.SOL_TCP, unix.TCP_INFO); err != nil || info.State != unix.BPF_TCP_ESTABLISHED {
+			t.Errorf("TCP_INFO is %+v, %v; want an established connection", info, err)
+		}
+	})
 }
 
 func tcpRefused(t *testing.T) {

@@ -4,7 +4,7 @@ package linux
 
 import "syscall"
 
-// A netlinkSocket answers the two requests by which package net lists interfaces and their addresses; see rtnetlink(7).
+// A netlinkSocket answers requests for the lists of interfaces, addresses and routes; see rtnetlink(7).
 type netlinkSocket struct {
 	endpoint
 	replies [][]byte
@@ -41,6 +41,16 @@ func (i *netInterface) address(index int) []byte {
 	return appendAttribute(b, syscall.IFA_LOCAL, appendIP(nil, i.ip))
 }
 
+// route is that to the interface's own network. There is no default route.
+func (i *netInterface) route(index int) []byte {
+	b := bytesOf(&syscall.RtMsg{Family: syscall.AF_INET, Dst_len: 8, Table: syscall.RT_TABLE_MAIN,
+		Protocol: syscall.RTPROT_KERNEL, Scope: syscall.RT_SCOPE_LINK, Type: syscall.RTN_UNICAST})
+	device := uint32(index)
+	b = appendAttribute(b, syscall.RTA_DST, appendIP(nil, i.ip>>24<<24))
+	b = appendAttribute(b, syscall.RTA_PREFSRC, appendIP(nil, i.ip))
+	return appendAttribute(b, syscall.RTA_OIF, bytesOf(&device))
+}
+
 func appendAttribute(b []byte, kind uint16, value []byte) []byte {
 	b = append(b, bytesOf(&syscall.RtAttr{Len: uint16(syscall.SizeofRtAttr + len(value)), Type: kind})...)
 	return append(append(b, value...), make([]byte, -len(value)&(syscall.RTA_ALIGNTO-1))...)
@@ -49,8 +59,8 @@ func appendAttribute(b []byte, kind uint16, value []byte) []byte {
 func (k *netlinkSocket) send(b []byte, _ *sockaddr) (int, errno) {
 	request, ok := load[syscall.NlMsghdr](b)
 	if !ok || len(b) == syscall.SizeofNlMsghdr || request.Flags&syscall.NLM_F_DUMP == 0 ||
-		request.Type != syscall.RTM_GETLINK && request.Type != syscall.RTM_GETADDR {
-		return k.s.refuse("a netlink request other than for the list of interfaces or addresses", syscall.EOPNOTSUPP)
+		request.Type != syscall.RTM_GETLINK && request.Type != syscall.RTM_GETADDR && request.Type != syscall.RTM_GETROUTE {
+		return k.s.refuse("a netlink request other than for the list of interfaces, addresses or routes", syscall.EOPNOTSUPP)
 	}
 	var reply []byte
 	add := func(kind uint16, body []byte) {
@@ -58,10 +68,14 @@ func (k *netlinkSocket) send(b []byte, _ *sockaddr) (int, errno) {
 		reply = append(append(reply, bytesOf(&h)...), body...)
 	}
 	for i, face := range k.s.net.interfaces() {
-		if request.Type == syscall.RTM_GETLINK {
+		switch {
+		case request.Type == syscall.RTM_GETLINK:
 			add(syscall.RTM_NEWLINK, face.link(i+1))
-		} else if b[syscall.SizeofNlMsghdr] != syscall.AF_INET6 {
+		case b[syscall.SizeofNlMsghdr] == syscall.AF_INET6:
+		case request.Type == syscall.RTM_GETADDR:
 			add(syscall.RTM_NEWADDR, face.address(i+1))
+		default:
+			add(syscall.RTM_NEWROUTE, face.route(i+1))
 		}
 	}
 	add(syscall.NLMSG_DONE, make([]byte, 4))

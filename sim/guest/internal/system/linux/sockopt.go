@@ -156,6 +156,9 @@ func (c socketCall) getsockopt() (int, errno) {
 	if value, ok := c.property(); ok {
 		return reply(bytesOf(&value))
 	}
+	if t, ok := c.socket.(*stream); ok && c.isTCP() && c.int(1) == syscall.SOL_TCP && c.int(2) == syscall.TCP_INFO {
+		return reply(bytesOf(&syscall.TCPInfo{State: tcpStates[t.state]})) // no statistics are kept
+	}
 	o, e := c.option()
 	switch value := c.options[o]; {
 	case e != 0:
@@ -170,6 +173,9 @@ func (c socketCall) getsockopt() (int, errno) {
 		return reply(bytesOf(&n))
 	}
 }
+
+// tcpStates are Linux's numbers for TCP_CLOSE, TCP_LISTEN, TCP_SYN_SENT and TCP_ESTABLISHED.
+var tcpStates = [...]uint8{streamIdle: 7, streamBroken: 7, streamListening: 10, streamConnecting: 2, streamOpen: 1}
 
 // property answers the options that can only be read.
 func (c socketCall) property() (value int32, ok bool) {
