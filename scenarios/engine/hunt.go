@@ -315,7 +315,10 @@ func (h *Hunt) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
 	if err != nil {
 		return outcome{}, w, err
 	}
-	o := outcome{seed: seed, hash: ran.Result.Hash, report: ran.Report, build: ran.Result.Build}
+	o := outcome{seed: seed, hash: ran.Result.Hash, report: ran.Report}
+	if h.Scenario.Elsewhere != nil { // here the build cannot change, but it covers guests, which drawn parameters can choose
+		o.build = ran.Result.Build
+	}
 	if repeated {
 		o.first = ran.Result
 	} else if ran.World != nil {

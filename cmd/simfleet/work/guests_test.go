@@ -23,6 +23,21 @@ func withGuest(digest string) *scenarios.Scenario {
 		Build:   func(b *scenarios.Build) { b.World.AddServer(guests.Mark(func() sim.Node { return standIn(digest) })) }}
 }
 
+// The parameters of a run decide which guests it has, so the runs of one hunt can have different builds.
+func TestHuntDrawsGuests(t *testing.T) {
+	s := withGuest("a")
+	s.Params = []scenarios.Param{{Name: "servers", Default: "1", Min: 1, Max: 2, Draw: []string{"1", "2"}}}
+	addServer := s.Build
+	s.Build = func(b *scenarios.Build) {
+		for range b.Values.Int("servers") {
+			addServer(b)
+		}
+	}
+	if r, err := (&scenarios.Hunt{Scenario: s, From: 1, To: 30, Workers: 1, Drawn: true}).Run(t.Context()); err != nil || r.Ran != 30 {
+		t.Errorf("got %+v, %v; want 30 runs", r, err)
+	}
+}
+
 func TestHuntNeedsTheSameGuests(t *testing.T) {
 	guests.Linked = true // before the parallel tests go on
 	defer func() { guests.Linked = false }()
