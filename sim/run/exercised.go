@@ -167,7 +167,11 @@ func sum(all []faults.Tally, of func(faults.Kind) bool) (sum faults.Tally) {
 func (c *Coverage) idleKinds() []string {
 	var out []string
 	for _, t := range c.Faults {
-		if t.Struck == 0 && (t.Planned > 0 || c.Runs > 1) {
+		switch {
+		case t.Struck > 0 || t.Planned == 0 && c.Runs <= 1:
+		case t.Kind == "partition" && sum(c.Faults, faults.Cuts).Struck > 0: // the summary counts all cuts as partitions
+			out = append(out, "partition (other kinds of partition did)")
+		default:
 			out = append(out, string(t.Kind))
 		}
 	}
