@@ -15,6 +15,9 @@ const (
 // SeedDraw is the name of the draw with which each guest boots. It tells a trace with guests from others.
 const SeedDraw = "guest.seed"
 
+// NotYet begins a coverage probe that announces another, whose name follows, without reaching it.
+const NotYet = "not yet: "
+
 // BuildMark separates the identity of this executable from that of the guests in the build of a run.
 const BuildMark = "+guests-"
 

@@ -79,9 +79,10 @@ var ownTarget = sync.OnceValue(func() build.Target {
 // nodeEnv is the variable that tells a guest its node and incarnation, as in c2 or c2r3.
 const nodeEnv = "DISTSIM_NODE"
 
-// ownEnv is what this package needs to know in a guest.
+// ownEnv is what this package and the Antithesis SDK need to know in a guest. It follows Program.Env, and of
+// two equal names the first counts.
 func (p Program) ownEnv(id sim.NodeID, incarnation uint32) []string {
-	env := []string{nodeEnv + "=" + id.String()}
+	env := []string{nodeEnv + "=" + id.String(), "ANTITHESIS_SDK_LOCAL_OUTPUT=" + wire.AssertionDevice}
 	if incarnation > 1 {
 		env[0] += fmt.Sprint("r", incarnation)
 	}

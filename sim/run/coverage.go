@@ -2,9 +2,11 @@ package run
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -118,12 +120,18 @@ func (c *Coverage) marks(w *sim.World, listed []string) {
 	}
 	slices.Sort(names)
 	for _, name := range names {
+		times := reached[name]
+		if announced, ok := strings.CutPrefix(name, guests.NotYet); ok {
+			if name, times = announced, 0; reached[name] > 0 {
+				continue
+			}
+		}
 		i := slices.IndexFunc(c.Marks[:len(listed)], func(m Mark) bool { return w.Means(m.Name, name) })
 		if i < 0 {
 			i = len(c.Marks)
 			c.Marks = append(c.Marks, Mark{Name: name})
 		}
-		c.Marks[i].Times += reached[name]
+		c.Marks[i].Times += times
 	}
 }
 

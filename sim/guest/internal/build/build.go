@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -114,9 +115,7 @@ func (j *job) compile() error {
 	if !j.DWARF { // stacks and stalls need none, and it doubles the time to link
 		args = append(args, "-ldflags=-s -w")
 	}
-	if j.Tags != "" {
-		args = append(args, "-tags", j.Tags)
-	}
+	args = append(args, "-tags", j.tags())
 	var inspection error
 	var wait sync.WaitGroup
 	wait.Go(func() { inspection = j.inspect() })
@@ -126,6 +125,15 @@ func (j *job) compile() error {
 		return cmp.Or(j.needsCgo(), err)
 	}
 	return inspection
+}
+
+// tags are the target's build tags, or else those of GOFLAGS. The one that enables the Antithesis SDK is added.
+func (j *job) tags() string {
+	tags := strings.FieldsFunc(cmp.Or(j.Tags, j.tools.tags), func(r rune) bool { return r == ',' || r == ' ' })
+	if !slices.Contains(tags, "no_antithesis_sdk") {
+		tags = append(tags, "enable_antithesis_sdk")
+	}
+	return strings.Join(tags, ",")
 }
 
 func open(path string, tools *toolchain) (*Executable, error) {

@@ -36,14 +36,15 @@ type toolchain struct {
 	goroot  string
 	arch    string
 	overlay string // the file for -overlay
+	tags    string // of GOFLAGS
 }
 
 func findToolchain(dir, arch string) (*toolchain, error) {
-	out, err := output(dir, nil, "go", "env", "-json", "GOROOT", "GOVERSION", "GOMODCACHE")
+	out, err := output(dir, nil, "go", "env", "-json", "GOROOT", "GOVERSION", "GOMODCACHE", "GOFLAGS")
 	if err != nil {
 		return nil, fmt.Errorf("building a guest needs the go command: %w", err)
 	}
-	var env struct{ GOROOT, GOVERSION, GOMODCACHE string }
+	var env struct{ GOROOT, GOVERSION, GOMODCACHE, GOFLAGS string }
 	if err := json.Unmarshal(out, &env); err != nil {
 		return nil, fmt.Errorf("go env: %w", err)
 	}
@@ -56,7 +57,7 @@ func findToolchain(dir, arch string) (*toolchain, error) {
 		return nil, err
 	}
 	defer unlock()
-	t := &toolchain{goroot: env.GOROOT, arch: arch, overlay: filepath.Join(folder, "overlay.json")}
+	t := &toolchain{goroot: env.GOROOT, arch: arch, overlay: filepath.Join(folder, "overlay.json"), tags: tagsIn(env.GOFLAGS)}
 	if strings.HasPrefix(env.GOROOT, env.GOMODCACHE+string(filepath.Separator)) { // downloaded; Go allows no overlay there
 		t.goroot = filepath.Join(folder, "goroot")
 		if err := os.Symlink(env.GOROOT, t.goroot); err != nil && !errors.Is(err, os.ErrExist) {
@@ -67,6 +68,16 @@ func findToolchain(dir, arch string) (*toolchain, error) {
 		return t, nil
 	}
 	return t, overlay.Write(t.goroot, t.overlay)
+}
+
+// tagsIn returns the value of the last -tags in GOFLAGS.
+func tagsIn(flags string) (tags string) {
+	for flag := range strings.FieldsSeq(flags) {
+		if value, ok := strings.CutPrefix(strings.TrimLeft(flag, `-'"`), "tags="); ok {
+			tags = strings.Trim(value, `'"`)
+		}
+	}
+	return tags
 }
 
 // run runs the go command for a guest; env overrides its environment.

@@ -54,6 +54,8 @@ type node struct {
 	ops     operations
 	stalls  stalls
 
+	assertion []byte // the line under way
+
 	events []byte // for the next step
 	batch  []byte
 	wakeAt int64 // on the guest's clock; 0: never
@@ -223,6 +225,8 @@ func (n *node) effect(m *wire.Message) (errno int64) {
 		return n.disk.Apply(m)
 	case m.Kind == wire.Log && (m.ID == stdout || m.ID == stderr):
 		n.logs.write(n.proc.Env, int(m.ID), m.Data)
+	case m.Kind == wire.Log && m.ID == assertionStream:
+		n.assertions(m.Data)
 	case m.Kind == wire.Note:
 		if err := n.ops.note(n.proc.Env, n.kernel, m.ID, m.Data); err != nil {
 			n.fail("panic", err.Error(), "")

@@ -21,6 +21,7 @@ const (
 	devNull deviceKind = iota
 	devStdout
 	devStderr
+	devAssertions
 	devZero
 	devRandom
 )
@@ -34,6 +35,8 @@ func (s *system) deviceAt(path string) (d device, ok bool) {
 		return device{s, devStdout}, true
 	case "/dev/stderr":
 		return device{s, devStderr}, true
+	case wire.AssertionDevice:
+		return device{s, devAssertions}, true
 	case "/dev/zero":
 		return device{s, devZero}, true
 	case "/dev/random", "/dev/urandom":
@@ -54,7 +57,7 @@ func (v device) read(_ *description, b []byte) (int, errno) {
 }
 
 func (v device) write(_ *description, b []byte) (int, errno) {
-	if v.kind != devStdout && v.kind != devStderr {
+	if v.kind < devStdout || v.kind > devAssertions {
 		return len(b), 0
 	}
 	for rest := b; len(rest) > 0; {

@@ -39,7 +39,7 @@ func (s *system) bootDisk() {
 	s.cwd = s.root
 	s.devices = s.root.lookup("dev")
 	s.devices.entries = nil
-	for _, name := range [...]string{"null", "random", "stderr", "stdin", "stdout", "urandom", "zero"} {
+	for _, name := range [...]string{"antithesis", "null", "random", "stderr", "stdin", "stdout", "urandom", "zero"} {
 		var st syscall.Stat_t
 		d, _ := s.deviceAt("/dev/" + name)
 		d.stat(&st)

@@ -23,7 +23,7 @@ const (
 	Exit                      // N: the status; Data: the stack
 	Ask                       // the batch is full, or the guest needs Mailbox.Errno to go on
 	Deadlock                  // Name: what happened; Data: the stacks
-	Log                       // ID: 1 for standard output, 2 for standard error; Data
+	Log                       // ID: 1 for standard output, 2 for standard error, 3 for AssertionDevice; Data
 	Note                      // ID: the goroutine; Data: what it passed to TrapNote
 	Refused                   // Name: a system call that is not simulated
 )
@@ -36,6 +36,9 @@ const (
 
 // FuncEnv is the variable that tells a test binary which guest.Func to run.
 const FuncEnv = "DISTSIM_FUNC"
+
+// AssertionDevice is where the Antithesis SDK is told to write its local output.
+const AssertionDevice = "/dev/antithesis"
 
 // MaxData limits the Data of a message, and MaxName its Name.
 const (
