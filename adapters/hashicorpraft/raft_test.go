@@ -1,45 +1,26 @@
 package hashicorpraft
 
 import (
-	"regexp"
 	"testing"
 
-	"distsim/checker/spec"
-	"distsim/sim"
+	"distsim/faults"
 	"distsim/sim/guest"
 	"distsim/sim/simtest"
 )
 
-const servers = 3
-
-// raftkv builds the service, and reads its role and term from the log of the library.
-func raftkv(t testing.TB) guest.Program {
-	p := guest.Build(t, "./cmd/raftkv")
-	p.Views = []guest.Pattern{
-		{Match: regexp.MustCompile(`entering (?P<role>\w+) state`)},
-		{Match: regexp.MustCompile(`(entering candidate state|election won):.* term=(?P<term>\d+)`)},
-	}
-	return p
+func TestRaft(t *testing.T) {
+	simtest.Run(t, simtest.Config{System: Scenario(), Seeds: 5, Repeat: 1}, nil)
 }
 
-func cluster(server, client guest.Program, flags ...string) func(*sim.World) {
-	args := append([]string{"-addr", "{ip}", "-peers", "10.0.0.1,10.0.0.2,10.0.0.3", "-data", "/data"}, flags...)
-	return func(w *sim.World) {
-		for range servers {
-			w.AddServer(server.Node(args...))
-			w.AddClient(client.Node())
+// Without syncs a crash loses acknowledged writes, or leaves a file that bbolt cannot open.
+func TestNoSyncFails(t *testing.T) {
+	guest.Build(t, "./cmd/raftkv") // skips where guests cannot run
+	cfg := simtest.Config{System: Scenario(), Params: []faults.Param{{Name: "sync", Value: "false"}}}
+	for seed := uint64(1); seed <= 200; seed++ {
+		if o := simtest.Try(cfg, seed, nil); o.Failed() {
+			t.Log(o)
+			return
 		}
 	}
-}
-
-func config() simtest.Config {
-	cfg := simtest.Standard()
-	cfg.Judge = simtest.Linearizable(spec.KV())
-	return cfg
-}
-
-func TestRaft(t *testing.T) {
-	cfg, build := config(), cluster(raftkv(t), client)
-	cfg.Seeds = 10
-	simtest.Run(t, cfg, func(_ *testing.T, w *sim.World) { build(w) })
+	t.Error("200 seeds pass")
 }

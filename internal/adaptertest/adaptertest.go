@@ -115,7 +115,7 @@ func replayed(t *testing.T, s *scenarios.Scenario, plan faults.Plan, release str
 	return report(t, s, plan, scenarios.Options{})
 }
 
-func report(t *testing.T, s *scenarios.Scenario, plan faults.Plan, opt scenarios.Options) *scenarios.Report {
+func report(t testing.TB, s *scenarios.Scenario, plan faults.Plan, opt scenarios.Options) *scenarios.Report {
 	r, err := s.Run(plan, opt)
 	if err != nil {
 		t.Errorf("seed %d: %v", plan.Seed, err)

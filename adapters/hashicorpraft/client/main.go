@@ -1,14 +1,13 @@
-package hashicorpraft
+// Client is the workload: it reads and writes three keys. Its arguments are the servers.
+package main
 
 import (
-	"cmp"
 	"errors"
+	"flag"
 	"fmt"
 	"io"
 	"math/rand/v2"
 	"net/http"
-	"os"
-	"strconv"
 	"strings"
 	"time"
 
@@ -16,11 +15,12 @@ import (
 	"distsim/sim/history/ops"
 )
 
-// client reads and writes three keys, as often as its variable OPERATIONS says, or 30 times.
-var client = guest.Func(func() {
-	c := &session{http: http.Client{Timeout: 500 * time.Millisecond}, server: rand.N(servers)}
-	operations, _ := strconv.Atoi(os.Getenv("OPERATIONS"))
-	for range cmp.Or(operations, 30) {
+var operations = flag.Int("operations", 60, "how many to send")
+
+func main() {
+	flag.Parse()
+	c := &session{http: http.Client{Timeout: 500 * time.Millisecond}, server: rand.N(flag.NArg())}
+	for range *operations {
 		time.Sleep(rand.N(260 * time.Millisecond))
 		key := fmt.Sprint("k", rand.N(3))
 		if rand.N(2) == 0 {
@@ -36,7 +36,7 @@ var client = guest.Func(func() {
 			return ops.Result{OK: true}, err
 		})
 	}
-})
+}
 
 // A session stays with one server until that fails it.
 type session struct {
@@ -47,12 +47,12 @@ type session struct {
 var errNotLeader = errors.New("no server is the leader")
 
 func (s *session) request(method, key, value string) (string, error) {
-	for range servers {
+	for range flag.NArg() {
 		body, err := s.try(method, key, value)
 		if err == nil {
 			return body, nil
 		}
-		if s.server = (s.server + 1) % servers; err != errNotLeader {
+		if s.server = (s.server + 1) % flag.NArg(); err != errNotLeader {
 			return "", err
 		}
 	}
@@ -60,7 +60,7 @@ func (s *session) request(method, key, value string) (string, error) {
 }
 
 func (s *session) try(method, key, value string) (string, error) {
-	request, err := http.NewRequest(method, fmt.Sprintf("http://10.0.0.%d:8080/%s", s.server+1, key), strings.NewReader(value))
+	request, err := http.NewRequest(method, "http://"+flag.Arg(s.server)+"/"+key, strings.NewReader(value))
 	if err != nil {
 		return "", err
 	}
