@@ -116,15 +116,7 @@ func (t *Teller) clues(v sim.Violation, ops []history.Op) (values []string, node
 var (
 	quoted   = regexp.MustCompile(`"([^"]+)"`)
 	alarming = regexp.MustCompile(`(?i)\b(warn|error|fail|fatal|corrupt|timeout)`)
-
-	// timestamp is how most loggers begin a line. The story has the time already.
-	timestamp = regexp.MustCompile(`^(time=)?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d\S*\s+`)
 )
-
-// logLine is a guest's line as a story quotes it.
-func logLine(text string) string {
-	return fit(strings.Join(strings.Fields(printable(timestamp.ReplaceAllString(text, ""))), " "), 140)
-}
 
 // guestEvent is event for a run with guests: a change of role, or else a log line, or else the data that arrived.
 func (t *Teller) guestEvent(r *sim.Record, was, now belief, subject string) moment {

@@ -1,0 +1,53 @@
+package story
+
+import (
+	"encoding/json"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// timestamp is how most loggers begin a line. The story has the time already.
+var timestamp = regexp.MustCompile(`^(time=|\[\d+\] )?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d\S*\s+`)
+
+// logLine is a guest's line as a story quotes it.
+func logLine(text string) string {
+	if plain, ok := fromJSON(text); ok {
+		text = plain
+	}
+	return fit(strings.Join(strings.Fields(printable(timestamp.ReplaceAllString(text, ""))), " "), 140)
+}
+
+// The keys of slog, zap, zerolog, logrus and hclog, without hclog's @.
+var (
+	messageKeys  = []string{"msg", "message"}
+	unquotedKeys = []string{"time", "ts", "timestamp", "caller", "source", "stacktrace"}
+)
+
+// fromJSON writes a structured log line as its level and message, followed by its other fields.
+func fromJSON(text string) (plain string, ok bool) {
+	d := json.NewDecoder(strings.NewReader(text))
+	if open, _ := d.Token(); open != json.Delim('{') {
+		return "", false
+	}
+	var level, message, fields string
+	for d.More() {
+		token, _ := d.Token()
+		var raw json.RawMessage
+		if d.Decode(&raw) != nil { // a long line is cut
+			break
+		}
+		key, _ := token.(string)
+		value := string(raw)
+		_ = json.Unmarshal(raw, &value) // only a string loses its quotes
+		switch key = strings.TrimPrefix(key, "@"); {
+		case slices.Contains(messageKeys, key):
+			message, ok = value, true
+		case key == "level":
+			level = strings.ToUpper(value)
+		case !slices.Contains(unquotedKeys, key):
+			fields += " " + key + "=" + value
+		}
+	}
+	return level + " " + message + fields, ok
+}
