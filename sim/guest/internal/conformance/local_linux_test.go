@@ -17,6 +17,7 @@ var localCases = []testing.InternalTest{
 	{Name: "LoopbackAddresses", F: loopbackAddresses},
 	{Name: "LoopbackInterface", F: loopbackInterface},
 	{Name: "Routes", F: routes},
+	{Name: "UnixDatagramWithoutReceiver", F: unixDatagramWithoutReceiver},
 	{Name: "PipeStream", F: pipeStream},
 	{Name: "PipeWithoutReader", F: pipeWithoutReader},
 	{Name: "PipeCapacity", F: pipeCapacity},
@@ -63,6 +64,17 @@ func routes(t *testing.T) {
 	if !slices.ContainsFunc(messages, toLoopback) {
 		t.Errorf("none of %d messages is a route to 127.0.0.0", len(messages))
 	}
+}
+
+func unixDatagramWithoutReceiver(t *testing.T) {
+	absent := &net.UnixAddr{Net: "unixgram", Name: t.TempDir() + "/log"}
+	_, err := net.DialUnix("unixgram", nil, absent)
+	failsWith(t, "connect", err, syscall.ENOENT)
+	c, err := net.ListenUnixgram("unixgram", &net.UnixAddr{Net: "unixgram"})
+	succeeds(t, err)
+	defer c.Close()
+	_, err = c.WriteTo([]byte("x"), absent)
+	failsWith(t, "send", err, syscall.ENOENT)
 }
 
 func openPipe(t *testing.T) (r, w *os.File) {

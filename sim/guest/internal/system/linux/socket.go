@@ -7,7 +7,7 @@ import (
 	"unsafe"
 )
 
-// A socket is a stream, a udpSocket or a netlinkSocket. Its methods never wait: they fail with EAGAIN.
+// A socket is a stream, a udpSocket, a unixSender or a netlinkSocket. Its methods never wait: they fail with EAGAIN.
 type socket interface {
 	resource
 	base() *endpoint
@@ -162,8 +162,10 @@ func (s *system) socket(c *call) (int, errno) {
 		return s.refuse("a socket of family "+itoa(int(uint16(family))), syscall.EAFNOSUPPORT)
 	case kind == syscall.SOCK_STREAM && (protocol == 0 || protocol == syscall.IPPROTO_TCP):
 		return s.install(&stream{endpoint: p}, flags)
+	case family == syscall.AF_UNIX && kind == syscall.SOCK_DGRAM:
+		return s.install(&unixSender{p}, flags)
 	case family == syscall.AF_UNIX:
-		return s.refuse("a Unix datagram socket", syscall.ESOCKTNOSUPPORT)
+		return s.refuse("a Unix socket for sequenced packets", syscall.ESOCKTNOSUPPORT)
 	case kind == syscall.SOCK_DGRAM && (protocol == 0 || protocol == syscall.IPPROTO_UDP):
 		return s.install(&udpSocket{endpoint: p}, flags)
 	case kind == syscall.SOCK_STREAM: // package net tries Multipath TCP first

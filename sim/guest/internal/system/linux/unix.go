@@ -12,7 +12,7 @@ func (s *system) socketpair(c *call) (int, errno) {
 	case c.int(0) != syscall.AF_UNIX:
 		return 0, syscall.EOPNOTSUPP
 	case c.int(1)&socketKindMask != syscall.SOCK_STREAM:
-		return s.refuse("a Unix datagram socket", syscall.ESOCKTNOSUPPORT)
+		return s.refuse("a pair of Unix datagram sockets", syscall.ESOCKTNOSUPPORT)
 	}
 	p := endpoint{s: s, family: syscall.AF_UNIX, kind: syscall.SOCK_STREAM, options: defaultOptions}
 	a, b, flags := &stream{endpoint: p}, &stream{endpoint: p}, socketFlags(c.int(1))
@@ -76,3 +76,33 @@ func (t *stream) connectUnix(path string) errno {
 		return 0
 	}
 }
+
+// A unixSender is a Unix datagram socket. None can have a name, so it finds no receiver, as on a machine without
+// syslog and systemd. Logging libraries look for those.
+type unixSender struct{ endpoint }
+
+func (u *unixSender) bind(a sockaddr) errno {
+	if a.path == "" {
+		return 0
+	}
+	_, e := u.s.refuse("binding a Unix datagram socket to a name", syscall.EOPNOTSUPP)
+	return e
+}
+
+func (u *unixSender) connect(to sockaddr) errno {
+	if _, e := unixKey(to.path); e != 0 {
+		return e
+	}
+	return syscall.ECONNREFUSED
+}
+
+func (u *unixSender) send(_ []byte, to *sockaddr) (int, errno) {
+	if to == nil {
+		return 0, syscall.ENOTCONN
+	}
+	return 0, u.connect(*to)
+}
+
+func (*unixSender) receive([]byte, bool) (int, sockaddr, errno) { return 0, sockaddr{}, syscall.EAGAIN }
+func (*unixSender) shutdown(_, _ bool) errno                    { return 0 }
+func (*unixSender) close(*description)                          {}
