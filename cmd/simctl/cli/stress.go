@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/signal"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -44,13 +45,15 @@ in virtual time. The seed decides the order of goroutines, the choices of select
 goroutines stall: just before a lock or channel operation, for at most --stall.
 
 Failing seeds are grouped by failure. Each failure is shrunk to as few stalls as possible,
-and printed with the test's output and a command that replays it exactly. --for does not
-limit shrinking. A deadlock is reported at once, with the stacks.
+and printed with the test's output and a command that replays it exactly. A deadlock is
+reported at once, with the stacks. --for limits only the seeds, not the build, shrinking or
+the check of a test that fails on every seed.
 
 Each run is a new process with a simulated disk and network. It sees a copy of the package's
 testdata (at most 16 MiB and 10,000 names), and no other real file or environment variable.
 A test that fails on every seed is run once with go test, on the real machine. If it passes
-there, it is reported as unsupported, which does not fail the command.
+there, or only needs a longer --timeout, it is reported as unsupported, which does not fail
+the command.
 
 It needs linux/amd64 or linux/arm64, the go command, and tests without cgo. The first build
 compiles the standard library, which takes a minute or more.
@@ -146,10 +149,15 @@ func (a *app) stressPackage(ctx context.Context, f *stressFlags, once bool) erro
 		total = f.seeds.count() * n
 	}
 	bar := a.progress("stress "+f.pkg, "run", total)
+	stopBar := sync.OnceFunc(bar.stop)
 	a.signals.graceful.Store(true)
 	sweep := stress.Sweep{Package: pkg, Tests: tests, From: f.seeds.from, To: f.seeds.to, Stalls: f.stalls, For: f.limit, Workers: f.workers, Progress: bar.update}
+	sweep.Shrinking = func(failures int) {
+		stopBar()
+		fmt.Fprintf(a.err, "stress %s: shrinking %s\n", printable(f.pkg), amount(failures, "failure"))
+	}
 	rep, err := sweep.Run(ctx)
-	bar.stop()
+	stopBar()
 	if err != nil {
 		return err
 	}
@@ -169,6 +177,12 @@ func (a *app) stressOnce(pkg *stress.Package, tests []stress.Test, f *stressFlag
 	o, err := run(f.stalls.Attempt(tests[0], uint64(f.seed)))
 	if err != nil {
 		return err
+	}
+	if o.Unmatched {
+		return stress.NoSubtest(o.Test)
+	}
+	if unused := o.Unused(); len(unused) > 0 && o.Kind == "" {
+		fmt.Fprintf(a.err, "warning: no goroutine stalled at %s; a line must lock a mutex or use a channel, and not every visit stalls\n", printable(strings.Join(unused, ", ")))
 	}
 	return a.reportStressRun(o, f)
 }

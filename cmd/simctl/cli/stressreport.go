@@ -68,7 +68,7 @@ func (a *app) showStressed(t *stress.TestReport) {
 	switch t.Result {
 	case stress.Unsupported:
 		first := &t.Failures[0]
-		a.out.printf("\n%s: unsupported, as it fails on every seed but passes with go test\n", t.Name)
+		a.out.printf("\n%s: unsupported; it fails on every seed\n", t.Name)
 		a.out.printf("  %s\n  %s: %s\n  replay: %s\n", printable(t.Reason), first.Kind, printable(first.Summary), first.Example.Replay)
 	case stress.Fail:
 		for i := range t.Failures {

@@ -30,3 +30,6 @@ type Process struct {
 
 // Unsupported begins the coverage probe of each system call that was refused.
 const Unsupported = "unsupported: "
+
+// ErrorMark is put before each line that t.Error, t.Fatal and the like print.
+const ErrorMark = "\x0f"

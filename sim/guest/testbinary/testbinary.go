@@ -37,7 +37,7 @@ func node(exe *build.Executable, p suite.Process) func() sim.Node {
 		Name: p.Name, Digest: exe.Digest, Limit: limit,
 		Expand: func(text string, _ sim.NodeID) string { return text },
 		Disk:   disk.Options{Dirs: p.Dirs, Files: p.Files},
-		Alone:  &host.Alone{Dir: p.Dir, Timeout: p.Timeout, SwitchCost: switchCost},
+		Alone:  &host.Alone{Dir: p.Dir, Timeout: p.Timeout, SwitchCost: switchCost, ErrorMark: suite.ErrorMark},
 		Start: func(_ sim.NodeID, _ uint32, seed uint64) host.Process {
 			return process.New(process.Command{
 				Executable: exe.File, Emulator: exe.Emulator, Seed: seed, Limit: limit, Attach: p.Attach,

@@ -3,10 +3,15 @@
 package stress
 
 import (
-	"slices"
+	"context"
+	"fmt"
+	"os/exec"
+	"path/filepath"
+	"regexp"
 	"testing"
 	"time"
 
+	"distsim/cmd/simctl/internal/child"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -19,22 +24,50 @@ func bugs(t *testing.T) *Package {
 // No goroutine stalls between two atomic operations, so this bug is out of reach.
 const missed = "TestBugAtomicLimit"
 
+// TestSweepFindsTheBugs logs a table that compares the seeds with go test -count, which gets as much wall time as they took.
 func TestSweepFindsTheBugs(t *testing.T) {
+	const seeds = 1000
 	p := bugs(t)
 	tests := newSweep(t, p, "^TestBug", 1, 1).Tests
 	if len(tests) != 20 {
 		t.Fatalf("there are %d bugs, want 20", len(tests))
 	}
-	for _, test := range slices.DeleteFunc(tests, func(t Test) bool { return t.Name == missed }) {
-		seed, failed := uint64(0), false
-		for !failed && seed < 1000 {
-			seed++
-			failed = must(p.Run(usual.Attempt(test, seed)))(t).Kind != ""
+	native := filepath.Join(t.TempDir(), "bugs.test")
+	must(child.Go(t.Context(), "", nil, "test", "-c", "-vet=off", "-o", native, p.ImportPath))(t)
+	for _, test := range tests {
+		start, first, failed := time.Now(), "none", 0
+		for seed := uint64(1); seed <= seeds; seed++ {
+			if must(p.Run(usual.Attempt(test, seed)))(t).Kind == "" {
+				continue
+			}
+			if failed++; failed == 1 {
+				first = fmt.Sprintf("seed %d after %v", seed, since(start))
+			}
 		}
-		if t.Logf("%s: %d seeds", test.Name, seed); !failed {
+		took := since(start)
+		t.Logf("%-28s %3d of %d seeds fail in %v, first: %s; go test -count: %s", test.Name, failed, seeds, took, first, repeat(t, native, test, took))
+		if failed == 0 && test.Name != missed {
 			t.Errorf("%s passes every seed", test.Name)
 		}
 	}
+}
+
+func since(start time.Time) time.Duration { return time.Since(start).Round(time.Millisecond) }
+
+// repeat runs a test natively until it fails or the time is up. Without a timeout, Go's runtime reports a deadlock at once.
+func repeat(t *testing.T, binary string, test Test, limit time.Duration) string {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), limit)
+	defer cancel()
+	start := time.Now()
+	out, err := exec.CommandContext(ctx, binary, "-test.run="+test.Pattern(), "-test.count=1000000000", "-test.failfast").CombinedOutput()
+	switch {
+	case regexp.MustCompile(`(?m)^(--- FAIL|panic|fatal error): `).Match(out):
+		return fmt.Sprint("fails after ", since(start))
+	case ctx.Err() == nil:
+		t.Fatalf("%s: %v\n%s", test.Name, err, out)
+	}
+	return "passes"
 }
 
 func TestSweepPassesTheFixedTwins(t *testing.T) {

@@ -42,7 +42,7 @@ func (p *Package) Debug(a Attempt, warnings io.Writer) (*Outcome, error) {
 	process.Attach = func(pid int) {
 		session = attach(pid, exec.Command(dlv, "attach", strconv.Itoa(pid), "--init", script, "--allow-non-terminal-interactive"))
 	}
-	o, err := p.execute(binary(process), usual.Attempt, run.Options{Hang: -1})
+	o, err := p.execute(binary, process, usual.Attempt, run.Options{Hang: -1})
 	if session != nil {
 		if failed := <-session; failed != nil {
 			err = errors.Join(err, fmt.Errorf("dlv: %w", failed))
@@ -56,7 +56,7 @@ func (p *Package) buildForDebugger(usual *Outcome) (binary suite.Binary, same bo
 	if binary, err = suite.Build(p.from, p.ImportPath, true); err != nil {
 		return nil, false, err
 	}
-	other, err := p.execute(binary(p.processOf(usual.Test)), usual.Attempt, run.Options{})
+	other, err := p.execute(binary, p.processOf(usual.Test), usual.Attempt, run.Options{})
 	return binary, err == nil && other.Hash == usual.Hash, err
 }
 

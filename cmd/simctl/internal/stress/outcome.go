@@ -1,12 +1,9 @@
 package stress
 
 import (
-	"cmp"
-	"os"
-	"path/filepath"
+	"path"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"distsim/internal/guests/guesttrace"
@@ -19,17 +16,19 @@ import (
 type Outcome struct {
 	Attempt // repeats the run
 
-	Kind    string // of the failure: assertion, panic, deadlock, timeout, hang or exit; "": none
-	Summary string // the failure in one line
-	Skipped bool
-	Output  []string
-	Stack   string
-	Hash    uint64
+	Kind      string // of the failure: assertion, panic, deadlock, timeout, hang or exit; "": none
+	Summary   string // the failure in one line
+	Skipped   bool
+	Unmatched bool // the test has none of the selected subtests
+	Output    []string
+	Stack     string
+	Hash      uint64
 
-	key         string   // equal for the same failure
-	unsupported []string // the system calls that were refused
-	lines       int      // at which a goroutine has stalled
-	work        uint64   // see run.Facts.GuestWork
+	key         string          // equal for the same failure
+	unsupported []string        // the system calls that were refused
+	errors      []string        // the lines of Output that t.Error and the like have printed
+	stalled     map[string]bool // the lines at which a goroutine has, without folders
+	work        uint64          // see run.Facts.GuestWork
 }
 
 // hangWork is the CPU time of a run that hangs, as work.
@@ -37,31 +36,40 @@ const hangWork = 5_000_000
 
 func (p *Package) outcome(a Attempt, r *run.Result) *Outcome {
 	o := &Outcome{Attempt: a, Hash: r.Hash, work: r.Trace.Len + r.GuestWork}
-	o.Output, o.lines = readLog(r.Trace.Records())
+	o.read(r.Trace.Records())
 	for _, mark := range r.Coverage.Marks {
 		if what, ok := strings.CutPrefix(mark.Name, suite.Unsupported); ok {
 			o.unsupported = append(o.unsupported, what)
 		}
 	}
 	if len(r.Findings) == 0 {
-		o.Skipped = o.printed("--- SKIP: "+a.Test.Name+" ") || o.printed("testing: warning: no tests to run")
+		o.Skipped = o.printed("--- SKIP: " + a.Test.Name + " ")
+		o.Unmatched = !o.Skipped && o.printed("testing: warning: no tests to run")
 		return o
 	}
 	p.describe(o, &r.Findings[0])
 	return o
 }
 
-// readLog returns what a test has printed, and at how many lines it has stalled.
-func readLog(records []sim.Record) (output []string, lines int) {
-	stalled := map[string]bool{}
+// read takes from a trace what the test has printed, and where it has stalled.
+func (o *Outcome) read(records []sim.Record) {
+	o.stalled = map[string]bool{}
 	for i := range records {
 		if delay, ok := guesttrace.DelayOf(&records[i]); ok {
-			stalled[delay.Line] = true
+			o.stalled[delay.Line] = true
 		} else if records[i].Kind == sim.KindLog {
-			output = append(output, records[i].Text)
+			before, after, marked := strings.Cut(records[i].Text, suite.ErrorMark)
+			o.Output = append(o.Output, before+after)
+			if marked {
+				o.errors = append(o.errors, after)
+			}
 		}
 	}
-	return output, len(stalled)
+}
+
+// Unused returns the lines of the attempt at which no goroutine has stalled.
+func (o *Outcome) Unused() []string {
+	return slices.DeleteFunc(slices.Clone(o.Stall.Lines), func(line string) bool { return o.stalled[path.Base(line)] })
 }
 
 func (o *Outcome) printed(text string) bool {
@@ -71,52 +79,86 @@ func (o *Outcome) printed(text string) bool {
 var (
 	place   = regexp.MustCompile(`[^\s:]+\.go:\d+`)
 	number  = regexp.MustCompile(`0x[0-9a-f]+|\d+`)
-	message = regexp.MustCompile(`^\s+([^\s:/]+\.go):(\d+):( |$)`) // of t.Error, t.Log and the like
-	logCall = regexp.MustCompile(`\.Logf?\(`)
+	message = regexp.MustCompile(`^    [^\s:]+:\d+:( |$)`) // its other lines are indented further
 )
 
 func (p *Package) describe(o *Outcome, f *run.Finding) {
-	o.Kind, o.Summary, o.Stack = f.Property, f.Detail, f.Stack
+	o.Kind, o.Summary, o.Stack = f.Property, strings.ReplaceAll(f.Detail, suite.ErrorMark, ""), f.Stack
+	if rest, ok := strings.CutPrefix(o.Summary, p.process.Name+" "); ok {
+		o.Summary = "the test " + rest
+	}
 	switch {
 	case o.Kind == "exit" && o.printed("--- FAIL: "):
-		o.Kind, o.Stack = "assertion", ""
-		o.Summary = cmp.Or(p.firstError(o.Output), "the test failed")
+		o.Kind, o.Stack, o.Summary = "assertion", "", o.firstError()
 		o.key = place.FindString(o.Summary)
-	case o.Kind == "deadlock": // a cycle of locks can be told from any of its members
+	case o.Kind == "deadlock" && place.MatchString(f.Detail): // a cycle of locks can be told from any of its members
 		o.key = strings.Join(slices.Sorted(slices.Values(place.FindAllString(f.Detail, -1))), " ")
+	case o.Kind == "deadlock":
+		o.key = p.describeWait(o)
+	case o.Kind == "timeout": // in a loop, the line is a matter of chance
+		p.describeWait(o)
 	case o.Kind == "panic":
-		o.key = number.ReplaceAllString(f.Detail, "")
+		line := p.ownLine(o.Stack)
+		if o.key = number.ReplaceAllString(f.Detail, "") + " " + line; line != "" {
+			o.Summary = line + ": " + o.Summary
+		}
+	case o.Kind == "exit":
+		o.key = p.ownLine(o.Stack)
 	case o.Kind == run.HangProperty:
 		o.work += hangWork
 	}
 	o.key = o.Kind + " " + o.key
 }
 
-// firstError picks the message that failed a test. Package testing prints errors like logs, so the source decides.
-func (p *Package) firstError(output []string) (last string) {
-	for _, line := range output {
-		m := message.FindStringSubmatch(line)
-		if m == nil {
-			continue
-		}
-		last = strings.TrimSpace(line)
-		code := p.sourceLines(m[1])
-		if n, _ := strconv.Atoi(m[2]); 1 <= n && n <= len(code) && !logCall.MatchString(code[n-1]) {
+// firstError returns the message that failed a test, as one line.
+func (o *Outcome) firstError() string {
+	const most = 200 // characters
+	first := slices.IndexFunc(o.errors, message.MatchString)
+	switch {
+	case first < 0 && strings.HasPrefix(o.Test.Name, "Example"):
+		return "the example's output differs from its Output comment"
+	case first < 0:
+		return "the test failed without a call of t.Error or t.Fatal"
+	}
+	text := o.errors[first]
+	for _, line := range o.errors[first+1:] {
+		if message.MatchString(line) {
 			break
 		}
+		text += "\n" + line
 	}
-	return last
+	text = strings.Join(strings.Fields(testifyLabels.ReplaceAllString(text, "")), " ")
+	if runes := []rune(text); len(runes) > most {
+		return string(runes[:most]) + "…"
+	}
+	return text
 }
 
-// sourceLines returns the lines of a file in the package's folder; none if it is another package's.
-func (p *Package) sourceLines(file string) []string {
-	lines, known := p.lines.Load(file)
-	if !known {
-		var all []string
-		if text, err := os.ReadFile(filepath.Join(p.source.Dir, file)); err == nil {
-			all = strings.Split(string(text), "\n")
-		}
-		lines, _ = p.lines.LoadOrStore(file, all)
+// testifyLabels matches what testify prints around the error itself, and the headers of package testing.
+var testifyLabels = regexp.MustCompile(`(?s:Error Trace:.*?\tError: )|\tTest: +\t.*|\n=== .*`)
+
+// describeWait drops the goroutines that only wait for a test or subtest. It adds to the summary the line at which the
+// test itself waits, and returns that.
+func (p *Package) describeWait(o *Outcome) (line string) {
+	stacks := slices.DeleteFunc(strings.Split(o.Stack, "\n\n"), func(stack string) bool {
+		return strings.Contains(stack, "]:\ntesting.")
+	})
+	o.Stack = strings.Join(stacks, "\n\n")
+	if i := slices.IndexFunc(stacks, func(stack string) bool { return strings.Contains(stack, "\ntesting.") }); i >= 0 {
+		line = p.ownLine(stacks[i])
 	}
-	return lines.([]string)
+	if line != "" {
+		o.Summary += "; it waits at " + line
+	}
+	return line
+}
+
+// ownLine returns the innermost line of a stack that is in the package's module, as file:line, or "".
+func (p *Package) ownLine(stack string) string {
+	for line := range strings.Lines(stack) {
+		if strings.HasPrefix(line, "\t"+p.source.Module.Path) {
+			return path.Base(strings.TrimSpace(line))
+		}
+	}
+	return ""
 }

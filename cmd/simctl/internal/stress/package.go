@@ -29,7 +29,6 @@ type Package struct {
 	source  source
 	binary  suite.Binary
 	process suite.Process // without arguments
-	lines   sync.Map      // of source files, by name
 	counts  sync.Map      // see countLines
 }
 
@@ -91,6 +90,11 @@ type Test struct {
 // Pattern selects the test in go test -run.
 func (t Test) Pattern() string { return "^" + t.Name + "$" + t.Subtests }
 
+// NoSubtest is the error for a pattern that has selected none of the subtests.
+func NoSubtest(t Test) error {
+	return fmt.Errorf("no subtest matches %q; 'go test -v' shows their names", strings.TrimPrefix(t.Subtests, "/"))
+}
+
 // A Filter is a pattern as go test -run takes it.
 type Filter struct {
 	top      *regexp.Regexp
@@ -137,13 +141,16 @@ var testName = regexp.MustCompile(`^(Test|Example|Fuzz)[\pL\pN_]*$`)
 func (p *Package) Tests(f Filter) ([]Test, error) {
 	process := p.process
 	process.Args = []string{"-test.list=."}
-	o, err := p.execute(p.binary(process), Attempt{Seed: 1}, run.Options{})
+	o, err := p.execute(p.binary, process, Attempt{Seed: 1}, run.Options{})
 	if err != nil {
 		return nil, err
 	}
 	if o.Kind != "" {
 		return nil, fmt.Errorf("the tests of %s cannot start in a guest, because TestMain or an init function fails: %s\n%s",
 			p.ImportPath, o.Summary, strings.Join(slices.Concat(tail(o.Output, 20), o.unsupported), "\n"))
+	}
+	if !slices.ContainsFunc(o.Output, testName.MatchString) {
+		return nil, p.noTests(o.Output)
 	}
 	var tests []Test
 	for _, line := range o.Output {
@@ -155,6 +162,15 @@ func (p *Package) Tests(f Filter) ([]Test, error) {
 		return nil, fmt.Errorf("no test of %s matches %q; 'go test -list .' shows them all", p.ImportPath, f.top)
 	}
 	return tests, nil
+}
+
+// noTests explains a list without tests.
+func (p *Package) noTests(output []string) error {
+	if p.codeOf(Test{Name: "TestMain"}) == "" {
+		return fmt.Errorf("%s has no tests, examples with output or fuzz targets", p.ImportPath)
+	}
+	const text = "%s has no tests, or its TestMain does not run them in a guest, which gets no flags or environment variables"
+	return errors.New(strings.Join(append([]string{fmt.Sprintf(text, p.ImportPath)}, tail(output, 20)...), "\n  "))
 }
 
 func tail(lines []string, n int) []string { return lines[max(0, len(lines)-n):] }

@@ -13,7 +13,7 @@ const (
 	Pass        = "pass"
 	Fail        = "fail"
 	Skip        = "skip"
-	Unsupported = "unsupported" // it fails on every seed, and passes natively
+	Unsupported = "unsupported" // it fails on every seed, and passes natively or with a longer timeout
 	NotRun      = "not_run"
 )
 
@@ -90,15 +90,13 @@ func (s *Sweep) report(tallies []*tally, interrupted bool, took time.Duration) *
 
 func (t *tally) result() (result, reason string) {
 	switch {
-	case t.unsupported != "":
-		return Unsupported, t.unsupported
-	case t.settled:
-		return Fail, "it fails on every seed, and with go test too"
+	case t.unsupported:
+		return Unsupported, t.settled
 	case t.failed > 0:
-		return Fail, ""
+		return Fail, t.settled
 	case t.runs == 0:
 		return NotRun, ""
-	case t.skipped == t.runs:
+	case t.skipped+t.unmatched == t.runs:
 		return Skip, ""
 	}
 	return Pass, ""

@@ -73,7 +73,7 @@ func (p *Package) Run(a Attempt) (*Outcome, error) {
 		}
 		a.Stall.OneIn, a.sample = int64(max(1, lines/a.sample)), 0
 	}
-	return p.execute(p.binary(p.processOf(a.Test)), a, run.Options{})
+	return p.execute(p.binary, p.processOf(a.Test), a, run.Options{})
 }
 
 // countLines estimates at how many lines a test can stall, from one run.
@@ -83,7 +83,7 @@ func (p *Package) countLines(t Test) (int, error) {
 		if err != nil {
 			return 0, err
 		}
-		return o.lines, nil
+		return len(o.stalled), nil
 	}))
 	return once.(func() (int, error))()
 }
@@ -96,10 +96,10 @@ func (p *Package) processOf(t Test) suite.Process {
 	return process
 }
 
-func (p *Package) execute(node func() sim.Node, a Attempt, opt run.Options) (*Outcome, error) {
+func (p *Package) execute(binary suite.Binary, process suite.Process, a Attempt, opt run.Options) (*Outcome, error) {
 	system := run.System{
-		Build: func(s *run.Setup) { s.World.AddClient(node) },
-		Chaos: p.Timeout + time.Minute, // the guest ends the run itself, with its stacks
+		Build: func(s *run.Setup) { s.World.AddClient(binary(process)) },
+		Chaos: process.Timeout + time.Minute, // the guest ends the run itself, with its stacks
 	}
 	opt.Records = true
 	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: a.Seed, Faults: a.faults()}, opt)

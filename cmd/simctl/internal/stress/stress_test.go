@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -52,8 +53,8 @@ func runOnce(t *testing.T, test string) *Outcome {
 
 func TestOrdinaryTestsPass(t *testing.T) {
 	r := sweepFeatures(t, "Pass|Skips", 8)
-	if r.Count(Pass) != 5 || r.Count(Skip) != 1 || r.Runs != 48 {
-		t.Errorf("got %+v, want 5 tests that pass and 1 that is skipped, with 8 seeds each", r)
+	if r.Count(Pass) != 8 || r.Count(Skip) != 1 || r.Runs != 72 {
+		t.Errorf("got %+v, want 8 tests that pass and 1 that is skipped, with 8 seeds each", r)
 	}
 }
 
@@ -63,6 +64,15 @@ func TestPatternSelectsSubtests(t *testing.T) {
 	}
 	if o := runOnce(t, "TestSubtests"); !strings.HasSuffix(o.Summary, ": always") {
 		t.Errorf("with all subtests the failure is %q", o.Summary)
+	}
+	if _, err := newSweep(t, must(features())(t), "Subtests/absent", 1, 1).Run(t.Context()); err == nil || !strings.Contains(err.Error(), "no subtest") {
+		t.Errorf("with a pattern that matches no subtest, the error is %v", err)
+	}
+}
+
+func TestSummaryIsTheErrorOnOneLine(t *testing.T) {
+	if o := runOnce(t, "TestReportsLikeTestify"); !regexp.MustCompile(`^features_test.go:\d+: Not equal: expected: 1$`).MatchString(o.Summary) {
+		t.Errorf("the summary is %q", o.Summary)
 	}
 }
 
@@ -92,9 +102,26 @@ func TestFailureShrinksToItsLineAndReplays(t *testing.T) {
 
 func TestFailuresHaveStacks(t *testing.T) {
 	for test, kind := range map[string]string{"TestStuckInAccept": "deadlock", "TestNeverEnds": "timeout", "TestPanics": "panic"} {
-		if o := runOnce(t, test); o.Kind != kind || !strings.Contains(o.Stack, "features."+test) {
-			t.Errorf("%s: got %s (%s), want %s in the test's function:\n%s", test, o.Kind, o.Summary, kind, o.Stack)
+		o := runOnce(t, test)
+		if o.Kind != kind || !strings.Contains(o.Stack, "features."+test) || !strings.Contains(o.Summary, "features_test.go:") {
+			t.Errorf("%s: got %s (%s), want %s at a line of the test's function:\n%s", test, o.Kind, o.Summary, kind, o.Stack)
 		}
+		if strings.Contains(o.Stack, "testing.runTests") {
+			t.Errorf("%s: the stacks include the goroutine that waits for the test:\n%s", test, o.Stack)
+		}
+	}
+}
+
+func TestLongTestIsNoFailure(t *testing.T) {
+	if got := sweepFeatures(t, "TakesLong", 8).Tests[0]; got.Result != Unsupported || !strings.Contains(got.Reason, "--timeout 10m") {
+		t.Errorf("got %+v, want the advice of a longer timeout", got)
+	}
+}
+
+func TestUnusedLines(t *testing.T) {
+	stalls := Stalls{Lines: []string{"features_test.go:1"}}
+	if o := must(must(features())(t).Run(stalls.Attempt(Test{Name: "TestPassMain"}, 1)))(t); !slices.Equal(o.Unused(), stalls.Lines) {
+		t.Errorf("the unused lines are %v, want %v", o.Unused(), stalls.Lines)
 	}
 }
 

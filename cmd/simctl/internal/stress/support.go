@@ -3,6 +3,8 @@ package stress
 import (
 	"context"
 	"fmt"
+	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -26,14 +28,31 @@ func (s *Sweep) examine(ctx context.Context, t *tally) error {
 		}
 		work += o.work
 	}
-	passes, err := s.Package.passesNatively(ctx, t.Test)
+	reason, unsupported, err := s.Package.diagnose(ctx, t.sorted()[0].example)
 	if ctx.Err() != nil {
 		return nil
 	}
-	if t.settled = true; passes {
-		t.unsupported = s.Package.whyUnsupported(t.sorted()[0].example)
-	}
+	t.settled, t.unsupported = reason, unsupported
 	return err
+}
+
+// diagnose takes a failure of a test that fails on every seed, and reports whether the test passes in another setting.
+func (p *Package) diagnose(ctx context.Context, o *Outcome) (reason string, passes bool, err error) {
+	if o.Kind == "timeout" {
+		process := p.processOf(o.Test)
+		process.Timeout *= 10
+		longer, err := p.execute(p.binary, process, Attempt{Test: o.Test, Seed: o.Seed}, run.Options{})
+		if err != nil || longer.Kind == "" {
+			return fmt.Sprintf("it needs more time: it passes with --timeout %v", process.Timeout), true, err
+		}
+	}
+	if passes, err = p.passesNatively(ctx, o.Test); passes {
+		return "it passes with go test; " + p.whyUnsupported(o), true, nil
+	}
+	if o.Kind == "timeout" {
+		return fmt.Sprintf("it fails on every seed, and with go test -timeout %v too", p.Timeout), false, err
+	}
+	return "it fails on every seed, and with go test too", false, err
 }
 
 // passesNatively runs a test once, as go test does.
@@ -67,11 +86,11 @@ func (p *Package) whyUnsupported(o *Outcome) string {
 	case usesMemStats.MatchString(code):
 		return "it reads memory statistics, which are zero in a guest"
 	case o.Kind == "timeout":
-		return "it does not end in time; try a longer --timeout"
+		return "in a guest it does not end, even with ten times the --timeout"
 	case o.Kind == run.HangProperty:
 		return "it computes for seconds without waiting, or spins on an atomic value"
 	}
-	return "the reason is not known"
+	return "the reason is not known, and may be a race that the real scheduler hides"
 }
 
 var (
@@ -82,7 +101,8 @@ var (
 // codeOf returns the source of a test's own function, if it is formatted as gofmt does.
 func (p *Package) codeOf(t Test) string {
 	for _, file := range slices.Concat(p.source.TestGoFiles, p.source.XTestGoFiles) {
-		lines := p.sourceLines(file)
+		text, _ := os.ReadFile(filepath.Join(p.source.Dir, file)) // without it, the reason is less precise
+		lines := strings.Split(string(text), "\n")
 		start := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, "func "+t.Name+"(") })
 		if start < 0 {
 			continue

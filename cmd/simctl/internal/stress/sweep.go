@@ -18,7 +18,8 @@ type Sweep struct {
 	For      time.Duration // of wall time for the seeds; 0: no limit
 	Workers  int
 
-	Progress func(runs uint64) // is called by one worker at a time; may be nil
+	Progress  func(runs uint64)  // is called by one worker at a time; may be nil
+	Shrinking func(failures int) // is called after the last seed, if there are any; may be nil
 
 	mu    sync.Mutex
 	runs  uint64
@@ -31,11 +32,11 @@ const firstSeeds = 4
 // A tally is what the runs of a test have shown.
 type tally struct {
 	Test
-	runs, failed, skipped uint64
-	groups                map[string]*group // by Outcome.key
+	runs, failed, skipped, unmatched uint64
+	groups                           map[string]*group // by Outcome.key
 
-	settled     bool   // it fails on every seed, so it gets no more
-	unsupported string // why, if it passes natively
+	settled     string // if it fails on every seed and so gets no more, what is known about the cause
+	unsupported bool   // the cause is not the test's
 }
 
 // A group is the runs of a test that fail in the same way.
@@ -63,12 +64,19 @@ func (s *Sweep) Run(ctx context.Context) (*Report, error) {
 	if err := each(s.Workers, tallies, func(t *tally) error { return s.examine(ctx, t) }); err != nil {
 		return nil, err
 	}
-	if open := slices.DeleteFunc(slices.Clone(tallies), func(t *tally) bool { return t.settled }); last < s.To && len(open) > 0 {
+	if open := slices.DeleteFunc(slices.Clone(tallies), func(t *tally) bool { return t.settled != "" }); last < s.To && len(open) > 0 {
 		if err := s.seeds(ctx, open, last+1, s.To); err != nil {
 			return nil, err
 		}
 	}
-	if err := each(s.Workers, failures(tallies), func(g *group) error { return s.Package.shrink(ctx, g) }); err != nil {
+	if !slices.ContainsFunc(tallies, func(t *tally) bool { return t.runs == 0 || t.unmatched < t.runs }) {
+		return nil, NoSubtest(s.Tests[0])
+	}
+	groups := failures(tallies)
+	if len(groups) > 0 && s.Shrinking != nil && ctx.Err() == nil {
+		s.Shrinking(len(groups))
+	}
+	if err := each(s.Workers, groups, func(g *group) error { return s.Package.shrink(ctx, g) }); err != nil {
 		return nil, err
 	}
 	return s.report(tallies, ctx.Err() != nil, time.Since(start)), nil
@@ -107,6 +115,8 @@ func (s *Sweep) count(t *tally, o *Outcome) {
 func (t *tally) add(o *Outcome) {
 	if t.runs++; o.Skipped {
 		t.skipped++
+	} else if o.Unmatched {
+		t.unmatched++
 	}
 	if o.Kind == "" {
 		return
@@ -137,7 +147,7 @@ func (t *tally) sorted() []*group {
 
 func failures(tallies []*tally) (all []*group) {
 	for _, t := range tallies {
-		if t.unsupported == "" {
+		if !t.unsupported {
 			all = append(all, t.sorted()...)
 		}
 	}

@@ -13,10 +13,11 @@ type Alone struct {
 	Dir        string        // the working directory
 	Timeout    time.Duration // of virtual time since the machine's boot
 	SwitchCost time.Duration // the most virtual time that a switch between goroutines takes
+	ErrorMark  string        // is put before each line that t.Error, t.Fatal and the like print
 }
 
 func (a *Alone) event() *wire.Message {
-	return &wire.Message{Kind: wire.Alone, Name: a.Dir, Time: uptime + int64(a.Timeout), N: int64(a.SwitchCost)}
+	return &wire.Message{Kind: wire.Alone, Name: a.Dir, Time: uptime + int64(a.Timeout), N: int64(a.SwitchCost), Data: []byte(a.ErrorMark)}
 }
 
 func (n *node) overdue(stacks string) {

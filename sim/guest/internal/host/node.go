@@ -253,6 +253,9 @@ func (n *node) effect(m *wire.Message) (errno int64) {
 func (n *node) idle(m *wire.Message) {
 	n.net.Flush()
 	n.kernel.Digest(uint64(m.ID))
+	if n.spec.Alone != nil { // its steps are few and long
+		n.account.Work += 2 * uint64(m.N)
+	}
 	switch {
 	case m.Time == n.wakeAt:
 	case m.Time <= 0:

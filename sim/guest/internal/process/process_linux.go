@@ -20,6 +20,7 @@ type Process struct {
 	mailbox *mailbox
 	pid     int           // 0: not started, or reaped
 	began   time.Duration // its CPU time when the step was first seen to take long; 0: not yet
+	waits   uint32        // of the mailbox, at that time
 	answers int
 }
 
@@ -115,8 +116,8 @@ func (p *Process) overdue() bool {
 	if p.command.Limit < 0 || unix.ClockGettime(int32(^p.pid<<3|cpuClock), &t) != nil {
 		return false
 	}
-	if p.began == 0 {
-		p.began = time.Duration(t.Nano())
+	if waits := atomic.LoadUint32(&p.mailbox.Waits); p.began == 0 || waits != p.waits {
+		p.began, p.waits = time.Duration(t.Nano()), waits
 	}
 	return time.Duration(t.Nano())-p.began > p.command.Limit
 }

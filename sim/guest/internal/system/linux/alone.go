@@ -3,6 +3,9 @@
 package linux
 
 import (
+	"runtime"
+	"sync/atomic"
+
 	"distsim/sim/guest/internal/system/hooks"
 	"distsim/sim/guest/internal/system/wire"
 )
@@ -12,13 +15,17 @@ type alone struct {
 	dir      string
 	deadline int64 // 0: the guest is not alone
 
+	errorMark string // precedes each line of t.Error and the like
+
 	switchCost, seed uint64
 	schedule         uint64 // hooks.Schedule at the last charge
 	computed         int64  // in this time slice
+
+	ahead int // by so many steps of the simulator; see advance
 }
 
 func (s *system) aloneEvent(m *wire.Message) {
-	s.alone = alone{dir: m.Name, deadline: m.Time, switchCost: uint64(m.N), seed: hooks.Runtime.Random()}
+	s.alone = alone{dir: m.Name, deadline: m.Time, errorMark: string(m.Data), switchCost: uint64(m.N), seed: hooks.Runtime.Random()}
 	s.beforeSync()
 }
 
@@ -50,6 +57,23 @@ func (s *system) checkDeadline(next int64) int64 {
 	return next
 }
 
+// maxAhead is after how many steps the simulator sees a guest's output and work.
+const maxAhead = 256
+
+// advance moves the clock to the next timer if nothing can happen before that, and reports whether it has. This saves
+// a switch to the simulator's process and back, which takes longer than most steps, and milliseconds on a busy machine.
+func (s *system) advance(next int64) bool {
+	a := &s.alone
+	if a.deadline == 0 || next == 0 || a.ahead >= maxAhead || len(s.syncs)+len(s.net.remote) > 0 {
+		a.ahead = 0
+		return false
+	}
+	a.ahead++
+	hooks.Mono = max(hooks.Mono, next)
+	atomic.AddUint32(&s.box.Waits, 1)
+	return true
+}
+
 // beforeSync sets the function that precedes each lock or channel operation.
 func (s *system) beforeSync() {
 	switch {
@@ -71,9 +95,7 @@ func (s *system) compute() {
 	a := &s.alone
 	if a.schedule != hooks.Schedule {
 		a.schedule = hooks.Schedule
-		cost := int64(scramble(a.seed, a.schedule) % a.switchCost)
-		hooks.Mono += cost
-		a.computed += cost
+		a.charge(scramble(a.seed, a.schedule) % a.switchCost)
 	}
 	if a.computed >= timeSlice {
 		hooks.Runtime.Park(hooks.Mono)
@@ -81,5 +103,48 @@ func (s *system) compute() {
 	}
 	if len(s.stalls.inForce) > 0 {
 		s.stall()
+	}
+}
+
+// callCost is how many switches between goroutines a system call is worth.
+const callCost = 10
+
+// chargeCall charges a seeded cost for a system call. Programs take it for granted that working with files takes
+// time, as when they name a file after the current millisecond.
+func (a *alone) chargeCall() {
+	if a.switchCost > 0 {
+		a.charge(scramble(a.seed, uint64(hooks.Mono)) % (callCost * a.switchCost))
+	}
+}
+
+func (a *alone) charge(cost uint64) {
+	hooks.Mono += int64(cost)
+	a.computed += int64(cost)
+}
+
+// denseVisits is how many visits of a line have the usual chance of a delay.
+const denseVisits = 32
+
+// spares reports whether a visit is exempt from a delay. The chance of one falls as 1/visit, or the delays in a long
+// loop would add up to a test's timeouts: a line has about 70 in 1,000 visits, and 180 in a million.
+func (a *alone) spares(visit, random uint64) bool {
+	return a.deadline != 0 && scramble(random, visit)%visit >= denseVisits
+}
+
+// markError precedes a write to the standard output. Package testing prints errors like logs, so only the stack
+// tells them apart.
+func (s *system) markError() {
+	if s.alone.errorMark == "" {
+		return
+	}
+	var pcs [32]uintptr
+	for _, pc := range pcs[:hooks.Runtime.Callers(pcs[:])] {
+		switch runtime.FuncForPC(pc - 1).Name() {
+		case "runtime.Goexit": // deferred calls run on top of t.Fatal
+			return
+		case "testing.(*common).Error", "testing.(*common).Errorf", "testing.(*common).Fatal", "testing.(*common).Fatalf":
+			s.emit(&wire.Message{Kind: wire.Log, ID: int64(devStdout), Data: []byte(s.alone.errorMark)})
+			return
+		}
 	}
 }

@@ -60,6 +60,9 @@ func (v device) write(_ *description, b []byte) (int, errno) {
 	if v.kind < devStdout || v.kind > devAssertions {
 		return len(b), 0
 	}
+	if v.kind == devStdout {
+		v.s.markError()
+	}
 	for rest := b; len(rest) > 0; {
 		n := min(len(rest), wire.MaxData)
 		v.s.emit(&wire.Message{Kind: wire.Log, ID: int64(v.kind), Data: rest[:n]})

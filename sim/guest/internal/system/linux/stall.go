@@ -103,7 +103,8 @@ func (s *system) visit(l *line) {
 	longest := int64(-1)
 	for _, x := range l.stalls {
 		x.visits++
-		if delay, ok := x.delay(scramble(scramble(s.stalls.seed, l.hash), x.visits)); ok {
+		random := scramble(scramble(s.stalls.seed, l.hash), x.visits)
+		if delay, ok := x.delay(random); ok && (delay == 0 || !s.alone.spares(x.visits, random)) {
 			s.reportStall(x, l, delay)
 			longest = max(longest, delay)
 		}

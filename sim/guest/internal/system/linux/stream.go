@@ -8,7 +8,8 @@ import (
 	"distsim/sim/guest/internal/system/wire"
 )
 
-// One read of TCP in splitOdds returns only a part of what has arrived.
+// One read of TCP in splitOdds returns only a part of what has arrived. A guest that is alone is exempt: tests
+// rely on a small write arriving whole on loopback.
 const splitOdds = 16
 
 type streamState int
@@ -167,7 +168,7 @@ func (t *stream) receive(b []byte, peek bool) (int, sockaddr, errno) {
 		return 0, sockaddr{}, t.whyEmpty()
 	}
 	n := min(len(b), t.in.len())
-	if n > 1 && !peek && t.isTCP() && t.s.net.draw(splitOdds) == 0 {
+	if n > 1 && !peek && t.isTCP() && t.s.alone.deadline == 0 && t.s.net.draw(splitOdds) == 0 {
 		n = 1 + t.s.net.draw(n-1)
 	}
 	copy(b, t.in.bytes()[:n])

@@ -64,7 +64,9 @@ func (s *system) serve() {
 		next := hooks.Runtime.Run()
 		s.flushSmallMappings()
 		s.alone.computed = 0
-		next = s.checkDeadline(s.checkDeadlock(next))
+		if next = s.checkDeadline(s.checkDeadlock(next)); s.advance(next) {
+			continue
+		}
 		s.send(&wire.Message{Kind: wire.Idle, Time: next, ID: int64(hooks.Schedule), N: int64(hooks.Switches)})
 		hooks.Switches = 0
 		s.receive()
@@ -96,6 +98,7 @@ func (s *system) receive() {
 }
 
 func (s *system) syscall(c *hooks.Call) (result, failure uintptr) {
+	s.alone.chargeCall()
 	n, e := s.dispatch((*call)(c))
 	if e != 0 {
 		return ^uintptr(0), uintptr(e)

@@ -15,6 +15,7 @@ type Mailbox struct {
 	Turn                              uint32 // a futex
 	EventsLen, EffectsLen, PrintedLen uint32
 	Errno                             uint32 // after Ask: the outcome of the effect before it
+	Waits                             uint32 // counts the steps that a guest has ended by itself; the simulator may read it at any time
 
 	Events, Effects [2 * MaxData]byte
 	Printed         [MaxData]byte // by the guest's runtime: println, or the report of a crash

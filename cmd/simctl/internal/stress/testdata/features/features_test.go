@@ -80,6 +80,43 @@ func TestPassTimerFiresWhileGoroutinesCompute(t *testing.T) {
 	t.Fatal("2,000 messages took less than 50µs")
 }
 
+func TestPassSmallWriteArrivesWhole(t *testing.T) {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	client, _ := net.Dial("tcp", l.Addr().String())
+	server, _ := l.Accept()
+	for range 100 {
+		fmt.Fprint(client, "ping")
+		if n, err := server.Read(make([]byte, 4)); n != 4 {
+			t.Fatalf("read %d bytes, %v", n, err)
+		}
+	}
+}
+
+func TestPassSystemCallsTakeTime(t *testing.T) {
+	start := time.Now()
+	for range 200 {
+		os.Stat("testdata")
+	}
+	if took := time.Since(start); took < time.Millisecond {
+		t.Fatalf("200 calls took %v", took)
+	}
+}
+
+func TestPassStallsDoNotAddUp(t *testing.T) {
+	var mu sync.Mutex
+	start := time.Now()
+	for range 5000 {
+		mu.Lock()
+		mu.Unlock()
+	}
+	if took := time.Since(start); took > time.Second {
+		t.Fatalf("5,000 locks took %v", took)
+	}
+}
+
 func ExamplePass() {
 	fmt.Println("hello")
 	// Output: hello
@@ -92,11 +129,23 @@ func TestSubtests(t *testing.T) {
 	t.Run("bad", func(t *testing.T) { t.Fatal("always") })
 }
 
+func note(t *testing.T, text string) {
+	t.Helper()
+	t.Log(text)
+}
+
+func TestReportsLikeTestify(t *testing.T) {
+	defer fmt.Println("closing")
+	t.Fatal("\n\tError Trace:\ta.go:1\n\t            \tb.go:2\n\tError:      \tNot equal:\n\t            \texpected: 1\n\tTest:       \tTestA")
+}
+
+func TestTakesLong(t *testing.T) { time.Sleep(2 * time.Minute) }
+
 func TestLostUpdate(t *testing.T) {
 	var mu sync.Mutex
 	var wg sync.WaitGroup
-	t.Log("before")
-	defer t.Log("after")
+	note(t, "before")
+	defer note(t, "after")
 	count := 0
 	for range 2 {
 		wg.Go(func() {
