@@ -25,6 +25,9 @@ type Param struct {
 	// Draw is the values that hunts draw from, evenly: one that is listed twice comes twice as
 	// often. nil: the default. Every value must give the expected results.
 	Draw []string
+
+	// Keep tells shrinking to leave the parameter as it is, such as the version of the system under test.
+	Keep bool
 }
 
 // ParamKind says how a parameter's text is read.

@@ -33,7 +33,7 @@ func (s *Scenario) Worlds(params []faults.Param) (all [][]faults.Param) {
 func (s *Scenario) Smaller(params []faults.Param) (all [][]faults.Param) {
 	for i, v := range params {
 		p := s.param(v.Name)
-		if p < 0 {
+		if p < 0 || s.Params[p].Keep {
 			continue
 		}
 		for _, text := range s.Params[p].smaller(v.Value) {
@@ -53,7 +53,7 @@ func (s *Scenario) allows(params []faults.Param) bool {
 	return err == nil
 }
 
-func (p *Param) counts() bool { return p.Kind == Int }
+func (p *Param) counts() bool { return p.Kind == Int && !p.Keep }
 
 // smaller is values nearer to the smallest.
 func (p *Param) smaller(text string) (out []string) {
