@@ -18,7 +18,7 @@ import (
 // A Target is what to build.
 type Target struct {
 	Dir     string // where the go command runs
-	Package string // as go build takes it; with @version it is fetched into a module of its own
+	Package string // as go build takes it; with @version it is fetched into a module of its own, with @module@version it uses that dependency
 	Test    bool   // build the package's test binary
 	Tags    string
 	DWARF   bool // for a debugger
@@ -55,9 +55,10 @@ func (t Target) build() (*Executable, error) {
 	if err != nil {
 		return nil, err
 	}
-	name, _, versioned := strings.Cut(t.Package, "@")
+	name, version, versioned := strings.Cut(t.Package, "@")
+	ofDependency := strings.Contains(version, "@")
 	key := t
-	if versioned {
+	if versioned && !ofDependency {
 		key.Dir = ""
 	}
 	folder, unlock, err := lockFolder("program", fmt.Sprint(key), arch, tools.goroot)
@@ -66,7 +67,10 @@ func (t Target) build() (*Executable, error) {
 	}
 	defer unlock()
 	job := job{Target: t, tools: tools, output: filepath.Join(folder, "guest")}
-	if versioned {
+	if ofDependency {
+		job.Package = name
+		err = job.require(version, folder)
+	} else if versioned {
 		job.Dir, job.Package, job.env = folder, name, []string{"GOWORK=off", "GOFLAGS=-mod=mod"}
 		err = job.fetch(t.Package)
 	}
