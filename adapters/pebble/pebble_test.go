@@ -1,0 +1,29 @@
+package pebble
+
+import (
+	"runtime"
+	"testing"
+
+	"distsim/faults"
+	"distsim/sim/simtest"
+)
+
+func TestPebble(t *testing.T) {
+	simtest.Run(t, simtest.Config{System: Scenario(), Seeds: 3, Repeat: 1}, nil)
+}
+
+func TestWritesWithoutSyncAreLost(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("guests need Linux")
+	}
+	cfg := simtest.Config{System: Scenario(), Params: []faults.Param{{Name: "sync", Value: "false"}}}
+	for seed := uint64(1); seed <= 50; seed++ {
+		if o := simtest.Try(cfg, seed, nil); o.Failed() {
+			if o.Findings[0].Property != "durable" {
+				t.Errorf("want a violation of durable, got %v", o)
+			}
+			return
+		}
+	}
+	t.Error("50 seeds pass")
+}

@@ -1,0 +1,9 @@
+package pebble
+
+import (
+	"testing"
+
+	"distsim/internal/adaptertest"
+)
+
+func TestSweepRepeats(t *testing.T) { adaptertest.Repeats(t, Scenario()) }
