@@ -1,0 +1,9 @@
+package nats
+
+import (
+	"testing"
+
+	"distsim/internal/adaptertest"
+)
+
+func TestSweepRepeats(t *testing.T) { adaptertest.Repeats(t, Scenario()) }
