@@ -16,6 +16,8 @@ import (
 // How much of a failure a sweep prints. Its replay prints all.
 const shownSeeds, shownOutput, shownStack = 8, 30, 60
 
+const shownSkipped = 8
+
 func (a *app) reportStress(rep *stress.Report, f *stressFlags) error {
 	if f.seeds.open {
 		rep.To = nil
@@ -33,6 +35,7 @@ func (a *app) reportStress(rep *stress.Report, f *stressFlags) error {
 	for _, t := range rep.Tests {
 		a.showStressed(&t)
 	}
+	a.showSkipped(rep)
 	a.out.flush() // before the line on stderr; execute reports an error
 	fmt.Fprintf(a.err, "%s in %v\n", amount(rep.Runs, "run"), time.Duration(rep.WallNS).Round(time.Millisecond))
 	return status(code)
@@ -74,6 +77,22 @@ func (a *app) showStressed(t *stress.TestReport) {
 		for i := range t.Failures {
 			a.showStressFailure(t, &t.Failures[i])
 		}
+	}
+}
+
+// showSkipped names the tests that have skipped themselves, which some do only in a guest.
+func (a *app) showSkipped(rep *stress.Report) {
+	var names []string
+	for _, t := range rep.Tests {
+		if t.Result == stress.Skip {
+			names = append(names, t.Name)
+		}
+	}
+	if len(names) > shownSkipped {
+		names = append(names[:shownSkipped], "…")
+	}
+	if names != nil {
+		a.out.printf("\nskipped: %s\n", strings.Join(names, ", "))
 	}
 }
 
