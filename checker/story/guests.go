@@ -18,8 +18,11 @@ import (
 // mostQuoted is how many log lines a story of guests has.
 const mostQuoted = 3
 
-// guestHeadlines are those of the failures that only a guest has.
-var guestHeadlines = map[string]string{"exit": "%v exits", "deadlock": "%v is deadlocked", "hang": "%v is in a busy loop"}
+// guestHeadlines are those of the failures that only a guest has, by the property up to its colon.
+var guestHeadlines = map[string]string{
+	"exit": "%v exits", "deadlock": "%v is deadlocked", "hang": "%v is in a busy loop",
+	"always:": "an assertion is false on %v", "unreachable:": "%v reaches code that it must not",
+}
 
 // systemCalls puts the kernel's words about a disk into those of a guest.
 var systemCalls = strings.NewReplacer("no env.SyncDir", "no fsync of its directory", "its env.SyncDir", "the fsync of its directory", " Sync", " fsync")
@@ -43,7 +46,7 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, why explain.Result)
 	if len(chosen(moments)) == 1 {
 		moments = t.beginning(v, ops, moments[0])
 	}
-	if text, ok := guestHeadlines[v.Property]; ok && len(v.Nodes) > 0 {
+	if text, ok := guestHeadlines[strings.SplitAfter(v.Property, ":")[0]]; ok && len(v.Nodes) > 0 {
 		v.Headline = fmt.Sprintf(text, v.Nodes[0])
 	}
 	return t.story(v.Property, headline(v, ops), v.Detail, moments)
@@ -117,6 +120,11 @@ var (
 	quoted   = regexp.MustCompile(`"([^"]+)"`)
 	alarming = regexp.MustCompile(`(?i)\b(warn|error|fail|fatal|corrupt|timeout)`)
 )
+
+// logLine is a guest's line as a story quotes it.
+func logLine(text string) string {
+	return fit(strings.Join(strings.Fields(printable(guesttrace.Message(text))), " "), 140)
+}
 
 // guestEvent is event for a run with guests: a change of role, or else a log line, or else the data that arrived.
 func (t *Teller) guestEvent(r *sim.Record, was, now belief, subject string) moment {

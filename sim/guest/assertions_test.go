@@ -40,7 +40,7 @@ func init() {
 
 func TestAssertionsAreProperties(t *testing.T) {
 	for program, want := range map[string]string{
-		"always":                `^always: one leader; the assertion at \S+assertions_test.go:\d+ is false, with {"term":7}$`,
+		"always":                `^always: one leader; the assertion at assertions_test.go:\d+ is false, with {"term":7}$`,
 		"always or unreachable": `^always: one leader; the assertion at \S+ is false$`,
 		"rich assertion":        `^always: ordered; .* is false, with {"left":3,"right":2}$`,
 		"unreachable":           `^unreachable: log truncated; the assertion at \S+ was reached$`,

@@ -127,6 +127,8 @@ func (t *teller) rest(r *sim.Record) {
 	case isBanner(r.Kind):
 		t.flush()
 		t.put(bannerLine, r, banner(r))
+	case r.Kind == sim.KindLog && t.guests:
+		t.put(stepLine, r, fmt.Sprintf("%v logs: %s", r.Node, phrase.Cut(phrase.Printable(guesttrace.Message(r.Text)), 3*longest)))
 	case r.Kind == sim.KindLog: // "n1: …" is a timer here
 		t.put(stepLine, r, fmt.Sprintf("%v logs: %s", r.Node, t.event(r).Action()))
 	case r.Kind == sim.KindRestart, r.Kind == sim.KindUpgrade, r.Kind == sim.KindWipe, r.Kind == sim.KindClock,

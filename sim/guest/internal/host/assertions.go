@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"path"
 
 	"distsim/internal/guests"
 )
@@ -69,7 +70,7 @@ func (n *node) assert(a *assertion) {
 }
 
 func (a *assertion) describe(what string) string {
-	text := fmt.Sprintf("the assertion at %s:%d %s", a.Location.File, a.Location.Line, what)
+	text := fmt.Sprintf("the assertion at %s:%d %s", path.Base(a.Location.File), a.Location.Line, what)
 	if details := string(a.Details); details != "" && details != "null" && details != "{}" {
 		text += fmt.Sprintf(", with %.1000s", details)
 	}

@@ -1,4 +1,4 @@
-package story
+package guesttrace
 
 import "testing"
 
@@ -6,13 +6,13 @@ func TestLogLinesLoseTheirPreamble(t *testing.T) {
 	for line, want := range map[string]string{
 		`2024/01/01 00:00:00 listening on :7000`:    "listening on :7000",
 		`[100] 2024/01/01 00:00:00.120 [INF] Ready`: "[INF] Ready",
-		`{"level":"warn","ts":"2024-01-01T00:00:00Z","caller":"wal.go:7","msg":"slow fsync","took":1.5,"error":"a\nb"}`: `WARN slow fsync took=1.5 error=a b`,
+		`{"level":"warn","ts":"2024-01-01T00:00:00Z","caller":"wal.go:7","msg":"slow fsync","took":1.5,"error":"a\nb"}`: "WARN slow fsync took=1.5 error=a\nb",
 		`{"@message":"elected","@level":"info","term":2}`:                                                               "INFO elected term=2",
 		`{"msg":"cut short","data":"abc`:                                                                                "cut short",
 		`{"key":"k","value":1}`:                                                                                         `{"key":"k","value":1}`,
 		`{not JSON}`:                                                                                                    `{not JSON}`,
 	} {
-		if got := logLine(line); got != want {
+		if got := Message(line); got != want {
 			t.Errorf("%s is quoted as %q, want %q", line, got, want)
 		}
 	}

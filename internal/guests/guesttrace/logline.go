@@ -1,4 +1,4 @@
-package story
+package guesttrace
 
 import (
 	"encoding/json"
@@ -7,15 +7,15 @@ import (
 	"strings"
 )
 
-// timestamp is how most loggers begin a line. The story has the time already.
+// timestamp is how most loggers begin a line. Its record has the time already.
 var timestamp = regexp.MustCompile(`^(time=|\[\d+\] )?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d\S*\s+`)
 
-// logLine is a guest's line as a story quotes it.
-func logLine(text string) string {
-	if plain, ok := fromJSON(text); ok {
-		text = plain
+// Message is a guest's log line without what its logger puts before the message.
+func Message(line string) string {
+	if plain, ok := fromJSON(line); ok {
+		return strings.TrimSpace(plain)
 	}
-	return fit(strings.Join(strings.Fields(printable(timestamp.ReplaceAllString(text, ""))), " "), 140)
+	return timestamp.ReplaceAllString(line, "")
 }
 
 // The keys of slog, zap, zerolog, logrus and hclog, without hclog's @.
