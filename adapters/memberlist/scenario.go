@@ -1,8 +1,8 @@
 // Package memberlist runs HashiCorp's gossip library, unmodified, under the simulator. Copy it to test a system that
 // is eventually consistent: this file is the cluster, the faults and the checker, and node/ is the application.
 //
-//	go test                                                  # a few seeds of the current release
-//	go run ./simctl hunt memberlist --set release=v0.1.0     # an old release deadlocks
+//	go test                                               # a few seeds of the current release
+//	go run ./simctl hunt memberlist --set release=v0.1.0  # an old release deadlocks
 package memberlist
 
 import (

@@ -21,7 +21,7 @@ import (
 // Scenario checks that a synced write survives a crash, and so does whatever Open has recovered. The program itself
 // asserts that Open succeeds, and that a recovered database or a checkpoint holds a prefix of whole batches.
 //
-// The defaults avoid two defects of v2.1.7: see disk=posix and early-checkpoint=true in sweep_test.go.
+// The defaults avoid three defects of v2.1.7, which sweep_test.go describes: disk=posix and early-checkpoint=true find them.
 func Scenario() *scenarios.Scenario {
 	return &scenarios.Scenario{
 		Name:  "pebble",

@@ -43,7 +43,7 @@ func Repeats(t *testing.T, s *scenarios.Scenario) {
 type Bug struct {
 	Plan     string // the file of a shrunk run; its parameter "release" has the bug
 	Property string // that it violates
-	Fixed    string // the later release
+	Fixed    string // the later release; "": none has a fix yet
 	Seeds    int    // within which a hunt finds the bug
 
 	Set []string // what that hunt sets beside the release, as name=value
@@ -67,6 +67,9 @@ func (b Bug) Check(t *testing.T, s *scenarios.Scenario) {
 		if b.hunt(t, s, broken, property) == 0 {
 			t.Errorf("no seed up to %d violates %q on %s", b.Seeds, property, broken)
 		}
+	}
+	if b.Fixed == "" {
+		return
 	}
 	if violates(replayed(t, s, plan, b.Fixed), property) {
 		t.Errorf("%s violates %q on %s, which has the fix", b.Plan, property, b.Fixed)
