@@ -62,6 +62,15 @@ func TestSweepStressPrintsAnExactReplay(t *testing.T) {
 	}
 }
 
+func TestSweepStressIsInconclusiveWithoutASupportedTest(t *testing.T) {
+	in, _, _ := stressed(t)
+	for pattern, code := range map[string]int{"TakesLong|Skips": 3, "TakesLong|Skips|PassMain": 0} {
+		if r := in.run("stress", "./features", "--run", pattern, "--seeds", "1-2"); r.code != code || !strings.Contains(r.stdout, "skipped: TestSkips") {
+			t.Errorf("%s: exit code %d, want %d and the skipped test\n%s%s", pattern, r.code, code, r.stdout, r.stderr)
+		}
+	}
+}
+
 func TestSweepStressReplaysUnderDelve(t *testing.T) {
 	if _, err := exec.LookPath("dlv"); err != nil {
 		t.Skip(err)

@@ -47,7 +47,7 @@ func stressExit(rep *stress.Report) int {
 		return exitInterrupted
 	case rep.Count(stress.Fail) > 0:
 		return exitUnexpected
-	case rep.Count(stress.NotRun) > 0:
+	case rep.Count(stress.NotRun) > 0, rep.Count(stress.Unsupported) > 0 && rep.Count(stress.Pass) == 0:
 		return exitInconclusive
 	}
 	return exitOK
