@@ -125,17 +125,29 @@ func (j *job) compile() error {
 	wait.Go(func() { inspection = j.inspect() })
 	_, err := j.run(append(args, j.Package)...)
 	wait.Wait()
-	if err != nil {
-		return cmp.Or(j.needsCgo(), err)
+	switch {
+	case err == nil:
+		return inspection
+	case strings.Contains(err.Error(), "# "+antithesisSDK+"/") && strings.HasSuffix(j.tags(), enableSDK):
+		fmt.Fprintf(os.Stderr, "guest: the assertions of %s are not checked: its Antithesis SDK needs cgo; v0.5.0 and later do not\n", j.Package)
+		j.Tags = strings.ReplaceAll(j.tags(), enableSDK, disableSDK)
+		return j.compile()
 	}
-	return inspection
+	return cmp.Or(j.needsCgo(), err)
 }
+
+// The Antithesis SDK and its build tags. Some of its versions are enabled by default, and others are not.
+const (
+	antithesisSDK = "github.com/antithesishq/antithesis-sdk-go"
+	enableSDK     = "enable_antithesis_sdk"
+	disableSDK    = "no_antithesis_sdk"
+)
 
 // tags are the target's build tags, or else those of GOFLAGS. The one that enables the Antithesis SDK is added.
 func (j *job) tags() string {
 	tags := strings.FieldsFunc(cmp.Or(j.Tags, j.tools.tags), func(r rune) bool { return r == ',' || r == ' ' })
-	if !slices.Contains(tags, "no_antithesis_sdk") {
-		tags = append(tags, "enable_antithesis_sdk")
+	if !slices.Contains(tags, disableSDK) {
+		tags = append(tags, enableSDK)
 	}
 	return strings.Join(tags, ",")
 }

@@ -2,6 +2,7 @@ package build
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -45,6 +46,23 @@ func TestWhatCannotBeBuilt(t *testing.T) {
 				t.Errorf("error %v; want %q, unsupported %t", err, c.want, c.skips)
 			}
 		})
+	}
+}
+
+func TestAntithesisSDKThatNeedsCgoIsDisabled(t *testing.T) {
+	for _, enabled := range []string{"enable_antithesis_sdk", "!no_antithesis_sdk"} {
+		sdk := module(t, map[string]string{
+			"on.go":  "//go:build " + enabled + "\n\npackage assert\nvar _ = inCgoFile\n",
+			"doc.go": "package assert\n",
+		})
+		dir := module(t, map[string]string{"a.go": "package main\nimport _ \"" + antithesisSDK + "/assert\"\nfunc main() {}\n"})
+		mod := fmt.Sprintf("module example.com/m\ngo 1.26\nrequire %s/assert v0.4.3\nreplace %[1]s/assert => %q\n", antithesisSDK, sdk)
+		if err := os.WriteFile(filepath.Join(dir, "go.mod"), []byte(mod), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := Build(Target{Dir: dir, Package: "."}); err != nil {
+			t.Errorf("enabled by %s: %v", enabled, err)
+		}
 	}
 }
 
