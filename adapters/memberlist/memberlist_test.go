@@ -12,7 +12,7 @@ func TestMemberlist(t *testing.T) {
 	simtest.Run(t, simtest.Config{System: Scenario(), Seeds: 3, Repeat: 1}, nil)
 }
 
-func TestPartitionLastsWithoutRejoin(t *testing.T) {
+func TestClusterStaysSplitWithoutRejoin(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("guests need Linux")
 	}

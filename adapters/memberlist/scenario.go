@@ -19,6 +19,8 @@ import (
 
 // Scenario checks that membership is eventually consistent, as memberlist's README says: once faults and changes
 // have stopped, every live node lists exactly the live nodes, each with its latest metadata.
+//
+// The defaults avoid a defect of v0.7.0, which sweep_test.go describes: it needs retry-create=false.
 func Scenario() *scenarios.Scenario {
 	return &scenarios.Scenario{
 		Name:  "memberlist",
@@ -27,6 +29,7 @@ func Scenario() *scenarios.Scenario {
 			{Name: "release", Kind: scenarios.Choice, Default: "v0.7.0", Words: releases, Keep: true, Help: "the version of the library"},
 			{Name: "nodes", Default: "5", Min: 2, Max: 9, Help: "servers"},
 			{Name: "rejoin", Kind: scenarios.Bool, Default: "true", Help: "false: a node joins only once, after its start"},
+			{Name: "retry-create", Kind: scenarios.Bool, Default: "true", Help: "false: a node does not work around a race in Create"},
 		},
 		Declare: func(v scenarios.Values) scenarios.Declaration {
 			return scenarios.Declaration{Model: model, Chaos: chaos, Quiet: 2 * bound(v.Int("nodes")), AllowNoSuccess: true}
@@ -50,7 +53,7 @@ var model = faults.Model{
 	Stall: 100 * time.Millisecond, LossPPM: 500_000, DuplicatePPM: 200_000, Delay: time.Second, Window: time.Second,
 }
 
-// The configuration. Its timers are shorter than memberlist's defaults, so that a run is short.
+// The timers are shorter than memberlist's defaults, so that a run is short.
 const (
 	chaos        = 8 * time.Second // the fault phase
 	busy         = 4 * time.Second // for how long after its start a node makes changes
@@ -77,8 +80,8 @@ func build(b *scenarios.Build) {
 		{Match: regexp.MustCompile(`^(?P<state>settled)$`)},
 	}
 	args := []string{
-		"-bind={ip}", fmt.Sprint("-rejoin=", b.Values.Bool("rejoin")), fmt.Sprint("-busy=", busy),
-		fmt.Sprint("-probe=", probe), fmt.Sprint("-push-pull=", pushPull), fmt.Sprint("-awareness=", awareness),
+		"-bind={ip}", fmt.Sprint("-rejoin=", b.Values.Bool("rejoin")), fmt.Sprint("-retry-create=", b.Values.Bool("retry-create")),
+		fmt.Sprint("-busy=", busy), fmt.Sprint("-probe=", probe), fmt.Sprint("-push-pull=", pushPull), fmt.Sprint("-awareness=", awareness),
 		fmt.Sprint("-suspicion=", suspicion), fmt.Sprint("-suspicion-max=", suspicionMax),
 	}
 	nodes := b.Values.Int("nodes")
@@ -90,7 +93,8 @@ func build(b *scenarios.Build) {
 	}
 	b.World.AddInvariant(sim.AssertQuiet("members-converge", bound(nodes), agree))
 	b.World.AddClient(sim.Go(func(p *sim.Proc) { // a run ends with its clients: this one saves waiting for the bound
-		for p.Sleep(chaos); agree(b.World) != nil; {
+		p.Sleep(chaos)
+		for agree(b.World) != nil {
 			p.Sleep(probe)
 		}
 	}))

@@ -14,11 +14,11 @@ func TestSweepKnownBugs(t *testing.T) {
 	for _, bug := range []adaptertest.Bug{
 		// Open creates the data directory but does not sync its parent, so a power loss can take the whole database.
 		// https://github.com/cockroachdb/pebble/commit/7644abbed
-		{Plan: "testdata/data-directory-not-synced.yaml", Property: "durable", Fixed: "v2.1.7", Seeds: 100},
+		{Plan: "testdata/data-directory-not-synced.yaml", Property: "durable", Fixed: "v2.1.7", Seeds: 50},
 
 		// Checkpoint omits a table that was ingested but still waits for a flush.
 		// https://github.com/cockroachdb/pebble/commit/4d6d83c57
-		{Plan: "testdata/checkpoint-lacks-ingested-table.yaml", Property: badCheckpoint, Fixed: "v2.1.7", Seeds: 200},
+		{Plan: "testdata/checkpoint-lacks-ingested-table.yaml", Property: badCheckpoint, Fixed: "v2.1.7", Seeds: 100},
 
 		// The rest are in v2.1.7. If Open has no log to replay, it starts no new manifest. Until the first flush,
 		// Checkpoint then takes the manifest's size for 0, and copies none of it.

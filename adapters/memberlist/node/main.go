@@ -20,6 +20,7 @@ var (
 	config = memberlist.DefaultLocalConfig()
 	busy   = flag.Duration("busy", 0, "for how long it makes changes")
 	rejoin = flag.Bool("rejoin", true, "keep joining the peers that are not members")
+	retry  = flag.Bool("retry-create", true, "start again if Create returns a list that lacks the node itself")
 )
 
 func main() {
@@ -74,6 +75,11 @@ func start() *node {
 	if err != nil {
 		panic(err)
 	}
+	if *retry && !slices.ContainsFunc(list.Members(), func(m *memberlist.Node) bool { return m.Name == c.Name }) {
+		fmt.Println("Create has lost its race with a message about this node")
+		_ = list.Shutdown()
+		return start()
+	}
 	n.list, n.announced = list, true
 	n.maintain()
 	return n
@@ -115,9 +121,7 @@ func (n *node) stop() {
 		_ = n.list.Leave(2 * config.ProbeInterval) // after a timeout the others have to detect a failure
 	}
 	fmt.Println("shutting down")
-	if err := n.list.Shutdown(); err != nil {
-		panic(err)
-	}
+	_ = n.list.Shutdown()
 	fmt.Println("self: gone")
 }
 
