@@ -41,8 +41,11 @@ func sightings(h []history.Op) (all []sighting) {
 	return all
 }
 
-// linearizable checks that numbers and messages match one to one, and that the numbers follow real time.
-// It needs no search, because the servers tell the number of every message.
+// linearizable checks that each number has one message, and that the numbers follow real time. It needs no search,
+// because the servers tell the number of every message.
+//
+// A message may have several numbers, since JetStream promises "at least once" without a message ID. A publish is also
+// routed to a deposed leader behind a partition, which stores that copy if it arrives when it leads again.
 func linearizable(h []history.Op) checker.Result {
 	all, byNumber, byMessage := sightings(h), map[int]sighting{}, map[string]sighting{}
 	for _, s := range all {
@@ -51,10 +54,8 @@ func linearizable(h []history.Op) checker.Result {
 		} else if first.message != s.message {
 			return violated("lost message", fmt.Sprintf("%v and %v", first, s), *s.op, *first.op)
 		}
-		if first, ok := byMessage[s.message]; !ok {
+		if first, ok := byMessage[s.message]; !ok || s.sequence < first.sequence {
 			byMessage[s.message] = s
-		} else if first.sequence != s.sequence && s.message != "" {
-			return violated("duplicate message", fmt.Sprintf("%v and %v", first, s), *s.op, *first.op)
 		}
 	}
 	for _, op := range h {

@@ -56,7 +56,7 @@ func TestChecker(t *testing.T) {
 		{"number reused", "lost message", []history.Op{publish(10, "a", 1), publish(20, "b", 1)}},
 		{"gap", "lost message", []history.Op{publish(10, "a", 1), publish(20, "b", 2), read(30, "", "b")}},
 		{"replicas differ", "lost message", []history.Op{inDoubt(10, "a"), inDoubt(11, "b"), read(20, "a"), read(30, "b")}},
-		{"stored twice", "duplicate message", []history.Op{publish(10, "a", 1), read(20, "a", "a")}},
+		{"stored twice", "", []history.Op{publish(10, "a", 1), read(20, "a", "a")}},
 		{"numbers decrease", "reordered message", []history.Op{publish(10, "a", 2), publish(20, "b", 1)}},
 		{"early effect", "reordered message", []history.Op{publish(10, "a", 2), inDoubt(20, "b"), read(30, "b", "a")}},
 	} {
