@@ -27,7 +27,7 @@ func Scenario() *scenarios.Scenario {
 		Name:  "etcd",
 		Shows: "etcd, unmodified, with crashes of any number of members, partitions and pauses",
 		Params: []scenarios.Param{
-			{Name: "release", Kind: scenarios.Choice, Default: "v3.7.5", Words: releases, Help: "the version of the server"},
+			{Name: "release", Kind: scenarios.Choice, Default: "v3.7.5", Words: releases, Keep: true, Help: "the version of the server"},
 			{Name: "members", Default: "3", Min: 1, Max: 7, Draw: []string{"1", "3", "3", "3"}, Help: "servers"},
 			{Name: "operations", Default: "100", Min: 1, Max: 10_000, Help: "operations of each of the three clients"},
 			{Name: "maintain", Kind: scenarios.Bool, Default: "false", Draw: []string{"false", "true"}, Help: "clients also compact and defragment"},
@@ -67,6 +67,7 @@ func build(b *scenarios.Build) {
 		endpoints = append(endpoints, fmt.Sprintf("n%d:2379", n+1))
 	}
 	server := guest.Package("go.etcd.io/etcd/server/v3@" + b.Values.Choice("release"))
+	server.Env = []string{"GOGC=400"} // faster, and the same run
 	server.Views = []guest.Pattern{{Match: role}}
 	for range peers {
 		b.World.AddServer(server.Node(

@@ -26,7 +26,7 @@ func Scenario() *scenarios.Scenario {
 		Name:  "nats",
 		Shows: "NATS JetStream, unmodified, with crashes of any number of servers, partitions and pauses",
 		Params: []scenarios.Param{
-			{Name: "release", Kind: scenarios.Choice, Default: "v2.15.3", Words: releases, Help: "the version of the server"},
+			{Name: "release", Kind: scenarios.Choice, Default: "v2.15.3", Words: releases, Keep: true, Help: "the version of the server"},
 			{Name: "sync", Kind: scenarios.Choice, Default: "always", Words: intervals, Draw: intervals, Help: "sync_interval; with always, crashes include power loss"},
 			{Name: "power-loss", Kind: scenarios.Bool, Default: "false", Help: "crashes include power loss with any sync_interval, which can lose messages"},
 			{Name: "operations", Default: "40", Min: 1, Max: 10_000, Help: "operations of each of the three clients during the faults"},

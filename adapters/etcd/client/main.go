@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/antithesishq/antithesis-sdk-go/assert"
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
 
@@ -24,19 +25,16 @@ var (
 
 type client struct {
 	*clientv3.Client
-	revision int64 // the highest that a response has had
+	revision int64 // the least that the next response can have
 }
 
 func main() {
 	flag.Parse()
-	etcd, err := clientv3.New(clientv3.Config{Endpoints: flag.Args(), Logger: zap.NewNop()})
-	if err != nil {
-		panic(err)
-	}
+	c := &client{Client: dial(flag.Args()...)}
 	if *maintain {
-		go maintenance(etcd)
+		go maintenance(c.Client)
 	}
-	c, seen := &client{Client: etcd}, map[string]string{} // by key, so that some swaps succeed
+	seen := map[string]string{} // by key, so that some swaps succeed
 	for range *operations {
 		time.Sleep(rand.N(2 * *over / time.Duration(*operations)))
 		op := ops.Op{Kind: ops.Get, Key: fmt.Sprint("k", rand.N(4))}
@@ -46,37 +44,72 @@ func main() {
 		case n <= 3:
 			op.Kind, op.Value = ops.Put, guest.Unique()
 		}
-		if r, _ := guest.Do(op, func() (ops.Result, error) { return c.call(op) }); r.Found {
+		if r, _ := c.do(op); r.Found {
 			seen[op.Key] = r.Value
 		}
 	}
+	for _, member := range rand.Perm(flag.NArg()) { // final reads: the client may not have reconnected to all members
+		c.Client = dial(flag.Arg(member))
+		for range 20 {
+			if _, err := c.do(ops.Op{Kind: ops.Get, Key: fmt.Sprint("k", rand.N(4))}); err == nil {
+				break
+			}
+		}
+		c.Close()
+	}
+}
+
+func dial(endpoints ...string) *clientv3.Client {
+	c, err := clientv3.New(clientv3.Config{Endpoints: endpoints, Logger: zap.NewNop()})
+	if err != nil {
+		panic(err)
+	}
+	return c
+}
+
+// do records an operation for the checker. It also checks that the revision is a logical clock of the whole store,
+// which reveals a member that has skipped or repeated a write, even after that key is overwritten.
+func (c *client) do(op ops.Op) (ops.Result, error) {
+	var header *pb.ResponseHeader
+	result, err := guest.Do(op, func() (result ops.Result, err error) {
+		result, header, err = c.call(op)
+		return result, err
+	})
+	if header != nil {
+		if op.Kind == ops.Put {
+			c.revision++ // each write has a new one
+		}
+		assert.Always(header.Revision >= c.revision, "revisions increase",
+			map[string]any{"least": c.revision, "got": header.Revision, "member": fmt.Sprintf("%x", header.MemberId)})
+		c.revision = header.Revision
+	}
+	return result, err
 }
 
 // call sends one operation. After an error a write may still take effect, which is what guest.Do assumes.
-func (c *client) call(op ops.Op) (ops.Result, error) {
+func (c *client) call(op ops.Op) (ops.Result, *pb.ResponseHeader, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), 300*time.Millisecond)
 	defer cancel()
-	get, put := clientv3.OpGet(op.Key), clientv3.OpPut(op.Key, op.Value)
 	switch op.Kind {
 	case ops.Put:
 		r, err := c.Put(ctx, op.Key, op.Value)
-		if err == nil {
-			c.observe(r.Header.Revision, r.Header.MemberId)
+		if err != nil {
+			return ops.Result{}, nil, err
 		}
-		return ops.Result{OK: true}, err
+		return ops.Result{OK: true}, r.Header, nil
 	case ops.CAS:
-		r, err := c.Txn(ctx).If(clientv3.Compare(clientv3.Value(op.Key), "=", op.Expect)).Then(put).Else(get).Commit()
+		r, err := c.Txn(ctx).If(clientv3.Compare(clientv3.Value(op.Key), "=", op.Expect)).
+			Then(clientv3.OpPut(op.Key, op.Value)).Else(clientv3.OpGet(op.Key)).Commit()
 		if err != nil || r.Succeeded {
-			return ops.Result{OK: true}, err
+			return ops.Result{OK: true}, nil, err
 		}
-		return found((*clientv3.GetResponse)(r.Responses[0].GetResponseRange())), nil
+		return found((*clientv3.GetResponse)(r.Responses[0].GetResponseRange())), nil, nil
 	}
 	r, err := c.Get(ctx, op.Key) // linearizable, unless it has the option WithSerializable
 	if err != nil {
-		return ops.Result{}, guest.Refused(err) // a read has no effect
+		return ops.Result{}, nil, guest.Refused(err) // a read has no effect
 	}
-	c.observe(r.Header.Revision, r.Header.MemberId)
-	return found(r), nil
+	return found(r), r.Header, nil
 }
 
 func found(r *clientv3.GetResponse) ops.Result {
@@ -84,14 +117,6 @@ func found(r *clientv3.GetResponse) ops.Result {
 		return ops.Result{}
 	}
 	return ops.Result{Value: string(r.Kvs[0].Value), Found: true}
-}
-
-// observe checks that the revision is a logical clock of the whole store. It reveals a member that has skipped or
-// repeated a write, even after that key is overwritten.
-func (c *client) observe(revision int64, member uint64) {
-	assert.Always(revision >= c.revision, "revisions never decrease",
-		map[string]any{"before": c.revision, "now": revision, "member": fmt.Sprintf("%x", member)})
-	c.revision = revision
 }
 
 // maintenance never changes what keys hold, so the history does not need it and its errors do not matter.
