@@ -5,6 +5,7 @@
 // one that is not simulated fails with ENOSYS, and is reported.
 //
 // It exports nothing, so that a change here does not rebuild the packages that depend on package time.
+// A change of its imports does.
 package linux
 
 import (
