@@ -105,6 +105,8 @@ func arrows() []Arrow {
 			"limits and escaping know nothing of what is read or printed"},
 		{"distsim/internal/...", []string{"std", "distsim/sim", "distsim/sim/run/...", "distsim/internal/..."},
 			"what go test and simctl share knows neither of them"},
+		{"distsim/internal/adaptertest", []string{"std", "distsim/sim", "distsim/faults/...", "distsim/scenarios", "distsim/sim/simtest/sweep"},
+			"it runs the scenarios of adapters, and knows none of their systems"},
 		{"distsim/testdata/zoo", []string{"std"},
 			"patches are data"},
 		{"distsim/testdata/bugswitch", []string{"std"},
