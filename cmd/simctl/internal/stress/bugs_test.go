@@ -24,19 +24,38 @@ func bugs(t *testing.T) *Package {
 // No goroutine stalls between two atomic operations, so this bug is out of reach.
 const missed = "TestBugAtomicLimit"
 
-// TestSweepFindsTheBugs logs a table that compares the seeds with go test -count, which gets as much wall time as they took.
+// bugSeeds is within how many seeds each other bug must be found.
+const bugSeeds = 1000
+
 func TestSweepFindsTheBugs(t *testing.T) {
-	const seeds = 1000
 	p := bugs(t)
 	tests := newSweep(t, p, "^TestBug", 1, 1).Tests
 	if len(tests) != 20 {
 		t.Fatalf("there are %d bugs, want 20", len(tests))
 	}
+	for _, test := range tests {
+		found := test.Name == missed
+		for seed := uint64(1); !found && seed <= bugSeeds; seed++ {
+			found = must(p.Run(usual.Attempt(test, seed)))(t).Kind != ""
+		}
+		if !found {
+			t.Errorf("%s passes every seed", test.Name)
+		}
+	}
+}
+
+// TestSweepBesideGoTest logs a table that compares the seeds with go test -count, which gets as much wall time as they took.
+func TestSweepBesideGoTest(t *testing.T) {
+	if sweep.Sampled() {
+		t.Skip("a measurement that takes minutes: only whole sweeps make it")
+	}
+	p := bugs(t)
+	tests := newSweep(t, p, "^TestBug", 1, 1).Tests
 	native := filepath.Join(t.TempDir(), "bugs.test")
 	must(child.Go(t.Context(), "", nil, "test", "-c", "-vet=off", "-o", native, p.ImportPath))(t)
 	for _, test := range tests {
 		start, first, failed := time.Now(), "none", 0
-		for seed := uint64(1); seed <= seeds; seed++ {
+		for seed := uint64(1); seed <= bugSeeds; seed++ {
 			if must(p.Run(usual.Attempt(test, seed)))(t).Kind == "" {
 				continue
 			}
@@ -45,7 +64,7 @@ func TestSweepFindsTheBugs(t *testing.T) {
 			}
 		}
 		took := since(start)
-		t.Logf("%-28s %3d of %d seeds fail in %v, first: %s; go test -count: %s", test.Name, failed, seeds, took, first, repeat(t, native, test, took))
+		t.Logf("%-28s %3d of %d seeds fail in %v, first: %s; go test -count: %s", test.Name, failed, bugSeeds, took, first, repeat(t, native, test, took))
 		if failed == 0 && test.Name != missed {
 			t.Errorf("%s passes every seed", test.Name)
 		}
