@@ -55,7 +55,8 @@ func TestAssertionsAreProperties(t *testing.T) {
 }
 
 func TestAssertionsAreCoverage(t *testing.T) {
-	system := run.System{Chaos: time.Second, Build: func(s *run.Setup) { s.World.AddClient(named.Node("assertions hold")) }}
+	system := run.System{Chaos: time.Second, Build: func(s *run.Setup) { s.World.AddClient(named.Node("assertions hold")) },
+		Demand: []run.Demand{{Mark: "retried"}, {Mark: "compacted"}}}
 	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1}, run.Options{})
 	if err != nil || len(r.Findings) > 0 {
 		t.Fatal(err, r)
@@ -66,5 +67,8 @@ func TestAssertionsAreCoverage(t *testing.T) {
 	}
 	if slices.Sort(got); !slices.Equal(got, []string{"compacted 0", "in the catalog 0", "retried 1", "started 1"}) {
 		t.Errorf("probes %q", got)
+	}
+	if d := r.Coverage.Demands; len(d) != 2 || d[0].Met != 1 || d[1].Met != 0 {
+		t.Errorf("required coverage %+v, want only the first met", d)
 	}
 }
