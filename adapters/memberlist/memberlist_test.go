@@ -1,10 +1,10 @@
 package memberlist
 
 import (
-	"runtime"
 	"testing"
 
 	"distsim/faults"
+	"distsim/sim/guest"
 	"distsim/sim/simtest"
 )
 
@@ -13,9 +13,7 @@ func TestMemberlist(t *testing.T) {
 }
 
 func TestClusterStaysSplitWithoutRejoin(t *testing.T) {
-	if runtime.GOOS != "linux" {
-		t.Skip("guests need Linux")
-	}
+	guest.Build(t, "./node") // skips where guests cannot run
 	cfg := simtest.Config{System: Scenario(), Params: []faults.Param{{Name: "rejoin", Value: "false"}}}
 	for seed := uint64(1); seed <= 50; seed++ {
 		if o := simtest.Try(cfg, seed, nil); o.Failed() {
