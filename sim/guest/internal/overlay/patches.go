@@ -35,7 +35,7 @@ var removed = []string{"runtime/timeasm.go", "runtime/timestub.go", "runtime/tim
 
 // patches lists all edits. None adds a line, so stacks and debuggers show the lines of the real source.
 func patches() []patch {
-	return slices.Concat(scheduler(), locks(), oneThread(), clocks(), randomness(), collector(), machine(), systemCalls(), speed())
+	return slices.Concat(scheduler(), locks(), oneThread(), clocks(), randomness(), mapOrder(), collector(), machine(), systemCalls(), speed())
 }
 
 func scheduler() []patch {
@@ -97,13 +97,14 @@ func oneThread() []patch {
 			replace(proc, "main", "if haveSysmon {", "if false {"),
 			replace(proc, "schedinit", "if procresize(procs) != nil", "procs = 1; if procresize(procs) != nil"),
 			prepend("runtime/netpoll.go", "netpollGenericInit", "return"),
-			prepend("runtime/sigqueue.go", "signal_recv", "simAwaitSignal()"),
+			prepend("runtime/sigqueue.go", "signal_recv", "return simAwaitSignal()"),
+			prepend("runtime/sigqueue.go", "signalWaitUntilIdle", "for simSignals.pending != 0 { Gosched() }; return"),
 			prepend("runtime/cpuprof.go", "SetCPUProfileRate", "return"),
 			prepend("runtime/cpuprof.go", "runtime_pprof_readProfile", "return nil, nil, true"),
 			prepend("runtime/trace.go", "StartTrace", `return errorString("tracing is not supported in a distsim guest")`),
 		},
 		prependEach(proc, "return", "LockOSThread", "UnlockOSThread", "lockOSThread", "unlockOSThread", "wakeNetPoller", "defaultGOMAXPROCSUpdateEnable"),
-		prependEach("runtime/sigqueue.go", "return", "signal_enable", "signal_disable", "signal_ignore", "signalWaitUntilIdle"),
+		prependEach("runtime/signal_unix.go", "return", "sigenable", "sigdisable", "sigignore"),
 	)
 }
 
@@ -122,20 +123,10 @@ func clocks() []patch {
 }
 
 func randomness() []patch {
-	const maps, trie = "internal/runtime/maps/", "internal/sync/hashtriemap.go"
 	all := []patch{
 		replace("runtime/rand.go", "randinit", "globalRand.state.Init(*seed)", "simSeed(seed); globalRand.state.Init(*seed)"),
 		prepend("runtime/vgetrandom_linux.go", "vgetrandomInit", "return"),
 		replace("runtime/time.go", "timer.maybeAdd", "cheaprand()", "simPick(1<<31)"),
-
-		replace(maps+"table.go", "Iter.Init", "it.clearSeq = m.clearSeq", "it.clearSeq = m.clearSeq; it.simInit()"),
-		prepend(maps+"table.go", "Iter.Next", "if it.dirIdx == simSnapshot { it.simNext(); return }"),
-		prepend(maps+"map.go", "Map.PutSlot", "simAssign(typ, key)"),
-		prepend(maps+"runtime.go", "runtime_mapassign", "simAssign(typ, key)"),
-		prepend(maps+"runtime_fast64.go", "runtime_mapassign_fast64ptr", "simKey := key; simAssign(typ, abi.NoEscape(unsafe.Pointer(&simKey)))"),
-		replace(trie, "", "\tkey      K\n", "\tkey K; simRank uint64\n"),
-		replace(trie, "newEntryNode", "value: value,", "value: value, simRank: simNextRank(),"),
-		prepend(trie, "HashTrieMap.Range", "ht.init(); ht.simRange(yield); return"),
 	}
 	// A stream of their own, so that one more map does not change the program's next timeout.
 	for _, file := range []string{"math/rand/rand.go", "math/rand/v2/rand.go"} {
@@ -146,6 +137,29 @@ func randomness() []patch {
 		all = append(all, replace("runtime/rand.go", "", link+"\n", link+" runtime.simOwn_"+name+"\n"))
 	}
 	return all
+}
+
+// mapOrder keeps the order of maps and of sync.Map independent of addresses.
+func mapOrder() []patch {
+	const maps, trie = "internal/runtime/maps/", "internal/sync/hashtriemap.go"
+	return append([]patch{
+		replace(maps+"table.go", "", "\ntype table struct {", "\ntype table struct { simList *simList;"),
+		replace(maps+"table.go", "Iter.Init", "it.clearSeq = m.clearSeq", "it.clearSeq = m.clearSeq; it.simInit()"),
+		prepend(maps+"table.go", "Iter.Next", "if it.dirIdx == simListed { it.simNext(); return }"),
+		prepend(maps+"map.go", "Map.replaceTable", "if nt.index == 0 { nt.simList = m.simList() }"),
+		prepend(maps+"map.go", "Map.PutSlot", "simAssign(typ, m, key)"),
+		prepend(maps+"runtime.go", "runtime_mapassign", "simAssign(typ, m, key)"),
+		prepend(maps+"runtime_fast64.go", "runtime_mapassign_fast64ptr", "simKey := key; simAssign(typ, m, abi.NoEscape(unsafe.Pointer(&simKey)))"),
+		prepend(maps+"map.go", "Map.Delete", "m.simDelete(typ)"),
+		prepend(maps+"map.go", "Map.Clear", "m.simClear()"),
+		replace(maps+"map.go", "Map.Clone", "\treturn m\n", "\tm.simCloned(typ); return m\n"),
+
+		replace(trie, "", "\tkey      K\n", "\tkey K; simEnded uint64\n"),
+		replace(trie, "", "\tseed     uintptr\n", "\tseed uintptr; simOrder simOrder[K, V]\n"),
+		prepend(trie, "HashTrieMap.Clear", "ht.simClear()"),
+		prepend(trie, "HashTrieMap.Range", "ht.init(); ht.simRange(yield); return"),
+	}, prependEach(trie, "defer ht.simChanged(key, ht.simEntry(key))", "HashTrieMap.LoadOrStore", "HashTrieMap.Swap",
+		"HashTrieMap.CompareAndSwap", "HashTrieMap.LoadAndDelete", "HashTrieMap.CompareAndDelete")...)
 }
 
 // collector hides from the program when collections happen.
@@ -177,7 +191,7 @@ func machine() []patch {
 func systemCalls() []patch {
 	const linux = "syscall/syscall_linux.go"
 	divert := func(rest string) string {
-		return fmt.Sprintf("{ r, e := simSyscall(trap, a1, a2, a3, %s); return r, 0, Errno(e) }", rest)
+		return fmt.Sprintf("{ r, e := simSyscall(trap, a1, a2, a3, %s); return simResults(r, e, a2, a3) }", rest)
 	}
 	all := slices.Concat(
 		prependEach(linux, divert("0, 0, 0"), "Syscall", "AllThreadsSyscall"),

@@ -18,6 +18,9 @@ var Runtime struct {
 	// clock reaches a deadline; 0 is none.
 	Park func(deadline int64)
 
+	// MayPark reports whether the running code is the program's, and not a timer's callback or the like.
+	MayPark func() bool
+
 	// Ready makes a goroutine runnable if it is in Park.
 	Ready func(Goroutine)
 
@@ -34,6 +37,12 @@ var Runtime struct {
 	// Callers lists the return addresses on the stack, from that of the function that calls it. It is much
 	// faster than runtime.Callers, and does not list inlined calls.
 	Callers func(pcs []uintptr) (n int)
+
+	// StartLine returns the line at which the function of a *runtime.Frame begins.
+	StartLine func(frame unsafe.Pointer) int
+
+	// Signal delivers a signal from 1 to 64. It reports false if the program neither handles nor ignores it.
+	Signal func(n uint32) bool
 
 	// Syscall makes a real system call.
 	Syscall func(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2, errno uintptr)
@@ -75,6 +84,10 @@ var (
 
 	// Stall, if set, is called before each lock or channel operation, and may call Runtime.Park.
 	Stall func()
+
+	// Busy, if set, is called by the first goroutine that must sleep because a step has had too many operations.
+	// It may postpone the end of that sleep.
+	Busy func(until int64) int64
 
 	// Locks, if set, learns what the running goroutine does with a sync.Mutex or sync.RWMutex.
 	Locks interface {
