@@ -11,6 +11,10 @@ import (
 // it are lost while it is down. BeforeEffect, with `after:`, crashes the node inside
 // the step that `after:` names: that effect and all later ones of the step never happen.
 //
+// On the disk of a guest, the model keep-sectors keeps any subset of the sectors of each
+// unsynced write, and may keep the new size of a file without the appended bytes, which then
+// read as zeros. On other disks it is keep-subset. Seeds generate it only in worlds with guests.
+//
 // Healing starts the node again with what its disk has kept. It leaves a node alone
 // that was already down, or that has terminated itself since. A client starts its Proc
 // from the beginning and repeats its work. Its operations get new numbers, the
@@ -46,7 +50,7 @@ func (f Crash) Fields(v Fields) Fault {
 
 func crashModels() []string {
 	var names []string
-	for m := sim.LoseAll; m <= sim.KeepSubset; m++ {
+	for m := sim.LoseAll; m <= sim.KeepSectors; m++ {
 		names = append(names, m.String())
 	}
 	return names
@@ -94,13 +98,18 @@ func (f Crash) Within(m Model) error {
 	return fmt.Errorf("model is %v, allowed are %v", f.Model, m.crashModels())
 }
 
-// Weaker proposes a crash that loses nothing of the disk.
+// Weaker proposes a crash that loses nothing of the disk, and for one that loses single sectors, one that
+// loses whole writes.
 func (f Crash) Weaker() []Fault {
 	var out []Fault
 	if f.Model != sim.KeepAll {
 		keep := f
 		keep.Model = sim.KeepAll
 		out = append(out, keep)
+	}
+	if f.Model == sim.KeepSectors {
+		f.Model = sim.LoseAll
+		out = append(out, f)
 	}
 	return out
 }

@@ -25,8 +25,7 @@ func Generate(m Model, w *sim.World, chaos time.Duration) (*Installed, error) {
 }
 
 func generate(m Model, w *sim.World, chaos time.Duration, x *Excerpt) (*Installed, error) {
-	m = m.generating()
-	m.Servers, m.Clients = w.ServerCount(), len(w.Clients())
+	m = m.in(w)
 	seed := w.Seed()
 	if x != nil {
 		seed = x.Seed

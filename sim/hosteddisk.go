@@ -43,7 +43,7 @@ func (k hostedKernel) ChangeFile(op volume.Op, mayFail bool) error {
 func fillsDisk(r *DiskRule) bool  { return r.Full }
 func failsReads(r *DiskRule) bool { return r.ReadError }
 
-func (k hostedKernel) SyncFile(number int64) error {
+func (k hostedKernel) SyncFile(number int64, dataOnly bool) error {
 	e, d := k.e, &k.e.m.disk
 	if e.dead {
 		return nil
@@ -56,7 +56,7 @@ func (k hostedKernel) SyncFile(number int64) error {
 	if !e.effect() || !e.w.syncNears(e, typ) {
 		return nil
 	}
-	scope := syncScope{hosted: d.volume.Sync(number)}
+	scope := syncScope{hosted: d.volume.Sync(number, dataOnly)}
 	if e.w.syncFails(e, typ, scope) {
 		return ErrIO
 	}
@@ -106,6 +106,8 @@ func (w *World) crashVolume(m *machine, model CrashModel, done uint64) {
 		return
 	case KeepSubset:
 		v.KeepSubset(func(i int) bool { return w.keeps(m, i) }, pick(ForKept))
+	case KeepSectors:
+		v.KeepSectors(sectorsKept(uint64(pick(ForTorn)(1<<30))), pick(ForKept))
 	default:
 		kept, torn := w.survivors(m, model, v.Unsynced())
 		if v.KeepPrefix(kept); torn {
@@ -119,6 +121,18 @@ func (w *World) crashVolume(m *machine, model CrashModel, done uint64) {
 	}
 	v.PowerOff()
 	m.disk.collectStrays()
+}
+
+// sectorsKept expands one draw of a crash into a decision for every sector. Half of the crashes keep or lose whole
+// pages, as a page cache does. One in three loses only an eighth of the data, so that the rest looks complete.
+func sectorsKept(draw uint64) func(change int, off int64) bool {
+	unit, oneIn := []int64{512, 4096}[draw%2], []uint64{2, 2, 8}[draw/2%3]
+	return func(change int, off int64) bool {
+		if off < 0 {
+			return below(drawKeyed(draw, uint64(change), 0, ForKept), 2) > 0
+		}
+		return below(drawKeyed(fold(draw, uint64(off/unit)), uint64(change), 0, ForTorn), oneIn) > 0
+	}
 }
 
 // collectStrays takes over the volume's misdirected writes, to tell them.

@@ -54,7 +54,7 @@ var releases = []string{"v3.5.2", "v3.5.3", "v3.5.4", "v3.5.5", "v3.5.6", "v3.7.
 // model has what the guarantees hold under: they depend on no clock, but on disks that keep what was synced.
 var model = faults.Model{
 	Kinds:       []faults.Kind{"crash", "stall", "pause", "partition", "isolate", "delay", "disk_stall", "clock_offset"},
-	CrashModels: []sim.CrashModel{sim.LoseAll, sim.KeepPrefix, sim.TornTail, sim.KeepSubset, sim.KeepAll},
+	CrashModels: []sim.CrashModel{sim.LoseAll, sim.KeepPrefix, sim.TornTail, sim.KeepSubset, sim.KeepAll, sim.KeepSectors},
 	Moments:     []faults.Moment{{Of: sim.Syncing}, {Of: sim.Synced}},
 	MaxDown:     7, Each: 6, Thorough: true, Least: 50 * time.Millisecond, Most: time.Second,
 	Stall: 20 * time.Millisecond, Delay: 200 * time.Millisecond, Offset: 5 * time.Second,

@@ -50,7 +50,7 @@ func Scenario() *scenarios.Scenario {
 var model = faults.Model{
 	Kinds: []faults.Kind{"crash", "stall", "pause", "partition", "partition_one_way", "isolate", "bridge", "loss", "delay",
 		"disk_stall", "clock_drift", "clock_step"},
-	CrashModels: []sim.CrashModel{sim.LoseAll, sim.KeepPrefix, sim.TornTail, sim.KeepSubset, sim.KeepAll},
+	CrashModels: []sim.CrashModel{sim.LoseAll, sim.KeepPrefix, sim.TornTail, sim.KeepSubset, sim.KeepAll, sim.KeepSectors},
 	Moments:     []faults.Moment{{Of: sim.Syncing}, {Of: sim.Synced}},
 	MaxDown:     3, Each: 6, Thorough: true, Scenes: true, Least: 100 * time.Millisecond, Most: 2 * time.Second,
 	Stall: 20 * time.Millisecond, LossPPM: 100_000, Delay: 200 * time.Millisecond, DriftPPM: 20_000, Step: 5 * time.Second,

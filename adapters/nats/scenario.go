@@ -66,7 +66,7 @@ func model(v scenarios.Values) faults.Model {
 		Stall: 20 * time.Millisecond, Delay: 200 * time.Millisecond,
 	}
 	if v.Choice("sync") == "always" || v.Bool("power-loss") {
-		m.CrashModels = append(m.CrashModels, sim.LoseAll, sim.KeepPrefix, sim.TornTail, sim.KeepSubset)
+		m.CrashModels = append(m.CrashModels, sim.LoseAll, sim.KeepPrefix, sim.TornTail, sim.KeepSubset, sim.KeepSectors)
 	}
 	return m
 }

@@ -31,7 +31,7 @@ func Scenario() *scenarios.Scenario {
 			{Name: "batches", Default: "150", Min: 1, Max: 10_000, Help: "how many the program commits"},
 			{Name: "memtable", Default: "32", Min: 8, Max: 1024, Draw: []string{"16", "32", "128"}, Help: "its size in KiB"},
 			{Name: "format", Kind: scenarios.Choice, Default: "newest", Words: formats, Draw: formats, Help: "the format major version"},
-			{Name: "disk", Kind: scenarios.Choice, Default: "ordered", Words: disks, Draw: disks[:2], Help: "what a crash may keep of the unsynced changes"},
+			{Name: "disk", Kind: scenarios.Choice, Default: "ordered", Words: disks, Draw: disks[:3], Help: "what a crash may keep of the unsynced changes"},
 			{Name: "early-checkpoint", Kind: scenarios.Bool, Default: "false", Help: "also take checkpoints between Open and the first flush"},
 			{Name: "sync", Kind: scenarios.Bool, Default: "true", Help: "false: the program acknowledges writes without Sync"},
 		},
@@ -47,9 +47,10 @@ var (
 	releases = []string{"v1.1.5", "v2.1.4", "v2.1.7"}
 	formats  = []string{"default", "newest"}
 	disks    = []string{
-		"ordered", // a prefix of the changes; a name needs the sync of its own directory
-		"ext4",    // any of the writes, and a prefix of the names; each sync saves all names
-		"posix",   // any of the writes and names; a name needs the sync of its own directory
+		"ordered",   // a prefix of the changes; a name needs the sync of its own directory
+		"ext4",      // any sectors, but a prefix of the appends and of the names; a sync that has metadata to save saves all names
+		"writeback", // ext4 with data=writeback: appends can also leave zeros
+		"posix",     // any sectors, sizes and names; a name needs the sync of its own directory
 	}
 )
 
@@ -61,7 +62,7 @@ func declare(v scenarios.Values) scenarios.Declaration {
 		MaxDown:     1, Each: 12, Thorough: true, Least: time.Millisecond, Most: 30 * time.Millisecond, Stall: 5 * time.Millisecond,
 	}
 	if v.Choice("disk") != "ordered" {
-		model.CrashModels = append(model.CrashModels, sim.KeepSubset)
+		model.CrashModels = append(model.CrashModels, sim.KeepSubset, sim.KeepSectors)
 	}
 	return scenarios.Declaration{Model: model, Chaos: time.Second, Quiet: 2 * patience(v)}
 }
@@ -77,7 +78,8 @@ func build(b *scenarios.Build) {
 	if strings.HasPrefix(release, "v1.") {
 		store = guest.Package("distsim/adapters/pebble/store/pebble1@github.com/cockroachdb/pebble@" + release)
 	}
-	store.StrictDirs = b.Values.Choice("disk") != "ext4"
+	disk := b.Values.Choice("disk")
+	store.StrictDirs, store.SafeAppend = disk == "ordered" || disk == "posix", disk == "ext4"
 	store.Views = []guest.Pattern{
 		{Match: regexp.MustCompile(`^(?P<state>recovered|synced|finished) (?P<batches>\d+) batches`)},
 	}

@@ -44,8 +44,13 @@ type Program struct {
 	RestartOnPanic bool
 
 	// StrictDirs makes a new, renamed or removed name durable only when its directory is synced, which is all
-	// that POSIX promises. By default the sync of a file also saves the names made before it, as on ext4.
+	// that POSIX promises. By default all earlier names are saved, as on ext4, by the sync of any directory, and
+	// by that of a file with unsynced metadata: for fdatasync, one that is new, or has a new size or new blocks.
 	StrictDirs bool
+
+	// SafeAppend keeps crashes from leaving zeros in place of appended data, as ext4 does in its ordered mode:
+	// the file ends where the first appended byte is lost. By default its size can reach the disk before its data.
+	SafeAppend bool
 
 	// Hang is the CPU time for which the program may compute without waiting. After that it violates the
 	// property "hang". 0 means 5 seconds, and negative means no limit. A shorter Hang of the test also applies.
@@ -135,7 +140,7 @@ func (p Program) Node(args ...string) func() sim.Node {
 	args, env, limit := slices.Clone(args), slices.Clone(p.Env), cmp.Or(p.Hang, defaultHang)
 	spec := host.Spec{
 		Name: p.name, Digest: exe.Digest, Limit: limit, Expand: expand,
-		Disk:      disk.Options{StrictDirs: p.StrictDirs, Files: p.Files},
+		Disk:      disk.Options{StrictDirs: p.StrictDirs, SafeAppend: p.SafeAppend, Files: p.Files},
 		MayReturn: p.fn != "", Restart: p.Restart, RestartOnPanic: p.RestartOnPanic,
 		Start: func(id sim.NodeID, incarnation uint32, seed uint64) host.Process {
 			return process.New(process.Command{

@@ -38,9 +38,15 @@ const mostFaults = 12
 // seed. Faults are generated independently, so removing one does not change the others. Plans panics
 // if the model allows a kind that it cannot generate, or if there are too few servers for any fault.
 // It sees no protocol, so for cfg.Adapt it assumes timeouts of 100ms; Check measures them.
-// It sees no guests either, so only Check generates stalls.
+// It sees no guests either, so only Check generates stalls, and crashes with the model keep-sectors.
 func Plans(cfg Config, servers int) *rapid.Generator[faults.Plan] {
-	return plansOf(cfg.Without("stall"), servers)
+	return plansOf(cfg.withoutGuests(), servers)
+}
+
+// withoutGuests leaves out the faults that only guests have.
+func (c Config) withoutGuests() Config {
+	c.Faults.CrashModels = guests.WithoutModel(c.Faults.CrashModels, sim.KeepSectors)
+	return c.Without("stall")
 }
 
 func plansOf(cfg Config, servers int) *rapid.Generator[faults.Plan] {
@@ -107,7 +113,7 @@ func (c Config) space(build func(w *sim.World)) (Config, error) {
 	}
 	space := Config{Faults: model, Chaos: system.Chaos}
 	if len(guests.Of(w)) == 0 {
-		space = space.Without("stall")
+		space = space.withoutGuests()
 	}
 	if c.Adapt && c.Chaos == 0 {
 		space.Chaos = c.busy(system)

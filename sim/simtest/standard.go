@@ -13,6 +13,7 @@ import (
 //
 //   - partitions of all shapes, and messages that are lost, duplicated, delayed and reordered;
 //   - crashes of any number of servers, in which unsynced writes are lost, torn or kept;
+//   - in guests, crashes that keep any of a write's sectors, or an append's size without its data;
 //   - paused and slow processes, and stalled disks;
 //   - in guests, goroutines that stall for up to 20ms before a lock or channel operation;
 //   - such faults aimed at the moment of a sync or a timeout.
@@ -45,7 +46,7 @@ func Standard() Config {
 			LossPPM:      300_000,
 			DuplicatePPM: 300_000,
 			Stall:        20 * time.Millisecond,
-			CrashModels:  []sim.CrashModel{sim.LoseAll, sim.KeepPrefix, sim.TornTail, sim.KeepSubset, sim.KeepAll},
+			CrashModels:  []sim.CrashModel{sim.LoseAll, sim.KeepPrefix, sim.TornTail, sim.KeepSubset, sim.KeepAll, sim.KeepSectors},
 			Moments:      []faults.Moment{{Of: sim.Syncing}, {Of: sim.Synced}, {Of: sim.Timeout}},
 			Thorough:     true,
 			Scenes:       true,

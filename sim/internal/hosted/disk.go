@@ -12,8 +12,8 @@ type Disk interface {
 	// says why the Op is invalid.
 	ChangeFile(op volume.Op, mayFail bool) error
 
-	// SyncFile is sim.File.Sync for an inode, or for volume.Everything.
-	SyncFile(number int64) error
+	// SyncFile is sim.File.Sync for an inode, or for volume.Everything. dataOnly is fdatasync.
+	SyncFile(number int64, dataOnly bool) error
 
 	// ReadFile returns sim.ErrIO if reads of an inode fail now.
 	ReadFile(number int64) error

@@ -41,10 +41,16 @@ type Change struct {
 	oldPath           string
 	replaced          *inode // what Name meant before
 	last              bool   // that was its last name
+	oldSize           int64  // of the file before a write
+	allocates         bool   // a write grows the file, or is the first to one of its blocks
 
 	sync   uint64 // the first sync that covers it; 0: none yet
 	astray int64  // where a write lands instead of Off, plus one; 0: at Off
-	left   survival
+
+	// Set by a crash.
+	left  survival
+	parts []extent // that are left of a torn write
+	sized bool     // the file has grown to the end of a write that is not kept
 }
 
 func (c *Change) ofName() bool { return c.Kind >= Create }
@@ -133,8 +139,11 @@ func (v *Volume) Do(c *Change) {
 	n := c.file
 	n.seeded = false
 	switch c.Kind {
+	case Write:
+		f, end := &n.sides[visible], c.extent().end()
+		c.oldSize, c.allocates = f.size, end > f.size || f.unwritten(c.Off, end) < end
 	case Allocate:
-		n.reserved = max(n.reserved, c.Off)
+		n.reserved, n.allocated = max(n.reserved, c.Off), true
 		return
 	case Truncate:
 		if c.Off <= n.sides[visible].size {

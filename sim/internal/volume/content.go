@@ -63,6 +63,17 @@ func (c *content) resize(size int64) {
 	c.size = size
 }
 
+// block is the unit in which space is allocated.
+const block = 4096
+
+// unwritten returns the first offset in [from, to) whose block holds no stored byte, or to.
+func (c *content) unwritten(from, to int64) int64 {
+	for i := c.after(from / block * block); from < to && i < len(c.extents) && c.extents[i].off/block <= from/block; i++ {
+		from = max(from, (c.extents[i].end()+block-1)/block*block)
+	}
+	return min(from, to)
+}
+
 func (c *content) at(off int64) byte {
 	if i := c.after(off); i < len(c.extents) && c.extents[i].off <= off {
 		return c.extents[i].data[off-c.extents[i].off]

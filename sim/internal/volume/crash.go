@@ -47,23 +47,40 @@ func (v *Volume) Tear(i int, pick func(n int64) int64) {
 		return
 	}
 	c := v.journal[i]
-	e, f := c.extent(), &c.file.sides[durable]
+	e := c.extent()
 	cuts := (e.end()-1)/sector - e.off/sector
 	if cuts == 0 {
 		return
 	}
 	k := pick(2 * cuts)
-	f.write(e.clip(0, (e.off/sector+1+k%cuts)*sector))
-	if k >= cuts { // the size has reached the disk, but not the bytes
-		f.size = max(f.size, e.end())
-	}
-	c.left = torn
+	c.parts, c.sized = []extent{e.clip(0, (e.off/sector+1+k%cuts)*sector)}, k >= cuts
+	v.saveParts(c)
 }
 
 // KeepSubset saves in a crash the changes that keeps chooses by index, as far as a file system could. Unless
 // the volume is strict, that is only the writes: of the other changes a prefix survives, whose length pick
 // chooses among n.
 func (v *Volume) KeepSubset(keeps func(i int) bool, pick func(n int64) int64) {
+	v.choose(keeps, pick)
+	v.saveChosen(nil)
+}
+
+// KeepSectors is KeepSubset for a disk on which the sectors of a write, and the size that it gives its file, each
+// survive or not. keeps chooses those of change i by the offset at which they begin, and the size, or another change
+// than a write, by the offset -1.
+func (v *Volume) KeepSectors(keeps func(i int, off int64) bool, pick func(n int64) int64) {
+	v.choose(func(i int) bool { return v.journal[i].Kind == Write || keeps(i, -1) }, pick)
+	reached := make([]bool, len(v.journal)) // by the disk, in part
+	for i, c := range v.journal {
+		if c.Kind == Write && c.left == kept {
+			reached[i], c.left, c.sized = true, lost, c.extent().end() > c.oldSize && keeps(i, -1)
+		}
+	}
+	v.saveChosen(func(i int, off int64) bool { return reached[i] && keeps(i, off) })
+}
+
+// choose marks the changes that KeepSubset keeps for their own sake.
+func (v *Volume) choose(keeps func(i int) bool, pick func(n int64) int64) {
 	prefix := 0
 	if !v.strict {
 		prefix = int(pick(int64(len(v.journal)) + 1))
@@ -82,27 +99,33 @@ func (v *Volume) KeepSubset(keeps func(i int) bool, pick func(n int64) int64) {
 			stale[c.file] = true
 		}
 	}
-	shared := v.complete()
-	for i, c := range v.journal {
-		if c.left == kept {
+}
+
+// saveChosen saves the changes that are marked as kept, and the sectors of other writes that keeps chooses, if it
+// is not nil.
+func (v *Volume) saveChosen(keeps func(i int, off int64) bool) {
+	v.complete(keeps)
+	for _, c := range v.journal {
+		switch {
+		case c.left != kept:
+			v.saveParts(c)
+		case c.Kind == Write && v.leavesGap(c, c.Off):
+			c.left = lost
+		default:
 			v.save(c)
-		}
-		for _, e := range shared[i] {
-			c.file.sides[durable].write(e)
-			c.left = torn
 		}
 	}
 }
 
-// complete keeps the changes of names that the kept ones build on. It returns, by index, the parts of lost
-// writes that survive because a later write to their sector does.
-func (v *Volume) complete() map[int][]extent {
+// complete keeps the changes of names that the kept ones build on. It sets the parts of the other writes: the sectors
+// that keeps chooses, and those that survive because a later write to them does.
+func (v *Volume) complete(keeps func(i int, off int64) bool) {
 	type place struct {
 		file   *inode
 		sector int64
 	}
 	var needs prerequisites
-	written, shared := map[place]bool{}, map[int][]extent{}
+	written := map[place]bool{}
 	for i, c := range slices.Backward(v.journal) {
 		e := c.extent()
 		switch {
@@ -116,13 +139,48 @@ func (v *Volume) complete() map[int][]extent {
 			written[place{c.file, e.off / sector}], written[place{c.file, (e.end() - 1) / sector}] = true, true
 		default:
 			for s := e.off / sector; s*sector < e.end(); s++ {
-				if written[place{c.file, s}] {
-					shared[i] = append(shared[i], e.clip(s*sector, (s+1)*sector))
+				if at := (place{c.file, s}); written[at] || keeps != nil && keeps(i, s*sector) {
+					written[at] = true
+					c.addPart(s*sector, (s+1)*sector)
 				}
 			}
 		}
 	}
-	return shared
+}
+
+// addPart adds the bytes of a write within a range, which follows its other parts.
+func (c *Change) addPart(from, to int64) {
+	if n := len(c.parts); n > 0 && c.parts[n-1].end() == from {
+		from, c.parts = c.parts[n-1].off, c.parts[:n-1]
+	}
+	c.parts = append(c.parts, c.extent().clip(from, to))
+}
+
+// saveParts saves what is left of a write that is not kept whole.
+func (v *Volume) saveParts(c *Change) {
+	f := &c.file.sides[durable]
+	for i, e := range c.parts {
+		if v.leavesGap(c, e.off) {
+			c.parts = c.parts[:i]
+			break
+		}
+		f.write(e)
+		if c.left = torn; len(e.data) == len(c.Data) {
+			c.left = kept
+		}
+	}
+	if c.sized && !v.safeAppend {
+		f.size = max(f.size, c.extent().end())
+	}
+}
+
+// leavesGap reports whether appends are safe, and the bytes of a write from an offset on would follow appended
+// bytes that are lost.
+func (v *Volume) leavesGap(c *Change, off int64) bool {
+	if off == c.Off { // a hole before it is the program's own
+		off = min(off, c.oldSize)
+	}
+	return v.safeAppend && c.file.sides[durable].size < off
 }
 
 // PowerOff ends a crash: only what is durable remains.
@@ -138,5 +196,5 @@ func (v *Volume) PowerOff() {
 func (n *inode) revert() {
 	f := n.sides[durable]
 	f.extents, f.entries = slices.Clone(f.extents), maps.Clone(f.entries)
-	n.sides[visible], n.reserved, n.gone = f, 0, false
+	n.sides[visible], n.reserved, n.allocated, n.gone = f, 0, false, false
 }

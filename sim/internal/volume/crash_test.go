@@ -29,23 +29,42 @@ func (r *rig) try(op Op) {
 	}
 }
 
-func (r *rig) sync(number int64) {
+func (r *rig) sync(number int64) { r.syncAs(number, false) }
+
+func (r *rig) syncAs(number int64, dataOnly bool) {
 	r.syncs++
-	r.Sync(number).Issue(r.syncs)
+	r.Sync(number, dataOnly).Issue(r.syncs)
 	r.Finish(r.syncs)
 }
 
-// crash keeps a prefix with a torn tail, or a subset.
-func (r *rig) crash(subset bool) {
-	if subset {
+// What a crash keeps.
+const (
+	tornTail = iota
+	subset
+	sectors
+	models
+)
+
+// crash returns the words for what it has erased.
+func (r *rig) crash(model uint64) string {
+	switch model {
+	case subset:
 		r.KeepSubset(func(int) bool { return r.IntN(2) == 0 }, r.Int64N)
-	} else {
+	case sectors:
+		r.KeepSectors(func(int, int64) bool { return r.IntN(2) == 0 }, r.Int64N)
+	default:
 		n := r.IntN(r.Unsynced() + 1)
 		r.KeepPrefix(n)
 		r.Tear(n, r.Int64N)
 	}
+	return r.powerOff()
+}
+
+func (r *rig) powerOff() string {
+	erased := strings.Join(r.Erased(), "; ")
 	r.PowerOff()
-	r.Mount(Options{Strict: r.strict})
+	r.Mount(Options{Strict: r.strict, SafeAppend: r.safeAppend})
+	return erased
 }
 
 // changeName tries a random change.
@@ -79,13 +98,15 @@ func TestNamesSurviveInOrderByDefault(t *testing.T) {
 			r.changeName()
 			now, _ := r.names(t, visible)
 			if states = append(states, now); r.IntN(60) == 0 {
-				r.sync(1 + r.Int64N(r.next-1))
-				states = []string{now}
+				n := r.inodes[1+r.Int64N(r.next-1)]
+				if r.syncAs(n.number, r.IntN(2) == 0); n.is(Directory) {
+					states = []string{now}
+				}
 			}
 		}
-		r.crash(seed%2 == 0)
+		r.crash(seed % models)
 		if got, _ := r.names(t, visible); !slices.Contains(states, got) {
-			t.Fatalf("seed %d: these names never existed together since the last sync:\n%s", seed, got)
+			t.Fatalf("seed %d: these names never existed together since the last sync of a directory:\n%s", seed, got)
 		}
 	}
 }
@@ -107,7 +128,7 @@ func TestStrictCrashLosesNothingThatWasOnlyMoved(t *testing.T) {
 			}
 		}
 		_, still := r.names(t, visible)
-		r.crash(seed%2 == 0)
+		r.crash(seed % models)
 		_, after := r.names(t, visible)
 		for n := range r.next {
 			if before[n] && still[n] && !after[n] {
@@ -123,12 +144,12 @@ func TestLostSyncsLeaveATree(t *testing.T) {
 		for range 400 {
 			switch r.changeName(); r.IntN(20) {
 			case 0:
-				r.Sync(1 + r.Int64N(r.next-1)).Lose()
+				r.Sync(1+r.Int64N(r.next-1), false).Lose()
 			case 1:
 				r.sync(1 + r.Int64N(r.next-1))
 			}
 		}
-		r.crash(true)
+		r.crash(subset)
 		r.names(t, visible)
 	}
 }
@@ -155,7 +176,7 @@ func TestCrashLeavesEachSectorAsItOnceWas(t *testing.T) {
 			copy(now[off:], data)
 			versions = append(versions, bytes.Clone(now))
 		}
-		r.crash(seed%2 == 0)
+		r.crash(seed % models)
 		got := r.Durable("f")
 		for at := 0; at < size; at += sector {
 			if !slices.ContainsFunc(versions, func(v []byte) bool { return bytes.Equal(v[at:at+sector], got[at:at+sector]) }) {
@@ -177,7 +198,7 @@ func TestWriteDoesNotOutliveTheTruncationBeforeIt(t *testing.T) {
 		r := withFile(seed, "old text")
 		r.try(Op{Kind: Truncate, File: 2})
 		r.try(Op{Kind: Write, File: 2, Data: []byte("new")})
-		r.crash(true)
+		r.crash(subset)
 		seen[string(r.Durable("f"))] = true
 	}
 	if got, want := strings.Join(slices.Sorted(maps.Keys(seen)), "|"), "|new|old text"; got != want {

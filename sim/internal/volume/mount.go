@@ -8,9 +8,12 @@ import (
 
 // Options say how an incarnation mounts a volume.
 type Options struct {
-	// Strict makes a name durable only when its own directory is synced. Otherwise every sync saves all
-	// earlier changes of names, as on ext4.
+	// Strict makes a name durable only when its own directory is synced. Otherwise names are saved
+	// in order, by each sync that commits the journal of ext4; see [Volume.Sync].
 	Strict bool
+
+	// SafeAppend keeps a crash from leaving a file longer than the appended data that has survived.
+	SafeAppend bool
 
 	Dirs  []string          // exist afterwards; clean absolute paths
 	Files map[string]string // likewise, with this content
@@ -21,7 +24,7 @@ type Options struct {
 // place of whatever else has their names. They are durable at once, unless the previous process has left
 // changes that are not.
 func (v *Volume) Mount(opt Options) {
-	v.strict, v.rotten = opt.Strict, nil
+	v.strict, v.safeAppend, v.rotten = opt.Strict, opt.SafeAppend, nil
 	v.inodes, v.root.links = map[int64]*inode{Root: v.root}, 1
 	v.renames++
 	v.walk(visible, func(dir *inode, name string, n *inode) {

@@ -31,12 +31,14 @@ func (v *Volume) SyncPath(number int64) (path string, ok bool) {
 	return "", false
 }
 
-// Sync selects what the sync of an inode covers.
-func (v *Volume) Sync(number int64) *Sync {
+// Sync selects what the sync of an inode covers; dataOnly is fdatasync. Unless the volume is strict, a sync that
+// has metadata to save also saves all earlier changes of names and modes, as a commit of ext4's journal does.
+func (v *Volume) Sync(number int64, dataOnly bool) *Sync {
 	s := &Sync{v: v, target: v.inodes[number]}
+	commits := !v.strict && v.hasMetadata(s.target, dataOnly)
 	var needs prerequisites
 	for _, c := range slices.Backward(v.journal) {
-		own := s.target == nil || c.concerns(s.target)
+		own := s.target == nil || c.concerns(s.target) && (c.Kind != Chmod || v.strict || commits)
 		switch {
 		case c.sync == never:
 			continue
@@ -45,7 +47,7 @@ func (v *Volume) Sync(number int64) *Sync {
 			continue
 		case own:
 			s.own = append(s.own, c)
-		case v.strict && needs.include(c), !v.strict && (c.ofName() || c.Kind == Chmod):
+		case v.strict && needs.include(c), commits && (c.ofName() || c.Kind == Chmod):
 			s.carried = append(s.carried, c)
 		case c.file.gone && !c.ofName(): // out of reach, so it need not stay in the journal
 			s.carried = append(s.carried, c)
@@ -60,6 +62,14 @@ func (v *Volume) Sync(number int64) *Sync {
 	return s
 }
 
+// hasMetadata reports whether the sync of an inode must save more than the bytes of a file. For fsync, the times
+// that any change sets are metadata. For fdatasync, only what is needed to find the bytes is.
+func (v *Volume) hasMetadata(n *inode, dataOnly bool) bool {
+	return n == nil || n.is(Directory) || n.allocated || slices.ContainsFunc(v.journal, func(c *Change) bool {
+		return c.file == n && c.sync == 0 && (!dataOnly || c.Kind == Create || c.ofLayout() || c.allocates)
+	})
+}
+
 // concerns reports whether a change is of the content or attributes of n, or of a name in n.
 func (c *Change) concerns(n *inode) bool {
 	if c.ofName() {
@@ -70,6 +80,9 @@ func (c *Change) concerns(n *inode) bool {
 
 // Issue starts the sync under a number.
 func (s *Sync) Issue(number uint64) {
+	if s.target != nil {
+		s.target.allocated = false
+	}
 	for _, c := range s.own {
 		c.sync = number
 	}

@@ -34,12 +34,13 @@ const (
 
 // A Volume is one machine's file system.
 type Volume struct {
-	strict  bool
-	root    *inode
-	inodes  map[int64]*inode // that the running program may refer to
-	next    int64            // the number of the next new inode
-	journal []*Change        // not durable yet, in program order
-	renames uint64           // counts the changes that make the cached paths stale
+	strict     bool
+	safeAppend bool
+	root       *inode
+	inodes     map[int64]*inode // that the running program may refer to
+	next       int64            // the number of the next new inode
+	journal    []*Change        // not durable yet, in program order
+	renames    uint64           // counts the changes that make the cached paths stale
 
 	strays []Stray
 	rotten []rot
@@ -55,12 +56,13 @@ const (
 )
 
 type inode struct {
-	number   int64
-	sides    [2]state
-	links    int   // visible names
-	reserved int64 // space is allocated up to here, even beyond the size
-	seeded   bool  // as Mount has planted it; faults spare it
-	gone     bool  // the removal of its last name is durable
+	number    int64
+	sides     [2]state
+	links     int   // visible names
+	reserved  int64 // space is allocated up to here, even beyond the size
+	allocated bool  // space has been reserved since its last sync
+	seeded    bool  // as Mount has planted it; faults spare it
+	gone      bool  // the removal of its last name is durable
 
 	path   string // cached
 	pathAt uint64 // Volume.renames at that time

@@ -1,6 +1,10 @@
 package volume
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
 
 // String describes a change for people.
 func (c *Change) String() string {
@@ -67,14 +71,72 @@ func (v *Volume) loss(first *Change, n int) string {
 	switch {
 	case first.ofName():
 		return first.String()
-	case first.left == torn && n == 1:
-		what = "part of a torn write to"
-	case first.left == torn:
-		what = fmt.Sprintf("%d writes, the first one torn, to", n)
 	case first.Kind == Truncate && n == 1:
 		what = "the new size of"
+	default:
+		if bytes := v.lostBytes(first.file); bytes != "" {
+			return bytes
+		}
 	}
 	return fmt.Sprintf("%s %q", what, v.pathOf(first.file))
+}
+
+// lostBytes says which written bytes of a file a crash takes. It returns "" if the crash only takes the last writes
+// whole, and leaves no zeros in their place.
+func (v *Volume) lostBytes(n *inode) string {
+	var gaps content // its extents are the lost bytes
+	var missed, irregular bool
+	appended := int64(MaxSize) // from here on
+	for _, c := range v.journal {
+		if c.file != n || c.Kind != Write {
+			continue
+		}
+		e := c.extent()
+		if e.end() > c.oldSize {
+			appended = min(appended, c.oldSize)
+		}
+		if irregular = irregular || c.left == torn || c.left == kept && missed; c.left == kept {
+			gaps.replace(e.off, e.end(), nil)
+			continue
+		}
+		missed = true
+		gaps.write(e)
+		for _, part := range c.parts {
+			gaps.replace(part.off, part.end(), nil)
+		}
+	}
+	f := &n.sides[durable]
+	zeros := slices.ContainsFunc(gaps.extents, func(e extent) bool {
+		from := max(e.off, appended)
+		return from < min(e.end(), f.size) && f.at(from) == 0
+	})
+	switch {
+	case zeros:
+		return fmt.Sprintf("%s of %q (it has grown to %s, with zeros for the lost ones)", gaps.ranges(), v.pathOf(n), count(int(f.size), "byte"))
+	case irregular && len(gaps.extents) > 0:
+		return fmt.Sprintf("%s of %q (other unsynced bytes survived)", gaps.ranges(), v.pathOf(n))
+	}
+	return ""
+}
+
+// ranges lists where the stored bytes are: "bytes 0-511 and 1024-1535".
+func (c *content) ranges() string {
+	const most = 4
+	var list []string
+	for i := 0; i < len(c.extents); i++ {
+		from := c.extents[i].off
+		for i+1 < len(c.extents) && c.extents[i+1].off == c.extents[i].end() {
+			i++
+		}
+		list = append(list, fmt.Sprintf("%d-%d", from, c.extents[i].end()-1))
+	}
+	if n := len(list); n > most {
+		list = append(list[:most-1], fmt.Sprintf("%d more ranges", n-most+1))
+	}
+	if last := len(list) - 1; last > 0 {
+		return "bytes " + strings.Join(list[:last], ", ") + " and " + list[last]
+	}
+	return "bytes " + list[0]
 }
 
 func (c *Change) whyUnsynced() string {

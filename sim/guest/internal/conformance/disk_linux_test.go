@@ -3,6 +3,7 @@ package conformance
 import (
 	"fmt"
 	"os"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -30,16 +31,34 @@ var diskShell = guest.Func(func() {
 })
 
 var diskCommands = map[string]func(a, b string) error{
-	"mkdir":  func(path, _ string) error { return os.Mkdir(path, 0o755) },
-	"mv":     os.Rename,
-	"ln":     os.Link,
-	"rm":     func(path, _ string) error { return os.Remove(path) },
-	"write":  func(path, text string) error { return os.WriteFile(path, []byte(text), 0o644) },
-	"put":    withFile(os.O_WRONLY, func(f *os.File, text string) error { return errorOf(f.WriteString(text)) }),
-	"append": withFile(os.O_WRONLY|os.O_APPEND, func(f *os.File, text string) error { return errorOf(f.WriteString(text)) }),
-	"dsync":  withFile(os.O_WRONLY|syscall.O_DSYNC, func(f *os.File, text string) error { return errorOf(f.WriteString(text)) }),
-	"far":    withFile(os.O_WRONLY, func(f *os.File, text string) error { return errorOf(f.WriteAt([]byte(text), 1<<40)) }),
-	"fsync":  withFile(os.O_RDONLY, func(f *os.File, _ string) error { return f.Sync() }),
+	"mkdir":     func(path, _ string) error { return os.Mkdir(path, 0o755) },
+	"mv":        os.Rename,
+	"ln":        os.Link,
+	"rm":        func(path, _ string) error { return os.Remove(path) },
+	"write":     func(path, text string) error { return os.WriteFile(path, []byte(text), 0o644) },
+	"put":       withFile(os.O_WRONLY, func(f *os.File, text string) error { return errorOf(f.WriteString(text)) }),
+	"append":    withFile(os.O_WRONLY|os.O_APPEND, func(f *os.File, text string) error { return errorOf(f.WriteString(text)) }),
+	"dsync":     withFile(os.O_WRONLY|syscall.O_DSYNC, func(f *os.File, text string) error { return errorOf(f.WriteString(text)) }),
+	"far":       withFile(os.O_WRONLY, func(f *os.File, text string) error { return errorOf(f.WriteAt([]byte(text), 1<<40)) }),
+	"fsync":     withFile(os.O_RDONLY, func(f *os.File, _ string) error { return f.Sync() }),
+	"osync":     withFile(os.O_WRONLY|os.O_SYNC, func(f *os.File, text string) error { return errorOf(f.WriteString(text)) }),
+	"fdatasync": withFile(os.O_RDONLY, func(f *os.File, _ string) error { return syscall.Fdatasync(int(f.Fd())) }),
+	"syncrange": withFile(os.O_RDWR, func(f *os.File, _ string) error { return syscall.SyncFileRange(int(f.Fd()), 0, 0, 7) }),
+	"syncfs": withFile(os.O_RDONLY, func(f *os.File, _ string) error {
+		return errorOf(raw(map[string]uintptr{"amd64": 306, "arm64": 267}[runtime.GOARCH], f.Fd()))
+	}),
+	"sync": func(_, _ string) error { syscall.Sync(); return nil },
+	"map": withFile(os.O_RDWR, func(f *os.File, size string) error {
+		succeed(f.Truncate(int64(number(size))))
+		mapped = value(syscall.Mmap(int(f.Fd()), 0, number(size), readWrite, syscall.MAP_SHARED))
+		return nil
+	}),
+	"poke":  func(off, text string) error { copy(mapped[number(off):], text); return nil },
+	"pages": withFile(os.O_WRONLY, func(f *os.File, text string) error { return errorOf(f.WriteString(strings.Repeat(text, 3*4096))) }),
+	"heads": withFile(os.O_RDONLY, func(f *os.File, _ string) error {
+		b := value(os.ReadFile(f.Name()))
+		return errorOf(fmt.Printf("%c%c%c\n", b[0], b[4096], b[8192]))
+	}),
 	"reserve": withFile(os.O_WRONLY, func(f *os.File, _ string) error {
 		return syscall.Fallocate(int(f.Fd()), 1, 0, 64<<20)
 	}),
@@ -59,6 +78,24 @@ var diskCommands = map[string]func(a, b string) error{
 	"sleep": func(d, _ string) error { time.Sleep(value(time.ParseDuration(d))); return nil },
 	"say":   func(text, _ string) error { return errorOf(fmt.Println(text)) },
 	"later": func(text, _ string) error { time.AfterFunc(time.Second, func() { fmt.Println(text) }); return nil },
+}
+
+// mapped is the memory of the command "map".
+var mapped []byte
+
+func number(text string) int { return value(strconv.Atoi(text)) }
+
+// raw makes a system call by its number.
+//
+//go:uintptrescapes
+func raw(trap uintptr, args ...uintptr) (int, error) {
+	var a [6]uintptr
+	copy(a[:], args)
+	n, _, e := syscall.Syscall6(trap, a[0], a[1], a[2], a[3], a[4], a[5])
+	if e != 0 {
+		return -1, e
+	}
+	return int(n), nil
 }
 
 func withFile(flags int, use func(*os.File, string) error) func(path, arg string) error {
@@ -132,6 +169,9 @@ func TestWhatAPowerLossKeeps(t *testing.T) {
 		{"a hard link", setup + "ln d/f g; put g new; fsync g", `"new"`, `"new"`},
 		{"O_DSYNC", setup + "dsync d/f new", `"new"`, `"new"`},
 		{"a mapping", setup + "store d/f new; fsync d/f", `"new"`, `"new"`},
+		{"sync_file_range", setup + "put d/f new; syncrange d/f", `"old"`, `"old"`},
+		{"a mapping and sync", setup + "map d/f 3; poke 0 new; sync", `"new"`, `"new"`},
+		{"a mapping and syncfs", setup + "map d/f 3; poke 0 new; syncfs d", `"new"`, `"new"`},
 		{"a mapping without a sync", setup + "store d/f new", `"old"`, `"old"`},
 	} {
 		for i, want := range []string{c.plain, c.strict} {
@@ -144,7 +184,7 @@ func TestWhatAPowerLossKeeps(t *testing.T) {
 // The crashes come before, during and after the two syncs.
 func TestReplacementIsAtomicUnderEveryModel(t *testing.T) {
 	const script = "write f old; fsync f; fsync /; sleep 1s; write t new; fsync t; mv t f; fsync /; say done"
-	for model := sim.LoseAll; model <= sim.KeepSubset; model++ {
+	for model := sim.LoseAll; model <= sim.KeepSectors; model++ {
 		var outcomes []string
 		for seed := range uint64(6) {
 			m := newMachine(t, seed, shell(seed%2 == 0), script, "cat f")

@@ -17,6 +17,7 @@ import (
 // Options choose how the disk behaves.
 type Options struct {
 	StrictDirs bool              // the sync of a file does not save its name
+	SafeAppend bool              // a crash leaves no zeros in place of appended data
 	Files      map[string]string // that the machine has at each boot, by clean absolute path
 	Dirs       []string          // likewise, beside the usual ones
 }
@@ -64,7 +65,10 @@ func (synced) TypeName() string { return "guest.synced" }
 // New mounts the disk of a node, and passes its files to tell.
 func New(env *sim.Env, kernel hosted.Kernel, opt Options, tell func(*wire.Message)) *Disk {
 	d := &Disk{env: env, kernel: kernel, tell: tell}
-	d.volume = kernel.Mount(volume.Options{Strict: opt.StrictDirs, Dirs: slices.Concat(directories, opt.Dirs), Files: opt.Files, Time: env.Now()})
+	d.volume = kernel.Mount(volume.Options{
+		Strict: opt.StrictDirs, SafeAppend: opt.SafeAppend,
+		Dirs: slices.Concat(directories, opt.Dirs), Files: opt.Files, Time: env.Now(),
+	})
 	next := d.volume.List(d.tellEntry, d.tellContent)
 	tell(&wire.Message{Kind: wire.Mounted, ID: next})
 	d.BeginStep()
@@ -117,7 +121,7 @@ func (d *Disk) Apply(m *wire.Message) int64 {
 	case m.Kind == wire.Read:
 		return d.errno(d.kernel.ReadFile(m.ID))
 	case m.Kind == wire.Sync:
-		d.env.Send(d.env.ID(), synced{m.N, d.errno(d.kernel.SyncFile(m.ID))})
+		d.env.Send(d.env.ID(), synced{m.N, d.errno(d.kernel.SyncFile(m.ID, m.Local != 0))})
 		return 0
 	case m.Kind == wire.Release:
 		d.volume.Release(m.ID)

@@ -94,7 +94,7 @@ func FuzzApply(f *testing.F) {
 		}
 		w := sim.New(sim.Config{Seed: seed, Records: true, Disk: sim.DiskConfig{Sync: sim.Uniform(time.Millisecond, 2*time.Millisecond)}})
 		defer w.Close()
-		opt := Options{StrictDirs: seed%2 == 0, Files: map[string]string{"/a/b": "x"}}
+		opt := Options{StrictDirs: seed%2 == 0, SafeAppend: seed%4 < 2, Files: map[string]string{"/a/b": "x"}}
 		id := w.AddServer(play(effects, func(k hosted.Kernel) hosted.Kernel { return tolerant{k} }, opt))
 		w.DisturbDisk(id, sim.DiskRule{SyncFail: 200_000, SyncKeeps: true, Phantom: 200_000, Misdirect: 200_000, Full: seed%3 == 0})
 		for i := range uint64(6) {
@@ -102,7 +102,7 @@ func FuzzApply(f *testing.F) {
 			for _, name := range w.DurableFiles(id) {
 				w.FlipBit(id, name, len(w.Durable(id, name)))
 			}
-			w.Crash(id, sim.CrashModel((seed%5+i)%5))
+			w.Crash(id, sim.CrashModel((seed%6+i)%6))
 			w.Restart(id)
 		}
 		if v := w.Violations(); len(v) > 0 {

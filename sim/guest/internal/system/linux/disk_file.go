@@ -137,8 +137,10 @@ func (f *openFile) settle(n int, e errno) (int, errno) {
 	switch {
 	case n == 0:
 		return 0, e
-	case f.flags&syscall.O_DSYNC != 0: // O_SYNC includes it
-		return n, f.s.sync(f.node)
+	case f.flags&syscall.O_SYNC == syscall.O_SYNC:
+		return n, f.s.sync(f.node, withMetadata)
+	case f.flags&syscall.O_DSYNC != 0:
+		return n, f.s.sync(f.node, dataOnly)
 	}
 	return n, 0
 }

@@ -127,7 +127,7 @@ func (s *system) msync(c *call, length int) (int, errno) {
 		}
 		s.collect(m, m.off+int(at-m.at), m.off+int(end-m.at))
 		if at = m.end(); m.node != nil && m.shared && flags&syscall.MS_SYNC != 0 {
-			if e := s.awaitSync(m.node.number); e != 0 {
+			if e := s.awaitSync(m.node.number, dataOnly); e != 0 {
 				return 0, e
 			}
 		}

@@ -15,10 +15,14 @@ type pendingSync struct {
 	outcome errno
 }
 
+// A syncDepth tells fsync from fdatasync.
+type syncDepth wire.Addr
+
+const withMetadata, dataOnly syncDepth = 0, 1
+
 func (s *system) initSyncs() {
-	fsync := func(f *openFile, _ *call) (int, errno) { return 0, s.sync(f.node) }
-	s.onFile(syscall.SYS_FSYNC, syscall.EINVAL, fsync)
-	s.onFile(syscall.SYS_FDATASYNC, syscall.EINVAL, fsync)
+	s.onFile(syscall.SYS_FSYNC, syscall.EINVAL, func(f *openFile, _ *call) (int, errno) { return 0, s.sync(f.node, withMetadata) })
+	s.onFile(syscall.SYS_FDATASYNC, syscall.EINVAL, func(f *openFile, _ *call) (int, errno) { return 0, s.sync(f.node, dataOnly) })
 	s.onFile(sysSyncfs, 0, func(*openFile, *call) (int, errno) { return 0, s.syncAll() })
 	s.calls[syscall.SYS_SYNC] = func(*call) (int, errno) {
 		s.syncAll() // sync(2) cannot report an error
@@ -34,21 +38,21 @@ func (s *system) initSyncs() {
 }
 
 // sync makes a file or a directory durable. Only the calling goroutine waits.
-func (s *system) sync(n *inode) errno {
+func (s *system) sync(n *inode, depth syncDepth) errno {
 	s.writeBack(n, 0, n.size)
-	return s.awaitSync(n.number)
+	return s.awaitSync(n.number, depth)
 }
 
 func (s *system) syncAll() errno {
 	s.flushDisk()
-	return s.awaitSync(0)
+	return s.awaitSync(0, withMetadata)
 }
 
-func (s *system) awaitSync(number int64) errno {
+func (s *system) awaitSync(number int64, depth syncDepth) errno {
 	p := new(pendingSync)
 	s.syncToken++
 	s.syncs[s.syncToken] = p
-	s.emit(&wire.Message{Kind: wire.Sync, ID: number, N: s.syncToken})
+	s.emit(&wire.Message{Kind: wire.Sync, ID: number, N: s.syncToken, Local: wire.Addr(depth)})
 	for !p.done {
 		s.wait(&p.waiter, 0)
 	}

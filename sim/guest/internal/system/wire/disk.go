@@ -24,7 +24,7 @@ const (
 	Unlink   // Name in Peer; Time
 	Rename   // the name Data in the directory N to Name in Peer; Time
 	Read     // from ID; Ask follows
-	Sync     // ID, or everything for 0; N: a token
+	Sync     // ID, or everything for 0; N: a token; Local: 1 for fdatasync
 	Release  // ID has no name, and is closed
 )
 
