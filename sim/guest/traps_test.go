@@ -61,7 +61,7 @@ var traps = []trap{
 	{"timers", timers, false, `true 21ms 7ms 28ms false 35ms`},
 	{"synctest", bubble, false, `1h0m0s 0s\nPASS`},
 	{"machine", machine, false, `c1 100 0 4 4 0 1`},
-	{"child process", childProcess, false, `distsim: starting a process is not supported.*\n.*function not implemented`},
+	{"child process", childProcess, false, `distsim: starting a process \(called by distsim/sim/guest\) is not supported.*\n.*function not implemented`},
 	{"moving stack", movingStack, false, `ok`},
 	{"goroutine numbers", goroutineNumbers, false, `goroutine \d+`},
 }

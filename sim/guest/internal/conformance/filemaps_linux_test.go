@@ -70,3 +70,38 @@ func mapAnonymous(t *testing.T) {
 	wantSame(t, "bytes", [2]byte{m[page], m[2*page]}, [2]byte{0, 2})
 	succeed(unix.MunmapPtr(unsafe.Pointer(&m[page]), uintptr(2*page)))
 }
+
+func mapFixed(t *testing.T) {
+	const anonymous = unix.MAP_PRIVATE | unix.MAP_ANON
+	page := os.Getpagesize()
+	f, fd := newFile(t, "f", "first")
+	value(f.WriteAt([]byte("second"), int64(page)))
+	m := unsafe.Slice((*byte)(value(unix.MmapPtr(-1, 0, nil, uintptr(4*page), readWrite, anonymous))), 4*page)
+	defer unix.MunmapPtr(unsafe.Pointer(&m[0]), uintptr(len(m)))
+	place := func(at, length, fd, flags int) error {
+		p, err := unix.MmapPtr(fd, 0, unsafe.Pointer(&m[at]), uintptr(length), readWrite, flags)
+		if err == nil && p != unsafe.Pointer(&m[at]) {
+			t.Errorf("the mapping is at %p, want %p", p, &m[at])
+		}
+		return err
+	}
+	heads := func() string { return string([]byte{m[0], m[page], m[2*page], m[3*page]}) }
+	m[0], m[page], m[2*page], m[3*page] = 'a', 'b', 'c', 'd'
+	succeed(place(page, 2*page, fd, unix.MAP_SHARED|unix.MAP_FIXED))
+	wantSame(t, "a file within anonymous memory", heads(), "afsd")
+
+	m[page], m[2*page] = 'F', 'S'
+	succeed(place(2*page, 2*page, -1, anonymous|unix.MAP_FIXED))
+	wantSame(t, "anonymous memory across two mappings", heads(), "aF\x00\x00")
+	m[2*page] = '!'
+	wantSame(t, "the file", bytesAt(f, 0, 2)+bytesAt(f, int64(page), 2), "FiSe")
+
+	succeed(place(page, 1, fd, unix.MAP_PRIVATE|unix.MAP_FIXED))
+	m[page] = 'p'
+	wantSame(t, "a private mapping in place of a shared one", heads()+bytesAt(f, 0, 1), "ap!\x00F")
+
+	wantErr(t, "an odd address", place(1, page, fd, unix.MAP_SHARED|unix.MAP_FIXED), unix.EINVAL)
+	wantErr(t, "no file", place(0, page, 999, unix.MAP_SHARED|unix.MAP_FIXED), unix.EBADF)
+	wantErr(t, "MAP_FIXED_NOREPLACE", place(0, page, -1, anonymous|unix.MAP_FIXED_NOREPLACE), unix.EEXIST)
+	wantSame(t, "after the errors", heads(), "ap!\x00")
+}

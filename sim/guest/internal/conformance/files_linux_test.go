@@ -36,6 +36,7 @@ var fileCases = []testing.InternalTest{
 	fileCase("MapShared", mapShared),
 	fileCase("MapPrivate", mapPrivate),
 	fileCase("MapAnonymous", mapAnonymous),
+	fileCase("MapFixed", mapFixed),
 }
 
 // fileCase runs in an empty working directory.

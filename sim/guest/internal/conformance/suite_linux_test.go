@@ -12,7 +12,9 @@ import (
 )
 
 // cases is the whole suite.
-func cases() []testing.InternalTest { return slices.Concat(fileCases, socketCases) }
+func cases() []testing.InternalTest {
+	return slices.Concat(fileCases, socketCases, pollCases, legacyCases)
+}
 
 // suite runs the cases that its -test.run argument selects.
 var suite = guest.Func(func() { testing.Main(regexp.MatchString, cases(), nil, nil) })

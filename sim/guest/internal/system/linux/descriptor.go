@@ -107,6 +107,9 @@ func (t *descriptors) dup3(d *description, c *call) (int, errno) {
 	if c.fd(0) == c.fd(1) {
 		return 0, syscall.EINVAL
 	}
+	if c.fd(1) < 0 || c.fd(1) >= maxDescriptors {
+		return 0, syscall.EBADF
+	}
 	t.closeDescriptor(c.fd(1))
 	return t.duplicate(d, c.fd(1))
 }

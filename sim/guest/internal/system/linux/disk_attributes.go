@@ -87,17 +87,21 @@ func (n *inode) chown(uid, gid int) (int, errno) {
 const utimeNow, utimeOmit = 1<<30 - 1, 1<<30 - 2
 
 func (s *system) utimensat(c *call) (int, errno) {
-	flags := c.int(3)
+	times := [2]syscall.Timespec{{Nsec: utimeNow}, {Nsec: utimeNow}}
+	if p := c.pointer(2); p != nil {
+		times = *(*[2]syscall.Timespec)(p)
+	}
+	return s.setTimes(c, c.int(3), times)
+}
+
+// setTimes changes the file that the first two arguments of a call name, as for utimensat.
+func (s *system) setTimes(c *call, flags int, times [2]syscall.Timespec) (int, errno) {
 	if c.pointer(1) == nil {
 		flags |= atEmptyPath
 	}
 	n, e := s.existing(c.fd(0), c.text(1), flags)
 	if e != 0 || n.device != nil {
 		return 0, e
-	}
-	times := [2]syscall.Timespec{{Nsec: utimeNow}, {Nsec: utimeNow}}
-	if p := c.pointer(2); p != nil {
-		times = *(*[2]syscall.Timespec)(p)
 	}
 	atime, okA := newTime(times[0], n.atime)
 	mtime, okM := newTime(times[1], n.mtime)

@@ -38,7 +38,7 @@ func (s *system) onAddresses(trap int, h func(c *call, length int) (int, errno))
 }
 
 func (s *system) mmap(c *call) (int, errno) {
-	const fixedNoReplace, hugePage = 0x100000, 2 << 20
+	const hugePage = 2 << 20
 	prot, flags := c.fd(2), c.fd(3)
 	m := &mapping{length: wholePages(c.int(1)), off: c.int(5), shared: flags&syscall.MAP_SHARED != 0, written: prot&syscall.PROT_WRITE != 0}
 	switch {
@@ -46,8 +46,6 @@ func (s *system) mmap(c *call) (int, errno) {
 		return 0, syscall.EINVAL
 	case c.int(1) > maxMapping || m.off > maxMapping:
 		return 0, syscall.ENOMEM
-	case flags&(syscall.MAP_FIXED|fixedNoReplace) != 0:
-		return s.refuse("mmap at a fixed address", syscall.EINVAL)
 	case flags&syscall.MAP_ANON == 0:
 		if e := s.findMapped(m, c.fd(4)); e != 0 {
 			return 0, e
@@ -56,7 +54,14 @@ func (s *system) mmap(c *call) (int, errno) {
 	if m.node != nil { // writes to the file are copied into it
 		prot = syscall.PROT_READ | syscall.PROT_WRITE
 	}
-	at, _, e := hooks.Runtime.Syscall(syscall.SYS_MMAP, 0, uintptr(m.length), uintptr(prot), syscall.MAP_PRIVATE|syscall.MAP_ANON|syscall.MAP_NORESERVE, ^uintptr(0), 0)
+	how := uintptr(syscall.MAP_PRIVATE | syscall.MAP_ANON | syscall.MAP_NORESERVE)
+	if flags&(syscall.MAP_FIXED|mapFixedNoReplace) != 0 {
+		if e := s.vacate(c.Args[0], m.length, flags); e != 0 {
+			return 0, e
+		}
+		m.at, how = c.Args[0], how|syscall.MAP_FIXED
+	}
+	at, _, e := hooks.Runtime.Syscall(syscall.SYS_MMAP, m.at, uintptr(m.length), uintptr(prot), how, ^uintptr(0), 0)
 	if e != 0 {
 		return 0, errno(e)
 	}
@@ -69,6 +74,28 @@ func (s *system) mmap(c *call) (int, errno) {
 	}
 	s.addMapping(m)
 	return int(at), 0
+}
+
+const mapFixedNoReplace = 0x100000
+
+// vacate forgets the mappings that one at a fixed address replaces. It must lie within them: what else is
+// free differs from run to run.
+func (s *system) vacate(at uintptr, length, flags int) errno {
+	if wholePages(int(at)) != int(at) {
+		return syscall.EINVAL
+	}
+	within, covered := s.mappingsIn(at, length)
+	switch {
+	case covered > 0 && flags&mapFixedNoReplace != 0:
+		return syscall.EEXIST
+	case covered < length:
+		_, e := s.refuse("mmap at a fixed address outside the program's own mappings", syscall.EINVAL)
+		return e
+	}
+	for _, m := range within {
+		s.dropMapping(m)
+	}
+	return 0
 }
 
 // findMapped sets the file of a new mapping. /dev/zero is none.

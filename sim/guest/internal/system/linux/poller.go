@@ -13,12 +13,16 @@ import (
 type condition struct {
 	signals uint64
 	waiters []*waiter
+	epolls  []*epoll // that watch it
 }
 
 func (c *condition) signal() {
 	c.signals++
 	for _, w := range c.waiters {
 		w.wake()
+	}
+	for _, e := range c.epolls {
+		e.readable.signal()
 	}
 }
 

@@ -113,18 +113,3 @@ func nanosleep(c *call) (int, errno) {
 	hooks.Runtime.Park(hooks.Mono + min(d, 1<<61))
 	return 0, 0
 }
-
-// callName names the calls that programs are known to try, and numbers the others.
-func callName(trap uintptr) string {
-	switch trap {
-	case syscall.SYS_CLONE, syscall.SYS_EXECVE:
-		return "starting a process"
-	case syscall.SYS_KILL, syscall.SYS_TGKILL:
-		return "sending a signal"
-	case syscall.SYS_EPOLL_CREATE1:
-		return "epoll"
-	case syscall.SYS_INOTIFY_INIT1:
-		return "inotify"
-	}
-	return "system call " + itoa(int(trap)) + " of linux/" + archName
-}

@@ -51,6 +51,8 @@ func init() {
 	s.initProcess()
 	s.initNetwork()
 	s.initDisk()
+	s.initPolling()
+	s.initLegacy()
 	s.initStalls()
 	for s.receive(); s.hostname == ""; s.receive() { // the files may fill several batches
 		s.send(&wire.Message{Kind: wire.Idle})
@@ -121,15 +123,6 @@ func (s *system) dispatch(c *call) (int, errno) {
 		return s.note(c.bytes(0))
 	}
 	return s.refuse(callName(c.Trap), syscall.ENOSYS)
-}
-
-// refuse fails a call that is not simulated, and reports that once.
-func (s *system) refuse(what string, e errno) (int, errno) {
-	if !s.refused[what] {
-		s.refused[what] = true
-		s.emit(&wire.Message{Kind: wire.Refused, Name: what})
-	}
-	return 0, e
 }
 
 func (s *system) note(data []byte) (int, errno) {

@@ -1,0 +1,6 @@
+package conformance
+
+import "testing"
+
+// legacyCases is empty: arm64 has only the modern calls.
+var legacyCases []testing.InternalTest

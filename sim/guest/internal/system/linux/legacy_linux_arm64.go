@@ -1,0 +1,4 @@
+package linux
+
+// initLegacy does nothing: arm64 has only the modern calls.
+func (s *system) initLegacy() {}
