@@ -51,14 +51,16 @@ the check of a test that fails on every seed.
 
 Each run is a new process with a simulated disk and network. It sees a copy of the package's
 testdata (at most 16 MiB and 10,000 names), and no other real file or environment variable.
-A test that fails on every seed is run once with go test, on the real machine. If it passes
-there, or only needs a longer --timeout, it is reported as unsupported, which is not a failure.
+A test that fails on every seed is run once with go test, on the real machine. It is
+unsupported, which is not a failure, only if the cause is known: it needs a longer --timeout,
+or it passes there and uses something that a guest lacks. If it passes there and hangs or
+times out here for no known reason, it is inconclusive.
 
 It needs linux/amd64 or linux/arm64, the go command, and tests without cgo. The first build
 compiles the standard library, which takes a minute or more.
 
-Exit status: 0 no test failed, 1 a test failed, 2 usage or build error, 3 --for ended before
-each test had a seed or all tests that ran are unsupported, 130 interrupted.`
+Exit status: 0 no test failed, 1 a test failed, 2 usage or build error, 3 a test is
+inconclusive, none passed, or --for ended before each test had a seed, 130 interrupted.`
 
 func (a *app) stress() *cobra.Command {
 	f := &stressFlags{seeds: seedRange{from: 1, to: 100}}

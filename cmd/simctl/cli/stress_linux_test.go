@@ -64,9 +64,18 @@ func TestSweepStressPrintsAnExactReplay(t *testing.T) {
 
 func TestSweepStressIsInconclusiveWithoutASupportedTest(t *testing.T) {
 	in, _, _ := stressed(t)
-	for pattern, code := range map[string]int{"TakesLong|Skips": 3, "TakesLong|Skips|PassMain": 0} {
-		if r := in.run("stress", "./features", "--run", pattern, "--seeds", "1-2"); r.code != code || !strings.Contains(r.stdout, "skipped: TestSkips") {
-			t.Errorf("%s: exit code %d, want %d and the skipped test\n%s%s", pattern, r.code, code, r.stdout, r.stderr)
+	for pattern, want := range map[string]struct {
+		code    int
+		verdict string
+	}{
+		"Skips":                     {3, "INCONCLUSIVE, 1 of 1 test skipped"},
+		"TakesLong|Skips":           {3, "INCONCLUSIVE, 1 of 2 tests unsupported"},
+		"TakesLong|Skips|PassMain":  {0, "PASS (2 tests not judged), 1 of 3 tests passed"},
+		"HiddenWait|Skips|PassMain": {3, "INCONCLUSIVE, 1 of 3 tests passed, 1 inconclusive"},
+	} {
+		r := in.run("stress", "./features", "--run", pattern, "--seeds", "1-2")
+		if r.code != want.code || !strings.Contains(r.stdout, want.verdict) || !strings.Contains(r.stdout, "skipped: TestSkips") {
+			t.Errorf("%s: exit code %d, want %v and the skipped test\n%s%s", pattern, r.code, want, r.stdout, r.stderr)
 		}
 	}
 }

@@ -31,7 +31,11 @@ func (a *app) reportStress(rep *stress.Report, f *stressFlags) error {
 	if f.json {
 		return cmp.Or(a.out.json(rep), status(code))
 	}
-	a.showVerdict(rep.Package, exitVerdict(code, code == exitUnexpected), stressCounts(rep))
+	verdict := exitVerdict(code, code == exitUnexpected)
+	if n := len(rep.Tests) - rep.Count(stress.Pass); code == exitOK && n > 0 {
+		verdict += fmt.Sprintf(" (%s not judged)", amount(n, "test"))
+	}
+	a.showVerdict(rep.Package, verdict, stressCounts(rep))
 	for _, t := range rep.Tests {
 		a.showStressed(&t)
 	}
@@ -47,7 +51,7 @@ func stressExit(rep *stress.Report) int {
 		return exitInterrupted
 	case rep.Count(stress.Fail) > 0:
 		return exitUnexpected
-	case rep.Count(stress.NotRun) > 0, rep.Count(stress.Unsupported) > 0 && rep.Count(stress.Pass) == 0:
+	case rep.Count(stress.NotRun) > 0, rep.Count(stress.Inconclusive) > 0, rep.Count(stress.Pass) == 0:
 		return exitInconclusive
 	}
 	return exitOK
@@ -56,7 +60,10 @@ func stressExit(rep *stress.Report) int {
 // stressCounts is "1 of 5 tests failed, 3 passed, 1 skipped (500 runs)".
 func stressCounts(rep *stress.Report) string {
 	var parts []string
-	for _, c := range [][2]string{{stress.Fail, "failed"}, {stress.Pass, "passed"}, {stress.Unsupported, "unsupported"}, {stress.Skip, "skipped"}, {stress.NotRun, "not run"}} {
+	for _, c := range [][2]string{
+		{stress.Fail, "failed"}, {stress.Pass, "passed"}, {stress.Inconclusive, "inconclusive"},
+		{stress.Unsupported, "unsupported"}, {stress.Skip, "skipped"}, {stress.NotRun, "not run"},
+	} {
 		switch n := rep.Count(c[0]); {
 		case n > 0 && parts == nil:
 			parts = append(parts, fmt.Sprintf("%d of %s %s", n, amount(len(rep.Tests), "test"), c[1]))
@@ -69,9 +76,9 @@ func stressCounts(rep *stress.Report) string {
 
 func (a *app) showStressed(t *stress.TestReport) {
 	switch t.Result {
-	case stress.Unsupported:
+	case stress.Unsupported, stress.Inconclusive:
 		first := &t.Failures[0]
-		a.out.printf("\n%s: unsupported; it fails on every seed\n", t.Name)
+		a.out.printf("\n%s: %s; it fails on every seed\n", t.Name, t.Result)
 		a.out.printf("  %s\n  %s: %s\n  replay: %s\n", printable(t.Reason), first.Kind, printable(first.Summary), first.Example.Replay)
 	case stress.Fail:
 		for i := range t.Failures {

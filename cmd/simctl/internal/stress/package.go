@@ -35,6 +35,7 @@ type Package struct {
 // source is what go list says about a package.
 type source struct {
 	ImportPath, Dir           string
+	GoFiles                   []string
 	TestGoFiles, XTestGoFiles []string
 	Module                    struct{ Path, Version, Dir string }
 }
@@ -61,7 +62,7 @@ func Open(ctx context.Context, from, name string, timeout time.Duration) (*Packa
 }
 
 func find(ctx context.Context, from, name string) (src source, err error) {
-	out, err := child.Go(ctx, from, nil, "list", "-find", "-json=ImportPath,Dir,TestGoFiles,XTestGoFiles,Module", "--", name)
+	out, err := child.Go(ctx, from, nil, "list", "-find", "-json=ImportPath,Dir,GoFiles,TestGoFiles,XTestGoFiles,Module", "--", name)
 	if err != nil {
 		return src, err
 	}

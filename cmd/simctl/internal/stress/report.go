@@ -10,11 +10,12 @@ const Version = 1
 
 // The results of a test.
 const (
-	Pass        = "pass"
-	Fail        = "fail"
-	Skip        = "skip"
-	Unsupported = "unsupported" // it fails on every seed, and passes natively or with a longer timeout
-	NotRun      = "not_run"
+	Pass         = "pass"
+	Fail         = "fail"
+	Skip         = "skip"
+	Unsupported  = "unsupported"  // it fails on every seed, because it needs more time or something that a guest lacks
+	Inconclusive = "inconclusive" // it hangs or times out on every seed for no known reason, and passes natively
+	NotRun       = "not_run"
 )
 
 // A Report is the result of a sweep, or of one run.
@@ -35,7 +36,7 @@ type TestReport struct {
 	Result   string    `json:"result"`
 	Runs     uint64    `json:"runs"`
 	Failed   uint64    `json:"failed"`
-	Reason   string    `json:"reason,omitempty"` // why it is unsupported, or got no more seeds
+	Reason   string    `json:"reason,omitempty"` // why it was not judged, or got no more seeds
 	Failures []Failure `json:"failures"`
 }
 
@@ -90,10 +91,10 @@ func (s *Sweep) report(tallies []*tally, interrupted bool, took time.Duration) *
 
 func (t *tally) result() (result, reason string) {
 	switch {
-	case t.unsupported:
-		return Unsupported, t.settled
+	case t.settled != "":
+		return t.verdict, t.settled
 	case t.failed > 0:
-		return Fail, t.settled
+		return Fail, ""
 	case t.runs == 0:
 		return NotRun, ""
 	case t.skipped+t.unmatched == t.runs:

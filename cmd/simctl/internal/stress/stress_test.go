@@ -128,9 +128,9 @@ func TestUnusedLines(t *testing.T) {
 func TestWhyUnsupported(t *testing.T) {
 	for test, want := range map[string]string{
 		"TestNeedsFinalizer": "runtime.GC", "TestNeedsMemStats": "memory statistics", "TestNeedsProcess": "starting a process",
-		"TestNeedsFile": "a file is missing", "TestNeverEnds": "--timeout", "TestPanics": "not known",
+		"TestNeedsFile": "a file is missing", "TestNeverEnds": "", "TestPanics": "", "TestHiddenFailure": "", "TestRemovesTestdata": "",
 	} {
-		if got := must(features())(t).whyUnsupported(runOnce(t, test)); !strings.Contains(got, want) {
+		if got := must(features())(t).causeOf(runOnce(t, test)); !strings.Contains(got, want) || want == "" && got != "" {
 			t.Errorf("%s: the reason is %q, want %q in it", test, got, want)
 		}
 	}
@@ -141,6 +141,16 @@ func TestSweepAsksGoTestAboutTestsThatAlwaysFail(t *testing.T) {
 	r := sweepFeatures(t, "Panics|NeedsFile", 50)
 	if panics, needsFile := r.Tests[0], r.Tests[1]; panics.Result != Fail || needsFile.Result != Unsupported || r.Runs != 2*firstSeeds {
 		t.Errorf("got %+v, want a failure and an unsupported test, after %d seeds each", r, firstSeeds)
+	}
+}
+
+func TestSweepPassingNativelyExcusesNothing(t *testing.T) {
+	sweep.Only(t)
+	want := map[string]string{"TestHiddenFailure": Fail, "TestHiddenBesideMissingFile": Fail, "TestHiddenWait": Inconclusive}
+	for _, got := range sweepFeatures(t, "Hidden", 50).Tests {
+		if got.Result != want[got.Name] || !strings.Contains(got.Reason, "go test") || !strings.Contains(got.Reason, "passes") {
+			t.Errorf("got %+v, want %s, and that go test passes", got, want[got.Name])
+		}
 	}
 }
 

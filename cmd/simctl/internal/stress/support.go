@@ -1,11 +1,9 @@
 package stress
 
 import (
+	"cmp"
 	"context"
 	"fmt"
-	"os"
-	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -28,31 +26,63 @@ func (s *Sweep) examine(ctx context.Context, t *tally) error {
 		}
 		work += o.work
 	}
-	reason, unsupported, err := s.Package.diagnose(ctx, t.sorted()[0].example)
+	result, reason, err := s.Package.diagnose(ctx, t.sorted())
 	if ctx.Err() != nil {
 		return nil
 	}
-	t.settled, t.unsupported = reason, unsupported
+	t.settled, t.verdict = reason, result
 	return err
 }
 
-// diagnose takes a failure of a test that fails on every seed, and reports whether the test passes in another setting.
-func (p *Package) diagnose(ctx context.Context, o *Outcome) (reason string, passes bool, err error) {
-	if o.Kind == "timeout" {
-		process := p.processOf(o.Test)
-		process.Timeout *= 10
-		longer, err := p.execute(p.binary, process, Attempt{Test: o.Test, Seed: o.Seed}, run.Options{})
-		if err != nil || longer.Kind == "" {
-			return fmt.Sprintf("it needs more time: it passes with --timeout %v", process.Timeout), true, err
+// diagnose takes the failures of a test that fails on every seed. The test is unsupported only if each of them has a
+// known cause. That go test passes is no such cause: the real scheduler may hide a race.
+func (p *Package) diagnose(ctx context.Context, groups []*group) (result, reason string, err error) {
+	var cause string
+	var unexplained []*Outcome
+	onlySlow := true
+	for _, g := range groups {
+		why, err := p.needsMoreTime(g.example)
+		if err != nil {
+			return Fail, "", err
+		}
+		if why == "" {
+			why, onlySlow = p.causeOf(g.example), false
+		}
+		if cause = cmp.Or(cause, why); why == "" {
+			unexplained = append(unexplained, g.example)
 		}
 	}
-	if passes, err = p.passesNatively(ctx, o.Test); passes {
-		return "it passes with go test; " + p.whyUnsupported(o), true, nil
+	if onlySlow {
+		return Unsupported, cause, nil
 	}
-	if o.Kind == "timeout" {
-		return fmt.Sprintf("it fails on every seed, and with go test -timeout %v too", p.Timeout), false, err
+	first := groups[0].example
+	switch passes, err := p.passesNatively(ctx, first.Test); {
+	case !passes && first.Kind == "timeout":
+		return Fail, fmt.Sprintf("it fails on every seed, and with go test -timeout %v too", p.Timeout), err
+	case !passes:
+		return Fail, "it fails on every seed, and with go test too", err
+	case unexplained == nil:
+		return Unsupported, "it passes with go test; " + cause, nil
+	case slices.ContainsFunc(unexplained, func(o *Outcome) bool { return o.Kind != "timeout" && o.Kind != run.HangProperty }):
+		return Fail, "it fails on every seed, but go test passes: the real scheduler may hide a race, or the test needs something that a guest lacks, such as an environment variable", nil
+	case unexplained[0].Kind == "timeout":
+		return Inconclusive, "it passes with go test; in a guest it does not pass even with ten times the --timeout, and the cause is not known", nil
 	}
-	return "it fails on every seed, and with go test too", false, err
+	return Inconclusive, "it passes with go test; in a guest it computes for seconds without waiting: it may be slow, spin on an atomic value, or loop forever", nil
+}
+
+// needsMoreTime says so if a run that timed out passes with a longer timeout. Otherwise it returns "".
+func (p *Package) needsMoreTime(o *Outcome) (cause string, err error) {
+	if o.Kind != "timeout" {
+		return "", nil
+	}
+	process := p.processOf(o.Test)
+	process.Timeout *= 10
+	longer, err := p.execute(p.binary, process, o.Attempt, run.Options{})
+	if err != nil || longer.Kind != "" {
+		return "", err
+	}
+	return fmt.Sprintf("it needs more time: it passes with --timeout %v", process.Timeout), nil
 }
 
 // passesNatively runs a test once, as go test does.
@@ -64,54 +94,4 @@ func (p *Package) passesNatively(ctx context.Context, t Test) (bool, error) {
 		return false, fmt.Errorf("cannot run %s with go test: %w\n%s", t.Name, err, out)
 	}
 	return err == nil, nil
-}
-
-// whyUnsupported names the likely cause of a failure that happens only in a guest.
-func (p *Package) whyUnsupported(o *Outcome) string {
-	code := p.codeOf(o.Test)
-	mentions := func(text string) bool {
-		return slices.ContainsFunc(append([]string{o.Summary}, o.Output...), func(line string) bool { return strings.Contains(line, text) })
-	}
-	switch {
-	case len(o.unsupported) > 0:
-		return "it uses what a guest lacks: " + strings.Join(o.unsupported, "; ")
-	case mentions("executable file not found"):
-		return "it runs another program, which a guest cannot"
-	case mentions("no such file or directory"):
-		return "a file is missing: of the real files, a test sees only its testdata"
-	case mentions("no such host") || mentions("network is unreachable") || mentions("no route to host"):
-		return "it needs another host: a test can reach only its own listeners"
-	case usesCollector.MatchString(code):
-		return "it relies on the collector: in a guest, runtime.GC runs no finalizer or cleanup, and clears no weak pointer or pool"
-	case usesMemStats.MatchString(code):
-		return "it reads memory statistics, which are zero in a guest"
-	case o.Kind == "timeout":
-		return "in a guest it does not end, even with ten times the --timeout"
-	case o.Kind == run.HangProperty:
-		return "it computes for seconds without waiting, or spins on an atomic value"
-	}
-	return "the reason is not known, and may be a race that the real scheduler hides"
-}
-
-var (
-	usesCollector = regexp.MustCompile(`\bruntime\.(GC|SetFinalizer|AddCleanup)\(|\bweak\.Make\b`)
-	usesMemStats  = regexp.MustCompile(`\b(runtime\.ReadMemStats|testing\.AllocsPerRun)\(`)
-)
-
-// codeOf returns the source of a test's own function, if it is formatted as gofmt does.
-func (p *Package) codeOf(t Test) string {
-	for _, file := range slices.Concat(p.source.TestGoFiles, p.source.XTestGoFiles) {
-		text, _ := os.ReadFile(filepath.Join(p.source.Dir, file)) // without it, the reason is less precise
-		lines := strings.Split(string(text), "\n")
-		start := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, "func "+t.Name+"(") })
-		if start < 0 {
-			continue
-		}
-		if strings.HasSuffix(lines[start], "}") {
-			return lines[start]
-		}
-		code, _, _ := strings.Cut(strings.Join(lines[start:], "\n"), "\n}")
-		return code
-	}
-	return ""
 }

@@ -35,8 +35,8 @@ type tally struct {
 	runs, failed, skipped, unmatched uint64
 	groups                           map[string]*group // by Outcome.key
 
-	settled     string // if it fails on every seed and so gets no more, what is known about the cause
-	unsupported bool   // the cause is not the test's
+	settled string // if it fails on every seed and so gets no more, what is known about the cause
+	verdict string // then its result: Fail, Unsupported or Inconclusive
 }
 
 // A group is the runs of a test that fail in the same way.
@@ -147,7 +147,7 @@ func (t *tally) sorted() []*group {
 
 func failures(tallies []*tally) (all []*group) {
 	for _, t := range tallies {
-		if !t.unsupported {
+		if result, _ := t.result(); result == Fail {
 			all = append(all, t.sorted()...)
 		}
 	}

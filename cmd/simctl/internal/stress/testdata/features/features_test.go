@@ -4,6 +4,7 @@ package features
 import (
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"net"
 	"os"
 	"os/exec"
@@ -201,6 +202,40 @@ func TestNeedsProcess(t *testing.T) {
 
 func TestNeedsFile(t *testing.T) {
 	if _, err := os.Stat("features_test.go"); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// The next tests pass with go test, which gives them a PATH. In a guest nothing shows why they fail, as with a race.
+func native() bool { return os.Getenv("PATH") != "" }
+
+func TestHiddenFailure(t *testing.T) {
+	runtime.Gosched() // no runtime.GC() here
+	if _, err := os.Stat(filepath.Join(t.TempDir(), "result")); !native() {
+		t.Fatal(err)
+	}
+}
+
+func TestHiddenWait(t *testing.T) {
+	for !native() {
+		time.Sleep(10 * time.Second)
+	}
+}
+
+func TestHiddenBesideMissingFile(t *testing.T) {
+	if rand.IntN(2) == 0 && !native() {
+		t.Fatal("no result")
+	}
+	if _, err := os.Stat("features_test.go"); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestRemovesTestdata(t *testing.T) {
+	if !native() {
+		os.Remove("testdata/sub/greeting.txt")
+	}
+	if _, err := os.Stat("testdata/sub/greeting.txt"); err != nil {
 		t.Fatal(err)
 	}
 }
