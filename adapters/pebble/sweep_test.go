@@ -26,6 +26,7 @@ func TestSweepKnownBugs(t *testing.T) {
 
 		// One sync of the directory covers a new manifest, its marker and the removal of the old marker. If only
 		// the marker survives, Open fails: https://github.com/cockroachdb/pebble/issues/5825
+		// It is fixed upstream, but not in v2.1.7: https://github.com/cockroachdb/pebble/commit/79b311b81
 		{Plan: "testdata/marker-without-manifest.yaml", Property: "unreachable: Open fails", Seeds: 2000, Set: []string{"disk=posix"}},
 
 		// If only the removal survives, Open starts an empty database and replays the logs into it.
