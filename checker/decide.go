@@ -13,6 +13,8 @@ type finding struct {
 	depth   int  // the most answered operations that our own search placed in one order
 	settled bool // by the specification's order
 	full    bool // unknown, because the search reached its limit on memory
+
+	refuted []history.ID // what Spec.Refute has returned
 }
 
 // allowance is how many steps a search may take.
@@ -80,6 +82,7 @@ func (s Spec[S, I, O]) search(view []history.Op, limit allowance) finding {
 	f := s.byDescent(view, limit)
 	if f.verdict == Unknown && !limit.quick && porcupineCanReach(f.depth, len(view), limit.steps) {
 		if other := s.byPorcupine(view, limit.steps); !other.full {
+			other.reach = max(other.reach, f.reach)
 			f = other
 		}
 	}
@@ -88,5 +91,13 @@ func (s Spec[S, I, O]) search(view []history.Op, limit allowance) finding {
 			return finding{verdict: Violated, steps: f.steps, settled: true}
 		}
 	}
+	if f.verdict == Unknown && limit.steps >= firstRound*nextRound && s.Refute != nil && s.Culprit != nil {
+		if f.refuted = s.Refute(view, f.reach, Budget(limit.steps+refutePerOp*int64(len(view)))); f.refuted != nil {
+			f.verdict, f.full = Violated, false
+		}
+	}
 	return f
 }
+
+// refutePerOp is what Spec.Refute gets for each operation, besides the steps of the round.
+const refutePerOp = 16

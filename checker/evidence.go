@@ -29,6 +29,8 @@ func (q *inquiry[S, I, O]) explain(found finding) Explanation {
 		return e
 	case len(e.Ops) > 0:
 		return q.generalExplanation(culprit, e.Ops[1:])
+	case found.refuted != nil:
+		return q.generalExplanation(culprit, q.named(found.refuted[1:]))
 	}
 	return q.generalExplanation(culprit, q.core(culprit))
 }
@@ -40,6 +42,9 @@ func (q *inquiry[S, I, O]) explain(found finding) Explanation {
 // hard to decide counts as orderable: the prefix found is impossible all the
 // same, only perhaps not the shortest.
 func (q *inquiry[S, I, O]) culprit(found finding) history.Op {
+	if found.refuted != nil { // shorter prefixes are as hard to search as the whole
+		return q.named(found.refuted[:1])[0]
+	}
 	if found.settled && q.spec.Culprit != nil {
 		if i, ok := q.spec.Culprit(q.ops); ok {
 			return q.ops[i]
@@ -49,6 +54,16 @@ func (q *inquiry[S, I, O]) culprit(found finding) history.Op {
 	slices.SortStableFunc(answers, func(a, b history.Op) int { return cmp.Compare(a.Returned, b.Returned) })
 	first, _ := slices.BinarySearchFunc(answers, found.reach, func(o history.Op, r uint64) int { return cmp.Compare(o.Returned, r) })
 	return answers[gallop.First(first, len(answers)-1, func(i int) bool { return q.impossible(answers[i].Returned) })]
+}
+
+// named returns the operations with these names, by invocation.
+func (q *inquiry[S, I, O]) named(ids []history.ID) (list []history.Op) {
+	for _, o := range q.ops {
+		if slices.Contains(ids, o.ID) {
+			list = append(list, o)
+		}
+	}
+	return list
 }
 
 // impossible reports that the prefix that ends at a moment has no legal order.

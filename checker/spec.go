@@ -74,6 +74,12 @@ type Spec[S, I, O any] struct {
 	// asked about partitions that Order called Violated, and once a search takes long.
 	Culprit func(partition []history.Op) (index int, ok bool)
 
+	// Refute looks for a few answers that contradict each other whatever came before, and returns their
+	// operations, the culprit first, or nil. It is believed. It is asked when a long search has not got past
+	// the sequence number stuck, and should take about as many steps as the budget. It is not asked if Culprit is
+	// nil, so a specification that is derived from another and clears that field needs no change.
+	Refute func(partition []history.Op, stuck uint64, budget Budget) []history.ID
+
 	// Describe names an operation in reports: "deposit 5 for alice". Nil means as the input
 	// prints. The general explanation uses it, and Result.Ops carry it as Asked.
 	Describe func(in I) string

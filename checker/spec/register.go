@@ -72,6 +72,9 @@ func Register[V comparable](initial V) checker.Spec[V, RegisterOp[V], RegisterRe
 		Matters:  func(part []history.Op) func(history.Op) (uint64, bool) { return matters(part, readRegister[V]) },
 		Order:    order(sight{present, initial}, readRegister[V]),
 		Culprit:  culprit(sight{present, initial}, readRegister[V]),
+		Refute: refuter(sight{present, initial}, readRegister[V], func(o *history.Op) sight {
+			return sight{present, o.Input.(RegisterOp[V]).Expect}
+		}),
 		Explain: func(culprit history.Op, part []history.Op) checker.Explanation {
 			start := deed{Op: new(history.Op), effect: sets, value: initial, done: true}
 			return explain(culprit, part, start, readRegister[V])
