@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
 
@@ -57,6 +58,9 @@ func (s *store) batches() (all []*batch) {
 			}
 			inGroup[o.Process] = o.in.Kind == ops.Subscribe
 		case ops.Poll:
+			if o.Outcome == history.Unknown { // it may have moved the consumer
+				clear(last)
+			}
 			for _, b := range s.batchesOf(o) {
 				if before, ok := last[b.key]; ok && !inGroup[o.Process] && b.continues(before) {
 					b.previous = &before

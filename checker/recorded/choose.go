@@ -1,6 +1,7 @@
 package recorded
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,25 +13,31 @@ import (
 // noModel says what kind of history cannot be checked, and what can.
 func noModel(what string) error {
 	return fmt.Errorf("there is no model for %s; the models are register, kv, mutex, bank, ids, "+
-		"list-append, rw-register, multi-register, set, set-full, counter and kafka", what)
+		"list-append, rw-register, multi-register, set, set-full, counter, kafka, queue, dirty-rows, dirty-read and monotonic", what)
 }
 
 // choose finds the model from all the operations of a file. hint names another reading of them.
 func choose(calls *pile, opt *Options) (m *Model, hint string, err error) {
 	models := Models()
 	if c := calls.find(func(c *call) bool { return !slices.ContainsFunc(models, func(m *Model) bool { return m.has(c.f) }) }); c != nil {
-		return nil, "", c.errorf("%v", noModel(workload(c)))
+		return nil, "", c.errorf("%v", noModel("the operation "+brief(c.f)))
 	}
 	switch {
 	case calls.has(isKafka):
 		return Kafka, "", nil
+	case calls.has(func(c *call) bool { return queue.has(c.f) }):
+		return queue, "", nil
+	case calls.has(func(c *call) bool { return c.f == "strong-read" || c.f == "refresh" }):
+		return dirtyRead, "", nil
+	case calls.has(func(c *call) bool { return c.f == "inc" }) && calls.has(func(c *call) bool { return c.outcome == history.OK && c.response.kind() == kindMap }):
+		return monotonic, "", nil
 	case calls.has(isTxn):
 		return chooseTxns(calls, opt), "", nil
 	case calls.has(func(c *call) bool { return !c.reads() && (Set.has(c.f) || Counter.has(c.f)) }):
 		return chooseAdds(calls), "", nil
 	}
 	if c := calls.find(func(c *call) bool { return Kafka.has(c.f) }); c != nil {
-		return nil, "", c.errorf("%v", noModel(workload(c)+" without Jepsen's [[:send key message]] or [[:poll]]"))
+		return nil, "", c.errorf("%v", noModel("the operation "+c.f+" without Jepsen's [[:send key message]] or [[:poll]]"))
 	}
 	return chooseObject(calls, opt)
 }
@@ -51,6 +58,8 @@ func chooseObject(calls *pile, opt *Options) (m *Model, hint string, err error) 
 	}
 	if !calls.has(func(c *call) bool { return !c.reads() }) {
 		m = chooseByReads(m, calls, opt)
+	} else if m == Register && !opt.hasInitial() && hasRows(calls) {
+		m = dirtyRows
 	} else if m == Register && !calls.has(func(c *call) bool { return !c.reads() && lacksKey(c) }) {
 		hint = "the values were taken as pairs in one register; if they are [key value], use --model kv"
 	}
@@ -156,10 +165,22 @@ func returns(kinds ...string) func(*call) bool {
 	}
 }
 
-// workload names the kind of history that has an operation which no model knows.
-func workload(c *call) string {
-	if c.f == "enqueue" || c.f == "dequeue" || c.f == "drain" {
-		return "queues"
+// hasRows reports a history in which integers are written, and each read returns equally many rows.
+func hasRows(calls *pile) bool {
+	rows := 0
+	for c := range calls.all {
+		switch {
+		case c.f == "write" && c.request.kind() == kindInteger:
+		case c.f != "read":
+			return false
+		case c.outcome != history.OK || c.response.isNil() || c.response == "[]":
+		default:
+			n := len(c.response.items())
+			if c.response.kind() != kindList || n != cmp.Or(rows, n) {
+				return false
+			}
+			rows = n
+		}
 	}
-	return "the operation " + brief(c.f)
+	return rows > 0
 }

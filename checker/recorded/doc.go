@@ -9,7 +9,8 @@
 // one line, with the file's control characters escaped.
 //
 // Contents: history.go Read and its options · judge.go verdicts · choose.go which model a file needs ·
-// model.go, kv.go, simple.go, isolation.go, multiregister.go, replicated.go, kafka.go the models ·
+// model.go, kv.go, simple.go, isolation.go, multiregister.go, replicated.go, kafka.go, queue.go, dirty.go,
+// monotonic.go the models · direct.go what the last three share · fit.go files that fit no model ·
 // txn.go the steps of transactions · call.go requests paired with responses · clock.go timestamps ·
 // value.go typed values · words.go values in sentences · event.go, edn.go, json.go, log.go, plain.go the
 // formats · source.go characters and their places · limits.go · write.go a history of ours.

@@ -58,6 +58,10 @@ type History struct {
 	finalOnly bool                  // only the reads marked :final? count
 	hint      string                // follows a violation: another way to read the file
 	remark    string                // follows every verdict: what was not checked
+
+	hasResults bool // a read or a transaction has returned a value
+	unrecorded int  // operations that are ok, but lack their result
+	logs       logFacts
 }
 
 // Read makes operations of a recorded history. Those without an end are of unknown outcome.
@@ -102,6 +106,12 @@ func (h *History) interpret(calls *pile, format Format) (err error) {
 	if err := h.Model.prepare(h, calls, format); err != nil {
 		return err
 	}
+	if err := h.misfit(calls); err != nil {
+		return err
+	}
+	h.hasResults = calls.has(func(c *call) bool {
+		return c.outcome == history.OK && (c.reads() || c.f == "txn") && !c.response.isNil()
+	})
 	h.Ops = make([]history.Op, 0, calls.n)
 	for c := range calls.drain() {
 		o := history.Op{ID: c.id, Process: c.process, Outcome: c.outcome, Invoked: c.invoked, Returned: c.returned}
@@ -115,6 +125,12 @@ func (h *History) interpret(calls *pile, format Format) (err error) {
 		h.count(c.outcome)
 	}
 	return nil
+}
+
+// withoutResult takes an operation that is ok but lacks its result for one of unknown outcome.
+func (h *History) withoutResult(o *history.Op) {
+	o.Outcome, o.Returned = history.Unknown, 0
+	h.unrecorded++
 }
 
 func (h *History) count(outcome history.Outcome) {

@@ -34,6 +34,7 @@ var RWRegister = &Model{
 	prepare:   prepareTxns,
 	translate: translateTxn,
 	judge:     judgeStrictly,
+	values:    registerSteps,
 }
 
 func judgeStrictly(h *History, budget checker.Budget) ([]checker.Result, error) {

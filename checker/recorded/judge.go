@@ -59,6 +59,7 @@ func (h *History) report(results []checker.Result, err error) ([]checker.Result,
 		if h.remark != "" {
 			r.Detail += "; " + h.remark
 		}
+		r.Detail += counted(h.unrecorded, "operation is ok without a result, and was not checked", "operations are ok without a result, and were not checked")
 		r.Detail = escape.Line(r.Detail)
 	}
 	return results, nil

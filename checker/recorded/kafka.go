@@ -4,13 +4,11 @@ import (
 	"slices"
 	"strconv"
 
-	"distsim/checker"
-	"distsim/checker/kafka"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
 
-// Kafka is append-only logs by key, as in the kafka workloads of Jepsen and Maelstrom, without transactions.
+// Kafka is append-only logs by key, as in the kafka workloads of Jepsen and Maelstrom.
 var Kafka = &Model{
 	Name:      "kafka",
 	Shows:     "send [[:send :k 1]], poll [[:poll]], assign [:k], subscribe [:k]",
@@ -20,30 +18,24 @@ var Kafka = &Model{
 	judge:     judgeKafka,
 }
 
-func prepareKafka(_ *History, calls *pile, format Format) error {
-	sent := map[[2]string]int{} // lines, by key and message
+func prepareKafka(h *History, calls *pile, format Format) error {
+	sent := map[[2]string]int{}       // lines, by key and message
+	h.logs.seeksKnown = format != Log // which does not print :seek-to-beginning?
 	for c := range calls.all {
-		c.rewind = c.rewind || format == Log // which does not print :seek-to-beginning?
-		var parts [3]Value
-		if c.f != "send" || !c.request.first().unpack(parts[:]) {
-			continue
+		c.rewind = c.rewind || !h.logs.seeksKnown
+		for step := range c.request.each {
+			var parts [3]Value
+			if c.f != "send" && c.f != "txn" || !step.unpack(parts[:]) {
+				continue
+			}
+			send := [2]string{parts[1].text(), string(parts[2])}
+			if line, again := sent[send]; again {
+				return c.errorf("%s is sent to key %s twice, here and in line %d; the messages of a key must be unique", brief(parts[2]), brief(parts[1]), line)
+			}
+			sent[send] = c.at.line
 		}
-		send := [2]string{parts[1].text(), string(parts[2])}
-		if line, again := sent[send]; again {
-			return c.errorf("%s is sent to key %s twice, here and in line %d; the messages of a key must be unique", brief(parts[2]), brief(parts[1]), line)
-		}
-		sent[send] = c.at.line
 	}
 	return oneObject(calls, "kafka")
-}
-
-func judgeKafka(h *History, _ checker.Budget) ([]checker.Result, error) {
-	onLogs := slices.DeleteFunc(slices.Clone(h.Ops), func(o history.Op) bool { _, ok := o.Input.(ops.Kafka); return !ok })
-	results, err := unquoteResults(kafka.Check(onLogs))
-	if err != nil {
-		return nil, err
-	}
-	return h.condense(results, "no-lost-write"), nil
 }
 
 // isKafka reports an operation that only logs have.
@@ -55,14 +47,15 @@ func isKafka(c *call) bool {
 // logCall translates one operation on logs. After a mistake its methods go on, and err keeps the first.
 type logCall struct {
 	*call
+	h   *History
 	err error
 }
 
-func translateKafka(_ *History, c *call, o *history.Op) error {
-	l := &logCall{call: c}
+func translateKafka(h *History, c *call, o *history.Op) error {
+	l := &logCall{call: c, h: h}
 	switch c.f {
 	case "send", "poll", "txn":
-		l.err = l.step(o)
+		l.err = l.steps(o)
 	case "assign":
 		o.Input, o.Output = ops.Kafka{Kind: ops.AssignKeys, Keys: l.keyList(), Rewind: c.rewind}, ops.KafkaResult{Kind: ops.AssignKeys}
 	case "subscribe":
@@ -70,7 +63,9 @@ func translateKafka(_ *History, c *call, o *history.Op) error {
 	case "commit-offsets":
 		o.Input, o.Output = ops.Kafka{Kind: ops.CommitOffsets, Offsets: l.offsets(c.request, c.at.line)}, ops.KafkaResult{Kind: ops.CommitOffsets}
 	case "list-committed-offsets":
-		if o.Input = (ops.Kafka{Kind: ops.ListOffsets, Keys: l.keyList()}); c.outcome == history.OK {
+		if o.Input = (ops.Kafka{Kind: ops.ListOffsets, Keys: l.keyList()}); c.outcome == history.OK && c.response == c.request {
+			h.withoutResult(o)
+		} else if c.outcome == history.OK {
 			o.Output = ops.KafkaResult{Kind: ops.ListOffsets, Offsets: l.offsets(c.response, c.endLine)}
 		}
 	default: // these neither read nor write
@@ -82,24 +77,46 @@ func translateKafka(_ *History, c *call, o *history.Op) error {
 	return l.err
 }
 
-// step translates a send or a poll, which Jepsen writes as a transaction of one step.
-func (l *logCall) step(o *history.Op) error {
-	steps := l.request.items()
-	if l.f == "txn" || len(steps) > 1 && steps[0].kind() == kindList {
-		return l.errorf("Kafka transactions are not checked; the kafka model takes one :send or :poll in an operation")
+// logTxn is the input of a transaction of several sends and polls: each as an operation of its own.
+type logTxn []history.Op
+
+// steps translates sends and polls, which Jepsen writes as a transaction, also if there is only one.
+func (l *logCall) steps(o *history.Op) error {
+	asked, answered := l.request.items(), l.response.items()
+	if l.outcome != history.OK || acknowledges(l.response) {
+		answered = asked
 	}
-	asked, answered := l.request.first().items(), l.response.first().items()
-	switch {
-	case l.f == "send" && (len(asked) != 3 || asked[0].text() != l.f):
-		return l.errorf("a send wants the value [[:send key message]], not %s", brief(l.request.orNil()))
-	case l.f == "send":
-		l.send(asked, answered, o)
-	case len(asked) == 0 || len(asked) > 2 || asked[0].text() != l.f:
-		return l.errorf("a poll wants the value [[:poll]], not %s", brief(l.request.orNil()))
-	default:
-		l.poll(asked, answered, o)
+	if len(asked) == 0 || asked[0].kind() != kindList {
+		return l.malformed()
+	}
+	if len(answered) != len(asked) {
+		l.want("a result for each of its steps", l.response, l.endLine)
+		return l.err
+	}
+	txn := make(logTxn, len(asked))
+	for i := range asked {
+		txn[i] = *o
+		switch step := asked[i].items(); {
+		case l.f != "poll" && len(step) == 3 && step[0].text() == "send":
+			l.send(step, answered[i].items(), &txn[i])
+		case l.f != "send" && (len(step) == 1 || len(step) == 2) && step[0].text() == "poll":
+			l.poll(step, answered[i].items(), &txn[i])
+		default:
+			return l.malformed()
+		}
+	}
+	if len(txn) == 1 {
+		*o = txn[0]
+	} else {
+		o.Input, o.Asked = txn, l.f+"("+brief(l.request)+")"
+		l.h.remark = "the sends and polls of transactions were checked one by one, and cycles between transactions were not looked for"
 	}
 	return l.err
+}
+
+func (l *logCall) malformed() error {
+	form := map[string]string{"send": "[[:send key message]]", "poll": "[[:poll]]", "txn": "[[:send key message] [:poll] …]"}[l.f]
+	return l.errorf("a %s wants the value %s, not %s", l.f, form, brief(l.request.orNil()))
 }
 
 func (l *logCall) send(asked, answered []Value, o *history.Op) {
@@ -107,7 +124,7 @@ func (l *logCall) send(asked, answered []Value, o *history.Op) {
 		return
 	}
 	var offset, message Value
-	if len(answered) == 3 && answered[0] == asked[0] && answered[1] == asked[1] && len(l.response.items()) == 1 {
+	if len(answered) == 3 && answered[0] == asked[0] && answered[1].text() == asked[1].text() {
 		if offset, message, _ = answered[2].pair(); answered[2] == asked[2] {
 			offset, message = null, asked[2]
 		}
@@ -116,7 +133,7 @@ func (l *logCall) send(asked, answered []Value, o *history.Op) {
 	case message != asked[2]:
 		l.want("[[:send "+brief(asked[1])+" [offset "+brief(asked[2])+"]]]", l.response, l.endLine)
 	case offset == null: // the message may be anywhere
-		o.Outcome, o.Returned = history.Unknown, 0
+		l.h.withoutResult(o)
 	default:
 		o.Output = ops.KafkaResult{Kind: ops.Send, Offset: l.offset(offset, l.endLine)}
 	}
@@ -127,17 +144,21 @@ func (l *logCall) poll(asked, answered []Value, o *history.Op) {
 	if len(asked) == 2 {
 		in.Offsets = l.offsets(asked[1], l.at.line)
 	}
-	if o.Input = in; l.outcome != history.OK {
-		return
-	}
-	if len(answered) != 2 || answered[0] != asked[0] || len(l.response.items()) != 1 {
+	switch o.Input = in; {
+	case l.outcome == history.Failed && l.f == "txn": // it may have moved the consumer
+		o.Outcome, o.Returned = history.Unknown, 0
+	case l.outcome != history.OK:
+	case slices.Equal(answered, asked) && (len(asked) == 1 || len(in.Offsets) > 0):
+		o.Outcome, o.Returned = history.Unknown, 0
+		l.h.logs.barePolls = append(l.h.logs.barePolls, l.endLine)
+	case len(answered) != 2 || answered[0] != asked[0]:
 		l.want("[[:poll {key [[offset message] …]}]]", l.response, l.endLine)
-		return
+	default:
+		for entry := range slices.Chunk(l.entries(answered[1], "{key [[offset message] …]}", l.endLine), 2) {
+			out.Messages = l.appendMessages(out.Messages, l.logKey(entry[0]), entry[1])
+		}
+		o.Output = out
 	}
-	for entry := range slices.Chunk(l.entries(answered[1], "{key [[offset message] …]}", l.endLine), 2) {
-		out.Messages = l.appendMessages(out.Messages, l.logKey(entry[0]), entry[1])
-	}
-	o.Output = out
 }
 
 func (l *logCall) appendMessages(all []ops.KafkaMessage, key string, pairs Value) []ops.KafkaMessage {

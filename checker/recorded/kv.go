@@ -20,6 +20,7 @@ var KV = &Model{
 	prepare:   prepareKV,
 	translate: translateKV,
 	judge:     judgeKV,
+	values:    singleValues(""),
 }
 
 // cells say how typed keys and values become the strings of an ops.Op.

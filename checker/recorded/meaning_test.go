@@ -74,8 +74,8 @@ func TestValuesCompareByTypeAndContent(t *testing.T) {
 	} {
 		want := verdictOf(c.equal).String()
 		checkReadings(t, []reading{
-			{c.wrote + " and " + c.read, done("write", c.wrote, c.wrote) + done("read", "nil", c.read), Options{}, "register " + want},
-			{c.wrote + " and " + c.read, done("write", "[:k "+c.wrote+"]", "[:k "+c.wrote+"]") + done("read", "[:k nil]", "[:k "+c.read+"]"), Options{}, "kv " + want},
+			{c.wrote + " and " + c.read, done("write", c.wrote, c.wrote) + done("read", "nil", c.read), Options{Model: Register}, "register " + want},
+			{c.wrote + " and " + c.read, done("write", "[:k "+c.wrote+"]", "[:k "+c.wrote+"]") + done("read", "[:k nil]", "[:k "+c.read+"]"), Options{Model: KV}, "kv " + want},
 		})
 	}
 }
@@ -90,18 +90,18 @@ func TestJSONValuesCompareByTypeAndContent(t *testing.T) {
 		{`1`, `"1"`, false}, {`"nil"`, `null`, false}, {`9007199254740993`, `9007199254740992.0`, false}, {"\"\\n\xe9\"", "\"\\n\xe8\"", false},
 	} {
 		text := doneJSON("write", `,"value":`+c.wrote, "") + doneJSON("read", "", `,"value":`+c.read)
-		checkReadings(t, []reading{{c.wrote + " and " + c.read, text, Options{}, "register " + verdictOf(c.equal).String()}})
+		checkReadings(t, []reading{{c.wrote + " and " + c.read, text, Options{Model: Register}, "register " + verdictOf(c.equal).String()}})
 	}
 }
 
 func TestTypesInResults(t *testing.T) {
 	checkReadings(t, []reading{
-		{"register", done("write", "4", "4") + done("read", "nil", `"4"`), Options{}, `register violated…the types differ: c0#1 wrote the integer 4, not the string "4"`},
-		{"map", done("write", `[:k "4"]`, "nil") + done("read", "[:k nil]", "[:k 4]"), Options{}, `kv violated: phantom value: c0#2 get(k) returned 4,…wrote the string "4", not the integer 4`},
+		{"register", done("write", "4", "4") + done("read", "nil", `"4"`), Options{Model: Register}, `register violated…the types differ: c0#1 wrote the integer 4, not the string "4"`},
+		{"map", done("write", `[:k "4"]`, "nil") + done("read", "[:k nil]", "[:k 4]"), Options{Model: KV}, `kv violated: phantom value: c0#2 get(k) returned 4,…wrote the string "4", not the integer 4`},
 		{"keys", done("write", "[1 5]", "[1 5]") + done("read", `["1" nil]`, `["1" nil]`), Options{}, "kv holds"},
 		{"a number as key", doneJSON("put", `,"key":5,"value":1`, "") + doneJSON("get", `,"key":5`, `,"value":2`), Options{}, "kv violated: phantom value: c0#2 get(5) returned 2,"},
 		{"ids", done("generate", "nil", "1") + done("generate", "nil", `"1"`), Options{}, "ids holds"},
-		{"appended strings", done("append", `[:k "1"]`, "nil") + done("append", `[:k "2"]`, "nil") + done("read", "[:k nil]", "[:k 12]"), Options{}, "kv violated"},
+		{"appended strings", done("append", `[:k "1"]`, "nil") + done("append", `[:k "2"]`, "nil") + done("read", "[:k nil]", "[:k 12]"), Options{Model: KV}, "kv violated"},
 		{"a swap to nil", done("write", "[:k 1]", "nil") + done("cas", "[:k [1 nil]]", "nil") + done("read", "[:k nil]", "[:k nil]"), Options{}, "kv holds"},
 	})
 }
@@ -121,7 +121,7 @@ func TestModelIsChosenFromTheWholeFile(t *testing.T) {
 		{"only lists", done("read", "nil", "[]"), Options{}, "set holds"},
 		{"set", add + done("read", "nil", "#{1}"), Options{}, "set holds"},
 		{"counter", add + done("read", "nil", "1"), Options{}, "counter holds"},
-		{"queue", done("enqueue", "1", "1"), Options{}, "refused: h:1:1: there is no model for queues;"},
+		{"queue", done("enqueue", "1", "1"), Options{}, "queue unknown"},
 		{"list-append", done("append", "[:k 1]", "nil"), Options{}, "refused: h:1:1: there is no model for appends to lists outside of transactions"},
 		{"list-append of strings", done("append", `[:k "a"]`, "nil") + done("read", "[:k nil]", `[:k ["a"]]`), Options{}, "refused: h:1:1: there is no model for appends to lists outside of transactions"},
 		{"a log", done("append", "1", "1"), Options{}, "refused: h:1:1: there is no model for appends without a key"},

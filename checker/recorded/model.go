@@ -20,11 +20,12 @@ type Model struct {
 	prepare   func(h *History, calls *pile, format Format) error // sees all calls before any is translated
 	translate func(h *History, c *call, o *history.Op) error     // sets Input and Output, and may correct Outcome
 	judge     func(h *History, budget checker.Budget) ([]checker.Result, error)
+	values    valuesFunc // nil unless reads return what was written
 }
 
 // Models are all that there are.
 func Models() []*Model {
-	return []*Model{Register, KV, Mutex, Bank, IDs, ListAppend, RWRegister, MultiRegister, Set, SetFull, Counter, Kafka}
+	return []*Model{Register, KV, Mutex, Bank, IDs, ListAppend, RWRegister, MultiRegister, Set, SetFull, Counter, Kafka, queue, dirtyRows, dirtyRead, monotonic}
 }
 
 type (
@@ -44,6 +45,7 @@ var Register = &Model{
 		return h.prepareValues(calls, format)
 	},
 	translate: translateRegister,
+	values:    singleValues(""),
 	judge: func(h *History, budget checker.Budget) ([]checker.Result, error) {
 		return checker.Linearizable(h.Ops, spec.Register(h.initial.orNil()), budget)
 	},

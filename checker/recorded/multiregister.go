@@ -23,6 +23,7 @@ var MultiRegister = &Model{
 	},
 	translate: translateTxn,
 	judge:     judgeMultiRegister,
+	values:    registerSteps,
 }
 
 // stepValues goes through all that transactions wrote or read, but for nil.

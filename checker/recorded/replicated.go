@@ -19,6 +19,7 @@ var Set = &Model{
 	prepare:   prepareAdds,
 	translate: translateSet,
 	judge:     judgeSets(replicated.Set),
+	values:    singleValues("read"),
 }
 
 // SetFull is Set, checked by every read.
@@ -29,6 +30,7 @@ var SetFull = &Model{
 	prepare:   prepareAdds,
 	translate: translateSet,
 	judge:     judgeSets(replicated.SetFull),
+	values:    singleValues("read"),
 }
 
 // Counter is a counter that starts at 0, or one for each key.
@@ -72,6 +74,9 @@ func prepareAdds(h *History, calls *pile, _ Format) error {
 		}
 	} else if c := calls.find(func(c *call) bool { return c.reads() && c.outcome == history.OK }); c != nil && !calls.has(lacksKey) {
 		h.hint = "the elements were taken as pairs, as in Jepsen, because the response in line " + strconv.Itoa(c.endLine) + " is not [key elements]"
+	}
+	if c := calls.find(func(c *call) bool { return valueInResponse(c) && strings.Contains(string(c.response), ":sts ") }); c != nil && h.opt.Model == nil {
+		return c.errorf("%v", noModel("rows with timestamps, as in CockroachDB's monotonic test"))
 	}
 	late := calls.has(valueInResponse)
 	for c := range calls.all {
@@ -148,6 +153,9 @@ func translateCounter(h *History, c *call, o *history.Op) (err error) {
 	}
 	if o.Input = crdt(c, o, ops.Total); h.finalOnly && !c.final {
 		o.Outcome = history.Failed
+	}
+	if o.Outcome == history.OK && c.response.isNil() && h.hasResults {
+		h.withoutResult(o)
 	}
 	if o.Outcome != history.OK {
 		return nil

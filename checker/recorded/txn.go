@@ -135,7 +135,10 @@ func (h *History) noteWrite(c *call, s step) error {
 
 func translateTxn(h *History, c *call, o *history.Op) error {
 	steps := slices.AppendSeq(make([]step, 0, 4), c.steps)
-	if c.outcome == history.OK {
+	if c.outcome == history.OK && c.response.isNil() && h.hasResults && takes(ops.StepRead)(c) {
+		h.withoutResult(o)
+	}
+	if o.Outcome == history.OK {
 		answered, err := c.answeredSteps(steps)
 		if err != nil {
 			return err
@@ -149,7 +152,7 @@ func translateTxn(h *History, c *call, o *history.Op) error {
 		col := h.columns.of(s.key)
 		if in.Steps[i] = (ops.Step{Kind: s.kind, Key: col.key}); s.kind != ops.StepRead {
 			in.Steps[i].Value = strings.Clone(string(s.value))
-		} else if c.outcome == history.OK {
+		} else if o.Outcome == history.OK {
 			read, ok := col.read(s.value, h.Model.Name == listAppend && col.kind != ops.StepWrite)
 			if !ok {
 				return c.errorf("the response in line %d reads key %s as %s; want a list or nil", c.endLine, brief(s.key), brief(s.value))

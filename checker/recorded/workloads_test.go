@@ -11,7 +11,7 @@ func TestSets(t *testing.T) {
 	checkReadings(t, []reading{
 		{"a final read", add("1") + add("2") + read("#{2 1}"), Options{}, "set holds: the final read, c0#3 read(),"},
 		{"lost", add("1") + add(":b") + read("[1]"), Options{}, "set violated: lost write: the final read, c0#3 read(), lacks :b, although c0#2 add(:b)"},
-		{"types", add(`"1"`) + read("[1]"), Options{}, `set violated…lacks "1", although c0#1 add("1")`},
+		{"types", add(`"1"`) + read("[1]"), Options{Model: Set}, `set violated…lacks "1", although c0#1 add("1")`},
 		{"nil is empty", add("1") + read("nil"), Options{}, "set violated: lost write"},
 		{"twice", add("1") + read("[1 1]"), Options{}, "set violated: duplicate item"},
 		{"never read", add("1") + add("2"), Options{}, "set unknown"},
@@ -65,12 +65,39 @@ func TestKafka(t *testing.T) {
 		{"no offset", assign + sent("nil", "1") + polled("[5 1]"), Options{}, "kafka holds"},
 		{"JSON has string keys", doneJSON("send", `,"value":[["send",9,1]]`, `,"value":[["send",9,[0,1]]]`) +
 			doneJSON("poll", `,"value":[["poll"]]`, `,"value":[["poll",{"9":[[0,1]]}]]`), Options{}, "kafka holds: every acknowledged message was polled (1)"},
-		{"a transaction", committed("[[:send :k 1] [:poll]]"), Options{}, "refused: h:1:1: Kafka transactions are not checked"},
-		{"two sends", edn("0 invoke send [[:send :k 1] [:send :k 2]]"), Options{}, "refused: h:1:1: Kafka transactions are not checked"},
 		{"sent twice", sent("0", "1") + sent("1", "1"), Options{}, "refused: h:3:1: 1 is sent to key :k twice, here and in line 1"},
 		{"an empty commit", done("commit-offsets", "{}", "{}"), Options{}, "refused: h:1:1: commit_offsets names no key"},
 		{"another message", done("send", "[[:send :k 1]]", "[[:send :k [0 2]]]"), Options{}, "refused: h:1:1: this send wants [[:send :k [offset 1]]], but line 2 has"},
 		{"a negative offset", polled("[-1 1]"), Options{}, "refused: h:1:1: this poll wants an offset of 0 or more, but line 2 has -1"},
 		{"another spelling", done("send", "1", "1"), Options{}, "refused: h:1:1: there is no model for the operation send without"},
+	})
+}
+
+func TestKafkaFinalPolls(t *testing.T) {
+	assign, bare := done("assign", "[:k]", "[:k]"), done("poll", "[[:poll]]", "[[:poll]]")
+	rewind := strings.ReplaceAll(assign, "}", ", :seek-to-beginning? true}")
+	start := assign + sent("0", "1") + sent("1", "2") + sent("2", "3") + polled("[0 1]")
+	checkReadings(t, []reading{
+		{"no final poll", start + rewind, Options{}, "kafka holds…did not reach 2 messages"},
+		{"all seen", start + rewind + polled("[0 1] [1 2] [2 3]"), Options{}, "kafka holds: every acknowledged message was polled (3)"},
+		{"unseen", start + rewind + polled("[0 1] [1 2]") + polled(""), Options{}, "kafka violated: unseen message: c0#4 send(k,3)"},
+		{"a seek before the last send", rewind + polled("") + start, Options{}, "kafka holds"},
+		{"a seek in another key", start + strings.ReplaceAll(rewind, ":k", ":l") + polled(""), Options{}, "kafka holds"},
+		{"no messages", start + rewind + polled("[0 1]") + bare, Options{}, "kafka holds…the messages of the poll in line 16 were not recorded, so unseen messages were not judged"},
+		{"it may have moved on", start + bare + polled("[2 3]") + rewind + polled("[0 1] [1 2]"), Options{}, "kafka holds"},
+		{"it may have had the message", start + bare + polled("[2 3]"), Options{}, "kafka unknown: possibly a lost write"},
+		{"another anomaly", start + polled("[2 3]") + bare, Options{}, "kafka violated: poll skip"},
+	})
+}
+
+func TestKafkaTransactions(t *testing.T) {
+	first := done("txn", "[[:send :k 1] [:send :k 2] [:poll]]", "[[:send :k [0 1]] [:send :k [1 2]] [:poll {}]]")
+	checkReadings(t, []reading{
+		{"committed", first + polled("[0 1] [1 2]"), Options{}, "kafka holds…cycles between transactions were not looked for"},
+		{"aborted", first + ended("fail", "txn", "[[:send :k 3] [:poll]]") + polled("[0 1] [1 2] [2 3]"), Options{}, "kafka violated: aborted read"},
+		{"in doubt", first + ended("info", "txn", "[[:send :k 3] [:poll]]") + polled("[0 1] [1 2] [2 3]"), Options{}, "kafka holds"},
+		{"a skip between its polls", first + done("poll", "[[:poll] [:poll]]", "[[:poll {:k [[1 2]]}] [:poll {:k [[0 1]]}]]"), Options{}, "kafka violated: nonmonotonic poll"},
+		{"a step is missing", done("txn", "[[:send :k 1] [:poll]]", "[[:send :k [0 1]]]"), Options{}, "refused: h:1:1: this txn wants a result for each of its steps"},
+		{"sent twice", first + sent("2", "2"), Options{}, "refused: h:3:1: 2 is sent to key :k twice"},
 	})
 }

@@ -45,7 +45,7 @@ history.txt, jepsen.log), Porcupine's test data and JSON lines, compressed or no
 file - is standard input.
 
 Models: register, kv, mutex, bank, ids, list-append, rw-register, multi-register, set,
-set-full, counter, kafka.
+set-full, counter, kafka, queue, dirty-rows, dirty-read, monotonic.
 
 Exit status: 0 all pass, 1 a history fails, 2 usage error or unreadable file,
 3 inconclusive (the budget ran out, or no operation succeeded).`,
