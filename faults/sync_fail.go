@@ -9,6 +9,9 @@ import "distsim/sim"
 // Keeps: some, a random part of it, from the first change on, had reached the disk, and is
 // still there: POSIX leaves that open.
 //
+// In a guest, half of the failed syncs also let pages be evicted from the cache: at once, within
+// a second, or when the next process starts. Reads of those pages then return the old data.
+//
 // Syncs in progress are not affected. Healing ends the failures; lost data stays lost.
 // The process may terminate itself, so the node counts as down. The probabilities of
 // overlapping faults add up.

@@ -126,10 +126,16 @@ func (w *World) syncFails(e *Env, typ int32, scope syncScope) bool {
 	if len(m.disk.rules.list) > 0 && m.disk.any(w.trace.Names[typ].Name, func(r *DiskRule) bool { return r.SyncKeeps }) {
 		w.savesSome(m, s, &scope)
 	}
+	tale := ""
+	if scope.hosted != nil {
+		tale = w.evictsHosted(s, scope.hosted)
+	}
 	m.disk.lose(&scope)
 	c := w.rec(KindSync, m)
 	c.Type, c.K, c.Effect, c.Fate = typ, s.k, m.effect, Lost
-	w.seal(c)
+	if seq := w.seal(c); tale != "" && w.trace.keep {
+		w.trace.kept.text(seq, tale)
+	}
 	return true
 }
 

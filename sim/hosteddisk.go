@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	"distsim/sim/internal/volume"
 )
@@ -20,24 +21,28 @@ func (k hostedKernel) Mount(opt volume.Options) *volume.Volume {
 	return d.volume
 }
 
-func (k hostedKernel) ChangeFile(op volume.Op, mayFail bool) error {
+func (k hostedKernel) ChangeFile(op volume.Op, mayFail bool) (written int, err error) {
 	e, w, m := k.e, k.e.w, k.e.m
 	if !e.effect() {
-		return nil
+		return 0, nil
 	}
 	d := &m.disk
 	c, err := d.volume.Prepare(op)
 	if err != nil {
-		return err
+		return 0, err
 	}
-	if mayFail && d.any(c.Path, fillsDisk) && c.NeedsSpace() {
-		d.hit(c.Path, fillsDisk)
-		return ErrNoSpace
+	if mayFail && d.any(c.Path, fillsDisk) {
+		if n, fits := c.Fits(); !fits {
+			if d.hit(c.Path, fillsDisk); n == 0 {
+				return 0, ErrNoSpace
+			}
+			c.Data, err = c.Data[:n], ErrNoSpace
+		}
 	}
 	d.volume.Do(c)
 	File{e, c.Path, w.types.name(c.Path)}.record(&diskOp{kind: diskOpKind(c.Kind), data: c.Data}, c.Off)
 	w.trace.mix(uint64(c.Len) ^ uint64(c.Mode)<<48)
-	return nil
+	return len(c.Data), err
 }
 
 func fillsDisk(r *DiskRule) bool  { return r.Full }
@@ -80,6 +85,28 @@ func (k hostedKernel) ReadFile(number int64) error {
 func (k hostedKernel) DiskFaults() (full, unreadable bool) {
 	rules := k.e.m.disk.rules.list
 	return slices.ContainsFunc(rules, fillsDisk), slices.ContainsFunc(rules, failsReads)
+}
+
+func (k hostedKernel) EvictPages(inUse func(file int64) bool) {
+	k.e.m.disk.volume.Evict(int64(k.e.w.now), inUse)
+}
+
+func (k hostedKernel) Closed() bool { return k.e.w.closed }
+
+// evictsHosted draws what becomes of the pages that a failing sync marks clean, and returns what there is to tell.
+// Half of such syncs leave them all in memory. After the others each is evicted at once, within a second, when the
+// next process starts, or not at all.
+func (w *World) evictsHosted(s *syncStream, sync *volume.Sync) (tale string) {
+	key := drawKeyed(s.key, s.k, 1, ForFailure)
+	due := func(off int64) int64 {
+		draw := fold(key, uint64(off))
+		soon := addTime(w.now, below(fold(draw, 1), uint64(time.Second)))
+		return [...]int64{int64(w.now), int64(soon), volume.NextMount, volume.NotEver}[below(draw, 4)]
+	}
+	if below(key, 2) == 0 || !sync.EvictLater(due) {
+		return ""
+	}
+	return "later reads of some of its pages return the old data"
 }
 
 // coversPath reports whether a rule means a path of a volume that it does not spell as traces do.

@@ -13,7 +13,7 @@ import (
 
 // check says what is wrong with the options of a program, or with its arguments.
 func (p Program) check(args []string) error {
-	if err := errors.Join(p.checkTexts(args), p.checkViews(), p.checkRestart()); err != nil {
+	if err := errors.Join(p.checkTexts(args), p.checkViews(), p.checkRestart(), p.checkDisk()); err != nil {
 		return fmt.Errorf("guest: %s: %w", p.name, err)
 	}
 	return nil
@@ -56,6 +56,13 @@ func (p Program) checkViews() error {
 func (p Program) checkRestart() error {
 	if p.Restart < 0 || p.RestartOnPanic && p.Restart == 0 {
 		return fmt.Errorf("Program.Restart is %v; a supervisor needs a positive delay, such as time.Second", p.Restart)
+	}
+	return nil
+}
+
+func (p Program) checkDisk() error {
+	if p.MaxDisk < 0 || p.MaxUnsynced < 0 {
+		return fmt.Errorf("Program.MaxDisk is %d, and Program.MaxUnsynced is %d; each must be a number of bytes, or 0 for the default", p.MaxDisk, p.MaxUnsynced)
 	}
 	return nil
 }

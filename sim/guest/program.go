@@ -52,6 +52,14 @@ type Program struct {
 	// the file ends where the first appended byte is lost. By default its size can reach the disk before its data.
 	SafeAppend bool
 
+	// MaxDisk is how many bytes a node's files may hold, without their holes. They are kept in memory, so a run that
+	// exceeds it stops with an error. 0 means 1 GiB.
+	MaxDisk int64
+
+	// MaxUnsynced is how many bytes of unsynced changes a crash can lose, counting 256 more for each. Older ones become
+	// durable, as they do when Linux writes dirty pages back. 0 means 64 MiB.
+	MaxUnsynced int64
+
 	// Hang is the CPU time for which the program may compute without waiting. After that it violates the
 	// property "hang". 0 means 5 seconds, and negative means no limit. A shorter Hang of the test also applies.
 	Hang time.Duration
@@ -140,7 +148,7 @@ func (p Program) Node(args ...string) func() sim.Node {
 	args, env, limit := slices.Clone(args), slices.Clone(p.Env), cmp.Or(p.Hang, defaultHang)
 	spec := host.Spec{
 		Name: p.name, Digest: exe.Digest, Limit: limit, Expand: expand,
-		Disk:      disk.Options{StrictDirs: p.StrictDirs, SafeAppend: p.SafeAppend, Files: p.Files},
+		Disk:      disk.Options{StrictDirs: p.StrictDirs, SafeAppend: p.SafeAppend, Files: p.Files, MaxDisk: p.MaxDisk, MaxUnsynced: p.MaxUnsynced},
 		MayReturn: p.fn != "", Restart: p.Restart, RestartOnPanic: p.RestartOnPanic,
 		Start: func(id sim.NodeID, incarnation uint32, seed uint64) host.Process {
 			return process.New(process.Command{

@@ -9,8 +9,8 @@ type Disk interface {
 	Mount(volume.Options) *volume.Volume
 
 	// ChangeFile makes a change as one effect. The error is sim.ErrNoSpace, only if mayFail is set, or
-	// says why the Op is invalid.
-	ChangeFile(op volume.Op, mayFail bool) error
+	// says why the Op is invalid. A write that lacks space may have written its first bytes.
+	ChangeFile(op volume.Op, mayFail bool) (written int, err error)
 
 	// SyncFile is sim.File.Sync for an inode, or for volume.Everything. dataOnly is fdatasync.
 	SyncFile(number int64, dataOnly bool) error
@@ -20,4 +20,10 @@ type Disk interface {
 
 	// DiskFaults reports whether a rule is in force that can fail ChangeFile, or ReadFile.
 	DiskFaults() (full, unreadable bool)
+
+	// EvictPages is [volume.Volume.Evict] for the present.
+	EvictPages(inUse func(file int64) bool)
+
+	// Closed reports whether the world is, so that an incarnation ends without a crash.
+	Closed() bool
 }

@@ -11,8 +11,8 @@ type Kind uint8
 
 const (
 	Write    Kind = iota + 1 // Data at Off of File
-	Truncate                 // File to the size Off
-	Allocate                 // space for File up to Off; its size stays
+	Truncate                 // File to the size Off, and Allocate if Reserve is set
+	Allocate                 // space for the Reserve bytes of File before Off; its size stays
 	Punch                    // a hole of Len bytes at Off of File
 	Chmod                    // File to Mode
 	Touch                    // File was modified at Time
@@ -29,6 +29,7 @@ type Op struct {
 	Name, OldName     string
 	Mode              uint32
 	Off, Len, Time    int64
+	Reserve           int64
 	Data              []byte
 }
 
@@ -41,6 +42,7 @@ type Change struct {
 	oldPath           string
 	replaced          *inode // what Name meant before
 	last              bool   // that was its last name
+	removed           int64  // then: the size of its written blocks that are durable
 	oldSize           int64  // of the file before a write
 	allocates         bool   // a write grows the file, or is the first to one of its blocks
 
@@ -60,15 +62,6 @@ func (c *Change) ofLayout() bool { return c.Kind == Truncate || c.Kind == Punch 
 
 func (c *Change) extent() extent { return extent{c.Off, c.Data} }
 
-// NeedsSpace reports whether a change creates a name, or extends a file beyond the space that it has.
-func (c *Change) NeedsSpace() bool {
-	switch c.Kind {
-	case Write, Truncate, Allocate:
-		return c.extent().end() > max(c.file.sides[visible].size, c.file.reserved)
-	}
-	return c.Kind == Create || c.Kind == Link
-}
-
 // Prepare checks an Op, which may be anything, and copies its data. It changes nothing.
 func (v *Volume) Prepare(op Op) (*Change, error) {
 	c := &Change{Op: op, file: v.inodes[op.File]}
@@ -81,7 +74,7 @@ func (v *Volume) Prepare(op Op) (*Change, error) {
 	switch {
 	case c.file == nil || c.Kind == 0 || c.Kind < Chmod && !c.file.is(Regular):
 		return nil, errors.New("a change of a file that does not exist")
-	case c.Off < 0 || c.Len < 0 || c.Off > MaxSize || c.Len > MaxSize || c.extent().end() > MaxSize:
+	case c.Off < 0 || c.Len < 0 || c.Off > MaxSize || c.Len > MaxSize || c.extent().end() > MaxSize || c.Reserve < 0 || c.Reserve > c.Off:
 		return nil, errors.New("an offset out of range")
 	case c.Kind == Write && len(c.Data) == 0:
 		return nil, errors.New("an empty write")
@@ -138,17 +131,10 @@ func (v *Volume) resolve(c *Change) bool {
 func (v *Volume) Do(c *Change) {
 	n := c.file
 	n.seeded = false
+	c.allocate()
 	switch c.Kind {
-	case Write:
-		f, end := &n.sides[visible], c.extent().end()
-		c.oldSize, c.allocates = f.size, end > f.size || f.unwritten(c.Off, end) < end
 	case Allocate:
-		n.reserved, n.allocated = max(n.reserved, c.Off), true
 		return
-	case Truncate:
-		if c.Off <= n.sides[visible].size {
-			n.reserved = 0
-		}
 	case Create:
 		v.inodes[n.number], n.links = n, 1
 		v.next++
@@ -160,10 +146,14 @@ func (v *Volume) Do(c *Change) {
 	}
 	if c.replaced != nil {
 		c.replaced.links--
-		c.last = c.replaced.links == 0
+		if c.last = c.replaced.links == 0; c.last {
+			c.removed = c.replaced.sides[durable].written(0, MaxSize)
+		}
 	}
-	c.apply(visible)
-	v.journal = append(v.journal, c)
+	from, to := c.affected()
+	v.changeVisible(n, from, to, func() { c.apply(visible) })
+	v.journal, v.unsynced = append(v.journal, c), v.unsynced+c.weight()
+	v.writeBack()
 }
 
 // save makes a change durable.

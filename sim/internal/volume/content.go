@@ -19,6 +19,15 @@ func (e extent) clip(from, to int64) extent {
 	return extent{from, e.data[from-e.off : to-e.off]}
 }
 
+// remnant is clip, but copies a small part so that it does not hold on to the memory of a large extent.
+func (e extent) remnant(from, to int64) extent {
+	part := e.clip(from, to)
+	if len(part.data) <= block && len(e.data) > block {
+		part.data = slices.Clone(part.data)
+	}
+	return part
+}
+
 // content is the bytes of a file. What no extent covers is a hole, and reads as zeros.
 type content struct {
 	size    int64
@@ -42,13 +51,13 @@ func (c *content) replace(from, to int64, data []byte) {
 	}
 	parts := make([]extent, 0, 3)
 	if i < j && c.extents[i].off < from {
-		parts = append(parts, c.extents[i].clip(0, from))
+		parts = append(parts, c.extents[i].remnant(0, from))
 	}
 	if len(data) > 0 {
 		parts = append(parts, extent{from, data})
 	}
 	if i < j && c.extents[j-1].end() > to {
-		parts = append(parts, c.extents[j-1].clip(to, MaxSize))
+		parts = append(parts, c.extents[j-1].remnant(to, MaxSize))
 	}
 	c.extents = slices.Replace(c.extents, i, j, parts...)
 }
@@ -63,22 +72,21 @@ func (c *content) resize(size int64) {
 	c.size = size
 }
 
-// block is the unit in which space is allocated.
-const block = 4096
-
-// unwritten returns the first offset in [from, to) whose block holds no stored byte, or to.
-func (c *content) unwritten(from, to int64) int64 {
-	for i := c.after(from / block * block); from < to && i < len(c.extents) && c.extents[i].off/block <= from/block; i++ {
-		from = max(from, (c.extents[i].end()+block-1)/block*block)
-	}
-	return min(from, to)
-}
-
 func (c *content) at(off int64) byte {
 	if i := c.after(off); i < len(c.extents) && c.extents[i].off <= off {
 		return c.extents[i].data[off-c.extents[i].off]
 	}
 	return 0
+}
+
+// read copies a range, with zeros for holes and beyond the end.
+func (c *content) read(from, to int64) []byte {
+	b := make([]byte, to-from)
+	for i := c.after(from); i < len(c.extents) && c.extents[i].off < to; i++ {
+		e := c.extents[i].clip(from, to)
+		copy(b[e.off-from:], e.data)
+	}
+	return b
 }
 
 // flatten copies the content up to the last stored byte below limit.
@@ -87,9 +95,5 @@ func (c *content) flatten(limit int64) []byte {
 	if n == 0 {
 		return []byte{}
 	}
-	b := make([]byte, min(limit, c.extents[n-1].end()))
-	for _, e := range c.extents[:n] {
-		copy(b[e.off:], e.data)
-	}
-	return b
+	return c.read(0, min(limit, c.extents[n-1].end()))
 }

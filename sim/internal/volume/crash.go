@@ -185,7 +185,7 @@ func (v *Volume) leavesGap(c *Change, off int64) bool {
 
 // PowerOff ends a crash: only what is durable remains.
 func (v *Volume) PowerOff() {
-	v.journal, v.inodes, v.flatOf = nil, nil, nil
+	v.journal, v.unsynced, v.inodes, v.flatOf, v.evictions = nil, 0, nil, nil, nil
 	v.root.revert()
 	v.walk(durable, func(dir *inode, name string, n *inode) {
 		n.sides[durable].parent, n.sides[durable].name = dir, name
@@ -196,5 +196,5 @@ func (v *Volume) PowerOff() {
 func (n *inode) revert() {
 	f := n.sides[durable]
 	f.extents, f.entries = slices.Clone(f.extents), maps.Clone(f.entries)
-	n.sides[visible], n.reserved, n.allocated, n.gone = f, 0, false, false
+	n.sides[visible], n.allocated, n.gone = f, false, false
 }

@@ -90,37 +90,23 @@ func (v *Volume) Durable(path string) []byte {
 	return v.flat
 }
 
-// rot is a byte that has changed behind the program's back.
-type rot struct {
-	file *inode
-	off  int64
-}
-
 // FlipBit flips a bit on both sides of a durable file.
 func (v *Volume) FlipBit(path string, bit int64) {
 	n, off, mask := v.durableFile(path), bit/8, byte(1)<<(bit&7)
 	if n == nil || bit < 0 || off >= n.sides[durable].size {
 		return
 	}
-	for s := range n.sides {
-		if f := &n.sides[s]; off < f.size {
-			f.write(extent{off, []byte{f.at(off) ^ mask}})
+	v.changeVisible(n, off, off+1, func() {
+		for s := range n.sides {
+			if f := &n.sides[s]; off < f.size {
+				f.write(extent{off, []byte{f.at(off) ^ mask}})
+			}
 		}
-	}
+	})
 	if v.flatOf == n && off < int64(len(v.flat)) {
 		v.flat[off] ^= mask
 	} else {
 		v.flatOf = nil
 	}
-	v.rotten = append(v.rotten, rot{n, off})
-}
-
-// Rotten passes on the visible bytes that FlipBit has touched since the last call.
-func (v *Volume) Rotten(data func(file, off int64, b []byte)) {
-	for _, r := range v.rotten {
-		if f := &r.file.sides[visible]; r.off < f.size && v.inodes[r.file.number] != nil {
-			data(r.file.number, r.off, []byte{f.at(r.off)})
-		}
-	}
-	v.rotten = nil
+	v.stale = append(v.stale, stale{n, span{off, off + 1}})
 }

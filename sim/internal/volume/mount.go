@@ -15,6 +15,9 @@ type Options struct {
 	// SafeAppend keeps a crash from leaving a file longer than the appended data that has survived.
 	SafeAppend bool
 
+	// MaxUnsynced limits the memory of the journal: beyond it the oldest changes become durable. 0: no limit.
+	MaxUnsynced int64
+
 	Dirs  []string          // exist afterwards; clean absolute paths
 	Files map[string]string // likewise, with this content
 	Time  int64             // of what Mount creates
@@ -24,7 +27,7 @@ type Options struct {
 // place of whatever else has their names. They are durable at once, unless the previous process has left
 // changes that are not.
 func (v *Volume) Mount(opt Options) {
-	v.strict, v.safeAppend, v.rotten = opt.Strict, opt.SafeAppend, nil
+	v.strict, v.safeAppend, v.maxUnsynced = opt.Strict, opt.SafeAppend, opt.MaxUnsynced
 	v.inodes, v.root.links = map[int64]*inode{Root: v.root}, 1
 	v.renames++
 	v.walk(visible, func(dir *inode, name string, n *inode) {
@@ -34,6 +37,7 @@ func (v *Volume) Mount(opt Options) {
 		}
 		n.links++
 	})
+	v.Evict(NextMount, func(int64) bool { return false })
 	clean := len(v.journal) == 0
 	for _, path := range opt.Dirs {
 		v.plantDir(path, opt.Time)
@@ -45,7 +49,13 @@ func (v *Volume) Mount(opt Options) {
 		for _, c := range v.journal {
 			v.save(c)
 		}
-		v.journal = nil
+		v.journal, v.unsynced = nil, 0
+	}
+	v.stale, v.written = nil, 0
+	for _, n := range slices.Sorted(maps.Keys(v.inodes)) {
+		if f := v.inodes[n]; f.is(Regular) {
+			v.written += f.sides[visible].written(0, MaxSize)
+		}
 	}
 }
 

@@ -89,7 +89,7 @@ func TestWhichSyncsSaveOtherMetadata(t *testing.T) {
 		{"a write next to stored bytes", write(100, "N", 1), true, false},
 		{"a write into a hole", write(block-1, "N", 2), true, true},
 		{"a new size", Op{Kind: Truncate, File: 2, Off: 1}, true, true},
-		{"reserved space", Op{Kind: Allocate, File: 2, Off: 9 * block}, true, true},
+		{"reserved space", Op{Kind: Allocate, File: 2, Off: 9 * block, Reserve: block}, true, true},
 		{"a new mode", Op{Kind: Chmod, File: 2, Mode: 0o400}, true, false},
 		{"a new name", Op{Kind: Link, File: 2, Dir: Root, Name: "g"}, true, false},
 	} {

@@ -118,6 +118,7 @@ func (v *Volume) Finish(number uint64) {
 		done := c.sync != 0 && c.sync <= number
 		if done {
 			v.save(c)
+			v.unsynced -= c.weight()
 		}
 		return done
 	})

@@ -42,10 +42,14 @@ type Volume struct {
 	journal    []*Change        // not durable yet, in program order
 	renames    uint64           // counts the changes that make the cached paths stale
 
-	strays []Stray
-	rotten []rot
-	flatOf *inode // whose durable content flat is
-	flat   []byte
+	written               int64 // the size of the visible blocks of inodes that hold stored bytes
+	unsynced, maxUnsynced int64 // the weight of the journal, and its limit
+
+	strays    []Stray
+	stale     []stale
+	evictions []eviction
+	flatOf    *inode // whose durable content flat is
+	flat      []byte
 }
 
 type side int
@@ -59,7 +63,7 @@ type inode struct {
 	number    int64
 	sides     [2]state
 	links     int   // visible names
-	reserved  int64 // space is allocated up to here, even beyond the size
+	reserved  spans // blocks that have space before they are written, even beyond the size
 	allocated bool  // space has been reserved since its last sync
 	seeded    bool  // as Mount has planted it; faults spare it
 	gone      bool  // the removal of its last name is durable
@@ -176,6 +180,9 @@ func (v *Volume) Readable(number int64) (path string, ok bool) {
 func (v *Volume) Release(number int64) {
 	if n := v.inodes[number]; n != nil && n.links == 0 {
 		delete(v.inodes, number)
+		if n.is(Regular) {
+			v.written -= n.sides[visible].written(0, MaxSize)
+		}
 	}
 }
 

@@ -142,7 +142,7 @@ func (e Event) transfer(verb, loss string) string {
 // effect describes a disk operation or a random choice.
 func (e Event) effect() string {
 	if e.Kind == "sync" && e.Fate == "lost" {
-		return "fails to sync " + e.Type
+		return explained("fails to sync "+e.Type, e.Text)
 	}
 	return explained(strings.TrimSpace(verbs[e.Kind]+" "+e.Type), e.Text)
 }

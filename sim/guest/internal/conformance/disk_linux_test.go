@@ -53,6 +53,19 @@ var diskCommands = map[string]func(a, b string) error{
 		mapped = value(syscall.Mmap(int(f.Fd()), 0, number(size), readWrite, syscall.MAP_SHARED))
 		return nil
 	}),
+	"fill":     withFile(os.O_WRONLY, writeSome),
+	"grow":     withFile(os.O_WRONLY|os.O_APPEND, writeSome),
+	"at":       withFile(os.O_WRONLY, func(f *os.File, off string) error { return errorOf(f.WriteAt([]byte("x"), int64(number(off)))) }),
+	"resize":   func(path, size string) error { return os.Truncate(path, int64(number(size))) },
+	"allocate": withFile(os.O_WRONLY, func(f *os.File, size string) error { return syscall.Fallocate(int(f.Fd()), 0, 0, int64(number(size))) }),
+	"size":     func(path, _ string) error { return errorOf(fmt.Println(sizeOf(path))) },
+	"free": func(_, _ string) error {
+		var st syscall.Statfs_t
+		succeed(syscall.Statfs("/", &st))
+		return errorOf(fmt.Println(st.Bavail > 0))
+	},
+	"paint": func(text, _ string) error { copy(mapped, strings.Repeat(text, len(mapped))); return nil },
+	"count": func(path, text string) error { return errorOf(fmt.Println(strings.Count(contentOf(path), text))) },
 	"poke":  func(off, text string) error { copy(mapped[number(off):], text); return nil },
 	"pages": withFile(os.O_WRONLY, func(f *os.File, text string) error { return errorOf(f.WriteString(strings.Repeat(text, 3*4096))) }),
 	"heads": withFile(os.O_RDONLY, func(f *os.File, _ string) error {
@@ -78,6 +91,15 @@ var diskCommands = map[string]func(a, b string) error{
 	"sleep": func(d, _ string) error { time.Sleep(value(time.ParseDuration(d))); return nil },
 	"say":   func(text, _ string) error { return errorOf(fmt.Println(text)) },
 	"later": func(text, _ string) error { time.AfterFunc(time.Second, func() { fmt.Println(text) }); return nil },
+}
+
+// writeSome writes so many bytes, and prints how many if that fails.
+func writeSome(f *os.File, size string) error {
+	n, err := f.WriteString(strings.Repeat("x", number(size)))
+	if err != nil {
+		fmt.Println(n)
+	}
+	return err
 }
 
 // mapped is the memory of the command "map".

@@ -2,6 +2,7 @@
 package disk
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"path"
@@ -20,7 +21,11 @@ type Options struct {
 	SafeAppend bool              // a crash leaves no zeros in place of appended data
 	Files      map[string]string // that the machine has at each boot, by clean absolute path
 	Dirs       []string          // likewise, beside the usual ones
+
+	MaxDisk, MaxUnsynced int64 // see guest.Program
 }
+
+const defaultMaxDisk, defaultMaxUnsynced = 1 << 30, 64 << 20
 
 // directories exist at each boot.
 var directories = []string{"/dev", "/etc", "/tmp"}
@@ -50,8 +55,10 @@ type Disk struct {
 	kernel hosted.Kernel
 	volume *volume.Volume
 	tell   func(*wire.Message)
-	faults int64 // as the guest knows them
-	broken bool  // the guest has sent an invalid effect
+	faults int64   // as the guest knows them
+	broken bool    // the guest has sent an invalid effect, or exceeded the limit
+	limit  int64   // of what the files store
+	mapped []int64 // the files that the guest has mapped for writing
 }
 
 // The errors of Linux.
@@ -64,9 +71,9 @@ func (synced) TypeName() string { return "guest.synced" }
 
 // New mounts the disk of a node, and passes its files to tell.
 func New(env *sim.Env, kernel hosted.Kernel, opt Options, tell func(*wire.Message)) *Disk {
-	d := &Disk{env: env, kernel: kernel, tell: tell}
+	d := &Disk{env: env, kernel: kernel, tell: tell, limit: cmp.Or(opt.MaxDisk, defaultMaxDisk)}
 	d.volume = kernel.Mount(volume.Options{
-		Strict: opt.StrictDirs, SafeAppend: opt.SafeAppend,
+		Strict: opt.StrictDirs, SafeAppend: opt.SafeAppend, MaxUnsynced: cmp.Or(opt.MaxUnsynced, defaultMaxUnsynced),
 		Dirs: slices.Concat(directories, opt.Dirs), Files: opt.Files, Time: env.Now(),
 	})
 	next := d.volume.List(d.tellEntry, d.tellContent)
@@ -89,7 +96,8 @@ func (d *Disk) tellContent(file, off int64, data []byte) {
 // BeginStep tells the guest what faults have done since its last step. A rule that begins within a step, while
 // the node is paused, applies from the next: the guest already takes the rest of its batch for done.
 func (d *Disk) BeginStep() {
-	d.volume.Rotten(d.tellContent)
+	d.kernel.EvictPages(d.isMapped)
+	d.volume.Changed(d.tellContent)
 	var faults int64
 	full, unreadable := d.kernel.DiskFaults()
 	if full {
@@ -126,10 +134,47 @@ func (d *Disk) Apply(m *wire.Message) int64 {
 	case m.Kind == wire.Release:
 		d.volume.Release(m.ID)
 		return 0
+	case m.Kind == wire.Mapped:
+		if !d.isMapped(m.ID) {
+			d.mapped = append(d.mapped, m.ID)
+		}
+		return 0
 	case m.Kind < wire.Write || m.Kind > wire.Rename:
 		return d.errno(fmt.Errorf("an effect of kind %d", m.Kind))
 	}
-	return d.errno(d.kernel.ChangeFile(operation(m), m.Errno != 0))
+	written, err := d.kernel.ChangeFile(operation(m), m.Errno != 0)
+	if d.volume.Stored() > d.limit {
+		d.exceeded()
+	}
+	if err != nil {
+		return d.errno(err) | int64(written)<<wire.WrittenShift
+	}
+	return 0
+}
+
+// exceeded stops the run before the files use up the real memory.
+func (d *Disk) exceeded() {
+	d.broken = true
+	largest := ""
+	if path, size := d.volume.Largest(); size > 0 {
+		largest = fmt.Sprintf(" (%q has %d)", path, size)
+	}
+	d.kernel.Fail("error", fmt.Sprintf("the files of %v have outgrown Program.MaxDisk, %d bytes%s; they are kept in memory, "+
+		"so write less, or raise that limit", d.env.ID(), d.limit, largest), "")
+}
+
+func (d *Disk) isMapped(file int64) bool { return slices.Contains(d.mapped, file) }
+
+// HasMappings reports whether the guest may have stores that it has not sent.
+func (d *Disk) HasMappings() bool { return len(d.mapped) > 0 }
+
+// ApplyLast makes the changes of a process that a crash has just ended. They are no effects, and meet no fault.
+func (d *Disk) ApplyLast(changes []wire.Message) {
+	for i := range changes {
+		if c, err := d.volume.Prepare(operation(&changes[i])); err == nil {
+			d.volume.Do(c)
+		}
+	}
 }
 
 var kinds = [...]volume.Kind{
@@ -141,6 +186,8 @@ var kinds = [...]volume.Kind{
 func operation(m *wire.Message) volume.Op {
 	op := volume.Op{Kind: kinds[m.Kind], File: m.ID, Dir: int64(m.Peer), Name: m.Name, Mode: uint32(m.Local), Off: m.N, Time: m.Time, Data: m.Data}
 	switch m.Kind {
+	case wire.Truncate, wire.Allocate:
+		op.Reserve = int64(m.Peer)
 	case wire.Punch:
 		op.Len = int64(m.Peer)
 	case wire.Rename:

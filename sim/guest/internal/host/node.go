@@ -62,10 +62,11 @@ type node struct {
 
 	assertion []byte // the line under way
 
-	events []byte // for the next step
-	batch  []byte
-	wakeAt int64 // on the guest's clock; 0: never
-	ended  bool
+	events    []byte // for the next step
+	batch     []byte
+	unapplied process.Reply // the latest one, from the effect that is being applied on
+	wakeAt    int64         // on the guest's clock; 0: never
+	ended     bool
 
 	unsupported []string // the calls that were refused
 }
@@ -124,6 +125,7 @@ func (n *node) run(p *sim.Proc) {
 	seed := p.Uint64(draw)
 	n.process, n.stalls.seed = n.spec.Start(p.ID(), p.Incarnation(), seed), seed
 	defer n.process.Kill()
+	defer n.collectStores()
 	n.open()
 	n.net = network.New(p.Env, n.kernel, n.tell)
 	opt := n.spec.Disk
@@ -206,11 +208,12 @@ func (n *node) apply(reply process.Reply) (errno int64, asked bool) {
 		n.hung(reply.Printed)
 		return 0, false
 	}
-	if reply.End == nil {
+	if n.unapplied = reply; reply.End == nil {
 		n.logs.write(n.proc.Env, stderr, reply.Printed)
 	}
 	var m wire.Message
 	for batch := reply.Effects; !n.ended; {
+		n.unapplied = process.Reply{Effects: batch, End: reply.End}
 		rest, ok := wire.Next(batch, &m)
 		switch {
 		case !ok && reply.End != nil:
@@ -221,6 +224,7 @@ func (n *node) apply(reply process.Reply) (errno int64, asked bool) {
 		case m.Kind == wire.Ask && reply.End == nil:
 			return errno, true
 		case m.Kind == wire.Idle && reply.End == nil:
+			n.unapplied = process.Reply{}
 			n.idle(&m)
 			return 0, false
 		default:

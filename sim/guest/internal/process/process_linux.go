@@ -47,7 +47,7 @@ func (p *Process) Step(events []byte) Reply {
 		}
 	}
 	box := p.mailbox.Mailbox
-	box.EventsLen, p.began = uint32(copy(box.Events[:], events)), 0
+	box.EventsLen, box.Errno, p.began = uint32(copy(box.Events[:], events)), 0, 0
 	p.handOver(!first)
 	if first {
 		var err error

@@ -8,8 +8,8 @@ import (
 	"distsim/sim/guest/internal/system/wire"
 )
 
-// disk is the guest's file system. All of it is in memory, like a page cache that never evicts. Each change
-// also goes to the simulator, which decides what survives a crash.
+// disk is the guest's file system. All of it is in memory, like a page cache. Each change also goes to the
+// simulator, which decides what survives a crash, and evicts pages after a failed sync.
 type disk struct {
 	root, cwd *inode
 	devices   *inode           // /dev

@@ -16,8 +16,8 @@ func (s *system) initAttributes() {
 		n.stat((*syscall.Stat_t)(c.pointer(2)))
 		return 0, 0
 	})
-	s.onPath(syscall.SYS_STATFS, func(_ *inode, c *call) (int, errno) { return statfs(c) })
-	s.onDescriptor(syscall.SYS_FSTATFS, func(_ *description, c *call) (int, errno) { return statfs(c) })
+	s.onPath(syscall.SYS_STATFS, func(_ *inode, c *call) (int, errno) { return s.statfs(c) })
+	s.onDescriptor(syscall.SYS_FSTATFS, func(_ *description, c *call) (int, errno) { return s.statfs(c) })
 	s.onPathAt(syscall.SYS_FACCESSAT, 0, access)
 	s.onPathAt(sysFaccessat2, 3, access)
 
@@ -38,12 +38,16 @@ func (s *system) initAttributes() {
 	}
 }
 
-// statfs shows an ext4 of 1 TiB that is half full, whatever the files and the faults.
-func statfs(c *call) (int, errno) {
+// statfs shows an ext4 of 1 TiB that is half full, whatever the files, or full while a fault says so.
+func (s *system) statfs(c *call) (int, errno) {
 	const ext4, blocks, inodes = 0xef53, 1 << 40 / filePage, 1 << 26
+	free := uint64(blocks / 2)
+	if s.faults&wire.DiskFull != 0 {
+		free = 0
+	}
 	*(*syscall.Statfs_t)(c.pointer(1)) = syscall.Statfs_t{
 		Type: ext4, Bsize: filePage, Frsize: filePage, Namelen: maxFileName,
-		Blocks: blocks, Bfree: blocks / 2, Bavail: blocks / 2, Files: inodes, Ffree: inodes / 2,
+		Blocks: blocks, Bfree: free, Bavail: free, Files: inodes, Ffree: inodes / 2,
 	}
 	return 0, 0
 }

@@ -123,7 +123,10 @@ func (f *openFile) put(d *description, b []byte, off int) (n, end int, e errno) 
 	}
 	for n < len(b) && e == 0 {
 		part := b[n:min(len(b), n+wire.MaxData)]
-		if e = f.s.request(&wire.Message{Kind: wire.Write, ID: f.node.number, N: int64(off + n), Data: part}); e == 0 {
+		if e = f.s.request(&wire.Message{Kind: wire.Write, ID: f.node.number, N: int64(off + n), Data: part}); e != 0 {
+			part, e = part[:e>>wire.WrittenShift], e&(1<<wire.WrittenShift-1)
+		}
+		if len(part) > 0 {
 			f.node.store(off+n, part)
 			f.node.modified()
 			n += len(part)
@@ -223,8 +226,13 @@ func (s *system) truncate(n *inode, size int) errno {
 	case size > maxFileSize:
 		return syscall.EFBIG
 	}
+	return s.resize(n, size, 0)
+}
+
+// resize also allocates the last bytes of the new size, and fails only for lack of those.
+func (s *system) resize(n *inode, size, reserve int) errno {
 	s.writeBack(n, size, n.size)
-	if e := s.request(&wire.Message{Kind: wire.Truncate, ID: n.number, N: int64(size)}); e != 0 {
+	if e := s.request(&wire.Message{Kind: wire.Truncate, ID: n.number, N: int64(size), Peer: wire.Addr(reserve)}); e != 0 {
 		return e
 	}
 	n.erase(size, maxFileSize)
@@ -249,18 +257,23 @@ func (f *openFile) fallocate(c *call) (int, errno) {
 		return 0, syscall.EFBIG
 	}
 	var e errno
-	switch end := off + length; {
-	case end <= n.size || mode&punchHole != 0:
-	case mode&keepSize != 0:
-		e = s.request(&wire.Message{Kind: wire.Allocate, ID: n.number, N: int64(end)})
+	allocate := &wire.Message{Kind: wire.Allocate, ID: n.number, N: int64(off + length), Peer: wire.Addr(length)}
+	switch {
+	case mode&punchHole != 0:
+	case off+length <= n.size || mode&keepSize != 0:
+		e = s.request(allocate)
 	default:
-		e = s.truncate(n, end)
+		e = s.resize(n, off+length, length)
 	}
 	if e == 0 && mode&(punchHole|zeroRange) != 0 {
 		s.writeBack(n, off, off+length)
 		s.record(&wire.Message{Kind: wire.Punch, ID: n.number, N: int64(off), Peer: wire.Addr(length)})
 		n.erase(off, off+length)
 		n.modified()
+	}
+	if e == 0 && mode&zeroRange != 0 { // it keeps its space
+		allocate.Errno = 0
+		s.record(allocate)
 	}
 	return 0, e
 }

@@ -51,10 +51,20 @@ func (s *system) addMapping(m *mapping) {
 	}
 }
 
+// takesStores reports whether the program can change a file through a mapping.
+func (m *mapping) takesStores() bool { return m.node != nil && m.shared && m.written }
+
+// announceStores has the simulator collect the stores to a mapping before a crash.
+func (s *system) announceStores(m *mapping) {
+	if m.takesStores() {
+		s.emit(&wire.Message{Kind: wire.Mapped, ID: m.node.number})
+	}
+}
+
 func (s *system) dropMapping(m *mapping) {
+	s.collect(m, 0, maxFileSize)
 	s.mappings = withoutMapping(s.mappings, m)
 	if m.node != nil {
-		s.collect(m, 0, maxFileSize)
 		m.node.mappings = withoutMapping(m.node.mappings, m)
 		s.release(m.node)
 	}
@@ -110,7 +120,7 @@ func (s *system) flushDisk() {
 	}
 }
 
-// flushSmallMappings ends a step, so that stores survive a killed process as they do on Linux. To compare a
+// flushSmallMappings ends a step, so that stores survive a panic as they do on Linux. To compare a
 // large mapping so often would cost too much.
 func (s *system) flushSmallMappings() {
 	const small = 1 << 20
@@ -125,7 +135,7 @@ var zeroPage [filePage]byte
 
 // collect is writeBack for one mapping.
 func (s *system) collect(m *mapping, from, to int) {
-	if m.node == nil || !m.shared || !m.written {
+	if !m.takesStores() {
 		return
 	}
 	for off, rest := m.window(from, min(to, m.node.size)); len(rest) > 0; {
@@ -144,20 +154,23 @@ func (s *system) collect(m *mapping, from, to int) {
 // storeChanged writes the part of a page that differs. The file's other mappings get only the changed bytes,
 // as they may hold stores of their own between them.
 func (s *system) storeChanged(n *inode, off int, old, now []byte) {
-	first, end := -1, 0
-	for i := 0; i < len(now); i++ {
-		if old[i] == now[i] {
-			continue
-		}
-		for end = i; end < len(now) && old[end] != now[end]; {
-			end++
-		}
-		if first < 0 {
-			first = i
-		}
-		n.store(off+i, now[i:end])
-		i = end
+	first, end := 0, len(now)
+	for old[first] == now[first] {
+		first++
 	}
-	s.record(&wire.Message{Kind: wire.Write, ID: n.number, N: int64(off + first), Data: now[first:end]})
+	for old[end-1] == now[end-1] {
+		end--
+	}
+	// This comes first: the process may end while it waits to send, and the page must then still differ.
+	s.record(&wire.Message{Kind: wire.Write, ID: n.number, N: int64(off + first), Data: now[first:end], Peer: 1})
+	for i := first; i < end; i++ {
+		from := i
+		for i < end && old[i] != now[i] {
+			i++
+		}
+		if from < i {
+			n.store(off+from, now[from:i])
+		}
+	}
 	n.modified()
 }

@@ -9,6 +9,7 @@ import (
 )
 
 func (s *system) initMappings() {
+	s.sendStores = s.flushDisk
 	s.calls[syscall.SYS_MMAP] = s.mmap
 	s.onAddresses(syscall.SYS_MUNMAP, s.munmap)
 	s.onAddresses(syscall.SYS_MSYNC, s.msync)
@@ -73,6 +74,7 @@ func (s *system) mmap(c *call) (int, errno) {
 		m.load(m.off)
 	}
 	s.addMapping(m)
+	s.announceStores(m)
 	return int(at), 0
 }
 
@@ -180,6 +182,7 @@ func (s *system) mprotect(c *call, length int) (int, errno) {
 			if m.written = true; !m.shared {
 				m.node.mappings = withoutMapping(m.node.mappings, m)
 			}
+			s.announceStores(m)
 		}
 	}
 	return 0, 0

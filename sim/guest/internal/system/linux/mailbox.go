@@ -15,7 +15,10 @@ import (
 const futexWait, futexWake = 0, 1
 
 // mailbox is the guest's end of the connection to the simulator.
-type mailbox struct{ box *wire.Mailbox }
+type mailbox struct {
+	box        *wire.Mailbox
+	sendStores func() // to mappings
+}
 
 // connect maps the mailbox, which holds the first batch of events.
 func (b *mailbox) connect() {
@@ -68,5 +71,9 @@ func (b *mailbox) yield() {
 	hooks.Runtime.Syscall(syscall.SYS_FUTEX, turn, futexWake, 1, 0, 0, 0)
 	for atomic.LoadUint32(&b.box.Turn) == wire.HostsTurn {
 		hooks.Runtime.Syscall(syscall.SYS_FUTEX, turn, futexWait, wire.HostsTurn, 0, 0, 0)
+	}
+	if b.box.Errno == wire.CollectStores { // the simulator kills the process next
+		b.sendStores()
+		b.send(&wire.Message{Kind: wire.Idle})
 	}
 }
