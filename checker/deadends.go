@@ -11,6 +11,7 @@ type deadEnd[S any] struct {
 	state  S
 	window []int32 // the answered operations that can come next
 	used   *use    // the doubtful ones that have a place
+	bits   uint64  // their signature, which rules out most entries of a long list at once
 }
 
 // deadEnds is a cache: a missing entry costs time, and changes no verdict.
@@ -69,7 +70,7 @@ func (d *descent[S, I, O]) markDead(state S) {
 	}
 	window, _ := d.candidates()
 	key := e.key(state, window)
-	e.byKey[key] = append(e.byKey[key], deadEnd[S]{state, slices.Clone(window), d.lastUse()})
+	e.byKey[key] = append(e.byKey[key], deadEnd[S]{state, slices.Clone(window), d.lastUse(), d.lastUse().signature()})
 	e.count, e.numbers = e.count+1, e.numbers+len(window)
 }
 
@@ -80,8 +81,9 @@ func (d *descent[S, I, O]) isDead(state S) bool {
 		return false
 	}
 	window, _ := d.candidates()
-	for _, end := range d.dead.byKey[d.dead.key(state, window)] {
-		if slices.Equal(end.window, window) && d.allPlaced(end.used) && d.spec.Equal(end.state, state) {
+	ends, unplaced := d.dead.byKey[d.dead.key(state, window)], ^d.lastUse().signature()
+	for i := len(ends) - 1; i >= 0; i-- { // the latest are the most alike
+		if end := &ends[i]; end.bits&unplaced == 0 && slices.Equal(end.window, window) && d.allPlaced(end.used) && d.spec.Equal(end.state, state) {
 			return true
 		}
 	}

@@ -40,6 +40,15 @@ type use struct {
 	doubtful int32
 	index    int32 // in descent.used
 	before   *use
+	bits     uint64 // of the set's numbers modulo 64
+}
+
+// signature has only bits that the signature of each superset has. u may be nil.
+func (u *use) signature() uint64 {
+	if u == nil {
+		return 0
+	}
+	return u.bits
 }
 
 // lastUse is the set of doubtful operations that have a place; nil if it is empty.
@@ -72,7 +81,7 @@ func (d *descent[S, I, O]) place(task int32) {
 		return
 	}
 	i := task - int32(len(d.answered))
-	d.used = append(d.used, &use{i, int32(len(d.used)), d.lastUse()})
+	d.used = append(d.used, &use{i, int32(len(d.used)), d.lastUse(), d.lastUse().signature() | 1<<(i%64)})
 	d.usable = without(d.usable, i)
 	if t.twin != 0 {
 		d.usable = with(d.usable, t.twin)
