@@ -3,6 +3,7 @@ package recorded
 import (
 	"cmp"
 	"iter"
+	"slices"
 	"strconv"
 
 	"distsim/sim/history"
@@ -147,17 +148,38 @@ func (b *builder) completeAlone(p *process, e *event) error {
 type pile struct {
 	parts [][]call
 	n     int
+	named []int // the first call of each name, in order
 }
 
 const partSize = 1 << 12
 
 func (p *pile) add(c call) {
 	if p.n%partSize == 0 {
-		p.parts = append(p.parts, nil)
+		p.parts = append(p.parts, make([]call, 0, min(p.n, partSize)))
 	}
 	last := &p.parts[len(p.parts)-1]
 	*last = append(*last, c)
+	if len(p.named) < mostNames && p.findName(func(f string) bool { return f == c.f }) == nil {
+		p.named = append(p.named, p.n)
+	}
 	p.n++
+}
+
+// mostNames are more than all models have together, so one of them is refused if a file has more.
+const mostNames = 64
+
+// findName is the first call whose name fits, or nil. It takes no pass over the calls.
+func (p *pile) findName(fits func(f string) bool) *call {
+	for _, i := range p.named {
+		if fits(p.at(i).f) {
+			return p.at(i)
+		}
+	}
+	return nil
+}
+
+func (p *pile) hasName(names ...string) bool {
+	return p.findName(func(f string) bool { return slices.Contains(names, f) }) != nil
 }
 
 func (p *pile) at(i int) *call { return &p.parts[i/partSize][i%partSize] }

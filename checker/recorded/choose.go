@@ -19,17 +19,17 @@ func noModel(what string) error {
 // choose finds the model from all the operations of a file. hint names another reading of them.
 func choose(calls *pile, opt *Options) (m *Model, hint string, err error) {
 	models := Models()
-	if c := calls.find(func(c *call) bool { return !slices.ContainsFunc(models, func(m *Model) bool { return m.has(c.f) }) }); c != nil {
+	if c := calls.findName(func(f string) bool { return !slices.ContainsFunc(models, func(m *Model) bool { return m.has(f) }) }); c != nil {
 		return nil, "", c.errorf("%v", noModel("the operation "+brief(c.f)))
 	}
 	switch {
 	case calls.has(isKafka):
 		return Kafka, "", nil
-	case calls.has(func(c *call) bool { return queue.has(c.f) }):
+	case calls.hasName(queue.fs...):
 		return queue, "", nil
-	case calls.has(func(c *call) bool { return c.f == "strong-read" || c.f == "refresh" }):
+	case calls.hasName("strong-read", "refresh"):
 		return dirtyRead, "", nil
-	case calls.has(func(c *call) bool { return c.f == "inc" }) && calls.has(func(c *call) bool { return c.outcome == history.OK && c.response.kind() == kindMap }):
+	case calls.hasName("inc") && calls.has(func(c *call) bool { return c.outcome == history.OK && c.response.kind() == kindMap }):
 		return monotonic, "", nil
 	case calls.has(isTxn):
 		return chooseTxns(calls, opt), "", nil

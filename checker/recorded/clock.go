@@ -15,6 +15,11 @@ func stampOf(e *event) stamp {
 	if e.time.isNil() {
 		return stamp{}
 	}
+	if isDigit(e.time[0]) {
+		if t, err := strconv.Atoi(string(e.time)); err == nil { // much faster
+			return stamp{float64(t), e.at.line}
+		}
+	}
 	if t, err := strconv.ParseFloat(e.time.text(), 64); err == nil {
 		return stamp{t, e.at.line}
 	}

@@ -12,6 +12,6 @@
 // model.go, kv.go, simple.go, isolation.go, multiregister.go, replicated.go, kafka.go, queue.go, dirty.go,
 // monotonic.go the models · direct.go what the last three share · fit.go files that fit no model ·
 // txn.go the steps of transactions · call.go requests paired with responses · clock.go timestamps ·
-// value.go typed values · words.go values in sentences · event.go, edn.go, json.go, log.go, plain.go the
+// value.go typed values · words.go values in sentences · event.go, edn.go, json.go, log.go, plain.go, plainmap.go the
 // formats · source.go characters and their places · limits.go · write.go a history of ours.
 package recorded

@@ -130,6 +130,14 @@ func (s *source) maps(each func(*event) error) error {
 
 // ednMap reads one event.
 func (s *source) ednMap(at place, each func(*event) error) error {
+	if e := s.plainMap(at); e != nil {
+		return s.take(e, each)
+	}
+	return s.generalMap(at, each)
+}
+
+// generalMap reads one event, however it is written.
+func (s *source) generalMap(at place, each func(*event) error) error {
 	s.limit = s.offset() + longest
 	if skipped, err := s.skipped(0); err != nil || skipped {
 		return err

@@ -100,7 +100,7 @@ func (h *History) interpret(calls *pile, format Format) (err error) {
 			return err
 		}
 	}
-	if c := calls.find(func(c *call) bool { return !h.Model.has(c.f) }); c != nil {
+	if c := calls.findName(func(f string) bool { return !h.Model.has(f) }); c != nil {
 		return c.errorf("%s is not an operation of the %s model, which has %s", brief(c.f), h.Model.Name, strings.Join(h.Model.fs, ", "))
 	}
 	if err := h.Model.prepare(h, calls, format); err != nil {

@@ -3,6 +3,7 @@ package recorded
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -40,8 +41,11 @@ func prepareKafka(h *History, calls *pile, format Format) error {
 
 // isKafka reports an operation that only logs have.
 func isKafka(c *call) bool {
-	word := c.request.first().first().text()
-	return Kafka.has(c.f) && (word == "send" || word == "poll" || c.f == "commit-offsets" || c.f == "list-committed-offsets")
+	word := strings.TrimLeft(string(c.request), `[:"`)
+	if strings.HasPrefix(word, "send") || strings.HasPrefix(word, "poll") { // most are not worth taking apart
+		word = c.request.first().first().text()
+	}
+	return (word == "send" || word == "poll") && Kafka.has(c.f) || c.f == "commit-offsets" || c.f == "list-committed-offsets"
 }
 
 // logCall translates one operation on logs. After a mistake its methods go on, and err keeps the first.

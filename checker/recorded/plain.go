@@ -15,10 +15,15 @@ func (s *source) plainVector(levels int) Value {
 		return absent
 	}
 	v := Value(ahead[:n])
+	s.skipPlain(n)
+	return v
+}
+
+// skipPlain takes so many bytes of ASCII without a line end.
+func (s *source) skipPlain(n int) {
 	s.next() // it may begin a line
 	s.text.Discard(n - 1)
 	s.column += n - 1
-	return v
 }
 
 // plainLength is the length of the canonical vector that text begins with, or 0.

@@ -25,8 +25,10 @@ type source struct {
 	ended        bool   // nextLine has read all
 	items        []form // of the lists that are being read
 	words        map[string]form
-	meter        *meter // counts what text has taken in
-	limit        int64  // the offset at which the current operation is too long; 0: none
+	texts        map[string]string // see word
+	event        event             // see plainMap
+	meter        *meter            // counts what text has taken in
+	limit        int64             // the offset at which the current operation is too long; 0: none
 	format       Format
 }
 
@@ -36,7 +38,7 @@ const end = -1
 // open prepares a file for reading, whatever it was saved as.
 func open(name string, r io.Reader) (*source, error) {
 	file := &meter{Reader: r}
-	raw := bufio.NewReader(file)
+	raw := bufio.NewReaderSize(file, 1<<15)
 	if magic, _ := raw.Peek(2); bytes.Equal(magic, []byte{0x1f, 0x8b}) {
 		unzipped, err := gzip.NewReader(raw)
 		if err != nil {
@@ -51,7 +53,7 @@ func open(name string, r io.Reader) (*source, error) {
 		decoder = unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM).NewDecoder()
 	}
 	decoded := &meter{Reader: transform.NewReader(raw, decoder)}
-	return &source{name: name, text: bufio.NewReaderSize(decoded, 1<<16), line: 1, words: words(), meter: decoded}, nil
+	return &source{name: name, text: bufio.NewReaderSize(decoded, 1<<16), line: 1, words: words(), texts: map[string]string{}, meter: decoded}, nil
 }
 
 // offset is the number of bytes that were consumed.

@@ -32,22 +32,51 @@ func stepKind(word Value) ops.StepKind {
 
 // parseStep reads [f key value]. The value of a read may be left out.
 func parseStep(v Value) (s step, ok bool) {
+	s, _, ok = cutStep(v)
+	return s, ok
+}
+
+// cutStep reads the first of some steps in one pass, and returns the others.
+func cutStep(steps Value) (s step, rest Value, ok bool) {
+	if len(steps) < 2 || steps[0] != '[' || steps[1] == ']' {
+		return step{}, absent, false
+	}
 	var parts [3]Value
-	if !v.unpack(parts[:]) && !v.unpack(parts[:2]) {
-		return step{}, false
+	rest = steps
+	for i := 0; i < len(parts) && rest != absent && rest[0] != ']'; i++ {
+		n := 1 + itemLength(rest[1:])
+		parts[i], rest = rest[1:n], rest[n:]
+	}
+	if rest == absent || rest[0] != ']' {
+		return step{}, absent, false
 	}
 	s = step{stepKind(parts[0]), parts[1], parts[2]}
-	return s, s.kind != 0 && !s.key.isNil() && (s.kind == ops.StepRead || !s.value.isNil())
+	return s, rest[min(2, len(rest)):], s.kind != 0 && !s.key.isNil() && (s.kind == ops.StepRead || !s.value.isNil())
+}
+
+// appendSteps appends those of a list. It reports false if it has stopped at one that is malformed.
+func appendSteps(steps []step, v Value) ([]step, bool) {
+	if v.kind() != kindList {
+		return steps, false
+	}
+	for rest := v[1 : len(v)-1]; rest != absent; {
+		s, after, ok := cutStep(rest)
+		if !ok {
+			return steps, false
+		}
+		steps, rest = append(steps, s), after
+	}
+	return steps, true
 }
 
 // steps goes through the steps that an invocation lists, up to one that is malformed.
 func (c *call) steps(yield func(step) bool) {
-	for v := range c.request.each {
-		if s, ok := parseStep(v); !ok || !yield(s) {
-			return
-		}
-	}
+	steps, _ := appendSteps(make([]step, 0, usualSteps), c.request)
+	slices.Values(steps)(yield)
 }
+
+// usualSteps fit into a slice on the stack.
+const usualSteps = 8
 
 // isTxn reports a transaction, whatever its name.
 func isTxn(c *call) bool {
@@ -70,21 +99,22 @@ func takes(kind ops.StepKind) func(*call) bool {
 // column is what the transactions of a file do to one key.
 type column struct {
 	key     string
-	kind    ops.StepKind  // of its writes; 0: there are none
-	line    int           // of the first
-	written map[Value]int // the line that writes each value
-	longest []string      // the longest list read so far
+	kind    ops.StepKind // of its writes; 0: there are none
+	line    int          // of the first
+	written writtenValues
+	longest []string // the longest list read so far
 }
 
 // columns are those of a file, by key.
 type columns map[Value]*column
 
 func (cs columns) of(key Value) *column {
-	if cs[key] == nil {
-		own := strings.Clone(string(key))
-		cs[Value(own)] = &column{key: own}
+	col := cs[key]
+	if col == nil {
+		col = &column{key: strings.Clone(string(key))}
+		cs[Value(col.key)] = col
 	}
-	return cs[key]
+	return col
 }
 
 // prepareTxns checks the invocations.
@@ -94,32 +124,32 @@ func prepareTxns(h *History, calls *pile, _ Format) error {
 		if c.request.kind() != kindList {
 			return c.errorf("a transaction wants a list of steps, such as [[:r :x nil] [:append :y 1]], not %s", brief(c.request.orNil()))
 		}
-		for v := range c.request.each {
-			s, ok := parseStep(v)
-			if !ok {
-				return c.errorf("%s is not a step of a transaction; want [:r key nil], [:w key value] or [:append key value]", brief(v))
-			}
+		steps, ok := appendSteps(make([]step, 0, usualSteps), c.request)
+		for _, s := range steps {
 			if err := h.noteWrite(c, s); err != nil {
 				return err
 			}
 		}
+		if !ok {
+			return c.errorf("%s is not a step of a transaction; want [:r key nil], [:w key value] or [:append key value]", brief(c.request.items()[len(steps)]))
+		}
 	}
 	for _, col := range h.columns {
-		col.written = nil
+		col.written = writtenValues{}
 	}
 	return oneObject(calls, h.Model.Name)
 }
 
 // noteWrite refuses a step that does not fit the model, or the earlier writes to its key.
 func (h *History) noteWrite(c *call, s step) error {
-	col := h.columns.of(s.key)
 	if s.kind == ops.StepRead {
 		return nil
 	}
+	col := h.columns.of(s.key)
 	if col.kind == 0 {
-		col.kind, col.line, col.written = s.kind, c.at.line, map[Value]int{}
+		col.kind, col.line = s.kind, c.at.line
 	}
-	switch line, again := col.written[s.value]; {
+	switch line, again := col.written.add(s.value, c.at.line); {
 	case s.kind == ops.StepAppend && h.Model.Name != listAppend:
 		return c.errorf("the %s model has no append; use --model list-append", h.Model.Name)
 	case s.kind != col.kind:
@@ -129,17 +159,16 @@ func (h *History) noteWrite(c *call, s step) error {
 	case again && h.Model.Name != multiRegister:
 		return c.errorf("%s is written to key %s twice, here and in line %d; the values of a key must be unique, or use --model multi-register", brief(s.value), brief(s.key), line)
 	}
-	col.written[s.value] = c.at.line
 	return nil
 }
 
 func translateTxn(h *History, c *call, o *history.Op) error {
-	steps := slices.AppendSeq(make([]step, 0, 4), c.steps)
+	steps, _ := appendSteps(make([]step, 0, usualSteps), c.request)
 	if c.outcome == history.OK && c.response.isNil() && h.hasResults && takes(ops.StepRead)(c) {
 		h.withoutResult(o)
 	}
 	if o.Outcome == history.OK {
-		answered, err := c.answeredSteps(steps)
+		answered, err := c.answeredSteps(steps, make([]step, 0, usualSteps))
 		if err != nil {
 			return err
 		}
@@ -148,6 +177,13 @@ func translateTxn(h *History, c *call, o *history.Op) error {
 		}
 	}
 	in, out := ops.Txn{Steps: make([]ops.Step, len(steps))}, ops.TxnResult{}
+	reads := 0
+	for _, s := range steps {
+		if s.kind == ops.StepRead && o.Outcome == history.OK {
+			reads++
+		}
+	}
+	out.Reads = slices.Grow(out.Reads, reads)
 	for i, s := range steps {
 		col := h.columns.of(s.key)
 		if in.Steps[i] = (ops.Step{Kind: s.kind, Key: col.key}); s.kind != ops.StepRead {
@@ -164,25 +200,23 @@ func translateTxn(h *History, c *call, o *history.Op) error {
 	return nil
 }
 
-// answeredSteps are those of the response. They must be the ones that were asked, but for the
+// answeredSteps appends those of the response. They must be the ones that were asked, but for the
 // values of reads. A response may leave them out if none is a read.
-func (c *call) answeredSteps(asked []step) ([]step, error) {
+func (c *call) answeredSteps(asked, answered []step) ([]step, error) {
 	if acknowledges(c.response) && !takes(ops.StepRead)(c) {
 		return asked, nil
 	}
 	if c.response.kind() != kindList {
 		return nil, c.errorf("the response in line %d has the value %s; want the steps of this transaction, with what they read", c.endLine, brief(c.response.orNil()))
 	}
-	answered := make([]step, 0, len(asked))
-	for v := range c.response.each {
-		s, ok := parseStep(v)
-		if i := len(answered); i < len(asked) && (!ok || !s.answers(asked[i])) {
-			return nil, c.errorf("step %d of this transaction is %s, but its response in line %d has %s", i+1, brief(c.request.items()[i]), c.endLine, brief(v))
+	answered, ok := appendSteps(answered, c.response)
+	for i := range asked {
+		if i < len(answered) && !answered[i].answers(asked[i]) || i == len(answered) && !ok {
+			return nil, c.errorf("step %d of this transaction is %s, but its response in line %d has %s", i+1, brief(c.request.items()[i]), c.endLine, brief(c.response.items()[i]))
 		}
-		answered = append(answered, s)
 	}
-	if len(answered) != len(asked) {
-		return nil, c.errorf("the number of steps is %d in this transaction, but %d in its response in line %d", len(asked), len(answered), c.endLine)
+	if len(answered) != len(asked) || !ok {
+		return nil, c.errorf("the number of steps is %d in this transaction, but %d in its response in line %d", len(asked), len(c.response.items()), c.endLine)
 	}
 	return answered, nil
 }
@@ -210,16 +244,20 @@ func (col *column) read(v Value, isList bool) (r ops.TxnRead, ok bool) {
 
 // list returns the elements of v. Most reads of a key are prefixes of its longest, and share its array.
 func (col *column) list(v Value) []string {
-	list, shared := col.longest[:0], true
-	for element := range v.each {
-		switch n := len(list); {
-		case shared && n < len(col.longest) && col.longest[n] == string(element):
-			list = list[:n+1]
-		case shared && n < len(col.longest):
-			list, shared = append(slices.Clip(list), strings.Clone(string(element))), false
-		default:
-			list = append(list, strings.Clone(string(element)))
+	n, rest := 0, string(v[1:len(v)-1])
+	for _, known := range col.longest {
+		after, ok := strings.CutPrefix(rest, known)
+		if !ok || after != "" && after[0] != ' ' {
+			break
 		}
+		n, rest = n+1, strings.TrimPrefix(after, " ")
+	}
+	list := col.longest[:n]
+	if n < len(col.longest) {
+		list = slices.Clip(list)
+	}
+	for element := range Value("[" + rest + "]").each {
+		list = append(list, strings.Clone(string(element)))
 	}
 	if len(list) > len(col.longest) {
 		col.longest = list

@@ -143,18 +143,36 @@ func (v Value) each(yield func(Value) bool) {
 	if len(v) < 2 || v[0] != '[' && v[0] != '{' {
 		return
 	}
-	inner, start, n := string(v[1:len(v)-1]), 0, nesting{}
-	for i := range len(inner) {
-		if n.step(inner[i]); inner[i] == ' ' && n.depth == 0 && !n.quoted && i > start {
-			if !yield(Value(strings.TrimSuffix(inner[start:i], ","))) {
-				return
-			}
-			start = i + 1
+	for rest := v[1 : len(v)-1]; rest != ""; {
+		n := itemLength(rest)
+		item := rest[:n]
+		if rest = rest[min(n+1, len(rest)):]; rest != "" && item[n-1] == ',' {
+			item = item[:n-1]
+		}
+		if !yield(item) {
+			return
 		}
 	}
-	if start < len(inner) {
-		yield(Value(inner[start:]))
+}
+
+// structural are the bytes that can end an item, or change its nesting.
+var structural = [256]bool{' ': true, '"': true, '\\': true, '[': true, ']': true, '{': true, '}': true}
+
+// itemLength is the length of the first of some values: up to a space, a bracket that closes them, or the end.
+func itemLength(items Value) int {
+	var n nesting
+	for i := 0; i < len(items); i++ {
+		switch c := items[i]; {
+		case !structural[c]:
+		case c == '\\':
+			i++
+		case (c == ' ' || c == ']') && n.depth == 0 && !n.quoted && i > 0:
+			return i
+		case c != ' ':
+			n.step(c)
+		}
 	}
+	return len(items)
 }
 
 // items collects what each goes through.

@@ -1,7 +1,10 @@
 package txn
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
+	"strings"
 
 	"distsim/internal/misuse"
 	"distsim/sim/history"
@@ -15,7 +18,7 @@ type analysis struct {
 
 	keys      []key
 	writes    []write             // in the order of the history; the first is a placeholder, see initial
-	writeOf   map[written]version // finds the writer of a value
+	unsorted  map[written]version // the writes of the keys that are not ascending
 	stepKeys  []keyID             // of all steps, in the order of the history
 	committed []bool              // by transaction
 
@@ -58,10 +61,11 @@ type uses struct {
 }
 
 type key struct {
-	name   string
-	kind   ops.StepKind // of its writes; 0 if there are none
-	writes []version
-	uses   // of its initial version
+	name      string
+	kind      ops.StepKind // of its writes; 0 if there are none
+	writes    []version
+	ascending bool // each of its values is longer than the one before, or sorts after it
+	uses           // of its initial version
 
 	// Of a list.
 	longest []string  // the longest read
@@ -100,7 +104,7 @@ func (a *analysis) index() error {
 		}
 	}
 	a.stepKeys, a.committed = make([]keyID, 0, steps), make([]bool, len(a.history))
-	a.writes, a.writeOf = make([]write, 1, writes+1), make(map[written]version, writes)
+	a.writes, a.unsorted = make([]write, 1, writes+1), map[written]version{}
 	a.graph = newGraph(len(a.history), 2*steps)
 	ids := map[string]keyID{}
 	for i := range a.history {
@@ -109,7 +113,7 @@ func (a *analysis) index() error {
 			id, known := ids[s.Key]
 			if !known {
 				id = keyID(len(a.keys))
-				ids[s.Key], a.keys = id, append(a.keys, key{name: s.Key})
+				ids[s.Key], a.keys = id, append(a.keys, key{name: s.Key, ascending: true})
 			}
 			a.stepKeys = append(a.stepKeys, id)
 			if err := a.enter(node(i), id, s); err != nil {
@@ -130,7 +134,7 @@ func (a *analysis) enter(t node, id keyID, s ops.Step) error {
 		return misuse.Workload{Err: fmt.Errorf("%v and %v use %s as a register and as a list; a key is either written or appended to",
 			a.id(a.writes[k.writes[0]].txn), a.id(t), short(k.name))}
 	}
-	if earlier, taken := a.writeOf[written{id, s.Value}]; taken {
+	if earlier := a.writeOf(id, s.Value); earlier != initial {
 		return misuse.Workload{Err: fmt.Errorf("%s is written to %s twice, by %v and by %v; isolation can only be checked if each key's values are unique",
 			short(s.Value), short(k.name), a.id(a.writes[earlier].txn), a.id(t))}
 	}
@@ -139,9 +143,37 @@ func (a *analysis) enter(t node, id keyID, s ops.Step) error {
 		w.previous = k.writes[n-1]
 		a.writes[w.previous].next = v
 	}
-	k.kind, k.writes = s.Kind, append(k.writes, v)
-	a.writes, a.writeOf[written{id, s.Value}] = append(a.writes, w), v
+	if n := len(k.writes); k.ascending && n > 0 && a.compareValue(k.writes[n-1], s.Value) > 0 {
+		k.ascending = false
+		for _, earlier := range k.writes {
+			a.unsorted[written{id, a.writes[earlier].value}] = earlier
+		}
+	}
+	if !k.ascending {
+		a.unsorted[written{id, s.Value}] = v
+	}
+	k.kind, k.writes, a.writes = s.Kind, append(k.writes, v), append(a.writes, w)
 	return nil
+}
+
+// writeOf finds the write of a value, or returns initial. Most workloads count upwards, and searching the few
+// writes of a key is much faster than a map of all.
+func (a *analysis) writeOf(id keyID, value string) version {
+	k := &a.keys[id]
+	if !k.ascending {
+		return a.unsorted[written{id, value}]
+	}
+	if n := len(k.writes); n == 0 || a.compareValue(k.writes[n-1], value) < 0 {
+		return initial
+	}
+	if i, found := slices.BinarySearchFunc(k.writes, value, a.compareValue); found {
+		return k.writes[i]
+	}
+	return initial
+}
+
+func (a *analysis) compareValue(v version, value string) int {
+	return cmp.Or(len(a.writes[v].value)-len(value), strings.Compare(a.writes[v].value, value))
 }
 
 // wellFormed returns the transaction of an operation whose answer fits it.

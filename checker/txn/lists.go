@@ -38,7 +38,7 @@ func (a *analysis) writersOf(t node, id keyID, list []string) ([]version, bool) 
 		}, append([]node{t}, others...)...)
 	}
 	for i, element := range list {
-		v := a.writeOf[written{id, element}]
+		v := a.writeOf(id, element)
 		switch w := &a.writes[v]; {
 		case v == initial:
 			fault(garbageRead, fmt.Sprintf("but no transaction appended %s", short(element)))

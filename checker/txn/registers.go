@@ -20,7 +20,7 @@ func (a *analysis) versionOfRegister(s step) (v version, known bool) {
 		k.addReader(s.txn)
 		return initial, true
 	}
-	v = a.writeOf[written{s.key, s.read.Value}]
+	v = a.writeOf(s.key, s.read.Value)
 	switch w := &a.writes[v]; {
 	case v == initial && a.options.IgnoreUnwritten:
 		a.ignored = append(a.ignored, ignoredRead{s.txn, s.read})

@@ -154,10 +154,6 @@ func (f *checkFlags) applyTo(m *recorded.Model) error {
 
 // checkFiles judges file after file. One that cannot be read keeps no other waiting.
 func (a *app) checkFiles(files []string, opt recorded.Options, f *checkFlags) error {
-	if os.Getenv("GOGC") == "" {
-		// What is read stays until the end, so a third less memory costs hardly any time.
-		defer debug.SetGCPercent(debug.SetGCPercent(25))
-	}
 	all, wrong := []checked{}, []error{}
 	verdicts := []checker.Verdict{checker.Holds}
 	for _, file := range files {
@@ -195,10 +191,12 @@ func (a *app) checkFiles(files []string, opt recorded.Options, f *checkFlags) er
 }
 
 func (a *app) checkFile(file string, opt recorded.Options, f *checkFlags) (checked, error) {
+	defer collectAt(40)()
 	h, err := a.readHistory(file, opt)
 	if err != nil {
 		return checked{}, err
 	}
+	collectAt(25)
 	if err := f.applyTo(h.Model); err != nil {
 		return checked{}, in(file, err)
 	}
@@ -208,4 +206,14 @@ func (a *app) checkFile(file string, opt recorded.Options, f *checkFlags) (check
 	}
 	c.File = file
 	return c, nil
+}
+
+// collectAt sets the collector's target, unless the user has, and returns what undoes that. What is read stays
+// until the end, so a low target saves much memory. That matters most during the check, when memory peaks.
+func collectAt(percent int) (undo func()) {
+	if os.Getenv("GOGC") != "" {
+		return func() {}
+	}
+	before := debug.SetGCPercent(percent)
+	return func() { debug.SetGCPercent(before) }
 }
