@@ -159,6 +159,14 @@ func Forget(f Fault) Fault {
 	return f.Fields(aims(func(t *Target) { t.Was = nil }))
 }
 
+// Retarget is f with another target, if it has exactly one.
+func Retarget(f Fault, to Target) Fault {
+	if _, ok := onlyTarget(f); !ok {
+		return f
+	}
+	return aimingAt(f, to)
+}
+
 // Rename is f with other names for the machines that it names. Where two come to have one name it
 // stays once.
 func Rename(f Fault, to func(sim.NodeID) sim.NodeID) Fault {

@@ -115,6 +115,10 @@ type Expect struct {
 	Edited     bool       // there was such an edit, so Hash is left out
 	Near       Near       // how plans beside this one ended
 	Futures    Futures    // how other futures of this run ended; zero: not counted
+
+	// Original is the file of the plan that this one was shrunk from, relative to this one's directory and
+	// with forward slashes; "": none is known.
+	Original string
 }
 
 // Near counts the plans right beside one, and those of them that violated the same.

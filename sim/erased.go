@@ -56,12 +56,16 @@ func (d *disk) lostName(name string, f *inode) string {
 // lostData describes the writes and truncations of a file that did not survive whole.
 func (d *disk) lostData(name string, f *inode) string {
 	var first *diskOp
-	n := 0
+	n, hole := 0, ""
 	for i := range d.journal {
-		if op := &d.journal[i]; op.file == f && op.left != opKept && (op.kind == writeOp || op.kind == truncateOp) {
+		switch op := &d.journal[i]; {
+		case op.file != f:
+		case op.left != opKept && (op.kind == writeOp || op.kind == truncateOp):
 			if n++; first == nil {
 				first = op
 			}
+		case op.kind == writeOp && first != nil && first.kind == writeOp && op.off > first.off:
+			hole = ", but kept a later write, which leaves a hole"
 		}
 	}
 	var what string
@@ -79,7 +83,7 @@ func (d *disk) lostData(name string, f *inode) string {
 	default:
 		what = "1 write to"
 	}
-	return fmt.Sprintf("%s %q: %s", what, name, first.unsynced("Sync"))
+	return fmt.Sprintf("%s %q%s: %s", what, name, hole, first.unsynced("Sync"))
 }
 
 // unsynced says why an operation was not durable; call is what would have made it so.

@@ -60,6 +60,30 @@ func TestTraceSaysWhatACrashErased(t *testing.T) {
 	}
 }
 
+func TestTraceSaysThatACrashLeftAHole(t *testing.T) {
+	holes := 0
+	for seed := uint64(1); seed <= 20; seed++ {
+		got, left := erasedBy(seed, sim.KeepSubset, 10*time.Millisecond, func(env *sim.Env) {
+			f := env.File("a")
+			f.Append([]byte("0"))
+			f.Sync()
+			env.SyncDir()
+			f.Append([]byte("1"))
+			f.Append([]byte("2"))
+		})
+		hole := strings.Contains(left, "\x00")
+		if hole {
+			holes++
+		}
+		if strings.Contains(got, "leaves a hole") != hole {
+			t.Errorf("seed %d: the file holds %q: got %q", seed, left, got)
+		}
+	}
+	if holes == 0 {
+		t.Error("no crash left a hole")
+	}
+}
+
 // erasedBy crashes a node during its third sync. It returns what that erased, and what is left of file a.
 func erasedBy(seed uint64, model sim.CrashModel, sync time.Duration, node booting) (erased, left string) {
 	w := sim.New(sim.Config{Seed: seed, Records: true, Disk: sim.DiskConfig{Sync: sim.Fixed(sync)}})

@@ -158,6 +158,9 @@ func (d *decoder) expect(n *node, now string) *faults.Expect {
 	if v := f.take("futures"); v != nil {
 		e.Futures = d.futures(v)
 	}
+	if v := f.take("original"); v != nil {
+		e.Original, _ = d.text(v, "original")
+	}
 	if h := f.take("hash"); h != nil {
 		e.Hash, _ = d.text(h, "hash")
 		if err := (&faults.Expect{Hash: e.Hash}).Check(); err != nil {

@@ -183,6 +183,9 @@ func (w *writer) expect(e *faults.Expect) string {
 		}
 		say("futures", "{"+shareText(f.Near)+from+"}")
 	}
+	if e.Original != "" {
+		say("original", w.quote(e.Original))
+	}
 	if e.Hash != "" {
 		say("hash", w.quote(e.Hash))
 	}

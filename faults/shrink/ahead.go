@@ -23,7 +23,10 @@ func (s *searcher) foresee(plans []faults.Plan, limit uint64) {
 	}
 	var next []faults.Plan
 	for _, p := range plans {
-		if len(next) < s.o.Width && !s.tried[fingerprint(p)] {
+		if len(next) == s.o.Width {
+			break
+		}
+		if p = s.clamped(p); !s.tried[fingerprint(p)] {
 			next = append(next, p.Clone())
 		}
 	}

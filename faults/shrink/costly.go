@@ -22,7 +22,7 @@ func (s *searcher) frugal() {
 	if s.Listed != nil && s.best.Small() { // the rest is polish
 		s.until = min(s.until, s.spent+costlyBudget/8)
 	}
-	s.within(s.share(50), s.excerpts)
+	s.whileGaining(s.share(50), s.share(25), s.excerpts)
 	s.within(s.share(60), s.descend)
 	if !s.best.Small() {
 		s.within(s.share(50), s.leap)

@@ -25,6 +25,7 @@ func (s *searcher) leap() {
 			idle = 0
 		}
 	}
+	s.starved = s.over()
 }
 
 // reduced is the best plan under another seed, with a random choice of reductions.

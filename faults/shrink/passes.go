@@ -23,7 +23,9 @@ func (s *searcher) descend() {
 		s.milder()
 		s.sooner()
 	}
-	s.unfinished = s.over()
+	if s.unfinished = s.over(); !s.unfinished {
+		s.minimal[fingerprint(s.best.Plan)] = true
+	}
 }
 
 // list puts the operations into the plan, where single ones can be removed. Clients with a list take

@@ -15,7 +15,7 @@ const fewFaults = 8
 
 // excerpts looks for a smaller failure in excerpts of the scenes that generated the best plan, if any did.
 func (s *searcher) excerpts() {
-	if len(s.best.Plan.Faults) <= fewFaults || s.Drawn == nil {
+	if !s.crowded() || s.Drawn == nil {
 		return
 	}
 	base := s.best.Plan.Clone()
@@ -30,7 +30,7 @@ func (s *searcher) excerpts() {
 		scenes[i] = i + 1
 	}
 	perScene := seen.Records / uint64(seen.Scenes)
-	for d := dice(seed); len(s.best.Plan.Faults) > fewFaults && !s.over(); {
+	for d := dice(seed); s.crowded() && !s.over(); {
 		x := &faults.Excerpt{Seed: seed, Scenes: varied(scenes, &d)}
 		p := base.Clone()
 		p.Seed = uint64(1 + d.below(100_000))

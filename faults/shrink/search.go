@@ -24,10 +24,16 @@ type System struct {
 	// read one.
 	Listed func(p faults.Plan) (faults.Plan, bool)
 
+	// Timed is a failing plan with times in place of the records that its faults follow; nil: there is none.
+	Timed func(p faults.Plan, failure Seen) (faults.Plan, bool)
+
 	// Worlds are parameters of small worlds, the smallest first, and Smaller those that are one step
 	// smaller than some. Machines counts who is in a world.
 	Worlds, Smaller func(params []faults.Param) [][]faults.Param
 	Machines        func(params []faults.Param) (servers, clients int)
+
+	// Bounds limit how the faults of a candidate may differ from those of the failing plan.
+	Bounds faults.Bounds
 }
 
 // Ask is how much of a run is wanted. The zero Ask is the whole run, as a replay of the plan shows it.
@@ -36,6 +42,9 @@ type Ask struct {
 	Records uint64 // at most; 0: any number
 
 	Excerpt *faults.Excerpt // the scenes to play, in a plan that lists no faults
+
+	// AnyModel counts a failure outside the fault model too. For a model, faults that follow records all overlap.
+	AnyModel bool
 }
 
 // Seen is a failure, and what came before.
@@ -46,6 +55,7 @@ type Seen struct {
 	Took    uint64         // records of the whole run: what it cost
 	Costly  bool           // Took is far more than the run's own records, as with guests
 	Open    bool           // there was no failure, but no verdict either
+	Outside bool           // the plan is outside the fault model
 
 	// Of a plan that lists no faults: those that were generated, and how many scenes had begun.
 	Faults []faults.Entry
@@ -71,9 +81,15 @@ type Found struct {
 	Before Size // of the failure that the search began with
 	Runs   int
 
-	// Least reports whether nothing single can go; false when the budget ran out, or the search was
+	// Least reports whether nothing single can go; false when the budget ran out first, or the search was
 	// stopped.
 	Least bool
+
+	// CutShort reports that the search did not end by itself: Least is false, or many faults are left and the
+	// budget ended the passes that remove many at once. Stopped says that SearchOptions.Stop ended it.
+	CutShort, Stopped bool
+
+	Budget uint64 // that the search had
 }
 
 // Size is how much there is to a failure.
@@ -148,7 +164,7 @@ func Search(p faults.Plan, system System, o SearchOptions) (Found, error) {
 	}
 	p = p.Clone()
 	p.Expect, o.Width = nil, max(o.Width, 1)
-	s := &searcher{System: system, o: o, seeds: 1, tried: map[string]bool{}, ahead: map[string]Answer{}, until: cmp.Or(o.Budget, 10_000_000)}
+	s := &searcher{System: system, o: o, seeds: 1, tried: map[string]bool{}, minimal: map[string]bool{}, ahead: map[string]Answer{}}
 	seen, fails := s.ask(p, Ask{})
 	if !fails {
 		return Found{Plan: p, Runs: s.runs}, ErrHolds
@@ -158,20 +174,32 @@ func Search(p faults.Plan, system System, o SearchOptions) (Found, error) {
 	_, s.quick = s.ask(p, Ask{Quick: true})
 	first := s.best
 	s.lightest = first.weight()
-	if seen.Costly {
-		s.until = cmp.Or(o.Budget, costlyBudget)
+	budget := cmp.Or(o.Budget, DefaultBudget(seen.Costly))
+	if s.until = budget; seen.Costly {
 		s.frugal()
 	} else {
 		s.thorough(first)
 	}
+	stopped := o.Stop != nil && o.Stop()
+	least := s.minimal[fingerprint(s.best.Plan)] && !stopped
 	s.tidy()
-	s.best.Before, s.best.Runs, s.best.Least = first.Size(), s.runs, !s.over() && !(seen.Costly && s.unfinished)
-	return s.best, nil
+	f := s.best
+	f.Before, f.Runs, f.Budget = first.Size(), s.runs, budget
+	f.Least, f.Stopped, f.CutShort = least, stopped, !least || s.crowded() && s.starved
+	return f, nil
+}
+
+// DefaultBudget is the budget of a search whose options set none.
+func DefaultBudget(costly bool) uint64 {
+	if costly {
+		return costlyBudget
+	}
+	return 10_000_000
 }
 
 // thorough is the search for a failure whose runs are cheap.
 func (s *searcher) thorough(first Found) {
-	s.within(s.share(60), s.excerpts)
+	s.shorten()
 	if !s.within(opening, s.reduce) {
 		s.within(s.share(60), s.leap)
 		s.within(s.share(30), s.descend)
@@ -182,6 +210,22 @@ func (s *searcher) thorough(first Found) {
 	if s.unfinished {
 		s.descend()
 	}
+}
+
+// shorten runs the passes that remove most faults at once. One that finds nothing leaves its share to the others.
+func (s *searcher) shorten() {
+	patience := s.share(20)
+	if s.long() {
+		patience = s.share(10)
+	}
+	s.whileGaining(s.share(60), patience, s.excerpts)
+	s.within(s.share(40), s.condense)
+	for _, pass := range []func(){s.fewerFaults, s.fewerKinds} {
+		if s.long() {
+			s.whileGaining(s.share(50), max(s.share(10), 2*s.best.Seen.Records+1), pass)
+		}
+	}
+	s.within(s.share(60), s.condense)
 }
 
 // opening is after how many records single removals give way to leaps.
@@ -196,15 +240,21 @@ type searcher struct {
 	quick      bool // and at first sight
 	unfinished bool // single removals have not all been tried on the best
 	seeds      int  // how many are tried for a plan
+	starved    bool // the budget has ended a series of leaps
 	tried      map[string]bool
+	minimal    map[string]bool   // plans of which nothing single can go
 	ahead      map[string]Answer // first impressions of what may be asked next
 	lightest   int               // the weight last reported as better
 	runs       int
 	spent      uint64 // records
 	until      uint64 // so many may be
+	gained     uint64 // so many were when the pass began, or last found a smaller failure
+	patience   uint64 // so many more may be after that; 0: any number
 }
 
-func (s *searcher) over() bool { return s.spent >= s.until || s.o.Stop != nil && s.o.Stop() }
+func (s *searcher) over() bool {
+	return s.spent >= s.until || s.patience > 0 && s.spent >= s.gained+s.patience || s.o.Stop != nil && s.o.Stop()
+}
 
 // share is a percentage of the remaining budget, in records.
 func (s *searcher) share(percent uint64) uint64 {
@@ -220,6 +270,13 @@ func (s *searcher) within(records uint64, pass func()) bool {
 	return !s.over()
 }
 
+// whileGaining is within for a pass that also ends when it has found nothing for so many records.
+func (s *searcher) whileGaining(records, patience uint64, pass func()) {
+	s.gained, s.patience = s.spent, max(patience, 1)
+	s.within(records, pass)
+	s.patience = 0
+}
+
 // limit is how many records a run may have that is to be smaller than the best.
 func (s *searcher) limit() uint64 { return s.best.Seen.Records + s.best.Seen.Records/8 + 50 }
 
@@ -229,9 +286,20 @@ func (s *searcher) ask(p faults.Plan, a Ask) (Seen, bool) {
 	return seen, fails
 }
 
+// runCost is what a run costs beside its records.
+const runCost = 20
+
 func (s *searcher) count(seen Seen) {
 	s.runs++
-	s.spent += seen.Took + 20
+	s.spent += seen.Took + runCost
+}
+
+// clamped is a candidate whose faults are within the bounds.
+func (s *searcher) clamped(p faults.Plan) faults.Plan {
+	if p.Faults != nil {
+		p.Faults = s.Bounds.Clamp(p.Faults, s.best.Plan.Faults)
+	}
+	return p
 }
 
 // try runs a candidate, under other seeds too, and keeps it if it fails and weighs less, or no more
@@ -276,6 +344,7 @@ func (s *searcher) tryUpTo(p faults.Plan, slack int, limit uint64) bool {
 	if s.over() {
 		return false
 	}
+	p = s.clamped(p)
 	name := fingerprint(p)
 	if s.tried[name] {
 		return false
@@ -302,7 +371,7 @@ func (s *searcher) tryUpTo(p faults.Plan, slack int, limit uint64) bool {
 
 func (s *searcher) keep(f Found) {
 	better := f.weight() < s.lightest
-	s.best, s.lightest = f, min(s.lightest, f.weight())
+	s.best, s.lightest, s.gained = f, min(s.lightest, f.weight()), s.spent
 	if better && s.o.Better != nil {
 		s.o.Better(f.Plan.Clone(), f.Seen, s.runs)
 	}

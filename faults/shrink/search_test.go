@@ -113,7 +113,8 @@ func TestSearchEndsEarly(t *testing.T) {
 	for name, o := range map[string]SearchOptions{"budget": {Budget: 5000}, "stop": {Stop: func() bool { return true }}} {
 		y := &toy{}
 		found, err := Search(crowded(), System{Run: y.run}, o)
-		if _, fails := (&toy{}).run(found.Plan, Ask{}); err != nil || found.Least || !fails || found.Runs != y.runs {
+		if _, fails := (&toy{}).run(found.Plan, Ask{}); err != nil || found.Least || !fails || found.Runs != y.runs ||
+			!found.CutShort || found.Stopped != (o.Stop != nil) {
 			t.Errorf("%s: %v, least: %v, fails: %v, %d runs of %d; want a plan that fails, and no claim", name, err, found.Least, fails, found.Runs, y.runs)
 		}
 	}
@@ -141,5 +142,27 @@ func TestFit(t *testing.T) {
 	want.Quotas = want.Quotas[:1]
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got  %+v\nwant %+v", got, want)
+	}
+}
+
+// Excerpts of this run never fail, so the other passes get most of the budget.
+func TestFruitlessPassYieldsItsBudget(t *testing.T) {
+	const budget = 100_000
+	y, onExcerpts := &toy{}, uint64(0)
+	system := System{Drawn: func(p faults.Plan) (faults.Plan, bool) { return p, true }, Run: func(p faults.Plan, ask Ask) (Seen, bool) {
+		if ask.Excerpt != nil {
+			onExcerpts += 500
+			return Seen{Took: 500}, false
+		}
+		if p.Faults == nil {
+			p = crowded()
+		}
+		seen, fails := y.run(p, ask)
+		seen.Scenes = 30
+		return seen, fails
+	}}
+	found, err := Search(crowded(), system, SearchOptions{Budget: budget})
+	if err != nil || len(found.Plan.Faults) != 1 || found.CutShort || onExcerpts == 0 || onExcerpts > budget/4 {
+		t.Errorf("got %v, %v, cut short: %v, after %d records of excerpts", found.Size(), err, found.CutShort, onExcerpts)
 	}
 }

@@ -13,7 +13,7 @@ import (
 type Options struct {
 	MaxRuns  int                              // 0: 2,000
 	Progress func(runs int, best faults.Plan) // called whenever the plan gets smaller; may be nil
-	Model    *faults.Model                    // a plan inside it stays inside it; nil: anything goes
+	Model    *faults.Model                    // a plan inside it stays inside it, and keeps to a Least that is set; nil: anything goes
 }
 
 // Result is a smaller plan and what it took.
@@ -42,6 +42,9 @@ func Shrink(p faults.Plan, fails func(faults.Plan) bool, o Options) (Result, err
 		o.Model = nil
 	}
 	s := &shrinker{best: p.Clone(), fails: fails, options: o, tried: map[string]bool{}}
+	if o.Model != nil && o.Model.Least > 0 {
+		s.bounds = o.Model.Bounds()
+	}
 	if !s.try(p.Clone()) {
 		return Result{Plan: p, Runs: s.runs}, ErrHolds
 	}
@@ -62,6 +65,7 @@ type shrinker struct {
 	best    faults.Plan
 	fails   func(faults.Plan) bool
 	options Options
+	bounds  faults.Bounds
 	runs    int
 	shrunk  bool
 	spent   bool            // the budget: a candidate was not run
@@ -74,7 +78,7 @@ func (s *shrinker) try(p faults.Plan) bool {
 	key := fingerprint(p)
 	failed, known := s.tried[key]
 	if !known {
-		if m := s.options.Model; m != nil && m.Check(p.Faults) != nil {
+		if m := s.options.Model; m != nil && (m.Check(p.Faults) != nil || s.bounds.Check(p.Faults, s.best.Faults) != nil) {
 			return false
 		}
 		if s.runs >= s.options.MaxRuns {

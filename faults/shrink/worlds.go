@@ -85,11 +85,20 @@ func (s *searcher) huntIn(params []faults.Param, from, to, limit uint64) (Found,
 		}
 		if resolved, ok := s.Drawn(p); ok {
 			if seen, fails := s.ask(resolved, Ask{}); fails {
-				return Found{Plan: cut(resolved, seen), Seen: seen}, true
+				if shorter := cut(resolved, seen); s.fails(shorter) { // what came later may have kept the run going
+					resolved = shorter
+				}
+				return Found{Plan: resolved, Seen: seen}, true
 			}
 		}
 	}
 	return Found{}, false
+}
+
+// fails runs a plan outside the budget.
+func (s *searcher) fails(p faults.Plan) bool {
+	_, fails := s.Run(p.Clone(), Ask{})
+	return fails
 }
 
 // fitted is a plan for other parameters: whom it names and who is not there any more is replaced by

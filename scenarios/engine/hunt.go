@@ -106,6 +106,7 @@ type Failure struct {
 type Small struct {
 	Artifact string `json:"artifact"` // path of the plan that replays it
 	shrink.Size
+	CutShort bool `json:"cut_short,omitempty"` // the budget or an interrupt ended the search
 }
 
 // outcome is what the hunt keeps of one run.

@@ -105,9 +105,9 @@ func (s *Scenario) System(given []faults.Param) (*run.System, []faults.Param, er
 	decl := s.Declare(values)
 	system := &run.System{
 		World: s.Config(values), Build: func(setup *run.Setup) { s.build(setup, values, decl.Live) },
-		Operations: s.Operations,
-		Accepts:    func(plan *faults.Plan) error { return s.checkOperations(plan, values) },
-		Model:      decl.Model, MinChaos: decl.Least, Chaos: decl.Chaos, Quiet: decl.Quiet, Marks: decl.Marks, Demand: decl.Demand,
+		Operations: s.Operations, NeverChosen: s.NeverChosen,
+		Accepts: func(plan *faults.Plan) error { return s.checkOperations(plan, values) },
+		Model:   decl.Model, MinChaos: decl.Least, Chaos: decl.Chaos, Quiet: decl.Quiet, Marks: decl.Marks, Demand: decl.Demand,
 		AllowNoSuccess: decl.AllowNoSuccess,
 	}
 	if live := decl.Live; live != nil {

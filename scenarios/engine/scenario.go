@@ -57,6 +57,10 @@ type Scenario struct {
 	// nil: any will do.
 	CheckOperation func(Values, ops.Operation) error
 
+	// NeverChosen reports an operation that correct clients never choose, and that the guarantees do not
+	// cover; nil: there is none. Shrinking a run that has one keeps the clients' own code.
+	NeverChosen func(ops.Operation) bool
+
 	// Script is the faults of a run when the plan does not list any; nil, or nil as
 	// its answer, draws them from the seed, within the declared fault model.
 	Script func(Values, uint64) []faults.Entry

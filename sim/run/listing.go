@@ -26,6 +26,9 @@ func (t *Trial) listing() (*faults.Workload, error) {
 			return nil, fmt.Errorf("a plan cannot list %v %s: %T does not implement ops.Operation; see the example in 'go doc distsim/sim/history/ops'",
 				op.ID, op.Call(), op.Input)
 		}
+		if never := t.system.NeverChosen; never != nil && never(input) {
+			return nil, fmt.Errorf("a plan cannot list %v %s: correct clients never choose it", op.ID, op.Call())
+		}
 		list.Calls = append(list.Calls, faults.CallOf(op.ID, input, sim.Time(op.InvokedAt)))
 	}
 	return list, nil

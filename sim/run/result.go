@@ -59,6 +59,8 @@ type Facts struct {
 	DrawnUnapplied int
 	DrawnFaults    bool // from the seed, within the model
 
+	Bounds faults.Bounds // for plans that are derived from this one
+
 	Coverage *Coverage // what the run has exercised
 
 	Begun []Begun // of a run in another process, whose World is nil; see Result.Beginnings

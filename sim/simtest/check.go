@@ -22,6 +22,7 @@ import (
 // build may run many times, and must not reuse state between calls.
 func Check(t *testing.T, cfg Config, build func(w *sim.World)) {
 	t.Helper()
+	cfg.byRapid = true
 	o, err := environment(1)
 	var space Config
 	if err == nil {
@@ -166,10 +167,13 @@ func (h *hunt) fails(plan faults.Plan) bool {
 }
 
 // smallest is the plan that rapid ended with, unless delta debugging leaves fewer
-// faults of it or of the one that was found first: making a fault milder than a
-// planner draws it may make another superfluous, and a smaller seed may need another.
+// faults of it or of the one that was found first: making a fault milder
+// may make another superfluous, and a smaller seed may need another.
 func (h *hunt) smallest() faults.Plan {
-	return triage.FewestFaults([]faults.Plan{*h.failing, *h.first}, &h.model, h.fails)
+	bounds := h.cfg.bounds(h.model)
+	return triage.FewestFaults([]faults.Plan{*h.failing, *h.first}, &h.model, func(p faults.Plan) bool {
+		return bounds.Check(p.Faults, h.first.Faults) == nil && h.fails(p)
+	})
 }
 
 // report fails t with what the smallest failing plan shows.
@@ -195,12 +199,12 @@ func (h *hunt) explain() (how string, o *Outcome, err error) {
 		return "", nil, err
 	}
 	o = tr.outcome().recorded(tr)
-	how = fmt.Sprintf("%s: %#v\n", shrunk(len(h.first.Faults), len(plan.Faults), len(h.known)), plan)
+	how = fmt.Sprintf("%s: %#v\n", reduction(len(h.first.Faults), len(plan.Faults), len(h.known)), plan)
 	return how, o, nil
 }
 
-// shrunk says in words what became of how many faults.
-func shrunk(from, to, runs int) string {
+// reduction says in words what became of how many faults.
+func reduction(from, to, runs int) string {
 	switch {
 	case from == 0:
 		return fmt.Sprintf("rapid found it with no faults (%s)", count(runs, "run"))

@@ -85,7 +85,7 @@ func TestShrunkInWords(t *testing.T) {
 		"rapid found it with 1 fault and could remove none (17 runs)": {1, 1, 17},
 		"rapid found it with no faults (1 run)":                       {0, 0, 1},
 	} {
-		if got := shrunk(n[0], n[1], n[2]); got != want {
+		if got := reduction(n[0], n[1], n[2]); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

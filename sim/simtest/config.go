@@ -102,6 +102,7 @@ type Config struct {
 	Records bool
 
 	standard bool      // it comes from Standard
+	byRapid  bool      // rapid generates its plans, so there are no scenes
 	measured *measured // shared by the runs of one test; see complete
 }
 

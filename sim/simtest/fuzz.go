@@ -17,6 +17,7 @@ import (
 // Saved plans do not run first, because go test already adds the failing input to the corpus.
 func Fuzz(f *testing.F, cfg Config, build func(w *sim.World)) {
 	f.Helper()
+	cfg.byRapid = true
 	o, err := environment(1)
 	var space Config
 	if err == nil {

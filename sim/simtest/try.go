@@ -46,8 +46,9 @@ type trial struct {
 	again func(run.Options) (*run.Result, error)
 	told  bool // its records are kept: there is no need to repeat it
 	own   bool // no Config.System defines it
-	free  bool // no model says which faults may strike
 	blind bool // its planner needs no View
+
+	bounds faults.Bounds // of the faults that the test generates
 }
 
 // trial prepares a run of a plan in the world that build makes.
@@ -59,14 +60,21 @@ func (c Config) trial(plan faults.Plan, build func(w *sim.World), opt run.Option
 	plan.Params = params
 	opt.Records, opt.FreezeCheck = opt.Records || c.Records, opt.FreezeCheck || c.FreezeCheck
 	opt.Budget, opt.Hang = max(opt.Budget, c.Budget), cmp.Or(opt.Hang, c.Hang)
+	bounds := c.bounds(system.Model)
+	bounds.Script = c.System == nil && len(c.Faults.Kinds) == 0
 	return &trial{
-		Trial: system.Trial(plan, opt), told: opt.Records, own: c.System == nil, free: c.System == nil && len(c.Faults.Kinds) == 0,
-		blind: c.Faults.Scenes,
+		Trial: system.Trial(plan, opt), told: opt.Records, own: c.System == nil, blind: c.Faults.Scenes, bounds: bounds,
 		again: func(more run.Options) (*run.Result, error) {
 			more.FreezeCheck, more.Budget, more.Hang = more.FreezeCheck || opt.FreezeCheck, opt.Budget, opt.Hang
 			return system.Run(plan, more)
 		},
 	}, nil
+}
+
+// bounds are those of the faults that the test generates from a model.
+func (c Config) bounds(m faults.Model) faults.Bounds {
+	m.Scenes = m.Scenes && !c.byRapid
+	return m.Bounds()
 }
 
 // outcome sums up a run, one that was left in the middle too; nil if its world was never
@@ -82,10 +90,14 @@ func (tr *trial) outcome() *Outcome {
 // shown is the run's result; nil likewise.
 func (tr *trial) shown() *run.Result {
 	r := tr.Result()
-	if r != nil && tr.free {
-		r.OutsideModel = nil
+	if r == nil {
+		return nil
 	}
-	if r != nil && r.Coverage != nil && tr.blind {
+	r.Bounds.Least = tr.bounds.Least
+	if tr.bounds.Script { // no model says which faults may strike
+		r.OutsideModel, r.Bounds.Script = nil, true
+	}
+	if r.Coverage != nil && tr.blind {
 		for i := range r.Coverage.Faults {
 			r.Coverage.Faults[i].NoView = 0
 		}

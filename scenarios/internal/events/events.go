@@ -24,6 +24,10 @@ func esScenario() *engine.Scenario {
 	s.Weaker = func(engine.Values) []engine.Weakening {
 		return []engine.Weakening{{Name: "unchecked-versions", Shows: "appends do not check the expected version", Build: buildEvents(events.Overwrite)}}
 	}
+	s.NeverChosen = func(op ops.Operation) bool {
+		x, ok := op.(ops.EventOp)
+		return ok && x.Kind == ops.AppendEvents && x.Expect == ops.AnyVersion
+	}
 	return s
 }
 

@@ -45,7 +45,7 @@ func (s *sampler) count(x sample) (share faults.Near, example *faults.Plan) {
 		if x.broken > 0 && share.Broken >= x.broken || x.records > 0 && spent >= x.records {
 			break
 		}
-		plan := x.plan(i)
+		plan := s.bounded(x.plan(i))
 		r, err := s.judge.Run(plan)
 		if err == nil && seen[r.Hash] && plan.Calm && plan.Seed != s.result.Plan.Seed {
 			spent += cost(r)

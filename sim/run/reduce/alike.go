@@ -13,7 +13,7 @@ type Judge struct{ judge *judge }
 // whether a message matters is found out by losing it, wherever that can happen.
 func NewJudge(s Subject, failing *run.Result, property string) *Judge {
 	j := newJudge(s, failing, property)
-	j.inside = false
+	j.inside, j.bounds = false, faults.Bounds{}
 	return &Judge{j}
 }
 

@@ -25,7 +25,11 @@ type judge struct {
 	alike    string // of the first failure: what it said, if that tells it from others
 	any      bool   // failure of the property will do
 	inside   bool   // the fault model
+	promised bool   // the property must hold, so it must in a candidate too
 	sizes    map[string][2]int
+
+	bounds   faults.Bounds  // of a candidate's faults
+	original []faults.Entry // from which those derive
 
 	here bool // plans run in this process, in worlds that are used again
 	mu   sync.Mutex
@@ -34,7 +38,8 @@ type judge struct {
 
 func newJudge(s Subject, failing *run.Result, property string) *judge {
 	j := &judge{Subject: s, property: property, inside: failing.OutsideModel == nil, sizes: map[string][2]int{}}
-	j.here = failing.World != nil
+	j.here, j.promised = failing.World != nil, run.Promised(failing.Declared, property) == run.Holds
+	j.bounds, j.original = failing.Bounds, failing.Plan.Faults
 	if f := found(failing, property); f != nil {
 		j.alike = signature(f)
 	}
@@ -89,10 +94,14 @@ func (j *judge) run(plan faults.Plan, ask shrink.Ask) (seen shrink.Seen, fails b
 	}
 	stalled := false
 	seen.Open = true // until there is a result
+	if j.bounds.Check(plan.Faults, j.original) != nil {
+		return seen, false
+	}
 	j.result(plan, o, func(r *run.Result) {
 		seen.Took, seen.Costly, seen.Open = r.Trace.Len+r.GuestWork, r.GuestWork > 0, open(r, j.property)
+		seen.Outside = r.OutsideModel != nil
 		f := found(r, j.property)
-		if fails = f != nil && (j.any || signature(f) == j.alike) && (!j.inside || r.OutsideModel == nil); fails {
+		if fails = f != nil && j.same(r, f, ask); fails {
 			j.before(r, f, &seen)
 			stalled = f.Verdict == checker.Stalled
 			if plan.Faults == nil {
@@ -105,6 +114,13 @@ func (j *judge) run(plan faults.Plan, ask shrink.Ask) (seen shrink.Seen, fails b
 		j.soonest(plan, &seen)
 	}
 	return seen, fails
+}
+
+// same reports whether a violation can be the first one again. Other parameters or faults may withdraw the
+// guarantee, and then correct code violates the property too.
+func (j *judge) same(r *run.Result, f *run.Finding, ask shrink.Ask) bool {
+	return (j.any || signature(f) == j.alike) && (!j.inside || ask.AnyModel || r.OutsideModel == nil) &&
+		(!j.promised || run.Promised(r.Declared, j.property) == run.Holds)
 }
 
 // soonest counts the records of a stall until it was plain to see, not to the end of the declared bound.
@@ -207,6 +223,28 @@ func (j *judge) recorded(plan faults.Plan, o run.Options) (out faults.Plan, ok b
 	out.Expect = nil
 	return out, ok
 }
+
+// timed is the plan with times in place of the records that its faults follow. It drops those that came
+// after the failure.
+func (j *judge) timed(plan faults.Plan, failure shrink.Seen) (out faults.Plan, ok bool) {
+	j.result(plan, run.Options{Records: true, MaxRecords: failure.Records}, func(r *run.Result) {
+		out, ok = plan.Clone(), true
+		out.Faults = []faults.Entry{}
+		for _, e := range r.Plan.Faults {
+			if e.After.Subject == sim.OfRecord {
+				after := r.Trace.At(e.After.K)
+				if after == nil {
+					continue
+				}
+				e.At, e.After = (after.At/microsecond+1)*microsecond, sim.Identity{}
+			}
+			out.Faults = append(out.Faults, e)
+		}
+	})
+	return out, ok
+}
+
+const microsecond = sim.Time(time.Microsecond)
 
 // machines counts who is in the world of some parameters.
 func (j *judge) machines(params []faults.Param) (servers, clients int) {
