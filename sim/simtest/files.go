@@ -79,7 +79,7 @@ func (o *Outcome) footer(own files, notes string) string {
 		return indented("  ", notes) + "\n" + own.lines()
 	}
 	if !o.small.shrunk {
-		return notes + "\n" + own.lines() + labelled("lines", o.small.lines)
+		return notes + o.small.unfinished + "\n" + own.lines() + o.small.commands()
 	}
 	where := own.replay
 	if o.small.files.plan != "" {
@@ -90,5 +90,5 @@ func (o *Outcome) footer(own files, notes string) string {
 		where += " in the same directory"
 	}
 	about := fmt.Sprintf("%s, seed %d\n", o.Findings[0].head(), o.Plan.Seed) + o.facts() + notes + own.problem
-	return "\n" + o.small.files.lines() + labelled("lines", o.small.lines) + labelled("original", where) + indented("          ", about)
+	return o.small.unfinished + "\n" + labelled("params", o.small.params) + o.small.files.lines() + o.small.commands() + labelled("original", where) + indented("          ", about)
 }

@@ -11,6 +11,7 @@ import (
 	"distsim/checker"
 	"distsim/checker/spec"
 	"distsim/faults"
+	"distsim/internal/shrunk"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -21,8 +22,8 @@ func TestFailureLeavesAPlanThatReplaysIt(t *testing.T) {
 	first := m.fails(t, "forgetful", "",
 		"--- FAIL: TestInChild/seed-1 ",
 		"child_test.go:", " (linearizable)\n", " read() returned 0 although c1#1 write(1) was acknowledged before",
-		"Shrunk counterexample (1 fault, 2 operations):\n", " c1 write(1) = ok", "  0.010s  n1 crashes",
-		"The run passes without the crash at 0.010s.\n",
+		"Shrunk counterexample (1 fault, 2 operations):\n", " c1 write(1) = ok", "  0.005s  n1 crashes",
+		"The run passes without the crash at 0.005s.\n",
 		"replay:   SIM_PLAN=testdata/sim/TestInChild/seed-1-small.yaml go test -C store -run '^TestInChild$'\n",
 		"report:   testdata/sim/TestInChild/seed-1-small.html\n",
 		"lines:    go run distsim/cmd/simctl explain --lines store/testdata/sim/TestInChild/seed-1-small.yaml\n",
@@ -268,7 +269,7 @@ func TestEditedPlanIsKept(t *testing.T) {
 	if data, err := os.ReadFile(edited); err != nil || string(data) != mine {
 		t.Errorf("the edited plan is gone: %v\n%s", err, data)
 	}
-	if got := m.plans(t); len(got) != 4 || !isSmall.MatchString(got[0]) || !strings.HasPrefix(got[1], "seed-1-") {
+	if got := m.plans(t); len(got) != 4 || !shrunk.Name.MatchString(got[0]) || !strings.HasPrefix(got[1], "seed-1-") {
 		t.Errorf("plans: got %v, want the new one beside the edited one", got)
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/planfile"
+	"distsim/internal/shrunk"
 	"distsim/sim/history/ops"
 	"distsim/sim/input/escape"
 	"distsim/sim/input/limited"
@@ -39,7 +40,7 @@ func (r *runner) saved(t *testing.T) (ok bool) {
 			t.Helper()
 			r.rerun(t, file, false)
 		})
-		if m := isSmall.FindStringSubmatch(e.Name()); m != nil && !holds {
+		if m := shrunk.Name.FindStringSubmatch(e.Name()); m != nil && !holds {
 			told[m[1]+".yaml"] = true
 		}
 		ok = ok && holds
@@ -74,8 +75,15 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 		}
 		return
 	}
+	if !whole && r.excused(t, file, plan) {
+		return
+	}
 	tr := r.try(t, attempt{plan: plan, whole: whole,
 		tell: func(o *Outcome) string {
+			doubt := ""
+			if !t.Failed() {
+				doubt = r.doubt(t, file, plan, o.Findings[0].Property)
+			}
 			switch {
 			case t.Failed(): // by itself, and each further run would say so again
 			case whole:
@@ -84,7 +92,7 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 				r.analyze(t, o, file, r.shrink)
 			}
 			_, compared := o.compare(plan.Expect)
-			return o.footer(r.filesOf(o, file), o.idle()+compared)
+			return o.footer(r.filesOf(o, file), o.idle()+compared+doubt)
 		},
 		blame: func(err error) error { return inFile(file, data, err) },
 	})

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"path/filepath"
-	"regexp"
 	"runtime"
 	"strings"
 	"testing"
@@ -13,18 +12,20 @@ import (
 	"distsim/faults"
 	"distsim/faults/planfile"
 	"distsim/internal/delve"
+	"distsim/internal/shrunk"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/causes"
 	"distsim/sim/run/reduce"
 	"distsim/sim/run/triage"
+	"distsim/sim/simtest/bench"
 	"distsim/sim/transcript/phrase"
 )
 
 const (
 	defaultShrink    = 3 * time.Second
 	recordsPerSecond = 1_000_000 // that a processor simulates, about: what SIM_SHRINK counts, so that results do not depend on the machine
-	slowest          = 10        // times SIM_SHRINK in wall time: where checkers or machines are slow, the search ends there
+	slowest          = 10        // times SIM_SHRINK by a clock: where checkers or machines are slow, the search ends there
 	parallelShare    = 8         // of the budget, as many seeds of a batch may fail
 )
 
@@ -35,7 +36,13 @@ type small struct {
 	shrunk bool        // false: it is the failed run itself
 	files  files       // of a shrunk run
 	lines  string      // the command that adds source lines
+	params string      // that shrinking has changed
+
+	unfinished, resume string // lines about the steps that were cut short, and the command that goes on
 }
+
+// commands are the lines with those that analyze the run further.
+func (s *small) commands() string { return labelled("lines", s.lines) + labelled("continue", s.resume) }
 
 // waysToPass completes "The run passes": without each needed fault, and with the nearest change.
 func (s *small) waysToPass() (ways []string) {
@@ -108,38 +115,70 @@ func apart(f func()) {
 // only explained.
 func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Duration) *small {
 	shrink, later := r.budgets(t, o.Result, budget)
-	failedBefore, end := t.Failed(), time.Now().Add(slowest*max(budget, duration(shrink), duration(later)))
-	late := func() bool { return time.Now().After(end) }
+	failedBefore, limit, guests := t.Failed(), slowest*max(budget, duration(shrink), duration(later)), o.Result.GuestWork > 0
+	late, tooLong := deadline(limit, guests), fmt.Sprintf("the time limit of %v was reached", limit)
 	search := reduce.Options{Budget: shrink, Width: 1, Stop: func() bool { return t.Failed() != failedBefore || late() }}
 	if r.cfg.Parallel {
 		search.Width = runtime.GOMAXPROCS(0)
 	}
-	subject, property, plan, shrunk := r.subject(t), o.Findings[0].Property, o.Plan, false
-	if !isSmall.MatchString(file) {
+	subject, property, plan, out := r.subject(t), o.Findings[0].Property, o.Plan, &small{}
+	var left shrunk.Unfinished
+	if !shrunk.Name.MatchString(file) {
 		f, err := triage.Run(subject, o.Result, triage.Options{Property: property, Search: search})
 		if err != nil || t.Failed() != failedBefore {
 			return nil
 		}
-		if f.Search.Size() != f.Search.Before {
-			plan, shrunk = f.Search.Plan, true
+		if left.Search(f.Search, tooLong); f.Search.Size() != f.Search.Before {
+			plan, out.shrunk, out.params = f.Search.Plan, true, shrunk.Changed(o.Plan, f.Search.Plan).String()
 		}
 	}
+	late = deadline(limit, guests) // a slow search must not cost the explanation too
 	f, err := triage.Analyze(subject, plan, triage.Options{Property: property, Search: reduce.Options{Stop: late},
-		Explain: true, ExplainBudget: later, Certify: shrunk})
+		Explain: true, ExplainBudget: later, Certify: out.shrunk})
 	if err != nil {
 		return nil
 	}
 	apart(func() { // ranking skips steps, which an assertion of the test may not survive
 		f.Why.Unusual = triage.Unusual(subject, f.Small, triage.Options{Property: property, Search: search, ExplainBudget: later})
 	})
-	out := &small{why: f.Why, run: f.Small, shrunk: shrunk}
-	if shrunk {
+	if late() && f.Why.Unusual == nil {
+		left.Stopped(tooLong)
+	} else if !guests {
+		left.Ranking(f.Why, later)
+	}
+	if out.why, out.run = f.Why, f.Small; out.shrunk {
 		out.files = r.keepShrunk(f, file)
 	}
-	if o.Result.GuestWork == 0 {
-		out.lines = r.site.explainLines(cmp.Or(out.files.plan, file))
+	file = cmp.Or(out.files.plan, file)
+	if !guests {
+		out.lines = r.site.explainLines(file)
 	}
+	out.unfinished, out.resume = r.site.unfinished(&left, file)
 	return out
+}
+
+// deadline reports when so much time has passed. On a busy machine it waits until the process has had that much
+// CPU time, for up to ten times as long, so that the load seldom changes a result. It cannot for guests, which are
+// other processes.
+func deadline(limit time.Duration, guests bool) (passed func() bool) {
+	start, cpu := time.Now(), bench.CPUTime()
+	return func() bool {
+		wall := time.Since(start)
+		return wall > limit && (guests || wall/10 > limit || time.Duration(bench.CPUTime()-cpu) > limit)
+	}
+}
+
+// unfinished is the lines about what an analysis has left undone, and the command that goes on from the plan in a file.
+func (s site) unfinished(left *shrunk.Unfinished, file string) (lines, command string) {
+	if left.Notes == nil {
+		return "", ""
+	}
+	out := file
+	if !shrunk.Name.MatchString(file) {
+		out = strings.TrimSuffix(file, ".yaml") + "-small.yaml"
+	}
+	words := append([]string{simctl, "explain", s.fromRoot(file), "-o", s.fromRoot(out)}, left.Flags()...)
+	return "\n" + strings.Join(left.Notes, "\n") + "\n", strings.Join(words, " ")
 }
 
 // subject is the test as triage runs it. A Config.System with sizes, such as a scenario, is tried in smaller worlds too.
@@ -155,8 +194,8 @@ func (c Config) sizes() reduce.Sizes {
 
 // keepShrunk writes the plan and the HTML report of a shrunk run beside the original's file.
 func (r *runner) keepShrunk(f *triage.Failure, original string) files {
-	plan := f.Plan
-	plan.Scenario = r.site.scenario()
+	plan := f.Plan.Clone()
+	plan.Scenario, plan.Expect.Original = r.site.scenario(), filepath.Base(original)
 	place, err := r.site.keepSmall(original, plan)
 	if err != nil {
 		return unsaved(plan, err)
@@ -167,9 +206,14 @@ func (r *runner) keepShrunk(f *triage.Failure, original string) files {
 	return r.withReport(place, report)
 }
 
+// builder builds the test's world.
+func (r *runner) builder(t testing.TB) func(w *sim.World) {
+	return func(w *sim.World) { r.build(t, w) }
+}
+
 // candidate runs a plan that may fail in the same way.
 func (r *runner) candidate(t testing.TB, plan faults.Plan, opt run.Options) (*run.Result, error) {
-	tr, err := r.cfg.trial(plan, func(w *sim.World) { r.build(t, w) }, opt)
+	tr, err := r.cfg.trial(plan, r.builder(t), opt)
 	if err == nil {
 		err = tr.Run()
 	}
@@ -178,9 +222,6 @@ func (r *runner) candidate(t testing.TB, plan faults.Plan, opt run.Options) (*ru
 	}
 	return tr.shown(), nil
 }
-
-// isSmall matches the file of a small plan, after the name of the whole one's.
-var isSmall = regexp.MustCompile(`^(.*)-small(-[0-9a-f]{8})?\.yaml$`)
 
 // keepSmall stores a small plan beside the whole one.
 func (s site) keepSmall(whole string, plan faults.Plan) (file string, err error) {

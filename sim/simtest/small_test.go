@@ -64,7 +64,7 @@ func TestReportSeparatesShrunkAndOriginalRun(t *testing.T) {
 	out := newModule(t).fails(t, "forgetful", "")
 	head, rest, _ := strings.Cut(out, "Shrunk counterexample (")
 	shrunk, original, _ := strings.Cut(rest, "original: ")
-	contains(t, shrunk, "n1 crashes (for 100µs)", "seed-1-small.yaml")
+	contains(t, shrunk, "n1 crashes (for 5ms)", "seed-1-small.yaml")
 	contains(t, original, "trace hash ", "seed-1.yaml")
 	if strings.Contains(head, "violated at") || strings.Contains(shrunk, "trace hash") || strings.Contains(original, "-small") {
 		t.Errorf("the two runs are mixed:\n%s", out)
@@ -74,7 +74,7 @@ func TestReportSeparatesShrunkAndOriginalRun(t *testing.T) {
 func TestFailingSavedPlanIsShrunkAndExplained(t *testing.T) {
 	m := newModule(t)
 	m.fails(t, "forgetful", "")
-	const explanation = "n1 crashes (for 100µs)\n"
+	const explanation = "n1 crashes (for 5ms)\n"
 	if out := m.fails(t, "forgetful", "", explanation); strings.Contains(out, "Shrunk counterexample") || strings.Contains(out, "trace records up to") {
 		t.Errorf("a small plan should be explained, and not shrunk again:\n%s", out)
 	}

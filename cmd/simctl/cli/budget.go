@@ -3,7 +3,6 @@ package cli
 import (
 	"fmt"
 	"strconv"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -31,7 +30,7 @@ func (b *budgetValue) Type() string { return "steps" }
 
 // Set reads 10000000, 10_000_000 or 10,000,000.
 func (b *budgetValue) Set(text string) error {
-	n, err := strconv.ParseInt(strings.NewReplacer("_", "", ",", "").Replace(strings.TrimSpace(text)), 10, 64)
+	n, err := wholeNumber(text)
 	if err != nil || n < int64(checker.DefaultBudget) {
 		return fmt.Errorf("want a whole number of at least %d, such as %d", checker.DefaultBudget, 10*checker.DefaultBudget)
 	}

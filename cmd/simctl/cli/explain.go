@@ -11,6 +11,7 @@ import (
 
 	"distsim/cmd/simctl/export"
 	"distsim/faults/shrink"
+	"distsim/internal/shrunk"
 	"distsim/scenarios"
 	"distsim/sim/run"
 	"distsim/sim/run/causes"
@@ -30,6 +31,7 @@ type explainFlags struct {
 	format   string
 
 	keepClients bool
+	records     recordsValue
 }
 
 func (a *app) explain() *cobra.Command {
@@ -111,6 +113,7 @@ nothing to compare with, or no build with probes, 130 interrupted.`,
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")
 	cmd.Flags().StringVar(&f.format, "format", "text", "text, json, or mermaid: a sequence diagram of the steps")
 	cmd.Flags().BoolVar(&f.keepClients, "keep-clients", false, keepClientsUsage)
+	f.records.add(cmd)
 	a.lines.add(cmd)
 	a.budget.add(cmd)
 	return cmd
@@ -125,6 +128,10 @@ type explained struct {
 	Against *against    `json:"against,omitempty"`
 	Replay  string      `json:"replay,omitempty"`
 	Debug   string      `json:"debug,omitempty"`
+
+	Params     shrunk.Changes `json:"changed_params,omitempty"`
+	Unfinished []string       `json:"unfinished,omitempty"` // the steps that were cut short
+	Continue   string         `json:"continue,omitempty"`   // the command that goes on with them
 
 	run *run.Result // the small one, with its records
 }
@@ -150,7 +157,7 @@ func (a *app) explainPlan(file *planFile, f *explainFlags) error {
 		return err
 	}
 	a.noteModified(file.scenario, failing)
-	small, compared, err := a.shrinkAgainst(file.scenario, failing.Result, property, f.control, f.keepClients)
+	small, compared, err := a.shrinkAgainst(file.scenario, failing.Result, property, f.control, reduce.Options{KeepClients: f.keepClients, Budget: uint64(f.records)})
 	if err != nil {
 		return err
 	}
@@ -158,7 +165,8 @@ func (a *app) explainPlan(file *planFile, f *explainFlags) error {
 	probed, noLines := a.rankInChild(file.scenario, small, property)
 	failure, err := triage.Analyze(file.scenario.Subject(), small.Search.Plan,
 		triage.Options{Property: property, Search: reduce.Options{Stop: a.interrupted}, Explain: true, Certify: out != nil,
-			Rank: f.format != "mermaid" && probed == nil, Lines: a.lines.on, RankElsewhere: file.scenario.RankElsewhere})
+			ExplainBudget: shrunk.ExplainBudget(uint64(f.records)),
+			Rank:          f.format != "mermaid" && probed == nil, Lines: a.lines.on, RankElsewhere: file.scenario.RankElsewhere})
 	if err != nil {
 		return in("cannot explain", err)
 	}
@@ -167,11 +175,9 @@ func (a *app) explainPlan(file *planFile, f *explainFlags) error {
 	}
 	doc := &explained{Explanation: failure.Why, Against: compared, run: failure.Small}
 	doc.Scenario, doc.Seed, doc.Before = failing.Report.Scenario, failing.Report.Seed, sizeOf(failing.Result, small.Search.Before)
-	if out != nil {
-		if err := out.savePlan(failure.Plan); err != nil {
-			return in("--out", err)
-		}
-		doc.Replay = a.command("replay", asPath(out.path))
+	doc.Params, failure.Search = shrunk.Changed(failing.Plan, failure.Plan), small.Search
+	if err := a.saveExplained(doc, failure, file, out, f); err != nil {
+		return err
 	}
 	doc.Debug = a.debugExplained(failure, file, failing.Result.Hash, out)
 	switch err = a.showExplained(doc, f.format); {
@@ -185,11 +191,31 @@ func (a *app) explainPlan(file *planFile, f *explainFlags) error {
 	return err
 }
 
+// saveExplained writes the shrunk plan, and adds to the document the commands that use it.
+func (a *app) saveExplained(doc *explained, failure *triage.Failure, file *planFile, out *outFile, f *explainFlags) (err error) {
+	if out != nil {
+		if err := out.saveShrunk(failure.Plan, file); err != nil {
+			return in("--out", err)
+		}
+		doc.Replay = a.command("replay", asPath(out.path))
+	}
+	var left shrunk.Unfinished
+	switch left.Search(failure.Search, wasInterrupted); {
+	case a.interrupted():
+		left.Stopped("they were interrupted")
+	case failure.Small.GuestWork == 0 && f.format != "mermaid":
+		left.Ranking(failure.Why, shrunk.ExplainBudget(uint64(f.records)))
+	}
+	doc.Unfinished = left.Notes
+	doc.Continue, err = a.continueCommand("explain", &left, failure.Plan, file, out, keepFlag(f.keepClients)...)
+	return err
+}
+
 // shrinkAgainst makes a run small and compares it with a control, if there is one. Listing the operations
 // copies a bug of the clients into the plan, so a list that fails on the control gives way to a drawn
 // workload that does not.
-func (a *app) shrinkAgainst(s *scenarios.Scenario, failing *run.Result, property string, c *control, keepClients bool) (*triage.Failure, *against, error) {
-	small, err := a.shrinkRun(s, failing, triage.Options{Property: property, Search: reduce.Options{KeepClients: keepClients}})
+func (a *app) shrinkAgainst(s *scenarios.Scenario, failing *run.Result, property string, c *control, search reduce.Options) (*triage.Failure, *against, error) {
+	small, err := a.shrinkRun(s, failing, triage.Options{Property: property, Search: search})
 	if err != nil {
 		return nil, nil, in("cannot explain", err)
 	}
@@ -203,7 +229,8 @@ func (a *app) shrinkAgainst(s *scenarios.Scenario, failing *run.Result, property
 	listed := failing.Plan.Workload == nil && small.Search.Plan.Workload != nil
 	failsToo := compared.Verdict == "violated" || compared.Verdict == "stalled"
 	if listed && failsToo && a.ctx.Err() == nil {
-		if drawn, again, err := a.shrinkAgainst(s, failing, property, c, true); err == nil && again.Verdict == "holds" {
+		search.KeepClients = true
+		if drawn, again, err := a.shrinkAgainst(s, failing, property, c, search); err == nil && again.Verdict == "holds" {
 			return drawn, again, nil
 		}
 	}
@@ -220,6 +247,7 @@ func (a *app) showExplained(x *explained, format string) error {
 	case "json":
 		return a.out.json(x)
 	case "mermaid":
+		showUnfinished(a.err, x.Unfinished, x.Continue)
 		return a.drawExplained(x)
 	}
 	told := *x.Explanation
@@ -237,8 +265,11 @@ func (a *app) showExplained(x *explained, format string) error {
 		a.showMessages(x.run.Trace)
 	}
 	a.showGuestStack(x.run, x.Property)
-	if x.Replay != "" || x.Debug != "" {
+	if x.Params != nil || x.Replay != "" || x.Debug != "" {
 		a.out.printf("\n")
+	}
+	if x.Params != nil {
+		a.out.printf("params: %s\n", printable(x.Params.String()))
 	}
 	if x.Replay != "" {
 		a.out.printf("replay: %s\n", printable(x.Replay))
@@ -246,6 +277,7 @@ func (a *app) showExplained(x *explained, format string) error {
 	if x.Debug != "" {
 		a.out.printf("debug:  %s\n", printable(x.Debug))
 	}
+	showUnfinished(a.out, x.Unfinished, x.Continue)
 	return err
 }
 

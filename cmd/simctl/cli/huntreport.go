@@ -187,6 +187,9 @@ func (a *app) huntNextSteps(rep *scenarios.HuntReport, f *huntFlags) []string {
 		if x.Small != nil {
 			out = append(out, "shrunk: "+printable(a.replaySmall(x)))
 		}
+		if x.Small != nil && x.Small.CutShort {
+			out = append(out, a.continueSmall(x))
+		}
 	}
 	unsaved := func(x scenarios.Failure) bool { return x.Artifact == "" }
 	if len(rep.Causes) < len(rep.Failures) && !slices.ContainsFunc(rep.Failures, unsaved) {

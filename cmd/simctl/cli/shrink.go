@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"distsim/faults"
+	"distsim/internal/shrunk"
 	"distsim/scenarios"
 	"distsim/sim/run"
 	"distsim/sim/run/reduce"
@@ -23,6 +24,7 @@ type shrinkFlags struct {
 	out      string
 
 	keepClients bool
+	records     recordsValue
 }
 
 const keepClientsUsage = "run the clients' own code instead of a list of operations, for a bug in a client"
@@ -37,7 +39,8 @@ nodes, a network without randomness, and less time between events. The result is
 for 'simctl replay', written to --out or printed. The same input gives the same plan.
 
 The property is the one that the plan expects to be violated, or else the first that is.
-Ctrl-C writes the smallest plan so far.
+If it must hold, it also must with the shrunk plan's parameters; those that changed are listed.
+Ctrl-C writes the smallest plan so far. A search that is cut short prints the command that goes on.
 
 Exit status: 0 shrunk, 1 the run passes or does not violate --property, 2 usage error,
 130 interrupted (the plan is still written).`,
@@ -62,6 +65,7 @@ Exit status: 0 shrunk, 1 the run passes or does not violate --property, 2 usage 
 	cmd.Flags().StringVar(&f.property, "property", "", "the `NAME` of the property that must stay violated")
 	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write the plan to `FILE` and the summary to standard output")
 	cmd.Flags().BoolVar(&f.keepClients, "keep-clients", false, keepClientsUsage)
+	f.records.add(cmd)
 	a.budget.add(cmd)
 	return cmd
 }
@@ -83,14 +87,26 @@ func (a *app) shrinkTo(file *planFile, f *shrinkFlags) error {
 	if err != nil || property == "" {
 		return cmp.Or(err, error(exitStatus(1)))
 	}
-	small, err := a.shrinkRun(file.scenario, failing.Result, triage.Options{Property: property, Search: reduce.Options{KeepClients: f.keepClients}, Certify: true})
+	search := reduce.Options{KeepClients: f.keepClients, Budget: uint64(f.records)}
+	small, err := a.shrinkRun(file.scenario, failing.Result, triage.Options{Property: property, Search: search, Certify: true})
 	if err != nil {
 		return in("cannot shrink", err)
 	}
-	if err := out.savePlan(small.Plan); err != nil {
+	if err := out.saveShrunk(small.Plan, file); err != nil {
 		return in("--out", err)
 	}
-	a.showShrunk(out, failing, small, property)
+	var left shrunk.Unfinished
+	left.Search(small.Search, wasInterrupted)
+	command, err := a.continueCommand("shrink", &left, small.Plan, file, out, keepFlag(f.keepClients)...)
+	if err != nil {
+		return err
+	}
+	var w io.Writer = a.out // unless that has the plan
+	if out.through == a.out {
+		w = a.err
+	}
+	a.showShrunk(w, out, failing, small, property)
+	showUnfinished(w, left.Notes, command)
 	if a.ctx.Err() != nil {
 		return exitStatus(exitInterrupted)
 	}
@@ -147,12 +163,10 @@ func (a *app) shrinkRun(s *scenarios.Scenario, failing *run.Result, o triage.Opt
 // interrupted reports whether the user has asked the command to stop.
 func (a *app) interrupted() bool { return a.ctx.Err() != nil }
 
-// showShrunk compares both failures: on standard output, unless that has the plan.
-func (a *app) showShrunk(out *outFile, failing *scenarios.Run, small *triage.Failure, property string) {
-	var w io.Writer = a.out
-	if out.through == a.out {
-		w = a.err
-	}
+const wasInterrupted = "it was interrupted"
+
+// showShrunk compares both failures.
+func (a *app) showShrunk(w io.Writer, out *outFile, failing *scenarios.Run, small *triage.Failure, property string) {
 	before, after := small.Search.Before, small.Search.Size()
 	fmt.Fprintf(w, "%s, seed %d: shrunk counterexample for %s\n\n", printable(failing.Report.Scenario), failing.Report.Seed, printable(property))
 	t := a.sheet("", "before", "after")
@@ -169,6 +183,9 @@ func (a *app) showShrunk(out *outFile, failing *scenarios.Run, small *triage.Fai
 		if p.Name == property && p.Finding != nil {
 			fmt.Fprintf(w, "violation: %s\n", oneLine(p.Finding.Detail))
 		}
+	}
+	if changes := shrunk.Changed(failing.Plan, small.Plan); changes != nil {
+		fmt.Fprintf(w, "params:    %s\n", printable(changes.String()))
 	}
 	if out.through == nil {
 		fmt.Fprintf(w, "replay:    %s\n", printable(a.command("replay", asPath(out.path))))

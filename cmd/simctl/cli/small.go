@@ -10,6 +10,7 @@ import (
 	"distsim/faults"
 	"distsim/faults/planfile"
 	"distsim/faults/shrink"
+	"distsim/internal/shrunk"
 	"distsim/scenarios"
 	"distsim/sim/run/reduce"
 	"distsim/sim/run/triage"
@@ -63,10 +64,11 @@ func (f *finds) shrink(x *scenarios.Failure, width int) error {
 		return in(x.Artifact, err)
 	}
 	file := strings.TrimSuffix(x.Artifact, ".yaml") + "-small.yaml"
+	small.Plan.Expect.Original = shrunk.Link(file, x.Artifact)
 	if err := f.app.saveInto(f.dir, file, small.Plan); err != nil {
 		return err
 	}
-	x.Small = &scenarios.Small{Artifact: file, Size: small.Search.Size()}
+	x.Small = &scenarios.Small{Artifact: file, Size: small.Search.Size(), CutShort: small.Search.CutShort}
 	return nil
 }
 
@@ -83,4 +85,10 @@ func (a *app) foundPlan(path string) (faults.Plan, error) {
 // replaySmall is the command that repeats the small run, with what it has.
 func (a *app) replaySmall(x scenarios.Failure) string {
 	return a.command("replay", asPath(x.Small.Artifact)) + "   # " + x.Small.Size.String()
+}
+
+// continueSmall is the line about a search that was cut short.
+func (a *app) continueSmall(x scenarios.Failure) string {
+	file := asPath(x.Small.Artifact)
+	return "continue: " + printable(a.command("shrink", file, "-o", file)) + "   # shrinking was cut short"
 }

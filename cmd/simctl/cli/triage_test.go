@@ -43,7 +43,7 @@ func TestSimctlAndGoTestShrinkAlike(t *testing.T) {
 	}
 }
 
-// anonymousPlan is a plan file without the names of its scenario and its build.
+// anonymousPlan is a plan file without the names of its scenario, its build and its original.
 func anonymousPlan(t *testing.T, file string) string {
 	t.Helper()
 	data, err := os.ReadFile(file)
@@ -54,7 +54,7 @@ func anonymousPlan(t *testing.T, file string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	plan.Scenario, plan.Expect.Build = "any", "any"
+	plan.Scenario, plan.Expect.Build, plan.Expect.Original = "any", "any", ""
 	if data, err = planfile.Encode(plan); err != nil {
 		t.Fatal(err)
 	}

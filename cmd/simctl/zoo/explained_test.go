@@ -13,6 +13,10 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/zoo"
+	"distsim/faults/planfile"
+	"distsim/scenarios"
+	"distsim/sim/history/ops"
+	"distsim/sim/run"
 	"distsim/sim/run/causes"
 	"distsim/sim/run/certify"
 	"distsim/sim/simtest/sweep"
@@ -137,7 +141,8 @@ func simctl(t *testing.T, out any, path string, args ...string) time.Duration {
 }
 
 // The first find of each bug from five base seeds is shrunk and explained in 25 lines and those of its cycle,
-// the comparison with a healthy build names the wrong step, and that build is certified as fixed.
+// the comparison with a healthy build names the wrong step, and that build passes the shrunk plan and is
+// certified as fixed.
 // A sample is one bug from the first base seed. With -v it prints a row for each bug.
 func TestSweepZooExplained(t *testing.T) {
 	sweep.Only(t)
@@ -154,10 +159,7 @@ func TestSweepZooExplained(t *testing.T) {
 	var every []*find
 	for _, p := range all[from-1 : to] {
 		t.Run(p.Name, func(t *testing.T) {
-			buggy := filepath.Join(t.TempDir(), "buggy.exe")
-			if err := p.Build(t.Context(), root(t), "./cmd/simctl", buggy); err != nil {
-				t.Fatal(err)
-			}
+			buggy := built(t, p)
 			finds := make([]*find, each)
 			for i := range finds {
 				finds[i] = explainFrom(t, p, 1+i*baseStride, buggy, healthy)
@@ -168,6 +170,73 @@ func TestSweepZooExplained(t *testing.T) {
 		})
 	}
 	checkShares(t, every)
+}
+
+// Lowering the parameter restart withdraws Redlock's guarantee, and is the shortest way to the violation that each
+// of these bugs causes. Their first failures shrink to plans that pass without the bug all the same.
+func TestSweepShrinkingKeepsTheBug(t *testing.T) {
+	sweep.Only(t)
+	all, err := zoo.ReadDir(filepath.Join("testdata", "shrinking"), scenarios.All())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, p := range sweep.Of(t, 0, all) {
+		t.Run(p.Name, func(t *testing.T) {
+			dir, buggy := t.TempDir(), built(t, p)
+			simctl(t, new(any), buggy, slices.Concat([]string{"hunt"}, p.Hunt(), []string{"--seeds", "1-40", "--keep-going", "--out", dir, "--json"})...)
+			found, err := filepath.Glob(filepath.Join(dir, "*.yaml"))
+			if err != nil || len(found) < 3 {
+				t.Fatalf("found %v, %v; want three failures or more", found, err)
+			}
+			for _, file := range found[:min(len(found), 5)] {
+				small := filepath.Join(t.TempDir(), "small.yaml")
+				if out, err := exec.CommandContext(t.Context(), buggy, "shrink", file, "-o", small).CombinedOutput(); err != nil {
+					t.Fatalf("%v\n%s", err, out)
+				}
+				passesWithoutTheBug(t, small)
+			}
+		})
+	}
+}
+
+// built is a simctl that has a bug.
+func built(t *testing.T, p *zoo.Patch) string {
+	buggy := filepath.Join(t.TempDir(), "buggy.exe")
+	if err := p.Build(t.Context(), root(t), "./cmd/simctl", buggy); err != nil {
+		t.Fatal(err)
+	}
+	return buggy
+}
+
+// passesWithoutTheBug runs a shrunk plan on the correct code, which is this test's. The property that it was shrunk
+// for must hold, and must be one that has to.
+func passesWithoutTheBug(t *testing.T, file string) {
+	t.Helper()
+	data, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var s *scenarios.Scenario
+	plan, err := planfile.DecodeFor(file, data, func(name string) ops.Vocabulary {
+		s, _ = scenarios.Find(scenarios.All(), name)
+		return s.Operations
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := s.Run(plan, scenarios.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	property := plan.Expect.Properties[0].Name
+	if promise := run.Promised(r.Result.Declared, property); promise != run.Holds || r.Result.OutsideModel != nil {
+		t.Errorf("%s %v in the shrunk plan; outside the fault model: %v\n%s", property, promise, r.Result.OutsideModel, data)
+	}
+	for _, p := range r.Result.Properties {
+		if p.Undeclared() {
+			t.Errorf("without the bug the shrunk plan violates %s:\n%s", p.Name, data)
+		}
+	}
 }
 
 // explainFrom hunts a bug from a base seed, explains the first failure, and tries its small plan without the bug.
@@ -181,6 +250,7 @@ func explainFrom(t *testing.T, p *zoo.Patch, base int, buggy, healthy string) *f
 	}
 	f, small := &find{}, filepath.Join(dir, "small.yaml")
 	f.cpu = simctl(t, f, buggy, "explain", found[0], "--against", healthy, "--json", "-o", small)
+	passesWithoutTheBug(t, small)
 	var after struct{ Verdict certify.Verdict }
 	simctl(t, &after, healthy, "fixed", small, "--json")
 	f.after = after.Verdict

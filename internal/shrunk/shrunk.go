@@ -1,0 +1,99 @@
+// Package shrunk says how a shrunk plan relates to its original, and what the analysis has left undone.
+// simctl and go test print the same sentences.
+package shrunk
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+
+	"distsim/faults"
+	"distsim/sim/run"
+	"distsim/sim/run/reduce"
+)
+
+// Change is a parameter that shrinking has changed.
+type Change struct {
+	Name string `json:"name"`
+	From string `json:"from"`
+	To   string `json:"to"`
+}
+
+// Changes are those of one plan.
+type Changes []Change
+
+// Changed lists the parameters that differ between two plans.
+func Changed(original, small faults.Plan) (all Changes) {
+	for _, p := range small.Params {
+		if from, ok := original.Param(p.Name); ok && from != p.Value {
+			all = append(all, Change{p.Name, from, p.Value})
+		}
+	}
+	return all
+}
+
+// String is the changes in a line: nodes 5 → 3, ttl 1s → 250ms.
+func (all Changes) String() string {
+	parts := make([]string, len(all))
+	for i, c := range all {
+		parts[i] = fmt.Sprintf("%s %s → %s", c.Name, c.From, c.To)
+	}
+	return strings.Join(parts, ", ")
+}
+
+// Name matches the file of a shrunk plan that a hunt or a test saved, after the name of the original's.
+var Name = regexp.MustCompile(`^(.*)-small(-[0-9a-f]{8})?\.yaml$`)
+
+// Link is the value of Expect.Original for a plan in one file that was shrunk from another; "" if either has
+// no file, or both are the same.
+func Link(file, original string) string {
+	from, err1 := filepath.Abs(file)
+	to, err2 := filepath.Abs(original)
+	if file == "" || original == "" || err1 != nil || err2 != nil || from == to {
+		return ""
+	}
+	link, _ := filepath.Rel(filepath.Dir(from), to) // there is none across volumes
+	return filepath.ToSlash(link)
+}
+
+// Original is the file of the plan that the plan in a file was shrunk from; "" if there is none any more.
+// Plans of earlier versions do not name it, but their file names do.
+func Original(file string, plan faults.Plan) string {
+	var original string
+	if m := Name.FindStringSubmatch(file); m != nil {
+		original = m[1] + ".yaml"
+	}
+	if e := plan.Expect; e != nil && e.Original != "" && file != "" {
+		original = filepath.Join(filepath.Dir(file), filepath.FromSlash(e.Original))
+	}
+	if info, err := os.Stat(original); err != nil || !info.Mode().IsRegular() {
+		return ""
+	}
+	return original
+}
+
+// Passes runs the original of a shrunk plan, and reports whether the property holds in it. The run is nil if the
+// plan does not fit the system.
+func Passes(s reduce.Subject, original faults.Plan, property string) (*run.Result, bool) {
+	judge := reduce.NewJudgeOf(s, property)
+	r, err := judge.Run(original)
+	if err != nil {
+		return nil, false
+	}
+	_, fails := judge.Seen(r)
+	return r, !fails && !judge.Open(r)
+}
+
+// Doubt is the lines about a shrunk plan that fails although the run of its original, from a file, passes.
+func Doubt(file string, original *run.Result, small faults.Plan) string {
+	text := fmt.Sprintf("The original plan, %s, passes, so this may be another failure than the one that was found.\n", filepath.ToSlash(file))
+	if err := original.Bounds.Check(small.Faults, original.Plan.Faults); err != nil {
+		text += fmt.Sprintf("The test cannot generate the shrunk plan: %v.\n", err)
+	}
+	if changes := Changed(original.Plan, small); changes != nil {
+		text += fmt.Sprintf("The shrunk plan has other parameters: %v.\n", changes)
+	}
+	return text
+}
