@@ -30,7 +30,9 @@ func (q *inquiry[S, I, O]) explain(found finding) Explanation {
 	case len(e.Ops) > 0:
 		return q.generalExplanation(culprit, e.Ops[1:])
 	case found.refuted != nil:
-		return q.generalExplanation(culprit, q.named(found.refuted[1:]))
+		e = q.generalExplanation(culprit, q.named(found.refuted[1:]))
+		e.Sentence = strings.TrimSuffix(e.Sentence, whateverOthers) // it may rest on earlier answers that it does not name
+		return e
 	}
 	return q.generalExplanation(culprit, q.core(culprit))
 }
@@ -81,6 +83,8 @@ func (q *inquiry[S, I, O]) answersUntil(until uint64) []history.Op {
 	return list
 }
 
+const whateverOthers = ", whatever the others returned"
+
 // generalExplanation says that the answers of the culprit and of others exclude each other.
 func (q *inquiry[S, I, O]) generalExplanation(culprit history.Op, others []history.Op) Explanation {
 	n := len(q.view(culprit.Returned, nil))
@@ -92,7 +96,7 @@ func (q *inquiry[S, I, O]) generalExplanation(culprit history.Op, others []histo
 		n, q.spec.subject(q.key), culprit.ID, culprit.Call(), culprit.Output)
 	switch {
 	case len(others) == 0:
-		e.Sentence = start + ", whatever the others returned"
+		e.Sentence = start + whateverOthers
 	case len(others) <= 5:
 		e.Sentence = fmt.Sprintf("%s, together with %s", start, list(others))
 	default:

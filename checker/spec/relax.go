@@ -76,24 +76,22 @@ func relax(part []history.Op, first sight, read func(*history.Op) deed, expected
 	return r, true
 }
 
-// suspects are the values that are seen soonest after a moment, at most so many, the rarest first.
-func (r relaxed) suspects(from uint64, most int) []token {
+// suspects are the values that are seen nearest to a moment, at most so many, the rarest first.
+func (r relaxed) suspects(moment uint64, most int) []token {
 	uses, seen := map[token]int{}, map[token]uint64{}
 	var values []token
 	for _, o := range r.ops {
 		uses[o.sees]++
 		uses[o.writes]++
-		over := o.Returned
-		if !o.done() {
-			over = ^uint64(0)
-		}
-		if o.sees == noToken || over < from {
+		if o.sees == noToken {
 			continue
 		}
+		at := cmp.Or(o.Returned, o.Invoked)
+		distance := max(at, moment) - min(at, moment)
 		if before, known := seen[o.sees]; !known {
-			values, seen[o.sees] = append(values, o.sees), over
+			values, seen[o.sees] = append(values, o.sees), distance
 		} else {
-			seen[o.sees] = min(before, over)
+			seen[o.sees] = min(before, distance)
 		}
 	}
 	slices.SortStableFunc(values, func(a, b token) int { return cmp.Compare(seen[a], seen[b]) })

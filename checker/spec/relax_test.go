@@ -11,6 +11,7 @@ import (
 	"distsim/checker/internal/histories"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
+	"distsim/sim/simtest/sweep"
 )
 
 // fewValued is a seeded history of one key with four values, by invocation.
@@ -40,9 +41,10 @@ func refutes(t *testing.T, h []history.Op) bool {
 	return false
 }
 
-func TestRelaxationsAgreeWithBruteForce(t *testing.T) {
+func TestSweepRelaxationsAgreeWithBruteForce(t *testing.T) {
 	illegal, refuted := 0, 0
-	for seed := range uint64(3000) {
+	from, to := sweep.Seeds(t, 3000, 30_000)
+	for seed := uint64(from); seed <= uint64(to); seed++ {
 		h := fewValued(histories.Shape{Clients: 1 + int(seed%4), Ops: 8, Doubt: int(seed % 3 * 15), Failed: 5, Lies: 10}, seed)
 		legal := histories.Linearizable(h)
 		for i := range h { // a refusal that does not say what it saw says less, so a legal history stays legal
@@ -62,8 +64,8 @@ func TestRelaxationsAgreeWithBruteForce(t *testing.T) {
 		}
 	}
 	// The rest have an answer that is wrong in every state, or tell "" from an absent key.
-	if t.Logf("%d of %d are refuted", refuted, illegal); illegal < 500 || refuted < illegal/2 {
-		t.Errorf("%d of %d illegal histories are refuted, want at least half of 500 or more", refuted, illegal)
+	if t.Logf("%d of %d are refuted", refuted, illegal); illegal < (to-from)/6 || refuted < illegal/2 {
+		t.Errorf("%d of %d illegal histories are refuted, want many illegal ones, and half of those refuted", refuted, illegal)
 	}
 }
 
@@ -101,6 +103,7 @@ func TestContradictionsInBusyHistoriesAreFound(t *testing.T) {
 		"twice":              {{put("7"), nil}, {put("7"), nil}, {get, saw("7")}, {put("a"), ok}, {get, saw("7")}, {put("a"), ok}, {get, saw("7")}},
 		"two swaps":          {{put("7"), nil}, {cas("7", "8"), ok}, {cas("7", "9"), ok}},
 		"a swap in doubt":    {{put("7"), ok}, {put("8"), ok}, {cas("7", "9"), nil}, {get, saw("9")}},
+		"a chain in doubt":   {{put("7"), nil}, {cas("7", "8"), nil}, {get, saw("8")}, {put("a"), ok}, {get, saw("7")}},
 		"a silent refusal":   {{put("7"), nil}, {get, saw("7")}, {cas("7", "8"), ops.Refused()}, {get, saw("7")}},
 	} {
 		for _, shape := range []histories.Shape{{Clients: 5, Ops: 300, Doubt: 10}, {Clients: 30, Ops: 300}} {
