@@ -54,6 +54,9 @@ func (d *decoder) operations(n *node) *faults.Workload {
 	return w
 }
 
+// untimed is an operation that may have a time of its own, such as the end of the run, and then needs no at.
+type untimed interface{ Untimed() bool }
+
 // call reads one operation of a client.
 func (d *decoder) call(n *node) faults.Call {
 	before := len(d.errs)
@@ -63,8 +66,10 @@ func (d *decoder) call(n *node) faults.Call {
 		id = d.operationID(op)
 	}
 	c := faults.CallOf(id, f.operation(), 0)
-	if at := f.need("at", "900ms"); at != nil {
-		c.At = d.instant(at, "at")
+	if op, ok := c.Input.(untimed); !ok || !op.Untimed() || n.find("at") != nil {
+		if at := f.need("at", "900ms"); at != nil {
+			c.At = d.instant(at, "at")
+		}
 	}
 	f.done()
 	if len(d.errs) == before {

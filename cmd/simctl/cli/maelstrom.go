@@ -102,7 +102,7 @@ func addMaelstromParams(flags *pflag.FlagSet) {
 			p.Default = strconv.Itoa(int(d / unit))
 		}
 		switch p.Name {
-		case "args", "runtime", "hash":
+		case "args", "runtime", "hash", "clients-version":
 		case "lockstep":
 			flags.Bool(p.Name, false, help)
 		case "workload":
@@ -232,6 +232,10 @@ func (a *app) adoptProgram(plan *faults.Plan) error {
 	if hash, _ := plan.Param("hash"); hash != "" && hash != p.Digest {
 		runtime, _ := plan.Param("runtime")
 		fmt.Fprintf(a.err, "note: %s has changed since the plan was recorded (then %s, now %s)\n", printable(p.Path), printable(cmp.Or(runtime, "unknown")+" "+hash[:min(len(hash), 8)]), printable(p.Runtime+" "+p.Digest[:8]))
+	}
+	_, recorded := plan.Param("hash")
+	if _, versioned := plan.Param("clients-version"); recorded && !versioned {
+		plan.Params = append(plan.Params, faults.Param{Name: "clients-version", Value: "1"})
 	}
 	for i, param := range plan.Params {
 		if value, ok := map[string]string{"bin": p.Path, "runtime": p.Runtime, "hash": p.Digest}[param.Name]; ok {

@@ -242,7 +242,7 @@ func (a *app) showMaelstromFailure(x *maelstromFailure, f *maelstromFlags) error
 		a.showLastLog(x)
 		a.showGuestStack(x.again.Result, x.Property)
 		a.out.printf("\nreplay: %s\n", printable(a.command("replay", asPath(plan))))
-	case f.noExplain || !x.Repeats || a.ctx.Err() != nil:
+	case f.noExplain || !x.Repeats || a.ctx.Err() != nil || maelstrom.IsExtra(x.Property) && !f.strict:
 		a.out.printf("\nreplay: %s\nexplain: %s\n", printable(a.command("replay", asPath(plan))), printable(a.command("explain", asPath(plan))))
 	default:
 		a.out.printf("\n")

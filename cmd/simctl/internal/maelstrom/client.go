@@ -3,7 +3,6 @@ package maelstrom
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
@@ -32,14 +31,15 @@ type finisher interface{ final() request }
 type client struct {
 	*sim.Proc
 	cluster *cluster
-	index   int // among the clients that are no services
+	index   int    // among the clients that are no services
+	name    string // as nodes know it
 	op      history.ID
 	sent    int64
 	timeout time.Duration
 }
 
 func newClient(c *cluster, p *sim.Proc, index int) *client {
-	return &client{Proc: p, cluster: c, index: index, timeout: 5 * time.Second}
+	return &client{Proc: p, cluster: c, index: index, name: p.ID().String(), timeout: 5 * time.Second}
 }
 
 // run performs the listed operations, or with nil those of the workload.
@@ -50,8 +50,15 @@ func (c *client) run(listed *faults.Workload) {
 	}
 	if listed == nil {
 		c.generate()
-		return
+	} else {
+		c.follow(listed)
 	}
+	if c.cluster.finished++; c.cluster.finished == c.cluster.clients && !c.cluster.firstVersion() {
+		c.retry()
+	}
+}
+
+func (c *client) follow(listed *faults.Workload) {
 	for _, call := range slices.SortedStableFunc(slices.Values(listed.Of(c.ID().Ordinal())), func(a, b faults.Call) int { return a.ID.N - b.ID.N }) {
 		if r := call.Operation().(request); r.Final {
 			c.op = c.Op(call.ID.N)
@@ -84,9 +91,13 @@ func (c *client) generate() {
 		}
 	}
 	if w, ok := k.workload.(finisher); ok {
-		for i := c.index; i < k.nodes && w.final().Final; i += k.clients {
+		requests := k.nodes
+		if _, everyClient := w.(*logs); everyClient {
+			requests = max(k.nodes, k.clients)
+		}
+		for i := c.index; i < requests && w.final().Final; i += k.clients {
 			r := w.final()
-			c.op, r.Node = c.NextOp(), sim.Server(i+1).String()
+			c.op, r.Node = c.NextOp(), sim.Server(i%k.nodes+1).String()
 			c.finish(r)
 		}
 	}
@@ -112,6 +123,9 @@ func (c *client) sleepUntil(t time.Duration) {
 }
 
 func (c *client) invoke(r request) {
+	if r.Reconnect {
+		c.reconnect()
+	}
 	op := c.Invoke(c.op, r)
 	output, err := c.cluster.workload.perform(c, r)
 	switch e := err.(type) {
@@ -131,6 +145,14 @@ func (c *client) invoke(r request) {
 	}
 }
 
+// reconnect takes a name that no client has had. The simulator still knows the client by its first.
+func (c *client) reconnect() {
+	k := c.cluster
+	k.reconnects++
+	c.name, c.sent = sim.Client(len(services)+k.clients+k.reconnects).String(), 0
+	k.address[c.name] = c.ID()
+}
+
 // report keeps the first malformed response of a run, for an extra check.
 func (c *client) report(e *malformedResponse) {
 	e.op, c.cluster.malformed = c.op, cmp.Or(c.cluster.malformed, e)
@@ -140,7 +162,11 @@ func (c *client) report(e *malformedResponse) {
 func (c *client) call(r request, body object, want ...string) (fields, error) {
 	c.sent++
 	body["type"], body["msg_id"] = r.Type, c.sent
-	c.cluster.send(c.Env, c.cluster.address[r.Node], compose(c.ID().String(), r.Node, body))
+	sent := compose(c.name, r.Node, body)
+	if c.name != c.ID().String() {
+		sent.remark = "[as " + c.name + "]"
+	}
+	c.cluster.send(c.Env, c.cluster.address[r.Node], sent)
 	problem := fmt.Errorf("no response within %v", c.timeout)
 	for deadline := c.Elapsed() + c.timeout; ; {
 		e, ok := c.RecvTimeout(deadline - c.Elapsed())
@@ -148,64 +174,16 @@ func (c *client) call(r request, body object, want ...string) (fields, error) {
 			return nil, problem
 		}
 		m := e.Message.(*message)
+		if m.dest != c.name {
+			continue
+		}
 		response := m.fields()
 		if id, numbered := response.integer("in_reply_to"); id == c.sent {
-			return response, checkResponse(r, response, want)
+			return response, checkResponse(r.Type, response, want)
 		} else if !numbered {
 			problem = fmt.Errorf("no response within %v, only %s without in_reply_to", c.timeout, brief(string(m.body)))
 		}
 	}
-}
-
-func checkResponse(r request, response fields, want []string) error {
-	if response.text("type") == "error" {
-		code, _ := response.integer("code")
-		return &rpcError{code, response.text("text")}
-	}
-	if response.text("type") != r.Type+"_ok" {
-		return malformed("its type is %s, not %q", brief(canonical(response["type"])), r.Type+"_ok")
-	}
-	for _, key := range want {
-		if response[key] == nil {
-			return malformed("it has no key %q", key)
-		}
-	}
-	for _, key := range slices.Sorted(maps.Keys(response)) {
-		if key != "type" && key != "msg_id" && key != "in_reply_to" && !slices.Contains(want, key) {
-			return malformed("it has the key %q, which Maelstrom does not allow in %s_ok", brief(key), r.Type)
-		}
-	}
-	return nil
-}
-
-// rpcError is a response of the type error.
-type rpcError struct {
-	code int64
-	text string
-}
-
-func (e *rpcError) Error() string { return fmt.Sprintf("error %d: %s", e.code, brief(e.text)) }
-
-// definite reports whether the code promises that the operation has not happened and never will.
-func (e *rpcError) definite() bool {
-	return slices.Contains([]int64{1, notSupported, 11, 12, 14, keyDoesNotExist, 21, preconditionFailed, 30}, e.code)
-}
-
-// malformedResponse leaves the outcome of an operation unknown.
-type malformedResponse struct {
-	op  history.ID
-	why string
-}
-
-func (e *malformedResponse) Error() string { return "a malformed response: " + e.why }
-
-func malformed(format string, args ...any) error {
-	return &malformedResponse{why: fmt.Sprintf(format, args...)}
-}
-
-// wrongValue is the error for a key whose value has the wrong shape.
-func wrongValue(response fields, key, want string) error {
-	return malformed("%q is %s; want %s", key, brief(string(response[key])), want)
 }
 
 // unique is a number that no other operation has.

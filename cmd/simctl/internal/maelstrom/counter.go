@@ -36,8 +36,24 @@ func (counter) perform(c *client, r request) (any, error) {
 	return value, err
 }
 
-// judge requires each final read to be the sum of the acknowledged adds and of some whose outcome is unknown.
+// judge takes every error for an unknown outcome, as Maelstrom's client does. An extra check holds errors to their codes.
 func (counter) judge(h []history.Op) ([]checker.Result, error) {
+	exact := sumsUp("counter-exact", errorsAsUnknown(h))
+	if exact.Verdict != checker.Holds {
+		return []checker.Result{exact}, nil
+	}
+	definite := sumsUp(extra+"definite-errors", h)
+	if i := slices.IndexFunc(h, failedAdd); i >= 0 && definite.Verdict == checker.Violated {
+		definite.Detail = fmt.Sprintf("an add took effect although its error code says that it did not (the first such error: %s got %s); %s", call(&h[i]), why(&h[i]), definite.Detail)
+		definite.Ops = append(definite.Ops, h[i])
+	}
+	return []checker.Result{exact, definite, finalsAnswered(h)}, nil
+}
+
+func failedAdd(op history.Op) bool { return op.Outcome == history.Failed && requestOf(&op).Value != 0 }
+
+// sumsUp requires each final read to be the sum of the acknowledged adds and of some whose outcome is unknown.
+func sumsUp(property string, h []history.Op) checker.Result {
 	var acknowledged []*history.Op
 	sum, unknown, further := int64(0), 0, map[int64]bool{0: true}
 	for i := range slices.Backward(h) {
@@ -58,8 +74,8 @@ func (counter) judge(h []history.Op) ([]checker.Result, error) {
 			if unknown > 0 {
 				detail += fmt.Sprintf(", and no choice among %s of unknown outcome makes up the difference", phrase.Count(unknown, "add", "adds"))
 			}
-			return []checker.Result{violated("counter-exact", detail, append([]*history.Op{read}, acknowledged[:min(len(acknowledged), 3)]...)...)}, nil
+			return violated(property, detail, append([]*history.Op{read}, acknowledged[:min(len(acknowledged), 3)]...)...)
 		}
 	}
-	return []checker.Result{holds("counter-exact"), finalsAnswered(h)}, nil
+	return holds(property)
 }

@@ -72,6 +72,21 @@ func (f fields) integer(key string) (int64, bool) {
 	return n, err == nil
 }
 
+// isInteger reports whether a JSON value is a number of any size without a fraction or an exponent.
+func isInteger(raw json.RawMessage) bool {
+	return len(raw) > 0 && len(bytes.Trim(raw, "-0123456789")) == 0
+}
+
+// unknownKey returns the first key, by the alphabet, that is not among some.
+func (f fields) unknownKey(known ...string) (first string, found bool) {
+	for key := range f {
+		if !slices.Contains(known, key) && (!found || key < first) {
+			first, found = key, true
+		}
+	}
+	return first, found
+}
+
 // canonical spells a JSON value so that equal values are equal texts. Numbers keep all their digits.
 func canonical(raw json.RawMessage) string {
 	if len(raw) == 0 {
@@ -145,9 +160,18 @@ func parseLine(line []byte) (*message, error) {
 		return nil, errors.New("is not JSON (logs belong on standard error)")
 	}
 	m := &message{src: envelope.text("src"), dest: envelope.text("dest"), body: bytes.Clone(envelope["body"])}
+	if m.body == nil || string(m.body) == "null" { // Maelstrom reads both as an empty body
+		m.body = []byte("{}")
+	}
 	body := m.fields()
 	if m.src == "" || m.dest == "" || body == nil {
 		return nil, errors.New(`is not a message with src, dest and body`)
+	}
+	if key, ok := envelope.unknownKey("src", "dest", "body", "id"); ok {
+		return nil, fmt.Errorf("has the key %q; want only src, dest, body and id", brief(key))
+	}
+	if id := envelope["id"]; id != nil && !isInteger(id) {
+		return nil, fmt.Errorf(`has %s as its "id"; want an integer, or no such key`, brief(string(id)))
 	}
 	m.kind = body.text("type")
 	return m, nil

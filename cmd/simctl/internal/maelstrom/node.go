@@ -132,6 +132,12 @@ func (n *node) setupAnswered(m *message) {
 		n.fail(protocolProperty, `answered %s with %s; want {"type":"%[1]s_ok","in_reply_to":%[3]d}`, request, brief(string(m.body)), n.sent)
 		return
 	}
+	if m.kind == "topology_ok" { // init has no schema
+		if err := checkResponse("topology", m.fields(), nil); err != nil {
+			n.fail(protocolProperty, "answered topology with %v", err)
+			return
+		}
+	}
 	if n.setup = n.setup[1:]; len(n.setup) > 0 {
 		n.sendSetup()
 		return

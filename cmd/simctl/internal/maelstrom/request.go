@@ -17,11 +17,14 @@ type request struct {
 	Type    string
 	Node    string
 	Key     string
-	Value   int64 // the message, element, delta, or value to write
-	From    int64 // of cas
+	Keys    []string // of list_committed_offsets, beside Key
+	Value   int64    // the message, element, delta, or value to write
+	From    int64    // of cas
 	Steps   []ops.Step
 	Offsets []ops.KeyOffset
 	Final   bool // it waits until the system has recovered
+
+	Reconnect bool // the client has crashed, and takes a new name first
 }
 
 // requestTypes are those of each workload.
@@ -47,6 +50,13 @@ func (r request) is(types ...string) bool { return slices.Contains(types, r.Type
 
 func (r request) hasValue() bool { return r.is("echo", "broadcast", "add", "write", "cas", "send") }
 
+func (r request) allKeys() []string {
+	if r.Key == "" {
+		return r.Keys
+	}
+	return append([]string{r.Key}, r.Keys...)
+}
+
 // String prints the request as a call: broadcast(4), cas(7,1,2), read(final), poll(key 7 from 2).
 func (r request) String() string {
 	var args []string
@@ -58,7 +68,9 @@ func (r request) String() string {
 	case r.is("send"):
 		return fmt.Sprintf("send(%d to key %s)", r.Value, r.Key)
 	case r.is("list_committed_offsets"):
-		args = append(args, "key "+r.Key)
+		for _, key := range r.allKeys() {
+			args = append(args, "key "+key)
+		}
 	case r.Key != "":
 		args = append(args, r.Key)
 	}
@@ -72,6 +84,9 @@ func (r request) String() string {
 		bound := map[string]string{"poll": "from", "commit_offsets": "up to"}[r.Type]
 		args = append(args, fmt.Sprintf("key %s %s %d", o.Key, bound, o.Offset))
 	}
+	if most := 4; len(args) > most {
+		args = append(args[:most-1], fmt.Sprintf("%d more keys", len(args)-most+1))
+	}
 	return r.Type + "(" + strings.Join(args, ",") + ")"
 }
 
@@ -83,6 +98,9 @@ func (r request) Fields(v ops.Fields) ops.Operation {
 	v.Name("node", &r.Node)
 	if r.is("read", "write", "cas", "send", "list_committed_offsets") {
 		v.Name("key", &r.Key)
+	}
+	if r.is("list_committed_offsets") {
+		v.Names("keys", &r.Keys)
 	}
 	if r.is("cas") {
 		v.Int("from", &r.From)
@@ -98,6 +116,9 @@ func (r request) Fields(v ops.Fields) ops.Operation {
 	}
 	if r.is("read", "poll", "txn") {
 		v.Flag("final", &r.Final)
+	}
+	if r.is(requestTypes["kafka"]...) {
+		v.Flag("reconnect", &r.Reconnect)
 	}
 	return r
 }
@@ -119,6 +140,9 @@ func (r request) Listed(history.ID) ops.Operation {
 	return r
 }
 
+// Untimed lets a plan list a final request without a time.
+func (r request) Untimed() bool { return r.Final }
+
 // Renamed lets shrinking send the request to a node that is left.
 func (r request) Renamed(name func(sim.NodeID) sim.NodeID) ops.Operation {
 	r.Node = name(r.target()).String()
@@ -137,7 +161,7 @@ func (r request) Check() error {
 		return &ops.FieldError{Field: "node", Why: fmt.Sprintf("%s needs a node to go to; write node: n0", r.Type)}
 	}
 	switch {
-	case r.Final:
+	case r.Final, len(r.Keys) > 0:
 	case r.is("txn"):
 		return ops.Txn{Steps: r.Steps}.Check()
 	case r.is("poll", "commit_offsets"):

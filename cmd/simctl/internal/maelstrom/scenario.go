@@ -32,7 +32,7 @@ const (
 const pipeLatency = 250 * time.Microsecond
 
 // Services are clients of the simulator, so that faults aimed at servers spare them, as Maelstrom's do.
-var scheme = names.Scheme{FirstServer: 0, Services: []string{"lin-kv", "seq-kv", "lww-kv", "lin-tso"}}
+var services = []string{"lin-kv", "seq-kv", "lww-kv", "lin-tso"}
 
 // workloads create the state of a workload for one run.
 var workloads = map[string]func(*cluster) workload{
@@ -50,7 +50,7 @@ var workloads = map[string]func(*cluster) workload{
 
 // Scenario returns the scenario, and gives nodes Maelstrom's names in this process from now on.
 func Scenario() *scenarios.Scenario {
-	names.Use(&scheme)
+	names.Use(&names.Scheme{Services: services})
 	return &scenarios.Scenario{
 		Name: Name, Shows: "a program that speaks Maelstrom's protocol", Params: Params(),
 		Validate: func(v scenarios.Values) error {
@@ -97,6 +97,7 @@ func Params() []scenarios.Param {
 		{Name: "lockstep", Kind: scenarios.Bool, Default: "false", Keep: true, Help: "the program speaks the lockstep protocol itself"},
 		text("runtime", "", "its language and toolchain, for the record"),
 		text("hash", "", "of its code, for the record"),
+		{Name: "clients-version", Default: "2", Min: 1, Max: 2, Keep: true, Help: "the version of the clients' behaviour"},
 		choice("workload", "lin-kv", "the `name` of the workload", slices.Sorted(maps.Keys(workloads))...),
 		{Name: "time-limit", Kind: scenarios.Duration, Default: "1m0s", Min: int64(100 * time.Millisecond), Max: int64(time.Hour), Help: "how many virtual `seconds` operations and faults go on"},
 		{Name: "node-count", Default: "5", Min: 1, Max: 100, Help: "the `number` of nodes"},
@@ -204,6 +205,9 @@ func (o *options) open() (*program.Program, error) {
 	return p, nil
 }
 
+// firstVersion reports whether the clients behave as they did before plans recorded their version.
+func (o *options) firstVersion() bool { return o.Int("clients-version") == 1 }
+
 // end is when operations and faults end.
 func (o *options) end() time.Duration { return setup + o.Duration("time-limit") }
 
@@ -219,6 +223,10 @@ type cluster struct {
 	address  map[string]sim.NodeID
 	ready    map[sim.NodeID]bool // the nodes that have been set up once
 
+	reconnects int             // of clients, so far
+	finished   int             // clients
+	retried    map[string]bool // the types of requests that were tried again, and whether that succeeded
+
 	messages     int64 // so far; it numbers them
 	betweenNodes int64 // those of them that involve no client
 	storm        meter
@@ -226,7 +234,7 @@ type cluster struct {
 }
 
 func build(b *scenarios.Build) {
-	c := &cluster{options: validOptions(b.Values), world: b.World, address: map[string]sim.NodeID{}, ready: map[sim.NodeID]bool{}}
+	c := &cluster{options: validOptions(b.Values), world: b.World, address: map[string]sim.NodeID{}, ready: map[sim.NodeID]bool{}, retried: map[string]bool{}}
 	c.workload = workloads[c.Choice("workload")](c)
 	p, _ := c.open() // Validate has opened it
 	node := p.Node(c.args, c.console)
@@ -234,7 +242,7 @@ func build(b *scenarios.Build) {
 	for range c.nodes {
 		remote = append(remote, b.World.AddServer(node))
 	}
-	for _, name := range scheme.Services {
+	for _, name := range services {
 		remote = append(remote, b.World.AddClient(func() sim.Node { return newService(c, name) }))
 	}
 	for i := range c.clients {
@@ -251,4 +259,4 @@ func build(b *scenarios.Build) {
 	b.JudgeBy(c.judge)
 }
 
-func isService(id sim.NodeID) bool { return id.IsClient() && id.Ordinal() <= len(scheme.Services) }
+func isService(id sim.NodeID) bool { return id.IsClient() && id.Ordinal() <= len(services) }

@@ -58,20 +58,29 @@ func elements(array json.RawMessage) ([]string, bool) {
 }
 
 func (w *set) judge(h []history.Op) ([]checker.Result, error) {
-	results, err := translated(h, func(r request) any {
-		if r.Type == "read" {
-			return ops.CRDT{Kind: ops.Members}
-		}
-		return ops.CRDT{Kind: ops.Insert, Item: number(r.Value)}
-	}, replicated.SetFull)
+	results, err := translated(h, setInput, replicated.SetFull)
+	lenient := results
+	if err == nil && slices.ContainsFunc(h, func(op history.Op) bool { return op.Outcome == history.Failed }) {
+		lenient, err = translated(errorsAsUnknown(h), setInput, replicated.SetFull) // Maelstrom ignores error codes here
+	}
+	if err != nil {
+		return nil, err
+	}
 	for i := range results {
 		if r := &results[i]; r.Property != "no-lost-item" {
 			r.Property = extra + r.Property
-		} else if !finished(h) || !slices.ContainsFunc(h, acknowledgedAdd) && r.Verdict == checker.Unknown {
+		} else if *r = lenient[i]; !finished(h) || !slices.ContainsFunc(h, acknowledgedAdd) && r.Verdict == checker.Unknown {
 			*r = holds(r.Property)
 		}
 	}
-	return append(results, onEveryNode(h), finalsAnswered(h)), err
+	return append(results, onEveryNode(h), finalsAnswered(h)), nil
+}
+
+func setInput(r request) any {
+	if r.Type == "read" {
+		return ops.CRDT{Kind: ops.Members}
+	}
+	return ops.CRDT{Kind: ops.Insert, Item: number(r.Value)}
 }
 
 func acknowledgedAdd(op history.Op) bool {

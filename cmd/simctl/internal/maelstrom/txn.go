@@ -64,12 +64,28 @@ func (w *txns) perform(c *client, r request) (any, error) {
 	if json.Unmarshal(response["txn"], &done) != nil || slices.ContainsFunc(done, func(step []json.RawMessage) bool { return len(step) != 3 }) {
 		return nil, wrongValue(response, "txn", "an array of steps, each of three values")
 	}
+	if err := w.checkSteps(done); err != nil {
+		return nil, err
+	}
 	result, ok := w.result(r.Steps, done)
 	if !ok { // Maelstrom counts it as a success
 		w.unclear[c.op] = true
 		c.report(&malformedResponse{why: fmt.Sprintf("its steps are %s, but those of the request are %s", brief(string(response["txn"])), brief(string(encode(steps))))})
 	}
 	return result, nil
+}
+
+// checkSteps holds the steps of a response against Maelstrom's schema.
+func (w *txns) checkSteps(done [][]json.RawMessage) error {
+	for _, step := range done {
+		switch name := unquote(step[0]); {
+		case name != "r" && name != stepNames[w.write]:
+			return malformed(`a step of "txn" is named %s; want "r" or %q`, brief(string(step[0])), stepNames[w.write])
+		case name == "r" && w.write == ops.StepAppend && step[2][0] != '[' && string(step[2]) != "null":
+			return malformed(`a read in "txn" has the value %s; want an array, or null`, brief(string(step[2])))
+		}
+	}
+	return nil
 }
 
 // result takes the reads from a response, if it answers each step in order.

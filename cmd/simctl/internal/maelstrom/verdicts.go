@@ -16,8 +16,6 @@ import (
 // extra begins the names of the properties that Maelstrom does not check.
 const extra = "extra/"
 
-const succeedsProperty = "each-operation-succeeds"
-
 // IsExtra reports whether a property is one that Maelstrom does not check.
 func IsExtra(property string) bool { return strings.HasPrefix(property, extra) }
 
@@ -33,7 +31,8 @@ func (c *cluster) judge() ([]checker.Result, error) {
 	}
 	h := c.world.History()
 	results, err := c.workload.judge(h)
-	results = slices.Concat([]checker.Result{eachSucceeds(h)}, results, c.available(h), []checker.Result{c.wellFormed(h)})
+	succeeds, extras := c.eachSucceeds(h)
+	results = slices.Concat([]checker.Result{succeeds}, results, c.available(h), []checker.Result{c.wellFormed(h)}, extras)
 	slices.SortStableFunc(results, func(a, b checker.Result) int { return rank(a) - rank(b) })
 	return results, err
 }
@@ -43,25 +42,6 @@ func rank(r checker.Result) int {
 		return 1
 	}
 	return 0
-}
-
-// eachSucceeds requires one success of each type of request.
-func eachSucceeds(h []history.Op) checker.Result {
-	var types []string
-	first, tries, succeeded := map[string]*history.Op{}, map[string]int{}, map[string]bool{}
-	for i := range h {
-		t := requestOf(&h[i]).Type
-		if tries[t]++; first[t] == nil {
-			first[t], types = &h[i], append(types, t)
-		}
-		succeeded[t] = succeeded[t] || h[i].Outcome == history.OK
-	}
-	for _, t := range types {
-		if !succeeded[t] {
-			return violated(succeedsProperty, fmt.Sprintf("no %s succeeded in %s; the first got %s", t, phrase.Count(tries[t], "try", "tries"), why(first[t])), first[t])
-		}
-	}
-	return holds(succeedsProperty)
 }
 
 func (c *cluster) available(h []history.Op) []checker.Result {
@@ -133,6 +113,17 @@ func translated(h []history.Op, input func(request) any, check func([]history.Op
 		}
 	}
 	return check(inputs)
+}
+
+// errorsAsUnknown is a history as a client records it that does not interpret error codes.
+func errorsAsUnknown(h []history.Op) []history.Op {
+	h = slices.Clone(h)
+	for i := range h {
+		if h[i].Outcome == history.Failed {
+			h[i].Outcome, h[i].Returned = history.Unknown, 0
+		}
+	}
+	return h
 }
 
 // finals are the final requests that succeeded.
