@@ -54,6 +54,8 @@ func (id NodeID) String() string {
 		return scheme.Services[id.Ordinal()-1]
 	case id.IsClient():
 		return "c" + strconv.Itoa(id.Ordinal())
+	case id.IsServer() && uint(id.Ordinal()-1) < uint(len(scheme.Servers)):
+		return scheme.Servers[id.Ordinal()-1]
 	default:
 		return "n" + strconv.Itoa(id.Ordinal()-1+scheme.FirstServer)
 	}
@@ -67,6 +69,9 @@ func ParseNodeID(s string) (NodeID, error) {
 	scheme := names.Current()
 	if i := slices.Index(scheme.Services, s); i >= 0 {
 		return Client(i + 1), nil
+	}
+	if i := slices.Index(scheme.Servers, s); i >= 0 {
+		return Server(i + 1), nil
 	}
 	if len(s) >= 2 && (s[0] == 'n' || s[0] == 'c') {
 		n, err := strconv.ParseUint(s[1:], 10, classShift)

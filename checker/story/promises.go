@@ -58,7 +58,8 @@ var promises = map[string]string{
 	"well-formed-responses":   "each response has the type and the keys that the workload specifies",
 	"no-write-cycle":          "no two transactions overwrite each other",
 	"protocol":                "a node answers init, and prints only messages, a line each",
-	"message-storm":           "the nodes do not send messages without end",
+	"message-storm":           "the number of messages in flight does not grow without end",
+	"definite-errors":         "an operation that gets a definite error has no effect",
 
 	"progress":              "once faults stop, an operation completes in time",
 	"in-doubt-bounded":      "no participant waits for a decision longer than a bound",

@@ -9,6 +9,7 @@ import "sync/atomic"
 // A Scheme says how nodes are spelled.
 type Scheme struct {
 	FirstServer int      // the number in the name of the first server
+	Servers     []string // the names of the first servers, in place of numbered ones
 	Services    []string // the names of the first clients, which have no operations
 }
 

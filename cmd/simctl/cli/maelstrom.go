@@ -3,8 +3,6 @@
 package cli
 
 import (
-	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"math"
@@ -20,7 +18,6 @@ import (
 
 	"distsim/cmd/simctl/internal/maelstrom"
 	"distsim/cmd/simctl/internal/maelstrom/program"
-	"distsim/faults"
 	"distsim/scenarios"
 )
 
@@ -34,6 +31,7 @@ and explained; replay, fixed and explain take its plan.
   Python        a .py file, run by your python3
   JavaScript    a .js file, run by your node
   Rust, C       a dynamically linked executable; this needs a C compiler
+  a wrapper     a shell script that ends by starting one of these
 Go, Rust and C need Linux. Only a Go program has simulated files and sockets. THE OTHERS ARE
 NOT SANDBOXED: they can do all that you can. Arguments after -- go to the program.
 
@@ -44,10 +42,12 @@ Exit status: 0 PASS, 1 FAIL, 2 usage or build error, 3 inconclusive, 130 interru
 
 // maelstromFlags are what a user says beside the parameters of the scenario.
 type maelstromFlags struct {
-	hunt      huntFlags
-	count     uint64
-	strict    bool
-	noExplain bool
+	hunt       huntFlags
+	count      uint64
+	strict     bool
+	noExplain  bool
+	env, nodes []string
+	nodesFile  string
 
 	logStderr, logSends, logReceipts bool
 }
@@ -68,7 +68,7 @@ func (a *app) maelstrom() *cobra.Command {
 			if err := f.check(cmd); err != nil {
 				return err
 			}
-			params, err := a.maelstromParams(cmd.Flags(), args)
+			params, err := a.maelstromParams(cmd.Flags(), f, args)
 			if err != nil {
 				return err
 			}
@@ -102,7 +102,7 @@ func addMaelstromParams(flags *pflag.FlagSet) {
 			p.Default = strconv.Itoa(int(d / unit))
 		}
 		switch p.Name {
-		case "args", "runtime", "hash", "clients-version":
+		case "args", "runtime", "hash", "clients-version", "env", "dir", "interpreter", "build":
 		case "lockstep":
 			flags.Bool(p.Name, false, help)
 		case "workload":
@@ -114,6 +114,9 @@ func addMaelstromParams(flags *pflag.FlagSet) {
 }
 
 func (f *maelstromFlags) add(flags *pflag.FlagSet) {
+	flags.StringArrayVar(&f.env, "env", nil, "give the program a variable, as `NAME=VALUE` or NAME, and record it in plans; repeat for more")
+	flags.StringArrayVarP(&f.nodes, "node", "n", nil, "the `name` of a node; repeat for more")
+	flags.StringVar(&f.nodesFile, "nodes-file", "", "a `file` with the name of a node on each line")
 	flags.BoolVar(&f.logStderr, "log-stderr", false, "print what the nodes log in the first seed, or in the one that fails")
 	flags.BoolVar(&f.logSends, "log-net-send", false, "print each message that is sent, in the same run as --log-stderr")
 	flags.BoolVar(&f.logReceipts, "log-net-recv", false, "print each message that arrives, in the same run as --log-stderr")
@@ -152,31 +155,82 @@ func (f *maelstromFlags) check(cmd *cobra.Command) error {
 }
 
 // maelstromParams turns the flags into the parameters of a plan. It checks them, and then builds the program.
-func (a *app) maelstromParams(flags *pflag.FlagSet, args []string) ([]scenarios.Value, error) {
+func (a *app) maelstromParams(flags *pflag.FlagSet, f *maelstromFlags, args []string) ([]scenarios.Value, error) {
+	if err := f.nameNodes(flags); err != nil {
+		return nil, err
+	}
 	var values []scenarios.Value
 	for _, p := range maelstrom.Params() {
-		if flags.Changed(p.Name) && p.Name != "bin" {
+		if flags.Changed(p.Name) && p.Name != "bin" && p.Name != "env" {
 			values = append(values, scenarios.Value{Name: p.Name, Text: withUnit(p.Name, flags.Lookup(p.Name).Value.String())})
 		}
-	}
-	if len(args) > 0 {
-		text, _ := json.Marshal(args) // strings cannot fail
-		values = append(values, scenarios.Value{Name: "args", Text: string(text)})
 	}
 	if wrong, ok := errors.AsType[*scenarios.ParamError](maelstrom.Check(values)); ok {
 		return nil, fmt.Errorf("--%s %s: want %s", wrong.Name, flags.Lookup(wrong.Name).Value, wrong.Want)
 	}
+	env, err := f.variables()
+	if err != nil {
+		return nil, err
+	}
 	bin := flags.Lookup("bin").Value.String()
-	p, err := program.Open(bin, flags.Lookup("lockstep").Value.String() == "true")
+	p, args, err := openProgram(program.Spec{Path: bin, Lockstep: flags.Lookup("lockstep").Value.String() == "true", Env: env}, args)
 	if errors.Is(err, program.ErrGoNeedsLinux) {
 		return nil, fmt.Errorf("--bin %s: %w. Run it in a container, from a folder that holds distsim and your program:\n%s", bin, err, containerCommand(os.Args[1:], bin))
 	} else if err != nil {
 		return nil, in("--bin "+bin, err)
 	}
-	if a.bin = p.Path; !filepath.IsLocal(p.Path) {
+	if a.bin = p.Path; p.Outside() != "" {
 		a.name = binEnv + "=" + quoted(p.Path) + " " + a.name
 	}
-	return append(values, scenarios.Value{Name: "bin", Text: p.Path}, scenarios.Value{Name: "runtime", Text: p.Runtime}, scenarios.Value{Name: "hash", Text: p.Digest}), nil
+	return append(append(values, maelstrom.Record(p)...), scenarios.Value{Name: "args", Text: maelstrom.Array(args)}), nil
+}
+
+// nameNodes gathers the flags that name nodes in --nodes and --node-count. As in Maelstrom, --node-count replaces --nodes.
+func (f *maelstromFlags) nameNodes(flags *pflag.FlagSet) error {
+	if !flags.Changed("nodes") && !flags.Changed("nodes-file") && !flags.Changed("node") {
+		return nil
+	}
+	var text []byte
+	if flags.Changed("nodes-file") {
+		var err error
+		if text, err = readBounded(f.nodesFile, 1<<20); err != nil {
+			return in("--nodes-file", err)
+		}
+	}
+	all := strings.Fields(string(text))
+	if count := flags.Lookup("node-count"); count.Changed {
+		n, err := strconv.Atoi(count.Value.String())
+		if err != nil || n < 1 || n > maelstrom.MostNodes {
+			return fmt.Errorf("--node-count %s: want 1 to %d", count.Value, maelstrom.MostNodes)
+		}
+		for i := range n {
+			all = append(all, fmt.Sprint("n", i))
+		}
+	} else {
+		all = append(all, strings.Fields(strings.ReplaceAll(flags.Lookup("nodes").Value.String(), ",", " "))...)
+	}
+	if all = append(all, f.nodes...); len(all) < 1 || len(all) > maelstrom.MostNodes {
+		return fmt.Errorf("--nodes, --node and --nodes-file name %d nodes; want 1 to %d", len(all), maelstrom.MostNodes)
+	}
+	return errors.Join(flags.Set("nodes", strings.Join(all, ",")), flags.Set("node-count", strconv.Itoa(len(all))))
+}
+
+// variables are those of --env, as NAME=VALUE.
+func (f *maelstromFlags) variables() (env []string, err error) {
+	for _, entry := range f.env {
+		if err := program.CheckEnv(entry); err != nil {
+			return nil, in("--env", err)
+		}
+		if !strings.Contains(entry, "=") {
+			value, set := os.LookupEnv(entry)
+			if !set {
+				return nil, fmt.Errorf("--env %s: that variable is not set; write %[1]s=VALUE", entry)
+			}
+			entry += "=" + value
+		}
+		env = append(env, entry)
+	}
+	return env, nil
 }
 
 // withUnit makes a duration of a number of seconds or milliseconds.
@@ -211,36 +265,4 @@ func (a *app) maelstromScenario(name string) (*scenarios.Scenario, bool) {
 		return nil, false
 	}
 	return maelstrom.Scenario(), true
-}
-
-// binEnv names the program that a plan of simctl maelstrom is to run, in place of its own.
-const binEnv = "SIM_BIN"
-
-// adoptProgram opens the program of a plan, says if it has changed, and brings the plan's record of it up to date.
-// A plan may come from anybody, so by itself it can name only a program below the working directory.
-func (a *app) adoptProgram(plan *faults.Plan) error {
-	named, _ := plan.Param("bin")
-	lockstep, _ := plan.Param("lockstep")
-	bin := cmp.Or(a.bin, os.Getenv(binEnv))
-	if bin == "" && named != "" && !filepath.IsLocal(named) {
-		return fmt.Errorf("the plan runs %s, which is outside the working directory; if you trust it, put %s=%s before the command", named, binEnv, quoted(named))
-	}
-	p, err := program.Open(cmp.Or(bin, named), lockstep == "true")
-	if err != nil {
-		return fmt.Errorf("the program %s: %w; run simctl where the plan was made, or name the program in %s", cmp.Or(bin, named), err, binEnv)
-	}
-	if hash, _ := plan.Param("hash"); hash != "" && hash != p.Digest {
-		runtime, _ := plan.Param("runtime")
-		fmt.Fprintf(a.err, "note: %s has changed since the plan was recorded (then %s, now %s)\n", printable(p.Path), printable(cmp.Or(runtime, "unknown")+" "+hash[:min(len(hash), 8)]), printable(p.Runtime+" "+p.Digest[:8]))
-	}
-	_, recorded := plan.Param("hash")
-	if _, versioned := plan.Param("clients-version"); recorded && !versioned {
-		plan.Params = append(plan.Params, faults.Param{Name: "clients-version", Value: "1"})
-	}
-	for i, param := range plan.Params {
-		if value, ok := map[string]string{"bin": p.Path, "runtime": p.Runtime, "hash": p.Digest}[param.Name]; ok {
-			plan.Params[i].Value = value
-		}
-	}
-	return nil
 }

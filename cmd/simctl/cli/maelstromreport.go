@@ -29,6 +29,7 @@ type maelstromReport struct {
 	Failure   *maelstromFailure  `json:"failure,omitempty"` // of Maelstrom's checks
 	Extra     []maelstromFailure `json:"extra"`             // the first of each other property
 	Undecided string             `json:"undecided,omitempty"`
+	Loops     []string           `json:"loops,omitempty"` // work that never ends
 	Measures  []scenarios.Spread `json:"measures"`
 }
 
@@ -56,8 +57,8 @@ func (a *app) testMaelstrom(ctx context.Context, params scenarios.Values, f *mae
 		}
 	}
 	slow := time.AfterFunc(30*time.Second, func() {
-		fmt.Fprintln(a.err, "note: the first seed has taken 30s so far. A program that sends messages in a loop, or wakes every millisecond, "+
-			"is slow to simulate; --time-limit 1 --log-net-send shows what it sends")
+		fmt.Fprintln(a.err, "note: the first seed has taken 30s so far. Its cost grows with --time-limit, --rate and --node-count, "+
+			"and with how often the program wakes")
 	})
 	defer slow.Stop()
 	h.Progress = func(done uint64) {
@@ -96,6 +97,11 @@ func (r *maelstromReport) exit(strict bool) int {
 func (a *app) maelstromReportOf(h *scenarios.Hunt, rep *scenarios.HuntReport, v scenarios.Values, f *maelstromFlags) (*maelstromReport, error) {
 	r := &maelstromReport{Version: 1, Workload: v.Choice("workload"), Program: v.Text("bin"), Runtime: v.Text("runtime"), Hash: v.Text("hash"),
 		Verdict: "pass", Seeds: rep.Covered, Extra: []maelstromFailure{}, Measures: rep.Measures}
+	for _, mark := range rep.Coverage.Marks {
+		if loop, ok := strings.CutPrefix(mark.Name, maelstrom.LoopMark); ok && len(r.Loops) < 3 {
+			r.Loops = append(r.Loops, loop)
+		}
+	}
 	for _, x := range rep.Failures {
 		switch i := slices.IndexFunc(r.Extra, func(y maelstromFailure) bool { return y.Property == x.Property }); {
 		case i >= 0:
@@ -202,13 +208,20 @@ func (a *app) showMaelstrom(r *maelstromReport, rep *scenarios.HuntReport, v sce
 }
 
 func maelstromFacts(r *maelstromReport, v scenarios.Values) []fact {
+	spec, _ := maelstrom.SpecOf(v) // they were validated
 	about := r.Runtime
-	if p, err := program.Open(r.Program, v.Bool("lockstep")); err == nil && !p.Simulated {
+	if p, err := program.Open(spec); err == nil && !p.Simulated {
 		about += "; not sandboxed"
 	}
 	facts := []fact{{"program", fmt.Sprintf("%s (%s)", printable(r.Program), printable(about))}}
+	if settings := slices.Concat(spec.Env, spec.Build, spec.Interpreter); len(settings) > 0 {
+		facts = append(facts, fact{"with", printable(strings.Join(settings, " "))})
+	}
 	if others := maelstrom.OtherFaults(v.Text("nemesis")); len(others) > 0 {
 		facts = append(facts, fact{"faults", "Maelstrom never injects " + strings.Join(others, ", ")})
+	}
+	for _, loop := range r.Loops {
+		facts = append(facts, fact{"loop", printable(loop)})
 	}
 	for i := range r.Measures {
 		switch m := &r.Measures[i]; m.Name {
@@ -241,6 +254,9 @@ func (a *app) showMaelstromFailure(x *maelstromFailure, f *maelstromFlags) error
 	case maelstrom.SpeaksForItself(x.Property):
 		a.showLastLog(x)
 		a.showGuestStack(x.again.Result, x.Property)
+		if strings.HasPrefix(x.again.Report.Params.Text("runtime"), "Go ") && x.Property == "exit" {
+			a.out.printf("\nA Go program gets only the variables that its code names. If it needs another, add --env NAME=VALUE.\n")
+		}
 		a.out.printf("\nreplay: %s\n", printable(a.command("replay", asPath(plan))))
 	case f.noExplain || !x.Repeats || a.ctx.Err() != nil || maelstrom.IsExtra(x.Property) && !f.strict:
 		a.out.printf("\nreplay: %s\nexplain: %s\n", printable(a.command("replay", asPath(plan))), printable(a.command("explain", asPath(plan))))
@@ -283,6 +299,9 @@ func (x *maelstromFailure) node() sim.NodeID {
 	for _, f := range x.again.Result.Findings {
 		if i := slices.IndexFunc(f.Nodes, sim.NodeID.IsServer); f.Property == x.Property && i >= 0 {
 			return f.Nodes[i]
+		}
+		if f.Property == x.Property && len(f.Ops) > 0 {
+			return maelstrom.Target(f.Ops[0])
 		}
 	}
 	return sim.Server(1)

@@ -42,6 +42,9 @@ func (a *app) loadPlan(path string) (*planFile, error) {
 // readPlan is loadPlan for a file that was read.
 func (a *app) readPlan(path string, data []byte) (*planFile, error) {
 	plan, err := planfile.DecodeFor(path, data, a.operationsOf)
+	if a.nameNodesOf(&plan) { // its parameters say how it spells nodes
+		plan, err = planfile.DecodeFor(path, data, a.operationsOf)
+	}
 	if err != nil {
 		return nil, err
 	}

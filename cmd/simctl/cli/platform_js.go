@@ -22,4 +22,6 @@ func (*app) stress() *cobra.Command { return nil }
 
 func (*app) maelstrom() *cobra.Command                            { return nil }
 func (*app) maelstromScenario(string) (*scenarios.Scenario, bool) { return nil, false }
+func (*app) nameNodesOf(*faults.Plan) bool                        { return false }
+func (*app) mismatchHint(*scenarios.Report) string                { return "" }
 func (*app) adoptProgram(*faults.Plan) error                      { return nil }

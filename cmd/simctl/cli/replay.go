@@ -173,4 +173,7 @@ func (a *app) showExpectation(d *replayDocument) {
 	for _, x := range d.Differences {
 		a.out.printf("  %s\n", x)
 	}
+	if !*d.AsExpected {
+		a.out.printf("%s", a.mismatchHint(d.Report))
+	}
 }

@@ -11,8 +11,16 @@ import (
 // A Program returns the build function of a node. Each incarnation gets a new Console.
 type Program func(args []string, open func(Terminal) Console) func() sim.Node
 
-// Compile builds a main package or a file, as named in a folder, as a guest, and returns a hash of the executable.
-var Compile func(name, dir, pkg string) (p Program, digest string, err error)
+// A Source is a Go program.
+type Source struct {
+	Name            string   // for messages
+	Dir, Package    string   // a main package or a file, as named in a folder
+	Tags, LinkFlags string   // as go build takes them
+	Env             []string // its whole environment
+}
+
+// Compile builds a guest, and returns a hash of the executable.
+var Compile func(Source) (p Program, digest string, err error)
 
 // Adopt makes a Program of processes that are not guests. The digest identifies what they run.
 var Adopt func(name, digest string, start func(args []string, seed uint64) Process) Program
@@ -33,6 +41,7 @@ type Console interface {
 	Boot() // before the process starts; it may sleep
 	Receive(from sim.NodeID, m sim.Message) (handled bool)
 	Output(data []byte) // of standard output; data is reused
+	Busy(where string)  // see Reply.Busy
 }
 
 // A Process runs only during Step. The first Step starts it, and Kill must follow.
@@ -51,6 +60,9 @@ type Turn struct {
 type Reply struct {
 	Output, Log []byte
 	Wake        int64 // when it wants its next turn without input, on the monotonic clock; 0: never
+
+	Busy  bool   // one of its threads has polled for a virtual second without waiting
+	Where string // that thread, as in "at node.py:12 in handle"; may be empty
 
 	Hung  bool   // it has exceeded Hang
 	Ended string // it is gone, as in "exit status 1"

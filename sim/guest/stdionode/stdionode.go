@@ -21,21 +21,32 @@ func init() {
 	}
 }
 
-func compile(name, dir, pkg string) (stdio.Program, string, error) {
-	exe, err := build.Build(build.Target{Dir: dir, Package: pkg})
+func compile(s stdio.Source) (stdio.Program, string, error) {
+	exe, err := build.Build(build.Target{Dir: s.Dir, Package: s.Package, Tags: s.Tags, LinkFlags: s.LinkFlags})
 	if err != nil {
 		return nil, "", err
 	}
-	return program(name, exe.Digest, 0, func(args []string, seed uint64) host.Process {
-		return process.New(process.Command{Executable: exe.File, Emulator: exe.Emulator, Seed: seed, Limit: stdio.Hang, Args: append([]string{name}, args...)})
+	return program(s.Name, exe.Digest, 0, func(args []string, seed uint64) host.Process {
+		return process.New(process.Command{Executable: exe.File, Emulator: exe.Emulator, Seed: seed, Limit: stdio.Hang, Args: append([]string{s.Name}, args...), Env: s.Env})
 	}), exe.Digest, nil
 }
 
 func program(name, digest string, boot uint64, start func(args []string, seed uint64) host.Process) stdio.Program {
 	return func(args []string, open func(stdio.Terminal) stdio.Console) func() sim.Node {
+		processes := map[sim.NodeID]host.Process{}
 		return host.New(host.Spec{
-			Name: name, Digest: digest, Limit: stdio.Hang, Boot: boot, Console: open,
-			Start: func(_ sim.NodeID, _ uint32, seed uint64) host.Process { return start(args, seed) },
+			Name: name, Digest: digest, Limit: stdio.Hang, Boot: boot,
+			Start: func(id sim.NodeID, _ uint32, seed uint64) host.Process {
+				processes[id] = start(args, seed)
+				return processes[id]
+			},
+			Console: func(t stdio.Terminal) stdio.Console {
+				console := open(t)
+				if a, ok := processes[t.Proc().ID()].(*adopted); ok {
+					a.console = console
+				}
+				return console
+			},
 		})
 	}
 }
@@ -43,6 +54,7 @@ func program(name, digest string, boot uint64, start func(args []string, seed ui
 // adopted makes a process look like a guest that uses only its clocks and standard streams.
 type adopted struct {
 	stdio.Process
+	console stdio.Console
 	effects []byte
 }
 
@@ -58,6 +70,9 @@ func (a *adopted) Step(events []byte) process.Reply {
 		}
 	}
 	reply := a.Process.Step(turn)
+	if reply.Busy {
+		a.console.Busy(reply.Where)
+	}
 	a.effects = a.effects[:0]
 	a.print(2, reply.Log)
 	a.print(1, reply.Output)

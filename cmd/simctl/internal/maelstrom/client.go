@@ -158,6 +158,8 @@ func (c *client) report(e *malformedResponse) {
 	e.op, c.cluster.malformed = c.op, cmp.Or(c.cluster.malformed, e)
 }
 
+const timedOut = "no response within "
+
 // call sends a body to the request's node. The response must have exactly the keys that are wanted, as in Maelstrom.
 func (c *client) call(r request, body object, want ...string) (fields, error) {
 	c.sent++
@@ -167,10 +169,11 @@ func (c *client) call(r request, body object, want ...string) (fields, error) {
 		sent.remark = "[as " + c.name + "]"
 	}
 	c.cluster.send(c.Env, c.cluster.address[r.Node], sent)
-	problem := fmt.Errorf("no response within %v", c.timeout)
+	problem := fmt.Errorf(timedOut+"%v", c.timeout)
 	for deadline := c.Elapsed() + c.timeout; ; {
 		e, ok := c.RecvTimeout(deadline - c.Elapsed())
 		if !ok {
+			delete(c.cluster.loops.waiting, c.ID())
 			return nil, problem
 		}
 		m := e.Message.(*message)
@@ -181,7 +184,7 @@ func (c *client) call(r request, body object, want ...string) (fields, error) {
 		if id, numbered := response.integer("in_reply_to"); id == c.sent {
 			return response, checkResponse(r.Type, response, want)
 		} else if !numbered {
-			problem = fmt.Errorf("no response within %v, only %s without in_reply_to", c.timeout, brief(string(m.body)))
+			problem = fmt.Errorf(timedOut+"%v, only %s without in_reply_to", c.timeout, brief(string(m.body)))
 		}
 	}
 }

@@ -120,6 +120,8 @@ type message struct {
 	kind      string
 	body      json.RawMessage
 	remark    string // for people only
+	response  bool   // it has in_reply_to
+	depth     int    // the length of the chain of messages that have caused it, each at once; 0: a client or a timer has
 }
 
 // TypeName implements sim.Named.
@@ -173,7 +175,7 @@ func parseLine(line []byte) (*message, error) {
 	if id := envelope["id"]; id != nil && !isInteger(id) {
 		return nil, fmt.Errorf(`has %s as its "id"; want an integer, or no such key`, brief(string(id)))
 	}
-	m.kind = body.text("type")
+	m.kind, m.response = body.text("type"), body["in_reply_to"] != nil
 	return m, nil
 }
 

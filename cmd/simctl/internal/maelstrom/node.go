@@ -4,19 +4,17 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
-	"maps"
-	"slices"
 	"time"
 
 	"distsim/internal/guests/stdio"
 	"distsim/sim"
-	"distsim/sim/transcript/phrase"
 )
 
 // The properties of a program that any workload checks.
 const (
 	protocolProperty = "protocol"
 	stormProperty    = "message-storm"
+	hangProperty     = "hang"
 )
 
 const (
@@ -34,6 +32,11 @@ type node struct {
 	setup   []object // the requests that are not answered yet; the first one is sent
 	sent    int64    // of those
 	failed  bool
+
+	cause   *message // the last that the program has read
+	causeAt sim.Time
+	held    []*message // of a loop that is slowed down
+	turns   int        // in which one of them was released
 }
 
 // setupDue is the deadline of a setup request.
@@ -49,6 +52,7 @@ func (c *cluster) console(t stdio.Terminal) stdio.Console {
 func (n *node) Boot() {
 	p := n.Proc()
 	p.Sleep(p.Duration("start", sim.Uniform(time.Millisecond, setup/4)))
+	n.cluster.loops.restarted(p.ID())
 	var all []string
 	for _, id := range p.Servers() {
 		all = append(all, id.String())
@@ -68,20 +72,32 @@ func (n *node) sendSetup() {
 }
 
 // Receive implements stdio.Console.
-func (n *node) Receive(_ sim.NodeID, m sim.Message) bool {
+func (n *node) Receive(from sim.NodeID, m sim.Message) bool {
 	switch m := m.(type) {
 	case *message:
-		n.Input(m.line())
+		n.arrive(from, m)
+	case releaseDue:
+		n.release()
 	case setupDue:
 		hint := "does it read its input, and print and flush one line for each message?"
 		if len(n.partial) > 0 {
 			hint = "its output ends without a newline: " + brief(string(n.partial))
+		}
+		if where := n.cluster.loops.busy[n.Proc().ID()]; where != "" {
+			n.fail(hangProperty, "did not answer %s within %v, and a thread %s", n.setup[0]["type"], setupTimeout, where)
+			break
 		}
 		n.fail(protocolProperty, "did not answer %s with %[1]s_ok within %v; %s", n.setup[0]["type"], setupTimeout, hint)
 	default:
 		return false
 	}
 	return true
+}
+
+// deliver hands a message to the program. What that sends at the same instant is caused by it.
+func (n *node) deliver(m *message) {
+	n.cause, n.causeAt = m, n.cluster.world.Now()
+	n.Input(m.line())
 }
 
 // Output implements stdio.Console.
@@ -109,11 +125,13 @@ func (n *node) route(line []byte) {
 		n.fail(protocolProperty, "printed a line that %v: %s", err, cmp.Or(brief(string(bytes.TrimSpace(line))), "it is empty"))
 		return
 	}
+	if n.cause != nil && n.causeAt == c.world.Now() {
+		m.depth = n.cause.depth + 1
+	}
 	switch to := c.address[m.dest]; {
 	case c.address[m.src] == 0:
 		n.fail(protocolProperty, "sent a message whose src is %q; want its own name, from init", brief(m.src))
-	case c.storm.exceeds(c, m):
-		n.fail(stormProperty, "is in a message storm: %s; does each message cause another?", c.storm.describe())
+	case !n.admit(to, m):
 	case m.dest == setupClient:
 		n.setupAnswered(m)
 	case to == 0:
@@ -149,28 +167,4 @@ func (n *node) setupAnswered(m *message) {
 func (n *node) fail(property, format string, args ...any) {
 	n.failed = true
 	n.Fail(property, n.name+" "+fmt.Sprintf(format, args...))
-}
-
-// meter counts what programs send in one virtual second. Computing takes no virtual time, so nothing else would end a storm.
-type meter struct {
-	since           sim.Time
-	messages, bytes int
-	byType          map[string]int
-}
-
-// exceeds counts a message, and reports whether the second has too many.
-func (s *meter) exceeds(c *cluster, m *message) bool {
-	const mostMessages, perOperationAndNode, mostBytes = 20_000, 20, 256 << 20
-	if now := c.world.Now(); s.byType == nil || now-s.since >= sim.Time(time.Second) {
-		*s = meter{since: now, byType: map[string]int{}}
-	}
-	s.messages, s.bytes = s.messages+1, s.bytes+len(m.body)
-	s.byType[m.TypeName()]++
-	return s.messages > mostMessages+perOperationAndNode*int(c.rate+1)*c.nodes || s.bytes > mostBytes
-}
-
-func (s *meter) describe() string {
-	commonest := slices.MaxFunc(slices.Sorted(maps.Keys(s.byType)), func(a, b string) int { return s.byType[a] - s.byType[b] })
-	return fmt.Sprintf("the nodes sent %s messages with %s bytes within a second, %s of them of the type %s",
-		phrase.Thousands(s.messages), phrase.Thousands(s.bytes), phrase.Thousands(s.byType[commonest]), commonest)
 }

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"distsim/checker/txn"
-	"distsim/cmd/simctl/internal/maelstrom/program"
 	"distsim/faults"
 	"distsim/internal/names"
 	"distsim/scenarios"
@@ -21,6 +20,9 @@ import (
 
 // Name is that of the scenario in plans.
 const Name = "maelstrom"
+
+// MostNodes is the largest number of nodes.
+const MostNodes = 100
 
 // The course of a run.
 const (
@@ -50,12 +52,15 @@ var workloads = map[string]func(*cluster) workload{
 
 // Scenario returns the scenario, and gives nodes Maelstrom's names in this process from now on.
 func Scenario() *scenarios.Scenario {
-	names.Use(&names.Scheme{Services: services})
+	if !slices.Equal(names.Current().Services, services) {
+		NameNodes("")
+	}
 	return &scenarios.Scenario{
 		Name: Name, Shows: "a program that speaks Maelstrom's protocol", Params: Params(),
 		Validate: func(v scenarios.Values) error {
 			o, err := optionsOf(v)
 			if err == nil {
+				NameNodes(v.Text("nodes"))
 				_, err = o.open()
 			}
 			return err
@@ -95,12 +100,17 @@ func Params() []scenarios.Param {
 		text("bin", "", "the `program` to test"),
 		text("args", "", "its arguments, as a JSON array"),
 		{Name: "lockstep", Kind: scenarios.Bool, Default: "false", Keep: true, Help: "the program speaks the lockstep protocol itself"},
+		text("env", "", "its variables, as a JSON array of NAME=VALUE"),
+		text("dir", "", "its working directory"),
+		text("interpreter", "", "that of a script, with its options, as a JSON array"),
+		text("build", "", "of a Go program, as a JSON array of -tags=LIST and -X=NAME=VALUE"),
 		text("runtime", "", "its language and toolchain, for the record"),
 		text("hash", "", "of its code, for the record"),
 		{Name: "clients-version", Default: "2", Min: 1, Max: 2, Keep: true, Help: "the version of the clients' behaviour"},
 		choice("workload", "lin-kv", "the `name` of the workload", slices.Sorted(maps.Keys(workloads))...),
 		{Name: "time-limit", Kind: scenarios.Duration, Default: "1m0s", Min: int64(100 * time.Millisecond), Max: int64(time.Hour), Help: "how many virtual `seconds` operations and faults go on"},
-		{Name: "node-count", Default: "5", Min: 1, Max: 100, Help: "the `number` of nodes"},
+		{Name: "node-count", Default: "5", Min: 1, Max: MostNodes, Help: "the `number` of nodes"},
+		text("nodes", "", "the `names` of the nodes, separated by commas, in place of n0, n1, …"),
 		text("concurrency", "1n", "the `number` of clients; 2n is two for each node"),
 		text("rate", "5", "the `number` of operations per second, of all clients together"),
 		{Name: "latency", Kind: scenarios.Duration, Default: "0s", Max: int64(time.Minute), Keep: true, Help: "the mean delay between nodes and to services, in `milliseconds`"},
@@ -145,7 +155,7 @@ func optionsOf(v scenarios.Values) (*options, error) {
 	if o.clients < 1 || o.clients > mostClients {
 		return nil, o.wrong("concurrency", fmt.Sprintf("1 to %d clients, such as 10, or 2n for two at each node", mostClients))
 	}
-	return o, errors.Join(o.parseRate(), o.parseAvailability(), o.parseLevels(), o.checkNemeses())
+	return o, errors.Join(o.parseRate(), o.parseAvailability(), o.parseLevels(), o.checkNemeses(), o.checkNames())
 }
 
 // validOptions is optionsOf for values that have passed Validate.
@@ -194,17 +204,6 @@ func (o *options) wrong(name, want string) error {
 	return &scenarios.ParamError{Scenario: Name, Name: name, Text: o.Text(name), Want: want}
 }
 
-func (o *options) open() (*program.Program, error) {
-	if o.Text("bin") == "" {
-		return nil, o.wrong("bin", "the program to test; 'simctl maelstrom test' sets it")
-	}
-	p, err := program.Open(o.Text("bin"), o.Bool("lockstep"))
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", o.Text("bin"), err)
-	}
-	return p, nil
-}
-
 // firstVersion reports whether the clients behave as they did before plans recorded their version.
 func (o *options) firstVersion() bool { return o.Int("clients-version") == 1 }
 
@@ -229,13 +228,13 @@ type cluster struct {
 
 	messages     int64 // so far; it numbers them
 	betweenNodes int64 // those of them that involve no client
-	storm        meter
+	loops        loops
 	malformed    *malformedResponse // the first
 }
 
 func build(b *scenarios.Build) {
 	c := &cluster{options: validOptions(b.Values), world: b.World, address: map[string]sim.NodeID{}, ready: map[sim.NodeID]bool{}, retried: map[string]bool{}}
-	c.workload = workloads[c.Choice("workload")](c)
+	c.workload, c.loops = workloads[c.Choice("workload")](c), newLoops()
 	p, _ := c.open() // Validate has opened it
 	node := p.Node(c.args, c.console)
 	var remote []sim.NodeID

@@ -42,6 +42,7 @@ func (s *service) Step(env *sim.Env, _ sim.NodeID, received sim.Message) {
 	response := s.handle(env, m, request)
 	response["in_reply_to"] = request["msg_id"] // null if there is none
 	reply := compose(s.name, m.src, response)
+	reply.depth = m.depth + 1
 	if key, t := canonical(request["key"]), &s.replicas[0]; s.name == "seq-kv" && t.read(key, s.seen[m.src]) != t.read(key, t.state) {
 		reply.remark = "[stale; the latest value is " + brief(t.read(key, t.state)) + "]"
 	}

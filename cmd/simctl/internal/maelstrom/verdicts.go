@@ -9,6 +9,7 @@ import (
 
 	"distsim/checker"
 	"distsim/scenarios"
+	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/transcript/phrase"
 )
@@ -22,17 +23,21 @@ func IsExtra(property string) bool { return strings.HasPrefix(property, extra) }
 // SpeaksForItself reports whether the violation of a property needs no shrinking: its sentence and the
 // node's log say what is wrong.
 func SpeaksForItself(property string) bool {
-	return slices.Contains([]string{protocolProperty, stormProperty, succeedsProperty, "exit", "hang", "panic", "deadlock"}, property)
+	return slices.Contains([]string{protocolProperty, stormProperty, succeedsProperty, "exit", hangProperty, "panic", "deadlock"}, property)
 }
 
 func (c *cluster) judge() ([]checker.Result, error) {
 	if len(c.world.Violations()) > 0 { // the run was stopped, so its last operations say nothing
 		return nil, nil
 	}
+	if c.loops.cut != "" {
+		return []checker.Result{{Property: stormProperty, Verdict: checker.Unknown, Detail: c.loops.cut}}, nil
+	}
 	h := c.world.History()
 	results, err := c.workload.judge(h)
 	succeeds, extras := c.eachSucceeds(h)
 	results = slices.Concat([]checker.Result{succeeds}, results, c.available(h), []checker.Result{c.wellFormed(h)}, extras)
+	results = c.loops.qualify(results)
 	slices.SortStableFunc(results, func(a, b checker.Result) int { return rank(a) - rank(b) })
 	return results, err
 }
@@ -140,6 +145,9 @@ func finals(h []history.Op) (all []*history.Op) {
 func finished(h []history.Op) bool {
 	return slices.ContainsFunc(h, func(op history.Op) bool { return requestOf(&op).Final })
 }
+
+// Target is the node that an operation was sent to.
+func Target(op history.Op) sim.NodeID { return requestOf(&op).target() }
 
 func requestOf(op *history.Op) request { return op.Input.(request) }
 

@@ -22,6 +22,8 @@ type Target struct {
 	Test    bool   // build the package's test binary
 	Tags    string
 	DWARF   bool // for a debugger
+
+	LinkFlags string // as -ldflags takes them
 }
 
 // An Executable is a guest. It stays open until this process ends.
@@ -117,7 +119,9 @@ func (j *job) compile() error {
 	}
 	args = append(args, "-overlay", j.tools.overlay, "-trimpath", "-buildvcs=false", "-race=false", "-o", j.output)
 	if !j.DWARF { // stacks and stalls need none, and it doubles the time to link
-		args = append(args, "-ldflags=-s -w")
+		args = append(args, "-ldflags=-s -w "+j.LinkFlags)
+	} else if j.LinkFlags != "" {
+		args = append(args, "-ldflags="+j.LinkFlags)
 	}
 	args = append(args, "-tags", j.tags())
 	var inspection error

@@ -16,7 +16,7 @@ import (
 )
 
 // openGo builds a folder, or a single file.
-func openGo(path string) (*Program, error) {
+func (s Spec) openGo(path string) (*Program, error) {
 	if runtime.GOOS != "linux" {
 		return nil, ErrGoNeedsLinux
 	}
@@ -24,19 +24,29 @@ func openGo(path string) (*Program, error) {
 	if info, err := os.Stat(path); err == nil && !info.IsDir() {
 		dir, pkg = filepath.Dir(path), filepath.Base(path)
 	}
-	node, digest, err := stdio.Compile(filepath.Base(absolute(path)), absolute(dir), pkg)
+	tags, linkFlags := goFlags(s.Build)
+	node, digest, err := stdio.Compile(stdio.Source{Name: filepath.Base(absolute(path)), Dir: absolute(dir), Package: pkg, Tags: tags, LinkFlags: linkFlags, Env: apply(nil, s.Env)})
 	if err != nil {
 		return nil, fmt.Errorf("cannot build it: %w", err)
 	}
 	version, _ := goCommand(dir, "env", "GOVERSION") // the build has just used that command
-	return &Program{Node: node, Path: path, Runtime: "Go " + strings.TrimPrefix(version, "go"), Digest: digest, Simulated: true}, nil
+	s.Path, s.Dir = path, ""
+	return &Program{Spec: s, Node: node, Runtime: "Go " + strings.TrimPrefix(version, "go"), Digest: digest, Simulated: true,
+		sources: func() []string { return goSources(dir, pkg, tags) }}, nil
+}
+
+// goSources are the files of a package, and of those that it imports from its own module.
+func goSources(dir, pkg, tags string) []string {
+	const files = `{{if and (not .Standard) (or (not .Module) .Module.Main)}}{{range .GoFiles}}{{$.Dir}}/{{.}}{{"\n"}}{{end}}{{end}}`
+	out, _ := goCommand(dir, "list", "-deps", "-tags="+tags, "-f", files, pkg) // it has just been built
+	return strings.Split(out, "\n")
 }
 
 // openGoFile builds the package of a file, or the file alone if its folder holds several programs.
-func openGoFile(file string) (*Program, error) {
-	p, err := openGo(filepath.Dir(file))
+func (s Spec) openGoFile(file string) (*Program, error) {
+	p, err := s.openGo(filepath.Dir(file))
 	if err != nil && strings.Contains(err.Error(), " redeclared in this block") {
-		return openGo(file)
+		return s.openGo(file)
 	}
 	return p, err
 }
@@ -47,22 +57,28 @@ func isGo(f io.ReaderAt) bool {
 }
 
 // openGoExecutable finds the sources of an executable, as a guest must be compiled again.
-func openGoExecutable(path string, f io.ReaderAt) (*Program, error) {
+func (s Spec) openGoExecutable(f io.ReaderAt) (*Program, error) {
 	if runtime.GOOS != "linux" {
-		return openGo(path)
-	}
-	if file := mainFile(f); filepath.IsAbs(file) {
-		if _, err := os.Stat(file); err == nil {
-			return openGoFile(relative(file))
-		}
+		return nil, ErrGoNeedsLinux
 	}
 	info, err := buildinfo.Read(f)
+	if err == nil {
+		s.Build, err = settingsOf(info, f)
+	}
+	if err == nil {
+		err = s.Check()
+	}
 	if err != nil {
 		return nil, err
 	}
-	for _, from := range []string{".", filepath.Dir(path)} {
+	if file := mainFile(f); filepath.IsAbs(file) {
+		if _, err := os.Stat(file); err == nil {
+			return s.openGoFile(relative(file))
+		}
+	}
+	for _, from := range []string{".", filepath.Dir(s.Path)} {
 		if dir, err := goCommand(from, "list", "-f", "{{.Dir}}", "--", info.Path); err == nil && dir != "" {
-			return openGo(relative(dir))
+			return s.openGo(relative(dir))
 		}
 	}
 	return nil, fmt.Errorf("a Go program is compiled again for the simulator, but the sources of this one (package %s) were not found; "+

@@ -2,6 +2,7 @@ package program
 
 import (
 	"bufio"
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -10,6 +11,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"syscall"
 	"time"
 
 	"distsim/internal/guests/stdio"
@@ -25,23 +27,30 @@ const (
 	longestNap = 12 * stdio.Hang        // of real time, for a process that waits where its preamble does not see it
 )
 
+// busyNote begins the line that a preamble logs when a thread has polled for a virtual second.
+const busyNote = "distsim: a thread is in a busy loop"
+
 // A command starts a program behind its preamble.
 type command struct {
 	args, env []string
-	seededEnv func(seed uint64) []string // may be nil
+	inherited []string // the environment that env adds to
+	dir       string
+	seededEnv func(env []string, seed uint64) []string // may be nil
+	dumps     bool                                     // it logs its stacks on SIGQUIT
 }
 
 func (c command) process(args []string, seed uint64) stdio.Process {
-	env := slices.Concat(os.Environ(), c.env, []string{"DISTSIM_LOCKSTEP=" + protocolVersion, fmt.Sprint("DISTSIM_SEED=", seed), "TZ=UTC"})
+	env := slices.Concat(c.inherited, c.env, []string{"DISTSIM_LOCKSTEP=" + protocolVersion, fmt.Sprint("DISTSIM_SEED=", seed), "TZ=UTC"})
 	if c.seededEnv != nil {
-		env = append(env, c.seededEnv(seed)...)
+		env = append(env, c.seededEnv(env, seed)...)
 	}
-	return &lockstep{cmd: &exec.Cmd{Path: c.args[0], Args: slices.Concat(c.args, args), Env: env}}
+	return &lockstep{dumps: c.dumps, cmd: &exec.Cmd{Path: c.args[0], Args: slices.Concat(c.args, args), Env: env, Dir: c.dir}}
 }
 
 // lockstep is a process that takes turns with the simulator. Its output goes to files, so it never waits for a reader.
 type lockstep struct {
 	cmd   *exec.Cmd
+	dumps bool
 	files []*os.File // all that must be closed
 
 	stdin, turns, idle *os.File
@@ -65,6 +74,9 @@ func (p *lockstep) Step(t stdio.Turn) (reply stdio.Reply) {
 		fmt.Fprintf(p.turns, "turn %d %d %d\n", t.Monotonic, t.Wall, p.written) // if it is gone, await says so
 		reply = p.await()
 	}
+	if reply.Hung && p.dumps && p.cmd.Process.Signal(syscall.SIGQUIT) == nil {
+		time.Sleep(3 * patience)
+	}
 	if reply.Hung || reply.Ended != "" {
 		p.stop()
 	}
@@ -72,6 +84,10 @@ func (p *lockstep) Step(t stdio.Turn) (reply stdio.Reply) {
 		reply.Wake = t.Monotonic + int64(100*time.Microsecond)
 	}
 	reply.Output, reply.Log = p.stdout.take(), p.stderr.take()
+	if _, rest, ok := bytes.Cut(reply.Log, []byte(busyNote)); ok {
+		where, _, _ := bytes.Cut(rest, []byte("\n"))
+		reply.Busy, reply.Where = true, string(bytes.TrimSpace(where))
+	}
 	return reply
 }
 

@@ -15,7 +15,7 @@ import (
 )
 
 // openNative runs an executable behind a preloaded library, which the user's C compiler builds once.
-func openNative(path string, r io.ReaderAt) (*Program, error) {
+func (s Spec) openNative(r io.ReaderAt) (*Program, error) {
 	if runtime.GOOS != "linux" {
 		return nil, errors.New("a native program runs only on Linux; build it and run simctl in a Linux container or virtual machine")
 	}
@@ -29,7 +29,7 @@ func openNative(path string, r io.ReaderAt) (*Program, error) {
 	if strings.ContainsAny(library, " :") {
 		return nil, fmt.Errorf("cannot preload %q, as the path has a space or a colon; set XDG_CACHE_HOME to another folder", library)
 	}
-	return adopt(path, "native", []string{path, library}, command{args: []string{absolute(path)}, env: []string{"LD_PRELOAD=" + library}})
+	return s.adopt("native", []string{s.Path}, command{args: []string{absolute(s.Path)}, env: []string{"LD_PRELOAD=" + library}})
 }
 
 // checkPreloadable refuses an executable that would run without the library, or fail to load it.

@@ -1,7 +1,8 @@
 // Package program turns what a user names with --bin into nodes of the simulator. Go programs run as guests.
 // Others run as ordinary processes, behind a preamble that makes them take turns with the simulator.
 //
-// Contents: program.go which kind a file is · golang.go Go · script.go Python and JavaScript · native.go programs
+// Contents: spec.go what selects a program · wrapper.go shell scripts that start one · program.go which kind a file is ·
+// golang.go and settings.go Go · script.go Python and JavaScript · native.go programs
 // that use the C library · lockstep.go the simulator's side of the turns · preamble/ the programs' side.
 package program
 
@@ -25,11 +26,13 @@ import (
 
 // A Program is ready to run.
 type Program struct {
+	Spec      // that opens it again; for a Go executable, Path is the folder of its package
 	Node      stdio.Program
-	Path      string // that opens it again; for a Go executable, the folder of its package
 	Runtime   string // the language, with the version of the toolchain or interpreter
 	Digest    string // of its code
 	Simulated bool   // its files and sockets are simulated too
+
+	sources func() []string // the files with its own code
 }
 
 // ErrGoNeedsLinux is the error for a Go program on another system.
@@ -37,24 +40,22 @@ var ErrGoNeedsLinux = errors.New("a Go program runs only on Linux")
 
 const supported = "a folder with a Go main package, a Python or JavaScript file, or an executable built from Go, Rust or C"
 
-type request struct {
-	path     string
-	lockstep bool
-}
+var opened sync.Map // a Spec as text → func() (*Program, error)
 
-var opened sync.Map // request → func() (*Program, error)
-
-// Open prepares a program once for each process. With lockstep it is any executable that takes turns by itself.
-func Open(path string, lockstep bool) (*Program, error) {
-	r := request{relative(absolute(path)), lockstep}
-	once, _ := opened.LoadOrStore(r, sync.OnceValues(r.open))
+// Open prepares a program once for each process.
+func Open(s Spec) (*Program, error) {
+	s.Path = relative(absolute(s.Path))
+	once, _ := opened.LoadOrStore(fmt.Sprintf("%q %t %q %q %q %q", s.Path, s.Lockstep, s.Env, s.Dir, s.Interpreter, s.Build), sync.OnceValues(s.open))
 	return once.(func() (*Program, error))()
 }
 
-func (r request) open() (*Program, error) {
+func (s Spec) open() (*Program, error) {
+	if err := s.Check(); err != nil {
+		return nil, err
+	}
 	guests.Compiling.Add(1)
 	defer guests.Compiling.Add(-1)
-	info, err := os.Stat(r.path)
+	info, err := os.Stat(s.Path)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, fmt.Errorf("there is no such file or folder; want %s", supported)
@@ -63,16 +64,17 @@ func (r request) open() (*Program, error) {
 	case runtime.GOOS == "windows":
 		return nil, errors.New("programs cannot run on Windows itself; run simctl in WSL")
 	case info.IsDir():
-		return openFolder(r.path)
+		return s.openFolder()
 	case !info.Mode().IsRegular():
 		return nil, fmt.Errorf("it is not a regular file; want %s", supported)
-	case r.lockstep:
-		return adopt(r.path, "lockstep", []string{r.path}, command{args: []string{absolute(r.path)}})
+	case s.Lockstep:
+		return s.adopt("lockstep", []string{s.Path}, command{args: []string{absolute(s.Path)}})
 	}
-	return openFile(r.path)
+	return s.openFile()
 }
 
-func openFile(path string) (*Program, error) {
+func (s Spec) openFile() (*Program, error) {
+	path := s.Path
 	f, err := os.Open(path)
 	if err != nil {
 		return nil, err
@@ -81,16 +83,19 @@ func openFile(path string) (*Program, error) {
 	head := make([]byte, 512)
 	n, _ := f.Read(head) // an empty file is refused below
 	head = head[:n]
-	if s, ok := scriptOf(path, head); ok {
-		return s.open(path)
+	if len(s.Interpreter) > 0 {
+		head = []byte("#!" + filepath.Base(s.Interpreter[0]))
+	}
+	if language, ok := scriptOf(path, head); ok {
+		return language.open(s)
 	}
 	switch first, _, _ := bytes.Cut(head, []byte("\n")); {
 	case filepath.Ext(path) == ".go":
-		return openGoFile(path)
+		return s.openGoFile(path)
 	case isGo(f):
-		return openGoExecutable(path, f)
+		return s.openGoExecutable(f)
 	case bytes.HasPrefix(head, []byte("\x7fELF")) || bytes.HasPrefix(head, []byte("\xcf\xfa\xed\xfe")): // or Mach-O
-		return openNative(path, f)
+		return s.openNative(f)
 	case bytes.HasPrefix(head, []byte("#!")):
 		return nil, fmt.Errorf("it is a script for %.80q, whose time and threads cannot be controlled; if it only starts another program, name that one: %s",
 			bytes.TrimSpace(first[2:]), supported)
@@ -98,9 +103,10 @@ func openFile(path string) (*Program, error) {
 	return nil, fmt.Errorf("it is not a kind of program that can be run deterministically; want %s", supported)
 }
 
-func openFolder(dir string) (*Program, error) {
+func (s Spec) openFolder() (*Program, error) {
+	dir := s.Path
 	if files, _ := fs.Glob(os.DirFS(dir), "*.go"); len(files) > 0 {
-		return openGo(dir)
+		return s.openGo(dir)
 	}
 	if _, err := os.Stat(filepath.Join(dir, "Cargo.toml")); err == nil {
 		return nil, errors.New("it is a Rust crate; run cargo build, and name the executable in target/debug")
@@ -109,7 +115,7 @@ func openFolder(dir string) (*Program, error) {
 }
 
 // adopt makes a Program of a command. Its digest covers the runtime and some files.
-func adopt(path, runtime string, files []string, c command) (*Program, error) {
+func (s Spec) adopt(runtime string, files []string, c command) (*Program, error) {
 	h := sha256.New()
 	io.WriteString(h, runtime)
 	for _, name := range files {
@@ -123,7 +129,8 @@ func adopt(path, runtime string, files []string, c command) (*Program, error) {
 		}
 	}
 	digest := fmt.Sprintf("%x", h.Sum(nil)[:16])
-	return &Program{Node: stdio.Adopt(filepath.Base(path), digest, c.process), Path: path, Runtime: runtime, Digest: digest}, nil
+	c.inherited, c.dir = apply(os.Environ(), s.Env), s.Dir
+	return &Program{Spec: s, Node: stdio.Adopt(filepath.Base(s.Path), digest, c.process), Runtime: runtime, Digest: digest, sources: func() []string { return files }}, nil
 }
 
 func absolute(path string) string {

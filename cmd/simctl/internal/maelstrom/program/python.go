@@ -2,9 +2,8 @@ package program
 
 import (
 	"fmt"
-	"os"
 	"regexp"
-	"strconv"
+	"slices"
 )
 
 var python = script{
@@ -15,6 +14,7 @@ var python = script{
 	preamble:    "lockstep.py",
 	flags:       []string{"-S", "-c", pythonLoader},
 	seededEnv:   pythonHashSeed,
+	dumps:       true,
 }
 
 // pythonLoader imports the preamble, since the interpreter caches the bytecode of a module but not that of a script.
@@ -27,9 +27,11 @@ sys.dont_write_bytecode = setting
 del sys.path[0], sys.argv[:2], sys.modules['lockstep']
 lockstep.main()`
 
+var fixedHashes = regexp.MustCompile(`^PYTHONHASHSEED=\d+$`)
+
 // pythonHashSeed makes each process hash strings differently, as under Maelstrom, unless the user has fixed the hashes.
-func pythonHashSeed(seed uint64) []string {
-	if _, err := strconv.ParseUint(os.Getenv("PYTHONHASHSEED"), 10, 32); err == nil {
+func pythonHashSeed(env []string, seed uint64) []string {
+	if slices.ContainsFunc(env, fixedHashes.MatchString) {
 		return nil
 	}
 	return []string{fmt.Sprint("PYTHONHASHSEED=", uint32(seed))}

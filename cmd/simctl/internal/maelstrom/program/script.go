@@ -20,7 +20,8 @@ type script struct {
 	preamble    string
 	flags       []string // before the path of the preamble
 	env         []string
-	seededEnv   func(seed uint64) []string // may be nil
+	seededEnv   func(env []string, seed uint64) []string // may be nil
+	dumps       bool                                     // see command
 }
 
 var scripts = []script{python, javaScript}
@@ -31,8 +32,7 @@ func scriptOf(path string, head []byte) (script, bool) {
 	if line, ok := strings.CutPrefix(string(first), "#!"); ok {
 		words := strings.Fields(line)
 		for at, word := range words {
-			if i := slices.IndexFunc(scripts, func(s script) bool { return s.shebang.MatchString(filepath.Base(word)) }); i >= 0 {
-				s := scripts[i]
+			if s, ok := scriptFor(word); ok {
 				s.interpreter, s.flags = word, slices.Concat(words[at+1:], s.flags)
 				return s, true
 			}
@@ -46,7 +46,21 @@ func scriptOf(path string, head []byte) (script, bool) {
 	return script{}, false
 }
 
-func (s script) open(path string) (*Program, error) {
+// scriptFor finds the language of an interpreter.
+func scriptFor(interpreter string) (script, bool) {
+	for _, s := range scripts {
+		if s.shebang.MatchString(filepath.Base(interpreter)) {
+			return s, true
+		}
+	}
+	return script{}, false
+}
+
+func (s script) open(spec Spec) (*Program, error) {
+	path := spec.Path
+	if len(spec.Interpreter) > 0 {
+		s.interpreter, s.flags = spec.Interpreter[0], slices.Concat(spec.Interpreter[1:], s.flags)
+	}
 	// Asking for the executable skips the slow wrappers of version managers.
 	out, err := exec.Command(s.interpreter, s.probe...).Output()
 	executable, version, ok := strings.Cut(strings.TrimSpace(string(out)), "\n")
@@ -58,7 +72,7 @@ func (s script) open(path string) (*Program, error) {
 		return nil, err
 	}
 	args := slices.Concat([]string{executable}, s.flags, []string{preamble, absolute(path)})
-	return adopt(path, version, append(s.sources(path), preamble), command{args: args, env: s.env, seededEnv: s.seededEnv})
+	return spec.adopt(version, s.sources(path), command{args: args, env: s.env, seededEnv: s.seededEnv, dumps: s.dumps})
 }
 
 // sources are a script and the files of its language beside it, which it may import.

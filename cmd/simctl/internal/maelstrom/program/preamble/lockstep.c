@@ -98,6 +98,7 @@ struct thread {
 	struct wait wait; // zero if it can run
 	int baton;        // a futex
 	int polls;        // see note_polls
+	int naps;         // in a row, because it polls
 	int exit_rounds;  // see end_thread
 	pid_t tid;        // as the program sees it
 	pthread_t id;
@@ -152,7 +153,7 @@ static bool block(struct wait w) {
 		pass_baton(next);
 		take_baton();
 	}
-	if (turns != turn) self->polls = 0;
+	if (turns != turn) self->polls = self->naps = 0;
 	bool woken = self->wait.woken;
 	self->wait = (struct wait){0};
 	errno = saved;
@@ -162,12 +163,20 @@ static bool block(struct wait w) {
 static void reschedule(void) { block((struct wait){0}); }
 
 // note_polls counts calls that a busy loop may repeat. A thread that makes too many in one turn is parked for a
-// millisecond, and gets a tenth of the allowance until it waits by itself.
+// millisecond, and gets a tenth of the allowance until it waits by itself. After a second of that it is in a busy loop,
+// which the simulator learns from the log. A crowd of polling threads gets fewer turns, and little of the allowance.
 static void note_polls(int weight) {
-	enum { ALLOWANCE = 1000 };
+	enum { ALLOWANCE = 1000, BUSY = 1000, CROWD = 4 };
+	static int napping;
 	if ((self->polls += weight) < ALLOWANCE) return;
-	block((struct wait){.until = now + MILLISECOND});
-	self->polls = ALLOWANCE - ALLOWANCE / 10;
+	bool crowded = ++napping >= CROWD;
+	nanos length = crowded ? 10 * MILLISECOND : MILLISECOND;
+	int naps = self->naps + length / MILLISECOND;
+	static const char note[] = "distsim: a thread is in a busy loop\n";
+	if (self->naps < BUSY && naps >= BUSY) KERNEL(write, 2, note, sizeof note - 1);
+	block((struct wait){.until = now + length - (crowded ? now % length : 0)});
+	napping--;
+	self->polls = ALLOWANCE - (crowded ? 2 : ALLOWANCE / 10), self->naps = naps;
 }
 
 // await is block for a call of the program. One that cannot wait is a poll.

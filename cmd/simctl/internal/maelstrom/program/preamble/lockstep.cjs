@@ -49,6 +49,20 @@ function beginTurn() {
   received = Number(input);
 }
 
+// Busy loops
+
+const BUSY = 1000 * MILLISECOND; // of polling without a wait
+let lastWait = 0;
+let busyLogged = false;
+
+// notePoll logs the stack of a program that has polled for too long. The simulator knows the first line.
+function notePoll() {
+  if (busyLogged || now - lastWait < BUSY) return;
+  busyLogged = true;
+  const places = new Error().stack.split('\n').slice(1).filter(line => !line.includes(__filename) && !line.includes('node:'));
+  real.writeSync(2, `distsim: a thread is in a busy loop ${places.map(line => line.trim().replace(/(file:)?\/.*\//, '')).join('\n  ')}\n`);
+}
+
 // endTurn blocks until the next turn: at the time wake, or earlier.
 function endTurn(wake = Infinity) {
   real.writeSync(IDLE, `idle ${wake === Infinity ? 0 : origin + BigInt(Math.ceil(wake))}\n`);
@@ -69,7 +83,10 @@ function quit(status) {
 // readClock lets the simulator catch up with a program that spins on a clock.
 function readClock() {
   now += CLOCK_READ;
-  if (now - turnTime > MILLISECOND) sleepUntil(now);
+  if (now - turnTime > MILLISECOND) {
+    notePoll();
+    sleepUntil(now);
+  }
   return now;
 }
 
@@ -93,6 +110,7 @@ function replaceClocks() {
   wrap(Atomics, 'wait', (wait, array, index, value, timeout = Infinity) => {
     const result = wait(array, index, value, 0); // no other thread exists that could notify
     if (result === 'timed-out') sleepUntil(now + timeout * MILLISECOND);
+    lastWait = now;
     return result;
   });
 }
@@ -126,6 +144,7 @@ class Immediate extends Task {
   constructor(callback, args) {
     super(callback, args);
     immediates.add(this);
+    notePoll();
   }
 
   close() { immediates.delete(this); }
@@ -250,6 +269,7 @@ function replaceStdin() {
   wrap(fs, 'readSync', (read, fd, ...args) => {
     if (!isStdin(fd)) return read(fd, ...args);
     while (consumed === received) endTurn();
+    lastWait = now;
     const length = read(fd, ...args);
     consumed += length;
     return length;
@@ -368,8 +388,10 @@ function* tasks() {
   for (let rounds = 0; alive(); rounds = immediates.size > 0 ? rounds + 1 : 0) {
     const due = timeouts[0]?.due ?? Infinity;
     if (!readable() && due > now) {
-      if (immediates.size === 0) endTurn(due);
-      else if (rounds >= FREE_ROUNDS) endTurn(Math.min(due, now + MILLISECOND));
+      if (immediates.size === 0) {
+        endTurn(due);
+        lastWait = now;
+      } else if (rounds >= FREE_ROUNDS) endTurn(Math.min(due, now + MILLISECOND));
     }
     for (const start = now; timeouts[0]?.due <= start;) yield () => timeouts[0].run();
     if (readable()) {

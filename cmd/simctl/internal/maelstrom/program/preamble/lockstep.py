@@ -10,6 +10,7 @@ import _random
 import _signal
 import _thread
 import builtins
+import faulthandler
 import gc
 import io
 import os
@@ -35,6 +36,8 @@ TURNS, IDLE = 3, 4  # the descriptors of the protocol
 MICROSECOND, MILLISECOND, SECOND, NEVER = 10**3, 10**6, 10**9, 2**62
 BUDGET = 500  # of clock reads and lock operations; a thread that exceeds it in one turn is polling
 EMPTY_POLL = 20  # what a poll that finds nothing costs of it
+BUSY = 200  # naps in a row, which take about a second, after which a thread is in a busy loop
+CROWD = 4  # polling threads, from which on they share their turns and get little of the budget
 
 entropy = _random.Random(int(os.environ["DISTSIM_SEED"]))  # for the program
 chance = _random.Random(entropy.getrandbits(64))  # for the scheduler
@@ -50,6 +53,7 @@ runnable = []
 alarms = []  # a heap of (deadline, ident, thread); an entry is stale unless it is the thread's alarm
 watchers = {}  # blocked thread → function that reports whether it can go on
 effort = {}  # thread → what it has spent of BUDGET
+napping = set()  # threads that are parked because they poll
 exiting = []  # functions that wait until an ended thread has left the interpreter
 
 
@@ -130,11 +134,30 @@ def spend(cost):
     effort[thread] = spent = effort.get(thread, 0) + cost
     if spent > BUDGET and not sys.is_finalizing():
         naps, seen = thread.naps, received
-        block(now + min(1 + naps // 20, 10) * MILLISECOND, lambda: received != seen)
+        if naps == BUSY:
+            log_busy_loop()
+        napping.add(thread)
+        crowded = len(napping) >= CROWD
+        length = min(1 + naps // 20, 10) * MILLISECOND
+        block(now + length - (now % length if crowded else 0), lambda: received != seen)
+        napping.remove(thread)
         thread.naps = naps + 1
+        if crowded:
+            effort[thread] = BUDGET - 4
     if uncollected > 2000:  # automatic collections would run finalizers at times that depend on cached bytecode
         uncollected = 0
         gc.collect()
+
+
+def log_busy_loop():
+    """Logs the stack of the current thread, the innermost frame first. The simulator knows the first line."""
+    frame, places = sys._getframe(), []
+    while frame:
+        code = frame.f_code
+        if frame.f_globals is not globals() and code.co_filename != "<string>":
+            places.append(f"at {os.path.basename(code.co_filename)}:{frame.f_lineno} in {code.co_name}")
+        frame = frame.f_back
+    os.write(2, ("distsim: a thread is in a busy loop " + "\n  ".join(places[:8]) + "\n").encode())
 
 
 def after(seconds):
@@ -576,5 +599,6 @@ def main():
     sys.modules.update(_asyncio=None, _queue=None, _uuid=None)  # the library has versions of these in Python
     sys.meta_path.insert(0, Patcher)
     sys.addaudithook(audit)
+    faulthandler.register(_signal.SIGQUIT, 2)  # the simulator asks for the stacks of a process that hangs
     site.main()
     run_script(sys.argv[0])

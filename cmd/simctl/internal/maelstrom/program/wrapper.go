@@ -1,0 +1,182 @@
+package program
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+)
+
+// wrapperLimit is how long a shell script may take to start its program. It may build it first.
+const wrapperLimit = 10 * time.Minute
+
+var (
+	shellLine  = regexp.MustCompile(`^#!\s*(\S*/env\s+(-S\s+)?)?(\S*/)?(sh|bash|dash|ash|ksh|zsh)\b`)
+	assignment = regexp.MustCompile(`^[A-Za-z_]\w*=`)
+	bashSource = regexp.MustCompile(`\$\{BASH_SOURCE(\[0\])?|\$BASH_SOURCE`)
+
+	// lastCommand ends where the last simple command of a script begins, after its assignments.
+	lastCommand = regexp.MustCompile(`^(?:(?:` + shellText + `|;|&&)*(?:;|&&))?\s*(?:[A-Za-z_]\w*=(?:` + shellQuoted + `|[^\s'";&|])*\s+)*`)
+	pipeline    = regexp.MustCompile(`^(?:` + shellText + `|>&)*[|&]`)
+	blockEnd    = regexp.MustCompile(`^(fi|esac|done|exec|\}|\))(\s|$)`)
+)
+
+const (
+	shellQuoted = `'[^']*'|"(?:\$\([^()]*\)|[^"])*"|\$\([^()]*\)`
+	shellText   = shellQuoted + `|[^'";&|]`
+)
+
+// report replaces the shell's exec. It writes the working directory, the number of
+// words, the words and the environment to descriptor 9, each with a zero byte after it.
+const report = `distsim_exec() { [ $# = 0 ] && return; { printf '%s\0' "$PWD" $# "$@"; /usr/bin/env -0; } >&9; exit 0; }; ` +
+	`[ -n "${BASH_VERSION-}" ] && shopt -s expand_aliases; alias exec=distsim_exec`
+
+// Unwrap runs a shell script up to its last command, and returns the program that this would start, with its
+// arguments. Anything but a shell script is returned as it is.
+func Unwrap(s Spec, args []string) (Spec, []string, error) {
+	for range 4 { // one may start another
+		info, err := os.Stat(s.Path)
+		if s.Lockstep || err != nil || !info.Mode().IsRegular() || info.Size() > 1<<20 {
+			break
+		}
+		text, _ := os.ReadFile(s.Path) // Open reports the error
+		if !shellLine.Match(text) && (filepath.Ext(s.Path) != ".sh" || bytes.HasPrefix(text, []byte("#!"))) {
+			break
+		}
+		if s, args, err = unwrap(s, string(text), args); err != nil {
+			return s, nil, fmt.Errorf("%w; a shell script must end by starting %s", err, supported)
+		}
+	}
+	return s, args, nil
+}
+
+func unwrap(s Spec, text string, args []string) (Spec, []string, error) {
+	shell := []string{"sh"}
+	if first, rest, _ := strings.Cut(text, "\n"); strings.HasPrefix(first, "#!") {
+		shell, text = strings.Fields(first[2:]), rest
+	}
+	text, err := endWithExec(bashSource.ReplaceAllStringFunc(text, func(name string) string { return name[:strings.Index(name, "B")] + "0" }))
+	if err != nil {
+		return s, nil, err
+	}
+	out, err := anonymousFile()
+	if err != nil {
+		return s, nil, err
+	}
+	defer out.Close()
+	ctx, cancel := context.WithTimeout(context.Background(), wrapperLimit)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, shell[0], slices.Concat(shell[1:], []string{"-c", report + "\n" + text, absolute(s.Path)}, args)...)
+	var log bytes.Buffer
+	cmd.Dir, cmd.Env, cmd.Stderr, cmd.WaitDelay = s.Dir, apply(os.Environ(), s.Env), &log, time.Second
+	cmd.ExtraFiles = append(make([]*os.File, 6), out)
+	if err := cmd.Run(); cmd.ProcessState == nil {
+		return s, nil, err
+	}
+	parts := strings.Split(string((&spool{file: out}).take()), "\x00")
+	var n int
+	if _, noReport := fmt.Sscan(parts[min(1, len(parts)-1)], &n); noReport != nil || len(parts) < 3+n {
+		return s, nil, errors.New(strings.TrimSuffix(fmt.Sprintf("the script ended (%v) before its last command: %s", cmd.ProcessState, bytes.TrimSpace(log.Bytes())), ": "))
+	}
+	return started(parts[0], parts[2:2+n], parts[2+n:len(parts)-1])
+}
+
+// endWithExec puts exec before the last command of a script.
+func endWithExec(text string) (string, error) {
+	lines := strings.Split(strings.ReplaceAll(text, "\\\n", " "), "\n")
+	for i, line := range slices.Backward(lines) {
+		if line = strings.TrimRight(strings.TrimSpace(line), ";"); line == "" || line[0] == '#' || strings.HasPrefix(line, "exit") {
+			continue
+		}
+		at := len(lastCommand.FindString(line))
+		if pipeline.MatchString(strings.ReplaceAll(line[at:], ">&", ">")) {
+			return "", fmt.Errorf("its last command, %s, has a pipe or runs in the background", line)
+		}
+		if !blockEnd.MatchString(line[at:]) {
+			lines[i] = line[:at] + "exec " + line[at:]
+		}
+		break
+	}
+	return strings.Join(lines, "\n"), nil
+}
+
+// started is the Spec and the arguments of a command that a shell would start in a folder, with an environment.
+func started(dir string, words, env []string) (s Spec, args []string, err error) {
+	for len(words) > 1 && (filepath.Base(words[0]) == "env" || assignment.MatchString(words[0])) {
+		if assignment.MatchString(words[0]) {
+			env = apply(env, words[:1])
+		}
+		words = words[1:]
+	}
+	in := func(path string) string {
+		if filepath.IsAbs(path) {
+			return relative(path)
+		}
+		return relative(filepath.Join(dir, path))
+	}
+	if s.Env = changes(os.Environ(), env); in(".") != "." {
+		s.Dir = in(".")
+	}
+	command := words[0]
+	if strings.Contains(command, "/") {
+		command = absolute(in(command))
+	} else if command = lookPath(command, env); command == "" {
+		return s, nil, fmt.Errorf("its last command, %s, was not found", words[0])
+	}
+	operand := 1 + slices.IndexFunc(words[1:], func(word string) bool { return !strings.HasPrefix(word, "-") })
+	_, interprets := scriptFor(command)
+	switch {
+	case interprets && operand > 0 && !slices.ContainsFunc(words[1:operand], func(w string) bool { return slices.Contains([]string{"-m", "-c", "-e", "-r", "-X", "-W"}, w) }):
+		if command == lookPath(words[0], os.Environ()) {
+			command = words[0]
+		}
+		s.Path, s.Interpreter = in(words[operand]), append([]string{command}, words[1:operand]...)
+		return s, words[operand+1:], nil
+	case len(words) > 2 && words[0] == "go" && words[1] == "run" && !strings.HasPrefix(words[2], "-"):
+		s.Path = in(words[2])
+		return s, words[3:], nil
+	case interprets || !strings.Contains(words[0], "/") && slices.Contains(launchers, words[0]):
+		return s, nil, fmt.Errorf("its last command, %s, does not name the program's file", strings.Join(words, " "))
+	}
+	s.Path = relative(command)
+	return s, words[1:], nil
+}
+
+// launchers are native programs that start or interpret others, whose time and threads they do not pass on.
+var launchers = strings.Fields("go cargo java ruby perl bun deno npm npx uv poetry dotnet bb clojure sh bash make docker")
+
+func lookPath(name string, env []string) string {
+	for _, entry := range env {
+		if list, ok := strings.CutPrefix(entry, "PATH="); ok {
+			for _, dir := range filepath.SplitList(list) {
+				if path, err := exec.LookPath(filepath.Join(absolute(dir), name)); err == nil {
+					return path
+				}
+			}
+		}
+	}
+	return ""
+}
+
+// changes lead from one environment to another, but for the variables that a shell keeps for itself.
+func changes(from, to []string) (all []string) {
+	for _, entry := range from {
+		if !slices.ContainsFunc(to, func(e string) bool { return nameOf(e) == nameOf(entry) }) && assignment.MatchString(entry) {
+			all = append(all, nameOf(entry))
+		}
+	}
+	for _, entry := range to {
+		if !slices.Contains(from, entry) && variable.MatchString(entry) {
+			all = append(all, entry)
+		}
+	}
+	slices.Sort(all)
+	return slices.DeleteFunc(all, func(e string) bool { return slices.Contains([]string{"_", "PWD", "OLDPWD", "SHLVL", "PS1"}, nameOf(e)) })
+}
