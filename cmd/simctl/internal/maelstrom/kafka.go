@@ -98,7 +98,7 @@ func (w *logs) perform(c *client, r request) (any, error) {
 	var err error
 	switch {
 	case r.Final:
-		result.Messages = w.pollToEnd(c, r)
+		result.Messages, err = w.pollToEnd(c, r)
 	case r.Type == "poll":
 		result.Messages, err = poll(c, r, r.Offsets)
 		me.commit = highestOffsets(result.Messages)
@@ -134,13 +134,15 @@ func (me *consumer) assign(keys []string) {
 
 // pollToEnd polls all keys in one request and commits, until it has reached the end of each or its time is over.
 // After an error it repeats the poll, so that only a lasting one hides messages.
-func (w *logs) pollToEnd(c *client, r request) (all []ops.KafkaMessage) {
-	next, ends := byKey(r.Offsets), maps.Clone(w.last)
+func (w *logs) pollToEnd(c *client, r request) (all []ops.KafkaMessage, err error) {
+	next, ends, answered := byKey(r.Offsets), maps.Clone(w.last), false
 	defer func(usual time.Duration) { c.timeout = usual }(c.timeout)
 	for deadline := c.Elapsed() + finalPolling; len(ends) > 0 && c.Elapsed() < deadline; {
 		c.timeout = max(deadline-c.Elapsed(), time.Second)
 		step := "poll"
-		messages, err := poll(c, r, sortedOffsets(next))
+		var messages []ops.KafkaMessage
+		messages, err = poll(c, r, sortedOffsets(next))
+		answered = answered || err == nil
 		highest := highestOffsets(messages)
 		if len(highest) > 0 {
 			step = "commit_offsets"
@@ -158,7 +160,10 @@ func (w *logs) pollToEnd(c *client, r request) (all []ops.KafkaMessage) {
 			c.Sleep(finalPause)
 		}
 	}
-	return all
+	if answered {
+		err = nil
+	}
+	return all, err
 }
 
 func highestOffsets(messages []ops.KafkaMessage) map[string]int64 {

@@ -22,6 +22,7 @@ const manyTries = 50
 // A failing type of request has never succeeded.
 type failing struct {
 	first       *history.Op
+	malformed   *history.Op // the first with a malformed response
 	tries       int
 	conditional bool // some try was refused because of a key's value
 }
@@ -36,6 +37,9 @@ func failingTypes(h []history.Op) (all []*failing) {
 		}
 		f := byType[t]
 		f.tries, succeeded[t] = f.tries+1, succeeded[t] || h[i].Outcome == history.OK
+		if f.malformed == nil && strings.HasPrefix(h[i].Note, new(malformedResponse).Error()) {
+			f.malformed = &h[i]
+		}
 		f.conditional = f.conditional || h[i].Outcome == history.Failed && (hasCode(&h[i], keyDoesNotExist) || hasCode(&h[i], preconditionFailed))
 	}
 	return slices.DeleteFunc(all, func(f *failing) bool { return succeeded[requestOf(f.first).Type] })
@@ -81,7 +85,11 @@ func (c *cluster) eachSucceeds(h []history.Op) (required checker.Result, extras 
 		if retried {
 			detail += ", nor when it was tried again at the end"
 		}
-		detail += "; the first got " + why(f.first)
+		if f.malformed == nil || f.malformed == f.first {
+			detail += "; the first got " + why(f.first)
+		} else {
+			detail += "; one got " + why(f.malformed)
+		}
 		switch {
 		case succeeded:
 		case t == "list_committed_offsets":

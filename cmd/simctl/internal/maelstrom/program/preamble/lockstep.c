@@ -164,9 +164,9 @@ static void reschedule(void) { block((struct wait){0}); }
 
 // note_polls counts calls that a busy loop may repeat. A thread that makes too many in one turn is parked for a
 // millisecond, and gets a tenth of the allowance until it waits by itself. After a second of that it is in a busy loop,
-// which the simulator learns from the log. A crowd of polling threads gets fewer turns, and little of the allowance.
+// which the simulator learns from the log. A crowd of polling threads gets fewer turns.
 static void note_polls(int weight) {
-	enum { ALLOWANCE = 1000, BUSY = 1000, CROWD = 4 };
+	enum { ALLOWANCE = 1000, BUSY = 1000, CROWD = 8 };
 	static int napping;
 	if ((self->polls += weight) < ALLOWANCE) return;
 	bool crowded = ++napping >= CROWD;
@@ -176,7 +176,7 @@ static void note_polls(int weight) {
 	if (self->naps < BUSY && naps >= BUSY) KERNEL(write, 2, note, sizeof note - 1);
 	block((struct wait){.until = now + length - (crowded ? now % length : 0)});
 	napping--;
-	self->polls = ALLOWANCE - (crowded ? 2 : ALLOWANCE / 10), self->naps = naps;
+	self->polls = ALLOWANCE - ALLOWANCE / 10, self->naps = naps;
 }
 
 // await is block for a call of the program. One that cannot wait is a poll.

@@ -36,8 +36,7 @@ TURNS, IDLE = 3, 4  # the descriptors of the protocol
 MICROSECOND, MILLISECOND, SECOND, NEVER = 10**3, 10**6, 10**9, 2**62
 BUDGET = 500  # of clock reads and lock operations; a thread that exceeds it in one turn is polling
 EMPTY_POLL = 20  # what a poll that finds nothing costs of it
-BUSY = 200  # naps in a row, which take about a second, after which a thread is in a busy loop
-CROWD = 4  # polling threads, from which on they share their turns and get little of the budget
+CROWD = 8  # polling threads, from which on they share two budgets and are parked for longer
 
 entropy = _random.Random(int(os.environ["DISTSIM_SEED"]))  # for the program
 chance = _random.Random(entropy.getrandbits(64))  # for the scheduler
@@ -53,7 +52,9 @@ runnable = []
 alarms = []  # a heap of (deadline, ident, thread); an entry is stale unless it is the thread's alarm
 watchers = {}  # blocked thread → function that reports whether it can go on
 effort = {}  # thread → what it has spent of BUDGET
-napping = set()  # threads that are parked because they poll
+pollers = set()  # threads that have not waited since they polled, but for each other
+polling_since = polling_until = 0  # some thread has been parked all that time because it polls
+busy_logged = False
 exiting = []  # functions that wait until an ended thread has left the interpreter
 
 
@@ -106,10 +107,12 @@ def hand_over():
     current.baton.release()
 
 
-def block(deadline=NEVER, ready=None):
+def block(deadline=NEVER, ready=None, polls=False):
     """Suspends the current thread until it is woken, the deadline passes or ready() is true."""
     thread = current
     thread.blocked, thread.naps = True, 0
+    if not polls:
+        pollers.discard(thread)
     if deadline < NEVER:
         thread.alarm = (deadline, thread.ident, thread)
         heappush(alarms, thread.alarm)
@@ -128,25 +131,35 @@ def give_way():
 
 
 def spend(cost):
-    """Parks a thread that polls, until there is input or for 1 to 10 ms: the longer it has polled, the longer."""
+    """Parks the current thread if it polls."""
     global uncollected
-    thread = current
-    effort[thread] = spent = effort.get(thread, 0) + cost
-    if spent > BUDGET and not sys.is_finalizing():
-        naps, seen = thread.naps, received
-        if naps == BUSY:
-            log_busy_loop()
-        napping.add(thread)
-        crowded = len(napping) >= CROWD
-        length = min(1 + naps // 20, 10) * MILLISECOND
-        block(now + length - (now % length if crowded else 0), lambda: received != seen)
-        napping.remove(thread)
-        thread.naps = naps + 1
-        if crowded:
-            effort[thread] = BUDGET - 4
+    effort[current] = spent = effort.get(current, 0) + cost
+    budget = 2 * BUDGET // len(pollers) if len(pollers) >= CROWD and current in pollers else BUDGET
+    if spent > budget and not sys.is_finalizing():
+        nap()
     if uncollected > 2000:  # automatic collections would run finalizers at times that depend on cached bytecode
         uncollected = 0
         gc.collect()
+
+
+def nap():
+    """Parks a thread until there is input or for 1 to 10 ms: the longer it has polled, the longer."""
+    global polling_since, polling_until, busy_logged
+    thread, naps, seen = current, current.naps, received
+    pollers.update([thread], (other for other, spent in effort.items() if spent > BUDGET // 2 and other in runnable))
+    if now > polling_until + MILLISECOND:
+        polling_since = now
+    busy = now - polling_since > SECOND
+    if busy and not busy_logged:
+        busy_logged = True
+        log_busy_loop()
+    length = (10 if busy else min(1 + naps // 20, 10)) * MILLISECOND
+    if len(pollers) >= CROWD:
+        length = len(pollers) * MILLISECOND
+        length -= now % length  # so they share their turns
+    polling_until = max(polling_until, now + length)
+    block(now + length, lambda: received != seen, polls=True)
+    thread.naps = naps + 1
 
 
 def log_busy_loop():
@@ -220,6 +233,7 @@ class Thread:
             sys.excepthook(*sys.exc_info())
         self._set_done()
         del threads[self.ident]
+        pollers.discard(self)
         exiting.append(self.real_join)
         hand_over()
 
@@ -276,7 +290,7 @@ class Lock:
             deadline = after(None if timeout == -1 else timeout)
             self._waiters.append(current)
             while self._held and now < deadline:
-                block(deadline)
+                block(deadline, polls=now < polling_until)
             self._waiters.remove(current)
         was_free, self._held = not self._held, True
         return was_free

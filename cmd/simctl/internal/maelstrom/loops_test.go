@@ -1,0 +1,49 @@
+package maelstrom_test
+
+import (
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"distsim/sim/simtest/sweep"
+)
+
+func looping(loop, flags string) solution {
+	return solution{bin: "testdata/maelstrom/quirks/loops.py", flags: "-w echo --node-count 2 --time-limit 5 --rate 10 " + flags, args: []string{loop}}
+}
+
+func TestOnlyGrowthIsAStorm(t *testing.T) {
+	needs(t, "python3")
+	for loop, want := range map[string]string{
+		"ping-once": "",
+		"ping-each": "^message-storm: .*the type ping.* the number in flight has risen",
+		"branching": "^message-storm: .*the type ping.* several others",
+		"tick":      "^message-storm undecided: the run was cut short .*the type tick",
+	} {
+		if run := looping(loop, "").finds(t, want); run.Report.Events > 100_000 {
+			t.Errorf("%s took %d events", loop, run.Report.Events)
+		}
+	}
+}
+
+func TestAThreadThatPollsIsNamed(t *testing.T) {
+	needs(t, "python3")
+	looping("spin", "--time-limit 1").finds(t, `^hang: .* a thread of n\d is in a busy loop that never waits at loops.py:\d+ in spin`)
+	if out := looping("spin-aside", "--node-count 1 --time-limit 3").passes(t, 1, 1); !strings.Contains(out, "busy loop that never waits at loops.py:") {
+		t.Errorf("the report does not name the loop:\n%s", out)
+	}
+}
+
+func TestSweepBusyLoopsOfOtherLanguagesAreHangs(t *testing.T) {
+	sweep.Turn(t, 3)
+	needs(t, "python3", "node", "cc")
+	native := filepath.Join(t.TempDir(), "spin")
+	if out, err := exec.Command("cc", "-pthread", "-o", native, root+"/testdata/maelstrom/quirks/spin.c").CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+	const flags = "--time-limit 1"
+	solution{challenge: "1", flags: flags, bin: native}.fails(t, false, "violates hang", "busy loop")
+	solution{challenge: "1", flags: flags, bin: "testdata/maelstrom/quirks/spin.cjs"}.fails(t, false, "violates hang", "at awaitReady (spin.cjs:")
+	looping("compute", "--node-count 1").fails(t, false, "violates hang", `loops.py", line `)
+}
