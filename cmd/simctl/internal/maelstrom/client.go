@@ -123,7 +123,7 @@ func (c *client) sleepUntil(t time.Duration) {
 }
 
 func (c *client) invoke(r request) {
-	if r.Reconnect {
+	if r.reconnects() {
 		c.reconnect()
 	}
 	op := c.Invoke(c.op, r)

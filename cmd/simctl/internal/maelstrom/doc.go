@@ -2,8 +2,9 @@
 // solutions of Gossip Glomers, as a scenario. Its protocol, services, workloads and verdicts follow Maelstrom's
 // documentation and sources. Properties whose names begin with "extra/" are checks that Maelstrom lacks.
 //
-// Contents: scenario.go parameters and the world · nemesis.go faults · message.go lines as messages · node.go a
-// program's streams · services.go lin-kv and the others · request.go operations · client.go who sends them ·
-// verdicts.go what all workloads check · echo.go, set.go, topology.go, counter.go, kv.go, kafka.go, txn.go, keys.go
-// the workloads · package program how each language runs.
+// Contents: scenario.go parameters and the world · launch.go which program runs, and the names of nodes · nemesis.go
+// faults · message.go lines as messages · node.go a program's streams · loops.go work that never ends · services.go
+// lin-kv and the others · request.go operations · client.go who sends them · response.go schemas and errors ·
+// verdicts.go and success.go what all workloads check · echo.go, set.go, topology.go, counter.go, kv.go, kafka.go,
+// kafka_v1.go, txn.go, keys.go the workloads · package program how each language runs.
 package maelstrom

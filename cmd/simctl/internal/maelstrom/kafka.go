@@ -55,13 +55,16 @@ func (w *logs) draw(c *client) request {
 		me.commit = nil
 		return request{Type: "commit_offsets", Offsets: sortedOffsets(commit)}
 	}
-	r := request{Reconnect: me.confused || me.crashAt > 0 && c.Elapsed() >= me.crashAt}
-	if r.Reconnect || me.crashAt == 0 {
+	var r request
+	if me.confused || me.crashAt > 0 && c.Elapsed() >= me.crashAt {
+		r.From = newClientName
+	}
+	if r.reconnects() || me.crashAt == 0 {
 		*me = consumer{crashAt: c.Elapsed() + c.Duration("lifetime", sim.Uniform(0, 2*meanLifetime))}
 	}
 	switch {
 	case c.below(assignOneIn) == 0:
-		r.Type, r.Keys = "list_committed_offsets", w.assignment(c)
+		r.Type, r.Offsets = "list_committed_offsets", atStart(w.assignment(c))
 	case c.below(2) == 0:
 		r.Type = "send"
 		r.Key, r.Value = w.keys.toWrite(c)
@@ -85,11 +88,7 @@ func (w *logs) assignment(c *client) []string {
 }
 
 func (w *logs) final() request {
-	r := request{Type: "poll", Final: true, Reconnect: true}
-	for _, key := range slices.Sorted(maps.Keys(w.last)) {
-		r.Offsets = append(r.Offsets, ops.KeyOffset{Key: key})
-	}
-	return r
+	return request{Type: "poll", Final: true, From: newClientName, Offsets: atStart(slices.Sorted(maps.Keys(w.last)))}
 }
 
 func (w *logs) perform(c *client, r request) (any, error) {
@@ -294,7 +293,7 @@ func withNewProcesses(h []history.Op) []history.Op {
 	h = slices.Clone(h)
 	numbers, lives := map[[2]int]int{}, map[int]int{}
 	for i := range h {
-		if requestOf(&h[i]).Reconnect {
+		if requestOf(&h[i]).reconnects() {
 			lives[h[i].ID.Client]++
 		}
 		process := [2]int{h[i].Process, lives[h[i].ID.Client]}

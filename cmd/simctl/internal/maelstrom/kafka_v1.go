@@ -39,7 +39,7 @@ func (w *oneKeyLogs) draw(c *client) request {
 
 func (w *oneKeyLogs) final() request {
 	r := w.logs.final()
-	r.Reconnect = false
+	r.From = 0
 	return r
 }
 

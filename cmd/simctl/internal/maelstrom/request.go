@@ -12,20 +12,23 @@ import (
 	"distsim/sim/history/ops"
 )
 
-// request is an operation of a client, as plans list it: broadcast: {node: n2, value: 4}.
+// request is an operation of a client, as plans list it: broadcast: {node: n2, value: 4}. Its fields enter the trace
+// hash, so another one would change the hashes of all saved plans.
 type request struct {
 	Type    string
 	Node    string
 	Key     string
-	Keys    []string // of list_committed_offsets, beside Key
-	Value   int64    // the message, element, delta, or value to write
-	From    int64    // of cas
+	Value   int64 // the message, element, delta, or value to write
+	From    int64 // of cas; in kafka, newClientName or 0
 	Steps   []ops.Step
-	Offsets []ops.KeyOffset
-	Final   bool // it waits until the system has recovered
-
-	Reconnect bool // the client has crashed, and takes a new name first
+	Offsets []ops.KeyOffset // in list_committed_offsets, the keys beside Key
+	Final   bool            // it waits until the system has recovered
 }
+
+// newClientName marks the first request of a client after its crash.
+const newClientName = 1
+
+func (r request) reconnects() bool { return r.From == newClientName && !r.is("cas") }
 
 // requestTypes are those of each workload.
 var requestTypes = map[string][]string{
@@ -50,11 +53,22 @@ func (r request) is(types ...string) bool { return slices.Contains(types, r.Type
 
 func (r request) hasValue() bool { return r.is("echo", "broadcast", "add", "write", "cas", "send") }
 
-func (r request) allKeys() []string {
-	if r.Key == "" {
-		return r.Keys
+// allKeys are those of a listing.
+func (r request) allKeys() (keys []string) {
+	if r.Key != "" {
+		keys = append(keys, r.Key)
 	}
-	return append([]string{r.Key}, r.Keys...)
+	for _, o := range r.Offsets {
+		keys = append(keys, o.Key)
+	}
+	return keys
+}
+
+func atStart(keys []string) (offsets []ops.KeyOffset) {
+	for _, key := range keys {
+		offsets = append(offsets, ops.KeyOffset{Key: key})
+	}
+	return offsets
 }
 
 // String prints the request as a call: broadcast(4), cas(7,1,2), read(final), poll(key 7 from 2).
@@ -71,6 +85,7 @@ func (r request) String() string {
 		for _, key := range r.allKeys() {
 			args = append(args, "key "+key)
 		}
+		r.Offsets = nil
 	case r.Key != "":
 		args = append(args, r.Key)
 	}
@@ -100,7 +115,9 @@ func (r request) Fields(v ops.Fields) ops.Operation {
 		v.Name("key", &r.Key)
 	}
 	if r.is("list_committed_offsets") {
-		v.Names("keys", &r.Keys)
+		keys := request{Offsets: r.Offsets}.allKeys()
+		v.Names("keys", &keys)
+		r.Offsets = atStart(keys)
 	}
 	if r.is("cas") {
 		v.Int("from", &r.From)
@@ -118,7 +135,10 @@ func (r request) Fields(v ops.Fields) ops.Operation {
 		v.Flag("final", &r.Final)
 	}
 	if r.is(requestTypes["kafka"]...) {
-		v.Flag("reconnect", &r.Reconnect)
+		reconnect := r.reconnects()
+		if v.Flag("reconnect", &reconnect); reconnect {
+			r.From = newClientName
+		}
 	}
 	return r
 }
@@ -161,7 +181,7 @@ func (r request) Check() error {
 		return &ops.FieldError{Field: "node", Why: fmt.Sprintf("%s needs a node to go to; write node: n0", r.Type)}
 	}
 	switch {
-	case r.Final, len(r.Keys) > 0:
+	case r.Final, r.is("list_committed_offsets") && len(r.Offsets) > 0:
 	case r.is("txn"):
 		return ops.Txn{Steps: r.Steps}.Check()
 	case r.is("poll", "commit_offsets"):
