@@ -1,6 +1,7 @@
 package conformance
 
 import (
+	"fmt"
 	"os"
 	"testing"
 	"unsafe"
@@ -104,4 +105,19 @@ func mapFixed(t *testing.T) {
 	wantErr(t, "no file", place(0, page, 999, unix.MAP_SHARED|unix.MAP_FIXED), unix.EBADF)
 	wantErr(t, "MAP_FIXED_NOREPLACE", place(0, page, -1, anonymous|unix.MAP_FIXED_NOREPLACE), unix.EEXIST)
 	wantSame(t, "after the errors", heads(), "ap!\x00")
+}
+
+func mapSparse(t *testing.T) {
+	const size, skipped = 200<<20 + 3, 1 << 16
+	f, fd := newFile(t, "f", "")
+	succeed(f.Truncate(size))
+	m := value(unix.Mmap(fd, skipped, size-skipped, readWrite, unix.MAP_SHARED))
+	offsets := []int{0, 2<<20 - 1, 2 << 20, 64<<20 - 1, 64 << 20, 130<<20 + 7, len(m) - 1}
+	for _, off := range offsets {
+		m[off] = 'x'
+	}
+	succeed(unix.Munmap(m))
+	for _, off := range offsets {
+		wantSame(t, fmt.Sprint("the byte at ", off), bytesAt(f, int64(skipped+off), 1), "x")
+	}
 }

@@ -36,6 +36,7 @@ var fileCases = []testing.InternalTest{
 	fileCase("MapShared", mapShared),
 	fileCase("MapPrivate", mapPrivate),
 	fileCase("MapAnonymous", mapAnonymous),
+	fileCase("MapSparse", mapSparse),
 	fileCase("MapFixed", mapFixed),
 }
 

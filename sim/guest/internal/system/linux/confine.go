@@ -40,7 +40,7 @@ func confine() {
 	// The runtime and the mailbox need these.
 	rule(seccompAllow, syscall.SYS_FUTEX, syscall.SYS_MMAP, syscall.SYS_MUNMAP, syscall.SYS_MREMAP, syscall.SYS_MADVISE, syscall.SYS_MPROTECT, syscall.SYS_PRCTL,
 		syscall.SYS_RT_SIGRETURN, syscall.SYS_RT_SIGPROCMASK, syscall.SYS_RT_SIGACTION, syscall.SYS_RESTART_SYSCALL,
-		syscall.SYS_SCHED_YIELD, syscall.SYS_NANOSLEEP, syscall.SYS_EXIT, syscall.SYS_EXIT_GROUP)
+		syscall.SYS_SCHED_YIELD, syscall.SYS_NANOSLEEP, syscall.SYS_MINCORE, syscall.SYS_EXIT, syscall.SYS_EXIT_GROUP)
 	// golang.org/x/sys/unix makes these in assembly, as they cannot fail.
 	rule(seccompZero, syscall.SYS_GETPID, syscall.SYS_GETPPID, syscall.SYS_GETTID, syscall.SYS_UMASK,
 		syscall.SYS_GETUID, syscall.SYS_GETEUID, syscall.SYS_GETGID, syscall.SYS_GETEGID)

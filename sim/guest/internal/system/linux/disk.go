@@ -21,6 +21,8 @@ type disk struct {
 	syncs     map[int64]*pendingSync // by token
 	syncToken int64
 	mappings  []*mapping // oldest first
+
+	findsTouched bool // see eachTouched
 }
 
 func (s *system) initDisk() {

@@ -135,10 +135,15 @@ var zeroPage [filePage]byte
 
 // collect is writeBack for one mapping.
 func (s *system) collect(m *mapping, from, to int) {
-	if !m.takesStores() {
-		return
+	if m.takesStores() {
+		off, window := m.window(from, min(to, m.node.size))
+		s.eachTouched(m, off, off+len(window), func(from, to int) { s.compare(m, from, to) })
 	}
-	for off, rest := m.window(from, min(to, m.node.size)); len(rest) > 0; {
+}
+
+// compare writes the bytes in a range of a mapping that differ from those of its file.
+func (s *system) compare(m *mapping, from, to int) {
+	for off, rest := m.window(from, to); len(rest) > 0; {
 		known := zeroPage[off%filePage:]
 		if i, ok := m.node.find(off); ok {
 			known = m.node.pages[i].data[off%filePage:]

@@ -9,7 +9,7 @@ import (
 )
 
 func (s *system) initMappings() {
-	s.sendStores = s.flushDisk
+	s.sendStores, s.findsTouched = s.flushDisk, findsTouchedPages()
 	s.calls[syscall.SYS_MMAP] = s.mmap
 	s.onAddresses(syscall.SYS_MUNMAP, s.munmap)
 	s.onAddresses(syscall.SYS_MSYNC, s.msync)
