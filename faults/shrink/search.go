@@ -85,8 +85,8 @@ type Found struct {
 	// stopped.
 	Least bool
 
-	// CutShort reports that the search did not end by itself: Least is false, or many faults are left and the
-	// budget ended the passes that remove many at once. Stopped says that SearchOptions.Stop ended it.
+	// CutShort reports that the search did not end by itself: it was stopped, or the budget ended single
+	// removals, or many faults are left and it ended the passes that remove many at once. Stopped says that SearchOptions.Stop ended it.
 	CutShort, Stopped bool
 
 	Budget uint64 // that the search had
@@ -185,7 +185,8 @@ func Search(p faults.Plan, system System, o SearchOptions) (Found, error) {
 	s.tidy()
 	f := s.best
 	f.Before, f.Runs, f.Budget = first.Size(), s.runs, budget
-	f.Least, f.Stopped, f.CutShort = least, stopped, !least || s.crowded() && s.starved
+	polish := s.until < budget // a pass has lowered the limit, because what is left is polish
+	f.Least, f.Stopped, f.CutShort = least, stopped, stopped || !polish && (!least || s.crowded() && s.starved)
 	return f, nil
 }
 

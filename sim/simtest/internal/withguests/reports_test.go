@@ -142,7 +142,7 @@ func TestFailureIsShrunkAndExplainedWithinItsBudget(t *testing.T) {
 		}
 		return r, err
 	}}
-	failed.Result.OutsideModel = errors.New("the system has no model")
+	failed.Result.OutsideModel, failed.Result.Bounds = errors.New("the system has no model"), faults.Bounds{}
 	f, err := triage.Run(subject, failed.Result, triage.Options{Property: "linearizable", Search: reduce.Options{Budget: budget},
 		Explain: true, ExplainBudget: budget, Rank: true})
 	if err != nil {
