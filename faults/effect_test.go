@@ -92,8 +92,8 @@ func observableFaults() []string {
 
 // A fault counts exactly when the nodes observe something other than they do without it.
 func TestFaultCountsOnlyWithAnEffect(t *testing.T) {
-	covered := []faults.Kind{"crash", "wipe", "upgrade", "bit_rot"} // these always change state
-	covered = append(covered, "stall")                              // see TestStallCountsOnlyWithADelay
+	covered := []faults.Kind{"crash", "wipe", "upgrade", "terminate", "bit_rot"} // these always change state
+	covered = append(covered, "stall")                                           // see TestStallCountsOnlyWithADelay
 	for _, text := range observableFaults() {
 		when := "\n    at: 25ms\n    for: 20ms\n"
 		if strings.HasPrefix(text, "clock_step") {

@@ -81,6 +81,7 @@ func All() []Fault {
 		BitRot{},
 		Straggler{},
 		Stall{},
+		Terminate{},
 	}
 }
 

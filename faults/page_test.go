@@ -50,6 +50,7 @@ This page is generated: ~go test ./faults -update~ writes it from the comments o
 | [~straggler~](#straggler) | holds single messages back, while later ones overtake them |
 | [~crash~](#crash), [~pause~](#pause), [~slow~](#slow) | restart a process from its disk; suspend it; make its steps take time |
 | [~stall~](#stall) | delays goroutines of a [guest](guests.md) at some source lines |
+| [~terminate~](#terminate) | send SIGTERM, kill after a grace period, and restart |
 | [~wipe~](#wipe), [~upgrade~](#upgrade) | restart a node with an empty disk, or with another build |
 | [~clock_drift~](#clock_drift), [~clock_slew~](#clock_slew), [~clock_freeze~](#clock_freeze) | both clocks of a node run fast or slow, shift gradually, or stop |
 | [~clock_step~](#clock_step), [~clock_offset~](#clock_offset) | move the wall clock permanently, or temporarily |
@@ -126,7 +127,7 @@ Coverage reports and required coverage count only the faults that had an effect:
 | ~stall~ | it delays a goroutine |
 | ~clock_step~, ~clock_offset~ | the node reads its wall clock while that is wrong |
 | ~clock_drift~, ~clock_slew~, ~clock_freeze~ | a timer runs during the fault, or the node reads a clock during or after it |
-| ~crash~, ~wipe~, ~upgrade~, ~bit_rot~ | it has a target |
+| ~crash~, ~terminate~, ~wipe~, ~upgrade~, ~bit_rot~ | it has a target |
 `
 
 func faultsPage(t *testing.T) []byte {

@@ -4,7 +4,9 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
+	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -27,6 +29,8 @@ type Plan struct {
 	Calm      bool       // no chance in networks and disks, but for what faults do
 	Reseed    *Reseed
 	Expect    *Expect // what recording saw
+
+	Date time.Time // at which wall clocks start; zero: the system's
 }
 
 // Param is one resolved parameter of the scenario.
@@ -175,6 +179,9 @@ func (p *Plan) Check() error {
 	}
 	if p.Scenario == "" {
 		return fmt.Errorf("scenario is missing")
+	}
+	if err := guests.CheckDate(p.Date); err != nil {
+		return err
 	}
 	for i, x := range p.Params {
 		if x.Name == "" || slices.ContainsFunc(p.Params[:i], func(y Param) bool { return y.Name == x.Name }) {

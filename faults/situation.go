@@ -34,6 +34,7 @@ var situations = []situation{
 	{"crash", "crash", rarely, func(s *scenes, victims, _ []sim.NodeID) Fault { return s.crash(victims...) }},
 	{"pause", "pause", rarely, func(s *scenes, victims, _ []sim.NodeID) Fault { return Pause{Target: s.stoppable(victims)} }},
 	{"stall", "disk_stall", rarely, func(_ *scenes, victims, _ []sim.NodeID) Fault { return DiskStall{Storage{Target: On(victims...)}} }},
+	{"terminate", "terminate", rarely, func(s *scenes, victims, _ []sim.NodeID) Fault { return Terminate{Target: s.stoppable(victims)} }},
 }
 
 // possible reports whether the model allows the situation.
@@ -41,7 +42,7 @@ func (x situation) possible(m Model) bool {
 	switch x.kind {
 	case "crash":
 		return m.Allows(x.kind) && m.MaxDown > 0 && m.MinDowntime == 0
-	case "pause":
+	case "pause", "terminate":
 		return m.Allows(x.kind) && m.MaxDown > 0
 	case "disk_stall":
 		return m.Allows(x.kind)

@@ -7,20 +7,25 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"distsim/internal/guests"
 	"distsim/sim"
 )
 
-// Stall delays goroutines of a guest just before they lock a mutex or use a channel, while its other goroutines,
-// timers and connections go on. Without it, computing takes no time, so no message, timer or crash ever falls
+// Stall delays goroutines of a guest just before they lock a mutex, or use a channel, a file or a socket, while its
+// other goroutines, timers and connections go on. Without it, computing takes no time, so no message, timer or crash ever falls
 // between two statements.
 //
 // Lines lists where, as `example.com/kvd/store.go:41` or any suffix of whole path elements, such as `store.go:41`.
 // The line of an operation is the innermost one on the stack outside the standard library and distsim, so a call of
-// `log.Print` counts, because it locks. Goroutines that run only the standard library are never delayed. OneIn
-// selects a seeded sample of all lines instead. A recorded plan replaces it with the lines at which a goroutine was
-// delayed, and replays the same run.
+// `log.Print` counts, because it locks. Goroutines that run only the standard library are never delayed.
+//
+// OneIn selects a seeded sample of all lines instead. A recorded plan replaces it with the lines at which a goroutine
+// was delayed, and replays the same run. It names them so that they survive edits elsewhere:
+// `kvd.(*Store).Put+5 at example.com/kvd/store.go:41` is the fifth line after the start of that function, and the
+// part from "at" on is only for people. `kvd.(*Store).Put+*` is all lines of a function and of its closures, and
+// `store.go:*` all lines of a file.
 //
 // About every second visit of a line is delayed, for a random time of at most By; with Always every visit is, for
 // all of By. If By is left out, the goroutine only waits until all others are blocked, which takes no time.
@@ -35,7 +40,7 @@ type Stall struct {
 	Always bool
 }
 
-const maxLines = 1000
+const maxLines, maxLineName = 1000, 500
 
 func (Stall) Kind() Kind       { return "stall" }
 func (f Stall) String() string { return spell(f) }
@@ -88,7 +93,7 @@ func (f Stall) Check() error {
 	return firstError(f.Target.required(), checkLines(f.Lines))
 }
 
-var sourceLine = regexp.MustCompile(`^[^/\x00][^\x00]*:[1-9][0-9]*$`)
+var sourceLine = regexp.MustCompile(`^([^/\x00][^\x00]*:([1-9][0-9]*|\*)|[^/\x00 ]+\+([0-9]+|\*))$`)
 
 func checkLines(lines []string) error {
 	if len(lines) > maxLines {
@@ -98,8 +103,8 @@ func checkLines(lines []string) error {
 		if !sourceLine.MatchString(line) {
 			return wrong("lines", "lines has %q; write a file and a line number, such as store.go:41 or example.com/kvd/store.go:41", line)
 		}
-		if err := checkName("lines", line); err != nil {
-			return err
+		if len(line) > maxLineName || !utf8.ValidString(line) {
+			return wrong("lines", "lines has %q; want at most %d bytes of UTF-8", line, maxLineName)
 		}
 	}
 	return nil
@@ -158,13 +163,28 @@ func (f Stall) unused(delayed []string) string {
 		if _, exact := slices.BinarySearch(delayed, line); exact {
 			return true
 		}
-		return slices.ContainsFunc(delayed, func(full string) bool { return strings.HasSuffix(full, "/"+line) })
+		site := guests.SiteOf(line)
+		return slices.ContainsFunc(delayed, func(full string) bool { return selects(site, full) })
 	})
 	if len(lines) == 0 {
 		return ""
 	}
-	return "no goroutine was delayed at " + someLines(lines) + "; a line must lock a mutex or use a channel while the fault lasts" +
+	return "no goroutine was delayed at " + someLines(lines) + "; a line must lock a mutex, or use a channel, a file or a socket, while the fault lasts" +
 		either(f.Always, "", ", and only always: true delays every visit")
+}
+
+// selects reports whether a site of a plan covers a line at which a goroutine was delayed.
+func selects(site, delayed string) bool {
+	own := guests.SiteOf(delayed)
+	place := strings.TrimPrefix(delayed, own+" at ")
+	if function, ok := strings.CutSuffix(site, "+*"); ok {
+		rest, ok := strings.CutPrefix(own, function)
+		return ok && strings.IndexAny(rest, "+.-") == 0
+	}
+	if file, ok := strings.CutSuffix(site, "*"); ok {
+		site, place = file, strings.TrimRight(place, "0123456789")
+	}
+	return site == own || strings.HasSuffix("/"+place, "/"+site)
 }
 
 func (f Stall) Within(m Model) error { return atMost("by", f.By, m.Stall) }

@@ -55,6 +55,13 @@ func TestStoriesOfStalls(t *testing.T) {
 	wantStory(t, w, "stall")
 }
 
+func TestStoriesOfTerminate(t *testing.T) {
+	w := mixedWorld(t, 1)
+	install(t, w, between(5*ms, 25*ms, faults.Terminate{Target: faults.On(n(3)), Grace: 10 * time.Millisecond}))
+	w.RunUntil(30 * ms)
+	wantStory(t, w, "terminate")
+}
+
 func TestStallCountsOnlyWithADelay(t *testing.T) {
 	w := mixedWorld(t, 1)
 	in := install(t, w,
@@ -167,9 +174,31 @@ func TestStallsChangeNothingWithoutGuests(t *testing.T) {
 	}
 	for seed := range uint64(60) {
 		hash, tally := run(seed, simtest.Standard())
-		wantHash, wantTally := run(seed, simtest.Standard().Without("stall"))
+		wantHash, wantTally := run(seed, simtest.Standard().Without("stall", "terminate"))
 		if hash != wantHash || !reflect.DeepEqual(tally, wantTally) {
 			t.Errorf("seed %d: allowing stalls changes the run or its coverage", seed)
 		}
+	}
+}
+
+func TestBothPlannersTerminateOnlyAmongGuests(t *testing.T) {
+	generated := func(m faults.Model, w *sim.World) (terminates, byScenes bool) {
+		in := faultPhase(t, m, w)
+		return slices.ContainsFunc(in.Resolved(), func(e faults.Entry) bool { return e.Fault.Kind() == "terminate" }), len(in.Scenes()) > 0
+	}
+	slow, planners := simtest.Standard().Faults, map[bool]bool{}
+	slow.MinDowntime = 10 * time.Millisecond
+	for seed := range uint64(60) {
+		if terminates, byScenes := generated(simtest.Standard().Faults, mixedWorld(t, seed)); terminates {
+			planners[byScenes] = true
+		}
+		for _, m := range []faults.Model{simtest.Standard().Without("crash").Faults, slow} {
+			if terminates, _ := generated(m, mixedWorld(t, seed)); terminates {
+				t.Errorf("seed %d terminates a node, although the model has no crashes, or a least downtime", seed)
+			}
+		}
+	}
+	if len(planners) != 2 {
+		t.Errorf("by whether they use scenes, the planners that terminate a node are %v", planners)
 	}
 }

@@ -59,8 +59,11 @@ func (in *Installed) Tally(drawn Model, busy func(at sim.Time) bool) []Tally {
 
 // generates reports whether a planner may generate faults of a kind for a world.
 func (m Model) generates(f Fault, w *sim.World) bool {
-	if _, stalls := f.(Stall); stalls {
+	switch f.(type) {
+	case Stall:
 		return len(m.stallable(w)) > 0
+	case Terminate:
+		return m.Allows(f.Kind()) && m.terminable(w)
 	}
 	return m.Allows(f.Kind()) && w.ServerCount() >= m.serversOf(f)
 }

@@ -62,6 +62,7 @@ func TestFaultsTellWhatTheyDo(t *testing.T) {
 		{faults.Straggler{To: []sim.NodeID{n(1)}, Count: 2}, "the next 2 messages to n1 are held back"},
 		{faults.SwizzleClog{Target: two, Step: time.Millisecond}, "messages to and from n1 and n3 are held, one server after another"},
 		{faults.SyncFail{PPM: 10, Storage: disk}, "syncs to the disk of n1 fail"},
+		{faults.Terminate{Target: one}, "n1 is sent SIGTERM"},
 		{faults.Upgrade{Target: one, To: "v2"}, "n1 is upgraded to v2"},
 		{faults.Wipe{Target: one}, "the disk of n1 is erased"},
 	} {

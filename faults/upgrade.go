@@ -8,8 +8,8 @@ import (
 )
 
 // Upgrade moves nodes to another build, To, of their program. The process is stopped
-// as by a signal (memory, timers and held sends are lost, all writes are kept) and
-// started on the new build. `for` is the downtime; messages to the node are lost
+// as by the fault terminate (a guest is sent SIGTERM; memory, timers and held sends are
+// lost, all writes are kept) and started on the new build. `for` is the downtime; messages to the node are lost
 // meanwhile. Healing starts the node, unless it has been up since. It then stays on
 // that build until another upgrade, which may also go back to an older build. A rolling
 // upgrade is one such fault for each node.
@@ -75,8 +75,7 @@ func (f Upgrade) Apply(s *Stage) func() {
 		w := s.World
 		ours := w.Up(id) || w.Halted(id)
 		w.Upgrade(id, f.To)
-		w.Terminate(id)
-		return restartsIf(ours, s, id)
+		return inTurn([]func(){s.terminate(id, 0), restartsIf(ours, s, id)})
 	})
 }
 

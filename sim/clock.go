@@ -15,7 +15,7 @@ func (t Time) String() string { return time.Duration(t).String() }
 // Never is later than every event.
 const Never = Time(1<<63 - 1)
 
-// WallEpoch is what an undisturbed wall clock reads when a run begins:
+// WallEpoch is what an undisturbed wall clock reads when a run begins, unless Config.Date is set:
 // 2024-01-01T00:00:00Z, in nanoseconds since 1970-01-01T00:00:00Z.
 const WallEpoch int64 = 1704067200_000000000
 

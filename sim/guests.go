@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"slices"
 
 	"distsim/internal/guests"
@@ -33,9 +34,39 @@ func (w *World) noteGuest(id NodeID, node Node) {
 	}
 }
 
-func (k hostedKernel) Stalls() []*guests.Stall {
-	if m := guests.Find(k.e.w, uint32(k.e.m.id)); m != nil {
-		return m.Stalls
+func (k hostedKernel) Machine() *guests.Machine {
+	return cmp.Or(guests.Find(k.e.w, uint32(k.e.m.id)), &guests.Machine{})
+}
+
+// logCost is about what a line takes in a trace beside its text.
+const logCost = 100
+
+// droppedLog replaces the text of an old line.
+const droppedLog = "distsim: this line was dropped, as the node has printed more than Program.MaxLog"
+
+// A guestLog is the output of one machine, in all its incarnations.
+type guestLog struct {
+	printed, kept int64 // bytes
+	texts         []int // of the lines that are kept: their places among the texts of the trace
+}
+
+func (k hostedKernel) Log(line []byte, limit int64) (over bool) {
+	w, m := k.e.w, k.e.m
+	if k.e.dead {
+		return false
 	}
-	return nil
+	if m.log == nil {
+		m.log = &guestLog{}
+	}
+	l, cost := m.log, int64(len(line))+logCost
+	l.printed += cost
+	if w.note(KindLog, m, func() string { return string(line) }); w.trace.keep {
+		texts := w.trace.kept.texts
+		l.kept, l.texts = l.kept+cost, append(l.texts, len(texts)-1)
+		for ; l.kept > limit && len(l.texts) > 1; l.texts = l.texts[1:] {
+			oldest := &texts[l.texts[0]]
+			l.kept, oldest.text = l.kept-int64(len(oldest.text))-logCost, droppedLog
+		}
+	}
+	return l.printed > limit
 }

@@ -1,6 +1,10 @@
 package sim
 
-import "time"
+import (
+	"time"
+
+	"distsim/internal/guests"
+)
 
 // hostedKernel implements hosted.Kernel.
 type hostedKernel struct{ e *Env }
@@ -16,6 +20,25 @@ func (k hostedKernel) Fail(property, detail, stack string) {
 	if e := k.e; !e.dead {
 		e.w.violate(Violation{Property: property, Detail: detail, Stack: stack, Nodes: []NodeID{e.m.id}})
 		e.w.Stop()
+	}
+}
+
+// Abort leaves the error to the code that drives the run. A bare world has none, and must not seem to pass.
+func (k hostedKernel) Abort(why string) {
+	if account := k.e.w.account(); account == nil {
+		k.Fail("error", why, "")
+	} else if account.Trouble == nil {
+		account.Trouble = guests.Trouble(why)
+	}
+	k.e.w.Stop()
+}
+
+func (k hostedKernel) Interrupt(key any) {
+	if e := k.e; !e.dead {
+		i := e.timerIndex(key)
+		t := &e.timers[i]
+		t.armed, t.cause, t.deadline = true, e.w.cause, e.m.clock.local(e.w.now)
+		e.w.enqueueTimer(e, i)
 	}
 }
 

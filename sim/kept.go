@@ -23,6 +23,8 @@ type kept struct {
 	digests  map[uint64]uint64 // of the bytes of each write, by record
 	outputs  []output          // of guests
 
+	outputBytes int
+
 	reader keptReader
 }
 

@@ -1,7 +1,9 @@
 package sim
 
 import (
+	"cmp"
 	"fmt"
+	"hash/crc32"
 
 	"distsim/internal/guests"
 )
@@ -11,23 +13,41 @@ type output struct {
 	after uint64 // the number of records so far
 	node  NodeID
 	verb  string // "": the guest added sum to the trace hash
-	data  string
+	data  string // "" beyond maxOutputs: sum is of the bytes
 	sum   uint64
 }
 
-func (k hostedKernel) Account() *guests.Account {
-	for _, inv := range k.e.w.cfg.Invariants {
+func (k hostedKernel) Account() *guests.Account { return cmp.Or(k.e.w.account(), &guests.Account{}) }
+
+// account is that of the run, or nil.
+func (w *World) account() *guests.Account {
+	for _, inv := range w.cfg.Invariants {
 		if a, ok := inv.(guests.Accountant); ok {
 			return a.Account()
 		}
 	}
-	return &guests.Account{}
+	return nil
 }
 
+// maxOutputs is how many bytes of output a trace keeps. Of the rest it keeps checksums.
+const maxOutputs = 32 << 20
+
 func (k hostedKernel) Output(verb string, data []byte) {
-	if k.e.w.trace.keep && len(data) > 0 {
-		k.keep(output{verb: verb, data: string(data)})
+	t := &k.e.w.trace
+	if !t.keep || len(data) == 0 {
+		return
 	}
+	if t.kept.outputBytes < maxOutputs {
+		t.kept.outputBytes += len(data) + logCost
+		k.keep(output{verb: verb, data: string(data)})
+		return
+	}
+	sum := uint64(crc32.ChecksumIEEE(data))
+	if last := &t.kept.outputs[len(t.kept.outputs)-1]; last.after == t.Len && last.verb == verb && last.data == "" {
+		last.sum = fold(last.sum, sum)
+		return
+	}
+	k.keep(output{verb: verb, sum: sum})
 }
 
 func (k hostedKernel) keep(o output) {
@@ -63,6 +83,8 @@ func (o output) against(other output) string {
 		return "runs its goroutines differently"
 	case o.verb == "":
 		return other.against(o)
+	case o.data == "" || other.verb != "" && other.data == "":
+		return o.verb + " different bytes"
 	case o.verb != other.verb:
 		return fmt.Sprintf("%s %s in only one of the runs", o.verb, excerpt(o.data, 0))
 	case o.data == other.data:

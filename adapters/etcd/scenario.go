@@ -53,7 +53,7 @@ var releases = []string{"v3.5.2", "v3.5.3", "v3.5.4", "v3.5.5", "v3.5.6", "v3.7.
 
 // model has what the guarantees hold under: they depend on no clock, but on disks that keep what was synced.
 var model = faults.Model{
-	Kinds:       []faults.Kind{"crash", "stall", "pause", "partition", "isolate", "delay", "disk_stall", "clock_offset"},
+	Kinds:       []faults.Kind{"crash", "terminate", "stall", "pause", "partition", "isolate", "delay", "disk_stall", "clock_offset"},
 	CrashModels: []sim.CrashModel{sim.LoseAll, sim.KeepPrefix, sim.TornTail, sim.KeepSubset, sim.KeepAll, sim.KeepSectors},
 	Moments:     []faults.Moment{{Of: sim.Syncing}, {Of: sim.Synced}},
 	MaxDown:     7, Each: 6, Thorough: true, Least: 50 * time.Millisecond, Most: time.Second,

@@ -58,7 +58,7 @@ var (
 // the server syncs before it acknowledges.
 func model(v scenarios.Values) faults.Model {
 	m := faults.Model{
-		Kinds:       []faults.Kind{"crash", "stall", "pause", "partition", "isolate", "delay", "disk_stall"},
+		Kinds:       []faults.Kind{"crash", "terminate", "stall", "pause", "partition", "isolate", "delay", "disk_stall"},
 		CrashModels: []sim.CrashModel{sim.KeepAll},
 		Moments:     []faults.Moment{{Of: sim.Syncing}, {Of: sim.Synced}},
 		MaxDown:     3, Each: 6, Thorough: true,
@@ -89,6 +89,9 @@ jetstream {
 func build(b *scenarios.Build) {
 	server := guest.Package("github.com/nats-io/nats-server/v2@" + b.Values.Choice("release"))
 	server.Files = map[string]string{"/etc/nats.conf": fmt.Sprintf(conf, b.Values.Choice("sync"))}
+	if b.Values.Choice("release") == "v2.12.1" { // its Antithesis SDK needs cgo
+		server.Env = []string{"ANTITHESIS_SDK_LOCAL_OUTPUT="}
+	}
 	server.Views = []guest.Pattern{{Match: role}}
 	args := []string{fmt.Sprint("-operations=", b.Values.Int("operations")), fmt.Sprintf("-over=%ds", b.Values.Int("seconds")), "n1,n2,n3"}
 	for range 3 {

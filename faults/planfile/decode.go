@@ -70,6 +70,9 @@ func (d *decoder) plan(root *node, asks func(string) ops.Vocabulary) faults.Plan
 	if n := f.need("seed", "1"); n != nil {
 		p.Seed = d.natural(n, "seed", 0)
 	}
+	if n := f.take("date"); n != nil {
+		p.Date = d.date(n)
+	}
 	if n := f.take("calm"); n != nil {
 		p.Calm = d.flag(n, "calm")
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"distsim/faults"
@@ -25,6 +26,9 @@ func Encode(p faults.Plan) ([]byte, error) {
 		w.line("params: {%s}", w.params(p.Params))
 	}
 	w.line("seed: %d", p.Seed)
+	if !p.Date.IsZero() {
+		w.line("date: %s", p.Date.UTC().Format(time.RFC3339Nano))
+	}
 	if p.Calm {
 		w.line("calm: true")
 	}

@@ -204,7 +204,7 @@ func randomClockFault(t *rapid.T) faults.Fault {
 
 func randomProcessFault(t *rapid.T) faults.Fault {
 	target := targets(false).Draw(t, "aim")
-	switch rapid.IntRange(0, 4).Draw(t, "kind") {
+	switch rapid.IntRange(0, 5).Draw(t, "kind") {
 	case 0:
 		return faults.Crash{Target: target, Model: sim.CrashModel(rapid.IntRange(0, 4).Draw(t, "model"))}
 	case 1:
@@ -213,6 +213,8 @@ func randomProcessFault(t *rapid.T) faults.Fault {
 		return faults.Slow{Target: target, By: dists().Draw(t, "slow")}
 	case 3:
 		return faults.Wipe{Target: target}
+	case 4:
+		return faults.Terminate{Target: target, Grace: durations().Draw(t, "grace")}
 	default:
 		return faults.Upgrade{Target: target, To: words().Draw(t, "to")}
 	}

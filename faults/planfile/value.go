@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/guests"
 	"distsim/sim"
 )
 
@@ -74,6 +75,26 @@ func isNumber(s string) bool {
 func (d *decoder) instant(n *node, what string) sim.Time { return sim.Time(d.duration(n, what, false)) }
 
 // flag reads true or false.
+// date reads a day, which begins at midnight in UTC, or an instant of RFC 3339.
+func (d *decoder) date(n *node) time.Time {
+	s, ok := d.text(n, "date")
+	if !ok {
+		return time.Time{}
+	}
+	for _, layout := range []string{time.DateOnly, time.RFC3339, time.DateTime} {
+		date, err := time.Parse(layout, s)
+		if err != nil {
+			continue
+		}
+		if err := guests.CheckDate(date); err != nil {
+			d.fail(n, "%v", err)
+		}
+		return date.UTC()
+	}
+	d.fail(n, "date is %s; want a day such as 2026-06-01, or an instant such as 2026-06-01T12:00:00Z", show(s))
+	return time.Time{}
+}
+
 func (d *decoder) flag(n *node, what string) bool {
 	s, ok := d.text(n, what)
 	yes, known := truth(bare(s))

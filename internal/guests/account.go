@@ -33,9 +33,18 @@ type Account struct {
 	Hang time.Duration // if positive, it bounds the CPU time of a step of any guest
 	Work uint64        // so far
 
+	Trouble error // has ended the run
+
 	// Computing is set while the simulator waits for a guest. The guest has a limit of its own, which reports
 	// its stack, so the run's watchdog must not give up.
 	Computing atomic.Bool
+}
+
+// Trouble is what the real machine has done to a guest. It is no part of a run, and says nothing about the program.
+type Trouble string
+
+func (t Trouble) Error() string {
+	return "trouble on this machine, so there is no verdict: " + string(t)
 }
 
 // An Accountant is an invariant of a world that keeps the Account of its guests.

@@ -9,6 +9,15 @@ type Machine struct {
 	ID       uint32    // a sim.NodeID
 	Programs []Program // of its builds, in the order in which they were added
 	Stalls   []*Stall  // in force
+
+	Warnings []string // about what may keep the run from testing anything
+	Loop     Loop     // the latest; zero: none
+}
+
+// A Loop is a goroutine that has polled for long without waiting.
+type Loop struct {
+	Line  string // main.go:41
+	Stack string
 }
 
 // A Program is what a guest runs.
@@ -19,6 +28,21 @@ type Program struct {
 
 // A Node is an incarnation of a guest.
 type Node interface{ Program() Program }
+
+// A Process is what a Node shows of its program. Operations go by the numbers in their names.
+type Process interface {
+	Running() bool
+
+	// Terminate sends SIGTERM, after which an exit is no failure. It reports false if the program takes no signals.
+	Terminate() bool
+
+	OpenOperations() []int
+	StackOf(operation int) string
+
+	// Stacks has a goroutine for each line of the program at which one waits. With blocked it has only those that
+	// wait for a lock or a channel, the newest first.
+	Stacks(blocked bool) []string
+}
 
 // Of lists the guests of a *sim.World. Package sim sets it. The caller must not change the slice.
 //

@@ -1,10 +1,13 @@
 package guests
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // A Stall delays the goroutines of a guest at some source lines. Several machines may share one.
 type Stall struct {
-	Lines  []string      // suffixes of path:line; nil: a sample
+	Lines  []string      // as in faults.Stall; nil: a sample
 	OneIn  int64         // the sample has one line in so many
 	Sample uint64        // selects them
 	By     time.Duration // the longest delay; 0: until the other goroutines wait
@@ -12,4 +15,14 @@ type Stall struct {
 
 	// Delayed is called whenever a goroutine is delayed, with the full name of the line.
 	Delayed func(line string)
+}
+
+// SiteOf is the part of a stall's line that selects it: "kvd.Put+5" of "kvd.Put+5 at example.com/kvd/store.go:41",
+// and all of "store.go:41".
+func SiteOf(line string) string {
+	site, _, _ := strings.Cut(line, " at ")
+	if !strings.Contains(site, "+") || strings.Contains(site, "/") {
+		return line
+	}
+	return site
 }

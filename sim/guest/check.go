@@ -8,12 +8,14 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/sim/guest/internal/build"
 	"distsim/sim/guest/internal/disk"
+	"distsim/sim/guest/internal/system/wire"
 )
 
 // check says what is wrong with the options of a program, or with its arguments.
-func (p Program) check(args []string) error {
-	if err := errors.Join(p.checkTexts(args), p.checkViews(), p.checkRestart(), p.checkDisk()); err != nil {
+func (p Program) check(args []string, exe *build.Executable) error {
+	if err := errors.Join(p.checkTexts(args), p.checkViews(), p.checkRestart(), p.checkDisk(), p.checkAssertions(exe), p.checkLog()); err != nil {
 		return fmt.Errorf("guest: %s: %w", p.name, err)
 	}
 	return nil
@@ -63,6 +65,27 @@ func (p Program) checkRestart() error {
 func (p Program) checkDisk() error {
 	if p.MaxDisk < 0 || p.MaxUnsynced < 0 {
 		return fmt.Errorf("Program.MaxDisk is %d, and Program.MaxUnsynced is %d; each must be a number of bytes, or 0 for the default", p.MaxDisk, p.MaxUnsynced)
+	}
+	return nil
+}
+
+func (p Program) checkLog() error {
+	if p.MaxLog < 0 {
+		return fmt.Errorf("Program.MaxLog is %d; it must be a number of bytes, or 0 for the default", p.MaxLog)
+	}
+	return nil
+}
+
+// checkAssertions refuses a program whose assertions would be lost, unless its options turn them off.
+func (p Program) checkAssertions(exe *build.Executable) error {
+	const ignore = "to ignore its assertions, put " + sdkOutput + " into Program.Env"
+	i := slices.IndexFunc(p.Env, func(v string) bool { return strings.HasPrefix(v, sdkOutput) })
+	switch {
+	case i >= 0 && p.Env[i] == sdkOutput:
+	case i >= 0 && p.Env[i] != sdkOutput+wire.AssertionDevice:
+		return fmt.Errorf("Program.Env has %s, so Antithesis assertions would not be checked; remove it or, %s", p.Env[i], ignore)
+	case exe.OldSDK:
+		return fmt.Errorf("its Antithesis SDK needs cgo, so its assertions cannot be checked; upgrade that to v0.5.0 or later or, %s", ignore)
 	}
 	return nil
 }

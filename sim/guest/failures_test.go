@@ -74,7 +74,7 @@ func TestFailuresHaveTheGuestsStack(t *testing.T) {
 		{"busy loop", "hang", `on c1 is in a busy loop`, "guest_test.spin"},
 		{"printing loop", "hang", `on c1 is in a busy loop`, "printForEver"},
 		{"assembly", "panic", `system call in assembly`, "SyscallNoError"},
-		{"unknown call", "panic", `not implemented \(unsupported calls that failed before: system call \d+ of linux/`, "failures_test.go"},
+		{"unknown call", "panic", `not implemented \(unsupported calls that failed before: the system call swapoff \(called by `, "failures_test.go"},
 	} {
 		t.Run(c.program, func(t *testing.T) {
 			if c.program == "assembly" && os.Getenv("SIM_GUEST_ARCH") != "" {

@@ -25,13 +25,20 @@ func Func(main func()) Program {
 		panic("guest.Func is called in a running test, where the guest's process would not find the function; " +
 			"declare it at package level: var client = guest.Func(func() { … })")
 	}
-	_, file, line, _ := runtime.Caller(1)
+	pc, file, line, _ := runtime.Caller(1)
 	name := fmt.Sprintf("%s:%d", path.Base(file), line)
 	id := funcs.add(name)
 	if inGuest() && os.Getenv(wire.FuncEnv) == id {
 		replaceMain(main)
 	}
-	return Program{name: "the Func at " + name, target: ownTarget(), fn: id}
+	return Program{name: "the Func at " + name, target: ownTarget(), fn: id, pkg: packageOf(runtime.FuncForPC(pc).Name())}
+}
+
+// packageOf is the part of a function's name that names its package.
+func packageOf(function string) string {
+	dir, rest := path.Split(function)
+	name, _, _ := strings.Cut(rest, ".")
+	return dir + name
 }
 
 // initializing reports whether the caller is the initialization of a package.
@@ -79,10 +86,13 @@ var ownTarget = sync.OnceValue(func() build.Target {
 // nodeEnv is the variable that tells a guest its node and incarnation, as in c2 or c2r3.
 const nodeEnv = "DISTSIM_NODE"
 
+// sdkOutput begins the variable that tells the Antithesis SDK where to write.
+const sdkOutput = "ANTITHESIS_SDK_LOCAL_OUTPUT="
+
 // ownEnv is what this package and the Antithesis SDK need to know in a guest. It follows Program.Env, and of
 // two equal names the first counts.
 func (p Program) ownEnv(id sim.NodeID, incarnation uint32) []string {
-	env := []string{nodeEnv + "=" + id.String(), "ANTITHESIS_SDK_LOCAL_OUTPUT=" + wire.AssertionDevice}
+	env := []string{nodeEnv + "=" + id.String(), sdkOutput + wire.AssertionDevice}
 	if incarnation > 1 {
 		env[0] += fmt.Sprint("r", incarnation)
 	}

@@ -64,9 +64,14 @@ type Program struct {
 	// property "hang". 0 means 5 seconds, and negative means no limit. A shorter Hang of the test also applies.
 	Hang time.Duration
 
+	// MaxLog is how many bytes of a node's output a recorded run keeps, counting 100 more for each line. Older lines
+	// are replaced with a note. 0 means 16 MiB.
+	MaxLog int64
+
 	name   string
 	target build.Target
 	fn     string // the value of wire.FuncEnv; "": the program's main runs
+	pkg    string // of a Func: the package that declares it
 }
 
 // A Pattern sets view fields whenever a line of the program's output matches. Each named group sets the field
@@ -142,12 +147,15 @@ func (p Program) executable() (*build.Executable, error) {
 // its address (10.0.0.2). It panics if the program cannot be built, or its options are invalid.
 func (p Program) Node(args ...string) func() sim.Node {
 	exe, err := p.executable()
-	if err = cmp.Or(err, p.check(args)); err != nil {
+	if err == nil {
+		err = p.check(args, exe)
+	}
+	if err != nil {
 		panic(guests.SetupError{Err: err})
 	}
 	args, env, limit := slices.Clone(args), slices.Clone(p.Env), cmp.Or(p.Hang, defaultHang)
 	spec := host.Spec{
-		Name: p.name, Digest: exe.Digest, Limit: limit, Expand: expand,
+		Name: p.name, Digest: exe.Digest, Package: cmp.Or(p.pkg, "main"), Limit: limit, Expand: expand, MaxLog: p.MaxLog,
 		Disk:      disk.Options{StrictDirs: p.StrictDirs, SafeAppend: p.SafeAppend, Files: p.Files, MaxDisk: p.MaxDisk, MaxUnsynced: p.MaxUnsynced},
 		MayReturn: p.fn != "", Restart: p.Restart, RestartOnPanic: p.RestartOnPanic,
 		Start: func(id sim.NodeID, incarnation uint32, seed uint64) host.Process {

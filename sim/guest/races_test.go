@@ -79,9 +79,9 @@ func counter(fixed bool) {
 	save := func(n []byte) {
 		mu.Lock() // @save
 		defer mu.Unlock()
-		f := orPanic(os.OpenFile("/count", os.O_WRONLY|os.O_CREATE, 0o666))
+		f := orPanic(os.OpenFile("/count", os.O_WRONLY|os.O_CREATE, 0o666)) // @open
 		defer f.Close()
-		orPanic(f.Write(n))
+		orPanic(f.Write(n)) // @store
 		orPanic(0, f.Sync())
 	}
 	n := make([]byte, 4)
@@ -94,7 +94,7 @@ func counter(fixed bool) {
 			save(n)
 		}
 		c.Write(n)
-		c.Close()
+		c.Close() // @close
 		save(n)
 	}
 }
@@ -134,7 +134,7 @@ type race struct {
 var races = []race{
 	{"shop", "panic", "@sell", []faults.Kind{"stall"}},
 	{"bank", "deadlock", "@second", []faults.Kind{"stall"}},
-	{"counter", "panic", "@save", []faults.Kind{"crash", "stall"}},
+	{"counter", "panic", "@save @open @store @close", []faults.Kind{"crash", "stall"}},
 }
 
 // system has the faults of simtest.Standard, without some kinds. Its crashes keep all writes, so that they expose
@@ -194,8 +194,8 @@ func (r race) shrinksToItsLine(t *testing.T, s *run.System, failed *run.Result) 
 			lines = append(lines, f.Lines...)
 		}
 	}
-	line := withMarkedLines(t, "races_test.go", r.line)
-	if slices.Sort(kinds); !slices.Equal(kinds, r.kinds) || !slices.Equal(lines, []string{"distsim/sim/guest/" + line}) {
+	_, line, _ := strings.Cut(strings.Join(lines, " "), " at distsim/sim/guest/")
+	if slices.Sort(kinds); !slices.Equal(kinds, r.kinds) || !slices.Contains(strings.Fields(withMarkedLines(t, "races_test.go", r.line)), line) {
 		t.Logf("seed %d shrinks only to %#v", failed.Plan.Seed, small.Plan)
 		return false
 	}

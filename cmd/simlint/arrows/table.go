@@ -13,6 +13,7 @@ const (
 	volume     = "distsim/sim/internal/volume"
 	guests     = "distsim/internal/guests"
 	guestTrace = "distsim/internal/guests/guesttrace"
+	guestWiden = "distsim/internal/guests/widen"
 	guestSuite = "distsim/internal/guests/suite"
 	guestStdio = "distsim/internal/guests/stdio"
 	names      = "distsim/internal/names"
@@ -56,8 +57,10 @@ func arrows() []Arrow {
 			"checkers import it"},
 		{guestStdio, []string{"std", "distsim/sim"},
 			"it only connects simctl to the guests"},
-		{guestTrace, []string{"std", "distsim/sim", guests},
+		{guestTrace, []string{"std", "distsim/sim", history, guests},
 			"transcripts and stories import it"},
+		{guestWiden, []string{"std", "distsim/faults", guests},
+			"it only edits plans"},
 		{guestSuite, []string{"std", "distsim/sim"},
 			"it only connects simctl to the guests"},
 		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, guestTrace, guestSuite, guestStdio, "distsim/sim/guest/...", "golang.org/x/sys/unix"},
@@ -76,7 +79,7 @@ func arrows() []Arrow {
 			"runs of any build and protocol compare"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, names, misuse},
+		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, guestWiden, names, misuse},
 			"a plan means one run, for every caller and every protocol"},
 		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/internal/...", input, rapid},
 			"simtest drives any protocol, so it knows none"},
@@ -84,7 +87,7 @@ func arrows() []Arrow {
 			"the fixtures are written as a user would, and do not know how they are tested"},
 		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, guests, guestTrace, names, "distsim/faults"},
 			"faults are values; they strike whatever runs"},
-		{"distsim/faults/planfile", []string{"std", "distsim/sim", history, "distsim/faults", input, yaml},
+		{"distsim/faults/planfile", []string{"std", "distsim/sim", history, "distsim/faults", guests, input, yaml},
 			"the codec is the only part of faults that sees YAML"},
 		{"distsim/nodes/...", []string{"std", "distsim/sim", history, "distsim/nodes/..."},
 			"a system under test must not know how it is tested"},

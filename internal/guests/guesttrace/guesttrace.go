@@ -3,6 +3,7 @@
 package guesttrace
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -68,6 +69,16 @@ func AnsweredBy(t *sim.Trace, end *sim.Record) sim.NodeID {
 		return 0
 	}
 	return step.Peer
+}
+
+var withError = regexp.MustCompile(`(?s)^(.*? -> (?:unknown|failed)) \((.*)\)$`)
+
+// CutError takes the error of guest.Do from the text that ends its operation; "" if it has none.
+func CutError(text string) (rest, why string) {
+	if m := withError.FindStringSubmatch(text); m != nil {
+		return m[1], m[2]
+	}
+	return text, ""
 }
 
 // arrival reports whether a record delivers data from another node.

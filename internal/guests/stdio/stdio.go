@@ -66,4 +66,8 @@ type Reply struct {
 
 	Hung  bool   // it has exceeded Hang
 	Ended string // it is gone, as in "exit status 1"
+
+	// Trouble, if set, ends the run with an error and no verdict: the real machine has kept the process from starting,
+	// or has killed it. It completes a sentence about the program, and names the remedy.
+	Trouble string
 }

@@ -76,8 +76,8 @@ func (a *adopted) Step(events []byte) process.Reply {
 	a.effects = a.effects[:0]
 	a.print(2, reply.Log)
 	a.print(1, reply.Output)
-	if reply.Hung || reply.Ended != "" {
-		return process.Reply{Effects: a.effects, End: &process.End{Hung: reply.Hung, Status: reply.Ended}}
+	if reply.Hung || reply.Ended != "" || reply.Trouble != "" {
+		return process.Reply{Effects: a.effects, End: &process.End{Hung: reply.Hung, Status: reply.Ended, Trouble: reply.Trouble}}
 	}
 	a.effects = wire.Append(a.effects, &wire.Message{Kind: wire.Idle, Time: reply.Wake})
 	return process.Reply{Effects: a.effects}

@@ -1,7 +1,11 @@
 // Package hosted is what the kernel offers, beyond sim.Env, to nodes that run a program in another process.
 package hosted
 
-import "time"
+import (
+	"time"
+
+	"distsim/internal/guests"
+)
 
 // A Node receives its Kernel before it boots.
 type Node interface{ Host(Kernel) }
@@ -14,6 +18,15 @@ type Kernel interface {
 	// Fail stops the run with a violation by this node.
 	Fail(property, detail, stack string)
 
+	// Abort stops the run with an error of the real machine, which is no verdict.
+	Abort(why string)
+
+	// Machine is what faults and test drivers know of the node; never nil.
+	Machine() *guests.Machine
+
+	// Interrupt fires a timer of the node at once. It is no effect of a step, and can be called outside one.
+	Interrupt(key any)
+
 	// RestartAfter starts the node again if it ends itself in this step.
 	RestartAfter(d time.Duration)
 
@@ -23,6 +36,6 @@ type Kernel interface {
 
 	Network
 	Disk
-	Stalls
+	Logs
 	Accounts
 }

@@ -31,6 +31,8 @@ type Executable struct {
 	File     *os.File
 	Digest   string   // of its content
 	Emulator []string // see process.Command
+
+	OldSDK bool // it has an Antithesis SDK that needs cgo, which is therefore disabled
 }
 
 var built sync.Map // Target → func() (*Executable, error)
@@ -82,7 +84,7 @@ func (t Target) build() (*Executable, error) {
 	if err != nil {
 		return nil, err
 	}
-	return open(job.output, tools)
+	return job.open()
 }
 
 // A job is a target, ready for the go command.
@@ -91,6 +93,7 @@ type job struct {
 	tools  *toolchain
 	env    []string
 	output string
+	oldSDK bool
 }
 
 func (j *job) run(args ...string) ([]byte, error) { return j.tools.run(j.Dir, j.env, args...) }
@@ -133,8 +136,7 @@ func (j *job) compile() error {
 	case err == nil:
 		return inspection
 	case strings.Contains(err.Error(), "# "+antithesisSDK+"/") && strings.HasSuffix(j.tags(), enableSDK):
-		fmt.Fprintf(os.Stderr, "guest: the assertions of %s are not checked: its Antithesis SDK needs cgo; v0.5.0 and later do not\n", j.Package)
-		j.Tags = strings.ReplaceAll(j.tags(), enableSDK, disableSDK)
+		j.Tags, j.oldSDK = strings.ReplaceAll(j.tags(), enableSDK, disableSDK), true
 		return j.compile()
 	}
 	return cmp.Or(j.needsCgo(), err)
@@ -156,8 +158,8 @@ func (j *job) tags() string {
 	return strings.Join(tags, ",")
 }
 
-func open(path string, tools *toolchain) (*Executable, error) {
-	f, err := os.Open(path)
+func (j *job) open() (*Executable, error) {
+	f, err := os.Open(j.output)
 	if err != nil {
 		return nil, err
 	}
@@ -166,5 +168,5 @@ func open(path string, tools *toolchain) (*Executable, error) {
 		f.Close()
 		return nil, err
 	}
-	return &Executable{File: f, Digest: fmt.Sprintf("%x", h.Sum(nil)[:16]), Emulator: tools.emulator()}, nil
+	return &Executable{File: f, Digest: fmt.Sprintf("%x", h.Sum(nil)[:16]), Emulator: j.tools.emulator(), OldSDK: j.oldSDK}, nil
 }

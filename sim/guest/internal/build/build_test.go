@@ -60,8 +60,8 @@ func TestAntithesisSDKThatNeedsCgoIsDisabled(t *testing.T) {
 		if err := os.WriteFile(filepath.Join(dir, "go.mod"), []byte(mod), 0o666); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := Build(Target{Dir: dir, Package: "."}); err != nil {
-			t.Errorf("enabled by %s: %v", enabled, err)
+		if exe, err := Build(Target{Dir: dir, Package: "."}); err != nil || !exe.OldSDK {
+			t.Errorf("enabled by %s: %+v, %v", enabled, exe, err)
 		}
 	}
 }

@@ -21,6 +21,6 @@ func (a *Alone) event() *wire.Message {
 }
 
 func (n *node) overdue(stacks string) {
-	n.logs.flush(n.proc.Env)
+	n.logs.flush()
 	n.fail("timeout", fmt.Sprintf("%s has not ended after %v of virtual time", n.spec.Name, n.spec.Alone.Timeout), tidyStacks(stacks))
 }

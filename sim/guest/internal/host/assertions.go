@@ -54,6 +54,16 @@ func (n *node) assertions(data []byte) {
 	}
 }
 
+// sdkFailure begins what the SDK logs if it cannot use its output. It then discards all records.
+var sdkFailure = []byte("[* antithesis-sdk-go *] Failed to ")
+
+// checkSDK looks for that in a write to the log.
+func (n *node) checkSDK(data []byte) {
+	if at := bytes.Index(data[:min(len(data), 64)], sdkFailure); at >= 0 {
+		n.fail("assertions", fmt.Sprintf("the assertions of %s cannot be checked, as its Antithesis SDK has logged %.200q", n.spec.Name, bytes.TrimSpace(data[at:])), "")
+	}
+}
+
 // assert makes a property of Always and Unreachable, and a coverage probe of Sometimes and Reachable.
 func (n *node) assert(a *assertion) {
 	name := fmt.Sprintf("%.200s", a.Message)

@@ -20,7 +20,7 @@ func (t terminal) Input(data []byte) {
 }
 
 func (t terminal) Fail(property, detail string) {
-	t.n.logs.flush(t.n.proc.Env)
+	t.n.logs.flush()
 	t.n.fail(property, detail, "")
 }
 
@@ -50,5 +50,5 @@ func (n *node) lastLog(effects []byte) {
 			log = append(log, m.Data...)
 		}
 	}
-	n.logs.write(n.proc.Env, stderr, log[:min(len(log), most)])
+	n.logs.write(stderr, log[:min(len(log), most)])
 }

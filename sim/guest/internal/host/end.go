@@ -2,34 +2,71 @@ package host
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
+	"distsim/internal/guests"
 	"distsim/internal/guests/suite"
+	"distsim/sim/guest/internal/process"
 )
 
-// exited handles os.Exit, and the return of main.
-func (n *node) exited(status int64, stack string) {
-	n.logs.flush(n.proc.Env)
+// sigterm is the timer that delivers that signal.
+type sigterm struct{}
+
+func (sigterm) TypeName() string { return "guest.sigterm" }
+
+// The signals that can end a guest, by their numbers on Linux.
+const terminate = 15
+
+var signalNames = map[int64]string{1: "SIGHUP", 2: "SIGINT", 3: "SIGQUIT", 6: "SIGABRT", 9: "SIGKILL", terminate: "SIGTERM"}
+
+// Terminate implements guests.Process.
+func (n *node) Terminate() bool {
+	if !n.Running() || n.spec.Console != nil {
+		return false
+	}
+	n.stopping = true
+	n.kernel.Interrupt(sigterm{})
+	return true
+}
+
+// exited handles os.Exit, the return of main, and a signal without a handler.
+func (n *node) exited(status, signal int64, stack string) {
+	n.logs.flush()
 	what := fmt.Sprintf("%s exited with status %d", n.spec.Name, status)
-	switch {
-	case status == 0 && (n.spec.MayReturn || n.proc.ID().IsClient()):
+	if signal != 0 {
+		what = n.spec.Name + " was ended by " + signalNames[signal]
+	}
+	switch returned := status == 0 && signal == 0; {
+	case n.stopping && signal == terminate:
+		n.halt(what)
+	case n.stopping:
+		n.halt(what + " after SIGTERM")
+	case returned && n.proc.ID().IsClient():
+		if why := n.unfinished(stack); why != "" && n.spec.Alone == nil && n.spec.Console == nil {
+			n.warn("returned while " + why + "; have it wait for them")
+		}
+		n.end()
+	case returned && n.spec.MayReturn:
 		n.end()
 	case n.spec.Restart > 0:
 		n.restart(what)
 	default:
-		n.fail("exit", what+n.logs.lastWords(), tidyStacks(stack))
+		n.fail("exit", what+n.logs.lastWords(), running(stack))
 	}
 }
 
 // crashed handles the end of a process that has not announced it: a panic, a fatal error of the runtime, or
 // a signal from outside.
-func (n *node) crashed(status string, printed []byte) {
+func (n *node) crashed(end *process.End, printed []byte) {
 	before, headline, stack := splitCrash(string(printed))
-	n.logs.write(n.proc.Env, stderr, []byte(before))
-	n.logs.flush(n.proc.Env)
-	switch {
+	n.logs.write(stderr, []byte(before))
+	n.logs.flush()
+	switch why := trouble(end, headline, string(printed)); {
+	case why != "":
+		n.abort(why)
 	case headline == "":
-		n.fail("exit", fmt.Sprintf("the process of %s ended unexpectedly: %s", n.spec.Name, status), "")
+		n.fail("exit", fmt.Sprintf("the process of %s ended unexpectedly: %s", n.spec.Name, end.Status), "")
 	case strings.HasPrefix(headline, "SIGSYS"):
 		n.fail("panic", n.spec.Name+" made a system call in assembly, which a guest cannot", running(stack))
 	case n.spec.RestartOnPanic:
@@ -63,11 +100,33 @@ func (n *node) end() {
 	n.net.Exit()
 }
 
-// restart does what a supervisor does.
+// restart does what a supervisor does. It leaves a process that it was asked to stop to the fault.
 func (n *node) restart(why string) {
+	if !n.stopping {
+		n.kernel.RestartAfter(n.spec.Restart)
+	}
+	n.halt(why)
+}
+
+// halt takes the node down.
+func (n *node) halt(why string) {
 	n.ended = true
-	n.kernel.RestartAfter(n.spec.Restart)
 	n.proc.Fatal("%s", why)
+}
+
+// loop handles a goroutine that polls without waiting. That may be what the program means to do.
+func (n *node) loop(line, stack string) {
+	n.proc.Logf("distsim: a goroutine has polled at %s for 1s without waiting", line)
+	n.warn("has a busy loop at " + line + ": a goroutine polled for 1s of simulated time without waiting")
+	n.machine.Loop = guests.Loop{Line: line, Stack: running(stack)}
+}
+
+// warn completes a sentence about the node, for the summary of a test.
+func (n *node) warn(what string) {
+	m, text := n.machine, fmt.Sprint(n.proc.ID(), " ", what)
+	if !slices.Contains(m.Warnings, text) {
+		m.Warnings = append(m.Warnings, text)
+	}
 }
 
 func (n *node) fail(property, detail, stack string) {

@@ -65,7 +65,7 @@ func batch(messages ...wire.Message) (b []byte) {
 	return b
 }
 
-func operation(t testing.TB) []byte {
+func oneOperation(t testing.TB) []byte {
 	var e note.Encoder
 	var b []byte
 	for _, n := range []note.Note{{Op: 1, Value: "put"}, {Op: 1, Ends: true, Outcome: history.OK, Value: 1}} {
@@ -81,7 +81,7 @@ func operation(t testing.TB) []byte {
 // Whatever a guest sends, the simulator goes on or blames the guest, and the run repeats.
 func FuzzEffects(f *testing.F) {
 	idle := wire.Message{Kind: wire.Idle, Time: uptime + 1e7}
-	f.Add([]byte{}, append(operation(f), batch(idle, wire.Message{Kind: wire.Exit})...))
+	f.Add([]byte{}, append(oneOperation(f), batch(idle, wire.Message{Kind: wire.Exit})...))
 	for kind := range wire.Kind(255) {
 		if kind.OfNetwork() && kind > 100 || kind.OfDisk() && kind > 160 || kind > 32 && !kind.OfNetwork() && !kind.OfDisk() {
 			continue

@@ -9,6 +9,7 @@ import (
 	"strconv"
 
 	"distsim/sim"
+	"distsim/sim/internal/hosted"
 )
 
 // The two streams, by descriptor.
@@ -16,6 +17,9 @@ const stdout, stderr = 1, 2
 
 // maxLine is where a line is cut.
 const maxLine = 4096
+
+// defaultMaxLog is the default of guest.Program.MaxLog.
+const defaultMaxLog = 16 << 20
 
 // A Pattern sets view fields when a line of the log matches; see guest.Pattern.
 type Pattern struct {
@@ -25,6 +29,11 @@ type Pattern struct {
 
 // logs turns the output of a guest into trace records and view fields.
 type logs struct {
+	kernel   hosted.Logs
+	limit    int64
+	over     bool   // the node has printed more than that
+	together []byte // from then on, consecutive lines of a step share a record
+
 	patterns []Pattern
 	partial  [stderr + 1][]byte // the line under way
 	last     []byte
@@ -37,28 +46,41 @@ type field struct {
 	numeric    bool
 }
 
-func (l *logs) write(env *sim.Env, stream int, data []byte) {
+func (l *logs) write(stream int, data []byte) {
 	for line := &l.partial[stream]; len(data) > 0; {
 		part, rest, complete := bytes.Cut(data, []byte{'\n'})
 		*line, data = append(*line, part[:min(len(part), maxLine-len(*line))]...), rest
 		if complete {
-			l.line(env, bytes.TrimSuffix(*line, []byte{'\r'}))
+			l.line(bytes.TrimSuffix(*line, []byte{'\r'}))
 			*line = (*line)[:0]
 		}
 	}
 }
 
 // flush records the last lines of a process, which may lack their ends.
-func (l *logs) flush(env *sim.Env) {
+func (l *logs) flush() {
 	for stream, line := range l.partial {
 		if len(line) > 0 {
-			l.write(env, stream, []byte{'\n'})
+			l.write(stream, []byte{'\n'})
 		}
+	}
+	l.record()
+}
+
+// record ends the record that several lines share.
+func (l *logs) record() {
+	if len(l.together) > 0 {
+		l.kernel.Log(l.together[:len(l.together)-1], l.limit)
+		l.together = l.together[:0]
 	}
 }
 
-func (l *logs) line(env *sim.Env, line []byte) {
-	env.Logf("%s", line)
+func (l *logs) line(line []byte) {
+	if !l.over {
+		l.over = l.kernel.Log(line, l.limit)
+	} else if l.together = append(append(l.together, line...), '\n'); len(l.together) > 16*maxLine {
+		l.record()
+	}
 	if len(line) > 0 {
 		l.last = append(l.last[:0], line...)
 	}

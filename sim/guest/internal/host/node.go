@@ -3,6 +3,7 @@
 package host
 
 import (
+	"cmp"
 	"fmt"
 	"hash/crc32"
 	"time"
@@ -26,15 +27,17 @@ type Process interface {
 
 // A Spec describes a guest node.
 type Spec struct {
-	Name   string // of the program, for messages
-	Digest string // of its executable
-	Start  func(id sim.NodeID, incarnation uint32, seed uint64) Process
-	Limit  time.Duration // that Start has given the process for one step
-	Boot   uint64        // the work of a boot beyond that of a guest
+	Name    string // of the program, for messages
+	Digest  string // of its executable
+	Package string // the prefix of the functions of its main package, or of the Func
+	Start   func(id sim.NodeID, incarnation uint32, seed uint64) Process
+	Limit   time.Duration // that Start has given the process for one step
+	Boot    uint64        // the work of a boot beyond that of a guest
 
 	Expand   func(text string, id sim.NodeID) string // fills in the placeholders in Disk.Files
 	Disk     disk.Options
 	Patterns []Pattern
+	MaxLog   int64  // see guest.Program
 	Alone    *Alone // nil: the world may have other nodes
 
 	// Console takes over standard input and output; nil: there is no input, and output is logged.
@@ -51,6 +54,7 @@ type node struct {
 	spec    *Spec
 	kernel  hosted.Kernel
 	account *guests.Account
+	machine *guests.Machine
 	process Process
 	limit   time.Duration // of the CPU time of a step; negative: none
 	net     *network.Stack
@@ -68,13 +72,17 @@ type node struct {
 	wakeAt    int64         // on the guest's clock; 0: never
 	ended     bool
 
+	waiting  bool // for its next step
+	stopping bool // it has been sent SIGTERM
+	killed   bool // its process is gone
+
 	unsupported []string // the calls that were refused
 }
 
 // New returns a build function for a guest.
 func New(spec Spec) func() sim.Node {
 	return guests.Mark(func() sim.Node {
-		n := &node{spec: &spec, logs: logs{patterns: spec.Patterns}}
+		n := &node{spec: &spec, logs: logs{patterns: spec.Patterns, limit: cmp.Or(spec.MaxLog, defaultMaxLog)}}
 		n.proc = sim.NewProc(n.run)
 		return n
 	})
@@ -84,7 +92,9 @@ func (n *node) Program() guests.Program {
 	return guests.Program{Name: n.spec.Name, Digest: n.spec.Digest}
 }
 
-func (n *node) Host(k hosted.Kernel) { n.kernel, n.account = k, k.Account() }
+func (n *node) Host(k hosted.Kernel) {
+	n.kernel, n.account, n.machine, n.logs.kernel = k, k.Account(), k.Machine(), k
+}
 
 func (n *node) View(v *sim.View) { n.logs.view(v) }
 
@@ -124,6 +134,7 @@ func (n *node) run(p *sim.Proc) {
 	}
 	seed := p.Uint64(draw)
 	n.process, n.stalls.seed = n.spec.Start(p.ID(), p.Incarnation(), seed), seed
+	defer func() { n.killed = true }()
 	defer n.process.Kill()
 	defer n.collectStores()
 	n.open()
@@ -141,10 +152,13 @@ func (n *node) run(p *sim.Proc) {
 	n.tell(&wire.Message{Kind: wire.Boot, Name: p.ID().String(), Local: network.Address(p.ID()), N: int64(p.Incarnation())})
 	for n.step(); !n.ended; {
 		e := p.Recv()
-		if _, due := e.Message.(timerDue); due {
+		switch e.Message.(type) {
+		case timerDue:
 			n.wakeAt = 0
 			n.step()
 			continue
+		case sigterm:
+			n.tell(&wire.Message{Kind: wire.Signal, N: terminate})
 		}
 		if (n.console == nil || !n.console.Receive(e.From, e.Message)) && !n.disk.Handle(e.Message) {
 			n.net.Handle(e.From, e.Message)
@@ -167,8 +181,9 @@ func (n *node) tell(m *wire.Message) {
 // step lets the guest run until it has had all events, those that its own effects cause included.
 func (n *node) step() {
 	for again := true; again && !n.ended; again = len(n.events) > 0 {
+		n.waiting = false
 		n.disk.BeginStep()
-		n.stalls.update(n.kernel.Stalls(), n.tell)
+		n.stalls.update(n.machine.Stalls, n.tell)
 		reply := n.compute(n.nextBatch())
 		for errno, asked := n.apply(reply); asked; errno, asked = n.apply(reply) {
 			reply = n.answer(errno)
@@ -209,7 +224,7 @@ func (n *node) apply(reply process.Reply) (errno int64, asked bool) {
 		return 0, false
 	}
 	if n.unapplied = reply; reply.End == nil {
-		n.logs.write(n.proc.Env, stderr, reply.Printed)
+		n.logs.write(stderr, reply.Printed)
 	}
 	var m wire.Message
 	for batch := reply.Effects; !n.ended; {
@@ -218,7 +233,7 @@ func (n *node) apply(reply process.Reply) (errno int64, asked bool) {
 		switch {
 		case !ok && reply.End != nil:
 			n.net.Flush()
-			n.crashed(reply.End.Status, reply.Printed)
+			n.crashed(reply.End, reply.Printed)
 		case !ok:
 			n.malformed("an incomplete batch")
 		case m.Kind == wire.Ask && reply.End == nil:
@@ -239,6 +254,9 @@ var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 func (n *node) effect(m *wire.Message) (errno int64) {
 	n.output(m)
+	if m.Kind != wire.Log {
+		n.logs.record()
+	}
 	if !m.Kind.OfNetwork() && m.Kind != wire.Log { // a crash at this effect comes after the writes before it
 		n.net.Flush()
 	}
@@ -253,7 +271,8 @@ func (n *node) effect(m *wire.Message) (errno int64) {
 	case m.Kind == wire.Log && m.ID == stdout && n.console != nil:
 		n.print(m.Data)
 	case m.Kind == wire.Log && (m.ID == stdout || m.ID == stderr):
-		n.logs.write(n.proc.Env, int(m.ID), m.Data)
+		n.logs.write(int(m.ID), m.Data)
+		n.checkSDK(m.Data)
 	case m.Kind == wire.Log && m.ID == assertionStream:
 		n.assertions(m.Data)
 	case m.Kind == wire.Note:
@@ -264,12 +283,14 @@ func (n *node) effect(m *wire.Message) (errno int64) {
 		if !n.stalls.delayed(n.proc.Env, m) {
 			n.malformed("a delay by a stall that is not in force")
 		}
+	case m.Kind == wire.Loop:
+		n.loop(m.Name, string(m.Data))
 	case m.Kind == wire.Refused:
 		n.refused(m.Name)
 	case m.Kind == wire.Overdue && n.spec.Alone != nil:
 		n.overdue(string(m.Data))
 	case m.Kind == wire.Exit:
-		n.exited(m.N, string(m.Data))
+		n.exited(m.N, m.ID, string(m.Data))
 	case m.Kind == wire.Deadlock:
 		n.fail("deadlock", n.spec.Name+" is deadlocked: "+m.Name, tidyStacks(string(m.Data)))
 	default:
@@ -280,6 +301,8 @@ func (n *node) effect(m *wire.Message) (errno int64) {
 
 // idle ends a step. The order of goroutines enters the trace hash.
 func (n *node) idle(m *wire.Message) {
+	n.waiting = true
+	n.logs.record()
 	n.net.Flush()
 	n.kernel.Digest(uint64(m.ID))
 	if n.spec.Alone != nil { // its steps are few and long

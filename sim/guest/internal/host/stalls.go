@@ -3,7 +3,6 @@ package host
 import (
 	"path"
 	"slices"
-	"strings"
 	"time"
 
 	"distsim/internal/guests"
@@ -35,8 +34,8 @@ func (s *stalls) update(inForce []*guests.Stall, tell func(*wire.Message)) {
 		if x.Always {
 			m.Local = 1
 		}
-		if len(x.Lines) > 0 {
-			m.Data = []byte(strings.Join(x.Lines, "\x00") + "\x00")
+		for _, line := range x.Lines {
+			m.Data = append(append(m.Data, guests.SiteOf(line)...), 0)
 		}
 		tell(&m)
 	}

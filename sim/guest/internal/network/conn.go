@@ -28,6 +28,7 @@ type conn struct {
 
 	state  state
 	orphan bool // the guest has closed it
+	resets bool // closing resets it: it is not accepted yet, or SO_LINGER is 0
 	sender
 	receiver
 
@@ -72,7 +73,7 @@ func (s *Stack) onSyn(from sim.NodeID, p *packet) {
 		s.lastID += 2
 		c = s.open(s.lastID, from, p.to, p.from)
 		c.name, c.state, c.peerEnd, c.expected = s.name("tcp", c.port), accepting, p.source, 1
-		s.incoming[origin{from, p.source}] = c
+		s.incoming[origin{from, p.source}], c.resets = c, true
 		c.enqueue(segment{name: synAck})
 	}
 	c.noteStamp(p)
@@ -161,16 +162,25 @@ func (c *conn) apply(m *wire.Message) {
 	}
 }
 
-// close leaves a connection to finish by itself. The guest reports what it reads in steps, so a whole step
-// that is missing is unread data.
+// close leaves a connection to finish by itself.
 func (c *conn) close() {
 	switch {
 	case c.orphan:
-	case c.state != established || c.received-c.read >= wire.CreditStep:
+	case c.state != established:
 		c.abort(0)
 	default:
 		c.orphan, c.shut, c.progressAt = true, true, c.stack.now()
 	}
+}
+
+// closeAtExit does what the guest's close would.
+func (c *conn) closeAtExit() {
+	if !c.orphan && c.state == established && (c.resets || c.taken < c.received) {
+		c.flushData()
+		c.abort(0)
+		return
+	}
+	c.close()
 }
 
 // abort is drop with a reset for the peer.

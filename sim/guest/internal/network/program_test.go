@@ -79,6 +79,7 @@ func (p *program) dial(to wire.Addr) *socket {
 func (p *program) onEvent(m *wire.Message) {
 	if m.Kind == wire.Accepted {
 		p.sockets[m.ID] = &socket{program: p, id: m.ID, open: true}
+		p.stack.Apply(&wire.Message{Kind: wire.Taken, ID: m.ID})
 		p.accept(p.sockets[m.ID])
 	}
 	k := p.sockets[m.ID]
@@ -88,7 +89,9 @@ func (p *program) onEvent(m *wire.Message) {
 	case m.Kind == wire.Connected:
 		k.open = true
 	case m.Kind == wire.Data:
-		k.got = append(k.got, m.Data...)
+		if k.got = append(k.got, m.Data...); !k.stalled {
+			p.stack.Apply(&wire.Message{Kind: wire.Taken, ID: k.id, N: int64(len(k.got))})
+		}
 	case m.Kind == wire.Credit:
 		k.unacked -= int(m.N)
 	case m.Kind == wire.Fin:

@@ -20,6 +20,7 @@ type receiver struct {
 	resetAfter  int64 // a reset has arrived that follows so many segments; 0: none
 
 	received, read int64 // bytes: given to the guest, and known to be read by it
+	taken          int64 // like read, and exact whenever the guest has read all; the window does not follow it
 
 	stamp, stampAt time.Duration // the latest of the peer's, and when it arrived
 

@@ -76,6 +76,10 @@ func (s *Stack) Apply(m *wire.Message) {
 		}
 	case wire.Connect:
 		s.connect(m)
+	case wire.Taken:
+		if c := s.conns[m.ID]; c != nil {
+			c.taken, c.resets = m.N, m.Time != 0
+		}
 	case wire.Datagram, wire.Unreachable:
 		s.sendDatagram(m)
 	default:
@@ -128,7 +132,7 @@ func (s *Stack) Exit() {
 	for _, id := range slices.Sorted(maps.Keys(s.conns)) {
 		c := s.conns[id]
 		s.touch(c)
-		c.close()
+		c.closeAtExit()
 	}
 	s.Flush()
 }

@@ -256,6 +256,15 @@ func TestResetWaitsForDataBeforeIt(t *testing.T) {
 	}
 }
 
+func TestDataForAClosedSocketDrawsAReset(t *testing.T) {
+	w, client, server := connected(t)
+	server.after(0, func() { server.do(wire.Close) })
+	client.after(100*time.Millisecond, func() { client.write(text[:10]) })
+	if w.RunUntil(second + second/5); !client.eof || client.errno != errReset {
+		t.Errorf("end of stream %t and errno %d, want both, and a reset", client.eof, client.errno)
+	}
+}
+
 func TestProcessDownMachineUp(t *testing.T) {
 	for _, c := range []struct {
 		name    string

@@ -199,6 +199,7 @@ func systemCalls() []patch {
 		[]patch{
 			prepend("syscall/exec_unix.go", "forkExec", "simSyscall(SYS_CLONE, 0, 0, 0, 0, 0, 0); return 0, ENOSYS"),
 			prepend("runtime/os_linux.go", "fcntl", "return simFcntl(fd, cmd, arg)"),
+			prepend("internal/poll/fd_mutex.go", "fdMutex.rwlock", "simBeforeLock()"),
 			prepend("runtime/fds_unix.go", "checkfds", "return"),
 		},
 	)

@@ -27,4 +27,8 @@ type Reply struct {
 type End struct {
 	Hung   bool   // it exceeded Command.Limit, and Printed has its stacks
 	Status string // otherwise, such as "exit status 2" or "signal: killed"
+
+	// Trouble is what the real machine has done to it, and the remedy, unless Printed has the report of a crash. It
+	// completes a sentence about the program.
+	Trouble string
 }

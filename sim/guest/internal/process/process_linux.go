@@ -3,6 +3,7 @@
 package process
 
 import (
+	"errors"
 	"fmt"
 	"sync/atomic"
 	"syscall"
@@ -58,7 +59,29 @@ func (p *Process) Step(events []byte) Reply {
 	return p.await()
 }
 
-func failed(err error) Reply { return Reply{End: &End{Status: "cannot start: " + err.Error()}} }
+func failed(err error) Reply {
+	remedy := "run fewer seeds at once"
+	switch {
+	case errors.Is(err, syscall.EMFILE), errors.Is(err, syscall.ENFILE):
+		remedy = "raise the limit on file descriptors (ulimit -n), or " + remedy
+	case errors.Is(err, syscall.EAGAIN):
+		remedy = "raise the limit on processes (ulimit -u), or " + remedy
+	case errors.Is(err, syscall.ENOMEM), errors.Is(err, syscall.ENOSPC):
+		remedy = "free some memory, or " + remedy
+	case errors.Is(err, syscall.E2BIG):
+		remedy = "give it shorter arguments and variables"
+	default:
+		remedy = "check that this machine lets the test start programs from the cache folder"
+	}
+	return Reply{End: &End{Trouble: fmt.Sprintf("cannot start (%v); %s", err, remedy)}}
+}
+
+// ended describes a process that is gone. A guest announces its exit, and its runtime reports a crash, so any other
+// end comes from outside.
+func ended(status string) *End {
+	return &End{Status: status, Trouble: fmt.Sprintf("was ended from outside the simulation (%s); "+
+		"unless you killed it, the machine is probably short of memory: free some, or run fewer seeds at once", status)}
+}
 
 // Answer lets a guest go on whose batch has ended with wire.Ask.
 func (p *Process) Answer(errno int64) Reply {
@@ -95,7 +118,7 @@ func (p *Process) await() Reply {
 			continue
 		}
 		if status, gone := p.reap(syscall.WNOHANG); gone {
-			return p.reply(&End{Status: status})
+			return p.reply(ended(status))
 		}
 		if p.overdue() {
 			return p.quit()

@@ -122,11 +122,7 @@ func (s *system) place(pcs ...uintptr) string {
 	if l == nil {
 		return "a line of the standard library"
 	}
-	start := len(l.name)
-	for start > 0 && l.name[start-1] != '/' {
-		start--
-	}
-	return l.name[start:]
+	return lastElement(l.name)
 }
 
 // stacksOf returns the stacks of the goroutines in a cycle, in its order.

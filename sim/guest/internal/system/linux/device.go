@@ -26,6 +26,17 @@ const (
 	devRandom
 )
 
+// initAssertions lets the Antithesis SDK truncate its device. Before v0.8.0 it discards all records if that fails.
+func (s *system) initAssertions() {
+	ofFiles := s.calls[syscall.SYS_FTRUNCATE]
+	s.onDescriptor(syscall.SYS_FTRUNCATE, func(d *description, c *call) (int, errno) {
+		if v, ok := d.resource.(device); ok && v.kind == devAssertions {
+			return 0, 0
+		}
+		return ofFiles(c)
+	})
+}
+
 // deviceAt returns the device that has a path.
 func (s *system) deviceAt(path string) (d device, ok bool) {
 	switch path {

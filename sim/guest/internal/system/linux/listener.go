@@ -64,7 +64,7 @@ func (t *stream) announce() {
 
 // admit queues the listener's end of a new connection, which inherits its options.
 func (t *stream) admit(local, peer sockaddr) *stream {
-	conn := &stream{endpoint: endpoint{s: t.s, family: t.family, kind: t.kind, local: local, peer: peer, options: t.options}}
+	conn := &stream{endpoint: endpoint{s: t.s, family: t.family, kind: t.kind, local: local, peer: peer, options: t.options}, queued: true}
 	if t.queue = append(t.queue, conn); t.full() {
 		t.announce()
 	}
@@ -104,7 +104,8 @@ func (t *stream) accept() (*stream, errno) {
 		return nil, syscall.EAGAIN
 	}
 	conn, wasFull := t.queue[0], t.full()
-	t.queue = slices.Delete(t.queue, 0, 1)
+	t.queue, conn.queued = slices.Delete(t.queue, 0, 1), false
+	conn.announceClose()
 	if wasFull {
 		t.announce()
 		t.answerKnocks()

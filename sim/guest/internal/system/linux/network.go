@@ -31,6 +31,9 @@ func isLoopback(ip uint32) bool { return ip>>24 == 127 }
 // isGroup reports whether an address is for multicast or broadcast.
 func isGroup(ip uint32) bool { return ip>>28 == 0xe || ip == 1<<32-1 || ip == 10<<24|(1<<24-1) }
 
+// isClient reports whether the node is one: those have the addresses from 10.0.1.1 on.
+func (n *network) isClient() bool { return n.ip>>8&0xff != 0 }
+
 func (n *network) isLocal(ip uint32) bool { return ip == anyIP || ip == n.ip || isLoopback(ip) }
 
 // route returns the two addresses that a packet from a bound address to a destination has.

@@ -111,17 +111,11 @@ const (
 	pollTimeout
 )
 
-// A step takes no time, so a loop over a pipe or a socket would keep timers from firing. Each burst of so many
-// operations takes at least burstTime.
-const burstSize, burstTime = 1000, 1e6
-
 // poller implements hooks.Poller. Like the runtime's, it is edge-triggered. A context is a descriptor plus 1.
 type poller struct {
 	s       *system
 	watches []*watch // by descriptor
-
-	burst     int
-	burstEnds int64
+	burst   burst
 }
 
 // A watch is a descriptor that the poller knows.
@@ -185,12 +179,7 @@ func (w *watch) check(d *direction) int {
 
 // Reset precedes each operation.
 func (p *poller) Reset(ctx uintptr, mode int) int {
-	if hooks.Mono >= p.burstEnds {
-		p.burst, p.burstEnds = 0, hooks.Mono+burstTime
-	}
-	if p.burst++; p.burst > burstSize {
-		hooks.Runtime.Park(p.burstEnds)
-	}
+	p.s.spend(&p.burst)
 	w, d := p.direction(ctx, mode)
 	d.seen = d.condition.signals
 	return w.check(d)

@@ -4,7 +4,10 @@ package linux
 
 import (
 	"runtime"
-	"slices"
+	"unsafe"
+
+	"distsim/sim/guest/internal/system/hooks"
+	"distsim/sim/guest/internal/system/wire"
 )
 
 // source finds the lines of the program for return addresses. Its maps are made at boot and never emptied: making
@@ -23,7 +26,10 @@ type resolved struct {
 // A line is one of the program's own source, or of its dependencies.
 type line struct {
 	name string // example.com/kvd/store.go:41
-	hash uint64 // of the name
+	file string
+	site string // kvd.(*Store).Put+5: by its function, so that edits elsewhere do not change it
+
+	syncs bool // it has made a lock or channel operation
 
 	epoch  int // the value of stalls.epoch for which the next field holds
 	stalls []*stalledLine
@@ -52,43 +58,40 @@ func (s *source) resolve(pc uintptr) *line {
 	frames := runtime.CallersFrames([]uintptr{pc, 0}) // it expands inlined calls only if another address follows
 	for more := true; more; {
 		var f runtime.Frame
-		if f, more = frames.Next(); ofProgram(f.Function, f.File) {
-			return s.named(f.File + ":" + itoa(f.Line))
+		if f, more = frames.Next(); wire.OfProgram(f.Function, f.File) {
+			return s.named(&f)
 		}
 	}
 	return nil
 }
 
-func (s *source) named(name string) *line {
-	l := s.byName[name]
+func (s *source) named(f *runtime.Frame) *line {
+	function, name := lastElement(f.Function), f.File+":"+itoa(f.Line)
+	site := function + "+" + itoa(max(f.Line-hooks.Runtime.StartLine(unsafe.Pointer(f)), 0))
+	l := s.byName[site+" at "+name]
 	if l == nil {
-		l = &line{name: name}
-		for i := range len(name) {
-			l.hash = scramble(l.hash, uint64(name[i]))
-		}
-		s.byName[name] = l
+		l = &line{name: name, file: f.File, site: site}
+		s.byName[l.fullName()] = l
 	}
 	return l
 }
 
-// standard lists the folders at the top of the standard library. With -trimpath nothing else tells its files from
-// those of a module whose path has no dot.
-var standard = []string{
-	"0distsim", "archive", "bufio", "builtin", "bytes", "cmp", "compress", "container", "context", "crypto", "database",
-	"debug", "embed", "encoding", "errors", "expvar", "flag", "fmt", "go", "hash", "html", "image", "index", "internal",
-	"io", "iter", "log", "maps", "math", "mime", "net", "os", "path", "plugin", "reflect", "regexp", "runtime", "simd",
-	"slices", "sort", "strconv", "strings", "structs", "sync", "syscall", "testing", "text", "time", "unicode", "unique",
-	"unsafe", "uuid", "vendor", "weak",
+func (l *line) fullName() string { return l.site + " at " + l.name }
+
+// lastElement is a path without its folders.
+func lastElement(path string) string {
+	start := len(path)
+	for start > 0 && path[start-1] != '/' {
+		start--
+	}
+	return path[start:]
 }
 
-// ofProgram reports whether a frame is neither in the standard library nor in distsim's own packages.
-func ofProgram(function, file string) bool {
-	slash := slices.Index([]byte(file), '/')
-	if slash < 0 || slices.Contains(standard, file[:slash]) { // the first is generated code
-		return false
+func hashOf(text string) (hash uint64) {
+	for i := range len(text) {
+		hash = scramble(hash, uint64(text[i]))
 	}
-	own := startsWith(function, "distsim/") && !startsWith(function, "distsim/adapters/") && !startsWith(function, "distsim/testdata/")
-	return !own || endsWith(file, "_test.go")
+	return hash
 }
 
 func startsWith(s, prefix string) bool { return len(s) >= len(prefix) && s[:len(prefix)] == prefix }

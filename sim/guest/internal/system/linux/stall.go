@@ -10,9 +10,9 @@ import (
 	"distsim/sim/guest/internal/system/wire"
 )
 
-// stalls delays goroutines before lock and channel operations.
+// stalls delays goroutines before lock and channel operations, and before calls of files and sockets.
 //
-// Whether and for how long depends only on the seed, the line and the number of the visit. So a stall that lists
+// Whether and for how long depends only on the seed, the line's site and the number of the visit. So a stall that lists
 // the lines at which a sample has delayed a goroutine gives the same run as the sample.
 type stalls struct {
 	seed    uint64
@@ -34,6 +34,8 @@ type stall struct {
 // A stalledLine is a line that a stall has selected.
 type stalledLine struct {
 	*stall
+	hash     uint64 // seeds the delays
+	byNumber bool   // the stall names it as file:line
 	visits   uint64
 	reported bool
 }
@@ -59,9 +61,12 @@ func (s *system) stallEvent(m *wire.Message) {
 }
 
 // stall precedes each lock or channel operation.
-func (s *system) stall() {
+func (s *system) stall() { s.stallAt(false) }
+
+// stallAt delays the running goroutine if a stall selects its line.
+func (s *system) stallAt(call bool) {
 	st := &s.stalls
-	const near = 6 // frames, among which the line usually is
+	const near = 8 // frames, among which the line usually is
 	l := s.source.first(st.pcs[:hooks.Runtime.Callers(st.pcs[:near])])
 	if l == nil {
 		if l = s.source.first(st.pcs[:hooks.Runtime.Callers(st.pcs[:])]); l == nil {
@@ -71,8 +76,8 @@ func (s *system) stall() {
 	if l.epoch != st.epoch {
 		st.match(l)
 	}
-	if len(l.stalls) > 0 {
-		s.visit(l)
+	if l.syncs = l.syncs || !call; len(l.stalls) > 0 {
+		s.visit(l, call)
 	}
 }
 
@@ -83,27 +88,42 @@ func (st *stalls) match(l *line) {
 	for _, x := range st.inForce {
 		if i := slices.IndexFunc(old, func(o *stalledLine) bool { return o.id == x.id }); i >= 0 {
 			l.stalls = append(l.stalls, old[i])
-		} else if x.selects(l) {
-			l.stalls = append(l.stalls, &stalledLine{stall: x})
+		} else if slices.ContainsFunc(x.lines, l.hasNumber) {
+			l.stalls = append(l.stalls, &stalledLine{stall: x, hash: hashOf(l.name), byNumber: true})
+		} else if hash := hashOf(l.site); slices.ContainsFunc(x.lines, l.isAt) || x.oneIn > 0 && scramble(x.sample, hash)%x.oneIn == 0 {
+			l.stalls = append(l.stalls, &stalledLine{stall: x, hash: hash})
 		}
 	}
 }
 
-func (x *stall) selects(l *line) bool {
-	if x.oneIn > 0 {
-		return scramble(x.sample, l.hash)%x.oneIn == 0
+func (l *line) hasNumber(place string) bool { return endsWithPath(l.name, place) }
+
+// isAt reports whether a line is the site "f+5", or is among "f+*" or "store.go:*". The former has the closures of f too.
+func (l *line) isAt(place string) bool {
+	switch n := len(place) - len("+*"); {
+	case endsWith(place, "+*"):
+		return len(l.site) > n && l.site[:n] == place[:n] && (l.site[n] == '+' || l.site[n] == '.' || l.site[n] == '-')
+	case endsWith(place, ":*"):
+		return endsWithPath(l.file, place[:n])
 	}
-	return slices.ContainsFunc(x.lines, func(suffix string) bool {
-		return endsWith(l.name, suffix) && (len(suffix) == len(l.name) || l.name[len(l.name)-len(suffix)-1] == '/')
-	})
+	return place == l.site
+}
+
+// endsWithPath is endsWith for whole elements of a path.
+func endsWithPath(path, suffix string) bool {
+	return endsWith(path, suffix) && (len(suffix) == len(path) || path[len(path)-len(suffix)-1] == '/')
 }
 
 // visit delays the running goroutine for as long as the longest of a line's stalls asks.
-func (s *system) visit(l *line) {
+// One that names the line by its number leaves its calls alone if it also locks, as log.Print does.
+func (s *system) visit(l *line, call bool) {
 	longest := int64(-1)
 	for _, x := range l.stalls {
+		if call && x.byNumber && l.syncs {
+			continue
+		}
 		x.visits++
-		random := scramble(scramble(s.stalls.seed, l.hash), x.visits)
+		random := scramble(scramble(s.stalls.seed, x.hash), x.visits)
 		if delay, ok := x.delay(random); ok && (delay == 0 || !s.alone.spares(x.visits, random)) {
 			s.reportStall(x, l, delay)
 			longest = max(longest, delay)
@@ -130,7 +150,7 @@ func (s *system) reportStall(x *stalledLine, l *line, delay int64) {
 		return
 	}
 	_, goroutine := hooks.Runtime.Current()
-	s.emit(&wire.Message{Kind: wire.Stalled, ID: x.id, Name: l.name, Time: delay, N: int64(goroutine)})
+	s.emit(&wire.Message{Kind: wire.Stalled, ID: x.id, Name: l.fullName(), Time: delay, N: int64(goroutine)})
 	if !x.reported {
 		x.reported = true
 		s.ask()

@@ -35,6 +35,7 @@ type stream struct {
 	eof                 bool // the peer has finished writing
 	readShut, writeShut bool
 	closed              bool
+	queued              bool // by its listener
 
 	twin *stream
 
@@ -42,6 +43,9 @@ type stream struct {
 	unacked  int   // written, and not credited by the simulator
 	consumed int   // read, and not credited to the simulator
 	timeouts wire.Timeouts
+
+	taken  int64 // bytes that the program has read
+	resets bool  // as the simulator knows it: closing resets the connection, even if all is read
 }
 
 func (t *stream) bind(a sockaddr) errno {
@@ -97,7 +101,7 @@ func (t *stream) connectTCP(to wire.Addr) errno {
 
 // attach makes t the guest's end of a connection of the simulator.
 func (t *stream) attach(id int64) {
-	t.id, t.s.net.remote[id], t.timeouts = id, t, wire.Timeouts{}
+	t.id, t.s.net.remote[id], t.timeouts, t.taken, t.resets = id, t, wire.Timeouts{}, 0, false
 	t.configure()
 }
 
@@ -112,6 +116,21 @@ func (t *stream) configure() {
 		t.timeouts = now
 		t.s.emit(now.Message(t.id))
 	}
+	if t.resets != (t.options[optLinger] == 0) {
+		t.announceClose()
+	}
+}
+
+// announceClose tells the simulator what it must know to close the socket in place of a process that has ended.
+func (t *stream) announceClose() {
+	if t.id == 0 || t.queued {
+		return
+	}
+	m := wire.Message{Kind: wire.Taken, ID: t.id, N: t.taken}
+	if t.resets = t.options[optLinger] == 0; t.resets {
+		m.Time = 1
+	}
+	t.s.emit(&m)
 }
 
 func (t *stream) establish() {
@@ -196,6 +215,9 @@ func (t *stream) whyEmpty() errno {
 // consume frees room for the peer's writes.
 func (t *stream) consume(n int) {
 	t.in.discard(n)
+	if t.taken += int64(n); t.in.len() == 0 {
+		t.announceClose()
+	}
 	if t.consumed += n; t.consumed < wire.CreditStep {
 		return
 	}

@@ -19,7 +19,7 @@ import (
 // system is the state of one incarnation.
 type system struct {
 	mailbox
-	calls    [512]handler // by number
+	calls    [callLimit]handler // by number
 	hostname string
 	refused  map[string]bool // what has been reported
 	waiting  int             // goroutines that wait for the network or the disk
@@ -29,11 +29,15 @@ type system struct {
 	net   network
 	disk
 
-	source source
-	stalls stalls
-	locks  locks
-	alone  alone
+	schedule schedule
+	source   source
+	stalls   stalls
+	locks    locks
+	alone    alone
 }
+
+// callLimit exceeds the number of every system call.
+const callLimit = 512
 
 // A handler answers one system call.
 type handler func(c *call) (int, errno)
@@ -47,17 +51,22 @@ func init() {
 	}
 	s := &system{refused: map[string]bool{}}
 	s.connect()
-	s.initDescriptors()
 	s.initProcess()
+	s.initSignals()
+	for trap, h := range s.calls {
+		s.schedule.noIO[trap] = h != nil
+	}
+	s.initDescriptors()
 	s.initNetwork()
 	s.initDisk()
 	s.initPolling()
 	s.initLegacy()
+	s.initAssertions()
 	s.initStalls()
 	for s.receive(); s.hostname == ""; s.receive() { // the files may fill several batches
 		s.send(&wire.Message{Kind: wire.Idle})
 	}
-	hooks.Syscall, hooks.Exit, hooks.Locks = s.syscall, s.exit, &s.locks
+	hooks.Syscall, hooks.Exit, hooks.Locks, hooks.Busy = s.syscall, s.exit, &s.locks, s.busy
 	hooks.Runtime.OnIdle(s.serve)
 	confine()
 }
@@ -91,6 +100,11 @@ func (s *system) receive() {
 			s.bootAlone()
 		case m.Kind == wire.Input:
 			s.inputEvent(&m)
+		case m.Kind == wire.Signal:
+			s.signal(syscall.Signal(m.N))
+		case m.Kind == wire.Stacks: // it is the only event, and no step
+			s.send(&wire.Message{Kind: wire.Stacks, Data: stacks(true)})
+			batch = s.events()
 		case m.Kind == wire.Alone:
 			s.aloneEvent(&m)
 		case m.Kind == wire.Stalls || m.Kind == wire.Stall:
@@ -104,7 +118,12 @@ func (s *system) receive() {
 }
 
 func (s *system) syscall(c *hooks.Call) (result, failure uintptr) {
+	if c.Trap == wire.TrapLock {
+		s.beforeLock()
+		return 0, 0
+	}
 	s.alone.chargeCall()
+	s.beforeCall((*call)(c))
 	n, e := s.dispatch((*call)(c))
 	if e != 0 {
 		return ^uintptr(0), uintptr(e)
@@ -137,7 +156,7 @@ func (s *system) note(data []byte) (int, errno) {
 // exit does not return: the simulator kills the process.
 func (s *system) exit(code int) {
 	s.flushDisk()
-	s.send(&wire.Message{Kind: wire.Exit, N: int64(code), Data: stacks(false)})
+	s.send(&wire.Message{Kind: wire.Exit, N: int64(code), Data: stacks(code == 0 && s.net.isClient())})
 }
 
 func stacks(all bool) []byte {

@@ -27,6 +27,7 @@ const (
 	Connect                      // effect; Peer; Local
 	Close                        // effect: Fin, and nothing more will be read
 	Configure                    // effect; N and Time: see Timeouts
+	Taken                        // effect: the program has accepted it; N: the bytes that it has read; Time: 1 if SO_LINGER is 0
 )
 
 // OfNetwork reports whether a kind is about the network.

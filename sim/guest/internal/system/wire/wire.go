@@ -13,26 +13,30 @@ type Kind byte
 
 // Events.
 const (
-	Clock Kind = iota + 1 // Time: the monotonic clock; N: the wall clock
-	Boot                  // Name: of the node; Local: its address; N: its incarnation
-	Input                 // Data: for standard input
+	Clock  Kind = iota + 1 // Time: the monotonic clock; N: the wall clock
+	Boot                   // Name: of the node; Local: its address; N: its incarnation
+	Input                  // Data: for standard input
+	Signal                 // N: its number
+	Stacks                 // in place of a batch: the guest answers with Stacks, whose Data has those of all goroutines
 )
 
 // Effects.
 const (
 	Idle     Kind = iota + 16 // Time: when to wake the guest, 0 for never; ID: hash of its schedule; N: goroutine switches
-	Exit                      // N: the status; Data: the stack
+	Exit                      // N: the status, or ID: the signal; Data: the stack, or all stacks if a client ends with 0
 	Ask                       // the batch is full, or the guest needs Mailbox.Errno to go on
 	Deadlock                  // Name: what happened; Data: the stacks
 	Log                       // ID: 1 for standard output, 2 for standard error, 3 for AssertionDevice; Data
 	Note                      // ID: the goroutine; Data: what it passed to TrapNote
 	Refused                   // Name: a system call that is not simulated
+	Loop                      // a goroutine has polled for long without waiting; Name: its line; Data: its stack
 )
 
 // System calls that only a guest has.
 const (
 	TrapMain = 0x10000 + iota // (*func()): run this function in place of main
 	TrapNote                  // (data, length): send a Note
+	TrapLock                  // the goroutine is about to lock a descriptor, for a read or a write
 )
 
 // FuncEnv is the variable that tells a test binary which guest.Func to run.

@@ -1,0 +1,98 @@
+package faults
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"distsim/internal/guests"
+	"distsim/sim"
+)
+
+// Terminate stops nodes as systemd, Docker and Kubernetes do. A guest is sent SIGTERM, and runs its shutdown code. It
+// is killed after Grace, or when the fault heals if that comes first. Until then an exit is no failure, whatever its
+// status; a panic is. A guest without a handler, and any other node, ends at once. All writes are kept, and the
+// machine closes the process's connections.
+//
+// Healing starts the node again, unless it has been up since. Planners generate the fault only in worlds with guests
+// as servers, and not if the fault model has a least downtime.
+type Terminate struct {
+	Target Target
+	Grace  time.Duration
+}
+
+// defaultGrace is that of Kubernetes.
+const defaultGrace = 30 * time.Second
+
+func (Terminate) Kind() Kind       { return "terminate" }
+func (f Terminate) String() string { return spell(f) }
+func (f Terminate) tells() string {
+	return people(f.Target.Known()) + verb(f.Target, " is", " are") + " sent SIGTERM"
+}
+
+func (f Terminate) Fields(v Fields) Fault {
+	v.Target(&f.Target)
+	v.Duration("grace", &f.Grace)
+	return f
+}
+
+func (f Terminate) otherwise(field string) string {
+	return map[string]string{"grace": defaultGrace.String()}[field]
+}
+
+func (f Terminate) Check() error {
+	if f.Grace < 0 || f.Grace > MaxDuration {
+		return outside("grace", f.Grace, "0s … %v", maxDurationText())
+	}
+	return f.Target.required()
+}
+
+func (f Terminate) Blocked(s *Stage) error { return s.allDown(f.Target.Known()) }
+
+func (f Terminate) Apply(s *Stage) func() {
+	return onEach(s.up(f.Target.Known()), func(id sim.NodeID) func() {
+		return inTurn([]func(){s.terminate(id, f.Grace), Crash{}.struck(s, id)})
+	})
+}
+
+// terminate asks a process to end, and kills it after a grace period, or when kill is called.
+func (s *Stage) terminate(id sim.NodeID, grace time.Duration) (kill func()) {
+	w := s.World
+	if p, ok := w.Node(id).(guests.Process); !ok || !p.Terminate() {
+		w.Terminate(id)
+		return func() {}
+	}
+	inc := w.Incarnation(id)
+	kill = func() {
+		if w.Incarnation(id) == inc {
+			w.Terminate(id)
+		}
+	}
+	w.After(sim.Time(cmp.Or(grace, defaultGrace)), func(*sim.World) { kill() })
+	return kill
+}
+
+func (f Terminate) stops() Target { return f.Target }
+
+func (Terminate) Within(m Model) error {
+	if m.MinDowntime > 0 {
+		return fmt.Errorf("a node may restart at once after SIGTERM, but must stay down for %v", m.MinDowntime)
+	}
+	return nil
+}
+
+func (Terminate) Weaker() []Fault { return nil }
+
+// draw sometimes kills the process in the middle of its shutdown.
+func (Terminate) draw(d *dice) Fault {
+	f := Terminate{Target: d.aim(4, 2)}
+	if _, most := d.model.lengths(); d.below("impatient", 4) == 3 {
+		f.Grace = max(grain, d.round(d.span("grace", most/64)))
+	}
+	return f
+}
+
+// terminable reports whether planners generate Terminate in a world. For other nodes it would be one more crash.
+func (m Model) terminable(w *sim.World) bool {
+	return len(guests.Of(w)) > 0 && m.MinDowntime == 0 && len(guestsAmong(w, w.Servers())) > 0
+}

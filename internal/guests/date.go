@@ -1,0 +1,14 @@
+package guests
+
+import (
+	"fmt"
+	"time"
+)
+
+// CheckDate says why clocks cannot start at a date, or nil. They count nanoseconds since 1970 in 63 bits.
+func CheckDate(date time.Time) error {
+	if year := date.UTC().Year(); !date.IsZero() && (year < 1970 || year >= 2200) {
+		return fmt.Errorf("the date is %s; it must be in the years 1970 to 2199", date.Format(time.RFC3339))
+	}
+	return nil
+}

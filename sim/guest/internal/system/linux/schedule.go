@@ -1,0 +1,107 @@
+//go:build linux && (amd64 || arm64)
+
+package linux
+
+import (
+	"distsim/sim/guest/internal/system/hooks"
+	"distsim/sim/guest/internal/system/wire"
+)
+
+// schedule is where system calls and loops that poll let other goroutines run.
+type schedule struct {
+	noIO   [callLimit]bool // the calls about the process and its clocks
+	files  burst
+	locker uint64 // the goroutine whose next call has had its stall
+
+	busySince, busyUntil int64 // of the latest row of steps that had too many operations
+	loopReported         bool
+}
+
+// A step takes no time, so a loop over a file, a pipe or a socket would keep timers from firing. Each burst of so
+// many operations takes at least burstTime.
+const burstSize, burstTime = 1000, 1e6
+
+// A burst counts the operations of one kind.
+type burst struct {
+	count int
+	ends  int64
+}
+
+// spend counts an operation, and sleeps if the burst is used up.
+func (s *system) spend(b *burst) {
+	if hooks.Mono >= b.ends {
+		b.count, b.ends = 0, hooks.Mono+burstTime
+	}
+	switch b.count++; {
+	case b.count == burstSize+1:
+		hooks.Runtime.Park(s.busy(b.ends))
+	case b.count > burstSize:
+		hooks.Runtime.Park(b.ends)
+	}
+}
+
+// beforeCall precedes each system call. The poller counts those of sockets and pipes.
+func (s *system) beforeCall(c *call) {
+	if c.Trap >= callLimit || s.schedule.noIO[c.Trap] || !hooks.Runtime.MayPark() {
+		return
+	}
+	if !s.isStream(c.Args[0]) {
+		s.spend(&s.schedule.files)
+	}
+	if len(s.stalls.inForce) == 0 {
+		return
+	}
+	_, id := hooks.Runtime.Current()
+	if id != s.schedule.locker {
+		s.stallAt(true)
+	}
+	s.schedule.locker = 0
+}
+
+// beforeLock stalls a read or a write in place of its system call.
+func (s *system) beforeLock() {
+	if len(s.stalls.inForce) > 0 && hooks.Runtime.MayPark() {
+		s.stallAt(true)
+		_, s.schedule.locker = hooks.Runtime.Current()
+	}
+}
+
+// isStream reports whether an argument is the descriptor of a socket, a pipe or a device.
+func (s *system) isStream(arg uintptr) bool {
+	d := s.description(int(min(arg, maxDescriptors)))
+	if d == nil {
+		return false
+	}
+	switch d.resource.(type) {
+	case device, interface{ ready() *readiness }:
+		return true
+	}
+	return false
+}
+
+// A loop that has kept the guest busy for loopPatience is reported. From then on it gets fewer turns, or each
+// virtual second would cost a thousand full steps.
+const loopPatience, longestLoopSleep = 1e9, 50e6
+
+// busy implements hooks.Busy.
+func (s *system) busy(until int64) int64 {
+	l := &s.schedule
+	if hooks.Mono > l.busyUntil+burstTime {
+		l.busySince = hooks.Mono
+	}
+	if over := hooks.Mono - l.busySince - loopPatience; over > 0 {
+		s.reportLoop()
+		until += min(over/4, longestLoopSleep)
+	}
+	l.busyUntil = max(l.busyUntil, until)
+	return until
+}
+
+// reportLoop tells the simulator where the running goroutine is, once.
+func (s *system) reportLoop() {
+	if !s.schedule.loopReported {
+		s.schedule.loopReported = true
+		pcs := s.stalls.pcs[:]
+		s.emit(&wire.Message{Kind: wire.Loop, Name: s.place(pcs[:hooks.Runtime.Callers(pcs)]...), Data: stacks(false)})
+	}
+}
