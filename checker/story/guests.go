@@ -40,7 +40,11 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 		}
 	}
 	moments = append(moments, t.culprits(why, v, moments)...)
-	moments = t.withDelays(moments)
+	if v.Stalled || v.Property == "check" { // found long after the last stall
+		moments = append(moments, t.stillOpen(v)...)
+	} else {
+		moments = t.withDelays(moments)
+	}
 	moments = append(moments, t.takeovers(cast)...)
 	moments = append(moments, t.quotes(v, ops, moments[0].seq)...)
 	if len(chosen(moments)) == 1 {
@@ -50,6 +54,16 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 		v.Headline = fmt.Sprintf(text, v.Nodes[0])
 	}
 	return t.story(v.Property, headline(v, ops), v.Detail, moments)
+}
+
+// stillOpen are the operations that the nodes of a violation wait for.
+func (t *Teller) stillOpen(v sim.Violation) (moments []moment) {
+	for _, r := range t.unanswered(v.Seq) {
+		if _, call, _ := strings.Cut(r.Text, " "); slices.Contains(v.Nodes, r.Node) {
+			moments = append(moments, moment{seq: r.Seq, text: invoked(r.Node, short(call)), weight: named})
+		}
+	}
+	return moments
 }
 
 // guestEnding is a violation, with the data whose arrival led to it.

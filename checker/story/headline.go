@@ -107,7 +107,7 @@ func sentence(v sim.Violation) string {
 	switch {
 	case (v.Property == "exit" || v.Property == "deadlock") && len(v.Nodes) == 1 && v.Stack != "":
 		return v.Nodes[0].String() + ": " + v.Detail
-	case v.Stack == "" || v.Property == "hang":
+	case v.Stack == "" || v.Property != "panic":
 		return v.Detail
 	}
 	who := "panic: "

@@ -168,6 +168,9 @@ func (t *Teller) operation(op history.Op) moment {
 		m.seq, m.text = op.Invoked, m.text+unsettled(op)
 	}
 	m.text = cmp.Or(transaction(op), m.text)
+	if t.guests && op.Note != "" { // the error of guest.Do
+		m.text = strings.Replace(m.text, "gets no response", "has an unknown outcome", 1) + ": " + fit(strings.Join(strings.Fields(printable(op.Note)), " "), 200)
+	}
 	if by := t.answeredBy(op); by != 0 {
 		m.from, m.to, m.note = by, client, cmp.Or(t.replies(op), "via "+t.withRole(by, t.sentAt(op)))
 	}

@@ -62,6 +62,8 @@ var promises = map[string]string{
 	"definite-errors":         "an operation that gets a definite error has no effect",
 
 	"progress":              "once faults stop, an operation completes in time",
+	"operations-return":     "once faults stop, every operation of a guest returns",
+	"clients-finish":        "once faults stop, every client that is a guest ends or keeps succeeding",
 	"in-doubt-bounded":      "no participant waits for a decision longer than a bound",
 	"one-primary":           "at most one server accepts writes at a time",
 	"one-leader-per-term":   "a term has at most one leader",

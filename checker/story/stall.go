@@ -58,7 +58,7 @@ func (t *Teller) stuck(until uint64) []moment {
 // answerTo says how an operation ended that was still waiting when the run stalled.
 func (t *Teller) answerTo(invoke *sim.Record) string {
 	for _, r := range t.trace.Records()[invoke.Seq:] {
-		if r.Kind == sim.KindReturn && r.Node == invoke.Node && r.K == invoke.K && !strings.HasSuffix(r.Text, " -> "+history.Unknown.String()) {
+		if r.Kind == sim.KindReturn && r.Node == invoke.Node && r.K == invoke.K && !strings.HasPrefix(r.Text+" ", invoke.Text+" -> "+history.Unknown.String()+" ") {
 			return "completes only at " + phrase.Seconds(int64(r.At))
 		}
 	}

@@ -23,7 +23,12 @@ type Coverage struct {
 	Demands    []Demanded     `json:"demands,omitempty"`
 
 	Outcomes     *Outcomes `json:"outcomes,omitempty"`      // of the operations; nil: some were stored by a version that did not count them
-	NeedsSuccess bool      `json:"needs_success,omitempty"` // the runs have a checker, so some operation must succeed; see Vacuous
+	NeedsSuccess bool      `json:"needs_success,omitempty"` // some operation must succeed; see Vacuous
+
+	// Only runs with guests have these.
+	Errors   []Counted  `json:"errors,omitempty"`   // of the operations of guest.Do
+	Unserved []Unserved `json:"unserved,omitempty"` // by client
+	Warnings []Counted  `json:"warnings,omitempty"` // with the number of runs
 }
 
 // Mark is a situation that the code under test has a name for: env.Reached.
@@ -35,7 +40,8 @@ type Mark struct {
 // coverage sums up the finished run.
 func (t *Trial) coverage(h []history.Op, n history.Counts) *Coverage {
 	c := &Coverage{Runs: 1, Operations: len(h), Outcomes: &Outcomes{n.OK, n.Failed, n.Unknown}}
-	c.NeedsSuccess = t.setup.Judge != nil && !t.system.AllowNoSuccess
+	c.NeedsSuccess = !t.system.AllowNoSuccess && (t.setup.Judge != nil || len(h) > 0)
+	c.ofGuests(t.world, h)
 	drawn := faults.Model{}
 	if t.drawn {
 		drawn = t.system.Model
@@ -144,6 +150,9 @@ func (c *Coverage) Add(other *Coverage) {
 	c.Runs += other.Runs
 	c.Operations += other.Operations
 	c.Overlapped += other.Overlapped
+	count(&c.Errors, other.Errors...)
+	c.unserved(other.Unserved...)
+	c.warn(other.Warnings...)
 	for i := range other.Faults {
 		x := &other.Faults[i]
 		entry(&c.Faults, i, func(t *faults.Tally) bool { return t.Kind == x.Kind }, faults.Tally{Kind: x.Kind}).Add(*x)

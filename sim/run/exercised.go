@@ -46,8 +46,12 @@ func (c *Coverage) Lines() []string {
 	if c.Operations > 0 {
 		add("operations", c.operations())
 	}
+	add("errors", c.errorLines()...)
 	if probes := c.unreached(); len(probes) > 0 {
 		add("probes", "never reached: "+strings.Join(probes, ", "))
+	}
+	for _, doubt := range c.doubts() {
+		add("warning", doubt)
 	}
 	if calls := c.unsupported(); len(calls) > 0 {
 		add("warning", "guests made system calls that are not simulated, and failed: "+strings.Join(calls, ", "))

@@ -7,6 +7,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/guests/guesttrace"
 	"distsim/internal/misuse"
 	"distsim/sim"
 )
@@ -35,6 +36,7 @@ func (t *Trial) judge() (err error) {
 		return err
 	}
 	t.judgeProgress()
+	t.listWaiting()
 	t.world.Guard(t.measure)
 	return nil
 }
@@ -44,7 +46,11 @@ func (t *Trial) askCheck() error {
 	if err == nil || errors.As(err, new(Misuse)) {
 		return err
 	}
-	t.world.Report(sim.Violation{Property: "check", Detail: err.Error()})
+	v := sim.Violation{Property: "check", Detail: err.Error()}
+	if e, ok := errors.AsType[guesttrace.StackError](err); ok {
+		v.Stack, v.Nodes = e.Stack, []sim.NodeID{e.Node}
+	}
+	t.world.Report(v)
 	return nil
 }
 

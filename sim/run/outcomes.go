@@ -1,6 +1,9 @@
 package run
 
-import "fmt"
+import (
+	"cmp"
+	"fmt"
+)
 
 // Outcomes counts operations by how they ended.
 type Outcomes struct {
@@ -29,13 +32,16 @@ func sumOutcomes(a, b *Coverage) *Outcomes {
 	return &sum
 }
 
-// Vacuous says why the runs prove nothing although they have a checker: no operation succeeded in
-// any of them, and a history without a result satisfies every model. Otherwise it returns "",
-// also for a system without operations, whose checker may look at the world instead.
+// Vacuous says why the runs prove nothing: no operation succeeded in any of them, or none of one client that is
+// a guest, and a history without a result satisfies every model. Otherwise it returns "", also for a system
+// without operations, whose checker may look at the world instead.
 func (c *Coverage) Vacuous() string {
-	if !c.NeedsSuccess || c.Operations == 0 || c.Outcomes == nil || c.Outcomes.OK > 0 {
+	switch {
+	case !c.NeedsSuccess || c.Operations == 0 || c.Outcomes == nil:
 		return ""
+	case c.Outcomes.OK > 0:
+		return c.neverServed()
 	}
-	return fmt.Sprintf("no operation succeeded in %s (%d failed, %d unknown), so the checker had nothing to check; make sure that servers reply and clients call OK",
-		plural(c.Runs, "run"), c.Outcomes.Failed, c.Outcomes.Unknown)
+	return fmt.Sprintf("no operation succeeded in %s (%d failed, %d unknown), so the checker had nothing to check%s",
+		plural(c.Runs, "run"), c.Outcomes.Failed, c.Outcomes.Unknown, cmp.Or(mainError(c.Errors), "; make sure that servers reply and clients call OK"))
 }

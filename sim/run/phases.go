@@ -21,8 +21,18 @@ func (t *Trial) phases() {
 	}
 	if ok {
 		t.installed.HealAll()
-		t.phase("quiet", func() bool { return t.world.RunClients(t.world.Now() + sim.Time(t.system.Quiet)) })
+		t.phase("quiet", t.quiet)
 	}
+}
+
+// quiet lets the clients finish.
+func (t *Trial) quiet() bool {
+	healed := t.world.Now()
+	ok := t.world.RunClients(healed + sim.Time(t.system.Quiet))
+	if ok && t.system.ClientsFinish {
+		t.judgeWaiting(healed)
+	}
+	return ok
 }
 
 // phase runs one and notes when it was, also when a test ends itself in the middle.

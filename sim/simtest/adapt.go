@@ -2,11 +2,13 @@ package simtest
 
 import (
 	"cmp"
+	"fmt"
 	"sync"
 	"time"
 
 	"distsim/faults"
 	"distsim/sim"
+	"distsim/sim/run"
 	"distsim/sim/simtest/internal/timescale"
 )
 
@@ -14,18 +16,42 @@ import (
 type measured struct {
 	once  sync.Once
 	scale timescale.Scale
+
+	control *run.Coverage // of guests without faults; nil: there are none
+	warned  sync.Once
 }
 
 // adapted fills in the durations of a Config that has Adapt set, and returns the parameters that stand
 // for them in a plan. The plan's own parameters count first.
 func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []faults.Param, error) {
 	scale, err := timescale.Of(plan.Params, func() timescale.Scale {
-		c.measured.once.Do(func() {
-			c.measured.scale = timescale.Measure(sim.Config{Net: c.Net, Disk: c.Disk}, func(w *sim.World) { add(build, w) }, c.Hang)
-		})
-		return c.measured.scale
+		return c.measure(build).scale
 	})
 	return c.scaled(scale), scale.Params(), err
+}
+
+// measure makes the runs without faults, once.
+func (c Config) measure(build func(w *sim.World)) *measured {
+	m := c.measured
+	m.once.Do(func() {
+		m.scale, m.control = timescale.Measure(sim.Config{Net: c.Net, Disk: c.Disk, Date: c.Date}, func(w *sim.World) { add(build, w) }, c.Hang)
+	})
+	return m
+}
+
+// warnOfControl says at once what is wrong with the run of guests that had no faults, as the seeds take long.
+func (r *runner) warnOfControl() {
+	m := r.cfg.measured
+	if m == nil || m.control == nil {
+		return
+	}
+	m.warned.Do(func() {
+		control := *m.control
+		control.NeedsSuccess = !r.cfg.AllowNoSuccess
+		for _, doubt := range warnings(&control) {
+			fmt.Print(printable("simtest: %s: warning: without any fault, %s\n", r.site.test, doubt))
+		}
+	})
 }
 
 // scaled derives the durations that are zero from a time scale.

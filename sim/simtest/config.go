@@ -10,11 +10,14 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/guests"
+	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/run"
 	"distsim/sim/simtest/internal/timescale"
+	"distsim/sim/transcript/phrase"
 )
 
 // Config describes a test: the seeds, the network and disk, the faults, and the properties to check.
@@ -55,6 +58,19 @@ type Config struct {
 	// Check inspects the world at the end of a run. An error violates the property "check";
 	// use w.Report to name another.
 	Check func(w *sim.World) error
+
+	// AllowNoSuccess lets the test pass although no operation succeeds in any seed, or none of one client that is
+	// a guest.
+	AllowNoSuccess bool
+
+	// AllowWaiting turns off two liveness properties that [Standard] checks for clients that are guests. Once all
+	// faults have healed, no operation stays open for the length of Quiet (operations-return), and no client goes on
+	// for that long without a successful one (clients-finish).
+	AllowWaiting bool
+
+	// Date is what the wall clocks read when a run begins; zero means 2024-01-01. Set it to a fixed date at which
+	// your certificates are valid, never to time.Now(), or runs would not repeat. Plans store it.
+	Date time.Time
 
 	// Marks lists the coverage probes (env.Reached) of the code under test. The test prints those
 	// that no run reached. [MarksIn] reads them from the sources.
@@ -127,6 +143,14 @@ func ClientsDone(w *sim.World) error {
 	if w.ClientsDone() {
 		return nil
 	}
+	if waiting := guesttrace.WaitingClients(w); len(waiting) > 0 {
+		c := waiting[0]
+		text := fmt.Sprintf("%v has not ended at %v, after the recovery phase", c.Client, w.Now())
+		if len(c.Open) > 0 {
+			text += fmt.Sprintf("; its %s is open since %s", c.Open[0].Call(), phrase.Seconds(c.Open[0].InvokedAt))
+		}
+		return guesttrace.StackError{Text: text, Stack: c.Stacks(), Node: c.Client}
+	}
 	return fmt.Errorf("a client is still waiting at %v, after the recovery phase", w.Now())
 }
 
@@ -164,6 +188,9 @@ func (c Config) check() error {
 		if err := d.Check(); err != nil {
 			return fmt.Errorf("Config.Demand: %w", err)
 		}
+	}
+	if err := guests.CheckDate(c.Date); err != nil {
+		return fmt.Errorf("Config.Date: %w", err)
 	}
 	if c.System != nil {
 		return c.checkDefined()

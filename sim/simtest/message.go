@@ -39,6 +39,9 @@ func (o *Outcome) report(whole bool) string {
 		m.line(0, "%v", o)
 		if whole {
 			m.faults(o.World.Trace().Len)
+			for _, doubt := range warnings(o.Result.Coverage) {
+				m.line(1, "warning: %s", doubt)
+			}
 		}
 	case o.small != nil:
 		m.counterexample(o.small)
@@ -253,8 +256,11 @@ func (m *message) operations(ops []history.Op) {
 
 // span is when an operation was asked and answered.
 func span(op history.Op) string {
-	if op.Outcome == history.OK {
+	switch {
+	case op.Outcome == history.OK:
 		return fmt.Sprintf("%s to %s", phrase.Seconds(op.InvokedAt), phrase.Seconds(op.ReturnedAt))
+	case op.Note != "":
+		return fmt.Sprintf("from %s (%.200s)", phrase.Seconds(op.InvokedAt), op.Note)
 	}
 	return fmt.Sprintf("from %s", phrase.Seconds(op.InvokedAt))
 }

@@ -39,8 +39,9 @@ func TestCheckerNeedsASuccessfulOperation(t *testing.T) {
 	m.fails(t, "mute with one seed", "", "no operation succeeded in 1 run")
 	m.fails(t, "mute under any plan", "", "no operation succeeded in")
 	m.fails(t, "without operations", "", "no operation was recorded in 10 runs")
-	m.passes(t, "mute", "SIM_SEED=3", "operations  1 (1 unknown)")
-	m.passes(t, "mute without a checker", "")
+	m.passes(t, "mute", "SIM_SEED=3", "operations  1 (1 unknown)", "warning     no operation succeeded in 1 run")
+	m.fails(t, "mute without a checker", "", "no operation succeeded in 10 runs", "Config.AllowNoSuccess")
+	m.passes(t, "mute on purpose", "", "checked     only for panics and hangs")
 	if o := Try(checkedKV(1), 1, func(w *sim.World) { putTo(false)(t, w) }); o.Failed() {
 		t.Errorf("Try: got %v, want a pass", o)
 	}

@@ -1,11 +1,13 @@
 package simtest
 
 import (
+	"errors"
 	"fmt"
 
 	"distsim/checker"
 	"distsim/checker/story"
 	"distsim/faults"
+	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run"
@@ -113,6 +115,8 @@ func (o *Outcome) recorded(tr *trial) *Outcome {
 	}
 	again, d, err := run.Repeat(o.Result, tr.again)
 	switch {
+	case errors.As(err, new(guests.Trouble)): // the failure stands, without its records
+		return o
 	case err != nil:
 		return o.unsteady(err.Error())
 	case !d.Same:

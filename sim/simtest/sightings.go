@@ -7,10 +7,12 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/run"
+	"distsim/sim/transcript/phrase"
 )
 
 // sightings remembers what the runs of a test have exercised, and which properties, declared as
@@ -22,6 +24,10 @@ type sightings struct {
 	violated bool         // some run had a declared violation
 	skipped  int          // runs that the test has skipped in the middle
 	coverage run.Coverage // of all runs together
+
+	checked   []string // properties
+	events    uint64
+	simulated time.Duration
 
 	guestWork uint64 // of all runs together
 	capped    bool   // that has ended the sweep
@@ -44,12 +50,16 @@ func (s *sightings) enter(o *Outcome) {
 	defer s.mu.Unlock()
 	s.coverage.Add(o.Result.Coverage)
 	s.guestWork += o.Result.GuestWork
+	s.events, s.simulated = s.events+o.Result.Events, s.simulated+time.Duration(o.Result.End)
 	s.violated = s.violated || o.Result.Verdict().Broken()
 	if l := o.Result.Liveness; l != nil {
 		s.countStopped(l.Stopped)
 	}
 	for i := range o.Result.Properties {
 		p := &o.Result.Properties[i]
+		if !slices.Contains(s.checked, p.Name) {
+			s.checked = append(s.checked, p.Name)
+		}
 		if p.Promise != run.Occasionally {
 			continue
 		}
@@ -88,8 +98,8 @@ func (s *sightings) demand(t *testing.T) {
 	}
 }
 
-// requireSuccess fails a test with a checker if no operation succeeded in any run, unless the runs
-// showed a declared violation. A single run is a replay, and exempt, unless the test has only one seed.
+// requireSuccess fails a test if no operation succeeded in any run, unless the runs showed a declared
+// violation. A single run is a replay, and only warns, unless the test has only one seed.
 func (s *sightings) requireSuccess(t *testing.T, judge Judge, oneSeed bool) {
 	t.Helper()
 	switch c := &s.coverage; {
@@ -97,7 +107,7 @@ func (s *sightings) requireSuccess(t *testing.T, judge Judge, oneSeed bool) {
 	case judge != nil && c.Operations == 0:
 		errorf(t, "simtest: no operation was recorded in %s, so the checker had nothing to check; clients record operations with Invoke", count(c.Runs, "run"))
 	case c.Vacuous() != "":
-		errorf(t, "simtest: %s", c.Vacuous())
+		errorf(t, "simtest: %s\nIf that is expected, set Config.AllowNoSuccess.", c.Vacuous())
 	}
 }
 
@@ -111,6 +121,7 @@ func (s *sightings) covered(cfg Config) string {
 	for _, line := range coverage.Lines() {
 		fmt.Fprintf(&out, "  %s\n", line)
 	}
+	s.ran(&out, cfg)
 	var stopped []string
 	for _, id := range slices.Sorted(maps.Keys(s.stopped)) {
 		stopped = append(stopped, fmt.Sprintf("%v in %s", id, count(s.stopped[id], "run")))
@@ -122,6 +133,47 @@ func (s *sightings) covered(cfg Config) string {
 		fmt.Fprintf(&out, "  %v\n", d)
 	}
 	return out.String()
+}
+
+// ran says how much was simulated, and what was checked.
+func (s *sightings) ran(out *strings.Builder, cfg Config) {
+	if s.coverage.Runs == 0 {
+		return
+	}
+	line := func(label, text string) { fmt.Fprintf(out, "  %-12s%s\n", label, text) }
+	if s.coverage.Operations == 0 && s.guestWork > 0 {
+		line("operations", "none recorded; clients record them with guest.Do")
+	}
+	line("simulated", fmt.Sprintf("%v, %s events", s.simulated.Round(time.Millisecond), phrase.Thousands(int(s.events))))
+	checked := slices.Sorted(slices.Values(s.checked))
+	if len(checked) > propertiesListed {
+		checked = append(checked[:propertiesListed-1], fmt.Sprintf("%d more properties", len(checked)-propertiesListed+1))
+	}
+	if cfg.Check != nil {
+		checked = append(checked, "Config.Check")
+	}
+	always := "panics and hangs"
+	if s.guestWork > 0 {
+		always = "panics, exits, deadlocks, hangs and assertions"
+	}
+	if len(checked) == 0 {
+		line("checked", "only for "+always)
+	} else {
+		line("checked", strings.Join(checked, ", ")+"; and for "+always)
+	}
+}
+
+// propertiesListed is how many properties a summary names.
+const propertiesListed = 6
+
+// warnings are those of the lines that describe a coverage.
+func warnings(c *run.Coverage) (all []string) {
+	for _, line := range c.Lines() {
+		if text, ok := strings.CutPrefix(line, "warning"); ok {
+			all = append(all, strings.TrimSpace(text))
+		}
+	}
+	return all
 }
 
 // effective keeps only the faults that had an effect. Standard tries every kind on every protocol, so

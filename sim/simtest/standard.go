@@ -15,7 +15,7 @@ import (
 //   - crashes of any number of servers, in which unsynced writes are lost, torn or kept;
 //   - in guests, crashes that keep any of a write's sectors, or an append's size without its data;
 //   - paused and slow processes, and stalled disks;
-//   - in guests, goroutines that stall for up to 20ms before a lock or channel operation;
+//   - in guests, goroutines that stall for up to 20ms before a lock, channel, file or socket operation, and SIGTERM;
 //   - such faults aimed at the moment of a sync or a timeout.
 //
 // Clocks are exact, unless you call [Config.WithClockFaults]. Disks keep what was synced, and clients
@@ -40,7 +40,7 @@ func Standard() Config {
 			Kinds: []faults.Kind{
 				"partition", "partition_one_way", "isolate", "bridge", "majorities_ring", "flap",
 				"loss", "duplicate", "delay", "reorder", "hold", "clog", "swizzle_clog", "straggler",
-				"crash", "pause", "slow", "disk_stall", "stall",
+				"crash", "pause", "slow", "disk_stall", "stall", "terminate",
 			},
 			MaxDown:      anyNumber,
 			LossPPM:      300_000,
@@ -60,12 +60,16 @@ const (
 )
 
 // Without returns the Config without some kinds of faults, such as "duplicate" for a protocol that
-// assumes its transport removes duplicates. It panics if there is no such kind.
+// assumes its transport removes duplicates. Without "crash" there is no "terminate" either. It panics
+// if there is no such kind.
 func (c Config) Without(kinds ...faults.Kind) Config {
 	for _, k := range kinds {
 		if _, ok := faults.OfKind(k); !ok {
 			panic(fmt.Sprintf("simtest: Config.Without: %v", faults.Model{Kinds: []faults.Kind{k}}.CheckKinds()))
 		}
+	}
+	if slices.Contains(kinds, "crash") {
+		kinds = append(slices.Clip(kinds), "terminate")
 	}
 	c.Faults.Kinds = slices.DeleteFunc(slices.Clone(c.Faults.Kinds), func(k faults.Kind) bool { return slices.Contains(kinds, k) })
 	return c

@@ -126,9 +126,11 @@ func (c Config) system(plan faults.Plan, build func(w *sim.World)) (*run.System,
 		return nil, nil, errors.New("the plan lists a workload, but this test's clients generate their own operations; only a test with Config.System can use a listed workload")
 	}
 	s := &run.System{
-		World: sim.Config{Net: c.Net, Disk: c.Disk, Buggify: cmp.Or(c.Buggify, c.Sometimes)},
+		World: sim.Config{Net: c.Net, Disk: c.Disk, Buggify: cmp.Or(c.Buggify, c.Sometimes), Date: c.Date},
 		Build: func(s *run.Setup) { c.build(s, build, plan.Faults == nil && c.Script == nil) },
 		Model: c.Faults, AnyNode: true, Chaos: c.Chaos, Quiet: c.Quiet, Marks: c.Marks, Demand: c.demands(),
+
+		AllowNoSuccess: c.AllowNoSuccess, ClientsFinish: c.standard && !c.AllowWaiting,
 	}
 	if c.Script != nil {
 		s.Script = func(uint64) []faults.Entry { return c.Script }
@@ -144,6 +146,7 @@ func (c Config) defined(plan faults.Plan, build func(w *sim.World)) (*run.System
 	s, params, err := c.System.System(slices.Concat(c.Params, plan.Params)) // the last one counts
 	if err == nil {
 		s.Demand = slices.Concat(s.Demand, c.demands())
+		s.AllowNoSuccess, s.World.Date = s.AllowNoSuccess || c.AllowNoSuccess, cmp.Or(c.Date, s.World.Date)
 	}
 	if err != nil || build == nil {
 		return s, params, err

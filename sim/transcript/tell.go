@@ -109,7 +109,7 @@ func (t *teller) record(r *sim.Record) {
 	case sim.KindInvoke:
 		t.put(askLine, r, t.event(r).Text)
 	case sim.KindReturn:
-		t.put(hearLine, r, t.answer(r))
+		t.hear(r)
 	case sim.KindCrash, sim.KindPause, sim.KindHalt:
 		t.flush()
 		t.put(stepLine, r, t.event(r).Sentence())
@@ -218,6 +218,18 @@ func (t *teller) answer(r *sim.Record) string {
 		text += fmt.Sprintf(" via %v", by)
 	}
 	return text
+}
+
+// hear tells the end of an operation. The error of a guest's gets a line of its own, as the column is too narrow.
+func (t *teller) hear(r *sim.Record) {
+	bare, why := *r, ""
+	if t.guests {
+		bare.Text, why = guesttrace.CutError(r.Text)
+	}
+	t.put(hearLine, r, t.answer(&bare))
+	if why != "" {
+		t.put(stepLine, r, fmt.Sprintf("%v's error: %s", r.Node, phrase.Printable(why)))
+	}
 }
 
 // put tells a line; what was gathered too long ago goes before it.

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"time"
 
 	"distsim/cmd/simctl/export"
 	"distsim/faults"
@@ -62,6 +63,7 @@ func planChanges(x, y *side) (out []compare.Change) {
 		out = append(out, compare.Change{What: "operations", A: workload(p), B: workload(q)})
 	}
 	for _, c := range []compare.Change{
+		{What: "date", A: date(p), B: date(q)},
 		{What: "calm", A: fmt.Sprint(p.Calm), B: fmt.Sprint(q.Calm)},
 		{What: "fewer operations", A: fmt.Sprint(p.Quotas), B: fmt.Sprint(q.Quotas)},
 		{What: "reseed", A: reseeded(p), B: reseeded(q)},
@@ -112,4 +114,11 @@ func onlyIn(what string, as, bs []string) (out []compare.Change) {
 		}
 	}
 	return out
+}
+
+func date(p *faults.Plan) string {
+	if p.Date.IsZero() {
+		return "the default"
+	}
+	return p.Date.UTC().Format(time.RFC3339Nano)
 }

@@ -182,8 +182,8 @@ func (a *app) stressOnce(pkg *stress.Package, tests []stress.Test, f *stressFlag
 	if o.Unmatched {
 		return stress.NoSubtest(o.Test)
 	}
-	if unused := o.Unused(); len(unused) > 0 && o.Kind == "" {
-		fmt.Fprintf(a.err, "warning: no goroutine stalled at %s; a line must lock a mutex or use a channel, and not every visit stalls\n", printable(strings.Join(unused, ", ")))
+	if o.Unused != "" && o.Kind == "" {
+		fmt.Fprintf(a.err, "warning: %s\n", printable(o.Unused))
 	}
 	return a.reportStressRun(o, f)
 }

@@ -23,6 +23,7 @@ type Outcome struct {
 	Output    []string
 	Stack     string
 	Hash      uint64
+	Unused    string // says at which lines of the attempt no goroutine has stalled, or ""
 
 	key         string          // equal for the same failure
 	unsupported []string        // the system calls that were refused
@@ -37,6 +38,9 @@ const hangWork = 5_000_000
 func (p *Package) outcome(a Attempt, r *run.Result) *Outcome {
 	o := &Outcome{Attempt: a, Hash: r.Hash, work: r.Trace.Len + r.GuestWork}
 	o.read(r.Trace.Records())
+	if len(r.Unapplied) > 0 {
+		o.Unused = r.Unapplied[0].Why
+	}
 	for _, mark := range r.Coverage.Marks {
 		if what, ok := strings.CutPrefix(mark.Name, suite.Unsupported); ok {
 			o.unsupported = append(o.unsupported, what)
@@ -65,11 +69,6 @@ func (o *Outcome) read(records []sim.Record) {
 			}
 		}
 	}
-}
-
-// Unused returns the lines of the attempt at which no goroutine has stalled.
-func (o *Outcome) Unused() []string {
-	return slices.DeleteFunc(slices.Clone(o.Stall.Lines), func(line string) bool { return o.stalled[path.Base(line)] })
 }
 
 func (o *Outcome) printed(text string) bool {

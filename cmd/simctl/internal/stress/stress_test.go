@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"reflect"
 	"regexp"
-	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -87,7 +86,7 @@ func TestFailureShrinksToItsLineAndReplays(t *testing.T) {
 	source := string(must(os.ReadFile("testdata/features/features_test.go"))(t))
 	before, _, _ := strings.Cut(source, "// the stall that matters")
 	want := fmt.Sprintf("%s/features_test.go:%d", p.ImportPath, 1+strings.Count(before, "\n"))
-	if !slices.Equal(f.Example.Lines, []string{want}) || !strings.HasSuffix(f.Summary, "count = 1, want 2") {
+	if len(f.Example.Lines) != 1 || !strings.HasSuffix(f.Example.Lines[0], " at "+want) || !strings.HasSuffix(f.Summary, "count = 1, want 2") {
 		t.Errorf("the failure is %q with stalls at %v, want the lost update at %s", f.Summary, f.Example.Lines, want)
 	}
 	stalls := Stalls{Lines: f.Example.Lines, Longest: time.Duration(f.Example.StallNS)}
@@ -120,8 +119,8 @@ func TestLongTestIsNoFailure(t *testing.T) {
 
 func TestUnusedLines(t *testing.T) {
 	stalls := Stalls{Lines: []string{"features_test.go:1"}}
-	if o := must(must(features())(t).Run(stalls.Attempt(Test{Name: "TestPassMain"}, 1)))(t); !slices.Equal(o.Unused(), stalls.Lines) {
-		t.Errorf("the unused lines are %v, want %v", o.Unused(), stalls.Lines)
+	if o := must(must(features())(t).Run(stalls.Attempt(Test{Name: "TestPassMain"}, 1)))(t); !strings.Contains(o.Unused, "delayed at features_test.go:1;") {
+		t.Errorf("got %q, want that %v is unused", o.Unused, stalls.Lines)
 	}
 }
 

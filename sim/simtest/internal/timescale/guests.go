@@ -22,19 +22,19 @@ const (
 
 // measureGuests runs a world with guests once. The time until the first operation succeeds stands for their
 // timeout: most services begin with an election.
-func measureGuests(world sim.Config, build func(w *sim.World), hang time.Duration) Scale {
+func measureGuests(world sim.Config, build func(w *sim.World), hang time.Duration) (_ Scale, control *run.Coverage) {
 	s := Scale{Latency: lanLatency, Timeout: leastTimeout}
 	busy := 3 * mostTimeout // if the clients never finish
 	system := run.System{World: s.Apply(world), Chaos: busy, Build: func(s *run.Setup) { build(s.World) }}
 	if r, err := system.Run(noFaults(), run.Options{MaxRecords: 200_000, Hang: hang}); err == nil && len(r.Phases) > 0 {
-		busy = time.Duration(r.Phases[0].To)
+		busy, control = time.Duration(r.Phases[0].To), r.Coverage
 		s.Timeout = rounded(min(max(firstSuccess(r.Operations), leastTimeout), mostTimeout))
 	}
 	s.Chaos = rounded(min(3*busy, 40*s.Timeout) + 8*s.Timeout)
 
 	// TCP doubles its wait, so after a fault it can be silent for as long again. Clients often wait for 30 seconds.
 	s.Quiet = rounded(s.Chaos + 10*s.Timeout + time.Minute)
-	return s
+	return s, control
 }
 
 // firstSuccess is when the first operation succeeded; 0 if none did.

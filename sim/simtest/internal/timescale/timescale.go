@@ -82,8 +82,9 @@ func Of(params []faults.Param, measure func() Scale) (Scale, error) {
 
 // Measure runs the world that build makes twice, with seed 1 and without faults: once to see its timers,
 // and once on the network that suits them, to see how long the clients are busy. The configuration's own
-// latencies are used where it has any. Failures of these runs are left to the runs of the test.
-func Measure(world sim.Config, build func(w *sim.World), hang time.Duration) Scale {
+// latencies are used where it has any. Failures of these runs are left to the runs of the test. With guests it
+// also returns what their run has exercised.
+func Measure(world sim.Config, build func(w *sim.World), hang time.Duration) (_ Scale, control *run.Coverage) {
 	var seen timers
 	first := run.System{World: Scale{Latency: 20 * time.Microsecond}.Apply(world), MinChaos: time.Minute, Chaos: time.Hour, Build: func(s *run.Setup) {
 		build(s.World)
@@ -96,7 +97,7 @@ func Measure(world sim.Config, build func(w *sim.World), hang time.Duration) Sca
 	case err == errGuests || err == nil && r.GuestWork > 0:
 		return measureGuests(world, build, hang)
 	case err != nil:
-		return Default
+		return Default, nil
 	}
 	s := Default
 	if short, long, ok := seen.timeouts(); ok {
@@ -108,7 +109,7 @@ func Measure(world sim.Config, build func(w *sim.World), hang time.Duration) Sca
 		busy = time.Duration(r.Phases[0].To)
 	}
 	s.Chaos = rounded(min(3*busy, 40*s.Timeout) + 8*s.Timeout)
-	return s
+	return s, nil
 }
 
 // Apply gives a world the scale's latencies, where it has none of its own.

@@ -1,0 +1,93 @@
+package run
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"distsim/checker"
+	"distsim/internal/guests/guesttrace"
+	"distsim/sim"
+	"distsim/sim/history"
+)
+
+// The liveness properties of System.ClientsFinish.
+const (
+	operationsReturn = "operations-return"
+	clientsFinish    = "clients-finish"
+)
+
+// A wait is a guest's client that has been held up since some instant of the recovery phase.
+type wait struct {
+	guesttrace.Waiting
+	since  sim.Time
+	inCall bool // by its oldest open operation; otherwise it has had no success
+}
+
+// judgeWaiting follows a recovery phase that began at healed. A client must be held up for the whole length of
+// that, so the run goes on for one that has been for more than half.
+func (t *Trial) judgeWaiting(healed sim.Time) {
+	w, limit := t.world, sim.Time(t.system.Quiet)
+	first, ok := t.longestWait(healed)
+	if !ok || w.Now()-first.since <= limit/2 || !w.RunClients(first.since+limit) {
+		return
+	}
+	if x, ok := t.longestWait(healed); ok && w.Now()-x.since >= limit {
+		t.reportWait(x, healed)
+	}
+}
+
+func (t *Trial) longestWait(healed sim.Time) (longest wait, ok bool) {
+	for _, c := range guesttrace.WaitingClients(t.world) {
+		x := wait{Waiting: c, since: healed}
+		for _, op := range t.world.PeekHistory() {
+			if op.ID.Client == c.Client.Ordinal() && (op.Outcome == history.OK || t.system.AllowNoSuccess) {
+				x.since = max(x.since, sim.Time(op.ReturnedAt))
+			}
+		}
+		// An operation that begins soon after the last success is the better explanation.
+		if len(c.Open) > 0 {
+			if began := max(healed, sim.Time(c.Open[0].InvokedAt)); began-x.since < (t.world.Now()-x.since)/4 {
+				x.since, x.inCall = began, true
+			}
+		}
+		if !ok || x.since < longest.since || x.since == longest.since && x.inCall && !longest.inCall {
+			longest, ok = x, true
+		}
+	}
+	return longest, ok
+}
+
+func (t *Trial) reportWait(x wait, healed sim.Time) {
+	w := t.world
+	after := time.Duration(w.Now() - healed).Round(time.Millisecond)
+	v := sim.Violation{Stalled: true, Nodes: []sim.NodeID{x.Client}, Stack: x.Stacks()}
+	if x.inCall {
+		op := x.Open[0]
+		v.Property, v.Headline = operationsReturn, fmt.Sprintf("an operation of %v never returns", x.Client)
+		v.Detail = fmt.Sprintf("%v %s has not returned %v after the last fault healed; it began at %v",
+			x.Client, op.Call(), after, op.InvokedAt.Round(time.Millisecond))
+	} else {
+		v.Property, v.Headline = clientsFinish, fmt.Sprintf("%v never ends", x.Client)
+		v.Detail = fmt.Sprintf("%v has not ended %v after the last fault healed, and has had no successful operation for %v%s",
+			x.Client, after, time.Duration(w.Now()-x.since).Round(time.Millisecond), lastError(w.PeekHistory(), x))
+	}
+	w.Report(v)
+}
+
+func lastError(h []history.Op, x wait) string {
+	for _, op := range slices.Backward(h) {
+		if op.ID.Client == x.Client.Ordinal() && op.Note != "" && sim.Time(op.ReturnedAt) > x.since {
+			return fmt.Sprintf("; its last error was: %.300s", op.Note)
+		}
+	}
+	return ""
+}
+
+// listWaiting enters the two properties among those that were checked, if they apply.
+func (t *Trial) listWaiting() {
+	if t.system.ClientsFinish && slices.ContainsFunc(t.world.Clients(), t.isGuest) {
+		t.Find(checker.Result{Property: operationsReturn, Verdict: checker.Holds})
+		t.Find(checker.Result{Property: clientsFinish, Verdict: checker.Holds})
+	}
+}

@@ -1,0 +1,166 @@
+package run
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"distsim/internal/guests"
+	"distsim/sim"
+	"distsim/sim/history"
+	"distsim/sim/transcript/phrase"
+)
+
+// A Counted is a text, and how often it or one that differs only in its numbers has come up.
+type Counted struct {
+	Text  string `json:"text"`
+	Times int    `json:"times"`
+}
+
+// Unserved is a guest's client that had no successful operation in some runs.
+type Unserved struct {
+	Client string    `json:"client"`
+	Runs   int       `json:"runs"`
+	Errors []Counted `json:"errors,omitempty"` // of its operations in those
+}
+
+// mostCounted is how many different texts a list has.
+const mostCounted = 64
+
+// numbers matches what differs between occurrences of one error: numbers, addresses, durations and ids.
+var numbers = regexp.MustCompile(`\b(0x)?[0-9a-f-]*\d[0-9a-f.:-]*|\d[\d.]*`)
+
+// count adds to a list, which is ordered by masked text. Of equal texts it keeps the least, so the order of runs does
+// not matter.
+func count(list *[]Counted, all ...Counted) {
+	for _, x := range all {
+		i, known := slices.BinarySearchFunc(*list, numbers.ReplaceAllString(x.Text, "0"), func(c Counted, masked string) int {
+			return cmp.Compare(numbers.ReplaceAllString(c.Text, "0"), masked)
+		})
+		if known {
+			(*list)[i] = Counted{min(x.Text, (*list)[i].Text), x.Times + (*list)[i].Times}
+		} else if len(*list) < mostCounted {
+			*list = slices.Insert(*list, i, x)
+		}
+	}
+}
+
+// commonest is the most frequent few of a list.
+func commonest(list []Counted, n int) []Counted {
+	list = slices.SortedStableFunc(slices.Values(list), func(a, b Counted) int { return b.Times - a.Times })
+	return list[:min(len(list), n)]
+}
+
+func (t *Trial) isGuest(id sim.NodeID) bool { return guests.Find(t.world, uint32(id)) != nil }
+
+// ofGuests enters the warnings of guests, and the errors of those that are clients.
+func (c *Coverage) ofGuests(w *sim.World, h []history.Op) {
+	for _, m := range guests.Of(w) {
+		for _, text := range m.Warnings {
+			c.warn(Counted{text, 1})
+		}
+		id := sim.NodeID(m.ID)
+		if !id.IsClient() {
+			continue
+		}
+		errs, served := errorsOf(h, id)
+		if count(&c.Errors, errs...); !served {
+			c.unserved(Unserved{id.String(), 1, errs})
+		}
+	}
+}
+
+// errorsOf counts the errors of a client, and reports whether it had a success.
+func errorsOf(h []history.Op, client sim.NodeID) (errs []Counted, served bool) {
+	var exact []Counted // few, as a rule, and masking is slow
+	for i := range h {
+		switch op := &h[i]; {
+		case op.ID.Client != client.Ordinal():
+		case op.Outcome == history.OK:
+			served = true
+		default:
+			text := fmt.Sprintf("%.300s", cmp.Or(op.Note, "the operation did not return"))
+			entry(&exact, 0, func(c *Counted) bool { return c.Text == text }, Counted{Text: text}).Times++
+		}
+	}
+	count(&errs, exact...)
+	return errs, served
+}
+
+func (c *Coverage) warn(all ...Counted) {
+	for _, x := range all {
+		entry(&c.Warnings, 0, func(w *Counted) bool { return w.Text == x.Text }, Counted{Text: x.Text}).Times += x.Times
+	}
+	slices.SortFunc(c.Warnings, func(a, b Counted) int { return cmp.Compare(a.Text, b.Text) })
+}
+
+func (c *Coverage) unserved(all ...Unserved) {
+	for _, x := range all {
+		u := entry(&c.Unserved, 0, func(u *Unserved) bool { return u.Client == x.Client }, Unserved{Client: x.Client})
+		u.Runs += x.Runs
+		count(&u.Errors, x.Errors...)
+	}
+	slices.SortFunc(c.Unserved, func(a, b Unserved) int {
+		return cmp.Or(len(a.Client)-len(b.Client), cmp.Compare(a.Client, b.Client))
+	})
+}
+
+// neverServed says which client has had operations, but no success in any run; "" if there is none.
+func (c *Coverage) neverServed() string {
+	for _, u := range c.Unserved {
+		if n := total(u.Errors); u.Runs == c.Runs && n > 0 {
+			return fmt.Sprintf("%s had %s in %s, and none succeeded%s", u.Client, counted(n, "operation", "operations"), plural(c.Runs, "run"), mainError(u.Errors))
+		}
+	}
+	return ""
+}
+
+func total(list []Counted) (n int) {
+	for _, x := range list {
+		n += x.Times
+	}
+	return n
+}
+
+// mainError continues a sentence with the most frequent error and, if that has a known one, its remedy.
+func mainError(errs []Counted) string {
+	if len(errs) == 0 {
+		return ""
+	}
+	text := commonest(errs, 1)[0].Text
+	if strings.Contains(text, "certificate has expired or is not yet valid") {
+		text += "; the simulated clock starts at 2024-01-01 unless Config.Date sets another date"
+	}
+	return "; the most frequent error: " + text
+}
+
+// doubts lists the reasons to suspect that the runs have tested little, although they may pass.
+func (c *Coverage) doubts() (all []string) {
+	switch top := commonest(c.Errors, 1); {
+	case c.Vacuous() != "" && c.Runs == 1:
+		all = append(all, c.Vacuous())
+	case c.Vacuous() != "": // several runs fail for that
+	case c.NeedsSuccess && len(top) > 0 && 2*top[0].Times > c.Operations:
+		all = append(all, fmt.Sprintf("%s of %s did not succeed%s", phrase.Thousands(total(c.Errors)), counted(c.Operations, "operation", "operations"), mainError(c.Errors)))
+	}
+	for _, w := range commonest(c.Warnings, errorsListed) {
+		if c.Runs > 1 {
+			w.Text = "in " + plural(w.Times, "run") + ", " + w.Text
+		}
+		all = append(all, w.Text)
+	}
+	return all
+}
+
+// errorsListed is how many errors and warnings a summary has.
+const errorsListed = 3
+
+// errorLines lists the most frequent errors.
+func (c *Coverage) errorLines() (lines []string) {
+	for _, e := range commonest(c.Errors, errorsListed) {
+		lines = append(lines, phrase.Thousands(e.Times)+" × "+strings.Join(strings.Fields(e.Text), " "))
+	}
+	return lines
+}

@@ -1,0 +1,183 @@
+//go:build linux && (amd64 || arm64)
+
+package withguests
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"distsim/faults"
+	"distsim/faults/planfile"
+	"distsim/sim"
+	"distsim/sim/guest"
+	"distsim/sim/history/ops"
+	"distsim/sim/run"
+	"distsim/sim/simtest"
+	"distsim/sim/transcript"
+)
+
+// leaky takes a token for each connection, and never returns one. Its argument is how many it has.
+var leaky = guest.Func(func() {
+	tokens := make(chan bool, len(os.Args[1]))
+	listener, _ := net.Listen("tcp", ":7000")
+	for {
+		conn, _ := listener.Accept()
+		go takeToken(tokens, conn)
+	}
+})
+
+func takeToken(tokens chan bool, conn net.Conn) {
+	tokens <- true
+	conn.Close()
+}
+
+// user does what its arguments say, in turn.
+var user = guest.Func(func() {
+	for _, action := range os.Args[1:] {
+		time.Sleep(100 * time.Millisecond)
+		act(action)
+	}
+})
+
+func act(action string) {
+	switch action {
+	case "ok", "refused", "certificate", "call":
+		guest.Do(ops.Op{Kind: ops.Get, Key: "k"}, func() (ops.Result, error) { return ops.Result{}, outcomeOf(action) })
+	case "leave":
+		go act("ok")
+	case "wait":
+		time.Sleep(3 * time.Second)
+	default:
+		for again := strings.TrimPrefix(action, "always "); ; time.Sleep(time.Second) {
+			if again != "idle" {
+				act(again)
+			}
+		}
+	}
+}
+
+func outcomeOf(action string) error {
+	switch now := time.Now(); {
+	case action == "refused":
+		return guest.Refused(fmt.Errorf("dial 10.0.0.1:%d: refused", 30000+now.UnixMilli()%1000))
+	case action == "certificate" && now.Year() < 2025:
+		return errors.New("x509: certificate has expired or is not yet valid")
+	case action == "call":
+		conn, err := net.Dial("tcp", "n1:7000")
+		if err == nil {
+			_, err = io.ReadAll(conn)
+		}
+		return err
+	}
+	return nil
+}
+
+// standard has short phases, and no measuring run.
+func standard() simtest.Config {
+	cfg := simtest.Standard()
+	cfg.Adapt, cfg.Faults, cfg.Chaos, cfg.Quiet = false, faults.Model{}, time.Second, 20*time.Second
+	return cfg
+}
+
+// users has a server with one token, and a client for each list of actions.
+func users(actions ...string) func(*sim.World) {
+	return func(w *sim.World) {
+		w.AddServer(leaky.Node("1"))
+		for _, list := range actions {
+			w.AddClient(user.Node(strings.Split(list, ",")...))
+		}
+	}
+}
+
+func TestClientsMustFinish(t *testing.T) {
+	for actions, want := range map[string][]string{
+		"call,call": {"operations-return", "c1 get(k) has not returned 20s after the last fault healed", "c1, goroutine", "withguests.outcomeOf",
+			"n1, goroutine", "[chan send]", "withguests.takeToken", "c1 invokes get(k)", "!panics"},
+		"call,wait,call":    {"operations-return", "has not returned 22.3"}, // it begins within the phase
+		"ok,always idle":    {"clients-finish", "c1 has not ended 20s after", "withguests.act", "!panics"},
+		"ok,always refused": {"clients-finish", "its last error was: dial 10.0.0.1"},
+		"always ok":         {"PASS"},
+		"call,wait,ok":      {"PASS"},
+	} {
+		check(t, replay(t, standard(), users(actions)).Report(), want...)
+		for _, cfg := range []simtest.Config{{Quiet: 20 * time.Second}, func() simtest.Config { c := standard(); c.AllowWaiting = true; return c }()} {
+			check(t, replay(t, cfg, users(actions)).Report(), "PASS")
+		}
+	}
+}
+
+func TestClientsDoneNamesTheClient(t *testing.T) {
+	cfg := simtest.Config{Check: simtest.ClientsDone}
+	check(t, replay(t, cfg, users("ok", "call,call")).Report(), "c2 has not ended at 20s", "its get(k) is open since 0.200s", "withguests.takeToken", "!panics")
+}
+
+// summed is the coverage of two runs.
+func summed(t *testing.T, cfg simtest.Config, actions ...string) *run.Coverage {
+	var sum run.Coverage
+	for range 2 {
+		sum.Add(replay(t, cfg, users(actions...)).Result.Coverage)
+	}
+	return &sum
+}
+
+func TestRunsThatCheckNothingAreVacuous(t *testing.T) {
+	cfg := standard()
+	check(t, summed(t, cfg, "certificate").Vacuous(), "no operation succeeded in 2 runs", "x509", "Config.Date")
+	check(t, summed(t, cfg, "ok", "refused,refused").Vacuous(), "c2 had 4 operations in 2 runs, and none succeeded", "dial 10.0.0.1:")
+	if why := summed(t, cfg, "ok,refused", "wait").Vacuous(); why != "" {
+		t.Errorf("one client succeeds, and the other has no operations, but: %s", why)
+	}
+	cfg.AllowNoSuccess = true
+	if why := summed(t, cfg, "refused").Vacuous(); why != "" {
+		t.Errorf("with AllowNoSuccess: %s", why)
+	}
+}
+
+func TestSummaryHasErrorsAndWarnings(t *testing.T) {
+	lines := func(actions string) string { return strings.Join(summed(t, standard(), actions).Lines(), "\n") }
+	check(t, lines("ok,refused,refused,refused,certificate"), "errors      6 × dial 10.0.0.1:30", "2 × x509", "warning     8 of 10 operations did not succeed")
+	check(t, lines("ok,leave"), "warning     in 2 runs, c1 returned while its goroutines could still run, such as one at verdicts_test.go:")
+	check(t, lines("ok,ok,refused,leave,wait"), "!warning")
+	one := replay(t, standard(), users("refused")).Result.Coverage.Lines()
+	check(t, strings.Join(one, "\n"), "warning     no operation succeeded in 1 run")
+}
+
+func TestErrorsAreShownWithTheirOperations(t *testing.T) {
+	cfg := standard()
+	cfg.Records = true
+	o := replay(t, cfg, users("certificate,refused,ok"))
+	var text strings.Builder
+	if err := transcript.Write(&text, o.World.Trace(), transcript.Options{}); err != nil {
+		t.Fatal(err)
+	}
+	check(t, text.String(), "get(k) -> unknown\n", "c1's error: x509: certificate has", "c1's error: dial 10.0.0.1:")
+	check(t, pageOf(t, o.Result), "x509: certificate has")
+}
+
+func TestPlansStoreTheDate(t *testing.T) {
+	cfg := standard()
+	cfg.Date = time.Date(2026, 6, 1, 0, 0, 0, 0, time.UTC)
+	first := replay(t, cfg, users("certificate"))
+	plan := first.Plan
+	plan.Scenario = "test"
+	text, err := planfile.Encode(plan)
+	if err != nil || first.Result.History.OK != 1 {
+		t.Fatalf("%v; the operations are %+v", err, first.Result.History)
+	}
+	check(t, string(text), "date: 2026-06-01T00:00:00Z\n")
+	if plan, err = planfile.Decode("plan", text); err != nil {
+		t.Fatal(err)
+	}
+	if again, err := simtest.Replay(standard(), plan, users("certificate")); err != nil || again.Hash() != first.Hash() {
+		t.Errorf("without Config.Date the plan gives another run; error %v", err)
+	}
+	cfg.Date = time.Date(1900, 1, 1, 0, 0, 0, 0, time.UTC)
+	_, err = simtest.Replay(cfg, plan, users("ok"))
+	check(t, fmt.Sprint(err), "Config.Date: the date is 1900-01-01")
+}
