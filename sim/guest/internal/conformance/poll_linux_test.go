@@ -152,6 +152,12 @@ func epollModes(t *testing.T) {
 	control(unix.EPOLL_CTL_ADD, 0)
 	succeed(unix.Close(fds[0]))
 	wantSame(t, "closed", reported(ep, 3), "")
+
+	written := make(chan bool)
+	time.AfterFunc(time.Millisecond, func() { addEvents(fds[1], 1); close(written) })
+	for reported(ep, 3) == "" { // a loop that never waits must let the timer fire
+	}
+	<-written
 }
 
 func epollErrors(t *testing.T) {

@@ -159,8 +159,8 @@ func (d *Disk) exceeded() {
 	if path, size := d.volume.Largest(); size > 0 {
 		largest = fmt.Sprintf(" (%q has %d)", path, size)
 	}
-	d.kernel.Fail("error", fmt.Sprintf("the files of %v have outgrown Program.MaxDisk, %d bytes%s; they are kept in memory, "+
-		"so write less, or raise that limit", d.env.ID(), d.limit, largest), "")
+	d.kernel.Abort(fmt.Sprintf("the files of %v have outgrown Program.MaxDisk, %d bytes%s; they are kept in memory, "+
+		"so write less, or raise that limit", d.env.ID(), d.limit, largest))
 }
 
 func (d *Disk) isMapped(file int64) bool { return slices.Contains(d.mapped, file) }

@@ -123,6 +123,7 @@ func (p *epoll) wait(c *call) (int, errno) {
 	if room <= 0 {
 		return 0, syscall.EINVAL
 	}
+	p.s.spend(&p.s.schedule.files) // so that a loop that never waits lets time pass
 	var events []syscall.EpollEvent
 	p.s.awaitAny([]*readiness{&p.readiness}, milliseconds(c.fd(3)), func() int {
 		events = p.take(room)
