@@ -50,12 +50,10 @@ type loops struct {
 	lastTimed   map[[2]sim.NodeID]sim.Time // by link
 	timedTypes  tally
 
-	slowed        string // describes the loop, once it is slowed down
-	half          sim.Time
-	held          map[sim.NodeID]int
-	deepest       int
-	heldAtHalf    int // the most messages that were held until half
-	deepestAtHalf int
+	slowed                string             // describes the loop, once it is slowed down
+	held                  map[sim.NodeID]int // how many messages each node holds back
+	quarter, half         sim.Time           // of the operations after that; growth is measured against the time between them
+	heldThen, deepestThen int                // the most in that time
 
 	cut  string                // why the run was cut short
 	busy map[sim.NodeID]string // a thread of the node that polls, as a clause
@@ -189,7 +187,7 @@ func (n *node) countTimed(from sim.NodeID, m *message) {
 func (n *node) countDeep(m *message) {
 	c, l, now := n.cluster, &n.cluster.loops, n.cluster.world.Now()
 	l.types[m.TypeName()]++
-	if l.deepest = max(l.deepest, m.depth); l.slowed != "" {
+	if l.slowed != "" {
 		return
 	}
 	if len(l.waiting) > 0 {
@@ -199,7 +197,8 @@ func (n *node) countDeep(m *message) {
 	}
 	if l.idle.level > mostIdle || l.serving > mostServing+int(now/sim.Time(time.Second))*freePerSecond {
 		l.slowed = fmt.Sprintf("messages of %v cause each other without a pause", l.types)
-		l.half = (now + max(now, sim.Time(c.end()))) / 2
+		rest := max(0, sim.Time(c.end())-now)
+		l.quarter, l.half = now+rest/4, now+rest/2
 		if n.checkMultiplying(l.slowed); !n.failed {
 			n.Proc().Reached(LoopMark + l.slowed + "; the simulator has slowed them down")
 		}
@@ -226,24 +225,25 @@ func (n *node) release() {
 		n.armRelease()
 	}
 	n.cluster.loops.held[n.Proc().ID()] = len(n.held)
-	if n.checkGrowth(); !n.failed {
+	if n.checkGrowth(m.depth); !n.failed {
 		n.deliver(m)
 	}
 }
 
-// checkGrowth reports a storm if, in the second half of the operations that follow the detection of a loop, a chain
-// still goes on, and the messages in flight have grown to more than two for each link.
-func (n *node) checkGrowth() {
+// checkGrowth reports a storm if a chain has outlasted all earlier ones, and the messages in flight have grown by half.
+func (n *node) checkGrowth(depth int) {
 	c, l := n.cluster, &n.cluster.loops
 	held := 0
 	for i := range c.nodes {
 		held += l.held[sim.Server(i+1)]
 	}
-	if c.world.Now() <= l.half || l.heldAtHalf == 0 {
-		l.heldAtHalf, l.deepestAtHalf = max(l.heldAtHalf, held), l.deepest
-	} else if held > c.manyInFlight() && 2*held > 3*l.heldAtHalf && l.deepest > l.deepestAtHalf+deep {
+	switch now := c.world.Now(); {
+	case now < l.quarter:
+	case now <= l.half || l.heldThen == 0:
+		l.heldThen, l.deepestThen = max(l.heldThen, held), max(l.deepestThen, depth)
+	case held > c.manyInFlight() && 2*held > 3*l.heldThen && depth > l.deepestThen+deep:
 		n.fail(stormProperty, "is in a message storm that grows: %s, and the number in flight has risen from %s to %s; does each message cause another?",
-			l.slowed, phrase.Thousands(l.heldAtHalf), phrase.Thousands(held))
+			l.slowed, phrase.Thousands(l.heldThen), phrase.Thousands(held))
 	}
 }
 
