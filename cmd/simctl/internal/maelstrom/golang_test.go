@@ -59,7 +59,7 @@ var goMistakes = []struct{ challenge, name, property string }{
 	{"5a", "relative-offsets", "one-message-per-offset"},
 	{"5b", "read-then-write", "one-message-per-offset"},
 	{"5b", "first-offset", "one-message-per-offset"},
-	{"5c", "seeded-hash", "message-storm"},
+	{"5c", "seeded-hash", "one-message-per-offset"},
 	{"5c", "cached-offset", "one-message-per-offset"},
 	{"6a", "zero-for-missing", "extra/read-uncommitted"},
 	{"6a", "only-reads", "extra/well-formed-responses"},
