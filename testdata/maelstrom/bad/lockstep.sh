@@ -8,6 +8,8 @@ answer() {
     echo "handling an echo" >&2
     case $defect in
     exit) exit 3 ;;
+    killed) kill -KILL $$ ;;
+    no-memory) echo MemoryError >&2; exit 1 ;;
     spin) exec 9>"$file"; echo spinning >&9; while :; do :; done ;;
     long-line) head -c 100000000 /dev/zero | tr '\0' x ;;
     child) exec 9>"$file"; echo forking >&9; tail -f /dev/null 3<&- 4>&- & ;;

@@ -8,6 +8,7 @@ import (
 	"log"
 	"os"
 	"strings"
+	"sync"
 )
 
 type message struct {
@@ -48,6 +49,19 @@ func main() {
 	}
 }
 
+var (
+	lock  sync.Mutex
+	polls int
+)
+
+func poll() {
+	for {
+		lock.Lock()
+		polls++
+		lock.Unlock()
+	}
+}
+
 func misbehave(defect string, reply *message) {
 	switch defect {
 	case "print":
@@ -60,6 +74,10 @@ func misbehave(defect string, reply *message) {
 	case "spin":
 		for {
 		}
+	case "poll":
+		poll()
+	case "poll aside":
+		go poll()
 	case "storm":
 		send(message{reply.Src, reply.Src, map[string]any{"type": "ping"}})
 	case "long line":

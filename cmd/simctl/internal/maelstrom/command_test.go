@@ -48,6 +48,19 @@ func TestSweepProgramsWithoutEndAreStopped(t *testing.T) {
 	badLockstep("long-line", "").fails(t, false, "printed a line of more than 16 MiB", "handling an echo")
 }
 
+func TestTroubleOfTheRealMachineIsAnError(t *testing.T) {
+	needs(t, "bash")
+	notExecutable := badLockstep("", "")
+	notExecutable.bin = "go.mod"
+	for want, s := range map[string]solution{
+		"was ended from outside": badLockstep("killed", ""), "ran out of real memory": badLockstep("no-memory", ""), "cannot start": notExecutable,
+	} {
+		if out, status := simctl(t, s.command(t, "--seeds", "1")...); status != 2 || !strings.Contains(out, want) || strings.Contains(out, "FAIL") {
+			t.Errorf("exit status %d, want 2 and %q:\n%s", status, want, out)
+		}
+	}
+}
+
 func TestAFailureThatDoesNotRepeatIsReportedAsSuch(t *testing.T) {
 	needs(t, "bash")
 	out, status := simctl(t, badLockstep("unrepeatable", filepath.Join(t.TempDir(), "calls")).command(t, "--seeds", "1")...)

@@ -35,6 +35,16 @@ func TestAThreadThatPollsIsNamed(t *testing.T) {
 	}
 }
 
+func TestAGoroutineThatPollsIsNamed(t *testing.T) {
+	needs(t)
+	bad("poll").fails(t, false, "violates hang", "busy loop that never waits at ", "main.poll")
+	aside := bad("poll aside")
+	aside.flags = "--time-limit 2 --rate 2"
+	if out := aside.passes(t, 1, 1); !strings.Contains(out, "busy loop that never waits at ") {
+		t.Errorf("the report does not name the loop:\n%s", out)
+	}
+}
+
 func TestSweepBusyLoopsOfOtherLanguagesAreHangs(t *testing.T) {
 	sweep.Turn(t, 3)
 	needs(t, "python3", "node", "cc")

@@ -119,6 +119,12 @@ func (n *node) loop(line, stack string) {
 	n.proc.Logf("distsim: a goroutine has polled at %s for 1s without waiting", line)
 	n.warn("has a busy loop at " + line + ": a goroutine polled for 1s of simulated time without waiting")
 	n.machine.Loop = guests.Loop{Line: line, Stack: running(stack)}
+	if n.console != nil {
+		for frame := range strings.Lines(n.machine.Loop.Stack) {
+			n.proc.Logf("  %s", strings.ReplaceAll(strings.TrimRight(frame, "\n"), "\t", "    "))
+		}
+		n.console.Busy("at " + line)
+	}
 }
 
 // warn completes a sentence about the node, for the summary of a test.

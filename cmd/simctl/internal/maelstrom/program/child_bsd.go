@@ -17,3 +17,5 @@ func startChild(cmd *exec.Cmd) (held *os.File, err error) {
 
 // cpuTime is an estimate that leaves room for a loaded machine.
 func cpuTime(_ int, elapsed time.Duration) time.Duration { return elapsed / 2 }
+
+func memoryFile() *os.File { return nil }

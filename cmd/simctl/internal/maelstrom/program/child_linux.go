@@ -58,3 +58,16 @@ func cpuTime(pid int, elapsed time.Duration) time.Duration {
 	}
 	return time.Duration(t.Nano())
 }
+
+// memoryFile returns a file for appending, or nil.
+func memoryFile() *os.File {
+	fd, err := unix.MemfdCreate("distsim", unix.MFD_CLOEXEC)
+	if err != nil {
+		return nil
+	}
+	if _, err := unix.FcntlInt(uintptr(fd), unix.F_SETFL, unix.O_APPEND); err != nil {
+		unix.Close(fd)
+		return nil
+	}
+	return os.NewFile(uintptr(fd), "output")
+}

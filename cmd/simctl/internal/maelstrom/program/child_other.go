@@ -15,3 +15,5 @@ func startChild(*exec.Cmd) (*os.File, error)             { return nil, errors.Er
 func stopChild(*exec.Cmd)                                {}
 func writeWhatFits(*os.File, []byte) int                 { return 0 }
 func cpuTime(_ int, elapsed time.Duration) time.Duration { return elapsed }
+
+func memoryFile() *os.File { return nil }

@@ -51,6 +51,7 @@ func (c command) process(args []string, seed uint64) stdio.Process {
 type lockstep struct {
 	cmd   *exec.Cmd
 	dumps bool
+	gone  bool       // it has ended without being stopped
 	files []*os.File // all that must be closed
 
 	stdin, turns, idle *os.File
@@ -65,7 +66,7 @@ type lockstep struct {
 func (p *lockstep) Step(t stdio.Turn) (reply stdio.Reply) {
 	if p.cmd.Process == nil {
 		if err := p.start(); err != nil {
-			return stdio.Reply{Ended: "cannot start: " + err.Error()}
+			return stdio.Reply{Trouble: cannotStart(err)}
 		}
 	}
 	p.pending = append(p.pending, t.Input...)
@@ -84,6 +85,9 @@ func (p *lockstep) Step(t stdio.Turn) (reply stdio.Reply) {
 		reply.Wake = t.Monotonic + int64(100*time.Microsecond)
 	}
 	reply.Output, reply.Log = p.stdout.take(), p.stderr.take()
+	if p.gone {
+		reply.Trouble = p.trouble(reply.Log)
+	}
 	if _, rest, ok := bytes.Cut(reply.Log, []byte(busyNote)); ok {
 		where, _, _ := bytes.Cut(rest, []byte("\n"))
 		reply.Busy, reply.Where = true, string(bytes.TrimSpace(where))
@@ -137,6 +141,7 @@ func (p *lockstep) await() stdio.Reply {
 			return p.answer()
 		}
 		if !errors.Is(err, os.ErrDeadlineExceeded) {
+			p.gone = true
 			return stdio.Reply{Ended: p.stop()}
 		}
 		used := cpuTime(p.cmd.Process.Pid, looks*patience)
@@ -189,7 +194,11 @@ type spool struct {
 	buffer []byte
 }
 
+// anonymousFile is in memory if possible, as a program may lose its output on a full disk without a sign.
 func anonymousFile() (*os.File, error) {
+	if f := memoryFile(); f != nil {
+		return f, nil
+	}
 	named, err := os.CreateTemp("", "distsim-")
 	if err != nil {
 		return nil, err

@@ -3,7 +3,8 @@
 //
 // Contents: spec.go what selects a program · wrapper.go shell scripts that start one · program.go which kind a file is ·
 // golang.go and settings.go Go · script.go Python and JavaScript · native.go programs
-// that use the C library · lockstep.go the simulator's side of the turns · preamble/ the programs' side.
+// that use the C library · lockstep.go the simulator's side of the turns ·
+// trouble.go what the real machine does to a process · preamble/ the programs' side.
 package program
 
 import (

@@ -59,7 +59,7 @@ let busyLogged = false;
 function notePoll() {
   if (busyLogged || now - lastWait < BUSY) return;
   busyLogged = true;
-  const places = new Error().stack.split('\n').slice(1).filter(line => !line.includes(__filename) && !line.includes('node:'));
+  const places = new Error().stack.split('\n').slice(1).filter(line => !line.includes(__filename) && !/node:|<anonymous>\)/.test(line));
   real.writeSync(2, `distsim: a thread is in a busy loop ${places.map(line => line.trim().replace(/(file:)?\/.*\//, '')).join('\n  ')}\n`);
 }
 
