@@ -153,6 +153,7 @@ func (l *logCall) poll(asked, answered []Value, o *history.Op) {
 		o.Outcome, o.Returned = history.Unknown, 0
 	case l.outcome != history.OK:
 	case slices.Equal(answered, asked) && (len(asked) == 1 || len(in.Offsets) > 0):
+		l.h.logs.lastBare = max(l.h.logs.lastBare, o.Returned)
 		o.Outcome, o.Returned = history.Unknown, 0
 		l.h.logs.barePolls = append(l.h.logs.barePolls, l.endLine)
 	case len(answered) != 2 || answered[0] != asked[0]:

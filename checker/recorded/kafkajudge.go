@@ -12,8 +12,9 @@ import (
 
 // logFacts say what a file of the kafka model leaves out.
 type logFacts struct {
-	seeksKnown bool  // the format shows which assigns seek to the beginning
-	barePolls  []int // the lines of polls that are ok, but lack their messages
+	seeksKnown bool   // the format shows which assigns seek to the beginning
+	barePolls  []int  // the lines of polls that are ok, but lack their messages
+	lastBare   uint64 // when the last of those returned
 }
 
 func judgeKafka(h *History, _ checker.Budget) ([]checker.Result, error) {
@@ -31,12 +32,13 @@ func judgeKafka(h *History, _ checker.Budget) ([]checker.Result, error) {
 		return nil, err
 	}
 	if len(h.logs.barePolls) > 0 {
-		return h.condense(h.logs.withBarePolls(results), "no-lost-write"), nil
+		results = h.logs.withBarePolls(results)
 	}
-	if keys := finallyPolled(onLogs); len(keys) > 0 && h.logs.seeksKnown {
+	laterSend := func(o history.Op) bool { return o.Input.(ops.Kafka).Kind == ops.Send && o.Invoked > h.logs.lastBare }
+	if keys := finallyPolled(onLogs); len(keys) > 0 && h.logs.seeksKnown && (h.logs.barePolls == nil || slices.ContainsFunc(onLogs, laterSend)) {
 		unseen, err := unquoteResults(kafka.AllPolled(slices.DeleteFunc(onLogs, func(o history.Op) bool {
 			in := o.Input.(ops.Kafka)
-			return in.Kind == ops.Send && !keys[in.Key]
+			return in.Kind == ops.Send && (!keys[in.Key] || o.Invoked < h.logs.lastBare)
 		})))
 		if err != nil {
 			return nil, err
@@ -56,7 +58,7 @@ func (f logFacts) withBarePolls(results []checker.Result) []checker.Result {
 	if r.Verdict == checker.Violated {
 		*r = checker.Result{Property: r.Property, Checked: r.Checked, Detail: "possibly a " + r.Detail}
 	}
-	r.Detail += "; the messages of " + polls + " were not recorded, so unseen messages were not judged"
+	r.Detail += "; the messages of " + polls + " were not recorded, so unseen messages that were sent before were not judged"
 	return results
 }
 
