@@ -8,12 +8,23 @@ import (
 	"strings"
 )
 
-// causeOf names what a failing run has needed and a guest lacks, or returns "".
+// causeOf names what a run has failed for and a guest lacks, or returns "". It goes by the messages that failed the
+// test, as a test may log such trouble and then go on.
 func (p *Package) causeOf(o *Outcome) string {
-	output := o.Summary + "\n" + strings.Join(o.Output, "\n")
+	summary, _, _ := strings.Cut(o.Summary, " (unsupported calls that failed before")
+	messages := summary + "\n" + strings.Join(o.errors, "\n")
+	return p.causeIn(o, messages, refusal.MatchString(messages))
+}
+
+// possibleCauseOf is causeOf for all that the run has printed and called.
+func (p *Package) possibleCauseOf(o *Outcome) string {
+	return p.causeIn(o, strings.Join(o.Output, "\n"), true)
+}
+
+func (p *Package) causeIn(o *Outcome, output string, calls bool) string {
 	code := lineComment.ReplaceAllString(p.codeOf(o.Test), "")
 	switch file := p.missingFile(output); {
-	case len(o.unsupported) > 0:
+	case calls && len(o.unsupported) > 0:
 		return "it uses what a guest lacks: " + strings.Join(o.unsupported, "; ")
 	case strings.Contains(output, "executable file not found"):
 		return "it runs another program, which a guest cannot"
@@ -33,6 +44,7 @@ var (
 	lineComment    = regexp.MustCompile(`(?m)(^|\s)//.*`)
 	noFile         = regexp.MustCompile(`([^\s"]+)"?: no such file or directory`)
 	noHost         = regexp.MustCompile(`no such host|network is unreachable|no route to host`)
+	refusal        = regexp.MustCompile(`not implemented|not supported|invalid argument`)
 	usesMemStats   = regexp.MustCompile(`\b(runtime\.ReadMemStats|testing\.AllocsPerRun)\(`)
 	usesCollector  = regexp.MustCompile(`\bruntime\.(GC|SetFinalizer|AddCleanup)\(|\bweak\.Make\b`)
 	showsCollector = regexp.MustCompile(`\b(runtime\.(SetFinalizer|AddCleanup|ReadMemStats)|weak\.Make|unique\.Make|sync\.Pool)\b`)

@@ -128,6 +128,7 @@ func TestWhyUnsupported(t *testing.T) {
 	for test, want := range map[string]string{
 		"TestNeedsFinalizer": "runtime.GC", "TestNeedsMemStats": "memory statistics", "TestNeedsProcess": "starting a process",
 		"TestNeedsFile": "a file is missing", "TestNeverEnds": "", "TestPanics": "", "TestHiddenFailure": "", "TestRemovesTestdata": "",
+		"TestHiddenAfterLoggedFile": "",
 	} {
 		if got := must(features())(t).causeOf(runOnce(t, test)); !strings.Contains(got, want) || want == "" && got != "" {
 			t.Errorf("%s: the reason is %q, want %q in it", test, got, want)
@@ -145,7 +146,8 @@ func TestSweepAsksGoTestAboutTestsThatAlwaysFail(t *testing.T) {
 
 func TestSweepPassingNativelyExcusesNothing(t *testing.T) {
 	sweep.Only(t)
-	want := map[string]string{"TestHiddenFailure": Fail, "TestHiddenBesideMissingFile": Fail, "TestHiddenWait": Inconclusive}
+	want := map[string]string{"TestHiddenFailure": Fail, "TestHiddenBesideMissingFile": Fail, "TestHiddenWait": Inconclusive,
+		"TestHiddenAfterLoggedFile": Inconclusive}
 	for _, got := range sweepFeatures(t, "Hidden", 50).Tests {
 		if got.Result != want[got.Name] || !strings.Contains(got.Reason, "go test") || !strings.Contains(got.Reason, "passes") {
 			t.Errorf("got %+v, want %s, and that go test passes", got, want[got.Name])

@@ -63,6 +63,8 @@ func (p *Package) diagnose(ctx context.Context, groups []*group) (result, reason
 		return Fail, "it fails on every seed, and with go test too", err
 	case unexplained == nil:
 		return Unsupported, "it passes with go test; " + cause, nil
+	case !slices.ContainsFunc(unexplained, func(o *Outcome) bool { return p.possibleCauseOf(o) == "" }):
+		return Inconclusive, "it fails on every seed, but go test passes: the real scheduler may hide a race, or it may matter that " + p.possibleCauseOf(unexplained[0]), nil
 	case slices.ContainsFunc(unexplained, func(o *Outcome) bool { return o.Kind != "timeout" && o.Kind != run.HangProperty }):
 		return Fail, "it fails on every seed, but go test passes: the real scheduler may hide a race, or the test needs something that a guest lacks, such as an environment variable", nil
 	case unexplained[0].Kind == "timeout":

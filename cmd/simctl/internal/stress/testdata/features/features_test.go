@@ -239,3 +239,11 @@ func TestRemovesTestdata(t *testing.T) {
 		t.Fatal(err)
 	}
 }
+
+// It does without a file that only the real machine has, and then fails for another reason.
+func TestHiddenAfterLoggedFile(t *testing.T) {
+	if _, err := os.Stat("features_test.go"); err != nil {
+		t.Log("using defaults:", err)
+	}
+	TestHiddenFailure(t)
+}
