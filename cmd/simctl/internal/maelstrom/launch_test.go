@@ -81,7 +81,7 @@ func TestWrappersStartTheirPrograms(t *testing.T) {
 		"#!/bin/sh\nexport QUIRK=hello\nexec python3 -u \"$(dirname \"$0\")/server.py\" \"$@\"\n",
 		"#!/usr/bin/env bash\nset -eu\ncd \"$(dirname \"${BASH_SOURCE[0]}\")\" && QUIRK='hello' ./server.py 2>&1\n# the end\n",
 		"#!/bin/bash\nif true; then\n  exec env QUIRK=hello python3 \\\n app/server.py\nfi\n",
-		"python3 app/server.py hello\n",
+		"python3 app/server.py hello # plain & simple\n",
 	} {
 		f.write("app/run.sh", script)
 		f.expect(oneEcho+"--bin app/run.sh", 1, `got "hello" back`, "app/server.py")
@@ -89,6 +89,7 @@ func TestWrappersStartTheirPrograms(t *testing.T) {
 	f.expect(replay, 0, "Exact replay")
 	for script, want := range map[string]string{
 		"python3 app/server.py | cat":        "has a pipe",
+		"true\necho finished >&2":            "echo finished, is a tool of the system",
 		"exec python3 -m app.server":         "does not name the program's file",
 		"echo no disk >&2; exit 3\nexec cat": "(exit status 3) before its last command: no disk",
 	} {

@@ -25,6 +25,8 @@ var (
 	// lastCommand ends where the last simple command of a script begins, after its assignments.
 	lastCommand = regexp.MustCompile(`^(?:(?:` + shellText + `|;|&&)*(?:;|&&))?\s*(?:[A-Za-z_]\w*=(?:` + shellQuoted + `|[^\s'";&|])*\s+)*`)
 	pipeline    = regexp.MustCompile(`^(?:` + shellText + `|>&)*[|&]`)
+	comment     = regexp.MustCompile(`^((?:` + shellQuoted + `|[^'"])*?)\s#.*`)
+	systemTool  = regexp.MustCompile(`^(/usr)?/s?bin/[^/]+$`)
 	blockEnd    = regexp.MustCompile(`^(fi|esac|done|exec|\}|\))(\s|$)`)
 )
 
@@ -51,7 +53,7 @@ func Unwrap(s Spec, args []string) (Spec, []string, error) {
 			break
 		}
 		if s, args, err = unwrap(s, string(text), args); err != nil {
-			return s, nil, fmt.Errorf("%w; a shell script must end by starting %s", err, supported)
+			return s, nil, fmt.Errorf("%w; a shell script must end by starting the program, or start it with exec, and that must be %s", err, supported)
 		}
 	}
 	return s, args, nil
@@ -92,7 +94,7 @@ func unwrap(s Spec, text string, args []string) (Spec, []string, error) {
 func endWithExec(text string) (string, error) {
 	lines := strings.Split(strings.ReplaceAll(text, "\\\n", " "), "\n")
 	for i, line := range slices.Backward(lines) {
-		if line = strings.TrimRight(strings.TrimSpace(line), ";"); line == "" || line[0] == '#' || strings.HasPrefix(line, "exit") {
+		if line = strings.TrimRight(strings.TrimSpace(comment.ReplaceAllString(line, "$1")), ";"); line == "" || line[0] == '#' || strings.HasPrefix(line, "exit") {
 			continue
 		}
 		at := len(lastCommand.FindString(line))
@@ -144,6 +146,8 @@ func started(dir string, words, env []string) (s Spec, args []string, err error)
 		return s, words[3:], nil
 	case interprets || !strings.Contains(words[0], "/") && slices.Contains(launchers, words[0]):
 		return s, nil, fmt.Errorf("its last command, %s, does not name the program's file", strings.Join(words, " "))
+	case systemTool.MatchString(command):
+		return s, nil, fmt.Errorf("its last command, %s, is a tool of the system", strings.Join(words, " "))
 	}
 	s.Path = relative(command)
 	return s, words[1:], nil
