@@ -26,7 +26,7 @@ type Unserved struct {
 	Errors []Counted `json:"errors,omitempty"` // of its operations in those
 }
 
-// mostCounted is how many different texts a list has.
+// mostCounted is how many different texts a list keeps when it has grown to twice as many.
 const mostCounted = 64
 
 // numbers matches what differs between occurrences of one error: numbers, addresses, durations and ids.
@@ -41,10 +41,16 @@ func count(list *[]Counted, all ...Counted) {
 		})
 		if known {
 			(*list)[i] = Counted{min(x.Text, (*list)[i].Text), x.Times + (*list)[i].Times}
-		} else if len(*list) < mostCounted {
+		} else {
 			*list = slices.Insert(*list, i, x)
 		}
 	}
+	if len(*list) <= 2*mostCounted {
+		return
+	}
+	ranked, others := commonest(*list, len(*list)), Counted{Text: "other errors"}
+	others.Times, *list = total(ranked[mostCounted:]), nil
+	count(list, append(ranked[:mostCounted], others)...)
 }
 
 // commonest is the most frequent few of a list.
@@ -144,6 +150,11 @@ func (c *Coverage) doubts() (all []string) {
 	case c.Vacuous() != "": // several runs fail for that
 	case c.NeedsSuccess && len(top) > 0 && 2*top[0].Times > c.Operations:
 		all = append(all, fmt.Sprintf("%s of %s did not succeed%s", phrase.Thousands(total(c.Errors)), counted(c.Operations, "operation", "operations"), mainError(c.Errors)))
+	}
+	for _, u := range c.Unserved {
+		if c.NeedsSuccess && c.Operations > 0 && u.Runs == c.Runs && len(u.Errors) == 0 {
+			all = append(all, u.Client+" recorded no operation")
+		}
 	}
 	for _, w := range commonest(c.Warnings, errorsListed) {
 		if c.Runs > 1 {

@@ -105,7 +105,7 @@ func (s *sightings) requireSuccess(t *testing.T, judge Judge, oneSeed bool) {
 	switch c := &s.coverage; {
 	case s.violated || c.Runs == 0 || c.Runs == 1 && !oneSeed:
 	case judge != nil && c.Operations == 0:
-		errorf(t, "simtest: no operation was recorded in %s, so the checker had nothing to check; clients record operations with Invoke", count(c.Runs, "run"))
+		errorf(t, "simtest: no operation was recorded in %s, so the checker had nothing to check; clients record operations with Invoke, or guest.Do in a guest", count(c.Runs, "run"))
 	case c.Vacuous() != "":
 		errorf(t, "simtest: %s\nIf that is expected, set Config.AllowNoSuccess.", c.Vacuous())
 	}

@@ -117,6 +117,8 @@ func arrows() []Arrow {
 			"how much of a test runs is no matter of what it tests"},
 		{input, []string{"std"},
 			"limits and escaping know nothing of what is read or printed"},
+		{"distsim/internal/shrunk", []string{"std", "distsim/sim", phrase, "distsim/sim/run/...", "distsim/faults/..."},
+			"go test and simctl say the same about a shrunk plan"},
 		{"distsim/internal/...", []string{"std", "distsim/sim", "distsim/sim/run/...", "distsim/internal/..."},
 			"what go test and simctl share knows neither of them"},
 		{"distsim/internal/adaptertest", []string{"std", "distsim/sim", "distsim/faults/...", "distsim/scenarios", "distsim/sim/simtest/sweep"},

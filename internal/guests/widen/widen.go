@@ -11,8 +11,8 @@ import (
 	"distsim/internal/guests"
 )
 
-// Plans returns the plan with all lines stalled of the functions in which it stalls one, and then of those files.
-// It returns none if the plan lists no lines.
+// Plans returns the plan with all lines stalled of the functions in which it stalls one, then of those files,
+// and then of the whole program, as a statement may have moved anywhere. It returns none if the plan lists no lines.
 func Plans(p faults.Plan) (all []faults.Plan) {
 	for _, wider := range []func(string) string{toFunction, toFile} {
 		q, changed := p.Clone(), false
@@ -31,7 +31,17 @@ func Plans(p faults.Plan) (all []faults.Plan) {
 			all = append(all, q)
 		}
 	}
-	return all
+	if len(all) == 0 {
+		return nil
+	}
+	everywhere := all[0].Clone()
+	for i, e := range everywhere.Faults {
+		if f, ok := e.Fault.(faults.Stall); ok && len(f.Lines) > 0 {
+			f.Lines, f.OneIn = nil, 1
+			everywhere.Faults[i].Fault = f
+		}
+	}
+	return append(all, everywhere)
 }
 
 // inner is what follows the name of a function in that of its closures, which the compiler numbers, and of a line.

@@ -13,10 +13,10 @@ func TestPlans(t *testing.T) {
 		want  string
 	}{
 		{nil, ""},
-		{[]string{"main.withdraw+5 at example.com/bank/main.go:19", "main.withdraw+1 at example.com/bank/main.go:15"}, "[main.withdraw+*][main.go:*]"},
-		{[]string{"kv.(*Store).Put.func2.1+0 at example.com/kv@v1.2.0+incompatible/store.go:7"}, "[kv.(*Store).Put+*][store.go:*]"},
-		{[]string{"kv.All[...]-range1+2"}, "[kv.All[...]+*]"},
-		{[]string{"example.com/c++ at home/store.go:41"}, "[store.go:*]"},
+		{[]string{"main.withdraw+5 at example.com/bank/main.go:19", "main.withdraw+1 at example.com/bank/main.go:15"}, "[main.withdraw+*][main.go:*][]"},
+		{[]string{"kv.(*Store).Put.func2.1+0 at example.com/kv@v1.2.0+incompatible/store.go:7"}, "[kv.(*Store).Put+*][store.go:*][]"},
+		{[]string{"kv.All[...]-range1+2"}, "[kv.All[...]+*][]"},
+		{[]string{"example.com/c++ at home/store.go:41"}, "[store.go:*][]"},
 	} {
 		plan := faults.Plan{Faults: []faults.Entry{{Fault: faults.Crash{}}, {Fault: faults.Stall{Lines: c.lines}}}}
 		before, got := plan.GoString(), ""

@@ -7,7 +7,7 @@ import (
 )
 
 // editedStalls returns the plans that stand for one with stalls if its guests may have been edited. An edit can put
-// another statement at a stall's line, or none, so they stall all lines of its function, and of its file.
+// another statement at a stall's line, or none, so they stall all lines of its function, of its file, and of the program.
 func (s *sampler) editedStalls(p faults.Plan) []faults.Plan {
 	if p.Expect != nil && run.SameBuild(p.Expect.Build, s.result.Recorded().Expect.Build) {
 		return nil

@@ -19,6 +19,7 @@ import (
 
 // seats sells one seat in each round, to two buyers. Its argument says whether they check again under the lock.
 var seats = guest.Func(func() {
+	warmUp()
 	for range 6 {
 		s := &seat{careful: os.Args[1] == "careful"}
 		go s.buy()
@@ -67,7 +68,8 @@ func TestFixedDoesNotCertifyOnAnotherStatement(t *testing.T) {
 		{"above the function", buy + "+4 at old/edits_test.go:9", "hasty", certify.There},
 		{"that puts a harmless lock there", buy + "+1 at old/edits_test.go:9", "hasty", certify.Moved},
 		{"that puts no lock there", buy + "+2 at old/edits_test.go:9", "hasty", certify.Moved},
-		{"under a plan with line numbers", "edits_test.go:36", "hasty", certify.Moved},
+		{"under a plan with line numbers", "edits_test.go:37", "hasty", certify.Moved},
+		{"that moves the race to another file", "withguests.warmUp+1 at old/programs_test.go:9", "hasty", certify.Moved},
 		{"that fixes it, and moves the line", buy + "+2 at old/edits_test.go:9", "careful", certify.Fixed},
 	} {
 		got, err := certify.Check(shop(c.buyers), stalling(c.line), "panic", certify.Options{})

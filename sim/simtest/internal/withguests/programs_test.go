@@ -110,3 +110,8 @@ func request(node, line string) (string, error) {
 	answer, err := bufio.NewReader(conn).ReadString('\n')
 	return strings.TrimSpace(answer), err
 }
+
+// warmUp has a line that can stall, and that no race depends on.
+func warmUp() {
+	new(sync.Mutex).Lock()
+}

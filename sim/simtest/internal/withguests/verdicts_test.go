@@ -144,6 +144,7 @@ func TestSummaryHasErrorsAndWarnings(t *testing.T) {
 	check(t, lines("ok,refused,refused,refused,certificate"), "errors      6 × dial 10.0.0.1:30", "2 × x509", "warning     8 of 10 operations did not succeed")
 	check(t, lines("ok,leave"), "warning     in 2 runs, c1 returned while its goroutines could still run, such as one at verdicts_test.go:")
 	check(t, lines("ok,ok,refused,leave,wait"), "!warning")
+	check(t, strings.Join(summed(t, standard(), "ok", "wait").Lines(), "\n"), "warning     c2 recorded no operation")
 	one := replay(t, standard(), users("refused")).Result.Coverage.Lines()
 	check(t, strings.Join(one, "\n"), "warning     no operation succeeded in 1 run")
 }
