@@ -151,7 +151,7 @@ func TestPatternsSetTheView(t *testing.T) {
 	p, w := named, start(t, 1)
 	p.Views = []guest.Pattern{
 		{Match: regexp.MustCompile(`^became (?P<role>\w+) at term (?P<term>\d+)$`)},
-		{Match: regexp.MustCompile(`stepped down`), Set: map[string]string{"role": "follower"}},
+		{Match: regexp.MustCompile(`stepped down(?: at term (?P<term>\d+))?`), Set: map[string]string{"role": "follower"}},
 	}
 	n1 := w.AddServer(p.Node("election"))
 	for i, role := range []string{"leader", "follower"} {

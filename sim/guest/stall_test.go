@@ -119,6 +119,18 @@ func TestStallDelaysOnlyItsLine(t *testing.T) {
 	}
 }
 
+func TestLongestOfOverlappingStallsCounts(t *testing.T) {
+	long := stallAt(t, "@lock")
+	long.Always = true
+	short := long
+	short.By = 2 * time.Millisecond
+	for _, both := range [][]faults.Entry{{{Fault: long}, {Fault: short}}, {{Fault: short}, {Fault: long}}} {
+		if laps := slices.Compact(runStopwatch(t, both...).printed("lock")); !slices.Equal(laps, []string{"7ms"}) {
+			t.Errorf("under %v, Lock takes %v, want 7ms", both, laps)
+		}
+	}
+}
+
 func TestStallLastsAcrossRestartsUntilItHeals(t *testing.T) {
 	f := stallAt(t, "@lock")
 	f.Always = true

@@ -21,6 +21,7 @@ import (
 func init() {
 	programs["stop"] = func() { stop(os.Args[2]) }
 	programs["end with a socket"] = func() { endWithSocket(os.Args[2]) }
+	programs["store and end"] = func() { storeAndEnd(os.Args[2]) }
 	programs["watch the end"] = watchTheEnd
 }
 
@@ -120,6 +121,40 @@ func TestSIGTERM(t *testing.T) {
 				t.Errorf("output %q, ends at %s; want %q, %s", got, ended, c.output, c.ends)
 			}
 		})
+	}
+}
+
+func TestSupervisorLeavesAPanicAfterSIGTERMToTheFault(t *testing.T) {
+	p := named
+	p.Restart, p.RestartOnPanic = time.Millisecond, true
+	plan := []faults.Entry{at(time.Second, time.Hour, faults.Terminate{Target: onN1})}
+	if _, got := runServers(t, 1, plan, p.Node("stop", "panic")); got != "up, terminated, drained" {
+		t.Errorf("output %q, want no restart while the fault lasts", got)
+	}
+}
+
+// storeAndEnd stores to a mapping and ends in the same step. The next process prints the file.
+func storeAndEnd(how string) {
+	if text, err := os.ReadFile("/f"); err == nil {
+		fmt.Println(string(text))
+		return
+	}
+	f, _ := os.Create("/f")
+	f.WriteString("old")
+	mapped, _ := syscall.Mmap(int(f.Fd()), 0, len("old"), syscall.PROT_READ|syscall.PROT_WRITE, syscall.MAP_SHARED)
+	if copy(mapped, "new"); how == "signal" {
+		syscall.Kill(os.Getpid(), syscall.SIGTERM)
+	}
+	os.Exit(1)
+}
+
+func TestLastStoresSurviveTheEndOfAProcess(t *testing.T) {
+	p := named
+	p.Restart = time.Millisecond
+	for _, how := range []string{"exit", "signal"} {
+		if _, got := runServers(t, 1, nil, p.Node("store and end", how)); got != "new" {
+			t.Errorf("%s: the next process reads %q, want new", how, got)
+		}
 	}
 }
 

@@ -193,16 +193,18 @@ func TestCrashLeavesEachSectorAsItOnceWas(t *testing.T) {
 }
 
 func TestWriteDoesNotOutliveTheTruncationBeforeIt(t *testing.T) {
-	seen := map[string]bool{}
-	for seed := range uint64(60) {
-		r := withFile(seed, "old text")
-		r.try(Op{Kind: Truncate, File: 2})
-		r.try(Op{Kind: Write, File: 2, Data: []byte("new")})
-		r.crash(subset)
-		seen[string(r.Durable("f"))] = true
-	}
-	if got, want := strings.Join(slices.Sorted(maps.Keys(seen)), "|"), "|new|old text"; got != want {
-		t.Errorf("outcomes: got %q, want %q", got, want)
+	for name, frees := range map[string]Op{"truncation": {Kind: Truncate, File: 2}, "hole": {Kind: Punch, File: 2, Len: block}} {
+		seen := map[string]bool{}
+		for seed := range uint64(60) {
+			r := withFile(seed, "old text")
+			r.try(frees)
+			r.try(Op{Kind: Write, File: 2, Data: []byte("new")})
+			r.crash(subset)
+			seen[string(r.Durable("f"))] = true
+		}
+		if got, want := strings.Join(slices.Sorted(maps.Keys(seen)), "|"), "|new|old text"; got != want {
+			t.Errorf("outcomes after a %s: got %q, want %q", name, got, want)
+		}
 	}
 }
 

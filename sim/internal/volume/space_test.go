@@ -70,6 +70,17 @@ func (r *rig) checkSpace(t *testing.T, reserved []bool, limit int64) {
 	}
 }
 
+func TestWriteBackSkipsWhatAFailedSyncLost(t *testing.T) {
+	r := withFile(0, "ooo")
+	r.try(write(0, "L", 1))
+	r.Sync(2, false).Lose()
+	r.maxUnsynced = 1
+	r.try(write(3, "N", 1))
+	if got, want := string(r.Durable("f")), "oooN"; got != want {
+		t.Errorf("the disk has %q, want %q", got, want)
+	}
+}
+
 func TestOnlyCleanPagesAreEvicted(t *testing.T) {
 	r := withFile(0, strings.Repeat("o", 2*block))
 	r.try(write(0, "N", 3*block))

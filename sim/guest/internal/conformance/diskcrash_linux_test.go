@@ -92,3 +92,9 @@ func TestFilesHaveALimit(t *testing.T) {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
+
+func TestLargeFileOfAProgramArrivesWhole(t *testing.T) {
+	p := diskShell
+	p.Files = map[string]string{"/f": strings.Repeat("a", 300_000) + strings.Repeat("b", 400_000)}
+	wantSame(t, "the counts", newMachine(t, 1, p, "count f a; count f b").run(), "300000; 400000")
+}

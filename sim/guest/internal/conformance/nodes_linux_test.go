@@ -132,7 +132,7 @@ func exploreRole() {
 
 func greet() { must(must(must(net.Listen("tcp", ":7")).Accept()).Write([]byte("hello\n"))) }
 
-// watchRole prints how a connection ends, and what a new one finds.
+// watchRole prints how a connection ends, and what a new one and a datagram find.
 func watchRole() {
 	time.Sleep(time.Second)
 	r := bufio.NewReader(must(net.Dial("tcp", "n1:7")))
@@ -140,6 +140,10 @@ func watchRole() {
 	fmt.Print(line, cause(readError(r)), "\n")
 	_, err := net.Dial("tcp", "n1:7")
 	fmt.Println(cause(err))
+	udp := must(net.Dial("udp", "n1:7"))
+	must(udp.Write([]byte("x")))
+	udp.SetReadDeadline(time.Now().Add(time.Second))
+	fmt.Println(cause(readError(udp)))
 }
 
 // play runs n1 and c1, and returns what c1 has printed.
@@ -222,7 +226,8 @@ some reads are short: true
 }
 
 func TestPeerSeesEndOfProcess(t *testing.T) {
-	const closed, silent = "hello\nEOF\nconnection refused\n", "hello\nconnection timed out\nconnection timed out\n"
+	const closed = "hello\nEOF\nconnection refused\nconnection refused\n"
+	const silent = "hello\nconnection timed out\nconnection timed out\ni/o timeout\n"
 	server := actor
 	server.Restart, server.RestartOnPanic = time.Minute, true
 	for _, c := range []struct {

@@ -25,6 +25,7 @@ var tcpCases = []testing.InternalTest{
 	{Name: "TCPLingerZero", F: tcpLingerZero},
 	{Name: "TCPListenerCloseResetsQueue", F: tcpListenerCloseResetsQueue},
 	{Name: "TCPBacklog", F: tcpBacklog},
+	{Name: "TCPAcceptMakesRoom", F: tcpAcceptMakesRoom},
 	{Name: "TCPWriteBlocks", F: tcpWriteBlocks},
 	{Name: "TCPCloseWakesAccept", F: tcpCloseWakesAccept},
 	{Name: "TCPAddressInUse", F: tcpAddressInUse},
@@ -134,22 +135,41 @@ func tcpListenerCloseResetsQueue(t *testing.T) {
 }
 
 func tcpBacklog(t *testing.T) {
-	fd := blockingSocket(t, syscall.SOCK_STREAM)
-	address := bindAnyPort(t, fd)
+	fd, address, _ := fullListener(t)
+	succeeds(t, syscall.Listen(fd, 200))
+	dialSocket(t, "tcp", address)
+}
+
+func tcpAcceptMakesRoom(t *testing.T) {
+	fd, address, queued := fullListener(t)
+	for range min(queued, 2) { // further ones may be half open
+		succeeds(t, uninterrupted(func() error {
+			conn, _, err := syscall.Accept(fd)
+			if err != nil {
+				return err
+			}
+			return syscall.Close(conn)
+		}))
+	}
+	dialSocket(t, "tcp", address)
+}
+
+// fullListener has a backlog of 1, and takes no more connections.
+func fullListener(t *testing.T) (fd int, address string, queued int) {
+	fd = blockingSocket(t, syscall.SOCK_STREAM)
+	address = bindAnyPort(t, fd)
 	succeeds(t, syscall.Listen(fd, 1))
-	for queued := 0; ; queued++ { // a connection is queued a moment after its dial returns
+	for ; ; queued++ { // a connection is queued a moment after its dial returns
 		c, err := net.DialTimeout("tcp", address, 100*time.Millisecond)
 		if os.IsTimeout(err) {
-			break
+			return fd, address, queued
 		}
 		succeeds(t, err)
-		defer c.Close()
+		t.Cleanup(func() { c.Close() })
 		if queued == 100 {
 			t.Fatal("a backlog of 1 has taken 100 connections")
 		}
 	}
-	succeeds(t, syscall.Listen(fd, 200))
-	dialSocket(t, "tcp", address)
 }
 
 func tcpWriteBlocks(t *testing.T) {

@@ -15,6 +15,7 @@ var udpCases = []testing.InternalTest{
 	{Name: "UDPConnectedFilters", F: udpConnectedFilters},
 	{Name: "UDPRefused", F: udpRefused},
 	{Name: "UDPQueueIsBounded", F: udpQueueIsBounded},
+	{Name: "UDPReadMakesRoom", F: udpReadMakesRoom},
 }
 
 func listenUDP(t *testing.T) *net.UDPConn {
@@ -118,5 +119,15 @@ func udpQueueIsBounded(t *testing.T) {
 	}
 	if received > sent/2 {
 		t.Errorf("a buffer of 4 KB has held %d datagrams of 1 KB", received)
+	}
+}
+
+func udpReadMakesRoom(t *testing.T) {
+	client, server := udpPair(t)
+	succeeds(t, server.SetReadBuffer(4096))
+	server.SetReadDeadline(time.Now().Add(time.Minute))
+	for range 100 {
+		sendText(t, client, "x")
+		expectDatagram(t, server, "x")
 	}
 }
