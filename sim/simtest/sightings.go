@@ -145,7 +145,9 @@ func (s *sightings) ran(out *strings.Builder, cfg Config) {
 		line("operations", "none recorded; clients record them with guest.Do")
 	}
 	line("simulated", fmt.Sprintf("%v, %s events", s.simulated.Round(time.Millisecond), phrase.Thousands(int(s.events))))
-	checked := slices.Sorted(slices.Values(s.checked))
+	checked := slices.DeleteFunc(slices.Sorted(slices.Values(s.checked)), func(name string) bool {
+		return slices.Contains([]string{"check", "panic", "exit", "deadlock", run.HangProperty}, name) // named below
+	})
 	if len(checked) > propertiesListed {
 		checked = append(checked[:propertiesListed-1], fmt.Sprintf("%d more properties", len(checked)-propertiesListed+1))
 	}

@@ -106,14 +106,17 @@ func (g goroutine) brief() string {
 	return fmt.Sprintf("goroutine %d [%s]:\n%s", g.id, g.state, strings.Join(frames[:min(len(frames), most)], "\n"))
 }
 
-// unfinished says what a client has left undone when it returned, or "". Goroutines of its libraries do not count.
+// unfinished says what a client has left undone when it returned, or "". Goroutines of its libraries do not count,
+// nor do those that sleep in the background while the main one makes the operations.
 func (n *node) unfinished(dump string) string {
 	if len(n.ops.open) > 0 {
 		return "it had open operations"
 	}
 	for _, g := range parseStacks(dump) {
+		const main = 1
+		background := n.ops.invoked[main] > 1 && n.ops.invoked[g.id] == 0
 		for _, frame := range g.frames {
-			if (g.state == "runnable" || g.state == "sleep") && strings.HasPrefix(frame, n.spec.Package+".") {
+			if (g.state == "runnable" || g.state == "sleep" && !background) && strings.HasPrefix(frame, n.spec.Package+".") {
 				return "its goroutines could still run, such as one at " + frame[strings.LastIndexAny(frame, "/\t")+1:]
 			}
 		}

@@ -15,6 +15,7 @@ type operations struct {
 	notes     note.Decoder
 	open      map[uint64]operation
 	processes map[int64]int // of the history, by goroutine; none while it has an open operation
+	invoked   map[int64]int // operations, by goroutine
 }
 
 // An operation is one that is open.
@@ -39,12 +40,13 @@ func (o *operations) note(env *sim.Env, kernel hosted.Kernel, goroutine int64, d
 		return nil
 	}
 	if o.open == nil {
-		o.open, o.processes = map[uint64]operation{}, map[int64]int{}
+		o.open, o.processes, o.invoked = map[uint64]operation{}, map[int64]int{}, map[int64]int{}
 	}
 	id := env.NextOp()
 	op := env.Invoke(id, n.Value)
 	o.open[n.Op] = operation{op, id.N, goroutine, kernel.InvokedBy(o.processes[goroutine])}
 	delete(o.processes, goroutine)
+	o.invoked[goroutine]++
 	return nil
 }
 

@@ -51,6 +51,9 @@ func act(action string) {
 		guest.Do(ops.Op{Kind: ops.Get, Key: "k"}, func() (ops.Result, error) { return ops.Result{}, outcomeOf(action) })
 	case "leave":
 		go act("ok")
+	case "nap":
+		go act("wait")
+		time.Sleep(time.Millisecond)
 	case "wait":
 		time.Sleep(3 * time.Second)
 	default:
@@ -143,7 +146,8 @@ func TestSummaryHasErrorsAndWarnings(t *testing.T) {
 	lines := func(actions string) string { return strings.Join(summed(t, standard(), actions).Lines(), "\n") }
 	check(t, lines("ok,refused,refused,refused,certificate"), "errors      6 × dial 10.0.0.1:30", "2 × x509", "warning     8 of 10 operations did not succeed")
 	check(t, lines("ok,leave"), "warning     in 2 runs, c1 returned while its goroutines could still run, such as one at verdicts_test.go:")
-	check(t, lines("ok,ok,refused,leave,wait"), "!warning")
+	check(t, lines("ok,nap"), "c1 returned while its goroutines could still run")
+	check(t, lines("ok,ok,refused,leave,wait,nap"), "!warning")
 	check(t, strings.Join(summed(t, standard(), "ok", "wait").Lines(), "\n"), "warning     c2 recorded no operation")
 	one := replay(t, standard(), users("refused")).Result.Coverage.Lines()
 	check(t, strings.Join(one, "\n"), "warning     no operation succeeded in 1 run")
