@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/internal/stress"
+	"distsim/internal/guests"
 )
 
 // How much of a failure a sweep prints. Its replay prints all.
@@ -175,7 +176,11 @@ func untabbed(line string) string { return printable(strings.ReplaceAll(line, "\
 func (a *app) stressReplay(e *stress.Example, f *stressFlags) string {
 	args := []string{"stress", f.pkg, "--run", e.Test.Pattern(), "--seed", strconv.FormatUint(e.Seed, 10)}
 	if e.Lines != nil {
-		args = append(args, "--stall-at", cmp.Or(strings.Join(e.Lines, ","), "none"))
+		sites := make([]string, len(e.Lines))
+		for i, line := range e.Lines {
+			sites[i] = guests.SiteOf(line)
+		}
+		args = append(args, "--stall-at", cmp.Or(strings.Join(sites, ","), "none"))
 	}
 	if e.Lines == nil || len(e.Lines) > 0 {
 		args = append(args, "--stall", strings.Replace(time.Duration(e.StallNS).String(), "µ", "u", 1))
