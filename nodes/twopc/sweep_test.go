@@ -2,6 +2,7 @@ package twopc_test
 
 import (
 	"fmt"
+	"math"
 	"testing"
 	"time"
 
@@ -32,12 +33,20 @@ func TestSweep(t *testing.T) {
 				}
 			}
 			t.Logf("%d seeds: %+v, %v", seeds, total, reached)
-			active := 2*seeds - testlevel.Pick(t, 0, seeds/10, 0) // twenty seeds scatter around the mean of all
+			active := testlevel.Pick(t, 2*seeds, leastActive(seeds), 2*seeds) // only the gate's seeds are sampled
 			if total.OK < 40*seeds || total.Failed+total.Unknown < seeds || reached["active"] < active || reached["wounded"] < seeds {
 				t.Errorf("%d seeds are too calm or too wild: %+v, %v", seeds, total, reached)
 			}
 		})
 	}
+}
+
+// leastActive bounds how often coordinators become active in a sample. In the calmest shapes a run has 2.21 activations,
+// with a standard deviation of 0.66. A normal sum is 4.4 deviations too low in one of twelve shapes for fewer than 1 in
+// 10,000 samples. With 20 seeds, the other bounds of the sweep are even further below their means.
+func leastActive(seeds int) int {
+	n := float64(seeds)
+	return int(2.21*n - 4.4*0.66*math.Sqrt(n))
 }
 
 // shapes are the configurations worth sweeping.
