@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 )
@@ -33,6 +34,19 @@ func TestDocsListThePatches(t *testing.T) {
 	}
 	if len(listed) != len(all) {
 		t.Errorf("docs/evaluation.md lists %d bugs, and the zoo has %d", len(listed), len(all))
+	}
+}
+
+// Each bug with a black-box median in the table has a limit that allows it, and no other bug has a limit.
+func TestDocumentedMediansHaveLimits(t *testing.T) {
+	rows := regexp.MustCompile(`(?m)^\| (\d+) \| [a-z0-9-]+ \|.*\| (\d+) \([\d.]+ s\) \|$`).FindAllStringSubmatch(document(t, "docs/evaluation.md"), -1)
+	for _, row := range rows {
+		if limit := medianLimits[must(strconv.Atoi(row[1]))]; limit < must(strconv.ParseUint(row[2], 10, 64)) {
+			t.Errorf("bug %s has the median %s, and the limit %d", row[1], row[2], limit)
+		}
+	}
+	if len(rows) != len(medianLimits) {
+		t.Errorf("%d bugs have a median, and %d a limit", len(rows), len(medianLimits))
 	}
 }
 
