@@ -66,6 +66,36 @@ func TestShrinkInterrupted(t *testing.T) {
 	}
 }
 
+// The files of a plan that a hunt replaces do not pass for those of the new one.
+func TestHuntReplacesAPlan(t *testing.T) {
+	in := fixtureIn(t, t.TempDir())
+	hunt := func(flags, want string) {
+		t.Helper()
+		r := in.run(strings.Fields("hunt broken --seeds 7 " + flags)...)
+		files, _ := fs.Glob(os.DirFS(in.dir), "*/broken*")
+		if got := strings.ReplaceAll(strings.Join(files, " "), "broken-", ""); r.code != 1 || got != want {
+			t.Fatalf("%s: exit %d with %s, want 1 with %s\n%s", flags, r.code, got, want, r.stderr)
+		}
+	}
+	const plans, pages = "failures/7-small.yaml failures/7.yaml", " pages/7-small.html pages/7.html"
+	hunt("--shrink --html pages", plans+pages)
+	hunt("", plans+pages)
+	first := in.read("failures/broken-7.yaml")
+
+	const other = "--set asks=2"
+	hunt(other, "failures/7-small-original.yaml "+plans)
+	if in.read("failures/broken-7-small-original.yaml") != first {
+		t.Error("the original of the shrunk plan is lost")
+	}
+	if r := in.run("fixed", "failures/broken-7-small.yaml", "--json"); !strings.Contains(r.stdout, `broken-7-small-original.yaml"`) {
+		t.Errorf("the shrunk plan does not name its original:\n%s%s", r.stdout, r.stderr)
+	}
+
+	hunt(other+" --shrink --html pages", plans+pages)
+	in.write("pages/broken-7.html", "the report of another hunt")
+	hunt("--shrink", plans+" pages/7.html")
+}
+
 // A hunt shrinks and draws the first run of each cause, and says so.
 func TestHuntShrinksOneRunPerCause(t *testing.T) {
 	in := fixtureIn(t, t.TempDir())
@@ -79,7 +109,7 @@ func TestHuntShrinksOneRunPerCause(t *testing.T) {
 		}
 	}
 	files, _ := fs.Glob(os.DirFS(in.dir), "*/*")
-	const want = "failures/broken-14.yaml failures/broken-21.yaml failures/broken-28.yaml failures/broken-7-small.yaml failures/broken-7.yaml " +
+	const want = "failures/.reports failures/broken-14.yaml failures/broken-21.yaml failures/broken-28.yaml failures/broken-7-small.yaml failures/broken-7.yaml " +
 		"pages/broken-7-small.html pages/broken-7.html pages/index.html"
 	if got := strings.Join(files, " "); got != want {
 		t.Errorf("files: got %s, want %s", got, want)

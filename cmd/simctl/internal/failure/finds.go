@@ -9,7 +9,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"sync"
 
 	"distsim/cmd/simctl/internal/files"
@@ -113,39 +112,12 @@ func (f *Finds) fileOf(seed uint64) (file string, exists bool) {
 	}
 }
 
-// watch returns a function that removes the reports of a plan if that has changed meanwhile, and they have not.
-func (f *Finds) watch(plan string) (removeStale func()) {
-	before, reports := contentOf(plan), map[string]os.FileInfo{}
-	for _, dir := range []string{f.Dir, cmp.Or(f.HTML, f.Dir)} {
-		report := filepath.Join(dir, strings.TrimSuffix(filepath.Base(plan), ".yaml")+".html")
-		if info, err := os.Lstat(report); before != "" && err == nil && info.Mode().IsRegular() && info.Mode()&0o200 != 0 {
-			reports[report] = info
-		}
-	}
-	return func() {
-		for report, old := range reports {
-			if now, err := os.Lstat(report); err == nil && os.SameFile(old, now) && now.ModTime().Equal(old.ModTime()) && contentOf(plan) != before {
-				os.Remove(report) // the plan matters more than a failure of this
-			}
-		}
-	}
-}
-
-// contentOf is the text of a plan, or "" if that is no regular file.
-func contentOf(plan string) string {
-	if info, err := os.Stat(plan); err != nil || !info.Mode().IsRegular() {
-		return ""
-	}
-	data, _ := files.Read(plan, limited.Plan)
-	return string(data)
-}
-
 // Process is [Process] for a find and a run of its plan. It shrinks only one that has a file, and saves the result beside that.
 func (f *Finds) Process(ctx context.Context, x *scenarios.Failure, failed *scenarios.Run, o Options) (r *Report, err error) {
 	o.Property, o.HTML, o.Explain, o.Rank = x.Property, f.HTML, f.HTML != "", true
 	var unwritable error
 	if o.Shrink && x.Artifact != "" {
-		small := strings.TrimSuffix(x.Artifact, ".yaml") + "-small.yaml"
+		small := beside(x.Artifact, "-small.yaml")
 		defer f.watch(small)()
 		o.Out, unwritable = files.OpenIn(f.Dir, filepath.Base(small))
 	}
@@ -153,6 +125,7 @@ func (f *Finds) Process(ctx context.Context, x *scenarios.Failure, failed *scena
 	if r, err = Process(ctx, &subject.Plan{Subject: f.Subject, Plan: x.Plan, Path: x.Artifact}, failed, o); r.File != "" {
 		x.Small = &scenarios.Small{Artifact: r.File, Size: r.Search.Size(), CutShort: r.Search.CutShort}
 	}
+	f.noteReports(r.written)
 	if errors.Is(err, reduce.ErrHangs) || errors.Is(err, shrink.ErrHolds) {
 		err = nil
 	}

@@ -46,7 +46,7 @@ func (r *Report) writePages() error {
 			return err
 		}
 		if err = writePage(out, p); err == nil {
-			r.HTML = out.Path
+			r.HTML, r.written = out.Path, append(r.written, filepath.Join(r.Asked.HTML, file))
 		}
 		return err
 	}
@@ -59,9 +59,8 @@ func (r *Report) writePages() error {
 	return write(name+"-small.html", small)
 }
 
-// Summarize adds to the report of a run that broke a promise how that came about. For that,
-// and if somebody else needs them, it returns the run with its records: a run without them is
-// repeated.
+// Summarize adds the summaries of a run's violations to its report. If there is a violation, or needed is set,
+// it returns the run with its records, and repeats a run that has none.
 func Summarize(s *scenarios.Scenario, run *scenarios.Run, needed bool) (*scenarios.Run, error) {
 	if _, broken := run.Report.Violated(); !broken && !needed {
 		return run, nil
