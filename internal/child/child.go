@@ -75,6 +75,13 @@ func TempDir() (string, error) {
 	return dir, nil
 }
 
+// IsTemp reports whether a path is one that TempDir or Create has returned.
+func IsTemp(path string) bool {
+	owned.Lock()
+	defer owned.Unlock()
+	return owned.paths[path]
+}
+
 // configuredTemp is the GOTMPDIR that go env -w has set.
 func configuredTemp() string {
 	config, _ := os.UserConfigDir()

@@ -33,7 +33,10 @@ func Root(ctx context.Context, dir string) (string, error) {
 
 // build makes the executable of a main package, over an overlay if there is one.
 func build(ctx context.Context, root, main string, over *overlay, to string) error {
-	args := []string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-w", "-o", to}
+	args := []string{"build", "-buildvcs=false", "-ldflags=-w", "-o", to}
+	if child.IsTemp(root) { // lets the next copy use the build cache; elsewhere it would compile even the standard library again
+		args = append(args, "-trimpath")
+	}
 	if over != nil {
 		args = append(args, "-overlay", over.file)
 	}

@@ -51,7 +51,7 @@ func buildWorker(ctx context.Context, root, dir string, m *variants.Merger) (str
 		return "", err
 	}
 	worker := filepath.Join(dir, "worker")
-	cmd := child.GoCommand(ctx, root, nil, "build", "-trimpath", "-buildvcs=false", "-ldflags=-w", "-tags", "explaineval",
+	cmd := child.GoCommand(ctx, root, nil, "build", "-buildvcs=false", "-ldflags=-w", "-tags", "explaineval",
 		"-overlay", overlay, "-o", worker, "./cmd/simctl/internal/explaineval/worker")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("the merged sources do not compile: %w\n%s", err, out)

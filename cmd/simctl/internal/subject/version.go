@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"time"
@@ -97,7 +98,13 @@ func (v *Version) compileSimctl(ctx context.Context, dir string, env []string) e
 		return err
 	}
 	v.simctl = filepath.Join(temp, "simctl.exe") // Windows needs the suffix
-	if _, err := child.Go(ctx, dir, env, "build", "-trimpath", "-buildvcs=false", "-ldflags=-w", "-o", v.simctl, "."); err != nil {
+	args := []string{"build", "-buildvcs=false", "-ldflags=-w", "-o", v.simctl}
+	// With -trimpath the next copy of a revision uses the build cache, but its dependencies are compiled a second time.
+	// That pays only if distsim is not one of them.
+	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Path == "distsim" {
+		args = append(args, "-trimpath")
+	}
+	if _, err := child.Go(ctx, dir, env, append(args, ".")...); err != nil {
 		return fmt.Errorf("that version does not compile: %w%s", err, repairIt)
 	}
 	return nil
