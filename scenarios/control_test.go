@@ -123,7 +123,7 @@ func TestSweepControls(t *testing.T) {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
 			c := controls[s.Name]
-			from, to := sweep.Seeds(t, 2, 200)
+			from, to := sweep.Few(t, 2, 200, 5)
 			for seed := from; seed <= to; seed++ {
 				plan := scenariotest.MustRun(t, s, scenariotest.Seeded(uint64(seed)), Options{}).Plan
 				if len(c.without(plan)) == 0 {

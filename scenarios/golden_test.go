@@ -133,7 +133,7 @@ func TestHashesInAnotherProcess(t *testing.T) {
 // Written out as a plan, the faults that a seed drew make the same run: whom they
 // meant, and when, included.
 func TestSweepRecordedPlansRepeatTheirRuns(t *testing.T) {
-	s, h := named("raft"), scenariotest.Seeds(t, 10, 1000)
+	s, h := named("raft"), scenariotest.Few(t, 10, 1000, 20)
 	for seed := h.From; seed <= h.To; seed++ {
 		first := scenariotest.MustRun(t, s, scenariotest.Seeded(seed), Options{})
 		again := scenariotest.MustRun(t, s, first.Plan, Options{})

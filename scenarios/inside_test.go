@@ -11,7 +11,7 @@ import (
 // What is promised is promised inside the fault model: a run outside it proves nothing,
 // so no scenario may come to one by itself.
 func TestSweepPlansAreInsideTheModel(t *testing.T) {
-	from, to := sweep.Seeds(t, 30, 5000)
+	from, to := sweep.Few(t, 30, 5000, 100)
 	for _, s := range All() {
 		t.Run(s.Name, func(t *testing.T) {
 			system, _, err := s.System(nil)

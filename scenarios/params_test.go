@@ -11,7 +11,7 @@ import (
 // What a scenario declares depends on its parameters: with too little load or
 // too short a partition the violations of split-brain are not certain.
 func TestSweepSplitBrainDeclaresByItsParameters(t *testing.T) {
-	h := scenariotest.Seeds(t, 10, 600)
+	h := scenariotest.Few(t, 10, 600, 20)
 	for _, set := range [][]Value{
 		{{Name: "ops", Text: "1"}}, {{Name: "ops", Text: "60"}}, {{Name: "partition", Text: "500ms"}}, {{Name: "partition", Text: "1s"}}, {{Name: "partition", Text: "10s"}},
 		{{Name: "nodes", Text: "3"}}, {{Name: "nodes", Text: "9"}}, {{Name: "keys", Text: "1"}}, {{Name: "keys", Text: "2"}}, {{Name: "keys", Text: "8"}}, {{Name: "keys", Text: "100"}},

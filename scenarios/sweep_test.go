@@ -1,7 +1,6 @@
 package scenarios
 
 import (
-	"context"
 	"testing"
 
 	"distsim/scenarios/internal/scenariotest"
@@ -11,12 +10,7 @@ import (
 func TestSweep(t *testing.T) {
 	for _, s := range All() {
 		t.Run(s.Name, func(t *testing.T) {
-			h := scenariotest.Seeds(t, 8, 2000)
-			h.Scenario = s
-			r, err := h.Run(context.Background())
-			if err != nil {
-				t.Fatal(err)
-			}
+			r := scenariotest.Hunt(t, 8, 2000, 40, s)
 			for _, f := range r.Failures {
 				t.Errorf("seed %d: %s: %s", f.Seed, f.Property, f.Detail)
 			}

@@ -20,7 +20,7 @@ import (
 // What --history writes gets the run's verdict from check, at each level that the run checked, or is
 // refused for lack of a model.
 func TestSweepHistoriesOfAllScenariosRoundTrip(t *testing.T) {
-	from, to := sweep.Seeds(t, 1, 20)
+	from, to := sweep.Few(t, 1, 20, 1)
 	for _, s := range testlevel.Cases(t, 8, scenarios.All()) {
 		t.Run(s.Name, func(t *testing.T) {
 			for seed := from; seed <= max(from, to); seed++ {

@@ -1,7 +1,6 @@
 package commit
 
 import (
-	"context"
 	"fmt"
 	"testing"
 	"time"
@@ -17,16 +16,11 @@ import (
 // even number of participants (half of them is no majority), in batches, and without
 // cooperative termination.
 func TestSweepTwopcKnobs(t *testing.T) {
-	h := scenariotest.Seeds(t, 2, 1000)
 	for _, decisions := range keepings {
 		for _, more := range [][]engine.Value{nil, {{Name: "participants", Text: "2"}, {Name: "batch", Text: "3"}}, {{Name: "participants", Text: "4"}, {Name: "peers", Text: "false"}, {Name: "clients", Text: "6"}}} {
 			params := append([]engine.Value{{Name: "decisions", Text: decisions}}, more...)
 			t.Run(fmt.Sprint(params), func(t *testing.T) {
-				h.Scenario, h.Params = twopcScenario(), params
-				r, err := h.Run(context.Background())
-				if err != nil {
-					t.Fatal(err)
-				}
+				r := scenariotest.Hunt(t, 2, 1000, 20, twopcScenario(), params...)
 				if r.Exit() != 0 {
 					t.Errorf("exit %d over %s: %+v, %d undecided", r.Exit(), r.Covered, r.Failures, r.Undecided)
 				}

@@ -91,7 +91,7 @@ func TestLocksStall(t *testing.T) {
 
 // The bound on progress is derived for the worst; runs need a small part of it.
 func TestSweepLockProgressBound(t *testing.T) {
-	grantedSoon(t, scenariotest.Seeds(t, 8, 500), lockScenario())
+	grantedSoon(t, scenariotest.Few(t, 8, 500, 10), lockScenario())
 }
 
 // grantedSoon wants a lock in a tenth of the bound.

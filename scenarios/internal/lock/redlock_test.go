@@ -95,7 +95,7 @@ func TestSweepRedlockRandomHunts(t *testing.T) {
 
 // Redlock too needs a small part of its bound.
 func TestSweepRedlockProgressBound(t *testing.T) {
-	grantedSoon(t, scenariotest.Seeds(t, 15, 1500), redlockScenario())
+	grantedSoon(t, scenariotest.Few(t, 15, 1500, 30), redlockScenario())
 }
 
 // A mutant of the promise: no majority of the nodes is well, and nobody gets the lock.

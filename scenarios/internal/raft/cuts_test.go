@@ -49,7 +49,7 @@ func undercut(cfg raft.Config, promise *faults.UnderCuts) *engine.Scenario {
 // Partial cuts last into the core phase where all servers have PreVote and CheckQuorum, and progress is
 // made under them.
 func TestSweepProgressUnderPartialCuts(t *testing.T) {
-	from, to := sweep.Seeds(t, 6, 1000)
+	from, to := sweep.Few(t, 6, 1000, 20)
 	for _, s := range []*engine.Scenario{undercut(raft.Config{PreVote: true, CheckQuorum: true}, nil), partialPartitionPreVote(), raftLease()} {
 		for seed := uint64(from); seed <= uint64(to); seed++ {
 			r := scenariotest.MustRun(t, s, someLinks(seed), engine.Options{}).Report

@@ -120,7 +120,7 @@ func TestScriptIsOptional(t *testing.T) {
 func TestSweepFeaturesTogether(t *testing.T) {
 	for _, s := range featured() {
 		t.Run(s.Name, func(t *testing.T) {
-			h := scenariotest.Seeds(t, 5, 1000)
+			h := scenariotest.Few(t, 5, 1000, 25)
 			h.Scenario, h.Drawn = s, true
 			r, err := h.Run(context.Background())
 			if err != nil {

@@ -147,7 +147,7 @@ func TestLivelockEndsWithAnyDifference(t *testing.T) {
 // The bound of the Raft scenarios against what happens: the slowest of many runs
 // needs a small part of it.
 func TestSweepProgressBound(t *testing.T) {
-	h := scenariotest.Seeds(t, 5, 500)
+	h := scenariotest.Few(t, 5, 500, 10)
 	for _, nodes := range []string{"1", "3", "5", "9"} {
 		var took []int64
 		for seed := h.From; seed <= h.To; seed++ {

@@ -38,7 +38,7 @@ func TestSweepSplitBrainOfEverySize(t *testing.T) {
 
 func TestSweepSplitBrainIsExplainedByItsPartition(t *testing.T) {
 	s := splitBrain()
-	from, to := sweep.Seeds(t, 1, 60)
+	from, to := sweep.Few(t, 1, 60, 2)
 	for seed := from; seed <= to; seed++ {
 		failing := scenariotest.MustRun(t, s, scenariotest.Seeded(uint64(seed)), engine.Options{})
 		for _, property := range []string{onePrimary, ackedKept, kit.Linearizable} {

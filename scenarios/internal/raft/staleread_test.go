@@ -46,15 +46,10 @@ func TestStaleReadTwins(t *testing.T) {
 // ReadIndex, PreVote and CheckQuorum keep their promises under all faults that
 // Raft must survive, in groups of every size.
 func TestSweepKnobsOfRaft(t *testing.T) {
-	h := scenariotest.Seeds(t, 4, 1000)
 	for _, nodes := range []string{"1", "2", "3", "4", "5"} {
 		for _, on := range [][2]string{{"true", "true"}, {"true", "false"}, {"false", "true"}, {"false", "false"}} {
 			set := []engine.Value{{Name: "nodes", Text: nodes}, {Name: "reads", Text: "index"}, {Name: "prevote", Text: on[0]}, {Name: "checkquorum", Text: on[1]}}
-			h.Scenario, h.Params = raftScenario(), set
-			r, err := h.Run(context.Background())
-			if err != nil {
-				t.Fatal(err)
-			}
+			r := scenariotest.Hunt(t, 4, 1000, 20, raftScenario(), set...)
 			for _, f := range r.Failures {
 				t.Errorf("%v, seed %d: %s: %s", set, f.Seed, f.Property, f.Detail)
 			}

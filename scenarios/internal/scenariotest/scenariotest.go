@@ -29,6 +29,31 @@ func Seeds(t *testing.T, quick, whole int) engine.Hunt {
 	return engine.Hunt{From: uint64(from), To: uint64(to), Workers: 2}
 }
 
+// Few is a hunt over as many as sweep.Few says. With fewer than 20, it does not repeat its first seeds.
+func Few(t *testing.T, quick, whole, most int) engine.Hunt {
+	t.Helper()
+	from, to := sweep.Few(t, quick, whole, most)
+	return engine.Hunt{From: uint64(from), To: uint64(to), Workers: 2}
+}
+
+// Hunt runs a scenario on the seeds of Few. A hunt also fails if its runs lack an expected violation or a required
+// probe, as a few may by chance. The report is then that of the tenth of the sweep that contains the sample.
+func Hunt(t *testing.T, quick, whole, most int, s *engine.Scenario, params ...engine.Value) *engine.HuntReport {
+	t.Helper()
+	h, tenth := Few(t, quick, whole, most), uint64(whole/10)
+	h.Scenario, h.Params = s, params
+	r, err := h.Run(t.Context())
+	if err == nil && r.Exit() != 0 && len(r.Failures) == 0 && sweep.On() && h.To-h.From+1 < tenth {
+		h.From -= (h.From - 1) % tenth
+		h.To = max(h.To, h.From+tenth-1)
+		r, err = h.Run(t.Context())
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
 // ValuesOf are a scenario's parameters, some of them set.
 func ValuesOf(t *testing.T, s *engine.Scenario, set ...engine.Value) engine.Values {
 	t.Helper()

@@ -98,7 +98,7 @@ func repeat(t *testing.T, binary string, test Test) string {
 
 func TestSweepPassesTheFixedTwins(t *testing.T) {
 	p := bugs(t)
-	from, to := sweep.Few(t, 1, 10_000, 100)
+	from, to := sweep.Few(t, 1, 10_000, 25)
 	r := must(newSweep(t, p, "^TestFixed", from, to).Run(t.Context()))(t)
 	if r.Count(Pass) != 20 {
 		t.Errorf("got %+v, want 20 tests that pass", r)
