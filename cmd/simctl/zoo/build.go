@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"distsim/cmd/simctl/internal/sources"
 	"distsim/internal/child"
 )
 
@@ -33,7 +34,7 @@ func Root(ctx context.Context, dir string) (string, error) {
 
 // build makes the executable of a main package, over an overlay if there is one.
 func build(ctx context.Context, root, main string, over *overlay, to string) error {
-	args := []string{"build", "-buildvcs=false", "-ldflags=-w", "-o", to}
+	args := []string{"build", "-buildvcs=false", "-ldflags=-w " + sources.MarkPatched, "-o", to}
 	if child.IsTemp(root) { // lets the next copy use the build cache; elsewhere it would compile even the standard library again
 		args = append(args, "-trimpath")
 	}

@@ -46,7 +46,7 @@ var executables struct {
 func switched(t *testing.T, p *zoo.Patch) string {
 	t.Helper()
 	executables.Do(func() {
-		executables.healthy = buildSimctl(t, "healthy.exe")
+		executables.healthy = buildSimctl(t, "healthy.exe", map[string][]byte{})
 		executables.byPatch = buildSwitched(t, slices.Concat(patches(t), shrinkingPatches(t)))
 	})
 	if executables.byPatch == nil {
@@ -58,9 +58,19 @@ func switched(t *testing.T, p *zoo.Patch) string {
 	return executables.byPatch[p.Name]
 }
 
-func buildSimctl(t *testing.T, name string, flags ...string) string {
-	file := filepath.Join(zoo.Scratch(), name)
-	args := slices.Concat([]string{"build", "-C", root(t), "-buildvcs=false", "-ldflags=-w", "-o", file}, flags, []string{"./cmd/simctl"})
+// namedBuild keeps hundreds of short processes from hashing their executable.
+const namedBuild = `package main
+
+import "distsim/sim/run"
+
+func init() { run.BuildID = func() string { return %q } }
+`
+
+// buildSimctl builds with some files replaced, which are named by their paths below the root.
+func buildSimctl(t *testing.T, name string, files map[string][]byte) string {
+	files["cmd/simctl/namedbuild.go"] = fmt.Appendf(nil, namedBuild, name)
+	file, overlay := filepath.Join(zoo.Scratch(), name), must(variants.WriteOverlay(root(t), t.TempDir(), files))
+	args := []string{"build", "-C", root(t), "-buildvcs=false", "-ldflags=-w", "-overlay", overlay, "-o", file, "./cmd/simctl"}
 	if out, err := exec.CommandContext(t.Context(), "go", args...).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
@@ -85,7 +95,7 @@ func buildSwitched(t *testing.T, all []*zoo.Patch) map[string]string {
 	}
 	files := must(m.Files())
 	files["testdata/bugswitch/bugswitch.go"] = []byte(switchByName)
-	merged := buildSimctl(t, "merged.exe", "-overlay", must(variants.WriteOverlay(dir, t.TempDir(), files)))
+	merged := buildSimctl(t, "merged.exe", files)
 	for _, link := range links {
 		if err := os.Link(merged, link); err != nil {
 			t.Fatal(err)
@@ -128,6 +138,10 @@ func TestSweepSwitchedBuildRunsLikeThePatchedOne(t *testing.T) {
 			}
 			if got, want, healthy := hash(switched(t, p)), hash(patched), hash(switched(t, nil)); got != want || got == healthy {
 				t.Errorf("the hash is %s with the switch, %s with the patch, and %s without the bug", got, want, healthy)
+			}
+			var explained struct{ Debug string }
+			if simctl(t, &explained, patched, "explain", "split-brain", "-o", "small.yaml", "--json"); explained.Debug != "" {
+				t.Errorf("the patched simctl offers to debug the sources without the patch: %s", explained.Debug)
 			}
 		})
 	}

@@ -25,11 +25,16 @@ func MainFolder() string {
 	}
 }
 
+// MarkPatched is the linker's flag for a simctl that is built from other sources than those in its folder.
+const MarkPatched = "-X=distsim/cmd/simctl/internal/sources.patched=true"
+
+var patched string
+
 // BuildFolder is the folder of this program's main package at build time. It is empty if the folder
-// is gone, or was not recorded (-trimpath).
+// is gone, was not recorded (-trimpath), or lacks a patch that the program has.
 func BuildFolder() []string {
 	dir := MainFolder()
-	if info, err := os.Stat(dir); err != nil || !info.IsDir() || !filepath.IsAbs(dir) {
+	if info, err := os.Stat(dir); err != nil || !info.IsDir() || !filepath.IsAbs(dir) || patched != "" {
 		return nil
 	}
 	return []string{dir}
