@@ -17,6 +17,7 @@ import (
 	"testing"
 
 	"distsim/cmd/simctl/cli"
+	"distsim/cmd/simctl/internal/buildtest"
 	"distsim/internal/child"
 	"distsim/internal/testlevel"
 	"distsim/scenarios"
@@ -34,6 +35,7 @@ var (
 )
 
 func TestMain(m *testing.M) {
+	buildtest.ShareID()
 	switch os.Getenv(asSimctl) {
 	case "fixtures":
 		os.Exit(cli.Main(stopping(fixtures())...))

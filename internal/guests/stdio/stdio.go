@@ -25,8 +25,8 @@ var Compile func(Source) (p Program, digest string, err error)
 // Adopt makes a Program of processes that are not guests. The digest identifies what they run.
 var Adopt func(name, digest string, start func(args []string, seed uint64) Process) Program
 
-// Hang is the CPU time for which a program may compute without waiting.
-const Hang = 5 * time.Second
+// Hang is the CPU time for which a program may compute without waiting. Only tests change it.
+var Hang = 5 * time.Second
 
 // A Terminal is one incarnation, as its Console sees it.
 type Terminal interface {

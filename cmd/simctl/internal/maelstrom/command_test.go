@@ -42,10 +42,11 @@ func TestBadProgramsGetASentenceAndTheirLog(t *testing.T) {
 func TestSweepProgramsWithoutEndAreStopped(t *testing.T) {
 	sweep.Only(t)
 	needs(t, "bash")
-	bad("spin").fails(t, false, "is in a busy loop", "handling an echo", "main.misbehave")
 	bad("long line").fails(t, false, "printed a line of more than 16 MiB", "handling an echo")
-	badLockstep("spin", os.DevNull).fails(t, false, "is in a busy loop", "handling an echo")
 	badLockstep("long-line", "").fails(t, false, "printed a line of more than 16 MiB", "handling an echo")
+	hangSoon(t) // to print those lines can take longer
+	bad("spin").fails(t, false, "is in a busy loop", "handling an echo", "main.misbehave")
+	badLockstep("spin", os.DevNull).fails(t, false, "is in a busy loop", "handling an echo")
 }
 
 func TestTroubleOfTheRealMachineIsAnError(t *testing.T) {

@@ -133,7 +133,7 @@ func TestSweepGoSolutions(t *testing.T) {
 		t.Run(challenge, func(t *testing.T) {
 			t.Parallel()
 			from, to := sweep.Few(t, 0, 200, 1)
-			goSolution(challenge).sized(t).solves(t, from, to)
+			goSolution(challenge).sized(t, 1000, 3).solves(t, from, to)
 		})
 	}
 }
@@ -157,7 +157,11 @@ func TestSweepGoMistakesAreFound(t *testing.T) {
 			if !maelstrom.SpeaksForItself(m.property) && explainsAll(t) {
 				want = append(want, "✗")
 			}
-			goSolution(m.challenge, "-mistake", m.name).sized(t).fails(t, explainsAll(t), want...)
+			seconds := 0.75
+			if m.name == "seeded-hash" { // in a shorter run, its circling requests are reported as a storm
+				seconds = 3
+			}
+			goSolution(m.challenge, "-mistake", m.name).sized(t, 1000, seconds).sized(t, 100, 3).fails(t, explainsAll(t), want...)
 		})
 	}
 }

@@ -10,17 +10,24 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"distsim/cmd/simctl/cli"
+	"distsim/cmd/simctl/internal/buildtest"
 	"distsim/cmd/simctl/internal/maelstrom"
 	"distsim/faults"
+	"distsim/internal/guests/stdio"
 	"distsim/internal/testlevel"
 	"distsim/scenarios"
 )
 
 // TestMain doubles as simctl, which names nodes for its whole process.
 func TestMain(m *testing.M) {
+	buildtest.ShareID()
 	if os.Getenv("BE_SIMCTL") != "" {
+		if limit, err := time.ParseDuration(os.Getenv("TEST_HANG")); err == nil {
+			stdio.Hang = limit
+		}
 		os.Exit(cli.Main())
 	}
 	os.Exit(m.Run())
@@ -65,6 +72,9 @@ func needs(t testing.TB, commands ...string) {
 	}
 }
 
+// hangSoon makes one CPU-second a hang, except in a release check. An interpreter needs a part of that to start.
+func hangSoon(t *testing.T) { t.Setenv("TEST_HANG", testlevel.Pick(t, "1s", "1s", "")) }
+
 func command(args ...string) *exec.Cmd {
 	self, _ := os.Executable() // if it fails, so does the command
 	cmd := exec.Command(self, args...)
@@ -95,10 +105,10 @@ func (s solution) command(t *testing.T, more ...string) []string {
 	return slices.Concat(strings.Fields("maelstrom test "+challenges[s.challenge]+" "+s.flags), []string{"--bin", s.bin, "--out", t.TempDir()}, more, []string{"--"}, s.args)
 }
 
-// sized shortens the challenges of 1,000 operations a second, except in a release check.
-func (s solution) sized(t *testing.T) solution {
-	if strings.Contains(challenges[s.challenge], "--rate 1000") {
-		const short = " --time-limit 3 --nemesis-interval 1"
+// sized shortens a challenge that has this rate, except in a release check.
+func (s solution) sized(t *testing.T, rate int, seconds float64) solution {
+	if strings.Contains(challenges[s.challenge]+" ", fmt.Sprintf("--rate %d ", rate)) {
+		short := fmt.Sprintf(" --time-limit %g --nemesis-interval %g", seconds, seconds/3)
 		s.flags += testlevel.Pick(t, short, short, "")
 	}
 	return s
@@ -130,7 +140,13 @@ func (s solution) passes(t *testing.T, from, to int) string {
 // The failure is explained only if explain is set, as that takes long.
 func (s solution) fails(t *testing.T, explain bool, want ...string) string {
 	t.Helper()
-	out, status := simctl(t, s.command(t, "--strict", "--seeds", "1-20", "-j", "1", fmt.Sprint("--no-explain=", !explain))...)
+	hunt := func(seeds string) (string, int) {
+		return simctl(t, s.command(t, "--strict", "--seeds", seeds, "-j", "1", fmt.Sprint("--no-explain=", !explain))...)
+	}
+	out, status := hunt("1") // which mostly fails; a longer hunt would have begun the next seed by then
+	if status == 0 {
+		out, status = hunt("2-20")
+	}
 	missing := slices.DeleteFunc(slices.Clone(want), func(text string) bool { return strings.Contains(out, text) })
 	if status != 1 || len(missing) > 0 || strings.Contains(out, "DOES NOT REPEAT") || !strings.Contains(out, "replay: ") {
 		t.Errorf("exit status %d, and the report lacks %q:\n%s", status, missing, out)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/internal/testlevel"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -13,17 +14,20 @@ func looping(loop, flags string) solution {
 	return solution{bin: "testdata/maelstrom/quirks/loops.py", flags: "-w echo --node-count 2 --time-limit 5 --rate 10 " + flags, args: []string{loop}}
 }
 
-func TestOnlyGrowthIsAStorm(t *testing.T) {
+func TestSweepOnlyGrowthIsAStorm(t *testing.T) {
 	needs(t, "python3")
-	for loop, want := range map[string]string{
-		"ping-once": "",
-		"ping-each": "^message-storm: .*the type ping.* the number in flight has risen",
-		"branching": "^message-storm: .*the type ping.* several others",
-		"tick":      "^message-storm undecided: the run was cut short .*the type tick",
-	} {
-		if run := looping(loop, "").finds(t, want); run.Report.Events > 100_000 {
-			t.Errorf("%s took %d events", loop, run.Report.Events)
-		}
+	type storm struct{ loop, want string }
+	for _, c := range testlevel.Cases(t, 1, []storm{
+		{"branching", "^message-storm: .*the type ping.* several others"},
+		{"ping-once", ""},
+		{"ping-each", "^message-storm: .*the type ping.* the number in flight has risen"},
+		{"tick", "^message-storm undecided: the run was cut short .*the type tick"},
+	}) {
+		t.Run(c.loop, func(t *testing.T) {
+			if run := looping(c.loop, "").finds(t, c.want); run.Report.Events > 100_000 {
+				t.Errorf("it took %d events", run.Report.Events)
+			}
+		})
 	}
 }
 
@@ -48,6 +52,7 @@ func TestAGoroutineThatPollsIsNamed(t *testing.T) {
 func TestSweepBusyLoopsOfOtherLanguagesAreHangs(t *testing.T) {
 	sweep.Only(t)
 	needs(t, "python3", "node", "cc")
+	hangSoon(t)
 	native := filepath.Join(t.TempDir(), "spin")
 	if out, err := exec.Command("cc", "-pthread", "-o", native, root+"/testdata/maelstrom/quirks/spin.c").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)

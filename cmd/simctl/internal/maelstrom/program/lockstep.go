@@ -25,7 +25,7 @@ const (
 	longestDump = 5 * time.Second        // for a hung process that has replaced the handler of dumpSignal
 	mostUnread  = 32 << 10               // bytes of input that one turn adds to the pipe
 	patience    = 100 * time.Millisecond // between two looks at a process whose turn it is
-	longestNap  = 12 * stdio.Hang        // of real time, for a process that waits where its preamble does not see it
+	longestNap  = time.Minute            // of real time, for a process that waits where its preamble does not see it
 )
 
 // busyNote begins the line that a preamble logs when a thread has polled for a virtual second.
