@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/scenarios"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -16,10 +17,12 @@ import (
 	"distsim/sim/simtest/sweep"
 )
 
+func TestMain(m *testing.M) { sweep.Main(m) }
+
 // Every time, node, partition side and message in a summary, an explanation and the data of an
 // HTML report is checked against the trace.
 func TestSweepOutputMatchesTrace(t *testing.T) {
-	for _, s := range scenarios.All() {
+	for _, s := range testlevel.Cases(t, 10, scenarios.All()) {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
 			from, to := sweep.Seeds(t, 1, 10)
