@@ -63,6 +63,7 @@ type Op struct {
 	Output  any    // what was heard; meaningful only when Outcome is OK
 	Outcome Outcome
 	Note    string // why it failed or stayed unknown, for people
+	Audit   bool   // it belongs to an audit, which runs after all faults have healed and the other clients are done
 
 	Invoked    uint64        // sequence number of the invocation's trace record
 	Returned   uint64        // sequence number of the response's record; 0 when Outcome is Unknown
