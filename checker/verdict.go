@@ -57,7 +57,7 @@ type Result struct {
 	Key      string       // the partition judged: a key, or "" when there is only one
 	Anomaly  string       // what kind of violation, in the field's terms: "stale read"; "" unless Violated
 	Detail   string       // one sentence: what was impossible, or why it is unknown and what to do
-	Ops      []history.Op // the operations Detail names, the culprit first; empty unless Violated
+	Ops      []history.Op // the operations Detail names, the culprit first; empty unless Violated or Stalled
 	Checked  int          // operations judged: neither failed nor reads that were never answered
 	Steps    int64        // steps of the specification spent on the verdict; a measure of difficulty
 

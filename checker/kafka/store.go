@@ -82,7 +82,7 @@ func newStore(h []history.Op) (*store, error) {
 func unpack(o *history.Op) (*op, error) {
 	in, ok := o.Input.(ops.Kafka)
 	if !ok {
-		return nil, fmt.Errorf("input is a %T, want an ops.Kafka", o.Input)
+		return nil, misuse.NotA[ops.Kafka](fmt.Errorf("input is a %T, want an ops.Kafka", o.Input))
 	}
 	if err := in.Check(); err != nil || o.Outcome != history.OK {
 		return &op{Op: o, in: in}, err

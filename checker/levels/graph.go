@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"distsim/internal/misuse"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
@@ -86,7 +87,7 @@ func (g *graph) tooLarge() string {
 func read(o *history.Op) (e event, counts bool, err error) {
 	in, ok := o.Input.(ops.Op)
 	if !ok || in.Kind != ops.Get && in.Kind != ops.Put && in.Kind != ops.Delete {
-		return e, false, fmt.Errorf("operation %v: consistency levels apply to get, put and delete, not to %s", o.ID, o.Call())
+		return e, false, misuse.NotA[ops.Op](fmt.Errorf("operation %v: consistency levels apply to get, put and delete, not to %s", o.ID, o.Call()))
 	}
 	e = event{op: o, write: in.Kind != ops.Get, deletes: in.Kind == ops.Delete, parent: -1}
 	if e.write || o.Outcome != history.OK {

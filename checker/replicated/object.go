@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"distsim/checker"
+	"distsim/internal/misuse"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
@@ -58,7 +59,7 @@ func validate(o *history.Op, write, read ops.CRDTKind) error {
 	_, isValue := o.Output.(ops.CRDTValue)
 	switch ok := o.Outcome == history.OK; {
 	case !isCRDT:
-		return fmt.Errorf("input is a %T, want an ops.CRDT", o.Input)
+		return misuse.NotA[ops.CRDT](fmt.Errorf("input is a %T, want an ops.CRDT", o.Input))
 	case in.Kind != write && in.Kind != read:
 		return fmt.Errorf("%v is neither %v nor %v, the only operations that this checker knows", in, write, read)
 	case ok && in.Kind == read && !isValue:

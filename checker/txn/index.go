@@ -180,7 +180,7 @@ func (a *analysis) compareValue(v version, value string) int {
 func wellFormed(op *history.Op) (ops.Txn, error) {
 	t, ok := op.Input.(ops.Txn)
 	if !ok {
-		return t, fmt.Errorf("%v is a %T; isolation is checked on ops.Txn", op.ID, op.Input)
+		return t, misuse.NotA[ops.Txn](fmt.Errorf("%v is a %T; isolation is checked on ops.Txn", op.ID, op.Input))
 	}
 	if len(t.Steps) > 0 {
 		if err := t.Check(); err != nil {

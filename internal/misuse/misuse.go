@@ -9,3 +9,20 @@ func (w Workload) Error() string { return w.Err.Error() }
 
 // Unwrap is the error itself.
 func (w Workload) Unwrap() error { return w.Err }
+
+// Foreign is an error about an operation that is not of the checker's kind. It counts as any other error, unless the
+// checker is combined with others: then it is asked again, with only its own operations.
+type Foreign struct {
+	Err  error
+	Owns func(input any) bool
+}
+
+func (f Foreign) Error() string { return f.Err.Error() }
+
+// NotA marks the error of a checker whose operations are those with an input of one type.
+func NotA[Input any](err error) error {
+	return Foreign{err, func(input any) bool {
+		_, ok := input.(Input)
+		return ok
+	}}
+}

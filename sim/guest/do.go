@@ -15,7 +15,8 @@ import (
 // what call returns. Each goroutine that calls it is a process of its own for the checker.
 //
 // Input and output reach the checker through encoding/gob. The types of package ops and Go's basic types work
-// as they are; pass others to gob.Register in an init function. Outside a guest Do only calls the function.
+// as they are, and so do all outputs that package checker/service accepts. Pass others to gob.Register in an init
+// function. Outside a guest Do only calls the function.
 func Do[O any](input any, call func() (O, error)) (O, error) {
 	if !inGuest() {
 		return call()
@@ -25,7 +26,7 @@ func Do[O any](input any, call func() (O, error)) (O, error) {
 	output, err := call()
 	end := note.Note{Op: op, Ends: true, Outcome: history.Unknown}
 	if err == nil {
-		end.Outcome, end.Value = history.OK, output
+		end.Outcome, end.Value = history.OK, note.Output(input, output)
 	} else if end.Why = err.Error(); errors.As(err, new(refused)) {
 		end.Outcome = history.Failed
 	}

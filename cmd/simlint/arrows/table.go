@@ -22,6 +22,7 @@ const (
 	child      = "distsim/internal/child"
 	simctl     = "distsim/cmd/simctl/internal/"
 	misuse     = "distsim/internal/misuse"
+	rules      = "distsim/internal/rules"
 	phrase     = "distsim/sim/transcript/phrase"
 )
 
@@ -96,6 +97,8 @@ func internalArrows() []Arrow {
 			"every go test that uses simtest compiles it"},
 		{misuse, []string{"std"},
 			"checkers import it"},
+		{rules, []string{"std"},
+			"checkers and invariants import it"},
 		{guestStdio, []string{"std", "distsim/sim"},
 			"it only connects simctl to the guests"},
 		{guestTrace, []string{"std", "distsim/sim", history, guests},
@@ -149,7 +152,7 @@ func nodesArrows() []Arrow {
 
 func checkerArrows() []Arrow {
 	return []Arrow{
-		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, guestTrace, "distsim/checker/...", misuse, porcupine},
+		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, guestTrace, "distsim/checker/...", misuse, rules, porcupine},
 			"a bug in a server must not hide in the checker that judges it"},
 		{"distsim/checker/recorded", []string{"std", history, input, "distsim/checker/...", "distsim/internal/jepsen", phrase, "golang.org/x/text/..."},
 			"files from elsewhere come in any encoding"},

@@ -23,7 +23,9 @@ func init() {
 	for _, v := range []any{ops.Op{}, ops.Result{}, ops.CRDT{}, ops.CRDTValue{}, ops.EventOp{}, ops.EventAnswer{},
 		ops.Lock{}, ops.LockResult{}, ops.Transaction{}, ops.Settlement{},
 		ops.NextID{}, ops.LogAppend{}, ops.LogRead{}, ops.Versions{},
-		ops.Txn{}, ops.TxnResult{}, ops.Kafka{}, ops.KafkaResult{}} {
+		ops.Txn{}, ops.TxnResult{}, ops.Kafka{}, ops.KafkaResult{},
+		ops.Submit{}, ops.Effects{}, ops.Atomic{}, ops.Decisions{}, ops.Committed, map[string]ops.Decision{}, map[string]string{},
+		ops.FencedWrite{}, ops.AcceptedTokens{}, ops.Issued{}, [][]byte{}} {
 		gob.Register(v)
 	}
 }

@@ -1,0 +1,78 @@
+package service
+
+import (
+	"fmt"
+
+	"distsim/checker"
+	"distsim/sim/history"
+	"distsim/sim/history/ops"
+	"distsim/sim/transcript/phrase"
+)
+
+// lock is the attempts to take one lock.
+type lock struct {
+	name      string
+	granted   *history.Op // the last grant to a client
+	doubtful  *history.Op // the first attempt of a client after that with an unknown outcome
+	audit     *history.Op // the last attempt of an audit
+	audits    int
+	available bool // an audit took it
+}
+
+// available checks that an audit took each lock. Any of its attempts counts, as one may block the next.
+func available(h []history.Op) checker.Result {
+	const property = "lock-available"
+	locks, attempts := locksOf(h)
+	found := unused[ops.Lock](h)
+	for _, l := range locks {
+		switch {
+		case l.available:
+		case l.audit != nil:
+			return result(property, attempts, l.stuck())
+		case found == nil:
+			found = unaudited(h, fmt.Sprintf("ops.Lock{Kind: ops.Try, Name: %q}", l.name))
+		}
+	}
+	return result(property, attempts, found)
+}
+
+func locksOf(h []history.Op) (locks []*lock, attempts int) {
+	byName := map[string]*lock{}
+	for i := range h {
+		if o := &h[i]; takes(o) {
+			name := o.Input.(ops.Lock).Name
+			if byName[name] == nil {
+				byName[name] = &lock{name: name}
+				locks = append(locks, byName[name])
+			}
+			byName[name].add(o)
+			attempts++
+		}
+	}
+	return locks, attempts
+}
+
+func (l *lock) add(o *history.Op) {
+	out, _ := o.Output.(ops.LockResult)
+	holds := o.Outcome == history.OK && (out.Answer == ops.Granted || out.Answer == ops.AlreadyHeld)
+	switch {
+	case o.Audit:
+		l.audit, l.audits, l.available = o, l.audits+1, l.available || holds
+	case holds:
+		l.granted, l.doubtful = o, nil
+	case o.Outcome == history.Unknown && l.doubtful == nil:
+		l.doubtful = o
+	}
+}
+
+func (l *lock) stuck() *finding {
+	text := fmt.Sprintf("%s cannot be taken after the faults have healed; the audit made %s, the last of them %v",
+		lockName(l.name), phrase.Count(l.audits, "attempt", "attempts"), l.audit)
+	if l.granted != nil {
+		text += fmt.Sprintf("; the last known grant is %v", l.granted)
+	}
+	if l.doubtful != nil {
+		text += fmt.Sprintf("; %s may have taken it", named(l.doubtful))
+	}
+	return stalled("stuck lock", text, l.audit, l.granted, l.doubtful)
+}

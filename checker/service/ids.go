@@ -1,0 +1,95 @@
+package service
+
+import (
+	"cmp"
+	"fmt"
+
+	"distsim/checker"
+	"distsim/sim/history"
+	"distsim/sim/history/ops"
+)
+
+// UniqueIDs checks that no two ids from ops.NextID are equal. Like all checkers of ids, it needs no audit.
+//
+// An output is one id or a slice of ids, or an ops.Issued with those. An id is of any integer or string type, or a
+// slice or an array of bytes.
+func UniqueIDs(h []history.Op) ([]checker.Result, error) {
+	return checkIDs(h, "", nil)
+}
+
+// IncreasingIDs is [UniqueIDs], and also checks that an id is larger than those of all operations that completed
+// before its own began, and than those before it in its slice.
+//
+// Strings and bytes are ordered by length, and then byte by byte. That fits both decimal numbers ("9" is less than
+// "10") and ids of a fixed width, such as ULIDs.
+func IncreasingIDs(h []history.Op) ([]checker.Result, error) {
+	return checkIDs(h, "ids-increase", func(all []issue) (*finding, error) {
+		return decrease(all, func(*history.Op) int { return 0 }), nil
+	})
+}
+
+// IncreasingIDsPerClient is [IncreasingIDs], but orders only the ids of the same client.
+func IncreasingIDsPerClient(h []history.Op) ([]checker.Result, error) {
+	return checkIDs(h, "ids-increase-per-client", func(all []issue) (*finding, error) {
+		return decrease(all, func(o *history.Op) int { return o.ID.Client }), nil
+	})
+}
+
+// checkIDs checks that ids are unique, and another property if there is a search for its violation.
+func checkIDs(h []history.Op, property string, search func([]issue) (*finding, error)) ([]checker.Result, error) {
+	all, err := issuesOf(h)
+	if err != nil {
+		return nil, err
+	}
+	idle := unused[ops.NextID](h)
+	if ok := byReturn[ops.NextID](h); len(ok) > 0 && len(all) == 0 {
+		idle = undecided("nothing to check, because %s and all other operations returned no id", named(ok[0]))
+	}
+	results := []checker.Result{result("unique-ids", len(all), cmp.Or(idle, duplicate(all)))}
+	if search == nil {
+		return results, nil
+	}
+	found, err := search(all)
+	if err != nil {
+		return nil, err
+	}
+	return append(results, result(property, len(all), cmp.Or(idle, found))), nil
+}
+
+func duplicate(all []issue) *finding {
+	first := make(map[id]*history.Op, len(all))
+	for _, x := range all {
+		switch other := first[x.value]; other {
+		case nil:
+			first[x.value] = x.op
+		case x.op:
+			return violated("duplicate id", fmt.Sprintf("id %v is issued twice; %s got it twice", x.value, named(x.op)), x.op)
+		default:
+			return violated("duplicate id", fmt.Sprintf("id %v is issued twice; %s got it, and so did %s", x.value, named(other), named(x.op)), x.op, other)
+		}
+	}
+	return nil
+}
+
+// decrease finds an id that is not larger than one before it in its group.
+func decrease(all []issue, group func(*history.Op) int) *finding {
+	ids := newTimeline[int](id.less)
+	for i, x := range all {
+		before, ok := ids.add(group(x.op), x.seen)
+		if i > 0 && all[i-1].op == x.op { // the first of the batch was compared with other operations
+			before, ok = all[i-1].seen, true
+		}
+		if ok && !before.value.less(x.value) {
+			return violated("id out of order", fmt.Sprintf("id %v is issued after id %v; %s", x.value, before.value, precedes(before.op, x.op)), x.op, before.op)
+		}
+	}
+	return nil
+}
+
+// precedes says why a value of one operation comes before a value of another, or of the same.
+func precedes(first, second *history.Op) string {
+	if first == second {
+		return named(first) + " got them in that order"
+	}
+	return fmt.Sprintf("%s began after %s had completed", named(second), named(first))
+}

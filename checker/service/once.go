@@ -1,0 +1,167 @@
+package service
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"distsim/checker"
+	"distsim/sim/history"
+	"distsim/sim/history/ops"
+)
+
+// ExactlyOnce checks that each acknowledged ops.Submit has one effect of each kind that ops.Effects reads, and that
+// one of unknown outcome has at most one. It needs an audit that reads every kind.
+//
+// A second effect is Violated, and so is an effect of a submission that failed or was never made. An effect that
+// the latest audit misses is Stalled.
+func ExactlyOnce(h []history.Op) ([]checker.Result, error) {
+	return delivery{property: "exactly-once", atLeast: true, atMost: true}.check(h)
+}
+
+// AtLeastOnce is [ExactlyOnce], but allows a submission to have several effects.
+func AtLeastOnce(h []history.Op) ([]checker.Result, error) {
+	return delivery{property: "at-least-once", atLeast: true}.check(h)
+}
+
+// AtMostOnce is [ExactlyOnce], but allows a submission to have no effect.
+func AtMostOnce(h []history.Op) ([]checker.Result, error) {
+	return delivery{property: "at-most-once", atMost: true}.check(h)
+}
+
+// delivery is a guarantee about the number of effects.
+type delivery struct {
+	property        string
+	atLeast, atMost bool
+}
+
+// submissions are those of a history.
+type submissions struct {
+	byID  map[string]*submission
+	order []*submission
+}
+
+type submission struct {
+	request
+	acknowledged *history.Op // first, and not to an audit
+	listedBy     *history.Op // the last read that was searched and has it
+}
+
+func (d delivery) check(h []history.Op) ([]checker.Result, error) {
+	s, reads := submissionsOf(h), byReturn[ops.Effects](h)
+	var found *finding
+	for _, read := range reads {
+		if _, ok := read.Output.([]string); !ok {
+			return nil, wrongOutput(read, "a []string with the ID of a submission for each effect")
+		}
+		if found == nil {
+			found = d.excess(s, read)
+		}
+	}
+	found = cmp.Or(found, unused[ops.Submit](h))
+	if found == nil && len(s.order) > 0 {
+		found = d.audit(h, s)
+	}
+	return []checker.Result{result(d.property, len(s.order)+len(reads), found)}, nil
+}
+
+func submissionsOf(h []history.Op) submissions {
+	all := submissions{byID: map[string]*submission{}}
+	for i := range h {
+		o := &h[i]
+		in, ok := o.Input.(ops.Submit)
+		if !ok {
+			continue
+		}
+		s := all.byID[in.ID]
+		if s == nil {
+			s = &submission{request: request{id: in.ID}}
+			all.byID[in.ID], all.order = s, append(all.order, s)
+		}
+		s.add(o)
+		if o.Outcome == history.OK && !o.Audit && (s.acknowledged == nil || o.Returned < s.acknowledged.Returned) {
+			s.acknowledged = o
+		}
+	}
+	return all
+}
+
+// excess finds an effect that a read must not show.
+func (d delivery) excess(all submissions, read *history.Op) *finding {
+	listed := read.Output.([]string)
+	for _, id := range listed {
+		s := all.byID[id]
+		if s == nil {
+			s = &submission{}
+		}
+		if why, attempt := s.unfounded(read); why != "" {
+			return violated("unexpected effect", fmt.Sprintf("%q has an unexpected %s; %s lists it, but %s", id, effect(read), named(read), why), read, attempt)
+		}
+		if d.atMost && s.listedBy == read {
+			n := occurrences(listed, id)
+			return violated("duplicate effect", fmt.Sprintf("%q has a duplicate %s; %s lists it %d times", id, effect(read), named(read), n),
+				read, cmp.Or(s.acknowledged, s.possible))
+		}
+		s.listedBy = read
+	}
+	return nil
+}
+
+func (d delivery) audit(h []history.Op, s submissions) *finding {
+	a := auditsOf(h, func(e ops.Effects) string { return e.Of })
+	for _, kind := range a.subjects {
+		if read := a.latest[kind]; read != nil && d.atLeast {
+			if f := s.missing(read); f != nil {
+				return f
+			}
+		}
+	}
+	return a.incomplete(h, "ops.Effects{Of: %q}")
+}
+
+// mostMissing is how many submissions a finding names.
+const mostMissing = 3
+
+// missing finds the submissions that were acknowledged before a read, and that it does not list.
+func (all submissions) missing(read *history.Op) *finding {
+	for _, id := range read.Output.([]string) {
+		all.byID[id].listedBy = read
+	}
+	var lost []*history.Op
+	for _, s := range all.order {
+		if s.listedBy != read && s.acknowledged != nil && s.acknowledged.Returned < read.Invoked {
+			lost = append(lost, s.acknowledged)
+		}
+	}
+	if len(lost) == 0 {
+		return nil
+	}
+	shown := lost[:min(len(lost), mostMissing)]
+	text := fmt.Sprintf("%q was acknowledged but has no %s; the last audit, %s, does not list %s",
+		lost[0].Input.(ops.Submit).ID, effect(read), named(read), enumerate(shown, len(lost)))
+	return stalled("missing effect", text, append([]*history.Op{read}, shown...)...)
+}
+
+// enumerate names the first operations of so many.
+func enumerate(first []*history.Op, total int) string {
+	names := make([]string, len(first))
+	for i, o := range first {
+		names[i] = named(o)
+	}
+	if total > len(first) {
+		return fmt.Sprintf("%s or %d more", strings.Join(names, ", "), total-len(first))
+	}
+	return strings.Join(names, " or ")
+}
+
+// effect is what a read lists: "charge".
+func effect(read *history.Op) string { return cmp.Or(read.Input.(ops.Effects).Of, "effect") }
+
+func occurrences(list []string, id string) (n int) {
+	for _, x := range list {
+		if x == id {
+			n++
+		}
+	}
+	return n
+}
