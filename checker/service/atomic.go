@@ -3,11 +3,10 @@ package service
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 
 	"distsim/checker"
-	"distsim/internal/rules"
+	"distsim/internal/safety"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
@@ -93,20 +92,34 @@ func (a *atomicity) attempt(o *history.Op, in ops.Atomic) {
 // contradiction finds the first answer or read that contradicts those before it.
 func (a *atomicity) contradiction(h []history.Op) (found *finding, err error) {
 	for _, o := range byReturn[any](h) {
-		states, err := decisions(o)
+		switch in := o.Input.(type) {
+		case ops.Atomic:
+			var d ops.Decision
+			if d, err = answer(o); found == nil && err == nil {
+				found = a.observe(a.byID[in.ID], d, o)
+			}
+		case ops.Decisions:
+			if a.states[o], err = decisions(o); found == nil && err == nil {
+				found = a.observeAll(o)
+			}
+		}
 		if err != nil {
 			return nil, err
 		}
-		if _, ok := o.Input.(ops.Decisions); ok {
-			a.states[o] = states
-		}
-		for _, id := range slices.Sorted(maps.Keys(states)) {
-			if found == nil {
-				found = a.observe(a.transaction(id), states[id], o)
-			}
-		}
 	}
 	return found, nil
+}
+
+// observeAll enters a read. Its finding is that about the smallest ID, whatever the order of the map.
+func (a *atomicity) observeAll(read *history.Op) (found *finding) {
+	known, smallest := len(a.order), ""
+	for id, d := range a.states[read] {
+		if f := a.observe(a.transaction(id), d, read); f != nil && (found == nil || id < smallest) {
+			found, smallest = f, id
+		}
+	}
+	slices.SortFunc(a.order[known:], func(s, t *transaction) int { return cmp.Compare(s.id, t.id) })
+	return found
 }
 
 // observe enters what an operation says about a transaction.
@@ -114,13 +127,13 @@ func (a *atomicity) observe(t *transaction, d ops.Decision, o *history.Op) *find
 	commits, read := d == ops.Committed, isRead(o)
 	if commits && read {
 		if why, attempt := t.unfounded(o); why != "" {
-			return violated("unexpected commit", fmt.Sprintf("%q is unexpectedly %s; %s shows it, but %s", t.id, state(d, o), named(o), why), o, attempt)
+			return violated("unexpected commit", fmt.Sprintf("%q is unexpectedly committed at %s; %s, but %s", t.id, participant(o), says(o, d), why), o, attempt)
 		}
 	}
 	if d == ops.Undecided || commits && read && a.compensates {
 		return nil
 	}
-	if other, ok := rules.Opponent(commits, t.committed, t.aborted); ok {
+	if other, ok := safety.Opponent(commits, t.committed, t.aborted); ok {
 		return t.disagreement(d, o, other)
 	}
 	if commits && t.committed == nil {
@@ -136,7 +149,7 @@ func (t *transaction) disagreement(d ops.Decision, o, other *history.Op) *findin
 	if d == ops.Committed {
 		opposite = ops.Aborted
 	}
-	text := fmt.Sprintf("%q is %s, but was %s; %s contradicts %s", t.id, state(d, o), state(opposite, other), named(o), named(other))
+	text := fmt.Sprintf("%q is both committed and aborted; %s, but %s", t.id, says(other, opposite), says(o, d))
 	return violated("disagreement", text, o, other, t.possible)
 }
 
@@ -156,24 +169,24 @@ func (a *atomicity) settle(t *transaction) *finding {
 		return func(read *history.Op) bool { return a.states[read][t.id] == d }
 	}
 	if i := slices.IndexFunc(reads, shows(ops.Undecided)); i >= 0 {
-		text := fmt.Sprintf("%q is still %s; the last audit, %s, shows it", t.id, state(ops.Undecided, reads[i]), named(reads[i]))
+		text := fmt.Sprintf("%q stays undecided at %s; in the last audit, %s", t.id, participant(reads[i]), says(reads[i], ops.Undecided))
 		return stalled("in doubt", text, reads[i], t.first)
 	}
 	commit := t.committed
 	if i := slices.IndexFunc(reads, shows(ops.Committed)); i >= 0 && t.committed == nil && t.aborted == nil {
 		commit = reads[i : i+1] // a saga with a step that is done, and none that is aborted, must go on
 	}
-	read, ok := rules.Unsettled(commit != nil, reads, shows(ops.Committed))
+	read, ok := safety.Unsettled(commit != nil, reads, shows(ops.Committed))
 	switch {
 	case !ok:
 		return nil
 	case commit != nil:
-		text := fmt.Sprintf("%q is %s, but missing at %s; %s shows the commit, and the last audit, %s, does not",
-			t.id, state(ops.Committed, commit[0]), participant(read), named(commit[0]), named(read))
+		text := fmt.Sprintf("%q is committed, but missing at %s; %s, but in the last audit, %s does not list it",
+			t.id, participant(read), says(commit[0], ops.Committed), named(read))
 		return stalled("missing commit", text, read, commit[0], t.possible)
 	}
-	text := fmt.Sprintf("%q is %s, but not compensated at %s; %s shows the abort, and the last audit, %s, still shows the step",
-		t.id, state(ops.Aborted, t.aborted[0]), participant(read), named(t.aborted[0]), named(read))
+	text := fmt.Sprintf("%q is aborted, but not compensated at %s; %s, but in the last audit, %s",
+		t.id, participant(read), says(t.aborted[0], ops.Aborted), says(read, ops.Committed))
 	return stalled("missing compensation", text, read, t.aborted[0], t.possible)
 }
 
@@ -191,12 +204,12 @@ func (a *atomicity) readsAfter(t *transaction) (reads []*history.Op) {
 	return reads
 }
 
-// state says who holds a decision: "aborted at stock", "reported to c2 as committed".
-func state(d ops.Decision, o *history.Op) string {
+// says tells that an operation shows a decision.
+func says(o *history.Op, d ops.Decision) string {
 	if isRead(o) {
-		return fmt.Sprintf("%s at %s", d, participant(o))
+		return fmt.Sprintf("%s lists it as %s", named(o), d)
 	}
-	return fmt.Sprintf("reported to c%d as %s", o.ID.Client, d)
+	return fmt.Sprintf("%s returned %s", named(o), d)
 }
 
 func participant(read *history.Op) string {

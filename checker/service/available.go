@@ -66,7 +66,7 @@ func (l *lock) add(o *history.Op) {
 }
 
 func (l *lock) stuck() *finding {
-	text := fmt.Sprintf("%s cannot be taken after the faults have healed; the audit made %s, the last of them %v",
+	text := fmt.Sprintf("%s is not available after the faults have healed; the audit could not take it in %s, of which the last is %v",
 		lockName(l.name), phrase.Count(l.audits, "attempt", "attempts"), l.audit)
 	if l.granted != nil {
 		text += fmt.Sprintf("; the last known grant is %v", l.granted)

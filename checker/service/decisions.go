@@ -5,58 +5,50 @@ import (
 	"distsim/sim/history/ops"
 )
 
-// decisions returns what an operation that succeeded says about transactions, by their ID.
-func decisions(o *history.Op) (states map[string]ops.Decision, err error) {
-	switch in := o.Input.(type) {
-	case ops.Atomic:
-		d, ok := answered(o.Output)
-		if !ok {
-			return nil, wrongOutput(o, "an ops.Decision, or a bool that says whether it committed")
-		}
-		states = map[string]ops.Decision{in.ID: d}
-	case ops.Decisions:
-		var ok bool
-		if states, ok = listed(o.Output); !ok {
-			return nil, wrongOutput(o, "a map[string]ops.Decision or a map[string]string, by the ID of the transaction")
-		}
-	}
-	var wrong *string // the smallest, so that the error is the same every time
-	for id, d := range states {
-		if d != ops.Committed && d != ops.Aborted && d != ops.Undecided && (wrong == nil || id < *wrong) {
-			wrong = new(id)
-		}
-	}
-	if wrong != nil {
-		return nil, misused(o, "says that %q is %q; want %q, %q or %q", *wrong, states[*wrong], ops.Committed, ops.Aborted, ops.Undecided)
-	}
-	return states, nil
-}
-
-func answered(output any) (ops.Decision, bool) {
-	switch out := output.(type) {
+// answer is the output of an ops.Atomic.
+func answer(o *history.Op) (d ops.Decision, err error) {
+	switch out := o.Output.(type) {
 	case ops.Decision:
-		return out, true
+		d = out
 	case string:
-		return ops.Decision(out), true
+		d = ops.Decision(out)
 	case bool:
-		if out {
-			return ops.Committed, true
+		if d = ops.Aborted; out {
+			d = ops.Committed
 		}
-		return ops.Aborted, true
+	default:
+		return "", wrongOutput(o, "an ops.Decision, or a bool that says whether it committed")
 	}
-	return "", false
+	if !valid(d) {
+		return "", noDecision(o, o.Input.(ops.Atomic).ID, d)
+	}
+	return d, nil
 }
 
-func listed(output any) (map[string]ops.Decision, bool) {
-	switch out := output.(type) {
+// decisions is the output of an ops.Decisions.
+func decisions(o *history.Op) (states map[string]ops.Decision, err error) {
+	switch out := o.Output.(type) {
 	case map[string]ops.Decision:
-		return out, true
+		states = out
 	case map[string]string:
-		states := make(map[string]ops.Decision, len(out))
+		states = make(map[string]ops.Decision, len(out))
 		for id, d := range out {
 			states[id] = ops.Decision(d)
 		}
-		return states, true
+	default:
+		return nil, wrongOutput(o, "a map[string]ops.Decision or a map[string]string, by the ID of the transaction")
 	}
-	return nil, false
+	smallest := "" // so that the error is the same every time
+	for id, d := range states {
+		if !valid(d) && (err == nil || id < smallest) {
+			smallest, err = id, noDecision(o, id, d)
+		}
+	}
+	return states, err
+}
+
+func valid(d ops.Decision) bool { return d == ops.Committed || d == ops.Aborted || d == ops.Undecided }
+
+func noDecision(o *history.Op, id string, d ops.Decision) error {
+	return misused(o, "says that %q is %q; want %q, %q or %q", id, d, ops.Committed, ops.Aborted, ops.Undecided)
 }

@@ -63,9 +63,9 @@ func duplicate(all []issue) *finding {
 		case nil:
 			first[x.value] = x.op
 		case x.op:
-			return violated("duplicate id", fmt.Sprintf("id %v is issued twice; %s got it twice", x.value, named(x.op)), x.op)
+			return violated("repeated id", fmt.Sprintf("id %v is issued twice; %s got it twice", x.value, named(x.op)), x.op)
 		default:
-			return violated("duplicate id", fmt.Sprintf("id %v is issued twice; %s got it, and so did %s", x.value, named(other), named(x.op)), x.op, other)
+			return violated("repeated id", fmt.Sprintf("id %v is issued twice; %s got it, and so did %s", x.value, named(other), named(x.op)), x.op, other)
 		}
 	}
 	return nil
@@ -80,7 +80,7 @@ func decrease(all []issue, group func(*history.Op) int) *finding {
 			before, ok = all[i-1].seen, true
 		}
 		if ok && !before.value.less(x.value) {
-			return violated("id out of order", fmt.Sprintf("id %v is issued after id %v; %s", x.value, before.value, precedes(before.op, x.op)), x.op, before.op)
+			return violated("id out of order", fmt.Sprintf("id %v is not larger than an earlier one; it follows id %v: %s", x.value, before.value, precedes(before.op, x.op)), x.op, before.op)
 		}
 	}
 	return nil

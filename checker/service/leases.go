@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"distsim/checker"
-	"distsim/internal/rules"
+	"distsim/internal/safety"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
@@ -103,7 +103,7 @@ func wrongToken(grants []*history.Op) *finding {
 			return violated("repeated token", fmt.Sprintf("%s is granted twice with token %d; %s got it, and so did %s", lockName(g.lock), g.token, named(other), named(o)), o, other)
 		}
 		first[g] = o
-		if before, ok := tokens.add(g.lock, seen[uint64]{g.token, o}); ok && !rules.Grows(before.value, g.token) {
+		if before, ok := tokens.add(g.lock, seen[uint64]{g.token, o}); ok && !safety.Grows(before.value, g.token) {
 			text := fmt.Sprintf("%s is granted with token %d after token %d; %s began after %s had completed", lockName(g.lock), g.token, before.value, named(o), named(before.op))
 			return violated("falling token", text, o, before.op)
 		}
@@ -125,7 +125,7 @@ func staleWrite(all []*history.Op) *finding {
 			continue
 		}
 		before, ok := tokens.add(ops.AcceptedTokens{Lock: w.Lock, Resource: w.Resource}, seen[uint64]{w.Token, o})
-		if ok && rules.Stale(w.Token, before.value) {
+		if ok && safety.Stale(w.Token, before.value) {
 			return violated("stale write", fmt.Sprintf(acceptedAfter+"%s began after %s had completed", w.Token, before.value, named(o), named(before.op)), o, before.op)
 		}
 	}
@@ -137,7 +137,7 @@ const acceptedAfter = "a write with token %d is accepted after one with token %d
 func staleInLog(read *history.Op) *finding {
 	tokens := read.Output.([]uint64)
 	for i := 1; i < len(tokens); i++ {
-		if rules.Stale(tokens[i], tokens[i-1]) {
+		if safety.Stale(tokens[i], tokens[i-1]) {
 			return violated("stale write", fmt.Sprintf(acceptedAfter+"%s lists them in that order", tokens[i], tokens[i-1], named(read)), read)
 		}
 	}

@@ -137,7 +137,7 @@ func (all submissions) missing(read *history.Op) *finding {
 		return nil
 	}
 	shown := lost[:min(len(lost), mostMissing)]
-	text := fmt.Sprintf("%q was acknowledged but has no %s; the last audit, %s, does not list %s",
+	text := fmt.Sprintf("%q was acknowledged but has no %s; in the last audit, %s lists no effect of %s",
 		lost[0].Input.(ops.Submit).ID, effect(read), named(read), enumerate(shown, len(lost)))
 	return stalled("missing effect", text, append([]*history.Op{read}, shown...)...)
 }

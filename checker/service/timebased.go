@@ -7,7 +7,7 @@ import (
 
 	"distsim/checker"
 	"distsim/internal/misuse"
-	"distsim/internal/rules"
+	"distsim/internal/safety"
 	"distsim/sim/history"
 )
 
@@ -116,12 +116,12 @@ type holder struct {
 type workers struct {
 	times  timeline[holder, stamp]
 	last   map[holder]seen[stamp]
-	ranges map[any]*rules.Ranges[string]
+	ranges map[any]*safety.Ranges[string]
 }
 
 func newWorkers() *workers {
 	earlier := func(a, b stamp) bool { return a.time < b.time }
-	return &workers{newTimeline[holder](earlier), map[holder]seen[stamp]{}, map[any]*rules.Ranges[string]{}}
+	return &workers{newTimeline[holder](earlier), map[holder]seen[stamp]{}, map[any]*safety.Ranges[string]{}}
 }
 
 const overlap = "overlapping id ranges"
@@ -132,8 +132,8 @@ func (w *workers) use(by holder, x seen[stamp]) *finding {
 		before, ok = last, true
 	}
 	if ok && x.value.time < before.value.time {
-		text := fmt.Sprintf("worker %v goes back in time by %d, so its ids can repeat; id %v has time %d, but id %v had time %d, and %s",
-			by.worker, before.value.time-x.value.time, x.value.id, x.value.time, before.value.id, before.value.time, precedes(before.op, x.op))
+		text := fmt.Sprintf("worker %v goes back in time, so its ids can repeat; id %v with time %d follows id %v with time %d: %s",
+			by.worker, x.value.id, x.value.time, before.value.id, before.value.time, precedes(before.op, x.op))
 		return violated(overlap, text, x.op, before.op)
 	}
 	w.last[by] = x
@@ -141,14 +141,14 @@ func (w *workers) use(by holder, x seen[stamp]) *finding {
 		return nil
 	}
 	if w.ranges[by.worker] == nil {
-		w.ranges[by.worker] = new(rules.Ranges[string])
+		w.ranges[by.worker] = new(safety.Ranges[string])
 	}
 	own, other := w.ranges[by.worker].Use(by.name, x.value.time)
 	if other == nil {
 		return nil
 	}
 	rival := w.last[holder{by.worker, other.Holder}]
-	text := fmt.Sprintf("%s and %s both use worker %v in one range of time, so their ids can collide; %s has used times %d to %d, as in %s, and %s times %d to %d, as in %s",
+	text := fmt.Sprintf("%s and %s use worker %v in overlapping ranges of time; their ids can collide, as %s has used the times %d to %d (last in %s), and %s the times %d to %d (last in %s)",
 		by.name, other.Holder, by.worker, by.name, own.From, own.To, named(x.op), other.Holder, other.From, other.To, named(rival.op))
 	return violated(overlap, text, x.op, rival.op)
 }

@@ -22,7 +22,7 @@ const (
 	child      = "distsim/internal/child"
 	simctl     = "distsim/cmd/simctl/internal/"
 	misuse     = "distsim/internal/misuse"
-	rules      = "distsim/internal/rules"
+	safety     = "distsim/internal/safety"
 	phrase     = "distsim/sim/transcript/phrase"
 )
 
@@ -97,7 +97,7 @@ func internalArrows() []Arrow {
 			"every go test that uses simtest compiles it"},
 		{misuse, []string{"std"},
 			"checkers import it"},
-		{rules, []string{"std"},
+		{safety, []string{"std"},
 			"checkers and invariants import it"},
 		{guestStdio, []string{"std", "distsim/sim"},
 			"it only connects simctl to the guests"},
@@ -130,9 +130,15 @@ func faultsArrows() []Arrow {
 }
 
 func nodesArrows() []Arrow {
+	const shared = "what checks a protocol shares its rules with the checkers of histories"
+	invariants := []string{"std", "distsim/sim", history, "distsim/nodes/...", safety}
 	return []Arrow{
 		{"distsim/nodes/...", []string{"std", "distsim/sim", history, "distsim/nodes/..."},
 			"a system under test must not know how it is tested"},
+		{"distsim/nodes/lock/invariant", invariants, shared},
+		{"distsim/nodes/snowflake/invariant", invariants, shared},
+		{"distsim/nodes/twopc/invariant", invariants, shared},
+		{"distsim/nodes/events/saga", invariants, shared},
 		{"distsim/nodes/client", []string{"std", "distsim/sim", history},
 			"what all clients share knows none of their protocols"},
 		{"distsim/nodes/twopc/bank", []string{"std", history},
@@ -152,7 +158,7 @@ func nodesArrows() []Arrow {
 
 func checkerArrows() []Arrow {
 	return []Arrow{
-		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, guestTrace, "distsim/checker/...", misuse, rules, porcupine},
+		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, guestTrace, "distsim/checker/...", misuse, safety, porcupine},
 			"a bug in a server must not hide in the checker that judges it"},
 		{"distsim/checker/recorded", []string{"std", history, input, "distsim/checker/...", "distsim/internal/jepsen", phrase, "golang.org/x/text/..."},
 			"files from elsewhere come in any encoding"},

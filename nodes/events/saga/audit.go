@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"distsim/internal/safety"
 	"distsim/sim/history/ops"
 )
 
@@ -40,15 +41,13 @@ func Audit(all []ops.Event, steps []Step) (r Report) {
 // unsettled says what is wrong with an order, "" if nothing is.
 func unsettled(order string, latest map[string]string, steps []Step) string {
 	state := latest[order]
-	for _, s := range steps {
-		switch taken := latest[s.Stream+" "+order] == s.Taken; {
-		case state == confirmed && !taken:
-			return fmt.Sprintf("%s is confirmed, but not %s", order, s.Taken)
-		case state != confirmed && taken:
-			return fmt.Sprintf("%s is %s, but is still %s", order, state, s.Taken)
-		}
-	}
-	if state == placed {
+	taken := func(s Step) bool { return latest[s.Stream+" "+order] == s.Taken }
+	switch s, found := safety.Unsettled(state == confirmed, steps, taken); {
+	case found && state == confirmed:
+		return fmt.Sprintf("%s is confirmed, but not %s", order, s.Taken)
+	case found:
+		return fmt.Sprintf("%s is %s, but is still %s", order, state, s.Taken)
+	case state == placed:
 		return fmt.Sprintf("%s is neither confirmed nor cancelled", order)
 	}
 	return ""

@@ -1,6 +1,9 @@
 package invariant
 
-import "distsim/sim"
+import (
+	"distsim/internal/safety"
+	"distsim/sim"
+)
 
 // staleWrite is L2 at a resource: it accepts no write under a smaller token than one that
 // it has accepted before, in this incarnation or, if somebody was told of that, in an
@@ -85,7 +88,7 @@ func (f *fence) stale(at sim.NodeID, a Acceptance) *sim.Violation {
 	if !a.Recovered {
 		before = larger(f.toldBefore, before)
 	}
-	if a.Token >= before.Token {
+	if !safety.Stale(a.Token, before.Token) {
 		return nil
 	}
 	v := violation([]sim.NodeID{at}, a.Lock, "%v accepts a write to %s by %v with token %d after one by %v with token %d",

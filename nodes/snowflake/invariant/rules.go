@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/bits"
 
+	"distsim/internal/safety"
 	"distsim/sim"
 )
 
@@ -82,7 +83,7 @@ func (i *increasing) sees(*sim.World, sim.NodeID) {}
 func (i *increasing) judges(_ *sim.World, server sim.NodeID, first id, n int) *sim.Violation {
 	by := source{server, first.datacenter()<<5 | first.worker()}
 	last, some := i.last[by]
-	if some && first <= last {
+	if some && !safety.Grows(last, first) {
 		return violation(only(server), "%v issues %v after %v", server, first, last).
 			Titled("%v issues a smaller id than its previous one", server)
 	}

@@ -1,6 +1,7 @@
 package invariant
 
 import (
+	"distsim/internal/safety"
 	"distsim/nodes/twopc/bank"
 	"distsim/sim"
 )
@@ -23,13 +24,13 @@ func (k *knowledge) judge(m *member, c *Change) {
 	case Prepared:
 		f.at(m.id).promised = true
 	case Committed:
-		k.panel.Report(agreement, disagrees(c.Tx, m.id, "commits", f.aborted, "aborted"))
+		k.panel.Report(agreement, disagrees(c, m.id, f, "commits", "aborted"))
 		if len(f.committed) == 0 || len(f.committed) == 1 && f.committed[0] == m.id { // it may have said so
 			k.panel.Report(allVotedYes, k.unpromised(m.id, c.Tx, f))
 		}
 		f.committed = with(f.committed, m.id)
 	case Aborted:
-		k.panel.Report(agreement, disagrees(c.Tx, m.id, "aborts", f.committed, "committed"))
+		k.panel.Report(agreement, disagrees(c, m.id, f, "aborts", "committed"))
 		k.panel.Report(noNeedlessAbort, m.needless(c.Tx, f))
 		f.aborted = with(f.aborted, m.id)
 	}
@@ -37,11 +38,12 @@ func (k *knowledge) judge(m *member, c *Change) {
 }
 
 // AC1: no two machines decide a transaction differently.
-func disagrees(tx bank.Tx, id sim.NodeID, does string, others []sim.NodeID, did string) *sim.Violation {
-	if len(others) == 0 {
+func disagrees(c *Change, id sim.NodeID, f *fate, does, did string) *sim.Violation {
+	other, found := safety.Opponent(c.State == Committed, f.committed, f.aborted)
+	if !found {
 		return nil
 	}
-	return violation([]sim.NodeID{id, others[0]}, tx, "%v %s %v, which %v has %s", id, does, tx, others[0], did)
+	return violation([]sim.NodeID{id, other}, c.Tx, "%v %s %v, which %v has %s", id, does, c.Tx, other, did)
 }
 
 // AC2: a machine does not go back on a decision, nor on its word.

@@ -1,6 +1,6 @@
-// Package rules holds the safety rules that the checkers of histories share with the invariants of our protocols.
+// Package safety holds the rules that the checkers of histories share with the invariants of our protocols.
 // A checker applies them to what clients saw, and an invariant to what servers did.
-package rules
+package safety
 
 // Grows reports whether a token or an id may be issued after another.
 func Grows[T ~int64 | ~uint64](before, next T) bool { return next > before }
@@ -11,13 +11,14 @@ func Stale(token, accepted uint64) bool { return token < accepted }
 
 // Opponent returns one of the parties whose decision about a transaction contradicts a new one.
 func Opponent[P any](commits bool, committed, aborted []P) (p P, found bool) {
+	opponents := committed
 	if commits {
-		committed = aborted
+		opponents = aborted
 	}
-	if len(committed) == 0 {
+	if len(opponents) == 0 {
 		return p, false
 	}
-	return committed[0], true
+	return opponents[0], true
 }
 
 // Unsettled returns a participant that keeps a transaction from being all or nothing: its part is not applied
