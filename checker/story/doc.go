@@ -20,5 +20,7 @@
 //
 // A violation of isolation also has its cycle of transactions, with a sentence for each edge: see Teller.Anomaly.
 //
+// A verdict of checker/service follows the ID that it names through messages, or through the log lines of guests.
+//
 // Explanations tell their steps in more detail, by Teller.Elaborate.
 package story

@@ -32,7 +32,7 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 	var moments []moment
 	var cast []witness
 	if len(ops) > 0 {
-		moments, cast = t.testimony(ops, most)
+		moments, cast = t.testimony(v, ops, most)
 	} else {
 		moments = []moment{t.guestEnding(v)}
 		for _, id := range v.Nodes {
@@ -46,7 +46,9 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 		moments = t.withDelays(moments)
 	}
 	moments = append(t.withRestarts(moments), t.takeovers(cast)...)
-	moments = append(moments, t.quotes(v, ops, moments[0].seq)...)
+	if s, _ := serviceOf(v); !s.work || len(ops) == 0 { // else its trail has them
+		moments = append(moments, t.quotes(v, ops, moments[0].seq)...)
+	}
 	if len(chosen(moments)) == 1 {
 		moments = t.beginning(v, ops, moments[0])
 	}
@@ -126,7 +128,9 @@ func (t *Teller) quotes(v sim.Violation, ops []history.Op, end uint64) []moment 
 		score := 4*boolean(slices.ContainsFunc(values, mentions)) + 2*boolean(slices.Contains(nodes, r.Node)) +
 			boolean(mentions(v.Subject)) + boolean(v.Stack == "" && alarming.MatchString(r.Text))
 		if score > 1 && (seq >= since || score >= 4) {
-			all = append(all, moment{seq: seq, text: fmt.Sprintf("%v logs: %s", r.Node, logLine(r.Text)), own: true, weight: score})
+			m := quotation(r)
+			m.weight = score
+			all = append(all, m)
 		}
 	}
 	slices.SortStableFunc(all, func(a, b moment) int { return b.weight - a.weight })
@@ -135,6 +139,11 @@ func (t *Teller) quotes(v sim.Violation, ops []history.Op, end uint64) []moment 
 		all[i].weight = nextFault + mostQuoted - i
 	}
 	return all
+}
+
+// quotation is a line that a guest printed.
+func quotation(r *sim.Record) moment {
+	return moment{seq: r.Seq, text: fmt.Sprintf("%v logs: %s", r.Node, logLine(r.Text)), own: true}
 }
 
 // quotable reports whether a record is a line that a guest printed, other than the one that its restart is told with.
@@ -160,6 +169,9 @@ func (t *Teller) clues(v sim.Violation, ops []history.Op) (values []string, node
 		for _, m := range quoted.FindAllStringSubmatch(op.Call()+" "+t.output(op), -1) {
 			values = append(values, m[1])
 		}
+	}
+	if s, ok := serviceOf(v); ok {
+		values = append(values, s.clue)
 	}
 	return values, nodes, since
 }

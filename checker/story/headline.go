@@ -96,6 +96,9 @@ func headline(v sim.Violation, ops []history.Op) string {
 		other := ops[min(1, len(ops)-1)]
 		return strings.NewReplacer("%c", fmt.Sprint("c", ops[0].ID.Client), "%d", fmt.Sprint("c", other.ID.Client), "%k", key).Replace(text)
 	}
+	if s, ok := serviceOf(v); ok {
+		return s.headline
+	}
 	if v.Headline != "" {
 		return v.Headline
 	}

@@ -24,7 +24,7 @@ var promises = map[string]string{
 	"counter-exact":            "the counter equals the sum of all increments",
 	"money-conserved":          "no money appears or vanishes",
 	"all-or-nothing":           "an order completes fully, or is fully undone",
-	"exactly-once":             "a read model counts each event once",
+	"exactly-once":             "each submission or event takes effect exactly once",
 	"same-as-replay":           "a state restored from a snapshot equals a replay of all events",
 
 	"read-uncommitted":                  "reads return only what was written, and the writes of transactions do not interleave",
@@ -48,6 +48,17 @@ var promises = map[string]string{
 	"polls-start-at-offset":  "a poll starts at the offsets that it asks for",
 	"committed-offsets":      "a consumer that starts at a listed offset skips only committed messages",
 	"all-sends-polled":       "some poll returns each acknowledged message",
+
+	"at-least-once":           "each acknowledged submission takes effect, and none that failed",
+	"at-most-once":            "no submission takes effect twice, and none that failed takes effect",
+	"atomic-commit":           "a transaction commits at all its participants or at none, as its client is told",
+	"atomic-saga":             "all steps of a saga are done or all are compensated, as its client is told",
+	"tokens-increase":         "each grant has a larger fencing token than the previous one",
+	"no-stale-write":          "a write with an old fencing token is rejected",
+	"lock-available":          "once faults stop and its clients are done, a lock can be taken",
+	"ids-increase":            "an id is larger than all that were issued before it was requested",
+	"ids-increase-per-client": "the ids that one client gets increase",
+	"disjoint-id-ranges":      "no range of time is used twice with one worker id",
 
 	"echoed":                  "each echo is answered with its payload",
 	"unique-ids":              "no id is issued twice",
@@ -112,10 +123,11 @@ var ofProtocols = map[string]string{
 	"failed-try-changes-nothing": "a failed acquire changes nothing",
 	"first-come-first-served":    "clients get a lock in the order of their requests",
 
-	"unique":     "no id is issued twice",
-	"increasing": "a generator's ids increase",
-	"positive":   "no id is negative",
-	"fields":     "an id encodes the correct time, worker and sequence number",
+	"unique":          "no id is issued twice",
+	"increasing":      "a generator's ids increase",
+	"disjoint-ranges": "no two incarnations or holders of a worker id use overlapping ranges of time",
+	"positive":        "no id is negative",
+	"fields":          "an id encodes the correct time, worker and sequence number",
 
 	"one-owner":           "a range of keys has one owner at a time",
 	"one-owner-per-epoch": "a range of keys has one owner in each epoch",

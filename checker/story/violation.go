@@ -50,6 +50,9 @@ func (t *Teller) violation(v sim.Violation, ops []history.Op, most int) *Story {
 	start := explain.OfViolation(v)
 	if len(ops) > 0 {
 		start, v.Subject = explain.OfHistory(ops), subject(ops)
+		if s, ok := serviceOf(v); ok && s.clue != "" {
+			v.Subject = s.clue
+		}
 	} else if v.Subject == "" {
 		v.Subject = t.common(v)
 	}
@@ -60,7 +63,7 @@ func (t *Teller) violation(v sim.Violation, ops []history.Op, most int) *Story {
 	var moments []moment
 	var cast []witness // whose leadership matters
 	if len(ops) > 0 {
-		moments, cast = t.testimony(ops, most)
+		moments, cast = t.testimony(v, ops, most)
 	} else {
 		moments, cast = t.exhibits(v, why)
 	}
@@ -84,7 +87,7 @@ type witness struct {
 }
 
 // testimony are the operations that a verdict names, the impossible one first.
-func (t *Teller) testimony(ops []history.Op, most int) (moments []moment, cast []witness) {
+func (t *Teller) testimony(v sim.Violation, ops []history.Op, most int) (moments []moment, cast []witness) {
 	for i, op := range ops[:min(len(ops), most)] {
 		m := t.operation(op)
 		m.weight = named - i
@@ -98,6 +101,9 @@ func (t *Teller) testimony(ops []history.Op, most int) (moments []moment, cast [
 	if len(ops) > 1 && !isTxn(ops[1]) && ops[1].Outcome == history.OK && ops[1].Returned < ops[0].Invoked {
 		said := fmt.Sprintf("after %v got %s", sim.Client(ops[1].ID.Client), t.output(ops[1]))
 		last.note = join2(last.note, said)
+	}
+	if s, ok := serviceOf(v); ok {
+		moments = t.retold(s, v, ops, moments)
 	}
 	return moments, cast
 }
