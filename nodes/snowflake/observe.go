@@ -28,6 +28,9 @@ func (s *Server) Has(datacenter, worker int) bool {
 	return slices.Contains(s.workers, Worker{uint8(datacenter), uint8(worker)})
 }
 
+// Tenure counts how often the server has got a worker id in this incarnation.
+func (s *Server) Tenure() int { return len(s.workers) }
+
 // SessionsLost counts the sessions with the lock service that have ended against the generator's will.
 func (s *Server) SessionsLost() int {
 	if l, ok := s.who.(*leased); ok {

@@ -1,6 +1,10 @@
 package invariant
 
-import "distsim/sim"
+import (
+	"cmp"
+
+	"distsim/sim"
+)
 
 // System says how to judge the generators of a world.
 type System struct {
@@ -14,11 +18,11 @@ type System struct {
 	Disk func(id sim.NodeID) Disk
 }
 
-// All is every invariant of a system, for one world.
+func (s System) prefix() string { return cmp.Or(s.Prefix, "snowflake.") }
+
+// All is the invariants of a system, for one world, except [DisjointRanges].
 func All(s System) []sim.Invariant {
-	if s.Prefix == "" {
-		s.Prefix = "snowflake."
-	}
+	s.Prefix = s.prefix()
 	all := []sim.Invariant{
 		witness(s.Prefix+"unique", &unique{}),
 		witness(s.Prefix+"positive", &positive{}),
@@ -51,7 +55,7 @@ type heard struct {
 	found  *sim.Violation
 }
 
-func witness(name string, r rule) sim.Invariant {
+func witness(name string, r rule) sim.Witness {
 	h := &heard{name: name, rule: r}
 	h.hears = h.hear
 	return h

@@ -9,6 +9,7 @@
 //	fields            the worker is one that the machine has had in this incarnation; the
 //	                  millisecond is not beyond the latest that its wall clock has shown, in the whole run
 //	saved-before-said the mark on the sender's disk is not before the id's millisecond
+//	disjoint-ranges   the incarnations and holders of one worker id use disjoint ranges of milliseconds
 //
 // Ids are taken to pieces here, by the layout as it is published, and not by the code
 // that puts them together. An id may be behind the clock that gave it out, by however
@@ -17,5 +18,5 @@
 // given out, so that ids grow across it.
 //
 // Contents: node.go what a generator must show · all.go the invariants · rules.go what
-// they find · set.go the ids of a run.
+// they find · ranges.go disjoint-ranges · set.go the ids of a run.
 package invariant

@@ -67,7 +67,7 @@ func addGenerators(b *engine.Build, cfg snowflake.Config) {
 	for i := range b.Values.Int("nodes") {
 		b.World.AddServer(cfg.Server(ownWorker(i + 1)))
 	}
-	b.World.AddInvariant(cfg.Invariants()...)
+	b.World.AddInvariant(append(cfg.Invariants(), disjointRanges())...)
 }
 
 // ownWorker is the worker id of the n-th generator.

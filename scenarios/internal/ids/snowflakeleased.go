@@ -58,7 +58,7 @@ func buildLeased(b *engine.Build, lease snowflake.Lease) {
 	for range b.Values.Int("nodes") {
 		b.World.AddServer(cfg.Leased(lease))
 	}
-	b.World.AddInvariant(cfg.LeasedInvariants()...)
+	b.World.AddInvariant(append(cfg.LeasedInvariants(), disjointRanges())...)
 	b.World.AddInvariant(append(lease.Service.KeepsSessions(), kit.CatchUp("raft"))...)
 	addIDClients(b, snowflake.Client{Think: idThink(), Skip: kit.LockServers, Timeout: cfg.Patience + time.Second, Deadline: 2 * time.Second})
 }

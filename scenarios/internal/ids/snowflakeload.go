@@ -102,7 +102,7 @@ func snowflakeWorker() *engine.Scenario {
 			engine.Param{Name: "distinct", Kind: engine.Bool, Default: "false", Help: "each generator has its own worker id"}),
 		Declare: func(v engine.Values) engine.Declaration {
 			return engine.Declaration{
-				Properties: []engine.Declared{{Property: idsUnique, Promise: collides(v)}},
+				Properties: []engine.Declared{{Property: idsUnique, Promise: collides(v)}, {Property: idsDisjoint, Promise: collides(v)}},
 				Chaos:      10 * time.Second,
 				Quiet:      30 * time.Second,
 			}
@@ -118,6 +118,7 @@ func snowflakeWorker() *engine.Scenario {
 				b.World.AddServer(cfg.Server(w))
 			}
 			b.World.AddInvariant(cfg.Invariants()...)
+			judgeRanges(b)
 			addIDClients(b, snowflake.Client{Apart: true, Timeout: 10 * time.Second})
 		},
 		Operations: ops.IDs(),
@@ -160,8 +161,9 @@ func snowflakeNaive() *engine.Scenario {
 				Properties: []engine.Declared{
 					{Property: idsUnique, Promise: engine.AlwaysFails},
 					{Property: idsIncreasing, Promise: engine.AlwaysFails},
-					{Property: "snowflake.positive", Promise: engine.Open},
-				}, // a clock before the epoch
+					{Property: "snowflake.positive", Promise: engine.Open}, // a clock before the epoch
+					{Property: idsDisjoint, Promise: engine.Open},          // a restart, which only a plan can add
+				},
 				Chaos: 10 * time.Second,
 				Quiet: 30 * time.Second,
 			}
@@ -177,6 +179,7 @@ func snowflakeNaive() *engine.Scenario {
 				b.World.AddServer(naive.New(ownWorker(i + 1)))
 			}
 			b.World.AddInvariant(invariant.All(invariant.System{Epoch: sim.WallEpoch})...)
+			judgeRanges(b)
 			addIDClients(b, snowflake.Client{Apart: true, Think: sim.Uniform(0, 10*time.Millisecond)})
 		},
 		Operations: ops.IDs(),
