@@ -148,6 +148,8 @@ type Trace struct {
 	keep        bool
 	between     uint64 // mask: records with none of these bits in their number are for sealed, too
 	kept        kept   // every record, when the configuration asks for it
+
+	NodeNames map[NodeID]string // of named servers and of the auditor
 }
 
 // Name is a message type, a timer key, a file or a kind of draw, with its Part.

@@ -65,5 +65,24 @@ func (t *Teller) mapAt(m moment) Map {
 	if m.from != 0 && m.to != 0 && m.from != m.to {
 		out.Arrow = &Arrow{From: m.from.String(), To: m.to.String(), Lost: m.lost}
 	}
+	t.nameNodes(&out)
 	return out
+}
+
+// nameNodes gives the nodes of a new map their names.
+func (t *Teller) nameNodes(m *Map) {
+	for _, side := range append(slices.Clip(m.Sides), m.Neither) {
+		for i := range side {
+			t.names.Replace(&side[i])
+		}
+	}
+	for i := range m.Cuts {
+		t.names.Replace(&m.Cuts[i].From, &m.Cuts[i].To)
+	}
+	for i := range m.Nodes {
+		t.names.Replace(&m.Nodes[i].Name, &m.Nodes[i].Follows)
+	}
+	if m.Arrow != nil {
+		t.names.Replace(&m.Arrow.From, &m.Arrow.To)
+	}
 }

@@ -19,6 +19,12 @@ func Decode(name string, data []byte) (faults.Plan, error) {
 // vocabulary of a scenario's clients, by its name, and goes before the others where two
 // have a verb in common.
 func DecodeFor(name string, data []byte, asks func(scenario string) ops.Vocabulary) (faults.Plan, error) {
+	return DecodeNamed(name, data, asks, func() map[sim.NodeID]string { return nil })
+}
+
+// DecodeNamed is DecodeFor for a plan that may call servers by their names, as in sim.Trace.NodeNames. It calls names
+// only if the plan has a node that is not numbered. A symbolic target, such as leader, goes before a name.
+func DecodeNamed(name string, data []byte, asks func(scenario string) ops.Vocabulary, names func() map[sim.NodeID]string) (faults.Plan, error) {
 	root, err := parse(name, data)
 	if err != nil {
 		return faults.Plan{}, err
@@ -26,7 +32,7 @@ func DecodeFor(name string, data []byte, asks func(scenario string) ops.Vocabula
 	if root == nil {
 		return faults.Plan{}, &Error{name, 1, 1, "the file is empty; a plan begins with version: 1"}
 	}
-	d := &decoder{file: name}
+	d := &decoder{file: name, names: names}
 	p := d.plan(root, asks)
 	if root.shape != mapping {
 		return p, foreign(utf8Text(data), d.result())

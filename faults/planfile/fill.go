@@ -42,13 +42,13 @@ func (f filler) target(n *node) (faults.Who, []sim.NodeID) {
 	if who, ok := faults.ParseWho(bare(s)); ok {
 		return who, nil
 	}
-	if isNode(bare(s)) {
+	if f.d.nodeCalled(bare(s)) != 0 {
 		return 0, []sim.NodeID{f.d.node(n, "target")}
 	}
 	if who := nearest(s, faults.WhoNames()); who != "" {
 		f.d.fail(n, "target is %s; want a node such as n3 or c1, or a symbol: did you mean %s?", show(s), who)
 	} else {
-		f.d.fail(n, "target is %s; want a node such as n3 or c1, or one of %s", show(s), strings.Join(faults.WhoNames(), ", "))
+		f.d.fail(n, "target is %s; want a node such as n3 or c1, or one of %s%s", show(s), strings.Join(faults.WhoNames(), ", "), f.d.orNames())
 	}
 	return 0, nil
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/sim"
 	"distsim/sim/history/ops"
 )
 
@@ -14,6 +15,9 @@ type decoder struct {
 	own   ops.Vocabulary // what the clients of the plan's scenario ask; may be nil
 	known ops.Vocabulary // those, and what all others do
 	errs  Errors
+
+	names func() map[sim.NodeID]string // nil once it has given named
+	named map[sim.NodeID]string
 }
 
 // fail reports a mistake. If its text has a character that only looks right, that is the cause.

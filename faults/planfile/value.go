@@ -128,17 +128,11 @@ func (d *decoder) node(n *node, what string) sim.NodeID {
 	if !ok {
 		return 0
 	}
-	id, err := sim.ParseNodeID(bare(s))
-	if err != nil || id == 0 {
-		d.fail(n, "%s is %s; want a node: n1, n2, … for servers or c1, c2, … for clients", what, show(s))
-		return 0
+	id := d.nodeCalled(bare(s))
+	if id == 0 {
+		d.fail(n, "%s is %s; want a node: n1, n2, … for servers or c1, c2, … for clients%s", what, show(s), d.orNames())
 	}
 	return id
-}
-
-func isNode(s string) bool {
-	id, err := sim.ParseNodeID(s)
-	return err == nil && id != 0
 }
 
 // nodes reads one machine or a list of them.

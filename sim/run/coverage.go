@@ -38,10 +38,11 @@ type Mark struct {
 }
 
 // coverage sums up the finished run.
-func (t *Trial) coverage(h []history.Op, n history.Counts) *Coverage {
+func (t *Trial) coverage(h []history.Op) *Coverage {
+	n := history.Count(h)
 	c := &Coverage{Runs: 1, Operations: len(h), Outcomes: &Outcomes{n.OK, n.Failed, n.Unknown}}
 	c.NeedsSuccess = !t.system.AllowNoSuccess && (t.setup.Judge != nil || len(h) > 0)
-	c.ofGuests(t.world, h)
+	c.ofGuests(t.world, h, t.result.Auditor)
 	drawn := faults.Model{}
 	if t.drawn {
 		drawn = t.system.Model

@@ -2,20 +2,17 @@ package run
 
 import (
 	"fmt"
-	"slices"
 
 	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/history/ops"
 )
 
-// listing is what the clients asked, as a plan lists it. The client that asks for progress is
+// listing is what the clients asked, as a plan lists it. The liveness probe and the auditor are
 // left out, as every run adds its own.
 func (t *Trial) listing() (*faults.Workload, error) {
-	clients := len(t.world.Clients())
-	if slices.ContainsFunc(t.result.Phases, func(p Phase) bool { return p.Name == "core" }) {
-		clients--
-	}
+	t.result.Clients = t.world.Clients()
+	clients := t.result.WorkloadClients()
 	list := &faults.Workload{}
 	for _, op := range t.world.History() {
 		if op.ID.Client > clients {

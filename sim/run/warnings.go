@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"distsim/internal/guests"
+	"distsim/internal/nodenames"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/transcript/phrase"
@@ -62,13 +63,13 @@ func commonest(list []Counted, n int) []Counted {
 func (t *Trial) isGuest(id sim.NodeID) bool { return guests.Find(t.world, uint32(id)) != nil }
 
 // ofGuests enters the warnings of guests, and the errors of those that are clients.
-func (c *Coverage) ofGuests(w *sim.World, h []history.Op) {
+func (c *Coverage) ofGuests(w *sim.World, h []history.Op, auditor sim.NodeID) {
 	for _, m := range guests.Of(w) {
 		for _, text := range m.Warnings {
-			c.warn(Counted{text, 1})
+			c.warn(Counted{nodenames.Of(w.Trace()).In(text), 1})
 		}
 		id := sim.NodeID(m.ID)
-		if !id.IsClient() {
+		if !id.IsClient() || id == auditor {
 			continue
 		}
 		errs, served := errorsOf(h, id)

@@ -10,6 +10,7 @@ import (
 	"distsim/checker"
 	"distsim/checker/story"
 	"distsim/internal/guests/guesttrace"
+	"distsim/internal/nodenames"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run/causes"
@@ -33,7 +34,7 @@ func (o *Outcome) Report() string { return o.report(false) }
 // report is Report; with whole, a transcript replaces the last records. If the run was shrunk, report
 // describes only the shrunk counterexample, and the footer describes the original.
 func (o *Outcome) report(whole bool) string {
-	m := &message{o: o}
+	m := &message{o: o, names: nodenames.Of(o.World.Trace())}
 	switch {
 	case !o.Failed():
 		m.line(0, "%v", o)
@@ -202,7 +203,8 @@ func indented(margin, text string) string {
 // message is text in the making.
 type message struct {
 	strings.Builder
-	o *Outcome
+	o     *Outcome
+	names *nodenames.Names // for the texts of records; summaries and findings have them
 }
 
 // line writes one, or several if the text has some.
@@ -284,7 +286,7 @@ func (m *message) faults(until uint64) {
 		if r.Kind == sim.KindSkip {
 			how = "skipped: "
 		}
-		m.line(2, "%s  %s%s", phrase.Seconds(r.At), how, r.Text)
+		m.line(2, "%s  %s%s", phrase.Seconds(r.At), how, m.names.In(r.Text))
 	}
 }
 
@@ -300,7 +302,7 @@ func (m *message) records(until uint64) {
 	guests := guesttrace.HasGuests(tr)
 	for i := len(rs) - 1; i >= 0 && len(last) < recordsShown; i-- {
 		if r := &rs[i]; r.Seq <= until && r.Kind != sim.KindDraw && !(guests && guesttrace.Noise(tr, r)) {
-			last = append(last, tr.Describe(r))
+			last = append(last, m.names.In(tr.Describe(r)))
 		}
 	}
 	if len(last) == 0 {

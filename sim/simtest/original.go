@@ -12,13 +12,13 @@ import (
 
 // original reads the plan that the plan in a file was shrunk from; "" if there is none. One that cannot be
 // read is reported when its own turn comes.
-func (r *runner) original(file string, small faults.Plan) (string, faults.Plan) {
+func (r *runner) original(t testing.TB, file string, small faults.Plan) (string, faults.Plan) {
 	name := shrunk.Original(file, small)
 	data, err := limited.ReadFile(name, limited.Plan)
 	if err != nil {
 		return "", faults.Plan{}
 	}
-	plan, err := r.decode(name, data)
+	plan, err := r.decode(t, name, data)
 	if err != nil {
 		return "", faults.Plan{}
 	}
@@ -27,7 +27,7 @@ func (r *runner) original(file string, small faults.Plan) (string, faults.Plan) 
 
 // doubt is the lines about a shrunk plan that violates a property although its original passes; else "".
 func (r *runner) doubt(t testing.TB, file string, small faults.Plan, property string) (text string) {
-	if name, original := r.original(file, small); name != "" {
+	if name, original := r.original(t, file, small); name != "" {
 		apart(func() {
 			if passed, ok := shrunk.Passes(r.subject(t), original, property); ok {
 				text = shrunk.Doubt(name, passed, small)
@@ -41,7 +41,7 @@ func (r *runner) doubt(t testing.TB, file string, small faults.Plan, property st
 // shrank faults to lengths that no seed has, and that correct code need not survive.
 func (r *runner) excused(t testing.TB, file string, small faults.Plan) bool {
 	t.Helper()
-	name, original := r.original(file, small)
+	name, original := r.original(t, file, small)
 	if name == "" || small.Expect != nil && small.Expect.Edited {
 		return false
 	}

@@ -14,6 +14,7 @@ import (
 	"distsim/faults"
 	"distsim/faults/planfile"
 	"distsim/internal/shrunk"
+	"distsim/sim"
 	"distsim/sim/history/ops"
 	"distsim/sim/input/escape"
 	"distsim/sim/input/limited"
@@ -65,7 +66,7 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 	if err != nil {
 		fatalf(t, "simtest: cannot read a plan: %s", escape.Line(err.Error()))
 	}
-	plan, err := r.decode(file, data)
+	plan, err := r.decode(t, file, data)
 	if err != nil {
 		fatalf(t, "simtest: %v", err)
 	}
@@ -135,8 +136,14 @@ func (o *Outcome) idle() string {
 }
 
 // decode reads a plan and refuses one of another test.
-func (r *runner) decode(file string, data []byte) (faults.Plan, error) {
-	plan, err := planfile.DecodeFor(file, data, func(string) ops.Vocabulary { return r.cfg.vocabulary() })
+func (r *runner) decode(t testing.TB, file string, data []byte) (faults.Plan, error) {
+	plan, err := planfile.DecodeNamed(file, data, func(string) ops.Vocabulary { return r.cfg.vocabulary() }, func() map[sim.NodeID]string {
+		empty, err := r.candidate(t, faults.Plan{Version: faults.Version, Faults: []faults.Entry{}}, run.Options{MaxRecords: 1})
+		if err != nil {
+			return nil
+		}
+		return empty.Trace.NodeNames
+	})
 	if err != nil {
 		return faults.Plan{}, err
 	}

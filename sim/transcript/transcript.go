@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distsim/internal/guests/guesttrace"
+	"distsim/internal/nodenames"
 	"distsim/sim"
 )
 
@@ -92,6 +93,9 @@ func tell(w io.Writer, t *sim.Trace, o Options, inWords bool) error {
 		teller.page, teller.phrase = &prose{out, &o}, teller.sentence
 	} else {
 		teller.page, teller.phrase = newTable(out, &o, teller.cluster), teller.step
+	}
+	if names := nodenames.Of(t); names != nil {
+		teller.page = named{teller.page, names}
 	}
 	teller.tell()
 	return out.Flush()

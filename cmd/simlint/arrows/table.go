@@ -19,6 +19,7 @@ const (
 	guestSuite = "distsim/internal/guests/suite"
 	guestStdio = "distsim/internal/guests/stdio"
 	names      = "distsim/internal/names"
+	nodeNames  = "distsim/internal/nodenames"
 	child      = "distsim/internal/child"
 	simctl     = "distsim/cmd/simctl/internal/"
 	misuse     = "distsim/internal/misuse"
@@ -60,7 +61,7 @@ func simArrows() []Arrow {
 			"it becomes a part of a guest's standard library"},
 		{role, []string{"std"},
 			"role names mean the same to faults, checkers and reports"},
-		{"distsim/sim/transcript", []string{"std", "distsim/sim", role, phrase, guestTrace},
+		{"distsim/sim/transcript", []string{"std", "distsim/sim", role, phrase, guestTrace, nodeNames},
 			"a transcript is told from the trace alone"},
 		{phrase, []string{"std", "distsim/sim"},
 			"an event reads the same in every report"},
@@ -70,7 +71,7 @@ func simArrows() []Arrow {
 			"runs of any build and protocol compare"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, guestWiden, names, misuse, child},
+		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, guestWiden, names, nodeNames, misuse, child},
 			"a plan means one run, for every caller and every protocol"},
 		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/internal/...", input, rapid},
 			"simtest drives any protocol, so it knows none"},
@@ -82,7 +83,7 @@ func simArrows() []Arrow {
 			"how much of a test runs is no matter of what it tests"},
 		{input, []string{"std"},
 			"limits and escaping know nothing of what is read or printed"},
-		{"distsim/sim/run/page", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run", "distsim/checker", "distsim/checker/story", guestTrace},
+		{"distsim/sim/run/page", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run", "distsim/checker", "distsim/checker/story", guestTrace, nodeNames},
 			"a page is of any run, and go tests write one too"},
 	}
 }
@@ -93,6 +94,8 @@ func internalArrows() []Arrow {
 			"the kernel imports it"},
 		{names, []string{"std"},
 			"the kernel imports it"},
+		{nodeNames, []string{"std", "distsim/sim", history},
+			"transcripts and stories import it"},
 		{child, []string{"std"},
 			"every go test that uses simtest compiles it"},
 		{misuse, []string{"std"},
@@ -158,7 +161,7 @@ func nodesArrows() []Arrow {
 
 func checkerArrows() []Arrow {
 	return []Arrow{
-		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, guestTrace, "distsim/checker/...", misuse, safety, porcupine},
+		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, guestTrace, nodeNames, "distsim/checker/...", misuse, safety, porcupine},
 			"a bug in a server must not hide in the checker that judges it"},
 		{"distsim/checker/recorded", []string{"std", history, input, "distsim/checker/...", "distsim/internal/jepsen", phrase, "golang.org/x/text/..."},
 			"files from elsewhere come in any encoding"},

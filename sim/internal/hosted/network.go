@@ -7,6 +7,9 @@ type Network interface {
 	// Exists reports whether the world has a node.
 	Exists(node uint32) bool
 
+	// Name is a node's host name: that of a named server, or else such as n2.
+	Name(node uint32) string
+
 	// Outlive registers the part of the node that belongs to its operating system. It takes over if the
 	// process ends on a machine that stays up: by Env.Fatal, World.Terminate or a crash that keeps all writes.
 	Outlive(Survivor)

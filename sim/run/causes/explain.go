@@ -10,6 +10,7 @@ import (
 	"distsim/faults"
 	"distsim/faults/shrink"
 	"distsim/internal/guests/guesttrace"
+	"distsim/internal/nodenames"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/reduce"
@@ -52,7 +53,21 @@ func Explain(s reduce.Subject, failing *run.Result, property string, o Options) 
 			break
 		}
 	}
-	return e.explain(), nil
+	out := e.explain()
+	out.nameNodes(nodenames.Of(e.trace))
+	return out, nil
+}
+
+func (x *Explanation) nameNodes(names *nodenames.Names) {
+	names.Replace(&x.Headline, &x.Detail)
+	for _, steps := range [][]Step{x.Steps, x.Setup} {
+		for i := range steps {
+			names.Replace(&steps[i].Text, &steps[i].Note)
+		}
+	}
+	if x.Nearest != nil {
+		names.Replace(&x.Nearest.Text)
+	}
 }
 
 // explainer is an explanation in the making.
@@ -101,7 +116,7 @@ func (e *explainer) explain() *Explanation {
 
 // story is the run in a few steps.
 func (e *explainer) story() *story.Story {
-	if f := e.finding; f.Verdict != checker.Stalled {
+	if f := e.finding; f.Verdict != checker.Stalled || f.Property != faults.ProgressProperty {
 		return e.teller.Anomaly(f.Violation, f.Ops, f.Cycle)
 	}
 	if l := e.result.Liveness; l != nil {

@@ -6,6 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"distsim/internal/nodenames"
 	"distsim/sim"
 )
 
@@ -68,7 +69,7 @@ func shorten(s string) string {
 }
 
 // columnsOf packs the records of a trace. index numbers the machines from 1.
-func columnsOf(t *sim.Trace, index map[sim.NodeID]int) *columns {
+func columnsOf(t *sim.Trace, index map[sim.NodeID]int, names *nodenames.Names) *columns {
 	c := &columns{formAt: map[[5]int]int{}, fieldAt: map[string]int{}, strings: texts{seen: map[string]int{}}}
 	before := uint64(0)
 	records := t.Records()
@@ -83,7 +84,7 @@ func columnsOf(t *sim.Trace, index map[sim.NodeID]int) *columns {
 			back = r.Seq - r.Cause
 		}
 		c.cause = binary.AppendUvarint(c.cause, back)
-		text := r.Text
+		text := names.In(r.Text)
 		if r.Kind == sim.KindDeliver || r.Kind == sim.KindMiss { // the send has said it
 			text = ""
 		}

@@ -9,6 +9,7 @@ import (
 
 	"distsim/checker/story"
 	"distsim/internal/guests/guesttrace"
+	"distsim/internal/nodenames"
 	"distsim/sim"
 )
 
@@ -73,22 +74,36 @@ func pack(r *Run) ([]byte, error) {
 	byName := map[string]int{}
 	doc := &document{Title: r.Title, Shows: r.Shows, Replay: r.Replay, Debug: r.Debug, Why: r.Why, Whole: r.Whole, Stories: r.Stories, Servers: len(r.Result.Servers),
 		Records: int(t.Len), Holds: []string{}, Open: []string{}, Beliefs: []belief{}, Faults: []fault{}, Walls: []wall{}, Findings: []uint64{}}
+	names := nodenames.Of(t)
 	for i, id := range nodes {
 		index[id], byName[id.String()] = i+1, i+1
-		doc.Nodes = append(doc.Nodes, id.String())
+		doc.Nodes = append(doc.Nodes, names.In(id.String()))
 	}
 	doc.verdicts(r)
 	doc.anomalies(r)
 	doc.names(t)
 	doc.answers(t, index)
 	doc.scenes(story.New(t, r.Result.Servers, r.Result.Clients), t, index, byName)
-	c := columnsOf(t, index)
+	doc.nameNodes(names)
+	c := columnsOf(t, index, names)
 	doc.Forms, doc.Fields = c.forms, append([]string{}, c.fields...)
 	head, err := json.Marshal(doc)
 	if err != nil {
 		return nil, err
 	}
 	return deflate(head, c.at, c.form, c.cause, c.text, c.changes, []byte(c.strings.all.String()))
+}
+
+// nameNodes puts names into the descriptions of faults.
+func (d *document) nameNodes(names *nodenames.Names) {
+	for i := range d.Faults {
+		names.Replace(&d.Faults[i].Words, &d.Faults[i].Text)
+	}
+	for _, w := range d.Walls {
+		for i := range w.Cuts {
+			names.Replace(&w.Cuts[i].From, &w.Cuts[i].To)
+		}
+	}
 }
 
 func (d *document) verdicts(r *Run) {

@@ -182,6 +182,8 @@ func PhaseName(name string) string {
 		return "liveness phase"
 	case "quiet":
 		return "recovery phase"
+	case "audit":
+		return "audit phase"
 	}
 	return "phase " + name
 }

@@ -39,7 +39,7 @@ func play(t *testing.T, server, client []byte) *sim.World {
 	w := sim.New(sim.Config{Seed: 1, Records: true, Net: sim.NetConfig{Latency: sim.Fixed(time.Millisecond)}})
 	started, killed := 0, 0
 	spec := func(effects []byte) Spec {
-		return Spec{Name: "script", Patterns: []Pattern{{Match: regexp.MustCompile(`(?P<role>\w+)`)}}, Start: func(sim.NodeID, uint32, uint64) Process {
+		return Spec{Name: "script", Patterns: []Pattern{{Match: regexp.MustCompile(`(?P<role>\w+)`)}}, Start: func(Incarnation) Process {
 			started++
 			return &script{effects, &killed}
 		}}

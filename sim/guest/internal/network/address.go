@@ -2,10 +2,12 @@ package network
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"distsim/sim"
 	"distsim/sim/guest/internal/system/wire"
+	"distsim/sim/internal/hosted"
 )
 
 // maxOrdinal is the number of servers, and of clients, that have an address.
@@ -49,11 +51,12 @@ func (s *Stack) nodeAt(a wire.Addr) sim.NodeID {
 }
 
 // Files are those that package net reads, by path. The known names are localhost, the servers and the node itself.
-func Files(env *sim.Env) map[string]string {
+func Files(env *sim.Env, kernel hosted.Network) map[string]string {
 	var hosts strings.Builder
 	hosts.WriteString("127.0.0.1 localhost\n")
 	for _, id := range env.Servers() {
-		fmt.Fprintln(&hosts, IP(id), id)
+		names := slices.Compact([]string{kernel.Name(uint32(id)), id.String()})
+		fmt.Fprintln(&hosts, IP(id), strings.Join(names, " "))
 	}
 	if id := env.ID(); id.IsClient() {
 		fmt.Fprintln(&hosts, IP(id), id)

@@ -1,0 +1,42 @@
+package planfile
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"distsim/sim"
+)
+
+// nodeCalled is the node with a number or a name, or 0.
+func (d *decoder) nodeCalled(word string) sim.NodeID {
+	if id, err := sim.ParseNodeID(word); err == nil {
+		return id
+	}
+	for _, id := range d.namedServers() {
+		if d.named[id] == word {
+			return id
+		}
+	}
+	return 0
+}
+
+// namedServers lists the servers that have names. It asks for those once.
+func (d *decoder) namedServers() []sim.NodeID {
+	if d.names != nil {
+		d.named, d.names = d.names(), nil
+	}
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(d.named)), sim.NodeID.IsClient)
+}
+
+// orNames continues an error about a node with the names that there are.
+func (d *decoder) orNames() string {
+	var all []string
+	for _, id := range d.namedServers() {
+		all = append(all, d.named[id])
+	}
+	if all == nil {
+		return ""
+	}
+	return "; the named servers are " + strings.Join(all, ", ")
+}
