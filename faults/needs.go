@@ -48,6 +48,8 @@ func (m Model) checkLengths() error {
 	switch {
 	case m.Least < 0 || m.Most < 0:
 		return fmt.Errorf("Least is %v and Most %v: durations must not be negative", m.Least, m.Most)
+	case m.Long < 0 || m.Busy < 0:
+		return fmt.Errorf("Long is %v and Busy %v: durations must not be negative", m.Long, m.Busy)
 	case m.Most != 0 && m.Least > m.Most:
 		return fmt.Errorf("Least is %v and Most %v: no fault lasts that long and that short", m.Least, m.Most)
 	case m.MinDowntime < 0 || m.MinDowntime > longest:

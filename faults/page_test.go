@@ -81,7 +81,7 @@ A target is a node, ~n1~, a list, ~[n1, c2]~, or a symbol, which is resolved whe
 ## How a seed generates faults
 
 A *fault model* (~faults.Model~) lists the kinds that a system must tolerate, and their limits. Each seed generates faults within it, by one of
-two planners. Hunts and ~simtest.Standard~ set ~Model.Scenes~, which gives 70% of the seeds to the second. Either way a run is a
+two planners. Hunts and ~simtest.Standard~ set ~Model.Scenes~, which gives 70% of the seeds to the second (with patterns, 80% of those that have none). Either way a run is a
 function of its seed, and ~simctl run --out FILE~ saves its faults as a plan that replays exactly.
 
 The **timed planner** chooses faults before the run, at random times:
@@ -101,7 +101,25 @@ The **scenes planner** chooses them during the run. A *scene* is a short situati
 - Single messages may be held for several scenes (~straggler~), and the clocks of the two sides may drift apart.
 
 The seed chooses how likely each of these is. A quarter of these runs also have timed faults that put no server out of reach, such as
-loss. Upgrades, disk errors and crashes of clients come only from the timed planner.
+loss. Upgrades and disk errors come only from the timed planner.
+
+With ~Model.Patterns~, which ~simtest.Standard~ sets, 25% of the seeds repeat one or two small **patterns** instead, 75% in a world with guests, and 85% with a single server.
+Each repetition follows a step of a node at once, so the faults fall where there is work. A rare kind of step, such as one with a sync or an
+unusual number of log lines, is chosen more often. A timeout here is a quarter of ~Model.Most~.
+
+| pattern | faults |
+|---|---|
+| restart | a server crashes during its sync, when that ends, soon after its reply, or after a disk stall; in some runs all servers do |
+| delay | one message is held for 0.1 to 4 timeouts while all others pass; with guests sometimes its retransmissions too |
+| client | a client is paused for longer than a timeout, or crashes, as far as ~ClientKinds~ allows |
+| outage | a server is cut off, stopped or stalled for longer than a timeout |
+| offset | a wall clock is set back or ahead, and then the server restarts or is cut off |
+| drift | a server is cut off while its clock runs slow and the others fast, or the reverse |
+
+In half of these runs, pauses and outages can last for up to ~Model.Long~, and the fault phase goes on until they have healed.
+A real boot reads the whole log, so ~Patterns~ also ends the crashes of a run when their victims have had between 256 KB and 8 MB on disk in all;
+a guest counts for 32 KB. Of the seeds without patterns, 80% then use scenes.
+With ~Model.Busy~, three seeds of four have their timed faults within that time.
 
 In a world with guests, both planners also generate stalls in half of the runs. Each samples between all lines and one in 64, and
 its delays range from none to ~Model.Stall~. These runs have more crashes, so that some fall between two statements.

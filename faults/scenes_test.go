@@ -38,6 +38,9 @@ func TestScenesStayInsideTheModelAndReplay(t *testing.T) {
 		m := models().Draw(t, "model")
 		m.Builds = []string{"v1", "v2"}
 		m.Scenes, m.Servers, m.Clients = true, rapid.IntRange(1, 5).Draw(t, "servers"), 1
+		if m.Patterns = rapid.Bool().Draw(t, "patterns"); m.Patterns {
+			m.Long = 3 * m.Most
+		}
 		if m.Most != 0 {
 			m.Most = max(m.Most, 100*time.Microsecond)
 		}

@@ -67,11 +67,17 @@ func (s *scenes) next() {
 			s.todo = append(s.todo, action{end: o.index})
 		}
 	}
-	if !last {
+	switch {
+	case last:
+	case s.patterns != nil:
+		s.playPattern(n)
+	default:
 		s.planFaults(n)
 	}
 	if s.rand.seek(n, "steps"); len(s.todo) == 0 {
 		s.steps.newScene()
+	} else {
+		s.at += s.todo[0].wait
 	}
 }
 

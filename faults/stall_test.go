@@ -127,9 +127,10 @@ func faultPhase(t *testing.T, m faults.Model, w *sim.World) *faults.Installed {
 }
 
 func TestBothPlannersStallOnlyGuests(t *testing.T) {
-	byScenes := map[bool]int{}
+	byScenes, m := map[bool]int{}, simtest.Standard().Faults
+	m.Patterns = false // which take most seeds from the two planners, and have no stalls
 	for seed := range uint64(60) {
-		in := faultPhase(t, simtest.Standard().Faults, mixedWorld(t, seed))
+		in := faultPhase(t, m, mixedWorld(t, seed))
 		for _, e := range in.Resolved() {
 			if f, ok := e.Fault.(faults.Stall); ok {
 				byScenes[len(in.Scenes()) > 0]++

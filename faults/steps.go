@@ -22,6 +22,12 @@ type stepCounter struct {
 	messages  int
 	peersTalk bool    // some came from another server
 	types     []int32 // of the messages that servers have received, as indexes of the trace's names
+
+	// A run with patterns lets so many steps pass, and then waits for a cue.
+	pattern *pattern   // that is played next
+	cue     sim.NodeID // whose step was its cue; 0: none yet
+	kinds   [256]uint8 // by kind of step: how often in this run
+	syncs   sim.PerNode[uint64]
 }
 
 // A timer counts as a tenth of a message, or a protocol that ticks would use up its scenes while idle.
@@ -41,23 +47,44 @@ func newStepCounter(w *sim.World, st *style) *stepCounter {
 		c.scale = guestScale
 	}
 	c.left = c.scale * messageCost * opening.below(st.steps)
+	if st.patterns != nil {
+		c.left, c.pattern = 1+messageCost*opening.below(st.steps), st.patterns[0]
+	}
 	return c
 }
 
+func (c *stepCounter) guests() bool { return c.scale > 1 }
+
 func (c *stepCounter) newScene() {
+	if st := c.style; st.patterns != nil {
+		c.left, c.cue, c.pattern = messageCost*int(st.rand.spread(1, int64(st.steps))), 0, oneOf(&st.rand, st.patterns...)
+		return
+	}
 	c.left = c.scale * messageCost * int(c.style.rand.spread(2, int64(c.style.steps)))
 	clear(c.seen[:])
 }
 
 // observe counts the step that a node has just taken.
 func (c *stepCounter) observe(w *sim.World, id sim.NodeID) {
-	if !id.IsServer() || c.left <= 0 {
+	if id == 0 || c.left <= 0 || !id.IsServer() && c.pattern == nil {
 		return
 	}
 	trigger, seq := w.Trigger()
-	switch {
-	case c.scale > 1 && trigger.Kind == sim.KindDeliver && trigger.Peer != id && guesttrace.Noise(w.Trace(), &sim.Record{Core: trigger}):
+	if c.guests() && trigger.Kind == sim.KindDeliver && trigger.Peer != id && guesttrace.Noise(w.Trace(), &sim.Record{Core: trigger}) {
 		return // a handshake or an acknowledgement
+	}
+	counted := id.IsServer() && c.count(id, trigger)
+	switch effects := w.Trace().Len - seq; {
+	case c.pattern != nil:
+		c.awaitCue(id, trigger, effects)
+	case counted && c.style.cues > 0 && c.isCue(trigger.Type, effects):
+		c.left = 0
+	}
+}
+
+// count takes a server's step from what is left of the scene, and reports whether it was one.
+func (c *stepCounter) count(id sim.NodeID, trigger sim.Core) bool {
+	switch {
 	case trigger.Kind == sim.KindTimer, trigger.Kind == sim.KindDeliver && trigger.Peer == id:
 		c.left -= timerCost
 	case trigger.Kind == sim.KindDeliver:
@@ -69,11 +96,37 @@ func (c *stepCounter) observe(w *sim.World, id sim.NodeID) {
 			c.types = append(c.types, trigger.Type)
 		}
 	default:
-		return
+		return false
 	}
 	c.last = id
-	if c.style.cues > 0 && c.isCue(trigger.Type, w.Trace().Len-seq) {
-		c.left = 0
+	return true
+}
+
+// commonStep is how many steps of a kind make it as unlikely a cue as any.
+const commonStep = 8
+
+// awaitCue keeps a scene going until a step is the cue for its pattern. The rarer its kind, the likelier that is. Steps
+// are of one kind if they have the same node, trigger and number of records, so a sync or a log line makes another kind.
+func (c *stepCounter) awaitCue(id sim.NodeID, trigger sim.Core, effects uint64) {
+	due := c.left <= 1
+	c.left = max(c.left, 1)
+	if effects == 0 || trigger.Kind != sim.KindDeliver && trigger.Kind != sim.KindTimer && trigger.Kind != sim.KindBoot {
+		return
+	}
+	seen := &c.kinds[uint8(uint64(id)*61+uint64(id>>24)*5+uint64(trigger.Type)*17+min(effects, 16))]
+	*seen = min(*seen+1, commonStep)
+	odds, before, syncs := int(*seen), *c.syncs.Of(id), c.w.Syncs(id)
+	switch *c.syncs.Of(id) = syncs; {
+	case c.pattern.follows == clientStep && trigger.Kind != sim.KindDeliver:
+		odds *= 4
+	case c.pattern.follows != serverSync:
+	case syncs > before:
+		odds = min(odds, 2)
+	case syncs > 0:
+		odds *= 3
+	}
+	if due && id.IsClient() == (c.pattern.follows == clientStep) && c.style.rand.below(odds) == 0 {
+		c.left, c.cue = 0, id
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"distsim/internal/guests"
 	"distsim/sim"
 )
 
@@ -26,17 +27,42 @@ type style struct {
 	skew       int   // that the clocks of the two sides drift apart
 	weather    int   // 1: timed faults accompany the scenes
 	weights    []int // of the situations
+	recovery   int   // crashes end when their victims have had so many bytes on disk; 0: never
+
+	patterns    []*pattern // that the run repeats in place of situations; nil: none
+	overlap     int        // that the next repetition need not wait for this one to heal
+	long        int        // that a fault which is to outlast timers lasts for up to Model.Long
+	slowRestart int        // that a crashed server stays down for long enough to be missed
+	blackout    int        // that all servers crash together
+	timings     []timing   // of which each restart takes one
 }
 
 // scenesShare is the percentage of seeds that use scenes. The others use the timed planner, which has
 // more kinds of faults.
 const scenesShare = 70
 
+// scenesShareBesidePatterns takes its place among the seeds that do not use patterns, if the model has them.
+const scenesShareBesidePatterns = 80
+
+// The percentages of seeds that use patterns.
+const (
+	patternShare      = 25
+	guestPatternShare = 75 // services have fewer bugs of consensus, and more of durability and retries
+	lonePatternShare  = 85 // of a single server, which scenes cannot cut off from others
+)
+
 // drawStyle is false if the seed chooses the timed planner, or the model allows no scenes.
 func drawStyle(m Model, w *sim.World, seed uint64) (st style, ok bool) {
 	st.rand = stream{seed: seed, name: "style"}
 	r := &st.rand
-	if !m.Scenes || m.Servers == 0 || !r.chance(scenesShare) {
+	if m.Scenes && m.Patterns && m.Servers > 0 && st.usePatterns(m, w, seed) {
+		return st, true
+	}
+	share := scenesShare
+	if m.Patterns {
+		share = scenesShareBesidePatterns
+	}
+	if !m.Scenes || m.Servers == 0 || !r.chance(share) {
 		return st, false
 	}
 	st.steps = oneOf(r, 30, 30, 60, 60, 150)
@@ -63,6 +89,40 @@ func drawStyle(m Model, w *sim.World, seed uint64) (st style, ok bool) {
 		}
 	}
 	return st, ok
+}
+
+// usePatterns draws what Model.Patterns adds to a style, and reports whether the seed repeats patterns.
+func (st *style) usePatterns(m Model, w *sim.World, seed uint64) bool {
+	r, share := &stream{seed: seed, name: "patterns"}, patternShare
+	if m.Servers == 1 {
+		share = lonePatternShare
+	} else if len(guests.Of(w)) > 0 {
+		share = guestPatternShare
+	}
+	if st.recovery = oneOf(r, 1, 2, 2, 4, 4, 4, 8, 8, 8, 32) << 18; r.chance(share) {
+		st.patterns = drawPatterns(m, w, r)
+	}
+	if st.patterns == nil {
+		return false
+	}
+	st.steps = oneOf(r, 4, 8, 8, 8, 24)
+	st.leader = oneOf(r, 0, 90)
+	st.clients = oneOf(r, 0, 50)
+	st.overlap = oneOf(r, 0, 0, 50)
+	st.long = oneOf(r, 0, 50)
+	st.slowRestart = oneOf(r, 0, 0, 50)
+	st.blackout = oneOf(r, 0, 0, 0, 30)
+	st.timings = oneOf(r, allTimings, allTimings, []timing{syncEnds, atOnce, syncEnds, soon}, []timing{afterStall, afterStall, syncEnds})
+	st.weather = oneOf(r, 0, 0, 0, 0, 0, 1)
+	return true
+}
+
+// window is the time over which a seed's timed faults are spread: mostly that in which the clients are busy.
+func (m Model) window(seed uint64, chaos time.Duration) time.Duration {
+	if r := (stream{seed: seed, name: "window"}); m.Busy > 0 && r.chance(75) {
+		return min(chaos, m.Busy)
+	}
+	return chaos
 }
 
 // background is the timed faults that accompany the scenes in some runs: those that disturb without

@@ -8,7 +8,6 @@ import (
 
 	"distsim/faults"
 	"distsim/sim"
-	"distsim/sim/run"
 	"distsim/sim/simtest/internal/timescale"
 )
 
@@ -17,7 +16,7 @@ type measured struct {
 	once  sync.Once
 	scale timescale.Scale
 
-	control *run.Coverage // of guests without faults; nil: there are none
+	control timescale.Control
 	warned  sync.Once
 }
 
@@ -42,11 +41,11 @@ func (c Config) measure(build func(w *sim.World)) *measured {
 // warnOfControl says at once what is wrong with the run of guests that had no faults, as the seeds take long.
 func (r *runner) warnOfControl() {
 	m := r.cfg.measured
-	if m == nil || m.control == nil {
+	if m == nil || m.control.Coverage == nil {
 		return
 	}
 	m.warned.Do(func() {
-		control := *m.control
+		control := *m.control.Coverage
 		control.NeedsSuccess = !r.cfg.AllowNoSuccess
 		for _, doubt := range warnings(&control) {
 			fmt.Print(printable("simtest: %s: warning: without any fault, %s\n", r.site.test, doubt))
@@ -58,10 +57,16 @@ func (r *runner) warnOfControl() {
 func (c Config) scaled(s timescale.Scale) Config {
 	world := s.Apply(sim.Config{Net: c.Net, Disk: c.Disk})
 	c.Net, c.Disk, c.Adapt = world.Net, world.Disk, false
-	c.Chaos = cmp.Or(c.Chaos, s.Chaos)
-	c.Quiet = cmp.Or(c.Quiet, s.Quiet, s.Chaos+10*s.Timeout)
-	const least = 2 * time.Millisecond // that the planner can generate
 	m := &c.Faults
+	if m.Patterns && c.Chaos == 0 {
+		m.Busy = cmp.Or(m.Busy, s.Busy())
+	}
+	c.Chaos = cmp.Or(c.Chaos, s.Chaos)
+	c.Quiet = cmp.Or(c.Quiet, cmp.Or(s.Quiet, s.Chaos+10*s.Timeout)+m.Long) // the timer that Long is to outlast may have to run out
+	if m.Patterns && m.Most == 0 {                                          // a Most of the user's is an assumption of the system
+		m.Long = cmp.Or(m.Long, s.Long)
+	}
+	const least = 2 * time.Millisecond // that the planner can generate
 	m.Most = cmp.Or(m.Most, max(least, m.Least, m.MinDowntime, 4*s.Timeout))
 	m.Delay = cmp.Or(m.Delay, max(least, s.Timeout))
 	m.Window = cmp.Or(m.Window, max(least, 2*s.Timeout))

@@ -51,7 +51,7 @@ func TestSeedsOfGuests(t *testing.T) {
 }
 
 func TestGuestsGetTheTimesOfALAN(t *testing.T) {
-	const want = "[{latency 300µs} {timeout 1s} {fault_phase 7s} {recovery_phase 1m10s}]"
+	const want = "[{latency 300µs} {timeout 1s} {fault_phase 7s} {recovery_phase 1m10s} {long_fault 1m0s}]"
 	cfg := Config{Adapt: true}
 	o := Try(cfg, 1, withGuest("a"))
 	if got := fmt.Sprint(o.Plan.Params); got != want {

@@ -16,18 +16,19 @@ import (
 //   - in guests, crashes that keep any of a write's sectors, or an append's size without its data;
 //   - paused and slow processes, and stalled disks;
 //   - in guests, goroutines that stall for up to 20ms before a lock, channel, file or socket operation, and SIGTERM;
-//   - such faults aimed at the moment of a sync or a timeout.
+//   - such faults aimed at the moment of a sync or a timeout;
+//   - paused clients, and faults that outlast the system's timers: with guests, up to a minute, or Faults.Long.
 //
 // Clocks are exact, unless you call [Config.WithClockFaults]. Disks keep what was synced, and clients
-// do not crash. Latencies and the lengths of faults follow the protocol's timeouts; see Config.Adapt.
+// do not crash, unless you call [Config.WithClientCrashes]. Latencies and the lengths of faults follow the protocol's timeouts; see Config.Adapt.
 // Set Judge, and run it:
 //
 //	cfg := simtest.Standard()
 //	cfg.Judge = simtest.Linearizable(spec.Register(0))
 //	simtest.Run(t, cfg, cluster)
 //
-// It has 3,000 seeds. A test with guests stops sooner, after about 40 seconds of CPU time, unless Seeds
-// is set to another number.
+// It has 3,000 seeds, but stops after about 40 seconds of CPU time, or halfway to go test's timeout, unless
+// Seeds is set to another number.
 //
 // Later versions may add faults and change the runs of seeds. Saved plans replay as before.
 func Standard() Config {
@@ -50,6 +51,7 @@ func Standard() Config {
 			Moments:      []faults.Moment{{Of: sim.Syncing}, {Of: sim.Synced}, {Of: sim.Timeout}},
 			Thorough:     true,
 			Scenes:       true,
+			Patterns:     true,
 		},
 	}
 }
@@ -72,10 +74,30 @@ func (c Config) Without(kinds ...faults.Kind) Config {
 		kinds = append(slices.Clip(kinds), "terminate")
 	}
 	c.Faults.Kinds = slices.DeleteFunc(slices.Clone(c.Faults.Kinds), func(k faults.Kind) bool { return slices.Contains(kinds, k) })
+	c.Faults.ClientKinds = slices.DeleteFunc(slices.Clone(c.Faults.ClientKinds), func(k faults.Kind) bool { return slices.Contains(kinds, k) })
 	return c
 }
 
-// Protect returns the Config with some servers that are never crashed or paused, such as a coordinator
+// WithClientCrashes returns the Config with clients that crash too. A client then starts from the beginning, and
+// its open operations stay unknown.
+func (c Config) WithClientCrashes() Config {
+	if !slices.Contains(c.Faults.ClientKinds, "crash") {
+		c.Faults.ClientKinds = append(slices.Clip(c.Faults.ClientKinds), "crash")
+	}
+	return c
+}
+
+// model is Faults with the pauses of clients that Standard has. They are not listed there, since a test that
+// replaces Faults.Kinds would have to remove them.
+func (c Config) model() faults.Model {
+	m := c.Faults
+	if c.standard && m.Patterns && m.Allows("pause") && !slices.Contains(m.ClientKinds, "pause") {
+		m.ClientKinds = append(slices.Clip(m.ClientKinds), "pause")
+	}
+	return m
+}
+
+// Protect returns the Config with some nodes that are never crashed or paused, such as a coordinator
 // that is not replicated. Their links can still fail.
 func (c Config) Protect(servers ...sim.NodeID) Config {
 	c.Faults.Protected = slices.Concat(c.Faults.Protected, servers)
@@ -97,10 +119,13 @@ func (c Config) WithClockFaults(driftPPM int64, offset time.Duration) Config {
 	return c
 }
 
-// checkProtected validates Faults.Protected for a world with the given number of servers.
-func (c Config) checkProtected(servers int) error {
+// checkProtected validates Faults.Protected for a world with the given numbers of nodes.
+func (c Config) checkProtected(servers, clients int) error {
 	for _, id := range c.Faults.Protected {
 		switch {
+		case id.IsClient() && id.Ordinal() > clients:
+			return fmt.Errorf("Config.Faults.Protected lists %v, but the test has %s", id, count(clients, "client"))
+		case id.IsClient():
 		case !id.IsServer() || id.Ordinal() > servers:
 			return fmt.Errorf("Config.Faults.Protected lists %v, but the test has %s, from n1", id, count(servers, "server"))
 		case c.Live != nil && !slices.Contains(c.Live.Exempt, id):

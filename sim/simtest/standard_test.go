@@ -97,6 +97,46 @@ func TestStandardAdaptsToTheTimeouts(t *testing.T) {
 	}
 }
 
+// The fault phase of ten seconds is over long before n2's timer is due.
+func TestFaultPhaseWaitsForLongFaults(t *testing.T) {
+	cfg := simtest.Standard()
+	cfg.Adapt, cfg.Faults = false, faults.Model{Kinds: []faults.Kind{"isolate"}, Most: time.Second, Scenes: true, Patterns: true}
+	build := standbys(time.Minute)
+	for long, want := range map[time.Duration]bool{0: false, 3 * time.Minute: true} {
+		cfg.Faults.Long = long
+		found := false
+		for seed := uint64(1); seed <= 200 && !found; seed++ {
+			o := simtest.Try(cfg, seed, build)
+			if found = o.Failed(); found {
+				again, err := simtest.Replay(cfg, o.Plan, build)
+				if err != nil || again.Hash() != o.Hash() || o.Result.OutsideModel != nil {
+					t.Errorf("seed %d does not replay within the model: %v, %v", seed, err, o.Result.OutsideModel)
+				}
+			}
+		}
+		if found != want {
+			t.Errorf("with Faults.Long of %v: a fault outlasts a timer of a minute: %t, want %t", long, found, want)
+		}
+	}
+}
+
+func TestStandardPausesClients(t *testing.T) {
+	crashing := simtest.Standard().WithClientCrashes()
+	replaced := simtest.Standard()
+	replaced.Faults.Kinds = []faults.Kind{"crash"}
+	for name, c := range map[string]struct {
+		cfg  simtest.Config
+		want bool
+	}{
+		"by default": {simtest.Standard(), true}, "without pauses": {simtest.Standard().Without("pause"), false}, "protected": {crashing.Protect(sim.Client(1)), false},
+		"with crashes only": {crashing.Without("pause"), true}, "with neither": {crashing.Without("pause", "crash"), false}, "with other kinds": {replaced, false},
+	} {
+		if got := slices.Contains(kindsIn(c.cfg), "stop c1"); got != c.want {
+			t.Errorf("%s: a client is stopped: %t, want %t", name, got, c.want)
+		}
+	}
+}
+
 // A saved plan must not move to another network when the protocol's timeouts change.
 func TestStandardPlanKeepsItsTimeScale(t *testing.T) {
 	first := simtest.Try(simtest.Standard(), 3, standbys(time.Second))
@@ -108,7 +148,7 @@ func TestStandardPlanKeepsItsTimeScale(t *testing.T) {
 	if err != nil || !slices.Equal(changed.Plan.Params, first.Plan.Params) {
 		t.Errorf("got %v and %v, want %v", changed, err, first.Plan.Params)
 	}
-	for value, want := range map[faults.Param]string{{Name: "nodes", Value: "3"}: "only latency, timeout and fault_phase", {Name: "latency", Value: "-1s"}: "must be a duration"} {
+	for value, want := range map[faults.Param]string{{Name: "nodes", Value: "3"}: "only latency, timeout, fault_phase", {Name: "latency", Value: "-1s"}: "must be a duration"} {
 		plan := faults.Plan{Version: faults.Version, Params: []faults.Param{value}}
 		if _, err := simtest.Replay(simtest.Standard(), plan, standbys(time.Second)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v: got %v, want %q", value, err, want)

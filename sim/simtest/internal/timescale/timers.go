@@ -60,5 +60,5 @@ func (t *timers) timeouts() (short, long time.Duration, ok bool) {
 		return 0, 0, false
 	}
 	short = slices.Min(shorts)
-	return short, min(max(short, slices.Max(longs)), 30*short), true // a far longer one is for housekeeping
+	return short, max(short, slices.Max(longs)), true
 }

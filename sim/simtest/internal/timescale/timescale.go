@@ -20,6 +20,7 @@ type Scale struct {
 	Timeout time.Duration // the longest that the protocol waits before it reacts to a fault
 	Chaos   time.Duration // the length of the fault phase
 	Quiet   time.Duration // that of the recovery phase; only guests have one of their own
+	Long    time.Duration // a fault that is to outlast all timers lasts for up to this long; 0: a few timeouts do
 }
 
 // Default is the scale of a protocol that shows no timers.
@@ -38,7 +39,7 @@ type field struct {
 }
 
 func (s *Scale) fields() []field {
-	return []field{{"latency", &s.Latency}, {"timeout", &s.Timeout}, {"fault_phase", &s.Chaos}, {"recovery_phase", &s.Quiet}}
+	return []field{{"latency", &s.Latency}, {"timeout", &s.Timeout}, {"fault_phase", &s.Chaos}, {"recovery_phase", &s.Quiet}, {"long_fault", &s.Long}}
 }
 
 // Params is the scale as the parameters of a plan.
@@ -65,7 +66,7 @@ func Of(params []faults.Param, measure func() Scale) (Scale, error) {
 	for _, p := range params {
 		i := slices.IndexFunc(fields, func(f field) bool { return f.name == p.Name })
 		if i < 0 {
-			return s, fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout and fault_phase", p.Name)
+			return s, fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout, fault_phase, recovery_phase and long_fault", p.Name)
 		}
 		d, err := time.ParseDuration(p.Value)
 		if err != nil || d < shortest || d > longest {
@@ -75,16 +76,16 @@ func Of(params []faults.Param, measure func() Scale) (Scale, error) {
 	}
 	if s.Latency == 0 || s.Timeout == 0 || s.Chaos == 0 {
 		m := measure()
-		s = Scale{cmp.Or(s.Latency, m.Latency), cmp.Or(s.Timeout, m.Timeout), cmp.Or(s.Chaos, m.Chaos), cmp.Or(s.Quiet, m.Quiet)}
+		s = Scale{cmp.Or(s.Latency, m.Latency), cmp.Or(s.Timeout, m.Timeout), cmp.Or(s.Chaos, m.Chaos), cmp.Or(s.Quiet, m.Quiet), cmp.Or(s.Long, m.Long)}
 	}
 	return s, nil
 }
 
 // Measure runs the world that build makes twice, with seed 1 and without faults: once to see its timers,
 // and once on the network that suits them, to see how long the clients are busy. The configuration's own
-// latencies are used where it has any. Failures of these runs are left to the runs of the test. With guests it
-// also returns what their run has exercised.
-func Measure(world sim.Config, build func(w *sim.World), hang time.Duration) (_ Scale, control *run.Coverage) {
+// latencies are used where it has any. Failures of these runs are left to the runs of the test. It
+// also returns what else the second run has shown.
+func Measure(world sim.Config, build func(w *sim.World), hang time.Duration) (_ Scale, control Control) {
 	var seen timers
 	first := run.System{World: Scale{Latency: 20 * time.Microsecond}.Apply(world), MinChaos: time.Minute, Chaos: time.Hour, Build: func(s *run.Setup) {
 		build(s.World)
@@ -97,20 +98,31 @@ func Measure(world sim.Config, build func(w *sim.World), hang time.Duration) (_ 
 	case err == errGuests || err == nil && r.GuestWork > 0:
 		return measureGuests(world, build, hang)
 	case err != nil:
-		return Default, nil
+		return Default, control
 	}
 	s := Default
 	if short, long, ok := seen.timeouts(); ok {
-		s.Latency, s.Timeout = rounded(short/100), rounded(long)
+		s.Latency, s.Timeout = rounded(short/100), rounded(min(long, 30*short)) // a far longer one is for housekeeping
+		if long > 2*s.Timeout {
+			s.Long = rounded(min(2*long, 40*s.Timeout))
+		}
 	}
 	busy := 40 * s.Timeout // if the clients never finish
-	second := run.System{World: s.Apply(world), Chaos: busy, Build: func(s *run.Setup) { build(s.World) }}
+	second := run.System{World: s.Apply(world), Chaos: busy, Build: func(s *run.Setup) { build(s.World); watch(s.World) }}
 	if r, err := second.Run(noFaults(), run.Options{MaxRecords: 1_000_000, Hang: hang}); err == nil && len(r.Phases) > 0 {
-		busy = time.Duration(r.Phases[0].To)
+		busy, control = time.Duration(r.Phases[0].To), controlOf(r)
 	}
-	s.Chaos = rounded(min(3*busy, 40*s.Timeout) + 8*s.Timeout)
-	return s, nil
+	s.Chaos = s.faultPhase(busy)
+	return s, control
 }
+
+// faultPhase suits clients that are busy for so long without faults.
+func (s Scale) faultPhase(busy time.Duration) time.Duration {
+	return rounded(min(3*busy, 40*s.Timeout) + 8*s.Timeout)
+}
+
+// Busy is about how long the clients work under a few faults. It follows from the fault phase, so plans need not store it.
+func (s Scale) Busy() time.Duration { return max(s.Chaos-8*s.Timeout, 0)/3 + s.Timeout }
 
 // Apply gives a world the scale's latencies, where it has none of its own.
 func (s Scale) Apply(world sim.Config) sim.Config {

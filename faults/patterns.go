@@ -1,0 +1,246 @@
+package faults
+
+import (
+	"slices"
+	"time"
+
+	"distsim/sim"
+)
+
+// A pattern is a few faults that belong together, such as a restart with the clock set back. A run repeats one or two
+// patterns, each time right after a step of a node, so they fall where there is work. The scenes planner plays them:
+// a scene is one repetition, and its faults last for a time instead of a number of steps.
+type pattern struct {
+	weight   int
+	follows  cue
+	possible func(m Model, w *sim.World) bool
+	play     func(s *scenes, node sim.NodeID)
+}
+
+// A cue is the kind of step that a pattern follows.
+type cue int
+
+const (
+	serverStep cue = iota
+	serverSync     // mostly one that syncs, if the server has any
+	clientStep     // mostly one that receives a reply
+)
+
+var patterns = []pattern{
+	{12, serverSync, func(m Model, _ *sim.World) bool { return m.mayStop("crash") }, (*scenes).restartAtStep},
+	{3, serverStep, func(m Model, w *sim.World) bool { return m.Allows("straggler") && !w.Net().FIFO }, (*scenes).delayMessage},
+	{5, clientStep, func(m Model, _ *sim.World) bool { return m.Clients > 0 && len(m.clientStoppers()) > 0 }, (*scenes).stopClient},
+	{3, serverStep, func(m Model, _ *sim.World) bool { return len(m.outages()) > 0 }, (*scenes).outage},
+	{8, serverStep, func(m Model, _ *sim.World) bool { return m.Allows("clock_offset") && m.Offset > 0 }, (*scenes).offsetClock},
+	{4, serverStep, func(m Model, _ *sim.World) bool { return m.Allows("clock_drift") && m.DriftPPM > 0 && m.Servers > 1 }, (*scenes).driftApart},
+}
+
+// drawPatterns chooses the patterns of a run, by their weights; nil if the model allows none.
+func drawPatterns(m Model, w *sim.World, r *stream) (chosen []*pattern) {
+	var urn []*pattern
+	for i := range patterns {
+		if p := &patterns[i]; p.possible(m, w) {
+			urn = append(urn, slices.Repeat([]*pattern{p}, p.weight)...)
+		}
+	}
+	for n := oneOf(r, 1, 2, 2); n > 0 && len(urn) > 0; n-- {
+		chosen = append(chosen, oneOf(r, urn...))
+	}
+	return chosen
+}
+
+func (m Model) mayStop(k Kind) bool { return m.Allows(k) && m.MaxDown > 0 }
+
+// clientStoppers are the kinds by which the model lets a client be stopped.
+func (m Model) clientStoppers() []Kind {
+	return slices.DeleteFunc([]Kind{"pause", "crash"}, func(k Kind) bool { return !m.aimsAtClients(k) })
+}
+
+// outages are the situations that the model allows, and that a server outlives.
+func (m Model) outages() []situation {
+	return slices.DeleteFunc(slices.Clone(situations), func(x situation) bool { return !x.possible(m) || x.kind == "terminate" })
+}
+
+// playPattern plans scene n, unless the pattern's previous faults have yet to heal. A long fault does not hold up the run's other pattern.
+func (s *scenes) playPattern(n int) {
+	p, node := s.steps.pattern, s.steps.cue
+	if s.w.Now() < s.healed[p] {
+		return
+	}
+	if s.rand.seek(n, "pattern"); node == 0 { // the nodes are idle
+		if node = sim.Server(1 + s.rand.below(s.model.Servers)); p.follows == clientStep {
+			node = sim.Client(1 + s.rand.below(s.model.Clients))
+		}
+	}
+	p.play(s, node)
+	if !s.rand.chance(s.overlap) {
+		for _, a := range s.todo {
+			s.healed[p] = max(s.healed[p], s.w.Now()+sim.Time(a.timed.For))
+		}
+	}
+}
+
+// then plans a fault with a length of its own, a while after the previous action.
+func (s *scenes) then(wait time.Duration, e Entry) {
+	s.todo = append(s.todo, action{wait: sim.Time(wait), timed: &e})
+}
+
+// beginTimed injects a fault that ends by itself, unless the model forbids it now.
+func (s *scenes) beginTimed(e Entry) {
+	e.At = s.w.Now()
+	if e.Check() == nil && e.Fault.Blocked(&s.in.stage) == nil && s.model.within(append(slices.Clip(s.in.entries), e), e) == nil && s.affords(e.Fault) {
+		s.in.arrange(s.in.add(e))
+	}
+}
+
+// timeout is the unit of lengths: the model's longest fault is to outlast a few of the system's timeouts.
+func (s *scenes) timeout() time.Duration {
+	_, most := s.model.lengths()
+	return most / 4
+}
+
+// length draws a length with each octave about as likely as any other, in steps that read well.
+func (s *scenes) length(least, most time.Duration) time.Duration {
+	least = max(least, time.Duration(tick))
+	d := time.Duration(s.rand.spread(int64(least), int64(max(least, most))))
+	step := time.Duration(tick)
+	for step*1000 <= d {
+		step *= 10
+	}
+	return max(d.Truncate(step), least)
+}
+
+// outlasting draws a length above the system's timeouts, and in some runs one of up to Model.Long.
+func (s *scenes) outlasting() time.Duration {
+	if most := 4 * s.timeout(); s.model.Long > most && s.rand.chance(s.long) {
+		return s.length(oneOf(&s.rand, most, max(most, s.model.Long/2)), s.model.Long)
+	}
+	return s.length(3*s.timeout()/2, 8*s.timeout())
+}
+
+// restartEntry is a crash of some servers, mostly a short one that loses all unsynced writes.
+func (s *scenes) restartEntry(ids ...sim.NodeID) Entry {
+	f := s.crash(ids...).(Crash)
+	if s.rand.chance(50) && slices.Contains(s.model.crashModels(), sim.LoseAll) {
+		f.Model = sim.LoseAll
+	}
+	down := s.length(s.timeout()/1000, s.timeout()/10)
+	if s.rand.chance(s.slowRestart) {
+		down = s.length(s.timeout()/10, 4*s.timeout())
+	}
+	return Entry{Fault: f, For: max(down, s.model.MinDowntime)}
+}
+
+// A timing is when a server restarts, relative to its step.
+type timing int
+
+const (
+	atOnce     timing = iota // during the step's sync, if it has one
+	syncEnds                 // when its next sync is durable, before any reply
+	soon                     // after its reply has arrived
+	afterStall               // at the end of a stall of its disk
+)
+
+var allTimings = []timing{atOnce, syncEnds, syncEnds, soon, afterStall}
+
+// restartAtStep restarts a server at one of the run's timings. In some runs all servers lose power together.
+func (s *scenes) restartAtStep(node sim.NodeID) {
+	victims := []sim.NodeID{node}
+	if s.rand.chance(s.blackout) {
+		victims = s.w.Servers()
+	}
+	e, latency := s.restartEntry(victims...), s.w.Net().Latency.Usual()
+	switch when := oneOf(&s.rand, s.timings...); {
+	case when == syncEnds && len(victims) == 1:
+		e.Moment.Of = sim.Synced
+		s.then(0, e)
+	case when == soon:
+		s.then(s.length(latency, 50*latency), e)
+	case when == afterStall && s.model.Allows("disk_stall"):
+		stall := s.length(s.timeout()/4, 2*s.timeout())
+		s.then(0, Entry{Fault: DiskStall{Storage{Target: On(victims...)}}, For: stall + e.For/2 + 2*time.Duration(tick)})
+		s.then(stall, e)
+	default:
+		s.then(0, e)
+	}
+}
+
+// delayMessage holds back one message to or from a server while all others pass. TCP resends a segment that is
+// late, so it may hold the next few.
+func (s *scenes) delayMessage(node sim.NodeID) {
+	f := Straggler{Type: s.steps.messageType(), To: []sim.NodeID{node}}
+	if s.rand.chance(50) {
+		f.From, f.To = f.To, nil
+	}
+	if s.steps.guests() {
+		f.Count = oneOf[int64](&s.rand, 0, 0, 3, 6, 7)
+	}
+	s.then(0, Entry{Fault: f, For: s.length(s.timeout()/10, 4*s.timeout())})
+}
+
+// stopClient pauses or crashes a client right after it has sent a request or received a reply.
+func (s *scenes) stopClient(client sim.NodeID) {
+	if oneOf(&s.rand, s.model.clientStoppers()...) == "crash" {
+		s.then(0, Entry{Fault: Crash{Target: On(client), Model: s.model.crashModels()[0]}, For: s.length(s.timeout()/100, 4*s.timeout())})
+		return
+	}
+	s.then(0, Entry{Fault: Pause{Target: On(client)}, For: s.bounded(s.outlasting())})
+}
+
+// bounded cuts a length down to what the model allows.
+func (s *scenes) bounded(d time.Duration) time.Duration {
+	return min(d, max(4*s.timeout(), s.model.Long))
+}
+
+// outage puts a server out of reach for longer than the system's timers run.
+func (s *scenes) outage(node sim.NodeID) {
+	s.cutOff(oneOf(&s.rand, s.model.outages()...), node, s.bounded(s.outlasting()))
+}
+
+func (s *scenes) cutOff(x situation, node sim.NodeID, length time.Duration) {
+	victims := []sim.NodeID{node}
+	s.then(0, Entry{Fault: x.fault(s, victims, without(s.w.Servers(), victims)), For: length})
+}
+
+// offsetClock sets a server's wall clock back, or less often ahead, and then restarts it or cuts it off.
+func (s *scenes) offsetClock(node sim.NodeID) {
+	by, outages := s.model.Offset*oneOf[time.Duration](&s.rand, -1, -1, -1, 1), s.model.outages()
+	if s.model.mayStop("crash") && s.rand.chance(70) {
+		restart := s.restartEntry(node)
+		length := s.bounded(restart.For + s.length(s.timeout()/4, s.timeout()))
+		s.then(0, Entry{Fault: ClockOffset{On(node), by}, For: length})
+		s.then(0, restart)
+		return
+	}
+	length := s.length(s.timeout(), 4*s.timeout())
+	if s.then(0, Entry{Fault: ClockOffset{On(node), by}, For: length}); len(outages) > 0 && s.rand.chance(70) {
+		s.cutOff(oneOf(&s.rand, outages...), node, length)
+	}
+}
+
+// driftApart has a server's clock run slow and all others fast, or less often the reverse, while it is cut off. A lease
+// then lasts longer for its holder than for its grantor.
+func (s *scenes) driftApart(node sim.NodeID) {
+	if s.rand.chance(s.leader) {
+		node = s.victim()
+	}
+	ppm := s.model.DriftPPM * oneOf[int64](&s.rand, 1, 1, 1, -1)
+	length := s.length(s.timeout(), 4*s.timeout())
+	s.then(0, Entry{Fault: ClockDrift{On(node), max(-ppm, -million)}, For: length})
+	s.then(0, Entry{Fault: ClockDrift{On(without(s.w.Servers(), []sim.NodeID{node})...), max(ppm, -million)}, For: length})
+	if outages := s.model.outages(); len(outages) > 0 {
+		s.cutOff(oneOf(&s.rand, outages...), node, length)
+	}
+}
+
+// LongFaultsEnd is when the last of the injected faults heals that last longer than the model's Most, as its Long
+// allows; 0 if there is none. The fault phase waits for it.
+func (in *Installed) LongFaultsEnd(m Model) (end sim.Time) {
+	_, most := m.lengths()
+	for i, e := range in.entries {
+		if in.struck[i] && e.For > most && e.For <= m.Long {
+			end = max(end, in.took[i]+sim.Time(e.For))
+		}
+	}
+	return end
+}

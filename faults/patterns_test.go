@@ -1,0 +1,124 @@
+package faults_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"distsim/faults"
+	"distsim/sim"
+)
+
+func patternsModel() faults.Model {
+	return faults.Model{
+		Kinds:       []faults.Kind{"crash", "pause", "isolate", "straggler", "disk_stall", "clock_offset", "clock_drift"},
+		ClientKinds: []faults.Kind{"pause"}, MaxDown: 3, Most: 40 * time.Millisecond, Long: 400 * time.Millisecond,
+		Offset: time.Second, DriftPPM: 1000, Scenes: true, Patterns: true,
+	}
+}
+
+// follows reports whether a fault of one kind is followed at once by one of another, or for a stall, before it ends.
+func follows(plan []faults.Entry, first, second faults.Kind) bool {
+	for i, a := range plan[:max(len(plan)-1, 0)] {
+		b, soon := plan[i+1], 10*sim.Time(time.Microsecond)
+		if first == "disk_stall" {
+			soon = sim.Time(a.For)
+		}
+		if a.Fault.Kind() == first && b.Fault.Kind() == second && b.At-a.At < soon {
+			return true
+		}
+	}
+	return false
+}
+
+func TestSeedsPlayEveryPattern(t *testing.T) {
+	has := func(is func(faults.Entry) bool) func([]faults.Entry) bool {
+		return func(plan []faults.Entry) bool { return slices.ContainsFunc(plan, is) }
+	}
+	signs := map[string]func(plan []faults.Entry) bool{
+		"a restart when a sync ends": has(func(e faults.Entry) bool { return e.Fault.Kind() == "crash" && e.Moment.Of == sim.Synced }),
+		"a restart in a disk stall":  func(plan []faults.Entry) bool { return follows(plan, "disk_stall", "crash") },
+		"a restart on another clock": func(plan []faults.Entry) bool { return follows(plan, "clock_offset", "crash") },
+		"drift during a partition":   func(plan []faults.Entry) bool { return follows(plan, "clock_drift", "isolate") },
+		"a long outage":              has(func(e faults.Entry) bool { return e.Fault.Kind() == "isolate" && e.For > 200*time.Millisecond }),
+		"a long pause of a client": has(func(e faults.Entry) bool {
+			f, _ := e.Fault.(faults.Pause)
+			return e.For > 200*time.Millisecond && f.Target.Known() != nil && f.Target.Known()[0].IsClient()
+		}),
+		"a message late by a timeout": has(func(e faults.Entry) bool {
+			f, _ := e.Fault.(faults.Straggler)
+			return f.Type != "" && e.For > 35*time.Millisecond
+		}),
+	}
+	seen := map[string]int{}
+	for seed := range uint64(400) {
+		plan, _ := generated(t, patternsModel(), 3, seed)
+		for name, in := range signs {
+			if in(plan) {
+				seen[name]++
+			}
+		}
+	}
+	for name := range signs {
+		if seen[name] == 0 {
+			t.Errorf("no seed has %s", name)
+		}
+	}
+}
+
+// hoarder has a file of some size, and takes a step every millisecond.
+type hoarder struct{ bytes int }
+
+func (h hoarder) Step(env *sim.Env, _ sim.NodeID, _ sim.Message) {
+	if f := env.File("log"); !f.Exists() {
+		f.Append(make([]byte, h.bytes))
+		f.Sync()
+		env.SyncDir()
+	}
+	env.Arm(hello{}, time.Millisecond)
+	env.Send(n(3-env.ID().Ordinal()), hello{})
+}
+
+func TestLargeLogsLimitTheCrashes(t *testing.T) {
+	crashes := func(bytes int) (n int) {
+		for seed := range uint64(20) {
+			w := sim.New(sim.Config{Seed: seed, Net: sim.NetConfig{Latency: sim.Fixed(time.Hour)}})
+			w.AddServer(func() sim.Node { return hoarder{bytes} })
+			w.AddServer(func() sim.Node { return hoarder{bytes} })
+			in, err := faults.Generate(faults.Model{Kinds: []faults.Kind{"crash"}, MaxDown: 1, Most: 20 * time.Millisecond, Scenes: true, Patterns: true}, w, time.Duration(scenesPhase))
+			if err != nil {
+				t.Fatal(err)
+			}
+			finish(w, in)
+			n += int(w.Incarnation(sim.Server(1))+w.Incarnation(sim.Server(2))) - 2
+		}
+		return n
+	}
+	if small, large := crashes(1), crashes(1<<20); large < 20 || 2*large > small {
+		t.Errorf("20 seeds have %d crashes with a tiny log and %d with one of 1 MB; want at least 20, and less than half as many", small, large)
+	}
+}
+
+func TestTimedFaultsFallWhereClientsAreBusy(t *testing.T) {
+	early := 0
+	for seed := range uint64(40) {
+		plan, _ := generated(t, faults.Model{Kinds: []faults.Kind{"isolate", "pause", "crash"}, MaxDown: 1, Busy: 50 * time.Millisecond}, 3, seed)
+		if !slices.ContainsFunc(plan, func(e faults.Entry) bool { return e.At > 50*ms }) {
+			early++
+		}
+	}
+	if early < 25 || early == 40 {
+		t.Errorf("%d of 40 seeds have all their faults in the first tenth of the phase, want most but not all", early)
+	}
+}
+
+func TestProtectedClientLeavesSymbolsOfServersAlone(t *testing.T) {
+	m := faults.Model{Kinds: []faults.Kind{"crash"}, MaxDown: 1, Servers: 3, Clients: 1, Protected: []sim.NodeID{sim.Client(1)}}
+	crash := []faults.Entry{{Fault: faults.Crash{Target: faults.Target{Who: faults.Leader}}, For: time.Millisecond}}
+	if err := m.Check(crash); err != nil {
+		t.Errorf("with a protected client: %v", err)
+	}
+	if m.Protected = []sim.NodeID{n(1)}; m.Check(crash) == nil {
+		t.Error("the leader may crash, although it may be a protected server")
+	}
+}

@@ -1,0 +1,76 @@
+package timescale
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+	"time"
+
+	"distsim/faults"
+	"distsim/internal/guests"
+	"distsim/sim"
+	"distsim/sim/history"
+	"distsim/sim/history/ops"
+	"distsim/sim/run"
+)
+
+// Control is what the run without faults has shown.
+type Control struct {
+	Coverage *run.Coverage // only of guests
+
+	// The first server that does each of these, by name; "": none.
+	ReadsWall, ReadsElapsed, Syncs string
+
+	TakesLocks bool // some client does
+
+	// FollowsWall runs guests again with their wall clocks off, and reports whether the history changes. It is nil
+	// without guests. Go's time.Now reads both clocks, so a reading alone says nothing there.
+	FollowsWall func() bool
+}
+
+// watch makes a world count what its nodes do with their clocks.
+func watch(w *sim.World) {
+	for _, id := range slices.Concat(w.Servers(), w.Clients()) {
+		w.Activity(id)
+	}
+}
+
+// controlOf reads a run whose world was watched.
+func controlOf(r *run.Result) (c Control) {
+	w := r.World
+	first := func(does func(id sim.NodeID) bool) string {
+		if i := slices.IndexFunc(r.Servers, does); i >= 0 {
+			return cmp.Or(r.Trace.NodeNames[r.Servers[i]], r.Servers[i].String())
+		}
+		return ""
+	}
+	handler := func(id sim.NodeID) bool { return guests.Find(w, uint32(id)) == nil }
+	recent := r.Trace.Last(1 << 14)
+	c.ReadsWall = first(func(id sim.NodeID) bool { return handler(id) && w.Activity(id).WallReads > 0 })
+	c.ReadsElapsed = first(func(id sim.NodeID) bool { return handler(id) && w.Activity(id).ClockReads > 0 })
+	c.Syncs = first(func(id sim.NodeID) bool {
+		return slices.ContainsFunc(recent, func(x sim.Record) bool { return x.Kind == sim.KindSync && x.Node == id })
+	})
+	c.TakesLocks = slices.ContainsFunc(r.Operations, func(op history.Op) bool { _, is := op.Input.(ops.Lock); return is })
+	return c
+}
+
+// followsWall reports whether the history of a run changes if the servers boot with their wall clocks ahead by different
+// amounts, and are set back halfway.
+func followsWall(system *run.System, control *run.Result, opt run.Options) bool {
+	plan := noFaults()
+	for i, id := range control.Servers {
+		plan.Faults = append(plan.Faults, faults.Entry{Fault: faults.ClockStep{Target: faults.On(id), By: -time.Duration(i+1) * time.Minute}, At: control.End / 2})
+	}
+	skewed := *system
+	skewed.Build = func(s *run.Setup) {
+		system.Build(s)
+		for i, id := range s.World.Servers() {
+			s.World.StepWall(id, time.Duration(i+1)*time.Minute)
+		}
+	}
+	r, err := skewed.Run(plan, opt)
+	return err == nil && !r.Limited && !slices.EqualFunc(r.Operations, control.Operations, func(a, b history.Op) bool {
+		return a.ID == b.ID && a.Outcome == b.Outcome && reflect.DeepEqual(a.Output, b.Output)
+	})
+}
