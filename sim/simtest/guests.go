@@ -12,12 +12,9 @@ import (
 	"distsim/sim/run"
 )
 
-// A run with guests costs a hundred times more than one without, so such a test has other defaults. Like
-// SIM_SHRINK, they are counted in work and not by a clock.
-const (
-	guestSweep  = 40 * time.Second // for the seeds of Standard
-	guestShrink = 20 * time.Second // for shrinking; explaining and certifying get a third of that each
-)
+// guestShrink is the default for shrinking a run with guests, which costs a hundred times more than one without.
+// Explaining and certifying get a third of that each. Like SIM_SHRINK, it is counted in work and not by a clock.
+const guestShrink = 20 * time.Second
 
 // work is how many records a processor simulates in a time.
 func work(d time.Duration) uint64 { return uint64(d.Seconds() * recordsPerSecond) }
@@ -25,21 +22,6 @@ func work(d time.Duration) uint64 { return uint64(d.Seconds() * recordsPerSecond
 // duration is the inverse of work.
 func duration(records uint64) time.Duration {
 	return time.Duration(records) * (time.Second / recordsPerSecond)
-}
-
-// guestsSpent reports whether the seeds so far have used up the work that a sweep of guests gets if nobody has
-// chosen its length. If so they count as all seeds of the test, for the required coverage.
-func (r *runner) guestsSpent(o order) bool {
-	if !r.cfg.standard || r.cfg.Seeds != standardSeeds || o.chosen || o.keepOn > 0 || r.seen.guestWork < work(guestSweep) {
-		return false
-	}
-	for i := range r.seen.coverage.Demands {
-		if d := &r.seen.coverage.Demands[i]; d.Enough == standardSeeds {
-			d.Enough = d.Runs
-		}
-	}
-	r.seen.capped = true
-	return true
 }
 
 // budgets are the work for shrinking a failed run, and that for each later step. With guests that takes

@@ -30,7 +30,7 @@ type sightings struct {
 	simulated time.Duration
 
 	guestWork uint64 // of all runs together
-	capped    bool   // that has ended the sweep
+	stoppedBy string // what has ended the sweep before its last seed
 
 	stopped map[sim.NodeID]int // in how many runs the liveness check stopped each server
 }

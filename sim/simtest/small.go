@@ -116,7 +116,7 @@ func apart(f func()) {
 func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Duration) *small {
 	shrink, later := r.budgets(t, o.Result, budget)
 	failedBefore, limit, guests := t.Failed(), slowest*max(budget, duration(shrink), duration(later)), o.Result.GuestWork > 0
-	late, tooLong := deadline(limit, guests), fmt.Sprintf("the time limit of %v was reached", limit)
+	late, tooLong := deadline(t, limit, guests), fmt.Sprintf("the time limit of %v was reached", min(limit, timeoutShare(t).Round(time.Second)))
 	search := reduce.Options{Budget: shrink, Width: 1, Stop: func() bool { return t.Failed() != failedBefore || late() }}
 	if r.cfg.Parallel {
 		search.Width = runtime.GOMAXPROCS(0)
@@ -132,7 +132,7 @@ func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Durati
 			plan, out.shrunk, out.params = f.Search.Plan, true, shrunk.Changed(o.Plan, f.Search.Plan).String()
 		}
 	}
-	late = deadline(limit, guests) // a slow search must not cost the explanation too
+	late = deadline(t, limit, guests) // a slow search must not cost the explanation too
 	f, err := triage.Analyze(subject, plan, triage.Options{Property: property, Search: reduce.Options{Stop: late},
 		Explain: true, ExplainBudget: later, Certify: out.shrunk})
 	if err != nil {
@@ -159,12 +159,12 @@ func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Durati
 
 // deadline reports when so much time has passed. On a busy machine it waits until the process has had that much
 // CPU time, for up to ten times as long, so that the load seldom changes a result. It cannot for guests, which are
-// other processes.
-func deadline(limit time.Duration, guests bool) (passed func() bool) {
-	start, cpu := time.Now(), bench.CPUTime()
+// other processes. In any case it ends in time for go test's timeout.
+func deadline(t testing.TB, limit time.Duration, guests bool) (passed func() bool) {
+	start, cpu, most := time.Now(), bench.CPUTime(), timeoutShare(t)
 	return func() bool {
 		wall := time.Since(start)
-		return wall > limit && (guests || wall/10 > limit || time.Duration(bench.CPUTime()-cpu) > limit)
+		return wall > most || wall > limit && (guests || wall/10 > limit || time.Duration(bench.CPUTime()-cpu) > limit)
 	}
 }
 

@@ -1,0 +1,116 @@
+package simtest
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"distsim/faults"
+	"distsim/sim"
+	"distsim/sim/run"
+)
+
+var midnight = time.Unix(0, sim.WallEpoch)
+
+// ticking is a meter on which each reading takes so much wall time and CPU time.
+func ticking(wall, cpu time.Duration) meter {
+	var n time.Duration
+	return func() (time.Time, time.Duration) {
+		n++
+		return midnight.Add(n * wall), n * cpu
+	}
+}
+
+func TestBudgetEndsASweep(t *testing.T) {
+	const s = time.Second
+	seeds := func(n int) Config { c := Standard(); c.Seeds = n; return c }
+	for name, c := range map[string]struct {
+		cfg                Config
+		order              order
+		wall, cpu, timeout time.Duration
+		batches            int
+		why                ending
+	}{
+		"default":                   {Standard(), order{}, s, s, 0, 40, budgetSpent},
+		"on a busy machine":         {Standard(), order{}, 4 * s, s, 0, 40, budgetSpent},
+		"beside other tests":        {Standard(), order{}, s, 4 * s, 0, 40, budgetSpent},
+		"halfway to the timeout":    {Standard(), order{}, s, s, 21 * s, 9, deadlineNear},
+		"Config.Seeds":              {seeds(5000), order{}, s, s, 0, 1000, goesOn},
+		"SIM_SEEDS":                 {Standard(), order{chosen: true}, s, s, 0, 1000, goesOn},
+		"SIM_SEEDS and a timeout":   {Standard(), order{chosen: true}, s, s, 101 * s, 94, deadlineNear},
+		"SIM_TIME":                  {Standard(), order{keepOn: 90 * s}, s, s, 0, 89, timeIsUp},
+		"a model of the test's own": {Config{Seeds: standardSeeds}, order{}, s, s, 0, 1000, goesOn},
+	} {
+		r := &runner{cfg: c.cfg, meter: ticking(c.wall, c.cpu)}
+		var deadline time.Time
+		if c.timeout > 0 {
+			deadline = midnight.Add(c.timeout)
+		}
+		b, batches, why := r.newBudget(c.order, midnight, deadline), 0, goesOn
+		for ; why == goesOn && batches < 1000; batches++ {
+			why = b.after(0)
+		}
+		if batches != c.batches || why != c.why {
+			t.Errorf("%s: ended after %d batches with reason %d, want %d and %d", name, batches, why, c.batches, c.why)
+		}
+	}
+}
+
+func TestLongSweepShowsProgress(t *testing.T) {
+	b := (&runner{meter: ticking(10*time.Second, 0)}).newBudget(order{}, midnight, time.Time{})
+	for i, want := range []string{"", "simtest: TestX: no violations in seeds 1-7 so far (20s)\n", ""} {
+		if b.after(0); b.progress("TestX", 1, 7) != want {
+			t.Errorf("after batch %d: want the line %q", i+1, want)
+		}
+	}
+}
+
+func TestBudgetChangesNoRun(t *testing.T) {
+	hashes := func(cpu time.Duration) (all []uint64) {
+		cfg := Standard()
+		cfg.Repeat, cfg.AllowNoSuccess, cfg.Check = -1, true, func(w *sim.World) error { all = append(all, w.Hash()); return nil }
+		build := mailing(mailer{copies: 1}, time.Second)
+		r := newRunner(t, cfg, func(_ testing.TB, w *sim.World) { build(w) })
+		r.meter = ticking(cpu, cpu)
+		r.sweep(t, order{from: 1, to: standardSeeds})
+		contains(t, r.seen.stoppedBy, "the default budget of 40s")
+		return all
+	}
+	few, more := hashes(10*time.Second), hashes(5*time.Second)
+	if len(few) != 4 || len(more) != 8 || [4]uint64(few) != [4]uint64(more[:4]) {
+		t.Errorf("got the hashes %x and %x, want 4 and 8 with the same beginning", few, more)
+	}
+}
+
+// dependent is a server that does one thing at its boot.
+type dependent func(*sim.Env)
+
+func (d dependent) Step(env *sim.Env, _ sim.NodeID, _ sim.Message) { d(env) }
+
+func TestPassNamesTheFaultsThatWereOff(t *testing.T) {
+	wall, elapsed := func(e *sim.Env) { e.Now() }, func(e *sim.Env) { e.Elapsed() }
+	disk := func(e *sim.Env) { e.File("log").Append([]byte("x")); e.File("log").Sync() }
+	failing := Standard()
+	failing.Faults.Kinds = append(failing.Faults.Kinds, "disk_full")
+	for _, c := range []struct {
+		cfg  Config
+		does dependent
+		want string
+	}{
+		{Standard(), func(*sim.Env) {}, ""},
+		{Standard(), wall, "clock offsets, although db reads the wall clock; see Config.WithClockFaults"},
+		{Standard(), elapsed, "clock drift, although db measures time; see Config.WithClockFaults"},
+		{Standard().WithClockFaults(100, time.Second), wall, ""},
+		{Standard(), disk, "disk errors, although db syncs files; add sync_fail, disk_full or read_error to Config.Faults.Kinds"},
+		{Standard().Without("crash"), disk, "crashes, although db syncs files"},
+		{failing, disk, ""},
+	} {
+		cfg := c.cfg.complete()
+		if _, err := cfg.trial(faults.Plan{}, func(w *sim.World) { w.AddNamedServer("db", func() sim.Node { return c.does }) }, run.Options{}); err != nil {
+			t.Fatal(err)
+		}
+		if got := strings.Join(cfg.untested(), "\n"); got != c.want {
+			t.Errorf("got %q, want %q", got, c.want)
+		}
+	}
+}
