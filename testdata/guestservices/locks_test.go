@@ -1,0 +1,51 @@
+package main
+
+import (
+	"math/rand/v2"
+	"testing"
+	"time"
+
+	"distsim/checker/service"
+	"distsim/sim"
+	"distsim/sim/guest"
+	"distsim/sim/history/ops"
+	"distsim/sim/simtest"
+)
+
+// tryLock returns the token of a new lease, or 0.
+func tryLock() uint64 {
+	got, _ := guest.Do(ops.Lock{Kind: ops.Try, Name: "report"}, func() (ops.LockResult, error) {
+		token, err := call[uint64]("locks/acquire", nil)
+		if token == 0 {
+			return ops.LockResult{Answer: ops.Busy}, err
+		}
+		return ops.LockResult{Answer: ops.Granted, Token: token}, nil
+	})
+	return got.Token
+}
+
+var writer = guest.Func(func() {
+	for range 25 {
+		time.Sleep(rand.N(400 * time.Millisecond))
+		if token := tryLock(); token != 0 {
+			time.Sleep(rand.N(100 * time.Millisecond)) // it works on the report
+			u := upload{token, guest.Unique()}
+			guest.Do(ops.FencedWrite{Lock: "report", Token: token, Value: u.Content}, func() (bool, error) { return call[bool]("files/upload", u) })
+			call[bool]("locks/release", token)
+		}
+	}
+})
+
+var lastWriter = guest.Func(func() { tryLock() })
+
+func TestLocks(t *testing.T) {
+	server := guest.Build(t, ".")
+	cfg := simtest.Standard().WithClientCrashes()
+	cfg.Judge, cfg.Audit = service.Leases, lastWriter.Node()
+	simtest.Run(t, cfg, func(t *testing.T, w *sim.World) {
+		w.AddNamedServer("locks", server.Node("locks"))
+		w.AddNamedServer("files", server.Node("files"))
+		w.AddClient(writer.Node())
+		w.AddClient(writer.Node())
+	})
+}
