@@ -168,6 +168,9 @@ func (p *Proc) finish() {
 	}
 }
 
+// Returned reports whether the Proc's function has ended.
+func (p *Proc) Returned() bool { return p.ended }
+
 // proceed runs the coroutine until it waits again.
 func (p *Proc) proceed() {
 	p.running = true

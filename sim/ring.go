@@ -25,6 +25,9 @@ func (t *Trace) turn() {
 	p := &t.ring[t.Len/pageSize%uint64(len(t.ring))]
 	if *p == nil {
 		*p = new(page)
+	} else if t.shared {
+		own := **p
+		*p = &own
 	}
 	t.page = *p
 }

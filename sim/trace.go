@@ -146,6 +146,7 @@ type Trace struct {
 	ring        [ringSize / pageSize]*page
 	page        *page // where the next record goes
 	keep        bool
+	shared      bool   // a copy of the trace has the pages of the ring too
 	between     uint64 // mask: records with none of these bits in their number are for sealed, too
 	kept        kept   // every record, when the configuration asks for it
 

@@ -75,6 +75,7 @@ var promises = map[string]string{
 	"progress":              "once faults stop, an operation completes in time",
 	"operations-return":     "once faults stop, every operation of a guest returns",
 	"clients-finish":        "once faults stop, every client that is a guest ends or keeps succeeding",
+	"comes-to-rest":         "once faults stop and the clients are done, all work ends in time",
 	"in-doubt-bounded":      "no participant waits for a decision longer than a bound",
 	"one-primary":           "at most one server accepts writes at a time",
 	"one-leader-per-term":   "a term has at most one leader",
@@ -117,6 +118,7 @@ var ofProtocols = map[string]string{
 
 	"one-holder":                 "a lock has at most one holder",
 	"no-stale-write":             "a write with an old fencing token is rejected",
+	"holder-knows":               "a client knows of every lock that its session holds",
 	"healthy-keeps-session":      "a healthy client keeps its session and its locks",
 	"tokens-increase":            "each grant has a larger fencing token than the previous one",
 	"owner-removes":              "only its holder or lease expiry releases a lock",

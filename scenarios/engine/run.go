@@ -108,7 +108,7 @@ func (s *Scenario) System(given []faults.Param) (*run.System, []faults.Param, er
 		Operations: s.Operations, NeverChosen: s.NeverChosen,
 		Accepts: func(plan *faults.Plan) error { return s.checkOperations(plan, values) },
 		Model:   decl.Model, MinChaos: decl.Least, Chaos: decl.Chaos, Quiet: decl.Quiet, Marks: decl.Marks, Demand: decl.Demand,
-		AllowNoSuccess: decl.AllowNoSuccess,
+		AllowNoSuccess: decl.AllowNoSuccess, Outages: decl.Outages,
 	}
 	if live := decl.Live; live != nil {
 		system.Progress = &run.Progress{Core: live.Core, Bound: live.Bound, Why: live.Why, Partial: live.Partial, Cuts: live.Cuts}
@@ -128,7 +128,7 @@ func (s *Scenario) build(setup *run.Setup, values Values, live *Liveness) {
 	b := &Build{World: setup.World, Values: values, Workload: setup.Workload}
 	s.Build(b)
 	setup.Judge, setup.Prepared, setup.Measures = b.judge, b.prepared, b.measured
-	setup.Asks, setup.Askers = b.asked, b.askers
+	setup.Asks, setup.Askers, setup.Rest, setup.Probes = b.asked, b.askers, b.rest, b.probes
 	if s.Judge != nil {
 		setup.Judge = func() ([]checker.Result, error) { return s.Judge(values, setup.World) }
 	}

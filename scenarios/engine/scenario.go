@@ -104,7 +104,16 @@ type Build struct {
 	prepared func() []history.Op // see run.Setup
 	asked    int                 // operations, by
 	askers   int                 // the first so many clients
+	rest     *run.Rest
+	probes   func() []run.Mark
 }
+
+// ComesToRest states what the system has finished soon after its clients: the property comes-to-rest.
+func (b *Build) ComesToRest(r run.Rest) { b.rest = &r }
+
+// Probes adds coverage probes to the reports of hunts. Unlike those of env.Reached, they are no records
+// of the trace: count is called when the run is over.
+func (b *Build) Probes(count func() []run.Mark) { b.probes = count }
 
 // Asks says how many operations the clients added so far ask in all. Then a run that
 // ends before they have is reported as cut short.
@@ -145,6 +154,9 @@ type Declaration struct {
 	// Marks are the situations that the servers and clients have a name for (env.Reached), and
 	// come to in some runs: a report says which of them no run has come to.
 	Marks []string
+
+	// Outages makes some runs of a hunt lose one type of message for longer than any timeout; nil: none.
+	Outages *run.Outages
 
 	// Demand is what a hunt must have exercised; one that has not fails.
 	Demand []run.Demand

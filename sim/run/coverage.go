@@ -50,6 +50,7 @@ func (t *Trial) coverage(h []history.Op) *Coverage {
 	c.Faults = t.installed.Tally(drawn, func(at sim.Time) bool { return waits(h, time.Duration(at)) })
 	c.Overlapped = overlapped(h)
 	c.marks(t.world, t.system.Marks)
+	c.Marks = append(c.Marks, t.result.probes...)
 	c.demands(t.system.Demand)
 	return c
 }

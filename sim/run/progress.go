@@ -22,9 +22,9 @@ type Liveness struct {
 	NoLasso  string        // or why there is none
 }
 
-// asksForProgress reports whether the run has a core phase.
+// asksForProgress reports whether the run has a core phase, which also decides what is left open at the end.
 func (t *Trial) asksForProgress() bool {
-	return t.system.Progress != nil && t.matters(faults.ProgressProperty)
+	return t.system.Progress != nil && (t.matters(faults.ProgressProperty) || t.matters(RestProperty))
 }
 
 // core is the phase that asks for progress. It reports whether the run goes on.

@@ -18,6 +18,8 @@ type measured struct {
 
 	control timescale.Control
 	warned  sync.Once
+
+	idle timescale.Idle
 }
 
 // adapted fills in the durations of a Config that has Adapt set, and returns the parameters that stand
@@ -26,14 +28,16 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 	scale, err := timescale.Of(plan.Params, func() timescale.Scale {
 		return c.measure(build).scale
 	})
-	return c.scaled(scale), scale.Params(), err
+	c = c.scaled(scale)
+	c.rest = c.restFor(plan, scale.Timeout)
+	return c, scale.Params(), err
 }
 
 // measure makes the runs without faults, once.
 func (c Config) measure(build func(w *sim.World)) *measured {
 	m := c.measured
 	m.once.Do(func() {
-		m.scale, m.control = timescale.Measure(sim.Config{Net: c.Net, Disk: c.Disk, Date: c.Date}, func(w *sim.World) { add(build, w) }, c.Hang)
+		m.scale, m.control = timescale.Measure(sim.Config{Net: c.Net, Disk: c.Disk, Date: c.Date}, func(w *sim.World) { add(build, w) }, c.Hang, &m.idle)
 	})
 	return m
 }

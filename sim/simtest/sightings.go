@@ -33,6 +33,8 @@ type sightings struct {
 	stoppedBy string // what has ended the sweep before its last seed
 
 	stopped map[sim.NodeID]int // in how many runs the liveness check stopped each server
+
+	restless restless
 }
 
 func (s *sightings) skip() {
@@ -49,6 +51,7 @@ func (s *sightings) enter(o *Outcome) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.coverage.Add(o.Result.Coverage)
+	s.restless.enter(o.Result)
 	s.guestWork += o.Result.GuestWork
 	s.events, s.simulated = s.events+o.Result.Events, s.simulated+time.Duration(o.Result.End)
 	s.violated = s.violated || o.Result.Verdict().Broken()
@@ -122,6 +125,7 @@ func (s *sightings) covered(cfg Config) string {
 		fmt.Fprintf(&out, "  %s\n", line)
 	}
 	s.ran(&out, cfg)
+	s.restless.warn(&out, cfg)
 	var stopped []string
 	for _, id := range slices.Sorted(maps.Keys(s.stopped)) {
 		stopped = append(stopped, fmt.Sprintf("%v in %s", id, count(s.stopped[id], "run")))

@@ -1,23 +1,26 @@
 // Package commit has the scenarios on atomic commit: two- and three-phase commit, and remedies for blocking.
 package commit
 
-import "distsim/scenarios/engine"
+import (
+	"distsim/scenarios/engine"
+	"distsim/scenarios/internal/kit"
+)
 
 // All lists the scenarios in the order of the catalog.
 func All() []*engine.Scenario {
 	return []*engine.Scenario{
 		twopcScenario(),
-		twopcNaiveDecision(),
-		twopcNaivePrepare(),
-		twopcNaiveTimeout(),
-		twopcBlocking(),
-		twopcTimeout(),
+		kit.MayNotRest(twopcNaiveDecision()),
+		kit.MayNotRest(twopcNaivePrepare()),
+		kit.MayNotRest(twopcNaiveTimeout()),
+		kit.MayNotRest(twopcBlocking()),
+		kit.MayNotRest(twopcTimeout()),
 		twopcBackup(),
 		twopcRaft(),
-		twopcVariants(),
+		kit.MayNotRest(twopcVariants()),
 		twopcBatch(),
 		twopcExhaustive(),
 		threepcScenario(),
-		threepcPartition(),
+		kit.MayNotRest(threepcPartition()),
 	}
 }

@@ -72,6 +72,7 @@ func addBank(b *engine.Build, template twopc.Client, bound time.Duration) {
 		b.World.AddClient(c.Node)
 	}
 	kit.AsksInAll(b, total)
+	transactionsEnd(b, cfg.Keeping)
 	measureBank(b, &invariant.InDoubt{}, twopc.Work, bound)
 }
 

@@ -133,6 +133,7 @@ func addThreepc(b *engine.Build, think sim.Dist) {
 			}),
 		}.Node)
 	}
+	allDecide(b)
 	watch := &invariant.InDoubt{CrashStop: true}
 	measureBank(b, watch, threepc.Work, threepcDoubt(v))
 	measureOrphans(b, watch)

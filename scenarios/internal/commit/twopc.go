@@ -37,6 +37,7 @@ func twopcScenario() *engine.Scenario {
 				Live:       bankLive(v, cfg, wellCoordinators(cfg.Keeping)),
 				Marks:      coordinatorMarks(cfg.Keeping),
 				Demand:     kit.StruckInTime(v),
+				Outages:    bankOutages(cfg),
 			}
 		},
 		Config: func(engine.Values) sim.Config { return sim.Config{Net: kit.LAN(), Disk: kit.Disks()} },
@@ -60,6 +61,7 @@ func twopcScenario() *engine.Scenario {
 
 func buildTwopc(b *engine.Build, cfg twopc.Config) {
 	addBank(b, twopc.Client{Config: cfg, Think: sim.Uniform(0, 40*time.Millisecond)}, 0)
+	probeGiveUps(b)
 }
 
 // keepings names the ways to keep decisions, as twopc.Keeping counts them.

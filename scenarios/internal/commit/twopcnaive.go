@@ -164,6 +164,7 @@ func addNaive(b *engine.Build, coordinator, participant func() sim.Node) {
 		b.World.AddClient(c.Node)
 	}
 	kit.AsksInAll(b, total)
+	transactionsEnd(b, twopc.Alone)
 }
 
 // addAuditor adds a client that looks at all accounts when all is over.

@@ -1,20 +1,23 @@
 // Package events has the scenarios on event sourcing: expected versions, read models, snapshots, upgrades and sagas.
 package events
 
-import "distsim/scenarios/engine"
+import (
+	"distsim/scenarios/engine"
+	"distsim/scenarios/internal/kit"
+)
 
 // All lists the scenarios in the order of the catalog.
 func All() []*engine.Scenario {
 	return []*engine.Scenario{
 		esNaive(),
 		esScenario(),
-		esProjectionNaive(),
+		kit.MayNotRest(esProjectionNaive()),
 		esProjection(),
 		esSnapshotNaive(),
 		esSnapshot(),
 		esUpgradeNaive(),
 		esUpgrade(),
-		esSagaNaive(),
+		kit.MayNotRest(esSagaNaive()),
 		esSaga(),
 	}
 }

@@ -73,6 +73,7 @@ func readModel(name, shows string, model func(engine.Values) func() projection.M
 			models := map[string]projection.Model{}
 			b.World.AddClient(projection.Process{Model: model(b.Values), Until: projectsUntil, Rebuild: rebuildAt,
 				Opened: func(name string, m projection.Model) { models[name] = m }}.Node)
+			processEnds(b)
 			b.JudgeBy(func() ([]checker.Result, error) {
 				store, err := judgeStore(b.World)
 				return []checker.Result{judgeReadModels(b.World.History(), models), store}, err

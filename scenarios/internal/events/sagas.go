@@ -50,6 +50,7 @@ func orders(name, shows string, forgetful bool) *engine.Scenario {
 			b.World.AddClient(saga.Customer{Orders: b.Values.Int("orders"), Think: sim.Uniform(0, 1500*time.Millisecond)}.Node)
 		}
 		b.World.AddClient(saga.Manager{Steps: sagaSteps(b.Values), Until: projectsUntil, Forgetful: forgetful}.Node)
+		processEnds(b)
 	}
 	s.Judge = func(v engine.Values, w *sim.World) ([]checker.Result, error) {
 		store, err := judgeStore(w)

@@ -31,7 +31,7 @@ type variant struct {
 }
 
 func (a anomaly) scenarios() []*engine.Scenario {
-	return []*engine.Scenario{a.scenario(a.broken, a.fixed), a.scenario(a.fixed, a.broken)}
+	return []*engine.Scenario{kit.MayNotRest(a.scenario(a.broken, a.fixed)), a.scenario(a.fixed, a.broken)}
 }
 
 func (a anomaly) scenario(is, twin variant) *engine.Scenario {

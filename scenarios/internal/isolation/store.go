@@ -19,6 +19,7 @@ func addStore(b *engine.Build, cfg mvcc.Config, shards int) {
 	for range shards {
 		b.World.AddServer(cfg.Shard)
 	}
+	kit.ComesToRest(b, kit.RestWithin, kit.InView("voting", "prepared"))
 }
 
 // addClients adds n clients like c, which share c.Ops transactions or run those of the plan.

@@ -1,18 +1,21 @@
 // Package lock has the scenarios on distributed locks: leases, fencing tokens and Redlock.
 package lock
 
-import "distsim/scenarios/engine"
+import (
+	"distsim/scenarios/engine"
+	"distsim/scenarios/internal/kit"
+)
 
 // All lists the scenarios in the order of the catalog.
 func All() []*engine.Scenario {
 	return []*engine.Scenario{
-		lockNaivePut(),
-		lockNaiveDelete(),
+		kit.MayNotRest(lockNaivePut()),
+		kit.MayNotRest(lockNaiveDelete()),
 		lockScenario(),
-		lockPause(),
+		kit.MayNotRest(lockPause(), holderKnows),
 		lockFencing(),
-		lockSkew(),
-		lockSkewStep(),
+		kit.MayNotRest(lockSkew(), holderKnows),
+		kit.MayNotRest(lockSkewStep(), holderKnows),
 		redlockClock(),
 		redlockAmnesia(),
 		redlockScenario(),

@@ -36,6 +36,8 @@ func lockScenario() *engine.Scenario {
 				Chaos: 6 * time.Second,
 				Quiet: 30 * time.Second,
 				Live:  lockLive(v),
+
+				Outages: lockOutages(v),
 			}
 		},
 		Config: func(engine.Values) sim.Config { return sim.Config{Net: kit.LAN(), Disk: kit.Disks()} },
@@ -69,6 +71,7 @@ const (
 func buildLocks(b *engine.Build, cfg lock.Config, beside resource.Config) {
 	l := &lockWorld{cfg: cfg, client: lockClient(), resource: &beside, lasting: true}
 	l.build(b)
+	probeGiveUps(b)
 }
 
 // lockClient is the workload of most lock scenarios: many short sections.

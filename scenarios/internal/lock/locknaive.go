@@ -143,6 +143,7 @@ func addNaiveLock(b *engine.Build, c naive.Client) {
 		w.AddClient(c.Node)
 	}
 	kit.AsksInAll(b, total)
+	kit.ComesToRest(b, kit.RestWithin+b.Values.Duration("ttl"), kit.InView("held"))
 	lapses := &lock.Lapses{}
 	w.AddInvariant(lapses.Observe())
 	judgeLocks(b, func() []lock.Lapse { return lapses.All })

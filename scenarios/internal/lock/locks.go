@@ -87,7 +87,8 @@ func (l *lockWorld) build(b *engine.Build) {
 		l.client.Resource = w.AddServer(l.resource.Server)
 	}
 	w.AddInvariant(lock.Invariants(invariant.System{Zombies: l.zombies})...)
-	w.AddInvariant(append(l.cfg.KeepsSessions(), kit.CatchUp("raft"))...)
+	w.AddInvariant(append(l.cfg.KeepsSessions(), kit.CatchUp("raft"), lock.HolderKnows())...)
+	sessionsEnd(b, l.cfg)
 	l.client.Config, l.client.Locks = l.cfg, b.Values.Int("locks")
 	l.client.Workload = kit.ListOf[ops.Lock](b.Workload)
 	n, total := b.Values.Int("clients"), b.Values.Int("ops")

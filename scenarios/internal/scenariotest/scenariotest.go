@@ -2,6 +2,7 @@
 package scenariotest
 
 import (
+	"context"
 	"testing"
 
 	"distsim/faults"
@@ -72,4 +73,20 @@ func MustFind(t *testing.T, all []*engine.Scenario, name string) *engine.Scenari
 		t.Fatalf("there is no scenario %s", name)
 	}
 	return s
+}
+
+// MustReachProbes hunts the first seeds, which must pass and reach every coverage probe.
+func MustReachProbes(t *testing.T, s *engine.Scenario, seeds uint64) {
+	t.Helper()
+	sweep.Only(t)
+	h := engine.Hunt{Scenario: s, From: 1, To: seeds, Workers: 2, Drawn: true}
+	r, err := h.Run(context.Background())
+	if err != nil || r.Exit() != 0 || len(r.Coverage.Marks) == 0 {
+		t.Fatalf("got error %v and report %+v, want a pass with coverage probes", err, r)
+	}
+	for _, m := range r.Coverage.Marks {
+		if m.Times == 0 {
+			t.Errorf("%d seeds never reached %q", seeds, m.Name)
+		}
+	}
 }

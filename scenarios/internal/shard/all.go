@@ -1,14 +1,17 @@
 // Package shard has the scenarios on sharded stores: shard moves, transactions across shards and the limits of one writer.
 package shard
 
-import "distsim/scenarios/engine"
+import (
+	"distsim/scenarios/engine"
+	"distsim/scenarios/internal/kit"
+)
 
 // Stores lists the scenarios about shards that split and move.
 func Stores() []*engine.Scenario {
 	return []*engine.Scenario{
 		shardScenario(),
 		shardSplit(),
-		shardStaleOwner(),
+		kit.MayNotRest(shardStaleOwner()),
 		shardMove(),
 	}
 }

@@ -212,6 +212,7 @@ func addShardServers(b *engine.Build, cfg shard.Config) {
 	}
 	b.World.AddInvariant(shard.Invariants(cfg)...)
 	b.World.AddInvariant(kit.CatchUp(cfg.Parts()...))
+	movesEnd(b)
 }
 
 func addShardClients(b *engine.Build, cfg shard.Config) {

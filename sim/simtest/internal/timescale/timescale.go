@@ -83,9 +83,9 @@ func Of(params []faults.Param, measure func() Scale) (Scale, error) {
 
 // Measure runs the world that build makes twice, with seed 1 and without faults: once to see its timers,
 // and once on the network that suits them, to see how long the clients are busy. The configuration's own
-// latencies are used where it has any. Failures of these runs are left to the runs of the test. It
-// also returns what else the second run has shown.
-func Measure(world sim.Config, build func(w *sim.World), hang time.Duration) (_ Scale, control Control) {
+// latencies are used where it has any. Failures of these runs are left to the runs of the test. It also returns what
+// else the second run has shown and, without guests, fills in idle.
+func Measure(world sim.Config, build func(w *sim.World), hang time.Duration, idle *Idle) (_ Scale, control Control) {
 	var seen timers
 	first := run.System{World: Scale{Latency: 20 * time.Microsecond}.Apply(world), MinChaos: time.Minute, Chaos: time.Hour, Build: func(s *run.Setup) {
 		build(s.World)
@@ -108,7 +108,11 @@ func Measure(world sim.Config, build func(w *sim.World), hang time.Duration) (_ 
 		}
 	}
 	busy := 40 * s.Timeout // if the clients never finish
-	second := run.System{World: s.Apply(world), Chaos: busy, Build: func(s *run.Setup) { build(s.World); watch(s.World) }}
+	second := run.System{World: s.Apply(world), Chaos: busy, Build: func(setup *run.Setup) {
+		build(setup.World)
+		watch(setup.World)
+		idle.watch(setup, s.Timeout)
+	}}
 	if r, err := second.Run(noFaults(), run.Options{MaxRecords: 1_000_000, Hang: hang}); err == nil && len(r.Phases) > 0 {
 		busy, control = time.Duration(r.Phases[0].To), controlOf(r)
 	}

@@ -1,0 +1,36 @@
+package sim
+
+import (
+	"maps"
+	"slices"
+)
+
+// Lookahead lets a run that is over go on, to see what would become of it. Unless goOn returns true,
+// the clock, the trace, the history, the violations and the coverage probes are then as they were
+// before, and the world runs no further. Nodes and disks stay as goOn has left them.
+func (w *World) Lookahead(goOn func() (keep bool)) {
+	trace, now, events := w.trace.share(), w.now, w.events
+	ops, reached, violated := slices.Clone(w.ops), maps.Clone(w.reached), len(w.violated)
+	keep := goOn()
+	if w.trace.shared = false; keep {
+		return
+	}
+	for _, v := range w.violated[violated:] {
+		delete(w.failed, v.Property)
+	}
+	w.trace, w.now, w.events, w.stopped = trace, now, events, true
+	w.ops, w.reached, w.violated = append(w.ops[:0], ops...), reached, w.violated[:violated]
+}
+
+// share returns a copy of the trace that later records do not change. The two share the pages of
+// the ring, until the original writes to them.
+func (t *Trace) share() Trace {
+	c := *t
+	k := &c.kept
+	k.pages, k.messages, k.texts = slices.Clone(k.pages), slices.Clone(k.messages), slices.Clone(k.texts)
+	k.outputs, k.digests, k.forms.list = slices.Clone(k.outputs), maps.Clone(k.digests), slices.Clone(k.forms.list)
+	k.forms.places, c.Walls = slices.Clone(k.forms.places), slices.Clone(c.Walls)
+	t.shared = true
+	t.turn()
+	return c
+}

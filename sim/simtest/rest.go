@@ -1,0 +1,76 @@
+package simtest
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"distsim/faults"
+	"distsim/sim/run"
+)
+
+// stated is what Config.AtRest states, or nil. A server that has restarted shows its work within a timeout; 0:
+// that is not known.
+func (c Config) stated(timeout time.Duration) *run.Rest {
+	if c.AtRest == nil {
+		return nil
+	}
+	bound := cmp.Or(c.RestWithin, c.Quiet)
+	return &run.Rest{Open: c.AtRest, Bound: bound, Hold: cmp.Or(timeout, bound/10)}
+}
+
+// Without Config.AtRest, one in so many seeds goes on for as long as a message is repeated in every two timeouts,
+// up to so many timeouts.
+const (
+	watchEvery    = 4
+	watchTimeouts = 100
+)
+
+// restFor is what the run of a plan does after its recovery phase, if the Config has Adapt set. Only a plan
+// without parameters is sure to have had the run without faults, which shows the heartbeats.
+func (c Config) restFor(plan faults.Plan, timeout time.Duration) *run.Rest {
+	rest := c.stated(timeout)
+	if len(plan.Params) > 0 || rest != nil {
+		return rest
+	}
+	idle := &c.measured.idle
+	if !idle.Known || !c.standard || !c.summarized || plan.Faults != nil || plan.Seed%watchEvery != 1 {
+		return nil
+	}
+	return &run.Rest{Bound: watchTimeouts * timeout, Hold: 2 * timeout, Heartbeat: idle.Sends}
+}
+
+// restless counts the runs with each sign that the system does not come to rest.
+type restless map[string]sign
+
+type sign struct {
+	runs    int
+	seed    uint64 // the lowest
+	example string // of that seed
+}
+
+func (all *restless) enter(r *run.Result) {
+	for _, x := range r.Restless {
+		if *all == nil {
+			*all = restless{}
+		}
+		s := (*all)[x.What]
+		if s.runs++; s.runs == 1 || r.Plan.Seed < s.seed {
+			s.seed, s.example = r.Plan.Seed, x.Example
+		}
+		(*all)[x.What] = s
+	}
+}
+
+func (all restless) warn(out *strings.Builder, cfg Config) {
+	for _, what := range slices.Sorted(maps.Keys(all)) {
+		s := all[what]
+		fmt.Fprintf(out, "  %-12sin %s, %s; seed %d: %s\n", "warning", count(s.runs, "healed run"), what, s.seed, s.example)
+	}
+	if len(all) > 0 && cfg.AtRest == nil && cfg.System == nil {
+		fmt.Fprintf(out, "  %-12sset Config.AtRest to check that all work ends\n", "")
+	}
+}
