@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/nodes/raft"
+	"distsim/nodes/shard"
 	"distsim/scenarios/engine"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -40,10 +41,10 @@ func ComesToRest(b *engine.Build, bound time.Duration, open func(w *sim.World, s
 	}})
 }
 
-// Heartbeat reports the messages that an idle Raft group sends too.
+// Heartbeat reports the messages that idle Raft groups and an idle directory of shards send too.
 func Heartbeat(m sim.Message) bool {
 	switch m.(type) {
-	case *raft.Append, *raft.AppendReply:
+	case *raft.Append, *raft.AppendReply, *shard.Map:
 		return true
 	}
 	return false

@@ -6,10 +6,12 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"distsim/scenarios/engine"
+	"distsim/sim/run"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -72,15 +74,17 @@ func (m Mutant) hunt(t *testing.T) {
 	if err != nil || len(r.Failures) == 0 {
 		t.Fatalf("no failure in seeds 1-%d; error: %v", m.Hunt.To, err)
 	}
-	f := r.Failures[0]
-	t.Logf("seed %d: %s: %s", f.Seed, f.Property, f.Detail)
-	again := MustRun(t, m.Hunt.Scenario, f.Plan, engine.Options{Records: true})
-	if f.Property != m.Property || again.Report.Verdict != "stalled" || again.Report.TraceHash != f.Report.TraceHash {
-		t.Errorf("%s is violated, and the replay has verdict %s and hash %s; want %s, stalled and %s",
-			f.Property, again.Report.Verdict, again.Report.TraceHash, m.Property, f.Report.TraceHash)
+	first := r.Failures[0]
+	again := MustRun(t, m.Hunt.Scenario, first.Plan, engine.Options{Records: true})
+	i := slices.IndexFunc(again.Result.Findings, func(f run.Finding) bool { return f.Property == m.Property && f.Stalled })
+	if i < 0 || again.Report.TraceHash != first.Report.TraceHash {
+		t.Fatalf("seed %d has hash %s, and its replay %s with %v; want the same hash, and a liveness violation of %s",
+			first.Seed, first.Report.TraceHash, again.Report.TraceHash, again.Result.Findings, m.Property)
 	}
+	found := again.Result.Findings[i].String()
+	t.Logf("seed %d: %s", first.Seed, found)
 	for _, name := range m.Names {
-		if !strings.Contains(f.Detail, name) {
+		if !strings.Contains(found, name) {
 			t.Errorf("the description does not mention %q", name)
 		}
 	}
