@@ -92,6 +92,15 @@ func (t *Trial) judgeAudit() {
 	}
 }
 
+// withoutUnaudited drops the inconclusive results of a run whose audit has not completed for a reason that is reported.
+func (t *Trial) withoutUnaudited(results []checker.Result) []checker.Result {
+	broken := slices.ContainsFunc(results, func(r checker.Result) bool { return r.Verdict.Broken() })
+	if t.system.Audit == nil || !broken && t.auditSkipped == "" && len(t.world.Violations()) == 0 {
+		return results
+	}
+	return slices.DeleteFunc(slices.Clone(results), func(r checker.Result) bool { return r.Verdict == checker.Unknown })
+}
+
 // workload is a history without the audit's operations, whose success says nothing about the other clients'.
 // If the audit is the only client, it is the whole history.
 func (t *Trial) workload(h []history.Op) []history.Op {

@@ -89,7 +89,7 @@ func TestAuditIsRetriedWhileSomethingIsMissing(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			o := Try(audited(c.script...), 1, mailing(c.mailer, 50*time.Millisecond))
-			if got := len(attempts(o)); got != c.attempts || o.Failed() != (c.finding != "") || !strings.Contains(o.String(), c.finding) {
+			if got := len(attempts(o)); got != c.attempts || len(o.Findings) != min(len(c.finding), 1) || !strings.Contains(o.String(), c.finding) {
 				t.Errorf("got %d attempts and %v, want %d and %q", got, o, c.attempts, c.finding)
 			}
 			if got := o.Result.Clients; len(got) != 2 || o.Result.Auditor != got[1] {
@@ -105,7 +105,7 @@ func TestAuditWaitsForFaultsAndClients(t *testing.T) {
 		t.Errorf("the first attempt is %v at %v, want a success after the client's end at 5s", attempts(o)[0], began)
 	}
 	o = Try(audited(), 1, mailing(mailer{copies: 1}, time.Hour))
-	if f := o.Findings; len(f) == 0 || !slices.ContainsFunc(f, func(f Finding) bool { return f.Property == run.AuditProperty && f.Verdict == checker.Unknown }) {
+	if f := o.Findings; len(f) != 1 || f[0].Property != run.AuditProperty || f[0].Verdict != checker.Unknown {
 		t.Errorf("with a client that never ends: got %v, want an inconclusive audit", f)
 	}
 }

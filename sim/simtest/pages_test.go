@@ -12,7 +12,8 @@ import (
 func TestCodeOfThePages(t *testing.T) {
 	code := ""
 	for _, path := range []string{"../example_test.go", "../property_test.go", "../scenario_example_test.go", "../manual_example_test.go", "doc.go",
-		"../../testdata/guide/store_test.go", "../../testdata/guesttutorial/kvd_test.go"} {
+		"../../testdata/guide/store_test.go", "../../testdata/guesttutorial/kvd_test.go", "../../testdata/guestservices/payments_test.go",
+		"../../testdata/guestservices/locks_test.go"} {
 		text, err := os.ReadFile(path)
 		if err != nil {
 			t.Fatal(err)
@@ -20,8 +21,9 @@ func TestCodeOfThePages(t *testing.T) {
 		code += string(text) + strings.ReplaceAll(string(text), "\n//\t", "\n")
 	}
 	shown := 0
-	for _, page := range []string{"README.md", "docs/tutorial.md", "docs/testing.md", "docs/sim.md"} {
+	for _, page := range []string{"README.md", "docs/tutorial.md", "docs/testing.md", "docs/sim.md", "docs/guests.md"} {
 		text, _, _ := strings.Cut(pageText(t, page), "\n## Run a third-party library\n") // adapters/etcdraft checks the rest
+		text, _, _ = strings.Cut(text, "\n## Logs and views\n")                          // it shows a fragment
 		for _, block := range regexp.MustCompile("(?s)\n```go\n(.*?)```").FindAllStringSubmatch(text, -1) {
 			shown++
 			program := strings.HasPrefix(block[1], "package main\n") // TestSweepCommandsFromAnotherModule runs it
