@@ -18,28 +18,35 @@ const AuditProperty = "audit"
 // firstAuditPause divides the audit's time limit into the pause after its first attempt. Each later one is twice as long.
 const firstAuditPause = 256
 
-// audit runs the system's auditor until it is satisfied, or for as long as a recovery phase lasts.
-func (t *Trial) audit() bool {
+// auditState is how far the audit of a run has got.
+type auditState struct {
+	skipped  string // why it has not started
+	passed   bool   // its latest attempt succeeded
+	timedOut bool   // that was the last for which there was time
+}
+
+// runAudit runs the system's auditor until another attempt would change nothing, or for as long as a recovery phase lasts.
+func (t *Trial) runAudit() bool {
 	w, limit := t.world, sim.Time(t.system.Quiet)
 	if !w.ClientsDone() {
-		t.auditSkipped = fmt.Sprintf("the audit did not start, as a client was still running at the end of the recovery phase (%v); "+
+		t.audit.skipped = fmt.Sprintf("the audit did not start, as a client was still running at the end of the recovery phase (%v); "+
 			"let all clients end, or lengthen that phase", t.system.Quiet)
 		return true
 	}
 	began := w.Now()
 	for pause := max(limit/firstAuditPause, 1); ; pause *= 2 {
-		first, deadline := w.Invoked(), max(began+limit, w.Now()+limit/2) // the last attempt needs time too
-		last := w.Now() >= began+limit
-		t.result.Auditor = w.Audit(t.system.Audit)
-		if !w.RunClients(deadline) {
+		first, last := w.Invoked(), w.Now() >= began+limit
+		t.result.Auditor, t.audit.passed = w.Audit(t.system.Audit), false
+		if !w.RunClients(max(began+limit, w.Now()+limit/2)) { // the last attempt needs time too
 			return false
 		}
-		why := t.auditFailure(w.PeekHistory()[first:])
-		if last = last || w.Now() >= began+limit && !w.ClientsDone(); last && why != nil {
-			why.Detail = fmt.Sprintf("the audit has not succeeded %v after it began: %s", time.Duration(w.Now()-began).Round(time.Millisecond), why.Detail)
-			w.Report(*why)
+		failure := t.auditFailure(w.PeekHistory()[first:])
+		t.audit.passed, t.audit.timedOut = failure == nil, last || !w.ClientsDone()
+		if t.audit.timedOut && failure != nil {
+			failure.Detail = fmt.Sprintf("the audit has not succeeded %v after it began: %s", time.Duration(w.Now()-began).Round(time.Millisecond), failure.Detail)
+			w.Report(*failure)
 		}
-		if t.audited = true; last || !t.auditAgain(why != nil) {
+		if t.audit.timedOut || !t.auditAgain(failure != nil) {
 			return true
 		}
 		if !w.RunUntil(min(w.Now()+pause, began+limit)) {
@@ -85,20 +92,23 @@ func (t *Trial) auditAgain(failed bool) bool {
 // judgeAudit enters the audit among the checked properties. A run that has violated another needs no word on it.
 func (t *Trial) judgeAudit() {
 	switch {
-	case t.audited:
+	case t.audit.passed:
 		t.Find(checker.Result{Property: AuditProperty, Verdict: checker.Holds})
-	case t.auditSkipped != "" && len(t.world.Violations()) == 0:
-		t.Find(checker.Result{Property: AuditProperty, Verdict: checker.Unknown, Detail: t.auditSkipped})
+	case t.audit.skipped != "" && len(t.world.Violations()) == 0:
+		t.Find(checker.Result{Property: AuditProperty, Verdict: checker.Unknown, Detail: t.audit.skipped})
 	}
 }
 
-// withoutUnaudited drops the inconclusive results of a run whose audit has not completed for a reason that is reported.
+// withoutUnaudited drops the results that an audit might have changed, if that has not run or has been cut short by a
+// violation: what is only missing so far, and what could not be checked.
 func (t *Trial) withoutUnaudited(results []checker.Result) []checker.Result {
-	broken := slices.ContainsFunc(results, func(r checker.Result) bool { return r.Verdict.Broken() })
-	if t.system.Audit == nil || !broken && t.auditSkipped == "" && len(t.world.Violations()) == 0 {
+	violated := slices.ContainsFunc(results, func(r checker.Result) bool { return r.Verdict == checker.Violated })
+	if t.system.Audit == nil || !violated && t.audit.skipped == "" && len(t.world.Violations()) == 0 {
 		return results
 	}
-	return slices.DeleteFunc(slices.Clone(results), func(r checker.Result) bool { return r.Verdict == checker.Unknown })
+	return slices.DeleteFunc(slices.Clone(results), func(r checker.Result) bool {
+		return r.Verdict == checker.Unknown || r.Verdict == checker.Stalled && !t.audit.timedOut
+	})
 }
 
 // workload is a history without the audit's operations, whose success says nothing about the other clients'.

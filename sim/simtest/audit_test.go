@@ -110,6 +110,17 @@ func TestAuditWaitsForFaultsAndClients(t *testing.T) {
 	}
 }
 
+// The letter would have been sent in time, had the other violation not ended the audit.
+func TestAuditCutShortMissesNothing(t *testing.T) {
+	cfg := audited()
+	cfg.Judge = Judges(service.ExactlyOnce, func([]history.Op) ([]checker.Result, error) {
+		return []checker.Result{{Property: "other", Verdict: checker.Violated}}, nil
+	})
+	if f := Try(cfg, 1, mailing(mailer{delay: time.Second, copies: 1}, 0)).Findings; len(f) != 1 || f[0].Property != "other" {
+		t.Errorf("got %v, want only the other violation", f)
+	}
+}
+
 func TestAuditThatNeverEnds(t *testing.T) {
 	cfg := audited()
 	cfg.Judge, cfg.Audit = nil, sim.Go(func(p *sim.Proc) { p.Recv() })
