@@ -26,7 +26,8 @@ func (m Model) mayStopProtected(t Target) bool {
 	if known := t.Known(); known != nil {
 		return slices.ContainsFunc(known, func(id sim.NodeID) bool { return slices.Contains(m.Protected, id) })
 	}
-	return len(m.Protected) > 0 && (t.Who != Holder || !m.Holders)
+	clients := t.Who == Holder && m.Holders
+	return slices.ContainsFunc(m.Protected, func(id sim.NodeID) bool { return id.IsClient() == clients })
 }
 
 // protecting changes a generated entry so that it keeps to Model.Protected and Model.MinDowntime. A

@@ -61,7 +61,7 @@ func unaudited(h []history.Op, what string) *finding {
 func unused[Input any](h []history.Op) *finding {
 	var other *history.Op
 	for i := range h {
-		if _, own := h[i].Input.(Input); own {
+		if _, own := h[i].Input.(Input); own && !h[i].Audit {
 			return nil
 		}
 		if o := &h[i]; other == nil && o.Outcome == history.OK && !o.Audit && !isRead(o) {

@@ -99,15 +99,16 @@ func (t *Trial) judgeAudit() {
 	}
 }
 
-// withoutUnaudited drops the results that an audit might have changed, if that has not run or has been cut short by a
-// violation: what is only missing so far, and what could not be checked.
+// withoutUnaudited drops the results that more of an audit might have changed: what is missing although its time was not
+// up, and after a violation or without an audit, what could not be checked.
 func (t *Trial) withoutUnaudited(results []checker.Result) []checker.Result {
 	violated := slices.ContainsFunc(results, func(r checker.Result) bool { return r.Verdict == checker.Violated })
-	if t.system.Audit == nil || !violated && t.audit.skipped == "" && len(t.world.Violations()) == 0 {
+	if t.system.Audit == nil {
 		return results
 	}
+	explained := violated || t.audit.skipped != "" || len(t.world.Violations()) > 0
 	return slices.DeleteFunc(slices.Clone(results), func(r checker.Result) bool {
-		return r.Verdict == checker.Unknown || r.Verdict == checker.Stalled && !t.audit.timedOut
+		return r.Verdict == checker.Unknown && explained || r.Verdict == checker.Stalled && !t.audit.timedOut
 	})
 }
 

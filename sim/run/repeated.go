@@ -101,11 +101,7 @@ func (r *Rest) watch(w *sim.World) (found []Restless) {
 	sent, end := watchSends(w, r.Heartbeat), w.Now()+sim.Time(r.Bound)
 	var always []message
 	for first := true; first || len(always) > 0 && w.Now() < end; first = false {
-		ok := w.RunUntil(w.Now() + sim.Time(r.Hold))
-		if v := w.Violations(); len(v) > 0 {
-			return []Restless{{v[0].Property + " was violated after the clients were done", v[0].Detail}}
-		}
-		if !ok {
+		if !w.RunUntil(w.Now()+sim.Time(r.Hold)) || len(w.Violations()) > 0 {
 			return nil
 		}
 		if first {

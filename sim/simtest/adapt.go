@@ -8,6 +8,7 @@ import (
 
 	"distsim/faults"
 	"distsim/sim"
+	"distsim/sim/run"
 	"distsim/sim/simtest/internal/timescale"
 )
 
@@ -28,9 +29,14 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 	scale, err := timescale.Of(plan.Params, func() timescale.Scale {
 		return c.measure(build).scale
 	})
-	c = c.scaled(scale)
-	c.rest = c.restFor(plan, scale.Timeout)
-	return c, scale.Params(), err
+	if c.watches(plan) {
+		scale.Watch = watchTimeouts * scale.Timeout
+	}
+	scaled := c.scaled(scale)
+	if scaled.rest = scaled.stated(scale.Timeout); scaled.rest == nil && scale.Watch > 0 {
+		scaled.rest = &run.Rest{Param: timescale.WatchParam, Bound: scale.Watch, Hold: 2 * scale.Timeout, Heartbeat: c.measure(build).idle.Sends}
+	}
+	return scaled, scale.Params(), err
 }
 
 // measure makes the runs without faults, once.
@@ -62,14 +68,16 @@ func (c Config) scaled(s timescale.Scale) Config {
 	world := s.Apply(sim.Config{Net: c.Net, Disk: c.Disk})
 	c.Net, c.Disk, c.Adapt = world.Net, world.Disk, false
 	m := &c.Faults
+	quiet := s.Quiet + m.Long // the timer that Long is to outlast may have to run out
 	if m.Patterns && c.Chaos == 0 {
-		m.Busy = cmp.Or(m.Busy, s.Busy())
+		if m.Busy = cmp.Or(m.Busy, s.Busy()); m.Most == 0 { // the user's Chaos and Most are assumptions of the test
+			m.Long = cmp.Or(m.Long, s.Long)
+		}
 	}
-	c.Chaos = cmp.Or(c.Chaos, s.Chaos)
-	c.Quiet = cmp.Or(c.Quiet, cmp.Or(s.Quiet, s.Chaos+10*s.Timeout)+m.Long) // the timer that Long is to outlast may have to run out
-	if m.Patterns && m.Most == 0 {                                          // a Most of the user's is an assumption of the system
-		m.Long = cmp.Or(m.Long, s.Long)
+	if s.Quiet == 0 { // that of guests has the measured Long in it
+		quiet = s.Chaos + 10*s.Timeout + cmp.Or(m.Long, s.Long)
 	}
+	c.Chaos, c.Quiet = cmp.Or(c.Chaos, s.Chaos), cmp.Or(c.Quiet, quiet)
 	const least = 2 * time.Millisecond // that the planner can generate
 	m.Most = cmp.Or(m.Most, max(least, m.Least, m.MinDowntime, 4*s.Timeout))
 	m.Delay = cmp.Or(m.Delay, max(least, s.Timeout))

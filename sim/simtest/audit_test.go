@@ -139,7 +139,7 @@ func TestAuditDoesNotHideAnEmptyPass(t *testing.T) {
 func TestReportsUseNames(t *testing.T) {
 	o := Try(audited(mailerCrash), 1, mailing(mailer{delay: time.Second, copies: 1}, 50*time.Millisecond))
 	report := o.report(true)
-	contains(t, report, "mailer crashes", "audit effects(letter) = ", "crash: {target: mailer}", "n1 is mailer, c2 is audit", `submit("n1")`) // the id is the user's text
+	contains(t, report, "mailer crashes", "audit effects(letter) does not list", "crash: {target: mailer}", "n1 is mailer, c2 is audit", `submit("n1")`) // the id is the user's text
 	for _, old := range []string{"n1 crashes", "via n1", "c2 effects", `"mailer"`} {
 		if strings.Contains(report, old) {
 			t.Errorf("%q is in:\n%s", old, report)

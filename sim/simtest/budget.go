@@ -3,9 +3,11 @@ package simtest
 import (
 	"fmt"
 	"runtime"
+	"slices"
 	"testing"
 	"time"
 
+	"distsim/sim/run"
 	"distsim/sim/simtest/bench"
 )
 
@@ -67,11 +69,15 @@ func (r *runner) newBudget(o order, began, deadline time.Time) *budget {
 }
 
 // after is called after each batch, with the estimated work of the guests so far. The CPU time of other tests in this
-// process counts only as far as this one has had the wall time for it.
-func (b *budget) after(guestWork time.Duration) ending {
+// process counts only as far as this one has had the wall time for it. While required coverage is awaited
+// it does not count at all, or the verdict would depend on the machine.
+func (b *budget) after(guestWork time.Duration, awaiting bool) ending {
 	now, cpu := b.read()
 	b.slowest, b.last = max(b.slowest, now.Sub(b.last)), now
-	spent := max(guestWork, min(cpu-b.beganCPU, now.Sub(b.began)*time.Duration(b.workers)))
+	spent := guestWork
+	if !awaiting {
+		spent = max(spent, min(cpu-b.beganCPU, now.Sub(b.began)*time.Duration(b.workers)))
+	}
 	switch {
 	case !b.until.IsZero() && !now.Before(b.until):
 		return timeIsUp
@@ -81,6 +87,11 @@ func (b *budget) after(guestWork time.Duration) ending {
 		return deadlineNear
 	}
 	return goesOn
+}
+
+// awaitsDemand reports whether some coverage that the test requires of all its seeds has not been reached.
+func (s *sightings) awaitsDemand() bool {
+	return slices.ContainsFunc(s.coverage.Open(), func(d run.Demanded) bool { return d.Enough == standardSeeds })
 }
 
 // progress is a line for a sweep that has said nothing for a while, or "".
@@ -108,7 +119,7 @@ func (r *runner) stopEarly(t testing.TB, o order, b *budget, why ending) {
 		return
 	}
 	for i := range r.seen.coverage.Demands {
-		if d := &r.seen.coverage.Demands[i]; b.cpu > 0 && d.Enough == standardSeeds {
+		if d := &r.seen.coverage.Demands[i]; why == budgetSpent && d.Enough == standardSeeds {
 			d.Enough = d.Runs
 		}
 	}

@@ -48,7 +48,7 @@ func TestBudgetEndsASweep(t *testing.T) {
 		}
 		b, batches, why := r.newBudget(c.order, midnight, deadline), 0, goesOn
 		for ; why == goesOn && batches < 1000; batches++ {
-			why = b.after(0)
+			why = b.after(0, false)
 		}
 		if batches != c.batches || why != c.why {
 			t.Errorf("%s: ended after %d batches with reason %d, want %d and %d", name, batches, why, c.batches, c.why)
@@ -56,10 +56,17 @@ func TestBudgetEndsASweep(t *testing.T) {
 	}
 }
 
+func TestOnlyWorkEndsASweepThatAwaitsCoverage(t *testing.T) {
+	b := (&runner{cfg: Standard(), meter: ticking(time.Hour, time.Hour)}).newBudget(order{}, midnight, time.Time{})
+	if slow, worked := b.after(0, true), b.after(sweepBudget, true); slow != goesOn || worked != budgetSpent {
+		t.Errorf("got the reasons %d on a slow machine and %d after the guests' work, want %d and %d", slow, worked, goesOn, budgetSpent)
+	}
+}
+
 func TestLongSweepShowsProgress(t *testing.T) {
 	b := (&runner{meter: ticking(10*time.Second, 0)}).newBudget(order{}, midnight, time.Time{})
 	for i, want := range []string{"", "simtest: TestX: no violations in seeds 1-7 so far (20s)\n", ""} {
-		if b.after(0); b.progress("TestX", 1, 7) != want {
+		if b.after(0, false); b.progress("TestX", 1, 7) != want {
 			t.Errorf("after batch %d: want the line %q", i+1, want)
 		}
 	}
@@ -109,7 +116,7 @@ func TestPassNamesTheFaultsThatWereOff(t *testing.T) {
 		if _, err := cfg.trial(faults.Plan{}, func(w *sim.World) { w.AddNamedServer("db", func() sim.Node { return c.does }) }, run.Options{}); err != nil {
 			t.Fatal(err)
 		}
-		if got := strings.Join(cfg.untested(), "\n"); got != c.want {
+		if got := strings.Join(cfg.untested(nil), "\n"); got != c.want {
 			t.Errorf("got %q, want %q", got, c.want)
 		}
 	}

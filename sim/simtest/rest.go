@@ -29,18 +29,10 @@ const (
 	watchTimeouts = 100
 )
 
-// restFor is what the run of a plan does after its recovery phase, if the Config has Adapt set. Only a plan
-// without parameters is sure to have had the run without faults, which shows the heartbeats.
-func (c Config) restFor(plan faults.Plan, timeout time.Duration) *run.Rest {
-	rest := c.stated(timeout)
-	if len(plan.Params) > 0 || rest != nil {
-		return rest
-	}
-	idle := &c.measured.idle
-	if !idle.Known || !c.standard || !c.summarized || plan.Faults != nil || plan.Seed%watchEvery != 1 {
-		return nil
-	}
-	return &run.Rest{Bound: watchTimeouts * timeout, Hold: 2 * timeout, Heartbeat: idle.Sends}
+// watches reports whether a plan is one of those seeds. It has no parameters, so the runs without faults have been made.
+func (c Config) watches(plan faults.Plan) bool {
+	return c.AtRest == nil && c.standard && c.summarized && len(plan.Params) == 0 && plan.Faults == nil &&
+		plan.Seed%watchEvery == 1 && c.measured.idle.Known
 }
 
 // restless counts the runs with each sign that the system does not come to rest.

@@ -68,6 +68,34 @@ func init() {
 	systems["restless"] = couriers(true, false, time.Second)
 	systems["restless, stated"] = couriers(true, true, time.Second)
 	systems["restless, with a busy client"] = couriers(true, true, time.Hour)
+	systems["broken after its clients"] = brokenLate()
+}
+
+// brokenLate violates a property at the first step that is 10 ms after its client's end.
+func brokenLate() system {
+	s := couriers(false, false, time.Second)
+	return system{cfg: s.cfg, build: func(t *testing.T, w *sim.World) {
+		s.build(t, w)
+		done := sim.Never
+		w.AddInvariant(sim.Observe(func(w *sim.World, _ sim.NodeID) {
+			if w.ClientsDone() && done == sim.Never {
+				done = w.Now() + sim.Time(10*time.Millisecond)
+			} else if w.Now() > done && len(w.Violations()) == 0 {
+				w.Report(sim.Violation{Property: "late", Detail: "the clients were done"})
+			}
+		}))
+	}}
+}
+
+func TestViolationAfterTheClientsFailsItsSeedAndItsPlan(t *testing.T) {
+	m := newModule(t)
+	m.fails(t, "broken after its clients", "", "late violated", "seed 1")
+	for _, plan := range m.plans(t) {
+		m.fails(t, "broken after its clients", "SIM_PLAN=testdata/sim/TestInChild/"+plan, "late violated")
+	}
+	if len(m.plans(t)) == 0 {
+		t.Error("no plan was saved")
+	}
 }
 
 func TestAtRest(t *testing.T) {

@@ -23,9 +23,9 @@ type Control struct {
 
 	TakesLocks bool // some client does
 
-	// FollowsWall runs guests again with their wall clocks off, and reports whether the history changes. It is nil
+	// FollowsWall builds and runs guests again with their wall clocks off, and reports whether the history changes. It is nil
 	// without guests. Go's time.Now reads both clocks, so a reading alone says nothing there.
-	FollowsWall func() bool
+	FollowsWall func(build func(w *sim.World)) bool
 }
 
 // watch makes a world count what its nodes do with their clocks.
@@ -57,19 +57,18 @@ func controlOf(r *run.Result) (c Control) {
 
 // followsWall reports whether the history of a run changes if the servers boot with their wall clocks ahead by different
 // amounts, and are set back halfway.
-func followsWall(system *run.System, control *run.Result, opt run.Options) bool {
+func followsWall(system run.System, build func(w *sim.World), control *run.Result, opt run.Options) bool {
 	plan := noFaults()
 	for i, id := range control.Servers {
 		plan.Faults = append(plan.Faults, faults.Entry{Fault: faults.ClockStep{Target: faults.On(id), By: -time.Duration(i+1) * time.Minute}, At: control.End / 2})
 	}
-	skewed := *system
-	skewed.Build = func(s *run.Setup) {
-		system.Build(s)
+	system.Build = func(s *run.Setup) {
+		build(s.World)
 		for i, id := range s.World.Servers() {
 			s.World.StepWall(id, time.Duration(i+1)*time.Minute)
 		}
 	}
-	r, err := skewed.Run(plan, opt)
+	r, err := system.Run(plan, opt)
 	return err == nil && !r.Limited && !slices.EqualFunc(r.Operations, control.Operations, func(a, b history.Op) bool {
 		return a.ID == b.ID && a.Outcome == b.Outcome && reflect.DeepEqual(a.Output, b.Output)
 	})

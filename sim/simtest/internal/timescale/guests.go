@@ -32,7 +32,7 @@ func measureGuests(world sim.Config, build func(w *sim.World), hang time.Duratio
 	if r, err := system.Run(noFaults(), opt); err == nil && len(r.Phases) > 0 {
 		busy, control = time.Duration(r.Phases[0].To), controlOf(r)
 		if control.Coverage = r.Coverage; !r.Limited && len(guests.Of(r.World)) == len(r.Servers)+len(r.Clients) { // a handler might fail the test
-			control.FollowsWall = func() bool { return followsWall(&system, r, opt) }
+			control.FollowsWall = func(build func(w *sim.World)) bool { return followsWall(system, build, r, opt) }
 		}
 		s.Timeout = rounded(min(max(firstSuccess(r.Operations), leastTimeout), mostTimeout))
 	}

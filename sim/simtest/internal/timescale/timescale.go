@@ -21,7 +21,11 @@ type Scale struct {
 	Chaos   time.Duration // the length of the fault phase
 	Quiet   time.Duration // that of the recovery phase; only guests have one of their own
 	Long    time.Duration // a fault that is to outlast all timers lasts for up to this long; 0: a few timeouts do
+	Watch   time.Duration // for how long a healed run may go on after its clients; it is not measured
 }
+
+// WatchParam is the name of Scale.Watch in plans.
+const WatchParam = "watch"
 
 // Default is the scale of a protocol that shows no timers.
 var Default = Scale{Latency: time.Millisecond, Timeout: 100 * time.Millisecond, Chaos: 2 * time.Second}
@@ -39,7 +43,7 @@ type field struct {
 }
 
 func (s *Scale) fields() []field {
-	return []field{{"latency", &s.Latency}, {"timeout", &s.Timeout}, {"fault_phase", &s.Chaos}, {"recovery_phase", &s.Quiet}, {"long_fault", &s.Long}}
+	return []field{{"latency", &s.Latency}, {"timeout", &s.Timeout}, {"fault_phase", &s.Chaos}, {"recovery_phase", &s.Quiet}, {"long_fault", &s.Long}, {WatchParam, &s.Watch}}
 }
 
 // Params is the scale as the parameters of a plan.
@@ -66,7 +70,7 @@ func Of(params []faults.Param, measure func() Scale) (Scale, error) {
 	for _, p := range params {
 		i := slices.IndexFunc(fields, func(f field) bool { return f.name == p.Name })
 		if i < 0 {
-			return s, fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout, fault_phase, recovery_phase and long_fault", p.Name)
+			return s, fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout, fault_phase, recovery_phase, long_fault and watch", p.Name)
 		}
 		d, err := time.ParseDuration(p.Value)
 		if err != nil || d < shortest || d > longest {
@@ -76,7 +80,7 @@ func Of(params []faults.Param, measure func() Scale) (Scale, error) {
 	}
 	if s.Latency == 0 || s.Timeout == 0 || s.Chaos == 0 {
 		m := measure()
-		s = Scale{cmp.Or(s.Latency, m.Latency), cmp.Or(s.Timeout, m.Timeout), cmp.Or(s.Chaos, m.Chaos), cmp.Or(s.Quiet, m.Quiet), cmp.Or(s.Long, m.Long)}
+		s = Scale{cmp.Or(s.Latency, m.Latency), cmp.Or(s.Timeout, m.Timeout), cmp.Or(s.Chaos, m.Chaos), cmp.Or(s.Quiet, m.Quiet), cmp.Or(s.Long, m.Long), s.Watch}
 	}
 	return s, nil
 }
@@ -115,6 +119,7 @@ func Measure(world sim.Config, build func(w *sim.World), hang time.Duration, idl
 	}}
 	if r, err := second.Run(noFaults(), run.Options{MaxRecords: 1_000_000, Hang: hang}); err == nil && len(r.Phases) > 0 {
 		busy, control = time.Duration(r.Phases[0].To), controlOf(r)
+		idle.Known = idle.Known || r.Verdict().Broken() // if that was after the clients, only a seed that goes on shows it
 	}
 	s.Chaos = s.faultPhase(busy)
 	return s, control
