@@ -130,6 +130,7 @@ Hunts and go tests call the planners for you. To run a world with generated faul
 |---|---|
 | ~faults.Generate(model, w, phase)~ | installs the faults of the world's seed for a fault phase of that length, and returns an ~*Installed~ |
 | ~Installed.RunWhile(until, goOn)~ | runs the fault phase. Use it instead of ~w.RunUntil~, under which no scenes are played |
+| ~Installed.LongFaultsEnd(model)~ | returns when the faults that outlast ~Model.Most~ have healed; run the fault phase until then |
 | ~Installed.Scenes()~ | returns when each scene began; the list is empty under the timed planner |
 | ~faults.Excerpt{Seed, Scenes}~ | its ~Generate~ plays only the listed scenes of a seed, numbered from 1. Shrinking uses it |
 

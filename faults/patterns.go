@@ -26,20 +26,22 @@ const (
 	clientStep     // mostly one that receives a reply
 )
 
-var patterns = []pattern{
-	{12, serverSync, func(m Model, _ *sim.World) bool { return m.mayStop("crash") }, (*scenes).restartAtStep},
-	{3, serverStep, func(m Model, w *sim.World) bool { return m.Allows("straggler") && !w.Net().FIFO }, (*scenes).delayMessage},
-	{5, clientStep, func(m Model, _ *sim.World) bool { return m.Clients > 0 && len(m.clientStoppers()) > 0 }, (*scenes).stopClient},
-	{3, serverStep, func(m Model, _ *sim.World) bool { return len(m.outages()) > 0 }, (*scenes).outage},
-	{8, serverStep, func(m Model, _ *sim.World) bool { return m.Allows("clock_offset") && m.Offset > 0 }, (*scenes).offsetClock},
-	{4, serverStep, func(m Model, _ *sim.World) bool { return m.Allows("clock_drift") && m.DriftPPM > 0 && m.Servers > 1 }, (*scenes).driftApart},
+func patterns() []*pattern {
+	return []*pattern{
+		{12, serverSync, func(m Model, _ *sim.World) bool { return m.mayStop("crash") }, (*scenes).restartAtStep},
+		{3, serverStep, func(m Model, w *sim.World) bool { return m.Allows("straggler") && !w.Net().FIFO }, (*scenes).delayMessage},
+		{5, clientStep, func(m Model, _ *sim.World) bool { return m.Clients > 0 && len(m.clientStoppers()) > 0 }, (*scenes).stopClient},
+		{3, serverStep, func(m Model, _ *sim.World) bool { return len(m.outages()) > 0 }, (*scenes).outage},
+		{8, serverStep, func(m Model, _ *sim.World) bool { return m.Allows("clock_offset") && m.Offset > 0 }, (*scenes).offsetClock},
+		{4, serverStep, func(m Model, _ *sim.World) bool { return m.Allows("clock_drift") && m.DriftPPM > 0 && m.Servers > 1 }, (*scenes).driftApart},
+	}
 }
 
 // drawPatterns chooses the patterns of a run, by their weights; nil if the model allows none.
 func drawPatterns(m Model, w *sim.World, r *stream) (chosen []*pattern) {
 	var urn []*pattern
-	for i := range patterns {
-		if p := &patterns[i]; p.possible(m, w) {
+	for _, p := range patterns() {
+		if p.possible(m, w) {
 			urn = append(urn, slices.Repeat([]*pattern{p}, p.weight)...)
 		}
 	}

@@ -80,7 +80,7 @@ func (h hoarder) Step(env *sim.Env, _ sim.NodeID, _ sim.Message) {
 }
 
 func TestLargeLogsLimitTheCrashes(t *testing.T) {
-	crashes := func(bytes int) (n int) {
+	crashes := func(bytes int) (n, seeds int) {
 		for seed := range uint64(20) {
 			w := sim.New(sim.Config{Seed: seed, Net: sim.NetConfig{Latency: sim.Fixed(time.Hour)}})
 			w.AddServer(func() sim.Node { return hoarder{bytes} })
@@ -90,12 +90,15 @@ func TestLargeLogsLimitTheCrashes(t *testing.T) {
 				t.Fatal(err)
 			}
 			finish(w, in)
-			n += int(w.Incarnation(sim.Server(1))+w.Incarnation(sim.Server(2))) - 2
+			restarts := int(w.Incarnation(sim.Server(1))+w.Incarnation(sim.Server(2))) - 2
+			n, seeds = n+restarts, seeds+min(restarts, 1)
 		}
-		return n
+		return n, seeds
 	}
-	if small, large := crashes(1), crashes(1<<20); large < 20 || 2*large > small {
-		t.Errorf("20 seeds have %d crashes with a tiny log and %d with one of 1 MB; want at least 20, and less than half as many", small, large)
+	small, want := crashes(1)
+	large, seeds := crashes(1 << 20)
+	if seeds != want || 2*large >= small { // a run can always afford its first crash
+		t.Errorf("a tiny log has %d crashes in %d seeds, and one of 1 MB %d in %d; want less than half as many, in as many seeds", small, want, large, seeds)
 	}
 }
 

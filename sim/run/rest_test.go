@@ -146,11 +146,13 @@ func TestRepeatedMessagesAreOnlyListed(t *testing.T) {
 	for want, r := range map[string]*run.Result{
 		"[]": worked(t, 6*time.Second, rest, run.Options{}),
 		"[{run_test.chore was repeated unchanged to the end n1 keeps": worked(t, time.Hour, rest, run.Options{}),
-		"[{early was violated after":                                  worked(t, time.Hour, rest, run.Options{}, violatedAt(6*time.Second)),
 	} {
 		if got := fmt.Sprint(r.Restless); !strings.HasPrefix(got, want) || len(r.Restless) > 1 || len(r.Findings) > 0 || r.End != sim.Time(5*time.Second) {
 			t.Errorf("got %s and %v until %v, want %s and a pass until 5s", got, r.Findings, r.End, want)
 		}
+	}
+	if r := worked(t, time.Hour, rest, run.Options{}, violatedAt(6*time.Second)); len(r.Findings) != 1 || r.End != sim.Time(6*time.Second) {
+		t.Errorf("got %v until %v, want the violation at 6s", r.Findings, r.End)
 	}
 }
 

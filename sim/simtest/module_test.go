@@ -27,8 +27,8 @@ func TestSweepFromAnotherModule(t *testing.T) {
 	if ok {
 		t.Fatal("nothing was found")
 	}
-	contains(t, found, "register_test.go:", " (linearizable)\n", "Shrunk counterexample (1 fault, ", "The run passes without the crash at ",
-		"original: seed-16.yaml and seed-16.html in the same directory")
+	contains(t, found, "register_test.go:", " (linearizable)\n", "Shrunk counterexample (2 faults, ", "The run passes without any one of these faults",
+		"original: seed-22.yaml and seed-22.html in the same directory")
 	_, replay, _ := strings.Cut(found, "replay: ")
 	replay, _, _ = strings.Cut(replay, "\n")
 	again, ok := app.run(t, replay)
@@ -42,7 +42,7 @@ func TestSweepFromAnotherModule(t *testing.T) {
 	}
 
 	app.write(t, "careful")
-	contains(t, app.mustRun(t, replay), ".yaml passes now", "seed 33: PASS", "crash: {target: ") // without -v
+	contains(t, app.mustRun(t, replay), ".yaml passes now", "seed 22: PASS", "crash: {target: ") // without -v
 	contains(t, app.mustRun(t, "go test -C store"), "simtest: TestRegister: PASS, no violations in seeds 1-3000")
 	contains(t, app.mustRun(t, "go test -v ./..."), ".yaml passes now", "no violations in seeds 1-3000")
 }

@@ -82,16 +82,18 @@ func (c Config) Without(kinds ...faults.Kind) Config {
 // its open operations stay unknown.
 func (c Config) WithClientCrashes() Config {
 	if !slices.Contains(c.Faults.ClientKinds, "crash") {
+		c.keepsPauses = len(c.Faults.ClientKinds) == 0
 		c.Faults.ClientKinds = append(slices.Clip(c.Faults.ClientKinds), "crash")
 	}
 	return c
 }
 
 // model is Faults with the pauses of clients that Standard has. They are not listed there, since a test that
-// replaces Faults.Kinds would have to remove them.
+// replaces Faults.Kinds would have to remove them. A test that sets Faults.ClientKinds gets only those.
 func (c Config) model() faults.Model {
 	m := c.Faults
-	if c.standard && m.Patterns && m.Allows("pause") && !slices.Contains(m.ClientKinds, "pause") {
+	byDefault := len(m.ClientKinds) == 0 || c.keepsPauses
+	if c.standard && byDefault && m.Patterns && m.Allows("pause") && !slices.Contains(m.ClientKinds, "pause") {
 		m.ClientKinds = append(slices.Clip(m.ClientKinds), "pause")
 	}
 	return m
