@@ -49,3 +49,13 @@ func TestHuntWithARunThatNeverEnds(t *testing.T) {
 		t.Errorf("the hunt is said to be at %d, over %v; want 4, and not", last.Ran, last.Over)
 	}
 }
+
+func TestAShortHuntRunsItsFirstSeed(t *testing.T) {
+	late, cancel := context.WithDeadline(t.Context(), time.Time{})
+	defer cancel()
+	s, _ := scenarios.Find(scenarios.All(), "split-brain-quorum")
+	rep, err := (&scenarios.Hunt{Scenario: s, From: 1, To: 9, Workers: 2, For: time.Millisecond}).Run(late)
+	if err != nil || rep.Ran != 1 {
+		t.Errorf("got %+v and %v, want one seed", rep, err)
+	}
+}

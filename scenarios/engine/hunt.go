@@ -255,7 +255,9 @@ func (c *chase) run(ctx context.Context) {
 func (c *chase) take(ctx context.Context) (seed uint64, ok bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.over || c.err != nil || c.next > c.stopAt || ctx.Err() != nil {
+	// On a busy machine a short hunt's time can be up before any worker has started.
+	owed := c.next == c.hunt.From && c.hunt.For >= time.Millisecond && ctx.Err() == context.DeadlineExceeded
+	if c.over || c.err != nil || c.next > c.stopAt || ctx.Err() != nil && !owed {
 		return 0, false
 	}
 	seed = c.next
