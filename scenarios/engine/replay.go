@@ -26,11 +26,14 @@ func (h *Hunt) replayArgs(r *Report) []string {
 	if h.BlackBox && h.Scenario.Script != nil {
 		return nil
 	}
-	if !h.Drawn || !r.drawnFaults && !h.Scenario.draws(h.Params) {
+	if !h.Drawn || !r.drawnFaults && !h.Scenario.draws(h.Params) && !h.Scenario.hasOutages(r.Params) {
 		return h.Scenario.ReplayArgs(r.Seed, r.Params)
 	}
 	return h.Scenario.DrawnReplayArgs(r.Seed, h.Params)
 }
+
+// hasOutages reports whether a hunt scripts faults for some seeds that they do not have otherwise.
+func (s *Scenario) hasOutages(v Values) bool { return s.Declare != nil && s.Declare(v).Outages != nil }
 
 // DrawnReplayArgs is likewise for the run that a hunt draws from the seed, some parameters being
 // given.

@@ -1,0 +1,22 @@
+package engine
+
+import (
+	"slices"
+	"testing"
+)
+
+// Seed 8 has an outage only in a hunt, even if that has no parameter left to choose.
+func TestReplayOfAnOutageAsksForTheFaultsOfAHunt(t *testing.T) {
+	s := alarmed(named("twopc"))
+	values, err := s.Resolve(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := mustHunt(t, Hunt{Scenario: s, From: 8, To: 8, Drawn: true, Params: values})
+	if len(r.Failures) != 1 || r.Failures[0].Report.drawnFaults {
+		t.Fatalf("got %+v, want a failure with an outage", r.Failures)
+	}
+	if args := r.Failures[0].Replay; !slices.Contains(args, "drawn") {
+		t.Errorf("the replay is %q, want --shape drawn", args)
+	}
+}
