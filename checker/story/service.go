@@ -13,6 +13,12 @@ import (
 	"distsim/sim/history/ops"
 )
 
+// serviceProperties are those of package checker/service.
+var serviceProperties = []string{
+	"exactly-once", "at-least-once", "at-most-once", "atomic-commit", "atomic-saga", "tokens-increase", "no-stale-write", "lock-available",
+	"unique-ids", "ids-increase", "ids-increase-per-client", "disjoint-id-ranges",
+}
+
 // serviceAnomalies are those of package checker/service. Their sentences have a headline before the first semicolon.
 var serviceAnomalies = []string{
 	"duplicate effect", "unexpected effect", "missing effect",
@@ -32,7 +38,7 @@ var tokenOrID = regexp.MustCompile(`\b(token \d+)|\bid "?([^ ";,]+)`)
 
 func serviceOf(v sim.Violation) (s service, ok bool) {
 	anomaly, sentence, _ := strings.Cut(v.Detail, ": ")
-	if !slices.Contains(serviceAnomalies, anomaly) {
+	if v.Headline != "" || !slices.Contains(serviceProperties, v.Property) || !slices.Contains(serviceAnomalies, anomaly) {
 		return s, false
 	}
 	id, _ := strconv.QuotedPrefix(sentence)
