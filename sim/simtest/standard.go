@@ -92,7 +92,7 @@ func (c Config) WithClientCrashes() Config {
 // replaces Faults.Kinds would have to remove them. A test that sets Faults.ClientKinds gets only those.
 func (c Config) model() faults.Model {
 	m := c.Faults
-	byDefault := len(m.ClientKinds) == 0 || c.keepsPauses
+	byDefault := len(m.ClientKinds) == 0 || c.keepsPauses && slices.Equal(m.ClientKinds, []faults.Kind{"crash"})
 	if c.standard && byDefault && m.Patterns && m.Allows("pause") && !slices.Contains(m.ClientKinds, "pause") {
 		m.ClientKinds = append(slices.Clip(m.ClientKinds), "pause")
 	}

@@ -126,13 +126,15 @@ func TestStandardPausesClients(t *testing.T) {
 	replaced.Faults.Kinds = []faults.Kind{"crash"}
 	own := simtest.Standard()
 	own.Faults.ClientKinds = []faults.Kind{"isolate"}
+	later := crashing
+	later.Faults.ClientKinds = own.Faults.ClientKinds
 	for name, c := range map[string]struct {
 		cfg  simtest.Config
 		want bool
 	}{
 		"by default": {simtest.Standard(), true}, "without pauses": {simtest.Standard().Without("pause"), false}, "protected": {crashing.Protect(sim.Client(1)), false},
 		"with crashes only": {crashing.Without("pause"), true}, "with neither": {crashing.Without("pause", "crash"), false}, "with other kinds": {replaced, false},
-		"with kinds of the test's own": {own, false}, "with crashes removed again": {crashing.Without("crash"), true},
+		"with kinds of the test's own": {own, false}, "with crashes removed again": {crashing.Without("crash"), true}, "with kinds in place of crashes": {later, false},
 	} {
 		if got := slices.Contains(kindsIn(c.cfg), "stop c1"); got != c.want {
 			t.Errorf("%s: a client is stopped: %t, want %t", name, got, c.want)
