@@ -1,9 +1,12 @@
 package page_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/chromedp/chromedp"
 
 	"distsim/checker"
 	"distsim/cmd/simctl/page"
@@ -68,6 +71,34 @@ func evilRun(t *testing.T) *run.Result {
 		t.Fatal(err)
 	}
 	return r
+}
+
+// inspector is a client that has a role, which only the track of a server shows.
+type inspector struct{ *sim.Proc }
+
+func (inspector) View(v *sim.View) { v.Text("role", "inspector") }
+
+func TestTheAuditIsDrawnAsAClient(t *testing.T) {
+	system := &run.System{
+		Build: func(s *run.Setup) {
+			s.World.AddServer(func() sim.Node { return &echo{last: "mirror"} })
+			s.World.AddClient(sim.Go(func(*sim.Proc) {}))
+		},
+		Audit: func() sim.Node {
+			return inspector{sim.NewProc(func(p *sim.Proc) { p.Sleep(time.Second) })}
+		},
+		Chaos: time.Millisecond, Quiet: 2 * time.Second,
+	}
+	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1, Faults: []faults.Entry{}}, run.Options{Records: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx := browsertest.Tab(t, 1400, 1000)
+	open(t, ctx, page.Run{Result: r})
+	browsertest.Do(t, ctx, chromedp.KeyEvent("0"))
+	if labels := checkTracks(t, ctx).Labels; !slices.Contains(labels, "mirror") || slices.Contains(labels, "inspector") {
+		t.Errorf("the labels are %q, want the server's role and not the audit's", labels)
+	}
 }
 
 func TestTextsOfUsersInABrowser(t *testing.T) {

@@ -77,7 +77,7 @@ export class Run {
   name(node: number): string { return this.doc.nodes[node - 1] ?? ""; }
   number(name: string): number { return this.doc.nodes.indexOf(name) + 1; }
   isServer(node: number): boolean { return node <= this.doc.servers; }
-  serves(node: number): boolean { return this.isServer(node) || !/^c\d+$/.test(this.name(node)); } // a service of Maelstrom too
+  serves(node: number): boolean { return this.isServer(node) || !/^(c\d+|audit)$/.test(this.name(node)); } // a service of Maelstrom too
   time(record: number): number { return this.col.at[record] ?? this.end; }
   text(record: number): string { return this.col.texts[this.col.text[record] ?? 0] ?? ""; }
 
