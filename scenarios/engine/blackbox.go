@@ -34,9 +34,10 @@ func (s *Scenario) unscripted() *Scenario {
 	return &out
 }
 
-// withoutInvariants is a copy of a result without the properties that invariants check.
+// withoutInvariants is a copy of a result without the properties that invariants check, and without
+// comes-to-rest, which reads the state of nodes too.
 func withoutInvariants(r *run.Result) *run.Result {
-	out, invariants := *r, r.World.Invariants()
+	out, invariants := *r, append(slices.Clip(r.World.Invariants()), run.RestProperty)
 	out.Findings = slices.DeleteFunc(slices.Clone(r.Findings), func(f run.Finding) bool { return slices.Contains(invariants, f.Property) })
 	out.Properties = slices.DeleteFunc(slices.Clone(r.Properties), func(p run.Property) bool { return slices.Contains(invariants, p.Name) })
 	return &out

@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 	"testing"
+	"time"
 
 	"distsim/faults"
 	"distsim/sim"
@@ -38,6 +39,23 @@ func TestBlackBoxIgnoresInvariants(t *testing.T) {
 	h = Hunt{Scenario: alarmed(named("raft")), From: 1, To: repeatFrom, Drawn: true, BlackBox: true}
 	if r := mustHunt(t, h); r.Exit() != 0 || r.Ran != repeatFrom || r.Declared != 0 || !r.BlackBox {
 		t.Errorf("a black-box hunt: exit %d after %d seeds, with %+v", r.Exit(), r.Ran, r.Failures)
+	}
+}
+
+func TestBlackBoxIgnoresWorkThatOnlyNodesShow(t *testing.T) {
+	s := named("twopc")
+	build := s.Build
+	s.Build = func(b *Build) {
+		build(b)
+		b.ComesToRest(run.Rest{Bound: time.Second, Open: func(*sim.World) error { return errors.New("n1 still has work") }})
+	}
+	h := Hunt{Scenario: s, From: 1, To: 2}
+	if r := mustHunt(t, h); len(r.Failures) != 1 || r.Failures[0].Property != run.RestProperty {
+		t.Fatalf("an ordinary hunt found %+v", r.Failures)
+	}
+	h.BlackBox = true
+	if r := mustHunt(t, h); len(r.Failures) > 0 || r.Ran != 2 {
+		t.Errorf("a black-box hunt found %+v in %d seeds", r.Failures, r.Ran)
 	}
 }
 
