@@ -19,7 +19,7 @@ var medianLimits = map[int]uint64{
 	1: easy, 5: easy, 7: easy, 10: easy, 11: easy, 19: easy, 21: easy, 22: easy, 24: easy, 25: easy, 28: easy, 31: easy, 42: easy,
 	3: hard, 4: hard, 9: hard, 12: hard, 13: hard, 14: hard, 15: hard, 16: hard, 17: hard, 20: hard, 43: hard, 71: hard, 23: hard,
 	26: easy, 27: easy, 30: easy, 32: easy, 34: easy, 38: easy, 40: easy, 41: easy, 44: easy, 45: easy, 75: easy, 77: easy,
-	39: hard, 76: hard,
+	35: easy, 36: easy, 37: easy, 39: hard, 76: hard,
 }
 
 // limited are the patches that have a limit.

@@ -3,6 +3,7 @@ package ids
 import (
 	"time"
 
+	"distsim/checker/service"
 	"distsim/faults"
 	"distsim/nodes/snowflake"
 	"distsim/scenarios/engine"
@@ -76,6 +77,7 @@ func clockFamily(name, shows string) *engine.Scenario {
 			addGenerators(b, cfg)
 			addIDClients(b, snowflake.Client{Think: idThink(), Timeout: cfg.Patience + time.Second})
 		},
+		Judge:      judgeIDs(service.TimeBasedIDs(service.Snowflake())),
 		Operations: ops.IDs(),
 		Tolerates:  []string{kit.ClockRates},
 	}

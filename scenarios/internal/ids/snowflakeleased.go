@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"time"
 
+	"distsim/checker/service"
 	"distsim/faults"
 	"distsim/nodes/lock"
 	"distsim/nodes/raft/quorum"
@@ -45,6 +46,8 @@ func snowflakeScenario() *engine.Scenario {
 				buildLeased(b, lease)
 			})
 		},
+		// A generator whose clock stands still may go on after its successor, in its own range of time.
+		Judge:      judgeIDs(service.UniqueIDs),
 		Tolerates:  []string{kit.ClockRates},
 		Operations: ops.IDs(),
 	}
