@@ -104,6 +104,7 @@ The seed chooses how likely each of these is. A quarter of these runs also have 
 loss. Upgrades and disk errors come only from the timed planner.
 
 With ~Model.Patterns~, which ~simtest.Standard~ sets, 25% of the seeds repeat one or two small **patterns** instead, 75% in a world with guests, and 85% with a single server.
+With ~OnlyPatterns~ all do. A hunt of a scenario sets both for one seed in eight; a seed that a script gives its faults has no patterns.
 Each repetition follows a step of a node at once, so the faults fall where there is work. A rare kind of step, such as one with a sync or an
 unusual number of log lines, is chosen more often. A timeout here is a quarter of ~Model.Most~.
 
@@ -114,7 +115,7 @@ unusual number of log lines, is chosen more often. A timeout here is a quarter o
 | client | a client is paused for longer than a timeout, or crashes, as far as ~ClientKinds~ allows |
 | outage | a server is cut off, stopped or stalled for longer than a timeout |
 | offset | a wall clock is set back or ahead, and then the server restarts or is cut off |
-| drift | a server is cut off while its clock runs slow and the others fast, or the reverse |
+| drift | a server is cut off while its clock runs slow and the others fast, or the reverse. With partitions and several clients that may be paused, these often are until another server takes a rare step, as in a failover; some have lost the old server before, and resume first |
 
 In half of these runs, pauses and outages can last for up to ~Model.Long~, and the fault phase goes on until they have healed.
 A real boot reads the whole log, so ~Patterns~ also ends the crashes of a run when their victims have had between 256 KB and 8 MB on disk in all;
@@ -130,7 +131,7 @@ Hunts and go tests call the planners for you. To run a world with generated faul
 |---|---|
 | ~faults.Generate(model, w, phase)~ | installs the faults of the world's seed for a fault phase of that length, and returns an ~*Installed~ |
 | ~Installed.RunWhile(until, goOn)~ | runs the fault phase. Use it instead of ~w.RunUntil~, under which no scenes are played |
-| ~Installed.LongFaultsEnd(model)~ | returns when the faults that outlast ~Model.Most~ have healed; run the fault phase until then |
+| ~Installed.RunLongFaults(model)~ | then runs until the faults that outlast ~Model.Most~ have healed |
 | ~Installed.Scenes()~ | returns when each scene began; the list is empty under the timed planner |
 | ~faults.Excerpt{Seed, Scenes}~ | its ~Generate~ plays only the listed scenes of a seed, numbered from 1. Shrinking uses it |
 

@@ -1,6 +1,7 @@
 package faults
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -77,7 +78,9 @@ func (s *scenes) playPattern(n int) {
 	p.play(s, node)
 	if !s.rand.chance(s.overlap) {
 		for _, a := range s.todo {
-			s.healed[p] = max(s.healed[p], s.w.Now()+sim.Time(a.timed.For))
+			if a.timed != nil {
+				s.healed[p] = max(s.healed[p], s.w.Now()+sim.Time(a.timed.For))
+			}
 		}
 	}
 }
@@ -223,21 +226,78 @@ func (s *scenes) offsetClock(node sim.NodeID) {
 // driftApart has a server's clock run slow and all others fast, or less often the reverse, while it is cut off. A lease
 // then lasts longer for its holder than for its grantor.
 func (s *scenes) driftApart(node sim.NodeID) {
+	if s.model.Allows("partition") && s.model.aimsAtClients("pause") && s.model.Clients > 1 && s.rand.chance(50) {
+		s.raceFailover(cmp.Or(s.steps.serving, node))
+		return
+	}
 	if s.rand.chance(s.leader) {
 		node = s.victim()
 	}
 	ppm := s.model.DriftPPM * oneOf[int64](&s.rand, 1, 1, 1, -1)
 	length := s.length(s.timeout(), 4*s.timeout())
-	s.then(0, Entry{Fault: ClockDrift{On(node), max(-ppm, -million)}, For: length})
-	s.then(0, Entry{Fault: ClockDrift{On(without(s.w.Servers(), []sim.NodeID{node})...), max(ppm, -million)}, For: length})
+	s.drift(0, node, ppm, length)
 	if outages := s.model.outages(); len(outages) > 0 {
 		s.cutOff(oneOf(&s.rand, outages...), node, length)
 	}
 }
 
-// LongFaultsEnd is when the last of the injected faults heals that last longer than the model's Most, as its Long
-// allows; 0 if there is none. The fault phase waits for it.
-func (in *Installed) LongFaultsEnd(m Model) (end sim.Time) {
+// drift slows a server's clock down, and speeds those of the others up.
+func (s *scenes) drift(wait time.Duration, node sim.NodeID, ppm int64, length time.Duration) {
+	s.then(wait, Entry{Fault: ClockDrift{On(node), max(-ppm, -million)}, For: length})
+	s.then(0, Entry{Fault: ClockDrift{On(without(s.w.Servers(), []sim.NodeID{node})...), max(ppm, -million)}, For: length})
+}
+
+// raceFailover aims the clients at the moment in which a slow server and its successor may both hold a lease, which
+// is too short for them to meet by chance. Some clients lose the server first, so that they look for another. Then it
+// is cut off, and all clients are paused until another server does something unusual. Those that have left resume first.
+func (s *scenes) raceFailover(node sim.NodeID) {
+	victim, stay, leave := []sim.NodeID{node}, s.w.Clients(), []sim.NodeID{}
+	for n := 1 + s.rand.below(len(stay)/2); n > 0; n-- {
+		leave = append(leave, s.rand.take(&stay))
+	}
+	lead, length := s.length(s.timeout()/2, s.timeout()), 2*s.timeout()
+	s.then(0, Entry{Fault: Partition{Groups: [][]sim.NodeID{victim, sorted(leave)}}, For: lead + length})
+	s.drift(lead, node, s.model.DriftPPM, length)
+	s.then(0, Entry{Fault: Partition{Groups: [][]sim.NodeID{victim, without(s.w.Servers(), victim)}}, For: length})
+	latency := s.w.Net().Latency.Usual()
+	leave, stay = without(leave, s.model.Protected), without(stay, s.model.Protected)
+	for i, client := range slices.Concat(leave, stay) {
+		pause := action{begin: Pause{Target: On(client)}, lasts: 1}
+		if i == len(leave) { // a write takes a few round trips
+			pause.lingers = sim.Time(min(s.length(8*latency, 32*latency), s.timeout()/2))
+		}
+		s.todo = append(s.todo, pause)
+	}
+	s.steps.replaced = node
+}
+
+// RunLongFaults ends the fault phase: it runs until the faults have healed that last longer than the model's Most, as
+// its Long allows, and generates no more. It reports whether the run goes on.
+func (in *Installed) RunLongFaults(m Model) bool {
+	w, ok := in.stage.World, true
+	if s := in.scenes; s != nil && in.longFaultsEnd(m) > w.Now()+sim.Time(s.timeout()/16) {
+		ok = s.endOpen()
+	}
+	for ok && in.longFaultsEnd(m) > w.Now() {
+		ok = w.RunUntil(in.longFaultsEnd(m))
+	}
+	return ok
+}
+
+// endOpen heals the faults that would last until the next scene, since there is none.
+func (s *scenes) endOpen() bool {
+	s.at, s.todo = (s.w.Now()/tick+1)*tick, nil
+	for _, o := range s.open {
+		s.todo = append(s.todo, action{end: o.index})
+	}
+	ok := true
+	for ok && len(s.todo) > 0 {
+		ok = s.act(func() bool { return true })
+	}
+	return ok
+}
+
+func (in *Installed) longFaultsEnd(m Model) (end sim.Time) {
 	_, most := m.lengths()
 	for i, e := range in.entries {
 		if in.struck[i] && e.For > most && e.For <= m.Long {

@@ -66,6 +66,52 @@ func TestSeedsPlayEveryPattern(t *testing.T) {
 	}
 }
 
+// Pauses that wait for a failover spare protected clients, and end although the fault phase waits for a long fault.
+func TestFailoverPausesStayInsideTheModelAndReplay(t *testing.T) {
+	m := patternsModel()
+	m.Kinds, m.OnlyPatterns = []faults.Kind{"partition", "pause", "clock_drift"}, true
+	m.Servers, m.Clients, m.Protected = 3, 3, []sim.NodeID{sim.Client(1)}
+	world := func(seed uint64) *sim.World {
+		c := newClub(3, sim.Config{Seed: seed})
+		c.add(c.world.AddClient)
+		c.add(c.world.AddClient)
+		return c.world
+	}
+	run := func(w *sim.World, in *faults.Installed) uint64 {
+		defer w.Close()
+		in.RunWhile(100*ms, nil)
+		in.RunLongFaults(m)
+		in.HealAll()
+		w.RunUntil(w.Now() + 10*ms)
+		return w.Trace().Hash
+	}
+	failovers := 0
+	for seed := range uint64(300) {
+		w := world(seed)
+		in, err := faults.Generate(m, w, 100*time.Millisecond)
+		if err != nil {
+			t.Fatal(err)
+		}
+		hash, plan := run(w, in), in.Resolved()
+		if err := m.Check(plan); err != nil {
+			t.Fatalf("seed %d is outside its own model: %v", seed, err)
+		}
+		if follows(plan, "partition", "pause") {
+			failovers++
+		}
+		w = world(seed)
+		if in, err = faults.Install(w, plan); err != nil {
+			t.Fatal(err)
+		}
+		if again := run(w, in); again != hash {
+			t.Fatalf("seed %d has the hash %x, and its plan %x", seed, hash, again)
+		}
+	}
+	if failovers == 0 {
+		t.Error("no seed pauses clients after a partition")
+	}
+}
+
 // hoarder has a file of some size, and takes a step every millisecond.
 type hoarder struct{ bytes int }
 

@@ -61,10 +61,10 @@ func (s *scenes) next() {
 	if s.rand.seek(n, "late"); s.rand.chance(s.late) {
 		s.at += sim.Time(s.rand.below64(int64(min(2*sim.Time(s.w.Net().Latency.Usual()), s.longest()/8)/tick)+1)) * tick
 	}
-	s.todo = s.todo[:0]
+	s.todo, s.steps.replaced = s.todo[:0], 0
 	for _, o := range s.open {
 		if last || o.until <= len(s.begun) || s.at-s.in.entries[o.index].At >= s.longest() {
-			s.todo = append(s.todo, action{end: o.index})
+			s.todo = append(s.todo, action{end: o.index, wait: o.lingers})
 		}
 	}
 	switch {

@@ -28,6 +28,9 @@ type stepCounter struct {
 	cue     sim.NodeID // whose step was its cue; 0: none yet
 	kinds   [256]uint8 // by kind of step: how often in this run
 	syncs   sim.PerNode[uint64]
+
+	serving  sim.NodeID // received the latest message of a client
+	replaced sim.NodeID // if set, the next cue is a rare step of another server, which may be taking over
 }
 
 // A timer counts as a tenth of a message, or a protocol that ticks would use up its scenes while idle.
@@ -92,6 +95,9 @@ func (c *stepCounter) count(id sim.NodeID, trigger sim.Core) bool {
 		c.received[c.messages%len(c.received)] = id
 		c.messages++
 		c.peersTalk = c.peersTalk || trigger.Peer.IsServer()
+		if trigger.Peer.IsClient() {
+			c.serving = id
+		}
 		if !slices.Contains(c.types, trigger.Type) {
 			c.types = append(c.types, trigger.Type)
 		}
@@ -125,7 +131,11 @@ func (c *stepCounter) awaitCue(id sim.NodeID, trigger sim.Core, effects uint64) 
 	case syncs > 0:
 		odds *= 3
 	}
-	if due && id.IsClient() == (c.pattern.follows == clientStep) && c.style.rand.below(odds) == 0 {
+	if c.replaced != 0 {
+		if id.IsServer() && id != c.replaced && *seen < commonStep {
+			c.left, c.cue = 0, 0
+		}
+	} else if due && id.IsClient() == (c.pattern.follows == clientStep) && c.style.rand.below(odds) == 0 {
 		c.left, c.cue = 0, id
 	}
 }

@@ -94,9 +94,12 @@ func drawStyle(m Model, w *sim.World, seed uint64) (st style, ok bool) {
 // usePatterns draws what Model.Patterns adds to a style, and reports whether the seed repeats patterns.
 func (st *style) usePatterns(m Model, w *sim.World, seed uint64) bool {
 	r, share := &stream{seed: seed, name: "patterns"}, patternShare
-	if m.Servers == 1 {
+	switch {
+	case m.OnlyPatterns:
+		share = 100
+	case m.Servers == 1:
 		share = lonePatternShare
-	} else if len(guests.Of(w)) > 0 {
+	case len(guests.Of(w)) > 0:
 		share = guestPatternShare
 	}
 	if st.recovery = oneOf(r, 1, 2, 2, 4, 4, 4, 8, 8, 8, 32) << 18; r.chance(share) {
