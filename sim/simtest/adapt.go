@@ -23,11 +23,19 @@ type measured struct {
 	idle timescale.Idle
 }
 
+// With clock drift, one seed in so many has a fast network. Drift moves a timeout by a few percent, and on the usual
+// network a failover takes longer than that. Seed 0 stands for all seeds, as in Weaken.
+const fastEvery = 4
+
 // adapted fills in the durations of a Config that has Adapt set, and returns the parameters that stand
 // for them in a plan. The plan's own parameters count first.
 func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []faults.Param, error) {
 	scale, err := timescale.Of(plan.Params, func() timescale.Scale {
-		return c.measure(build).scale
+		scale := c.measure(build).scale
+		if c.Faults.Patterns && c.Faults.Allows("clock_drift") && plan.Faults == nil && plan.Seed != 0 && plan.Seed%fastEvery == 0 {
+			return scale.Fast()
+		}
+		return scale
 	})
 	if c.watches(plan) {
 		scale.Watch = watchTimeouts * scale.Timeout

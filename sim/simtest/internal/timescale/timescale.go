@@ -33,6 +33,12 @@ var Default = Scale{Latency: time.Millisecond, Timeout: 100 * time.Millisecond, 
 // Net is the network without faults.
 func (s Scale) Net() sim.Dist { return sim.Uniform(s.Latency, 5*s.Latency) }
 
+// Fast is the scale with a network and disks that are as quick, relative to its timeouts, as those of a data center.
+func (s Scale) Fast() Scale {
+	s.Latency = min(s.Latency, max(s.Latency/50, 20*time.Microsecond))
+	return s
+}
+
 // Sync is how long the disk takes.
 func (s Scale) Sync() sim.Dist { return sim.Uniform(s.Latency/2, 3*s.Latency) }
 
