@@ -143,8 +143,14 @@ func TestSweepShrinkingKeepsTheCause(t *testing.T) {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
 			for _, base := range []uint64{1, 1_000, 2_000}[:testlevel.Pick(t, 1, 1, 3)] {
-				if failing := firstFailing(t, s, base); failing != nil {
+				failing := firstFailing(t, s, base)
+				for more := base + searchedSeeds; failing == nil && more < base+4*searchedSeeds; more += searchedSeeds {
+					failing = firstFailing(t, s, more)
+				}
+				if failing != nil {
 					shrinkAndControl(t, s, failing)
+				} else if base == 1 {
+					t.Errorf("none of the first %d seeds fails", 4*searchedSeeds)
 				}
 			}
 		})

@@ -31,9 +31,11 @@ func broken() []*Scenario {
 	})
 }
 
+const searchedSeeds = 60
+
 // firstFailing is the first of 60 seeds from base on whose run breaks a promise; nil: none does.
 func firstFailing(t *testing.T, s *Scenario, base uint64) *Run {
-	for seed := base; seed < base+60; seed++ {
+	for seed := base; seed < base+searchedSeeds; seed++ {
 		r, err := s.Run(faults.Plan{Version: faults.Version, Seed: seed}, Options{})
 		if err != nil {
 			t.Fatal(err)

@@ -26,7 +26,7 @@ type Visit struct {
 	BlackBox bool
 	Within   uint64 // with BlackBox: only check that each median is at most so many seeds; 0: measure it
 
-	Progress func(format string, args ...any)
+	Progress func(format string, args ...any) // may be nil
 
 	prebuilt func(*Patch) string // for tests, in place of building
 }
@@ -118,6 +118,10 @@ func (v *Visit) Run(ctx context.Context) (*Report, error) {
 		return nil, err
 	}
 	defer child.Remove(dir)
+	if v.Progress == nil {
+		quiet := *v
+		quiet.Progress, v = func(string, ...any) {}, &quiet
+	}
 	t := &tour{Visit: v, dir: dir, passed: map[string]uint64{},
 		rep: &Report{CPULimitNS: int64(v.CPU), BlackBox: v.BlackBox, Within: v.Within, Bases: make([]uint64, v.Bases), Bugs: []Bug{}}}
 	for i := range t.rep.Bases {
