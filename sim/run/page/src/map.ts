@@ -12,6 +12,10 @@ const clientY = 92;
 
 type Point = [number, number];
 
+// A server's circle is stretched to hold its name, or the first letters of a long one.
+const label = (name: string) => (name.length > 12 ? name.slice(0, 11) + "…" : name);
+const stretch = (name: string) => (name.length > 3 ? 4 * label(name).length - 8 : 0);
+
 interface Layout {
   places: Map<string, Point>;
   walls: number[]; // x of each
@@ -27,9 +31,10 @@ function layOut(cluster: Cluster, run: Run): Layout {
   const spread = (row: string[], x: number, width: number, y: number) => row.forEach((name, i) => places.set(name, [x + (width * (i + 0.5)) / row.length, y]));
   const neither = cluster.neither ?? [];
   const sides = cluster.sides.filter((side) => side.length > 0).map((side) => [side.filter(isServer), side.filter((name) => !isServer(name))] as const);
-  const widths = sides.map(([servers, clients]) => Math.max(servers.length, clients.length) * gap);
+  const step = gap + 2 * Math.max(0, ...cluster.nodes.map((m) => m.name).filter(isServer).map(stretch));
+  const widths = sides.map(([servers, clients]) => Math.max(servers.length * step, clients.length * gap));
   const inner = widths.reduce((sum, w) => sum + w + wallGap, -wallGap);
-  const width = Math.max(inner, neither.length * gap, 172);
+  const width = Math.max(inner, neither.length * step, 172);
   let x = 4 + (width - inner) / 2;
   sides.forEach(([servers, clients], i) => {
     if (i > 0) walls.push(x - wallGap / 2);
@@ -106,11 +111,12 @@ function server(m: Machine, [x, y]: [number, number], run: Run): SVGElement {
   const leader = m.leads ? m.name : (m.follows ?? "");
   const hue = leader === "" ? 0 : run.hue(run.number(leader));
   const kind = m.state ?? (m.leads ? "leads" : m.stands ? "stands" : "follows");
+  const wider = stretch(m.name);
   return s("g", { class: `node ${kind} l${hue}` },
-    s("circle", { cx: x, cy: y, r: 16 }),
-    s("text", { x, y: y + 4.5 }, m.name),
-    m.leads ? s("path", { d: star(x + 14, y - 14, 8), class: "star" }) : null,
-    m.stands ? s("text", { x: x + 15, y: y - 9, class: "mark" }, "?") : null,
+    wider > 0 ? s("ellipse", { cx: x, cy: y, rx: 16 + wider, ry: 16 }) : s("circle", { cx: x, cy: y, r: 16 }),
+    s("text", { x, y: y + 4.5 }, label(m.name)),
+    m.leads ? s("path", { d: star(x + wider + 14, y - 14, 8), class: "star" }) : null,
+    m.stands ? s("text", { x: x + wider + 15, y: y - 9, class: "mark" }, "?") : null,
     m.state === "down" ? s("path", { d: `M${x - 13},${y + 13}L${x + 13},${y - 13}`, class: "dead" }) : null,
     m.state === "paused" ? s("text", { x, y: y - 20, class: "state" }, "paused") : null,
     m.lock ? s("text", { x, y: y + 30, class: "lock" }, "holds " + m.lock.slice(0, 8)) : null);
