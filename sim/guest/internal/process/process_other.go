@@ -16,3 +16,9 @@ func (p *Process) Answer(int64) Reply { return p.Step(nil) }
 
 // Kill does nothing.
 func (*Process) Kill() {}
+
+// NewTracer returns a process that has ended.
+func NewTracer(Native) *Process { return &Process{} }
+
+// CanTrace says why native programs cannot run here.
+func CanTrace() error { return otherPlatform }

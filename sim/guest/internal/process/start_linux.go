@@ -17,7 +17,7 @@ import (
 )
 
 // start runs the executable through its open file, so a build that has replaced it since does no harm.
-func start(c *Command, mailbox int) (pid int, err error) {
+func (c *Command) start(mailbox int) (pid int, err error) {
 	const executable = "/proc/self/fd/4"
 	path, args := executable, c.Args
 	if c.Emulator != nil {
@@ -26,13 +26,16 @@ func start(c *Command, mailbox int) (pid int, err error) {
 		}
 		args = slices.Concat(c.Emulator, []string{"-0", args[0], executable}, args[1:])
 	}
-	const stderr = 2 // for what goes wrong before the guest has mapped its mailbox
-	attr := &syscall.ProcAttr{
-		Env:   append(slices.Clip(c.Env), fmt.Sprintf("DISTSIM_SEED=%016x", c.Seed)),
-		Files: []uintptr{stderr, stderr, stderr, wire.MailboxFD: uintptr(mailbox), c.Executable.Fd()},
-		// In a group of its own, a guest does not take Ctrl-C for a crash.
-		Sys: &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL},
-	}
+	env := append(slices.Clip(c.Env), fmt.Sprintf("DISTSIM_SEED=%016x", c.Seed))
+	return forkExec(path, args, env, []uintptr{stderr, stderr, stderr, wire.MailboxFD: uintptr(mailbox), c.Executable.Fd()})
+}
+
+// stderr is for what goes wrong before the guest has mapped its mailbox.
+const stderr = 2
+
+// forkExec starts a child in a group of its own, where it does not take Ctrl-C for a crash.
+func forkExec(path string, args, env []string, files []uintptr) (pid int, err error) {
+	attr := &syscall.ProcAttr{Env: env, Files: files, Sys: &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}}
 	done := make(chan struct{})
 	parent() <- func() {
 		pid, err = syscall.ForkExec(path, args, attr)

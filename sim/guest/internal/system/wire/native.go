@@ -1,0 +1,26 @@
+package wire
+
+// Kinds that only the tracer of native programs uses. It also adds to some others:
+//
+//   - Idle has in N the system calls of the step, and in Local the number of processes beside the first.
+//   - Exit has in Time the hash of the schedule.
+//   - Stalled has in Name a program and a system call, as in postgres:fsync, and in N a thread.
+//   - Entry has Errno set if no Content follows: the tracer sends Load when it needs the file.
+//
+// A stack has a header such as "thread 101 (postgres) [futex]:", and two lines for each frame, as in Go.
+const (
+	Kill     Kind = iota + 192 // event: SIGKILL for one of the processes beside the first whose titles contain Name; N picks it
+	Killed                     // effect; ID: that process, or 0 if there is none; Name: its title
+	Crashed                    // effect; ID: a process; Name: a sentence about its fatal signal; Data: the stack; N: 1 if it is the first process
+	Hung                       // effect; Data: the stack
+	Trouble                    // effect; Name completes a sentence about what the real machine has done to the program
+	HostFile                   // effect: the first use of the content of a mounted file or directory; Name: its path; Data: the real path
+	Load                       // effect; ID: a file; N: an offset. Ask follows, and Mailbox.Answer has the next Content from there on; none at the end
+)
+
+// Quit is the last answer that a tracer gets. It kills its children, waits for them, and exits.
+const Quit = CollectStores - 1
+
+// NotesFD is the descriptor of a file in memory, to which the tracers of one simulator append what they have found
+// out about executables. That saves only time.
+const NotesFD = 5
