@@ -15,7 +15,7 @@ import (
 func (k hostedKernel) Mount(opt volume.Options) *volume.Volume {
 	d := &k.e.m.disk
 	if d.volume == nil {
-		d.volume = volume.New()
+		d.volume = volume.NewFrom(opt.Image)
 	}
 	d.volume.Mount(opt)
 	return d.volume

@@ -10,6 +10,9 @@ type Machine struct {
 	Programs []Program // of its builds, in the order in which they were added
 	Stalls   []*Stall  // in force
 
+	// Files has the digests of its image, and of the mounted files that it has read, by their paths in the node.
+	Files map[string]uint64
+
 	Warnings []string // about what may keep the run from testing anything
 	Loop     Loop     // the latest; zero: none
 }
@@ -24,6 +27,7 @@ type Loop struct {
 type Program struct {
 	Name   string // for messages
 	Digest string // of its executable
+	Native bool
 }
 
 // A Node is an incarnation of a guest.

@@ -4,18 +4,21 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"os"
 	"path"
 	"slices"
 	"strings"
 
 	"distsim/sim/guest/internal/build"
 	"distsim/sim/guest/internal/disk"
+	"distsim/sim/guest/internal/mounts"
 	"distsim/sim/guest/internal/system/wire"
 )
 
-// check says what is wrong with the options of a program, or with its arguments.
-func (p Program) check(args []string, exe *build.Executable) error {
-	if err := errors.Join(p.checkTexts(args), p.checkViews(), p.checkRestart(), p.checkDisk(), p.checkAssertions(exe), p.checkLog()); err != nil {
+// check says what is wrong with the options of a program, or with its arguments. ofKind is the result of the
+// checks for Go programs, or for native ones.
+func (p Program) check(args []string, ofKind error) error {
+	if err := errors.Join(p.checkTexts(args), p.checkViews(), p.checkRestart(), p.checkDisk(), ofKind, p.checkLog()); err != nil {
 		return fmt.Errorf("guest: %s: %w", p.name, err)
 	}
 	return nil
@@ -86,6 +89,18 @@ func (p Program) checkAssertions(exe *build.Executable) error {
 		return fmt.Errorf("Program.Env has %s, so Antithesis assertions would not be checked; remove it or, %s", p.Env[i], ignore)
 	case exe.OldSDK:
 		return fmt.Errorf("its Antithesis SDK needs cgo, so its assertions cannot be checked; upgrade that to v0.5.0 or later or, %s", ignore)
+	}
+	return nil
+}
+
+// checkLinks refuses Files whose directories would hide a mounted link or file, such as /lib.
+func (p Program) checkLinks(tree *mounts.Tree) error {
+	for _, name := range slices.Sorted(maps.Keys(p.Files)) {
+		for dir := path.Dir(name); path.IsAbs(dir) && dir != "/"; dir = path.Dir(dir) {
+			if info, err := os.Lstat(tree.Real(dir)); err == nil && !info.IsDir() {
+				return fmt.Errorf("Program.Files has the name %q, but %s is a mounted link or file; choose another", name, dir)
+			}
+		}
 	}
 	return nil
 }

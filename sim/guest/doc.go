@@ -1,4 +1,4 @@
-// Package guest runs unmodified Go programs as nodes, with their goroutines, sockets and files.
+// Package guest runs unmodified programs as nodes, with their threads, sockets and files.
 //
 //	var client = guest.Func(func() {
 //		c := kv.Dial("n1:7000", "n2:7000", "n3:7000") // the service's own client
@@ -20,5 +20,6 @@
 // goroutines and all randomness, and time is virtual. Its system calls go to the simulator. Each incarnation is
 // a process, and the same executables and plan give the same run.
 //
-// Guests need linux/amd64 or linux/arm64, the go command at run time, and no cgo. docs/guests.md is the manual.
+// Go guests need linux/amd64 or linux/arm64, the go command at run time, and no cgo. [Native] runs any other
+// program on linux/amd64, such as a database or a Python service, under ptrace. docs/guests.md is the manual.
 package guest

@@ -58,3 +58,8 @@ func lockFolder(kind string, key ...string) (folder string, unlock func(), err e
 	}
 	return folder, func() { f.Close() }, nil
 }
+
+// LockFolder lets other packages keep their results in the cache.
+func LockFolder(kind string, key ...string) (folder string, unlock func(), err error) {
+	return lockFolder(kind, key...)
+}

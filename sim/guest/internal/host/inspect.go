@@ -62,15 +62,16 @@ func (n *node) goroutines() []goroutine {
 	return parseStacks(string(m.Data))
 }
 
-// A goroutine is one stack of a dump.
+// A goroutine is one stack of a dump. That of a native program is a thread.
 type goroutine struct {
 	id     int64
+	name   string // goroutine 7, or thread 101 (postgres)
 	state  string
 	frames []string // two lines each: the function, and its file
 }
 
 var (
-	goroutineHeader = regexp.MustCompile(`^goroutine (\d+) \[([^\],]*)`)
+	goroutineHeader = regexp.MustCompile(`^(\w+ (\d+)(?: \(.*\))?) \[([^\],]*)`)
 	frameLines      = regexp.MustCompile(`(?m)^.+\n\t.+$`)
 	blockedState    = regexp.MustCompile(`^(chan |sync\.|semacquire|select)`)
 )
@@ -79,21 +80,31 @@ var (
 func parseStacks(dump string) (all []goroutine) {
 	for stack := range strings.SplitSeq(tidyStacks(dump), "\n\n") {
 		if m := goroutineHeader.FindStringSubmatch(stack); m != nil {
-			id, _ := strconv.ParseInt(m[1], 10, 64)
+			id, _ := strconv.ParseInt(m[2], 10, 64)
 			frames := slices.DeleteFunc(frameLines.FindAllString(stack, -1), func(f string) bool { return strings.HasPrefix(f, "created by ") })
-			all = append(all, goroutine{id, m[2], frames})
+			all = append(all, goroutine{id, m[1], m[3], frames})
 		}
 	}
 	slices.SortFunc(all, func(a, b goroutine) int { return cmp.Compare(a.id, b.id) })
 	return all
 }
 
-func (g goroutine) blocked() bool { return blockedState.MatchString(g.state) }
+func (g goroutine) native() bool { return strings.HasPrefix(g.name, "thread ") }
+
+func (g goroutine) blocked() bool {
+	if g.native() {
+		return slices.Contains([]string{"futex", "flock", "fcntl", "semop", "semtimedop"}, g.state)
+	}
+	return blockedState.MatchString(g.state)
+}
 
 // ownFrames are those outside the standard library and distsim.
 func (g goroutine) ownFrames() []string {
 	return slices.DeleteFunc(slices.Clone(g.frames), func(frame string) bool {
 		function, place, _ := strings.Cut(frame, "\n\t")
+		if g.native() {
+			return strings.Contains(place, "libc.so")
+		}
 		file, _, _ := strings.Cut(place, ":")
 		return !wire.OfProgram(function, file)
 	})
@@ -103,7 +114,7 @@ func (g goroutine) ownFrames() []string {
 func (g goroutine) brief() string {
 	const most = 3
 	frames := g.ownFrames()
-	return fmt.Sprintf("goroutine %d [%s]:\n%s", g.id, g.state, strings.Join(frames[:min(len(frames), most)], "\n"))
+	return fmt.Sprintf("%s [%s]:\n%s", g.name, g.state, strings.Join(frames[:min(len(frames), most)], "\n"))
 }
 
 // unfinished says what a client has left undone when it returned, or "". Goroutines of its libraries do not count,

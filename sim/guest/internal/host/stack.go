@@ -36,6 +36,9 @@ func splitCrash(printed string) (before, headline, stacks string) {
 
 // tidyStacks keeps the frames of the program, and the goroutines that have any.
 func tidyStacks(dump string) string {
+	if strings.HasPrefix(dump, "thread ") { // a tracer's are tidy
+		return dump
+	}
 	var kept []string
 	dump = arguments.ReplaceAllString(internals.ReplaceAllString(dump, ""), "(...)")
 	for stack := range strings.SplitSeq(dump, "\n\n") {

@@ -1,0 +1,24 @@
+package guests
+
+import "slices"
+
+// Native reports whether one of the machine's builds is a native program. The machine may be nil.
+func (m *Machine) Native() bool {
+	return m != nil && slices.ContainsFunc(m.Programs, func(p Program) bool { return p.Native })
+}
+
+// A Parent is a Node whose program may have started other processes.
+type Parent interface {
+	Children() int
+	KillChild(Kill)
+}
+
+// A Kill sends SIGKILL to one process beside the first.
+type Kill struct {
+	Title string             // a part of its command line
+	Pick  int64              // chooses among those that match
+	Done  func(title string) // is not called if none does
+}
+
+// ImageFile begins the name under which Machine.Files has the image of a program.
+const ImageFile = "the image of "
