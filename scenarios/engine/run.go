@@ -120,6 +120,9 @@ func (s *Scenario) System(given []faults.Param) (*run.System, []faults.Param, er
 	if s.Script != nil {
 		system.Script = func(seed uint64) []faults.Entry { return s.Script(values, seed) }
 	}
+	if s.Audit != nil {
+		system.Audit = func() sim.Node { return s.Audit(values) }
+	}
 	return system, planParams(values), nil
 }
 

@@ -82,6 +82,9 @@ type Scenario struct {
 	// invariants are enough.
 	Judge func(Values, *sim.World) ([]checker.Result, error)
 
+	// Audit builds a client that reads the final state once all faults have healed; nil: none. See run.System.Audit.
+	Audit func(Values) sim.Node
+
 	// Elsewhere executes plans in another process, which alone has the system with its
 	// parameters and declarations: only Name counts beside it. nil: this one.
 	Elsewhere func(faults.Plan, run.Options) (*run.Result, error)
