@@ -27,7 +27,7 @@ func DrawBy(answer Answers, m Model, servers int, chaos time.Duration) Entry {
 	for i := range servers {
 		d.servers = append(d.servers, sim.Server(i+1))
 	}
-	d.guests = d.servers
+	d.guests, d.natives = d.servers, without(d.servers, m.Protected)
 	kinds := slices.DeleteFunc(All(), func(f Fault) bool { return !m.Allows(f.Kind()) })
 	if len(kinds) == 0 {
 		return Entry{}

@@ -94,6 +94,7 @@ func observableFaults() []string {
 func TestFaultCountsOnlyWithAnEffect(t *testing.T) {
 	covered := []faults.Kind{"crash", "wipe", "upgrade", "terminate", "bit_rot"} // these always change state
 	covered = append(covered, "stall")                                           // see TestStallCountsOnlyWithADelay
+	covered = append(covered, "kill_child")                                      // see TestKillChildCountsOnlyWithAVictim
 	for _, text := range observableFaults() {
 		when := "\n    at: 25ms\n    for: 20ms\n"
 		if strings.HasPrefix(text, "clock_step") {

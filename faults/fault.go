@@ -82,6 +82,7 @@ func All() []Fault {
 		Straggler{},
 		Stall{},
 		Terminate{},
+		KillChild{},
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/guests"
 	"distsim/sim"
 )
 
@@ -184,7 +185,11 @@ func strikes(t *testing.T, m faults.Model, servers int, seed uint64) bool {
 	w := sim.New(sim.Config{Seed: seed})
 	defer w.Close()
 	for range servers {
-		id := w.AddServer(func() sim.Node { return still{} })
+		build := func() sim.Node { return still{} }
+		if m.Allows("kill_child") {
+			build = guests.Mark(newParent)
+		}
+		id := w.AddServer(build)
 		w.AddBuild(id, "v2", func() sim.Node { return still{} })
 		w.AddBuild(id, "guest", guestIn(w))
 	}

@@ -51,6 +51,7 @@ This page is generated: ~go test ./faults -update~ writes it from the comments o
 | [~crash~](#crash), [~pause~](#pause), [~slow~](#slow) | restart a process from its disk; suspend it; make its steps take time |
 | [~stall~](#stall) | delays goroutines of a [guest](guests.md) at some source lines |
 | [~terminate~](#terminate) | send SIGTERM, kill after a grace period, and restart |
+| [~kill_child~](#kill_child) | kill one process of a native node |
 | [~wipe~](#wipe), [~upgrade~](#upgrade) | restart a node with an empty disk, or with another build |
 | [~clock_drift~](#clock_drift), [~clock_slew~](#clock_slew), [~clock_freeze~](#clock_freeze) | both clocks of a node run fast or slow, shift gradually, or stop |
 | [~clock_step~](#clock_step), [~clock_offset~](#clock_offset) | move the wall clock permanently, or temporarily |
@@ -144,7 +145,8 @@ Coverage reports and required coverage count only the faults that had an effect:
 | network faults | it drops, duplicates, corrupts or delays a message |
 | disk faults | it fails, drops, misdirects or stalls a read, write or sync |
 | ~pause~, ~slow~ | a message, timer or send has to wait; a step takes time |
-| ~stall~ | it delays a goroutine |
+| ~stall~ | it delays a goroutine or a thread |
+| ~kill_child~ | it kills a process |
 | ~clock_step~, ~clock_offset~ | the node reads its wall clock while that is wrong |
 | ~clock_drift~, ~clock_slew~, ~clock_freeze~ | a timer runs during the fault, or the node reads a clock during or after it |
 | ~crash~, ~terminate~, ~wipe~, ~upgrade~, ~bit_rot~ | it has a target |

@@ -2,6 +2,7 @@ package faults
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -123,6 +124,10 @@ type Expect struct {
 	// Original is the file of the plan that this one was shrunk from, relative to this one's directory and
 	// with forward slashes; "": none is known.
 	Original string
+
+	// Files are the libraries, mounted files and images that guests have read: a digest for each path. They
+	// complete Build, which is the same for all seeds.
+	Files map[string]string
 }
 
 // Near counts the plans right beside one, and those of them that violated the same.
@@ -165,7 +170,7 @@ func (p Plan) Clone() Plan {
 	}
 	if p.Expect != nil {
 		expect := *p.Expect
-		expect.Properties = slices.Clone(expect.Properties)
+		expect.Properties, expect.Files = slices.Clone(expect.Properties), maps.Clone(expect.Files)
 		p.Expect = &expect
 	}
 	return p

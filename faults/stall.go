@@ -27,6 +27,9 @@ import (
 // part from "at" on is only for people. `kvd.(*Store).Put+*` is all lines of a function and of its closures, and
 // `store.go:*` all lines of a file.
 //
+// On a native node the fault delays threads just before system calls. A line is then a program and a call, such as
+// `postgres:fsync`, and `postgres:*` is all calls of that program.
+//
 // About every second visit of a line is delayed, for a random time of at most By; with Always every visit is, for
 // all of By. If By is left out, the goroutine only waits until all others are blocked, which takes no time.
 //
@@ -46,18 +49,23 @@ func (Stall) Kind() Kind       { return "stall" }
 func (f Stall) String() string { return spell(f) }
 
 func (f Stall) tells() string {
-	who := "goroutines of " + people(f.Target.Known()) + " begin to stall"
+	who := either(allCalls(f.Lines), "threads of ", "goroutines of ") + people(f.Target.Known()) + " begin to stall"
 	if len(f.Lines) == 0 {
 		return who + " at random lines"
 	}
 	return who + " at " + someLines(mapped(f.Lines, path.Base))
 }
 
+// allCalls reports whether there are lines, and all are system calls of native programs.
+func allCalls(lines []string) bool {
+	return len(lines) > 0 && !slices.ContainsFunc(lines, func(line string) bool { return !guests.IsCall(line) })
+}
+
 // someLines names the first few.
 func someLines(lines []string) string {
 	const most = 3
 	if n := len(lines); n > most {
-		lines = append(lines[:most-1:most-1], fmt.Sprintf("%d more lines", n-most+1))
+		lines = append(lines[:most-1:most-1], fmt.Sprintf("%d more %s", n-most+1, either(allCalls(lines), "calls", "lines")))
 	}
 	last := len(lines) - 1
 	if last == 0 {
@@ -100,8 +108,9 @@ func checkLines(lines []string) error {
 		return wrong("lines", "lines has %d entries; want at most %d, or one_in: 1 for all", len(lines), maxLines)
 	}
 	for _, line := range lines {
-		if !sourceLine.MatchString(line) {
-			return wrong("lines", "lines has %q; write a file and a line number, such as store.go:41 or example.com/kvd/store.go:41", line)
+		if !sourceLine.MatchString(line) && !guests.IsCall(line) {
+			return wrong("lines", "lines has %q; write a file and a line number, such as store.go:41 or example.com/kvd/store.go:41, "+
+				"or a native program and a system call, such as postgres:fsync", line)
 		}
 		if len(line) > maxLineName || !utf8.ValidString(line) {
 			return wrong("lines", "lines has %q; want at most %d bytes of UTF-8", line, maxLineName)
@@ -169,8 +178,11 @@ func (f Stall) unused(delayed []string) string {
 	if len(lines) == 0 {
 		return ""
 	}
-	return "no goroutine was delayed at " + someLines(lines) + "; a line must lock a mutex, or use a channel, a file or a socket, while the fault lasts" +
-		either(f.Always, "", ", and only always: true delays every visit")
+	advice := " while the fault lasts" + either(f.Always, "", ", and only always: true delays every visit")
+	if allCalls(lines) {
+		return "no thread was delayed at " + someLines(lines) + "; a program of that name must make the system call" + advice
+	}
+	return "no goroutine was delayed at " + someLines(lines) + "; a line must lock a mutex, or use a channel, a file or a socket," + advice
 }
 
 // selects reports whether a site of a plan covers a line at which a goroutine was delayed.
@@ -182,7 +194,7 @@ func selects(site, delayed string) bool {
 		return ok && strings.IndexAny(rest, "+.-") == 0
 	}
 	if file, ok := strings.CutSuffix(site, "*"); ok {
-		site, place = file, strings.TrimRight(place, "0123456789")
+		site, place = file, place[:strings.LastIndexByte(place, ':')+1]
 	}
 	return site == own || strings.HasSuffix("/"+place, "/"+site)
 }

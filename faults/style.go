@@ -148,7 +148,7 @@ func (st *style) background(m Model, w *sim.World, chaos time.Duration) []Entry 
 	return plan
 }
 
-var backgroundKinds = []Kind{"loss", "delay", "duplicate", "reorder", "slow", "clock_drift", "clock_step", "clock_offset", "stall"}
+var backgroundKinds = []Kind{"loss", "delay", "duplicate", "reorder", "slow", "clock_drift", "clock_step", "clock_offset", "stall", "kill_child"}
 
 // stream is the random numbers of the scenes planner.
 type stream struct {

@@ -62,6 +62,8 @@ func (m Model) generates(f Fault, w *sim.World) bool {
 	switch f.(type) {
 	case Stall:
 		return len(m.stallable(w)) > 0
+	case KillChild:
+		return m.Allows(f.Kind()) && len(m.killable(w)) > 0
 	case Terminate:
 		return m.Allows(f.Kind()) && m.terminable(w)
 	}

@@ -63,6 +63,8 @@ func TestFaultsTellWhatTheyDo(t *testing.T) {
 		{faults.SwizzleClog{Target: two, Step: time.Millisecond}, "messages to and from n1 and n3 are held, one server after another"},
 		{faults.SyncFail{PPM: 10, Storage: disk}, "syncs to the disk of n1 fail"},
 		{faults.Terminate{Target: one}, "n1 is sent SIGTERM"},
+		{faults.KillChild{Target: guest}, "a child process of c2 is killed (postgres: checkpointer)"},
+		{faults.Stall{Target: guest, Lines: []string{"postgres:fsync"}}, "threads of c2 begin to stall at postgres:fsync"},
 		{faults.Upgrade{Target: one, To: "v2"}, "n1 is upgraded to v2"},
 		{faults.Wipe{Target: one}, "the disk of n1 is erased"},
 	} {
@@ -70,6 +72,8 @@ func TestFaultsTellWhatTheyDo(t *testing.T) {
 		club := newClub(5, sim.Config{Records: true})
 		if c.fault.Kind() == "stall" {
 			club.world.AddClient(guestIn(club.world))
+		} else if c.fault.Kind() == "kill_child" {
+			club.world.AddClient(newParent)
 		}
 		club.write(n(1), 5*ms)
 		club.world.At(6*ms, func(*sim.World) { club.nodes[n(1)].env.File("data").Sync() })

@@ -185,8 +185,19 @@ func (d *decoder) expect(n *node, now string) *faults.Expect {
 	if b := f.take("build"); b != nil {
 		e.Build, _ = d.text(b, "build")
 	}
+	if v := f.take("files"); v != nil {
+		e.Files = d.files(v)
+	}
 	f.done()
 	return e
+}
+
+func (d *decoder) files(n *node) map[string]string {
+	digests := map[string]string{}
+	for _, p := range d.mapping(n, "files").at.pairs {
+		digests[p.key.text], _ = d.text(p.value, "the digest of a file")
+	}
+	return digests
 }
 
 // share reads how many runs were broken, and of how many.

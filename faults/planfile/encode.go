@@ -3,6 +3,7 @@ package planfile
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -201,7 +202,19 @@ func (w *writer) expect(e *faults.Expect) string {
 			say("plan", w.quote(fingerprint(root)))
 		}
 	}
+	if len(e.Files) > 0 {
+		say("files", w.files(e.Files))
+	}
 	return strings.Join(parts, ", ")
+}
+
+// files has a line for each.
+func (w *writer) files(digests map[string]string) string {
+	var lines []string
+	for _, name := range slices.Sorted(maps.Keys(digests)) {
+		lines = append(lines, "\n  "+w.quote(name)+": "+w.quote(digests[name]))
+	}
+	return "{" + strings.Join(lines, ",") + "}"
 }
 
 func shareText(n faults.Near) string {

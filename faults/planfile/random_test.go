@@ -204,7 +204,7 @@ func randomClockFault(t *rapid.T) faults.Fault {
 
 func randomProcessFault(t *rapid.T) faults.Fault {
 	target := targets(false).Draw(t, "aim")
-	switch rapid.IntRange(0, 5).Draw(t, "kind") {
+	switch rapid.IntRange(0, 6).Draw(t, "kind") {
 	case 0:
 		return faults.Crash{Target: target, Model: sim.CrashModel(rapid.IntRange(0, 4).Draw(t, "model"))}
 	case 1:
@@ -215,6 +215,8 @@ func randomProcessFault(t *rapid.T) faults.Fault {
 		return faults.Wipe{Target: target}
 	case 4:
 		return faults.Terminate{Target: target, Grace: durations().Draw(t, "grace")}
+	case 5:
+		return faults.KillChild{Target: target, Title: words().Draw(t, "title")}
 	default:
 		return faults.Upgrade{Target: target, To: words().Draw(t, "to")}
 	}
@@ -255,7 +257,7 @@ func randomEntry(t *rapid.T) faults.Entry {
 			e.Moment = m.Moment
 		}
 	}
-	if kind := e.Fault.Kind(); kind != "clock_step" && kind != "bit_rot" {
+	if kind := e.Fault.Kind(); kind != "clock_step" && kind != "bit_rot" && kind != "kill_child" {
 		e.For = durations().Draw(t, "for")
 	}
 	if e.After.Subject != 0 && rapid.Bool().Draw(t, "mid-step") {

@@ -13,8 +13,9 @@ type Machine struct {
 	// Files has the digests of its image, and of the mounted files that it has read, by their paths in the node.
 	Files map[string]uint64
 
-	Warnings []string // about what may keep the run from testing anything
-	Loop     Loop     // the latest; zero: none
+	Unsupported []string // the system calls that were refused
+	Warnings    []string // about what may keep the run from testing anything
+	Loop        Loop     // the latest; zero: none
 }
 
 // A Loop is a goroutine that has polled for long without waiting.

@@ -22,3 +22,6 @@ type Kill struct {
 
 // ImageFile begins the name under which Machine.Files has the image of a program.
 const ImageFile = "the image of "
+
+// NativeMark ends the build of a run with native programs.
+const NativeMark = "-native"

@@ -26,3 +26,13 @@ func SiteOf(line string) string {
 	}
 	return site
 }
+
+// IsCall reports whether a stall's line names a native program and a system call, as in postgres:fsync or postgres:*.
+func IsCall(line string) bool {
+	colon := strings.LastIndexByte(line, ':')
+	if colon < 1 || strings.ContainsAny(line, "/\x00") || strings.HasSuffix(line[:colon], ".go") {
+		return false
+	}
+	call := line[colon+1:]
+	return call == "*" || call >= "a" && strings.Trim(call, "abcdefghijklmnopqrstuvwxyz0123456789_") == ""
+}

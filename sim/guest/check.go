@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"os"
 	"path"
 	"slices"
 	"strings"
@@ -93,13 +92,10 @@ func (p Program) checkAssertions(exe *build.Executable) error {
 	return nil
 }
 
-// checkLinks refuses Files whose directories would hide a mounted link or file, such as /lib.
 func (p Program) checkLinks(tree *mounts.Tree) error {
 	for _, name := range slices.Sorted(maps.Keys(p.Files)) {
-		for dir := path.Dir(name); path.IsAbs(dir) && dir != "/"; dir = path.Dir(dir) {
-			if info, err := os.Lstat(tree.Real(dir)); err == nil && !info.IsDir() {
-				return fmt.Errorf("Program.Files has the name %q, but %s is a mounted link or file; choose another", name, dir)
-			}
+		if err := tree.CheckFile(path.Join("/", name)); err != nil {
+			return fmt.Errorf("Program.Files has the name %q, %w; choose another", name, err)
 		}
 	}
 	return nil

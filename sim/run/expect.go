@@ -12,7 +12,7 @@ import (
 // Recorded is the plan that repeats the run, with what it was for the next one to expect.
 func (r *Result) Recorded() faults.Plan {
 	plan := r.Plan
-	plan.Expect = &faults.Expect{Verdict: r.Verdict().String(), Hash: r.hash(), Build: r.build(), Sealed: true}
+	plan.Expect = &faults.Expect{Verdict: r.Verdict().String(), Hash: r.hash(), Build: r.build(), Files: r.Files, Sealed: true}
 	for _, p := range r.Properties {
 		if p.Verdict != checker.Holds {
 			plan.Expect.Properties = append(plan.Expect.Properties, faults.Property{Name: p.Name, Verdict: p.Verdict.String()})
@@ -56,7 +56,7 @@ func (r *Result) Differences(e *faults.Expect) (list []Difference, hashCompared 
 	for _, p := range e.Properties {
 		differ("property "+p.Name, p.Verdict, r.verdictOn(p.Name))
 	}
-	hashCompared = e.Hash != "" && SameBuild(e.Build, r.build())
+	hashCompared = e.Hash != "" && SameBuild(e.Build, r.build()) && r.ChangedFiles(e) == ""
 	if hashCompared {
 		differ("trace hash", e.Hash, r.hash())
 	}

@@ -46,7 +46,7 @@ func Plans(cfg Config, servers int) *rapid.Generator[faults.Plan] {
 // withoutGuests leaves out the faults that only guests have.
 func (c Config) withoutGuests() Config {
 	c.Faults.CrashModels = guests.WithoutModel(c.Faults.CrashModels, sim.KeepSectors)
-	return c.Without("stall")
+	return c.Without("stall", "kill_child")
 }
 
 func plansOf(cfg Config, servers int) *rapid.Generator[faults.Plan] {
@@ -114,6 +114,8 @@ func (c Config) space(build func(w *sim.World)) (Config, error) {
 	space := Config{Faults: model, Chaos: system.Chaos}
 	if len(guests.Of(w)) == 0 {
 		space = space.withoutGuests()
+	} else if !slices.ContainsFunc(guests.Of(w), (*guests.Machine).Native) {
+		space = space.Without("kill_child")
 	}
 	if c.Adapt && c.Chaos == 0 {
 		space.Chaos = c.busy(system)

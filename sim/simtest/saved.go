@@ -223,6 +223,8 @@ func (o *Outcome) compare(want *faults.Expect) (same bool, text string) {
 	switch got := fmt.Sprintf("%016x", o.Hash()); {
 	case got == want.Hash:
 		return true, "exact replay (trace hash matches)\n"
+	case o.Result.ChangedFiles(want) != "":
+		return true, "this run may differ from the recorded one; " + o.Result.ChangedFiles(want) + "\n"
 	case run.SameBuild(want.Build, o.Result.Recorded().Expect.Build):
 		return false, "replay diverged: the same build recorded trace hash " + want.Hash + ". If you edited the plan, delete its expect key.\n" +
 			"Otherwise the code is not deterministic, or depends on state left by earlier runs.\n"

@@ -41,7 +41,7 @@ func Standard() Config {
 			Kinds: []faults.Kind{
 				"partition", "partition_one_way", "isolate", "bridge", "majorities_ring", "flap",
 				"loss", "duplicate", "delay", "reorder", "hold", "clog", "swizzle_clog", "straggler",
-				"crash", "pause", "slow", "disk_stall", "stall", "terminate",
+				"crash", "pause", "slow", "disk_stall", "stall", "terminate", "kill_child",
 			},
 			MaxDown:      anyNumber,
 			LossPPM:      300_000,
@@ -62,7 +62,7 @@ const (
 )
 
 // Without returns the Config without some kinds of faults, such as "duplicate" for a protocol that
-// assumes its transport removes duplicates. Without "crash" there is no "terminate" either. It panics
+// assumes its transport removes duplicates. Without "crash" there is no "terminate" or "kill_child" either. It panics
 // if there is no such kind.
 func (c Config) Without(kinds ...faults.Kind) Config {
 	for _, k := range kinds {
@@ -71,7 +71,7 @@ func (c Config) Without(kinds ...faults.Kind) Config {
 		}
 	}
 	if slices.Contains(kinds, "crash") {
-		kinds = append(slices.Clip(kinds), "terminate")
+		kinds = append(slices.Clip(kinds), "terminate", "kill_child")
 	}
 	c.Faults.Kinds = slices.DeleteFunc(slices.Clone(c.Faults.Kinds), func(k faults.Kind) bool { return slices.Contains(kinds, k) })
 	c.Faults.ClientKinds = slices.DeleteFunc(slices.Clone(c.Faults.ClientKinds), func(k faults.Kind) bool { return slices.Contains(kinds, k) })

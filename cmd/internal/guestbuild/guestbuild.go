@@ -3,6 +3,8 @@
 package guestbuild
 
 import (
+	"crypto/sha256"
+	"fmt"
 	"strings"
 
 	"distsim/faults"
@@ -11,8 +13,11 @@ import (
 	"distsim/sim/run"
 )
 
+// startRecords is about as long as a few native programs take to load their libraries and modules.
+const startRecords = 5000
+
 // Of returns what the guests of a hunt add to run.BuildID; "" if it has none. Where there may be some, it builds the
-// world of the first seed and runs one event.
+// world of the first seed and runs one event. With native programs it runs on, to learn what they read as they start.
 func Of(h *scenarios.Hunt) (string, error) {
 	if !guests.Linked && h.Scenario.Elsewhere == nil {
 		return "", nil
@@ -25,5 +30,12 @@ func Of(h *scenarios.Hunt) (string, error) {
 	if err != nil || r.GuestWork == 0 {
 		return "", err
 	}
-	return r.Build[strings.LastIndex(r.Build, guests.BuildMark):], nil
+	build := r.Build[strings.LastIndex(r.Build, guests.BuildMark):]
+	if !strings.HasSuffix(build, guests.NativeMark) {
+		return build, nil
+	}
+	if r, err = h.Scenario.Subject().Run(plan, run.Options{MaxRecords: startRecords}); err != nil {
+		return "", err
+	}
+	return fmt.Sprintf("%s-%.4x", build, sha256.Sum256(fmt.Append(nil, r.Files))), nil
 }

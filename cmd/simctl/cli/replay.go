@@ -96,6 +96,7 @@ type replayDocument struct {
 	edited       bool             // the plan is no longer the one that was recorded
 	HashCompared bool             `json:"hash_compared"`
 	Differences  []run.Difference `json:"differences"`
+	ChangedFiles string           `json:"changed_files,omitempty"`
 }
 
 // retell runs a plan, prints the transcript and the verdict, and compares with what the plan expects.
@@ -137,7 +138,7 @@ func asExpected(r *scenarios.Run, e *faults.Expect) *replayDocument {
 	doc := &replayDocument{Report: r.Report, Differences: []run.Difference{}}
 	if e != nil {
 		doc.Differences, doc.HashCompared = r.Result.Differences(e)
-		doc.edited = e.Edited
+		doc.edited, doc.ChangedFiles = e.Edited, r.Result.ChangedFiles(e)
 		same := len(doc.Differences) == 0
 		doc.AsExpected = &same
 	}
@@ -170,6 +171,9 @@ func (a *app) showExpectation(d *replayDocument, unrecorded string) {
 		a.out.printf("\nMISMATCH: the results differ from those in the plan, which was edited after it was recorded.\n")
 	default:
 		a.out.printf("\nMISMATCH: the results differ from those in the plan, which this build did not record.\n")
+	}
+	if d.ChangedFiles != "" {
+		a.out.printf("  %s\n", d.ChangedFiles)
 	}
 	for _, x := range d.Differences {
 		a.out.printf("  %s\n", x)

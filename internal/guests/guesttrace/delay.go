@@ -6,25 +6,34 @@ import (
 	"strconv"
 	"time"
 
+	"distsim/internal/guests"
 	"distsim/sim"
 )
 
 // A Delay is what a stall does to one goroutine. The trace has it as a log line of the node.
 type Delay struct {
 	Goroutine int64
-	Line      string        // store.go:41
+	Line      string        // store.go:41, or postgres:fsync for a thread of a native program
 	For       time.Duration // 0: until the other goroutines are blocked
+}
+
+// Noun is the word for what is delayed.
+func (d Delay) Noun() string {
+	if guests.IsCall(d.Line) {
+		return "thread"
+	}
+	return "goroutine"
 }
 
 // String is the log line.
 func (d Delay) String() string {
 	if d.For == 0 {
-		return fmt.Sprintf("goroutine %d stalls at %s until the others are blocked", d.Goroutine, d.Line)
+		return fmt.Sprintf("%s %d stalls at %s until the others are blocked", d.Noun(), d.Goroutine, d.Line)
 	}
-	return fmt.Sprintf("goroutine %d stalls at %s for %v", d.Goroutine, d.Line, d.For)
+	return fmt.Sprintf("%s %d stalls at %s for %v", d.Noun(), d.Goroutine, d.Line, d.For)
 }
 
-var delayText = regexp.MustCompile(`^goroutine (\d+) stalls at (.+:\d+) (?:for (\S+)|until the others are blocked)$`)
+var delayText = regexp.MustCompile(`^(?:goroutine|thread) (\d+) stalls at (.+:\w+) (?:for (\S+)|until the others are blocked)$`)
 
 // DelayOf reads the log line, and reports whether a record is one.
 func DelayOf(r *sim.Record) (d Delay, ok bool) {

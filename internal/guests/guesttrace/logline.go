@@ -8,7 +8,12 @@ import (
 )
 
 // timestamp is how most loggers begin a line. Its record has the time already.
-var timestamp = regexp.MustCompile(`^(time=|\[\d+\] )?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d\S*\s+`)
+var timestamp = regexp.MustCompile(`^(?:` + postgresPrefix + `|` + redisPrefix + `|(time=|\[\d+\] )?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d\S*)\s+`)
+
+const (
+	postgresPrefix = `\d{4}-\d\d-\d\d \d\d:\d\d:[\d.]+ [A-Z]{3,4} \[\d+\]`
+	redisPrefix    = `\d+:[MSCX] \d\d \w{3} \d{4} \d\d:\d\d:[\d.]+ [-.*#]`
+)
 
 // Message is a guest's log line without what its logger puts before the message.
 func Message(line string) string {

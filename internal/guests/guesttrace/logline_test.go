@@ -4,8 +4,10 @@ import "testing"
 
 func TestLogLinesLoseTheirPreamble(t *testing.T) {
 	for line, want := range map[string]string{
-		`2024/01/01 00:00:00 listening on :7000`:    "listening on :7000",
-		`[100] 2024/01/01 00:00:00.120 [INF] Ready`: "[INF] Ready",
+		`2024/01/01 00:00:00 listening on :7000`:        "listening on :7000",
+		`[100] 2024/01/01 00:00:00.120 [INF] Ready`:     "[INF] Ready",
+		`100:M 01 Jan 2024 00:00:00.120 * Ready`:        "Ready",
+		`2024-01-01 00:00:00.120 UTC [100] LOG:  ready`: "LOG:  ready",
 		`{"level":"warn","ts":"2024-01-01T00:00:00Z","caller":"wal.go:7","msg":"slow fsync","took":1.5,"error":"a\nb"}`: "WARN slow fsync took=1.5 error=a\nb",
 		`{"@message":"elected","@level":"info","term":2}`:                                                               "INFO elected term=2",
 		`{"msg":"cut short","data":"abc`:                                                                                "cut short",

@@ -17,7 +17,7 @@ func Plans(p faults.Plan) (all []faults.Plan) {
 	for _, wider := range []func(string) string{toFunction, toFile} {
 		q, changed := p.Clone(), false
 		for i, e := range q.Faults {
-			if f, ok := e.Fault.(faults.Stall); ok && len(f.Lines) > 0 {
+			if f, ok := e.Fault.(faults.Stall); ok && slices.ContainsFunc(f.Lines, inSource) {
 				lines := make([]string, len(f.Lines))
 				for k, line := range f.Lines {
 					lines[k] = wider(line)
@@ -36,13 +36,16 @@ func Plans(p faults.Plan) (all []faults.Plan) {
 	}
 	everywhere := all[0].Clone()
 	for i, e := range everywhere.Faults {
-		if f, ok := e.Fault.(faults.Stall); ok && len(f.Lines) > 0 {
+		if f, ok := e.Fault.(faults.Stall); ok && slices.ContainsFunc(f.Lines, inSource) {
 			f.Lines, f.OneIn = nil, 1
 			everywhere.Faults[i].Fault = f
 		}
 	}
 	return append(all, everywhere)
 }
+
+// inSource is false for a system call of a native program, which no edit moves.
+func inSource(line string) bool { return !guests.IsCall(line) }
 
 // inner is what follows the name of a function in that of its closures, which the compiler numbers, and of a line.
 var inner = regexp.MustCompile(`(\.(func|gowrap|deferwrap)\d|-range\d|\+).*`)

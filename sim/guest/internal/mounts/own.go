@@ -37,12 +37,14 @@ func (t *Tree) addOwn(name, real string) error {
 func generated(file string) bool {
 	base := path.Base(file)
 	switch path.Ext(base) {
-	case ".yaml", ".html":
-		return strings.Contains(head(file), "distsim") || strings.Contains(head(file), "\nseed: ")
+	case ".yaml":
+		return strings.Contains(head(file), "\nscenario: ")
+	case ".html":
+		return strings.Contains(head(file), `"Content-Security-Policy" content="default-src 'none'; `)
 	case ".test":
 		return true
 	}
-	return base[0] == '.' || base == "__pycache__" || strings.HasSuffix(file, "/testdata/sim")
+	return base[0] == '.' || base == "__pycache__" || base == "failures" || strings.HasSuffix(file, "/testdata/sim")
 }
 
 // head returns the beginning of a regular file, or "".

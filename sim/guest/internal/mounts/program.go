@@ -15,6 +15,30 @@ import (
 // maxInterpreters is how deep Linux lets interpreters be scripts themselves.
 const maxInterpreters = 4
 
+// start returns the words that start the requested program.
+func (t *Tree) start(r Request) (words []string, err error) {
+	if dir := r.WorkDir; dir != "" {
+		if err := t.mount(dir); err != nil {
+			return nil, fmt.Errorf("cannot mount the working directory %q: %w", dir, err)
+		}
+		if !path.IsAbs(dir) {
+			dir = ownPath(dir)
+		}
+		words = []string{"/bin/sh", "-c", `cd "$0" && exec "$@"`, dir}
+	}
+	if len(r.Interpreter) == 0 {
+		command, err := t.command(r.Program, 0)
+		return append(words, command...), err
+	}
+	interpreter, err := t.command(r.Interpreter[0], 0)
+	if err != nil {
+		return nil, fmt.Errorf("its interpreter: %w", err)
+	}
+	t.Code = append(t.Code, t.absolute(r.Program))
+	script, err := t.place(t.absolute(r.Program), true)
+	return slices.Concat(words, interpreter, r.Interpreter[1:], []string{script}), err
+}
+
 // command mounts a program and what it needs, and returns the words that start it.
 func (t *Tree) command(program string, depth int) ([]string, error) {
 	file, err := t.find(program)
@@ -127,16 +151,28 @@ func (t *Tree) place(file string, isScript bool) (string, error) {
 	case prefix != "" && within(t.dir, prefix):
 		return t.placeLocal(prefix, file)
 	case within(t.dir, real) && isScript:
-		name := OwnPath(real[len(t.dir):])
+		name := ownPath(real[len(t.dir):])
 		return name, errors.Join(t.addOwn(path.Dir(name), path.Dir(real)), t.add(name, real))
 	case prefix != "" || t.installed(file):
 		return file, t.install(file)
 	case t.installed(real) || t.prefixOf(real) != "":
 		return real, t.install(real)
 	case isScript:
-		return path.Join(Own, path.Base(real)), t.add(Own, path.Dir(real))
+		return t.placeScript(real)
 	}
 	name := path.Join(Own, path.Base(file))
+	return name, t.add(name, real)
+}
+
+// placeScript shows the folder of a script from outside the test's folder as Own. From a folder that other programs
+// write to all the time, it takes the script alone.
+func (t *Tree) placeScript(real string) (string, error) {
+	name, dir := path.Join(Own, path.Base(real)), path.Dir(real)
+	if dir != "/" && dir != path.Clean(os.TempDir()) {
+		if err := t.add(Own, dir); err != nil {
+			return "", err
+		}
+	}
 	return name, t.add(name, real)
 }
 
@@ -183,9 +219,9 @@ func (t *Tree) placeLocal(prefix, file string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	name := OwnPath(file[len(t.dir):])
+	name := ownPath(file[len(t.dir):])
 	t.addBin(path.Dir(name))
-	err = errors.Join(t.add(OwnPath(prefix[len(t.dir):]), real), t.installBase(prefix))
+	err = errors.Join(t.add(ownPath(prefix[len(t.dir):]), real), t.installBase(prefix))
 	for target, notLink := os.Readlink(file); notLink == nil; target, notLink = os.Readlink(file) {
 		if path.IsAbs(target) {
 			return name, errors.Join(err, t.install(target))

@@ -63,7 +63,7 @@ export function drawMap({ map: cluster, text, impossible = false }: Step, run: R
     svg.append(run.isServer(run.number(machine.name)) ? server(machine, at, run) : client(machine, at, involved));
   }
   const [from, to] = [places.get(arrow?.from ?? ""), places.get(arrow?.to ?? "")];
-  const [, actor = "", verb = ""] = /^(?:A goroutine of )?(\S+) (logs|restarts|stalls)\b/.exec(text) ?? [];
+  const [, actor = "", verb = ""] = /^(?:A (?:goroutine|thread) of )?(\S+) (logs|restarts|stalls)\b/.exec(text) ?? [];
   const place = places.get(actor);
   if (place && !arrow) svg.append(drawCallout(verb, place));
   if (!arrow || !from || !to) return svg;

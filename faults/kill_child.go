@@ -1,0 +1,100 @@
+package faults
+
+import (
+	"fmt"
+	"slices"
+
+	"distsim/internal/guests"
+	"distsim/sim"
+)
+
+// KillChild sends SIGKILL to one process of a native node other than its first, as the out-of-memory killer does: a
+// backend of PostgreSQL, or a worker of a Python service. The seed picks it among those whose command line, as ps shows
+// it, contains Title. Its connections close, and all its writes are kept. A paused node loses it when it resumes.
+//
+// The fault is over at once: the program must replace the process. If it exits within ten seconds instead, that is no
+// failure, and it is started again after its Restart delay, or else after a second. Planners generate the fault only
+// for native servers, and not if the fault model has a least downtime.
+type KillChild struct {
+	Target Target
+	Title  string
+}
+
+func (KillChild) Kind() Kind       { return "kill_child" }
+func (f KillChild) String() string { return spell(f) }
+
+func (f KillChild) tells() string {
+	return "a child process of " + people(f.Target.Known()) + " is killed" + either(f.Title == "", "", fmt.Sprintf(" (%.60s)", f.Title))
+}
+
+func (f KillChild) Fields(v Fields) Fault {
+	v.Target(&f.Target)
+	v.Name("title", &f.Title)
+	return f
+}
+
+func (f KillChild) otherwise(field string) string {
+	return either(field == "title", "any process but the first", "")
+}
+
+func (f KillChild) Check() error { return firstError(f.Target.required(), checkName("title", f.Title)) }
+
+func (f KillChild) Blocked(s *Stage) error {
+	if len(f.parents(s)) == 0 {
+		return reason{text: nodesText(f.Target.Known()) + verb(f.Target, " runs", " run") + " no native program with a child process"}
+	}
+	return nil
+}
+
+func (f KillChild) parents(s *Stage) (all []guests.Parent) {
+	for _, id := range s.up(f.Target.Known()) {
+		if p, ok := s.World.Node(id).(guests.Parent); ok && p.Children() > 0 {
+			all = append(all, p)
+		}
+	}
+	return all
+}
+
+func (f KillChild) Apply(s *Stage) func() {
+	hit, trace := s.hit(), s.World.Trace()
+	struck := len(trace.Struck) - 1
+	done := func(title string) {
+		if hit == nil {
+			return
+		}
+		if *hit = true; struck >= 0 {
+			trace.Struck[struck].Words = KillChild{f.Target, title}.tells()
+		}
+	}
+	pick := sim.Draw(s.World.Seed(), sim.Identity{Subject: sim.OfPlanner, Name: s.name + " child", K: 1})
+	for _, p := range f.parents(s) {
+		p.KillChild(guests.Kill{Title: f.Title, Pick: int64(pick % million), Done: done})
+	}
+	return nil
+}
+
+func (KillChild) Within(m Model) error {
+	if m.MinDowntime > 0 {
+		return fmt.Errorf("a node may restart soon after it has lost a process, but must stay down for %v", m.MinDowntime)
+	}
+	return nil
+}
+
+func (KillChild) stays()          {}
+func (KillChild) serversOnly()    {}
+func (KillChild) Weaker() []Fault { return nil }
+
+func (KillChild) draw(d *dice) Fault {
+	if len(d.natives) == 0 {
+		return nil
+	}
+	return KillChild{Target: On(d.natives[d.below("node", int64(len(d.natives)))])}
+}
+
+// killable lists the servers for which planners generate KillChild.
+func (m Model) killable(w *sim.World) []sim.NodeID {
+	if len(guests.Of(w)) == 0 || m.MinDowntime > 0 {
+		return nil
+	}
+	return slices.DeleteFunc(without(w.Servers(), m.Protected), func(id sim.NodeID) bool { return !guests.Find(w, uint32(id)).Native() })
+}

@@ -1,0 +1,47 @@
+package images
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"distsim/sim/internal/volume"
+)
+
+func TestAnEntryIsUsedOnlyWhileItIsGood(t *testing.T) {
+	file, runs, library := filepath.Join(t.TempDir(), "image"), 0, uint64(1)
+	r := Recipe{
+		Digest: func(string) uint64 { return library },
+		Run: func() ([]byte, map[string]uint64, error) {
+			runs++
+			v := volume.New()
+			v.Mount(volume.Options{Files: map[string]string{"/data/f": "content"}})
+			return v.Snapshot(), map[string]uint64{"/lib/libc.so": library}, nil
+		},
+	}
+	var digest uint64
+	get := func(after string, want int) {
+		t.Helper()
+		for range 2 {
+			image, err := r.cached(file)
+			if err != nil || runs != want || digest != 0 && image.Digest != digest {
+				t.Fatalf("after %s: got %v, %v in %d runs, want the same image in %d", after, image, err, runs, want)
+			}
+			if got := volume.NewFrom(image.Files).Durable("data/f"); string(got) != "content" {
+				t.Fatalf("after %s: the file has %q", after, got)
+			}
+			digest = image.Digest
+		}
+	}
+	get("nothing", 1)
+	library++
+	get("a change of a library", 2)
+	entry, _ := os.ReadFile(file)
+	entry[len(entry)-10] ^= 1
+	for i, damaged := range [][]byte{entry, entry[:len(entry)/2], nil} {
+		if err := os.WriteFile(file, damaged, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		get("damage", 3+i)
+	}
+}

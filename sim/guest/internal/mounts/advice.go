@@ -1,0 +1,51 @@
+package mounts
+
+import (
+	"fmt"
+	"os"
+	"path"
+	"strings"
+)
+
+// Complains reports whether a line of a log is about a missing file.
+func Complains(line string) bool {
+	for _, words := range [...]string{"No such file", "no such file", "not found", "annot find", "annot open", "an't open", "Unable to access"} {
+		if strings.Contains(line, words) {
+			return true
+		}
+	}
+	return false
+}
+
+// Advice continues a sentence about a program that has failed after such a line, if that names a real file which
+// the tree lacks. Otherwise it is "".
+func (t *Tree) Advice(complaint string) string {
+	if strings.Contains(complaint, "error while loading shared libraries") {
+		return "; mount the folder of that library, and name it in LD_LIBRARY_PATH"
+	}
+	for _, word := range strings.FieldsFunc(complaint, func(r rune) bool { return strings.ContainsRune(" \t'\"`‘’:,()[]", r) }) {
+		name := path.Join("/", word)
+		relative := strings.TrimPrefix(name, Own)
+		switch {
+		case !strings.ContainsAny(word, "/.") || len(relative) < 2 || virtual(name) || exists(t.Real(name)):
+		case exists(t.Real(Own + relative)):
+			return fmt.Sprintf("; the node has %s as %s", relative[1:], Own+relative)
+		case exists(t.dir + relative):
+			return fmt.Sprintf("; mount %s, and the node has it as %s", relative[1:], Own+relative)
+		case exists(name):
+			return fmt.Sprintf("; %s is on this machine, but is not mounted in the node", name)
+		}
+	}
+	return ""
+}
+
+// CheckFile says why the disk cannot have a file at a clean absolute path, or returns nil. Its directories must not
+// hide a mounted link such as /lib.
+func (t *Tree) CheckFile(name string) error {
+	for dir := path.Dir(name); dir != "/"; dir = path.Dir(dir) {
+		if info, err := os.Lstat(t.Real(dir)); err == nil && !info.IsDir() {
+			return fmt.Errorf("which lies below the mounted link or file %s", dir)
+		}
+	}
+	return nil
+}
