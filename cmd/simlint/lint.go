@@ -33,7 +33,7 @@ func simulated(path string) bool {
 // simulations, judge them or show them. Of another module none is left out.
 func exempt(path string) bool {
 	ours := path == "distsim" || strings.HasPrefix(path, "distsim/")
-	return ours && !simulated(path)
+	return ours && !simulated(path) && !rules.InSystemLayer(path)
 }
 
 // result is what lint found in how many packages.

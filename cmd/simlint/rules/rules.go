@@ -69,7 +69,11 @@ func run(p *analysis.Pass) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, rule := range All() {
+	rules := All()
+	if InSystemLayer(p.Pkg.Path()) {
+		rules = []Rule{realCall}
+	}
+	for _, rule := range rules {
 		one := &pass{Pass: p, leftOut: leftOut, rule: rule.Name}
 		rule.check(one)
 		for _, f := range one.findings {
