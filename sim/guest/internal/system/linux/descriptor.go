@@ -120,10 +120,15 @@ func (t *descriptors) closeDescriptor(fd int) errno {
 		return syscall.EBADF
 	}
 	t.table[fd] = nil
+	d.drop()
+	return 0
+}
+
+// drop gives up one reference.
+func (d *description) drop() {
 	if d.refs--; d.refs == 0 {
 		d.close(d)
 	}
-	return 0
 }
 
 func (s *system) fcntl(d *description, c *call) (int, errno) {

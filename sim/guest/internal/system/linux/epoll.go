@@ -65,8 +65,8 @@ func (p *epoll) control(c *call) (int, errno) {
 		return 0, syscall.EPERM
 	case other == p || op < syscall.EPOLL_CTL_ADD || op > syscall.EPOLL_CTL_MOD:
 		return 0, syscall.EINVAL
-	case nested:
-		return p.s.refuse("an epoll that watches another", syscall.EINVAL)
+	case nested && other.watches(p):
+		return 0, syscall.ELOOP
 	case op == syscall.EPOLL_CTL_ADD && i >= 0:
 		return 0, syscall.EEXIST
 	case op == syscall.EPOLL_CTL_ADD:
@@ -82,6 +82,14 @@ func (p *epoll) control(c *call) (int, errno) {
 	}
 	p.readable.signal()
 	return 0, 0
+}
+
+// watches reports whether an epoll is among the interests, directly or through others.
+func (p *epoll) watches(target *epoll) bool {
+	return slices.ContainsFunc(p.interests, func(in *interest) bool {
+		inner, ok := in.d.resource.(*epoll)
+		return ok && (inner == target || inner.watches(target))
+	})
 }
 
 func (p *epoll) remove(which func(*interest) bool) {
@@ -125,11 +133,11 @@ func (p *epoll) wait(c *call) (int, errno) {
 	}
 	p.s.spend(&p.s.schedule.files) // so that a loop that never waits lets time pass
 	var events []syscall.EpollEvent
-	p.s.awaitAny([]*readiness{&p.readiness}, milliseconds(c.fd(3)), func() int {
+	_, e := p.s.awaitAny([]*readiness{&p.readiness}, milliseconds(c.fd(3)), func() int {
 		events = p.take(room)
 		return len(events)
 	})
-	return copy(unsafe.Slice((*syscall.EpollEvent)(c.pointer(1)), room), events), 0
+	return copy(unsafe.Slice((*syscall.EpollEvent)(c.pointer(1)), room), events), e
 }
 
 // take reports some of the events that are due. Their interests go to the end, so that none is starved.

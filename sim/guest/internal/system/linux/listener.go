@@ -64,7 +64,7 @@ func (t *stream) announce() {
 
 // admit queues the listener's end of a new connection, which inherits its options.
 func (t *stream) admit(local, peer sockaddr) *stream {
-	conn := &stream{endpoint: endpoint{s: t.s, family: t.family, kind: t.kind, local: local, peer: peer, options: t.options}, queued: true}
+	conn := &stream{endpoint: endpoint{s: t.s, family: t.family, kind: t.kind, local: local, peer: peer, options: t.options, process: t.process}, queued: true}
 	if t.queue = append(t.queue, conn); t.full() {
 		t.announce()
 	}

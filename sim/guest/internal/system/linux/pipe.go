@@ -63,15 +63,18 @@ func (p *pipeEnd) read(d *description, b []byte) (int, errno) {
 	if d.flags&syscall.O_ACCMODE != syscall.O_RDONLY {
 		return 0, syscall.EBADF
 	}
-	return p.s.blocker(d).retry(&p.readable, func() (int, errno) {
-		if p.buffer.len() == 0 && len(b) > 0 && !p.other.closed {
-			return 0, syscall.EAGAIN
-		}
-		n := copy(b, p.buffer.bytes())
-		p.buffer.discard(n)
-		p.other.writable.signal()
-		return n, 0
-	})
+	return p.s.blocker(d).retry(&p.readable, func() (int, errno) { return p.buffer.readPipe(b, p.other.closed, &p.other.writable) })
+}
+
+// readPipe is one attempt to read from a pipe, whose writers may be gone.
+func (q *byteQueue) readPipe(b []byte, gone bool, writable *condition) (int, errno) {
+	if q.len() == 0 && len(b) > 0 && !gone {
+		return 0, syscall.EAGAIN
+	}
+	n := copy(b, q.bytes())
+	q.discard(n)
+	writable.signal()
+	return n, 0
 }
 
 func (p *pipeEnd) write(d *description, b []byte) (int, errno) {
@@ -79,19 +82,24 @@ func (p *pipeEnd) write(d *description, b []byte) (int, errno) {
 		return 0, syscall.EBADF
 	}
 	return p.s.blocker(d).all(&p.writable, b, func(rest []byte) (int, errno) {
-		n := min(len(rest), pipeSize-p.buffer.len())
-		switch {
-		case len(b) == 0:
-			return 0, 0
-		case p.other.closed:
-			return 0, syscall.EPIPE
-		case n == 0 || n < len(b) && len(b) <= pipeAtom:
-			return 0, syscall.EAGAIN
-		}
-		p.buffer.push(rest[:n])
-		p.other.readable.signal()
-		return n, 0
+		return p.buffer.writePipe(rest, len(b), p.other.closed, &p.other.readable)
 	})
+}
+
+// writePipe is one attempt to write the rest of total bytes to a pipe, whose readers may be gone.
+func (q *byteQueue) writePipe(rest []byte, total int, gone bool, readable *condition) (int, errno) {
+	n := min(len(rest), pipeSize-q.len())
+	switch {
+	case total == 0:
+		return 0, 0
+	case gone:
+		return 0, syscall.EPIPE
+	case n == 0 || n < total && total <= pipeAtom:
+		return 0, syscall.EAGAIN
+	}
+	q.push(rest[:n])
+	readable.signal()
+	return n, 0
 }
 
 func (p *pipeEnd) stat(st *syscall.Stat_t) {

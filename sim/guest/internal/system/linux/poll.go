@@ -54,9 +54,12 @@ func withTimespec(c *call, i int, h func(c *call, deadline int64) (int, errno)) 
 
 // awaitAny returns the result of count as soon as that is positive, or the deadline has come. count can change only
 // with a signal of one of the resources.
-func (s *system) awaitAny(resources []*readiness, deadline int64, count func() int) int {
+func (s *system) awaitAny(resources []*readiness, deadline int64, count func() int) (int, errno) {
 	n, w := count(), new(waiter)
 	for ; n == 0 && (deadline == noDeadline || hooks.Mono < deadline); n = count() {
+		if s.interrupted() {
+			return 0, syscall.EINTR
+		}
 		all := readiness{private: true}
 		for _, r := range resources {
 			r.readable.waiters, r.writable.waiters = append(r.readable.waiters, w), append(r.writable.waiters, w)
@@ -66,8 +69,11 @@ func (s *system) awaitAny(resources []*readiness, deadline int64, count func() i
 		for _, r := range resources {
 			r.readable.waiters, r.writable.waiters = without(r.readable.waiters, w), without(r.writable.waiters, w)
 		}
+		if s.interrupted() { // a thread that was killed must take no events
+			return 0, syscall.EINTR
+		}
 	}
-	return n
+	return n, 0
 }
 
 // without removes one occurrence from a list that has it.
@@ -88,13 +94,13 @@ func (s *system) poll(c *call, deadline int64) (int, errno) {
 	}
 	given := unsafe.Slice((*pollFd)(c.pointer(0)), uint32(c.Args[1]))
 	fds := slices.Clone(given)
-	n := s.pollAll(fds, pollErr|pollHup|pollInvalid, deadline)
+	n, e := s.pollAll(fds, pollErr|pollHup|pollInvalid, deadline)
 	copy(given, fds)
-	return n, 0
+	return n, e
 }
 
 // pollAll waits until some descriptors have one of the events that they ask for, or one that always counts.
-func (s *system) pollAll(fds []pollFd, always uint16, deadline int64) int {
+func (s *system) pollAll(fds []pollFd, always uint16, deadline int64) (int, errno) {
 	var resources []*readiness
 	for _, p := range fds {
 		if d := s.description(int(p.fd)); d != nil {
@@ -145,7 +151,10 @@ func (s *system) selectSets(c *call, deadline int64) (int, errno) {
 			fds = append(fds, pollFd{fd: int32(fd), events: events})
 		}
 	}
-	n := s.pollAll(fds, 0, deadline)
+	n, e := s.pollAll(fds, 0, deadline)
+	if e != 0 {
+		return 0, e
+	}
 	for i := range wanted {
 		clear(set(i))
 	}

@@ -21,7 +21,7 @@ func eventsOf(d *description) uint16 {
 		return pollInvalid
 	}
 	switch r := d.resource.(type) {
-	case *stream:
+	case interface{ events() uint16 }:
 		return r.events()
 	case *udpSocket:
 		return pollOut | when(len(r.queue) > 0, pollIn) | shutEvents(r.readShut, r.writeShut) | when(r.pending != 0, pollErr)

@@ -20,6 +20,9 @@ func (s *system) refuse(what string, e errno) (int, errno) {
 
 // callingPackage is the innermost one on the stack, apart from the standard library and golang.org/x/sys.
 func (s *system) callingPackage() string {
+	if s.native != nil {
+		return s.native.caller()
+	}
 	var pcs [64]uintptr
 	for i := range hooks.Runtime.Callers(pcs[:]) {
 		if l := s.source.first(pcs[i : i+1]); l != nil {
@@ -43,12 +46,17 @@ func packageOf(line string) string {
 	return string(dir[:max(len(dir)-1, 0)])
 }
 
+// shortName is that of a system call in the manual pages; "" or "-" if there is none.
+func shortName(trap uintptr) string {
+	if trap >= firstCommonCall {
+		return nthWord(commonCalls, trap-firstCommonCall)
+	}
+	return nthWord(archCalls, trap)
+}
+
 // callName names a system call for people.
 func callName(trap uintptr) string {
-	name := nthWord(archCalls, trap)
-	if trap >= firstCommonCall {
-		name = nthWord(commonCalls, trap-firstCommonCall)
-	}
+	name := shortName(trap)
 	switch name {
 	case "", "-":
 		return "the unknown system call " + itoa(int(uint32(trap))) + " of linux/" + archName

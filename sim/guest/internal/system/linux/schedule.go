@@ -30,6 +30,9 @@ type burst struct {
 
 // spend counts an operation, and sleeps if the burst is used up.
 func (s *system) spend(b *burst) {
+	if s.native != nil { // the tracer counts every call
+		return
+	}
 	if hooks.Mono >= b.ends {
 		b.count, b.ends = 0, hooks.Mono+burstTime
 	}

@@ -37,7 +37,8 @@ type stream struct {
 	closed              bool
 	queued              bool // by its listener
 
-	twin *stream
+	twin   *stream
+	rights []rights // under way to this end
 
 	id       int64 // in the protocol; 0: the simulator does not know it
 	unacked  int   // written, and not credited by the simulator
@@ -46,6 +47,18 @@ type stream struct {
 
 	taken  int64 // bytes that the program has read
 	resets bool  // as the simulator knows it: closing resets the connection, even if all is read
+}
+
+// rights are descriptions that travel with some bytes of a Unix socket; see SCM_RIGHTS in unix(7).
+type rights struct {
+	from, to     int64 // in the stream
+	descriptions []*description
+}
+
+func (r rights) drop() {
+	for _, d := range r.descriptions {
+		d.drop()
+	}
 }
 
 func (t *stream) bind(a sockaddr) errno {
@@ -319,6 +332,9 @@ func (t *stream) close(*description) {
 	}
 	t.detach()
 	t.in = byteQueue{}
+	for _, r := range t.rights {
+		r.drop()
+	}
 	if t.isTCP() {
 		t.s.net.tcp.release(t)
 	} else if t.s.net.unix[t.unixKey] == t {
