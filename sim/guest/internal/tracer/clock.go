@@ -1,0 +1,86 @@
+//go:build linux && amd64 && !distsim_guest
+
+package tracer
+
+import (
+	"syscall"
+
+	"golang.org/x/sys/unix"
+
+	"distsim/sim/guest/internal/system/hooks"
+)
+
+// clockCost is by how much a reading advances the clocks. C programs wait for the next microsecond.
+const clockCost = 1000
+
+// isWall also checks the id of a clock. Those of CPU time follow the monotonic clock.
+func isWall(id int) bool {
+	require(id <= unix.CLOCK_TAI, syscall.EINVAL)
+	return id == unix.CLOCK_REALTIME || id == unix.CLOCK_REALTIME_COARSE || id == unix.CLOCK_REALTIME_ALARM || id == unix.CLOCK_TAI
+}
+
+func now(id int) int64 {
+	if hooks.Mono += clockCost; isWall(id) {
+		return hooks.Mono + hooks.WallOffset
+	}
+	return hooks.Mono
+}
+
+// nanoseconds checks a time, and limits it so that a clock can be added.
+func nanoseconds(ts unix.Timespec) int64 {
+	require(ts.Sec >= 0 && ts.Nsec >= 0 && ts.Nsec < 1e9, syscall.EINVAL)
+	return min(ts.Sec, 8e9)*1e9 + ts.Nsec
+}
+
+// deadlineOf converts to the monotonic clock. A later step of the wall clock does not move the deadline.
+func deadlineOf(ns int64, absolute, wall bool) int64 {
+	switch {
+	case !absolute:
+		ns += hooks.Mono
+	case wall:
+		ns -= hooks.WallOffset
+	}
+	return min(max(ns, 1), 1<<61)
+}
+
+// timeout reads a duration as a deadline; 0 for a null pointer.
+func (t *thread) timeout(at uint64) int64 {
+	if at == 0 {
+		return 0
+	}
+	return deadlineOf(nanoseconds(fetch[unix.Timespec](t, at)), false, false)
+}
+
+// instant is timeout for a point in time.
+func (t *thread) instant(at uint64, wall bool) int64 {
+	if at == 0 {
+		return 0
+	}
+	return deadlineOf(nanoseconds(fetch[unix.Timespec](t, at)), true, wall)
+}
+
+// sleep is clock_nanosleep.
+func (t *thread) sleep(a args) int64 {
+	const slack = 50e3 // as on Linux; it keeps a loop of tiny sleeps from taking a step for each nanosecond
+	absolute := a[1]&unix.TIMER_ABSTIME != 0
+	deadline := deadlineOf(nanoseconds(fetch[unix.Timespec](t, a[2])), absolute, isWall(a.int(0)))
+	if t.block(max(deadline, hooks.Mono+slack), nil) != syscall.EINTR {
+		return 0
+	}
+	if !absolute {
+		offer(t, a[3], unix.NsecToTimespec(max(deadline-hooks.Mono, 0)))
+	}
+	return failure(syscall.EINTR)
+}
+
+func (t *thread) gettimeofday(a args) int64 {
+	ts := unix.NsecToTimespec(now(unix.CLOCK_REALTIME))
+	offer(t, a[0], unix.Timeval{Sec: ts.Sec, Usec: ts.Nsec / 1e3})
+	return offer(t, a[1], [2]int32{})
+}
+
+func (t *thread) time(a args) int64 {
+	seconds := now(unix.CLOCK_REALTIME) / 1e9
+	offer(t, a[0], seconds)
+	return seconds
+}

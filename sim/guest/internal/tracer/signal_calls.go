@@ -1,0 +1,146 @@
+//go:build linux && amd64 && !distsim_guest
+
+package tracer
+
+import (
+	"cmp"
+	"slices"
+	"syscall"
+	"unsafe"
+
+	"golang.org/x/sys/unix"
+
+	"distsim/sim/guest/internal/system/linux"
+)
+
+func (t *thread) sigprocmask(a args) int64 {
+	old := t.mask
+	if a[1] != 0 {
+		set := fetch[sigset](t, a[1])
+		require(uint32(a[0]) <= unix.SIG_SETMASK, syscall.EINVAL)
+		t.setMask([...]sigset{unix.SIG_BLOCK: old | set, unix.SIG_UNBLOCK: old &^ set, unix.SIG_SETMASK: set}[a.int(0)])
+	}
+	return offer(t, a[2], old)
+}
+
+// signalNumber checks an argument, which may be 0.
+func signalNumber(arg uint64) int32 {
+	require(uint32(arg) <= maxSignal, syscall.EINVAL)
+	return int32(arg)
+}
+
+func (t *thread) sigaction(a args) int64 {
+	p, signal := t.p, signalNumber(a[0])
+	require(signal != 0 && (a[1] == 0 || !unblockable.has(signal)), syscall.EINVAL)
+	old := p.actions[signal]
+	if a[1] != 0 {
+		if p.actions[signal] = fetch[sigaction](t, a[1]); p.ignores(signal) {
+			p.pending = slices.DeleteFunc(p.pending, func(s *pendingSignal) bool { return s.Signo == signal })
+		}
+	}
+	return offer(t, a[2], old)
+}
+
+func (t *thread) signalFrom(signal uint64, code int32) siginfo {
+	return siginfo{Signo: signalNumber(signal), Code: code, Pid: int32(t.p.id), UID: UserID}
+}
+
+// queued reads the siginfo of sigqueue.
+func (t *thread) queued(signal, at uint64) siginfo {
+	info := fetch[siginfo](t, at)
+	info.Signo = signalNumber(signal)
+	return info
+}
+
+func (t *thread) kill(which int, info siginfo) int64 {
+	result := failure(syscall.ESRCH)
+	for _, p := range slices.Clone(t.k.processes) {
+		if t.selects(p, which) && (which != -1 || p != t.p) {
+			p.post(nil, info)
+			result = 0
+		}
+	}
+	return result
+}
+
+// tkill takes 0 for any process.
+func (t *thread) tkill(process, id int, info siginfo) int64 {
+	to := t.k.thread(id)
+	require(to != nil && (process == 0 || process == to.p.id), syscall.ESRCH)
+	to.p.post(to, info)
+	return 0
+}
+
+func (t *thread) sigsuspend(a args) int64 {
+	t.maskDuringCall(a[0])
+	return failure(t.block(0, nil))
+}
+
+func (t *thread) sigtimedwait(a args) int64 {
+	set, deadline := fetch[sigset](t, a[0])&^unblockable, t.timeout(a[2])
+	t.awaited = set
+	e := t.block(deadline, func() bool { return t.pendingIn(set) != nil })
+	t.awaited = 0
+	require(e != syscall.ETIMEDOUT, syscall.EAGAIN)
+	require(e == 0, e)
+	info := t.take(t.pendingIn(set))
+	offer(t, a[1], *info)
+	return int64(info.Signo)
+}
+
+func (t *thread) sigpending(a args) int64 {
+	var set sigset
+	for s := t.pendingIn(t.mask); s != nil; s = t.pendingIn(t.mask &^ set) {
+		set |= bit(s.Signo)
+	}
+	return store(t, a[0], set)
+}
+
+// A signalReader is a signalfd. It has the signals of whichever thread reads it.
+type signalReader struct {
+	k    *tracer
+	set  sigset
+	wake func()
+}
+
+func (t *thread) signalfd(a args) int64 {
+	k, set := t.k, fetch[sigset](t, a[1])
+	if a.int(0) != -1 {
+		r := readerAt[*signalReader](t, a.int(0))
+		r.set = set
+		r.wake()
+		return int64(a.int(0))
+	}
+	r := &signalReader{k: k, set: set}
+	fd, wake, e := k.kernel.Open(r, a.int(3))
+	require(e == 0, e)
+	r.wake, k.signalReaders = wake, append(k.signalReaders, r)
+	return int64(fd)
+}
+
+func readerAt[R linux.Reader](t *thread, fd int) R {
+	reader, e := t.k.kernel.Reader(fd)
+	r, ok := reader.(R)
+	require(ok, cmp.Or(e, syscall.EINVAL))
+	return r
+}
+
+func (r *signalReader) Ready() bool { return r.k.running.pendingIn(r.set) != nil }
+func (r *signalReader) Close()      { r.k.signalReaders = without(r.k.signalReaders, r) }
+
+func (r *signalReader) Read(b []byte) (n int, e errno) {
+	const size = int(unsafe.Sizeof(unix.SignalfdSiginfo{}))
+	switch {
+	case len(b) < size:
+		return 0, syscall.EINVAL
+	case !r.Ready():
+		return 0, syscall.EAGAIN
+	}
+	for t := r.k.running; n+size <= len(b) && r.Ready(); n += size {
+		s := t.take(t.pendingIn(r.set))
+		copy(b[n:], bytesOf(&unix.SignalfdSiginfo{
+			Signo: uint32(s.Signo), Code: s.Code, Pid: uint32(s.Pid), Uid: uint32(s.UID), Status: int32(s.Value), Int: int32(s.Value), Ptr: s.Value,
+		}))
+	}
+	return n, 0
+}

@@ -1,0 +1,88 @@
+//go:build linux && amd64 && !distsim_guest
+
+package tracer
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"syscall"
+
+	"github.com/go-delve/delve/pkg/dwarf/frame"
+
+	"distsim/sim/guest/internal/system/linux"
+)
+
+// Stacks implements [linux.Tracer].
+func (k *tracer) Stacks() string { return stacks(k.threads) }
+
+func stacks(threads []*thread) string {
+	var all []string
+	for _, t := range threads {
+		if !t.dead {
+			all = append(all, t.stack())
+		}
+	}
+	return strings.Join(all, "\n")
+}
+
+// registers are in the order of DWARF.
+type registers [17]uint64
+
+const framePointer, stackPointer, returnAddress = 6, 7, 16
+
+// stack lists the frames of a thread, each with its function, and its file and address as addr2line takes them.
+func (t *thread) stack() string {
+	const most = 32
+	r, state := &t.regs, "running"
+	if r.Orig_rax != noCall {
+		state = linux.CallName(r.Orig_rax)
+	}
+	out := fmt.Sprintf("thread %d (%s) [%s]:\n", t.id, t.name, state)
+	regs := registers{r.Rax, r.Rdx, r.Rcx, r.Rbx, r.Rsi, r.Rdi, r.Rbp, r.Rsp, r.R8, r.R9, r.R10, r.R11, r.R12, r.R13, r.R14, r.R15, r.Rip}
+	for depth := range uint64(most) {
+		pc := regs[returnAddress] - min(depth, 1) // within the call
+		function, place, rules := t.frameAt(pc)
+		out += fmt.Sprintf("%s\n\t%s\n", cmp.Or(function, "??"), place)
+		if attempt(func() { regs = t.caller(regs, rules) }) != 0 || t.p.space.at(regs[returnAddress]) == nil {
+			break
+		}
+	}
+	return out
+}
+
+func (t *thread) frameAt(pc uint64) (function, place string, rules *frame.FrameContext) {
+	r := t.p.space.at(pc)
+	if r == nil || r.file == (linux.File{}) || r.shared {
+		return "", fmt.Sprintf("%#x", pc), nil
+	}
+	s := t.k.code.symbolsOf(r.file)
+	address := s.address(pc - r.from + r.off)
+	return s.function(address).Name, fmt.Sprintf("%s+%#x", r.name, address), s.rules(address)
+}
+
+// caller unwinds one frame. Without rules it follows the frame pointer, as Go and most JIT compilers keep one.
+func (t *thread) caller(regs registers, rules *frame.FrameContext) registers {
+	const restorer = "\x48\xc7\xc0\x0f\x00\x00\x00\x0f\x05" // mov rax, SYS_rt_sigreturn; syscall
+	pc, sp, fp := regs[returnAddress], regs[stackPointer], regs[framePointer]
+	switch {
+	case string(t.peek(pc, make([]byte, len(restorer)))) == restorer:
+		const contextRegisters = 40
+		c := fetch[registers](t, sp+contextRegisters)
+		return registers{c[13], c[12], c[14], c[11], c[9], c[8], c[10], c[15], c[0], c[1], c[2], c[3], c[4], c[5], c[6], c[7], c[16] + 1}
+	case t.p.space.at(pc) == nil: // the vDSO, or a call through a bad pointer
+		regs[returnAddress], regs[stackPointer] = fetch[uint64](t, sp), sp+8
+	case rules == nil || rules.CFA.Rule != frame.RuleCFA || rules.CFA.Reg >= returnAddress:
+		require(fp >= sp, syscall.EFAULT)
+		regs[returnAddress], regs[stackPointer], regs[framePointer] = fetch[uint64](t, fp+8), fp+16, fetch[uint64](t, fp)
+	default:
+		base := regs[rules.CFA.Reg] + uint64(rules.CFA.Offset)
+		regs[returnAddress], regs[stackPointer] = 0, base
+		for i := range regs {
+			if rule := rules.Regs[uint64(i)]; rule.Rule == frame.RuleOffset {
+				regs[i] = fetch[uint64](t, base+uint64(rule.Offset))
+			}
+		}
+	}
+	return regs
+}
