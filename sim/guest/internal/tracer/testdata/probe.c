@@ -1,0 +1,160 @@
+// The first argument names a function of this file, which gets the others.
+#define _GNU_SOURCE
+#include <arpa/inet.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <pthread.h>
+#include <sched.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/auxv.h>
+#include <sys/mman.h>
+#include <sys/random.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+static char **args;
+static volatile int flag;
+
+static pthread_t start(void (*run)(void)) {
+	pthread_t t;
+	pthread_create(&t, 0, (void *)run, 0);
+	return t;
+}
+
+// These depend on the seed.
+
+static void auxiliary(void) { printf("%lx\n", *(long *)getauxval(AT_RANDOM)); }
+
+static void entropy(void) {
+	long x;
+	getrandom(&x, sizeof x, 0), printf("%lx\n", x);
+}
+
+static void rdrand(void) {
+	register long wide asm("r9");
+	int narrow;
+	asm volatile("1: rdrand %0; jnc 1b; rdseed %1" : "=r"(wide), "=r"(narrow));
+	printf("%lx %x\n", wide, narrow);
+}
+
+static void chatter(void) {
+	for (int i = 0; i < 30; i++) dprintf(1, "%d ", gettid());
+}
+
+static void threads(void) {
+	pthread_t other = start(chatter);
+	chatter(), pthread_join(other, 0);
+}
+
+// These do not.
+
+static void addresses(void) { printf("%p %p %p %p %p\n", &flag, printf, malloc(1), malloc(1 << 20), __builtin_frame_address(0)); }
+
+static void clocks(void) {
+	struct timespec now;
+	unsigned core;
+	clock_gettime(CLOCK_REALTIME, &now);
+	printf("%ld %llu %llu\n", now.tv_nsec, __builtin_ia32_rdtsc(), __builtin_ia32_rdtscp(&core));
+}
+
+static void identity(void) { printf("%d %d %d %ld\n", getpid(), getuid(), sched_getcpu(), sysconf(_SC_NPROCESSORS_ONLN)); }
+
+static void lookalike(void) { printf("%x\n", 0x11f0c70f); } // has the bytes of rdrand
+
+static void raise_flag(void) { usleep(5000), flag = 1; }
+
+static void spin(void) {
+	for (start(raise_flag); !flag;) {}
+	puts("raised");
+}
+
+static void poll_calls(void) {
+	for (start(raise_flag); !flag;) sched_yield();
+	puts("raised");
+}
+
+static void poll_clock(void) {
+	for (start(raise_flag); !flag;) time(0);
+	puts("raised");
+}
+
+static void unsupported(void) { syscall(SYS_mq_unlink, "q"), printf("%m\n"); }
+
+// These fail.
+
+static void segfault(void) { *(volatile int *)0 = 1; }
+static void give_up(int signal) { abort(); }
+static void abort_in_handler(void) { signal(SIGSEGV, give_up), segfault(); }
+
+static void busy(void) {
+	for (;;) flag++;
+}
+
+static void starve(void) {
+	int p[2];
+	pipe(p), read(p[0], p, 1);
+}
+
+static pthread_mutex_t left = PTHREAD_MUTEX_INITIALIZER, right = PTHREAD_MUTEX_INITIALIZER;
+
+static void idle(void) {
+	for (;;) sleep(1);
+}
+
+static void right_first(void) { pthread_mutex_lock(&right), sleep(1), pthread_mutex_lock(&left); }
+static void left_first(void) { start(idle), start(right_first), pthread_mutex_lock(&left), sleep(1), pthread_mutex_lock(&right); }
+
+// These are observed from outside.
+
+static void family(void) { fork(), start(idle), idle(); }
+
+static void churn(void) {
+	for (int i = 0; i < 16; i++) munmap(memset(mmap(0, 1 << 20, PROT_WRITE, MAP_SHARED | MAP_ANON, -1, 0), 1, 1 << 20), 1 << 20);
+	idle();
+}
+
+// It counts its boots in a mapped file, which is too large to be compared at each step.
+static void count_boots(void) {
+	int fd = open("/boots", O_RDWR | O_CREAT, 0600);
+	ftruncate(fd, 4 << 20), fsync(fd);
+	char *at = mmap(0, 4 << 20, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+	dprintf(1, "%d\n", ++at[3 << 20]);
+	if (args[0]) msync(at, 4 << 20, MS_SYNC);
+	idle();
+}
+
+#define TRY(x) ((long)(x) == -1 || puts(#x))
+
+// It takes a mounted folder with "file" and "socket", a real folder that is not mounted, and a real port. It prints what succeeds.
+static void reach_out(void) {
+	struct sockaddr_in port = {AF_INET, htons(atoi(args[2])), {htonl(INADDR_LOOPBACK)}};
+	struct sockaddr_un old = {AF_UNIX, "socket"}, new = {AF_UNIX, "new"};
+	TRY(chdir(args[1]));
+	chdir(args[0]);
+	TRY(connect(socket(AF_INET, SOCK_STREAM, 0), (void *)&port, sizeof port));
+	TRY(connect(socket(AF_UNIX, SOCK_STREAM, 0), (void *)&old, sizeof old));
+	TRY(bind(socket(AF_UNIX, SOCK_STREAM, 0), (void *)&new, sizeof new));
+	TRY(creat("new", 0600)), TRY(mkdir("new", 0700)), TRY(mkfifo("new", 0600)), TRY(link("file", "/new")), TRY(rename("file", "new"));
+	TRY(open("file", O_RDWR)), TRY(truncate("file", 0)), TRY(chmod("file", 0)), TRY(unlink("file")), TRY(open("outside", O_RDONLY));
+	dup2(open("file", O_RDONLY), 50);
+	TRY(open("/proc/self/fd/50", O_RDWR)), TRY(mmap(0, 1, PROT_WRITE, MAP_SHARED, 50, 0));
+	char *text = mmap(0, 1, PROT_READ, MAP_SHARED, 50, 0);
+	dprintf(1, "%s\n", text);
+	if (mprotect(text, 1, PROT_WRITE) == 0) *text = 'X';
+	fflush(stdout), idle();
+}
+
+#define RUN(f) (strcmp(argv[1], #f) || (f(), exit(0), 0))
+
+int main(int argc, char **argv) {
+	args = argv + 2;
+	RUN(auxiliary), RUN(entropy), RUN(rdrand), RUN(threads), RUN(addresses), RUN(clocks), RUN(identity), RUN(lookalike);
+	RUN(spin), RUN(poll_calls), RUN(poll_clock), RUN(unsupported), RUN(segfault), RUN(abort_in_handler), RUN(busy), RUN(starve);
+	RUN(left_first), RUN(family), RUN(churn), RUN(count_boots), RUN(reach_out);
+	return 2;
+}
