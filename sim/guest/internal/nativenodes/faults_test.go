@@ -1,0 +1,75 @@
+package nativenodes
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"distsim/faults"
+	"distsim/sim/guest"
+)
+
+func TestEndsOfTheFirstProcess(t *testing.T) {
+	sh := guest.Native(t, "sh")
+	sh.Hang = 300 * time.Millisecond
+	for script, want := range map[string][]string{
+		"echo bye; exit 3":             {`FAIL exit: sh exited with status 3 after printing "bye"`},
+		"kill -USR1 $$":                {"FAIL exit: sh was ended by SIGUSR1"},
+		"kill -40 $$":                  {"FAIL exit: sh was ended by signal 40"},
+		"kill -SEGV $$":                {"FAIL panic: ", "SIGSEGV", "|thread 100 (sh)"},
+		"while :; do i=$((i+1)); done": {"FAIL hang: sh on n1 is in a busy loop: it has computed for 300ms", "|thread 100 (sh)"},
+	} {
+		wantParts(t, outcome(serve(t, sh.Node("-c", script))), want...)
+	}
+	sh.Restart, sh.RestartOnPanic = 3*time.Second, true
+	wantOutcome(t, serve(t, sh.Node("-c", "echo up; kill -SEGV $$")), "up|up")
+}
+
+func TestTheCrashOfAChildIsAWarning(t *testing.T) {
+	r := serve(t, guest.Native(t, "sh").Node("-c", "sh -c 'kill -ABRT $$'"+stay))
+	wantParts(t, outcome(r), "SIGABRT", "thread 101 (sh)")
+	wantParts(t, fmt.Sprint(r.Coverage.Warnings), "n1 had a child process crash")
+	if len(r.Findings) > 0 {
+		t.Errorf("got %v, want no finding", r.Findings)
+	}
+}
+
+func TestTerminateRunsTheHandler(t *testing.T) {
+	node := guest.Native(t, "sh").Node("-c", "trap 'echo bye; exit 1' TERM; echo up; sleep 99 & wait")
+	wantOutcome(t, serve(t, node, at(1, time.Second, faults.Terminate{Target: n1})), "up|bye|up")
+}
+
+func TestKillChild(t *testing.T) {
+	sh := guest.Native(t, "sh")
+	const script, killed = "exec 2>&-; echo up; sleep 77 & sleep 88; echo $?", "up|distsim: process 102 (sleep 88) is killed|137"
+	kill := func(title string) faults.Entry { return at(1, 0, faults.KillChild{Target: n1, Title: title}) }
+	wantOutcome(t, serve(t, sh.Node("-c", script+stay), kill("88")), killed)
+	wantOutcome(t, serve(t, sh.Node("-c", script), kill("88")), killed+"|up")
+	wantParts(t, outcome(serve(t, sh.Node("-c", script), kill("worker"))), `no child process has "worker" in its title`)
+}
+
+func TestStallsDelaySystemCalls(t *testing.T) {
+	node := guest.Native(t, "sh").Node("-c", "sync /etc; date +%S"+stay)
+	stall := func(lines ...string) faults.Entry {
+		return at(0, 0, faults.Stall{Target: n1, Lines: lines, By: 2 * time.Second, Always: true})
+	}
+	r := serve(t, node, stall("sync:fsync", "sync:listen"))
+	wantOutcome(t, r, "thread 101 stalls at sync:fsync for 2s|02")
+	wantParts(t, fmt.Sprint(r.Unapplied), "no thread was delayed at sync:listen;")
+	if r = serve(t, node, stall("date:*")); !strings.Contains(outcome(r), "stalls at date:") || len(r.Unapplied) > 0 {
+		t.Errorf("date:* gives %q, and leaves %v", outcome(r), r.Unapplied)
+	}
+}
+
+func TestASampleOfCallsIsRecordedAsAList(t *testing.T) {
+	node := guest.Native(t, "sh").Node("-c", "for i in 1 2 3 4 5 6 7 8; do echo $i > /f; done"+stay)
+	r := serve(t, node, at(0, 0, faults.Stall{Target: n1, OneIn: 1, By: time.Millisecond}))
+	if f := r.Plan.Faults[0].Fault.(faults.Stall); !slices.Contains(f.Lines, "sh:write") {
+		t.Errorf("got %v, want sh:write among its lines", f)
+	}
+	if again := replay(t, node, r.Plan); again.Hash != r.Hash {
+		t.Errorf("the recorded plan gives %q, want %q", outcome(again), outcome(r))
+	}
+}

@@ -1,0 +1,3 @@
+#!/usr/bin/env sh
+echo "$0"
+cat "${0%/*}/greeting"
