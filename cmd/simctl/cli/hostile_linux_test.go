@@ -74,6 +74,8 @@ const hostileCommands = `
 2 weaken raft --only @
 2 maelstrom test --bin @
 2 maelstrom test --bin @.yaml --nemesis @
+2 try -- @.missing
+2 try --mount @.missing -- true
 2 stress @
 2 stress . --stall-at @
 0 replay @.yaml

@@ -35,8 +35,10 @@ and explained; replay, fixed and explain take its plan.
   JavaScript    a .js file, run by your node
   Rust, C       a dynamically linked executable; this needs a C compiler
   a wrapper     a shell script that ends by starting one of these
-Go, Rust and C need Linux. Only a Go program has simulated files and sockets. THE OTHERS ARE
-NOT SANDBOXED: they can do all that you can. Arguments after -- go to the program.
+  any other     executable, script or .jar; it is traced, which needs linux/amd64 and ptrace
+Go, Rust and C need Linux. Only Go programs and traced ones have simulated files and sockets;
+--native traces any executable or script. THE OTHERS ARE NOT SANDBOXED: they can do all that
+you can. Arguments after -- go to the program.
 
 Properties whose names begin with extra/ are checks that Maelstrom lacks. They are reported
 separately, and count for the verdict only with --strict.
@@ -106,7 +108,7 @@ func addMaelstromParams(flags *pflag.FlagSet) {
 		}
 		switch p.Name {
 		case "args", "runtime", "hash", "clients-version", "env", "dir", "interpreter", "build":
-		case "lockstep":
+		case "lockstep", "native":
 			flags.Bool(p.Name, false, help)
 		case "workload":
 			flags.StringP(p.Name, "w", p.Default, help)
@@ -164,7 +166,7 @@ func (a *app) maelstromParams(flags *pflag.FlagSet, f *maelstromFlags, args []st
 	}
 	var values []scenarios.Value
 	for _, p := range maelstrom.Params() {
-		if flags.Changed(p.Name) && p.Name != "bin" && p.Name != "env" {
+		if flags.Changed(p.Name) && p.Name != "bin" && p.Name != "env" && p.Name != "native" {
 			values = append(values, scenarios.Value{Name: p.Name, Text: withUnit(p.Name, flags.Lookup(p.Name).Value.String())})
 		}
 	}
@@ -176,7 +178,8 @@ func (a *app) maelstromParams(flags *pflag.FlagSet, f *maelstromFlags, args []st
 		return nil, err
 	}
 	bin := flags.Lookup("bin").Value.String()
-	p, args, err := program.OpenBin(program.Spec{Path: bin, Lockstep: flags.Lookup("lockstep").Value.String() == "true", Env: env}, args)
+	on := func(flag string) bool { return flags.Lookup(flag).Value.String() == "true" }
+	p, args, err := program.OpenBin(program.Spec{Path: bin, Lockstep: on("lockstep"), Native: on("native"), Env: env}, args)
 	if errors.Is(err, program.ErrGoNeedsLinux) {
 		return nil, fmt.Errorf("--bin %s: %w. Run it in a container, from a folder that holds distsim and your program:\n%s", bin, err, containerCommand(os.Args[1:], bin))
 	} else if err != nil {

@@ -20,4 +20,5 @@ func answerBrowser(all []*scenarios.Scenario) int {
 func notify(chan<- os.Signal)          {}
 func (*app) serve() *cobra.Command     { return nil }
 func (*app) stress() *cobra.Command    { return nil }
+func (*app) try() *cobra.Command       { return nil }
 func (*app) maelstrom() *cobra.Command { return nil }

@@ -135,7 +135,7 @@ func TestNemesesAndLogs(t *testing.T) {
 func TestMistakesInTheCommandAreRefused(t *testing.T) {
 	needs(t)
 	dir := t.TempDir()
-	for name, content := range map[string]string{"node.rb": "#!/usr/bin/env ruby\n", "node.jar": "PK\x03\x04", "Cargo.toml": ""} {
+	for name, content := range map[string]string{"node.zip": "PK\x03\x04", "Cargo.toml": ""} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o777); err != nil {
 			t.Fatal(err)
 		}
@@ -145,8 +145,7 @@ func TestMistakesInTheCommandAreRefused(t *testing.T) {
 		"--bin nothing":                       "there is no such file or folder",
 		"--bin docs":                          "the folder has no Go files",
 		"--bin DIR":                           "run cargo build",
-		"--bin DIR/node.rb":                   `it is a script for "/usr/bin/env ruby"`,
-		"--bin DIR/node.jar":                  "not a kind of program that can be run deterministically",
+		"--bin DIR/node.zip":                  "not a kind of program that can be run deterministically",
 		"--bin x -w brodcast":                 `did you mean "broadcast"?`,
 		"--bin x --concurrency 2m":            "--concurrency 2m: want 1 to 1000 clients",
 		"--bin x --rate NaN":                  "--rate NaN: want operations per second",

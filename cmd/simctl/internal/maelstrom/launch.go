@@ -22,6 +22,8 @@ func SpecOf(v scenarios.Values) (s program.Spec, err error) {
 			s.Dir = p.Text
 		case p.Name == "lockstep":
 			s.Lockstep = p.Text == "true"
+		case p.Name == "native":
+			s.Native = p.Text == "true"
 		case list != nil && p.Text != "" && json.Unmarshal([]byte(p.Text), list) != nil:
 			return s, &scenarios.ParamError{Scenario: Name, Name: p.Name, Text: p.Text, Want: "a JSON array of strings"}
 		}
@@ -31,10 +33,14 @@ func SpecOf(v scenarios.Values) (s program.Spec, err error) {
 
 // Record returns the parameters that stand for a program.
 func Record(p *program.Program) scenarios.Values {
-	return scenarios.Values{
+	v := scenarios.Values{
 		{Name: "bin", Text: p.Path}, {Name: "runtime", Text: p.Runtime}, {Name: "hash", Text: p.Digest},
 		{Name: "env", Text: Array(p.Env)}, {Name: "dir", Text: p.Dir}, {Name: "interpreter", Text: Array(p.Interpreter)}, {Name: "build", Text: Array(p.Build)},
 	}
+	if p.Native {
+		v = append(v, scenarios.Value{Name: "native", Text: "true"})
+	}
+	return v
 }
 
 // Array is a list as the text of a parameter.

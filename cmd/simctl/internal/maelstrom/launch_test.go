@@ -88,9 +88,7 @@ func TestWrappersStartTheirPrograms(t *testing.T) {
 	}
 	f.expect(replay, 0, "Exact replay")
 	for script, want := range map[string]string{
-		"python3 app/server.py | cat":        "has a pipe",
-		"true\necho finished >&2":            "echo finished, is a tool of the system",
-		"exec python3 -m app.server":         "does not name the program's file",
+		"exec no-such-program":               "no-such-program, was not found",
 		"echo no disk >&2; exit 3\nexec cat": "(exit status 3) before its last command: no disk",
 	} {
 		f.write("app/run.sh", script)

@@ -77,13 +77,6 @@ func TestCPrograms(t *testing.T) {
 	}
 }
 
-func TestExecutablesWithoutGlibcAreRefused(t *testing.T) {
-	s := compileNative(t, "cc", "sources.c", "-nostdlib", "-shared", "-fPIC")
-	if out, status := simctl(t, s.command(t)...); status != 2 || !strings.Contains(out, "link it dynamically") {
-		t.Errorf("exit status %d, want 2 and advice:\n%s", status, out)
-	}
-}
-
 func TestSweepCPlusPlus(t *testing.T) {
 	sweep.Only(t)
 	s := compileNative(t, "c++", "sources.cc", "-std=c++17")

@@ -100,6 +100,7 @@ func Params() []scenarios.Param {
 		text("bin", "", "the `program` to test"),
 		text("args", "", "its arguments, as a JSON array"),
 		{Name: "lockstep", Kind: scenarios.Bool, Default: "false", Keep: true, Help: "the program speaks the lockstep protocol itself"},
+		{Name: "native", Kind: scenarios.Bool, Default: "false", Keep: true, Help: "trace the program, even if its language has a preamble"},
 		text("env", "", "its variables, as a JSON array of NAME=VALUE"),
 		text("dir", "", "its working directory"),
 		text("interpreter", "", "that of a script, with its options, as a JSON array"),

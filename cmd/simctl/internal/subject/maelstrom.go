@@ -54,7 +54,7 @@ func (e *Env) Maelstrom(params scenarios.Values) *Subject {
 	file := filepath.Base(full)
 	s.kind, s.lacks, s.ListsMessages = maelstromProgram{scenario{s}, v}, maelstromLacks, true
 	s.Label, s.Title, s.Name = v["workload"], v["workload"]+", "+file, v["workload"]+"-"+strings.TrimSuffix(file, filepath.Ext(file))
-	if !strings.HasPrefix(v["runtime"], "Go ") {
+	if !strings.HasPrefix(v["runtime"], "Go ") && v["native"] != "true" {
 		s.Unrecorded = "The program also sees your files, and the variables that the plan does not have. If one of those selects its behaviour,\n" +
 			"set it again; 'maelstrom test --env NAME' records it.\n"
 	}

@@ -5,6 +5,7 @@ import (
 	"debug/buildinfo"
 	"debug/elf"
 	"debug/gosym"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -27,6 +28,9 @@ func (s Spec) openGo(path string) (*Program, error) {
 	}
 	tags, linkFlags := goFlags(s.Build)
 	node, digest, err := stdio.Compile(stdio.Source{Name: filepath.Base(absolute(path)), Dir: absolute(dir), Package: pkg, Tags: tags, LinkFlags: linkFlags, Env: apply(nil, s.Env)})
+	if errors.Is(err, errors.ErrUnsupported) && path != s.Path && filepath.Ext(s.Path) != ".go" { // an executable, as with cgo
+		err = needsTracer{err}
+	}
 	if err != nil {
 		return nil, fmt.Errorf("cannot build it: %w", err)
 	}
@@ -70,7 +74,7 @@ func (s Spec) openGoExecutable(f io.ReaderAt) (*Program, error) {
 		err = s.Check()
 	}
 	if err != nil {
-		return nil, err
+		return nil, needsTracer{err}
 	}
 	if file := mainFile(f); filepath.IsAbs(file) {
 		if _, err := os.Stat(file); err == nil {
@@ -82,8 +86,8 @@ func (s Spec) openGoExecutable(f io.ReaderAt) (*Program, error) {
 			return s.openGo(relative(dir))
 		}
 	}
-	return nil, fmt.Errorf("a Go program is compiled again for the simulator, but the sources of this one (package %s) were not found; "+
-		"give --bin the folder of its main package", info.Path)
+	return nil, needsTracer{fmt.Errorf("a Go program is compiled again for the simulator, but the sources of this one (package %s) were not found; "+
+		"give --bin the folder of its main package", info.Path)}
 }
 
 // mainFile is the source file of main.main as the line table has it, or "".

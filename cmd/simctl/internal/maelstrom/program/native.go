@@ -26,7 +26,7 @@ func (s Spec) openNative(r io.ReaderAt) (*Program, error) {
 	}
 	library, err := cached("lockstep.c", "lockstep.so", compileLibrary)
 	if err != nil {
-		return nil, err
+		return nil, needsTracer{err}
 	}
 	if strings.ContainsAny(library, " :") {
 		return nil, fmt.Errorf("cannot preload %q, as the path has a space or a colon; set XDG_CACHE_HOME to another folder", library)
@@ -48,8 +48,8 @@ func checkPreloadable(r io.ReaderAt) error {
 		return fmt.Errorf("it is built for another processor (%s); build it for %s", strings.TrimPrefix(f.Machine.String(), "EM_"), runtime.GOARCH)
 	}
 	if libraries, _ := f.ImportedLibraries(); !slices.Contains(libraries, "libc.so.6") { // an unreadable list is empty
-		return errors.New("it is linked statically or without glibc, so its clocks and threads cannot be replaced; " +
-			"link it dynamically, as cargo does for the targets *-linux-gnu")
+		return needsTracer{errors.New("it is linked statically or without glibc, so its clocks and threads cannot be replaced; " +
+			"link it dynamically, as cargo does for the targets *-linux-gnu")}
 	}
 	return nil
 }

@@ -1,6 +1,7 @@
 package program
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -13,6 +14,7 @@ import (
 type Spec struct {
 	Path        string
 	Lockstep    bool     // it is any executable that takes turns by itself
+	Native      bool     // it runs under the tracer
 	Env         []string // NAME=VALUE, or NAME for a variable that is not inherited
 	Dir         string   // its working directory; "": that of this process
 	Interpreter []string // of a script, with its options; nil: the script's first line decides
@@ -40,6 +42,9 @@ func CheckEnv(entry string) error {
 
 // Check says what is wrong with the settings, without looking at any file.
 func (s Spec) Check() error {
+	if s.Lockstep && s.Native {
+		return errors.New("lockstep and native are two ways to run a program; choose one")
+	}
 	for _, entry := range s.Env {
 		if err := CheckEnv(entry); err != nil {
 			return err
@@ -156,9 +161,13 @@ func mentions(code, name string) bool {
 // OpenBin opens what --bin names, with all that this process would pass on to it unrecorded: the settings of a
 // wrapper and of GOFLAGS, and the variables that its code names.
 func OpenBin(spec Spec, args []string) (*Program, []string, error) {
-	spec, args, err := Unwrap(spec, args)
-	if err != nil {
+	if inner, innerArgs, err := Unwrap(spec, args); err == nil {
+		inner.Native = spec.Native
+		spec, args = inner, innerArgs
+	} else if _, err := spec.orTraced(nil, err); err != nil {
 		return nil, nil, err
+	} else {
+		spec.Native = true // the script itself is the node
 	}
 	if info, err := os.Stat(spec.Path); err == nil && info.IsDir() || strings.HasSuffix(spec.Path, ".go") {
 		spec.Build = DefaultSettings()

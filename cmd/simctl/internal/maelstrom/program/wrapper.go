@@ -51,7 +51,7 @@ func Unwrap(s Spec, args []string) (Spec, []string, error) {
 			break
 		}
 		text, _ := os.ReadFile(s.Path) // Open reports the error
-		if !shellLine.Match(text) && (filepath.Ext(s.Path) != ".sh" || bytes.HasPrefix(text, []byte("#!"))) {
+		if !isShell(s.Path, text) {
 			break
 		}
 		if s, args, err = unwrap(s, string(text), args); err != nil {
@@ -59,6 +59,10 @@ func Unwrap(s Spec, args []string) (Spec, []string, error) {
 		}
 	}
 	return s, args, nil
+}
+
+func isShell(path string, text []byte) bool {
+	return shellLine.Match(text) || filepath.Ext(path) == ".sh" && !bytes.HasPrefix(text, []byte("#!"))
 }
 
 func unwrap(s Spec, text string, args []string) (Spec, []string, error) {
@@ -87,7 +91,11 @@ func unwrap(s Spec, text string, args []string) (Spec, []string, error) {
 	parts := strings.Split(string((&spool{file: out}).take()), "\x00")
 	var n int
 	if _, noReport := fmt.Sscan(parts[min(1, len(parts)-1)], &n); noReport != nil || len(parts) < 3+n {
-		return s, nil, errors.New(strings.TrimSuffix(fmt.Sprintf("the script ended (%v) before its last command: %s", cmd.ProcessState, bytes.TrimSpace(log.Bytes())), ": "))
+		err = errors.New(strings.TrimSuffix(fmt.Sprintf("the script ended (%v) before its last command: %s", cmd.ProcessState, bytes.TrimSpace(log.Bytes())), ": "))
+		if cmd.ProcessState.Success() { // it may have read its input to the end
+			err = needsTracer{err}
+		}
+		return s, nil, err
 	}
 	return started(parts[0], parts[2:2+n], parts[2+n:len(parts)-1])
 }
@@ -101,7 +109,7 @@ func endWithExec(text string) (string, error) {
 		}
 		at := len(lastCommand.FindString(line))
 		if pipeline.MatchString(strings.ReplaceAll(line[at:], ">&", ">")) {
-			return "", fmt.Errorf("its last command, %s, has a pipe or runs in the background", line)
+			return "", needsTracer{fmt.Errorf("its last command, %s, has a pipe or runs in the background", line)}
 		}
 		if !blockEnd.MatchString(line[at:]) {
 			lines[i] = line[:at] + "exec " + line[at:]
@@ -147,9 +155,9 @@ func started(dir string, words, env []string) (s Spec, args []string, err error)
 		s.Path = in(words[2])
 		return s, words[3:], nil
 	case interprets || !strings.Contains(words[0], "/") && slices.Contains(launchers, words[0]):
-		return s, nil, fmt.Errorf("its last command, %s, does not name the program's file", strings.Join(words, " "))
+		return s, nil, needsTracer{fmt.Errorf("its last command, %s, does not name the program's file", strings.Join(words, " "))}
 	case systemTool.MatchString(command):
-		return s, nil, fmt.Errorf("its last command, %s, is a tool of the system", strings.Join(words, " "))
+		return s, nil, needsTracer{fmt.Errorf("its last command, %s, is a tool of the system", strings.Join(words, " "))}
 	}
 	s.Path = relative(command)
 	return s, words[1:], nil
