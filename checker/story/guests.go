@@ -155,10 +155,10 @@ func (t *Teller) quotable(r *sim.Record) bool {
 	return step == nil || step.Kind != sim.KindBoot || step.Inc == 1 || t.logs[step.Seq] != r.Text
 }
 
-// printed reports whether a record is a node's own log line, and not the delay of a stall.
+// printed reports whether a record is a node's own log line, and not the note of a stall or a kill.
 func printed(r *sim.Record) bool {
 	_, stalls := guesttrace.DelayOf(r)
-	return r.Kind == sim.KindLog && !stalls
+	return r.Kind == sim.KindLog && !stalls && !strings.HasPrefix(r.Text, guesttrace.Killed)
 }
 
 // clues are the quoted values of the operations, the nodes of the evidence, and the record at which that begins.

@@ -193,9 +193,14 @@ func (d *decoder) expect(n *node, now string) *faults.Expect {
 }
 
 func (d *decoder) files(n *node) map[string]string {
-	digests := map[string]string{}
-	for _, p := range d.mapping(n, "files").at.pairs {
-		digests[p.key.text], _ = d.text(p.value, "the digest of a file")
+	digests, parts := map[string]string{}, []*node{n}
+	if n.shape == list {
+		parts = n.items
+	}
+	for _, part := range parts {
+		for _, p := range d.mapping(part, "files").at.pairs {
+			digests[p.key.text], _ = d.text(p.value, "the digest of a file")
+		}
 	}
 	return digests
 }

@@ -208,13 +208,20 @@ func (w *writer) expect(e *faults.Expect) string {
 	return strings.Join(parts, ", ")
 }
 
-// files has a line for each.
+// files has a line for each. If they are too many for one mapping, it is a list of mappings.
 func (w *writer) files(digests map[string]string) string {
 	var lines []string
 	for _, name := range slices.Sorted(maps.Keys(digests)) {
 		lines = append(lines, "\n  "+w.quote(name)+": "+w.quote(digests[name]))
 	}
-	return "{" + strings.Join(lines, ",") + "}"
+	var parts []string
+	for part := range slices.Chunk(lines, maxKeys) {
+		parts = append(parts, "{"+strings.Join(part, ",")+"}")
+	}
+	if len(parts) == 1 {
+		return parts[0]
+	}
+	return "[" + strings.Join(parts, ", ") + "]"
 }
 
 func shareText(n faults.Near) string {

@@ -54,7 +54,7 @@ func (s *small) waysToPass() (ways []string) {
 		}
 		if shown++; step.Without == causes.Needed {
 			kind, _, _ := strings.Cut(r.Text, ":")
-			ways = append(ways, fmt.Sprintf("without the %s at %s", strings.ReplaceAll(kind, "_", " "), phrase.Seconds(r.At)))
+			ways = append(ways, fmt.Sprintf("without the %s at %s", strings.NewReplacer("kill_child", "kill", "_", " ").Replace(kind), phrase.Seconds(r.At)))
 		}
 	}
 	if shown > 1 && len(ways) == shown {

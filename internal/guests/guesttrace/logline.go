@@ -56,3 +56,6 @@ func fromJSON(text string) (plain string, ok bool) {
 	}
 	return level + " " + message + fields, ok
 }
+
+// Killed begins the log line that names the victim of a kill_child.
+const Killed = "distsim: a fault kills "

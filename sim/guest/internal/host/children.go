@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"distsim/internal/guests"
+	"distsim/internal/guests/guesttrace"
 	"distsim/sim/guest/internal/system/wire"
 )
 
@@ -57,7 +58,7 @@ func (n *node) onKilled(process int64, title string) bool {
 		n.warn(fmt.Sprintf("had no child process with %q in its title for a fault to kill", k.Title))
 		return true
 	}
-	n.proc.Logf("distsim: process %d (%s) is killed", process, title)
+	n.proc.Logf(guesttrace.Killed+"process %d (%s)", process, title)
 	c.graceEnds = n.proc.Elapsed() + exitGrace
 	k.Done(title)
 	return true

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/guests/guesttrace"
+	"distsim/sim"
 	"distsim/sim/guest"
 )
 
@@ -43,7 +45,7 @@ func TestTerminateRunsTheHandler(t *testing.T) {
 
 func TestKillChild(t *testing.T) {
 	sh := guest.Native(t, "sh")
-	const script, killed = "exec 2>&-; echo up; sleep 77 & sleep 88; echo $?", "up|distsim: process 102 (sleep 88) is killed|137"
+	const script, killed = "exec 2>&-; echo up; sleep 77 & sleep 88; echo $?", "up|distsim: a fault kills process 102 (sleep 88)|137"
 	kill := func(title string) faults.Entry { return at(1, 0, faults.KillChild{Target: n1, Title: title}) }
 	wantOutcome(t, serve(t, sh.Node("-c", script+stay), kill("88")), killed)
 	wantOutcome(t, serve(t, sh.Node("-c", script), kill("88")), killed+"|up")
@@ -71,5 +73,25 @@ func TestASampleOfCallsIsRecordedAsAList(t *testing.T) {
 	}
 	if again := replay(t, node, r.Plan); again.Hash != r.Hash {
 		t.Errorf("the recorded plan gives %q, want %q", outcome(again), outcome(r))
+	}
+}
+
+func TestAWaitingClientShowsItsThread(t *testing.T) {
+	w := sim.New(sim.Config{})
+	defer w.Close()
+	w.AddClient(guest.Native(t, "sleep").Node("99"))
+	w.RunUntil(sim.Time(time.Second))
+	got := guesttrace.WaitingClients(w)[0].Stacks()
+	if wantParts(t, got, "c1, thread 100 (sleep) [", "bin/sleep+0x"); strings.Contains(got, "libc.so") {
+		t.Errorf("got %q, want only the program's own frames", got)
+	}
+}
+
+func TestWorkGrowsWithSystemCalls(t *testing.T) {
+	work := func(writes int) uint64 {
+		return serve(t, guest.Native(t, "sh").Node("-c", "exec > /dev/null"+strings.Repeat("; echo", writes)+stay)).GuestWork
+	}
+	if more := work(500) - work(0); more < 500*15 || more > 500*20 {
+		t.Errorf("500 calls add %d to the work, want about 15 each", more)
 	}
 }

@@ -108,3 +108,15 @@ func TestTheBuildDoesNotDependOnWhatARunReads(t *testing.T) {
 		t.Errorf("builds %s and %s with %d and %d files, want one build, and more files after a restart", a.Build, b.Build, len(a.Files), len(b.Files))
 	}
 }
+
+func TestAReplayNamesARemovedFile(t *testing.T) {
+	sh, dir := guest.Native(t, "sh"), t.TempDir()
+	write(t, dir+"/f", "text")
+	sh.Mounts = []string{dir}
+	node := sh.Node("-c", "cat $0/f"+stay, dir)
+	plan := serve(t, node).Recorded()
+	if err := os.Remove(dir + "/f"); err != nil {
+		t.Fatal(err)
+	}
+	wantParts(t, replay(t, node, plan).ChangedFiles(plan.Expect), "probably added or removed: "+dir+"/f")
+}
