@@ -1,0 +1,63 @@
+package servers
+
+import "regexp"
+
+// Postgres returns a PostgreSQL server, version 12 or later: the one in PATH, or else the latest of Debian's packages.
+// Clients connect to postgres://postgres@HOST/postgres. Pass settings to Node, as in "-c", "synchronous_commit=off".
+//
+// The schema is a script for psql, and may be empty. It runs once after initdb, and the resulting disk is cached.
+// An error in it makes Node panic.
+func Postgres(schema string) Server { return postgres(findPostgres(debianPostgres), schema) }
+
+// PostgresStandby returns a hot standby that streams from the host of a [Postgres] with the same schema. Its
+// application_name is its own host name. After pg_promote it stays a primary, also across restarts.
+func PostgresStandby(primary, schema string) Server {
+	in := findPostgres(debianPostgres)
+	s := postgres(in, schema)
+	s.Image = in.prepared(s.Image, ": >/data/standby.signal\n")
+	s.args = append(s.args, "-c", "primary_conninfo=user=postgres application_name={node} host="+primary)
+	return s
+}
+
+func postgres(in installation, schema string) Server {
+	s := newServer(in, "-D", "/data")
+	s.Views = patterns(postgresLog)
+	// A power loss can leave the lock file empty, and then the server refuses to start. It replaces one that
+	// has its own process id, which is the same at every boot.
+	s.Files["/data/postmaster.pid"] = "100\n"
+	s.Image = in.prepared(nil, initdb)
+	if schema != "" {
+		s.Image = in.prepared(s.Image, appendTo("/tmp/schema.sql", schema)+loadSchema)
+	}
+	return s
+}
+
+// initdb keeps runs cheap with small segments and buffers. It changes no setting that affects durability or isolation.
+const initdb = `
+initdb -D /data -U postgres -A trust -E UTF8 --no-locale --no-sync --wal-segsize=1
+echo 'host all,replication all all trust' >>/data/pg_hba.conf
+read version </data/PG_VERSION
+exec >>/data/postgresql.conf
+echo "listen_addresses = '0.0.0.0'
+unix_socket_directories = ''
+log_line_prefix = ''
+shared_buffers = 16MB
+jit = off
+max_prepared_transactions = 100
+wal_retrieve_retry_interval = 500ms"
+if [ $version -ge 13 ]; then echo 'wal_keep_size = 64MB'; else echo 'wal_keep_segments = 64'; fi
+if [ $version -ge 14 ]; then echo 'recovery_init_sync_method = syncfs'; fi
+`
+
+const loadSchema = `
+pg_ctl -D /data -w start
+psql -X -q -h 127.0.0.1 -U postgres -v ON_ERROR_STOP=1 -f /tmp/schema.sql
+pg_ctl -D /data -w stop
+`
+
+var postgresLog = []logRule{
+	{regexp.MustCompile(`LOG:  database system is ready to accept connections`), "role", "primary"},
+	{regexp.MustCompile(`LOG:  entering standby mode`), "role", "replica"},
+	{regexp.MustCompile(`LOG:  database system is ready to accept`), "ready", "1"},
+	{regexp.MustCompile(`LOG:  (starting PostgreSQL|received \w+ shutdown request|terminating any other active server processes)`), "ready", "0"},
+}
