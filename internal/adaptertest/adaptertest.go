@@ -19,9 +19,12 @@ import (
 
 // Repeats runs the first 1,000 seeds of a hunt, and then again in reverse order with more runs than processors.
 // Each must have the same trace hash, and violate nothing that the scenario does not declare.
-func Repeats(t *testing.T, s *scenarios.Scenario) {
+func Repeats(t *testing.T, s *scenarios.Scenario) { RepeatsSeeds(t, s, 1000, 5) }
+
+// RepeatsSeeds is [Repeats] with so many seeds in all, and in the gate's sample.
+func RepeatsSeeds(t *testing.T, s *scenarios.Scenario, all, sample int) {
 	sweep.Only(t)
-	from, to := sweep.Few(t, 0, 1000, 5)
+	from, to := sweep.Few(t, 0, all, sample)
 	hashes := make([]string, to-from+1)
 	each(len(hashes), runtime.NumCPU(), func(i int) {
 		if r := hunted(t, s, from+i); r != nil {

@@ -29,8 +29,13 @@ func Benchmark(b *testing.B, scenario *scenarios.Scenario) {
 			Disk: sim.DiskConfig{Sync: sim.Uniform(time.Millisecond, 4*time.Millisecond)},
 		}
 	}
+	BenchmarkAsDeclared(b, &s, faults.Param{Name: "operations", Value: "60"})
+}
+
+// BenchmarkAsDeclared is [Benchmark] with the scenario's own network, disk and faults.
+func BenchmarkAsDeclared(b *testing.B, s *scenarios.Scenario, params ...faults.Param) {
 	try := func(seed uint64) *scenarios.Report {
-		r := report(b, &s, faults.Plan{Version: faults.Version, Seed: seed, Params: []faults.Param{{Name: "operations", Value: "60"}}}, scenarios.Options{})
+		r := report(b, s, faults.Plan{Version: faults.Version, Seed: seed, Params: params}, scenarios.Options{})
 		if r == nil || r.Exit() != 0 {
 			b.Fatalf("seed %d fails", seed)
 		}

@@ -1,0 +1,9 @@
+# The primary keeps one Sentinel and one client. The other side has time for a second election.
+version: 1
+scenario: redis-sentinel
+params: {duration: 14s}
+seed: 1
+faults:
+  - partition: {groups: [[n1, n4, c1], [n2, n3, n5, n6, c2]]}
+    at: 4s
+    for: 10s
