@@ -25,6 +25,7 @@ func mapFollowsWrites(t *testing.T) {
 	wantErr(t, "mprotect, read-only", unix.Mprotect(m, readWrite), unix.EACCES)
 	wantErr(t, "mmap, read-only", errorOf(unix.Mmap(fd, 0, 1, readWrite, unix.MAP_SHARED)), unix.EACCES)
 	wantErr(t, "an odd offset", errorOf(unix.Mmap(fd, 1, 1, unix.PROT_READ, unix.MAP_SHARED)), unix.EINVAL)
+	wantErr(t, "persistent memory", errorOf(unix.Mmap(fd, 0, 1, unix.PROT_READ, unix.MAP_SHARED_VALIDATE|unix.MAP_SYNC)), unix.EOPNOTSUPP)
 }
 
 func mapShared(t *testing.T) {

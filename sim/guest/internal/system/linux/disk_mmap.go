@@ -39,7 +39,7 @@ func (s *system) onAddresses(trap int, h func(c *call, length int) (int, errno))
 }
 
 func (s *system) mmap(c *call) (int, errno) {
-	const hugePage = 2 << 20
+	const hugePage, mapSync = 2 << 20, 0x80000
 	prot, flags := c.fd(2), c.fd(3)
 	m := &mapping{length: wholePages(c.int(1)), off: c.int(5), shared: flags&syscall.MAP_SHARED != 0, written: prot&syscall.PROT_WRITE != 0}
 	switch {
@@ -47,6 +47,8 @@ func (s *system) mmap(c *call) (int, errno) {
 		return 0, syscall.EINVAL
 	case c.int(1) > maxMapping || m.off > maxMapping:
 		return 0, syscall.ENOMEM
+	case flags&(syscall.MAP_ANON|mapSync) == mapSync: // the disk is no persistent memory
+		return 0, syscall.EOPNOTSUPP
 	case flags&syscall.MAP_ANON == 0:
 		if e := s.findMapped(m, c.fd(4)); e != 0 {
 			return 0, e

@@ -55,3 +55,9 @@ CASE(system_v_semaphores_wait_and_undo) {
 	semctl(id, 0, SETVAL, 1), EQ(status_of(child), 0);
 	EQ(semctl(id, 0, GETVAL), 1), EQ(semctl(id, 1, GETVAL), 2), EQ(semctl(id, 0, IPC_RMID), 0);
 }
+
+CASE(disk_is_no_persistent_memory) {
+	struct stat disk, memory;
+	FAILS(mmap(0, 1, PROT_WRITE, MAP_SHARED_VALIDATE | MAP_SYNC, file_with("f", "x"), 0), EOPNOTSUPP);
+	stat("/", &disk), EQ(stat("/dev/shm", &memory), 0), OK(disk.st_dev != memory.st_dev);
+}
