@@ -69,7 +69,7 @@ func output(t *testing.T, w *sim.World) string {
 		}
 	}
 	if v := w.Violations(); len(v) > 0 {
-		t.Fatalf("%v\n%s\n%q", v[0], v[0].Stack, lines)
+		t.Fatalf("%v\n%s\n%s", v[0], v[0].Stack, strings.Join(lines, "\n"))
 	}
 	return strings.Join(lines, "\n")
 }
