@@ -13,7 +13,7 @@ func TestCodeOfThePages(t *testing.T) {
 	code := ""
 	for _, path := range []string{"../example_test.go", "../property_test.go", "../scenario_example_test.go", "../manual_example_test.go", "doc.go",
 		"../../testdata/guide/store_test.go", "../../testdata/guesttutorial/kvd_test.go", "../../testdata/guestservices/payments_test.go",
-		"../../testdata/guestservices/locks_test.go"} {
+		"../../testdata/guestservices/locks_test.go", "../../testdata/guestpostgres/shop_test.go", "../../testdata/guestpython/tickets_test.go"} {
 		text, err := os.ReadFile(path)
 		if err != nil {
 			t.Fatal(err)
