@@ -6,18 +6,37 @@ import (
 	"encoding/binary"
 	"encoding/json"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 
 	"distsim/sim/guest/internal/build"
 	"distsim/sim/guest/internal/hostfile"
+	"distsim/sim/guest/internal/system"
+	"distsim/sim/guest/internal/tracer"
 	"distsim/sim/internal/volume"
 )
 
-// version begins each entry, and is a part of its key. Raise it when the format changes, or when the simulator makes
-// a preparation leave other files.
+// version begins each entry, and is a part of its key. Raise it when the format changes, or when code outside
+// the tracer and the system layer makes a preparation leave other files.
 const version = "distsim image 1\n"
+
+// simulator identifies the code that answers the system calls of a preparation.
+var simulator = sync.OnceValue(func() string { return codeDigest(system.Sources) + codeDigest(tracer.Sources) })
+
+// codeDigest covers all files but tests.
+func codeDigest(embedded fs.FS) string {
+	var all []byte
+	_ = fs.WalkDir(embedded, ".", func(name string, _ fs.DirEntry, _ error) error { // it cannot fail
+		if code, err := fs.ReadFile(embedded, name); err == nil && !strings.HasSuffix(name, "_test.go") {
+			all = append(all, code...)
+		}
+		return nil
+	})
+	return fmt.Sprintf("%016x", hostfile.Sum(all))
+}
 
 // An Image is a prepared disk.
 type Image struct {
@@ -42,7 +61,7 @@ var made sync.Map // a key and a place → func() (*Image, error)
 // the same paths.
 func Get(r Recipe, place string) (*Image, error) {
 	once, _ := made.LoadOrStore([2]string{r.Key, place}, sync.OnceValues(func() (*Image, error) {
-		folder, unlock, err := build.LockFolder("image", version, r.Key)
+		folder, unlock, err := build.LockFolder("image", version, simulator(), r.Key)
 		if err != nil {
 			return nil, err
 		}

@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"testing/fstest"
 
 	"distsim/sim/internal/volume"
 )
@@ -43,5 +44,26 @@ func TestAnEntryIsUsedOnlyWhileItIsGood(t *testing.T) {
 			t.Fatal(err)
 		}
 		get("damage", 3+i)
+	}
+}
+
+func TestAnotherSimulatorPreparesAgain(t *testing.T) {
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	defer func(old func() string) { simulator = old }(simulator)
+	runs := 0
+	r := Recipe{Key: t.TempDir(), Run: func() ([]byte, map[string]uint64, error) {
+		runs++
+		return volume.New().Snapshot(), nil, nil
+	}}
+	for _, c := range []struct {
+		code, test string
+		runs       int
+	}{{"old", "old", 1}, {"old", "new", 1}, {"new", "new", 2}} {
+		sources := fstest.MapFS{"linux/a.go": {Data: []byte(c.code)}, "linux/a_test.go": {Data: []byte(c.test)}}
+		simulator = func() string { return codeDigest(sources) }
+		made.Clear()
+		if _, err := Get(r, ""); err != nil || runs != c.runs {
+			t.Errorf("%+v: got %v after %d runs", c, err, runs)
+		}
 	}
 }
