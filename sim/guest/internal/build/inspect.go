@@ -52,6 +52,7 @@ func (j *job) needsCgo() error {
 	if _, err := j.tools.run(j.Dir, withCgo, "vet", "-assign", j.Package); err != nil && !strings.Contains(err.Error(), "C compiler") {
 		return nil
 	}
-	return unsupported(fmt.Sprintf("%s needs cgo (in %s), which a guest cannot use; replace that with a package in pure Go, for example behind the build constraint !cgo",
+	return unsupported(fmt.Sprintf("%s needs cgo (in %s), which a Go guest cannot use; replace that with a package in pure Go, for example behind "+
+		"the build constraint !cgo, or run go build and give the executable to guest.Native",
 		j.Package, strings.Join(packages, ", ")))
 }
