@@ -91,13 +91,14 @@ func TestSavedPlansDoNotChangeTheTestsFolder(t *testing.T) {
 
 func TestMistakesAreNamed(t *testing.T) {
 	root := machine(t, `mkdir x test/x; cd test; echo text > plain; echo '#!/no/python' > lost; printf '#!/bin/sh\r\n' > dos; echo '#!./self' > self
-		head -c 100 /bin/true > cut; cp cut data; chmod +x cut; mkfifo pipe`)
+		head -c 100 /bin/true > cut; cp cut data; chmod +x cut; mkfifo pipe; printf '\357\273\277#!/bin/sh\n' > bom`)
 	for program, want := range map[string]string{
 		"no-such-program": "is not in PATH; install it",
 		"plain":           "write ./plain",
 		"./plain":         "neither a Linux executable nor a script",
 		"./lost":          "/no/python does not exist",
 		"./dos":           "no carriage return",
+		"./bom":           "byte order mark",
 		"./self":          "to a depth that Linux refuses",
 		"./cut":           "is truncated",
 		"./data":          "chmod +x",
@@ -110,5 +111,13 @@ func TestMistakesAreNamed(t *testing.T) {
 		if got := resolved(root, program); !strings.Contains(got, want) {
 			t.Errorf("%s: got %q, want %q", program, got, want)
 		}
+	}
+}
+
+func TestAJavaScriptFileBringsItsPackage(t *testing.T) {
+	root := machine(t, `mkdir -p test/src test/node_modules; touch package.json test/package.json test/other; echo '#!/bin/sh' > test/src/a.js`)
+	want := "/bin/sh /opt/guest/src/a.js | /opt/guest/node_modules=~/test/node_modules /opt/guest/package.json=~/test/package.json /opt/guest/src=~/test/src"
+	if got := resolved(root, "src/a.js"); got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

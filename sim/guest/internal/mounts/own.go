@@ -4,6 +4,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -28,6 +29,26 @@ func (t *Tree) addOwn(name, real string) error {
 		}
 		if err := t.addOwn(path.Join(name, e.Name()), entry); err != nil {
 			return err
+		}
+	}
+	return nil
+}
+
+// addNodePackage mounts what Node.js looks for in the folders above a script, up to that of the test.
+func (t *Tree) addNodePackage(script string) error {
+	if !slices.Contains([]string{".js", ".cjs", ".mjs", ".ts"}, path.Ext(script)) {
+		return nil
+	}
+	for dir := path.Dir(script); dir != t.dir; {
+		dir = path.Dir(dir)
+		for _, file := range []string{dir + "/node_modules", dir + "/package.json"} {
+			real, err := filepath.EvalSymlinks(file)
+			if err != nil {
+				continue
+			}
+			if err := t.add(ownPath(file[len(t.dir):]), real); err != nil {
+				return err
+			}
 		}
 	}
 	return nil

@@ -46,6 +46,9 @@ func (t *Tree) command(program string, depth int) ([]string, error) {
 		return nil, err
 	}
 	line, _, _ := strings.Cut(head(file), "\n")
+	if strings.HasPrefix(line, "\ufeff#!") {
+		return nil, fmt.Errorf("%s has a byte order mark before its #!; save it as UTF-8 without one", file)
+	}
 	line, isScript := strings.CutPrefix(line, "#!")
 	name, err := t.place(file, isScript)
 	if err != nil {
@@ -69,8 +72,11 @@ func (t *Tree) command(program string, depth int) ([]string, error) {
 // node has another PATH than the test.
 func (t *Tree) interpreter(line string, depth int) ([]string, error) {
 	words := strings.FieldsFunc(line, func(r rune) bool { return r == ' ' || r == '\t' })
-	if len(words) == 0 || strings.HasSuffix(line, "\r") {
-		return nil, errors.New("want the path of an interpreter, and no carriage return")
+	switch {
+	case len(words) == 0:
+		return nil, errors.New("want the path of an interpreter")
+	case strings.HasSuffix(line, "\r"):
+		return nil, errors.New("want no carriage return; save the file with Unix line endings")
 	}
 	program, args := words[0], words[1:]
 	if len(args) > 1 { // Linux passes them as one
@@ -152,7 +158,7 @@ func (t *Tree) place(file string, isScript bool) (string, error) {
 		return t.placeLocal(prefix, file)
 	case within(t.dir, real) && isScript:
 		name := ownPath(real[len(t.dir):])
-		return name, errors.Join(t.addOwn(path.Dir(name), path.Dir(real)), t.add(name, real))
+		return name, errors.Join(t.addOwn(path.Dir(name), path.Dir(real)), t.add(name, real), t.addNodePackage(real))
 	case prefix != "" || t.installed(file):
 		return file, t.install(file)
 	case t.installed(real) || t.prefixOf(real) != "":
