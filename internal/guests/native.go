@@ -25,3 +25,6 @@ const ImageFile = "the image of "
 
 // NativeMark ends the build of a run with native programs.
 const NativeMark = "-native"
+
+// StayInForeground is the advice for a native server that has exited with status 0.
+const StayInForeground = "a node ends with its first process, so a server must stay in the foreground"

@@ -100,6 +100,7 @@ func (c Command) once(ctx context.Context, program stdio.Program) (*Report, *sim
 		r.Passed, r.End, r.Detail, r.At = true, "running", name+" is still running", sim.Time(c.Duration)
 	default:
 		r.Passed, r.End, r.Detail = true, "finished", name+" exited with status 0"
+		r.Warnings = append(r.Warnings, "only a client may exit: "+guests.StayInForeground)
 	}
 	return r, w.Trace(), ctx.Err()
 }
