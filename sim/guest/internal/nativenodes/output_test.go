@@ -3,8 +3,12 @@ package nativenodes
 import (
 	"os"
 	"os/exec"
+	"strings"
 	"testing"
+	"time"
 
+	"distsim/internal/guests"
+	"distsim/sim"
 	"distsim/sim/guest"
 )
 
@@ -42,4 +46,21 @@ func TestACompiledModuleStandsForItsSource(t *testing.T) {
 	plan := serve(t, node).Recorded()
 	write(t, dir+"/lib.py", "edited")
 	wantParts(t, replay(t, node, plan).ChangedFiles(plan.Expect), "recorded: /opt/guest/lib.py")
+}
+
+func TestASupervisorDoesNotHideAFailedStart(t *testing.T) {
+	sh := guest.Native(t, "sh")
+	sh.Restart = time.Second
+	for script, want := range map[string]string{
+		"echo bad setting; exit 1": `n1 did not start: sh exited with status 1 after printing "bad setting"`,
+		"sleep 1; exit 1":          "",
+	} {
+		w := sim.New(sim.Config{})
+		defer w.Close()
+		id := w.AddServer(sh.Node("-c", script))
+		w.RunUntil(sim.Time(1500 * time.Millisecond))
+		if got := strings.Join(guests.Find(w, uint32(id)).Warnings, "|"); got != want {
+			t.Errorf("%s: got the warnings %q, want %q", script, got, want)
+		}
+	}
 }
