@@ -23,6 +23,7 @@ var localCases = []testing.InternalTest{
 	{Name: "PipeCapacity", F: pipeCapacity},
 	{Name: "SocketPair", F: socketPair},
 	{Name: "UnixSocket", F: unixSocket},
+	{Name: "UnixConnectTakesTime", F: unixConnectTakesTime},
 }
 
 func loopbackAddresses(t *testing.T) {
@@ -157,4 +158,19 @@ func unixSocket(t *testing.T) {
 	failsWith(t, "dial of a stale file", err, syscall.ECONNREFUSED)
 	_, err = net.Listen("unix", path)
 	failsWith(t, "listen at a stale file", err, syscall.EADDRINUSE)
+}
+
+func unixConnectTakesTime(t *testing.T) {
+	fd, err := syscall.Socket(syscall.AF_UNIX, syscall.SOCK_STREAM, 0)
+	succeeds(t, err)
+	defer syscall.Close(fd)
+	start := time.Now()
+	for range 1100 {
+		if err := syscall.Connect(fd, &syscall.SockaddrUnix{Name: "missing"}); err != syscall.ENOENT {
+			t.Fatalf("connect gives %v, want ENOENT", err)
+		}
+	}
+	if d := time.Since(start); d < 20*time.Microsecond {
+		t.Errorf("the attempts took %v, so a loop of them would stop the clock", d)
+	}
 }
