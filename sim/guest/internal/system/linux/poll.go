@@ -69,7 +69,7 @@ func (s *system) awaitAny(resources []*readiness, deadline int64, count func() i
 		for _, r := range resources {
 			r.readable.waiters, r.writable.waiters = without(r.readable.waiters, w), without(r.writable.waiters, w)
 		}
-		if s.interrupted() { // a thread that was killed must take no events
+		if s.killed() {
 			return 0, syscall.EINTR
 		}
 	}

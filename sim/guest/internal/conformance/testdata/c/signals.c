@@ -150,3 +150,14 @@ CASE(clocks_agree_with_their_system_calls) {
 	}
 	FAILS(clock_gettime(100, &(struct timespec){0}), EINVAL);
 }
+
+// The child's SIGCHLD comes after what the parent waits for, but maybe before the parent runs again.
+CASE(outcome_goes_before_a_later_signal) {
+	on(SIGCHLD, 0, count_signal);
+	for (int i = 0, p[2]; i < 6; i++) {
+		pipe(p);
+		pid_t child = CHILD(usleep(1000); write(p[1], "x", 1));
+		if (i % 2) EQ(poll(&(struct pollfd){p[0], POLLIN}, 1, -1), 1);
+		OK(reads(p[0], "x")), status_of(child);
+	}
+}
