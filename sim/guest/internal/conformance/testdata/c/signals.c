@@ -161,3 +161,10 @@ CASE(outcome_goes_before_a_later_signal) {
 		OK(reads(p[0], "x")), status_of(child);
 	}
 }
+
+CASE(timers_with_one_signal_each_send_it) {
+	sigset_t set = mask(SIG_BLOCK, SIGALRM);
+	timer_t timer;
+	for (int i = 0; i < 2; i++) timer_create(CLOCK_MONOTONIC, 0, &timer), timer_settime(timer, 0, &(struct itimerspec){.it_value.tv_nsec = 1}, 0);
+	usleep(1000), EQ(sigwaitinfo(&set, 0), SIGALRM), EQ(sigwaitinfo(&set, 0), SIGALRM);
+}
