@@ -47,6 +47,7 @@ type stream struct {
 
 	taken  int64 // bytes that the program has read
 	resets bool  // as the simulator knows it: closing resets the connection, even if all is read
+	seen   int32 // unread bytes that a native program knows to have arrived, so no read may stop short of them
 }
 
 // rights are descriptions that travel with some bytes of a Unix socket; see SCM_RIGHTS in unix(7).
@@ -201,7 +202,7 @@ func (t *stream) receive(b []byte, peek bool) (int, sockaddr, errno) {
 	}
 	n := min(len(b), t.in.len())
 	if n > 1 && !peek && t.isTCP() && t.s.alone.deadline == 0 && t.s.net.draw(splitOdds) == 0 {
-		n = 1 + t.s.net.draw(n-1)
+		n = max(1+t.s.net.draw(n-1), min(n, int(t.seen)))
 		if len(t.readable.epolls) > 0 { // a short read means that no more had arrived, so the rest is a new edge
 			t.readable.signal()
 		}
@@ -209,6 +210,8 @@ func (t *stream) receive(b []byte, peek bool) (int, sockaddr, errno) {
 	copy(b, t.in.bytes()[:n])
 	if !peek {
 		t.consume(n)
+	} else if t.s.native != nil {
+		t.seen = max(t.seen, int32(n))
 	}
 	return n, sockaddr{}, 0
 }
@@ -231,6 +234,7 @@ func (t *stream) whyEmpty() errno {
 // consume frees room for the peer's writes.
 func (t *stream) consume(n int) {
 	t.in.discard(n)
+	t.seen = max(t.seen-int32(n), 0)
 	if t.taken += int64(n); t.in.len() == 0 {
 		t.announceClose()
 	}

@@ -41,13 +41,17 @@ CASE(unix_datagrams_keep_their_bounds) {
 	socketpair(AF_UNIX, SOCK_SEQPACKET, 0, pair), close(pair[0]), OK(reads(pair[1], ""));
 }
 
-CASE(edge_follows_a_short_read) {
+static int tcp_pair(int *out) {
 	struct sockaddr_in a = {AF_INET, 0, {htonl(INADDR_LOOPBACK)}};
-	struct epoll_event event = {EPOLLIN | EPOLLET};
-	int listener = socket(AF_INET, SOCK_STREAM, 0), out = socket(AF_INET, SOCK_STREAM, 0), poller = epoll_create(1);
+	int listener = socket(AF_INET, SOCK_STREAM, 0);
 	bind(listener, (void *)&a, sizeof a), listen(listener, 1), getsockname(listener, (void *)&a, &(socklen_t){sizeof a});
-	EQ(connect(out, (void *)&a, sizeof a), 0);
-	int in = accept(listener, 0, 0);
+	EQ(connect(*out = socket(AF_INET, SOCK_STREAM, 0), (void *)&a, sizeof a), 0);
+	return accept(listener, 0, 0);
+}
+
+CASE(edge_follows_a_short_read) {
+	struct epoll_event event = {EPOLLIN | EPOLLET};
+	int out, in = tcp_pair(&out), poller = epoll_create(1);
 	epoll_ctl(poller, EPOLL_CTL_ADD, in, &event);
 	for (int i = 0; i < 100; i++) {
 		for (int left = write(out, "message", 7); left > 0; left -= read(in, other_stack, 100)) EQ(epoll_wait(poller, &event, 1, -1), 1);
@@ -61,4 +65,13 @@ CASE(interfaces_are_listed) {
 	EQ(ioctl(s, SIOCGIFCONF, &list), 0), EQ(strcmp(all->ifr_name, "lo"), 0), EQ(if_nametoindex("lo"), 1);
 	EQ(((struct sockaddr_in *)&all->ifr_addr)->sin_addr.s_addr, htonl(INADDR_LOOPBACK));
 	EQ(ioctl(s, SIOCGIFFLAGS, all), 0), OK(all->ifr_flags & IFF_LOOPBACK);
+}
+
+CASE(read_gets_all_that_was_seen) {
+	int out, in = tcp_pair(&out);
+	for (int i = 0, seen; i < 200; i++) {
+		write(out, "message", 7), poll(&(struct pollfd){in, POLLIN}, 1, -1);
+		i % 2 ? ioctl(in, FIONREAD, &seen) : (seen = recv(in, other_stack, 100, MSG_PEEK));
+		EQ(read(in, other_stack, 3), 3), EQ(read(in, other_stack, seen - 3), seen - 3);
+	}
 }
