@@ -194,6 +194,8 @@ func (t *thread) dispatch(c *hooks.Call) int64 {
 		return int64(n)
 	case e == syscall.EINTR:
 		return restartable
+	case e == linux.NoRestart:
+		e = syscall.EINTR
 	case e == syscall.EPIPE && raisesSigpipe(c):
 		t.p.post(t, t.signalFrom(uint64(syscall.SIGPIPE), fromKill))
 	}

@@ -75,3 +75,12 @@ CASE(read_gets_all_that_was_seen) {
 		EQ(read(in, other_stack, 3), 3), EQ(read(in, other_stack, seen - 3), seen - 3);
 	}
 }
+
+static void give_up_late(int signal, siginfo_t *info, void *context) { OK(++caught < 1000); }
+
+CASE(call_with_a_socket_timeout_never_restarts) {
+	int s[2];
+	socketpair(AF_UNIX, SOCK_STREAM, 0, s), setsockopt(s[0], SOL_SOCKET, SO_RCVTIMEO, &(struct timeval){1000}, sizeof(struct timeval));
+	on(SIGALRM, SA_RESTART, give_up_late), alarms();
+	FAILS(read(s[0], other_stack, 1), EINTR);
+}
