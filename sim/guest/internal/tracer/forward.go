@@ -159,7 +159,7 @@ func (t *thread) copyIn(s shape, a *args, i int) (b []byte) {
 		require(a[i+1] <= linux.MaxDescriptors, syscall.EINVAL)
 		b = make([]byte, a[i+1]*pollSize)
 	case 'F':
-		b = make([]byte, (min(max(a.int(0), 0), linux.MaxDescriptors)+63)/64*8)
+		b = make([]byte, (max(a.int(0), 0)+63)/64*8)
 	default:
 		b = make([]byte, s.size)
 	}
@@ -221,6 +221,14 @@ func polling(h handler, mask func(*thread, args) uint64) handler {
 		result := h(t, a)
 		require(result != restartable, syscall.EINTR)
 		return result
+	}
+}
+
+// selecting cuts the sets of select to the table of descriptors. Programs pass their limit as the size of an fd_set.
+func selecting(h handler) handler {
+	return func(t *thread, a args) int64 {
+		a[0] = uint64(min(a.int(0), max(t.k.kernel.TableSize(), unix.FD_SETSIZE)))
+		return h(t, a)
 	}
 }
 

@@ -79,3 +79,10 @@ CASE(epolls_nest) {
 	CHILD(eventfd_write(counter, 1));
 	EQ(epoll_wait(outer, &in, 1, -1), 1);
 }
+
+CASE(select_ignores_bits_beyond_the_table) {
+	struct { fd_set set; char beyond[8192]; } s = {0};
+	int fd = file_with("f", "");
+	memset(s.beyond, 0xff, sizeof s.beyond), FD_SET(fd, &s.set);
+	EQ(select(65536, &s.set, 0, 0, 0), 1), EQ(s.beyond[0], -1);
+}
