@@ -86,3 +86,13 @@ CASE(select_ignores_bits_beyond_the_table) {
 	memset(s.beyond, 0xff, sizeof s.beyond), FD_SET(fd, &s.set);
 	EQ(select(65536, &s.set, 0, 0, 0), 1), EQ(s.beyond[0], -1);
 }
+
+// Tools such as cmp and diff need this for the shell's <(command).
+CASE(pipes_have_paths_and_identities) {
+	struct stat a, b;
+	int p[2], q[2];
+	pipe(p), pipe(q), dup2(p[0], 77);
+	fstat(p[0], &a), syscall(SYS_fstat, q[0], &b), OK(a.st_ino != b.st_ino);
+	EQ(stat("/dev/fd/77", &b), 0), EQ(b.st_ino, a.st_ino), EQ(access("/dev/fd/77", R_OK), 0);
+	EQ(lstat("/dev/fd/77", &b), 0), OK(S_ISLNK(b.st_mode));
+}
