@@ -61,3 +61,13 @@ CASE(disk_is_no_persistent_memory) {
 	FAILS(mmap(0, 1, PROT_WRITE, MAP_SHARED_VALIDATE | MAP_SYNC, file_with("f", "x"), 0), EOPNOTSUPP);
 	stat("/", &disk), EQ(stat("/dev/shm", &memory), 0), OK(disk.st_dev != memory.st_dev);
 }
+
+// That is how dlopen serves a library that asks for an executable stack.
+CASE(protection_reaches_down_the_stack) {
+	EQ(mprotect((void *)((long)__builtin_frame_address(0) & -4096), 4096, PROT_READ | PROT_WRITE | PROT_GROWSDOWN), 0);
+}
+
+CASE(stack_grows_to_a_raised_limit) {
+	if (setrlimit(RLIMIT_STACK, &(struct rlimit){32 << 20, 32 << 20})) return; // the real machine has a hard limit
+	*(volatile char *)alloca(16 << 20) = 1;
+}
