@@ -76,3 +76,12 @@ CASE(first_thread_knows_its_stack) {
 	EQ(pthread_getattr_np(pthread_self(), &a), 0), pthread_attr_getstack(&a, (void **)&low, &size);
 	OK((size_t)((char *)&a - low) < size);
 }
+
+static volatile int relay_ends;
+
+static void *relay(void *arg) {
+	if (!relay_ends) pthread_detach(start(relay, 0));
+	return 0;
+}
+
+CASE(time_passes_in_a_relay_of_threads) { relay(0), usleep(500), relay_ends = 1; }
