@@ -139,7 +139,7 @@ func TestStoresToMappingsAtCrashes(t *testing.T) {
 	for _, c := range []struct {
 		crash      sim.CrashModel
 		args, want string
-	}{{sim.LoseAll, "count_boots", "1\n1"}, {sim.LoseAll, "count_boots msync", "1\n2"}, {sim.KeepAll, "count_boots", "1\n2"}} {
+	}{{sim.LoseAll, "count_boots", "1\n1"}, {sim.LoseAll, "count_boots 3", "1\n2"}, {sim.LoseAll, "count_boots 2", "1\n1"}, {sim.KeepAll, "count_boots", "1\n2"}} {
 		w := run(t, 1, probe(t).Node(strings.Fields(c.args)...))
 		w.Crash(sim.Client(1), c.crash)
 		w.Restart(sim.Client(1))

@@ -118,13 +118,13 @@ static void churn(void) {
 	idle();
 }
 
-// It counts its boots in a mapped file, which is too large to be compared at each step.
+// It counts its boots in a mapped file, which is too large to be compared at each step. An argument says at which MiB to sync.
 static void count_boots(void) {
 	int fd = open("/boots", O_RDWR | O_CREAT, 0600);
 	ftruncate(fd, 4 << 20), fsync(fd);
 	char *at = mmap(0, 4 << 20, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
 	dprintf(1, "%d\n", ++at[3 << 20]);
-	if (args[0]) msync(at, 4 << 20, MS_SYNC);
+	if (args[0]) msync(at + (atoi(args[0]) << 20), 1, MS_SYNC);
 	idle();
 }
 
