@@ -65,6 +65,12 @@ func TestStallsDelaySystemCalls(t *testing.T) {
 	}
 }
 
+func TestASignalDoesNotEndAStall(t *testing.T) {
+	node := guest.Native(t, "sh").Node("-c", "sleep 1 & echo > /f; date +%S"+stay)
+	r := serve(t, node, at(0, 0, faults.Stall{Target: n1, Lines: []string{"sh:write"}, By: 2 * time.Second, Always: true}))
+	wantOutcome(t, r, "thread 100 stalls at sh:write for 2s|02")
+}
+
 func TestASampleOfCallsIsRecordedAsAList(t *testing.T) {
 	node := guest.Native(t, "sh").Node("-c", "for i in 1 2 3 4 5 6 7 8; do echo $i > /f; done"+stay)
 	r := serve(t, node, at(0, 0, faults.Stall{Target: n1, OneIn: 1, By: time.Millisecond}))
