@@ -81,6 +81,7 @@ func (t *thread) sigtimedwait(a args) int64 {
 	t.awaited = set
 	e := t.block(deadline, func() bool { return t.pendingIn(set) != nil })
 	t.awaited = 0
+	defer t.p.retarget() // the signals that it leaves
 	require(e != syscall.ETIMEDOUT, syscall.EAGAIN)
 	require(e == 0, e)
 	info := t.take(t.pendingIn(set))

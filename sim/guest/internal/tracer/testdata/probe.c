@@ -83,6 +83,14 @@ static void poll_clock(void) {
 	puts("raised");
 }
 
+static void terminate(void) { usleep(5000), kill(getpid(), SIGTERM); }
+
+static void await_signal(void) {
+	sigset_t set = {0};
+	start(terminate), sigaddset(&set, SIGTERM), sigprocmask(SIG_BLOCK, &set, 0);
+	printf("%d\n", sigwaitinfo(&set, 0));
+}
+
 static void unsupported(void) { syscall(SYS_mq_unlink, "q"), printf("%m\n"); }
 
 // These fail.
@@ -155,6 +163,6 @@ int main(int argc, char **argv) {
 	args = argv + 2;
 	RUN(auxiliary), RUN(entropy), RUN(rdrand), RUN(threads), RUN(addresses), RUN(clocks), RUN(identity), RUN(lookalike);
 	RUN(spin), RUN(poll_calls), RUN(poll_clock), RUN(unsupported), RUN(segfault), RUN(abort_in_handler), RUN(busy), RUN(starve);
-	RUN(left_first), RUN(family), RUN(churn), RUN(count_boots), RUN(reach_out);
+	RUN(left_first), RUN(family), RUN(churn), RUN(count_boots), RUN(reach_out), RUN(await_signal);
 	return 2;
 }
