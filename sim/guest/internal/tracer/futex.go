@@ -106,7 +106,7 @@ func (t *thread) awaitFutex(at uint64, expected, bits uint32, deadline int64) in
 	t.k.futexes = append(t.k.futexes, t.futex)
 	defer t.cancelFutex()
 	woken := func() bool { return t.futex == nil }
-	if deadline == 0 && expected == contended {
+	if deadline == 0 && expected == contended && t.regs.Rsi&futexOperation == futexWait { // as glibc waits for a mutex
 		if t.futex.mutex = at; t.lockCycle() != nil && t.block(hooks.Mono+patience, woken) == syscall.ETIMEDOUT {
 			t.reportCycle() // it has lasted, although any thread could have unlocked one of the mutexes
 		}

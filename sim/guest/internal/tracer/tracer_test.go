@@ -85,6 +85,7 @@ func TestSourcesOfNondeterminism(t *testing.T) {
 			{"addresses", false, `0x.*`}, {"clocks", false, `\d+ 1000\d{6} 1000\d{6}`}, {"identity", false, `100 1000 0 4`}, {"lookalike", false, `11f0c70f`},
 			{"spin", false, `raised`}, {"poll_calls", false, `raised`}, {"poll_clock", false, `raised`},
 			{"await_signal", false, `15`},
+			{"other_lock", false, `woken`},
 			{"unsupported", false, `.*system call mq_unlink \(called by probe.*\nFunction not implemented`},
 		} {
 			t.Run(linking+"/"+c.name, func(t *testing.T) {

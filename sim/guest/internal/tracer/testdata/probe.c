@@ -3,6 +3,7 @@
 #include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/futex.h>
 #include <pthread.h>
 #include <sched.h>
 #include <signal.h>
@@ -91,6 +92,12 @@ static void await_signal(void) {
 	printf("%d\n", sigwaitinfo(&set, 0));
 }
 
+// A lock of Rust's, followed by data that looks like the owner of a pthread mutex.
+static int lock_and_data[] = {2, 0, 100, 1};
+
+static void wake_late(void) { sleep(5), syscall(SYS_futex, lock_and_data, FUTEX_WAKE, 1); }
+static void other_lock(void) { start(wake_late), syscall(SYS_futex, lock_and_data, FUTEX_WAIT_BITSET, 2, NULL, NULL, -1), puts("woken"); }
+
 static void unsupported(void) { syscall(SYS_mq_unlink, "q"), printf("%m\n"); }
 
 // These fail.
@@ -163,6 +170,6 @@ int main(int argc, char **argv) {
 	args = argv + 2;
 	RUN(auxiliary), RUN(entropy), RUN(rdrand), RUN(threads), RUN(addresses), RUN(clocks), RUN(identity), RUN(lookalike);
 	RUN(spin), RUN(poll_calls), RUN(poll_clock), RUN(unsupported), RUN(segfault), RUN(abort_in_handler), RUN(busy), RUN(starve);
-	RUN(left_first), RUN(family), RUN(churn), RUN(count_boots), RUN(reach_out), RUN(await_signal);
+	RUN(left_first), RUN(family), RUN(churn), RUN(count_boots), RUN(reach_out), RUN(await_signal), RUN(other_lock);
 	return 2;
 }
