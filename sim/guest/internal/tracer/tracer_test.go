@@ -86,6 +86,7 @@ func TestSourcesOfNondeterminism(t *testing.T) {
 			{"spin", false, `raised`}, {"poll_calls", false, `raised`}, {"poll_clock", false, `raised`},
 			{"await_signal", false, `15`},
 			{"other_lock", false, `woken`},
+			{"back_off", false, `raised`},
 			{"unsupported", false, `.*system call mq_unlink \(called by probe.*\nFunction not implemented`},
 		} {
 			t.Run(linking+"/"+c.name, func(t *testing.T) {

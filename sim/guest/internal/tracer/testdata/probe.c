@@ -98,6 +98,11 @@ static int lock_and_data[] = {2, 0, 100, 1};
 static void wake_late(void) { sleep(5), syscall(SYS_futex, lock_and_data, FUTEX_WAKE, 1); }
 static void other_lock(void) { start(wake_late), syscall(SYS_futex, lock_and_data, FUTEX_WAIT_BITSET, 2, NULL, NULL, -1), puts("woken"); }
 
+static void back_off(void) {
+	for (start(raise_flag); !flag;) asm volatile("endbr64; mov $4, %%ecx; 1: pause; dec %%ecx; jnz 1b; setg %%cl" ::: "rcx");
+	puts("raised");
+}
+
 static void unsupported(void) { syscall(SYS_mq_unlink, "q"), printf("%m\n"); }
 
 // These fail.
@@ -170,6 +175,6 @@ int main(int argc, char **argv) {
 	args = argv + 2;
 	RUN(auxiliary), RUN(entropy), RUN(rdrand), RUN(threads), RUN(addresses), RUN(clocks), RUN(identity), RUN(lookalike);
 	RUN(spin), RUN(poll_calls), RUN(poll_clock), RUN(unsupported), RUN(segfault), RUN(abort_in_handler), RUN(busy), RUN(starve);
-	RUN(left_first), RUN(family), RUN(churn), RUN(count_boots), RUN(reach_out), RUN(await_signal), RUN(other_lock);
+	RUN(left_first), RUN(family), RUN(churn), RUN(count_boots), RUN(reach_out), RUN(await_signal), RUN(other_lock), RUN(back_off);
 	return 2;
 }
