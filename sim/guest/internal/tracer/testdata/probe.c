@@ -74,6 +74,25 @@ static void spin(void) {
 	puts("raised");
 }
 
+static void spin_on_mutex(void) {
+	pthread_mutex_t m = PTHREAD_MUTEX_INITIALIZER;
+	for (start(raise_flag); !flag;) pthread_mutex_lock(&m), pthread_mutex_unlock(&m);
+	puts("raised");
+}
+
+// Its registers repeat, but it is no spin loop.
+static void count_in_memory(void) {
+	static int count;
+	start(raise_flag);
+	asm volatile("1: incl %0; testl $1<<27, %0; jz 1b" : "+m"(count));
+	printf("%d\n", flag);
+}
+
+static void await_sigterm(void) {
+	int p[2];
+	signal(SIGTERM, _exit), pipe(p), dprintf(1, "waiting\n"), read(p[0], p, 1);
+}
+
 static void poll_calls(void) {
 	for (start(raise_flag); !flag;) sched_yield();
 	puts("raised");
@@ -174,6 +193,7 @@ static void reach_out(void) {
 int main(int argc, char **argv) {
 	args = argv + 2;
 	RUN(auxiliary), RUN(entropy), RUN(rdrand), RUN(threads), RUN(addresses), RUN(clocks), RUN(identity), RUN(lookalike);
+	RUN(spin_on_mutex), RUN(count_in_memory), RUN(await_sigterm);
 	RUN(spin), RUN(poll_calls), RUN(poll_clock), RUN(unsupported), RUN(segfault), RUN(abort_in_handler), RUN(busy), RUN(starve);
 	RUN(left_first), RUN(family), RUN(churn), RUN(count_boots), RUN(reach_out), RUN(await_signal), RUN(other_lock), RUN(back_off);
 	return 2;
