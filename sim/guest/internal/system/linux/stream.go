@@ -201,7 +201,7 @@ func (t *stream) receive(b []byte, peek bool) (int, sockaddr, errno) {
 		return 0, sockaddr{}, t.whyEmpty()
 	}
 	n := min(len(b), t.in.len())
-	if n > 1 && !peek && t.isTCP() && t.s.alone.deadline == 0 && t.s.net.draw(splitOdds) == 0 {
+	if n > 1 && !peek && t.maySplit() && t.s.net.draw(splitOdds) == 0 {
 		n = max(1+t.s.net.draw(n-1), min(n, int(t.seen)))
 		if len(t.readable.epolls) > 0 { // a short read means that no more had arrived, so the rest is a new edge
 			t.readable.signal()
@@ -214,6 +214,11 @@ func (t *stream) receive(b []byte, peek bool) (int, sockaddr, errno) {
 		t.seen = max(t.seen, int32(n))
 	}
 	return n, sockaddr{}, 0
+}
+
+// maySplit spares small messages within a native node, which Linux delivers whole. Erlang's runtime relies on that.
+func (t *stream) maySplit() bool {
+	return t.isTCP() && t.s.alone.deadline == 0 && (t.s.native == nil || t.twin == nil || t.in.len() > filePage)
 }
 
 // whyEmpty is the outcome of a read that finds no data; 0 is the end of the stream.

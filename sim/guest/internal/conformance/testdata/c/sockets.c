@@ -54,8 +54,13 @@ CASE(edge_follows_a_short_read) {
 	int out, in = tcp_pair(&out), poller = epoll_create(1);
 	epoll_ctl(poller, EPOLL_CTL_ADD, in, &event);
 	for (int i = 0; i < 100; i++) {
-		for (int left = write(out, "message", 7); left > 0; left -= read(in, other_stack, 100)) EQ(epoll_wait(poller, &event, 1, -1), 1);
+		for (int left = write(out, other_stack, 5000); left > 0; left -= read(in, other_stack, 6000)) EQ(epoll_wait(poller, &event, 1, -1), 1);
 	}
+}
+
+CASE(small_local_message_arrives_whole) {
+	int out, in = tcp_pair(&out);
+	for (int i = 0; i < 100; i++) write(out, "message", 7), OK(reads(in, "message"));
 }
 
 CASE(interfaces_are_listed) {
@@ -70,8 +75,8 @@ CASE(interfaces_are_listed) {
 CASE(read_gets_all_that_was_seen) {
 	int out, in = tcp_pair(&out);
 	for (int i = 0, seen; i < 200; i++) {
-		write(out, "message", 7), poll(&(struct pollfd){in, POLLIN}, 1, -1);
-		i % 2 ? ioctl(in, FIONREAD, &seen) : (seen = recv(in, other_stack, 100, MSG_PEEK));
+		write(out, other_stack, 5000), poll(&(struct pollfd){in, POLLIN}, 1, -1);
+		i % 2 ? ioctl(in, FIONREAD, &seen) : (seen = recv(in, other_stack, 6000, MSG_PEEK));
 		EQ(read(in, other_stack, 3), 3), EQ(read(in, other_stack, seen - 3), seen - 3);
 	}
 }
