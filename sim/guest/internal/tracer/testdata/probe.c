@@ -76,7 +76,10 @@ static void spin(void) {
 
 static void spin_on_mutex(void) {
 	pthread_mutex_t m = PTHREAD_MUTEX_INITIALIZER;
-	for (start(raise_flag); !flag;) pthread_mutex_lock(&m), pthread_mutex_unlock(&m);
+	for (start(raise_flag); !flag;) {
+		pthread_mutex_lock(&m), pthread_mutex_unlock(&m);
+		asm volatile("movq %%rsp, %%xmm1" ::: "xmm1");
+	}
 	puts("raised");
 }
 
