@@ -51,6 +51,16 @@ func (t *thread) stack() string {
 	return out
 }
 
+// ownPlace is the innermost place of a stack outside the C library and the vDSO, or else the outermost.
+func ownPlace(stack string) (place string) {
+	for _, rest := range strings.Split(stack, "\n\t")[1:] {
+		if place, _, _ = strings.Cut(rest, "\n"); strings.HasPrefix(place, "/") && !strings.Contains(place, "/libc.so") {
+			break
+		}
+	}
+	return place
+}
+
 func (t *thread) frameAt(pc uint64) (function, place string, rules *frame.FrameContext) {
 	r := t.p.space.at(pc)
 	if r == nil || r.file == (linux.File{}) || r.shared {
@@ -71,6 +81,11 @@ func (t *thread) caller(regs registers, rules *frame.FrameContext) registers {
 		c := fetch[registers](t, sp+contextRegisters)
 		return registers{c[13], c[12], c[14], c[11], c[9], c[8], c[10], c[15], c[0], c[1], c[2], c[3], c[4], c[5], c[6], c[7], c[16] + 1}
 	case t.p.space.at(pc) == nil: // the vDSO, or a call through a bad pointer
+		if within := fetch[uint64](t, sp) - vdsoAt; within < page { // one function of the vDSO has called another
+			if sp += 8; within > vdsoTextAt+vdsoTime {
+				sp += 3 * 8 // which time has pushed
+			}
+		}
 		regs[returnAddress], regs[stackPointer] = fetch[uint64](t, sp), sp+8
 	case rules == nil || rules.CFA.Rule != frame.RuleCFA || rules.CFA.Reg >= returnAddress:
 		require(fp >= sp, syscall.EFAULT)

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/guest"
 )
@@ -161,6 +162,23 @@ func TestOnlyPythonSourcesHaveTheirRealTimes(t *testing.T) {
 	stat.Mounts = []string{dir}
 	if got := output(t, run(t, 1, stat.Node("-c%Y", dir+"/a.py", dir+"/a.txt"))); got != "1234\n0" {
 		t.Errorf("the times are %q, want 1234 and 0", got)
+	}
+}
+
+func TestLongPollIsReportedAtItsCaller(t *testing.T) {
+	if out := output(t, run(t, 1, probe(t).Node("poll_long"))); !strings.Contains(out, "polled at /opt/guest/probe+0x") {
+		t.Errorf("the log does not name the loop: %s", out)
+	}
+}
+
+func TestEmptyAndMissingFilesAreInTheBuild(t *testing.T) {
+	script := filepath.Join(t.TempDir(), "script")
+	must(t, os.WriteFile(script, []byte("#!/bin/sh\ncat $0.empty; test ! -e $0.d/missing"), 0o777), os.WriteFile(script+".empty", nil, 0o666), os.Mkdir(script+".d", 0o777))
+	files := guests.Of(run(t, 1, guest.Native(t, script).Node()))[0].Files
+	for _, name := range []string{"/opt/guest/script.empty", "/opt/guest/script.d"} {
+		if _, ok := files[name]; !ok {
+			t.Errorf("%s is not among %v", name, files)
+		}
 	}
 }
 

@@ -43,14 +43,14 @@ type vdsoTables struct {
 // putVDSO writes a shared object of one page; see vdso(7).
 func putVDSO(image []byte) {
 	const (
-		tablesAt, namesAt, textAt = 0x100, 0x300, 0x400
-		names                     = "\x00linux-vdso.so.1\x00LINUX_2.6\x00__vdso_clock_gettime\x00__vdso_gettimeofday\x00__vdso_time\x00"
-		versionHash               = 0x3ae75f6 // of LINUX_2.6
+		tablesAt, namesAt = 0x100, 0x300
+		names             = "\x00linux-vdso.so.1\x00LINUX_2.6\x00__vdso_clock_gettime\x00__vdso_gettimeofday\x00__vdso_time\x00"
+		versionHash       = 0x3ae75f6 // of LINUX_2.6
 	)
 	name := func(s string) uint32 { return uint32(strings.Index(names, s)) }
 	entry := func(tag elf.DynTag, value uintptr) elf.Dyn64 { return elf.Dyn64{Tag: int64(tag), Val: uint64(value)} }
 	function := func(s string, at uint64) elf.Sym64 {
-		return elf.Sym64{Name: name("__vdso_" + s), Info: elf.ST_INFO(elf.STB_GLOBAL, elf.STT_FUNC), Shndx: 1, Value: textAt + at}
+		return elf.Sym64{Name: name("__vdso_" + s), Info: elf.ST_INFO(elf.STB_GLOBAL, elf.STT_FUNC), Shndx: 1, Value: vdsoTextAt + at}
 	}
 	x := vdsoTables{
 		symbols:  [...]elf.Sym64{{}, function("clock_gettime", vdsoClockGettime), function("gettimeofday", vdsoGettimeofday), function("time", vdsoTime)},
@@ -70,8 +70,10 @@ func putVDSO(image []byte) {
 		elf.Prog64{Type: uint32(elf.PT_DYNAMIC), Flags: uint32(elf.PF_R), Off: tablesAt, Vaddr: tablesAt, Filesz: size, Memsz: size, Align: 8})
 	copy(image[tablesAt:], bytesOf(&x))
 	copy(image[namesAt:], names)
-	copy(image[textAt:], vdsoText)
+	copy(image[vdsoTextAt:], vdsoText)
 }
+
+const vdsoTextAt = 0x400 // in the page
 
 // The offsets of the functions in vdsoText.
 const vdsoClockGettime, vdsoGettimeofday, vdsoTime = 0, 0x49, 0x71

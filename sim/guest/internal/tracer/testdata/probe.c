@@ -91,6 +91,10 @@ static void count_in_memory(void) {
 	printf("%d\n", flag);
 }
 
+static void poll_long(void) {
+	for (time_t end = time(0) + 2; time(0) < end;) {}
+}
+
 static void await_sigterm(void) {
 	int p[2];
 	signal(SIGTERM, _exit), pipe(p), dprintf(1, "waiting\n"), read(p[0], p, 1);
@@ -196,7 +200,7 @@ static void reach_out(void) {
 int main(int argc, char **argv) {
 	args = argv + 2;
 	RUN(auxiliary), RUN(entropy), RUN(rdrand), RUN(threads), RUN(addresses), RUN(clocks), RUN(identity), RUN(lookalike);
-	RUN(spin_on_mutex), RUN(count_in_memory), RUN(await_sigterm);
+	RUN(spin_on_mutex), RUN(count_in_memory), RUN(await_sigterm), RUN(poll_long);
 	RUN(spin), RUN(poll_calls), RUN(poll_clock), RUN(unsupported), RUN(segfault), RUN(abort_in_handler), RUN(busy), RUN(starve);
 	RUN(left_first), RUN(family), RUN(churn), RUN(count_boots), RUN(reach_out), RUN(await_signal), RUN(other_lock), RUN(back_off);
 	return 2;
