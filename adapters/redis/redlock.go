@@ -2,6 +2,7 @@ package redis
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"regexp"
 	"time"
 
@@ -31,6 +32,7 @@ func Redlock() *scenarios.Scenario {
 		},
 		Operations: ops.Vocabulary{}, // the clients draw their own
 		Declare:    declareRedlock,
+		Script:     stepMajority,
 		Config:     world,
 		Build:      buildRedlock,
 		Judge:      func(_ scenarios.Values, w *sim.World) ([]checker.Result, error) { return service.Fencing(w.History()) },
@@ -65,6 +67,16 @@ func redlockModel(hazard string) faults.Model {
 		m.MinDowntime = 0
 	}
 	return m
+}
+
+// stepMajority is the clock hazard. Generated steps seldom hit three servers within one critical section.
+func stepMajority(v scenarios.Values, seed uint64) []faults.Entry {
+	if v.Choice("hazard") != "clock" {
+		return nil
+	}
+	r := rand.New(rand.NewPCG(seed, 0))
+	step := faults.ClockStep{Target: faults.Aim(faults.Majority), By: time.Duration(1+r.IntN(8)) * lockTTL / 4}
+	return []faults.Entry{{Fault: step, At: sim.Time(r.Int64N(int64(v.Duration("duration"))))}}
 }
 
 func buildRedlock(b *scenarios.Build) {

@@ -60,3 +60,19 @@ func TestPromotionSurvivesRestart(t *testing.T) {
 	}
 	expect(3*time.Second, replica, "primary")
 }
+
+// This is why servers.Redis has SafeAppend.
+func TestZerosInAppendOnlyFilePreventStart(t *testing.T) {
+	sh := guest.Native(t, "sh")
+	for tail, starts := range map[string]bool{`*3\r\n`: true, `\0\0\0\0`: false} {
+		db := servers.Redis(durable)
+		sh.Image = db.Image
+		db.Image = sh.Prepare(t, "-c", `printf '*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\n`+tail+`' >/data/appendonly.aof`)
+		w := sim.New(world(nil))
+		defer w.Close()
+		id := w.AddServer(db.Node())
+		if w.RunUntil(sim.Time(500 * time.Millisecond)); servers.Ready(w, id) != starts {
+			t.Errorf("the file ends with %s: ready is %t, want %t", tail, !starts, starts)
+		}
+	}
+}
