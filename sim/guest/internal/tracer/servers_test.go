@@ -66,9 +66,10 @@ var servers = map[string]server{
 		prepare: "mkdir -p /var/lib/nginx",
 		write:   "curl -sf n1/conf", read: "curl -sf n1/conf",
 	},
-	"rabbitmq": {
+	"rabbitmq": { // it does not start after a power loss that follows its first boot: its cookie is empty, for one
 		command: "/usr/lib/rabbitmq/bin/rabbitmq-server",
-		env:     []string{"RABBITMQ_LOGS=-", "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS=+sbwt none +sbwtdcpu none +sbwtdio none -rabbit loopback_users []"},
+		prepare: "/usr/lib/rabbitmq/bin/rabbitmq-server & until amqp-declare-queue -s n1 -q ready; do sleep 1; done; kill $!; wait",
+		env:     []string{"RABBITMQ_LOGS=-", "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS=+S 1 +sbwt none +sbwtdcpu none +sbwtdio none -rabbit loopback_users []"},
 		write:   "amqp-declare-queue -s n1 -d -q q && amqp-publish -s n1 -r q -p -b kept && sleep 2", read: "amqp-get -s n1 -q q",
 	},
 	"valkey": {
@@ -91,6 +92,7 @@ func (s server) run(t *testing.T) (hash uint64, log string) {
 	words := strings.Fields(s.command)
 	p, bash := guest.Native(t, words[0]), guest.Native(t, "bash")
 	if p.Env, p.Files = s.env, map[string]string{"/etc/conf": s.conf}; s.prepare != "" {
+		bash.Env = s.env
 		p.Image = bash.Prepare(t, "-c", s.prepare)
 	}
 	bash.Mounts = []string{"testdata"}
