@@ -37,7 +37,7 @@ func TestSweepSite(t *testing.T) {
 	if err := os.WriteFile(own, []byte(text), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	for _, command := range [][]string{{"go", "build", "-o", simctl, ".."}, {simctl, "site", filepath.Join(dir, "course"), "--lesson", own}} {
+	for _, command := range [][]string{{"go", "build", "-ldflags=-w", "-o", simctl, ".."}, {simctl, "site", filepath.Join(dir, "course"), "--lesson", own}} {
 		if out, err := exec.Command(command[0], command[1:]...).CombinedOutput(); err != nil {
 			t.Fatalf("%v: %v\n%s", command, err, out)
 		}
