@@ -120,7 +120,7 @@ func (f *checkFlags) options() (recorded.Options, error) {
 		return opt, fmt.Errorf("--unwritten %s: want ignore or fail", f.unwritten)
 	case !slices.Contains(levelsOf(recorded.KV), f.level) && !slices.Contains(levelsOf(recorded.ListAppend), f.level):
 		return opt, fmt.Errorf("--level %s: want %s for kv; %s for transactions; or %s", f.level,
-			strings.Join(levelNames(levels.All()), ", "), strings.Join(levelNames(txn.Levels()), ", "), strongest)
+			strings.Join(texts(levels.All()), ", "), strings.Join(texts(txn.Levels()), ", "), strongest)
 	}
 	if !f.given("initial") {
 		opt.Initial = ""

@@ -16,10 +16,7 @@ func saveAnomaly(out *files.Out, c *checked) error {
 	if out == nil {
 		return nil
 	}
-	if err := out.Fill(func(w io.Writer) error { return page.WriteAnomaly(w, c.File, withPlainStrings(c.shown)) }); err != nil {
-		return files.Cannot("write", out.Path, err)
-	}
-	return nil
+	return out.Save(func(w io.Writer) error { return page.WriteAnomaly(w, c.File, withPlainStrings(c.shown)) })
 }
 
 // withPlainStrings takes the quotes of EDN off the strings in transactions, as the page would escape them.
@@ -51,8 +48,9 @@ func plainString(value string) string {
 	return value
 }
 
-func mapped[T any](all []T, f func(T) T) []T {
-	out := make([]T, len(all))
+// mapped applies f to each element. The result is never nil, so it is a list in JSON.
+func mapped[T, U any](all []T, f func(T) U) []U {
+	out := make([]U, len(all))
 	for i := range all {
 		out[i] = f(all[i])
 	}

@@ -90,12 +90,7 @@ func reseeded(p *faults.Plan) string {
 	return fmt.Sprintf("after %v, salt %d", p.Reseed.After, p.Reseed.Salt)
 }
 
-func texts[T fmt.Stringer](list []T) (out []string) {
-	for _, x := range list {
-		out = append(out, x.String())
-	}
-	return out
-}
+func texts[T fmt.Stringer](list []T) []string { return mapped(list, T.String) }
 
 // onlyIn lists what only one of two lists has.
 func onlyIn(what string, as, bs []string) (out []compare.Change) {

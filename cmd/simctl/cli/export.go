@@ -121,11 +121,7 @@ func formatOf(name string) (export.Format, error) {
 }
 
 func formatNames() []string {
-	var names []string
-	for _, f := range export.Formats() {
-		names = append(names, f.Name)
-	}
-	return names
+	return mapped(export.Formats(), func(f export.Format) string { return f.Name })
 }
 
 // formatList has a line for each format.

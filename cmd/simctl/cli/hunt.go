@@ -128,13 +128,16 @@ func (f *huntFlags) addOutput(cmd *cobra.Command) {
 }
 
 func (f *huntFlags) checkDirs() error {
-	if err := files.CheckDir(f.out); err != nil {
-		return in("--out", err)
+	return cmp.Or(checkDir("--out", f.out), checkDir("--html", f.html))
+}
+
+// checkDir fails if the folder of a flag cannot take files; "" is none.
+func checkDir(flag, dir string) error {
+	if dir == "" {
+		return nil
 	}
-	if f.html != "" {
-		if err := files.CheckDir(f.html); err != nil {
-			return in("--html", err)
-		}
+	if err := files.CheckDir(dir); err != nil {
+		return in(flag, err)
 	}
 	return nil
 }

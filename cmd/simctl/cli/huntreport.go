@@ -142,12 +142,11 @@ func failureLine(x scenarios.Failure) string {
 // mostSeeds is how many seeds a line names.
 const mostSeeds = 5
 
+func seedText(seed uint64) string { return strconv.FormatUint(seed, 10) }
+
 // firstSeeds names the first of so many seeds in total, and counts the rest.
 func firstSeeds(seeds []uint64, total uint64) string {
-	var named []string
-	for _, seed := range seeds[:min(mostSeeds, len(seeds))] {
-		named = append(named, strconv.FormatUint(seed, 10))
-	}
+	named := mapped(seeds[:min(mostSeeds, len(seeds))], seedText)
 	line := strings.Join(named, ", ")
 	if more := total - uint64(len(named)); more > 0 {
 		line += " and " + phrase.Thousands(more) + " more"

@@ -5,8 +5,8 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/recorded"
+	"distsim/checker/story"
 	"distsim/checker/txn"
-	"distsim/sim/history"
 )
 
 // checkIsolation checks transactions at an isolation level, or finds the strongest that hold.
@@ -25,10 +25,10 @@ func checkIsolation(h *recorded.History, level string, budget checker.Budget) (c
 	} else {
 		c = checkedAs(h, iso.Result(at[0]))
 	}
-	c.Cycle, c.RuledOut, c.Anomalies = edgesOf(c.shown.Ops, c.shown.Cycle), levelNames(iso.RuledOut()), []foundAnomaly{}
+	c.Cycle, c.RuledOut, c.Anomalies = story.CycleOf(c.shown.Ops, c.shown.Cycle), texts(iso.RuledOut()), []foundAnomaly{}
 	c.Complete = new(c.verdict != checker.Unknown && !slices.ContainsFunc(at, func(l txn.Level) bool { return !iso.Complete(l) }))
 	for _, a := range iso.Anomalies {
-		c.Anomalies = append(c.Anomalies, foundAnomaly{a.Name, a.Detail, edgesOf(a.Ops, a.Cycle), levelNames(a.RulesOut)})
+		c.Anomalies = append(c.Anomalies, foundAnomaly{a.Name, a.Detail, story.CycleOf(a.Ops, a.Cycle), texts(a.RulesOut)})
 	}
 	return c, nil
 }
@@ -54,7 +54,7 @@ func strongestIsolation(h *recorded.History, iso *recorded.Isolation) (c checked
 			top = append(slices.DeleteFunc(top, func(weaker txn.Level) bool { return slices.Contains(nextWeaker[l], weaker) }), l)
 		}
 	}
-	hold := levelNames(top)
+	hold := texts(top)
 	for i, l := range top {
 		if !iso.Complete(l) {
 			hold[i] += " (" + results[l].Detail + ")"
@@ -64,11 +64,4 @@ func strongestIsolation(h *recorded.History, iso *recorded.Isolation) (c checked
 	c = checkedAs(h, verdict)
 	c.shown = next
 	return c, top
-}
-
-func edgesOf(h []history.Op, cycle []checker.Dependency) (edges []cycleEdge) {
-	for i, d := range cycle {
-		edges = append(edges, cycleEdge{h[i].ID.String(), h[(i+1)%len(cycle)].ID.String(), d})
-	}
-	return edges
 }

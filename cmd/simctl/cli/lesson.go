@@ -76,11 +76,7 @@ func course() ([]*lesson.Lesson, error) {
 }
 
 func lessonNames(all []*lesson.Lesson) []string {
-	names := make([]string, len(all))
-	for i, l := range all {
-		names[i] = l.Name
-	}
-	return names
+	return mapped(all, func(l *lesson.Lesson) string { return l.Name })
 }
 
 // progressFile is where a student's progress is kept.

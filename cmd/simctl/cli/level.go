@@ -14,23 +14,15 @@ import (
 // strongest asks which level of consistency a history keeps.
 const strongest = "strongest"
 
-func levelNames[L fmt.Stringer](all []L) []string {
-	names := []string{}
-	for _, l := range all {
-		names = append(names, l.String())
-	}
-	return names
-}
-
 // levelsOf are the values of --level that apply to a model. For transactions, linearizable means
 // strict serializable.
 func levelsOf(m *recorded.Model) []string {
 	linearizable := levels.Linearizable.String()
 	switch m {
 	case recorded.KV:
-		return append(levelNames(levels.All()), strongest)
+		return append(texts(levels.All()), strongest)
 	case recorded.ListAppend, recorded.RWRegister:
-		return append(levelNames(txn.Levels()), linearizable, strongest)
+		return append(texts(txn.Levels()), linearizable, strongest)
 	case recorded.MultiRegister:
 		return []string{linearizable, txn.StrictSerializable.String()}
 	case recorded.Set, recorded.SetFull, recorded.Counter, recorded.Kafka:
@@ -68,7 +60,7 @@ func checkAt(h *recorded.History, level string, budget checker.Budget) (checked,
 	if err != nil {
 		return checked{}, err
 	}
-	verdict, next := ladder(results, levelNames(levels.Strongest(results)))
+	verdict, next := ladder(results, texts(levels.Strongest(results)))
 	c := checkedAs(h, verdict)
 	c.shown = next
 	return c, nil

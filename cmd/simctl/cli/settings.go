@@ -13,10 +13,7 @@ type settings []scenarios.Value
 
 // String prints the settings as they are typed.
 func (s *settings) String() string {
-	parts := make([]string, len(*s))
-	for i, v := range *s {
-		parts[i] = v.Name + "=" + v.Text
-	}
+	parts := mapped(*s, func(v scenarios.Value) string { return v.Name + "=" + v.Text })
 	return strings.Join(parts, " ")
 }
 

@@ -117,10 +117,7 @@ func showStressFailure(out *results, t *stress.TestReport, f *stress.Failure) {
 }
 
 func someSeeds(f *stress.Failure) string {
-	var words []string
-	for _, seed := range f.Seeds[:min(len(f.Seeds), shownSeeds)] {
-		words = append(words, strconv.FormatUint(seed, 10))
-	}
+	words := mapped(f.Seeds[:min(len(f.Seeds), shownSeeds)], seedText)
 	if f.Count > shownSeeds {
 		words = append(words, "…")
 	}
@@ -134,10 +131,7 @@ func stallsOf(e *stress.Example) string {
 	case len(e.Lines) == 0:
 		return "none"
 	}
-	names := make([]string, len(e.Lines))
-	for i, line := range e.Lines {
-		names[i] = path.Base(line)
-	}
+	names := mapped(e.Lines, path.Base)
 	if e.StallNS == 0 {
 		return "other goroutines run first at " + strings.Join(names, ", ")
 	}
@@ -170,10 +164,7 @@ func showIndented(out *results, title string, lines []string, most int) {
 func (a *app) stressReplay(e *stress.Example, f *stressFlags) string {
 	args := []string{"stress", f.pkg, "--run", e.Test.Pattern(), "--seed", strconv.FormatUint(e.Seed, 10)}
 	if e.Lines != nil {
-		sites := make([]string, len(e.Lines))
-		for i, line := range e.Lines {
-			sites[i] = guests.SiteOf(line)
-		}
+		sites := mapped(e.Lines, guests.SiteOf)
 		args = append(args, "--stall-at", cmp.Or(strings.Join(sites, ","), "none"))
 	}
 	if e.Lines == nil || len(e.Lines) > 0 {

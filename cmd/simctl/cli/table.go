@@ -9,7 +9,6 @@ import (
 type sheet struct {
 	w     table.Writer
 	width int // of the terminal; 0: do not wrap
-	cols  int
 }
 
 func (a *app) sheet(header ...any) *sheet {
@@ -22,7 +21,7 @@ func (a *app) sheet(header ...any) *sheet {
 	w.SetStyle(style)
 	w.SuppressTrailingSpaces()
 	w.AppendHeader(header)
-	return &sheet{w: w, width: a.term.width, cols: len(header)}
+	return &sheet{w: w, width: a.term.width}
 }
 
 func (s *sheet) row(cells ...any) { s.w.AppendRow(cells) }

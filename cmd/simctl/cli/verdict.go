@@ -100,11 +100,7 @@ func propertiesThat(r *scenarios.Report, are func(scenarios.PropertyReport) bool
 }
 
 func propertyNames(all []scenarios.PropertyReport) []string {
-	names := make([]string, len(all))
-	for i, p := range all {
-		names[i] = p.Name
-	}
-	return names
+	return mapped(all, func(p scenarios.PropertyReport) string { return p.Name })
 }
 
 // expectation words what a scenario expects of a property, given as JSON spells it.

@@ -78,10 +78,8 @@ func (a *app) weakenBy(ctx context.Context, name string, f *weakenFlags) error {
 	if err != nil {
 		return err
 	}
-	if f.out != "" {
-		if err := files.CheckDir(f.out); err != nil {
-			return in("--out", err)
-		}
+	if err := checkDir("--out", f.out); err != nil {
+		return err
 	}
 	bar := a.progress("weaken "+s.Label, "seed", f.seeds.count())
 	a.signals.graceful.Store(true)

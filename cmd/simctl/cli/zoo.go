@@ -146,10 +146,8 @@ func zooRoot(ctx context.Context, args []string, f *zooFlags) (string, error) {
 
 // huntBugs hunts each bug, and prints the report.
 func (a *app) huntBugs(ctx context.Context, root string, patches []*zoo.Patch, f *zooFlags) error {
-	if f.out != "" {
-		if err := files.CheckDir(f.out); err != nil {
-			return in("--out", err)
-		}
+	if err := checkDir("--out", f.out); err != nil {
+		return err
 	}
 	a.signals.graceful.Store(true)
 	v := &zoo.Visit{Root: root, Main: f.main, Patches: patches, Bases: f.bases, CPU: f.cpu, Out: f.out, BlackBox: f.blackBox, Within: f.within,

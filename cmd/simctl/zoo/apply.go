@@ -3,11 +3,9 @@ package zoo
 import (
 	"bytes"
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
-	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -15,6 +13,8 @@ import (
 	"strings"
 
 	"github.com/bluekeyes/go-gitdiff/gitdiff"
+
+	"distsim/cmd/simctl/internal/files"
 )
 
 // overlay is a patch that was applied: files that stand in for others.
@@ -52,27 +52,14 @@ func (p *Patch) apply(root, dir string) (*overlay, error) {
 	if err != nil {
 		return nil, err
 	}
-	o := &overlay{file: filepath.Join(dir, "overlay.json")}
-	replace := map[string]string{}
-	for i, name := range slices.Sorted(maps.Keys(patched)) {
-		source := filepath.Join(root, filepath.FromSlash(name))
-		replace[source] = filepath.Join(dir, fmt.Sprintf("%d-%s", i, path.Base(name)))
-		if err := os.WriteFile(replace[source], patched[name], 0o666); err != nil {
-			return nil, err
-		}
+	o := &overlay{}
+	for name := range patched {
 		o.packages = append(o.packages, "./"+path.Dir(name))
 	}
 	slices.Sort(o.packages)
 	o.packages = slices.Compact(o.packages)
-	return o, writeOverlay(o.file, replace)
-}
-
-func writeOverlay(file string, replace map[string]string) error {
-	text, err := json.Marshal(struct{ Replace map[string]string }{replace})
-	if err != nil {
-		return err
-	}
-	return os.WriteFile(file, text, 0o666)
+	o.file, err = files.WriteOverlay(root, dir, patched)
+	return o, err
 }
 
 // checkEdits: a bug is an edit of Go files that are there.

@@ -15,6 +15,7 @@ import (
 
 	"distsim/faults/shrink"
 	"distsim/internal/child"
+	"distsim/scenarios"
 )
 
 // Hunt is what became of one search for a bug, from one base seed.
@@ -87,20 +88,13 @@ func (s *search) run(ctx context.Context) (Hunt, error) {
 func (h *Hunt) judge(p *Patch, blackBox bool) {
 	switch f := h.Failure; {
 	case f == nil && h.Problem == "":
-		h.Problem = "no violation in " + seeds(h.Seeds)
+		h.Problem = "no violation in " + scenarios.Plural(h.Seeds, "seed")
 	case f == nil || h.Problem != "":
 	case !blackBox && !slices.Contains(p.Breaks, f.Property):
 		h.Problem = fmt.Sprintf("seed %d violates %s, which the patch does not list under Breaks: %s", f.Seed, f.Property, f.Detail)
 	default:
 		h.Found = true
 	}
-}
-
-func seeds(n uint64) string {
-	if n == 1 {
-		return "1 seed"
-	}
-	return fmt.Sprintf("%d seeds", n)
 }
 
 // size is how many seeds the next slice has.

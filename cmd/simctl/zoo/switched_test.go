@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"distsim/cmd/simctl/internal/explaineval/variants"
+	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/zoo"
 	"distsim/internal/testlevel"
 	"distsim/sim/simtest/sweep"
@@ -67,9 +68,9 @@ func init() { run.BuildID = func() string { return %q } }
 `
 
 // buildSimctl builds with some files replaced, which are named by their paths below the root.
-func buildSimctl(t *testing.T, name string, files map[string][]byte) string {
-	files["cmd/simctl/namedbuild.go"] = fmt.Appendf(nil, namedBuild, name)
-	file, overlay := filepath.Join(zoo.Scratch(), name), must(variants.WriteOverlay(root(t), t.TempDir(), files))
+func buildSimctl(t *testing.T, name string, sources map[string][]byte) string {
+	sources["cmd/simctl/namedbuild.go"] = fmt.Appendf(nil, namedBuild, name)
+	file, overlay := filepath.Join(zoo.Scratch(), name), must(files.WriteOverlay(root(t), t.TempDir(), sources))
 	args := []string{"build", "-C", root(t), "-buildvcs=false", "-ldflags=-w", "-overlay", overlay, "-o", file, "./cmd/simctl"}
 	if out, err := exec.CommandContext(t.Context(), "go", args...).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
@@ -93,9 +94,9 @@ func buildSwitched(t *testing.T, all []*zoo.Patch) map[string]string {
 		}
 		links[p.Name] = filepath.Join(zoo.Scratch(), fmt.Sprintf("bug-%d.exe", bug.Number))
 	}
-	files := must(m.Files())
-	files["testdata/bugswitch/bugswitch.go"] = []byte(switchByName)
-	merged := buildSimctl(t, "merged.exe", files)
+	sources := must(m.Files())
+	sources["testdata/bugswitch/bugswitch.go"] = []byte(switchByName)
+	merged := buildSimctl(t, "merged.exe", sources)
 	for _, link := range links {
 		if err := os.Link(merged, link); err != nil {
 			t.Fatal(err)
@@ -105,10 +106,10 @@ func buildSwitched(t *testing.T, all []*zoo.Patch) map[string]string {
 }
 
 // readPackage adds the sources of a package, by their paths below the root.
-func readPackage(root, pkg string, files map[string][]byte) {
+func readPackage(root, pkg string, sources map[string][]byte) {
 	for _, f := range must(os.ReadDir(filepath.Join(root, pkg))) {
 		if name := path.Join(pkg, f.Name()); path.Ext(name) == ".go" && !strings.HasSuffix(name, "_test.go") {
-			files[name] = must(os.ReadFile(filepath.Join(root, name)))
+			sources[name] = must(os.ReadFile(filepath.Join(root, name)))
 		}
 	}
 }

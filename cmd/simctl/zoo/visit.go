@@ -9,6 +9,7 @@ import (
 
 	"distsim/checker/story"
 	"distsim/internal/child"
+	"distsim/scenarios"
 )
 
 // Visit is which bugs to hunt, and how.
@@ -212,7 +213,7 @@ func (t *tour) hunt(ctx context.Context, s *search, b *Bug) error {
 		return err
 	}
 	if ctx.Err() != nil && h.Failure == nil {
-		h.Problem = "interrupted after " + seeds(h.Seeds)
+		h.Problem = "interrupted after " + scenarios.Plural(h.Seeds, "seed")
 	}
 	err = t.keep(s.patch, &h)
 	b.Hunts = append(b.Hunts, h)

@@ -10,13 +10,14 @@ import (
 	"strings"
 
 	"distsim/cmd/simctl/internal/explaineval/variants"
+	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/instrument"
 	"distsim/internal/child"
 )
 
 // merge reads the packages that explain --lines would instrument, and adds all bugs to them.
 func merge(root string) (*variants.Merger, []*bug, error) {
-	files, module := map[string][]byte{}, os.DirFS(root)
+	sources, module := map[string][]byte{}, os.DirFS(root)
 	for _, dir := range []string{"nodes", fixturesDir} {
 		err := fs.WalkDir(module, dir, func(name string, d fs.DirEntry, err error) error {
 			switch {
@@ -24,7 +25,7 @@ func merge(root string) (*variants.Merger, []*bug, error) {
 			case d.Name() == "testdata":
 				return fs.SkipDir
 			case path.Ext(name) == ".go" && !strings.HasSuffix(name, "_test.go") && instrument.IsSystem("distsim/"+path.Dir(name)):
-				files[name], err = fs.ReadFile(module, name)
+				sources[name], err = fs.ReadFile(module, name)
 			}
 			return err
 		})
@@ -32,7 +33,7 @@ func merge(root string) (*variants.Merger, []*bug, error) {
 			return nil, nil, err
 		}
 	}
-	m, err := variants.NewMerger(files)
+	m, err := variants.NewMerger(sources)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -42,11 +43,11 @@ func merge(root string) (*variants.Merger, []*bug, error) {
 
 // buildWorker builds the worker over the merged sources, in dir, and returns its path.
 func buildWorker(ctx context.Context, root, dir string, m *variants.Merger) (string, error) {
-	files, err := m.Files()
+	sources, err := m.Files()
 	if err != nil {
 		return "", err
 	}
-	overlay, err := variants.WriteOverlay(root, dir, files)
+	overlay, err := files.WriteOverlay(root, dir, sources)
 	if err != nil {
 		return "", err
 	}

@@ -28,10 +28,7 @@ func SavePage(out *files.Out, s *subject.Subject, run *scenarios.Run) error {
 }
 
 func writePage(out *files.Out, r page.Run) error {
-	if err := out.Fill(func(w io.Writer) error { return page.Write(w, r) }); err != nil {
-		return files.Cannot("write", out.Path, err)
-	}
-	return nil
+	return out.Save(func(w io.Writer) error { return page.Write(w, r) })
 }
 
 // writePages writes the report of the failed run, and one of the shrunk run that links to it. Both are named after their plans.

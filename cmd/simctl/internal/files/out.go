@@ -126,11 +126,15 @@ func (o *Out) SavePlan(plan faults.Plan) error {
 
 // Write writes the whole file.
 func (o *Out) Write(data []byte) error {
-	err := o.Fill(func(w io.Writer) error {
+	return o.Save(func(w io.Writer) error {
 		_, err := w.Write(data)
 		return err
 	})
-	if err != nil {
+}
+
+// Save is Fill with an error that names the file.
+func (o *Out) Save(write func(io.Writer) error) error {
+	if err := o.Fill(write); err != nil {
 		return Cannot("write", o.Path, err)
 	}
 	return nil

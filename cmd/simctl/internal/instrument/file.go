@@ -16,6 +16,7 @@ import (
 	"strings"
 
 	"distsim/sim/run/probe"
+	"distsim/sim/transcript/phrase"
 )
 
 // File returns src with probes at the start of each function, case and loop body, and for both outcomes of
@@ -179,13 +180,7 @@ func (r *rewriter) text(n ast.Node) string {
 	return shorten(strings.Join(strings.Fields(b.String()), " "))
 }
 
-func shorten(text string) string {
-	const limit = 120
-	if runes := []rune(text); len(runes) > limit {
-		return string(runes[:limit-1]) + "…"
-	}
-	return text
-}
+func shorten(text string) string { return phrase.Cut(text, 120) }
 
 func (r *rewriter) insert(at token.Pos, text string) {
 	r.edits = append(r.edits, edit{r.set.PositionFor(at, false).Offset, text})

@@ -2,10 +2,10 @@ package instrument
 
 import (
 	"bytes"
-	"encoding/json"
-	"fmt"
 	"os"
 	"path/filepath"
+
+	"distsim/cmd/simctl/internal/files"
 )
 
 // Package names the files of one package that get probes.
@@ -18,7 +18,7 @@ type Package struct {
 // Overlay writes instrumented copies of the packages' files into dir, which must exist and be absolute.
 // It returns the file to pass to go build -overlay.
 func Overlay(dir string, packages []Package) (string, error) {
-	replace := map[string]string{}
+	sources := map[string][]byte{}
 	for _, p := range packages {
 		for _, name := range p.Files {
 			original := filepath.Join(p.Dir, name)
@@ -26,19 +26,12 @@ func Overlay(dir string, packages []Package) (string, error) {
 			if err != nil {
 				return "", err
 			}
-			if probed == nil {
-				continue
+			if probed != nil {
+				sources[original] = probed
 			}
-			copied := filepath.Join(dir, fmt.Sprintf("%d-%s", len(replace), name))
-			if err := os.WriteFile(copied, probed, 0o666); err != nil {
-				return "", err
-			}
-			replace[original] = copied
 		}
 	}
-	data, _ := json.Marshal(map[string]any{"Replace": replace}) // strings cannot fail
-	overlay := filepath.Join(dir, "overlay.json")
-	return overlay, os.WriteFile(overlay, data, 0o666)
+	return files.WriteOverlay("", dir, sources)
 }
 
 // changed returns a file with probes, or nil if it gets none.
