@@ -166,3 +166,19 @@ func TestFruitlessPassYieldsItsBudget(t *testing.T) {
 		t.Errorf("got %v, %v, cut short: %v, after %d records of excerpts", found.Size(), err, found.CutShort, onExcerpts)
 	}
 }
+
+// The last run of a pass usually overdraws the budget. Nothing is left for small worlds then.
+func TestSearchEndsWhenItsBudgetIsOverdrawn(t *testing.T) {
+	const records, budget = 1000, 1500
+	runs := 0
+	system := System{
+		Run: func(p faults.Plan, _ Ask) (Seen, bool) {
+			runs++
+			return Seen{Records: records, Took: records}, p.Faults != nil
+		},
+		Worlds: func([]faults.Param) [][]faults.Param { return [][]faults.Param{nil} },
+	}
+	if _, err := Search(faults.Plan{Faults: []faults.Entry{}}, system, SearchOptions{Budget: budget}); err != nil || runs > 10 {
+		t.Errorf("%d runs of %d records on a budget of %d, want at most 10; error: %v", runs, records, budget, err)
+	}
+}

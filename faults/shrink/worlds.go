@@ -13,7 +13,7 @@ import (
 func (s *searcher) elsewhere(first Found) {
 	best, end := s.best, s.until
 	if f := best.Size(); f.Faults+f.Operations <= bare { // what is left is time that must pass
-		end = min(end, s.spent+(end-s.spent)/10)
+		end = min(end, s.spent+(end-min(s.spent, end))/10)
 	}
 	try := func(share uint64, begin Found, seeds int) {
 		if best.Small() || s.over() {
@@ -50,7 +50,7 @@ func (s *searcher) hunt(end uint64) (found []Found) {
 	if s.best.Small() || s.Worlds == nil {
 		return nil
 	}
-	s.until = s.spent + (end-s.spent)/2
+	s.until = s.spent + (end-min(s.spent, end))/2
 	defer func() { s.until = end }()
 	s.quick = true // what is found is confirmed
 	limit := uint64(0)
