@@ -17,7 +17,7 @@ func All() []*engine.Scenario {
 		kit.MayNotRest(twopcTimeout()),
 		twopcBackup(),
 		twopcRaft(),
-		kit.MayNotRest(twopcVariants()),
+		twopcVariants(),
 		twopcBatch(),
 		twopcExhaustive(),
 		threepcScenario(),

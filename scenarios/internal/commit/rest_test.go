@@ -1,8 +1,10 @@
 package commit
 
 import (
+	"slices"
 	"testing"
 
+	"distsim/faults"
 	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim/run"
@@ -36,4 +38,20 @@ func TestSweepCoordinatorThatNeverDecides(t *testing.T) {
 
 func TestSweepHuntsReachEveryWayToGiveUp(t *testing.T) {
 	scenariotest.MustReachProbes(t, twopcScenario(), 100)
+}
+
+func TestOnlyVariantsThatBlockMayNotRest(t *testing.T) {
+	excused := []string{"blocking crash", "blocking pause", "timeout crash", "timeout pause", "3pc pause"}
+	s := twopcVariants()
+	for _, which := range variants {
+		for _, failure := range []string{"crash", "pause"} {
+			plan := faults.Plan{Version: faults.Version, Scenario: s.Name, Seed: 1,
+				Params: []faults.Param{{Name: "variant", Value: which}, {Name: "failure", Value: failure}}}
+			r := scenariotest.MustRun(t, s, plan, engine.Options{})
+			got := run.Promised(r.Result.Declared, run.RestProperty)
+			if (got != run.Holds) != slices.Contains(excused, which+" "+failure) {
+				t.Errorf("%s with a %s: %s %v; want it excused only for %q", which, failure, run.RestProperty, got, excused)
+			}
+		}
+	}
 }

@@ -11,6 +11,7 @@ import (
 	"distsim/scenarios/internal/kit"
 	"distsim/sim"
 	"distsim/sim/history/ops"
+	"distsim/sim/run"
 )
 
 // twopcScenario is two-phase commit with everything sensible on, under everything
@@ -165,14 +166,20 @@ func declareComparison(which string, v engine.Values) engine.Declaration {
 	switch {
 	case which == threeVariant && v.Choice("failure") == "pause":
 		d.Properties = nil
-		for _, name := range []string{kit.InDoubt, kit.Serializable, kit.Conserved, "threepc.agreement"} {
+		for _, name := range []string{kit.InDoubt, kit.Serializable, kit.Conserved, "threepc.agreement", run.RestProperty} {
 			d.Properties = append(d.Properties, engine.Declared{Property: name, Promise: engine.Open})
 		}
 	case d.Promise(kit.InDoubt) == engine.AlwaysFails:
 		d.Properties[0].Promise = engine.SometimesFails
 	}
+	if waits(which) {
+		d.Properties = append(d.Properties, engine.Declared{Property: run.RestProperty, Promise: engine.Open})
+	}
 	return d
 }
+
+// waits reports whether a variant's participants may have to wait for the coordinator that has failed.
+func waits(which string) bool { return which == blockingVariant || which == timeoutVariant }
 
 func variant(name, shows, which string) *engine.Scenario {
 	return &engine.Scenario{
@@ -266,8 +273,8 @@ func variantMarks(which string) []string {
 // that.
 func blocks(which string, v engine.Values) engine.Promise {
 	down, bound := v.Duration("down"), v.Duration("bound")
-	switch waits := which == blockingVariant || which == timeoutVariant; {
-	case !waits || down+time.Second < bound:
+	switch {
+	case !waits(which) || down+time.Second < bound:
 		return engine.Holds
 	case down <= bound+time.Second || v.Int("ops") < 40*v.Int("clients"): // the clients may be done before
 		return engine.Open
