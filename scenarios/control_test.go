@@ -9,7 +9,6 @@ import (
 	"distsim/internal/testlevel"
 	"distsim/scenarios/internal/kit"
 	"distsim/scenarios/internal/scenariotest"
-	"distsim/sim/run/reduce"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -164,7 +163,7 @@ func shrinkAndControl(t *testing.T, s *Scenario, failing *Run) {
 		if !p.Verdict.Broken() || slices.Contains(c.always, p.Name) {
 			continue
 		}
-		small, err := s.Shrink(failing.Result, p.Name, reduce.Options{KeepClients: c.inRequests})
+		small, err := shrinkOnce(s, failing, p.Name, c.inRequests)
 		if err != nil {
 			t.Fatal(err)
 		}

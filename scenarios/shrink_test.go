@@ -3,6 +3,7 @@ package scenarios
 import (
 	"fmt"
 	"slices"
+	"sync"
 	"testing"
 
 	"distsim/faults"
@@ -47,6 +48,17 @@ func firstFailing(t *testing.T, s *Scenario, base uint64) *Run {
 	return nil
 }
 
+var shrinkings sync.Map
+
+// shrinkOnce shrinks a run of firstFailing. Tests that ask for the same share the result.
+func shrinkOnce(s *Scenario, failing *Run, property string, keepClients bool) (*Shrunk, error) {
+	key := [...]any{s.Name, failing.Plan.Seed, property, keepClients}
+	once, _ := shrinkings.LoadOrStore(key, sync.OnceValues(func() (*Shrunk, error) {
+		return s.Shrink(failing.Result, property, reduce.Options{KeepClients: keepClients})
+	}))
+	return once.(func() (*Shrunk, error))()
+}
+
 // The failures of every broken scenario are shrunk to what a person can take in at a glance, from
 // whatever seed, except those that are listed.
 func TestSweepShrinking(t *testing.T) {
@@ -59,7 +71,7 @@ func TestSweepShrinking(t *testing.T) {
 				continue
 			}
 			property := reduce.Broken(failing.Result, nil)
-			small, err := s.Shrink(failing.Result, property, reduce.Options{})
+			small, err := shrinkOnce(s, failing, property, false)
 			if err != nil {
 				t.Errorf("%s, seed %d: %v", s.Name, failing.Report.Seed, err)
 				continue
