@@ -116,6 +116,9 @@ func forward(number int, spec string) handler {
 		result := t.dispatch(c)
 		for i, s := range list {
 			if buffers[i] != nil && (result >= 0 || result == restartable && (s.kind == 'x' || s.kind == 'P')) {
+				if s.kind == 'P' {
+					t.keepRequests(a[i], buffers[i])
+				}
 				t.write(a[i], s.filled(buffers[i:], int(result)))
 			}
 		}
@@ -165,6 +168,16 @@ func (t *thread) copyIn(s shape, a *args, i int) (b []byte) {
 	}
 	t.read(a[i], b)
 	return b
+}
+
+// keepRequests reads all of poll's array again but its results, as another thread may have changed it during the wait.
+func (t *thread) keepRequests(at uint64, array []byte) {
+	const request = int(unsafe.Offsetof(unix.PollFd{}.Revents))
+	current := make([]byte, len(array))
+	t.read(at, current)
+	for i := 0; i < len(array); i += pollSize {
+		copy(array[i:i+request], current[i:])
+	}
 }
 
 // filled returns the part of the first buffer that the call has written.

@@ -85,3 +85,16 @@ static void *relay(void *arg) {
 }
 
 CASE(time_passes_in_a_relay_of_threads) { relay(0), usleep(500), relay_ends = 1; }
+
+static void *edit_and_wake(void *arg) {
+	struct pollfd *fds = arg;
+	for (int i = 0; i < 10; i++) sched_yield();
+	fds[1].fd = -2, eventfd_write(fds[0].fd, 1);
+	return 0;
+}
+
+CASE(poll_writes_only_its_results) {
+	struct pollfd fds[] = {{eventfd(0, 0), POLLIN}, {-1}};
+	start(edit_and_wake, fds);
+	EQ(poll(fds, 2, -1), 1), EQ(fds[0].revents, POLLIN), EQ(fds[1].fd, -2);
+}
