@@ -1,9 +1,7 @@
 package story
 
 import (
-	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -13,10 +11,7 @@ import (
 	"distsim/sim/history"
 )
 
-// The messages of guests are bytes, so their stories are told with what their programs print.
-
-// mostQuoted is how many log lines a story of guests has.
-const mostQuoted = 3
+// The steps of guests are segments and wake-ups, so their stories are told with what their programs print and request.
 
 // guestHeadlines are those of the failures that only a guest has, by the property up to its colon.
 var guestHeadlines = map[string]string{
@@ -46,8 +41,9 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 		moments = t.withDelays(moments)
 	}
 	moments = append(t.withRestarts(moments), t.takeovers(cast)...)
-	if s, _ := serviceOf(v); !s.work || len(ops) == 0 { // else its trail has them
-		moments = append(moments, t.quotes(v, ops, moments[0].seq)...)
+	for i, m := range t.follow(v, ops, mostSteps) {
+		m.weight = nextFault + mostSteps - i
+		moments = append(moments, m)
 	}
 	if len(chosen(moments)) == 1 {
 		moments = t.beginning(v, ops, moments[0])
@@ -109,77 +105,11 @@ func (t *Teller) guestEnding(v sim.Violation) moment {
 		m.seq = r.Seq
 	}
 	step := t.trace.At(t.stepOf(v.Seq))
-	if step != nil && step.Kind == sim.KindDeliver && step.Peer != step.Node && !guesttrace.Noise(t.trace, step) {
+	if v.Property != "check" && step != nil && step.Kind == sim.KindDeliver && step.Peer != step.Node && !guesttrace.Noise(t.trace, step) {
 		m.from, m.to, m.note = step.Peer, step.Node, t.said(step)
 	}
 	return m
 }
-
-// quotes are the log lines before the end that say most about a violation, and of those the latest.
-func (t *Teller) quotes(v sim.Violation, ops []history.Op, end uint64) []moment {
-	values, nodes, since := t.clues(v, ops)
-	var all []moment
-	for seq := end; seq > 0; seq-- {
-		r := t.trace.At(seq)
-		if !t.quotable(r) {
-			continue
-		}
-		mentions := func(word string) bool { return explain.Mentions(r.Text, word) }
-		score := 4*boolean(slices.ContainsFunc(values, mentions)) + 2*boolean(slices.Contains(nodes, r.Node)) +
-			boolean(mentions(v.Subject)) + boolean(v.Stack == "" && alarming.MatchString(r.Text))
-		if score > 1 && (seq >= since || score >= 4) {
-			m := quotation(r)
-			m.weight = score
-			all = append(all, m)
-		}
-	}
-	slices.SortStableFunc(all, func(a, b moment) int { return b.weight - a.weight })
-	all = all[:min(len(all), mostQuoted)]
-	for i := range all {
-		all[i].weight = nextFault + mostQuoted - i
-	}
-	return all
-}
-
-// quotation is a line that a guest printed.
-func quotation(r *sim.Record) moment {
-	return moment{seq: r.Seq, text: fmt.Sprintf("%v logs: %s", r.Node, logLine(r.Text)), own: true}
-}
-
-// quotable reports whether a record is a line that a guest printed, other than the one that its restart is told with.
-func (t *Teller) quotable(r *sim.Record) bool {
-	if !printed(r) || strings.TrimSpace(r.Text) == "" {
-		return false
-	}
-	step := t.trace.At(r.Cause)
-	return step == nil || step.Kind != sim.KindBoot || step.Inc == 1 || t.logs[step.Seq] != r.Text
-}
-
-// printed reports whether a record is a node's own log line, and not the note of a stall or a kill.
-func printed(r *sim.Record) bool {
-	_, stalls := guesttrace.DelayOf(r)
-	return r.Kind == sim.KindLog && !stalls && !strings.HasPrefix(r.Text, guesttrace.Killed)
-}
-
-// clues are the quoted values of the operations, the nodes of the evidence, and the record at which that begins.
-func (t *Teller) clues(v sim.Violation, ops []history.Op) (values []string, nodes []sim.NodeID, since uint64) {
-	nodes = slices.Clone(v.Nodes)
-	for _, op := range ops {
-		since, nodes = min(cmp.Or(since, op.Invoked), op.Invoked), append(nodes, t.answeredBy(op))
-		for _, m := range quoted.FindAllStringSubmatch(op.Call()+" "+t.output(op), -1) {
-			values = append(values, m[1])
-		}
-	}
-	if s, ok := serviceOf(v); ok {
-		values = append(values, s.clue)
-	}
-	return values, nodes, since
-}
-
-var (
-	quoted   = regexp.MustCompile(`"([^"]+)"`)
-	alarming = regexp.MustCompile(`(?i)\b(warn|error|fail|fatal|corrupt|timeout)`)
-)
 
 // logLine is a guest's line as a story quotes it.
 func logLine(text string) string {

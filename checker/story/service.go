@@ -62,8 +62,8 @@ func (t *Teller) retold(s service, v sim.Violation, named []history.Op, told []m
 	if s.work || s.anomaly == "stale write" || s.anomaly == "stuck lock" { // "after c1 got true" says nothing
 		told[0].note = t.operation(named[0]).note
 	}
-	if s.work {
-		told = append(told, t.trail(s, named, told[0].seq)...)
+	if s.work && !t.guests {
+		told = append(told, t.lastSteps(s, named, told[0].seq)...)
 	}
 	if s.anomaly == "overlapping id ranges" || s.anomaly == "id out of order" {
 		v.Nodes = nil
@@ -101,9 +101,9 @@ func excerpt(op history.Op, id string) string {
 	return fmt.Sprintf("%v %s %s", sim.Client(op.ID.Client), plain(op.Call()), plain(says))
 }
 
-// trail is the last steps of a piece of work. Lost messages come first, and so does a step that explains a duplicate:
+// lastSteps are those of a piece of work. Lost messages come first, and so does a step that explains a duplicate:
 // one that the server of the read has taken twice.
-func (t *Teller) trail(s service, named []history.Op, end uint64) []moment {
+func (t *Teller) lastSteps(s service, named []history.Op, end uint64) []moment {
 	var notable, others []moment
 	first, reader := map[string]moment{}, t.answeredBy(named[0])
 	for seq := uint64(1); seq < end; seq++ {
@@ -134,12 +134,9 @@ func (t *Teller) trail(s service, named []history.Op, end uint64) []moment {
 	return all
 }
 
-// workStep tells a record if it is a guest's log line, or else a message that is lost or reaches a server.
+// workStep tells a record if it is a message that is lost or reaches a server.
 func (t *Teller) workStep(r *sim.Record, id string, named []history.Op) moment {
-	switch {
-	case t.guests && t.quotable(r):
-		return quotation(r)
-	case t.guests || r.Kind != sim.KindSend && r.Kind != sim.KindDeliver || r.Peer == r.Node || reads(r.To(), named):
+	if r.Kind != sim.KindSend && r.Kind != sim.KindDeliver || r.Peer == r.Node || reads(r.To(), named) {
 		return moment{}
 	}
 	if m := t.event(r.Seq, id); m.lost || r.Kind == sim.KindDeliver && r.Node.IsServer() {

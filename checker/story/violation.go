@@ -44,18 +44,28 @@ func (t *Teller) Anomaly(v sim.Violation, ops []history.Op, cycle []checker.Depe
 // mostNamed is how many of the operations of a verdict are told, unless they form a cycle.
 const mostNamed = 4
 
-// violation tells at most so many of the operations.
-func (t *Teller) violation(v sim.Violation, ops []history.Op, most int) *Story {
+// withSubject completes a violation with its record, and with the key, lock or ID that it is about.
+func (t *Teller) withSubject(v sim.Violation, ops []history.Op) sim.Violation {
 	v.Seq = cmp.Or(v.Seq, t.trace.Len) // a verdict on the whole run
-	start := explain.OfViolation(v)
 	if len(ops) > 0 {
-		start, v.Subject = explain.OfHistory(ops), subject(ops)
+		v.Subject = subject(ops)
 		if s, ok := serviceOf(v); ok && s.clue != "" {
 			v.Subject = s.clue
 		}
 	} else if v.Subject == "" {
 		v.Subject = t.common(v)
 	}
+	return v
+}
+
+// violation tells at most so many of the operations.
+func (t *Teller) violation(v sim.Violation, ops []history.Op, most int) *Story {
+	v.Seq = cmp.Or(v.Seq, t.trace.Len)
+	start := explain.OfViolation(v)
+	if len(ops) > 0 {
+		start = explain.OfHistory(ops)
+	}
+	v = t.withSubject(v, ops)
 	why := t.index.Slice(start)
 	if t.guests {
 		return t.ofGuests(v, ops, most, why)

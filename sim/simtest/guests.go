@@ -13,7 +13,7 @@ import (
 )
 
 // guestShrink is the default for shrinking a run with guests, which costs a hundred times more than one without.
-// Explaining and certifying get a third of that each. Like SIM_SHRINK, it is counted in work and not by a clock.
+// Explaining, ranking and certifying get a third of that each. Like SIM_SHRINK, it is counted in work and not by a clock.
 const guestShrink = 20 * time.Second
 
 // work is how many records a processor simulates in a time.
@@ -37,7 +37,7 @@ func (r *runner) budgets(t testing.TB, failed *run.Result, limit time.Duration) 
 	if failed.GuestWork > 0 {
 		later = work(limit) / 3
 		fmt.Print(printable("simtest: %s fails; analyzing it for up to about %v of CPU time (SIM_SHRINK=0 skips that)\n",
-			t.Name(), duration(shrink+2*later).Round(time.Second)))
+			t.Name(), duration(shrink+3*later).Round(time.Second)))
 	}
 	return shrink, later
 }

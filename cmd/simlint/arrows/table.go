@@ -15,6 +15,7 @@ const (
 	volume     = "distsim/sim/internal/volume"
 	guests     = "distsim/internal/guests"
 	guestTrace = "distsim/internal/guests/guesttrace"
+	activity   = "distsim/internal/guests/activity"
 	guestWiden = "distsim/internal/guests/widen"
 	guestSuite = "distsim/internal/guests/suite"
 	guestStdio = "distsim/internal/guests/stdio"
@@ -74,7 +75,7 @@ func simArrows() []Arrow {
 			"runs of any build and protocol compare"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, guestWiden, names, nodeNames, misuse, child},
+		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, activity, guestWiden, names, nodeNames, misuse, child},
 			"a plan means one run, for every caller and every protocol"},
 		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/internal/...", input, rapid},
 			"simtest drives any protocol, so it knows none"},
@@ -109,6 +110,8 @@ func internalArrows() []Arrow {
 			"it only connects simctl to the guests"},
 		{guestTrace, []string{"std", "distsim/sim", history, guests},
 			"transcripts and stories import it"},
+		{activity, []string{"std", "distsim/sim", phrase, guestTrace},
+			"it only reads traces"},
 		{guestWiden, []string{"std", "distsim/faults", guests},
 			"it only edits plans"},
 		{guestSuite, []string{"std", "distsim/sim"},
@@ -164,7 +167,7 @@ func nodesArrows() []Arrow {
 
 func checkerArrows() []Arrow {
 	return []Arrow{
-		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, guestTrace, nodeNames, "distsim/checker/...", misuse, safety, porcupine},
+		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, guestTrace, activity, nodeNames, "distsim/checker/...", misuse, safety, porcupine},
 			"a bug in a server must not hide in the checker that judges it"},
 		{"distsim/checker/recorded", []string{"std", history, input, "distsim/checker/...", "distsim/internal/jepsen", phrase, "golang.org/x/text/..."},
 			"files from elsewhere come in any encoding"},

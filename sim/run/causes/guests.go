@@ -27,6 +27,27 @@ func (e *explainer) explainGuests(out *Explanation) {
 	out.Nearest = e.sooner()
 	out.Seeds = e.otherSeeds(e.affordable(1))
 	out.Runs = e.runs
+	e.addTrail(out)
+}
+
+// guestRows is how many rows the explanation of a run with guests has. With all else that makes at most 30 lines.
+const guestRows = 16
+
+// addTrail fills the remaining rows with the events that mention the violation's identifiers. They get no reruns.
+func (e *explainer) addTrail(out *Explanation) {
+	for _, s := range e.teller.Trail(e.finding.Violation, e.finding.Ops, guestRows) {
+		if len(out.rows())+len(out.Cycle.Lines()) >= guestRows || slices.ContainsFunc(out.Steps, func(x Step) bool { return x.Record == s.Record }) {
+			continue
+		}
+		i := slices.IndexFunc(out.Steps, func(x Step) bool { return x.Impossible || x.Record > s.Record })
+		if i < 0 {
+			continue
+		}
+		out.Steps = slices.Insert(out.Steps, i, Step{AtNS: s.AtNS, Record: s.Record, Node: e.trace.At(s.Record).Node.String(), Text: s.Text, Note: s.Note})
+		if out.NoReturn != nil && i <= *out.NoReturn {
+			*out.NoReturn++
+		}
+	}
 }
 
 // affordable is how many reruns each of n points can have, with a fifth of the remaining budget to spare.

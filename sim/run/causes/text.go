@@ -16,7 +16,7 @@ import (
 const mostLines = 15
 
 // WriteText writes the headline, a table of at most nine rows, the violation and a legend: at most 15
-// lines, and then the unusual steps. A cycle of transactions adds a line for each edge. With a width other than 0,
+// lines, and then the unusual steps. A cycle of transactions adds a line for each edge, and guests up to seven rows. With a width other than 0,
 // longer lines are wrapped.
 func (x *Explanation) WriteText(w io.Writer, width int) error {
 	const aroundRows = 3 // the headline, an empty line and the heading of the table

@@ -111,8 +111,8 @@ func (e *evidence) spend(percent uint64, f func(k uint64) bool) {
 }
 
 // ordinaryPlan is the k-th plan that shares only the parameters with the failing one.
-func (e *evidence) ordinaryPlan(k uint64) faults.Plan {
-	return faults.Plan{Version: e.plan.Version, Scenario: e.plan.Scenario, Params: e.plan.Params, Seed: firstOrdinary + k}
+func ordinaryPlan(p faults.Plan, k uint64) faults.Plan {
+	return faults.Plan{Version: p.Version, Scenario: p.Scenario, Params: p.Params, Seed: firstOrdinary + k}
 }
 
 // describe learns the fields of the system, and finds the facts of the failing run. It returns false if
@@ -130,7 +130,7 @@ func (e *evidence) describe() bool {
 	e.maxLen = max(2*first.Trace.Len, e.Budget/200)
 	e.run(e.plan, whole) // shows what runs share
 	for k := uint64(0); k < 2 && !e.Stop(); k++ {
-		e.run(e.ordinaryPlan(maxOrdinary+k), whole)
+		e.run(ordinaryPlan(e.plan, maxOrdinary+k), whole)
 	}
 	if e.Stop() {
 		return false
@@ -194,7 +194,7 @@ func (e *evidence) compare(plan faults.Plan, failing, passing class) {
 // gather makes the other runs.
 func (e *evidence) gather() {
 	e.spend(forOrdinary, func(k uint64) bool {
-		switch o := e.run(e.ordinaryPlan(k), steps.Options{Until: always}); {
+		switch o := e.run(ordinaryPlan(e.plan, k), steps.Options{Until: always}); {
 		case o.fails:
 			e.enter(o, failsApart)
 		case o.Result != nil && !o.Verdict().Broken(): // the start of a long run is ordinary, too

@@ -1,0 +1,79 @@
+package activity
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"distsim/sim"
+	"distsim/sim/transcript/phrase"
+)
+
+// How many characters are quoted of an event, of a reply, and of the request behind a log line.
+const (
+	longestQuote   = 135
+	longestReply   = 60
+	longestRequest = 70
+)
+
+// Sentence describes a log line or a message. The note says which request led to the line, and what became of the reply.
+func (e *Event) Sentence() (text, note string) {
+	m := e.Message
+	switch {
+	case e.Kind == sim.KindSend && m.Lost():
+		return fmt.Sprintf("%v sends to %v: %s", e.Node, e.Peer, quote(m.Text, longestQuote)), "it is lost"
+	case e.Kind == sim.KindSend:
+		return fmt.Sprintf("%v sends to %v: %s", e.Node, e.Peer, quote(m.Text, longestQuote)), ""
+	case e.Kind == sim.KindDeliver:
+		return fmt.Sprintf("%v receives from %v: %s", e.Node, e.Peer, quote(m.Text, longestQuote)), join("; ", m.delay(), m.outcome())
+	case m == nil:
+	case m.request != nil:
+		note = join(", ", fmt.Sprintf("on the reply of %v to %s", m.Sent.Node, quote(m.request.Text, longestRequest)), m.delay())
+	default:
+		note = join("; ", join(", ", fmt.Sprintf("on %s from %v", quote(m.Text, longestRequest), m.Sent.Node), m.delay()), m.outcome())
+	}
+	return fmt.Sprintf("%v logs: %s", e.Node, quote(e.Content, longestQuote)), note
+}
+
+// delay says when a late message was sent.
+func (m *Message) delay() string {
+	if !m.late {
+		return ""
+	}
+	return "sent at " + phrase.Seconds(m.Sent.At)
+}
+
+// outcome says what became of the reply to a request that has arrived.
+func (m *Message) outcome() string {
+	r := m.Reply
+	switch {
+	case m.conn.shared || !m.toServer:
+		return ""
+	case r == nil:
+		return "no reply"
+	}
+	reply := "reply"
+	if !r.opaque {
+		reply += " " + quote(r.Text, longestReply)
+	}
+	switch {
+	case r.Lost():
+		return reply + " is lost"
+	case r.Arrived == nil:
+		return reply + " is sent"
+	case r.abandoned:
+		return fmt.Sprintf("%s arrives after %v has closed the connection", reply, m.Sent.Node)
+	case r.Arrived.At-m.Arrived.At > lateFloor:
+		return reply + " arrives at " + phrase.Seconds(r.Arrived.At)
+	}
+	return reply + " arrives"
+}
+
+func quote(text string, most int) string {
+	return phrase.Cut(strings.Join(strings.Fields(phrase.Printable(text)), " "), most)
+}
+
+// join leaves out the empty parts.
+func join(separator string, parts ...string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), separator)
+}

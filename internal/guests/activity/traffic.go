@@ -1,0 +1,198 @@
+package activity
+
+import (
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+
+	"distsim/sim"
+)
+
+// A Message is the data that a guest has sent on one connection in one step.
+type Message struct {
+	Text    string
+	Sent    *sim.Record // the first transmission
+	Arrived *sim.Record // nil: it has not reached the process that it was meant for
+	Reply   *Message    // nil: there is none, or it cannot be told from the replies to other requests
+
+	conn      *connection
+	toServer  bool
+	request   *Message // of a reply
+	opaque    bool     // Text is only its size, or the name of its protocol
+	abandoned bool     // the client had closed the connection when it arrived
+	underWay  bool     // the run ended before it was due
+	late      bool     // it took far longer than most
+}
+
+// An endpoint is a port of a node.
+type endpoint struct {
+	node sim.NodeID
+	port string
+}
+
+// A connection is one of TCP, or the datagrams between two ports.
+type connection struct {
+	incarnation map[sim.NodeID]uint32 // of the processes at its ends
+	shared      bool                  // requests overlap, as on a stream, so replies are not matched with them
+
+	clientClosed, serverClosed *sim.Record
+
+	latest     *Message
+	unanswered *Message
+	bySummary  map[string]*Message // finds the original of a retransmission
+}
+
+// traffic is the messages of a run.
+type traffic struct {
+	trace  *sim.Trace
+	conns  map[[2]endpoint]*connection // by client and server
+	bySend map[uint64]*Message
+	all    []*Message
+	at     map[uint64]*Message // by the record of its arrival, or else of its sending
+}
+
+// A message is late if it takes lateFactor times as long as the median, and at least lateFloor.
+const (
+	lateFactor = 10
+	lateFloor  = sim.Time(20 * time.Millisecond)
+)
+
+func trafficOf(t *sim.Trace) *traffic {
+	n := &traffic{trace: t, conns: map[[2]endpoint]*connection{}, bySend: map[uint64]*Message{}, at: map[uint64]*Message{}}
+	records := t.Records()
+	for i := range records {
+		switch r := &records[i]; r.Kind {
+		case sim.KindSend:
+			n.sent(r, records[len(records)-1].At)
+		case sim.KindDeliver:
+			n.delivered(r)
+		}
+	}
+	var delays []sim.Time
+	for _, m := range n.all {
+		if m.conn.shared {
+			m.Reply, m.request = nil, nil
+		}
+		if m.Arrived == nil {
+			n.at[m.Sent.Seq] = m
+		} else {
+			n.at[m.Arrived.Seq], delays = m, append(delays, m.Arrived.At-m.Sent.At)
+		}
+	}
+	slices.Sort(delays)
+	for _, m := range n.all {
+		m.late = m.Arrived != nil && m.Arrived.At-m.Sent.At > max(lateFactor*delays[len(delays)/2], lateFloor)
+	}
+	return n
+}
+
+func (n *traffic) sent(r *sim.Record, endOfRun sim.Time) {
+	p, ok := parsePacket(r.Text)
+	if !ok {
+		return
+	}
+	name, from, to := n.trace.NameOf(&r.Core), endpoint{r.Node, p.from}, endpoint{r.Peer, p.to}
+	c, toServer := n.conns[[2]endpoint{from, to}], true
+	if back := n.conns[[2]endpoint{to, from}]; c == nil && back != nil {
+		c, toServer = back, false
+	}
+	if udp := strings.HasPrefix(name, "udp"); c == nil || name == "tcp.Syn" && !p.resent && r.Copy == 0 {
+		c, toServer = &connection{incarnation: map[sim.NodeID]uint32{}, bySummary: map[string]*Message{}, shared: udp}, true
+		n.conns[[2]endpoint{from, to}] = c
+	}
+	switch closes := p.fin || name == "tcp.Fin" || name == "tcp.Rst"; {
+	case name == "tcp.Syn" || name == "tcp.SynAck":
+		c.incarnation[r.Node] = r.Inc
+	case closes && toServer && c.clientClosed == nil:
+		c.clientClosed = r
+	case closes && !toServer && c.serverClosed == nil:
+		c.serverClosed = r
+	}
+	if p.size == "" || p.housekeeping() {
+		return
+	}
+	key := p.from + p.checksum
+	m := c.bySummary[key]
+	switch last := c.latest; {
+	case m != nil && (p.resent || r.Copy > 0):
+	case last != nil && last.toServer == toServer && last.Sent.Cause == r.Cause && !strings.HasPrefix(name, "udp"): // its next segment
+		m = last
+	default:
+		m = &Message{Text: p.title, Sent: r, conn: c, toServer: toServer, opaque: p.title == "" || p.title == "TLS"}
+		if m.Text == "" {
+			m.Text = p.size
+		}
+		m.underWay = !r.Fate.Gone() && r.Due >= endOfRun
+		c.add(m)
+		n.all = append(n.all, m)
+	}
+	c.bySummary[key], n.bySend[r.Seq] = m, m
+}
+
+// add takes the first message of the server after a request for its reply.
+func (c *connection) add(m *Message) {
+	switch c.latest = m; {
+	case m.toServer:
+		c.shared, c.unanswered = c.shared || c.unanswered != nil, m
+	case c.unanswered != nil && c.unanswered.Arrived != nil:
+		m.request, c.unanswered.Reply = c.unanswered, m
+		c.unanswered = nil
+	}
+}
+
+func (n *traffic) delivered(r *sim.Record) {
+	m := n.bySend[r.Cause]
+	if m == nil || m.Arrived != nil {
+		return
+	}
+	if inc, known := m.conn.incarnation[r.Node]; !known || inc == r.Inc {
+		closed, asked := m.conn.clientClosed, m
+		if m.request != nil {
+			asked = m.request
+		}
+		m.Arrived, m.abandoned = r, closed != nil && closed.At > asked.Sent.At // a client may close its half with the request
+	}
+}
+
+// overBefore reports whether the server of a request was done with it before the step of a record.
+func (m *Message) overBefore(r *sim.Record) bool {
+	closed := m.conn.serverClosed
+	return m.Arrived.Inc != r.Inc || m.Reply != nil && m.Reply.Sent.Seq < r.Cause || closed != nil && closed.Seq < r.Cause
+}
+
+// Lost reports whether the message has never reached its process, although the run went on.
+func (m *Message) Lost() bool { return m.Arrived == nil && !m.underWay }
+
+// disturbed reports whether a message or its reply was lost or late.
+func (m *Message) disturbed() bool {
+	return m != nil && (m.Lost() || m.late || m.abandoned && !m.conn.shared || m.Reply.disturbed())
+}
+
+// packet is what the summary of a packet says: "GET / (port 32769→80, 90 B, crc 120c5630, fin, resent)".
+type packet struct {
+	title, from, to string
+	size, checksum  string // "" without data
+	fin, resent     bool
+}
+
+func parsePacket(summary string) (p packet, ok bool) {
+	if i := strings.LastIndex(summary, " (port "); i >= 0 {
+		p.title, summary = summary[:i], strings.TrimSuffix(summary[i+len(" ("):], ")")
+	}
+	if summary, ok = strings.CutPrefix(summary, "port "); !ok {
+		return p, false
+	}
+	parts := strings.Split(summary, ", ")
+	if len(parts) > 2 {
+		p.size, p.checksum = parts[1], parts[2]
+	}
+	p.fin, p.resent = slices.Contains(parts, "fin"), slices.Contains(parts, "resent")
+	p.from, p.to, ok = strings.Cut(parts[0], "→")
+	return p, ok
+}
+
+// housekeeping reports whether the data only keeps its protocol going: "[HTTP/2 PING]".
+func (p *packet) housekeeping() bool {
+	return len(p.title) > 2 && p.title[0] == '[' && unicode.IsUpper(rune(p.title[1])) && strings.HasSuffix(p.title, "]")
+}

@@ -1,0 +1,72 @@
+package rank
+
+import (
+	"slices"
+
+	"distsim/faults"
+	"distsim/faults/near"
+	"distsim/sim/run"
+	"distsim/sim/run/reduce"
+)
+
+// The state of guests is in other processes, and their runs cost a hundred times more than others. So they are compared
+// by what they print and send, over a few dozen runs.
+
+// maxGuestRounds bounds the runs of a cheap system: each round has three.
+const maxGuestRounds = 30
+
+// A guestRun is a run with its records, and how it relates to the failing one.
+type guestRun struct {
+	*run.Result
+	class class
+	end   uint64 // the record of its violation, or its last
+}
+
+// Guests is [Rank] for a run with guests that has kept its records. Its steps are log lines and messages.
+func Guests(s reduce.Subject, failing *run.Result, o Options) ([]Step, bool) {
+	judge := reduce.NewJudge(s, failing, o.Property)
+	seen, fails := judge.Seen(failing)
+	if !fails {
+		return nil, false
+	}
+	logs := newLogTable(guestRun{failing, failsNearby, seen.Records})
+	otherGuestRuns(s, judge, failing, o, logs.add)
+	return logs.unusual(), !o.Stop()
+}
+
+// otherGuestRuns visits distinct runs to compare with, until the budget is spent: the plan without each of its faults,
+// perturbed plans, and other seeds. The kinds take turns, since a budget may pay for very few.
+func otherGuestRuns(s reduce.Subject, judge *reduce.Judge, failing *run.Result, o Options, visit func(guestRun)) {
+	plan := failing.Plan.Clone()
+	plan.Expect = nil
+	work, hashes := uint64(0), map[uint64]bool{failing.Hash: true}
+	compare := func(p faults.Plan, ifFails, ifPasses class) {
+		if work >= o.Budget || o.Stop() {
+			return
+		}
+		r, err := s.Run(p, run.Options{Records: true})
+		if err != nil {
+			return
+		}
+		if work += r.Trace.Len + r.GuestWork; hashes[r.Hash] {
+			return
+		}
+		hashes[r.Hash] = true
+		if seen, fails := judge.Seen(r); fails {
+			visit(guestRun{r, ifFails, seen.Records})
+		} else if len(r.Findings) == 0 {
+			visit(guestRun{r, ifPasses, r.Trace.Len})
+		}
+	}
+	for k := range uint64(maxGuestRounds) {
+		if i := len(plan.Faults) - 1 - int(k); i >= 0 {
+			less := plan.Clone()
+			less.Faults = slices.Delete(less.Faults, i, i+1)
+			compare(less, failsNearby, passesNearby)
+		} else {
+			compare(near.Beside(plan, 4*k), failsNearby, passesNearby) // another seed
+		}
+		compare(near.Beside(plan, 4*k+2), failsNearby, passesNearby) // other times
+		compare(ordinaryPlan(plan, k), failsApart, ordinary)
+	}
+}
