@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"math"
 	"reflect" //simlint:allow reflect walks payloads for hashing; order does not depend on addresses
+
+	"distsim/sim/internal/hosted"
 )
 
 // freezer is the check mode for "messages are frozen once sent": payloads are
@@ -108,6 +110,9 @@ func (h *hasher) content(v reflect.Value, acc uint64) uint64 {
 	case reflect.Array:
 		return h.elements(v, acc)
 	case reflect.Func, reflect.Chan:
+		if v.Type() == reflect.TypeFor[hosted.Aside]() {
+			return acc
+		}
 		h.opaque = h.opaque || !v.IsNil()
 		return fold(acc, uint64(v.Kind()))
 	default:

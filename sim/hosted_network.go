@@ -6,6 +6,8 @@ import (
 	"distsim/sim/internal/hosted"
 )
 
+func (k hostedKernel) Recorded() bool { return k.e.w.trace.keep }
+
 func (k hostedKernel) Exists(node uint32) bool {
 	id := NodeID(node)
 	if id.IsClient() {

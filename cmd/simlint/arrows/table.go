@@ -60,6 +60,8 @@ func simArrows() []Arrow {
 			"a guest is a node like any other, and does not know how it is tested"},
 		{"distsim/sim/guest/internal/system/...", []string{"std", "distsim/sim/guest/internal/system/..."},
 			"it becomes a part of a guest's standard library"},
+		{"distsim/sim/guest/internal/traffic", []string{"std", "golang.org/x/net/http2/hpack"},
+			"it turns bytes into text, and cannot affect a run"},
 		{"distsim/sim/guest/internal/tracer/...", []string{"std", "distsim/sim/guest/internal/system/...", "distsim/sim/guest/internal/tracer/...", "golang.org/x/sys/unix",
 			"golang.org/x/arch/x86/x86asm", "github.com/go-delve/delve/pkg/dwarf/frame"},
 			"a tracer is a process of its own, and knows the simulator only through the system layer"},

@@ -10,10 +10,16 @@ type Network interface {
 	// Name is a node's host name: that of a named server, or else such as n2.
 	Name(node uint32) string
 
+	// Recorded reports whether the trace keeps its records, and so the summaries of messages.
+	Recorded() bool
+
 	// Outlive registers the part of the node that belongs to its operating system. It takes over if the
 	// process ends on a machine that stays up: by Env.Fatal, World.Terminate or a crash that keeps all writes.
 	Outlive(Survivor)
 }
+
+// An Aside is a field of a message that only serves its summary. No hash includes it, so it may be nil unless the run is recorded.
+type Aside func() any
 
 // A Survivor stands in for a node from the end of its process until its next boot.
 type Survivor interface {

@@ -20,11 +20,12 @@ const (
 // A conn is one end of a TCP connection.
 type conn struct {
 	stack          *Stack
-	id             int64 // for the guest
+	id             int64 // for the guest; odd if it has opened the connection
 	peer           sim.NodeID
 	port, peerPort uint16
-	end, peerEnd   uint64 // see packet.source
-	name           string // of its data segments
+	end, peerEnd   uint64   // see packet.source
+	name           string   // of its data segments
+	decoder        *decoder // nil unless the run is recorded
 
 	state  state
 	orphan bool // the guest has closed it
@@ -55,7 +56,12 @@ func (s *Stack) connect(m *wire.Message) {
 	}
 	c := s.open(m.ID, s.nodeAt(m.Peer), m.Local.Port(), m.Peer.Port())
 	c.name = s.name("tcp", c.peerPort)
-	c.enqueue(segment{name: syn})
+	g := segment{name: syn}
+	if s.kernel.Recorded() {
+		c.decoder = new(decoder)
+		g.aside = asideOf(c.decoder)
+	}
+	c.enqueue(g)
 }
 
 func (s *Stack) onSyn(from sim.NodeID, p *packet) {
@@ -74,6 +80,9 @@ func (s *Stack) onSyn(from sim.NodeID, p *packet) {
 		c = s.open(s.lastID, from, p.to, p.from)
 		c.name, c.state, c.peerEnd, c.expected = s.name("tcp", c.port), accepting, p.source, 1
 		s.incoming[origin{from, p.source}], c.resets = c, true
+		if p.aside != nil {
+			c.decoder = p.aside().(*decoder)
+		}
 		c.enqueue(segment{name: synAck})
 	}
 	c.noteStamp(p)

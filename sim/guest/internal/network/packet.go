@@ -1,14 +1,13 @@
 package network
 
 import (
-	"bytes"
-	"cmp"
 	"fmt"
 	"hash/crc32"
 	"slices"
 	"time"
 
 	"distsim/sim"
+	"distsim/sim/internal/hosted"
 )
 
 // The names of the packets without a payload. The others are named after the port of their service, as in
@@ -47,6 +46,8 @@ type packet struct {
 	window int64         // the offset in the stream up to which there is room
 	echo   time.Duration // the latest stamp that has arrived
 	held   time.Duration // how long ago
+
+	aside hosted.Aside // in a recorded run: the title of a segment with data, or the *decoder of a Syn
 }
 
 func (p *packet) TypeName() string { return p.name }
@@ -61,7 +62,7 @@ func (p *packet) Size() int {
 func (p *packet) Corrupt(draw uint64) sim.Message {
 	altered := *p
 	if len(p.data) > 0 {
-		altered.data = slices.Clone(p.data)
+		altered.data, altered.aside = slices.Clone(p.data), nil
 		altered.data[draw>>3%uint64(len(p.data))] ^= 1 << (draw & 7)
 	}
 	return &altered
@@ -72,7 +73,7 @@ var titles = map[string]string{
 	syn: "SYN", synAck: "SYN-ACK", ack: "ACK", fin: "FIN", rst: "RST", probe: "probe", unreachable: "port unreachable",
 }
 
-// Summary begins with the first line of a payload that is text.
+// Summary begins with what the payload says; see package traffic.
 func (p *packet) Summary() string {
 	text := fmt.Sprintf("port %d→%d", p.from, p.to)
 	if len(p.data) > 0 {
@@ -84,22 +85,20 @@ func (p *packet) Summary() string {
 	if p.resent {
 		text += ", resent"
 	}
-	if title := cmp.Or(titles[p.name], firstLine(p.data)); title != "" {
+	if title := p.title(); title != "" {
 		return title + " (" + text + ")"
 	}
 	return text
 }
 
-// firstLine returns "" unless the data begins with a line of printable ASCII.
-func firstLine(data []byte) string {
-	const longest = 60
-	line, _, _ := bytes.Cut(data[:min(len(data), longest+1)], []byte{'\n'})
-	line = bytes.TrimSuffix(line, []byte{'\r'})
+func (p *packet) title() string {
 	switch {
-	case bytes.ContainsFunc(line, func(r rune) bool { return r < ' ' || r > '~' }):
-		return ""
-	case len(line) > longest:
-		return string(line[:longest]) + "…"
+	case len(p.data) == 0:
+		return titles[p.name]
+	case p.aside == nil:
+		return plainTitle(p.data)
 	}
-	return string(line)
+	return p.aside().(string)
 }
+
+func asideOf(value any) hosted.Aside { return func() any { return value } }

@@ -2,8 +2,11 @@ package network
 
 import (
 	"bytes"
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"distsim/sim"
 )
@@ -11,9 +14,9 @@ import (
 func TestSummary(t *testing.T) {
 	for _, c := range []struct{ data, want string }{
 		{"", "port 32769→7000"},
-		{"PUT /k1 HTTP/1.1\r\nHost: n1\r\n\r\n", "PUT /k1 HTTP/1.1 (port 32769→7000, 30 B, crc "},
-		{"\x01\x02text\n", "port 32769→7000, 7 B, crc "},
-		{strings.Repeat("x", 100), strings.Repeat("x", 60) + "… (port 32769→7000, 100 B, crc "},
+		{"put k1\nget k2\n", "put k1; get k2 (port 32769→7000, 14 B, crc "},
+		{"\x01\x02text\n", `"text" (port 32769→7000, 7 B, crc `},
+		{"\x01\x02", "port 32769→7000, 2 B, crc "},
 	} {
 		if got := (&packet{from: 32769, to: port, data: []byte(c.data)}).Summary(); !strings.HasPrefix(got, c.want) {
 			t.Errorf("the summary of %q is %q, want it to begin with %q", c.data, got, c.want)
@@ -50,5 +53,46 @@ func TestAddressesOfManyNodes(t *testing.T) {
 	}
 	if got := IP(sim.Server(257)) + " " + IP(c1); got != "10.1.0.1 10.0.1.1" {
 		t.Errorf("n257 and c1 are at %s", got)
+	}
+}
+
+// charge runs a request and its reply. The body of the request is written apart, and lost once.
+func charge(t *testing.T, records bool) *sim.Trace {
+	w := configuredWorld(t, sim.Config{Seed: 1, Records: records, Fingerprint: true, FreezeCheck: true}, func(p *program) {
+		p.listen(func(k *socket) {
+			p.after(5*time.Second, func() { k.write([]byte("HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\ntrue")) })
+		})
+	}, func(p *program) {
+		k := p.dial(Address(n1))
+		k.write([]byte("POST /charge HTTP/1.1\r\nContent-Length: 4\r\n\r\n"))
+		p.after(2*time.Second, func() { k.write([]byte("c1.3")) })
+	})
+	w.RunUntil(second)
+	end := w.Disturb(sim.LinkRule{Cut: true})
+	w.RunUntil(2*second + second/10)
+	end()
+	w.RunUntil(10 * second)
+	return w.Trace()
+}
+
+func TestRecordsHaveTheTitlesOfSegments(t *testing.T) {
+	var got []string
+	for _, r := range charge(t, true).Records() {
+		if title, rest, _ := strings.Cut(r.Text, " (port "); strings.Contains(rest, " B, ") {
+			got = append(got, r.Kind.String()+" "+title)
+		}
+	}
+	want := []string{"send POST /charge", "deliver POST /charge", "send … c1.3", "send … c1.3", "deliver … c1.3", "send 200 OK true", "deliver 200 OK true"}
+	if !slices.Equal(got, want) {
+		t.Errorf("the records have %q, want %q", got, want)
+	}
+}
+
+func TestTitlesChangeNoHash(t *testing.T) {
+	for _, records := range []bool{false, true} {
+		trace := charge(t, records)
+		if got, want := fmt.Sprintf("%x %x", trace.Hash, trace.Fingerprint), "ccfe908cd399a326 f3187ff9f81ed4cb"; got != want {
+			t.Errorf("records %t: the hash and the fingerprint are %s, want %s", records, got, want)
+		}
 	}
 }

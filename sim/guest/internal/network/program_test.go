@@ -148,8 +148,13 @@ type world struct {
 }
 
 func newWorld(t testing.TB, seed uint64, server, client func(*program)) *world {
+	return configuredWorld(t, sim.Config{Seed: seed}, server, client)
+}
+
+func configuredWorld(t testing.TB, cfg sim.Config, server, client func(*program)) *world {
 	w := &world{latest: map[sim.NodeID]*program{}}
-	w.World = sim.New(sim.Config{Seed: seed, Net: sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 5*time.Millisecond)}})
+	cfg.Net.Latency = sim.Uniform(time.Millisecond, 5*time.Millisecond)
+	w.World = sim.New(cfg)
 	build := func(id sim.NodeID, boot func(*program)) func() sim.Node {
 		return func() sim.Node {
 			w.latest[id] = &program{boot: boot}
@@ -160,7 +165,7 @@ func newWorld(t testing.TB, seed uint64, server, client func(*program)) *world {
 	w.AddClient(build(c1, client))
 	t.Cleanup(func() {
 		if v := w.Violations(); len(v) > 0 {
-			t.Errorf("seed %d: %v", seed, v)
+			t.Errorf("seed %d: %v", cfg.Seed, v)
 		}
 		w.Close()
 	})

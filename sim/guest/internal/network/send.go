@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"distsim/sim/guest/internal/system/wire"
+	"distsim/sim/internal/hosted"
 )
 
 const (
@@ -36,10 +37,11 @@ type sender struct {
 type segment struct {
 	name    string
 	data    []byte
-	last    bool
+	aside   hosted.Aside
 	sentAt  time.Duration // the latest time
 	due     bool          // it is new, or taken for lost
 	arrived bool          // ahead of an earlier one
+	last    bool
 }
 
 func (c *conn) write(data []byte) {
@@ -69,7 +71,7 @@ func (c *conn) flushData() {
 	c.cutSegments()
 	for i := range c.flight {
 		if g := &c.flight[i]; g.due {
-			p := &packet{name: g.name, data: g.data, last: g.last, seq: c.firstSeq() + int64(i), resent: g.sentAt != 0, stamp: c.stack.now()}
+			p := &packet{name: g.name, data: g.data, aside: g.aside, last: g.last, seq: c.firstSeq() + int64(i), resent: g.sentAt != 0, stamp: c.stack.now()}
 			g.due, g.sentAt = false, p.stamp
 			c.transmit(p)
 		}
@@ -82,7 +84,11 @@ func (c *conn) cutSegments() {
 	for len(c.unsent) > 0 && c.sent < c.limit && len(c.flight) < maxFlight {
 		n := min(len(c.unsent), maxSegment, int(c.limit-c.sent))
 		c.finSent = c.shut && n == len(c.unsent)
-		c.enqueue(segment{name: c.name, data: c.unsent[:n:n], last: c.finSent})
+		g := segment{name: c.name, data: c.unsent[:n:n], last: c.finSent}
+		if c.decoder != nil {
+			g.aside = asideOf(c.title(g.data))
+		}
+		c.enqueue(g)
 		c.unsent, c.sent = c.unsent[n:], c.sent+int64(n)
 	}
 	switch {

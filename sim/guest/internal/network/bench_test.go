@@ -1,0 +1,22 @@
+package network
+
+import (
+	"testing"
+	"time"
+)
+
+// BenchmarkRequests sends 10 requests on each of 100 connections, without records, as in a hunt.
+func BenchmarkRequests(b *testing.B) {
+	request := []byte("POST /charge HTTP/1.1\r\nContent-Length: 4\r\n\r\nc1.3")
+	b.ReportAllocs()
+	for b.Loop() {
+		newWorld(b, 1, func(p *program) { p.listen(func(*socket) {}) }, func(p *program) {
+			for range 100 {
+				k := p.dial(Address(n1))
+				for i := range time.Duration(10) {
+					p.after(i*time.Second, func() { k.write(request) })
+				}
+			}
+		}).RunUntil(20 * second)
+	}
+}

@@ -1,0 +1,11 @@
+//go:build distsim_guest
+
+package network
+
+// A guest links this package, but never runs it. The decoders stay out: their libraries make maps as they start,
+// which would shift the guest's random stream.
+type decoder struct{}
+
+func (*conn) title([]byte) string { return "" }
+
+func plainTitle([]byte) string { return "" }

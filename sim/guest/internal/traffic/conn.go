@@ -1,0 +1,133 @@
+// Package traffic describes the payloads of guests for people. It recognizes HTTP/1.1, HTTP/2 with gRPC,
+// PostgreSQL, Redis and TLS by content, and shows what is printable of anything else.
+//
+// Each segment gets a title: one printable line, with its messages joined by "; ". A title begins with a square
+// bracket if and only if the segment has nothing but housekeeping, or a part of a message that another one shows.
+//
+// Any bytes are valid input, and the memory of a connection is bounded.
+package traffic
+
+// A Side is the sender of a segment.
+type Side int
+
+// The client is the side that has opened the connection.
+const (
+	Client Side = iota
+	Server
+)
+
+const (
+	maxOpening = 4 << 10  // bytes in which a protocol must be recognized
+	maxMessage = 64 << 10 // of a longer message only the beginning is decoded
+	maxEntries = 1024     // in each table or queue of a connection
+)
+
+// A protocol decodes both directions of one connection.
+type protocol interface {
+	// next decodes the line, frame or message at the start of b, which is not empty. It returns its length,
+	// which may exceed that of b, or else incomplete or foreign.
+	next(t *title, from Side, b []byte) int
+
+	// flush adds what it has collected at the end of a segment.
+	flush(t *title)
+}
+
+const (
+	incomplete = 0
+	foreign    = -1 // the bytes are not of this protocol
+)
+
+// Conn decodes a TCP connection. The zero value is one on which nothing has been sent.
+type Conn struct {
+	protocol protocol // nil: none is recognized
+	halves   [2]half
+}
+
+type half struct {
+	held []byte // not decoded yet
+	skip int    // the rest of a long message
+}
+
+// Title describes the next segment of one side. It must see each segment once, in the order of sending.
+func (c *Conn) Title(from Side, data []byte) string {
+	if c.protocol == nil && !c.recognize(from, data) {
+		return Plain(data)
+	}
+	var t title
+	rest := c.halves[from].decode(c.protocol, &t, from, data)
+	c.protocol.flush(&t)
+	if len(rest) == 0 {
+		return t.String()
+	}
+	*c = Conn{}
+	if beginsTLS(rest) {
+		return c.Title(from, rest)
+	}
+	t.say(Plain(rest[max(0, len(rest)-len(data)):]))
+	return t.String()
+}
+
+// recognize looks at the first bytes of a side. TLS may also begin later.
+func (c *Conn) recognize(from Side, data []byte) bool {
+	h := &c.halves[from]
+	b := append(h.held, data[:min(len(data), maxOpening-len(h.held))]...)
+	switch {
+	case beginsTLS(data):
+		c.protocol = tls{}
+	case len(h.held) == maxOpening:
+	case beginsHTTP2(from, b):
+		c.protocol = newHTTP2()
+	case from == Server:
+	case beginsHTTP1(b):
+		c.protocol = &http1{}
+	case beginsPostgres(b):
+		c.protocol = newPostgres()
+	case beginsRedis(b):
+		c.protocol = &redis{}
+	}
+	if c.protocol == nil {
+		h.held = b
+	}
+	return c.protocol != nil
+}
+
+// decode passes a segment to a protocol, and returns the bytes that are foreign to it.
+func (h *half) decode(p protocol, t *title, from Side, data []byte) []byte {
+	b := append(h.held, data...)
+	for h.skip < len(b) {
+		b = b[h.skip:]
+		h.skip = p.next(t, from, b)
+		if h.skip == incomplete && len(b) < maxMessage {
+			h.held = b
+			return nil
+		}
+		if h.skip <= 0 {
+			return b
+		}
+	}
+	h.held, h.skip = nil, h.skip-len(b)
+	return nil
+}
+
+// arrived returns a message of n bytes at the start of b, or enough of a long one.
+func arrived(b []byte, n int) (message []byte, ok bool) {
+	return b[:min(n, len(b))], len(b) >= min(n, maxMessage)
+}
+
+// remember adds an entry to a table, which starts anew when it is full.
+func remember[K comparable, V any](table map[K]V, key K, value V) {
+	if len(table) >= maxEntries {
+		clear(table)
+	}
+	table[key] = value
+}
+
+type tls struct{}
+
+// beginsTLS recognizes a record with a ClientHello.
+func beginsTLS(b []byte) bool {
+	return len(b) > 9 && b[0] == 22 && b[1] == 3 && b[2] <= 4 && b[5] == 1 && b[6] == 0 && b[9] == 3
+}
+
+func (tls) next(_ *title, _ Side, b []byte) int { return len(b) }
+func (tls) flush(t *title)                      { t.say("TLS") }

@@ -1,0 +1,41 @@
+package traffic
+
+import (
+	"cmp"
+	"strings"
+)
+
+const maxBody = 16 << 10 // of what one segment adds to a body
+
+// An httpMessage is what one segment has of a request or a response, in any version of HTTP.
+type httpMessage struct {
+	start   string // such as "GET /" or "200 OK"; "" if an earlier segment had it
+	headers string
+	body    []byte
+}
+
+// header keeps a header, unless it is one that libraries add or a credential.
+func (m *httpMessage) header(name, value string) {
+	switch strings.ToLower(name) {
+	case "accept", "accept-encoding", "accept-language", "accept-ranges", "authorization", "cache-control", "connection",
+		"content-length", "content-type", "cookie", "date", "expect", "host", "keep-alive", "last-modified", "proxy-authorization",
+		"sec-fetch-mode", "server", "set-cookie", "te", "trailer", "transfer-encoding", "user-agent", "vary", "x-content-type-options",
+		"grpc-accept-encoding", "grpc-status-details-bin", "grpc-timeout":
+	default:
+		m.headers = join(m.headers, ", ", cut(name+": "+value, maxValue))
+	}
+}
+
+func (m *httpMessage) write(b []byte) {
+	m.body = append(m.body, b[:min(len(b), maxBody-len(m.body))]...)
+}
+
+func (m *httpMessage) String() string { return m.with(content(m.body, maxTitle)) }
+
+// with shows the message with a text for its body, which leaves some room for the headers.
+func (m *httpMessage) with(body string) string {
+	if m.start == "" && body == "" && m.headers == "" {
+		return ""
+	}
+	return withDetails(join(cmp.Or(m.start, "…"), " ", body), m.headers)
+}

@@ -1,0 +1,210 @@
+package traffic
+
+import (
+	"bytes"
+	"net/url"
+	"strconv"
+	"strings"
+
+	"golang.org/x/net/http2/hpack"
+)
+
+const (
+	preface     = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
+	frameHeader = 9
+)
+
+const (
+	flagEndStream  = 0x1
+	flagEndHeaders = 0x4
+	flagPadded     = 0x8
+	flagPriority   = 0x20
+)
+
+var (
+	frameTypes  = []string{"DATA", "HEADERS", "PRIORITY", "RST_STREAM", "SETTINGS", "PUSH_PROMISE", "PING", "GOAWAY", "WINDOW_UPDATE", "CONTINUATION"}
+	http2Errors = []string{"NO_ERROR", "PROTOCOL_ERROR", "INTERNAL_ERROR", "FLOW_CONTROL_ERROR", "SETTINGS_TIMEOUT", "STREAM_CLOSED",
+		"FRAME_SIZE_ERROR", "REFUSED_STREAM", "CANCEL", "COMPRESSION_ERROR", "CONNECT_ERROR", "ENHANCE_YOUR_CALM"}
+)
+
+func nameOf(names []string, code uint64) string {
+	if code < uint64(len(names)) {
+		return names[code]
+	}
+	return strconv.FormatUint(code, 10)
+}
+
+// http2 decodes HTTP/2 (RFC 9113) and gRPC.
+type http2 struct {
+	greeted  bool // the preface is read
+	decoders [2]*hpack.Decoder
+	streams  map[uint64]*stream
+	messages []*http2Message // of this segment
+}
+
+type stream struct {
+	path string
+	grpc bool
+}
+
+// An http2Message is what one segment has of a stream.
+type http2Message struct {
+	httpMessage
+	*stream
+	id             uint64
+	from           Side
+	method, status string
+	code, reason   string // of gRPC's status
+}
+
+func newHTTP2() *http2 {
+	const initialTable = 4096
+	p := &http2{streams: map[uint64]*stream{}}
+	for i := range p.decoders {
+		p.decoders[i] = hpack.NewDecoder(initialTable, nil)
+		p.decoders[i].SetAllowedMaxDynamicTableSize(maxMessage)
+		p.decoders[i].SetMaxStringLength(maxMessage)
+	}
+	return p
+}
+
+// beginsHTTP2 also recognizes the SETTINGS of a server, which need not wait for the preface.
+func beginsHTTP2(from Side, b []byte) bool {
+	if from == Client {
+		return bytes.HasPrefix(b, []byte(preface))
+	}
+	return len(b) >= frameHeader && string(b[:2]) == "\x00\x00" && b[2]%6 == 0 && string(b[3:frameHeader]) == "\x04\x00\x00\x00\x00\x00"
+}
+
+func (p *http2) next(t *title, from Side, b []byte) int {
+	if from == Client && !p.greeted {
+		return p.onPreface(t, b)
+	}
+	r := reader(b)
+	size, kind, flags, id := frameHeader+int(r.uint(3)), r.uint(1), r.uint(1), r.uint(4)
+	frame, ok := arrived(b, size)
+	switch {
+	case !ok:
+		return incomplete
+	case kind >= uint64(len(frameTypes)):
+		t.chore("HTTP/2", "extension")
+	case !p.onFrame(t, from, frameTypes[kind], flags, id, frame[frameHeader:]):
+		return foreign
+	}
+	return size
+}
+
+func (p *http2) onPreface(t *title, b []byte) int {
+	b, p.greeted = arrived(b, len(preface))
+	switch {
+	case !strings.HasPrefix(preface, string(b)):
+		return foreign
+	case !p.greeted:
+		return incomplete
+	}
+	t.chore("HTTP/2", "preface")
+	return len(b)
+}
+
+func (p *http2) onFrame(t *title, from Side, kind string, flags, id uint64, r reader) (ok bool) {
+	t.chore("HTTP/2", kind)
+	if flags&flagPadded != 0 {
+		padding := int(r.uint(1))
+		r = r.take(len(r) - padding)
+	}
+	switch kind {
+	case "DATA":
+		p.message(t, from, id, flags).write(r)
+	case "PUSH_PROMISE":
+		promised := r.uint(4)
+		return p.onHeaders(p.message(t, from, promised, 0), flags, r)
+	case "HEADERS", "CONTINUATION":
+		if flags&flagPriority != 0 {
+			r.take(5)
+		}
+		return p.onHeaders(p.message(t, from, id, flags), flags, r)
+	case "RST_STREAM":
+		if code, s := r.uint(4), p.streams[id]; code != 0 && s != nil {
+			p.flush(t)
+			t.say(join("RST_STREAM "+nameOf(http2Errors, code), " ", s.path))
+		}
+	case "GOAWAY":
+		if _, code := r.take(4), r.uint(4); code != 0 {
+			p.flush(t)
+			t.say(join("GOAWAY "+nameOf(http2Errors, code), ": ", content(r, maxValue)))
+		}
+	}
+	return true
+}
+
+// message returns the one that a frame adds to. A stream is forgotten with the end of its response.
+func (p *http2) message(t *title, from Side, id, flags uint64) *http2Message {
+	if from == Server && flags&flagEndStream != 0 {
+		defer delete(p.streams, id)
+	}
+	for _, m := range p.messages {
+		if m.id == id {
+			return m
+		}
+	}
+	if len(p.messages) == maxEntries {
+		p.flush(t)
+	}
+	if p.streams[id] == nil {
+		remember(p.streams, id, &stream{})
+	}
+	m := &http2Message{stream: p.streams[id], id: id, from: from}
+	p.messages = append(p.messages, m)
+	return m
+}
+
+func (p *http2) onHeaders(m *http2Message, flags uint64, block []byte) (ok bool) {
+	d := p.decoders[m.from]
+	d.SetEmitFunc(m.onField)
+	_, err := d.Write(block)
+	return err == nil && (flags&flagEndHeaders == 0 || d.Close() == nil)
+}
+
+func (m *http2Message) onField(f hpack.HeaderField) {
+	switch value := cut(f.Value, maxTitle); f.Name {
+	case ":authority", ":scheme":
+	case ":method":
+		m.method = value
+	case ":path":
+		m.path = value
+	case ":status":
+		m.status = value
+	case "content-type":
+		m.grpc = strings.HasPrefix(value, "application/grpc")
+	case "grpc-status":
+		m.code = grpcCode(value)
+	case "grpc-message":
+		if text, err := url.PathUnescape(value); err == nil {
+			value = text
+		}
+		m.reason = value
+	default:
+		m.header(cut(f.Name, maxValue), value)
+	}
+}
+
+func (m *http2Message) String() string {
+	switch {
+	case m.grpc:
+		return m.asGRPC()
+	case m.method != "":
+		m.start = m.method + " " + m.path
+	case m.status == "200":
+		m.start = "200 OK"
+	default:
+		m.start = m.status
+	}
+	return m.httpMessage.String()
+}
+
+func (p *http2) flush(t *title) {
+	for _, m := range p.messages {
+		t.say(m.String())
+	}
+	p.messages = nil
+}
