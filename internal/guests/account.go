@@ -35,6 +35,8 @@ type Account struct {
 
 	Trouble error // has ended the run
 
+	Sampler Sampler // may be nil
+
 	// Computing is set while the simulator waits for a guest. The guest has a limit of its own, which reports
 	// its stack, so the run's watchdog must not give up.
 	Computing atomic.Bool

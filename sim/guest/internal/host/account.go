@@ -25,7 +25,7 @@ func (n *node) open() {
 func (n *node) compute(events []byte) process.Reply {
 	n.account.Work += guests.StepWork
 	n.account.Computing.Store(true)
-	defer n.account.Computing.Store(false)
+	defer n.computed()
 	return n.process.Step(events)
 }
 
@@ -33,7 +33,7 @@ func (n *node) compute(events []byte) process.Reply {
 func (n *node) answer(errno int64) process.Reply {
 	n.account.Work += guests.StepWork / 4
 	n.account.Computing.Store(true)
-	defer n.account.Computing.Store(false)
+	defer n.computed()
 	return n.process.Answer(errno)
 }
 

@@ -9,6 +9,7 @@ import (
 // A Command describes the process.
 type Command struct {
 	Executable *os.File
+	Counters   *os.File // for coverage, as descriptor 5; may be nil
 	Args, Env  []string // Args begins with the program's name
 	Seed       uint64
 	Emulator   []string      // runs the executable, such as qemu-aarch64; nil: it runs natively

@@ -27,7 +27,11 @@ func (c *Command) start(mailbox int) (pid int, err error) {
 		args = slices.Concat(c.Emulator, []string{"-0", args[0], executable}, args[1:])
 	}
 	env := append(slices.Clip(c.Env), fmt.Sprintf("DISTSIM_SEED=%016x", c.Seed))
-	return forkExec(path, args, env, []uintptr{stderr, stderr, stderr, wire.MailboxFD: uintptr(mailbox), c.Executable.Fd()})
+	files := []uintptr{stderr, stderr, stderr, wire.MailboxFD: uintptr(mailbox), c.Executable.Fd()}
+	if c.Counters != nil {
+		files = append(files, c.Counters.Fd())
+	}
+	return forkExec(path, args, env, files)
 }
 
 // stderr is for what goes wrong before the guest has mapped its mailbox.

@@ -1,0 +1,93 @@
+package build
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"distsim/sim/guest/internal/cover"
+	"distsim/sim/guest/internal/system/wire"
+)
+
+// A Package is one of a program, outside the standard library.
+type Package struct {
+	Path, Name, Dir string
+	Own             bool // it is in the program's module or in the workspace, and no library of distsim
+}
+
+const packagesFormat = "{{with .Module}}{{$.ImportPath}}\t{{$.Name}}\t{{$.Dir}}\t{{.Path}}\t{{.Main}}{{end}}"
+
+// listPackages sets j.packages.
+func (j *job) listPackages() error {
+	out, err := j.run("list", "-deps", fmt.Sprint("-test=", j.Test), "-buildvcs=false", "-tags", j.tags(), "-f", packagesFormat, j.Package)
+	j.packages = nil
+	module := ""
+	for _, line := range slices.Backward(strings.Split(string(out), "\n")) { // the target is last
+		f := strings.Split(line, "\t")
+		if len(f) != 5 || j.Test && strings.HasSuffix(f[0], ".test") {
+			continue
+		}
+		path, _, _ := strings.Cut(f[0], " [") // compiled again for the test
+		own := (f[3] == module || f[4] == "true") && wire.OfProgram(path, path+"/")
+		if module == "" {
+			module, own = f[3], true
+		}
+		j.packages = append(j.packages, Package{path, f[1], f[2], own})
+	}
+	return err
+}
+
+// variantFlags are the flags for counters or for a debugger. None applies to the standard library, which would take
+// minutes to compile again.
+func (j *job) variantFlags() (flags []string, err error) {
+	if j.Counters || j.DWARF {
+		if err := j.listPackages(); err != nil {
+			return nil, err
+		}
+	}
+	covered := []string{j.Package} // Go adds its hooks only to a covered main package
+	for _, p := range j.packages {
+		if p.Own && j.Unoptimized {
+			flags = append(flags, "-gcflags="+p.Path+"=-N")
+		}
+		if j.Report == nil && p.Own || j.Report != nil && slices.Contains(j.Report.Packages, p.Path) {
+			covered = append(covered, p.Path)
+		}
+	}
+	if !j.Counters {
+		return append(flags, "-overlay", j.tools.overlay, "-cover=false"), nil
+	}
+	overlay, err := j.writeCoverOverlay()
+	// Unlike those of the mode count, atomic counters do not affect inlining.
+	return append(flags, "-overlay", overlay, "-covermode=atomic", "-coverpkg="+strings.Join(covered, ",")), err
+}
+
+// writeCoverOverlay extends the overlay by cover.Runtime.
+func (j *job) writeCoverOverlay() (file string, err error) {
+	var overlay struct{ Replace map[string]string }
+	data, err := os.ReadFile(j.tools.overlay)
+	if err == nil {
+		err = json.Unmarshal(data, &overlay)
+	}
+	if err != nil {
+		return "", err
+	}
+	dir := filepath.Join(j.tools.goroot, "src", "internal", "coverage", "cfile")
+	originals, err := os.ReadDir(dir)
+	if err != nil {
+		return "", err
+	}
+	for _, f := range originals {
+		overlay.Replace[filepath.Join(dir, f.Name())] = ""
+	}
+	file, source := j.output+"-overlay.json", j.output+"-cfile.txt"
+	overlay.Replace[filepath.Join(dir, "distsim.go")] = source
+	if err := os.WriteFile(source, []byte(cover.Runtime()), 0o666); err != nil {
+		return "", err
+	}
+	data, _ = json.Marshal(overlay) // it has only strings
+	return file, os.WriteFile(file, data, 0o666)
+}

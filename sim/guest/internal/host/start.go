@@ -1,0 +1,71 @@
+package host
+
+import (
+	"distsim/internal/guests"
+	"distsim/sim/guest/internal/build"
+	"distsim/sim/guest/internal/process"
+)
+
+// A GoProgram is one that can be compiled again, for a run that needs counters or a debugger.
+type GoProgram struct {
+	Target  build.Target
+	Built   *build.Executable
+	Command func(in Incarnation) process.Command // without its files
+}
+
+// Compile builds a target, without letting a run that waits for it count as hung.
+func Compile(t build.Target) (*build.Executable, error) {
+	guests.Compiling.Add(1)
+	defer guests.Compiling.Add(-1)
+	return build.Build(t)
+}
+
+// start prepares the process, of the build that the run needs.
+func (n *node) start(in Incarnation) (err error) {
+	g := n.spec.Go
+	if g == nil {
+		n.process = n.spec.Start(in)
+		return nil
+	}
+	exe, target, c := g.Built, g.Target, g.Command(in)
+	if n.account.Sampler != nil {
+		target.Counters, target.Report = true, nil
+	}
+	if target != g.Target {
+		if exe, err = Compile(target); err != nil {
+			return err
+		}
+	}
+	if exe.Coverage != nil {
+		if n.counters, err = exe.Coverage.Open(); err != nil {
+			return err
+		}
+		c.Counters = n.counters.File
+	}
+	c.Executable, c.Emulator = exe.File, exe.Emulator
+	n.process = process.New(c)
+	return nil
+}
+
+// computed follows each turn of the process.
+func (n *node) computed() {
+	n.account.Computing.Store(false)
+	if n.counters != nil && n.account.Sampler != nil {
+		n.checkCounters(n.counters.Sample(n.account.Sampler))
+	}
+}
+
+// stop ends the process.
+func (n *node) stop() {
+	n.process.Kill()
+	if n.killed = true; n.counters != nil {
+		n.checkCounters(n.counters.Close())
+	}
+}
+
+// checkCounters cannot use abort, since the incarnation may be over.
+func (n *node) checkCounters(err error) {
+	if err != nil && n.account.Trouble == nil {
+		n.account.Trouble = guests.Trouble("the coverage of " + n.spec.Name + " is lost: " + err.Error())
+	}
+}
