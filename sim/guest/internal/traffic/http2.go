@@ -196,7 +196,7 @@ func (m *http2Message) String() string {
 		m.start = m.method + " " + m.path
 	case m.status == "200":
 		m.start = "200 OK"
-	default:
+	case m.status != "100":
 		m.start = m.status
 	}
 	return m.httpMessage.String()

@@ -142,7 +142,8 @@ func (p *postgres) onRequest(t *title, kind byte, r reader) {
 // sql puts a statement on one line, without the lines that are comments.
 func sql(text string) string {
 	comment := func(l string) bool { return strings.HasPrefix(strings.TrimSpace(l), "--") }
-	return strings.Clone(cut(oneLine(strings.Join(slices.DeleteFunc(strings.Split(text, "\n"), comment), " ")), maxTitle))
+	text = oneLine(strings.Join(slices.DeleteFunc(strings.Split(text, "\n"), comment), " "))
+	return strings.Clone(cut(strings.TrimSuffix(text, ";"), maxTitle))
 }
 
 // statement stands in for one that it does not know: SQL can prepare them too.
@@ -165,7 +166,7 @@ func (p *postgres) onBind(r reader) {
 }
 
 func (p *postgres) execute(t *title, kind byte, x *portal) {
-	if p.expect(kind, x); x.text == "" || x.text == ";" {
+	if p.expect(kind, x); x.text == "" {
 		t.chore("PostgreSQL", "ping")
 		return
 	}

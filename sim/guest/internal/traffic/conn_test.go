@@ -1,0 +1,171 @@
+package traffic
+
+import (
+	"bytes"
+	"encoding/binary"
+	"fmt"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+	"unicode"
+	"unicode/utf8"
+)
+
+func sized(n int) string { return string(binary.BigEndian.AppendUint32(nil, uint32(n))) }
+
+func pg(kind, body string) string { return kind + sized(4+len(body)) + body }
+
+func frame(kind string, flags byte, id int, body string) string {
+	return sized(len(body))[1:] + string([]byte{byte(slices.Index(frameTypes, kind)), flags}) + sized(id) + body
+}
+
+func field(name, value string) string {
+	return fmt.Sprintf("\x00%c%s%c%s", len(name), name, len(value), value)
+}
+
+const (
+	clientHello = "\x16\x03\x01\x00\xf0\x01\x00\x00\xec\x03\x03 random"
+	getKey      = "*2\r\n$3\r\nGET\r\n$1\r\nk\r\n"
+	getRoot     = "GET / HTTP/1.1\r\n\r\n"
+)
+
+var (
+	startup = pg("", "\x00\x03\x00\x00user\x00shop\x00\x00")
+	isGRPC  = field("content-type", "application/grpc")
+	call    = "\x83" + field(":path", "/shop.Payments/Charge") + isGRPC
+	long    = strings.Repeat("x", maxMessage)
+)
+
+// conversations have what the captures lack.
+var conversations = map[string][]segment{
+	"text": {
+		{Server, "220 größer\r\n\r\nnext\tline\n", "220 größer; next line"},
+		{Client, "[INFO]\n", "'[INFO]'"},
+		{Client, "\x1b[2Jclear\u202ec1.3\x00ab", `"[2Jclear" "c1.3"`},
+		{Client, "\x00\x01", ""},
+		{Client, long[:maxTitle-5] + " c1.30", long[:maxTitle-5] + "…"},
+	},
+	"TLS after text": {{Server, "INFO {}\r\n", "INFO {}"}, {Client, clientHello, "TLS"}, {Server, "any bytes", "TLS"}},
+	"HTTP pipeline": {
+		{Client, "HEAD /a HTTP/1.1\r\n\r\n" + getRoot, "HEAD /a; GET /"},
+		{Server, "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nHTTP/1.0 200 OK\r\n\r\nuntil", "200 OK; 200 OK until"},
+		{Server, "the end", "… the end"},
+	},
+	"HTTP with a long body": {
+		{Client, "PUT / HTTP/1.1\r\nX-Id: c1.3\r\nContent-Length: 65537\r\n\r\n" + long, "PUT / " + long[:278] + "… [X-Id: c1.3]"},
+		{Client, "y" + getRoot, "… y; GET /"},
+	},
+	"HTTP upgrade": {
+		{Client, getRoot, "GET /"},
+		{Server, "HTTP/1.1 101 Switching Protocols\r\n\r\n\x81\x04c1.3", `101 Switching Protocols; "c1.3"`},
+		{Client, "\x81\x04c1.4", `"c1.4"`},
+	},
+	"HTTP recovers": {{Client, getRoot + "nonsense\n", "GET /; nonsense"}, {Client, getRoot, "GET /"}},
+	"PostgreSQL with TLS": {
+		{Client, pg("", sized(sslRequest)), "[PostgreSQL startup]"},
+		{Server, "S", "[PostgreSQL startup]"},
+		{Client, clientHello, "TLS"},
+	},
+	"PostgreSQL without TLS": {
+		{Client, pg("", sized(sslRequest)), "[PostgreSQL startup]"},
+		{Server, "N", "[PostgreSQL startup]"},
+		{Client, startup + pg("p", "secret\x00"), "[PostgreSQL startup, authentication]"},
+		{Client, pg("Q", "BEGIN\x00")[:7], "[part of a message]"},
+		{Client, "GIN\x00", "BEGIN"},
+	},
+	"Redis refuses the setup": {
+		{Client, "*2\r\n$4\r\nAUTH\r\n$6\r\nsecret\r\n", "[Redis AUTH]"},
+		{Server, "-WRONGPASS invalid\r\n", "(error) WRONGPASS invalid"},
+	},
+	"Redis with a long value": {
+		{Client, getKey + getKey, "GET k; GET k"},
+		{Server, "$65538\r\n" + long, long[:maxValue] + "…"},
+		{Server, "xx\r\n$-1\r\n", "(nil)"},
+	},
+	"gRPC": {
+		{Server, frame("SETTINGS", 0, 0, ""), "[HTTP/2 SETTINGS]"},
+		{Client, preface + frame("PING", 0, 0, "12345678"), "[HTTP/2 preface, PING]"},
+		{Client, frame("HEADERS", flagPadded|flagPriority, 1, "\x0212345"+call[:9]+"..") + frame("CONTINUATION", flagEndHeaders, 1, call[9:]), "gRPC /shop.Payments/Charge"},
+		{Client, frame("DATA", 0, 1, "\x00"+sized(8)+"\x0a\x04c1.3\x30\x31"), `gRPC /shop.Payments/Charge "c1.3"`},
+		{Server, frame("HEADERS", flagEndHeaders, 1, "\x88"+isGRPC+field("grpc-status", "14")+field("grpc-message", "100%25%0Abusy")), "gRPC status Unavailable: 100% busy"},
+		{Client, frame("RST_STREAM", 0, 1, sized(8)), "RST_STREAM CANCEL /shop.Payments/Charge"},
+		{Server, frame("GOAWAY", 0, 0, sized(1)+sized(11)+"too_many_pings"), "GOAWAY ENHANCE_YOUR_CALM: too_many_pings"},
+	},
+}
+
+func TestConversations(t *testing.T) {
+	for name, segments := range conversations {
+		var c Conn
+		for i, s := range segments {
+			if got := c.Title(s.from, []byte(s.data)); got != s.title {
+				t.Errorf("%s, segment %d: got %q, want %q", name, i+1, got, s.title)
+			}
+		}
+	}
+}
+
+func liveHeap() int64 {
+	var m runtime.MemStats
+	runtime.GC()
+	runtime.ReadMemStats(&m)
+	return int64(m.HeapAlloc)
+}
+
+// Each client repeats a piece for 2 MB, with a new number in place of ####, and gets no answer.
+func TestMemoryIsBounded(t *testing.T) {
+	for name, x := range map[string]struct{ opening, piece string }{
+		"unknown":    {"", long[:100]},
+		"line":       {getRoot, long[:100]},
+		"requests":   {"", getRoot},
+		"nesting":    {getKey, "*9\r\n*9\r\n*9\r\n*9\r\n"},
+		"array":      {getKey + "*99999999\r\n", getKey},
+		"statement":  {startup + "Q" + sized(1<<29), long[:100]},
+		"statements": {startup, pg("P", "####\x00SELECT 1\x00\x00\x00") + pg("B", "####\x00####\x00") + pg("E", "####\x00")},
+		"streams":    {preface, frame("HEADERS", flagEndHeaders, 0x23232323, call)},
+	} {
+		c, before := new(Conn), liveHeap()
+		c.Title(Client, []byte(x.opening))
+		for i := range 2 << 20 / len(x.piece) {
+			c.Title(Client, []byte(strings.ReplaceAll(x.piece, "####", fmt.Sprintf("%04x", uint16(i)))))
+		}
+		if kept := liveHeap() - before; kept > 1<<20 {
+			t.Errorf("%s: the connection keeps %d bytes", name, kept)
+		}
+		runtime.KeepAlive(c)
+	}
+}
+
+// FuzzTitle takes segments with a separator. The first byte of each picks its side.
+func FuzzTitle(f *testing.F) {
+	const separator = "\xfe\xfd"
+	add := func(segments []segment) {
+		var b []byte
+		for _, s := range segments {
+			b = fmt.Appendf(b, "%c%.2000s%s", rune(s.from), s.data, separator)
+		}
+		f.Add(b)
+	}
+	for _, c := range captures(f) {
+		add(c.segments)
+	}
+	for _, segments := range conversations {
+		add(segments)
+	}
+	f.Fuzz(func(t *testing.T, b []byte) {
+		var c Conn
+		before := bytes.Clone(b)
+		for s := range bytes.SplitSeq(b, []byte(separator)) {
+			if len(s) == 0 {
+				continue
+			}
+			got := c.Title(Side(s[0]&1), s[1:])
+			if len(got) > maxTitle+len("'…'") || !utf8.ValidString(got) || strings.ContainsFunc(got, func(r rune) bool { return !unicode.IsPrint(r) }) {
+				t.Fatalf("the title %q is not one short printable line", got)
+			}
+		}
+		if !bytes.Equal(b, before) {
+			t.Error("the payload has changed")
+		}
+	})
+}
