@@ -24,7 +24,8 @@ func (t *Teller) withDelays(moments []moment) []moment {
 	return moments
 }
 
-// delay is the last delay of a stall before a record that a crash has cut short, with that crash, or else the last.
+// delay is a delay of a stall before a record: the last that a crash has cut short, or else the last before a crash of
+// its node, each with that crash; or else the last.
 func (t *Teller) delay(f *fault, end uint64) (told []moment) {
 	for seq := end; seq > f.Fault; seq-- {
 		r := t.trace.At(seq)
@@ -36,10 +37,15 @@ func (t *Teller) delay(f *fault, end uint64) (told []moment) {
 		if d.For > 0 {
 			m.note = "for " + span(d.For)
 		}
-		if crash := t.crashBefore(r, r.At+sim.Time(d.For)); crash != nil && crash.Fault < end {
+		if crash := t.nextCrash(r); crash != nil && crash.Fault < end {
 			c := t.struck(crash, "")
 			c.weight = interruption
-			return []moment{m, c}
+			if t.trace.At(crash.Fault).At <= r.At+sim.Time(d.For) {
+				return []moment{m, c}
+			}
+			if len(told) < 2 {
+				told = []moment{m, c}
+			}
 		}
 		if told == nil {
 			told = []moment{m}
@@ -48,11 +54,11 @@ func (t *Teller) delay(f *fault, end uint64) (told []moment) {
 	return told
 }
 
-// crashBefore is the fault that crashes the node of a record after it, and before an instant; or nil.
-func (t *Teller) crashBefore(r *sim.Record, at sim.Time) *fault {
+// nextCrash is the fault that crashes the node of a record after it, or nil.
+func (t *Teller) nextCrash(r *sim.Record) *fault {
 	for i := range t.faults {
 		f := &t.faults[i]
-		if f.Kind == "crash" && f.Fault > r.Seq && t.trace.At(f.Fault).At <= at && slices.Contains(f.Nodes, r.Node) {
+		if f.Kind == "crash" && f.Fault > r.Seq && slices.Contains(f.Nodes, r.Node) {
 			return f
 		}
 	}

@@ -23,6 +23,10 @@ func (s *searcher) frugal() {
 		s.until = min(s.until, s.spent+costlyBudget/8)
 	}
 	s.whileGaining(s.share(50), s.share(25), s.excerpts)
+	if len(s.best.Plan.Faults) > handful {
+		s.within(s.share(20), s.merge)
+		s.within(s.share(50), s.amplify)
+	}
 	s.within(s.share(60), s.descend)
 	if !s.best.Small() {
 		s.within(s.share(50), s.leap)

@@ -18,5 +18,6 @@
 // Contents: shrink.go the order of things · list.go removing from a list ·
 // milder.go shorter and weaker faults · search.go what a search lowers · passes.go how, times.go and
 // in time · worlds.go other seeds and smaller worlds · leaps.go large random reductions ·
-// scenes.go excerpts and condense.go samples of long runs · ahead.go several plans at once.
+// scenes.go excerpts and condense.go samples of long runs · amplify.go fewer but stronger faults ·
+// ahead.go several plans at once.
 package shrink

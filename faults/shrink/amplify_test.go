@@ -1,0 +1,63 @@
+package shrink_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"distsim/faults"
+	"distsim/faults/shrink"
+	"distsim/sim"
+)
+
+// searchCostly shrinks the faults of a system whose runs cost as much as those of etcd.
+func searchCostly(t *testing.T, list []faults.Entry, fails func([]faults.Entry) bool) []faults.Entry {
+	t.Helper()
+	found, err := shrink.Search(faults.Plan{Version: faults.Version, Seed: 1, Faults: list}, shrink.System{Run: func(p faults.Plan, _ shrink.Ask) (shrink.Seen, bool) {
+		return shrink.Seen{At: sim.Time(time.Minute), Records: 5000, Took: 500_000, Costly: true}, fails(p.Faults)
+	}}, shrink.SearchOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return found.Plan.Faults
+}
+
+func everySecond(n int, f faults.Fault, lasts time.Duration) (list []faults.Entry) {
+	for i := range n {
+		list = append(list, faults.Entry{Fault: f, At: sim.Time(time.Duration(i+1) * time.Second), For: lasts})
+	}
+	return list
+}
+
+func TestFaultsThatContinueEachOtherBecomeOne(t *testing.T) {
+	got := searchCostly(t, everySecond(7, faults.Pause{Target: faults.On(sim.Server(1))}, time.Second), func(list []faults.Entry) bool {
+		var paused time.Duration
+		for _, e := range list {
+			paused += e.For
+		}
+		return paused >= 7*time.Second
+	})
+	if len(got) != 1 {
+		t.Errorf("got %v, want one pause", got)
+	}
+}
+
+// The race needs either the exact timing of the first plan, or a crash and a line that is always stalled.
+func TestFaultsThatOnlySetTheTimingOfARaceAreRemoved(t *testing.T) {
+	n1 := faults.On(sim.Server(1))
+	stall := faults.Stall{Target: n1, By: time.Millisecond}
+	for i := range 12 {
+		stall.Lines = append(stall.Lines, fmt.Sprint("store.go:", i+1))
+	}
+	first := append([]faults.Entry{{Fault: stall}}, everySecond(7, faults.Crash{Target: n1}, time.Millisecond)...)
+	got := searchCostly(t, first, func(list []faults.Entry) bool {
+		return fmt.Sprint(list) == fmt.Sprint(first) || len(list) > 1 && slices.ContainsFunc(list, func(e faults.Entry) bool {
+			f, ok := e.Fault.(faults.Stall)
+			return ok && f.Always && slices.Contains(f.Lines, "store.go:5")
+		})
+	})
+	if len(got) != 2 || len(got[0].Fault.(faults.Stall).Lines) != 1 {
+		t.Errorf("got %v, want a stall at one line and a crash", got)
+	}
+}
