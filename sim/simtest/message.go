@@ -136,7 +136,7 @@ func (m *message) explanation(s *small) {
 	}
 	if d := s.why.Detail; len(s.why.Cycle) > 0 {
 		m.cycle(s.why.Cycle, s.why.Meaning)
-	} else if !strings.Contains(strings.ToLower(last), strings.ToLower(d)) && d != s.why.Headline {
+	} else if !strings.Contains(strings.ToLower(last), strings.ToLower(d)) && !strings.EqualFold(d, s.why.Headline) {
 		m.line(0, "%s", inLines(d, explanationLines-1-strings.Count(m.String(), "\n")))
 	}
 	if ways := s.waysToPass(); len(ways) > 0 {

@@ -8,6 +8,7 @@ import (
 	"distsim/checker/story"
 	"distsim/faults"
 	"distsim/internal/guests"
+	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run"
@@ -106,6 +107,9 @@ func findingOf(f *run.Finding) Finding {
 // recorded is a failed outcome with every record of its run, for which the plan runs
 // again. A run that takes another course then has found a bug by itself.
 func (o *Outcome) recorded(tr *trial) *Outcome {
+	if o.Failed() && tr.told && guesttrace.HasGuests(o.Result.Trace) { // the cause may lie far before the part that a transcript shows
+		o.stories = o.Result.Stories()
+	}
 	if !o.Failed() || tr.told {
 		return o
 	}

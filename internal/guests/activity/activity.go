@@ -17,14 +17,15 @@ type Event struct {
 	Message     *Message // of a log line, the request or reply that led to it; nil if that is not known
 	Shape       string   // Content with its numbers masked
 
-	words []word
+	words     []word
+	restarted bool // it is the first log line of an incarnation other than the first
 }
 
 // Of lists the events of a trace up to a record, in order.
 func Of(t *sim.Trace, end uint64) []*Event {
 	var all []*Event
 	net := trafficOf(t)
-	serving := map[sim.NodeID][]*Message{}
+	serving, printing := map[sim.NodeID][]*Message{}, map[sim.NodeID]uint32{}
 	records := t.Records()
 	for i := range min(end, uint64(len(records))) {
 		r := &records[i]
@@ -42,7 +43,8 @@ func Of(t *sim.Trace, end uint64) []*Event {
 			call, _ = guesttrace.CutError(call)
 			all = append(all, &Event{Record: r, Content: call})
 		case Printed(r) && strings.TrimSpace(r.Text) != "":
-			e := &Event{Record: r, Content: guesttrace.Message(r.Text)}
+			e := &Event{Record: r, Content: guesttrace.Message(r.Text), restarted: r.Inc > max(printing[r.Node], 1)}
+			printing[r.Node] = r.Inc
 			serving[r.Node] = slices.DeleteFunc(serving[r.Node], func(m *Message) bool { return m.overBefore(r) })
 			e.Message = occasion(t, e, net.at[r.Cause], serving[r.Node])
 			all = append(all, e)

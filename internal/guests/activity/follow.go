@@ -129,8 +129,11 @@ func (f *follower) byFaults() {
 // byViolation favors what the named nodes have printed last, and what has served the named operations.
 func (f *follower) byViolation(v Violation) {
 	const lastLines = 3
-	later := map[sim.NodeID]int{}
+	later, judged := map[sim.NodeID]int{}, len(v.Operations)+len(v.Nodes) == 0
 	for i, e := range slices.Backward(f.events) {
+		if judged && e.Kind == sim.KindReturn { // a final check has most likely seen the last one
+			f.score[i], judged = f.score[i]+forLast, false
+		}
 		if e.Kind == sim.KindLog && slices.Contains(v.Nodes, e.Node) && later[e.Node] < lastLines {
 			f.score[i] += forLast
 			later[e.Node]++

@@ -26,6 +26,8 @@ func (e *Event) Sentence() (text, note string) {
 		return fmt.Sprintf("%v sends to %v: %s", e.Node, e.Peer, quote(m.Text, longestQuote)), ""
 	case e.Kind == sim.KindDeliver:
 		return fmt.Sprintf("%v receives from %v: %s", e.Node, e.Peer, quote(m.Text, longestQuote)), join("; ", m.delay(), m.outcome())
+	case m == nil && e.restarted:
+		note = "after its restart"
 	case m == nil:
 	case m.request != nil:
 		note = join(", ", fmt.Sprintf("on the reply of %v to %s", m.Sent.Node, quote(m.request.Text, longestRequest)), m.delay())
@@ -47,26 +49,26 @@ func (m *Message) delay() string {
 func (m *Message) outcome() string {
 	r := m.Reply
 	switch {
-	case m.conn.shared || !m.toServer:
-		return ""
-	case r == nil:
+	case m.Unanswered():
 		return "no reply"
+	case r == nil:
+		return ""
 	}
-	reply := "reply"
-	if !r.opaque {
-		reply += " " + quote(r.Text, longestReply)
-	}
+	fate := "arrives"
 	switch {
 	case r.Lost():
-		return reply + " is lost"
+		fate = "is lost"
 	case r.Arrived == nil:
-		return reply + " is sent"
+		fate = "is sent"
 	case r.abandoned:
-		return fmt.Sprintf("%s arrives after %v has closed the connection", reply, m.Sent.Node)
+		fate = fmt.Sprintf("arrives after %v has closed the connection", m.Sent.Node)
 	case r.Arrived.At-m.Arrived.At > lateFloor:
-		return reply + " arrives at " + phrase.Seconds(r.Arrived.At)
+		fate = "arrives at " + phrase.Seconds(r.Arrived.At)
 	}
-	return reply + " arrives"
+	if r.opaque {
+		return "the reply " + fate
+	}
+	return "the reply " + fate + ": " + quote(r.Text, longestReply)
 }
 
 func quote(text string, most int) string {

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
 
 	"distsim/sim"
 )
@@ -164,6 +163,9 @@ func (m *Message) overBefore(r *sim.Record) bool {
 // Lost reports whether the message has never reached its process, although the run went on.
 func (m *Message) Lost() bool { return m.Arrived == nil && !m.underWay }
 
+// Unanswered reports whether the message is a request that has got no reply.
+func (m *Message) Unanswered() bool { return m.toServer && !m.conn.shared && m.Reply == nil }
+
 // disturbed reports whether a message or its reply was lost or late.
 func (m *Message) disturbed() bool {
 	return m != nil && (m.Lost() || m.late || m.abandoned && !m.conn.shared || m.Reply.disturbed())
@@ -194,5 +196,5 @@ func parsePacket(summary string) (p packet, ok bool) {
 
 // housekeeping reports whether the data only keeps its protocol going: "[HTTP/2 PING]".
 func (p *packet) housekeeping() bool {
-	return len(p.title) > 2 && p.title[0] == '[' && unicode.IsUpper(rune(p.title[1])) && strings.HasSuffix(p.title, "]")
+	return strings.HasPrefix(p.title, "[") && strings.HasSuffix(p.title, "]")
 }

@@ -120,6 +120,8 @@ func (e tracedEvent) reason() string {
 		return "it follows “" + phrase.Cut(e.earlier.Content, longest) + "”"
 	case e.IsMessage() && e.Message.Reply != nil:
 		return "it gets the reply " + phrase.Cut(e.Message.Reply.Text, longest)
+	case e.IsMessage() && e.Message.Unanswered():
+		return "it gets no reply"
 	}
-	return "such a " + what + " is rare"
+	return "a " + what + " like this"
 }

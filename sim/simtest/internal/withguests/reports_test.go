@@ -148,11 +148,11 @@ func TestFailureIsShrunkAndExplainedWithinItsBudget(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if spent < budget || spent > 3*budget {
-		t.Errorf("the guests did %d of work, want about %d", spent, 2*budget)
+	if spent < 2*budget || spent > 4*budget {
+		t.Errorf("the guests did %d of work, want about %d", spent, 3*budget)
 	}
-	if size := f.Search.Size(); size.Faults != 1 || f.Why.Unusual != nil {
-		t.Errorf("got %v and the unusual steps %v, want 1 fault and none", size, f.Why.Unusual)
+	if size := f.Search.Size(); size.Faults != 1 || f.Why.Unusual == nil {
+		t.Errorf("got %v and the unusual steps %v, want 1 fault and a ranking", size, f.Why.Unusual)
 	}
 	if !slices.ContainsFunc(f.Why.Steps, func(s causes.Step) bool { return s.Without == causes.Needed }) {
 		t.Error("no event is needed, want the crash")
@@ -161,5 +161,5 @@ func TestFailureIsShrunkAndExplainedWithinItsBudget(t *testing.T) {
 	if err := f.Why.WriteText(&text, 0); err != nil {
 		t.Fatal(err)
 	}
-	check(t, text.String(), "fail rate", "n1 logs: storing first", `put(k,"first") = ok (via n1)`, "n1 crashes", "!Ack", "!timer")
+	check(t, text.String(), "fail rate", "n1 logs: storing first (on put first from c1; the reply arrives: first)", `put(k,"first") = ok (via n1)`, "n1 crashes", "!Ack", "!timer")
 }
