@@ -11,7 +11,6 @@ import (
 	"distsim/faults"
 	"distsim/scenarios"
 	"distsim/sim"
-	"distsim/sim/guest/servers"
 	"distsim/sim/history/ops"
 )
 
@@ -24,6 +23,7 @@ func Isolation() *scenarios.Scenario {
 		Params: []scenarios.Param{
 			{Name: "isolation", Kind: scenarios.Choice, Default: "serializable", Words: []string{"read-committed", "repeatable-read", "serializable"}, Keep: true,
 				Help: "the level of all transactions"},
+			{Name: "synchronous-commit", Kind: scenarios.Bool, Default: "true", Keep: true, Help: "a commit waits for the disk; otherwise a power loss can undo it"},
 			{Name: "clients", Default: "4", Min: 1, Max: 50, Help: "how many clients there are"},
 			{Name: "operations", Default: "40", Min: 1, Max: 10_000, Help: "transactions of each client"},
 			{Name: "think", Kind: scenarios.Duration, Default: "10ms", Max: int64(time.Second),
@@ -34,6 +34,7 @@ func Isolation() *scenarios.Scenario {
 		Declare:        declareIsolation,
 		Config:         world,
 		Build:          buildIsolation,
+		Audit:          func(v scenarios.Values) sim.Node { return client.Node("-operations", v.Text("operations"), "lists")() },
 		Judge: func(_ scenarios.Values, w *sim.World) ([]checker.Result, error) {
 			return txn.Judge(txn.ReadCommitted, txn.StrongSnapshotIsolation, txn.Serializable)(w.History())
 		},
@@ -43,10 +44,12 @@ func Isolation() *scenarios.Scenario {
 func declareIsolation(v scenarios.Values) scenarios.Declaration {
 	d := scenarios.Declaration{Model: model(), Chaos: 4 * time.Second, Quiet: time.Hour}
 	d.Model.MaxDown, d.Model.Most = 1, 500*time.Millisecond
-	switch v.Choice("isolation") {
-	case "read-committed":
+	switch level := v.Choice("isolation"); {
+	case !v.Bool("synchronous-commit"):
+		d.Properties = []scenarios.Declared{mayFail("read-committed"), mayFail("strong-snapshot-isolation"), mayFail("serializable")}
+	case level == "read-committed":
 		d.Properties = []scenarios.Declared{mayFail("strong-snapshot-isolation"), mayFail("serializable")}
-	case "repeatable-read":
+	case level == "repeatable-read":
 		d.Properties = []scenarios.Declared{mayFail("serializable")}
 	}
 	return d
@@ -54,7 +57,7 @@ func declareIsolation(v scenarios.Values) scenarios.Declaration {
 
 func buildIsolation(b *scenarios.Build) {
 	v := b.Values
-	b.World.AddNamedServer("db", servers.Postgres(schema).Node(endOrphans, "--deadlock_timeout=50ms"))
+	b.World.AddNamedServer("db", database("--deadlock_timeout=50ms", "--synchronous_commit="+v.Text("synchronous-commit")))
 	for n := 1; n <= v.Int("clients"); n++ {
 		c, command := client, "generated"
 		if b.Workload != nil {
@@ -62,6 +65,7 @@ func buildIsolation(b *scenarios.Build) {
 		}
 		b.World.AddClient(c.Node("-client={n}", "-isolation", v.Choice("isolation"), "-operations", v.Text("operations"), "-think", v.Text("think"), command))
 	}
+	countErrors(b, "serialization failures", "40001")
 }
 
 // listed encodes a client's transactions.

@@ -6,12 +6,14 @@
 package postgres
 
 import (
+	"strings"
 	"time"
 
 	"distsim/faults"
 	"distsim/scenarios"
 	"distsim/sim"
 	"distsim/sim/guest"
+	"distsim/sim/guest/servers"
 )
 
 var client = guest.Package("distsim/adapters/postgres/client")
@@ -25,6 +27,25 @@ CREATE TABLE ledger (id text PRIMARY KEY, distributed boolean NOT NULL);
 
 // endOrphans frees the locks of a session whose client is gone, which TCP would notice only after hours.
 const endOrphans = "--idle_in_transaction_session_timeout=2s"
+
+// database does not restart by itself, so that the crash of any of its processes violates the property exit.
+func database(settings ...string) func() sim.Node {
+	db := servers.Postgres(schema)
+	db.Restart = 0
+	return db.Node(append(settings, endOrphans, "--restart_after_crash=off")...)
+}
+
+// countErrors reports how many operations end with a SQLSTATE.
+func countErrors(b *scenarios.Build, name, state string) {
+	b.Count(name, func() (n int64, known bool) {
+		for _, op := range b.World.History() {
+			if strings.Contains(op.Note, "SQLSTATE "+state) {
+				n++
+			}
+		}
+		return n, true
+	})
+}
 
 func world(scenarios.Values) sim.Config {
 	return sim.Config{

@@ -85,3 +85,20 @@ func TestErrorInSchemaIsReported(t *testing.T) {
 	}()
 	servers.Postgres("CREATE TABEL t ()").Node()
 }
+
+func TestBrokenDatabaseFailsTheRun(t *testing.T) {
+	for action, want := range map[string]string{
+		"RAISE data_corrupted":                       "SQLSTATE XX001",
+		"COPY account TO PROGRAM 'kill -SEGV $PPID'": "postgres exited",
+	} {
+		c := newCluster(t)
+		id := c.AddNamedServer("db", database())
+		c.expect(id, "primary")
+		c.query(id, "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN "+action+"; END$$", "CREATE FUNCTION")
+		c.query(id, "CREATE TRIGGER f BEFORE INSERT ON lists EXECUTE FUNCTION f()", "CREATE TRIGGER")
+		c.AddClient(client.Node("generated"))
+		if c.RunUntil(c.Now() + sim.Time(time.Second)); !strings.Contains(fmt.Sprint(c.Violations()), want) {
+			t.Errorf("after %s: got %v, want a violation with %q", action, c.Violations(), want)
+		}
+	}
+}

@@ -21,22 +21,25 @@ func TestSweepRepeats(t *testing.T) { adaptertest.RepeatsSeeds(t, shortRun(), 50
 func TestSweepTwoPhase(t *testing.T) {
 	const plan, blocked = "coordinator-crash", "blocked deposits"
 	adaptertest.Demos(t, TwoPhase(), []adaptertest.Demo{
-		{Plan: plan, Violates: []string{"atomic-commit"}},
-		{Plan: plan, Set: "recovery=none", Violates: []string{"atomic-commit"}, Count: blocked, Min: 6, Max: 8},
+		{Plan: plan, Violates: []string{"atomic-commit"}, Count: blocked, Min: 3, Max: 5},
+		{Plan: plan, Set: "recovery=none", Violates: []string{"atomic-commit"}, Stalls: true, Count: blocked, Min: 6, Max: 8},
 		{Plan: plan, Set: "recovery=log", Count: blocked, Min: 3, Max: 5},
 		{Plan: plan, NoFaults: true, Count: blocked},
 	})
 }
 
 func TestSweepIsolation(t *testing.T) {
+	const aborted = "serialization failures"
 	both := []string{"serializable", "strong-snapshot-isolation"}
 	adaptertest.Demos(t, Isolation(), []adaptertest.Demo{
 		{Plan: "lost-update", Violates: both},
-		{Plan: "lost-update", Set: "isolation=repeatable-read"},
+		{Plan: "lost-update", Set: "isolation=repeatable-read", Count: aborted, Min: 1, Max: 1},
 		{Plan: "fractured-read", Violates: both},
-		{Plan: "fractured-read", Set: "isolation=repeatable-read"},
+		{Plan: "fractured-read", Set: "isolation=repeatable-read", Count: aborted},
 		{Plan: "write-skew", Violates: []string{"serializable"}},
-		{Plan: "write-skew", Set: "isolation=serializable"},
-		{Plan: "updated-insert"},
+		{Plan: "write-skew", Set: "isolation=serializable", Count: aborted, Min: 1, Max: 1},
+		{Plan: "updated-insert", Count: aborted, Min: 1, Max: 1},
+		{Plan: "lost-commit", Violates: []string{"strong-snapshot-isolation"}},
+		{Plan: "lost-commit", Set: "synchronous-commit=true"},
 	})
 }

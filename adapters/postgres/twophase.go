@@ -1,15 +1,12 @@
 package postgres
 
 import (
-	"strings"
 	"time"
 
 	"distsim/checker"
 	"distsim/checker/service"
 	"distsim/scenarios"
 	"distsim/sim"
-	"distsim/sim/guest/servers"
-	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
 
@@ -47,19 +44,10 @@ func declareTwoPhase(v scenarios.Values) scenarios.Declaration {
 func buildTwoPhase(b *scenarios.Build) {
 	w := b.World
 	for _, name := range []string{"east", "west"} {
-		w.AddNamedServer(name, servers.Postgres(schema).Node(endOrphans, "--lock_timeout=300ms"))
+		w.AddNamedServer(name, database("--lock_timeout=300ms"))
 	}
 	w.AddNamedServer("tm", client.Node("-recovery", b.Values.Choice("recovery"), "coordinate"))
 	w.AddClient(client.Node("-for", b.Values.Text("duration"), "transfer"))
 	w.AddClient(client.Node("-for", b.Values.Text("duration"), "deposit"))
-	b.Count("blocked deposits", func() (int64, bool) { return lockTimeouts(w.History()), true })
-}
-
-func lockTimeouts(h []history.Op) (n int64) {
-	for _, op := range h {
-		if strings.Contains(op.Note, "SQLSTATE 55P03") {
-			n++
-		}
-	}
-	return n
+	countErrors(b, "blocked deposits", "55P03")
 }

@@ -22,6 +22,7 @@ type Demo struct {
 	NoFaults bool
 
 	Violates []string // these properties, in alphabetical order, and no others
+	Stalls   bool     // they are violations of liveness, and not of safety
 
 	Count    string // a number that the run reports, if any
 	Min, Max int64  // its range
@@ -75,14 +76,20 @@ func (d Demo) plan(t *testing.T) faults.Plan {
 }
 
 func (d Demo) check(t *testing.T, r *scenarios.Report, seed uint64) {
+	want := "violated"
+	if d.Stalls {
+		want = "stalled"
+	}
 	var failed, details []string
 	for _, p := range r.Properties {
-		if p.Verdict != "holds" {
+		if p.Verdict == want {
 			failed, details = append(failed, p.Name), append(details, p.Detail)
+		} else if p.Verdict != "holds" {
+			t.Errorf("seed %d: %s is %s: %s", seed, p.Name, p.Verdict, p.Detail)
 		}
 	}
-	if slices.Sort(failed); !slices.Equal(failed, d.Violates) || r.Verdict == "unknown" {
-		t.Errorf("seed %d: %s %q, want violations of %q: %q", seed, r.Verdict, failed, d.Violates, details)
+	if slices.Sort(failed); !slices.Equal(failed, d.Violates) || r.Exit() != 0 {
+		t.Errorf("seed %d: %q are %s, with exit status %d; want %q and 0: %q", seed, failed, want, r.Exit(), d.Violates, details)
 	}
 	if len(r.Unapplied) > 0 || r.OutsideOf != "" {
 		t.Errorf("seed %d: not applied: %v; outside the fault model: %q", seed, r.Unapplied, r.OutsideOf)

@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"math/rand/v2"
 	"os"
+	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -13,13 +15,16 @@ import (
 	"distsim/sim/history/workload"
 )
 
-// generated runs random transactions. Keys retire early, so that many appends insert a row.
+// txns retires keys early, so that many appends insert a row.
+var txns = workload.Txns{Keys: 4, OpsPerKey: 8}
+
+// generated runs random transactions.
 func generated() {
 	s := &session{host: "db"}
 	pause := func() { time.Sleep(time.Duration(rand.ExpFloat64() * float64(*think))) }
 	for n := 1; n <= *operations; n++ {
 		s.await()
-		txn := workload.Txns{Keys: 4, OpsPerKey: 8}.Draw(history.ID{Client: *number, N: n}, rand.IntN)
+		txn := txns.Draw(history.ID{Client: *number, N: n}, rand.IntN)
 		guest.Do(txn, func() (ops.TxnResult, error) { return s.transact(txn, pause) })
 	}
 }
@@ -39,6 +44,23 @@ func listed() {
 		time.Sleep(c.At - time.Since(booted))
 		guest.Do(c.Txn, func() (ops.TxnResult, error) { return s.transact(c.Txn, func() { time.Sleep(*think) }) })
 	}
+}
+
+// lists is the audit. It reads all rows, and all keys that can be generated, as a lost insert leaves no row.
+func lists() {
+	s := &session{host: "db"}
+	s.await()
+	keys, err := s.column("SELECT key FROM lists")
+	check(err)
+	for n := range *operations*txns.Keys/txns.OpsPerKey + txns.Keys {
+		keys = append(keys, "k"+strconv.Itoa(n+1))
+	}
+	slices.Sort(keys)
+	var txn ops.Txn
+	for _, key := range slices.Compact(keys) {
+		txn.Steps = append(txn.Steps, ops.Step{Kind: ops.StepRead, Key: key})
+	}
+	guest.Do(txn, func() (ops.TxnResult, error) { return s.transact(txn, func() {}) })
 }
 
 const (

@@ -24,7 +24,7 @@ func main() {
 	log.SetFlags(0)
 	map[string]func(){
 		"coordinate": coordinate, "transfer": transfer, "deposit": deposit, "decisions": decisions,
-		"generated": generated, "listed": listed,
+		"generated": generated, "listed": listed, "lists": lists,
 	}[flag.Arg(0)]()
 }
 

@@ -52,7 +52,7 @@ func (s *session) exec(sql string, args ...any) error {
 	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
 	_, err := s.conn.Exec(ctx, sql, args...)
-	return err
+	return checkIntact(err)
 }
 
 // column returns the rows of a query with one column of text.
@@ -60,7 +60,16 @@ func (s *session) column(sql string, args ...any) ([]string, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
 	rows, _ := s.conn.Query(ctx, sql, args...) // rows has the error too
-	return pgx.CollectRows(rows, pgx.RowTo[string])
+	column, err := pgx.CollectRows(rows, pgx.RowTo[string])
+	return column, checkIntact(err)
+}
+
+// checkIntact exits at an internal error or an I/O error of the server, which a checker would take for a mere abort.
+func checkIntact(err error) error {
+	if e, ok := errors.AsType[*pgconn.PgError](err); ok && (e.Code[:2] == "XX" || e.Code[:2] == "58") {
+		check(err)
+	}
+	return err
 }
 
 // commit ends a transaction. A serialization failure is definite, and other errors leave the outcome unknown.
