@@ -35,6 +35,7 @@ func Redlock() *scenarios.Scenario {
 		Script:     stepMajority,
 		Config:     world,
 		Build:      buildRedlock,
+		Audit:      func(scenarios.Values) sim.Node { return client.Node("accepted")() },
 		Judge:      func(_ scenarios.Values, w *sim.World) ([]checker.Result, error) { return service.Fencing(w.History()) },
 	}
 }
@@ -45,16 +46,16 @@ func declareRedlock(v scenarios.Values) scenarios.Declaration {
 	d.Model.Busy = v.Duration("duration")
 	if v.Choice("hazard") != "none" {
 		d.Properties = append(d.Properties, mayFail("one-holder"))
-		if !v.Bool("fencing") {
-			d.Properties = append(d.Properties, mayFail("no-stale-write"))
-		}
+	}
+	if !v.Bool("fencing") { // even with one holder, a write that has timed out can arrive late
+		d.Properties = append(d.Properties, mayFail("no-stale-write"))
 	}
 	return d
 }
 
 func redlockModel(hazard string) faults.Model {
 	m := faults.Model{
-		Kinds:   []faults.Kind{"crash", "pause", "loss", "delay"},
+		Kinds:   []faults.Kind{"crash", "pause", "loss", "delay", "hold"},
 		MaxDown: 3, MinDowntime: lockTTL, Protected: []sim.NodeID{sim.Server(6)}, Thorough: true,
 		Least: 50 * time.Millisecond, Most: 2 * lockTTL, LossPPM: 100_000, Delay: 30 * time.Millisecond,
 	}
@@ -92,6 +93,14 @@ func buildRedlock(b *scenarios.Build) {
 			fmt.Sprint("-fencing=", b.Values.Bool("fencing")), "lock"))
 	}
 	w.AddInvariant(atMostOne("one-holder", "holder", w.Clients()))
+	b.Count("rejected writes", func() (n int64, known bool) {
+		for _, op := range w.History() {
+			if accepted, isWrite := op.Output.(bool); isWrite && !accepted {
+				n++
+			}
+		}
+		return n, true
+	})
 }
 
 var workerRole = regexp.MustCompile(`^now (?P<role>holder|idle)`)

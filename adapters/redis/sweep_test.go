@@ -18,11 +18,17 @@ func TestSweepSentinel(t *testing.T) {
 }
 
 func TestSweepRedlock(t *testing.T) {
-	demos := []adaptertest.Demo{{Plan: "delayed-restart"}, {Plan: "paused-holder", NoFaults: true}}
+	const rejected = "rejected writes"
+	demos := []adaptertest.Demo{
+		{Plan: "delayed-restart"},
+		{Plan: "paused-holder", NoFaults: true},
+		{Plan: "late-write", Violates: []string{"no-stale-write"}},
+		{Plan: "late-write", Set: "fencing=true"},
+	}
 	for _, plan := range []string{"paused-holder", "clock-step", "quick-restart"} {
 		demos = append(demos,
 			adaptertest.Demo{Plan: plan, Violates: []string{"no-stale-write", "one-holder"}},
-			adaptertest.Demo{Plan: plan, Set: "fencing=true", Violates: []string{"one-holder"}})
+			adaptertest.Demo{Plan: plan, Set: "fencing=true", Violates: []string{"one-holder"}, Count: rejected, Min: 1, Max: 1})
 	}
 	adaptertest.Demos(t, Redlock(), demos)
 }

@@ -61,10 +61,10 @@ func (w worker) hold(ctx context.Context, token uint64) {
 	_, _ = w.mutex.UnlockContext(ctx) // otherwise it expires
 }
 
-// writeScript stores a token. If its second argument is 1, it rejects one below the last.
+// writeScript appends a token. If its second argument is 1, it rejects one below the last.
 const writeScript = `
-if ARGV[2] == '1' and tonumber(ARGV[1]) < tonumber(redis.call('GET', KEYS[1]) or 0) then return 0 end
-redis.call('SET', KEYS[1], ARGV[1])
+if ARGV[2] == '1' and tonumber(ARGV[1]) < tonumber(redis.call('LINDEX', KEYS[1], -1) or 0) then return 0 end
+redis.call('RPUSH', KEYS[1], ARGV[1])
 return 1`
 
 func (w worker) write(ctx context.Context, token uint64) {
@@ -72,5 +72,13 @@ func (w worker) write(ctx context.Context, token uint64) {
 	defer cancel()
 	guest.Do(ops.FencedWrite{Lock: lockName, Token: token}, func() (bool, error) {
 		return w.store.Eval(ctx, writeScript, []string{lockName}, token, *fencing).Bool()
+	})
+}
+
+// accepted is the audit. Only the store knows whether and when it accepted a write that timed out.
+func accepted(ctx context.Context) {
+	guest.Do(ops.AcceptedTokens{Lock: lockName}, func() (tokens []uint64, err error) {
+		err = redis.NewClient(options("store:6379")).LRange(ctx, lockName, 0, -1).ScanSlice(&tokens)
+		return tokens, guest.Refused(err)
 	})
 }

@@ -1,4 +1,4 @@
-// Client has the workloads of the scenarios. Its argument says which to run: insert, members or lock.
+// Client has the workloads of the scenarios. Its argument says which to run: insert, members, lock or accepted.
 package main
 
 import (
@@ -26,7 +26,7 @@ func main() {
 	flag.Parse()
 	logging.Disable() // the history has the errors
 	time.Sleep(*start)
-	map[string]func(context.Context){"insert": insert, "members": members, "lock": lock}[flag.Arg(0)](context.Background())
+	map[string]func(context.Context){"insert": insert, "members": members, "lock": lock, "accepted": accepted}[flag.Arg(0)](context.Background())
 }
 
 func working() bool { return time.Since(booted) < *duration }
