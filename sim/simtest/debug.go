@@ -3,10 +3,12 @@ package simtest
 import (
 	"fmt"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"distsim/faults"
 	"distsim/internal/delve"
+	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/run"
 )
@@ -61,4 +63,9 @@ func parseBreak(s, plan string) (uint64, error) {
 		return 0, fmt.Errorf("SIM_BREAK=%s needs SIM_PLAN, the plan in which to stop", s)
 	}
 	return record, named("SIM_BREAK", s, "a record number such as 126", err)
+}
+
+// hasGoGuest reports whether a run has a guest with source lines.
+func hasGoGuest(r *run.Result) bool {
+	return r.World != nil && slices.ContainsFunc(guests.Of(r.World), func(m *guests.Machine) bool { return !m.Native() })
 }

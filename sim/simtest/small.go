@@ -150,7 +150,7 @@ func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Durati
 		out.files = r.keepShrunk(f, file)
 	}
 	file = cmp.Or(out.files.plan, file)
-	if !guests {
+	if !guests || hasGoGuest(f.Small) {
 		out.lines = r.site.explainLines(file)
 	}
 	out.unfinished, out.resume = r.site.unfinished(&left, file)

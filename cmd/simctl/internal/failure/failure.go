@@ -108,8 +108,8 @@ func (r *Report) triage(ctx context.Context) error {
 func (r *Report) checkGuests() error {
 	switch failed := r.Failed.Result; {
 	case failed.GuestWork == 0:
-	case r.From.Probed():
-		return errors.New("--lines: guests run in other processes, which have no probes; leave it out, and the explanation quotes their log lines")
+	case r.From.SkipsPackages():
+		return errors.New("--lines-skip does not apply to guests; leave it out")
 	case r.Asked.Against != nil && r.Asked.Against.Twin == nil && failed.World != nil:
 		return errors.New("--against: guests are compiled from the working directory, so another simctl would not have the other sources; " +
 			"name a scenario with the other program, or use a go test")
@@ -145,7 +145,7 @@ func (r *Report) analyze(ctx context.Context, small *triage.Failure) (*triage.Fa
 		return triage.Analyze(s.Scenario.Subject(), plan, o)
 	}
 	r.announce("rerunning the shrunk plan to test its events")
-	probed, err := s.RankWithProbes(ctx, plan, small.Small.Hash, o.Property)
+	probed, err := s.RankWithProbes(ctx, plan, small.Small, o.Property)
 	if ctx.Err() == nil {
 		r.NoLines = err
 	}
@@ -157,6 +157,9 @@ func (r *Report) analyze(ctx context.Context, small *triage.Failure) (*triage.Fa
 	}
 	if probed != nil && err == nil {
 		f.Why.Unusual = probed.Unusual
+	}
+	if err == nil && f.Why.Unusual != nil && f.Why.Unusual.NoFunctions != "" {
+		r.NoLines = errors.New(f.Why.Unusual.NoFunctions)
 	}
 	return f, nil
 }

@@ -14,6 +14,7 @@ import (
 	"distsim/faults/planfile"
 	"distsim/internal/child"
 	"distsim/scenarios"
+	"distsim/sim/run"
 	"distsim/sim/run/causes"
 )
 
@@ -34,6 +35,9 @@ type Ranking struct {
 
 // Probed reports whether the subject was opened with probes.
 func (s *Subject) Probed() bool { return s.probes != nil }
+
+// SkipsPackages reports whether some are to get no probes.
+func (s *Subject) SkipsPackages() bool { return s.Probed() && len(s.probes.Skip) > 0 }
 
 // probesEnv is the environment in which go test compiles with probes; nil without them.
 func (k *goTest) probesEnv(ctx context.Context) ([]string, error) {
@@ -73,10 +77,10 @@ func (s *Subject) compileProbes(ctx context.Context, step func(context.Context, 
 	return step(ctx, temp, s.probes.packages)
 }
 
-// RankWithProbes has a simctl with probes rank the steps of a plan, whose trace hash is given. It returns nil
-// if the subject's own process is to rank them.
-func (s *Subject) RankWithProbes(ctx context.Context, plan faults.Plan, hash uint64, property string) (*Ranking, error) {
-	if s.probes == nil || s.probes.target.Test || ctx.Err() != nil {
+// RankWithProbes has a simctl with probes rank the steps of a plan, whose run is given. It returns nil
+// if the subject's own process is to rank them, as it does for guests, which it compiles itself.
+func (s *Subject) RankWithProbes(ctx context.Context, plan faults.Plan, small *run.Result, property string) (*Ranking, error) {
+	if s.probes == nil || s.probes.target.Test || small.GuestWork > 0 || ctx.Err() != nil {
 		return nil, nil
 	}
 	program, err := s.compileProbes(ctx, s.probes.target.Build)
@@ -84,8 +88,8 @@ func (s *Subject) RankWithProbes(ctx context.Context, plan faults.Plan, hash uin
 		return nil, err
 	}
 	ranking, err := s.Env.askChild(ctx, program, plan, property)
-	if err == nil && ranking.Hash != hash {
-		return nil, fmt.Errorf("the sources differ from this binary: they give trace hash %016x, not %016x; build it again from the sources that have the bug", ranking.Hash, hash)
+	if err == nil && ranking.Hash != small.Hash {
+		return nil, fmt.Errorf("the sources differ from this binary: they give trace hash %016x, not %016x; build it again from the sources that have the bug", ranking.Hash, small.Hash)
 	}
 	return ranking, err
 }

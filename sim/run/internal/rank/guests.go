@@ -22,16 +22,34 @@ type guestRun struct {
 	end   uint64 // the record of its violation, or its last
 }
 
+// Source is what Options.Lines adds for guests.
+type Source struct {
+	Suspects []Suspect // in distinct functions, the likeliest first
+	Err      error     // why there are none
+}
+
 // Guests is [Rank] for a run with guests that has kept its records. Its steps are log lines and messages.
-func Guests(s reduce.Subject, failing *run.Result, o Options) ([]Step, bool) {
+func Guests(s reduce.Subject, failing *run.Result, o Options) (steps []Step, source Source, ok bool) {
 	judge := reduce.NewJudge(s, failing, o.Property)
 	seen, fails := judge.Seen(failing)
 	if !fails {
-		return nil, false
+		return nil, source, false
 	}
-	logs := newLogTable(guestRun{failing, failsNearby, seen.Records})
-	otherGuestRuns(s, judge, failing, o, logs.add)
-	return logs.unusual(), !o.Stop()
+	own := guestRun{failing, failsNearby, seen.Records}
+	logs := newLogTable(own)
+	var code *codeTable
+	if o.Lines {
+		code, s, source.Err = newCodeTable(s, own)
+	}
+	otherGuestRuns(s, judge, failing, o, func(r guestRun) {
+		if logs.add(r); code != nil {
+			code.add(r)
+		}
+	})
+	if steps = logs.unusual(); code != nil {
+		source.Suspects = code.suspects(own, o.Property, steps)
+	}
+	return steps, source, !o.Stop()
 }
 
 // otherGuestRuns visits distinct runs to compare with, until the budget is spent: the plan without each of its faults,
