@@ -14,6 +14,7 @@ import (
 	"golang.org/x/tools/go/analysis/checker"
 	"golang.org/x/tools/go/packages"
 
+	"distsim/cmd/simlint/internal/layer"
 	"distsim/cmd/simlint/rules"
 )
 
@@ -33,7 +34,7 @@ func simulated(path string) bool {
 // simulations, judge them or show them. Of another module none is left out.
 func exempt(path string) bool {
 	ours := path == "distsim" || strings.HasPrefix(path, "distsim/")
-	return ours && !simulated(path) && !rules.InSystemLayer(path)
+	return ours && !simulated(path) && !layer.Contains(path)
 }
 
 // result is what lint found in how many packages.

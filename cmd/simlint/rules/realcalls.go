@@ -8,13 +8,8 @@ import (
 	"strings"
 )
 
-// InSystemLayer reports whether a package is a part of the system layer of guests. The rule realcall applies there, in
-// place of all others. In a Go guest the layer's own system calls are simulated, but in the tracer of a native
-// program they reach the real machine.
-func InSystemLayer(path string) bool {
-	return strings.HasPrefix(path+"/", "distsim/sim/guest/internal/system/")
-}
-
+// realCall applies to the system layer of guests, in place of all other rules. In a Go guest the layer's own system
+// calls are simulated, but in the tracer of a native program they reach the real machine.
 var realCall = Rule{"realcall", "real system calls in the system layer of guests", checkRealCalls}
 
 // pureSyscalls are the functions of package syscall that only compute.

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"golang.org/x/tools/go/analysis"
+
+	"distsim/cmd/simlint/internal/layer"
 )
 
 // Analyzer applies every rule of [All] to a package. Each diagnostic has the
@@ -70,7 +72,7 @@ func run(p *analysis.Pass) (any, error) {
 		return nil, err
 	}
 	rules := All()
-	if InSystemLayer(p.Pkg.Path()) {
+	if layer.Contains(p.Pkg.Path()) {
 		rules = []Rule{realCall}
 	}
 	for _, rule := range rules {
