@@ -3,6 +3,7 @@ package adaptertest
 import (
 	"os"
 	"runtime"
+	"strings"
 	"syscall"
 	"testing"
 	"time"
@@ -78,5 +79,12 @@ func resources(t testing.TB) usage {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return usage{int(m.HeapAlloc >> 10), runtime.NumGoroutine(), len(open)}
+	return usage{int(m.HeapAlloc >> 10), goroutines(), len(open)}
+}
+
+// goroutines does not count the idle workers of package run, which end by themselves soon after a run.
+func goroutines() int {
+	buffer := make([]byte, 1<<24)
+	stacks := string(buffer[:runtime.Stack(buffer, true)])
+	return strings.Count(stacks, "]:\n") - strings.Count(stacks, "]:\ndistsim/sim/run.(*hand).run(")
 }
