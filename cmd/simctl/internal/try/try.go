@@ -86,6 +86,9 @@ func (c Command) once(ctx context.Context, program stdio.Program) (*Report, *sim
 	}
 	w.RunUntil(0)
 	w.RunWhile(sim.Time(c.Duration), func() bool { return ctx.Err() == nil && running() })
+	if p, ok := w.Node(id).(interface{ FlushLog() }); ok {
+		p.FlushLog()
+	}
 	m := guests.Find(w, uint32(id))
 	r := &Report{
 		At: w.Now(), Hash: fmt.Sprintf("%016x", w.Hash()), Log: logOf(w.Trace()),
