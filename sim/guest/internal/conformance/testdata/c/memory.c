@@ -56,6 +56,21 @@ CASE(system_v_semaphores_wait_and_undo) {
 	EQ(semctl(id, 0, GETVAL), 1), EQ(semctl(id, 1, GETVAL), 2), EQ(semctl(id, 0, IPC_RMID), 0);
 }
 
+CASE(system_v_semaphores_serve_waiters_at_once) {
+	int id = semget(IPC_PRIVATE, 1, 0600);
+	struct sembuf zero = {0, 0}, up = {0, 1}, down = {0, -1};
+	semop(id, &up, 1);
+	pid_t child = CHILD(EQ(semop(id, &zero, 1), 0));
+	while (semctl(id, 0, GETZCNT) == 0) sched_yield();
+	EQ(semctl(id, 0, GETNCNT), 0), semop(id, &down, 1), semop(id, &up, 1);
+	EQ(semctl(id, 0, GETZCNT), 0), EQ(status_of(child), 0);
+
+	child = CHILD(EQ(semop(id, &(struct sembuf){0, -2}, 1), 0));
+	while (semctl(id, 0, GETNCNT) == 0) sched_yield();
+	semctl(id, 0, SETVAL, 2), EQ(semctl(id, 0, GETVAL), 0), EQ(semctl(id, 0, GETPID), child);
+	EQ(semctl(id, 0, IPC_RMID), 0), EQ(status_of(child), 0);
+}
+
 CASE(disk_is_no_persistent_memory) {
 	struct stat disk, memory;
 	FAILS(mmap(0, 1, PROT_WRITE, MAP_SHARED_VALIDATE | MAP_SYNC, file_with("f", "x"), 0), EOPNOTSUPP);
