@@ -69,17 +69,12 @@ func (e *explainer) stepWeight(f *fact, r *sim.Record) int {
 
 // restartWeight is that of a restart: it is told with its crash, if it has lost something.
 func (e *explainer) restartWeight(f *fact, boot *sim.Record) int {
-	spared := slices.ContainsFunc(e.teller.Faults(), func(x story.Fault) bool {
-		end := e.trace.At(x.Ended)
-		return end != nil && end.At == boot.At && slices.Contains(x.Nodes, boot.Node) &&
-			slices.ContainsFunc(e.facts, func(g fact) bool { return g.Record == x.Struck.Fault && g.Without == Irrelevant })
-	})
 	erased := slices.ContainsFunc(e.trace.Erased, func(x sim.Erased) bool {
 		crash := e.trace.At(x.Crash)
 		return crash.Node == boot.Node && crash.Inc+1 == boot.Inc
 	})
 	switch {
-	case spared, !f.inPast && f.source != inStory:
+	case e.endsFault(boot, Irrelevant), !f.inPast && f.source != inStory:
 		return 0
 	case erased:
 		return ofRestart
@@ -87,6 +82,15 @@ func (e *explainer) restartWeight(f *fact, boot *sim.Record) int {
 		return ofStory + 20
 	}
 	return 0
+}
+
+// endsFault reports whether a restart ends a fault whose removal has the given result.
+func (e *explainer) endsFault(boot *sim.Record, without Without) bool {
+	return slices.ContainsFunc(e.teller.Faults(), func(x story.Fault) bool {
+		end := e.trace.At(x.Ended)
+		return end != nil && end.At == boot.At && slices.Contains(x.Nodes, boot.Node) &&
+			slices.ContainsFunc(e.facts, func(g fact) bool { return g.Record == x.Struck.Fault && g.Without == without })
+	})
 }
 
 // implied reports whether a record is what a client and a server say to each other about an operation that
@@ -134,7 +138,8 @@ func (e *explainer) steps() (steps, setup []Step) {
 		}
 	}
 	slices.SortFunc(folded, func(a, b fact) int { return cmp.Or(int(b.source-a.source), byTime(&a, &b)) })
-	chosen := heaviest(rest, mostRows-min(len(folded), 1))
+	rows := mostRows - min(len(folded), 1)
+	chosen := e.withSupporting(heaviest(rest, rows), rows)
 	slices.SortFunc(chosen, func(a, b fact) int { return byTime(&a, &b) })
 	for i := range chosen {
 		steps = append(steps, e.told(&chosen[i]))

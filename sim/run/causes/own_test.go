@@ -64,9 +64,15 @@ func (b *barn) Step(env *sim.Env, _ sim.NodeID, m sim.Message) {
 
 func barnText(t *testing.T, fault faults.Entry) (*causes.Explanation, string) {
 	t.Helper()
+	return pairText(t, func() sim.Node { return &barn{} }, fault)
+}
+
+// pairText explains the panic that a fault causes in a system of two nodes.
+func pairText(t *testing.T, node func() sim.Node, fault faults.Entry) (*causes.Explanation, string) {
+	t.Helper()
 	system := &run.System{MinChaos: 200 * time.Millisecond, Chaos: 200 * time.Millisecond, World: sim.Config{Net: sim.NetConfig{Latency: sim.Fixed(time.Millisecond)}}, Build: func(s *run.Setup) {
 		for range 2 {
-			s.World.AddServer(func() sim.Node { return &barn{} })
+			s.World.AddServer(node)
 		}
 	}}
 	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1, Faults: []faults.Entry{fault}}, run.Options{Records: true})
