@@ -36,7 +36,11 @@ func shortNames(all []sim.Name) []string {
 // event is a record with the short name of its type, and no more text than fits a line.
 func (t *teller) event(r *sim.Record) phrase.Event {
 	e := phrase.Of(r, t.nameOf(r))
-	e.Text = phrase.Cut(e.Text, longest)
+	room := longest
+	if strings.HasPrefix(e.Type, "tcp:") || strings.HasPrefix(e.Type, "udp:") {
+		room *= 3 // the payload of a guest, like its log lines
+	}
+	e.Text = phrase.Cut(e.Text, room)
 	return e
 }
 

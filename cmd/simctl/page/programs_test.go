@@ -80,10 +80,10 @@ func TestSweepReportOfAGuest(t *testing.T) {
 		t.Errorf("%d pictures show no event", n)
 	}
 	wantTracks(t, checkTracks(t, ctx),
-		[]string{"PUT /kv/k", "POST /replicate", "200 OK", "n1 crashes", "crash, down 100 µs", "get(k) → failed (dial tcp 10.0.0.1:9: connect: connection refused)"},
+		[]string{"PUT /kv/k first", "POST /replicate", "200 OK", "n1 crashes", "crash, down 100 µs", "get(k) → failed (dial tcp 10.0.0.1:9: connect: connection refused)"},
 		[]string{"server running", "down", "client operation", "with an error; point at it for the full text",
 			"message (TCP handshakes and ACKs only if lost)", "idle time, folded", "violation"})
-	wantTips(t, ctx, "POST /replicate HTTP/1.1 (port ", `get(k) → failed (Get "http://n1:9/kv/k": dial tcp`)
+	wantTips(t, ctx, `first"} (port `, `get(k) → failed (Get "http://n1:9/kv/k": dial tcp`)
 	checkLayouts(t, ctx)
 }
 

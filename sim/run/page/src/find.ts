@@ -1,7 +1,8 @@
-// Search and filters: by what was said, by machine, and by type of message. What filters hide
+// Search and filters: by what was said, by machine, by type of message, and by identifier. What filters hide
 // is counted.
 
 import { counted, h } from "./dom";
+import { exchanges, packetOf } from "./packets";
 import { type Run } from "./run";
 import { type View } from "./view";
 
@@ -15,30 +16,35 @@ export function finder(view: View): HTMLElement {
   const type = h("select", { "aria-label": "filter by message or operation" }, option("", "all types"),
     h("optgroup", { label: "operations" }, ...verbs.map((verb) => option("op " + verb, verb))),
     h("optgroup", { label: "messages" }, ...types.map((t) => option(t, (run.doc.types[t] ?? "").replace(/^.*\//, "")))));
-  const key = h("select", { "aria-label": "filter by key" }, option("", "all keys"), ...keys.map((k) => option(k, k)));
-  key.hidden = keys.length < 2;
+  const key = h("input", { type: "search", list: "keys", placeholder: "identifier", "aria-label": "filter by identifier" });
+  const suggestions = h("datalist", { id: "keys" }, ...keys.map((k) => option(k, k)));
   const count = h("span", { class: "count", role: "status" });
   const search = () => {
     view.find = input.value.trim();
     view.machine = Number(machine.value);
     view.type = type.value;
-    view.key = key.value;
+    const before = view.key;
+    view.key = key.value.trim();
+    view.about = view.key ? about(run, view.key) : undefined;
     const hidden = look(view);
+    if (view.key && view.key !== before) lookAtHits(view);
     view.hit = -1;
     count.textContent = searching(view) ? counted(view.hits.length, "record") + (hidden ? `, ${hidden.toLocaleString("en")} hidden by filters` : "") : "";
     view.tell("find");
   };
   let timer = 0;
-  input.addEventListener("input", () => {
-    clearTimeout(timer);
-    timer = setTimeout(search, 120);
-  });
-  for (const select of [machine, type, key]) select.addEventListener("change", search);
-  input.addEventListener("keydown", (e) => {
-    if (e.key !== "Enter" || view.hits.length === 0) return;
-    e.preventDefault();
-    next(view, e.shiftKey ? -1 : 1);
-  });
+  for (const field of [input, key]) {
+    field.addEventListener("input", () => {
+      clearTimeout(timer);
+      timer = setTimeout(search, 120);
+    });
+    field.addEventListener("keydown", (e) => {
+      if (e.key !== "Enter" || view.hits.length === 0) return;
+      e.preventDefault();
+      next(view, e.shiftKey ? -1 : 1);
+    });
+  }
+  for (const select of [machine, type]) select.addEventListener("change", search);
   if (searching(view)) { // from the link
     input.value = view.find;
     machine.value = String(view.machine);
@@ -48,7 +54,7 @@ export function finder(view: View): HTMLElement {
   }
   const arrow = (sign: string, by: number, label: string) =>
     h("button", { type: "button", "aria-label": label, title: label, onclick: () => next(view, by) }, sign);
-  return h("div", { class: "find", role: "search" }, input, arrow("‹", -1, "previous match"), arrow("›", 1, "next match"), machine, type, key, count);
+  return h("div", { class: "find", role: "search" }, input, arrow("‹", -1, "previous match"), arrow("›", 1, "next match"), machine, type, key, suggestions, count);
 }
 
 // searching reports whether anything is looked for, or filtered.
@@ -72,6 +78,12 @@ function asked(run: Run): { verbs: string[]; keys: string[] } {
   }
   const few = 200;
   return { verbs: [...verbs].sort(), keys: keys.size > few ? [] : [...keys].sort((a, b) => a.localeCompare(b, "en", { numeric: true })) };
+}
+
+// lookAtHits fits the window to all matches.
+function lookAtHits(view: View): void {
+  const [first, last] = [view.hits[0], view.hits.at(-1)];
+  if (first && last) view.look(view.run.time(first), Math.max(view.run.time(last), view.run.time(first) + 1000), 0.07);
 }
 
 // next shows the next match from the middle of the window on, or the one after the last.
@@ -116,8 +128,18 @@ function passes(view: View, i: number): boolean {
   if (view.machine && node[i] !== view.machine && peer[i] !== view.machine) return false;
   const verb = view.type.startsWith("op ") ? view.type.slice(3) : "";
   if (!verb && view.type && type[i] !== Number(view.type)) return false;
-  if (!verb && !view.key) return true;
-  const parts = call(view.run.said(i));
-  if (verb) return parts?.[0] === verb && (!view.key || parts[1] === view.key);
-  return parts ? parts[1] === view.key : new RegExp(`(^|[^\\w.-])${view.key.replace(/[.]/g, "\\.")}([^\\w.-]|$)`).test(view.run.said(i));
+  return (!verb || call(view.run.said(i))?.[0] === verb) && (!view.about || view.about.has(i));
+}
+
+// about finds the records that mention an identifier as a whole: c1.3 is neither in c1.30 nor in c1.3.1. A request
+// of a guest and its reply count as one.
+function about(run: Run, identifier: string): Set<number> {
+  const literal = identifier.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+  const whole = new RegExp(`(?<![\\p{L}\\d_]|\\d[.#])${literal}(?![\\p{L}\\d_]|[.#-]\\d)`, "u");
+  const { kind, cause } = run.col;
+  const [first, arrivals] = [exchanges(run), [run.kind("deliver"), run.kind("miss")]];
+  const group = (i: number) => first.get(arrivals.includes(kind[i] as number) ? (cause[i] as number) : i) ?? i;
+  const records = [...kind.keys()];
+  const found = new Set(records.filter((i) => whole.test(packetOf(run, i)?.title ?? run.said(i))).map(group));
+  return new Set(records.filter((i) => found.has(group(i))));
 }

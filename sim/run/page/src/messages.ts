@@ -11,13 +11,13 @@ const manyLines = 7000; // more are drawn as crosses only
 const arrowRoom = 9; // px of width for each message, from which they are arrows
 const labelRoom = 30; // likewise, from which it is clear whose label lies beside a line
 
-// inWindow are the messages that are under way in the window.
-export function inWindow({ run, from, to }: View): number[] {
+// inWindow are the messages that are under way in the window, and belong to the identifier if one is chosen.
+export function inWindow({ run, from, to, about }: View): number[] {
   const { messages } = run;
   const [a, b] = [after(messages.from, from - long), after(messages.from, to)];
   const out = [...messages.slow.filter((j) => j < a)];
   for (let j = a; j < b; j++) out.push(j);
-  return out.filter((j) => (messages.to[j] as number) >= from);
+  return out.filter((j) => (messages.to[j] as number) >= from && (!about || about.has(messages.record[j] as number)));
 }
 
 // drawMessages draws the lines below the machines' tracks, and returns what draws the rest
@@ -105,11 +105,18 @@ function words(t: Tracks, arrows: Map<number, Line>): void {
   const rank = (j: number) => Number(told.has(record[j] as number));
   for (const [j, line] of [...arrows].sort(([a], [b]) => rank(b) - rank(a))) {
     const label = run.label(record[j] as number);
-    const texts = [label.length > 44 ? label.slice(0, 43) + "…" : label, label.split(/[ (]/)[0] ?? ""];
+    const texts = [label.length > 44 ? label.slice(0, 43) + "…" : label, ...beginnings(label, run.guests)];
     if (lost[j]) texts.unshift(`✗ ${run.fate(lost[j])}: ${texts[0]}`);
     const spots = spotsOn(line).filter((spot) => !spot.side || rank(j) || arrows.size * labelRoom < t.width);
     texts.some((text) => t.labels.near(text, spots, { colour: t.ink.ink, behind: t.ink.card }, line));
   }
+}
+
+// beginnings are the first word of a label, and for a packet before that the first two: POST /charge, but not 404 Not.
+function beginnings(label: string, packet: boolean): string[] {
+  if (!packet) return label.split(/[ (]/, 1);
+  const counts = label.startsWith("[") ? [] : /^\d+ (?!OK)/.test(label) ? [1] : [2, 1];
+  return counts.map((n) => label.split(" ", n).join(" ").replace(/[:;,]$/, "")).filter((text) => text.length < 44);
 }
 
 // spotsOn are those on a line, if it is long enough to stay visible, and then those beside it; each from the middle outwards.

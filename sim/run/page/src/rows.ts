@@ -3,6 +3,7 @@
 import { h } from "./dom";
 import { searching } from "./find";
 import { believed } from "./margin";
+import { packetOf } from "./packets";
 import { type View } from "./view";
 
 const line = 26;
@@ -15,6 +16,8 @@ export class Rows {
 
   constructor(private readonly view: View) {
     this.element.append(this.space);
+    const [a = 0, b = 0] = view.run.doc.nodes.map((name) => name.length).sort((x, y) => y - x);
+    this.element.style.setProperty("--names", `${a + b + 4}ch`);
     this.element.addEventListener("scroll", () => {
       this.pending ||= requestAnimationFrame(() => {
         this.pending = 0;
@@ -49,7 +52,7 @@ export class Rows {
       if (at < from) continue;
       if (at > to) break;
       const missed = kind[i] === send && fate[i] !== delivered && node[i] !== peer[i];
-      if (told.has(kind[i] as number) || changed.has(i) || missed) out.push(i);
+      if (told.has(kind[i] as number) || changed.has(i) || missed || (kind[i] === send && packetOf(run, i)?.telling)) out.push(i);
     }
     return out;
   }
@@ -75,14 +78,16 @@ export class Rows {
     const gone = fate[record] !== 0 && run.doc.fates[fate[record] as number] !== "duplicated";
     const head = other ? (what === "send" ? `${who} → ${other}` : `${who} ← ${other}`) : who;
     const name = run.type(record);
-    const words = [other && what !== "send" && what !== "deliver" ? what : other ? "" : what, name, run.said(record)].filter((w) => w && w !== "{}").join(" ");
+    const said = packetOf(run, record) ? run.label(record).replace(name + " ", "") : run.said(record);
+    const words = [other && what !== "send" && what !== "deliver" ? what : other ? "" : what, name, said].filter((w) => w && w !== "{}").join(" ");
     const changes = run.changes(record).join(", ");
     const classes = ["row", pin >= 0 && steps[pin]?.impossible ? "bad" : "", (pin >= 0 && pin === step) || hits[hit] === record ? "now" : ""].join(" ");
-    const element = h("div", { class: classes, role: "row", title: `record ${record}` },
+    const element = h("div", { class: classes, role: "row", title: `record ${record}\n${run.said(record)}`.trim() },
       h("span", { class: "t" }, (Math.floor(run.time(record) / 100) / 1e4).toFixed(4)),
       h("span", { class: "pin" }, pin >= 0 ? String(pin + 1) : ""),
       h("span", { class: `who l${run.hue(scene?.leads ? (node[record] as number) : (scene?.leader ?? 0))}`, title: scene ? believed(scene, (n) => run.name(n)) : "" }, head),
-      h("span", { class: "what" }, words, gone ? h("b", {}, ` ✗ ${run.fate(fate[record] as number)}`) : null, changes ? h("em", {}, "  " + changes) : null));
+      h("span", { class: "what" }, words, changes ? h("em", {}, "  " + changes) : null),
+      gone ? h("b", {}, ` ✗ ${run.fate(fate[record] as number)}`) : null);
     element.style.top = place * line + "px";
     return element;
   }

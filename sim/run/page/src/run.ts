@@ -2,6 +2,7 @@
 
 import { type Columns, type Doc, type Story, type Wall } from "./data";
 import { after } from "./dom";
+import { packetOf } from "./packets";
 
 export interface Scene {
   from: number; // µs
@@ -96,7 +97,8 @@ export class Run {
 
   // label is a message's type and text. A text that begins with the type does not repeat it.
   label(send: number): string {
-    if (this.guests && /^(tcp|udp)[.:]/.test(this.type(send))) return packetLabel(this.type(send), this.said(send));
+    const packet = packetOf(this, send);
+    if (packet) return packet.title + (packet.resent ? " (resent)" : ""); // the tooltip has the ports
     const [type, said] = [this.type(send).replace(/^[^[]*\.|\[.*/g, ""), this.said(send)];
     if (said === "" || said === "{}") return type;
     return said.toLowerCase().startsWith(type.toLowerCase()) ? said : `${type} ${said}`;
@@ -233,11 +235,4 @@ export class Run {
     first.sort((a, b) => a[0] - b[0] || a[1] - b[1]);
     first.forEach(([, node], i) => this.colours.set(node, (i % 5) + 1));
   }
-}
-
-// packetLabel is the first line of a guest's packet, or else its size. The ports and the checksum are left to the tooltip.
-function packetLabel(type: string, summary: string): string {
-  const [, line, details = summary] = /^(.*) \((port \d+→.*)\)$/.exec(summary) ?? [];
-  const text = line?.replace(/^HTTP\/1\.[01] | HTTP\/1\.[01]$/, "") ?? `${type} ${/\d+ B/.exec(details)?.[0] ?? "0 B"}`;
-  return details.endsWith("resent") ? text + " (resent)" : text;
 }

@@ -65,6 +65,7 @@ export function stage(view: View, gone?: AbortSignal): { element: HTMLElement; t
     if (element.clientWidth === width || element.clientWidth === 0) return;
     width = element.clientWidth;
     fit();
+    show(); // only now do the rows know their height
   }).observe(element);
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", fit, gone && { signal: gone });
   hands(tracks, margin);

@@ -17,7 +17,8 @@ export class View {
   find = "";
   machine = 0; // filters; 0: all
   type = ""; // a message type's number, or "op get"
-  key = "";
+  key = ""; // an identifier
+  about: Set<number> | undefined; // the records that belong to it
   hits: number[] = []; // records that the search found and filters let through
   hit = -1;
   marks: { at: number; text: string }[] = []; // instants that are named below the tracks
