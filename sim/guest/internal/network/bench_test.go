@@ -11,11 +11,16 @@ func BenchmarkRequests(b *testing.B) {
 	b.ReportAllocs()
 	for b.Loop() {
 		newWorld(b, 1, func(p *program) { p.listen(func(*socket) {}) }, func(p *program) {
-			for range 100 {
-				k := p.dial(Address(n1))
-				for i := range time.Duration(10) {
-					p.after(i*time.Second, func() { k.write(request) })
-				}
+			var sockets [100]*socket
+			for i := range sockets {
+				sockets[i] = p.dial(Address(n1))
+			}
+			for i := range time.Duration(10) {
+				p.after(i*time.Second, func() {
+					for _, k := range sockets {
+						k.write(request)
+					}
+				})
 			}
 		}).RunUntil(20 * second)
 	}

@@ -1,5 +1,6 @@
 //go:build distsim_guest
 
+//simlint:allow unseen no simulation runs in a guest
 package network
 
 // A guest links this package, but never runs it. The decoders stay out: their libraries make maps as they start,

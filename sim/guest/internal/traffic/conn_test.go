@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"fmt"
+	"os/exec"
 	"runtime"
 	"slices"
 	"strings"
@@ -102,6 +103,14 @@ func TestConversations(t *testing.T) {
 				t.Errorf("%s, segment %d: got %q, want %q", name, i+1, got, s.title)
 			}
 		}
+	}
+}
+
+// Linking the decoders into a guest would change its runs.
+func TestGuestsLinkNoDecoder(t *testing.T) {
+	out, err := exec.Command("go", "list", "-deps", "-tags=distsim_guest", "distsim/sim/guest").CombinedOutput()
+	if err != nil || bytes.Contains(out, []byte("internal/traffic")) {
+		t.Errorf("the packages of a guest, error %v:\n%s", err, out)
 	}
 }
 
