@@ -15,8 +15,12 @@ import (
 // Explained returns the record that begins the step to debug in an explained run: the step that panics, or the
 // most unusual one, or else that of the violation. It returns 0 if there is none.
 func Explained(r *run.Result, why *causes.Explanation) uint64 {
-	if u := why.Unusual; u != nil && len(u.Steps) > 0 && why.Property != "panic" {
-		return u.Steps[0].Record
+	if u := why.Unusual; u != nil && why.Property != "panic" {
+		for _, s := range u.Steps {
+			if r.GuestWork == 0 || InGuest(r, s.Record) {
+				return s.Record
+			}
+		}
 	}
 	return Violation(r, why.Property)
 }
@@ -24,15 +28,18 @@ func Explained(r *run.Result, why *causes.Explanation) uint64 {
 // Violation returns the record that begins the step in which a property was violated. For a violation that
 // no step detected, such as one in the history, that is the last step of a server that led to it, or else the
 // last one before it. It returns 0 if there is none, or if the records lack it, as they do a step that hangs.
-// A run with guests has none either: their code runs in other processes.
+// In a run with guests, only Go guests count.
 func Violation(r *run.Result, property string) uint64 {
 	i := slices.IndexFunc(r.Findings, func(f run.Finding) bool { return f.Property == property })
-	if i < 0 || r.Trace == nil || property == run.HangProperty || r.GuestWork > 0 {
+	if i < 0 || r.Trace == nil || property == run.HangProperty {
 		return 0
 	}
 	f, records := &r.Findings[i], r.Trace.Records()
 	if f.Seq > 0 {
 		records = records[:min(f.Seq, uint64(len(records)))]
+	}
+	if r.GuestWork > 0 {
+		return guestViolation(r, f, records)
 	}
 	for c := r.Trace.At(f.Seq); c != nil; c = r.Trace.At(c.Cause) {
 		if beginsStep(c) && (c.Node.IsServer() || slices.Contains(f.Nodes, c.Node) && len(f.Ops) == 0) {
@@ -45,6 +52,23 @@ func Violation(r *run.Result, property string) uint64 {
 		}
 	}
 	return 0
+}
+
+// guestViolation returns the record of a guest's own failure, or else the last log line or write of a server before
+// the violation, or else the last record of any Go guest.
+func guestViolation(r *run.Result, f *run.Finding, before []sim.Record) (last uint64) {
+	if f.Stack != "" && InGuest(r, f.Seq+1) {
+		return f.Seq + 1
+	}
+	for _, c := range slices.Backward(before) {
+		if !InGuest(r, c.Seq) {
+			continue
+		}
+		if last = max(last, c.Seq); c.Node.IsServer() && (c.Kind == sim.KindLog || c.Kind == sim.KindWrite) {
+			return c.Seq
+		}
+	}
+	return last
 }
 
 func beginsStep(r *sim.Record) bool {

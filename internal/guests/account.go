@@ -35,7 +35,8 @@ type Account struct {
 
 	Trouble error // has ended the run
 
-	Sampler Sampler // may be nil
+	Sampler  Sampler  // may be nil
+	Debugger Debugger // likewise
 
 	// Computing is set while the simulator waits for a guest. The guest has a limit of its own, which reports
 	// its stack, so the run's watchdog must not give up.

@@ -29,6 +29,7 @@ type Program struct {
 	Name   string // for messages
 	Digest string // of its executable
 	Native bool
+	Source bool // it can be compiled again, with counters or for a debugger
 }
 
 // A Node is an incarnation of a guest.

@@ -17,10 +17,13 @@ func Quote(text string) string {
 }
 
 // TestPattern returns the quoted argument of -run that selects one test or subtest.
-func TestPattern(test string) string {
+func TestPattern(test string) string { return Quote(RunPattern(test)) }
+
+// RunPattern is TestPattern without the quotes for a shell.
+func RunPattern(test string) string {
 	parts := strings.Split(test, "/")
 	for i, part := range parts {
 		parts[i] = "^" + regexp.QuoteMeta(part) + "$"
 	}
-	return Quote(strings.Join(parts, "/"))
+	return strings.Join(parts, "/")
 }

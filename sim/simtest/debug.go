@@ -2,11 +2,12 @@ package simtest
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
-	"slices"
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/child"
 	"distsim/internal/delve"
 	"distsim/internal/guests"
 	"distsim/sim"
@@ -14,9 +15,12 @@ import (
 )
 
 // debug is the command that stops a plan at a record; "" for record 0.
-func (s site) debug(file string, record uint64) string {
+func (s site) debug(file string, r *run.Result, record uint64) string {
 	if record == 0 {
 		return ""
+	}
+	if r.GuestWork > 0 {
+		return fmt.Sprintf("%s replay %s --break %d", simctl, s.fromRoot(file), record)
 	}
 	return delve.Test(s.pkg, s.test, filepath.ToSlash(file), record)
 }
@@ -36,7 +40,9 @@ func (o *Outcome) step() uint64 {
 // user's own breakpoints see one run.
 func (r *runner) debug(t testing.TB, plan faults.Plan) error {
 	t.Helper()
-	if err := delve.Attached(); err != nil {
+	if err := delve.Attached(); err != nil && guests.Linked {
+		return r.debugGuest(t, plan)
+	} else if err != nil {
 		fatalf(t, "simtest: SIM_BREAK=%d: %v", r.breakAt, err)
 	}
 	stop := &sim.Breakpoint{Record: r.breakAt}
@@ -53,6 +59,26 @@ func (r *runner) debug(t testing.TB, plan faults.Plan) error {
 	return nil
 }
 
+// debugGuest starts Delve on the Go guest that has the record of SIM_BREAK.
+func (r *runner) debugGuest(t testing.TB, plan faults.Plan) error {
+	t.Helper()
+	rerun := func(o sim.Observer) (*run.Result, error) {
+		return r.candidate(t, plan, run.Options{Records: true, Observer: o})
+	}
+	usual, err := rerun(nil)
+	if err != nil {
+		return err
+	}
+	if err := delve.Guest(usual, r.breakAt, rerun, os.Stderr); err != nil {
+		fmt.Print(printable("simtest: SIM_BREAK=%d: %v\n", r.breakAt, err))
+		child.Exit(2) // simctl takes 1 for the failure of the plan
+	}
+	if o := outcomeOf(usual, r.cfg.System == nil); o.Failed() {
+		errorf(t, "%s", o.Findings[0].head())
+	}
+	return nil
+}
+
 // parseBreak reads SIM_BREAK; 0 if it is not set.
 func parseBreak(s, plan string) (uint64, error) {
 	if s == "" {
@@ -63,9 +89,4 @@ func parseBreak(s, plan string) (uint64, error) {
 		return 0, fmt.Errorf("SIM_BREAK=%s needs SIM_PLAN, the plan in which to stop", s)
 	}
 	return record, named("SIM_BREAK", s, "a record number such as 126", err)
-}
-
-// hasGoGuest reports whether a run has a guest with source lines.
-func hasGoGuest(r *run.Result) bool {
-	return r.World != nil && slices.ContainsFunc(guests.Of(r.World), func(m *guests.Machine) bool { return !m.Native() })
 }

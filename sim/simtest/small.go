@@ -150,7 +150,7 @@ func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Durati
 		out.files = r.keepShrunk(f, file)
 	}
 	file = cmp.Or(out.files.plan, file)
-	if !guests || hasGoGuest(f.Small) {
+	if !guests || len(f.Small.GoGuests) > 0 {
 		out.lines = r.site.explainLines(file)
 	}
 	out.unfinished, out.resume = r.site.unfinished(&left, file)
@@ -202,7 +202,7 @@ func (r *runner) keepShrunk(f *triage.Failure, original string) files {
 	}
 	report := f.Page(r.site.test)
 	report.Whole = filepath.Base(pageFile(original))
-	report.Debug = r.site.debug(place, delve.Explained(f.Small, f.Why))
+	report.Debug = r.site.debug(place, f.Small, delve.Explained(f.Small, f.Why))
 	return r.withReport(place, report)
 }
 

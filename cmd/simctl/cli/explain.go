@@ -63,7 +63,7 @@ clearly the most unusual. They say where to start reading; the bug is often in a
 function. It needs the go command and the sources.
 
 With guests the events are faults, operations and log lines, a fail rate may be of fewer
-reruns, and there are no unusual steps and no --lines.
+reruns, and --lines names three functions of the Go guests.
 
 Exit status: 0 explained, 1 the run passes or does not violate --property, 2 usage error,
 nothing to compare with, or no build with probes, 130 interrupted.`,

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"fmt"
 
 	"github.com/spf13/cobra"
 
@@ -64,7 +65,7 @@ section, 0 and 1 are as for 'simctl run'. 2 usage error, 3 inconclusive, 130 int
 			if f.history, err = a.openSide("--history", "raft-57.jsonl", f.ops, f.json, cmd.Flags().Changed("history")); err != nil {
 				return err
 			}
-			f.needs = subject.History.If(f.history != nil) | subject.Breakpoints.If(cmd.Flags().Changed("break"))
+			f.needs = subject.History.If(f.history != nil)
 			file, err := a.picked(cmd, args, &f.pickFlags)
 			if err != nil {
 				return err
@@ -72,6 +73,9 @@ section, 0 and 1 are as for 'simctl run'. 2 usage error, 3 inconclusive, 130 int
 			stop, err := breakpoint(cmd, f.breakAt)
 			if err = cmp.Or(err, f.view.readNodes()); err != nil {
 				return err
+			}
+			if stop != nil && (delve.Attached() != nil || file.Lacks(subject.Breakpoints) != nil) {
+				return debugGuest(cmd, file, stop.Record)
 			}
 			return a.retell(file, stop, f)
 		},
@@ -81,7 +85,7 @@ section, 0 and 1 are as for 'simctl run'. 2 usage error, 3 inconclusive, 130 int
 	cmd.Flags().BoolVarP(&a.verbose, "verbose", "v", false, verboseFlag)
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document instead of the transcript")
 	cmd.Flags().BoolVarP(&f.steps, "interactive", "i", false, "step through the run and change it, with commands from standard input (? lists them)")
-	cmd.Flags().StringVar(&f.breakAt, "break", "", "in a debugger, stop before the step that begins at this `RECORD`")
+	cmd.Flags().StringVar(&f.breakAt, "break", "", "in a debugger, stop before the step that begins at this `RECORD`; for a Go guest, start Delve there")
 	cmd.Flags().StringVar(&f.html, "html", "", pageFlag)
 	cmd.Flags().StringVar(&f.ops, "history", "", historyFlag)
 	f.view.add(cmd)
@@ -183,6 +187,20 @@ func (a *app) showExpectation(d *replayDocument, unrecorded string) {
 	}
 }
 
+// debugGuest is --break outside a debugger.
+func debugGuest(cmd *cobra.Command, file *subject.Plan, record uint64) error {
+	for _, flag := range []string{"interactive", "json", "html", "history"} {
+		if cmd.Flags().Changed(flag) {
+			return fmt.Errorf("outside a debugger, --break starts Delve on a guest; leave out --%s", flag)
+		}
+	}
+	run, err := file.DebugGuest(cmd.Context(), record)
+	if err != nil {
+		return in("--break", err)
+	}
+	return asExpected(run, file.Plan.Expect).status()
+}
+
 // breakpoint reads --break; nil if it is not given.
 func breakpoint(cmd *cobra.Command, record string) (*sim.Breakpoint, error) {
 	if !cmd.Flags().Changed("break") {
@@ -191,9 +209,6 @@ func breakpoint(cmd *cobra.Command, record string) (*sim.Breakpoint, error) {
 	n, err := delve.ParseRecord(record)
 	if err != nil {
 		return nil, in("--break: want a record number such as 126", err)
-	}
-	if err := delve.Attached(); err != nil {
-		return nil, in("--break", err)
 	}
 	return &sim.Breakpoint{Record: n}, nil
 }

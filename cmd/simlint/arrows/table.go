@@ -124,7 +124,7 @@ func internalArrows() []Arrow {
 			"histories in EDN and in JSON spell operations alike"},
 		{"distsim/internal/shrunk", []string{"std", "distsim/sim", phrase, "distsim/sim/run/...", "distsim/faults/..."},
 			"go test and simctl say the same about a shrunk plan"},
-		{"distsim/internal/...", []string{"std", "distsim/sim", "distsim/sim/run/...", "distsim/internal/..."},
+		{"distsim/internal/...", []string{"std", "distsim/sim", phrase, "distsim/sim/run/...", "distsim/internal/..."},
 			"what go test and simctl share knows neither of them"},
 		{"distsim/internal/adaptertest", []string{"std", "distsim/sim", "distsim/faults/...", "distsim/scenarios", "distsim/sim/simtest/sweep", "distsim/internal/testlevel", "golang.org/x/sync/errgroup"},
 			"it runs the scenarios of adapters, and knows none of their systems"},

@@ -196,7 +196,9 @@ func (r *Report) save(out *files.Out) (path string, err error) {
 // the one that was read if shrinking has not changed its run.
 func (r *Report) debug() string {
 	if r.Why != nil && (r.File != "" || r.From.Path != "" && r.Small.Hash == r.Failed.Result.Hash) {
-		if record := delve.Explained(r.Small, r.Why); record > 0 {
+		if record := delve.Explained(r.Small, r.Why); delve.InGuest(r.Small, record) {
+			return fmt.Sprint(r.From.Env.Replay(cmp.Or(r.File, r.From.Path)), " --break ", record)
+		} else if record > 0 {
 			return r.From.Debug(cmp.Or(r.File, r.From.Path), record)
 		}
 	}

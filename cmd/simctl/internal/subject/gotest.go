@@ -35,7 +35,7 @@ type goTest struct {
 }
 
 var goTestLacks = map[Feature]string{
-	Breakpoints: "--break: a go test runs in another process; debug the test itself, with SIM_PLAN and SIM_BREAK",
+	Breakpoints: "a go test runs in another process; debug the test itself, with SIM_PLAN and SIM_BREAK",
 	History:     "--history: simctl cannot export the history of a go test; check it in the test",
 	Values:      "this --format needs the operations' typed values, but a go test sends them to simctl as text; use another format, such as jsonl",
 	Weakenings:  "simctl cannot weaken a go test; call simtest.Weaken in the test",

@@ -8,17 +8,12 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/guests"
 	"distsim/sim/guest/internal/cover"
 	"distsim/sim/guest/internal/system/wire"
 )
 
-// A Package is one of a program, outside the standard library.
-type Package struct {
-	Path, Name, Dir string
-	Own             bool // it is in the program's module or in the workspace, and no library of distsim
-}
-
-const packagesFormat = "{{with .Module}}{{$.ImportPath}}\t{{$.Name}}\t{{$.Dir}}\t{{.Path}}\t{{.Main}}{{end}}"
+const packagesFormat = "{{with .Module}}{{$.ImportPath}}\t{{.Path}}{{with .Version}}@{{.}}{{end}}\t{{.Dir}}\t{{.Main}}{{end}}"
 
 // listPackages sets j.packages.
 func (j *job) listPackages() error {
@@ -27,15 +22,15 @@ func (j *job) listPackages() error {
 	module := ""
 	for _, line := range slices.Backward(strings.Split(string(out), "\n")) { // the target is last
 		f := strings.Split(line, "\t")
-		if len(f) != 5 || j.Test && strings.HasSuffix(f[0], ".test") {
+		if len(f) != 4 || j.Test && strings.HasSuffix(f[0], ".test") {
 			continue
 		}
 		path, _, _ := strings.Cut(f[0], " [") // compiled again for the test
-		own := (f[3] == module || f[4] == "true") && wire.OfProgram(path, path+"/")
+		own := (f[1] == module || f[3] == "true") && wire.OfProgram(path, path+"/")
 		if module == "" {
-			module, own = f[3], true
+			module, own = f[1], true
 		}
-		j.packages = append(j.packages, Package{path, f[1], f[2], own})
+		j.packages = append(j.packages, guests.Package{Path: path, Module: f[1], ModuleDir: f[2], Own: own})
 	}
 	return err
 }

@@ -8,7 +8,7 @@ import (
 	"distsim/sim/guest/internal/system/wire"
 )
 
-// A limiter is a Process whose limit can be changed before its first step.
+// A limiter is a Process whose limit can be changed.
 type limiter interface{ SetLimit(time.Duration) }
 
 // open charges the boot, and gives the process the run's limit if that is the lower one.

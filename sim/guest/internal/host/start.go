@@ -31,6 +31,15 @@ func (n *node) start(in Incarnation) (err error) {
 	if n.account.Sampler != nil {
 		target.Counters, target.Report = true, nil
 	}
+	if d := n.account.Debugger; d != nil {
+		if id, unoptimized := d.Guest(); id == uint32(in.ID) {
+			target.DWARF, target.Unoptimized = true, unoptimized
+			c.Attach = func(pid int) { // within the first step
+				n.debugged = &debugged{d, pid, exe.Packages}
+				n.offerStep()
+			}
+		}
+	}
 	if target != g.Target {
 		if exe, err = Compile(target); err != nil {
 			return err
@@ -45,6 +54,20 @@ func (n *node) start(in Incarnation) (err error) {
 	c.Executable, c.Emulator = exe.File, exe.Emulator
 	n.process = process.New(c)
 	return nil
+}
+
+// debugged is a process that the run's Debugger follows.
+type debugged struct {
+	guests.Debugger
+	pid      int
+	packages []guests.Package
+}
+
+// offerStep lets a debugger attach before a step.
+func (n *node) offerStep() {
+	if d := n.debugged; d != nil && d.Step(d.pid, d.packages) {
+		n.process.(limiter).SetLimit(-1)
+	}
 }
 
 // computed follows each turn of the process.

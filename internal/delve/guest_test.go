@@ -1,0 +1,34 @@
+package delve
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"distsim/internal/guests"
+	"distsim/sim"
+	"distsim/sim/run/causes"
+)
+
+// n1 stands for a Go guest, and n2 for a native program.
+func TestOnlyGoGuestsAreDebugged(t *testing.T) {
+	r := exchange(t, nil, false)
+	r.GuestWork, r.GoGuests = 1, []sim.NodeID{sim.Server(1)}
+	r.Trace.Names = append(r.Trace.Names, sim.Name{Name: guests.SeedDraw})
+	ofGo, native := last(r, sim.KindDeliver, sim.Server(1)), last(r, sim.KindDeliver, sim.Server(2))
+	t.Setenv("PATH", "")
+	for record, want := range map[uint64]string{
+		native:                    "n2 is no Go guest",
+		last(r, sim.KindPhase, 0): "belongs to no node",
+		r.Trace.Len + 1:           "the run ends at",
+		ofGo:                      "dlv is not in PATH",
+	} {
+		if got := fmt.Sprint(CheckGuest(r, record)); !strings.Contains(got, want) {
+			t.Errorf("record %d: %s, want %s", record, got, want)
+		}
+	}
+	why := &causes.Explanation{Unusual: &causes.Unusual{Steps: []causes.UnusualStep{{Record: native}, {Record: ofGo}}}}
+	if got := Explained(r, why); got != ofGo {
+		t.Errorf("the chosen record is %d, want %d", got, ofGo)
+	}
+}
