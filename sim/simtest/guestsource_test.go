@@ -45,8 +45,8 @@ func (a tickets) testCover(t *testing.T) {
 		return strings.Join(regexp.MustCompile(`run: .*`).FindAllString(a.mustRun(t, "go test -vet=off -v -run Runs "+flags), -1), "\n")
 	}
 	plain := runs("./store")
-	contains(t, plain, "main.main.locked.func1+1 at example.com/app/store/main.go:")
-	if covered := runs("./store -covermode=count -coverprofile=c.out"); covered != plain {
+	contains(t, plain, "main.main.locked.func1+1 at example.com/app/store/main.go:", "main.main.Install[...].func")
+	if covered := runs("./store -coverpkg=./... -covermode=count -coverprofile=c.out"); covered != plain {
 		t.Errorf("with -cover:\n%s\nwithout:\n%s", covered, plain)
 	}
 	profile := a.mustRun(t, "cat c.out")
@@ -55,7 +55,7 @@ func (a tickets) testCover(t *testing.T) {
 			t.Errorf("the block at %q has the count %s, want %s", mark, got, want)
 		}
 	}
-	submatch(t, a.mustRun(t, "go tool cover -func c.out"), `(next)\s+100.0%`)
+	submatch(t, a.mustRun(t, "go tool cover -func c.out"), `(?s)(Install)\s+0.0%.*next\s+100.0%`) // package kit is left out
 
 	// A test that does not import the program.
 	a.mustRun(t, `mkdir e2e && sed 's/"\."/"..\/store"/; /buyer.Node/d; /^var buyer/,/^})/d; s/TestRuns/TestApart/' store/main_test.go >e2e/main_test.go`)

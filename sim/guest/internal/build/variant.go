@@ -48,7 +48,7 @@ func (j *job) variantFlags() (flags []string, err error) {
 		if p.Own && j.Unoptimized {
 			flags = append(flags, "-gcflags="+p.Path+"=-N")
 		}
-		if j.Report == nil && p.Own || j.Report != nil && slices.Contains(j.Report.Packages, p.Path) {
+		if j.covers(p) {
 			covered = append(covered, p.Path)
 		}
 	}

@@ -1,6 +1,6 @@
 // Package cover reads the coverage counters of Go guests, and adds them to the report of go test -cover.
 //
-// The counters are Go's own, which the compiler ignores when it inlines. So functions keep their names, and stalls
+// The counters are Go's own, which the compiler mostly ignores when it inlines. So functions keep their names, and stalls
 // their lines. They lie in a shared file, where the simulator finds them after each step and after a crash.
 package cover
 

@@ -22,6 +22,7 @@ type codeBlock struct {
 
 type function struct {
 	blocks   int // that some run has entered
+	steps    int // of the busiest of them
 	onClient bool
 }
 
@@ -99,6 +100,7 @@ func (t *codeTable) add(r guestRun) {
 			}
 			if last[b] != s.record {
 				b.steps++
+				b.function.steps = max(b.function.steps, b.steps)
 			}
 			last[b], b.function.onClient = s.record, b.function.onClient || client
 		}

@@ -115,7 +115,10 @@ func (s *search) share(blocks []*codeBlock, score int, reason string) {
 	for _, b := range blocks {
 		steps[b.function] = max(steps[b.function], b.steps)
 	}
-	ownership := func(b *codeBlock) int { return log2(1+min(b.function.blocks, large)) - log2(steps[b.function]) }
+	ownership := func(b *codeBlock) int {
+		f := b.function
+		return log2(1+min(f.blocks, large)) - (log2(steps[f])+log2(f.steps))/2
+	}
 	blocks = s.bestOfEach(blocks)
 	slices.SortStableFunc(blocks, func(a, b *codeBlock) int { return ownership(b) - ownership(a) })
 	for _, b := range blocks {
@@ -227,6 +230,9 @@ func (s *search) byCrashes(records []sim.Record) {
 		if s.blocksOf(r.Seq) != nil {
 			last[r.Node] = r
 		}
+		if (r.Kind == sim.KindCrash || r.Kind == sim.KindPause) && last[r.Node] != nil {
+			s.share(s.leadingTo(last[r.Node], 0), forStruck, fmt.Sprintf("runs just before the %v of %v at %s", r.Kind, r.Node, phrase.Seconds(r.At)))
+		}
 		switch w := written[r.Node]; {
 		case r.Kind == sim.KindWrite:
 			written[r.Node] = r
@@ -234,8 +240,6 @@ func (s *search) byCrashes(records []sim.Record) {
 			s.share(s.leadingTo(w, 0), forErased, fmt.Sprintf("runs for the last write before a crash of %v erases data at %s", r.Node, phrase.Seconds(r.At)))
 		case r.Kind == sim.KindBoot && r.Inc > 1:
 			s.share(s.recovery(records[i:]), forRecovery, fmt.Sprintf("runs when %v restarts at %s", r.Node, phrase.Seconds(r.At)))
-		case (r.Kind == sim.KindCrash || r.Kind == sim.KindPause) && last[r.Node] != nil:
-			s.share(s.leadingTo(last[r.Node], 0), forStruck, fmt.Sprintf("runs just before the %v of %v at %s", r.Kind, r.Node, phrase.Seconds(r.At)))
 		}
 	}
 }

@@ -8,17 +8,21 @@ import (
 	"os"
 	"sync"
 	"time"
+
+	"example.com/app/store/kit"
 )
 
 func main() { // stop: main
 	listener, err := net.Listen("tcp", ":80")
 	check(err)
 	last, issue := load(), locked(next)
+	kit.Install(os.Getpid)
 	for {
 		conn, err := listener.Accept() // stop: accept
 		check(err)
 		last = issue(last)
 		reply(conn, last)
+		kit.Hook()
 	}
 }
 
