@@ -20,10 +20,13 @@ const (
 func (e *Event) Sentence() (text, note string) {
 	m := e.Message
 	switch {
-	case e.Kind == sim.KindSend && m.Lost():
-		return fmt.Sprintf("%v sends to %v: %s", e.Node, e.Peer, quote(m.Text, longestQuote)), "it is lost"
 	case e.Kind == sim.KindSend:
-		return fmt.Sprintf("%v sends to %v: %s", e.Node, e.Peer, quote(m.Text, longestQuote)), ""
+		if m.stale {
+			note = fmt.Sprintf("on a connection from before the restart of %v", e.Peer)
+		} else if m.Lost() {
+			note = "it is lost"
+		}
+		return fmt.Sprintf("%v sends to %v: %s", e.Node, e.Peer, quote(m.Text, longestQuote)), note
 	case e.Kind == sim.KindDeliver:
 		return fmt.Sprintf("%v receives from %v: %s", e.Node, e.Peer, quote(m.Text, longestQuote)), join("; ", m.delay(), m.outcome())
 	case m == nil && e.restarted:

@@ -21,6 +21,7 @@ type Message struct {
 	opaque    bool     // Text is only its size, or the name of its protocol
 	abandoned bool     // the client had closed the connection when it arrived
 	underWay  bool     // the run ended before it was due
+	stale     bool     // its connection is of an earlier incarnation of the receiver
 	late      bool     // it took far longer than most
 }
 
@@ -151,6 +152,8 @@ func (n *traffic) delivered(r *sim.Record) {
 			asked = m.request
 		}
 		m.Arrived, m.abandoned = r, closed != nil && closed.At > asked.Sent.At // a client may close its half with the request
+	} else {
+		m.stale = true
 	}
 }
 
@@ -166,9 +169,9 @@ func (m *Message) Lost() bool { return m.Arrived == nil && !m.underWay }
 // Unanswered reports whether the message is a request that has got no reply.
 func (m *Message) Unanswered() bool { return m.toServer && !m.conn.shared && m.Reply == nil }
 
-// disturbed reports whether a message or its reply was lost or late.
+// disturbed reports whether a message or its reply was lost or late. After a restart, a request on a stale connection is routine.
 func (m *Message) disturbed() bool {
-	return m != nil && (m.Lost() || m.late || m.abandoned && !m.conn.shared || m.Reply.disturbed())
+	return m != nil && (m.Lost() && !(m.stale && m.toServer) || m.late || m.abandoned && !m.conn.shared || m.Reply.disturbed())
 }
 
 // packet is what the summary of a packet says: "GET / (port 32769→80, 90 B, crc 120c5630, fin, resent)".
