@@ -6,28 +6,16 @@ params: {release: v2.10.22, sync: always, power-loss: false, operations: 40, sec
 seed: 62
 faults:
   - pause: {target: n3}
-    at: 356.361ms
-    for: 1.697898s
+    at: 356ms
+    for: 1.274s
   - partition: {groups: [[n1], [n2, n3]]}
-    at: 2.05426s
-    for: 7.500001s
+    at: 1.63s
+    for: 7.5s
   - partition: {groups: [[n3], [n1, n2]]}
-    at: 9.554262s
-    for: 268.264ms
-  - partition: {groups: [[n3], [n1, n2]]}
-    at: 9.822527s
-    for: 4.230286s
+    at: 9.13s
+    for: 4.498s
   - pause: {target: n2}
-    at: 14.052814s
-    for: 303.978ms
-  - partition: {groups: [[n2], [n1, n3]]}
-    at: 14.356793s
-    for: 985.905ms
-  - partition: {groups: [[n2], [n1, n3]]}
-    at: 15.342699s
-    for: 402.4ms
-  - partition: {groups: [[n2], [n1, n3]]}
-    at: 15.816742s
-    for: 522.083ms
-workload: {c1: 8, c2: 0, c3: 0}
-expect: {verdict: violated, properties: {linearizable: violated}}
+    at: 13.628s
+    for: 2.286s
+workload: {c1: 7, c2: 0, c3: 0}
+expect: {verdict: violated, properties: {linearizable: violated}, near: {broken: 1, of: 100, distinct: true}, hash: 57ad63edf1d44a04, build: sha256-56be672a08d6b516836a941aaface6cf+guests-0b30648b0229f381, plan: d32ab023f1d8f373}
