@@ -59,7 +59,11 @@ func (a tickets) testCover(t *testing.T) {
 
 	// A test that does not import the program.
 	a.mustRun(t, `mkdir e2e && sed 's/"\."/"..\/store"/; /buyer.Node/d; /^var buyer/,/^})/d; s/TestRuns/TestApart/' store/main_test.go >e2e/main_test.go`)
+	a.mustRun(t, `echo 'package main; import ("os"; "testing"); func TestMain(m *testing.M) { os.MkdirTemp(".", "started"); m.Run() }' >e2e/once_test.go`)
 	a.mustRun(t, "go test -vet=off -run Apart -coverpkg=./... -coverprofile=c.out ./...")
+	if n := strings.Count(a.mustRun(t, "ls e2e"), "started"); n != 1 {
+		t.Errorf("TestMain has run %d times, want once", n)
+	}
 	submatch(t, a.mustRun(t, "go tool cover -func c.out"), `(load)\s+100.0%\n.*next\s+0.0%`)
 }
 

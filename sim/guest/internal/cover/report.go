@@ -24,14 +24,30 @@ type Report struct {
 	hash string // of the test binary's own meta-data; it reads only the files with that in their names
 }
 
-// askedEnv is set in the process that askBinary starts.
-const askedEnv = "DISTSIM_COVER_QUERY"
+// query is the only argument of the process that askBinary starts.
+const query = "-distsim.cover-query"
+
+// That process must initialize all packages, but not run TestMain, whose fixtures the real tests are using. The only
+// code in between defines the flags of package testing. If one is taken, it prints a complaint, and that ends the process.
+func init() {
+	if len(os.Args) == 2 && os.Args[1] == query {
+		flag.Bool("test.run", false, "")
+		flag.CommandLine.SetOutput(exitOnWrite{})
+	}
+}
+
+type exitOnWrite struct{}
+
+func (exitOnWrite) Write([]byte) (int, error) {
+	os.Exit(0) // writes the meta-data
+	return 0, nil
+}
 
 const metaPrefix = "covmeta."
 
 // OfTest returns the report of a running test with -cover, which was started in a folder; nil if it has none.
 func OfTest(startDir string) (*Report, error) {
-	if os.Getenv(askedEnv) != "" {
+	if slices.Contains(os.Args, query) {
 		return nil, nil
 	}
 	r := &Report{dir: flag.Lookup("test.gocoverdir").Value.String()}
@@ -60,8 +76,8 @@ func (r *Report) askBinary(startDir string) error {
 		return err
 	}
 	defer child.Remove(temp)
-	cmd := child.Command(context.Background(), startDir, self, "-test.run=^$", "-test.gocoverdir="+temp)
-	cmd.Env = append(cmd.Environ(), askedEnv+"=1", "GOCOVERDIR="+temp)
+	cmd := child.Command(context.Background(), startDir, self, query)
+	cmd.Env = append(cmd.Environ(), "GOCOVERDIR="+temp)
 	_, failed := cmd.Text("the test binary, run without tests")
 	files, err := os.ReadDir(temp)
 	i := slices.IndexFunc(files, func(f os.DirEntry) bool { return strings.HasPrefix(f.Name(), metaPrefix) })
