@@ -42,7 +42,7 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 	}
 	moments = append(t.withRestarts(moments), t.takeovers(cast)...)
 	for i, m := range t.follow(v, ops, mostSteps) {
-		m.weight = nextFault + mostSteps - i
+		m.weight = nextFault + max(mostSteps/2-i, 0)
 		moments = append(moments, m)
 	}
 	if len(chosen(moments)) == 1 {

@@ -102,6 +102,9 @@ func headline(v sim.Violation, ops []history.Op) string {
 	if v.Headline != "" {
 		return v.Headline
 	}
+	if claim, _, _ := strings.Cut(v.Detail, "\n"); v.Property == "check" && strings.Contains(claim, ", but ") { // its first clause alone is harmless
+		return printable(claim)
+	}
 	return clause(sentence(v))
 }
 

@@ -24,8 +24,8 @@ func (t *Teller) withDelays(moments []moment) []moment {
 	return moments
 }
 
-// delay is a delay of a stall before a record: the last that a crash has cut short, or else the last before a crash of
-// its node, each with that crash; or else the last.
+// delay is a delay of a stall before a record: the last that a crash has cut short, with that crash. Otherwise it is
+// the last, and the last before a crash of its node.
 func (t *Teller) delay(f *fault, end uint64) (told []moment) {
 	for seq := end; seq > f.Fault; seq-- {
 		r := t.trace.At(seq)
@@ -44,7 +44,7 @@ func (t *Teller) delay(f *fault, end uint64) (told []moment) {
 				return []moment{m, c}
 			}
 			if len(told) < 2 {
-				told = []moment{m, c}
+				told = append(told, m, c)
 			}
 		}
 		if told == nil {

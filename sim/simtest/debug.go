@@ -69,7 +69,9 @@ func (r *runner) debugGuest(t testing.TB, plan faults.Plan) error {
 	if err != nil {
 		return err
 	}
-	if err := delve.Guest(usual, r.breakAt, rerun, os.Stderr); err != nil {
+	if err := delve.Guest(usual, r.breakAt, rerun, os.Stderr); err != nil && usual.GuestWork == 0 {
+		fatalf(t, "simtest: SIM_BREAK=%d: %v", r.breakAt, err)
+	} else if err != nil {
 		fmt.Print(printable("simtest: SIM_BREAK=%d: %v\n", r.breakAt, err))
 		child.Exit(2) // simctl takes 1 for the failure of the plan
 	}

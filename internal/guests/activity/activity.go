@@ -12,7 +12,7 @@ import (
 
 // An Event is a log line, the end of an operation, or a message other than a reply, which belongs to its request.
 type Event struct {
-	*sim.Record          // of a message, its arrival; or its sending, if it is lost
+	*sim.Record          // of a message, its arrival; or its sending, if it does not arrive in time
 	Content     string   // the line without its timestamp, the operation with its result, or the message with its reply
 	Message     *Message // of a log line, the request or reply that led to it; nil if that is not known
 	Shape       string   // Content with its numbers masked
@@ -24,8 +24,9 @@ type Event struct {
 // Of lists the events of a trace up to a record, in order.
 func Of(t *sim.Trace, end uint64) []*Event {
 	var all []*Event
-	net := trafficOf(t)
+	net := trafficOf(t, end)
 	serving, printing := map[sim.NodeID][]*Message{}, map[sim.NodeID]uint32{}
+	background := map[line]bool{} // shapes of lines that a node also logs without any request
 	records := t.Records()
 	for i := range min(end, uint64(len(records))) {
 		r := &records[i]
@@ -35,7 +36,7 @@ func Of(t *sim.Trace, end uint64) []*Event {
 			if m.Reply != nil {
 				e.Content += " → " + m.Reply.Text
 			}
-			if all = append(all, e); m.Arrived != nil && m.toServer && !m.conn.shared {
+			if all = append(all, e); r.Kind == sim.KindDeliver && m.toServer && !m.conn.shared {
 				serving[r.Node] = append(serving[r.Node], m)
 			}
 		case r.Kind == sim.KindReturn:
@@ -47,12 +48,20 @@ func Of(t *sim.Trace, end uint64) []*Event {
 			printing[r.Node] = r.Inc
 			serving[r.Node] = slices.DeleteFunc(serving[r.Node], func(m *Message) bool { return m.overBefore(r) })
 			e.Message = occasion(t, e, net.at[r.Cause], serving[r.Node])
-			all = append(all, e)
+			if all = append(all, e); e.Message == nil && len(serving[r.Node]) == 0 {
+				background[line{r.Node, shapeOf(e.Content, wordsOf(e.Content))}] = true
+			}
 		}
 	}
 	for _, e := range all {
 		e.words = wordsOf(e.Content)
 		e.Shape = shapeOf(e.Content, e.words)
+		if e.IsMessage() && e.Message.opaque { // a size names nothing
+			e.words = nil
+		}
+		if e.Kind == sim.KindLog && background[line{e.Node, e.Shape}] {
+			e.Message = net.at[e.Cause]
+		}
 	}
 	return all
 }
@@ -76,6 +85,14 @@ func (e *Event) Identifiers() (ids []string) {
 	return ids
 }
 
+// Exact is equal for two events only if one repeats the other. The text of a message may leave out what differs.
+func (e *Event) Exact() string {
+	if e.IsMessage() {
+		return e.Message.checksums
+	}
+	return e.Content
+}
+
 // Mentions reports whether the event has an identifier of another.
 func (e *Event) Mentions(other *Event) bool { return shared(other.words, e.words) > 0 }
 
@@ -90,9 +107,9 @@ func occasion(t *sim.Trace, line *Event, trigger *Message, open []*Message) *Mes
 	var best *Message
 	most, words := 0, wordsOf(line.Content)
 	for _, m := range open {
-		fit := 2 * shared(words, wordsOf(m.Text))
+		fit := 2 * shared(words, m.words)
 		if m.Reply != nil && m.Reply.Sent.Cause == line.Cause {
-			fit += 1 + shared(words, wordsOf(m.Reply.Text))
+			fit += 1 + shared(words, m.Reply.words)
 		} else if m == trigger || len(open) == 1 && descends(t, line.Record, m.Arrived) {
 			fit++
 		}
@@ -110,7 +127,8 @@ func occasion(t *sim.Trace, line *Event, trigger *Message, open []*Message) *Mes
 
 // descends reports whether a chain of causes without a timer leads from one record to a later one.
 func descends(t *sim.Trace, r, from *sim.Record) bool {
-	for r != nil && r.Seq > from.Seq && r.Kind != sim.KindTimer {
+	const longest = 200
+	for n := 0; n < longest && r != nil && r.Seq > from.Seq && r.Kind != sim.KindTimer; n++ {
 		r = t.At(r.Cause)
 	}
 	return r != nil && r.Seq == from.Seq

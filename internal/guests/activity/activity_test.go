@@ -117,6 +117,10 @@ func TestLogLineNamesItsRequestAndTheFateOfTheReply(t *testing.T) {
 			s.restart(n1)
 			s.deliver(reply)
 		}, on + "; the reply is lost: ok"},
+		"half of a reply": {func(s *script, _, server socket) {
+			server.send("ok")
+			s.deliver(server.send("… more"))
+		}, on + "; the reply is lost: ok"},
 		"housekeeping": {func(s *script, _, server socket) {
 			s.deliver(server.send("[HTTP/2 PING]"))
 			s.deliver(server.send("ok"))
@@ -162,6 +166,20 @@ func TestLogLineAmongConcurrentRequests(t *testing.T) {
 	}
 }
 
+func TestLineOfABackgroundJobHasNoRequest(t *testing.T) {
+	_, events := play(func(s *script) {
+		s.wait(n2, time.Second)
+		s.log(n2, "collected b7")
+		client, _ := s.dial(n1, n2)
+		s.deliver(client.send("tag b8"))
+		s.wait(n2, time.Millisecond)
+		s.log(n2, "collected b8")
+	})
+	if text, note := events[2].Sentence(); note != "" {
+		t.Errorf("got %s (%s), want no request", text, note)
+	}
+}
+
 func TestFollowKeepsToTheIdentifiersOfTheViolation(t *testing.T) {
 	trace, events := play(func(s *script) {
 		for i := range 40 {
@@ -198,6 +216,20 @@ func TestFollowWithoutIdentifiersShowsWhatFaultsDid(t *testing.T) {
 	told := Follow(trace, events, Violation{Text: "the total is wrong"}, 2)
 	if len(told) != 2 || told[0].Content != "recovered" || told[1].Content != "total 9" {
 		t.Errorf("got %+v, want the lines after and before the crash", told)
+	}
+}
+
+func TestMessageThatArrivesAfterTheViolationIsToldByItsSending(t *testing.T) {
+	var sent uint64
+	trace, _ := play(func(s *script) {
+		client, _ := s.dial(n1, n2)
+		sent = client.send("replicate " + strings.Repeat("x", 200) + " c1.3")
+		s.wait(n1, time.Second)
+		s.deliver(sent)
+	})
+	text, note := Of(trace, sent+1)[1].Sentence()
+	if !strings.HasPrefix(text, "n1 sends to n2: replicate x") || !strings.HasSuffix(text, "x… c1.3") || note != "it arrives at 1.007s" {
+		t.Errorf("got %s (%s)", text, note)
 	}
 }
 

@@ -67,7 +67,10 @@ func (f *follower) byClues(clues []clue) {
 		for _, e := range f.events {
 			matches += min(c.in(e), 1)
 		}
-		const few = 16
+		const few, most = 16, 96
+		if matches > most { // such as the ID of a server, in each of its lines
+			continue
+		}
 		for i, e := range f.events {
 			score := c.in(e) / (1 + bits.Len(uint(matches/few)))
 			f.score[i] = min(max(f.score[i], score)+min(f.score[i], score)/4, forClue*5/4)
@@ -79,7 +82,7 @@ func (f *follower) byContent() {
 	shapes, contents, rare := map[string]int{}, map[line]int{}, 0
 	for _, e := range f.events {
 		shapes[e.Shape]++
-		contents[line{e.Node, e.Content}]++
+		contents[line{e.Node, e.Exact()}]++
 	}
 	for _, e := range f.events {
 		rare += points(1, shapes[e.Shape] <= 2)
@@ -87,7 +90,7 @@ func (f *follower) byContent() {
 	const manyRare = 32 // in a verbose program, being rare is common
 	for i, e := range f.events {
 		log := e.Kind == sim.KindLog
-		f.score[i] += points(forRepeat, f.score[i] >= forClue/2 && contents[line{e.Node, e.Content}] == 2) +
+		f.score[i] += points(forRepeat, f.score[i] >= forClue/2 && contents[line{e.Node, e.Exact()}] == 2) +
 			points(forDisturbed, e.Message.disturbed()) + points(forRare/(1+rare/manyRare), shapes[e.Shape] <= 2) +
 			points(forAlarm, e.Kind != sim.KindReturn && alarming(e.words)) + points(forLog, log)
 		if e.IsMessage() && e.Message.opaque {

@@ -25,6 +25,8 @@ func (e *Event) Sentence() (text, note string) {
 			note = fmt.Sprintf("on a connection from before the restart of %v", e.Peer)
 		} else if m.Lost() {
 			note = "it is lost"
+		} else if m.Arrived != nil {
+			note = "it arrives at " + phrase.Seconds(m.Arrived.At)
 		}
 		return fmt.Sprintf("%v sends to %v: %s", e.Node, e.Peer, quote(m.Text, longestQuote)), note
 	case e.Kind == sim.KindDeliver:
@@ -75,6 +77,11 @@ func (m *Message) outcome() string {
 }
 
 func quote(text string, most int) string {
+	for _, w := range slices.Backward(wordsOf(text)) {
+		if len(w.text) > longestWord { // padding, or a blob, must not hide what follows
+			text = text[:w.at] + phrase.Cut(w.text, longestWord/4) + text[w.at+len(w.text):]
+		}
+	}
 	return phrase.Cut(strings.Join(strings.Fields(phrase.Printable(text)), " "), most)
 }
 

@@ -1,6 +1,7 @@
 package activity
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -15,6 +16,9 @@ type Message struct {
 	Arrived *sim.Record // nil: it has not reached the process that it was meant for
 	Reply   *Message    // nil: there is none, or it cannot be told from the replies to other requests
 
+	words     []word
+	checksums string // of its segments
+	missing   int    // segments that have not arrived
 	conn      *connection
 	toServer  bool
 	request   *Message // of a reply
@@ -40,14 +44,20 @@ type connection struct {
 
 	latest     *Message
 	unanswered *Message
-	bySummary  map[string]*Message // finds the original of a retransmission
+	bySummary  map[string]*segment // finds the original of a retransmission
+}
+
+// A segment is a part of a message, with all its transmissions.
+type segment struct {
+	*Message
+	delivered bool
 }
 
 // traffic is the messages of a run.
 type traffic struct {
 	trace  *sim.Trace
 	conns  map[[2]endpoint]*connection // by client and server
-	bySend map[uint64]*Message
+	bySend map[uint64]*segment
 	all    []*Message
 	at     map[uint64]*Message // by the record of its arrival, or else of its sending
 }
@@ -58,8 +68,9 @@ const (
 	lateFloor  = sim.Time(20 * time.Millisecond)
 )
 
-func trafficOf(t *sim.Trace) *traffic {
-	n := &traffic{trace: t, conns: map[[2]endpoint]*connection{}, bySend: map[uint64]*Message{}, at: map[uint64]*Message{}}
+// trafficOf places a message that arrives after the record end at its sending.
+func trafficOf(t *sim.Trace, end uint64) *traffic {
+	n := &traffic{trace: t, conns: map[[2]endpoint]*connection{}, bySend: map[uint64]*segment{}, at: map[uint64]*Message{}}
 	records := t.Records()
 	for i := range records {
 		switch r := &records[i]; r.Kind {
@@ -74,10 +85,13 @@ func trafficOf(t *sim.Trace) *traffic {
 		if m.conn.shared {
 			m.Reply, m.request = nil, nil
 		}
-		if m.Arrived == nil {
+		if m.Arrived == nil || m.Arrived.Seq > end {
 			n.at[m.Sent.Seq] = m
 		} else {
-			n.at[m.Arrived.Seq], delays = m, append(delays, m.Arrived.At-m.Sent.At)
+			n.at[m.Arrived.Seq] = m
+		}
+		if m.Arrived != nil {
+			delays = append(delays, m.Arrived.At-m.Sent.At)
 		}
 	}
 	slices.Sort(delays)
@@ -98,7 +112,7 @@ func (n *traffic) sent(r *sim.Record, endOfRun sim.Time) {
 		c, toServer = back, false
 	}
 	if udp := strings.HasPrefix(name, "udp"); c == nil || name == "tcp.Syn" && !p.resent && r.Copy == 0 {
-		c, toServer = &connection{incarnation: map[sim.NodeID]uint32{}, bySummary: map[string]*Message{}, shared: udp}, true
+		c, toServer = &connection{incarnation: map[sim.NodeID]uint32{}, bySummary: map[string]*segment{}, shared: udp}, true
 		n.conns[[2]endpoint{from, to}] = c
 	}
 	switch closes := p.fin || name == "tcp.Fin" || name == "tcp.Rst"; {
@@ -113,21 +127,19 @@ func (n *traffic) sent(r *sim.Record, endOfRun sim.Time) {
 		return
 	}
 	key := p.from + p.checksum
-	m := c.bySummary[key]
-	switch last := c.latest; {
-	case m != nil && (p.resent || r.Copy > 0):
-	case last != nil && last.toServer == toServer && last.Sent.Cause == r.Cause && !strings.HasPrefix(name, "udp"): // its next segment
-		m = last
-	default:
-		m = &Message{Text: p.title, Sent: r, conn: c, toServer: toServer, opaque: p.title == "" || p.title == "TLS"}
-		if m.Text == "" {
-			m.Text = p.size
-		}
-		m.underWay = !r.Fate.Gone() && r.Due >= endOfRun
+	if original := c.bySummary[key]; original != nil && (p.resent || r.Copy > 0) {
+		n.bySend[r.Seq] = original
+		return
+	}
+	m := c.latest
+	if m == nil || m.toServer != toServer || m.Sent.Cause != r.Cause || strings.HasPrefix(name, "udp") {
+		m = &Message{Text: cmp.Or(p.title, p.size), words: wordsOf(p.title), Sent: r, conn: c, toServer: toServer, opaque: p.title == "" || p.title == "TLS"}
 		c.add(m)
 		n.all = append(n.all, m)
 	}
-	c.bySummary[key], n.bySend[r.Seq] = m, m
+	m.checksums, m.missing, m.underWay = m.checksums+p.checksum, m.missing+1, m.underWay || !r.Fate.Gone() && r.Due >= endOfRun
+	s := &segment{Message: m}
+	c.bySummary[key], n.bySend[r.Seq] = s, s
 }
 
 // add takes the first message of the server after a request for its reply.
@@ -142,18 +154,19 @@ func (c *connection) add(m *Message) {
 }
 
 func (n *traffic) delivered(r *sim.Record) {
-	m := n.bySend[r.Cause]
-	if m == nil || m.Arrived != nil {
+	s := n.bySend[r.Cause]
+	if s == nil || s.delivered {
 		return
 	}
-	if inc, known := m.conn.incarnation[r.Node]; !known || inc == r.Inc {
+	m := s.Message
+	if inc, known := m.conn.incarnation[r.Node]; known && inc != r.Inc {
+		m.stale = true
+	} else if s.delivered, m.missing = true, m.missing-1; m.missing == 0 {
 		closed, asked := m.conn.clientClosed, m
 		if m.request != nil {
 			asked = m.request
 		}
 		m.Arrived, m.abandoned = r, closed != nil && closed.At > asked.Sent.At // a client may close its half with the request
-	} else {
-		m.stale = true
 	}
 }
 

@@ -19,6 +19,9 @@ const joiners = ".-_#"
 // longestText is how much of a text is read.
 const longestText = 1024
 
+// longestWord is that of a SHA-256 in hexadecimal. Longer ones are data.
+const longestWord = 64
+
 func inWord(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 
 func wordsOf(text string) (words []word) {
@@ -66,12 +69,15 @@ func shared(a, b []word) (n int) {
 	return n
 }
 
+// padding reports whether a word is one letter many times.
+func padding(text string) bool { return len(text) > 3 && strings.Trim(text, text[:1]) == "" }
+
 // shapeOf has # in place of each identifier, or list of them.
 func shapeOf(text string, words []word) string {
 	var shape strings.Builder
 	done := 0
 	for _, w := range words {
-		if !w.identifier() {
+		if !w.identifier() && len(w.text) <= longestWord && !padding(w.text) {
 			continue
 		}
 		if between := text[done:w.at]; done == 0 || strings.Trim(between, `", `) != "" {

@@ -31,7 +31,7 @@ func (e *explainer) explainGuests(out *Explanation) {
 }
 
 // guestRows is how many rows the explanation of a run with guests has. With all else that makes at most 30 lines.
-const guestRows = 16
+const guestRows = 15
 
 // addTrail fills the remaining rows with the events that mention the violation's identifiers. They get no reruns.
 func (e *explainer) addTrail(out *Explanation) {

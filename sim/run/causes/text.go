@@ -16,7 +16,7 @@ import (
 const mostLines = 15
 
 // WriteText writes the headline, a table of at most nine rows, the violation and a legend: at most 15
-// lines, and then the unusual steps. A cycle of transactions adds a line for each edge, and guests up to seven rows. With a width other than 0,
+// lines, and then the unusual steps. A cycle of transactions adds a line for each edge, and guests up to six rows. With a width other than 0,
 // longer lines are wrapped.
 func (x *Explanation) WriteText(w io.Writer, width int) error {
 	const aroundRows = 3 // the headline, an empty line and the heading of the table
@@ -162,7 +162,8 @@ func (x *Explanation) rate(step int) string {
 	if s == nil || s.Of == 0 {
 		return ""
 	}
-	if s.Broken == 0 && (step+1 == len(x.Steps) || x.Steps[step+1].Futures == nil || x.Steps[step+1].Futures.Broken == 0) {
+	later := x.Steps[step+1:]
+	if next := slices.IndexFunc(later, func(s Step) bool { return s.Futures != nil }); s.Broken == 0 && (next < 0 || later[next].Futures.Broken == 0) {
 		return ""
 	}
 	return fmt.Sprintf("%d%%", 100*s.Broken/s.Of)

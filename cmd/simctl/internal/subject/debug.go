@@ -53,7 +53,8 @@ func (k *goTest) debugGuest(ctx context.Context, usual *run.Result, record uint6
 	if _, err := child.Go(ctx, k.from, nil, "test", "-c", "-vet=off", "-ldflags=-s", "-o", binary, k.pkg); err != nil {
 		return err
 	}
-	signal.Ignore(os.Interrupt) // Ctrl-C is Delve's
+	signal.Reset(os.Interrupt)
+	signal.Notify(make(chan os.Signal, 1), os.Interrupt) // Ctrl-C is for the test and Delve, which would inherit signal.Ignore
 	test := child.Command(ctx, k.dir, binary, "-test.run", shell.RunPattern(k.test))
 	test.Env = append(test.Environ(), "SIM_PLAN="+plan, fmt.Sprint("SIM_BREAK=", record))
 	test.Stdin, test.Stdout, test.Stderr, test.Foreground = os.Stdin, os.Stdout, os.Stderr, true

@@ -179,7 +179,7 @@ func (s *search) byEvent(record uint64, score int) {
 		if len(blocks) > 0 {
 			score = score * 2 / 3
 		}
-		s.share(s.leadingTo(m.Sent, 0), score, "leads to "+what)
+		s.share(s.leadingTo(m.Sent, 0), score, "runs shortly before "+what)
 	}
 }
 
@@ -200,18 +200,18 @@ func (s *search) byViolation(f *run.Finding, teller *story.Teller) {
 	}
 	score := forStack
 	for _, place := range strings.Fields(f.Stack) {
-		if s.byPlace(place, score, "is on the stack of the violation") {
+		if s.byPlace(s.entered, place, score, "is on the stack of the violation") {
 			score /= 2
 		}
 	}
 }
 
 // byPlace credits the function around a place such as store.go:41, and reports whether it has found one.
-func (s *search) byPlace(place string, score int, reason string) bool {
+func (s *search) byPlace(among []*codeBlock, place string, score int, reason string) bool {
 	file, number, _ := strings.Cut(place, ":")
 	line, _ := strconv.Atoi(number) // 0 is in no function
 	var nearest *codeBlock
-	for _, b := range s.entered {
+	for _, b := range among {
 		if b.Line <= line && (nearest == nil || b.Line > nearest.Line) && strings.HasSuffix("/"+b.Module+"/"+b.File, "/"+file) {
 			nearest = b
 		}
@@ -237,7 +237,7 @@ func (s *search) byCrashes(records []sim.Record) {
 		case r.Kind == sim.KindWrite:
 			written[r.Node] = r
 		case r.Kind == sim.KindCrash && w != nil && slices.ContainsFunc(s.trace.Erased, func(e sim.Erased) bool { return e.Crash == r.Seq }):
-			s.share(s.leadingTo(w, 0), forErased, fmt.Sprintf("runs for the last write before a crash of %v erases data at %s", r.Node, phrase.Seconds(r.At)))
+			s.share(s.leadingTo(w, 0), forErased, fmt.Sprintf("runs for the last write before the crash of %v at %s, which erases some data", r.Node, phrase.Seconds(r.At)))
 		case r.Kind == sim.KindBoot && r.Inc > 1:
 			s.share(s.recovery(records[i:]), forRecovery, fmt.Sprintf("runs when %v restarts at %s", r.Node, phrase.Seconds(r.At)))
 		}
@@ -272,8 +272,9 @@ func (s *search) byStalls(records []sim.Record) {
 	}
 	for _, line := range lines {
 		score := 2 * forStall / (1 + len(lines))
-		s.byPlace(line, score, "a goroutine stalls here")
-		s.share(s.leadingTo(last[line], 0), score/2, "runs just before the stall at "+line)
+		blocks := s.leadingTo(last[line], 0) // other programs may have a file of that name
+		s.byPlace(blocks, line, score, "a goroutine stalls here")
+		s.share(blocks, score/2, "runs just before the stall at "+line)
 	}
 }
 

@@ -65,7 +65,7 @@ func traitsOf(r guestRun) (all []tracedEvent) {
 		if len(ids) == 0 {
 			continue
 		}
-		content, id := key{e.Node, e.Kind, e.Content}, key{e.Node, e.Kind, ids[0]}
+		content, id := key{e.Node, e.Kind, e.Exact()}, key{e.Node, e.Kind, ids[0]}
 		if same := byContent[content]; same != nil {
 			all = append(all, tracedEvent{e, trait{shape: e.Shape, repeated: true}, same})
 		} else if previous := byIdentifier[id]; previous != nil && previous.Mentions(e) {
