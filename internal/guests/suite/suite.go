@@ -7,8 +7,16 @@ import (
 	"distsim/sim"
 )
 
-// Build compiles the tests of the package in a folder, for a debugger with DWARF. Package sim/guest/testbinary sets it.
-var Build func(dir, pkg string, dwarf bool) (Binary, error)
+// Build compiles the tests of a package. Package sim/guest/testbinary sets it.
+var Build func(Target) (Binary, error)
+
+// A Target is what to compile.
+type Target struct {
+	Dir     string // where the go command runs
+	Package string
+	Tags    string // "": those of GOFLAGS
+	DWARF   bool   // for a debugger
+}
 
 // A Binary returns the build function of a client that is the only node of its world.
 type Binary func(Process) func() sim.Node

@@ -40,7 +40,7 @@ func (p *Package) Debug(a Attempt, warnings io.Writer) (*Outcome, error) {
 
 // buildForDebugger also reports whether that build gives the same run as the usual one.
 func (p *Package) buildForDebugger(usual *Outcome) (binary suite.Binary, same bool, err error) {
-	if binary, err = suite.Build(p.from, p.ImportPath, true); err != nil {
+	if binary, err = suite.Build(suite.Target{Dir: p.from, Package: p.ImportPath, DWARF: true}); err != nil {
 		return nil, false, err
 	}
 	other, err := p.execute(binary, p.processOf(usual.Test), usual.Attempt, run.Options{})

@@ -55,7 +55,7 @@ func Open(ctx context.Context, from, name string, timeout time.Duration) (*Packa
 	if err := copyTestdata(src.Dir, &p.process); err != nil {
 		return nil, err
 	}
-	if p.binary, err = suite.Build(from, src.ImportPath, false); err != nil {
+	if p.binary, err = suite.Build(suite.Target{Dir: from, Package: src.ImportPath}); err != nil {
 		return nil, fmt.Errorf("cannot build the tests of %s: %w", name, err)
 	}
 	return p, nil
