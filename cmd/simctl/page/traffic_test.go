@@ -22,14 +22,25 @@ type segment struct {
 	title, suffix string
 }
 
-func (segment) TypeName() string { return "tcp:80" }
+func (s segment) TypeName() string {
+	if s.title == "SYN" {
+		return "tcp.Syn"
+	}
+	return "tcp:80"
+}
 
 func (s segment) Summary() string {
+	switch s.title {
+	case "SYN":
+		return fmt.Sprintf("SYN (port %d→%d)", s.from, s.to)
+	case "":
+		return fmt.Sprintf("port %d→%d, 99 B, crc 00000000", s.from, s.to)
+	}
 	return fmt.Sprintf("%s (port %d→%d, 99 B, crc %08x%s)", s.title, s.from, s.to, crc32.ChecksumIEEE([]byte(s.title)), s.suffix)
 }
 
 // talk is a run in which orders and payments, which has port 80, send the segments.
-func talk(t *testing.T, segments []segment) *run.Result {
+func talk(t *testing.T, segments []segment, script ...faults.Entry) *run.Result {
 	t.Helper()
 	system := &run.System{Chaos: time.Second, Build: func(s *run.Setup) {
 		for i, name := range []string{"orders", "payments"} {
@@ -45,7 +56,7 @@ func talk(t *testing.T, segments []segment) *run.Result {
 		s.World.AddClient(sim.Go(func(p *sim.Proc) { p.Sleep(time.Second) }))
 	}}
 	system.World.Net.Latency = sim.Fixed(10 * time.Millisecond)
-	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1, Faults: []faults.Entry{}}, run.Options{Records: true})
+	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1, Faults: append([]faults.Entry{}, script...)}, run.Options{Records: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -85,5 +96,26 @@ func TestTrafficIsFilteredByAnIdentifier(t *testing.T) {
 	}
 	if got := checkTracks(t, ctx); len(got.Widths) != len(want) || !slices.Contains(got.Labels, charge) {
 		t.Errorf("the timeline of c1.3 has %d messages and the labels %q, want %q", len(got.Widths), got.Labels, want)
+	}
+}
+
+func TestFilterKeepsOnlyTheRepliesOfItsRequests(t *testing.T) {
+	ctx := browsertest.Tab(t, 1400, 1000)
+	address := open(t, ctx, page.Run{Result: talk(t, []segment{
+		{1, 80, "GET 99", ""}, {1, 80, "GET 7", ""}, {80, 1, "a; b", ""}, // pipelined
+		{2, 80, "DEL 99", ""}, {2, 80, "SYN", ""}, {80, 2, "welcome", ""}, // the port is used again
+		{3, 80, "", ""}, // of 99 bytes
+		{4, 80, "SET 99 tcp:80 up", ""},
+	}, faults.Entry{Fault: faults.Crash{Target: faults.On(sim.Server(2))}, At: sim.Time(320 * time.Millisecond), For: 600 * time.Millisecond})})
+	reopen(t, ctx, address+"#view=records&from=0&to=1000")
+	browsertest.Eventually(t, ctx, sentRows+".includes('99 B')")
+	const pasteAndEnter = `{ const field = document.querySelector("[aria-label='filter by identifier']"); field.value = '99';
+		field.dispatchEvent(new Event('input')); field.dispatchEvent(new KeyboardEvent('keydown', {key: 'Enter'})) }`
+	want := []string{"GET 99", "a; b", "DEL 99", "SET 99 tcp:80 up"}
+	if got := browsertest.Ask[[]string](t, ctx, pasteAndEnter+sentRows); !slices.Equal(got, want) {
+		t.Errorf("the trace of 99 lists %q, want %q", got, want)
+	}
+	if !browsertest.Ask[bool](t, ctx, `[...document.querySelectorAll('.what')].some((e) => e.textContent.startsWith('crash'))`) {
+		t.Error("the trace of 99 lacks the crash between its requests")
 	}
 }

@@ -19,28 +19,31 @@ export function finder(view: View): HTMLElement {
   const key = h("input", { type: "search", list: "keys", placeholder: "identifier", "aria-label": "filter by identifier" });
   const suggestions = h("datalist", { id: "keys" }, ...keys.map((k) => option(k, k)));
   const count = h("span", { class: "count", role: "status" });
+  let timer = 0; // of a search that waits for the typing to end
   const search = () => {
+    clearTimeout(timer);
+    timer = 0;
     view.find = input.value.trim();
     view.machine = Number(machine.value);
     view.type = type.value;
     const before = view.key;
     view.key = key.value.trim();
-    view.about = view.key ? about(run, view.key) : undefined;
+    if (view.key !== before || !view.about) view.about = view.key ? about(run, view.key) : undefined;
     const hidden = look(view);
     if (view.key && view.key !== before) lookAtHits(view);
     view.hit = -1;
     count.textContent = searching(view) ? counted(view.hits.length, "record") + (hidden ? `, ${hidden.toLocaleString("en")} hidden by filters` : "") : "";
     view.tell("find");
   };
-  let timer = 0;
   for (const field of [input, key]) {
     field.addEventListener("input", () => {
       clearTimeout(timer);
       timer = setTimeout(search, 120);
     });
     field.addEventListener("keydown", (e) => {
-      if (e.key !== "Enter" || view.hits.length === 0) return;
+      if (e.key !== "Enter") return;
       e.preventDefault();
+      if (timer) search();
       next(view, e.shiftKey ? -1 : 1);
     });
   }
@@ -132,14 +135,18 @@ function passes(view: View, i: number): boolean {
 }
 
 // about finds the records that mention an identifier as a whole: c1.3 is neither in c1.30 nor in c1.3.1. A request
-// of a guest and its reply count as one.
+// of a guest and its reply count as one. Crashes in between are included, or a reply to a dead process would seem to arrive.
 function about(run: Run, identifier: string): Set<number> {
   const literal = identifier.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
   const whole = new RegExp(`(?<![\\p{L}\\d_]|\\d[.#])${literal}(?![\\p{L}\\d_]|[.#-]\\d)`, "u");
-  const { kind, cause } = run.col;
-  const [first, arrivals] = [exchanges(run), [run.kind("deliver"), run.kind("miss")]];
+  const { kind, cause, node } = run.col;
+  const [{ first, replies }, arrivals] = [exchanges(run), [run.kind("deliver"), run.kind("miss")]];
   const group = (i: number) => first.get(arrivals.includes(kind[i] as number) ? (cause[i] as number) : i) ?? i;
   const records = [...kind.keys()];
-  const found = new Set(records.filter((i) => whole.test(packetOf(run, i)?.title ?? run.said(i))).map(group));
-  return new Set(records.filter((i) => found.has(group(i))));
+  const found = new Set(records.filter((i) => whole.test(packetOf(run, i)?.text ?? run.said(i))).map(group));
+  for (const message of [...replies].filter((pair) => pair.some((m) => found.has(m))).flat()) found.add(message);
+  const own = records.filter((i) => found.has(group(i)));
+  const nodes = new Set(own.map((i) => node[i]));
+  const between = records.slice(own[0] ?? 0, own.at(-1) ?? 0);
+  return new Set([...own, ...between.filter((i) => run.guests && kind[i] === run.kind("crash") && nodes.has(node[i]))]);
 }

@@ -4,6 +4,7 @@
 import { after } from "./dom";
 import { along, type Line, type Spot } from "./labels";
 import { long, type Run } from "./run";
+import { packetOf } from "./packets";
 import { type Tracks } from "./tracks";
 import { type View } from "./view";
 
@@ -105,14 +106,14 @@ function words(t: Tracks, arrows: Map<number, Line>): void {
   const rank = (j: number) => Number(told.has(record[j] as number));
   for (const [j, line] of [...arrows].sort(([a], [b]) => rank(b) - rank(a))) {
     const label = run.label(record[j] as number);
-    const texts = [label.length > 44 ? label.slice(0, 43) + "…" : label, ...beginnings(label, run.guests)];
+    const texts = [label.length > 44 ? label.slice(0, 43) + "…" : label, ...beginnings(label, Boolean(packetOf(run, record[j] as number)?.text))];
     if (lost[j]) texts.unshift(`✗ ${run.fate(lost[j])}: ${texts[0]}`);
     const spots = spotsOn(line).filter((spot) => !spot.side || rank(j) || arrows.size * labelRoom < t.width);
     texts.some((text) => t.labels.near(text, spots, { colour: t.ink.ink, behind: t.ink.card }, line));
   }
 }
 
-// beginnings are the first word of a label, and for a packet before that the first two: POST /charge, but not 404 Not.
+// beginnings are the first word of a label, and for a readable packet before that the first two: POST /charge, but not 404 Not.
 function beginnings(label: string, packet: boolean): string[] {
   if (!packet) return label.split(/[ (]/, 1);
   const counts = label.startsWith("[") ? [] : /^\d+ (?!OK)/.test(label) ? [1] : [2, 1];

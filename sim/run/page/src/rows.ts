@@ -78,7 +78,7 @@ export class Rows {
     const gone = fate[record] !== 0 && run.doc.fates[fate[record] as number] !== "duplicated";
     const head = other ? (what === "send" ? `${who} → ${other}` : `${who} ← ${other}`) : who;
     const name = run.type(record);
-    const said = packetOf(run, record) ? run.label(record).replace(name + " ", "") : run.said(record);
+    const said = packetOf(run, record)?.title ?? run.said(record);
     const words = [other && what !== "send" && what !== "deliver" ? what : other ? "" : what, name, said].filter((w) => w && w !== "{}").join(" ");
     const changes = run.changes(record).join(", ");
     const classes = ["row", pin >= 0 && steps[pin]?.impossible ? "bad" : "", (pin >= 0 && pin === step) || hits[hit] === record ? "now" : ""].join(" ");

@@ -98,7 +98,7 @@ export class Run {
   // label is a message's type and text. A text that begins with the type does not repeat it.
   label(send: number): string {
     const packet = packetOf(this, send);
-    if (packet) return packet.title + (packet.resent ? " (resent)" : ""); // the tooltip has the ports
+    if (packet) return packet.text ? packet.title : `${this.type(send)} ${packet.title}`; // the tooltip has the ports
     const [type, said] = [this.type(send).replace(/^[^[]*\.|\[.*/g, ""), this.said(send)];
     if (said === "" || said === "{}") return type;
     return said.toLowerCase().startsWith(type.toLowerCase()) ? said : `${type} ${said}`;

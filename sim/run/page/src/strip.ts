@@ -36,7 +36,7 @@ export function header(view: View): HTMLElement {
 
 // detailOf is the checker's own words, unless the headline or the drawing of a cycle has them.
 export function detailOf(doc: Doc, story: Story): string {
-  return story.detail === story.headline || doc.drawings?.[story.property]?.cycle ? "" : story.detail;
+  return story.detail.toLowerCase() === story.headline.toLowerCase() || doc.drawings?.[story.property]?.cycle ? "" : story.detail;
 }
 
 // verdict is the result of the whole run in a word.
