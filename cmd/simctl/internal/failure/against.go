@@ -7,7 +7,6 @@ import (
 
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
-	"distsim/scenarios"
 	"distsim/sim/run/reduce"
 	"distsim/sim/run/triage"
 	"distsim/sim/transcript/compare"
@@ -38,7 +37,7 @@ func (r *Report) shrinkAgainst(ctx context.Context, search reduce.Options) (*tri
 	if r.Asked.Against == nil {
 		return small, nil, nil
 	}
-	compared, err := compareWith(ctx, r.Asked.Against, r.From.Scenario, small.Search.Plan, r.Asked.Property)
+	compared, err := r.compareWith(ctx, r.Asked.Against, small.Search.Plan)
 	if err != nil {
 		return nil, nil, fmt.Errorf("--against: %w", err)
 	}
@@ -54,7 +53,8 @@ func (r *Report) shrinkAgainst(ctx context.Context, search reduce.Options) (*tri
 }
 
 // compareWith runs a small plan both ways. What goes wrong with the other one costs no explanation.
-func compareWith(ctx context.Context, c *subject.Version, s *scenarios.Scenario, plan faults.Plan, property string) (*Comparison, error) {
+func (r *Report) compareWith(ctx context.Context, c *subject.Version, plan faults.Plan) (*Comparison, error) {
+	s, property := r.From.Scenario, r.Asked.Property
 	plan.Expect = nil
 	here, err := subject.Portable(s, plan)
 	if err != nil {
@@ -67,7 +67,7 @@ func compareWith(ctx context.Context, c *subject.Version, s *scenarios.Scenario,
 	if c.Sources != nil {
 		out.Commit, out.There = c.Sources.Commit, c.Name
 	}
-	there, err := c.Run(ctx, plan)
+	there, err := c.Run(ctx, plan, r.Failed.Result.GuestWork > 0)
 	if err != nil {
 		out.Problem = err.Error()
 		return out, nil

@@ -106,13 +106,13 @@ func (r *Report) triage(ctx context.Context) error {
 
 // checkGuests refuses the options of explain that cannot work for a run with guests.
 func (r *Report) checkGuests() error {
-	switch failed := r.Failed.Result; {
-	case failed.GuestWork == 0:
+	switch other := r.Asked.Against; {
+	case r.Failed.Result.GuestWork == 0:
 	case r.From.SkipsPackages():
 		return errors.New("--lines-skip does not apply to guests; leave it out")
-	case r.Asked.Against != nil && r.Asked.Against.Twin == nil && failed.World != nil:
+	case other != nil && other.Twin == nil && other.Sources == nil && r.Failed.Result.World != nil:
 		return errors.New("--against: guests are compiled from the working directory, so another simctl would not have the other sources; " +
-			"name a scenario with the other program, or use a go test")
+			"name a git revision, a folder, or a scenario with the other program")
 	}
 	return nil
 }

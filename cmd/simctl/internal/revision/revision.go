@@ -20,8 +20,9 @@ type Version struct {
 	Name   string // as it was given
 	Commit string // its full hash; "" for a folder
 
-	dir string // the package's folder: for a revision, in the work tree
-	top string // of the work tree; "" for a folder
+	dir  string // the package's folder: for a revision, in the work tree
+	top  string // the current folder that this is a version of: for a revision, the work tree
+	root string // the copy of top: for a revision, once it is open
 }
 
 // Find resolves a name for the package that is now in the folder dir. A revision is one of that folder's repository.
@@ -70,7 +71,8 @@ func inFolder(name, dir string) (*Version, error) {
 		case found == dir:
 			return nil, errors.New("that folder has the current sources; name a copy of another version, or a git revision such as HEAD")
 		default:
-			return &Version{Name: name, dir: found}, nil
+			top := filepath.Join(dir, strings.Repeat("../", len(parts)-i))
+			return &Version{Name: name, dir: found, top: top, root: root}, nil
 		}
 	}
 	return nil, fmt.Errorf("that folder has no package %s; name another version of its repository, module or folder", filepath.Base(dir))
@@ -106,7 +108,8 @@ func (v *Version) Open(ctx context.Context, temp string) (dir string, env []stri
 		}
 		return v.dir, env, nil
 	}
-	e := &export{top: v.top, root: filepath.Join(temp, "src"), temp: temp}
+	v.root = filepath.Join(temp, "src")
+	e := &export{top: v.top, root: v.root, temp: temp}
 	if err := e.write(ctx, v.top, v.Commit, e.root); err != nil {
 		return "", nil, err
 	}
@@ -116,4 +119,19 @@ func (v *Version) Open(ctx context.Context, temp string) (dir string, env []stri
 	}
 	work, err := e.relocate(ctx, v.dir)
 	return dir, append(env, "GOWORK="+work), err
+}
+
+// WorkingDir is the copy of the working directory in an open version; "" if it has none.
+func (v *Version) WorkingDir() string {
+	dir, err := os.Getwd()
+	if err == nil {
+		dir, err = filepath.EvalSymlinks(dir)
+	}
+	if err != nil || !within(v.top, dir) {
+		return ""
+	}
+	if dir = moved(dir, v.top, v.root); !exists(dir) {
+		return ""
+	}
+	return dir
 }

@@ -2,6 +2,7 @@ package subject
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -23,8 +24,11 @@ import (
 	"distsim/sim/transcript/portable"
 )
 
-// patience is how long another build may take for a small run.
-const patience = time.Minute
+// How long another build may take for a small run, and for one whose guests it has to compile first.
+const (
+	usualPatience = time.Minute
+	guestPatience = 20 * time.Minute
+)
 
 // repairIt ends a message about a version that does not build or run.
 const repairIt = "\nName another version, or copy this one to a folder beside the current one, repair it there and name that folder."
@@ -41,12 +45,14 @@ type Version struct {
 	of      *Subject
 	compile func(ctx context.Context, dir string, env []string) error // sets simctl or test
 	simctl  string                                                    // its path
+	dir     string                                                    // where simctl runs, and so finds its guests; "": here
+	env     []string                                                  // for the go command there
 	test    *scenarios.Scenario
 	problem error // why it cannot run anything
 }
 
 // Run runs a shrunk plan.
-func (v *Version) Run(ctx context.Context, plan faults.Plan) (*portable.Run, error) {
+func (v *Version) Run(ctx context.Context, plan faults.Plan, hasGuests bool) (*portable.Run, error) {
 	if v.Twin != nil {
 		plan.Scenario, plan.Params = v.Twin.Name, sharedParams(v.of.Scenario, v.Twin, plan.Params)
 		return Portable(v.Twin, plan)
@@ -57,7 +63,10 @@ func (v *Version) Run(ctx context.Context, plan faults.Plan) (*portable.Run, err
 	if v.test != nil {
 		return runPatiently(v.test, plan)
 	}
-	return v.exported(context.WithoutCancel(ctx), plan)
+	if hasGuests {
+		return v.exported(ctx, plan, guestPatience)
+	}
+	return v.exported(context.WithoutCancel(ctx), plan, usualPatience)
 }
 
 // Try runs a plan on a version of a subject with the feature [Baseline], and returns what runs more of them.
@@ -98,6 +107,7 @@ func (v *Version) compileSimctl(ctx context.Context, dir string, env []string) e
 		return err
 	}
 	v.simctl = filepath.Join(temp, "simctl.exe") // Windows needs the suffix
+	v.dir, v.env = cmp.Or(v.Sources.WorkingDir(), dir), env
 	args := []string{"build", "-buildvcs=false", "-ldflags=-w", "-o", v.simctl}
 	// With -trimpath the next copy of a revision uses the build cache, but its dependencies are compiled a second time.
 	// That pays only if distsim is not one of them.
@@ -135,7 +145,7 @@ func sharedParams(s, twin *scenarios.Scenario, params []faults.Param) (out []fau
 }
 
 // exported has another simctl run a plan.
-func (v *Version) exported(ctx context.Context, plan faults.Plan) (*portable.Run, error) {
+func (v *Version) exported(ctx context.Context, plan faults.Plan, patience time.Duration) (*portable.Run, error) {
 	dir, err := child.TempDir()
 	if err != nil {
 		return nil, err
@@ -144,10 +154,10 @@ func (v *Version) exported(ctx context.Context, plan faults.Plan) (*portable.Run
 	if err := files.SaveInto(dir, "small.yaml", plan); err != nil {
 		return nil, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	limited, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	cmd := child.Command(ctx, dir, v.simctl, "export", "small.yaml", "--format", "jsonl")
-	cmd.OwnTemp, cmd.WaitDelay = true, time.Second
+	cmd := child.Command(limited, v.dir, v.simctl, "export", filepath.Join(dir, "small.yaml"), "--format", "jsonl")
+	cmd.Env, cmd.OwnTemp, cmd.WaitDelay = append(cmd.Environ(), v.env...), true, time.Second
 	var problems bytes.Buffer
 	cmd.Stderr = &problems
 	out, err := cmd.StdoutPipe()
@@ -163,13 +173,16 @@ func (v *Version) exported(ctx context.Context, plan faults.Plan) (*portable.Run
 		cancel()
 	}
 	err = cmd.Wait()
-	switch said, _, _ := strings.Cut(strings.TrimSpace(problems.String()), "\n"); {
-	case errors.Is(ctx.Err(), context.DeadlineExceeded):
+	_, said, _ := strings.Cut("\n"+strings.TrimSpace(problems.String()), "\nsimctl: ") // notes on progress may come first
+	switch {
+	case ctx.Err() != nil:
+		return nil, errors.New("interrupted")
+	case errors.Is(limited.Err(), context.DeadlineExceeded):
 		return nil, fmt.Errorf("it did not finish the shrunk plan in %v", patience)
 	case strings.Contains(said, `no command "export"`):
 		return nil, errors.New("it is a simctl that cannot export runs yet; build it from newer sources, without the bug")
-	case strings.HasPrefix(said, "simctl: ") && err != nil:
-		return nil, fmt.Errorf("it rejects the shrunk plan: %s", strings.TrimPrefix(said, "simctl: "))
+	case said != "" && err != nil:
+		return nil, fmt.Errorf("it rejects the shrunk plan: %s", strings.ReplaceAll(said, dir+string(filepath.Separator), ""))
 	case unreadable != nil:
 		return nil, fmt.Errorf("it is not a simctl, or an incompatible version: %w", unreadable)
 	}
@@ -191,7 +204,7 @@ func runPatiently(test *scenarios.Scenario, plan faults.Plan) (*portable.Run, er
 			return nil, fmt.Errorf("that version cannot run the shrunk plan: %w%s", err, tooOld)
 		}
 		return run, nil
-	case <-time.After(patience):
-		return nil, fmt.Errorf("that version did not finish the shrunk plan in %v; name another one", patience)
+	case <-time.After(usualPatience):
+		return nil, fmt.Errorf("that version did not finish the shrunk plan in %v; name another one", usualPatience)
 	}
 }
