@@ -6,16 +6,21 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"math"
 	"os"
 	"os/signal"
+	"slices"
 	"strings"
 	"sync"
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
+	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/stress"
+	"distsim/cmd/simctl/internal/stress/gotest"
 	"distsim/internal/shell"
 )
 
@@ -26,24 +31,34 @@ const (
 
 // stressFlags are what a user says about a stress run.
 type stressFlags struct {
-	pkg     string
+	gotest.Line
+	opt     stress.Options
 	run     string
 	seeds   seedRange
 	seed    seedValue
 	limit   time.Duration
 	workers int
-	timeout time.Duration
 	at      string
 	debug   bool
 	json    bool
+	verbose bool
+	xml     string
 
 	filter stress.Filter // of run
 	stalls stress.Stalls // of --stall and at
+	junit  *files.Out    // of xml
+	set    *pflag.FlagSet
+	notes  io.Writer // for progress
 }
 
-const stressHelp = `Build the existing tests of a package as a guest, and run each top-level test with many seeds,
+const stressHelp = `Build the existing tests of packages as guests, and run each top-level test with many seeds,
 in virtual time. The seed decides the order of goroutines, the choices of select, and where
 goroutines stall: just before a lock or channel operation, for at most --stall.
+
+The command line is that of go test: package patterns (default .), flags with one dash or two,
+also from GOFLAGS, and the test's own flags after -args or --. A flag of go test that is not
+listed below is an error. Only for json do the dashes matter: -json prints the events of
+go test -json, for tools such as gotestsum, and --json prints one document.
 
 Failing seeds are grouped by failure. Each failure is shrunk to as few stalls as possible,
 and printed with the test's output and a command that replays it exactly. A deadlock is
@@ -51,7 +66,7 @@ reported at once, with the stacks. --for limits only the seeds, not the build, s
 the check of a test that fails on every seed.
 
 Each run is a new process with a simulated disk and network. It sees a copy of the package's
-testdata (at most 16 MiB and 10,000 names), and no other real file or environment variable.
+testdata (at most 16 MiB and 10,000 names), and no other real file or variable, except --env.
 A test that fails on every seed is run once with go test, on the real machine. It is
 unsupported, which is not a failure, only if the cause is known: it needs a longer --timeout,
 or it passes there and uses something that a guest lacks. If it passes there and hangs or
@@ -66,20 +81,32 @@ inconclusive, none passed, or --for ended before each test had a seed, 130 inter
 func (a *app) stress() *cobra.Command {
 	f := &stressFlags{seeds: seedRange{from: 1, to: 100}}
 	cmd := &cobra.Command{
-		Use:   "stress PACKAGE",
+		Use:   "stress [PACKAGES]",
 		Short: "Run a package's existing tests with many seeds, to make a flaky one fail",
 		Long:  stressHelp,
 		Example: `  simctl stress ./store
   simctl stress ./store --run TestClose --seeds 1-5000
+  simctl stress -race -short ./... --for 10m --junit stress.xml
   simctl stress ./store --for 10m --json
   simctl stress ./store --run '^TestClose$' --seed 17 --stall-at store.go:41 --debug`,
-		Args: exactArgs("package"),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			f.pkg = args[0]
-			if err := f.check(cmd.Flags().Changed); err != nil {
+		DisableFlagParsing: true,
+		RunE: func(cmd *cobra.Command, args []string) (err error) {
+			if f.Line, err = gotest.Parse(f.set, args); err != nil {
+				return flagError(cmd, err)
+			}
+			if f.set.Changed("help") {
+				return cmd.Help()
+			}
+			if err := f.TakeGOFLAGS(cmd.Context(), f.set); err != nil {
 				return err
 			}
-			return a.stressPackage(cmd.Context(), f, cmd.Flags().Changed("seed"))
+			if err := f.check(f.set.Changed); err != nil {
+				return err
+			}
+			if f.junit, err = a.openSide("--junit", "stress.xml", f.xml, f.json || f.Events, f.set.Changed("junit")); err != nil {
+				return err
+			}
+			return a.stressPackages(cmd.Context(), f)
 		},
 	}
 	f.add(cmd)
@@ -88,17 +115,28 @@ func (a *app) stress() *cobra.Command {
 
 func (f *stressFlags) add(cmd *cobra.Command) {
 	flags := cmd.Flags()
+	f.set = flags
+	flags.StringVar(&f.opt.Skip, "skip", "", "leave out the tests that match this `REGEX`")
+	flags.BoolVar(&f.opt.Race, "race", false, "build with the race detector")
+	flags.StringVar(&f.opt.Tags, "tags", "", "build with these `TAGS`, separated by commas")
+	flags.BoolVar(&f.opt.Short, "short", false, "make testing.Short report true")
+	flags.BoolVar(&f.opt.FailFast, "failfast", false, "start no more seeds once a test is known to fail")
+	flags.IntVar(&f.opt.Count, "count", 1, "above 1, each seed runs a package's tests `N` times in one process")
+	flags.StringVar(&f.opt.Shuffle, "shuffle", "off", "run a package's tests in one process, in this `ORDER`: on (the seed's), or a number")
+	flags.StringArrayVar(&f.opt.Env, "env", nil, "pass the variable `NAME[=VALUE]` to the tests; can be repeated")
+	flags.BoolVarP(&f.verbose, "verbose", "v", false, "list every test, with the output of its first seed")
+	flags.StringVar(&f.xml, "junit", "", "write JUnit XML to `FILE`")
 	flags.StringVar(&f.run, "run", "", "only the tests that match this `REGEX`, as in go test")
 	flags.Var(&f.seeds, "seeds", "the seeds to run for each test")
 	flags.DurationVar(&f.limit, "for", 0, "stop after this much time, such as 30s or 10m; without --seeds, start at seed 1")
 	flags.IntVarP(&f.workers, "jobs", "j", defaultWorkers(), "the number of parallel runs")
 	flags.Lookup("jobs").DefValue = "one per processor"
-	flags.DurationVar(&f.timeout, "timeout", defaultTestTimeout, "fail a test that has not ended after this much virtual time")
+	flags.DurationVar(&f.opt.Timeout, "timeout", defaultTestTimeout, "fail a test that has not ended after this much virtual time")
 	flags.DurationVar(&f.stalls.Longest, "stall", defaultStall, "the longest delay of a goroutine; with 0s a stall only lets others run first")
 	flags.StringVar(&f.at, "stall-at", "", "stall at these `LINES` only, such as store.go:41,store.go:57, or none (default: a sample for each seed)")
 	flags.Var(&f.seed, "seed", "run one test once with this seed, and print all its output")
 	flags.BoolVar(&f.debug, "debug", false, "with --seed, run the test under Delve (dlv)")
-	flags.BoolVar(&f.json, "json", false, "print one JSON document")
+	flags.BoolVar(&f.json, "json", false, "print one JSON document; -json, with one dash, prints the events of go test")
 }
 
 func (f *stressFlags) check(changed func(string) bool) (err error) {
@@ -107,13 +145,17 @@ func (f *stressFlags) check(changed func(string) bool) (err error) {
 		return fmt.Errorf("-j %d: want 1 to %d parallel runs", f.workers, maxWorkers)
 	case changed("for") && f.limit <= 0:
 		return fmt.Errorf("--for %v: want a positive duration, such as 30s", f.limit)
-	case f.timeout <= 0 || f.timeout > maxTestTimeout:
-		return fmt.Errorf("--timeout %v: want a positive duration of at most 1000h, such as 10m", f.timeout)
+	case f.opt.Timeout <= 0 || f.opt.Timeout > maxTestTimeout:
+		return fmt.Errorf("--timeout %v: want a positive duration of at most 1000h, such as 10m", f.opt.Timeout)
 	case f.stalls.Longest < 0 || f.stalls.Longest > maxStall:
 		return fmt.Errorf("--stall %v: want 0s to 1h, such as 20ms", f.stalls.Longest)
 	case changed("seed") && (changed("seeds") || changed("for")):
 		return errors.New("--seed runs one seed; omit --seeds and --for")
-	case f.debug && (!changed("seed") || f.json):
+	case f.opt.Count < 1:
+		return fmt.Errorf("--count %d: want at least 1", f.opt.Count)
+	case f.json && f.Events:
+		return errors.New("-json prints events, and --json one document; omit one of them")
+	case f.debug && (!changed("seed") || f.json || f.Events):
 		return errors.New("--debug needs --seed, and no --json; add it to the replay command of a failure")
 	}
 	if changed("for") && !changed("seeds") {
@@ -130,40 +172,79 @@ func (f *stressFlags) check(changed func(string) bool) (err error) {
 	if err := f.stalls.Check(); err != nil {
 		return in("--stall-at", err)
 	}
-	return nil
+	if f.opt.Env, err = stress.ResolveEnv(f.opt.Env); err != nil {
+		return err
+	}
+	f.opt.Args = f.Args
+	return f.opt.Check()
 }
 
-func (a *app) stressPackage(ctx context.Context, f *stressFlags, once bool) error {
-	fmt.Fprintf(a.err, "stress %s: building the tests\n", printable(f.pkg))
-	pkg, err := stress.Open(ctx, "", f.pkg, f.timeout)
+func (f *stressFlags) title() string { return strings.Join(f.Patterns, " ") }
+
+func (a *app) stressPackages(ctx context.Context, f *stressFlags) error {
+	if f.notes = a.err; f.Events && !a.term.live {
+		f.notes = io.Discard // gotestsum counts each line on stderr as an error
+	}
+	all, err := stress.Find(ctx, "", f.Patterns, f.opt)
 	if err != nil {
 		return err
 	}
-	tests, err := pkg.Tests(f.filter)
-	if err != nil {
+	if f.set.Changed("seed") && len(all) > 1 {
+		return fmt.Errorf("--seed runs one test, but %d packages match; name one, such as %s", len(all), all[0].Name())
+	}
+	err = a.stressBuild(ctx, all, f)
+	switch first := all[0]; {
+	case err != nil:
 		return err
+	case len(all) == 1 && first.Err != nil:
+		return errors.Join(first.Err, a.exportStress([]*stress.Report{{Package: first.ImportPath, Error: first.Err.Error()}}, f))
+	case !slices.ContainsFunc(all, func(p *stress.Selection) bool { return p.Err == nil || p.Broken() }):
+		return fmt.Errorf("no test of %s is selected; 'go test -list .' shows a package's tests", f.title())
+	case f.set.Changed("seed"):
+		return a.stressOnce(first.Package, first.Tests, f)
 	}
-	if once {
-		return a.stressOnce(pkg, tests, f)
+	return a.stressSweep(ctx, all, f)
+}
+
+func (a *app) stressBuild(ctx context.Context, all []*stress.Selection, f *stressFlags) error {
+	fmt.Fprintf(f.notes, "stress %s: building the tests\n", printable(f.title()))
+	bar := a.stressProgress(f, "package", uint64(len(all)))
+	defer bar.stop()
+	return stress.Build(ctx, all, f.filter, f.workers, bar.update)
+}
+
+func (a *app) stressProgress(f *stressFlags, unit string, total uint64) progress {
+	if total == 1 || f.notes == io.Discard {
+		return &plainLines{w: io.Discard}
 	}
-	var total uint64 // 0: not known
-	if n := uint64(len(tests)); f.seeds.count() <= math.MaxUint64/n {
-		total = f.seeds.count() * n
+	return a.progress("stress "+f.title(), unit, total)
+}
+
+func (a *app) stressSweep(ctx context.Context, all []*stress.Selection, f *stressFlags) error {
+	var tests, total uint64 // a total of 0 is not known
+	for _, p := range all {
+		tests += uint64(len(p.Tests))
 	}
-	bar := a.progress("stress "+f.pkg, "run", total)
+	if tests > 0 && f.seeds.count() <= math.MaxUint64/tests {
+		total = f.seeds.count() * tests
+	}
+	bar := a.stressProgress(f, "run", total)
 	stopBar := sync.OnceFunc(bar.stop)
 	a.signals.graceful.Store(true)
-	sweep := stress.Sweep{Package: pkg, Tests: tests, From: f.seeds.from, To: f.seeds.to, Stalls: f.stalls, For: f.limit, Workers: f.workers, Progress: bar.update}
+	sweep := stress.Sweep{Packages: all, From: f.seeds.from, To: f.seeds.to, Stalls: f.stalls, For: f.limit, Workers: f.workers, Progress: bar.update}
 	sweep.Shrinking = func(failures int) {
 		stopBar()
-		fmt.Fprintf(a.err, "stress %s: shrinking %s\n", printable(f.pkg), amount(failures, "failure"))
+		fmt.Fprintf(f.notes, "stress %s: shrinking %s\n", printable(f.title()), amount(failures, "failure"))
 	}
-	rep, err := sweep.Run(ctx)
+	reports, err := sweep.Run(ctx)
 	stopBar()
 	if err != nil {
 		return err
 	}
-	return a.reportStress(rep, f)
+	for i, rep := range reports {
+		a.completeStress(rep, all[i].Package, f)
+	}
+	return a.reportStress(reports, f)
 }
 
 // stressOnce replays one run.
@@ -186,5 +267,5 @@ func (a *app) stressOnce(pkg *stress.Package, tests []stress.Test, f *stressFlag
 	if o.Unused != "" && o.Kind == "" {
 		fmt.Fprintf(a.err, "warning: %s\n", printable(o.Unused))
 	}
-	return a.reportStressRun(o, f)
+	return a.reportStressRun(pkg, o, f)
 }

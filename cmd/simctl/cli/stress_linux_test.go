@@ -15,7 +15,13 @@ import (
 
 func TestStressRefusesBadFlags(t *testing.T) {
 	for args, want := range map[string]string{
-		"":                       "needs a package",
+		"-cover":                 "-cover of go test",
+		"-count 0":               "at least 1",
+		"-shuffle yes":           "on, off or a number",
+		"-skip (":                "--skip: ",
+		"-json --json":           "omit one",
+		"--env =1":               "NAME=VALUE",
+		"-args -test.cpu=2":      "before -args",
 		". -j 0":                 "want 1 to 1024",
 		". --for 0s":             "positive duration",
 		". --timeout 0s":         "positive duration",

@@ -12,6 +12,7 @@ import (
 
 	"distsim/cmd/simctl/internal/stress"
 	"distsim/internal/guests"
+	"distsim/internal/shell"
 )
 
 // How much of a failure a sweep prints. Its replay prints all.
@@ -19,27 +20,68 @@ const shownSeeds, shownOutput, shownStack = 8, 30, 60
 
 const shownSkipped = 8
 
-func (a *app) reportStress(rep *stress.Report, f *stressFlags) error {
+// completeStress adds what depends on the command line.
+func (a *app) completeStress(rep *stress.Report, pkg *stress.Package, f *stressFlags) {
 	if f.seeds.open {
 		rep.To = nil
 	}
 	for _, t := range rep.Tests {
 		for i := range t.Failures {
-			t.Failures[i].Example.Replay = a.stressReplay(&t.Failures[i].Example, f)
+			t.Failures[i].Example.Replay = a.stressReplay(pkg, &t.Failures[i].Example, f)
 		}
 	}
-	v := verdict{exit: stressExit(rep), reason: stressCounts(rep)}
-	if n := len(rep.Tests) - rep.Count(stress.Pass); v.exit == exitOK && n > 0 {
-		v.caveat = fmt.Sprintf(" (%s not judged)", amount(n, "test"))
+}
+
+// stressPackages is the JSON form of several packages.
+type stressPackages struct {
+	Version  int              `json:"version"`
+	Packages []*stress.Report `json:"packages"`
+}
+
+func (a *app) reportStress(reports []*stress.Report, f *stressFlags) error {
+	sum, v := stressVerdict(reports)
+	title, document := reports[0].Package, any(reports[0])
+	if len(reports) > 1 {
+		title, document = f.title(), stressPackages{stress.Version, reports}
 	}
-	return a.conclude(rep.Package, v, f.json, rep, func() {
-		for _, t := range rep.Tests {
-			showStressed(a.out, &t)
+	exported := a.exportStress(reports, f)
+	if f.Events {
+		return cmp.Or(exported, status(v.exit))
+	}
+	return cmp.Or(exported, a.conclude(title, v, f.json, document, func() {
+		for _, rep := range reports {
+			if len(reports) > 1 && (len(rep.Tests) > 0 || rep.Error != "") {
+				a.out.printf("\npackage %s: %s\n", printable(rep.Package), stressCounts(rep))
+				showIndented(a.out, "error", stackLines(rep.Error), len(rep.Error))
+			}
+			for _, t := range rep.Tests {
+				showStressed(a.out, &t, f.verbose)
+			}
+			showSkipped(a.out, rep)
 		}
-		showSkipped(a.out, rep)
 		a.out.flush() // before the line on stderr; execute reports an error
-		fmt.Fprintf(a.err, "%s in %v\n", amount(rep.Runs, "run"), time.Duration(rep.WallNS).Round(time.Millisecond))
-	})
+		fmt.Fprintf(a.err, "%s in %v\n", amount(sum.Runs, "run"), time.Duration(sum.WallNS).Round(time.Millisecond))
+	}))
+}
+
+// stressVerdict adds up the reports of all packages, and judges the sum.
+func stressVerdict(reports []*stress.Report) (sum stress.Report, v verdict) {
+	broken := 0
+	for _, r := range reports {
+		sum.Tests, sum.Runs = append(sum.Tests, r.Tests...), sum.Runs+r.Runs
+		sum.Interrupted, sum.WallNS = r.Interrupted, r.WallNS
+		if r.Error != "" {
+			sum.Error = r.Error
+			broken++
+		}
+	}
+	v = verdict{exit: stressExit(&sum), reason: stressCounts(&sum)}
+	if n := len(sum.Tests) - sum.Count(stress.Pass); v.exit == exitOK && n > 0 {
+		v.caveat = fmt.Sprintf(" (%s not judged)", amount(n, "test"))
+	} else if broken > 0 {
+		v.caveat = fmt.Sprintf(" (%s cannot run)", amount(broken, "package"))
+	}
+	return sum, v
 }
 
 func stressExit(rep *stress.Report) int {
@@ -48,6 +90,8 @@ func stressExit(rep *stress.Report) int {
 		return exitInterrupted
 	case rep.Count(stress.Fail) > 0:
 		return exitUnexpected
+	case rep.Error != "":
+		return exitBadInput
 	case rep.Count(stress.NotRun) > 0, rep.Count(stress.Inconclusive) > 0, rep.Count(stress.Pass) == 0:
 		return exitInconclusive
 	}
@@ -68,10 +112,10 @@ func stressCounts(rep *stress.Report) string {
 			parts = append(parts, fmt.Sprintf("%d %s", n, c[1]))
 		}
 	}
-	return fmt.Sprintf("%s (%s)", strings.Join(parts, ", "), amount(rep.Runs, "run"))
+	return fmt.Sprintf("%s (%s)", cmp.Or(strings.Join(parts, ", "), "no test ran"), amount(rep.Runs, "run"))
 }
 
-func showStressed(out *results, t *stress.TestReport) {
+func showStressed(out *results, t *stress.TestReport, verbose bool) {
 	switch t.Result {
 	case stress.Unsupported, stress.Inconclusive:
 		first := &t.Failures[0]
@@ -80,6 +124,16 @@ func showStressed(out *results, t *stress.TestReport) {
 	case stress.Fail:
 		for i := range t.Failures {
 			showStressFailure(out, t, &t.Failures[i])
+		}
+	default:
+		if verbose || t.Unset != nil || t.Reason != "" {
+			out.printf("\n%s: %s (%s)\n", t.Name, strings.ReplaceAll(t.Result, "_", " "), cmp.Or(t.Reason, amount(t.Runs, "seed")))
+		}
+		if t.Unset != nil {
+			out.printf("  it reads variables that it does not get; to pass them, add --env %s\n", printable(strings.Join(t.Unset, " --env ")))
+		}
+		if verbose {
+			showIndented(out, "output", t.Output, len(t.Output))
 		}
 	}
 }
@@ -113,7 +167,11 @@ func showStressFailure(out *results, t *stress.TestReport, f *stress.Failure) {
 	if f.Diverges {
 		out.printf("  warning: a second run had another trace hash, so the replay may differ; the test may depend on memory addresses\n")
 	}
-	out.printf("  replay: %s\n  debug:  add --debug to run it under Delve\n", e.Replay)
+	where := ""
+	if strings.Contains(e.Replay, " -args ") {
+		where = " before -args"
+	}
+	out.printf("  replay: %s\n  debug:  add --debug%s to run it under Delve\n", e.Replay, where)
 }
 
 func someSeeds(f *stress.Failure) string {
@@ -161,8 +219,8 @@ func showIndented(out *results, title string, lines []string, most int) {
 }
 
 // stressReplay is the command that repeats a run.
-func (a *app) stressReplay(e *stress.Example, f *stressFlags) string {
-	args := []string{"stress", f.pkg, "--run", e.Test.Pattern(), "--seed", strconv.FormatUint(e.Seed, 10)}
+func (a *app) stressReplay(pkg *stress.Package, e *stress.Example, f *stressFlags) string {
+	args := []string{"stress", pkg.Name(), "--run", e.Test.Pattern(), "--seed", strconv.FormatUint(e.Seed, 10)}
 	if e.Lines != nil {
 		sites := mapped(e.Lines, guests.SiteOf)
 		args = append(args, "--stall-at", cmp.Or(strings.Join(sites, ","), "none"))
@@ -170,10 +228,31 @@ func (a *app) stressReplay(e *stress.Example, f *stressFlags) string {
 	if e.Lines == nil || len(e.Lines) > 0 {
 		args = append(args, "--stall", strings.Replace(time.Duration(e.StallNS).String(), "µ", "u", 1))
 	}
-	if f.timeout != defaultTestTimeout {
-		args = append(args, "--timeout", f.timeout.String())
+	command := a.env.Command(append(args, f.shaping()...)...)
+	if flags := f.BuildFlags(); flags != "" {
+		return "GOFLAGS=" + shell.Word(flags) + " " + command
 	}
-	return a.env.Command(args...)
+	return command
+}
+
+// shaping returns the arguments that all runs depend on. It keeps a default that was given, which may override GOFLAGS.
+func (f *stressFlags) shaping() (args []string) {
+	for _, name := range []string{"race", "tags", "short", "skip", "count", "shuffle", "failfast", "timeout"} {
+		switch flag := f.set.Lookup(name); {
+		case !flag.Changed:
+		case flag.Value.Type() == "bool":
+			args = append(args, strings.TrimSuffix("--"+name+"="+flag.Value.String(), "=true"))
+		default:
+			args = append(args, "--"+name, flag.Value.String())
+		}
+	}
+	for _, v := range f.opt.Env {
+		args = append(args, "--env", v)
+	}
+	if len(f.Args) > 0 {
+		args = append(append(args, "-args"), f.Args...)
+	}
+	return args
 }
 
 // stressRun is the JSON form of one run.
@@ -186,14 +265,19 @@ type stressRun struct {
 	stress.Example
 }
 
-func (a *app) reportStressRun(o *stress.Outcome, f *stressFlags) error {
+func (a *app) reportStressRun(pkg *stress.Package, o *stress.Outcome, f *stressFlags) error {
 	r := stressRun{stress.Version, o.Test.Name, stress.Pass, o.Kind, o.Summary, f.stalls.Example(o)}
-	r.Replay = a.stressReplay(&r.Example, f)
+	r.Replay = a.stressReplay(pkg, &r.Example, f)
 	v := verdict{reason: "the test passed"}
 	if o.Kind != "" {
 		v.exit, r.Result, v.reason = exitUnexpected, stress.Fail, o.Kind+": "+o.Summary
 	} else if o.Skipped {
 		r.Result, v.reason = stress.Skip, "the test was skipped"
+	}
+	rep := pkg.ReportOf(o, f.stalls)
+	a.completeStress(rep, pkg, f)
+	if err := a.exportStress([]*stress.Report{rep}, f); err != nil || f.Events {
+		return cmp.Or(err, status(v.exit))
 	}
 	return a.conclude(fmt.Sprintf("%s, seed %d", r.Name, r.Seed), v, f.json, r, func() {
 		a.out.printf("  stalls: %s\n", printable(stallsOf(&r.Example)))

@@ -16,6 +16,7 @@ type Target struct {
 	Package string
 	Tags    string // "": those of GOFLAGS
 	DWARF   bool   // for a debugger
+	Race    bool   // with the race detector
 }
 
 // A Binary returns the build function of a client that is the only node of its world.

@@ -19,7 +19,7 @@ import (
 func bugs(t *testing.T) *Package {
 	t.Helper()
 	sweep.Only(t)
-	return must(Open(t.Context(), "", "./testdata/bugs", time.Minute))(t)
+	return must(open(t.Context(), "./testdata/bugs"))(t)
 }
 
 // No goroutine stalls between two atomic operations, so this bug is out of reach.
@@ -30,7 +30,7 @@ const bugSeeds = 1000
 
 func TestSweepFindsTheBugs(t *testing.T) {
 	p := bugs(t)
-	tests := newSweep(t, p, "^TestBug", 1, 1).Tests
+	tests := newSweep(t, p, "^TestBug", 1, 1).Packages[0].Tests
 	if len(tests) != 20 {
 		t.Fatalf("there are %d bugs, want 20", len(tests))
 	}
@@ -49,7 +49,7 @@ func TestSweepFindsTheBugs(t *testing.T) {
 func TestSweepBesideGoTest(t *testing.T) {
 	testlevel.ReleaseOnly(t, "a measurement that takes minutes")
 	p := bugs(t)
-	tests := newSweep(t, p, "^TestBug", 1, 1).Tests
+	tests := newSweep(t, p, "^TestBug", 1, 1).Packages[0].Tests
 	native := filepath.Join(t.TempDir(), "bugs.test")
 	must(child.Go(t.Context(), "", nil, "test", "-c", "-vet=off", "-o", native, p.ImportPath))(t)
 	for _, test := range tests {
@@ -99,7 +99,7 @@ func repeat(t *testing.T, binary string, test Test) string {
 func TestSweepPassesTheFixedTwins(t *testing.T) {
 	p := bugs(t)
 	from, to := sweep.Few(t, 1, 10_000, 25)
-	r := must(newSweep(t, p, "^TestFixed", from, to).Run(t.Context()))(t)
+	r := must(newSweep(t, p, "^TestFixed", from, to).Run(t.Context()))(t)[0]
 	if r.Count(Pass) != 20 {
 		t.Errorf("got %+v, want 20 tests that pass", r)
 	}

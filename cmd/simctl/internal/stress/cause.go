@@ -22,7 +22,7 @@ func (p *Package) possibleCauseOf(o *Outcome) string {
 }
 
 func (p *Package) causeIn(o *Outcome, output string, calls bool) string {
-	code := lineComment.ReplaceAllString(p.codeOf(o.Test), "")
+	code := lineComment.ReplaceAllString(p.codeOf(o.culprit()), "")
 	switch file := p.missingFile(output); {
 	case calls && len(o.unsupported) > 0:
 		return "it uses what a guest lacks: " + strings.Join(o.unsupported, "; ")

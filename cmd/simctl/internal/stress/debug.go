@@ -1,6 +1,7 @@
 package stress
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -29,8 +30,8 @@ func (p *Package) Debug(a Attempt, warnings io.Writer) (*Outcome, error) {
 		fmt.Fprintln(warnings, "warning: the build for the debugger gives another run (the trace hash differs); the test may depend on memory addresses")
 	}
 	var session <-chan error
-	process := p.processOf(a.Test)
-	process.Attach = func(pid int) { session = delve.Attach(pid, p.script(a.Test)) }
+	process := p.processOf(a)
+	process.Attach = func(pid int) { session = delve.Attach(pid, p.script(usual.culprit())) }
 	o, err := p.execute(binary, process, usual.Attempt, run.Options{Hang: -1})
 	if session != nil {
 		err = errors.Join(err, <-session)
@@ -40,10 +41,10 @@ func (p *Package) Debug(a Attempt, warnings io.Writer) (*Outcome, error) {
 
 // buildForDebugger also reports whether that build gives the same run as the usual one.
 func (p *Package) buildForDebugger(usual *Outcome) (binary suite.Binary, same bool, err error) {
-	if binary, err = suite.Build(suite.Target{Dir: p.from, Package: p.ImportPath, DWARF: true}); err != nil {
+	if binary, err = suite.Build(p.target(true)); err != nil {
 		return nil, false, err
 	}
-	other, err := p.execute(binary, p.processOf(usual.Test), usual.Attempt, run.Options{})
+	other, err := p.execute(binary, p.processOf(usual.Attempt), usual.Attempt, run.Options{})
 	return binary, err == nil && other.Hash == usual.Hash, err
 }
 
@@ -52,5 +53,5 @@ func (p *Package) script(t Test) (text string) {
 	if m := p.source.Module; m.Path != "" {
 		text = delve.Sources(strings.TrimSuffix(m.Path+"@"+m.Version, "@"), m.Dir)
 	}
-	return text + delve.Do(`break /^[^(]*\.`+t.Name+`$/`) + delve.Do("continue")
+	return text + delve.Do(`break /^[^(]*\.(`+cmp.Or(strings.ReplaceAll(t.members, " ", "|"), t.Name)+`)$/`) + delve.Do("continue")
 }

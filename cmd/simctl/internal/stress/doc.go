@@ -1,6 +1,10 @@
-// Package stress runs the existing tests of a Go package under many seeds, each run as a guest in a world of its own.
+// Package stress runs the existing tests of Go packages under many seeds, each run as a guest in a world of its own.
 //
-//	package.go   finds and builds the package, and lists its tests
+//	options.go   the flags of go test that shape a run
+//	select.go    finds packages, and builds them in parallel
+//	env.go       the variables that a test gets, and those that it misses
+//	together.go  several tests in one process
+//	package.go   builds a package, and lists its tests
 //	testdata.go  copies the files that its tests see
 //	run.go       one run: a test, a seed and a stall
 //	outcome.go   what a run showed, and which failures are the same

@@ -30,6 +30,9 @@ type Outcome struct {
 	errors      []string        // the lines of Output that t.Error and the like have printed
 	stalled     map[string]bool // the lines at which a goroutine has, without folders
 	work        uint64          // see run.Facts.GuestWork
+
+	results  map[string]string // of the tests of a shared process
+	culprits []string          // those of them that have failed
 }
 
 // hangWork is the CPU time of a run that hangs, as work.

@@ -1,19 +1,15 @@
 package stress
 
 import (
-	"context"
-	"encoding/json"
+	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
 	"sync"
-	"time"
 
-	"distsim/internal/child"
 	"distsim/internal/guests/suite"
 	"distsim/sim/run"
 
@@ -23,7 +19,7 @@ import (
 // A Package is one whose tests have been compiled as a guest.
 type Package struct {
 	ImportPath string
-	Timeout    time.Duration // of a run, in virtual time
+	Options
 
 	from    string // where the go command runs
 	source  source
@@ -38,58 +34,41 @@ type source struct {
 	GoFiles                   []string
 	TestGoFiles, XTestGoFiles []string
 	Module                    struct{ Path, Version, Dir string }
+	Match                     []string
+	Error                     *struct{ Err string }
 }
 
-// Open compiles the tests of a package, which is named as the go command in the folder from takes it.
-func Open(ctx context.Context, from, name string, timeout time.Duration) (*Package, error) {
-	src, err := find(ctx, from, name)
-	if err != nil {
-		return nil, err
-	}
-	p := &Package{ImportPath: src.ImportPath, Timeout: timeout, from: from, source: src}
+// build compiles the tests.
+func (p *Package) build() (err error) {
+	src := p.source
 	dir := path.Join("/src", src.ImportPath)
 	p.process = suite.Process{
-		Name: path.Base(src.ImportPath) + ".test", Env: []string{"HOME=/root", "PWD=" + dir}, Timeout: timeout,
+		Name: path.Base(src.ImportPath) + ".test", Env: withEnv([]string{"HOME=/root", "PWD=" + dir}, p.Env), Timeout: p.Timeout,
 		Dir: dir, Dirs: []string{"/root", dir}, Files: map[string]string{},
 	}
 	if err := copyTestdata(src.Dir, &p.process); err != nil {
-		return nil, err
+		return err
 	}
-	if p.binary, err = suite.Build(suite.Target{Dir: from, Package: src.ImportPath}); err != nil {
-		return nil, fmt.Errorf("cannot build the tests of %s: %w", name, err)
+	if p.binary, err = suite.Build(p.target(false)); err != nil {
+		return fmt.Errorf("cannot build the tests of %s: %w", p.Name(), err)
 	}
-	return p, nil
+	return nil
 }
 
-func find(ctx context.Context, from, name string) (src source, err error) {
-	out, err := child.Go(ctx, from, nil, "list", "-find", "-json=ImportPath,Dir,GoFiles,TestGoFiles,XTestGoFiles,Module", "--", name)
-	if err != nil {
-		return src, err
-	}
-	all := json.NewDecoder(strings.NewReader(out))
-	switch err := all.Decode(&src); {
-	case errors.Is(err, io.EOF):
-		return src, fmt.Errorf("%s matches no package; name one, such as ./store", name)
-	case err != nil:
-		return src, fmt.Errorf("go list: %w", err)
-	case all.More():
-		return src, fmt.Errorf("%s matches several packages; name one, such as %s", name, src.ImportPath)
-	case src.ImportPath == "command-line-arguments":
-		return src, fmt.Errorf("%s is a file; name its folder, and select tests with --run", name)
-	case len(src.TestGoFiles)+len(src.XTestGoFiles) == 0:
-		return src, fmt.Errorf("%s has no test files", name)
-	}
-	return src, nil
+func (p *Package) target(dwarf bool) suite.Target {
+	return suite.Target{Dir: p.from, Package: p.ImportPath, Tags: p.Tags, Race: p.Race, DWARF: dwarf}
 }
 
 // A Test is a top-level test, example or fuzz target.
 type Test struct {
 	Name     string
 	Subtests string // the rest of a pattern, from its first slash on; "": all
+
+	members, top string // if it stands for several: their names between spaces, and their pattern
 }
 
 // Pattern selects the test in go test -run.
-func (t Test) Pattern() string { return "^" + t.Name + "$" + t.Subtests }
+func (t Test) Pattern() string { return cmp.Or(t.top, "^"+t.Name+"$") + t.Subtests }
 
 // NoSubtest is the error for a pattern that has selected none of the subtests.
 func NoSubtest(t Test) error {
@@ -141,10 +120,13 @@ var testName = regexp.MustCompile(`^(Test|Example|Fuzz)[\pL\pN_]*$`)
 // Tests asks the binary for its tests, and returns those that a filter selects: at least one.
 func (p *Package) Tests(f Filter) ([]Test, error) {
 	process := p.process
-	process.Args = []string{"-test.list=."}
+	process.Args = slices.Concat([]string{"-test.list=."}, p.testFlags(1), p.Args)
 	o, err := p.execute(p.binary, process, Attempt{Seed: 1}, run.Options{})
 	if err != nil {
 		return nil, err
+	}
+	if usage := slices.Index(o.Output, "Usage of "+process.Name+":"); o.Kind != "" && usage > 0 {
+		return nil, fmt.Errorf("the tests of %s refuse their arguments: %s", p.ImportPath, o.Output[usage-1])
 	}
 	if o.Kind != "" {
 		return nil, fmt.Errorf("the tests of %s cannot start in a guest, because TestMain or an init function fails: %s\n%s",
@@ -155,12 +137,15 @@ func (p *Package) Tests(f Filter) ([]Test, error) {
 	}
 	var tests []Test
 	for _, line := range o.Output {
-		if testName.MatchString(line) && f.top.MatchString(line) {
-			tests = append(tests, Test{line, f.subtests})
+		if testName.MatchString(line) && f.top.MatchString(line) && !p.skips(line) {
+			tests = append(tests, Test{Name: line, Subtests: f.subtests})
 		}
 	}
 	if len(tests) == 0 {
-		return nil, fmt.Errorf("no test of %s matches %q; 'go test -list .' shows them all", p.ImportPath, f.top)
+		return nil, nothingToRun{fmt.Errorf("no test of %s matches %q and is not skipped; 'go test -list .' shows them all", p.ImportPath, f.top)}
+	}
+	if len(tests) > 1 && (p.Count > 1 || p.shuffles()) {
+		return []Test{together(tests, f)}, nil
 	}
 	return tests, nil
 }
@@ -168,9 +153,9 @@ func (p *Package) Tests(f Filter) ([]Test, error) {
 // noTests explains a list without tests.
 func (p *Package) noTests(output []string) error {
 	if p.codeOf(Test{Name: "TestMain"}) == "" {
-		return fmt.Errorf("%s has no tests, examples with output or fuzz targets", p.ImportPath)
+		return nothingToRun{fmt.Errorf("%s has no tests, examples with output or fuzz targets", p.ImportPath)}
 	}
-	const text = "%s has no tests, or its TestMain does not run them in a guest, which gets no flags or environment variables"
+	const text = "%s has no tests, or its TestMain does not run them in a guest, which gets only the flags of -args and the variables of --env"
 	return errors.New(strings.Join(append([]string{fmt.Sprintf(text, p.ImportPath)}, tail(output, 20)...), "\n  "))
 }
 

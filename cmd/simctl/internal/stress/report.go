@@ -1,6 +1,7 @@
 package stress
 
 import (
+	"context"
 	"fmt"
 	"time"
 )
@@ -28,6 +29,7 @@ type Report struct {
 	Tests       []TestReport `json:"tests"`
 	Interrupted bool         `json:"interrupted"`
 	WallNS      int64        `json:"wall_ns"`
+	Error       string       `json:"error,omitempty"` // why the package cannot run
 }
 
 // A TestReport is about the seeds of one test, which are the first Runs of the range.
@@ -38,6 +40,10 @@ type TestReport struct {
 	Failed   uint64    `json:"failed"`
 	Reason   string    `json:"reason,omitempty"` // why it was not judged, or got no more seeds
 	Failures []Failure `json:"failures"`
+	Unset    []string  `json:"unset_env,omitempty"` // the variables that a skipped test has read and not got
+
+	Output []string      `json:"-"` // of the first seed
+	Took   time.Duration `json:"-"` // by all seeds
 }
 
 // A Failure is the seeds that fail in the same way.
@@ -74,19 +80,46 @@ func (r *Report) Count(result string) (n int) {
 	return n
 }
 
-func (s *Sweep) report(tallies []*tally, interrupted bool, took time.Duration) *Report {
+func (s *Sweep) reports(ctx context.Context, tallies []*tally, took time.Duration) (all []*Report, err error) {
 	to := s.To
-	r := &Report{Version: Version, Package: s.Package.ImportPath, From: s.From, To: &to, Runs: s.runs, Interrupted: interrupted, WallNS: int64(took)}
-	for _, t := range tallies {
-		test := TestReport{Name: t.Name, Runs: t.runs, Failed: t.failed, Failures: []Failure{}}
-		test.Result, test.Reason = t.result()
-		for _, g := range t.sorted() {
-			o := g.example
-			test.Failures = append(test.Failures, Failure{o.Kind, o.Summary, g.count, g.seeds, s.Stalls.Example(o), g.diverges})
+	for _, p := range s.Packages {
+		r := &Report{Version: Version, Package: p.ImportPath, From: s.From, To: &to, Tests: []TestReport{}, Interrupted: ctx.Err() != nil, WallNS: int64(took)}
+		for _, t := range tallies {
+			if t.pkg == p {
+				r.Runs, r.Tests = r.Runs+t.runs, append(r.Tests, t.reports(s.Stalls)...)
+			}
 		}
-		r.Tests = append(r.Tests, test)
+		for i, t := range r.Tests {
+			if t.Result == Skip && ctx.Err() == nil && err == nil {
+				r.Tests[i].Unset, err = p.unset(Test{Name: t.Name, Subtests: p.Tests[0].Subtests}, s.From)
+			}
+		}
+		if err = s.drop(p, err); p.Broken() {
+			r.Error = p.Err.Error()
+		}
+		all = append(all, r)
 	}
-	return r
+	return all, err
+}
+
+// ReportOf is the report of a single run.
+func (p *Package) ReportOf(o *Outcome, s Stalls) *Report {
+	t := tally{Test: o.Test, output: o.Output, groups: map[string]*group{}, ends: map[memberResult]uint64{}}
+	t.add(o)
+	return &Report{Version: Version, Package: p.ImportPath, From: o.Seed, To: &o.Seed, Runs: 1, Tests: t.reports(s)}
+}
+
+func (t *tally) reports(s Stalls) []TestReport {
+	test := TestReport{Name: t.Name, Runs: t.runs, Failed: t.failed, Failures: []Failure{}, Output: t.output, Took: t.took}
+	test.Result, test.Reason = t.result()
+	for _, g := range t.sorted() {
+		o := g.example
+		test.Failures = append(test.Failures, Failure{o.Kind, o.Summary, g.count, g.seeds, s.Example(o), g.diverges})
+	}
+	if t.members != "" {
+		return t.split(test)
+	}
+	return []TestReport{test}
 }
 
 func (t *tally) result() (result, reason string) {

@@ -73,7 +73,7 @@ func (p *Package) Run(a Attempt) (*Outcome, error) {
 		}
 		a.Stall.OneIn, a.sample = int64(max(1, lines/a.sample)), 0
 	}
-	return p.execute(p.binary, p.processOf(a.Test), a, run.Options{})
+	return p.execute(p.binary, p.processOf(a), a, run.Options{})
 }
 
 // countLines estimates at how many lines a test can stall, from one run.
@@ -90,9 +90,9 @@ func (p *Package) countLines(t Test) (int, error) {
 
 // processOf leaves out -test.timeout, whose timer would hide a deadlock. With -test.v the log is not held back until the
 // test ends, which it may never do.
-func (p *Package) processOf(t Test) suite.Process {
+func (p *Package) processOf(a Attempt) suite.Process {
 	process := p.process
-	process.Args = []string{"-test.run=" + t.Pattern(), "-test.v", "-test.paniconexit0"}
+	process.Args = slices.Concat([]string{"-test.run=" + a.Test.Pattern(), "-test.v", "-test.paniconexit0"}, p.testFlags(a.Seed), p.Args)
 	return process
 }
 
@@ -110,7 +110,11 @@ func (p *Package) execute(binary suite.Binary, process suite.Process, a Attempt,
 		a.Stall = r.Plan.Faults[i].Fault.(faults.Stall) // a sample has become the lines at which it delayed a goroutine
 		a.Stall.Target = faults.Target{}
 	}
-	return p.outcome(a, r), nil
+	o := p.outcome(a, r)
+	if a.Test.members != "" {
+		o.readMembers()
+	}
+	return o, nil
 }
 
 func isStall(e faults.Entry) bool {

@@ -21,8 +21,19 @@ import (
 var usual = Stalls{Longest: 5 * time.Millisecond}
 
 var features = sync.OnceValues(func() (*Package, error) {
-	return Open(context.Background(), "", "./testdata/features", time.Minute)
+	return open(context.Background(), "./testdata/features")
 })
+
+func open(ctx context.Context, name string) (*Package, error) {
+	all, err := Find(ctx, "", []string{name}, Options{Timeout: time.Minute})
+	if err != nil {
+		return nil, err
+	}
+	if all[0].Err != nil {
+		return nil, all[0].Err
+	}
+	return all[0].Package, all[0].build()
+}
 
 func must[T any](v T, err error) func(*testing.T) T {
 	return func(t *testing.T) T {
@@ -37,12 +48,12 @@ func must[T any](v T, err error) func(*testing.T) T {
 func newSweep(t *testing.T, p *Package, pattern string, from, to int) *Sweep {
 	t.Helper()
 	tests := must(p.Tests(must(ParseFilter(pattern))(t)))(t)
-	return &Sweep{Package: p, Tests: tests, From: uint64(from), To: uint64(to), Stalls: usual, Workers: 2}
+	return &Sweep{Packages: []*Selection{{Package: p, Tests: tests}}, From: uint64(from), To: uint64(to), Stalls: usual, Workers: 2}
 }
 
 func sweepFeatures(t *testing.T, pattern string, seeds int) *Report {
 	t.Helper()
-	return must(newSweep(t, must(features())(t), pattern, 1, seeds).Run(t.Context()))(t)
+	return must(newSweep(t, must(features())(t), pattern, 1, seeds).Run(t.Context()))(t)[0]
 }
 
 func runOnce(t *testing.T, test string) *Outcome {
@@ -78,7 +89,7 @@ func TestSummaryIsTheErrorOnOneLine(t *testing.T) {
 func TestFailureShrinksToItsLineAndReplays(t *testing.T) {
 	p := must(features())(t)
 	s := newSweep(t, p, "LostUpdate", 1, 24)
-	r := must(s.Run(t.Context()))(t)
+	r := must(s.Run(t.Context()))(t)[0]
 	if got := r.Tests[0]; got.Result != Fail || len(got.Failures) != 1 || got.Failed == got.Runs {
 		t.Fatalf("got %+v, want one failure on some seeds", got)
 	}
@@ -90,11 +101,12 @@ func TestFailureShrinksToItsLineAndReplays(t *testing.T) {
 		t.Errorf("the failure is %q with stalls at %v, want the lost update at %s", f.Summary, f.Example.Lines, want)
 	}
 	stalls := Stalls{Lines: f.Example.Lines, Longest: time.Duration(f.Example.StallNS)}
-	if again := stalls.Example(must(p.Run(stalls.Attempt(s.Tests[0], f.Example.Seed)))(t)); f.Diverges || !reflect.DeepEqual(again, f.Example) {
+	if again := stalls.Example(must(p.Run(stalls.Attempt(s.Packages[0].Tests[0], f.Example.Seed)))(t)); f.Diverges || !reflect.DeepEqual(again, f.Example) {
 		t.Errorf("the replay is %+v, want %+v", again, f.Example)
 	}
 	s.Workers = 1
-	if alone := must(s.Run(t.Context()))(t); !reflect.DeepEqual(alone.Tests, r.Tests) {
+	alone := must(s.Run(t.Context()))(t)[0]
+	if alone.Tests[0].Took = r.Tests[0].Took; !reflect.DeepEqual(alone.Tests, r.Tests) {
 		t.Errorf("one worker reports %+v, and two %+v", alone.Tests, r.Tests)
 	}
 }
@@ -157,7 +169,7 @@ func TestSweepPassingNativelyExcusesNothing(t *testing.T) {
 
 func TestOneFailingSeedIsNotEverySeed(t *testing.T) {
 	seed := int(sweepFeatures(t, "LostUpdate", 24).Tests[0].Failures[0].Seeds[0])
-	r := must(newSweep(t, must(features())(t), "LostUpdate", seed, seed).Run(t.Context()))(t)
+	r := must(newSweep(t, must(features())(t), "LostUpdate", seed, seed).Run(t.Context()))(t)[0]
 	if got := r.Tests[0]; got.Result != Fail || got.Reason != "" {
 		t.Errorf("got %+v, want a plain failure", got)
 	}
@@ -167,7 +179,7 @@ func TestInterruptReportsTheRunsSoFar(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	s := newSweep(t, must(features())(t), "PassMain|PassFiles", 1, 1000)
 	s.Workers, s.Progress = 1, func(uint64) { cancel() }
-	if r := must(s.Run(ctx))(t); !r.Interrupted || r.Count(Pass) != 1 || r.Count(NotRun) != 1 {
+	if r := must(s.Run(ctx))(t)[0]; !r.Interrupted || r.Count(Pass) != 1 || r.Count(NotRun) != 1 {
 		t.Errorf("got %+v, want one run", r)
 	}
 }
@@ -188,9 +200,9 @@ func TestLargeTestdataIsRefused(t *testing.T) {
 	}
 }
 
-func TestOpenNeedsOnePackageWithTests(t *testing.T) {
-	for name, want := range map[string]string{"../...": "several packages", "distsim/internal/guests/suite": "no test files", "doc.go": "is a file"} {
-		if _, err := Open(t.Context(), "", name, time.Minute); err == nil || !strings.Contains(err.Error(), want) {
+func TestOpenNeedsAPackageWithTests(t *testing.T) {
+	for name, want := range map[string]string{"distsim/internal/guests/suite": "no test files", "doc.go": "is a file"} {
+		if _, err := open(t.Context(), name); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", name, err, want)
 		}
 	}

@@ -20,13 +20,13 @@ func (s *Sweep) examine(ctx context.Context, t *tally) error {
 		return nil
 	}
 	for seed, work := uint64(1), uint64(0); seed <= probeSeeds && work < probeWork; seed++ {
-		o, err := s.Package.Run(Stalls{Longest: s.Stalls.Longest}.Attempt(t.Test, seed))
+		o, err := t.pkg.Run(Stalls{Longest: s.Stalls.Longest}.Attempt(t.Test, seed))
 		if err != nil || o.Kind == "" || ctx.Err() != nil {
 			return err
 		}
 		work += o.work
 	}
-	result, reason, err := s.Package.diagnose(ctx, t.sorted())
+	result, reason, err := t.pkg.diagnose(ctx, t.sorted())
 	if ctx.Err() != nil {
 		return nil
 	}
@@ -56,7 +56,7 @@ func (p *Package) diagnose(ctx context.Context, groups []*group) (result, reason
 		return Unsupported, cause, nil
 	}
 	first := groups[0].example
-	switch passes, err := p.passesNatively(ctx, first.Test); {
+	switch passes, err := p.passesNatively(ctx, first.Attempt); {
 	case !passes && first.Kind == "timeout":
 		return Fail, fmt.Sprintf("it fails on every seed, and with go test -timeout %v too", p.Timeout), err
 	case !passes:
@@ -78,7 +78,7 @@ func (p *Package) needsMoreTime(o *Outcome) (cause string, err error) {
 	if o.Kind != "timeout" {
 		return "", nil
 	}
-	process := p.processOf(o.Test)
+	process := p.processOf(o.Attempt)
 	process.Timeout *= 10
 	longer, err := p.execute(p.binary, process, o.Attempt, run.Options{})
 	if err != nil || longer.Kind != "" {
@@ -88,12 +88,12 @@ func (p *Package) needsMoreTime(o *Outcome) (cause string, err error) {
 }
 
 // passesNatively runs a test once, as go test does.
-func (p *Package) passesNatively(ctx context.Context, t Test) (bool, error) {
-	args := []string{"test", "-count=1", "-vet=off", "-timeout=" + p.Timeout.String(), "-run=" + t.Pattern(), p.ImportPath}
-	cmd := child.GoCommand(ctx, p.from, nil, args...)
+func (p *Package) passesNatively(ctx context.Context, a Attempt) (bool, error) {
+	args := []string{"test", p.ImportPath, "-count=1", "-vet=off", "-timeout=" + p.Timeout.String(), "-run=" + a.Test.Pattern()}
+	cmd := child.GoCommand(ctx, p.from, p.Env, slices.Concat(args, p.buildFlags(), p.testFlags(a.Seed), []string{"-args"}, p.Args)...)
 	out, err := cmd.CombinedOutput()
 	if err != nil && (cmd.ProcessState == nil || strings.Contains(string(out), p.ImportPath+" [build failed]")) {
-		return false, fmt.Errorf("cannot run %s with go test: %w\n%s", t.Name, err, out)
+		return false, fmt.Errorf("cannot run %s with go test: %w\n%s", a.Test.Name, err, out)
 	}
 	return err == nil, nil
 }

@@ -14,8 +14,7 @@ import (
 // A Sweep runs each of some tests with each seed of a range. Unless it is cut short, its report does not depend
 // on Workers.
 type Sweep struct {
-	Package  *Package
-	Tests    []Test
+	Packages []*Selection
 	From, To uint64
 	Stalls   Stalls
 	For      time.Duration // of wall time for the seeds; 0: no limit
@@ -24,9 +23,10 @@ type Sweep struct {
 	Progress  func(runs uint64)  // is called by one worker at a time; may be nil
 	Shrinking func(failures int) // is called after the last seed, if there are any; may be nil
 
-	mu    sync.Mutex
-	runs  uint64
-	until time.Time
+	mu      sync.Mutex
+	runs    uint64
+	until   time.Time
+	stopped bool // by Options.FailFast
 }
 
 // firstSeeds is after how many seeds a test that has always failed is examined.
@@ -35,6 +35,11 @@ const firstSeeds = 4
 // A tally is what the runs of a test have shown.
 type tally struct {
 	Test
+	pkg    *Selection
+	took   time.Duration
+	output []string // of the first seed
+	ends   map[memberResult]uint64
+
 	runs, failed, skipped, unmatched uint64
 	groups                           map[string]*group // by Outcome.key
 
@@ -44,6 +49,7 @@ type tally struct {
 
 // A group is the runs of a test that fail in the same way.
 type group struct {
+	pkg      *Selection
 	count    uint64
 	seeds    []uint64 // the lowest
 	example  *Outcome // with the fewest stalls
@@ -52,37 +58,58 @@ type group struct {
 
 const listedSeeds = 100
 
-// Run returns what it has when the context ends.
-func (s *Sweep) Run(ctx context.Context) (*Report, error) {
+// Run returns a report for each package, with what it has when the context ends.
+func (s *Sweep) Run(ctx context.Context) ([]*Report, error) {
 	start := time.Now()
-	s.runs, s.until = 0, start.Add(s.For)
+	s.runs, s.until, s.stopped = 0, start.Add(s.For), false
 	var tallies []*tally
-	for _, t := range s.Tests {
-		tallies = append(tallies, &tally{Test: t, groups: map[string]*group{}})
+	for _, p := range s.Packages {
+		for _, t := range p.Tests {
+			tallies = append(tallies, &tally{Test: t, pkg: p, groups: map[string]*group{}, ends: map[memberResult]uint64{}})
+		}
 	}
 	last := s.From + min(s.To-s.From, firstSeeds-1)
 	if err := s.seeds(ctx, tallies, s.From, last); err != nil {
 		return nil, err
 	}
-	if err := each(s.Workers, slices.Values(tallies), func(t *tally) error { return s.examine(ctx, t) }); err != nil {
+	if err := each(s.Workers, slices.Values(tallies), func(t *tally) error { return s.drop(t.pkg, s.examine(ctx, t)) }); err != nil {
 		return nil, err
 	}
-	if open := slices.DeleteFunc(slices.Clone(tallies), func(t *tally) bool { return t.settled != "" }); last < s.To && len(open) > 0 {
-		if err := s.seeds(ctx, open, last+1, s.To); err != nil {
+	s.stopped = slices.ContainsFunc(failures(tallies), func(g *group) bool { return g.pkg.FailFast })
+	if last < s.To {
+		if err := s.seeds(ctx, tallies, last+1, s.To); err != nil {
 			return nil, err
 		}
 	}
-	if !slices.ContainsFunc(tallies, func(t *tally) bool { return t.runs == 0 || t.unmatched < t.runs }) {
-		return nil, NoSubtest(s.Tests[0])
+	if len(tallies) > 0 && !slices.ContainsFunc(tallies, func(t *tally) bool { return t.runs == 0 || t.unmatched < t.runs }) {
+		return nil, NoSubtest(tallies[0].Test)
 	}
 	groups := failures(tallies)
 	if len(groups) > 0 && s.Shrinking != nil && ctx.Err() == nil {
 		s.Shrinking(len(groups))
 	}
-	if err := each(s.Workers, slices.Values(groups), func(g *group) error { return s.Package.shrink(ctx, g) }); err != nil {
+	if err := each(s.Workers, slices.Values(groups), func(g *group) error { return s.drop(g.pkg, g.pkg.shrink(ctx, g)) }); err != nil {
 		return nil, err
 	}
-	return s.report(tallies, ctx.Err() != nil, time.Since(start)), nil
+	return s.reports(ctx, tallies, time.Since(start))
+}
+
+// drop takes a package out of the sweep after an error. It returns the error if there is no other package.
+func (s *Sweep) drop(p *Selection, err error) error {
+	if err == nil || len(s.Packages) == 1 {
+		return err
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	p.Err = cmp.Or(p.Err, err)
+	return nil
+}
+
+// over reports whether a test gets no more seeds.
+func (s *Sweep) over(ctx context.Context, t *tally) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.stopped || t.settled != "" || t.pkg.Err != nil || ctx.Err() != nil || s.For > 0 && time.Now().After(s.until)
 }
 
 // seeds gives all tests one seed before the next, so that a limit of time is fair to them.
@@ -91,38 +118,49 @@ func (s *Sweep) seeds(ctx context.Context, tallies []*tally, from, to uint64) er
 		*tally
 		seed uint64
 	}
-	over := func() bool { return ctx.Err() != nil || s.For > 0 && time.Now().After(s.until) }
 	jobs := func(yield func(job) bool) {
-		for seed, more := from, true; more; seed, more = seed+1, seed < to {
-			for _, t := range tallies {
-				if over() || !yield(job{t, seed}) {
+		open := slices.Clone(tallies)
+		for seed, more := from, true; more && len(open) > 0; seed, more = seed+1, seed < to {
+			open = slices.DeleteFunc(open, func(t *tally) bool { return s.over(ctx, t) })
+			for _, t := range open {
+				if !yield(job{t, seed}) {
 					return
 				}
 			}
 		}
 	}
 	return each(s.Workers, jobs, func(j job) error {
-		if over() { // while it waited for a worker
+		if s.over(ctx, j.tally) { // while it waited for a worker
 			return nil
 		}
-		o, err := s.Package.Run(s.Stalls.Attempt(j.Test, j.seed))
+		start := time.Now()
+		o, err := j.pkg.Run(s.Stalls.Attempt(j.Test, j.seed))
 		if err == nil {
-			s.count(j.tally, o)
+			s.count(j.tally, o, time.Since(start))
 		}
-		return err
+		return s.drop(j.pkg, err)
 	})
 }
 
-func (s *Sweep) count(t *tally, o *Outcome) {
+func (s *Sweep) count(t *tally, o *Outcome, took time.Duration) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	t.add(o)
+	if t.took += took; o.Seed == s.From {
+		t.output = o.Output
+	}
+	if t.pkg.FailFast && 0 < t.failed && t.failed < t.runs { // one that always fails may be unsupported
+		s.stopped = true
+	}
 	if s.runs++; s.Progress != nil {
 		s.Progress(s.runs)
 	}
 }
 
 func (t *tally) add(o *Outcome) {
+	for name, result := range o.results {
+		t.ends[memberResult{name, result}]++
+	}
 	if t.runs++; o.Skipped {
 		t.skipped++
 	} else if o.Unmatched {
@@ -133,7 +171,7 @@ func (t *tally) add(o *Outcome) {
 	}
 	g := t.groups[o.key]
 	if g == nil {
-		g = &group{example: o}
+		g = &group{pkg: t.pkg, example: o}
 		t.groups[o.key] = g
 	}
 	t.failed++

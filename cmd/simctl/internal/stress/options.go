@@ -1,0 +1,64 @@
+package stress
+
+import (
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// Options shape all runs of a package. They mean what the flags of go test do.
+type Options struct {
+	Timeout               time.Duration // of a run, in virtual time
+	Race, Short, FailFast bool
+	Tags, Skip            string
+	Count                 int      // 0: once
+	Shuffle               string   // "" or off, on for each seed's own order, or a number
+	Env                   []string // NAME=VALUE
+	Args                  []string // for the test binary
+}
+
+// Check says which option is wrong, or nil.
+func (o *Options) Check() error {
+	if _, err := regexp.Compile(o.Skip); err != nil {
+		return fmt.Errorf("--skip: %w", err)
+	}
+	if _, err := strconv.ParseInt(o.Shuffle, 10, 64); err != nil && o.shuffles() && o.Shuffle != "on" {
+		return fmt.Errorf("--shuffle %s: want on, off or a number", o.Shuffle)
+	}
+	for _, arg := range o.Args {
+		if strings.HasPrefix(arg, "-test.") || strings.HasPrefix(arg, "--test.") {
+			return fmt.Errorf("%s is a flag of go test; put it before -args", arg)
+		}
+	}
+	return nil
+}
+
+func (o *Options) shuffles() bool { return o.Shuffle != "" && o.Shuffle != "off" }
+
+// skips reports whether Skip leaves out the whole of a top-level test.
+func (o *Options) skips(name string) bool {
+	matches, _ := regexp.MatchString(o.Skip, name) // see Check
+	return matches && o.Skip != "" && firstOutsideBrackets(o.Skip, '/') == len(o.Skip)
+}
+
+// buildFlags are for the go command.
+func (o *Options) buildFlags() []string {
+	return []string{"-tags=" + o.Tags, "-race=" + strconv.FormatBool(o.Race)}
+}
+
+// testFlags are for the test binary, or for go test.
+func (o *Options) testFlags(seed uint64) (flags []string) {
+	add := func(wanted bool, flag string) {
+		if wanted {
+			flags = append(flags, "-test."+flag)
+		}
+	}
+	add(o.Short, "short")
+	add(o.FailFast, "failfast")
+	add(o.Skip != "", "skip="+o.Skip)
+	add(o.Count > 1, "count="+strconv.Itoa(o.Count))
+	add(o.shuffles(), "shuffle="+strings.Replace(o.Shuffle, "on", strconv.FormatInt(int64(seed), 10), 1))
+	return flags
+}

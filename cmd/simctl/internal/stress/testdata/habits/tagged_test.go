@@ -1,0 +1,7 @@
+//go:build slow
+
+package habits
+
+import "testing"
+
+func TestTagged(t *testing.T) {}

@@ -1,0 +1,110 @@
+package stress
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+)
+
+// together is the Test that runs several in one process, as -count and -shuffle do.
+func together(tests []Test, f Filter) Test {
+	var names []string
+	for _, t := range tests {
+		names = append(names, t.Name)
+	}
+	return Test{Name: "TestMain", Subtests: f.subtests, members: strings.Join(names, " "), top: cmp.Or(f.top.String(), ".")}
+}
+
+var (
+	testHeader = regexp.MustCompile(`^=== (RUN|CONT|NAME|PAUSE) +([^\s/]+)(/?)`)
+	testEnd    = regexp.MustCompile(`--- (PASS|FAIL|SKIP): ([^\s/]+) \(`)
+)
+
+// readMembers finds the result of each test of a shared process. A failure belongs to the tests that have failed or
+// were running, or else to TestMain.
+func (o *Outcome) readMembers() {
+	o.results = map[string]string{}
+	running := map[string]bool{}
+	for _, line := range o.Output {
+		if m := testHeader.FindStringSubmatch(line); m != nil && m[3] == "" && m[1] != "NAME" {
+			running[m[2]] = m[1] != "PAUSE"
+		} else if m := testEnd.FindStringSubmatch(line); m != nil {
+			if running[m[2]] = false; o.results[m[2]] != Fail {
+				o.results[m[2]] = strings.ToLower(m[1])
+			}
+		}
+	}
+	if o.Kind == "" {
+		return
+	}
+	for name := range strings.FieldsSeq(o.Test.members) {
+		if running[name] || o.results[name] == Fail {
+			o.culprits = append(o.culprits, name)
+		}
+	}
+	if o.culprits == nil {
+		o.culprits = []string{o.Test.Name}
+	}
+	o.key += " " + strings.Join(o.culprits, " ")
+}
+
+// culprit is the first test that has failed.
+func (o *Outcome) culprit() Test {
+	if o.culprits == nil {
+		return o.Test
+	}
+	return Test{Name: o.culprits[0]}
+}
+
+// summaryOf is the first error of one test of a shared process.
+func (o *Outcome) summaryOf(name string) string {
+	if o.Kind != "assertion" {
+		return o.Summary
+	}
+	own, current := Outcome{Attempt: Attempt{Test: Test{Name: name}}}, ""
+	for _, line := range o.Output {
+		if m := testHeader.FindStringSubmatch(line); m != nil {
+			current = m[2]
+		} else if current == name && slices.Contains(o.errors, line) {
+			own.errors = append(own.errors, line)
+		}
+	}
+	return own.firstError()
+}
+
+// A memberResult is a test of a shared process, and how it has ended.
+type memberResult struct{ name, result string }
+
+// split turns the report of a shared process into one for each test.
+func (t *tally) split(whole TestReport) (all []TestReport) {
+	names := strings.Fields(t.members)
+	for _, name := range append(names, t.Name) {
+		r := TestReport{Name: name, Failures: []Failure{}, Took: whole.Took / time.Duration(len(names))}
+		for i, g := range t.sorted() {
+			if f := whole.Failures[i]; slices.Contains(g.example.culprits, name) {
+				f.Summary = g.example.summaryOf(name)
+				r.Failures, r.Failed = append(r.Failures, f), r.Failed+f.Count
+			}
+		}
+		passed := t.ends[memberResult{name, Pass}]
+		switch r.Runs = min(t.runs, r.Failed+passed+t.ends[memberResult{name, Skip}]); {
+		case r.Failed > 0:
+			r.Result, r.Reason = whole.Result, whole.Reason
+		case name == t.Name:
+			continue
+		case t.settled != "" && t.verdict != Fail:
+			r.Result, r.Reason = NotRun, "it shares its process with a test that cannot run; leave that out with -skip"
+		case passed > 0:
+			r.Result = Pass
+		case r.Runs > 0 || whole.Result == Pass:
+			r.Result = Skip
+		default:
+			r.Result = NotRun
+		}
+		all = append(all, r)
+	}
+	all[len(all)-1].Output = whole.Output
+	return all
+}
