@@ -27,6 +27,12 @@ import (
 // part from "at" on is only for people. `kvd.(*Store).Put+*` is all lines of a function and of its closures, and
 // `store.go:*` all lines of a file.
 //
+// The suffix `@atomic`, as in `store.go:41@atomic` or `kvd.(*Store).Put+*@atomic`, selects a line's calls of sync/atomic,
+// `sync.Map`, `WaitGroup`, `Cond` and `Context.Err` instead. `@go` selects its go statements, which delay either the parent or the
+// start of the child. A sample has both if its plan file says `atomics: true`, or in Go unless `SkipAtomics` is set.
+// For a run with such a stall, Go guests are compiled again, into slower code in which a closure can have another name.
+// So the recorded list of such a sample keeps `atomics: true`, which then only selects that build.
+//
 // On a native node the fault delays threads just before system calls. A line is then a program and a call, such as
 // `postgres:fsync`, and `postgres:*` is all calls of that program.
 //
@@ -41,6 +47,10 @@ type Stall struct {
 	OneIn  int64
 	By     time.Duration
 	Always bool
+
+	SkipAtomics bool // the sample has no atomic operations and go statements
+
+	fromAtomics bool // its lines are named as in the build for those
 }
 
 const maxLines, maxLineName = 1000, 500
@@ -75,12 +85,31 @@ func someLines(lines []string) string {
 }
 
 func (f Stall) Fields(v Fields) Fault {
+	atomics := f.hasAtomics()
 	v.Target(&f.Target)
 	visitNames(v, "lines", &f.Lines)
 	v.Int("one_in", &f.OneIn)
 	v.Duration("by", &f.By)
 	v.Flag("always", &f.Always)
+	v.Flag("atomics", &atomics)
+	f.SkipAtomics, f.fromAtomics = f.OneIn > 0 && !atomics, f.OneIn == 0 && atomics
 	return f
+}
+
+// hasAtomics is the key of that name.
+func (f Stall) hasAtomics() bool {
+	return f.OneIn > 0 && !f.SkipAtomics || f.OneIn == 0 && f.fromAtomics
+}
+
+// selectBuilds must precede the boots. It ignores the target, which shrinking changes.
+func (f Stall) selectBuilds(w *sim.World) {
+	for _, m := range guests.Of(w) {
+		m.Atomics = m.Atomics || f.delaysAtomics()
+	}
+}
+
+func (f Stall) delaysAtomics() bool {
+	return f.hasAtomics() || slices.ContainsFunc(f.Lines, guests.HasSuffix)
 }
 
 func (f Stall) otherwise(field string) string {
@@ -101,7 +130,7 @@ func (f Stall) Check() error {
 	return firstError(f.Target.required(), checkLines(f.Lines))
 }
 
-var sourceLine = regexp.MustCompile(`^([^/\x00][^\x00]*:([1-9][0-9]*|\*)|[^/\x00 ]+\+([0-9]+|\*))$`)
+var sourceLine = regexp.MustCompile(`^([^/\x00][^\x00]*:([1-9][0-9]*|\*)|[^/\x00 ]+\+([0-9]+|\*))(@atomic|@go)?$`)
 
 func checkLines(lines []string) error {
 	if len(lines) > maxLines {
@@ -127,8 +156,10 @@ func (f Stall) Blocked(s *Stage) error {
 }
 
 func (f Stall) Apply(s *Stage) func() {
-	sample := sim.Draw(s.World.Seed(), sim.Identity{Subject: sim.OfPlanner, Name: s.name + " " + f.String(), K: 1})
-	rule := &guests.Stall{Lines: f.Lines, OneIn: f.OneIn, Sample: sample, By: f.By, Always: f.Always, Delayed: f.recorder(s)}
+	plain := f
+	plain.SkipAtomics = true // the other lines of a sample do not depend on it
+	sample := sim.Draw(s.World.Seed(), sim.Identity{Subject: sim.OfPlanner, Name: s.name + " " + plain.String(), K: 1})
+	rule := &guests.Stall{Lines: f.Lines, OneIn: f.OneIn, Sample: sample, By: f.By, Always: f.Always, Atomics: f.delaysAtomics(), Delayed: f.recorder(s)}
 	return onEach(guestsAmong(s.World, f.Target.Known()), func(id sim.NodeID) func() {
 		m := guests.Find(s.World, uint32(id))
 		m.Stalls = append(slices.Clip(m.Stalls), rule)
@@ -161,7 +192,7 @@ func (f Stall) recorder(s *Stage) func(line string) {
 // recorded replaces a sample with the lines at which it has delayed a goroutine, if a plan can list them.
 func (f Stall) recorded(delayed []string) Stall {
 	if f.OneIn > 0 && len(delayed) > 0 && checkLines(delayed) == nil {
-		f.Lines, f.OneIn = slices.Clone(delayed), 0
+		f.Lines, f.OneIn, f.SkipAtomics, f.fromAtomics = slices.Clone(delayed), 0, false, !f.SkipAtomics
 	}
 	return f
 }
@@ -182,13 +213,19 @@ func (f Stall) unused(delayed []string) string {
 	if allCalls(lines) {
 		return "no thread was delayed at " + someLines(lines) + "; a program of that name must make the system call" + advice
 	}
-	return "no goroutine was delayed at " + someLines(lines) + "; a line must lock a mutex, or use a channel, a file or a socket," + advice
+	return "no goroutine was delayed at " + someLines(lines) + "; a line must lock a mutex, or use a channel, a file or a socket," + advice +
+		"; for an atomic operation or a go statement, add @atomic or @go"
 }
 
 // selects reports whether a site of a plan covers a line at which a goroutine was delayed.
 func selects(site, delayed string) bool {
 	own := guests.SiteOf(delayed)
 	place := strings.TrimPrefix(delayed, own+" at ")
+	site, wanted := guests.CutSuffix(site)
+	own, suffix := guests.CutSuffix(own)
+	if suffix != wanted {
+		return false
+	}
 	if function, ok := strings.CutSuffix(site, "+*"); ok {
 		rest, ok := strings.CutPrefix(own, function)
 		return ok && strings.IndexAny(rest, "+.-") == 0

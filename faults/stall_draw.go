@@ -44,6 +44,8 @@ func (Stall) draw(d *dice) Fault {
 		Target: On(d.guests[d.below("node", int64(len(d.guests)))]),
 		OneIn:  1 << d.countdown("density", 7),
 		By:     lengths[d.below("by", int64(len(lengths)))],
+
+		SkipAtomics: !d.model.StallAtomics || d.below("atomics", 2) == 0,
 	}
 	if d.below("everywhere", 3) > 0 {
 		f.Target = On(slices.Clone(d.guests)...)

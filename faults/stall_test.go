@@ -74,7 +74,7 @@ func TestStallCountsOnlyWithADelay(t *testing.T) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 	plan := in.Resolved()
-	for i, want := range []string{"stall: {target: n1, lines: [example.com/kvd/store.go:41]}", "stall: {target: n2, one_in: 1}"} {
+	for i, want := range []string{"stall: {target: n1, lines: [example.com/kvd/store.go:41], atomics: true}", "stall: {target: n2, one_in: 1, atomics: true}"} {
 		if got := plan[i].Fault.String(); got != want {
 			t.Errorf("recorded %s, want %s", got, want)
 		}
@@ -90,7 +90,7 @@ func TestStallInAPlanFile(t *testing.T) {
 		return planfile.Decode("plan", []byte("version: 1\nscenario: x\nseed: 1\nfaults:\n  - stall: {target: n1, "+fields+"}\n    at: 0s\n"))
 	}
 	for _, fields := range []string{
-		`lines: [store.go:41], by: 20ms, always: true`, `one_in: 8`,
+		`lines: [store.go:41], by: 20ms, always: true`, `one_in: 8`, `one_in: 8, atomics: true`, `lines: [a.go:1], atomics: true`, `lines: ["store.go:41@atomic", "main.f+2@go"]`,
 		"lines: [" + strings.Repeat("example.com/kvd/store.go:41, ", 999) + "main.go:1]",
 		`lines: [go.etcd.io/etcd/server/v3@v3.5.2/mvcc/kvstore_txn.go:69, "./my app/a,b.go:7"]`,
 	} {

@@ -15,7 +15,7 @@ import (
 
 // guestHeadlines are those of the failures that only a guest has, by the property up to its colon.
 var guestHeadlines = map[string]string{
-	"exit": "%v exits", "deadlock": "%v is deadlocked", "hang": "%v is in a busy loop",
+	"exit": "%v exits", "deadlock": "%v is deadlocked", "race": "%v has a data race", "hang": "%v is in a busy loop",
 	"always:": "an assertion is false on %v", "unreachable:": "%v reaches code that it must not",
 }
 

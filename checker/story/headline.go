@@ -111,7 +111,7 @@ func headline(v sim.Violation, ops []history.Op) string {
 // sentence is what an invariant says. A panic names its node instead of its package.
 func sentence(v sim.Violation) string {
 	switch {
-	case (v.Property == "exit" || v.Property == "deadlock") && len(v.Nodes) == 1 && v.Stack != "":
+	case (v.Property == "exit" || v.Property == "deadlock" || v.Property == "race") && len(v.Nodes) == 1 && v.Stack != "":
 		return v.Nodes[0].String() + ": " + v.Detail
 	case v.Stack == "" || v.Property != "panic":
 		return v.Detail

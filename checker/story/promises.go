@@ -87,6 +87,7 @@ var promises = map[string]string{
 	"panic":                 "the code does not panic",
 	"hang":                  "the code terminates",
 	"exit":                  "a guest does not exit, unless it is a client or has a supervisor",
+	"race":                  "the goroutines of a guest synchronize their accesses to shared memory",
 	"deadlock":              "the goroutines of a guest do not wait for each other forever",
 	"deterministic":         "the same plan gives the same run",
 	"lasting-leader":        "the leader is stable while it can reach a majority",

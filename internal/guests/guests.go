@@ -9,6 +9,7 @@ type Machine struct {
 	ID       uint32    // a sim.NodeID
 	Programs []Program // of its builds, in the order in which they were added
 	Stalls   []*Stall  // in force
+	Atomics  bool      // a stall of the run may delay atomic operations, for which a Go guest needs another build
 
 	// Files has the digests of its image, and of the mounted files that it has read, by their paths in the node.
 	Files map[string]uint64

@@ -13,6 +13,8 @@ type Stall struct {
 	By     time.Duration // the longest delay; 0: until the other goroutines wait
 	Always bool          // at every visit of a line, and for all of By
 
+	Atomics bool // it may select atomic operations and go statements
+
 	// Delayed is called whenever a goroutine is delayed, with the full name of the line.
 	Delayed func(line string)
 }
@@ -25,6 +27,22 @@ func SiteOf(line string) string {
 		return line
 	}
 	return site
+}
+
+// CutSuffix divides a site into a place, and "@atomic", "@go" or "".
+func CutSuffix(site string) (place, suffix string) {
+	for _, suffix := range []string{"@atomic", "@go"} {
+		if place, ok := strings.CutSuffix(site, suffix); ok {
+			return place, suffix
+		}
+	}
+	return site, ""
+}
+
+// HasSuffix reports whether a stall's line names atomic operations or a go statement.
+func HasSuffix(line string) bool {
+	_, suffix := CutSuffix(SiteOf(line))
+	return suffix != ""
 }
 
 // IsCall reports whether a stall's line names a native program and a system call, as in postgres:fsync or postgres:*.

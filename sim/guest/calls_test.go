@@ -71,7 +71,7 @@ func pollFlag(d time.Duration) {
 }
 
 func TestStallsFindRacesAroundCalls(t *testing.T) {
-	everyLine := []faults.Entry{{Fault: faults.Stall{Target: onN1, OneIn: 1, By: time.Millisecond}}}
+	everyLine := []faults.Entry{{Fault: faults.Stall{Target: onN1, OneIn: 1, SkipAtomics: true, By: time.Millisecond}}}
 	for _, c := range []struct{ program, serial, raced string }{{"race on a file", "++", "+"}, {"race on a socket", "<><>", "<<>>"}} {
 		found := false
 		for seed := range uint64(12) {

@@ -154,7 +154,7 @@ func TestStallLeavesOtherLinesAndRandomStreamsAlone(t *testing.T) {
 
 func TestRecordedLinesReplayASample(t *testing.T) {
 	sample := func(oneIn int64, by, at time.Duration) faults.Entry {
-		return faults.Entry{Fault: faults.Stall{Target: faults.On(sim.Server(1)), OneIn: oneIn, By: by}, At: sim.Time(at), For: 600 * time.Millisecond}
+		return faults.Entry{Fault: faults.Stall{Target: faults.On(sim.Server(1)), OneIn: oneIn, SkipAtomics: true, By: by}, At: sim.Time(at), For: 600 * time.Millisecond}
 	}
 	sampled := runStopwatch(t, sample(2, 5*time.Millisecond, 0), sample(1, 0, 300*time.Millisecond))
 	plan := sampled.Resolved()

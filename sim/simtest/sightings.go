@@ -150,7 +150,7 @@ func (s *sightings) ran(out *strings.Builder, cfg Config) {
 	}
 	line("simulated", fmt.Sprintf("%v, %s events", s.simulated.Round(time.Millisecond), phrase.Thousands(int(s.events))))
 	checked := slices.DeleteFunc(slices.Sorted(slices.Values(s.checked)), func(name string) bool {
-		return slices.Contains([]string{"check", "panic", "exit", "deadlock", run.HangProperty}, name) // named below
+		return slices.Contains([]string{"check", "panic", "exit", "deadlock", "race", run.HangProperty}, name) // named below
 	})
 	if len(checked) > propertiesListed {
 		checked = append(checked[:propertiesListed-1], fmt.Sprintf("%d more properties", len(checked)-propertiesListed+1))

@@ -33,9 +33,36 @@ type Process struct {
 
 	Timeout time.Duration // of virtual time, after which it violates the property "timeout"
 
+	Late  time.Duration // the most by which each sleep ends late
+	After *After        // if set, the goroutines go on that the tests leave; the run fills it in
+	Step  func(Step)    // if set, it is called at each scheduling point. The run stays the same
+
 	// Attach, if set, is called before the program's first statement, which waits for it. CPU time is then unlimited.
 	Attach func(pid int)
 }
+
+// After is what has happened since the tests passed.
+type After struct {
+	Began  bool     // they have, and left goroutines
+	Busy   bool     // one of those has computed without end, so that nothing more is known
+	Stacks []string // of those that have not ended; the header says "(leaked)" if nothing can reach what it waits for
+	Stuck  bool     // none of them can ever run again
+}
+
+// AfterLimit exceeds the virtual time that this can take.
+const AfterLimit = 2 * time.Minute
+
+// A Step is what a goroutine does at a line of the program.
+type Step struct {
+	At        time.Duration `json:"at_ns"`
+	Goroutine int64         `json:"goroutine"`
+	Line      string        `json:"line"` // example.com/kvd/store.go:41; "": the tests have passed
+	Action    string        `json:"action"`
+	Stall     bool          `json:"stall,omitempty"`
+}
+
+// FailsTheTest is the Action of t.Error and the like.
+const FailsTheTest = "fails the test"
 
 // Unsupported begins the coverage probe of each system call that was refused.
 const Unsupported = "unsupported: "

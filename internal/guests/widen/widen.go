@@ -20,7 +20,8 @@ func Plans(p faults.Plan) (all []faults.Plan) {
 			if f, ok := e.Fault.(faults.Stall); ok && slices.ContainsFunc(f.Lines, inSource) {
 				lines := make([]string, len(f.Lines))
 				for k, line := range f.Lines {
-					lines[k] = wider(line)
+					_, suffix := guests.CutSuffix(guests.SiteOf(line))
+					lines[k] = wider(line) + suffix
 				}
 				slices.Sort(lines)
 				f.Lines = slices.Compact(lines)
@@ -37,7 +38,7 @@ func Plans(p faults.Plan) (all []faults.Plan) {
 	everywhere := all[0].Clone()
 	for i, e := range everywhere.Faults {
 		if f, ok := e.Fault.(faults.Stall); ok && slices.ContainsFunc(f.Lines, inSource) {
-			f.Lines, f.OneIn = nil, 1
+			f.Lines, f.OneIn, f.SkipAtomics = nil, 1, !slices.ContainsFunc(f.Lines, guests.HasSuffix)
 			everywhere.Faults[i].Fault = f
 		}
 	}

@@ -13,6 +13,7 @@ func TestPlans(t *testing.T) {
 		want  string
 	}{
 		{nil, ""},
+		{[]string{"kv.Put+2@atomic at example.com/kv/store.go:7", "main.go:3@go"}, "[kv.Put+*@atomic main.go:*@go][main.go:*@go store.go:*@atomic][]"},
 		{[]string{"main.withdraw+5 at example.com/bank/main.go:19", "main.withdraw+1 at example.com/bank/main.go:15"}, "[main.withdraw+*][main.go:*][]"},
 		{[]string{"kv.(*Store).Put.func2.1+0 at example.com/kv@v1.2.0+incompatible/store.go:7"}, "[kv.(*Store).Put+*][store.go:*][]"},
 		{[]string{"kv.All[...]-range1+2"}, "[kv.All[...]+*][]"},

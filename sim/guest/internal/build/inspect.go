@@ -36,20 +36,23 @@ func (j *job) inspect() error {
 	return nil
 }
 
+// cgoPackages lists those of the program that have C code if cgo is enabled.
+func (j *job) cgoPackages() []string {
+	out, _ := j.tools.run(j.Dir, j.withCgo(), "list", "-deps", fmt.Sprint("-test=", j.Test), "-buildvcs=false", "-tags", j.tags(),
+		"-f", `{{if and .CgoFiles (not .Standard)}}{{.ImportPath}}{{end}}`, j.Package) // the build reports an error
+	return strings.FieldsFunc(string(out), func(r rune) bool { return r == '\n' })
+}
+
+func (j *job) withCgo() []string { return append([]string{"CGO_ENABLED=1"}, j.env...) }
+
 // needsCgo explains a failed build, if the program uses cgo and builds with it.
 func (j *job) needsCgo() error {
-	args := []string{"list", "-deps", "-buildvcs=false", "-f", `{{if and .CgoFiles (not .Standard)}}{{.ImportPath}}{{end}}`}
-	if j.Test {
-		args = append(args, "-test")
-	}
-	withCgo := append([]string{"CGO_ENABLED=1"}, j.env...)
-	out, err := j.tools.run(j.Dir, withCgo, append(args, j.Package)...)
-	packages := strings.Fields(string(out))
-	if err != nil || len(packages) == 0 {
+	packages := j.cgoPackages()
+	if len(packages) == 0 {
 		return nil
 	}
 	// A mistake in the Go code of a program whose cgo is optional must not skip the test.
-	if _, err := j.tools.run(j.Dir, withCgo, "vet", "-assign", j.Package); err != nil && !strings.Contains(err.Error(), "C compiler") {
+	if _, err := j.tools.run(j.Dir, j.withCgo(), "vet", "-assign", j.Package); err != nil && !strings.Contains(err.Error(), "C compiler") {
 		return nil
 	}
 	return unsupported(fmt.Sprintf("%s needs cgo (in %s), which a Go guest cannot use; replace that with a package in pure Go, for example behind "+

@@ -10,6 +10,7 @@ import (
 
 	"distsim/internal/guests"
 	"distsim/sim/guest/internal/cover"
+	"distsim/sim/guest/internal/overlay"
 	"distsim/sim/guest/internal/system/wire"
 )
 
@@ -35,18 +36,25 @@ func (j *job) listPackages() error {
 	return err
 }
 
-// variantFlags are the flags for counters or for a debugger. None applies to the standard library, which would take
-// minutes to compile again.
+// variantFlags are the flags for counters, atomics, the race detector or a debugger. None applies to the standard library,
+// which would take minutes to compile again.
 func (j *job) variantFlags() (flags []string, err error) {
 	if j.Counters || j.DWARF {
 		if err := j.listPackages(); err != nil {
 			return nil, err
 		}
 	}
+	atomics := ""
+	if j.Race { // atomic operations are calls anyway
+		flags = append(flags, "-gcflags="+overlay.GuestPath+"...=-race=false")
+	} else if j.Atomics { // the last pattern that matches a package counts
+		atomics = overlay.NoIntrinsics
+		flags = append(flags, "-gcflags=all="+atomics, "-gcflags=std=")
+	}
 	covered := []string{j.Package} // Go adds its hooks only to a covered main package
 	for _, p := range j.packages {
 		if p.Own && j.Unoptimized {
-			flags = append(flags, "-gcflags="+p.Path+"=-N")
+			flags = append(flags, "-gcflags="+p.Path+"=-N "+atomics)
 		}
 		if j.covers(p) {
 			covered = append(covered, p.Path)
@@ -55,9 +63,9 @@ func (j *job) variantFlags() (flags []string, err error) {
 	if !j.Counters {
 		return append(flags, "-overlay", j.tools.overlay, "-cover=false"), nil
 	}
-	overlay, err := j.writeCoverOverlay()
+	file, err := j.writeCoverOverlay()
 	// Unlike those of the mode count, atomic counters do not affect inlining.
-	return append(flags, "-overlay", overlay, "-covermode=atomic", "-coverpkg="+strings.Join(covered, ",")), err
+	return append(flags, "-overlay", file, "-covermode=atomic", "-coverpkg="+strings.Join(covered, ",")), err
 }
 
 // writeCoverOverlay extends the overlay by cover.Runtime.

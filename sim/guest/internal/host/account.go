@@ -8,6 +8,14 @@ import (
 	"distsim/sim/guest/internal/system/wire"
 )
 
+// DefaultLimit is the CPU time of a step after which a guest hangs. The race detector slows a program down.
+func DefaultLimit(race bool) time.Duration {
+	if race {
+		return 20 * time.Second
+	}
+	return 5 * time.Second
+}
+
 // A limiter is a Process whose limit can be changed.
 type limiter interface{ SetLimit(time.Duration) }
 

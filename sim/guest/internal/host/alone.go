@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"distsim/internal/guests/suite"
 	"distsim/sim/guest/internal/system/wire"
 )
 
@@ -14,13 +15,45 @@ type Alone struct {
 	Timeout    time.Duration // of virtual time since the machine's boot
 	SwitchCost time.Duration // the most virtual time that a switch between goroutines takes
 	ErrorMark  string        // is put before each line that t.Error, t.Fatal and the like print
+
+	// See suite.Process.
+	Late  time.Duration
+	After *suite.After
+	Step  func(suite.Step)
 }
 
 func (a *Alone) event() *wire.Message {
-	return &wire.Message{Kind: wire.Alone, Name: a.Dir, Time: uptime + int64(a.Timeout), N: int64(a.SwitchCost), Data: []byte(a.ErrorMark)}
+	m := &wire.Message{Kind: wire.Alone, Name: a.Dir, Time: uptime + int64(a.Timeout), N: int64(a.SwitchCost), ID: int64(a.Late), Data: []byte(a.ErrorMark)}
+	if a.After != nil {
+		m.Local = 1
+	}
+	if a.Step != nil {
+		m.Peer = 1
+	}
+	return m
 }
 
-func (n *node) overdue(stacks string) {
-	n.logs.flush()
-	n.fail("timeout", fmt.Sprintf("%s has not ended after %v of virtual time", n.spec.Name, n.spec.Alone.Timeout), tidyStacks(stacks))
+// lingerShare is the part of its limit for which a guest may compute after its tests. A busy loop is then no failure, so
+// every seed would wait for it.
+const lingerShare = 5
+
+// aloneEffect reports whether it has handled an effect.
+func (n *node) aloneEffect(m *wire.Message) bool {
+	switch a := n.spec.Alone; {
+	case m.Kind == wire.Overdue:
+		n.logs.flush()
+		n.fail("timeout", fmt.Sprintf("%s has not ended after %v of virtual time", n.spec.Name, a.Timeout), tidyStacks(string(m.Data)))
+	case m.Kind == wire.Lingers && a.After != nil:
+		a.After.Began = true
+		if p, ok := n.process.(limiter); ok && n.limit > 0 {
+			p.SetLimit(n.limit / lingerShare)
+		}
+	case m.Kind == wire.Left && a.After != nil:
+		if stack := tidyStacks(string(m.Data)); stack != "" {
+			a.After.Stacks, a.After.Stuck = append(a.After.Stacks, stack), m.N != 0
+		}
+	default:
+		return false
+	}
+	return true
 }

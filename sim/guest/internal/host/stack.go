@@ -17,7 +17,7 @@ var (
 	arguments = regexp.MustCompile(`(?m)\([^()\n]*0x[^()\n]*\)$`)
 
 	// The frames of the system layer and of the runtime, which say nothing about the program.
-	ownFrame = regexp.MustCompile(`(?m)^(0distsim/|runtime\.|internal/sync\.|syscall\.sim).*\n\t.*\n`)
+	ownFrame = regexp.MustCompile(`(?m)^(0distsim/|runtime\.|internal/sync\.|syscall\.sim|sync/atomic\.sim).*\n\t.*\n`)
 )
 
 // splitCrash divides what Go's runtime has printed into earlier output, the reason of a crash, and the stacks.

@@ -32,7 +32,10 @@ func (s *stalls) update(inForce []*guests.Stall, tell func(*wire.Message)) {
 		}
 		m := wire.Message{Kind: wire.Stall, ID: int64(id), Time: int64(x.By), N: x.OneIn, Peer: wire.Addr(x.Sample)}
 		if x.Always {
-			m.Local = 1
+			m.Local |= wire.StallAlways
+		}
+		if x.Atomics {
+			m.Local |= wire.StallAtomics
 		}
 		for _, line := range x.Lines {
 			m.Data = append(append(m.Data, guests.SiteOf(line)...), 0)

@@ -6,7 +6,7 @@ import (
 	"distsim/sim/guest/internal/process"
 )
 
-// A GoProgram is one that can be compiled again, for a run that needs counters or a debugger.
+// A GoProgram is one that can be compiled again, for a run that needs counters, stalls at atomic operations or a debugger.
 type GoProgram struct {
 	Target  build.Target
 	Built   *build.Executable
@@ -28,6 +28,7 @@ func (n *node) start(in Incarnation) (err error) {
 		return nil
 	}
 	exe, target, c := g.Built, g.Target, g.Command(in)
+	target.Atomics = n.machine.Atomics && !target.Race
 	if n.account.Sampler != nil {
 		target.Counters, target.Report = true, nil
 	}

@@ -22,6 +22,9 @@ var programWaits = []string{
 var added = map[string]string{
 	"runtime/distsim_sched.go":         "runtime_sched",
 	"runtime/distsim_world.go":         "runtime_world",
+	"runtime/distsim_points.go":        "runtime_points",
+	"runtime/distsim_race.go":          "runtime_race",
+	"context/distsim.go":               "context",
 	"internal/runtime/maps/distsim.go": "maps",
 	"internal/sync/distsim.go":         "hashtriemap",
 	"internal/poll/distsim.go":         "poll",
@@ -35,13 +38,13 @@ var removed = []string{"runtime/timeasm.go", "runtime/timestub.go", "runtime/tim
 
 // patches lists all edits. None adds a line, so stacks and debuggers show the lines of the real source.
 func patches() []patch {
-	return slices.Concat(scheduler(), locks(), oneThread(), clocks(), randomness(), mapOrder(), collector(), machine(), systemCalls(), speed())
+	return slices.Concat(scheduler(), locks(), oneThread(), clocks(), randomness(), mapOrder(), collector(), machine(), systemCalls(), speed(), points(), raceDetector())
 }
 
 func scheduler() []patch {
 	const proc = "runtime/proc.go"
-	all := []patch{
-		replace("runtime/runtime2.go", "", "\tcoroarg ", "\tsimProgram, simParked, simAsleep bool; simTimer *timer; coroarg "),
+	return []patch{
+		replace("runtime/runtime2.go", "", "\tcoroarg ", "\tsimProgram, simParked, simAsleep bool; simHidden int8; simTimer *timer; coroarg "),
 		replace(proc, "main", "gcenable()", "gcenable(); simStart()"),
 		replace(proc, "newproc1", "newg.startpc = fn.fn", "newg.startpc = fn.fn; newg.simProgram = sim.started"),
 		replace(proc, "newproc", "newg := newproc1(", "if sim.started { simEnqueue(newproc1(fn, gp, pc, false, waitReasonZero)); return }; newg := newproc1("),
@@ -52,9 +55,11 @@ func scheduler() []patch {
 		prepend(proc, "Gosched", "if getg().simProgram { simYield(); return }"),
 		replace("runtime/synctest.go", "synctestRun", "runqput(pp, bubble.main, true)", "_ = pp; simEnqueue(bubble.main)"),
 		replace("runtime/select.go", "selectgo", "cheaprandn(", "simPick("),
-		prepend("runtime/select.go", "selectgo", "simSync()"),
+		prepend("runtime/select.go", "selectgo", "simSync(simSelect)"),
+		prepend("runtime/chan.go", "chansend", "simSync(simChannelOp(simSend, block))"),
+		prepend("runtime/chan.go", "chanrecv", "simSync(simChannelOp(simReceive, block))"),
+		prepend("runtime/chan.go", "closechan", "simSync(simClose)"),
 	}
-	return append(all, prependEach("runtime/chan.go", "simSync()", "chansend", "chanrecv", "closechan")...)
 }
 
 // locks tells hooks.Locks who holds and awaits each lock. The writer of an RWMutex holds the Mutex inside it,
@@ -65,7 +70,7 @@ func locks() []patch {
 	const end = "if race.Enabled {\n\t\trace.Enable()"
 	const sys = `; import "internal/runtime/sys"`
 	lock := func(m string) string {
-		return "simSync(); simM := " + m + "; if !simM.mu.TryLock() { simWait(simM, simLock); simM.mu.Lock(); simWoken() }; " +
+		return "simSync(simOpLock); simM := " + m + "; if !simM.mu.TryLock() { simWait(simM, simLock); simM.mu.Lock(); simWoken() }; " +
 			"simAcquired(simM, false, sys.GetCallerPC())"
 	}
 	return []patch{
@@ -77,15 +82,15 @@ func locks() []patch {
 		replace(rw, "RWMutex.Lock", "rw.w.Lock()", lock("&rw.w")),
 		replace(rw, "RWMutex.Lock", writer, "simWait(&rw.w, simDrain); "+writer+"; simWoken()"),
 		replace(rw, "RWMutex.TryLock", "rw.w.TryLock()", "rw.w.simTryLock(sys.GetCallerPC())"),
-		prepend(rw, "RWMutex.RLock", "simSync()"),
+		prepend(rw, "RWMutex.RLock", "simSync(simOpRLock)"),
 		replace(rw, "RWMutex.RLock", reader, "simWait(&rw.w, simRLock); "+reader+"; simWoken()"),
 		replace(rw, "RWMutex.RLock", end, "simAcquired(&rw.w, true, sys.GetCallerPC()); "+end),
 		replace(rw, "RWMutex.TryRLock", "return true", "simAcquired(&rw.w, true, sys.GetCallerPC()); return true"),
 		prepend(rw, "RWMutex.RUnlock", "simReleased(&rw.w, true)"),
 
-		// One thread needs no atomic instructions, which pays for most of the above.
-		prepend("internal/sync/mutex.go", "Mutex.TryLock", "if m.state == 0 { m.state = mutexLocked; return true }"),
-		prepend("internal/sync/mutex.go", "Mutex.Unlock", "if m.state == mutexLocked { m.state = 0; return }"),
+		// One thread needs no atomic instructions, which pays for most of the above. The race detector needs the usual paths.
+		prepend("internal/sync/mutex.go", "Mutex.TryLock", "if !race.Enabled { if m.state == 0 { m.state = mutexLocked; return true } }"),
+		prepend("internal/sync/mutex.go", "Mutex.Unlock", "if !race.Enabled { if m.state == mutexLocked { m.state = 0; return } }"),
 	}
 }
 
@@ -150,7 +155,7 @@ func mapOrder() []patch {
 		prepend(maps+"map.go", "Map.PutSlot", "simAssign(typ, m, key)"),
 		prepend(maps+"runtime.go", "runtime_mapassign", "simAssign(typ, m, key)"),
 		prepend(maps+"runtime_fast64.go", "runtime_mapassign_fast64ptr", "simKey := key; simAssign(typ, m, abi.NoEscape(unsafe.Pointer(&simKey)))"),
-		prepend(maps+"map.go", "Map.Delete", "m.simDelete(typ)"),
+		prepend(maps+"map.go", "Map.Delete", "m.simDelete(typ, key)"),
 		prepend(maps+"map.go", "Map.Clear", "m.simClear()"),
 		replace(maps+"map.go", "Map.Clone", "\treturn m\n", "\tm.simCloned(typ); return m\n"),
 
@@ -158,9 +163,11 @@ func mapOrder() []patch {
 		replace(trie, "", "\tseed     uintptr\n", "\tseed uintptr; simOrder simOrder[K, V]\n"),
 		prepend(trie, "HashTrieMap.Clear", "ht.simClear()"),
 		prepend(trie, "HashTrieMap.Range", "ht.init(); ht.simRange(yield); return"),
-	}, prependEach(trie, "defer ht.simChanged(key, ht.simEntry(key))", "HashTrieMap.LoadOrStore", "HashTrieMap.Swap",
-		"HashTrieMap.CompareAndSwap", "HashTrieMap.LoadAndDelete", "HashTrieMap.CompareAndDelete")...)
+	}, prependEach(trie, "defer ht.simChanged(key, ht.simEntry(key))", trieWrites...)...)
 }
+
+// trieWrites are the methods that can change a key of a sync.Map.
+var trieWrites = []string{"HashTrieMap.LoadOrStore", "HashTrieMap.Swap", "HashTrieMap.CompareAndSwap", "HashTrieMap.LoadAndDelete", "HashTrieMap.CompareAndDelete"}
 
 // collector hides from the program when collections happen.
 func collector() []patch {
@@ -170,9 +177,12 @@ func collector() []patch {
 		prepend("runtime/proc.go", "schedEnabled", "if gp.simProgram { return !sched.disable.user }"),
 		prepend("runtime/mgcscavenge.go", "scavengerState.wake", "return"),
 		prepend("sync/pool.go", "poolCleanup", "return"),
-		prepend("runtime/mfinal.go", "SetFinalizer", "return"),
-		prepend("runtime/mcleanup.go", "AddCleanup", "return Cleanup{}"),
-		prepend("runtime/mheap.go", "internal_weak_runtime_registerWeakPointer", "simWeak = append(simWeak, p)"),
+		prepend("runtime/mfinal.go", "SetFinalizer", "if simLeaks { simKeep(uint64(uintptr(efaceOf(&obj).data)), obj, finalizer) }; return"),
+		prepend("runtime/mcleanup.go", "AddCleanup", "if simLeaks { return Cleanup{id: simKeep(0, arg, cleanup)} }; return Cleanup{}"),
+		prepend("runtime/mcleanup.go", "Cleanup.Stop", "if simLeaks { simKeep(c.id, nil, nil); return }"),
+		replace("runtime/malloc.go", "", "c.tiny != 0", "c.tiny != 0 && !simLeaks"), // a neighbour in its block would keep a mutex reachable
+		replace("runtime/malloc_generated.go", "", "c.tiny != 0", "c.tiny != 0 && !simLeaks"),
+		prepend("runtime/mheap.go", "internal_weak_runtime_registerWeakPointer", "simHide(1); simWeak = append(simWeak, p); simHide(-1)"),
 		prepend("runtime/mstats.go", "ReadMemStats", "*m = MemStats{}; return"),
 	}
 }

@@ -80,7 +80,7 @@ func TestFixedDoesNotCertifyOnAnotherStatement(t *testing.T) {
 }
 
 func TestRecordedStallsNameTheirFunctions(t *testing.T) {
-	sample := faults.Stall{Target: faults.On(sim.Server(1)), OneIn: 1, Always: true}
+	sample := faults.Stall{Target: faults.On(sim.Server(1)), OneIn: 1, SkipAtomics: true, Always: true}
 	r, err := shop("careful").Run(faults.Plan{Version: faults.Version, Faults: []faults.Entry{{Fault: sample}}}, run.Options{})
 	if err != nil {
 		t.Fatal(err)

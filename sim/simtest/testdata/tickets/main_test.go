@@ -51,7 +51,7 @@ func TestSoldOut(t *testing.T) {
 // Replay runs it twice.
 func TestRuns(t *testing.T) {
 	n1 := faults.On(sim.Server(1))
-	stall := faults.Entry{Fault: faults.Stall{Target: n1, OneIn: 1, By: time.Millisecond}}
+	stall := faults.Entry{Fault: faults.Stall{Target: n1, OneIn: 1, SkipAtomics: true, By: time.Millisecond}}
 	for _, args := range [][]string{nil, {"few"}} {
 		o, err := simtest.Replay(simtest.Config{}, faults.Plan{Version: faults.Version, Seed: 1, Faults: []faults.Entry{stall}}, func(w *sim.World) {
 			if world(t, w, args...); args == nil {

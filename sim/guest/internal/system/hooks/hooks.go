@@ -44,6 +44,19 @@ var Runtime struct {
 	// Signal delivers a signal from 1 to 64. It reports false if the program neither handles nor ignores it.
 	Signal func(n uint32) bool
 
+	// Hold is for Spawned. It keeps the new goroutine from starting until a deadline.
+	Hold func(deadline int64)
+
+	// FindLeaks runs a collection, after which stack dumps mark the goroutines that wait for something unreachable.
+	FindLeaks func()
+
+	// Hide(1) hides the accesses and the synchronization of the running goroutine from the race detector, until
+	// Hide(-1). It is nil without a detector.
+	Hide func(delta int8)
+
+	// GoroutineOf translates a number in a report of the detector into the one that stacks print.
+	GoroutineOf func(thread uint64) uint64
+
 	// Syscall makes a real system call.
 	Syscall func(trap, a1, a2, a3, a4, a5, a6 uintptr) (r1, r2, errno uintptr)
 }
@@ -76,17 +89,25 @@ var (
 	Main func()
 
 	// Poller stands in for the runtime's network poller.
-	Poller interface {
-		Open(fd uintptr) (ctx uintptr, errno int)
-		Close(ctx uintptr)
-		Wait(ctx uintptr, mode int) (code int)
-		Reset(ctx uintptr, mode int) (code int)
-		SetDeadline(ctx uintptr, d int64, mode int)
-		Unblock(ctx uintptr)
-	}
+	Poller NetPoller
 
 	// Stall, if set, is called before each lock or channel operation, and may call Runtime.Park.
 	Stall func()
+
+	// Atomic is like Stall for atomic operations. It reports whether the operation counts towards the limit of a step.
+	Atomic func(Op) (polls bool)
+
+	// Spawned is like Stall, but follows each go statement.
+	Spawned func(child uint64)
+
+	// Record, if set, learns of the operations that Atomic and Spawned do not see. It needs Stall.
+	Record func(Op)
+
+	// Late, if set, returns by how much a sleep ends late.
+	Late func() int64
+
+	// KeepFinalizers is set if Runtime.FindLeaks may be called.
+	KeepFinalizers bool
 
 	// Busy, if set, is called by the first goroutine that must sleep because a step has had too many operations.
 	// It may postpone the end of that sleep.
@@ -105,6 +126,16 @@ var (
 	Printed    []byte
 	PrintedLen *uint32
 )
+
+// A NetPoller is what package internal/poll needs of the runtime.
+type NetPoller interface {
+	Open(fd uintptr) (ctx uintptr, errno int)
+	Close(ctx uintptr)
+	Wait(ctx uintptr, mode int) (code int)
+	Reset(ctx uintptr, mode int) (code int)
+	SetDeadline(ctx uintptr, d int64, mode int)
+	Unblock(ctx uintptr)
+}
 
 // A LockWait is why a goroutine waits for a lock.
 type LockWait uint8

@@ -22,11 +22,29 @@ type alone struct {
 	computed         int64  // in this time slice
 
 	ahead int // by so many steps of the simulator; see advance
+
+	late, sleeps uint64 // the most by which a sleep ends late, and how many there were
+	records      bool   // see point
+	linger       linger
 }
 
 func (s *system) aloneEvent(m *wire.Message) {
 	s.alone = alone{dir: m.Name, deadline: m.Time, errorMark: string(m.Data), switchCost: uint64(m.N), seed: hooks.Runtime.Random()}
+	a := &s.alone
+	a.linger.wanted, hooks.KeepFinalizers = m.Local != 0, m.Local != 0
+	if a.late = uint64(m.ID); a.late > 0 {
+		hooks.Late = a.lateness
+	}
+	if a.records = m.Peer != 0; a.records {
+		hooks.Record = s.recordOp
+	}
 	s.beforeSync()
+}
+
+// lateness implements hooks.Late.
+func (a *alone) lateness() int64 {
+	a.sleeps++
+	return int64(scramble(^a.seed, a.sleeps) % a.late)
 }
 
 // bootAlone enters the working directory.
@@ -74,8 +92,12 @@ func (s *system) advance(next int64) bool {
 	return true
 }
 
-// beforeSync sets the function that precedes each lock or channel operation.
+// beforeSync sets the functions of the scheduling points.
 func (s *system) beforeSync() {
+	hooks.Atomic, hooks.Spawned = nil, nil
+	if s.alone.deadline != 0 || s.stalls.atomics {
+		hooks.Atomic, hooks.Spawned = s.atomic, s.spawned
+	}
 	switch {
 	case s.alone.switchCost > 0:
 		hooks.Stall = s.compute
@@ -93,6 +115,7 @@ const timeSlice = 20e3
 // wait, so at the end of a time slice each one waits for that.
 func (s *system) compute() {
 	a := &s.alone
+	a.linger.work++
 	if a.schedule != hooks.Schedule {
 		a.schedule = hooks.Schedule
 		a.charge(scramble(a.seed, a.schedule) % a.switchCost)
@@ -143,6 +166,7 @@ func (s *system) markError() {
 		case "runtime.Goexit": // deferred calls run on top of t.Fatal
 			return
 		case "testing.(*common).Error", "testing.(*common).Errorf", "testing.(*common).Fatal", "testing.(*common).Fatalf":
+			s.recordOp(hooks.OpError)
 			s.emit(&wire.Message{Kind: wire.Log, ID: int64(devStdout), Data: []byte(s.alone.errorMark)})
 			return
 		}

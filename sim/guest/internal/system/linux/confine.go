@@ -37,6 +37,14 @@ func confine() {
 		code[len(code)-1].Jf = 1
 		code = append(code, syscall.SockFilter{Code: result, K: outcome})
 	}
+	if hooks.Runtime.Hide != nil { // the race detector reads the clock, and writes its reports
+		const firstArgument = 16
+		rule(seccompAllow, syscall.SYS_CLOCK_GETTIME, syscall.SYS_GETTIMEOFDAY)
+		code = append(code, []syscall.SockFilter{
+			{Code: equal, K: syscall.SYS_WRITE, Jf: 4}, {Code: load, K: firstArgument},
+			{Code: equal, K: detectorOutput, Jf: 1}, {Code: result, K: seccompAllow}, {Code: result, K: seccompTrap},
+		}...)
+	}
 	// The runtime and the mailbox need these.
 	rule(seccompAllow, syscall.SYS_FUTEX, syscall.SYS_MMAP, syscall.SYS_MUNMAP, syscall.SYS_MREMAP, syscall.SYS_MADVISE, syscall.SYS_MPROTECT, syscall.SYS_PRCTL,
 		syscall.SYS_RT_SIGRETURN, syscall.SYS_RT_SIGPROCMASK, syscall.SYS_RT_SIGACTION, syscall.SYS_RESTART_SYSCALL,

@@ -12,6 +12,7 @@ const (
 const (
 	sysFstatat       = syscall.SYS_NEWFSTATAT
 	sysGetrandom     = 318
+	sysMemfdCreate   = 319
 	sysCopyFileRange = 326
 )
 

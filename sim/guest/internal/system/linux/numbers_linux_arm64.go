@@ -12,6 +12,7 @@ const (
 const (
 	sysFstatat       = syscall.SYS_FSTATAT
 	sysGetrandom     = syscall.SYS_GETRANDOM
+	sysMemfdCreate   = 279
 	sysCopyFileRange = 285
 )
 

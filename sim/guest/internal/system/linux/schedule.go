@@ -97,6 +97,7 @@ const loopPatience, longestLoopSleep = 1e9, 50e6
 // busy implements hooks.Busy.
 func (s *system) busy(until int64) int64 {
 	l := &s.schedule
+	s.alone.linger.work += busyWork
 	if hooks.Mono > l.busyUntil+burstTime {
 		l.busySince = hooks.Mono
 	}

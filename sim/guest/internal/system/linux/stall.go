@@ -10,25 +10,27 @@ import (
 	"distsim/sim/guest/internal/system/wire"
 )
 
-// stalls delays goroutines before lock and channel operations, and before calls of files and sockets.
+// stalls delays goroutines before lock, channel and atomic operations, before calls of files and sockets, and at go statements.
 //
 // Whether and for how long depends only on the seed, the line's site and the number of the visit. So a stall that lists
 // the lines at which a sample has delayed a goroutine gives the same run as the sample.
 type stalls struct {
 	seed    uint64
 	inForce []*stall
+	atomics bool         // one of them has that flag
 	epoch   int          // changes with inForce
 	pcs     [128]uintptr // scratch
 }
 
 // A stall is one fault; see wire.Stall.
 type stall struct {
-	id     int64
-	by     int64
-	always bool
-	lines  []string
-	oneIn  uint64
-	sample uint64
+	id      int64
+	by      int64
+	always  bool
+	atomics bool // see wire.StallAtomics
+	lines   []string
+	oneIn   uint64
+	sample  uint64
 }
 
 // A stalledLine is a line that a stall has selected.
@@ -49,15 +51,15 @@ func (s *system) stallEvent(m *wire.Message) {
 	st.epoch++
 	defer s.beforeSync()
 	if m.Kind == wire.Stalls {
-		st.seed, st.inForce = uint64(m.N), nil
+		st.seed, st.inForce, st.atomics = uint64(m.N), nil, false
 		return
 	}
-	x := &stall{id: m.ID, by: m.Time, always: m.Local != 0, oneIn: uint64(m.N), sample: uint64(m.Peer)}
+	x := &stall{id: m.ID, by: m.Time, always: m.Local&wire.StallAlways != 0, atomics: m.Local&wire.StallAtomics != 0, oneIn: uint64(m.N), sample: uint64(m.Peer)}
 	for rest := m.Data; len(rest) > 0; {
 		end := slices.Index(rest, 0)
 		x.lines, rest = append(x.lines, string(rest[:end])), rest[end+1:]
 	}
-	st.inForce = append(st.inForce, x)
+	st.inForce, st.atomics = append(st.inForce, x), st.atomics || x.atomics
 }
 
 // stall precedes each lock or channel operation.
@@ -65,20 +67,20 @@ func (s *system) stall() { s.stallAt(false) }
 
 // stallAt delays the running goroutine if a stall selects its line.
 func (s *system) stallAt(call bool) {
-	st := &s.stalls
-	const near = 8 // frames, among which the line usually is
-	l := s.source.first(st.pcs[:hooks.Runtime.Callers(st.pcs[:near])])
-	if l == nil {
-		if l = s.source.first(st.pcs[:hooks.Runtime.Callers(st.pcs[:])]); l == nil {
-			return
-		}
+	if l := s.runningLine(); l != nil {
+		l.syncs = l.syncs || !call
+		s.visit(l, call, 0)
 	}
-	if l.epoch != st.epoch {
-		st.match(l)
+}
+
+// runningLine returns the innermost line of the program on the stack, or nil.
+func (s *system) runningLine() *line {
+	const near = 9 // frames, among which the line usually is
+	pcs := s.stalls.pcs[:]
+	if l := s.source.first(pcs[:hooks.Runtime.Callers(pcs[:near])]); l != nil {
+		return l
 	}
-	if l.syncs = l.syncs || !call; len(l.stalls) > 0 {
-		s.visit(l, call)
-	}
+	return s.source.first(pcs[:hooks.Runtime.Callers(pcs)])
 }
 
 // match finds the stalls that select a line. Those that did before keep their counts.
@@ -88,12 +90,21 @@ func (st *stalls) match(l *line) {
 	for _, x := range st.inForce {
 		if i := slices.IndexFunc(old, func(o *stalledLine) bool { return o.id == x.id }); i >= 0 {
 			l.stalls = append(l.stalls, old[i])
-		} else if slices.ContainsFunc(x.lines, l.hasNumber) {
-			l.stalls = append(l.stalls, &stalledLine{stall: x, hash: hashOf(l.name), byNumber: true})
-		} else if hash := hashOf(l.site); slices.ContainsFunc(x.lines, l.isAt) || x.oneIn > 0 && scramble(x.sample, hash)%x.oneIn == 0 {
+		} else if x.lists(l.suffix, l.hasNumber) {
+			l.stalls = append(l.stalls, &stalledLine{stall: x, hash: hashOf(l.name + l.suffix), byNumber: true})
+		} else if hash := hashOf(l.site + l.suffix); x.lists(l.suffix, l.isAt) || (x.atomics || l.suffix == "") && x.samples(hash) {
 			l.stalls = append(l.stalls, &stalledLine{stall: x, hash: hash})
 		}
 	}
+}
+
+func (x *stall) samples(hash uint64) bool {
+	return x.oneIn > 0 && scramble(x.sample, hash)%x.oneIn == 0
+}
+
+// lists reports whether one of a stall's lines has a suffix, and matches without it.
+func (x *stall) lists(suffix string, matches func(place string) bool) bool {
+	return slices.ContainsFunc(x.lines, func(place string) bool { return endsWith(place, suffix) && matches(place[:len(place)-len(suffix)]) })
 }
 
 func (l *line) hasNumber(place string) bool { return endsWithPath(l.name, place) }
@@ -116,7 +127,19 @@ func endsWithPath(path, suffix string) bool {
 
 // visit delays the running goroutine for as long as the longest of a line's stalls asks.
 // One that names the line by its number leaves its calls alone if it also locks, as log.Print does.
-func (s *system) visit(l *line, call bool) {
+// At a go statement it delays either that goroutine or its child.
+func (s *system) visit(l *line, call bool, child uint64) {
+	if l.epoch != s.stalls.epoch {
+		s.stalls.match(l)
+	}
+	if len(l.stalls) == 0 {
+		return
+	}
+	_, goroutine := hooks.Runtime.Current()
+	holds := child != 0 && scramble(s.stalls.seed, child)&1 == 1
+	if holds {
+		goroutine = child
+	}
 	longest := int64(-1)
 	for _, x := range l.stalls {
 		if call && x.byNumber && l.syncs {
@@ -125,11 +148,17 @@ func (s *system) visit(l *line, call bool) {
 		x.visits++
 		random := scramble(scramble(s.stalls.seed, x.hash), x.visits)
 		if delay, ok := x.delay(random); ok && (delay == 0 || !s.alone.spares(x.visits, random)) {
-			s.reportStall(x, l, delay)
+			s.reportStall(x, l, goroutine, delay)
 			longest = max(longest, delay)
 		}
 	}
-	if longest >= 0 {
+	switch {
+	case longest < 0:
+	case holds:
+		s.point(hooks.OpHold, l, goroutine, longest)
+		hooks.Runtime.Hold(hooks.Mono + longest)
+	default:
+		s.point(hooks.OpStall, l, goroutine, longest)
 		hooks.Runtime.Park(hooks.Mono + longest) // a timer that is already due fires when all other goroutines wait
 	}
 }
@@ -145,11 +174,10 @@ func (x *stall) delay(random uint64) (delay int64, ok bool) {
 
 // reportStall tells the simulator of a delay; of those that take no time, only of the first at each line. It waits
 // until that first one is recorded, because the effects of a step that hangs are dropped.
-func (s *system) reportStall(x *stalledLine, l *line, delay int64) {
+func (s *system) reportStall(x *stalledLine, l *line, goroutine uint64, delay int64) {
 	if x.reported && delay == 0 {
 		return
 	}
-	_, goroutine := hooks.Runtime.Current()
 	s.emit(&wire.Message{Kind: wire.Stalled, ID: x.id, Name: l.fullName(), Time: delay, N: int64(goroutine)})
 	if !x.reported {
 		x.reported = true

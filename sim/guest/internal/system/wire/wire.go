@@ -30,6 +30,7 @@ const (
 	Note                      // ID: the goroutine; Data: what it passed to TrapNote
 	Refused                   // Name: a system call that is not simulated
 	Loop                      // a goroutine has polled for long without waiting; Name: its line; Data: its stack
+	Race                      // Data: what the race detector has written
 )
 
 // System calls that only a guest has.

@@ -1,0 +1,139 @@
+// Package after has tests that pass, and leave goroutines behind.
+package after
+
+import (
+	"net"
+	"os"
+	"os/signal"
+	"runtime"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+)
+
+// unanswered leaves a sender, after a function has had its channel.
+func unanswered(use func(chan int)) {
+	reply := make(chan int)
+	use(reply)
+	go func() {
+		reply <- 1 // @send
+	}()
+}
+
+var (
+	pending     sync.Map
+	subscribers = map[chan int]bool{}
+	neighbours  [2]*int64
+)
+
+func TestLeakOfASender(t *testing.T) { unanswered(func(chan int) {}) }
+
+func TestLeakAfterSyncMap(t *testing.T) {
+	pending.Store(0, 0)
+	unanswered(func(c chan int) { pending.Store(c, c); pending.Delete(c) })
+}
+
+func TestLeakAfterMap(t *testing.T) {
+	for range 20 {
+		subscribers[make(chan int)] = true
+	}
+	unanswered(func(c chan int) { subscribers[c], subscribers[c] = false, true; delete(subscribers, c) })
+}
+
+func TestLeakAfterFinalizers(t *testing.T) {
+	unanswered(func(c chan int) {
+		runtime.SetFinalizer(&c, func(*chan int) {})
+		runtime.SetFinalizer(&c, nil)
+		runtime.AddCleanup(new(string), func(chan int) {}, c).Stop()
+	})
+}
+
+func TestLeakAtAMutex(t *testing.T) {
+	neighbours[0] = new(int64)
+	mu := new(sync.Mutex)
+	neighbours[1] = new(int64)
+	mu.Lock()
+	go func() {
+		mu.Lock() // @mutex
+	}()
+}
+
+// The worker misses its only signal if it is not waiting yet.
+func TestLeakOnSomeSeeds(t *testing.T) {
+	stop := make(chan int)
+	go func() {
+		<-stop // @missed
+	}()
+	time.Sleep(time.Millisecond)
+	select {
+	case stop <- 1:
+	default:
+	}
+}
+
+func TestLatePanic(t *testing.T) {
+	go func() {
+		time.Sleep(10 * time.Second)
+		panic("too late") // @panic
+	}()
+}
+
+// A ticker keeps running beside the cycle.
+func TestLateCycle(t *testing.T) {
+	TestLastingPoller(t)
+	locks := make([]sync.Mutex, 2)
+	for i := range locks {
+		go func() {
+			locks[i].Lock()
+			time.Sleep(100 * time.Millisecond)
+			locks[1-i].Lock() // @cycle
+		}()
+	}
+}
+
+func TestIdleWorker(t *testing.T) {
+	jobs := make(chan int)
+	go func() {
+		<-jobs // @idle
+	}()
+}
+
+func TestReachable(t *testing.T) { unanswered(func(c chan int) { subscribers[c] = true }) }
+
+func TestFinalized(t *testing.T) {
+	unanswered(func(c chan int) { runtime.SetFinalizer(&c, func(c *chan int) { <-*c }) })
+}
+
+func TestLastingPoller(t *testing.T) {
+	go func() {
+		for {
+			time.Sleep(time.Millisecond)
+		}
+	}()
+}
+
+func TestLastingSpin(t *testing.T) {
+	go func() {
+		for never := new(atomic.Bool); !never.Load(); {
+		}
+	}()
+}
+
+func TestLastingTimer(t *testing.T) {
+	unanswered(func(c chan int) { time.AfterFunc(time.Hour, func() { <-c }) })
+}
+
+func TestLastingListener(t *testing.T) {
+	l, _ := net.Listen("tcp", "localhost:0")
+	go l.Accept()
+	signal.Notify(make(chan os.Signal, 1), os.Interrupt)
+}
+
+func TestBusyLoop(t *testing.T) {
+	go func() {
+		time.Sleep(time.Second)
+		for n := 0; ; n++ {
+		}
+	}()
+}
