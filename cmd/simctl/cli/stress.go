@@ -39,6 +39,7 @@ type stressFlags struct {
 	limit   time.Duration
 	workers int
 	at      string
+	late    time.Duration
 	debug   bool
 	json    bool
 	verbose bool
@@ -53,7 +54,8 @@ type stressFlags struct {
 
 const stressHelp = `Build the existing tests of packages as guests, and run each top-level test with many seeds,
 in virtual time. The seed decides the order of goroutines, the choices of select, and where
-goroutines stall: just before a lock or channel operation, for at most --stall.
+goroutines stall: at locks, channels, atomic operations and go statements, for at most --stall.
+The goroutines that a test leaves run on, and fail it if they panic, deadlock, race or leak.
 
 The command line is that of go test: package patterns (default .), flags with one dash or two,
 also from GOFLAGS, and the test's own flags after -args or --. A flag of go test that is not
@@ -61,9 +63,9 @@ listed below is an error. Only for json do the dashes matter: -json prints the e
 go test -json, for tools such as gotestsum, and --json prints one document.
 
 Failing seeds are grouped by failure. Each failure is shrunk to as few stalls as possible,
-and printed with the test's output and a command that replays it exactly. A deadlock is
-reported at once, with the stacks. --for limits only the seeds, not the build, shrinking or
-the check of a test that fails on every seed.
+and printed with the test's output, the stacks, the interleaving and a command that replays it
+exactly. --for limits only the seeds, not the build, shrinking or the check of a test that
+fails on every seed.
 
 Each run is a new process with a simulated disk and network. It sees a copy of the package's
 testdata (at most 16 MiB and 10,000 names), and no other real file or variable, except --env.
@@ -134,6 +136,8 @@ func (f *stressFlags) add(cmd *cobra.Command) {
 	flags.DurationVar(&f.opt.Timeout, "timeout", defaultTestTimeout, "fail a test that has not ended after this much virtual time")
 	flags.DurationVar(&f.stalls.Longest, "stall", defaultStall, "the longest delay of a goroutine; with 0s a stall only lets others run first")
 	flags.StringVar(&f.at, "stall-at", "", "stall at these `LINES` only, such as store.go:41,store.go:57, or none (default: a sample for each seed)")
+	flags.DurationVar(&f.late, "late", 0, "end each sleep up to this much late, as on a busy machine (default: --stall, on one seed in eight)")
+	flags.StringVar(&f.opt.Leaks, "leaks", stress.LeaksOn, "which leaked goroutines fail a test, as a `MODE`: on (not those that are always left idle), all, or off")
 	flags.Var(&f.seed, "seed", "run one test once with this seed, and print all its output")
 	flags.BoolVar(&f.debug, "debug", false, "with --seed, run the test under Delve (dlv)")
 	flags.BoolVar(&f.json, "json", false, "print one JSON document; -json, with one dash, prints the events of go test")
@@ -149,6 +153,8 @@ func (f *stressFlags) check(changed func(string) bool) (err error) {
 		return fmt.Errorf("--timeout %v: want a positive duration of at most 1000h, such as 10m", f.opt.Timeout)
 	case f.stalls.Longest < 0 || f.stalls.Longest > maxStall:
 		return fmt.Errorf("--stall %v: want 0s to 1h, such as 20ms", f.stalls.Longest)
+	case f.late < 0 || f.late > maxStall:
+		return fmt.Errorf("--late %v: want 0s to 1h, such as 5ms", f.late)
 	case changed("seed") && (changed("seeds") || changed("for")):
 		return errors.New("--seed runs one seed; omit --seeds and --for")
 	case f.opt.Count < 1:
@@ -163,6 +169,9 @@ func (f *stressFlags) check(changed func(string) bool) (err error) {
 	}
 	if f.filter, err = stress.ParseFilter(f.run); err != nil {
 		return in("--run", err)
+	}
+	if changed("late") {
+		f.stalls.Late = &f.late
 	}
 	if f.at == "none" {
 		f.stalls.Lines = []string{}
@@ -252,7 +261,7 @@ func (a *app) stressOnce(pkg *stress.Package, tests []stress.Test, f *stressFlag
 	if len(tests) > 1 {
 		return fmt.Errorf("--seed runs one test, but %d match; select one, as in --run %s", len(tests), shell.Word(tests[0].Pattern()))
 	}
-	run := pkg.Run
+	run := pkg.Replay
 	if f.debug {
 		signal.Ignore(os.Interrupt) // Ctrl-C is Delve's
 		run = func(attempt stress.Attempt) (*stress.Outcome, error) { return pkg.Debug(attempt, a.err) }

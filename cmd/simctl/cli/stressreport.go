@@ -5,7 +5,8 @@ package cli
 import (
 	"cmp"
 	"fmt"
-	"path"
+	"maps"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -58,6 +59,7 @@ func (a *app) reportStress(reports []*stress.Report, f *stressFlags) error {
 				showStressed(a.out, &t, f.verbose)
 			}
 			showSkipped(a.out, rep)
+			showIdle(a.out, rep)
 		}
 		a.out.flush() // before the line on stderr; execute reports an error
 		fmt.Fprintf(a.err, "%s in %v\n", amount(sum.Runs, "run"), time.Duration(sum.WallNS).Round(time.Millisecond))
@@ -154,79 +156,39 @@ func showSkipped(out *results, rep *stress.Report) {
 	}
 }
 
-func showStressFailure(out *results, t *stress.TestReport, f *stress.Failure) {
-	e := &f.Example
-	out.printf("\n%s: %s in %d of %s: %s\n", t.Name, f.Kind, f.Count, amount(t.Runs, "seed"), someSeeds(f))
-	out.printf("  %s\n", printable(f.Summary))
-	if t.Reason != "" {
-		out.printf("  %s\n", t.Reason)
-	}
-	out.printf("  stalls: %s\n", printable(stallsOf(e)))
-	showIndented(out, "output", e.Output, shownOutput)
-	showIndented(out, "stacks", stackLines(e.Stack), shownStack)
-	if f.Diverges {
-		out.printf("  warning: a second run had another trace hash, so the replay may differ; the test may depend on memory addresses\n")
-	}
-	where := ""
-	if strings.Contains(e.Replay, " -args ") {
-		where = " before -args"
-	}
-	out.printf("  replay: %s\n  debug:  add --debug%s to run it under Delve\n", e.Replay, where)
-}
-
-func someSeeds(f *stress.Failure) string {
-	words := mapped(f.Seeds[:min(len(f.Seeds), shownSeeds)], seedText)
-	if f.Count > shownSeeds {
-		words = append(words, "…")
-	}
-	return strings.Join(words, ", ")
-}
-
-func stallsOf(e *stress.Example) string {
-	switch {
-	case e.Lines == nil:
-		return "a sample of lines"
-	case len(e.Lines) == 0:
-		return "none"
-	}
-	names := mapped(e.Lines, path.Base)
-	if e.StallNS == 0 {
-		return "other goroutines run first at " + strings.Join(names, ", ")
-	}
-	return fmt.Sprintf("up to %v at %s", time.Duration(e.StallNS), strings.Join(names, ", "))
-}
-
-func stackLines(stack string) []string {
-	if stack == "" {
-		return nil
-	}
-	return strings.Split(strings.TrimRight(stack, "\n"), "\n")
-}
-
-// showIndented prints the first and last of some lines under a title.
-func showIndented(out *results, title string, lines []string, most int) {
-	if len(lines) > 0 {
-		out.printf("  %s:\n", title)
-	}
-	for i, line := range lines {
-		switch omitted := len(lines) - most; {
-		case i < most/2 || i >= most/2+omitted:
-			out.printf("%s\n", strings.TrimRight("    "+untabbed(line), " "))
-		case i == most/2:
-			out.printf("    … %s, which the replay prints\n", amount(omitted, "more line"))
+// showIdle prints each note once.
+func showIdle(out *results, rep *stress.Report) {
+	tests := map[string][]string{}
+	for _, t := range rep.Tests {
+		for _, note := range t.Notes {
+			tests[note] = append(tests[note], t.Name)
 		}
+	}
+	if len(tests) > 0 {
+		out.printf("\n")
+	}
+	for _, note := range slices.Sorted(maps.Keys(tests)) {
+		who := tests[note][0]
+		if n := len(tests[note]) - 1; n > 0 {
+			who += " and " + amount(n, "more test")
+		}
+		out.printf("note: %s: %s\n", who, printable(note))
 	}
 }
 
 // stressReplay is the command that repeats a run.
 func (a *app) stressReplay(pkg *stress.Package, e *stress.Example, f *stressFlags) string {
+	typed := func(ns int64) string { return strings.Replace(time.Duration(ns).String(), "µ", "u", 1) }
 	args := []string{"stress", pkg.Name(), "--run", e.Test.Pattern(), "--seed", strconv.FormatUint(e.Seed, 10)}
 	if e.Lines != nil {
 		sites := mapped(e.Lines, guests.SiteOf)
 		args = append(args, "--stall-at", cmp.Or(strings.Join(sites, ","), "none"))
 	}
 	if e.Lines == nil || len(e.Lines) > 0 {
-		args = append(args, "--stall", strings.Replace(time.Duration(e.StallNS).String(), "µ", "u", 1))
+		args = append(args, "--stall", typed(e.StallNS))
+	}
+	if e.LateNS > 0 || e.Lines == nil {
+		args = append(args, "--late", typed(e.LateNS))
 	}
 	command := a.env.Command(append(args, f.shaping()...)...)
 	if flags := f.BuildFlags(); flags != "" {
@@ -237,7 +199,7 @@ func (a *app) stressReplay(pkg *stress.Package, e *stress.Example, f *stressFlag
 
 // shaping returns the arguments that all runs depend on. It keeps a default that was given, which may override GOFLAGS.
 func (f *stressFlags) shaping() (args []string) {
-	for _, name := range []string{"race", "tags", "short", "skip", "count", "shuffle", "failfast", "timeout"} {
+	for _, name := range []string{"race", "tags", "short", "skip", "count", "shuffle", "failfast", "timeout", "leaks"} {
 		switch flag := f.set.Lookup(name); {
 		case !flag.Changed:
 		case flag.Value.Type() == "bool":
@@ -257,16 +219,17 @@ func (f *stressFlags) shaping() (args []string) {
 
 // stressRun is the JSON form of one run.
 type stressRun struct {
-	Version int    `json:"version"`
-	Name    string `json:"name"`
-	Result  string `json:"result"`
-	Kind    string `json:"kind,omitempty"`
-	Summary string `json:"summary,omitempty"`
+	Version int      `json:"version"`
+	Name    string   `json:"name"`
+	Result  string   `json:"result"`
+	Kind    string   `json:"kind,omitempty"`
+	Summary string   `json:"summary,omitempty"`
+	Notes   []string `json:"notes,omitempty"`
 	stress.Example
 }
 
 func (a *app) reportStressRun(pkg *stress.Package, o *stress.Outcome, f *stressFlags) error {
-	r := stressRun{stress.Version, o.Test.Name, stress.Pass, o.Kind, o.Summary, f.stalls.Example(o)}
+	r := stressRun{stress.Version, o.Test.Name, stress.Pass, o.Kind, o.Summary, o.Notes, f.stalls.Example(o)}
 	r.Replay = a.stressReplay(pkg, &r.Example, f)
 	v := verdict{reason: "the test passed"}
 	if o.Kind != "" {
@@ -284,6 +247,8 @@ func (a *app) reportStressRun(pkg *stress.Package, o *stress.Outcome, f *stressF
 		stack := stackLines(r.Stack)
 		showIndented(a.out, "output", r.Output, len(r.Output))
 		showIndented(a.out, "stacks", stack, len(stack))
+		showInterleaving(a.out, r.Interleaving)
+		showIndented(a.out, "notes", r.Notes, len(r.Notes))
 		a.out.printf("  trace hash: %s\n", r.Hash)
 	})
 }

@@ -22,10 +22,7 @@ func bugs(t *testing.T) *Package {
 	return must(open(t.Context(), "./testdata/bugs"))(t)
 }
 
-// No goroutine stalls between two atomic operations, so this bug is out of reach.
-const missed = "TestBugAtomicLimit"
-
-// bugSeeds is within how many seeds each other bug must be found.
+// bugSeeds is within how many seeds each bug must be found.
 const bugSeeds = 1000
 
 func TestSweepFindsTheBugs(t *testing.T) {
@@ -35,7 +32,7 @@ func TestSweepFindsTheBugs(t *testing.T) {
 		t.Fatalf("there are %d bugs, want 20", len(tests))
 	}
 	for _, test := range tests {
-		found := test.Name == missed
+		found := false
 		for seed := uint64(1); !found && seed <= bugSeeds; seed++ {
 			found = must(p.Run(usual.Attempt(test, seed)))(t).Kind != ""
 		}

@@ -32,7 +32,7 @@ func (p *Package) Debug(a Attempt, warnings io.Writer) (*Outcome, error) {
 	var session <-chan error
 	process := p.processOf(a)
 	process.Attach = func(pid int) { session = delve.Attach(pid, p.script(usual.culprit())) }
-	o, err := p.execute(binary, process, usual.Attempt, run.Options{Hang: -1})
+	o, err := p.judged(p.execute(binary, process, usual.Attempt, run.Options{Hang: -1}))
 	if session != nil {
 		err = errors.Join(err, <-session)
 	}

@@ -1,16 +1,18 @@
 // Package stress runs the existing tests of Go packages under many seeds, each run as a guest in a world of its own.
 //
-//	options.go   the flags of go test that shape a run
-//	select.go    finds packages, and builds them in parallel
-//	env.go       the variables that a test gets, and those that it misses
-//	together.go  several tests in one process
-//	package.go   builds a package, and lists its tests
-//	testdata.go  copies the files that its tests see
-//	run.go       one run: a test, a seed and a stall
-//	outcome.go   what a run showed, and which failures are the same
-//	sweep.go     many runs in parallel
-//	support.go   tells tests that cannot work in a guest from those that fail
-//	shrink.go    the fewest stalls that still cause a failure
-//	report.go    the results
-//	debug.go     one run under Delve
+//	options.go       the flags of go test that shape a run
+//	select.go        finds packages, and builds them in parallel
+//	env.go           the variables that a test gets, and those that it misses
+//	together.go      several tests in one process
+//	package.go       builds a package, and lists its tests
+//	testdata.go      copies the files that its tests see
+//	run.go           one run: a test, a seed and a stall
+//	outcome.go       what a run showed, and which failures are the same
+//	leaks.go         the goroutines that it has left
+//	interleaving.go  its last steps
+//	sweep.go         many runs in parallel
+//	support.go       tells tests that cannot work in a guest from those that fail
+//	shrink.go        the fewest stalls that still cause a failure
+//	report.go        the results
+//	debug.go         one run under Delve
 package stress

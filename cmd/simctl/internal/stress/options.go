@@ -3,6 +3,7 @@ package stress
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -15,6 +16,7 @@ type Options struct {
 	Tags, Skip            string
 	Count                 int      // 0: once
 	Shuffle               string   // "" or off, on for each seed's own order, or a number
+	Leaks                 string   // "": LeaksOn
 	Env                   []string // NAME=VALUE
 	Args                  []string // for the test binary
 }
@@ -26,6 +28,9 @@ func (o *Options) Check() error {
 	}
 	if _, err := strconv.ParseInt(o.Shuffle, 10, 64); err != nil && o.shuffles() && o.Shuffle != "on" {
 		return fmt.Errorf("--shuffle %s: want on, off or a number", o.Shuffle)
+	}
+	if !slices.Contains([]string{"", LeaksOn, LeaksAll, LeaksOff}, o.Leaks) {
+		return fmt.Errorf("--leaks %s: want on, all or off", o.Leaks)
 	}
 	for _, arg := range o.Args {
 		if strings.HasPrefix(arg, "-test.") || strings.HasPrefix(arg, "--test.") {

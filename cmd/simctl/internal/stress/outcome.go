@@ -16,15 +16,19 @@ import (
 type Outcome struct {
 	Attempt // repeats the run
 
-	Kind      string // of the failure: assertion, panic, deadlock, timeout, hang or exit; "": none
+	Kind      string // of the failure: assertion, panic, deadlock, race, leak, timeout, hang or exit; "": none
 	Summary   string // the failure in one line
 	Skipped   bool
 	Unmatched bool // the test has none of the selected subtests
 	Output    []string
 	Stack     string
 	Hash      uint64
-	Unused    string // says at which lines of the attempt no goroutine has stalled, or ""
+	Unused    string   // says at which lines of the attempt no goroutine has stalled, or ""
+	Notes     []string // about what it has left behind
 
+	Interleaving []Step // see Package.confirm
+
+	after       *suite.After
 	key         string          // equal for the same failure
 	unsupported []string        // the system calls that were refused
 	errors      []string        // the lines of Output that t.Error and the like have printed
@@ -38,8 +42,11 @@ type Outcome struct {
 // hangWork is the CPU time of a run that hangs, as work.
 const hangWork = 5_000_000
 
-func (p *Package) outcome(a Attempt, r *run.Result) *Outcome {
-	o := &Outcome{Attempt: a, Hash: r.Hash, work: r.Trace.Len + r.GuestWork}
+// slow reports whether a run has taken seconds.
+func (o *Outcome) slow() bool { return o.work >= hangWork }
+
+func (p *Package) outcome(a Attempt, r *run.Result, after *suite.After) *Outcome {
+	o := &Outcome{Attempt: a, Hash: r.Hash, after: after, work: r.Trace.Len + r.GuestWork}
 	o.read(r.Trace.Records())
 	if len(r.Unapplied) > 0 {
 		o.Unused = r.Unapplied[0].Why
@@ -93,7 +100,7 @@ func (p *Package) describe(o *Outcome, f *run.Finding) {
 	case o.Kind == "exit" && o.printed("--- FAIL: "):
 		o.Kind, o.Stack, o.Summary = "assertion", "", o.firstError()
 		o.key = place.FindString(o.Summary)
-	case o.Kind == "deadlock" && place.MatchString(f.Detail): // a cycle of locks can be told from any of its members
+	case o.Kind == "race", o.Kind == "deadlock" && place.MatchString(f.Detail): // either can be told from any of its goroutines
 		o.key = strings.Join(slices.Sorted(slices.Values(place.FindAllString(f.Detail, -1))), " ")
 	case o.Kind == "deadlock":
 		o.key = p.describeWait(o)
@@ -109,8 +116,24 @@ func (p *Package) describe(o *Outcome, f *run.Finding) {
 	case o.Kind == run.HangProperty:
 		o.work += hangWork
 	}
-	o.key = o.Kind + " " + o.key
+	if o.Kind == "race" {
+		o.Summary = strings.TrimPrefix(o.Summary, "the test has a ")
+	}
+	if o.after.Began {
+		o.Summary = afterTheTest + strings.Replace(o.Summary, "the test is deadlocked: ", "", 1)
+	}
+	o.key, o.Stack = o.Kind+" "+o.key, withoutTesting(o.Stack)
 }
+
+const afterTheTest = "after the test: "
+
+var testingFrame = regexp.MustCompile(`(?m)^(created by )?testing\..*\n\t.*\n?`)
+
+// withoutTesting drops the frames of package testing.
+func withoutTesting(stacks string) string { return testingFrame.ReplaceAllString(stacks, "") }
+
+// ran reports whether a run shows that the test works in a guest, or has a failure that nothing in a guest excuses.
+func (o *Outcome) ran() bool { return o.Kind == "" || o.Kind == "race" || o.after.Began }
 
 // firstError returns the message that failed a test, as one line.
 func (o *Outcome) firstError() string {

@@ -26,6 +26,7 @@ type Package struct {
 	binary  suite.Binary
 	process suite.Process // without arguments
 	counts  sync.Map      // see countLines
+	left    sync.Map      // see alwaysLeft
 }
 
 // source is what go list says about a package.

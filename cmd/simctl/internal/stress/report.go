@@ -41,6 +41,7 @@ type TestReport struct {
 	Reason   string    `json:"reason,omitempty"` // why it was not judged, or got no more seeds
 	Failures []Failure `json:"failures"`
 	Unset    []string  `json:"unset_env,omitempty"` // the variables that a skipped test has read and not got
+	Notes    []string  `json:"notes,omitempty"`     // about goroutines that it leaves, which are no failure
 
 	Output []string      `json:"-"` // of the first seed
 	Took   time.Duration `json:"-"` // by all seeds
@@ -60,12 +61,15 @@ type Failure struct {
 // An Example is one run of a failure. Shrinking may have changed its seed.
 type Example struct {
 	Seed    uint64   `json:"seed"`
-	Lines   []string `json:"stall_lines"` // null: the seed's own sample
-	StallNS int64    `json:"stall_ns"`    // as Stalls.Longest
+	Lines   []string `json:"stall_lines"`       // null: the seed's own sample
+	StallNS int64    `json:"stall_ns"`          // as Stalls.Longest
+	LateNS  int64    `json:"late_ns,omitempty"` // the most by which a sleep ends late
 	Hash    string   `json:"hash"`
 	Output  []string `json:"output"`
 	Stack   string   `json:"stack,omitempty"`
 	Replay  string   `json:"replay"` // a command, which the caller fills in
+
+	Interleaving []Step `json:"interleaving,omitempty"`
 
 	Test Test `json:"-"`
 }
@@ -110,7 +114,7 @@ func (p *Package) ReportOf(o *Outcome, s Stalls) *Report {
 }
 
 func (t *tally) reports(s Stalls) []TestReport {
-	test := TestReport{Name: t.Name, Runs: t.runs, Failed: t.failed, Failures: []Failure{}, Output: t.output, Took: t.took}
+	test := TestReport{Name: t.Name, Runs: t.runs, Failed: t.failed, Failures: []Failure{}, Notes: t.notes, Output: t.output, Took: t.took}
 	test.Result, test.Reason = t.result()
 	for _, g := range t.sorted() {
 		o := g.example
@@ -141,6 +145,7 @@ func (s Stalls) Example(o *Outcome) Example {
 	e := Example{
 		Test: o.Test, Seed: o.Seed, Lines: append([]string{}, o.Stall.Lines...), StallNS: int64(o.Stall.By),
 		Hash: fmt.Sprintf("%016x", o.Hash), Output: append([]string{}, o.Output...), Stack: o.Stack,
+		LateNS: int64(o.Late), Interleaving: o.Interleaving,
 	}
 	if o.Stall.OneIn > 0 {
 		e.Lines, e.StallNS = nil, int64(s.Longest)

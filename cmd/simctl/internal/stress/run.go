@@ -1,12 +1,14 @@
 package stress
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"sync"
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/guests"
 	"distsim/internal/guests/suite"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -16,7 +18,8 @@ import (
 type Attempt struct {
 	Test  Test
 	Seed  uint64
-	Stall faults.Stall // without a target; it lasts for the whole run. Zero: none
+	Stall faults.Stall  // without a target; it lasts for the whole run. Zero: none
+	Late  time.Duration // the most by which each sleep ends late
 
 	sample int // if positive, Stall has no lines yet, and is to get about so many
 }
@@ -24,7 +27,8 @@ type Attempt struct {
 // Stalls says how the goroutines of each seed stall.
 type Stalls struct {
 	Longest time.Duration
-	Lines   []string // nil: each seed has a sample of its own; empty: none
+	Lines   []string       // nil: each seed has a sample of its own; empty: none
+	Late    *time.Duration // nil: Longest with one of the samples, and else 0
 }
 
 // samples trade lines for length, so that the delays of a run do not add up to a test's own timeouts.
@@ -35,15 +39,24 @@ var samples = []struct {
 
 const allLines = math.MaxInt
 
+// lateSample is the one with which sleeps end late, as on a busy machine.
+const lateSample = 3
+
 // Attempt returns the run of a test with a seed.
 func (s Stalls) Attempt(t Test, seed uint64) Attempt {
-	if s.Lines != nil {
-		return Attempt{Test: t, Seed: seed, Stall: faults.Stall{Lines: s.Lines, By: s.Longest}}
+	a := Attempt{Test: t, Seed: seed, Stall: faults.Stall{Lines: s.Lines, By: s.Longest}}
+	if s.Lines == nil {
+		round, i := seed/uint64(len(samples)), seed%uint64(len(samples))
+		a.sample, a.Stall.By, a.Stall.SkipAtomics = samples[i].lines, 0, round%3 == 2 // more kinds of points thin out a sample
+		if d := samples[i].divisor; d > 0 {
+			a.Stall.By = (s.Longest / d).Truncate(time.Microsecond)
+		}
+		if i == lateSample {
+			a.Late = s.Longest
+		}
 	}
-	sample := samples[seed%uint64(len(samples))]
-	a := Attempt{Test: t, Seed: seed, sample: sample.lines}
-	if sample.divisor > 0 {
-		a.Stall.By = (s.Longest / sample.divisor).Truncate(time.Microsecond)
+	if s.Late != nil {
+		a.Late = *s.Late
 	}
 	return a
 }
@@ -65,27 +78,70 @@ func (a Attempt) faults() []faults.Entry {
 }
 
 // Run runs one test once.
-func (p *Package) Run(a Attempt) (*Outcome, error) {
+func (p *Package) Run(a Attempt) (*Outcome, error) { return p.judged(p.unjudged(a, nil)) }
+
+// Replay is Run, and adds the interleaving to a failure. That takes a second run, as recording takes time.
+func (p *Package) Replay(a Attempt) (*Outcome, error) {
+	o, err := p.Run(a)
+	if err == nil && o.Kind != "" && !o.slow() {
+		_, err = p.confirm(o)
+	}
+	return o, err
+}
+
+// confirm reports whether a failure repeats, and if so adds its interleaving.
+func (p *Package) confirm(o *Outcome) (repeats bool, err error) {
+	var r recorder
+	again, err := p.judged(p.unjudged(o.Attempt, r.add))
+	if repeats = err == nil && again.Hash == o.Hash && again.key == o.key; repeats {
+		o.Interleaving = r.interleaving(involved(o))
+	}
+	return repeats, err
+}
+
+// judged completes the outcome of a run.
+func (p *Package) judged(o *Outcome, err error) (*Outcome, error) {
+	if err == nil && o.Kind == "" {
+		err = p.judgeLeaks(o)
+	}
+	if err == nil && o.Test.members != "" {
+		o.readMembers()
+	}
+	return o, err
+}
+
+// unjudged is Run without the verdict on leaks, which needs other runs. step may be nil.
+func (p *Package) unjudged(a Attempt, step func(suite.Step)) (*Outcome, error) {
 	if a.sample > 0 {
-		lines, err := p.countLines(a.Test)
+		lines, err := p.countLines(a.Test, a.Stall.SkipAtomics)
 		if err != nil {
 			return nil, err
 		}
 		a.Stall.OneIn, a.sample = int64(max(1, lines/a.sample)), 0
 	}
-	return p.execute(p.binary, p.processOf(a), a, run.Options{})
+	process := p.processOf(a)
+	process.Step = step
+	return p.execute(p.binary, process, a, run.Options{})
 }
 
 // countLines estimates at how many lines a test can stall, from one run.
-func (p *Package) countLines(t Test) (int, error) {
-	once, _ := p.counts.LoadOrStore(t, sync.OnceValues(func() (int, error) {
-		o, err := p.Run(Attempt{Test: t, Stall: faults.Stall{OneIn: 1, Always: true}})
+func (p *Package) countLines(t Test, skipAtomics bool) (int, error) {
+	type count struct{ all, plain int }
+	once, _ := p.counts.LoadOrStore(t, sync.OnceValues(func() (count, error) {
+		o, err := p.unjudged(Attempt{Test: t, Stall: faults.Stall{OneIn: 1, Always: true}}, nil)
 		if err != nil {
-			return 0, err
+			return count{}, err
 		}
-		return len(o.stalled), nil
+		if lines := o.Stall.Lines; lines != nil { // unless there are too many
+			return count{len(lines), len(slices.DeleteFunc(lines, guests.HasSuffix))}, nil
+		}
+		return count{len(o.stalled), len(o.stalled)}, nil
 	}))
-	return once.(func() (int, error))()
+	n, err := once.(func() (count, error))()
+	if skipAtomics {
+		return n.plain, err
+	}
+	return n.all, err
 }
 
 // processOf leaves out -test.timeout, whose timer would hide a deadlock. With -test.v the log is not held back until the
@@ -93,13 +149,17 @@ func (p *Package) countLines(t Test) (int, error) {
 func (p *Package) processOf(a Attempt) suite.Process {
 	process := p.process
 	process.Args = slices.Concat([]string{"-test.run=" + a.Test.Pattern(), "-test.v", "-test.paniconexit0"}, p.testFlags(a.Seed), p.Args)
+	process.Late = a.Late
+	if p.Leaks != LeaksOff {
+		process.After = &suite.After{}
+	}
 	return process
 }
 
 func (p *Package) execute(binary suite.Binary, process suite.Process, a Attempt, opt run.Options) (*Outcome, error) {
 	system := run.System{
 		Build: func(s *run.Setup) { s.World.AddClient(binary(process)) },
-		Chaos: process.Timeout + time.Minute, // the guest ends the run itself, with its stacks
+		Chaos: process.Timeout + suite.AfterLimit, // the guest ends the run itself, with its stacks
 	}
 	opt.Records = true
 	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: a.Seed, Faults: a.faults()}, opt)
@@ -110,11 +170,7 @@ func (p *Package) execute(binary suite.Binary, process suite.Process, a Attempt,
 		a.Stall = r.Plan.Faults[i].Fault.(faults.Stall) // a sample has become the lines at which it delayed a goroutine
 		a.Stall.Target = faults.Target{}
 	}
-	o := p.outcome(a, r)
-	if a.Test.members != "" {
-		o.readMembers()
-	}
-	return o, nil
+	return p.outcome(a, r, cmp.Or(process.After, &suite.After{})), nil
 }
 
 func isStall(e faults.Entry) bool {

@@ -3,9 +3,9 @@ package stress
 import (
 	"context"
 	"math"
+	"time"
 
 	"distsim/faults"
-	"distsim/sim/run"
 )
 
 const (
@@ -24,7 +24,7 @@ func size(f faults.Stall) int {
 // shrink replaces the example of a failure with one that has as few and as short stalls as it can find, and checks
 // that this one repeats.
 func (p *Package) shrink(ctx context.Context, g *group) error {
-	if g.example.Kind == run.HangProperty { // each attempt would take seconds
+	if g.example.slow() {
 		return nil
 	}
 	s := shrinker{ctx: ctx, pkg: p, best: g.example}
@@ -33,10 +33,8 @@ func (p *Package) shrink(ctx context.Context, g *group) error {
 	if s.err != nil {
 		return s.err
 	}
-	again, err := p.Run(s.best.Attempt)
-	if err == nil {
-		g.example, g.diverges = s.best, again.Hash != s.best.Hash
-	}
+	repeats, err := p.confirm(s.best)
+	g.example, g.diverges = s.best, !repeats
 	return err
 }
 
@@ -51,12 +49,12 @@ type shrinker struct {
 // improve tries each weaker stall with the seeds at some distances from the best one, until one fails in the same way.
 // Other seeds help because each stall that is removed changes the order of goroutines.
 func (s *shrinker) improve(nearest, farthest uint64) bool {
-	for _, stall := range weaker(s.best.Stall) {
+	for _, a := range weaker(s.best.Attempt) {
 		for distance := nearest; distance <= farthest; distance++ {
 			if s.work >= shrinkWork || s.err != nil || s.ctx.Err() != nil {
 				return false
 			}
-			if s.try(Attempt{Test: s.best.Test, Seed: s.best.Seed + distance, Stall: stall}) {
+			if a.Seed = s.best.Seed + distance; s.try(a) {
 				return true
 			}
 		}
@@ -76,15 +74,21 @@ func (s *shrinker) try(a Attempt) bool {
 	return true
 }
 
-// weaker proposes no stall at all, and then what the fault does, as far as Stalls can say it.
-func weaker(f faults.Stall) []faults.Stall {
-	if size(f) == 0 {
-		return nil
+// weaker proposes punctual sleeps, no stall at all, and then what the fault does, as far as Stalls can say it.
+func weaker(a Attempt) (all []Attempt) {
+	with := func(f faults.Stall, late time.Duration) {
+		all = append(all, Attempt{Test: a.Test, Stall: f, Late: late})
 	}
-	all := []faults.Stall{{}}
-	for _, w := range f.Weaker() {
+	if a.Late > 0 && a.Stall.OneIn == 0 { // a sample belongs to its seed
+		with(a.Stall, 0)
+	}
+	if size(a.Stall) == 0 {
+		return all
+	}
+	with(faults.Stall{}, a.Late)
+	for _, w := range a.Stall.Weaker() {
 		if w := w.(faults.Stall); !w.Always && w.OneIn == 0 {
-			all = append(all, w)
+			with(w, a.Late)
 		}
 	}
 	return all

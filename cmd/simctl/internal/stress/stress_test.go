@@ -101,7 +101,7 @@ func TestFailureShrinksToItsLineAndReplays(t *testing.T) {
 		t.Errorf("the failure is %q with stalls at %v, want the lost update at %s", f.Summary, f.Example.Lines, want)
 	}
 	stalls := Stalls{Lines: f.Example.Lines, Longest: time.Duration(f.Example.StallNS)}
-	if again := stalls.Example(must(p.Run(stalls.Attempt(s.Packages[0].Tests[0], f.Example.Seed)))(t)); f.Diverges || !reflect.DeepEqual(again, f.Example) {
+	if again := stalls.Example(must(p.Replay(stalls.Attempt(s.Packages[0].Tests[0], f.Example.Seed)))(t)); f.Diverges || !reflect.DeepEqual(again, f.Example) {
 		t.Errorf("the replay is %+v, want %+v", again, f.Example)
 	}
 	s.Workers = 1

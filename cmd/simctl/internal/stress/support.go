@@ -16,12 +16,12 @@ const probeSeeds, probeWork = 100, 10_000_000
 
 // examine settles a test that fails on every seed, and finds out whether it does so only in a guest.
 func (s *Sweep) examine(ctx context.Context, t *tally) error {
-	if t.runs == 0 || t.failed < t.runs {
+	if t.runs == 0 || t.failed < t.runs || slices.ContainsFunc(t.sorted(), func(g *group) bool { return g.example.ran() }) {
 		return nil
 	}
 	for seed, work := uint64(1), uint64(0); seed <= probeSeeds && work < probeWork; seed++ {
-		o, err := t.pkg.Run(Stalls{Longest: s.Stalls.Longest}.Attempt(t.Test, seed))
-		if err != nil || o.Kind == "" || ctx.Err() != nil {
+		o, err := t.pkg.Run(Stalls{Longest: s.Stalls.Longest, Late: s.Stalls.Late}.Attempt(t.Test, seed))
+		if err != nil || o.ran() || ctx.Err() != nil {
 			return err
 		}
 		work += o.work
@@ -70,7 +70,7 @@ func (p *Package) diagnose(ctx context.Context, groups []*group) (result, reason
 	case unexplained[0].Kind == "timeout":
 		return Inconclusive, "it passes with go test; in a guest it does not pass even with ten times the --timeout, and the cause is not known", nil
 	}
-	return Inconclusive, "it passes with go test; in a guest it computes for seconds without waiting: it may be slow, spin on an atomic value, or loop forever", nil
+	return Inconclusive, "it passes with go test; in a guest it computes for seconds without waiting: it may be slow, or loop forever", nil
 }
 
 // needsMoreTime says so if a run that timed out passes with a longer timeout. Otherwise it returns "".
@@ -81,7 +81,7 @@ func (p *Package) needsMoreTime(o *Outcome) (cause string, err error) {
 	process := p.processOf(o.Attempt)
 	process.Timeout *= 10
 	longer, err := p.execute(p.binary, process, o.Attempt, run.Options{})
-	if err != nil || longer.Kind != "" {
+	if err != nil || !longer.ran() {
 		return "", err
 	}
 	return fmt.Sprintf("it needs more time: it passes with --timeout %v", process.Timeout), nil

@@ -32,18 +32,23 @@ type Sweep struct {
 // firstSeeds is after how many seeds a test that has always failed is examined.
 const firstSeeds = 4
 
+// maxFailedWork cuts a test short that hangs or is busy until its timeout, on some seeds.
+const maxFailedWork = 3 * hangWork
+
 // A tally is what the runs of a test have shown.
 type tally struct {
 	Test
 	pkg    *Selection
 	took   time.Duration
 	output []string // of the first seed
+	notes  []string // of all seeds, sorted
 	ends   map[memberResult]uint64
 
 	runs, failed, skipped, unmatched uint64
+	failedWork                       uint64            // of the slow runs that have failed
 	groups                           map[string]*group // by Outcome.key
 
-	settled string // if it fails on every seed and so gets no more, what is known about the cause
+	settled string // why it gets no more seeds; if it fails on each, what is known about the cause
 	verdict string // then its result: Fail, Unsupported or Inconclusive
 }
 
@@ -149,6 +154,9 @@ func (s *Sweep) count(t *tally, o *Outcome, took time.Duration) {
 	if t.took += took; o.Seed == s.From {
 		t.output = o.Output
 	}
+	if t.failedWork >= maxFailedWork && t.failed < t.runs {
+		t.verdict, t.settled = Fail, "it got no more seeds, because its failing runs take long"
+	}
 	if t.pkg.FailFast && 0 < t.failed && t.failed < t.runs { // one that always fails may be unsupported
 		s.stopped = true
 	}
@@ -161,6 +169,7 @@ func (t *tally) add(o *Outcome) {
 	for name, result := range o.results {
 		t.ends[memberResult{name, result}]++
 	}
+	t.notes = slices.Compact(slices.Sorted(slices.Values(append(t.notes, o.Notes...))))
 	if t.runs++; o.Skipped {
 		t.skipped++
 	} else if o.Unmatched {
@@ -175,10 +184,13 @@ func (t *tally) add(o *Outcome) {
 		t.groups[o.key] = g
 	}
 	t.failed++
+	if o.slow() {
+		t.failedWork += o.work
+	}
 	g.count++
 	i, _ := slices.BinarySearch(g.seeds, o.Seed)
 	g.seeds = slices.Insert(g.seeds, i, o.Seed)[:min(len(g.seeds)+1, listedSeeds)]
-	if cmp.Or(cmp.Compare(size(o.Stall), size(g.example.Stall)), cmp.Compare(o.Seed, g.example.Seed)) < 0 {
+	if cmp.Or(cmp.Compare(o.Late, g.example.Late), cmp.Compare(size(o.Stall), size(g.example.Stall)), cmp.Compare(o.Seed, g.example.Seed)) < 0 {
 		g.example = o
 	}
 }

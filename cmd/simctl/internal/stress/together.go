@@ -105,6 +105,6 @@ func (t *tally) split(whole TestReport) (all []TestReport) {
 		}
 		all = append(all, r)
 	}
-	all[len(all)-1].Output = whole.Output
+	all[len(all)-1].Output, all[len(all)-1].Notes = whole.Output, whole.Notes
 	return all
 }

@@ -17,7 +17,7 @@ var actions = [hooks.Ops]string{
 	hooks.OpGroupAdd: "calls WaitGroup.Add", hooks.OpGroupDone: "calls WaitGroup.Done", hooks.OpGroupWait: "calls WaitGroup.Wait",
 	hooks.OpCondWait: "calls Cond.Wait", hooks.OpCondSignal: "signals a Cond",
 	hooks.OpLock: "calls Lock", hooks.OpRLock: "calls RLock", hooks.OpUnlock: "unlocks",
-	hooks.OpSend: "sends", hooks.OpReceive: "receives", hooks.OpClose: "closes a channel", hooks.OpPoll: "polls a channel",
+	hooks.OpSend: "begins to send", hooks.OpReceive: "begins to receive", hooks.OpClose: "closes a channel", hooks.OpPoll: "polls a channel",
 	hooks.OpSelect: "enters select", hooks.OpSelectDefault: "select takes the default", hooks.OpSelectSend: "select sends",
 	hooks.OpSelectReceive: "select receives", hooks.OpSelectClosed: "select takes a closed channel", hooks.OpSelectTimer: "select takes a timer",
 	hooks.OpGo: "starts goroutine", hooks.OpSleep: "sleeps", hooks.OpWake: "wakes up",

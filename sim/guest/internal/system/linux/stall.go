@@ -147,7 +147,7 @@ func (s *system) visit(l *line, call bool, child uint64) {
 		}
 		x.visits++
 		random := scramble(scramble(s.stalls.seed, x.hash), x.visits)
-		if delay, ok := x.delay(random); ok && (delay == 0 || !s.alone.spares(x.visits, random)) {
+		if delay, ok := x.delay(random); ok && (delay == 0 && l.suffix == "" || !s.alone.spares(x.visits, random)) {
 			s.reportStall(x, l, goroutine, delay)
 			longest = max(longest, delay)
 		}

@@ -1,0 +1,135 @@
+package stress
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+)
+
+// The values of Options.Leaks.
+const (
+	LeaksOn  = "on"  // a goroutine that waits for something unreachable fails the test, unless it is always left idle
+	LeaksAll = "all" // so does that, and any wait for a channel or lock once nothing can run
+	LeaksOff = "off" // the process ends with the test
+)
+
+// A wait is the goroutines that a test has left blocked at one line, from one go statement.
+type wait struct {
+	what   string // "in a send at store.go:41, started at store.go:37"
+	idle   bool   // a worker waits for work like this
+	leaked bool   // nothing that can still run can reach what they wait for
+	count  int
+	stack  string // of the first
+}
+
+var (
+	blockedState = regexp.MustCompile(`^goroutine \d+ \[(chan send|chan receive|select|sync\.[\w.]+)([^\]]*)`)
+	stateWords   = strings.NewReplacer("chan ", "a ", "select", "a select", "sync.", "")
+)
+
+// waits lists those of a run that has passed, the idle ones last.
+func (p *Package) waits(o *Outcome) (all []wait) {
+	for _, stack := range o.after.Stacks {
+		m := blockedState.FindStringSubmatch(stack)
+		if m == nil {
+			continue
+		}
+		frames, creator, _ := strings.Cut(stack, "\ncreated by ")
+		w := wait{
+			what: fmt.Sprintf("in %s at %s, started at %s", stateWords.Replace(m[1]), p.bestLine(frames), p.bestLine(creator)),
+			idle: m[1] == "chan receive" || m[1] == "select" || m[1] == "sync.Cond.Wait", leaked: strings.Contains(m[2], "(leaked)"),
+			count: 1, stack: stack,
+		}
+		if i := slices.IndexFunc(all, func(x wait) bool { return x.what == w.what && x.leaked == w.leaked }); i >= 0 {
+			all[i].count++
+		} else {
+			all = append(all, w)
+		}
+	}
+	slices.SortStableFunc(all, func(a, b wait) int { return cmp.Compare(fmt.Sprint(a.idle, a.what), fmt.Sprint(b.idle, b.what)) })
+	return all
+}
+
+// bestLine is ownLine, or else the innermost line outside package sync.
+func (p *Package) bestLine(stack string) string {
+	lines := place.FindAllString(stack, -1)
+	if own := p.ownLine(stack); own != "" || len(lines) == 0 {
+		return own
+	}
+	outside := func(line string) bool {
+		return !strings.HasPrefix(line, "sync/") && !strings.HasPrefix(line, "runtime/")
+	}
+	return path.Base(lines[max(0, slices.IndexFunc(lines, outside))])
+}
+
+// judgeLeaks fails a run that has passed, or adds notes to it.
+func (p *Package) judgeLeaks(o *Outcome) error {
+	if o.after.Busy {
+		o.work += hangWork / 5
+		o.Notes = append(o.Notes, "a goroutine keeps computing after the test, so leaks were not checked; --leaks=off saves the wait for it")
+	}
+	var leaks []wait
+	for _, w := range p.waits(o) {
+		if !w.leaked && !(p.Leaks == LeaksAll && o.after.Stuck) {
+			continue
+		}
+		if w.idle && p.Leaks != LeaksAll {
+			always, err := p.alwaysLeft(o.Test, w)
+			if err != nil {
+				return err
+			}
+			if always {
+				o.Notes = append(o.Notes, "a goroutine is always left idle "+w.what)
+				continue
+			}
+		}
+		leaks = append(leaks, w)
+	}
+	if leaks != nil {
+		o.describeLeaks(leaks)
+	}
+	return nil
+}
+
+func (o *Outcome) describeLeaks(leaks []wait) {
+	first, who := leaks[0], "a goroutine waits"
+	if first.count > 1 {
+		who = fmt.Sprint(first.count, " goroutines wait")
+	}
+	o.Kind, o.key, o.Skipped, o.Unmatched = "leak", "leak "+first.what, false, false
+	o.Summary = afterTheTest + who + " forever " + first.what
+	var stacks []string
+	for _, w := range leaks {
+		stacks = append(stacks, w.stack)
+	}
+	o.Stack = withoutTesting(strings.Join(stacks, "\n"))
+}
+
+// idleSeeds decide whether a goroutine is always left idle. They do not depend on the sweep, so that a replay gets the
+// same verdict.
+const idleSeeds, idleStall = 16, 5 * time.Millisecond
+
+// alwaysLeft reports whether each of those seeds leaves a wait, if the test passes.
+func (p *Package) alwaysLeft(t Test, w wait) (bool, error) {
+	once, _ := p.left.LoadOrStore(t, sync.OnceValues(func() (bySeed [][]wait, err error) {
+		for seed, work := uint64(1), uint64(0); seed <= idleSeeds && work < probeWork; seed++ {
+			o, err := p.unjudged(Stalls{Longest: idleStall}.Attempt(t, seed), nil)
+			if err != nil {
+				return nil, err
+			}
+			if work += o.work; o.Kind == "" && !o.after.Busy {
+				bySeed = append(bySeed, p.waits(o))
+			}
+		}
+		return bySeed, nil
+	}))
+	bySeed, err := once.(func() ([][]wait, error))()
+	return !slices.ContainsFunc(bySeed, func(left []wait) bool {
+		return !slices.ContainsFunc(left, func(x wait) bool { return x.what == w.what })
+	}), err
+}
