@@ -31,7 +31,7 @@ func (t *Teller) Elaborate(s Step, v sim.Violation) Step {
 		turn = m.text
 	}
 	details := []string{t.erased(r), t.changes(r, v, turn)}
-	if s.Note != "" && s.Note == fit(details[0], longestText) { // a summary has it in place of the step's own note
+	if s.Note != "" && s.Note == t.step(moment{seq: r.Seq, note: details[0]}).Note { // a summary has it in place of the step's own note
 		s.Note = fit(m.note, longestText)
 	}
 	if len(r.Fields) == 0 && !s.Impossible && !t.guests {

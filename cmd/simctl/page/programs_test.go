@@ -63,6 +63,16 @@ func lostWrite(t *testing.T) *run.Result {
 	return o.Result
 }
 
+func TestSweepLongErasureIsExplainedOnce(t *testing.T) {
+	sweep.Only(t)
+	r := lostWrite(t)
+	r.Trace.Erased[0].Words += strings.Repeat(" and more", 20)
+	row := story.New(r.Trace, r.Servers, r.Clients).Elaborate(r.Stories()[0].Steps[4], sim.Violation{})
+	if strings.Count(row.Note, "the crash erased") != 1 {
+		t.Errorf("an explanation says %q of the restart, want the erased write once", row.Note)
+	}
+}
+
 func TestSweepReportOfAGuest(t *testing.T) {
 	sweep.Only(t)
 	const erased = `the crash erased 1 write to "data/log": no fsync followed`
