@@ -44,6 +44,7 @@ func (t *Teller) delay(f *fault, end uint64) (told []moment) {
 				return []moment{m, c}
 			}
 			if len(told) < 2 {
+				m.note = join2(m.note, "the last time before the crash") // or a later delay of equal length would stand for it
 				told = append(told, m, c)
 			}
 		}
