@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"distsim/internal/child"
 	"distsim/sim/run"
@@ -55,10 +56,13 @@ func (p *Package) diagnose(ctx context.Context, groups []*group) (result, reason
 	if onlySlow {
 		return Unsupported, cause, nil
 	}
-	first := groups[0].example
-	switch passes, err := p.passesNatively(ctx, first.Attempt); {
-	case !passes && first.Kind == "timeout":
-		return Fail, fmt.Sprintf("it fails on every seed, and with go test -timeout %v too", p.Timeout), err
+	first, timeout := groups[0].example, p.Timeout
+	if first.Kind == "deadlock" && p.possibleCauseOf(first) == "" { // it fails whatever go test says, which would wait for all that time
+		timeout = min(timeout, 5*time.Second)
+	}
+	switch passes, err := p.passesNatively(ctx, first.Attempt, timeout); {
+	case !passes && (first.Kind == "timeout" || timeout < p.Timeout):
+		return Fail, fmt.Sprintf("it fails on every seed, and with go test -timeout %v too", timeout), err
 	case !passes:
 		return Fail, "it fails on every seed, and with go test too", err
 	case unexplained == nil:
@@ -88,8 +92,8 @@ func (p *Package) needsMoreTime(o *Outcome) (cause string, err error) {
 }
 
 // passesNatively runs a test once, as go test does.
-func (p *Package) passesNatively(ctx context.Context, a Attempt) (bool, error) {
-	args := []string{"test", p.ImportPath, "-count=1", "-vet=off", "-timeout=" + p.Timeout.String(), "-run=" + a.Test.Pattern()}
+func (p *Package) passesNatively(ctx context.Context, a Attempt, timeout time.Duration) (bool, error) {
+	args := []string{"test", p.ImportPath, "-count=1", "-vet=off", "-timeout=" + timeout.String(), "-run=" + a.Test.Pattern()}
 	cmd := child.GoCommand(ctx, p.from, p.Env, slices.Concat(args, p.buildFlags(), p.testFlags(a.Seed), []string{"-args"}, p.Args)...)
 	out, err := cmd.CombinedOutput()
 	if err != nil && (cmd.ProcessState == nil || strings.Contains(string(out), p.ImportPath+" [build failed]")) {
