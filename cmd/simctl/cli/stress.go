@@ -133,11 +133,11 @@ func (f *stressFlags) add(cmd *cobra.Command) {
 	flags.DurationVar(&f.limit, "for", 0, "stop after this much time, such as 30s or 10m; without --seeds, start at seed 1")
 	flags.IntVarP(&f.workers, "jobs", "j", defaultWorkers(), "the number of parallel runs")
 	flags.Lookup("jobs").DefValue = "one per processor"
-	flags.DurationVar(&f.opt.Timeout, "timeout", defaultTestTimeout, "fail a test that has not ended after this much virtual time")
+	flags.DurationVar(&f.opt.Timeout, "timeout", defaultTestTimeout, "fail a test that has not ended after this much virtual time; 10m with --count or --shuffle")
 	flags.DurationVar(&f.stalls.Longest, "stall", defaultStall, "the longest delay of a goroutine; with 0s a stall only lets others run first")
 	flags.StringVar(&f.at, "stall-at", "", "stall at these `LINES` only, such as store.go:41,store.go:57, or none (default: a sample for each seed)")
 	flags.DurationVar(&f.late, "late", 0, "end each sleep up to this much late, as on a busy machine (default: --stall, on one seed in eight)")
-	flags.StringVar(&f.opt.Leaks, "leaks", stress.LeaksOn, "which leaked goroutines fail a test, as a `MODE`: on (not those that are always left idle), all, or off")
+	flags.StringVar(&f.opt.Leaks, "leaks", stress.LeaksOn, "which leaked goroutines fail a test, as a `MODE`: on (not those that are always left idle), all, or off (nothing runs after the test)")
 	flags.Var(&f.seed, "seed", "run one test once with this seed, and print all its output")
 	flags.BoolVar(&f.debug, "debug", false, "with --seed, run the test under Delve (dlv)")
 	flags.BoolVar(&f.json, "json", false, "print one JSON document; -json, with one dash, prints the events of go test")
@@ -169,6 +169,9 @@ func (f *stressFlags) check(changed func(string) bool) (err error) {
 	}
 	if f.filter, err = stress.ParseFilter(f.run); err != nil {
 		return in("--run", err)
+	}
+	if f.opt.Shares() && !changed("timeout") {
+		f.opt.Timeout = 10 * time.Minute // as in go test
 	}
 	if changed("late") {
 		f.stalls.Late = &f.late

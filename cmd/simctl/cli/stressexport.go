@@ -44,6 +44,7 @@ func testResult(t *stress.TestReport, verbose bool) gotest.Result {
 	var text strings.Builder
 	out := newResults(&text, nil)
 	showStressed(out, t, verbose || t.Result != stress.Pass)
+	showIndented(out, "notes", t.Notes, len(t.Notes))
 	out.flush() // to memory
 	r := gotest.Result{Name: t.Name, Action: gotest.Skip, Message: cmp.Or(t.Reason, t.Result), Output: strings.TrimPrefix(text.String(), "\n"), Elapsed: t.Took}
 	switch t.Result {

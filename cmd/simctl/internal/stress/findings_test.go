@@ -96,10 +96,19 @@ func TestSweepModesOfLeaks(t *testing.T) {
 	}
 }
 
-func TestSweepBusyLoopAfterTheTestIsNoFailure(t *testing.T) {
-	o := must(openWith(t, "after", Options{}).Run(Attempt{Test: Test{Name: "TestBusyLoop"}}))(t)
-	if o.Kind != "" || !strings.Contains(fmt.Sprint(o.Notes), "leaks were not checked") {
-		t.Errorf("got %+v, want a pass with a note", o)
+func TestSweepBusyLoopsAndWatchdogsAfterTheTestAreNoFailures(t *testing.T) {
+	for test, env := range map[string][]string{"TestBusyLoop": nil, "TestIdleWorker": {"WATCHDOG=1"}} {
+		o := must(openWith(t, "after", Options{Env: env}).Run(Attempt{Test: Test{Name: test}}))(t)
+		if o.Kind != "" || !strings.Contains(fmt.Sprint(o.Notes), "leaks were not checked") {
+			t.Errorf("got %+v, want a pass with a note", o)
+		}
+	}
+}
+
+func TestSweepRepetitionsHideNoLeakAndBlameItsTest(t *testing.T) {
+	s := newSweep(t, openWith(t, "after", Options{Count: 30}), "Coin|LastingTimer", 1, 2)
+	if got := must(s.Run(t.Context()))(t)[0].Tests; len(got) != 2 || got[0].Result != Fail || got[1].Result != Pass {
+		t.Errorf("got %+v, want that only the first test fails", got)
 	}
 }
 

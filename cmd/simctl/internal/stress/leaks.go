@@ -51,6 +51,11 @@ func (p *Package) waits(o *Outcome) (all []wait) {
 			all = append(all, w)
 		}
 	}
+	if slices.ContainsFunc(all, func(w wait) bool { return w.idle }) { // then so is a supervisor that waits for its workers
+		for i, w := range all {
+			all[i].idle = w.idle || strings.HasPrefix(w.what, "in WaitGroup.Wait ")
+		}
+	}
 	slices.SortStableFunc(all, func(a, b wait) int { return cmp.Compare(fmt.Sprint(a.idle, a.what), fmt.Sprint(b.idle, b.what)) })
 	return all
 }
@@ -118,11 +123,13 @@ const idleSeeds, idleStall = 16, 5 * time.Millisecond
 func (p *Package) alwaysLeft(t Test, w wait) (bool, error) {
 	once, _ := p.left.LoadOrStore(t, sync.OnceValues(func() (bySeed [][]wait, err error) {
 		for seed, work := uint64(1), uint64(0); seed <= idleSeeds && work < probeWork; seed++ {
-			o, err := p.unjudged(Stalls{Longest: idleStall}.Attempt(t, seed), nil)
+			a := Stalls{Longest: idleStall}.Attempt(t, seed)
+			a.once = true // of many repetitions, one would leave even a rare wait
+			o, err := p.unjudged(a, nil)
 			if err != nil {
 				return nil, err
 			}
-			if work += o.work; o.Kind == "" && !o.after.Busy {
+			if work += o.work; o.Kind == "" && !o.after.Busy && o.Notes == nil {
 				bySeed = append(bySeed, p.waits(o))
 			}
 		}

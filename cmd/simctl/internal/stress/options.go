@@ -40,6 +40,9 @@ func (o *Options) Check() error {
 	return nil
 }
 
+// Shares reports whether a process runs more than one test, or one more than once.
+func (o *Options) Shares() bool { return o.Count > 1 || o.shuffles() }
+
 func (o *Options) shuffles() bool { return o.Shuffle != "" && o.Shuffle != "off" }
 
 // skips reports whether Skip leaves out the whole of a top-level test.

@@ -56,13 +56,22 @@ func (p *Package) outcome(a Attempt, r *run.Result, after *suite.After) *Outcome
 			o.unsupported = append(o.unsupported, what)
 		}
 	}
-	if len(r.Findings) == 0 {
+	watchdog := len(r.Findings) > 0 && after.Began && isWatchdog(&r.Findings[0])
+	if watchdog {
+		o.Notes = append(o.Notes, "a goroutine of TestMain ends the process after the test, so leaks were not checked")
+	}
+	if len(r.Findings) == 0 || watchdog {
 		o.Skipped = o.printed("--- SKIP: " + a.Test.Name + " ")
 		o.Unmatched = !o.Skipped && o.printed("testing: warning: no tests to run")
 		return o
 	}
 	p.describe(o, &r.Findings[0])
 	return o
+}
+
+// isWatchdog reports whether a closure of TestMain has ended the process. It relies on being gone when the tests end.
+func isWatchdog(f *run.Finding) bool {
+	return (f.Property == "panic" || f.Property == "exit") && strings.Contains(f.Stack, ".TestMain.func")
 }
 
 // read takes from a trace what the test has printed, and where it has stalled.

@@ -129,6 +129,9 @@ func (p *Package) Tests(f Filter) ([]Test, error) {
 	if usage := slices.Index(o.Output, "Usage of "+process.Name+":"); o.Kind != "" && usage > 0 {
 		return nil, fmt.Errorf("the tests of %s refuse their arguments: %s", p.ImportPath, o.Output[usage-1])
 	}
+	if o.Kind == "race" { // before or after any test
+		return []Test{{Name: "TestMain"}}, nil
+	}
 	if o.Kind != "" {
 		return nil, fmt.Errorf("the tests of %s cannot start in a guest, because TestMain or an init function fails: %s\n%s",
 			p.ImportPath, o.Summary, strings.Join(slices.Concat(tail(o.Output, 20), o.unsupported), "\n"))
@@ -145,7 +148,7 @@ func (p *Package) Tests(f Filter) ([]Test, error) {
 	if len(tests) == 0 {
 		return nil, nothingToRun{fmt.Errorf("no test of %s matches %q and is not skipped; 'go test -list .' shows them all", p.ImportPath, f.top)}
 	}
-	if len(tests) > 1 && (p.Count > 1 || p.shuffles()) {
+	if len(tests) > 1 && p.Shares() {
 		return []Test{together(tests, f)}, nil
 	}
 	return tests, nil

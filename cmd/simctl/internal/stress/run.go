@@ -21,7 +21,8 @@ type Attempt struct {
 	Stall faults.Stall  // without a target; it lasts for the whole run. Zero: none
 	Late  time.Duration // the most by which each sleep ends late
 
-	sample int // if positive, Stall has no lines yet, and is to get about so many
+	sample int  // if positive, Stall has no lines yet, and is to get about so many
+	once   bool // whatever Options.Count says
 }
 
 // Stalls says how the goroutines of each seed stall.
@@ -148,7 +149,11 @@ func (p *Package) countLines(t Test, skipAtomics bool) (int, error) {
 // test ends, which it may never do.
 func (p *Package) processOf(a Attempt) suite.Process {
 	process := p.process
-	process.Args = slices.Concat([]string{"-test.run=" + a.Test.Pattern(), "-test.v", "-test.paniconexit0"}, p.testFlags(a.Seed), p.Args)
+	opt := p.Options
+	if a.once {
+		opt.Count = 1
+	}
+	process.Args = slices.Concat([]string{"-test.run=" + a.Test.Pattern(), "-test.v", "-test.paniconexit0"}, opt.testFlags(a.Seed), p.Args)
 	process.Late = a.Late
 	if p.Leaks != LeaksOff {
 		process.After = &suite.After{}

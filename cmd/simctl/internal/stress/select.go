@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 	"sync"
@@ -48,8 +49,13 @@ func Find(ctx context.Context, from string, patterns []string, opt Options) (all
 		}
 		all = append(all, s)
 	}
-	if all == nil {
-		return nil, fmt.Errorf("%s matches no package; name one, such as ./store", strings.Join(patterns, " "))
+	for _, pattern := range patterns {
+		matches := func(s *Selection) bool {
+			return slices.ContainsFunc(s.source.Match, func(m string) bool { return path.Clean(m) == path.Clean(pattern) })
+		}
+		if all == nil || strings.Contains(pattern, "...") && !slices.ContainsFunc(all, matches) {
+			return nil, fmt.Errorf("%s matches no package; name one, such as ./store", pattern)
+		}
 	}
 	return all, nil
 }

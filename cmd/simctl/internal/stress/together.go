@@ -22,8 +22,8 @@ var (
 	testEnd    = regexp.MustCompile(`--- (PASS|FAIL|SKIP): ([^\s/]+) \(`)
 )
 
-// readMembers finds the result of each test of a shared process. A failure belongs to the tests that have failed or
-// were running, or else to TestMain.
+// readMembers finds the result of each test of a shared process. A failure belongs to the tests that have failed, and
+// to those in its stacks, or else to those that were running, or else to TestMain.
 func (o *Outcome) readMembers() {
 	o.results = map[string]string{}
 	running := map[string]bool{}
@@ -39,8 +39,12 @@ func (o *Outcome) readMembers() {
 	if o.Kind == "" {
 		return
 	}
-	for name := range strings.FieldsSeq(o.Test.members) {
-		if running[name] || o.results[name] == Fail {
+	names := strings.Fields(o.Test.members)
+	inStacks := func(name string) bool { return regexp.MustCompile(`\.` + name + `[.(\s]`).MatchString(o.Stack) }
+	byStacks := o.Kind != "timeout" && o.Kind != "deadlock" || o.after.Began // those list all goroutines
+	byStacks = byStacks && slices.ContainsFunc(names, inStacks)
+	for _, name := range names {
+		if byStacks && inStacks(name) || !byStacks && running[name] || o.results[name] == Fail {
 			o.culprits = append(o.culprits, name)
 		}
 	}
@@ -80,6 +84,13 @@ type memberResult struct{ name, result string }
 // split turns the report of a shared process into one for each test.
 func (t *tally) split(whole TestReport) (all []TestReport) {
 	names := strings.Fields(t.members)
+	var notes []string
+	for _, note := range whole.Notes {
+		notes = append(notes, "in the process of all tests, "+note)
+	}
+	if t.settled != "" && t.failed == t.runs {
+		notes = append(notes, "leaks were not checked, as another test of the process fails on every seed")
+	}
 	for _, name := range append(names, t.Name) {
 		r := TestReport{Name: name, Failures: []Failure{}, Took: whole.Took / time.Duration(len(names))}
 		for i, g := range t.sorted() {
@@ -97,7 +108,7 @@ func (t *tally) split(whole TestReport) (all []TestReport) {
 		case t.settled != "" && t.verdict != Fail:
 			r.Result, r.Reason = NotRun, "it shares its process with a test that cannot run; leave that out with -skip"
 		case passed > 0:
-			r.Result = Pass
+			r.Result, r.Notes = Pass, notes
 		case r.Runs > 0 || whole.Result == Pass:
 			r.Result = Skip
 		default:
@@ -105,6 +116,6 @@ func (t *tally) split(whole TestReport) (all []TestReport) {
 		}
 		all = append(all, r)
 	}
-	all[len(all)-1].Output, all[len(all)-1].Notes = whole.Output, whole.Notes
+	all[len(all)-1].Output = whole.Output
 	return all
 }

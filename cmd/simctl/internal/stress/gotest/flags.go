@@ -35,12 +35,13 @@ type Line struct {
 // Parse sets flags from arguments that have one dash or two. It accepts -vet=off, as vet never runs.
 func Parse(flags *pflag.FlagSet, args []string) (l Line, err error) {
 	var own []string
+	dashes := false
 	for i := 0; i < len(args) && err == nil; i++ {
 		arg := args[i]
 		name, value := split(arg)
 		switch f := flags.Lookup(name); {
 		case arg == "--" || name+value == "args":
-			l.Args, i = args[i+1:], len(args)
+			l.Args, i, dashes = args[i+1:], len(args), arg == "--"
 		case name == "json" && !strings.HasPrefix(arg, "--"):
 			l.eventsGiven, err = true, l.setEvents(value)
 		case f != nil && value == "" && f.NoOptDefVal == "" && i+1 < len(args):
@@ -62,7 +63,9 @@ func Parse(flags *pflag.FlagSet, args []string) (l Line, err error) {
 	if err == nil {
 		err = flags.Parse(own)
 	}
-	if l.Patterns = flags.Args(); len(l.Patterns) == 0 {
+	if l.Patterns = flags.Args(); len(l.Patterns) == 0 && dashes && len(l.Args) == 1 && !strings.HasPrefix(l.Args[0], "-") {
+		l.Patterns, l.Args = l.Args, nil // as for any other command
+	} else if len(l.Patterns) == 0 {
 		l.Patterns = []string{"."}
 	}
 	return l, err

@@ -14,6 +14,7 @@ func TestCommandLineAndGOFLAGS(t *testing.T) {
 		{"a -run -race b -v -j4", "", "[a b] [] false jobs=4 run=-race verbose=true"},
 		{"-test.run=A --race -vet=off -args -v", "", "[.] [-v] false race=true run=A"},
 		{"-json -- -cover", "", "[.] [-cover] true"},
+		{"-- ./a", "", "[./a] [] false"},
 		{"--json", "", "[.] [] false json=true"},
 		{"-race=false", "-race -run=A '-run=B C' -json -mod=mod", "[.] [] true race=false run=B C"},
 		{"-json=false", "-json", "[.] [] false"},

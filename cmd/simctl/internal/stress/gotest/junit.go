@@ -23,6 +23,7 @@ type junitCase struct {
 	Failure *junitText `xml:"failure"`
 	Error   *junitText `xml:"error"`
 	Skipped *junitText `xml:"skipped"`
+	Output  string     `xml:"system-out,omitempty"`
 }
 
 type junitText struct {
@@ -55,6 +56,8 @@ func suiteOf(p Result) junitSuite {
 			c.Failure, s.Failures = text, s.Failures+1
 		case Skip:
 			c.Skipped, s.Skipped = text, s.Skipped+1
+		default:
+			c.Output = t.Output
 		}
 		s.Cases = append(s.Cases, c)
 	}

@@ -2,6 +2,7 @@
 package after
 
 import (
+	"math/rand/v2"
 	"net"
 	"os"
 	"os/signal"
@@ -11,6 +12,16 @@ import (
 	"testing"
 	"time"
 )
+
+func TestMain(m *testing.M) {
+	if os.Getenv("WATCHDOG") != "" {
+		go func() {
+			time.Sleep(30 * time.Second)
+			panic("the tests take too long")
+		}()
+	}
+	m.Run()
+}
 
 // unanswered leaves a sender, after a function has had its channel.
 func unanswered(use func(chan int)) {
@@ -72,6 +83,12 @@ func TestLeakOnSomeSeeds(t *testing.T) {
 	}
 }
 
+func TestCoin(t *testing.T) {
+	if rand.N(2) == 0 {
+		go func() { <-make(chan int) }()
+	}
+}
+
 func TestLatePanic(t *testing.T) {
 	go func() {
 		time.Sleep(10 * time.Second)
@@ -94,9 +111,9 @@ func TestLateCycle(t *testing.T) {
 
 func TestIdleWorker(t *testing.T) {
 	jobs := make(chan int)
-	go func() {
-		<-jobs // @idle
-	}()
+	var workers sync.WaitGroup
+	workers.Go(func() { <-jobs })
+	go workers.Wait()
 }
 
 func TestReachable(t *testing.T) { unanswered(func(c chan int) { subscribers[c] = true }) }
