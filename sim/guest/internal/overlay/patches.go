@@ -29,6 +29,7 @@ var added = map[string]string{
 	"internal/sync/distsim.go":         "hashtriemap",
 	"internal/poll/distsim.go":         "poll",
 	"sync/distsim.go":                  "sync",
+	"sync/atomic/distsim_links.go":     "atomic_links",
 	"syscall/distsim.go":               "syscall",
 	"time/distsim.go":                  "time",
 }
