@@ -13,7 +13,6 @@ func spoiled(deed func(p *sim.Proc)) *Scenario {
 	return &Scenario{
 		Name:    "spoiled",
 		Declare: func(Values) Declaration { return Declaration{Chaos: time.Second, Quiet: time.Second} },
-		Config:  func(Values) sim.Config { return sim.Config{} },
 		Build:   func(b *Build) { b.World.AddClient(sim.Go(deed)) },
 	}
 }

@@ -103,8 +103,12 @@ func (s *Scenario) System(given []faults.Param) (*run.System, []faults.Param, er
 		return nil, nil, err
 	}
 	decl := s.Declare(values)
+	var world sim.Config
+	if s.Config != nil {
+		world = s.Config(values)
+	}
 	system := &run.System{
-		World: s.Config(values), Build: func(setup *run.Setup) { s.build(setup, values, decl.Live) },
+		World: world, Build: func(setup *run.Setup) { s.build(setup, values, decl.Live) },
 		Operations: s.Operations, NeverChosen: s.NeverChosen,
 		Accepts: func(plan *faults.Plan) error { return s.checkOperations(plan, values) },
 		Model:   decl.Model, MinChaos: decl.Least, Chaos: decl.Chaos, Quiet: decl.Quiet, Marks: decl.Marks, Demand: decl.Demand,

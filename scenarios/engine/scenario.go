@@ -43,7 +43,7 @@ type Scenario struct {
 	// Hang is for how long a run may stand still, in wall time; see run.Options.
 	Hang time.Duration
 
-	// Config is the world without its nodes.
+	// Config is the world without its nodes; nil: the zero value.
 	Config func(Values) sim.Config
 
 	// Build adds servers, clients and invariants.
