@@ -92,8 +92,7 @@ func (t *toolchain) emulator() []string {
 	if os.Getenv(ArchEnv) == "" {
 		return nil
 	}
-	machine := map[string]string{"amd64": "x86_64", "arm64": "aarch64"}[t.arch]
-	return []string{"qemu-" + machine, "-L", "/usr/" + machine + "-linux-gnu"} // the C library, for the race detector
+	return []string{map[string]string{"amd64": "qemu-x86_64", "arm64": "qemu-aarch64"}[t.arch]}
 }
 
 // output returns what a command prints. Its error is the command's own message, if there is one.
