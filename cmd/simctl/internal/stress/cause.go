@@ -22,7 +22,7 @@ func (p *Package) possibleCauseOf(o *Outcome) string {
 }
 
 func (p *Package) causeIn(o *Outcome, output string, calls bool) string {
-	code := lineComment.ReplaceAllString(p.codeOf(o.culprit()), "")
+	code := p.codeWithHelpers(o.culprit())
 	switch file := p.missingFile(output); {
 	case calls && len(o.unsupported) > 0:
 		return "it uses what a guest lacks: " + strings.Join(o.unsupported, "; ")
@@ -75,6 +75,20 @@ func (p *Package) observesCollector() bool {
 		text, _ := os.ReadFile(filepath.Join(p.source.Dir, file)) // without it, the test is not excused
 		return showsCollector.Match(lineComment.ReplaceAll(text, nil))
 	})
+}
+
+var calledName = regexp.MustCompile(`[^.\w](\w+)\(`)
+
+// codeWithHelpers is codeOf without comments, and with the functions of the test files that the test calls itself.
+func (p *Package) codeWithHelpers(t Test) string {
+	code, seen := lineComment.ReplaceAllString(p.codeOf(t), ""), map[string]bool{t.Name: true}
+	for _, call := range calledName.FindAllStringSubmatch(code, -1) {
+		if !seen[call[1]] {
+			seen[call[1]] = true
+			code += "\n" + lineComment.ReplaceAllString(p.codeOf(Test{Name: call[1]}), "")
+		}
+	}
+	return code
 }
 
 // codeOf returns the source of a test's own function, if it is formatted as gofmt does.

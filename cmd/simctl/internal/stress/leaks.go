@@ -108,6 +108,9 @@ func (o *Outcome) describeLeaks(leaks []wait) {
 	}
 	o.Kind, o.key, o.Skipped, o.Unmatched = "leak", "leak "+first.what, false, false
 	o.Summary = afterTheTest + who + " forever " + first.what
+	if len(leaks) > 1 {
+		o.Summary += "; the stacks show further leaks"
+	}
 	var stacks []string
 	for _, w := range leaks {
 		stacks = append(stacks, w.stack)

@@ -161,13 +161,16 @@ func (p *Package) processOf(a Attempt) suite.Process {
 	return process
 }
 
+// ordinaryDay is when a test starts. Few expect that at the turn of a year, the default.
+var ordinaryDay = time.Date(2026, time.September, 16, 10, 23, 17, 0, time.UTC)
+
 func (p *Package) execute(binary suite.Binary, process suite.Process, a Attempt, opt run.Options) (*Outcome, error) {
 	system := run.System{
 		Build: func(s *run.Setup) { s.World.AddClient(binary(process)) },
 		Chaos: process.Timeout + suite.AfterLimit, // the guest ends the run itself, with its stacks
 	}
 	opt.Records = true
-	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: a.Seed, Faults: a.faults()}, opt)
+	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: a.Seed, Date: ordinaryDay, Faults: a.faults()}, opt)
 	if err != nil {
 		return nil, err
 	}

@@ -62,9 +62,9 @@ func runOnce(t *testing.T, test string) *Outcome {
 }
 
 func TestOrdinaryTestsPass(t *testing.T) {
-	r := sweepFeatures(t, "Pass|Skips", 8)
-	if r.Count(Pass) != 8 || r.Count(Skip) != 1 || r.Runs != 72 {
-		t.Errorf("got %+v, want 8 tests that pass and 1 that is skipped, with 8 seeds each", r)
+	r := sweepFeatures(t, "Pass|Calendar|Skips", 8)
+	if r.Count(Pass) != 9 || r.Count(Skip) != 1 || r.Runs != 80 {
+		t.Errorf("got %+v, want 9 tests that pass and 1 that is skipped, with 8 seeds each", r)
 	}
 }
 
@@ -140,7 +140,7 @@ func TestWhyUnsupported(t *testing.T) {
 	for test, want := range map[string]string{
 		"TestNeedsFinalizer": "runtime.GC", "TestNeedsMemStats": "memory statistics", "TestNeedsProcess": "starting a process",
 		"TestNeedsFile": "a file is missing", "TestNeverEnds": "", "TestPanics": "", "TestHiddenFailure": "", "TestRemovesTestdata": "",
-		"TestHiddenAfterLoggedFile": "",
+		"TestHiddenAfterLoggedFile": "", "TestNeedsHelper": "memory statistics",
 	} {
 		if got := must(features())(t).causeOf(runOnce(t, test)); !strings.Contains(got, want) || want == "" && got != "" {
 			t.Errorf("%s: the reason is %q, want %q in it", test, got, want)

@@ -247,3 +247,11 @@ func TestHiddenAfterLoggedFile(t *testing.T) {
 	}
 	TestHiddenFailure(t)
 }
+
+func TestNeedsHelper(t *testing.T) { TestNeedsMemStats(t) }
+
+func TestCalendar(t *testing.T) {
+	if _, err := time.LoadLocation("Asia/Tokyo"); err != nil || time.Now().YearDay() == 1 {
+		t.Fatal(time.Now(), err)
+	}
+}
