@@ -20,7 +20,7 @@ func TestPlansAreSoundAndInsideTheModel(t *testing.T) {
 		cfg.Faults.Kinds = rapid.SliceOfDistinct(rapid.SampledFrom(faults.Kinds()), rapid.ID[faults.Kind]).Draw(t, "kinds")
 		cfg.Faults.MaxDown = rapid.IntRange(1, 3).Draw(t, "down")
 		servers := rapid.IntRange(1, 7).Draw(t, "servers")
-		if cfg.Faults.CheckWorld(servers) != nil {
+		if cfg.withoutGuests().Faults.CheckWorld(servers) != nil {
 			t.Skip("too few servers for any of these kinds")
 		}
 		plan := Plans(cfg, servers).Draw(t, "plan")
