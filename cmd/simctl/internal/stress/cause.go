@@ -13,16 +13,15 @@ import (
 func (p *Package) causeOf(o *Outcome) string {
 	summary, _, _ := strings.Cut(o.Summary, " (unsupported calls that failed before")
 	messages := summary + "\n" + strings.Join(o.errors, "\n")
-	return p.causeIn(o, messages, refusal.MatchString(messages))
+	return p.causeIn(o, lineComment.ReplaceAllString(p.codeOf(o.culprit()), ""), messages, refusal.MatchString(messages))
 }
 
-// possibleCauseOf is causeOf for all that the run has printed and called.
+// possibleCauseOf is causeOf for all that the run has printed and called, and for the helpers of the test.
 func (p *Package) possibleCauseOf(o *Outcome) string {
-	return p.causeIn(o, strings.Join(o.Output, "\n"), true)
+	return p.causeIn(o, p.codeWithHelpers(o.culprit()), strings.Join(o.Output, "\n"), true)
 }
 
-func (p *Package) causeIn(o *Outcome, output string, calls bool) string {
-	code := p.codeWithHelpers(o.culprit())
+func (p *Package) causeIn(o *Outcome, code, output string, calls bool) string {
 	switch file := p.missingFile(output); {
 	case calls && len(o.unsupported) > 0:
 		return "it uses what a guest lacks: " + strings.Join(o.unsupported, "; ")

@@ -63,6 +63,7 @@ func TestSweepLeaksAndLateFailures(t *testing.T) {
 	p := openWith(t, "after", Options{})
 	marks := map[string][2]string{
 		"TestLeakAtAMutex": {"leak", "mutex"}, "TestLeakOnSomeSeeds": {"leak", "missed"}, "TestLatePanic": {"panic", "panic"}, "TestLateCycle": {"deadlock", "cycle"},
+		"TestLeakBesideAGlobalWorker": {"leak", "group"},
 	}
 	for _, r := range must(newSweep(t, p, "Leak|Late", 1, 100).Run(t.Context()))(t)[0].Tests {
 		want, ok := marks[r.Name]
@@ -106,9 +107,9 @@ func TestSweepBusyLoopsAndWatchdogsAfterTheTestAreNoFailures(t *testing.T) {
 }
 
 func TestSweepRepetitionsHideNoLeakAndBlameItsTest(t *testing.T) {
-	s := newSweep(t, openWith(t, "after", Options{Count: 30}), "Coin|LastingTimer", 1, 2)
-	if got := must(s.Run(t.Context()))(t)[0].Tests; len(got) != 2 || got[0].Result != Fail || got[1].Result != Pass {
-		t.Errorf("got %+v, want that only the first test fails", got)
+	s := newSweep(t, openWith(t, "after", Options{Count: 30}), "Sender|Coin|LastingTimer", 1, 2)
+	if got := must(s.Run(t.Context()))(t)[0].Tests; len(got) != 4 || got[1].Result != Fail || got[2].Result != Pass || got[3].Name != "TestMain" {
+		t.Errorf("got %+v, want failures of TestCoin, and of TestMain for the leak in a helper", got)
 	}
 }
 

@@ -51,7 +51,7 @@ func (p *Package) waits(o *Outcome) (all []wait) {
 			all = append(all, w)
 		}
 	}
-	if slices.ContainsFunc(all, func(w wait) bool { return w.idle }) { // then so is a supervisor that waits for its workers
+	if slices.ContainsFunc(all, func(w wait) bool { return w.idle && w.leaked }) { // then so is a supervisor that waits for its workers
 		for i, w := range all {
 			all[i].idle = w.idle || strings.HasPrefix(w.what, "in WaitGroup.Wait ")
 		}

@@ -137,10 +137,13 @@ func TestUnusedLines(t *testing.T) {
 }
 
 func TestWhyUnsupported(t *testing.T) {
+	if got := must(features())(t).possibleCauseOf(runOnce(t, "TestNeedsHelper")); !strings.Contains(got, "memory statistics") {
+		t.Errorf("the possible cause in a helper is %q", got)
+	}
 	for test, want := range map[string]string{
 		"TestNeedsFinalizer": "runtime.GC", "TestNeedsMemStats": "memory statistics", "TestNeedsProcess": "starting a process",
 		"TestNeedsFile": "a file is missing", "TestNeverEnds": "", "TestPanics": "", "TestHiddenFailure": "", "TestRemovesTestdata": "",
-		"TestHiddenAfterLoggedFile": "", "TestNeedsHelper": "memory statistics",
+		"TestHiddenAfterLoggedFile": "", "TestNeedsHelper": "",
 	} {
 		if got := must(features())(t).causeOf(runOnce(t, test)); !strings.Contains(got, want) || want == "" && got != "" {
 			t.Errorf("%s: the reason is %q, want %q in it", test, got, want)

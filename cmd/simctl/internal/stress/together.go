@@ -40,7 +40,7 @@ func (o *Outcome) readMembers() {
 		return
 	}
 	names := strings.Fields(o.Test.members)
-	inStacks := func(name string) bool { return regexp.MustCompile(`\.` + name + `[.(\s]`).MatchString(o.Stack) }
+	inStacks := namedIn(o.Stack)
 	byStacks := o.Kind != "timeout" && o.Kind != "deadlock" || o.after.Began // those list all goroutines
 	byStacks = byStacks && slices.ContainsFunc(names, inStacks)
 	for _, name := range names {
@@ -48,10 +48,16 @@ func (o *Outcome) readMembers() {
 			o.culprits = append(o.culprits, name)
 		}
 	}
-	if o.culprits == nil {
-		o.culprits = []string{o.Test.Name}
+	ownerless := func(stack string) bool { return !slices.ContainsFunc(names, namedIn(stack)) }
+	if o.culprits == nil || o.Kind == "leak" && slices.ContainsFunc(strings.Split(o.Stack, "\n\n"), ownerless) {
+		o.culprits = append(o.culprits, o.Test.Name)
 	}
 	o.key += " " + strings.Join(o.culprits, " ")
+}
+
+// namedIn returns whether stacks have a function of some name, or one of its closures.
+func namedIn(stacks string) func(name string) bool {
+	return func(name string) bool { return regexp.MustCompile(`\.` + name + `[.(\s]`).MatchString(stacks) }
 }
 
 // culprit is the first test that has failed.

@@ -160,7 +160,7 @@ func mapOrder() []patch {
 		prepend(maps+"map.go", "Map.Clear", "m.simClear()"),
 		replace(maps+"map.go", "Map.Clone", "\treturn m\n", "\tm.simCloned(typ); return m\n"),
 
-		replace(trie, "", "\tkey      K\n", "\tkey K; simEnded uint64\n"),
+		replace(trie, "", "\tkey      K\n", "\tkey K; simEnded uint64; simNext *entry[K, V]\n"),
 		replace(trie, "", "\tseed     uintptr\n", "\tseed uintptr; simOrder simOrder[K, V]\n"),
 		prepend(trie, "HashTrieMap.Clear", "ht.simClear()"),
 		prepend(trie, "HashTrieMap.Range", "ht.init(); ht.simRange(yield); return"),

@@ -42,7 +42,7 @@ func TestLeakOfASender(t *testing.T) { unanswered(func(chan int) {}) }
 
 func TestLeakAfterSyncMap(t *testing.T) {
 	pending.Store(0, 0)
-	unanswered(func(c chan int) { pending.Store(c, c); pending.Delete(c) })
+	unanswered(func(c chan int) { pending.Store(c, 0); pending.Store(c, c); pending.Delete(c) })
 }
 
 func TestLeakAfterMap(t *testing.T) {
@@ -81,6 +81,17 @@ func TestLeakOnSomeSeeds(t *testing.T) {
 	case stop <- 1:
 	default:
 	}
+}
+
+var global = make(chan int)
+
+func TestLeakBesideAGlobalWorker(t *testing.T) {
+	go func() { <-global }()
+	var never sync.WaitGroup
+	never.Add(1)
+	go func() {
+		never.Wait() // @group
+	}()
 }
 
 func TestCoin(t *testing.T) {
@@ -145,6 +156,24 @@ func TestLastingListener(t *testing.T) {
 	l, _ := net.Listen("tcp", "localhost:0")
 	go l.Accept()
 	signal.Notify(make(chan os.Signal, 1), os.Interrupt)
+}
+
+// What makes those maps forget must not change a range.
+func TestLastingRange(t *testing.T) {
+	var m sync.Map
+	for _, key := range []any{nil, 1, 2, 3} {
+		m.Store(key, 0)
+	}
+	visits := map[any]int{}
+	m.Range(func(key, _ any) bool {
+		visits[key]++
+		m.Store(2, 1)
+		m.Delete(3)
+		return true
+	})
+	if visits[nil] != 1 || visits[1] != 1 || visits[2] != 1 {
+		t.Error(visits)
+	}
 }
 
 func TestBusyLoop(t *testing.T) {
