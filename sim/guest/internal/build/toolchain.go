@@ -84,6 +84,9 @@ func tagsIn(flags string) (tags string) {
 // run runs the go command for a guest; env overrides its environment.
 func (t *toolchain) run(dir string, env []string, args ...string) ([]byte, error) {
 	env = append([]string{"GOROOT=" + t.goroot, "GOTOOLCHAIN=local", "GOOS=linux", "GOARCH=" + t.arch, "CGO_ENABLED=0"}, env...)
+	if os.Getenv("GOGC") == "" { // the go command and its compilers are short-lived, and would spend much of their time collecting
+		env = append(env, "GOGC=200")
+	}
 	return output(dir, env, filepath.Join(t.goroot, "bin", "go"), args...)
 }
 

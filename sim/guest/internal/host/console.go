@@ -1,7 +1,6 @@
 package host
 
 import (
-	"hash/crc32"
 	"slices"
 
 	"distsim/sim"
@@ -35,7 +34,7 @@ func (n *node) openConsole() {
 
 // print hands standard output to the console. Its messages are not hashed as they are sent, so the bytes are hashed here.
 func (n *node) print(data []byte) {
-	n.kernel.Digest(uint64(crc32.Checksum(data, castagnoli)))
+	n.kernel.Digest(checksum(data))
 	n.console.Output(data)
 }
 
