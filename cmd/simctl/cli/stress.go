@@ -204,7 +204,10 @@ func (a *app) stressPackages(ctx context.Context, f *stressFlags) error {
 	if f.set.Changed("seed") && len(all) > 1 {
 		return fmt.Errorf("--seed runs one test, but %d packages match; name one, such as %s", len(all), all[0].Name())
 	}
-	err = a.stressBuild(ctx, all, f)
+	fmt.Fprintf(f.notes, "stress %s: building the tests\n", printable(f.title()))
+	bar := a.stressProgress(f, "package", uint64(len(all)))
+	err = stress.Build(ctx, all, f.filter, f.workers, bar.update)
+	bar.stop()
 	switch first := all[0]; {
 	case err != nil:
 		return err
@@ -216,13 +219,6 @@ func (a *app) stressPackages(ctx context.Context, f *stressFlags) error {
 		return a.stressOnce(first.Package, first.Tests, f)
 	}
 	return a.stressSweep(ctx, all, f)
-}
-
-func (a *app) stressBuild(ctx context.Context, all []*stress.Selection, f *stressFlags) error {
-	fmt.Fprintf(f.notes, "stress %s: building the tests\n", printable(f.title()))
-	bar := a.stressProgress(f, "package", uint64(len(all)))
-	defer bar.stop()
-	return stress.Build(ctx, all, f.filter, f.workers, bar.update)
 }
 
 func (a *app) stressProgress(f *stressFlags, unit string, total uint64) progress {

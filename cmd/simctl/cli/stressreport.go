@@ -5,21 +5,17 @@ package cli
 import (
 	"cmp"
 	"fmt"
-	"maps"
-	"slices"
+	"io"
 	"strconv"
 	"strings"
 	"time"
 
 	"distsim/cmd/simctl/internal/stress"
+	"distsim/cmd/simctl/internal/stress/gotest"
+	"distsim/cmd/simctl/internal/stress/render"
 	"distsim/internal/guests"
 	"distsim/internal/shell"
 )
-
-// How much of a failure a sweep prints. Its replay prints all.
-const shownSeeds, shownOutput, shownStack = 8, 30, 60
-
-const shownSkipped = 8
 
 // completeStress adds what depends on the command line.
 func (a *app) completeStress(rep *stress.Report, pkg *stress.Package, f *stressFlags) {
@@ -51,19 +47,23 @@ func (a *app) reportStress(reports []*stress.Report, f *stressFlags) error {
 	}
 	return cmp.Or(exported, a.conclude(title, v, f.json, document, func() {
 		for _, rep := range reports {
-			if len(reports) > 1 && (len(rep.Tests) > 0 || rep.Error != "") {
-				a.out.printf("\npackage %s: %s\n", printable(rep.Package), stressCounts(rep))
-				showIndented(a.out, "error", stackLines(rep.Error), len(rep.Error))
-			}
-			for _, t := range rep.Tests {
-				showStressed(a.out, &t, f.verbose)
-			}
-			showSkipped(a.out, rep)
-			showIdle(a.out, rep)
+			render.Package(a.out, rep, len(reports) > 1, f.verbose)
 		}
 		a.out.flush() // before the line on stderr; execute reports an error
 		fmt.Fprintf(a.err, "%s in %v\n", amount(sum.Runs, "run"), time.Duration(sum.WallNS).Round(time.Millisecond))
 	}))
+}
+
+// exportStress writes what -json and --junit ask for.
+func (a *app) exportStress(reports []*stress.Report, f *stressFlags) (err error) {
+	packages := render.Results(reports, f.verbose)
+	if f.Events {
+		err = gotest.WriteEvents(a.out.data, packages)
+	}
+	if f.junit != nil && err == nil {
+		err = f.junit.Save(func(w io.Writer) error { return gotest.WriteJUnit(w, packages) })
+	}
+	return err
 }
 
 // stressVerdict adds up the reports of all packages, and judges the sum.
@@ -77,7 +77,7 @@ func stressVerdict(reports []*stress.Report) (sum stress.Report, v verdict) {
 			broken++
 		}
 	}
-	v = verdict{exit: stressExit(&sum), reason: stressCounts(&sum)}
+	v = verdict{exit: stressExit(&sum), reason: render.Counts(&sum)}
 	if n := len(sum.Tests) - sum.Count(stress.Pass); v.exit == exitOK && n > 0 {
 		v.caveat = fmt.Sprintf(" (%s not judged)", amount(n, "test"))
 	} else if broken > 0 {
@@ -98,82 +98,6 @@ func stressExit(rep *stress.Report) int {
 		return exitInconclusive
 	}
 	return exitOK
-}
-
-// stressCounts is "1 of 5 tests failed, 3 passed, 1 skipped (500 runs)".
-func stressCounts(rep *stress.Report) string {
-	var parts []string
-	for _, c := range [][2]string{
-		{stress.Fail, "failed"}, {stress.Pass, "passed"}, {stress.Inconclusive, "inconclusive"},
-		{stress.Unsupported, "unsupported"}, {stress.Skip, "skipped"}, {stress.NotRun, "not run"},
-	} {
-		switch n := rep.Count(c[0]); {
-		case n > 0 && parts == nil:
-			parts = append(parts, fmt.Sprintf("%d of %s %s", n, amount(len(rep.Tests), "test"), c[1]))
-		case n > 0:
-			parts = append(parts, fmt.Sprintf("%d %s", n, c[1]))
-		}
-	}
-	return fmt.Sprintf("%s (%s)", cmp.Or(strings.Join(parts, ", "), "no test ran"), amount(rep.Runs, "run"))
-}
-
-func showStressed(out *results, t *stress.TestReport, verbose bool) {
-	switch t.Result {
-	case stress.Unsupported, stress.Inconclusive:
-		first := &t.Failures[0]
-		out.printf("\n%s: %s; it fails on every seed\n", t.Name, t.Result)
-		out.printf("  %s\n  %s: %s\n  replay: %s\n", printable(t.Reason), first.Kind, printable(first.Summary), first.Example.Replay)
-	case stress.Fail:
-		for i := range t.Failures {
-			showStressFailure(out, t, &t.Failures[i])
-		}
-	default:
-		if verbose || t.Unset != nil || t.Reason != "" {
-			out.printf("\n%s: %s (%s)\n", t.Name, strings.ReplaceAll(t.Result, "_", " "), cmp.Or(t.Reason, amount(t.Runs, "seed")))
-		}
-		if t.Unset != nil {
-			out.printf("  it reads variables that it does not get; to pass them, add --env %s\n", printable(strings.Join(t.Unset, " --env ")))
-		}
-		if verbose {
-			showIndented(out, "output", t.Output, len(t.Output))
-		}
-	}
-}
-
-// showSkipped names the tests that have skipped themselves, which some do only in a guest.
-func showSkipped(out *results, rep *stress.Report) {
-	var names []string
-	for _, t := range rep.Tests {
-		if t.Result == stress.Skip {
-			names = append(names, t.Name)
-		}
-	}
-	if len(names) > shownSkipped {
-		names = append(names[:shownSkipped], "…")
-	}
-	if names != nil {
-		out.printf("\nskipped: %s\n", strings.Join(names, ", "))
-	}
-}
-
-// showIdle prints each note once.
-func showIdle(out *results, rep *stress.Report) {
-	tests := map[string][]string{}
-	for _, t := range rep.Tests {
-		for _, note := range t.Notes {
-			tests[note] = append(tests[note], t.Name)
-		}
-	}
-	if len(tests) > 0 {
-		out.printf("\n")
-	}
-	for _, note := range slices.Sorted(maps.Keys(tests)) {
-		who := tests[note][0]
-		if n := len(tests[note]) - 1; n > 0 {
-			who += " and " + amount(n, "more test")
-		}
-		out.printf("note: %s: %s\n", who, printable(note))
-	}
 }
 
 // stressReplay is the command that repeats a run.
@@ -242,13 +166,5 @@ func (a *app) reportStressRun(pkg *stress.Package, o *stress.Outcome, f *stressF
 	if err := a.exportStress([]*stress.Report{rep}, f); err != nil || f.Events {
 		return cmp.Or(err, status(v.exit))
 	}
-	return a.conclude(fmt.Sprintf("%s, seed %d", r.Name, r.Seed), v, f.json, r, func() {
-		a.out.printf("  stalls: %s\n", printable(stallsOf(&r.Example)))
-		stack := stackLines(r.Stack)
-		showIndented(a.out, "output", r.Output, len(r.Output))
-		showIndented(a.out, "stacks", stack, len(stack))
-		showInterleaving(a.out, r.Interleaving)
-		showIndented(a.out, "notes", r.Notes, len(r.Notes))
-		a.out.printf("  trace hash: %s\n", r.Hash)
-	})
+	return a.conclude(fmt.Sprintf("%s, seed %d", r.Name, r.Seed), v, f.json, r, func() { render.Run(a.out, &r.Example, r.Notes) })
 }

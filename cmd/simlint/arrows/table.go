@@ -193,7 +193,7 @@ func scenariosArrows() []Arrow {
 			"the engine knows no scenario and no protocol"},
 		{"distsim/scenarios/internal/...", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/engine", "distsim/scenarios/internal/kit"},
 			"what families share is in kit"},
-		{"distsim/scenarios/internal/scenariotest", []string{"std", "distsim/faults", "distsim/scenarios/engine", "distsim/sim/run", "distsim/sim/simtest/sweep"},
+		{"distsim/scenarios/internal/scenariotest", []string{"std", "distsim/faults", "distsim/scenarios/engine", "distsim/sim/run", "distsim/sim/simtest/sweep", child},
 			"helpers for tests know no family"},
 	}
 }

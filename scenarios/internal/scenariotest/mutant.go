@@ -4,12 +4,12 @@ import (
 	"context"
 	"encoding/json"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
+	"distsim/internal/child"
 	"distsim/scenarios/engine"
 	"distsim/sim/run"
 	"distsim/sim/simtest/sweep"
@@ -35,8 +35,8 @@ func (m Mutant) MustBeFound(t *testing.T) {
 		m.hunt(t)
 		return
 	}
-	cmd := exec.Command("go", "test", "-vet=off", "-count=1", "-v", "-overlay", m.overlay(t), "-run", "^"+t.Name()+"$", ".")
-	cmd.Env = append(os.Environ(), mutantVariable+"="+t.Name())
+	cmd := child.GoCommand(t.Context(), "", []string{mutantVariable + "=" + t.Name()},
+		"test", "-vet=off", "-count=1", "-v", "-overlay", m.overlay(t), "-run", "^"+t.Name()+"$", ".")
 	out, err := cmd.CombinedOutput()
 	if t.Logf("%s", out); err != nil || !strings.Contains(string(out), "--- PASS: "+t.Name()) {
 		t.Errorf("the test did not pass with the mutant: %v", err)

@@ -1,6 +1,7 @@
 package mounts
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -10,6 +11,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"distsim/internal/child"
 )
 
 // maxInterpreters is how deep Linux lets interpreters be scripts themselves.
@@ -137,8 +140,7 @@ func (t *Tree) behindShim(file string) (string, error) {
 	if !isShim {
 		return file, nil
 	}
-	which := exec.Command(strings.Trim(manager, `"`), "which", path.Base(file))
-	which.Dir = t.dir
+	which := child.Command(context.Background(), t.dir, strings.Trim(manager, `"`), "which", path.Base(file))
 	which.Env = append(which.Environ(), strings.ToUpper(path.Base(which.Path))+"_ROOT="+path.Dir(path.Dir(file)))
 	out, err := which.Output()
 	if real := strings.TrimSpace(string(out)); err == nil && path.IsAbs(real) {

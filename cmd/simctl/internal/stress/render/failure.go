@@ -1,18 +1,32 @@
-//go:build !js
-
-package cli
+package render
 
 import (
 	"fmt"
+	"io"
 	"path"
 	"strings"
 	"text/tabwriter"
 	"time"
 
 	"distsim/cmd/simctl/internal/stress"
+	"distsim/sim/input/escape"
 )
 
-func showInterleaving(out *results, steps []stress.Step) {
+// How much of a failure a sweep prints. Its replay prints all.
+const shownSeeds, shownOutput, shownStack = 8, 30, 60
+
+// Run prints the whole of a single run.
+func Run(out io.Writer, e *stress.Example, notes []string) {
+	fmt.Fprintf(out, "  stalls: %s\n", escape.Line(stallsOf(e)))
+	stack := stackLines(e.Stack)
+	showIndented(out, "output", e.Output, len(e.Output))
+	showIndented(out, "stacks", stack, len(stack))
+	showInterleaving(out, e.Interleaving)
+	showIndented(out, "notes", notes, len(notes))
+	fmt.Fprintf(out, "  trace hash: %s\n", e.Hash)
+}
+
+func showInterleaving(out io.Writer, steps []stress.Step) {
 	var text strings.Builder
 	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
 	for _, s := range steps {
@@ -29,29 +43,32 @@ func showInterleaving(out *results, steps []stress.Step) {
 	showIndented(out, "interleaving", stackLines(text.String()), text.Len())
 }
 
-func showStressFailure(out *results, t *stress.TestReport, f *stress.Failure) {
+func showFailure(out io.Writer, t *stress.TestReport, f *stress.Failure) {
 	e := &f.Example
-	out.printf("\n%s: %s in %d of %s: %s\n", t.Name, f.Kind, f.Count, amount(t.Runs, "seed"), someSeeds(f))
-	out.printf("  %s\n", printable(f.Summary))
+	fmt.Fprintf(out, "\n%s: %s in %d of %s: %s\n", t.Name, f.Kind, f.Count, amount(t.Runs, "seed"), someSeeds(f))
+	fmt.Fprintf(out, "  %s\n", escape.Line(f.Summary))
 	if t.Reason != "" {
-		out.printf("  %s\n", t.Reason)
+		fmt.Fprintf(out, "  %s\n", t.Reason)
 	}
-	out.printf("  stalls: %s\n", printable(stallsOf(e)))
+	fmt.Fprintf(out, "  stalls: %s\n", escape.Line(stallsOf(e)))
 	showIndented(out, "output", e.Output, shownOutput)
 	showIndented(out, "stacks", stackLines(e.Stack), shownStack)
 	showInterleaving(out, e.Interleaving)
 	if f.Diverges {
-		out.printf("  warning: a second run had another trace hash, so the replay may differ; the test may depend on memory addresses\n")
+		fmt.Fprintf(out, "  warning: a second run had another trace hash, so the replay may differ; the test may depend on memory addresses\n")
 	}
 	where := ""
 	if strings.Contains(e.Replay, " -args ") {
 		where = " before -args"
 	}
-	out.printf("  replay: %s\n  debug:  add --debug%s to run it under Delve\n", e.Replay, where)
+	fmt.Fprintf(out, "  replay: %s\n  debug:  add --debug%s to run it under Delve\n", e.Replay, where)
 }
 
 func someSeeds(f *stress.Failure) string {
-	words := mapped(f.Seeds[:min(len(f.Seeds), shownSeeds)], seedText)
+	var words []string
+	for _, seed := range f.Seeds[:min(len(f.Seeds), shownSeeds)] {
+		words = append(words, fmt.Sprint(seed))
+	}
 	if f.Count > shownSeeds {
 		words = append(words, "…")
 	}
@@ -72,7 +89,10 @@ func stalledLines(e *stress.Example) string {
 	case len(e.Lines) == 0:
 		return "none"
 	}
-	names := mapped(e.Lines, path.Base)
+	var names []string
+	for _, line := range e.Lines {
+		names = append(names, path.Base(line))
+	}
 	if e.StallNS == 0 {
 		return "other goroutines run first at " + strings.Join(names, ", ")
 	}
@@ -87,16 +107,16 @@ func stackLines(stack string) []string {
 }
 
 // showIndented prints the first and last of some lines under a title.
-func showIndented(out *results, title string, lines []string, most int) {
+func showIndented(out io.Writer, title string, lines []string, most int) {
 	if len(lines) > 0 {
-		out.printf("  %s:\n", title)
+		fmt.Fprintf(out, "  %s:\n", title)
 	}
 	for i, line := range lines {
 		switch omitted := len(lines) - most; {
 		case i < most/2 || i >= most/2+omitted:
-			out.printf("%s\n", strings.TrimRight("    "+untabbed(line), " "))
+			fmt.Fprintf(out, "%s\n", strings.TrimRight("    "+escape.Line(strings.ReplaceAll(line, "\t", "    ")), " "))
 		case i == most/2:
-			out.printf("    … %s, which the replay prints\n", amount(omitted, "more line"))
+			fmt.Fprintf(out, "    … %s, which the replay prints\n", amount(omitted, "more line"))
 		}
 	}
 }

@@ -1,26 +1,20 @@
-//go:build !js
-
-package cli
+package render
 
 import (
 	"cmp"
-	"io"
 	"strings"
 
 	"distsim/cmd/simctl/internal/stress"
 	"distsim/cmd/simctl/internal/stress/gotest"
+	"distsim/sim/input/escape"
 )
 
-// exportStress writes what -json and --junit ask for.
-func (a *app) exportStress(reports []*stress.Report, f *stressFlags) (err error) {
-	packages := mapped(reports, func(r *stress.Report) gotest.Result { return packageResult(r, f.verbose) })
-	if f.Events {
-		err = gotest.WriteEvents(a.out.data, packages)
+// Results converts reports for go test's events and for JUnit XML.
+func Results(reports []*stress.Report, verbose bool) (packages []gotest.Result) {
+	for _, r := range reports {
+		packages = append(packages, packageResult(r, verbose))
 	}
-	if f.junit != nil && err == nil {
-		err = f.junit.Save(func(w io.Writer) error { return gotest.WriteJUnit(w, packages) })
-	}
-	return err
+	return packages
 }
 
 func packageResult(r *stress.Report, verbose bool) gotest.Result {
@@ -42,10 +36,9 @@ func packageResult(r *stress.Report, verbose bool) gotest.Result {
 // testResult makes a skip of a test that was not judged.
 func testResult(t *stress.TestReport, verbose bool) gotest.Result {
 	var text strings.Builder
-	out := newResults(&text, nil)
-	showStressed(out, t, verbose || t.Result != stress.Pass)
+	out := escape.NewWriter(&text)
+	showTest(out, t, verbose || t.Result != stress.Pass)
 	showIndented(out, "notes", t.Notes, len(t.Notes))
-	out.flush() // to memory
 	r := gotest.Result{Name: t.Name, Action: gotest.Skip, Message: cmp.Or(t.Reason, t.Result), Output: strings.TrimPrefix(text.String(), "\n"), Elapsed: t.Took}
 	switch t.Result {
 	case stress.Pass:

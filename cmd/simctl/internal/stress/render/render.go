@@ -1,0 +1,114 @@
+// Package render writes the text of stress reports, for the terminal, go test's events and JUnit XML.
+package render
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+
+	"distsim/cmd/simctl/internal/stress"
+	"distsim/sim/input/escape"
+	"distsim/sim/transcript/phrase"
+)
+
+const shownSkipped = 8
+
+// Package prints the tests of a package, below its name if it is titled.
+func Package(out io.Writer, rep *stress.Report, titled, verbose bool) {
+	if titled && (len(rep.Tests) > 0 || rep.Error != "") {
+		fmt.Fprintf(out, "\npackage %s: %s\n", escape.Line(rep.Package), Counts(rep))
+		showIndented(out, "error", stackLines(rep.Error), len(rep.Error))
+	}
+	for _, t := range rep.Tests {
+		showTest(out, &t, verbose)
+	}
+	showSkipped(out, rep)
+	showIdle(out, rep)
+}
+
+// Counts is "1 of 5 tests failed, 3 passed, 1 skipped (500 runs)".
+func Counts(rep *stress.Report) string {
+	var parts []string
+	for _, c := range [][2]string{
+		{stress.Fail, "failed"}, {stress.Pass, "passed"}, {stress.Inconclusive, "inconclusive"},
+		{stress.Unsupported, "unsupported"}, {stress.Skip, "skipped"}, {stress.NotRun, "not run"},
+	} {
+		switch n := rep.Count(c[0]); {
+		case n > 0 && parts == nil:
+			parts = append(parts, fmt.Sprintf("%d of %s %s", n, amount(len(rep.Tests), "test"), c[1]))
+		case n > 0:
+			parts = append(parts, fmt.Sprintf("%d %s", n, c[1]))
+		}
+	}
+	return fmt.Sprintf("%s (%s)", cmp.Or(strings.Join(parts, ", "), "no test ran"), amount(rep.Runs, "run"))
+}
+
+func showTest(out io.Writer, t *stress.TestReport, verbose bool) {
+	switch t.Result {
+	case stress.Unsupported, stress.Inconclusive:
+		first := &t.Failures[0]
+		fmt.Fprintf(out, "\n%s: %s; it fails on every seed\n", t.Name, t.Result)
+		fmt.Fprintf(out, "  %s\n  %s: %s\n  replay: %s\n", escape.Line(t.Reason), first.Kind, escape.Line(first.Summary), first.Example.Replay)
+	case stress.Fail:
+		for i := range t.Failures {
+			showFailure(out, t, &t.Failures[i])
+		}
+	default:
+		if verbose || t.Unset != nil || t.Reason != "" {
+			fmt.Fprintf(out, "\n%s: %s (%s)\n", t.Name, strings.ReplaceAll(t.Result, "_", " "), cmp.Or(t.Reason, amount(t.Runs, "seed")))
+		}
+		if t.Unset != nil {
+			fmt.Fprintf(out, "  it reads variables that it does not get; to pass them, add --env %s\n", escape.Line(strings.Join(t.Unset, " --env ")))
+		}
+		if verbose {
+			showIndented(out, "output", t.Output, len(t.Output))
+		}
+	}
+}
+
+// showSkipped names the tests that have skipped themselves, which some do only in a guest.
+func showSkipped(out io.Writer, rep *stress.Report) {
+	var names []string
+	for _, t := range rep.Tests {
+		if t.Result == stress.Skip {
+			names = append(names, t.Name)
+		}
+	}
+	if len(names) > shownSkipped {
+		names = append(names[:shownSkipped], "…")
+	}
+	if names != nil {
+		fmt.Fprintf(out, "\nskipped: %s\n", strings.Join(names, ", "))
+	}
+}
+
+// showIdle prints each note once.
+func showIdle(out io.Writer, rep *stress.Report) {
+	tests := map[string][]string{}
+	for _, t := range rep.Tests {
+		for _, note := range t.Notes {
+			tests[note] = append(tests[note], t.Name)
+		}
+	}
+	if len(tests) > 0 {
+		fmt.Fprintf(out, "\n")
+	}
+	for _, note := range slices.Sorted(maps.Keys(tests)) {
+		who := tests[note][0]
+		if n := len(tests[note]) - 1; n > 0 {
+			who += " and " + amount(n, "more test")
+		}
+		fmt.Fprintf(out, "note: %s: %s\n", who, escape.Line(note))
+	}
+}
+
+// amount is "1 seed" or "5,000 seeds".
+func amount[N int | uint64](n N, noun string) string {
+	if n != 1 {
+		noun += "s"
+	}
+	return phrase.Thousands(n) + " " + noun
+}
