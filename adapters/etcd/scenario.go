@@ -31,6 +31,7 @@ func Scenario() *scenarios.Scenario {
 			{Name: "members", Default: "3", Min: 1, Max: 7, Draw: []string{"1", "3", "3", "3"}, Help: "servers"},
 			{Name: "operations", Default: "100", Min: 1, Max: 10_000, Help: "operations of each of the three clients"},
 			{Name: "maintain", Kind: scenarios.Bool, Default: "false", Draw: []string{"false", "true"}, Help: "clients also compact and defragment"},
+			{Name: "reconnect", Kind: scenarios.Bool, Default: "false", Draw: []string{"true"}, Help: "clients reconnect every 100 ms, without backoff; on in hunts"},
 		},
 		Operations: ops.Vocabulary{}, // the clients draw their own
 		Declare: func(scenarios.Values) scenarios.Declaration {
@@ -78,6 +79,9 @@ func build(b *scenarios.Build) {
 		))
 	}
 	args := []string{fmt.Sprint("-operations=", b.Values.Int("operations")), fmt.Sprint("-maintain=", b.Values.Bool("maintain"))}
+	if b.Values.Bool("reconnect") {
+		args = append(args, "-reconnect")
+	}
 	for range 3 {
 		b.World.AddClient(guest.Package("distsim/adapters/etcd/client").Node(append(args, endpoints...)...))
 	}

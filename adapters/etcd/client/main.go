@@ -12,6 +12,8 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/backoff"
 
 	"distsim/sim/guest"
 	"distsim/sim/history/ops"
@@ -21,6 +23,7 @@ var (
 	operations = flag.Int("operations", 100, "how many to send")
 	over       = flag.Duration("over", 5*time.Second, "the time over which they are spread, if each is answered at once")
 	maintain   = flag.Bool("maintain", false, "also compact and defragment, as an operator does")
+	reconnect  = flag.Bool("reconnect", false, "try to connect every 100ms")
 )
 
 type client struct {
@@ -60,7 +63,12 @@ func main() {
 }
 
 func dial(endpoints ...string) *clientv3.Client {
-	c, err := clientv3.New(clientv3.Config{Endpoints: endpoints, Logger: zap.NewNop()})
+	cfg := clientv3.Config{Endpoints: endpoints, Logger: zap.NewNop()}
+	if *reconnect { // gRPC's own backoff begins at 1s, so after a few crashes no request would meet a fault
+		pause := backoff.Config{BaseDelay: 100 * time.Millisecond, MaxDelay: 100 * time.Millisecond, Multiplier: 1}
+		cfg.DialOptions = append(cfg.DialOptions, grpc.WithConnectParams(grpc.ConnectParams{Backoff: pause, MinConnectTimeout: time.Second}))
+	}
+	c, err := clientv3.New(cfg)
 	if err != nil {
 		panic(err)
 	}
