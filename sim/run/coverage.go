@@ -29,6 +29,7 @@ type Coverage struct {
 	Errors   []Counted  `json:"errors,omitempty"`   // of the operations of guest.Do
 	Unserved []Unserved `json:"unserved,omitempty"` // by client
 	Warnings []Counted  `json:"warnings,omitempty"` // with the number of runs
+	Starved  int        `json:"starved,omitempty"`  // runs in which operations began during the fault phase, and none succeeded before its end
 }
 
 // Mark is a situation that the code under test has a name for: env.Reached.
@@ -48,6 +49,9 @@ func (t *Trial) coverage(h []history.Op) *Coverage {
 		drawn = t.system.Model
 	}
 	c.Faults = t.installed.Tally(drawn, func(at sim.Time) bool { return waits(h, time.Duration(at)) })
+	if len(guests.Of(t.world)) > 0 && sum(c.Faults, anyKind).Struck > 0 && starved(h, t.result.Phases) {
+		c.Starved = 1
+	}
 	c.Overlapped = overlapped(h)
 	c.marks(t.world, t.system.Marks)
 	c.Marks = append(c.Marks, t.result.probes...)
@@ -152,6 +156,7 @@ func (c *Coverage) Add(other *Coverage) {
 	c.Runs += other.Runs
 	c.Operations += other.Operations
 	c.Overlapped += other.Overlapped
+	c.Starved += other.Starved
 	count(&c.Errors, other.Errors...)
 	c.unserved(other.Unserved...)
 	c.warn(other.Warnings...)

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"distsim/internal/guests"
 	"distsim/internal/nodenames"
@@ -114,6 +115,19 @@ func (c *Coverage) unserved(all ...Unserved) {
 	})
 }
 
+// starved reports whether operations began during the fault phase, and none succeeded before its end. A run that a
+// violation has ended in that phase does not count.
+func starved(h []history.Op, phases []Phase) bool {
+	if len(phases) < 2 || len(h) == 0 {
+		return false
+	}
+	end := time.Duration(phases[0].To)
+	return h[0].InvokedAt < end && !slices.ContainsFunc(h, func(op history.Op) bool { return op.Outcome == history.OK && op.ReturnedAt <= end })
+}
+
+// oftenStarved is true from a third of the runs, since some seeds are meant to have faults that nothing gets through.
+func (c *Coverage) oftenStarved() bool { return c.Starved >= 3 && 3*c.Starved >= c.Runs }
+
 // neverServed says which client has had operations, but no success in any run; "" if there is none.
 func (c *Coverage) neverServed() string {
 	for _, u := range c.Unserved {
@@ -151,6 +165,10 @@ func (c *Coverage) doubts() (all []string) {
 	case c.Vacuous() != "": // several runs fail for that
 	case c.NeedsSuccess && len(top) > 0 && 2*top[0].Times > c.Operations:
 		all = append(all, fmt.Sprintf("%s of %s did not succeed%s", phrase.Thousands(total(c.Errors)), counted(c.Operations, "operation", "operations"), mainError(c.Errors)))
+	}
+	if c.NeedsSuccess && c.Vacuous() == "" && c.oftenStarved() {
+		all = append(all, fmt.Sprintf("in %s of %s no operation succeeded until the faults had ended, so those runs tested little; "+
+			"let the clients reconnect sooner, or use fewer faults or a longer fault phase", phrase.Thousands(c.Starved), counted(c.Runs, "run", "runs")))
 	}
 	for _, u := range c.Unserved {
 		if c.NeedsSuccess && c.Operations > 0 && u.Runs == c.Runs && len(u.Errors) == 0 {

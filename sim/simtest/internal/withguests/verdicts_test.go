@@ -8,6 +8,7 @@ import (
 	"io"
 	"net"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -151,6 +152,26 @@ func TestSummaryHasErrorsAndWarnings(t *testing.T) {
 	check(t, strings.Join(summed(t, standard(), "ok", "wait").Lines(), "\n"), "warning     c2 recorded no operation")
 	one := replay(t, standard(), users("refused")).Result.Coverage.Lines()
 	check(t, strings.Join(one, "\n"), "warning     no operation succeeded in 1 run")
+}
+
+func TestRunsWithoutSuccessDuringTheFaultsGetAWarning(t *testing.T) {
+	crash := faults.Entry{Fault: faults.Crash{Target: faults.On(sim.Server(1))}, For: 500 * time.Millisecond}
+	coverage := func(actions string, list ...faults.Entry) *run.Coverage {
+		return replay(t, standard(), users(actions), list...).Result.Coverage
+	}
+	starved, served := coverage("refused,wait,ok", crash), coverage("ok,wait,ok", crash)
+	lines := func(nStarved, nServed int) string {
+		var sum run.Coverage
+		for _, c := range slices.Concat(slices.Repeat([]*run.Coverage{starved}, nStarved), slices.Repeat([]*run.Coverage{served}, nServed)) {
+			sum.Add(c)
+		}
+		return strings.Join(sum.Lines(), "\n")
+	}
+	check(t, lines(3, 6), "warning     in 3 of 9 runs no operation succeeded until the faults had ended")
+	check(t, lines(3, 7)+lines(2, 0), "!until the faults had ended")
+	if late, calm := coverage("wait,ok", crash), coverage("refused,wait,ok"); late.Starved != 0 || calm.Starved != 0 {
+		t.Errorf("starved: %d without an operation during the faults, %d without a fault", late.Starved, calm.Starved)
+	}
 }
 
 func TestErrorsAreShownWithTheirOperations(t *testing.T) {
