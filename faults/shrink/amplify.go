@@ -49,9 +49,10 @@ func (s *searcher) amplify() {
 	}
 }
 
+func isStall(e faults.Entry) bool { return e.Fault.Kind() == "stall" }
+
 // amplified has a few of a plan's faults in their order, and mostly one of its stalls.
 func amplified(from faults.Plan, d *dice) faults.Plan {
-	isStall := func(e faults.Entry) bool { return e.Fault.Kind() == "stall" }
 	stalls, others := only(from.Faults, isStall), only(from.Faults, func(e faults.Entry) bool { return !isStall(e) })
 	p := from.Clone()
 	p.Seed, p.Overrides, p.Reseed, p.Faults = uint64(1+d.below(100_000)), nil, nil, []faults.Entry{}
@@ -71,8 +72,7 @@ func amplified(from faults.Plan, d *dice) faults.Plan {
 	return p
 }
 
-// strongest is a stall at a few lines of one of several. It delays every visit for as long as any of them did, on all their
-// servers, and throughout the run.
+// strongest is a stall at a few lines of one of several, made as wide as it can be.
 func strongest(stalls []faults.Entry, d *dice) faults.Entry {
 	const fewLines = 3
 	f := stalls[d.below(len(stalls))].Fault.(faults.Stall)
@@ -80,6 +80,11 @@ func strongest(stalls []faults.Entry, d *dice) faults.Entry {
 		i := d.below(len(f.Lines))
 		f.Lines = slices.Delete(f.Lines, i, i+1)
 	}
+	return widest(f, stalls)
+}
+
+// widest lets a stall delay every visit for as long as any of several did, on all their servers, and throughout the run.
+func widest(f faults.Stall, stalls []faults.Entry) faults.Entry {
 	for _, e := range stalls {
 		f.By = max(f.By, e.Fault.(faults.Stall).By)
 	}

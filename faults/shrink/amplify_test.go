@@ -61,3 +61,34 @@ func TestFaultsThatOnlySetTheTimingOfARaceAreRemoved(t *testing.T) {
 		t.Errorf("got %v, want a stall at one line and a crash", got)
 	}
 }
+
+// The race needs one of a thousand lines to be stalled alone, which the search finds only if the system names it.
+func TestASuspectedLineIsStalledAloneWithItsCrash(t *testing.T) {
+	n1 := faults.On(sim.Server(1))
+	stall := faults.Stall{Target: n1, By: time.Millisecond}
+	for i := range 1000 {
+		stall.Lines = append(stall.Lines, fmt.Sprintf("kv.Put+%d at example.com/kv/store.go:%[1]d", i+1))
+	}
+	first := append([]faults.Entry{{Fault: stall}}, everySecond(7, faults.Crash{Target: n1}, time.Millisecond)...)
+	system := shrink.System{Run: func(p faults.Plan, _ shrink.Ask) (shrink.Seen, bool) {
+		fails := fmt.Sprint(p.Faults) == fmt.Sprint(first)
+		if len(p.Faults) > 1 {
+			f, ok := p.Faults[0].Fault.(faults.Stall)
+			fails = fails || ok && f.Always && slices.Equal(f.Lines, stall.Lines[499:500])
+		}
+		return shrink.Seen{At: sim.Time(time.Minute), Records: 5000, Took: 500_000, Costly: true}, fails
+	}}
+	for suspect, want := range map[string]int{"store.go:500": 2, "store.go:50": len(first)} {
+		system.Races = func(faults.Plan, shrink.Seen) []shrink.Race {
+			var all []shrink.Race
+			for _, line := range []string{"gone.go:1", "store.go:7", suspect} {
+				all = append(all, shrink.Race{Line: line, Node: sim.Server(1), Crash: first[7].At})
+			}
+			return all
+		}
+		found, err := shrink.Search(faults.Plan{Version: faults.Version, Seed: 1, Faults: first}, system, shrink.SearchOptions{})
+		if err != nil || len(found.Plan.Faults) != want {
+			t.Errorf("with the suspect %s, %d faults are left, want %d; %v", suspect, len(found.Plan.Faults), want, err)
+		}
+	}
+}

@@ -24,6 +24,9 @@ func (s *searcher) frugal() {
 	}
 	s.whileGaining(s.share(50), s.share(25), s.excerpts)
 	if len(s.best.Plan.Faults) > handful {
+		s.within(s.share(30), s.races)
+	}
+	if len(s.best.Plan.Faults) > handful {
 		s.within(s.share(20), s.merge)
 		s.within(s.share(50), s.amplify)
 	}

@@ -27,6 +27,9 @@ type System struct {
 	// Timed is a failing plan with times in place of the records that its faults follow; nil: there is none.
 	Timed func(p faults.Plan, failure Seen) (faults.Plan, bool)
 
+	// Races lists the suspects of a failing plan with stalls, the likeliest first; nil: they are not known.
+	Races func(p faults.Plan, failure Seen) []Race
+
 	// Worlds are parameters of small worlds, the smallest first, and Smaller those that are one step
 	// smaller than some. Machines counts who is in a world.
 	Worlds, Smaller func(params []faults.Param) [][]faults.Param

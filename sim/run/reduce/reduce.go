@@ -34,7 +34,7 @@ func Reduce(s Subject, failing *run.Result, property string, o Options) (shrink.
 		return shrink.Found{Plan: failing.Plan}, ErrHangs
 	}
 	j := newJudge(s, failing, property)
-	system := shrink.System{Run: j.run, Together: j.together, Listed: j.listed, Drawn: j.drawn, Timed: j.timed, Bounds: failing.Bounds}
+	system := shrink.System{Run: j.run, Together: j.together, Listed: j.listed, Drawn: j.drawn, Timed: j.timed, Races: j.races, Bounds: failing.Bounds}
 	if failing.GuestWork > 0 && (failing.Trace == nil || !guesttrace.HasConsoles(failing.Trace)) {
 		system.Listed = nil // guests generate their own operations
 	}
