@@ -62,27 +62,34 @@ func TestFaultsThatOnlySetTheTimingOfARaceAreRemoved(t *testing.T) {
 	}
 }
 
-// The race needs one of a thousand lines to be stalled alone, which the search finds only if the system names it.
+// The race needs one of a thousand lines to be stalled alone, which the search finds only if the system names it, and a
+// crash of n1 at about its time. As under MinDowntime, a plan with a shorter crash does not count.
 func TestASuspectedLineIsStalledAloneWithItsCrash(t *testing.T) {
-	n1 := faults.On(sim.Server(1))
+	n1, at := faults.On(sim.Server(1)), sim.Time(120*time.Millisecond)
 	stall := faults.Stall{Target: n1, By: time.Millisecond}
 	for i := range 1000 {
 		stall.Lines = append(stall.Lines, fmt.Sprintf("kv.Put+%d at example.com/kv/store.go:%[1]d", i+1))
 	}
-	first := append([]faults.Entry{{Fault: stall}}, everySecond(7, faults.Crash{Target: n1}, time.Millisecond)...)
-	system := shrink.System{Run: func(p faults.Plan, _ shrink.Ask) (shrink.Seen, bool) {
-		fails := fmt.Sprint(p.Faults) == fmt.Sprint(first)
-		if len(p.Faults) > 1 {
-			f, ok := p.Faults[0].Fault.(faults.Stall)
-			fails = fails || ok && f.Always && slices.Equal(f.Lines, stall.Lines[499:500])
+	first := append([]faults.Entry{
+		{Fault: stall},
+		{Fault: faults.Crash{Target: n1}, At: at - 1, For: time.Second},
+		{Fault: faults.Crash{Target: faults.On(sim.Server(2))}, At: at, For: time.Second},
+	}, everySecond(5, faults.Pause{Target: n1}, time.Millisecond)...)
+	races := func(list []faults.Entry) bool {
+		if len(list) != 2 {
+			return false
 		}
-		return shrink.Seen{At: sim.Time(time.Minute), Records: 5000, Took: 500_000, Costly: true}, fails
+		f, _ := list[0].Fault.(faults.Stall)
+		return f.Always && slices.Equal(f.Lines, stall.Lines[499:500]) && list[1].Fault.String() == first[1].Fault.String() &&
+			list[1].For == time.Second && at <= list[1].At && list[1].At <= at+at/10
+	}
+	system := shrink.System{Run: func(p faults.Plan, _ shrink.Ask) (shrink.Seen, bool) {
+		return shrink.Seen{At: sim.Time(time.Minute), Records: 5000, Took: 500_000, Costly: true}, races(p.Faults) || fmt.Sprint(p.Faults) == fmt.Sprint(first)
 	}}
 	for suspect, want := range map[string]int{"store.go:500": 2, "store.go:50": len(first)} {
-		system.Races = func(faults.Plan, shrink.Seen) []shrink.Race {
-			var all []shrink.Race
+		system.Races = func(faults.Plan, shrink.Seen) (all []shrink.Race) {
 			for _, line := range []string{"gone.go:1", "store.go:7", suspect} {
-				all = append(all, shrink.Race{Line: line, Node: sim.Server(1), Crash: first[7].At})
+				all = append(all, shrink.Race{Line: line, Node: sim.Server(1), Crash: at})
 			}
 			return all
 		}
