@@ -204,6 +204,21 @@ func TestFollowKeepsToTheIdentifiersOfTheViolation(t *testing.T) {
 	}
 }
 
+func TestAnIdentifierInMostLinesHasNoAliases(t *testing.T) {
+	for lines, want := range map[int]bool{10: true, ubiquitous: false} {
+		_, events := play(func(s *script) {
+			s.log(n1, "member 5aa594b5 joins cluster cl-1242")
+			for range lines {
+				s.log(n1, "member 5aa594b5 is well")
+			}
+		})
+		clues := cluesOf(Violation{Text: "member 5aa594b5 is behind"}, events)
+		if got := slices.ContainsFunc(clues, func(c clue) bool { return c.text == "cl-1242" }); got != want {
+			t.Errorf("with %d more lines the clues are %v", lines, clues)
+		}
+	}
+}
+
 func TestFollowWithoutIdentifiersShowsWhatFaultsDid(t *testing.T) {
 	trace, events := play(func(s *script) {
 		for i := range 20 {

@@ -15,8 +15,9 @@ type clue struct {
 }
 
 const (
-	mostClues = 24
-	shortList = 6 // identifiers; a text with more is about no one of them
+	mostClues  = 24
+	ubiquitous = 96 // events; a clue that more have says nothing, such as the ID of a server in each of its lines
+	shortList  = 6  // identifiers; a text with more is about no one of them
 )
 
 // in is the weight of a clue in an event. A small number counts fully only with the same label, as in "token 7".
@@ -31,6 +32,14 @@ func (c clue) in(e *Event) (weight int) {
 		}
 	}
 	return weight
+}
+
+// matches counts the events that have a clue.
+func (c clue) matches(events []*Event) (n int) {
+	for _, e := range events {
+		n += min(c.in(e), 1)
+	}
+	return n
 }
 
 // cluesOf takes the identifiers from a violation, and adds their aliases.
@@ -87,7 +96,7 @@ func argumentsIn(text string, events []*Event) []word {
 // aliases are other names for the same thing, such as the job number of an order. They appear together with the clue,
 // and never with another identifier of its form.
 func aliases(c clue, events []*Event) (names []word) {
-	if c.small() || !c.identifier() {
+	if c.small() || !c.identifier() || c.matches(events) > ubiquitous {
 		return nil
 	}
 	var others []*Event

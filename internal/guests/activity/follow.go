@@ -63,12 +63,9 @@ type line struct {
 
 func (f *follower) byClues(clues []clue) {
 	for _, c := range clues {
-		matches := 0
-		for _, e := range f.events {
-			matches += min(c.in(e), 1)
-		}
-		const few, most = 16, 96
-		if matches > most { // such as the ID of a server, in each of its lines
+		const few = 16
+		matches := c.matches(f.events)
+		if matches > ubiquitous {
 			continue
 		}
 		for i, e := range f.events {
