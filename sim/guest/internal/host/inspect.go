@@ -123,6 +123,9 @@ func (n *node) unfinished(dump string) string {
 	if len(n.ops.open) > 0 {
 		return "it had open operations"
 	}
+	if !strings.Contains(dump, "[runnable") && !strings.Contains(dump, "[sleep") { // as is usual, and parsing is slow
+		return ""
+	}
 	for _, g := range parseStacks(dump) {
 		const main = 1
 		background := n.ops.invoked[main] > 1 && n.ops.invoked[g.id] == 0
