@@ -10,6 +10,7 @@ import (
 	"distsim/faults/shrink"
 	"distsim/internal/testlevel"
 	"distsim/sim/run/reduce"
+	"distsim/sim/simtest/sweep"
 )
 
 // larger are the scenarios whose failures keep more than six faults, eight operations or 500 records,
@@ -67,7 +68,7 @@ func TestSweepShrinking(t *testing.T) {
 			base := 1 + uint64(i)*1_000_000
 			failing := firstFailing(t, s, base)
 			if failing == nil {
-				t.Logf("%s from %d: no violation", s.Name, base)
+				t.Errorf("%s from %d: no violation", s.Name, base)
 				continue
 			}
 			property := reduce.Broken(failing.Result, nil)
@@ -88,6 +89,20 @@ func TestSweepShrinking(t *testing.T) {
 				t.Errorf("%s: the small run violates nothing, or lies outside the fault model", line)
 			}
 		}
+	}
+}
+
+// This failure first shrinks to a long run without faults, for which the search lowers its budget. It then finds a
+// shorter one with five faults, and needs the budget back.
+func TestSweepShrinkingResumesAfterARunWithoutFaults(t *testing.T) {
+	sweep.Only(t)
+	s := named("raft-joint-naive")
+	small, err := shrinkOnce(s, firstFailing(t, s, 1_000_018), "raft.leader-completeness", false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !small.Search.Small() {
+		t.Errorf("shrunk only to %v", small.Search.Size())
 	}
 }
 

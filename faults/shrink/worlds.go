@@ -11,8 +11,8 @@ import (
 // elsewhere leaves a local minimum: by other seeds for each plan, by small worlds whose faults are drawn
 // anew, by another search from the first failure on, and by leaps.
 func (s *searcher) elsewhere(first Found) {
-	best, end := s.best, s.until
-	if f := best.Size(); f.Faults+f.Operations <= bare { // what is left is time that must pass
+	best, end, whole := s.best, s.until, s.until
+	if best.bare() { // what is left is time that must pass
 		end = min(end, s.spent+(end-min(s.spent, end))/10)
 	}
 	try := func(share uint64, begin Found, seeds int) {
@@ -25,6 +25,9 @@ func (s *searcher) elsewhere(first Found) {
 		s.reduce()
 		if s.best.weight() < best.weight() {
 			best = s.best
+		}
+		if !best.bare() && !best.Small() { // faults have taken the place of that time, and need shrinking themselves
+			end = whole
 		}
 		s.until = end
 	}
@@ -42,8 +45,11 @@ func (s *searcher) elsewhere(first Found) {
 	}
 }
 
-// bare is how many faults and operations leave little to look for.
-const bare = 3
+// bare reports whether so few faults and operations are left that there is little to look for.
+func (f *Found) bare() bool {
+	size := f.Size()
+	return size.Faults+size.Operations <= 3
+}
 
 // hunt looks for the failure in small worlds, until half of what is left is spent.
 func (s *searcher) hunt(end uint64) (found []Found) {
