@@ -50,6 +50,25 @@ func TestDescendantsAndTheirFilesGo(t *testing.T) {
 	}
 }
 
+// cancelOnOutput ends a context when a command prints.
+type cancelOnOutput context.CancelFunc
+
+func (cancel cancelOnOutput) Write(p []byte) (int, error) {
+	cancel()
+	return len(p), nil
+}
+
+// The descendant prints once the shell has been reaped.
+func TestContextEndsADescendantThatOutlivesTheCommand(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	c := Command(ctx, "", "sh", "-c", `(while kill -0 $$; do :; done; sh -c echo; sleep 3600) &`)
+	c.Stdout = cancelOnOutput(cancel)
+	if err := c.Run(); !errors.Is(err, context.Canceled) {
+		t.Errorf("got %v, want the error of the context", err)
+	}
+}
+
 func TestTempDirFollowsGoEnv(t *testing.T) {
 	parent := t.TempDir()
 	t.Setenv("GOTMPDIR", "")

@@ -70,11 +70,24 @@ func (c *Cmd) Start() (err error) {
 
 // Wait waits for the command. On Linux it then kills what is left of its group.
 func (c *Cmd) Wait() error {
-	err := c.Cmd.Wait()
+	err := c.wait()
 	if c.ctx.Err() != nil || c.OwnTemp && c.ProcessState.ExitCode() < 0 {
 		c.awaitDescendants() // of a killed command, before their files are removed
 	}
 	c.release()
+	return err
+}
+
+// wait watches the context for as long as a descendant holds the output. Package exec stops when the command itself exits.
+func (c *Cmd) wait() error {
+	if c.Process == nil || c.WaitDelay > 0 {
+		return c.Cmd.Wait()
+	}
+	stop := context.AfterFunc(c.ctx, func() { _ = c.Kill() }) // the group may be gone
+	err := c.Cmd.Wait()
+	if !stop() && err == nil {
+		return c.ctx.Err()
+	}
 	return err
 }
 
