@@ -13,8 +13,9 @@ import "strings"
 type kept struct {
 	pages [][]byte
 	forms formTable
-	at    Time  // of the latest record
-	flags *byte // of the latest record
+	seq   uint64 // of the latest record
+	at    Time   // of the latest record
+	flags *byte  // of the latest record
 
 	// Summaries of messages. The records that have one say so, in order.
 	messages [][]string
@@ -140,7 +141,7 @@ func (k *kept) add(seq uint64, c *Core, local int64) {
 	g := &k.forms.list[number]
 	n := len(*page)
 	b := (*page)[n : n+keptMost]
-	k.flags = &b[0]
+	k.seq, k.flags = seq, &b[0]
 	flags, at := byte(0), 1
 	if isNew {
 		flags |= newForm

@@ -1,6 +1,9 @@
 package sim
 
-import "encoding/binary"
+import (
+	"encoding/binary"
+	"slices"
+)
 
 // keptReader has written out a part of what is kept.
 type keptReader struct {
@@ -15,6 +18,7 @@ type keptReader struct {
 func (k *kept) all() []Record {
 	r := &k.reader
 	from := len(r.records)
+	r.records = slices.Grow(r.records, int(k.seq)-from)
 	for ; r.page < len(k.pages); r.page++ {
 		page := k.pages[r.page]
 		for r.offset < len(page) {

@@ -83,9 +83,10 @@ func overlapped(h []history.Op) int {
 		op := &h[i]
 		sharing, parts := op.Input.(ops.Sharing)
 		open = slices.DeleteFunc(open, func(p pending) bool { return p.op.before(op) })
-		now := pending{op: (*call)(op)}
+		keyed, isKeyed := op.Input.(ops.Op)
+		now := pending{op: (*call)(op), key: keyed.Key}
 		for k := range open {
-			if p := &open[k]; !parts || sharing.Shares(p.op.Input) {
+			if p := &open[k]; !parts || (!isKeyed || p.key == now.key) && sharing.Shares(p.op.Input) {
 				met += p.meets() + now.meets()
 			}
 		}
@@ -108,7 +109,8 @@ func (c *call) before(next *history.Op) bool {
 // pending is a call that is not over yet.
 type pending struct {
 	op  *call
-	met bool // another on the same key
+	key string // of an ops.Op: with many clients, comparing it first saves most calls of Shares
+	met bool   // another on the same key
 }
 
 // meets counts the call if it is the first time.
