@@ -167,7 +167,7 @@ func exitCode(t *testing.T, err error) int {
 
 // volatile is what a golden file does not pin: the hash, which changes with the
 // kernel and is pinned elsewhere, and how long things took.
-var volatile = regexp.MustCompile(`\b[0-9a-f]{16}\b|\d+( of \d+)? seeds? after .*|\d+ seeds? in \d.*|"wall_ns": \d+`)
+var volatile = regexp.MustCompile(`\b[0-9a-f]{16}\b|\d+( of \d+)? (seed|case)s? after .*|\d+ seeds? in \d.*|"wall_ns": \d+`)
 
 // golden compares what a user sees with a file of testdata/simctl.
 func golden(t *testing.T, name string, args []string, r result) {

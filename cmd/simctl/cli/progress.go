@@ -25,7 +25,7 @@ func (a *app) progress(label, unit string, total uint64) progress {
 	if a.term.live {
 		return newLiveBar(os.Stderr, printable(label), total)
 	}
-	return &plainLines{w: a.err, label: printable(label), unit: unit, total: total, every: 5 * time.Second}
+	return &plainLines{w: a.err, label: printable(label), unit: unit, total: total, every: 5 * time.Second, start: time.Now()}
 }
 
 // plainLines says at the first seed, or case, that the work is on, and then how far it
@@ -41,9 +41,6 @@ type plainLines struct {
 
 func (p *plainLines) update(done uint64) {
 	now := time.Now()
-	if p.start.IsZero() {
-		p.start = now
-	}
 	if now.Before(p.due) {
 		return
 	}

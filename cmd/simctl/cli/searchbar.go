@@ -21,7 +21,7 @@ type searchBar struct {
 }
 
 func (a *app) searchBar(label string) *searchBar {
-	b := &searchBar{w: a.err, label: printable(label), live: a.term.live, every: 5 * time.Second, start: time.Now()}
+	b := &searchBar{w: a.err, label: printable(label), live: a.term.live, every: 5 * time.Second, start: time.Now(), best: "no smaller run"}
 	if b.live {
 		b.w, b.every = os.Stderr, 100*time.Millisecond
 	}
@@ -34,7 +34,7 @@ func (b *searchBar) Better(s shrink.Size) { b.best = s.String() }
 // Tick is called before each run.
 func (b *searchBar) Tick() {
 	now := time.Now()
-	if now.Before(b.due) || b.best == "" {
+	if now.Before(b.due) {
 		return
 	}
 	b.due = now.Add(b.every)
