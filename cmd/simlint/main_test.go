@@ -125,7 +125,10 @@ func expect(t *testing.T, stream, got, part string) {
 
 // inModule makes a new module with one file the current directory.
 func inModule(t *testing.T, source string) {
-	dir := t.TempDir()
+	dir := filepath.Join(t.TempDir(), "p[1]") // as a pattern, it would not match itself
+	if err := os.Mkdir(dir, 0o700); err != nil {
+		t.Fatal(err)
+	}
 	t.Chdir(dir)
 	for name, text := range map[string]string{"go.mod": "module example.com/p\n\ngo 1.24\n", "p.go": source} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {

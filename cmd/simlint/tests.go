@@ -4,7 +4,8 @@ import (
 	"go/ast"
 	"go/token"
 	"go/types"
-	"path/filepath"
+	"io/fs"
+	"os"
 	"slices"
 	"strings"
 
@@ -16,7 +17,7 @@ import (
 func loadTests(dir string, pkgs []*packages.Package) ([]*packages.Package, error) {
 	var tested []string
 	for _, p := range pkgs {
-		files, _ := filepath.Glob(filepath.Join(p.Dir, "*_test.go"))
+		files, _ := fs.Glob(os.DirFS(p.Dir), "*_test.go")
 		if len(files) > 0 && p.PkgPath != "distsim" && !strings.HasPrefix(p.PkgPath, "distsim/") {
 			tested = append(tested, p.PkgPath)
 		}

@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -19,7 +21,7 @@ var ErrBuild = errors.New("the code does not compile; see the errors above")
 // Check runs the tests of a student's module over so many seeds, from the first on, and reports whether they
 // pass. What go test prints goes to out.
 func Check(ctx context.Context, dir string, seeds int, out io.Writer) (ok bool, err error) {
-	tests, err := filepath.Glob(filepath.Join(dir, "*_test.go"))
+	tests, err := fs.Glob(os.DirFS(filepath.Clean(dir)), "*_test.go")
 	if err != nil || len(tests) == 0 {
 		return false, fmt.Errorf("%s has no tests; name a directory created by 'simctl exercise new'", dir)
 	}

@@ -3,6 +3,8 @@ package zoo
 import (
 	"errors"
 	"fmt"
+	"io/fs"
+	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -42,7 +44,7 @@ type Patch struct {
 
 // ReadDir reads all patches of a folder, by number.
 func ReadDir(dir string, known []*scenarios.Scenario) ([]*Patch, error) {
-	files, err := filepath.Glob(filepath.Join(dir, "*"+Extension))
+	files, err := fs.Glob(os.DirFS(filepath.Clean(dir)), "*"+Extension)
 	switch {
 	case err != nil:
 		return nil, err
@@ -52,7 +54,7 @@ func ReadDir(dir string, known []*scenarios.Scenario) ([]*Patch, error) {
 	}
 	var all []*Patch
 	for _, file := range files {
-		p, err := Read(file, known)
+		p, err := Read(filepath.Join(dir, file), known)
 		if err != nil {
 			return nil, err
 		}

@@ -3,6 +3,7 @@ package main
 import (
 	"crypto/sha256"
 	"fmt"
+	"io/fs"
 	"maps"
 	"os"
 	"path/filepath"
@@ -65,12 +66,12 @@ func addBugs(root string, m *variants.Merger) ([]*bug, error) {
 }
 
 func addPatches(root, set string, m *variants.Merger) (all []*bug, err error) {
-	files, err := filepath.Glob(filepath.Join(root, "testdata", set, "*"+zoo.Extension))
+	files, err := fs.Glob(os.DirFS(root), "testdata/"+set+"/*"+zoo.Extension)
 	if err != nil {
 		return nil, err
 	}
 	for _, file := range files {
-		b, err := readPatch(file, set)
+		b, err := readPatch(filepath.Join(root, file), set)
 		if err != nil {
 			return nil, err
 		}

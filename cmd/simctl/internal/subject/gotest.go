@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
@@ -174,7 +175,7 @@ func packageAbove(plan string) string {
 	if at < 0 {
 		return ""
 	}
-	tests, _ := filepath.Glob(filepath.Join(full[:at], "*_test.go"))
+	tests, _ := fs.Glob(os.DirFS(full[:at]), "*_test.go")
 	if len(tests) == 0 {
 		return ""
 	}
