@@ -12,7 +12,7 @@ import (
 
 // experiment runs a scenario's Vary and prints its table and plot.
 func (a *app) experiment(ctx context.Context, s *scenarios.Scenario, f *runFlags) error {
-	if err := a.experimentFlags(s, f); err != nil {
+	if err := experimentFlags(s, f); err != nil {
 		return err
 	}
 	v := s.Vary
@@ -27,7 +27,7 @@ func (a *app) experiment(ctx context.Context, s *scenarios.Scenario, f *runFlags
 }
 
 // experimentFlags refuses what makes no sense for many runs.
-func (a *app) experimentFlags(s *scenarios.Scenario, f *runFlags) error {
+func experimentFlags(s *scenarios.Scenario, f *runFlags) error {
 	one := fmt.Sprintf("--set %s=VALUE selects a single run", s.Vary.Param)
 	switch {
 	case f.out != "":

@@ -218,7 +218,7 @@ func (a *app) chase(ctx context.Context, plans *failure.Finds, f *huntFlags, end
 		failed = cmp.Or(failed, a.processFinds(ctx, plans, rep, f))
 	}
 	v := huntVerdict(rep)
-	err = a.conclude(rep.Scenario, v, f.json, rep, func() { a.showHunt(rep, v, f) })
+	err = a.conclude(plans.Subject.Label, v, f.json, rep, func() { a.showHunt(rep, v, f) })
 	end(rep.Interrupted || len(rep.Stuck) > 0 || failed != nil || a.out.flush() != nil)
 	return cmp.Or(failed, err)
 }

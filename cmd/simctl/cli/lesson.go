@@ -40,7 +40,7 @@ Exit status: 0 success, 2 usage error, 130 interrupted (--state keeps your answe
 		Args:              maximumArgs(1),
 		ValidArgsFunction: completeLesson,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			p, err := a.progressFile(cmd.Flags().Changed("state"), state)
+			p, err := openProgress(cmd.Flags().Changed("state"), state)
 			switch {
 			case err != nil:
 				return err
@@ -85,7 +85,7 @@ type progressFile struct {
 	state *lesson.State
 }
 
-func (a *app) progressFile(asked bool, path string) (*progressFile, error) {
+func openProgress(asked bool, path string) (*progressFile, error) {
 	state, err := lesson.ReadState(nil)
 	switch {
 	case err != nil || !asked:

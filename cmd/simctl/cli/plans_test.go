@@ -51,7 +51,7 @@ func TestBadPlans(t *testing.T) {
 		"huge.yaml":     {strings.Repeat("# nothing\n", 2<<20), "larger than 8 MiB"},
 		"missing.yaml":  {"", "cannot read missing.yaml: no such file"},
 		"folder.yaml":   {"", "folder.yaml is a directory"},
-		"gotest.yaml":   {"version: 1\nscenario: go-test/example.com/app/store.TestX/a+b\nseed: 1\n", "gotest.yaml:2:1: go finds no package example.com/app/store from here; run simctl in its module"},
+		"gotest.yaml":   {"version: 1\nscenario: go-test/example.com/app/store.TestX/a+b\nseed: 1\n", "gotest.yaml:2:1: go finds no package example.com/app/store from here; run simctl in its module\n  "},
 		"gotestno.yaml": {"version: 1\nscenario: go-test/nothing\nseed: 1\n", "is not a test name"},
 	} {
 		if name != "missing.yaml" && name != "folder.yaml" {

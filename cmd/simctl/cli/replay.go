@@ -131,7 +131,7 @@ func (a *app) retell(file *subject.Plan, stop *sim.Breakpoint, f *replayFlags) e
 	if err := a.transcript(run, &f.view); err != nil {
 		return err
 	}
-	if ran := a.deliver(run.Report, nil, false); doc.AsExpected == nil {
+	if ran := a.deliver(file.Label, run.Report, nil, false); doc.AsExpected == nil {
 		return ran
 	}
 	a.showExpectation(doc, file.Unrecorded)

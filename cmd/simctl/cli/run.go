@@ -184,7 +184,7 @@ func (a *app) runOnce(name string, f *runFlags) error {
 	if err := failure.SavePage(html, plan.Subject, recorded); err != nil {
 		return in("--html", err)
 	}
-	return a.deliver(run.Report, recorded, f.json)
+	return a.deliver(plan.Label, run.Report, recorded, f.json)
 }
 
 // noteExpectation says who compares a run with what its plan expects.

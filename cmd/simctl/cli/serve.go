@@ -84,7 +84,7 @@ func (a *app) serveSite(ctx context.Context, own []string, port uint16, open boo
 
 // servedFiles are the files of the site, by name, without a compiled simulator.
 func (a *app) servedFiles(own []string) (map[string][]byte, error) {
-	lessons, err := a.siteLessons(own)
+	lessons, err := siteLessons(a.env.Known, own)
 	if err != nil {
 		return nil, err
 	}

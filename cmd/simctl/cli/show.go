@@ -17,10 +17,10 @@ const verboseFlag = "also print every property, the phases, the coverage, the pa
 
 // deliver prints the report on one run, and returns its exit status. If recorded, the run with its trace, is not nil,
 // it prints the run's lasso too.
-func (a *app) deliver(r *scenarios.Report, recorded *scenarios.Run, asJSON bool) error {
+func (a *app) deliver(label string, r *scenarios.Report, recorded *scenarios.Run, asJSON bool) error {
 	a.explainPanic(r)
 	v := runVerdict(r)
-	return a.conclude(fmt.Sprintf("%s, seed %d", r.Scenario, r.Seed), v, asJSON, r, func() { a.showReport(r, v, recorded) })
+	return a.conclude(fmt.Sprintf("%s, seed %d", label, r.Seed), v, asJSON, r, func() { a.showReport(r, v, recorded) })
 }
 
 // showReport prints the failure of a run, statistics, and what to do next.

@@ -77,7 +77,7 @@ func checkSiteDir(dir string) error {
 }
 
 func (a *app) siteFiles(ctx context.Context, own []string) ([]site.File, error) {
-	lessons, err := a.siteLessons(own)
+	lessons, err := siteLessons(a.env.Known, own)
 	if err != nil {
 		return nil, err
 	}
@@ -95,12 +95,12 @@ func (a *app) siteFiles(ctx context.Context, own []string) ([]site.File, error) 
 
 // siteLessons are the user's, each played once to find its errors, and the course if this program has
 // the scenarios for it.
-func (a *app) siteLessons(own []string) ([]*lesson.Lesson, error) {
+func siteLessons(known []*scenarios.Scenario, own []string) ([]*lesson.Lesson, error) {
 	all, err := course()
 	if err != nil {
 		return nil, err
 	}
-	names := scenarios.Names(a.env.Known)
+	names := scenarios.Names(known)
 	if slices.ContainsFunc(all, func(l *lesson.Lesson) bool { return !slices.Contains(names, l.Scenario) }) {
 		all = nil
 	}
@@ -112,7 +112,7 @@ func (a *app) siteLessons(own []string) ([]*lesson.Lesson, error) {
 		if slices.Contains(lessonNames(all), l.Name) {
 			return nil, fmt.Errorf("--lesson: the site has a lesson %q already; rename %s", l.Name, file)
 		}
-		if err := l.Check(a.env.Known); err != nil {
+		if err := l.Check(known); err != nil {
 			return nil, err
 		}
 		all = slices.Insert(all, i, l)
