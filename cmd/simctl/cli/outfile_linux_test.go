@@ -36,8 +36,10 @@ func TestOutRefusesReadOnlyFiles(t *testing.T) {
 	refuses(t, in.run("run", "calm", "--out", "kept.yaml"), "kept.yaml is read-only (mode 0400)")
 	in.do(os.Mkdir(filepath.Join(in.dir, "found"), 0o755))
 	in.do(os.WriteFile(filepath.Join(in.dir, "found", "broken-7.yaml"), []byte("keep me"), 0o400))
+	in.prints("hunt broken --seeds 1-20 --out found", 1, "replay found/broken.2-7.yaml")
+	in.do(os.Chmod(filepath.Join(in.dir, "found", "broken.2-7.yaml"), 0o400))
 	r := in.run("hunt", "broken", "--seeds", "1-20", "--out", "found")
-	if r.code != 2 || !strings.Contains(r.stderr, "found/broken-7.yaml is read-only") || !strings.Contains(r.stdout, "\nreplay: simctl replay broken --seed 7\n") {
+	if r.code != 2 || !strings.Contains(r.stderr, "found/broken.2-7.yaml is read-only") || !strings.Contains(r.stdout, "\nreplay: simctl replay broken --seed 7\n") {
 		t.Errorf("hunt: exit %d, want 2 and the report all the same\n%s%s", r.code, r.stdout, r.stderr)
 	}
 	for _, name := range []string{"kept.yaml", "found/broken-7.yaml"} {

@@ -86,13 +86,12 @@ func TestFailuresKeepTheirFiles(t *testing.T) {
 	in.prints(testNode+"--no-explain -w broadcast --strict", 1, "report: failures/broadcast-node-1.html")
 	in.prints(testNode+"--no-explain -w echo --bin other/node.py", 1, "replay failures/echo-node.2-1.yaml", "report: failures/echo-node.2-1.html")
 	in.prints(testNode+"--no-explain -w echo --env A=1", 1, "replay failures/echo-node.3-1.yaml")
+	in.prints(testNode+"-w echo --rate 9 --json", 1, "failures/echo-node.4-1.yaml")
+	in.prints(testNode+"--no-explain -w echo", 1, "replay failures/echo-node-1.yaml")
 	if in.text("failures/echo-node-1.yaml")+in.text("failures/echo-node-1.html") != first {
 		t.Error("another failure has changed the files of the first")
 	}
-	in.prints(testNode+"-w echo --rate 9 --json", 1, "failures/echo-node-1.yaml")
-	if _, err := os.Stat(filepath.Join(in.dir, "failures/echo-node-1.html")); err == nil {
-		t.Error("a report has outlived its plan")
-	}
 	in.write("maelstrom-1.yaml", in.text("failures/echo-node-1.yaml"))
-	in.prints("replay maelstrom-1.yaml", 0, "Exact replay")
+	in.prints("replay maelstrom-1.yaml", 0, "echo, seed 1: FAIL", "Exact replay")
+	in.prints("hunt maelstrom-1.yaml --seeds 1", 1, "echo: FAIL")
 }

@@ -66,8 +66,8 @@ func TestShrinkInterrupted(t *testing.T) {
 	}
 }
 
-// The files of a plan that a hunt replaces do not pass for those of the new one.
-func TestHuntReplacesAPlan(t *testing.T) {
+// A run keeps its file, and another run of that seed gets a new one.
+func TestHuntReplacesNoOtherPlan(t *testing.T) {
 	in := fixtureIn(t, t.TempDir())
 	hunt := func(flags, want string) {
 		t.Helper()
@@ -79,21 +79,21 @@ func TestHuntReplacesAPlan(t *testing.T) {
 	}
 	const plans, pages = "failures/7-small.yaml failures/7.yaml", " pages/7-small.html pages/7.html"
 	hunt("--shrink --html pages", plans+pages)
-	hunt("", plans+pages)
 	first := in.read("failures/broken-7.yaml")
+	in.write("failures/broken-7.yaml", strings.Replace(first, "build: ", "build: older-", 1))
+	hunt("--html pages", plans+pages)
 
-	const other = "--set asks=2"
-	hunt(other, "failures/7-small-original.yaml "+plans)
-	if in.read("failures/broken-7-small-original.yaml") != first {
-		t.Error("the original of the shrunk plan is lost")
+	const second = " failures/broken.2-7.yaml"
+	for range 2 {
+		hunt("--set asks=2", plans+second+pages)
 	}
-	if r := in.run("fixed", "failures/broken-7-small.yaml", "--json"); !strings.Contains(r.stdout, `broken-7-small-original.yaml"`) {
-		t.Errorf("the shrunk plan does not name its original:\n%s%s", r.stdout, r.stderr)
+	if in.read("failures/broken-7.yaml") != first {
+		t.Error("the first plan has changed")
 	}
 
-	hunt(other+" --shrink --html pages", plans+pages)
-	in.write("pages/broken-7.html", "the report of another hunt")
-	hunt("--shrink", plans+" pages/7.html")
+	in.do(os.Remove(filepath.Join(in.dir, "failures/broken-7.yaml"))) // the shrunk plan still names it
+	hunt("--set asks=2", "failures/7-small.yaml"+second+pages)
+	hunt("--set asks=2 --out other --html pages", "failures/7-small.yaml"+second+" other/7.yaml pages/7.html")
 }
 
 // A hunt shrinks and draws the first run of each cause, and says so.
@@ -109,7 +109,7 @@ func TestHuntShrinksOneRunPerCause(t *testing.T) {
 		}
 	}
 	files, _ := fs.Glob(os.DirFS(in.dir), "*/*")
-	const want = "failures/.reports failures/broken-14.yaml failures/broken-21.yaml failures/broken-28.yaml failures/broken-7-small.yaml failures/broken-7.yaml " +
+	const want = "failures/broken-14.yaml failures/broken-21.yaml failures/broken-28.yaml failures/broken-7-small.yaml failures/broken-7.yaml " +
 		"pages/broken-7-small.html pages/broken-7.html pages/index.html"
 	if got := strings.Join(files, " "); got != want {
 		t.Errorf("files: got %s, want %s", got, want)

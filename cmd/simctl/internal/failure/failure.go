@@ -56,8 +56,6 @@ type Report struct {
 	File          string // of the shrunk plan, if it has one
 	Replay, Debug string // commands for the shrunk run; may be empty
 	HTML          string // the report to open first
-
-	written []string // all reports
 }
 
 // Process shrinks, explains, saves and draws the failed run of a plan. When the context ends, it goes on with the

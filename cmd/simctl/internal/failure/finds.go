@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"sync"
@@ -16,7 +14,6 @@ import (
 	"distsim/faults/planfile"
 	"distsim/faults/shrink"
 	"distsim/scenarios"
-	"distsim/sim/input/limited"
 	"distsim/sim/run/reduce"
 )
 
@@ -75,21 +72,9 @@ func (f *Finds) Save(x *scenarios.Failure) error {
 	if x.Artifact = f.files[x.Seed]; x.Artifact != "" {
 		return nil
 	}
-	file, exists := f.fileOf(x.Seed)
-	if _, had := slices.BinarySearch(f.before, x.Seed); x.Plan.Version == 0 && !(had && exists) { // resumed, or from another machine
-		if err := f.Hunt.Again(x); err != nil {
-			return err
-		}
-	}
-	if x.Plan.Version != 0 {
-		defer f.watch(file)()
-		out, err := files.OpenIn(f.Dir, filepath.Base(file))
-		if err != nil {
-			return err
-		}
-		if err := out.SavePlan(x.Plan); err != nil {
-			return err
-		}
+	file, err := f.write(x)
+	if err != nil {
+		return err
 	}
 	if f.files == nil {
 		f.files = map[uint64]string{}
@@ -98,18 +83,21 @@ func (f *Finds) Save(x *scenarios.Failure) error {
 	return nil
 }
 
-// fileOf is NAME-SEED.yaml. If another subject of that name has its plan there, it is NAME.2-SEED.yaml, and so on.
-func (f *Finds) fileOf(seed uint64) (file string, exists bool) {
-	for name, n := f.Subject.Name, 2; ; name, n = fmt.Sprint(f.Subject.Name, ".", n), n+1 {
-		file = filepath.Join(f.Dir, fmt.Sprintf("%s-%d.yaml", name, seed))
-		if info, err := os.Stat(file); err != nil || !info.Mode().IsRegular() {
-			return file, err == nil
+func (f *Finds) write(x *scenarios.Failure) (file string, err error) {
+	if x.Plan.Version == 0 { // resumed, or from another machine
+		if file = f.resumedFile(x.Seed); file != "" {
+			return file, nil
 		}
-		data, _ := files.Read(file, limited.Plan)
-		if old, _ := planfile.DecodeFor(file, data, planfile.Verbatim); old.Scenario == "" || f.Subject.Owns(old) { // its head is enough
-			return file, true
+		if err := f.Hunt.Again(x); err != nil {
+			return "", err
 		}
 	}
+	plan, err := planfile.Encode(x.Plan)
+	if err != nil {
+		return "", err
+	}
+	file = f.fileFor(x.Seed, plan)
+	return file, files.WriteInto(f.Dir, filepath.Base(file), plan)
 }
 
 // Process is [Process] for a find and a run of its plan. It shrinks only one that has a file, and saves the result beside that.
@@ -117,15 +105,12 @@ func (f *Finds) Process(ctx context.Context, x *scenarios.Failure, failed *scena
 	o.Property, o.HTML, o.Explain, o.Rank = x.Property, f.HTML, f.HTML != "", true
 	var unwritable error
 	if o.Shrink && x.Artifact != "" {
-		small := beside(x.Artifact, "-small.yaml")
-		defer f.watch(small)()
-		o.Out, unwritable = files.OpenIn(f.Dir, filepath.Base(small))
+		o.Out, unwritable = files.OpenIn(f.Dir, filepath.Base(shrunkFile(x.Artifact)))
 	}
 	o.Shrink, failed.Report.Replay = o.Out != nil && unwritable == nil, Replay(f.Subject.Env, *x)
 	if r, err = Process(ctx, &subject.Plan{Subject: f.Subject, Plan: x.Plan, Path: x.Artifact}, failed, o); r.File != "" {
 		x.Small = &scenarios.Small{Artifact: r.File, Size: r.Search.Size(), CutShort: r.Search.CutShort}
 	}
-	f.noteReports(r.written)
 	if errors.Is(err, reduce.ErrHangs) || errors.Is(err, shrink.ErrHolds) {
 		err = nil
 	}

@@ -1,8 +1,10 @@
 package failure
 
 import (
+	"bytes"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 	"strings"
 
@@ -31,6 +33,8 @@ func writePage(out *files.Out, r page.Run) error {
 	return out.Save(func(w io.Writer) error { return page.Write(w, r) })
 }
 
+const maxReport = 256 << 20 // bytes
+
 // writePages writes the report of the failed run, and one of the shrunk run that links to it. Both are named after their plans.
 func (r *Report) writePages() error {
 	s, name := r.From.Subject, fmt.Sprintf("%s-%d", r.From.Name, r.Failed.Report.Seed)
@@ -43,13 +47,21 @@ func (r *Report) writePages() error {
 			return err
 		}
 		if err = writePage(out, p); err == nil {
-			r.HTML, r.written = out.Path, append(r.written, filepath.Join(r.Asked.HTML, file))
+			r.HTML = out.Path
 		}
 		return err
 	}
 	r.Failed.Report.Stories = r.Failed.Result.Stories()
-	if err := write(name+".html", Page(s, r.Failed)); err != nil || r.File == "" {
+	path := filepath.Join(r.Asked.HTML, name)
+	old := contentOf(path+".html", maxReport)
+	if err := write(name+".html", Page(s, r.Failed)); err != nil {
 		return err
+	}
+	if r.File == "" {
+		if old != nil && !bytes.Equal(old, contentOf(path+".html", maxReport)) {
+			_ = os.Remove(path + "-small.html") // if there is one, it links to the old report
+		}
+		return nil
 	}
 	small := r.Page(s.Title)
 	small.Shows, small.Replay, small.Debug, small.Whole = s.Scenario.Shows, r.Replay, r.Debug, name+".html"
