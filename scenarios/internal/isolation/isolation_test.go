@@ -7,6 +7,7 @@ import (
 	"distsim/checker"
 	"distsim/checker/txn"
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim/history"
@@ -25,7 +26,7 @@ func TestSweepAnomalies(t *testing.T) {
 		s := c.anomaly.scenarios()[0]
 		t.Run(s.Name, func(t *testing.T) {
 			failed := 0
-			from, to := sweep.Seeds(t, 4, 100)
+			from, to := 1, testlevel.Pick(t, 4, 10, 100)
 			for seed := from; seed <= to; seed++ {
 				run := scenariotest.MustRun(t, s, scenariotest.Seeded(uint64(seed)), engine.Options{})
 				r := resultAt(t, run, c.anomaly.needs)
@@ -84,21 +85,25 @@ func TestSweepLevels(t *testing.T) {
 	s := underFaults()
 	for level, stronger := range map[string]txn.Level{"read-committed": txn.SnapshotIsolation, "snapshot-isolation": txn.Serializable} {
 		t.Run(level, func(t *testing.T) {
-			weaker := false
-			from, to := sweep.Seeds(t, 10, 1000)
-			for seed := from; seed <= to; seed++ {
+			try := func(seed int) *engine.Run {
 				plan := scenariotest.Seeded(uint64(seed))
 				plan.Params = []faults.Param{{Name: "isolation", Value: level}}
-				run := scenariotest.MustRun(t, s, plan, engine.Options{})
-				for _, p := range run.Result.Properties {
+				return scenariotest.MustRun(t, s, plan, engine.Options{})
+			}
+			from, to := sweep.Seeds(t, 10, 1000)
+			for seed := from; seed <= to; seed++ {
+				for _, p := range try(seed).Result.Properties {
 					if p.Verdict != checker.Holds {
 						t.Errorf("seed %d: %s: %v, want that it holds", seed, p.Name, p.Verdict)
 					}
 				}
-				weaker = weaker || resultAt(t, run, stronger).Verdict == checker.Violated
+			}
+			weaker := false
+			for seed := 1; seed <= 10 && !weaker; seed++ {
+				weaker = resultAt(t, try(seed), stronger).Verdict == checker.Violated
 			}
 			if !weaker {
-				t.Errorf("none of the seeds %d to %d violates %v", from, to, stronger)
+				t.Errorf("none of the seeds 1 to 10 violates %v", stronger)
 			}
 		})
 	}

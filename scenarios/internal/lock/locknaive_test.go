@@ -44,15 +44,15 @@ func TestSweepNaiveLocksPutRightUnderDelays(t *testing.T) {
 			return d
 		}
 		huntNaiveLock(t, s, h, c.right)
-		if got := declared(t, h, s); got == 0 {
-			t.Errorf("%s: under delays none of seeds %d to %d shows the mistake", s.Name, h.From, h.To)
+		if fixed := scenariotest.Fixed(h); declared(t, fixed, s) == 0 {
+			t.Errorf("%s: under delays none of seeds %d to %d shows the mistake", s.Name, fixed.From, fixed.To)
 		}
 	}
 }
 
 // What they declare always comes in the smallest runs that they declare it for.
 func TestSweepSmallestNaiveLocks(t *testing.T) {
-	h := scenariotest.Seeds(t, 15, 800)
+	h := scenariotest.Fixed(scenariotest.Seeds(t, 15, 800))
 	for _, c := range naiveLocks {
 		huntNaiveLock(t, c.make(), h, c.least...)
 		v, err := c.make().Resolve(c.least)

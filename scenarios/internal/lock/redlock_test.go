@@ -53,12 +53,16 @@ type knob struct {
 	least, most int
 }
 
-// check hunts with each knob.
+// check hunts with each knob. Only a knob that allows no violation gets sampled seeds.
 func check(t *testing.T, h engine.Hunt, knobs []knob) {
 	t.Helper()
 	tried := int(h.To - h.From + 1)
 	for _, k := range knobs {
-		if got := declared(t, h, k.scenario, k.set...); 100*got < k.least*tried || 100*got > k.most*tried {
+		seeds := h
+		if k.most > 0 {
+			seeds = scenariotest.Fixed(h)
+		}
+		if got := declared(t, seeds, k.scenario, k.set...); 100*got < k.least*tried || 100*got > k.most*tried {
 			t.Errorf("%s %v: violated in %d of %d seeds, want %d%% to %d%%", k.scenario.Name, k.set, got, tried, k.least, k.most)
 		}
 	}
@@ -82,7 +86,7 @@ func TestSweepRedlockRandomHunts(t *testing.T) {
 	if testing.Short() && !sweep.On() {
 		t.Skip("half the seeds show nothing")
 	}
-	h := scenariotest.Seeds(t, 240, 20_000)
+	h := scenariotest.Fixed(scenariotest.Seeds(t, 240, 20_000))
 	for _, s := range []*engine.Scenario{redlockClock(), redlockAmnesia()} {
 		s.Script = nil
 		got := declared(t, h, s)

@@ -13,7 +13,6 @@ import (
 	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim/run/causes"
 	"distsim/sim/run/reduce"
-	"distsim/sim/simtest/sweep"
 )
 
 func TestSweepSplitBrainOfEverySize(t *testing.T) {
@@ -38,8 +37,7 @@ func TestSweepSplitBrainOfEverySize(t *testing.T) {
 
 func TestSweepSplitBrainIsExplainedByItsPartition(t *testing.T) {
 	s := splitBrain()
-	from, to := sweep.Few(t, 1, 60, 2)
-	for seed := from; seed <= to; seed++ {
+	for seed := 1; seed <= testlevel.Pick(t, 1, 2, 60); seed++ {
 		failing := scenariotest.MustRun(t, s, scenariotest.Seeded(uint64(seed)), engine.Options{})
 		for _, property := range []string{onePrimary, ackedKept, kit.Linearizable} {
 			small, err := s.Shrink(failing.Result, property, reduce.Options{})

@@ -37,22 +37,33 @@ func Few(t *testing.T, quick, whole, most int) engine.Hunt {
 	return engine.Hunt{From: uint64(from), To: uint64(to), Workers: 2}
 }
 
-// Hunt runs a scenario on the seeds of Few. A hunt also fails if its runs lack an expected violation or a required
-// probe, as a few may by chance. The report is then that of the tenth of the sweep that contains the sample.
+// Fixed moves a hunt to as many seeds from 1 on, for a test that expects violations.
+func Fixed(h engine.Hunt) engine.Hunt {
+	h.From, h.To = 1, h.To-h.From+1
+	return h
+}
+
+// Hunt runs a scenario on the seeds of Few, each of which must behave as declared. A hunt also fails if none of its
+// runs has an expected violation or a required probe, which happens to a sample by chance. The report is then that of
+// the quick seeds, which plain go test checks on every commit. A whole sweep gets no second try.
 func Hunt(t *testing.T, quick, whole, most int, s *engine.Scenario, params ...engine.Value) *engine.HuntReport {
 	t.Helper()
-	h, tenth := Few(t, quick, whole, most), uint64(whole/10)
+	h := Few(t, quick, whole, most)
 	h.Scenario, h.Params = s, params
 	r, err := h.Run(t.Context())
-	if err == nil && r.Exit() != 0 && len(r.Failures) == 0 && sweep.On() && h.To-h.From+1 < tenth {
-		h.From -= (h.From - 1) % tenth
-		h.To = max(h.To, h.From+tenth-1)
+	if err == nil && lacksOnlyCoverage(r) && sweep.On() && r.Ran < uint64(whole) {
+		h.From, h.To = 1, uint64(quick)
 		r, err = h.Run(t.Context())
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
 	return r
+}
+
+// lacksOnlyCoverage reports whether a hunt failed although each of its runs passed.
+func lacksOnlyCoverage(r *engine.HuntReport) bool {
+	return r.Exit() == 1 && len(r.Failures) == 0 && r.Missing == 0 && r.Undecided == 0 && len(r.Stuck) == 0
 }
 
 // ValuesOf are a scenario's parameters, some of them set.

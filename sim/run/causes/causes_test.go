@@ -9,6 +9,7 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/planfile"
+	"distsim/internal/testlevel"
 	"distsim/scenarios"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -117,8 +118,18 @@ func TestSweepLineLimit(t *testing.T) {
 	for _, s := range scenarios.All() {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
-			from, to := sweep.Seeds(t, 1, 3)
-			for seed := from; seed <= to; seed++ {
+			values, err := s.Resolve(nil)
+			if err != nil {
+				t.Fatal(err)
+			}
+			fails := slices.ContainsFunc(s.Declare(values).Properties, func(p scenarios.Declared) bool {
+				return p.Promise == scenarios.AlwaysFails || p.Promise == scenarios.SometimesFails
+			})
+			seeds, checked := testlevel.Pick(t, 1, 1, 3), false
+			for seed := 1; seed <= seeds || fails && !checked; seed++ {
+				if seed > 60 {
+					t.Fatal("none of 60 seeds has the declared violation")
+				}
 				r, err := s.Subject().Run(faults.Plan{Version: faults.Version, Seed: uint64(seed)}, run.Options{Records: true})
 				if err != nil {
 					t.Fatal(err)
@@ -127,6 +138,7 @@ func TestSweepLineLimit(t *testing.T) {
 				if property == "" {
 					continue
 				}
+				checked = true
 				why, err := causes.Explain(s.Subject(), r, property, causes.Options{Budget: 100_000})
 				if err != nil {
 					t.Fatal(err)
