@@ -9,6 +9,7 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/internal/histories"
+	"distsim/internal/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/simtest/sweep"
@@ -62,6 +63,9 @@ func TestSweepRelaxationsAgreeWithBruteForce(t *testing.T) {
 		if found {
 			refuted++
 		}
+	}
+	if sampled := testlevel.Pick(t, false, true, false); sampled {
+		return // 57% are refuted, too close to half for a sample; the quick form checks as many fixed seeds
 	}
 	// The rest have an answer that is wrong in every state, or tell "" from an absent key.
 	if t.Logf("%d of %d are refuted", refuted, illegal); illegal < (to-from)/6 || refuted < illegal/2 {

@@ -5,12 +5,12 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/testlevel"
 	"distsim/nodes/kv"
 	"distsim/nodes/raft"
 	"distsim/sim"
 	"distsim/sim/history/ops"
 	"distsim/sim/simtest"
-	"distsim/sim/simtest/sweep"
 )
 
 // scripted is a cluster without latency in which a test decides who campaigns
@@ -173,7 +173,7 @@ func TestIdleLogIsSealed(t *testing.T) {
 
 // A tail that a crash tore is dropped, and the node starts with what it knew.
 func TestSweepTornLogStarts(t *testing.T) {
-	from, to := sweep.Seeds(t, 12, 400)
+	from, to := 1, testlevel.Pick(t, 12, 40, 400) // fixed, since a sample may tear too few tails
 	torn := 0
 	for seed := uint64(from); seed <= uint64(to); seed++ {
 		c := newCluster(t, 3, lan(seed))
