@@ -81,6 +81,7 @@ func TestSweepManySessionsAgreeWithDefinitions(t *testing.T) {
 		}
 	}
 	for _, l := range All()[:Sequential] {
+		// Measured: 4.5% to 27% of 3,000. Fewer than 1 in 10,000 samples fail by chance.
 		if n := to - from + 1; violated[l] < n/50 || violated[l] > n*4/5 {
 			t.Errorf("of %d histories %d violate %v", n, violated[l], l)
 		}

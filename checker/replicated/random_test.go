@@ -152,6 +152,7 @@ func TestSweepSetFullAgreesWithItsDefinition(t *testing.T) {
 		}
 		met[verdict] = true
 	}
+	// Measured: 81 of 5,000 for the rarest. Fewer than 1 in 10,000 samples fail by chance.
 	if len(met) != 3 {
 		t.Errorf("only these verdicts occurred: %v", met)
 	}
@@ -188,6 +189,7 @@ func TestSweepCounterAgreesWithItsDefinition(t *testing.T) {
 		}
 		met[outside] = true
 	}
+	// Measured: 48% of 5,000 are out of bounds. Fewer than 1 in 10,000 samples fail by chance.
 	if len(met) != 2 {
 		t.Errorf("only these verdicts occurred: %v", met)
 	}

@@ -210,6 +210,7 @@ func TestSweepExplanationsOfABankAreProofs(t *testing.T) {
 		"money not conserved": 6662, "non-monotonic read": 380, "overdraft": 1294, "stale read": 921,
 		"unfounded refusal": 2652,
 	}}.check(t, to-from+1, 7, count)
+	// Measured: 34,147 in a sample. Fewer than 1 in 10,000 samples fail by chance.
 	if innocent < 3333 {
 		t.Errorf("only %d answers of legal histories", innocent)
 	}

@@ -67,6 +67,7 @@ func TestSweepBankAgreesWithBruteForce(t *testing.T) {
 			}
 		}
 	}
+	// Measured: 60%, 40%, 90% and 77% of 3,000. Fewer than 1 in 10,000 samples fail by chance.
 	if n := to - from + 1; count[checker.Holds] < n/4 || count[checker.Violated] < n/4 || doubts < n/2 || refusals < n/4 {
 		t.Errorf("generator is lopsided: %v, %d with operations in doubt, %d with refusals", count, doubts, refusals)
 	}

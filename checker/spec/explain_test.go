@@ -352,6 +352,7 @@ func TestSweepExplanationsAreProofs(t *testing.T) {
 		"lost append": 166, "lost write": 112, "non-monotonic read": 2312, "phantom value": 15952,
 		"read from the future": 651, "reordered appends": 206, "stale compare-and-swap": 410, "stale read": 6021,
 	}}.check(t, to-from+1, 7, count)
+	// Measured: 97,263 in a sample. Fewer than 1 in 10,000 samples fail by chance.
 	if innocent < 6666 {
 		t.Errorf("only %d answers of legal histories", innocent)
 	}

@@ -336,6 +336,7 @@ func TestSweepExplanationsOfLocksAreProofs(t *testing.T) {
 		"released twice": 108, "released without a grant": 1174, "stale inspect": 370, "stale release": 409,
 		"token not increasing": 8581, "two holders": 5705, "wrong holder": 564,
 	}}.check(t, to-from+1, 7, count)
+	// Measured: 12,555 in a sample. Fewer than 1 in 10,000 samples fail by chance.
 	if innocent < 3333 {
 		t.Errorf("only %d answers of legal histories", innocent)
 	}

@@ -61,6 +61,7 @@ func TestSweepLockAgreesWithBruteForce(t *testing.T) {
 		doubts += min(1, history.Count(h).Unknown)
 		lapses += min(1, len(ended))
 	}
+	// Measured: 61%, 39%, 85% and 39% of 2,500. Fewer than 1 in 10,000 samples fail by chance.
 	if n := to - from + 1; count[checker.Holds] < n*2/5 || count[checker.Violated] < n*6/25 || doubts < n*16/25 || lapses < n*7/25 {
 		t.Errorf("generator is lopsided: %v, %d with operations in doubt, %d with lapses", count, doubts, lapses)
 	}

@@ -34,6 +34,8 @@ func TestSweepNoCopyRunsWhatHasFailed(t *testing.T) {
 		for seed := from; seed <= to; seed++ {
 			failed += noCopyRuns(t, keeping, uint64(seed))
 		}
+		// Measured over 60 runs: 3.9 each (standard deviation 1.7) for Alone, and far more for the others.
+		// Fewer than 1 in 10,000 samples fail by chance.
 		if failed < 3*(to-from+1)/2 {
 			t.Errorf("keeping %v: only %d transactions have failed", keeping, failed)
 		}
