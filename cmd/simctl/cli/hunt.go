@@ -121,7 +121,7 @@ one or missing required coverage, 2 usage error, 3 inconclusive, 130 interrupted
 // addOutput adds the flags that say what becomes of the results.
 func (f *huntFlags) addOutput(cmd *cobra.Command) {
 	cmd.Flags().IntVar(&f.seen, "declared", 0, "also write plans of the first `N` seeds with expected violations")
-	cmd.Flags().StringVar(&f.out, "out", "failures", "write plans into this `DIR`, named SCENARIO-SEED.yaml")
+	cmd.Flags().StringVar(&f.out, "out", "failures", "write plans into this `DIR`, named SCENARIO-SEED.yaml unless another run has that name")
 	cmd.Flags().StringVar(&f.html, "html", "", "write an HTML report of one run per cause into this `DIR`, and an index.html")
 	cmd.Flags().BoolVar(&f.shrink, "shrink", false, "shrink one run per cause, and write it as SCENARIO-SEED-small.yaml")
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")

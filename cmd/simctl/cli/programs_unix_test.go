@@ -91,6 +91,8 @@ func TestFailuresKeepTheirFiles(t *testing.T) {
 	if in.text("failures/echo-node-1.yaml")+in.text("failures/echo-node-1.html") != first {
 		t.Error("another failure has changed the files of the first")
 	}
+	in.write("node.py", in.text("node.py")+"# an edit that keeps the run\n")
+	in.prints(testNode+"--no-explain -w echo", 1, "replay failures/echo-node-1.yaml")
 	in.write("maelstrom-1.yaml", in.text("failures/echo-node-1.yaml"))
 	in.prints("replay maelstrom-1.yaml", 0, "echo, seed 1: FAIL", "Exact replay")
 	in.prints("hunt maelstrom-1.yaml --seeds 1", 1, "echo: FAIL")

@@ -93,7 +93,7 @@ func TestHuntReplacesNoOtherPlan(t *testing.T) {
 
 	in.do(os.Remove(filepath.Join(in.dir, "failures/broken-7.yaml"))) // the shrunk plan still names it
 	hunt("--set asks=2", "failures/7-small.yaml"+second+pages)
-	hunt("--set asks=2 --out other --html pages", "failures/7-small.yaml"+second+" other/7.yaml pages/7.html")
+	hunt("--set asks=2 --out other --html pages", "failures/7-small.yaml"+second+" other/broken.2-7.yaml"+pages+" pages/broken.2-7.html")
 }
 
 // A hunt shrinks and draws the first run of each cause, and says so.

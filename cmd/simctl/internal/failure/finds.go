@@ -58,11 +58,11 @@ func (f *Finds) Finish(rep *scenarios.HuntReport) (first error) {
 	return first
 }
 
-// written are the seeds whose plans are there, in order.
+// written are the seeds whose plans are there as NAME-SEED.yaml, in order.
 func (f *Finds) written() []uint64 {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return slices.Sorted(maps.Keys(f.files))
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(f.files)), func(seed uint64) bool { return f.files[seed] != f.nth(seed, 1) })
 }
 
 // Save writes the plan of a run, unless it is there.

@@ -2,6 +2,7 @@ package failure
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -27,7 +28,7 @@ func (f *Finds) nth(seed uint64, n int) string {
 // reports can name their originals by path.
 func (f *Finds) fileFor(seed uint64, plan []byte) string {
 	for n := 1; ; n++ {
-		if file := f.nth(seed, n); free(file) || bytes.Equal(withoutBuild(contentOf(file, limited.Plan)), withoutBuild(plan)) {
+		if file := f.nth(seed, n); f.free(file) || bytes.Equal(withoutDigests(contentOf(file)), withoutDigests(plan)) {
 			return file
 		}
 	}
@@ -35,25 +36,29 @@ func (f *Finds) fileFor(seed uint64, plan []byte) string {
 
 // resumedFile is the plan that a seed got before the hunt was resumed, or "" if it takes a run to tell which that is.
 func (f *Finds) resumedFile(seed uint64) string {
-	if _, had := slices.BinarySearch(f.before, seed); !had || !free(f.nth(seed, 2)) {
+	if _, had := slices.BinarySearch(f.before, seed); !had {
 		return ""
 	}
 	file := f.nth(seed, 1)
-	if old, _ := planfile.DecodeFor(file, contentOf(file, limited.Plan), planfile.Verbatim); !f.Subject.Owns(old) { // its head is enough
+	if old, _ := planfile.DecodeFor(file, contentOf(file), planfile.Verbatim); !f.Subject.Owns(old) { // its head is enough
 		return ""
 	}
 	return file
 }
 
-// free reports whether there is neither a plan at a path, nor one that was shrunk from it.
-func free(plan string) bool { return !hasContent(plan) && !hasContent(shrunkFile(plan)) }
+// free reports whether there is no plan at a path, and no shrunk plan or report of one.
+func (f *Finds) free(plan string) bool {
+	report := filepath.Join(cmp.Or(f.HTML, f.Dir), strings.TrimSuffix(filepath.Base(plan), ".yaml")+".html")
+	return !hasContent(plan) && !hasContent(shrunkFile(plan)) && !hasContent(report)
+}
 
 func shrunkFile(plan string) string { return strings.TrimSuffix(plan, ".yaml") + "-small.yaml" }
 
-var buildKey = regexp.MustCompile(`(?m)^(expect: .*), build: [^,}]*`)
+// digests matches the end of a plan from the key build on, up to any comment, and the parameter hash of a Maelstrom program.
+var digests = regexp.MustCompile(`(?m)^(expect: .*), build: [^#]*|^(params: .*), hash: [^,}]*`)
 
-// withoutBuild leaves out the one key in which two builds' plans of the same run differ.
-func withoutBuild(plan []byte) []byte { return buildKey.ReplaceAll(plan, []byte("$1")) }
+// withoutDigests leaves out what an edit of the code changes in a plan even if its run stays the same.
+func withoutDigests(plan []byte) []byte { return digests.ReplaceAll(plan, []byte("$1$2")) }
 
 func hasContent(file string) bool {
 	info, err := os.Stat(file)
@@ -61,10 +66,10 @@ func hasContent(file string) bool {
 }
 
 // contentOf is nil for a file that is not regular, or cannot be read.
-func contentOf(file string, limit int64) []byte {
+func contentOf(file string) []byte {
 	if !hasContent(file) {
 		return nil
 	}
-	data, _ := files.Read(file, limit)
+	data, _ := files.Read(file, limited.Plan)
 	return data
 }

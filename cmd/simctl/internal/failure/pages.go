@@ -1,10 +1,8 @@
 package failure
 
 import (
-	"bytes"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 	"strings"
 
@@ -33,8 +31,6 @@ func writePage(out *files.Out, r page.Run) error {
 	return out.Save(func(w io.Writer) error { return page.Write(w, r) })
 }
 
-const maxReport = 256 << 20 // bytes
-
 // writePages writes the report of the failed run, and one of the shrunk run that links to it. Both are named after their plans.
 func (r *Report) writePages() error {
 	s, name := r.From.Subject, fmt.Sprintf("%s-%d", r.From.Name, r.Failed.Report.Seed)
@@ -52,16 +48,8 @@ func (r *Report) writePages() error {
 		return err
 	}
 	r.Failed.Report.Stories = r.Failed.Result.Stories()
-	path := filepath.Join(r.Asked.HTML, name)
-	old := contentOf(path+".html", maxReport)
-	if err := write(name+".html", Page(s, r.Failed)); err != nil {
+	if err := write(name+".html", Page(s, r.Failed)); err != nil || r.File == "" {
 		return err
-	}
-	if r.File == "" {
-		if old != nil && !bytes.Equal(old, contentOf(path+".html", maxReport)) {
-			_ = os.Remove(path + "-small.html") // if there is one, it links to the old report
-		}
-		return nil
 	}
 	small := r.Page(s.Title)
 	small.Shows, small.Replay, small.Debug, small.Whole = s.Scenario.Shows, r.Replay, r.Debug, name+".html"
