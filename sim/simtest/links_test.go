@@ -33,10 +33,8 @@ func TestLinksOfTheManual(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, page := range pages {
-		for _, problem := range brokenLinks(repo, page) {
-			t.Errorf("%s: %s", page, problem)
-		}
+	for _, problem := range brokenLinks(repo, pages...) {
+		t.Error(problem)
 	}
 }
 
@@ -46,32 +44,38 @@ func TestBrokenLinksAreFound(t *testing.T) {
 		"docs/a.md": {Data: []byte("# A\n[ok](../README.md#run-it-twice) [ok](../README.md#top-1) [ok](#a) [ok](https://example.com/x) `f[T](x)`\n" +
 			"[bad](b.md) [bad](../README.md#comment) [bad](#b)\n")},
 	}
-	want := []string{"b.md: no such file", "../README.md#comment: no such heading", "#b: no such heading"}
+	want := []string{"docs/a.md: b.md: no such file", "docs/a.md: ../README.md#comment: no such heading", "docs/a.md: #b: no such heading"}
 	if got := brokenLinks(repo, "docs/a.md"); !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
 
-// brokenLinks describes each inline link of a page that does not resolve. URLs are not checked.
-func brokenLinks(repo fs.FS, page string) (problems []string) {
-	text, err := fs.ReadFile(repo, page)
-	if err != nil {
-		return []string{err.Error()}
-	}
-	prose := inlineCode.ReplaceAllString(fencedCode.ReplaceAllString(string(text), ""), "")
-	for _, link := range linkTarget.FindAllStringSubmatch(prose, -1) {
-		if strings.Contains(link[1], "://") {
-			continue
+// brokenLinks describes each inline link of some pages that does not resolve. URLs are not checked.
+func brokenLinks(repo fs.FS, pages ...string) (problems []string) {
+	anchors := map[string][]string{} // by page
+	for _, page := range pages {
+		text, err := fs.ReadFile(repo, page)
+		if err != nil {
+			return []string{err.Error()}
 		}
-		file, anchor, _ := strings.Cut(link[1], "#")
-		target := page
-		if file != "" {
-			target = path.Join(path.Dir(page), file)
-		}
-		if _, err := fs.Stat(repo, target); err != nil {
-			problems = append(problems, link[1]+": no such file")
-		} else if anchor != "" && !slices.Contains(anchorsOf(repo, target), anchor) {
-			problems = append(problems, link[1]+": no such heading")
+		prose := inlineCode.ReplaceAllString(fencedCode.ReplaceAllString(string(text), ""), "")
+		for _, link := range linkTarget.FindAllStringSubmatch(prose, -1) {
+			if strings.Contains(link[1], "://") {
+				continue
+			}
+			file, anchor, _ := strings.Cut(link[1], "#")
+			target := page
+			if file != "" {
+				target = path.Join(path.Dir(page), file)
+			}
+			if anchor != "" && anchors[target] == nil {
+				anchors[target] = anchorsOf(repo, target)
+			}
+			if _, err := fs.Stat(repo, target); err != nil {
+				problems = append(problems, page+": "+link[1]+": no such file")
+			} else if anchor != "" && !slices.Contains(anchors[target], anchor) {
+				problems = append(problems, page+": "+link[1]+": no such heading")
+			}
 		}
 	}
 	return problems
