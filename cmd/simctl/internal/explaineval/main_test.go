@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -83,12 +84,15 @@ func TestSweepMergedBuildRunsLikeThePatchedOne(t *testing.T) {
 	sweep.Only(t)
 	root, bugs := allBugs(t)
 	bugs = must(selected(bugs, []string{"zoo"}, nil))
-	for _, b := range testlevel.Pick(t, nil, bugs[:1], bugs) {
+	o := options{cache: t.TempDir(), sets: "zoo", seeds: 1, jobs: runtime.GOMAXPROCS(0)}
+	if testlevel.Pick(t, true, true, false) {
+		bugs, o.bugs = bugs[:1], bugs[0].name
+	}
+	if err := evaluate(t.Context(), o, new(strings.Builder)); err != nil {
+		t.Fatal(err)
+	}
+	for _, b := range bugs {
 		t.Run(b.name, func(t *testing.T) {
-			o := options{cache: t.TempDir(), sets: b.set, bugs: b.name, seeds: 1, jobs: 1}
-			if err := evaluate(t.Context(), o, new(strings.Builder)); err != nil {
-				t.Fatal(err)
-			}
 			simctl, plan := filepath.Join(t.TempDir(), "simctl"), b.files(o.cache, 1)+".yaml"
 			if err := b.patch.Build(t.Context(), root, "./cmd/simctl", simctl); err != nil {
 				t.Fatal(err)
