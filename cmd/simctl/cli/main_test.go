@@ -17,7 +17,7 @@ import (
 	"testing"
 
 	"distsim/cmd/simctl/cli"
-	"distsim/cmd/simctl/internal/buildtest"
+	"distsim/internal/buildtest"
 	"distsim/internal/child"
 	"distsim/internal/testlevel"
 	"distsim/scenarios"

@@ -17,12 +17,14 @@ import (
 
 	"distsim/cmd/simctl/cli"
 	"distsim/cmd/simfleet/fleet"
+	"distsim/internal/buildtest"
 	"distsim/scenarios"
 	"distsim/sim"
 )
 
 // The test's executable is also each program that it starts, so all can be killed for real.
 func TestMain(m *testing.M) {
+	buildtest.ShareID()
 	all := append(scenarios.All(), dice())
 	switch os.Getenv("FLEET_TEST_PROGRAM") {
 	case "simfleet":

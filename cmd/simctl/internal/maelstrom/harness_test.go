@@ -13,9 +13,9 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/cli"
-	"distsim/cmd/simctl/internal/buildtest"
 	"distsim/cmd/simctl/internal/maelstrom"
 	"distsim/faults"
+	"distsim/internal/buildtest"
 	"distsim/internal/guests/stdio"
 	"distsim/internal/testlevel"
 	"distsim/scenarios"
