@@ -5,6 +5,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -21,7 +22,7 @@ import (
 func MarksIn(folders ...string) []string {
 	var marks []string
 	for _, folder := range folders {
-		files, _ := filepath.Glob(filepath.Join(folder, "*.go"))
+		files := goFilesIn(folder)
 		if len(files) == 0 {
 			panic(fmt.Sprintf("simtest: MarksIn: there is no Go code in %q", folder))
 		}
@@ -33,6 +34,18 @@ func MarksIn(folders ...string) []string {
 	}
 	slices.Sort(marks)
 	return slices.Compact(marks)
+}
+
+// goFilesIn lists the Go files of a directory. A name that is no directory with such files is taken for a pattern.
+func goFilesIn(folder string) []string {
+	files, _ := fs.Glob(os.DirFS(filepath.Clean(folder)), "*.go")
+	for i, name := range files {
+		files[i] = filepath.Join(folder, name)
+	}
+	if len(files) == 0 {
+		files, _ = filepath.Glob(filepath.Join(folder, "*.go"))
+	}
+	return files
 }
 
 // marksOf reads those of one file.

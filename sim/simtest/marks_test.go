@@ -1,9 +1,12 @@
 package simtest
 
 import (
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 )
 
 func TestMarksInSources(t *testing.T) {
@@ -12,6 +15,21 @@ func TestMarksInSources(t *testing.T) {
 	}
 	if said := panicOf(func() { MarksIn("testdata") }); !strings.Contains(said, `there is no Go code in "testdata"`) {
 		t.Errorf("a folder without code: %s", said)
+	}
+}
+
+func TestMarksInAFolderNamedLikeAPattern(t *testing.T) {
+	dir := t.TempDir()
+	source := func(mark string) *fstest.MapFile {
+		return &fstest.MapFile{Data: []byte("package p\nfunc f() { env.Reached(`" + mark + "`) }\n")}
+	}
+	if err := os.CopyFS(dir, fstest.MapFS{"p[1]/a.go": source("literal"), "p1/a.go": source("matched")}); err != nil {
+		t.Fatal(err)
+	}
+	for folder, want := range map[string]string{"p[1]": "literal", "p[12]": "matched"} {
+		if got := MarksIn(filepath.Join(dir, folder)); !slices.Equal(got, []string{want}) {
+			t.Errorf("%s: got %q, want %q", folder, got, want)
+		}
 	}
 }
 
