@@ -53,7 +53,8 @@ func TestExercise(t *testing.T) {
 // The student's module is red, and green with the solution; check says the same of many seeds.
 func TestSweepExerciseSolved(t *testing.T) {
 	sweep.Only(t)
-	in := &invocation{t: t, dir: t.TempDir(), real: true}
+	in := &invocation{t: t, dir: filepath.Join(t.TempDir(), "p[1]"), real: true} // which is no pattern
+	in.do(os.Mkdir(in.dir, 0o777))
 	checkout, err := filepath.Abs("../../..")
 	if err != nil {
 		t.Fatal(err)
@@ -63,7 +64,7 @@ func TestSweepExerciseSolved(t *testing.T) {
 		t.Errorf("the skeleton: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 	in.write("server.go", "package echo\n\nfunc")
-	if r := in.run("exercise", "check"); r.code != 2 || !strings.Contains(r.stderr, "does not compile") {
+	if r := in.run("exercise", "check", in.dir); r.code != 2 || !strings.Contains(r.stderr, "does not compile") {
 		t.Errorf("no code: exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 	solution, err := os.ReadFile("../exercise/testdata/echo/solution/server.go")

@@ -109,3 +109,13 @@ func TestNoPatches(t *testing.T) {
 		t.Error("a file that is not there was read")
 	}
 }
+
+func TestPatchesInAFolderNamedLikeAPattern(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "p[1]")
+	if err := os.CopyFS(dir, os.DirFS("../../../"+Dir)); err != nil {
+		t.Fatal(err)
+	}
+	if patches, err := ReadDir(dir, scenarios.All()); err != nil || len(patches) == 0 {
+		t.Errorf("got %d patches and the error %v", len(patches), err)
+	}
+}
