@@ -96,6 +96,25 @@ func TestHuntReplacesNoOtherPlan(t *testing.T) {
 	hunt("--set asks=2 --out other --html pages", "failures/7-small.yaml"+second+" other/broken.2-7.yaml"+pages+" pages/broken.2-7.html")
 }
 
+func TestHuntReplacesOnlyTheReportOfTheSameRun(t *testing.T) {
+	in := fixtureIn(t, t.TempDir())
+	hunt := func(flags, plan string) {
+		t.Helper()
+		if r := in.run(strings.Fields("hunt broken --seeds 7 " + flags)...); r.code != 1 || !strings.Contains(r.stdout, "replay "+plan) {
+			t.Fatalf("%s: exit %d, want 1 and %s in\n%s%s", flags, r.code, plan, r.stdout, r.stderr)
+		}
+	}
+	hunt("--out a", "a/broken-7.yaml")
+	hunt("--out b --set asks=2 --html pages", "b/broken-7.yaml")
+	report := in.read("pages/broken-7.html")
+	hunt("--out a --html pages", "a/broken.2-7.yaml")
+	in.do(os.RemoveAll(filepath.Join(in.dir, "b")))
+	hunt("--out b --set asks=2 --html pages", "b/broken-7.yaml")
+	if in.read("pages/broken-7.html") != report {
+		t.Error("the report has changed")
+	}
+}
+
 // A hunt shrinks and draws the first run of each cause, and says so.
 func TestHuntShrinksOneRunPerCause(t *testing.T) {
 	in := fixtureIn(t, t.TempDir())

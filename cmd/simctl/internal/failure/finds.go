@@ -6,7 +6,6 @@ import (
 	"errors"
 	"maps"
 	"path/filepath"
-	"slices"
 	"sync"
 
 	"distsim/cmd/simctl/internal/files"
@@ -27,7 +26,7 @@ type Finds struct {
 
 	mu      sync.Mutex
 	files   map[uint64]string // the plans that are written, by seed; guarded by mu
-	before  []uint64          // seeds that had their plans when the hunt was resumed, in order
+	digests map[uint64]string // of those, and of the plans from before the hunt was resumed; guarded by mu
 	seen    int
 	trouble error // why a plan could not be written
 }
@@ -58,11 +57,11 @@ func (f *Finds) Finish(rep *scenarios.HuntReport) (first error) {
 	return first
 }
 
-// written are the seeds whose plans are there as NAME-SEED.yaml, in order.
-func (f *Finds) written() []uint64 {
+// written returns the digests of the hunt's plans, by seed.
+func (f *Finds) written() map[uint64]string {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(f.files)), func(seed uint64) bool { return f.files[seed] != f.nth(seed, 1) })
+	return maps.Clone(f.digests)
 }
 
 // Save writes the plan of a run, unless it is there.
@@ -96,8 +95,14 @@ func (f *Finds) write(x *scenarios.Failure) (file string, err error) {
 	if err != nil {
 		return "", err
 	}
-	file = f.fileFor(x.Seed, plan)
-	return file, files.WriteInto(f.Dir, filepath.Base(file), plan)
+	if file, err = f.store(x, plan); err != nil {
+		return "", err
+	}
+	if f.digests == nil {
+		f.digests = map[uint64]string{}
+	}
+	f.digests[x.Seed] = digestOf(plan)
+	return file, nil
 }
 
 // Process is [Process] for a find and a run of its plan. It shrinks only one that has a file, and saves the result beside that.

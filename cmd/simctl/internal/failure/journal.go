@@ -7,9 +7,11 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 
@@ -31,8 +33,9 @@ type journalFile struct {
 	Hunt    string              `json:"hunt"`  // the command, as far as it decides what is found
 	Build   string              `json:"build"` // expect.build of plans
 	Covered string              `json:"covered"`
-	MadeDir bool                `json:"made_dir"` // the folder goes with the journal, if nothing else is in it
-	Plans   []uint64            `json:"plans"`    // seeds whose plans are written
+	MadeDir bool                `json:"made_dir"`          // the folder goes with the journal, if nothing else is in it
+	Plans   []uint64            `json:"plans"`             // seeds whose plans are written
+	Digests map[uint64]string   `json:"digests,omitempty"` // of those plans, by seed; a plan without one is made again
 	State   scenarios.HuntState `json:"state"`
 }
 
@@ -87,7 +90,7 @@ func (f *Finds) openJournal(command string, resume bool) (*journal, error) {
 	case resume:
 		j.madeDir = old.MadeDir
 		j.last = old.State
-		f.before = old.Plans
+		f.digests = old.Digests
 	case err == nil && old.Build == j.build:
 		j.ahead = old.State.Ran
 		j.env.Notef("an earlier run of this hunt covered seeds %s; add --resume to continue from there", old.Covered)
@@ -178,8 +181,9 @@ func (j *journal) write() {
 	if j.last.Ran == 0 {
 		return
 	}
+	digests := j.finds.written()
 	file := journalFile{Version: journalVersion, Hunt: j.hunt, Build: j.build, Covered: fmt.Sprintf("%d-%d", j.from, j.from+j.last.Ran-1),
-		MadeDir: j.madeDir, Plans: j.finds.written(), State: j.last}
+		MadeDir: j.madeDir, Plans: slices.Sorted(maps.Keys(digests)), Digests: digests, State: j.last}
 	data, err := json.Marshal(&file)
 	if data = append(data, '\n'); err == nil {
 		err = checkJournalSize(data) // the last one that can be read stays

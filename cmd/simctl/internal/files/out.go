@@ -25,6 +25,8 @@ type Out struct {
 	old     fs.FileInfo // of a regular file that is there; nil: it is new
 	Stdout  bool        // it is the standard output
 	Through io.Writer   // what else it is
+
+	exclusive bool // it must not replace a file that has appeared since it was opened
 }
 
 // Open says what is wrong with a place before the work that would be lost. A
@@ -165,10 +167,15 @@ func (o *Out) replace(write func(io.Writer) error) error {
 		err = errors.Join(err, f.Chmod(o.old.Mode().Perm()))
 	}
 	err = errors.Join(err, f.Sync(), f.Close())
-	if err == nil {
-		err = os.Rename(f.Name(), o.target)
+	if err != nil {
+		return err
 	}
-	return err
+	if o.exclusive {
+		if err := os.Link(f.Name(), o.target); err == nil || errors.Is(err, fs.ErrExist) { // else the file system has no hard links
+			return err
+		}
+	}
+	return os.Rename(f.Name(), o.target)
 }
 
 // tempName is how a file is called while it is written: by which process, and a number.
@@ -245,6 +252,19 @@ func WriteInto(dir, name string, data []byte) error {
 	if err != nil {
 		return err
 	}
+	return out.Write(data)
+}
+
+// CreateIn is WriteInto, but fails with [fs.ErrExist] if the file has content, even if another process writes it meanwhile.
+func CreateIn(dir, name string, data []byte) error {
+	out, err := OpenIn(dir, name)
+	if err != nil {
+		return err
+	}
+	if out.old != nil && out.old.Size() > 0 {
+		return Cannot("write", out.Path, fs.ErrExist)
+	}
+	out.exclusive = out.old == nil
 	return out.Write(data)
 }
 
