@@ -28,7 +28,7 @@ func WriteAnomaly(w io.Writer, title string, r checker.Result) error {
 	if err != nil {
 		return err
 	}
-	return assemble(w, title, "", data)
+	return assemble(w, title, data)
 }
 
 // Limits of a drawing.

@@ -49,13 +49,13 @@ type Run struct {
 //go:embed dist
 var dist embed.FS
 
-// Write writes the page of a run that kept its records. Its meta element "trace-hash" identifies the run.
+// Write writes the page of a run that kept its records.
 func Write(w io.Writer, r Run) error {
 	data, err := Pack(r)
 	if err != nil {
 		return err
 	}
-	return assemble(w, r.Title, fmt.Sprintf("\n<meta name=\"trace-hash\" content=\"%016x\">", r.Result.Hash), data)
+	return assemble(w, r.Title, data)
 }
 
 // Pack is a run that kept its records, as src/data.ts reads it.
@@ -83,8 +83,8 @@ func guestStacks(r *run.Result) (text string) {
 	return text
 }
 
-// assemble puts title, further meta elements and data into the page.
-func assemble(w io.Writer, title, meta string, data []byte) error {
+// assemble puts title and data into the page.
+func assemble(w io.Writer, title string, data []byte) error {
 	script, err := dist.ReadFile("dist/page.js")
 	if err != nil {
 		return err
@@ -95,14 +95,14 @@ func assemble(w io.Writer, title, meta string, data []byte) error {
 	}
 	var b bytes.Buffer
 	fmt.Fprintf(&b, `<!doctype html>
-<html lang="en"><head><meta charset="utf-8">%s
+<html lang="en"><head><meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src '%s'; style-src '%s'">
 <meta name="viewport" content="width=device-width,initial-scale=1">
 <meta name="referrer" content="no-referrer">
 <title>%s</title>
 <style>%s</style></head>
 <body><main id="page"><noscript>This report needs JavaScript.</noscript></main>
-<script type="text/plain" id="data">`, meta, digest(script), digest(style), html.EscapeString(title), style)
+<script type="text/plain" id="data">`, digest(script), digest(style), html.EscapeString(title), style)
 	b.WriteString(base64.StdEncoding.EncodeToString(data))
 	fmt.Fprintf(&b, "</script>\n<script>%s</script></body></html>\n", script)
 	_, err = w.Write(b.Bytes())

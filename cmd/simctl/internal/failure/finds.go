@@ -95,13 +95,13 @@ func (f *Finds) write(x *scenarios.Failure) (file string, err error) {
 	if err != nil {
 		return "", err
 	}
-	if file, err = f.store(x, plan); err != nil {
+	if file, err = f.store(x.Seed, plan); err != nil {
 		return "", err
 	}
 	if f.digests == nil {
 		f.digests = map[uint64]string{}
 	}
-	f.digests[x.Seed] = digestOf(plan)
+	f.digests[x.Seed] = digestOf(file, plan)
 	return file, nil
 }
 

@@ -14,70 +14,76 @@ import (
 	"strings"
 
 	"distsim/cmd/simctl/internal/files"
-	"distsim/faults"
-	"distsim/scenarios"
 	"distsim/sim/input/limited"
 )
 
-// nth is the path of a seed's n-th plan: NAME-SEED.yaml, NAME.2-SEED.yaml, and so on.
-func (f *Finds) nth(seed uint64, n int) string {
-	name := f.Subject.Name
+// numbered is NAME, NAME.2, and so on.
+func numbered(name string, n int) string {
 	if n > 1 {
-		name = fmt.Sprint(name, ".", n)
+		return fmt.Sprint(name, ".", n)
 	}
-	return filepath.Join(f.Dir, fmt.Sprintf("%s-%d.yaml", name, seed))
+	return name
 }
 
-// store writes the text of a find's plan to the first path that is free, or has it already. Since no plan replaces
-// another, shrunk plans and reports can name their originals by path.
-func (f *Finds) store(x *scenarios.Failure, text []byte) (file string, err error) {
+// nth is the path of a seed's n-th plan: NAME-SEED.yaml, NAME.2-SEED.yaml, and so on.
+func (f *Finds) nth(seed uint64, n int) string {
+	return filepath.Join(f.Dir, fmt.Sprintf("%s-%d.yaml", numbered(f.Subject.Name, n), seed))
+}
+
+// store writes a plan to the first path that is free, or has it already. Since no plan replaces another, shrunk plans and
+// reports can name their originals by path.
+func (f *Finds) store(seed uint64, plan []byte) (file string, err error) {
 	for n := 1; ; n++ {
-		file = f.nth(x.Seed, n)
-		if f.hasOtherReport(file, x.Plan) {
+		file = f.nth(seed, n)
+		report := filepath.Join(cmp.Or(f.HTML, f.Dir), strings.TrimSuffix(filepath.Base(file), ".yaml")+".html")
+		if hasContent(report) && !endsWith(report, stampOf(plan)) {
 			continue
 		}
 		if !hasContent(file) && !hasContent(shrunkFile(file)) {
-			if err := files.CreateIn(f.Dir, filepath.Base(file), text); !errors.Is(err, fs.ErrExist) {
+			if err := files.CreateIn(f.Dir, filepath.Base(file), plan); !errors.Is(err, fs.ErrExist) {
 				return file, err
 			}
 		}
-		if bytes.Equal(withoutDigests(contentOf(file)), withoutDigests(text)) {
-			return file, files.WriteInto(f.Dir, filepath.Base(file), text)
+		if bytes.Equal(withoutDigests(contentOf(file)), withoutDigests(plan)) {
+			return file, files.WriteInto(f.Dir, filepath.Base(file), plan)
 		}
 	}
+}
+
+// storeReport writes the report of a plan as NAME.html, or under a numbered name if another run has taken that since the
+// plan was stored. It returns the name without the extension.
+func storeReport(dir, name string, plan, report []byte) (string, error) {
+	stamp := stampOf(plan)
+	report = append(report, stamp...)
+	for n := 1; ; n++ {
+		file := numbered(name, n) + ".html"
+		if err := files.CreateIn(dir, file, report); !errors.Is(err, fs.ErrExist) {
+			return numbered(name, n), err
+		}
+		if endsWith(filepath.Join(dir, file), stamp) {
+			return numbered(name, n), files.WriteInto(dir, file, report)
+		}
+	}
+}
+
+// stampOf is the last line of a plan's report.
+func stampOf(plan []byte) string {
+	return fmt.Sprintf("<!-- plan %.8x -->\n", sha256.Sum256(withoutDigests(plan)))
 }
 
 // resumedFile is the plan that a seed got before the hunt was resumed, or "" if that is gone or has changed.
 func (f *Finds) resumedFile(seed uint64) string {
 	for n := 1; f.digests[seed] != "" && hasContent(f.nth(seed, n)); n++ {
-		if digestOf(contentOf(f.nth(seed, n))) == f.digests[seed] {
-			return f.nth(seed, n)
+		if file := f.nth(seed, n); digestOf(file, contentOf(file)) == f.digests[seed] {
+			return file
 		}
 	}
 	return ""
 }
 
-func digestOf(plan []byte) string { return fmt.Sprintf("%.8x", sha256.Sum256(plan)) }
-
-// traceHash finds the run of a report in its first lines.
-var traceHash = regexp.MustCompile(`<meta name="trace-hash" content="(\w+)">`)
-
-// hasOtherReport reports whether the report that belongs to a path is of another run than a plan's. A report that does not
-// name its run is taken to be of the plan at that path.
-func (f *Finds) hasOtherReport(file string, plan faults.Plan) bool {
-	path := filepath.Join(cmp.Or(f.HTML, f.Dir), strings.TrimSuffix(filepath.Base(file), ".yaml")+".html")
-	if !hasContent(path) {
-		return false
-	}
-	head := make([]byte, 256)
-	if report, err := os.Open(path); err == nil {
-		_, _ = io.ReadFull(report, head) // what cannot be read names no run
-		report.Close()
-	}
-	if hash := traceHash.FindSubmatch(head); hash != nil && plan.Expect != nil && plan.Expect.Hash != "" {
-		return string(hash[1]) != plan.Expect.Hash
-	}
-	return !hasContent(file)
+// digestOf identifies a plan file by its name and content.
+func digestOf(file string, plan []byte) string {
+	return fmt.Sprintf("%.8x", sha256.Sum256(append([]byte(filepath.Base(file)), plan...)))
 }
 
 func shrunkFile(plan string) string { return strings.TrimSuffix(plan, ".yaml") + "-small.yaml" }
@@ -91,6 +97,20 @@ func withoutDigests(plan []byte) []byte { return codeDigests.ReplaceAll(plan, []
 func hasContent(file string) bool {
 	info, err := os.Stat(file)
 	return err == nil && info.Mode().IsRegular() && info.Size() > 0
+}
+
+// endsWith is false for a file that cannot be read.
+func endsWith(file, text string) bool {
+	f, err := os.Open(file)
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	end := make([]byte, len(text))
+	if _, err = f.Seek(-int64(len(end)), io.SeekEnd); err == nil {
+		_, err = io.ReadFull(f, end)
+	}
+	return err == nil && string(end) == text
 }
 
 // contentOf is nil for a file that is not regular, or cannot be read.

@@ -41,6 +41,32 @@ func TestResumedHuntTakesOnlyItsOwnPlan(t *testing.T) {
 	}
 }
 
+// Its plan has a numbered name because of another run's report, although the first name has an equal plan.
+func TestResumedHuntKeepsTheNameOfItsPlan(t *testing.T) {
+	dir := t.TempDir()
+	saved(t, dir, 3)
+	if _, err := storeReport(dir, "a-1", []byte("another plan"), nil); err != nil {
+		t.Fatal(err)
+	}
+	if file, f := saved(t, dir, 3); filepath.Base(file) != "a.2-1.yaml" || f.resumedFile(1) != file {
+		t.Errorf("the plan is %s, and the resumed hunt takes %q", file, f.resumedFile(1))
+	}
+}
+
+func TestReportReplacesOnlyThatOfItsPlan(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "a-1.html"), []byte("of an earlier release"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	for i, c := range []struct{ plan, want string }{{"x", "a-1.2"}, {"y", "a-1.3"}, {"x", "a-1.2"}} {
+		report := fmt.Sprint("report ", i)
+		name, err := storeReport(dir, "a-1", []byte(c.plan), []byte(report))
+		if err != nil || name != c.want || !strings.HasPrefix(string(contentOf(filepath.Join(dir, name+".html"))), report) {
+			t.Errorf("%s is not in %s: got %s and the error %v", report, c.want, name, err)
+		}
+	}
+}
+
 func TestSimultaneousHuntsKeepAllPlans(t *testing.T) {
 	dir := t.TempDir()
 	var hunts sync.WaitGroup

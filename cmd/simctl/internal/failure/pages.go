@@ -1,6 +1,7 @@
 package failure
 
 import (
+	"bytes"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -8,6 +9,7 @@ import (
 
 	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
+	"distsim/faults/planfile"
 	"distsim/scenarios"
 	"distsim/sim/run"
 	"distsim/sim/run/page"
@@ -37,23 +39,31 @@ func (r *Report) writePages() error {
 	if r.From.Path != "" {
 		name = strings.TrimSuffix(filepath.Base(r.From.Path), ".yaml")
 	}
-	write := func(file string, p page.Run) error {
-		out, err := files.OpenIn(r.Asked.HTML, file)
-		if err != nil {
-			return err
-		}
-		if err = writePage(out, p); err == nil {
-			r.HTML = out.Path
-		}
+	plan, err := planfile.Encode(r.From.Plan)
+	if err != nil {
 		return err
 	}
 	r.Failed.Report.Stories = r.Failed.Result.Stories()
-	if err := write(name+".html", Page(s, r.Failed)); err != nil || r.File == "" {
+	var whole bytes.Buffer
+	if err := page.Write(&whole, Page(s, r.Failed)); err != nil {
 		return err
+	}
+	if name, err = storeReport(r.Asked.HTML, name, plan, whole.Bytes()); err != nil {
+		return err
+	}
+	if r.HTML = filepath.Join(r.Asked.HTML, name+".html"); r.File == "" {
+		return nil
 	}
 	small := r.Page(s.Title)
 	small.Shows, small.Replay, small.Debug, small.Whole = s.Scenario.Shows, r.Replay, r.Debug, name+".html"
-	return write(name+"-small.html", small)
+	out, err := files.OpenIn(r.Asked.HTML, name+"-small.html")
+	if err != nil {
+		return err
+	}
+	if err = writePage(out, small); err == nil {
+		r.HTML = out.Path
+	}
+	return err
 }
 
 // Summarize adds the summaries of a run's violations to its report. If there is a violation, or needed is set,
