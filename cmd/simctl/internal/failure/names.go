@@ -36,10 +36,11 @@ func (f *Finds) store(seed uint64, plan []byte) (file string, err error) {
 	for n := 1; ; n++ {
 		file = f.nth(seed, n)
 		report := filepath.Join(cmp.Or(f.HTML, f.Dir), strings.TrimSuffix(filepath.Base(file), ".yaml")+".html")
-		if hasContent(report) && !endsWith(report, stampOf(plan)) {
+		stamp := stampIn(report)
+		if stamp != "" && stamp != stampOf(plan) {
 			continue
 		}
-		if !hasContent(file) && !hasContent(shrunkFile(file)) {
+		if !hasContent(file) && !hasContent(shrunkFile(file)) && (stamp != "" || !hasContent(report)) {
 			if err := files.CreateIn(f.Dir, filepath.Base(file), plan); !errors.Is(err, fs.ErrExist) {
 				return file, err
 			}
@@ -60,30 +61,51 @@ func storeReport(dir, name string, plan, report []byte) (string, error) {
 		if err := files.CreateIn(dir, file, report); !errors.Is(err, fs.ErrExist) {
 			return numbered(name, n), err
 		}
-		if endsWith(filepath.Join(dir, file), stamp) {
+		if stampIn(filepath.Join(dir, file)) == stamp {
 			return numbered(name, n), files.WriteInto(dir, file, report)
 		}
 	}
 }
 
+const stampPrefix = "<!-- plan "
+
 // stampOf is the last line of a plan's report.
 func stampOf(plan []byte) string {
-	return fmt.Sprintf("<!-- plan %.8x -->\n", sha256.Sum256(withoutDigests(plan)))
+	return fmt.Sprintf("%s%.8x -->\n", stampPrefix, sha256.Sum256(withoutDigests(plan)))
+}
+
+// stampIn is "" for a report that cannot be read, or that no hunt has written.
+func stampIn(report string) string {
+	if !hasContent(report) {
+		return ""
+	}
+	f, err := os.Open(report)
+	if err != nil {
+		return ""
+	}
+	defer f.Close()
+	end := make([]byte, len(stampOf(nil)))
+	if _, err = f.Seek(-int64(len(end)), io.SeekEnd); err == nil {
+		_, err = io.ReadFull(f, end)
+	}
+	if err != nil || !bytes.HasPrefix(end, []byte(stampPrefix)) {
+		return ""
+	}
+	return string(end)
 }
 
 // resumedFile is the plan that a seed got before the hunt was resumed, or "" if that is gone or has changed.
 func (f *Finds) resumedFile(seed uint64) string {
-	for n := 1; f.digests[seed] != "" && hasContent(f.nth(seed, n)); n++ {
-		if file := f.nth(seed, n); digestOf(file, contentOf(file)) == f.digests[seed] {
-			return file
-		}
+	_, name, _ := strings.Cut(f.digests[seed], " ")
+	if file := filepath.Join(f.Dir, filepath.Base(name)); digestOf(file, contentOf(file)) == f.digests[seed] {
+		return file
 	}
 	return ""
 }
 
-// digestOf identifies a plan file by its name and content.
+// digestOf identifies a plan file in a journal: the hash of its content, a space, and its name.
 func digestOf(file string, plan []byte) string {
-	return fmt.Sprintf("%.8x", sha256.Sum256(append([]byte(filepath.Base(file)), plan...)))
+	return fmt.Sprintf("%.8x %s", sha256.Sum256(plan), filepath.Base(file))
 }
 
 func shrunkFile(plan string) string { return strings.TrimSuffix(plan, ".yaml") + "-small.yaml" }
@@ -97,20 +119,6 @@ func withoutDigests(plan []byte) []byte { return codeDigests.ReplaceAll(plan, []
 func hasContent(file string) bool {
 	info, err := os.Stat(file)
 	return err == nil && info.Mode().IsRegular() && info.Size() > 0
-}
-
-// endsWith is false for a file that cannot be read.
-func endsWith(file, text string) bool {
-	f, err := os.Open(file)
-	if err != nil {
-		return false
-	}
-	defer f.Close()
-	end := make([]byte, len(text))
-	if _, err = f.Seek(-int64(len(end)), io.SeekEnd); err == nil {
-		_, err = io.ReadFull(f, end)
-	}
-	return err == nil && string(end) == text
 }
 
 // contentOf is nil for a file that is not regular, or cannot be read.

@@ -36,6 +36,9 @@ func TestResumedHuntTakesOnlyItsOwnPlan(t *testing.T) {
 	if err := os.Remove(a); err != nil {
 		t.Fatal(err)
 	}
+	if resumed(second) != b {
+		t.Errorf("without %s, the second hunt takes %q", a, resumed(second))
+	}
 	if c, _ := saved(t, dir, 7); c != a || resumed(first) != "" {
 		t.Errorf("another run has %s, and the resumed hunt takes %q", c, resumed(first))
 	}
@@ -53,9 +56,27 @@ func TestResumedHuntKeepsTheNameOfItsPlan(t *testing.T) {
 	}
 }
 
+// Such a report is of an earlier release, or of replay --html.
+func TestReportWithoutAStampBelongsToThePlanBesideIt(t *testing.T) {
+	dir := t.TempDir()
+	first, _ := saved(t, dir, 3)
+	if err := os.WriteFile(filepath.Join(dir, "a-1.html"), []byte("a report that ends with no digest of its plan"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	if again, _ := saved(t, dir, 3); again != first {
+		t.Errorf("the same run has %s and %s", first, again)
+	}
+	if err := os.Remove(first); err != nil {
+		t.Fatal(err)
+	}
+	if other, _ := saved(t, dir, 5); other == first {
+		t.Errorf("another run has %s, which the report replays", other)
+	}
+}
+
 func TestReportReplacesOnlyThatOfItsPlan(t *testing.T) {
 	dir := t.TempDir()
-	if err := os.WriteFile(filepath.Join(dir, "a-1.html"), []byte("of an earlier release"), 0o666); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, "a-1.html"), []byte("of an earlier release"), 0o444); err != nil {
 		t.Fatal(err)
 	}
 	for i, c := range []struct{ plan, want string }{{"x", "a-1.2"}, {"y", "a-1.3"}, {"x", "a-1.2"}} {

@@ -40,8 +40,8 @@ func (r *Report) writePages() error {
 		name = strings.TrimSuffix(filepath.Base(r.From.Path), ".yaml")
 	}
 	plan, err := planfile.Encode(r.From.Plan)
-	if err != nil {
-		return err
+	if err != nil { // the hunt has reported that; the run still gets its report
+		plan = fmt.Appendf(nil, "%s %x", name, r.Failed.Result.Hash)
 	}
 	r.Failed.Report.Stories = r.Failed.Result.Stories()
 	var whole bytes.Buffer

@@ -258,11 +258,12 @@ func WriteInto(dir, name string, data []byte) error {
 // CreateIn is WriteInto, but fails with [fs.ErrExist] if the file has content, even if another process writes it meanwhile.
 func CreateIn(dir, name string, data []byte) error {
 	out, err := OpenIn(dir, name)
+	path := filepath.Join(dir, name)
+	if info, statErr := os.Stat(path); statErr == nil && info.Mode().IsRegular() && info.Size() > 0 { // even a read-only one
+		return Cannot("write", path, fs.ErrExist)
+	}
 	if err != nil {
 		return err
-	}
-	if out.old != nil && out.old.Size() > 0 {
-		return Cannot("write", out.Path, fs.ErrExist)
 	}
 	out.exclusive = out.old == nil
 	return out.Write(data)
