@@ -16,6 +16,10 @@ import (
 // Version is the version of the plan format that this package means.
 const Version = 1
 
+// Semantics numbers the current rules of a run, for Plan.Semantics. It grows when new rules would give a saved plan
+// another run or verdict.
+const Semantics = 2
+
 // Plan says all that a run depends on: two runs of one plan with one build have
 // the same trace hash.
 type Plan struct {
@@ -32,6 +36,10 @@ type Plan struct {
 	Expect    *Expect // what recording saw
 
 	Date time.Time // at which wall clocks start; zero: the system's
+
+	// Semantics selects the rules of the run. Zero means the current ones for a plan that has neither Faults nor
+	// Expect, and otherwise 1. A run records them if they can make a difference to it.
+	Semantics int
 }
 
 // Param is one resolved parameter of the scenario.
@@ -187,6 +195,9 @@ func (p *Plan) Check() error {
 	}
 	if err := guests.CheckDate(p.Date); err != nil {
 		return err
+	}
+	if p.Semantics < 0 || p.Semantics > Semantics {
+		return fmt.Errorf("semantics is %d; this build has 1 to %d", p.Semantics, Semantics)
 	}
 	for i, x := range p.Params {
 		if x.Name == "" || slices.ContainsFunc(p.Params[:i], func(y Param) bool { return y.Name == x.Name }) {

@@ -76,6 +76,9 @@ func (d *decoder) plan(root *node, asks func(string) ops.Vocabulary) faults.Plan
 	if n := f.need("seed", "1"); n != nil {
 		p.Seed = d.natural(n, "seed", 0)
 	}
+	if n := f.take("semantics"); n != nil {
+		p.Semantics = d.semantics(n)
+	}
 	if n := f.take("date"); n != nil {
 		p.Date = d.date(n)
 	}
@@ -112,6 +115,15 @@ func (d *decoder) version(f *fields) int {
 		d.fail(n, "this is version %d of the plan format; this build reads version %d", v, faults.Version)
 	}
 	return int(min(v, 1<<30))
+}
+
+func (d *decoder) semantics(n *node) int {
+	v := d.natural(n, "semantics", 1)
+	if v > faults.Semantics {
+		d.fail(n, "semantics is %d, and this build has only 1 to %d; run the plan with a later version of distsim", v, faults.Semantics)
+		return 0
+	}
+	return int(v)
 }
 
 // params keeps values as they are written; the scenario knows their types.

@@ -27,6 +27,9 @@ func Encode(p faults.Plan) ([]byte, error) {
 		w.line("params: {%s}", w.params(p.Params))
 	}
 	w.line("seed: %d", p.Seed)
+	if p.Semantics != 0 {
+		w.line("semantics: %d", p.Semantics)
+	}
 	if !p.Date.IsZero() {
 		w.line("date: %s", p.Date.UTC().Format(time.RFC3339Nano))
 	}

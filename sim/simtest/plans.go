@@ -126,7 +126,7 @@ func (c Config) space(build func(w *sim.World)) (Config, error) {
 // busy is how long the clients take without faults. An adapted fault phase is several times as long, and
 // ends with the clients, so faults that are spread over all of it would mostly come too late.
 func (c Config) busy(system *run.System) time.Duration {
-	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1, Faults: []faults.Entry{}}, run.Options{Hang: c.Hang})
+	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1, Semantics: faults.Semantics, Faults: []faults.Entry{}}, run.Options{Hang: c.Hang})
 	if err != nil || len(r.Phases) == 0 {
 		return system.Chaos
 	}

@@ -22,7 +22,7 @@ func Of(h *scenarios.Hunt) (string, error) {
 	if !guests.Linked && h.Scenario.Elsewhere == nil {
 		return "", nil
 	}
-	plan := faults.Plan{Version: faults.Version, Seed: h.From, Faults: []faults.Entry{}}
+	plan := faults.Plan{Version: faults.Version, Seed: h.From, Semantics: faults.Semantics, Faults: []faults.Entry{}}
 	for _, v := range h.Params {
 		plan.Params = append(plan.Params, faults.Param{Name: v.Name, Value: v.Text})
 	}

@@ -64,6 +64,7 @@ func planChanges(x, y *side) (out []compare.Change) {
 		out = append(out, compare.Change{What: "operations", A: workload(p), B: workload(q)})
 	}
 	for _, c := range []compare.Change{
+		{What: "semantics", A: fmt.Sprint(max(p.Semantics, 1)), B: fmt.Sprint(max(q.Semantics, 1))},
 		{What: "date", A: date(p), B: date(q)},
 		{What: "calm", A: fmt.Sprint(p.Calm), B: fmt.Sprint(q.Calm)},
 		{What: "fewer operations", A: fmt.Sprint(p.Quotas), B: fmt.Sprint(q.Quotas)},

@@ -146,7 +146,7 @@ func (s Scale) Apply(world sim.Config) sim.Config {
 }
 
 func noFaults() faults.Plan {
-	return faults.Plan{Version: faults.Version, Seed: 1, Faults: []faults.Entry{}}
+	return faults.Plan{Version: faults.Version, Seed: 1, Semantics: faults.Semantics, Faults: []faults.Entry{}}
 }
 
 // rounded is the nearest of 1, 1.5, 2, 3, 5 and 7 times a power of ten, so that a small change of the
