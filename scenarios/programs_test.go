@@ -3,6 +3,7 @@ package scenarios_test
 import (
 	"context"
 	"errors"
+	"fmt"
 	"testing"
 	"time"
 
@@ -20,6 +21,30 @@ func TestHuntElsewhereFails(t *testing.T) {
 	hunt := scenarios.Hunt{Scenario: s, From: 1, To: 9, Workers: 2}
 	if r, err := hunt.Run(context.Background()); !errors.Is(err, lost) {
 		t.Errorf("got %+v and %v, want the error of the other process", r, err)
+	}
+}
+
+// A seed may choose its guests, and so its build. That is not a change of the program during the hunt.
+func TestHuntElsewhereTellsAChangedProgramFromOtherGuests(t *testing.T) {
+	for name, c := range map[string]struct {
+		build func(seed uint64, runs int) bool
+		want  string
+	}{
+		"chosen by the seed": {func(seed uint64, _ int) bool { return seed%2 == 0 }, "<nil>"},
+		"changed":            {func(_ uint64, runs int) bool { return runs > 3 }, "far has changed since the first seeds of this hunt ran; start a new hunt"},
+	} {
+		runs, system := 0, run.System{Build: func(*run.Setup) {}}
+		s := &scenarios.Scenario{Name: "far", Declare: func(scenarios.Values) scenarios.Declaration { return scenarios.Declaration{AllowNoSuccess: true} }}
+		s.Elsewhere = func(plan faults.Plan, opt run.Options) (*run.Result, error) {
+			r, err := system.Run(plan, opt)
+			runs++
+			r.Build = fmt.Sprint(c.build(plan.Seed, runs))
+			return r, err
+		}
+		hunt := scenarios.Hunt{Scenario: s, From: 1, To: 9, Workers: 1}
+		if _, err := hunt.Run(t.Context()); fmt.Sprint(err) != c.want {
+			t.Errorf("%s: got the error %v, want %s", name, err, c.want)
+		}
 	}
 }
 

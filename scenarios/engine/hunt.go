@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"runtime/debug"
+	"slices"
 	"sync"
 	"time"
 
@@ -190,7 +191,10 @@ type chase struct {
 
 	start  time.Time
 	before time.Duration // what the hunt had taken when it was resumed
-	build  string        // that runs the seeds; "": this one
+
+	build     string   // that runs the seeds; "": this one
+	buildSeed uint64   // the one that has shown it
+	others    []string // the builds of seeds that choose other guests
 
 	running map[uint64]bool // seeds under way
 	left    bool            // the hunt has ended without them
@@ -238,6 +242,9 @@ func (c *chase) run(ctx context.Context) {
 			w := sim.New(sim.Config{})
 			for seed, ok := c.take(ctx); ok; seed, ok = c.take(ctx) {
 				o, next, err := c.hunt.try(w, seed)
+				if err == nil {
+					err = c.checkBuild(o)
+				}
 				if c.done(o, err) {
 					select {
 					case news <- struct{}{}:
@@ -267,6 +274,31 @@ func (c *chase) take(ctx context.Context) (seed uint64, ok bool) {
 	return seed, true
 }
 
+// checkBuild returns an error if the scenario's process has changed during the hunt. A seed may choose its guests,
+// so another build proves that only if the first seed now has another one too.
+func (c *chase) checkBuild(o outcome) error {
+	c.mu.Lock()
+	if c.build == "" {
+		c.build, c.buildSeed = o.build, o.seed
+	}
+	build, seed, known := c.build, c.buildSeed, slices.Contains(c.others, o.build)
+	c.mu.Unlock()
+	if o.build == build || known {
+		return nil
+	}
+	again, _, err := c.hunt.try(nil, seed)
+	if err != nil {
+		return err
+	}
+	if again.build != build {
+		return fmt.Errorf("%s has changed since the first seeds of this hunt ran; start a new hunt", c.hunt.Scenario.Name)
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.others = append(c.others, o.build)
+	return nil
+}
+
 // done enters an outcome, and those that waited for it, and reports whether there is something to
 // tell. After a failure that ends the hunt nothing is entered.
 func (c *chase) done(o outcome, err error) (found bool) {
@@ -276,14 +308,10 @@ func (c *chase) done(o outcome, err error) (found bool) {
 		return false
 	}
 	delete(c.running, o.seed)
-	if err == nil && c.build != o.build && c.ran > 0 {
-		err = fmt.Errorf("%s has changed since the first seeds of this hunt ran; start a new hunt", c.hunt.Scenario.Name)
-	}
 	if err != nil {
 		c.err = cmp.Or(c.err, err)
 		return false
 	}
-	c.build = o.build
 	if _, bad := o.failure(); bad && !c.hunt.Keep {
 		c.stopAt = min(c.stopAt, o.seed)
 	}

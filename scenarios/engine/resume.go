@@ -18,7 +18,8 @@ type HuntState struct {
 // huntData is the Data of a HuntState: the report so far, and what it does not show.
 type huntData struct {
 	Report  HuntReport `json:"report"`
-	Build   string     `json:"build,omitempty"` // that ran the seeds, if it is in another process
+	Build   string     `json:"build,omitempty"`      // that ran the seeds, if it is in another process
+	Seed    uint64     `json:"build_seed,omitempty"` // one of those
 	Promise Promise    `json:"promise"`
 	Pools   []keptPool `json:"pools,omitempty"` // of Report.Measures
 	Replay  [][]string `json:"replay"`          // of Report.Failures, then of Report.Seen
@@ -76,7 +77,7 @@ func (c *chase) saving(done <-chan struct{}) {
 func (c *chase) state(over bool) HuntState {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	k := huntData{Report: *c.rep, Build: c.build, Promise: c.rep.promise}
+	k := huntData{Report: *c.rep, Build: c.build, Seed: c.buildSeed, Promise: c.rep.promise}
 	k.Report.WallNS = int64(c.wall())
 	for i := range c.rep.Measures {
 		k.Pools = append(k.Pools, keep(&c.rep.Measures[i].pool))
@@ -128,7 +129,8 @@ func (c *chase) resume(from *HuntState) error {
 	}
 	r.To, r.listed = c.rep.To, c.rep.listed
 	*c.rep = *r
-	c.build, c.before, c.ran = k.Build, time.Duration(r.WallNS), r.Ran
+	c.build, c.buildSeed = k.Build, k.Seed
+	c.before, c.ran = time.Duration(r.WallNS), r.Ran
 	c.next, c.due = h.From+r.Ran, h.From+r.Ran
 	c.over = r.Ran > 0 && r.Ran-1 == h.To-h.From || len(r.Failures) > 0 && !h.Keep
 	return nil

@@ -1,8 +1,11 @@
 package run
 
 import (
+	"crypto/sha256"
+	"encoding/binary"
 	"fmt"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 
@@ -11,14 +14,23 @@ import (
 	"distsim/sim/input/escape"
 )
 
-// filesOf gathers what the guests of a run have read from outside; nil if nothing. Where nodes have different files
-// under one path, the digest covers them all.
-func filesOf(machines []*guests.Machine) map[string]string {
+// filesOf gathers what the guests of a run have read from outside, and their programs that were not declared; nil if
+// nothing. Where nodes have different files under one path, the digest covers them all.
+func filesOf(machines []*guests.Machine, declared []guests.Program) map[string]string {
 	digests := map[string][]uint64{}
+	add := func(name string, digest uint64) {
+		if name = strings.ToValidUTF8(name, "?"); !slices.Contains(digests[name], digest) {
+			digests[name] = append(digests[name], digest)
+		}
+	}
 	for _, m := range machines {
 		for name, digest := range m.Files {
-			if name = strings.ToValidUTF8(name, "?"); !slices.Contains(digests[name], digest) {
-				digests[name] = append(digests[name], digest)
+			add(name, digest)
+		}
+		for _, p := range m.Programs {
+			if !slices.Contains(declared, p) {
+				sum := sha256.Sum256([]byte(p.Digest))
+				add("the program "+p.Name, binary.BigEndian.Uint64(sum[:]))
 			}
 		}
 	}
@@ -36,7 +48,7 @@ func filesOf(machines []*guests.Machine) map[string]string {
 	return files
 }
 
-// ChangedFiles names the libraries, mounted files and images that differ from those of the run that a plan has
+// ChangedFiles names the programs, libraries, mounted files and images that differ from those of the run that a plan has
 // recorded, in a sentence. It is "" if there are none.
 func (r *Result) ChangedFiles(e *faults.Expect) string {
 	var changed, unshared []string
@@ -47,7 +59,8 @@ func (r *Result) ChangedFiles(e *faults.Expect) string {
 			changed = append(changed, name)
 		}
 	}
-	if len(changed) > 0 {
+	slices.SortStableFunc(changed, programsFirst)
+	if changed = append(r.replacedPrograms(e), changed...); len(changed) > 0 {
 		return "changed since the plan was recorded: " + someFiles(changed)
 	}
 	for _, name := range slices.Sorted(maps.Keys(e.Files)) {
@@ -60,6 +73,37 @@ func (r *Result) ChangedFiles(e *faults.Expect) string {
 		return ""
 	}
 	return "read by only one of this run and the recorded one, so probably added or removed: " + someFiles(unshared)
+}
+
+// replacedPrograms describes those that the run has started from another path than the recorded one, such as the
+// interpreter that is first in PATH.
+func (r *Result) replacedPrograms(e *faults.Expect) (all []string) {
+	for _, now := range onlyIn(r.Files, e.Files) {
+		name := programName(now)
+		for _, was := range onlyIn(e.Files, r.Files) {
+			if name != "" && name == programName(was) {
+				all = append(all, fmt.Sprintf("the program %s (it was %s, and is %s)", name, was, now))
+			}
+		}
+	}
+	return all
+}
+
+func onlyIn(files, others map[string]string) []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(files)), func(name string) bool { return others[name] != "" })
+}
+
+// programName is that of a file in a folder of programs, without its version: python for /usr/bin/python3.11. It is ""
+// for other files.
+func programName(file string) string {
+	if dir := path.Base(path.Dir(file)); dir != "bin" && dir != "sbin" {
+		return ""
+	}
+	return strings.TrimRight(path.Base(file), "0123456789.-")
+}
+
+func programsFirst(a, b string) int {
+	return min(len(programName(b)), 1) - min(len(programName(a)), 1)
 }
 
 func someFiles(names []string) string {

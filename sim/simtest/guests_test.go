@@ -11,6 +11,7 @@ import (
 	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/internal/hosted"
+	"distsim/sim/run"
 )
 
 // standIn is a guest without a process. It costs a second, and makes a system call that is not supported.
@@ -98,5 +99,37 @@ func TestGuestThatDoesNotCompileHasNoStack(t *testing.T) {
 	_, err := Replay(Config{}, faults.Plan{Version: faults.Version, Seed: 1}, func(*sim.World) { panic(guests.SetupError{Err: errors.New(text)}) })
 	if err == nil || err.Error() != text {
 		t.Errorf("got the error %v, want %s", err, text)
+	}
+}
+
+// stopper is a guest that fails as it boots.
+type stopper struct{ standIn }
+
+func (stopper) Step(*sim.Env, sim.NodeID, sim.Message) { panic("stop") }
+
+func TestTheBuildDoesNotDependOnTheNodesThatCameToExist(t *testing.T) {
+	marked := func(n sim.Node) func() sim.Node { return guests.Mark(func() sim.Node { return n }) }
+	result := func(audit string, build func(*sim.World)) *run.Result {
+		return Try(Config{Audit: marked(standIn{audit})}, 1, build).Result
+	}
+	audited := result("audit", withGuest("a"))
+	early := result("audit", func(w *sim.World) {
+		withGuest("a")(w)
+		w.AddServer(marked(stopper{standIn{"a"}}))
+	})
+	if audited.Auditor == 0 || early.Auditor != 0 || early.Build != audited.Build {
+		t.Errorf("a run with the auditor %v has the build %s, and one with %v has %s", audited.Auditor, audited.Build, early.Auditor, early.Build)
+	}
+	if result("another audit", withGuest("a")).Build == audited.Build {
+		t.Error("the build does not cover the program of the audit")
+	}
+	late := func(digest string) *run.Result {
+		return result("audit", func(w *sim.World) {
+			withGuest("a")(w)
+			w.AddServer(func() sim.Node { return standIn{digest} })
+		})
+	}
+	if b := late("b"); b.Build != audited.Build || !strings.Contains(late("c").ChangedFiles(b.Recorded().Expect), "the program ") {
+		t.Errorf("a guest that is known only once it boots has changed the build, or is not among the files: %v", b.Files)
 	}
 }

@@ -17,7 +17,8 @@ import (
 const startRecords = 5000
 
 // Of returns what the guests of a hunt add to run.BuildID; "" if it has none. Where there may be some, it builds the
-// world of the first seed and runs one event. With native programs it runs on, to learn what they read as they start.
+// world of the first seed and runs one event. With native programs it runs on, to learn what they read as they start,
+// and so it does with guests that are known only once they boot.
 func Of(h *scenarios.Hunt) (string, error) {
 	if !guests.Linked && h.Scenario.Elsewhere == nil {
 		return "", nil
@@ -27,11 +28,15 @@ func Of(h *scenarios.Hunt) (string, error) {
 		plan.Params = append(plan.Params, faults.Param{Name: v.Name, Value: v.Text})
 	}
 	r, err := h.Scenario.Subject().Run(plan, run.Options{MaxRecords: 1})
-	if err != nil || r.GuestWork == 0 {
+	if err != nil {
 		return "", err
 	}
-	build := r.Build[strings.LastIndex(r.Build, guests.BuildMark):]
-	if !strings.HasSuffix(build, guests.NativeMark) {
+	_, programs, declared := strings.Cut(r.Build, guests.BuildMark)
+	build := guests.BuildMark + programs
+	switch {
+	case !declared && r.GuestWork == 0:
+		return "", nil
+	case declared && !strings.HasSuffix(build, guests.NativeMark):
 		return build, nil
 	}
 	if r, err = h.Scenario.Subject().Run(plan, run.Options{MaxRecords: startRecords}); err != nil {
