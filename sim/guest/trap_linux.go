@@ -14,7 +14,7 @@ func replaceMain(main func()) {
 
 func sendNote(data []byte) error {
 	if _, _, e := syscall.RawSyscall(wire.TrapNote, uintptr(unsafe.Pointer(&data[0])), uintptr(len(data)), 0); e != 0 {
-		return fmt.Errorf("guest.Do cannot record a value of %d bytes; the limit is %d: %w", len(data), wire.MaxData, e)
+		return fmt.Errorf("guest.Do cannot record an operation: %w", e)
 	}
 	return nil
 }

@@ -25,7 +25,7 @@ type Command struct {
 // A Report is what `try --json` prints.
 type Report struct {
 	Passed      bool     `json:"passed"`          // it has not failed, and repeats
-	End         string   `json:"end"`             // running, finished, or the violated property: exit, panic, hang or deadlock
+	End         string   `json:"end"`             // running, finished, or the violated property: exit, panic, hang, deadlock or an assertion
 	Detail      string   `json:"detail"`          // the end in a sentence
 	Stack       string   `json:"stack,omitempty"` // of a failure
 	At          sim.Time `json:"end_ns"`
@@ -99,6 +99,9 @@ func (c Command) once(ctx context.Context, program stdio.Program) (*Report, *sim
 		return nil, nil, guests.Trouble(v[0].Detail)
 	case len(v) > 0:
 		r.End, r.Detail, r.Stack = v[0].Property, v[0].Detail, strings.TrimSpace(v[0].Stack)
+		if _, message, isAssertion := strings.Cut(r.End, ": "); isAssertion {
+			r.Detail = message + ": " + r.Detail
+		}
 	case running():
 		r.Passed, r.End, r.Detail, r.At = true, "running", name+" is still running", sim.Time(c.Duration)
 	default:
