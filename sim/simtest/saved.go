@@ -106,7 +106,7 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 		errorf(t, "simtest: %s\n%s", escape.Line(file), indented("  ", compared+o.idle()))
 		return
 	}
-	if !r.passesWithWiderStalls(t, plan, o) {
+	if !r.passesWithWiderStalls(t, plan, o) || !r.passesNearby(t, file, plan, o) {
 		return
 	}
 	text := fmt.Sprintf("simtest: %s passes now; keep it as a regression test, or delete it\n%s%s", escape.Line(file), o.report(whole), indented("  ", o.idle()+compared))
