@@ -66,3 +66,9 @@ func (k hostedKernel) InvokedBy(process int) int {
 	e.w.ops[len(e.w.ops)-1].Process = process
 	return process
 }
+
+func (k hostedKernel) Delayed(d time.Duration) {
+	if e := k.e; !e.dead && d > 0 {
+		e.w.noteDelay(e.m, addTime(e.w.now, uint64(d)))
+	}
+}

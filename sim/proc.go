@@ -165,6 +165,7 @@ func (p *Proc) finish() {
 	p.ended = true
 	if p.m.id.IsClient() {
 		p.w.open--
+		p.w.noteEnd(p.m)
 	}
 }
 

@@ -50,6 +50,7 @@ func (w *World) occupy(m *machine) {
 	w.counts(m).SlowSteps++
 	m.busy, m.waits = true, true
 	m.busyUntil = addTime(w.now, took)
+	w.noteDelay(m, m.busyUntil)
 	ev := w.queue.push(m.busyUntil)
 	*ev = event{kind: evReady, to: m.id, inc: m.inc}
 }

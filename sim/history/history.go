@@ -69,6 +69,8 @@ type Op struct {
 	Returned   uint64        // sequence number of the response's record; 0 when Outcome is Unknown
 	InvokedAt  time.Duration // true virtual time since the start of the run
 	ReturnedAt time.Duration // likewise; for Unknown: when the client gave up, 0 if the run ended first
+
+	Life *Life // of the client that invoked it; nil in a history that was recorded elsewhere
 }
 
 // String prints the operation as one line: c2#7 put(k1,"c2#7") -> ok.

@@ -34,6 +34,9 @@ type Kernel interface {
 	// 0 stands for a new one. So a client can have concurrent operations.
 	InvokedBy(process int) int
 
+	// Delayed tells the history that a fault delays a goroutine or a thread of the node from now on.
+	Delayed(d time.Duration)
+
 	Network
 	Disk
 	Logs
