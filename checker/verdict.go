@@ -61,6 +61,10 @@ type Result struct {
 	Checked  int          // operations judged: neither failed nor reads that were never answered
 	Steps    int64        // steps of the specification spent on the verdict; a measure of difficulty
 
+	// Vacuous is set if the property holds only because the history has no operations that could violate it, such as
+	// a counter that was never read. A test does not list such a property as checked.
+	Vacuous bool
+
 	// Cycle is set if the violation is a cycle of dependencies between transactions. Cycle[i] leads from
 	// Ops[i] to Ops[i+1], and the last one back to Ops[0]. Ops may go on with other operations.
 	Cycle []Dependency
@@ -97,15 +101,16 @@ func (r Result) Retry(budget Budget) Result {
 // one: the combined verdict, told by the first result that has it.
 func Merge(results []Result) Result {
 	if len(results) == 0 {
-		return Result{Verdict: Holds, Detail: "there are no operations to check"}
+		return Result{Verdict: Holds, Vacuous: true, Detail: "there are no operations to check"}
 	}
 	merged := results[0]
 	for _, r := range results[1:] {
 		checked, steps := merged.Checked+r.Checked, merged.Steps+r.Steps
+		vacuous := merged.Vacuous && r.Vacuous
 		if total := Combine(merged.Verdict, r.Verdict); total != merged.Verdict {
 			merged = r
 		}
-		merged.Checked, merged.Steps = checked, steps
+		merged.Checked, merged.Steps, merged.Vacuous = checked, steps, vacuous
 	}
 	if merged.Verdict == Unknown {
 		merged.again = func(budget Budget) Result {

@@ -10,9 +10,11 @@ package kafka
 
 import (
 	"fmt"
+	"slices"
 
 	"distsim/checker"
 	"distsim/sim/history"
+	"distsim/sim/history/ops"
 )
 
 // Check returns one result for each of these properties, over all keys. It is a simtest.Judge.
@@ -34,14 +36,14 @@ func Check(h []history.Op) ([]checker.Result, error) {
 	}
 	batches := s.batches()
 	return []checker.Result{
-		s.label("one-message-per-offset", s.oneMessagePerOffset()),
-		s.label("no-duplicate-message", s.noDuplicate()),
-		s.label("only-sent-messages", s.onlySent()),
-		s.label("no-lost-write", s.noLostWrite(batches)),
-		s.label("polls-in-order", pollsInOrder(batches)),
-		s.label("sends-in-order", s.sendsInOrder()),
-		s.label("polls-start-at-offset", pollsStartAtOffset(batches)),
-		s.label("committed-offsets", s.committedOffsets()),
+		s.label("one-message-per-offset", s.oneMessagePerOffset(), ops.Send, ops.Poll),
+		s.label("no-duplicate-message", s.noDuplicate(), ops.Poll),
+		s.label("only-sent-messages", s.onlySent(), ops.Poll),
+		s.label("no-lost-write", s.noLostWrite(batches), ops.Poll),
+		s.label("polls-in-order", pollsInOrder(batches), ops.Poll),
+		s.label("sends-in-order", s.sendsInOrder(), ops.Send),
+		s.label("polls-start-at-offset", pollsStartAtOffset(batches), ops.Poll),
+		s.label("committed-offsets", s.committedOffsets(), ops.ListOffsets),
 	}, nil
 }
 
@@ -52,11 +54,14 @@ func AllPolled(h []history.Op) ([]checker.Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	return []checker.Result{s.label("all-sends-polled", s.allPolled())}, nil
+	return []checker.Result{s.label("all-sends-polled", s.allPolled(), ops.Send)}, nil
 }
 
-func (s *store) label(property string, r checker.Result) checker.Result {
+// label completes the result of a property that only answers to some kinds of operations can violate.
+func (s *store) label(property string, r checker.Result, kinds ...ops.KafkaKind) checker.Result {
 	r.Property, r.Checked = property, len(s.ops)
+	answered := func(o *op) bool { return o.Outcome == history.OK && slices.Contains(kinds, o.in.Kind) }
+	r.Vacuous = r.Verdict == checker.Holds && !slices.ContainsFunc(s.ops, answered)
 	return r
 }
 

@@ -41,7 +41,7 @@ func Final(h []history.Op, last func(*history.Op) bool) ([]checker.Result, error
 	}
 	for i, look := range []func() (string, []int32){f.differing, f.undone, f.resurrected, f.missing} {
 		r := &results[i]
-		r.Checked = f.gets
+		r.Checked, r.Vacuous = f.gets, f.gets == 0
 		detail, named := look()
 		if detail == "" {
 			r.Verdict, r.Detail = checker.Holds, fmt.Sprintf("%d final reads of %d keys show no violation", f.gets, len(f.keys))

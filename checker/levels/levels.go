@@ -87,9 +87,16 @@ func Judge(h []history.Op, opt Options) ([]checker.Result, error) {
 		default:
 			r = g.guarantee(l)
 		}
+		r.Vacuous = r.Verdict == checker.Holds && !slices.ContainsFunc(h, observes)
 		results = append(results, r)
 	}
 	return results, nil
+}
+
+// observes reports whether an operation has returned something about a key's value.
+func observes(o history.Op) bool {
+	in, _ := o.Input.(ops.Op)
+	return o.Outcome == history.OK && in.Kind != ops.Put && in.Kind != ops.Delete
 }
 
 // linearizable leaves the question to the checker of single objects.

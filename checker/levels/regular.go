@@ -39,6 +39,7 @@ func JudgeRegular(h []history.Op) (checker.Result, error) {
 		}
 	}
 	r.Verdict, r.Detail = checker.Holds, fmt.Sprintf("all %d gets returned the last write acknowledged before them, or a concurrent one", r.Checked)
+	r.Vacuous = r.Checked == 0
 	return r, nil
 }
 

@@ -76,6 +76,7 @@ func (obj *object) name(otherwise string) string { return cmp.Or(obj.key, otherw
 // label completes a result about the object.
 func (obj *object) label(property string, r checker.Result) checker.Result {
 	r.Property, r.Key, r.Checked = property, obj.key, len(obj.reads)
+	r.Vacuous = r.Verdict == checker.Holds && len(obj.reads) == 0
 	for _, w := range obj.writes {
 		if w.Outcome != history.Failed {
 			r.Checked++

@@ -141,6 +141,7 @@ func (r *Report) Result(l Level) checker.Result {
 	default:
 		result.Detail = fmt.Sprintf("no anomaly in %s%s", committed, r.ignored)
 	}
+	result.Vacuous = result.Verdict == checker.Holds && r.committed == 0
 	return result.WithRetry(func(budget checker.Budget) checker.Result {
 		opt := r.options
 		opt.Budget = budget

@@ -39,6 +39,7 @@ type Property struct {
 	Promise Promise
 	Verdict checker.Verdict
 	Finding *Finding // the evidence; nil if it holds
+	Vacuous bool     // it holds, but no operation has exercised it
 }
 
 // Undeclared reports a violation, or a stall, of a property that must hold.

@@ -87,7 +87,7 @@ func lastError(h []history.Op, x wait) string {
 // listWaiting enters the two properties among those that were checked, if they apply.
 func (t *Trial) listWaiting() {
 	if t.system.ClientsFinish && slices.ContainsFunc(t.world.Clients(), t.isGuest) {
-		t.Find(checker.Result{Property: operationsReturn, Verdict: checker.Holds})
+		t.Find(checker.Result{Property: operationsReturn, Verdict: checker.Holds, Vacuous: t.world.Invoked() == 0})
 		t.Find(checker.Result{Property: clientsFinish, Verdict: checker.Holds})
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/checker"
 	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -25,7 +26,8 @@ type sightings struct {
 	skipped  int          // runs that the test has skipped in the middle
 	coverage run.Coverage // of all runs together
 
-	checked   []string // properties
+	judged    []string // properties
+	checked   []string // those that some run has exercised and decided
 	events    uint64
 	simulated time.Duration
 
@@ -60,7 +62,10 @@ func (s *sightings) enter(o *Outcome) {
 	}
 	for i := range o.Result.Properties {
 		p := &o.Result.Properties[i]
-		if !slices.Contains(s.checked, p.Name) {
+		if !slices.Contains(s.judged, p.Name) {
+			s.judged = append(s.judged, p.Name)
+		}
+		if !p.Vacuous && p.Verdict != checker.Unknown && !slices.Contains(s.checked, p.Name) {
 			s.checked = append(s.checked, p.Name)
 		}
 		if p.Promise != run.Occasionally {
