@@ -72,3 +72,23 @@ func (t *Teller) toldWithRestart(r *sim.Record) bool {
 	step := t.trace.At(r.Cause)
 	return r.Kind == sim.KindLog && step != nil && step.Kind == sim.KindBoot && step.Inc > 1 && t.logs[step.Seq] == r.Text && t.erased(step) != ""
 }
+
+// reachedDespiteFailure is a server that has received a request which a guest sent during a failed operation, and
+// whose reply did not come before the failure; 0 if there is none.
+func (t *Teller) reachedDespiteFailure(op history.Op) sim.NodeID {
+	if !t.guests || op.Outcome != history.Failed {
+		return 0
+	}
+	for _, e := range activity.Of(t.trace, t.trace.Len) {
+		if !e.IsMessage() {
+			continue
+		}
+		m := e.Message
+		during := m.Sent.Node == sim.Client(op.ID.Client) && op.Invoked < m.Sent.Seq && m.Sent.Seq < op.Returned
+		missed := m.Reply != nil && (m.Reply.Arrived == nil || m.Reply.Arrived.Seq > op.Returned)
+		if during && m.Arrived != nil && (m.Unanswered() || missed) {
+			return m.Arrived.Node
+		}
+	}
+	return 0
+}

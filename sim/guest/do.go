@@ -35,7 +35,10 @@ func Do[O any](input any, call func() (O, error)) (O, error) {
 }
 
 // Refused marks an error after which an operation has certainly not taken effect, and never will: for example,
-// the connection was refused. It returns nil for nil.
+// the server has rejected it, or your own net.Dial has failed before anything was sent. It returns nil for nil.
+//
+// A client library that retries returns only the error of its last attempt, and an earlier one may have taken effect.
+// So "connection refused" from net/http or a database driver proves nothing: return it as it is.
 func Refused(err error) error {
 	if err == nil {
 		return nil
