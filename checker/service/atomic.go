@@ -15,7 +15,7 @@ import (
 // every decision is final. It needs an audit that reads the ops.Decisions of every participant.
 //
 // It is Violated if one read or answer says that a transaction committed and another that it aborted, or if a
-// transaction committed that failed or was never run. It is Stalled if the latest audit finds a participant
+// transaction committed that failed, was never run, or does not name that participant. It is Stalled if the latest audit finds a participant
 // undecided, or without a transaction that committed.
 func AtomicCommit(h []history.Op) ([]checker.Result, error) {
 	return (&atomicity{property: "atomic-commit"}).check(h)
@@ -37,11 +37,15 @@ type atomicity struct {
 	order  []*transaction
 	states map[*history.Op]map[string]ops.Decision // the outputs of reads
 	audits audits
+
+	observed bool // an answer or a read has shown a decision
 }
 
 type transaction struct {
 	request
 	participants       []string
+	named              []string      // the participants of all attempts
+	anywhere           bool          // an attempt names none
 	ended              uint64        // the last record of its attempts
 	ofAudit            bool          // an audit made one of them
 	committed, aborted []*history.Op // the first operation that shows this final decision, if any
@@ -66,6 +70,7 @@ func (a *atomicity) check(h []history.Op) ([]checker.Result, error) {
 	if found == nil && attempted > 0 {
 		found = a.audits.incomplete(h, "ops.Decisions{At: %q}")
 	}
+	found = cmp.Or(found, vacuousUnless(a.observed))
 	return []checker.Result{result(a.property, attempted+len(a.states), found)}, nil
 }
 
@@ -83,6 +88,7 @@ func (a *atomicity) attempt(o *history.Op, in ops.Atomic) {
 	if t.add(o); t.participants == nil {
 		t.participants = in.Participants
 	}
+	t.named, t.anywhere = append(t.named, in.Participants...), t.anywhere || len(in.Participants) == 0
 	t.ended, t.ofAudit = max(t.ended, o.Invoked, o.Returned), t.ofAudit || o.Audit
 	for _, p := range in.Participants {
 		a.audits.expect(p)
@@ -125,8 +131,13 @@ func (a *atomicity) observeAll(read *history.Op) (found *finding) {
 // observe enters what an operation says about a transaction.
 func (a *atomicity) observe(t *transaction, d ops.Decision, o *history.Op) *finding {
 	commits, read := d == ops.Committed, isRead(o)
+	a.observed = a.observed || d != ops.Undecided
 	if commits && read {
-		if why, attempt := t.unfounded(o); why != "" {
+		why, attempt := t.unfounded(o)
+		if why == "" && !t.anywhere && !slices.Contains(t.named, o.Input.(ops.Decisions).At) {
+			why, attempt = named(t.possible)+" does not have that participant", t.possible
+		}
+		if why != "" {
 			return violated("unexpected commit", fmt.Sprintf("%q is unexpectedly committed at %s; %s, but %s", t.id, participant(o), says(o, d), why), o, attempt)
 		}
 	}

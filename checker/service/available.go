@@ -1,7 +1,9 @@
 package service
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 
 	"distsim/checker"
 	"distsim/sim/history"
@@ -33,7 +35,8 @@ func available(h []history.Op) checker.Result {
 			found = unaudited(h, fmt.Sprintf("ops.Lock{Kind: ops.Try, Name: %q}", l.name))
 		}
 	}
-	return result(property, attempts, found)
+	taken := func(l *lock) bool { return l.granted != nil || l.doubtful != nil }
+	return result(property, attempts, cmp.Or(found, vacuousUnless(slices.ContainsFunc(locks, taken))))
 }
 
 func locksOf(h []history.Op) (locks []*lock, attempts int) {
@@ -53,12 +56,10 @@ func locksOf(h []history.Op) (locks []*lock, attempts int) {
 }
 
 func (l *lock) add(o *history.Op) {
-	out, _ := o.Output.(ops.LockResult)
-	holds := o.Outcome == history.OK && (out.Answer == ops.Granted || out.Answer == ops.AlreadyHeld)
 	switch {
 	case o.Audit:
-		l.audit, l.audits, l.available = o, l.audits+1, l.available || holds
-	case holds:
+		l.audit, l.audits, l.available = o, l.audits+1, l.available || holds(o)
+	case holds(o):
 		l.granted, l.doubtful = o, nil
 	case o.Outcome == history.Unknown && l.doubtful == nil:
 		l.doubtful = o

@@ -135,6 +135,15 @@ func TestDeliveryAgreesWithBruteForce(t *testing.T) {
 			}
 		}
 	}
+	unacknowledged := func(r *random) {
+		r.add(ops.Submit{ID: "a"}, nil, false)
+		r.h[0].Outcome, r.h[0].Returned = history.Unknown, 0
+		for i := range 4 {
+			r.add(ops.Effects{Of: pick(r, "x", "y")}, pick(r, nil, []string{"a"}), i > 1)
+		}
+	}
+	compare(t, service.ExactlyOnce, "exactly-once", unacknowledged, delivered(1, 1), checker.Holds, checker.Stalled)
+	compare(t, service.AtMostOnce, "at-most-once", unacknowledged, delivered(0, 1), checker.Holds)
 	compare(t, service.ExactlyOnce, "exactly-once", fill, delivered(1, 1), allVerdicts...)
 	compare(t, service.AtLeastOnce, "at-least-once", fill, delivered(1, 99), allVerdicts...)
 	compare(t, service.AtMostOnce, "at-most-once", fill, delivered(0, 1), checker.Holds, checker.Violated, checker.Unknown)
@@ -159,6 +168,11 @@ func delivered(least, most int) func([]history.Op) checker.Verdict {
 				read, ok := lastAudit(h, o.Input.(ops.Effects))
 				for _, s := range succeeded[ops.Submit](attempts) {
 					complete = complete && (!ok || s.Audit || s.Returned >= read.Invoked || count(read) >= least)
+				}
+				for _, other := range succeeded[ops.Effects](h) {
+					late := slices.ContainsFunc(attempts, func(s history.Op) bool { return s.Audit || s.Invoked >= read.Invoked })
+					accepted := count(other) > 0 && (other.Input != read.Input || other.Returned < read.Invoked)
+					complete = complete && (!ok || late || !accepted || count(read) >= least)
 				}
 				audited = audited && ok
 			}
@@ -235,7 +249,11 @@ func explains(h []history.Op, id string, arrived []history.Op, fate ops.Decision
 		if fate == ops.Aborted {
 			possible = append(possible, ops.Aborted)
 		}
-		if begunBy(arrived, read) && (fate == ops.Committed || saga) {
+		takesPart := slices.ContainsFunc(arrived, func(o history.Op) bool {
+			named := o.Input.(ops.Atomic).Participants
+			return named == nil || slices.Contains(named, read.Input.(ops.Decisions).At)
+		})
+		if takesPart && begunBy(arrived, read) && (fate == ops.Committed || saga) {
 			possible = append(possible, ops.Committed)
 		}
 		if !slices.Contains(possible, read.Output.(map[string]ops.Decision)[id]) {
@@ -296,7 +314,8 @@ func TestLeasesAgreeWithBruteForce(t *testing.T) {
 			lock, token, resource := pick(r, "k", "l", "l", "l"), 1+i+r.Uint64N(4), pick(r, "", "", "", "r")
 			switch kind := r.IntN(8); {
 			case i == 0 || kind < 4:
-				answer := pick(r, ops.LockResult{Answer: ops.Granted, Token: token}, ops.LockResult{Answer: ops.Granted, Token: token}, ops.LockResult{Answer: ops.Busy})
+				answer := pick(r, ops.LockResult{Answer: ops.Granted, Token: token}, ops.LockResult{Answer: ops.Granted, Token: token}, ops.LockResult{Answer: ops.Busy},
+					ops.LockResult{Answer: pick(r, ops.AlreadyHeld, ops.Renewed), Token: token})
 				r.add(ops.Lock{Kind: pick(r, ops.Try, ops.Acquire), Name: lock}, answer, i > 4)
 			case kind < 7:
 				r.add(ops.FencedWrite{Lock: lock, Resource: resource, Token: token}, r.IntN(5) > 0, false)
@@ -307,23 +326,45 @@ func TestLeasesAgreeWithBruteForce(t *testing.T) {
 	}
 	compare(t, service.Fencing, "tokens-increase", fill, tokensIncrease, checker.Holds, checker.Violated)
 	compare(t, service.Fencing, "no-stale-write", fill, noStaleWrite, checker.Holds, checker.Violated)
+	retries := func(r *random) {
+		for range 5 {
+			r.add(ops.FencedWrite{Lock: "l", Token: 1 + r.Uint64N(2), Value: pick(r, "", "a", "a", "b")}, r.IntN(5) > 0, false)
+		}
+	}
+	compare(t, service.Fencing, "no-stale-write", retries, noStaleWrite, checker.Holds, checker.Violated)
 	compare(t, service.Leases, "lock-available", fill, lockAvailable, checker.Holds, checker.Stalled, checker.Unknown)
 }
 
+// tokensIncrease puts the grant of a token before the answers that repeat it, and gives each token to one client.
 func tokensIncrease(h []history.Op) checker.Verdict {
-	groups := map[any][]item{}
-	for _, o := range succeeded[ops.Lock](h) {
-		if name, out := o.Input.(ops.Lock).Name, o.Output.(ops.LockResult); out.Answer == ops.Granted {
-			groups[name] = append(groups[name], item{op: o, value: int(out.Token)})
+	groups, answers := map[any][]item{}, where(h, tellsHolder)
+	for _, o := range answers {
+		out := o.Output.(ops.LockResult)
+		value := 2*int(out.Token) + 1
+		if out.Answer == ops.Granted {
+			value--
 		}
+		for _, x := range answers {
+			other := x.Output.(ops.LockResult)
+			bothNew := out.Answer == ops.Granted && other.Answer == ops.Granted
+			if x.ID != o.ID && lockOf(x) == lockOf(o) && other.Token == out.Token && (bothNew || x.ID.Client != o.ID.Client) {
+				return checker.Violated
+			}
+		}
+		groups[lockOf(o)] = append(groups[lockOf(o)], item{op: o, value: value})
 	}
-	return ordered(groups, 1)
+	return ordered(groups, 0)
 }
 
 func noStaleWrite(h []history.Op) checker.Verdict {
 	groups := map[any][]item{}
 	for _, o := range where(h, func(o history.Op, _ ops.FencedWrite) bool { return o.Output == true }) {
 		in := o.Input.(ops.FencedWrite)
+		for _, attempt := range where(h, func(_ history.Op, x ops.FencedWrite) bool { return x == in && in.Value != "" }) {
+			if attempt.Outcome == history.Unknown || attempt.Output == true {
+				o.Invoked = min(o.Invoked, attempt.Invoked)
+			}
+		}
 		groups[in.Lock+"/"+in.Resource] = append(groups[in.Lock+"/"+in.Resource], item{op: o, value: int(in.Token)})
 	}
 	for _, o := range succeeded[ops.AcceptedTokens](h) {
@@ -338,7 +379,7 @@ func lockAvailable(h []history.Op) checker.Verdict {
 	var verdicts []checker.Verdict
 	for _, o := range where(h, func(history.Op, ops.Lock) bool { return true }) {
 		tries := where(h, func(x history.Op, in ops.Lock) bool { return x.Audit && in.Name == o.Input.(ops.Lock).Name })
-		taken := slices.ContainsFunc(succeeded[ops.Lock](tries), func(x history.Op) bool { return x.Output.(ops.LockResult).Answer == ops.Granted })
+		taken := slices.ContainsFunc(succeeded[ops.Lock](tries), func(x history.Op) bool { return x.Output != busy })
 		verdicts = append(verdicts, verdict(true, taken || len(tries) == 0, len(tries) > 0))
 	}
 	return checker.Combine(verdicts...)
@@ -366,6 +407,21 @@ func TestIDsAgreeWithBruteForce(t *testing.T) {
 		return checker.Combine(ordered(idsBy(h, 1, func(_ history.Op, id int) any { return id }), 1),
 			ordered(idsBy(h, 1, func(o history.Op, _ int) any { return o.ID.Client }), 1))
 	}, both...)
+	const flipped = 8 // in the user's order, this bit is inverted
+	own := func(a, b int) int { return (a ^ flipped) - (b ^ flipped) }
+	inOwnOrder := func(group func(history.Op, int) any) func([]history.Op) checker.Verdict {
+		return func(h []history.Op) checker.Verdict {
+			groups := idsBy(h, 1, group)
+			for _, items := range groups {
+				for i := range items {
+					items[i].value ^= flipped
+				}
+			}
+			return checker.Combine(ordered(idsBy(h, 1, func(_ history.Op, id int) any { return id }), 1), ordered(groups, 1))
+		}
+	}
+	compare(t, bothProperties(service.IncreasingIDsFunc(own)), "both", fill, inOwnOrder(func(history.Op, int) any { return nil }), both...)
+	compare(t, bothProperties(service.IncreasingIDsPerClientFunc(own)), "both", fill, inOwnOrder(func(o history.Op, _ int) any { return o.ID.Client }), both...)
 	compare(t, service.TimeBasedIDs(tiny), "disjoint-id-ranges", fill, disjointRanges, both...)
 	compare(t, service.TimeBasedIDsFunc(func(id int) (bool, int64) { return id&4 != 0, int64(id / 8) }), "disjoint-id-ranges", fill, disjointRanges, both...)
 }

@@ -21,17 +21,48 @@ func UniqueIDs(h []history.Op) ([]checker.Result, error) {
 // before its own began, and than those before it in its slice.
 //
 // Strings and bytes are ordered by length, and then byte by byte. That fits both decimal numbers ("9" is less than
-// "10") and ids of a fixed width, such as ULIDs.
+// "10") and ids of a fixed width, such as ULIDs. If all ids are equally many decimal numbers with "-" between them, as
+// in Redis streams, they are ordered number by number. For another order, use [IncreasingIDsFunc].
 func IncreasingIDs(h []history.Op) ([]checker.Result, error) {
-	return checkIDs(h, "ids-increase", func(all []issue) (*finding, error) {
-		return decrease(all, func(*history.Op) int { return 0 }), nil
-	})
+	return ofAllClients.check(h, usualOrder)
 }
 
 // IncreasingIDsPerClient is [IncreasingIDs], but orders only the ids of the same client.
 func IncreasingIDsPerClient(h []history.Op) ([]checker.Result, error) {
-	return checkIDs(h, "ids-increase-per-client", func(all []issue) (*finding, error) {
-		return decrease(all, func(o *history.Op) int { return o.ID.Client }), nil
+	return ofEachClient.check(h, usualOrder)
+}
+
+// IncreasingIDsFunc is [IncreasingIDs] with an order of your own, given as for slices.SortFunc.
+func IncreasingIDsFunc[ID any](compare func(a, b ID) int) func([]history.Op) ([]checker.Result, error) {
+	return func(h []history.Op) ([]checker.Result, error) { return ofAllClients.check(h, orderBy(compare)) }
+}
+
+// IncreasingIDsPerClientFunc is [IncreasingIDsPerClient] with an order of your own.
+func IncreasingIDsPerClientFunc[ID any](compare func(a, b ID) int) func([]history.Op) ([]checker.Result, error) {
+	return func(h []history.Op) ([]checker.Result, error) { return ofEachClient.check(h, orderBy(compare)) }
+}
+
+// increase is a property that orders ids.
+type increase string
+
+const (
+	ofAllClients increase = "ids-increase"
+	ofEachClient increase = "ids-increase-per-client"
+)
+
+func (p increase) check(h []history.Op, choose order) ([]checker.Result, error) {
+	group := func(o *history.Op) int {
+		if p == ofEachClient {
+			return o.ID.Client
+		}
+		return 0
+	}
+	return checkIDs(h, string(p), func(all []issue) (*finding, error) {
+		less, err := choose(all)
+		if err != nil {
+			return nil, err
+		}
+		return decrease(all, group, less), nil
 	})
 }
 
@@ -68,22 +99,23 @@ func duplicate(all []issue) *finding {
 			return violated("repeated id", fmt.Sprintf("id %v is issued twice; %s got it, and so did %s", x.value, named(other), named(x.op)), x.op, other)
 		}
 	}
-	return nil
+	return vacuousUnless(len(all) > 1)
 }
 
 // decrease finds an id that is not larger than one before it in its group.
-func decrease(all []issue, group func(*history.Op) int) *finding {
-	ids := newTimeline[int](id.less)
+func decrease(all []issue, group func(*history.Op) int, less func(a, b id) bool) *finding {
+	ids, compared := newTimeline[int](less), false
 	for i, x := range all {
 		before, ok := ids.add(group(x.op), x.seen)
 		if i > 0 && all[i-1].op == x.op { // the first of the batch was compared with other operations
 			before, ok = all[i-1].seen, true
 		}
-		if ok && !before.value.less(x.value) {
+		if ok && !less(before.value, x.value) {
 			return violated("id out of order", fmt.Sprintf("id %v is not larger than an earlier one; it follows id %v: %s", x.value, before.value, precedes(before.op, x.op)), x.op, before.op)
 		}
+		compared = compared || ok
 	}
-	return nil
+	return vacuousUnless(compared)
 }
 
 // precedes says why a value of one operation comes before a value of another, or of the same.

@@ -13,9 +13,12 @@ import (
 // Fencing checks the tokens of ops.Lock and ops.FencedWrite. It needs no audit.
 //
 // The property tokens-increase is Violated if a lock is granted twice with one token, or with a smaller one than
-// a grant that had completed. A token of 0 means that there is none. The property no-stale-write is Violated if a
-// resource accepts a write after one with a larger token. If the two were concurrent, or one timed out, only
-// ops.AcceptedTokens shows that. A history without writes has no result for it.
+// a grant that had completed. ops.AlreadyHeld and ops.Renewed may repeat the client's own token, and no other.
+// A token of 0 means that there is none.
+//
+// The property no-stale-write is Violated if a resource accepts a write after one with a larger token. If the two were
+// concurrent, or one timed out, only ops.AcceptedTokens shows that. Equal writes with a Value are retries of one.
+// A history without writes has no result for it.
 func Fencing(h []history.Op) ([]checker.Result, error) {
 	results, err := fencing(h)
 	if err != nil || len(results) > 0 {
@@ -33,6 +36,8 @@ func Fencing(h []history.Op) ([]checker.Result, error) {
 
 // Leases is [Fencing], and also checks that no lock stays held for ever. It needs an audit that tries to take every
 // lock. The property lock-available is Stalled if no operation of an audit could take one. Tokens are optional.
+//
+// It does not check that a lock excludes anybody: add [ExclusiveFor] or [OneHolder].
 func Leases(h []history.Op) ([]checker.Result, error) {
 	results, err := fencing(h)
 	if err != nil {
@@ -49,14 +54,10 @@ func fencing(h []history.Op) (results []checker.Result, err error) {
 	for _, o := range byReturn[any](h) {
 		switch o.Input.(type) {
 		case ops.Lock:
-			out, ok := o.Output.(ops.LockResult)
-			if !ok && takes(o) {
-				return nil, wrongOutput(o, "an ops.LockResult")
+			if err := checkLock(o); err != nil {
+				return nil, err
 			}
-			if takes(o) && out.Answer == 0 {
-				return nil, misused(o, "returned an ops.LockResult without an Answer; want ops.Granted or ops.Busy, for example")
-			}
-			if takes(o) && out.Answer == ops.Granted && out.Token != 0 {
+			if holds(o) && o.Output.(ops.LockResult).Token != 0 {
 				grants = append(grants, o)
 			}
 		case ops.FencedWrite, ops.AcceptedTokens:
@@ -70,9 +71,20 @@ func fencing(h []history.Op) (results []checker.Result, err error) {
 		results = append(results, result(tokensIncrease, len(grants), wrongToken(grants)))
 	}
 	if len(writes) > 0 {
-		results = append(results, result("no-stale-write", len(writes), staleWrite(writes)))
+		results = append(results, result("no-stale-write", len(writes), staleWrite(writes, firstAttempts(h))))
 	}
 	return results, nil
+}
+
+func checkLock(o *history.Op) error {
+	switch out, ok := o.Output.(ops.LockResult); {
+	case !takes(o) || o.Outcome != history.OK:
+	case !ok:
+		return wrongOutput(o, "an ops.LockResult")
+	case out.Answer == 0:
+		return misused(o, "returned an ops.LockResult without an Answer; want ops.Granted or ops.Busy, for example")
+	}
+	return nil
 }
 
 func checkWrite(o *history.Op) error {
@@ -91,28 +103,47 @@ func takes(o *history.Op) bool {
 	return ok && in.Kind != ops.Release && in.Kind != ops.Inspect
 }
 
-func wrongToken(grants []*history.Op) *finding {
+// wrongToken searches the answers that tell a client its token.
+func wrongToken(answers []*history.Op) *finding {
 	type grant struct {
 		lock  string
 		token uint64
 	}
-	first, tokens := make(map[grant]*history.Op, len(grants)), newTimeline[string](cmp.Less[uint64])
-	for _, o := range grants {
+	isNew := func(o *history.Op) bool { return o.Output.(ops.LockResult).Answer == ops.Granted }
+	known, tokens, compared := make(map[grant]*history.Op, len(answers)), newTimeline[string](cmp.Less[uint64]), false
+	for _, o := range answers {
 		g := grant{o.Input.(ops.Lock).Name, o.Output.(ops.LockResult).Token}
-		if other := first[g]; other != nil {
+		other := known[g]
+		if other != nil && (other.ID.Client != o.ID.Client || isNew(o) && (isNew(other) || other.Returned < o.Invoked)) {
 			return violated("repeated token", fmt.Sprintf("%s is granted twice with token %d; %s got it, and so did %s", lockName(g.lock), g.token, named(other), named(o)), o, other)
 		}
-		first[g] = o
-		if before, ok := tokens.add(g.lock, seen[uint64]{g.token, o}); ok && !safety.Grows(before.value, g.token) {
+		if other == nil || isNew(o) {
+			known[g] = o
+		}
+		before, ok := tokens.add(g.lock, seen[uint64]{g.token, o})
+		if ok && safety.Stale(g.token, before.value) {
 			text := fmt.Sprintf("%s is granted with token %d after token %d; %s began after %s had completed", lockName(g.lock), g.token, before.value, named(o), named(before.op))
 			return violated("falling token", text, o, before.op)
 		}
+		compared = compared || ok
 	}
-	return nil
+	return vacuousUnless(compared)
+}
+
+// firstAttempts has, for each write with a Value, the first attempt that the resource may have accepted.
+func firstAttempts(h []history.Op) map[ops.FencedWrite]*history.Op {
+	first := map[ops.FencedWrite]*history.Op{}
+	for _, o := range byInvocation[ops.FencedWrite](h) {
+		possible := o.Outcome == history.Unknown || o.Outcome == history.OK && o.Output == true
+		if w := o.Input.(ops.FencedWrite); w.Value != "" && possible && first[w] == nil {
+			first[w] = o
+		}
+	}
+	return first
 }
 
 // staleWrite searches writes, and reads of their tokens.
-func staleWrite(all []*history.Op) *finding {
+func staleWrite(all []*history.Op, first map[ops.FencedWrite]*history.Op) *finding {
 	tokens := newTimeline[ops.AcceptedTokens](cmp.Less[uint64])
 	for _, o := range all {
 		w, ok := o.Input.(ops.FencedWrite)
@@ -124,12 +155,34 @@ func staleWrite(all []*history.Op) *finding {
 		if !ok || !o.Output.(bool) {
 			continue
 		}
-		before, ok := tokens.add(ops.AcceptedTokens{Lock: w.Lock, Resource: w.Resource}, seen[uint64]{w.Token, o})
+		resource, began := ops.AcceptedTokens{Lock: w.Lock, Resource: w.Resource}, cmp.Or(first[w], o)
+		before, ok := tokens.before(resource, began)
 		if ok && safety.Stale(w.Token, before.value) {
-			return violated("stale write", fmt.Sprintf(acceptedAfter+"%s began after %s had completed", w.Token, before.value, named(o), named(before.op)), o, before.op)
+			return violated("stale write", fmt.Sprintf(acceptedAfter+"%s began after %s had completed", w.Token, before.value, named(began), named(before.op)), o, before.op, began)
+		}
+		tokens.add(resource, seen[uint64]{w.Token, o})
+	}
+	return vacuousUnless(severalTokens(all))
+}
+
+// severalTokens reports whether some resource has answered writes with different tokens, or lists such.
+func severalTokens(all []*history.Op) bool {
+	last := map[ops.AcceptedTokens]uint64{}
+	for _, o := range all {
+		switch in := o.Input.(type) {
+		case ops.FencedWrite:
+			resource := ops.AcceptedTokens{Lock: in.Lock, Resource: in.Resource}
+			if token, ok := last[resource]; ok && token != in.Token {
+				return true
+			}
+			last[resource] = in.Token
+		case ops.AcceptedTokens:
+			if listed := o.Output.([]uint64); len(listed) > 0 && listed[0] != listed[len(listed)-1] {
+				return true
+			}
 		}
 	}
-	return nil
+	return false
 }
 
 const acceptedAfter = "a write with token %d is accepted after one with token %d; "

@@ -2,6 +2,7 @@ package service_test
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -107,6 +108,13 @@ func TestMutantsAreFound(t *testing.T) {
 		{"no-mark", flakes, service.IncreasingIDsPerClient, restartBehind, checker.Violated, "id out of order"},
 		{"no-mark", flakes, service.TimeBasedIDs(service.Snowflake()), restartBehind, checker.Violated, "overlapping id ranges"},
 		{"one-worker-id", twoFlakes, service.TimeBasedIDs(service.Snowflake()), nil, checker.Violated, "overlapping id ranges"},
+		{"ships-only-confirmed", shippingShop, service.ExactlyOnce, nil, checker.Stalled, "partial effect"},
+		{"forgets-unconfirmed", shippingShop, service.AtLeastOnce, nil, checker.Stalled, "lost effect"},
+		{"tells-everybody", localCommits, service.AtomicCommit, nil, checker.Violated, "unexpected commit"},
+		{"renews-old-token", election, service.Fencing, nil, checker.Violated, "falling token"},
+		{"renewal-keeps-expiry", election, service.ExclusiveFor(term * 99 / 100), hardships, checker.Violated, "double grant"},
+		{"ignores-refusal", election, service.OneHolder(0), hardships, checker.Violated, "two holders"},
+		{"no-mark", flakes, service.IncreasingIDsFunc(cmp.Compare[int64]), restartBehind, checker.Violated, "id out of order"},
 	} {
 		var found *simtest.Outcome
 		for seed := uint64(1); seed <= 20; seed++ {
@@ -189,6 +197,78 @@ func (p *payments) Step(env *sim.Env, from sim.NodeID, m sim.Message) {
 	case ops.Effects:
 		env.Reply(env.ReplyTo(), slices.Clone(p.charges))
 	}
+}
+
+// shippingShop charges and ships each order on n1. A client also reads the charges, and confirms an order that was answered.
+func shippingShop(bug string) system {
+	return system{
+		servers: []func() sim.Node{func() sim.Node { return &warehouse{bug, map[string][]string{}} }},
+		client: func(p *sim.Proc) {
+			for i := range 4 {
+				id := fmt.Sprintf("order-%d.%d", p.ID().Ordinal(), i)
+				if _, ok := do[bool](p, n1, ops.Submit{ID: id}); ok {
+					insist[bool](p, n1, confirm{id})
+				}
+				do[[]string](p, n1, ops.Effects{Of: "charge"})
+			}
+		},
+		audit: func(p *sim.Proc) {
+			insist[[]string](p, n1, ops.Effects{Of: "charge"})
+			insist[[]string](p, n1, ops.Effects{Of: "shipment"})
+		},
+	}
+}
+
+type (
+	warehouse struct {
+		bug     string
+		effects map[string][]string
+	}
+	confirm     struct{ Order string }
+	unconfirmed struct{ Order string }
+)
+
+func (w *warehouse) Step(env *sim.Env, _ sim.NodeID, m sim.Message) {
+	switch m := m.(type) {
+	case ops.Submit:
+		w.effects["charge"] = append(w.effects["charge"], m.ID)
+		env.Arm(unconfirmed{m.ID}, 5*time.Second)
+		env.Reply(env.ReplyTo(), true)
+	case confirm:
+		env.Cancel(unconfirmed(m))
+		w.ship(m.Order)
+		env.Reply(env.ReplyTo(), true)
+	case unconfirmed:
+		if w.bug == "forgets-unconfirmed" {
+			w.effects["charge"] = slices.DeleteFunc(w.effects["charge"], func(id string) bool { return id == m.Order })
+		} else if w.bug != "ships-only-confirmed" {
+			w.ship(m.Order)
+		}
+	case ops.Effects:
+		env.Reply(env.ReplyTo(), slices.Clone(w.effects[m.Of]))
+	}
+}
+
+func (w *warehouse) ship(order string) {
+	if !slices.Contains(w.effects["shipment"], order) {
+		w.effects["shipment"] = append(w.effects["shipment"], order)
+	}
+}
+
+// localCommits has transactions whose only participant is n1.
+func localCommits(bug string) system {
+	s := twoPhase("")
+	s.client = func(p *sim.Proc) {
+		id := "tx-" + p.ID().String()
+		op := p.Invoke(p.NextOp(), ops.Atomic{ID: id, Participants: []string{"stock"}})
+		for _, to := range []sim.NodeID{n1, n2} {
+			for done := to == n2 && bug != "tells-everybody"; !done; {
+				_, done = sim.Call[bool](p, to, decide{id, ops.Committed}, timeout)
+			}
+		}
+		op.OK(true)
+	}
+	return s
 }
 
 func twoPhase(bug string) system { return transactions(bug, ops.Undecided) }
@@ -320,6 +400,70 @@ func (s *storage) Step(env *sim.Env, _ sim.NodeID, m sim.Message) {
 	if w, ok := m.(ops.FencedWrite); ok {
 		env.Reply(env.ReplyTo(), w.Token >= s.token || s.bug == "no-fence")
 		s.token = max(s.token, w.Token)
+	}
+}
+
+// term is the length of a leader's lease.
+const term = 300 * time.Millisecond
+
+// hardships are faults that a correct election survives.
+var hardships = []faults.Entry{
+	{Fault: faults.ClockDrift{Target: faults.On(n1), PPM: 10_000}},
+	{Fault: faults.Pause{Target: faults.On(sim.Client(1))}, At: sim.Time(200 * time.Millisecond), For: 2 * term},
+	{Fault: faults.Crash{Target: faults.On(sim.Client(2))}, At: sim.Time(time.Second), For: 2 * term},
+	{Fault: faults.Isolate{Target: faults.On(sim.Client(1))}, At: sim.Time(2 * time.Second), For: 2 * term},
+}
+
+// election has its clients renew a lease on n1. A leader steps down, without a message, as soon as a renewal fails.
+func election(bug string) system {
+	try := ops.Lock{Kind: ops.Try, Name: "leader"}
+	return system{
+		servers: []func() sim.Node{func() sim.Node { return &elector{bug: bug} }},
+		client: func(p *sim.Proc) {
+			leads := false
+			for range 30 {
+				got, ok := do[ops.LockResult](p, n1, try)
+				switch {
+				case ok && got.Answer != ops.Busy:
+					leads = true
+				case leads && bug != "ignores-refusal":
+					p.Invoke(p.NextOp(), ops.Lock{Kind: ops.Release, Name: try.Name}).OK(ops.LockResult{Answer: ops.Released})
+					leads = false
+					p.Sleep(term)
+				}
+				think(p, term/4)
+			}
+		},
+	}
+}
+
+type elector struct {
+	bug    string
+	leader sim.NodeID
+	token  uint64
+	tokens map[sim.NodeID]uint64 // the last of each client
+}
+
+func (e *elector) Step(env *sim.Env, from sim.NodeID, m sim.Message) {
+	switch _, asks := m.(ops.Lock); {
+	case m == sim.Boot{}:
+		e.tokens = map[sim.NodeID]uint64{}
+	case m == expiry{}:
+		e.leader = 0
+	case !asks:
+	case e.leader == from || e.leader == 0 && e.tokens[from] != 0 && e.bug == "renews-old-token":
+		if e.bug != "renewal-keeps-expiry" {
+			env.Arm(expiry{}, term)
+		}
+		e.leader = from
+		env.Reply(env.ReplyTo(), ops.LockResult{Answer: ops.Renewed, Token: e.tokens[from]})
+	case e.leader == 0:
+		e.token++
+		e.leader, e.tokens[from] = from, e.token
+		env.Arm(expiry{}, term)
+		env.Reply(env.ReplyTo(), ops.LockResult{Answer: ops.Granted, Token: e.token})
+	default:
+		env.Reply(env.ReplyTo(), ops.LockResult{Answer: ops.Busy})
 	}
 }
 

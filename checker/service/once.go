@@ -3,6 +3,7 @@ package service
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"distsim/checker"
@@ -11,10 +12,10 @@ import (
 )
 
 // ExactlyOnce checks that each acknowledged ops.Submit has one effect of each kind that ops.Effects reads, and that
-// one of unknown outcome has at most one. It needs an audit that reads every kind.
+// one of unknown outcome has either that or no effect at all. It needs an audit that reads every kind.
 //
 // A second effect is Violated, and so is an effect of a submission that failed or was never made. An effect that
-// the latest audit misses is Stalled.
+// the latest audit misses is Stalled, if the submission was acknowledged or any read lists an effect of it.
 func ExactlyOnce(h []history.Op) ([]checker.Result, error) {
 	return delivery{property: "exactly-once", atLeast: true, atMost: true}.check(h)
 }
@@ -43,8 +44,11 @@ type submissions struct {
 
 type submission struct {
 	request
-	acknowledged *history.Op // first, and not to an audit
-	listedBy     *history.Op // the last read that was searched and has it
+	acknowledged *history.Op   // first, and not to an audit
+	listedBy     *history.Op   // the last read that was searched and has it
+	listings     []*history.Op // for each kind of effect, the first read that has it
+	began        uint64        // the invocation of its last attempt
+	ofAudit      bool          // an audit made one of them
 }
 
 func (d delivery) check(h []history.Op) ([]checker.Result, error) {
@@ -62,6 +66,7 @@ func (d delivery) check(h []history.Op) ([]checker.Result, error) {
 	if found == nil && len(s.order) > 0 {
 		found = d.audit(h, s)
 	}
+	found = cmp.Or(found, vacuousUnless(slices.ContainsFunc(s.order, func(x *submission) bool { return x.listings != nil })))
 	return []checker.Result{result(d.property, len(s.order)+len(reads), found)}, nil
 }
 
@@ -79,6 +84,7 @@ func submissionsOf(h []history.Op) submissions {
 			all.byID[in.ID], all.order = s, append(all.order, s)
 		}
 		s.add(o)
+		s.began, s.ofAudit = max(s.began, o.Invoked), s.ofAudit || o.Audit
 		if o.Outcome == history.OK && !o.Audit && (s.acknowledged == nil || o.Returned < s.acknowledged.Returned) {
 			s.acknowledged = o
 		}
@@ -103,6 +109,9 @@ func (d delivery) excess(all submissions, read *history.Op) *finding {
 				read, cmp.Or(s.acknowledged, s.possible))
 		}
 		s.listedBy = read
+		if !slices.ContainsFunc(s.listings, func(o *history.Op) bool { return o.Input == read.Input }) {
+			s.listings = append(s.listings, read)
+		}
 	}
 	return nil
 }
@@ -111,7 +120,7 @@ func (d delivery) audit(h []history.Op, s submissions) *finding {
 	a := auditsOf(h, func(e ops.Effects) string { return e.Of })
 	for _, kind := range a.subjects {
 		if read := a.latest[kind]; read != nil && d.atLeast {
-			if f := s.missing(read); f != nil {
+			if f := cmp.Or(s.missing(read), s.partial(read)); f != nil {
 				return f
 			}
 		}
@@ -140,6 +149,28 @@ func (all submissions) missing(read *history.Op) *finding {
 	text := fmt.Sprintf("%q was acknowledged but has no %s; in the last audit, %s lists no effect of %s",
 		lost[0].Input.(ops.Submit).ID, effect(read), named(read), enumerate(shown, len(lost)))
 	return stalled("missing effect", text, append([]*history.Op{read}, shown...)...)
+}
+
+// partial finds a submission that a read does not list, although it has taken effect. It must follow missing.
+//
+// A read of another kind counts even if it came later, as an audit reads the kinds one after the other. If the
+// work was only under way, the audit's next attempt finds it complete.
+func (all submissions) partial(read *history.Op) *finding {
+	for _, s := range all.order {
+		if s.listedBy == read || s.ofAudit || s.began >= read.Invoked {
+			continue
+		}
+		for _, other := range s.listings {
+			evidence := fmt.Sprintf("%s lists it, but in the last audit, %s does not", named(other), named(read))
+			if other.Input != read.Input {
+				return stalled("partial effect", fmt.Sprintf("%q has its %s but no %s; %s", s.id, effect(other), effect(read), evidence), read, other, s.possible)
+			}
+			if other.Returned < read.Invoked {
+				return stalled("lost effect", fmt.Sprintf("%q had its %s, which is gone; %s", s.id, effect(read), evidence), read, other, s.possible)
+			}
+		}
+	}
+	return nil
 }
 
 // enumerate names the first operations of so many.

@@ -10,7 +10,7 @@ import (
 	"distsim/sim/history"
 )
 
-// finding is a verdict other than Holds. Functions that look for one return nil if there is none.
+// finding is a verdict other than Holds, or a vacuous Holds. Functions that look for one return nil if there is none.
 type finding struct {
 	verdict checker.Verdict
 	anomaly string
@@ -30,10 +30,19 @@ func undecided(format string, args ...any) *finding {
 	return &finding{verdict: checker.Unknown, anomaly: "undecided", text: fmt.Sprintf(format, args...)}
 }
 
+// vacuousUnless is the finding that no operation could have violated a property.
+func vacuousUnless(exercised bool) *finding {
+	if exercised {
+		return nil
+	}
+	return &finding{verdict: checker.Holds}
+}
+
 // result is the verdict on a property, of which so many operations were checked.
 func result(property string, checked int, f *finding) checker.Result {
 	r := checker.Result{Property: property, Verdict: checker.Holds, Checked: checked}
-	if f == nil {
+	if f == nil || f.verdict == checker.Holds {
+		r.Vacuous = f != nil
 		return r
 	}
 	r.Verdict, r.Detail = f.verdict, f.anomaly+": "+f.text
@@ -83,6 +92,13 @@ func misused(o *history.Op, format string, args ...any) error {
 	return misuse.Workload{Err: fmt.Errorf("%s %s", named(o), fmt.Sprintf(format, args...))}
 }
 
+// invalid is the checker for arguments that make no sense.
+func invalid(format string, args ...any) func([]history.Op) ([]checker.Result, error) {
+	return func([]history.Op) ([]checker.Result, error) {
+		return nil, misuse.Workload{Err: fmt.Errorf(format, args...)}
+	}
+}
+
 // named is an operation without its output, which may be long: c3#1 effects(charge).
 func named(o *history.Op) string { return o.ID.String() + " " + o.Call() }
 
@@ -95,4 +111,15 @@ func byReturn[Input any](h []history.Op) (ok []*history.Op) {
 	}
 	slices.SortStableFunc(ok, func(a, b *history.Op) int { return cmp.Compare(a.Returned, b.Returned) })
 	return ok
+}
+
+// byInvocation returns the operations of one type, whatever their outcome, in the order of their invocation.
+func byInvocation[Input any](h []history.Op) (all []*history.Op) {
+	for i := range h {
+		if _, own := h[i].Input.(Input); own {
+			all = append(all, &h[i])
+		}
+	}
+	slices.SortStableFunc(all, func(a, b *history.Op) int { return cmp.Compare(a.Invoked, b.Invoked) })
+	return all
 }

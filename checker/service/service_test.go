@@ -4,9 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"distsim/checker"
 	"distsim/checker/service"
 	"distsim/internal/misuse"
 	"distsim/sim/history"
@@ -77,6 +80,7 @@ var (
 	atomicA          = ops.Atomic{ID: "a", Participants: []string{"p", "q"}}
 	atP, atQ         = ops.Decisions{At: "p"}, ops.Decisions{At: "q"}
 	tryL, nextID     = ops.Lock{Kind: ops.Try, Name: "l"}, ops.NextID{Count: 1}
+	writeA, writeB   = ops.FencedWrite{Lock: "l", Token: 1, Value: "a"}, ops.FencedWrite{Lock: "l", Token: 2, Value: "b"}
 	busy             = ops.LockResult{Answer: ops.Busy}
 	snowflakes       = service.TimeBasedIDs(service.Snowflake())
 )
@@ -99,6 +103,15 @@ func TestFindingsNameTheCulpritFirst(t *testing.T) {
 			`violated [1 2] unexpected effect: "a" has an unexpected charge; c1#1 effects(charge) lists it, but c1#2 submit("a") began only later`},
 		{"many are missing", service.ExactlyOnce, append(fiveLost, audit(charges, []string{}), audit(charges, []string{"a"}), audit(charges, history.Unknown)),
 			`stalled [7 2 3 4] missing effect: "b" was acknowledged but has no charge; in the last audit, c1#7 effects(charge) lists no effect of c1#2 submit("b"), c1#3 submit("c"), c1#4 submit("d") or 1 more`},
+		{"a dual write", service.ExactlyOnce, []call{client(submitA, history.Unknown), audit(ops.Effects{Of: "mail"}, []string{}), audit(charges, []string{"a"})},
+			`stalled [2 3 1] partial effect: "a" has its charge but no mail; c1#3 effects(charge) lists it, but in the last audit, c1#2 effects(mail) does not`},
+		{"an effect vanishes", service.AtLeastOnce, []call{client(submitA, history.Unknown), client(charges, []string{"a"}), audit(charges, []string{})},
+			`stalled [3 2 1] lost effect: "a" had its charge, which is gone; c1#2 effects(charge) lists it, but in the last audit, c1#3 effects(charge) does not`},
+		{"an outsider commits", service.AtomicCommit, []call{client(atomicA, true), client(ops.Decisions{At: "r"}, a("committed"))},
+			`violated [2 1] unexpected commit: "a" is unexpectedly committed at r; c1#2 decisions(r) lists it as committed, but c1#1 atomic("a",p,q) does not have that participant`},
+		{"an old token is still held", service.Fencing, []call{client(tryL, granted(5)), client(tryL, ops.LockResult{Answer: ops.AlreadyHeld, Token: 4})}, "violated [2 1] falling token"},
+		{"a stored answer", service.Fencing, []call{client(writeA, history.Unknown), client(writeB, true), client(writeA, true)}, "holds"},
+		{"a rejected write is accepted later", service.Fencing, []call{client(writeA, false), client(writeB, true), client(writeA, true)}, "violated [3 2] stale write"},
 		{"participants disagree", service.AtomicCommit, []call{client(atomicA, history.Unknown), client(atP, a("committed")), client(atQ, a("aborted"))},
 			`violated [3 2 1] disagreement: "a" is both committed and aborted; c1#2 decisions(p) lists it as committed, but c1#3 decisions(q) lists it as aborted`},
 		{"a refused transaction commits", service.Saga, []call{client(atomicA, history.Failed), client(atP, a("committed"))},
@@ -134,12 +147,46 @@ func TestNothingPassesUnchecked(t *testing.T) {
 		{"only an audit", service.ExactlyOnce, []call{audit(charges, []string{})}, "holds"},
 	})
 	for _, j := range []judge{service.ExactlyOnce, service.AtLeastOnce, service.AtMostOnce, service.AtomicCommit, service.Saga,
-		service.Fencing, service.Leases, service.UniqueIDs, service.IncreasingIDs, service.IncreasingIDsPerClient, snowflakes} {
+		service.Fencing, service.Leases, service.UniqueIDs, service.IncreasingIDs, service.IncreasingIDsPerClient, snowflakes,
+		service.ExclusiveFor(time.Second), service.OneHolder(0)} {
 		check(t, []example{
 			{"other operations succeed", j, []call{client("ping", true)}, "unknown [] undecided: nothing to check"},
 			{"all operations time out", j, []call{client("ping", history.Unknown)}, "holds"},
 			{"no operations", j, nil, "holds"},
 		})
+	}
+}
+
+// The last call of each history is the first that could violate the property.
+func TestResultsAreVacuousUntilExercised(t *testing.T) {
+	for _, c := range []struct {
+		property string
+		judge    judge
+		calls    []timed
+	}{
+		{"at-most-once", service.AtMostOnce, []timed{{0, 1, submitA, true}, {2, 9, charges, []string{}}, {4, 9, charges, []string{"a"}}}},
+		{"exactly-once", service.ExactlyOnce, []timed{{0, 1, submitA, history.Unknown}, {2, 9, charges, []string{}}, {4, 9, charges, []string{"a"}}}},
+		{"atomic-commit", service.AtomicCommit, []timed{{0, 1, ops.Atomic{ID: "a"}, history.Unknown}, {2, 9, atP, map[string]string{}}, {4, 9, atP, a("committed")}}},
+		{"tokens-increase", service.Fencing, []timed{{0, 1, tryL, granted(1)}, {2, 1, tryL, granted(2)}}},
+		{"no-stale-write", service.Fencing, []timed{{0, 1, writeB, true}, {2, 1, writeB, true}, {4, 1, writeA, false}}},
+		{"lock-available", service.Leases, []timed{{0, 9, tryL, granted(0)}, {2, 1, tryL, busy}, {4, 1, tryL, granted(0)}}},
+		{"exclusive-leases", service.ExclusiveFor(time.Second), []timed{{0, 1, tryL, granted(0)}, {2, 1, tryL, granted(0)}, {4, 2, tryL, busy}}},
+		{"one-holder", service.OneHolder(0), []timed{{0, 1, tryL, busy}, {2, 2, tryL, granted(0)}}},
+		{"unique-ids", service.UniqueIDs, []timed{{0, 1, nextID, 1}, {2, 2, nextID, 2}}},
+		{"ids-increase-per-client", service.IncreasingIDsPerClient, []timed{{0, 1, nextID, 1}, {2, 2, nextID, 2}, {4, 2, nextID, 3}}},
+		{"disjoint-id-ranges", snowflakes, []timed{{0, 1, nextID, 1 << 12}, {2, 1, nextID, 2 << 12}, {4, 1, nextID, 2<<12 + 1}}},
+	} {
+		h := timedHistory(nil, c.calls...)
+		for i := range h {
+			h[i].Audit = h[i].ID.Client == 9
+		}
+		for _, n := range []int{len(h) - 1, len(h)} {
+			results, err := c.judge(h[:n])
+			i := slices.IndexFunc(results, func(r checker.Result) bool { return r.Property == c.property })
+			if want := n < len(h); err != nil || i < 0 || results[i].Verdict != checker.Holds || results[i].Vacuous != want {
+				t.Errorf("%s after %d operations: got %+v and the error %v, want it to hold with Vacuous = %t", c.property, n, results, err, want)
+			}
+		}
 	}
 }
 
@@ -161,6 +208,7 @@ func TestMisuseIsNoVerdict(t *testing.T) {
 		{"a layout of text", snowflakes, []call{client(nextID, "x")}, `misuse: c1#1 next_id(1) returned the id "x"; want an integer, or a string of decimal digits`},
 		{"a function of strings", byLength, []call{client(nextID, 7)}, "misuse: c1#1 next_id(1) returned the id 7; want a string"},
 		{"a function of small integers", narrow, []call{client(nextID, 300)}, "misuse: c1#1 next_id(1) returned the id 300; want a int8"},
+		{"an order of strings", service.IncreasingIDsFunc(strings.Compare), []call{client(nextID, 7)}, "misuse: c1#1 next_id(1) returned the id 7; want a string"},
 		{"an empty layout", service.TimeBasedIDs(service.Layout{}), nil, "misuse: service.Layout{Time:{Shift:0 Width:0} Worker:{Shift:0 Width:0}} is invalid"},
 		{"overlapping fields", service.TimeBasedIDs(service.Layout{Time: service.Bits{Shift: 4, Width: 8}, Worker: service.Bits{Width: 5}}), nil, "misuse: service.Layout"},
 		{"a negative shift", service.TimeBasedIDs(service.Layout{Time: service.Bits{Shift: -1, Width: 8}}), nil, "misuse: service.Layout"},
@@ -171,7 +219,7 @@ func TestIDsOfAllTypesAreOrdered(t *testing.T) {
 	type flake int64
 	for _, c := range []struct{ small, large any }{
 		{int8(-2), -1}, {flake(-1), uint16(0)}, {math.MaxInt32, uint64(math.MaxUint64)}, {[]int64{1, 2}, []flake{3, 4}},
-		{"9", "10"}, {"01AZ", []string{"01B0"}}, {[2]byte{1, 255}, [][]byte{{2, 0}}}, {ops.Issued{IDs: 1, By: "n1"}, 2},
+		{"9", "10"}, {"17-10", "18-0"}, {"9-9", "9-10"}, {"9-9", "1-1-1"}, {"19-0", "1a-0"}, {"01AZ", []string{"01B0"}}, {[2]byte{1, 255}, [][]byte{{2, 0}}}, {ops.Issued{IDs: 1, By: "n1"}, 2},
 	} {
 		check(t, []example{
 			{fmt.Sprint(c), service.IncreasingIDs, []call{client(nextID, c.small), client(nextID, c.large)}, "holds [] | holds []"},

@@ -1,12 +1,12 @@
 package service
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
 	"strconv"
 
 	"distsim/checker"
-	"distsim/internal/misuse"
 	"distsim/internal/safety"
 	"distsim/sim/history"
 )
@@ -38,9 +38,7 @@ func (b Bits) valid() bool {
 // ops.Issued, two holders whose clocks agree go unnoticed until their ids collide.
 func TimeBasedIDs(l Layout) func([]history.Op) ([]checker.Result, error) {
 	if !l.Time.valid() || !l.Worker.valid() || l.Time.Width == 0 || l.Time.mask()&l.Worker.mask() != 0 {
-		return func([]history.Op) ([]checker.Result, error) {
-			return nil, misuse.Workload{Err: fmt.Errorf("service.Layout%+v is invalid; want a Time of 1 to 63 bits and a Worker that do not overlap, within 64 bits", l)}
-		}
+		return invalid("service.Layout%+v is invalid; want a Time of 1 to 63 bits and a Worker that do not overlap, within 64 bits", l)
 	}
 	return timeBased("an integer, or a string of decimal digits", func(x id) (stamp, bool) {
 		var err error
@@ -101,7 +99,7 @@ func timeBased(want string, split func(id) (stamp, bool)) func([]history.Op) ([]
 					found = w.use(holder{s.worker, x.by}, seen[stamp]{s, x.op})
 				}
 			}
-			return found, nil
+			return cmp.Or(found, vacuousUnless(len(w.used) < len(all))), nil
 		})
 	}
 }
@@ -117,16 +115,18 @@ type workers struct {
 	times  timeline[holder, stamp]
 	last   map[holder]seen[stamp]
 	ranges map[any]*safety.Ranges[string]
+	used   map[any]bool // the worker ids
 }
 
 func newWorkers() *workers {
 	earlier := func(a, b stamp) bool { return a.time < b.time }
-	return &workers{newTimeline[holder](earlier), map[holder]seen[stamp]{}, map[any]*safety.Ranges[string]{}}
+	return &workers{newTimeline[holder](earlier), map[holder]seen[stamp]{}, map[any]*safety.Ranges[string]{}, map[any]bool{}}
 }
 
 const overlap = "overlapping id ranges"
 
 func (w *workers) use(by holder, x seen[stamp]) *finding {
+	w.used[by.worker] = true
 	before, ok := w.times.add(by, x)
 	if last := w.last[by]; last.op == x.op {
 		before, ok = last, true

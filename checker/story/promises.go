@@ -56,6 +56,8 @@ var promises = map[string]string{
 	"tokens-increase":         "each grant has a larger fencing token than the previous one",
 	"no-stale-write":          "a write with an old fencing token is rejected",
 	"lock-available":          "once faults stop and its clients are done, a lock can be taken",
+	"exclusive-leases":        "a lock is not granted while the lease of another client lasts",
+	"one-holder":              "at most one client believes that it holds a lock",
 	"ids-increase":            "an id is larger than all that were issued before it was requested",
 	"ids-increase-per-client": "the ids that one client gets increase",
 	"disjoint-id-ranges":      "no range of time is used twice with one worker id",

@@ -16,14 +16,14 @@ import (
 // serviceProperties are those of package checker/service.
 var serviceProperties = []string{
 	"exactly-once", "at-least-once", "at-most-once", "atomic-commit", "atomic-saga", "tokens-increase", "no-stale-write", "lock-available",
-	"unique-ids", "ids-increase", "ids-increase-per-client", "disjoint-id-ranges",
+	"exclusive-leases", "one-holder", "unique-ids", "ids-increase", "ids-increase-per-client", "disjoint-id-ranges",
 }
 
 // serviceAnomalies are those of package checker/service. Their sentences have a headline before the first semicolon.
 var serviceAnomalies = []string{
-	"duplicate effect", "unexpected effect", "missing effect",
+	"duplicate effect", "unexpected effect", "missing effect", "partial effect", "lost effect",
 	"disagreement", "unexpected commit", "in doubt", "missing commit", "missing compensation",
-	"repeated token", "falling token", "stale write", "stuck lock",
+	"repeated token", "falling token", "stale write", "stuck lock", "double grant", "two holders",
 	"repeated id", "id out of order", "overlapping id ranges",
 }
 
@@ -61,6 +61,9 @@ func (t *Teller) retold(s service, v sim.Violation, named []history.Op, told []m
 	}
 	if s.work || s.anomaly == "stale write" || s.anomaly == "stuck lock" { // "after c1 got true" says nothing
 		told[0].note = t.operation(named[0]).note
+	}
+	if s.anomaly == "two holders" || s.anomaly == "double grant" {
+		told[0].note = join2(t.operation(named[0]).note, fmt.Sprintf("%v has not released it", sim.Client(named[1].ID.Client)))
 	}
 	if s.work && !t.guests {
 		told = append(told, t.lastSteps(s, named, told[0].seq)...)

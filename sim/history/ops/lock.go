@@ -56,9 +56,10 @@ const (
 	Released                          // Release: the caller held it, and no longer does
 	NotOwner                          // Release: the caller does not hold it under that token
 	Seen                              // Inspect: Token is the holder's, 0 if nobody holds it
+	Renewed                           // Try, Acquire: the caller held it, and its lease begins anew; only for package checker/service
 )
 
-var lockAnswerNames = [...]string{"", "granted", "busy", "timed out", "already held", "released", "not owner", "seen"}
+var lockAnswerNames = [...]string{"", "granted", "busy", "timed out", "already held", "released", "not owner", "seen", "renewed"}
 
 // String names the answer in lower case.
 func (a LockAnswer) String() string { return lockAnswerNames[a] }
@@ -66,7 +67,7 @@ func (a LockAnswer) String() string { return lockAnswerNames[a] }
 // LockResult is the answer to an operation on a lock.
 type LockResult struct {
 	Answer LockAnswer
-	Token  uint64 // Granted: larger than any before it; Seen
+	Token  uint64 // Granted: larger than any before it; Seen; optionally AlreadyHeld and Renewed
 }
 
 // String prints the answer: granted 7, busy, free, held 7.
@@ -76,8 +77,8 @@ func (r LockResult) String() string {
 		return "free"
 	case r.Answer == Seen:
 		return "held " + strconv.FormatUint(r.Token, 10)
-	case r.Answer == Granted && r.Token != 0:
-		return "granted " + strconv.FormatUint(r.Token, 10)
+	case (r.Answer == Granted || r.Answer == Renewed) && r.Token != 0:
+		return r.Answer.String() + " " + strconv.FormatUint(r.Token, 10)
 	default:
 		return r.Answer.String()
 	}

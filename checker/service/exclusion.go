@@ -1,0 +1,146 @@
+package service
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"distsim/checker"
+	"distsim/sim/history"
+	"distsim/sim/history/ops"
+	"distsim/sim/transcript/phrase"
+)
+
+// ExclusiveFor checks a lock service whose leases last at least so long, such as SET NX PX. It needs no tokens and no audit.
+// If the clock of a server may run fast or jump ahead, pass the shortest true time for which a lease lasts.
+//
+// A lease counts from the beginning of the ops.Lock that returned ops.Granted or ops.Renewed. It ends early when its
+// client begins an ops.Release, or ends. The property exclusive-leases is Violated if the leases of two clients overlap,
+// whenever the service has handled their requests. What a client does after its lease is left to [OneHolder].
+func ExclusiveFor(lease time.Duration) func([]history.Op) ([]checker.Result, error) {
+	if lease <= 0 {
+		return invalid("service.ExclusiveFor(%v) is invalid; want the length of a lease, or service.OneHolder for a lock without one", lease)
+	}
+	return exclusion("exclusive-leases", func(claims []*claim) *finding { return doubleGrant(claims, lease) })
+}
+
+// OneHolder checks that two clients do not both believe that they hold a lock, or that they lead. It fits any lock, also one
+// that ends with a session, and needs no tokens and no audit.
+//
+// A client believes that from an ops.Lock that returns ops.Granted, ops.Renewed or ops.AlreadyHeld until it begins an
+// ops.Release, or ends. So it must record a release whenever it stops relying on the lock, even if it sends nothing.
+//
+// The property one-holder is Violated if a client goes on for longer than the tolerance after another has got the lock.
+// The tolerance is the time that a holder may need to notice that it is deposed, including the drift of clocks. A holder
+// also gets back all the time for which faults have paused or delayed it since it last asked for the lock successfully.
+func OneHolder(tolerance time.Duration) func([]history.Op) ([]checker.Result, error) {
+	if tolerance < 0 {
+		return invalid("service.OneHolder(%v) is invalid; want a tolerance of 0 or more", tolerance)
+	}
+	return exclusion("one-holder", func(claims []*claim) *finding { return twoHolders(claims, tolerance) })
+}
+
+func exclusion(property string, search func([]*claim) *finding) func([]history.Op) ([]checker.Result, error) {
+	return func(h []history.Op) ([]checker.Result, error) {
+		claims, err := claimsOf(h)
+		if err != nil {
+			return nil, err
+		}
+		found := cmp.Or(unused[ops.Lock](h), search(claims), vacuousUnless(contended(h, claims)))
+		return []checker.Result{result(property, len(claims), found)}, nil
+	}
+}
+
+// doubleGrant finds two claims of which neither can have expired before the service made the other.
+func doubleGrant(claims []*claim, lease time.Duration) *finding {
+	inForce := map[string][]*claim{}
+	for _, c := range claims {
+		live := slices.DeleteFunc(inForce[c.lock], func(x *claim) bool { return x.expiry(lease) <= c.ReturnedAt })
+		for _, other := range slices.Backward(live) {
+			if other.ID.Client != c.ID.Client && other.ReturnedAt < c.expiry(lease) {
+				text := fmt.Sprintf("%s is granted to two clients at once; %s got it at %s, but %s had asked for a lease of %v at %s, got it, and not released it%s",
+					lockName(c.lock), named(c.Op), phrase.Seconds(c.ReturnedAt), named(other.Op), lease, phrase.Seconds(other.InvokedAt), other.lateRelease())
+				return violated("double grant", text, c.Op, other.Op, other.earlier)
+			}
+		}
+		inForce[c.lock] = append(live, c)
+	}
+	return nil
+}
+
+// expiry is the earliest time at which the service may give the lock to another client.
+func (c *claim) expiry(lease time.Duration) time.Duration {
+	if c.Output.(ops.LockResult).Answer == ops.AlreadyHeld { // it says nothing about how long
+		lease = 0
+	}
+	end := c.InvokedAt + min(lease, forever-c.InvokedAt)
+	if c.release != nil || c.Life != nil && c.Life.Ended {
+		return min(end, c.stop)
+	}
+	return end
+}
+
+const forever = time.Duration(1<<63 - 1)
+
+// lateRelease names a possible cause of losing the lock, as the end of a sentence.
+func (c *claim) lateRelease() string {
+	if c.earlier == nil {
+		return ""
+	}
+	return fmt.Sprintf("; its earlier %s has an unknown outcome, and may have arrived late", named(c.earlier))
+}
+
+// twoHolders compares each claim with the latest one of each other client.
+func twoHolders(claims []*claim, tolerance time.Duration) *finding {
+	latest := map[string][]*claim{}
+	for _, c := range claims {
+		others := slices.DeleteFunc(latest[c.lock], func(x *claim) bool { return x.ID.Client == c.ID.Client || x.stop <= c.ReturnedAt })
+		for _, old := range others {
+			if f := cmp.Or(old.deposedBy(c, tolerance), old.sharesWith(c, tolerance)); f != nil {
+				return f
+			}
+		}
+		latest[c.lock] = append(others, c)
+	}
+	return nil
+}
+
+// deposedBy finds that a client goes on, although the service has certainly given the lock to another.
+func (c *claim) deposedBy(rival *claim, tolerance time.Duration) *finding {
+	if c.Returned >= rival.Invoked { // the rival's answer may be the older one
+		return nil
+	}
+	until := c.stop
+	if c.next != nil {
+		until = min(until, c.next.ReturnedAt)
+	}
+	return c.overstay(rival, until, tolerance, c)
+}
+
+// sharesWith finds that two clients both go on, whichever of them is deposed.
+func (c *claim) sharesWith(rival *claim, tolerance time.Duration) *finding {
+	return c.overstay(rival, min(c.stop, rival.stop), tolerance, c, rival)
+}
+
+// overstay finds that too much time passes from a rival's answer until an instant, even without the pauses of some clients.
+func (c *claim) overstay(rival *claim, until, tolerance time.Duration, excused ...*claim) *finding {
+	length := until - rival.ReturnedAt
+	if length <= tolerance {
+		return nil
+	}
+	var paused time.Duration
+	for _, x := range excused {
+		paused += x.Life.Paused(history.Span{From: x.InvokedAt, To: until})
+	}
+	if length-paused <= tolerance {
+		return nil
+	}
+	allowed := fmt.Sprintf("the tolerance is %v", tolerance)
+	if paused > 0 {
+		allowed += " plus pauses of " + phrase.Seconds(paused)
+	}
+	text := fmt.Sprintf("%s has two holders for %s; %s got it at %s, but the client that had got it with %s began no release before %s, and %s%s",
+		lockName(c.lock), phrase.Seconds(length), named(rival.Op), phrase.Seconds(rival.ReturnedAt), named(c.Op), phrase.Seconds(until), allowed, c.lateRelease())
+	return violated("two holders", text, rival.Op, c.Op, c.earlier)
+}
