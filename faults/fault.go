@@ -151,7 +151,7 @@ func others(w *sim.World, of []sim.NodeID, clients bool) []sim.NodeID {
 	var out []sim.NodeID
 	all := w.Servers()
 	if clients {
-		all = append(all, w.Clients()...)
+		all = append(all, workload(w)...)
 	}
 	for _, id := range all {
 		if !slices.Contains(of, id) {

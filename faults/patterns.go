@@ -251,7 +251,7 @@ func (s *scenes) drift(wait time.Duration, node sim.NodeID, ppm int64, length ti
 // is too short for them to meet by chance. Some clients lose the server first, so that they look for another. Then it
 // is cut off, and all clients are paused until another server does something unusual. Those that have left resume first.
 func (s *scenes) raceFailover(node sim.NodeID) {
-	victim, stay, leave := []sim.NodeID{node}, s.w.Clients(), []sim.NodeID{}
+	victim, stay, leave := []sim.NodeID{node}, workload(s.w), []sim.NodeID{}
 	for n := 1 + s.rand.below(len(stay)/2); n > 0; n-- {
 		leave = append(leave, s.rand.take(&stay))
 	}

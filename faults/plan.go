@@ -40,6 +40,14 @@ type Plan struct {
 	// Semantics selects the rules of the run. Zero means the current ones for a plan that has neither Faults nor
 	// Expect, and otherwise 1. A run records them if they can make a difference to it.
 	Semantics int
+
+	// Start is when the clients and the fault phase begin, after the servers have been set up; no fault strikes earlier.
+	// If the setup takes longer, the faults move with it. Zero: at once, or when the system's setup client is done.
+	// A run that generates its faults finds the time by itself, and records it.
+	Start sim.Time
+
+	// Settle is how long the last audit waits for late effects. Zero leaves that to the system and the seed.
+	Settle time.Duration
 }
 
 // Param is one resolved parameter of the scenario.
@@ -198,6 +206,9 @@ func (p *Plan) Check() error {
 	}
 	if p.Semantics < 0 || p.Semantics > Semantics {
 		return fmt.Errorf("semantics is %d; this build has 1 to %d", p.Semantics, Semantics)
+	}
+	if min(time.Duration(p.Start), p.Settle) < 0 || max(time.Duration(p.Start), p.Settle) > MaxDuration {
+		return fmt.Errorf("start is %v and settle %v, want 0s … %v", p.Start, p.Settle, maxDurationText())
 	}
 	for i, x := range p.Params {
 		if x.Name == "" || slices.ContainsFunc(p.Params[:i], func(y Param) bool { return y.Name == x.Name }) {

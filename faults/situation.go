@@ -161,7 +161,7 @@ func (s *scenes) separate(victim sim.NodeID) {
 
 // someClients draws one client or more.
 func (s *scenes) someClients() []sim.NodeID {
-	all := s.w.Clients()
+	all := workload(s.w)
 	sure := oneOf(&s.rand, all...)
 	return slices.DeleteFunc(all, func(id sim.NodeID) bool { return id != sure && s.rand.chance(50) })
 }
@@ -185,7 +185,7 @@ func (s *scenes) situation() (situation, bool) {
 func (s *scenes) partition(victims, rest []sim.NodeID) Fault {
 	groups := [][]sim.NodeID{slices.Clone(victims), slices.Clone(rest)}
 	if rest[0].IsServer() && s.rand.chance(s.clients) {
-		for _, id := range s.w.Clients() {
+		for _, id := range workload(s.w) {
 			side := &groups[s.rand.below(2)]
 			*side = append(*side, id)
 		}

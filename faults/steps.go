@@ -173,7 +173,7 @@ func (c *stepCounter) leader(s *Stage) sim.NodeID {
 // clientsCoordinate reports whether operations complete although the servers never talk to each other, as
 // in quorum protocols that the clients run.
 func (c *stepCounter) clientsCoordinate() bool {
-	return !c.peersTalk && c.w.ServerCount() > 1 && slices.ContainsFunc(c.w.Clients(), func(id sim.NodeID) bool { return c.w.Answers(id) > 0 })
+	return !c.peersTalk && c.w.ServerCount() > 1 && slices.ContainsFunc(workload(c.w), func(id sim.NodeID) bool { return c.w.Answers(id) > 0 })
 }
 
 // messageType draws one of the types that servers have received, a rare one as often as a common

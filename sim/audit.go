@@ -5,18 +5,23 @@ package sim
 // Tests set simtest.Config.Audit instead of calling this.
 func (w *World) Audit(build func() Node) NodeID {
 	assert(!w.inRun, "World.Audit called from inside a step")
-	if w.auditor == 0 {
-		if w.auditor = w.AddClient(build); w.nodeNamed(auditorName) == 0 {
-			w.setName(w.auditor, auditorName)
-		}
-		return w.auditor
-	}
-	if m := w.machine(w.auditor); m.up {
-		w.drop(m)
-		m.disk.crash(w, m, KeepAll)
-	}
-	w.Restart(w.auditor)
+	w.auditor = w.bootOwnClient(w.auditor, "audit", build)
 	return w.auditor
 }
 
-const auditorName = "audit"
+// bootOwnClient boots one of the runner's clients anew. If id is 0 it adds the client, with the name if that is free.
+func (w *World) bootOwnClient(id NodeID, name string, build func() Node) NodeID {
+	if id == 0 {
+		id = w.AddClient(build)
+		if w.nodeNamed(name) == 0 {
+			w.setName(id, name)
+		}
+		return id
+	}
+	if m := w.machine(id); m.up {
+		w.drop(m)
+		m.disk.crash(w, m, KeepAll)
+	}
+	w.Restart(id)
+	return id
+}

@@ -33,6 +33,10 @@ func (k hostedKernel) Abort(why string) {
 	k.e.w.Stop()
 }
 
+func (k hostedKernel) Now() time.Duration { return time.Duration(k.e.w.now) }
+
+func (k hostedKernel) IsSetup() bool { return k.e.w.isSetup(k.e.m) }
+
 func (k hostedKernel) Interrupt(key any) {
 	if e := k.e; !e.dead {
 		i := e.timerIndex(key)

@@ -12,7 +12,8 @@ func (w *World) Lookahead(goOn func() (keep bool)) {
 	trace, now, events := w.trace.share(), w.now, w.events
 	ops, reached, violated := slices.Clone(w.ops), maps.Clone(w.reached), len(w.violated)
 	keep := goOn()
-	if w.trace.shared = false; keep {
+	w.trace.shared = trace.shared // an enclosing Lookahead still has its copy
+	if keep {
 		return
 	}
 	for _, v := range w.violated[violated:] {

@@ -78,6 +78,8 @@ var promises = map[string]string{
 	"operations-return":     "once faults stop, every operation of a guest returns",
 	"clients-finish":        "once faults stop, every client that is a guest ends or keeps succeeding",
 	"audit":                 "once all faults have healed, the audit succeeds",
+	"setup":                 "the setup succeeds",
+	"starts":                "once faults stop, a server that has a supervisor stays up",
 	"comes-to-rest":         "once faults stop and the clients are done, all work ends in time",
 	"in-doubt-bounded":      "no participant waits for a decision longer than a bound",
 	"one-primary":           "at most one server accepts writes at a time",

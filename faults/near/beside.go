@@ -31,7 +31,7 @@ func ShiftedAfter(p faults.Plan, after sim.Time, n uint64) faults.Plan {
 	e := editor{plan: p.Clone(), n: n}
 	e.plan.Expect = nil
 	move := func(t sim.Time) sim.Time {
-		if to := sim.Time(e.about(time.Duration(t))); min(t, to) > after {
+		if to := e.near(t); min(t, to) > after {
 			return to
 		}
 		return t
@@ -56,7 +56,7 @@ func ShiftedAfter(p faults.Plan, after sim.Time, n uint64) faults.Plan {
 func (e *editor) shift() {
 	for i := range e.plan.Faults {
 		if f := &e.plan.Faults[i]; f.After.Subject == 0 {
-			f.At = sim.Time(e.about(time.Duration(f.At)))
+			f.At = e.near(f.At)
 			f.For = e.about(f.For)
 		}
 	}
@@ -65,8 +65,14 @@ func (e *editor) shift() {
 	}
 	for i := range e.plan.Workload.Calls {
 		c := &e.plan.Workload.Calls[i]
-		c.At = sim.Time(e.about(time.Duration(c.At)))
+		c.At = e.near(c.At)
 	}
+}
+
+// near is an instant near another, by its distance from the start of the fault phase.
+func (e *editor) near(t sim.Time) sim.Time {
+	start := min(t, e.plan.Start)
+	return start + sim.Time(e.about(time.Duration(t-start)))
 }
 
 // about is a length of time near another. None stays none.

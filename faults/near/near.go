@@ -102,7 +102,7 @@ func (e *editor) editFault(kind int) {
 // moved is a fault at another time. One that follows an event still does.
 func (e *editor) moved(f faults.Entry) faults.Entry {
 	if f.After.Subject == 0 {
-		f.At = sim.Time(e.upTo(e.Chaos))
+		f.At = e.plan.Start + sim.Time(e.upTo(e.Chaos))
 	}
 	return f
 }
@@ -131,7 +131,7 @@ func (e *editor) editCall() {
 	case 0:
 		e.plan.Workload.Calls = slices.Delete(calls, i, i+1)
 	case 1:
-		calls[i].At = sim.Time(e.upTo(e.Chaos))
+		calls[i].At = e.plan.Start + sim.Time(e.upTo(e.Chaos))
 	default:
 		again := calls[i]
 		if writesUniqueValues(again.Input) {

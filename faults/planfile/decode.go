@@ -82,6 +82,12 @@ func (d *decoder) plan(root *node, asks func(string) ops.Vocabulary) faults.Plan
 	if n := f.take("date"); n != nil {
 		p.Date = d.date(n)
 	}
+	if n := f.take("start"); n != nil {
+		p.Start = d.instant(n, "start")
+	}
+	if n := f.take("settle"); n != nil {
+		p.Settle = d.duration(n, "settle", false)
+	}
 	if n := f.take("calm"); n != nil {
 		p.Calm = d.flag(n, "calm")
 	}

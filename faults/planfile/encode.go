@@ -33,6 +33,12 @@ func Encode(p faults.Plan) ([]byte, error) {
 	if !p.Date.IsZero() {
 		w.line("date: %s", p.Date.UTC().Format(time.RFC3339Nano))
 	}
+	if p.Start != 0 {
+		w.line("start: %v", p.Start)
+	}
+	if p.Settle != 0 {
+		w.line("settle: %v", p.Settle)
+	}
 	if p.Calm {
 		w.line("calm: true")
 	}

@@ -10,7 +10,8 @@ import (
 
 // sooner lets everything happen earlier: all in half the time, and gaps closed.
 func (s *searcher) sooner() {
-	for s.warped(func(t sim.Time) sim.Time { return t / 2 }) {
+	start := s.best.Plan.Start
+	for s.warped(func(t sim.Time) sim.Time { return min(t, (start+t)/2) }) {
 	}
 	for i := len(instants(&s.best.Plan)) - 1; i > 0; i-- {
 		times := instants(&s.best.Plan)
@@ -39,7 +40,7 @@ func (s *searcher) warped(to func(sim.Time) sim.Time) bool {
 
 // instants are those that a plan names, from its beginning on.
 func instants(p *faults.Plan) []sim.Time {
-	out := []sim.Time{0}
+	out := []sim.Time{p.Start}
 	for _, e := range p.Faults {
 		if e.After.Subject == 0 {
 			out = append(out, e.At)
@@ -65,7 +66,7 @@ func warp(p faults.Plan, to func(sim.Time) sim.Time) faults.Plan {
 		if e.After.Subject != 0 {
 			continue
 		}
-		from := to(e.At)
+		from := max(to(e.At), p.Start)
 		if e.For > 0 {
 			e.For = max(time.Duration(to(e.At+sim.Time(e.For))-from), grain)
 		}

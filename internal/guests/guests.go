@@ -2,7 +2,10 @@
 // adding names to package sim. It knows that before they boot.
 package guests
 
-import "reflect"
+import (
+	"reflect"
+	"time"
+)
 
 // A Machine is a node that runs a guest in at least one of its builds.
 type Machine struct {
@@ -17,6 +20,16 @@ type Machine struct {
 	Unsupported []string // the system calls that were refused
 	Warnings    []string // about what may keep the run from testing anything
 	Loop        Loop     // the latest; zero: none
+
+	Listened bool          // some incarnation has opened a TCP port
+	Booted   time.Duration // when it last did, in virtual time
+	Exits    []Exit        // the failures after which a supervisor has restarted it, the oldest first
+}
+
+// An Exit is the end of an incarnation that has failed by itself.
+type Exit struct {
+	Booted, At time.Duration // in virtual time
+	Why        string        // how it ended, with its first error
 }
 
 // A Loop is a goroutine that has polled for long without waiting.
@@ -31,6 +44,8 @@ type Program struct {
 	Digest string // of its executable
 	Native bool
 	Source bool // it can be compiled again, with counters or for a debugger
+
+	Console bool // it talks through its standard streams, and not through sockets
 }
 
 // A Node is an incarnation of a guest.
@@ -39,6 +54,9 @@ type Node interface{ Program() Program }
 // A Process is what a Node shows of its program. Operations go by the numbers in their names.
 type Process interface {
 	Running() bool
+
+	// Listens reports whether it has a TCP port open.
+	Listens() bool
 
 	// Terminate sends SIGTERM, after which an exit is no failure. It reports false if the program takes no signals.
 	Terminate() bool

@@ -112,7 +112,7 @@ func (s *Scenario) System(given []faults.Param) (*run.System, []faults.Param, er
 		Operations: s.Operations, NeverChosen: s.NeverChosen,
 		Accepts: func(plan *faults.Plan) error { return s.checkOperations(plan, values) },
 		Model:   decl.Model, MinChaos: decl.Least, Chaos: decl.Chaos, Quiet: decl.Quiet, Marks: decl.Marks, Demand: decl.Demand,
-		AllowNoSuccess: decl.AllowNoSuccess, Outages: decl.Outages,
+		AllowNoSuccess: decl.AllowNoSuccess, Outages: decl.Outages, Settle: decl.Settle,
 	}
 	if live := decl.Live; live != nil {
 		system.Progress = &run.Progress{Core: live.Core, Bound: live.Bound, Why: live.Why, Partial: live.Partial, Cuts: live.Cuts}
@@ -123,6 +123,9 @@ func (s *Scenario) System(given []faults.Param) (*run.System, []faults.Param, er
 	}
 	if s.Script != nil {
 		system.Script = func(seed uint64) []faults.Entry { return s.Script(values, seed) }
+	}
+	if s.Setup != nil {
+		system.Setup = func() sim.Node { return s.Setup(values) }
 	}
 	if s.Audit != nil {
 		system.Audit = func() sim.Node { return s.Audit(values) }

@@ -82,6 +82,9 @@ type Scenario struct {
 	// invariants are enough.
 	Judge func(Values, *sim.World) ([]checker.Result, error)
 
+	// Setup builds a client that prepares the servers, before any fault and any other client; nil: none. See run.System.Setup.
+	Setup func(Values) sim.Node
+
 	// Audit builds a client that reads the final state once all faults have healed; nil: none. See run.System.Audit.
 	Audit func(Values) sim.Node
 
@@ -152,6 +155,7 @@ type Declaration struct {
 	Least      time.Duration // how long a run lasts at least, even when the clients are done
 	Chaos      time.Duration // how long faults may strike
 	Quiet      time.Duration // how long the healed system has to finish its work
+	Settle     time.Duration // how long the last audit waits for late effects; see run.System.Settle
 	Live       *Liveness     // what progress is promised once faults stop; nil: none
 
 	// Marks are the situations that the servers and clients have a name for (env.Reached), and

@@ -64,6 +64,7 @@ type Op struct {
 	Outcome Outcome
 	Note    string // why it failed or stayed unknown, for people
 	Audit   bool   // it belongs to an audit, which runs after all faults have healed and the other clients are done
+	Setup   bool   // it belongs to the setup, which runs before any fault and any other client
 
 	Invoked    uint64        // sequence number of the invocation's trace record
 	Returned   uint64        // sequence number of the response's record; 0 when Outcome is Unknown

@@ -23,31 +23,50 @@ type auditState struct {
 	skipped  string // why it has not started
 	passed   bool   // its latest attempt succeeded
 	timedOut bool   // that was the last for which there was time
+	first    int    // the index in the history of that attempt's first operation
+
+	settled *Settled // nil: the run has not come to that
 }
 
-// runAudit runs the system's auditor until another attempt would change nothing, or for as long as a recovery phase lasts.
+// runAudit audits the system, lets it settle, and audits it again.
 func (t *Trial) runAudit() bool {
-	w, limit := t.world, sim.Time(t.system.Quiet)
-	if !w.ClientsDone() {
+	if !t.world.ClientsDone() && !t.awaitLateClients() {
 		t.audit.skipped = fmt.Sprintf("the audit did not start, as a client was still running at the end of the recovery phase (%v); "+
 			"let all clients end, or lengthen that phase", t.system.Quiet)
 		return true
 	}
+	if t.auditInTime() && t.settle() {
+		t.auditInTime()
+	}
+	return true
+}
+
+// awaitLateClients reports whether the clients end after all, where the recovery phase is no deadline.
+func (t *Trial) awaitLateClients() bool {
+	w := t.world
+	return t.lenient(t.system.NoDeadline) && len(w.Violations()) == 0 && t.goOn(lateWork{ends: "the clients end", resume: func(until sim.Time) bool {
+		return w.RunClients(until) && w.ClientsDone()
+	}}) && w.ClientsDone()
+}
+
+// auditInTime runs the auditor until another attempt would change nothing, or for as long as a recovery phase lasts.
+// It reports whether the run has passed so far.
+func (t *Trial) auditInTime() bool {
+	w, limit := t.world, sim.Time(t.system.Quiet)
 	began := w.Now()
 	for pause := max(limit/firstAuditPause, 1); ; pause *= 2 {
-		first, last := w.Invoked(), w.Now() >= began+limit
-		t.result.Auditor, t.audit.passed = w.Audit(t.system.Audit), false
+		last := w.Now() >= began+limit
+		t.beginAudit()
 		if !w.RunClients(max(began+limit, w.Now()+limit/2)) { // the last attempt needs time too
 			return false
 		}
-		failure := t.auditFailure(w.PeekHistory()[first:])
+		failure := t.auditFailure()
 		t.audit.passed, t.audit.timedOut = failure == nil, last || !w.ClientsDone()
-		if t.audit.timedOut && failure != nil {
-			failure.Detail = fmt.Sprintf("the audit has not succeeded %v after it began: %s", time.Duration(w.Now()-began).Round(time.Millisecond), failure.Detail)
-			w.Report(*failure)
+		if t.audit.timedOut {
+			return t.auditOverdue(began, failure)
 		}
-		if t.audit.timedOut || !t.auditAgain(failure != nil) {
-			return true
+		if again, passes := t.auditAgain(failure != nil); !again {
+			return passes
 		}
 		if !w.RunUntil(min(w.Now()+pause, began+limit)) {
 			return false
@@ -55,8 +74,49 @@ func (t *Trial) runAudit() bool {
 	}
 }
 
-// auditFailure describes an attempt with these operations that has not ended, or has one that did not succeed.
-func (t *Trial) auditFailure(attempt []history.Op) *sim.Violation {
+func (t *Trial) beginAudit() {
+	t.audit.first, t.audit.passed = t.world.Invoked(), false
+	t.result.Auditor = t.world.Audit(t.system.Audit)
+}
+
+// auditOverdue follows the last attempt for which there was time. It reports whether the run has passed so far.
+func (t *Trial) auditOverdue(began sim.Time, failure *sim.Violation) bool {
+	w, before := t.world, t.audit
+	if failure != nil {
+		failure.Detail = fmt.Sprintf("the audit has not succeeded %v after it began: %s", time.Duration(w.Now()-began).Round(time.Millisecond), failure.Detail)
+	}
+	again, passes := t.auditAgain(failure != nil)
+	if !again {
+		if failure != nil {
+			w.Report(*failure)
+		}
+		return passes
+	}
+	resume := func(until sim.Time) bool {
+		for again && w.Now() < until {
+			if w.ClientsDone() && w.RunUntil(min(until, w.Now()+max((w.Now()-began)/4, sim.Time(time.Millisecond)))) {
+				t.beginAudit()
+			}
+			if !w.RunClients(max(until, w.Now()+sim.Time(t.system.Quiet)/2)) {
+				break
+			}
+			again, passes = t.auditAgain(t.auditFailure() != nil)
+		}
+		if again || !t.lenient(t.system.NoDeadline) { // the run is taken back
+			t.audit = before
+		}
+		return !again
+	}
+	if !t.overdue(lateWork{violation: failure, ends: "the audit passes", resume: resume, passes: &passes}) {
+		return false
+	}
+	t.audit.passed, t.audit.timedOut = t.auditFailure() == nil, false
+	return passes
+}
+
+// auditFailure describes the latest attempt if it has not ended, or has an operation that did not succeed.
+func (t *Trial) auditFailure() *sim.Violation {
+	attempt := t.world.PeekHistory()[t.audit.first:]
 	v := &sim.Violation{Property: AuditProperty, Stalled: true, Headline: "the audit never succeeds", Nodes: []sim.NodeID{t.result.Auditor}}
 	failed := slices.IndexFunc(attempt, func(op history.Op) bool { return op.Outcome != history.OK })
 	switch ended := t.world.ClientsDone(); {
@@ -76,9 +136,10 @@ func (t *Trial) auditFailure(attempt []history.Op) *sim.Violation {
 }
 
 // auditAgain reports whether another attempt may change the verdict: the latest has failed, or a checker only misses something.
-func (t *Trial) auditAgain(failed bool) bool {
+// It also reports whether the run passes as it is.
+func (t *Trial) auditAgain(failed bool) (again, passes bool) {
 	if t.setup.Judge == nil {
-		return failed
+		return failed, !failed
 	}
 	t.guard.pulse.enter(judging)
 	defer t.guard.pulse.enter(running)
@@ -86,7 +147,8 @@ func (t *Trial) auditAgain(failed bool) bool {
 	has := func(v checker.Verdict) bool {
 		return slices.ContainsFunc(results, func(r checker.Result) bool { return r.Verdict == v })
 	}
-	return err == nil && !has(checker.Violated) && (failed || has(checker.Stalled))
+	safe, unfinished := err == nil && !has(checker.Violated), failed || has(checker.Stalled)
+	return safe && unfinished, safe && !unfinished
 }
 
 // judgeAudit enters the audit among the checked properties. A run that has violated another needs no word on it.
@@ -112,18 +174,33 @@ func (t *Trial) withoutUnaudited(results []checker.Result) []checker.Result {
 	})
 }
 
-// workload is a history without the audit's operations, whose success says nothing about the other clients'.
-// If the audit is the only client, it is the whole history.
+// workload is a history without the operations of the setup and the audit, whose success says nothing about the other
+// clients'. If there is no other client, it has those of the audit.
 func (t *Trial) workload(h []history.Op) []history.Op {
-	if first := slices.IndexFunc(h, func(op history.Op) bool { return op.Audit }); first >= 0 && t.result.Auditor != sim.Client(1) {
+	for len(h) > 0 && h[0].Setup {
+		h = h[1:]
+	}
+	if first := slices.IndexFunc(h, func(op history.Op) bool { return op.Audit }); first >= 0 && t.clientsBeforeAudit() > 0 {
 		return h[:first]
 	}
 	return h
 }
 
-// WorkloadClients counts the clients that the system's Build has added: all but the liveness probe and the auditor.
+func (t *Trial) clientsBeforeAudit() int {
+	n := t.result.Auditor.Ordinal() - 1
+	if t.result.SetupClient != 0 {
+		n--
+	}
+	return n
+}
+
+// WorkloadClients counts the clients that the system's Build has added: all but the setup client, the liveness probe and
+// the auditor.
 func (f *Facts) WorkloadClients() int {
 	n := len(f.Clients)
+	if f.SetupClient != 0 {
+		n--
+	}
 	if f.Auditor != 0 {
 		n--
 	}

@@ -30,6 +30,9 @@ type Coverage struct {
 	Unserved []Unserved `json:"unserved,omitempty"` // by client
 	Warnings []Counted  `json:"warnings,omitempty"` // with the number of runs
 	Starved  int        `json:"starved,omitempty"`  // runs in which operations began during the fault phase, and none succeeded before its end
+
+	Settled *Settled `json:"settled,omitempty"` // nil: no run has come to wait for late effects
+	Late    *Late    `json:"late,omitempty"`    // nil: no work has ended after the recovery phase
 }
 
 // Mark is a situation that the code under test has a name for: env.Reached.
@@ -43,7 +46,8 @@ func (t *Trial) coverage(h []history.Op) *Coverage {
 	n := history.Count(h)
 	c := &Coverage{Runs: 1, Operations: len(h), Outcomes: &Outcomes{n.OK, n.Failed, n.Unknown}}
 	c.NeedsSuccess = !t.system.AllowNoSuccess && (t.setup.Judge != nil || len(h) > 0)
-	c.ofGuests(t.world, h, t.result.Auditor)
+	c.ofGuests(t.world, h, t.result.Auditor, t.result.SetupClient)
+	c.Settled, c.Late = t.audit.settled, t.overtime.late
 	drawn := faults.Model{}
 	if t.drawn {
 		drawn = t.system.Model
@@ -159,6 +163,7 @@ func (c *Coverage) Add(other *Coverage) {
 	c.Operations += other.Operations
 	c.Overlapped += other.Overlapped
 	c.Starved += other.Starved
+	c.Settled, c.Late = c.Settled.plus(other.Settled), c.Late.plus(other.Late)
 	count(&c.Errors, other.Errors...)
 	c.unserved(other.Unserved...)
 	c.warn(other.Warnings...)

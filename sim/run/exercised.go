@@ -47,6 +47,8 @@ func (c *Coverage) Lines() []string {
 		add("operations", c.operations())
 	}
 	add("errors", c.errorLines()...)
+	add("settling", c.Settled.lines()...)
+	add("late", c.Late.lines(c.Runs)...)
 	if probes := c.unreached(); len(probes) > 0 {
 		add("probes", "never reached: "+strings.Join(probes, ", "))
 	}

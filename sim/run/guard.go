@@ -2,6 +2,7 @@ package run
 
 import (
 	"fmt"
+	"time"
 
 	"distsim/sim"
 )
@@ -25,7 +26,10 @@ type guard struct {
 	records  uint64 // how many there may be; 0: any number
 	limited  bool   // there were more
 	last     uint64 // the event after which the run ends; 0: none
+	work     uint64 // at which the run ends, in place of records; 0: there is no such limit
 	pulse    *pulse // what a watchdog looks at
+
+	overtimeFrom sim.Time // when work was set
 }
 
 // Name is empty: the guard is in no list of properties.
@@ -39,7 +43,10 @@ func (g *guard) Check(w *sim.World, node sim.NodeID) *sim.Violation {
 	if g.last != 0 && w.Events() >= g.last {
 		w.Stop()
 	}
-	if g.records != 0 && w.Trace().Len >= g.records {
+	if g.work != 0 {
+		g.inOvertime(w)
+	}
+	if g.work == 0 && g.records != 0 && w.Trace().Len >= g.records {
 		g.limited = true
 		w.Stop()
 	}
@@ -48,6 +55,17 @@ func (g *guard) Check(w *sim.World, node sim.NodeID) *sim.Violation {
 	}
 	return nil
 }
+
+// inOvertime ends the run at its limit of work. Supervisors back off, or a server that cannot start would use that up.
+func (g *guard) inOvertime(w *sim.World) {
+	g.Account().Backoff = time.Duration(w.Now()-g.overtimeFrom) / 2
+	if g.workOf(w) >= g.work {
+		w.Stop()
+	}
+}
+
+// workOf is what the run has cost so far, in records. It is the same on every machine.
+func (g *guard) workOf(w *sim.World) uint64 { return w.Trace().Len + g.Account().Work }
 
 // clock looks whether time has passed.
 func (g *guard) clock(w *sim.World, node sim.NodeID) {

@@ -51,7 +51,7 @@ func (t *Trial) prefix(at cut) *Trial {
 		at = cut{}
 	}
 	again := t.system.Trial(t.plan, opt)
-	again.cut, again.look = &at, t.look
+	again.cut, again.look, again.start.measured = &at, t.look, t.start.measured
 	if end, _ := again.attempt(); end.hung || end.exited || end.signal != nil || end.err != nil {
 		return nil
 	}

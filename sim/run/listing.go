@@ -8,8 +8,8 @@ import (
 	"distsim/sim/history/ops"
 )
 
-// listing is what the clients asked, as a plan lists it. The liveness probe and the auditor are
-// left out, as every run adds its own.
+// listing is what the clients asked, as a plan lists it. The setup client, the liveness probe and the auditor
+// are left out, as every run adds its own.
 func (t *Trial) listing() (*faults.Workload, error) {
 	t.result.Clients = t.world.Clients()
 	clients := t.result.WorkloadClients()

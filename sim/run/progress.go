@@ -41,9 +41,14 @@ func (t *Trial) core() bool {
 		longest = max(longest, promise.Cuts.Bound)
 	}
 	from := t.world.Now()
+	var probe sim.NodeID
+	addProbe := func(*sim.World) sim.NodeID {
+		probe = t.probe(2 * longest)
+		return probe
+	}
 	p := t.installed.RunCore(faults.Core{
 		Groups: promise.Core, Bound: promise.Bound,
-		Probe:   func(*sim.World) sim.NodeID { return t.probe(2 * longest) },
+		Probe:   addProbe,
 		Partial: promise.Partial, Cuts: promise.Cuts, ProbeFirst: promise.ProbeFirst,
 	}, func() { // before the search for a lasso runs on
 		t.measure()
@@ -54,7 +59,18 @@ func (t *Trial) core() bool {
 	}
 	t.result.Liveness = &Liveness{Core: p.Core, Stopped: p.Stopped, Bound: p.Bound, Why: promise.Why, Answered: p.Answered, After: p.After,
 		Stalled: p.Stalled, Lacking: p.Lacking, Lasso: p.Lasso, NoLasso: p.NoLasso}
+	if p.Stalled && p.Lasso == nil {
+		t.overtime.missed = &lateWork{property: faults.ProgressProperty, ends: "the operation completes", deadline: from + sim.Time(p.Bound),
+			resume: func(until sim.Time) bool { return t.awaitAnswer(probe, until) }}
+	}
 	return p.Answered
+}
+
+// awaitAnswer runs until the probe has an answer, or has given up.
+func (t *Trial) awaitAnswer(probe sim.NodeID, until sim.Time) bool {
+	w := t.world
+	w.RunWhile(until, func() bool { return w.Answers(probe) == 0 && !w.ClientsDone() })
+	return w.Answers(probe) > 0
 }
 
 // probe adds the client that asks for progress.

@@ -10,7 +10,8 @@ func (t *Trial) legacy() bool {
 
 // recordSemantics names the current semantics in the result's plan, if the earlier ones could give another run.
 func (t *Trial) recordSemantics(r *Result) {
-	if !t.legacy() && r.GuestWork > 0 {
+	lateRest := t.setup.Rest != nil && t.setup.Rest.NoDeadline
+	if !t.legacy() && (r.GuestWork > 0 || t.system.Audit != nil || lateRest) {
 		r.Plan.Semantics = faults.Semantics
 	}
 }

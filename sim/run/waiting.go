@@ -32,9 +32,28 @@ func (t *Trial) judgeWaiting(healed sim.Time) {
 	if !ok || w.Now()-first.since <= limit/2 || !w.RunClients(first.since+limit) {
 		return
 	}
-	if x, ok := t.longestWait(healed); ok && w.Now()-x.since >= limit {
-		t.reportWait(x, healed)
+	x, ok := t.longestWait(healed)
+	if !ok || w.Now()-x.since < limit {
+		return
 	}
+	v := t.waitViolation(x, healed)
+	t.overdue(lateWork{violation: &v, ends: "the clients are served", resume: func(until sim.Time) bool { return t.awaitClients(healed, until) }})
+}
+
+// awaitClients runs until all clients have ended, or have had successes for the length of a recovery phase.
+func (t *Trial) awaitClients(healed, until sim.Time) bool {
+	w, limit := t.world, sim.Time(t.system.Quiet)
+	heldUp := w.Now()
+	for w.Now() < until && w.RunClients(min(until, w.Now()+max(limit/8, 1))) {
+		x, ok := t.longestWait(healed)
+		if ok && w.Now()-x.since >= limit {
+			heldUp = w.Now()
+		}
+		if !ok || w.Now()-heldUp > limit {
+			return true
+		}
+	}
+	return false
 }
 
 func (t *Trial) longestWait(healed sim.Time) (longest wait, ok bool) {
@@ -58,7 +77,7 @@ func (t *Trial) longestWait(healed sim.Time) (longest wait, ok bool) {
 	return longest, ok
 }
 
-func (t *Trial) reportWait(x wait, healed sim.Time) {
+func (t *Trial) waitViolation(x wait, healed sim.Time) sim.Violation {
 	w := t.world
 	after := time.Duration(w.Now() - healed).Round(time.Millisecond)
 	v := sim.Violation{Stalled: true, Nodes: []sim.NodeID{x.Client}, Stack: x.Stacks()}
@@ -72,7 +91,7 @@ func (t *Trial) reportWait(x wait, healed sim.Time) {
 		v.Detail = fmt.Sprintf("%v has not ended %v after the last fault healed, and has had no successful operation for %v%s",
 			x.Client, after, time.Duration(w.Now()-x.since).Round(time.Millisecond), lastError(w.PeekHistory(), x))
 	}
-	w.Report(v)
+	return v
 }
 
 func lastError(h []history.Op, x wait) string {
@@ -86,7 +105,8 @@ func lastError(h []history.Op, x wait) string {
 
 // listWaiting enters the two properties among those that were checked, if they apply.
 func (t *Trial) listWaiting() {
-	if t.system.ClientsFinish && slices.ContainsFunc(t.world.Clients(), t.isGuest) {
+	judged := func(id sim.NodeID) bool { return t.isGuest(id) && id != t.result.SetupClient && id != t.result.Auditor }
+	if t.system.ClientsFinish && slices.ContainsFunc(t.world.Clients(), judged) {
 		t.Find(checker.Result{Property: operationsReturn, Verdict: checker.Holds, Vacuous: t.world.Invoked() == 0})
 		t.Find(checker.Result{Property: clientsFinish, Verdict: checker.Holds})
 	}

@@ -64,13 +64,13 @@ func commonest(list []Counted, n int) []Counted {
 func (t *Trial) isGuest(id sim.NodeID) bool { return guests.Find(t.world, uint32(id)) != nil }
 
 // ofGuests enters the warnings of guests, and the errors of those that are clients.
-func (c *Coverage) ofGuests(w *sim.World, h []history.Op, auditor sim.NodeID) {
+func (c *Coverage) ofGuests(w *sim.World, h []history.Op, auditor, setup sim.NodeID) {
 	for _, m := range guests.Of(w) {
 		for _, text := range m.Warnings {
 			c.warn(Counted{nodenames.Of(w.Trace()).In(text), 1})
 		}
 		id := sim.NodeID(m.ID)
-		if !id.IsClient() || id == auditor {
+		if !id.IsClient() || id == auditor || id == setup {
 			continue
 		}
 		errs, served := errorsOf(h, id)

@@ -41,6 +41,9 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 		scale.Watch = watchTimeouts * scale.Timeout
 	}
 	scaled := c.scaled(scale)
+	if plan.Faults == nil && c.Script == nil && scale.Quiet != 0 { // only guests have one of their own
+		scaled.startup = c.measure(build).control.Startup
+	}
 	if scaled.rest = scaled.stated(scale.Timeout); scaled.rest == nil && scale.Watch > 0 {
 		scaled.rest = &run.Rest{Param: timescale.WatchParam, Bound: scale.Watch, Hold: 2 * scale.Timeout, Heartbeat: c.measure(build).idle.Sends}
 	}
@@ -51,7 +54,11 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 func (c Config) measure(build func(w *sim.World)) *measured {
 	m := c.measured
 	m.once.Do(func() {
-		m.scale, m.control = timescale.Measure(sim.Config{Net: c.Net, Disk: c.Disk, Date: c.Date}, func(w *sim.World) { add(build, w) }, c.Hang, &m.idle)
+		m.scale, m.control = timescale.Measure(timescale.Test{
+			World: sim.Config{Net: c.Net, Disk: c.Disk, Date: c.Date},
+			Build: func(w *sim.World) { add(build, w) },
+			Setup: c.Setup, Hang: c.Hang, Scripted: c.Script != nil, AllowNoSuccess: c.AllowNoSuccess,
+		}, &m.idle)
 	})
 	return m
 }

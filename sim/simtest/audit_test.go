@@ -20,16 +20,31 @@ import (
 type mailer struct {
 	delay  time.Duration
 	copies int
-	deaf   bool // to audits
+	again  time.Duration // after which it sends a letter once more; 0: never
+	ticks  time.Duration // the period of its housekeeping; 0: it has none
+	deaf   bool          // to audits
 	sent   []string
 }
 
-type letterDue struct{ id string }
+type (
+	letterDue struct {
+		id    string
+		again bool
+	}
+	housekeepingDue struct{}
+)
 
 func (m *mailer) Step(env *sim.Env, _ sim.NodeID, msg sim.Message) {
 	switch msg := msg.(type) {
+	case sim.Boot, housekeepingDue:
+		if m.ticks > 0 {
+			env.Arm(housekeepingDue{}, m.ticks)
+		}
 	case ops.Submit:
-		env.Arm(letterDue{msg.ID}, m.delay)
+		env.Arm(letterDue{id: msg.ID}, m.delay)
+		if m.again > 0 {
+			env.Arm(letterDue{msg.ID, true}, m.delay+m.again)
+		}
 		env.Reply(env.ReplyTo(), true)
 	case letterDue:
 		m.sent = append(m.sent, slices.Repeat([]string{msg.id}, m.copies)...)
@@ -61,7 +76,7 @@ func mailing(m mailer, think time.Duration) func(*sim.World) {
 }
 
 func audited(script ...faults.Entry) Config {
-	return Config{Net: sim.NetConfig{Latency: sim.Fixed(time.Millisecond)}, Chaos: time.Second, Quiet: time.Minute, Script: script,
+	return Config{Net: sim.NetConfig{Latency: sim.Fixed(time.Millisecond)}, Chaos: time.Second, Quiet: time.Minute, Settle: -1, Script: script,
 		Judge: service.ExactlyOnce, Audit: sim.Go(func(p *sim.Proc) { callMailer[[]string](p, ops.Effects{Of: "letter"}) })}
 }
 

@@ -38,10 +38,22 @@ func Judges(judges ...Judge) Judge {
 	}
 }
 
+// judgeWithSetup leaves out the operations of Config.Setup that are not of the checker's kind, such as a migration.
+func judgeWithSetup(judge Judge, h []history.Op) ([]checker.Result, error) {
+	if len(h) == 0 || !h[0].Setup {
+		return judge(h)
+	}
+	results, err := judge(slices.Clone(h))
+	if foreign, ok := errors.AsType[misuse.Foreign](err); ok {
+		return judge(slices.DeleteFunc(h, func(o history.Op) bool { return o.Setup && !foreign.Owns(o.Input) }))
+	}
+	return results, err
+}
+
 // judgeOwn asks the n-th checker about its own operations.
 func judgeOwn(judge Judge, n int, h []history.Op, foreign misuse.Foreign) ([]checker.Result, error) {
 	own := slices.DeleteFunc(slices.Clone(h), func(o history.Op) bool { return !foreign.Owns(o.Input) })
-	if len(own) == 0 && slices.ContainsFunc(h, func(o history.Op) bool { return o.Outcome == history.OK && !o.Audit }) {
+	if len(own) == 0 && slices.ContainsFunc(h, func(o history.Op) bool { return o.Outcome == history.OK && !o.Audit && !o.Setup }) {
 		detail := fmt.Sprintf("undecided: checker %d of simtest.Judges has nothing to check, because no operation is of its type", n)
 		return []checker.Result{{Property: "history", Verdict: checker.Unknown, Detail: detail}}, nil
 	}

@@ -66,6 +66,10 @@ func plansOf(cfg Config, servers int) *rapid.Generator[faults.Plan] {
 			plan.Faults = model.Fit(entries.Draw(t, "faults"))
 		}
 		slices.SortStableFunc(plan.Faults, func(a, b faults.Entry) int { return cmp.Compare(a.At, b.At) })
+		for i := range plan.Faults {
+			plan.Faults[i].At += cfg.start
+		}
+		plan.Semantics, plan.Start = cfg.semantics, cfg.start
 		plan.Seed = uint64(rapid.Uint32().Draw(t, "seed")) // last: the faults shrink in the run that they broke
 		return plan
 	})
@@ -99,7 +103,7 @@ func (c Config) space(build func(w *sim.World)) (Config, error) {
 	if err := c.check(); err != nil {
 		return c, err
 	}
-	system, _, err := c.complete().system(faults.Plan{Faults: []faults.Entry{}}, build)
+	system, _, err := c.complete().system(faults.Plan{}, build)
 	if err != nil {
 		return c, err
 	}
@@ -117,20 +121,31 @@ func (c Config) space(build func(w *sim.World)) (Config, error) {
 	} else if !slices.ContainsFunc(guests.Of(w), (*guests.Machine).Native) {
 		space = space.Without("kill_child")
 	}
-	if c.Adapt && c.Chaos == 0 {
-		space.Chaos = c.busy(system)
+	adapts := c.Adapt && c.Chaos == 0
+	if !adapts && len(guests.Of(w)) == 0 && system.Setup == nil && c.AtRest == nil && system.Audit == nil {
+		return space, nil
+	}
+	r := c.control(*system)
+	if r == nil {
+		return space, nil
+	}
+	space.start, space.semantics = r.Plan.Start, r.Plan.Semantics
+	// An adapted fault phase is several times as long as the clients take, and ends with them, so faults that are
+	// spread over all of it would mostly come too late.
+	if adapts {
+		space.Chaos = min(system.Chaos, max(time.Duration(r.Phases[0].To-r.Phases[0].From), time.Millisecond))
 	}
 	return space, nil
 }
 
-// busy is how long the clients take without faults. An adapted fault phase is several times as long, and
-// ends with the clients, so faults that are spread over all of it would mostly come too late.
-func (c Config) busy(system *run.System) time.Duration {
-	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1, Semantics: faults.Semantics, Faults: []faults.Entry{}}, run.Options{Hang: c.Hang})
+// control runs seed 1 without faults; nil if that fails.
+func (c Config) control(system run.System) *run.Result {
+	system.Model, system.Script, system.Outages = faults.Model{}, nil, nil
+	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1}, run.Options{Hang: c.Hang})
 	if err != nil || len(r.Phases) == 0 {
-		return system.Chaos
+		return nil
 	}
-	return min(system.Chaos, max(time.Duration(r.Phases[0].To), time.Millisecond))
+	return r
 }
 
 func firstError(errs ...error) error {

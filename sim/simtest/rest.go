@@ -19,7 +19,7 @@ func (c Config) stated(timeout time.Duration) *run.Rest {
 		return nil
 	}
 	bound := cmp.Or(c.RestWithin, c.Quiet)
-	return &run.Rest{Open: c.AtRest, Bound: bound, Hold: cmp.Or(timeout, bound/10)}
+	return &run.Rest{Open: c.AtRest, Bound: bound, Hold: cmp.Or(timeout, bound/10), NoDeadline: c.guessesQuiet && c.RestWithin == 0}
 }
 
 // Without Config.AtRest, one in so many seeds goes on for as long as a message is repeated in every two timeouts,

@@ -66,6 +66,8 @@ func planChanges(x, y *side) (out []compare.Change) {
 	for _, c := range []compare.Change{
 		{What: "semantics", A: fmt.Sprint(max(p.Semantics, 1)), B: fmt.Sprint(max(q.Semantics, 1))},
 		{What: "date", A: date(p), B: date(q)},
+		{What: "start", A: p.Start.String(), B: q.Start.String()},
+		{What: "settle", A: p.Settle.String(), B: q.Settle.String()},
 		{What: "calm", A: fmt.Sprint(p.Calm), B: fmt.Sprint(q.Calm)},
 		{What: "fewer operations", A: fmt.Sprint(p.Quotas), B: fmt.Sprint(q.Quotas)},
 		{What: "reseed", A: reseeded(p), B: reseeded(q)},

@@ -19,6 +19,7 @@ const (
 	guestWiden = "distsim/internal/guests/widen"
 	guestSuite = "distsim/internal/guests/suite"
 	guestStdio = "distsim/internal/guests/stdio"
+	startup    = "distsim/internal/startup"
 	names      = "distsim/internal/names"
 	nodeNames  = "distsim/internal/nodenames"
 	child      = "distsim/internal/child"
@@ -40,7 +41,7 @@ func Design() Rules {
 			{"distsim/cmd/simfleet/...", "distsim/cmd/simfleet/...", "its server would double the time that simctl takes to build"},
 		},
 		Reach: []Reach{
-			{"distsim/sim", []string{"std", "distsim/sim", history, role, hosted, volume, guests, names},
+			{"distsim/sim", []string{"std", "distsim/sim", history, role, hosted, volume, guests, startup, names},
 				"whoever imports sim compiles only the standard library"},
 		},
 	}
@@ -50,7 +51,7 @@ func simArrows() []Arrow {
 	return []Arrow{
 		{history, []string{"std", history},
 			"a history is data that any checker can read"},
-		{"distsim/sim", []string{"std", "distsim/sim/history", role, hosted, volume, guests, names},
+		{"distsim/sim", []string{"std", "distsim/sim/history", role, hosted, volume, guests, startup, names},
 			"the kernel knows no protocol, fault or checker"},
 		{volume, []string{"std"},
 			"the kernel imports it"},
@@ -77,7 +78,7 @@ func simArrows() []Arrow {
 			"runs of any build and protocol compare"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, activity, guestWiden, names, nodeNames, misuse, child},
+		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, activity, guestWiden, startup, names, nodeNames, misuse, child},
 			"a plan means one run, for every caller and every protocol"},
 		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/internal/...", input, rapid},
 			"simtest drives any protocol, so it knows none"},
@@ -97,6 +98,8 @@ func simArrows() []Arrow {
 func internalArrows() []Arrow {
 	return []Arrow{
 		{guests, []string{"std"},
+			"the kernel imports it"},
+		{startup, []string{"std"},
 			"the kernel imports it"},
 		{names, []string{"std"},
 			"the kernel imports it"},
@@ -133,7 +136,7 @@ func internalArrows() []Arrow {
 
 func faultsArrows() []Arrow {
 	return []Arrow{
-		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, guests, guestTrace, names, "distsim/faults"},
+		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, guests, guestTrace, startup, names, "distsim/faults"},
 			"faults are values; they strike whatever runs"},
 		{"distsim/faults/planfile", []string{"std", "distsim/sim", history, "distsim/faults", guests, input, yaml},
 			"the codec is the only part of faults that sees YAML"},

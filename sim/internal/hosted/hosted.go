@@ -24,6 +24,12 @@ type Kernel interface {
 	// Machine is what faults and test drivers know of the node; never nil.
 	Machine() *guests.Machine
 
+	// Now is the true virtual time, which the program must not see.
+	Now() time.Duration
+
+	// IsSetup reports whether the node is the setup client, which the runner starts again if it fails.
+	IsSetup() bool
+
 	// Interrupt fires a timer of the node at once. It is no effect of a step, and can be called outside one.
 	Interrupt(key any)
 

@@ -161,7 +161,16 @@ func (c *Change) weight() int64 {
 // writeBack makes the oldest changes durable while the journal exceeds its limit, as Linux does when
 // too many pages are dirty. What a failed sync has covered stays lost.
 func (v *Volume) writeBack() {
-	for v.maxUnsynced > 0 && v.unsynced > v.maxUnsynced {
+	if v.maxUnsynced > 0 {
+		v.writeBackTo(v.maxUnsynced)
+	}
+}
+
+// WriteBackAll makes all changes durable at once.
+func (v *Volume) WriteBackAll() { v.writeBackTo(0) }
+
+func (v *Volume) writeBackTo(limit int64) {
+	for v.unsynced > limit {
 		c := v.journal[0]
 		if v.journal[0], v.journal = nil, v.journal[1:]; c.sync != never {
 			v.save(c)

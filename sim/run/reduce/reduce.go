@@ -3,6 +3,7 @@ package reduce
 import (
 	"errors"
 
+	"distsim/checker"
 	"distsim/faults"
 	"distsim/faults/shrink"
 	"distsim/internal/guests/guesttrace"
@@ -33,6 +34,27 @@ func Reduce(s Subject, failing *run.Result, property string, o Options) (shrink.
 	if property == run.HangProperty {
 		return shrink.Found{Plan: failing.Plan}, ErrHangs
 	}
+	small, err := search(s.Brief(), failing, property, o)
+	if f := found(failing, property); err != nil || f == nil || f.Verdict != checker.Stalled || small.Plan.Semantics == 0 {
+		return small, err
+	}
+	if _, fails := newJudge(s, failing, property).run(small.Plan, shrink.Ask{}); fails {
+		return small, nil
+	}
+	return search(s, failing, property, o) // in that plan the work was only late
+}
+
+// Brief is the subject with run.Options.Brief set in all runs.
+func (s Subject) Brief() Subject {
+	whole := s.Run
+	s.Run = func(plan faults.Plan, o run.Options) (*run.Result, error) {
+		o.Brief = true
+		return whole(plan, o)
+	}
+	return s
+}
+
+func search(s Subject, failing *run.Result, property string, o Options) (shrink.Found, error) {
 	j := newJudge(s, failing, property)
 	system := shrink.System{Run: j.run, Together: j.together, Listed: j.listed, Drawn: j.drawn, Timed: j.timed, Races: j.races, Bounds: failing.Bounds}
 	if failing.GuestWork > 0 && (failing.Trace == nil || !guesttrace.HasConsoles(failing.Trace)) {

@@ -150,7 +150,7 @@ func (t *Test) control(w *sim.World, seed uint64) (*outcome, *Control, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	c.Faults = r.Plan.Faults
+	c.Faults, c.start, c.semantics = r.Plan.Faults, r.Plan.Start, r.Plan.Semantics
 	if len(r.Phases) > 0 {
 		c.Busy = time.Duration(r.Phases[0].To)
 	}
@@ -167,6 +167,7 @@ func (t *Test) weakened(w *sim.World, seed uint64, x *Weakening, c *Control) (*o
 		if plan.Faults = x.Faults(c); plan.Faults == nil {
 			return nil, nil
 		}
+		plan.Start, plan.Semantics = c.start, c.semantics
 	}
 	r, err := system.Run(plan, t.options(w))
 	if err != nil {

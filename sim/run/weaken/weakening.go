@@ -54,6 +54,9 @@ type Control struct {
 	Servers, Clients []sim.NodeID   // as the system was built
 	Busy             time.Duration  // faults could strike until then
 	Alterable        bool           // a message can be damaged unnoticed: it is a sim.Corruptible
+
+	start     sim.Time // of its plan
+	semantics int      // likewise
 }
 
 // and adds faults to those of the control.
@@ -64,9 +67,10 @@ func (c *Control) and(more ...faults.Entry) []faults.Entry {
 // often lets a fault strike several times while the clients are busy, for half of that time in all.
 func (c *Control) often(strikes int, fault func(k int) faults.Fault) []faults.Entry {
 	var more []faults.Entry
+	busy := c.Busy - time.Duration(c.start)
 	for k := range strikes {
-		at := c.Busy * time.Duration(2*k+1) / time.Duration(2*strikes)
-		more = append(more, faults.Entry{Fault: fault(k), At: sim.Time(at), For: max(c.Busy/time.Duration(2*strikes), time.Microsecond)})
+		at := time.Duration(c.start) + busy*time.Duration(2*k+1)/time.Duration(2*strikes)
+		more = append(more, faults.Entry{Fault: fault(k), At: sim.Time(at), For: max(busy/time.Duration(2*strikes), time.Microsecond)})
 	}
 	return c.and(more...)
 }

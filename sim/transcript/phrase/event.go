@@ -176,6 +176,8 @@ func (e Event) remark() string {
 // PhaseName names a phase of a run, given as traces and JSON spell it: "chaos" is the "fault phase".
 func PhaseName(name string) string {
 	switch name {
+	case "setup":
+		return "setup phase"
 	case "chaos":
 		return "fault phase"
 	case "core":

@@ -15,6 +15,9 @@ import (
 // Running implements guests.Process.
 func (n *node) Running() bool { return n.process != nil && !n.ended && !n.killed }
 
+// Listens implements guests.Process.
+func (n *node) Listens() bool { return n.Running() && n.net != nil && n.net.Listens() }
+
 // OpenOperations implements guests.Process.
 func (n *node) OpenOperations() (numbers []int) {
 	for _, op := range slices.Sorted(maps.Keys(n.ops.open)) {

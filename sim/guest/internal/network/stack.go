@@ -66,6 +66,9 @@ func New(env *sim.Env, kernel hosted.Network, tell func(*wire.Message)) *Stack {
 	return s
 }
 
+// Listens reports whether a TCP port is open.
+func (s *Stack) Listens() bool { return len(s.ports) > 0 }
+
 // Apply carries out an effect of the guest. It ignores one that makes no sense.
 func (s *Stack) Apply(m *wire.Message) {
 	switch m.Kind {

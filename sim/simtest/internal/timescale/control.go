@@ -17,6 +17,7 @@ import (
 // Control is what the run without faults has shown.
 type Control struct {
 	Coverage *run.Coverage // only of guests
+	Startup  *run.Startup  // likewise
 
 	// The first server that does each of these, by name; "": none.
 	ReadsWall, ReadsElapsed, Syncs string
@@ -59,8 +60,9 @@ func controlOf(r *run.Result) (c Control) {
 // amounts, and are set back halfway.
 func followsWall(system run.System, build func(w *sim.World), control *run.Result, opt run.Options) bool {
 	plan := noFaults()
+	plan.Start = control.Plan.Start
 	for i, id := range control.Servers {
-		plan.Faults = append(plan.Faults, faults.Entry{Fault: faults.ClockStep{Target: faults.On(id), By: -time.Duration(i+1) * time.Minute}, At: control.End / 2})
+		plan.Faults = append(plan.Faults, faults.Entry{Fault: faults.ClockStep{Target: faults.On(id), By: -time.Duration(i+1) * time.Minute}, At: (plan.Start + control.End) / 2})
 	}
 	system.Build = func(s *run.Setup) {
 		build(s.World)

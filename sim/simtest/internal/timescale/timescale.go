@@ -91,13 +91,25 @@ func Of(params []faults.Param, measure func() Scale) (Scale, error) {
 	return s, nil
 }
 
-// Measure runs the world that build makes twice, with seed 1 and without faults: once to see its timers,
+// A Test is what Measure runs.
+type Test struct {
+	World sim.Config
+	Build func(w *sim.World)
+	Setup func() sim.Node // may be nil
+	Hang  time.Duration
+
+	Scripted       bool // its clients do not wait for the servers
+	AllowNoSuccess bool
+}
+
+// Measure runs the world of a test twice, with seed 1 and without faults: once to see its timers,
 // and once on the network that suits them, to see how long the clients are busy. The configuration's own
 // latencies are used where it has any. Failures of these runs are left to the runs of the test. It also returns what
 // else the second run has shown and, without guests, fills in idle.
-func Measure(world sim.Config, build func(w *sim.World), hang time.Duration, idle *Idle) (_ Scale, control Control) {
+func Measure(test Test, idle *Idle) (_ Scale, control Control) {
+	world, build, hang := test.World, test.Build, test.Hang
 	var seen timers
-	first := run.System{World: Scale{Latency: 20 * time.Microsecond}.Apply(world), MinChaos: time.Minute, Chaos: time.Hour, Build: func(s *run.Setup) {
+	first := run.System{World: Scale{Latency: 20 * time.Microsecond}.Apply(world), MinChaos: time.Minute, Chaos: time.Hour, Setup: test.Setup, Build: func(s *run.Setup) {
 		build(s.World)
 		s.World.AddInvariant(sim.Observe(seen.observe))
 		if len(guests.Of(s.World)) > 0 {
@@ -106,7 +118,7 @@ func Measure(world sim.Config, build func(w *sim.World), hang time.Duration, idl
 	}}
 	switch r, err := first.Run(noFaults(), run.Options{MaxRecords: 50_000, Hang: hang}); {
 	case err == errGuests || err == nil && r.GuestWork > 0:
-		return measureGuests(world, build, hang)
+		return measureGuests(test)
 	case err != nil:
 		return Default, control
 	}
@@ -118,13 +130,13 @@ func Measure(world sim.Config, build func(w *sim.World), hang time.Duration, idl
 		}
 	}
 	busy := 40 * s.Timeout // if the clients never finish
-	second := run.System{World: s.Apply(world), Chaos: busy, Build: func(setup *run.Setup) {
+	second := run.System{World: s.Apply(world), Chaos: busy, Setup: test.Setup, Build: func(setup *run.Setup) {
 		build(setup.World)
 		watch(setup.World)
 		idle.watch(setup, s.Timeout)
 	}}
 	if r, err := second.Run(noFaults(), run.Options{MaxRecords: 1_000_000, Hang: hang}); err == nil && len(r.Phases) > 0 {
-		busy, control = time.Duration(r.Phases[0].To), controlOf(r)
+		busy, control = time.Duration(r.Phases[0].To-r.Phases[0].From), controlOf(r)
 		idle.Known = idle.Known || r.Verdict().Broken() // if that was after the clients, only a seed that goes on shows it
 	}
 	s.Chaos = s.faultPhase(busy)

@@ -67,7 +67,7 @@ func TestAuditOfGuestsIsRetried(t *testing.T) {
 func TestResultsThatFollowTheWallClock(t *testing.T) {
 	replay(t, standard(), greeting("hello"))
 	for arg, want := range map[string]bool{"time": true, "hello": false} {
-		if _, control := timescale.Measure(sim.Config{}, greeting(arg), 0, &timescale.Idle{}); control.FollowsWall(greeting(arg)) != want {
+		if _, control := timescale.Measure(timescale.Test{Build: greeting(arg)}, &timescale.Idle{}); control.FollowsWall(greeting(arg)) != want {
 			t.Errorf("a server that reads the clock and answers with %s: got %t", arg, !want)
 		}
 	}

@@ -1,0 +1,33 @@
+// Package startup lets the runner hold back the clients and faults of a world while its servers are set up,
+// without adding names to packages sim and faults.
+package startup
+
+import "time"
+
+// A State is how far a world has started.
+type State struct {
+	Holding bool   // the clients of the workload do not boot, and faults are not scheduled
+	Client  uint32 // the sim.NodeID of the setup client; 0: there is none
+	Fatal   string // the reason that it gave when it last ended itself
+
+	// Schedule schedules the faults that were installed while Holding was set. It moves them by a delay, and
+	// none begins before now.
+	Schedule func(delay time.Duration)
+}
+
+// A World is the part of a *sim.World that starts it.
+type World interface {
+	State() *State
+
+	// RunSetup boots the setup client, which the first call adds. build is a func() sim.Node.
+	RunSetup(build any)
+
+	// SyncDisks makes durable what the servers have written.
+	SyncDisks()
+
+	// StartClients clears Holding, and boots the clients that were held.
+	StartClients()
+}
+
+// Of returns that part of a *sim.World. Package sim sets it.
+var Of func(world any) World

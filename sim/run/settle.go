@@ -1,0 +1,92 @@
+package run
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"distsim/internal/guests"
+	"distsim/sim"
+)
+
+const (
+	guestSettle = 65 * time.Second // outlasts a timer of a minute, and the work that it starts
+	settleEvery = 8                // one seed in so many waits although that is expensive
+	settleTrial = 16               // what waiting costs is judged by this part of the time
+)
+
+// Settled counts the runs whose first audit has passed, by whether they waited for late effects before a last one.
+type Settled struct {
+	Runs    int   `json:"runs"`    // that waited
+	Skipped int   `json:"skipped"` // that did not, as it is expensive
+	ForNS   int64 `json:"for_ns"`  // the longest wait
+}
+
+func (s *Settled) plus(other *Settled) *Settled {
+	if s == nil || other == nil {
+		return cmp.Or(s, other)
+	}
+	return &Settled{s.Runs + other.Runs, s.Skipped + other.Skipped, max(s.ForNS, other.ForNS)}
+}
+
+func (s *Settled) lines() []string {
+	if s == nil {
+		return nil
+	}
+	waited := fmt.Sprintf("the last audit waited %v for late effects", time.Duration(s.ForNS))
+	const remedy = "idle time is expensive here, and Config.Settle has every run wait"
+	switch {
+	case s.Skipped == 0:
+		return []string{waited}
+	case s.Runs == 0:
+		return []string{"no audit waited for late effects; " + remedy}
+	}
+	return []string{fmt.Sprintf("%s in %d of %d runs; %s", waited, s.Runs, s.Runs+s.Skipped, remedy)}
+}
+
+// settle follows an audit that has passed: it waits for rest, and for the system's timers. It reports whether another
+// audit must follow.
+func (t *Trial) settle() (again bool) {
+	w := t.world
+	if t.legacy() || t.opt.Chooser != nil || len(w.Violations()) > 0 {
+		return false
+	}
+	if rest := t.setup.Rest; rest != nil && rest.Open != nil && !rest.busy(w) {
+		t.rested = true
+		t.awaitRest()
+	}
+	if len(w.Violations()) > 0 {
+		return false
+	}
+	length, chosen := t.settleTime()
+	if length < 0 {
+		return t.rested && w.RunUntil(w.Now())
+	}
+	end := w.Now() + sim.Time(length)
+	if !chosen && t.plan.Seed%settleEvery != 2 && !t.idlesCheaply(length) {
+		t.audit.settled = &Settled{Skipped: 1}
+		return t.rested && w.RunUntil(w.Now())
+	}
+	t.plan.Settle, t.audit.settled = length, &Settled{Runs: 1, ForNS: int64(length)}
+	return w.RunUntil(end)
+}
+
+// settleTime is how long to wait, and whether the plan or the system says so.
+func (t *Trial) settleTime() (length time.Duration, chosen bool) {
+	switch length := cmp.Or(t.plan.Settle, t.system.Settle); {
+	case length != 0:
+		return length, true
+	case len(guests.Of(t.world)) > 0:
+		return max(guestSettle, t.system.Model.Long+5*time.Second), false
+	}
+	return t.system.Quiet, false
+}
+
+// idlesCheaply runs the first part of a wait. It reports false as soon as all of it would cost more than half as much as the run.
+func (t *Trial) idlesCheaply(length time.Duration) bool {
+	w, g := t.world, &t.guard
+	before := g.workOf(w)
+	cheap := func() bool { return g.workOf(w)-before <= before/2/settleTrial }
+	w.RunWhile(w.Now()+sim.Time(length)/settleTrial, cheap)
+	return cheap()
+}

@@ -1,0 +1,105 @@
+package run
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"distsim/checker"
+	"distsim/internal/guests/guesttrace"
+	"distsim/internal/startup"
+	"distsim/sim"
+	"distsim/sim/history"
+)
+
+// SetupProperty is violated if a system's setup client does not succeed.
+const SetupProperty = "setup"
+
+const (
+	firstSetupPause = sim.Time(100 * time.Millisecond) // each later one is twice as long
+	setupRetries    = sim.Time(2 * time.Minute)        // no attempt begins later
+)
+
+// runSetup runs the system's setup client until it succeeds, and reports whether it has.
+func (t *Trial) runSetup() bool {
+	w, world := t.world, startup.Of(t.world)
+	var earlier string // the error of the attempt before
+	for pause := firstSetupPause; ; pause *= 2 {
+		first := w.Invoked()
+		world.RunSetup(t.system.Setup)
+		t.result.SetupClient = sim.NodeID(world.State().Client)
+		if !t.awaitSetup() {
+			return false
+		}
+		failure := t.setupFailure(w.PeekHistory()[first:])
+		switch {
+		case failure == "":
+			t.Find(checker.Result{Property: SetupProperty, Verdict: checker.Holds})
+			return true
+		case !w.ClientsDone() && earlier != "":
+			failure += "; the attempt before it failed: " + earlier
+			fallthrough
+		case !w.ClientsDone() || w.Now() >= setupRetries:
+			t.reportSetup(failure)
+			return false
+		}
+		earlier = failure
+		if !w.RunUntil(min(w.Now()+pause, setupRetries)) {
+			return false
+		}
+	}
+}
+
+// awaitSetup gives an attempt as long as any late work gets. It reports whether the run goes on.
+func (t *Trial) awaitSetup() bool {
+	w := t.world
+	if !w.RunClients(w.Now() + setupRetries) {
+		return false
+	}
+	if w.ClientsDone() {
+		return true
+	}
+	stacks := t.setupStacks()
+	ended, _ := t.lookAhead(true, func(until sim.Time) bool { return w.RunClients(until) && w.ClientsDone() })
+	if !ended {
+		t.start.stacks = stacks
+	}
+	return len(w.Violations()) == 0
+}
+
+func (t *Trial) setupStacks() (stacks string) {
+	for _, c := range guesttrace.WaitingClients(t.world) {
+		stacks = c.Stacks()
+	}
+	return stacks
+}
+
+// setupFailure says why an attempt with these operations has failed, or "". Only its last operation counts, as it may
+// repeat one until that succeeds.
+func (t *Trial) setupFailure(attempt []history.Op) string {
+	w := t.world
+	var operation string
+	if n := len(attempt); n > 0 && attempt[n-1].Outcome != history.OK {
+		operation = fmt.Sprintf("%s: %.300s", attempt[n-1].Call(), cmp.Or(attempt[n-1].Note, "it has not returned"))
+	}
+	switch {
+	case !w.ClientsDone() && operation != "":
+		return "it is still running; " + operation
+	case !w.ClientsDone():
+		return "it is still running"
+	case w.Halted(t.result.SetupClient):
+		return startup.Of(w).State().Fatal
+	}
+	return operation
+}
+
+func (t *Trial) reportSetup(failure string) {
+	w, id := t.world, t.result.SetupClient
+	v := sim.Violation{Property: SetupProperty, Stalled: true, Headline: "the setup never succeeds", Nodes: []sim.NodeID{id}, Stack: t.start.stacks}
+	v.Detail = fmt.Sprintf("the setup has not succeeded in %s and %v, without any fault: %s",
+		plural(int(w.Incarnation(id)), "attempt"), time.Duration(w.Now()).Round(time.Millisecond), failure)
+	if looping := t.looping(0); len(looping) > 0 {
+		v.Detail += "; " + describeLoops(looping, 0)
+	}
+	w.Report(v)
+}

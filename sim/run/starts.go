@@ -1,0 +1,152 @@
+package run
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"distsim/checker"
+	"distsim/internal/guests"
+	"distsim/sim"
+)
+
+// StartsProperty is violated by a server that its supervisor restarts again and again, although all faults have healed
+// and the other servers have long been up.
+const StartsProperty = "starts"
+
+const (
+	startsPatience = sim.Time(30 * time.Second) // for what the server depends on
+	startsExits    = 3                          // that are a loop
+	leastLife      = time.Second                // after which a server has started
+	startsPoll     = sim.Time(time.Second)
+)
+
+// runClients is the recovery phase up to its end. It goes on until the guests that have restarted stay up.
+func (t *Trial) runClients(end sim.Time) bool {
+	w := t.world
+	if !t.checksStarts() {
+		return w.RunClients(end)
+	}
+	for {
+		busy := w.Now() < end && (!w.ClientsDone() || len(w.Clients()) == 0)
+		var ok bool
+		switch {
+		case t.cannotStart():
+			ok = t.judgeStarts()
+		case busy:
+			ok = w.RunClients(min(end, w.Now()+startsPoll))
+		case !t.allStarted():
+			ok = w.RunUntil(w.Now() + startsPoll/4)
+		default:
+			return w.RunUntil(w.Now())
+		}
+		if !ok {
+			return false
+		}
+	}
+}
+
+func (t *Trial) checksStarts() bool { return !t.legacy() && len(mayListen(t.world)) > 0 }
+
+// loops reports whether a guest's latest failure may be followed by another: it has not yet lived twice as long as then.
+func (t *Trial) loops(m *guests.Machine) bool {
+	id := sim.NodeID(m.ID)
+	if len(m.Exits) == 0 || !id.IsServer() {
+		return false
+	}
+	last := m.Exits[len(m.Exits)-1]
+	if !t.world.Up(id) {
+		return last.Booted == m.Booted
+	}
+	return time.Duration(t.world.Now())-m.Booted < 2*(last.At-last.Booted)+leastLife
+}
+
+// allStarted reports whether no server is in a loop, or is still starting after a fault.
+func (t *Trial) allStarted() bool {
+	return !slices.ContainsFunc(guests.Of(t.world), func(m *guests.Machine) bool { return t.loops(m) || t.starting(m) })
+}
+
+// starting reports whether it is too early to say if a server comes back from a fault: it has only just booted, or has
+// yet to open its port again.
+func (t *Trial) starting(m *guests.Machine) bool {
+	w, id := t.world, sim.NodeID(m.ID)
+	if !id.IsServer() || w.Halted(id) || w.Up(id) && w.Incarnation(id) == 1 {
+		return false
+	}
+	healed := w.Now() - t.overtime.healed
+	p, up := w.Node(id).(guests.Process)
+	if up && m.Listened && p.Running() && !p.Listens() {
+		return healed < startsPatience
+	}
+	return healed < sim.Time(leastLife) && (!up || time.Duration(w.Now())-m.Booted < leastLife)
+}
+
+// looping lists the servers that are in a loop, and have failed often enough since a time.
+func (t *Trial) looping(since sim.Time) []*guests.Machine {
+	return slices.DeleteFunc(slices.Clone(guests.Of(t.world)), func(m *guests.Machine) bool {
+		return !t.loops(m) || exitsSince(m, since) < startsExits
+	})
+}
+
+func exitsSince(m *guests.Machine, since sim.Time) (n int) {
+	for n < len(m.Exits) && m.Exits[len(m.Exits)-1-n].Booted >= time.Duration(since) {
+		n++
+	}
+	return n
+}
+
+// othersUp is the time since which the faults have healed, and the servers that were in a loop and no longer are have been up.
+func (t *Trial) othersUp() sim.Time {
+	since := t.overtime.healed
+	for _, m := range guests.Of(t.world) {
+		if n := len(m.Exits); n > 0 && sim.NodeID(m.ID).IsServer() && !t.loops(m) {
+			since = max(since, sim.Time(m.Exits[n-1].At))
+		}
+	}
+	return since
+}
+
+// cannotStart reports whether some server has had its time.
+func (t *Trial) cannotStart() bool {
+	patience, since := startsPatience, t.othersUp()
+	if !t.lenient(t.system.NoDeadline) {
+		patience = max(patience, sim.Time(t.system.Quiet))
+	}
+	return t.world.Now()-since >= patience && len(t.looping(since)) > 0
+}
+
+// judgeStarts reports the servers that cannot start, unless they do after all.
+func (t *Trial) judgeStarts() (started bool) {
+	w, since := t.world, t.othersUp()
+	looping := t.looping(since)
+	v := sim.Violation{Property: StartsProperty, Stalled: true, Headline: fmt.Sprintf("%v cannot start", sim.NodeID(looping[0].ID))}
+	v.Detail = fmt.Sprintf("%v after the faults had healed, %s", time.Duration(w.Now()-t.overtime.healed).Round(time.Second), describeLoops(looping, since))
+	for _, m := range looping {
+		v.Nodes = append(v.Nodes, sim.NodeID(m.ID))
+	}
+	return t.overdue(lateWork{violation: &v, ends: "all servers are up", resume: func(until sim.Time) bool {
+		for !t.allStarted() {
+			if w.Now() >= until || !w.RunUntil(w.Now()+startsPoll) {
+				return false
+			}
+		}
+		return true
+	}})
+}
+
+func describeLoops(looping []*guests.Machine, since sim.Time) string {
+	var texts []string
+	for _, m := range looping {
+		texts = append(texts, fmt.Sprintf("%v has exited %d times in a row: %s", sim.NodeID(m.ID), exitsSince(m, since), m.Exits[len(m.Exits)-1].Why))
+	}
+	return strings.Join(texts, "; ")
+}
+
+// listStarts enters the property among those that were checked, if a supervisor has had anything to do.
+func (t *Trial) listStarts() {
+	exited := func(m *guests.Machine) bool { return sim.NodeID(m.ID).IsServer() && len(m.Exits) > 0 }
+	if t.checksStarts() && len(t.result.Phases) > 1 && slices.ContainsFunc(guests.Of(t.world), exited) {
+		t.Find(checker.Result{Property: StartsProperty, Verdict: checker.Holds})
+	}
+}

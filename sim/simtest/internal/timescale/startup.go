@@ -1,0 +1,77 @@
+package timescale
+
+import (
+	"slices"
+	"time"
+
+	"distsim/faults"
+	"distsim/internal/guests"
+	hold "distsim/internal/startup"
+	"distsim/sim"
+	"distsim/sim/history"
+	"distsim/sim/run"
+)
+
+const (
+	latestStart = sim.Time(time.Minute)  // that is tried for a service which listens and does not answer
+	promptReply = 100 * time.Millisecond // a first reply that takes longer has waited for the service
+)
+
+// runWhenReady runs a system without faults, with clients that start when its servers listen. If no operation succeeds,
+// it tries later starts. It also returns when the service first answered.
+func runWhenReady(system run.System, test Test, opt run.Options) (*run.Result, *run.Startup, error) {
+	if test.Scripted {
+		r, err := system.Run(noFaults(), opt)
+		return r, nil, err
+	}
+	startup := &run.Startup{}
+	build := system.Build
+	system.Build = func(s *run.Setup) {
+		build(s)
+		startup.Servers = nil
+		s.World.AddInvariant(sim.Observe(func(w *sim.World, id sim.NodeID) { noteListener(startup, w, id) }))
+	}
+	seed := faults.Plan{Version: faults.Version, Seed: 1} // the system has no faults to generate
+	first, err := system.Run(seed, opt)
+	if err != nil {
+		return nil, nil, err
+	}
+	listeners := startup.Servers
+	for r := first; ; {
+		if success := firstSuccess(r.Operations); success != nil {
+			return r, &run.Startup{Servers: listeners, Least: answeredAt(r, success, r != first)}, nil
+		}
+		if test.AllowNoSuccess || r.Coverage.Operations == 0 || r.Verdict().Broken() || r.Limited || r.Plan.Start >= latestStart {
+			return first, &run.Startup{Servers: listeners}, nil
+		}
+		seed.Start = min(max(r.End, 4*r.Plan.Start, sim.Time(time.Second)), latestStart)
+		if r, err = system.Run(seed, opt); err != nil {
+			return nil, nil, err
+		}
+	}
+}
+
+// noteListener lists a server that listens before the clients have booted.
+func noteListener(startup *run.Startup, w *sim.World, id sim.NodeID) {
+	if !id.IsServer() || !hold.Of(w).State().Holding || slices.Contains(startup.Servers, id) {
+		return
+	}
+	if p, ok := w.Node(id).(guests.Process); ok && p.Listens() {
+		startup.Servers = append(startup.Servers, id)
+	}
+}
+
+// answeredAt is the time of the first success if the service was not ready before: an operation had failed, or had to wait.
+// Otherwise it is the start of a run that needed a later one, or else 0.
+func answeredAt(r *run.Result, success *history.Op, later bool) sim.Time {
+	failedBefore := slices.ContainsFunc(r.Operations, func(op history.Op) bool {
+		return !op.Setup && op.Outcome != history.OK && op.Invoked < success.Invoked
+	})
+	switch {
+	case failedBefore || success.ReturnedAt-success.InvokedAt > promptReply:
+		return min(sim.Time(success.ReturnedAt.Round(time.Millisecond)), r.Plan.Start+latestStart)
+	case later:
+		return r.Plan.Start
+	}
+	return 0
+}

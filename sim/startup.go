@@ -1,0 +1,55 @@
+package sim
+
+import "distsim/internal/startup"
+
+func init() { //simlint:allow global it sets a function that keeps no state
+	startup.Of = func(w any) startup.World { return starter{w.(*World)} } //simlint:allow global set once, before any run
+}
+
+// starter implements startup.World.
+type starter struct{ w *World }
+
+func (s starter) State() *startup.State { return &s.w.startup }
+
+func (s starter) RunSetup(build any) {
+	state := &s.w.startup
+	state.Fatal = ""
+	state.Client = uint32(s.w.bootOwnClient(NodeID(state.Client), "setup", build.(func() Node)))
+}
+
+func (s starter) SyncDisks() {
+	for _, m := range s.w.servers {
+		d := &m.disk
+		for i := range d.journal {
+			if op := &d.journal[i]; op.sync != neverDurable {
+				d.apply(op)
+			}
+		}
+		clear(d.journal)
+		d.journal = d.journal[:0]
+		if d.volume != nil {
+			d.volume.WriteBackAll()
+		}
+	}
+}
+
+func (s starter) StartClients() {
+	s.w.startup.Holding = false
+	for _, m := range s.w.clients {
+		if m.inc == 0 && !m.booting {
+			s.w.bootSoon(m, 0)
+		}
+	}
+}
+
+// bootUnlessHeld drops the boot of a client that must wait for StartClients.
+func (w *World) bootUnlessHeld(m *machine, cause uint64) {
+	if w.startup.Holding && m.id.IsClient() && !w.isSetup(m) {
+		m.booting = false
+		w.boots--
+		return
+	}
+	w.boot(m, cause)
+}
+
+func (w *World) isSetup(m *machine) bool { return m.id == NodeID(w.startup.Client) }
