@@ -93,11 +93,12 @@ func newDebugged(t *testing.T) debugged {
 	if err != nil {
 		t.Fatal(err)
 	}
-	d := debugged{app{filepath.Join(t.TempDir(), "my app")}, string(source)}
+	d := debugged{app{dir: filepath.Join(t.TempDir(), "my app")}, string(source)}
 	if err := os.Rename(newApp(t).dir, d.dir); err != nil {
 		t.Fatal(err)
 	}
 	write(t, filepath.Join(d.dir, "store", "store_test.go"), d.source)
+	d.setUpAsInTheReadme(t)
 	return d
 }
 

@@ -27,11 +27,13 @@ func TestSweepSourceOfGuests(t *testing.T) {
 	if err := os.CopyFS(filepath.Join(app.dir, "store"), os.DirFS("testdata/tickets")); err != nil {
 		t.Fatal(err)
 	}
+	app.setUpAsInTheReadme(t)
 	app.source = app.mustRun(t, "cat store/main.go")
 	t.Run("cover", app.testCover)
 	found, _ := app.run(t, "SIM_SHRINK=2s go test -vet=off ./store -run Tickets")
 	t.Run("lines", func(t *testing.T) { app.testLines(t, submatch(t, found, `lines: +(.*)`)) })
 	t.Run("delve", func(t *testing.T) { app.testDelve(t, found) })
+	t.Run("continue", func(t *testing.T) { app.continues(t, "go test -vet=off ./store -run SoldOut") })
 }
 
 // place is the line with a mark.

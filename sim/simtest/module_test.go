@@ -16,12 +16,13 @@ import (
 
 // TestSweepFromAnotherModule follows docs/tutorial.md: a module of its own takes the
 // worked example, finds the bug, replays it by the command that the failure
-// names, and fixes it. It needs no network: the modules are those of this one.
+// names, and fixes it.
 func TestSweepFromAnotherModule(t *testing.T) {
 	sweep.Only(t)
 	t.Parallel()
 	app := newApp(t)
 	app.write(t, "hasty")
+	app.setUpAsInTheReadme(t)
 	app.mustRun(t, "go vet ./...")
 	found, ok := app.run(t, "go test ./...")
 	if ok {
@@ -40,6 +41,8 @@ func TestSweepFromAnotherModule(t *testing.T) {
 	if a, b := hashLine(found), hashLine(again); a == "" || a != b {
 		t.Errorf("found with %q, replayed with %q", a, b)
 	}
+	contains(t, app.mustRun(t, submatch(t, found, `lines: +(.*)`)), "register_test.go:")
+	app.continues(t, "go test ./store")
 
 	app.write(t, "careful")
 	contains(t, app.mustRun(t, replay), ".yaml passes now", "seed 22: PASS", "crash: {target: ") // without -v
@@ -220,11 +223,14 @@ func shown(t *testing.T, command string) *regexp.Regexp {
 }
 
 // app is a module somewhere else, with one package.
-type app struct{ dir string }
+type app struct {
+	dir      string
+	complete bool // its go.mod and go.sum are as a user has them, and no command may add to those
+}
 
 func newApp(t *testing.T) app {
 	distsim := repository(t)
-	a := app{t.TempDir()}
+	a := app{dir: t.TempDir()}
 	if err := os.Mkdir(filepath.Join(a.dir, "store"), 0o755); err != nil {
 		t.Fatal(err)
 	}
@@ -236,6 +242,22 @@ func newApp(t *testing.T) app {
 	}
 	write(t, filepath.Join(a.dir, "go.sum"), string(sums))
 	return a
+}
+
+// setUpAsInTheReadme makes go.mod and go.sum anew, for the code that the module has.
+func (a *app) setUpAsInTheReadme(t *testing.T) {
+	t.Helper()
+	contains(t, pageText(t, "README.md"), "mod edit -replace=distsim=$PWD && go -C /tmp/kv get -t . ")
+	a.complete = true
+	a.mustRun(t, "rm go.mod go.sum && go mod init example.com/app && go mod edit -replace=distsim="+shell.Quote(repository(t)))
+	a.mustRun(t, "GOPROXY="+shell.Quote(os.Getenv("GOPROXY"))+" go -C store get -t .")
+}
+
+// continues gives a failing test too little time to shrink, and runs the command that goes on from there.
+func (a app) continues(t *testing.T, test string) {
+	t.Helper()
+	found, _ := a.run(t, "SIM_SHRINK=1ms SIM_SEEDS=1-100 "+test)
+	contains(t, a.mustRun(t, submatch(t, found, `continue: +(.*)`)), "-small.yaml")
 }
 
 // repository is the root of this module.
@@ -289,6 +311,9 @@ func (a app) run(t *testing.T, command string) (output string, ok bool) {
 	cmd := exec.Command("sh", "-c", command)
 	cmd.Dir = a.dir
 	cmd.Env = append(withoutSim(os.Environ()), "GOFLAGS=-mod=mod", "GOPROXY=off", "GOSUMDB=off", "GOWORK=off")
+	if a.complete {
+		cmd.Env = append(cmd.Env, "GOFLAGS=-mod=readonly")
+	}
 	out, err := cmd.CombinedOutput()
 	if strings.Contains(string(out), syscall.ENOEXEC.Error()) { // from go test
 		t.Skipf("this kernel cannot start a program for %s by itself", runtime.GOARCH)

@@ -27,12 +27,14 @@ func TestFromAGitServer(t *testing.T) {
 	app.serve(t, filepath.Join(server, "distsim.git"))
 
 	replace, _, _ := strings.Cut(shellBlock(t, modulesPage, "go mod edit -require=distsim@v0.0.0 -replace=distsim=git."), " && ")
-	app.mustRun(t, replace)
+	commit := app.mustRun(t, "git -C "+shell.Quote(filepath.Join(server, "distsim.git"))+" rev-parse --short=12 HEAD")
+	commit = strings.TrimSpace(commit)
+	app.mustRun(t, strings.Replace(replace, "@COMMIT", "@"+commit, 1))
 	got := app.mustRun(t, "export GIT_CONFIG_COUNT=2 GIT_CONFIG_KEY_0=protocol.https.allow GIT_CONFIG_VALUE_0=never"+
 		" GIT_CONFIG_KEY_1="+shell.Quote("url.file://"+server+"/.insteadOf")+" GIT_CONFIG_VALUE_1=https://git.example.com/team/"+
 		" GOPRIVATE=git.example.com GOPROXY=\"file://$(go env GOMODCACHE)/cache/download\" GOMODCACHE="+shell.Quote(t.TempDir())+
 		" GOFLAGS='-mod=mod -modcacherw' && go list -deps ./... && go list -m distsim")
-	contains(t, got, "distsim/sim\nexample.com/app/store\n", "distsim v0.0.0 => git.example.com/team/distsim.git v0.0.0-2")
+	contains(t, got, "distsim/sim\nexample.com/app/store\n", "distsim v0.0.0 => git.example.com/team/distsim.git v0.0.0-2", "-"+commit+"\n")
 }
 
 // serve makes a git repository with the kernel in it, on the branch main.

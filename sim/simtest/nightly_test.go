@@ -48,7 +48,7 @@ func TestSweepNightlyJob(t *testing.T) {
 // checkOut makes a module with a failing test, beside a link to distsim.
 func checkOut(t *testing.T) app {
 	workspace := t.TempDir()
-	a := app{filepath.Join(workspace, "app")}
+	a := app{dir: filepath.Join(workspace, "app")}
 	if err := os.MkdirAll(filepath.Join(a.dir, "store"), 0o755); err != nil {
 		t.Fatal(err)
 	}
