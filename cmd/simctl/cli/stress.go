@@ -56,6 +56,7 @@ const stressHelp = `Build the existing tests of packages as guests, and run each
 in virtual time. The seed decides the order of goroutines, the choices of select, and where
 goroutines stall: at locks, channels, atomic operations and go statements, for at most --stall.
 The goroutines that a test leaves run on, and fail it if they panic, deadlock, race or leak.
+Each subtest has a result of its own; one that fails on every seed is then left out.
 
 The command line is that of go test: package patterns (default .), flags with one dash or two,
 also from GOFLAGS, and the test's own flags after -args or --. A flag of go test that is not

@@ -67,3 +67,24 @@ func TestSweepStressReplayNeedsNoEnvironment(t *testing.T) {
 		t.Errorf("%s: exit code %d, want 1 and the hash %s\n%s", m[2], code, m[1], out)
 	}
 }
+
+func TestSweepStressNamesSubtests(t *testing.T) {
+	sweep.Only(t)
+	for _, c := range []struct {
+		args string
+		code int
+		want string
+	}{
+		{"-run WithTool", 1, `\nTestSuiteWithTool/flaky: assertion in .*--run '\^TestSuiteWithTool\$/\^flaky\$'.*\nTestSuiteWithTool/tool: unsupported`},
+		{"-run WithTool -json", 1, `"Action":"fail",[^\n]*"Test":"TestSuiteWithTool".*"Action":"fail",[^\n]*"Test":"TestSuiteWithTool/flaky".*"Action":"skip",[^\n]*/tool"`},
+		{"-run WithTool --junit /dev/stdout", 1, `tests="6" failures="3" errors="0" skipped="2".*name="TestSuiteWithTool/flaky"`},
+		{"-run WithTool --json", 1, `"name": "TestSuiteWithTool",\s+"result": "fail".*"subtest": "TestSuiteWithTool/flaky".*"subtests": \[`},
+		{"-run OfSteps", 0, `PASS \(2 subtests not judged\), 1 of 1 test passed`},
+		{"-run ThatLeaks -skip Other", 1, `--skip '\^TestSuiteThatLeaks\$/\^tool\$\|Other'`},
+	} {
+		out, code := stressWith(t, "", "./features --seeds 1-12 "+c.args)
+		if code != c.code || !regexp.MustCompile("(?s)"+c.want).MatchString(out) {
+			t.Errorf("%s: exit code %d, want %d and %s in\n%s", c.args, code, c.code, c.want, out)
+		}
+	}
+}

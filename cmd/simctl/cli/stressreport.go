@@ -23,8 +23,10 @@ func (a *app) completeStress(rep *stress.Report, pkg *stress.Package, f *stressF
 		rep.To = nil
 	}
 	for _, t := range rep.Tests {
-		for i := range t.Failures {
-			t.Failures[i].Example.Replay = a.stressReplay(pkg, &t.Failures[i].Example, f)
+		for _, part := range append(t.Parts(), t) {
+			for i := range part.Failures {
+				part.Failures[i].Example.Replay = a.stressReplay(pkg, &part.Failures[i].Example, f)
+			}
 		}
 	}
 }
@@ -78,8 +80,15 @@ func stressVerdict(reports []*stress.Report) (sum stress.Report, v verdict) {
 		}
 	}
 	v = verdict{exit: stressExit(&sum), reason: render.Counts(&sum)}
-	if n := len(sum.Tests) - sum.Count(stress.Pass); v.exit == exitOK && n > 0 {
-		v.caveat = fmt.Sprintf(" (%s not judged)", amount(n, "test"))
+	var unjudged []string
+	if n := len(sum.Tests) - sum.Count(stress.Pass); n > 0 {
+		unjudged = append(unjudged, amount(n, "test"))
+	}
+	if n := sum.UnsupportedSubtests(); n > 0 {
+		unjudged = append(unjudged, amount(n, "subtest"))
+	}
+	if v.exit == exitOK && unjudged != nil {
+		v.caveat = fmt.Sprintf(" (%s not judged)", strings.Join(unjudged, " and "))
 	} else if broken > 0 {
 		v.caveat = fmt.Sprintf(" (%s cannot run)", amount(broken, "package"))
 	}
@@ -114,6 +123,9 @@ func (a *app) stressReplay(pkg *stress.Package, e *stress.Example, f *stressFlag
 	if e.LateNS > 0 || e.Lines == nil {
 		args = append(args, "--late", typed(e.LateNS))
 	}
+	if skip := e.Test.Skip(f.opt.Skip); skip != "" || f.set.Changed("skip") {
+		args = append(args, "--skip", skip)
+	}
 	command := a.env.Command(append(args, f.shaping()...)...)
 	if flags := f.BuildFlags(); flags != "" {
 		return "GOFLAGS=" + shell.Word(flags) + " " + command
@@ -123,7 +135,7 @@ func (a *app) stressReplay(pkg *stress.Package, e *stress.Example, f *stressFlag
 
 // shaping returns the arguments that all runs depend on. It keeps a default that was given, which may override GOFLAGS.
 func (f *stressFlags) shaping() (args []string) {
-	for _, name := range []string{"race", "tags", "short", "skip", "count", "shuffle", "failfast", "timeout", "leaks"} {
+	for _, name := range []string{"race", "tags", "short", "count", "shuffle", "failfast", "timeout", "leaks"} {
 		switch flag := f.set.Lookup(name); {
 		case !flag.Changed:
 		case flag.Value.Type() == "bool":
@@ -145,6 +157,7 @@ func (f *stressFlags) shaping() (args []string) {
 type stressRun struct {
 	Version int      `json:"version"`
 	Name    string   `json:"name"`
+	Subtest string   `json:"subtest,omitempty"` // that has failed
 	Result  string   `json:"result"`
 	Kind    string   `json:"kind,omitempty"`
 	Summary string   `json:"summary,omitempty"`
@@ -153,7 +166,7 @@ type stressRun struct {
 }
 
 func (a *app) reportStressRun(pkg *stress.Package, o *stress.Outcome, f *stressFlags) error {
-	r := stressRun{stress.Version, o.Test.Name, stress.Pass, o.Kind, o.Summary, o.Notes, f.stalls.Example(o)}
+	r := stressRun{stress.Version, o.Test.Name, o.Subtest, stress.Pass, o.Kind, o.Summary, o.Notes, f.stalls.Example(o)}
 	r.Replay = a.stressReplay(pkg, &r.Example, f)
 	v := verdict{reason: "the test passed"}
 	if o.Kind != "" {
@@ -166,5 +179,5 @@ func (a *app) reportStressRun(pkg *stress.Package, o *stress.Outcome, f *stressF
 	if err := a.exportStress([]*stress.Report{rep}, f); err != nil || f.Events {
 		return cmp.Or(err, status(v.exit))
 	}
-	return a.conclude(fmt.Sprintf("%s, seed %d", r.Name, r.Seed), v, f.json, r, func() { render.Run(a.out, &r.Example, r.Notes) })
+	return a.conclude(fmt.Sprintf("%s, seed %d", o.Name(), r.Seed), v, f.json, r, func() { render.Run(a.out, &r.Example, r.Notes) })
 }

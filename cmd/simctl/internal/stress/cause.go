@@ -1,7 +1,9 @@
 package stress
 
 import (
+	"cmp"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -13,12 +15,16 @@ import (
 func (p *Package) causeOf(o *Outcome) string {
 	summary, _, _ := strings.Cut(o.Summary, " (unsupported calls that failed before")
 	messages := summary + "\n" + strings.Join(o.errors, "\n")
-	return p.causeIn(o, lineComment.ReplaceAllString(p.codeOf(o.culprit()), ""), messages, refusal.MatchString(messages))
+	return p.causeIn(o, lineComment.ReplaceAllString(p.codeOfFailed(o), ""), messages, refusal.MatchString(messages))
 }
 
 // possibleCauseOf is causeOf for all that the run has printed and called, and for the helpers of the test.
 func (p *Package) possibleCauseOf(o *Outcome) string {
-	return p.causeIn(o, p.codeWithHelpers(o.culprit()), strings.Join(o.Output, "\n"), true)
+	output := o.Output
+	if o.Subtest != "" {
+		output = o.printedLines
+	}
+	return p.causeIn(o, p.withHelpers(p.codeOfFailed(o)), strings.Join(output, "\n"), true)
 }
 
 func (p *Package) causeIn(o *Outcome, code, output string, calls bool) string {
@@ -78,9 +84,9 @@ func (p *Package) observesCollector() bool {
 
 var calledName = regexp.MustCompile(`[^.\w](\w+)\(`)
 
-// codeWithHelpers is codeOf without comments, and with the functions of the test files that the test calls itself.
-func (p *Package) codeWithHelpers(t Test) string {
-	code, seen := lineComment.ReplaceAllString(p.codeOf(t), ""), map[string]bool{t.Name: true}
+// withHelpers is code without comments, and with the functions of the test files that it calls itself.
+func (p *Package) withHelpers(code string) string {
+	code, seen := lineComment.ReplaceAllString(code, ""), map[string]bool{}
 	for _, call := range calledName.FindAllStringSubmatch(code, -1) {
 		if !seen[call[1]] {
 			seen[call[1]] = true
@@ -90,20 +96,44 @@ func (p *Package) codeWithHelpers(t Test) string {
 	return code
 }
 
-// codeOf returns the source of a test's own function, if it is formatted as gofmt does.
-func (p *Package) codeOf(t Test) string {
-	for _, file := range slices.Concat(p.source.TestGoFiles, p.source.XTestGoFiles) {
-		text, _ := os.ReadFile(filepath.Join(p.source.Dir, file)) // without it, the test is not excused
-		lines := strings.Split(string(text), "\n")
-		start := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, "func "+t.Name+"(") })
-		if start < 0 {
-			continue
-		}
-		if strings.HasSuffix(lines[start], "}") {
-			return lines[start]
-		}
-		code, _, _ := strings.Cut(strings.Join(lines[start:], "\n"), "\n}")
+// codeOfFailed returns the source of the test or subtest that has failed. A subtest is a call of Run with its name, or
+// a method as in testify's suites. One from a table shares the code of its test.
+func (p *Package) codeOfFailed(o *Outcome) string {
+	code := p.codeOf(o.culprit())
+	if o.Subtest == "" {
 		return code
 	}
+	name := regexp.QuoteMeta(path.Base(o.Subtest))
+	call := regexp.MustCompile(`\.Run\("` + strings.ReplaceAll(name, "_", "[_ ]") + `", func`)
+	return cmp.Or(block(code, call), p.findCode(regexp.MustCompile(`^func \(.*\) `+name+`\(`)), code)
+}
+
+// codeOf returns the source of a test's own function.
+func (p *Package) codeOf(t Test) string {
+	return p.findCode(regexp.MustCompile(`^func ` + t.Name + `\(`))
+}
+
+func (p *Package) findCode(start *regexp.Regexp) string {
+	for _, file := range slices.Concat(p.source.TestGoFiles, p.source.XTestGoFiles) {
+		text, _ := os.ReadFile(filepath.Join(p.source.Dir, file)) // without it, the test is not excused
+		if code := block(string(text), start); code != "" {
+			return code
+		}
+	}
 	return ""
+}
+
+// block returns the function that begins in the first matching line, if the text is formatted as gofmt does.
+func block(text string, start *regexp.Regexp) string {
+	lines := strings.Split(text, "\n")
+	i := slices.IndexFunc(lines, start.MatchString)
+	if i < 0 {
+		return ""
+	}
+	if strings.HasSuffix(strings.TrimSuffix(lines[i], ")"), "}") {
+		return lines[i]
+	}
+	indent := strings.TrimSuffix(lines[i], strings.TrimLeft(lines[i], "\t"))
+	code, _, _ := strings.Cut(strings.Join(lines[i:], "\n"), "\n"+indent+"}")
+	return code
 }

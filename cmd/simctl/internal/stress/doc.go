@@ -4,6 +4,7 @@
 //	select.go        finds packages, and builds them in parallel
 //	env.go           the variables that a test gets, and those that it misses
 //	together.go      several tests in one process
+//	subtests.go      the result of each subtest of a run
 //	package.go       builds a package, and lists its tests
 //	testdata.go      copies the files that its tests see
 //	run.go           one run: a test, a seed and a stall
@@ -12,6 +13,7 @@
 //	interleaving.go  its last steps
 //	sweep.go         many runs in parallel
 //	support.go       tells tests that cannot work in a guest from those that fail
+//	native.go        asks go test about them
 //	shrink.go        the fewest stalls that still cause a failure
 //	report.go        the results
 //	debug.go         one run under Delve

@@ -1,8 +1,10 @@
 package stress
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 )
 
@@ -43,12 +45,17 @@ type TestReport struct {
 	Unset    []string  `json:"unset_env,omitempty"` // the variables that a skipped test has read and not got
 	Notes    []string  `json:"notes,omitempty"`     // about goroutines that it leaves, which are no failure
 
+	// The fields above cover the subtests too. Here each has a report of its own, with its full name.
+	Subtests []TestReport `json:"subtests,omitempty"`
+	Itself   *TestReport  `json:"-"` // the test without them; nil if there are none
+
 	Output []string      `json:"-"` // of the first seed
 	Took   time.Duration `json:"-"` // by all seeds
 }
 
 // A Failure is the seeds that fail in the same way.
 type Failure struct {
+	Subtest string   `json:"subtest,omitempty"` // its full name
 	Kind    string   `json:"kind"`
 	Summary string   `json:"summary"`
 	Count   uint64   `json:"count"`
@@ -75,8 +82,20 @@ type Example struct {
 }
 
 // Count is how many tests have a result.
-func (r *Report) Count(result string) (n int) {
+func (r *Report) Count(result string) int { return count(r.Tests, result) }
+
+// UnsupportedSubtests counts those of the tests that have passed.
+func (r *Report) UnsupportedSubtests() (n int) {
 	for _, t := range r.Tests {
+		if t.Result == Pass {
+			n += count(t.Subtests, Unsupported)
+		}
+	}
+	return n
+}
+
+func count(tests []TestReport, result string) (n int) {
+	for _, t := range tests {
 		if t.Result == result {
 			n++
 		}
@@ -108,22 +127,69 @@ func (s *Sweep) reports(ctx context.Context, tallies []*tally, took time.Duratio
 
 // ReportOf is the report of a single run.
 func (p *Package) ReportOf(o *Outcome, s Stalls) *Report {
-	t := tally{Test: o.Test, output: o.Output, groups: map[string]*group{}, ends: map[memberResult]uint64{}}
+	t := newTally(o.Test, nil)
+	t.output = o.Output
 	t.add(o)
 	return &Report{Version: Version, Package: p.ImportPath, From: o.Seed, To: &o.Seed, Runs: 1, Tests: t.reports(s)}
 }
 
 func (t *tally) reports(s Stalls) []TestReport {
-	test := TestReport{Name: t.Name, Runs: t.runs, Failed: t.failed, Failures: []Failure{}, Notes: t.notes, Output: t.output, Took: t.took}
-	test.Result, test.Reason = t.result()
-	for _, g := range t.sorted() {
-		o := g.example
-		test.Failures = append(test.Failures, Failure{o.Kind, o.Summary, g.count, g.seeds, s.Example(o), g.diverges})
-	}
+	test := t.report(s)
 	if t.members != "" {
 		return t.split(test)
 	}
+	for _, x := range t.all()[1:] {
+		test.Subtests = append(test.Subtests, x.report(s))
+	}
+	if test.Subtests != nil {
+		test.addSubtests(t)
+	}
 	return []TestReport{test}
+}
+
+func (t *tally) report(s Stalls) TestReport {
+	test := TestReport{Name: cmp.Or(t.subtest, t.Name), Runs: t.runs, Failed: t.failed, Failures: []Failure{}, Notes: t.notes, Output: t.output, Took: t.took}
+	test.Result, test.Reason = t.result()
+	for _, g := range t.sorted() {
+		o := g.example
+		test.Failures = append(test.Failures, Failure{t.subtest, o.Kind, o.Summary, g.count, g.seeds, s.Example(o), g.diverges})
+	}
+	return test
+}
+
+// addSubtests makes the report of a test cover its subtests. One that is unsupported does not keep it from passing,
+// unless no other passes.
+func (r *TestReport) addSubtests(t *tally) {
+	itself := *r
+	itself.Subtests = nil
+	r.Itself = &itself
+	all := slices.Concat([]TestReport{itself}, r.Subtests)
+	switch {
+	case count(all, Fail) > 0:
+		r.Result = Fail
+	case count(all, Inconclusive) > 0, t.givenUp != "":
+		r.Result = Inconclusive
+	case count(all, Unsupported) > 0 && count(r.Subtests, Pass) == 0:
+		r.Result = Unsupported
+	}
+	r.Failures, r.Failed = []Failure{}, 0
+	for _, x := range all {
+		if x.Result == r.Result && x.Failed > 0 {
+			r.Failures, r.Failed = append(r.Failures, x.Failures...), max(r.Failed, x.Failed, t.anyFailed)
+			r.Runs, r.Reason = max(r.Runs, x.Runs), cmp.Or(r.Reason, x.Reason)
+		}
+	}
+	if t.givenUp != "" {
+		r.Reason, r.Notes = t.givenUp, append(r.Notes, t.givenUp)
+	}
+}
+
+// Parts lists the reports that have results of their own: that of the test itself, and those of its subtests.
+func (r *TestReport) Parts() []TestReport {
+	if r.Itself == nil {
+		return []TestReport{*r}
+	}
+	return slices.Concat([]TestReport{*r.Itself}, r.Subtests)
 }
 
 func (t *tally) result() (result, reason string) {

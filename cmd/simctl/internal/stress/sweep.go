@@ -35,7 +35,7 @@ const firstSeeds = 4
 // maxFailedWork cuts a test short that hangs or is busy until its timeout, on some seeds.
 const maxFailedWork = 3 * hangWork
 
-// A tally is what the runs of a test have shown.
+// A tally is what the runs of a test have shown about the test itself, or about one of its subtests.
 type tally struct {
 	Test
 	pkg    *Selection
@@ -50,6 +50,16 @@ type tally struct {
 
 	settled string // why it gets no more seeds; if it fails on each, what is known about the cause
 	verdict string // then its result: Fail, Unsupported or Inconclusive
+
+	subtest   string            // its name, if it is one
+	subtests  map[string]*tally // by name
+	anyFailed uint64            // the runs in which the test or a subtest has
+	goesOn    bool              // although it is settled, for the sake of its subtests
+	givenUp   string            // why it gets no more seeds, although it is not settled
+}
+
+func newTally(t Test, p *Selection) *tally {
+	return &tally{Test: t, pkg: p, groups: map[string]*group{}, ends: map[memberResult]uint64{}, subtests: map[string]*tally{}}
 }
 
 // A group is the runs of a test that fail in the same way.
@@ -59,6 +69,7 @@ type group struct {
 	seeds    []uint64 // the lowest
 	example  *Outcome // with the fewest stalls
 	diverges bool
+	always   bool // its test fails on every seed
 }
 
 const listedSeeds = 100
@@ -70,14 +81,14 @@ func (s *Sweep) Run(ctx context.Context) ([]*Report, error) {
 	var tallies []*tally
 	for _, p := range s.Packages {
 		for _, t := range p.Tests {
-			tallies = append(tallies, &tally{Test: t, pkg: p, groups: map[string]*group{}, ends: map[memberResult]uint64{}})
+			tallies = append(tallies, newTally(t, p))
 		}
 	}
 	last := s.From + min(s.To-s.From, firstSeeds-1)
 	if err := s.seeds(ctx, tallies, s.From, last); err != nil {
 		return nil, err
 	}
-	if err := each(s.Workers, slices.Values(tallies), func(t *tally) error { return s.drop(t.pkg, s.examine(ctx, t)) }); err != nil {
+	if err := each(s.Workers, slices.Values(tallies), func(t *tally) error { return s.drop(t.pkg, s.examine(ctx, t, last)) }); err != nil {
 		return nil, err
 	}
 	s.stopped = slices.ContainsFunc(failures(tallies), func(g *group) bool { return g.pkg.FailFast })
@@ -86,7 +97,7 @@ func (s *Sweep) Run(ctx context.Context) ([]*Report, error) {
 			return nil, err
 		}
 	}
-	if len(tallies) > 0 && !slices.ContainsFunc(tallies, func(t *tally) bool { return t.runs == 0 || t.unmatched < t.runs }) {
+	if len(tallies) > 0 && !slices.ContainsFunc(tallies, func(t *tally) bool { return t.runs == 0 || t.unmatched < t.runs || t.leftOut != "" }) {
 		return nil, NoSubtest(tallies[0].Test)
 	}
 	groups := failures(tallies)
@@ -114,7 +125,7 @@ func (s *Sweep) drop(p *Selection, err error) error {
 func (s *Sweep) over(ctx context.Context, t *tally) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.stopped || t.settled != "" || t.pkg.Err != nil || ctx.Err() != nil || s.For > 0 && time.Now().After(s.until)
+	return s.stopped || t.settled != "" && !t.goesOn || t.givenUp != "" || t.pkg.Err != nil || ctx.Err() != nil || s.For > 0 && time.Now().After(s.until)
 }
 
 // seeds gives all tests one seed before the next, so that a limit of time is fair to them.
@@ -139,12 +150,19 @@ func (s *Sweep) seeds(ctx context.Context, tallies []*tally, from, to uint64) er
 			return nil
 		}
 		start := time.Now()
-		o, err := j.pkg.Run(s.Stalls.Attempt(j.Test, j.seed))
+		o, err := j.pkg.Run(s.attempt(j.tally, j.seed))
 		if err == nil {
 			s.count(j.tally, o, time.Since(start))
 		}
 		return s.drop(j.pkg, err)
 	})
+}
+
+// attempt needs the lock, as a test can lose a subtest at any time.
+func (s *Sweep) attempt(t *tally, seed uint64) Attempt {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.Stalls.Attempt(t.Test, seed)
 }
 
 func (s *Sweep) count(t *tally, o *Outcome, took time.Duration) {
@@ -154,18 +172,42 @@ func (s *Sweep) count(t *tally, o *Outcome, took time.Duration) {
 	if t.took += took; o.Seed == s.From {
 		t.output = o.Output
 	}
-	if t.failedWork >= maxFailedWork && t.failed < t.runs {
-		t.verdict, t.settled = Fail, "it got no more seeds, because its failing runs take long"
-	}
-	if t.pkg.FailFast && 0 < t.failed && t.failed < t.runs { // one that always fails may be unsupported
-		s.stopped = true
+	for _, part := range o.judgements() {
+		x := t.tallyOf(part)
+		if x == nil || x.failed == 0 || x.failed == x.runs { // one that always fails may be unsupported
+			continue
+		}
+		if x.failedWork >= maxFailedWork && x.settled == "" {
+			t.settle(x, Fail, "it got no more seeds, because its failing runs take long")
+		}
+		s.stopped = s.stopped || t.pkg.FailFast
 	}
 	if s.runs++; s.Progress != nil {
 		s.Progress(s.runs)
 	}
 }
 
+// settle gives the test or one of its subtests its result. Later runs leave a subtest out.
+func (t *tally) settle(x *tally, result, reason string) {
+	x.verdict, x.settled = result, reason
+	if x != t {
+		t.Test = t.without(x.subtest)
+	}
+}
+
+// add enters a run.
 func (t *tally) add(o *Outcome) {
+	if o.Kind != "" {
+		t.anyFailed++
+	}
+	for _, part := range o.judgements() {
+		if x := t.tallyOf(part); x != nil {
+			x.addPart(part)
+		}
+	}
+}
+
+func (t *tally) addPart(o *Outcome) {
 	for name, result := range o.results {
 		t.ends[memberResult{name, result}]++
 	}
@@ -207,8 +249,10 @@ func (t *tally) sorted() []*group {
 
 func failures(tallies []*tally) (all []*group) {
 	for _, t := range tallies {
-		if result, _ := t.result(); result == Fail {
-			all = append(all, t.sorted()...)
+		for _, x := range t.all() {
+			if result, _ := x.result(); result == Fail {
+				all = append(all, x.sorted()...)
+			}
 		}
 	}
 	return all

@@ -23,7 +23,10 @@ func Package(out io.Writer, rep *stress.Report, titled, verbose bool) {
 		showIndented(out, "error", stackLines(rep.Error), len(rep.Error))
 	}
 	for _, t := range rep.Tests {
-		showTest(out, &t, verbose)
+		showOwn(out, &t, verbose)
+		for _, sub := range t.Subtests {
+			showTest(out, &sub, verbose)
+		}
 	}
 	showSkipped(out, rep)
 	showIdle(out, rep)
@@ -44,6 +47,16 @@ func Counts(rep *stress.Report) string {
 		}
 	}
 	return fmt.Sprintf("%s (%s)", cmp.Or(strings.Join(parts, ", "), "no test ran"), amount(rep.Runs, "run"))
+}
+
+// showOwn prints what a test has shown apart from its subtests.
+func showOwn(out io.Writer, t *stress.TestReport, verbose bool) {
+	switch {
+	case t.Itself == nil, t.Itself.Failed == 0 && t.Itself.Result == t.Result:
+		showTest(out, t, verbose)
+	case t.Itself.Failed > 0:
+		showTest(out, t.Itself, verbose)
+	}
 }
 
 func showTest(out io.Writer, t *stress.TestReport, verbose bool) {

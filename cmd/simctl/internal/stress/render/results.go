@@ -2,6 +2,7 @@ package render
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
 
 	"distsim/cmd/simctl/internal/stress"
@@ -29,6 +30,9 @@ func packageResult(r *stress.Report, verbose bool) gotest.Result {
 	}
 	for _, t := range r.Tests {
 		p.Tests, p.Elapsed = append(p.Tests, testResult(&t, verbose)), p.Elapsed+t.Took
+		for _, sub := range t.Subtests {
+			p.Tests = append(p.Tests, testResult(&sub, false))
+		}
 	}
 	return p
 }
@@ -37,7 +41,12 @@ func packageResult(r *stress.Report, verbose bool) gotest.Result {
 func testResult(t *stress.TestReport, verbose bool) gotest.Result {
 	var text strings.Builder
 	out := escape.NewWriter(&text)
-	showTest(out, t, verbose || t.Result != stress.Pass)
+	showOwn(out, t, verbose || t.Result != stress.Pass)
+	for _, sub := range t.Subtests {
+		if sub.Result != stress.Pass {
+			fmt.Fprintf(out, "%s: %s\n", sub.Name, sub.Result)
+		}
+	}
 	showIndented(out, "notes", t.Notes, len(t.Notes))
 	r := gotest.Result{Name: t.Name, Action: gotest.Skip, Message: cmp.Or(t.Reason, t.Result), Output: strings.TrimPrefix(text.String(), "\n"), Elapsed: t.Took}
 	switch t.Result {
@@ -45,6 +54,9 @@ func testResult(t *stress.TestReport, verbose bool) gotest.Result {
 		r.Action = gotest.Pass
 	case stress.Fail:
 		r.Action, r.Message = gotest.Fail, t.Failures[0].Kind+": "+t.Failures[0].Summary
+		if name := t.Failures[0].Subtest; name != "" && name != t.Name {
+			r.Message = name + ": " + r.Message
+		}
 	}
 	return r
 }
