@@ -41,7 +41,7 @@ func TestSweepFromAnotherModule(t *testing.T) {
 	if a, b := hashLine(found), hashLine(again); a == "" || a != b {
 		t.Errorf("found with %q, replayed with %q", a, b)
 	}
-	contains(t, app.mustRun(t, submatch(t, found, `lines: +(.*)`)), "register_test.go:")
+	contains(t, app.mustRun(t, submatch(t, found, `lines: +(.*)`)), "compiling with probes", "Unusual steps")
 	app.continues(t, "go test ./store")
 
 	app.write(t, "careful")
@@ -257,7 +257,7 @@ func (a *app) setUpAsInTheReadme(t *testing.T) {
 func (a app) continues(t *testing.T, test string) {
 	t.Helper()
 	found, _ := a.run(t, "SIM_SHRINK=1ms SIM_SEEDS=1-100 "+test)
-	contains(t, a.mustRun(t, submatch(t, found, `continue: +(.*)`)), "-small.yaml")
+	contains(t, a.mustRun(t, submatch(t, found, `continue: +(.*)`)), "needed: the run passes without it")
 }
 
 // repository is the root of this module.
