@@ -79,6 +79,7 @@ func TestSweepStressNamesSubtests(t *testing.T) {
 		{"-run WithTool -json", 1, `"Action":"fail",[^\n]*"Test":"TestSuiteWithTool".*"Action":"fail",[^\n]*"Test":"TestSuiteWithTool/flaky".*"Action":"skip",[^\n]*/tool"`},
 		{"-run WithTool --junit /dev/stdout", 1, `tests="6" failures="3" errors="0" skipped="2".*name="TestSuiteWithTool/flaky"`},
 		{"-run WithTool --json", 1, `"name": "TestSuiteWithTool",\s+"result": "fail".*"subtest": "TestSuiteWithTool/flaky".*"subtests": \[`},
+		{"-run WithTool|OfSteps -shuffle on", 1, `1 of 2 tests failed, 1 passed.*\nTestSuiteWithTool/\S*flaky: assertion in .*\nTestSuiteOfSteps/tool: unsupported`},
 		{"-run OfSteps", 0, `PASS \(2 subtests not judged\), 1 of 1 test passed`},
 		{"-run ThatLeaks -skip Other", 1, `--skip '\^TestSuiteThatLeaks\$/\^tool\$\|Other'`},
 	} {

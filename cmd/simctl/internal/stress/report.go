@@ -47,7 +47,7 @@ type TestReport struct {
 
 	// The fields above cover the subtests too. Here each has a report of its own, with its full name.
 	Subtests []TestReport `json:"subtests,omitempty"`
-	Itself   *TestReport  `json:"-"` // the test without them; nil if there are none
+	Itself   *TestReport  `json:"-"` // the test without them; nil if that is the same
 
 	Output []string      `json:"-"` // of the first seed
 	Took   time.Duration `json:"-"` // by all seeds
@@ -136,7 +136,7 @@ func (p *Package) ReportOf(o *Outcome, s Stalls) *Report {
 func (t *tally) reports(s Stalls) []TestReport {
 	test := t.report(s)
 	if t.members != "" {
-		return t.split(test)
+		return t.split(test, s)
 	}
 	for _, x := range t.all()[1:] {
 		test.Subtests = append(test.Subtests, x.report(s))
@@ -186,10 +186,7 @@ func (r *TestReport) addSubtests(t *tally) {
 
 // Parts lists the reports that have results of their own: that of the test itself, and those of its subtests.
 func (r *TestReport) Parts() []TestReport {
-	if r.Itself == nil {
-		return []TestReport{*r}
-	}
-	return slices.Concat([]TestReport{*r.Itself}, r.Subtests)
+	return slices.Concat([]TestReport{*cmp.Or(r.Itself, r)}, r.Subtests)
 }
 
 func (t *tally) result() (result, reason string) {

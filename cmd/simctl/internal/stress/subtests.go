@@ -67,8 +67,7 @@ type transcript struct {
 	lastFailed      string
 }
 
-func (o *Outcome) transcript() *transcript {
-	top := o.Test.Name
+func (o *Outcome) transcript(top string) *transcript {
 	t := &transcript{names: []string{top}, lines: map[string][]string{}, errors: map[string][]string{}, results: map[string]string{}}
 	t.paused, t.parents = map[string]bool{}, map[string]bool{}
 	current, errors := top, o.errors
@@ -77,6 +76,8 @@ func (o *Outcome) transcript() *transcript {
 		if m := subtestHeader.FindStringSubmatch(line); m != nil && (m[2] == top || isBelow(m[2], top)) {
 			current = m[2]
 			t.enter(m[1], current)
+		} else if m != nil && o.Test.members != "" {
+			current = m[2]
 		} else if m := subtestEnd.FindStringSubmatch(line); m != nil {
 			t.end(m[2], strings.ToLower(m[1]))
 		} else if t.lines[current] = append(t.lines[current], line); isError {
@@ -153,7 +154,7 @@ func (t *transcript) ender(kind, stacks string) (name string, suspects []string)
 // split gives a run an outcome for the top-level test itself, and one for each subtest that has run. A subtest
 // with subtests has one only if it fails itself.
 func (o *Outcome) split() {
-	t := o.transcript()
+	t := o.transcript(o.Test.Name)
 	if len(t.names) == 1 {
 		return
 	}

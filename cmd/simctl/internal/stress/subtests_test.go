@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/sim/run"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -48,6 +49,14 @@ func TestSweepJudgesEachSubtest(t *testing.T) {
 	}
 	if len(r.Tests) != len(want) || r.UnsupportedSubtests() != 2 {
 		t.Errorf("%d tests, and %d unsupported subtests in those that pass; want %d and 2", len(r.Tests), r.UnsupportedSubtests(), len(want))
+	}
+}
+
+func TestHangNamesItsSubtest(t *testing.T) {
+	p, a := must(features())(t), Attempt{Test: Test{Name: "TestSpinsInASubtest"}, Seed: 1}
+	o := must(p.judged(p.execute(p.binary, p.processOf(a), a, run.Options{Hang: 500 * time.Millisecond})))(t)
+	if o.Kind != "hang" || o.Subtest != "TestSpinsInASubtest/spins" {
+		t.Errorf("got %s in %q, want a hang in the second subtest", o.Kind, o.Subtest)
 	}
 }
 

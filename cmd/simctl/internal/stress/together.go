@@ -2,6 +2,7 @@ package stress
 
 import (
 	"cmp"
+	"context"
 	"regexp"
 	"slices"
 	"strings"
@@ -84,11 +85,40 @@ func (o *Outcome) summaryOf(name string) string {
 	return own.firstError()
 }
 
+// failedSubtest is the first that has failed of one test of a shared process, or "".
+func (o *Outcome) failedSubtest(name string) string {
+	t := o.transcript(name)
+	if i := slices.IndexFunc(t.names, t.failsItself); i > 0 && o.Kind == "assertion" {
+		return t.names[i]
+	}
+	return ""
+}
+
+// unsupportedInMembers examines the tests alone that have failed a shared process, and returns the tallies of their
+// unsupported subtests.
+func (s *Sweep) unsupportedInMembers(ctx context.Context, t *tally, last uint64) (found []*tally, err error) {
+	failure := t.sorted()[0].example
+	for _, name := range failure.culprits {
+		if len(failure.transcript(name).names) == 1 {
+			continue
+		}
+		alone := newTally(Test{Name: name, Subtests: t.Subtests, leftOut: t.leftOut}, t.pkg)
+		if err := s.fill(ctx, alone, last); err != nil {
+			return nil, err
+		}
+		if err := s.examine(ctx, alone, last); err != nil {
+			return nil, err
+		}
+		found = append(found, slices.DeleteFunc(alone.all()[1:], func(x *tally) bool { return x.verdict != Unsupported })...)
+	}
+	return found, nil
+}
+
 // A memberResult is a test of a shared process, and how it has ended.
 type memberResult struct{ name, result string }
 
 // split turns the report of a shared process into one for each test.
-func (t *tally) split(whole TestReport) (all []TestReport) {
+func (t *tally) split(whole TestReport, s Stalls) (all []TestReport) {
 	names := strings.Fields(t.members)
 	var notes []string
 	for _, note := range whole.Notes {
@@ -101,7 +131,7 @@ func (t *tally) split(whole TestReport) (all []TestReport) {
 		r := TestReport{Name: name, Failures: []Failure{}, Took: whole.Took / time.Duration(len(names))}
 		for i, g := range t.sorted() {
 			if f := whole.Failures[i]; slices.Contains(g.example.culprits, name) {
-				f.Summary = g.example.summaryOf(name)
+				f.Summary, f.Subtest = g.example.summaryOf(name), g.example.failedSubtest(name)
 				r.Failures, r.Failed = append(r.Failures, f), r.Failed+f.Count
 			}
 		}
@@ -119,6 +149,11 @@ func (t *tally) split(whole TestReport) (all []TestReport) {
 			r.Result = Skip
 		default:
 			r.Result = NotRun
+		}
+		for _, x := range t.all()[1:] {
+			if isBelow(x.subtest, name) {
+				r.Subtests = append(r.Subtests, x.report(s))
+			}
 		}
 		all = append(all, r)
 	}

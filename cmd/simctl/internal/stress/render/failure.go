@@ -1,6 +1,7 @@
 package render
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"path"
@@ -45,7 +46,7 @@ func showInterleaving(out io.Writer, steps []stress.Step) {
 
 func showFailure(out io.Writer, t *stress.TestReport, f *stress.Failure) {
 	e := &f.Example
-	fmt.Fprintf(out, "\n%s: %s in %d of %s: %s\n", t.Name, f.Kind, f.Count, amount(t.Runs, "seed"), someSeeds(f))
+	fmt.Fprintf(out, "\n%s: %s in %d of %s: %s\n", cmp.Or(f.Subtest, t.Name), f.Kind, f.Count, amount(t.Runs, "seed"), someSeeds(f))
 	fmt.Fprintf(out, "  %s\n", escape.Line(f.Summary))
 	if t.Reason != "" {
 		fmt.Fprintf(out, "  %s\n", t.Reason)

@@ -115,3 +115,11 @@ func TestSuiteThatLeaks(t *testing.T) {
 func TestSuiteOfTools(t *testing.T) {
 	t.Run("tool", runsTool)
 }
+
+func TestSpinsInASubtest(t *testing.T) {
+	t.Run("good", good)
+	t.Run("spins", func(*testing.T) {
+		for {
+		}
+	})
+}
