@@ -34,6 +34,13 @@ func (w *World) noteGuest(id NodeID, node Node) {
 	}
 }
 
+// clearMemory makes the next boot of a guest that of its machine too.
+func (w *World) clearMemory(id NodeID) {
+	if m := guests.Find(w, uint32(id)); m != nil {
+		m.Memory = nil
+	}
+}
+
 func (k hostedKernel) Machine() *guests.Machine {
 	return cmp.Or(guests.Find(k.e.w, uint32(k.e.m.id)), &guests.Machine{})
 }

@@ -9,6 +9,7 @@ func (w *World) Wipe(id NodeID) {
 	if m.up {
 		w.crash(m, LoseAll, "is replaced by a node with an empty disk")
 	}
+	w.clearMemory(id)
 	m.disk.wipe()
 	w.cause = cause
 	w.seal(w.rec(KindWipe, m))

@@ -17,6 +17,9 @@ type Machine struct {
 	// Files has the digests of its image, and of the mounted files that it has read, by their paths in the node.
 	Files map[string]uint64
 
+	// Memory is what the operating system keeps from one process to the next. A power loss clears it.
+	Memory any
+
 	Unsupported []string // the system calls that were refused
 	Warnings    []string // about what may keep the run from testing anything
 	Loop        Loop     // the latest; zero: none

@@ -71,7 +71,7 @@ const prepareLimit = 10 * time.Minute
 func prepare(spec host.Spec) (snapshot []byte, used map[string]uint64, err error) {
 	w := sim.New(sim.Config{Seed: 1, Records: true})
 	defer w.Close()
-	spec.MayReturn = true
+	spec.MayReturn, spec.OldSystem = true, true
 	spec.Returned = func(disk func() []byte) {
 		snapshot = disk()
 		w.Stop()

@@ -80,7 +80,7 @@ func oneOperation(t testing.TB) []byte {
 
 // Whatever a guest sends, the simulator goes on or blames the guest, and the run repeats.
 func FuzzEffects(f *testing.F) {
-	idle := wire.Message{Kind: wire.Idle, Time: uptime + 1e7}
+	idle := wire.Message{Kind: wire.Idle, Time: fixedOrigin + 1e7}
 	f.Add([]byte{}, append(oneOperation(f), batch(idle, wire.Message{Kind: wire.Exit})...))
 	for kind := range wire.Kind(255) {
 		if kind.OfNetwork() && kind > 100 || kind.OfDisk() && kind > 160 || kind > 32 && !kind.OfNetwork() && !kind.OfDisk() {

@@ -8,22 +8,29 @@ import (
 )
 
 // collectStores moves the guest's stores to shared mappings into their files when its node crashes, before the process
-// is killed. On Linux those pages belong to the file.
+// is killed. On Linux those pages belong to the file. If the machine stays up, it also keeps the shared memory.
 //
 // A crash within a step finds the guest further on, at the end of its batch, and cannot tell which stores came before.
 // If there are any, all of that batch's changes of files happen too, so that the files are as they once were.
 func (n *node) collectStores() {
-	if n.ended || n.disk == nil || !n.disk.HasMappings() || n.kernel.Closed() {
+	request := int64(wire.CollectStores)
+	switch {
+	case n.disk == nil || n.kernel.Closed():
+		return
+	case n.leavesShared():
+		request = wire.CollectShared
+	case n.ended || !n.disk.HasMappings():
 		return
 	}
-	changes := fileChanges(nil, n.unapplied.Effects)
-	for reply, answer := n.unapplied, int64(wire.CollectStores); reply.End == nil; answer = 0 {
+	changes, shared := fileChanges(nil, n.unapplied.Effects), false
+	for reply, answer := n.unapplied, request; reply.End == nil; answer = 0 {
 		reply = n.answer(answer)
+		shared = n.memory.keepShared(reply.Effects) || shared
 		if changes = fileChanges(changes, reply.Effects); !endsWithAsk(reply) {
 			break
 		}
 	}
-	if slices.ContainsFunc(changes, wire.Message.IsStore) {
+	if shared || slices.ContainsFunc(changes, wire.Message.IsStore) {
 		n.disk.ApplyLast(changes)
 	}
 }

@@ -3,6 +3,7 @@
 package tracer
 
 import (
+	"cmp"
 	"syscall"
 
 	"golang.org/x/sys/unix"
@@ -13,7 +14,19 @@ import (
 // clockCost is by how much a reading advances the clocks. C programs wait for the next microsecond.
 const clockCost = 1000
 
-// isWall also checks the id of a clock. Those of CPU time follow the monotonic clock.
+// quickCost is that of a reading through the vDSO that follows another, with no system call between them. So two
+// such readings can fall into one microsecond, as on Linux, where a call takes long enough to prevent that.
+const quickCost = 875
+
+// readingCost is what the vDSO adds to the clocks.
+func (k *tracer) readingCost() int64 {
+	if k.legacy {
+		return clockCost
+	}
+	return quickCost
+}
+
+// isWall also checks the id of a clock.
 func isWall(id int) bool {
 	require(id <= unix.CLOCK_TAI, syscall.EINVAL)
 	return id == unix.CLOCK_REALTIME || id == unix.CLOCK_REALTIME_COARSE || id == unix.CLOCK_REALTIME_ALARM || id == unix.CLOCK_TAI
@@ -24,6 +37,43 @@ func now(id int) int64 {
 		return hooks.Mono + hooks.WallOffset
 	}
 	return hooks.Mono
+}
+
+// A thread uses CPU time while it reads clocks, and in the pauses that stand for the work of a loop.
+
+// useCPU charges the thread for the time since it got its turn, or was last charged.
+func (t *thread) useCPU() {
+	t.addCPU(hooks.Mono - t.k.chargedUntil)
+	t.k.chargedUntil = hooks.Mono
+}
+
+func (t *thread) addCPU(d int64) {
+	t.cpu += d
+	t.p.cpu += d
+}
+
+// clockGettime also takes the ids of clock_getcpuclockid(3) and pthread_getcpuclockid(3).
+func (t *thread) clockGettime(a args) int64 {
+	const ofThread, ownerShift = 4, 3
+	id := a.int(0)
+	value := now(id)
+	t.useCPU()
+	switch owner := ^(id >> ownerShift); {
+	case t.k.legacy:
+	case id == unix.CLOCK_PROCESS_CPUTIME_ID:
+		value = t.p.cpu
+	case id == unix.CLOCK_THREAD_CPUTIME_ID:
+		value = t.cpu
+	case id < 0 && id&ofThread != 0:
+		other := t.k.thread(cmp.Or(owner, t.id))
+		require(other != nil && other.p == t.p, syscall.EINVAL)
+		value = other.cpu
+	case id < 0:
+		p := t.k.process(cmp.Or(owner, t.p.id))
+		require(p != nil, syscall.EINVAL)
+		value = p.cpu
+	}
+	return store(t, a[1], unix.NsecToTimespec(value))
 }
 
 // nanoseconds checks a time, and limits it so that a clock can be added.

@@ -49,11 +49,13 @@ type segment struct {
 }
 
 func (t *thread) shmget(a args) int64 {
-	return ipcGet(&t.k.segments, a, linux.Memory, func(e ipcEntry) *segment {
-		s := &segment{e, t.k.newObject(roundUp(e.length))}
-		s.pinned = true
-		return s
-	})
+	return ipcGet(&t.k.segments, a, linux.Memory, t.k.newSegment)
+}
+
+func (k *tracer) newSegment(e ipcEntry) *segment {
+	s := &segment{e, k.newObject(roundUp(e.length))}
+	s.pinned = true
+	return s
 }
 
 func (k *tracer) segment(id int) *segment {

@@ -83,7 +83,7 @@ func TestSourcesOfNondeterminism(t *testing.T) {
 			want   string
 		}{
 			{"auxiliary", true, `\w+`}, {"entropy", true, `\w+`}, {"rdrand", true, `\w{9,} \w+`}, {"threads", true, `(10[01] ){60}`},
-			{"addresses", false, `0x.*`}, {"clocks", false, `\d+ 1000\d{6} 1000\d{6}`}, {"identity", false, `100 1000 0 4`}, {"lookalike", false, `11f0c70f`},
+			{"addresses", false, `0x.*`}, {"clocks", true, `\d+ \d{13,16} \d{13,16}`}, {"identity", false, `100 1000 0 4`}, {"lookalike", false, `11f0c70f`},
 			{"spin_on_mutex", false, `raised`}, {"count_in_memory", false, `0`}, {"await_sigterm", false, `waiting`},
 			{"spin", false, `raised`}, {"poll_calls", false, `raised`}, {"poll_clock", false, `raised`},
 			{"await_signal", false, `15`},

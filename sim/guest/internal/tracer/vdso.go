@@ -4,6 +4,7 @@ package tracer
 
 import (
 	"debug/elf"
+	"encoding/binary"
 	"strings"
 	"unsafe"
 
@@ -19,12 +20,16 @@ type clockPage struct {
 
 const freeReadings = 100
 
-// lend precedes the run of a thread.
-func (c *clockPage) lend() { *c = clockPage{hooks.Mono, hooks.WallOffset, freeReadings} }
+// lend precedes the run of a thread, whose first reading takes clockCost, whatever the others take.
+func (c *clockPage) lend(others int64) {
+	*c = clockPage{hooks.Mono + clockCost - others, hooks.WallOffset, freeReadings}
+}
 
 // collect follows it, and returns how often the thread has read the clocks.
 func (c *clockPage) collect() int {
-	hooks.Mono = max(hooks.Mono, c.mono)
+	if c.readings < freeReadings {
+		hooks.Mono = max(hooks.Mono, c.mono)
+	}
 	return int(freeReadings - c.readings)
 }
 
@@ -41,7 +46,7 @@ type vdsoTables struct {
 }
 
 // putVDSO writes a shared object of one page; see vdso(7).
-func putVDSO(image []byte) {
+func (k *tracer) putVDSO(image []byte) {
 	const (
 		tablesAt, namesAt = 0x100, 0x300
 		names             = "\x00linux-vdso.so.1\x00LINUX_2.6\x00__vdso_clock_gettime\x00__vdso_gettimeofday\x00__vdso_time\x00"
@@ -52,8 +57,12 @@ func putVDSO(image []byte) {
 	function := func(s string, at uint64) elf.Sym64 {
 		return elf.Sym64{Name: name("__vdso_" + s), Info: elf.ST_INFO(elf.STB_GLOBAL, elf.STT_FUNC), Shndx: 1, Value: vdsoTextAt + at}
 	}
+	clockGettime := uint64(vdsoClockGettime)
+	if k.legacy { // the clocks of CPU time are the monotonic one
+		clockGettime = vdsoAnyClock
+	}
 	x := vdsoTables{
-		symbols:  [...]elf.Sym64{{}, function("clock_gettime", vdsoClockGettime), function("gettimeofday", vdsoGettimeofday), function("time", vdsoTime)},
+		symbols:  [...]elf.Sym64{{}, function("clock_gettime", clockGettime), function("gettimeofday", vdsoGettimeofday), function("time", vdsoTime)},
 		hash:     [...]uint32{1, 4, 1, 0, 2, 3, 0}, // one bucket, whose chain has all symbols
 		versions: [...]uint16{0, 2, 2, 2},
 	}
@@ -71,20 +80,21 @@ func putVDSO(image []byte) {
 	copy(image[tablesAt:], bytesOf(&x))
 	copy(image[namesAt:], names)
 	copy(image[vdsoTextAt:], vdsoText)
+	binary.LittleEndian.PutUint32(image[vdsoTextAt+vdsoCost:], uint32(k.readingCost()))
 }
 
 const vdsoTextAt = 0x400 // in the page
 
-// The offsets of the functions in vdsoText.
-const vdsoClockGettime, vdsoGettimeofday, vdsoTime = 0, 0x49, 0x71
+// The offsets in vdsoText of its functions, and of the cost of a reading.
+const vdsoAnyClock, vdsoGettimeofday, vdsoTime, vdsoClockGettime, vdsoCost = 0, 0x49, 0x71, 0x8a, 0x19
 
 const vdsoText = "" +
-	"\x83\xff\x07" + // clock_gettime: cmp edi, CLOCK_BOOTTIME
+	"\x83\xff\x07" + // any_clock: cmp edi, CLOCK_BOOTTIME
 	"\x77\x3c" + // ja slow
 	"\x49\xb8\x00\x30\x00\x00\x00\x60\x00\x00" + // movabs r8, clockAt
 	"\x49\x83\x68\x10\x01" + // sub [r8+readings], 1
 	"\x78\x2b" + // js slow
-	"\x49\x81\x00\xe8\x03\x00\x00" + // add [r8+mono], clockCost
+	"\x49\x81\x00\x00\x00\x00\x00" + // add [r8+mono], cost
 	"\x49\x8b\x00" + // mov rax, [r8+mono]
 	"\x85\xff" + // test edi, edi
 	"\x74\x05" + // je wall
@@ -107,7 +117,7 @@ const vdsoText = "" +
 	"\x48\x85\xff" + // test rdi, rdi
 	"\x74\xee" + // je enter
 	"\x48\x87\xf7" + // xchg rdi, rsi
-	"\xe8\xa0\xff\xff\xff" + // call clock_gettime
+	"\xe8\xa0\xff\xff\xff" + // call any_clock
 	"\x48\x69\x56\x08\xd3\x4d\x62\x10" + // imul rdx, [rsi+8], 2^38/1000, rounded up
 	"\x48\xc1\xea\x26" + // shr rdx, 38
 	"\x48\x89\x56\x08" + // mov [rsi+8], rdx
@@ -117,11 +127,15 @@ const vdsoText = "" +
 	"\x57" + // push rdi
 	"\x48\x89\xe6" + // mov rsi, rsp
 	"\x31\xff" + // xor edi, edi
-	"\xe8\x82\xff\xff\xff" + // call clock_gettime
+	"\xe8\x82\xff\xff\xff" + // call any_clock
 	"\x58" + // pop rax
 	"\x5f" + // pop rdi
 	"\x5f" + // pop rdi
 	"\x48\x85\xff" + // test rdi, rdi
 	"\x74\x03" + // je done
 	"\x48\x89\x07" + // mov [rdi], rax
-	"\xc3" // done: ret
+	"\xc3" + // done: ret
+	"\x8d\x47\xfe" + // clock_gettime: lea eax, [rdi-CLOCK_PROCESS_CPUTIME_ID]
+	"\x83\xf8\x01" + // cmp eax, 1
+	"\x76\xaf" + // jbe slow
+	"\xe9\x69\xff\xff\xff" // jmp any_clock

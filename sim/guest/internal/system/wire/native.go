@@ -16,10 +16,14 @@ const (
 	Trouble                    // effect; Name completes a sentence about what the real machine has done to the program
 	HostFile                   // effect: the first use of the content of a mounted file or directory; Name: its path; Data: the real path
 	Load                       // effect; ID: a file; N: an offset. Ask follows, and Mailbox.Answer has the next Content from there on; none at the end
+	Shared                     // an event before Boot, and an effect after CollectShared; Data: a part of the encoded shared memory; N of the effect: its number
 )
 
 // Quit is the last answer that a tracer gets. It kills its children, waits for them, and exits.
 const Quit = CollectStores - 1
+
+// CollectShared is like CollectStores, on a machine that stays up. The tracer also sends Shared, at least once.
+const CollectShared = CollectStores - 2
 
 // NotesFD is the descriptor of a file in memory, to which the tracers of one simulator append what they have found
 // out about executables. That saves only time.

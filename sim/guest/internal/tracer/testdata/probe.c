@@ -6,6 +6,7 @@
 #include <linux/futex.h>
 #include <pthread.h>
 #include <sched.h>
+#include <semaphore.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,8 +14,12 @@
 #include <sys/auxv.h>
 #include <sys/mman.h>
 #include <sys/random.h>
+#include <sys/sem.h>
+#include <sys/shm.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
+#include <sys/sysinfo.h>
+#include <sys/timerfd.h>
 #include <sys/un.h>
 #include <unistd.h>
 
@@ -195,6 +200,65 @@ static void reach_out(void) {
 	fflush(stdout), idle();
 }
 
+// It counts its boots in each kind of shared memory, and never releases a robust mutex and a semaphore with SEM_UNDO.
+// With an argument it exits.
+static void count_in_shared(void) {
+	int fd = shm_open("/count", O_RDWR | O_CREAT, 0600), posts;
+	ftruncate(fd, 1 << 20);
+	int *file = mmap(0, 1 << 20, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+	for (int i = 0; i < 1 << 18; i++) file[i]++;
+
+	sem_t *named = sem_open("/posts", O_CREAT, 0600, 0);
+	sem_post(named);
+	sem_getvalue(named, &posts);
+
+	struct { char gap[10000]; int count; pthread_mutex_t mutex; } *segment = shmat(shmget(7, sizeof *segment, IPC_CREAT | 0600), 0, 0);
+	if (segment->count++ == 0) {
+		pthread_mutexattr_t robust;
+		pthread_mutexattr_init(&robust);
+		pthread_mutexattr_setrobust(&robust, PTHREAD_MUTEX_ROBUST);
+		pthread_mutex_init(&segment->mutex, &robust);
+	}
+	int abandoned = pthread_mutex_trylock(&segment->mutex) == EOWNERDEAD;
+
+	int set = semget(7, 2, IPC_CREAT | 0600);
+	semop(set, (struct sembuf[]){{0, 1, 0}, {1, 1, SEM_UNDO}}, 2);
+
+	int removed = shmget(8, 1, IPC_CREAT | IPC_EXCL | 0600);
+	shmat(removed, 0, 0);
+	shmctl(removed, IPC_RMID, 0);
+
+	dprintf(1, "file=%d,%d named=%d segment=%d set=%d undone=%d abandoned=%d removed=%d\n",
+		file[0], file[(1 << 18) - 1], posts, segment->count, semctl(set, 0, GETVAL), semctl(set, 1, GETVAL), abandoned, removed < 0);
+	if (args[0] == 0) idle();
+}
+
+// It prints the monotonic clock in seconds, read in every way, after absolute waits of one second each.
+static void uptimes(void) {
+	struct timespec now, until;
+	struct sysinfo info;
+	long expirations;
+	int timer = timerfd_create(CLOCK_BOOTTIME, 0), word = 0;
+	clock_gettime(CLOCK_MONOTONIC, &until);
+	dprintf(1, "%ld", until.tv_sec);
+	until.tv_sec++;
+	clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &until, 0);
+	until.tv_sec++;
+	syscall(SYS_futex, &word, FUTEX_WAIT_BITSET, 0, &until, 0, -1);
+	until.tv_sec++;
+	timerfd_settime(timer, TFD_TIMER_ABSTIME, &(struct itimerspec){.it_value = until}, 0);
+	read(timer, &expirations, 8);
+
+	clock_gettime(CLOCK_BOOTTIME, &now);
+	dprintf(1, " %ld", now.tv_sec);
+	syscall(SYS_clock_gettime, CLOCK_MONOTONIC_RAW, &now);
+	sysinfo(&info);
+	char text[32] = {0};
+	read(open("/proc/uptime", O_RDONLY), text, sizeof text - 1);
+	dprintf(1, " %ld %ld %ld %ld\n", now.tv_sec, info.uptime, syscall(SYS_times, 0) / 100, atol(text));
+	idle();
+}
+
 #define RUN(f) (strcmp(argv[1], #f) || (f(), exit(0), 0))
 
 int main(int argc, char **argv) {
@@ -203,5 +267,6 @@ int main(int argc, char **argv) {
 	RUN(spin_on_mutex), RUN(count_in_memory), RUN(await_sigterm), RUN(poll_long);
 	RUN(spin), RUN(poll_calls), RUN(poll_clock), RUN(unsupported), RUN(segfault), RUN(abort_in_handler), RUN(busy), RUN(starve);
 	RUN(left_first), RUN(family), RUN(churn), RUN(count_boots), RUN(reach_out), RUN(await_signal), RUN(other_lock), RUN(back_off);
+	RUN(count_in_shared), RUN(uptimes);
 	return 2;
 }

@@ -3,6 +3,7 @@
 
 #include "signals.c"
 
+#include "clocks.c"
 #include "files.c"
 #include "memory.c"
 #include "processes.c"
