@@ -59,6 +59,22 @@ func TestPromotedStandbyKeepsRoleAndData(t *testing.T) {
 	c.query(standby, "SELECT balance FROM account", "7")
 }
 
+// The server finds the segment and the files in /dev/shm of its last life, and removes them.
+func TestRestartsAfterKills(t *testing.T) {
+	c := newCluster(t)
+	id := c.AddServer(servers.Postgres(schema).Node())
+	c.expect(id, "primary")
+	c.query(id, "UPDATE account SET balance = 7", "UPDATE 1")
+	c.query(id, "CREATE TABLE shm AS SELECT count(*) AS files FROM pg_ls_dir('/dev/shm')", "SELECT 1")
+	for range 2 {
+		c.Crash(id, sim.KeepAll)
+		c.Restart(id)
+		c.expect(id, "primary")
+	}
+	c.query(id, "SELECT balance FROM account", "7")
+	c.query(id, "SELECT files = (SELECT count(*) FROM pg_ls_dir('/dev/shm')) FROM shm", "t")
+}
+
 func TestEmptyLockFileDoesNotPreventStart(t *testing.T) {
 	for _, replaced := range []bool{true, false} {
 		c, db := newCluster(t), servers.Postgres(schema)

@@ -17,7 +17,7 @@ import (
 // check says what is wrong with the options of a program, or with its arguments. ofKind is the result of the
 // checks for Go programs, or for native ones.
 func (p Program) check(args []string, ofKind error) error {
-	if err := errors.Join(p.checkTexts(args), p.checkViews(), p.checkRestart(), p.checkDisk(), ofKind, p.checkLog()); err != nil {
+	if err := errors.Join(p.checkTexts(args), p.checkViews(), p.checkRestart(), p.checkDisk(), ofKind, p.checkLog(), p.checkOpenFiles()); err != nil {
 		return fmt.Errorf("guest: %s: %w", p.name, err)
 	}
 	return nil
@@ -74,6 +74,14 @@ func (p Program) checkDisk() error {
 func (p Program) checkLog() error {
 	if p.MaxLog < 0 {
 		return fmt.Errorf("Program.MaxLog is %d; it must be a number of bytes, or 0 for the default", p.MaxLog)
+	}
+	return nil
+}
+
+func (p Program) checkOpenFiles() error {
+	const least = 4 // the standard streams, and one more
+	if n := p.MaxOpenFiles; n != 0 && (n < least || n > wire.MaxDescriptors) {
+		return fmt.Errorf("Program.MaxOpenFiles is %d; it must be from %d to %d, or 0 for the default", n, least, wire.MaxDescriptors)
 	}
 	return nil
 }

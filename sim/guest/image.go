@@ -39,7 +39,7 @@ func (p Program) Prepare(t testing.TB, args ...string) *Image {
 // [Program.Node] that needs it.
 func (p Program) Prepared(args ...string) *Image {
 	p.Env, p.Mounts, p.Files = slices.Clone(p.Env), slices.Clone(p.Mounts), maps.Clone(p.Files)
-	p.Restart, p.RestartOnPanic = 0, false
+	p.Restart, p.RestartOnPanic, p.MaxOpenFiles = 0, false, 0
 	return &Image{p, slices.Clone(args)}
 }
 

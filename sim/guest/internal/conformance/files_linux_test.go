@@ -30,6 +30,7 @@ var fileCases = []testing.InternalTest{
 	fileCase("Attributes", attributes),
 	fileCase("Devices", devices),
 	fileCase("Syncs", syncCalls),
+	fileCase("DescriptorLimit", descriptorLimit),
 	fileCase("Flock", flocks),
 	fileCase("RangeLocks", rangeLocks),
 	fileCase("MapFollowsWrites", mapFollowsWrites),

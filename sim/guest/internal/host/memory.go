@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"distsim/sim/guest/internal/network"
 	"distsim/sim/guest/internal/system/wire"
 )
 
@@ -12,6 +13,7 @@ import (
 type memory struct {
 	origin int64  // the guest's monotonic clock when that of its node is 0
 	shared []byte // /dev/shm and System V's objects, as a tracer has encoded them
+	closed network.TimeWait
 }
 
 // fixedOrigin is that of all machines under semantics 1, and of a guest that is alone, which never reboots.

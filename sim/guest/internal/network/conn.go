@@ -30,6 +30,7 @@ type conn struct {
 	state  state
 	orphan bool // the guest has closed it
 	resets bool // closing resets it: it is not accepted yet, or SO_LINGER is 0
+	reuse  wire.Reuse
 	sender
 	receiver
 
@@ -55,7 +56,7 @@ func (s *Stack) connect(m *wire.Message) {
 		return
 	}
 	c := s.open(m.ID, s.nodeAt(m.Peer), m.Local.Port(), m.Peer.Port())
-	c.name = s.name("tcp", c.peerPort)
+	c.name, c.reuse = s.name("tcp", c.peerPort), wire.Reuse(m.N)
 	g := segment{name: syn}
 	if s.kernel.Recorded() {
 		c.decoder = new(decoder)
@@ -70,9 +71,9 @@ func (s *Stack) onSyn(from sim.NodeID, p *packet) {
 	case c != nil && c.state == accepting:
 		s.touch(c)
 		c.flight[0].due = true
-	case c != nil || s.ports[p.to] == wire.PortFull:
+	case c != nil || s.ports[p.to].state == wire.PortFull:
 		return
-	case s.ports[p.to] == wire.PortClosed:
+	case s.ports[p.to].state == wire.PortClosed:
 		s.reject(from, p)
 		return
 	default:
@@ -80,6 +81,7 @@ func (s *Stack) onSyn(from sim.NodeID, p *packet) {
 		c = s.open(s.lastID, from, p.to, p.from)
 		c.name, c.state, c.peerEnd, c.expected = s.name("tcp", c.port), accepting, p.source, 1
 		s.incoming[origin{from, p.source}], c.resets = c, true
+		c.reuse, c.receiveBuffer = s.ports[p.to].reuse, s.ports[p.to].buffer
 		if p.aside != nil {
 			c.decoder = p.aside().(*decoder)
 		}
@@ -91,6 +93,9 @@ func (s *Stack) onSyn(from sim.NodeID, p *packet) {
 func (s *Stack) onSegment(from sim.NodeID, p *packet) {
 	c := s.conns[int64(uint32(p.target))]
 	if c == nil || c.end != p.target || c.peer != from || c.state != connecting && c.peerEnd != p.source {
+		if p.name == rst || len(p.data) > 0 { // either resets an end that an earlier process has closed
+			s.TimeWait.remove(s.addresses(p.to, from, p.from))
+		}
 		s.reject(from, p)
 		return
 	}
@@ -126,12 +131,13 @@ func (c *conn) establish(p *packet) bool {
 	case c.state == connecting && p.name == synAck:
 		c.peerEnd = p.source
 		s.tell(&wire.Message{Kind: wire.Connected, ID: c.id})
-	case c.state == connecting || s.ports[c.port] == wire.PortFull:
+	case c.state == connecting || s.ports[c.port].state == wire.PortFull:
 		return false
-	case s.ports[c.port] == wire.PortClosed:
+	case s.ports[c.port].state == wire.PortClosed:
 		c.abort(0)
 		return false
 	default:
+		c.receiveBuffer = 0 // until the guest says otherwise; its listener may have changed
 		s.tell(&wire.Message{Kind: wire.Accepted, ID: c.id, Peer: Address(c.peer) | wire.Addr(c.peerPort), Local: wire.Addr(c.port)})
 	}
 	c.state = established
@@ -156,6 +162,10 @@ func (c *conn) apply(m *wire.Message) {
 	switch {
 	case m.Kind == wire.Configure:
 		c.timeouts = m.Timeouts()
+	case m.Kind == wire.Buffers:
+		c.sendBuffer, c.receiveBuffer = wire.Buffer(m.N), wire.Buffer(m.Time)
+		c.credit()
+		c.onRead(0)
 	case m.Kind == wire.Close:
 		c.close()
 	case m.Kind == wire.Reset:
@@ -165,7 +175,7 @@ func (c *conn) apply(m *wire.Message) {
 	case m.Kind == wire.Data:
 		c.write(m.Data)
 	case m.Kind == wire.Fin:
-		c.shut = true
+		c.shutDown()
 	case m.Kind == wire.Credit:
 		c.onRead(m.N)
 	}
@@ -178,7 +188,8 @@ func (c *conn) close() {
 	case c.state != established:
 		c.abort(0)
 	default:
-		c.orphan, c.shut, c.progressAt = true, true, c.stack.now()
+		c.orphan, c.progressAt = true, c.stack.now()
+		c.shutDown()
 	}
 }
 
@@ -207,6 +218,9 @@ func (c *conn) drop(errno int64) {
 	if errno != 0 && !c.orphan && c.state != accepting {
 		s.tell(&wire.Message{Kind: wire.Reset, ID: c.id, Errno: errno})
 	}
+	if c.closedFirst {
+		s.TimeWait.remove(s.addresses(c.port, c.peer, c.peerPort))
+	}
 	c.state = closed
 	delete(s.conns, c.id)
 	if key := (origin{c.peer, c.peerEnd}); s.incoming[key] == c {
@@ -222,6 +236,7 @@ func (c *conn) flush() {
 	}
 	if finished {
 		c.drop(0)
+		c.holdPort()
 	}
 }
 

@@ -28,8 +28,8 @@ type packet struct {
 	from, to uint16 // ports
 	data     []byte
 
-	udp       bool
-	connected bool // UDP: the sender wants to know if no socket takes it
+	udp  bool
+	asks bool // for an answer. UDP: if no socket takes it. TCP: without delay, as the sender has a small buffer
 
 	// The two ends of the connection, by numbers that their nodes never use again. This keeps the segments
 	// of earlier connections out, which TCP does with initial sequence numbers and TIME-WAIT.

@@ -135,7 +135,7 @@ func (k *socket) pump() {
 		k.shut = true
 		k.do(wire.Fin)
 	}
-	if n := len(k.got) - k.read; n >= wire.CreditStep && !k.stalled {
+	if n := len(k.got) - k.read; n >= wire.SocketBuffer/4 && !k.stalled {
 		k.read += n
 		k.stack.Apply(&wire.Message{Kind: wire.Credit, ID: k.id, N: int64(n)})
 	}

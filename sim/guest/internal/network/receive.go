@@ -14,10 +14,11 @@ const (
 
 // A receiver is the incoming half of a connection.
 type receiver struct {
-	expected    int64             // the number of the next segment
-	early       map[int64]*packet // those that have arrived ahead of it
-	finReceived bool
-	resetAfter  int64 // a reset has arrived that follows so many segments; 0: none
+	expected      int64             // the number of the next segment
+	early         map[int64]*packet // those that have arrived ahead of it
+	finReceived   bool
+	receiveBuffer wire.Buffer
+	resetAfter    int64 // a reset has arrived that follows so many segments; 0: none
 
 	received, read int64 // bytes: given to the guest, and known to be read by it
 	taken          int64 // like read, and exact whenever the guest has read all; the window does not follow it
@@ -38,7 +39,7 @@ func (c *conn) noteStamp(p *packet) {
 
 func (c *conn) onNumbered(p *packet) {
 	c.noteStamp(p)
-	if p.seq != c.expected || p.resent || p.name == synAck {
+	if p.seq != c.expected || p.resent || p.asks || p.name == synAck {
 		c.ackNow = true
 	}
 	if p.seq > c.expected {
@@ -51,7 +52,7 @@ func (c *conn) onNumbered(p *packet) {
 		delete(c.early, p.seq)
 		c.deliver(p)
 	}
-	if c.expected-c.ackedSeq >= ackEvery || c.received-c.ackedBytes >= wire.CreditStep {
+	if c.expected-c.ackedSeq >= ackEvery || c.received-c.ackedBytes >= c.receiveBuffer.Step() {
 		c.ackNow = true
 	}
 	c.ackLater()
@@ -80,7 +81,7 @@ func (c *conn) deliver(p *packet) {
 // onRead opens the window, and announces that if the peer is short of room.
 func (c *conn) onRead(n int64) {
 	c.read += max(0, min(n, c.received-c.read))
-	if c.window-c.received < wire.SocketBuffer/2 && !c.finReceived {
+	if c.state == established && c.window-c.received < c.receiveBuffer.Size()/2 && !c.finReceived {
 		c.ackNow = true
 	}
 }
@@ -93,7 +94,7 @@ func (c *conn) ackLater() {
 
 // acknowledge fills in what an outgoing segment says about the incoming ones.
 func (c *conn) acknowledge(p *packet) {
-	c.ackedSeq, c.ackedBytes, c.window = c.expected, c.received, c.read+wire.SocketBuffer
+	c.ackedSeq, c.ackedBytes, c.window = c.expected, c.received, max(c.window, c.read+c.receiveBuffer.Size())
 	c.ackNow, c.ackAt = false, 0
 	p.ack, p.window, p.echo, p.held = c.expected, c.window, c.stamp, c.stack.now()-c.stampAt
 	for i := 0; i < maxFlight && len(c.early) > 0; i++ {

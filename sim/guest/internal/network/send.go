@@ -18,6 +18,8 @@ type sender struct {
 	flight        []segment // numbered, and not yet acknowledged
 	nextSeq       int64
 	shut, finSent bool
+	closedFirst   bool // it was shut before the peer's FIN came
+	sendBuffer    wire.Buffer
 
 	// Offsets in the stream: credited ≤ acked ≤ sent ≤ limit.
 	credited int64 // the guest knows that the buffer is free up to here
@@ -73,6 +75,7 @@ func (c *conn) flushData() {
 		if g := &c.flight[i]; g.due {
 			p := &packet{name: g.name, data: g.data, aside: g.aside, last: g.last, seq: c.firstSeq() + int64(i), resent: g.sentAt != 0, stamp: c.stack.now()}
 			g.due, g.sentAt = false, p.stamp
+			p.asks = c.sendBuffer != 0 && c.sent-c.acked >= c.sendBuffer.Step()
 			c.transmit(p)
 		}
 	}
@@ -133,7 +136,12 @@ func (c *conn) release(n int) {
 	clear(c.flight[rest:])
 	c.flight = c.flight[:rest]
 	c.progress()
-	if freed := c.acked - c.credited; freed >= wire.CreditStep && !c.shut {
+	c.credit()
+}
+
+// credit tells the guest of the room in its buffer, once that is worth it.
+func (c *conn) credit() {
+	if freed := c.acked - c.credited; freed >= c.sendBuffer.Step() && !c.shut {
 		c.credited = c.acked
 		c.stack.tell(&wire.Message{Kind: wire.Credit, ID: c.id, N: freed})
 	}

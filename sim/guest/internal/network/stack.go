@@ -20,21 +20,24 @@ import (
 
 // The errors of Linux, whatever the host is.
 const (
-	errReset    = 104
-	errTimedOut = 110
-	errRefused  = 111
-	errNoRoute  = 113
+	errAddressInUse = 98
+	errReset        = 104
+	errTimedOut     = 110
+	errRefused      = 111
+	errNoRoute      = 113
 )
 
 // Stack is the network of one incarnation. Apply and Handle change its state; Flush sends what follows from that.
 type Stack struct {
+	TimeWait *TimeWait // of its machine; may be nil
+
 	env     *sim.Env
 	kernel  hosted.Network
 	machine hosted.Machine // replaces env when the node is down
 	tell    func(*wire.Message)
 	exited  bool
 
-	ports    map[uint16]int64 // wire.PortOpen or wire.PortFull
+	ports    map[uint16]listener
 	conns    map[int64]*conn
 	incoming map[origin]*conn // those that peers have opened
 	lastID   int64            // of these
@@ -43,6 +46,13 @@ type Stack struct {
 	touched []*conn // since the last Flush
 	timers  timers
 	alarm   time.Duration // when the kernel's timer is due; 0: never
+}
+
+// A listener has the options that its connections inherit.
+type listener struct {
+	state  int64 // wire.PortOpen or wire.PortFull
+	reuse  wire.Reuse
+	buffer wire.Buffer // for receiving
 }
 
 // origin is the end that has opened a connection.
@@ -60,7 +70,7 @@ type service struct {
 func New(env *sim.Env, kernel hosted.Network, tell func(*wire.Message)) *Stack {
 	s := &Stack{
 		env: env, kernel: kernel, tell: tell,
-		ports: map[uint16]int64{}, conns: map[int64]*conn{}, incoming: map[origin]*conn{}, names: map[service]string{},
+		ports: map[uint16]listener{}, conns: map[int64]*conn{}, incoming: map[origin]*conn{}, names: map[service]string{},
 	}
 	kernel.Outlive(s)
 	return s
@@ -73,7 +83,7 @@ func (s *Stack) Listens() bool { return len(s.ports) > 0 }
 func (s *Stack) Apply(m *wire.Message) {
 	switch m.Kind {
 	case wire.Listen:
-		s.ports[m.Local.Port()] = m.N
+		s.ports[m.Local.Port()] = listener{m.N, wire.Reuse(m.Time), wire.Buffer(m.ID)}
 		if m.N != wire.PortOpen && m.N != wire.PortFull {
 			delete(s.ports, m.Local.Port())
 		}

@@ -13,7 +13,7 @@ func (s *Stack) sendDatagram(m *wire.Message) {
 	}
 	p := &packet{name: unreachable, udp: true, from: m.Local.Port(), to: m.Peer.Port()}
 	if m.Kind == wire.Datagram {
-		p.name, p.data, p.connected = s.name("udp", servicePort(p.from, p.to)), slices.Clone(m.Data), m.N == 1
+		p.name, p.data, p.asks = s.name("udp", servicePort(p.from, p.to)), slices.Clone(m.Data), m.N == 1
 	}
 	s.Flush() // what was written before leaves before
 	s.send(s.nodeAt(m.Peer), p)
@@ -21,8 +21,7 @@ func (s *Stack) sendDatagram(m *wire.Message) {
 
 // servicePort guesses which of two ports is the server's.
 func servicePort(from, to uint16) uint16 {
-	ephemeral := func(port uint16) bool { return port >= wire.FirstEphemeral && port <= wire.LastEphemeral }
-	if ephemeral(to) && !ephemeral(from) {
+	if wire.IsEphemeral(to) && !wire.IsEphemeral(from) {
 		return from
 	}
 	return to
@@ -30,7 +29,7 @@ func servicePort(from, to uint16) uint16 {
 
 func (s *Stack) onDatagram(from sim.NodeID, p *packet) {
 	if s.exited {
-		if p.connected {
+		if p.asks {
 			s.send(from, &packet{name: unreachable, udp: true, from: p.to, to: p.from})
 		}
 		return
@@ -39,7 +38,7 @@ func (s *Stack) onDatagram(from sim.NodeID, p *packet) {
 	if p.name == unreachable {
 		m.Kind = wire.Unreachable
 	}
-	if p.connected {
+	if p.asks {
 		m.N = 1
 	}
 	s.tell(&m)

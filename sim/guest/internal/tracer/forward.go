@@ -237,6 +237,14 @@ func polling(h handler, mask func(*thread, args) uint64) handler {
 	}
 }
 
+// aligned checks the address of a transfer, which the system layer does not see.
+func aligned(h handler) handler {
+	return func(t *thread, a args) int64 {
+		require(a[2] == 0 || !t.k.kernel.Misaligned(a.int(0), a[1]), syscall.EINVAL)
+		return h(t, a)
+	}
+}
+
 // selecting cuts the sets of select to the table of descriptors. Programs pass their limit as the size of an fd_set.
 func selecting(h handler) handler {
 	return func(t *thread, a args) int64 {

@@ -32,6 +32,7 @@ const (
 	stackTop, stackSize = 0x5fff_ff00_0000, 8 << 20
 	mappingsTop         = 0x5fff_0000_0000
 	programAt, heapAt   = 0x5555_5555_4000, 0x5556_0000_0000
+	stackName           = "[stack]"
 	lowestAddress       = 1 << 16
 )
 

@@ -70,6 +70,7 @@ func (t *thread) shmat(a args) int64 {
 	if r.to = r.from + s.size; a[2]&unix.SHM_RDONLY != 0 {
 		r.prot, r.readOnly = unix.PROT_READ, true
 	}
+	require(t.p.mayGrow(r.from, r.to, 0), syscall.ENOMEM)
 	t.place(r)
 	return int64(r.from)
 }

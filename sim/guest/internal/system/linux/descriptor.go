@@ -5,6 +5,8 @@ package linux
 import (
 	"syscall"
 	"unsafe"
+
+	"distsim/sim/guest/internal/system/wire"
 )
 
 // A resource is what a descriptor stands for: a file, a socket or a device.
@@ -23,11 +25,15 @@ type description struct {
 }
 
 // descriptors is the table of open descriptors; nil where one is free.
-type descriptors struct{ table []*description }
+type descriptors struct {
+	table []*description
+	limit int // exceeds every new descriptor: the soft RLIMIT_NOFILE
+}
 
-const maxDescriptors = 65536
+const maxDescriptors = wire.MaxDescriptors
 
 func (s *system) initDescriptors() {
+	s.limit = maxDescriptors
 	s.install(device{s, devNull}, syscall.O_RDONLY)
 	s.install(device{s, devStdout}, syscall.O_WRONLY)
 	s.install(device{s, devStderr}, syscall.O_WRONLY)
@@ -92,7 +98,7 @@ func (t *descriptors) duplicate(d *description, least int) (int, errno) {
 	for t.description(fd) != nil {
 		fd++
 	}
-	if fd < 0 || fd >= maxDescriptors {
+	if fd < 0 || fd >= t.limit {
 		return 0, syscall.EMFILE
 	}
 	for fd >= len(t.table) {
@@ -107,7 +113,7 @@ func (t *descriptors) dup3(d *description, c *call) (int, errno) {
 	if c.fd(0) == c.fd(1) {
 		return 0, syscall.EINVAL
 	}
-	if c.fd(1) < 0 || c.fd(1) >= maxDescriptors {
+	if c.fd(1) < 0 || c.fd(1) >= t.limit {
 		return 0, syscall.EBADF
 	}
 	t.closeDescriptor(c.fd(1))
@@ -144,6 +150,9 @@ func (s *system) fcntl(d *description, c *call) (int, errno) {
 	case syscall.F_SETFD:
 		return 0, 0
 	case syscall.F_DUPFD, syscall.F_DUPFD_CLOEXEC:
+		if uint(c.int(2)) >= uint(s.limit) && !s.legacy {
+			return 0, syscall.EINVAL
+		}
 		return s.duplicate(d, c.int(2))
 	}
 	return s.fileControl(d, c)

@@ -54,17 +54,18 @@ func (t *stream) announce() {
 	}
 	n := &t.s.net
 	m := wire.Message{Kind: wire.Listen, Local: wire.At(n.ip, t.local.inet.Port()), N: wire.PortClosed}
+	if l, ok := n.tcp.lookup(0, m.Local, isListening).(*stream); ok {
+		m.N, m.ID, m.Time = wire.PortFull, int64(l.buffer(optReceiveBuffer)), int64(l.options.reuse())
+	}
 	if n.tcp.lookup(0, m.Local, hasRoom) != nil {
 		m.N = wire.PortOpen
-	} else if n.tcp.lookup(0, m.Local, isListening) != nil {
-		m.N = wire.PortFull
 	}
 	t.s.emit(&m)
 }
 
 // admit queues the listener's end of a new connection, which inherits its options.
 func (t *stream) admit(local, peer sockaddr) *stream {
-	conn := &stream{endpoint: endpoint{s: t.s, family: t.family, kind: t.kind, local: local, peer: peer, options: t.options, process: t.process}, queued: true}
+	conn := &stream{endpoint: endpoint{s: t.s, family: t.family, kind: t.kind, local: local, peer: peer, options: t.options, process: t.process}, queued: true, accepted: true}
 	if t.queue = append(t.queue, conn); t.full() {
 		t.announce()
 	}

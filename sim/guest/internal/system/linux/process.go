@@ -13,7 +13,6 @@ import (
 const (
 	pid      = 100
 	memory   = 8 << 30
-	noLimit  = ^uint64(0)
 	cpuCount = 4
 )
 
@@ -24,14 +23,13 @@ func (s *system) initProcess() {
 	s.answer(pid, 0, syscall.SYS_GETPID, syscall.SYS_GETTID, syscall.SYS_GETPGID)
 	s.answer(1, 0, syscall.SYS_GETPPID)
 	s.answer(0, 0, syscall.SYS_GETUID, syscall.SYS_GETEUID, syscall.SYS_GETGID, syscall.SYS_GETEGID, syscall.SYS_GETGROUPS,
-		syscall.SYS_SETRLIMIT, syscall.SYS_SCHED_YIELD, syscall.SYS_MLOCK, syscall.SYS_MUNLOCK, syscall.SYS_MLOCKALL, syscall.SYS_MUNLOCKALL)
+		syscall.SYS_SCHED_YIELD, syscall.SYS_MLOCK, syscall.SYS_MUNLOCK, syscall.SYS_MLOCKALL, syscall.SYS_MUNLOCKALL)
 	s.answer(0, syscall.ENOSYS, sysPidfdOpen) // package os tries it before it starts a process
 	s.calls[sysGetrandom] = func(c *call) (int, errno) { return fillRandom(c.bytes(0)) }
 	s.calls[syscall.SYS_UNAME] = s.uname
 	s.calls[syscall.SYS_SYSINFO] = sysinfo
 	s.calls[syscall.SYS_GETRUSAGE] = getrusage
-	s.calls[syscall.SYS_GETRLIMIT] = func(c *call) (int, errno) { return limit(c.int(0), (*syscall.Rlimit)(c.pointer(1))) }
-	s.calls[syscall.SYS_PRLIMIT64] = func(c *call) (int, errno) { return limit(c.int(1), (*syscall.Rlimit)(c.pointer(3))) }
+	s.initLimits()
 	s.calls[syscall.SYS_SCHED_GETAFFINITY] = affinity
 	s.calls[syscall.SYS_GETTIMEOFDAY] = gettimeofday
 	s.calls[syscall.SYS_CLOCK_GETTIME] = s.clockGettime
@@ -59,17 +57,6 @@ func sysinfo(c *call) (int, errno) {
 
 func getrusage(c *call) (int, errno) {
 	*(*syscall.Rusage)(c.pointer(1)) = syscall.Rusage{}
-	return 0, 0
-}
-
-func limit(resource int, to *syscall.Rlimit) (int, errno) {
-	switch {
-	case to == nil:
-	case resource == syscall.RLIMIT_NOFILE:
-		*to = syscall.Rlimit{Cur: maxDescriptors, Max: maxDescriptors}
-	default:
-		*to = syscall.Rlimit{Cur: noLimit, Max: noLimit}
-	}
 	return 0, 0
 }
 

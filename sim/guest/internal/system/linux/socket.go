@@ -225,6 +225,9 @@ func (c socketCall) accept() (int, errno) {
 		flags = c.int(3)
 	}
 	return c.blocker(c.d, 0, optReceiveTimeout).retry(&c.readable, func() (int, errno) {
+		if c.s.outOfDescriptors() {
+			return 0, syscall.EMFILE
+		}
 		conn, e := t.accept()
 		if e != 0 {
 			return 0, e

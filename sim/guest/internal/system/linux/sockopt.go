@@ -18,7 +18,8 @@ const (
 	optLinger         // seconds; -1: off
 	optReceiveTimeout // nanoseconds
 	optSendTimeout
-	optReceiveBuffer // limits the queue of a UDP socket only
+	optReceiveBuffer
+	optSendBuffer // of a stream
 	optKeepAlive
 	optKeepIdle
 	optKeepInterval
@@ -26,7 +27,6 @@ const (
 	optUserTimeout
 
 	// These have no effect.
-	optSendBuffer
 	optBroadcast
 	optNoDelay
 	optCork
@@ -44,7 +44,7 @@ const (
 type optionValues [optionCount]int64
 
 // The options that package syscall lacks.
-const soReusePort, tcpUserTimeout, tcpFastOpen = 15, 18, 23
+const soReusePort, soIncomingNapiID, tcpUserTimeout, tcpFastOpen = 15, 56, 18, 23
 
 const (
 	defaultBuffer = 212992
@@ -197,6 +197,8 @@ func (c socketCall) property() (value int32, ok bool) {
 			return syscall.IPPROTO_UDP, true
 		}
 		return 0, true
+	case soIncomingNapiID: // Java asks for it
+		return 0, !c.s.legacy
 	case syscall.SO_ACCEPTCONN:
 		if isListening(c.socket) {
 			return 1, true

@@ -36,6 +36,8 @@ type stream struct {
 	readShut, writeShut bool
 	closed              bool
 	queued              bool // by its listener
+	accepted            bool // a listener has made it
+	timeWait            bool // it has closed before its twin
 
 	twin   *stream
 	rights []rights // under way to this end
@@ -44,6 +46,7 @@ type stream struct {
 	unacked  int   // written, and not credited by the simulator
 	consumed int   // read, and not credited to the simulator
 	timeouts wire.Timeouts
+	buffers  [2]wire.Buffer // for sending and receiving, as the simulator knows them
 
 	taken  int64 // bytes that the program has read
 	resets bool  // as the simulator knows it: closing resets the connection, even if all is read
@@ -65,6 +68,9 @@ func (r rights) drop() {
 func (t *stream) bind(a sockaddr) errno {
 	if t.family == syscall.AF_UNIX {
 		return t.bindUnix(a.path)
+	}
+	if e := t.checkTimeWait(a.inet); e != 0 {
+		return e
 	}
 	return t.s.bindInet(&t.s.net.tcp, t, a.inet)
 }
@@ -108,7 +114,7 @@ func (t *stream) connectTCP(to wire.Addr) errno {
 		return syscall.EINPROGRESS
 	}
 	n.lastID += 2
-	t.s.emit(&wire.Message{Kind: wire.Connect, ID: n.lastID, Local: t.local.inet, Peer: to})
+	t.s.emit(&wire.Message{Kind: wire.Connect, ID: n.lastID, Local: t.local.inet, Peer: to, N: int64(t.options.reuse())})
 	t.attach(n.lastID)
 	return syscall.EINPROGRESS
 }
@@ -116,6 +122,7 @@ func (t *stream) connectTCP(to wire.Addr) errno {
 // attach makes t the guest's end of a connection of the simulator.
 func (t *stream) attach(id int64) {
 	t.id, t.s.net.remote[id], t.timeouts, t.taken, t.resets = id, t, wire.Timeouts{}, 0, false
+	t.buffers = [2]wire.Buffer{}
 	t.configure()
 }
 
@@ -133,6 +140,44 @@ func (t *stream) configure() {
 	if t.resets != (t.options[optLinger] == 0) {
 		t.announceClose()
 	}
+	if now := [...]wire.Buffer{t.buffer(optSendBuffer), t.buffer(optReceiveBuffer)}; now != t.buffers {
+		t.buffers = now
+		t.resize()
+	}
+}
+
+// buffer is the size that the program has given one, if that is below the usual.
+func (t *stream) buffer(o option) wire.Buffer {
+	if size := t.options[o]; size != defaultBuffer && size < wire.SocketBuffer && !t.s.legacy {
+		return wire.Buffer(size)
+	}
+	return 0
+}
+
+// resize follows a change of the buffers.
+func (t *stream) resize() {
+	switch {
+	case t.state == streamListening:
+		t.announce()
+	case t.id != 0:
+		t.s.emit(&wire.Message{Kind: wire.Buffers, ID: t.id, N: int64(t.buffers[0]), Time: int64(t.buffers[1])})
+	case t.twin != nil:
+		t.twin.credit()
+	}
+	t.credit()
+	t.writable.signal()
+}
+
+// capacity is how many bytes can be under way to the twin. A Unix socket has only the sender's buffer.
+func (t *stream) capacity() wire.Buffer {
+	send := t.buffer(optSendBuffer)
+	if !t.isTCP() && send != 0 {
+		return send
+	}
+	if !t.isTCP() {
+		return 2 * wire.SocketBuffer
+	}
+	return wire.Buffer(send.Size() + t.twin.buffer(optReceiveBuffer).Size())
 }
 
 // announceClose tells the simulator what it must know to close the socket in place of a process that has ended.
@@ -165,6 +210,8 @@ func (t *stream) fail(e errno) {
 	if e == syscall.ECONNRESET && t.eof && t.isTCP() {
 		e = syscall.EPIPE
 	}
+	t.leaveTimeWait()
+	t.twin.leaveTimeWait()
 	t.state, t.connected, t.pending, t.twin = streamBroken, false, e, nil
 	t.detach()
 	t.signal()
@@ -243,9 +290,18 @@ func (t *stream) consume(n int) {
 	if t.taken += int64(n); t.in.len() == 0 {
 		t.announceClose()
 	}
-	if t.consumed += n; t.consumed < wire.CreditStep {
-		return
+	t.consumed += n
+	window := t.buffer(optReceiveBuffer)
+	if t.twin != nil && t.twin.twin == t {
+		window = t.twin.capacity()
 	}
+	if int64(t.consumed) >= window.Step() {
+		t.credit()
+	}
+}
+
+// credit gives the peer the room that reads have freed.
+func (t *stream) credit() {
 	if t.twin != nil {
 		t.twin.writable.signal()
 	} else if t.id != 0 {
@@ -260,9 +316,9 @@ func (t *stream) room() int {
 	case t.state == streamConnecting:
 		return 0
 	case t.twin != nil:
-		return 2*wire.SocketBuffer - t.twin.in.len() - t.twin.consumed
+		return max(int(t.capacity())-t.twin.in.len()-t.twin.consumed, 0)
 	}
-	return wire.SocketBuffer - t.unacked
+	return max(int(t.buffer(optSendBuffer).Size())-t.unacked, 0)
 }
 
 func (t *stream) send(b []byte, _ *sockaddr) (int, errno) {
@@ -305,6 +361,9 @@ func (t *stream) shutdown(read, write bool) errno {
 	if write && !t.writeShut && t.twin == nil {
 		t.s.emit(&wire.Message{Kind: wire.Fin, ID: t.id})
 	}
+	if write && t.twin != nil {
+		t.enterTimeWait()
+	}
 	t.readShut, t.writeShut = t.readShut || read, t.writeShut || write
 	if t.twin != nil {
 		t.twin.eof = t.writeShut
@@ -336,6 +395,7 @@ func (t *stream) close(*description) {
 	case t.id != 0:
 		t.s.emit(&wire.Message{Kind: wire.Close, ID: t.id})
 	case t.twin != nil:
+		t.enterTimeWait()
 		t.twin.finish()
 		t.twin.writable.signal()
 	}

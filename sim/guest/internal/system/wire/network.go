@@ -23,15 +23,24 @@ const (
 	Credit                       // both ways; N: how many more bytes of Data have left the buffer
 	Datagram                     // both ways; Peer; Local; Data; N: 1 if the sender wants to know of Unreachable
 	Unreachable                  // both ways: no socket took a Datagram; Peer; Local
-	Listen                       // effect; Local; N: PortClosed, PortOpen or PortFull
-	Connect                      // effect; Peer; Local
+	Listen                       // effect; Local; N: PortClosed, PortOpen or PortFull; ID: the receive buffer, or 0; Time: its Reuse
+	Connect                      // effect; Peer; Local; N: its Reuse
 	Close                        // effect: Fin, and nothing more will be read
 	Configure                    // effect; N and Time: see Timeouts
 	Taken                        // effect: the program has accepted it; N: the bytes that it has read; Time: 1 if SO_LINGER is 0
+	Buffers                      // effect; N and Time: the sizes of the send and the receive buffer; 0 is SocketBuffer
+	Bind                         // effect; Local, with its address; N: a Reuse; Time: the monotonic clock. Ask follows
+	TimeWait                     // effect: Local was first to close its connection to Peer within the machine; N and Time as in Bind, or Time 0 after a reset
 )
 
 // OfNetwork reports whether a kind is about the network.
 func (k Kind) OfNetwork() bool { return k >= 64 && k < 128 }
+
+// Reuse has a bit for SO_REUSEADDR, and one for SO_REUSEPORT.
+type Reuse int64
+
+// IsEphemeral reports whether a port is among those that are assigned automatically.
+func IsEphemeral(port uint16) bool { return port >= FirstEphemeral && port <= LastEphemeral }
 
 // The states of a TCP port.
 const (
@@ -41,11 +50,8 @@ const (
 )
 
 const (
-	// SocketBuffer is the size of the send buffer and of the receive buffer of a connection.
+	// SocketBuffer is the size of the send buffer and of the receive buffer of a connection, unless the program lowers it.
 	SocketBuffer = 256 << 10
-
-	// CreditStep is the least Credit that is worth a message.
-	CreditStep = SocketBuffer / 4
 
 	// MaxDatagram is the largest payload of UDP.
 	MaxDatagram = 65507
@@ -53,6 +59,20 @@ const (
 	// The range of the ports that are assigned automatically.
 	FirstEphemeral, LastEphemeral = 32768, 60999
 )
+
+// A Buffer is the size of one of a connection's buffers in bytes; 0 is SocketBuffer.
+type Buffer int64
+
+// Size is in bytes.
+func (b Buffer) Size() int64 {
+	if b <= 0 || b > SocketBuffer {
+		return SocketBuffer
+	}
+	return int64(b)
+}
+
+// Step is the least Credit that is worth a message.
+func (b Buffer) Step() int64 { return (b.Size() + 3) / 4 }
 
 // Timeouts are the socket options that say when a connection gives up.
 type Timeouts struct {

@@ -5,6 +5,7 @@
 
 #include "clocks.c"
 #include "files.c"
+#include "limits.c"
 #include "memory.c"
 #include "processes.c"
 #include "sockets.c"
