@@ -23,6 +23,13 @@ type Kill struct {
 // ImageFile begins the name under which Machine.Files has the image of a program.
 const ImageFile = "the image of "
 
+// ProcessorFile is the name under which the files of a run have Machine.Processor. That ends with FixedCPUID if
+// programs saw the same cpuid as on other such machines.
+const (
+	ProcessorFile = "the processor"
+	FixedCPUID    = ", with a fixed cpuid"
+)
+
 // NativeMark ends the build of a run with native programs.
 const NativeMark = "-native"
 

@@ -45,14 +45,22 @@ func filesOf(machines []*guests.Machine, declared []guests.Program) map[string]s
 		}
 		files[name] = fmt.Sprintf("%016x", sum)
 	}
+	for _, m := range machines {
+		if m.Processor != "" {
+			files[guests.ProcessorFile] = m.Processor
+		}
+	}
 	return files
 }
 
 // ChangedFiles names the programs, libraries, mounted files and images that differ from those of the run that a plan has
-// recorded, in a sentence. It is "" if there are none.
+// recorded, in a sentence. It is "" if there are none. It names another processor only if the trace hashes differ.
 func (r *Result) ChangedFiles(e *faults.Expect) string {
 	var changed, unshared []string
 	for _, name := range slices.Sorted(maps.Keys(r.Files)) {
+		if name == guests.ProcessorFile {
+			continue
+		}
 		if was, known := e.Files[name]; !known {
 			unshared = append(unshared, name)
 		} else if was != r.Files[name] {
@@ -60,7 +68,7 @@ func (r *Result) ChangedFiles(e *faults.Expect) string {
 		}
 	}
 	slices.SortStableFunc(changed, programsFirst)
-	if changed = append(r.replacedPrograms(e), changed...); len(changed) > 0 {
+	if changed = slices.Concat(r.replacedPrograms(e), r.replacedProcessor(e), changed); len(changed) > 0 {
 		return "changed since the plan was recorded: " + someFiles(changed)
 	}
 	for _, name := range slices.Sorted(maps.Keys(e.Files)) {
@@ -73,6 +81,15 @@ func (r *Result) ChangedFiles(e *faults.Expect) string {
 		return ""
 	}
 	return "read by only one of this run and the recorded one, so probably added or removed: " + someFiles(unshared)
+}
+
+// replacedProcessor describes the one of native programs, if it can explain another trace hash.
+func (r *Result) replacedProcessor(e *faults.Expect) []string {
+	was, now := e.Files[guests.ProcessorFile], r.Files[guests.ProcessorFile]
+	if was == "" || now == "" || was == now || e.Hash == r.hash() {
+		return nil
+	}
+	return []string{fmt.Sprintf("%s (it was %s; it is %s)", guests.ProcessorFile, was, now)}
 }
 
 // replacedPrograms describes those that the run has started from another path than the recorded one, such as the

@@ -42,5 +42,8 @@ func Of(h *scenarios.Hunt) (string, error) {
 	if r, err = h.Scenario.Subject().Run(plan, run.Options{MaxRecords: startRecords}); err != nil {
 		return "", err
 	}
+	if strings.HasSuffix(r.Files[guests.ProcessorFile], guests.FixedCPUID) { // such machines can share a hunt
+		r.Files[guests.ProcessorFile] = guests.FixedCPUID
+	}
 	return fmt.Sprintf("%s-%.4x", build, sha256.Sum256(fmt.Append(nil, r.Files))), nil
 }

@@ -167,12 +167,16 @@ func (a *app) showExpectation(d *replayDocument, unrecorded string) {
 		a.out.printf("\nExact replay: the results and the trace hash match the plan.\n")
 	case *d.AsExpected && d.edited:
 		a.out.printf("\nThe results match the plan. It was edited, so the trace hash is not compared.\n")
+	case *d.AsExpected && d.ChangedFiles != "":
+		a.out.printf("\nThe results match the plan. The run has other inputs now, so the trace hash is not compared.\n")
 	case *d.AsExpected:
 		a.out.printf("\nThe results match the plan. Another build recorded it, so the trace hash is not compared.\n")
 	case d.HashCompared:
 		a.out.printf("\nMISMATCH: this run differs from the one that the plan recorded.\n")
 	case d.edited:
 		a.out.printf("\nMISMATCH: the results differ from those in the plan, which was edited after it was recorded.\n")
+	case d.ChangedFiles != "":
+		a.out.printf("\nMISMATCH: the results differ from those in the plan, and so do the inputs of the run.\n")
 	default:
 		a.out.printf("\nMISMATCH: the results differ from those in the plan, which this build did not record.\n")
 	}

@@ -24,7 +24,8 @@ status 0.
 The node is that of guest.Native: its clock, disk and network are simulated, it starts in /,
 and it has no input. It can read the system's programs and libraries, its own installation,
 a script's folder, and each --mount. A relative path appears below /opt/guest. In arguments,
-variables and files, {node}, {n} and {ip} stand for n1, 1 and 10.0.0.1.
+variables and files, {node}, {n} and {ip} stand for n1, 1 and 10.0.0.1. A backslash escapes
+one: \{n} gives {n}.
 
 It needs linux/amd64 and permission to use ptrace. It is not a sandbox for hostile code.
 

@@ -9,6 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"golang.org/x/sys/unix"
+
 	"distsim/sim"
 )
 
@@ -129,6 +131,7 @@ func init() {
 	roles["bind"] = bindRole
 	roles["dial"] = dialRole
 	roles["leak"] = leakRole
+	roles["uptime"] = uptimeRole
 	roles["upload"] = uploadRole
 }
 
@@ -193,6 +196,30 @@ func leakRole() {
 			return
 		}
 	}
+}
+
+func TestMonotonicClockOfAGoGuest(t *testing.T) {
+	for model, survives := range map[sim.CrashModel]bool{sim.KeepAll: true, sim.LoseAll: false} {
+		w := sim.New(sim.Config{Seed: 1, Records: true})
+		defer w.Close()
+		id := w.AddServer(actor.Node("uptime"))
+		w.RunUntil(sim.Time(5 * time.Second))
+		w.Crash(id, model)
+		w.Restart(id)
+		w.RunUntil(sim.Time(10 * time.Second))
+		var before, after int
+		must(fmt.Sscan(output(w), &before, &after))
+		if before < 3600 || survives && after != before+5 || !survives && after > 30 {
+			t.Errorf("%v at 5s takes the clock from %d s to %d s", model, before, after)
+		}
+	}
+}
+
+func uptimeRole() {
+	var now unix.Timespec
+	succeed(unix.ClockGettime(unix.CLOCK_MONOTONIC, &now))
+	fmt.Println(now.Sec)
+	time.Sleep(time.Hour)
 }
 
 func TestMaxOpenFilesEndsALeak(t *testing.T) {

@@ -1,9 +1,11 @@
 package mounts
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path"
+	"regexp"
 	"strings"
 )
 
@@ -23,6 +25,9 @@ func (t *Tree) Advice(complaint string) string {
 	if strings.Contains(complaint, "error while loading shared libraries") {
 		return "; mount the folder of that library, and name it in LD_LIBRARY_PATH"
 	}
+	if advice := t.commandAdvice(complaint); advice != "" {
+		return advice
+	}
 	for _, word := range strings.FieldsFunc(complaint, func(r rune) bool { return strings.ContainsRune(" \t'\"`‘’:,()[]", r) }) {
 		name := path.Join("/", word)
 		relative := strings.TrimPrefix(name, Own)
@@ -37,6 +42,30 @@ func (t *Tree) Advice(complaint string) string {
 		}
 	}
 	return ""
+}
+
+// missingCommand matches the complaints of dash, bash and env.
+var missingCommand = regexp.MustCompile(`(?:^|: )([\w.+-]+): (?:command )?not found$|env: ['‘]?([\w.+-]+)['’]?: No such file`)
+
+// commandAdvice is for a command that the test has in its PATH, and the node has not.
+func (t *Tree) commandAdvice(complaint string) string {
+	match := missingCommand.FindStringSubmatch(complaint)
+	if match == nil {
+		return ""
+	}
+	name := match[1] + match[2]
+	file, err := t.search(name)
+	if err != nil {
+		return ""
+	}
+	folder, bin := cmp.Or(t.prefixOf(file), path.Dir(file)), path.Dir(file)
+	if folder != t.dir && within(t.dir, folder) {
+		folder, bin = folder[len(t.dir)+1:], ownPath(bin[len(t.dir):])
+	}
+	if exists(t.Real(path.Join(bin, path.Base(file)))) {
+		return fmt.Sprintf("; the node has %s in %s, so add that to its PATH", name, bin)
+	}
+	return fmt.Sprintf("; %s is %s on this machine, so mount %s, and add %s to the node's PATH", name, file, folder, bin)
 }
 
 // CheckFile says why the disk cannot have a file at a clean absolute path, or returns nil. Its directories must not

@@ -229,14 +229,19 @@ func (t *Tree) placeLocal(prefix, file string) (string, error) {
 	}
 	name := ownPath(file[len(t.dir):])
 	t.addBin(path.Dir(name))
-	err = errors.Join(t.add(ownPath(prefix[len(t.dir):]), real), t.installBase(prefix))
+	return name, errors.Join(t.add(ownPath(prefix[len(t.dir):]), real), t.installPython(prefix, file))
+}
+
+// installPython shows what a program of a virtual environment needs outside it: the base, and the target of its links.
+func (t *Tree) installPython(prefix, file string) error {
+	err := t.installBase(prefix)
 	for target, notLink := os.Readlink(file); notLink == nil; target, notLink = os.Readlink(file) {
 		if path.IsAbs(target) {
-			return name, errors.Join(err, t.install(target))
+			return errors.Join(err, t.install(target))
 		}
 		file = path.Join(path.Dir(file), target)
 	}
-	return name, err
+	return err
 }
 
 // installBase shows the Python that a virtual environment was made from, if the prefix is one.

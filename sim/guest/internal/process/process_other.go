@@ -2,6 +2,8 @@
 
 package process
 
+import "distsim/sim/guest/internal/tracer"
+
 // Process cannot be started on this platform, where package build refuses to build guests.
 type Process struct{}
 
@@ -22,3 +24,6 @@ func NewTracer(Native) *Process { return &Process{} }
 
 // CanTrace says why native programs cannot run here.
 func CanTrace() error { return otherPlatform }
+
+// Processor is unknown.
+func Processor() tracer.Processor { return tracer.Processor{} }

@@ -1,6 +1,7 @@
 // The first argument names a function of this file, which gets the others.
 #define _GNU_SOURCE
 #include <arpa/inet.h>
+#include <cpuid.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/futex.h>
@@ -21,6 +22,7 @@
 #include <sys/sysinfo.h>
 #include <sys/timerfd.h>
 #include <sys/un.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 static char **args;
@@ -259,6 +261,44 @@ static void uptimes(void) {
 	idle();
 }
 
+static void print_brand(void) {
+	unsigned brand[13] = {0};
+	for (unsigned i = 0, *b = brand; i < 3; i++, b += 4) __cpuid(0x80000002 + i, b[0], b[1], b[2], b[3]);
+	dprintf(1, "%s\n", (char *)brand);
+}
+
+// It prints the processor's name in a thread, in a child, and after execve.
+static void brands(void) {
+	pthread_join(start(print_brand), 0);
+	if (fork() == 0) print_brand(), _exit(0);
+	wait(0);
+	execl(args[0], args[0], "print_brand", NULL);
+}
+
+static char alternate[1 << 16] __attribute__((aligned(16)));
+
+// It prints how far its frame lies below the interrupted function, or below the top of the alternate stack.
+static void print_frame(int signal, siginfo_t *info, void *context) {
+	char *top = (char *)((ucontext_t *)context)->uc_mcontext.gregs[REG_RSP] - 128;
+	if (signal == SIGUSR2) top = alternate + sizeof alternate;
+	dprintf(1, "signal %d at %ld\n", info->si_signo, (top - (char *)context) & ~15);
+	asm volatile("vzeroall");
+}
+
+static void processor(void) {
+	print_brand();
+	printf("avx2 %d, avx512f %d, vpclmulqdq %d\n", !!__builtin_cpu_supports("avx2"), !!__builtin_cpu_supports("avx512f"), !!__builtin_cpu_supports("vpclmulqdq"));
+	fflush(stdout);
+	sigaltstack(&(stack_t){.ss_sp = alternate, .ss_size = sizeof alternate}, 0);
+	sigaction(SIGUSR1, &(struct sigaction){.sa_sigaction = print_frame, .sa_flags = SA_SIGINFO}, 0);
+	sigaction(SIGUSR2, &(struct sigaction){.sa_sigaction = print_frame, .sa_flags = SA_SIGINFO | SA_ONSTACK}, 0);
+	for (int signal = SIGUSR1; signal <= SIGUSR2; signal += 2) {
+		long before[4] = {1, 2, 3, 4}, after[4], call = SYS_kill;
+		asm volatile("vmovdqu %2, %%ymm3; syscall; vmovdqu %%ymm3, %0" : "=m"(after), "+a"(call) : "m"(before), "D"(getpid()), "S"(signal) : "rcx", "r11", "xmm3");
+		if (memcmp(before, after, sizeof after)) puts("the handler has changed a register");
+	}
+}
+
 #define RUN(f) (strcmp(argv[1], #f) || (f(), exit(0), 0))
 
 int main(int argc, char **argv) {
@@ -267,6 +307,6 @@ int main(int argc, char **argv) {
 	RUN(spin_on_mutex), RUN(count_in_memory), RUN(await_sigterm), RUN(poll_long);
 	RUN(spin), RUN(poll_calls), RUN(poll_clock), RUN(unsupported), RUN(segfault), RUN(abort_in_handler), RUN(busy), RUN(starve);
 	RUN(left_first), RUN(family), RUN(churn), RUN(count_boots), RUN(reach_out), RUN(await_signal), RUN(other_lock), RUN(back_off);
-	RUN(count_in_shared), RUN(uptimes);
+	RUN(count_in_shared), RUN(uptimes), RUN(print_brand), RUN(brands), RUN(processor);
 	return 2;
 }
