@@ -49,3 +49,32 @@ func TestLocks(t *testing.T) {
 		w.AddClient(writer.Node())
 	})
 }
+
+// worker uses the lock as one without fencing tokens, such as SET NX PX.
+var worker = guest.Func(func() {
+	for range 15 {
+		time.Sleep(rand.N(200 * time.Millisecond))
+		var receipt uint64
+		guest.Do(ops.Lock{Kind: ops.Try, Name: "report"}, func() (got ops.LockResult, err error) {
+			if receipt, err = call[uint64]("locks/acquire", nil); receipt == 0 {
+				return ops.LockResult{Answer: ops.Busy}, err
+			}
+			return ops.LockResult{Answer: ops.Granted}, nil
+		})
+		if receipt != 0 {
+			time.Sleep(rand.N(500 * time.Millisecond)) // it works on the report
+			guest.Do(ops.Lock{Kind: ops.Release, Name: "report"}, func() (bool, error) { return call[bool]("locks/release", receipt) })
+		}
+	}
+})
+
+func TestExclusion(t *testing.T) {
+	server := guest.Build(t, ".")
+	cfg := simtest.Standard().WithClientCrashes()
+	cfg.Judge = simtest.Judges(service.ExclusiveFor(leaseTerm), service.OneHolder(0))
+	simtest.Run(t, cfg, func(t *testing.T, w *sim.World) {
+		w.AddNamedServer("locks", server.Node("locks"))
+		w.AddClient(worker.Node())
+		w.AddClient(worker.Node())
+	})
+}
