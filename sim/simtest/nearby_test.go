@@ -2,6 +2,7 @@ package simtest
 
 import (
 	"maps"
+	"strings"
 	"testing"
 	"time"
 
@@ -60,4 +61,19 @@ func TestShrunkPlanWithAnotherInterpreter(t *testing.T) {
 	m.fails(t, "script, after a crash", small, "seed-1-small.yaml passes, but its original fails", changed, "SIM_PLAN=testdata/sim/TestInChild/seed-1.yaml")
 	m.fails(t, "script, with another seed", small, "passes, but fails with seed 4", changed, "SIM_PLAN=testdata/sim/TestInChild/seed-4.yaml")
 	m.passes(t, "script, fixed", small, "passes now", changed)
+}
+
+// native is a guest that stands for a native program.
+type native struct{ standIn }
+
+func (native) Program() guests.Program { return guests.Program{Native: true} }
+
+func TestDivergedNativeProgramIsNotBlamed(t *testing.T) {
+	o := Try(Config{}, 1, func(w *sim.World) { w.AddServer(guests.Mark(func() sim.Node { return native{} })) })
+	expect := o.Result.Recorded().Expect
+	expect.Hash = "0123456789abcdef"
+	same, text := o.compare(expect)
+	if same || !strings.Contains(text, "a difference between the machines") || strings.Contains(text, "not deterministic") {
+		t.Errorf("got %t and %q, want a divergence that the machine may explain", same, text)
+	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/planfile"
+	"distsim/internal/guests"
 	"distsim/internal/shrunk"
 	"distsim/sim"
 	"distsim/sim/history/ops"
@@ -225,6 +226,10 @@ func (o *Outcome) compare(want *faults.Expect) (same bool, text string) {
 		return true, "exact replay (trace hash matches)\n"
 	case o.Result.ChangedFiles(want) != "":
 		return true, "this run may differ from the recorded one; " + o.Result.ChangedFiles(want) + "\n"
+	case run.SameBuild(want.Build, o.Result.Build) && strings.HasSuffix(want.Build, guests.NativeMark):
+		return false, "replay diverged: the same build recorded trace hash " + want.Hash + ". If you edited the plan, delete its expect key.\n" +
+			"A native program may also see a difference between the machines that plans do not record, such as a file that it lists but does not read.\n" +
+			"If a second replay has the trace hash of this one, that is the likely cause.\n"
 	case run.SameBuild(want.Build, o.Result.Recorded().Expect.Build):
 		return false, "replay diverged: the same build recorded trace hash " + want.Hash + ". If you edited the plan, delete its expect key.\n" +
 			"Otherwise the code is not deterministic, or depends on state left by earlier runs.\n"

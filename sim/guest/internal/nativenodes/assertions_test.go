@@ -6,7 +6,10 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
+	"distsim/internal/guests/stdio"
+	"distsim/sim"
 	"distsim/sim/guest"
+	_ "distsim/sim/guest/stdionode"
 	"distsim/sim/run"
 )
 
@@ -52,4 +55,28 @@ func TestAssertionsThatAreNotRead(t *testing.T) {
 	wantOutcome(t, assertingRun(t, script, faults.Semantics, "ANTITHESIS_SDK_LOCAL_OUTPUT="), "[] /dev/antithesis")
 	r := assertingRun(t, `echo "$a$b" >>$file`, faults.Semantics, "ANTITHESIS_OUTPUT_DIR=/tmp")
 	wantParts(t, strings.Join(guests.Of(r.World)[0].Warnings, "|"), "n1 has ANTITHESIS_OUTPUT_DIR=/tmp, so the assertions")
+}
+
+// listener is a console that keeps a program's output.
+type listener struct {
+	stdio.Console
+	heard *strings.Builder
+}
+
+func (listener) Boot()                                {}
+func (listener) Receive(sim.NodeID, sim.Message) bool { return false }
+func (l listener) Output(data []byte)                 { l.heard.Write(data) }
+
+func TestProgramWithAConsoleHasNoVariablesForAssertions(t *testing.T) {
+	guest.Native(t, "sh") // skips where it cannot run
+	program, _, err := stdio.Trace(stdio.Native{Path: "sh"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var heard strings.Builder
+	node := program([]string{"-c", recordParts + `echo "[$sdk$ANTITHESIS_OUTPUT_DIR]"` + stay}, func(stdio.Terminal) stdio.Console { return listener{heard: &heard} })
+	replay(t, node, faults.Plan{Version: faults.Version, Seed: 1, Semantics: faults.Semantics, Faults: []faults.Entry{}})
+	if got := heard.String(); got != "[]\n" {
+		t.Errorf("it has printed %q, want no values", got)
+	}
 }
