@@ -47,6 +47,7 @@ func (c *Coverage) Lines() []string {
 		add("operations", c.operations())
 	}
 	add("errors", c.errorLines()...)
+	add("start", c.Started.lines(c.Runs)...)
 	add("settling", c.Settled.lines()...)
 	add("late", c.Late.lines(c.Runs)...)
 	if probes := c.unreached(); len(probes) > 0 {

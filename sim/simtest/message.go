@@ -43,6 +43,9 @@ func (o *Outcome) report(whole bool) string {
 			for _, doubt := range warnings(o.Result.Coverage) {
 				m.line(1, "warning: %s", doubt)
 			}
+			for _, note := range linesOf(o.Result.Coverage, "late") {
+				m.line(1, "late: %s", note)
+			}
 		}
 	case o.small != nil:
 		m.counterexample(o.small)

@@ -131,7 +131,7 @@ func TestLateOrLost(t *testing.T) {
 	patient.Quiet = 0
 
 	o := Try(patient, 1, mailing(late, 0))
-	contains(t, o.String()+summaryOf(o), "PASS", "the audit passes only at 3", "set Config.Quiet")
+	contains(t, o.report(true), "PASS", "the audit passes only at 3", "set Config.Quiet")
 	const bothTimes = "it is late, not lost: the time was up at "
 	old := o.Plan
 	old.Semantics, old.Settle = 0, 0

@@ -178,9 +178,12 @@ func (s *sightings) ran(out *strings.Builder, cfg Config) {
 const propertiesListed = 6
 
 // warnings are those of the lines that describe a coverage.
-func warnings(c *run.Coverage) (all []string) {
+func warnings(c *run.Coverage) []string { return linesOf(c, "warning") }
+
+// linesOf are the lines with a label among those that describe a coverage.
+func linesOf(c *run.Coverage, label string) (all []string) {
 	for _, line := range c.Lines() {
-		if text, ok := strings.CutPrefix(line, "warning"); ok {
+		if text, ok := strings.CutPrefix(line, label); ok {
 			all = append(all, strings.TrimSpace(text))
 		}
 	}

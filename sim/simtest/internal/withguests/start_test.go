@@ -141,9 +141,14 @@ func TestFaultsAtTheFirstBoot(t *testing.T) {
 	if len(atBoot) != 1 {
 		t.Errorf("seeds %v do not wait, want one in eight", atBoot)
 	}
-	if o := try(t, simtest.Config{Script: []faults.Entry{}}, 1, backends([]string{"sleep 2s"})); o.Result.History.OK != 0 {
-		t.Errorf("with a script the clients have %d successes, want them to be done before the server listens", o.Result.History.OK)
+}
+
+func TestSummaryTellsWhenTheServiceAnswered(t *testing.T) {
+	summary := func(cfg simtest.Config) string {
+		return strings.Join(try(t, cfg, 1, backends([]string{"sleep 450ms"})).Result.Coverage.Lines(), "\n")
 	}
+	check(t, summary(simtest.Config{}), "waited for the service until 0.451s", "!warning")
+	check(t, summary(simtest.Config{Script: []faults.Entry{}}), "5 of 10 operations failed before the service first answered at 500ms", "!waited")
 }
 
 func powerLoss(model sim.CrashModel) []faults.Entry {
