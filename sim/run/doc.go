@@ -10,10 +10,11 @@
 //	}
 //	result, err := system.Run(plan, run.Options{})
 //
-// A run has up to three phases. In chaos, faults strike until the clients are done or the
-// time is up. In core, if the system promises progress, everything heals except some
-// servers that fail for good, and a fresh client must be answered within a bound. In
-// quiet, those heal too, and the clients have a while to finish. Then the history and the
+// A run has up to five phases. In setup, servers that need it start without faults or clients.
+// In chaos, faults strike until the clients are done or the time is up. In core, if the system
+// promises progress, everything heals except some servers that fail for good, and a fresh
+// client must be answered within a bound. In quiet, those heal too, and the clients have a
+// while to finish. In audit, one more client reads the final state. Then the history and the
 // world are judged; invariants have been checked after every event.
 //
 // What holds: a Result is a function of system, plan and build. Options change what is
