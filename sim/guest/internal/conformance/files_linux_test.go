@@ -31,6 +31,7 @@ var fileCases = []testing.InternalTest{
 	fileCase("Devices", devices),
 	fileCase("Syncs", syncCalls),
 	fileCase("DescriptorLimit", descriptorLimit),
+	fileCase("SizeLimit", sizeLimit),
 	fileCase("Flock", flocks),
 	fileCase("RangeLocks", rangeLocks),
 	fileCase("MapFollowsWrites", mapFollowsWrites),

@@ -127,6 +127,18 @@ func descriptorLimit(t *testing.T) {
 	expectText(t, acceptConn(t, l), "still queued")
 }
 
+func sizeLimit(t *testing.T) {
+	const most = 1 << 30 // far above the files of go test
+	var old syscall.Rlimit
+	f, fd := newFile(t, "file", "")
+	succeeds(t, syscall.Getrlimit(syscall.RLIMIT_FSIZE, &old))
+	succeeds(t, syscall.Setrlimit(syscall.RLIMIT_FSIZE, &syscall.Rlimit{Cur: most, Max: old.Max}))
+	defer syscall.Setrlimit(syscall.RLIMIT_FSIZE, &old)
+	wantSame(t, "a write across the limit", value(syscall.Pwrite(fd, []byte("12345"), most-2)), 2)
+	wantErr(t, "a write at the limit", errorOf(syscall.Pwrite(fd, []byte("3"), most)), syscall.EFBIG)
+	wantErr(t, "truncate", f.Truncate(most+1), syscall.EFBIG)
+}
+
 func init() {
 	roles["bind"] = bindRole
 	roles["dial"] = dialRole

@@ -209,6 +209,8 @@ func (t *thread) dispatch(c *hooks.Call) int64 {
 		return restartable
 	case e == linux.NoRestart:
 		e = syscall.EINTR
+	case e == syscall.EFBIG && t.p.limits[unix.RLIMIT_FSIZE].Cur != unix.RLIM_INFINITY && !t.k.legacy:
+		t.p.post(t, t.signalFrom(uint64(syscall.SIGXFSZ), fromKill))
 	case e == syscall.EPIPE && raisesSigpipe(c):
 		t.p.post(t, t.signalFrom(uint64(syscall.SIGPIPE), fromKill))
 	}

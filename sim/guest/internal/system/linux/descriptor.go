@@ -26,8 +26,9 @@ type description struct {
 
 // descriptors is the table of open descriptors; nil where one is free.
 type descriptors struct {
-	table []*description
-	limit int // exceeds every new descriptor: the soft RLIMIT_NOFILE
+	table     []*description
+	limit     int // exceeds every new descriptor: the soft RLIMIT_NOFILE
+	sizeLimit int // beyond which no file is written: the soft RLIMIT_FSIZE
 }
 
 const maxDescriptors = wire.MaxDescriptors

@@ -3,6 +3,7 @@
 package linux
 
 import (
+	"cmp"
 	"slices"
 	"syscall"
 	"unsafe"
@@ -10,10 +11,10 @@ import (
 
 const noLimit = ^uint64(0)
 
-// openFiles is RLIMIT_NOFILE: that of a Go guest, and the one with which a native program starts.
-type openFiles struct {
-	syscall.Rlimit
-	ceiling uint64 // for the hard limit; root can raise that, unless the test has set it
+// limits are those of a Go guest, and those with which a native program starts.
+type limits struct {
+	openFiles, fileSize syscall.Rlimit
+	mostFiles           uint64 // for the hard RLIMIT_NOFILE; root can raise that, unless the test has set it
 }
 
 func (s *system) initLimits() {
@@ -24,29 +25,41 @@ func (s *system) initLimits() {
 
 // bootLimits takes the test's limit on descriptors; 0 is none.
 func (s *system) bootLimits(most uint64) {
-	s.openFiles = openFiles{syscall.Rlimit{Cur: maxDescriptors, Max: maxDescriptors}, noLimit}
-	if most > 0 {
-		s.openFiles = openFiles{syscall.Rlimit{Cur: most, Max: most}, most}
-	}
-	s.limit = descriptorLimit(s.openFiles.Cur)
+	first := cmp.Or(most, maxDescriptors)
+	s.limits = limits{syscall.Rlimit{Cur: first, Max: first}, syscall.Rlimit{Cur: noLimit, Max: noLimit}, cmp.Or(most, noLimit)}
+	s.enforce(syscall.RLIMIT_NOFILE, first)
+	s.enforce(syscall.RLIMIT_FSIZE, noLimit)
 }
 
-func descriptorLimit(soft uint64) int { return int(min(soft, maxDescriptors)) }
-
-// prlimit knows only the limit on descriptors. Go's runtime takes its memory from the real machine.
-func (s *system) prlimit(resource int, set, get unsafe.Pointer) errno {
-	old := syscall.Rlimit{Cur: noLimit, Max: noLimit}
-	if resource == syscall.RLIMIT_NOFILE {
-		old = s.openFiles.Rlimit
+// enforce gives the process a soft limit, if it is about files.
+func (t *descriptors) enforce(resource int, soft uint64) {
+	switch resource {
+	case syscall.RLIMIT_NOFILE:
+		t.limit = int(min(soft, maxDescriptors))
+	case syscall.RLIMIT_FSIZE:
+		t.sizeLimit = int(min(soft, maxFileSize))
 	}
+}
+
+// prlimit knows only the limits about files. Go's runtime takes its memory and threads from the real machine.
+func (s *system) prlimit(resource int, set, get unsafe.Pointer) errno {
+	kept, most := &syscall.Rlimit{Cur: noLimit, Max: noLimit}, noLimit
+	switch resource {
+	case syscall.RLIMIT_NOFILE:
+		kept, most = &s.limits.openFiles, s.limits.mostFiles
+	case syscall.RLIMIT_FSIZE:
+		kept = &s.limits.fileSize
+	}
+	old := *kept
 	switch l := (*syscall.Rlimit)(set); {
-	case l == nil || resource != syscall.RLIMIT_NOFILE || s.legacy:
+	case l == nil || s.legacy:
 	case l.Cur > l.Max:
 		return syscall.EINVAL
-	case l.Max > s.openFiles.ceiling:
+	case l.Max > most:
 		return syscall.EPERM
 	default:
-		s.openFiles.Rlimit, s.limit = *l, descriptorLimit(l.Cur)
+		*kept = *l
+		s.enforce(resource, l.Cur)
 	}
 	if get != nil {
 		*(*syscall.Rlimit)(get) = old

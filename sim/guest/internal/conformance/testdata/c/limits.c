@@ -50,3 +50,21 @@ CASE(unix_socket_with_a_small_buffer) {
 	EQ(recv(pair[1], data, sizeof data, MSG_WAITALL), sizeof data);
 	EQ(status_of(writer), 0);
 }
+
+CASE(file_size_limit_raises_a_signal) {
+	int fd = file_with("file", "12345");
+	int status = status_of(CHILD(
+		setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
+		EQ(setrlimit(RLIMIT_FSIZE, &(struct rlimit){8, 8}), 0);
+		EQ(pwrite(fd, "67890", 5, 5), 3);
+		pwrite(fd, "9", 1, 8);
+	));
+	EQ(WTERMSIG(status), SIGXFSZ);
+	EQ(pwrite(fd, "9", 1, 8), 1);
+}
+
+CASE(process_limit) {
+	if (getuid() == 0 && setuid(65534)) return; // root is exempt
+	EQ(setrlimit(RLIMIT_NPROC, &(struct rlimit){1, 1}), 0);
+	FAILS(fork(), EAGAIN);
+}
