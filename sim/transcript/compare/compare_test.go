@@ -168,3 +168,14 @@ func told(t *testing.T, r *compare.Report, width int) string {
 	}
 	return b.String()
 }
+
+func TestNativeRunsThatDifferDoNotBlameTheCode(t *testing.T) {
+	a, b := run(1, server{}, nil), run(2, server{}, nil)
+	for build, want := range map[string]string{"x": "not deterministic", "x-native": "depend on the processor"} {
+		a.Header.Build = build
+		b.Header = a.Header
+		if got := told(t, compare.Runs(a, b), 200); !strings.Contains(got, want) {
+			t.Errorf("build %s: got %q, want %q", build, got, want)
+		}
+	}
+}

@@ -18,6 +18,8 @@ type Report struct {
 	Step   *Parting `json:"first_step"`
 
 	Later Later `json:"later"`
+
+	native bool // the runs have native programs, which depend on more than the build
 }
 
 // Change is something that differs; a side that lacks it is empty.

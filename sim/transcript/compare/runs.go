@@ -3,7 +3,9 @@ package compare
 import (
 	"slices"
 	"strconv"
+	"strings"
 
+	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/transcript/portable"
 )
@@ -12,6 +14,7 @@ import (
 func Runs(a, b *portable.Run) *Report {
 	c := &comparison{a: newSide(a), b: newSide(b)}
 	r := &Report{Asked: asked(&a.Header, &b.Header), SameBuild: a.Header.Build == b.Header.Build, Record: c.record(), Step: c.step(), Later: c.later()}
+	r.native = strings.HasSuffix(a.Header.Build, guests.NativeMark)
 	if r.Step == nil { // only now: another file format would otherwise hide the step that matters
 		c.fine, c.exact = true, true
 		r.Step = c.step()

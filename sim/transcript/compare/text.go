@@ -84,6 +84,8 @@ func (t *text) asked(r *Report) {
 	case more > 0:
 		t.line("input: %d more differences", more)
 	case len(r.Asked) > 0:
+	case r.SameBuild && r.native:
+		t.line("input: same plan, same build. Native programs also depend on the processor and on their libraries; replay the plan to see if those differ")
 	case r.SameBuild:
 		t.line("input: same plan, same build. The run is not deterministic, or was exported from another plan")
 	default:

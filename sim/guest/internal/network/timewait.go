@@ -50,7 +50,7 @@ func (w *TimeWait) blocks(at wire.Addr, reuse wire.Reuse, now time.Duration) boo
 	if w == nil {
 		return false
 	}
-	for a, e := range w.ends {
+	for a, e := range w.ends { //simlint:allow maprange it only asks whether any end matches
 		overlaps := a.local == at || at.IP() == 0 && a.local.Port() == at.Port()
 		if overlaps && e.reuse&reuse == 0 && now-e.since < waitTime {
 			return true
