@@ -53,7 +53,8 @@ type PropertyReport struct {
 	Nodes    []string `json:"nodes"`
 	Detail   string   `json:"detail"`
 
-	Cycle story.Cycle `json:"cycle,omitempty"` // of transactions, if the violation is one
+	Cycle   story.Cycle `json:"cycle,omitempty"`   // of transactions, if the violation is one
+	Vacuous bool        `json:"vacuous,omitempty"` // it holds, but no operation has exercised it
 
 	promise   Promise
 	verdict   checker.Verdict
@@ -182,7 +183,7 @@ func reportOf(r *run.Result) *Report {
 
 func propertyReport(p *run.Property) PropertyReport {
 	out := PropertyReport{Name: p.Name, Declared: p.Promise.String(), Verdict: p.Verdict.String(), Nodes: []string{},
-		promise: Promise(p.Promise), verdict: p.Verdict}
+		Vacuous: p.Vacuous, promise: Promise(p.Promise), verdict: p.Verdict}
 	if f := p.Finding; f != nil {
 		out.Detail, out.Nodes, out.Ops = f.Detail, nodeNames(f.Nodes), f.Ops
 		out.Cycle = story.CycleOf(f.Ops, f.Cycle)

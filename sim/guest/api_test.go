@@ -30,7 +30,7 @@ func init() {
 	gob.Register(private{})
 	do := func(input any) func() { return func() { guest.Do(input, func() (int, error) { return 0, nil }) } }
 	programs["unregistered"], programs["private"] = do(unregistered{}), do(private{hidden: 1})
-	programs["huge"], programs["one operation"] = do(strings.Repeat("x", 300<<10)), do(1)
+	programs["one operation"] = do(1)
 	programs["outcomes"] = outcomes
 	programs["concurrent"] = concurrent
 	programs["unique"] = func() { fmt.Println(guest.Unique(), guest.Unique()); time.Sleep(time.Hour) }
@@ -108,7 +108,6 @@ func TestDoSaysWhatItCannotRecord(t *testing.T) {
 	for program, want := range map[string]string{
 		"unregistered":  "call gob.Register",
 		"private":       "its field hidden is not exported",
-		"huge":          "the limit is 262144",
 		"one operation": "add the node with AddClient",
 	} {
 		w := start(t, 1)

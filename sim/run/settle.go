@@ -48,7 +48,7 @@ func (s *Settled) lines() []string {
 // audit must follow.
 func (t *Trial) settle() (again bool) {
 	w := t.world
-	if t.legacy() || t.opt.Chooser != nil || len(w.Violations()) > 0 {
+	if t.legacy() && t.plan.Settle == 0 || t.opt.Chooser != nil || len(w.Violations()) > 0 {
 		return false
 	}
 	if rest := t.setup.Rest; rest != nil && rest.Open != nil && !rest.busy(w) {

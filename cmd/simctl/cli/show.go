@@ -85,7 +85,11 @@ func (a *app) showProperties(r *scenarios.Report) {
 	wide := 0
 	for _, p := range r.Properties {
 		expected := expectation(p.Declared)
-		t.row(printable(p.Name), expected, a.term.verdict(cmp.Or(results[p.Verdict], p.Verdict)), instant(p), oneLine(p.Detail))
+		result, detail := cmp.Or(results[p.Verdict], p.Verdict), oneLine(p.Detail)
+		if p.Vacuous {
+			result, detail = "not tested", "no operation could have violated it"
+		}
+		t.row(printable(p.Name), expected, a.term.verdict(result), instant(p), detail)
 		wide = max(wide, len(p.Name)+len(expected))
 	}
 	t.wrap(5, wide+30)
@@ -129,8 +133,9 @@ func (a *app) showCaveats(r *scenarios.Report) {
 		a.out.printf("warning: the run ended after only %s of %s had been invoked\n", phrase.Thousands(c.Begun), amount(c.Asked, "operation"))
 	}
 	for _, line := range r.Coverage.Lines() {
-		if text, ok := strings.CutPrefix(line, "warning"); ok && !a.verbose {
-			a.out.printf("warning: %s\n", strings.TrimSpace(text))
+		label, text, _ := strings.Cut(line, " ")
+		if (label == "warning" || label == "late") && !a.verbose {
+			a.out.printf("%s: %s\n", label, strings.TrimSpace(text))
 		}
 	}
 	showUnapplied(a.out, r.Unapplied)
