@@ -2,6 +2,7 @@ package sim
 
 import (
 	"math"
+	"slices"
 	"time"
 
 	"distsim/sim/history"
@@ -42,5 +43,22 @@ func (w *World) noteEnd(m *machine) {
 	if m.recorded != nil {
 		m.recorded.Ended, m.recorded.EndedAt = true, time.Duration(w.now)
 		m.recorded = nil
+	}
+}
+
+// saveLives returns a function that takes the lives of the running clients back to what they are now.
+func (w *World) saveLives() (restore func()) {
+	var lives []*history.Life
+	var saved []history.Life
+	for _, m := range w.clients {
+		if life := m.recorded; life != nil {
+			lives = append(lives, life)
+			saved = append(saved, history.Life{Pauses: slices.Clone(life.Pauses)})
+		}
+	}
+	return func() {
+		for i, life := range lives {
+			*life = saved[i]
+		}
 	}
 }

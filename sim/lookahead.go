@@ -11,6 +11,7 @@ import (
 func (w *World) Lookahead(goOn func() (keep bool)) {
 	trace, now, events := w.trace.share(), w.now, w.events
 	ops, reached, violated := slices.Clone(w.ops), maps.Clone(w.reached), len(w.violated)
+	restoreLives := w.saveLives()
 	keep := goOn()
 	w.trace.shared = trace.shared // an enclosing Lookahead still has its copy
 	if keep {
@@ -19,6 +20,7 @@ func (w *World) Lookahead(goOn func() (keep bool)) {
 	for _, v := range w.violated[violated:] {
 		delete(w.failed, v.Property)
 	}
+	restoreLives()
 	w.trace, w.now, w.events, w.stopped = trace, now, events, true
 	w.ops, w.reached, w.violated = append(w.ops[:0], ops...), reached, w.violated[:violated]
 }

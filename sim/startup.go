@@ -53,3 +53,8 @@ func (w *World) bootUnlessHeld(m *machine, cause uint64) {
 }
 
 func (w *World) isSetup(m *machine) bool { return m.id == NodeID(w.startup.Client) }
+
+// onlySetup reports whether the world has no client, apart from the setup client.
+func (w *World) onlySetup() bool {
+	return len(w.clients) == 0 || len(w.clients) == 1 && w.isSetup(w.clients[0])
+}

@@ -28,7 +28,7 @@ type Machine struct {
 
 	Listened bool          // some incarnation has opened a TCP port
 	Booted   time.Duration // when it last did, in virtual time
-	Exits    []Exit        // the failures after which a supervisor has restarted it, the oldest first
+	Exits    []Exit        // the failures after which a supervisor has restarted it, since it last exited with status 0
 }
 
 // An Exit is the end of an incarnation that has failed by itself.

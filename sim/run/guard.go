@@ -29,7 +29,8 @@ type guard struct {
 	work     uint64 // at which the run ends, in place of records; 0: there is no such limit
 	pulse    *pulse // what a watchdog looks at
 
-	overtimeFrom sim.Time // when work was set
+	backsOff     bool     // supervisors do, or a server that cannot start would use up the work
+	overtimeFrom sim.Time // since when
 }
 
 // Name is empty: the guard is in no list of properties.
@@ -43,8 +44,11 @@ func (g *guard) Check(w *sim.World, node sim.NodeID) *sim.Violation {
 	if g.last != 0 && w.Events() >= g.last {
 		w.Stop()
 	}
-	if g.work != 0 {
-		g.inOvertime(w)
+	if g.backsOff {
+		g.Account().Backoff = time.Duration(w.Now()-g.overtimeFrom) / 2
+	}
+	if g.work != 0 && g.workOf(w) >= g.work {
+		w.Stop()
 	}
 	if g.work == 0 && g.records != 0 && w.Trace().Len >= g.records {
 		g.limited = true
@@ -54,14 +58,6 @@ func (g *guard) Check(w *sim.World, node sim.NodeID) *sim.Violation {
 		w.Stop()
 	}
 	return nil
-}
-
-// inOvertime ends the run at its limit of work. Supervisors back off, or a server that cannot start would use that up.
-func (g *guard) inOvertime(w *sim.World) {
-	g.Account().Backoff = time.Duration(w.Now()-g.overtimeFrom) / 2
-	if g.workOf(w) >= g.work {
-		w.Stop()
-	}
 }
 
 // workOf is what the run has cost so far, in records. It is the same on every machine.

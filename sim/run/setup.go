@@ -53,14 +53,15 @@ func (t *Trial) runSetup() bool {
 // awaitSetup gives an attempt as long as any late work gets. It reports whether the run goes on.
 func (t *Trial) awaitSetup() bool {
 	w := t.world
-	if !w.RunClients(w.Now() + setupRetries) {
+	running := func() bool { return !w.ClientsDone() }
+	if !w.RunWhile(w.Now()+setupRetries, running) {
 		return false
 	}
 	if w.ClientsDone() {
 		return true
 	}
 	stacks := t.setupStacks()
-	ended, _ := t.lookAhead(true, func(until sim.Time) bool { return w.RunClients(until) && w.ClientsDone() })
+	ended, _ := t.lookAhead(true, func(until sim.Time) bool { return w.RunWhile(until, running) && w.ClientsDone() })
 	if !ended {
 		t.start.stacks = stacks
 	}

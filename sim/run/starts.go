@@ -28,15 +28,16 @@ func (t *Trial) runClients(end sim.Time) bool {
 	if !t.checksStarts() {
 		return w.RunClients(end)
 	}
+	work := t.guard.workOf(w) + guestOvertimeWork
 	for {
-		busy := w.Now() < end && (!w.ClientsDone() || len(w.Clients()) == 0)
+		busy := w.Now() < end && (!w.ClientsDone() || t.withoutClients())
 		var ok bool
 		switch {
 		case t.cannotStart():
-			ok = t.judgeStarts()
+			ok = t.judgeStarts() && w.RunUntil(w.Now())
 		case busy:
 			ok = w.RunClients(min(end, w.Now()+startsPoll))
-		case !t.allStarted():
+		case !t.allStarted() && w.Now() < end+overtime && t.guard.workOf(w) < work:
 			ok = w.RunUntil(w.Now() + startsPoll/4)
 		default:
 			return w.RunUntil(w.Now())
@@ -50,6 +51,7 @@ func (t *Trial) runClients(end sim.Time) bool {
 func (t *Trial) checksStarts() bool { return !t.legacy() && len(mayListen(t.world)) > 0 }
 
 // loops reports whether a guest's latest failure may be followed by another: it has not yet lived twice as long as then.
+// A long life that began among faults was no failed start.
 func (t *Trial) loops(m *guests.Machine) bool {
 	id := sim.NodeID(m.ID)
 	if len(m.Exits) == 0 || !id.IsServer() {
@@ -59,7 +61,11 @@ func (t *Trial) loops(m *guests.Machine) bool {
 	if !t.world.Up(id) {
 		return last.Booted == m.Booted
 	}
-	return time.Duration(t.world.Now())-m.Booted < 2*(last.At-last.Booted)+leastLife
+	life := last.At - last.Booted
+	if sim.Time(last.Booted) < t.overtime.healed {
+		life = min(life, leastLife)
+	}
+	return time.Duration(t.world.Now())-m.Booted < 2*life+leastLife
 }
 
 // allStarted reports whether no server is in a loop, or is still starting after a fault.
@@ -104,7 +110,7 @@ func (t *Trial) othersUp() sim.Time {
 			since = max(since, sim.Time(m.Exits[n-1].At))
 		}
 	}
-	return since
+	return min(since, t.overtime.healed+10*startsPatience) // or one that fails now and then would excuse the others for ever
 }
 
 // cannotStart reports whether some server has had its time.

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/checker"
 	"distsim/faults"
 	"distsim/faults/planfile"
 	"distsim/sim"
@@ -184,16 +185,51 @@ func TestShrinkingKeepsALostLetterLost(t *testing.T) {
 	cfg := settling(mailerCrash)
 	cfg.Quiet, cfg.Faults = 0, faults.Model{Kinds: []faults.Kind{"crash"}, MaxDown: 1}
 	build := mailing(mailer{delay: 10 * time.Minute, copies: 1, ticks: time.Second}, 50*time.Millisecond)
-	subject := reduce.Subject{Run: func(plan faults.Plan, opt run.Options) (*run.Result, error) {
+	o := Try(cfg, 1, build)
+	found, err := reduce.Reduce(subjectOf(cfg, build), o.Result, "exactly-once", reduce.Options{Budget: 20_000})
+	if err != nil || len(found.Plan.Faults) != 1 || !mustReplay(t, cfg, found.Plan, build).Failed() {
+		t.Errorf("got the faults %v and %v, want the crash", found.Plan.Faults, err)
+	}
+}
+
+func subjectOf(cfg Config, build func(*sim.World)) reduce.Subject {
+	return reduce.Subject{Run: func(plan faults.Plan, opt run.Options) (*run.Result, error) {
 		system, _, err := cfg.complete().system(plan, build)
 		if err != nil {
 			return nil, err
 		}
 		return system.Run(plan, opt)
 	}}
-	o := Try(cfg, 1, build)
-	found, err := reduce.Reduce(subject, o.Result, "exactly-once", reduce.Options{Budget: 20_000})
-	if err != nil || len(found.Plan.Faults) != 1 || !mustReplay(t, cfg, found.Plan, build).Failed() {
-		t.Errorf("got the faults %v and %v, want the crash", found.Plan.Faults, err)
+}
+
+func TestAViolationThatComesLateShrinks(t *testing.T) {
+	cfg := settling(faults.Entry{Fault: faults.Pause{Target: faults.On(sim.Server(1))}, For: time.Millisecond})
+	cfg.Quiet, cfg.Faults = 0, faults.Model{Kinds: []faults.Kind{"pause"}, MaxDown: 1}
+	build := mailing(mailer{delay: 5 * time.Minute, copies: 2, ticks: time.Second}, 0)
+	found, err := reduce.Reduce(subjectOf(cfg, build), Try(cfg, 1, build).Result, "exactly-once", reduce.Options{Budget: 20_000})
+	if err != nil || len(found.Plan.Faults) != 0 {
+		t.Errorf("got the faults %v and %v, want none", found.Plan.Faults, err)
+	}
+}
+
+// The second client never ends, so the run goes on in vain, and is taken back.
+func TestTimeThatIsTakenBackLeavesNoTrace(t *testing.T) {
+	cfg := settling()
+	cfg.Quiet = 0
+	cfg.Check = func(w *sim.World) error {
+		if sent := w.Node(sim.Server(1)).(*mailer).sent; len(sent) > 0 {
+			return errors.New("a letter was sent before its time")
+		}
+		return nil
+	}
+	o := Try(cfg, 1, func(w *sim.World) {
+		mailing(mailer{delay: time.Minute, copies: 1}, time.Minute)(w)
+		w.AddClient(sim.Go(func(p *sim.Proc) { p.Recv() }))
+	})
+	if len(o.Findings) != 1 || o.Findings[0].Verdict != checker.Unknown {
+		t.Errorf("got %v, want only an inconclusive audit", o.Findings)
+	}
+	if life := o.World.History()[0].Life; life.Ended && sim.Time(life.EndedAt) > o.World.Now() {
+		t.Errorf("c1 ended at %v, after the end of the run at %v", life.EndedAt, o.World.Now())
 	}
 }

@@ -174,3 +174,11 @@ func TestRapidPlansFollowTheSetup(t *testing.T) {
 		t.Error("no plan has a fault")
 	}
 }
+
+func TestServersWithoutClientsHaveFaultsAfterASetup(t *testing.T) {
+	cfg := Config{Setup: sim.Go(fillCatalog), Script: []faults.Entry{crashAt(5 * time.Second)}}
+	o := Try(cfg, 1, func(w *sim.World) { w.AddServer(func() sim.Node { return catalog{} }) })
+	if boots := o.World.Incarnation(sim.Server(1)); boots != 2 || o.World.Now() < sim.Time(2*defaultPhase) {
+		t.Errorf("the server booted %d times until %v, want twice within two whole phases", boots, o.World.Now())
+	}
+}

@@ -34,8 +34,8 @@ func Reduce(s Subject, failing *run.Result, property string, o Options) (shrink.
 	if property == run.HangProperty {
 		return shrink.Found{Plan: failing.Plan}, ErrHangs
 	}
-	small, err := search(s.Brief(), failing, property, o)
-	if f := found(failing, property); err != nil || f == nil || f.Verdict != checker.Stalled || small.Plan.Semantics == 0 {
+	small, err := search(s.BriefFor(failing), failing, property, o)
+	if f := found(failing, property); err != nil || failing.WentOn || f == nil || f.Verdict != checker.Stalled || small.Plan.Semantics == 0 {
 		return small, err
 	}
 	if _, fails := newJudge(s, failing, property).run(small.Plan, shrink.Ask{}); fails {
@@ -44,8 +44,11 @@ func Reduce(s Subject, failing *run.Result, property string, o Options) (shrink.
 	return search(s, failing, property, o) // in that plan the work was only late
 }
 
-// Brief is the subject with run.Options.Brief set in all runs.
-func (s Subject) Brief() Subject {
+// BriefFor is the subject for a search around a failure: with run.Options.Brief set, unless the failure needs the extra time.
+func (s Subject) BriefFor(failing *run.Result) Subject {
+	if failing.WentOn {
+		return s
+	}
 	whole := s.Run
 	s.Run = func(plan faults.Plan, o run.Options) (*run.Result, error) {
 		o.Brief = true

@@ -17,6 +17,7 @@ import (
 	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/guest"
+	"distsim/sim/run"
 	"distsim/sim/simtest"
 )
 
@@ -35,6 +36,12 @@ var backend = guest.Func(func() {
 			if _, err := request(arg, ""); err != nil {
 				log.Fatal(err)
 			}
+		case "batch": // the first one fails
+			time.Sleep(d)
+			if os.Mkdir("/ran", 0o777) == nil {
+				os.Exit(1)
+			}
+			os.Exit(0)
 		case "lock":
 			takeLockFile(d)
 		}
@@ -187,4 +194,26 @@ func TestServerThatCannotStart(t *testing.T) {
 	check(t, o.Report()+strings.Join(o.Result.Coverage.Lines(), "\n"), "PASS", "all servers are up only at")
 	cfg.Quiet = time.Minute
 	check(t, afterKill([]string{"lock 5m"}).Report(), "cannot start (starts)", "it is late, not lost")
+}
+
+func TestWorkerThatExitsAfterEachBatchHasStarted(t *testing.T) {
+	try(t, simtest.Config{}, 1, backends())
+	worker := backend
+	worker.Restart = time.Millisecond
+	o := try(t, simtest.Config{Script: []faults.Entry{}}, 1, func(w *sim.World) {
+		w.AddServer(worker.Node("batch 700ms"))
+		w.AddClient(asker.Node())
+	})
+	if o.Failed() || o.World.Now() > sim.Time(5*time.Second) {
+		t.Errorf("got %v at %v, want a pass soon after the client's end", o, o.World.Now())
+	}
+}
+
+func TestLimitOnRecordsDoesNotMoveTheStart(t *testing.T) {
+	want := try(t, simtest.Config{}, 1, backends([]string{"sleep 5s"})).Plan.Start
+	system := run.System{Chaos: time.Minute, Build: func(s *run.Setup) { backends([]string{"sleep 5s"})(s.World) }}
+	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1}, run.Options{MaxRecords: 2})
+	if err != nil || !r.Limited || r.Plan.Start != want {
+		t.Errorf("got %+v and %v, want a limited run that starts at %v", r, err, want)
+	}
 }
