@@ -102,3 +102,20 @@ func TestSharedMemoryOutlivesAllButAPowerLoss(t *testing.T) {
 		t.Errorf("exit: got %q, want the second line to be %q", got, kept)
 	}
 }
+
+func TestKillWithinAStepThatEmptiesSharedMemoryLosesNothing(t *testing.T) {
+	w := sim.New(sim.Config{Seed: 1, Records: true})
+	defer w.Close()
+	id := w.AddServer(probe(t).Node("spool"))
+	wakes := sim.Identity{Subject: sim.OfTimer, Node: id, Name: "guest.timer", K: 1}
+	w.StrikeAt(sim.Strike{On: wakes, Node: id, Effect: 1, Model: sim.KeepAll}, nil)
+	w.RunUntil(sim.Time(2 * time.Second))
+	if w.Up(id) {
+		t.Fatal("the kill has missed the step")
+	}
+	w.Restart(id)
+	w.RunUntil(sim.Time(3 * time.Second))
+	if got, want := output(t, w), "0\n1"; got != want {
+		t.Errorf("the boots find %q copies of the job, want %q", got, want)
+	}
+}

@@ -44,6 +44,9 @@ func (k *Kernel) Share(save func() []byte) (inherited []byte) {
 	return inherited
 }
 
+// SharedNamesChanged reports whether the latest step may have added a name to /dev/shm, or removed one.
+func (k *Kernel) SharedNamesChanged() bool { return k.s.devices.lookup("shm").ctime >= k.stepBegan }
+
 // SharedNames lists /dev/shm, each directory before its entries.
 func (k *Kernel) SharedNames() (names []SharedName) {
 	seen := map[*inode]bool{}

@@ -235,6 +235,16 @@ static void count_in_shared(void) {
 	if (args[0] == 0) idle();
 }
 
+// It prints how many copies of a job there are. Then it makes one in /dev/shm, and a second later moves that to the disk.
+static void spool(void) {
+	dprintf(1, "%d\n", !access("/dev/shm/job", F_OK) + !access("/job", F_OK));
+	creat("/dev/shm/job", 0600);
+	sleep(1);
+	creat("/job", 0600);
+	unlink("/dev/shm/job");
+	idle();
+}
+
 // It prints the monotonic clock in seconds, read in every way, after absolute waits of one second each.
 static void uptimes(void) {
 	struct timespec now, until;
@@ -307,6 +317,6 @@ int main(int argc, char **argv) {
 	RUN(spin_on_mutex), RUN(count_in_memory), RUN(await_sigterm), RUN(poll_long);
 	RUN(spin), RUN(poll_calls), RUN(poll_clock), RUN(unsupported), RUN(segfault), RUN(abort_in_handler), RUN(busy), RUN(starve);
 	RUN(left_first), RUN(family), RUN(churn), RUN(count_boots), RUN(reach_out), RUN(await_signal), RUN(other_lock), RUN(back_off);
-	RUN(count_in_shared), RUN(uptimes), RUN(print_brand), RUN(brands), RUN(processor);
+	RUN(count_in_shared), RUN(spool), RUN(uptimes), RUN(print_brand), RUN(brands), RUN(processor);
 	return 2;
 }
