@@ -145,6 +145,7 @@ static void give_up(int signal) { abort(); }
 static void abort_in_handler(void) { signal(SIGSEGV, give_up), segfault(); }
 
 static void busy(void) {
+	__asm__(".cfi_escape 0x2e, 0"); // DW_CFA_GNU_args_size, as in the unwind tables of C++
 	for (;;) flag++;
 }
 
