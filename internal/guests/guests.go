@@ -26,9 +26,17 @@ type Machine struct {
 	Warnings    []string // about what may keep the run from testing anything
 	Loop        Loop     // the latest; zero: none
 
-	Listened bool          // some incarnation has opened a TCP port
-	Booted   time.Duration // when it last did, in virtual time
-	Exits    []Exit        // the failures after which a supervisor has restarted it, since it last exited with status 0
+	Listened bool            // some incarnation has opened a TCP port
+	Boots    []time.Duration // in virtual time
+	Exits    []Exit          // the failures after which a supervisor has restarted it, since it last exited with status 0
+}
+
+// Booted is when the machine last did; 0 if it never has.
+func (m *Machine) Booted() time.Duration {
+	if len(m.Boots) == 0 {
+		return 0
+	}
+	return m.Boots[len(m.Boots)-1]
 }
 
 // An Exit is the end of an incarnation that has failed by itself.

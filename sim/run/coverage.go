@@ -31,6 +31,10 @@ type Coverage struct {
 	Warnings []Counted  `json:"warnings,omitempty"` // with the number of runs
 	Starved  int        `json:"starved,omitempty"`  // runs in which operations began during the fault phase, and none succeeded before its end
 
+	// Of the runs in which a server that is a guest has restarted, those in which an operation succeeded afterwards.
+	Restarted int `json:"restarted,omitempty"`
+	Recovered int `json:"recovered,omitempty"`
+
 	Started *Started `json:"started,omitempty"` // nil: no run has had a setup phase
 	Settled *Settled `json:"settled,omitempty"` // nil: no run has come to wait for late effects
 	Late    *Late    `json:"late,omitempty"`    // nil: no work has ended after the recovery phase
@@ -49,6 +53,7 @@ func (t *Trial) coverage(h []history.Op) *Coverage {
 	c.NeedsSuccess = !t.system.AllowNoSuccess && (t.setup.Judge != nil || len(h) > 0)
 	c.ofGuests(t.world, h, t.result.Auditor, t.result.SetupClient)
 	t.coverStart(c, h)
+	c.ofRestarts(t.world, t.plan.Start)
 	c.Settled, c.Late = t.audit.settled, t.overtime.late
 	drawn := faults.Model{}
 	if t.drawn {
@@ -165,6 +170,8 @@ func (c *Coverage) Add(other *Coverage) {
 	c.Operations += other.Operations
 	c.Overlapped += other.Overlapped
 	c.Starved += other.Starved
+	c.Restarted += other.Restarted
+	c.Recovered += other.Recovered
 	c.Started = c.Started.plus(other.Started)
 	c.Settled, c.Late = c.Settled.plus(other.Settled), c.Late.plus(other.Late)
 	count(&c.Errors, other.Errors...)

@@ -58,17 +58,23 @@ func (t *Trial) settle() (again bool) {
 	if len(w.Violations()) > 0 {
 		return false
 	}
+	waited := t.awaitTimers()
+	return t.runClients(w.Now()) && w.RunUntil(w.Now()) && (waited || t.rested) // a server may have begun to fail meanwhile
+}
+
+// awaitTimers reports whether the run has waited.
+func (t *Trial) awaitTimers() bool {
 	length, chosen := t.settleTime()
 	if length < 0 {
-		return t.rested && w.RunUntil(w.Now())
+		return false
 	}
-	end := w.Now() + sim.Time(length)
+	end := t.world.Now() + sim.Time(length)
 	if !chosen && t.plan.Seed%settleEvery != 2 && !t.idlesCheaply(length) {
 		t.audit.settled = &Settled{Skipped: 1}
-		return t.rested && w.RunUntil(w.Now())
+		return false
 	}
 	t.plan.Settle, t.audit.settled = length, &Settled{Runs: 1, ForNS: int64(length)}
-	return w.RunUntil(end)
+	return t.world.RunUntil(end)
 }
 
 // settleTime is how long to wait, and whether the plan or the system says so.

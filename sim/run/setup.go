@@ -23,7 +23,7 @@ const (
 // runSetup runs the system's setup client until it succeeds, and reports whether it has.
 func (t *Trial) runSetup() bool {
 	w, world := t.world, startup.Of(t.world)
-	var earlier string // the error of the attempt before
+	var latest, earlier string // the latest failure, and the latest that differs from it
 	for pause := firstSetupPause; ; pause *= 2 {
 		first := w.Invoked()
 		world.RunSetup(t.system.Setup)
@@ -32,18 +32,18 @@ func (t *Trial) runSetup() bool {
 			return false
 		}
 		failure := t.setupFailure(w.PeekHistory()[first:])
-		switch {
-		case failure == "":
+		if failure == "" {
 			t.Find(checker.Result{Property: SetupProperty, Verdict: checker.Holds})
 			return true
-		case !w.ClientsDone() && earlier != "":
-			failure += "; the attempt before it failed: " + earlier
-			fallthrough
-		case !w.ClientsDone() || w.Now() >= setupRetries:
-			t.reportSetup(failure)
+		}
+		if numbers.ReplaceAllString(failure, "0") != numbers.ReplaceAllString(latest, "0") {
+			earlier = latest
+		}
+		latest = failure
+		if !w.ClientsDone() || w.Now() >= setupRetries {
+			t.reportSetup(latest, earlier)
 			return false
 		}
-		earlier = failure
 		if !w.RunUntil(min(w.Now()+pause, setupRetries)) {
 			return false
 		}
@@ -94,13 +94,16 @@ func (t *Trial) setupFailure(attempt []history.Op) string {
 	return operation
 }
 
-func (t *Trial) reportSetup(failure string) {
+func (t *Trial) reportSetup(failure, earlier string) {
 	w, id := t.world, t.result.SetupClient
 	v := sim.Violation{Property: SetupProperty, Stalled: true, Headline: "the setup never succeeds", Nodes: []sim.NodeID{id}, Stack: t.start.stacks}
 	v.Detail = fmt.Sprintf("the setup has not succeeded in %s and %v, without any fault: %s",
 		plural(int(w.Incarnation(id)), "attempt"), time.Duration(w.Now()).Round(time.Millisecond), failure)
+	if earlier != "" { // it may be the cause, if the setup cannot be repeated
+		v.Detail += "; an earlier attempt failed differently: " + earlier
+	}
 	if looping := t.looping(0); len(looping) > 0 {
-		v.Detail += "; " + describeLoops(looping, 0)
+		v.Detail += "; " + t.describeLoops(looping, 0)
 	}
 	w.Report(v)
 }

@@ -2,6 +2,7 @@ package run
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -59,13 +60,13 @@ func (t *Trial) loops(m *guests.Machine) bool {
 	}
 	last := m.Exits[len(m.Exits)-1]
 	if !t.world.Up(id) {
-		return last.Booted == m.Booted
+		return last.Booted == m.Booted()
 	}
 	life := last.At - last.Booted
 	if sim.Time(last.Booted) < t.overtime.healed {
-		life = min(life, leastLife)
+		life = min(life, time.Duration(startsPatience))
 	}
-	return time.Duration(t.world.Now())-m.Booted < 2*life+leastLife
+	return time.Duration(t.world.Now())-m.Booted() < 2*life+leastLife
 }
 
 // allStarted reports whether no server is in a loop, or is still starting after a fault.
@@ -85,14 +86,22 @@ func (t *Trial) starting(m *guests.Machine) bool {
 	if up && m.Listened && p.Running() && !p.Listens() {
 		return healed < startsPatience
 	}
-	return healed < sim.Time(leastLife) && (!up || time.Duration(w.Now())-m.Booted < leastLife)
+	return healed < sim.Time(leastLife) && (!up || time.Duration(w.Now())-m.Booted() < leastLife)
 }
 
-// looping lists the servers that are in a loop, and have failed often enough since a time.
+// looping lists the servers that are in a loop, and have failed often enough since a time. Those that only wait come last.
 func (t *Trial) looping(since sim.Time) []*guests.Machine {
-	return slices.DeleteFunc(slices.Clone(guests.Of(t.world)), func(m *guests.Machine) bool {
-		return !t.loops(m) || exitsSince(m, since) < startsExits
-	})
+	var broken, waiting []*guests.Machine
+	for _, m := range guests.Of(t.world) {
+		switch {
+		case !t.loops(m) || exitsSince(m, since) < startsExits:
+		case awaitsAnother(m):
+			waiting = append(waiting, m)
+		default:
+			broken = append(broken, m)
+		}
+	}
+	return append(broken, waiting...)
 }
 
 func exitsSince(m *guests.Machine, since sim.Time) (n int) {
@@ -127,7 +136,7 @@ func (t *Trial) judgeStarts() (started bool) {
 	w, since := t.world, t.othersUp()
 	looping := t.looping(since)
 	v := sim.Violation{Property: StartsProperty, Stalled: true, Headline: fmt.Sprintf("%v cannot start", sim.NodeID(looping[0].ID))}
-	v.Detail = fmt.Sprintf("%v after the faults had healed, %s", time.Duration(w.Now()-t.overtime.healed).Round(time.Second), describeLoops(looping, since))
+	v.Detail = fmt.Sprintf("%s; the faults healed %v ago", t.describeLoops(looping, since), time.Duration(w.Now()-t.overtime.healed).Round(time.Second))
 	for _, m := range looping {
 		v.Nodes = append(v.Nodes, sim.NodeID(m.ID))
 	}
@@ -141,13 +150,27 @@ func (t *Trial) judgeStarts() (started bool) {
 	}})
 }
 
-func describeLoops(looping []*guests.Machine, since sim.Time) string {
+// describeLoops quotes the last failure of each server. If all of them only wait, it names those that they may be waiting for.
+func (t *Trial) describeLoops(looping []*guests.Machine, since sim.Time) string {
 	var texts []string
 	for _, m := range looping {
-		texts = append(texts, fmt.Sprintf("%v has exited %d times in a row: %s", sim.NodeID(m.ID), exitsSince(m, since), m.Exits[len(m.Exits)-1].Why))
+		texts = append(texts, fmt.Sprintf("%v keeps exiting: %s (%d times in a row)", sim.NodeID(m.ID), lastFailure(m), exitsSince(m, since)))
+	}
+	for _, id := range mayListen(t.world) {
+		p, up := t.world.Node(id).(guests.Process)
+		if awaitsAnother(looping[0]) && up && !p.Listens() && !t.loops(guests.Find(t.world, uint32(id))) {
+			texts = append(texts, fmt.Sprintf("%v is up, but has no port open", id))
+		}
 	}
 	return strings.Join(texts, "; ")
 }
+
+func lastFailure(m *guests.Machine) string { return m.Exits[len(m.Exits)-1].Why }
+
+var unreachable = regexp.MustCompile(`(?i)refused|connect|unreachable|no route|unavailable|timed out|timeout`)
+
+// awaitsAnother guesses from its error whether a server exits only because another does not answer.
+func awaitsAnother(m *guests.Machine) bool { return unreachable.MatchString(lastFailure(m)) }
 
 // listStarts enters the property among those that were checked, if a supervisor has had anything to do.
 func (t *Trial) listStarts() {

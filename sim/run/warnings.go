@@ -125,6 +125,28 @@ func starved(h []history.Op, phases []Phase) bool {
 	return h[0].InvokedAt < end && !slices.ContainsFunc(h, func(op history.Op) bool { return op.Outcome == history.OK && op.ReturnedAt <= end })
 }
 
+// ofRestarts enters whether a guest has restarted since the clients began, and whether an operation could see the result.
+func (c *Coverage) ofRestarts(w *sim.World, start sim.Time) {
+	first := sim.Never
+	for _, m := range guests.Of(w) {
+		for i, at := range m.Boots {
+			if i > 0 && sim.NodeID(m.ID).IsServer() && sim.Time(at) >= start {
+				first = min(first, sim.Time(at))
+			}
+		}
+	}
+	if first == sim.Never {
+		return
+	}
+	c.Restarted = 1
+	if slices.ContainsFunc(w.PeekHistory(), func(op history.Op) bool { return op.Outcome == history.OK && sim.Time(op.ReturnedAt) > first }) {
+		c.Recovered = 1
+	}
+}
+
+// seldomRecovered is true if hardly any run has looked at what a server has after a restart.
+func (c *Coverage) seldomRecovered() bool { return c.Restarted >= 3 && 10*c.Recovered < c.Restarted }
+
 // oftenStarved is true from a third of the runs, since some seeds are meant to have faults that nothing gets through.
 func (c *Coverage) oftenStarved() bool { return c.Starved >= 3 && 3*c.Starved >= c.Runs }
 
@@ -169,6 +191,10 @@ func (c *Coverage) doubts() (all []string) {
 	if c.NeedsSuccess && c.Vacuous() == "" && c.oftenStarved() {
 		all = append(all, fmt.Sprintf("in %s of %s no operation succeeded until the faults had ended, so those runs tested little; "+
 			"let the clients reconnect sooner, or use fewer faults or a longer fault phase", phrase.Thousands(c.Starved), counted(c.Runs, "run", "runs")))
+	}
+	if c.NeedsSuccess && c.Vacuous() == "" && c.Operations > 0 && c.seldomRecovered() {
+		all = append(all, fmt.Sprintf("in %s of %s with a restart no operation succeeded after it, so lost data would go unseen; "+
+			"let the clients work for longer than a boot takes, or add an audit", phrase.Thousands(c.Restarted-c.Recovered), counted(c.Restarted, "run", "runs")))
 	}
 	for _, u := range c.Unserved {
 		if c.NeedsSuccess && c.Operations > 0 && u.Runs == c.Runs && len(u.Errors) == 0 {

@@ -128,7 +128,13 @@ func TestSetupThatFails(t *testing.T) {
 	for want, setup := range map[string]func(*sim.Proc){
 		`12 attempts and 2m0.1s, without any fault: put(k,"v"): no reply`: fillCatalog,
 		"without any fault: no such table":                                func(p *sim.Proc) { p.Fatal("no such table") },
-		"1 attempt and 2m0s, without any fault: it is still running":      func(p *sim.Proc) { p.Recv() },
+		"it exists; an earlier attempt failed differently: a typo": func(p *sim.Proc) {
+			if p.Incarnation() == 1 {
+				p.Fatal("a typo")
+			}
+			p.Fatal("it exists")
+		},
+		"1 attempt and 2m0s, without any fault: it is still running": func(p *sim.Proc) { p.Recv() },
 	} {
 		cfg := Config{Setup: sim.Go(setup), Judge: Linearizable(spec.KV())}
 		o := Try(cfg, 1, cataloging(time.Hour))

@@ -115,7 +115,11 @@ func (s *sightings) requireSuccess(t *testing.T, judge Judge, oneSeed bool) {
 	case judge != nil && c.Operations == 0:
 		errorf(t, "simtest: no operation was recorded in %s, so the checker had nothing to check; clients record operations with Invoke, or guest.Do in a guest", count(c.Runs, "run"))
 	case c.Vacuous() != "":
-		errorf(t, "simtest: %s\nIf that is expected, set Config.AllowNoSuccess.", c.Vacuous())
+		slow := ""
+		if s.guestWork > 0 {
+			slow = "If the service takes minutes to start, set Config.Setup to a client that waits for it.\n"
+		}
+		errorf(t, "simtest: %s\n%sIf that is expected, set Config.AllowNoSuccess.", c.Vacuous(), slow)
 	}
 }
 

@@ -13,8 +13,8 @@ import (
 )
 
 const (
-	latestStart = sim.Time(time.Minute)  // that is tried for a service which listens and does not answer
-	promptReply = 100 * time.Millisecond // a first reply that takes longer has waited for the service
+	latestStart = sim.Time(5 * time.Minute) // that is tried for a service which listens and does not answer
+	promptReply = 100 * time.Millisecond    // a first reply that takes longer has waited for the service
 )
 
 // runWhenReady runs a system without faults, with clients that start when its servers listen. If no operation succeeds,

@@ -42,6 +42,8 @@ var backend = guest.Func(func() {
 				os.Exit(1)
 			}
 			os.Exit(0)
+		case "dies":
+			time.AfterFunc(d, func() { log.Fatal("out of luck") })
 		case "lock":
 			takeLockFile(d)
 		}
@@ -215,5 +217,35 @@ func TestLimitOnRecordsDoesNotMoveTheStart(t *testing.T) {
 	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1}, run.Options{MaxRecords: 2})
 	if err != nil || !r.Limited || r.Plan.Start != want {
 		t.Errorf("got %+v and %v, want a limited run that starts at %v", r, err, want)
+	}
+}
+
+func TestServerThatBeginsToFailAfterTheClients(t *testing.T) {
+	try(t, simtest.Config{}, 1, backends())
+	cfg := simtest.Config{Script: []faults.Entry{}, Audit: visitor.Node(), Settle: 20 * time.Second, Quiet: time.Second}
+	check(t, try(t, cfg, 1, backends([]string{"dies 12s"})).Report(), "n1 cannot start", "out of luck")
+}
+
+func TestStartsNamesTheServerThatOthersWaitFor(t *testing.T) {
+	cfg := simtest.Config{Script: []faults.Entry{}, Quiet: time.Second}
+	check(t, try(t, cfg, 1, backends([]string{"needs n2"}, []string{"dies 1ms", "sleep 1s"})).Report(), "n2 cannot start")
+	check(t, try(t, cfg, 1, backends([]string{"needs n2"}, []string{"sleep 50s"})).Report(), "n1 cannot start", "n2 is up, but has no port open")
+}
+
+func TestWarningIfNoOperationFollowsARestart(t *testing.T) {
+	for boot, want := range map[time.Duration]string{time.Millisecond: "!with a restart", 3 * time.Second: "in 3 of 3 runs with a restart"} {
+		build := backends([]string{"sleep " + boot.String()})
+		plan := try(t, simtest.Config{}, 1, build).Plan
+		plan.Faults = powerLoss(sim.LoseAll)
+		plan.Faults[0].At = plan.Start + sim.Time(300*time.Millisecond)
+		o, err := simtest.Replay(simtest.Config{}, plan, build)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var all run.Coverage
+		for range 3 {
+			all.Add(o.Result.Coverage)
+		}
+		check(t, strings.Join(all.Lines(), "\n"), want)
 	}
 }
