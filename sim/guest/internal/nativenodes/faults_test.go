@@ -43,6 +43,21 @@ func TestTerminateRunsTheHandler(t *testing.T) {
 	wantOutcome(t, serve(t, node, at(1, time.Second, faults.Terminate{Target: n1})), "up|bye|up")
 }
 
+func TestBusyLoopInAShutdownEndsWithTheKill(t *testing.T) {
+	sh := guest.Native(t, "sh")
+	sh.Hang = 300 * time.Millisecond
+	node := sh.Node("-c", "trap 'echo bye; while :; do i=$((i+1)); done' TERM; echo up; sleep 99 & wait")
+	plan := faults.Plan{Version: faults.Version, Seed: 1, Faults: []faults.Entry{at(1, time.Second, faults.Terminate{Target: n1, Grace: time.Second})}}
+	wantParts(t, outcome(replay(t, node, plan)), "FAIL hang")
+	plan.Semantics = faults.Semantics
+	r := replay(t, node, plan)
+	wantOutcome(t, r, "up|bye|distsim: sh is in a busy loop, and does nothing more until it is killed|up")
+	wantParts(t, fmt.Sprint(r.Coverage.Warnings), "n1 had a busy loop after SIGTERM")
+	if again := replay(t, node, plan); again.Hash != r.Hash {
+		t.Errorf("the hashes are %x and %x", r.Hash, again.Hash)
+	}
+}
+
 func TestKillChild(t *testing.T) {
 	sh := guest.Native(t, "sh")
 	const script, killed = "exec 2>&-; echo up; sleep 77 & sleep 88; echo $?", "up|distsim: a fault kills process 102 (sleep 88)|137"
