@@ -23,6 +23,7 @@ type runDocument struct {
 		Nodes    []string       `json:"nodes"`
 		Detail   *string        `json:"detail"`
 		Cycle    []edgeDocument `json:"cycle"`
+		Vacuous  bool           `json:"vacuous"`
 	} `json:"properties"`
 	AsDeclared *bool   `json:"as_declared"`
 	Events     *uint64 `json:"events"`

@@ -11,7 +11,7 @@ import (
 func TestLassoIsShown(t *testing.T) {
 	in := &invocation{t: t, dir: t.TempDir(), real: true}
 	r := in.run("run", "livelock", "-v")
-	for _, want := range []string{"livelock, seed 1: FAIL (expected)", "Livelock: every 150ms", "One cycle of 70 events:", "basis of the bound: 300 elections that each succeed", "n5: raft.electionDue: raft.term 306→307"} {
+	for _, want := range []string{"livelock, seed 1: FAIL (expected)", "Livelock: every 150ms", "One cycle of 70 events:", "not tested", "basis of the bound: 300 elections that each succeed", "n5: raft.electionDue: raft.term 306→307"} {
 		if !strings.Contains(r.stdout, want) {
 			t.Errorf("run livelock does not say %q:\n%s", want, r.stdout)
 		}

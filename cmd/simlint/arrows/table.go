@@ -74,7 +74,7 @@ func simArrows() []Arrow {
 			"an event reads the same in every report"},
 		{"distsim/sim/transcript/portable", []string{"std", "distsim/sim", history},
 			"other builds read a run, so it knows no protocol"},
-		{"distsim/sim/transcript/compare", []string{"std", "distsim/sim", "distsim/sim/transcript/portable", phrase},
+		{"distsim/sim/transcript/compare", []string{"std", "distsim/sim", "distsim/sim/transcript/portable", phrase, guests},
 			"runs of any build and protocol compare"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
