@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"distsim/checker"
 	"distsim/faults"
 	"distsim/internal/guests"
 	hold "distsim/internal/startup"
@@ -41,7 +42,7 @@ func runWhenReady(system run.System, test Test, opt run.Options) (*run.Result, *
 		if success := firstSuccess(r.Operations); success != nil {
 			return r, &run.Startup{Servers: listeners, Least: answeredAt(r, success, r != first)}, nil
 		}
-		if test.AllowNoSuccess || r.Coverage.Operations == 0 || r.Verdict().Broken() || r.Limited || r.Plan.Start >= latestStart {
+		if test.AllowNoSuccess || r.Coverage.Operations == 0 || r.Verdict() == checker.Violated || r.Limited || r.Plan.Start >= latestStart {
 			return first, &run.Startup{Servers: listeners}, nil
 		}
 		seed.Start = min(max(r.End, 4*r.Plan.Start, sim.Time(time.Second)), latestStart)

@@ -121,6 +121,7 @@ func TestClientsWaitForTheService(t *testing.T) {
 	}{
 		{"a slow boot", false, [][]string{{"sleep 5s"}}, 5 * time.Second, 5100 * time.Millisecond},
 		{"exits until its dependency answers", true, [][]string{{"needs n2"}, {"sleep 3500ms"}}, 4 * time.Second, 4100 * time.Millisecond},
+		{"a dependency that takes long", true, [][]string{{"needs n2"}, {"sleep 40s"}}, 40 * time.Second, 160 * time.Second},
 		{"a worker beside it", false, [][]string{{"sleep 2s"}, worker}, 2 * time.Second, 2100 * time.Millisecond},
 		{"a worker beside it, measured", true, [][]string{{"sleep 2s"}, worker}, 2 * time.Second, 2100 * time.Millisecond},
 		{"listens before it answers", true, [][]string{{"unready 10s"}}, 10 * time.Second, 20 * time.Second},
