@@ -6,6 +6,7 @@ import (
 	"distsim/checker"
 	"distsim/checker/story"
 	"distsim/faults"
+	"distsim/internal/latenote"
 )
 
 // Stories tells the run in a few steps each: once for each property that it broke, or as a
@@ -29,11 +30,15 @@ func (r *Result) Stories() []*story.Story {
 	slices.SortStableFunc(broken, func(a, b Property) int { return rank(&a) - rank(&b) })
 	out := make([]*story.Story, len(broken))
 	for i, p := range broken {
+		v := p.Finding.Violation
+		detail, note := latenote.Cut(v.Detail) // a step has no room for it
+		v.Detail = detail
 		if p.Name == faults.ProgressProperty && r.Liveness != nil {
-			out[i] = t.Stall(p.Finding.Violation, r.Liveness.Lasso)
+			out[i] = t.Stall(v, r.Liveness.Lasso)
 		} else {
-			out[i] = t.Anomaly(p.Finding.Violation, p.Finding.Ops, p.Finding.Cycle)
+			out[i] = t.Anomaly(v, p.Finding.Ops, p.Finding.Cycle)
 		}
+		out[i].Detail += note
 	}
 	return out
 }

@@ -33,7 +33,9 @@ func TestSweepSourceOfGuests(t *testing.T) {
 	found, _ := app.run(t, "SIM_SHRINK=2s go test -vet=off ./store -run Tickets")
 	t.Run("lines", func(t *testing.T) { app.testLines(t, submatch(t, found, `lines: +(.*)`)) })
 	t.Run("delve", func(t *testing.T) { app.testDelve(t, found) })
-	t.Run("continue", func(t *testing.T) { app.continues(t, "go test -vet=off ./store -run SoldOut") })
+	t.Run("continue", func(t *testing.T) {
+		app.continues(t, "go test -vet=off ./store -run SoldOut", "faults to 0.") // that panic needs none
+	})
 }
 
 // place is the line with a mark.

@@ -42,7 +42,7 @@ func TestSweepFromAnotherModule(t *testing.T) {
 		t.Errorf("found with %q, replayed with %q", a, b)
 	}
 	contains(t, app.mustRun(t, submatch(t, found, `lines: +(.*)`)), "compiling with probes", "Unusual steps")
-	app.continues(t, "go test ./store")
+	app.continues(t, "go test ./store", "needed: the run passes without it")
 
 	app.write(t, "careful")
 	contains(t, app.mustRun(t, replay), ".yaml passes now", "seed 22: PASS", "crash: {target: ") // without -v
@@ -254,10 +254,10 @@ func (a *app) setUpAsInTheReadme(t *testing.T) {
 }
 
 // continues gives a failing test too little time to shrink, and runs the command that goes on from there.
-func (a app) continues(t *testing.T, test string) {
+func (a app) continues(t *testing.T, test, want string) {
 	t.Helper()
 	found, _ := a.run(t, "SIM_SHRINK=1ms SIM_SEEDS=1-100 "+test)
-	contains(t, a.mustRun(t, submatch(t, found, `continue: +(.*)`)), "needed: the run passes without it")
+	contains(t, a.mustRun(t, submatch(t, found, `continue: +(.*)`)), want)
 }
 
 // repository is the root of this module.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"distsim/checker/story"
+	"distsim/internal/latenote"
 	"distsim/scenarios"
 	"distsim/sim/transcript/phrase"
 )
@@ -77,7 +78,7 @@ var anomalyName = regexp.MustCompile(`^([a-z]+(?:[ -][a-z]+){1,2}): `)
 // summaryText is a summary under a headline that names the property. The checker's own words follow,
 // unless the summary has them, as it has those of a cycle, or shows a named anomaly of single operations.
 func summaryText(s story.Story, p scenarios.PropertyReport, width int) string {
-	detail := oneLine(p.Detail)
+	detail, note := latenote.Cut(oneLine(p.Detail))
 	if m := anomalyName.FindStringSubmatch(detail); m != nil && len(p.Ops) > 0 && s.Meaning == "" {
 		if !strings.Contains(strings.ToLower(s.Headline), m[1]) {
 			s.Headline = strings.ToUpper(m[1][:1]) + m[1][1:] + ": " + article.ReplaceAllStringFunc(s.Headline, strings.ToLower)
@@ -91,6 +92,9 @@ func summaryText(s story.Story, p scenarios.PropertyReport, width int) string {
 	_ = s.WriteText(&b, width) // a Builder does not fail
 	if !said {
 		b.WriteString("Detail: " + detail + "\n")
+	}
+	if note != "" {
+		b.WriteString("Note: " + strings.TrimPrefix(note, "; ") + "\n")
 	}
 	return b.String()
 }

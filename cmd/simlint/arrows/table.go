@@ -20,6 +20,7 @@ const (
 	guestSuite = "distsim/internal/guests/suite"
 	guestStdio = "distsim/internal/guests/stdio"
 	startup    = "distsim/internal/startup"
+	lateNote   = "distsim/internal/latenote"
 	names      = "distsim/internal/names"
 	nodeNames  = "distsim/internal/nodenames"
 	child      = "distsim/internal/child"
@@ -78,7 +79,7 @@ func simArrows() []Arrow {
 			"runs of any build and protocol compare"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, activity, guestWiden, startup, names, nodeNames, misuse, child},
+		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, activity, guestWiden, startup, lateNote, names, nodeNames, misuse, child},
 			"a plan means one run, for every caller and every protocol"},
 		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/internal/...", input, rapid},
 			"simtest drives any protocol, so it knows none"},
@@ -99,6 +100,8 @@ func internalArrows() []Arrow {
 	return []Arrow{
 		{guests, []string{"std"},
 			"the kernel imports it"},
+		{lateNote, []string{"std"},
+			"it is only the wording that the runner and the reports share"},
 		{startup, []string{"std"},
 			"the kernel imports it"},
 		{names, []string{"std"},
