@@ -19,7 +19,8 @@ import (
 func filesOf(machines []*guests.Machine, declared []guests.Program) map[string]string {
 	digests := map[string][]uint64{}
 	add := func(name string, digest uint64) {
-		if name = strings.ToValidUTF8(name, "?"); !slices.Contains(digests[name], digest) {
+		name = strings.ToValidUTF8(name, "?")
+		if !slices.Contains(digests[name], digest) {
 			digests[name] = append(digests[name], digest)
 		}
 	}
@@ -68,7 +69,8 @@ func (r *Result) ChangedFiles(e *faults.Expect) string {
 		}
 	}
 	slices.SortStableFunc(changed, programsFirst)
-	if changed = slices.Concat(r.replacedPrograms(e), r.replacedProcessor(e), changed); len(changed) > 0 {
+	changed = slices.Concat(r.replacedPrograms(e), r.replacedProcessor(e), changed)
+	if len(changed) > 0 {
 		return "changed since the plan was recorded: " + someFiles(changed)
 	}
 	for _, name := range slices.Sorted(maps.Keys(e.Files)) {

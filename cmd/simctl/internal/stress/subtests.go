@@ -80,8 +80,11 @@ func (o *Outcome) transcript(top string) *transcript {
 			current = m[2]
 		} else if m := subtestEnd.FindStringSubmatch(line); m != nil {
 			t.end(m[2], strings.ToLower(m[1]))
-		} else if t.lines[current] = append(t.lines[current], line); isError {
-			t.errors[current] = append(t.errors[current], errors[0])
+		} else {
+			t.lines[current] = append(t.lines[current], line)
+			if isError {
+				t.errors[current] = append(t.errors[current], errors[0])
+			}
 		}
 		if isError {
 			errors = errors[1:]
@@ -254,7 +257,8 @@ func (p *Package) narrow(ctx context.Context, g *group) error {
 		return nil
 	}
 	a := found.Attempt
-	if a.Test = a.Test.alone(found.Subtest); a.Test == found.Test {
+	a.Test = a.Test.alone(found.Subtest)
+	if a.Test == found.Test {
 		return nil
 	}
 	tries := uint64(1)
