@@ -40,6 +40,8 @@ func (t *Trial) runClients(end sim.Time) bool {
 			ok = w.RunClients(min(end, w.Now()+startsPoll))
 		case !t.allStarted() && w.Now() < end+overtime && t.guard.workOf(w) < work:
 			ok = w.RunUntil(w.Now() + startsPoll/4)
+		case len(t.looping(t.othersUp())) > 0: // its boots have used up the work
+			return t.judgeStarts() && w.RunUntil(w.Now())
 		default:
 			return w.RunUntil(w.Now())
 		}
@@ -62,7 +64,7 @@ func (t *Trial) loops(m *guests.Machine) bool {
 	if !t.world.Up(id) {
 		return last.Booted == m.Booted()
 	}
-	life := last.At - last.Booted
+	life := lifeOf(last)
 	if sim.Time(last.Booted) < t.overtime.healed {
 		life = min(life, time.Duration(startsPatience))
 	}
@@ -94,7 +96,7 @@ func (t *Trial) looping(since sim.Time) []*guests.Machine {
 	var broken, waiting []*guests.Machine
 	for _, m := range guests.Of(t.world) {
 		switch {
-		case !t.loops(m) || exitsSince(m, since) < startsExits:
+		case !t.loops(m) || len(inARow(m, since)) < startsExits:
 		case awaitsAnother(m):
 			waiting = append(waiting, m)
 		default:
@@ -104,12 +106,19 @@ func (t *Trial) looping(since sim.Time) []*guests.Machine {
 	return append(broken, waiting...)
 }
 
-func exitsSince(m *guests.Machine, since sim.Time) (n int) {
-	for n < len(m.Exits) && m.Exits[len(m.Exits)-1-n].Booted >= time.Duration(since) {
-		n++
+// inARow lists a server's latest failures, back to a time or to a life in which it had started.
+func inARow(m *guests.Machine, since sim.Time) []guests.Exit {
+	first := len(m.Exits)
+	for first > 0 && m.Exits[first-1].Booted >= time.Duration(since) {
+		first--
+		if first > 0 && lifeOf(m.Exits[first]) >= 2*lifeOf(m.Exits[first-1])+leastLife {
+			break
+		}
 	}
-	return n
+	return m.Exits[first:]
 }
+
+func lifeOf(e guests.Exit) time.Duration { return e.At - e.Booted }
 
 // othersUp is the time since which the faults have healed, and the servers that were in a loop and no longer are have been up.
 func (t *Trial) othersUp() sim.Time {
@@ -128,7 +137,9 @@ func (t *Trial) cannotStart() bool {
 	if !t.lenient(t.system.NoDeadline) {
 		patience = max(patience, sim.Time(t.system.Quiet))
 	}
-	return t.world.Now()-since >= patience && len(t.looping(since)) > 0
+	return slices.ContainsFunc(t.looping(since), func(m *guests.Machine) bool {
+		return t.world.Now()-sim.Time(inARow(m, since)[0].At) >= patience
+	})
 }
 
 // judgeStarts reports the servers that cannot start, unless they do after all.
@@ -154,7 +165,7 @@ func (t *Trial) judgeStarts() (started bool) {
 func (t *Trial) describeLoops(looping []*guests.Machine, since sim.Time) string {
 	var texts []string
 	for _, m := range looping {
-		texts = append(texts, fmt.Sprintf("%v keeps exiting: %s (%d times in a row)", sim.NodeID(m.ID), lastFailure(m), exitsSince(m, since)))
+		texts = append(texts, fmt.Sprintf("%v keeps exiting: %s (%d times in a row)", sim.NodeID(m.ID), lastFailure(m), len(inARow(m, since))))
 	}
 	for _, id := range mayListen(t.world) {
 		p, up := t.world.Node(id).(guests.Process)

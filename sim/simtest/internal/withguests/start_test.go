@@ -42,6 +42,13 @@ var backend = guest.Func(func() {
 				os.Exit(1)
 			}
 			os.Exit(0)
+		case "relocks": // in its first life, just before it fails
+			if os.Mkdir("/ran", 0o777) == nil {
+				time.AfterFunc(d, func() {
+					takeLockFile(0)
+					log.Fatal("out of luck")
+				})
+			}
 		case "dies":
 			time.AfterFunc(d, func() { log.Fatal("out of luck") })
 		case "lock":
@@ -248,5 +255,14 @@ func TestWarningIfNoOperationFollowsARestart(t *testing.T) {
 			all.Add(o.Result.Coverage)
 		}
 		check(t, strings.Join(all.Lines(), "\n"), want)
+	}
+}
+
+func TestPatienceBeginsWithTheLoop(t *testing.T) {
+	try(t, simtest.Config{}, 1, backends())
+	cfg := simtest.Config{Script: []faults.Entry{}, Audit: visitor.Node(), Quiet: time.Second}
+	o := try(t, cfg, 1, backends([]string{"lock 15s", "relocks 60s"}))
+	if boots := o.World.Incarnation(sim.Server(1)); o.Failed() || boots < 10 {
+		t.Errorf("got %v after %d boots, want a pass after a loop of 15s", o, boots)
 	}
 }
