@@ -21,5 +21,6 @@
 // a process, and the same executables and plan give the same run.
 //
 // Go guests need linux/amd64 or linux/arm64, the go command at run time, and no cgo. [Native] runs any other
-// program on linux/amd64, such as a database or a Python service, under ptrace. docs/guests.md is the manual.
+// program on linux/amd64, such as a database or a Python service, under ptrace.
+// docs/guests.md has examples, and docs/guest-reference.md the options and limits.
 package guest

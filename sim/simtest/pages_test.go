@@ -23,7 +23,6 @@ func TestCodeOfThePages(t *testing.T) {
 	shown := 0
 	for _, page := range []string{"README.md", "docs/tutorial.md", "docs/testing.md", "docs/sim.md", "docs/guests.md"} {
 		text, _, _ := strings.Cut(pageText(t, page), "\n## Run a third-party library\n") // adapters/etcdraft checks the rest
-		text, _, _ = strings.Cut(text, "\n## Logs and views\n")                          // it shows a fragment
 		for _, block := range regexp.MustCompile("(?s)\n```go\n(.*?)```").FindAllStringSubmatch(text, -1) {
 			shown++
 			program := strings.HasPrefix(block[1], "package main\n") // TestSweepCommandsFromAnotherModule runs it
