@@ -9,6 +9,9 @@
 // any text. A trailing "# exit N" on the command says which exit code is
 // expected; the default is 0.
 //
+// With -update it rewrites the output that differs, and keeps the lines "…". A
+// command with another exit code still fails, and its output stays as it is.
+//
 // It installs simctl in a temporary GOBIN, which comes first in PATH. Two pages
 // run at a time. Each has a folder of its own in place of /tmp/, and must write
 // nowhere else.
@@ -29,7 +32,7 @@ import (
 )
 
 func main() {
-	update := flag.Bool("update", false, "rewrite the page with what the commands print (blocks with … are left alone)")
+	update := flag.Bool("update", false, "rewrite the page with what the commands print, keeping its lines …")
 	flag.Parse()
 	if flag.NArg() == 0 {
 		fmt.Fprintln(os.Stderr, "usage: go run ./.ci/readme [-update] PAGE.md...")
@@ -96,20 +99,25 @@ func check(log io.Writer, sh shell, page string, update bool) (failed int, err e
 	if len(steps) == 0 {
 		return 0, fmt.Errorf("%s: no console block with a command", page)
 	}
-	if update {
-		return 0, os.WriteFile(page, []byte(rewrite(sh, string(text), steps)), 0o644)
-	}
-	for _, s := range steps {
+	shown := make([][]string, len(steps))
+	for i, s := range steps {
 		r := sh.run(s.command)
+		shown[i] = s.want
+		if update && r.exit == s.exit {
+			shown[i] = refresh(r.lines, s.want)
+		}
 		report := fmt.Sprintf("%s %s:%d: $ %s\n", r.times(), page, s.line, s.command)
-		if r.exit != s.exit || !matches(r.lines, s.want) {
+		if r.exit != s.exit || !matches(r.lines, shown[i]) {
 			failed++
 			report += fmt.Sprintf("FAIL: exit %d, want %d; printed:\n%s\n--- the page says:\n%s\n--- standard error:\n%s\n",
 				r.exit, s.exit, strings.Join(r.lines, "\n"), strings.Join(s.want, "\n"), r.stderr)
 		}
 		fmt.Fprint(log, report) // in one write, because another page prints too
 	}
-	return failed, nil
+	if update {
+		err = os.WriteFile(page, []byte(rewrite(string(text), steps, shown)), 0o644)
+	}
+	return failed, err
 }
 
 func parse(text string) []step {
@@ -148,10 +156,10 @@ func matches(got, want []string) bool {
 	}
 	pattern := "^"
 	for i, line := range want {
-		if i > 0 && want[i-1] != "…" {
+		if i > 0 && want[i-1] != gap {
 			pattern += "\n"
 		}
-		if line == "…" {
+		if line == gap {
 			pattern += "(?:.*\n?)*?"
 			continue
 		}
@@ -161,28 +169,5 @@ func matches(got, want []string) bool {
 		}
 		pattern += strings.Join(parts, ".*")
 	}
-	trimmed := make([]string, len(got))
-	for i, line := range got {
-		trimmed[i] = strings.TrimRight(line, " ")
-	}
-	return regexp.MustCompile(pattern + "$").MatchString(strings.Join(trimmed, "\n"))
-}
-
-// rewrite runs the commands in order, since later ones may need what earlier
-// ones left, and puts their output in place from the last to the first.
-func rewrite(sh shell, text string, steps []step) string {
-	outputs := make([][]string, len(steps))
-	for i, s := range steps {
-		outputs[i] = sh.run(s.command).lines
-	}
-	lines := strings.Split(text, "\n")
-	for i := len(steps) - 1; i >= 0; i-- {
-		s := steps[i]
-		if strings.Contains(strings.Join(s.want, "\n"), "…") {
-			continue
-		}
-		rest := append([]string{}, lines[s.line+len(s.want):]...)
-		lines = append(append(lines[:s.line:s.line], outputs[i]...), rest...)
-	}
-	return strings.Join(lines, "\n")
+	return regexp.MustCompile(pattern + "$").MatchString(strings.Join(got, "\n"))
 }

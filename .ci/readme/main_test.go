@@ -17,6 +17,7 @@ func TestCheck(t *testing.T) {
 		{"more output", "$ seq 2\n1", 1},
 		{"expected exit", "$ exit 3 # exit 3", 0},
 		{"other exit", "$ exit 3 # exit 1\n$ false", 2},
+		{"progress", "$ echo 'simtest: TestKV: no violations in seeds 1-4 so far (15s)'; echo PASS\nPASS", 0},
 		{"own tmp", "$ ls /tmp/\npage.md\n$ ls /tmp/*.md\n/tmp/page.md", 0},
 		{"program in own tmp", "$ echo echo ran > /tmp/x; chmod +x /tmp/x\n$ /tmp/x\nran", 0},
 		{"own bin", "$ cd \"$GOBIN\"; echo echo installed >ls; chmod +x ls\n$ ls\ninstalled", 0},
@@ -24,13 +25,49 @@ func TestCheck(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			sh := shell{bin: t.TempDir(), tmp: t.TempDir()}
 			page := filepath.Join(sh.tmp, "page.md")
-			if err := os.WriteFile(page, []byte("```console\n"+c.block+"\n```\n"), 0o644); err != nil {
-				t.Fatal(err)
-			}
+			write(t, page, console(c.block))
 			var log strings.Builder
 			if failed, err := check(&log, sh, page, false); err != nil || failed != c.failed {
 				t.Errorf("%d commands failed, want %d; error %v\n%s", failed, c.failed, err, &log)
 			}
 		})
+	}
+}
+
+func TestUpdate(t *testing.T) {
+	const output = "seed 7\nn1 logs a write\n0.5s n1 crashes\n0.6s n1 restarts\nc1 reads nil\ntook 3s\n"
+	for _, c := range []struct {
+		name, before, after string
+		failed              int
+	}{
+		{"no output yet", "$ seq 2\n$ echo a\nb\nc", "$ seq 2\n1\n2\n$ echo a\na", 0},
+		{"still true", "$ cat /tmp/out\nseed …\n…", "$ cat /tmp/out\nseed …\n…", 0},
+		{"other values", "$ cat /tmp/out\nseed 3\n…\n0.1s n2 crashes\n…\ntook …", "$ cat /tmp/out\nseed 7\n…\n0.5s n1 crashes\n…\ntook …", 0},
+		{"a new line", "$ cat /tmp/out\n…\n0.5s n1 crashes\nc1 reads nil\n…", "$ cat /tmp/out\n…\n0.5s n1 crashes\n0.6s n1 restarts\nc1 reads nil\n…", 0},
+		{"a line is gone", "$ cat /tmp/out\n…\nthe disk stalls\n…\ntook …", "$ cat /tmp/out\n…\ntook …", 0},
+		{"other exit", "$ echo error; false\nresult", "$ echo error; false\nresult", 1},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			sh := shell{bin: t.TempDir(), tmp: t.TempDir()}
+			page := filepath.Join(sh.tmp, "page.md")
+			write(t, filepath.Join(sh.tmp, "out"), output)
+			write(t, page, console(c.before))
+			var log strings.Builder
+			if failed, err := check(&log, sh, page, true); err != nil || failed != c.failed {
+				t.Errorf("%d commands failed, want %d; error %v\n%s", failed, c.failed, err, &log)
+			}
+			if got, err := os.ReadFile(page); err != nil || string(got) != console(c.after) {
+				t.Errorf("the page is\n%s\nwant\n%s\nerror %v", got, console(c.after), err)
+			}
+		})
+	}
+}
+
+func console(block string) string { return "```console\n" + block + "\n```\n" }
+
+func write(t *testing.T, path, text string) {
+	t.Helper()
+	if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
+		t.Fatal(err)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"regexp"
 	"strings"
 	"time"
 )
@@ -16,11 +17,14 @@ type shell struct {
 
 // result is what a command did.
 type result struct {
-	lines     []string // of standard output
+	lines     []string // of standard output, without trailing spaces
 	stderr    string
 	exit      int
 	wall, cpu time.Duration
 }
+
+// progress matches the lines that a test prints only if the machine is slow. Pages leave them out.
+var progress = regexp.MustCompile(`(?m)^simtest: .* so far \(.*\)\n`)
 
 func (sh shell) run(command string) result {
 	// The folder goes through a variable, so that bash does not split or expand its name.
@@ -35,8 +39,12 @@ func (sh shell) run(command string) result {
 		return result{stderr: err.Error(), exit: -1}
 	}
 	r := result{stderr: stderr.String(), exit: state.ExitCode(), wall: time.Since(start), cpu: state.UserTime() + state.SystemTime()}
+	out = progress.ReplaceAll(out, nil)
 	if text := strings.TrimRight(string(out), "\n"); text != "" {
 		r.lines = strings.Split(strings.ReplaceAll(text, sh.tmp+"/", "/tmp/"), "\n")
+	}
+	for i, line := range r.lines {
+		r.lines[i] = strings.TrimRight(line, " ")
 	}
 	return r
 }
