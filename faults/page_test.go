@@ -82,14 +82,29 @@ A target is a node, ~n1~, a list, ~[n1, c2]~, or a symbol, which is resolved whe
 ## How a seed generates faults
 
 A *fault model* (~faults.Model~) lists the kinds that a system must tolerate, and their limits. Each seed generates faults within it, by one of
-two planners. Hunts and ~simtest.Standard~ set ~Model.Scenes~, which gives 70% of the seeds to the second (with patterns, 80% of those that have none). Either way a run is a
-function of its seed, and ~simctl run --out FILE~ saves its faults as a plan that replays exactly.
+three planners. A run is a function of its seed, and ~simctl run --out FILE~ saves its faults as a plan that replays exactly.
+
+The model decides what share of the seeds each planner gets:
+
+| fault model | timed | scenes | patterns |
+|---|---|---|---|
+| a plain ~faults.Model~ | 100% | | |
+| with ~Scenes~ | 30% | 70% | |
+| with ~Scenes~ and ~Patterns~, as in ~simtest.Standard~ | 15% | 60% | 25% |
+| the same in a world with guests | 5% | 20% | 75% |
+| the same with a single server, guest or not | 3% | 12% | 85% |
+| with ~Scenes~, ~Patterns~ and ~OnlyPatterns~ | | | 100% |
+| in a hunt of a scenario whose model lacks ~Patterns~ | 26% | 61% | one seed in eight |
+
+Hunts set ~Scenes~. If the model allows no pattern or no scene, the planners to its left get those seeds. A seed that gets its faults from a script,
+or from a scenario's [~Outages~](testing.md#randomized-configuration), uses no planner.
 
 The **timed planner** chooses faults before the run, at random times:
 
 - Each kind is disabled in half of the runs, so that runs have different mixes of faults (swarm testing).
 - In half of the runs a *nemesis* adds faults that target roles and [moments](plans.md#faults), such as a crash during a sync.
 - Clients are targets only for the kinds in ~ClientKinds~.
+- If ~Model.Busy~ says for how long the clients work, three seeds of four have their faults within that time.
 
 The **scenes planner** chooses them during the run. A *scene* is a short situation, such as "the leader is cut off", that ends after
 2 to 150 steps of servers. So the situation changes while the protocol is busy, whatever its timeouts are. In each scene:
@@ -104,8 +119,7 @@ The **scenes planner** chooses them during the run. A *scene* is a short situati
 The seed chooses how likely each of these is. A quarter of these runs also have timed faults that put no server out of reach, such as
 loss. Upgrades and disk errors come only from the timed planner.
 
-With ~Model.Patterns~, which ~simtest.Standard~ sets, 25% of the seeds repeat one or two small **patterns** instead, 75% in a world with guests, and 85% with a single server.
-With ~OnlyPatterns~ all do. A hunt of a scenario sets both for one seed in eight; a seed that a script gives its faults has no patterns.
+The **patterns planner** repeats one or two small *patterns* of faults throughout a run.
 Each repetition follows a step of a node at once, so the faults fall where there is work. A rare kind of step, such as one with a sync or an
 unusual number of log lines, is chosen more often. A timeout here is a quarter of ~Model.Most~.
 
@@ -116,14 +130,21 @@ unusual number of log lines, is chosen more often. A timeout here is a quarter o
 | client | a client is paused for longer than a timeout, or crashes, as far as ~ClientKinds~ allows |
 | outage | a server is cut off, stopped or stalled for longer than a timeout |
 | offset | a wall clock is set back or ahead, and then the server restarts or is cut off |
-| drift | a server is cut off while its clock runs slow and the others fast, or the reverse. With partitions and several clients that may be paused, these often are until another server takes a rare step, as in a failover; some have lost the old server before, and resume first |
+| drift | a server is cut off while its clock runs slow and the others fast, or the reverse |
 
-In half of these runs, pauses and outages can last for up to ~Model.Long~, and the fault phase goes on until they have healed.
-A real boot reads the whole log, so ~Patterns~ also ends the crashes of a run when their victims have had between 256 KB and 8 MB on disk in all;
-a guest counts for 32 KB. Of the seeds without patterns, 80% then use scenes.
-With ~Model.Busy~, three seeds of four have their timed faults within that time.
+Half of the repetitions of *drift* aim the clients at a failover, when the old server and its successor may both hold a lease.
+This needs several clients, and a model that allows partitions and pauses of clients:
 
-In a world with guests, both planners also generate stalls in half of the runs. Each samples between all lines and one in 64, and
+1. Some clients are cut off from the server, so that they look for another.
+2. The server is cut off from the other servers, its clock runs slow, and the clients are paused.
+3. Another server takes a rare step, which may be its takeover. The clients of step 1 then resume, and the others a few round trips later.
+
+In half of the runs with patterns, pauses and outages can last for up to ~Model.Long~, and the fault phase goes on until they have healed.
+
+A real boot reads the whole log, so many restarts make a run slow. With ~Model.Patterns~, each run therefore has a budget of 256 KB to 8 MB for its scenes and patterns.
+A restart costs the size of the node's files, or 32 KB for a guest. Once the budget is spent, they crash no more nodes.
+
+In a world with guests, all planners also generate stalls in half of the runs. Each stall selects a sample of source lines, from one in 64 to all of them, and
 its delays range from none to ~Model.Stall~. These runs have more crashes, so that some fall between two statements.
 
 Hunts and go tests call the planners for you. To run a world with generated faults yourself, use these:
