@@ -21,8 +21,13 @@ func init() {
 	programs["SDK without output"] = func() { log.Print("[* antithesis-sdk-go *] Failed to open path /dev/antithesis") }
 }
 
+// withSDK is a program with a false assertion. It has a module of its own, because distsim's replaces the SDK.
+func withSDK(version string) guest.Program {
+	return guest.Package("example.com/antithesis@" + sdk + "@" + version).From(asserting)
+}
+
 func checkSDK(t *testing.T, version string) {
-	found := runAlone(t, 1, guest.Build(t, asserting+"@"+sdk+"@"+version)).Violations()
+	found := runAlone(t, 1, withSDK(version)).Violations()
 	if len(found) != 1 || found[0].Property != "always: arithmetic" {
 		t.Errorf("%s: violations %v, want the assertion", version, found)
 	}
@@ -47,7 +52,7 @@ func TestAssertionsThatCannotWorkFailTheTest(t *testing.T) {
 		p.Node()
 		return
 	}
-	old := guest.Build(t, asserting+"@"+sdk+"@v0.4.3")
+	old := withSDK("v0.4.3")
 	for want, p := range map[string]guest.Program{
 		"would not be checked": withEnv(named, "ANTITHESIS_SDK_LOCAL_OUTPUT=/tmp/out"),
 		"needs cgo":            old,
@@ -59,34 +64,41 @@ func TestAssertionsThatCannotWorkFailTheTest(t *testing.T) {
 	}
 }
 
-// The manual's remedy for the version of the SDK that distsim's go.mod forces on a module.
-func TestSweepReplaceKeepsAModulesOwnSDK(t *testing.T) {
+// nats-server requires a version of the SDK whose assertions are off by default, and that must not reach a user's module.
+func TestSweepAddingDistsimKeepsAModulesSDK(t *testing.T) {
 	sweep.Only(t)
-	root, _ := filepath.Abs("../..")
-	source, err := os.ReadFile(asserting + "/main.go")
+	root, err := filepath.Abs("../..")
 	if err != nil {
 		t.Fatal(err)
 	}
-	sums, _ := os.ReadFile(filepath.Join(root, "go.sum"))
-	for _, replace := range []string{"", fmt.Sprintf("replace %s => %[1]s v0.8.0\n", sdk)} {
-		dir := t.TempDir()
-		mod := fmt.Sprintf("module example.com/m\ngo 1.26.0\nrequire (\ndistsim v0.0.0\n%s v0.8.0\n)\nreplace distsim => %q\n%s", sdk, root, replace)
-		for name, text := range map[string]string{"go.mod": mod, "go.sum": string(sums), "main.go": string(source), "m_test.go": "package main\nimport _ \"distsim/sim\"\n"} {
-			if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666); err != nil {
-				t.Fatal(err)
-			}
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, os.DirFS(asserting)); err != nil {
+		t.Fatal(err)
+	}
+	test := "package main\n\nimport _ \"distsim/sim/guest\"\nimport _ \"distsim/sim/simtest\"\n"
+	if err := os.WriteFile(filepath.Join(dir, "main_test.go"), []byte(test), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	records := filepath.Join(dir, "records")
+	goCommand := func(args ...string) string {
+		cmd := exec.Command("go", args...)
+		cmd.Dir = dir
+		cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOWORK=off", "ANTITHESIS_SDK_LOCAL_OUTPUT="+records)
+		out, err := cmd.CombinedOutput()
+		if err != nil {
+			t.Fatalf("go %s: %v\n%s", strings.Join(args, " "), err, out)
 		}
-		records := filepath.Join(dir, "records")
-		for _, args := range [][]string{{"get", "distsim/sim@v0.0.0"}, {"run", "-mod=mod", "."}} {
-			cmd := exec.Command("go", args...)
-			cmd.Dir, cmd.Env = dir, append(os.Environ(), "CGO_ENABLED=0", "ANTITHESIS_SDK_LOCAL_OUTPUT="+records)
-			if out, err := cmd.CombinedOutput(); err != nil {
-				t.Fatalf("%v\n%s", err, out)
-			}
+		return strings.TrimSpace(string(out))
+	}
+	goCommand("mod", "edit", "-replace=distsim="+root)
+	for _, add := range [][]string{{"get", "-t", "."}, {"mod", "tidy"}} {
+		goCommand(add...)
+		if got, want := goCommand("list", "-m", sdk), sdk+" v0.7.2"; got != want {
+			t.Fatalf("after go %s the module has %s, want %s", strings.Join(add, " "), got, want)
 		}
-		written, _ := os.ReadFile(records)
-		if on := strings.Contains(string(written), "arithmetic"); on != (replace != "") {
-			t.Errorf("with %q the module's own build has assertions: %t", replace, on)
-		}
+	}
+	goCommand("run", ".")
+	if written, _ := os.ReadFile(records); !strings.Contains(string(written), "arithmetic") {
+		t.Errorf("the module's ordinary build recorded no assertion: %q", written)
 	}
 }

@@ -9,7 +9,7 @@
 //
 // Contents: site.go the files · content.go what they list · compile.go the simulator · serve.go a compiled
 // site on loopback · engine/ what the simulator answers · src/ the pages, in TypeScript: main.ts first ·
-// dist/ what `go run ./cmd/simctl/page/bundle` makes of them.
+// dist/ what `go run -C .ci/bundle .` makes of them.
 package site
 
 import (

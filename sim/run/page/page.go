@@ -13,8 +13,8 @@
 //
 // Contents: page.go the file · pack.go the run as data · columns.go how records are packed ·
 // anomaly.go the transactions of a verdict as data ·
-// src/ the page itself, in TypeScript: main.ts first · dist/ what `go run
-// ./cmd/simctl/page/bundle` makes of it.
+// src/ the page itself, in TypeScript: main.ts first · dist/ what
+// `go run -C .ci/bundle .` makes of it.
 package page
 
 import (

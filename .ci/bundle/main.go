@@ -1,7 +1,9 @@
 // Command bundle makes the scripts and style sheets of sim/run/page and cmd/simctl/site from their src/, to be embedded:
 //
-//	go run ./cmd/simctl/page/bundle          writes dist/
-//	go run ./cmd/simctl/page/bundle -check   only says whether dist/ is what src/ makes
+//	go run -C .ci/bundle .          writes dist/
+//	go run -C .ci/bundle . -check   only says whether dist/ is what src/ makes
+//
+// It is a module of its own, so that users of distsim do not download esbuild.
 package main
 
 import (
@@ -16,26 +18,28 @@ import (
 
 func main() {
 	check := flag.Bool("check", false, "compare, and write nothing")
-	dir := flag.String("dir", filepath.Join("cmd", "simctl"), "the `folder` that holds site; the report is in ../../sim/run/page from there")
 	flag.Parse()
-	if err := bundle(*dir, *check); err != nil {
+	if err := bundle(*check); err != nil {
 		fmt.Fprintln(os.Stderr, "bundle:", err)
 		os.Exit(1)
 	}
 }
 
-// report is the folder of the HTML report, relative to -dir.
-const report = "../../sim/run/page"
+// The folders of the HTML report and of the course's site.
+const (
+	report = "../../sim/run/page"
+	site   = "../../cmd/simctl/site"
+)
 
 var files = []struct{ folder, source, built string }{
 	{report, "main.ts", "page.js"}, {report, "page.css", "page.css"},
-	{"site", "main.ts", "site.js"}, {"site", "site.css", "site.css"}, {"site", "worker.ts", "worker.js"},
-	{"site", "relay.ts", "relay.js"},
+	{site, "main.ts", "site.js"}, {site, "site.css", "site.css"}, {site, "worker.ts", "worker.js"},
+	{site, "relay.ts", "relay.js"},
 }
 
-func bundle(root string, check bool) error {
+func bundle(check bool) error {
 	for _, file := range files {
-		dir := filepath.Join(root, file.folder)
+		dir := file.folder
 		built, err := build(filepath.Join(dir, "src", file.source))
 		if err != nil {
 			return err
@@ -48,7 +52,7 @@ func bundle(root string, check bool) error {
 			continue
 		}
 		if old, err := os.ReadFile(path); err != nil || !bytes.Equal(old, built) {
-			return fmt.Errorf("%s is not what %s makes: go run ./cmd/simctl/page/bundle", path, filepath.Join(dir, "src"))
+			return fmt.Errorf("%s is not what %s makes: go run -C .ci/bundle .", path, filepath.Join(dir, "src"))
 		}
 	}
 	return nil
