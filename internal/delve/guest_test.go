@@ -13,8 +13,8 @@ import (
 // n1 stands for a Go guest, and n2 for a native program.
 func TestOnlyGoGuestsAreDebugged(t *testing.T) {
 	r := exchange(t, nil, false)
-	r.GuestWork, r.GoGuests = 1, []sim.NodeID{sim.Server(1)}
-	r.Trace.Names = append(r.Trace.Names, sim.Name{Name: guests.SeedDraw})
+	r.Guests = guests.Kinds{Go: true, Native: true}
+	r.GoGuests = []sim.NodeID{sim.Server(1)}
 	ofGo, native := last(r, sim.KindDeliver, sim.Server(1)), last(r, sim.KindDeliver, sim.Server(2))
 	t.Setenv("PATH", "")
 	for record, want := range map[uint64]string{

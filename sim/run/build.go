@@ -41,7 +41,7 @@ func SameBuild(a, b string) bool {
 	codeB, hereB, _ := strings.Cut(b, "/")
 	platformA, _, fullA := strings.Cut(hereA, "/")
 	platformB, _, fullB := strings.Cut(hereB, "/")
-	return fullA && fullB && codeA == codeB && platformA != platformB && !hasGuests(a) && !hasGuests(b)
+	return fullA && fullB && codeA == codeB && platformA != platformB && !builtWithGuests(a) && !builtWithGuests(b)
 }
 
 // revision is the stamped one with the toolchain, or "" when it does not pin all the code: a

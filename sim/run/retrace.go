@@ -40,17 +40,17 @@ func Retrace(first *Result, again func(Options) (*Result, error), closely bool) 
 			"a checker, check or specification that keeps state between runs"}, nil
 	}
 	same := second.Hash == first.Hash
-	if same && closely && first.GuestWork == 0 { // the hash covers the payloads of guests
+	if same && closely && !first.Guests.Any() { // the hash covers the payloads of guests
 		same, err = fingerprintsAgree(first, again)
 	}
 	if same || err != nil {
 		return nil, err
 	}
-	a, b, err := twice(again, Options{Fingerprint: first.GuestWork == 0, Records: true})
+	a, b, err := twice(again, Options{Fingerprint: !first.Guests.Any(), Records: true})
 	if err != nil {
 		return nil, err
 	}
-	if d := sim.Diverge(a.Trace, b.Trace); !d.Same && first.GuestWork > 0 {
+	if d := sim.Diverge(a.Trace, b.Trace); !d.Same && first.Guests.Any() {
 		return &Unsteady{d, inGuests}, nil
 	} else if !d.Same {
 		return &Unsteady{d, likely(&d)}, nil

@@ -11,7 +11,7 @@ func (t *Trial) legacy() bool {
 // recordSemantics names the current semantics in the result's plan, if the earlier ones could give another run.
 func (t *Trial) recordSemantics(r *Result) {
 	lateRest := t.setup.Rest != nil && t.setup.Rest.NoDeadline
-	if !t.legacy() && (r.GuestWork > 0 || t.system.Audit != nil || lateRest) {
+	if !t.legacy() && (r.Guests.Any() || t.system.Audit != nil || lateRest) {
 		r.Plan.Semantics = faults.Semantics
 	}
 }

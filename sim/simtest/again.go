@@ -31,7 +31,7 @@ func newFirstRuns(o order, repeat int) *firstRuns {
 
 // enter keeps a run that holds, if it is one of the first.
 func (f *firstRuns) enter(o *Outcome) {
-	if f == nil || o == nil || o.Failed() || o.Plan.Seed < f.from || o.Plan.Seed > f.to || f.guestsOnly && o.Result.GuestWork == 0 {
+	if f == nil || o == nil || o.Failed() || o.Plan.Seed < f.from || o.Plan.Seed > f.to || f.guestsOnly && !o.Result.Guests.Any() {
 		return
 	}
 	f.mu.Lock()

@@ -19,7 +19,7 @@ func (s site) debug(file string, r *run.Result, record uint64) string {
 	if record == 0 {
 		return ""
 	}
-	if r.GuestWork > 0 {
+	if r.Guests.Any() {
 		return fmt.Sprintf("%s replay %s --break %d", simctl, s.fromRoot(file), record)
 	}
 	return delve.Test(s.pkg, s.test, filepath.ToSlash(file), record)
@@ -69,7 +69,7 @@ func (r *runner) debugGuest(t testing.TB, plan faults.Plan) error {
 	if err != nil {
 		return err
 	}
-	if err := delve.Guest(usual, r.breakAt, rerun, os.Stderr); err != nil && usual.GuestWork == 0 {
+	if err := delve.Guest(usual, r.breakAt, rerun, os.Stderr); err != nil && !usual.Guests.Any() {
 		fatalf(t, "simtest: SIM_BREAK=%d: %v", r.breakAt, err)
 	} else if err != nil {
 		fmt.Print(printable("simtest: SIM_BREAK=%d: %v\n", r.breakAt, err))

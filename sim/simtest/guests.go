@@ -27,14 +27,14 @@ func duration(records uint64) time.Duration {
 // budgets are the work for shrinking a failed run, and that for each later step. With guests that takes
 // long enough to say so.
 func (r *runner) budgets(t testing.TB, failed *run.Result, limit time.Duration) (shrink, later uint64) {
-	if failed.GuestWork > 0 && os.Getenv("SIM_SHRINK") == "" {
+	if failed.Guests.Any() && os.Getenv("SIM_SHRINK") == "" {
 		limit = guestShrink
 	}
 	shrink, later = work(limit), work(limit)
 	if r.cfg.Parallel {
 		shrink, later = shrink/parallelShare, later/parallelShare
 	}
-	if failed.GuestWork > 0 {
+	if failed.Guests.Any() {
 		later = work(limit) / 3
 		fmt.Print(printable("simtest: %s fails; analyzing it for up to about %v of CPU time (SIM_SHRINK=0 skips that)\n",
 			t.Name(), duration(shrink+3*later).Round(time.Second)))

@@ -19,7 +19,7 @@ const nearbySeeds = 8
 func (r *runner) passesNearby(t testing.TB, file string, saved faults.Plan, o *Outcome) bool {
 	t.Helper()
 	want := saved.Expect
-	if want == nil || want.Edited || len(want.Properties) == 0 || o.Result.GuestWork == 0 {
+	if want == nil || want.Edited || len(want.Properties) == 0 || !o.Result.Guests.Any() {
 		return true
 	}
 	changed := o.Result.ChangedFiles(want)

@@ -8,7 +8,6 @@ import (
 	"distsim/checker/story"
 	"distsim/faults"
 	"distsim/internal/guests"
-	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run"
@@ -107,7 +106,7 @@ func findingOf(f *run.Finding) Finding {
 // recorded is a failed outcome with every record of its run, for which the plan runs
 // again. A run that takes another course then has found a bug by itself.
 func (o *Outcome) recorded(tr *trial) *Outcome {
-	if o.Failed() && tr.told && guesttrace.HasGuests(o.Result.Trace) { // the cause may lie far before the part that a transcript shows
+	if o.Failed() && tr.told && o.Result.Guests.Sockets() { // the cause may lie far before the part that a transcript shows
 		o.stories = o.Result.Stories()
 	}
 	if !o.Failed() || tr.told {
@@ -133,7 +132,7 @@ func (o *Outcome) recorded(tr *trial) *Outcome {
 // unsteady says that the plan did not repeat its own run.
 func (o *Outcome) unsteady(how string) *Outcome {
 	suspects := "map iteration order, goroutines, the wall clock, global randomness and state shared between runs"
-	if o.Result.GuestWork > 0 {
+	if o.Result.Guests.Any() {
 		suspects = "a guest that acts on a memory address, and for arguments, variables or files that change between runs"
 	}
 	f := Finding{Property: "deterministic", Verdict: checker.Violated, At: o.World.Now(), Detail: "a second run of the same plan diverged: " + how +

@@ -95,7 +95,7 @@ func (r *runner) analyze(t testing.TB, o *Outcome, file string, budget time.Dura
 	}
 	apart(func() {
 		o.modified = run.ModifiedMessage(o.Result, func(opt run.Options) (*run.Result, error) { return r.candidate(t, o.Plan, opt) })
-		if file != "" && budget > 0 && (o.Result.GuestWork == 0 || o.Findings[0].Property != run.HangProperty) {
+		if file != "" && budget > 0 && (!o.Result.Guests.Any() || o.Findings[0].Property != run.HangProperty) {
 			o.small = r.small(t, o, file, budget)
 		}
 	})
@@ -115,7 +115,7 @@ func apart(f func()) {
 // only explained.
 func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Duration) *small {
 	shrink, later := r.budgets(t, o.Result, budget)
-	failedBefore, limit, guests := t.Failed(), slowest*max(budget, duration(shrink), duration(later)), o.Result.GuestWork > 0
+	failedBefore, limit, guests := t.Failed(), slowest*max(budget, duration(shrink), duration(later)), o.Result.Guests.Any()
 	late, tooLong := deadline(t, limit, guests), fmt.Sprintf("the time limit of %v was reached", min(limit, timeoutShare(t).Round(time.Second)))
 	search := reduce.Options{Budget: shrink, Width: 1, Stop: func() bool { return t.Failed() != failedBefore || late() }}
 	if r.cfg.Parallel {

@@ -34,7 +34,7 @@ func Of(h *scenarios.Hunt) (string, error) {
 	_, programs, declared := strings.Cut(r.Build, guests.BuildMark)
 	build := guests.BuildMark + programs
 	switch {
-	case !declared && r.GuestWork == 0:
+	case !declared && !r.Guests.Any():
 		return "", nil
 	case declared && !strings.HasSuffix(build, guests.NativeMark):
 		return build, nil

@@ -9,7 +9,6 @@ import (
 	"distsim/checker/story"
 	"distsim/faults"
 	"distsim/faults/shrink"
-	"distsim/internal/guests/guesttrace"
 	"distsim/internal/nodenames"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -31,9 +30,9 @@ const (
 // Explain says why a finished run has violated a property. Its plan must list its faults, and its records
 // must have been kept.
 func Explain(s reduce.Subject, failing *run.Result, property string, o Options) (*Explanation, error) {
-	if failing.GuestWork > 0 && guesttrace.HasConsoles(failing.Trace) {
+	if failing.Guests.Console {
 		o.Budget = cmp.Or(o.Budget, consoleBudget)
-	} else if failing.GuestWork > 0 {
+	} else if failing.Guests.Any() {
 		o.Budget = cmp.Or(o.Budget, guestBudget)
 	}
 	o.Budget = cmp.Or(o.Budget, defaultBudget)
@@ -98,7 +97,7 @@ func (e *explainer) explain() *Explanation {
 	out := &Explanation{Property: e.finding.Property, Headline: told.Headline, Promise: story.Promise(e.finding.Property), Detail: e.finding.Detail,
 		Cycle: told.Cycle, Meaning: told.Meaning,
 		Size: Size{len(e.result.Servers), len(e.result.Clients), len(e.plan.Faults) + len(e.plan.Overrides), e.operations(), e.records()}, Plan: e.plan}
-	if guesttrace.HasGuests(e.trace) {
+	if e.result.Guests.Sockets() {
 		e.explainGuests(out)
 		return out
 	}

@@ -6,7 +6,6 @@ import (
 
 	"distsim/checker/story"
 	"distsim/faults"
-	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
 )
 
@@ -55,7 +54,7 @@ func (e *explainer) collect(told *story.Story) {
 		}
 		add(Step{AtNS: s.AtNS, Record: s.Record, Text: s.Text, Note: s.Note, Impossible: s.Impossible}, from)
 	}
-	consoles := guesttrace.HasConsoles(e.trace) // their clients are the simulator's, and only pause between operations
+	consoles := e.result.Guests.Console // their clients are the simulator's, and only pause between operations
 	for _, r := range e.trace.Records()[:min(e.seen.Records, e.trace.Len)] {
 		if isStep(&r) && !(consoles && r.Kind == sim.KindTimer && r.Node.IsClient()) {
 			add(Step{AtNS: int64(r.At), Record: r.Seq}, aStep)

@@ -52,7 +52,7 @@ func (e *explainer) addTrail(out *Explanation) {
 
 // affordable is how many reruns each of n points can have, with a fifth of the remaining budget to spare.
 func (e *explainer) affordable(n int) int {
-	if e.result.GuestWork == 0 {
+	if !e.result.Guests.Any() {
 		return futures
 	}
 	left := (e.o.Budget - min(e.spent, e.o.Budget)) / 5 * 4

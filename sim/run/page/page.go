@@ -76,7 +76,7 @@ func Pack(r Run) ([]byte, error) {
 // guestStacks shows where guests have failed.
 func guestStacks(r *run.Result) (text string) {
 	for i := range r.Findings {
-		if f := &r.Findings[i]; r.GuestWork > 0 && f.Stack != "" {
+		if f := &r.Findings[i]; r.Guests.Any() && f.Stack != "" {
 			text += fmt.Sprintf("\n%s: %s\n\n%s\n", f.Property, f.Detail, f.Stack)
 		}
 	}

@@ -6,7 +6,6 @@ import (
 	"distsim/checker"
 	"distsim/faults"
 	"distsim/faults/shrink"
-	"distsim/internal/guests/guesttrace"
 	"distsim/sim/run"
 )
 
@@ -60,7 +59,7 @@ func (s Subject) BriefFor(failing *run.Result) Subject {
 func search(s Subject, failing *run.Result, property string, o Options) (shrink.Found, error) {
 	j := newJudge(s, failing, property)
 	system := shrink.System{Run: j.run, Together: j.together, Listed: j.listed, Drawn: j.drawn, Timed: j.timed, Races: j.races, Bounds: failing.Bounds}
-	if failing.GuestWork > 0 && (failing.Trace == nil || !guesttrace.HasConsoles(failing.Trace)) {
+	if failing.Guests.Sockets() {
 		system.Listed = nil // guests generate their own operations
 	}
 	if s.Sizes != nil {

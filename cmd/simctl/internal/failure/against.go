@@ -67,7 +67,7 @@ func (r *Report) compareWith(ctx context.Context, c *subject.Version, plan fault
 	if c.Sources != nil {
 		out.Commit, out.There = c.Sources.Commit, c.Name
 	}
-	there, err := c.Run(ctx, plan, r.Failed.Result.GuestWork > 0)
+	there, err := c.Run(ctx, plan, r.Failed.Result.Guests.Any())
 	if err != nil {
 		out.Problem = err.Error()
 		return out, nil

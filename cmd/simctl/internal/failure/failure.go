@@ -90,7 +90,7 @@ func (r *Report) triage(ctx context.Context) error {
 	case r.Why == nil:
 	case ctx.Err() != nil:
 		r.Unfinished.Stopped("they were interrupted")
-	case r.Asked.Rank && r.Small.GuestWork == 0:
+	case r.Asked.Rank && !r.Small.Guests.Any():
 		r.Unfinished.Ranking(r.Why, shrunk.ExplainBudget(r.Asked.Search.Budget))
 	}
 	if r.Asked.Out != nil {
@@ -105,7 +105,7 @@ func (r *Report) triage(ctx context.Context) error {
 // checkGuests refuses the options of explain that cannot work for a run with guests.
 func (r *Report) checkGuests() error {
 	switch other := r.Asked.Against; {
-	case r.Failed.Result.GuestWork == 0:
+	case !r.Failed.Result.Guests.Any():
 	case r.From.SkipsPackages():
 		return errors.New("--lines-skip does not apply to guests; leave it out")
 	case other != nil && other.Twin == nil && other.Sources == nil && r.Failed.Result.World != nil:
@@ -117,7 +117,7 @@ func (r *Report) checkGuests() error {
 
 // announce notes a step that takes long because the run has guests.
 func (r *Report) announce(step string) {
-	if r.Asked.Progress != nil && r.Failed.Result.GuestWork > 0 {
+	if r.Asked.Progress != nil && r.Failed.Result.Guests.Any() {
 		r.From.Env.Notef("%s; with real programs that can take a few minutes, and Ctrl-C ends it early", step)
 	}
 }
@@ -240,7 +240,7 @@ func (r *Report) keep() (string, error) {
 // GuestStack is where a guest has violated a property, or "".
 func GuestStack(r *run.Result, property string) string {
 	for i := range r.Findings {
-		if f := &r.Findings[i]; f.Property == property && f.Stack != "" && r.GuestWork > 0 {
+		if f := &r.Findings[i]; f.Property == property && f.Stack != "" && r.Guests.Any() {
 			return f.Stack
 		}
 	}

@@ -80,7 +80,7 @@ func (s *Subject) compileProbes(ctx context.Context, step func(context.Context, 
 // RankWithProbes has a simctl with probes rank the steps of a plan, whose run is given. It returns nil
 // if the subject's own process is to rank them, as it does for guests, which it compiles itself.
 func (s *Subject) RankWithProbes(ctx context.Context, plan faults.Plan, small *run.Result, property string) (*Ranking, error) {
-	if s.probes == nil || s.probes.target.Test || small.GuestWork > 0 || ctx.Err() != nil {
+	if s.probes == nil || s.probes.target.Test || small.Guests.Any() || ctx.Err() != nil {
 		return nil, nil
 	}
 	program, err := s.compileProbes(ctx, s.probes.target.Build)

@@ -117,7 +117,7 @@ func Measure(test Test, idle *Idle) (_ Scale, control Control) {
 		}
 	}}
 	switch r, err := first.Run(noFaults(), run.Options{MaxRecords: 50_000, Hang: hang}); {
-	case err == errGuests || err == nil && r.GuestWork > 0:
+	case err == errGuests || err == nil && r.Guests.Any():
 		return measureGuests(test)
 	case err != nil:
 		return Default, control
