@@ -6,6 +6,7 @@ package testlevel
 
 import (
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -46,4 +47,19 @@ func Missing(t testing.TB, err error) {
 		t.Fatal(err)
 	}
 	t.Skip(err)
+}
+
+// Reads names pages of the manual, or test files of other packages, that a child process of the test reads. After an edit
+// of such a file, .ci/allseeds repeats only the sweeps that have opened it.
+func Reads(t testing.TB, pattern string) {
+	t.Helper()
+	names, err := filepath.Glob(pattern)
+	if err != nil || len(names) == 0 {
+		t.Fatalf("no file matches %s: %v", pattern, err)
+	}
+	for _, name := range names {
+		if _, err := os.ReadFile(name); err != nil {
+			t.Fatal(err)
+		}
+	}
 }

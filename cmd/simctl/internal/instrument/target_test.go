@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/internal/testlevel"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -98,6 +99,7 @@ func userModule(t *testing.T, files map[string]string) string {
 // The golden hashes are those of a build without probes.
 func TestSweepProbesKeepTheTraceHashes(t *testing.T) {
 	sweep.Only(t)
+	testlevel.Reads(t, checkout+"/scenarios/*_test.go")
 	s := must(Target{Dir: checkout, Package: "./cmd/simctl"}.Select(t.Context()))
 	overlay := must(Overlay(t.TempDir(), s.Packages))
 	if !strings.Contains(string(must(os.ReadFile(overlay))), "raft") {

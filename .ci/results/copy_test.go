@@ -1,0 +1,58 @@
+package main
+
+import (
+	"strings"
+	"testing"
+)
+
+// gateClone has the scripts of the gate, and a section "probe" in place of all others.
+func gateClone(t *testing.T, probe string) clone {
+	c := newClone(t, map[string]string{"README.md": "a page", "kept": "committed", "deleted": ""})
+	c.run(`mkdir .ci && cp "$CI"/{run,copy,paths,sections} .ci`)
+	c.append(".ci/sections", "releases=(); gate=(probe); check_probe() { "+probe+"; }\n")
+	c.run("git add .ci")
+	return c
+}
+
+func TestTheGateRunsOnTrackedFilesInOneFolder(t *testing.T) {
+	const probe = `echo "in $PWD:" * $(cat kept); touch litter`
+	cache := "XDG_CACHE_HOME=" + t.TempDir()
+	first, second := gateClone(t, probe), gateClone(t, probe)
+	first.run("echo edited >kept && rm deleted && touch untracked staged && git add staged")
+	status := first.run("git status --short")
+	folder := strings.TrimPrefix(cache, "XDG_CACHE_HOME=") + "/distsim-gate/distsim"
+	for c, want := range map[clone]string{first: "README.md kept staged edited", second: "README.md deleted kept committed"} {
+		if out := c.run("bash .ci/run", cache); !strings.Contains(out, "in "+folder+": "+want+"\n") {
+			t.Errorf("want %s in %s:\n%s", want, folder, out)
+		}
+	}
+	if after := first.run("git status --short"); after != status {
+		t.Errorf("the gate changed the clone from\n%sto\n%s", status, after)
+	}
+}
+
+func TestTheManualDoesNotPickTheSample(t *testing.T) {
+	c := gateClone(t, ":")
+	cache := "XDG_CACHE_HOME=" + t.TempDir()
+	sample := func() string { return c.run("bash .ci/run 2>&1 | grep DISTSIM_SAMPLE=", cache, "DISTSIM_SAMPLE=") }
+	before := sample()
+	c.append("README.md", "reworded")
+	if got := sample(); got != before {
+		t.Errorf("an edit of a page changed %s to %s", before, got)
+	}
+	c.append("kept", "changed")
+	if got := sample(); got == before {
+		t.Errorf("an edit of a source kept %s", before)
+	}
+}
+
+func TestASharedFolderWithoutItsCheckFailsTheGate(t *testing.T) {
+	const script = `shared=$1; run_sections compat`
+	dir := t.TempDir()
+	if out, err := gate(script, dir); err == nil || !strings.Contains(out, "compat/check is missing") {
+		t.Errorf("with an empty folder: %v\n%s", err, out)
+	}
+	if out, err := gate(script, dir+"/absent"); err != nil || !strings.Contains(out, "skipped") {
+		t.Errorf("without the folder: %v\n%s", err, out)
+	}
+}
