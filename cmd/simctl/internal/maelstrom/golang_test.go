@@ -132,7 +132,7 @@ func TestSweepGoSolutions(t *testing.T) {
 	for _, challenge := range slices.Sorted(maps.Keys(goSolutions)) {
 		t.Run(challenge, func(t *testing.T) {
 			t.Parallel()
-			from, to := sweep.Few(t, 0, 200, 1)
+			from, to := seeds(t, 200, 1)
 			goSolution(challenge).sized(t, 1000, 3).solves(t, from, to)
 		})
 	}
@@ -140,7 +140,7 @@ func TestSweepGoSolutions(t *testing.T) {
 
 func TestSweepGoRepeats(t *testing.T) {
 	needs(t)
-	from, to := sweep.Few(t, 1, 100, 2)
+	from, to := seeds(t, 100, 2)
 	goSolution("3c").repeats(t, from, to)
 }
 

@@ -19,6 +19,7 @@ import (
 	"distsim/internal/guests/stdio"
 	"distsim/internal/testlevel"
 	"distsim/scenarios"
+	"distsim/sim/simtest/sweep"
 )
 
 // TestMain doubles as simctl, which names nodes for its whole process.
@@ -112,6 +113,16 @@ func (s solution) sized(t *testing.T, rate int, seconds float64) solution {
 		s.flags += testlevel.Pick(t, short, short, "")
 	}
 	return s
+}
+
+// seeds are the first and last that a sweep runs. The gate samples at most so many of the whole range. A release check
+// runs its first tenth, because all of it takes CPU-hours; DISTSIM_SWEEP=all asks for that.
+func seeds(t *testing.T, whole, sampled int) (from, to int) {
+	t.Helper()
+	if testlevel.Pick(t, false, false, true) && os.Getenv("DISTSIM_SWEEP") != "all" {
+		whole /= 10
+	}
+	return sweep.Few(t, 1, whole, sampled)
 }
 
 // explainsAll reports whether every mistake is explained, which takes up to a minute each. The gate explains one in

@@ -95,13 +95,13 @@ func TestSweepRust(t *testing.T) {
 	t.Run("sources", func(t *testing.T) { nativeSourcesFollowTheSeed(t, rust("sources"), 14) })
 	for _, name := range []string{"echo", "broadcast", "counter"} {
 		t.Run("passes/"+name, func(t *testing.T) {
-			from, to := sweep.Few(t, 1, 200, 1)
+			from, to := seeds(t, 200, 1)
 			rust(name).passes(t, from, to)
 		})
 	}
 	t.Run("explained", rust("broadcast", "--mistake", "no-retry").isExplained)
 	t.Run("repeats", func(t *testing.T) {
-		from, to := sweep.Few(t, 1, 100, 1)
+		from, to := seeds(t, 100, 1)
 		rust("broadcast").repeats(t, from, to)
 		rust("counter").repeats(t, from, from+1)
 	})

@@ -28,7 +28,7 @@ func TestSweepScriptsPass(t *testing.T) {
 			if needs(t, s.interpreter); !sweep.On() {
 				s.flags = "--node-count 2 --time-limit 1"
 			}
-			from, to := sweep.Few(t, 1, 200, 1)
+			from, to := seeds(t, 200, 1)
 			s.passes(t, from, to)
 		})
 	}
@@ -40,7 +40,7 @@ func TestSweepScriptsRepeat(t *testing.T) {
 		if strings.HasPrefix(path.Base(s.bin), "broadcast") {
 			t.Run(path.Base(s.bin), func(t *testing.T) {
 				needs(t, s.interpreter)
-				from, to := sweep.Few(t, 1, 100, 1)
+				from, to := seeds(t, 100, 1)
 				s.repeats(t, from, to)
 			})
 		}
