@@ -2,6 +2,7 @@ package simtest
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"runtime"
@@ -11,6 +12,7 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/planfile"
+	"distsim/internal/analysis"
 	"distsim/internal/delve"
 	"distsim/internal/shrunk"
 	"distsim/sim"
@@ -114,47 +116,62 @@ func apart(f func()) {
 // small shrinks and explains a failed run; nil if it cannot. A plan that is the result of shrinking is
 // only explained.
 func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Duration) *small {
+	steps := r.steps(t, o, budget)
+	steps.Shrunk = shrunk.Name.MatchString(file)
+	f, err := analysis.Run(r.subject(t), o.Result, steps)
+	if err != nil {
+		return nil
+	}
+	out := &small{why: f.Why, run: f.Small, shrunk: f.Replaced}
+	if out.shrunk {
+		out.params = shrunk.Changed(o.Plan, f.Search.Plan).String()
+		out.files = r.keepShrunk(f.Failure, file)
+	}
+	file = cmp.Or(out.files.plan, file)
+	if !o.Result.Guests.Any() || len(f.Small.GoGuests) > 0 {
+		out.lines = r.site.explainLines(file)
+	}
+	out.unfinished, out.resume = r.site.unfinished(&f.Unfinished, file)
+	return out
+}
+
+// errTestFailed means that the test's own code has called t.Error or t.Fatal in a rerun.
+var errTestFailed = errors.New("the test failed while its run was shrunk")
+
+// steps are the budgets and deadlines for the analysis of a failed run.
+func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration) analysis.Options {
 	shrink, later := r.budgets(t, o.Result, budget)
-	failedBefore, limit, guests := t.Failed(), slowest*max(budget, duration(shrink), duration(later)), o.Result.Guests.Any()
-	late, tooLong := deadline(t, limit, guests), fmt.Sprintf("the time limit of %v was reached", min(limit, timeoutShare(t).Round(time.Second)))
+	limit := slowest * max(budget, duration(shrink), duration(later))
+	tooLong := fmt.Sprintf("the time limit of %v was reached", min(limit, timeoutShare(t).Round(time.Second)))
+	guests := o.Result.Guests.Any()
+	late := deadline(t, limit, guests)
+	failedBefore := t.Failed()
 	search := reduce.Options{Budget: shrink, Width: 1, Stop: func() bool { return t.Failed() != failedBefore || late() }}
 	if r.cfg.Parallel {
 		search.Width = runtime.GOMAXPROCS(0)
 	}
-	subject, property, plan, out := r.subject(t), o.Findings[0].Property, o.Plan, &small{}
-	var left shrunk.Unfinished
-	if !shrunk.Name.MatchString(file) {
-		f, err := triage.Run(subject, o.Result, triage.Options{Property: property, Search: search})
-		if err != nil || t.Failed() != failedBefore {
-			return nil
-		}
-		if left.Search(f.Search, tooLong); f.Search.Size() != f.Search.Before {
-			plan, out.shrunk, out.params = f.Search.Plan, true, shrunk.Changed(o.Plan, f.Search.Plan).String()
-		}
+	return analysis.Options{
+		Options: triage.Options{
+			Property: o.Findings[0].Property, Search: search, ExplainBudget: later,
+			Explain: true, Rank: true, Certify: true,
+		},
+		Stop:          func() bool { return late() },
+		SearchStopped: tooLong,
+		LaterStopped:  tooLong,
+		OnlyIfSmaller: true,
+		AroundSearch: func(shrink analysis.Search) (*triage.Failure, error) {
+			small, err := shrink(search)
+			if t.Failed() != failedBefore {
+				return nil, errTestFailed
+			}
+			late = deadline(t, limit, guests) // a slow search must not cost the explanation too
+			return small, err
+		},
+		AroundRanking: func(_ *triage.Failure, rank analysis.Rank) (unusual *causes.Unusual) {
+			apart(func() { unusual = rank() }) // ranking skips steps, which an assertion of the test may not survive
+			return unusual
+		},
 	}
-	late = deadline(t, limit, guests) // a slow search must not cost the explanation too
-	f, err := triage.Analyze(subject, plan, triage.Options{Property: property, Search: reduce.Options{Stop: late},
-		Explain: true, ExplainBudget: later, Certify: out.shrunk})
-	if err != nil {
-		return nil
-	}
-	apart(func() { // ranking skips steps, which an assertion of the test may not survive
-		f.Why.Unusual = triage.Unusual(subject, f.Small, triage.Options{Property: property, Search: search, ExplainBudget: later})
-	})
-	if late() && f.Why.Unusual == nil {
-		left.Stopped(tooLong)
-	} else if !guests {
-		left.Ranking(f.Why, later)
-	}
-	if out.why, out.run = f.Why, f.Small; out.shrunk {
-		out.files = r.keepShrunk(f, file)
-	}
-	file = cmp.Or(out.files.plan, file)
-	if !guests || len(f.Small.GoGuests) > 0 {
-		out.lines = r.site.explainLines(file)
-	}
-	out.unfinished, out.resume = r.site.unfinished(&left, file)
-	return out
 }
 
 // deadline reports when so much time has passed. On a busy machine it waits until the process has had that much

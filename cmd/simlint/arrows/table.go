@@ -130,6 +130,8 @@ func internalArrows() []Arrow {
 			"histories in EDN and in JSON spell operations alike"},
 		{"distsim/internal/shrunk", []string{"std", "distsim/sim", phrase, "distsim/sim/run/...", "distsim/faults/..."},
 			"go test and simctl say the same about a shrunk plan"},
+		{"distsim/internal/analysis", []string{"std", "distsim/sim/run/...", "distsim/faults/...", "distsim/internal/shrunk"},
+			"go test and simctl analyze a failure alike"},
 		{"distsim/internal/...", []string{"std", "distsim/sim", phrase, "distsim/sim/run/...", "distsim/internal/..."},
 			"what go test and simctl share knows neither of them"},
 		{"distsim/internal/adaptertest", []string{"std", "distsim/sim", "distsim/faults/...", "distsim/scenarios", "distsim/sim/simtest/sweep", "distsim/internal/testlevel", "golang.org/x/sync/errgroup"},

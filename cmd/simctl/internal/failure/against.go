@@ -7,6 +7,7 @@ import (
 
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
+	"distsim/internal/analysis"
 	"distsim/sim/run/reduce"
 	"distsim/sim/run/triage"
 	"distsim/sim/transcript/compare"
@@ -29,8 +30,8 @@ type Comparison struct {
 // shrinkAgainst makes a run small and compares it with another version, if there is one. Listing the operations
 // copies a bug of the clients into the plan, so a list that fails there gives way to a drawn
 // workload that does not.
-func (r *Report) shrinkAgainst(ctx context.Context, search reduce.Options) (*triage.Failure, *Comparison, error) {
-	small, err := r.shrink(search)
+func (r *Report) shrinkAgainst(ctx context.Context, search analysis.Search, bounds reduce.Options) (*triage.Failure, *Comparison, error) {
+	small, err := r.shrink(search, bounds)
 	if err != nil {
 		return nil, nil, fmt.Errorf("cannot shrink: %w", err)
 	}
@@ -44,8 +45,8 @@ func (r *Report) shrinkAgainst(ctx context.Context, search reduce.Options) (*tri
 	listed := r.Failed.Result.Plan.Workload == nil && small.Search.Plan.Workload != nil
 	failsToo := compared.Verdict == "violated" || compared.Verdict == "stalled"
 	if listed && failsToo && ctx.Err() == nil {
-		search.KeepClients = true
-		if drawn, again, err := r.shrinkAgainst(ctx, search); err == nil && again.Verdict == "holds" {
+		bounds.KeepClients = true
+		if drawn, again, err := r.shrinkAgainst(ctx, search, bounds); err == nil && again.Verdict == "holds" {
 			return drawn, again, nil
 		}
 	}

@@ -15,10 +15,12 @@ import (
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
 	"distsim/faults/shrink"
+	"distsim/internal/analysis"
 	"distsim/internal/delve"
 	"distsim/internal/shrunk"
 	"distsim/scenarios"
 	"distsim/sim/run"
+	"distsim/sim/run/causes"
 	"distsim/sim/run/reduce"
 	"distsim/sim/run/triage"
 )
@@ -78,21 +80,21 @@ func (r *Report) triage(ctx context.Context) error {
 	if err := r.checkGuests(); err != nil {
 		return err
 	}
-	small, compared, err := r.shrinkAgainst(ctx, r.Asked.Search)
-	if err != nil {
+	f, err := analysis.Run(r.From.Scenario.Subject(), r.Failed.Result, r.steps(ctx))
+	var search searchError
+	switch {
+	case err == nil:
+	case errors.As(err, &search) || !r.Asked.Explain:
 		return err
+	case f == nil || r.Asked.HTML == "": // a report can do without the explanation
+		return fmt.Errorf("cannot explain: %w", err)
 	}
-	if r.Failure, err = r.analyze(ctx, small); err != nil {
-		return err
-	}
-	r.Search, r.Against = small.Search, compared
-	switch r.Unfinished.Search(r.Search, "it was interrupted"); {
-	case r.Why == nil:
-	case ctx.Err() != nil:
-		r.Unfinished.Stopped("they were interrupted")
-	case r.Asked.Rank && !r.Small.Guests.Any():
-		r.Unfinished.Ranking(r.Why, shrunk.ExplainBudget(r.Asked.Search.Budget))
-	}
+	r.Failure, r.Unfinished = f.Failure, f.Unfinished
+	return r.finish()
+}
+
+// finish saves the shrunk plan, and adds the commands for it.
+func (r *Report) finish() (err error) {
 	if r.Asked.Out != nil {
 		if r.File, err = r.save(r.Asked.Out); r.File != "" {
 			r.Replay = r.From.Env.Replay(r.File)
@@ -122,44 +124,67 @@ func (r *Report) announce(step string) {
 	}
 }
 
-func (r *Report) shrink(search reduce.Options) (*triage.Failure, error) {
+// A searchError is that of shrinking or of --against. It says which.
+type searchError struct{ error }
+
+func (e searchError) Unwrap() error { return e.error }
+
+// steps are those that were asked for. They measure the baseline for simctl fixed if the shrunk plan is to be saved.
+func (r *Report) steps(ctx context.Context) analysis.Options {
+	s, asked := r.From.Subject, r.Asked
+	o := analysis.Options{
+		Options:       triage.Options{Property: asked.Property, Search: asked.Search, Certify: asked.Out != nil},
+		Stop:          asked.Search.Stop,
+		SearchStopped: "it was interrupted",
+		LaterStopped:  "they were interrupted",
+		AroundSearch: func(search analysis.Search) (small *triage.Failure, err error) {
+			small, r.Against, err = r.shrinkAgainst(ctx, search, asked.Search)
+			if err != nil {
+				return nil, searchError{err}
+			}
+			if asked.Explain {
+				r.announce("rerunning the shrunk plan to test its events")
+			}
+			return small, nil
+		},
+		AroundRanking: func(f *triage.Failure, rank analysis.Rank) *causes.Unusual { return r.rank(ctx, f, rank) },
+	}
+	if asked.Explain {
+		o.Explain, o.ExplainBudget = true, shrunk.ExplainBudget(asked.Search.Budget)
+		o.Rank, o.Lines, o.RankElsewhere = asked.Rank, s.Probed(), s.Scenario.RankElsewhere
+	}
+	return o
+}
+
+// shrink is a search that shows its progress.
+func (r *Report) shrink(search analysis.Search, bounds reduce.Options) (*triage.Failure, error) {
 	r.announce("shrinking")
 	if bar := r.Asked.Progress; bar != nil {
 		defer bar.Stop()
-		search.Better = func(p faults.Plan, s shrink.Seen, _ int) { bar.Better((&shrink.Found{Plan: p, Seen: s}).Size()) }
-		search.Stop = func() bool {
+		bounds.Better = func(p faults.Plan, s shrink.Seen, _ int) { bar.Better((&shrink.Found{Plan: p, Seen: s}).Size()) }
+		bounds.Stop = func() bool {
 			bar.Tick()
 			return r.Asked.Search.Stop()
 		}
 	}
-	return triage.Run(r.From.Scenario.Subject(), r.Failed.Result, triage.Options{Property: r.Asked.Property, Search: search})
+	return search(bounds)
 }
 
-// analyze explains a shrunk run, and measures the baseline for simctl fixed if its plan is to be saved.
-func (r *Report) analyze(ctx context.Context, small *triage.Failure) (*triage.Failure, error) {
-	s, plan := r.From.Subject, small.Search.Plan
-	o := triage.Options{Property: r.Asked.Property, Search: r.Asked.Search, Certify: r.Asked.Out != nil}
-	if !r.Asked.Explain {
-		return triage.Analyze(s.Scenario.Subject(), plan, o)
-	}
-	r.announce("rerunning the shrunk plan to test its events")
-	probed, err := s.RankWithProbes(ctx, plan, small.Small, o.Property)
+// rank takes the unusual steps from a simctl with probes if there is one, and notes why source lines are missing.
+func (r *Report) rank(ctx context.Context, f *triage.Failure, here analysis.Rank) (unusual *causes.Unusual) {
+	probed, err := r.From.Subject.RankWithProbes(ctx, f.Search.Plan, f.Small, r.Asked.Property)
 	if ctx.Err() == nil {
 		r.NoLines = err
 	}
-	o.Explain, o.ExplainBudget = true, shrunk.ExplainBudget(r.Asked.Search.Budget)
-	o.Rank, o.Lines, o.RankElsewhere = r.Asked.Rank && probed == nil, s.Probed(), s.Scenario.RankElsewhere
-	f, err := triage.Analyze(s.Scenario.Subject(), plan, o)
-	if err != nil && (f == nil || r.Asked.HTML == "") { // a report can do without the explanation
-		return nil, fmt.Errorf("cannot explain: %w", err)
+	if probed != nil {
+		unusual = probed.Unusual
+	} else {
+		unusual = here()
 	}
-	if probed != nil && err == nil {
-		f.Why.Unusual = probed.Unusual
+	if unusual != nil && unusual.NoFunctions != "" {
+		r.NoLines = errors.New(unusual.NoFunctions)
 	}
-	if err == nil && f.Why.Unusual != nil && f.Why.Unusual.NoFunctions != "" {
-		r.NoLines = errors.New(f.Why.Unusual.NoFunctions)
-	}
-	return f, nil
+	return unusual
 }
 
 // RankForParent is explain in the simctl with probes. It reports the hash even if the plan passes here.

@@ -1,0 +1,108 @@
+// Package analysis is the one sequence from a failed run to its explanation, for go test and for simctl: shrink it,
+// explain and certify the result, rank its steps, and note what was left unfinished. The callers choose budgets,
+// deadlines, file names and text.
+package analysis
+
+import (
+	"distsim/faults/shrink"
+	"distsim/internal/shrunk"
+	"distsim/sim/run"
+	"distsim/sim/run/causes"
+	"distsim/sim/run/reduce"
+	"distsim/sim/run/triage"
+)
+
+// Options select the steps and bound them.
+type Options struct {
+	// These are as for triage. Search.Stop must not be nil, and ends the search and the ranking.
+	triage.Options
+
+	Stop          func() bool // ends the explanation and the baseline; must not be nil
+	SearchStopped string      // why Search.Stop would have ended the search, for its note
+	LaterStopped  string      // likewise for Stop and the later steps
+
+	// Shrunk leaves out the search and the baseline, for a plan that is the result of an earlier search.
+	Shrunk bool
+
+	// OnlyIfSmaller ignores a search that has made nothing smaller. The failed run is then explained, and has no baseline.
+	OnlyIfSmaller bool
+
+	// AroundSearch and AroundRanking call their step, so that a caller can show progress, repeat the step or replace it.
+	// Neither may be nil.
+	AroundSearch  func(search Search) (*triage.Failure, error)
+	AroundRanking func(explained *triage.Failure, rank Rank) *causes.Unusual
+}
+
+// Search shrinks the failed run within some bounds.
+type Search func(reduce.Options) (*triage.Failure, error)
+
+// Rank ranks the steps of the explained run. It returns nil without Options.Rank, or if it cannot.
+type Rank func() *causes.Unusual
+
+// Result is what has been made of a failed run.
+type Result struct {
+	*triage.Failure
+	Replaced   bool // Failure is of the plan that the search found, and not of the failed run
+	Unfinished shrunk.Unfinished
+}
+
+// Run analyzes a failed run. If the counterexample runs but cannot be explained, it returns that with the error.
+func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
+	r := &Result{}
+	found, err := r.search(s, failed, o)
+	if err != nil {
+		return nil, err
+	}
+	plan := failed.Plan
+	if r.Replaced {
+		plan = found.Plan
+	}
+
+	steps := o.Options
+	steps.Search.Stop = o.Stop
+	steps.Certify = o.Certify && r.Replaced
+	steps.Rank = false
+	r.Failure, err = triage.Analyze(s, plan, steps)
+	if r.Failure == nil {
+		return nil, err
+	}
+	r.Search = found
+	if r.Why != nil {
+		r.rank(s, o)
+	}
+	return r, err
+}
+
+// search shrinks the failed run, and decides whether the later steps take the result.
+func (r *Result) search(s reduce.Subject, failed *run.Result, o Options) (shrink.Found, error) {
+	if o.Shrunk {
+		return shrink.Found{}, nil
+	}
+	small, err := o.AroundSearch(func(bounds reduce.Options) (*triage.Failure, error) {
+		return triage.Run(s, failed, triage.Options{Property: o.Property, Search: bounds})
+	})
+	if err != nil {
+		return shrink.Found{}, err
+	}
+	found := small.Search
+	r.Unfinished.Search(found, o.SearchStopped)
+	r.Replaced = !o.OnlyIfSmaller || found.Size() != found.Before
+	return found, nil
+}
+
+// rank adds the unusual steps to the explanation, or a note on why it has none.
+func (r *Result) rank(s reduce.Subject, o Options) {
+	cutShort := o.Stop()
+	r.Why.Unusual = o.AroundRanking(r.Failure, func() *causes.Unusual {
+		if !o.Rank {
+			return nil
+		}
+		return triage.Unusual(s, r.Small, o.Options)
+	})
+	switch {
+	case cutShort || r.Why.Unusual == nil && o.Stop():
+		r.Unfinished.Stopped(o.LaterStopped)
+	case o.Rank && !r.Small.Guests.Any():
+		r.Unfinished.Ranking(r.Why, o.ExplainBudget)
+	}
+}
