@@ -13,8 +13,8 @@
 //
 // Contents: page.go the file · pack.go the run as data · columns.go how records are packed ·
 // anomaly.go the transactions of a verdict as data ·
-// src/ the page itself, in TypeScript: main.ts first · dist/ what `go run
-// ./cmd/simctl/page/bundle` makes of it.
+// src/ the page itself, in TypeScript: main.ts first · dist/ what
+// `go run -C .ci/bundle .` makes of it.
 package page
 
 import (
@@ -76,7 +76,7 @@ func Pack(r Run) ([]byte, error) {
 // guestStacks shows where guests have failed.
 func guestStacks(r *run.Result) (text string) {
 	for i := range r.Findings {
-		if f := &r.Findings[i]; r.GuestWork > 0 && f.Stack != "" {
+		if f := &r.Findings[i]; r.Guests.Any() && f.Stack != "" {
 			text += fmt.Sprintf("\n%s: %s\n\n%s\n", f.Property, f.Detail, f.Stack)
 		}
 	}
