@@ -18,6 +18,7 @@ func TestCheck(t *testing.T) {
 		{"expected exit", "$ exit 3 # exit 3", 0},
 		{"other exit", "$ exit 3 # exit 1\n$ false", 2},
 		{"progress", "$ echo 'simtest: TestKV: no violations in seeds 1-4 so far (15s)'; echo PASS\nPASS", 0},
+		{"slow build", "$ echo 'guest: still compiling kvd; a first build takes minutes'; echo PASS\nPASS", 0},
 		{"own tmp", "$ ls /tmp/\npage.md\n$ ls /tmp/*.md\n/tmp/page.md", 0},
 		{"program in own tmp", "$ echo echo ran > /tmp/x; chmod +x /tmp/x\n$ /tmp/x\nran", 0},
 		{"own bin", "$ cd \"$GOBIN\"; echo echo installed >ls; chmod +x ls\n$ ls\ninstalled", 0},

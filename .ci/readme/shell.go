@@ -24,7 +24,7 @@ type result struct {
 }
 
 // progress matches the lines that a test prints only if the machine is slow. Pages leave them out.
-var progress = regexp.MustCompile(`(?m)^simtest: .* so far \(.*\)\n`)
+var progress = regexp.MustCompile(`(?m)^(simtest: .* so far \(.*\)|guest: still compiling .*)\n`)
 
 func (sh shell) run(command string) result {
 	// The folder goes through a variable, so that bash does not split or expand its name.
