@@ -76,6 +76,18 @@ func (t *thread) clockGettime(a args) int64 {
 	return store(t, a[1], unix.NsecToTimespec(value))
 }
 
+func (t *thread) clockGetres(a args) int64 {
+	res := a[1]
+	return offer(t, res, unix.Timespec{Nsec: 1})
+}
+
+func (t *thread) times(a args) int64 {
+	const clockTick = 1e7
+	buf := a[0]
+	offer(t, buf, unix.Tms{})
+	return hooks.Mono / clockTick
+}
+
 // nanoseconds checks a time, and limits it so that a clock can be added.
 func nanoseconds(ts unix.Timespec) int64 {
 	require(ts.Sec >= 0 && ts.Nsec >= 0 && ts.Nsec < 1e9, syscall.EINVAL)
@@ -109,8 +121,12 @@ func (t *thread) instant(at uint64, wall bool) int64 {
 	return deadlineOf(nanoseconds(fetch[unix.Timespec](t, at)), true, wall)
 }
 
-// sleep is clock_nanosleep.
-func (t *thread) sleep(a args) int64 {
+func (t *thread) nanosleep(a args) int64 {
+	duration, remain := a[0], a[1]
+	return t.clockNanosleep(args{unix.CLOCK_MONOTONIC, 0, duration, remain})
+}
+
+func (t *thread) clockNanosleep(a args) int64 {
 	const slack = 50e3 // as on Linux; it keeps a loop of tiny sleeps from taking a step for each nanosecond
 	absolute := a[1]&unix.TIMER_ABSTIME != 0
 	deadline := deadlineOf(nanoseconds(fetch[unix.Timespec](t, a[2])), absolute, isWall(a.int(0)))

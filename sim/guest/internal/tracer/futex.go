@@ -197,6 +197,11 @@ func (t *thread) lockPI(a args, wait bool) int64 {
 	}
 }
 
+func (t *thread) setRobustList(a args) int64 {
+	t.robustList = a[0]
+	return 0
+}
+
 // abandonMutexes marks the robust mutexes of a thread that ends; see set_robust_list(2).
 func (t *thread) abandonMutexes() {
 	const most = 2048

@@ -57,8 +57,12 @@ func (s *semaphoreSet) try(ops []semaphoreOp) (values []int16, waits *semaphoreO
 	return values, nil
 }
 
-// semop is semtimedop.
 func (t *thread) semop(a args) int64 {
+	semid, sops, nsops := a[0], a[1], a[2]
+	return t.semtimedop(args{semid, sops, nsops})
+}
+
+func (t *thread) semtimedop(a args) int64 {
 	const most = 500
 	require(uint32(a[2]) <= most, syscall.E2BIG)
 	s, ops := t.k.semaphoreSet(a.int(0)), make([]semaphoreOp, a.int(2))

@@ -52,7 +52,32 @@ func (t *thread) queued(signal, at uint64) siginfo {
 	return info
 }
 
-func (t *thread) kill(which int, info siginfo) int64 {
+func (t *thread) kill(a args) int64 {
+	pid, sig := a.int(0), a[1]
+	return t.signalProcesses(pid, t.signalFrom(sig, fromKill))
+}
+
+func (t *thread) tkill(a args) int64 {
+	tid, sig := a.int(0), a[1]
+	return t.signalThread(0, tid, t.signalFrom(sig, fromTkill))
+}
+
+func (t *thread) tgkill(a args) int64 {
+	tgid, tid, sig := a.int(0), a.int(1), a[2]
+	return t.signalThread(tgid, tid, t.signalFrom(sig, fromTkill))
+}
+
+func (t *thread) sigqueueinfo(a args) int64 {
+	tgid, sig, info := a.int(0), a[1], a[2]
+	return t.signalProcesses(max(tgid, 1), t.queued(sig, info)) // unlike kill, it cannot name a group
+}
+
+func (t *thread) tgsigqueueinfo(a args) int64 {
+	tgid, tid, sig, info := a.int(0), a.int(1), a[2], a[3]
+	return t.signalThread(tgid, tid, t.queued(sig, info))
+}
+
+func (t *thread) signalProcesses(which int, info siginfo) int64 {
 	result := failure(syscall.ESRCH)
 	for _, p := range slices.Clone(t.k.processes) {
 		if t.selects(p, which) && (which != -1 || p != t.p) {
@@ -63,13 +88,15 @@ func (t *thread) kill(which int, info siginfo) int64 {
 	return result
 }
 
-// tkill takes 0 for any process.
-func (t *thread) tkill(process, id int, info siginfo) int64 {
+// signalThread takes 0 for any process.
+func (t *thread) signalThread(process, id int, info siginfo) int64 {
 	to := t.k.thread(id)
 	require(to != nil && (process == 0 || process == to.p.id), syscall.ESRCH)
 	to.p.post(to, info)
 	return 0
 }
+
+func (t *thread) pause(args) int64 { return t.sigsuspend(args{}) }
 
 func (t *thread) sigsuspend(a args) int64 {
 	t.maskDuringCall(a[0])
@@ -105,6 +132,11 @@ type signalReader struct {
 }
 
 func (t *thread) signalfd(a args) int64 {
+	fd, mask := a[0], a[1]
+	return t.signalfd4(args{fd, mask})
+}
+
+func (t *thread) signalfd4(a args) int64 {
 	k, set := t.k, fetch[sigset](t, a[1])
 	if a.int(0) != -1 {
 		r := readerAt[*signalReader](t, a.int(0))

@@ -85,6 +85,11 @@ func (t *thread) setitimer(a args) int64 {
 	return offer(t, a[2], old)
 }
 
+func (t *thread) getitimer(a args) int64 {
+	which, currValue := a[0], a[1]
+	return t.setitimer(args{which, 0, currValue})
+}
+
 type posixTimer struct {
 	timer
 	overrun int32 // of its latest signal
@@ -126,14 +131,30 @@ func (t *thread) timerCreate(a args) int64 {
 	return store(t, a[2], id)
 }
 
-func (t *thread) posixTimer(a args) *posixTimer {
-	require(int(uint32(a[0])) < len(t.p.timers) && t.p.timers[a.int(0)] != nil, syscall.EINVAL)
-	return t.p.timers[a.int(0)]
+func (t *thread) posixTimer(id int) *posixTimer {
+	require(0 <= id && id < len(t.p.timers) && t.p.timers[id] != nil, syscall.EINVAL)
+	return t.p.timers[id]
+}
+
+func (t *thread) timerSettime(a args) int64 {
+	timerID := a.int(0)
+	return t.settime(&t.posixTimer(timerID).timer, a)
+}
+
+func (t *thread) timerGettime(a args) int64 {
+	timerID, currValue := a.int(0), a[1]
+	return store(t, currValue, t.posixTimer(timerID).spec())
+}
+
+func (t *thread) timerGetoverrun(a args) int64 {
+	timerID := a.int(0)
+	return int64(t.posixTimer(timerID).overrun)
 }
 
 func (t *thread) timerDelete(a args) int64 {
-	t.posixTimer(a)
-	t.p.deleteTimer(a.int(0))
+	timerID := a.int(0)
+	t.posixTimer(timerID) // fails unless it exists
+	t.p.deleteTimer(timerID)
 	return 0
 }
 
@@ -166,6 +187,11 @@ func (t *thread) timerfdSettime(a args) int64 {
 	r := readerAt[*timerReader](t, a.int(0))
 	r.expirations = 0
 	return t.settime(&r.timer, a)
+}
+
+func (t *thread) timerfdGettime(a args) int64 {
+	fd, currValue := a.int(0), a[1]
+	return store(t, currValue, readerAt[*timerReader](t, fd).spec())
 }
 
 func (r *timerReader) Ready() bool { return r.expirations > 0 }

@@ -56,8 +56,9 @@ func vectored(plain uintptr) handler {
 	}
 }
 
-// flagged is preadv2 or pwritev2.
-func flagged(atOffset, atPosition handler) handler {
+// flagged is preadv2 or pwritev2, made of the calls with and without an offset.
+func flagged(positioned, plain uintptr) handler {
+	atOffset, atPosition := vectored(positioned), vectored(plain)
 	return func(t *thread, a args) int64 {
 		switch {
 		case a.int(5) != 0:

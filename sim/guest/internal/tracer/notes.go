@@ -1,0 +1,94 @@
+//go:build linux && amd64 && !distsim_guest
+
+package tracer
+
+// The notes of calls.go about descriptors and files. They go into the manual, so they are in Markdown.
+const (
+	noFlags       = "any flag gives EOPNOTSUPP"
+	noPackets     = "no packet mode"
+	noUnshare     = "`CLOSE_RANGE_UNSHARE` is ignored"
+	fcntlCommands = "duplicates, flags and record locks; `F_SETLKW` never gives EDEADLK; `F_SETOWN` and " +
+		"`F_SETPIPE_SZ` have no effect"
+	goFcntlCommands = "duplicates, flags and record locks; `F_SETLKW` never gives EDEADLK; `FD_CLOEXEC` is always " +
+		"set"
+	ioctlRequests = "`FIONBIO`, `FIONREAD`, `FIOCLEX`, `FIONCLEX` and queries of network interfaces; `FIOASYNC` " +
+		"has no effect; others give ENOTTY"
+	openFlags = "`O_TMPFILE` gives EOPNOTSUPP; `O_DIRECT` checks alignment, but does not bypass the page " +
+		"cache"
+	noSeals        = "no seals"
+	fallocateModes = "it cannot collapse, insert or unshare a range"
+	notDurable     = "it makes nothing durable, and reports no disk error"
+	cacheStays     = "`POSIX_FADV_DONTNEED` evicts nothing, so a read after a failed sync may still return the " +
+		"lost data"
+	fixedCapacity    = "1 TiB that is half full, or full during a `disk_full` fault"
+	noPermissions    = "modes are kept, but permissions are not enforced"
+	ownerIsLost      = "any owner is allowed, and is forgotten when the node restarts"
+	accessTimeIsLost = "the access time is forgotten when the node restarts"
+	renameFlags      = "no flag but `RENAME_NOREPLACE`"
+	onlyFIFOs        = "only named pipes"
+)
+
+// The notes of calls.go about sockets and polling.
+const (
+	socketKinds   = "TCP and UDP over IPv4, Unix streams and datagrams, and the lists of `NETLINK_ROUTE`"
+	goSocketKinds = "the same, but a Unix datagram socket cannot be bound to a name"
+	onlyStreams   = "only `SOCK_STREAM`"
+	noDisconnect  = "no multicast, broadcast or `AF_UNSPEC`"
+	socketOptions = "address and port reuse, buffer sizes, timeouts, keep-alive and a `SO_LINGER` of 0 take effect; " +
+		"`TCP_NODELAY`, `TCP_CORK` and a few others are only stored; `TCP_INFO` has only the state"
+	messageFlags = "no `MSG_OOB`, `MSG_ERRQUEUE` or `MSG_FASTOPEN`; `MSG_MORE` is ignored"
+	onlyRights   = "flags as for `sendto`; no control message but `SCM_RIGHTS`"
+	noControl    = "flags as for `sendto`; no control messages"
+	noSignals    = "no signal interrupts it"
+)
+
+// The notes of calls.go about memory.
+const (
+	mmapLimits     = "no `MAP_HUGETLB` or `MAP_SYNC`; no SIGBUS beyond the end of a file of the disk"
+	goMmapLimits   = "no `MAP_SYNC`; `MAP_FIXED` only within the program's own mappings; no SIGBUS"
+	mremapLimits   = "no `MREMAP_DONTUNMAP`; shared memory cannot outgrow its first size"
+	goMremapLimits = "no flag but `MREMAP_MAYMOVE`, which it needs to grow a mapping"
+	onlyAnonymous  = "a mapped file stays readable and writable"
+	advice         = "`MADV_DONTNEED`, `MADV_WIPEONFORK` and `MADV_KEEPONFORK` work; `MADV_FREE` and `MADV_REMOVE` " +
+		"fail; the rest has no effect"
+	goAdvice        = "`MADV_DONTNEED` works; the rest has no effect, even `MADV_REMOVE`"
+	syncsMore       = "`MS_SYNC` may save more of the file than its range"
+	allResident     = "every page is resident"
+	noSwap          = "a node never swaps"
+	oneThread       = "only one thread runs at a time; its query lists no command"
+	futexOperations = "no `FUTEX_LOCK_PI2`, and no requeuing to a PI futex"
+	shmatFlags      = "no `SHM_REMAP` or `SHM_EXEC`"
+	ipcCommands     = "`IPC_SET` has no effect; no `IPC_INFO` or other commands that only Linux has"
+)
+
+// The notes of calls.go about processes and signals.
+const (
+	cloneFlags   = "threads, `fork` and `vfork`; no namespaces; at most 2,048 threads"
+	executables  = "amd64 executables and `#!` scripts; a file of the disk needs no x bit"
+	noUsage      = "the resource usage is all zeros"
+	prctlOptions = "a thread's name and `PR_SET_PDEATHSIG` work; a few other common options have fixed answers"
+	someLimits   = "only `RLIMIT_NOFILE`, `RLIMIT_FSIZE`, `RLIMIT_AS` and `RLIMIT_NPROC` are enforced; the stack " +
+		"has at least 8 MiB"
+	goLimits         = "only `RLIMIT_NOFILE` and `RLIMIT_FSIZE`"
+	oneThreadID      = "always the process id"
+	fixedMemory      = "8 GiB, of which half is free"
+	useGosched       = "use `runtime.Gosched`"
+	seedSchedules    = "the seed picks the next thread, so neither pinning nor a priority keeps another from running"
+	allProcessors    = "always all 4 processors"
+	firstProcessor   = "always processor 0"
+	priorityZero     = "always the default policy and priority 0"
+	useSignalPackage = "use package `os/signal`"
+	onlyItself       = "only to the process itself; without a handler, all but HUP, INT, QUIT, ABRT, KILL and TERM " +
+		"are ignored"
+)
+
+// The notes of calls.go about time.
+const (
+	cpuClocks     = "CPU time counts only readings of clocks, and loops that poll or spin"
+	goClocks      = "only the wall and monotonic clocks"
+	oneNanosecond = "always 1 ns"
+	sleepClocks   = "a clock of CPU time is taken for the monotonic one; a step of the wall clock does not move the " +
+		"deadline"
+	noCPUTimers   = "timers of CPU time send no signal"
+	fixedDeadline = "a step of the wall clock neither moves nor cancels a timer that is set"
+)
