@@ -44,8 +44,8 @@ func TestInvalidEffectFailsTheRun(t *testing.T) {
 		{Kind: wire.Entry},
 		{Kind: wire.Sync, ID: 99},
 		{Kind: wire.Write, ID: volume.Root, Data: []byte("x")},
-		{Kind: wire.Create, ID: 5, Peer: volume.Root, Name: "a/b", Local: volume.Regular},
-		{Kind: wire.Rename, N: volume.Root, Data: []byte("dev"), Peer: 2, Name: "itself"},
+		*wire.NewCreate(volume.Root, "a/b", 5, volume.Regular, nil),
+		*wire.NewRename(volume.Root, "dev", 2, "itself"),
 	} {
 		w := sim.New(sim.Config{})
 		w.AddServer(play(func(_ *Disk, apply func(*wire.Message)) { apply(&m) }, func(k hosted.Kernel) hosted.Kernel { return k }, Options{}))
@@ -69,13 +69,17 @@ func TestCheckFile(t *testing.T) {
 // plausibleEffects encodes effects of which many are valid.
 func plausibleEffects(r *rand.Rand) (batch []byte) {
 	numbers := []int64{0, 1, 4, 5, 600, 1 << 40, volume.MaxSize, 1<<63 - 1, -1}
-	modes := []wire.Addr{volume.Regular, volume.Directory, volume.Symlink}
+	modes := []uint32{volume.Regular, volume.Directory, volume.Symlink}
 	for range 400 {
-		batch = wire.Append(batch, &wire.Message{
-			Kind: wire.Write + wire.Kind(r.IntN(int(wire.Release-wire.Write)+1)), ID: r.Int64N(9), Peer: wire.Addr(r.IntN(7)),
-			N: numbers[r.IntN(len(numbers))], Local: modes[r.IntN(len(modes))], Errno: r.Int64N(2),
-			Name: "ab"[r.IntN(2):][:1], Data: [][]byte{nil, []byte("a"), make([]byte, 700)}[r.IntN(3)],
-		})
+		kind := wire.Write + wire.Kind(r.IntN(int(wire.Release-wire.Write)+1))
+		file, dir := r.Int64N(9), int64(r.IntN(7))
+		n, mode := numbers[r.IntN(len(numbers))], modes[r.IntN(len(modes))]
+		mayFail := r.Int64N(2)
+		name, data := "ab"[r.IntN(2):][:1], [][]byte{nil, []byte("a"), make([]byte, 700)}[r.IntN(3)]
+		m := wire.NewCreate(dir, name, file, mode, data) // it fills the most fields
+		m.Kind, m.N = kind, n
+		m.Errno = mayFail
+		batch = wire.Append(batch, m)
 	}
 	return batch
 }

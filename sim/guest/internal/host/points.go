@@ -26,11 +26,11 @@ var actions = [hooks.Ops]string{
 
 // point handles wire.Point.
 func (n *node) point(m *wire.Message) {
-	if n.spec.Alone == nil || n.spec.Alone.Step == nil || uint64(m.Local) >= uint64(len(actions)) {
+	if n.spec.Alone == nil || n.spec.Alone.Step == nil || m.Op() >= uint64(len(actions)) {
 		n.malformed("a step that it was not asked for")
 		return
 	}
-	op := hooks.Op(m.Local)
+	op := hooks.Op(m.Op())
 	s := suite.Step{At: time.Duration(m.Time - fixedOrigin), Goroutine: m.ID, Line: m.Name, Action: actions[op], Stall: op == hooks.OpStall || op == hooks.OpHold}
 	switch {
 	case op == hooks.OpGo:

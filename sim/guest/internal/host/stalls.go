@@ -30,17 +30,14 @@ func (s *stalls) update(inForce []*guests.Stall, tell func(*wire.Message)) {
 		if id < 0 {
 			id, s.byID = len(s.byID), append(s.byID, x)
 		}
-		m := wire.Message{Kind: wire.Stall, ID: int64(id), Time: int64(x.By), N: x.OneIn, Peer: wire.Addr(x.Sample)}
-		if x.Always {
-			m.Local |= wire.StallAlways
-		}
-		if x.Atomics {
-			m.Local |= wire.StallAtomics
+		o := wire.StallOptions{
+			ID: int64(id), By: int64(x.By), Always: x.Always, Atomics: x.Atomics,
+			OneIn: uint64(x.OneIn), Sample: uint64(x.Sample),
 		}
 		for _, line := range x.Lines {
-			m.Data = append(append(m.Data, guests.SiteOf(line)...), 0)
+			o.Lines = append(o.Lines, guests.SiteOf(line))
 		}
-		tell(&m)
+		tell(o.Message())
 	}
 }
 

@@ -29,13 +29,16 @@ type alone struct {
 }
 
 func (s *system) aloneEvent(m *wire.Message) {
-	s.alone = alone{dir: m.Name, deadline: m.Time, errorMark: string(m.Data), switchCost: uint64(m.N), seed: hooks.Runtime.Random()}
-	a := &s.alone
-	a.linger.wanted, hooks.KeepFinalizers = m.Local != 0, m.Local != 0
-	if a.late = uint64(m.ID); a.late > 0 {
-		hooks.Late = a.lateness
+	o := m.AloneOptions()
+	s.alone = alone{
+		dir: o.Dir, deadline: o.Deadline, errorMark: o.ErrorMark, switchCost: uint64(o.SwitchCost),
+		seed: hooks.Runtime.Random(), late: uint64(o.Late), records: o.Points, linger: linger{wanted: o.Linger},
 	}
-	if a.records = m.Peer != 0; a.records {
+	hooks.KeepFinalizers = o.Linger
+	if s.alone.late > 0 {
+		hooks.Late = s.alone.lateness
+	}
+	if s.alone.records {
 		hooks.Record = s.recordOp
 	}
 	s.beforeSync()

@@ -167,7 +167,7 @@ func (s *system) storeChanged(n *inode, off int, old, now []byte) {
 		end--
 	}
 	// This comes first: the process may end while it waits to send, and the page must then still differ.
-	s.record(&wire.Message{Kind: wire.Write, ID: n.number, N: int64(off + first), Data: now[first:end], Peer: 1})
+	s.record(wire.NewStore(n.number, int64(off+first), now[first:end]))
 	for i := first; i < end; i++ {
 		from := i
 		for i < end && old[i] != now[i] {

@@ -6,6 +6,7 @@ import (
 	"syscall"
 
 	"distsim/sim/guest/internal/system/hooks"
+	"distsim/sim/guest/internal/system/wire"
 )
 
 func (s *system) initMappings() {
@@ -158,7 +159,7 @@ func (s *system) msync(c *call, length int) (int, errno) {
 		}
 		s.collect(m, m.off+int(at-m.at), m.off+int(end-m.at))
 		if at = m.end(); m.node != nil && m.shared && flags&syscall.MS_SYNC != 0 {
-			if e := s.awaitSync(m.node.number, dataOnly); e != 0 {
+			if e := s.awaitSync(m.node.number, wire.DataOnly); e != 0 {
 				return 0, e
 			}
 		}

@@ -67,5 +67,5 @@ func (s *system) point(op hooks.Op, l *line, goroutine uint64, n int64) {
 	if goroutine == 0 {
 		_, goroutine = hooks.Runtime.Current()
 	}
-	s.emit(&wire.Message{Kind: wire.Point, ID: int64(goroutine), Local: wire.Addr(op), Name: l.name, Time: hooks.Mono, N: n})
+	s.emit(wire.NewPoint(int64(goroutine), uint64(op), l.name, hooks.Mono, n))
 }

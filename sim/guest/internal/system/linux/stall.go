@@ -22,16 +22,8 @@ type stalls struct {
 	pcs     [128]uintptr // scratch
 }
 
-// A stall is one fault; see wire.Stall.
-type stall struct {
-	id      int64
-	by      int64
-	always  bool
-	atomics bool // see wire.StallAtomics
-	lines   []string
-	oneIn   uint64
-	sample  uint64
-}
+// A stall is one fault.
+type stall wire.StallOptions
 
 // A stalledLine is a line that a stall has selected.
 type stalledLine struct {
@@ -54,12 +46,9 @@ func (s *system) stallEvent(m *wire.Message) {
 		st.seed, st.inForce, st.atomics = uint64(m.N), nil, false
 		return
 	}
-	x := &stall{id: m.ID, by: m.Time, always: m.Local&wire.StallAlways != 0, atomics: m.Local&wire.StallAtomics != 0, oneIn: uint64(m.N), sample: uint64(m.Peer)}
-	for rest := m.Data; len(rest) > 0; {
-		end := slices.Index(rest, 0)
-		x.lines, rest = append(x.lines, string(rest[:end])), rest[end+1:]
-	}
-	st.inForce, st.atomics = append(st.inForce, x), st.atomics || x.atomics
+	x := stall(m.StallOptions())
+	st.inForce = append(st.inForce, &x)
+	st.atomics = st.atomics || x.Atomics
 }
 
 // stall precedes each lock or channel operation.
@@ -88,23 +77,23 @@ func (st *stalls) match(l *line) {
 	old := l.stalls
 	l.epoch, l.stalls = st.epoch, nil
 	for _, x := range st.inForce {
-		if i := slices.IndexFunc(old, func(o *stalledLine) bool { return o.id == x.id }); i >= 0 {
+		if i := slices.IndexFunc(old, func(o *stalledLine) bool { return o.ID == x.ID }); i >= 0 {
 			l.stalls = append(l.stalls, old[i])
 		} else if x.lists(l.suffix, l.hasNumber) {
 			l.stalls = append(l.stalls, &stalledLine{stall: x, hash: hashOf(l.name + l.suffix), byNumber: true})
-		} else if hash := hashOf(l.site + l.suffix); x.lists(l.suffix, l.isAt) || (x.atomics || l.suffix == "") && x.samples(hash) {
+		} else if hash := hashOf(l.site + l.suffix); x.lists(l.suffix, l.isAt) || (x.Atomics || l.suffix == "") && x.samples(hash) {
 			l.stalls = append(l.stalls, &stalledLine{stall: x, hash: hash})
 		}
 	}
 }
 
 func (x *stall) samples(hash uint64) bool {
-	return x.oneIn > 0 && scramble(x.sample, hash)%x.oneIn == 0
+	return x.OneIn > 0 && scramble(x.Sample, hash)%x.OneIn == 0
 }
 
 // lists reports whether one of a stall's lines has a suffix, and matches without it.
 func (x *stall) lists(suffix string, matches func(place string) bool) bool {
-	return slices.ContainsFunc(x.lines, func(place string) bool { return endsWith(place, suffix) && matches(place[:len(place)-len(suffix)]) })
+	return slices.ContainsFunc(x.Lines, func(place string) bool { return endsWith(place, suffix) && matches(place[:len(place)-len(suffix)]) })
 }
 
 func (l *line) hasNumber(place string) bool { return endsWithPath(l.name, place) }
@@ -165,11 +154,11 @@ func (s *system) visit(l *line, call bool, child uint64) {
 
 // delay turns a random number into the length of one delay, or into none.
 func (x *stall) delay(random uint64) (delay int64, ok bool) {
-	if x.always {
-		return x.by, true
+	if x.Always {
+		return x.By, true
 	}
-	fraction, _ := bits.Mul64(random, uint64(x.by))
-	return x.by - int64(fraction)/1e3*1e3, random&1 == 1 // whole microseconds are easier to read
+	fraction, _ := bits.Mul64(random, uint64(x.By))
+	return x.By - int64(fraction)/1e3*1e3, random&1 == 1 // whole microseconds are easier to read
 }
 
 // reportStall tells the simulator of a delay; of those that take no time, only of the first at each line. It waits
@@ -178,7 +167,7 @@ func (s *system) reportStall(x *stalledLine, l *line, goroutine uint64, delay in
 	if x.reported && delay == 0 {
 		return
 	}
-	s.emit(&wire.Message{Kind: wire.Stalled, ID: x.id, Name: l.fullName(), Time: delay, N: int64(goroutine)})
+	s.emit(&wire.Message{Kind: wire.Stalled, ID: x.ID, Name: l.fullName(), Time: delay, N: int64(goroutine)})
 	if !x.reported {
 		x.reported = true
 		s.ask()

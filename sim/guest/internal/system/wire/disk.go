@@ -1,33 +1,107 @@
 package wire
 
-// Kinds about the disk. ID is an inode, Peer the inode of a directory, and Local a mode as in stat(2).
-// Time is the wall clock.
+// Kinds about the disk. ID is an inode, and Time the wall clock. Those that need more than the plain fields have
+// a constructor and accessors below.
 //
 // The guest holds the page cache. The simulator fills it before Boot, and then follows its changes.
 const (
 	// Events.
-	Entry   Kind = iota + 128 // Name in Peer is ID; Local; N: the size; Time. The root has no Peer
+	Entry   Kind = iota + 128 // see NewEntry
 	Content                   // ID has Data at the offset N; after Boot, that is bit rot or an evicted page
 	Mounted                   // all entries have been sent; ID: the next free inode
 	Faults                    // N: DiskFull and DiskUnreadable, as far as they may apply from now on
-	Synced                    // N: as in Sync; Errno
+	Synced                    // N: the token of a Sync; Errno
 
 	// Effects. One that needs space can fail if it has Errno set, and Ask follows.
-	Write    // Data at the offset N of ID; Time; Peer: 1 for stores to a mapping
-	Truncate // ID to the size N; Time; Peer: as in Allocate
-	Allocate // space for the Peer bytes of ID before the offset N
-	Punch    // a hole in ID at the offset N; Peer: its length; Time
-	Chmod    // ID to Local
+	Write    // Data at the offset N of ID; Time; or see NewStore
+	Truncate // see NewTruncate; Time
+	Allocate // see NewAllocate
+	Punch    // see NewPunch; Time
+	Chmod    // see NewChmod
 	Touch    // ID was modified at Time
-	Create   // ID with Local as Name in Peer; Data: the target of a symbolic link; Time
-	Link     // ID as Name in Peer; Time
-	Unlink   // Name in Peer; Time
-	Rename   // the name Data in the directory N to Name in Peer; Time
+	Create   // see NewCreate; Time
+	Link     // see NewLink; Time
+	Unlink   // see NewUnlink; Time
+	Rename   // see NewRename; Time
 	Read     // from ID; Ask follows
-	Sync     // ID, or everything for 0; N: a token; Local: 1 for fdatasync
+	Sync     // see NewSync
 	Release  // ID has no name, and is closed
 	Mapped   // ID has a shared mapping that is writable
 )
+
+// NewEntry says that a name in a directory is a file; the directory of the root is 0. The caller adds the size as N,
+// and Time.
+func NewEntry(dir int64, name string, file int64, mode uint32) *Message {
+	return &Message{Kind: Entry, Peer: Addr(dir), Name: name, ID: file, Local: Addr(mode)}
+}
+
+// NewStore is a Write of bytes that the program has stored to a mapping.
+func NewStore(file, off int64, data []byte) *Message {
+	return &Message{Kind: Write, ID: file, N: off, Data: data, Peer: 1}
+}
+
+// NewTruncate gives a file the size N, and allocates its last Length bytes.
+func NewTruncate(file, size, reserve int64) *Message {
+	return &Message{Kind: Truncate, ID: file, N: size, Peer: Addr(reserve)}
+}
+
+// NewAllocate reserves space for Length bytes. N is the end of their range.
+func NewAllocate(file, off, length int64) *Message {
+	return &Message{Kind: Allocate, ID: file, N: off + length, Peer: Addr(length)}
+}
+
+// NewPunch makes a hole of Length bytes at the offset N.
+func NewPunch(file, off, length int64) *Message {
+	return &Message{Kind: Punch, ID: file, N: off, Peer: Addr(length)}
+}
+
+// NewChmod gives a file a Mode.
+func NewChmod(file int64, mode uint32) *Message {
+	return &Message{Kind: Chmod, ID: file, Local: Addr(mode)}
+}
+
+// NewCreate makes a file with a Mode, and names it in Dir. Data is the target of a symbolic link.
+func NewCreate(dir int64, name string, file int64, mode uint32, target []byte) *Message {
+	return &Message{Kind: Create, Peer: Addr(dir), Name: name, ID: file, Local: Addr(mode), Data: target}
+}
+
+// NewLink gives a file another name in Dir.
+func NewLink(dir int64, name string, file int64) *Message {
+	return &Message{Kind: Link, Peer: Addr(dir), Name: name, ID: file}
+}
+
+// NewUnlink removes a name from Dir.
+func NewUnlink(dir int64, name string) *Message {
+	return &Message{Kind: Unlink, Peer: Addr(dir), Name: name}
+}
+
+// NewRename moves the name Data in the directory N to Name in Dir.
+func NewRename(oldDir int64, oldName string, dir int64, name string) *Message {
+	return &Message{Kind: Rename, N: oldDir, Data: []byte(oldName), Peer: Addr(dir), Name: name}
+}
+
+// A SyncDepth tells fsync from fdatasync.
+type SyncDepth int
+
+// The depths of fsync, and of fdatasync.
+const WithMetadata, DataOnly SyncDepth = 0, 1
+
+// NewSync makes a file durable, or everything for 0. N is a token, which Synced returns.
+func NewSync(file, token int64, depth SyncDepth) *Message {
+	return &Message{Kind: Sync, ID: file, N: token, Local: Addr(depth)}
+}
+
+// Dir is the inode of the directory of Name.
+func (m *Message) Dir() int64 { return int64(m.Peer) }
+
+// Mode is that of an Entry, a Create or a Chmod, as in stat(2).
+func (m *Message) Mode() uint32 { return uint32(m.Local) }
+
+// Length is that of the range of a Truncate, an Allocate or a Punch.
+func (m *Message) Length() int64 { return int64(m.Peer) }
+
+// Depth is that of a Sync.
+func (m *Message) Depth() SyncDepth { return SyncDepth(m.Local) }
 
 // WrittenShift is where the answer to a Write that fails has the number of bytes that it did write, above the errno.
 const WrittenShift = 8

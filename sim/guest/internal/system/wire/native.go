@@ -2,7 +2,7 @@ package wire
 
 // Kinds that only the tracer of native programs uses. It also adds to some others:
 //
-//   - Idle has in N the system calls of the step, and in Local the number of processes beside the first.
+//   - Idle has in N the system calls of the step, and has Children.
 //   - Exit has in Time the hash of the schedule.
 //   - Stalled has in Name a program and a system call, as in postgres:fsync, and in N a thread.
 //   - Entry has Errno set if no Content follows: the tracer sends Load when it needs the file.
@@ -18,6 +18,12 @@ const (
 	Load                       // effect; ID: a file; N: an offset. Ask follows, and Mailbox.Answer has the next Content from there on; none at the end
 	Shared                     // an event before Boot, and an effect after CollectShared; Data: a part of the encoded shared memory; N of the effect: its number
 )
+
+// SetChildren adds to an Idle the number of processes beside the first.
+func (m *Message) SetChildren(n int) { m.Local = Addr(n) }
+
+// Children is that number.
+func (m *Message) Children() int { return int(m.Local) }
 
 // Quit is the last answer that a tracer gets. It kills its children, waits for them, and exits.
 const Quit = CollectStores - 1

@@ -28,6 +28,19 @@ func FuzzRoundTrip(f *testing.F) {
 	})
 }
 
+func TestOptionsRoundTrip(t *testing.T) {
+	for _, first := range []bool{false, true} {
+		alone := AloneOptions{Dir: "/d", Deadline: 1, SwitchCost: 2, Late: 3, ErrorMark: "!", Linger: first, Points: !first}
+		if got := alone.Message().AloneOptions(); got != alone {
+			t.Errorf("decoded %+v, want %+v", got, alone)
+		}
+		stall := StallOptions{ID: 1, By: 2, OneIn: 3, Sample: 1<<64 - 1, Lines: []string{"a", "bc"}, Always: first, Atomics: !first}
+		if got := stall.Message().StallOptions(); !reflect.DeepEqual(got, stall) {
+			t.Errorf("decoded %+v, want %+v", got, stall)
+		}
+	}
+}
+
 func FuzzNext(f *testing.F) {
 	f.Add([]byte{1, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 1})
 	f.Add([]byte{1, 0xc0, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 1, 2, 'x'}) // lengths whose sum overflows
