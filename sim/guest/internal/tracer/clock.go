@@ -33,7 +33,8 @@ func isWall(id int) bool {
 }
 
 func now(id int) int64 {
-	if hooks.Mono += clockCost; isWall(id) {
+	hooks.Mono += clockCost
+	if isWall(id) {
 		return hooks.Mono + hooks.WallOffset
 	}
 	return hooks.Mono
@@ -54,8 +55,8 @@ func (t *thread) addCPU(d int64) {
 
 // clockGettime also takes the ids of clock_getcpuclockid(3) and pthread_getcpuclockid(3).
 func (t *thread) clockGettime(a args) int64 {
-	const ofThread, ownerShift = 4, 3
-	id := a.int(0)
+	const ofThread, ownerShift = 4, 3 // such an id is negative: the complement of its owner, above three flags
+	id, tp := a.int(0), a[1]
 	value := now(id)
 	t.useCPU()
 	switch owner := ^(id >> ownerShift); {
@@ -73,7 +74,7 @@ func (t *thread) clockGettime(a args) int64 {
 		require(p != nil, syscall.EINVAL)
 		value = p.cpu
 	}
-	return store(t, a[1], unix.NsecToTimespec(value))
+	return store(t, tp, unix.NsecToTimespec(value))
 }
 
 func (t *thread) clockGetres(a args) int64 {
@@ -128,25 +129,31 @@ func (t *thread) nanosleep(a args) int64 {
 
 func (t *thread) clockNanosleep(a args) int64 {
 	const slack = 50e3 // as on Linux; it keeps a loop of tiny sleeps from taking a step for each nanosecond
-	absolute := a[1]&unix.TIMER_ABSTIME != 0
-	deadline := deadlineOf(nanoseconds(fetch[unix.Timespec](t, a[2])), absolute, isWall(a.int(0)))
+	clockID := a.int(0)
+	flags := a[1]
+	request := a[2]
+	remain := a[3]
+	absolute := flags&unix.TIMER_ABSTIME != 0
+	deadline := deadlineOf(nanoseconds(fetch[unix.Timespec](t, request)), absolute, isWall(clockID))
 	if t.block(max(deadline, hooks.Mono+slack), nil) != syscall.EINTR {
 		return 0
 	}
 	if !absolute {
-		offer(t, a[3], unix.NsecToTimespec(max(deadline-hooks.Mono, 0)))
+		offer(t, remain, unix.NsecToTimespec(max(deadline-hooks.Mono, 0)))
 	}
 	return failure(syscall.EINTR)
 }
 
 func (t *thread) gettimeofday(a args) int64 {
+	tv, tz := a[0], a[1]
 	ts := unix.NsecToTimespec(now(unix.CLOCK_REALTIME))
-	offer(t, a[0], unix.Timeval{Sec: ts.Sec, Usec: ts.Nsec / 1e3})
-	return offer(t, a[1], [2]int32{})
+	offer(t, tv, unix.Timeval{Sec: ts.Sec, Usec: ts.Nsec / 1e3})
+	return offer(t, tz, [2]int32{})
 }
 
 func (t *thread) time(a args) int64 {
+	tloc := a[0]
 	seconds := now(unix.CLOCK_REALTIME) / 1e9
-	offer(t, a[0], seconds)
+	offer(t, tloc, seconds)
 	return seconds
 }

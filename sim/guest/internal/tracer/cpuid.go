@@ -111,7 +111,10 @@ func (t *thread) emulateCPUID() bool {
 		return false
 	}
 	a := cpuid(leaf{uint32(r.Rax), uint32(r.Rcx)})
-	r.Rax, r.Rbx, r.Rcx, r.Rdx = uint64(a[eax]), uint64(a[ebx]), uint64(a[ecx]), uint64(a[edx])
+	r.Rax = uint64(a[eax])
+	r.Rbx = uint64(a[ebx])
+	r.Rcx = uint64(a[ecx])
+	r.Rdx = uint64(a[edx])
 	r.Rip += uint64(p + len(cpuidText))
 	t.cpuids++
 	if t.cpuids > free {

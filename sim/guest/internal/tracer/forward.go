@@ -42,7 +42,8 @@ const (
 
 // buffer returns the thread's scratch memory.
 func (t *thread) buffer(size uint64) []byte {
-	if size = min(size, maxTransfer); size > uint64(len(t.scratch)) {
+	size = min(size, maxTransfer)
+	if size > uint64(len(t.scratch)) {
 		t.scratch = make([]byte, size)
 	}
 	return t.scratch[:size]
@@ -73,6 +74,7 @@ func forward(number int, spec string) handler {
 			}
 		}
 		result := t.dispatch(c)
+		// An interrupted wait still returns what is left of its timeout, and the events of poll.
 		for i, s := range list {
 			if buffers[i] != nil && (result >= 0 || result == restartable && (s.kind == 'x' || s.kind == 'P')) {
 				if s.kind == 'P' {
@@ -121,7 +123,8 @@ func (t *thread) copyIn(s shape, a *args, i int) (b []byte) {
 		require(a[i+1] <= linux.MaxDescriptors, syscall.EINVAL)
 		b = make([]byte, a[i+1]*pollSize)
 	case 'F':
-		b = make([]byte, (max(a.int(0), 0)+63)/64*8)
+		nfds := max(a.int(0), 0)
+		b = make([]byte, (nfds+63)/64*8)
 	default:
 		b = make([]byte, s.size)
 	}
@@ -179,9 +182,11 @@ func (t *thread) dispatch(c *hooks.Call) int64 {
 func raisesSigpipe(c *hooks.Call) bool {
 	switch c.Trap {
 	case unix.SYS_SENDTO:
-		return c.Args[3]&unix.MSG_NOSIGNAL == 0
+		flags := c.Args[3]
+		return flags&unix.MSG_NOSIGNAL == 0
 	case unix.SYS_SENDMSG:
-		return c.Args[2]&unix.MSG_NOSIGNAL == 0
+		flags := c.Args[2]
+		return flags&unix.MSG_NOSIGNAL == 0
 	}
 	return c.Trap == unix.SYS_WRITE || c.Trap == unix.SYS_SENDFILE
 }

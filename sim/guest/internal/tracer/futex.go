@@ -60,7 +60,8 @@ func (k *tracer) wake(key futexKey, most int, bits uint32) (n int64) {
 		if w.key != key || w.bits&bits == 0 || n >= int64(most) {
 			return false
 		}
-		w.t.futex, n = nil, n+1
+		w.t.futex = nil
+		n++
 		return true
 	})
 	return n
@@ -72,30 +73,53 @@ func (t *thread) cancelFutex() {
 	}
 }
 
+// futexArgs are named as in futex(2).
+type futexArgs struct {
+	uaddr, uaddr2 uint64
+	op            uint64 // without its flags
+	realtime      bool
+	val           int    // the expected value, or how many to wake
+	timeout       uint64 // a pointer
+	val2          int    // the same argument, as a second count
+	val3          uint32
+}
+
 func (t *thread) futexCall(a args) int64 {
-	require(a[0]%4 == 0, syscall.EINVAL)
-	switch op, key := a[1]&futexOperation, t.futexKey(a[0]); op {
-	case futexWait:
-		return t.awaitFutex(a[0], uint32(a[2]), anyBits, t.timeout(a[3]))
+	f := futexArgs{
+		uaddr:    a[0],
+		op:       a[1] & futexOperation,
+		realtime: a[1]&futexRealtime != 0,
+		val:      a.int(2),
+		timeout:  a[3],
+		val2:     a.int(3),
+		uaddr2:   a[4],
+		val3:     uint32(a[5]),
+	}
+	require(f.uaddr%4 == 0, syscall.EINVAL)
+	key := t.futexKey(f.uaddr)
+	switch f.op {
+	case futexWait: // its timeout is a duration, and that of the others an instant
+		return t.awaitFutex(f.uaddr, uint32(f.val), anyBits, t.timeout(f.timeout))
 	case futexWaitBits:
-		return t.awaitFutex(a[0], uint32(a[2]), uint32(a[5]), t.instant(a[3], a[1]&futexRealtime != 0))
-	case futexWake:
-		return t.k.wake(key, max(a.int(2), 1), anyBits)
+		return t.awaitFutex(f.uaddr, uint32(f.val), f.val3, t.instant(f.timeout, f.realtime))
+	case futexWake: // Linux wakes one thread even for a count of 0
+		return t.k.wake(key, max(f.val, 1), anyBits)
 	case futexWakeBits:
-		return t.k.wake(key, max(a.int(2), 1), uint32(a[5]))
+		return t.k.wake(key, max(f.val, 1), f.val3)
 	case futexRequeue, futexCompareRequeue:
-		require(op == futexRequeue || fetch[uint32](t, a[0]) == uint32(a[5]), syscall.EAGAIN)
-		return t.k.wake(key, a.int(2), anyBits) + t.k.requeue(key, t.futexKey(a[4]), a.int(3))
+		require(f.op == futexRequeue || fetch[uint32](t, f.uaddr) == f.val3, syscall.EAGAIN)
+		woken := t.k.wake(key, f.val, anyBits)
+		return woken + t.k.requeue(key, t.futexKey(f.uaddr2), f.val2)
 	case futexWakeOp:
-		return t.wakeOp(key, a)
+		return t.wakeOp(key, f)
 	case futexLockPI, futexTryLockPI:
-		return t.lockPI(a, op == futexLockPI)
+		return t.lockPI(f)
 	case futexUnlockPI:
-		require(int(fetch[uint32](t, a[0])&futexOwner) == t.id, syscall.EPERM)
+		require(int(fetch[uint32](t, f.uaddr)&futexOwner) == t.id, syscall.EPERM)
 		t.k.wake(key, 1, anyBits)
-		return store(t, a[0], uint32(0))
+		return store(t, f.uaddr, uint32(0))
 	default:
-		return t.unsupported(fmt.Sprint("futex operation ", op), syscall.ENOSYS)
+		return t.unsupported(fmt.Sprint("futex operation ", f.op), syscall.ENOSYS)
 	}
 }
 
@@ -107,12 +131,13 @@ func (t *thread) awaitFutex(at uint64, expected, bits uint32, deadline int64) in
 	defer t.cancelFutex()
 	woken := func() bool { return t.futex == nil }
 	if deadline == 0 && expected == contended && t.regs.Rsi&futexOperation == futexWait { // as glibc waits for a mutex
-		if t.futex.mutex = at; t.lockCycle() != nil && t.block(hooks.Mono+patience, woken) == syscall.ETIMEDOUT {
+		t.futex.mutex = at
+		if t.lockCycle() != nil && t.block(hooks.Mono+patience, woken) == syscall.ETIMEDOUT {
 			t.reportCycle() // it has lasted, although any thread could have unlocked one of the mutexes
 		}
 	}
 	e := t.block(deadline, woken)
-	if e == syscall.EINTR && deadline == 0 {
+	if e == syscall.EINTR && deadline == 0 { // SA_RESTART does not restart a wait with a timeout
 		return restartable
 	}
 	return failure(e)
@@ -124,7 +149,8 @@ func (t *thread) holder() *thread {
 	if t.futex == nil || t.futex.mutex == 0 {
 		return nil
 	}
-	if t.peek(t.futex.mutex, bytesOf(&m)); m.Users < 1 {
+	t.peek(t.futex.mutex, bytesOf(&m))
+	if m.Users < 1 {
 		return nil
 	}
 	return t.k.thread(int(m.Owner))
@@ -133,7 +159,9 @@ func (t *thread) holder() *thread {
 // lockCycle returns threads from t on, of which each waits for a mutex of the next; nil if t is in no such cycle.
 func (t *thread) lockCycle() (cycle []*thread) {
 	for x := t; x != nil && !slices.Contains(cycle, x); {
-		if cycle, x = append(cycle, x), x.holder(); x == t {
+		cycle = append(cycle, x)
+		x = x.holder()
+		if x == t {
 			return cycle
 		}
 	}
@@ -154,44 +182,47 @@ func (t *thread) reportCycle() {
 func (k *tracer) requeue(from, to futexKey, most int) (n int64) {
 	for _, w := range k.futexes {
 		if w.key == from && n < int64(most) {
-			w.key, w.mutex, n = to, 0, n+1
+			w.key, w.mutex = to, 0
+			n++
 		}
 	}
 	return n
 }
 
-func (t *thread) wakeOp(key futexKey, a args) int64 {
-	code := int32(a[5])
-	op, comparison, x, y := code>>28&7, code>>24&15, code<<8>>20, code<<20>>20
-	if code < 0 {
-		x = 1 << (x & 31)
+// wakeOp is FUTEX_WAKE_OP. val3 has 4 bits each for an operation and a comparison, and 12 for each one's argument.
+func (t *thread) wakeOp(key futexKey, f futexArgs) int64 {
+	code := int32(f.val3)
+	op, cmp := code>>28&7, code>>24&15
+	oparg, cmparg := code<<8>>20, code<<20>>20 // with their signs
+	if code < 0 {                              // FUTEX_OP_OPARG_SHIFT
+		oparg = 1 << (oparg & 31)
 	}
-	require(op <= 4 && comparison <= 5, syscall.ENOSYS)
-	old := fetch[int32](t, a[4])
-	store(t, a[4], [...]int32{x, old + x, old | x, old &^ x, old ^ x}[op])
-	n := t.k.wake(key, max(a.int(2), 1), anyBits)
-	if [...]bool{old == y, old != y, old < y, old <= y, old > y, old >= y}[comparison] {
-		n += t.k.wake(t.futexKey(a[4]), max(a.int(3), 1), anyBits)
+	require(op <= 4 && cmp <= 5, syscall.ENOSYS)
+	old := fetch[int32](t, f.uaddr2)
+	store(t, f.uaddr2, [...]int32{oparg, old + oparg, old | oparg, old &^ oparg, old ^ oparg}[op])
+	n := t.k.wake(key, max(f.val, 1), anyBits)
+	if [...]bool{old == cmparg, old != cmparg, old < cmparg, old <= cmparg, old > cmparg, old >= cmparg}[cmp] {
+		n += t.k.wake(t.futexKey(f.uaddr2), max(f.val2, 1), anyBits)
 	}
 	return n
 }
 
 // lockPI is an ordinary lock, as threads have no priorities.
-func (t *thread) lockPI(a args, wait bool) int64 {
+func (t *thread) lockPI(f futexArgs) int64 {
 	for {
-		word := fetch[uint32](t, a[0])
+		word := fetch[uint32](t, f.uaddr)
 		if word&futexOwner == 0 {
-			return store(t, a[0], word|futexWaiters|uint32(t.id))
+			return store(t, f.uaddr, word|futexWaiters|uint32(t.id))
 		}
 		require(int(word&futexOwner) != t.id, syscall.EDEADLK)
-		require(wait, syscall.EAGAIN)
-		store(t, a[0], word|futexWaiters)
-		switch result := t.awaitFutex(a[0], word|futexWaiters, anyBits, t.instant(a[3], true)); result {
+		require(f.op == futexLockPI, syscall.EAGAIN)
+		store(t, f.uaddr, word|futexWaiters)
+		switch result := t.awaitFutex(f.uaddr, word|futexWaiters, anyBits, t.instant(f.timeout, true)); result {
 		case 0:
 		case failure(syscall.ETIMEDOUT):
 			return result
 		default: // this call restarts after any signal
-			t.regs.Rax, t.regs.Rip = unix.SYS_FUTEX, t.regs.Rip-2
+			t.regs.Rax, t.regs.Rip = unix.SYS_FUTEX, t.regs.Rip-syscallSize
 			return keepRegisters
 		}
 	}
@@ -207,8 +238,10 @@ func (t *thread) abandonMutexes() {
 	const most = 2048
 	attempt(func() {
 		head := fetch[struct{ First, Offset, Pending uint64 }](t, t.robustList)
-		for entry, n := head.First&^1, 0; entry != t.robustList && n < most; entry, n = fetch[uint64](t, entry)&^1, n+1 {
+		entry := head.First &^ 1 // the lowest bit marks a mutex with priority inheritance
+		for n := 0; entry != t.robustList && n < most; n++ {
 			t.abandon(entry + head.Offset)
+			entry = fetch[uint64](t, entry) &^ 1
 		}
 		if head.Pending != 0 {
 			t.abandon(head.Pending&^1 + head.Offset)

@@ -34,8 +34,10 @@ type semaphoreOp struct {
 
 func (t *thread) semget(a args) int64 {
 	const most = 32000
-	a[1] = uint64(uint32(a[1]))
-	return ipcGet(&t.k.semaphores, a, most, func(e ipcEntry) *semaphoreSet {
+	key := int32(a[0])
+	nsems := uint64(uint32(a[1]))
+	semflg := a[2]
+	return ipcGet(&t.k.semaphores, key, nsems, semflg, most, func(e ipcEntry) *semaphoreSet {
 		return &semaphoreSet{e, make([]int16, e.length), make([]int, e.length), map[*process][]int16{}, nil}
 	})
 }
@@ -50,7 +52,8 @@ func (s *semaphoreSet) try(ops []semaphoreOp) (values []int16, waits *semaphoreO
 	values = slices.Clone(s.values)
 	for i, op := range ops {
 		v := &values[op.Index]
-		if *v += op.Delta; op.Delta < 0 && *v < 0 || op.Delta == 0 && *v != 0 {
+		*v += op.Delta
+		if op.Delta < 0 && *v < 0 || op.Delta == 0 && *v != 0 {
 			return nil, &ops[i]
 		}
 	}
@@ -58,18 +61,25 @@ func (s *semaphoreSet) try(ops []semaphoreOp) (values []int16, waits *semaphoreO
 }
 
 func (t *thread) semop(a args) int64 {
-	semid, sops, nsops := a[0], a[1], a[2]
+	semid := a[0]
+	sops := a[1]
+	nsops := a[2]
 	return t.semtimedop(args{semid, sops, nsops})
 }
 
 func (t *thread) semtimedop(a args) int64 {
 	const most = 500
-	require(uint32(a[2]) <= most, syscall.E2BIG)
-	s, ops := t.k.semaphoreSet(a.int(0)), make([]semaphoreOp, a.int(2))
-	t.read(a[1], sliceBytes(ops))
+	semid := a.int(0)
+	sops := a[1]
+	nsops := a.int(2)
+	timeout := a[3]
+	require(uint32(nsops) <= most, syscall.E2BIG)
+	s := t.k.semaphoreSet(semid)
+	ops := make([]semaphoreOp, nsops)
+	t.read(sops, sliceBytes(ops))
 	require(!slices.ContainsFunc(ops, func(op semaphoreOp) bool { return uint64(op.Index) >= s.length }), syscall.EFBIG)
 	c := &semaphoreCall{t: t, ops: ops}
-	deadline := t.timeout(a[3])
+	deadline := t.timeout(timeout)
 	s.calls = append(s.calls, c)
 	s.serve()
 	e := t.block(deadline, func() bool { return c.done || s.removed })
@@ -101,7 +111,7 @@ func (s *semaphoreSet) complete(c *semaphoreCall) bool {
 		return false
 	case waits != nil:
 		c.err = syscall.EAGAIN
-	case slices.Min(values) < 0:
+	case slices.Min(values) < 0: // a value has overflowed
 		c.err = syscall.ERANGE
 	default:
 		s.values = values
@@ -117,7 +127,8 @@ func (s *semaphoreSet) record(p *process, ops []semaphoreOp) {
 		s.undo[p] = make([]int16, s.length)
 	}
 	for _, op := range ops {
-		if s.lastBy[op.Index] = p.id; op.Flags&undo != 0 {
+		s.lastBy[op.Index] = p.id
+		if op.Flags&undo != 0 {
 			s.undo[p][op.Index] -= op.Delta
 		}
 	}
@@ -145,31 +156,35 @@ func (k *tracer) undoSemaphores(p *process) {
 
 func (t *thread) semctl(a args) int64 {
 	const getPID, getValue, getAll, getWaiting, getWaitingForZero, setValue, setAll = 11, 12, 13, 14, 15, 16, 17
-	s, i, command := t.k.semaphoreSet(a.int(0)), a.int(1), a.int(2)
-	require(uint64(i) < s.length || command < getPID || command > setValue || command == getAll, syscall.EINVAL)
+	semid := a.int(0)
+	semnum := a.int(1)
+	command := a.int(2)
+	arg := a[3]
+	s := t.k.semaphoreSet(semid)
+	require(uint64(semnum) < s.length || command < getPID || command > setValue || command == getAll, syscall.EINVAL)
 	switch command {
 	case getPID:
-		return int64(s.lastBy[i])
+		return int64(s.lastBy[semnum])
 	case getValue:
-		return int64(s.values[i])
+		return int64(s.values[semnum])
 	case getWaiting, getWaitingForZero:
-		return s.waiting(i, command == getWaitingForZero)
+		return s.waiting(semnum, command == getWaitingForZero)
 	case setValue:
-		require(uint32(a[3]) <= math.MaxInt16, syscall.ERANGE)
-		s.values[i], s.lastBy[i] = int16(a[3]), t.p.id
+		require(uint32(arg) <= math.MaxInt16, syscall.ERANGE)
+		s.values[semnum], s.lastBy[semnum] = int16(arg), t.p.id
 		for _, undo := range s.undo {
-			undo[i] = 0
+			undo[semnum] = 0
 		}
 	case getAll:
-		t.write(a[3], sliceBytes(s.values))
+		t.write(arg, sliceBytes(s.values))
 	case setAll:
-		t.read(a[3], sliceBytes(s.values))
+		t.read(arg, sliceBytes(s.values))
 		clear(s.undo)
 	case unix.IPC_STAT:
-		t.write(a[3], slices.Concat(bytesOf(new(s.permissions())), bytesOf(&[7]uint64{4: s.length}))) // struct semid_ds
+		t.write(arg, slices.Concat(bytesOf(new(s.permissions())), bytesOf(&[7]uint64{4: s.length}))) // struct semid_ds
 	case unix.IPC_RMID:
 		s.removed = true
-	case unix.IPC_SET:
+	case unix.IPC_SET: // no effect, as permissions are not enforced
 	default:
 		return t.unsupported(fmt.Sprint("semctl command ", command), syscall.EINVAL)
 	}

@@ -89,7 +89,8 @@ func (k *tracer) freeUnused() {
 			delete(k.code.files, o.file) // it may be overwritten now
 			k.must("munmap", unix.Munmap(o.memory))
 		}
-		k.must("fallocate", unix.Fallocate(k.shared.fd, unix.FALLOC_FL_PUNCH_HOLE|unix.FALLOC_FL_KEEP_SIZE, int64(o.off), int64(o.size)))
+		const punch = unix.FALLOC_FL_PUNCH_HOLE | unix.FALLOC_FL_KEEP_SIZE
+		k.must("fallocate", unix.Fallocate(k.shared.fd, punch, int64(o.off), int64(o.size)))
 		return true
 	})
 }

@@ -14,13 +14,16 @@ import (
 )
 
 func (t *thread) sigprocmask(a args) int64 {
+	how := a.int(0)
+	newSet := a[1]
+	oldSet := a[2]
 	old := t.mask
-	if a[1] != 0 {
-		set := fetch[sigset](t, a[1])
-		require(uint32(a[0]) <= unix.SIG_SETMASK, syscall.EINVAL)
-		t.setMask([...]sigset{unix.SIG_BLOCK: old | set, unix.SIG_UNBLOCK: old &^ set, unix.SIG_SETMASK: set}[a.int(0)])
+	if newSet != 0 {
+		set := fetch[sigset](t, newSet)
+		require(uint32(how) <= unix.SIG_SETMASK, syscall.EINVAL)
+		t.setMask([...]sigset{unix.SIG_BLOCK: old | set, unix.SIG_UNBLOCK: old &^ set, unix.SIG_SETMASK: set}[how])
 	}
-	return offer(t, a[2], old)
+	return offer(t, oldSet, old)
 }
 
 // signalNumber checks an argument, which may be 0.
@@ -30,15 +33,19 @@ func signalNumber(arg uint64) int32 {
 }
 
 func (t *thread) sigaction(a args) int64 {
-	p, signal := t.p, signalNumber(a[0])
-	require(signal != 0 && (a[1] == 0 || !unblockable.has(signal)), syscall.EINVAL)
+	signum := a[0]
+	act := a[1]
+	oldAct := a[2]
+	p, signal := t.p, signalNumber(signum)
+	require(signal != 0 && (act == 0 || !unblockable.has(signal)), syscall.EINVAL)
 	old := p.actions[signal]
-	if a[1] != 0 {
-		if p.actions[signal] = fetch[sigaction](t, a[1]); p.ignores(signal) {
+	if act != 0 {
+		p.actions[signal] = fetch[sigaction](t, act)
+		if p.ignores(signal) { // POSIX discards it even if it is blocked
 			p.pending = slices.DeleteFunc(p.pending, func(s *pendingSignal) bool { return s.Signo == signal })
 		}
 	}
-	return offer(t, a[2], old)
+	return offer(t, oldAct, old)
 }
 
 func (t *thread) signalFrom(signal uint64, code int32) siginfo {
@@ -63,17 +70,24 @@ func (t *thread) tkill(a args) int64 {
 }
 
 func (t *thread) tgkill(a args) int64 {
-	tgid, tid, sig := a.int(0), a.int(1), a[2]
+	tgid := a.int(0)
+	tid := a.int(1)
+	sig := a[2]
 	return t.signalThread(tgid, tid, t.signalFrom(sig, fromTkill))
 }
 
 func (t *thread) sigqueueinfo(a args) int64 {
-	tgid, sig, info := a.int(0), a[1], a[2]
+	tgid := a.int(0)
+	sig := a[1]
+	info := a[2]
 	return t.signalProcesses(max(tgid, 1), t.queued(sig, info)) // unlike kill, it cannot name a group
 }
 
 func (t *thread) tgsigqueueinfo(a args) int64 {
-	tgid, tid, sig, info := a.int(0), a.int(1), a[2], a[3]
+	tgid := a.int(0)
+	tid := a.int(1)
+	sig := a[2]
+	info := a[3]
 	return t.signalThread(tgid, tid, t.queued(sig, info))
 }
 
@@ -99,12 +113,17 @@ func (t *thread) signalThread(process, id int, info siginfo) int64 {
 func (t *thread) pause(args) int64 { return t.sigsuspend(args{}) }
 
 func (t *thread) sigsuspend(a args) int64 {
-	t.maskDuringCall(a[0])
+	mask := a[0]
+	t.maskDuringCall(mask)
 	return failure(t.block(0, nil))
 }
 
 func (t *thread) sigtimedwait(a args) int64 {
-	set, deadline := fetch[sigset](t, a[0])&^unblockable, t.timeout(a[2])
+	setAt := a[0]
+	infoAt := a[1]
+	timeout := a[2]
+	set := fetch[sigset](t, setAt) &^ unblockable
+	deadline := t.timeout(timeout)
 	t.awaited = set
 	e := t.block(deadline, func() bool { return t.pendingIn(set) != nil })
 	t.awaited = 0
@@ -112,16 +131,17 @@ func (t *thread) sigtimedwait(a args) int64 {
 	require(e != syscall.ETIMEDOUT, syscall.EAGAIN)
 	require(e == 0, e)
 	info := t.take(t.pendingIn(set))
-	offer(t, a[1], *info)
+	offer(t, infoAt, *info)
 	return int64(info.Signo)
 }
 
 func (t *thread) sigpending(a args) int64 {
+	setAt := a[0]
 	var set sigset
 	for s := t.pendingIn(t.mask); s != nil; s = t.pendingIn(t.mask &^ set) {
 		set |= bit(s.Signo)
 	}
-	return store(t, a[0], set)
+	return store(t, setAt, set)
 }
 
 // A signalReader is a signalfd. It has the signals of whichever thread reads it.
@@ -137,18 +157,21 @@ func (t *thread) signalfd(a args) int64 {
 }
 
 func (t *thread) signalfd4(a args) int64 {
-	k, set := t.k, fetch[sigset](t, a[1])
-	if a.int(0) != -1 {
-		r := readerAt[*signalReader](t, a.int(0))
+	fd := a.int(0)
+	mask := a[1]
+	flags := a.int(3)
+	k, set := t.k, fetch[sigset](t, mask)
+	if fd != -1 { // it changes the mask of an existing one
+		r := readerAt[*signalReader](t, fd)
 		r.set = set
 		r.wake()
-		return int64(a.int(0))
+		return int64(fd)
 	}
 	r := &signalReader{k: k, set: set}
-	fd, wake, e := k.kernel.Open(r, a.int(3))
+	opened, wake, e := k.kernel.Open(r, flags)
 	require(e == 0, e)
 	r.wake, k.signalReaders = wake, append(k.signalReaders, r)
-	return int64(fd)
+	return int64(opened)
 }
 
 func readerAt[R linux.Reader](t *thread, fd int) R {

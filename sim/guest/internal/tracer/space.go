@@ -44,7 +44,8 @@ func usable(at, size uint64) bool { return lowestAddress <= at && at <= stubAt &
 
 // part cuts a region, or extends it.
 func (r region) part(from, to uint64) region {
-	r.from, r.to, r.off = from, to, r.off+from-r.from
+	r.off += from - r.from
+	r.from, r.to = from, to
 	return r
 }
 

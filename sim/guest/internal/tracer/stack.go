@@ -54,7 +54,8 @@ func (t *thread) stack() string {
 // ownPlace is the innermost place of a stack outside the C library and the vDSO, or else the outermost.
 func ownPlace(stack string) (place string) {
 	for _, rest := range strings.Split(stack, "\n\t")[1:] {
-		if place, _, _ = strings.Cut(rest, "\n"); strings.HasPrefix(place, "/") && !strings.Contains(place, "/libc.so") {
+		place, _, _ = strings.Cut(rest, "\n")
+		if strings.HasPrefix(place, "/") && !strings.Contains(place, "/libc.so") {
 			break
 		}
 	}
@@ -74,22 +75,27 @@ func (t *thread) frameAt(pc uint64) (function, place string, rules *frame.FrameC
 // caller unwinds one frame. Without rules it follows the frame pointer, as Go and most JIT compilers keep one.
 func (t *thread) caller(regs registers, rules *frame.FrameContext) registers {
 	const restorer = "\x48\xc7\xc0\x0f\x00\x00\x00\x0f\x05" // mov rax, SYS_rt_sigreturn; syscall
-	pc, sp, fp := regs[returnAddress], regs[stackPointer], regs[framePointer]
+	pc := regs[returnAddress]
+	sp := regs[stackPointer]
+	fp := regs[framePointer]
 	switch {
 	case string(t.peek(pc, make([]byte, len(restorer)))) == restorer:
 		const contextRegisters = 40
-		c := fetch[registers](t, sp+contextRegisters)
+		c := fetch[registers](t, sp+contextRegisters) // in the order of struct sigcontext
 		return registers{c[13], c[12], c[14], c[11], c[9], c[8], c[10], c[15], c[0], c[1], c[2], c[3], c[4], c[5], c[6], c[7], c[16] + 1}
 	case t.p.space.at(pc) == nil: // the vDSO, or a call through a bad pointer
 		if within := fetch[uint64](t, sp) - vdsoAt; within < page { // one function of the vDSO has called another
-			if sp += 8; within > vdsoTextAt+vdsoTime {
+			sp += 8
+			if within > vdsoTextAt+vdsoTime {
 				sp += 3 * 8 // which time has pushed
 			}
 		}
 		regs[returnAddress], regs[stackPointer] = fetch[uint64](t, sp), sp+8
 	case rules == nil || rules.CFA.Rule != frame.RuleCFA || rules.CFA.Reg >= returnAddress:
 		require(fp >= sp, syscall.EFAULT)
-		regs[returnAddress], regs[stackPointer], regs[framePointer] = fetch[uint64](t, fp+8), fp+16, fetch[uint64](t, fp)
+		regs[returnAddress] = fetch[uint64](t, fp+8)
+		regs[stackPointer] = fp + 16
+		regs[framePointer] = fetch[uint64](t, fp)
 	default:
 		base := regs[rules.CFA.Reg] + uint64(rules.CFA.Offset)
 		regs[returnAddress], regs[stackPointer] = 0, base

@@ -45,7 +45,8 @@ func (s *symbols) read(f linux.File) {
 	static, _ := x.Symbols()
 	dynamic, _ := x.DynamicSymbols()
 	s.segments = x.Progs
-	s.functions = slices.DeleteFunc(append(static, dynamic...), func(y elf.Symbol) bool { return elf.ST_TYPE(y.Info) != elf.STT_FUNC })
+	isOther := func(y elf.Symbol) bool { return elf.ST_TYPE(y.Info) != elf.STT_FUNC }
+	s.functions = slices.DeleteFunc(append(static, dynamic...), isOther)
 	if section := x.Section(".eh_frame"); section != nil {
 		data, _ := section.Data()
 		frames, _ := frame.Parse(data, binary.LittleEndian, 0, 8, section.Addr)
@@ -55,7 +56,8 @@ func (s *symbols) read(f linux.File) {
 
 // address turns an offset in the file into an address of its tables; 0 if it is not loaded.
 func (s *symbols) address(off uint64) uint64 {
-	if p := find(s.segments, func(p *elf.Prog) bool { return p.Type == elf.PT_LOAD && off-p.Off < p.Filesz }); p != nil {
+	loads := func(p *elf.Prog) bool { return p.Type == elf.PT_LOAD && off-p.Off < p.Filesz }
+	if p := find(s.segments, loads); p != nil {
 		return off - p.Off + p.Vaddr
 	}
 	return 0

@@ -27,9 +27,10 @@ func (e *ipcEntry) permissions() unix.SysvIpcPerm {
 }
 
 // ipcGet is shmget and semget.
-func ipcGet[E interface{ entry() *ipcEntry }](list *[]E, a args, most uint64, create func(ipcEntry) E) int64 {
+func ipcGet[E interface{ entry() *ipcEntry }](
+	list *[]E, key int32, length, flags, most uint64, create func(ipcEntry) E,
+) int64 {
 	const exclusive = unix.IPC_CREAT | unix.IPC_EXCL
-	key, length, flags := int32(a[0]), a[1], a[2]
 	for id, x := range *list {
 		if e := x.entry(); key != unix.IPC_PRIVATE && e.key == key && !e.removed {
 			require(flags&exclusive != exclusive, syscall.EEXIST)
@@ -49,7 +50,10 @@ type segment struct {
 }
 
 func (t *thread) shmget(a args) int64 {
-	return ipcGet(&t.k.segments, a, linux.Memory, t.k.newSegment)
+	key := int32(a[0])
+	size := a[1]
+	shmflg := a[2]
+	return ipcGet(&t.k.segments, key, size, shmflg, linux.Memory, t.k.newSegment)
 }
 
 func (k *tracer) newSegment(e ipcEntry) *segment {
@@ -64,10 +68,14 @@ func (k *tracer) segment(id int) *segment {
 }
 
 func (t *thread) shmat(a args) int64 {
-	s := t.k.segment(a.int(0))
-	r := region{from: t.p.space.choose(a[1], s.size, 0), prot: readWrite, object: s.object, shared: true}
-	require(a[1] == 0 || r.from == roundDown(a[1]), syscall.EINVAL)
-	if r.to = r.from + s.size; a[2]&unix.SHM_RDONLY != 0 {
+	shmid := a.int(0)
+	shmaddr := a[1]
+	shmflg := a[2]
+	s := t.k.segment(shmid)
+	r := region{from: t.p.space.choose(shmaddr, s.size, 0), prot: readWrite, object: s.object, shared: true}
+	require(shmaddr == 0 || r.from == roundDown(shmaddr), syscall.EINVAL)
+	r.to = r.from + s.size
+	if shmflg&unix.SHM_RDONLY != 0 {
 		r.prot, r.readOnly = unix.PROT_READ, true
 	}
 	require(t.p.mayGrow(r.from, r.to, 0), syscall.ENOMEM)
@@ -76,21 +84,27 @@ func (t *thread) shmat(a args) int64 {
 }
 
 func (t *thread) shmdt(a args) int64 {
-	r := t.p.space.at(a[0])
-	require(r != nil && r.from == a[0] && slices.ContainsFunc(t.k.segments, func(s *segment) bool { return s.object == r.object }), syscall.EINVAL)
+	shmaddr := a[0]
+	r := t.p.space.at(shmaddr)
+	isThere := func(s *segment) bool { return s.object == r.object }
+	require(r != nil && r.from == shmaddr && slices.ContainsFunc(t.k.segments, isThere), syscall.EINVAL)
 	return t.munmap(args{r.from, r.to - r.from})
 }
 
 func (t *thread) shmctl(a args) int64 {
-	switch s := t.k.segment(a.int(0)); a.int(1) {
+	shmid := a.int(0)
+	command := a.int(1)
+	buf := a[2]
+	s := t.k.segment(shmid)
+	switch command {
 	case unix.IPC_STAT:
-		store(t, a[2], unix.SysvShmDesc{Perm: s.permissions(), Segsz: s.length, Nattch: t.k.users(s.object)})
-	case unix.IPC_RMID:
+		store(t, buf, unix.SysvShmDesc{Perm: s.permissions(), Segsz: s.length, Nattch: t.k.users(s.object)})
+	case unix.IPC_RMID: // it stays until the last process has detached it
 		s.removed, s.pinned = true, false
 		t.k.freeUnused()
-	case unix.IPC_SET:
+	case unix.IPC_SET: // no effect, as permissions are not enforced
 	default:
-		return t.unsupported(fmt.Sprint("shmctl command ", a.int(1)), syscall.EINVAL)
+		return t.unsupported(fmt.Sprint("shmctl command ", command), syscall.EINVAL)
 	}
 	return 0
 }

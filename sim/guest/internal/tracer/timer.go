@@ -18,7 +18,9 @@ type timer struct {
 }
 
 func (s *scheduler) setTimer(x *timer, at, interval int64) {
-	if x.at, x.interval, s.timers = at, min(interval, 1<<61), without(s.timers, x); at != 0 {
+	x.at, x.interval = at, min(interval, 1<<61)
+	s.timers = without(s.timers, x)
+	if at != 0 {
 		s.timers = append(s.timers, x)
 	}
 }
@@ -57,32 +59,39 @@ func (s *scheduler) arm(x *timer, spec unix.ItimerSpec, absolute bool) {
 
 // settime is timer_settime and timerfd_settime.
 func (t *thread) settime(x *timer, a args) int64 {
+	flags := a[1]
+	newValue := a[2]
+	oldValue := a[3]
 	old := x.spec()
-	t.k.arm(x, fetch[unix.ItimerSpec](t, a[2]), a[1]&unix.TIMER_ABSTIME != 0)
-	return offer(t, a[3], old)
+	t.k.arm(x, fetch[unix.ItimerSpec](t, newValue), flags&unix.TIMER_ABSTIME != 0)
+	return offer(t, oldValue, old)
 }
 
 func (t *thread) alarm(a args) int64 {
+	seconds := int64(uint32(a[0]))
 	left := t.p.alarm.left()
-	t.k.arm(&t.p.alarm, unix.ItimerSpec{Value: unix.Timespec{Sec: int64(uint32(a[0]))}}, false)
-	return max((left+5e8)/1e9, min(left, 1))
+	t.k.arm(&t.p.alarm, unix.ItimerSpec{Value: unix.Timespec{Sec: seconds}}, false)
+	return max((left+5e8)/1e9, min(left, 1)) // rounded, but 0 would mean that none was set
 }
 
 // setitimer accepts the timers of CPU time, which never fire, as computing takes no time.
 func (t *thread) setitimer(a args) int64 {
-	require(uint32(a[0]) <= unix.ITIMER_PROF, syscall.EINVAL)
-	if a.int(0) != unix.ITIMER_REAL {
-		return offer(t, a[2], unix.Itimerval{})
+	which := a.int(0)
+	newValue := a[1]
+	oldValue := a[2]
+	require(uint32(which) <= unix.ITIMER_PROF, syscall.EINVAL)
+	if which != unix.ITIMER_REAL {
+		return offer(t, oldValue, unix.Itimerval{})
 	}
 	x := &t.p.alarm
 	old := unix.Itimerval{Interval: unix.NsecToTimeval(x.interval), Value: unix.NsecToTimeval(x.left())}
-	if a[1] != 0 {
-		spec := fetch[unix.ItimerSpec](t, a[1]) // in microseconds
+	if newValue != 0 {
+		spec := fetch[unix.ItimerSpec](t, newValue) // in microseconds
 		spec.Value.Nsec *= 1e3
 		spec.Interval.Nsec *= 1e3
 		t.k.arm(x, spec, false)
 	}
-	return offer(t, a[2], old)
+	return offer(t, oldValue, old)
 }
 
 func (t *thread) getitimer(a args) int64 {
@@ -103,21 +112,27 @@ type sigevent struct {
 
 func (t *thread) timerCreate(a args) int64 {
 	const none, toThread = 1, 4
-	p, clock, id := t.p, a.int(0), int32(len(t.p.timers))
+	clock := a.int(0)
+	eventAt := a[1]
+	timerID := a[2]
+	p, id := t.p, int32(len(t.p.timers))
 	event := sigevent{Value: uint64(id), Signo: int32(syscall.SIGALRM)}
-	if a[1] != 0 {
-		event = fetch[sigevent](t, a[1])
+	if eventAt != 0 {
+		event = fetch[sigevent](t, eventAt)
 	}
 	var to *thread
 	if event.Notify == toThread {
 		to = t.k.thread(int(event.Thread))
 		require(to != nil && to.p == p, syscall.EINVAL)
 	}
-	if event.Notify == none || clock < 0 || clock == unix.CLOCK_PROCESS_CPUTIME_ID || clock == unix.CLOCK_THREAD_CPUTIME_ID {
+	ofCPU := clock < 0 || clock == unix.CLOCK_PROCESS_CPUTIME_ID || clock == unix.CLOCK_THREAD_CPUTIME_ID
+	if event.Notify == none || ofCPU {
 		event.Signo = 0
 	}
-	x, info := &posixTimer{timer: timer{wall: isWall(clock)}}, siginfo{Signo: signalNumber(uint64(event.Signo)), Code: fromTimer, Pid: id, Value: event.Value}
+	x := &posixTimer{timer: timer{wall: isWall(clock)}}
+	info := siginfo{Signo: signalNumber(uint64(event.Signo)), Code: fromTimer, Pid: id, Value: event.Value}
 	x.fire = func(expirations int64) {
+		// A timer has one pending signal at most, which counts the further expirations.
 		if s := find(p.pending, func(s *pendingSignal) bool { return s.Code == fromTimer && s.Pid == id }); s != nil {
 			x.overrun += int32(expirations)
 			s.UID = x.overrun
@@ -128,7 +143,7 @@ func (t *thread) timerCreate(a args) int64 {
 		p.post(to, info)
 	}
 	p.timers = append(p.timers, x)
-	return store(t, a[2], id)
+	return store(t, timerID, id)
 }
 
 func (t *thread) posixTimer(id int) *posixTimer {
@@ -173,8 +188,9 @@ type timerReader struct {
 }
 
 func (t *thread) timerfdCreate(a args) int64 {
-	r := &timerReader{timer: timer{wall: isWall(a.int(0))}, k: t.k}
-	fd, wake, e := t.k.kernel.Open(r, a.int(1))
+	clockID, flags := a.int(0), a.int(1)
+	r := &timerReader{timer: timer{wall: isWall(clockID)}, k: t.k}
+	fd, wake, e := t.k.kernel.Open(r, flags)
 	require(e == 0, e)
 	r.fire = func(expirations int64) {
 		r.expirations += expirations
@@ -184,7 +200,8 @@ func (t *thread) timerfdCreate(a args) int64 {
 }
 
 func (t *thread) timerfdSettime(a args) int64 {
-	r := readerAt[*timerReader](t, a.int(0))
+	fd := a.int(0)
+	r := readerAt[*timerReader](t, fd)
 	r.expirations = 0
 	return t.settime(&r.timer, a)
 }

@@ -49,8 +49,9 @@ type vdsoTables struct {
 func (k *tracer) putVDSO(image []byte) {
 	const (
 		tablesAt, namesAt = 0x100, 0x300
-		names             = "\x00linux-vdso.so.1\x00LINUX_2.6\x00__vdso_clock_gettime\x00__vdso_gettimeofday\x00__vdso_time\x00"
-		versionHash       = 0x3ae75f6 // of LINUX_2.6
+		names             = "\x00linux-vdso.so.1\x00LINUX_2.6\x00" +
+			"__vdso_clock_gettime\x00__vdso_gettimeofday\x00__vdso_time\x00"
+		versionHash = 0x3ae75f6 // of LINUX_2.6
 	)
 	name := func(s string) uint32 { return uint32(strings.Index(names, s)) }
 	entry := func(tag elf.DynTag, value uintptr) elf.Dyn64 { return elf.Dyn64{Tag: int64(tag), Val: uint64(value)} }
@@ -67,11 +68,22 @@ func (k *tracer) putVDSO(image []byte) {
 		versions: [...]uint16{0, 2, 2, 2},
 	}
 	v := &x.version
-	v.revision, v.index, v.names, v.hash, v.aux, v.name = 1, 2, 1, versionHash, uint32(unsafe.Offsetof(v.name)), name("LINUX_2.6")
+	v.revision = 1
+	v.index = 2
+	v.names = 1
+	v.hash = versionHash
+	v.aux = uint32(unsafe.Offsetof(v.name))
+	v.name = name("LINUX_2.6")
 	x.dynamic = [...]elf.Dyn64{
-		entry(elf.DT_SONAME, 1), entry(elf.DT_STRTAB, namesAt), entry(elf.DT_STRSZ, uintptr(len(names))),
-		entry(elf.DT_SYMTAB, tablesAt+unsafe.Offsetof(x.symbols)), entry(elf.DT_HASH, tablesAt+unsafe.Offsetof(x.hash)),
-		entry(elf.DT_VERDEF, tablesAt+unsafe.Offsetof(x.version)), entry(elf.DT_VERDEFNUM, 1), entry(elf.DT_VERSYM, tablesAt+unsafe.Offsetof(x.versions)), {},
+		entry(elf.DT_SONAME, 1),
+		entry(elf.DT_STRTAB, namesAt),
+		entry(elf.DT_STRSZ, uintptr(len(names))),
+		entry(elf.DT_SYMTAB, tablesAt+unsafe.Offsetof(x.symbols)),
+		entry(elf.DT_HASH, tablesAt+unsafe.Offsetof(x.hash)),
+		entry(elf.DT_VERDEF, tablesAt+unsafe.Offsetof(x.version)),
+		entry(elf.DT_VERDEFNUM, 1),
+		entry(elf.DT_VERSYM, tablesAt+unsafe.Offsetof(x.versions)),
+		{},
 	}
 	size := uint64(unsafe.Sizeof(x.dynamic))
 	putHeaders(image, elf.ET_DYN, 0,

@@ -46,10 +46,16 @@ func (t *thread) joined(list, count uint64, fills bool, call func([]byte) int64)
 
 // vectored turns a call such as read into one such as readv.
 func vectored(plain uintptr) handler {
+	fills := plain == unix.SYS_READ || plain == unix.SYS_PREAD64
 	return func(t *thread, a args) int64 {
-		return t.joined(a[1], uint64(uint32(a[2])), plain == unix.SYS_READ || plain == unix.SYS_PREAD64, func(b []byte) int64 {
+		fd := a[0]
+		iov := a[1]
+		iovcnt := uint64(uint32(a[2]))
+		offset := a[3]
+		return t.joined(iov, iovcnt, fills, func(b []byte) int64 {
 			return t.dispatch(&hooks.Call{
-				Trap: plain, Args: [6]uintptr{uintptr(a[0]), 0, uintptr(len(b)), uintptr(a[3])},
+				Trap:  plain,
+				Args:  [6]uintptr{uintptr(fd), 0, uintptr(len(b)), uintptr(offset)},
 				Stack: [6]unsafe.Pointer{1: unsafe.Pointer(unsafe.SliceData(b))},
 			})
 		})
@@ -60,10 +66,11 @@ func vectored(plain uintptr) handler {
 func flagged(positioned, plain uintptr) handler {
 	atOffset, atPosition := vectored(positioned), vectored(plain)
 	return func(t *thread, a args) int64 {
+		offset, flags := int64(a[3]), a.int(5)
 		switch {
-		case a.int(5) != 0:
+		case flags != 0:
 			return t.unsupported("preadv2 or pwritev2 with flags", syscall.EOPNOTSUPP)
-		case int64(a[3]) == -1:
+		case offset == -1:
 			return atPosition(t, a)
 		}
 		return atOffset(t, a)
@@ -82,7 +89,10 @@ type messageHeader struct {
 func message(number uintptr) handler {
 	receives := number == unix.SYS_RECVMSG
 	return func(t *thread, a args) int64 {
-		h := fetch[messageHeader](t, a[1])
+		sockfd := a[0]
+		msg := a[1]
+		flags := a.int(2)
+		h := fetch[messageHeader](t, msg)
 		var name []byte
 		if h.name != 0 {
 			name = make([]byte, min(h.nameSize, maxAddress))
@@ -95,13 +105,19 @@ func message(number uintptr) handler {
 		own := &syscall.Msghdr{Name: unsafe.SliceData(name), Namelen: uint32(len(name)), Iovlen: 1, Control: unsafe.SliceData(control), Controllen: uint64(len(control))}
 		result := t.joined(h.list.at, h.list.size, receives, func(b []byte) int64 {
 			own.Iov = &syscall.Iovec{Base: unsafe.SliceData(b), Len: uint64(len(b))}
-			return t.dispatch(&hooks.Call{Trap: number, Args: [6]uintptr{uintptr(a[0]), 0, uintptr(a.int(2))}, Stack: [6]unsafe.Pointer{1: unsafe.Pointer(own)}})
+			return t.dispatch(&hooks.Call{
+				Trap:  number,
+				Args:  [6]uintptr{uintptr(sockfd), 0, uintptr(flags)},
+				Stack: [6]unsafe.Pointer{1: unsafe.Pointer(own)},
+			})
 		})
 		if receives && result >= 0 {
 			t.write(h.name, name[:min(len(name), int(own.Namelen))])
 			t.write(h.control.at, control[:own.Controllen])
-			h.nameSize, h.control.size, h.flags = own.Namelen, own.Controllen, own.Flags
-			store(t, a[1], h)
+			h.nameSize = own.Namelen
+			h.control.size = own.Controllen
+			h.flags = own.Flags
+			store(t, msg, h)
 		}
 		return result
 	}
@@ -109,19 +125,27 @@ func message(number uintptr) handler {
 
 // messages is sendmmsg or recvmmsg. Like Linux, it looks at the timeout only after a message.
 func messages(number uintptr) handler {
-	const size = uint64(unsafe.Sizeof(messageHeader{}))
+	const headerSize = uint64(unsafe.Sizeof(messageHeader{}))
+	const entrySize = headerSize + 8 // a struct mmsghdr ends with the length of its message
 	one := message(number)
 	return func(t *thread, a args) (n int64) {
+		sockfd := a[0]
+		msgvec := a[1]
+		vlen := int64(min(uint32(a[2]), maxVectors))
+		flags := a[3]
+		timeout := a[4]
 		var deadline int64
 		if number == unix.SYS_RECVMSG {
-			deadline = t.timeout(a[4])
+			deadline = t.timeout(timeout)
 		}
-		for at, flags := a[1], a[3]; n < int64(min(uint32(a[2]), maxVectors)) && (n == 0 || !due(deadline)); at, n = at+size+8, n+1 {
-			result := one(t, args{a[0], at, flags})
+		for ; n < vlen && (n == 0 || !due(deadline)); n++ {
+			entry := msgvec + uint64(n)*entrySize
+			result := one(t, args{sockfd, entry, flags})
 			if result < 0 {
-				return cmp.Or(n, result)
+				return cmp.Or(n, result) // an error after the first message is dropped
 			}
-			if store(t, at+size, int32(result)); flags&unix.MSG_WAITFORONE != 0 {
+			store(t, entry+headerSize, int32(result))
+			if flags&unix.MSG_WAITFORONE != 0 {
 				flags |= unix.MSG_DONTWAIT
 			}
 		}

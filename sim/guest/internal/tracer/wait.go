@@ -15,7 +15,8 @@ func (p *process) setStopped(stopped bool, signal int32) {
 	if stopped == p.stopped {
 		return
 	}
-	if p.stopped = stopped; stopped {
+	p.stopped = stopped
+	if stopped {
 		p.tellParent(int(signal)<<8 | statusStopped)
 	} else {
 		p.tellParent(statusContinued)
@@ -24,12 +25,13 @@ func (p *process) setStopped(stopped bool, signal int32) {
 
 func (p *process) tellParent(status int) {
 	parent := p.parent
-	if p.status, p.changed = status, true; parent == nil {
+	p.status, p.changed = status, true
+	if parent == nil {
 		return
 	}
 	action := parent.actions[syscall.SIGCHLD]
 	if p.ended() && (action.Handler == sigIgnore || action.Flags&saNoChildWait != 0) {
-		p.parent = nil
+		p.parent = nil // it leaves no zombie; see the notes of wait(2)
 	}
 	if p.ended() || action.Flags&saNoChildStop == 0 {
 		info, _ := p.report()
@@ -40,16 +42,19 @@ func (p *process) tellParent(status int) {
 // report describes the latest change of a process, and returns the option of waitid that asks for it.
 func (p *process) report() (info siginfo, option int) {
 	const exited, killed, stopped, continued = 1, 2, 5, 6
-	code, value, option := exited, p.status>>8, unix.WEXITED
+	code, value := exited, p.status>>8
+	option = unix.WEXITED
 	switch low := p.status & 0xff; {
 	case p.status == statusContinued:
-		code, value, option = continued, int(syscall.SIGCONT), unix.WCONTINUED
+		code, value = continued, int(syscall.SIGCONT)
+		option = unix.WCONTINUED
 	case low == statusStopped:
 		code, option = stopped, unix.WSTOPPED
 	case low != 0:
 		code, value = killed, low
 	}
-	return siginfo{Signo: int32(syscall.SIGCHLD), Code: int32(code), Pid: int32(p.id), UID: UserID, Value: uint64(value)}, option
+	info = siginfo{Signo: int32(syscall.SIGCHLD), Code: int32(code), Pid: int32(p.id), UID: UserID, Value: uint64(value)}
+	return info, option
 }
 
 // selects interprets the first argument of kill and wait4.
@@ -68,14 +73,17 @@ func (t *thread) reap(which, options int) (child *process, result int64) {
 		_, option := p.report()
 		return options&option != 0
 	}
-	if t.block(0, func() bool {
+	e := t.block(0, func() bool {
 		return options&unix.WNOHANG != 0 || find(k.processes, changed) != nil || find(k.processes, selected) == nil
-	}) != 0 {
+	})
+	if e != 0 {
 		return nil, restartable
 	}
 	require(find(k.processes, selected) != nil, syscall.ECHILD)
-	if child = find(k.processes, changed); child != nil && options&unix.WNOWAIT == 0 {
-		if child.changed = false; child.ended() {
+	child = find(k.processes, changed)
+	if child != nil && options&unix.WNOWAIT == 0 {
+		child.changed = false
+		if child.ended() {
 			k.processes = without(k.processes, child)
 		}
 	}
@@ -83,23 +91,33 @@ func (t *thread) reap(which, options int) (child *process, result int64) {
 }
 
 func (t *thread) wait4(a args) int64 {
-	child, result := t.reap(a.int(0), a.int(2)|unix.WEXITED)
+	pid := a.int(0)
+	wstatus := a[1]
+	options := a.int(2)
+	rusage := a[3]
+	child, result := t.reap(pid, options|unix.WEXITED)
 	if child == nil {
 		return result
 	}
-	offer(t, a[1], int32(child.status))
-	offer(t, a[3], unix.Rusage{})
+	offer(t, wstatus, int32(child.status))
+	offer(t, rusage, unix.Rusage{})
 	return int64(child.id)
 }
 
 func (t *thread) waitid(a args) int64 {
-	require(uint32(a[0]) <= unix.P_PGID, syscall.EINVAL)
+	idType := a.int(0)
+	id := a.int(1)
+	infop := a[2]
+	options := a.int(3)
+	rusage := a[4]
+	require(uint32(idType) <= unix.P_PGID, syscall.EINVAL)
 	var info siginfo
-	child, result := t.reap([...]int{unix.P_ALL: -1, unix.P_PID: a.int(1), unix.P_PGID: -a.int(1)}[a.int(0)], a.int(3))
+	which := [...]int{unix.P_ALL: -1, unix.P_PID: id, unix.P_PGID: -id}[idType] // as for wait4
+	child, result := t.reap(which, options)
 	if child != nil {
 		info, _ = child.report()
 	}
-	offer(t, a[2], info)
-	offer(t, a[4], unix.Rusage{})
+	offer(t, infop, info)
+	offer(t, rusage, unix.Rusage{})
 	return result
 }

@@ -41,7 +41,9 @@ func epollPwait(h handler) handler {
 // aligned checks the address of a transfer, which the system layer does not see.
 func aligned(h handler) handler {
 	return func(t *thread, a args) int64 {
-		fd, buf, count := a.int(0), a[1], a[2]
+		fd := a.int(0)
+		buf := a[1]
+		count := a[2]
 		require(count == 0 || !t.k.kernel.Misaligned(fd, buf), syscall.EINVAL)
 		return h(t, a)
 	}
@@ -101,10 +103,15 @@ func ioctl(plain handler) handler {
 
 // listInterfaces is SIOCGIFCONF; see netdevice(7).
 func (t *thread) listInterfaces(a args) int64 {
+	fd, ifconf := a[0], a[2]
 	var all []byte
 	for index := byte(1); ; index++ {
 		entry := [linux.InterfaceRequest]byte{unix.IFNAMSIZ: index}
-		c := hooks.Call{Trap: unix.SYS_IOCTL, Args: [6]uintptr{uintptr(a[0]), unix.SIOCGIFNAME}, Stack: [6]unsafe.Pointer{2: unsafe.Pointer(&entry)}}
+		c := hooks.Call{
+			Trap:  unix.SYS_IOCTL,
+			Args:  [6]uintptr{uintptr(fd), unix.SIOCGIFNAME},
+			Stack: [6]unsafe.Pointer{2: unsafe.Pointer(&entry)},
+		}
 		if _, e := t.k.kernel.Call(&c); e != 0 {
 			require(e == syscall.ENODEV, e)
 			break
@@ -113,9 +120,11 @@ func (t *thread) listInterfaces(a args) int64 {
 		t.dispatch(&c)
 		all = append(all, entry[:]...)
 	}
-	if room, at := int(fetch[uint32](t, a[2])), fetch[uint64](t, a[2]+8); at != 0 {
+	room := int(fetch[uint32](t, ifconf))
+	at := fetch[uint64](t, ifconf+8)
+	if at != 0 { // otherwise the program asks only for the size
 		all = all[:min(len(all), room-room%linux.InterfaceRequest)]
 		t.write(at, all)
 	}
-	return store(t, a[2], int32(len(all)))
+	return store(t, ifconf, int32(len(all)))
 }

@@ -13,8 +13,11 @@ type call hooks.Call
 
 func (c *call) int(i int) int { return int(c.Args[i]) }
 
-// fd reads a descriptor, which has 32 bits.
-func (c *call) fd(i int) int { return int(int32(c.Args[i])) }
+// int32 reads an int of C, such as flags. The upper half of its register may hold anything.
+func (c *call) int32(i int) int { return int(int32(c.Args[i])) }
+
+// fd reads a descriptor, which is such an int.
+func (c *call) fd(i int) int { return c.int32(i) }
 
 func (c *call) pointer(i int) unsafe.Pointer {
 	if c.Stack[i] != nil {

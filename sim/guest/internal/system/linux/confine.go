@@ -29,7 +29,12 @@ func confine() {
 
 		noNewPrivs, modeFilter = 38, 2
 	)
-	code := []syscall.SockFilter{{Code: load, K: 4}, {Code: equal, K: auditArch, Jt: 1}, {Code: result, K: seccompTrap}, {Code: load, K: 0}}
+	code := []syscall.SockFilter{
+		{Code: load, K: 4}, // the architecture
+		{Code: equal, K: auditArch, Jt: 1},
+		{Code: result, K: seccompTrap},
+		{Code: load, K: 0}, // the number of the call
+	}
 	rule := func(outcome uint32, traps ...uint32) {
 		for i, trap := range traps {
 			code = append(code, syscall.SockFilter{Code: equal, K: trap, Jt: uint8(len(traps) - 1 - i)})
@@ -46,7 +51,8 @@ func confine() {
 		}...)
 	}
 	// The runtime and the mailbox need these.
-	rule(seccompAllow, syscall.SYS_FUTEX, syscall.SYS_MMAP, syscall.SYS_MUNMAP, syscall.SYS_MREMAP, syscall.SYS_MADVISE, syscall.SYS_MPROTECT, syscall.SYS_PRCTL,
+	rule(seccompAllow, syscall.SYS_FUTEX, syscall.SYS_MMAP, syscall.SYS_MUNMAP, syscall.SYS_MREMAP, syscall.SYS_MADVISE,
+		syscall.SYS_MPROTECT, syscall.SYS_PRCTL,
 		syscall.SYS_RT_SIGRETURN, syscall.SYS_RT_SIGPROCMASK, syscall.SYS_RT_SIGACTION, syscall.SYS_RESTART_SYSCALL,
 		syscall.SYS_SCHED_YIELD, syscall.SYS_NANOSLEEP, syscall.SYS_MINCORE, syscall.SYS_EXIT, syscall.SYS_EXIT_GROUP)
 	// golang.org/x/sys/unix makes these in assembly, as they cannot fail.

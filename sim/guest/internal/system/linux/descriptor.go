@@ -111,14 +111,15 @@ func (t *descriptors) duplicate(d *description, least int) (int, errno) {
 }
 
 func (t *descriptors) dup3(d *description, c *call) (int, errno) {
-	if c.fd(0) == c.fd(1) {
+	oldfd, newfd := c.fd(0), c.fd(1)
+	if oldfd == newfd {
 		return 0, syscall.EINVAL
 	}
-	if c.fd(1) < 0 || c.fd(1) >= t.limit {
+	if newfd < 0 || newfd >= t.limit {
 		return 0, syscall.EBADF
 	}
-	t.closeDescriptor(c.fd(1))
-	return t.duplicate(d, c.fd(1))
+	t.closeDescriptor(newfd)
+	return t.duplicate(d, newfd)
 }
 
 func (t *descriptors) closeDescriptor(fd int) errno {
@@ -133,41 +134,45 @@ func (t *descriptors) closeDescriptor(fd int) errno {
 
 // drop gives up one reference.
 func (d *description) drop() {
-	if d.refs--; d.refs == 0 {
+	d.refs--
+	if d.refs == 0 {
 		d.close(d)
 	}
 }
 
 func (s *system) fcntl(d *description, c *call) (int, errno) {
 	const settable = syscall.O_APPEND | syscall.O_NONBLOCK | syscall.O_DIRECT
-	switch c.int(1) {
+	cmd, arg := c.int(1), c.int(2)
+	switch cmd {
 	case syscall.F_GETFL:
 		return d.flags &^ (syscall.O_CLOEXEC | syscall.O_CREAT | syscall.O_EXCL | syscall.O_TRUNC), 0
 	case syscall.F_SETFL:
-		d.flags = d.flags&^settable | c.int(2)&settable
+		d.flags = d.flags&^settable | arg&settable
 		return 0, 0
-	case syscall.F_GETFD:
+	case syscall.F_GETFD: // a Go guest cannot call execve, so the flag is not kept
 		return syscall.FD_CLOEXEC, 0
 	case syscall.F_SETFD:
 		return 0, 0
 	case syscall.F_DUPFD, syscall.F_DUPFD_CLOEXEC:
-		if uint(c.int(2)) >= uint(s.limit) && !s.legacy {
+		if uint(arg) >= uint(s.limit) && !s.legacy {
 			return 0, syscall.EINVAL
 		}
-		return s.duplicate(d, c.int(2))
+		return s.duplicate(d, arg)
 	}
 	return s.fileControl(d, c)
 }
 
 // vectored does readv or writev, up to the first short transfer.
 func vectored(d *description, c *call, transfer func(*description, []byte) (int, errno)) (int, errno) {
+	iov, iovcnt := (*syscall.Iovec)(c.pointer(1)), c.int(2)
 	total := 0
-	for _, v := range unsafe.Slice((*syscall.Iovec)(c.pointer(1)), c.int(2)) {
+	for _, v := range unsafe.Slice(iov, iovcnt) {
 		n, e := transfer(d, unsafe.Slice(v.Base, v.Len))
 		if e != 0 && total == 0 {
 			return 0, e
 		}
-		if total += n; e != 0 || n < int(v.Len) {
+		total += n
+		if e != 0 || n < int(v.Len) {
 			break
 		}
 	}

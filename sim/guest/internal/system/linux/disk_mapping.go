@@ -46,7 +46,8 @@ func (s *system) addMapping(m *mapping) {
 	if m.node == nil {
 		return
 	}
-	if m.node.uses++; m.shared || !m.written {
+	m.node.uses++
+	if m.shared || !m.written {
 		m.node.mappings = append(m.node.mappings, m)
 	}
 }
@@ -101,7 +102,10 @@ func (s *system) mappingAt(at uintptr) *mapping {
 func (s *system) splitMapping(at uintptr) {
 	if head := s.mappingAt(at); head != nil && head.at < at {
 		tail, cut := *head, int(at-head.at)
-		tail.at, tail.off, tail.length, head.length = at, head.off+cut, head.length-cut, cut
+		tail.at = at
+		tail.off = head.off + cut
+		tail.length = head.length - cut
+		head.length = cut
 		s.addMapping(&tail)
 	}
 }

@@ -32,26 +32,32 @@ func wholePages(length int) int {
 // mappings, never Go's heap.
 func (s *system) onAddresses(trap int, h func(c *call, length int) (int, errno)) {
 	s.calls[trap] = func(c *call) (int, errno) {
-		if wholePages(c.int(0)) != c.int(0) || c.Args[1] > maxMapping {
+		addr, length := c.int(0), c.int(1)
+		if wholePages(addr) != addr || uint(length) > maxMapping {
 			return 0, syscall.EINVAL
 		}
-		return h(c, wholePages(c.int(1)))
+		return h(c, wholePages(length))
 	}
 }
 
 func (s *system) mmap(c *call) (int, errno) {
 	const hugePage, mapSync = 2 << 20, 0x80000
-	prot, flags := c.fd(2), c.fd(3)
-	m := &mapping{length: wholePages(c.int(1)), off: c.int(5), shared: flags&syscall.MAP_SHARED != 0, written: prot&syscall.PROT_WRITE != 0}
+	addr := c.Args[0]
+	length := c.int(1)
+	prot := c.int32(2)
+	flags := c.int32(3)
+	fd := c.fd(4)
+	offset := c.int(5)
+	m := &mapping{length: wholePages(length), off: offset, shared: flags&syscall.MAP_SHARED != 0, written: prot&syscall.PROT_WRITE != 0}
 	switch {
-	case c.int(1) <= 0 || m.off < 0 || wholePages(m.off) != m.off || flags&syscall.MAP_TYPE == 0:
+	case length <= 0 || m.off < 0 || wholePages(m.off) != m.off || flags&syscall.MAP_TYPE == 0:
 		return 0, syscall.EINVAL
-	case c.int(1) > maxMapping || m.off > maxMapping:
+	case length > maxMapping || m.off > maxMapping:
 		return 0, syscall.ENOMEM
 	case flags&(syscall.MAP_ANON|mapSync) == mapSync: // the disk is no persistent memory
 		return 0, syscall.EOPNOTSUPP
 	case flags&syscall.MAP_ANON == 0:
-		if e := s.findMapped(m, c.fd(4)); e != 0 {
+		if e := s.findMapped(m, fd); e != 0 {
 			return 0, e
 		}
 	}
@@ -60,16 +66,17 @@ func (s *system) mmap(c *call) (int, errno) {
 	}
 	how := uintptr(syscall.MAP_PRIVATE | syscall.MAP_ANON | syscall.MAP_NORESERVE)
 	if flags&(syscall.MAP_FIXED|mapFixedNoReplace) != 0 {
-		if e := s.vacate(c.Args[0], m.length, flags); e != 0 {
+		if e := s.vacate(addr, m.length, flags); e != 0 {
 			return 0, e
 		}
-		m.at, how = c.Args[0], how|syscall.MAP_FIXED
+		m.at, how = addr, how|syscall.MAP_FIXED
 	}
 	at, _, e := hooks.Runtime.Syscall(syscall.SYS_MMAP, m.at, uintptr(m.length), uintptr(prot), how, ^uintptr(0), 0)
 	if e != 0 {
 		return 0, errno(e)
 	}
-	if m.at = at; m.length >= hugePage {
+	m.at = at
+	if m.length >= hugePage {
 		m.real(syscall.SYS_MADVISE, syscall.MADV_NOHUGEPAGE)
 	}
 	if m.node != nil {
@@ -130,10 +137,11 @@ func (m *mapping) real(trap uintptr, arg int) errno {
 }
 
 func (s *system) munmap(c *call, length int) (int, errno) {
+	addr := c.Args[0]
 	if length == 0 {
 		return 0, syscall.EINVAL
 	}
-	s.unmap(c.Args[0], length)
+	s.unmap(addr, length)
 	return 0, 0
 }
 
@@ -148,17 +156,18 @@ func (s *system) unmap(at uintptr, length int) {
 // msync syncs the whole file. It splits no mapping, as programs call it often and on ever new ranges.
 func (s *system) msync(c *call, length int) (int, errno) {
 	const both = syscall.MS_SYNC | syscall.MS_ASYNC
-	flags := c.fd(2)
+	addr, flags := c.Args[0], c.int32(2)
 	if flags&^(both|syscall.MS_INVALIDATE) != 0 || flags&both == both {
 		return 0, syscall.EINVAL
 	}
-	for at, end := c.Args[0], c.Args[0]+uintptr(length); at < end; {
+	for at, end := addr, addr+uintptr(length); at < end; {
 		m := s.mappingAt(at)
 		if m == nil {
 			return 0, syscall.ENOMEM
 		}
 		s.collect(m, m.off+int(at-m.at), m.off+int(end-m.at))
-		if at = m.end(); m.node != nil && m.shared && flags&syscall.MS_SYNC != 0 {
+		at = m.end()
+		if m.node != nil && m.shared && flags&syscall.MS_SYNC != 0 {
 			if e := s.awaitSync(m.node.number, wire.DataOnly); e != 0 {
 				return 0, e
 			}
@@ -168,21 +177,23 @@ func (s *system) msync(c *call, length int) (int, errno) {
 }
 
 func (s *system) mprotect(c *call, length int) (int, errno) {
-	within, covered := s.mappingsIn(c.Args[0], length)
+	addr, prot := c.Args[0], c.int32(2)
+	within, covered := s.mappingsIn(addr, length)
 	if covered < length {
 		return 0, syscall.ENOMEM
 	}
 	for _, m := range within {
 		switch {
 		case m.node == nil:
-			if e := m.real(syscall.SYS_MPROTECT, c.fd(2)); e != 0 {
+			if e := m.real(syscall.SYS_MPROTECT, prot); e != 0 {
 				return 0, e
 			}
-		case c.fd(2)&syscall.PROT_WRITE == 0:
+		case prot&syscall.PROT_WRITE == 0:
 		case !m.mayWrite:
 			return 0, syscall.EACCES
 		default:
-			if m.written = true; !m.shared {
+			m.written = true
+			if !m.shared { // it no longer follows the writes to the file
 				m.node.mappings = withoutMapping(m.node.mappings, m)
 			}
 			s.announceStores(m)
@@ -193,15 +204,17 @@ func (s *system) mprotect(c *call, length int) (int, errno) {
 
 // madvise ignores all advice but MADV_DONTNEED, which takes back the stores to a private mapping.
 func (s *system) madvise(c *call, length int) (int, errno) {
-	if m := s.mappingAt(c.Args[0]); c.fd(2) != syscall.MADV_DONTNEED || m == nil || m.shared {
+	addr, advice := c.Args[0], c.int32(2)
+	if m := s.mappingAt(addr); advice != syscall.MADV_DONTNEED || m == nil || m.shared {
 		return 0, 0
 	}
-	within, _ := s.mappingsIn(c.Args[0], length)
+	within, _ := s.mappingsIn(addr, length)
 	for _, m := range within {
 		if m.shared {
 			continue
 		}
-		if m.real(syscall.SYS_MADVISE, syscall.MADV_DONTNEED); m.node != nil {
+		m.real(syscall.SYS_MADVISE, syscall.MADV_DONTNEED)
+		if m.node != nil {
 			m.load(m.off)
 		}
 	}
@@ -211,7 +224,9 @@ func (s *system) madvise(c *call, length int) (int, errno) {
 // mremap grows a mapping only if it may move: whether there is room behind it differs from run to run.
 func (s *system) mremap(c *call, length int) (int, errno) {
 	const mayMove = 1
-	at, wanted, flags := c.Args[0], wholePages(c.int(2)), c.fd(3)
+	at := c.Args[0]
+	wanted := wholePages(c.int(2))
+	flags := c.int32(3)
 	if flags&^mayMove != 0 {
 		return s.refuse("mremap with a flag other than MREMAP_MAYMOVE", syscall.EINVAL)
 	}
@@ -239,7 +254,8 @@ func (s *system) mremap(c *call, length int) (int, errno) {
 	if e != 0 {
 		return 0, errno(e)
 	}
-	if m.at, m.length = at, wanted; m.node != nil {
+	m.at, m.length = at, wanted
+	if m.node != nil {
 		m.load(m.off + length)
 	}
 	return int(at), 0

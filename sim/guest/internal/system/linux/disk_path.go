@@ -78,9 +78,11 @@ func (s *system) walk(dir *inode, path string, follow following, budget *int) (l
 		dir = s.root
 	}
 	l = location{dir: dir, node: dir}
-	for path = skipSlashes(path); path != ""; {
+	path = skipSlashes(path)
+	for path != "" {
 		name, rest := firstName(path)
-		switch path = skipSlashes(rest); {
+		path = skipSlashes(rest)
+		switch {
 		case l.node == nil:
 			return l, syscall.ENOENT
 		case !l.node.isDir():
@@ -94,7 +96,8 @@ func (s *system) walk(dir *inode, path string, follow following, budget *int) (l
 			how = followAlways
 		}
 		if l.node != nil && l.node.isSymlink() && (how == followAlways || how == followToCreate && rest == "") {
-			if *budget--; *budget < 0 {
+			*budget--
+			if *budget < 0 {
 				return l, syscall.ELOOP
 			}
 			if l, e = s.walk(l.dir, l.node.target(), how, budget); e != 0 {
@@ -161,7 +164,8 @@ func (s *system) onPathAt(trap, flags int, h func(*inode, *call) (int, errno)) {
 		if flags > 0 {
 			how = c.int(flags)
 		}
-		n, e := s.existing(c.fd(0), c.text(1), how)
+		dirfd, pathname := c.fd(0), c.text(1)
+		n, e := s.existing(dirfd, pathname, how)
 		if e != 0 {
 			return 0, e
 		}

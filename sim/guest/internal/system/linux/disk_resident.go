@@ -34,7 +34,8 @@ func (s *system) eachTouched(m *mapping, from, to int, visit func(from, to int))
 	page := syscall.Getpagesize()
 	for off := from - from%page; off < to; off += len(residency) * page {
 		size := min(to-off, len(residency)*page)
-		if _, _, e := hooks.Runtime.Syscall(syscall.SYS_MINCORE, m.at+uintptr(off-m.off), uintptr(size), uintptr(unsafe.Pointer(&residency)), 0, 0, 0); e != 0 {
+		addr, vec := m.at+uintptr(off-m.off), uintptr(unsafe.Pointer(&residency))
+		if _, _, e := hooks.Runtime.Syscall(syscall.SYS_MINCORE, addr, uintptr(size), vec, 0, 0, 0); e != 0 {
 			visit(max(off, from), off+size)
 			continue
 		}

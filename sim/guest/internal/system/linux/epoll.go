@@ -29,7 +29,7 @@ const epollOneShot, epollEdge = 1 << 30, 1 << 31
 
 func (s *system) initEpoll() {
 	s.calls[syscall.SYS_EPOLL_CREATE1] = func(c *call) (int, errno) {
-		if c.fd(0)&^syscall.O_CLOEXEC != 0 {
+		if flags := c.int32(0); flags&^syscall.O_CLOEXEC != 0 {
 			return 0, syscall.EINVAL
 		}
 		return s.install(&epoll{s: s}, syscall.O_RDWR)
@@ -50,7 +50,9 @@ func (s *system) onEpoll(trap int, h func(*epoll, *call) (int, errno)) {
 }
 
 func (p *epoll) control(c *call) (int, errno) {
-	op, fd, event := c.fd(1), c.fd(2), (*syscall.EpollEvent)(c.pointer(3))
+	op := c.int32(1)
+	fd := c.fd(2)
+	event := (*syscall.EpollEvent)(c.pointer(3))
 	d := p.s.description(fd)
 	if d == nil {
 		return 0, syscall.EBADF
@@ -61,7 +63,7 @@ func (p *epoll) control(c *call) (int, errno) {
 	switch {
 	case event == nil && op != syscall.EPOLL_CTL_DEL:
 		return 0, syscall.EFAULT
-	case !ok:
+	case !ok: // such as a regular file
 		return 0, syscall.EPERM
 	case other == p || op < syscall.EPOLL_CTL_ADD || op > syscall.EPOLL_CTL_MOD:
 		return 0, syscall.EINVAL
@@ -127,13 +129,13 @@ func (p *epoll) hasEvents() bool {
 }
 
 func (p *epoll) wait(c *call) (int, errno) {
-	room := c.fd(2)
+	room, timeout := c.int32(2), c.int32(3)
 	if room <= 0 {
 		return 0, syscall.EINVAL
 	}
 	p.s.spend(&p.s.schedule.files) // so that a loop that never waits lets time pass
 	var events []syscall.EpollEvent
-	_, e := p.s.awaitAny([]*readiness{&p.readiness}, milliseconds(c.fd(3)), func() int {
+	_, e := p.s.awaitAny([]*readiness{&p.readiness}, milliseconds(timeout), func() int {
 		events = p.take(room)
 		return len(events)
 	})
@@ -145,7 +147,8 @@ func (p *epoll) take(room int) (events []syscall.EpollEvent) {
 	var reported []*interest
 	p.interests = slices.DeleteFunc(p.interests, func(in *interest) bool {
 		event := in.event
-		if event.Events = in.due(); event.Events == 0 || len(events) == room {
+		event.Events = in.due()
+		if event.Events == 0 || len(events) == room {
 			return false
 		}
 		in.reported, in.seen = true, in.edges()

@@ -16,11 +16,12 @@ const maxEventCount = 1<<64 - 2
 
 func (s *system) eventfd(c *call) (int, errno) {
 	const semaphore = 1
-	if c.fd(1)&^(semaphore|syscall.O_NONBLOCK|syscall.O_CLOEXEC) != 0 {
+	initval, flags := uint64(uint32(c.Args[0])), c.int32(1)
+	if flags&^(semaphore|syscall.O_NONBLOCK|syscall.O_CLOEXEC) != 0 {
 		return 0, syscall.EINVAL
 	}
-	v := &eventCounter{readiness: readiness{private: true}, s: s, count: uint64(uint32(c.Args[0])), semaphore: c.fd(1)&semaphore != 0}
-	return s.install(v, syscall.O_RDWR|c.fd(1)&syscall.O_NONBLOCK)
+	v := &eventCounter{readiness: readiness{private: true}, s: s, count: initval, semaphore: flags&semaphore != 0}
+	return s.install(v, syscall.O_RDWR|flags&syscall.O_NONBLOCK)
 }
 
 func (v *eventCounter) read(d *description, b []byte) (int, errno) {

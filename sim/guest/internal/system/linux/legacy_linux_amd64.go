@@ -35,7 +35,7 @@ func (s *system) initLegacy() {
 
 	s.calls[syscall.SYS_UTIME] = s.utime
 	s.calls[syscall.SYS_TIME] = unixTime
-	s.calls[syscall.SYS_POLL] = func(c *call) (int, errno) { return s.poll(c, milliseconds(c.fd(2))) }
+	s.calls[syscall.SYS_POLL] = func(c *call) (int, errno) { return s.poll(c, milliseconds(c.int32(2))) }
 	s.calls[syscall.SYS_SELECT] = s.selectTimeval
 	s.calls[syscall.SYS_EPOLL_CREATE] = s.epollCreate
 	s.onDescriptor(syscall.SYS_DUP2, s.dup2)
@@ -62,14 +62,15 @@ func (s *system) forward(old, modern int, args ...any) {
 }
 
 func (s *system) dup2(d *description, c *call) (int, errno) {
-	if c.fd(0) == c.fd(1) {
-		return c.fd(1), 0
+	oldfd, newfd := c.fd(0), c.fd(1)
+	if oldfd == newfd {
+		return newfd, 0
 	}
 	return s.dup3(d, c)
 }
 
 func (s *system) epollCreate(c *call) (int, errno) {
-	if c.fd(0) <= 0 {
+	if size := c.int32(0); size <= 0 {
 		return 0, syscall.EINVAL
 	}
 	return s.install(&epoll{s: s}, syscall.O_RDWR)
@@ -102,7 +103,8 @@ func (s *system) utime(c *call) (int, errno) {
 		times = [2]syscall.Timespec{{Sec: t.Actime}, {Sec: t.Modtime}}
 	}
 	cwd := atCwd
-	c.Args[0], c.Args[1], c.Stack[0], c.Stack[1] = uintptr(cwd), c.Args[0], nil, c.Stack[0]
+	c.Args[1], c.Stack[1] = c.Args[0], c.Stack[0] // setTimes wants the path there, after a directory
+	c.Args[0], c.Stack[0] = uintptr(cwd), nil
 	return s.setTimes(c, 0, times)
 }
 
@@ -128,7 +130,8 @@ func oldGetdents(f *openFile, c *call) (int, errno) {
 	for b := c.bytes(1)[:n]; len(b) > 0; {
 		size, kind := int(b[typeAt-2])|int(b[typeAt-1])<<8, b[typeAt]
 		copy(b[typeAt:], b[typeAt+1:size])
-		b[size-1], b = kind, b[size:]
+		b[size-1] = kind
+		b = b[size:]
 	}
 	return n, e
 }

@@ -20,13 +20,22 @@ type limits struct {
 func (s *system) initLimits() {
 	s.calls[syscall.SYS_GETRLIMIT] = func(c *call) (int, errno) { return 0, s.prlimit(c.int(0), nil, c.pointer(1)) }
 	s.calls[syscall.SYS_SETRLIMIT] = func(c *call) (int, errno) { return 0, s.prlimit(c.int(0), c.pointer(1), nil) }
-	s.calls[syscall.SYS_PRLIMIT64] = func(c *call) (int, errno) { return 0, s.prlimit(c.int(1), c.pointer(2), c.pointer(3)) }
+	s.calls[syscall.SYS_PRLIMIT64] = func(c *call) (int, errno) {
+		resource := c.int(1)
+		newLimit := c.pointer(2)
+		oldLimit := c.pointer(3)
+		return 0, s.prlimit(resource, newLimit, oldLimit)
+	}
 }
 
 // bootLimits takes the test's limit on descriptors; 0 is none.
 func (s *system) bootLimits(most uint64) {
 	first := cmp.Or(most, maxDescriptors)
-	s.limits = limits{syscall.Rlimit{Cur: first, Max: first}, syscall.Rlimit{Cur: noLimit, Max: noLimit}, cmp.Or(most, noLimit)}
+	s.limits = limits{
+		openFiles: syscall.Rlimit{Cur: first, Max: first},
+		fileSize:  syscall.Rlimit{Cur: noLimit, Max: noLimit},
+		mostFiles: cmp.Or(most, noLimit),
+	}
 	s.enforce(syscall.RLIMIT_NOFILE, first)
 	s.enforce(syscall.RLIMIT_FSIZE, noLimit)
 }

@@ -55,7 +55,9 @@ func (t *stream) announce() {
 	n := &t.s.net
 	m := wire.Message{Kind: wire.Listen, Local: wire.At(n.ip, t.local.inet.Port()), N: wire.PortClosed}
 	if l, ok := n.tcp.lookup(0, m.Local, isListening).(*stream); ok {
-		m.N, m.ID, m.Time = wire.PortFull, int64(l.buffer(optReceiveBuffer)), int64(l.options.reuse())
+		m.N = wire.PortFull
+		m.ID = int64(l.buffer(optReceiveBuffer))
+		m.Time = int64(l.options.reuse())
 	}
 	if n.tcp.lookup(0, m.Local, hasRoom) != nil {
 		m.N = wire.PortOpen
@@ -65,8 +67,10 @@ func (t *stream) announce() {
 
 // admit queues the listener's end of a new connection, which inherits its options.
 func (t *stream) admit(local, peer sockaddr) *stream {
-	conn := &stream{endpoint: endpoint{s: t.s, family: t.family, kind: t.kind, local: local, peer: peer, options: t.options, process: t.process}, queued: true, accepted: true}
-	if t.queue = append(t.queue, conn); t.full() {
+	end := endpoint{s: t.s, family: t.family, kind: t.kind, local: local, peer: peer, options: t.options, process: t.process}
+	conn := &stream{endpoint: end, queued: true, accepted: true}
+	t.queue = append(t.queue, conn)
+	if t.full() {
 		t.announce()
 	}
 	t.readable.signal()
@@ -119,7 +123,8 @@ func (t *stream) answerKnocks() {
 	knocks := t.knocks
 	t.knocks = nil
 	for _, client := range knocks {
-		if client.awaited = nil; client.isTCP() {
+		client.awaited = nil
+		if client.isTCP() {
 			client.connectLocal()
 		} else {
 			client.writable.signal()

@@ -52,14 +52,18 @@ func (l *locks) add(list **lockUse, lock unsafe.Pointer, goroutine uint64) *lock
 	if u == nil {
 		u = new(lockUse)
 	}
-	l.spare, u.next, *list = u.next, *list, u
+	l.spare = u.next
+	u.next = *list
+	*list = u
 	u.lock, u.goroutine = lock, goroutine
 	return u
 }
 
 func (l *locks) remove(at **lockUse) {
 	u := *at
-	*at, u.next, l.spare = u.next, l.spare, u
+	*at = u.next
+	u.next = l.spare
+	l.spare = u
 	u.lock = nil
 }
 

@@ -26,7 +26,8 @@ type unixMessage struct {
 }
 
 func (k *Kernel) newDatagram(kind int) *unixDatagram {
-	return &unixDatagram{k: k, endpoint: endpoint{readiness: readiness{private: true}, s: k.s, family: syscall.AF_UNIX, kind: kind, options: defaultOptions}}
+	end := endpoint{readiness: readiness{private: true}, s: k.s, family: syscall.AF_UNIX, kind: kind, options: defaultOptions}
+	return &unixDatagram{k: k, endpoint: end}
 }
 
 func (u *unixDatagram) bind(a sockaddr) (e errno) {
@@ -50,7 +51,9 @@ func (u *unixDatagram) bind(a sockaddr) (e errno) {
 func (u *unixDatagram) connect(to sockaddr) errno {
 	other, e := u.receiver(&to)
 	if e == 0 {
-		u.other, u.peer, u.connected = other, to, true
+		u.other = other
+		u.peer = to
+		u.connected = true
 	}
 	return e
 }
@@ -92,7 +95,8 @@ func (u *unixDatagram) sendRights(b []byte, to *sockaddr, passed []*description)
 		return 0, syscall.EAGAIN
 	}
 	other.queue = append(other.queue, unixMessage{u.local, slices.Clone(b), hold(passed)})
-	if other.queued += len(b) + datagramOverhead; other.full() {
+	other.queued += len(b) + datagramOverhead
+	if other.full() {
 		u.awaitRoom(other)
 	}
 	other.readable.signal()
@@ -119,7 +123,8 @@ func (u *unixDatagram) receiveRights(b []byte, peek bool) (n int, from sockaddr,
 		return 0, from, r, syscall.EAGAIN
 	}
 	m := u.queue[0]
-	if copy(b, m.data); peek {
+	copy(b, m.data)
+	if peek {
 		return len(m.data), m.from, r, 0
 	}
 	u.queue, u.queued = slices.Delete(u.queue, 0, 1), u.queued-len(m.data)-datagramOverhead
@@ -134,7 +139,8 @@ func (u *unixDatagram) receiveRights(b []byte, peek bool) (n int, from sockaddr,
 
 func (u *unixDatagram) shutdown(read, write bool) errno {
 	u.readShut, u.writeShut = u.readShut || read, u.writeShut || write
-	if u.signal(); u.kind == syscall.SOCK_SEQPACKET {
+	u.signal()
+	if u.kind == syscall.SOCK_SEQPACKET {
 		u.other.readShut, u.other.writeShut = u.writeShut, u.readShut
 		u.other.signal()
 	}
@@ -142,12 +148,14 @@ func (u *unixDatagram) shutdown(read, write bool) errno {
 }
 
 func (u *unixDatagram) events() uint16 {
-	return when(len(u.queue) > 0, pollIn) | when(u.other == nil || !u.other.full(), pollOut) | shutEvents(u.readShut, u.writeShut)
+	hasRoom := u.other == nil || !u.other.full()
+	return when(len(u.queue) > 0, pollIn) | when(hasRoom, pollOut) | shutEvents(u.readShut, u.writeShut)
 }
 
 func (u *unixDatagram) close(*description) {
 	u.closed = true
-	for u.shutdown(true, true); len(u.queue) > 0; {
+	u.shutdown(true, true)
+	for len(u.queue) > 0 { // this drops the descriptors that are under way
 		u.receive(nil, false)
 	}
 	delete(u.k.datagrams, u.key)

@@ -22,11 +22,13 @@ type fifoEnd struct {
 }
 
 func (k *Kernel) mknodat(c *call, refuse handler) (int, errno) {
+	dirfd := c.fd(0)
+	pathname := c.text(1)
 	mode := uint32(c.int(2))
 	if mode&syscall.S_IFMT != syscall.S_IFIFO {
 		return refuse(c)
 	}
-	l, e := k.s.vacant(c.fd(0), c.text(1), false)
+	l, e := k.s.vacant(dirfd, pathname, false)
 	if e == 0 {
 		_, e = k.s.create(&l, syscall.S_IFIFO|mode&0o777&^k.s.umask, "")
 	}
@@ -42,11 +44,19 @@ func (k *Kernel) openFIFO(n *inode, flags int) (int, errno) {
 	if mode == syscall.O_WRONLY && flags&syscall.O_NONBLOCK != 0 && f.readers == 0 {
 		return 0, syscall.ENXIO
 	}
-	end := &fifoEnd{f, k, int(when(mode != syscall.O_WRONLY, 1)), int(when(mode != syscall.O_RDONLY, 1)), f.everWritten - f.writers}
+	end := &fifoEnd{
+		fifo:          f,
+		k:             k,
+		reads:         int(when(mode != syscall.O_WRONLY, 1)),
+		writes:        int(when(mode != syscall.O_RDONLY, 1)),
+		writersBefore: f.everWritten - f.writers,
+	}
 	readersBefore := f.everRead - f.readers
 	k.fifos[n] = f
-	f.readers, f.everRead = f.readers+end.reads, f.everRead+end.reads
-	f.writers, f.everWritten = f.writers+end.writes, f.everWritten+end.writes
+	f.readers += end.reads
+	f.everRead += end.reads
+	f.writers += end.writes
+	f.everWritten += end.writes
 	f.signal()
 	d := &description{resource: end, flags: flags, refs: 1}
 	defer d.drop()
@@ -81,7 +91,9 @@ func (f *fifoEnd) events() uint16 {
 func (f *fifoEnd) stat(st *syscall.Stat_t) { f.node.stat(st) }
 
 func (f *fifoEnd) close(*description) {
-	if f.readers, f.writers = f.readers-f.reads, f.writers-f.writes; f.readers+f.writers == 0 {
+	f.readers -= f.reads
+	f.writers -= f.writes
+	if f.readers+f.writers == 0 {
 		delete(f.k.fifos, f.node)
 	}
 	f.signal()

@@ -78,7 +78,10 @@ func (k *Kernel) RestoreShared(names []SharedName) {
 	for _, name := range names {
 		if saved := name.Inode; saved != nil {
 			n := s.newInode(name.Number, saved.Mode, 0)
-			n.size, n.atime, n.mtime, n.ctime = saved.Size, saved.Times[0], saved.Times[1], saved.Times[2]
+			n.size = saved.Size
+			n.atime = saved.Times[0]
+			n.mtime = saved.Times[1]
+			n.ctime = saved.Times[2]
 			for _, p := range saved.Pages {
 				n.pages.write(p.Off, p.Data)
 			}

@@ -20,8 +20,9 @@ func (k *Kernel) initSockets() {
 }
 
 func (k *Kernel) socket(c *call, inner handler) (fd int, e errno) {
-	if c.int(0) == syscall.AF_UNIX && c.int(1)&socketKindMask == syscall.SOCK_DGRAM {
-		return k.s.install(k.newDatagram(syscall.SOCK_DGRAM), socketFlags(c.int(1)))
+	domain, typ := c.int(0), c.int(1)
+	if domain == syscall.AF_UNIX && typ&socketKindMask == syscall.SOCK_DGRAM {
+		return k.s.install(k.newDatagram(syscall.SOCK_DGRAM), socketFlags(typ))
 	}
 	if fd, e = inner(c); e == 0 {
 		k.own(fd)
@@ -34,10 +35,14 @@ func (k *Kernel) own(fd int) {
 }
 
 func (k *Kernel) socketpair(c *call, inner handler) (_ int, e errno) {
-	fds, kind, flags := (*[2]int32)(c.pointer(3)), c.int(1)&socketKindMask, socketFlags(c.int(1))
-	if c.int(0) == syscall.AF_UNIX && (kind == syscall.SOCK_DGRAM || kind == syscall.SOCK_SEQPACKET) {
+	domain := c.int(0)
+	typ := c.int(1)
+	fds := (*[2]int32)(c.pointer(3))
+	kind, flags := typ&socketKindMask, socketFlags(typ)
+	if domain == syscall.AF_UNIX && (kind == syscall.SOCK_DGRAM || kind == syscall.SOCK_SEQPACKET) {
 		a, b := k.newDatagram(kind), k.newDatagram(kind)
-		a.other, a.connected, b.other, b.connected = b, true, a, true
+		a.other, a.connected = b, true
+		b.other, b.connected = a, true
 		return 0, k.s.installPair(fds, [2]resource{a, b}, [2]int{flags, flags})
 	}
 	if _, e = inner(c); e == 0 {
@@ -48,7 +53,8 @@ func (k *Kernel) socketpair(c *call, inner handler) (_ int, e errno) {
 }
 
 func (k *Kernel) getsockopt(c socketCall) (int, errno) {
-	if c.int(1) != syscall.SOL_SOCKET || c.int(2) != syscall.SO_PEERCRED {
+	level, optname := c.int(1), c.int(2)
+	if level != syscall.SOL_SOCKET || optname != syscall.SO_PEERCRED {
 		return c.getsockopt()
 	}
 	peer, size := syscall.Ucred{Uid: ^uint32(0), Gid: ^uint32(0)}, (*uint32)(c.pointer(4))
@@ -85,13 +91,15 @@ func (t *stream) sendRights(b []byte, _ *sockaddr, passed []*description) (int, 
 
 // receiveRights stops after the bytes that came with descriptors. It drops those that a plain read has passed.
 func (t *stream) receiveRights(b []byte, peek bool) (n int, from sockaddr, r rights, e errno) {
-	for ; len(t.rights) > 0 && t.rights[0].from < t.taken; t.rights = t.rights[1:] {
+	for len(t.rights) > 0 && t.rights[0].from < t.taken {
 		t.rights[0].drop()
+		t.rights = t.rights[1:]
 	}
 	if len(t.rights) > 0 {
 		b = b[:min(len(b), int(t.rights[0].to-t.taken))]
 	}
-	if n, from, e = t.receive(b, peek); len(t.rights) > 0 && t.rights[0].from < t.taken {
+	n, from, e = t.receive(b, peek)
+	if len(t.rights) > 0 && t.rights[0].from < t.taken {
 		r, t.rights = t.rights[0], t.rights[1:]
 	}
 	return n, from, r, e
@@ -99,7 +107,7 @@ func (t *stream) receiveRights(b []byte, peek bool) (n int, from sockaddr, r rig
 
 // sendmsg and recvmsg get a single buffer from the tracer.
 func (k *Kernel) sendmsg(c socketCall) (int, errno) {
-	h := (*syscall.Msghdr)(c.pointer(1))
+	h, flags := (*syscall.Msghdr)(c.pointer(1)), c.int(2)
 	if h.Controllen == 0 || c.family != syscall.AF_UNIX {
 		return c.sendmsg()
 	}
@@ -113,10 +121,11 @@ func (k *Kernel) sendmsg(c socketCall) (int, errno) {
 		return 0, e
 	}
 	defer hold(passed).drop()
-	return c.blocker(c.d, c.int(2), optSendTimeout).all(&c.writable, unsafe.Slice(h.Iov.Base, h.Iov.Len), func(rest []byte) (int, errno) {
+	b := unsafe.Slice(h.Iov.Base, h.Iov.Len)
+	return c.blocker(c.d, flags, optSendTimeout).all(&c.writable, b, func(rest []byte) (int, errno) {
 		n, e := c.socket.(carrier).sendRights(rest, to, passed)
 		if n > 0 {
-			passed = nil
+			passed = nil // they travel with the first part
 		}
 		return n, e
 	})
@@ -187,10 +196,11 @@ const InterfaceRequest = 40
 
 // describeInterface answers the requests of netdevice(7) that read. The tracer builds SIOCGIFCONF from them.
 func (k *Kernel) describeInterface(c *call) errno {
-	request, faces := (*[InterfaceRequest]byte)(c.pointer(2)), k.s.net.interfaces()
-	name, value := request[:syscall.IFNAMSIZ], request[syscall.IFNAMSIZ:]
+	request, ifreq := c.int(1), (*[InterfaceRequest]byte)(c.pointer(2))
+	name, value := ifreq[:syscall.IFNAMSIZ], ifreq[syscall.IFNAMSIZ:]
+	faces := k.s.net.interfaces()
 	i := slices.IndexFunc(faces, func(f netInterface) bool { return bytes.HasPrefix(name, []byte(f.name+"\x00")) })
-	if index, _ := load[int32](value); c.int(1) == syscall.SIOCGIFNAME {
+	if index, _ := load[int32](value); request == syscall.SIOCGIFNAME {
 		i = int(index) - 1
 	}
 	if i < 0 || i >= len(faces) {
@@ -199,7 +209,7 @@ func (k *Kernel) describeInterface(c *call) errno {
 	address := func(ip uint32) {
 		sockaddr{inet: wire.At(ip, 0)}.store(syscall.AF_INET, unsafe.Pointer(&value[0]), new(uint32(len(value))))
 	}
-	switch f := &faces[i]; c.int(1) {
+	switch f := &faces[i]; request {
 	case syscall.SIOCGIFNAME:
 		copy(name, f.name+"\x00")
 	case syscall.SIOCGIFINDEX:
@@ -217,7 +227,7 @@ func (k *Kernel) describeInterface(c *call) errno {
 	case syscall.SIOCGIFBRDADDR:
 		address(f.ip | (1<<24 - 1))
 	default:
-		_, e := k.s.refuse("ioctl request "+itoa(c.int(1))+" on a socket", syscall.EOPNOTSUPP)
+		_, e := k.s.refuse("ioctl request "+itoa(request)+" on a socket", syscall.EOPNOTSUPP)
 		return e
 	}
 	return 0

@@ -23,8 +23,14 @@ type netInterface struct {
 func (n *network) interfaces() []netInterface {
 	const up = syscall.IFF_UP | syscall.IFF_RUNNING
 	return []netInterface{
-		{"lo", loopbackIP, syscall.ARPHRD_LOOPBACK, make([]byte, 6), up | syscall.IFF_LOOPBACK, 65536, syscall.RT_SCOPE_HOST},
-		{"eth0", n.ip, syscall.ARPHRD_ETHER, appendIP([]byte{2, 0}, n.ip), up | syscall.IFF_BROADCAST, 1500, syscall.RT_SCOPE_UNIVERSE},
+		{
+			name: "lo", ip: loopbackIP, hardware: syscall.ARPHRD_LOOPBACK, mac: make([]byte, 6),
+			flags: up | syscall.IFF_LOOPBACK, mtu: 65536, scope: syscall.RT_SCOPE_HOST,
+		},
+		{
+			name: "eth0", ip: n.ip, hardware: syscall.ARPHRD_ETHER, mac: appendIP([]byte{2, 0}, n.ip),
+			flags: up | syscall.IFF_BROADCAST, mtu: 1500, scope: syscall.RT_SCOPE_UNIVERSE,
+		},
 	}
 }
 
@@ -58,9 +64,10 @@ func appendAttribute(b []byte, kind uint16, value []byte) []byte {
 
 func (k *netlinkSocket) send(b []byte, _ *sockaddr) (int, errno) {
 	request, ok := load[syscall.NlMsghdr](b)
-	if !ok || len(b) == syscall.SizeofNlMsghdr || request.Flags&syscall.NLM_F_DUMP == 0 ||
-		request.Type != syscall.RTM_GETLINK && request.Type != syscall.RTM_GETADDR && request.Type != syscall.RTM_GETROUTE {
-		return k.s.refuse("a netlink request other than for the list of interfaces, addresses or routes", syscall.EOPNOTSUPP)
+	known := request.Type == syscall.RTM_GETLINK || request.Type == syscall.RTM_GETADDR || request.Type == syscall.RTM_GETROUTE
+	if !ok || len(b) == syscall.SizeofNlMsghdr || request.Flags&syscall.NLM_F_DUMP == 0 || !known {
+		const what = "a netlink request other than for the list of interfaces, addresses or routes"
+		return k.s.refuse(what, syscall.EOPNOTSUPP)
 	}
 	var reply []byte
 	add := func(kind uint16, body []byte) {

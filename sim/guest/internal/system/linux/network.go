@@ -131,7 +131,8 @@ func (t *portTable) conflicts(k socket, a wire.Addr) bool {
 
 func (t *portTable) release(k socket) {
 	port := k.base().local.inet.Port()
-	if t.bound[port] = slices.DeleteFunc(t.bound[port], func(other socket) bool { return other == k }); len(t.bound[port]) == 0 {
+	t.bound[port] = slices.DeleteFunc(t.bound[port], func(other socket) bool { return other == k })
+	if len(t.bound[port]) == 0 {
 		delete(t.bound, port)
 	}
 }

@@ -35,13 +35,15 @@ type pipeEnd struct {
 }
 
 func (s *system) pipe2(c *call) (int, errno) {
-	if c.int(1)&^(syscall.O_NONBLOCK|syscall.O_CLOEXEC) != 0 {
+	pipefd, flags := (*[2]int32)(c.pointer(0)), c.int(1)
+	if flags&^(syscall.O_NONBLOCK|syscall.O_CLOEXEC) != 0 {
 		return s.refuse("a pipe in packet mode", syscall.EINVAL)
 	}
 	r := &pipeEnd{readiness: readiness{private: true}, s: s, buffer: new(byteQueue)}
 	r.other = &pipeEnd{readiness: readiness{private: true}, s: s, buffer: r.buffer, other: r}
-	flags := c.int(1) & syscall.O_NONBLOCK
-	return 0, s.installPair((*[2]int32)(c.pointer(0)), [2]resource{r, r.other}, [2]int{flags | syscall.O_RDONLY, flags | syscall.O_WRONLY})
+	flags &= syscall.O_NONBLOCK
+	modes := [2]int{flags | syscall.O_RDONLY, flags | syscall.O_WRONLY}
+	return 0, s.installPair(pipefd, [2]resource{r, r.other}, modes)
 }
 
 // installPair opens both ends or neither.
@@ -94,7 +96,7 @@ func (q *byteQueue) writePipe(rest []byte, total int, gone bool, readable *condi
 		return 0, 0
 	case gone:
 		return 0, syscall.EPIPE
-	case n == 0 || n < total && total <= pipeAtom:
+	case n == 0 || n < total && total <= pipeAtom: // a write of up to PIPE_BUF bytes is never split; see pipe(7)
 		return 0, syscall.EAGAIN
 	}
 	q.push(rest[:n])

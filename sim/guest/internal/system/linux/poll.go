@@ -89,10 +89,11 @@ type pollFd struct {
 }
 
 func (s *system) poll(c *call, deadline int64) (int, errno) {
-	if uint32(c.Args[1]) > maxDescriptors {
+	nfds := uint32(c.Args[1])
+	if nfds > maxDescriptors {
 		return 0, syscall.EINVAL
 	}
-	given := unsafe.Slice((*pollFd)(c.pointer(0)), uint32(c.Args[1]))
+	given := unsafe.Slice((*pollFd)(c.pointer(0)), nfds)
 	fds := slices.Clone(given)
 	n, e := s.pollAll(fds, pollErr|pollHup|pollInvalid, deadline)
 	copy(given, fds)
@@ -112,7 +113,8 @@ func (s *system) pollAll(fds []pollFd, always uint16, deadline int64) (int, errn
 	return s.awaitAny(resources, deadline, func() (n int) {
 		for i := range fds {
 			p := &fds[i]
-			if p.revents = 0; p.fd >= 0 {
+			p.revents = 0
+			if p.fd >= 0 {
 				p.revents = eventsOf(s.description(int(p.fd))) & (p.events | always)
 			}
 			if p.revents != 0 {
@@ -125,13 +127,14 @@ func (s *system) pollAll(fds []pollFd, always uint16, deadline int64) (int, errn
 
 // selectSets is select and pselect6. Their sets are for reading, writing and urgent data, which never arrives.
 func (s *system) selectSets(c *call, deadline int64) (int, errno) {
-	if c.fd(0) < 0 {
+	nfds := c.int32(0)
+	if nfds < 0 {
 		return 0, syscall.EINVAL
 	}
 	if s.isStream(c.Args[0]) { // beforeCall took the size for a descriptor, and has not counted the call
 		s.spend(&s.schedule.files)
 	}
-	size := min(c.fd(0), maxDescriptors)
+	size := min(nfds, maxDescriptors)
 	set := func(i int) []uint64 {
 		if c.pointer(1+i) == nil {
 			return nil

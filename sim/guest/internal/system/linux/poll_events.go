@@ -24,7 +24,8 @@ func eventsOf(d *description) uint16 {
 	case interface{ events() uint16 }:
 		return r.events()
 	case *udpSocket:
-		return pollOut | when(len(r.queue) > 0, pollIn) | shutEvents(r.readShut, r.writeShut) | when(r.pending != 0, pollErr)
+		return pollOut | when(len(r.queue) > 0, pollIn) |
+			shutEvents(r.readShut, r.writeShut) | when(r.pending != 0, pollErr)
 	case *netlinkSocket:
 		return pollOut | when(len(r.replies) > 0, pollIn)
 	case *unixSender:
@@ -67,7 +68,8 @@ func (t *stream) events() uint16 {
 		return events | pollOut | shutEvents(true, true)
 	case streamOpen:
 		writeShut := t.writeShut || !t.isTCP() && (t.twin.closed || t.twin.readShut)
-		events |= when(t.in.len() > 0, pollIn) | when(t.room() > 0 || writeShut, pollOut) | shutEvents(t.eof || t.readShut, writeShut)
+		events |= when(t.in.len() > 0, pollIn) | when(t.room() > 0 || writeShut, pollOut)
+		events |= shutEvents(t.eof || t.readShut, writeShut)
 	}
 	return events
 }

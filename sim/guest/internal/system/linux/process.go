@@ -22,8 +22,9 @@ const sysPidfdOpen = 434 // on every architecture
 func (s *system) initProcess() {
 	s.answer(pid, 0, syscall.SYS_GETPID, syscall.SYS_GETTID, syscall.SYS_GETPGID)
 	s.answer(1, 0, syscall.SYS_GETPPID)
-	s.answer(0, 0, syscall.SYS_GETUID, syscall.SYS_GETEUID, syscall.SYS_GETGID, syscall.SYS_GETEGID, syscall.SYS_GETGROUPS,
-		syscall.SYS_SCHED_YIELD, syscall.SYS_MLOCK, syscall.SYS_MUNLOCK, syscall.SYS_MLOCKALL, syscall.SYS_MUNLOCKALL)
+	s.answer(0, 0, syscall.SYS_GETUID, syscall.SYS_GETEUID, syscall.SYS_GETGID, syscall.SYS_GETEGID)
+	s.answer(0, 0, syscall.SYS_GETGROUPS, syscall.SYS_SCHED_YIELD)
+	s.answer(0, 0, syscall.SYS_MLOCK, syscall.SYS_MUNLOCK, syscall.SYS_MLOCKALL, syscall.SYS_MUNLOCKALL)
 	s.answer(0, syscall.ENOSYS, sysPidfdOpen) // package os tries it before it starts a process
 	s.calls[sysGetrandom] = func(c *call) (int, errno) { return fillRandom(c.bytes(0)) }
 	s.calls[syscall.SYS_UNAME] = s.uname
@@ -61,10 +62,11 @@ func getrusage(c *call) (int, errno) {
 }
 
 func affinity(c *call) (int, errno) {
-	if c.int(1) < 8 {
+	cpusetsize, mask := c.int(1), (*uint64)(c.pointer(2))
+	if cpusetsize < 8 {
 		return 0, syscall.EINVAL
 	}
-	*(*uint64)(c.pointer(2)) = 1<<cpuCount - 1
+	*mask = 1<<cpuCount - 1
 	return 8, 0
 }
 
@@ -79,9 +81,9 @@ func gettimeofday(c *call) (int, errno) {
 
 func (s *system) clockGettime(c *call) (int, errno) {
 	const realtime, monotonic, monotonicRaw, realtimeCoarse, monotonicCoarse, boottime = 0, 1, 4, 5, 6, 7
+	clockID, to := c.int(0), (*syscall.Timespec)(c.pointer(1))
 	hooks.Mono++ // as in time.Now
-	to := (*syscall.Timespec)(c.pointer(1))
-	switch c.int(0) {
+	switch clockID {
 	case realtime, realtimeCoarse:
 		*to = syscall.NsecToTimespec(wallClock())
 	case monotonic, monotonicRaw, monotonicCoarse, boottime:

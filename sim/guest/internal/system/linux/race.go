@@ -25,7 +25,8 @@ func (s *system) initRace() {
 	fd := must(sysMemfdCreate, uintptr(unsafe.Pointer(unsafe.StringData("race\x00"))), 0, 0, 0, 0)
 	must(syscall.SYS_FTRUNCATE, fd, wire.MaxData, 0, 0, 0)
 	must(syscall.SYS_DUP3, fd, detectorOutput, 0, 0, 0)
-	s.raceReport = unsafe.Slice((*byte)(toPointer(must(syscall.SYS_MMAP, 0, wire.MaxData, syscall.PROT_READ, syscall.MAP_SHARED, fd))), wire.MaxData)
+	at := must(syscall.SYS_MMAP, 0, wire.MaxData, syscall.PROT_READ, syscall.MAP_SHARED, fd)
+	s.raceReport = unsafe.Slice((*byte)(toPointer(at)), wire.MaxData)
 
 	hooks.Poller = hiddenPoller{hooks.Poller}
 	hooks.Syscall = func(c *hooks.Call) (result, failure uintptr) {
@@ -68,11 +69,31 @@ func hide() (show func()) {
 
 type hiddenPoller struct{ p hooks.NetPoller }
 
-func (h hiddenPoller) Open(fd uintptr) (uintptr, int)  { defer hide()(); return h.p.Open(fd) }
-func (h hiddenPoller) Close(ctx uintptr)               { defer hide()(); h.p.Close(ctx) }
-func (h hiddenPoller) Wait(ctx uintptr, mode int) int  { defer hide()(); return h.p.Wait(ctx, mode) }
-func (h hiddenPoller) Reset(ctx uintptr, mode int) int { defer hide()(); return h.p.Reset(ctx, mode) }
-func (h hiddenPoller) Unblock(ctx uintptr)             { defer hide()(); h.p.Unblock(ctx) }
+func (h hiddenPoller) Open(fd uintptr) (uintptr, int) {
+	defer hide()()
+	return h.p.Open(fd)
+}
+
+func (h hiddenPoller) Close(ctx uintptr) {
+	defer hide()()
+	h.p.Close(ctx)
+}
+
+func (h hiddenPoller) Wait(ctx uintptr, mode int) int {
+	defer hide()()
+	return h.p.Wait(ctx, mode)
+}
+
+func (h hiddenPoller) Reset(ctx uintptr, mode int) int {
+	defer hide()()
+	return h.p.Reset(ctx, mode)
+}
+
+func (h hiddenPoller) Unblock(ctx uintptr) {
+	defer hide()()
+	h.p.Unblock(ctx)
+}
+
 func (h hiddenPoller) SetDeadline(ctx uintptr, d int64, mode int) {
 	defer hide()()
 	h.p.SetDeadline(ctx, d, mode)

@@ -11,7 +11,8 @@ import (
 
 // refuse fails a call that is not simulated, and reports that once for each package that makes it.
 func (s *system) refuse(what string, e errno) (int, errno) {
-	if what += " (called by " + s.callingPackage() + ")"; !s.refused[what] {
+	what += " (called by " + s.callingPackage() + ")"
+	if !s.refused[what] {
 		s.refused[what] = true
 		s.emit(&wire.Message{Kind: wire.Refused, Name: what})
 	}
@@ -85,9 +86,9 @@ func nthWord(list string, n uintptr) string {
 const firstCommonCall = 424
 
 const commonCalls = "" +
-	"pidfd_send_signal io_uring_setup io_uring_enter io_uring_register open_tree move_mount fsopen fsconfig fsmount fspick " +
-	"pidfd_open clone3 close_range openat2 pidfd_getfd faccessat2 process_madvise epoll_pwait2 mount_setattr quotactl_fd " +
-	"landlock_create_ruleset landlock_add_rule landlock_restrict_self memfd_secret process_mrelease futex_waitv " +
-	"set_mempolicy_home_node cachestat fchmodat2 map_shadow_stack futex_wake futex_wait futex_requeue statmount listmount " +
-	"lsm_get_self_attr lsm_set_self_attr lsm_list_modules mseal setxattrat getxattrat listxattrat removexattrat open_tree_attr " +
-	"file_getattr file_setattr listns rseq_slice_yield "
+	"pidfd_send_signal io_uring_setup io_uring_enter io_uring_register open_tree move_mount fsopen fsconfig fsmount " +
+	"fspick pidfd_open clone3 close_range openat2 pidfd_getfd faccessat2 process_madvise epoll_pwait2 mount_setattr " +
+	"quotactl_fd landlock_create_ruleset landlock_add_rule landlock_restrict_self memfd_secret process_mrelease " +
+	"futex_waitv set_mempolicy_home_node cachestat fchmodat2 map_shadow_stack futex_wake futex_wait futex_requeue " +
+	"statmount listmount lsm_get_self_attr lsm_set_self_attr lsm_list_modules mseal setxattrat getxattrat " +
+	"listxattrat removexattrat open_tree_attr file_getattr file_setattr listns rseq_slice_yield "

@@ -36,7 +36,8 @@ func (s *system) spend(b *burst) {
 	if hooks.Mono >= b.ends {
 		b.count, b.ends = 0, hooks.Mono+burstTime
 	}
-	switch b.count++; {
+	b.count++
+	switch {
 	case b.count == burstSize+1:
 		hooks.Runtime.Park(s.busy(b.ends))
 	case b.count > burstSize:

@@ -13,8 +13,14 @@ import (
 // can install a handler.
 func (s *system) initSignals() {
 	s.answer(0, 0, syscall.SYS_RT_SIGACTION, syscall.SYS_RT_SIGPROCMASK)
-	s.calls[syscall.SYS_KILL] = func(c *call) (int, errno) { return s.kill(c.fd(0), c.int(1)) }
-	s.calls[syscall.SYS_TGKILL] = func(c *call) (int, errno) { return s.kill(c.fd(0), c.int(2)) }
+	s.calls[syscall.SYS_KILL] = func(c *call) (int, errno) {
+		target, sig := c.int32(0), c.int(1)
+		return s.kill(target, sig)
+	}
+	s.calls[syscall.SYS_TGKILL] = func(c *call) (int, errno) {
+		tgid, sig := c.int32(0), c.int(2) // all goroutines are one thread
+		return s.kill(tgid, sig)
+	}
 }
 
 func (s *system) kill(target, signal int) (int, errno) {

@@ -48,7 +48,8 @@ func (a sockaddr) store(family int, to unsafe.Pointer, size *uint32) {
 	case syscall.AF_NETLINK:
 		b = b[:syscall.SizeofSockaddrNetlink]
 	case syscall.AF_UNIX:
-		if b = append(b, a.path...); a.path != "" && a.path[0] != 0 {
+		b = append(b, a.path...)
+		if a.path != "" && a.path[0] != 0 {
 			b = append(b, 0)
 		}
 	}

@@ -92,8 +92,8 @@ func (p *endpoint) sendTo(d *description, b, address []byte, flags int) (int, er
 		}
 		to = &a
 	}
-	k := d.resource.(socket)
-	return p.blocker(d, flags, optSendTimeout).all(&p.writable, b, func(rest []byte) (int, errno) { return k.send(rest, to) })
+	k, wait := d.resource.(socket), p.blocker(d, flags, optSendTimeout)
+	return wait.all(&p.writable, b, func(rest []byte) (int, errno) { return k.send(rest, to) })
 }
 
 // A socketCall is a system call whose first argument is a socket.
@@ -152,7 +152,10 @@ func socketFlags(flags int) int { return syscall.O_RDWR | flags&syscall.SOCK_NON
 const socketKindMask = 0xf
 
 func (s *system) socket(c *call) (int, errno) {
-	family, kind, protocol, flags := c.int(0), c.int(1)&socketKindMask, c.int(2), socketFlags(c.int(1))
+	family := c.int(0)
+	typ := c.int(1)
+	protocol := c.int(2)
+	kind, flags := typ&socketKindMask, socketFlags(typ)
 	p := endpoint{s: s, family: family, kind: kind, options: defaultOptions}
 	switch {
 	case family == syscall.AF_INET6:
@@ -202,15 +205,16 @@ func (c socketCall) connect() (int, errno) {
 		}
 		return 0, e
 	})
-	if e == syscall.EAGAIN && c.family == syscall.AF_INET {
+	if e == syscall.EAGAIN && c.family == syscall.AF_INET { // SO_SNDTIMEO has expired; see socket(7)
 		e = syscall.EINPROGRESS
 	}
 	return 0, e
 }
 
 func (c socketCall) listen() (int, errno) {
+	backlog := c.int(1)
 	if t, ok := c.socket.(*stream); ok {
-		return 0, t.listen(c.int(1))
+		return 0, t.listen(backlog)
 	}
 	return 0, syscall.EOPNOTSUPP
 }
@@ -263,7 +267,12 @@ func (c socketCall) getpeername() (int, errno) {
 	return 0, 0
 }
 
-func (c socketCall) sendto() (int, errno) { return c.sendTo(c.d, c.bytes(1), c.bytes(4), c.int(3)) }
+func (c socketCall) sendto() (int, errno) {
+	buf := c.bytes(1)
+	flags := c.int(3)
+	destAddr := c.bytes(4)
+	return c.sendTo(c.d, buf, destAddr, flags)
+}
 
 func (c socketCall) recvfrom() (int, errno) {
 	b, flags := c.bytes(1), c.int(3)
@@ -293,24 +302,25 @@ func received(size, room, flags int) int {
 }
 
 func (c socketCall) sendmsg() (int, errno) {
-	h := (*syscall.Msghdr)(c.pointer(1))
+	h, flags := (*syscall.Msghdr)(c.pointer(1)), c.int(2)
 	if h.Controllen > 0 {
 		return c.s.refuse("a control message on a socket", syscall.EINVAL)
 	}
-	return c.sendTo(c.d, gather(unsafe.Slice(h.Iov, h.Iovlen)), unsafe.Slice(h.Name, h.Namelen), c.int(2))
+	return c.sendTo(c.d, gather(unsafe.Slice(h.Iov, h.Iovlen)), unsafe.Slice(h.Name, h.Namelen), flags)
 }
 
 func (c socketCall) recvmsg() (int, errno) {
-	h := (*syscall.Msghdr)(c.pointer(1))
-	size, room, from, e := c.scatter(unsafe.Slice(h.Iov, h.Iovlen), c.int(2))
+	h, flags := (*syscall.Msghdr)(c.pointer(1)), c.int(2)
+	size, room, from, e := c.scatter(unsafe.Slice(h.Iov, h.Iovlen), flags)
 	if e != 0 {
 		return 0, e
 	}
 	c.storeSender(from, unsafe.Pointer(h.Name), &h.Namelen)
-	if h.Controllen, h.Flags = 0, 0; size > room {
+	h.Controllen, h.Flags = 0, 0
+	if size > room {
 		h.Flags = syscall.MSG_TRUNC
 	}
-	return received(size, room, c.int(2)), 0
+	return received(size, room, flags), 0
 }
 
 func (c socketCall) vectors() []syscall.Iovec {

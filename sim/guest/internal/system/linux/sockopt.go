@@ -104,7 +104,8 @@ func (c socketCall) option() (option, errno) {
 			return option(o), 0
 		}
 	}
-	_, e := c.s.refuse("socket option "+itoa(int(uint32(name)))+" of level "+itoa(int(uint32(level))), syscall.ENOPROTOOPT)
+	what := "socket option " + itoa(int(uint32(name))) + " of level " + itoa(int(uint32(level)))
+	_, e := c.s.refuse(what, syscall.ENOPROTOOPT)
 	return 0, e
 }
 
@@ -120,7 +121,7 @@ func (c socketCall) setsockopt() (int, errno) {
 	case spec.most == 0:
 		value = int64(min(uint64(value), 1))
 	case o == optReceiveBuffer || o == optSendBuffer:
-		value = min(max(2*value, spec.least), spec.most)
+		value = min(max(2*value, spec.least), spec.most) // Linux doubles it; see socket(7)
 	case value < spec.least || value > spec.most:
 		return 0, syscall.EINVAL
 	}
@@ -148,6 +149,7 @@ func decodeOption(o option, b []byte) (value int64, ok bool) {
 }
 
 func (c socketCall) getsockopt() (int, errno) {
+	level, optname := c.int(1), c.int(2)
 	size := (*uint32)(c.pointer(4))
 	reply := func(b []byte) (int, errno) {
 		*size = uint32(copy(unsafe.Slice((*byte)(c.pointer(3)), *size), b))
@@ -156,7 +158,7 @@ func (c socketCall) getsockopt() (int, errno) {
 	if value, ok := c.property(); ok {
 		return reply(bytesOf(&value))
 	}
-	if t, ok := c.socket.(*stream); ok && c.isTCP() && c.int(1) == syscall.SOL_TCP && c.int(2) == syscall.TCP_INFO {
+	if t, ok := c.socket.(*stream); ok && c.isTCP() && level == syscall.SOL_TCP && optname == syscall.TCP_INFO {
 		return reply(bytesOf(&syscall.TCPInfo{State: tcpStates[t.state]})) // no statistics are kept
 	}
 	o, e := c.option()
@@ -179,10 +181,11 @@ var tcpStates = [...]uint8{streamIdle: 7, streamBroken: 7, streamListening: 10, 
 
 // property answers the options that can only be read.
 func (c socketCall) property() (value int32, ok bool) {
-	if c.int(1) != syscall.SOL_SOCKET {
+	level, optname := c.int(1), c.int(2)
+	if level != syscall.SOL_SOCKET {
 		return 0, false
 	}
-	switch c.int(2) {
+	switch optname {
 	case syscall.SO_ERROR:
 		return int32(c.takeError()), true
 	case syscall.SO_TYPE:
@@ -211,7 +214,9 @@ func (c socketCall) property() (value int32, ok bool) {
 func (v *optionValues) timeouts() wire.Timeouts {
 	t := wire.Timeouts{User: uint32(v[optUserTimeout])}
 	if v[optKeepAlive] != 0 {
-		t.Idle, t.Interval, t.Probes = uint16(v[optKeepIdle]), uint16(v[optKeepInterval]), uint16(v[optKeepCount])
+		t.Idle = uint16(v[optKeepIdle])
+		t.Interval = uint16(v[optKeepInterval])
+		t.Probes = uint16(v[optKeepCount])
 	}
 	return t
 }

@@ -43,7 +43,9 @@ func (s *system) stallEvent(m *wire.Message) {
 	st.epoch++
 	defer s.beforeSync()
 	if m.Kind == wire.Stalls {
-		st.seed, st.inForce, st.atomics = uint64(m.N), nil, false
+		st.seed = uint64(m.N)
+		st.inForce = nil
+		st.atomics = false
 		return
 	}
 	x := stall(m.StallOptions())
@@ -81,14 +83,14 @@ func (st *stalls) match(l *line) {
 			l.stalls = append(l.stalls, old[i])
 		} else if x.lists(l.suffix, l.hasNumber) {
 			l.stalls = append(l.stalls, &stalledLine{stall: x, hash: hashOf(l.name + l.suffix), byNumber: true})
-		} else if hash := hashOf(l.site + l.suffix); x.lists(l.suffix, l.isAt) || (x.Atomics || l.suffix == "") && x.samples(hash) {
+		} else if hash := hashOf(l.site + l.suffix); x.lists(l.suffix, l.isAt) || x.samples(l.suffix, hash) {
 			l.stalls = append(l.stalls, &stalledLine{stall: x, hash: hash})
 		}
 	}
 }
 
-func (x *stall) samples(hash uint64) bool {
-	return x.OneIn > 0 && scramble(x.Sample, hash)%x.OneIn == 0
+func (x *stall) samples(suffix string, hash uint64) bool {
+	return (x.Atomics || suffix == "") && x.OneIn > 0 && scramble(x.Sample, hash)%x.OneIn == 0
 }
 
 // lists reports whether one of a stall's lines has a suffix, and matches without it.

@@ -121,7 +121,11 @@ func (t *stream) connectTCP(to wire.Addr) errno {
 
 // attach makes t the guest's end of a connection of the simulator.
 func (t *stream) attach(id int64) {
-	t.id, t.s.net.remote[id], t.timeouts, t.taken, t.resets = id, t, wire.Timeouts{}, 0, false
+	t.id = id
+	t.s.net.remote[id] = t
+	t.timeouts = wire.Timeouts{}
+	t.taken = 0
+	t.resets = false
 	t.buffers = [2]wire.Buffer{}
 	t.configure()
 }
@@ -186,7 +190,8 @@ func (t *stream) announceClose() {
 		return
 	}
 	m := wire.Message{Kind: wire.Taken, ID: t.id, N: t.taken}
-	if t.resets = t.options[optLinger] == 0; t.resets {
+	t.resets = t.options[optLinger] == 0
+	if t.resets {
 		m.Time = 1
 	}
 	t.s.emit(&m)
@@ -212,7 +217,10 @@ func (t *stream) fail(e errno) {
 	}
 	t.leaveTimeWait()
 	t.twin.leaveTimeWait()
-	t.state, t.connected, t.pending, t.twin = streamBroken, false, e, nil
+	t.state = streamBroken
+	t.connected = false
+	t.pending = e
+	t.twin = nil
 	t.detach()
 	t.signal()
 }
@@ -287,7 +295,8 @@ func (t *stream) whyEmpty() errno {
 func (t *stream) consume(n int) {
 	t.in.discard(n)
 	t.seen = max(t.seen-int32(n), 0)
-	if t.taken += int64(n); t.in.len() == 0 {
+	t.taken += int64(n)
+	if t.in.len() == 0 {
 		t.announceClose()
 	}
 	t.consumed += n

@@ -44,7 +44,9 @@ func (u *udpSocket) route(to wire.Addr) (source, destination wire.Addr, e errno)
 func (u *udpSocket) connect(to sockaddr) errno {
 	source, destination, e := u.route(to.inet)
 	if e == 0 {
-		u.local.inet, u.peer.inet, u.connected = source, destination, true
+		u.local.inet = source
+		u.peer.inet = destination
+		u.connected = true
 	}
 	return e
 }
