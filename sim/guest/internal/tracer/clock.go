@@ -29,7 +29,8 @@ func (k *tracer) readingCost() int64 {
 // isWall also checks the id of a clock.
 func isWall(id int) bool {
 	require(id <= unix.CLOCK_TAI, syscall.EINVAL)
-	return id == unix.CLOCK_REALTIME || id == unix.CLOCK_REALTIME_COARSE || id == unix.CLOCK_REALTIME_ALARM || id == unix.CLOCK_TAI
+	return id == unix.CLOCK_REALTIME || id == unix.CLOCK_REALTIME_COARSE ||
+		id == unix.CLOCK_REALTIME_ALARM || id == unix.CLOCK_TAI
 }
 
 func now(id int) int64 {

@@ -43,7 +43,8 @@ func (t *thread) copy(call uintptr, at uint64, b []byte) int {
 		return 0
 	}
 	local, remote := syscall.Iovec{Base: &b[0], Len: uint64(len(b))}, vector{at, uint64(len(b))}
-	n, _, e := syscall.RawSyscall6(call, uintptr(t.real), uintptr(unsafe.Pointer(&local)), 1, uintptr(unsafe.Pointer(&remote)), 1, 0)
+	n, _, e := syscall.RawSyscall6(call, uintptr(t.real),
+		uintptr(unsafe.Pointer(&local)), 1, uintptr(unsafe.Pointer(&remote)), 1, 0)
 	if e != 0 && e != syscall.EFAULT {
 		t.k.must(linux.CallName(uint64(call)), e)
 	}

@@ -28,10 +28,12 @@ var features = [...]struct {
 	register int
 	names    map[int]string
 }{
-	{leaf{1, 0}, edx, map[int]string{0: "fpu", 4: "tsc", 8: "cx8", 15: "cmov", 19: "clflush", 23: "mmx", 24: "fxsr", 25: "sse", 26: "sse2"}},
+	{leaf{1, 0}, edx, map[int]string{
+		0: "fpu", 4: "tsc", 8: "cx8", 15: "cmov", 19: "clflush", 23: "mmx", 24: "fxsr", 25: "sse", 26: "sse2",
+	}},
 	{leaf{1, 0}, ecx, map[int]string{
-		0: "pni", 1: "pclmulqdq", 9: "ssse3", 12: "fma", 13: "cx16", 19: "sse4_1", 20: "sse4_2", 22: "movbe", 23: "popcnt", 25: "aes",
-		26: "xsave", 27: "xsave", 28: "avx", 29: "f16c",
+		0: "pni", 1: "pclmulqdq", 9: "ssse3", 12: "fma", 13: "cx16", 19: "sse4_1", 20: "sse4_2",
+		22: "movbe", 23: "popcnt", 25: "aes", 26: "xsave", 27: "xsave", 28: "avx", 29: "f16c",
 	}},
 	{leaf{7, 0}, ebx, map[int]string{3: "bmi1", 5: "avx2", 8: "bmi2"}},
 	{leaf{0xd, 1}, eax, map[int]string{1: "xsavec"}},
@@ -40,7 +42,8 @@ var features = [...]struct {
 }
 
 // xsave writes the registers that the real processor has, whatever cpuid says. So the sizes in leaf 0xd are those of
-// one that has all known registers, up to AMX. largestFrame is its AT_MINSIGSTKSZ; a machine with a larger one has more.
+// one that has all known registers, up to AMX.
+// largestFrame is its AT_MINSIGSTKSZ; a machine with a larger one has more.
 const saveArea, largestFrame = 11008, 11952
 
 // descriptions are the answers without the features. All others are zero.
@@ -98,7 +101,8 @@ func cpuid(l leaf) answer {
 const cpuidText = "\x0f\xa2"
 
 // emulateCPUID reports whether the thread has faulted at cpuid, and carries it out. As for rdrand, a halt can stand for
-// the first byte. A program is not charged for those with which it starts, so that it is scheduled as on other machines.
+// the first byte. A program is not charged for those with which it starts, so that it is scheduled as on
+// other machines.
 func (t *thread) emulateCPUID() bool {
 	const free = 4096
 	r, text := &t.regs, make([]byte, 4)

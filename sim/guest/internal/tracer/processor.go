@@ -44,13 +44,16 @@ func describeProcessor(cpuinfo string, signalFrame uint64) Processor {
 	flags = slices.DeleteFunc(flags, func(flag string) bool { return !selectsCode(flag) })
 	slices.Sort(flags)
 	sum := crc32.ChecksumIEEE(fmt.Append(nil, flags, field["cache size"], field["stepping"]))
-	name := fmt.Sprintf("%s, family %s, model %s, features %08x", cmp.Or(field["model name"], "unknown"), field["cpu family"], field["model"], sum)
+	name := fmt.Sprintf("%s, family %s, model %s, features %08x",
+		cmp.Or(field["model name"], "unknown"), field["cpu family"], field["model"], sum)
 	return Processor{Name: name, Fixed: fixed, Faults: fixed}
 }
 
 // selectsCode reports whether a flag of /proc/cpuinfo concerns programs. The others change with the version of Linux.
 func selectsCode(flag string) bool {
-	const families = "abm adx aes amx apx avx bmi clflushopt clwb erms f16c fma fsrm gfni hle movbe movdir ospke pclmul pni popcnt " +
-		"rdpid rdrand rdseed rtm serialize sha sse ssse vaes vpclmul waitpkg xgetbv xop xsave"
-	return slices.ContainsFunc(strings.Fields(families), func(start string) bool { return strings.HasPrefix(flag, start) })
+	const families = "abm adx aes amx apx avx bmi clflushopt clwb erms f16c fma fsrm gfni hle movbe movdir ospke " +
+		"pclmul pni popcnt rdpid rdrand rdseed rtm serialize sha sse ssse vaes vpclmul waitpkg xgetbv xop xsave"
+	return slices.ContainsFunc(strings.Fields(families), func(start string) bool {
+		return strings.HasPrefix(flag, start)
+	})
 }

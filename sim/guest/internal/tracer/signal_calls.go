@@ -195,7 +195,8 @@ func (r *signalReader) Read(b []byte) (n int, e errno) {
 	for t := r.k.running; n+size <= len(b) && r.Ready(); n += size {
 		s := t.take(t.pendingIn(r.set))
 		copy(b[n:], bytesOf(&unix.SignalfdSiginfo{
-			Signo: uint32(s.Signo), Code: s.Code, Pid: uint32(s.Pid), Uid: uint32(s.UID), Status: int32(s.Value), Int: int32(s.Value), Ptr: s.Value,
+			Signo: uint32(s.Signo), Code: s.Code, Pid: uint32(s.Pid), Uid: uint32(s.UID),
+			Status: int32(s.Value), Int: int32(s.Value), Ptr: s.Value,
 		}))
 	}
 	return n, 0

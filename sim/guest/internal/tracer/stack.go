@@ -39,7 +39,10 @@ func (t *thread) stack() string {
 		state = linux.CallName(r.Orig_rax)
 	}
 	out := fmt.Sprintf("thread %d (%s) [%s]:\n", t.id, t.name, state)
-	regs := registers{r.Rax, r.Rdx, r.Rcx, r.Rbx, r.Rsi, r.Rdi, r.Rbp, r.Rsp, r.R8, r.R9, r.R10, r.R11, r.R12, r.R13, r.R14, r.R15, r.Rip}
+	regs := registers{
+		r.Rax, r.Rdx, r.Rcx, r.Rbx, r.Rsi, r.Rdi, r.Rbp, r.Rsp,
+		r.R8, r.R9, r.R10, r.R11, r.R12, r.R13, r.R14, r.R15, r.Rip,
+	}
 	for depth := range uint64(most) {
 		pc := regs[returnAddress] - min(depth, 1) // within the call
 		function, place, rules := t.frameAt(pc)
@@ -82,7 +85,10 @@ func (t *thread) caller(regs registers, rules *frame.FrameContext) registers {
 	case string(t.peek(pc, make([]byte, len(restorer)))) == restorer:
 		const contextRegisters = 40
 		c := fetch[registers](t, sp+contextRegisters) // in the order of struct sigcontext
-		return registers{c[13], c[12], c[14], c[11], c[9], c[8], c[10], c[15], c[0], c[1], c[2], c[3], c[4], c[5], c[6], c[7], c[16] + 1}
+		return registers{
+			c[13], c[12], c[14], c[11], c[9], c[8], c[10], c[15],
+			c[0], c[1], c[2], c[3], c[4], c[5], c[6], c[7], c[16] + 1,
+		}
 	case t.p.space.at(pc) == nil: // the vDSO, or a call through a bad pointer
 		if within := fetch[uint64](t, sp) - vdsoAt; within < page { // one function of the vDSO has called another
 			sp += 8

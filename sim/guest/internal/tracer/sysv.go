@@ -63,7 +63,8 @@ func (k *tracer) newSegment(e ipcEntry) *segment {
 }
 
 func (k *tracer) segment(id int) *segment {
-	require(uint(id) < uint(len(k.segments)) && slices.Contains(k.shared.objects, k.segments[id].object), syscall.EINVAL)
+	require(uint(id) < uint(len(k.segments)), syscall.EINVAL)
+	require(slices.Contains(k.shared.objects, k.segments[id].object), syscall.EINVAL) // it has not been freed
 	return k.segments[id]
 }
 

@@ -56,14 +56,20 @@ func (k *tracer) putVDSO(image []byte) {
 	name := func(s string) uint32 { return uint32(strings.Index(names, s)) }
 	entry := func(tag elf.DynTag, value uintptr) elf.Dyn64 { return elf.Dyn64{Tag: int64(tag), Val: uint64(value)} }
 	function := func(s string, at uint64) elf.Sym64 {
-		return elf.Sym64{Name: name("__vdso_" + s), Info: elf.ST_INFO(elf.STB_GLOBAL, elf.STT_FUNC), Shndx: 1, Value: vdsoTextAt + at}
+		return elf.Sym64{
+			Name: name("__vdso_" + s), Info: elf.ST_INFO(elf.STB_GLOBAL, elf.STT_FUNC),
+			Shndx: 1, Value: vdsoTextAt + at,
+		}
 	}
 	clockGettime := uint64(vdsoClockGettime)
 	if k.legacy { // the clocks of CPU time are the monotonic one
 		clockGettime = vdsoAnyClock
 	}
 	x := vdsoTables{
-		symbols:  [...]elf.Sym64{{}, function("clock_gettime", clockGettime), function("gettimeofday", vdsoGettimeofday), function("time", vdsoTime)},
+		symbols: [...]elf.Sym64{
+			{}, function("clock_gettime", clockGettime),
+			function("gettimeofday", vdsoGettimeofday), function("time", vdsoTime),
+		},
 		hash:     [...]uint32{1, 4, 1, 0, 2, 3, 0}, // one bucket, whose chain has all symbols
 		versions: [...]uint16{0, 2, 2, 2},
 	}
@@ -87,8 +93,13 @@ func (k *tracer) putVDSO(image []byte) {
 	}
 	size := uint64(unsafe.Sizeof(x.dynamic))
 	putHeaders(image, elf.ET_DYN, 0,
-		elf.Prog64{Type: uint32(elf.PT_LOAD), Flags: uint32(elf.PF_R | elf.PF_X), Filesz: page, Memsz: page, Align: page},
-		elf.Prog64{Type: uint32(elf.PT_DYNAMIC), Flags: uint32(elf.PF_R), Off: tablesAt, Vaddr: tablesAt, Filesz: size, Memsz: size, Align: 8})
+		elf.Prog64{
+			Type: uint32(elf.PT_LOAD), Flags: uint32(elf.PF_R | elf.PF_X), Filesz: page, Memsz: page, Align: page,
+		},
+		elf.Prog64{
+			Type: uint32(elf.PT_DYNAMIC), Flags: uint32(elf.PF_R), Off: tablesAt,
+			Vaddr: tablesAt, Filesz: size, Memsz: size, Align: 8,
+		})
 	copy(image[tablesAt:], bytesOf(&x))
 	copy(image[namesAt:], names)
 	copy(image[vdsoTextAt:], vdsoText)

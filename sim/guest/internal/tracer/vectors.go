@@ -102,7 +102,10 @@ func message(number uintptr) handler {
 			t.read(h.name, name)
 			t.read(h.control.at, control)
 		}
-		own := &syscall.Msghdr{Name: unsafe.SliceData(name), Namelen: uint32(len(name)), Iovlen: 1, Control: unsafe.SliceData(control), Controllen: uint64(len(control))}
+		own := &syscall.Msghdr{
+			Name: unsafe.SliceData(name), Namelen: uint32(len(name)), Iovlen: 1,
+			Control: unsafe.SliceData(control), Controllen: uint64(len(control)),
+		}
 		result := t.joined(h.list.at, h.list.size, receives, func(b []byte) int64 {
 			own.Iov = &syscall.Iovec{Base: unsafe.SliceData(b), Len: uint64(len(b))}
 			return t.dispatch(&hooks.Call{

@@ -53,7 +53,9 @@ func (p *process) report() (info siginfo, option int) {
 	case low != 0:
 		code, value = killed, low
 	}
-	info = siginfo{Signo: int32(syscall.SIGCHLD), Code: int32(code), Pid: int32(p.id), UID: UserID, Value: uint64(value)}
+	info = siginfo{
+		Signo: int32(syscall.SIGCHLD), Code: int32(code), Pid: int32(p.id), UID: UserID, Value: uint64(value),
+	}
 	return info, option
 }
 

@@ -168,7 +168,8 @@ func (s *system) markError() {
 		switch runtime.FuncForPC(pc - 1).Name() {
 		case "runtime.Goexit": // deferred calls run on top of t.Fatal
 			return
-		case "testing.(*common).Error", "testing.(*common).Errorf", "testing.(*common).Fatal", "testing.(*common).Fatalf":
+		case "testing.(*common).Error", "testing.(*common).Errorf",
+			"testing.(*common).Fatal", "testing.(*common).Fatalf":
 			s.recordOp(hooks.OpError)
 			s.emit(&wire.Message{Kind: wire.Log, ID: int64(devStdout), Data: []byte(s.alone.errorMark)})
 			return

@@ -62,5 +62,6 @@ func confine() {
 
 	filter = syscall.SockFprog{Len: uint16(len(code)), Filter: &code[0]}
 	hooks.Runtime.Syscall(syscall.SYS_PRCTL, noNewPrivs, 1, 0, 0, 0, 0)
-	hooks.Runtime.Syscall(syscall.SYS_PRCTL, syscall.PR_SET_SECCOMP, modeFilter, uintptr(unsafe.Pointer(&filter)), 0, 0, 0)
+	hooks.Runtime.Syscall(syscall.SYS_PRCTL, syscall.PR_SET_SECCOMP,
+		modeFilter, uintptr(unsafe.Pointer(&filter)), 0, 0, 0)
 }

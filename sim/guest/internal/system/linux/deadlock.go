@@ -48,7 +48,8 @@ func (s *system) checkDeadlock(next int64) int64 {
 // A lockEdge is a wait, and a goroutine that holds its lock and waits in the next edge.
 type lockEdge struct{ wait, hold *lockUse }
 
-// cycle finds one among the waits that began at an instant or before, by depth-first search. It returns nil if there is none.
+// cycle finds one among the waits that began at an instant or before, by depth-first search.
+// It returns nil if there is none.
 func (l *locks) cycle(before int64) []lockEdge {
 	l.searches++
 	for _, w := range &l.waits {

@@ -48,7 +48,12 @@ func (s *system) mmap(c *call) (int, errno) {
 	flags := c.int32(3)
 	fd := c.fd(4)
 	offset := c.int(5)
-	m := &mapping{length: wholePages(length), off: offset, shared: flags&syscall.MAP_SHARED != 0, written: prot&syscall.PROT_WRITE != 0}
+	m := &mapping{
+		length:  wholePages(length),
+		off:     offset,
+		shared:  flags&syscall.MAP_SHARED != 0,
+		written: prot&syscall.PROT_WRITE != 0,
+	}
 	switch {
 	case length <= 0 || m.off < 0 || wholePages(m.off) != m.off || flags&syscall.MAP_TYPE == 0:
 		return 0, syscall.EINVAL

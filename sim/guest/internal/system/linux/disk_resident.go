@@ -9,8 +9,8 @@ import (
 	"distsim/sim/guest/internal/system/hooks"
 )
 
-// Programs map gigabytes of sparse files. A page that the real machine has not had to provide holds no store, so it need
-// not be compared. That saves only time, and changes no run.
+// Programs map gigabytes of sparse files. A page that the real machine has not had to provide holds no
+// store, so it need not be compared. That saves only time, and changes no run.
 
 // These are not on a stack, which could move during a real system call.
 var (

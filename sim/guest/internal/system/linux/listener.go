@@ -67,7 +67,9 @@ func (t *stream) announce() {
 
 // admit queues the listener's end of a new connection, which inherits its options.
 func (t *stream) admit(local, peer sockaddr) *stream {
-	end := endpoint{s: t.s, family: t.family, kind: t.kind, local: local, peer: peer, options: t.options, process: t.process}
+	end := endpoint{
+		s: t.s, family: t.family, kind: t.kind, local: local, peer: peer, options: t.options, process: t.process,
+	}
 	conn := &stream{endpoint: end, queued: true, accepted: true}
 	t.queue = append(t.queue, conn)
 	if t.full() {

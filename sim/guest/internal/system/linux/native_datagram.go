@@ -26,7 +26,9 @@ type unixMessage struct {
 }
 
 func (k *Kernel) newDatagram(kind int) *unixDatagram {
-	end := endpoint{readiness: readiness{private: true}, s: k.s, family: syscall.AF_UNIX, kind: kind, options: defaultOptions}
+	end := endpoint{
+		readiness: readiness{private: true}, s: k.s, family: syscall.AF_UNIX, kind: kind, options: defaultOptions,
+	}
 	return &unixDatagram{k: k, endpoint: end}
 }
 

@@ -72,14 +72,18 @@ func (f *fifoEnd) read(d *description, b []byte) (int, errno) {
 	if f.reads == 0 {
 		return 0, syscall.EBADF
 	}
-	return f.k.s.blocker(d).retry(&f.readable, func() (int, errno) { return f.buffer.readPipe(b, f.writers == 0, &f.writable) })
+	return f.k.s.blocker(d).retry(&f.readable, func() (int, errno) {
+		return f.buffer.readPipe(b, f.writers == 0, &f.writable)
+	})
 }
 
 func (f *fifoEnd) write(d *description, b []byte) (int, errno) {
 	if f.writes == 0 {
 		return 0, syscall.EBADF
 	}
-	return f.k.s.blocker(d).all(&f.writable, b, func(rest []byte) (int, errno) { return f.buffer.writePipe(rest, len(b), f.readers == 0, &f.readable) })
+	return f.k.s.blocker(d).all(&f.writable, b, func(rest []byte) (int, errno) {
+		return f.buffer.writePipe(rest, len(b), f.readers == 0, &f.readable)
+	})
 }
 
 func (f *fifoEnd) events() uint16 {

@@ -64,14 +64,18 @@ func appendAttribute(b []byte, kind uint16, value []byte) []byte {
 
 func (k *netlinkSocket) send(b []byte, _ *sockaddr) (int, errno) {
 	request, ok := load[syscall.NlMsghdr](b)
-	known := request.Type == syscall.RTM_GETLINK || request.Type == syscall.RTM_GETADDR || request.Type == syscall.RTM_GETROUTE
+	known := request.Type == syscall.RTM_GETLINK ||
+		request.Type == syscall.RTM_GETADDR ||
+		request.Type == syscall.RTM_GETROUTE
 	if !ok || len(b) == syscall.SizeofNlMsghdr || request.Flags&syscall.NLM_F_DUMP == 0 || !known {
 		const what = "a netlink request other than for the list of interfaces, addresses or routes"
 		return k.s.refuse(what, syscall.EOPNOTSUPP)
 	}
 	var reply []byte
 	add := func(kind uint16, body []byte) {
-		h := syscall.NlMsghdr{Len: uint32(syscall.SizeofNlMsghdr + len(body)), Type: kind, Flags: syscall.NLM_F_MULTI, Seq: request.Seq}
+		h := syscall.NlMsghdr{
+			Len: uint32(syscall.SizeofNlMsghdr + len(body)), Type: kind, Flags: syscall.NLM_F_MULTI, Seq: request.Seq,
+		}
 		reply = append(append(reply, bytesOf(&h)...), body...)
 	}
 	for i, face := range k.s.net.interfaces() {

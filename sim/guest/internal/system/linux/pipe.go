@@ -65,7 +65,9 @@ func (p *pipeEnd) read(d *description, b []byte) (int, errno) {
 	if d.flags&syscall.O_ACCMODE != syscall.O_RDONLY {
 		return 0, syscall.EBADF
 	}
-	return p.s.blocker(d).retry(&p.readable, func() (int, errno) { return p.buffer.readPipe(b, p.other.closed, &p.other.writable) })
+	return p.s.blocker(d).retry(&p.readable, func() (int, errno) {
+		return p.buffer.readPipe(b, p.other.closed, &p.other.writable)
+	})
 }
 
 // readPipe is one attempt to read from a pipe, whose writers may be gone.

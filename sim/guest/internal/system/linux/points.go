@@ -58,8 +58,8 @@ func (s *system) recordOp(op hooks.Op) {
 	}
 }
 
-// point reports a step of a goroutine, or with 0 of the running one. That must not change the run. Nothing after a data race
-// belongs to its interleaving.
+// point reports a step of a goroutine, or with 0 of the running one. That must not change the run. Nothing
+// after a data race belongs to its interleaving.
 func (s *system) point(op hooks.Op, l *line, goroutine uint64, n int64) {
 	if !s.alone.records || l == nil || s.raced() {
 		return

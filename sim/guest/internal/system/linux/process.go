@@ -38,7 +38,9 @@ func (s *system) initProcess() {
 
 	syscall.Unsetenv("DISTSIM_SEED")
 	if name, ok := syscall.Getenv(wire.FuncEnv); ok { // until that Func replaces it
-		hooks.Main = func() { panic("the guest.Func at " + name + " does not exist in the guest's build of the package") }
+		hooks.Main = func() {
+			panic("the guest.Func at " + name + " does not exist in the guest's build of the package")
+		}
 	}
 }
 
@@ -52,7 +54,9 @@ func (s *system) uname(c *call) (int, errno) {
 }
 
 func sysinfo(c *call) (int, errno) {
-	*(*syscall.Sysinfo_t)(c.pointer(0)) = syscall.Sysinfo_t{Uptime: hooks.Mono / 1e9, Totalram: memory, Freeram: memory / 2, Procs: 1, Unit: 1}
+	*(*syscall.Sysinfo_t)(c.pointer(0)) = syscall.Sysinfo_t{
+		Uptime: hooks.Mono / 1e9, Totalram: memory, Freeram: memory / 2, Procs: 1, Unit: 1,
+	}
 	return 0, 0
 }
 

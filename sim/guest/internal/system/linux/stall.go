@@ -10,7 +10,8 @@ import (
 	"distsim/sim/guest/internal/system/wire"
 )
 
-// stalls delays goroutines before lock, channel and atomic operations, before calls of files and sockets, and at go statements.
+// stalls delays goroutines before lock, channel and atomic operations, before calls of files and sockets, and at
+// go statements.
 //
 // Whether and for how long depends only on the seed, the line's site and the number of the visit. So a stall that lists
 // the lines at which a sample has delayed a goroutine gives the same run as the sample.
@@ -95,12 +96,15 @@ func (x *stall) samples(suffix string, hash uint64) bool {
 
 // lists reports whether one of a stall's lines has a suffix, and matches without it.
 func (x *stall) lists(suffix string, matches func(place string) bool) bool {
-	return slices.ContainsFunc(x.Lines, func(place string) bool { return endsWith(place, suffix) && matches(place[:len(place)-len(suffix)]) })
+	return slices.ContainsFunc(x.Lines, func(place string) bool {
+		return endsWith(place, suffix) && matches(place[:len(place)-len(suffix)])
+	})
 }
 
 func (l *line) hasNumber(place string) bool { return endsWithPath(l.name, place) }
 
-// isAt reports whether a line is the site "f+5", or is among "f+*" or "store.go:*". The former has the closures of f too.
+// isAt reports whether a line is the site "f+5", or is among "f+*" or "store.go:*".
+// The former has the closures of f too.
 func (l *line) isAt(place string) bool {
 	switch n := len(place) - len("+*"); {
 	case endsWith(place, "+*"):

@@ -114,7 +114,9 @@ func (t *stream) connectTCP(to wire.Addr) errno {
 		return syscall.EINPROGRESS
 	}
 	n.lastID += 2
-	t.s.emit(&wire.Message{Kind: wire.Connect, ID: n.lastID, Local: t.local.inet, Peer: to, N: int64(t.options.reuse())})
+	t.s.emit(&wire.Message{
+		Kind: wire.Connect, ID: n.lastID, Local: t.local.inet, Peer: to, N: int64(t.options.reuse()),
+	})
 	t.attach(n.lastID)
 	return syscall.EINPROGRESS
 }

@@ -7,7 +7,8 @@ import (
 	"distsim/sim/guest/internal/system/wire"
 )
 
-// The simulator keeps the connections in TIME-WAIT, as they outlive the process. It must be told of those within the machine.
+// The simulator keeps the connections in TIME-WAIT, as they outlive the process.
+// It must be told of those within the machine.
 
 func (v *optionValues) reuse() wire.Reuse { return wire.Reuse(v[optReuseAddr] | v[optReusePort]<<1) }
 
@@ -25,7 +26,9 @@ func (t *stream) enterTimeWait() {
 	matters := t.accepted || !wire.IsEphemeral(t.local.inet.Port())
 	if !t.s.legacy && t.isTCP() && !t.writeShut && !t.eof && matters {
 		t.timeWait = true
-		t.s.emit(&wire.Message{Kind: wire.TimeWait, Local: t.local.inet, Peer: t.peer.inet, N: int64(t.options.reuse()), Time: hooks.Mono})
+		t.s.emit(&wire.Message{
+			Kind: wire.TimeWait, Local: t.local.inet, Peer: t.peer.inet, N: int64(t.options.reuse()), Time: hooks.Mono,
+		})
 	}
 }
 
