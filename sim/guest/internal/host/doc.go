@@ -1,0 +1,44 @@
+// Package host is the simulator's side of a guest: a node that turns the kernel's messages into events for
+// the guest's process, and its effects into calls of the kernel.
+//
+// # The way of a call
+//
+// A guest calls fsync, and package linux puts a wire.Sync into the batch with which the guest ends its step. node.go
+// decodes that batch, and node.effect passes each effect on: this one to package disk, and those about sockets to
+// package network. The disk has the kernel sync the file, where faults apply, and sends the node a message that
+// arrives when the sync is done. That message begins another step, whose events include wire.Synced. Go guests and
+// native programs differ only below the mailbox, and in the effects of native.go.
+//
+// # Files
+//
+// The life of a process:
+//
+//	node.go     the node: steps, events and effects
+//	launch.go   how a native program is started, and its environment
+//	expand.go   replaces the placeholders in arguments and variables
+//	start.go    compiles and starts a process, and attaches a debugger
+//	account.go  counts its work, and limits its CPU time
+//	end.go      SIGTERM, exits, crashes and hangs
+//	trouble.go  tells trouble of the real machine from a failure of the program
+//	stack.go    tidies the stacks of a crash
+//	race.go     reads a report of the race detector
+//	stores.go   collects the stores to mapped files before a crash
+//	memory.go   what outlives a process while its machine stays up
+//
+// What a guest reports:
+//
+//	logs.go        its output, and the patterns that set view fields
+//	console.go     standard input and output as a protocol
+//	operations.go  the operations that a client records
+//	assertions.go  the assertions of the Antithesis SDK
+//	records.go     joins the pieces in which those are written
+//	inspect.go     stacks and open operations, on request
+//
+// Faults, and special guests:
+//
+//	stalls.go    tells a guest which stalls are in force
+//	children.go  kills one process of a native node
+//	native.go    the effects that only a tracer sends
+//	alone.go     a guest that is the only node, such as a test binary
+//	points.go    the steps of its goroutines
+package host

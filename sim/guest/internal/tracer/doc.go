@@ -1,0 +1,72 @@
+// Package tracer runs the processes of a native node under ptrace and seccomp, one thread at a time. It takes the
+// place that the patched runtime has in a Go guest: it chooses addresses, schedules threads and delivers signals,
+// and passes the calls about files and sockets to the same system layer.
+//
+// A tracer is the simulator's own executable, started again with the variable [Env]. It serves one incarnation, and
+// every process of the program is its direct child. It guards against accidents, and is no sandbox.
+//
+// # The way of a call
+//
+// A program calls fsync. The seccomp filter of stub.go stops its thread, and thread.run returns. thread.serve in
+// resume.go finds the call in the table of calls.go, and may first delay the thread or let another run. The table says
+// layer("i"), so forward.go copies the arguments into the tracer, and passes the call to package linux, whose comment
+// tells the rest. While the disk works, the thread's coroutine is parked in there, and scheduler.go runs other
+// threads, or ends the step. Then forward.go copies the results out, and thread.resume delivers signals and continues
+// the thread.
+//
+// A call such as futex or mmap has a handler of the tracer's own instead. A handler first names its arguments, mostly
+// as the manual page does. It fails by returning a negative errno, or through require, which unwinds to thread.serve.
+//
+// # Files
+//
+// The table of calls, and the way through it:
+//
+//	calls.go     the table: one line for each call
+//	table.go     its columns, and the levels of support
+//	notes.go     what the manual says about calls that are not fully simulated
+//	resume.go    runs a thread until its next call, and serves that
+//	forward.go   copies arguments to the system layer, and results back
+//	wrappers.go  the tracer's part of poll, select, fcntl, ioctl and O_DIRECT
+//	vectors.go   readv, sendmsg and the like, as calls with one buffer
+//	copy.go      reads and writes the program's memory; require
+//
+// Threads and processes:
+//
+//	main.go          the start of a tracer, its events, and trouble with the real machine
+//	scheduler.go     picks the next thread, blocks threads, and charges for calls
+//	process.go       clone, fork and exit
+//	exec.go          execve, and the loader of ELF files
+//	wait.go          wait4, waitid and SIGCHLD
+//	attributes.go    ids, groups, priorities, prctl and resource limits
+//	signal.go        pending signals, and their delivery
+//	signal_calls.go  the calls that send, block and await signals
+//	futex.go         futexes, robust mutexes, and cycles of mutexes
+//	spin.go          detects loops that wait without a system call
+//
+// Memory and time:
+//
+//	space.go      the regions of an address space
+//	mmap.go       mmap, brk and their relatives
+//	shared.go     the memory that processes share, and mapped files
+//	sysv.go       System V shared memory
+//	semaphore.go  System V semaphores
+//	outlive.go    what a machine keeps of those when its program is killed
+//	clock.go      clocks, CPU time and sleeps
+//	timer.go      alarm, setitimer, POSIX timers and timerfd
+//	vdso.go       reads the clocks without a system call
+//
+// The real machine:
+//
+//	config.go           what the simulator tells a tracer
+//	stub.go             the only real executable, and its seccomp filter
+//	ptrace.go           registers, stops, and real calls within a thread
+//	instructions.go     rdtsc, rdrand, rdseed and rdpid
+//	cpuid.go            the processor that every machine shows
+//	processor.go        describes the real one
+//	processor_other.go  the same where there is no tracer
+//	mounts.go           real files that a node can read
+//	proc.go             the made-up /proc and /sys
+//	stack.go            unwinds stacks for reports
+//	symbols.go          the symbols and frame tables of ELF files
+//	sources.go          embeds these files, for the key of cached images
+package tracer
