@@ -49,34 +49,57 @@ type vdsoTables struct {
 func (k *tracer) putVDSO(image []byte) {
 	const (
 		tablesAt, namesAt = 0x100, 0x300
-		names             = "\x00linux-vdso.so.1\x00LINUX_2.6\x00__vdso_clock_gettime\x00__vdso_gettimeofday\x00__vdso_time\x00"
-		versionHash       = 0x3ae75f6 // of LINUX_2.6
+		names             = "\x00linux-vdso.so.1\x00LINUX_2.6\x00" +
+			"__vdso_clock_gettime\x00__vdso_gettimeofday\x00__vdso_time\x00"
+		versionHash = 0x3ae75f6 // of LINUX_2.6
 	)
 	name := func(s string) uint32 { return uint32(strings.Index(names, s)) }
 	entry := func(tag elf.DynTag, value uintptr) elf.Dyn64 { return elf.Dyn64{Tag: int64(tag), Val: uint64(value)} }
 	function := func(s string, at uint64) elf.Sym64 {
-		return elf.Sym64{Name: name("__vdso_" + s), Info: elf.ST_INFO(elf.STB_GLOBAL, elf.STT_FUNC), Shndx: 1, Value: vdsoTextAt + at}
+		return elf.Sym64{
+			Name: name("__vdso_" + s), Info: elf.ST_INFO(elf.STB_GLOBAL, elf.STT_FUNC),
+			Shndx: 1, Value: vdsoTextAt + at,
+		}
 	}
 	clockGettime := uint64(vdsoClockGettime)
 	if k.legacy { // the clocks of CPU time are the monotonic one
 		clockGettime = vdsoAnyClock
 	}
 	x := vdsoTables{
-		symbols:  [...]elf.Sym64{{}, function("clock_gettime", clockGettime), function("gettimeofday", vdsoGettimeofday), function("time", vdsoTime)},
+		symbols: [...]elf.Sym64{
+			{}, function("clock_gettime", clockGettime),
+			function("gettimeofday", vdsoGettimeofday), function("time", vdsoTime),
+		},
 		hash:     [...]uint32{1, 4, 1, 0, 2, 3, 0}, // one bucket, whose chain has all symbols
 		versions: [...]uint16{0, 2, 2, 2},
 	}
 	v := &x.version
-	v.revision, v.index, v.names, v.hash, v.aux, v.name = 1, 2, 1, versionHash, uint32(unsafe.Offsetof(v.name)), name("LINUX_2.6")
+	v.revision = 1
+	v.index = 2
+	v.names = 1
+	v.hash = versionHash
+	v.aux = uint32(unsafe.Offsetof(v.name))
+	v.name = name("LINUX_2.6")
 	x.dynamic = [...]elf.Dyn64{
-		entry(elf.DT_SONAME, 1), entry(elf.DT_STRTAB, namesAt), entry(elf.DT_STRSZ, uintptr(len(names))),
-		entry(elf.DT_SYMTAB, tablesAt+unsafe.Offsetof(x.symbols)), entry(elf.DT_HASH, tablesAt+unsafe.Offsetof(x.hash)),
-		entry(elf.DT_VERDEF, tablesAt+unsafe.Offsetof(x.version)), entry(elf.DT_VERDEFNUM, 1), entry(elf.DT_VERSYM, tablesAt+unsafe.Offsetof(x.versions)), {},
+		entry(elf.DT_SONAME, 1),
+		entry(elf.DT_STRTAB, namesAt),
+		entry(elf.DT_STRSZ, uintptr(len(names))),
+		entry(elf.DT_SYMTAB, tablesAt+unsafe.Offsetof(x.symbols)),
+		entry(elf.DT_HASH, tablesAt+unsafe.Offsetof(x.hash)),
+		entry(elf.DT_VERDEF, tablesAt+unsafe.Offsetof(x.version)),
+		entry(elf.DT_VERDEFNUM, 1),
+		entry(elf.DT_VERSYM, tablesAt+unsafe.Offsetof(x.versions)),
+		{},
 	}
 	size := uint64(unsafe.Sizeof(x.dynamic))
 	putHeaders(image, elf.ET_DYN, 0,
-		elf.Prog64{Type: uint32(elf.PT_LOAD), Flags: uint32(elf.PF_R | elf.PF_X), Filesz: page, Memsz: page, Align: page},
-		elf.Prog64{Type: uint32(elf.PT_DYNAMIC), Flags: uint32(elf.PF_R), Off: tablesAt, Vaddr: tablesAt, Filesz: size, Memsz: size, Align: 8})
+		elf.Prog64{
+			Type: uint32(elf.PT_LOAD), Flags: uint32(elf.PF_R | elf.PF_X), Filesz: page, Memsz: page, Align: page,
+		},
+		elf.Prog64{
+			Type: uint32(elf.PT_DYNAMIC), Flags: uint32(elf.PF_R), Off: tablesAt,
+			Vaddr: tablesAt, Filesz: size, Memsz: size, Align: 8,
+		})
 	copy(image[tablesAt:], bytesOf(&x))
 	copy(image[namesAt:], names)
 	copy(image[vdsoTextAt:], vdsoText)

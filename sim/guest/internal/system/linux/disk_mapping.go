@@ -46,7 +46,8 @@ func (s *system) addMapping(m *mapping) {
 	if m.node == nil {
 		return
 	}
-	if m.node.uses++; m.shared || !m.written {
+	m.node.uses++
+	if m.shared || !m.written {
 		m.node.mappings = append(m.node.mappings, m)
 	}
 }
@@ -101,7 +102,10 @@ func (s *system) mappingAt(at uintptr) *mapping {
 func (s *system) splitMapping(at uintptr) {
 	if head := s.mappingAt(at); head != nil && head.at < at {
 		tail, cut := *head, int(at-head.at)
-		tail.at, tail.off, tail.length, head.length = at, head.off+cut, head.length-cut, cut
+		tail.at = at
+		tail.off = head.off + cut
+		tail.length = head.length - cut
+		head.length = cut
 		s.addMapping(&tail)
 	}
 }
@@ -167,7 +171,7 @@ func (s *system) storeChanged(n *inode, off int, old, now []byte) {
 		end--
 	}
 	// This comes first: the process may end while it waits to send, and the page must then still differ.
-	s.record(&wire.Message{Kind: wire.Write, ID: n.number, N: int64(off + first), Data: now[first:end], Peer: 1})
+	s.record(wire.NewStore(n.number, int64(off+first), now[first:end]))
 	for i := first; i < end; i++ {
 		from := i
 		for i < end && old[i] != now[i] {

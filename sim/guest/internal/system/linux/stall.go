@@ -10,7 +10,8 @@ import (
 	"distsim/sim/guest/internal/system/wire"
 )
 
-// stalls delays goroutines before lock, channel and atomic operations, before calls of files and sockets, and at go statements.
+// stalls delays goroutines before lock, channel and atomic operations, before calls of files and sockets, and at
+// go statements.
 //
 // Whether and for how long depends only on the seed, the line's site and the number of the visit. So a stall that lists
 // the lines at which a sample has delayed a goroutine gives the same run as the sample.
@@ -22,16 +23,8 @@ type stalls struct {
 	pcs     [128]uintptr // scratch
 }
 
-// A stall is one fault; see wire.Stall.
-type stall struct {
-	id      int64
-	by      int64
-	always  bool
-	atomics bool // see wire.StallAtomics
-	lines   []string
-	oneIn   uint64
-	sample  uint64
-}
+// A stall is one fault.
+type stall wire.StallOptions
 
 // A stalledLine is a line that a stall has selected.
 type stalledLine struct {
@@ -51,15 +44,14 @@ func (s *system) stallEvent(m *wire.Message) {
 	st.epoch++
 	defer s.beforeSync()
 	if m.Kind == wire.Stalls {
-		st.seed, st.inForce, st.atomics = uint64(m.N), nil, false
+		st.seed = uint64(m.N)
+		st.inForce = nil
+		st.atomics = false
 		return
 	}
-	x := &stall{id: m.ID, by: m.Time, always: m.Local&wire.StallAlways != 0, atomics: m.Local&wire.StallAtomics != 0, oneIn: uint64(m.N), sample: uint64(m.Peer)}
-	for rest := m.Data; len(rest) > 0; {
-		end := slices.Index(rest, 0)
-		x.lines, rest = append(x.lines, string(rest[:end])), rest[end+1:]
-	}
-	st.inForce, st.atomics = append(st.inForce, x), st.atomics || x.atomics
+	x := stall(m.StallOptions())
+	st.inForce = append(st.inForce, &x)
+	st.atomics = st.atomics || x.Atomics
 }
 
 // stall precedes each lock or channel operation.
@@ -88,28 +80,31 @@ func (st *stalls) match(l *line) {
 	old := l.stalls
 	l.epoch, l.stalls = st.epoch, nil
 	for _, x := range st.inForce {
-		if i := slices.IndexFunc(old, func(o *stalledLine) bool { return o.id == x.id }); i >= 0 {
+		if i := slices.IndexFunc(old, func(o *stalledLine) bool { return o.ID == x.ID }); i >= 0 {
 			l.stalls = append(l.stalls, old[i])
 		} else if x.lists(l.suffix, l.hasNumber) {
 			l.stalls = append(l.stalls, &stalledLine{stall: x, hash: hashOf(l.name + l.suffix), byNumber: true})
-		} else if hash := hashOf(l.site + l.suffix); x.lists(l.suffix, l.isAt) || (x.atomics || l.suffix == "") && x.samples(hash) {
+		} else if hash := hashOf(l.site + l.suffix); x.lists(l.suffix, l.isAt) || x.samples(l.suffix, hash) {
 			l.stalls = append(l.stalls, &stalledLine{stall: x, hash: hash})
 		}
 	}
 }
 
-func (x *stall) samples(hash uint64) bool {
-	return x.oneIn > 0 && scramble(x.sample, hash)%x.oneIn == 0
+func (x *stall) samples(suffix string, hash uint64) bool {
+	return (x.Atomics || suffix == "") && x.OneIn > 0 && scramble(x.Sample, hash)%x.OneIn == 0
 }
 
 // lists reports whether one of a stall's lines has a suffix, and matches without it.
 func (x *stall) lists(suffix string, matches func(place string) bool) bool {
-	return slices.ContainsFunc(x.lines, func(place string) bool { return endsWith(place, suffix) && matches(place[:len(place)-len(suffix)]) })
+	return slices.ContainsFunc(x.Lines, func(place string) bool {
+		return endsWith(place, suffix) && matches(place[:len(place)-len(suffix)])
+	})
 }
 
 func (l *line) hasNumber(place string) bool { return endsWithPath(l.name, place) }
 
-// isAt reports whether a line is the site "f+5", or is among "f+*" or "store.go:*". The former has the closures of f too.
+// isAt reports whether a line is the site "f+5", or is among "f+*" or "store.go:*".
+// The former has the closures of f too.
 func (l *line) isAt(place string) bool {
 	switch n := len(place) - len("+*"); {
 	case endsWith(place, "+*"):
@@ -165,11 +160,11 @@ func (s *system) visit(l *line, call bool, child uint64) {
 
 // delay turns a random number into the length of one delay, or into none.
 func (x *stall) delay(random uint64) (delay int64, ok bool) {
-	if x.always {
-		return x.by, true
+	if x.Always {
+		return x.By, true
 	}
-	fraction, _ := bits.Mul64(random, uint64(x.by))
-	return x.by - int64(fraction)/1e3*1e3, random&1 == 1 // whole microseconds are easier to read
+	fraction, _ := bits.Mul64(random, uint64(x.By))
+	return x.By - int64(fraction)/1e3*1e3, random&1 == 1 // whole microseconds are easier to read
 }
 
 // reportStall tells the simulator of a delay; of those that take no time, only of the first at each line. It waits
@@ -178,7 +173,7 @@ func (s *system) reportStall(x *stalledLine, l *line, goroutine uint64, delay in
 	if x.reported && delay == 0 {
 		return
 	}
-	s.emit(&wire.Message{Kind: wire.Stalled, ID: x.id, Name: l.fullName(), Time: delay, N: int64(goroutine)})
+	s.emit(&wire.Message{Kind: wire.Stalled, ID: x.ID, Name: l.fullName(), Time: delay, N: int64(goroutine)})
 	if !x.reported {
 		x.reported = true
 		s.ask()
