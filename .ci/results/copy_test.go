@@ -31,6 +31,17 @@ func TestTheGateRunsOnTrackedFilesInOneFolder(t *testing.T) {
 	}
 }
 
+func TestAShallowCloneDoesNotCutTheHistoryOfLaterRuns(t *testing.T) {
+	c := gateClone(t, "echo commits: $(git rev-list --count HEAD)")
+	c.run("git -c user.name=test -c user.email=test commit -q --no-gpg-sign -m second")
+	out := c.run(`git clone -q --depth 1 "file://$PWD" shallow; bash shallow/.ci/run; bash .ci/run`, "XDG_CACHE_HOME="+t.TempDir())
+	for _, want := range []string{"commits: 1", "commits: 2", "left out, since it is not tracked: shallow/"} {
+		if !strings.Contains(out, want) {
+			t.Errorf("the output lacks %q:\n%s", want, out)
+		}
+	}
+}
+
 func TestTheManualDoesNotPickTheSample(t *testing.T) {
 	c := gateClone(t, ":")
 	cache := "XDG_CACHE_HOME=" + t.TempDir()
