@@ -27,6 +27,9 @@ type Options struct {
 	// OnlyIfSmaller ignores a search that has made nothing smaller. The failed run is then explained, and has no baseline.
 	OnlyIfSmaller bool
 
+	// RankFirst ranks the steps before the baseline is measured, for a user who may interrupt the latter.
+	RankFirst bool
+
 	// AroundSearch and AroundRanking call their step, so that a caller can show progress, repeat the step or replace it.
 	// Neither may be nil.
 	AroundSearch  func(search Search) (*triage.Failure, error)
@@ -60,17 +63,30 @@ func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
 
 	steps := o.Options
 	steps.Search.Stop = o.Stop
-	steps.Certify = o.Certify && r.Replaced
 	steps.Rank = false
+	certify := o.Certify && r.Replaced
+	certifyLast := certify && o.Explain && o.RankFirst
+	steps.Certify = certify && !certifyLast
 	r.Failure, err = triage.Analyze(s, plan, steps)
 	if r.Failure == nil {
 		return nil, err
 	}
 	r.Search = found
-	if r.Why != nil {
-		r.rank(s, o)
+	if err != nil || !o.Explain {
+		return r, err
 	}
-	return r, err
+	cutShort := o.Stop()
+	r.rank(s, o)
+	if certifyLast {
+		steps.Explain, steps.Certify = false, true
+		certified, err := triage.Analyze(s, plan, steps)
+		if err != nil {
+			return nil, err
+		}
+		r.Plan = certified.Plan
+	}
+	r.noteUnfinished(cutShort, o)
+	return r, nil
 }
 
 // search shrinks the failed run, and decides whether the later steps take the result.
@@ -90,15 +106,18 @@ func (r *Result) search(s reduce.Subject, failed *run.Result, o Options) (shrink
 	return found, nil
 }
 
-// rank adds the unusual steps to the explanation, or a note on why it has none.
+// rank adds the unusual steps to the explanation.
 func (r *Result) rank(s reduce.Subject, o Options) {
-	cutShort := o.Stop()
 	r.Why.Unusual = o.AroundRanking(r.Failure, func() *causes.Unusual {
 		if !o.Rank {
 			return nil
 		}
 		return triage.Unusual(s, r.Small, o.Options)
 	})
+}
+
+// noteUnfinished says why the explanation was cut short, or has no unusual steps.
+func (r *Result) noteUnfinished(cutShort bool, o Options) {
 	switch {
 	case cutShort || r.Why.Unusual == nil && o.Stop():
 		r.Unfinished.Stopped(o.LaterStopped)

@@ -137,6 +137,7 @@ func (r *Report) steps(ctx context.Context) analysis.Options {
 		Stop:          asked.Search.Stop,
 		SearchStopped: "it was interrupted",
 		LaterStopped:  "they were interrupted",
+		RankFirst:     true,
 		AroundSearch: func(search analysis.Search) (small *triage.Failure, err error) {
 			small, r.Against, err = r.shrinkAgainst(ctx, search, asked.Search)
 			if err != nil {

@@ -1,0 +1,60 @@
+package analysis_test
+
+import (
+	"strings"
+	"testing"
+
+	"distsim/faults"
+	"distsim/internal/analysis"
+	"distsim/scenarios"
+	"distsim/sim/run/causes"
+	"distsim/sim/run/reduce"
+	"distsim/sim/run/triage"
+)
+
+// A user may interrupt the analysis when its ranking begins, or when that has ended.
+func TestWhatAnInterruptLeaves(t *testing.T) {
+	s, _ := scenarios.Find(scenarios.All(), "even-cluster")
+	failed, err := s.Run(faults.Plan{Version: faults.Version, Seed: 1}, scenarios.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		name                    string
+		rankFirst, afterRanking bool
+		ranked, baseline, noted bool
+	}{
+		{name: "baseline first, before the ranking", baseline: true, noted: true},
+		{name: "baseline first, after the ranking", afterRanking: true, ranked: true, baseline: true},
+		{name: "ranking first, before it", rankFirst: true, noted: true},
+		{name: "ranking first, after it", rankFirst: true, afterRanking: true, ranked: true},
+	} {
+		stopped := false
+		stop := func() bool { return stopped }
+		bounds := reduce.Options{Budget: 20_000, Stop: stop}
+		r, err := analysis.Run(s.Subject(), failed.Result, analysis.Options{
+			Options: triage.Options{
+				Property: reduce.Broken(failed.Result, nil), Search: bounds, ExplainBudget: 200_000,
+				Explain: true, Rank: true, Certify: true,
+			},
+			Stop:         stop,
+			LaterStopped: "the user has left",
+			RankFirst:    c.rankFirst,
+			AroundSearch: func(search analysis.Search) (*triage.Failure, error) { return search(bounds) },
+			AroundRanking: func(_ *triage.Failure, rank analysis.Rank) *causes.Unusual {
+				stopped = !c.afterRanking
+				defer func() { stopped = true }()
+				return rank()
+			},
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		ranked := r.Why.Unusual != nil
+		baseline := r.Plan.Expect.Near.Of > 0
+		noted := strings.Contains(strings.Join(r.Unfinished.Notes, " "), "the user has left")
+		if ranked != c.ranked || baseline != c.baseline || noted != c.noted {
+			t.Errorf("%s: ranked %t, baseline %t, noted %t; want %t, %t, %t", c.name, ranked, baseline, noted, c.ranked, c.baseline, c.noted)
+		}
+	}
+}
