@@ -96,7 +96,7 @@ The model decides what share of the seeds each planner gets:
 | with ~Scenes~, ~Patterns~ and ~OnlyPatterns~ | | | 100% |
 | in a hunt of a scenario whose model lacks ~Patterns~ | 26% | 61% | one seed in eight |
 
-Hunts set ~Scenes~. If the model allows no pattern or no scene, the planners to its left get those seeds. A seed that gets its faults from a script,
+Hunts set ~Scenes~. If the model allows no pattern, the other two planners get its seeds, and if it allows no scene, the timed one does. A seed that gets its faults from a script,
 or from a scenario's [~Outages~](testing.md#randomized-configuration), uses no planner.
 
 The **timed planner** chooses faults before the run, at random times:
