@@ -26,6 +26,9 @@ type Machine struct {
 	Warnings    []string // about what may keep the run from testing anything
 	Loop        Loop     // the latest; zero: none
 
+	// LaxDirs is whether it has created or renamed a file without StrictDirs, so that any later sync may have saved the name.
+	LaxDirs bool
+
 	Listened bool            // some incarnation has opened a TCP port
 	Boots    []time.Duration // in virtual time
 	Exits    []Exit          // the failures after which a supervisor has restarted it, since it last exited with status 0

@@ -53,7 +53,7 @@ func TestStoredCoverageWithoutOutcomes(t *testing.T) {
 		}
 		text, err := json.Marshal(sum)
 		lines := sum.Coverage.Lines()
-		if err != nil || strings.Contains(string(text), "outcomes") || sum.Exit() != 0 || !slices.Contains(lines, "operations  42, 16% concurrent with another on the same key") {
+		if err != nil || strings.Contains(string(text), "outcomes") || sum.Exit() != 0 || !slices.Contains(lines, "operations  42, 16% concurrent with another on the same data") {
 			t.Errorf("got exit %d, %q, %s, %v; want a pass without outcomes", sum.Exit(), lines, text, err)
 		}
 	}

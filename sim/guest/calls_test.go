@@ -8,6 +8,7 @@ import (
 	"net"
 	"os"
 	"regexp"
+	"runtime"
 	"strings"
 	"sync"
 	"testing"
@@ -16,6 +17,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/guests"
 	"distsim/sim"
+	"distsim/sim/guest"
 )
 
 func init() {
@@ -36,6 +38,10 @@ func init() {
 		fmt.Println("ready")
 	}
 	programs["poll a flag"] = func() { d, _ := time.ParseDuration(os.Args[2]); pollFlag(d) }
+	programs["recover twice"] = func() {
+		logPanic(1)
+		logPanic(2)
+	}
 }
 
 func inTwoGoroutines(f func()) {
@@ -121,5 +127,33 @@ func TestLongPollingIsNamedAndThrottled(t *testing.T) {
 	}
 	if steps, late := count(long, sim.KindTimer), time.Duration(long.Now())-30*time.Second; steps > 2000 || late > 60*time.Millisecond {
 		t.Errorf("%d steps, and it ends %v late", steps, late)
+	}
+}
+
+// logPanic recovers from a panic of a handler, and logs it as net/http does.
+func logPanic(request int) {
+	defer func() {
+		stack := make([]byte, 1<<16)
+		fmt.Fprintf(os.Stderr, "http: panic serving 10.0.1.1:32769: %v\n%s", recover(), stack[:runtime.Stack(stack, false)])
+	}()
+	panic(fmt.Sprint("request ", request)) // @handler
+}
+
+func TestRecoveredPanicIsOneWarning(t *testing.T) {
+	got := guests.Find(runAlone(t, 1, named, "recover twice"), uint32(sim.Client(1))).Warnings
+	want := withMarkedLines(t, "calls_test.go", "c1 had a panic in an HTTP handler at @handler, which net/http recovered: request 1")
+	if len(got) != 1 || got[0] != want {
+		t.Errorf("got the warnings %q, want %q", got, want)
+	}
+}
+
+func TestNewNamesWithoutStrictDirsAreNoted(t *testing.T) {
+	strict := named
+	strict.StrictDirs = true
+	lax := func(p guest.Program, program string) bool {
+		return guests.Find(runAlone(t, 1, p, program), uint32(sim.Client(1))).LaxDirs
+	}
+	if !lax(named, "race on a file") || lax(strict, "race on a file") || lax(named, "race on a socket") {
+		t.Error("want LaxDirs only for the program that creates a file without StrictDirs")
 	}
 }

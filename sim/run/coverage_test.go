@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -94,10 +95,21 @@ func TestCoverage(t *testing.T) {
 		"faults      2 crashes",
 		"            1 more skipped: no target, or the run had ended",
 		"            never took effect: wipe, isolate",
-		"operations  1 (1 ok), none concurrent with another on the same key",
+		"operations  1 (1 ok), none concurrent with another on the same data",
 		`probes      never reached: "never asked"`,
 	}
 	if got := all.Lines(); !slices.Equal(got, want) {
 		t.Errorf("in words\n%q, want\n%q", got, want)
+	}
+}
+
+func TestPanicsOfOneLineAreOneWarning(t *testing.T) {
+	var all Coverage
+	for _, w := range []string{"a.go:1" + guests.Recovered + "y", "a.go:1" + guests.Recovered + "x", "a.go:2" + guests.Recovered + "x"} {
+		all.Add(&Coverage{Runs: 1, Warnings: []Counted{{w, 1}}})
+	}
+	want := []Counted{{"a.go:1" + guests.Recovered + "x", 2}, {"a.go:2" + guests.Recovered + "x", 1}}
+	if !slices.Equal(all.Warnings, want) {
+		t.Errorf("got %v, want %v", all.Warnings, want)
 	}
 }

@@ -85,7 +85,7 @@ func (c *Coverage) operations() string {
 	case share == "0%":
 		share = "under 1%"
 	}
-	return text + ", " + share + " concurrent with another on the same key"
+	return text + ", " + share + " concurrent with another on the same data"
 }
 
 // Summary lists the outcomes that occurred: "198 ok, 3 unknown", or "all ok".

@@ -99,7 +99,9 @@ func errorsOf(h []history.Op, client sim.NodeID) (errs []Counted, served bool) {
 
 func (c *Coverage) warn(all ...Counted) {
 	for _, x := range all {
-		entry(&c.Warnings, 0, func(w *Counted) bool { return w.Text == x.Text }, Counted{Text: x.Text}).Times += x.Times
+		w := entry(&c.Warnings, 0, func(w *Counted) bool { return guests.SameWarning(w.Text, x.Text) }, Counted{Text: x.Text})
+		w.Text = min(w.Text, x.Text) // so the order of runs does not matter
+		w.Times += x.Times
 	}
 	slices.SortFunc(c.Warnings, func(a, b Counted) int { return cmp.Compare(a.Text, b.Text) })
 }

@@ -108,7 +108,7 @@ func TestPassNamesTheFaultsThatWereOff(t *testing.T) {
 		{Standard(), wall, "clock offsets, although db reads the wall clock; see Config.WithClockFaults"},
 		{Standard(), elapsed, "clock drift, although db measures time; see Config.WithClockFaults"},
 		{Standard().WithClockFaults(100, time.Second), wall, ""},
-		{Standard(), disk, "disk errors, although db syncs files; add sync_fail, disk_full or read_error to Config.Faults.Kinds"},
+		{Standard(), disk, `disk errors, although db syncs files; add cfg.Faults.Kinds = append(cfg.Faults.Kinds, "sync_fail", "disk_full", "read_error")`},
 		{Standard().Without("crash"), disk, "crashes, although db syncs files"},
 		{failing, disk, ""},
 	} {

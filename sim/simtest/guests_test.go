@@ -133,3 +133,31 @@ func TestTheBuildDoesNotDependOnTheNodesThatCameToExist(t *testing.T) {
 		t.Errorf("a guest that is known only once it boots has changed the build, or is not among the files: %v", b.Files)
 	}
 }
+
+// renamer is a guest that syncs a file, and may have renamed one without StrictDirs.
+type renamer struct{ lax bool }
+
+func (renamer) Program() guests.Program { return guests.Program{Digest: "a"} }
+func (r renamer) Host(k hosted.Kernel)  { k.Machine().LaxDirs = r.lax }
+
+func (renamer) Step(env *sim.Env, _ sim.NodeID, _ sim.Message) {
+	env.File("log").Append([]byte("x"))
+	env.File("log").Sync()
+}
+
+func TestPassNamesStrictDirs(t *testing.T) {
+	for _, c := range []struct {
+		cfg       Config
+		lax, want bool
+	}{{Standard(), true, true}, {Standard(), false, false}, {Standard().Without("crash"), true, false}} {
+		cfg := c.cfg.complete()
+		build := func(w *sim.World) { w.AddNamedServer("db", guests.Mark(func() sim.Node { return renamer{c.lax} })) }
+		if _, err := cfg.trial(faults.Plan{}, build, run.Options{}); err != nil {
+			t.Fatal(err)
+		}
+		got := strings.Join(cfg.untested(build), "\n")
+		if strings.Contains(got, "db creates or renames files; set StrictDirs") != c.want {
+			t.Errorf("got %q; want a line about StrictDirs: %v", got, c.want)
+		}
+	}
+}

@@ -84,7 +84,7 @@ func (a tickets) testLines(t *testing.T, command string) {
 	if slices.Sort(names); len(slices.Compact(names)) != 3 || !slices.Contains(names, "next") || got[0].File != "store/main.go" {
 		t.Errorf("want three functions of store/main.go, with next among them: %+v", got)
 	}
-	contains(t, (&causes.Unusual{Functions: got}).Text(0), "Functions to read first", "\n3. store/main.go:", " (next): ")
+	contains(t, (&causes.Unusual{Functions: got}).Text(0), "Functions to read first", "\n3. store/main.go:", " (next): ", "): this function ")
 }
 
 func (a tickets) testDelve(t *testing.T, found string) {

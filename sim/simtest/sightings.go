@@ -169,7 +169,7 @@ func (s *sightings) ran(out *strings.Builder, cfg Config) {
 	}
 	always := "panics and hangs"
 	if s.guestWork > 0 {
-		always = "panics, exits, deadlocks, hangs and assertions"
+		always = "unrecovered panics, exits, deadlocks, hangs and assertions"
 	}
 	if len(checked) == 0 {
 		line("checked", "only for "+always)

@@ -15,6 +15,7 @@ func TestFixedTrustsOnlyDistinctCounts(t *testing.T) {
 		says string
 	}{
 		{"{broken: 50, of: 100, distinct: true}", 0, "a chance below 1 in 1,000"},
+		{"{broken: 50, of: 100, distinct: true}", 0, "small.yaml --for 5m\n"},
 		{"{broken: 50, of: 100}", 3, "from an earlier version"},
 		{"{broken: 1, of: 100, distinct: true}", 3, "too few perturbed plans failed"},
 	} {

@@ -24,3 +24,16 @@ func TestBreakErrors(t *testing.T) {
 		}
 	}
 }
+
+func TestExplainAdvisesToSaveOnlyANewPlan(t *testing.T) {
+	in := fixtureIn(t, t.TempDir())
+	for _, c := range []struct {
+		args   string
+		advice bool
+	}{{"doomed", true}, {"doomed -o small.yaml", false}, {"small.yaml", false}} {
+		r := in.run(strings.Fields("explain " + c.args)...)
+		if r.code != 0 || strings.Contains(r.stdout, "Save the plan") != c.advice {
+			t.Errorf("explain %s: got %+v; want the advice: %v", c.args, r, c.advice)
+		}
+	}
+}

@@ -39,11 +39,12 @@ func (a *app) explain() *cobra.Command {
 		Long: `Shrink a failing run, and list the events that led to the violation. To test each listed
 fault, operation and message, the run is repeated without it:
 
-  needed     yes: the run passes without this event; timing: it fails later;
-             1 of 3: it passes only without all three events of this kind
-  fail rate  how many of 20 reruns, reseeded from this event, still fail; 0% is shown only
-             just before the rate rises
-  ●          the point of no return: from here on all of them fail
+  needed     yes: removing this event makes the run pass; timing: it then fails later;
+             1 of 3: it passes only without all three events of this kind;
+             blank: it still fails, or that was not tried
+  fail rate  the share of 20 reruns that still fail, with the same faults but new randomness
+             after this event; 0% is shown only just before the rate rises
+  ●          from here on all of them fail; not shown if they do from the first event on
 
 Steps show the view fields that they changed (old → new), when a late or duplicated message
 was sent, and what a crash erased. Events that the passing reruns have too are folded into
@@ -134,15 +135,16 @@ type explained struct {
 	Unfinished []string       `json:"unfinished,omitempty"` // the steps that were cut short
 	Continue   string         `json:"continue,omitempty"`   // the command that goes on with them
 
-	of  *subject.Subject
-	run *run.Result // the small one, with its records
+	of    *subject.Subject
+	run   *run.Result // the small one, with its records
+	saved bool        // a file has its plan
 }
 
 // reportExplained prints an explanation, and then returns what has gone wrong beside it.
 func (a *app) reportExplained(r *failure.Report, format string) (err error) {
 	doc := &explained{Scenario: r.Failed.Report.Scenario, Seed: r.Failed.Report.Seed, Explanation: r.Why, Before: sizeOf(r.Failed.Result, r.Search.Before),
 		Against: r.Against, Replay: r.Replay, Debug: r.Debug, Params: shrunk.Changed(r.Failed.Plan, r.Plan), Unfinished: r.Unfinished.Notes,
-		of: r.From.Subject, run: r.Small}
+		of: r.From.Subject, run: r.Small, saved: r.Saved()}
 	if doc.Continue, err = r.Continue("explain"); err != nil {
 		return err
 	}
@@ -246,7 +248,7 @@ func (x *explained) origin() string {
 		how += fmt.Sprintf("; shrinking changed the seed to %d", x.Plan.Seed)
 	}
 	text := fmt.Sprintf("Seed %d, %s.", x.Seed, how)
-	if x.Replay == "" {
+	if !x.saved {
 		text += " Save the plan with -o FILE."
 	}
 	return text

@@ -7,8 +7,13 @@ type NextID struct {
 	Count int // how many, at least 1
 }
 
-// String prints the operation as a call: next_id(500).
-func (n NextID) String() string { return fmt.Sprintf("next_id(%d)", n.Count) }
+// String prints the operation as a call: next_id(500), or next_id() without a count.
+func (n NextID) String() string {
+	if n.Count == 0 {
+		return "next_id()"
+	}
+	return fmt.Sprintf("next_id(%d)", n.Count)
+}
 
 // IDs is the vocabulary of id generators: next_id: {}, next_id: {count: 500}.
 func IDs() Vocabulary { return Vocabulary{NextID{1}} }

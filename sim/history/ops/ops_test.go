@@ -138,3 +138,11 @@ func TestListed(t *testing.T) {
 		}
 	}
 }
+
+func TestNextIDShowsOnlyACountThatWasGiven(t *testing.T) {
+	for count, want := range map[int]string{0: "next_id()", 1: "next_id(1)"} {
+		if got := (ops.NextID{Count: count}).String(); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}

@@ -117,12 +117,13 @@ func (x *Explanation) table(b *strings.Builder, width int) {
 	}
 }
 
-// sign is ✗ for the violation and ● for the point of no return.
+// sign is ✗ for the violation and ● for the point of no return. If all reruns fail from the first step on, that step
+// has decided nothing, and a mark would seem to blame it.
 func (x *Explanation) sign(step int) string {
 	switch {
 	case x.Steps[step].Impossible:
 		return "✗"
-	case x.NoReturn != nil && *x.NoReturn == step:
+	case x.NoReturn != nil && *x.NoReturn == step && step > x.firstRerun():
 		return "●"
 	}
 	return ""
@@ -182,28 +183,37 @@ func (x *Explanation) notes() (out []string) {
 
 // legend explains the columns that are shown, and the rarer values in them, in one line.
 func (x *Explanation) legend() string {
-	var parts, values []string
-	if slices.ContainsFunc(x.Steps, func(s Step) bool { return s.Without == Later }) {
-		values = append(values, "timing: it fails later")
-	}
-	if i := slices.IndexFunc(x.Steps, func(s Step) bool { return s.Without == Several }); i >= 0 {
-		values = append(values, fmt.Sprintf("1 of %d: only without all %[1]d", x.Steps[i].Alike))
-	}
+	var parts []string
 	rows := x.rows()
-	if len(values) > 0 {
-		parts = append(parts, "needed: the run passes without it ("+strings.Join(values, "; ")+").")
-	} else if slices.ContainsFunc(rows, func(r row) bool { return r.needed != "" }) {
-		parts = append(parts, "needed: the run passes without it.")
+	if slices.ContainsFunc(rows, func(r row) bool { return r.needed != "" }) {
+		parts = append(parts, "needed: "+strings.Join(x.neededValues(), "; ")+".")
 	}
 	if slices.ContainsFunc(rows, func(r row) bool { return r.rate != "" }) {
-		tried := x.Steps[slices.IndexFunc(x.Steps, func(s Step) bool { return s.Futures != nil })].Futures.Of
-		parts = append(parts, fmt.Sprintf("fail rate: of %d reruns, reseeded from here.", tried))
+		tried := x.Steps[x.firstRerun()].Futures.Of
+		parts = append(parts, fmt.Sprintf("fail rate: the share of %d reruns that still fail, with the same faults but new randomness after the event.", tried))
 	}
-	if x.NoReturn != nil {
-		parts = append(parts, "●: point of no return.")
+	if slices.ContainsFunc(rows, func(r row) bool { return r.sign == "●" }) {
+		parts = append(parts, "●: from here on, all of them fail.")
 	}
 	if x.MoreFaults > 0 {
 		parts = append(parts, "Not shown: "+phrase.Count(x.MoreFaults, "more fault", "more faults")+".")
 	}
 	return strings.Join(parts, " ")
+}
+
+// neededValues explains what the column "needed" can have.
+func (x *Explanation) neededValues() []string {
+	values := []string{"yes = removing the event makes the run pass"}
+	if slices.ContainsFunc(x.Steps, func(s Step) bool { return s.Without == Later }) {
+		values = append(values, "timing = it then fails later")
+	}
+	if i := slices.IndexFunc(x.Steps, func(s Step) bool { return s.Without == Several }); i >= 0 {
+		values = append(values, fmt.Sprintf("1 of %d = it passes only without all %[1]d", x.Steps[i].Alike))
+	}
+	return append(values, "blank = it still fails, or that was not tried")
+}
+
+// firstRerun is the first step that has a fail rate; -1 if none has.
+func (x *Explanation) firstRerun() int {
+	return slices.IndexFunc(x.Steps, func(s Step) bool { return s.Futures != nil })
 }

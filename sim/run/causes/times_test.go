@@ -102,3 +102,18 @@ func TestZeroFailRatesAreNotShown(t *testing.T) {
 		t.Errorf("the fail rate is shown:\n%s", text)
 	}
 }
+
+func TestPointOfNoReturnIsMarkedOnlyWhereTheRateRises(t *testing.T) {
+	for first, marks := range map[int]int{10: 2, 20: 0} { // in the table, and in the legend
+		noReturn := marks / 2
+		why := &causes.Explanation{NoReturn: &noReturn, Steps: []causes.Step{
+			{Text: "a request", Futures: &causes.Share{Broken: first, Of: 20}},
+			{Text: "a crash", Futures: &causes.Share{Broken: 20, Of: 20}, Without: causes.Needed},
+			{Text: "a read", Impossible: true},
+		}}
+		text := textOf(t, why)
+		if strings.Count(text, "●") != marks || !strings.Contains(text, "blank = ") || !strings.Contains(text, "share of 20 reruns") {
+			t.Errorf("want ● %d times, and both columns explained:\n%s", marks, text)
+		}
+	}
+}

@@ -216,10 +216,15 @@ func (r *Report) save(out *files.Out) (path string, err error) {
 	return path, nil
 }
 
-// debug is the command for the explained run, if a file has its plan: the one that was written, or
+// Saved reports whether a file has the plan of the explained run: the one that was written, or
 // the one that was read if shrinking has not changed its run.
+func (r *Report) Saved() bool {
+	return r.File != "" || r.From.Path != "" && r.Small.Hash == r.Failed.Result.Hash
+}
+
+// debug is the command for the explained run, if its plan is saved.
 func (r *Report) debug() string {
-	if r.Why != nil && (r.File != "" || r.From.Path != "" && r.Small.Hash == r.Failed.Result.Hash) {
+	if r.Why != nil && r.Saved() {
 		if record := delve.Explained(r.Small, r.Why); delve.InGuest(r.Small, record) {
 			return fmt.Sprint(r.From.Env.Replay(cmp.Or(r.File, r.From.Path)), " --break ", record)
 		} else if record > 0 {

@@ -16,6 +16,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/child"
 	"distsim/internal/delve"
+	"distsim/internal/shell"
 	"distsim/scenarios"
 	"distsim/sim/run"
 	"distsim/sim/run/remote"
@@ -87,6 +88,14 @@ func (k *goTest) Debug(file string, record uint64) string {
 	command := delve.Test(k.path, k.test, full, record)
 	if k.from != "" { // simctl may be outside that module
 		return delve.In(k.from, command)
+	}
+	return command
+}
+
+func (k *goTest) Hunt(string) string {
+	command := "SIM_TIME=" + huntTime + " go test -run " + shell.TestPattern(k.test)
+	if here, _ := os.Getwd(); here != k.dir { // unknown: change to it
+		return delve.In(k.dir, command)
 	}
 	return command
 }

@@ -3,6 +3,7 @@ package subject
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"testing/fstest"
 )
@@ -20,5 +21,17 @@ func TestPackageAboveAPlan(t *testing.T) {
 		if got := packageAbove(filepath.Join(dir, plan)); got != want {
 			t.Errorf("%s: got %q, want %q", plan, got, want)
 		}
+	}
+}
+
+func TestHuntOfAGoTestRunsInItsFolder(t *testing.T) {
+	const command = "SIM_TIME=5m go test -run '^TestKV$'"
+	k := &goTest{test: "TestKV", goPackage: goPackage{dir: t.TempDir()}}
+	if got := k.Hunt(""); !strings.HasPrefix(got, "(cd ") || !strings.Contains(got, k.dir) || !strings.HasSuffix(got, command+")") {
+		t.Errorf("from elsewhere: got %s", got)
+	}
+	t.Chdir(k.dir)
+	if got := k.Hunt(""); got != command {
+		t.Errorf("got %s, want %s", got, command)
 	}
 }

@@ -65,6 +65,13 @@ func (k scenario) Debug(file string, record uint64) string {
 	return ""
 }
 
+// huntTime is how long a suggested hunt takes. It is below the default timeout of go test.
+const huntTime = "5m"
+
+func (k scenario) Hunt(file string) string {
+	return k.s.Env.Command("hunt", files.Arg(file), "--for", huntTime)
+}
+
 // At takes another scenario, another simctl, or other sources of this one.
 func (k scenario) At(ctx context.Context, name string) (*Version, error) {
 	switch twin, known := scenarios.Find(k.s.Env.Known, name); {

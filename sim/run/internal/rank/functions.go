@@ -107,7 +107,7 @@ func (s *search) bestOfEach(blocks []*codeBlock) (best []*codeBlock) {
 }
 
 // share gives a score to the function that owns some steps, and less to the others that have run in them: a helper
-// is small, or runs in many other steps too.
+// is small, or runs in many other steps too. The reason is true of the function; its line is only the most telling block.
 func (s *search) share(blocks []*codeBlock, score int, reason string) {
 	const perHalving, least = 25, 20 // percent
 	const large = 10                 // blocks
@@ -123,7 +123,7 @@ func (s *search) share(blocks []*codeBlock, score int, reason string) {
 	slices.SortStableFunc(blocks, func(a, b *codeBlock) int { return ownership(b) - ownership(a) })
 	for _, b := range blocks {
 		behind := ownership(blocks[0]) - ownership(b)
-		s.note(b, b.Line, score*max(100-perHalving*behind/100, least)/100, reason)
+		s.note(b, b.Line, score*max(100-perHalving*behind/100, least)/100, "this function "+reason)
 	}
 }
 
@@ -237,7 +237,7 @@ func (s *search) byCrashes(records []sim.Record) {
 		case r.Kind == sim.KindWrite:
 			written[r.Node] = r
 		case r.Kind == sim.KindCrash && w != nil && slices.ContainsFunc(s.trace.Erased, func(e sim.Erased) bool { return e.Crash == r.Seq }):
-			s.share(s.leadingTo(w, 0), forErased, fmt.Sprintf("runs for the last write before the crash of %v at %s, which erases some data", r.Node, phrase.Seconds(r.At)))
+			s.share(s.leadingTo(w, 0), forErased, fmt.Sprintf("runs in the step of the last write before the crash of %v at %s, which erases some data", r.Node, phrase.Seconds(r.At)))
 		case r.Kind == sim.KindBoot && r.Inc > 1:
 			s.share(s.recovery(records[i:]), forRecovery, fmt.Sprintf("runs when %v restarts at %s", r.Node, phrase.Seconds(r.At)))
 		}

@@ -21,6 +21,7 @@ type Control struct {
 
 	// The first server that does each of these, by name; "": none.
 	ReadsWall, ReadsElapsed, Syncs string
+	LaxDirs                        string // it syncs, and creates or renames files without StrictDirs
 
 	TakesLocks bool // some client does
 
@@ -49,9 +50,11 @@ func controlOf(r *run.Result) (c Control) {
 	recent := r.Trace.Last(1 << 14)
 	c.ReadsWall = first(func(id sim.NodeID) bool { return handler(id) && w.Activity(id).WallReads > 0 })
 	c.ReadsElapsed = first(func(id sim.NodeID) bool { return handler(id) && w.Activity(id).ClockReads > 0 })
-	c.Syncs = first(func(id sim.NodeID) bool {
+	syncs := func(id sim.NodeID) bool {
 		return slices.ContainsFunc(recent, func(x sim.Record) bool { return x.Kind == sim.KindSync && x.Node == id })
-	})
+	}
+	c.Syncs = first(syncs)
+	c.LaxDirs = first(func(id sim.NodeID) bool { return !handler(id) && guests.Find(w, uint32(id)).LaxDirs && syncs(id) })
 	c.TakesLocks = slices.ContainsFunc(r.Operations, func(op history.Op) bool { _, is := op.Input.(ops.Lock); return is })
 	return c
 }

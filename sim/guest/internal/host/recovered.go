@@ -1,0 +1,55 @@
+package host
+
+import (
+	"bytes"
+	"fmt"
+	"regexp"
+	"strings"
+
+	"distsim/internal/guests"
+)
+
+// servedPanic matches what net/http logs when it has recovered from a panic of a handler: the value, and the stack.
+var servedPanic = regexp.MustCompile(`(?s)http2?: panic serving \S*: (.*?)\n(goroutine \d+ .*)`)
+
+// unquote undoes what a structured logger, such as slog, does to a message.
+var unquote = strings.NewReplacer(`\n`, "\n", `\t`, "\t", `\"`, `"`, `\\`, `\`)
+
+// checkRecovered warns if a write to the log reports such a panic. The program goes on, so it is no violation.
+func (n *node) checkRecovered(data []byte) {
+	if what := recoveredPanic(data); what != "" {
+		n.warn(what)
+	}
+}
+
+// recoveredPanic completes a sentence about the node that has logged data; "" if that reports no panic.
+func recoveredPanic(data []byte) string {
+	if !bytes.Contains(data, []byte(": panic serving ")) {
+		return ""
+	}
+	m := servedPanic.FindStringSubmatch(string(data))
+	if m == nil {
+		m = servedPanic.FindStringSubmatch(unquote.Replace(string(data)))
+	}
+	if m == nil {
+		return ""
+	}
+	value := strings.Join(strings.Fields(m[1]), " ")
+	return fmt.Sprintf("had a panic in an HTTP handler%s%s%.200s", panicPlace(m[2]), guests.Recovered, value)
+}
+
+// panicPlace is " at main.go:41" for the program's innermost line below the first panic of a stack, or "".
+func panicPlace(stack string) string {
+	for _, g := range parseStacks(stack) {
+		all := g.frames
+		for i, frame := range all {
+			if strings.HasPrefix(frame, "panic(") { // deferred functions are above it
+				g.frames = all[i+1:]
+			}
+		}
+		if own := g.ownFrames(); len(own) > 0 {
+			return " at " + own[0][strings.LastIndexAny(own[0], "/\t")+1:]
+		}
+	}
+	return ""
+}
