@@ -95,6 +95,18 @@ func mapAnonymous(t *testing.T) {
 	succeed(unix.MunmapPtr(unsafe.Pointer(&m[page]), uintptr(2*page)))
 }
 
+// mapRemove allows the error of a file system that cannot make holes.
+func mapRemove(t *testing.T) {
+	m := value(unix.Mmap(-1, 0, os.Getpagesize(), readWrite, unix.MAP_SHARED|unix.MAP_ANON))
+	defer unix.Munmap(m)
+	m[0] = 1
+	if err := unix.Madvise(m, unix.MADV_REMOVE); err != nil {
+		wantErr(t, "MADV_REMOVE", err, unix.EOPNOTSUPP)
+	} else {
+		wantSame(t, "a byte after MADV_REMOVE", m[0], 0)
+	}
+}
+
 func mapFixed(t *testing.T) {
 	const anonymous = unix.MAP_PRIVATE | unix.MAP_ANON
 	page := os.Getpagesize()

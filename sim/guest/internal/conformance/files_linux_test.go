@@ -39,6 +39,7 @@ var fileCases = []testing.InternalTest{
 	fileCase("MapGrows", mapGrows),
 	fileCase("MapPrivate", mapPrivate),
 	fileCase("MapAnonymous", mapAnonymous),
+	fileCase("MapRemove", mapRemove),
 	fileCase("MapSparse", mapSparse),
 	fileCase("MapFixed", mapFixed),
 }

@@ -10,6 +10,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"golang.org/x/sys/unix"
 )
 
 // localCases are about what never leaves the machine.
@@ -18,12 +20,26 @@ var localCases = []testing.InternalTest{
 	{Name: "LoopbackInterface", F: loopbackInterface},
 	{Name: "Routes", F: routes},
 	{Name: "UnixDatagramWithoutReceiver", F: unixDatagramWithoutReceiver},
+	{Name: "MissingProcess", F: missingProcess},
 	{Name: "PipeStream", F: pipeStream},
 	{Name: "PipeWithoutReader", F: pipeWithoutReader},
 	{Name: "PipeCapacity", F: pipeCapacity},
 	{Name: "SocketPair", F: socketPair},
 	{Name: "UnixSocket", F: unixSocket},
 	{Name: "UnixConnectTakesTime", F: unixConnectTakesTime},
+}
+
+// noProcess is above the highest process id of Linux.
+const noProcess = 1<<22 + 1
+
+func missingProcess(t *testing.T) {
+	wantSame(t, "getpgid of itself", value(unix.Getpgid(os.Getpid())), value(unix.Getpgid(0)))
+	wantErr(t, "getpgid", errorOf(unix.Getpgid(noProcess)), unix.ESRCH)
+	wantErr(t, "prlimit", unix.Prlimit(noProcess, unix.RLIMIT_NOFILE, nil, new(unix.Rlimit)), unix.ESRCH)
+	wantErr(t, "kill", unix.Kill(noProcess, 0), unix.ESRCH)
+	wantErr(t, "tgkill", unix.Tgkill(os.Getpid(), noProcess, 0), unix.ESRCH)
+	wantErr(t, "sched_getaffinity", unix.SchedGetaffinity(noProcess, new(unix.CPUSet)), unix.ESRCH)
+	wantErr(t, "sched_getaffinity of itself", unix.SchedGetaffinity(os.Getpid(), new(unix.CPUSet)), nil)
 }
 
 func loopbackAddresses(t *testing.T) {

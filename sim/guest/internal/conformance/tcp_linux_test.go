@@ -60,12 +60,24 @@ func tcpAddresses(t *testing.T) {
 }
 
 func tcpInfo(t *testing.T) {
-	client, _ := tcpPair(t)
-	onSocket(t, client, func(fd int) {
-		if info, err := unix.GetsockoptTCPInfo(fd, unix.SOL_TCP, unix.TCP_INFO); err != nil || info.State != unix.BPF_TCP_ESTABLISHED {
-			t.Errorf("TCP_INFO is %+v, %v; want an established connection", info, err)
-		}
-	})
+	client, server := tcpPair(t)
+	wantSame(t, "the first state", tcpState(client), unix.BPF_TCP_ESTABLISHED)
+	succeeds(t, client.CloseWrite())
+	failsWith(t, "the server's read", readError(server), io.EOF)
+	wantSame(t, "the state after the peer's FIN", tcpState(server), unix.BPF_TCP_CLOSE_WAIT)
+	sendText(t, server, "acknowledges the FIN")
+	expectText(t, client, "acknowledges the FIN")
+	wantSame(t, "the state after its own FIN", tcpState(client), unix.BPF_TCP_FIN_WAIT2)
+	succeeds(t, server.CloseWrite())
+	failsWith(t, "the client's read", readError(client), io.EOF)
+	wantSame(t, "the state after both", tcpState(client), unix.BPF_TCP_CLOSE)
+}
+
+func tcpState(c net.Conn) (state uint8) {
+	succeed(value(c.(syscall.Conn).SyscallConn()).Control(func(fd uintptr) {
+		state = value(unix.GetsockoptTCPInfo(int(fd), unix.SOL_TCP, unix.TCP_INFO)).State
+	}))
+	return state
 }
 
 func tcpRefused(t *testing.T) {

@@ -35,7 +35,8 @@ const (
 	onlyStreams   = "only `SOCK_STREAM`"
 	noDisconnect  = "no multicast, broadcast or `AF_UNSPEC`"
 	socketOptions = "address and port reuse, buffer sizes, timeouts, keep-alive and a `SO_LINGER` of 0 take effect; " +
-		"`TCP_NODELAY`, `TCP_CORK` and a few others are only stored; `TCP_INFO` has only the state"
+		"`TCP_NODELAY`, `TCP_CORK` and a few others are only stored; `TCP_INFO` has only the state, in which " +
+		"a FIN counts as acknowledged at once"
 	messageFlags = "no `MSG_OOB`, `MSG_ERRQUEUE` or `MSG_FASTOPEN`; `MSG_MORE` is ignored"
 	onlyRights   = "flags as for `sendto`; no control message but `SCM_RIGHTS`"
 	noControl    = "flags as for `sendto`; no control messages"
@@ -51,7 +52,7 @@ const (
 	onlyAnonymous  = "a mapped file stays readable and writable"
 	advice         = "`MADV_DONTNEED`, `MADV_WIPEONFORK` and `MADV_KEEPONFORK` work; `MADV_FREE` and `MADV_REMOVE` " +
 		"fail; the rest has no effect"
-	goAdvice        = "`MADV_DONTNEED` works; the rest has no effect, even `MADV_REMOVE`"
+	goAdvice        = "`MADV_DONTNEED` works; `MADV_REMOVE` gives a reported EOPNOTSUPP; the rest has no effect"
 	syncsMore       = "`MS_SYNC` may save more of the file than its range"
 	allResident     = "every page is resident"
 	noSwap          = "a node never swaps"

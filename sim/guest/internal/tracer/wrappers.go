@@ -49,6 +49,15 @@ func aligned(h handler) handler {
 	}
 }
 
+// ofThread checks the id of a thread in the first argument; 0 is the caller.
+func ofThread(h handler) handler {
+	return func(t *thread, a args) int64 {
+		id := a.int(0)
+		require(t.k.legacy || id == 0 || t.k.thread(id) != nil || t.k.process(id) != nil, syscall.ESRCH)
+		return h(t, a)
+	}
+}
+
 // selecting cuts the sets of select to the table of descriptors. Programs pass their limit as the size of an fd_set.
 func selecting(h handler) handler {
 	return polling(func(t *thread, a args) int64 {

@@ -207,9 +207,13 @@ func (s *system) mprotect(c *call, length int) (int, errno) {
 	return 0, 0
 }
 
-// madvise ignores all advice but MADV_DONTNEED, which takes back the stores to a private mapping.
+// madvise follows only MADV_DONTNEED, which takes back the stores to a private mapping. It refuses MADV_REMOVE,
+// after which a program would expect zeros.
 func (s *system) madvise(c *call, length int) (int, errno) {
 	addr, advice := c.Args[0], c.int32(2)
+	if advice == syscall.MADV_REMOVE && !s.legacy {
+		return s.refuse("MADV_REMOVE", syscall.EOPNOTSUPP)
+	}
 	if m := s.mappingAt(addr); advice != syscall.MADV_DONTNEED || m == nil || m.shared {
 		return 0, 0
 	}

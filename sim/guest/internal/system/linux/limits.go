@@ -21,9 +21,13 @@ func (s *system) initLimits() {
 	s.calls[syscall.SYS_GETRLIMIT] = func(c *call) (int, errno) { return 0, s.prlimit(c.int(0), nil, c.pointer(1)) }
 	s.calls[syscall.SYS_SETRLIMIT] = func(c *call) (int, errno) { return 0, s.prlimit(c.int(0), c.pointer(1), nil) }
 	s.calls[syscall.SYS_PRLIMIT64] = func(c *call) (int, errno) {
+		id := c.int32(0)
 		resource := c.int(1)
 		newLimit := c.pointer(2)
 		oldLimit := c.pointer(3)
+		if s.lacksProcess(id) {
+			return 0, syscall.ESRCH
+		}
 		return 0, s.prlimit(resource, newLimit, oldLimit)
 	}
 }

@@ -11,17 +11,19 @@ import (
 
 // Every guest is the same process of the user root, on a machine of the same size.
 const (
-	pid      = 100
-	memory   = 8 << 30
-	cpuCount = 4
+	pid       = 100
+	parentPID = 1
+	memory    = 8 << 30
+	cpuCount  = 4
 )
 
 const sysPidfdOpen = 434 // on every architecture
 
 // initProcess registers the calls about the process and its machine.
 func (s *system) initProcess() {
-	s.answer(pid, 0, syscall.SYS_GETPID, syscall.SYS_GETTID, syscall.SYS_GETPGID)
-	s.answer(1, 0, syscall.SYS_GETPPID)
+	s.answer(pid, 0, syscall.SYS_GETPID, syscall.SYS_GETTID)
+	s.answer(parentPID, 0, syscall.SYS_GETPPID)
+	s.calls[syscall.SYS_GETPGID] = s.getpgid
 	s.answer(0, 0, syscall.SYS_GETUID, syscall.SYS_GETEUID, syscall.SYS_GETGID, syscall.SYS_GETEGID)
 	s.answer(0, 0, syscall.SYS_GETGROUPS, syscall.SYS_SCHED_YIELD)
 	s.answer(0, 0, syscall.SYS_MLOCK, syscall.SYS_MUNLOCK, syscall.SYS_MLOCKALL, syscall.SYS_MUNLOCKALL)
@@ -31,7 +33,7 @@ func (s *system) initProcess() {
 	s.calls[syscall.SYS_SYSINFO] = sysinfo
 	s.calls[syscall.SYS_GETRUSAGE] = getrusage
 	s.initLimits()
-	s.calls[syscall.SYS_SCHED_GETAFFINITY] = affinity
+	s.calls[syscall.SYS_SCHED_GETAFFINITY] = s.affinity
 	s.calls[syscall.SYS_GETTIMEOFDAY] = gettimeofday
 	s.calls[syscall.SYS_CLOCK_GETTIME] = s.clockGettime
 	s.calls[syscall.SYS_NANOSLEEP] = nanosleep
@@ -42,6 +44,23 @@ func (s *system) initProcess() {
 			panic("the guest.Func at " + name + " does not exist in the guest's build of the package")
 		}
 	}
+}
+
+// lacksProcess reports whether a call about a process id must fail with ESRCH; 0 stands for the caller.
+// Only the tracer knows the processes of a native program.
+func (s *system) lacksProcess(id int) bool {
+	return !s.legacy && s.native == nil && id != 0 && id != pid && id != parentPID
+}
+
+// getpgid has the guest lead a group of its own.
+func (s *system) getpgid(c *call) (int, errno) {
+	switch id := c.int32(0); {
+	case s.lacksProcess(id):
+		return 0, syscall.ESRCH
+	case id == parentPID && !s.legacy:
+		return parentPID, 0
+	}
+	return pid, 0
 }
 
 func (s *system) uname(c *call) (int, errno) {
@@ -65,10 +84,14 @@ func getrusage(c *call) (int, errno) {
 	return 0, 0
 }
 
-func affinity(c *call) (int, errno) {
+func (s *system) affinity(c *call) (int, errno) {
+	id := c.int32(0)
 	cpusetsize, mask := c.int(1), (*uint64)(c.pointer(2))
-	if cpusetsize < 8 {
+	switch {
+	case cpusetsize < 8:
 		return 0, syscall.EINVAL
+	case s.lacksProcess(id):
+		return 0, syscall.ESRCH
 	}
 	*mask = 1<<cpuCount - 1
 	return 8, 0

@@ -18,7 +18,11 @@ func (s *system) initSignals() {
 		return s.kill(target, sig)
 	}
 	s.calls[syscall.SYS_TGKILL] = func(c *call) (int, errno) {
-		tgid, sig := c.int32(0), c.int(2) // all goroutines are one thread
+		tgid, tid := c.int32(0), c.int32(1) // all goroutines are one thread
+		sig := c.int(2)
+		if s.lacksProcess(tid) {
+			return 0, syscall.ESRCH
+		}
 		return s.kill(tgid, sig)
 	}
 }

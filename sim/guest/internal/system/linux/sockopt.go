@@ -159,7 +159,7 @@ func (c socketCall) getsockopt() (int, errno) {
 		return reply(bytesOf(&value))
 	}
 	if t, ok := c.socket.(*stream); ok && c.isTCP() && level == syscall.SOL_TCP && optname == syscall.TCP_INFO {
-		return reply(bytesOf(&syscall.TCPInfo{State: tcpStates[t.state]})) // no statistics are kept
+		return reply(bytesOf(&syscall.TCPInfo{State: t.tcpState()})) // no statistics are kept
 	}
 	o, e := c.option()
 	switch value := c.options[o]; {
@@ -176,8 +176,27 @@ func (c socketCall) getsockopt() (int, errno) {
 	}
 }
 
-// tcpStates are Linux's numbers for TCP_CLOSE, TCP_LISTEN, TCP_SYN_SENT and TCP_ESTABLISHED.
-var tcpStates = [...]uint8{streamIdle: 7, streamBroken: 7, streamListening: 10, streamConnecting: 2, streamOpen: 1}
+// tcpState is Linux's number for the state. The layer sees no acknowledgments, so it takes a FIN for acknowledged.
+func (t *stream) tcpState() uint8 {
+	const established, synSent, finWait2, closed, closeWait, listen = 1, 2, 5, 7, 8, 10
+	switch {
+	case t.state == streamListening:
+		return listen
+	case t.state == streamConnecting:
+		return synSent
+	case t.state != streamOpen:
+		return closed
+	case t.s.legacy:
+		return established
+	case t.eof && t.writeShut:
+		return closed
+	case t.eof:
+		return closeWait
+	case t.writeShut:
+		return finWait2
+	}
+	return established
+}
 
 // property answers the options that can only be read.
 func (c socketCall) property() (value int32, ok bool) {
