@@ -97,6 +97,30 @@ func TestSweepModesOfLeaks(t *testing.T) {
 	}
 }
 
+func TestLeftGoroutinesAreNamedByLinesOutsideTheStandardLibrary(t *testing.T) {
+	const (
+		wait      = "sync.semacquire()\n\truntime/sema.go:114\nsync.(*WaitGroup).Wait()\n\tsync/waitgroup.go:206\n"
+		own       = "kv.work()\n\tkv/pool.go:7\n"
+		pipe      = "io.(*pipe).read()\n\tio/pipe.go:57\n"
+		module    = "example.com/lib.Copy()\n\texample.com/lib@v1.0.0/copy.go:9\n"
+		byOwn     = "created by kv.Start in goroutine 7\n\tkv/pool.go:20\n"
+		byLibrary = "created by sync.(*WaitGroup).Go in goroutine 7\n\tsync/waitgroup.go:238\n"
+	)
+	var p Package
+	p.source.Module.Path = "kv"
+	for stack, want := range map[string]string{
+		wait + own + byOwn:    "at pool.go:7, started at pool.go:20",
+		wait + byOwn:          "at pool.go:20, started at pool.go:20",
+		own + byLibrary:       "at pool.go:7, started by sync.WaitGroup.Go",
+		pipe + module + byOwn: "at copy.go:9, started at pool.go:20",
+		pipe + byLibrary:      "at pipe.go:57, started by sync.WaitGroup.Go",
+	} {
+		if got := p.whereLeft(stack); got != want {
+			t.Errorf("got %q, want %q for\n%s", got, want, stack)
+		}
+	}
+}
+
 func TestSweepBusyLoopsAndWatchdogsAfterTheTestAreNoFailures(t *testing.T) {
 	for test, env := range map[string][]string{"TestBusyLoop": nil, "TestIdleWorker": {"WATCHDOG=1"}} {
 		o := must(openWith(t, "after", Options{Env: env}).Run(Attempt{Test: Test{Name: test}}))(t)

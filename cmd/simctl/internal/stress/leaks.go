@@ -30,6 +30,7 @@ type wait struct {
 var (
 	blockedState = regexp.MustCompile(`^goroutine \d+ \[(chan send|chan receive|select|sync\.[\w.]+)([^\]]*)`)
 	stateWords   = strings.NewReplacer("chan ", "a ", "select", "a select", "sync.", "")
+	plainMethod  = strings.NewReplacer("(*", "", ")", "") // sync.(*WaitGroup).Go becomes sync.WaitGroup.Go
 )
 
 // waits lists those of a run that has passed, the idle ones last.
@@ -39,9 +40,8 @@ func (p *Package) waits(o *Outcome) (all []wait) {
 		if m == nil {
 			continue
 		}
-		frames, creator, _ := strings.Cut(stack, "\ncreated by ")
 		w := wait{
-			what: fmt.Sprintf("in %s at %s, started at %s", stateWords.Replace(m[1]), p.bestLine(frames), p.bestLine(creator)),
+			what: "in " + stateWords.Replace(m[1]) + " " + p.whereLeft(stack),
 			idle: m[1] == "chan receive" || m[1] == "select" || m[1] == "sync.Cond.Wait", leaked: strings.Contains(m[2], "(leaked)"),
 			count: 1, stack: stack,
 		}
@@ -60,11 +60,40 @@ func (p *Package) waits(o *Outcome) (all []wait) {
 	return all
 }
 
-// bestLine is ownLine, or else the innermost line outside package sync.
-func (p *Package) bestLine(stack string) string {
-	lines := place.FindAllString(stack, -1)
-	if own := p.ownLine(stack); own != "" || len(lines) == 0 {
+// whereLeft says where a goroutine waits, and where it started. A stack has only the go statement of its creator,
+// so one that the standard library has started, as in WaitGroup.Go, names that function.
+func (p *Package) whereLeft(stack string) string {
+	frames, creator, _ := strings.Cut(stack, "\ncreated by ")
+	start := p.userLine(creator)
+	// The stack of "go wg.Wait()" has no line of the program but that statement.
+	at := cmp.Or(p.userLine(frames), start, libraryLine(frames))
+	if start != "" {
+		return "at " + at + ", started at " + start
+	}
+	if words := strings.Fields(creator); len(words) > 0 {
+		return "at " + at + ", started by " + plainMethod.Replace(words[0])
+	}
+	return "at " + at
+}
+
+// userLine is ownLine, or else the innermost line of a dependency, or "". Only those have a version or a domain.
+func (p *Package) userLine(stack string) string {
+	if own := p.ownLine(stack); own != "" {
 		return own
+	}
+	for _, line := range place.FindAllString(stack, -1) {
+		if root, _, _ := strings.Cut(line, "/"); strings.Contains(root, ".") || strings.Contains(line, "@") {
+			return path.Base(line)
+		}
+	}
+	return ""
+}
+
+// libraryLine is the innermost line outside the packages sync and runtime, or else the innermost.
+func libraryLine(stack string) string {
+	lines := place.FindAllString(stack, -1)
+	if len(lines) == 0 {
+		return ""
 	}
 	outside := func(line string) bool {
 		return !strings.HasPrefix(line, "sync/") && !strings.HasPrefix(line, "runtime/")
