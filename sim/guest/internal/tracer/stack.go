@@ -31,6 +31,12 @@ type registers [17]uint64
 
 const framePointer, stackPointer, returnAddress = 6, 7, 16
 
+// savedRegisters begin the struct sigcontext in the frame of a signal.
+type savedRegisters struct {
+	r8, r9, r10, r11, r12, r13, r14, r15        uint64
+	rdi, rsi, rbp, rbx, rdx, rax, rcx, rsp, rip uint64
+}
+
 // stack lists the frames of a thread, each with its function, and its file and address as addr2line takes them.
 func (t *thread) stack() string {
 	const most = 32
@@ -84,10 +90,11 @@ func (t *thread) caller(regs registers, rules *frame.FrameContext) registers {
 	switch {
 	case string(t.peek(pc, make([]byte, len(restorer)))) == restorer:
 		const contextRegisters = 40
-		c := fetch[registers](t, sp+contextRegisters) // in the order of struct sigcontext
+		c := fetch[savedRegisters](t, sp+contextRegisters)
 		return registers{
-			c[13], c[12], c[14], c[11], c[9], c[8], c[10], c[15],
-			c[0], c[1], c[2], c[3], c[4], c[5], c[6], c[7], c[16] + 1,
+			c.rax, c.rdx, c.rcx, c.rbx, c.rsi, c.rdi, c.rbp, c.rsp,
+			c.r8, c.r9, c.r10, c.r11, c.r12, c.r13, c.r14, c.r15,
+			c.rip + 1, // stack takes it for a return address, and subtracts 1
 		}
 	case t.p.space.at(pc) == nil: // the vDSO, or a call through a bad pointer
 		if within := fetch[uint64](t, sp) - vdsoAt; within < page { // one function of the vDSO has called another

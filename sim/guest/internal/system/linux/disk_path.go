@@ -156,13 +156,16 @@ func (s *system) onPath(trap int, h func(*inode, *call) (int, errno)) {
 	}
 }
 
-// onPathAt registers a call that begins with a directory and a path from there. flags is the index of the
-// argument that holds its flags, or 0.
-func (s *system) onPathAt(trap, flags int, h func(*inode, *call) (int, errno)) {
+// The values of flagsIndex.
+const withoutFlags, flagsInFourth, flagsInFifth = -1, 3, 4
+
+// onPathAt registers a call that begins with a directory and a path from there. flagsIndex is that of the
+// argument that holds its flags.
+func (s *system) onPathAt(trap, flagsIndex int, h func(*inode, *call) (int, errno)) {
 	s.calls[trap] = func(c *call) (int, errno) {
 		how := 0
-		if flags > 0 {
-			how = c.int(flags)
+		if flagsIndex != withoutFlags {
+			how = c.int(flagsIndex)
 		}
 		dirfd, pathname := c.fd(0), c.text(1)
 		n, e := s.existing(dirfd, pathname, how)

@@ -35,10 +35,13 @@ func NewEntry(dir int64, name string, file int64, mode uint32) *Message {
 	return &Message{Kind: Entry, Peer: Addr(dir), Name: name, ID: file, Local: Addr(mode)}
 }
 
-// NewStore is a Write of bytes that the program has stored to a mapping.
+// NewStore is a Write of bytes that the program has stored to a mapping; see IsStore.
 func NewStore(file, off int64, data []byte) *Message {
-	return &Message{Kind: Write, ID: file, N: off, Data: data, Peer: 1}
+	return &Message{Kind: Write, ID: file, N: off, Data: data, Peer: storeMark}
 }
+
+// storeMark is the Peer by which IsStore knows such a Write.
+const storeMark = 1
 
 // NewTruncate gives a file the size N, and allocates its last Length bytes.
 func NewTruncate(file, size, reserve int64) *Message {
@@ -91,8 +94,14 @@ func NewSync(file, token int64, depth SyncDepth) *Message {
 	return &Message{Kind: Sync, ID: file, N: token, Local: Addr(depth)}
 }
 
-// Dir is the inode of the directory of Name.
-func (m *Message) Dir() int64 { return int64(m.Peer) }
+// Dir is the inode of the directory of Name. It is 0 for the kinds without a name, some of which use Peer otherwise.
+func (m *Message) Dir() int64 {
+	switch m.Kind {
+	case Entry, Create, Link, Unlink, Rename:
+		return int64(m.Peer)
+	}
+	return 0
+}
 
 // Mode is that of an Entry, a Create or a Chmod, as in stat(2).
 func (m *Message) Mode() uint32 { return uint32(m.Local) }
@@ -111,7 +120,7 @@ const WrittenShift = 8
 const CollectStores = 1<<32 - 1
 
 // IsStore reports whether a message has bytes that the program has stored to a mapping.
-func (m Message) IsStore() bool { return m.Kind == Write && m.Peer != 0 }
+func (m Message) IsStore() bool { return m.Kind == Write && m.Peer == storeMark }
 
 // The bits of Faults.
 const (
