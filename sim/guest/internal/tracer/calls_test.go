@@ -45,15 +45,56 @@ func TestTableMatchesTheSystemLayer(t *testing.T) {
 		if c.route.forwards && !slices.Contains(native, c.number) {
 			t.Errorf("%s is passed to the system layer, which has no handler for it", name)
 		}
-		if c.native.level == levelRefused && c.route.handler != nil {
-			if got := c.route.handler(nil, args{}); got != failure(c.native.errno) {
-				t.Errorf("%s returns %d, but the table says %q", name, got, c.native.text())
-			}
+		byLayer := c.route.forwards && c.native.reported // the conformance tests check those
+		refusesHere := c.route.refusal != 0 || c.native.level == levelRefused && !byLayer
+		if refusesHere && c.native != refused(c.route.refusal) {
+			t.Errorf("%s: fails() has the errno %d, but the table says %q", name, c.route.refusal, c.native.text())
 		}
 	}
 	for _, number := range native {
 		if !listed[number] {
 			t.Errorf("the system layer answers %s; give it a line in calls.go", nameOf(number))
+		}
+	}
+}
+
+func TestFilterPassesOnlyTheCallsOfRealLinux(t *testing.T) {
+	var want, got []string
+	for _, c := range allCalls() {
+		if !c.route.forwards && c.route.handler == nil {
+			want = append(want, nameOf(c.number))
+		}
+	}
+	for number := range callLimit {
+		if verdictOn(t, number) != unix.SECCOMP_RET_TRACE {
+			got = append(got, nameOf(number))
+		}
+	}
+	slices.Sort(want)
+	slices.Sort(got)
+	if !slices.Equal(got, want) {
+		t.Errorf("the filter keeps %v from the tracer, but the lines with realLinux are %v", got, want)
+	}
+}
+
+// verdictOn runs the seccomp filter on a call from outside the stub, whose arguments are 0.
+func verdictOn(t *testing.T, number int) uint32 {
+	data := [16]uint32{uint32(number), unix.AUDIT_ARCH_X86_64} // struct seccomp_data
+	code, loaded := filter(), uint32(0)
+	for pc := 0; ; pc++ {
+		switch op := code[pc]; op.Code {
+		case unix.BPF_LD | unix.BPF_W | unix.BPF_ABS:
+			loaded = data[op.K/4]
+		case unix.BPF_JMP | unix.BPF_JEQ | unix.BPF_K:
+			if loaded == op.K {
+				pc += int(op.Jt)
+			} else {
+				pc += int(op.Jf)
+			}
+		case unix.BPF_RET | unix.BPF_K:
+			return op.K
+		default:
+			t.Fatalf("the filter has the unknown instruction %+v", op)
 		}
 	}
 }

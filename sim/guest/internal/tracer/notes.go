@@ -12,13 +12,17 @@ const (
 	goFcntlCommands = "duplicates, flags and record locks; `F_SETLKW` never gives EDEADLK; `FD_CLOEXEC` is always " +
 		"set"
 	ioctlRequests = "`FIONBIO`, `FIONREAD`, `FIOCLEX`, `FIONCLEX` and queries of network interfaces; `FIOASYNC` " +
-		"has no effect; others give ENOTTY"
-	openFlags = "`O_TMPFILE` gives EOPNOTSUPP; `O_DIRECT` checks alignment, but does not bypass the page " +
-		"cache"
-	noSeals        = "no seals"
-	fallocateModes = "it cannot collapse, insert or unshare a range"
-	notDurable     = "it makes nothing durable, and reports no disk error"
-	cacheStays     = "`POSIX_FADV_DONTNEED` evicts nothing, so a read after a failed sync may still return the " +
+		"has no effect; on a socket, any other request from 0x8900 to 0x89ff, such as `SIOCATMARK`, is taken for such " +
+		"a query, and gives ENODEV, EFAULT or a reported EOPNOTSUPP; the rest gives ENOTTY"
+	openFlags = "`O_TMPFILE` gives EOPNOTSUPP; `O_DIRECT` does not bypass the page cache, but checks the " +
+		"alignment of offsets, lengths and, except in vectored calls, addresses"
+	goOpenFlags     = "the same, but `O_DIRECT` checks no addresses"
+	syncInAssembly  = "`unix.Sync` crashes the guest; use `syscall.Sync`"
+	umaskInAssembly = "`unix.Umask` returns 0, and changes nothing; use `syscall.Umask`"
+	noSeals         = "no seals"
+	fallocateModes  = "it cannot collapse, insert or unshare a range"
+	notDurable      = "it makes nothing durable, and reports no disk error"
+	cacheStays      = "`POSIX_FADV_DONTNEED` evicts nothing, so a read after a failed sync may still return the " +
 		"lost data"
 	fixedCapacity    = "1 TiB that is half full, or full during a `disk_full` fault"
 	noPermissions    = "modes are kept, but permissions are not enforced"
@@ -31,12 +35,15 @@ const (
 // The notes of calls.go about sockets and polling.
 const (
 	socketKinds   = "TCP and UDP over IPv4, Unix streams and datagrams, and the lists of `NETLINK_ROUTE`"
-	goSocketKinds = "the same, but a Unix datagram socket cannot be bound to a name"
+	goSocketKinds = "the same, but a Unix datagram socket cannot be bound to a name, send or receive"
 	onlyStreams   = "only `SOCK_STREAM`"
-	noDisconnect  = "no multicast, broadcast or `AF_UNSPEC`"
+	noAutobind    = "a Unix socket gets no automatic name: an empty address gives a reported EINVAL for a stream, and " +
+		"has no effect for datagrams"
+	noDisconnect  = "no multicast or broadcast; `AF_UNSPEC` does not disconnect, but gives EAFNOSUPPORT"
 	socketOptions = "address and port reuse, buffer sizes, timeouts, keep-alive and a `SO_LINGER` of 0 take effect; " +
 		"`TCP_NODELAY`, `TCP_CORK` and a few others are only stored; `TCP_INFO` has only the state, in which " +
-		"a FIN counts as acknowledged at once"
+		"a FIN counts as acknowledged at once; `SO_ERROR`, `SO_TYPE` and the like can be read; other options give a " +
+		"reported ENOPROTOOPT"
 	messageFlags = "no `MSG_OOB`, `MSG_ERRQUEUE` or `MSG_FASTOPEN`; `MSG_MORE` is ignored"
 	onlyRights   = "flags as for `sendto`; no control message but `SCM_RIGHTS`"
 	noControl    = "flags as for `sendto`; no control messages"
@@ -45,13 +52,15 @@ const (
 
 // The notes of calls.go about memory.
 const (
-	mmapLimits     = "no `MAP_HUGETLB` or `MAP_SYNC`; no SIGBUS beyond the end of a file of the disk"
-	goMmapLimits   = "no `MAP_SYNC`; `MAP_FIXED` only within the program's own mappings; no SIGBUS"
-	mremapLimits   = "no `MREMAP_DONTUNMAP`; shared memory cannot outgrow its first size"
+	mmapLimits = "no `MAP_HUGETLB` or `MAP_SYNC`; no SIGBUS beyond the end of a file, unless it is one of " +
+		"the real machine"
+	goMmapLimits = "no `MAP_SYNC`; `MAP_FIXED` only within the program's own mappings; no SIGBUS"
+	mremapLimits = "no `MREMAP_DONTUNMAP`; anonymous and System V shared memory cannot outgrow its first " +
+		"size; a mapping of a file can grow by 16 GiB"
 	goMremapLimits = "no flag but `MREMAP_MAYMOVE`, which it needs to grow a mapping"
 	onlyAnonymous  = "a mapped file stays readable and writable"
 	advice         = "`MADV_DONTNEED`, `MADV_WIPEONFORK` and `MADV_KEEPONFORK` work; `MADV_FREE` and `MADV_REMOVE` " +
-		"fail; the rest has no effect"
+		"fail; advice above 23, such as `MADV_COLLAPSE`, gives EINVAL; the rest has no effect"
 	goAdvice        = "`MADV_DONTNEED` works; `MADV_REMOVE` gives a reported EOPNOTSUPP; the rest has no effect"
 	syncsMore       = "`MS_SYNC` may save more of the file than its range"
 	allResident     = "every page is resident"
@@ -68,16 +77,17 @@ const (
 	executables  = "amd64 executables and `#!` scripts; a file of the disk needs no x bit"
 	noUsage      = "the resource usage is all zeros"
 	prctlOptions = "a thread's name and `PR_SET_PDEATHSIG` work; a few other common options have fixed answers"
-	someLimits   = "only `RLIMIT_NOFILE`, `RLIMIT_FSIZE`, `RLIMIT_AS` and `RLIMIT_NPROC` are enforced; the stack " +
-		"has at least 8 MiB"
+	someLimits   = "only `RLIMIT_NOFILE`, `RLIMIT_FSIZE`, `RLIMIT_AS` and `RLIMIT_NPROC` are enforced; " +
+		"`RLIMIT_STACK` can only enlarge the first thread's stack, from 8 MiB to at most 1 GiB"
 	goLimits         = "only `RLIMIT_NOFILE` and `RLIMIT_FSIZE`"
-	oneThreadID      = "always the process id"
+	idsInAssembly    = "through `golang.org/x/sys/unix` it returns 0; use `os` or `syscall`"
+	oneThreadID      = "always the process id, but `unix.Gettid` returns 0"
 	fixedMemory      = "8 GiB, of which half is free"
 	useGosched       = "use `runtime.Gosched`"
 	seedSchedules    = "the seed picks the next thread, so neither pinning nor a priority keeps another from running"
 	allProcessors    = "always all 4 processors"
 	firstProcessor   = "always processor 0"
-	priorityZero     = "always the default policy and priority 0"
+	priorityZero     = "always the default policy and priority 0, even for a process that does not exist"
 	useSignalPackage = "use package `os/signal`"
 	onlyItself       = "only to the process itself; without a handler, all but HUP, INT, QUIT, ABRT, KILL and TERM " +
 		"are ignored"
@@ -86,7 +96,7 @@ const (
 // The notes of calls.go about time.
 const (
 	cpuClocks     = "CPU time counts only readings of clocks, and loops that poll or spin"
-	goClocks      = "only the wall and monotonic clocks"
+	goClocks      = "only the wall and monotonic clocks; others give a reported EINVAL"
 	oneNanosecond = "always 1 ns"
 	sleepClocks   = "a clock of CPU time is taken for the monotonic one; a step of the wall clock does not move the " +
 		"deadline"

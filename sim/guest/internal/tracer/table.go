@@ -31,7 +31,14 @@ type route struct {
 	shapes   string                // of its arguments then; see forward
 	wrap     func(handler) handler // does the tracer's part of such a call; nil: it has none
 	handler  handler               // otherwise; nil: the real Linux
+	refusal  errno                 // if that handler always fails
 }
+
+// Neither of these shapes passes an argument. They differ in the log of SIM_STRACE.
+const (
+	noArguments = " " // the call has none, and the log shows none
+	unread      = ""  // the system layer ignores them, and the log shows them as numbers
+)
 
 // layer passes a call to the system layer, through at most one wrapper.
 func layer(shapes string, wrapper ...func(handler) handler) route {
@@ -49,7 +56,11 @@ func own(h handler) route { return route{handler: h} }
 func returns(result int64) route { return own(func(*thread, args) int64 { return result }) }
 
 // fails refuses a call without a report, because Linux may do the same, and programs then do without it.
-func fails(e errno) route { return returns(failure(e)) }
+func fails(e errno) route {
+	r := returns(failure(e))
+	r.refusal = e
+	return r
+}
 
 // realLinux is for the calls that the seccomp filter lets through. The tracer never sees them.
 var realLinux route
