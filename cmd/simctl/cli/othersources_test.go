@@ -200,11 +200,22 @@ func TestSweepFixedGoTest(t *testing.T) {
 // release is a released commit of distsim whose go tests answer simctl; those of firstRelease do not.
 const release, firstRelease = "e1f3121", "137f6ad"
 
-// useRelease makes the module depend on a commit of distsim.
+// useRelease makes the module depend on a commit of distsim. Its files stay in the user's cache, because Go would
+// compile them again in any other folder.
 func (p *project) useRelease(commit string) {
-	dir := filepath.Join(filepath.Dir(filepath.Dir(p.dir)), commit)
-	p.git("clone", "-q", "--shared", "--no-checkout", p.checkout(), dir)
-	p.git("-C", dir, "checkout", "-q", commit)
+	cache, err := os.UserCacheDir()
+	p.do(err)
+	dir := filepath.Join(cache, "distsim-gate", "releases", commit)
+	if _, err := os.Stat(dir); err != nil {
+		p.do(os.MkdirAll(filepath.Dir(dir), 0o777))
+		fresh, err := os.MkdirTemp(filepath.Dir(dir), "new")
+		p.do(err)
+		defer os.RemoveAll(fresh)
+		p.git("clone", "-q", "--shared", "--no-checkout", p.checkout(), fresh)
+		p.git("-C", fresh, "checkout", "-q", commit)
+		p.do(os.RemoveAll(filepath.Join(fresh, ".git")))
+		_ = os.Rename(fresh, dir) // another run may have been faster; if there is no folder, depend fails
+	}
 	p.depend(dir)
 }
 
