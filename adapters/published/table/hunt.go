@@ -1,0 +1,195 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"distsim/adapters/published"
+	"distsim/faults"
+	"distsim/faults/planfile"
+	"distsim/internal/child"
+)
+
+// A hunter runs the tests of hunt_test.go, one at a time.
+type hunter struct {
+	options
+	module string // its folder
+	binary string
+}
+
+func newHunter(ctx context.Context, o options) (h *hunter, err error) {
+	const module = "distsim/adapters/published"
+	h = &hunter{options: o}
+	if err := adoptOrphans(); err != nil {
+		return nil, err
+	}
+	if h.module, err = child.Go(ctx, "", nil, "list", "-f", "{{.Dir}}", module); err != nil {
+		return nil, fmt.Errorf("run it in adapters/published: %w", err)
+	}
+	if h.out, err = filepath.Abs(o.out); err != nil {
+		return nil, err
+	}
+	temp, err := child.TempDir()
+	if err != nil {
+		return nil, err
+	}
+	progress("compiling the tests")
+	h.binary = filepath.Join(temp, "published.test")
+	_, err = child.Go(ctx, h.module, nil, "test", "-c", "-vet=off", "-tags", "hunt", "-o", h.binary)
+	return h, err
+}
+
+// A job is a version of a library, and the folder for its logs and plans.
+type job struct {
+	library string
+	version string // "bug" or "fixed"
+	folder  string
+}
+
+func (h *hunter) hunt(ctx context.Context, l published.Library) (row, error) {
+	j, r := job{library: l.Name, version: "bug"}, row{library: l.Name, version: l.Bug}
+	if h.fixed {
+		j.version, r.version = "fixed", l.Fixed
+	}
+	j.folder = filepath.Join(h.out, fmt.Sprintf("%s-%s-from-%d", l.Name, r.version, h.base))
+	if err := errors.Join(os.RemoveAll(j.folder), os.MkdirAll(j.folder, 0o777)); err != nil {
+		return r, err
+	}
+	progress("%s: building %s", l.Name, r.version)
+	if err := h.build(ctx, j); err != nil {
+		return r, err
+	}
+	progress("%s: hunting", l.Name)
+	plan, err := h.search(ctx, j, &r)
+	switch {
+	case err != nil:
+	case plan == nil && h.fixed:
+		r.result = passes
+	case plan == nil:
+		r.result = missed
+	case h.fixed:
+		r.result = fails
+	default:
+		progress("%s: seed %d violates %s; replaying it on %s", l.Name, r.seed, r.property, l.Fixed)
+		r.result, err = h.replayOnFixed(ctx, j, *plan)
+	}
+	return r, err
+}
+
+func (h *hunter) build(ctx context.Context, j job) error {
+	run, err := h.test(ctx, j, "TestBuild", "build-"+j.version, 0)
+	if err == nil && !strings.Contains(run.output, "--- PASS: TestBuild") { // a skip too
+		err = fmt.Errorf("cannot build it:\n%s", run.output)
+	}
+	return err
+}
+
+// search tries seeds, and returns the plan of a failure within the limit, or nil.
+func (h *hunter) search(ctx context.Context, j job, r *row) (*faults.Plan, error) {
+	seeds := fmt.Sprintf("SIM_SEEDS=%d-%d", h.base, uint64(math.MaxUint64))
+	run, err := h.test(ctx, j, "TestHunt", "hunt", h.cpu, seeds)
+	r.cpu, r.seeds = run.cpu, seedsEnded(run)
+	if err != nil || run.cpu > h.cpu {
+		return nil, err
+	}
+	plans, _ := filepath.Glob(filepath.Join(j.folder, "testdata/sim/TestHunt/*/seed-*.yaml")) // a bad pattern finds none
+	if len(plans) != 1 {
+		return nil, fmt.Errorf("the test has ended without a failing plan; see %s", run.log)
+	}
+	plan, err := planfile.Read(plans[0])
+	if err != nil {
+		return nil, err
+	}
+	r.seed, r.property = plan.Seed, violated(plan.Expect)
+	if r.property == "" {
+		return nil, fmt.Errorf("seed %d is inconclusive; see %s", plan.Seed, run.log)
+	}
+	return &plan, nil
+}
+
+var seedBegins = regexp.MustCompile(`(?m)^=== RUN +TestHunt/[^/]+/seed-\d+$`)
+
+func seedsEnded(run testRun) int {
+	begun := len(seedBegins.FindAllString(run.output, -1))
+	if run.stopped {
+		return max(begun-1, 0)
+	}
+	return begun
+}
+
+// violated names the properties that a recorded run has violated.
+func violated(e *faults.Expect) string {
+	if e == nil {
+		return ""
+	}
+	var names []string
+	for _, p := range e.Properties {
+		if p.Verdict == "violated" || p.Verdict == "stalled" {
+			names = append(names, p.Name)
+		}
+	}
+	return strings.Join(names, ",")
+}
+
+var violation = regexp.MustCompile(`violated at [\d.]+s, seed \d+`)
+
+func (h *hunter) replayOnFixed(ctx context.Context, j job, plan faults.Plan) (result, error) {
+	j.version = "fixed"
+	plan.Expect = nil // its trace hash is that of the other version
+	file := filepath.Join(j.folder, "on-fixed.yaml")
+	if err := errors.Join(planfile.Write(file, plan), h.build(ctx, j)); err != nil {
+		return broken, err
+	}
+	run, err := h.test(ctx, j, "TestHunt", "on-fixed", 0, "SIM_PLAN="+file)
+	switch {
+	case err != nil:
+		return broken, err
+	case !run.failed:
+		return found, nil
+	case violation.MatchString(run.output):
+		return failsBoth, nil
+	}
+	return broken, fmt.Errorf("the replay on the fixed version has no verdict; see %s", run.log)
+}
+
+type testRun struct {
+	usage
+	failed      bool
+	log, output string // the file, and its content
+}
+
+// test runs a test until it ends, or has used so much CPU time; 0 is no limit.
+func (h *hunter) test(ctx context.Context, j job, test, logName string, limit time.Duration, env ...string) (run testRun, err error) {
+	run.log = filepath.Join(j.folder, logName+".log")
+	log, err := os.Create(run.log)
+	if err != nil {
+		return run, err
+	}
+	defer log.Close()
+	cmd := child.Command(ctx, h.module, h.binary, "-test.v", "-test.run=^"+test+"$")
+	cmd.Stdout, cmd.Stderr, cmd.OwnTemp = log, log, true
+	inherited := slices.DeleteFunc(cmd.Environ(), func(v string) bool { return strings.HasPrefix(v, "SIM_") })
+	cmd.Env = slices.Concat(inherited, env, []string{
+		"SIM_SHRINK=0",
+		published.LibraryVariable + "=" + j.library,
+		published.VersionVariable + "=" + j.version,
+		published.OutVariable + "=" + j.folder,
+	})
+	run.usage, err = measure(cmd, limit, func(cpu time.Duration) { progress("%s: %.0f CPU-s so far", j.library, cpu.Seconds()) })
+	run.failed = errors.As(err, new(*exec.ExitError))
+	if err != nil && !run.failed {
+		return run, err
+	}
+	output, err := os.ReadFile(run.log)
+	run.output = string(output)
+	return run, errors.Join(err, ctx.Err())
+}

@@ -1,0 +1,109 @@
+// Command table hunts the published bugs, and prints which it has found. Run it in the folder of the module:
+//
+//	go run ./table [-set tuning|held-out] [-base SEED] [-cpu 60s] [-fixed] [-out FOLDER] [NAME…]
+//
+// It exits with 0 whatever it finds, with 2 after an error, and with 130 after Ctrl-C.
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"os/signal"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+
+	"distsim/adapters/published"
+	"distsim/internal/child"
+)
+
+type options struct {
+	base      uint64
+	cpu       time.Duration
+	fixed     bool
+	out       string
+	libraries []published.Library
+}
+
+func main() {
+	var o options
+	set := flag.String("set", string(published.Tuning), "the libraries: tuning or held-out")
+	flag.Uint64Var(&o.base, "base", 1, "the first seed")
+	flag.DurationVar(&o.cpu, "cpu", time.Minute, "the CPU time of all processes of one hunt")
+	flag.BoolVar(&o.fixed, "fixed", false, "hunt the fixed versions")
+	flag.StringVar(&o.out, "out", "failures", "the folder for logs and failing plans")
+	flag.Parse()
+
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	var err error
+	if o.libraries, err = choose(published.Set(*set), flag.Args()); err == nil {
+		err = run(ctx, o)
+	}
+	interrupted := ctx.Err() != nil
+	stop()
+	child.Shutdown()
+	switch {
+	case interrupted:
+		fmt.Fprintln(os.Stderr, "table: interrupted")
+		os.Exit(130)
+	case err != nil:
+		fmt.Fprintln(os.Stderr, "table:", err)
+		os.Exit(2)
+	}
+}
+
+// choose returns the named libraries, or all of the set. A name must be in the set, so that no held-out library is
+// hunted by accident.
+func choose(set published.Set, names []string) (libraries []published.Library, err error) {
+	if set != published.Tuning && set != published.HeldOut {
+		return nil, fmt.Errorf("-set %s: want %s or %s", set, published.Tuning, published.HeldOut)
+	}
+	all := published.Names(set)
+	if len(all) == 0 {
+		return nil, fmt.Errorf("the %s set is empty", set)
+	}
+	if len(names) == 0 {
+		names = all
+	}
+	for _, name := range names {
+		if !slices.Contains(all, name) {
+			return nil, fmt.Errorf("the %s set has no library %q; want %s, after all flags", set, name, strings.Join(all, ", "))
+		}
+		l, _ := published.Lookup(name)
+		libraries = append(libraries, l)
+	}
+	return libraries, nil
+}
+
+// run prints the table. After Ctrl-C it has the hunts that were complete.
+func run(ctx context.Context, o options) error {
+	if o.cpu <= 0 {
+		return fmt.Errorf("-cpu %v: want a positive duration, such as 60s", o.cpu)
+	}
+	h, err := newHunter(ctx, o)
+	if err != nil {
+		return err
+	}
+	var rows []row
+	var problems []error
+	for _, l := range o.libraries {
+		r, err := h.hunt(ctx, l)
+		if ctx.Err() != nil {
+			break
+		}
+		if err != nil {
+			r.result = broken
+			problems = append(problems, fmt.Errorf("%s: %w", l.Name, err))
+		}
+		progress("%s: %s after %.1f CPU-s", l.Name, r.result, r.cpu.Seconds())
+		rows = append(rows, r)
+	}
+	printTable(os.Stdout, rows, o)
+	return errors.Join(problems...)
+}
+
+func progress(format string, args ...any) { fmt.Fprintf(os.Stderr, format+"\n", args...) }

@@ -1,0 +1,36 @@
+// Command workload is the clients and audits of the benchmark, and the ledger of queues. Its first argument is its
+// role, and the others are the hosts of the apps.
+package main
+
+import (
+	"log"
+	"math/rand/v2"
+	"os"
+
+	"distsim/adapters/published/lock"
+)
+
+func main() {
+	switch role, args := os.Args[1], os.Args[2:]; role {
+	case "queue":
+		submitJobs(args)
+	case "queue-audit":
+		listJobs()
+	case "ledger":
+		serveLedger()
+	case "kv":
+		readAndWrite(args)
+	case "kv-audit":
+		readAll(args)
+	case "lock": // one host, and the length of a lease
+		lock.Contend(acquireAt(args[0]), args[1])
+	case "lock-audit":
+		for _, host := range args {
+			lock.Audit(acquireAt(host))
+		}
+	default:
+		log.Fatalf("there is no role %q", role)
+	}
+}
+
+func oneOf(choices []string) string { return choices[rand.N(len(choices))] }
