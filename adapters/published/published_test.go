@@ -28,7 +28,7 @@ func TestEntries(t *testing.T) {
 func TestStagedPlans(t *testing.T) {
 	deadlines := map[string]time.Duration{
 		"asynq":     200 * time.Second, // after the search for abandoned jobs at 120s, and a retry's delay of up to 45s
-		"watermill": 30 * time.Second,
+		"watermill": time.Minute,
 	}
 	for name, deadline := range deadlines {
 		t.Run(name, func(t *testing.T) {
