@@ -40,7 +40,8 @@ func Contend(acquire Acquire, lease string) {
 	if err != nil {
 		log.Fatal(err)
 	}
-	for range 12 {
+	sections := 12
+	for attempts := 50; attempts > 0 && sections > 0; attempts-- {
 		time.Sleep(rand.N(600 * time.Millisecond))
 		longest := 300 * time.Millisecond
 		if rand.N(6) == 0 {
@@ -49,6 +50,7 @@ func Contend(acquire Acquire, lease string) {
 		if grant := take(acquire); grant != nil {
 			hold(grant, rand.N(longest))
 			release(grant)
+			sections--
 		}
 	}
 }
