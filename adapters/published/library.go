@@ -32,6 +32,7 @@ type Library struct {
 	Set        Set
 	Bug, Fixed string // the versions
 	Report     string // its address; "" if the library is held out
+	MinRedis   string // the oldest Redis on which the bug shows, such as "7.2"; "" for any
 
 	// test builds or installs the programs with one of the versions.
 	test func(t *testing.T, version string) *system

@@ -60,6 +60,13 @@ func (h *hunter) hunt(ctx context.Context, l published.Library) (row, error) {
 	if h.fixed {
 		j.version, r.version = "fixed", l.Fixed
 	}
+	if l.MinRedis != "" && !h.fixed {
+		old, err := redisIsOlder(ctx, l.MinRedis)
+		if old || err != nil {
+			r.result, r.skipped = result("needs Redis "+l.MinRedis), old
+			return r, err
+		}
+	}
 	j.folder = filepath.Join(h.out, fmt.Sprintf("%s-%s-from-%d", l.Name, r.version, h.base))
 	if err := errors.Join(os.RemoveAll(j.folder), os.MkdirAll(j.folder, 0o777)); err != nil {
 		return r, err

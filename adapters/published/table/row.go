@@ -27,13 +27,20 @@ type row struct {
 	seed             uint64 // of the failure
 	seeds            int    // that have ended
 	cpu              time.Duration
+	skipped          bool // the bug cannot show on this machine, and the result says why
 }
 
 func printTable(out io.Writer, rows []row, o options) {
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(w, "library\tversion\tresult\tproperty\tseed\tseeds\tCPU-s")
 	counts := map[result]int{}
+	hunted := 0
 	for _, r := range rows {
+		if r.skipped {
+			fmt.Fprintf(w, "%s\t%s\t%s\t-\t-\t-\t-\n", r.library, r.version, r.result)
+			continue
+		}
+		hunted++
 		seed := "-"
 		if r.property != "" {
 			seed = fmt.Sprint(r.seed)
@@ -42,9 +49,12 @@ func printTable(out io.Writer, rows []row, o options) {
 		counts[r.result]++
 	}
 	w.Flush()
-	sum := fmt.Sprintf("Found %d of %d bugs", counts[found], len(rows))
+	sum := fmt.Sprintf("Found %d of %d bugs", counts[found], hunted)
 	if o.fixed {
-		sum = fmt.Sprintf("%d of %d fixed versions pass", counts[passes], len(rows))
+		sum = fmt.Sprintf("%d of %d fixed versions pass", counts[passes], hunted)
+	}
+	if hunted < len(rows) {
+		sum += fmt.Sprintf(" (and %d not hunted)", len(rows)-hunted)
 	}
 	fmt.Fprintf(out, "\n%s, from seed %d and within %g CPU-s each. Logs and plans are in %s.\n", sum, o.base, o.cpu.Seconds(), o.out)
 }

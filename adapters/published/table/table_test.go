@@ -47,3 +47,33 @@ Found 1 of 3 bugs, from seed 11 and within 60 CPU-s each. Logs and plans are in 
 		t.Errorf("got\n%swant\n%s", &got, want)
 	}
 }
+
+func TestSkippedLibraryIsNoMiss(t *testing.T) {
+	rows := []row{
+		{library: "a", version: "v1", result: "needs Redis 7.2", skipped: true},
+		{library: "b", version: "v2", result: missed, seeds: 40, cpu: time.Minute},
+	}
+	const want = `library  version  result           property  seed  seeds  CPU-s
+a        v1       needs Redis 7.2  -         -     -      -
+b        v2       not found        -         -     40     60.0
+
+Found 0 of 1 bugs (and 1 not hunted), from seed 1 and within 60 CPU-s each. Logs and plans are in out.
+`
+	var got strings.Builder
+	printTable(&got, rows, options{base: 1, cpu: time.Minute, out: "out"})
+	if got.String() != want {
+		t.Errorf("got\n%swant\n%s", &got, want)
+	}
+}
+
+func TestRedisVersions(t *testing.T) {
+	for version, want := range map[string]bool{"6.2.14": true, "7.0.15": true, "7.2.0": false, "7.10.1": false, "8.0.2": false} {
+		got, err := olderThan("Redis server v="+version+" sha=00000000:0 malloc=jemalloc-5.3.0 bits=64", "7.2")
+		if got != want || err != nil {
+			t.Errorf("is %s older than 7.2? Got %v and the error %v", version, got, err)
+		}
+	}
+	if _, err := olderThan("usage: redis-server", "7.2"); err == nil {
+		t.Error("an output without a version is accepted")
+	}
+}
