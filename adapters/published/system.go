@@ -110,3 +110,8 @@ func httpLock(t *testing.T, db node, lease time.Duration, apps ...node) *system 
 
 // durableRedis loses no acknowledged write, so that a loss is the library's.
 func durableRedis() node { return servers.Redis("appendonly yes", "appendfsync always").Node() }
+
+// keyValuePostgres has the table kv.
+func keyValuePostgres() node {
+	return servers.Postgres("create table kv (key text primary key, value text not null);").Node()
+}
