@@ -1,0 +1,17 @@
+package published
+
+import (
+	"testing"
+
+	"distsim/sim/guest/servers"
+)
+
+func init() {
+	register(Library{
+		Name: "river", Set: HeldOut, Bug: "v0.38.0", Fixed: "v0.39.0",
+		test: func(t *testing.T, version string) *system {
+			app := goProgram(t, "river", "github.com/riverqueue/river", version).Node()
+			return queue(t, servers.Postgres("").Node(), app, app)
+		},
+	})
+}
