@@ -1,0 +1,14 @@
+package published
+
+import "testing"
+
+func init() {
+	register(Library{
+		Name: "dramatiq", Set: HeldOut, Bug: "1.5.0", Fixed: "1.6.0",
+		test: func(t *testing.T, version string) *system {
+			p := python(t, "dramatiq", version)
+			worker := p.Node("-m", "dramatiq", "tasks", "--processes=1") // one for each processor makes a run cost more than twice as much
+			return queue(t, durableRedis(), p.Node("-m", "tasks")).with("worker", worker)
+		},
+	})
+}

@@ -1,0 +1,18 @@
+"""A Dramatiq application. As a program it enqueues jobs."""
+
+import dramatiq
+from dramatiq.brokers.redis import RedisBroker
+
+import contract
+
+# By default one command in a thousand looks for the jobs of lost workers, which takes many minutes on a quiet queue.
+dramatiq.set_broker(RedisBroker(host="db", maintenance_chance=100_000))
+
+
+@dramatiq.actor
+def job(name):
+    contract.work(name)
+
+
+if __name__ == "__main__":
+    contract.serve(enqueue=job.send)
