@@ -1,0 +1,16 @@
+package published
+
+import (
+	"testing"
+
+	"distsim/sim/guest/servers"
+)
+
+func init() {
+	register(Library{
+		Name: "pg-boss", Set: HeldOut, Bug: "8.4.0", Fixed: "8.4.1",
+		test: func(t *testing.T, version string) *system {
+			return queue(t, servers.Postgres("").Node(), nodeJS(t, "pgboss", version).Node())
+		},
+	})
+}
