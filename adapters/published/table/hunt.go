@@ -8,7 +8,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -105,49 +104,23 @@ func (h *hunter) search(ctx context.Context, j job, r *row) (*faults.Plan, error
 	seeds := fmt.Sprintf("SIM_SEEDS=%d-%d", h.base, uint64(math.MaxUint64))
 	run, err := h.test(ctx, j, "TestHunt", "hunt", h.cpu, seeds)
 	r.cpu, r.seeds = run.cpu, seedsEnded(run)
-	if err != nil || run.cpu > h.cpu {
+	if err != nil {
 		return nil, err
 	}
 	plans, _ := filepath.Glob(filepath.Join(j.folder, "testdata/sim/TestHunt/*/seed-*.yaml")) // a bad pattern finds none
-	if len(plans) != 1 {
-		return nil, fmt.Errorf("the test has ended without a failing plan; see %s", run.log)
+	if failed, err := h.failureCounts(run, len(plans)); !failed {
+		return nil, err
 	}
 	plan, err := planfile.Read(plans[0])
 	if err != nil {
 		return nil, err
 	}
 	r.seed, r.property = plan.Seed, violated(plan.Expect)
-	if r.property == "" {
-		return nil, fmt.Errorf("seed %d is inconclusive; see %s", plan.Seed, run.log)
+	if r.property == "" || testTrouble.MatchString(run.output) {
+		return nil, fmt.Errorf("seed %d has no verdict on the library; see %s", plan.Seed, run.log)
 	}
 	return &plan, nil
 }
-
-var seedBegins = regexp.MustCompile(`(?m)^=== RUN +TestHunt/[^/]+/seed-\d+$`)
-
-func seedsEnded(run testRun) int {
-	begun := len(seedBegins.FindAllString(run.output, -1))
-	if run.stopped {
-		return max(begun-1, 0)
-	}
-	return begun
-}
-
-// violated names the properties that a recorded run has violated.
-func violated(e *faults.Expect) string {
-	if e == nil {
-		return ""
-	}
-	var names []string
-	for _, p := range e.Properties {
-		if p.Verdict == "violated" || p.Verdict == "stalled" {
-			names = append(names, p.Name)
-		}
-	}
-	return strings.Join(names, ",")
-}
-
-var violation = regexp.MustCompile(`violated at [\d.]+s, seed \d+`)
 
 func (h *hunter) replayOnFixed(ctx context.Context, j job, plan faults.Plan) (result, error) {
 	j.version = "fixed"
@@ -157,15 +130,10 @@ func (h *hunter) replayOnFixed(ctx context.Context, j job, plan faults.Plan) (re
 		return broken, err
 	}
 	run, err := h.test(ctx, j, "TestHunt", "on-fixed", 0, "SIM_PLAN="+file)
-	switch {
-	case err != nil:
+	if err != nil {
 		return broken, err
-	case !run.failed:
-		return found, nil
-	case violation.MatchString(run.output):
-		return failsBoth, nil
 	}
-	return broken, fmt.Errorf("the replay on the fixed version has no verdict; see %s", run.log)
+	return resultOnFixed(run)
 }
 
 type testRun struct {
