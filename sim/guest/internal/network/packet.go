@@ -52,6 +52,14 @@ type packet struct {
 
 func (p *packet) TypeName() string { return p.name }
 
+// NewData implements guests.Segment.
+func (p *packet) NewData() []byte {
+	if p.udp || p.resent {
+		return nil
+	}
+	return p.data
+}
+
 // Size includes the headers that the payload would have on Ethernet.
 func (p *packet) Size() int {
 	const header, payload = 40, 1460
