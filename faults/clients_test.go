@@ -105,7 +105,7 @@ func TestPlannersAimAtClientsAndHolders(t *testing.T) {
 		t.Errorf("%d%% of those are holders, want two in three", share)
 	}
 	for _, k := range some.ClientKinds {
-		if !kinds[k] && k != "stall" && k != "terminate" && k != "kill_child" { // these worlds have no guests
+		if !kinds[k] && !slices.Contains(guestKinds, k) { // these worlds have no guests
 			t.Errorf("no %s is ever aimed at a client; a kind that never is has a method serversOnly", k)
 		}
 	}

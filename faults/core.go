@@ -225,5 +225,5 @@ func (in *Installed) impose(f Fault) {
 		return
 	}
 	begun := in.strikes(f, f.String())
-	in.force = append(in.force, &inForce{begun, f.String(), f.Apply(&in.stage)})
+	in.force = append(in.force, &inForce{begun: begun, text: f.String(), heal: f.Apply(&in.stage)})
 }

@@ -82,7 +82,7 @@ func observableFaults() []string {
 		"loss: {ppm: 30000, target: n2}", "duplicate: {ppm: 30000, target: n2}", "corrupt: {ppm: 30000, target: n2}",
 		"reorder: {ppm: 30000, window: 5ms, target: n2}", "delay: {extra: 5ms, target: n2}", "bandwidth: {bytes_per_second: 62500, queue: 9, target: n2}",
 		"straggler: {type: faults_test.probePing, to: [n2]}",
-		"hold: {target: n2}", "clog: {target: n2}", "swizzle_clog: {target: n2, step: 15ms}", "pause: {target: n1}", "slow: {target: n1, by: 15ms}",
+		"hold: {target: n2}", "clog: {target: n2}", "swizzle_clog: {target: n2, step: 15ms}", "pause: {target: n1}", "freeze: {target: n1}", "slow: {target: n1, by: 15ms}",
 		"clock_drift: {target: n1, ppm: 500000}", "clock_step: {target: n1, by: -20ms}", "clock_offset: {target: n1, by: 100ms}",
 		"clock_slew: {target: n1, by: 8ms, ppm: 400000}", "clock_freeze: {target: n1}",
 		"sync_fail: {ppm: 300000, target: n1}", "read_error: {target: n1}", "disk_full: {target: n1}", "disk_stall: {target: n1}",
@@ -92,9 +92,10 @@ func observableFaults() []string {
 
 // A fault counts exactly when the nodes observe something other than they do without it.
 func TestFaultCountsOnlyWithAnEffect(t *testing.T) {
-	covered := []faults.Kind{"crash", "wipe", "upgrade", "terminate", "bit_rot"} // these always change state
-	covered = append(covered, "stall")                                           // see TestStallCountsOnlyWithADelay
-	covered = append(covered, "kill_child")                                      // see TestKillChildCountsOnlyWithAVictim
+	covered := []faults.Kind{"crash", "wipe", "upgrade", "terminate", "bit_rot"}        // these always change state
+	covered = append(covered, "stall")                                                  // see TestStallCountsOnlyWithADelay
+	covered = append(covered, "kill_child")                                             // see TestKillChildCountsOnlyWithAVictim
+	covered = append(covered, "hold_connection", "reset_connection", "drop_connection") // see TestConnectionFaultsWithoutAConnection
 	for _, text := range observableFaults() {
 		when := "\n    at: 25ms\n    for: 20ms\n"
 		if strings.HasPrefix(text, "clock_step") {

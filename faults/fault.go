@@ -83,6 +83,10 @@ func All() []Fault {
 		Stall{},
 		Terminate{},
 		KillChild{},
+		HoldConnection{},
+		ResetConnection{},
+		DropConnection{},
+		Freeze{},
 	}
 }
 

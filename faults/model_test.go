@@ -111,7 +111,7 @@ func TestPlannersMixKindsAndAimAtLeaders(t *testing.T) {
 		}
 	}
 	for _, k := range faults.Kinds() {
-		if share := first[k] * 100 / seeds; k != "stall" && k != "terminate" && k != "kill_child" && (share < 35 || share > 60) { // these worlds have no guests
+		if share := first[k] * 100 / seeds; !slices.Contains(guestKinds, k) && (share < 35 || share > 60) { // these worlds have no guests
 			t.Errorf("%s is on in %d%% of the runs (%d faults), want about half", k, share, counts[k])
 		}
 	}

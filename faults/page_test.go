@@ -48,6 +48,8 @@ This page is generated: ~go test ./faults -update~ writes it from the comments o
 | [~bandwidth~](#bandwidth) | limits the rate of links, so that messages queue |
 | [~hold~](#hold), [~clog~](#clog), [~swizzle_clog~](#swizzle_clog) | hold messages back and deliver them later |
 | [~straggler~](#straggler) | holds single messages back, while later ones overtake them |
+| [~hold_connection~](#hold_connection), [~reset_connection~](#reset_connection), [~drop_connection~](#drop_connection) | delay, reset or silently drop one TCP connection of a [guest](guests.md), while the others work |
+| [~freeze~](#freeze) | stop the process of a guest, while its sockets still answer |
 | [~crash~](#crash), [~pause~](#pause), [~slow~](#slow) | restart a process from its disk; suspend it; make its steps take time |
 | [~stall~](#stall) | delays goroutines of a [guest](guests.md) at some source lines |
 | [~terminate~](#terminate) | send SIGTERM, kill after a grace period, and restart |
@@ -166,6 +168,8 @@ Coverage reports and required coverage count only the faults that had an effect:
 | network faults | it drops, duplicates, corrupts or delays a message |
 | disk faults | it fails, drops, misdirects or stalls a read, write or sync |
 | ~pause~, ~slow~ | a message, timer or send has to wait; a step takes time |
+| ~hold_connection~, ~reset_connection~, ~drop_connection~ | it takes a connection |
+| ~freeze~ | the process would have run |
 | ~stall~ | it delays a goroutine or a thread |
 | ~kill_child~ | it kills a process |
 | ~clock_step~, ~clock_offset~ | the node reads its wall clock while that is wrong |

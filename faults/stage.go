@@ -19,6 +19,7 @@ type Stage struct {
 	effect *effect       // of the fault that is being applied; nil at other times
 	met    *bool         // becomes true once what the fault being applied names has turned up
 	over   func()        // ends the fault that is being applied: for those that end by themselves
+	stays  func()        // makes the fault that is being applied one that never heals
 	did    func() string // what a fault that is over at once has done
 
 	name      string            // of the fault that is being resolved

@@ -65,6 +65,11 @@ func TestFaultsTellWhatTheyDo(t *testing.T) {
 		{faults.Terminate{Target: one}, "n1 is sent SIGTERM"},
 		{faults.KillChild{Target: guest}, "a child process of c2 is killed (postgres: checkpointer)"},
 		{faults.Stall{Target: guest, Lines: []string{"postgres:fsync"}}, "threads of c2 begin to stall at postgres:fsync"},
+		{faults.HoldConnection{Connection: faults.Connection{To: []sim.NodeID{n(1)}, Contains: "COMMIT"}}, `the next connection that carries "COMMIT" to n1 is held`},
+		{faults.ResetConnection{Connection: faults.Connection{From: []sim.NodeID{n(1)}}}, "the next connection that carries data from n1 is reset"},
+		{faults.ResetConnection{Connection: faults.Connection{From: []sim.NodeID{n(1)}, Type: "tcp:80"}, All: true}, "all tcp:80 connections of n1 are reset"},
+		{faults.DropConnection{}, "the next connection that carries data is silently dropped"},
+		{faults.Freeze{Target: one}, "the process of n1 is frozen"},
 		{faults.Upgrade{Target: one, To: "v2"}, "n1 is upgraded to v2"},
 		{faults.Wipe{Target: one}, "the disk of n1 is erased"},
 	} {

@@ -62,13 +62,20 @@ type nameReader struct {
 	names *[]string
 }
 
-func (r nameReader) Name(_ string, v *string) { *r.names = append(*r.names, *v) }
+func (r nameReader) Name(field string, v *string) {
+	if field != "contains" && *v != "" {
+		*r.names = append(*r.names, *v)
+	}
+}
 
 // alike says that a run has no type or file of the name that a fault spells, and which it may
 // mean: those whose last part takes the fewest edits to reach.
 func alike(w *sim.World, f Fault) string {
 	var spelled, found []string
 	f.Fields(nameReader{func(*Target) {}, &spelled})
+	if len(spelled) == 0 {
+		return ""
+	}
 	least := 0
 	for _, n := range w.Trace().Names {
 		for _, s := range spelled {

@@ -41,6 +41,11 @@ func (w *World) HealthySince(nodes ...NodeID) Time {
 			return Never
 		}
 	}
+	for _, r := range w.net.connections.rules {
+		if w.coversAny(&r.links, nodes) {
+			return Never
+		}
+	}
 	for _, e := range slices.Backward(w.health.ended) {
 		if e.at <= since || w.coversAny(e.rule, nodes) {
 			return max(since, e.at)
@@ -50,7 +55,7 @@ func (w *World) HealthySince(nodes ...NodeID) Time {
 }
 
 func (m *machine) healthy() bool {
-	return m.up && !m.waits && len(m.slow) == 0 && m.clock.rate == million && len(m.disk.rules.list) == 0 && !m.backlogged()
+	return m.up && !m.waits && !m.stopped && len(m.slow) == 0 && m.clock.rate == million && len(m.disk.rules.list) == 0 && !m.backlogged()
 }
 
 func (m *machine) backlogged() bool { return m.disk.issued-m.disk.done > maxBacklog }

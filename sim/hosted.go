@@ -46,6 +46,21 @@ func (k hostedKernel) Interrupt(key any) {
 	}
 }
 
+func (k hostedKernel) Frozen(frozen bool) {
+	w, m := k.e.w, k.e.m
+	if k.e.dead || m.stopped == frozen {
+		return
+	}
+	w.setStopped(m, frozen)
+	switch {
+	case m.paused: // the records of the pause cover this instant
+	case frozen:
+		w.seal(w.rec(KindPause, m))
+	default:
+		w.seal(w.rec(KindResume, m))
+	}
+}
+
 func (k hostedKernel) RestartAfter(d time.Duration) {
 	id, inc := k.e.m.id, k.e.m.inc
 	if k.e.dead {

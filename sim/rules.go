@@ -107,7 +107,7 @@ func (n *network) rulesChanged(c Chooser) {
 		n.holds = n.holds || r.Hold
 		n.tampers = n.tampers || r.Clog || r.Corrupt > 0 || r.Altered > 0
 	}
-	n.freeFlight, n.stale = c == nil && !n.cfg.FIFO && !n.cuts && !n.holds && !n.tampers, true
+	n.freeFlight, n.stale = c == nil && !n.cfg.FIFO && !n.cuts && !n.holds && !n.tampers && !n.connections.any(), true
 }
 
 // nextID is the least number no rule in force has: it keys the rule's extra

@@ -21,7 +21,7 @@ func (f *fault) inForce(seq uint64) bool { return f.Fault <= seq && (f.ended == 
 
 // stops reports whether the fault stops its machines.
 func (f *fault) stops() bool {
-	return slices.Contains([]string{"crash", "pause", "wipe", "upgrade"}, f.Kind)
+	return slices.Contains([]string{"crash", "pause", "freeze", "wipe", "upgrade"}, f.Kind)
 }
 
 func (f *fault) disturbsClock() bool { return strings.HasPrefix(f.Kind, "clock_") }

@@ -4,4 +4,63 @@ package guests
 type Segment interface {
 	// NewData is the payload of a TCP segment that is sent for the first time; nil for any other packet.
 	NewData() []byte
+
+	// Ends returns the numbers that its sender and its receiver have for their ends of its TCP connection. A node
+	// never uses one twice. Both are 0 for UDP, and for a segment that a fault has made.
+	Ends() (source, target uint64)
+
+	// Resets returns the segments that reset its connection, for its receiver and for its sender. Both are nil if it is a reset.
+	Resets() (onward, back Segment)
+
+	// Acknowledgement is what a proxy that discards the segment answers; nil if it needs no answer.
+	Acknowledgement() Segment
+}
+
+// A Connection is the end of an established TCP connection.
+type Connection struct {
+	Peer    uint32  // a sim.NodeID
+	Type    string  // of its segments with data
+	Segment Segment // an empty one, as this end would send it
+}
+
+// A Connected is a Node that lists its connections.
+type Connected interface{ Connections() []Connection }
+
+// A Treatment is what a fault does to a connection.
+type Treatment int
+
+const (
+	Hold    Treatment = iota // one direction waits until the fault ends
+	Reset                    // both ends get a reset
+	Drop                     // all segments vanish, for good
+	Discard                  // likewise, but they are acknowledged
+)
+
+// A ConnectionRule takes the connection of the next matching segment with new data.
+type ConnectionRule struct {
+	From, To  []uint32 // nil: any node
+	Type      string   // "": any
+	Contains  string   // ignoring ASCII case
+	All       bool     // instead it takes all established connections between From and To, at once
+	Treatment Treatment
+
+	Took func(Taken) // is called for each connection
+}
+
+// Taken is a connection that a rule has taken.
+type Taken struct {
+	From, To uint32
+	Type     string
+	Send     uint64 // the record of the segment's send; 0 with All
+}
+
+// Intercept puts a rule in force in a *sim.World, right after the record of its fault. Package sim sets it.
+// Once end is called, the rule takes no connection, and what it has held arrives.
+var Intercept func(world any, r ConnectionRule) (end func())
+
+// A Freezer is a Node whose process can be stopped while its operating system goes on.
+type Freezer interface {
+	// Freeze stops the process until thaw is called, and calls waited whenever it would have run meanwhile.
+	// It returns nil if the node has no such process.
+	Freeze(waited func()) (thaw func())
 }

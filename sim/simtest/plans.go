@@ -46,7 +46,12 @@ func Plans(cfg Config, servers int) *rapid.Generator[faults.Plan] {
 // withoutGuests leaves out the faults that only guests have.
 func (c Config) withoutGuests() Config {
 	c.Faults.CrashModels = guests.WithoutModel(c.Faults.CrashModels, sim.KeepSectors)
-	return c.Without("stall", "kill_child")
+	return c.Without("stall", "kill_child").withoutSockets()
+}
+
+// withoutSockets leaves out the faults that only guests with sockets have.
+func (c Config) withoutSockets() Config {
+	return c.Without("hold_connection", "reset_connection", "drop_connection", "freeze")
 }
 
 func plansOf(cfg Config, servers int) *rapid.Generator[faults.Plan] {
@@ -120,6 +125,9 @@ func (c Config) space(build func(w *sim.World)) (Config, error) {
 		space = space.withoutGuests()
 	} else if !slices.ContainsFunc(guests.Of(w), (*guests.Machine).Native) {
 		space = space.Without("kill_child")
+	}
+	if !guests.KindsOf(guests.Of(w)).Sockets() {
+		space = space.withoutSockets()
 	}
 	adapts := c.Adapt && c.Chaos == 0
 	if !adapts && len(guests.Of(w)) == 0 && system.Setup == nil && c.AtRest == nil && system.Audit == nil {

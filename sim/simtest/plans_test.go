@@ -64,7 +64,7 @@ func TestPlansHaveEverything(t *testing.T) {
 		}
 	}
 	var want []string
-	for _, kind := range (Config{Faults: everything()}).Without("stall", "kill_child").Faults.Kinds {
+	for _, kind := range (Config{Faults: everything()}).withoutGuests().Faults.Kinds {
 		want = append(want, " "+string(kind)+": {")
 	}
 	for _, who := range faults.WhoNames() {

@@ -16,11 +16,13 @@ import (
 //   - in guests, crashes that keep any of a write's sectors, or an append's size without its data;
 //   - paused and slow processes, and stalled disks;
 //   - in guests, goroutines that stall for up to 20ms before a lock, channel, file or socket operation, and SIGTERM;
+//   - in guests, single TCP connections that are delayed or reset, and frozen processes whose sockets still answer;
 //   - such faults aimed at the moment of a sync or a timeout;
 //   - paused clients, and faults that outlast the system's timers: with guests, up to a minute, or Faults.Long.
 //
 // Clocks are exact, unless you call [Config.WithClockFaults]. Disks keep what was synced, and clients
-// do not crash, unless you call [Config.WithClientCrashes]. Latencies and the lengths of faults follow the protocol's timeouts; see Config.Adapt.
+// do not crash, unless you call [Config.WithClientCrashes]. No connection hangs for good, unless you call
+// [Config.WithDroppedConnections]. Latencies and the lengths of faults follow the protocol's timeouts; see Config.Adapt.
 // Set Judge, and run it:
 //
 //	cfg := simtest.Standard()
@@ -42,6 +44,7 @@ func Standard() Config {
 				"partition", "partition_one_way", "isolate", "bridge", "majorities_ring", "flap",
 				"loss", "duplicate", "delay", "reorder", "hold", "clog", "swizzle_clog", "straggler",
 				"crash", "pause", "slow", "disk_stall", "stall", "terminate", "kill_child",
+				"hold_connection", "reset_connection", "freeze",
 			},
 			MaxDown:      anyNumber,
 			LossPPM:      300_000,
@@ -62,19 +65,35 @@ const (
 )
 
 // Without returns the Config without some kinds of faults, such as "duplicate" for a protocol that
-// assumes its transport removes duplicates. Without "crash" there is no "terminate" or "kill_child" either. It panics
-// if there is no such kind.
+// assumes its transport removes duplicates. Without "crash" there is no "terminate" or "kill_child" either,
+// without "pause" no "freeze", and without "hold" no "hold_connection". It panics if there is no such kind.
 func (c Config) Without(kinds ...faults.Kind) Config {
 	for _, k := range kinds {
 		if _, ok := faults.OfKind(k); !ok {
 			panic(fmt.Sprintf("simtest: Config.Without: %v", faults.Model{Kinds: []faults.Kind{k}}.CheckKinds()))
 		}
 	}
-	if slices.Contains(kinds, "crash") {
-		kinds = append(slices.Clip(kinds), "terminate", "kill_child")
+	for _, k := range kinds {
+		kinds = append(slices.Clip(kinds), variants[k]...)
 	}
 	c.Faults.Kinds = slices.DeleteFunc(slices.Clone(c.Faults.Kinds), func(k faults.Kind) bool { return slices.Contains(kinds, k) })
 	c.Faults.ClientKinds = slices.DeleteFunc(slices.Clone(c.Faults.ClientKinds), func(k faults.Kind) bool { return slices.Contains(kinds, k) })
+	return c
+}
+
+// variants are the kinds that Without removes along with another.
+var variants = map[faults.Kind][]faults.Kind{
+	"crash": {"terminate", "kill_child"},
+	"pause": {"freeze"},
+	"hold":  {"hold_connection"},
+}
+
+// WithDroppedConnections returns the Config with TCP connections of guests that go silent for good, as when a NAT
+// forgets one or a proxy loses its backend; see [faults.DropConnection]. A program needs timeouts of its own to survive that.
+func (c Config) WithDroppedConnections() Config {
+	if !c.Faults.Allows("drop_connection") {
+		c.Faults.Kinds = append(slices.Clip(c.Faults.Kinds), "drop_connection")
+	}
 	return c
 }
 
@@ -88,13 +107,18 @@ func (c Config) WithClientCrashes() Config {
 	return c
 }
 
-// model is Faults with the pauses of clients that Standard has. They are not listed there, since a test that
+// model is Faults with the pauses and freezes of clients that Standard has. They are not listed there, since a test that
 // replaces Faults.Kinds would have to remove them. A test that sets Faults.ClientKinds gets only those.
 func (c Config) model() faults.Model {
 	m := c.Faults
 	byDefault := len(m.ClientKinds) == 0 || c.keepsPauses && slices.Equal(m.ClientKinds, []faults.Kind{"crash"})
-	if c.standard && byDefault && m.Patterns && m.Allows("pause") && !slices.Contains(m.ClientKinds, "pause") {
-		m.ClientKinds = append(slices.Clip(m.ClientKinds), "pause")
+	if !c.standard || !byDefault || !m.Patterns || !m.Allows("pause") {
+		return m
+	}
+	for _, k := range []faults.Kind{"pause", "freeze"} {
+		if m.Allows(k) {
+			m.ClientKinds = append(slices.Clip(m.ClientKinds), k)
+		}
 	}
 	return m
 }

@@ -33,6 +33,9 @@ type Kernel interface {
 	// Interrupt fires a timer of the node at once. It is no effect of a step, and can be called outside one.
 	Interrupt(key any)
 
+	// Frozen records that a fault stops the node's process, or lets it go on. The node still gets its messages and timers.
+	Frozen(bool)
+
 	// RestartAfter starts the node again if it ends itself in this step.
 	RestartAfter(d time.Duration)
 

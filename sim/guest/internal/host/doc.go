@@ -39,6 +39,7 @@
 //
 //	stalls.go    tells a guest which stalls are in force
 //	children.go  kills one process of a native node
+//	freeze.go    stops the process while its network goes on
 //	native.go    the effects that only a tracer sends
 //	alone.go     a guest that is the only node, such as a test binary
 //	points.go    the steps of its goroutines

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"distsim/internal/guests"
 	"distsim/sim/guest/internal/system/wire"
 )
 
@@ -17,6 +18,14 @@ func (n *node) Running() bool { return n.process != nil && !n.ended && !n.killed
 
 // Listens implements guests.Process.
 func (n *node) Listens() bool { return n.Running() && n.net != nil && n.net.Listens() }
+
+// Connections implements guests.Connected.
+func (n *node) Connections() []guests.Connection {
+	if n.net == nil {
+		return nil
+	}
+	return n.net.Connections()
+}
 
 // OpenOperations implements guests.Process.
 func (n *node) OpenOperations() (numbers []int) {

@@ -28,6 +28,8 @@ type packet struct {
 	from, to uint16 // ports
 	data     []byte
 
+	injected bool // by a fault, in the name of the peer
+
 	udp  bool
 	asks bool // for an answer. UDP: if no socket takes it. TCP: without delay, as the sender has a small buffer
 
@@ -92,6 +94,9 @@ func (p *packet) Summary() string {
 	}
 	if p.resent {
 		text += ", resent"
+	}
+	if p.injected {
+		text += ", by a fault"
 	}
 	if title := p.title(); title != "" {
 		return title + " (" + text + ")"

@@ -1,0 +1,96 @@
+package faults
+
+import (
+	"fmt"
+	"slices"
+
+	"distsim/internal/guests"
+	"distsim/sim"
+)
+
+// Connection selects a TCP connection between guests: that of the next matching packet with new data that would
+// arrive while the fault is active. The packet may be in flight when the fault begins.
+type Connection struct {
+	From, To []sim.NodeID // the direction of the packet; nil: any node
+	Type     string       // the protocol and the server's port, such as tcp:5432; "": any
+	Contains string       // what the packet's payload must contain, ignoring ASCII case, such as COMMIT; "": anything
+}
+
+func (c *Connection) fields(v Fields) {
+	v.Name("type", &c.Type)
+	v.Nodes("from", &c.From)
+	v.Nodes("to", &c.To)
+	v.Name("contains", &c.Contains)
+}
+
+func (Connection) otherwise(field string) string {
+	return map[string]string{"type": "any port", "from": "all nodes", "to": "all nodes", "contains": "any data"}[field]
+}
+
+func (c Connection) check(all bool) error {
+	if all && c.Contains != "" {
+		return wrong("contains", "contains selects a packet, but with all the fault waits for none; remove one of the two")
+	}
+	return firstError(checkName("type", c.Type), checkName("contains", c.Contains), distinct("from", c.From), distinct("to", c.To))
+}
+
+func (Connection) serversOnly() {}
+
+// missed says why the fault has taken no connection.
+func (c Connection) missed(all bool) string {
+	switch {
+	case all:
+		return "no matching connection was established at that time"
+	case c.Contains != "":
+		return fmt.Sprintf("no matching packet with %q arrived while it was active", c.Contains)
+	}
+	return "no matching packet with new data arrived while it was active"
+}
+
+// intercept puts the fault's rule in force. took is called for each connection that it takes.
+func (c Connection) intercept(s *Stage, t guests.Treatment, all bool, took func(guests.Taken)) (end func()) {
+	met, hit := s.met, s.hit()
+	number := func(id sim.NodeID) uint32 { return uint32(id) }
+	return guests.Intercept(s.World, guests.ConnectionRule{
+		From: mapped(c.From, number), To: mapped(c.To, number), Type: c.Type, Contains: c.Contains, All: all, Treatment: t,
+		Took: func(taken guests.Taken) {
+			if hit != nil {
+				*met, *hit = true, true
+			}
+			took(taken)
+		},
+	})
+}
+
+// next names the connection that the fault waits for.
+func (c Connection) next() string {
+	return "the next connection that carries " + either(c.Contains == "", "data ", fmt.Sprintf("%q ", c.Contains)) + ends("from ", c.From) + ends("to ", c.To)
+}
+
+// every names the connections of a fault with All.
+func (c Connection) every() string {
+	text := "all " + either(c.Type == "", "", c.Type+" ") + "connections "
+	if len(c.From) > 0 && len(c.To) > 0 {
+		return text + "between " + people(c.From) + either(len(c.From)+len(c.To) > 2, " on one side and ", " and ") + people(c.To) + " "
+	}
+	return text + ends("of ", slices.Concat(c.From, c.To))
+}
+
+// connection draws the requests to one server, or its replies.
+func (d *dice) connection() (c Connection, ok bool) {
+	if len(d.servers) == 0 {
+		return c, false
+	}
+	server := []sim.NodeID{d.servers[d.below("node", int64(len(d.servers)))]}
+	if d.below("reply", 2) == 0 {
+		return Connection{To: server}, true
+	}
+	return Connection{From: server}, true
+}
+
+// needsSockets reports whether planners generate a kind only for guests that use sockets.
+func needsSockets(k Kind) bool {
+	return k == "hold_connection" || k == "reset_connection" || k == "drop_connection" || k == "freeze"
+}
+
+func hasSockets(w *sim.World) bool { return guests.KindsOf(guests.Of(w)).Sockets() }

@@ -1,0 +1,74 @@
+package faults
+
+import "distsim/internal/guests"
+
+// DropConnection silently drops one TCP connection between guests, as a NAT or a firewall does that has forgotten it.
+// It selects a packet as a hold of a connection does, or with All takes all established connections between From and
+// To. From then on every packet of the connection vanishes, in both directions. New connections work. An end finds out
+// as on Linux: by keep-alive, by TCP_USER_TIMEOUT, or after 15 minutes of retransmissions.
+//
+// With Acknowledged, TCP finds nothing wrong: data is acknowledged and probes are answered, as by a proxy that has lost
+// its backend. Neither program gets any more data, so only a timeout of its own ends a request.
+//
+// The fault never heals, not even when the fault phase ends. Its duration is how long it waits for its packet. Planners
+// generate it only for guests that use sockets.
+type DropConnection struct {
+	Connection
+	All          bool
+	Acknowledged bool
+}
+
+func (DropConnection) Kind() Kind       { return "drop_connection" }
+func (f DropConnection) String() string { return spell(f) }
+
+func (f DropConnection) tells() string {
+	return either(f.All, f.every()+"are ", f.next()+"is ") + "silently dropped"
+}
+
+func (f DropConnection) Fields(v Fields) Fault {
+	f.fields(v)
+	v.Flag("all", &f.All)
+	v.Flag("acknowledged", &f.Acknowledged)
+	return f
+}
+
+func (f DropConnection) Check() error       { return f.check(f.All) }
+func (DropConnection) Blocked(*Stage) error { return nil }
+func (f DropConnection) missed() string     { return f.Connection.missed(f.All) }
+func (DropConnection) Within(Model) error   { return nil }
+
+func (f DropConnection) Apply(s *Stage) func() {
+	stays, took := s.stays, false
+	treatment := guests.Drop
+	if f.Acknowledged {
+		treatment = guests.Discard
+	}
+	end := f.intercept(s, treatment, f.All, func(guests.Taken) {
+		took = true
+		if stays != nil {
+			stays()
+		}
+	})
+	if f.All && !took {
+		return nil
+	}
+	return end
+}
+
+func (f DropConnection) Weaker() (weaker []Fault) {
+	if f.All {
+		weaker = append(weaker, DropConnection{f.Connection, false, f.Acknowledged})
+	}
+	if f.Acknowledged {
+		weaker = append(weaker, DropConnection{f.Connection, f.All, false})
+	}
+	return weaker
+}
+
+func (DropConnection) draw(d *dice) Fault {
+	c, ok := d.connection()
+	if !ok {
+		return nil
+	}
+	return DropConnection{c, d.below("all", 4) == 3, d.below("acknowledged", 2) == 1}
+}

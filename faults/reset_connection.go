@@ -1,0 +1,61 @@
+package faults
+
+import "distsim/internal/guests"
+
+// ResetConnection resets one TCP connection between guests, as a proxy or a load balancer does. It selects a packet as
+// a hold of a connection does. That packet is lost, with all that is in flight on its connection, and both ends get a
+// reset. If the packet is a reply, the server has done the work and the client cannot know it.
+//
+// The fault lasts while it waits for its packet, and is over once it has one. With All it waits for none: it resets
+// all established connections between From and To at once, in either direction, including idle ones such as
+// subscriptions. New connections work. Planners generate the fault only for guests that use sockets.
+type ResetConnection struct {
+	Connection
+	All bool
+}
+
+func (ResetConnection) Kind() Kind       { return "reset_connection" }
+func (f ResetConnection) String() string { return spell(f) }
+
+func (f ResetConnection) tells() string {
+	return either(f.All, f.every()+"are reset", f.next()+"is reset")
+}
+
+func (f ResetConnection) Fields(v Fields) Fault {
+	f.fields(v)
+	v.Flag("all", &f.All)
+	return f
+}
+
+func (f ResetConnection) Check() error       { return f.check(f.All) }
+func (ResetConnection) Blocked(*Stage) error { return nil }
+func (f ResetConnection) missed() string     { return f.Connection.missed(f.All) }
+func (ResetConnection) Within(Model) error   { return nil }
+
+func (f ResetConnection) Apply(s *Stage) func() {
+	if f.All {
+		f.intercept(s, guests.Reset, true, func(guests.Taken) {})
+		return nil
+	}
+	over := s.over
+	return f.intercept(s, guests.Reset, false, func(guests.Taken) {
+		if over != nil {
+			over()
+		}
+	})
+}
+
+func (f ResetConnection) Weaker() []Fault {
+	if !f.All {
+		return nil
+	}
+	return []Fault{ResetConnection{Connection: f.Connection}}
+}
+
+func (ResetConnection) draw(d *dice) Fault {
+	c, ok := d.connection()
+	if !ok {
+		return nil
+	}
+	return ResetConnection{c, d.below("all", 4) == 3}
+}

@@ -1,0 +1,54 @@
+package network
+
+import (
+	"maps"
+	"math"
+	"slices"
+
+	"distsim/internal/guests"
+)
+
+// Ends implements guests.Segment.
+func (p *packet) Ends() (source, target uint64) {
+	if p.udp || p.injected {
+		return 0, 0
+	}
+	return p.source, p.target
+}
+
+// Resets implements guests.Segment. They wait for no data that is under way.
+func (p *packet) Resets() (onward, back guests.Segment) {
+	if p.name == rst {
+		return nil, nil
+	}
+	return &packet{name: rst, from: p.from, to: p.to, source: p.source, target: p.target, injected: true}, p.answer(rst)
+}
+
+// Acknowledgement implements guests.Segment. It covers all earlier segments, and the window never closes.
+func (p *packet) Acknowledgement() guests.Segment {
+	if p.name != probe && p.stamp == 0 {
+		return nil
+	}
+	a := p.answer(ack)
+	a.window, a.echo = math.MaxInt64, p.stamp
+	if p.name != probe {
+		a.ack = p.seq + 1
+	}
+	return a
+}
+
+// answer is a segment that a fault sends back.
+func (p *packet) answer(name string) *packet {
+	return &packet{name: name, from: p.to, to: p.from, source: p.target, target: p.source, injected: true}
+}
+
+// Connections lists those that are established, the lowest number first.
+func (s *Stack) Connections() (all []guests.Connection) {
+	for _, id := range slices.Sorted(maps.Keys(s.conns)) {
+		if c := s.conns[id]; c.state == established {
+			p := &packet{name: ack, from: c.port, to: c.peerPort, source: c.end, target: c.peerEnd}
+			all = append(all, guests.Connection{Peer: uint32(c.peer), Type: c.name, Segment: p})
+		}
+	}
+	return all
+}
