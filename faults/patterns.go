@@ -25,12 +25,13 @@ const (
 	serverStep cue = iota
 	serverSync     // mostly one that syncs, if the server has any
 	clientStep     // mostly one that receives a reply
+	anyMessage     // the run has dense holds, in place of all other patterns
 )
 
 func patterns() []*pattern {
 	return []*pattern{
 		{12, serverSync, func(m Model, _ *sim.World) bool { return m.mayStop("crash") }, (*scenes).restartAtStep},
-		{3, serverStep, func(m Model, w *sim.World) bool { return m.Allows("straggler") && !w.Net().FIFO }, (*scenes).delayMessage},
+		{3, anyMessage, mayStraggle, nil},
 		{5, clientStep, func(m Model, _ *sim.World) bool { return m.Clients > 0 && len(m.clientStoppers()) > 0 }, (*scenes).stopClient},
 		{3, serverStep, func(m Model, _ *sim.World) bool { return len(m.outages()) > 0 }, (*scenes).outage},
 		{8, serverStep, func(m Model, _ *sim.World) bool { return m.Allows("clock_offset") && m.Offset > 0 }, (*scenes).offsetClock},
@@ -51,6 +52,10 @@ func drawPatterns(m Model, w *sim.World, r *stream) (chosen []*pattern) {
 	}
 	return chosen
 }
+
+func (p *pattern) isDense() bool { return p.follows == anyMessage }
+
+func mayStraggle(m Model, w *sim.World) bool { return m.Allows("straggler") && !w.Net().FIFO }
 
 func (m Model) mayStop(k Kind) bool { return m.Allows(k) && m.MaxDown > 0 }
 
@@ -168,19 +173,6 @@ func (s *scenes) restartAtStep(node sim.NodeID) {
 	default:
 		s.then(0, e)
 	}
-}
-
-// delayMessage holds back one message to or from a server while all others pass. TCP resends a segment that is
-// late, so it may hold the next few.
-func (s *scenes) delayMessage(node sim.NodeID) {
-	f := Straggler{Type: s.steps.messageType(), To: []sim.NodeID{node}}
-	if s.rand.chance(50) {
-		f.From, f.To = f.To, nil
-	}
-	if s.steps.guests() {
-		f.Count = oneOf[int64](&s.rand, 0, 0, 3, 6, 7)
-	}
-	s.then(0, Entry{Fault: f, For: s.length(s.timeout()/10, 4*s.timeout())})
 }
 
 // stopClient pauses or crashes a client right after it has sent a request or received a reply.

@@ -69,6 +69,8 @@ func (s *scenes) next() {
 	}
 	switch {
 	case last:
+	case s.dense != nil:
+		s.playDense(n)
 	case s.patterns != nil:
 		s.playPattern(n)
 	default:

@@ -50,6 +50,9 @@ func newStepCounter(w *sim.World, st *style) *stepCounter {
 		c.scale = guestScale
 	}
 	c.left = c.scale * messageCost * opening.below(st.steps)
+	if st.dense != nil {
+		c.left = 1
+	}
 	if st.patterns != nil {
 		c.left, c.pattern = 1+messageCost*opening.below(st.steps), st.patterns[0]
 	}
@@ -59,6 +62,10 @@ func newStepCounter(w *sim.World, st *style) *stepCounter {
 func (c *stepCounter) guests() bool { return c.scale > 1 }
 
 func (c *stepCounter) newScene() {
+	if c.style.dense != nil { // until a pattern has chosen an occasion
+		c.left = 1
+		return
+	}
 	if st := c.style; st.patterns != nil {
 		c.left, c.cue, c.pattern = messageCost*int(st.rand.spread(1, int64(st.steps))), 0, oneOf(&st.rand, st.patterns...)
 		return
@@ -78,6 +85,8 @@ func (c *stepCounter) observe(w *sim.World, id sim.NodeID) {
 	}
 	counted := id.IsServer() && c.count(id, trigger)
 	switch effects := w.Trace().Len - seq; {
+	case c.style.dense != nil:
+		c.left = 1
 	case c.pattern != nil:
 		c.awaitCue(id, trigger, effects)
 	case counted && c.style.cues > 0 && c.isCue(trigger.Type, effects):

@@ -35,6 +35,9 @@ type style struct {
 	slowRestart int        // that a crashed server stays down for long enough to be missed
 	blackout    int        // that all servers crash together
 	timings     []timing   // of which each restart takes one
+
+	dense []densePattern // in place of situations and other patterns; nil: none
+	pace  int            // scales their counts, in percent
 }
 
 // scenesShare is the percentage of seeds that use scenes. The others use the timed planner, which has
@@ -102,10 +105,11 @@ func (st *style) usePatterns(m Model, w *sim.World, seed uint64) bool {
 	case len(guests.Of(w)) > 0:
 		share = guestPatternShare
 	}
-	if st.recovery = oneOf(r, 1, 2, 2, 4, 4, 4, 8, 8, 8, 32) << 18; r.chance(share) {
-		st.patterns = drawPatterns(m, w, r)
+	st.recovery = oneOf(r, 1, 2, 2, 4, 4, 4, 8, 8, 8, 32) << 18
+	if !hasSockets(w) || !st.dealTheme(m, w, seed, r) {
+		st.drawTheme(m, w, r, share)
 	}
-	if st.patterns == nil {
+	if st.patterns == nil && st.dense == nil {
 		return false
 	}
 	st.steps = oneOf(r, 4, 8, 8, 8, 24)
@@ -117,6 +121,7 @@ func (st *style) usePatterns(m Model, w *sim.World, seed uint64) bool {
 	st.blackout = oneOf(r, 0, 0, 0, 30)
 	st.timings = oneOf(r, allTimings, allTimings, []timing{syncEnds, atOnce, syncEnds, soon}, []timing{afterStall, afterStall, syncEnds})
 	st.weather = oneOf(r, 0, 0, 0, 0, 0, 1)
+	st.pace = oneOf(r, 50, 100, 100, 200)
 	return true
 }
 
@@ -141,6 +146,11 @@ func (st *style) background(m Model, w *sim.World, chaos time.Duration) []Entry 
 		stalls := m
 		stalls.Kinds, stalls.Moments, stalls.ClientMoments = []Kind{"stall"}, nil, nil
 		plan = Draw(stalls, w, chaos)
+	}
+	if st.dense != nil && m.Allows("clock_drift") && m.DriftPPM > 0 && m.Servers > 1 && st.rand.chance(50) {
+		slow := []sim.NodeID{sim.Server(1 + st.rand.below(m.Servers))}
+		plan = m.add(plan, Entry{Fault: ClockDrift{On(slow...), max(-m.DriftPPM, -million)}})
+		plan = m.add(plan, Entry{Fault: ClockDrift{On(without(w.Servers(), slow)...), m.DriftPPM}})
 	}
 	if st.stragglers > 0 && m.Allows("duplicate") && m.DuplicatePPM > 0 && st.rand.chance(50) {
 		plan = slices.Insert(plan, 0, Entry{Fault: Duplicate{PPM: min(m.DuplicatePPM, million)}}) // so that some stragglers are copies

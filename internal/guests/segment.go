@@ -6,7 +6,7 @@ type Segment interface {
 	NewData() []byte
 
 	// Ends returns the numbers that its sender and its receiver have for their ends of its TCP connection. A node
-	// never uses one twice. Both are 0 for UDP, and for a segment that a fault has made.
+	// never uses one twice, and that of the end which has opened it is odd. Both are 0 for UDP, and for a segment that a fault has made.
 	Ends() (source, target uint64)
 
 	// Resets returns the segments that reset its connection, for its receiver and for its sender. Both are nil if it is a reset.

@@ -44,6 +44,9 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 	if plan.Faults == nil && c.Script == nil && scale.Quiet != 0 { // only guests have one of their own
 		scaled.startup = c.measure(build).control.Startup
 	}
+	if plan.Faults == nil && c.Faults.Patterns && c.Faults.Messages == 0 {
+		scaled.Faults.Messages = c.measure(build).control.Messages
+	}
 	if scaled.rest = scaled.stated(scale.Timeout); scaled.rest == nil && scale.Watch > 0 {
 		scaled.rest = &run.Rest{Param: timescale.WatchParam, Bound: scale.Watch, Hold: 2 * scale.Timeout, Heartbeat: c.measure(build).idle.Sends}
 	}

@@ -24,6 +24,7 @@ type Control struct {
 	LaxDirs                        string // it syncs, and creates or renames files without StrictDirs
 
 	TakesLocks bool // some client does
+	Messages   int  // see faults.Model
 
 	// FollowsWall builds and runs guests again with their wall clocks off, and reports whether the history changes. It is nil
 	// without guests. Go's time.Now reads both clocks, so a reading alone says nothing there.

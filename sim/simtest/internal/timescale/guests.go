@@ -27,11 +27,16 @@ const (
 func measureGuests(test Test) (_ Scale, control Control) {
 	s := Scale{Latency: lanLatency, Timeout: leastTimeout, Long: longFault}
 	busy := 3 * mostTimeout // if the clients never finish
-	system := run.System{World: s.Apply(test.World), Chaos: busy, Setup: test.Setup, Build: func(s *run.Setup) { test.Build(s.World); watch(s.World) }}
+	var messages messageCount
+	system := run.System{World: s.Apply(test.World), Chaos: busy, Setup: test.Setup, Build: func(s *run.Setup) {
+		test.Build(s.World)
+		watch(s.World)
+		messages.watch(s.World)
+	}}
 	opt := run.Options{MaxRecords: 200_000, Hang: test.Hang, Brief: true}
 	if r, startup, err := runWhenReady(system, test, opt); err == nil && len(r.Phases) > 0 {
 		busy, control = time.Duration(r.Phases[0].To-r.Phases[0].From), controlOf(r)
-		control.Startup = startup
+		control.Startup, control.Messages = startup, messages.rounded()
 		if control.Coverage = r.Coverage; !r.Limited && len(guests.Of(r.World)) == len(r.Servers)+len(r.Clients) { // a handler might fail the test
 			control.FollowsWall = func(build func(w *sim.World)) bool { return followsWall(system, build, r, opt) }
 		}

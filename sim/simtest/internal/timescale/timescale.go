@@ -130,13 +130,16 @@ func Measure(test Test, idle *Idle) (_ Scale, control Control) {
 		}
 	}
 	busy := 40 * s.Timeout // if the clients never finish
+	var messages messageCount
 	second := run.System{World: s.Apply(world), Chaos: busy, Setup: test.Setup, Build: func(setup *run.Setup) {
 		build(setup.World)
 		watch(setup.World)
+		messages.watch(setup.World)
 		idle.watch(setup, s.Timeout)
 	}}
 	if r, err := second.Run(noFaults(), run.Options{MaxRecords: 1_000_000, Hang: hang}); err == nil && len(r.Phases) > 0 {
 		busy, control = time.Duration(r.Phases[0].To-r.Phases[0].From), controlOf(r)
+		control.Messages = messages.rounded()
 		idle.Known = idle.Known || r.Verdict().Broken() // if that was after the clients, only a seed that goes on shows it
 	}
 	s.Chaos = s.faultPhase(busy)

@@ -1,0 +1,169 @@
+package faults
+
+import (
+	"slices"
+	"time"
+
+	"distsim/sim"
+)
+
+// What the dense patterns inject, and on which occasions.
+
+func (s *scenes) canHold(o occasion) bool {
+	if o.segment {
+		return s.model.Allows("hold_connection")
+	}
+	return o.to != 0 && mayStraggle(s.model, s.w)
+}
+
+// canHoldBroadcast spares replies, so that quorums form without the receiver whose copy is late. Bugs of Paxos need
+// several such copies, from competing proposers.
+func (s *scenes) canHoldBroadcast(o occasion) bool { return o.broadcast && s.canHold(o) }
+
+// hold delays a message, and the rest of its connection if it has one, while all others pass.
+func (s *scenes) hold(o occasion, length time.Duration) {
+	var f Fault = Straggler{Type: o.typ, From: []sim.NodeID{o.from}, To: []sim.NodeID{o.to}}
+	if o.segment {
+		f = HoldConnection{o.connection()}
+	}
+	s.then(0, Entry{Fault: f, For: length})
+}
+
+// holdBriefly lets other requests overtake one.
+func (s *scenes) holdBriefly(o occasion) { s.hold(o, s.length(s.timeout()/20, s.timeout())) }
+
+func (s *scenes) holdForAWhile(o occasion) { s.hold(o, s.length(s.timeout()/20, 2*s.timeout())) }
+
+// holdPastTimeout makes a request or a reply arrive after its caller has given up.
+func (s *scenes) holdPastTimeout(o occasion) { s.hold(o, s.pastTimeout()) }
+
+// pastTimeout draws a length that outlasts a timeout, and at times a lease.
+func (s *scenes) pastTimeout() time.Duration {
+	if s.rand.chance(15) {
+		return s.bounded(s.length(4*s.timeout(), 16*s.timeout()))
+	}
+	return s.length(s.timeout(), 4*s.timeout())
+}
+
+func (s *scenes) canReset(o occasion) bool { return o.segment && s.model.Allows("reset_connection") }
+
+// reset breaks a connection, so that its request or reply is lost. At times it breaks all connections of the two
+// nodes instead, which reaches the idle ones.
+func (s *scenes) reset(o occasion) {
+	c, all := s.connectionOrAll(o)
+	s.breakConnection(ResetConnection{c, all}, all)
+}
+
+func (s *scenes) canDrop(o occasion) bool { return o.segment && s.model.Allows("drop_connection") }
+
+// drop is like reset, but the ends are not told.
+func (s *scenes) drop(o occasion) {
+	c, all := s.connectionOrAll(o)
+	s.breakConnection(DropConnection{c, all, s.rand.chance(30)}, all)
+}
+
+func (s *scenes) connectionOrAll(o occasion) (c Connection, all bool) {
+	if c, all = o.connection(), s.rand.chance(25); all {
+		c.Contains = ""
+	}
+	return c, all
+}
+
+// breakConnection plans a fault that waits for its packet, unless it takes all connections.
+func (s *scenes) breakConnection(f Fault, all bool) {
+	e := Entry{Fault: f, For: s.length(s.timeout()/10, s.timeout()/10)}
+	if all {
+		s.then(s.maybeArrival(), e)
+		return
+	}
+	s.then(0, e)
+}
+
+func (s *scenes) canSuspend(o occasion) bool {
+	return o.to != 0 && !s.w.Paused(o.to) && s.mayStopNode("pause", o.to)
+}
+
+// mayStopNode reports whether the model lets a kind of fault stop a node.
+func (s *scenes) mayStopNode(k Kind, id sim.NodeID) bool {
+	if slices.Contains(s.model.Protected, id) {
+		return false
+	}
+	if id.IsClient() {
+		return s.model.aimsAtClients(k)
+	}
+	return s.model.mayStop(k)
+}
+
+// suspend pauses or freezes the receiver of a message before that arrives.
+func (s *scenes) suspend(o occasion) {
+	var f Fault = Pause{Target: On(o.to)}
+	if s.mayStopNode("freeze", o.to) && s.rand.chance(50) {
+		f = Freeze{Target: On(o.to)}
+	}
+	s.then(0, Entry{Fault: f, For: s.pastTimeout()})
+}
+
+func (s *scenes) canSlowSync(o occasion) bool { return o.to == 0 && s.model.Allows("disk_stall") }
+
+// slowSync stalls the disk whose sync has begun.
+func (s *scenes) slowSync(o occasion) {
+	s.then(0, Entry{Fault: DiskStall{Storage{Target: On(o.from)}}, For: s.length(s.timeout()/10, 2*s.timeout())})
+}
+
+func (s *scenes) canCut(o occasion) bool { return o.to != 0 && s.model.Allows("partition") }
+
+// cutLink separates the two ends of a message.
+func (s *scenes) cutLink(o occasion) {
+	groups := [][]sim.NodeID{{o.from}, {o.to}}
+	s.then(s.maybeArrival(), Entry{Fault: Partition{Groups: groups}, For: s.length(s.timeout(), 4*s.timeout())})
+}
+
+// maybeArrival is no time, or enough for a message to arrive.
+func (s *scenes) maybeArrival() time.Duration {
+	return oneOf(&s.rand, 0, s.w.Net().Latency.Max().Truncate(time.Microsecond))
+}
+
+// crashable lists the ends of a message that may crash.
+func (s *scenes) crashable(o occasion) []sim.NodeID {
+	return slices.DeleteFunc([]sim.NodeID{o.from, o.to}, func(id sim.NodeID) bool { return id == 0 || !s.mayStopNode("crash", id) })
+}
+
+func (s *scenes) canRestart(o occasion) bool { return len(s.crashable(o)) > 0 }
+
+// restartEnd restarts one end of a message.
+func (s *scenes) restartEnd(o occasion) {
+	s.then(s.maybeArrival(), s.restartEntry(oneOf(&s.rand, s.crashable(o)...)))
+}
+
+func (s *scenes) canShiftClock(o occasion) bool {
+	return o.from.IsServer() && s.model.Allows("clock_offset") && s.model.Offset > 0
+}
+
+func (s *scenes) shiftClock(o occasion) { s.offsetClock(o.from) }
+
+// canTakeAway prefers a server on which others depend, such as a database. The outages of a run do not overlap.
+func (s *scenes) canTakeAway(o occasion) bool {
+	switch {
+	case o.to == 0 || s.w.Now() < s.outageEnds:
+		return false
+	case s.steps.peersTalk && !(o.from.IsServer() && o.to.IsServer()):
+		return false
+	}
+	return o.server().IsServer() && !slices.Contains(s.model.Protected, o.server())
+}
+
+// takeAway makes a server unavailable for longer than the retries of its clients last.
+func (s *scenes) takeAway(o occasion) {
+	id := o.server()
+	var f Fault = Partition{Groups: [][]sim.NodeID{{id}, others(s.w, []sim.NodeID{id}, true)}}
+	if s.model.mayStop("crash") && s.rand.chance(75) {
+		crash := s.crash(id).(Crash)
+		if slices.Contains(s.model.crashModels(), sim.KeepAll) && s.rand.chance(60) { // its machine refuses connections
+			crash.Model = sim.KeepAll
+		}
+		f = crash
+	}
+	length := s.bounded(s.length(8*s.timeout(), s.model.Long))
+	s.outageEnds = s.w.Now() + sim.Time(length)
+	s.then(s.maybeArrival(), Entry{Fault: f, For: max(length, s.model.MinDowntime)})
+}

@@ -1,0 +1,106 @@
+package faults
+
+import (
+	"slices"
+
+	"distsim/internal/guests"
+	"distsim/sim"
+)
+
+// A theme is what one seed does to guests that talk through sockets. Their seeds are few, so they take the themes in
+// turn instead of drawing one.
+type theme struct {
+	needs    Kind // without which the seed draws patterns like one of any other world
+	dense    []densePattern
+	restarts bool // in place of dense patterns: restarts at steps, and at times another pattern
+
+	services bool // replicas get scenes instead, which find more bugs of consensus
+}
+
+func briefHolds(count int) densePattern {
+	return densePattern{count, (*scenes).canHold, (*scenes).holdBriefly}
+}
+
+func longHolds(count int) densePattern {
+	return densePattern{count, (*scenes).canHold, (*scenes).holdPastTimeout}
+}
+
+func resets(count int) densePattern { return densePattern{count, (*scenes).canReset, (*scenes).reset} }
+
+func drops(count int) densePattern { return densePattern{count, (*scenes).canDrop, (*scenes).drop} }
+
+// themes are those of seeds 1 to 12, and so on. The zero theme leaves the seed to the other planners.
+func themes() []theme {
+	restarts := theme{needs: "crash", restarts: true}
+	return []theme{
+		{needs: "hold_connection", dense: []densePattern{longHolds(30), drops(2)}},
+		restarts,
+		{needs: "reset_connection", dense: []densePattern{resets(20), drops(4)}},
+		{needs: "crash", services: true, dense: []densePattern{{4, (*scenes).canTakeAway, (*scenes).takeAway}}},
+		{needs: "hold_connection", dense: []densePattern{briefHolds(70)}},
+		restarts,
+		{needs: "pause", dense: []densePattern{{20, (*scenes).canSuspend, (*scenes).suspend}}},
+		{needs: "hold_connection", services: true, dense: []densePattern{
+			briefHolds(30),
+			{5, (*scenes).canCut, (*scenes).cutLink},
+			{8, (*scenes).canShiftClock, (*scenes).shiftClock},
+		}},
+		{needs: "hold_connection", dense: []densePattern{longHolds(15), resets(5), {8, (*scenes).canRestart, (*scenes).restartEnd}}},
+		{needs: "disk_stall", dense: []densePattern{{30, (*scenes).canSlowSync, (*scenes).slowSync}, longHolds(8)}},
+		restarts,
+		{},
+	}
+}
+
+// dealTheme gives a style the theme of its seed. It reports false if the model does not allow that.
+func (st *style) dealTheme(m Model, w *sim.World, seed uint64, r *stream) bool {
+	all := themes()
+	th := all[(seed+uint64(len(all))-1)%uint64(len(all))]
+	switch {
+	case th.needs == "" || th.services && hasReplicas(w):
+		return !m.OnlyPatterns
+	case !m.Allows(th.needs) || th.restarts && m.MaxDown == 0:
+		return false
+	case th.restarts:
+		others := slices.DeleteFunc(drawPatterns(m, w, r)[1:], (*pattern).isDense)
+		st.patterns = append(patterns()[:1], others...)
+	default:
+		st.dense = th.dense
+	}
+	return true
+}
+
+// denseShare is the percentage of seeds that hold many messages of handlers, beside those that draw it as a pattern.
+const denseShare = 8
+
+// drawTheme gives a style its patterns, in a share of the seeds. It serves worlds whose seeds are many.
+func (st *style) drawTheme(m Model, w *sim.World, r *stream, share int) {
+	if r.chance(share) {
+		st.patterns = drawPatterns(m, w, r)
+	}
+	extra := &stream{seed: r.seed, name: "dense"}
+	if !slices.ContainsFunc(st.patterns, (*pattern).isDense) && !(m.Servers > 1 && mayStraggle(m, w) && extra.chance(denseShare)) {
+		return
+	}
+	st.patterns, st.dense = nil, []densePattern{briefHolds(100), longHolds(50)}
+	if m.Servers > 2 && extra.chance(70) {
+		st.dense = []densePattern{{1000, (*scenes).canHoldBroadcast, (*scenes).holdForAWhile}, briefHolds(10)}
+	}
+}
+
+// hasReplicas reports whether three servers or more run the same program.
+func hasReplicas(w *sim.World) bool {
+	var programs []string
+	for _, m := range guests.Of(w) {
+		if sim.NodeID(m.ID).IsServer() {
+			programs = append(programs, m.Programs[0].Digest)
+		}
+	}
+	slices.Sort(programs)
+	for i := 2; i < len(programs); i++ {
+		if programs[i] == programs[i-2] {
+			return true
+		}
+	}
+	return false
+}
