@@ -40,7 +40,7 @@ func themes() []theme {
 		{needs: "hold_connection", dense: []densePattern{briefHolds(70)}},
 		restarts,
 		{needs: "pause", dense: []densePattern{{20, (*scenes).canSuspend, (*scenes).suspend}}},
-		{needs: "hold_connection", services: true, dense: []densePattern{
+		{needs: "hold_connection", dense: []densePattern{
 			briefHolds(30),
 			{5, (*scenes).canCut, (*scenes).cutLink},
 			{8, (*scenes).canShiftClock, (*scenes).shiftClock},
