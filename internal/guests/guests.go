@@ -17,6 +17,8 @@ type Machine struct {
 	// Files has the digests of its image, and of the mounted files that it has read, by their paths in the node.
 	Files map[string]uint64
 
+	Work uint64 // its part of Account.Work
+
 	Processor string // the real one, once a native program has run
 
 	// Memory is what the operating system keeps from one process to the next. A power loss clears it.

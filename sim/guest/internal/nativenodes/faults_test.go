@@ -2,6 +2,8 @@ package nativenodes
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -112,7 +114,30 @@ func TestWorkGrowsWithSystemCalls(t *testing.T) {
 	work := func(writes int) uint64 {
 		return serve(t, guest.Native(t, "sh").Node("-c", "exec > /dev/null"+strings.Repeat("; echo", writes)+stay)).GuestWork
 	}
-	if more := work(500) - work(0); more < 500*15 || more > 500*20 {
-		t.Errorf("500 calls add %d to the work, want about 15 each", more)
+	if more := work(500) - work(0); more < 500*25 || more > 500*30 {
+		t.Errorf("500 calls add %d to the work, want about 25 each", more)
+	}
+}
+
+// The first run of a program also scans its libraries, and later ones do not.
+func TestWorkGrowsWithTheCodeThatIsRead(t *testing.T) {
+	dir := t.TempDir()
+	work := func(size int) uint64 {
+		file := filepath.Join(dir, fmt.Sprint(size))
+		if err := os.WriteFile(file, make([]byte, size), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		p := guest.Native(t, "sh")
+		p.Mounts = []string{dir}
+		return serve(t, p.Node("-c", "cksum "+file+stay)).GuestWork
+	}
+	empty := work(0)
+	if again := work(0); again != empty {
+		t.Errorf("a second run has the work %d, want %d", again, empty)
+	}
+	for size, want := range map[int]uint64{1 << 20: 100_000, 6 << 20: 200_000} {
+		if more := work(size) - empty; more < want || more > want*5/4 {
+			t.Errorf("reading %d bytes adds %d to the work, want about %d", size, more, want)
+		}
 	}
 }

@@ -42,6 +42,7 @@
 //	signal_calls.go  the calls that send, block and await signals
 //	futex.go         futexes, robust mutexes, and cycles of mutexes
 //	spin.go          detects loops that wait without a system call
+//	computing.go     estimates what a program computes between its calls
 //
 // Memory and time:
 //

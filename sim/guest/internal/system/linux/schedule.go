@@ -16,6 +16,10 @@ type schedule struct {
 
 	busySince, busyUntil int64 // of the latest row of steps that had too many operations
 	loopReported         bool
+
+	retriesUntil int64 // a row that begins before then follows a connection that has failed
+	retrying     bool  // the latest row did
+	computed     int64 // in this step, in microseconds
 }
 
 // A step takes no time, so a loop over a file, a pipe or a socket would keep timers from firing. Each burst of so
@@ -95,16 +99,31 @@ func (s *system) isStream(arg uintptr) bool {
 // virtual second would cost a thousand full steps.
 const loopPatience, longestLoopSleep = 1e9, 50e6
 
+// A loop that begins within retryWindow of a failed connection is taken for a client that retries without a pause.
+// It computes nothing of use, and may last for a whole outage, so it gets fewer turns much sooner.
+const retryWindow, retryPatience, longestRetrySleep = 100e6, 5e6, 500e6
+
+// busyMicros is about the CPU time of a step that has had too many operations.
+const busyMicros = 3000
+
 // busy implements hooks.Busy.
 func (s *system) busy(until int64) int64 {
 	l := &s.schedule
 	s.alone.linger.work += busyWork
+	l.computed += busyMicros
 	if hooks.Mono > l.busyUntil+burstTime {
 		l.busySince = hooks.Mono
+		l.retrying = hooks.Mono < l.retriesUntil && !s.legacy && s.alone.deadline == 0
 	}
-	if over := hooks.Mono - l.busySince - loopPatience; over > 0 {
+	busy := hooks.Mono - l.busySince
+	if busy > loopPatience {
 		s.reportLoop()
-		until += min(over/4, longestLoopSleep)
+	}
+	switch {
+	case l.retrying && busy > retryPatience:
+		until += min(busy/4, longestRetrySleep)
+	case busy > loopPatience:
+		until += min((busy-loopPatience)/4, longestLoopSleep)
 	}
 	l.busyUntil = max(l.busyUntil, until)
 	return until

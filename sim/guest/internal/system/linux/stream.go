@@ -5,6 +5,7 @@ package linux
 import (
 	"syscall"
 
+	"distsim/sim/guest/internal/system/hooks"
 	"distsim/sim/guest/internal/system/wire"
 )
 
@@ -239,6 +240,7 @@ func (t *stream) onEvent(m *wire.Message) {
 		t.unacked -= int(m.N)
 		t.writable.signal()
 	case wire.Reset:
+		t.s.schedule.retriesUntil = hooks.Mono + retryWindow
 		t.fail(errno(m.Errno))
 	}
 }

@@ -1,0 +1,31 @@
+//go:build linux && amd64 && !distsim_guest
+
+package tracer
+
+// Real CPU time differs from run to run, so the tracer estimates a program's computing from the code that it loads.
+// The rates are in bytes for each microsecond, and were fitted to the boots of Redis, PostgreSQL, Python and Node.js.
+const (
+	readRate   = 10  // of mounted files, which mostly are sources or classes to compile
+	mappedRate = 700 // of executables and libraries
+
+	mostCode = 2 << 20 // of one file that is read; the rest is taken for data
+)
+
+// computing is the bytes of code that have been loaded in this step.
+type computing struct{ read, mapped int64 }
+
+// take returns the estimate in microseconds, and begins the next step's.
+func (c *computing) take() int64 {
+	micros := c.read/readRate + c.mapped/mappedRate
+	*c = computing{}
+	return micros
+}
+
+// countRead leaves out the tracer's own reads, which depend on what earlier runs have cached.
+func (f *hostFile) countRead(bytes int) {
+	if t := f.k.running; t != nil && t.reading {
+		counted := min(int64(bytes), mostCode-f.counted)
+		f.counted += counted
+		f.k.computing.read += counted
+	}
+}
