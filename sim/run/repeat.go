@@ -4,9 +4,11 @@ import "distsim/sim"
 
 // Repeat runs a finished run's plan again, with every record kept, and says where that
 // parts from the first time. If it does, a third run is compared with the second, as two
-// recorded ones can name the record that differs.
+// recorded ones can name the record that differs. Extra time in which late work did not end is no part
+// of a trace, and is left out.
 func Repeat(first *Result, again func(Options) (*Result, error)) (*Result, sim.Divergence, error) {
-	second, err := again(Options{Records: true})
+	recording := Options{Records: true, looks: first.looks}
+	second, err := again(recording)
 	if err != nil {
 		return nil, sim.Divergence{}, err
 	}
@@ -14,7 +16,7 @@ func Repeat(first *Result, again func(Options) (*Result, error)) (*Result, sim.D
 	if d.Same {
 		return second, d, nil
 	}
-	third, err := again(Options{Records: true})
+	third, err := again(recording)
 	if err != nil {
 		return second, d, nil
 	}
