@@ -145,6 +145,7 @@ In half of the runs with patterns, pauses and outages can last for up to ~Model.
 
 A real boot reads the whole log, so many restarts make a run slow. With ~Model.Patterns~, each run therefore has a budget of 256 KB to 8 MB for its scenes and patterns.
 A restart costs the size of the node's files, or 32 KB for a guest. Once the budget is spent, they crash no more nodes.
+The guests of a standard test have a [measured budget](guest-reference.md#what-a-seed-costs) instead, which binds all planners.
 
 In a world with guests, all planners also generate stalls in half of the runs. Each stall selects a sample of source lines, from one in 64 to all of them, and
 its delays range from none to ~Model.Stall~. These runs have more crashes, so that some fall between two statements.

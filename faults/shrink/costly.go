@@ -30,6 +30,7 @@ func (s *searcher) frugal() {
 		s.within(s.share(20), s.merge)
 		s.within(s.share(50), s.amplify)
 	}
+	s.younger()
 	s.within(s.share(60), s.descend)
 	if !s.best.Small() {
 		s.within(s.share(50), s.leap)

@@ -4,11 +4,22 @@ package startup
 
 import "time"
 
+// AgeParam is the parameter under which a plan has State.Age.
+const AgeParam = "age"
+
+// LeastAge is the shortest that a seed has. It outlasts a timer of a minute.
+const LeastAge = 65 * time.Second
+
 // A State is how far a world has started.
 type State struct {
 	Holding bool   // the clients of the workload do not boot, and faults are not scheduled
 	Client  uint32 // the sim.NodeID of the setup client; 0: there is none
 	Fatal   string // the reason that it gave when it last ended itself
+
+	// Age is for how long the servers run without clients and faults once the service is ready. A plan's start includes it.
+	Age time.Duration
+
+	Boots Boots // that the faults of the run may cause
 
 	// Schedule schedules the faults that were installed while Holding was set. It moves them by a delay, and
 	// none begins before now.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distsim/internal/guests"
+	"distsim/internal/startup"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/transcript/phrase"
@@ -15,19 +16,38 @@ import (
 // Started counts the runs whose clients and faults waited for the service.
 type Started struct {
 	Runs     int   `json:"runs"`
-	LatestNS int64 `json:"latest_ns"` // of the times at which they began
+	LatestNS int64 `json:"latest_ns"` // of the times at which it was ready
+
+	// Aged counts the runs whose servers then went on for a while without clients and faults.
+	Aged     int   `json:"aged,omitempty"`
+	OldestNS int64 `json:"oldest_ns,omitempty"` // the longest such time
 }
 
 func (s *Started) plus(other *Started) *Started {
 	if s == nil || other == nil {
 		return cmp.Or(s, other)
 	}
-	return &Started{s.Runs + other.Runs, max(s.LatestNS, other.LatestNS)}
+	return &Started{s.Runs + other.Runs, max(s.LatestNS, other.LatestNS), s.Aged + other.Aged, max(s.OldestNS, other.OldestNS)}
 }
 
-// lines say nothing of a service that answers at once.
 func (s *Started) lines(runs int) []string {
-	if s == nil || sim.Time(s.LatestNS) <= startGrain {
+	if s == nil {
+		return nil
+	}
+	lines := s.waited(runs)
+	switch oldest := time.Duration(s.OldestNS); {
+	case s.Aged == 0:
+	case runs == 1:
+		lines = append(lines, fmt.Sprintf("the servers first ran for %v without clients or faults", oldest))
+	default:
+		lines = append(lines, fmt.Sprintf("in %d of %d runs the servers first ran without clients or faults, for up to %v", s.Aged, runs, oldest))
+	}
+	return lines
+}
+
+// waited says nothing of a service that answers at once.
+func (s *Started) waited(runs int) []string {
+	if sim.Time(s.LatestNS) <= startGrain {
 		return nil
 	}
 	latest := phrase.Seconds(sim.Time(s.LatestNS))
@@ -40,11 +60,19 @@ func (s *Started) lines(runs int) []string {
 	return []string{fmt.Sprintf("clients and faults waited for the service in %d of %d runs, until %s at the latest", s.Runs, runs, latest)}
 }
 
+// startedAt describes one run. An age that does not fit into its start is left from before an edit of the plan.
+func startedAt(start sim.Time, age time.Duration) *Started {
+	if age == 0 || sim.Time(age) > start {
+		return &Started{Runs: 1, LatestNS: int64(start)}
+	}
+	return &Started{Runs: 1, LatestNS: int64(start) - int64(age), Aged: 1, OldestNS: int64(age)}
+}
+
 // coverStart enters the setup phase. Without one and without faults, it warns of clients that have begun too early.
 func (t *Trial) coverStart(c *Coverage, h []history.Op) {
 	if t.plan.Start != 0 {
 		if len(t.result.Phases) > 0 && t.result.Phases[0].Name != "setup" {
-			c.Started = &Started{1, int64(t.plan.Start)}
+			c.Started = startedAt(t.plan.Start, startup.Of(t.world).State().Age)
 		}
 		return
 	}

@@ -3,6 +3,7 @@ package simtest
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
@@ -31,7 +32,7 @@ const fastEvery = 4
 // for them in a plan. The plan's own parameters count first.
 func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []faults.Param, error) {
 	scale, err := timescale.Of(plan.Params, func() timescale.Scale {
-		scale := c.measure(build).scale
+		scale := c.withBudget(c.measure(build), plan)
 		if c.Faults.Patterns && c.Faults.Allows("clock_drift") && plan.Faults == nil && plan.Seed != 0 && plan.Seed%fastEvery == 0 {
 			return scale.Fast()
 		}
@@ -41,6 +42,7 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 		scale.Watch = watchTimeouts * scale.Timeout
 	}
 	scaled := c.scaled(scale)
+	scaled.age, scaled.boots = scale.Age, scale.Boots
 	if plan.Faults == nil && c.Script == nil && scale.Quiet != 0 { // only guests have one of their own
 		scaled.startup = c.measure(build).control.Startup
 	}
@@ -51,6 +53,22 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 		scaled.rest = &run.Rest{Param: timescale.WatchParam, Bound: scale.Watch, Hold: 2 * scale.Timeout, Heartbeat: c.measure(build).idle.Sends}
 	}
 	return scaled, scale.Params(), err
+}
+
+// withBudget is the measured scale with the age and the budget of boots of a seed of Standard.
+func (c Config) withBudget(m *measured, plan faults.Plan) timescale.Scale {
+	scale := m.scale
+	current := plan.Semantics == faults.Semantics || plan.Semantics == 0 && plan.Expect == nil
+	if !c.standard || !current || plan.Faults != nil || c.Script != nil || len(c.Faults.Kinds) == 0 {
+		return scale
+	}
+	if plan.Start == 0 {
+		scale.Age = m.control.Cost.Age(plan.Seed)
+	}
+	scale.Boots = m.control.Cost.Boots(scale.Age, func(id sim.NodeID) bool {
+		return id.IsServer() || slices.ContainsFunc(c.Faults.ClientKinds, func(k faults.Kind) bool { return k != "pause" })
+	})
+	return scale
 }
 
 // measure makes the runs without faults, once.

@@ -13,6 +13,7 @@ import (
 	"distsim/internal/nodenames"
 	"distsim/sim"
 	"distsim/sim/history"
+	"distsim/sim/run"
 	"distsim/sim/run/causes"
 	"distsim/sim/transcript"
 	"distsim/sim/transcript/phrase"
@@ -63,6 +64,7 @@ func (m *message) failure(first Finding, whole bool) {
 		m.headline(o.stories[i].Headline)
 	}
 	m.line(0, "%s, seed %d", first.head(), o.Plan.Seed)
+	m.age(o.Result)
 	last := ""
 	if i >= 0 {
 		clock := phrase.Clock(o.stories[i].Steps, func(s story.Step) int64 { return s.AtNS })
@@ -98,6 +100,13 @@ func (m *message) headline(text string) {
 	m.line(0, "")
 }
 
+// age explains why the events of a run with aged servers begin so late.
+func (m *message) age(r *run.Result) {
+	if c := r.Coverage; c != nil && c.Started != nil && c.Started.Aged > 0 {
+		m.line(1, "the servers first ran for %v without clients or faults", time.Duration(c.Started.OldestNS))
+	}
+}
+
 // explanationLines bounds the description of an explained run, up to its unusual steps.
 const explanationLines = 16
 
@@ -129,6 +138,7 @@ func (m *message) explanation(s *small) {
 	default:
 		m.line(0, "Shrunk counterexample (%s):", size)
 	}
+	m.age(s.run)
 	if setup := s.why.SetupText(); setup != "" {
 		m.line(1, "%s", setup)
 	}

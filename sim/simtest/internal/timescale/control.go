@@ -18,6 +18,7 @@ import (
 type Control struct {
 	Coverage *run.Coverage // only of guests
 	Startup  *run.Startup  // likewise
+	Cost     Cost          // likewise
 
 	// The first server that does each of these, by name; "": none.
 	ReadsWall, ReadsElapsed, Syncs string

@@ -28,15 +28,18 @@ func measureGuests(test Test) (_ Scale, control Control) {
 	s := Scale{Latency: lanLatency, Timeout: leastTimeout, Long: longFault}
 	busy := 3 * mostTimeout // if the clients never finish
 	var messages messageCount
+	var cost Cost
 	system := run.System{World: s.Apply(test.World), Chaos: busy, Setup: test.Setup, Build: func(s *run.Setup) {
 		test.Build(s.World)
 		watch(s.World)
 		messages.watch(s.World)
+		cost.watch(s)
 	}}
 	opt := run.Options{MaxRecords: 200_000, Hang: test.Hang, Brief: true}
 	if r, startup, err := runWhenReady(system, test, opt); err == nil && len(r.Phases) > 0 {
 		busy, control = time.Duration(r.Phases[0].To-r.Phases[0].From), controlOf(r)
-		control.Startup, control.Messages = startup, messages.rounded()
+		control.Startup, control.Messages, control.Cost = startup, messages.rounded(), cost
+		s.Long = cost.long()
 		if control.Coverage = r.Coverage; !r.Limited && len(guests.Of(r.World)) == len(r.Servers)+len(r.Clients) { // a handler might fail the test
 			control.FollowsWall = func(build func(w *sim.World)) bool { return followsWall(system, build, r, opt) }
 		}

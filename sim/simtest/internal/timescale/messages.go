@@ -9,12 +9,13 @@ import (
 // A messageCount is the number of messages in the latest run that it has watched, as faults.Model counts them.
 type messageCount int
 
-// watch counts from the start of the clients.
+// watch counts from the start of the clients. It leaves out the idle time of guests after their end.
 func (n *messageCount) watch(w *sim.World) {
 	*n = 0
 	w.AddInvariant(sim.ObserveSends(func(w *sim.World, _, _ sim.NodeID, m sim.Message) {
 		segment, isSegment := m.(guests.Segment)
-		if (!isSegment || len(segment.NewData()) > 0) && !hold.Of(w).State().Holding {
+		idle := len(guests.Of(w)) > 0 && w.Invoked() > 0 && w.ClientsDone()
+		if (!isSegment || len(segment.NewData()) > 0) && !hold.Of(w).State().Holding && !idle {
 			*n++
 		}
 	}))

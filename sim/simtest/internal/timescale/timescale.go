@@ -9,6 +9,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
+	hold "distsim/internal/startup"
 	"distsim/sim"
 	"distsim/sim/run"
 )
@@ -22,6 +23,10 @@ type Scale struct {
 	Quiet   time.Duration // that of the recovery phase; only guests have one of their own
 	Long    time.Duration // a fault that is to outlast all timers lasts for up to this long; 0: a few timeouts do
 	Watch   time.Duration // for how long a healed run may go on after its clients; it is not measured
+
+	// Only seeds with guests have these; see Cost.
+	Age   time.Duration // for how long the servers run before the clients and faults begin
+	Boots Boots         // nil: no limit
 }
 
 // WatchParam is the name of Scale.Watch in plans.
@@ -49,7 +54,8 @@ type field struct {
 }
 
 func (s *Scale) fields() []field {
-	return []field{{"latency", &s.Latency}, {"timeout", &s.Timeout}, {"fault_phase", &s.Chaos}, {"recovery_phase", &s.Quiet}, {"long_fault", &s.Long}, {WatchParam, &s.Watch}}
+	return []field{{"latency", &s.Latency}, {"timeout", &s.Timeout}, {"fault_phase", &s.Chaos}, {"recovery_phase", &s.Quiet}, {"long_fault", &s.Long}, {WatchParam, &s.Watch},
+		{hold.AgeParam, &s.Age}}
 }
 
 // Params is the scale as the parameters of a plan.
@@ -59,6 +65,9 @@ func (s Scale) Params() []faults.Param {
 		if *f.value != 0 {
 			params = append(params, faults.Param{Name: f.name, Value: f.value.String()})
 		}
+	}
+	if s.Boots != nil {
+		params = append(params, faults.Param{Name: bootsParam, Value: s.Boots.String()})
 	}
 	return params
 }
@@ -74,9 +83,16 @@ func Of(params []faults.Param, measure func() Scale) (Scale, error) {
 	var s Scale
 	fields := s.fields()
 	for _, p := range params {
+		if p.Name == bootsParam {
+			var err error
+			if s.Boots, err = parseBoots(p.Value); err != nil {
+				return s, err
+			}
+			continue
+		}
 		i := slices.IndexFunc(fields, func(f field) bool { return f.name == p.Name })
 		if i < 0 {
-			return s, fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout, fault_phase, recovery_phase, long_fault and watch", p.Name)
+			return s, fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout, fault_phase, recovery_phase, long_fault, watch, age and boots", p.Name)
 		}
 		d, err := time.ParseDuration(p.Value)
 		if err != nil || d < shortest || d > longest {
@@ -86,7 +102,12 @@ func Of(params []faults.Param, measure func() Scale) (Scale, error) {
 	}
 	if s.Latency == 0 || s.Timeout == 0 || s.Chaos == 0 {
 		m := measure()
-		s = Scale{cmp.Or(s.Latency, m.Latency), cmp.Or(s.Timeout, m.Timeout), cmp.Or(s.Chaos, m.Chaos), cmp.Or(s.Quiet, m.Quiet), cmp.Or(s.Long, m.Long), s.Watch}
+		for i, f := range m.fields() {
+			*fields[i].value = cmp.Or(*fields[i].value, *f.value)
+		}
+		if s.Boots == nil {
+			s.Boots = m.Boots
+		}
 	}
 	return s, nil
 }

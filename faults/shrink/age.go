@@ -1,0 +1,39 @@
+package shrink
+
+import (
+	"slices"
+	"time"
+
+	"distsim/faults"
+	"distsim/internal/startup"
+	"distsim/sim"
+)
+
+// younger shortens the time for which the servers run before the clients and faults begin: to none, or else to the least that a seed has.
+func (s *searcher) younger() {
+	const slack = 1 // idle time may have no records
+	text, _ := s.best.Plan.Param(startup.AgeParam)
+	age, err := time.ParseDuration(text)
+	if err != nil || sim.Time(age) > s.best.Plan.Start {
+		return
+	}
+	for _, shorter := range []time.Duration{0, startup.LeastAge} {
+		if shorter < age && s.try(withAge(s.best.Plan, age, shorter), slack) {
+			return
+		}
+	}
+}
+
+// withAge changes the age of a plan, and moves its start and all its instants to match.
+func withAge(p faults.Plan, from, to time.Duration) faults.Plan {
+	by := sim.Time(from - to)
+	p.Start -= by
+	p = warp(p, func(t sim.Time) sim.Time { return t - by })
+	i := slices.IndexFunc(p.Params, func(x faults.Param) bool { return x.Name == startup.AgeParam })
+	if to == 0 {
+		p.Params = slices.Delete(p.Params, i, i+1)
+	} else {
+		p.Params[i].Value = to.String()
+	}
+	return p
+}

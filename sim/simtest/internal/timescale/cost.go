@@ -1,0 +1,129 @@
+package timescale
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"distsim/internal/guests"
+	hold "distsim/internal/startup"
+	"distsim/sim"
+	"distsim/sim/run"
+)
+
+// Cost is the work of a run of guests without faults; see guests.Account. The zero Cost has not been measured.
+type Cost struct {
+	run   uint64                // up to the end of the clients
+	idle  uint64                // of each second after that
+	boots map[sim.NodeID]uint64 // of one boot of each guest
+}
+
+// The clients may leave work behind, so idle time is measured from a little after their end.
+const idleFrom, idleFor = time.Second, 4 * time.Second
+
+// nativeBoot is for how long after the clients' start a native program is taken to be still booting. It may have opened its
+// port early, or have none.
+const nativeBoot = sim.Time(100 * time.Millisecond)
+
+// watch has a run fill in the cost.
+func (c *Cost) watch(s *run.Setup) {
+	*c = Cost{boots: map[sim.NodeID]uint64{}}
+	start, clientsEnd := sim.Never, sim.Never
+	s.World.AddInvariant(sim.Observe(func(w *sim.World, id sim.NodeID) {
+		if !hold.Of(w).State().Holding {
+			start = min(start, w.Now())
+		}
+		m := guests.Find(w, uint32(id))
+		if m != nil && len(m.Boots) > 0 && (w.Now() <= start || m.Native() && w.Now() <= start+nativeBoot) {
+			c.boots[id] = m.Work / uint64(len(m.Boots))
+		}
+		if clientsEnd == sim.Never { // the whole run stands for its idle time, in case the clients never end
+			c.run = workOf(w)
+			c.idle = c.run / uint64(w.Now()/sim.Time(time.Second)+1)
+		}
+	}))
+	var before uint64
+	s.Rest = &run.Rest{Bound: idleFrom + idleFor, Hold: idleFrom + idleFor, Open: func(w *sim.World) error {
+		clientsEnd = min(clientsEnd, w.Now())
+		if w.Now() <= clientsEnd+sim.Time(idleFrom) {
+			before = workOf(w)
+		}
+		c.idle = (workOf(w) - before) / uint64(idleFor/time.Second)
+		return nil
+	}}
+}
+
+func workOf(w *sim.World) uint64 {
+	work := w.Trace().Len
+	for _, m := range guests.Of(w) {
+		work += m.Work
+	}
+	return work
+}
+
+// A seed is to cost at most about three runs without faults. Its own run is one, and faults make that longer. Restarts
+// and idle time share the rest. In a test whose runs take a blink, each may cost the least that is given here.
+const (
+	leastBootWork = 400_000   // some 35 boots of a Go program
+	leastIdleWork = 500_000   // for an age beyond the first
+	minuteWork    = 1_000_000 // for the first age, and for a long fault: they find what nothing else does
+
+	leastRestarts = 2
+	leastLong     = 15 * time.Second // outlasts the retries of most clients
+)
+
+// idleTime is for how long the servers can be idle for some work. Rare timers may have been missed, so it is finite.
+func (c Cost) idleTime(work uint64) time.Duration {
+	const leastRate = 250
+	return time.Duration(work/max(c.idle, leastRate)) * time.Second
+}
+
+// longestIdle is the most that a seed spends on one wait for timers of a minute.
+func (c Cost) longestIdle() time.Duration { return c.idleTime(max(c.run*3/2, minuteWork)) }
+
+// long is the length of the longest faults.
+func (c Cost) long() time.Duration {
+	if affordable := c.longestIdle(); affordable < longFault {
+		return min(rounded(max(affordable, leastLong)), 30*time.Second)
+	}
+	return longFault
+}
+
+// agedEvery says that one seed in so many ages its servers. Seed 0 stands for all seeds, and does not.
+const agedEvery = 4
+
+// Age is for how long a seed's servers run before the clients and faults begin, or 0. Seeds take turns over ages that are
+// a little over the usual periods of timers, and get a shorter one if theirs is not affordable.
+func (c Cost) Age(seed uint64) time.Duration {
+	if seed == 0 || seed%agedEvery != 0 || len(c.boots) == 0 || c.longestIdle() < hold.LeastAge {
+		return 0
+	}
+	minutes := []time.Duration{1, 2, 1, 5, 2, 1, 10}
+	turn := minutes[(seed/agedEvery-1)%uint64(len(minutes))]
+	affordable := c.idleTime(max(c.run, leastIdleWork))
+	longest := hold.LeastAge
+	for _, m := range minutes {
+		if age := m*time.Minute + 5*time.Second; m <= turn && age <= affordable {
+			longest = max(longest, age)
+		}
+	}
+	return longest
+}
+
+// Boots is the budget of a seed with an age, for the guests that may restart.
+func (c Cost) Boots(age time.Duration, mayRestart func(sim.NodeID) bool) (budget Boots) {
+	work := c.run * 5 / 4
+	work -= min(c.idle*uint64(age/time.Second), work/2)
+	work = max(work, leastBootWork)
+	for _, id := range slices.Sorted(maps.Keys(c.boots)) {
+		if !mayRestart(id) {
+			continue
+		}
+		if budget == nil {
+			budget = Boots{}
+		}
+		restarts := time.Duration(max(work/max(c.boots[id], guests.BootWork), leastRestarts))
+		budget[uint32(id)] = int(rounded(restarts*time.Microsecond) / time.Microsecond)
+	}
+	return budget
+}

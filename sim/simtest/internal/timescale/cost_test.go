@@ -1,0 +1,43 @@
+package timescale
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"distsim/faults"
+	"distsim/sim"
+)
+
+func TestBudgetFollowsTheCost(t *testing.T) {
+	for name, c := range map[string]struct {
+		run, idle, boot uint64
+		want            string // the ages of seeds 4, 8, 16 and 28, the longest fault, and the boots without and with an age
+	}{
+		"a quiet Go service": {100_000, 0, 11_000, "1m5s 2m5s 5m5s 10m5s 1m0s n1=30 n1=30"},
+		"one that polls":     {200_000, 7000, 11_000, "1m5s 1m5s 1m5s 1m5s 1m0s n1=30 n1=30"},
+		"an interpreter":     {4_000_000, 20_000, 1_000_000, "1m5s 2m5s 2m5s 2m5s 1m0s n1=5 n1=3"},
+		"only a boot":        {4_000_000, 0, 4_000_000, "1m5s 2m5s 5m5s 10m5s 1m0s n1=2 n1=2"},
+		"a cluster's gossip": {2_000_000, 150_000, 80_000, "0s 0s 0s 0s 20s n1=30 n1=30"},
+	} {
+		cost := Cost{run: c.run, idle: c.idle, boots: map[sim.NodeID]uint64{sim.Server(1): c.boot, sim.Client(1): 1}}
+		got := fmt.Sprint(cost.Age(4), cost.Age(8), cost.Age(16), cost.Age(28), cost.long(),
+			cost.Boots(0, sim.NodeID.IsServer), cost.Boots(cost.Age(4), sim.NodeID.IsServer))
+		if got != c.want {
+			t.Errorf("%s: got %s, want %s", name, got, c.want)
+		}
+	}
+}
+
+func TestParametersOfTheBudget(t *testing.T) {
+	want := Scale{Latency: time.Millisecond, Timeout: time.Second, Chaos: time.Minute, Age: time.Hour, Boots: Boots{uint32(sim.Server(2)): 3, uint32(sim.Client(1)): 20}}
+	if got, err := Of(want.Params(), nil); err != nil || fmt.Sprint(got) != fmt.Sprint(want) {
+		t.Errorf("%v is read as %v (%v)", want.Params(), got, err)
+	}
+	for _, text := range []string{"", "3", "n1", "n1=0", "n1=-2", "db=3", "n1=2 n1=3", "n1=2000000"} {
+		if _, err := Of([]faults.Param{{Name: "boots", Value: text}}, nil); err == nil || !strings.Contains(err.Error(), `such as "n1=20 n2=3"`) {
+			t.Errorf("boots: %q gives the error %v, want one with an example", text, err)
+		}
+	}
+}

@@ -1,0 +1,203 @@
+//go:build linux && (amd64 || arm64)
+
+package withguests
+
+import (
+	"errors"
+	"net"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"distsim/faults"
+	"distsim/faults/planfile"
+	"distsim/internal/guests"
+	"distsim/sim"
+	"distsim/sim/guest"
+	"distsim/sim/simtest"
+)
+
+func TestSomeSeedsAgeTheServers(t *testing.T) {
+	cfg := simtest.Standard()
+	cfg.Faults.Kinds = []faults.Kind{"delay"}
+	cfg.Check = func(w *sim.World) error {
+		if last := w.History()[9]; last.InvokedAt > time.Minute {
+			return errors.New("the token has expired")
+		}
+		return nil
+	}
+	build := backends([]string{"sleep 2s"})
+	for seed, age := range map[uint64]time.Duration{1: 0, 2: 0, 3: 0, 4: 65 * time.Second, 8: 125 * time.Second} {
+		o := try(t, cfg, seed, build)
+		if want := sim.Time(age + 2001*time.Millisecond); o.Plan.Start != want || o.Failed() != (age > 0) {
+			t.Errorf("seed %d: got %v with a start at %v, want one at %v", seed, o, o.Plan.Start, want)
+		}
+		for _, e := range o.Plan.Faults {
+			if e.At < o.Plan.Start {
+				t.Errorf("seed %d starts at %v, and has %v", seed, o.Plan.Start, e)
+			}
+		}
+		if seed != 4 {
+			continue
+		}
+		o.Plan.Scenario = "aged"
+		text, err := planfile.Encode(o.Plan)
+		if err != nil {
+			t.Fatal(err)
+		}
+		check(t, string(text), "age: 1m5s, boots: ", "start: 1m7.001s")
+		check(t, o.Report(), "the servers first ran for 1m5s without clients or faults")
+		check(t, strings.Join(o.Result.Coverage.Lines(), "\n"), "waited for the service until 2.001s", "first ran for 1m5s")
+	}
+}
+
+// journal takes as many steps to boot as its argument says, and syncs a file for each request.
+var journal = guest.Func(func() {
+	steps, _ := strconv.Atoi(os.Args[1])
+	for range steps {
+		time.Sleep(time.Microsecond)
+	}
+	file, _ := os.Create("/journal")
+	listener, _ := net.Listen("tcp", ":7000")
+	for {
+		conn, _ := listener.Accept()
+		file.WriteString("request\n")
+		file.Sync()
+		conn.Write([]byte("ok\n"))
+	}
+})
+
+func TestSeedsCostAtMostThreeRunsWithoutFaults(t *testing.T) {
+	build := func(w *sim.World) {
+		w.AddServer(journal.Node("0"))
+		w.AddServer(journal.Node("3000"))
+		w.AddClient(visitor.Node(slices.Repeat([]string{"n1", "n2"}, 30)...))
+	}
+	plain := try(t, withoutFaults(true), 1, build).Result.GuestWork
+	cfg := simtest.Standard()
+	cfg.Faults.Kinds = []faults.Kind{"crash", "terminate"}
+	var cheap, costly uint32
+	var dearest *simtest.Outcome
+	for seed := uint64(1); seed <= 12; seed++ {
+		o := simtest.Try(cfg, seed, build)
+		if work := o.Result.GuestWork; o.Failed() || work > plain*7/2 {
+			t.Errorf("seed %d: got %v with the work %d, want a pass with about three times %d at most", seed, o, work, plain)
+		}
+		if dearest == nil || len(o.Plan.Faults) > len(dearest.Plan.Faults) {
+			dearest = o
+		}
+		cheap = max(cheap, o.World.Incarnation(sim.Server(1))-1)
+		costly = max(costly, o.World.Incarnation(sim.Server(2))-1)
+	}
+	if cheap < 6 || costly < 1 {
+		t.Errorf("the servers restart up to %d and %d times, want at least 6 and 1", cheap, costly)
+	}
+	unlimited := faults.Plan{Version: faults.Version, Seed: dearest.Plan.Seed, Params: timesOfALAN()}
+	if o, err := simtest.Replay(cfg, unlimited, build); err != nil || o.Result.GuestWork <= plain*7/2 {
+		t.Errorf("without a budget seed %d gives %v and %v, and is cheap too", unlimited.Seed, o, err)
+	}
+}
+
+func TestSupervisorsBackOffOnceTheBootsAreSpent(t *testing.T) {
+	build := backends(nil, []string{"needs n1"})
+	try(t, simtest.Config{}, 1, backends())
+	const second = sim.Time(time.Second)
+	outage := []faults.Entry{
+		{Fault: faults.Crash{Target: faults.On(sim.Server(1))}, At: 2 * second, For: time.Minute},
+		{Fault: faults.Crash{Target: faults.On(sim.Server(2))}, At: 2 * second, For: time.Millisecond},
+	}
+	cfg := simtest.Standard()
+	cfg.AllowWaiting = true
+	scale := timesOfALAN()
+	for boots, want := range map[string][2]uint32{"": {30, 34}, "n2=10": {8, 12}} {
+		plan := faults.Plan{Version: faults.Version, Semantics: 2, Seed: 1, Start: 2 * second, Faults: outage, Params: scale}
+		if boots != "" {
+			plan.Params = append(scale, faults.Param{Name: "boots", Value: boots})
+		}
+		o, err := simtest.Replay(cfg, plan, build)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if n := o.World.Incarnation(sim.Server(2)); o.Failed() || n < want[0] || n > want[1] || o.World.Now() > 70*second {
+			t.Errorf("boots %q: got %v at %v after %d boots, want a pass soon after the outage, with %v", boots, o, o.World.Now(), n, want)
+		}
+	}
+}
+
+func timesOfALAN() []faults.Param {
+	return []faults.Param{{Name: "latency", Value: "300us"}, {Name: "timeout", Value: "1s"}, {Name: "fault_phase", Value: "10s"},
+		{Name: "recovery_phase", Value: "1m"}, {Name: "long_fault", Value: "1m"}}
+}
+
+// poller wakes at the interval of its first argument, and listens after the time of its second.
+var poller = guest.Func(func() {
+	interval, _ := time.ParseDuration(os.Args[1])
+	takes, _ := time.ParseDuration(os.Args[2])
+	for end := time.Now().Add(takes); time.Now().Before(end); {
+		time.Sleep(interval)
+	}
+	listener, _ := net.Listen("tcp", ":7000")
+	for {
+		conn, _ := listener.Accept()
+		conn.Write([]byte("done\n"))
+	}
+})
+
+func TestStuckRunEndsCheaply(t *testing.T) {
+	try(t, simtest.Config{}, 1, backends())
+	cfg := simtest.Config{Script: []faults.Entry{}, Audit: visitor.Node("n1"), Settle: -1}
+	for _, c := range []struct {
+		interval, takes string
+		want            []string
+		mostWork        uint64
+	}{
+		{"1m", "55m", []string{"PASS"}, 1_000_000},
+		{"25ms", "15m", []string{"PASS"}, 4_500_000},
+		{"25ms", "55m", []string{"the audit has not succeeded", "goes on until 96", "its limit of work ends it"}, 4_500_000},
+	} {
+		var worlds []*sim.World
+		o := simtest.Try(cfg, 1, func(w *sim.World) {
+			worlds = append(worlds, w)
+			w.AddServer(poller.Node(c.interval, c.takes))
+			w.AddClient(sim.Go(func(*sim.Proc) {}))
+		})
+		check(t, o.Report(), c.want...)
+		var work uint64 // with that of the run which records a failure
+		for _, w := range worlds {
+			work += guests.Of(w)[0].Work
+		}
+		if work > c.mostWork {
+			t.Errorf("polling every %s for %s takes the work %d in %d runs, want at most %d", c.interval, c.takes, work, len(worlds), c.mostWork)
+		}
+	}
+}
+
+// spinner spins for ten seconds. With an argument, it first fails to connect there.
+var spinner = guest.Func(func() {
+	if len(os.Args) > 1 {
+		request(os.Args[1], "")
+	}
+	var mu sync.Mutex
+	for end := time.Now().Add(10 * time.Second); time.Now().Before(end); mu.Unlock() {
+		mu.Lock()
+	}
+})
+
+func TestLoopAfterAFailedConnectionIsCheap(t *testing.T) {
+	try(t, simtest.Config{}, 1, backends())
+	work := func(args ...string) uint64 {
+		o := simtest.Try(simtest.Config{Script: []faults.Entry{}}, 1, func(w *sim.World) {
+			w.AddServer(poller.Node("1h", "1h"))
+			w.AddClient(spinner.Node(args...))
+		})
+		check(t, strings.Join(o.Result.Coverage.Lines(), "\n"), "has a busy loop")
+		return o.Result.GuestWork
+	}
+	if retries, other := work("n1"), work(); retries > 200_000 || other < 3_000_000 {
+		t.Errorf("the loop takes the work %d, and another one %d; want at most 200,000, and at least 3,000,000", retries, other)
+	}
+}
