@@ -136,10 +136,21 @@ func (s *scenes) restartEnd(o occasion) {
 }
 
 func (s *scenes) canShiftClock(o occasion) bool {
-	return o.from.IsServer() && s.model.Allows("clock_offset") && s.model.Offset > 0
+	return o.to != 0 && o.from.IsServer() && s.model.Allows("clock_offset") && s.model.Offset > 0
 }
 
-func (s *scenes) shiftClock(o occasion) { s.offsetClock(o.from) }
+// shiftClock sets the wall clock of a server back, or less often ahead, and mostly cuts it off from its peer meanwhile.
+func (s *scenes) shiftClock(o occasion) {
+	id, length := o.from, s.length(s.timeout(), 4*s.timeout())
+	if o.to.IsServer() && s.rand.chance(50) {
+		id = o.to
+	}
+	by := s.model.Offset * oneOf[time.Duration](&s.rand, -1, -1, -1, 1)
+	s.then(0, Entry{Fault: ClockOffset{On(id), by}, For: length})
+	if s.canCut(o) && s.rand.chance(70) {
+		s.then(s.maybeArrival(), Entry{Fault: Partition{Groups: [][]sim.NodeID{{o.from}, {o.to}}}, For: length})
+	}
+}
 
 // canTakeAway prefers a server on which others depend, such as a database. The outages of a run do not overlap.
 func (s *scenes) canTakeAway(o occasion) bool {

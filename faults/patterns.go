@@ -151,7 +151,11 @@ const (
 	afterStall               // at the end of a stall of its disk
 )
 
-var allTimings = []timing{atOnce, syncEnds, syncEnds, soon, afterStall}
+var (
+	allTimings  = []timing{atOnce, syncEnds, syncEnds, soon, afterStall}
+	aroundSyncs = []timing{syncEnds, atOnce, syncEnds, soon}
+	afterStalls = []timing{afterStall, afterStall, syncEnds}
+)
 
 // restartAtStep restarts a server at one of the run's timings. In some runs all servers lose power together.
 func (s *scenes) restartAtStep(node sim.NodeID) {

@@ -119,7 +119,9 @@ func (st *style) usePatterns(m Model, w *sim.World, seed uint64) bool {
 	st.long = oneOf(r, 0, 50)
 	st.slowRestart = oneOf(r, 0, 0, 50)
 	st.blackout = oneOf(r, 0, 0, 0, 30)
-	st.timings = oneOf(r, allTimings, allTimings, []timing{syncEnds, atOnce, syncEnds, soon}, []timing{afterStall, afterStall, syncEnds})
+	if drawn := oneOf(r, allTimings, allTimings, aroundSyncs, afterStalls); st.timings == nil {
+		st.timings = drawn
+	}
 	st.weather = oneOf(r, 0, 0, 0, 0, 0, 1)
 	st.pace = oneOf(r, 50, 100, 100, 200)
 	return true

@@ -10,9 +10,9 @@ import (
 // A theme is what one seed does to guests that talk through sockets. Their seeds are few, so they take the themes in
 // turn instead of drawing one.
 type theme struct {
-	needs    Kind // without which the seed draws patterns like one of any other world
-	dense    []densePattern
-	restarts bool // in place of dense patterns: restarts at steps, and at times another pattern
+	needs   Kind // without which the seed draws patterns like one of any other world
+	dense   []densePattern
+	timings []timing // in place of dense patterns: restarts at these, and at times another pattern
 
 	services bool // replicas get scenes instead, which find more bugs of consensus
 }
@@ -31,14 +31,13 @@ func drops(count int) densePattern { return densePattern{count, (*scenes).canDro
 
 // themes are those of seeds 1 to 12, and so on. The zero theme leaves the seed to the other planners.
 func themes() []theme {
-	restarts := theme{needs: "crash", restarts: true}
 	return []theme{
 		{needs: "hold_connection", dense: []densePattern{longHolds(30), drops(2)}},
-		restarts,
+		{needs: "crash", timings: allTimings},
 		{needs: "reset_connection", dense: []densePattern{resets(20), drops(4)}},
 		{needs: "crash", services: true, dense: []densePattern{{4, (*scenes).canTakeAway, (*scenes).takeAway}}},
 		{needs: "hold_connection", dense: []densePattern{briefHolds(70)}},
-		restarts,
+		{needs: "crash", timings: afterStalls},
 		{needs: "pause", dense: []densePattern{{20, (*scenes).canSuspend, (*scenes).suspend}}},
 		{needs: "hold_connection", dense: []densePattern{
 			briefHolds(30),
@@ -47,7 +46,7 @@ func themes() []theme {
 		}},
 		{needs: "hold_connection", dense: []densePattern{longHolds(15), resets(5), {8, (*scenes).canRestart, (*scenes).restartEnd}}},
 		{needs: "disk_stall", dense: []densePattern{{30, (*scenes).canSlowSync, (*scenes).slowSync}, longHolds(8)}},
-		restarts,
+		{needs: "crash", timings: aroundSyncs},
 		{},
 	}
 }
@@ -59,11 +58,12 @@ func (st *style) dealTheme(m Model, w *sim.World, seed uint64, r *stream) bool {
 	switch {
 	case th.needs == "" || th.services && hasReplicas(w):
 		return !m.OnlyPatterns
-	case !m.Allows(th.needs) || th.restarts && m.MaxDown == 0:
+	case !m.Allows(th.needs) || th.timings != nil && m.MaxDown == 0:
 		return false
-	case th.restarts:
+	case th.timings != nil:
 		others := slices.DeleteFunc(drawPatterns(m, w, r)[1:], (*pattern).isDense)
 		st.patterns = append(patterns()[:1], others...)
+		st.timings = th.timings
 	default:
 		st.dense = th.dense
 	}
