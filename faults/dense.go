@@ -21,7 +21,6 @@ type cued struct {
 
 const (
 	usualMessages = 500 // stands for Model.Messages
-	leastKinds    = 6   // are assumed until the run has shown its kinds of messages
 	densest       = 3   // times its count: a pattern ends there, if retries and pollers prolong the run
 )
 
@@ -30,9 +29,6 @@ const (
 func (s *scenes) offer(o occasion, since, kinds int) {
 	if s.in.over || len(s.todo) > 0 {
 		return
-	}
-	if o.to != 0 {
-		kinds = max(kinds, leastKinds)
 	}
 	all := int64(kinds) * int64(cmp.Or(s.model.Messages, usualMessages)) * 100
 	for i, p := range s.dense {

@@ -160,16 +160,16 @@ func (s *scenes) canTakeAway(o occasion) bool {
 	case s.steps.peersTalk && !(o.from.IsServer() && o.to.IsServer()):
 		return false
 	}
-	return o.server().IsServer() && !slices.Contains(s.model.Protected, o.server())
+	return o.server().IsServer() && s.mayStopNode("crash", o.server())
 }
 
-// takeAway makes a server unavailable for longer than the retries of its clients last.
+// takeAway makes a server unavailable for longer than the retries of its clients last. The first outage of a run is
+// that of a process, whose machine refuses connections. Later ones may also leave them unanswered.
 func (s *scenes) takeAway(o occasion) {
-	id := o.server()
+	id, first := o.server(), s.outageEnds == 0
 	var f Fault = Partition{Groups: [][]sim.NodeID{{id}, others(s.w, []sim.NodeID{id}, true)}}
-	if s.model.mayStop("crash") && s.rand.chance(75) {
-		crash := s.crash(id).(Crash)
-		if slices.Contains(s.model.crashModels(), sim.KeepAll) && s.rand.chance(60) { // its machine refuses connections
+	if crash := s.crash(id).(Crash); s.affords(crash) && (first || s.rand.chance(60)) {
+		if first && slices.Contains(s.model.crashModels(), sim.KeepAll) {
 			crash.Model = sim.KeepAll
 		}
 		f = crash

@@ -54,7 +54,7 @@ type opener struct {
 type occasions struct {
 	messages int                  // so far; they are the clock of dense patterns
 	last     map[occasionKind]int // the value of messages at the latest of each kind
-	kinds    [2]int               // of messages and of syncs
+	gaps     [2]int               // the sums of the messages between two occasions of a kind: of messages, and of syncs
 	asked    map[opener]string    // the words of its latest request
 	syncs    sim.PerNode[uint64]
 
@@ -62,7 +62,7 @@ type occasions struct {
 	previousAt sim.Time
 	broadcasts []string // types
 
-	// offer is told each occasion, with the number of messages since the last of its kind and the number of kinds.
+	// offer is told each occasion, with the number of messages since the last of its kind and the number of kinds in use.
 	offer func(o occasion, since, kinds int)
 }
 
@@ -92,7 +92,7 @@ func (x *occasions) sent(w *sim.World, from, to sim.NodeID, m sim.Message) {
 	}
 	o.broadcast = x.isBroadcast(o, w.Now())
 	x.messages++
-	x.meet(o, kind, &x.kinds[0])
+	x.meet(o, kind, &x.gaps[0])
 }
 
 // read fills in what a segment shows, and returns the words of its request.
@@ -125,19 +125,19 @@ func (x *occasions) stepped(w *sim.World, id sim.NodeID) {
 		return
 	}
 	*x.syncs.Of(id) = w.Syncs(id)
-	x.meet(occasion{from: id}, occasionKind{syncer: id}, &x.kinds[1])
+	x.meet(occasion{from: id}, occasionKind{syncer: id}, &x.gaps[1])
 }
 
-func (x *occasions) meet(o occasion, kind occasionKind, kinds *int) {
+// meet offers an occasion. The gaps of a kind add up to the messages of the run only while it recurs, so their sum
+// counts the kinds that are in use, without those of a handshake.
+func (x *occasions) meet(o occasion, kind occasionKind, gaps *int) {
 	if _, known := x.last[kind]; !known && len(x.last) >= maxKinds {
 		kind.words = ""
 	}
-	last, known := x.last[kind]
-	if !known {
-		*kinds++
-	}
+	since := x.messages - x.last[kind]
 	x.last[kind] = x.messages
-	x.offer(o, x.messages-last, *kinds)
+	*gaps += since
+	x.offer(o, since, max(*gaps/max(x.messages, 1), 1))
 }
 
 // firstWords returns the words with which a request begins, such as "COMMIT", "evalsha" or "POST /orders". It

@@ -189,7 +189,8 @@ func TestBothPlannersTerminateOnlyAmongGuests(t *testing.T) {
 	}
 	slow, planners := simtest.Standard().Faults, map[bool]bool{}
 	slow.MinDowntime = 10 * time.Millisecond
-	for seed := range uint64(60) {
+	for round := range uint64(60) {
+		seed := 12 * round // the other seeds of guests have themes
 		if terminates, byScenes := generated(simtest.Standard().Faults, mixedWorld(t, seed)); terminates {
 			planners[byScenes] = true
 		}

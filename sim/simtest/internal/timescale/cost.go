@@ -90,7 +90,8 @@ func (c Cost) long() time.Duration {
 }
 
 // agedEvery says that one seed in so many ages its servers. Seed 0 stands for all seeds, and does not.
-const agedEvery = 4
+// The planner has twelve themes, so each gets its turn.
+const agedEvery = 5
 
 // Age is for how long a seed's servers run before the clients and faults begin, or 0. Seeds take turns over ages that are
 // a little over the usual periods of timers, and get a shorter one if theirs is not affordable.
