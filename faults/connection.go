@@ -3,6 +3,7 @@ package faults
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"distsim/internal/guests"
 	"distsim/sim"
@@ -48,8 +49,9 @@ func (c Connection) missed(all bool) string {
 }
 
 // intercept puts the fault's rule in force. took is called for each connection that it takes.
-func (c Connection) intercept(s *Stage, t guests.Treatment, all bool, took func(guests.Taken)) (end func()) {
-	met, hit := s.met, s.hit()
+func (c Connection) intercept(s *Stage, t guests.Treatment, all bool, took func()) (end func()) {
+	met, hit, trace := s.met, s.hit(), s.World.Trace()
+	struck := len(trace.Struck) - 1
 	number := func(id sim.NodeID) uint32 { return uint32(id) }
 	return guests.Intercept(s.World, guests.ConnectionRule{
 		From: mapped(c.From, number), To: mapped(c.To, number), Type: c.Type, Contains: c.Contains, All: all, Treatment: t,
@@ -57,14 +59,51 @@ func (c Connection) intercept(s *Stage, t guests.Treatment, all bool, took func(
 			if hit != nil {
 				*met, *hit = true, true
 			}
-			took(taken)
+			if hit != nil && struck >= 0 {
+				retell(&trace.Struck[struck], t, taken)
+			}
+			took()
 		},
 	})
 }
 
-// next names the connection that the fault waits for.
-func (c Connection) next() string {
-	return "the next connection that carries " + either(c.Contains == "", "data ", fmt.Sprintf("%q ", c.Contains)) + ends("from ", c.From) + ends("to ", c.To)
+// retell makes the account of a fault name what it has taken.
+func retell(struck *sim.Struck, t guests.Treatment, taken guests.Taken) {
+	from, to := sim.NodeID(taken.From), sim.NodeID(taken.To)
+	struck.Nodes = slices.Compact(sorted(append(struck.Nodes, from, to)))
+	if taken.Segment == nil {
+		return
+	}
+	what := quoted(taken.Segment.Title())
+	struck.Send = taken.Send
+	switch t {
+	case guests.Hold:
+		struck.Words = fmt.Sprintf("%s from %v to %v is held, while other connections pass", what, from, to)
+	case guests.Reset:
+		struck.Words = fmt.Sprintf("%s from %v to %v is lost, and its connection is reset", what, from, to)
+	case guests.Drop:
+		struck.Words = fmt.Sprintf("%s from %v to %v is lost, and its connection is silently dropped for good", what, from, to)
+	case guests.Discard:
+		struck.Words = fmt.Sprintf("%s from %v to %v is lost, and its connection hangs for good, although TCP acknowledges", what, from, to)
+	}
+}
+
+// quoted is the beginning of a packet's title, as a sentence has it.
+func quoted(title string) string {
+	const most = 48
+	if title == "" || title == "TLS" {
+		return "data"
+	}
+	if len([]rune(title)) > most {
+		title = string([]rune(title)[:most-1]) + "…"
+	}
+	return `"` + title + `"`
+}
+
+// waits says what the fault does until it has its packet; see retell.
+func (c Connection) waits(fault string) string {
+	what := either(c.Contains == "", "data ", fmt.Sprintf("%q ", c.Contains))
+	return strings.TrimSpace(fault + " of a connection waits for " + what + ends("from ", c.From) + ends("to ", c.To))
 }
 
 // every names the connections of a fault with All.

@@ -1,7 +1,10 @@
 package faults_test
 
 import (
+	"reflect"
+	"strings"
 	"testing"
+	"time"
 
 	"distsim/faults"
 	"distsim/sim"
@@ -32,6 +35,32 @@ func TestConnectionFaultsWithoutAConnection(t *testing.T) {
 		if u.Why != want[i] {
 			t.Errorf("got %v, want %s", u, want[i])
 		}
+	}
+}
+
+// Seeds give the faults that they would without these kinds, unless a guest uses sockets.
+func TestConnectionFaultsNeedSockets(t *testing.T) {
+	added := []faults.Kind{"hold_connection", "reset_connection", "drop_connection", "freeze"}
+	with := faults.Model{Kinds: append([]faults.Kind{"crash"}, added...), MaxDown: 1}
+	without := faults.Model{Kinds: []faults.Kind{"crash"}, MaxDown: 1}
+	seen := map[faults.Kind]bool{}
+	for seed := range uint64(20) {
+		if got, want := drawn(with, 3, seed), drawn(without, 3, seed); !reflect.DeepEqual(got, want) {
+			t.Errorf("seed %d without guests: got %v, want %v", seed, got, want)
+		}
+		for _, e := range faults.Draw(with, mixedWorld(t, seed), time.Second) {
+			seen[e.Fault.Kind()] = true
+		}
+	}
+	if len(seen) != len(with.Kinds) {
+		t.Errorf("with guests got %v, want all of %v", seen, with.Kinds)
+	}
+}
+
+func TestAllExcludesContains(t *testing.T) {
+	err := faults.ResetConnection{Connection: faults.Connection{Contains: "COMMIT"}, All: true}.Check()
+	if err == nil || !strings.Contains(err.Error(), "remove one of the two") {
+		t.Errorf("got %v, want an error about contains and all", err)
 	}
 }
 

@@ -3,7 +3,7 @@ package faults
 import "distsim/internal/guests"
 
 // DropConnection silently drops one TCP connection between guests, as a NAT or a firewall does that has forgotten it.
-// It selects a packet as a hold of a connection does, or with All takes all established connections between From and
+// It selects a packet as `hold_connection` does, or with All takes all established connections between From and
 // To. From then on every packet of the connection vanishes, in both directions. New connections work. An end finds out
 // as on Linux: by keep-alive, by TCP_USER_TIMEOUT, or after 15 minutes of retransmissions.
 //
@@ -22,7 +22,7 @@ func (DropConnection) Kind() Kind       { return "drop_connection" }
 func (f DropConnection) String() string { return spell(f) }
 
 func (f DropConnection) tells() string {
-	return either(f.All, f.every()+"are ", f.next()+"is ") + "silently dropped"
+	return either(f.All, f.every()+"are silently dropped for good", f.waits("a drop"))
 }
 
 func (f DropConnection) Fields(v Fields) Fault {
@@ -43,7 +43,7 @@ func (f DropConnection) Apply(s *Stage) func() {
 	if f.Acknowledged {
 		treatment = guests.Discard
 	}
-	end := f.intercept(s, treatment, f.All, func(guests.Taken) {
+	end := f.intercept(s, treatment, f.All, func() {
 		took = true
 		if stays != nil {
 			stays()

@@ -8,15 +8,15 @@ import "distsim/internal/guests"
 // one request, such as a COMMIT.
 //
 // That packet waits, with all that follows it in the same direction: retransmissions, FIN and RST too. Healing releases
-// them in order. Overlapping faults take different connections, or directions. Planners generate the fault only for
-// guests that use sockets.
+// them in order. Overlapping faults take different packets, and none on a connection that is held in that direction.
+// Planners generate the fault only for guests that use sockets.
 type HoldConnection struct {
 	Connection
 }
 
 func (HoldConnection) Kind() Kind       { return "hold_connection" }
 func (f HoldConnection) String() string { return spell(f) }
-func (f HoldConnection) tells() string  { return f.next() + "is held" }
+func (f HoldConnection) tells() string  { return f.waits("a hold") }
 
 func (f HoldConnection) Fields(v Fields) Fault {
 	f.fields(v)
@@ -30,7 +30,7 @@ func (HoldConnection) Within(Model) error   { return nil }
 func (HoldConnection) Weaker() []Fault      { return nil }
 
 func (f HoldConnection) Apply(s *Stage) func() {
-	return f.intercept(s, guests.Hold, false, func(guests.Taken) {})
+	return f.intercept(s, guests.Hold, false, func() {})
 }
 
 func (HoldConnection) draw(d *dice) Fault {

@@ -3,7 +3,7 @@ package faults
 import "distsim/internal/guests"
 
 // ResetConnection resets one TCP connection between guests, as a proxy or a load balancer does. It selects a packet as
-// a hold of a connection does. That packet is lost, with all that is in flight on its connection, and both ends get a
+// `hold_connection` does. That packet is lost, with all that is in flight on its connection, and both ends get a
 // reset. If the packet is a reply, the server has done the work and the client cannot know it.
 //
 // The fault lasts while it waits for its packet, and is over once it has one. With All it waits for none: it resets
@@ -18,7 +18,7 @@ func (ResetConnection) Kind() Kind       { return "reset_connection" }
 func (f ResetConnection) String() string { return spell(f) }
 
 func (f ResetConnection) tells() string {
-	return either(f.All, f.every()+"are reset", f.next()+"is reset")
+	return either(f.All, f.every()+"are reset", f.waits("a reset"))
 }
 
 func (f ResetConnection) Fields(v Fields) Fault {
@@ -34,11 +34,11 @@ func (ResetConnection) Within(Model) error   { return nil }
 
 func (f ResetConnection) Apply(s *Stage) func() {
 	if f.All {
-		f.intercept(s, guests.Reset, true, func(guests.Taken) {})
+		f.intercept(s, guests.Reset, true, func() {})
 		return nil
 	}
 	over := s.over
-	return f.intercept(s, guests.Reset, false, func(guests.Taken) {
+	return f.intercept(s, guests.Reset, false, func() {
 		if over != nil {
 			over()
 		}

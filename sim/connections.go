@@ -2,6 +2,7 @@ package sim
 
 import (
 	"bytes"
+	"fmt"
 	"slices"
 
 	"distsim/internal/guests"
@@ -98,7 +99,7 @@ func (w *World) intercepted(m *machine, ev *event) bool {
 	} else {
 		w.endConnectionRule(r)
 	}
-	r.Took(guests.Taken{From: uint32(ev.from), To: uint32(m.id), Type: w.trace.Names[ev.typ].Name, Send: ev.cause})
+	r.Took(guests.Taken{From: uint32(ev.from), To: uint32(m.id), Segment: segment, Send: ev.cause})
 	return true
 }
 
@@ -141,9 +142,14 @@ func (w *World) take(r *connectionRule, from, to NodeID, segment guests.Segment)
 	if r.Treatment != guests.Hold {
 		w.net.connections.taken[flow{to, target}] = r
 	}
-	if r.Treatment == guests.Reset {
+	switch r.Treatment {
+	case guests.Reset:
 		onward, _ := segment.Resets()
 		w.inject(r, from, to, onward)
+	case guests.Drop, guests.Discard:
+		if a := w.account(); a != nil && a.Dropped == "" {
+			a.Dropped = fmt.Sprintf("a connection between %v and %v was dropped for good at %s", from, to, seconds(w.now))
+		}
 	}
 	w.noteMissed(from, to, w.now)
 }
@@ -207,7 +213,7 @@ func (w *World) takeAll(r *connectionRule) {
 				_, back := c.Segment.Resets()
 				w.inject(r, peer.id, m.id, back)
 			}
-			r.Took(guests.Taken{From: uint32(m.id), To: c.Peer, Type: c.Type})
+			r.Took(guests.Taken{From: uint32(m.id), To: c.Peer})
 		}
 	}
 }

@@ -55,7 +55,7 @@ func (k hostedKernel) Frozen(frozen bool) {
 	switch {
 	case m.paused: // the records of the pause cover this instant
 	case frozen:
-		w.seal(w.rec(KindPause, m))
+		w.note(KindPause, m, func() string { return "only its process, while its sockets still answer" })
 	default:
 		w.seal(w.rec(KindResume, m))
 	}

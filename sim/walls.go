@@ -33,6 +33,7 @@ type Struck struct {
 	Kind  string   // crash
 	Nodes []NodeID // whom it meant
 	Words string   // n2 crashes
+	Send  uint64   // of a fault on a connection: the record of the packet that it took; 0: none
 }
 
 // FaultStrikes notes what the fault of record s.Fault does, when records are kept; only

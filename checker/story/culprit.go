@@ -32,7 +32,7 @@ func (t *Teller) latest(moments []moment, v sim.Violation) []moment {
 		f := &t.faults[i]
 		elsewhere := len(f.Nodes) > 0 && len(v.Nodes) > 0 && !slices.ContainsFunc(f.Nodes, func(id sim.NodeID) bool { return slices.Contains(v.Nodes, id) })
 		cutOff := slices.ContainsFunc(moments, func(m moment) bool { return m.to.IsClient() && f.inForce(m.seq) && t.cutsOff(m.from, f) })
-		if f.Fault < end && !f.disturbsClock() && (!elsewhere || cutOff) {
+		if f.Fault < end && !f.disturbsClock() && !f.onConnection() && (!elsewhere || cutOff) {
 			m := t.struck(f, v.Subject)
 			m.weight = context + 1
 			return []moment{m}

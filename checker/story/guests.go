@@ -45,6 +45,7 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 		m.weight = nextFault + max(mostSteps/2-i, 0)
 		moments = append(moments, m)
 	}
+	moments = append(moments, t.connections(moments)...)
 	if len(chosen(moments)) == 1 {
 		moments = t.beginning(v, ops, moments[0])
 	}

@@ -216,6 +216,9 @@ func (t *Teller) answeredBy(op history.Op) sim.NodeID {
 // struck is a fault, at the instant when it took hold, and what it made a machine forget
 // about the subject.
 func (t *Teller) struck(f *fault, subject string) moment {
+	if f.onConnection() {
+		return t.taken(f)
+	}
 	m := moment{seq: f.Fault, text: f.Words}
 	if len(f.Nodes) == 1 {
 		if b := t.cast.at(f.Nodes[0], f.Fault-1); b.leads() && !b.down {

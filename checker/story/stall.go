@@ -30,6 +30,7 @@ func (t *Teller) Stall(v sim.Violation, lasso *sim.Lasso) *Story {
 		end.seq, end.note = lasso.ToSeq, "no operation will ever complete"
 		end.text = fmt.Sprintf("%s later the state is the same, and the cycle repeats", span(time.Duration(lasso.Period())))
 	}
+	moments = append(moments, t.connections(append([]moment{end}, moments...))...)
 	return t.story(v.Property, short, v.Detail, append(moments, t.livenessFaults(), end))
 }
 

@@ -204,7 +204,7 @@ func randomClockFault(t *rapid.T) faults.Fault {
 
 func randomProcessFault(t *rapid.T) faults.Fault {
 	target := targets(false).Draw(t, "aim")
-	switch rapid.IntRange(0, 6).Draw(t, "kind") {
+	switch rapid.IntRange(0, 8).Draw(t, "kind") {
 	case 0:
 		return faults.Crash{Target: target, Model: sim.CrashModel(rapid.IntRange(0, 4).Draw(t, "model"))}
 	case 1:
@@ -217,9 +217,25 @@ func randomProcessFault(t *rapid.T) faults.Fault {
 		return faults.Terminate{Target: target, Grace: durations().Draw(t, "grace")}
 	case 5:
 		return faults.KillChild{Target: target, Title: words().Draw(t, "title")}
+	case 6:
+		return faults.Freeze{Target: target}
+	case 7:
+		return randomConnectionFault(t)
 	default:
 		return faults.Upgrade{Target: target, To: words().Draw(t, "to")}
 	}
+}
+
+func randomConnectionFault(t *rapid.T) faults.Fault {
+	c, all := faults.Connection{Type: "tcp:5432", To: []sim.NodeID{nodes().Draw(t, "to")}}, rapid.Bool().Draw(t, "all")
+	if !all {
+		c.Contains = rapid.StringN(0, 20, 80).Draw(t, "contains")
+	}
+	return rapid.SampledFrom([]faults.Fault{
+		faults.HoldConnection{Connection: c},
+		faults.ResetConnection{Connection: c, All: all},
+		faults.DropConnection{Connection: c, All: all, Acknowledged: rapid.Bool().Draw(t, "acknowledged")},
+	}).Draw(t, "fault")
 }
 
 func happenings() *rapid.Generator[sim.Identity] {

@@ -5,6 +5,9 @@ type Segment interface {
 	// NewData is the payload of a TCP segment that is sent for the first time; nil for any other packet.
 	NewData() []byte
 
+	// Title says what its payload means, in a recorded run: "COMMIT". It is "" if that is not known.
+	Title() string
+
 	// Ends returns the numbers that its sender and its receiver have for their ends of its TCP connection. A node
 	// never uses one twice, and that of the end which has opened it is odd. Both are 0 for UDP, and for a segment that a fault has made.
 	Ends() (source, target uint64)
@@ -15,6 +18,9 @@ type Segment interface {
 	// Acknowledgement is what a proxy that discards the segment answers; nil if it needs no answer.
 	Acknowledgement() Segment
 }
+
+// ByFault is in the summary of a segment that a fault has made.
+const ByFault = "by a fault"
 
 // A Connection is the end of an established TCP connection.
 type Connection struct {
@@ -50,8 +56,8 @@ type ConnectionRule struct {
 // Taken is a connection that a rule has taken.
 type Taken struct {
 	From, To uint32
-	Type     string
-	Send     uint64 // the record of the segment's send; 0 with All
+	Segment  Segment // nil with All
+	Send     uint64  // the record of its send
 }
 
 // Intercept puts a rule in force in a *sim.World, right after the record of its fault. Package sim sets it.

@@ -47,6 +47,7 @@ func TestGuestObservesClockAndProcessFaults(t *testing.T) {
 		want  string // how long a sleep of a second takes: by the monotonic clock, by the wall clock, and in truth
 	}{
 		{faults.Pause{Target: n1}, "2.5s 2.5s 2.5s"},
+		{faults.Freeze{Target: n1}, "2.5s 2.5s 2.5s"},
 		{faults.ClockStep{Target: n1, By: -time.Minute}, "1s -59s 1s"},
 		{faults.ClockOffset{Target: n1, By: time.Minute}, "1s 1m1s 1s"},
 		{faults.ClockDrift{Target: n1, PPM: 250_000}, "1s 1s 900ms"},

@@ -20,7 +20,11 @@ func classes() []class {
 	only := func(kind faults.Kind) func(faults.Kind) bool {
 		return func(k faults.Kind) bool { return k == kind }
 	}
-	return []class{{"partition", "partitions", faults.Cuts}, {"crash", "crashes", only("crash")}, {"pause", "pauses", only("pause")}}
+	onConnection := func(k faults.Kind) bool { return strings.HasSuffix(string(k), "_connection") }
+	return []class{
+		{"partition", "partitions", faults.Cuts}, {"crash", "crashes", only("crash")}, {"pause", "pauses", only("pause")},
+		{"connection fault", "connection faults", onConnection},
+	}
 }
 
 // Lines describes the coverage for people: the faults, the operations, and the coverage probes that

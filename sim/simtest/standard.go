@@ -126,8 +126,8 @@ func (c Config) model() faults.Model {
 	return m
 }
 
-// Protect returns the Config with some nodes that are never crashed or paused, such as a coordinator
-// that is not replicated. Their links can still fail.
+// Protect returns the Config with some nodes that are never crashed, paused or frozen, such as a coordinator
+// that is not replicated. Their links and connections can still fail.
 func (c Config) Protect(servers ...sim.NodeID) Config {
 	c.Faults.Protected = slices.Concat(c.Faults.Protected, servers)
 	return c

@@ -142,6 +142,14 @@ func TestStandardPausesClients(t *testing.T) {
 	}
 }
 
+func TestWithoutRemovesVariants(t *testing.T) {
+	for kind, variant := range map[faults.Kind]faults.Kind{"pause": "freeze", "hold": "hold_connection", "crash": "terminate"} {
+		if cfg := simtest.Standard(); !cfg.Faults.Allows(variant) || cfg.Without(kind).Faults.Allows(variant) || !cfg.Without(variant).Faults.Allows(kind) {
+			t.Errorf("want %s in Standard, and removed along with %s but not the reverse", variant, kind)
+		}
+	}
+}
+
 // A saved plan must not move to another network when the protocol's timeouts change.
 func TestStandardPlanKeepsItsTimeScale(t *testing.T) {
 	first := simtest.Try(simtest.Standard(), 3, standbys(time.Second))

@@ -118,7 +118,7 @@ func internalArrows() []Arrow {
 			"it only connects simctl to the guests"},
 		{guestTrace, []string{"std", "distsim/sim", history, guests},
 			"transcripts and stories import it"},
-		{activity, []string{"std", "distsim/sim", phrase, guestTrace},
+		{activity, []string{"std", "distsim/sim", phrase, guests, guestTrace},
 			"it only reads traces"},
 		{guestWiden, []string{"std", "distsim/faults", guests},
 			"it only edits plans"},

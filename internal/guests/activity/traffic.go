@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/guests"
 	"distsim/sim"
 )
 
@@ -103,7 +104,7 @@ func trafficOf(t *sim.Trace, end uint64) *traffic {
 
 func (n *traffic) sent(r *sim.Record, endOfRun sim.Time) {
 	p, ok := parsePacket(r.Text)
-	if !ok {
+	if !ok || p.injected {
 		return
 	}
 	name, from, to := n.trace.NameOf(&r.Core), endpoint{r.Node, p.from}, endpoint{r.Peer, p.to}
@@ -192,6 +193,7 @@ type packet struct {
 	title, from, to string
 	size, checksum  string // "" without data
 	fin, resent     bool
+	injected        bool // by a fault, so its node has not sent it
 }
 
 func parsePacket(summary string) (p packet, ok bool) {
@@ -206,6 +208,7 @@ func parsePacket(summary string) (p packet, ok bool) {
 		p.size, p.checksum = parts[1], parts[2]
 	}
 	p.fin, p.resent = slices.Contains(parts, "fin"), slices.Contains(parts, "resent")
+	p.injected = slices.Contains(parts, guests.ByFault)
 	p.from, p.to, ok = strings.Cut(parts[0], "→")
 	return p, ok
 }

@@ -1,6 +1,7 @@
 package causes
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -102,8 +103,8 @@ func (e *explainer) collectFaults() {
 	struck := e.injected()
 	slices.SortFunc(struck, func(a, b injection) int { return b.entry - a.entry }) // dropping one leaves the next in its place
 	for _, f := range struck {
-		r := e.trace.At(f.Struck.Fault)
-		text, note := e.teller.Event(r.Seq, e.finding.Subject)
+		r := e.trace.At(cmp.Or(f.Send, f.Struck.Fault)) // as the story places it
+		text, note := e.teller.Event(f.Struck.Fault, e.finding.Subject)
 		drop := func(p *faults.Plan) {
 			p.Faults = slices.Delete(p.Faults, f.entry, f.entry+1)
 		}

@@ -83,7 +83,7 @@ func (e *explainer) sooner() *Nearest {
 // shortened describes a fault that lasts only so long. Its times come from the trace: a fault may
 // start later than planned, when it waits for an event, and end sooner, when the fault phase does.
 func (e *explainer) shortened(f story.Fault, lasts time.Duration) *Nearest {
-	began, kind := e.trace.At(f.Struck.Fault).At, strings.ReplaceAll(f.Kind, "_", " ")
+	began, kind := e.trace.At(f.Struck.Fault).At, strings.NewReplacer("_connection", " of a connection", "_", " ").Replace(f.Kind)
 	end := e.trace.At(f.Ended)
 	if end == nil {
 		return &Nearest{AtNS: int64(began), Text: fmt.Sprintf("the %s ends %v after it began", kind, lasts)}

@@ -71,6 +71,8 @@ func (e Event) Loss() string {
 		return "never sent: it was waiting for a sync"
 	case e.Fate == "cut" && e.Kind == "miss":
 		return "cut in flight"
+	case e.Fate == "broken" && (strings.HasPrefix(e.Type, "tcp:") || strings.HasPrefix(e.Type, "tcp.")):
+		return "its connection is broken"
 	}
 	switch e.Fate {
 	case "delivered", "duplicated":

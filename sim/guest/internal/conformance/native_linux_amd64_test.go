@@ -64,3 +64,8 @@ func TestCOnLinuxAndUnderTracer(t *testing.T) {
 		})
 	}
 }
+
+func TestConnectionFaultsUnderTracer(t *testing.T) {
+	self := guest.Native(t, os.Args[0])
+	testConnectionFaults(t, func(role string) func() sim.Node { return self.Node(asRole, role) })
+}

@@ -22,15 +22,16 @@ import (
 var actor = guest.Func(func() { roles[os.Args[1]]() })
 
 var roles = map[string]func(){
-	"echo":     echoRole,
-	"observe":  observeRole,
-	"explore":  exploreRole,
-	"watch":    watchRole,
-	"panic":    func() { greet(); panic("after the write") },
-	"exit":     func() { greet(); os.Exit(1) },
-	"return":   greet,
-	"stay":     func() { greet(); time.Sleep(time.Hour) },
-	"deadlock": func() { r, _, _ := os.Pipe(); readError(r) },
+	"echo":       echoRole,
+	"observe":    observeRole,
+	"explore":    exploreRole,
+	"watch":      watchRole,
+	"connection": func() { connectionRole(os.Args[2]) },
+	"panic":      func() { greet(); panic("after the write") },
+	"exit":       func() { greet(); os.Exit(1) },
+	"return":     greet,
+	"stay":       func() { greet(); time.Sleep(time.Hour) },
+	"deadlock":   func() { r, _, _ := os.Pipe(); readError(r) },
 }
 
 func must[T any](v T, err error) T {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/internal/hosted"
 )
@@ -96,15 +97,16 @@ func (p *packet) Summary() string {
 		text += ", resent"
 	}
 	if p.injected {
-		text += ", by a fault"
+		text += ", " + guests.ByFault
 	}
-	if title := p.title(); title != "" {
+	if title := p.Title(); title != "" {
 		return title + " (" + text + ")"
 	}
 	return text
 }
 
-func (p *packet) title() string {
+// Title implements guests.Segment.
+func (p *packet) Title() string {
 	switch {
 	case len(p.data) == 0:
 		return titles[p.name]

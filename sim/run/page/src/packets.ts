@@ -15,10 +15,10 @@ export interface Packet {
 // packetOf is the packet that a record sends or receives, if it has one.
 export function packetOf(run: Run, record: number): Packet | undefined {
   if (!run.guests || !/^(tcp|udp)[.:]/.test(run.type(record))) return undefined;
-  const found = /^(?:(.*) \()?port (\d+)→(\d+)(?:, (\d+ B), crc (\w+))?(?:, fin)?(, resent)?\)?$/.exec(run.said(record));
+  const found = /^(?:(.*) \()?port (\d+)→(\d+)(?:, (\d+ B), crc (\w+))?(?:, fin)?(, resent)?(, by a fault)?\)?$/.exec(run.said(record));
   if (!found) return undefined;
-  const [, text = "", from = "", to = "", size, checksum = "", resent] = found;
-  const title = (text || size || "0 B") + (resent ? " (resent)" : "");
+  const [, text = "", from = "", to = "", size, checksum = "", resent, injected] = found;
+  const title = (text || size || "0 B") + (resent ? " (resent)" : injected ? " (by a fault)" : "");
   return { text, title, from, to, checksum, resent: Boolean(resent), telling: Boolean(size) && !text.startsWith("[") };
 }
 

@@ -71,7 +71,7 @@ export class Run {
   // fate says why a message did not arrive.
   fate(number: number): string {
     const name = this.doc.fates[number] ?? "";
-    return { cut: "partitioned", down: "receiver down", late: "caller timed out", broken: "stream broke", overflow: "queue full" }[name] ?? name;
+    return { cut: "partitioned", down: "receiver down", late: "caller timed out", broken: this.guests ? "broken connection" : "stream broke", overflow: "queue full" }[name] ?? name;
   }
 
   kind(name: string): number { return this.kinds.get(name) ?? -1; }
@@ -178,7 +178,7 @@ export class Run {
     const losses: number[] = [];
     const slow: number[] = [];
     sends.forEach((i, j) => {
-      out.to[j] = at[ends[i] || i] as number;
+      out.to[j] = at[ends[i] || (loss(i) ? i : at.length - 1)] as number; // a held one may be under way to the end
       out.lost[j] = loss(i);
       if (out.lost[j]) losses.push(j);
       if ((out.to[j] as number) - (at[i] as number) > long) slow.push(j);

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"reflect"
 	"slices"
+	"strings"
 	"time"
 
 	"distsim/faults"
@@ -26,6 +27,7 @@ type Control struct {
 
 	TakesLocks bool // some client does
 	Messages   int  // see faults.Model
+	UsesTCP    bool // between guests
 
 	// FollowsWall builds and runs guests again with their wall clocks off, and reports whether the history changes. It is nil
 	// without guests. Go's time.Now reads both clocks, so a reading alone says nothing there.
@@ -57,6 +59,7 @@ func controlOf(r *run.Result) (c Control) {
 	}
 	c.Syncs = first(syncs)
 	c.LaxDirs = first(func(id sim.NodeID) bool { return !handler(id) && guests.Find(w, uint32(id)).LaxDirs && syncs(id) })
+	c.UsesTCP = slices.ContainsFunc(r.Trace.Names, func(n sim.Name) bool { return strings.HasPrefix(n.Name, "tcp:") })
 	c.TakesLocks = slices.ContainsFunc(r.Operations, func(op history.Op) bool { _, is := op.Input.(ops.Lock); return is })
 	return c
 }

@@ -1,0 +1,59 @@
+package story
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"distsim/sim"
+	"distsim/sim/transcript/phrase"
+)
+
+// onConnection reports whether the fault is one that acts on single connections.
+func (f *fault) onConnection() bool { return strings.HasSuffix(f.Kind, "_connection") }
+
+// tookConnection reports whether it has found one.
+func (f *fault) tookConnection() bool { return f.onConnection() && len(f.Nodes) > 0 }
+
+// taken tells a fault on a connection at the packet that it took, which may come long after its beginning.
+func (t *Teller) taken(f *fault) moment {
+	m := moment{seq: cmp.Or(f.Send, f.Fault), text: f.Words}
+	if send := t.trace.At(f.Send); send != nil {
+		m.from, m.to, m.lost = send.From(), send.To(), f.Kind != "hold_connection"
+	}
+	if end := t.trace.At(f.ended); end != nil && f.Kind == "hold_connection" && f.tookConnection() {
+		m.note = "until " + phrase.Seconds(end.At)
+	}
+	return m
+}
+
+// connections are up to two faults that took a connection before the end of a story, which is its first moment. Those
+// that never heal come first, and then those that are closest to another of its moments.
+func (t *Teller) connections(moments []moment) (told []moment) {
+	var took []*fault
+	for i := range t.faults {
+		if f := &t.faults[i]; f.tookConnection() && t.taken(f).seq <= moments[0].seq {
+			took = append(took, f)
+		}
+	}
+	slices.SortStableFunc(took, func(a, b *fault) int {
+		return cmp.Or(boolean(b.Kind == "drop_connection")-boolean(a.Kind == "drop_connection"), cmp.Compare(t.distance(a, moments), t.distance(b, moments)))
+	})
+	for i, f := range took[:min(len(took), 2)] {
+		m := t.taken(f)
+		m.weight = []int{interruption, nextFault}[i]
+		told = append(told, m)
+	}
+	return told
+}
+
+// distance is the time between the packet of a fault and the nearest of some moments.
+func (t *Teller) distance(f *fault, moments []moment) sim.Time {
+	at, least := t.trace.At(t.taken(f).seq).At, sim.Never
+	for _, m := range moments {
+		if r := t.trace.At(m.seq); r != nil && m.text != "" {
+			least = min(least, max(r.At-at, at-r.At))
+		}
+	}
+	return least
+}
