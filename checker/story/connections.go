@@ -41,7 +41,7 @@ func (t *Teller) connections(moments []moment) (told []moment) {
 	})
 	for i, f := range took[:min(len(took), 2)] {
 		m := t.taken(f)
-		m.weight = []int{interruption, nextFault}[i]
+		m.weight = []int{interruption, nextFault + mostSteps}[i] // above what is followed from the violation
 		told = append(told, m)
 	}
 	return told

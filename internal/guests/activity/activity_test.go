@@ -42,6 +42,8 @@ func (s *script) deliver(sent uint64) {
 	s.step = s.add(sim.KindDeliver, r.Peer, r.Node, "", r.Text)
 }
 
+func (s *script) lose(sent uint64) { s.records[sent-1].Fate = sim.Lost }
+
 func (s *script) log(node sim.NodeID, text string) { s.add(sim.KindLog, node, 0, "", text) }
 
 func (s *script) restart(node sim.NodeID) {
@@ -99,7 +101,8 @@ func TestLogLineNamesItsRequestAndTheFateOfTheReply(t *testing.T) {
 		want string
 	}{
 		"answered": {func(s *script, _, server socket) { s.deliver(server.send("ok")) }, on + "; the reply arrives: ok"},
-		"lost":     {func(_ *script, _, server socket) { server.send("ok") }, on + "; the reply is lost: ok"},
+		"lost":     {func(s *script, _, server socket) { s.lose(server.send("ok")) }, on + "; the reply is lost: ok"},
+		"held":     {func(_ *script, _, server socket) { server.send("ok") }, on + "; the reply is sent: ok"},
 		"crashed":  {func(s *script, _, _ socket) { s.restart(n2) }, on + "; no reply"},
 		"resent": {func(s *script, _, server socket) {
 			server.send("ok")
@@ -118,7 +121,7 @@ func TestLogLineNamesItsRequestAndTheFateOfTheReply(t *testing.T) {
 			s.deliver(reply)
 		}, on + "; the reply is lost: ok"},
 		"half of a reply": {func(s *script, _, server socket) {
-			server.send("ok")
+			s.lose(server.send("ok"))
 			s.deliver(server.send("… more"))
 		}, on + "; the reply is lost: ok"},
 		"housekeeping": {func(s *script, _, server socket) {

@@ -25,7 +25,7 @@ type Message struct {
 	request   *Message // of a reply
 	opaque    bool     // Text is only its size, or the name of its protocol
 	abandoned bool     // the client had closed the connection when it arrived
-	underWay  bool     // the run ended before it was due
+	underWay  bool     // the run ended before it was due, or while it was held
 	stale     bool     // its connection is of an earlier incarnation of the receiver
 	late      bool     // it took far longer than most
 }
@@ -72,11 +72,16 @@ const (
 // trafficOf places a message that arrives after the record end at its sending.
 func trafficOf(t *sim.Trace, end uint64) *traffic {
 	n := &traffic{trace: t, conns: map[[2]endpoint]*connection{}, bySend: map[uint64]*segment{}, at: map[uint64]*Message{}}
-	records := t.Records()
+	records, ended := t.Records(), map[uint64]bool{}
+	for i := range records {
+		if r := &records[i]; r.Kind == sim.KindDeliver || r.Kind == sim.KindMiss {
+			ended[r.Cause] = true
+		}
+	}
 	for i := range records {
 		switch r := &records[i]; r.Kind {
 		case sim.KindSend:
-			n.sent(r, records[len(records)-1].At)
+			n.sent(r, !r.Fate.Gone() && !ended[r.Seq])
 		case sim.KindDeliver:
 			n.delivered(r)
 		}
@@ -102,7 +107,7 @@ func trafficOf(t *sim.Trace, end uint64) *traffic {
 	return n
 }
 
-func (n *traffic) sent(r *sim.Record, endOfRun sim.Time) {
+func (n *traffic) sent(r *sim.Record, underWay bool) {
 	p, ok := parsePacket(r.Text)
 	if !ok || p.injected {
 		return
@@ -138,7 +143,7 @@ func (n *traffic) sent(r *sim.Record, endOfRun sim.Time) {
 		c.add(m)
 		n.all = append(n.all, m)
 	}
-	m.checksums, m.missing, m.underWay = m.checksums+p.checksum, m.missing+1, m.underWay || !r.Fate.Gone() && r.Due >= endOfRun
+	m.checksums, m.missing, m.underWay = m.checksums+p.checksum, m.missing+1, m.underWay || underWay
 	s := &segment{Message: m}
 	c.bySummary[key], n.bySend[r.Seq] = s, s
 }

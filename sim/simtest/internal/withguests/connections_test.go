@@ -142,11 +142,12 @@ func TestExplanationNeedsTheReset(t *testing.T) {
 	failed, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1, Faults: []faults.Entry{
 		midway(faults.HoldConnection{Connection: faults.Connection{Contains: "pay p4"}}),
 		midway(faults.ResetConnection{Connection: faults.Connection{Contains: "done p5"}}),
-	}}, run.Options{})
+	}}, run.Options{Records: true})
 	if err != nil {
 		t.Fatal(err)
 	}
-	f, err := triage.Run(reduce.Subject{Run: system.Run}, failed, triage.Options{Property: "panic", Search: reduce.Options{Budget: 300_000},
+	check(t, fmt.Sprint(failed.Stories()[0].Steps), `"PAY p400" from c2 to n1 is held`, "!it is lost")
+	f, err := triage.Run(reduce.Subject{Run: system.Run}, failed, triage.Options{Property: "panic", Search: reduce.Options{Budget: 1_500_000},
 		Explain: true, ExplainBudget: 300_000})
 	if err != nil {
 		t.Fatal(err)
@@ -157,7 +158,6 @@ func TestExplanationNeedsTheReset(t *testing.T) {
 			resets = append(resets, s)
 		}
 	}
-	f.Why.WriteText(os.Stdout, 0) //TMP
 	if size := f.Search.Size(); size.Faults != 1 || len(resets) != 1 || resets[0].Without != causes.Needed {
 		t.Errorf("got %v and the steps %+v, want only the reset, told once and needed", size, f.Why.Steps)
 	}
