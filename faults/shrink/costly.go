@@ -1,6 +1,6 @@
 package shrink
 
-// A search can afford only a few hundred costly runs. It spends them where they pay most: first on what makes
+// A search can afford only dozens or hundreds of costly runs. It spends them where they pay most: first on what makes
 // the later runs shorter, and on other seeds only while much is left.
 
 // costlyBudget is the default for costly runs: about two minutes of CPU time.
@@ -10,30 +10,62 @@ const costlyBudget = 120_000_000
 // transport, and their number changes by chance with every removal.
 const costlyRecords = 20
 
+// ownWorkload reports whether runs are costly and their clients choose the operations. Removing a fault then changes
+// which operations there are, so a plan with fewer faults is better whatever it weighs.
+func (s *searcher) ownWorkload() bool { return s.best.Seen.Costly && s.Listed == nil }
+
+// many reports whether the best plan has more faults than a reader wants to see.
+func (s *searcher) many() bool { return len(s.best.Plan.Faults) > handful }
+
 // frugal is the search for a failure whose runs are costly.
 func (s *searcher) frugal() {
-	s.tryUpTo(cut(s.best.Plan, s.best.Seen), 1, 0)
-	if s.Listed != nil {
-		s.within(s.share(25), s.smallerWorlds)
-		s.list()
-		s.within(s.share(50), s.fewerOperations)
-	}
-	s.within(s.share(25), s.fewerFaults)
-	if s.Listed != nil && s.best.Small() { // the rest is polish
-		s.until = min(s.until, s.spent+costlyBudget/8)
+	if s.ownWorkload() {
+		s.thinOut()
+	} else {
+		s.listFew()
 	}
 	s.whileGaining(s.share(50), s.share(25), s.excerpts)
-	if len(s.best.Plan.Faults) > handful {
-		s.within(s.share(30), s.races)
-	}
-	if len(s.best.Plan.Faults) > handful {
+	if s.many() {
 		s.within(s.share(20), s.merge)
 		s.within(s.share(50), s.amplify)
 	}
 	s.younger()
+	if s.ownWorkload() {
+		s.cutOff()
+	}
 	s.within(s.share(60), s.descend)
 	if !s.best.Small() {
 		s.within(s.share(50), s.leap)
 	}
 	s.within(s.share(90), s.descend)
+}
+
+// cutOff drops the faults and operations that come after the failure.
+func (s *searcher) cutOff() { s.tryUpTo(cut(s.best.Plan, s.best.Seen), 1, 0) }
+
+// listFew begins with the operations, since each that goes makes the later runs shorter.
+func (s *searcher) listFew() {
+	s.cutOff()
+	s.within(s.share(25), s.smallerWorlds)
+	s.list()
+	s.within(s.share(50), s.fewerOperations)
+	s.within(s.share(25), s.fewerFaults)
+	if s.best.Small() { // the rest is polish
+		s.until = min(s.until, s.spent+costlyBudget/8)
+	}
+	if s.many() {
+		s.within(s.share(30), s.races)
+	}
+}
+
+// thinOut removes most faults of a plan with few runs.
+func (s *searcher) thinOut() {
+	s.within(s.share(25), s.trim)
+	s.within(s.share(25), func() { s.aimWhile(s.crowded) })
+	s.within(s.share(30), s.parts)
+	s.within(s.share(20), s.fewerFaults)
+	if s.many() {
+		s.within(s.share(25), s.races)
+	}
+	s.within(s.share(60), func() { s.aimWhile(s.many) })
 }

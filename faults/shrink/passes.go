@@ -54,7 +54,7 @@ func (s *searcher) calm() {
 
 // drop removes parts of a list of the best plan: all, then halves, and so on to single ones, the last
 // first.
-func (s *searcher) drop(length func(*faults.Plan) int, without func(p *faults.Plan, from, to int)) {
+func (s *searcher) drop(slack int, length func(*faults.Plan) int, without func(p *faults.Plan, from, to int)) {
 	for size := length(&s.best.Plan); size > 0; size /= 2 {
 		for to := length(&s.best.Plan); to > 0 && !s.over(); {
 			var candidates []faults.Plan
@@ -68,7 +68,7 @@ func (s *searcher) drop(length func(*faults.Plan) int, without func(p *faults.Pl
 			s.foresee(candidates, s.most())
 			for i, p := range candidates {
 				to = from[i]
-				if s.try(p, 0) {
+				if s.try(p, slack) {
 					break
 				}
 			}
@@ -78,13 +78,17 @@ func (s *searcher) drop(length func(*faults.Plan) int, without func(p *faults.Pl
 }
 
 func (s *searcher) fewerFaults() {
-	s.drop(func(p *faults.Plan) int { return len(p.Faults) }, func(p *faults.Plan, from, to int) { p.Faults = slices.Delete(p.Faults, from, to) })
-	s.drop(func(p *faults.Plan) int { return len(p.Overrides) }, func(p *faults.Plan, from, to int) { p.Overrides = slices.Delete(p.Overrides, from, to) })
+	slack := 0
+	if s.ownWorkload() {
+		slack = anyWeight
+	}
+	s.drop(slack, func(p *faults.Plan) int { return len(p.Faults) }, func(p *faults.Plan, from, to int) { p.Faults = slices.Delete(p.Faults, from, to) })
+	s.drop(slack, func(p *faults.Plan) int { return len(p.Overrides) }, func(p *faults.Plan, from, to int) { p.Overrides = slices.Delete(p.Overrides, from, to) })
 }
 
 func (s *searcher) fewerOperations() {
 	if s.best.Plan.Workload != nil {
-		s.drop(func(p *faults.Plan) int { return len(p.Workload.Calls) },
+		s.drop(0, func(p *faults.Plan) int { return len(p.Workload.Calls) },
 			func(p *faults.Plan, from, to int) { p.Workload.Calls = slices.Delete(p.Workload.Calls, from, to) })
 		return
 	}

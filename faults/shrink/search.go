@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"distsim/faults"
+	"distsim/internal/reruns"
 	"distsim/sim"
 )
 
@@ -29,6 +30,10 @@ type System struct {
 
 	// Races lists the suspects of a failing plan with stalls, the likeliest first; nil: they are not known.
 	Races func(p faults.Plan, failure Seen) []Race
+
+	// Occasions runs a plan for at most so many records, or any number if that is 0. It lists those of the fault
+	// phase in the order of time, and says what the run has cost. nil: they are not known.
+	Occasions func(p faults.Plan, records uint64) (all []Occasion, took uint64)
 
 	// Worlds are parameters of small worlds, the smallest first, and Smaller those that are one step
 	// smaller than some. Machines counts who is in a world.
@@ -59,6 +64,11 @@ type Seen struct {
 	Costly  bool           // Took is far more than the run's own records, as with guests
 	Open    bool           // there was no failure, but no verdict either
 	Outside bool           // the plan is outside the fault model
+
+	// Hints that save costly runs. Each may be left out.
+	Final bool         // the whole run has this failure too, whatever was asked
+	Idle  []string     // the faults that have not touched the run, as Entry.String spells them
+	Nodes []sim.NodeID // that the failure names
 
 	// Of a plan that lists no faults: those that were generated, and how many scenes had begun.
 	Faults []faults.Entry
@@ -173,11 +183,14 @@ func Search(p faults.Plan, system System, o SearchOptions) (Found, error) {
 		return Found{Plan: p, Runs: s.runs}, ErrHolds
 	}
 	s.best = Found{Plan: p, Seen: seen}
-	_, s.limited = s.ask(p, Ask{Records: s.limit()})
-	_, s.quick = s.ask(p, Ask{Quick: true})
+	budget := cmp.Or(o.Budget, DefaultBudget(seen.Costly))
+	if seen.Costly {
+		s.dearest = reruns.Dearest(budget)
+		s.spent = min(s.spent, s.dearest)
+	}
+	s.findShortcuts()
 	first := s.best
 	s.lightest = first.weight()
-	budget := cmp.Or(o.Budget, DefaultBudget(seen.Costly))
 	if s.until = budget; seen.Costly {
 		s.frugal()
 	} else {
@@ -186,11 +199,25 @@ func Search(p faults.Plan, system System, o SearchOptions) (Found, error) {
 	stopped := o.Stop != nil && o.Stop()
 	least := s.minimal[fingerprint(s.best.Plan)] && !stopped
 	s.tidy()
+	least = s.confirm() && least
 	f := s.best
 	f.Before, f.Runs, f.Budget = first.Size(), s.runs, budget
 	polish := s.until < budget // a pass has lowered the limit, because what is left is polish
 	f.Least, f.Stopped, f.CutShort = least, stopped, stopped || !polish && (!least || s.crowded() && s.starved)
 	return f, nil
+}
+
+// findShortcuts finds out how little of a run shows the failure.
+func (s *searcher) findShortcuts() {
+	p := s.best.Plan
+	if s.best.Seen.Final {
+		_, s.quick = s.ask(p, Ask{Quick: true, Records: s.limit()})
+		s.limited = s.quick
+	}
+	if !s.quick {
+		_, s.limited = s.ask(p, Ask{Records: s.limit()})
+		_, s.quick = s.ask(p, Ask{Quick: true})
+	}
 }
 
 // DefaultBudget is the budget of a search whose options set none.
@@ -248,6 +275,8 @@ type searcher struct {
 	tried      map[string]bool
 	minimal    map[string]bool   // plans of which nothing single can go
 	ahead      map[string]Answer // first impressions of what may be asked next
+	trusted    []Found           // the best plans since the last that has run whole, which is the first
+	dearest    uint64            // what a costly run counts for at most; 0: they are not costly
 	lightest   int               // the weight last reported as better
 	runs       int
 	spent      uint64 // records
@@ -282,7 +311,13 @@ func (s *searcher) whileGaining(records, patience uint64, pass func()) {
 }
 
 // limit is how many records a run may have that is to be smaller than the best.
-func (s *searcher) limit() uint64 { return s.best.Seen.Records + s.best.Seen.Records/8 + 50 }
+func (s *searcher) limit() uint64 {
+	records := s.best.Seen.Records
+	if s.ownWorkload() { // with fewer faults the system gets more done by the time of its failure
+		return records + records/2 + 50
+	}
+	return records + records/8 + 50
+}
 
 func (s *searcher) ask(p faults.Plan, a Ask) (Seen, bool) {
 	seen, fails := s.Run(p.Clone(), a)
@@ -295,7 +330,11 @@ const runCost = 20
 
 func (s *searcher) count(seen Seen) {
 	s.runs++
-	s.spent += seen.Took + runCost
+	cost := seen.Took + runCost
+	if s.dearest > 0 {
+		cost = min(cost, s.dearest)
+	}
+	s.spent += cost
 }
 
 // clamped is a candidate whose faults are within the bounds.
@@ -363,9 +402,15 @@ func (s *searcher) tryUpTo(p faults.Plan, slack int, limit uint64) bool {
 	if f.Plan = shorter; f.weight() >= s.best.weight()+slack {
 		return false
 	}
+	if seen.Final && (p.Quotas == nil || slices.Equal(p.Quotas, shorter.Quotas)) { // a client that ends sooner may change the run
+		p.Faults = shorter.Faults
+		s.trust(Found{Plan: p, Seen: seen})
+		return true
+	}
 	for _, p := range []faults.Plan{shorter, p} { // what came later may have kept the run going
 		seen, fails := s.ask(p, Ask{})
 		if f := (Found{Plan: p, Seen: seen}); fails && f.weight() < s.best.weight()+slack {
+			s.trusted = nil
 			s.keep(f)
 			return true
 		}
@@ -373,8 +418,27 @@ func (s *searcher) tryUpTo(p faults.Plan, slack int, limit uint64) bool {
 	return false
 }
 
+// trust keeps a failure of which only a first impression is known.
+func (s *searcher) trust(f Found) {
+	s.trusted = append(s.trusted, s.best)
+	s.keep(f)
+}
+
+// confirm runs the best plan whole if that has not been done, and goes back to earlier ones until one fails.
+// It reports whether the best plan has stayed.
+func (s *searcher) confirm() (stayed bool) {
+	for i, earlier := range slices.Backward(s.trusted) {
+		if seen, fails := s.ask(s.best.Plan, Ask{}); fails {
+			s.best.Seen = seen
+			return i == len(s.trusted)-1
+		}
+		s.best = earlier
+	}
+	return len(s.trusted) == 0
+}
+
 func (s *searcher) keep(f Found) {
-	better := f.weight() < s.lightest
+	better := f.weight() < s.lightest || s.dearest > 0 && len(f.Plan.Faults) < len(s.best.Plan.Faults)
 	s.best, s.lightest, s.gained = f, min(s.lightest, f.weight()), s.spent
 	if better && s.o.Better != nil {
 		s.o.Better(f.Plan.Clone(), f.Seen, s.runs)

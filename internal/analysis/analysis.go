@@ -4,6 +4,8 @@
 package analysis
 
 import (
+	"time"
+
 	"distsim/faults/shrink"
 	"distsim/internal/shrunk"
 	"distsim/sim/run"
@@ -30,6 +32,9 @@ type Options struct {
 	// RankFirst ranks the steps before the baseline is measured, for a user who may interrupt the latter.
 	RankFirst bool
 
+	// Paced is called once, early in the analysis of a run with guests; may be nil.
+	Paced func(Pace)
+
 	// AroundSearch and AroundRanking call their step, so that a caller can show progress, repeat the step or replace it.
 	// Neither may be nil.
 	AroundSearch  func(search Search) (*triage.Failure, error)
@@ -51,6 +56,12 @@ type Result struct {
 
 // Run analyzes a failed run. If the counterexample runs but cannot be explained, it returns that with the error.
 func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
+	if failed.Guests.Any() && o.Paced != nil {
+		s = timed(s, time.Now, o.Paced)
+	}
+	if failed.Guests.Any() && !failed.WentOn { // or else every candidate is a plain run
+		s = remembering(s)
+	}
 	r := &Result{}
 	found, err := r.search(s, failed, o)
 	if err != nil {

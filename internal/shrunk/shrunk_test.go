@@ -20,7 +20,7 @@ func TestUnfinished(t *testing.T) {
 		{search: shrink.Found{Budget: 10_000_000}, records: 74_999},
 		{search: shrink.Found{CutShort: true, Budget: 3_000_000}, says: "its budget of 3,000,000 records ran out"},
 		{search: shrink.Found{CutShort: true, Budget: 10_000_000}, says: "ran out", flags: "--records 20000000"},
-		{search: shrink.Found{CutShort: true, Budget: 20_000_000, Seen: shrink.Seen{Costly: true}}, says: "ran out"},
+		{search: shrink.Found{CutShort: true, Budget: 20_000_000, Runs: 60, Seen: shrink.Seen{Costly: true}}, says: "ran out after 60 reruns"},
 		{search: shrink.Found{CutShort: true, Stopped: true, Budget: 10_000_000}, says: "cut short: it was late."},
 		{records: 91_879, says: "not ranked: the run has 91,879 records, and the budget allows 75,000"},
 		{records: 300_000, says: "not ranked", flags: "--records 30000000"},

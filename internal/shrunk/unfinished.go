@@ -21,7 +21,11 @@ func (u *Unfinished) Search(f shrink.Found, stop string) {
 	case f.Stopped:
 		u.note("Shrinking was cut short: %s.", stop)
 	case f.CutShort:
-		u.note("Shrinking was cut short: its budget of %s records ran out.", thousands(f.Budget))
+		if f.Seen.Costly {
+			u.note("Shrinking was cut short: its budget ran out after %d reruns.", f.Runs)
+		} else {
+			u.note("Shrinking was cut short: its budget of %s records ran out.", thousands(f.Budget))
+		}
 		if f.Budget >= shrink.DefaultBudget(f.Seen.Costly) {
 			u.records = max(u.records, 2*f.Budget)
 		}

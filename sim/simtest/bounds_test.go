@@ -124,8 +124,8 @@ func TestShrunkPlanOutsideTheBounds(t *testing.T) {
 
 func TestUnfinishedAnalysisSaysSo(t *testing.T) {
 	const resume = "continue: go run distsim/cmd/simctl explain store/testdata/sim/TestInChild/seed-1"
-	newModule(t).fails(t, "forgetful", "SIM_SHRINK=1ns", "Shrinking was cut short: the time limit of 10ns was reached.",
-		"The explanation and the ranking of unusual steps were cut short", resume+".yaml -o store/testdata/sim/TestInChild/seed-1-small.yaml\n")
+	newModule(t).fails(t, "forgetful", "SIM_SHRINK=2us", "Shrinking was cut short: its budget of 2 records ran out.",
+		resume+".yaml -o store/testdata/sim/TestInChild/seed-1-small.yaml\n")
 	if out := newModule(t).fails(t, "forgetful", ""); regexp.MustCompile("cut short|continue:|not ranked").MatchString(out) {
 		t.Errorf("the analysis is complete, and yet:\n%s", out)
 	}

@@ -58,7 +58,8 @@
 //	SIM_BREAK=126    with SIM_PLAN, in a debugger: stop before the step that begins
 //	                 at this trace record
 //	SIM_SHRINK=30s   the budget for shrinking, counted as a million trace records
-//	                 per second; 3s by default, 20s with guests; 0 turns shrinking off
+//	                 per second; 3s by default, and with guests 20s, which pays for
+//	                 at least 60 reruns; 0 turns shrinking off
 //
 // # Generated plans
 //

@@ -8,38 +8,46 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/analysis"
 	"distsim/internal/guests/widen"
+	"distsim/internal/reruns"
 	"distsim/sim/run"
 )
 
 // guestShrink is the default for shrinking a run with guests, which costs a hundred times more than one without.
-// Explaining, ranking and certifying get a third of that each. Like SIM_SHRINK, it is counted in work and not by a clock.
-const guestShrink = 20 * time.Second
+// It is the least that pays for reruns.Enough runs. Explaining, ranking and certifying get a third of it each. Like
+// SIM_SHRINK, it is counted in work and not by a clock.
+const guestShrink = reruns.Full * (time.Second / recordsPerSecond)
 
-// work is how many records a processor simulates in a time.
-func work(d time.Duration) uint64 { return uint64(d.Seconds() * recordsPerSecond) }
+// work is how many records a processor simulates in a time. It is never 0, which would mean a default budget.
+func work(d time.Duration) uint64 { return max(uint64(d.Seconds()*recordsPerSecond), 1) }
 
 // duration is the inverse of work.
 func duration(records uint64) time.Duration {
 	return time.Duration(records) * (time.Second / recordsPerSecond)
 }
 
-// budgets are the work for shrinking a failed run, and that for each later step. With guests that takes
-// long enough to say so.
-func (r *runner) budgets(t testing.TB, failed *run.Result, limit time.Duration) (shrink, later uint64) {
+// budgets are the work for shrinking a failed run, and that for each later step.
+func (r *runner) budgets(failed *run.Result, limit time.Duration) (shrink, later uint64) {
 	if failed.Guests.Any() && os.Getenv("SIM_SHRINK") == "" {
 		limit = guestShrink
 	}
-	shrink, later = work(limit), work(limit)
-	if r.cfg.Parallel {
-		shrink, later = shrink/parallelShare, later/parallelShare
+	switch {
+	case failed.Guests.Any():
+		return work(limit), work(limit / 3)
+	case r.cfg.Parallel:
+		limit /= parallelShare
 	}
-	if failed.Guests.Any() {
-		later = work(limit) / 3
-		fmt.Print(printable("simtest: %s fails; analyzing it for up to about %v of CPU time (SIM_SHRINK=0 skips that)\n",
-			t.Name(), duration(shrink+3*later).Round(time.Second)))
+	return work(limit), work(limit)
+}
+
+// announce says how long the analysis of a run with guests takes, if it uses up its budgets.
+func announce(t testing.TB, p analysis.Pace, shrink, later uint64, shrinks bool) {
+	all := 2 * p.Work(later) // explaining and ranking
+	if shrinks {
+		all += p.Search(shrink) + p.Work(later)
 	}
-	return shrink, later
+	fmt.Print(printable("simtest: %s fails; analyzing it takes up to about %v (SIM_SHRINK=0 skips that)\n", t.Name(), analysis.About(all)))
 }
 
 // skipUnsupported skips a run whose world cannot be built here, such as one with guests on macOS.

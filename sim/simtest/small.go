@@ -20,14 +20,12 @@ import (
 	"distsim/sim/run/causes"
 	"distsim/sim/run/reduce"
 	"distsim/sim/run/triage"
-	"distsim/sim/simtest/bench"
 	"distsim/sim/transcript/phrase"
 )
 
 const (
 	defaultShrink    = 3 * time.Second
 	recordsPerSecond = 1_000_000 // that a processor simulates, about: what SIM_SHRINK counts, so that results do not depend on the machine
-	slowest          = 10        // times SIM_SHRINK by a clock: where checkers or machines are slow, the search ends there
 	parallelShare    = 8         // of the budget, as many seeds of a batch may fail
 )
 
@@ -116,9 +114,7 @@ func apart(f func()) {
 // small shrinks and explains a failed run; nil if it cannot. A plan that is the result of shrinking is
 // only explained.
 func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Duration) *small {
-	steps := r.steps(t, o, budget)
-	steps.Shrunk = shrunk.Name.MatchString(file)
-	f, err := analysis.Run(r.subject(t), o.Result, steps)
+	f, err := analysis.Run(r.subject(t), o.Result, r.steps(t, o, budget, shrunk.Name.MatchString(file)))
 	if err != nil {
 		return nil
 	}
@@ -139,14 +135,18 @@ func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Durati
 var errTestFailed = errors.New("the test failed while its run was shrunk")
 
 // steps are the budgets and deadlines for the analysis of a failed run.
-func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration) analysis.Options {
-	shrink, later := r.budgets(t, o.Result, budget)
-	limit := slowest * max(budget, duration(shrink), duration(later))
-	tooLong := fmt.Sprintf("the time limit of %v was reached", min(limit, timeoutShare(t).Round(time.Second)))
-	guests := o.Result.Guests.Any()
-	late := deadline(t, limit, guests)
+func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk bool) analysis.Options {
+	const tooLong = "go test's timeout was near; raise its -timeout flag"
+	shrink, later := r.budgets(o.Result, budget)
+	late := deadline(t)
 	failedBefore := t.Failed()
-	search := reduce.Options{Budget: shrink, Width: 1, Stop: func() bool { return t.Failed() != failedBefore || late() }}
+	progress := newShrinkProgress(t.Name(), len(o.Plan.Faults), time.Now)
+	search := reduce.Options{Budget: shrink, Width: 1, Better: progress.better, Stop: func() bool {
+		if line := progress.line(); line != "" {
+			fmt.Print(printable("%s", line))
+		}
+		return t.Failed() != failedBefore || late()
+	}}
 	if r.cfg.Parallel {
 		search.Width = runtime.GOMAXPROCS(0)
 	}
@@ -158,13 +158,15 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration) analysis.
 		Stop:          func() bool { return late() },
 		SearchStopped: tooLong,
 		LaterStopped:  tooLong,
+		Shrunk:        isShrunk,
 		OnlyIfSmaller: true,
+		Paced:         func(p analysis.Pace) { announce(t, p, shrink, later, !isShrunk) },
 		AroundSearch: func(shrink analysis.Search) (*triage.Failure, error) {
 			small, err := shrink(search)
 			if t.Failed() != failedBefore {
 				return nil, errTestFailed
 			}
-			late = deadline(t, limit, guests) // a slow search must not cost the explanation too
+			late = deadline(t) // a slow search must not cost the explanation too
 			return small, err
 		},
 		AroundRanking: func(_ *triage.Failure, rank analysis.Rank) (unusual *causes.Unusual) {
@@ -174,15 +176,10 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration) analysis.
 	}
 }
 
-// deadline reports when so much time has passed. On a busy machine it waits until the process has had that much
-// CPU time, for up to ten times as long, so that the load seldom changes a result. It cannot for guests, which are
-// other processes. In any case it ends in time for go test's timeout.
-func deadline(t testing.TB, limit time.Duration, guests bool) (passed func() bool) {
-	start, cpu, most := time.Now(), bench.CPUTime(), timeoutShare(t)
-	return func() bool {
-		wall := time.Since(start)
-		return wall > most || wall > limit && (guests || wall/10 > limit || time.Duration(bench.CPUTime()-cpu) > limit)
-	}
+// deadline reports when a step must end in time for go test's timeout. No other limit reads a clock.
+func deadline(t testing.TB) (passed func() bool) {
+	end := time.Now().Add(timeoutShare(t))
+	return func() bool { return time.Now().After(end) }
 }
 
 // unfinished is the lines about what an analysis has left undone, and the command that goes on from the plan in a file.

@@ -20,6 +20,7 @@ const (
 	guestSuite = "distsim/internal/guests/suite"
 	guestStdio = "distsim/internal/guests/stdio"
 	startup    = "distsim/internal/startup"
+	reruns     = "distsim/internal/reruns"
 	lateNote   = "distsim/internal/latenote"
 	names      = "distsim/internal/names"
 	nodeNames  = "distsim/internal/nodenames"
@@ -100,6 +101,8 @@ func internalArrows() []Arrow {
 	return []Arrow{
 		{guests, []string{"std"},
 			"the kernel imports it"},
+		{reruns, []string{"std"},
+			"it is only the arithmetic that a search and its announcement share"},
 		{lateNote, []string{"std"},
 			"it is only the wording that the runner and the reports share"},
 		{startup, []string{"std"},
@@ -130,7 +133,7 @@ func internalArrows() []Arrow {
 			"histories in EDN and in JSON spell operations alike"},
 		{"distsim/internal/shrunk", []string{"std", "distsim/sim", phrase, "distsim/sim/run/...", "distsim/faults/..."},
 			"go test and simctl say the same about a shrunk plan"},
-		{"distsim/internal/analysis", []string{"std", "distsim/sim/run/...", "distsim/faults/...", "distsim/internal/shrunk"},
+		{"distsim/internal/analysis", []string{"std", "distsim/sim/run/...", "distsim/faults/...", "distsim/internal/shrunk", reruns},
 			"go test and simctl analyze a failure alike"},
 		{"distsim/internal/...", []string{"std", "distsim/sim", phrase, "distsim/sim/run/...", "distsim/internal/..."},
 			"what go test and simctl share knows neither of them"},
@@ -141,7 +144,7 @@ func internalArrows() []Arrow {
 
 func faultsArrows() []Arrow {
 	return []Arrow{
-		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, guests, guestTrace, startup, names, "distsim/faults"},
+		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, guests, guestTrace, startup, names, reruns, "distsim/faults"},
 			"faults are values; they strike whatever runs"},
 		{"distsim/faults/planfile", []string{"std", "distsim/sim", history, "distsim/faults", guests, input, yaml},
 			"the codec is the only part of faults that sees YAML"},

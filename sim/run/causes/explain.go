@@ -17,7 +17,7 @@ import (
 
 // Options bound an explanation.
 type Options struct {
-	Budget uint64      // records of all runs together; 0: 5 million, or 60 million with guests
+	Budget uint64      // records of all runs together; 0: 5 million, or 60 million with guests, whose faults are each tested beyond it
 	Stop   func() bool // asked between runs; nil: never
 }
 
@@ -152,7 +152,9 @@ func (e *explainer) operations() (n int) {
 	return n
 }
 
-func (e *explainer) over() bool { return e.spent >= e.o.Budget || e.o.Stop != nil && e.o.Stop() }
+func (e *explainer) over() bool { return e.spent >= e.o.Budget || e.interrupted() }
+
+func (e *explainer) interrupted() bool { return e.o.Stop != nil && e.o.Stop() }
 
 // fails runs a changed plan.
 func (e *explainer) fails(p faults.Plan) (shrink.Seen, bool) {

@@ -8,7 +8,7 @@ func (e *explainer) without(some func(*fact) bool) {
 	var spare []string
 	for i := range e.facts {
 		f := &e.facts[i]
-		if f.drop == nil || !some(f) || e.over() {
+		if f.drop == nil || !some(f) || e.overFor(f) {
 			continue
 		}
 		p := e.plan.Clone()
@@ -32,6 +32,14 @@ func (e *explainer) without(some func(*fact) bool) {
 	for _, like := range spare {
 		e.together(like)
 	}
+}
+
+// overFor is over, but with guests each fault gets its rerun even if that overdraws the budget.
+func (e *explainer) overFor(f *fact) bool {
+	if f.source == aFault && e.result.Guests.Any() {
+		return e.interrupted()
+	}
+	return e.over()
 }
 
 // together runs the plan without all facts of a sort.

@@ -7,24 +7,27 @@ import (
 )
 
 // Judge tells whether plans fail as a run did. It uses its worlds again.
-type Judge struct{ judge *judge }
+type Judge struct {
+	judge *judge
+	ask   shrink.Ask
+}
 
 // NewJudge compares with a finished run that violates a property. A plan may lie outside the fault model:
 // whether a message matters is found out by losing it, wherever that can happen.
 func NewJudge(s Subject, failing *run.Result, property string) *Judge {
 	j := newJudge(s, failing, property)
 	j.inside, j.bounds = false, faults.Bounds{}
-	return &Judge{j}
+	return &Judge{judge: j, ask: shrink.Ask{Quick: failing.Guests.Sockets() && !j.hasCore}}
 }
 
 // NewJudgeOf takes any violation of a property for the failure, inside the fault model or not.
 func NewJudgeOf(s Subject, property string) *Judge {
-	return &Judge{&judge{Subject: s, property: property, any: true, sizes: map[string][2]int{}}}
+	return &Judge{judge: &judge{Subject: s, property: property, any: true, sizes: map[string][2]int{}}}
 }
 
-// Fails runs a whole plan. Seen says when it came to the failure, and in any case what the run cost.
+// Fails runs a whole plan, with guests only up to its violation. Seen says when it came to the failure, and in any case what the run cost.
 func (j *Judge) Fails(plan faults.Plan) (seen shrink.Seen, fails bool) {
-	return j.judge.run(plan, shrink.Ask{})
+	return j.judge.run(plan, j.ask)
 }
 
 // Run runs a whole plan.

@@ -58,7 +58,8 @@ func (s Subject) BriefFor(failing *run.Result) Subject {
 
 func search(s Subject, failing *run.Result, property string, o Options) (shrink.Found, error) {
 	j := newJudge(s, failing, property)
-	system := shrink.System{Run: j.run, Together: j.together, Listed: j.listed, Drawn: j.drawn, Timed: j.timed, Races: j.races, Bounds: failing.Bounds}
+	system := shrink.System{Run: j.run, Together: j.together, Listed: j.listed, Drawn: j.drawn, Timed: j.timed, Races: j.races,
+		Occasions: j.occasions, Bounds: failing.Bounds}
 	if failing.Guests.Sockets() {
 		system.Listed = nil // guests generate their own operations
 	}

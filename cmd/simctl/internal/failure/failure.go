@@ -150,6 +150,11 @@ func (r *Report) steps(ctx context.Context) analysis.Options {
 		},
 		AroundRanking: func(f *triage.Failure, rank analysis.Rank) *causes.Unusual { return r.rank(ctx, f, rank) },
 	}
+	if asked.Progress != nil {
+		o.Paced = func(p analysis.Pace) {
+			r.From.Env.Notef("shrinking takes up to about %v, and Ctrl-C ends it early", analysis.About(p.Search(asked.Search.Budget)))
+		}
+	}
 	if asked.Explain {
 		o.Explain, o.ExplainBudget = true, shrunk.ExplainBudget(asked.Search.Budget)
 		o.Rank, o.Lines, o.RankElsewhere = asked.Rank, s.Probed(), s.Scenario.RankElsewhere
@@ -159,7 +164,6 @@ func (r *Report) steps(ctx context.Context) analysis.Options {
 
 // shrink is a search that shows its progress.
 func (r *Report) shrink(search analysis.Search, bounds reduce.Options) (*triage.Failure, error) {
-	r.announce("shrinking")
 	if bar := r.Asked.Progress; bar != nil {
 		defer bar.Stop()
 		bounds.Better = func(p faults.Plan, s shrink.Seen, _ int) { bar.Better((&shrink.Found{Plan: p, Seen: s}).Size()) }

@@ -161,5 +161,9 @@ func TestFailureIsShrunkAndExplainedWithinItsBudget(t *testing.T) {
 	if err := f.Why.WriteText(&text, 0); err != nil {
 		t.Fatal(err)
 	}
+	unshrunk, err := triage.Analyze(subject, failed.Plan, triage.Options{Property: "linearizable", Explain: true, ExplainBudget: 1})
+	if err != nil || unshrunk.Why.Runs != 2 {
+		t.Errorf("without a budget, the explanation is %+v; want one rerun for each of its 2 faults; %v", unshrunk, err)
+	}
 	check(t, text.String(), "fail rate", "n1 logs: storing first (on put first from c1; the reply arrives: first)", `put(k,"first") = ok (via n1)`, "n1 crashes", "!Ack", "!timer")
 }

@@ -1,0 +1,137 @@
+package shrink_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"distsim/faults"
+	"distsim/faults/shrink"
+	"distsim/sim"
+)
+
+// dear is what a run of a cluster of JVMs costs: a quarter of the budget of go test.
+const dear, testBudget = 5_000_000, 20_000_000
+
+// cluster saves its configuration a while after each pause of n1. The while depends on all earlier faults, and so
+// does the node that saves. It fails if that node crashes within a microsecond.
+type cluster struct{ runs int }
+
+func (c *cluster) saves(p faults.Plan) (all []shrink.Occasion) {
+	for i, e := range p.Faults {
+		if e.Fault.String() == pauseOf(1).String() {
+			at := e.At + sim.Time(time.Duration(i+1)*time.Millisecond)
+			all = append(all, shrink.Occasion{At: at - 1, Node: sim.Server(1 + i%3), What: "sync log"})
+			all = append(all, shrink.Occasion{At: at, Node: sim.Server(1 + i%3), What: "sync config"})
+		}
+	}
+	return all
+}
+
+func (c *cluster) system() shrink.System {
+	return shrink.System{
+		Run: func(p faults.Plan, _ shrink.Ask) (shrink.Seen, bool) {
+			c.runs++
+			seen := shrink.Seen{At: sim.Time(time.Minute), Records: 5000, Took: dear, Costly: true, Final: true}
+			return seen, slices.ContainsFunc(c.saves(p), func(o shrink.Occasion) bool {
+				return o.What == "sync config" && slices.ContainsFunc(p.Faults, func(e faults.Entry) bool { return tears(e, o) })
+			})
+		},
+		Occasions: func(p faults.Plan, _ uint64) ([]shrink.Occasion, uint64) {
+			c.runs++
+			return c.saves(p), dear
+		},
+	}
+}
+
+func tears(e faults.Entry, o shrink.Occasion) bool {
+	return e.Fault.String() == faults.Crash{Target: faults.On(o.Node)}.String() && o.At <= e.At && e.At <= o.At+sim.Time(time.Microsecond)
+}
+
+func pauseOf(server int) faults.Fault { return faults.Pause{Target: faults.On(sim.Server(server))} }
+
+func planOf(list []faults.Entry) faults.Plan {
+	return faults.Plan{Version: faults.Version, Seed: 1, Faults: list}
+}
+
+// tornSave has 30 pauses, and a crash during the save that follows the twentieth.
+func tornSave(c *cluster) faults.Plan {
+	p := planOf(everySecond(30, pauseOf(1), time.Millisecond))
+	save := c.saves(p)[2*20-1]
+	crash := faults.Entry{Fault: faults.Crash{Target: faults.On(save.Node)}, At: save.At + 1, For: time.Millisecond}
+	p.Faults = slices.Insert(p.Faults, 20, crash)
+	return p
+}
+
+func TestLastNeededFaultIsAimedAtAnEarlierOccasion(t *testing.T) {
+	c := &cluster{}
+	found, err := shrink.Search(tornSave(c), c.system(), shrink.SearchOptions{Budget: testBudget})
+	if err != nil || len(found.Plan.Faults) > 4 || c.runs > 61 {
+		t.Errorf("%d runs leave %v, want at most 61 runs and 4 faults; %v", c.runs, found.Plan.Faults, err)
+	}
+	blind := c.system()
+	blind.Occasions = nil
+	found, err = shrink.Search(tornSave(c), blind, shrink.SearchOptions{Budget: testBudget})
+	if err != nil || len(found.Plan.Faults) <= 4 || len(found.Plan.Faults) > 21 {
+		t.Errorf("without occasions %d faults are left, want many but none after the crash; %v", len(found.Plan.Faults), err)
+	}
+}
+
+func TestBudgetPaysForSixtyCostlyRuns(t *testing.T) {
+	brittle := planOf(everySecond(100, pauseOf(1), time.Millisecond))
+	for _, c := range []struct {
+		budget, took uint64
+		least, most  int
+	}{
+		{testBudget, dear, 50, 60},
+		{6 * testBudget, 10 * dear, 50, 60},
+		{testBudget / 4, dear, 12, 16},
+		{testBudget, 100_000, 170, 200},
+	} {
+		found, err := shrink.Search(brittle, shrink.System{Run: func(p faults.Plan, _ shrink.Ask) (shrink.Seen, bool) {
+			return shrink.Seen{At: sim.Time(time.Hour), Records: 5000, Took: c.took, Costly: true}, fmt.Sprint(p.Faults) == fmt.Sprint(brittle.Faults)
+		}}, shrink.SearchOptions{Budget: c.budget})
+		if err != nil || found.Runs < c.least || found.Runs > c.most || !found.CutShort {
+			t.Errorf("%+v: %d runs, cut short: %t; %v", c, found.Runs, found.CutShort, err)
+		}
+	}
+}
+
+// With fewer than ten faults, this system's first impression is wrong.
+func TestTrustedFailureIsConfirmedOnce(t *testing.T) {
+	for _, wrongBelow := range []int{0, 10} {
+		whole := 0
+		found, err := shrink.Search(planOf(everySecond(40, pauseOf(1), time.Millisecond)), shrink.System{Run: func(p faults.Plan, ask shrink.Ask) (shrink.Seen, bool) {
+			seen := shrink.Seen{At: sim.Time(time.Hour), Records: 5000, Took: dear, Costly: true, Final: true}
+			if ask.Quick {
+				return seen, len(p.Faults) > 0
+			}
+			whole++
+			return seen, len(p.Faults) >= max(wrongBelow, 1)
+		}}, shrink.SearchOptions{})
+		left := len(found.Plan.Faults)
+		if err != nil || left < wrongBelow || left == 40 || wrongBelow == 0 && (left != 1 || whole > 3) || wrongBelow > 0 && found.Least {
+			t.Errorf("wrong below %d: %d faults are left after %d whole runs, least: %t; %v", wrongBelow, left, whole, found.Least, err)
+		}
+	}
+}
+
+func TestIdleFaultsGoAtOnce(t *testing.T) {
+	all := everySecond(100, pauseOf(1), time.Millisecond)
+	needed := []faults.Entry{all[10], all[50], all[90]}
+	found, err := shrink.Search(planOf(all), shrink.System{Run: func(p faults.Plan, _ shrink.Ask) (shrink.Seen, bool) {
+		seen, has := shrink.Seen{At: sim.Time(time.Hour), Records: 5000, Took: dear, Costly: true, Final: true}, 0
+		for _, e := range p.Faults {
+			if slices.ContainsFunc(needed, func(x faults.Entry) bool { return x.String() == e.String() }) {
+				has++
+			} else {
+				seen.Idle = append(seen.Idle, e.String())
+			}
+		}
+		return seen, has == len(needed)
+	}}, shrink.SearchOptions{Budget: testBudget / 2})
+	if err != nil || fmt.Sprint(found.Plan.Faults) != fmt.Sprint(needed) {
+		t.Errorf("got %v, want %v; %v", found.Plan.Faults, needed, err)
+	}
+}

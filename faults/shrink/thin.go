@@ -1,0 +1,88 @@
+package shrink
+
+import (
+	"cmp"
+	"slices"
+
+	"distsim/faults"
+	"distsim/sim"
+)
+
+// Removing a fault changes all that follows it, but nothing before it. So bisection finds the last fault that a failure
+// needs, and that is mostly its cause. The passes here keep what belongs with that fault, and drop the rest at once.
+
+// anyWeight is the slack of a candidate that has fewer faults: operations are easier to remove than those.
+const anyWeight = 1 << 29
+
+// tryFewer tries the best plan with other faults, if those are fewer.
+func (s *searcher) tryFewer(list []faults.Entry) bool {
+	p := s.best.Plan.Clone()
+	p.Faults = list
+	return len(list) < len(s.best.Plan.Faults) && s.tryOne(p, anyWeight)
+}
+
+// trim drops the faults that have had no effect, and those after the last that is needed.
+func (s *searcher) trim() {
+	all := s.effective()
+	passes, fails := 0, len(all)                                                            // the lengths of two prefixes
+	for middle := fails - 1; fails-passes > 1 && !s.over(); middle = (passes + fails) / 2 { // the last is often needed
+		if s.tryFewer(all[:middle:middle]) {
+			all = s.effective()
+			fails = len(all)
+		} else {
+			passes = middle
+		}
+	}
+	s.tryFewer(all)
+}
+
+// effective lists the faults of the best plan that have touched its run before the failure, in the order of time.
+func (s *searcher) effective() []faults.Entry {
+	all := only(cut(s.best.Plan, s.best.Seen).Faults, func(e faults.Entry) bool { return !slices.Contains(s.best.Seen.Idle, e.String()) })
+	slices.SortStableFunc(all, byTime)
+	return all
+}
+
+// parts keeps parts of the best plan for as long as one fails.
+func (s *searcher) parts() {
+	for s.many() && s.aroundLast() {
+	}
+}
+
+// aroundLast tries the parts of the best plan that belong with its last fault, the smallest first, until one fails.
+func (s *searcher) aroundLast() bool {
+	all := s.effective()
+	if len(all) == 0 {
+		return false
+	}
+	last := all[len(all)-1]
+	parts := [][]faults.Entry{
+		all[len(all)-1:],
+		all[max(len(all)-handful, 0):],
+		all[len(all)/2:],
+		only(all, func(e faults.Entry) bool { return e.Fault.String() == last.Fault.String() }),
+		only(all, func(e faults.Entry) bool { return e.Fault.Kind() == last.Fault.Kind() }),
+		only(all, func(e faults.Entry) bool { return involves(e, nodesOf(last)) }),
+		only(all, func(e faults.Entry) bool { return involves(e, s.best.Seen.Nodes) }),
+	}
+	slices.SortStableFunc(parts, func(a, b []faults.Entry) int { return len(a) - len(b) })
+	return slices.ContainsFunc(parts, func(part []faults.Entry) bool { return len(part) > 0 && s.tryFewer(part) })
+}
+
+func byTime(a, b faults.Entry) int { return cmp.Compare(a.At, b.At) }
+
+// overlaps reports whether a fault is still in force when a later one begins.
+func overlaps(e, later faults.Entry) bool { return e.For == 0 || e.At+sim.Time(e.For) >= later.At }
+
+// nodesOf lists the nodes that a fault names.
+func nodesOf(e faults.Entry) (ids []sim.NodeID) {
+	faults.Rename(e.Fault, func(id sim.NodeID) sim.NodeID {
+		ids = append(ids, id)
+		return id
+	})
+	return ids
+}
+
+func involves(e faults.Entry, ids []sim.NodeID) bool {
+	return slices.ContainsFunc(nodesOf(e), func(id sim.NodeID) bool { return slices.Contains(ids, id) })
+}
