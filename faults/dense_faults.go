@@ -94,13 +94,17 @@ func (s *scenes) mayStopNode(k Kind, id sim.NodeID) bool {
 	return s.model.mayStop(k)
 }
 
-// suspend pauses or freezes the receiver of a message before that arrives.
+// suspend pauses or freezes the receiver of a message before that arrives. In some runs a long one can outlast any lease.
 func (s *scenes) suspend(o occasion) {
 	var f Fault = Pause{Target: On(o.to)}
 	if s.mayStopNode("freeze", o.to) && s.rand.chance(50) {
 		f = Freeze{Target: On(o.to)}
 	}
-	s.then(0, Entry{Fault: f, For: s.pastTimeout()})
+	length := s.pastTimeout()
+	if length > 4*s.timeout() && s.rand.chance(2*s.long) {
+		length = s.bounded(s.length(length, s.model.Long))
+	}
+	s.then(0, Entry{Fault: f, For: length})
 }
 
 func (s *scenes) canSlowSync(o occasion) bool { return o.to == 0 && s.model.Allows("disk_stall") }

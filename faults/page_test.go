@@ -92,9 +92,10 @@ The model decides what share of the seeds each planner gets:
 |---|---|---|---|
 | a plain ~faults.Model~ | 100% | | |
 | with ~Scenes~ | 30% | 70% | |
-| with ~Scenes~ and ~Patterns~, as in ~simtest.Standard~ | 15% | 60% | 25% |
-| the same in a world with guests | 5% | 20% | 75% |
-| the same with a single server, guest or not | 3% | 12% | 85% |
+| with ~Scenes~ and ~Patterns~, as in ~simtest.Standard~ | 14% | 55% | 31% |
+| the same with a single server | 3% | 12% | 85% |
+| the same with guests that use sockets | see the [themes](#themes) | | |
+| the same with Maelstrom programs | 5% | 18% | 77% |
 | with ~Scenes~, ~Patterns~ and ~OnlyPatterns~ | | | 100% |
 | in a hunt of a scenario whose model lacks ~Patterns~ | 26% | 61% | one seed in eight |
 
@@ -128,7 +129,6 @@ unusual number of log lines, is chosen more often. A timeout here is a quarter o
 | pattern | faults |
 |---|---|
 | restart | a server crashes during its sync, when that ends, soon after its reply, or after a disk stall; in some runs all servers do |
-| delay | one message is held for 0.1 to 4 timeouts while all others pass; with guests sometimes its retransmissions too |
 | client | a client is paused for longer than a timeout, or crashes, as far as ~ClientKinds~ allows |
 | outage | a server is cut off, stopped or stalled for longer than a timeout |
 | offset | a wall clock is set back or ahead, and then the server restarts or is cut off |
@@ -141,6 +141,13 @@ This needs several clients, and a model that allows partitions and pauses of cli
 2. The server is cut off from the other servers, its clock runs slow, and the clients are paused.
 3. Another server takes a rare step, which may be its takeover. The clients of step 1 then resume, and the others a few round trips later.
 
+A *dense* pattern takes the place of those. It injects one mild fault many times, without waiting for the last to heal: races between two requests need a system that works, and many chances.
+Each kind of message gets about as many faults as any other, so pollers and heartbeats do not take them all. A kind is a type and, for TCP, the first words of the request, such as ~COMMIT~.
+The counts hold for a run with ~Model.Messages~ messages, which a standard test measures. A run halves or doubles them at times, and no message is hit with a chance above one half.
+
+Handlers get dense holds (~straggler~) in about one seed of eight: 150 messages of any type or, mostly, every second copy of a broadcast. Quorums then form
+without some receivers, and the late copies of competing proposers cross.
+
 In half of the runs with patterns, pauses and outages can last for up to ~Model.Long~, and the fault phase goes on until they have healed.
 
 A real boot reads the whole log, so many restarts make a run slow. With ~Model.Patterns~, each run therefore has a budget of 256 KB to 8 MB for its scenes and patterns.
@@ -149,6 +156,28 @@ The guests of a standard test have a [measured budget](guest-reference.md#what-a
 
 In a world with guests, all planners also generate stalls in half of the runs. Each stall selects a sample of source lines, from one in 64 to all of them, and
 its delays range from none to ~Model.Stall~. These runs have more crashes, so that some fall between two statements.
+
+### Themes
+
+A test of guests that use sockets has few seeds, so they take twelve *themes* in turn. Seed 13 has the theme of seed 1. T is a timeout.
+
+| seed | faults |
+|---|---|
+| 1 | 30 connections are held for 1 to 4 T, and some for up to 16 T |
+| 2, 6, 11 | the pattern *restart*, and at times another pattern |
+| 3 | 20 resets, at a request or a reply; a quarter of them take all connections of two nodes |
+| 4 | a server on which others depend is down for 8 T to ~Model.Long~, which outlasts the retries of clients |
+| 5 | 70 connections are held for 0.05 to 1 T |
+| 7 | 20 pauses or freezes of a packet's receiver, before it arrives: 1 to 4 T, and some for up to ~Model.Long~ |
+| 8 | 30 short holds, 5 cut links and 8 clock offsets |
+| 9 | 15 long holds, 5 resets and 8 restarts at packets |
+| 10 | 30 disk stalls of 0.1 to 2 T, each at a sync, and 8 long holds |
+| 12 | the scenes planner, or less often the timed one |
+
+A theme has only the faults that the model allows. If its first one is not allowed, the seed chooses as for Maelstrom programs. With ~drop_connection~, themes 1 and 3 also drop
+a few connections. If three servers run the same program, seed 4 is like seed 12. If the model allows drift, clocks drift apart throughout half of the dense runs.
+
+### Your own runner
 
 Hunts and go tests call the planners for you. To run a world with generated faults yourself, use these:
 

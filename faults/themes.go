@@ -55,9 +55,11 @@ func themes() []theme {
 func (st *style) dealTheme(m Model, w *sim.World, seed uint64, r *stream) bool {
 	all := themes()
 	th := all[(seed+uint64(len(all))-1)%uint64(len(all))]
+	if m.OnlyPatterns { // hunts give it to every eighth seed, which would miss most themes
+		th = oneOf(r, all[:len(all)-1]...)
+	}
 	switch {
-	case th.needs == "" || th.services && hasReplicas(w):
-		return !m.OnlyPatterns
+	case !m.OnlyPatterns && (th.needs == "" || th.services && hasReplicas(w)):
 	case !m.Allows(th.needs) || th.timings != nil && m.MaxDown == 0:
 		return false
 	case th.timings != nil:

@@ -13,7 +13,7 @@ import (
 func TestBudgetFollowsTheCost(t *testing.T) {
 	for name, c := range map[string]struct {
 		run, idle, boot uint64
-		want            string // the ages of seeds 4, 8, 16 and 28, the longest fault, and the boots without and with an age
+		want            string // the ages of seeds 5, 10, 20 and 35, the longest fault, and the boots without and with an age
 	}{
 		"a quiet Go service": {100_000, 0, 11_000, "1m5s 2m5s 5m5s 10m5s 1m0s n1=30 n1=30"},
 		"one that polls":     {200_000, 7000, 11_000, "1m5s 1m5s 1m5s 1m5s 1m0s n1=30 n1=30"},
@@ -22,8 +22,8 @@ func TestBudgetFollowsTheCost(t *testing.T) {
 		"a cluster's gossip": {2_000_000, 150_000, 80_000, "0s 0s 0s 0s 20s n1=30 n1=30"},
 	} {
 		cost := Cost{run: c.run, idle: c.idle, boots: map[sim.NodeID]uint64{sim.Server(1): c.boot, sim.Client(1): 1}}
-		got := fmt.Sprint(cost.Age(4), cost.Age(8), cost.Age(16), cost.Age(28), cost.long(),
-			cost.Boots(0, sim.NodeID.IsServer), cost.Boots(cost.Age(4), sim.NodeID.IsServer))
+		got := fmt.Sprint(cost.Age(5), cost.Age(10), cost.Age(20), cost.Age(35), cost.long(),
+			cost.Boots(0, sim.NodeID.IsServer), cost.Boots(cost.Age(5), sim.NodeID.IsServer))
 		if got != c.want {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)
 		}
