@@ -138,20 +138,20 @@ func TestDroppedConnectionsAreGeneratedOnDemand(t *testing.T) {
 }
 
 type (
-	ask    struct{}
-	answer struct{}
+	query    struct{}
+	response struct{}
 )
 
-// asker asks all other servers every 10ms.
-type asker struct{}
+// querier asks all other servers every 10ms.
+type querier struct{}
 
-func (asker) Step(env *sim.Env, from sim.NodeID, m sim.Message) {
+func (querier) Step(env *sim.Env, from sim.NodeID, m sim.Message) {
 	switch m.(type) {
-	case ask:
-		env.Send(from, answer{})
+	case query:
+		env.Send(from, response{})
 	case sim.Boot, tick:
 		for _, to := range env.Servers() {
-			env.Send(to, ask{})
+			env.Send(to, query{})
 		}
 		env.Arm(tick{}, 10*time.Millisecond)
 	}
@@ -162,7 +162,7 @@ func TestSomeSeedsOfHandlersHoldManyBroadcasts(t *testing.T) {
 	for seed := range uint64(100) {
 		w := sim.New(sim.Config{Seed: seed, Net: sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 2*time.Millisecond)}})
 		for range 3 {
-			w.AddServer(func() sim.Node { return asker{} })
+			w.AddServer(func() sim.Node { return querier{} })
 		}
 		held := map[string]int{}
 		for _, e := range faultPhase(t, simtest.Standard().Faults, w).Resolved() {
@@ -170,7 +170,7 @@ func TestSomeSeedsOfHandlersHoldManyBroadcasts(t *testing.T) {
 				held[f.Type]++
 			}
 		}
-		if asks := held["faults_test.ask"]; asks > 200 && 5*held["faults_test.answer"] < asks {
+		if queries := held["faults_test.query"]; queries > 200 && 5*held["faults_test.response"] < queries {
 			dense++
 		}
 		w.Close()

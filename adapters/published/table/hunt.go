@@ -75,20 +75,39 @@ func (h *hunter) hunt(ctx context.Context, l published.Library) (row, error) {
 		return r, err
 	}
 	progress("%s: hunting", l.Name)
-	plan, err := h.search(ctx, j, &r)
+	for from := h.base; ; from = r.seed + 1 {
+		if err := h.huntFrom(ctx, j, l, from, &r); err != nil || r.result != failsBoth {
+			return r, err
+		}
+		if r.shared++; r.shared == mostShared || r.cpu >= h.cpu {
+			return r, nil
+		}
+	}
+}
+
+// mostShared is how many failures of both versions a hunt goes past. Each costs a replay, which is not counted.
+const mostShared = 8
+
+// huntFrom goes on with a hunt until its next failure, and gives the row its result.
+func (h *hunter) huntFrom(ctx context.Context, j job, l published.Library, from uint64, r *row) error {
+	j.folder = filepath.Join(j.folder, fmt.Sprint("seeds-from-", from))
+	if err := os.Mkdir(j.folder, 0o777); err != nil {
+		return err
+	}
+	plan, err := h.search(ctx, j, from, r)
 	switch {
 	case err != nil:
 	case plan == nil && h.fixed:
 		r.result = passes
 	case plan == nil:
-		r.result = missed
+		r.result, r.property = missed, ""
 	case h.fixed:
 		r.result = fails
 	default:
 		progress("%s: seed %d violates %s; replaying it on %s", l.Name, r.seed, r.property, l.Fixed)
 		r.result, err = h.replayOnFixed(ctx, j, *plan)
 	}
-	return r, err
+	return err
 }
 
 func (h *hunter) build(ctx context.Context, j job) error {
@@ -99,11 +118,13 @@ func (h *hunter) build(ctx context.Context, j job) error {
 	return err
 }
 
-// search tries seeds, and returns the plan of a failure within the limit, or nil.
-func (h *hunter) search(ctx context.Context, j job, r *row) (*faults.Plan, error) {
-	seeds := fmt.Sprintf("SIM_SEEDS=%d-%d", h.base, uint64(math.MaxUint64))
-	run, err := h.test(ctx, j, "TestHunt", "hunt", h.cpu, seeds)
-	r.cpu, r.seeds = run.cpu, seedsEnded(run)
+// search tries seeds, and returns the plan of a failure within what is left of the limit, or nil.
+func (h *hunter) search(ctx context.Context, j job, from uint64, r *row) (*faults.Plan, error) {
+	seeds := fmt.Sprintf("SIM_SEEDS=%d-%d", from, uint64(math.MaxUint64))
+	run, err := h.test(ctx, j, "TestHunt", "hunt", h.cpu-r.cpu, seeds)
+	run.cpu += r.cpu
+	r.cpu = run.cpu
+	r.seeds += seedsEnded(run)
 	if err != nil {
 		return nil, err
 	}

@@ -26,18 +26,19 @@ type row struct {
 	property         string // "" without a failure
 	seed             uint64 // of the failure
 	seeds            int    // that have ended
+	shared           int    // failures whose plans fail on the fixed version too
 	cpu              time.Duration
 	skipped          bool // the bug cannot show on this machine, and the result says why
 }
 
 func printTable(out io.Writer, rows []row, o options) {
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "library\tversion\tresult\tproperty\tseed\tseeds\tCPU-s")
+	fmt.Fprintln(w, "library\tversion\tresult\tproperty\tseed\tseeds\tboth fail\tCPU-s")
 	counts := map[result]int{}
 	hunted := 0
 	for _, r := range rows {
 		if r.skipped {
-			fmt.Fprintf(w, "%s\t%s\t%s\t-\t-\t-\t-\n", r.library, r.version, r.result)
+			fmt.Fprintf(w, "%s\t%s\t%s\t-\t-\t-\t-\t-\n", r.library, r.version, r.result)
 			continue
 		}
 		hunted++
@@ -45,7 +46,7 @@ func printTable(out io.Writer, rows []row, o options) {
 		if r.property != "" {
 			seed = fmt.Sprint(r.seed)
 		}
-		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%d\t%.1f\n", r.library, r.version, r.result, cmp.Or(r.property, "-"), seed, r.seeds, r.cpu.Seconds())
+		fmt.Fprintf(w, "%s\t%s\t%s\t%s\t%s\t%d\t%d\t%.1f\n", r.library, r.version, r.result, cmp.Or(r.property, "-"), seed, r.seeds, r.shared, r.cpu.Seconds())
 		counts[r.result]++
 	}
 	w.Flush()
