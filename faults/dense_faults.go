@@ -37,9 +37,9 @@ func (s *scenes) holdForAWhile(o occasion) { s.hold(o, s.length(s.timeout()/20, 
 // holdPastTimeout makes a request or a reply arrive after its caller has given up.
 func (s *scenes) holdPastTimeout(o occasion) { s.hold(o, s.pastTimeout()) }
 
-// pastTimeout draws a length that outlasts a timeout, and at times a lease.
+// pastTimeout draws a length that outlasts a timeout, and at times a lease or a caller's longer timeout.
 func (s *scenes) pastTimeout() time.Duration {
-	if s.rand.chance(15) {
+	if s.rand.chance(15 + s.long/2) {
 		return s.bounded(s.length(4*s.timeout(), 16*s.timeout()))
 	}
 	return s.length(s.timeout(), 4*s.timeout())
@@ -134,9 +134,14 @@ func (s *scenes) crashable(o occasion) []sim.NodeID {
 
 func (s *scenes) canRestart(o occasion) bool { return len(s.crashable(o)) > 0 }
 
-// restartEnd restarts one end of a message.
+// restartEnd restarts one end of a message, at times gracefully.
 func (s *scenes) restartEnd(o occasion) {
-	s.then(s.maybeArrival(), s.restartEntry(oneOf(&s.rand, s.crashable(o)...)))
+	id := oneOf(&s.rand, s.crashable(o)...)
+	e := s.restartEntry(id)
+	if s.mayStopNode("terminate", id) && s.rand.chance(33) {
+		e = Entry{Fault: Terminate{Target: On(id)}, For: s.length(s.timeout()/2, 4*s.timeout())}
+	}
+	s.then(s.maybeArrival(), e)
 }
 
 func (s *scenes) canShiftClock(o occasion) bool {

@@ -34,7 +34,7 @@ func themes() []theme {
 	return []theme{
 		{needs: "hold_connection", dense: []densePattern{longHolds(30), drops(2)}},
 		{needs: "crash", timings: allTimings},
-		{needs: "reset_connection", dense: []densePattern{resets(20), drops(4)}},
+		{needs: "reset_connection", dense: []densePattern{resets(15), drops(4)}},
 		{needs: "crash", services: true, dense: []densePattern{{4, (*scenes).canTakeAway, (*scenes).takeAway}}},
 		{needs: "hold_connection", dense: []densePattern{briefHolds(70)}},
 		{needs: "crash", timings: afterStalls},

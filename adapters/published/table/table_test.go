@@ -31,13 +31,13 @@ func TestOnlyTheChosenSetIsHunted(t *testing.T) {
 func TestFailureOfBothVersionsIsNoFind(t *testing.T) {
 	rows := []row{
 		{library: "a", version: "v1", result: found, property: "panic", seed: 12, seeds: 2, cpu: 1500 * time.Millisecond},
-		{library: "b", version: "v2", result: failsBoth, property: "audit", seed: 11, seeds: 1, cpu: time.Second},
+		{library: "b", version: "v2", result: failsBoth, property: "audit", seed: 11, seeds: 1, shared: 8, cpu: time.Second},
 		{library: "c", version: "v3", result: missed, seeds: 40, cpu: time.Minute},
 	}
-	const want = `library  version  result           property  seed  seeds  CPU-s
-a        v1       found            panic     12    2      1.5
-b        v2       fixed fails too  audit     11    1      1.0
-c        v3       not found        -         -     40     60.0
+	const want = `library  version  result           property  seed  seeds  both fail  CPU-s
+a        v1       found            panic     12    2      0          1.5
+b        v2       fixed fails too  audit     11    1      8          1.0
+c        v3       not found        -         -     40     0          60.0
 
 Found 1 of 3 bugs, from seed 11 and within 60 CPU-s each. Logs and plans are in out.
 `
@@ -53,9 +53,9 @@ func TestSkippedLibraryIsNoMiss(t *testing.T) {
 		{library: "a", version: "v1", result: "needs Redis 7.2", skipped: true},
 		{library: "b", version: "v2", result: missed, seeds: 40, cpu: time.Minute},
 	}
-	const want = `library  version  result           property  seed  seeds  CPU-s
-a        v1       needs Redis 7.2  -         -     -      -
-b        v2       not found        -         -     40     60.0
+	const want = `library  version  result           property  seed  seeds  both fail  CPU-s
+a        v1       needs Redis 7.2  -         -     -      -          -
+b        v2       not found        -         -     40     0          60.0
 
 Found 0 of 1 bugs (and 1 not hunted), from seed 1 and within 60 CPU-s each. Logs and plans are in out.
 `
