@@ -34,7 +34,7 @@ func (s *searcher) frugal() {
 		s.cutOff()
 	}
 	s.within(s.share(60), s.descend)
-	if !s.best.Small() {
+	if !s.best.Small() && (s.many() || s.best.Seen.Took < s.dearest) { // a few leaps hardly ever remove operations
 		s.within(s.share(50), s.leap)
 	}
 	s.within(s.share(90), s.descend)

@@ -67,8 +67,8 @@ func tornSave(c *cluster) faults.Plan {
 func TestLastNeededFaultIsAimedAtAnEarlierOccasion(t *testing.T) {
 	c := &cluster{}
 	found, err := shrink.Search(tornSave(c), c.system(), shrink.SearchOptions{Budget: testBudget})
-	if err != nil || len(found.Plan.Faults) > 4 || c.runs > 61 {
-		t.Errorf("%d runs leave %v, want at most 61 runs and 4 faults; %v", c.runs, found.Plan.Faults, err)
+	if err != nil || len(found.Plan.Faults) > 4 || c.runs > 60 {
+		t.Errorf("%d runs leave %v, want at most 60 runs and 4 faults; %v", c.runs, found.Plan.Faults, err)
 	}
 	blind := c.system()
 	blind.Occasions = nil

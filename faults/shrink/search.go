@@ -188,6 +188,9 @@ func Search(p faults.Plan, system System, o SearchOptions) (Found, error) {
 		s.dearest = reruns.Dearest(budget)
 		s.spent = min(s.spent, s.dearest)
 	}
+	if seen.Final { // the run that confirms the result is paid in advance
+		s.spent *= 2
+	}
 	s.findShortcuts()
 	first := s.best
 	s.lightest = first.weight()

@@ -152,6 +152,7 @@ func (r *Report) steps(ctx context.Context) analysis.Options {
 	}
 	if asked.Progress != nil {
 		o.Paced = func(p analysis.Pace) {
+			asked.Progress.Stop() // clears its line, until its next tick
 			r.From.Env.Notef("shrinking takes up to about %v, and Ctrl-C ends it early", analysis.About(p.Search(asked.Search.Budget)))
 		}
 	}
