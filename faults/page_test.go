@@ -175,7 +175,7 @@ A test of guests that use sockets has few seeds, so they take twelve *themes* in
 | 12 | the scenes planner, or less often the timed one |
 
 A theme has only the faults that the model allows. If its first one is not allowed, the seed chooses as for Maelstrom programs. With ~drop_connection~, themes 1 and 3 also drop
-a few connections. If three servers run the same program, seed 4 is like seed 12. If the model allows drift, clocks drift apart throughout half of the dense runs.
+a few connections. If three servers run the same program, seed 4 is like seed 12. If the model allows drift or offsets, one clock has each of them throughout half of the dense runs.
 
 ### Your own runner
 

@@ -149,10 +149,8 @@ func (st *style) background(m Model, w *sim.World, chaos time.Duration) []Entry 
 		stalls.Kinds, stalls.Moments, stalls.ClientMoments = []Kind{"stall"}, nil, nil
 		plan = Draw(stalls, w, chaos)
 	}
-	if st.dense != nil && m.Allows("clock_drift") && m.DriftPPM > 0 && m.Servers > 1 && st.rand.chance(50) {
-		slow := []sim.NodeID{sim.Server(1 + st.rand.below(m.Servers))}
-		plan = m.add(plan, Entry{Fault: ClockDrift{On(slow...), max(-m.DriftPPM, -million)}})
-		plan = m.add(plan, Entry{Fault: ClockDrift{On(without(w.Servers(), slow)...), m.DriftPPM}})
+	if st.dense != nil {
+		plan = st.skewClocks(m, w, plan)
 	}
 	if st.stragglers > 0 && m.Allows("duplicate") && m.DuplicatePPM > 0 && st.rand.chance(50) {
 		plan = slices.Insert(plan, 0, Entry{Fault: Duplicate{PPM: min(m.DuplicatePPM, million)}}) // so that some stragglers are copies

@@ -90,6 +90,23 @@ func (st *style) drawTheme(m Model, w *sim.World, r *stream, share int) {
 	}
 }
 
+// skewClocks adds clocks that disagree throughout a run, to some runs. A dense pattern then makes leases run out.
+func (st *style) skewClocks(m Model, w *sim.World, plan []Entry) []Entry {
+	if m.Servers < 2 {
+		return plan
+	}
+	r := &st.rand
+	odd := []sim.NodeID{sim.Server(1 + r.below(m.Servers))}
+	if m.Allows("clock_drift") && m.DriftPPM > 0 && r.chance(50) {
+		plan = m.add(plan, Entry{Fault: ClockDrift{On(odd...), max(-m.DriftPPM, -million)}})
+		plan = m.add(plan, Entry{Fault: ClockDrift{On(without(w.Servers(), odd)...), m.DriftPPM}})
+	}
+	if m.Allows("clock_offset") && m.Offset > 0 && r.chance(50) {
+		plan = m.add(plan, Entry{Fault: ClockOffset{On(odd...), oneOf(r, m.Offset, -m.Offset)}})
+	}
+	return plan
+}
+
 // hasReplicas reports whether three servers or more run the same program.
 func hasReplicas(w *sim.World) bool {
 	var programs []string
