@@ -11,7 +11,7 @@ import (
 
 func (s *scenes) canHold(o occasion) bool {
 	if o.segment {
-		return s.model.Allows("hold_connection")
+		return s.model.Allows("hold_connection") && !(s.singly && s.w.Now() < s.holdEnds)
 	}
 	return o.to != 0 && mayStraggle(s.model, s.w)
 }
@@ -25,6 +25,7 @@ func (s *scenes) hold(o occasion, length time.Duration) {
 	var f Fault = Straggler{Type: o.typ, From: []sim.NodeID{o.from}, To: []sim.NodeID{o.to}}
 	if o.segment {
 		f = HoldConnection{o.connection()}
+		s.holdEnds = s.w.Now() + sim.Time(length)
 	}
 	s.then(0, Entry{Fault: f, For: length})
 }

@@ -174,7 +174,7 @@ A test of guests that use sockets has few seeds, so they take twelve *themes* in
 | 10 | 30 disk stalls of 0.1 to 2 T, each at a sync, and 8 long holds |
 | 12 | the scenes planner, or less often the timed one |
 
-A theme has only the faults that the model allows. If its first one is not allowed, the seed chooses as for Maelstrom programs. With ~drop_connection~, themes 1 and 3 also drop
+In three runs of ten, only one connection is held at a time. A theme has only the faults that the model allows. If its first one is not allowed, the seed chooses as for Maelstrom programs. With ~drop_connection~, themes 1 and 3 also drop
 a few connections. If three servers run the same program, seed 4 is like seed 12. If the model allows drift or offsets, one clock has each of them throughout half of the dense runs.
 
 ### Your own runner

@@ -38,6 +38,8 @@ type style struct {
 
 	dense []densePattern // in place of situations and other patterns; nil: none
 	pace  int            // scales their counts, in percent
+
+	singly bool // one connection is held at a time, so that the others overtake it at full speed
 }
 
 // scenesShare is the percentage of seeds that use scenes. The others use the timed planner, which has
@@ -124,6 +126,7 @@ func (st *style) usePatterns(m Model, w *sim.World, seed uint64) bool {
 	}
 	st.weather = oneOf(r, 0, 0, 0, 0, 0, 1)
 	st.pace = oneOf(r, 50, 100, 100, 200)
+	st.singly = r.chance(30)
 	return true
 }
 
