@@ -105,7 +105,21 @@ func (s *scenes) suspend(o occasion) {
 	if length > 4*s.timeout() && s.rand.chance(2*s.long) {
 		length = s.bounded(s.length(length, s.model.Long))
 	}
+	*s.resumes.Of(o.to) = s.w.Now() + sim.Time(length)
 	s.then(0, Entry{Fault: f, For: length})
+}
+
+// canHoldBatch accepts the first requests of a node that has resumed. It handles its backlog at once, so that is when
+// requests share a batch or a pipeline.
+func (s *scenes) canHoldBatch(o occasion) bool {
+	resumed := *s.resumes.Of(o.from)
+	since := time.Duration(s.w.Now() - resumed)
+	return resumed > 0 && since >= 0 && since < s.timeout()/100 && !o.reply && s.canHold(o)
+}
+
+// holdForLong outlasts even the generous timeouts of a client library.
+func (s *scenes) holdForLong(o occasion) {
+	s.hold(o, s.bounded(s.length(4*s.timeout(), 31*s.timeout())))
 }
 
 func (s *scenes) canSlowSync(o occasion) bool { return o.to == 0 && s.model.Allows("disk_stall") }
@@ -185,6 +199,9 @@ func (s *scenes) takeAway(o occasion) {
 		f = crash
 	}
 	length := s.bounded(s.length(8*s.timeout(), s.model.Long))
+	if s.rand.chance(50) { // so that every periodic task runs into it
+		length = max(length, s.model.Long)
+	}
 	s.outageEnds = s.w.Now() + sim.Time(length)
 	s.then(s.maybeArrival(), Entry{Fault: f, For: max(length, s.model.MinDowntime)})
 }

@@ -17,6 +17,9 @@ type segment struct {
 	source, target uint64
 }
 
+var _ guests.Segment = segment{}
+
+func (segment) Title() string                         { return "" }
 func (segment) TypeName() string                      { return "tcp:5432" }
 func (s segment) NewData() []byte                     { return []byte(s.data) }
 func (s segment) Ends() (source, target uint64)       { return s.source, s.target }

@@ -166,9 +166,9 @@ A test of guests that use sockets has few seeds, so they take twelve *themes* in
 | 1 | 30 connections are held for 1 to 4 T, and some for up to 16 T |
 | 2, 6, 11 | the pattern *restart*, and at times another pattern |
 | 3 | 15 resets, at a request or a reply; a quarter of them take all connections of two nodes |
-| 4 | a server on which others depend is down for 8 T to ~Model.Long~, which outlasts the retries of clients |
+| 4 | a server on which others depend is down for ~Model.Long~, or for 8 T or more. That outlasts the retries of clients, and periodic tasks run into it |
 | 5 | 70 connections are held for 0.05 to 1 T |
-| 7 | 20 pauses or freezes of a packet's receiver, before it arrives: 1 to 4 T, and some for up to ~Model.Long~ |
+| 7 | 20 pauses or freezes of a packet's receiver, before it arrives: 1 to 4 T, and some for up to ~Model.Long~. The batch of requests that a node sends when it resumes may be held for 4 to 31 T |
 | 8 | 30 short holds, 5 cut links and 8 clock offsets |
 | 9 | 15 long holds, 5 resets and 8 restarts at packets, a third of them by SIGTERM |
 | 10 | 30 disk stalls of 0.1 to 2 T, each at a sync, and 8 long holds |

@@ -17,6 +17,9 @@ type theme struct {
 	services bool // replicas get scenes instead, which find more bugs of consensus
 }
 
+// always is a count at which a pattern takes about every second occasion that fits.
+const always = 1000
+
 func briefHolds(count int) densePattern {
 	return densePattern{count, (*scenes).canHold, (*scenes).holdBriefly}
 }
@@ -38,7 +41,10 @@ func themes() []theme {
 		{needs: "crash", services: true, dense: []densePattern{{4, (*scenes).canTakeAway, (*scenes).takeAway}}},
 		{needs: "hold_connection", dense: []densePattern{briefHolds(70)}},
 		{needs: "crash", timings: afterStalls},
-		{needs: "pause", dense: []densePattern{{20, (*scenes).canSuspend, (*scenes).suspend}}},
+		{needs: "pause", dense: []densePattern{
+			{always, (*scenes).canHoldBatch, (*scenes).holdForLong},
+			{20, (*scenes).canSuspend, (*scenes).suspend},
+		}},
 		{needs: "hold_connection", dense: []densePattern{
 			briefHolds(30),
 			{5, (*scenes).canCut, (*scenes).cutLink},
@@ -86,7 +92,7 @@ func (st *style) drawTheme(m Model, w *sim.World, r *stream, share int) {
 	}
 	st.patterns, st.dense = nil, []densePattern{briefHolds(100), longHolds(50)}
 	if m.Servers > 2 && extra.chance(70) {
-		st.dense = []densePattern{{1000, (*scenes).canHoldBroadcast, (*scenes).holdForAWhile}, briefHolds(10)}
+		st.dense = []densePattern{{always, (*scenes).canHoldBroadcast, (*scenes).holdForAWhile}, briefHolds(10)}
 	}
 }
 
