@@ -65,7 +65,7 @@ func TestAllExcludesContains(t *testing.T) {
 }
 
 // The tests of sim/guest freeze real processes.
-func TestFreezePausesANodeThatIsNoGuest(t *testing.T) {
+func TestStoriesOfAFrozenHandler(t *testing.T) {
 	w := shouting()
 	install(t, w, between(15*ms, 35*ms, faults.Freeze{Target: faults.On(n(2))}))
 	w.RunUntil(45 * ms)

@@ -10,7 +10,7 @@ import (
 
 // Ends implements guests.Segment.
 func (p *packet) Ends() (source, target uint64) {
-	if p.udp || p.injected {
+	if p.udp || p.injected() {
 		return 0, 0
 	}
 	return p.source, p.target
@@ -21,7 +21,7 @@ func (p *packet) Resets() (onward, back guests.Segment) {
 	if p.name == rst {
 		return nil, nil
 	}
-	return &packet{name: rst, from: p.from, to: p.to, source: p.source, target: p.target, injected: true}, p.answer(rst)
+	return &packet{name: rst, from: p.from, to: p.to, source: p.source, target: p.target, aside: asideOf(byFault{})}, p.answer(rst)
 }
 
 // Acknowledgement implements guests.Segment. It covers all earlier segments, and the window never closes.
@@ -39,7 +39,7 @@ func (p *packet) Acknowledgement() guests.Segment {
 
 // answer is a segment that a fault sends back.
 func (p *packet) answer(name string) *packet {
-	return &packet{name: name, from: p.to, to: p.from, source: p.target, target: p.source, injected: true}
+	return &packet{name: name, from: p.to, to: p.from, source: p.target, target: p.source, aside: asideOf(byFault{})}
 }
 
 // Connections lists those that are established, the lowest number first.
@@ -52,3 +52,9 @@ func (s *Stack) Connections() (all []guests.Connection) {
 	}
 	return all
 }
+
+// byFault marks a segment that a fault has made in the name of a peer. It is an aside, so that the fingerprints of
+// all other segments stay as they are.
+type byFault struct{}
+
+func (p *packet) injected() bool { return p.aside != nil && p.aside() == byFault{} }

@@ -29,8 +29,6 @@ type packet struct {
 	from, to uint16 // ports
 	data     []byte
 
-	injected bool // by a fault, in the name of the peer
-
 	udp  bool
 	asks bool // for an answer. UDP: if no socket takes it. TCP: without delay, as the sender has a small buffer
 
@@ -50,7 +48,7 @@ type packet struct {
 	echo   time.Duration // the latest stamp that has arrived
 	held   time.Duration // how long ago
 
-	aside hosted.Aside // in a recorded run: the title of a segment with data, or the *decoder of a Syn
+	aside hosted.Aside // in a recorded run: the title of a segment with data, or the *decoder of a Syn; in any run: byFault
 }
 
 func (p *packet) TypeName() string { return p.name }
@@ -96,7 +94,7 @@ func (p *packet) Summary() string {
 	if p.resent {
 		text += ", resent"
 	}
-	if p.injected {
+	if p.injected() {
 		text += ", " + guests.ByFault
 	}
 	if title := p.Title(); title != "" {
