@@ -9,9 +9,13 @@ import (
 
 // What the dense patterns inject, and on which occasions.
 
+func (s *scenes) holdsConnection(o occasion) bool {
+	return o.segment && s.model.Allows("hold_connection")
+}
+
 func (s *scenes) canHold(o occasion) bool {
-	if o.segment {
-		return s.model.Allows("hold_connection") && !(s.singly && s.w.Now() < s.holdEnds)
+	if s.holdsConnection(o) {
+		return !s.singly || s.w.Now() >= s.holdEnds
 	}
 	return o.to != 0 && mayStraggle(s.model, s.w)
 }
@@ -23,7 +27,7 @@ func (s *scenes) canHoldBroadcast(o occasion) bool { return o.broadcast && s.can
 // hold delays a message, and the rest of its connection if it has one, while all others pass.
 func (s *scenes) hold(o occasion, length time.Duration) {
 	var f Fault = Straggler{Type: o.typ, From: []sim.NodeID{o.from}, To: []sim.NodeID{o.to}}
-	if o.segment {
+	if s.holdsConnection(o) {
 		f = HoldConnection{o.connection()}
 		s.holdEnds = s.w.Now() + sim.Time(length)
 	}
@@ -192,7 +196,7 @@ func (s *scenes) canTakeAway(o occasion) bool {
 func (s *scenes) takeAway(o occasion) {
 	id, first := o.server(), s.outageEnds == 0
 	var f Fault = Partition{Groups: [][]sim.NodeID{{id}, others(s.w, []sim.NodeID{id}, true)}}
-	if crash := s.crash(id).(Crash); s.affords(crash) && (first || s.rand.chance(60)) {
+	if crash := s.crash(id).(Crash); !s.model.Allows("partition") || s.affords(crash) && (first || s.rand.chance(60)) {
 		if first && slices.Contains(s.model.crashModels(), sim.KeepAll) {
 			crash.Model = sim.KeepAll
 		}

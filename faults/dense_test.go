@@ -140,6 +140,19 @@ func TestDroppedConnectionsAreGeneratedOnDemand(t *testing.T) {
 	}
 }
 
+func TestGuestsWithoutMessagesHaveNoThemes(t *testing.T) {
+	crashes := 0
+	for seed := range uint64(24) {
+		w := sim.New(sim.Config{Seed: seed})
+		w.AddServer(guestIn(w))
+		crashes += min(countOf(faultPhase(t, simtest.Standard().Faults, w).Resolved(), ofKind("crash")), 1)
+		w.Close()
+	}
+	if crashes < 12 {
+		t.Errorf("%d of 24 seeds crash a guest that sends nothing, want half or more", crashes)
+	}
+}
+
 type (
 	query    struct{}
 	response struct{}

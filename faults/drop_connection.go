@@ -4,7 +4,7 @@ import "distsim/internal/guests"
 
 // DropConnection silently drops one TCP connection between guests, as a NAT or a firewall does that has forgotten it.
 // It selects a packet as `hold_connection` does, or with All takes all established connections between From and
-// To. From then on every packet of the connection vanishes, in both directions. New connections work. An end finds out
+// To. After that, every packet of the connection vanishes, in both directions. New connections work. An end finds out
 // as on Linux: by keep-alive, by TCP_USER_TIMEOUT, or after 15 minutes of retransmissions.
 //
 // With Acknowledged, TCP finds nothing wrong: data is acknowledged and probes are answered, as by a proxy that has lost

@@ -50,6 +50,8 @@ func (m Model) checkLengths() error {
 		return fmt.Errorf("Least is %v and Most %v: durations must not be negative", m.Least, m.Most)
 	case m.Long < 0 || m.Busy < 0:
 		return fmt.Errorf("Long is %v and Busy %v: durations must not be negative", m.Long, m.Busy)
+	case m.Messages < 0:
+		return fmt.Errorf("Messages is %d: it must not be negative", m.Messages)
 	case m.Most != 0 && m.Least > m.Most:
 		return fmt.Errorf("Least is %v and Most %v: no fault lasts that long and that short", m.Least, m.Most)
 	case m.MinDowntime < 0 || m.MinDowntime > longest:

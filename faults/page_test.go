@@ -94,8 +94,8 @@ The model decides what share of the seeds each planner gets:
 | with ~Scenes~ | 30% | 70% | |
 | with ~Scenes~ and ~Patterns~, as in ~simtest.Standard~ | 14% | 55% | 31% |
 | the same with a single server | 3% | 12% | 85% |
-| the same with guests that use sockets | see the [themes](#themes) | | |
-| the same with Maelstrom programs | 5% | 18% | 77% |
+| the same with guests that talk over TCP, if ~Messages~ is set | see the [themes](#themes) | | |
+| the same with other guests | 5% | 18% | 77% |
 | with ~Scenes~, ~Patterns~ and ~OnlyPatterns~ | | | 100% |
 | in a hunt of a scenario whose model lacks ~Patterns~ | 26% | 61% | one seed in eight |
 
@@ -159,7 +159,7 @@ its delays range from none to ~Model.Stall~. These runs have more crashes, so th
 
 ### Themes
 
-A test of guests that use sockets has few seeds, so they take twelve *themes* in turn. Seed 13 has the theme of seed 1. T is a timeout.
+A test of guests has few seeds. If its run without faults has 16 or more TCP segments with data (~Model.Messages~), they take twelve *themes* in turn. Seed 13 has the theme of seed 1. T is a timeout.
 
 | seed | faults |
 |---|---|
@@ -174,8 +174,9 @@ A test of guests that use sockets has few seeds, so they take twelve *themes* in
 | 10 | 30 disk stalls of 0.1 to 2 T, each at a sync, and 8 long holds |
 | 12 | the scenes planner, or less often the timed one |
 
-In three runs of ten, only one connection is held at a time. A theme has only the faults that the model allows. If its first one is not allowed, the seed chooses as for Maelstrom programs. With ~drop_connection~, themes 1 and 3 also drop
-a few connections. If three servers run the same program, seed 4 is like seed 12. If the model allows drift or offsets, one clock has each of them throughout half of the dense runs.
+In three runs of ten, only one connection is held at a time. A theme has only the faults that the model allows. If its first one is not allowed, the seed chooses as for other guests. With ~drop_connection~, themes 1 and 3 also drop
+a few connections. If three servers run the same program, seed 4 is like seed 12.
+With several servers, and as far as the model allows, one server's clock runs slow and the others fast throughout half of the dense runs, and one wall clock is off throughout half.
 
 ### Your own runner
 

@@ -189,8 +189,7 @@ func TestBothPlannersTerminateOnlyAmongGuests(t *testing.T) {
 	}
 	slow, planners := simtest.Standard().Faults, map[bool]bool{}
 	slow.MinDowntime = 10 * time.Millisecond
-	for round := range uint64(60) {
-		seed := 12 * round // the other seeds of guests have themes
+	for seed := range uint64(60) {
 		if terminates, byScenes := generated(simtest.Standard().Faults, mixedWorld(t, seed)); terminates {
 			planners[byScenes] = true
 		}

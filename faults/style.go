@@ -108,7 +108,7 @@ func (st *style) usePatterns(m Model, w *sim.World, seed uint64) bool {
 		share = guestPatternShare
 	}
 	st.recovery = oneOf(r, 1, 2, 2, 4, 4, 4, 8, 8, 8, 32) << 18
-	if !hasSockets(w) || !st.dealTheme(m, w, seed, r) {
+	if !m.hasThemes(w) || !st.dealTheme(m, w, seed, r) {
 		st.drawTheme(m, w, r, share)
 	}
 	if st.patterns == nil && st.dense == nil {

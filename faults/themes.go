@@ -57,15 +57,19 @@ func themes() []theme {
 	}
 }
 
+// leastMessages is how many a run must have for themes, most of which act on messages. An embedded store has none.
+const leastMessages = 16
+
+// hasThemes reports whether the seeds of a world take the themes.
+func (m Model) hasThemes(w *sim.World) bool { return m.Messages >= leastMessages && hasSockets(w) }
+
 // dealTheme gives a style the theme of its seed. It reports false if the model does not allow that.
 func (st *style) dealTheme(m Model, w *sim.World, seed uint64, r *stream) bool {
 	all := themes()
 	th := all[(seed+uint64(len(all))-1)%uint64(len(all))]
-	if m.OnlyPatterns { // hunts give it to every eighth seed, which would miss most themes
-		th = oneOf(r, all[:len(all)-1]...)
-	}
 	switch {
-	case !m.OnlyPatterns && (th.needs == "" || th.services && hasReplicas(w)):
+	case th.needs == "" || th.services && hasReplicas(w):
+		return !m.OnlyPatterns
 	case !m.Allows(th.needs) || th.timings != nil && m.MaxDown == 0:
 		return false
 	case th.timings != nil:

@@ -435,7 +435,10 @@ func (s *searcher) confirm() (stayed bool) {
 			s.best.Seen = seen
 			return i == len(s.trusted)-1
 		}
-		s.best = earlier
+		if s.best = earlier; s.o.Stop != nil && s.o.Stop() { // the first needs no rerun
+			s.best = s.trusted[0]
+			break
+		}
 	}
 	return len(s.trusted) == 0
 }

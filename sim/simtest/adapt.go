@@ -38,6 +38,9 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 		}
 		return scale
 	})
+	if err == nil && plan.Faults != nil && time.Duration(plan.Start) < scale.Age {
+		err = fmt.Errorf("the plan lists faults, so its parameter age has no effect; set start to %v or later, or remove age", scale.Age)
+	}
 	if c.watches(plan) {
 		scale.Watch = watchTimeouts * scale.Timeout
 	}

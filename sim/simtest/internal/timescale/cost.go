@@ -43,12 +43,15 @@ func (c *Cost) watch(s *run.Setup) {
 		}
 	}))
 	var before uint64
+	var from sim.Time
 	s.Rest = &run.Rest{Bound: idleFrom + idleFor, Hold: idleFrom + idleFor, Open: func(w *sim.World) error {
 		clientsEnd = min(clientsEnd, w.Now())
 		if w.Now() <= clientsEnd+sim.Time(idleFrom) {
-			before = workOf(w)
+			before, from = workOf(w), w.Now()
 		}
-		c.idle = (workOf(w) - before) / uint64(idleFor/time.Second)
+		if passed := (w.Now() - from + sim.Time(time.Second/2)) / sim.Time(time.Second); passed > 0 { // a limit may end the run early
+			c.idle = (workOf(w) - before) / uint64(passed)
+		}
 		return nil
 	}}
 }

@@ -176,28 +176,34 @@ func TestStuckRunEndsCheaply(t *testing.T) {
 	}
 }
 
-// spinner spins for ten seconds. With an argument, it first fails to connect there.
+// spinner spins for ten seconds. It tries to connect to n1 so many times meanwhile, every 20ms at first and then every second.
 var spinner = guest.Func(func() {
-	if len(os.Args) > 1 {
-		request(os.Args[1], "")
-	}
+	attempts, _ := strconv.Atoi(os.Args[1])
+	go func() {
+		for i := range attempts {
+			request("n1", "")
+			if time.Sleep(20 * time.Millisecond); i > 2 {
+				time.Sleep(time.Second)
+			}
+		}
+	}()
 	var mu sync.Mutex
 	for end := time.Now().Add(10 * time.Second); time.Now().Before(end); mu.Unlock() {
 		mu.Lock()
 	}
 })
 
-func TestLoopAfterAFailedConnectionIsCheap(t *testing.T) {
+func TestOnlyALoopAmidRefusedConnectionsIsCheap(t *testing.T) {
 	try(t, simtest.Config{}, 1, backends())
-	work := func(args ...string) uint64 {
+	work := func(attempts string) uint64 {
 		o := simtest.Try(simtest.Config{Script: []faults.Entry{}}, 1, func(w *sim.World) {
 			w.AddServer(poller.Node("1h", "1h"))
-			w.AddClient(spinner.Node(args...))
+			w.AddClient(spinner.Node(attempts))
 		})
 		check(t, strings.Join(o.Result.Coverage.Lines(), "\n"), "has a busy loop")
 		return o.Result.GuestWork
 	}
-	if retries, other := work("n1"), work(); retries > 200_000 || other < 3_000_000 {
-		t.Errorf("the loop takes the work %d, and another one %d; want at most 200,000, and at least 3,000,000", retries, other)
+	if retries, other := work("100"), work("2"); retries > 600_000 || other < 3_000_000 {
+		t.Errorf("the loop takes the work %d, and one after two refusals %d; want at most 600,000, and at least 3,000,000", retries, other)
 	}
 }

@@ -17,9 +17,9 @@ type schedule struct {
 	busySince, busyUntil int64 // of the latest row of steps that had too many operations
 	loopReported         bool
 
-	retriesUntil int64 // a row that begins before then follows a connection that has failed
-	retrying     bool  // the latest row did
-	computed     int64 // in this step, in microseconds
+	refusedAt int64 // the latest attempt to connect
+	refusals  int   // in a row, each within retryWindow of the one before
+	computed  int64 // in this step, in microseconds
 }
 
 // A step takes no time, so a loop over a file, a pipe or a socket would keep timers from firing. Each burst of so
@@ -99,9 +99,26 @@ func (s *system) isStream(arg uintptr) bool {
 // virtual second would cost a thousand full steps.
 const loopPatience, longestLoopSleep = 1e9, 50e6
 
-// A loop that begins within retryWindow of a failed connection is taken for a client that retries without a pause.
+// A loop that goes on while connections keep being refused is taken for a client that retries without a pause.
 // It computes nothing of use, and may last for a whole outage, so it gets fewer turns much sooner.
-const retryWindow, retryPatience, longestRetrySleep = 100e6, 5e6, 500e6
+const retryWindow, retryPatience, longestRetrySleep = 2500e6, 100e6, 500e6
+
+// leastRefusals tells retries from a program that has tried a peer or two, and then works.
+const leastRefusals = 3
+
+func (l *schedule) noteRefusal() {
+	if hooks.Mono > l.refusedAt+retryWindow {
+		l.refusals = 0
+	}
+	l.refusedAt = hooks.Mono
+	l.refusals++
+}
+
+// retries reports whether connections keep being refused.
+func (s *system) retries() bool {
+	l := &s.schedule
+	return l.refusals >= leastRefusals && hooks.Mono < l.refusedAt+retryWindow && !s.legacy && s.alone.deadline == 0
+}
 
 // busyMicros is about the CPU time of a step that has had too many operations.
 const busyMicros = 3000
@@ -113,15 +130,14 @@ func (s *system) busy(until int64) int64 {
 	l.computed += busyMicros
 	if hooks.Mono > l.busyUntil+burstTime {
 		l.busySince = hooks.Mono
-		l.retrying = hooks.Mono < l.retriesUntil && !s.legacy && s.alone.deadline == 0
 	}
 	busy := hooks.Mono - l.busySince
 	if busy > loopPatience {
 		s.reportLoop()
 	}
 	switch {
-	case l.retrying && busy > retryPatience:
-		until += min(busy/4, longestRetrySleep)
+	case busy > retryPatience && s.retries():
+		until += min((busy-retryPatience)/4, longestRetrySleep)
 	case busy > loopPatience:
 		until += min((busy-loopPatience)/4, longestLoopSleep)
 	}

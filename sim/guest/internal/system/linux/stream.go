@@ -5,7 +5,6 @@ package linux
 import (
 	"syscall"
 
-	"distsim/sim/guest/internal/system/hooks"
 	"distsim/sim/guest/internal/system/wire"
 )
 
@@ -240,7 +239,9 @@ func (t *stream) onEvent(m *wire.Message) {
 		t.unacked -= int(m.N)
 		t.writable.signal()
 	case wire.Reset:
-		t.s.schedule.retriesUntil = hooks.Mono + retryWindow
+		if errno(m.Errno) == syscall.ECONNREFUSED {
+			t.s.schedule.noteRefusal()
+		}
 		t.fail(errno(m.Errno))
 	}
 }
