@@ -7,8 +7,10 @@ func init() {
 		Name: "dramatiq", Set: HeldOut, Bug: "1.5.0", Fixed: "1.6.0",
 		test: func(t *testing.T, version string) *system {
 			p := python(t, "dramatiq", version)
-			worker := p.Node("-m", "dramatiq", "tasks", "--processes=1") // one for each processor makes a run cost more than twice as much
-			return queue(t, durableRedis(), p.Node("-m", "tasks")).with("worker", worker)
+			worker := p.Node("-m", "dramatiq", "tasks", "--processes=1", "--threads=1") // no spare one hides a dead one
+
+			// After a connection error, both versions lose the retries that the worker has fetched or fails to enqueue.
+			return queue(t, durableRedis(), p.Node("-m", "tasks")).with("worker", worker).allowingLostJobs()
 		},
 	})
 }

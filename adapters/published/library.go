@@ -16,7 +16,7 @@ type Set string
 
 const (
 	Tuning  Set = "tuning"   // the search may be tuned on its bug
-	HeldOut Set = "held-out" // it is not hunted until tuning is over
+	HeldOut Set = "held-out" // it was not hunted until tuning was over
 )
 
 // The variables that select what the tests with the build tag "hunt" run.
@@ -31,7 +31,7 @@ type Library struct {
 	Name       string
 	Set        Set
 	Bug, Fixed string // the versions
-	Report     string // its address; "" if the library is held out
+	Report     string // its address; "" if it is in held-out-reports.md
 	MinRedis   string // the oldest Redis on which the bug shows, such as "7.2"; "" for any
 
 	// test builds or installs the programs with one of the versions.

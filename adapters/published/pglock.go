@@ -6,8 +6,14 @@ import (
 
 	"distsim/checker/service"
 	"distsim/sim/guest/servers"
-	"distsim/sim/simtest"
 )
+
+// pglockSchema is analyzed, as autovacuum soon does in production. PostgreSQL then scans so small a table, and
+// serializable transactions on different rows conflict.
+const pglockSchema = `
+create table locks (name varchar(255) primary key, record_version_number bigint, data bytea, owner varchar(255));
+create sequence locks_rvn owned by locks.record_version_number;
+analyze locks;`
 
 func init() {
 	register(Library{
@@ -15,8 +21,11 @@ func init() {
 		test: func(t *testing.T, version string) *system {
 			const lease = 3 * time.Second // as in the program
 			contender := goProgram(t, "pglock", "cirello.io/pglock", version)
-			exclusion := simtest.Judges(service.ExclusiveFor(lease), service.OneHolder(lease))
-			return goLock(servers.Postgres("").Node(), contender, lease, exclusion)
+			db := servers.Postgres(pglockSchema).Node()
+
+			// The README promises that a lock does not expire while its holder runs, and its example relies on that.
+			s := goLock(db, contender, service.OneHolder(0), 4*lease, "a", "a", "b", "b")
+			return s.withOnlyDelays(lease / 10)
 		},
 	})
 }

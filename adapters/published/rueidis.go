@@ -14,7 +14,7 @@ func init() {
 		test: func(t *testing.T, version string) *system {
 			const lease = 5 * time.Second // the default KeyValidity
 			contender := goProgram(t, "rueidis", "github.com/redis/rueidis", version)
-			return goLock(durableRedis(), contender, lease, service.OneHolder(lease))
+			return goLock(durableRedis(), contender, service.OneHolder(lease), lease*3/2, "report", "report", "report")
 		},
 	})
 }

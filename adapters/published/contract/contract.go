@@ -11,12 +11,14 @@ import (
 	"log"
 	"net/http"
 	"os/signal"
+	"slices"
 	"strings"
+	"sync"
 	"syscall"
 	"time"
 )
 
-// timeout outlasts the usual timeouts of client libraries, so that a caller sees how they end.
+// timeout must outlast several timeouts of a library, or its caller does not see how a call ends.
 const timeout = 10 * time.Second
 
 // Call makes a call, and decodes its result.
@@ -38,9 +40,25 @@ func Call[T any](host string, nameAndArgs ...string) (result T, err error) {
 	return result, err
 }
 
+// unfinished has the path of each request that is being answered, even if its caller has given up.
+var unfinished sync.Map
+
+// unfinishedBeside lists the paths of the other unfinished requests.
+func unfinishedBeside(own *http.Request) (paths []string) {
+	for r, path := range unfinished.Range {
+		if r != own {
+			paths = append(paths, path.(string))
+		}
+	}
+	slices.Sort(paths)
+	return paths
+}
+
 // Handle answers the calls that match a pattern of net/http.
 func Handle(pattern string, answer func(r *http.Request) (any, error)) {
 	http.HandleFunc("POST "+pattern, func(w http.ResponseWriter, r *http.Request) {
+		unfinished.Store(r, r.URL.Path)
+		defer unfinished.Delete(r)
 		result, err := answer(r)
 		if err != nil {
 			http.Error(w, err.Error(), http.StatusInternalServerError)
@@ -54,6 +72,7 @@ func Handle(pattern string, answer func(r *http.Request) (any, error)) {
 func Serve() {
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 	defer stop()
+	Handle("/unfinished", func(r *http.Request) (any, error) { return unfinishedBeside(r), nil })
 	go func() { log.Fatal(http.ListenAndServe(":80", nil)) }()
 	<-ctx.Done()
 }

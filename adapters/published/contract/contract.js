@@ -2,16 +2,29 @@
 const http = require('node:http');
 const { setTimeout: sleep } = require('node:timers/promises');
 
+// An uncaught exception or rejection is a crash, like a panic in Go. The supervisor would hide a mere exit.
+process.on('uncaughtException', error => {
+  console.error(error);
+  process.abort();
+});
+
 // serve answers calls with the functions of their names.
-function serve(calls) {
+function serve(functions) {
+  const unfinished = new Set(); // even if their callers have given up
+  const calls = {
+    ...functions,
+    unfinished: () => [...unfinished].map(request => request.url).filter(url => url !== '/unfinished'),
+  };
   const server = http.createServer(async (request, response) => {
     const [name, ...args] = request.url.split('/').slice(1);
+    unfinished.add(request);
     try {
       const result = await calls[name](...args);
       response.end(JSON.stringify(result ?? null));
     } catch (error) {
       response.writeHead(500).end(String(error));
     }
+    unfinished.delete(request);
   });
   server.listen(80);
 }
@@ -26,26 +39,27 @@ async function work(job) {
   });
 }
 
-// serveLock serves a lock. tryLock resolves to a function that unlocks it, or to null if it is busy.
+// serveLock serves a lock. tryLock resolves to an object with the functions held and unlock, or to null if it is busy.
 function serveLock(tryLock) {
-  const unlocks = new Map();
+  const grants = new Map();
   const released = new Set();
   serve({
     async acquire(attempt) {
-      const unlock = await tryLock();
-      if (!unlock) return false;
+      const grant = await tryLock();
+      if (!grant) return false;
       if (released.has(attempt)) {
-        await unlock();
+        await grant.unlock();
         return false;
       }
-      unlocks.set(attempt, unlock);
+      grants.set(attempt, grant);
       return true;
     },
+    held: attempt => grants.get(attempt)?.held() ?? false,
     async release(attempt) {
-      const unlock = unlocks.get(attempt);
+      const grant = grants.get(attempt);
       released.add(attempt);
-      unlocks.delete(attempt);
-      await unlock?.();
+      grants.delete(attempt);
+      await grant?.unlock();
     },
   });
 }

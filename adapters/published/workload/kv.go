@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"time"
 
@@ -15,27 +16,42 @@ func readAndWrite(hosts []string) {
 	for range 30 {
 		time.Sleep(rand.N(400 * time.Millisecond))
 		if rand.N(2) == 0 {
-			get(oneOf(hosts), oneOf(keys))
+			get(oneOf(hosts), oneOf(keys), read)
 		} else {
 			put(oneOf(hosts), oneOf(keys))
 		}
 	}
 }
 
-// readAll finds an app that has not recovered, or still has an old value.
-func readAll(hosts []string) {
+// auditKeys finds an app that has not recovered, still has an old value, or has a call that hangs.
+func auditKeys(hosts []string) {
 	for _, host := range hosts {
 		for _, key := range keys {
-			get(host, key)
+			get(host, key, readIdle)
 		}
 	}
 }
 
-func get(host, key string) {
+func get(host, key string, read func(host, key string) (string, error)) {
 	guest.Do(ops.Op{Kind: ops.Get, Key: key}, func() (ops.Result, error) {
-		value, err := contract.Call[string](host, "get", key)
+		value, err := read(host, key)
 		return ops.Result{Value: value, Found: value != ""}, guest.Refused(err) // a read has no effect
 	})
+}
+
+func read(host, key string) (string, error) { return contract.Call[string](host, "get", key) }
+
+// readIdle also fails while the app has an unfinished call. Its caller has timed out, so the history does not show it.
+func readIdle(host, key string) (string, error) {
+	value, err := read(host, key)
+	if err != nil {
+		return "", err
+	}
+	calls, err := contract.Call[[]string](host, "unfinished")
+	if len(calls) > 0 {
+		return "", fmt.Errorf("%s has not finished the calls %v", host, calls)
+	}
+	return value, err
 }
 
 func put(host, key string) {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"sync"
 	"time"
 
 	"distsim/adapters/published/contract"
@@ -8,10 +9,13 @@ import (
 	"distsim/sim/guest"
 )
 
+// lockName names the only lock of the apps.
+const lockName = "report"
+
 // acquireAt takes the lock through an app. An attempt whose outcome is unknown is released too, or a library that
 // renews its leases would hold the lock for good.
 func acquireAt(host string) lock.Acquire {
-	return func() (*lock.Grant, error) {
+	return func(string) (*lock.Grant, error) {
 		attempt := guest.Unique()
 		release := func() error {
 			releaseAt(host, attempt)
@@ -24,7 +28,29 @@ func acquireAt(host string) lock.Acquire {
 		if !granted {
 			return nil, err
 		}
-		return &lock.Grant{Release: release}, nil
+		return &lock.Grant{Held: heldAt(host, attempt), Poll: 250 * time.Millisecond, Release: release}, nil
+	}
+}
+
+// heldAt returns a function that reports whether the app has confirmed a grant within the last second. It asks again
+// without waiting, so one delayed connection does not end a section.
+func heldAt(host, attempt string) func() bool {
+	var mu sync.Mutex
+	confirmed := time.Now()
+	ask := func() {
+		asked := time.Now()
+		held, _ := contract.Call[bool](host, "held", attempt) // an error confirms nothing
+		mu.Lock()
+		defer mu.Unlock()
+		if held && asked.After(confirmed) {
+			confirmed = asked
+		}
+	}
+	return func() bool {
+		go ask()
+		mu.Lock()
+		defer mu.Unlock()
+		return time.Since(confirmed) < time.Second
 	}
 }
 

@@ -15,18 +15,20 @@ func main() {
 	case "queue":
 		submitJobs(args)
 	case "queue-audit":
-		listJobs()
+		auditJobs(args)
 	case "ledger":
 		serveLedger()
 	case "kv":
 		readAndWrite(args)
 	case "kv-audit":
-		readAll(args)
-	case "lock": // one host, and the length of a lease
-		lock.Contend(acquireAt(args[0]), args[1])
+		auditKeys(args)
+	case "lock": // one host, and the length of the longest section
+		lock.Contend(acquireAt(args[0]), lockName, args[1])
+	case "leader": // one host, and the length of a term
+		lock.Lead(acquireAt(args[0]), lockName, args[1])
 	case "lock-audit":
 		for _, host := range args {
-			lock.Audit(acquireAt(host))
+			lock.Audit(acquireAt(host), lockName)
 		}
 	default:
 		log.Fatalf("there is no role %q", role)

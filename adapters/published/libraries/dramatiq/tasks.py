@@ -6,7 +6,8 @@ from dramatiq.brokers.redis import RedisBroker
 import contract
 
 # By default one command in a thousand looks for the jobs of lost workers, which takes many minutes on a quiet queue.
-dramatiq.set_broker(RedisBroker(host="db", maintenance_chance=100_000))
+# Without a timeout, a worker waits forever for a reply of a Redis that has lost power.
+dramatiq.set_broker(RedisBroker(host="db", maintenance_chance=100_000, socket_timeout=3))
 
 
 @dramatiq.actor

@@ -11,7 +11,8 @@ import (
 )
 
 func main() {
-	client := redis.NewClient(&redis.Options{Addr: "db:6379"})
+	// By default a SET whose reply is lost is sent again, and can overwrite a later one.
+	client := redis.NewClient(&redis.Options{Addr: "db:6379", MaxRetries: -1})
 	get := func(ctx context.Context, key string) (string, error) {
 		value, err := client.Get(ctx, key).Result()
 		if errors.Is(err, redis.Nil) {

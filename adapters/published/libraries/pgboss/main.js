@@ -6,8 +6,11 @@ const contract = require('contract');
 // By default a job that fails is not tried again, and one whose worker is lost expires after 15 minutes.
 const jobOptions = { retryLimit: 1000, expireInSeconds: 30 };
 
+// Without keep-alive probes, a worker waits forever for a reply of a PostgreSQL that has lost power.
+const database = { connectionString: 'postgres://postgres@db/postgres', keepAlive: true, keepAliveInitialDelayMillis: 10_000 };
+
 async function main() {
-  const boss = new PgBoss('postgres://postgres@db/postgres');
+  const boss = new PgBoss(database);
   boss.on('error', error => console.error(error.message));
   await boss.start();
   await boss.work('jobs', job => contract.work(job.data.id));

@@ -22,24 +22,11 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	createTable(client)
-	lock.Run(func() (*lock.Grant, error) {
-		l, err := client.Acquire(lock.Name)
+	lock.Run(func(name string) (*lock.Grant, error) {
+		l, err := client.Acquire(name)
 		if err != nil {
 			return nil, err
 		}
-		return &lock.Grant{Held: func() bool { return !l.IsReleased() }, Release: l.Close}, nil
+		return &lock.Grant{Release: l.Close}, nil
 	})
-}
-
-// createTable tries again if the database is down, or another contender is creating the table.
-func createTable(client *pglock.Client) {
-	for {
-		err := client.TryCreateTable()
-		if err == nil {
-			return
-		}
-		log.Print(err)
-		time.Sleep(time.Second)
-	}
 }

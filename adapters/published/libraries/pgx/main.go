@@ -13,7 +13,8 @@ import (
 )
 
 func main() {
-	pool, err := pgxpool.Connect(context.Background(), "postgres://postgres@db/postgres")
+	// The pool is small, so that spare connections do not hide a leak.
+	pool, err := pgxpool.Connect(context.Background(), "postgres://postgres@db/postgres?pool_max_conns=2")
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -26,8 +27,16 @@ func main() {
 		return value, err
 	}
 	put := func(ctx context.Context, key, value string) error {
-		_, err := pool.Exec(ctx, "insert into kv values ($1, $2) on conflict (key) do update set value = excluded.value", key, value)
-		return err
+		tx, err := pool.Begin(ctx)
+		if err != nil {
+			return err
+		}
+		defer tx.Rollback(ctx) // it does nothing after a commit
+		_, err = tx.Exec(ctx, "insert into kv values ($1, $2) on conflict (key) do update set value = excluded.value", key, value)
+		if err != nil {
+			return err
+		}
+		return tx.Commit(ctx)
 	}
 	contract.ServeKV(get, put)
 }

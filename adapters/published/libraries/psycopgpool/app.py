@@ -4,7 +4,9 @@ from psycopg_pool import ConnectionPool
 
 import contract
 
-pool = ConnectionPool("postgres://postgres@db/postgres")
+# By default a call waits for 30 s, and the pool reconnects for five minutes. Without keep-alive probes, a query waits
+# for two hours if PostgreSQL has lost power.
+pool = ConnectionPool("postgres://postgres@db/postgres?keepalives_idle=10", timeout=3, reconnect_timeout=3)
 
 
 def get(key):

@@ -4,6 +4,7 @@ package main
 import (
 	"context"
 	"log"
+	"time"
 
 	"github.com/mediocregopher/radix/v3"
 
@@ -11,7 +12,11 @@ import (
 )
 
 func main() {
-	pool, err := radix.NewPool("tcp", "db:6379", 10)
+	// The default timeout is as long as that of the callers, who then do not see how a call ends.
+	dial := func(network, address string) (radix.Conn, error) {
+		return radix.Dial(network, address, radix.DialTimeout(2*time.Second))
+	}
+	pool, err := radix.NewPool("tcp", "db:6379", 10, radix.PoolConnFunc(dial))
 	if err != nil {
 		log.Fatal(err)
 	}

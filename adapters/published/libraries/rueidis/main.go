@@ -15,8 +15,8 @@ import (
 func main() {
 	locker := connect()
 	defer locker.Close()
-	lock.Run(func() (*lock.Grant, error) {
-		held, cancel, err := locker.WithContext(context.Background(), lock.Name)
+	lock.Run(func(name string) (*lock.Grant, error) {
+		held, cancel, err := locker.WithContext(context.Background(), name)
 		if err != nil {
 			return nil, err
 		}
