@@ -4,6 +4,7 @@ package withguests
 
 import (
 	"errors"
+	"fmt"
 	"net"
 	"os"
 	"slices"
@@ -53,6 +54,13 @@ func TestSomeSeedsAgeTheServers(t *testing.T) {
 		check(t, o.Report(), "the servers first ran for 1m5s without clients or faults")
 		check(t, strings.Join(o.Result.Coverage.Lines(), "\n"), "waited for the service until 2.001s", "first ran for 1m5s")
 	}
+}
+
+func TestAnAgeBesideListedFaultsNeedsAStart(t *testing.T) {
+	plan := faults.Plan{Version: faults.Version, Seed: 1, Params: []faults.Param{{Name: "age", Value: "5m"}}, Faults: []faults.Entry{}}
+	try(t, simtest.Config{}, 1, backends())
+	_, err := simtest.Replay(simtest.Standard(), plan, backends(nil))
+	check(t, fmt.Sprint(err), "its parameter age has no effect; set start to 5m0s or later")
 }
 
 // journal takes as many steps to boot as its argument says, and syncs a file for each request.
