@@ -25,8 +25,9 @@ func TestSweepServicesOfTheManualAreExplained(t *testing.T) {
 		contains(t, found, append(want, "ounterexample (")...)
 	}
 	explains("Payments", "bank logs: charged order", "audit effects(charge) lists")
+	app.mustRun(t, "sed -i 's/Key: rand.Text()/Key: order/; /crypto.rand/d' payments.go") // as the manual does, or that bug comes first
 	explains("Shipments", "audit effects(shipment) does not list")
-	explains("Locks", "is paused (for", "files logs: stored")
+	explains("Locks", "of c1 is frozen (for", "files logs: stored")
 	app.mustRun(t, "sed -i 's/token > 0 {/false {/' locks.go") // the server forgets its leases in a restart
 	explains("Exclusion", "try(report) = granted (via locks, c")
 }
