@@ -119,7 +119,7 @@ func TestAnyTwelveSeedsOfGuestsHaveEveryTheme(t *testing.T) {
 	}
 }
 
-func TestARareRequestIsHeldAsOftenAsAPoll(t *testing.T) {
+func TestARareCommitIsHeldMoreOftenThanAPoll(t *testing.T) {
 	held := map[string]int{}
 	for round := range uint64(8) {
 		for _, e := range themeOf(t, simtest.Standard().Faults, 12*round+1) {
@@ -128,8 +128,8 @@ func TestARareRequestIsHeldAsOftenAsAPoll(t *testing.T) {
 			}
 		}
 	}
-	if commits, polls := held["COMMIT"], held["SELECT"]; commits < 20 || 2*commits < polls {
-		t.Errorf("%d commits and %d polls are held; want about as many, although polls are 19 times as frequent", commits, polls)
+	if commits, polls := held["COMMIT"], held["SELECT"]; commits < 20 || commits < polls {
+		t.Errorf("%d commits and %d polls are held; want more commits, although polls are 19 times as frequent", commits, polls)
 	}
 }
 

@@ -3,6 +3,7 @@ package faults
 import (
 	"bytes"
 	"slices"
+	"strings"
 
 	"distsim/internal/guests"
 	"distsim/sim"
@@ -137,7 +138,18 @@ func (x *occasions) meet(o occasion, kind occasionKind, gaps *int) {
 	since := x.messages - x.last[kind]
 	x.last[kind] = x.messages
 	*gaps += since
+	if commits(o.words) {
+		since *= commitWeight
+	}
 	x.offer(o, since, max(*gaps/max(x.messages, 1), 1))
+}
+
+// commitWeight favors the request that ends a transaction. While it is late, others see a state that is about to change.
+const commitWeight = 10
+
+func commits(words string) bool {
+	first, _, _ := strings.Cut(words, " ")
+	return strings.EqualFold(first, "commit") || strings.EqualFold(first, "exec")
 }
 
 // firstWords returns the words with which a request begins, such as "COMMIT", "evalsha" or "POST /orders". It

@@ -142,7 +142,7 @@ This needs several clients, and a model that allows partitions and pauses of cli
 3. Another server takes a rare step, which may be its takeover. The clients of step 1 then resume, and the others a few round trips later.
 
 A *dense* pattern takes the place of those. It injects one mild fault many times, without waiting for the last to heal: races between two requests need a system that works, and many chances.
-Each kind of message gets about as many faults as any other, so pollers and heartbeats do not take them all. A kind is a type and, for TCP, the first words of the request, such as ~COMMIT~.
+Each kind of message gets about as many faults as any other, so pollers and heartbeats do not take them all. A kind is a type and, for TCP, the first words of the request. ~COMMIT~ and ~EXEC~ get ten times their share.
 The counts hold for a run with ~Model.Messages~ messages, which a standard test measures. A run halves or doubles them at times, and no message is hit with a chance above one half.
 
 Handlers get dense holds (~straggler~) in about one seed of eight: 150 messages of any type or, mostly, every second copy of a broadcast. Quorums then form

@@ -92,14 +92,19 @@ func (c Cost) long() time.Duration {
 	return longFault
 }
 
-// agedEvery says that one seed in so many ages its servers. Seed 0 stands for all seeds, and does not.
-// The planner has twelve themes, so each gets its turn.
+// agedEvery says that one seed in so many ages its servers, and the one before it too, for the least time. Seed 0 stands
+// for all seeds, and does not. The planner has twelve themes, so each gets its turn.
 const agedEvery = 5
 
 // Age is for how long a seed's servers run before the clients and faults begin, or 0. Seeds take turns over ages that are
 // a little over the usual periods of timers, and get a shorter one if theirs is not affordable.
 func (c Cost) Age(seed uint64) time.Duration {
-	if seed == 0 || seed%agedEvery != 0 || len(c.boots) == 0 || c.longestIdle() < hold.LeastAge {
+	switch {
+	case seed == 0 || len(c.boots) == 0 || c.longestIdle() < hold.LeastAge:
+		return 0
+	case seed%agedEvery == agedEvery-1:
+		return hold.LeastAge
+	case seed%agedEvery != 0:
 		return 0
 	}
 	minutes := []time.Duration{1, 2, 1, 5, 2, 1, 10}
