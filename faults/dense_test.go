@@ -119,17 +119,18 @@ func TestAnyTwelveSeedsOfGuestsHaveEveryTheme(t *testing.T) {
 	}
 }
 
-func TestARareCommitIsHeldMoreOftenThanAPoll(t *testing.T) {
+// Polls are 19 times as frequent as commits. Theme 10 has so few holds that no chance reaches its limit of one half.
+func TestRareCommitsAreHeldMoreOftenThanPolls(t *testing.T) {
 	held := map[string]int{}
 	for round := range uint64(8) {
-		for _, e := range themeOf(t, simtest.Standard().Faults, 12*round+1) {
+		for _, e := range themeOf(t, simtest.Standard().Faults, 12*round+10) {
 			if f, ok := e.Fault.(faults.HoldConnection); ok {
 				held[f.Contains]++
 			}
 		}
 	}
-	if commits, polls := held["COMMIT"], held["SELECT"]; commits < 20 || commits < polls {
-		t.Errorf("%d commits and %d polls are held; want more commits, although polls are 19 times as frequent", commits, polls)
+	if commits, polls := held["COMMIT"], held["SELECT"]; polls == 0 || commits < 2*polls {
+		t.Errorf("%d commits and %d polls are held; want some polls, and at least twice as many commits", commits, polls)
 	}
 }
 
