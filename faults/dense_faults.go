@@ -68,7 +68,8 @@ func (s *scenes) drop(o occasion) {
 }
 
 func (s *scenes) connectionOrAll(o occasion) (c Connection, all bool) {
-	if c, all = o.connection(), s.rand.chance(25); all {
+	c, all = o.connection(), s.rand.chance(25)
+	if all {
 		c.Contains = ""
 	}
 	return c, all

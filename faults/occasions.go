@@ -99,7 +99,8 @@ func (x *occasions) sent(w *sim.World, from, to sim.NodeID, m sim.Message) {
 // read fills in what a segment shows, and returns the words of its request.
 func (x *occasions) read(o *occasion, segment guests.Segment) string {
 	source, target := segment.Ends()
-	if o.reply = source%2 == 0; o.reply {
+	o.reply = source%2 == 0
+	if o.reply {
 		return x.asked[opener{o.to, target}]
 	}
 	o.words = firstWords(segment.NewData())

@@ -435,7 +435,8 @@ func (s *searcher) confirm() (stayed bool) {
 			s.best.Seen = seen
 			return i == len(s.trusted)-1
 		}
-		if s.best = earlier; s.o.Stop != nil && s.o.Stop() { // the first needs no rerun
+		s.best = earlier
+		if s.o.Stop != nil && s.o.Stop() { // the first needs no rerun
 			s.best = s.trusted[0]
 			break
 		}

@@ -64,7 +64,8 @@ func timed(s reduce.Subject, now func() time.Time, report func(Pace)) reduce.Sub
 		pace.Runs++
 		pace.Records += r.Trace.Len + r.GuestWork
 		pace.Took = now().Sub(began)
-		if reported = pace.Runs == paceRuns || pace.Took >= paceTime; reported {
+		reported = pace.Runs == paceRuns || pace.Took >= paceTime
+		if reported {
 			report(pace)
 		}
 		return r, nil

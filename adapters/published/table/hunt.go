@@ -79,7 +79,8 @@ func (h *hunter) hunt(ctx context.Context, l published.Library) (row, error) {
 		if err := h.huntFrom(ctx, j, l, from, &r); err != nil || r.result != failsBoth {
 			return r, err
 		}
-		if r.shared++; r.shared == mostShared || r.cpu >= h.cpu {
+		r.shared++
+		if r.shared == mostShared || r.cpu >= h.cpu {
 			return r, nil
 		}
 	}

@@ -190,7 +190,8 @@ var spinner = guest.Func(func() {
 	go func() {
 		for i := range attempts {
 			request("n1", "")
-			if time.Sleep(20 * time.Millisecond); i > 2 {
+			time.Sleep(20 * time.Millisecond)
+			if i > 2 {
 				time.Sleep(time.Second)
 			}
 		}
