@@ -1,11 +1,14 @@
 // Package traffic describes the payloads of guests for people. It recognizes HTTP/1.1, HTTP/2 with gRPC,
-// PostgreSQL, Redis and TLS by content, and shows what is printable of anything else.
+// PostgreSQL, Redis, MongoDB and TLS by content, and shows what is printable of anything else.
 //
 // Each segment gets a title: one printable line, with its messages joined by "; ". A title begins with a square
 // bracket if and only if the segment has nothing but housekeeping, or a part of a message that another one shows.
+// Long payloads are cut, but two short ones of different meaning have different titles, apart from credentials and common headers.
 //
 // Any bytes are valid input, and the memory of a connection is bounded.
 package traffic
+
+import "bytes"
 
 // A Side is the sender of a segment.
 type Side int
@@ -84,6 +87,10 @@ func (c *Conn) recognize(from Side, data []byte) bool {
 		c.protocol = newPostgres()
 	case beginsRedis(b):
 		c.protocol = &redis{}
+	case beginsMongo(b):
+		c.protocol = mongo{}
+	case bytes.HasSuffix(h.held, []byte("\n")) && beginsRedis(data): // after inline commands, which were shown as text
+		*c = Conn{protocol: &redis{working: true}}
 	}
 	if c.protocol == nil {
 		h.held = b

@@ -1,8 +1,6 @@
 package traffic
 
 import (
-	"bytes"
-	"encoding/binary"
 	"strconv"
 )
 
@@ -31,45 +29,14 @@ func (m *http2Message) asGRPC() string {
 	return m.with(grpcBody(m.body))
 }
 
-// grpcBody quotes the strings of whole messages, and else the printable runs.
+// grpcBody shows the fields of whole messages.
 func grpcBody(body []byte) (text string) {
 	for r := reader(body); len(r) > 0; {
 		compressed, size := r.uint(1), r.uint(4)
 		if compressed != 0 || size > uint64(len(r)) {
-			return runs(body)
+			return binaryText(body)
 		}
-		text = join(text, " ", protobufStrings(r.take(int(size)), 0))
-	}
-	return text
-}
-
-// protobufStrings finds the strings of a message without its schema. Printable runs would miss the short ones,
-// and take a printable tag or length for a part of its neighbor.
-func protobufStrings(b []byte, depth int) (text string) {
-	const varint, fixed64, delimited, fixed32 = 0, 1, 2, 5
-	for r := reader(b); len(r) > 0; {
-		tag, n := binary.Uvarint(r)
-		r.take(n)
-		size, n := binary.Uvarint(r)
-		switch kind := tag & 7; {
-		case tag < 8 || depth == maxDepth:
-			return runs(b)
-		case kind == varint && n > 0:
-			r.take(n)
-		case kind == fixed64 && len(r) >= 8:
-			r.take(8)
-		case kind == fixed32 && len(r) >= 4:
-			r.take(4)
-		case kind == delimited && n > 0 && size <= uint64(len(r)-n):
-			field := r.take(n + int(size))[n:]
-			if size > 0 && !bytes.ContainsFunc(field, unprintable) {
-				text = join(text, " ", quoted(field))
-			} else {
-				text = join(text, " ", protobufStrings(field, depth+1))
-			}
-		default:
-			return runs(b)
-		}
+		text = join(text, ", ", protobuf(r.take(int(size))))
 	}
 	return text
 }

@@ -58,7 +58,7 @@ func beginsPostgres(b []byte) bool {
 func (p *postgres) next(t *title, from Side, b []byte) int {
 	if from == Server && p.negotiating && b[0] != 'E' {
 		p.negotiating = false
-		t.chore("PostgreSQL", "startup")
+		t.chore("PostgreSQL", encryption(b[0]))
 		return 1
 	}
 	header := 5
@@ -89,14 +89,22 @@ func (p *postgres) next(t *title, from Side, b []byte) int {
 	return header + int(size)
 }
 
+func encryption(answer byte) string {
+	if answer == 'N' {
+		return "encryption refused"
+	}
+	return "encryption accepted"
+}
+
 func (p *postgres) onStartup(t *title, r reader) {
-	t.chore("PostgreSQL", "startup")
 	switch r.uint(4) {
 	case cancelRequest:
 		t.say("cancel request")
 	case sslRequest, gssRequest:
 		p.negotiating = true
+		t.chore("PostgreSQL", "encryption request")
 	default:
+		t.chore("PostgreSQL", join("startup", " ", r.settings()))
 		p.started = true
 		p.expect('S', nil)
 	}
@@ -108,11 +116,12 @@ func (p *postgres) onRequest(t *title, kind byte, r reader) {
 		p.execute(t, kind, &portal{statement: &statement{text: sql(r.string())}})
 	case 'P':
 		name := r.name()
-		remember(p.statements, name, &statement{text: sql(r.string()), parameters: r.list(4)})
-		t.chore("PostgreSQL", "Parse")
+		s := &statement{text: sql(r.string()), parameters: r.list(4)}
+		remember(p.statements, name, s)
+		t.chore("PostgreSQL", "Parse ("+s.text+")")
 	case 'B':
-		p.onBind(r)
-		t.chore("PostgreSQL", "Bind")
+		x := p.onBind(r)
+		t.chore("PostgreSQL", "Bind ("+withDetails(x.text, x.arguments)+")")
 	case 'D':
 		if r.uint(1) == 'S' {
 			p.expect(kind, &portal{statement: p.statement(r.name())})
@@ -139,13 +148,6 @@ func (p *postgres) onRequest(t *title, kind byte, r reader) {
 	}
 }
 
-// sql puts a statement on one line, without the lines that are comments.
-func sql(text string) string {
-	comment := func(l string) bool { return strings.HasPrefix(strings.TrimSpace(l), "--") }
-	text = oneLine(strings.Join(slices.DeleteFunc(strings.Split(text, "\n"), comment), " "))
-	return strings.Clone(cut(strings.TrimSuffix(text, ";"), maxTitle))
-}
-
 // statement stands in for one that it does not know: SQL can prepare them too.
 func (p *postgres) statement(name string) *statement {
 	return cmp.Or(p.statements[name], &statement{text: "EXECUTE " + name})
@@ -155,7 +157,7 @@ func (p *postgres) portal(name string) *portal {
 	return cmp.Or(p.portals[name], &portal{statement: &statement{text: "FETCH " + name}})
 }
 
-func (p *postgres) onBind(r reader) {
+func (p *postgres) onBind(r reader) *portal {
 	name := r.name()
 	x := &portal{statement: p.statement(r.name())}
 	for i, value := range r.values(x.parameters, r.list(2), quoted) {
@@ -163,6 +165,7 @@ func (p *postgres) onBind(r reader) {
 	}
 	x.formats = r.list(2)
 	remember(p.portals, name, x)
+	return x
 }
 
 func (p *postgres) execute(t *title, kind byte, x *portal) {
@@ -194,6 +197,8 @@ func (p *postgres) answered(ends byte) *portal {
 	return first.portal
 }
 
+var transactionStates = map[uint64]string{'T': " in a transaction", 'E': " in a failed transaction"}
+
 func (p *postgres) onResponse(t *title, kind byte, r reader) {
 	switch kind {
 	case 't':
@@ -213,15 +218,15 @@ func (p *postgres) onResponse(t *title, kind byte, r reader) {
 		p.answered('E')
 		p.flush(t)
 	case 'E', 'N':
-		t.say(r.notice())
 		p.flush(t)
+		t.say(r.notice())
 	case 'A':
 		r.take(4)
-		t.say(join("NOTIFY "+r.string(), " ", r.string()))
+		t.say("NOTIFY " + word([]byte(r.string())) + " " + word([]byte(r.string())))
 	case 'Z': // after an error, the server has skipped the requests before the Sync
 		i := slices.IndexFunc(p.pending, func(x request) bool { return x.kind == 'S' || x.kind == 'Q' })
 		p.pending = p.pending[i+1:]
-		t.chore("PostgreSQL", "ready")
+		t.chore("PostgreSQL", "ready"+transactionStates[r.uint(1)])
 	case 'R':
 		t.chore("PostgreSQL", "authentication")
 	case 'G', 'H', 'W':
@@ -236,7 +241,7 @@ func (p *postgres) onCopyData(t *title, r reader) {
 		t.say("COPY data " + content(r, maxTitle))
 	case r.uint(1) == 'w':
 		r.take(24) // two positions and a time
-		t.say(join("WAL", " ", runs(r)))
+		t.say(join("WAL", " ", binaryText(r)))
 	default:
 		t.chore("PostgreSQL", "replication status")
 	}

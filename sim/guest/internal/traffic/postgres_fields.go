@@ -1,8 +1,10 @@
 package traffic
 
 import (
+	"cmp"
 	"fmt"
 	"math"
+	"net/netip"
 	"strconv"
 	"strings"
 	"time"
@@ -39,6 +41,14 @@ func (r *reader) columns() []uint32 {
 	})
 }
 
+// settings reads the parameters with which a client starts.
+func (r *reader) settings() (list string) {
+	for name := r.string(); name != ""; name = r.string() {
+		list = join(list, " ", name+"="+word([]byte(r.string())))
+	}
+	return list
+}
+
 // notice reads an error or a warning.
 func (r *reader) notice() string {
 	fields := map[uint64]string{}
@@ -68,7 +78,10 @@ const (
 	oidOID         = 26
 	oidFloat4      = 700
 	oidFloat8      = 701
+	oidCIDR        = 650
+	oidInet        = 869
 	oidDate        = 1082
+	oidTime        = 1083
 	oidTimestamp   = 1114
 	oidTimestampTZ = 1184
 	oidInterval    = 1186
@@ -91,14 +104,13 @@ func (r *reader) value(oid uint32, binary bool, text func([]byte) string) string
 	case !binary || len(b) == 0:
 		return text(b)
 	case isArray(oid):
-		return b.array(text)
+		return b.array()
 	}
 	return b.scalar(oid, text)
 }
 
 // scalar reads a value in binary format.
 func (r *reader) scalar(oid uint32, text func([]byte) string) string {
-	const year2000 = 946684800
 	switch oid {
 	case oidBool:
 		return strconv.FormatBool(r.uint(1) != 0)
@@ -111,12 +123,17 @@ func (r *reader) scalar(oid uint32, text func([]byte) string) string {
 	case oidFloat8:
 		return fmt.Sprint(math.Float64frombits(r.uint(8)))
 	case oidDate:
-		return time.Unix(year2000+r.int(4)*86400, 0).UTC().Format(time.DateOnly)
+		days := r.int(4)
+		return cmp.Or(infinity(days, math.MaxInt32), time.Unix(year2000+days*86400, 0).UTC().Format(time.DateOnly))
+	case oidTime:
+		return timeOfDay(r.int(8))
 	case oidTimestamp, oidTimestampTZ:
-		return time.UnixMicro(year2000*1e6 + r.int(8)).UTC().Format(time.RFC3339Nano)
+		micros := r.int(8)
+		return cmp.Or(infinity(micros, math.MaxInt64), time.Unix(year2000+micros/1e6, micros%1e6*1e3).UTC().Format(time.RFC3339Nano))
 	case oidInterval:
-		d := time.Duration(r.int(8))*time.Microsecond + time.Duration(r.int(4))*24*time.Hour
-		return strings.TrimPrefix(fmt.Sprintf("%d months %v", r.int(4), d), "0 months ")
+		return r.interval()
+	case oidInet, oidCIDR:
+		return r.inet()
 	case oidNumeric:
 		return r.numeric()
 	case oidUUID:
@@ -127,22 +144,93 @@ func (r *reader) scalar(oid uint32, text func([]byte) string) string {
 	return text(*r)
 }
 
-// array lists the elements of all dimensions.
-func (r *reader) array(text func([]byte) string) (list string) {
-	dimensions, _, oid := uint8(r.uint(4)), r.take(4), uint32(r.uint(4))
-	r.take(8 * int(dimensions))
-	for len(*r) > 0 && len(list) <= maxTitle && !isArray(oid) {
-		list = join(list, ",", r.value(oid, true, text))
+// year2000 is when PostgreSQL's dates begin, in Unix time.
+const year2000 = 946684800
+
+// infinity names the extreme values of a date or a timestamp, and is "" for any other.
+func infinity(x, largest int64) string {
+	switch x {
+	case largest:
+		return "infinity"
+	case -largest - 1:
+		return "-infinity"
+	}
+	return ""
+}
+
+// timeOfDay may be 24:00:00.
+func timeOfDay(micros int64) string {
+	const hour = 3600e6
+	return fmt.Sprintf("%02d:", micros/hour) + time.UnixMicro(micros%hour).UTC().Format("04:05.999999")
+}
+
+// interval keeps months, days and the rest apart, since their lengths vary.
+func (r *reader) interval() (text string) {
+	micros, days, months := r.int(8), r.int(4), r.int(4)
+	if months != 0 {
+		text = fmt.Sprintf("%d months", months)
+	}
+	if days != 0 {
+		text = join(text, " ", fmt.Sprintf("%d days", days))
+	}
+	switch {
+	case micros*1e3/1e3 != micros: // too long for a Duration
+		return join(text, " ", fmt.Sprintf("%dµs", micros))
+	case micros != 0 || text == "":
+		return join(text, " ", (time.Duration(micros) * time.Microsecond).String())
+	}
+	return text
+}
+
+func (r *reader) inet() string {
+	_, bits, _ := r.take(1), int(r.uint(1)), r.take(2)
+	address, _ := netip.AddrFromSlice(*r)
+	if bits == address.BitLen() {
+		return address.String()
+	}
+	return fmt.Sprintf("%v/%d", address, bits)
+}
+
+// array writes an array as PostgreSQL does, with its bounds unless they begin at 1.
+func (r *reader) array() string {
+	const mostDimensions = 6
+	dimensions, _, oid := min(r.uint(4), mostDimensions), r.take(4), uint32(r.uint(4))
+	var lengths []int64
+	bounds, shifted := "", false
+	for range dimensions {
+		length, first := r.int(4), r.int(4)
+		lengths = append(lengths, length)
+		bounds += fmt.Sprintf("[%d:%d]", first, first+length-1)
+		shifted = shifted || first != 1
+	}
+	switch {
+	case dimensions == 0 || isArray(oid):
+		return "{}"
+	case shifted:
+		return bounds + "=" + r.elements(oid, lengths)
+	}
+	return r.elements(oid, lengths)
+}
+
+func (r *reader) elements(oid uint32, lengths []int64) (list string) {
+	if len(lengths) == 0 {
+		return r.value(oid, true, quoted)
+	}
+	for i := int64(0); i < lengths[0] && len(*r) > 0 && len(list) <= maxTitle; i++ {
+		list = join(list, ",", r.elements(oid, lengths[1:]))
 	}
 	return "{" + list + "}"
 }
+
+// specialNumerics are told by the field of the sign.
+var specialNumerics = map[uint64]string{0xc000: "NaN", 0xd000: "Infinity", 0xf000: "-Infinity"}
 
 // numeric reads a decimal number, whose digits are to the base 10,000.
 func (r *reader) numeric() string {
 	const negative = 0x4000
 	_, weight, sign, scale := r.take(2), int(r.int(2)), r.uint(2), int(min(r.uint(2), maxValue))
 	if sign&^negative != 0 || weight > maxValue/4 {
-		return "(numeric)" // NaN, infinite or too long
+		return cmp.Or(specialNumerics[sign], "(a long number)")
 	}
 	digits := ""
 	for place := max(weight, 0); place >= -(scale+3)/4; place-- {

@@ -19,6 +19,14 @@ func (r *reader) uint(n int) (x uint64) {
 	return x
 }
 
+// little reads a little-endian number of n bytes.
+func (r *reader) little(n int) (x uint64) {
+	for i, b := range r.take(n) {
+		x |= uint64(b) << (8 * i)
+	}
+	return x
+}
+
 // int reads a signed number of n bytes.
 func (r *reader) int(n int) int64 { return int64(r.uint(n)) << (64 - 8*n) >> (64 - 8*n) }
 

@@ -2,6 +2,7 @@ package traffic
 
 import (
 	"bytes"
+	"regexp"
 	"strconv"
 	"strings"
 )
@@ -23,6 +24,7 @@ type redis struct {
 type aggregate struct {
 	missing int
 	text    string
+	push    bool // the server sends it unasked
 }
 
 func beginsRedis(b []byte) bool {
@@ -40,6 +42,9 @@ func (p *redis) next(t *title, from Side, b []byte) int {
 	text, n := line(b)
 	if text == "" {
 		return n
+	}
+	if from == Client && len(p.open[from]) == 0 && text[0] != '*' {
+		return p.onInline(t, text, n)
 	}
 	kind, text := text[0], text[1:]
 	size, err := strconv.ParseUint(text, 10, 30)
@@ -61,7 +66,7 @@ func (p *redis) next(t *title, from Side, b []byte) int {
 		if !ok {
 			return incomplete
 		}
-		p.onValue(t, from, word(message[n:]))
+		p.onBulk(t, from, message[n:])
 		n += int(size)
 	case !nested || err != nil || len(p.open[from]) == maxDepth:
 		return foreign
@@ -70,9 +75,27 @@ func (p *redis) next(t *title, from Side, b []byte) int {
 	case kind == '%' || kind == '|':
 		p.open[from] = append(p.open[from], aggregate{missing: 2 * int(size)})
 	default:
-		p.open[from] = append(p.open[from], aggregate{missing: int(size)})
+		p.open[from] = append(p.open[from], aggregate{missing: int(size), push: kind == '>'})
 	}
 	return n
+}
+
+// onInline takes a command as one types it.
+func (p *redis) onInline(t *title, text string, n int) int {
+	if !isText([]byte(text)) {
+		return foreign
+	}
+	p.onCommand(t, exact(text, maxTitle))
+	return n
+}
+
+// onBulk quotes a string in a reply, as redis-cli does, which tells it from a status and from a number.
+func (p *redis) onBulk(t *title, from Side, b []byte) {
+	if from == Client || p.replica {
+		p.onValue(t, from, word(b))
+	} else {
+		p.onValue(t, from, quoted(b))
+	}
 }
 
 func (p *redis) skipSnapshot(b []byte) int {
@@ -96,7 +119,12 @@ func (p *redis) onValue(t *title, from Side, text string) {
 		if a.missing--; a.missing > 0 {
 			return
 		}
-		if text, p.open[from] = a.text, p.open[from][:i]; !commands {
+		text, p.open[from] = a.text, p.open[from][:i]
+		if a.push {
+			t.say("(push) " + text)
+			return
+		}
+		if !commands {
 			text = "(" + text + ")"
 		}
 	}
@@ -106,6 +134,9 @@ func (p *redis) onValue(t *title, from Side, text string) {
 		p.onReply(t, text)
 	}
 }
+
+// password finds what follows AUTH, which HELLO may have too.
+var password = regexp.MustCompile(`(?i)\b(AUTH) .*`)
 
 func (p *redis) onCommand(t *title, text string) {
 	upper := strings.ToUpper(text)
@@ -117,7 +148,8 @@ func (p *redis) onCommand(t *title, text string) {
 		t.say(text)
 		return
 	}
-	if t.chore("Redis", name); !p.working {
+	t.aside(password.ReplaceAllString(text, "$1 …"))
+	if !p.working {
 		p.setups++
 	}
 }
@@ -125,12 +157,9 @@ func (p *redis) onCommand(t *title, text string) {
 // onReply shows an error during the setup, unless the client has only tried a feature of a later release.
 func (p *redis) onReply(t *title, text string) {
 	failed := strings.HasPrefix(text, "(error) ") && !strings.HasPrefix(strings.ToLower(text), "(error) err unknown")
-	switch {
-	case text == "PONG":
-		t.chore("Redis", text)
-	case p.setups > 0 && !failed:
-		t.chore("Redis", "setup")
-	default:
+	if text == "PONG" || p.setups > 0 && !failed {
+		t.aside(text)
+	} else {
 		t.say(text)
 	}
 	p.setups = max(0, p.setups-1)
