@@ -2,7 +2,6 @@ package faults
 
 import (
 	"fmt"
-	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -63,7 +62,7 @@ func (f Stall) tells() string {
 	if len(f.Lines) == 0 {
 		return who + " at random lines"
 	}
-	return who + " at " + someLines(mapped(f.Lines, path.Base))
+	return who + " at " + someLines(mapped(f.Lines, guests.ShortLine))
 }
 
 // allCalls reports whether there are lines, and all are system calls of native programs.

@@ -55,7 +55,7 @@ func TestFaultsTellWhatTheyDo(t *testing.T) {
 		{faults.ReadError{Storage: disk}, "reads from the disk of n1 fail"},
 		{faults.Reorder{PPM: 10, Window: time.Millisecond}, "all links reorder messages"},
 		{faults.Slow{Target: one, By: sim.Fixed(time.Millisecond)}, "n1 becomes slow"},
-		{faults.Stall{Target: guest, Lines: []string{"example.com/kvd/store.go:41"}}, "goroutines of c2 begin to stall at store.go:41"},
+		{faults.Stall{Target: guest, Lines: []string{"example.com/kvd/store.go:41"}}, "goroutines of c2 begin to stall at kvd/store.go:41"},
 		{faults.Stall{Target: guest, Lines: []string{"a.go:1", "a.go:2", "b.go:3", "b.go:4"}}, "goroutines of c2 begin to stall at a.go:1, a.go:2 and 2 more lines"},
 		{faults.Stall{Target: guest, OneIn: 8}, "goroutines of c2 begin to stall at random lines"},
 		{faults.Straggler{Type: "kv.Reply", From: []sim.NodeID{n(1)}}, "the next kv.Reply message from n1 is held back"},

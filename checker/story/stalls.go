@@ -33,7 +33,7 @@ func (t *Teller) delay(f *fault, end uint64) (told []moment) {
 		if !ok || !f.inForce(seq) || !slices.Contains(f.Nodes, r.Node) {
 			continue
 		}
-		m := moment{seq: seq, text: fmt.Sprintf("a %s of %v stalls at %s", d.Noun(), r.Node, printable(d.Line)), weight: interruption}
+		m := moment{seq: seq, text: fmt.Sprintf("a %s of %v stalls at %s", d.Noun(), r.Node, printable(d.Place())), weight: interruption}
 		if d.For > 0 {
 			m.note = "for " + span(d.For)
 		}

@@ -37,6 +37,11 @@ func init() {
 	programs["printing loop"] = printForEver
 	programs["assembly"] = func() { unix.SyscallNoError(unix.SYS_SOCKET, unix.AF_INET, unix.SOCK_STREAM, 0) }
 	programs["unknown call"] = func() { _, _, err := syscall.Syscall(syscall.SYS_SWAPOFF, 0, 0, 0); panic(err) }
+	programs["harmless call"] = func() {
+		syscall.Syscall(syscall.SYS_SWAPOFF, 0, 0, 0)
+		time.Sleep(2 * time.Second)
+		panic("much later")
+	}
 	programs["signal"] = func() { c := make(chan os.Signal, 1); signal.Notify(c, os.Interrupt); <-c }
 	programs["escape"] = escape
 }
@@ -74,6 +79,7 @@ func TestFailuresHaveTheGuestsStack(t *testing.T) {
 		{"busy loop", "hang", `on c1 is in a busy loop`, "guest_test.spin"},
 		{"printing loop", "hang", `on c1 is in a busy loop`, "printForEver"},
 		{"assembly", "panic", `system call in assembly`, "SyscallNoError"},
+		{"harmless call", "panic", `^much later$`, "failures_test.go"},
 		{"unknown call", "panic", `not implemented \(unsupported calls that failed before: the system call swapoff \(called by `, "failures_test.go"},
 	} {
 		t.Run(c.program, func(t *testing.T) {

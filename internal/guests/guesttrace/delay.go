@@ -2,6 +2,7 @@ package guesttrace
 
 import (
 	"fmt"
+	"path"
 	"regexp"
 	"strconv"
 	"time"
@@ -13,6 +14,7 @@ import (
 // A Delay is what a stall does to one goroutine. The trace has it as a log line of the node.
 type Delay struct {
 	Goroutine int64
+	Folder    string        // of the line, as guests.ShortLine has it: kvd/
 	Line      string        // store.go:41, or postgres:fsync for a thread of a native program
 	For       time.Duration // 0: until the other goroutines are blocked
 }
@@ -25,12 +27,15 @@ func (d Delay) Noun() string {
 	return "goroutine"
 }
 
+// Place is the line with its package.
+func (d Delay) Place() string { return d.Folder + d.Line }
+
 // String is the log line.
 func (d Delay) String() string {
 	if d.For == 0 {
-		return fmt.Sprintf("%s %d stalls at %s until the others are blocked", d.Noun(), d.Goroutine, d.Line)
+		return fmt.Sprintf("%s %d stalls at %s until the others are blocked", d.Noun(), d.Goroutine, d.Place())
 	}
-	return fmt.Sprintf("%s %d stalls at %s for %v", d.Noun(), d.Goroutine, d.Line, d.For)
+	return fmt.Sprintf("%s %d stalls at %s for %v", d.Noun(), d.Goroutine, d.Place(), d.For)
 }
 
 var delayText = regexp.MustCompile(`^(?:goroutine|thread) (\d+) stalls at (.+:\w+) (?:for (\S+)|until the others are blocked)$`)
@@ -44,7 +49,7 @@ func DelayOf(r *sim.Record) (d Delay, ok bool) {
 	if m == nil {
 		return d, false
 	}
-	d.Line = m[2]
+	d.Folder, d.Line = path.Split(m[2])
 	d.Goroutine, _ = strconv.ParseInt(m[1], 10, 64)
 	d.For, _ = time.ParseDuration(m[3]) // 0 for none
 	return d, true

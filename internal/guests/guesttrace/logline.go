@@ -59,3 +59,6 @@ func fromJSON(text string) (plain string, ok bool) {
 
 // Killed begins the log line that names the victim of a kill_child.
 const Killed = "distsim: a fault kills "
+
+// Unsupported ends the log line about a system call that is not simulated.
+const Unsupported = " is not supported in a guest, and has failed"

@@ -28,6 +28,7 @@
 // What a guest reports:
 //
 //	logs.go        its output, and the patterns that set view fields
+//	lastwords.go   the lines that an exit is reported with
 //	recovered.go   the panics that net/http has recovered and logged
 //	console.go     standard input and output as a protocol
 //	operations.go  the operations that a client records

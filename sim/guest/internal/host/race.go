@@ -3,10 +3,10 @@ package host
 import (
 	"cmp"
 	"fmt"
-	"path"
 	"regexp"
 	"strings"
 
+	"distsim/internal/guests"
 	"distsim/sim/guest/internal/system/wire"
 )
 
@@ -45,7 +45,7 @@ func readRace(report string) (accesses, stacks string) {
 			dump += fmt.Sprintf("%s(...)\n\t%s:%s\n", f[1], f[2], f[3])
 		}
 		if f := innermost(m[3]); f != nil {
-			what += " at " + path.Base(f[2]) + ":" + f[3]
+			what += " at " + guests.ShortLine(f[2]+":"+f[3])
 		}
 		told, dumps = append(told, what+" by goroutine "+goroutine), append(dumps, ownFrame.ReplaceAllString(dump, "")+starts[goroutine])
 	}

@@ -47,6 +47,7 @@ func (s *stalls) delayed(env *sim.Env, m *wire.Message) bool {
 		return false
 	}
 	s.byID[m.ID].Delayed(m.Name)
-	env.Logf("%v", guesttrace.Delay{Goroutine: m.N, Line: path.Base(m.Name), For: time.Duration(m.Time)})
+	folder, line := path.Split(guests.ShortLine(m.Name))
+	env.Logf("%v", guesttrace.Delay{Goroutine: m.N, Folder: folder, Line: line, For: time.Duration(m.Time)})
 	return true
 }

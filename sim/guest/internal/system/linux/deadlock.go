@@ -117,13 +117,13 @@ func (s *system) describeWait(e lockEdge) string {
 	return waits + " for a mutex that " + holder + " locked" + took
 }
 
-// place names the line of the program among some return addresses as file:line, without folders.
+// place names the line of the program among some return addresses as path:line. Package host shortens the path.
 func (s *system) place(pcs ...uintptr) string {
 	l := s.source.first(pcs)
 	if l == nil {
 		return "a line of the standard library"
 	}
-	return lastElement(l.name)
+	return l.name
 }
 
 // stacksOf returns the stacks of the goroutines in a cycle, in its order.

@@ -1,0 +1,107 @@
+package host
+
+import (
+	"bytes"
+	"fmt"
+	"regexp"
+	"time"
+)
+
+// recentLines are the last that a guest has printed, without indented frames of stacks.
+type recentLines struct {
+	count int
+	ring  [64]printedLine
+}
+
+type printedLine struct {
+	text []byte
+	at   time.Duration
+}
+
+func (r *recentLines) add(text []byte, at time.Duration) {
+	l := &r.ring[r.count%len(r.ring)]
+	l.text, l.at = append(l.text[:0], text...), at
+	r.count++
+}
+
+// back is the last line for 0, and the one before it for 1. Its text is nil if there is none.
+func (r *recentLines) back(n int) printedLine {
+	if n >= min(r.count, len(r.ring)) {
+		return printedLine{}
+	}
+	return r.ring[(r.count-1-n)%len(r.ring)]
+}
+
+// followsError reports whether a line is what Java, Node.js, Ruby or Rust prints after the message of a fatal error.
+func followsError(line []byte) bool {
+	for _, start := range [...]string{"\t", "  ", "Node.js v", "Require stack:", "- /", "note: run with `RUST_BACKTRACE", "----- "} {
+		if bytes.HasPrefix(line, []byte(start)) {
+			return true
+		}
+	}
+	return string(line) == "}"
+}
+
+// lastWords completes the sentence about an exit.
+func (l *logs) lastWords() string {
+	last, cause := l.recent.back(0).text, l.fatalError()
+	switch {
+	case last == nil:
+		return ""
+	case cause == nil:
+		return fmt.Sprintf(" after printing %.300q", last)
+	case numberedFrame.Match(last):
+		return fmt.Sprintf(" after printing %.300q", cause)
+	}
+	return fmt.Sprintf(" after printing %.300q and then %.300q", cause, last)
+}
+
+// fatalError is the error that a guest has printed shortly before its last line, if that line does not say what went wrong.
+func (l *logs) fatalError() []byte {
+	for n := 0; ; n++ {
+		line := l.recent.back(n)
+		switch {
+		case line.text == nil || l.now()-line.at > shortlyBefore:
+			return nil
+		case !tellsError(line.text):
+		case n == 0:
+			return nil
+		default:
+			return line.text
+		}
+	}
+}
+
+var (
+	exception     = regexp.MustCompile(`(^|\w)(Error|Exception)(:|$)`)
+	farewell      = regexp.MustCompile(`(?i)\b(exiting|aborting|terminating|shutting down)( \w+){0,4}\W*$`)
+	numberedFrame = regexp.MustCompile(`^ ?\d+: `)
+)
+
+func tellsError(line []byte) bool {
+	return !numberedFrame.Match(line) && (exception.Match(line) || readsAsError(line) && !farewell.Match(line))
+}
+
+// firstAndLastWords is lastWords with the first error, which is usually the cause of those that follow.
+func (l *logs) firstAndLastWords() string {
+	last, beforeLast := l.recent.back(0).text, l.recent.back(1).text
+	switch {
+	case l.firstError == nil && beforeLast != nil:
+		return fmt.Sprintf(" after printing %.300q and %.300q", beforeLast, last)
+	case l.firstError == nil || bytes.Equal(l.firstError, last):
+		return l.lastWords()
+	}
+	return fmt.Sprintf("; its first error was %.300q, and its last line %.300q", l.firstError, last)
+}
+
+var (
+	errorWords = regexp.MustCompile(`(?i:(^|[^\w=/.-])(error|fatal|panic|critical|severe|cannot|can't|could not|unable to|failed|corrupt(ed)?)($|[^\w=/-]))` +
+		`|\w(Error|Exception)(:|$)|(?i:level=(error|fatal))|"s":"[EF]"|^\S+ [EF] `)
+	lowLevel = regexp.MustCompile(`(?i)^.{0,60}\b(trace|debug|info|notice|warn|warning)\b|"s":"[DIW]|^\S+ [DIW] `)
+)
+
+// readsAsError guesses from the words of a line, unless it begins with a lower level of severity.
+func readsAsError(line []byte) bool {
+	word := errorWords.FindIndex(line)
+	return word != nil && !lowLevel.Match(line[:word[1]])
+}

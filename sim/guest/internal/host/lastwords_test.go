@@ -1,0 +1,42 @@
+package host
+
+import (
+	"strings"
+	"testing"
+	"time"
+)
+
+type quietLogs struct{}
+
+func (quietLogs) Log([]byte, int64) bool { return false }
+
+func TestLastWordsQuoteTheError(t *testing.T) {
+	const later = "later" // in place of a line, lets time pass
+	for name, c := range map[string]struct{ lines, want string }{
+		"an error": {"ready|cannot bind", `"cannot bind"`},
+		"Java": {
+			"ERROR Unexpected exception, exiting abnormally|java.io.IOException: no snapshot|\tat a.B.c(B.java:1)|ERROR Exiting JVM with code 1",
+			`"java.io.IOException: no snapshot" and then "ERROR Exiting JVM with code 1"`,
+		},
+		"an abort of Node.js": {
+			"Error: Connection terminated|    at f (a.js:1:1)|----- Native stack trace -----| 1: 0xb8 node::Abort|10: 0xb9|1: handler (a.js:2:2)",
+			`"Error: Connection terminated"`,
+		},
+		"a farewell":   {"could not open the log|bye", `"could not open the log" and then "bye"`},
+		"an old error": {"could not open the log|later|bye", `"bye"`},
+		"no error":     {"ready|bye", `"bye"`},
+	} {
+		var now time.Duration
+		l := logs{kernel: quietLogs{}, native: true, now: func() time.Duration { return now }}
+		for line := range strings.SplitSeq(c.lines, "|") {
+			if line == later {
+				now += 2 * shortlyBefore
+			} else {
+				l.write(stderr, []byte(line+"\n"))
+			}
+		}
+		if got, want := l.lastWords(), " after printing "+c.want; got != want {
+			t.Errorf("%s: got%s, want%s", name, got, want)
+		}
+	}
+}
