@@ -55,6 +55,7 @@ type PropertyReport struct {
 
 	Cycle   story.Cycle `json:"cycle,omitempty"`   // of transactions, if the violation is one
 	Vacuous bool        `json:"vacuous,omitempty"` // it holds, but no operation has exercised it
+	Stack   string      `json:"stack,omitempty"`   // of the guests that have failed or wait
 
 	promise   Promise
 	verdict   checker.Verdict
@@ -169,6 +170,9 @@ func reportOf(r *run.Result) *Report {
 	out.Properties = slices.Grow(out.Properties, len(r.Properties))
 	for i := range r.Properties {
 		out.Properties = append(out.Properties, propertyReport(&r.Properties[i]))
+		if f := r.Properties[i].Finding; f != nil && r.Guests.Any() { // that of a handler differs between equal runs
+			out.Properties[i].Stack = f.Stack
+		}
 	}
 	if c := r.CutShort; c != nil {
 		out.CutShort = &CutShort{Asked: c.Asked, Begun: c.Begun}

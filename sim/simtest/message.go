@@ -21,7 +21,6 @@ import (
 
 const (
 	recordsShown = 20
-	stackShown   = 24 // lines
 
 	toldBefore = 100 * time.Millisecond // of a finding, if it names no earlier operation
 	mostLines  = 120                    // of a transcript
@@ -35,7 +34,7 @@ func (o *Outcome) Report() string { return o.report(false) }
 // report is Report; with whole, a transcript replaces the last records. If the run was shrunk, report
 // describes only the shrunk counterexample, and the footer describes the original.
 func (o *Outcome) report(whole bool) string {
-	m := &message{o: o, names: nodenames.Of(o.World.Trace())}
+	m := &message{o: o, whole: whole, names: nodenames.Of(o.World.Trace())}
 	switch {
 	case !o.Failed():
 		m.line(0, "%v", o)
@@ -113,11 +112,11 @@ const explanationLines = 16
 // counterexample describes an explained run: the shrunk one, if there is one.
 func (m *message) counterexample(s *small) {
 	m.explanation(s)
+	m.stack(s.stack())
 	unusual := s.why.Unusual.Text(0)
-	if m.WriteString(unusual); unusual != "" && (s.stack() != "" || !s.shrunk) {
+	if m.WriteString(unusual); unusual != "" && !s.shrunk {
 		m.line(0, "")
 	}
-	m.stack(s.stack())
 	if !s.shrunk {
 		m.WriteString(m.o.facts())
 	}
@@ -217,6 +216,7 @@ func indented(margin, text string) string {
 type message struct {
 	strings.Builder
 	o     *Outcome
+	whole bool             // stacks are not cut
 	names *nodenames.Names // for the texts of records; summaries and findings have them
 }
 
@@ -244,16 +244,6 @@ func (m *message) evidence(f Finding) {
 		m.operations(f.Ops)
 	}
 	m.stack(f.Stack)
-}
-
-// stack shows that of a panic, if there is one.
-func (m *message) stack(stack string) {
-	if stack != "" {
-		m.line(1, "stack:")
-		for _, l := range trimStack(stack) {
-			m.line(2, "%s", l)
-		}
-	}
 }
 
 // operations tells them in the order in which they were asked.
@@ -351,28 +341,4 @@ func (m *message) transcript(f Finding) {
 		}
 		m.line(0, "%s", l)
 	}
-}
-
-// trimStack keeps the frames between the panic and who called the code under test:
-// the scheduler, a Proc, or what asks Check and Judge.
-func trimStack(stack string) []string {
-	lines := strings.Split(strings.TrimSpace(stack), "\n")
-	for i := len(lines) - 1; i >= 0; i-- {
-		if strings.HasPrefix(lines[i], "panic(") {
-			lines = lines[min(i+2, len(lines)):]
-			break
-		}
-	}
-	for i, l := range lines {
-		if slices.ContainsFunc(callers(), func(caller string) bool { return strings.HasPrefix(l, caller) }) {
-			lines = lines[:i]
-			break
-		}
-	}
-	return lines[:min(len(lines), stackShown)]
-}
-
-func callers() []string {
-	return []string{"distsim/sim.(*World).step(", "distsim/sim.(*Proc).body(",
-		"distsim/sim/simtest.Config.askCheck(", "distsim/sim/simtest.Config.build.", "distsim/sim/run.(*Trial)."}
 }

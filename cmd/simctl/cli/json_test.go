@@ -24,6 +24,7 @@ type runDocument struct {
 		Detail   *string        `json:"detail"`
 		Cycle    []edgeDocument `json:"cycle"`
 		Vacuous  bool           `json:"vacuous"`
+		Stack    string         `json:"stack"`
 	} `json:"properties"`
 	AsDeclared *bool   `json:"as_declared"`
 	Events     *uint64 `json:"events"`
