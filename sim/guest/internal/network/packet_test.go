@@ -15,8 +15,8 @@ func TestSummary(t *testing.T) {
 	for _, c := range []struct{ data, want string }{
 		{"", "port 32769→7000"},
 		{"put k1\nget k2\n", "put k1; get k2 (port 32769→7000, 14 B, crc "},
-		{"\x01\x02text\n", `"text" (port 32769→7000, 7 B, crc `},
-		{"\x01\x02", "port 32769→7000, 2 B, crc "},
+		{"\x01\x02text\n", `0x0102 "text" 0x0a (port 32769→7000, 7 B, crc `},
+		{strings.Repeat("\x01", 40), "port 32769→7000, 40 B, crc "},
 	} {
 		if got := (&packet{from: 32769, to: port, data: []byte(c.data)}).Summary(); !strings.HasPrefix(got, c.want) {
 			t.Errorf("the summary of %q is %q, want it to begin with %q", c.data, got, c.want)
