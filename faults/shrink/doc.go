@@ -16,7 +16,8 @@
 // and weighs what is left. Package sim/run/reduce has one for any simulated system.
 //
 // Contents: shrink.go the order of things · list.go removing from a list ·
-// milder.go shorter and weaker faults · search.go what a search lowers · passes.go how, times.go and
+// milder.go shorter and weaker faults · search.go a search · found.go what it lowers ·
+// searcher.go its budget and its best plan · passes.go how it lowers that, times.go and
 // in time · worlds.go other seeds and smaller worlds · leaps.go large random reductions ·
 // scenes.go excerpts and condense.go samples of long runs · amplify.go fewer but stronger faults ·
 // costly.go the order for costly runs · thin.go large parts at once · aim.go the last fault at other occasions ·

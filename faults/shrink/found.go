@@ -1,0 +1,88 @@
+package shrink
+
+import (
+	"fmt"
+
+	"distsim/faults"
+)
+
+// Found is a small failure.
+type Found struct {
+	Plan   faults.Plan
+	Seen   Seen
+	Before Size // of the failure that the search began with
+	Runs   int
+
+	// Least reports whether nothing single can go; false when the budget ran out first, or the search was
+	// stopped.
+	Least bool
+
+	// CutShort reports that the search did not end by itself: it was stopped, or the budget ended single
+	// removals, or many faults are left and it ended the passes that remove many at once. Stopped says that SearchOptions.Stop ended it.
+	CutShort, Stopped bool
+
+	Budget uint64 // that the search had
+}
+
+// Size is how much there is to a failure.
+type Size struct {
+	Faults     int    `json:"faults"`     // and overrides
+	Operations int    `json:"operations"` // begun before the failure
+	Records    uint64 `json:"records"`    // up to there
+}
+
+// String is the size in a line: 1 fault, 3 operations, 176 records.
+func (s Size) String() string {
+	return fmt.Sprintf("%s, %s, %s", count(s.Faults, "fault"), count(s.Operations, "operation"), count(int(s.Records), "record"))
+}
+
+func count(n int, what string) string {
+	if n != 1 {
+		what += "s"
+	}
+	return fmt.Sprintf("%d %s", n, what)
+}
+
+// Size is that of the failure.
+func (f *Found) Size() Size {
+	return Size{Faults: len(f.Plan.Faults) + len(f.Plan.Overrides), Operations: f.operations(), Records: f.Seen.Records}
+}
+
+// Small is what a person can take in at a glance: 6 faults and overrides, 8 operations, 500 records.
+// Of a costly run it is 3 faults and 8 operations.
+func (f *Found) Small() bool {
+	s := f.Size()
+	if f.Seen.Costly {
+		return s.Faults <= 3 && s.Operations <= 8
+	}
+	return s.Faults <= 6 && s.Operations <= 8 && s.Records < 500
+}
+
+// operations counts those before the failure.
+func (f *Found) operations() (n int) {
+	if f.Plan.Workload != nil {
+		return len(f.Plan.Workload.Calls)
+	}
+	for _, q := range f.Seen.Asked {
+		n += q.Ops
+	}
+	return n
+}
+
+// weight is what a search lowers. A fault is worth 60 records, an operation or a stalled line 20.
+func (f *Found) weight() int {
+	records := int(min(f.Seen.Records, 1<<30))
+	if f.Seen.Costly {
+		records /= costlyRecords
+	}
+	n := 60*(len(f.Plan.Faults)+len(f.Plan.Overrides)) + 20*f.operations() + records
+	for _, e := range f.Plan.Faults {
+		if stall, ok := e.Fault.(faults.Stall); ok {
+			n += 20 * len(stall.Lines)
+		}
+	}
+	if !f.Plan.Calm {
+		n += 60
+	}
+	return n
+}
