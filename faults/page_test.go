@@ -174,7 +174,7 @@ A test of guests has few seeds. If its run without faults has 16 or more TCP seg
 | 10 | 30 disk stalls of 0.1 to 2 T, each at a sync, and 8 long holds |
 | 12 | the scenes planner, or less often the timed one |
 
-In three runs of ten, only one connection is held at a time. A theme has only the faults that the model allows. If its first one is not allowed, the seed chooses as for other guests. With ~drop_connection~, themes 1 and 3 also drop
+In three runs of ten, no connection is held while one from an earlier step still is. A theme has only the faults that the model allows. If its first one is not allowed, the seed chooses as for other guests. With ~drop_connection~, themes 1 and 3 also drop
 a few connections. If three servers run the same program, seed 4 is like seed 12.
 With several servers, and as far as the model allows, one server's clock runs slow and the others fast throughout half of the dense runs, and one wall clock is off throughout half.
 

@@ -39,7 +39,7 @@ type style struct {
 	dense []densePattern // in place of situations and other patterns; nil: none
 	pace  int            // scales their counts, in percent
 
-	singly bool // one connection is held at a time, so that the others overtake it at full speed
+	singly bool // holds of different steps do not overlap, so that the other connections overtake at full speed
 }
 
 // scenesShare is the percentage of seeds that use scenes. The others use the timed planner, which has

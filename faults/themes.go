@@ -67,6 +67,9 @@ func (m Model) hasThemes(w *sim.World) bool { return m.Messages >= leastMessages
 func (st *style) dealTheme(m Model, w *sim.World, seed uint64, r *stream) bool {
 	all := themes()
 	th := all[(seed+uint64(len(all))-1)%uint64(len(all))]
+	if m.OnlyPatterns { // hunts give it to every eighth seed, which would miss most themes
+		th = oneOf(r, all[:len(all)-1]...)
+	}
 	switch {
 	case th.needs == "" || th.services && hasReplicas(w):
 		return !m.OnlyPatterns

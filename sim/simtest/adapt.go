@@ -38,7 +38,7 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 		}
 		return scale
 	})
-	if err == nil && plan.Faults != nil && time.Duration(plan.Start) < scale.Age {
+	if err == nil && plan.Faults != nil && plan.Start == 0 && scale.Age > 0 { // an earlier start is that of a failure while aging
 		err = fmt.Errorf("the plan lists faults, so its parameter age has no effect; set start to %v or later, or remove age", scale.Age)
 	}
 	if c.watches(plan) {

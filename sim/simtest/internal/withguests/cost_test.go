@@ -63,6 +63,29 @@ func TestAnAgeBesideListedFaultsNeedsAStart(t *testing.T) {
 	check(t, fmt.Sprint(err), "its parameter age has no effect; set start to 5m0s or later")
 }
 
+// shortLived panics after a minute.
+var shortLived = guest.Func(func() {
+	net.Listen("tcp", ":7000")
+	time.Sleep(time.Minute)
+	panic("the lease has expired")
+})
+
+func TestAFailureWhileAgingReplays(t *testing.T) {
+	const aged = 5
+	build := func(w *sim.World) {
+		backends(nil)(w)
+		w.AddServer(shortLived.Node())
+	}
+	o := try(t, simtest.Standard(), aged, build)
+	if !o.Failed() || len(o.Result.Operations) > 0 {
+		t.Fatalf("got %v after %d operations, want a panic before the first", o, len(o.Result.Operations))
+	}
+	again, err := simtest.Replay(simtest.Standard(), o.Plan, build)
+	if err != nil || again.Hash() != o.Hash() {
+		t.Errorf("got %v and error %v, want %v", again, err, o)
+	}
+}
+
 // journal takes as many steps to boot as its argument says, and syncs a file for each request.
 var journal = guest.Func(func() {
 	steps, _ := strconv.Atoi(os.Args[1])
