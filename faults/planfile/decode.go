@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"distsim/faults"
+	"distsim/internal/textfile"
 	"distsim/sim"
 	"distsim/sim/history/ops"
 )
@@ -35,7 +36,7 @@ func DecodeNamed(name string, data []byte, asks func(scenario string) ops.Vocabu
 	d := &decoder{file: name, names: names}
 	p := d.plan(root, asks)
 	if root.shape != mapping {
-		return p, foreign(utf8Text(data), d.result())
+		return p, foreign(textfile.UTF8(data), d.result())
 	}
 	if len(d.errs) == 0 {
 		if err := p.Check(); err != nil {

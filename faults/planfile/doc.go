@@ -13,7 +13,7 @@
 // Contents: decode.go plans and their parts · entry.go faults · identity.go
 // events and decisions · override.go fixed decisions · workload.go, operation.go, verbatim.go operations ·
 // fill.go a fault's fields · value.go scalars · mapping.go keys · tree.go,
-// guard.go, syntax.go YAML · encoding.go UTF-16 and marks · foreign.go what is no YAML ·
+// guard.go, syntax.go YAML · foreign.go what is no YAML ·
 // scan.go limits · odd.go spaces, case and look-alikes · units.go durations and numbers ·
 // encode.go, quote.go writing · edited.go plans that were edited · file.go files · nearest.go suggestions · errors.go errors.
 package planfile

@@ -8,6 +8,8 @@ import (
 	"github.com/goccy/go-yaml/lexer"
 	"github.com/goccy/go-yaml/parser"
 	"github.com/goccy/go-yaml/token"
+
+	"distsim/internal/textfile"
 )
 
 // node is a piece of a plan's text: a scalar as it was written, a list or a
@@ -94,7 +96,7 @@ func (n *node) key(path ...string) *node {
 
 // parse turns text into a tree; the tree is nil when there is nothing in it.
 func parse(name string, data []byte) (root *node, err error) {
-	data = utf8Text(data)
+	data = textfile.UTF8(data)
 	if err := checkBytes(name, data); err != nil {
 		return nil, err
 	}

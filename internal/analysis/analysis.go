@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distsim/faults/shrink"
+	"distsim/internal/cause"
 	"distsim/internal/shrunk"
 	"distsim/sim/run"
 	"distsim/sim/run/causes"
@@ -25,6 +26,9 @@ type Options struct {
 
 	// Shrunk leaves out the search and the baseline, for a plan that is the result of an earlier search.
 	Shrunk bool
+
+	// Cause, if set, is the name of the cause that the search must keep. Otherwise any violation of Property will do.
+	Cause string
 
 	// OnlyIfSmaller ignores a search that has made nothing smaller. The failed run is then explained, and has no baseline.
 	OnlyIfSmaller bool
@@ -104,6 +108,9 @@ func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
 func (r *Result) search(s reduce.Subject, failed *run.Result, o Options) (shrink.Found, error) {
 	if o.Shrunk {
 		return shrink.Found{}, nil
+	}
+	if o.Cause != "" {
+		s, failed = cause.Only(s, failed, o.Property, o.Cause)
 	}
 	small, err := o.AroundSearch(func(bounds reduce.Options) (*triage.Failure, error) {
 		return triage.Run(s, failed, triage.Options{Property: o.Property, Search: bounds})

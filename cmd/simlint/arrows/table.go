@@ -24,6 +24,8 @@ const (
 	lateNote   = "distsim/internal/latenote"
 	names      = "distsim/internal/names"
 	nodeNames  = "distsim/internal/nodenames"
+	cause      = "distsim/internal/cause"
+	textFile   = "distsim/internal/textfile"
 	child      = "distsim/internal/child"
 	simctl     = "distsim/cmd/simctl/internal/"
 	misuse     = "distsim/internal/misuse"
@@ -133,7 +135,11 @@ func internalArrows() []Arrow {
 			"histories in EDN and in JSON spell operations alike"},
 		{"distsim/internal/shrunk", []string{"std", "distsim/sim", phrase, "distsim/sim/run/...", "distsim/faults/..."},
 			"go test and simctl say the same about a shrunk plan"},
-		{"distsim/internal/analysis", []string{"std", "distsim/sim/run/...", "distsim/faults/...", "distsim/internal/shrunk", reruns},
+		{textFile, []string{"std"},
+			"it only decodes bytes"},
+		{cause, []string{"std", "distsim/sim", phrase, input, "distsim/sim/run/...", "distsim/faults", "distsim/checker/...", lateNote, textFile},
+			"go test and hunts name a failure alike"},
+		{"distsim/internal/analysis", []string{"std", "distsim/sim/run/...", "distsim/faults/...", "distsim/internal/shrunk", cause, reruns},
 			"go test and simctl analyze a failure alike"},
 		{"distsim/internal/...", []string{"std", "distsim/sim", phrase, "distsim/sim/run/...", "distsim/internal/..."},
 			"what go test and simctl share knows neither of them"},
@@ -146,7 +152,7 @@ func faultsArrows() []Arrow {
 	return []Arrow{
 		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, guests, guestTrace, startup, names, reruns, "distsim/faults"},
 			"faults are values; they strike whatever runs"},
-		{"distsim/faults/planfile", []string{"std", "distsim/sim", history, "distsim/faults", guests, input, yaml},
+		{"distsim/faults/planfile", []string{"std", "distsim/sim", history, "distsim/faults", guests, input, textFile, yaml},
 			"the codec is the only part of faults that sees YAML"},
 	}
 }
@@ -200,7 +206,7 @@ func scenariosArrows() []Arrow {
 	return []Arrow{
 		{"distsim/scenarios/...", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/...", input},
 			"scenarios put the parts together, and leave presentation to cmd"},
-		{"distsim/scenarios/engine", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/client", "distsim/checker/...", input},
+		{"distsim/scenarios/engine", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/client", "distsim/checker/...", input, cause},
 			"the engine knows no scenario and no protocol"},
 		{"distsim/scenarios/internal/...", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/engine", "distsim/scenarios/internal/kit"},
 			"what families share is in kit"},

@@ -1,4 +1,5 @@
-package planfile
+// Package textfile decodes files that people edit.
+package textfile
 
 import (
 	"bytes"
@@ -6,9 +7,9 @@ import (
 	"unicode/utf16"
 )
 
-// utf8Text is the text of a file as UTF-8 without a byte order mark. Editors and shells of
+// UTF8 is the text of a file as UTF-8 without a byte order mark. Editors and shells of
 // Windows save UTF-16, and put a mark before it or before UTF-8.
-func utf8Text(data []byte) []byte {
+func UTF8(data []byte) []byte {
 	if rest, marked := bytes.CutPrefix(data, []byte("\ufeff")); marked {
 		return rest
 	}
