@@ -62,6 +62,9 @@ type HuntReport = engine.HuntReport
 // HuntState is how far a hunt is: what Hunt.Save is told, and Hunt.Resume goes on from. See [engine.HuntState].
 type HuntState = engine.HuntState
 
+// KnownCause counts the runs of a hunt that have one of Hunt.Known. See [engine.KnownCause].
+type KnownCause = engine.KnownCause
+
 // LassoReport is the proof that a stalled run goes round in circles, or stands still. See [engine.LassoReport].
 type LassoReport = engine.LassoReport
 
@@ -132,6 +135,9 @@ type Small = engine.Small
 
 // Spread is how a measure is spread over the runs of a hunt. See [engine.Spread].
 type Spread = engine.Spread
+
+// Symptom is one way in which a run has failed. See [engine.Symptom].
+type Symptom = engine.Symptom
 
 // Threshold is where a measure leaves 0. See [engine.Threshold].
 type Threshold = engine.Threshold

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 
 	"distsim/faults"
 	"distsim/sim"
@@ -87,14 +88,14 @@ func (b *Batch) reports() (all []*HuntReport, err error) {
 func plausiblePart(data []byte, seeds uint64) bool {
 	var counted struct {
 		Report struct {
-			Ran                        uint64
-			Failures, Measures, Causes []struct{}
-			Seen                       []struct{} `json:"declared_runs"`
+			Ran                               uint64
+			Failures, Measures, Causes, Known []struct{}
+			Seen                              []struct{} `json:"declared_runs"`
 		}
 	}
 	r := &counted.Report
 	return json.Unmarshal(data, &counted) == nil && 0 < r.Ran && r.Ran <= seeds &&
-		uint64(len(r.Failures)+len(r.Seen)) <= r.Ran && len(r.Causes) == 0 && len(r.Measures) <= maxMeasures
+		uint64(len(r.Failures)+len(r.Seen)) <= r.Ran && len(r.Causes)+len(r.Known) == 0 && len(r.Measures) <= maxMeasures
 }
 
 // complete gives finds their plans and hashes, and reports whether they are of this batch, in order.
@@ -111,6 +112,6 @@ func (b *Batch) complete(finds []Failure) bool {
 
 // reproduces reports whether a run has the trace and the violation of a find from a batch.
 func (o outcome) reproduces(x *Failure) bool {
-	p, violated := o.report.Violated()
-	return violated && p.Name == x.Property && o.hash == x.hash
+	violates := func(p PropertyReport) bool { return p.Name == x.Property && p.IsViolated() }
+	return slices.ContainsFunc(o.report.Properties, violates) && o.hash == x.hash
 }

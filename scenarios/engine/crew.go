@@ -106,7 +106,9 @@ func (r *HuntReport) merge(next *HuntReport) {
 	r.Undecided, r.Doubtful = r.Undecided+next.Undecided, cmp.Or(r.Doubtful, next.Doubtful)
 	r.Reason = cmp.Or(r.Reason, next.Reason)
 	r.Missing, r.Lacking = r.Missing+next.Missing, cmp.Or(r.Lacking, next.Lacking)
-	r.Failures = append(r.Failures, next.Failures...)
+	for _, x := range next.Failures {
+		r.admit(x)
+	}
 	r.Seen = append(r.Seen, next.Seen[:min(len(next.Seen), max(0, r.listed-len(r.Seen)))]...)
 	r.promise = r.promise.or(next.promise)
 	r.Coverage.Add(&next.Coverage)

@@ -31,6 +31,10 @@ type Hunt struct {
 	// place of Scenario.Script. Expected violations are then allowed, but not required.
 	BlackBox bool
 
+	// Known are the names of causes that are accepted. A run that has no other is counted in HuntReport.Known,
+	// and is no failure. With a Crew it needs Keep.
+	Known []string
+
 	// Found is told of each run that the report lists, in order, as soon as all seeds before it
 	// are done. declared: it is one of HuntReport.Seen. A hunt that is resumed begins with those
 	// that it had.
@@ -80,6 +84,8 @@ type HuntReport struct {
 	Causes   []Cause      `json:"causes,omitempty"`  // that the failures seem to have
 	Setback  *Setback     `json:"setback,omitempty"` // that has ended the hunt of a Crew
 
+	Known []KnownCause `json:"known,omitempty"` // one for each of Hunt.Known
+
 	promise Promise
 	listed  int // how many Seen may be
 }
@@ -95,6 +101,12 @@ type Failure struct {
 	Detail   string `json:"detail"`
 	Artifact string `json:"artifact"` // path of the plan that replays it; empty: none was written
 	Small    *Small `json:"small,omitempty"`
+
+	// Of an undeclared violation: the name of its cause, the other new causes of the run, and the size of the run.
+	Cause      string    `json:"cause,omitempty"`
+	Also       []Symptom `json:"also,omitempty"`
+	Faults     int       `json:"faults,omitempty"`
+	Operations int       `json:"operations,omitempty"`
 
 	Plan   faults.Plan `json:"-"` // of a find from before a hunt was resumed only after Hunt.Again, and so is Report
 	Report *Report     `json:"-"`
@@ -119,6 +131,8 @@ type outcome struct {
 	first  *run.Result // of one of the seeds that run again
 	replay []string
 	build  string // that ran it; "": this one
+
+	failure *Failure // nil: it has no undeclared violation
 }
 
 // Run tries the seeds in parallel and reports them in order. An error means that the
@@ -131,7 +145,12 @@ func (h *Hunt) Run(ctx context.Context) (*HuntReport, error) {
 		return nil, errBlackBoxElsewhere
 	}
 	start := time.Now()
+	known, err := h.knownCauses()
+	if err != nil {
+		return nil, err
+	}
 	rep := h.emptyReport()
+	rep.Known = known
 	defer debug.SetGCPercent(debug.SetGCPercent(400)) // short-lived worlds: trade memory for time
 	c := &chase{hunt: h, rep: rep, next: h.From, stopAt: h.To, due: h.From, early: map[uint64]outcome{}, running: map[uint64]bool{}, start: start}
 	c.over = c.next > c.stopAt
@@ -312,7 +331,7 @@ func (c *chase) done(o outcome, err error) (found bool) {
 		c.err = cmp.Or(c.err, err)
 		return false
 	}
-	if _, bad := o.failure(); bad && !c.hunt.Keep {
+	if !c.hunt.Keep && c.hunt.isNew(o) {
 		c.stopAt = min(c.stopAt, o.seed)
 	}
 	c.early[o.seed] = o
@@ -355,11 +374,15 @@ func (h *Hunt) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
 	} else if ran.World != nil {
 		w = ran.World
 	}
-	if _, broken := o.report.Violated(); broken {
+	p, broken := o.report.Violated()
+	if broken {
 		o.plan, o.replay = ran.Result.Recorded(), h.replayArgs(o.report)
 		o.report.Replay = replayLine(o.replay)
 	}
-	return o, w, nil
+	if p.Undeclared() {
+		o.failure, err = h.Scenario.failureOf(o, ran, p)
+	}
+	return o, w, err
 }
 
 // shape is the parameters of a seed.
@@ -368,12 +391,6 @@ func (h *Hunt) shape(seed uint64) (Values, error) {
 		return h.Scenario.Shape(seed, h.Params)
 	}
 	return h.Scenario.Resolve(h.Params)
-}
-
-// failure is the undeclared violation of a run, if it has one.
-func (o outcome) failure() (PropertyReport, bool) {
-	p, ok := o.report.Violated()
-	return p, ok && p.Undeclared()
 }
 
 // enter adds the outcome of the next seed.
@@ -386,8 +403,8 @@ func (r *HuntReport) enter(o outcome) {
 	}
 	r.Measures = addMeasures(r.Measures, o.report.Measures)
 	r.Coverage.Add(o.report.Coverage)
-	if p, bad := o.failure(); bad {
-		r.Failures = append(r.Failures, o.as(p))
+	if o.failure != nil {
+		r.admit(*o.failure)
 		return
 	}
 	switch o.report.Verdict {

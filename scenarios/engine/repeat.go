@@ -17,11 +17,10 @@ const (
 
 // note looks at an outcome as it is entered: whether it is to be repeated, and whether it hangs.
 func (c *chase) note(o outcome) {
-	p, bad := o.failure()
-	if o.first != nil && !bad {
+	if o.first != nil && !c.hunt.isNew(o) {
 		c.first = append(c.first, o)
 	}
-	if p.Name == run.HangProperty {
+	if o.failure != nil && o.failure.Property == run.HangProperty {
 		if c.hangs++; c.hangs == mostHangs {
 			c.stopAt = min(c.stopAt, o.seed)
 		}
@@ -53,7 +52,7 @@ func (c *chase) repeat(ctx context.Context) {
 			return
 		}
 		if unsteady != nil {
-			f := Failure{Seed: o.seed, Property: run.DeterministicProperty, Detail: unsteady.String(), Plan: o.first.Recorded(), Report: o.report}
+			f := Failure{Seed: o.seed, Property: run.DeterministicProperty, Cause: run.DeterministicProperty, Detail: unsteady.String(), Plan: o.first.Recorded(), Report: o.report}
 			c.rep.Failures = slices.Insert(c.rep.Failures, 0, f)
 			if c.told.failures++; c.hunt.Found != nil {
 				c.hunt.Found(f, false)

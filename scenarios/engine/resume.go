@@ -3,6 +3,7 @@ package engine
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"time"
 )
@@ -126,6 +127,9 @@ func (c *chase) resume(from *HuntState) error {
 	h, r := c.hunt, &k.Report
 	if r.Scenario != h.Scenario.Name || r.BlackBox != h.BlackBox || r.From != h.From || r.Ran > 0 && r.Ran-1 > h.To-h.From {
 		return fmt.Errorf("the saved state belongs to another hunt, of %q from seed %d", r.Scenario, r.From)
+	}
+	if !sameCauses(r.Known, c.rep.Known) {
+		return errors.New("the known causes have changed since the hunt began; restore their file, or omit --resume to start over")
 	}
 	r.To, r.listed = c.rep.To, c.rep.listed
 	*c.rep = *r

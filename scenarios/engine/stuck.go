@@ -40,8 +40,8 @@ func (c *chase) salvage() {
 	defer c.mu.Unlock()
 	for _, seed := range slices.Sorted(maps.Keys(c.early)) {
 		o := c.early[seed]
-		if p, bad := o.failure(); bad && (c.hunt.Keep || len(c.rep.Failures) == 0) {
-			c.rep.Failures = append(c.rep.Failures, o.as(p))
+		if c.hunt.isNew(o) && (c.hunt.Keep || len(c.rep.Failures) == 0) {
+			c.rep.admit(*o.failure)
 		}
 	}
 }

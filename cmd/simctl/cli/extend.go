@@ -25,6 +25,9 @@ func (k Kit) Hunt(prepare func(context.Context, *scenarios.Hunt) error) *cobra.C
 		if f.resume {
 			return errors.New("--resume: use '" + k.a.env.Program + " resume ID'; '" + k.a.env.Program + " status' lists the hunts")
 		}
+		if f.knownFile != "" && !f.keep {
+			return errors.New("--known needs --keep-going here, because workers do not read the file; add that flag")
+		}
 		if err := prepare(ctx, h); err != nil {
 			return err
 		}

@@ -17,6 +17,7 @@ import (
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
+	"distsim/internal/cause"
 	"distsim/internal/shell"
 	"distsim/scenarios"
 )
@@ -42,6 +43,9 @@ type huntFlags struct {
 	shrink   bool
 	json     bool
 	blackBox bool
+
+	knownFile string
+	known     []cause.Tally // its entries
 }
 
 // hunter carries out a hunt whose flags have been checked.
@@ -71,7 +75,12 @@ Ctrl-C reports the seeds run so far. An unfinished hunt keeps a journal in --out
 Ctrl-C, a crash or a full disk, add --resume to the same command to continue; the result
 is that of an uninterrupted hunt.
 
---shrink and --html apply to the first failing seed of each cause, for at most 20 causes.
+Failures are grouped by cause: the property with the anomaly, error, panic or wait that
+violates it. --known names a file of causes that you accept, each with a reason. They are
+counted, and neither stop nor fail the hunt. A hunt with --keep-going prints the lines
+for that file. A known cause also hides other bugs with the same symptom.
+
+--shrink and --html apply to the smallest failing run of each cause, for at most 20 causes.
 They start when the hunt has ended, so --for does not limit them.
 
 A plan file supplies the scenario and its parameters; each seed generates its own faults.
@@ -88,6 +97,7 @@ one or missing required coverage, 2 usage error, 3 inconclusive, 130 interrupted
   simctl hunt --test ./store.TestRegister --seeds 1-5000
   simctl hunt raft --shrink                               also shrink the failure
   simctl hunt raft --keep-going --out found --json        save a plan of every failure
+  simctl hunt raft --known known.txt                      fail only for a new cause
   simctl hunt even-cluster --declared 3 --out found       save plans of expected violations`,
 		Args:              subjectArgs("scenario or plan file", &f.test),
 		ValidArgsFunction: a.completeScenario,
@@ -124,6 +134,7 @@ func (f *huntFlags) addOutput(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.out, "out", "failures", "write plans into this `DIR`, named SCENARIO-SEED.yaml unless another run has that name")
 	cmd.Flags().StringVar(&f.html, "html", "", "write an HTML report of one run per cause into this `DIR`, and an index.html")
 	cmd.Flags().BoolVar(&f.shrink, "shrink", false, "shrink one run per cause, and write it as SCENARIO-SEED-small.yaml")
+	cmd.Flags().StringVar(&f.knownFile, "known", "", "count the failures whose causes this `FILE` lists, and do not fail for them")
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")
 }
 
@@ -162,11 +173,13 @@ func (f *huntFlags) check(cmd *cobra.Command) error {
 		return errors.New("--out: want a directory, such as failures")
 	case changed("html") && f.html == "":
 		return errors.New("--html: want a directory, such as found")
+	case changed("known") && f.knownFile == "":
+		return errors.New("--known: want a file, such as known.txt")
 	}
 	if changed("for") && !changed("seeds") {
 		f.seeds = seedRange{from: 1, to: math.MaxUint64, open: true}
 	}
-	return nil
+	return f.readKnown()
 }
 
 // huntFor is the command.
@@ -205,11 +218,16 @@ func (a *app) huntHere(ctx context.Context, s *subject.Subject, h *scenarios.Hun
 func (a *app) chase(ctx context.Context, plans *failure.Finds, f *huntFlags, end func(unfinished bool)) error {
 	h := plans.Hunt
 	h.Found = plans.Found
+	if err := a.tryKnown(ctx, h, f); err != nil {
+		end(true)
+		return err
+	}
 	rep, err := a.sweep(ctx, plans.Subject.Label, h, f)
 	if err != nil {
 		end(true)
 		return err
 	}
+	f.tallyKnown(rep)
 	var failed error
 	if err := plans.Finish(rep); err != nil {
 		failed = in("--out", err)
@@ -269,6 +287,9 @@ func (f *huntFlags) identity(a *app, scenario string) string {
 	}
 	if f.keep {
 		words = append(words, "--keep-going")
+	}
+	if f.knownFile != "" {
+		words = append(words, "--known", f.knownFile)
 	}
 	if f.seen > 0 {
 		words = append(words, "--declared", strconv.Itoa(f.seen))

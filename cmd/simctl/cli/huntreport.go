@@ -3,19 +3,19 @@ package cli
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/files"
+	"distsim/internal/cause"
 	"distsim/scenarios"
 	"distsim/sim/transcript/phrase"
 )
 
 // showHunt prints the failures of a hunt, statistics, and what to do next.
 func (a *app) showHunt(rep *scenarios.HuntReport, v verdict, f *huntFlags) {
-	if findings := huntFindings(rep, v.word()); len(findings) > 0 {
+	if findings := huntFindings(rep, v.word(), f.keep || f.knownFile != ""); len(findings) > 0 {
 		a.out.printf("\n%s\n", strings.Join(findings, "\n"))
 	}
 	if rep.Ran > 0 {
@@ -27,9 +27,9 @@ func (a *app) showHunt(rep *scenarios.HuntReport, v verdict, f *huntFlags) {
 			a.showFacts([]fact{{"seeds", seedsCovered(rep).String()}})
 		}
 		a.showFacts(nil, rep.Coverage.Lines()...)
-		a.showFacts(huntFacts(rep, f))
+		a.showFacts(huntFacts(rep, f), cause.Summary(f.known, rep.Ran)...)
 	}
-	if next := a.huntNextSteps(rep, f); len(next) > 0 {
+	if next := append(a.huntNextSteps(rep, f), howToAccept(rep, f)...); len(next) > 0 {
 		a.out.printf("\n%s\n", strings.Join(next, "\n"))
 	}
 	a.out.flush() // before the line on stderr; execute reports an error
@@ -71,6 +71,8 @@ func violationsFound(rep *scenarios.HuntReport) string {
 		return "only expected violations in " + seedsRun(rep)
 	case rep.Declared > 0:
 		return "violations in " + shareOfSeeds(rep.Declared, rep)
+	case hasKnownFailures(rep):
+		return "only known failures in " + seedsRun(rep)
 	case rep.Ran == 0:
 		return "no seed was run"
 	}
@@ -92,14 +94,20 @@ func seedsCovered(rep *scenarios.HuntReport) *seedRange {
 	return &seedRange{from: rep.From, to: rep.From + rep.Ran - 1}
 }
 
-// huntFindings are the lines on all that did not simply pass, the most serious first.
-func huntFindings(rep *scenarios.HuntReport, verdict string) []string {
+// huntFindings are the lines on all that did not simply pass, the most serious first. named adds the names of causes.
+func huntFindings(rep *scenarios.HuntReport, verdict string, named bool) []string {
 	var out []string
 	add := func(format string, args ...any) { out = append(out, fmt.Sprintf(format, args...)) }
 	for _, c := range rep.Causes {
-		add("Seed %s", failureLine(*failure.FirstOf(rep, c)))
+		add("Seed %s", failureLine(*failure.SmallestOf(rep, c)))
+		if named {
+			add("  cause: %s", printable(c.Name))
+			for _, name := range alsoOf(rep, c) {
+				add("  also: %s", printable(name))
+			}
+		}
 		if n := uint64(len(c.Seeds)); n > 1 {
-			add("  %s fail this way: %s", amount(n, "seed"), firstSeeds(c.Seeds, n))
+			add("  %s fail this way: %s", amount(n, "seed"), cause.FirstSeeds(c.Seeds, n))
 		}
 	}
 	if rep.Missing > 0 {
@@ -130,28 +138,13 @@ func expectedFindings(rep *scenarios.HuntReport) []string {
 		for i, x := range rep.Seen {
 			seeds[i] = x.Seed
 		}
-		out = append(out, fmt.Sprintf("  %s fail as expected: %s", amount(rep.Declared, "seed"), firstSeeds(seeds, rep.Declared)))
+		out = append(out, fmt.Sprintf("  %s fail as expected: %s", amount(rep.Declared, "seed"), cause.FirstSeeds(seeds, rep.Declared)))
 	}
 	return out
 }
 
 func failureLine(x scenarios.Failure) string {
 	return fmt.Sprintf("%d: %s (%s)", x.Seed, oneLine(x.Detail), printable(x.Property))
-}
-
-// mostSeeds is how many seeds a line names.
-const mostSeeds = 5
-
-func seedText(seed uint64) string { return strconv.FormatUint(seed, 10) }
-
-// firstSeeds names the first of so many seeds in total, and counts the rest.
-func firstSeeds(seeds []uint64, total uint64) string {
-	named := mapped(seeds[:min(mostSeeds, len(seeds))], seedText)
-	line := strings.Join(named, ", ")
-	if more := total - uint64(len(named)); more > 0 {
-		line += " and " + phrase.Thousands(more) + " more"
-	}
-	return line
 }
 
 // huntFacts are the statistics below the coverage.
@@ -177,7 +170,7 @@ func huntFacts(rep *scenarios.HuntReport, f *huntFlags) []fact {
 func (a *app) huntNextSteps(rep *scenarios.HuntReport, f *huntFlags) []string {
 	var shown []scenarios.Failure
 	for _, c := range rep.Causes {
-		shown = append(shown, *failure.FirstOf(rep, c))
+		shown = append(shown, *failure.SmallestOf(rep, c))
 	}
 	var out []string
 	for _, x := range append(shown, rep.Seen[:min(1, len(rep.Seen))]...) {

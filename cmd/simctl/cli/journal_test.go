@@ -136,11 +136,11 @@ func TestResumeRefuses(t *testing.T) {
 	}
 }
 
-// With --keep-going a report shows the first run of each cause, and JSON has the seeds of all.
+// With --keep-going a report shows the smallest run of each cause, and JSON has the seeds of all.
 func TestCausesOfFailures(t *testing.T) {
 	r := on(t, "hunt", "broken", "--seeds", "1-30", "--keep-going", "--out", "found")
 	for _, want := range []string{
-		"\nSeed 7: c1#1 got the wrong answer (answered)\n  4 seeds fail this way: 7, 14, 21, 28\n\n",
+		"\nSeed 7: c1#1 got the wrong answer (answered)\n  cause: answered: … got the wrong answer\n  4 seeds fail this way: 7, 14, 21, 28\n\n",
 		"\n\nreplay: simctl replay found/broken-7.yaml\nThe plans of all 4 failing seeds are in ./found.\n",
 	} {
 		if !strings.Contains(r.stdout, want) {

@@ -155,6 +155,7 @@ type huntDocument struct {
 	Ran         *uint64         `json:"ran"`
 	Failures    []foundDocument `json:"failures"`
 	Causes      []causeDocument `json:"causes"`
+	Known       []knownDocument `json:"known"`
 	Declared    *uint64         `json:"declared"`
 	Seen        []foundDocument `json:"declared_runs"`
 	FirstSeen   *uint64         `json:"first_declared"`
@@ -177,9 +178,28 @@ type foundDocument struct {
 	Property string  `json:"property"`
 	Detail   string  `json:"detail"`
 	Artifact string  `json:"artifact"`
+
+	Cause string `json:"cause"`
+	Also  []struct {
+		Cause    string `json:"cause"`
+		Property string `json:"property"`
+		Detail   string `json:"detail"`
+	} `json:"also"`
+	Faults     int `json:"faults"`
+	Operations int `json:"operations"`
+}
+
+type knownDocument struct {
+	Name   string   `json:"name"`
+	Count  uint64   `json:"count"`
+	Seeds  []uint64 `json:"seeds"`
+	Reason string   `json:"reason"`
+	Gone   bool     `json:"gone"`
 }
 
 type causeDocument struct {
+	Name     string   `json:"name"`
+	Smallest uint64   `json:"smallest"`
 	Property string   `json:"property"`
 	Like     string   `json:"like"`
 	Seeds    []uint64 `json:"seeds"`

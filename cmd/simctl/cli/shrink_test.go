@@ -115,13 +115,13 @@ func TestHuntReplacesOnlyTheReportOfTheSameRun(t *testing.T) {
 	}
 }
 
-// A hunt shrinks and draws the first run of each cause, and says so.
+// A hunt shrinks and draws the smallest run of each cause, and says so.
 func TestHuntShrinksOneRunPerCause(t *testing.T) {
 	in := fixtureIn(t, t.TempDir())
 	r := in.run("hunt", "broken", "--seeds", "1-30", "--keep-going", "--shrink", "--html", "pages")
 	for _, want := range []string{
 		"simctl replay failures/broken-7-small.yaml   # 0 faults, 1 operation, ",
-		"--shrink and --html: only the first run of each cause (1 of 4 failures)\n",
+		"--shrink and --html: only the smallest run of each cause (1 of 4 failures)\n",
 	} {
 		if r.code != 1 || !strings.Contains(r.stdout, want) {
 			t.Errorf("hunt: exit %d, want %q in\n%s%s", r.code, want, r.stdout, r.stderr)

@@ -28,6 +28,7 @@ import (
 // Options select the steps of Process.
 type Options struct {
 	Property string // the violated one
+	Cause    string // the name of the cause that shrinking must keep; "": any
 	Shrink   bool
 	Explain  bool             // with Shrink
 	Rank     bool             // with Explain: find the unusual steps
@@ -138,6 +139,7 @@ func (r *Report) steps(ctx context.Context) analysis.Options {
 		SearchStopped: "it was interrupted",
 		LaterStopped:  "they were interrupted",
 		RankFirst:     true,
+		Cause:         asked.Cause,
 		AroundSearch: func(search analysis.Search) (small *triage.Failure, err error) {
 			small, r.Against, err = r.shrinkAgainst(ctx, search, asked.Search)
 			if err != nil {

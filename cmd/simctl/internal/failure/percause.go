@@ -19,19 +19,19 @@ import (
 // maxCauses bounds the work of --shrink and --html when every failure reads differently.
 const maxCauses = 20
 
-// FirstOf is the failure with the lowest seed of a cause.
-func FirstOf(rep *scenarios.HuntReport, c scenarios.Cause) *scenarios.Failure {
-	i, _ := slices.BinarySearchFunc(rep.Failures, c.Seeds[0], func(x scenarios.Failure, seed uint64) int { return cmp.Compare(x.Seed, seed) })
+// SmallestOf is the failure of a cause with the fewest faults.
+func SmallestOf(rep *scenarios.HuntReport, c scenarios.Cause) *scenarios.Failure {
+	i, _ := slices.BinarySearchFunc(rep.Failures, c.Smallest, func(x scenarios.Failure, seed uint64) int { return cmp.Compare(x.Seed, seed) })
 	return &rep.Failures[i]
 }
 
-// representatives are the runs that --shrink and --html work on: the first failure of each cause,
+// representatives are the runs that --shrink and --html work on: the smallest failure of each cause,
 // and the listed runs with declared violations. A long hunt finds one bug thousands of times, and
 // shrinking a run costs as much as hundreds of seeds.
 func representatives(rep *scenarios.HuntReport) []*scenarios.Failure {
 	var runs []*scenarios.Failure
 	for _, c := range rep.Causes[:min(len(rep.Causes), maxCauses)] {
-		runs = append(runs, FirstOf(rep, c))
+		runs = append(runs, SmallestOf(rep, c))
 	}
 	for i := range rep.Seen {
 		runs = append(runs, &rep.Seen[i])
@@ -43,9 +43,9 @@ func representatives(rep *scenarios.HuntReport) []*scenarios.Failure {
 func Selection(rep *scenarios.HuntReport) string {
 	switch {
 	case len(rep.Causes) > maxCauses:
-		return fmt.Sprintf("the first run of each of the first %d causes (%d of %d failures)", maxCauses, maxCauses, len(rep.Failures))
+		return fmt.Sprintf("the smallest run of each of the first %d causes (%d of %d failures)", maxCauses, maxCauses, len(rep.Failures))
 	case len(rep.Causes) < len(rep.Failures):
-		return fmt.Sprintf("the first run of each cause (%d of %d failures)", len(rep.Causes), len(rep.Failures))
+		return fmt.Sprintf("the smallest run of each cause (%d of %d failures)", len(rep.Causes), len(rep.Failures))
 	}
 	return ""
 }
@@ -67,7 +67,11 @@ func (f *Finds) ProcessAll(ctx context.Context, rep *scenarios.HuntReport, shrin
 			if ctx.Err() != nil {
 				return nil
 			}
-			entries[i], err = f.entry(ctx, x, Options{Shrink: shrink, Search: reduce.Options{Width: workers / len(all)}})
+			o := Options{Shrink: shrink, Search: reduce.Options{Width: workers / len(all)}}
+			if len(rep.Causes)+len(rep.Known) > 1 && !f.Hunt.OtherBuild { // it could shrink to another
+				o.Cause = x.Cause
+			}
+			entries[i], err = f.entry(ctx, x, o)
 			f.mu.Lock()
 			defer f.mu.Unlock()
 			done++

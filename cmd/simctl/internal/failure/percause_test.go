@@ -15,14 +15,15 @@ func TestRepresentatives(t *testing.T) {
 	}{
 		{0, 0, 0, ""},
 		{3, 3, 3, ""},
-		{900, 2, 2, "the first run of each cause (2 of 900 failures)"},
-		{900, 900, 20, "the first run of each of the first 20 causes (20 of 900 failures)"},
+		{900, 2, 2, "the smallest run of each cause (2 of 900 failures)"},
+		{900, 900, 20, "the smallest run of each of the first 20 causes (20 of 900 failures)"},
 	} {
 		rep := &scenarios.HuntReport{Causes: make([]scenarios.Cause, tt.causes), Seen: []scenarios.Failure{{Seed: 5}}}
 		var got, want []uint64
 		for i := range tt.failures {
 			seed, cause := uint64(10*i), &rep.Causes[i%tt.causes]
 			rep.Failures, cause.Seeds = append(rep.Failures, scenarios.Failure{Seed: seed}), append(cause.Seeds, seed)
+			cause.Smallest = cause.Seeds[0]
 			if i < tt.want {
 				want = append(want, seed)
 			}
