@@ -89,18 +89,25 @@ func (b *budget) after(guestWork time.Duration, awaiting bool) ending {
 	return goesOn
 }
 
+// spareTimeForReports leaves half of the time until go test's timeout to the failures that a sweep has put off.
+func (b *budget) spareTimeForReports(timeout time.Time) {
+	if half := b.began.Add(timeout.Sub(b.began) / 2); !timeout.IsZero() && half.Before(b.deadline) {
+		b.deadline = half
+	}
+}
+
 // awaitsDemand reports whether some coverage that the test requires of all its seeds has not been reached.
 func (s *sightings) awaitsDemand() bool {
 	return slices.ContainsFunc(s.coverage.Open(), func(d run.Demanded) bool { return d.Enough == standardSeeds })
 }
 
 // progress is a line for a sweep that has said nothing for a while, or "".
-func (b *budget) progress(test string, from, last uint64) string {
+func (b *budget) progress(test, found string, from, last uint64) string {
 	if b.last.Sub(b.told) < progressEvery {
 		return ""
 	}
 	b.told = b.last
-	return fmt.Sprintf("simtest: %s: no violations in seeds %d-%d so far (%v)\n", test, from, last, b.last.Sub(b.began).Round(time.Second))
+	return fmt.Sprintf("simtest: %s: %s in seeds %d-%d so far (%v)\n", test, found, from, last, b.last.Sub(b.began).Round(time.Second))
 }
 
 // stopEarly notes why a sweep has stopped. The seeds that fit into the default budget count as all seeds of the test,
@@ -112,7 +119,7 @@ func (r *runner) stopEarly(t testing.TB, o order, b *budget, why ending) {
 		return
 	case why == budgetSpent:
 		r.seen.stoppedBy = fmt.Sprintf("the default budget of %v of CPU time; SIM_SEEDS or SIM_TIME runs more", b.cpu)
-	case b.cpu > 0 || o.keepOn > 0:
+	case b.cpu > 0 || o.keepOn > 0 || len(r.ledger.groups) > 0:
 		r.seen.stoppedBy = "stopped in time for go test's -timeout"
 	default:
 		errorf(t, "simtest: go test's timeout leaves no time for all of seeds %d-%d; raise its -timeout flag, or run fewer seeds", o.from, o.to)

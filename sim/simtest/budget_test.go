@@ -66,7 +66,7 @@ func TestOnlyWorkEndsASweepThatAwaitsCoverage(t *testing.T) {
 func TestLongSweepShowsProgress(t *testing.T) {
 	b := (&runner{meter: ticking(10*time.Second, 0)}).newBudget(order{}, midnight, time.Time{})
 	for i, want := range []string{"", "simtest: TestX: no violations in seeds 1-7 so far (20s)\n", ""} {
-		if b.after(0, false); b.progress("TestX", 1, 7) != want {
+		if b.after(0, false); b.progress("TestX", "no violations", 1, 7) != want {
 			t.Errorf("after batch %d: want the line %q", i+1, want)
 		}
 	}

@@ -46,6 +46,9 @@
 // fails, its original does not run. A saved plan that fails is shrunk and explained like a seed.
 // One that passes stays as a regression test until you delete it.
 //
+// With Config.KeepGoing all seeds run, and one failure of each cause is reported. Failures whose causes are listed in
+// testdata/sim/<Test>/known.txt are counted, and do not fail [Run]. A failing test prints the lines for that file.
+//
 // simctl can also run, hunt and replay the system of a test: simctl hunt --test ./store.TestRegister.
 //
 // # Environment variables
@@ -60,6 +63,8 @@
 //	SIM_SHRINK=30s   the budget for shrinking, counted as a million trace records
 //	                 per second; 3s by default, and with guests 20s, which pays for
 //	                 at least 60 reruns; 0 turns shrinking off
+//	SIM_KEEP_GOING=1 go on after a failure, as with Config.KeepGoing; 0 turns that off
+//	SIM_KNOWN=0      ignore the file of known causes
 //
 // # Generated plans
 //

@@ -16,10 +16,13 @@ type order struct {
 	chosen   bool          // SIM_SEED or SIM_SEEDS: those seeds and nothing else
 	keepOn   time.Duration // SIM_TIME: how long to try seeds; 0: until all are tried
 	shrink   time.Duration // SIM_SHRINK: how long to look for a smaller failure; 0: not at all
+
+	keepGoing *bool // SIM_KEEP_GOING; nil: as Config says
+	known     *bool // SIM_KNOWN: false ignores the file of known causes
 }
 
-// fromEnvironment reads SIM_PLAN, SIM_BREAK, SIM_SEED, SIM_SEEDS, SIM_TIME and SIM_SHRINK. An empty
-// variable counts as unset; a bad one is an error that says what would be good.
+// fromEnvironment reads SIM_PLAN, SIM_BREAK, SIM_SEED, SIM_SEEDS, SIM_TIME, SIM_SHRINK, SIM_KEEP_GOING and SIM_KNOWN.
+// An empty variable counts as unset; a bad one is an error that says what would be good.
 func fromEnvironment(getenv func(string) string, seeds int) (order, error) {
 	o := order{plan: getenv("SIM_PLAN"), from: 1, to: uint64(max(seeds, 1))}
 	seed, span, keepOn := getenv("SIM_SEED"), getenv("SIM_SEEDS"), getenv("SIM_TIME")
@@ -34,6 +37,12 @@ func fromEnvironment(getenv func(string) string, seeds int) (order, error) {
 		return o, err
 	}
 	if o.breakAt, err = parseBreak(getenv("SIM_BREAK"), o.plan); err != nil {
+		return o, err
+	}
+	if o.keepGoing, err = parseSwitch("SIM_KEEP_GOING", getenv); err != nil {
+		return o, err
+	}
+	if o.known, err = parseSwitch("SIM_KNOWN", getenv); err != nil {
 		return o, err
 	}
 	o.chosen = seed != "" || span != ""
@@ -76,6 +85,19 @@ func named(variable, value, want string, err error) error {
 		return nil
 	}
 	return fmt.Errorf("%s=%s: want %s: %w", variable, value, want, err)
+}
+
+// parseSwitch reads a variable that is 1 or 0; nil if it is unset.
+func parseSwitch(variable string, getenv func(string) string) (*bool, error) {
+	value := getenv(variable)
+	if value == "" {
+		return nil, nil
+	}
+	on, err := strconv.ParseBool(value)
+	if err != nil {
+		return nil, fmt.Errorf("%s=%s: want 1 or 0", variable, value)
+	}
+	return &on, nil
 }
 
 // parseSeeds reads A-B, or a count N that means 1-N.

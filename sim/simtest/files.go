@@ -32,6 +32,7 @@ func unsaved(plan faults.Plan, err error) files {
 
 // filesOf writes the HTML report of a failed run beside its plan.
 func (r *runner) filesOf(o *Outcome, plan string) files {
+	o.file = plan
 	return r.withReport(plan, page.Run{Title: fmt.Sprintf("%s, seed %d", r.site.test, o.Plan.Seed), Result: o.record, Stories: o.stories,
 		Debug: r.site.debug(plan, o.Result, o.step())})
 }

@@ -35,7 +35,7 @@ func (r *runner) budgets(failed *run.Result, limit time.Duration) (shrink, later
 	switch {
 	case failed.Guests.Any():
 		return work(limit), work(limit / 3)
-	case r.cfg.Parallel:
+	case r.cfg.Parallel && !r.ledger.keepGoing:
 		limit /= parallelShare
 	}
 	return work(limit), work(limit)

@@ -30,6 +30,10 @@ type Outcome struct {
 
 	modified string // what a rerun with FreezeCheck found
 	small    *small // nil: the run was neither shrunk nor explained
+
+	troubled bool     // the rerun has met an error of the real machine, or has failed the test
+	fresh    []string // the names of its causes that are not known; see ledger.sort
+	file     string   // of its plan, once it has been reported
 }
 
 // Finding is a property that was violated, or whose check was inconclusive.
@@ -119,6 +123,7 @@ func (o *Outcome) recorded(tr *trial) *Outcome {
 	again, d, err := run.Repeat(o.Result, tr.again)
 	switch {
 	case errors.As(err, new(guests.Trouble)): // the failure stands, without its records
+		o.troubled = true
 		return o
 	case err != nil:
 		return o.unsteady(err.Error())

@@ -27,6 +27,7 @@ func TestPanicsOfCheckAndJudge(t *testing.T) {
 		m := newModule(t)
 		first := m.fails(t, system, "", append(want, "child_test.go:", "(panic)", "    stack:\n",
 			"original: seed-1.yaml", "replay:   SIM_PLAN=testdata/sim/TestInChild/seed-1-small.yaml")...)
+		first, _, _ = strings.Cut(first, "To accept a cause") // whose name begins with the property
 		for _, tell := range []string{"goroutine ", "simtest.(*trial).guarded", "panic: "} {
 			if strings.Contains(first, tell) {
 				t.Errorf("%s tells more than the code under test: %q in\n%s", system, tell, first)

@@ -31,24 +31,31 @@ func (r *runner) saved(t *testing.T) (ok bool) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		fatalf(t, "simtest: cannot list the saved plans: %v", err)
 	}
+	var files []string
+	for _, e := range entries {
+		if !e.IsDir() && isPlanName(e.Name()) {
+			files = append(files, path.Join(folder, e.Name()))
+		}
+	}
 	ok = true
 	told := map[string]bool{} // plans whose small ones fail, which come before them
-	for _, e := range entries {
-		if strings.HasPrefix(e.Name(), ".") || e.IsDir() || path.Ext(e.Name()) != ".yaml" || told[e.Name()] {
+	for _, file := range append(files, r.ledger.otherPlans(folder)...) {
+		if told[file] {
 			continue
 		}
-		file := path.Join(folder, e.Name())
-		holds := t.Run(e.Name(), func(t *testing.T) {
+		holds := t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Helper()
 			r.rerun(t, file, false)
 		})
-		if m := shrunk.Name.FindStringSubmatch(e.Name()); m != nil && !holds {
+		if m := shrunk.Name.FindStringSubmatch(file); m != nil && !holds {
 			told[m[1]+".yaml"] = true
 		}
 		ok = ok && holds
 	}
 	return ok
 }
+
+func isPlanName(name string) bool { return !strings.HasPrefix(name, ".") && path.Ext(name) == ".yaml" }
 
 // replay runs the plan that SIM_PLAN names.
 func (r *runner) replay(t *testing.T, file string) {
@@ -80,7 +87,7 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 	if !whole && r.excused(t, file, plan) {
 		return
 	}
-	tr := r.try(t, attempt{plan: plan, whole: whole,
+	tr := r.try(t, attempt{plan: plan, file: file, whole: whole,
 		tell: func(o *Outcome) string {
 			doubt := ""
 			if !t.Failed() {
@@ -98,7 +105,7 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 		},
 		blame: func(err error) error { return inFile(file, data, err) },
 	})
-	if t.Failed() || t.Skipped() {
+	if t.Failed() || t.Skipped() || tr.known {
 		return
 	}
 	o := tr.outcome()
@@ -110,6 +117,7 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 	if !r.passesWithWiderStalls(t, plan, o) || !r.passesNearby(t, file, plan, o) {
 		return
 	}
+	r.ledger.ranPlan(file, plan, nil)
 	text := fmt.Sprintf("simtest: %s passes now; keep it as a regression test, or delete it\n%s%s", escape.Line(file), o.report(whole), indented("  ", o.idle()+compared))
 	if whole {
 		say(t, text)

@@ -63,9 +63,11 @@ func (r *runner) answer(t testing.TB, plan faults.Plan, opt run.Options) (result
 	return result, err
 }
 
+const testProperty = "test"
+
 const showsMessages = "run go test with SIM_SEED or SIM_PLAN to see its messages"
 
 // failedItself is the verdict on a test that has called t.Error or t.Fatal.
 func failedItself(test, where string) checker.Result {
-	return checker.Result{Property: "test", Verdict: checker.Violated, Detail: test + " called t.Error or t.Fatal; " + where}
+	return checker.Result{Property: testProperty, Verdict: checker.Violated, Detail: test + " called t.Error or t.Fatal; " + where}
 }

@@ -160,6 +160,7 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 		LaterStopped:  tooLong,
 		Shrunk:        isShrunk,
 		OnlyIfSmaller: true,
+		Cause:         r.ledger.mustKeep(o),
 		Paced:         func(p analysis.Pace) { announce(t, p, shrink, later, !isShrunk) },
 		AroundSearch: func(shrink analysis.Search) (*triage.Failure, error) {
 			small, err := shrink(search)

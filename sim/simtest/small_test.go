@@ -64,6 +64,7 @@ func TestReportSeparatesShrunkAndOriginalRun(t *testing.T) {
 	out := newModule(t).fails(t, "forgetful", "")
 	head, rest, _ := strings.Cut(out, "Shrunk counterexample (")
 	shrunk, original, _ := strings.Cut(rest, "original: ")
+	original, _, _ = strings.Cut(original, "FAIL (see above)")
 	contains(t, shrunk, "n1 crashes (for 5ms)", "seed-1-small.yaml")
 	contains(t, original, "trace hash ", "seed-1.yaml")
 	if strings.Contains(head, "violated at") || strings.Contains(shrunk, "trace hash") || strings.Contains(original, "-small") {

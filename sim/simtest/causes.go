@@ -1,0 +1,297 @@
+package simtest
+
+import (
+	"cmp"
+	"errors"
+	"io/fs"
+	"path"
+	"path/filepath"
+	"slices"
+	"sync"
+	"syscall"
+
+	"distsim/checker"
+	"distsim/faults"
+	"distsim/internal/cause"
+	"distsim/internal/shrunk"
+	"distsim/sim/run"
+)
+
+// A ledger groups the failing runs of a test by cause. Seeds may run in parallel, so nothing in it depends on their order.
+type ledger struct {
+	file      string // of the known causes, whether it exists or not
+	keepGoing bool
+
+	mu     sync.Mutex
+	known  []cause.Tally
+	groups []*group          // of the new causes
+	plans  map[string]string // by name: a file that fails with that new cause
+	halted bool              // a failure has ended the sweep in spite of keepGoing
+}
+
+// A group is the failing runs whose first new cause is the same.
+type group struct {
+	name     string
+	also     []string // the further new causes in those runs
+	seeds    []uint64 // in order
+	smallest size     // of those seeds
+	told     bool     // one of its runs has been reported in full
+	shown    size     // that run, after shrinking
+	noted    bool     // it has been announced
+}
+
+// size orders failing runs.
+type size struct {
+	faults, operations int
+	seed               uint64
+	file               string // of its plan; "": it has none
+}
+
+func sizeOf(r *run.Result, file string) size {
+	return size{len(r.Plan.Faults), r.History.Ops, r.Plan.Seed, file}
+}
+
+func (s size) less(other size) bool {
+	return cmp.Or(s.faults-other.faults, s.operations-other.operations, cmp.Compare(s.seed, other.seed)) < 0
+}
+
+// open reads the known causes of a test, unless the environment turns them off.
+func (l *ledger) open(s site, o order, keepGoing bool) error {
+	l.file, l.keepGoing = path.Join(s.folder(), cause.FileName), *cmp.Or(o.keepGoing, &keepGoing)
+	if o.known != nil && !*o.known {
+		return nil
+	}
+	known, err := cause.Read(filepath.FromSlash(l.file))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, syscall.ENOTDIR) {
+		return err
+	}
+	for _, e := range known {
+		l.known = append(l.known, cause.Tally{Entry: e})
+	}
+	return nil
+}
+
+// causes names the findings of a recorded outcome, in their order. A finding that only follows from another has the name "".
+func (o *Outcome) causes() []string {
+	all := cause.Of(o.Result, o.stories)
+	names := make([]string, len(o.Findings))
+	for i, f := range o.Findings {
+		at := slices.IndexFunc(all, func(c cause.Cause) bool { return c.Finding.Property == f.Property && c.Finding.Detail == f.Detail })
+		switch {
+		case at >= 0:
+			names[i] = all[at].Name
+		case f.Property == run.DeterministicProperty:
+			names[i] = f.Property
+		case f.Verdict == checker.Violated && run.Promised(o.Result.Declared, f.Property) == run.Always:
+			names[i] = f.Property + ": " + cause.UnexpectedPass
+		}
+	}
+	return names
+}
+
+// tally is that of a known cause; nil for any other.
+func (l *ledger) tally(name string) *cause.Tally {
+	for i := range l.known {
+		if l.known[i].Name == name {
+			return &l.known[i]
+		}
+	}
+	return nil
+}
+
+// sort divides the causes of a failed run, and puts its first new finding first.
+func (l *ledger) sort(o *Outcome) (known []*cause.Tally) {
+	o.fresh = nil
+	for i, name := range o.causes() {
+		k := l.tally(name)
+		switch {
+		case name == "":
+		case k != nil && !o.troubled:
+			known = append(known, k)
+		case o.fresh == nil:
+			f := o.Findings[i]
+			o.Findings = slices.Insert(slices.Delete(o.Findings, i, i+1), 0, f)
+			fallthrough
+		default:
+			o.fresh = append(o.fresh, name)
+		}
+	}
+	return known
+}
+
+// A standing says what becomes of a failed run.
+type standing int
+
+const (
+	isReported standing = iota
+	isKnown             // it has no new cause
+	isCounted           // another run of its cause is reported
+)
+
+// enter takes note of a failed run. The name is that of the cause for which it gets no report.
+func (l *ledger) enter(o *Outcome, a attempt) (_ standing, name string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	known := l.sort(o)
+	if a.whole || a.again {
+		return isReported, ""
+	}
+	for _, k := range known {
+		l.count(k, o, a)
+	}
+	l.ranPlan(a.file, a.plan, o.causes())
+	if len(o.fresh) == 0 && len(known) > 0 {
+		return isKnown, known[0].Name
+	}
+	if len(o.fresh) == 0 {
+		return isReported, ""
+	}
+	g := l.group(o.fresh)
+	if a.swept {
+		if s := sizeOf(o.Result, ""); len(g.seeds) == 0 || s.less(g.smallest) {
+			g.smallest = s
+		}
+		g.seeds = inserted(g.seeds, o.Plan.Seed)
+	}
+	if o.troubled || slices.ContainsFunc(o.Findings, endsSweep) {
+		l.halted = true
+		return isReported, ""
+	}
+	if l.keepGoing && (a.swept || g.told) {
+		return isCounted, g.name
+	}
+	return isReported, ""
+}
+
+// endsSweep reports whether a failure must be reported at once: a later rerun would not show it, would hang again, or
+// would repeat the test's own messages.
+func endsSweep(f Finding) bool {
+	return f.Property == run.DeterministicProperty || f.Property == run.HangProperty || f.Property == testProperty && f.Verdict.Broken()
+}
+
+func (l *ledger) count(k *cause.Tally, o *Outcome, a attempt) {
+	if !a.swept {
+		k.OtherPlan = true
+		return
+	}
+	k.Count++
+	k.Seeds = inserted(k.Seeds, o.Plan.Seed)
+	k.Seeds = k.Seeds[:min(len(k.Seeds), cause.NamedSeeds)]
+}
+
+// inserted adds an element to a sorted set.
+func inserted[T cmp.Ordered](sorted []T, x T) []T {
+	at, found := slices.BinarySearch(sorted, x)
+	if found {
+		return sorted
+	}
+	return slices.Insert(sorted, at, x)
+}
+
+// group returns that of a run with these new causes.
+func (l *ledger) group(names []string) *group {
+	at := slices.IndexFunc(l.groups, func(g *group) bool { return g.name == names[0] })
+	if at < 0 {
+		at = len(l.groups)
+		l.groups = append(l.groups, &group{name: names[0]})
+	}
+	g := l.groups[at]
+	for _, name := range names[1:] {
+		g.also = inserted(g.also, name)
+	}
+	return g
+}
+
+// reported takes note of the plans of a run that has been reported in full. They run first next time, so the causes
+// of the shrunk one count too.
+func (l *ledger) reported(o *Outcome) {
+	if len(o.fresh) == 0 {
+		return
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	g, shown := l.group(o.fresh), sizeOf(o.Result, o.file)
+	l.notePlan(o.fresh, o.file)
+	if s := o.small; s != nil && s.shrunk && s.files.plan != "" {
+		names := l.newCauses(s.run)
+		l.group(append([]string{g.name}, slices.DeleteFunc(slices.Clone(names), func(name string) bool { return name == g.name })...))
+		l.notePlan(names, s.files.plan)
+		shown = size{s.why.Size.Faults, s.why.Size.Operations, o.Plan.Seed, s.files.plan}
+	} else if s != nil {
+		shown.faults, shown.operations = s.why.Size.Faults, s.why.Size.Operations
+	}
+	if !g.told || shown.less(g.shown) {
+		g.told, g.shown = true, shown
+	}
+}
+
+// newCauses are those of a run with records that are not known.
+func (l *ledger) newCauses(r *run.Result) (names []string) {
+	o := outcomeOf(r, true)
+	if cause.NeedsStories(r) {
+		o.stories = r.Stories()
+	}
+	return slices.DeleteFunc(o.causes(), func(name string) bool { return name == "" || l.tally(name) != nil })
+}
+
+func (l *ledger) notePlan(names []string, file string) {
+	if l.plans == nil {
+		l.plans = map[string]string{}
+	}
+	for _, name := range names {
+		if old := l.plans[name]; file != "" && (old == "" || betterPlan(file, old)) {
+			l.plans[name] = file
+		}
+	}
+}
+
+// betterPlan prefers a shrunk plan, and then the first by name.
+func betterPlan(a, b string) bool {
+	if shrunk.Name.MatchString(a) != shrunk.Name.MatchString(b) {
+		return shrunk.Name.MatchString(a)
+	}
+	return a < b
+}
+
+// ranPlan takes note of the causes with which a saved plan has failed, if any. Such plans run one at a time.
+func (l *ledger) ranPlan(file string, plan faults.Plan, names []string) {
+	if file == "" {
+		return
+	}
+	for i := range l.known {
+		if k := &l.known[i]; k.Plan == filepath.Clean(file) {
+			k.State = cause.StateOf(k.Name, plan, names)
+		}
+	}
+}
+
+// otherPlans are those of known causes that do not run as saved plans of a folder.
+func (l *ledger) otherPlans(folder string) (files []string) {
+	for _, k := range l.known {
+		isSaved := filepath.Dir(k.Plan) == filepath.Clean(folder) && isPlanName(filepath.Base(k.Plan))
+		if k.Plan != "" && !isSaved && !slices.Contains(files, k.Plan) {
+			files = append(files, k.Plan)
+		}
+	}
+	return files
+}
+
+// mustKeep is the cause that shrinking must keep; "" if the test has no other that it could turn into.
+func (l *ledger) mustKeep(o *Outcome) string {
+	if len(o.fresh) == 0 {
+		return ""
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if len(l.known) == 0 && (!l.keepGoing || len(l.groups) < 2) {
+		return ""
+	}
+	return o.fresh[0]
+}
+
+// sorted returns the groups in the order of their first seeds, after those that only saved plans have.
+func (l *ledger) sorted() []*group {
+	return slices.SortedStableFunc(slices.Values(l.groups), func(a, b *group) int {
+		return slices.Compare(a.seeds[:min(1, len(a.seeds))], b.seeds[:min(1, len(b.seeds))])
+	})
+}

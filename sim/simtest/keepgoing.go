@@ -1,0 +1,161 @@
+package simtest
+
+import (
+	"fmt"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"text/tabwriter"
+	"time"
+
+	"distsim/faults"
+	"distsim/internal/cause"
+)
+
+const (
+	causesReported = 5  // in full, by one run of a test
+	causesListed   = 20 // in its table
+)
+
+// announceCauses prints the new causes of a sweep that goes on as soon as they appear, for a user who ends it early.
+func (r *runner) announceCauses(t testing.TB) {
+	if !r.ledger.goesOn() {
+		return
+	}
+	for i, g := range r.ledger.sorted() {
+		if !g.noted && !g.told && len(g.seeds) > 0 && i < causesListed {
+			g.noted = true
+			fmt.Print(printable("simtest: %s: seed %d fails (%s); going on\n", t.Name(), g.seeds[0], g.name))
+		}
+	}
+}
+
+// reportCauses follows a sweep that has gone on. It runs the smallest failing seed of each new cause again, and
+// reports that in full. slowest is how long a seed may take.
+func (r *runner) reportCauses(t *testing.T, slowest time.Duration) {
+	t.Helper()
+	reported := 0
+	for i, g := range r.ledger.sorted() {
+		t.Fail()
+		if g.told || len(g.seeds) == 0 || reported == causesReported || timeoutShare(t) < slowest {
+			continue
+		}
+		reported++
+		t.Run(fmt.Sprintf("cause-%d", i+1), func(t *testing.T) {
+			t.Helper()
+			r.try(t, attempt{plan: faults.Plan{Version: faults.Version, Seed: g.smallest.seed}, again: true, tell: r.tellSeed(t)})
+			if !t.Failed() {
+				errorf(t, "deterministic violated, seed %d\n  it failed (%s), but passes when it runs again; see docs/design.md#determinism", g.smallest.seed, g.name)
+			}
+		})
+	}
+}
+
+// knownLines are those of a summary about the known causes, after so many seeds.
+func (l *ledger) knownLines(ran uint64) string {
+	var text strings.Builder
+	for _, line := range cause.Summary(l.known, ran) {
+		text.WriteString("  " + line + "\n")
+	}
+	return text.String()
+}
+
+// sawKnown reports whether a seed has failed with a known cause.
+func (l *ledger) sawKnown() bool {
+	return slices.ContainsFunc(l.known, func(k cause.Tally) bool { return k.Count > 0 })
+}
+
+// goesOn reports whether seeds run although something has failed.
+func (l *ledger) goesOn() bool { return l.keepGoing && !l.halted && len(l.groups) > 0 }
+
+// found is what a sweep has found so far, for its progress.
+func (l *ledger) found() string {
+	switch {
+	case len(l.groups) > 0:
+		return count(len(l.groups), "new cause")
+	case l.sawKnown():
+		return "only known failures"
+	}
+	return "no violations"
+}
+
+// advice ends the output of a test with new causes: their table, and what to do about them.
+func (r *runner) advice() string {
+	l := &r.ledger
+	groups := l.sorted()
+	if len(groups) == 0 {
+		return ""
+	}
+	var paragraphs []string
+	switch accept := r.howToAccept(groups[:min(len(groups), causesListed)]); {
+	case l.keepGoing:
+		paragraphs = append(paragraphs, l.table(groups), accept)
+	case !l.halted:
+		paragraphs = append(paragraphs, "To look for other failures too, set SIM_KEEP_GOING=1.\n"+accept)
+	}
+	return strings.Join(paragraphs, "\n")
+}
+
+// table has a row for each new cause.
+func (l *ledger) table(groups []*group) string {
+	var text strings.Builder
+	fmt.Fprintf(&text, "%s:\n", count(len(groups), "new cause"))
+	w := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(w, "count\tseeds\tsmallest plan\tcause")
+	for _, g := range groups[:min(len(groups), causesListed)] {
+		seeds := cause.FirstSeeds(g.seeds, uint64(len(g.seeds)))
+		if seeds == "" {
+			seeds = "only saved plans"
+		}
+		fmt.Fprintf(w, "%d\t%s\t%s\t%s\n", len(g.seeds), seeds, g.smallestPlan(), g.name)
+		for _, name := range g.also {
+			fmt.Fprintf(w, "\t\t\talso: %s\n", name)
+		}
+	}
+	w.Flush()
+	if more := len(groups) - causesListed; more > 0 {
+		fmt.Fprintf(&text, "and %s; fix or accept the first to see them\n", count(more, "more cause"))
+	}
+	return text.String()
+}
+
+func (g *group) smallestPlan() string {
+	if g.shown.file == "" {
+		return fmt.Sprintf("not saved; SIM_SEED=%d (%s)", g.smallest.seed, amounts(g.smallest.faults, g.smallest.operations))
+	}
+	return fmt.Sprintf("%s (%s)", path.Base(filepath.ToSlash(g.shown.file)), amounts(g.shown.faults, g.shown.operations))
+}
+
+// howToAccept is the lines to paste into the file of known causes; "" if none of the causes can be known.
+func (r *runner) howToAccept(groups []*group) string {
+	var entries cause.Known
+	for _, g := range groups {
+		for _, name := range append([]string{g.name}, g.also...) {
+			if cause.Unknowable(name) != "" || entries.Index(name) >= 0 || r.ledger.tally(name) != nil {
+				continue
+			}
+			e := cause.Entry{Name: name}
+			if plan, err := filepath.Rel(r.site.folder(), r.ledger.plans[name]); err == nil && r.ledger.plans[name] != "" {
+				e.Plan = filepath.ToSlash(plan)
+			}
+			entries = append(entries, e)
+		}
+	}
+	if len(entries) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("To accept a cause until it is fixed, add it to %s, with a reason:\n%s",
+		r.site.fromRoot(r.ledger.file), indented("  ", cause.Template(entries, len(r.ledger.known) == 0)))
+}
+
+// knownNote is the line about the known causes of a run that is reported all the same.
+func (l *ledger) knownNote(o *Outcome) (text string) {
+	for _, name := range o.causes() {
+		if k := l.tally(name); k != nil {
+			text += labelled("known", k.Name+" ("+k.Reason+")")
+		}
+	}
+	return text
+}
