@@ -14,12 +14,12 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"distsim/checker"
 	"distsim/checker/story"
 	"distsim/internal/latenote"
 	"distsim/sim"
-	"distsim/sim/input/escape"
 	"distsim/sim/run"
 )
 
@@ -96,12 +96,13 @@ func Name(f *run.Finding, nodes []string, wait string) string {
 	if what := evidence(f, append(slices.Clip(nodes), f.Subject), wait); what != "" {
 		name += ": " + what
 	}
-	return canonical(escape.Line(strings.Join(strings.Fields(name), " ")))
+	return canonical(name)
 }
 
-// canonical spells a name in one way, however it was typed.
+// canonical spells a name in one way, however it was typed, and without characters that reports would escape.
 func canonical(name string) string {
-	return strings.ReplaceAll(strings.Join(strings.Fields(name), " "), "...", gap)
+	parts := strings.FieldsFunc(strings.ToValidUTF8(name, " "), func(r rune) bool { return r == ' ' || !unicode.IsPrint(r) })
+	return strings.ReplaceAll(strings.Join(parts, " "), "...", gap)
 }
 
 // evidence is what tells a finding from others of its property. varying are words that differ between seeds.

@@ -71,6 +71,7 @@ func TestNames(t *testing.T) {
 			stalled("starts", `db keeps exiting: redis-server exited with status 1; its first error was "1:M 01 Jan 2024 00:00:02.113 # Bad file format reading the append only file", and its last line "bye" (5 times in a row)`),
 		},
 		"always: balance is positive": {violation("always: balance is positive", `the assertion at bank.go:40 is false, with {"balance":-3}`, "")},
+		"check: a bell rings…":        {violation("check", "a\tbell\a\xff rings...\nand more", "")},
 		"race: in main.read and main.write": {
 			violation("race", "x has a data race: read at a.go:3 by goroutine 7", goStack("main.read")+"\n"+goStack("main.write")),
 			violation("race", "x has a data race: write at a.go:9 by goroutine 2", goStack("main.write")+"\n"+goStack("main.read")),

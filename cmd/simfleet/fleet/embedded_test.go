@@ -23,6 +23,17 @@ func TestTheLowestFailingSeed(t *testing.T) {
 	h.start("simfleet status").exits(0, "no hunts")
 }
 
+func TestKnownCauses(t *testing.T) {
+	const hunt = "simfleet hunt dice --seeds 1-1500 --known known.txt -j 1"
+	h := newHarness(t)
+	h.write("known.txt", "version: 1\ncause: lucky: threw …\nreason: later\n")
+	h.start(hunt).exits(2, "^$").says("--known needs --keep-going")
+	p := h.start(hunt + " --keep-going")
+	p.exits(0, `PASS, only known failures[^$]* in \d+ of 1,500 seeds`)
+	h.start("simfleet results %s --known known.txt", p.id()).exits(0, "reason: later")
+	h.start("simfleet results %s", p.id()).exits(1, "cause: lucky: threw …")
+}
+
 // Workers run a black-box hunt without the scenario's script, which has no isolate.
 func TestBlackBox(t *testing.T) {
 	newHarness(t).start("simfleet hunt split-brain --seeds 1-20 --black-box --json -j 1").exits(0, `"kind": "isolate"`)
