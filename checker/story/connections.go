@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
+	"distsim/internal/guests/activity"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
@@ -24,8 +26,23 @@ func (t *Teller) taken(f *fault) moment {
 	if end := t.trace.At(f.ended); end != nil && f.Kind == "hold_connection" && f.tookConnection() {
 		m.note = "until " + phrase.Seconds(end.At)
 	}
+	if send := t.trace.At(f.Send); send != nil {
+		text, request := activity.Packet(t.wholeRun(), send, t.keep...)
+		if i := strings.LastIndex(m.text, `" from `); i >= 0 && text != "" { // the fault has kept only its beginning
+			if !strings.HasPrefix(text, `"`) {
+				text = `"` + text + `"`
+			}
+			m.text = text + m.text[i+1:]
+		}
+		if request != "" {
+			m.note = join2(m.note, "the reply to "+request)
+		}
+	}
 	return m
 }
+
+// nearby is how close to a decisive message the packet of a fault must be.
+const nearby = 5 * time.Millisecond
 
 // connections are up to two faults that took a connection before the end of a story, which is its first moment. Those
 // that never heal come first, and then those that are closest to another of its moments.
@@ -36,12 +53,19 @@ func (t *Teller) connections(moments []moment) (told []moment) {
 			took = append(took, f)
 		}
 	}
+	decisive := slices.DeleteFunc(slices.Clone(moments), func(m moment) bool { return m.sent == 0 })
+	if len(decisive) > 0 { // the bytes say which connections matter
+		moments = decisive
+	}
 	slices.SortStableFunc(took, func(a, b *fault) int {
 		return cmp.Or(boolean(b.Kind == "drop_connection")-boolean(a.Kind == "drop_connection"), cmp.Compare(t.distance(a, moments), t.distance(b, moments)))
 	})
 	for i, f := range took[:min(len(took), 2)] {
 		m := t.taken(f)
 		m.weight = []int{interruption, nextFault + mostSteps}[i] // above what is followed from the violation
+		if len(decisive) > 0 && t.distance(f, decisive) > sim.Time(nearby) {
+			m.weight = nextFault
+		}
 		told = append(told, m)
 	}
 	return told
@@ -52,6 +76,9 @@ func (t *Teller) distance(f *fault, moments []moment) sim.Time {
 	at, least := t.trace.At(t.taken(f).seq).At, sim.Never
 	for _, m := range moments {
 		if r := t.trace.At(m.seq); r != nil && m.text != "" {
+			least = min(least, max(r.At-at, at-r.At))
+		}
+		if r := t.trace.At(m.sent); r != nil {
 			least = min(least, max(r.At-at, at-r.At))
 		}
 	}

@@ -148,6 +148,9 @@ func (t *Teller) erased(boot *sim.Record) string {
 	if len(lost) == 0 {
 		return ""
 	}
+	if t.guests && len(lost) > mostFiles {
+		t.sortByImportance(lost, boot)
+	}
 	if more := len(lost) - mostFiles; more > 0 {
 		lost = append(lost[:mostFiles], fmt.Sprintf("%d more", more))
 	}

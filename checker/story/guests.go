@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distsim/checker/explain"
+	"distsim/internal/guests/activity"
 	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -26,8 +27,12 @@ var systemCalls = strings.NewReplacer("no env.SyncDir", "no fsync of its directo
 func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why explain.Result) *Story {
 	var moments []moment
 	var cast []witness
+	t.keep = telling(v, ops)
 	if len(ops) > 0 {
 		moments, cast = t.testimony(v, ops, most)
+		if ops[0].Outcome == history.OK && t.unasked(ops[0]) {
+			moments[0].note = join2("without sending a request", moments[0].note)
+		}
 	} else {
 		moments = []moment{t.guestEnding(v)}
 		for _, id := range v.Nodes {
@@ -40,11 +45,11 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 	} else {
 		moments = t.withDelays(moments)
 	}
-	moments = append(t.withRestarts(moments), t.takeovers(cast)...)
 	for i, m := range t.follow(v, ops, mostSteps) {
-		m.weight = nextFault + max(mostSteps/2-i, 0)
+		m.weight = max(m.weight, nextFault+max(mostSteps/2-i, 0))
 		moments = append(moments, m)
 	}
+	moments = append(t.withRestarts(moments), t.takeovers(cast)...)
 	moments = append(moments, t.connections(moments)...)
 	if len(chosen(moments)) == 1 {
 		moments = t.beginning(v, ops, moments[0])
@@ -53,6 +58,14 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 		v.Headline = fmt.Sprintf(text, v.Nodes[0])
 	}
 	return t.story(v.Property, headline(v, ops), v.Detail, moments)
+}
+
+// telling are the words that tell the results of two operations apart, and the names in a violation.
+func telling(v sim.Violation, ops []history.Op) (words []string) {
+	if len(ops) > 1 {
+		words = slices.Concat(activity.Differences(fmt.Sprint(ops[0].Output), fmt.Sprint(ops[1].Output)), activity.Differences(ops[0].Call(), ops[1].Call()))
+	}
+	return slices.Concat(strings.Fields(v.Subject), words, activity.Names(v.Detail))
 }
 
 // withRestarts adds the restart after each crash that erased something. Both outweigh all log lines.
@@ -64,7 +77,7 @@ func (t *Teller) withRestarts(moments []moment) (out []moment) {
 			continue
 		}
 		m.weight = max(m.weight, mainFault)
-		out = append(out, m, moment{seq: boot.Seq, text: t.event(boot.Seq, "").text, note: t.erased(boot), weight: m.weight})
+		out = append(out, m, moment{seq: boot.Seq, text: t.event(boot.Seq, "").text, note: t.erased(boot), weight: min(m.weight, interruption)})
 	}
 	return out
 }
@@ -114,7 +127,7 @@ func (t *Teller) guestEnding(v sim.Violation) moment {
 
 // logLine is a guest's line as a story quotes it.
 func logLine(text string) string {
-	return fit(strings.Join(strings.Fields(printable(guesttrace.Message(text))), " "), 140)
+	return activity.Quote(guesttrace.Message(text), 140)
 }
 
 // guestEvent is event for a run with guests: a change of role, or else a log line, or else the data that arrived.

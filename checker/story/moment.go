@@ -8,6 +8,7 @@ import (
 	"time"
 	"unicode"
 
+	"distsim/internal/guests/activity"
 	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -20,6 +21,7 @@ type moment struct {
 	at         sim.Time // if later than the record: a deadline that passed without an event
 	text, note string
 	from, to   sim.NodeID // of the message that matters
+	sent       uint64     // of a message of guests that is evidence: the record of its sending
 	lost       bool       // it did not arrive
 	impossible bool
 	turns      bool // it is about what a machine believes of itself
@@ -72,8 +74,11 @@ func (t *Teller) event(seq uint64, subject string) moment {
 // restart is a boot after the first, whatever the node was before it.
 func (t *Teller) restart(r *sim.Record, now belief) moment {
 	m := moment{seq: r.Seq, text: t.trigger(r), note: plain(t.logs[r.Seq])}
-	if t.guests && m.note != "" {
-		m.note = "logs: " + plain(logLine(t.logs[r.Seq]))
+	if t.guests {
+		m.note = ""
+		if first := t.firstWords(r); first != nil {
+			m.note = "logs: " + activity.Quote(first.Content, longestError)
+		}
 	}
 	if now.leads() {
 		m.text, m.note = m.text+" as "+now.role, join2(t.rivals(r.Node, now, r.Seq), m.note)
@@ -120,7 +125,7 @@ func (t *Teller) rivals(id sim.NodeID, now belief, seq uint64) string {
 		}
 	}
 	switch {
-	case len(leaders) > 0:
+	case len(leaders) > 0 && !(t.guests && t.hasGroups(append(leaders, id), seq)):
 		return fmt.Sprintf("%s still %s it is the %s", people(leaders), agree(leaders, "believes", "believe"), now.role)
 	case len(holders) > 0:
 		return fmt.Sprintf("%s %s still in it", people(holders), agree(holders, "is", "are"))
@@ -158,7 +163,7 @@ func (t *Teller) quote(r *sim.Record) string {
 // operation is what a client asked and heard, at the instant of the answer.
 func (t *Teller) operation(op history.Op) moment {
 	client := sim.Client(op.ID.Client)
-	m := moment{seq: op.Returned, text: fmt.Sprintf("%v %s ", client, plain(short(op.Call())))}
+	m := moment{seq: op.Returned, text: fmt.Sprintf("%v %s ", client, t.value(short(op.Call())))}
 	switch op.Outcome {
 	case history.OK:
 		m.text += "= " + t.output(op)
@@ -169,7 +174,7 @@ func (t *Teller) operation(op history.Op) moment {
 	}
 	m.text = cmp.Or(transaction(op), m.text)
 	if t.guests && op.Note != "" { // the error of guest.Do
-		m.text = strings.Replace(m.text, "gets no response", "has an unknown outcome", 1) + ": " + fit(strings.Join(strings.Fields(printable(op.Note)), " "), 200)
+		m.text = strings.Replace(m.text, "gets no response", "has an unknown outcome", 1) + ": " + activity.Quote(op.Note, 200)
 	}
 	if by := t.answeredBy(op); by != 0 {
 		m.from, m.to, m.note = by, client, cmp.Or(t.replies(op), "via "+t.withRole(by, t.sentAt(op)))
@@ -192,10 +197,10 @@ func unsettled(op history.Op) string {
 func (t *Teller) output(op history.Op) string {
 	if call, end := t.trace.At(op.Invoked), t.trace.At(op.Returned); call != nil && end != nil {
 		if answer, ok := strings.CutPrefix(end.Text, call.Text+" -> "); ok {
-			return plain(answer)
+			return t.value(answer)
 		}
 	}
-	return plain(fmt.Sprint(op.Output))
+	return t.value(fmt.Sprint(op.Output))
 }
 
 // answeredBy is the machine whose message ended an operation, or 0.
@@ -247,7 +252,7 @@ func (t *Teller) struck(f *fault, subject string) moment {
 			notes = append(notes, "and forgets "+gone)
 		}
 	}
-	m.note = strings.Join(notes, ", ")
+	m.note = join2(strings.Join(notes, ", "), t.interrupted(f))
 	return m
 }
 

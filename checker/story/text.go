@@ -64,7 +64,9 @@ func wrapped(line string, width int) string {
 }
 
 // plain makes a text fit for a line, and cuts a long one.
-func plain(text string) string { return fit(printable(text), 90) }
+func plain(text string) string { return fit(printable(text), longestPlain) }
+
+const longestPlain = 90
 
 // longDuration is a duration to the nanosecond.
 var longDuration = regexp.MustCompile(`\b(\d+\.\d\d)\d+(ms|s)\b`)

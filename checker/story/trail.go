@@ -28,23 +28,45 @@ func (t *Teller) Trail(v sim.Violation, ops []history.Op, n int) (steps []Step) 
 func (t *Teller) follow(v sim.Violation, ops []history.Op, n int) (moments []moment) {
 	start := activity.Violation{Text: v.Detail, Subject: v.Subject, Nodes: v.Nodes}
 	for _, op := range ops[:min(len(ops), mostSteps)] {
-		start.Operations = append(start.Operations, activity.Operation{Call: op.Call(), Result: t.output(op), Invoked: op.Invoked, Returned: op.Returned})
+		named := activity.Operation{Call: op.Call(), Invoked: op.Invoked, Returned: op.Returned}
+		if op.Outcome == history.OK {
+			named.Result = t.output(op)
+		}
+		start.Operations = append(start.Operations, named)
 	}
-	end := v.Seq
+	start.End = v.Seq
 	if len(ops) > 0 {
-		end = cmp.Or(ops[0].Returned, end)
+		start.End = cmp.Or(ops[0].Returned, v.Seq)
 	}
-	events := slices.DeleteFunc(activity.Of(t.trace, end), func(e *activity.Event) bool { return t.toldWithRestart(e.Record) })
+	events := slices.DeleteFunc(activity.Of(t.trace, start.End), func(e *activity.Event) bool { return t.toldWithRestart(e.Record) })
 	for _, e := range activity.Follow(t.trace, events, start, n) {
-		m := moment{seq: e.Seq, own: e.Kind == sim.KindLog}
-		if e.Kind == sim.KindReturn {
-			m = t.ended(e.Record)
-		} else if m.text, m.note = e.Sentence(); e.IsMessage() && e.Peer != e.Node {
-			m.from, m.to, m.lost = e.From(), e.To(), e.Message.Lost()
+		m := t.followed(e)
+		if e.Decisive {
+			m.weight = evidence
+		}
+		if e.Decisive && e.IsMessage() {
+			m.sent = e.Message.Sent.Seq
 		}
 		moments = append(moments, m)
 	}
 	return moments
+}
+
+// followed is an event of a guest in words.
+func (t *Teller) followed(e *activity.Event) moment {
+	if e.Kind == sim.KindReturn {
+		m := t.ended(e.Record)
+		m.note = join2(m.note, e.Remark())
+		return m
+	}
+	if f := t.stoppedBy(e.Record); f != nil && (e.Kind == sim.KindCrash || e.Kind == sim.KindHalt && e.Decisive) {
+		return t.struck(f, "")
+	}
+	m := moment{seq: e.Seq, own: e.Kind == sim.KindLog}
+	if m.text, m.note = e.Sentence(); e.IsMessage() && e.Peer != e.Node {
+		m.from, m.to, m.lost = e.From(), e.To(), e.Message.Lost()
+	}
+	return m
 }
 
 // ended is an operation of a guest, as the record of its end has it.
@@ -54,23 +76,38 @@ func (t *Teller) ended(r *sim.Record) moment {
 	call, result, _ := strings.Cut(text, " -> ")
 	switch {
 	case why == "":
-		result = "= " + plain(result)
+		result = "= " + t.value(result)
 	case result == "failed":
-		result = "fails: " + plain(why)
+		result = "fails: " + activity.Quote(why, longestError)
 	default:
-		result = "has an unknown outcome: " + plain(why)
+		result = "has an unknown outcome: " + activity.Quote(why, longestError)
 	}
-	m := moment{seq: r.Seq, text: fmt.Sprintf("%v %s %s", r.Node, plain(short(call)), result)}
+	m := moment{seq: r.Seq, text: fmt.Sprintf("%v %s %s", r.Node, t.value(short(call)), result)}
 	if by := guesttrace.AnsweredBy(t.trace, r); by != 0 {
 		m.from, m.to, m.note = by, r.Node, "via "+by.String()
 	}
 	return m
 }
 
+// longestError is how much is quoted of the error of an operation.
+const longestError = 160
+
+// value is plain for the call or the result of an operation. That of a guest keeps its end, and the names of the violation.
+func (t *Teller) value(text string) string {
+	if t.guests {
+		return activity.Quote(text, longestPlain, t.keep...)
+	}
+	return plain(text)
+}
+
 // toldWithRestart reports whether a record is the log line that a restart quotes.
 func (t *Teller) toldWithRestart(r *sim.Record) bool {
 	step := t.trace.At(r.Cause)
-	return r.Kind == sim.KindLog && step != nil && step.Kind == sim.KindBoot && step.Inc > 1 && t.logs[step.Seq] == r.Text && t.erased(step) != ""
+	if r.Kind != sim.KindLog || step == nil || step.Kind != sim.KindBoot || step.Inc == 1 || t.erased(step) == "" {
+		return false
+	}
+	first := t.firstWords(step)
+	return first != nil && first.Seq == r.Seq
 }
 
 // reachedDespiteFailure is a server that has received a request which a guest sent during a failed operation, and
@@ -79,7 +116,7 @@ func (t *Teller) reachedDespiteFailure(op history.Op) sim.NodeID {
 	if !t.guests || op.Outcome != history.Failed {
 		return 0
 	}
-	for _, e := range activity.Of(t.trace, t.trace.Len) {
+	for _, e := range t.wholeRun() {
 		if !e.IsMessage() {
 			continue
 		}

@@ -10,60 +10,100 @@ import (
 	"distsim/sim"
 )
 
-// An Event is a log line, the end of an operation, or a message other than a reply, which belongs to its request.
+// An Event is a log line with those that continue it, the end of an operation, or a message other than a reply, which
+// belongs to its request. [Follow] also returns the ends of processes, and replies that were misread.
 type Event struct {
 	*sim.Record          // of a message, its arrival; or its sending, if it does not arrive in time
 	Content     string   // the line without its timestamp, the operation with its result, or the message with its reply
 	Message     *Message // of a log line, the request or reply that led to it; nil if that is not known
 	Shape       string   // Content with its numbers masked
 
+	Routine  bool // every boot logs it, it is an error of the start-up before any fault, or it is binary data
+	Decisive bool // Follow has found that a result was read from it, that it came twice, or that its reply came too early
+
 	words     []word
-	restarted bool // it is the first log line of an incarnation other than the first
+	entry     *entry   // of a log line
+	restarted bool     // it is the first log line of an incarnation other than the first
+	note      string   // what Follow has found out about it
+	repeats   string   // how often it happens, if it stands for others
+	keep      []string // words that a quote must not cut
 }
 
 // Of lists the events of a trace up to a record, in order.
 func Of(t *sim.Trace, end uint64) []*Event {
-	var all []*Event
-	net := trafficOf(t, end)
-	serving, printing := map[sim.NodeID][]*Message{}, map[sim.NodeID]uint32{}
-	background := map[line]bool{} // shapes of lines that a node also logs without any request
+	all, net := read(t, end)
+	markRoutine(t, net, all)
+	return all
+}
+
+// read is Of before the routine lines are marked.
+func read(t *sim.Trace, end uint64) (all []*Event, net *traffic) {
+	net = trafficOf(t, end)
+	serving, printing := map[sim.NodeID][]*Message{}, map[sim.NodeID]*entry{}
+	idle := map[*Event]bool{} // lines that a node logs without any request
 	records := t.Records()
 	for i := range min(end, uint64(len(records))) {
 		r := &records[i]
 		switch m := net.at[r.Seq]; {
-		case m != nil && m.request == nil:
-			e := &Event{Record: r, Content: m.Text, Message: m}
-			if m.Reply != nil {
-				e.Content += " → " + m.Reply.Text
-			}
-			if all = append(all, e); r.Kind == sim.KindDeliver && m.toServer && !m.conn.shared {
+		case m != nil && m.request == nil && m.worthListing():
+			all = append(all, &Event{Record: r, Content: join(" → ", m.Text, m.answer), Message: m})
+			if r.Kind == sim.KindDeliver && m.toServer && !m.conn.shared && !m.unpaired {
 				serving[r.Node] = append(serving[r.Node], m)
 			}
 		case r.Kind == sim.KindReturn:
 			_, call, _ := strings.Cut(r.Text, " ")
 			call, _ = guesttrace.CutError(call)
 			all = append(all, &Event{Record: r, Content: call})
-		case Printed(r) && strings.TrimSpace(r.Text) != "":
-			e := &Event{Record: r, Content: guesttrace.Message(r.Text), restarted: r.Inc > max(printing[r.Node], 1)}
-			printing[r.Node] = r.Inc
+		case !Printed(r) || strings.TrimSpace(r.Text) == "":
+		case printing[r.Node].takes(r):
+			printing[r.Node].add(r)
+		default:
+			previous := printing[r.Node]
+			e := &Event{Record: r, Content: guesttrace.Message(r.Text), entry: &entry{}, restarted: r.Inc > 1 && (previous == nil || previous.last.Inc < r.Inc)}
+			e.entry.add(r)
+			printing[r.Node] = e.entry
 			serving[r.Node] = slices.DeleteFunc(serving[r.Node], func(m *Message) bool { return m.overBefore(r) })
-			e.Message = occasion(t, e, net.at[r.Cause], serving[r.Node])
-			if all = append(all, e); e.Message == nil && len(serving[r.Node]) == 0 {
-				background[line{r.Node, shapeOf(e.Content, wordsOf(e.Content))}] = true
-			}
+			e.Message = occasion(t, e, net.trigger(r), serving[r.Node])
+			all, idle[e] = append(all, e), e.Message == nil && len(serving[r.Node]) == 0
 		}
+	}
+	background := map[line]bool{}
+	for _, e := range all {
+		e.describe()
+		background[line{e.Node, e.Shape}] = background[line{e.Node, e.Shape}] || idle[e]
 	}
 	for _, e := range all {
-		e.words = wordsOf(e.Content)
-		e.Shape = shapeOf(e.Content, e.words)
-		if e.IsMessage() && e.Message.opaque { // a size names nothing
-			e.words = nil
-		}
 		if e.Kind == sim.KindLog && background[line{e.Node, e.Shape}] {
-			e.Message = net.at[e.Cause]
+			e.Message = net.trigger(e.Record)
 		}
 	}
-	return all
+	return all, net
+}
+
+// describe completes an event that has its content.
+func (e *Event) describe() {
+	if e.entry != nil {
+		e.Content = e.entry.String()
+	}
+	e.words = wordsOf(e.Content)
+	e.Shape = shapeOf(e.Content, e.words)
+	e.Routine = binary(e.Content[:min(len(e.Content), longestText)]) || e.Kind == sim.KindLog && strings.Contains(e.Content, "is not supported in a guest")
+	if e.IsMessage() && e.Message.opaque { // a size names nothing
+		e.words, e.Routine = nil, true
+	}
+}
+
+// worthListing reports whether a message is more than housekeeping that went well.
+func (m *Message) worthListing() bool {
+	return !m.housekeeping || m.toServer && !m.unpaired && !m.conn.shared && (m.disturbed() || m.Reply != nil && !m.Reply.housekeeping)
+}
+
+// trigger is the message that began the step of a record, unless that is housekeeping.
+func (n *traffic) trigger(r *sim.Record) *Message {
+	if m := n.at[r.Cause]; m != nil && !m.housekeeping {
+		return m
+	}
+	return nil
 }
 
 // Printed reports whether a record is a node's own log line, and not the note of a stall or a kill.

@@ -123,7 +123,7 @@ func TestLogLineNamesItsRequestAndTheFateOfTheReply(t *testing.T) {
 		"half of a reply": {func(s *script, _, server socket) {
 			s.lose(server.send("ok"))
 			s.deliver(server.send("… more"))
-		}, on + "; the reply is lost: ok"},
+		}, on + "; the reply is lost: ok more"},
 		"housekeeping": {func(s *script, _, server socket) {
 			s.deliver(server.send("[HTTP/2 PING]"))
 			s.deliver(server.send("ok"))

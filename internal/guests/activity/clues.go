@@ -1,6 +1,7 @@
 package activity
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -68,6 +69,39 @@ func cluesOf(v Violation, events []*Event) (clues []clue) {
 		add(c.weight*2/3, aliases(c, events))
 	}
 	return clues
+}
+
+// withNewNames adds the long identifiers that first appear in the requests for the named operations, such as the UUID
+// that a library gives to a job whose payload it encodes.
+func (f *follower) withNewNames(clues []clue, tasks []*task) []clue {
+	const shortest, most = 12, 4
+	added := 0
+	for _, t := range tasks {
+		for _, m := range t.requests {
+			for _, w := range wordsOf(m.Text + " " + m.answer) {
+				c := clue{w, forClue * 3 / 4}
+				if added == most || !w.identifier() || len(w.text) < shortest || len(w.text) > longestWord || !strings.ContainsAny(w.text, "abcdef") || timeOfDay.MatchString(w.text) ||
+					slices.ContainsFunc(clues, func(known clue) bool { return w.has(known.word) }) {
+					continue
+				}
+				first := slices.IndexFunc(f.events, func(e *Event) bool { return c.in(e) > 0 })
+				if first >= 0 && f.events[first].Seq > t.begin.Seq && !f.recurs(c, t) {
+					clues, added = append(clues, c), added+1
+				}
+			}
+		}
+	}
+	return clues
+}
+
+var timeOfDay = regexp.MustCompile(`^\d{4}-\d\d-\d\d`)
+
+// recurs reports whether the node of a task sends a name again in a request of the same shape, as it does the hash of a script.
+func (f *follower) recurs(c clue, t *task) bool {
+	return slices.ContainsFunc(f.events, func(e *Event) bool {
+		return e.IsMessage() && e.Message.Sent.Node == t.begin.Node && e.Message.Sent.Seq > t.end.Seq && c.in(e) > 0 &&
+			slices.ContainsFunc(t.requests, func(m *Message) bool { return shapeOf(m.Text, m.words) == shapeOf(e.Message.Text, e.Message.words) })
+	})
 }
 
 // namesIn are the words of a text that are in quotes or have a digit, except for nodes and durations.

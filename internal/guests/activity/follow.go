@@ -1,10 +1,12 @@
 package activity
 
 import (
+	"cmp"
 	"math/bits"
 	"slices"
 	"strings"
 
+	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
 )
 
@@ -14,25 +16,28 @@ type Violation struct {
 	Subject    string       // the key, lock or ID that it is about, if that is known
 	Nodes      []sim.NodeID // that it names
 	Operations []Operation  // likewise
+	End        uint64       // its record
 }
 
 // An Operation is one that a violation names.
 type Operation struct {
-	Call, Result      string
+	Call, Result      string // Result is "" unless it has succeeded
 	Invoked, Returned uint64 // records; Returned may be 0
 }
 
 // What an event scores for. Those that reach worthTelling are returned.
 const (
-	forClue      = 60 // has an identifier of the violation; less if many events do
-	forServing   = 30 // belongs to the request of a named operation
-	forDisturbed = 30 // its message or the reply is lost or late
-	forFault     = 25 // is the last that a node does before it is stopped, or among the first afterwards
-	forRare      = 20 // few have its shape
-	forRepeat    = 20 // has a clue, and happens twice
-	forAlarm     = 15 // sounds like an error
-	forLast      = 35 // is among the last lines of a node that the violation names
-	forLog       = 10 // is in the program's own words
+	forEvidence  = 200 // is decisive
+	forClue      = 60  // has an identifier of the violation; less if many events do
+	forServing   = 30  // belongs to the request of a named operation
+	forDisturbed = 30  // its message or the reply is lost or late
+	forFault     = 25  // is the last that a node does before it is stopped, or among the first afterwards
+	forNewError  = 30  // is among the first errors of a kind that begins after a fault
+	forRare      = 20  // few have its shape
+	forRepeat    = 20  // has a clue, and happens twice
+	forAlarm     = 15  // sounds like an error
+	forLast      = 35  // is among the last lines of a node that the violation names
+	forLog       = 10  // is in the program's own words
 
 	perRepetition = 15 // less, for each event of its shape that is told already, beyond one
 	worthTelling  = 35
@@ -41,18 +46,104 @@ const (
 // Follow returns up to n events that bear on a violation, the most telling first. Above all, those have its identifiers,
 // or others that appear together with them. The operations that it names are left out.
 func Follow(t *sim.Trace, events []*Event, v Violation, n int) []*Event {
-	f := &follower{trace: t, events: events, score: make([]int, len(events))}
-	f.byClues(cluesOf(v, events))
+	f := newFollower(t, events, v.End)
+	tasks := make([][]*task, len(v.Operations))
+	for i, op := range v.Operations {
+		tasks[i] = f.tasksOf(op)
+	}
+	clues := f.withNewNames(cluesOf(v, f.events), slices.Concat(tasks...))
+	f.byClues(clues)
 	f.byContent()
 	f.byFaults()
+	f.byErrors()
 	f.byViolation(v)
-	return f.best(n)
+	f.byOperations(tasks)
+	f.byRetries()
+	f.byDurability()
+	for _, e := range f.events {
+		for _, c := range clues {
+			if !c.small() {
+				e.keep = append(e.keep, c.text)
+			}
+		}
+	}
+	told := f.best(n)
+	tellApart(told)
+	return told
 }
 
 type follower struct {
 	trace  *sim.Trace
-	events []*Event
-	score  []int // of each
+	end    uint64
+	events []*Event // copies, in order
+	score  []int    // of each
+
+	requests   map[sim.NodeID][]*Message // by their sender, in order
+	arrivals   map[uint64]*Message
+	operations map[sim.NodeID][]operation
+	clued      map[*Event]bool   // it has an identifier of the violation that few have
+	served     map[*Message]bool // it was sent for an operation that the violation names
+}
+
+func newFollower(t *sim.Trace, events []*Event, end uint64) *follower {
+	f := &follower{trace: t, end: cmp.Or(end, t.Len), operations: operationsOf(t), clued: map[*Event]bool{}, served: map[*Message]bool{}}
+	f.requests, f.arrivals = requestsByNode(events)
+	for _, e := range slices.Concat(events, stopsOf(t, f.end)) {
+		if own := *e; !e.Routine {
+			f.events = append(f.events, &own)
+		}
+	}
+	slices.SortFunc(f.events, func(a, b *Event) int { return cmp.Compare(a.Seq, b.Seq) })
+	f.score = make([]int, len(f.events))
+	return f
+}
+
+// find is the place of the event at a record, or that which it would have.
+func (f *follower) find(seq uint64) (i int, ok bool) {
+	return slices.BinarySearchFunc(f.events, seq, func(e *Event, seq uint64) int { return cmp.Compare(e.Seq, seq) })
+}
+
+// insert adds an event, unless there is one at its record.
+func (f *follower) insert(e *Event, score int) {
+	if i, known := f.find(e.Seq); !known {
+		f.events, f.score = slices.Insert(f.events, i, e), slices.Insert(f.score, i, score)
+	}
+}
+
+// place is that of the event of a request, or -1.
+func (f *follower) place(m *Message) int {
+	for _, r := range []*sim.Record{m.Arrived, m.Sent} {
+		if r == nil {
+			continue
+		}
+		if i, ok := f.find(r.Seq); ok {
+			return i
+		}
+	}
+	return -1
+}
+
+func (f *follower) favor(m *Message, score int) {
+	if i := f.place(m); i >= 0 {
+		f.score[i] += score
+	}
+}
+
+// remark adds to the note of a request.
+func (f *follower) remark(m *Message, note string, decisive bool) {
+	i := f.place(m)
+	if i < 0 || strings.Contains(f.events[i].note, note) {
+		return
+	}
+	e := f.events[i]
+	e.note, e.Decisive = join("; ", e.note, note), e.Decisive || decisive
+	f.score[i] += points(forEvidence, decisive)
+}
+
+// relevant reports whether the violation is about a request.
+func (f *follower) relevant(m *Message) bool {
+	i := f.place(m)
+	return f.served[m] || i >= 0 && f.clued[f.events[i]]
 }
 
 // line identifies the events of a node that have the same content, or the same shape.
@@ -70,6 +161,7 @@ func (f *follower) byClues(clues []clue) {
 		}
 		for i, e := range f.events {
 			score := c.in(e) / (1 + bits.Len(uint(matches/few)))
+			f.clued[e] = f.clued[e] || score >= forClue/2 && !c.small()
 			f.score[i] = min(max(f.score[i], score)+min(f.score[i], score)/4, forClue*5/4)
 		}
 	}
@@ -86,43 +178,98 @@ func (f *follower) byContent() {
 	}
 	const manyRare = 32 // in a verbose program, being rare is common
 	for i, e := range f.events {
-		log := e.Kind == sim.KindLog
+		log := e.Kind == sim.KindLog || e.Kind == sim.KindHalt || e.Kind == sim.KindCrash
 		f.score[i] += points(forRepeat, f.score[i] >= forClue/2 && contents[line{e.Node, e.Exact()}] == 2) +
 			points(forDisturbed, e.Message.disturbed()) + points(forRare/(1+rare/manyRare), shapes[e.Shape] <= 2) +
-			points(forAlarm, e.Kind != sim.KindReturn && alarming(e.words)) + points(forLog, log)
-		if e.IsMessage() && e.Message.opaque {
-			f.score[i] /= 2
-		}
+			points(forAlarm, e.Kind != sim.KindReturn && e.alarming()) + points(forLog, log)
 	}
 }
 
-func alarming(words []word) bool {
-	return slices.ContainsFunc(words, func(w word) bool {
-		return slices.ContainsFunc([]string{"warn", "error", "fail", "fatal", "corrupt", "timeout"}, func(start string) bool {
-			return len(w.text) >= len(start) && strings.EqualFold(w.text[:len(start)], start)
-		})
+// alarms begin the words of errors and warnings, and those of a recovery that has left something out.
+var alarms = []string{"warn", "error", "fail", "fatal", "panic", "corrupt", "timeout", "exception", "refused", "invalid", "cannot", "unable", "unexpected",
+	"truncat", "discard", "dropp", "torn", "skipp", "ignor", "missing", "lost", "damaged", "incomplete", "repair", "revert", "mismatch", "abort"}
+
+// alarming reports whether an event sounds like an error. Of a request, only the reply counts.
+func (e *Event) alarming() bool {
+	switch {
+	case e.IsMessage() && e.Message.toServer && !e.Message.conn.shared:
+		return e.Message.failed()
+	case e.Kind == sim.KindReturn:
+		_, why := guesttrace.CutError(e.Text)
+		return why != ""
+	}
+	return e.Kind == sim.KindHalt || slices.ContainsFunc(e.words, func(w word) bool {
+		text := strings.ToLower(w.text)
+		return strings.HasSuffix(text, "error") || strings.HasSuffix(text, "exception") || text == "err" ||
+			slices.ContainsFunc(alarms, func(start string) bool { return strings.HasPrefix(text, start) })
 	})
 }
 
-// byFaults favors the events of a node around each of its crashes and pauses.
+// byFaults favors the events of a node around each of its crashes, exits and pauses.
 func (f *follower) byFaults() {
 	const afterwards = 2
-	last, due, near, next := map[sim.NodeID]int{}, map[sim.NodeID]int{}, make([]bool, len(f.events)), 0
+	last, lastLine, due := map[sim.NodeID]int{}, map[sim.NodeID]int{}, map[sim.NodeID]int{}
+	near, next := make([]bool, len(f.events)), 0
 	for _, r := range f.trace.Records() {
-		switch {
-		case next < len(f.events) && f.events[next].Seq == r.Seq:
-			near[next], last[r.Node] = due[r.Node] > 0, next
-			due[r.Node]--
-			next++
-		case r.Kind == sim.KindCrash || r.Kind == sim.KindPause:
+		if r.Kind == sim.KindCrash || r.Kind == sim.KindPause || r.Kind == sim.KindHalt {
 			if i, ok := last[r.Node]; ok {
+				near[i] = true
+			}
+			if i, ok := lastLine[r.Node]; ok && r.At-f.events[i].At < justBefore {
 				near[i] = true
 			}
 			due[r.Node] = afterwards
 		}
+		if next == len(f.events) || f.events[next].Seq != r.Seq {
+			continue
+		}
+		if r.Kind == sim.KindCrash || r.Kind == sim.KindHalt {
+			near[next] = true
+		} else {
+			near[next], last[r.Node] = due[r.Node] > 0, next
+			due[r.Node]--
+		}
+		if r.Kind == sim.KindLog {
+			lastLine[r.Node] = next
+		}
+		next++
 	}
 	for i := range near {
 		f.score[i] += points(forFault, near[i])
+	}
+}
+
+// byErrors favors the first errors after each fault that their nodes have not had before.
+func (f *follower) byErrors() {
+	const afterEach = 3
+	faults := slices.DeleteFunc(slices.Clone(f.trace.Struck), func(s sim.Struck) bool { return !Disturbs(s) })
+	seen, due := map[line]bool{}, 0
+	for i, e := range f.events {
+		for len(faults) > 0 && faults[0].Fault < e.Seq {
+			faults, due = faults[1:], afterEach
+		}
+		if key := (line{e.Node, e.Shape}); e.alarming() && !seen[key] && e.Kind != sim.KindReturn {
+			f.score[i] += points(forNewError, due > 0)
+			seen[key] = true
+			due--
+		}
+	}
+}
+
+// byOperations favors the requests that have served the named operations, on all nodes. The first is the one with the wrong result.
+func (f *follower) byOperations(tasks [][]*task) {
+	for i, ofOperation := range tasks {
+		for hop, t := range ofOperation {
+			for _, m := range t.requests {
+				if !f.served[m] && hop > 0 {
+					f.favor(m, forServing+points(forLog, i == 0))
+				}
+				f.served[m] = true
+			}
+			if i == 0 || t.begin.Kind == sim.KindInvoke {
+				f.bySource(t)
+			}
+		}
 	}
 }
 
@@ -160,12 +307,16 @@ func (f *follower) best(n int) (told []*Event) {
 		}
 	}
 	for i, e := range f.events {
-		if j, ok := spokenFor[e.Message]; ok && e.IsMessage() {
+		if e.Decisive {
+			continue
+		}
+		if j, ok := spokenFor[e.Message]; ok && e.IsMessage() && e.note == "" {
 			f.score[i], f.score[j] = 0, max(f.score[i], f.score[j])
 		} else if e.IsMessage() && e.Message.Sent.Node.IsClient() && !e.Message.disturbed() { // its operation says much the same
 			f.score[i] /= 2
 		}
 	}
+	f.collapse()
 	alike := map[line]int{}
 	for len(told) < n {
 		best, most := -1, worthTelling

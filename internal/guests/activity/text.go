@@ -9,37 +9,70 @@ import (
 	"distsim/sim/transcript/phrase"
 )
 
-// How many characters are quoted of an event, of a reply, and of the request behind a log line.
+// How many characters are quoted of an event, of an error, of a reply, and of the request behind a log line.
 const (
 	longestQuote   = 135
+	longestError   = 180
 	longestReply   = 60
 	longestRequest = 70
 )
 
-// Sentence describes a log line or a message. The note says which request led to the line, and what became of the reply.
+// Sentence describes an event other than an operation. The note says which request led to a line, what became of the
+// reply, and what [Follow] has found out.
 func (e *Event) Sentence() (text, note string) {
 	m := e.Message
 	switch {
+	case e.Kind == sim.KindHalt:
+		text = fmt.Sprintf("%v stops: %s", e.Node, e.quote(e.Content, longestError))
+	case e.Kind == sim.KindCrash:
+		text = fmt.Sprintf("%v %s", e.Node, e.Content)
 	case e.Kind == sim.KindSend:
-		if m.stale {
-			note = fmt.Sprintf("on a connection from before the restart of %v", e.Peer)
-		} else if m.Lost() {
-			note = "it is lost"
-		} else if m.Arrived != nil {
-			note = "it arrives at " + phrase.Seconds(m.Arrived.At)
-		}
-		return fmt.Sprintf("%v sends to %v: %s", e.Node, e.Peer, quote(m.Text, longestQuote)), note
+		text, note = fmt.Sprintf("%v sends to %v: %s", e.Node, e.Peer, e.quote(m.Text, longestQuote)), m.fate()
+	case e.Kind == sim.KindDeliver && m.request != nil:
+		text = fmt.Sprintf("%v receives from %v: %s", e.Node, e.Peer, e.quote(m.Text, longestError))
 	case e.Kind == sim.KindDeliver:
-		return fmt.Sprintf("%v receives from %v: %s", e.Node, e.Peer, quote(m.Text, longestQuote)), join("; ", m.delay(), m.outcome())
-	case m == nil && e.restarted:
-		note = "after its restart"
-	case m == nil:
-	case m.request != nil:
-		note = join(", ", fmt.Sprintf("on the reply of %v to %s", m.Sent.Node, quote(m.request.Text, longestRequest)), m.delay())
+		text, note = fmt.Sprintf("%v receives from %v: %s", e.Node, e.Peer, e.quote(m.Text, longestQuote)), join("; ", m.delay(), e.outcome())
+	case e.alarming():
+		text, note = fmt.Sprintf("%v logs: %s", e.Node, e.quote(e.Content, longestError)), e.occasion()
 	default:
-		note = join("; ", join(", ", fmt.Sprintf("on %s from %v", quote(m.Text, longestRequest), m.Sent.Node), m.delay()), m.outcome())
+		text, note = fmt.Sprintf("%v logs: %s", e.Node, e.quote(e.Content, longestQuote)), e.occasion()
 	}
-	return fmt.Sprintf("%v logs: %s", e.Node, quote(e.Content, longestQuote)), note
+	if e.repeats != "" && e.Kind == sim.KindLog && len(text)+len(note) > longestError {
+		note = ""
+	}
+	return text, join("; ", note, e.Remark())
+}
+
+// Remark is what [Follow] has found out about an event.
+func (e *Event) Remark() string { return join("; ", e.note, e.repeats) }
+
+func (e *Event) quote(text string, most int) string { return Quote(text, most, e.keep...) }
+
+// occasion names the message that led to a log line.
+func (e *Event) occasion() string {
+	switch m := e.Message; {
+	case m == nil && e.restarted:
+		return "after its restart"
+	case m == nil:
+		return ""
+	case m.request != nil:
+		return join(", ", fmt.Sprintf("on the reply of %v to %s", m.Sent.Node, e.quote(m.request.Text, longestRequest)), m.delay())
+	default:
+		return join("; ", join(", ", fmt.Sprintf("on %s from %v", e.quote(m.Text, longestRequest), m.Sent.Node), m.delay()), e.outcome())
+	}
+}
+
+// fate says what became of a message that has not arrived before the violation.
+func (m *Message) fate() string {
+	switch {
+	case m.stale:
+		return fmt.Sprintf("on a connection from before the restart of %v", m.Sent.Peer)
+	case m.Lost():
+		return "it is lost"
+	case m.Arrived != nil:
+		return "it arrives at " + phrase.Seconds(m.Arrived.At)
+	}
+	return ""
 }
 
 // delay says when a late message was sent.
@@ -51,8 +84,8 @@ func (m *Message) delay() string {
 }
 
 // outcome says what became of the reply to a request that has arrived.
-func (m *Message) outcome() string {
-	r := m.Reply
+func (e *Event) outcome() string {
+	m, r := e.Message, e.Message.Reply
 	switch {
 	case m.Unanswered():
 		return "no reply"
@@ -63,26 +96,17 @@ func (m *Message) outcome() string {
 	switch {
 	case r.Lost():
 		fate = "is lost"
-	case r.Arrived == nil:
+	case r.readable == nil:
 		fate = "is sent"
 	case r.abandoned:
 		fate = fmt.Sprintf("arrives after %v has closed the connection", m.Sent.Node)
-	case r.Arrived.At-m.Arrived.At > lateFloor:
-		fate = "arrives at " + phrase.Seconds(r.Arrived.At)
+	case r.readable.At-m.Arrived.At > lateFloor:
+		fate = "arrives at " + phrase.Seconds(r.readable.At)
 	}
 	if r.opaque {
 		return "the reply " + fate
 	}
-	return "the reply " + fate + ": " + quote(r.Text, longestReply)
-}
-
-func quote(text string, most int) string {
-	for _, w := range slices.Backward(wordsOf(text)) {
-		if len(w.text) > longestWord { // padding, or a blob, must not hide what follows
-			text = text[:w.at] + phrase.Cut(w.text, longestWord/4) + text[w.at+len(w.text):]
-		}
-	}
-	return phrase.Cut(strings.Join(strings.Fields(phrase.Printable(text)), " "), most)
+	return "the reply " + fate + ": " + e.quote(m.answer, longestReply)
 }
 
 // join leaves out the empty parts.

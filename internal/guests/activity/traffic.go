@@ -28,6 +28,12 @@ type Message struct {
 	underWay  bool     // the run ended before it was due, or while it was held
 	stale     bool     // its connection is of an earlier incarnation of the receiver
 	late      bool     // it took far longer than most
+
+	readable     *sim.Record // the arrival that lets its process read it, which may be that of an earlier message; nil if there is none
+	housekeeping bool        // it only keeps its protocol going
+	answer       string      // of a request: the part of Reply that is for it
+	answers      []*Message  // of a reply: request, and the later ones that it answers too
+	unpaired     bool        // its reply cannot be told, although those of others on its connection can
 }
 
 // An endpoint is a port of a node.
@@ -39,12 +45,14 @@ type endpoint struct {
 // A connection is one of TCP, or the datagrams between two ports.
 type connection struct {
 	incarnation map[sim.NodeID]uint32 // of the processes at its ends
-	shared      bool                  // requests overlap, as on a stream, so replies are not matched with them
+	shared      bool                  // requests overlap, and their replies have no known order, so they are not matched
+	messages    []*Message            // in the order of sending, with the housekeeping
+	multiplexed bool                  // it speaks HTTP/2
 
 	clientClosed, serverClosed *sim.Record
 
 	latest     *Message
-	unanswered *Message
+	unanswered *Message            // the latest request, if it has no reply
 	bySummary  map[string]*segment // finds the original of a retransmission
 }
 
@@ -59,8 +67,9 @@ type traffic struct {
 	trace  *sim.Trace
 	conns  map[[2]endpoint]*connection // by client and server
 	bySend map[uint64]*segment
-	all    []*Message
-	at     map[uint64]*Message // by the record of its arrival, or else of its sending
+	opened []*connection
+	all    []*Message          // without the housekeeping
+	at     map[uint64]*Message // by the record of its arrival, or else of its sending; with the housekeeping
 }
 
 // A message is late if it takes lateFactor times as long as the median, and at least lateFloor.
@@ -86,11 +95,20 @@ func trafficOf(t *sim.Trace, end uint64) *traffic {
 			n.delivered(r)
 		}
 	}
+	var every []*Message
+	for _, c := range n.opened {
+		c.pair()
+		c.putInOrder()
+		every = append(every, c.messages...)
+	}
+	n.all = slices.DeleteFunc(n.all, func(m *Message) bool { return m.housekeeping })
 	var delays []sim.Time
-	for _, m := range n.all {
-		if m.conn.shared {
-			m.Reply, m.request = nil, nil
+	for _, m := range every {
+		m.words = wordsOf(m.Text)
+		if m.opaque {
+			m.words = nil
 		}
+		m.abandoned = m.arrivedAfterClose()
 		if m.Arrived == nil || m.Arrived.Seq > end {
 			n.at[m.Sent.Seq] = m
 		} else {
@@ -101,7 +119,7 @@ func trafficOf(t *sim.Trace, end uint64) *traffic {
 		}
 	}
 	slices.Sort(delays)
-	for _, m := range n.all {
+	for _, m := range every {
 		m.late = m.Arrived != nil && m.Arrived.At-m.Sent.At > max(lateFactor*delays[len(delays)/2], lateFloor)
 	}
 	return n
@@ -119,7 +137,7 @@ func (n *traffic) sent(r *sim.Record, underWay bool) {
 	}
 	if udp := strings.HasPrefix(name, "udp"); c == nil || name == "tcp.Syn" && !p.resent && r.Copy == 0 {
 		c, toServer = &connection{incarnation: map[sim.NodeID]uint32{}, bySummary: map[string]*segment{}, shared: udp}, true
-		n.conns[[2]endpoint{from, to}] = c
+		n.conns[[2]endpoint{from, to}], n.opened = c, append(n.opened, c)
 	}
 	switch closes := p.fin || name == "tcp.Fin" || name == "tcp.Rst"; {
 	case name == "tcp.Syn" || name == "tcp.SynAck":
@@ -129,7 +147,8 @@ func (n *traffic) sent(r *sim.Record, underWay bool) {
 	case closes && !toServer && c.serverClosed == nil:
 		c.serverClosed = r
 	}
-	if p.size == "" || p.housekeeping() {
+	if p.size == "" || p.title == fragment || strings.HasPrefix(p.title, "[HTTP") {
+		c.multiplexed = c.multiplexed || strings.HasPrefix(p.title, "[HTTP/2")
 		return
 	}
 	key := p.from + p.checksum
@@ -138,25 +157,45 @@ func (n *traffic) sent(r *sim.Record, underWay bool) {
 		return
 	}
 	m := c.latest
-	if m == nil || m.toServer != toServer || m.Sent.Cause != r.Cause || strings.HasPrefix(name, "udp") {
-		m = &Message{Text: cmp.Or(p.title, p.size), words: wordsOf(p.title), Sent: r, conn: c, toServer: toServer, opaque: p.title == "" || p.title == "TLS"}
-		c.add(m)
-		n.all = append(n.all, m)
+	if m == nil || m.toServer != toServer || !m.goesOn(r, &p) || strings.HasPrefix(name, "udp") {
+		m = &Message{Text: cmp.Or(p.title, p.size), Sent: r, conn: c, toServer: toServer, opaque: p.title == "" || p.title == "TLS", housekeeping: p.housekeeping()}
+		c.latest, c.messages, n.all = m, append(c.messages, m), append(n.all, m)
+	} else {
+		m.extend(&p)
 	}
 	m.checksums, m.missing, m.underWay = m.checksums+p.checksum, m.missing+1, m.underWay || underWay
 	s := &segment{Message: m}
 	c.bySummary[key], n.bySend[r.Seq] = s, s
 }
 
-// add takes the first message of the server after a request for its reply.
-func (c *connection) add(m *Message) {
-	switch c.latest = m; {
-	case m.toServer:
-		c.shared, c.unanswered = c.shared || c.unanswered != nil, m
-	case c.unanswered != nil && c.unanswered.Arrived != nil:
-		m.request, c.unanswered.Reply = c.unanswered, m
-		c.unanswered = nil
+// goesOn reports whether the next segment in its direction belongs to a message: it is sent in the same step, or has the body of a request.
+func (m *Message) goesOn(r *sim.Record, p *packet) bool {
+	return m.Sent.Cause == r.Cause || m.toServer && !m.conn.multiplexed && strings.HasPrefix(p.title, "…")
+}
+
+// extend adds the text of a further segment.
+func (m *Message) extend(p *packet) {
+	m.Arrived = nil
+	switch {
+	case m.opaque || p.title == "" || len(m.Text) > longestText:
+	case strings.HasPrefix(p.title, "…"):
+		m.Text += " " + strings.TrimSpace(strings.TrimPrefix(p.title, "…"))
+	case strings.HasPrefix(p.title, "[PostgreSQL") && !m.housekeeping:
+	case strings.HasPrefix(m.Text, "[PostgreSQL"):
+		m.Text = p.title
+	case m.housekeeping && p.housekeeping():
+		m.Text = "[" + unbracketed(m.Text, true) + "; " + unbracketed(p.title, true) + "]"
+	default:
+		m.Text = unbracketed(m.Text, m.housekeeping) + "; " + unbracketed(p.title, p.housekeeping())
 	}
+	m.housekeeping = m.housekeeping && p.housekeeping()
+}
+
+func unbracketed(text string, housekeeping bool) string {
+	if housekeeping {
+		return text[1 : len(text)-1]
+	}
+	return text
 }
 
 func (n *traffic) delivered(r *sim.Record) {
@@ -168,12 +207,31 @@ func (n *traffic) delivered(r *sim.Record) {
 	if inc, known := m.conn.incarnation[r.Node]; known && inc != r.Inc {
 		m.stale = true
 	} else if s.delivered, m.missing = true, m.missing-1; m.missing == 0 {
-		closed, asked := m.conn.clientClosed, m
-		if m.request != nil {
-			asked = m.request
-		}
-		m.Arrived, m.abandoned = r, closed != nil && closed.At > asked.Sent.At // a client may close its half with the request
+		m.Arrived = r
 	}
+}
+
+// putInOrder finds out when each message can be read: TCP holds it back until those before it have arrived.
+func (c *connection) putInOrder() {
+	previous := map[bool]*Message{}
+	for _, m := range c.messages {
+		m.readable = m.Arrived
+		if p := previous[m.toServer]; p != nil && m.Arrived != nil && (p.readable == nil || p.readable.Seq > m.Arrived.Seq) {
+			m.readable = p.readable
+		}
+		previous[m.toServer] = m
+	}
+}
+
+// answeredBefore reports whether the sender of a request can read its reply before a record.
+func (m *Message) answeredBefore(r *sim.Record) bool {
+	return m.Reply != nil && m.Reply.readable != nil && m.Reply.readable.Seq < r.Seq
+}
+
+// arrivedAfterClose reports whether the client had closed the connection when a message arrived. It may close its half with the request.
+func (m *Message) arrivedAfterClose() bool {
+	closed, asked := m.conn.clientClosed, cmp.Or(m.request, m)
+	return m.Arrived != nil && closed != nil && closed.Seq < m.Arrived.Seq && closed.At > asked.Sent.At
 }
 
 // overBefore reports whether the server of a request was done with it before the step of a record.
@@ -186,7 +244,9 @@ func (m *Message) overBefore(r *sim.Record) bool {
 func (m *Message) Lost() bool { return m.Arrived == nil && !m.underWay }
 
 // Unanswered reports whether the message is a request that has got no reply.
-func (m *Message) Unanswered() bool { return m.toServer && !m.conn.shared && m.Reply == nil }
+func (m *Message) Unanswered() bool {
+	return m.toServer && !m.conn.shared && !m.unpaired && m.Reply == nil
+}
 
 // disturbed reports whether a message or its reply was lost or late. After a restart, a request on a stale connection is routine.
 func (m *Message) disturbed() bool {
@@ -217,6 +277,9 @@ func parsePacket(summary string) (p packet, ok bool) {
 	p.from, p.to, ok = strings.Cut(parts[0], "→")
 	return p, ok
 }
+
+// fragment is the title of a part of a message that another segment shows.
+const fragment = "[part of a message]"
 
 // housekeeping reports whether the data only keeps its protocol going: "[HTTP/2 PING]".
 func (p *packet) housekeeping() bool {

@@ -10,6 +10,9 @@ import (
 // timestamp is how most loggers begin a line. Its record has the time already.
 var timestamp = regexp.MustCompile(`^(?:` + postgresPrefix + `|` + redisPrefix + `|(time=|\[\d+\] )?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d\S*)\s+`)
 
+// prefixed is a timestamp after the name of a library, or within brackets as Celery has it.
+var prefixed = regexp.MustCompile(`^([\w.-]+: |\[)\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d[.,\d]*:? `)
+
 const (
 	postgresPrefix = `\d{4}-\d\d-\d\d \d\d:\d\d:[\d.]+ [A-Z]{3,4} \[\d+\]`
 	redisPrefix    = `\d+:[MSCX] \d\d \w{3} \d{4} \d\d:\d\d:[\d.]+ [-.*#]`
@@ -20,7 +23,7 @@ func Message(line string) string {
 	if plain, ok := fromJSON(line); ok {
 		return strings.TrimSpace(plain)
 	}
-	return timestamp.ReplaceAllString(line, "")
+	return prefixed.ReplaceAllString(timestamp.ReplaceAllString(line, ""), "$1")
 }
 
 // The keys of slog, zap, zerolog, logrus and hclog, without hclog's @.

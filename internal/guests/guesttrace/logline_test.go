@@ -12,7 +12,9 @@ func TestLogLinesLoseTheirPreamble(t *testing.T) {
 		`{"@message":"elected","@level":"info","term":2}`:                                                               "INFO elected term=2",
 		`{"msg":"cut short","data":"abc`:                                                                                "cut short",
 		`{"key":"k","value":1}`:                                                                                         `{"key":"k","value":1}`,
-		`{not JSON}`:                                                                                                    `{not JSON}`,
+		`redis: 2024/01/01 00:00:03 pool.go:368: unread data`:                                                           "redis: pool.go:368: unread data",
+		`[2024-01-01 00:00:03,120: WARNING/MainProcess] lost`:                                                           "[WARNING/MainProcess] lost",
+		`{not JSON}`: `{not JSON}`,
 	} {
 		if got := Message(line); got != want {
 			t.Errorf("%s is quoted as %q, want %q", line, got, want)

@@ -1,0 +1,329 @@
+package activity
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"distsim/sim"
+)
+
+var c1 = sim.Client(1)
+
+func (s *script) invoke(call string) *Operation {
+	s.wait(c1, time.Millisecond)
+	seq := s.add(sim.KindInvoke, c1, 0, "", "c1#1 "+call)
+	s.records[seq-1].K = seq
+	return &Operation{Call: call, Invoked: seq}
+}
+
+func (s *script) complete(op *Operation, result string) {
+	op.Result, op.Returned = result, s.add(sim.KindReturn, c1, 0, "", "c1#1 "+op.Call+" -> "+result)
+	s.records[op.Returned-1].K = op.Invoked
+}
+
+func (s *script) fault(kind string, node sim.NodeID) {
+	s.head.Struck = append(s.head.Struck, sim.Struck{Fault: s.add(sim.KindFault, 0, 0, "", kind), Kind: kind, Nodes: []sim.NodeID{node}})
+}
+
+// crash restarts a node, and erases its writes to some files.
+func (s *script) crash(node sim.NodeID, erased ...string) {
+	s.fault("crash", node)
+	for _, file := range erased {
+		s.head.Erased = append(s.head.Erased, sim.Erased{Crash: s.head.Len + 1, Words: fmt.Sprintf("1 write to %q", file)})
+	}
+	s.restart(node)
+}
+
+func (s *script) disk(node sim.NodeID, file string, kinds ...sim.Kind) {
+	for _, kind := range kinds {
+		s.add(kind, node, 0, file, "")
+	}
+}
+
+// exchange is a request and its reply on an open connection.
+func exchange(client, server socket, request, reply string) {
+	client.deliver(client.send(request))
+	client.deliver(server.send(reply))
+}
+
+// rows follows a violation through a script, which returns the operations that it names.
+func rows(text string, f func(*script) []*Operation) string {
+	v := Violation{Text: text}
+	trace, events := play(func(s *script) {
+		for _, op := range f(s) {
+			v.Operations = append(v.Operations, *op)
+		}
+	})
+	told := Follow(trace, events, v, 15)
+	slices.SortFunc(told, func(a, b *Event) int { return int(a.Seq) - int(b.Seq) })
+	var lines []string
+	for _, e := range told {
+		if e.Kind != sim.KindReturn {
+			text, note := e.Sentence()
+			lines = append(lines, text+" ("+note+")")
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// want checks that a text has each part, or lacks it if it begins with "!".
+func want(t *testing.T, text string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if lacks, negated := strings.CutPrefix(part, "!"); strings.Contains(text, lacks) == negated {
+			t.Errorf("want %q in:\n%s", part, text)
+		}
+	}
+}
+
+func TestRepliesArePairedInOrder(t *testing.T) {
+	long := "evalsha " + strings.Repeat("argument ", 30) + "…"
+	for name, c := range map[string]struct{ packets, want []string }{
+		"pipelined": {[]string{">get a", ">get b", "<1", "<2"}, []string{"1", "2"}},
+		"batched":   {[]string{">get a; get b", ">get c", `<"x; y"`, "<2; 3"}, []string{`"x; y"; 2`, "3"}},
+		"set-up":    {[]string{">[hello 3; ping]", ">get a", "<[OK]", "<PONG; 1"}, []string{"1"}},
+		"push":      {[]string{">get a", ">get b", `<(push) "invalidate", ("a")`, "<1; 2"}, []string{"1", "2"}},
+		"subscribed": {[]string{">subscribe a b", `<("subscribe", "a", 1); ("subscribe", "b", 2)`, ">get a", `<("message", "a", "x")`, "<1"},
+			[]string{`("subscribe", "a", 1)`, "1"}},
+		"blocked":      {[]string{">get a", ">blpop b 0", "<1"}, []string{"1", "no reply"}},
+		"cut request":  {[]string{">" + long, ">get a", "<1; 2; 3"}, []string{"1; 2", "3"}},
+		"cut reply":    {[]string{">get a", ">get b", "<" + long, ">get c", "<3"}, []string{long, "", "3"}},
+		"not Redis":    {[]string{">get a", ">get b", "<VALUE a; 1; END", "<END"}, []string{"", ""}},
+		"any order":    {[]string{">charge a", ">charge b", "<b", "<a"}, []string{"", ""}},
+		"HTTP/1.1":     {[]string{">POST /a", ">… body", ">GET /b", "<200 OK", "<… more", "<404 Not Found"}, []string{"200 OK", "404 Not Found"}},
+		"HTTP/2":       {[]string{">[HTTP/2 SETTINGS]", ">GET /a", ">GET /b", "<404 Not Found", "<200 OK"}, []string{"", ""}},
+		"failed batch": {[]string{">[PostgreSQL startup]", "<[PostgreSQL ready]", ">INSERT a; INSERT b", ">SELECT c", "<ERROR: taken", "<[PostgreSQL ready]", "<NOTIFY x; SELECT 1"}, []string{"ERROR: taken", "SELECT 1"}},
+	} {
+		_, events := play(func(s *script) {
+			client, server := s.dial(n1, n2)
+			for _, p := range c.packets {
+				end := map[byte]socket{'>': client, '<': server}[p[0]]
+				s.wait(end.node, time.Millisecond)
+				s.deliver(end.send(p[1:]))
+			}
+		})
+		var got []string
+		for _, e := range events {
+			if m := e.Message; m.Unanswered() {
+				got = append(got, "no reply")
+			} else if m.toServer && !m.housekeeping {
+				got = append(got, m.answer)
+			}
+		}
+		if !slices.Equal(got, c.want) {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestResultThatWasReadFromAnotherReply(t *testing.T) {
+	const misread = "probably read as the result of "
+	t.Run("housekeeping", func(t *testing.T) {
+		want(t, rows("phantom", func(s *script) []*Operation {
+			op := s.invoke("get(k0)")
+			client, server := s.dial(c1, n2)
+			s.deliver(client.send("[client setinfo a]"))
+			late := server.send("[OK]")
+			s.wait(c1, 3*time.Second)
+			client.send("get k0")
+			s.deliver(late)
+			s.complete(op, `"OK"`)
+			return []*Operation{op}
+		}), "c1 receives from n2: [OK] (the reply to [client setinfo a] of 0.007s; "+misread+"c1's get(k0), which ended before the reply to its own get k0 arrived)")
+	})
+	t.Run("waiting in the socket of an app", func(t *testing.T) {
+		want(t, rows("phantom", func(s *script) []*Operation {
+			app, db := s.dial(n1, n2)
+			exchange(app, db, "get k1", `"c2.7"`)
+			op := s.invoke("get(k0)")
+			client, server := s.dial(c1, n1)
+			s.deliver(client.send("GET /k0"))
+			own := app.send("get k0")
+			s.deliver(server.send("200 OK c2.7"))
+			s.complete(op, `"c2.7"`)
+			s.deliver(own)
+			return []*Operation{op}
+		}), `n1 receives from n2: "c2.7" (the reply to get k1 of `, misread+"n1's reply to GET /k0")
+	})
+	for result, parts := range map[string][]string{
+		`"c2.7"`: {misread + `c1's get(k0), whose own get k0 got "c1.1"`},
+		`"c1.1"`: {"!" + misread},
+		`"c9.9"`: {"!" + misread},
+	} {
+		t.Run("pipelined "+result, func(t *testing.T) {
+			want(t, rows("phantom", func(s *script) []*Operation {
+				client, server := s.dial(c1, n2)
+				s.invoke("get(k1)")
+				s.deliver(client.send("get k1"))
+				op := s.invoke("get(k0)")
+				s.deliver(client.send("get k0"))
+				s.deliver(server.send(`"c2.7"; "c1.1"`))
+				s.complete(op, result)
+				return []*Operation{op}
+			}), parts...)
+		})
+	}
+}
+
+func TestOperationIsFollowedToTheDatabase(t *testing.T) {
+	want(t, rows("wrong total", func(s *script) []*Operation {
+		app, db := s.dial(n1, n2)
+		for i := range 5 {
+			s.wait(n1, time.Millisecond)
+			exchange(app, db, "SELECT total", fmt.Sprint("SELECT 1: ", i))
+		}
+		op := s.invoke("total()")
+		client, server := s.dial(c1, n1)
+		s.deliver(client.send("GET /total"))
+		exchange(app, db, "SELECT total", "SELECT 1: 9")
+		s.deliver(server.send("200 OK 9"))
+		s.complete(op, "9")
+		return []*Operation{op}
+	}), "n2 receives from n1: SELECT total (the reply arrives: SELECT 1: 9)", "!SELECT 1: 4", "!probably")
+}
+
+func TestRequestThatReachesAServerTwice(t *testing.T) {
+	const twice, set = "request reached n2 twice, first at ", "set k0 c1.8"
+	crashed := func(s *script, from sim.NodeID) {
+		client, _ := s.dial(from, n2)
+		s.deliver(client.send(set))
+		s.crash(n2)
+	}
+	for name, c := range map[string]struct {
+		play func(*script)
+		want []string
+	}{
+		"retry after a crash": {func(s *script) {
+			op := s.invoke(`put(k0,"c1.8")`)
+			crashed(s, c1)
+			s.call(c1, n2, set, "OK")
+			s.complete(op, "ok")
+		}, []string{set + " (no reply; it arrives again at 0.011s)", "c1's " + twice + "0.008s", "n2 crashes"}},
+		"retry of an app": {func(s *script) {
+			crashed(s, n1)
+			s.call(n1, n2, "multi; "+set+"; exec", "OK; QUEUED; (OK)")
+		}, []string{"n1's " + twice}},
+		"another operation": {func(s *script) {
+			op := s.invoke(`put(k0,"c1.8")`)
+			crashed(s, c1)
+			s.complete(op, "unknown")
+			s.invoke(`put(k0,"c1.8")`)
+			s.call(c1, n2, set, "OK")
+		}, []string{"!twice"}},
+		"poll": {func(s *script) {
+			s.call(n1, n2, set, "OK")
+			crashed(s, n1)
+			s.call(n1, n2, set, "OK")
+		}, []string{"!twice"}},
+		"retransmission": {func(s *script) {
+			client, _ := s.dial(n1, n2)
+			s.deliver(client.send(set))
+			s.wait(n1, time.Second)
+			s.deliver(client.send(set, ", resent"))
+		}, []string{set, "!twice"}},
+		"first attempt lost": {func(s *script) {
+			client, _ := s.dial(n1, n2)
+			s.lose(client.send(set))
+			s.call(n1, n2, set, "OK")
+		}, []string{"!twice"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			want(t, rows(`"c1.8" is back`, func(s *script) []*Operation { c.play(s); return nil }), c.want...)
+		})
+	}
+}
+
+func TestReplyBeforeTheDisk(t *testing.T) {
+	write, synced := []sim.Kind{sim.KindWrite}, []sim.Kind{sim.KindWrite, sim.KindSync, sim.KindSynced}
+	crash := func(s *script) { s.crash(n2, "wal") }
+	kill := func(s *script) {
+		s.add(sim.KindCrash, n2, 0, "", "is terminated by a signal; its writes are kept")
+	}
+	for name, c := range map[string]struct {
+		before, after []sim.Kind // the reply to the commit
+		stop          func(*script)
+		want          []string
+	}{
+		"unwritten": {nil, nil, kill, []string{"commit (the reply arrives: COMMIT; n2 replied before any write to its disk, and is killed 3ms later)",
+			"n2 is killed at the end of its grace period (9ms after SIGTERM", "SET synchronous_commit = off"}},
+		"unsynced":         {write, nil, crash, []string{`n2 replied before its write to "wal" was synced, and crashes 3ms later`, "!grace"}},
+		"written too late": {nil, write, crash, []string{"n2 replied before any write to its disk, and crashes"}},
+		"synced":           {synced, nil, crash, []string{"!replied before"}},
+		"synced in time":   {nil, synced, crash, []string{"!replied before"}},
+		"kept by a kill":   {write, nil, kill, []string{"!replied before"}},
+		"never stopped":    {nil, nil, func(*script) {}, []string{"!replied before"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			want(t, rows(`"c1.3" is lost`, func(s *script) []*Operation {
+				s.disk(n2, "wal", synced...)
+				client, server := s.dial(n1, n2)
+				exchange(client, server, "SET synchronous_commit = off", "SET")
+				s.fault("terminate", n2)
+				exchange(client, server, "begin", "BEGIN")
+				exchange(client, server, "INSERT c1.3", "INSERT 0 1")
+				s.deliver(client.send("commit"))
+				s.wait(n2, time.Millisecond)
+				s.disk(n2, "wal", c.before...)
+				s.deliver(server.send("COMMIT"))
+				s.wait(n2, 2*time.Millisecond)
+				s.disk(n2, "wal", c.after...)
+				c.stop(s)
+				return nil
+			}), append(c.want, "!INSERT 0 1; n2 replied")...)
+		})
+	}
+}
+
+func TestWhatANodeIsDoingAtAFault(t *testing.T) {
+	var idle, serving, between, over uint64
+	trace, events := play(func(s *script) {
+		client, server := s.dial(n1, n2)
+		idle = s.head.Len
+		exchange(client, server, "begin", "BEGIN")
+		s.deliver(client.send("UPDATE a"))
+		s.disk(n2, "wal", sim.KindWrite, sim.KindSync)
+		serving = s.head.Len
+		s.disk(n2, "wal", sim.KindSynced)
+		s.deliver(server.send("UPDATE 1"))
+		between = s.add(sim.KindFault, 0, 0, "", "")
+		exchange(client, server, "commit", "COMMIT")
+		over = s.add(sim.KindFault, 0, 0, "", "")
+	})
+	for _, c := range []struct {
+		node sim.NodeID
+		at   uint64
+		want string
+	}{
+		{n2, idle, ""},
+		{n2, serving, `while serving UPDATE a from n1 in an open transaction and syncing "wal"`},
+		{n1, serving, "while waiting for the reply of n2 to UPDATE a in an open transaction"},
+		{n1, between, "while a transaction of n1 is open, after UPDATE a"},
+		{n1, over, ""},
+	} {
+		if got := Doing(trace, events, c.node, trace.At(c.at)); got != c.want {
+			t.Errorf("%v at #%d: got %q, want %q", c.node, c.at, got, c.want)
+		}
+	}
+}
+
+func TestJobIsFollowedByTheNameThatItsLibraryGaveIt(t *testing.T) {
+	const add = "evalsha 5e1f0a9b7c3d2e4f6a8b"
+	job := func(i int) string { return fmt.Sprintf("7f3a9c1e-%04d-4b2d-a6e8", i) }
+	want(t, rows(`"c1.3" has not run`, func(s *script) (named []*Operation) {
+		app, db := s.dial(n1, n2)
+		for i := 3; i < 9; i++ {
+			op := s.invoke(fmt.Sprintf(`submit("c1.%d")`, i))
+			client, server := s.dial(c1, n1)
+			s.deliver(client.send(fmt.Sprint("POST /jobs/c1.", i)))
+			exchange(app, db, add+" "+job(i)+" (binary)", "1")
+			s.deliver(server.send("200 OK"))
+			s.complete(op, "true")
+			s.call(n3, n2, "lrem active 1 "+job(i), "1")
+			named = append(named, op)
+		}
+		return named[:1]
+	}), "lrem active 1 "+job(3), "!"+job(4), "!"+job(8))
+}

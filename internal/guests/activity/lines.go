@@ -1,0 +1,152 @@
+package activity
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"distsim/internal/guests/guesttrace"
+	"distsim/sim"
+)
+
+// An entry is the lines that a node prints for one event: mostly one, or else an error with its details or its traceback.
+type entry struct {
+	lines []string // without their timestamps
+	last  *sim.Record
+}
+
+const (
+	pythonTraceback = "Traceback (most recent call last):"
+	mostLines       = 400 // of an entry
+)
+
+var (
+	// sequel begins a line that belongs to the one before it, although it is not indented.
+	sequel = regexp.MustCompile(`^(Traceback \(most recent|During handling of the above|The above exception was|Caused by: |goroutine \d+ \[|created by |` +
+		`(DETAIL|HINT|STATEMENT|CONTEXT|QUERY):  |[\]})]+,?$|Node\.js v\d)`)
+
+	goCall      = regexp.MustCompile(`^[\w./-]+\.[\w.()*\[\]-]+\(.*\)$|^panic\(`)
+	goPlace     = regexp.MustCompile(`^\t(\S+\.go):(\d+)`)
+	pythonFrame = regexp.MustCompile(`^\s+File "(.+)", line (\d+), in (\S+)`)
+	atFrame     = regexp.MustCompile(`^\s+at (\S.*?)( \{)?$`) // of JavaScript and Java
+	folders     = regexp.MustCompile(`(?:file://)?/(?:[^/ ()]+/)*?((?:[^/ ()]+/)?[^/ ()]+)(\)?)$`)
+	exception   = regexp.MustCompile(`^(Caused by: |Uncaught )?[\w.$]*(Error|Exception)\b`)
+)
+
+// takes reports whether the next line of its node continues an entry.
+func (e *entry) takes(r *sim.Record) bool {
+	if e == nil || r.At != e.last.At || r.Inc != e.last.Inc || len(e.lines) >= mostLines {
+		return false
+	}
+	text, previous := r.Text, e.lines[len(e.lines)-1]
+	switch {
+	case indented(text), sequel.MatchString(guesttrace.Message(text)):
+		return true
+	case indented(previous) && e.awaitsException():
+		return true
+	case strings.TrimSpace(previous) == "^" || strings.HasPrefix(strings.TrimSpace(previous), "^^"): // Node.js quotes the source first
+		return true
+	}
+	return goCall.MatchString(text) && (strings.HasPrefix(previous, "goroutine ") || goPlace.MatchString(previous))
+}
+
+func indented(line string) bool { return strings.HasPrefix(line, " ") || strings.HasPrefix(line, "\t") }
+
+// awaitsException reports whether the entry ends in the frames of a Python traceback, which its exception follows.
+func (e *entry) awaitsException() bool {
+	for _, line := range slices.Backward(e.lines) {
+		if !indented(line) {
+			return strings.HasSuffix(line, pythonTraceback)
+		}
+	}
+	return false
+}
+
+func (e *entry) add(r *sim.Record) {
+	e.lines, e.last = append(e.lines, guesttrace.Message(r.Text)), r
+}
+
+// String is the entry in one line. Of a traceback it has the first line, the error and the innermost frame.
+func (e *entry) String() string {
+	head := strings.TrimSpace(strings.TrimSuffix(e.lines[0], pythonTraceback))
+	for _, read := range []func([]string) (string, string){python, javaScript, golang} {
+		if err, frame := read(e.lines); frame != "" {
+			if strings.Contains(head, err) {
+				err = ""
+			}
+			return join(" … ", head, err) + " at " + frame
+		}
+	}
+	text := e.lines[0]
+	for _, line := range e.lines[1:] {
+		if len(text) < longestText {
+			text += " " + strings.TrimSpace(line)
+		}
+	}
+	return text
+}
+
+// python reads the last of a chain of exceptions, which is the one that was not handled.
+func python(lines []string) (err, frame string) {
+	for i, line := range lines {
+		if m := pythonFrame.FindStringSubmatch(line); m != nil {
+			frame = m[3] + " (" + shortPath(m[1]) + ":" + m[2] + ")"
+		} else if frame != "" && !indented(line) && indented(lines[i-1]) {
+			err = line
+		}
+	}
+	return err, frame
+}
+
+// javaScript reads the errors of Java too, of which the last cause counts. It prefers a frame outside of Node.js itself.
+func javaScript(lines []string) (err, frame string) {
+	for _, line := range lines {
+		m := atFrame.FindStringSubmatch(line)
+		switch {
+		case exception.MatchString(line) && (frame == "" || strings.HasPrefix(line, "Caused by: ")):
+			err, frame = line, ""
+		case m != nil && (frame == "" || strings.Contains(frame, "node:") && strings.Contains(m[1], "/") && !strings.Contains(m[1], "node:")):
+			frame = shortPath(m[1])
+		}
+	}
+	return err, frame
+}
+
+// golang reads the stack of a goroutine, from below the call of panic if it has one.
+func golang(lines []string) (err, frame string) {
+	for i, line := range lines[1:] {
+		call, m := lines[i], goPlace.FindStringSubmatch(line)
+		switch {
+		case m == nil || strings.HasPrefix(call, "runtime") || !goCall.MatchString(call):
+		case strings.HasPrefix(call, "panic("):
+			frame = ""
+		case frame == "":
+			name := call[:strings.LastIndexByte(call, '(')]
+			frame = name[strings.LastIndexByte(name, '/')+1:] + " (" + shortPath(m[1]) + ":" + m[2] + ")"
+		}
+	}
+	return "", frame
+}
+
+// shortPath leaves a file at the end of a text with one of its folders.
+func shortPath(text string) string {
+	if strings.Contains(text, "node:") {
+		return text
+	}
+	return folders.ReplaceAllString(text, "$1$2")
+}
+
+// blob is binary data in the text of a message or a line: in hexadecimal, with escapes, or as it is.
+var blob = regexp.MustCompile(`\(0x[0-9a-f]{18,}…?\)|(?:[^\s"\\]{0,3}\\(?:x[0-9a-f]{2}|u00[01][0-9a-f])){3,}|(?:[^\s]{0,3}[\x00-\x08\x0e-\x1a\x{fffd}]){3,}`)
+
+// binary reports whether a text has hardly anything to read.
+func binary(text string) bool {
+	const fewLetters = 4
+	rest := strings.ReplaceAll(blob.ReplaceAllString(text, ""), "(binary)", "")
+	letters := 0
+	for _, r := range rest {
+		letters += points(1, unicode.IsLetter(r) || unicode.IsDigit(r))
+	}
+	return rest != text && letters < fewLetters
+}

@@ -1,0 +1,240 @@
+package activity
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"distsim/sim"
+)
+
+// A dialect says how the replies on a connection follow its requests.
+type dialect int
+
+const (
+	unknown  dialect = iota // a reply is matched only while there is one request at a time
+	redis                   // one reply for each command, in order
+	postgres                // one result for each statement, in order, until one fails
+	http1                   // one response for each request, in order
+)
+
+var (
+	redisStart = regexp.MustCompile(`(?i)^(hello|auth|ping|client|info|select|cluster|sentinel|role|command|config|script|multi|watch|eval|evalsha|fcall|` +
+		`m?get|m?set|setnx|p?setex|del|exists|incr|incrby|decr|p?expire|publish|[ps]?subscribe|b?[lr](push|pop|move|poplpush)|h(m?get|m?set|getall)|[szx]add|xread|xreadgroup|xgroup)( |;|$)`)
+	httpStart = regexp.MustCompile(`^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) (/|http)`)
+
+	// After these requests, the server sends without being asked.
+	streamStart = regexp.MustCompile(`(?i)^(p?sync|monitor|start_replication|copy)\b`)
+
+	// What a server sends besides replies, and the confirmations of a subscription.
+	unasked    = regexp.MustCompile(`^(\(push\) |\("?[ps]?message"?,|NOTIFY |(NOTICE|WARNING|INFO|LOG|DEBUG)\b.{0,8}:|rows: |…)`)
+	subscribed = regexp.MustCompile(`^(\(push\) |\()"?[ps]?(un)?subscribe"?,`)
+
+	// failure begins a reply that refuses its request.
+	failure = regexp.MustCompile(`^\[?(\(error\)|(ERROR|FATAL|PANIC)\b|-?ERR\b|[45]\d\d [A-Z]|gRPC status [^O])`)
+)
+
+func (c *connection) dialect() dialect {
+	i := slices.IndexFunc(c.messages, func(m *Message) bool { return m.toServer })
+	if i < 0 || c.multiplexed {
+		return unknown
+	}
+	switch first := c.messages[i]; {
+	case strings.HasPrefix(first.Text, "[PostgreSQL"):
+		return postgres
+	case httpStart.MatchString(first.Text):
+		return http1
+	case redisStart.MatchString(first.parts()[0]):
+		return redis
+	}
+	return unknown
+}
+
+// parts are the commands, statements or replies of a message, as far as its text shows them.
+func (m *Message) parts() []string { return split(unbracketed(m.Text, m.housekeeping)) }
+
+// split cuts a text at each "; " outside of quotes and parentheses.
+func split(text string) (parts []string) {
+	start, depth, inQuotes := 0, 0, false
+	for i := range len(text) {
+		switch c := text[i]; {
+		case c == '"':
+			inQuotes = !inQuotes
+		case inQuotes:
+		case c == '(' || c == '{':
+			depth++
+		case c == ')' || c == '}':
+			depth = max(depth-1, 0)
+		case depth == 0 && strings.HasPrefix(text[i:], "; "):
+			parts, start = append(parts, text[start:i]), i+len("; ")
+		}
+	}
+	return append(parts, text[start:])
+}
+
+// cutShort reports whether the text of a message may lack some of its parts.
+func (m *Message) cutShort() bool {
+	const nearTheLimit = 250
+	return len(m.Text) > nearTheLimit && strings.HasSuffix(unbracketed(m.Text, m.housekeeping), "…") || len(m.Text) > longestText
+}
+
+// Answer is the part of Reply that is for this request.
+func (m *Message) Answer() string { return m.answer }
+
+// failed reports whether a request has got an error for a reply.
+func (m *Message) failed() bool {
+	return m.Reply != nil && slices.ContainsFunc(split(m.answer), failure.MatchString)
+}
+
+// A debt is a request, and how many replies it still lacks.
+type debt struct {
+	*Message
+	replies int
+}
+
+// A pairing matches the replies on one connection with its requests.
+type pairing struct {
+	dialect
+	open       []debt
+	overlapped bool // a request was sent before the reply to an earlier one
+	surplus    bool // there were more replies than requests, so they are not what they seem
+}
+
+// pair gives each request its reply, or else marks the connection as shared.
+func (c *connection) pair() {
+	p, streaming := pairing{dialect: c.dialect()}, false
+	for _, m := range c.messages {
+		switch {
+		case c.shared:
+		case streaming:
+			m.unpaired = true
+		case m.toServer:
+			p.ask(m)
+		default:
+			p.reply(m)
+			streaming = p.dialect != unknown && m.request != nil && streamStart.MatchString(m.request.Text)
+		}
+	}
+	c.shared = c.shared || p.overlapped && (p.dialect == unknown || p.surplus)
+	for _, m := range c.messages {
+		if c.shared {
+			m.Reply, m.request, m.answer, m.answers = nil, nil, "", nil
+		}
+		if m.toServer && !m.housekeeping {
+			c.unanswered = m
+		}
+	}
+	if c.unanswered != nil && c.unanswered.Reply != nil {
+		c.unanswered = nil
+	}
+}
+
+func (p *pairing) ask(m *Message) {
+	if m.housekeeping && (p.dialect == unknown || strings.HasSuffix(m.Text, "Terminate]")) {
+		m.unpaired = true
+		return
+	}
+	d := debt{m, 1}
+	if p.dialect == redis || p.dialect == postgres && !m.housekeeping {
+		d.replies = len(m.parts())
+	}
+	if p.dialect == postgres { // neither all statements nor all housekeeping get a result of their own
+		p.open = slices.DeleteFunc(p.open, func(d debt) bool {
+			d.unpaired = d.housekeeping
+			return d.housekeeping || d.Reply != nil
+		})
+	}
+	p.overlapped = p.overlapped || len(p.open) > 0
+	p.open = append(p.open, d)
+}
+
+func (p *pairing) reply(m *Message) {
+	switch {
+	case m.housekeeping && (p.dialect == unknown || p.dialect == postgres && (len(p.open) == 0 || !p.open[0].housekeeping)):
+	case p.dialect == http1 && strings.HasPrefix(m.Text, "…"):
+	case p.dialect == redis || p.dialect == postgres && !m.housekeeping:
+		p.replyInParts(m)
+	case p.due(m) > 0:
+		p.settle(m, m.Text)
+	}
+}
+
+// due counts the replies that the server owes when it sends a message.
+func (p *pairing) due(m *Message) (n int) {
+	for _, d := range p.open {
+		if d.Arrived == nil || d.Arrived.Seq > m.Sent.Seq {
+			break
+		}
+		n += d.replies
+	}
+	return n
+}
+
+// replyInParts hands out the parts of a message in order. Where a text is cut, the count is not certain: a request then
+// takes the parts that are left over, and those that a reply may have answered out of sight are given up.
+func (p *pairing) replyInParts(m *Message) {
+	parts := m.parts()
+	for i, part := range parts {
+		confirms := subscribed.MatchString(part)
+		switch {
+		case confirms && (p.due(m) == 0 || !strings.Contains(strings.ToLower(p.open[0].Text), "subscribe")):
+		case !confirms && unasked.MatchString(part):
+		case p.due(m) == 0:
+			p.surplus = p.surplus || p.dialect == redis && !slices.ContainsFunc(m.answers, (*Message).cutShort)
+			if n := len(m.answers); n > 0 {
+				m.answers[n-1].answer += "; " + part
+			}
+		default:
+			if first := &p.open[0]; first.cutShort() {
+				first.replies += max(len(parts)-i-p.due(m), 0)
+			} else if p.dialect == postgres && failure.MatchString(part) {
+				first.replies = 1
+			}
+			p.settle(m, part)
+		}
+	}
+	for m.cutShort() && m.request != nil && p.due(m) > 0 {
+		p.open[0].unpaired, p.open = true, p.open[1:]
+	}
+}
+
+// settle gives a part of a message to the oldest open request.
+func (p *pairing) settle(m *Message, part string) {
+	d := &p.open[0]
+	if d.Reply == nil {
+		d.Reply = m
+	}
+	if m.request == nil {
+		m.request = d.Message
+	}
+	if !slices.Contains(m.answers, d.Message) {
+		m.answers = append(m.answers, d.Message)
+	}
+	if len(d.answer) < longestText {
+		d.answer = join("; ", d.answer, part)
+	}
+	if d.replies--; d.replies == 0 {
+		p.open = p.open[1:]
+	}
+}
+
+// Packet quotes the message that a packet begins, and the first request that it replies to. Either is "" if there is none.
+func Packet(events []*Event, sent *sim.Record, keep ...string) (text, request string) {
+	seen := map[*connection]bool{}
+	for _, e := range events {
+		if !e.IsMessage() || seen[e.Message.conn] {
+			continue
+		}
+		seen[e.Message.conn] = true
+		for _, m := range e.Message.conn.messages {
+			if m.Sent.Seq != sent.Seq || m.opaque {
+				continue
+			}
+			if m.request != nil {
+				request = Quote(m.request.Text, longestRequest, keep...)
+			}
+			return Quote(m.Text, longestRequest, keep...), request
+		}
+	}
+	return "", ""
+}

@@ -1,0 +1,162 @@
+package activity
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"distsim/sim"
+)
+
+// A life is one incarnation of a node.
+type life struct {
+	node sim.NodeID
+	inc  uint32
+}
+
+func lifeOf(r *sim.Record) life { return life{r.Node, r.Inc} }
+
+// longestStart bounds the start-up of a program that does not say when it is ready.
+const longestStart = sim.Time(time.Second)
+
+// startups knows until when each incarnation was starting.
+type startups struct {
+	booted     map[life]sim.Time
+	ready      map[life]uint64       // the step in which its view says so
+	working    map[life]uint64       // the first record that shows it at work, or disturbed
+	settled    map[sim.NodeID]uint64 // the node's first request that succeeded: one that it served, if it serves any
+	stopped    map[sim.NodeID]uint64 // the first fault that stopped it
+	firstFault uint64                // that disturbs anything; beyond the trace if there is none
+}
+
+// Disturbs reports whether a fault is an event for the programs, unlike a clock that is off or a stall that is armed from the start.
+func Disturbs(s sim.Struck) bool { return !strings.HasPrefix(s.Kind, "clock_") && s.Kind != "stall" }
+
+func startupsOf(t *sim.Trace, net *traffic) *startups {
+	s := &startups{booted: map[life]sim.Time{}, ready: map[life]uint64{}, working: map[life]uint64{}, settled: map[sim.NodeID]uint64{},
+		stopped: map[sim.NodeID]uint64{}, firstFault: t.Len + 1}
+	for _, f := range t.Struck {
+		if Disturbs(f) {
+			s.firstFault = min(s.firstFault, f.Fault)
+		}
+	}
+	records := t.Records()
+	for i := range records {
+		switch r := &records[i]; r.Kind {
+		case sim.KindBoot:
+			s.booted[lifeOf(r)] = r.At
+		case sim.KindInvoke:
+			earliest(s.working, lifeOf(r), r.Seq)
+		case sim.KindCrash:
+			earliest(s.stopped, r.Node, r.Seq)
+		}
+		if slices.ContainsFunc(records[i].Fields, func(f sim.Field) bool { return f.Name == "ready" && f.Value() == "1" }) {
+			earliest(s.ready, lifeOf(&records[i]), records[i].Seq)
+		}
+	}
+	asking := map[sim.NodeID]uint64{}
+	for _, m := range net.all {
+		switch {
+		case m.Arrived == nil || !m.toServer || m.failed():
+		case m.Reply == nil:
+			if m.Sent.Node.IsClient() {
+				earliest(s.working, lifeOf(m.Arrived), m.Arrived.Seq)
+			}
+		default:
+			earliest(s.working, lifeOf(m.Arrived), m.Arrived.Seq)
+			earliest(s.settled, m.Arrived.Node, m.Arrived.Seq)
+			earliest(asking, m.Sent.Node, m.Sent.Seq)
+		}
+	}
+	for node, seq := range asking {
+		if s.settled[node] == 0 {
+			s.settled[node] = seq
+		}
+	}
+	return s
+}
+
+func earliest[K comparable](records map[K]uint64, key K, seq uint64) {
+	if known := records[key]; known == 0 || seq < known {
+		records[key] = seq
+	}
+}
+
+// during reports whether a log line is of the start-up of its incarnation.
+func (s *startups) during(r *sim.Record) bool {
+	l := lifeOf(r)
+	if ready := s.ready[l]; ready != 0 {
+		return r.Cause <= ready
+	}
+	working := s.working[l] != 0 && r.Seq > s.working[l]
+	disturbed := r.Inc == 1 && r.Seq > s.firstFault && r.At > s.booted[l]
+	return !working && !disturbed && r.At-s.booted[l] < longestStart
+}
+
+// teething reports whether a record precedes all faults, and the first success of a node that has one.
+func (s *startups) teething(r *sim.Record) bool {
+	return r.Seq < s.settled[r.Node] && r.Seq < s.firstFault
+}
+
+// afterFault reports whether a fault has stopped the node of a record before it.
+func (s *startups) afterFault(r *sim.Record) bool {
+	return s.stopped[r.Node] != 0 && s.stopped[r.Node] < r.Seq
+}
+
+var (
+	// incidental is what differs between boots that do the same: times, sizes, addresses and generated names.
+	incidental = regexp.MustCompile(`(?i)\b\d+([.:/-][\da-f]+)+\w*|\b\d+ ?([nµm]?s|sec\w*|[kmg]i?b|bytes)\b|\b(pid|port)\W{1,2}\d+|\b[\da-f-]{8,}\b|\d{4,}`)
+
+	// everyRecovery is what sounds alarming, but PostgreSQL logs whenever it recovers.
+	everyRecovery = regexp.MustCompile(`invalid record length at .* got 0|database system was interrupted|the database system is (starting up|not yet accepting)`)
+)
+
+// markRoutine finds the lines that every boot logs, and the errors of nodes that wait for each other to start.
+// A line that names an operation's identifier is never routine.
+func markRoutine(t *sim.Trace, net *traffic, events []*Event) {
+	s, work := startupsOf(t, net), identifiersOfOperations(t)
+	first, news := map[string]bool{}, map[life]int{}
+	var later []*Event
+	for _, e := range events {
+		if e.IsMessage() && e.Message.failed() && (s.teething(e.Record) || everyRecovery.MatchString(e.Content)) {
+			e.Routine = true
+		}
+		if e.Kind != sim.KindLog || e.Routine || slices.ContainsFunc(e.words, func(w word) bool { return work[w.text] }) {
+			continue
+		}
+		ready := s.ready[lifeOf(e.Record)] != 0 || s.working[lifeOf(e.Record)] != 0
+		switch starting := s.during(e.Record); {
+		case starting && s.afterFault(e.Record):
+			later = append(later, e)
+		case starting && (!e.alarming() || ready && (e.Seq < s.firstFault || e.At == s.booted[lifeOf(e.Record)] || s.ready[lifeOf(e.Record)] != 0)):
+			e.Routine = true
+			first[incidental.ReplaceAllString(e.Content, "#")] = true
+		default:
+			e.Routine = e.alarming() && s.teething(e.Record)
+		}
+	}
+	for _, e := range later {
+		e.Routine = first[incidental.ReplaceAllString(e.Content, "#")] || everyRecovery.MatchString(e.Content)
+		news[lifeOf(e.Record)] += points(1, !e.Routine && !e.alarming())
+	}
+	const fewNews = 2 // with more, a program reports each stage of any recovery
+	for _, e := range later {
+		e.Routine = e.Routine || !e.alarming() && news[lifeOf(e.Record)] > fewNews
+	}
+}
+
+// identifiersOfOperations are those in the calls of all operations, without small numbers.
+func identifiersOfOperations(t *sim.Trace) map[string]bool {
+	ids, records := map[string]bool{}, t.Records()
+	for i := range records {
+		if records[i].Kind != sim.KindInvoke {
+			continue
+		}
+		_, call, _ := strings.Cut(records[i].Text, " ")
+		for _, w := range namesIn(call) {
+			ids[w.text] = w.identifier() && !w.small()
+		}
+	}
+	return ids
+}
