@@ -126,12 +126,12 @@ func (r *Result) search(s reduce.Subject, failed *run.Result, o Options) (shrink
 
 // rank adds the unusual steps to the explanation.
 func (r *Result) rank(s reduce.Subject, o Options) {
-	r.Why.Unusual = o.AroundRanking(r.Failure, func() *causes.Unusual {
+	r.Why.SetUnusual(o.AroundRanking(r.Failure, func() *causes.Unusual {
 		if !o.Rank {
 			return nil
 		}
 		return triage.Unusual(s, r.Small, o.Options)
-	})
+	}))
 }
 
 // noteUnfinished says why the explanation was cut short, or has no unusual steps.

@@ -36,6 +36,11 @@ func (p Pace) Work(records uint64) time.Duration {
 	return time.Duration(float64(p.Took) * float64(records+p.each()) / float64(p.Records))
 }
 
+// Explain is about how long an explanation takes. Its reruns without each of the faults may overdraw its budget.
+func (p Pace) Explain(budget uint64, faults int) time.Duration {
+	return p.Work(max(budget, min(uint64(faults)*p.each(), reruns.ForFaults)))
+}
+
 func (p Pace) each() uint64 { return p.Records / uint64(p.Runs) }
 
 // About rounds an estimate to the digits that it can be trusted for.

@@ -42,11 +42,13 @@ func (r *runner) budgets(failed *run.Result, limit time.Duration) (shrink, later
 }
 
 // announce says how long the analysis of a run with guests takes, if it uses up its budgets.
-func announce(t testing.TB, p analysis.Pace, shrink, later uint64, shrinks bool) {
-	all := 2 * p.Work(later) // explaining and ranking
+func announce(t testing.TB, p analysis.Pace, shrink, later uint64, faults int, shrinks bool) {
+	const usualFaults = 3 // after shrinking
+	var all time.Duration
 	if shrinks {
-		all += p.Search(shrink) + p.Work(later)
+		all, faults = p.Search(shrink)+p.Work(later), min(faults, usualFaults)
 	}
+	all += p.Explain(later, faults) + p.Work(later)
 	fmt.Print(printable("simtest: %s fails; analyzing it takes up to about %v (SIM_SHRINK=0 skips that)\n", t.Name(), analysis.About(all)))
 }
 

@@ -76,8 +76,11 @@ func (m *message) failure(first Finding, whole bool) {
 	}
 	if told := story.OfResult(checker.Result{Verdict: first.Verdict, Detail: first.Detail, Ops: first.Ops, Cycle: first.Cycle}); told.Cycle != nil {
 		m.cycle(told.Cycle, told.Meaning)
-	} else if !strings.HasPrefix(last, first.Detail) {
+	} else if !strings.Contains(strings.ToLower(last), strings.ToLower(first.Detail)) {
 		m.line(1, "%s", first.Detail)
+	}
+	if i >= 0 && o.Result.Guests.Sockets() && slices.ContainsFunc(o.stories[i].Steps, func(s story.Step) bool { return strings.Contains(s.Text+s.Note, "…") }) {
+		m.line(1, "%s", cutNote)
 	}
 	m.evidence(first)
 	until := cmp.Or(first.Seq, o.World.Trace().Len)
@@ -109,9 +112,15 @@ func (m *message) age(r *run.Result) {
 // explanationLines bounds the description of an explained run, up to its unusual steps.
 const explanationLines = 16
 
+// cutNote says where the rest of the texts of guests is.
+const cutNote = "… marks a cut; the trace in the report has more of each text."
+
 // counterexample describes an explained run: the shrunk one, if there is one.
 func (m *message) counterexample(s *small) {
 	m.explanation(s)
+	if s.why.HasCuts() {
+		m.line(0, "%s", cutNote)
+	}
 	m.stack(s.stack())
 	unusual := s.why.Unusual.Text(0)
 	if m.WriteString(unusual); unusual != "" && !s.shrunk {
@@ -127,7 +136,10 @@ func (m *message) explanation(s *small) {
 	m.headline(s.why.Headline)
 	size := amounts(s.why.Size.Faults, s.why.Size.Operations)
 	if n := s.why.MoreFaults; n > 0 {
-		size += "; " + count(n, "fault") + " that may matter not shown"
+		size += "; " + count(n, "fault") + " that may matter not shown, see the plan"
+	}
+	if n := s.why.IdleFaults; n > 0 {
+		size += "; the plan has " + count(n, "more fault") + ", not injected before the violation"
 	}
 	switch seed := m.o.Plan.Seed; {
 	case !s.shrunk:
@@ -142,9 +154,9 @@ func (m *message) explanation(s *small) {
 		m.line(1, "%s", setup)
 	}
 	last, clock := "", phrase.Clock(s.why.Steps, func(s causes.Step) int64 { return s.AtNS })
-	for _, step := range s.why.Steps {
-		m.step(step.Impossible, clock(step.AtNS), step.Text, step.Note)
-		last = step.Text + step.Note
+	for _, row := range inRows(s.why.Steps, clock) {
+		m.step(row.Impossible, clock(row.AtNS), row.Text, row.Note)
+		last = row.Text + row.Note
 	}
 	if d := s.why.Detail; len(s.why.Cycle) > 0 {
 		m.cycle(s.why.Cycle, s.why.Meaning)
@@ -154,6 +166,26 @@ func (m *message) explanation(s *small) {
 	if ways := s.waysToPass(); len(ways) > 0 {
 		m.line(0, "The run passes %s.", strings.Join(ways, ", or "))
 	}
+}
+
+// inRows joins the steps that share a line.
+func inRows(steps []causes.Step, clock func(int64) string) (rows []causes.Step) {
+	for _, s := range steps {
+		if !s.SameRow {
+			rows = append(rows, s)
+			continue
+		}
+		row := &rows[len(rows)-1]
+		row.Text, row.Note = withNote(row.Text, row.Note)+" | "+strings.TrimSpace(clock(s.AtNS))+" "+s.Text, s.Note
+	}
+	return rows
+}
+
+func withNote(text, note string) string {
+	if note == "" {
+		return text
+	}
+	return text + " (" + note + ")"
 }
 
 // cycle writes a line for each edge, and what the cycle means.
@@ -184,10 +216,7 @@ func (m *message) step(violation bool, at, text, note string) {
 	if violation {
 		sign = "✗"
 	}
-	if note != "" {
-		text += " (" + note + ")"
-	}
-	m.line(0, "%s %s  %s", sign, at, text)
+	m.line(0, "%s %s  %s", sign, at, withNote(text, note))
 }
 
 // facts are the lines that end the description of a failed run: its other findings and its trace hash.

@@ -48,22 +48,48 @@ func (s *small) commands() string { return labelled("lines", s.lines) + labelled
 func (s *small) waysToPass() (ways []string) {
 	shown := 0
 	for _, step := range s.why.Steps {
-		r := s.run.Trace.At(step.Record)
-		if r == nil || r.Kind != sim.KindFault {
+		kind := s.faultKind(step)
+		if kind == "" {
 			continue
 		}
-		if shown++; step.Without == causes.Needed {
-			kind, _, _ := strings.Cut(r.Text, ":")
-			ways = append(ways, fmt.Sprintf("without the %s at %s", strings.NewReplacer("kill_child", "kill", "_", " ").Replace(kind), phrase.Seconds(r.At)))
+		if shown++; step.Without == causes.Needed && step.Instead == "" {
+			ways = append(ways, fmt.Sprintf("without the %s at %s", kind, phrase.Seconds(step.AtNS)))
 		}
 	}
-	if shown > 1 && len(ways) == shown {
+	const mostNamed = 4
+	switch {
+	case shown > 1 && len(ways) == shown && s.why.MoreFaults > 0:
+		ways = []string{"without any one of the faults shown"}
+	case shown > 1 && len(ways) == shown:
 		ways = []string{"without any one of these faults"}
+	case len(ways) > mostNamed:
+		ways = []string{"without any one of the faults at " + s.neededAt()}
 	}
 	if n := s.why.Nearest; n != nil {
 		ways = append(ways, "if "+n.Text)
 	}
 	return ways
+}
+
+// faultKind is the noun for the fault of a step; "" if it is none.
+func (s *small) faultKind(step causes.Step) string {
+	for _, f := range s.run.Trace.Struck {
+		if (f.Fault == step.Record || f.Send == step.Record && step.Fault) && !step.Impossible {
+			return strings.NewReplacer("kill_child", "kill", "terminate", "SIGTERM", "_connection", "", "_", " ").Replace(f.Kind)
+		}
+	}
+	return ""
+}
+
+// neededAt lists the times of the faults without which the run passes.
+func (s *small) neededAt() string {
+	var times []string
+	for _, step := range s.why.Steps {
+		if s.faultKind(step) != "" && step.Without == causes.Needed && step.Instead == "" {
+			times = append(times, phrase.Seconds(step.AtNS))
+		}
+	}
+	return strings.Join(times, ", ")
 }
 
 // stack is that of the explained panic; "" for any other violation.
@@ -161,7 +187,7 @@ func (r *runner) steps(t testing.TB, o *Outcome, budget time.Duration, isShrunk 
 		Shrunk:        isShrunk,
 		OnlyIfSmaller: true,
 		Cause:         r.ledger.mustKeep(o),
-		Paced:         func(p analysis.Pace) { announce(t, p, shrink, later, !isShrunk) },
+		Paced:         func(p analysis.Pace) { announce(t, p, shrink, later, len(o.Plan.Faults), !isShrunk) },
 		AroundSearch: func(shrink analysis.Search) (*triage.Failure, error) {
 			small, err := shrink(search)
 			if t.Failed() != failedBefore {

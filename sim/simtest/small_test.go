@@ -103,3 +103,26 @@ func TestExplanationHasAtMost16Lines(t *testing.T) {
 	}
 	contains(t, m.String(), "line last\n", "shrinking changed the seed to 7")
 }
+
+func TestWaysToPassNameOnlyFaultsWithoutWhichTheRunPasses(t *testing.T) {
+	crash := causes.Step{AtNS: 1e9, Record: 1, Fault: true, Without: causes.Needed}
+	hold := causes.Step{AtNS: 2e9, Record: 3, Fault: true, Without: causes.Needed}
+	spare, other := hold, hold
+	spare.Without, other.Instead = causes.Irrelevant, "panic"
+	trace := &sim.Trace{Struck: []sim.Struck{{Fault: 1, Kind: "crash"}, {Fault: 2, Send: 3, Kind: "hold_connection"}}}
+	for _, c := range []struct {
+		why  causes.Explanation
+		want string
+	}{
+		{causes.Explanation{Steps: []causes.Step{crash, hold}}, "without any one of these faults"},
+		{causes.Explanation{Steps: []causes.Step{crash, hold}, MoreFaults: 1}, "without any one of the faults shown"},
+		{causes.Explanation{Steps: []causes.Step{crash, spare}}, "without the crash at 1.000s"},
+		{causes.Explanation{Steps: []causes.Step{crash, other}}, "without the crash at 1.000s"},
+		{causes.Explanation{Steps: []causes.Step{hold}}, "without the hold at 2.000s"},
+	} {
+		s := small{why: &c.why, run: &run.Result{Trace: trace}}
+		if got := strings.Join(s.waysToPass(), ", or "); got != c.want {
+			t.Errorf("got %q, want %q", got, c.want)
+		}
+	}
+}

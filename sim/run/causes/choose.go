@@ -89,7 +89,7 @@ func (e *explainer) endsFault(boot *sim.Record, without Without) bool {
 	return slices.ContainsFunc(e.teller.Faults(), func(x story.Fault) bool {
 		end := e.trace.At(x.Ended)
 		return end != nil && end.At == boot.At && slices.Contains(x.Nodes, boot.Node) &&
-			slices.ContainsFunc(e.facts, func(g fact) bool { return g.Record == x.Struck.Fault && g.Without == without })
+			slices.ContainsFunc(slices.Concat(e.faults, e.facts), func(g fact) bool { return g.Record == x.Struck.Fault && g.Without == without })
 	})
 }
 

@@ -17,13 +17,13 @@ import (
 
 // Options bound an explanation.
 type Options struct {
-	Budget uint64      // records of all runs together; 0: 5 million, or 60 million with guests, whose faults are each tested beyond it
+	Budget uint64      // records of all runs together; 0: 5 million, or 16 million with guests, whose faults may take up to 24 million
 	Stop   func() bool // asked between runs; nil: never
 }
 
 const (
 	defaultBudget = 5_000_000
-	guestBudget   = 60_000_000
+	guestBudget   = 16_000_000
 	consoleBudget = 12_000_000 // their shrunk runs are short, and a learner is waiting
 )
 
@@ -36,7 +36,8 @@ func Explain(s reduce.Subject, failing *run.Result, property string, o Options) 
 		o.Budget = cmp.Or(o.Budget, guestBudget)
 	}
 	o.Budget = cmp.Or(o.Budget, defaultBudget)
-	e := &explainer{subject: s, judge: reduce.NewJudge(s, failing, property), result: failing, plan: failing.Plan.Clone(), o: o}
+	e := &explainer{subject: s, result: failing, plan: failing.Plan.Clone(), o: o}
+	e.judge = reduce.NewJudge(reduce.Subject{Run: e.run, Sizes: s.Sizes}, failing, property)
 	e.plan.Expect = nil
 	seen, fails := e.judge.Seen(failing)
 	if !fails {
@@ -82,10 +83,14 @@ type explainer struct {
 	seen    shrink.Seen
 	end     uint64 // the record of the last step that is told
 	facts   []fact
+	faults  []fact        // with guests, once they are taken from the facts
 	passing []faults.Plan // some of the reruns that passed
 	o       Options
 	spent   uint64
 	runs    int
+
+	thorough bool   // reruns check all properties
+	violated string // the first that the latest such rerun has violated
 }
 
 func (e *explainer) explain() *Explanation {
@@ -133,7 +138,7 @@ func (e *explainer) start() explain.Start {
 
 // records counts those up to the failure as shrinking does: of a stall, until it is plain to see.
 func (e *explainer) records() uint64 {
-	if e.finding.Verdict == checker.Stalled {
+	if e.finding.Verdict == checker.Stalled && !(e.result.Guests.Sockets() && e.over()) {
 		if seen, fails := e.fails(e.plan.Clone()); fails {
 			return seen.Records
 		}
@@ -152,9 +157,25 @@ func (e *explainer) operations() (n int) {
 	return n
 }
 
-func (e *explainer) over() bool { return e.spent >= e.o.Budget || e.interrupted() }
+// over reports whether the budget is spent. With guests it must have room for a whole rerun.
+func (e *explainer) over() bool {
+	return e.spent >= e.o.Budget || e.result.Guests.Sockets() && e.spent+e.cost() > e.o.Budget || e.interrupted()
+}
 
 func (e *explainer) interrupted() bool { return e.o.Stop != nil && e.o.Stop() }
+
+// run is the subject as the judge sees it.
+func (e *explainer) run(p faults.Plan, o run.Options) (*run.Result, error) {
+	if !e.thorough {
+		return e.subject.Run(p, o)
+	}
+	o.Property = ""
+	r, err := e.subject.Run(p, o)
+	if e.violated = ""; err == nil && len(r.Findings) > 0 {
+		e.violated = r.Findings[0].Property
+	}
+	return r, err
+}
 
 // fails runs a changed plan.
 func (e *explainer) fails(p faults.Plan) (shrink.Seen, bool) {

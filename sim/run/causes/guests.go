@@ -2,6 +2,8 @@ package causes
 
 import (
 	"slices"
+	"strings"
+	"unicode/utf8"
 
 	"distsim/sim"
 )
@@ -13,6 +15,15 @@ import (
 // fewFutures is the least number of reruns for a fail rate.
 const fewFutures = 4
 
+// The explanation of a run with guests has at most 30 lines.
+const (
+	guestRows  = 15 // beside three unusual steps
+	roomy      = 23 // without any
+	leastTrail = 3  // rows for the events that mention the violation, however many faults there are
+	mostFaults = 32
+	longestRow = 200 // characters, of one that has several faults
+)
+
 // explainGuests completes the explanation of a run with guests, whose faults have been tested.
 func (e *explainer) explainGuests(out *Explanation) {
 	e.facts = slices.DeleteFunc(e.facts, func(f fact) bool {
@@ -21,32 +32,92 @@ func (e *explainer) explainGuests(out *Explanation) {
 	for i := range e.facts { // a restart counts although no segment may lead from it to the failure
 		e.facts[i].inPast = true
 	}
+	faults := e.takeFaults()
+	out.guests = true
 	out.Steps, out.Setup = e.steps()
-	out.MoreFaults = e.untoldFaults(out.Steps)
+	out.Size.Faults, out.IdleFaults = len(faults)+len(e.plan.Overrides), len(e.plan.Faults)-len(faults)
+	out.MoreFaults = out.Size.Faults - min(len(faults), mostFaults)
+	for _, f := range faults[:min(len(faults), mostFaults)] {
+		out.insert(f.Step)
+	}
 	out.NoReturn = e.foresee(out.Steps, e.affordable(len(out.Steps)))
 	out.Nearest = e.sooner()
 	out.Seeds = e.otherSeeds(e.affordable(1))
 	out.Runs = e.runs
 	e.addTrail(out)
+	out.fitRows()
 }
 
-// guestRows is how many rows the explanation of a run with guests has. With all else that makes at most 30 lines.
-const guestRows = 15
+// takeFaults removes the faults from the facts, and returns them: first those that matter, and of equals the latest.
+func (e *explainer) takeFaults() (faults []fact) {
+	for _, f := range e.facts {
+		if f.source != aFault {
+			continue
+		}
+		f.Fault = true
+		if f.Without == Irrelevant {
+			f.Note = strings.TrimPrefix(f.Note+"; the run also fails without it", "; ")
+		}
+		faults = append(faults, f)
+	}
+	slices.SortFunc(faults, func(a, b fact) int {
+		if spare := boolean(a.Without == Irrelevant) - boolean(b.Without == Irrelevant); spare != 0 {
+			return spare
+		}
+		return -byTime(&a, &b)
+	})
+	e.faults, e.facts = faults, slices.DeleteFunc(e.facts, func(f fact) bool { return f.source == aFault })
+	return faults
+}
+
+// insert adds a step in the order of the trace, before the violation.
+func (x *Explanation) insert(s Step) {
+	i := slices.IndexFunc(x.Steps, func(other Step) bool { return other.Impossible || other.Record > s.Record })
+	if i < 0 {
+		i = len(x.Steps)
+	}
+	x.Steps = slices.Insert(x.Steps, i, s)
+	if x.NoReturn != nil && i <= *x.NoReturn {
+		*x.NoReturn++
+	}
+}
 
 // addTrail fills the remaining rows with the events that mention the violation's identifiers. They get no reruns.
 func (e *explainer) addTrail(out *Explanation) {
+	room := max(guestRows-out.height(), leastTrail)
 	for _, s := range e.teller.Trail(e.finding.Violation, e.finding.Ops, guestRows) {
-		if len(out.rows())+len(out.Cycle.Lines()) >= guestRows || slices.ContainsFunc(out.Steps, func(x Step) bool { return x.Record == s.Record }) {
-			continue
+		if room > 0 && !slices.ContainsFunc(out.Steps, func(x Step) bool { return x.Record == s.Record }) {
+			out.insert(Step{AtNS: s.AtNS, Record: s.Record, Node: e.trace.At(s.Record).Node.String(), Text: s.Text, Note: s.Note})
+			room--
 		}
-		i := slices.IndexFunc(out.Steps, func(x Step) bool { return x.Impossible || x.Record > s.Record })
-		if i < 0 {
-			continue
+	}
+}
+
+// height is the number of lines that the events take.
+func (x *Explanation) height() int { return len(x.rows()) + len(x.Cycle.Lines()) + len(x.Waits) }
+
+// fitRows lets faults that follow each other share rows, the earliest first, while there are too many. Long rows are the last resort.
+func (x *Explanation) fitRows() {
+	for _, limit := range [][2]int{{guestRows, longestRow}, {roomy, 2 * longestRow}, {roomy, mostFaults * longestRow}} {
+		rows, width, length := limit[0], limit[1], 0
+		for i := range x.Steps {
+			s := &x.Steps[i]
+			length += utf8.RuneCountInString(s.event())
+			if !s.SameRow && i > 0 && s.Fault && x.Steps[i-1].Fault && length <= width && x.height() > rows {
+				s.SameRow = true
+			}
+			if !s.SameRow {
+				length = utf8.RuneCountInString(s.event())
+			}
 		}
-		out.Steps = slices.Insert(out.Steps, i, Step{AtNS: s.AtNS, Record: s.Record, Node: e.trace.At(s.Record).Node.String(), Text: s.Text, Note: s.Note})
-		if out.NoReturn != nil && i <= *out.NoReturn {
-			*out.NoReturn++
-		}
+	}
+}
+
+// SetUnusual adds the unusual steps, or with guests as many of them as leave the text at 30 lines.
+func (x *Explanation) SetUnusual(u *Unusual) {
+	const heading, each = 2, 2 // lines
+	if x.Unusual = u; u != nil && x.guests {
+		u.Steps = u.Steps[:min(len(u.Steps), max(roomy-x.height()-heading, 0)/each)]
 	}
 }
 
@@ -56,6 +127,9 @@ func (e *explainer) affordable(n int) int {
 		return futures
 	}
 	left := (e.o.Budget - min(e.spent, e.o.Budget)) / 5 * 4
-	each := left / (e.result.Trace.Len + e.result.GuestWork) / uint64(max(n, 1))
+	each := left / e.cost() / uint64(max(n, 1))
 	return int(min(max(each, fewFutures), futures))
 }
+
+// cost is the work of the failing run.
+func (e *explainer) cost() uint64 { return e.result.Trace.Len + e.result.GuestWork }

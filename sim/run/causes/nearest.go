@@ -1,6 +1,7 @@
 package causes
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -89,7 +90,8 @@ func (e *explainer) shortened(f story.Fault, lasts time.Duration) *Nearest {
 		return &Nearest{AtNS: int64(began), Text: fmt.Sprintf("the %s ends %v after it began", kind, lasts)}
 	}
 	earlier := time.Duration(end.At-began) - lasts
-	return &Nearest{AtNS: int64(end.At), Text: fmt.Sprintf("the %s that began at %s ends %v earlier", kind, phrase.Seconds(began), earlier)}
+	shown := e.trace.At(cmp.Or(f.Send, f.Struck.Fault)).At // as in its row
+	return &Nearest{AtNS: int64(end.At), Text: fmt.Sprintf("the %s that began at %s ends %v earlier", kind, phrase.Seconds(shown), earlier)}
 }
 
 // least narrows down by how much a fault must be shorter: enough is, little may not be.

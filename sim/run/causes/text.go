@@ -1,6 +1,7 @@
 package causes
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -74,7 +75,16 @@ func (x *Explanation) rows() (out []row) {
 		out = append(out, row{event: x.SetupText()})
 	}
 	for i, s := range x.Steps {
-		out = append(out, row{x.sign(i), clock(s.AtNS), s.alone(), x.rate(i), s.event()})
+		if !s.SameRow {
+			out = append(out, row{x.sign(i), clock(s.AtNS), s.alone(), x.rate(i), s.event()})
+			continue
+		}
+		last := &out[len(out)-1]
+		last.sign, last.rate = cmp.Or(last.sign, x.sign(i)), x.rate(i)
+		last.event += " | " + strings.TrimSpace(clock(s.AtNS)) + " " + s.event()
+		if last.needed != s.alone() {
+			last.needed = ""
+		}
 	}
 	return out
 }
@@ -196,9 +206,20 @@ func (x *Explanation) legend() string {
 		parts = append(parts, "●: from here on, all of them fail.")
 	}
 	if x.MoreFaults > 0 {
-		parts = append(parts, "Not shown: "+phrase.Count(x.MoreFaults, "more fault", "more faults")+".")
+		parts = append(parts, "Not shown: "+phrase.Count(x.MoreFaults, "more fault", "more faults")+"; the plan lists all.")
+	}
+	if x.IdleFaults > 0 {
+		parts = append(parts, "Not injected before the violation: "+phrase.Count(x.IdleFaults, "more fault", "more faults")+" of the plan.")
+	}
+	if x.HasCuts() {
+		parts = append(parts, "…: cut; the transcript of simctl replay has more.")
 	}
 	return strings.Join(parts, " ")
+}
+
+// HasCuts reports whether the explanation of a run with guests quotes only a part of some text.
+func (x *Explanation) HasCuts() bool {
+	return x.guests && (strings.Contains(x.Unusual.Text(0), "…") || slices.ContainsFunc(x.Steps, func(s Step) bool { return strings.Contains(s.event(), "…") }))
 }
 
 // neededValues explains what the column "needed" can have.

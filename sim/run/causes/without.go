@@ -1,6 +1,11 @@
 package causes
 
-import "slices"
+import (
+	"slices"
+	"strings"
+
+	"distsim/internal/reruns"
+)
 
 // without runs the plan again without each of some facts. Those that do not matter one by one may do so
 // together.
@@ -13,8 +18,13 @@ func (e *explainer) without(some func(*fact) bool) {
 		}
 		p := e.plan.Clone()
 		f.drop(&p)
-		switch seen, fails := e.fails(p); {
+		e.thorough, e.violated = f.source == aFault && e.result.Guests.Sockets(), ""
+		seen, fails := e.fails(p)
+		switch e.thorough = false; {
 		case seen.Open:
+		case !fails && e.violated != "":
+			f.Without, f.Instead = Needed, e.violated
+			f.Note = strings.TrimPrefix(f.Note+"; without it the run fails in another way: "+e.violated, "; ")
 		case !fails:
 			f.Without = Needed
 			if f.planned {
@@ -34,10 +44,10 @@ func (e *explainer) without(some func(*fact) bool) {
 	}
 }
 
-// overFor is over, but with guests each fault gets its rerun even if that overdraws the budget.
+// overFor is over, but with guests the reruns without each fault may overdraw the budget.
 func (e *explainer) overFor(f *fact) bool {
 	if f.source == aFault && e.result.Guests.Any() {
-		return e.interrupted()
+		return e.interrupted() || e.spent > 0 && e.spent+e.cost() > max(e.o.Budget, reruns.ForFaults)
 	}
 	return e.over()
 }

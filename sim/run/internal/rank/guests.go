@@ -59,7 +59,7 @@ func otherGuestRuns(s reduce.Subject, judge *reduce.Judge, failing *run.Result, 
 	plan.Expect = nil
 	work, hashes := uint64(0), map[uint64]bool{failing.Hash: true}
 	compare := func(p faults.Plan, ifFails, ifPasses class) {
-		if work >= o.Budget || o.Stop() {
+		if work+failing.Trace.Len+failing.GuestWork > o.Budget || o.Stop() {
 			return
 		}
 		r, err := s.Run(p, run.Options{Records: true})

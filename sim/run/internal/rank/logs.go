@@ -57,7 +57,7 @@ func traitsOf(r guestRun) (all []tracedEvent) {
 	}
 	byContent, byIdentifier := map[key]*activity.Event{}, map[key]*activity.Event{}
 	for _, e := range activity.Of(r.Trace, r.end) {
-		if e.Kind != sim.KindLog && e.Kind != sim.KindDeliver {
+		if e.Routine || e.Kind != sim.KindLog && e.Kind != sim.KindDeliver {
 			continue
 		}
 		all = append(all, tracedEvent{Event: e, trait: trait{shape: e.Shape}})
@@ -117,9 +117,9 @@ func (e tracedEvent) reason() string {
 	case e.repeated:
 		return "it repeats the " + what + " at " + phrase.Seconds(e.earlier.At)
 	case e.after != "":
-		return "it follows “" + phrase.Cut(e.earlier.Content, longest) + "”"
+		return "it follows “" + activity.Quote(e.earlier.Content, longest, e.Identifiers()...) + "”"
 	case e.IsMessage() && e.Message.Reply != nil:
-		return "it gets the reply " + phrase.Cut(e.Message.Reply.Text, longest)
+		return "it gets the reply " + activity.Quote(e.Message.Answer(), longest)
 	case e.IsMessage() && e.Message.Unanswered():
 		return "it gets no reply"
 	}

@@ -13,6 +13,7 @@ import (
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/run"
+	"distsim/sim/run/causes"
 	"distsim/sim/run/reduce"
 	"distsim/sim/run/triage"
 	"distsim/sim/simtest"
@@ -49,14 +50,7 @@ func TestErrorOfACheckLeadsToItsLogLines(t *testing.T) {
 	failed := replay(t, cfg, build, faults.Entry{At: sim.Time(50 * time.Millisecond), For: 400 * time.Millisecond, Fault: faults.Pause{Target: faults.On(sim.Server(1))}})
 	check(t, failed.Report(), "n1 logs: storing v1 (on put v1 from c1")
 
-	subject := reduce.Subject{Run: func(plan faults.Plan, _ run.Options) (*run.Result, error) {
-		o, err := simtest.Replay(cfg, plan, build)
-		if err != nil {
-			return nil, err
-		}
-		return o.Result, nil
-	}}
-	f, err := triage.Analyze(subject, failed.Plan, triage.Options{Property: "check", Explain: true, Rank: true, ExplainBudget: 200_000})
+	f, err := triage.Analyze(replaying(cfg, build), failed.Plan, triage.Options{Property: "check", Explain: true, Rank: true, ExplainBudget: 200_000})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -70,4 +64,69 @@ func TestErrorOfACheckLeadsToItsLogLines(t *testing.T) {
 	}
 	check(t, events, "n1 is paused", "c1 put v1 = 2", "!v10", "!storing v12")
 	check(t, unusual, "n1 logs: storing v1\n   it repeats the line at ", "none of ")
+}
+
+// replaying is a test as triage runs it.
+func replaying(cfg simtest.Config, build func(*sim.World)) reduce.Subject {
+	cfg.Records = true
+	return reduce.Subject{Run: func(plan faults.Plan, _ run.Options) (*run.Result, error) {
+		o, err := simtest.Replay(cfg, plan, build)
+		if err != nil {
+			return nil, err
+		}
+		return o.Result, nil
+	}}
+}
+
+// explain analyzes a failed run as it is, with no reruns but those without each fault.
+func explain(t *testing.T, cfg simtest.Config, build func(*sim.World), failed *simtest.Outcome) (*causes.Explanation, string) {
+	t.Helper()
+	f, err := triage.Analyze(replaying(cfg, build), failed.Plan, triage.Options{Property: failed.Findings[0].Property, Explain: true, ExplainBudget: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	f.Why.SetUnusual(&causes.Unusual{Steps: make([]causes.UnusualStep, 3)})
+	var text strings.Builder
+	if err := f.Why.WriteText(&text, 0); err != nil {
+		t.Fatal(err)
+	}
+	return f.Why, text.String()
+}
+
+func TestExplanationShowsEveryFault(t *testing.T) {
+	const pauses = 24
+	n1, ms := faults.On(sim.Server(1)), sim.Time(time.Millisecond)
+	var plan []faults.Entry
+	for i := range sim.Time(pauses) {
+		plan = append(plan, faults.Entry{At: (210 + 3*i) * ms, For: time.Millisecond, Fault: faults.Pause{Target: n1}})
+	}
+	plan = append(plan,
+		faults.Entry{At: 350 * ms, For: 10 * time.Millisecond, Fault: faults.Crash{Target: n1, Model: sim.LoseAll}},
+		faults.Entry{At: 590 * ms, For: time.Millisecond, Fault: faults.Pause{Target: n1}})
+	cfg, build := config(), pair("well", "first")
+	why, text := explain(t, cfg, build, replay(t, cfg, build, plan...))
+	if got := strings.Count(text, "n1 is paused"); got != pauses || why.Size.Faults != pauses+1 || why.IdleFaults != 1 || strings.Count(text, "\n") >= 30 {
+		t.Errorf("got %d pauses, %+v and %d idle faults, want %d pauses, a crash and 1 in less than 30 lines:\n%s", got, why.Size, why.IdleFaults, pauses, text)
+	}
+	check(t, text, "n1 crashes (for 10ms)", "the run also fails without it", "Not injected before the violation: 1 more fault", "!Not shown", "!in another way",
+		`n1 replied before its write to "value" was synced, and crashes`)
+}
+
+func TestFaultWithoutWhichTheRunFailsInAnotherWay(t *testing.T) {
+	long := "n1 has never restarted" + strings.Repeat(", not once", 20) + " in this run"
+	cfg, build := config(), pair("well", "first")
+	cfg.Check = func(w *sim.World) error {
+		if w.Incarnation(sim.Server(1)) == 1 {
+			return errors.New(long)
+		}
+		return nil
+	}
+	crash := faults.Entry{At: sim.Time(350 * time.Millisecond), For: 10 * time.Millisecond, Fault: faults.Crash{Target: faults.On(sim.Server(1))}}
+	_, text := explain(t, cfg, build, replay(t, cfg, build, crash))
+	check(t, text, "without it the run fails in another way: check", "!…: cut")
+
+	_, text = explain(t, cfg, build, replay(t, cfg, build))
+	if _, events, _ := strings.Cut(text, "\n"); strings.Count(events, "has never restarted") != 1 || !strings.Contains(events, long) {
+		t.Errorf("want the violation once and whole in:\n%s", text)
+	}
 }
