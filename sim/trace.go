@@ -3,6 +3,8 @@ package sim
 import (
 	"slices"
 	"time"
+
+	"distsim/internal/guests"
 )
 
 // Kind says what a trace record records.
@@ -151,6 +153,9 @@ type Trace struct {
 	kept        kept   // every record, when the configuration asks for it
 
 	NodeNames map[NodeID]string // of named servers and of the auditor
+
+	// Snapshots say what guests were waiting for, in order. Only a run that keeps its records has any.
+	Snapshots []guests.Snapshot
 }
 
 // Name is a message type, a timer key, a file or a kind of draw, with its Part.

@@ -22,5 +22,7 @@
 //
 // A verdict of checker/service follows the ID that it names through messages, or through the log lines of guests.
 //
+// A liveness violation of guests also has its chain of waits, if the trace has the snapshot that package run takes.
+//
 // Explanations tell their steps in more detail, by Teller.Elaborate.
 package story

@@ -39,8 +39,9 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 			cast = append(cast, witness{id, v.Seq})
 		}
 	}
-	moments = append(moments, t.culprits(why, v, moments)...)
-	if v.Stalled || v.Property == "check" { // found long after the last stall
+	waits, faults := t.waits(v)
+	moments = slices.Concat(moments, t.culprits(why, v, moments), faults)
+	if v.Stalled && len(ops) == 0 || v.Property == "check" { // found long after the last stall
 		moments = append(moments, t.stillOpen(v)...)
 	} else {
 		moments = t.withDelays(moments)
@@ -57,7 +58,9 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 	if text, ok := guestHeadlines[strings.SplitAfter(v.Property, ":")[0]]; ok && len(v.Nodes) > 0 {
 		v.Headline = fmt.Sprintf(text, v.Nodes[0])
 	}
-	return t.story(v.Property, headline(v, ops), v.Detail, moments)
+	s := t.story(v.Property, headline(v, ops), v.Detail, moments)
+	s.Waits = waits
+	return s
 }
 
 // telling are the words that tell the results of two operations apart, and the names in a violation.

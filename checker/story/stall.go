@@ -31,7 +31,10 @@ func (t *Teller) Stall(v sim.Violation, lasso *sim.Lasso) *Story {
 		end.text = fmt.Sprintf("%s later the state is the same, and the cycle repeats", span(time.Duration(lasso.Period())))
 	}
 	moments = append(moments, t.connections(append([]moment{end}, moments...))...)
-	return t.story(v.Property, short, v.Detail, append(moments, t.livenessFaults(), end))
+	waits, faults := t.waits(v)
+	s := t.story(v.Property, short, v.Detail, slices.Concat(moments, faults, []moment{t.livenessFaults(), end}))
+	s.Waits = waits
+	return s
 }
 
 // stuck is how operations came to wait for ever: the first two, and the messages whose loss

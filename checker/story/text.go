@@ -25,6 +25,12 @@ const minTextWidth = 20
 func (s *Story) WriteText(w io.Writer, width int) error {
 	var b strings.Builder
 	fmt.Fprintln(&b, s.Headline)
+	for _, line := range WaitLines(s.Waits) {
+		b.WriteString(wrapped(line, width) + "\n")
+	}
+	if len(s.Waits) > 0 {
+		b.WriteString("Events:\n")
+	}
 	clock := phrase.Clock(s.Steps, func(s Step) int64 { return s.AtNS })
 	for i, step := range s.Steps {
 		mark := " "
@@ -54,7 +60,7 @@ func (s *Story) WriteText(w io.Writer, width int) error {
 // wrapped breaks a line that is longer than width, and indents the rest.
 func wrapped(line string, width int) string {
 	margin := "  "
-	if strings.HasPrefix(line, margin) { // an edge of a cycle
+	if strings.HasPrefix(line, margin) { // an edge of a cycle, or a wait
 		margin = "      "
 	}
 	if width-len(margin) < minTextWidth || utf8.RuneCountInString(line) <= width {

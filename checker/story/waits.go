@@ -1,5 +1,12 @@
 package story
 
+import (
+	"slices"
+
+	"distsim/internal/guests/activity"
+	"distsim/sim"
+)
+
 // Wait is one link in the chain of waits behind a liveness violation of guests.
 type Wait struct {
 	Node    string `json:"node"`
@@ -10,4 +17,29 @@ type Wait struct {
 	// Key is the same fact without times, identifiers, node numbers and line numbers, so that it is
 	// equal for other seeds and after edits: "waits for a mutex in store.(*Pool).Get".
 	Key string `json:"key"`
+}
+
+// WaitLines are a heading and a line for each wait; none if there are no waits.
+func WaitLines(waits []Wait) (lines []string) {
+	if len(waits) > 0 {
+		lines = append(lines, "Who waits for whom:")
+	}
+	for _, w := range waits {
+		lines = append(lines, "  "+w.Text)
+	}
+	return lines
+}
+
+// waits is the chain behind a liveness violation of guests, and a moment for each of the two faults nearest to its root.
+func (t *Teller) waits(v sim.Violation) (waits []Wait, faults []moment) {
+	const mostFaults = 2
+	for _, w := range activity.Waits(t.trace, v) {
+		waits = append(waits, Wait{Node: t.names.In(w.Node.String()), SinceNS: int64(w.Since), Record: w.Record, Text: t.names.In(w.Text), Key: w.Key})
+		if i := t.faultOf(w.Fault); i >= 0 {
+			m := t.struck(&t.faults[i], "")
+			m.weight = final - 1
+			faults = append(slices.DeleteFunc(faults, func(x moment) bool { return x.seq == m.seq }), m)
+		}
+	}
+	return waits, faults[max(0, len(faults)-mostFaults):]
 }

@@ -30,7 +30,7 @@ func (r *Result) Stories() []*story.Story {
 	slices.SortStableFunc(broken, func(a, b Property) int { return rank(&a) - rank(&b) })
 	out := make([]*story.Story, len(broken))
 	for i, p := range broken {
-		v := p.Finding.Violation
+		v := p.Finding.violation()
 		detail, note := latenote.Cut(v.Detail) // a step has no room for it
 		v.Detail = detail
 		if p.Name == faults.ProgressProperty && r.Liveness != nil {

@@ -61,6 +61,7 @@ func (m *message) failure(first Finding, whole bool) {
 	i := slices.IndexFunc(o.stories, func(s *story.Story) bool { return s.Property == first.Property })
 	if i >= 0 {
 		m.headline(o.stories[i].Headline)
+		m.waits(o.stories[i].Waits)
 	}
 	m.line(0, "%s, seed %d", first.head(), o.Plan.Seed)
 	m.age(o.Result)
@@ -102,6 +103,13 @@ func (m *message) headline(text string) {
 	m.line(0, "")
 }
 
+// waits writes the chain of waits, if there is one.
+func (m *message) waits(waits []story.Wait) {
+	for _, line := range story.WaitLines(waits) {
+		m.line(0, "%s", line)
+	}
+}
+
 // age explains why the events of a run with aged servers begin so late.
 func (m *message) age(r *run.Result) {
 	if c := r.Coverage; c != nil && c.Started != nil && c.Started.Aged > 0 {
@@ -134,6 +142,7 @@ func (m *message) counterexample(s *small) {
 // explanation writes the headline, the steps, the violation and the ways to pass.
 func (m *message) explanation(s *small) {
 	m.headline(s.why.Headline)
+	m.waits(s.why.Waits)
 	size := amounts(s.why.Size.Faults, s.why.Size.Operations)
 	if n := s.why.MoreFaults; n > 0 {
 		size += "; " + count(n, "fault") + " that may matter not shown, see the plan"

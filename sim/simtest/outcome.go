@@ -131,7 +131,19 @@ func (o *Outcome) recorded(tr *trial) *Outcome {
 		return o.unsteady(d.Message)
 	}
 	o.World, o.record, o.stories = again.World, again, again.Stories()
+	o.takeStacks(again)
 	return o
+}
+
+// takeStacks prefers the stacks of a recorded run with guests, which are those of its chain of waits.
+func (o *Outcome) takeStacks(recorded *run.Result) {
+	for i := range o.Findings {
+		for _, f := range recorded.Findings {
+			if own := &o.Findings[i]; recorded.Guests.Any() && f.Property == own.Property && f.Stack != "" {
+				own.Stack = f.Stack
+			}
+		}
+	}
 }
 
 // unsteady says that the plan did not repeat its own run.

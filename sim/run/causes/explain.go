@@ -100,7 +100,7 @@ func (e *explainer) explain() *Explanation {
 	e.collect(told)
 	e.without(func(f *fact) bool { return f.planned })
 	out := &Explanation{Property: e.finding.Property, Headline: told.Headline, Promise: story.Promise(e.finding.Property), Detail: e.finding.Detail,
-		Cycle: told.Cycle, Meaning: told.Meaning,
+		Cycle: told.Cycle, Meaning: told.Meaning, Waits: told.Waits,
 		Size: Size{len(e.result.Servers), len(e.result.Clients), len(e.plan.Faults) + len(e.plan.Overrides), e.operations(), e.records()}, Plan: e.plan}
 	if e.result.Guests.Sockets() {
 		e.explainGuests(out)
@@ -121,7 +121,9 @@ func (e *explainer) explain() *Explanation {
 // story is the run in a few steps.
 func (e *explainer) story() *story.Story {
 	if f := e.finding; f.Verdict != checker.Stalled || f.Property != faults.ProgressProperty {
-		return e.teller.Anomaly(f.Violation, f.Ops, f.Cycle)
+		v := f.Violation
+		v.Stalled = f.Verdict == checker.Stalled
+		return e.teller.Anomaly(v, f.Ops, f.Cycle)
 	}
 	if l := e.result.Liveness; l != nil {
 		return e.teller.Stall(e.finding.Violation, l.Lasso)

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"distsim/checker/story"
 	"distsim/sim"
 )
 
@@ -94,7 +95,9 @@ func (e *explainer) addTrail(out *Explanation) {
 }
 
 // height is the number of lines that the events take.
-func (x *Explanation) height() int { return len(x.rows()) + len(x.Cycle.Lines()) + len(x.Waits) }
+func (x *Explanation) height() int {
+	return len(x.rows()) + len(x.Cycle.Lines()) + len(story.WaitLines(x.Waits))
+}
 
 // fitRows lets faults that follow each other share rows, the earliest first, while there are too many. Long rows are the last resort.
 func (x *Explanation) fitRows() {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"distsim/checker/story"
 	"distsim/sim/input/escape"
 	"distsim/sim/transcript/phrase"
 )
@@ -36,7 +37,11 @@ func (x *Explanation) WriteText(w io.Writer, width int) error {
 	if spare > 0 {
 		notes = slices.Insert(notes, 0, "")
 	}
-	return x.write(w, width, fmt.Sprintf("%s (%s)\n\n", x.Headline, escape.Line(x.Property)), notes)
+	heading := fmt.Sprintf("%s (%s)\n\n", x.Headline, escape.Line(x.Property))
+	if len(x.Waits) > 0 {
+		heading += wrapped(story.WaitLines(x.Waits), width) + "\n"
+	}
+	return x.write(w, width, heading, notes)
 }
 
 // WriteCauses writes only the table and its legend, and then the unusual steps.
@@ -48,9 +53,16 @@ func (x *Explanation) write(w io.Writer, width int, heading string, notes []stri
 	var b strings.Builder
 	b.WriteString(heading)
 	x.table(&b, width)
-	for _, sentence := range notes {
+	_, err := io.WriteString(w, b.String()+wrapped(notes, width)+x.Unusual.Text(width))
+	return err
+}
+
+// wrapped writes each sentence on lines of its own.
+func wrapped(sentences []string, width int) string {
+	var b strings.Builder
+	for _, sentence := range sentences {
 		lines, margin := []string{escape.Line(sentence)}, "  "
-		if strings.HasPrefix(sentence, margin) { // an edge of a cycle
+		if strings.HasPrefix(sentence, margin) { // an edge of a cycle, or a wait
 			margin = "      "
 		}
 		if width > narrowestEvent && utf8.RuneCountInString(lines[0]) > width {
@@ -58,8 +70,7 @@ func (x *Explanation) write(w io.Writer, width int, heading string, notes []stri
 		}
 		b.WriteString(strings.Join(lines, "\n"+margin) + "\n")
 	}
-	_, err := io.WriteString(w, b.String()+x.Unusual.Text(width))
-	return err
+	return b.String()
 }
 
 // narrowestEvent is the least width to which an event is wrapped.

@@ -35,6 +35,7 @@
 //	assertions.go  the assertions of the Antithesis SDK
 //	records.go     joins the pieces in which those are written
 //	inspect.go     stacks and open operations, on request
+//	snapshot.go    what each goroutine or thread waits for, on request
 //
 // Faults, and special guests:
 //

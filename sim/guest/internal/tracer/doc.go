@@ -68,6 +68,7 @@
 //	mounts.go           real files that a node can read
 //	proc.go             the made-up /proc and /sys
 //	stack.go            unwinds stacks for reports
+//	snapshot.go         tells since when each thread waits, and for whose mutex
 //	symbols.go          the symbols and frame tables of ELF files
 //	sources.go          embeds these files, for the key of cached images
 package tracer

@@ -40,6 +40,12 @@ export interface Story {
   detail: string;
   steps: Step[];
   meaning?: string; // of an anomaly of transactions
+  waits?: Wait[]; // of a liveness violation of guests
+}
+
+export interface Wait {
+  since_ns: number;
+  text: string;
 }
 
 // Drawing has the operations of a verdict, as anomaly.go writes them.

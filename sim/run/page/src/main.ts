@@ -12,6 +12,7 @@ import { folded } from "./scale";
 import { stage } from "./stage";
 import { header, mapKey, strip, why } from "./strip";
 import { View } from "./view";
+import { waitsOf } from "./waits";
 
 async function main(): Promise<void> {
   const page = document.getElementById("page") as HTMLElement;
@@ -24,7 +25,7 @@ async function main(): Promise<void> {
 function show(page: HTMLElement, run: Run): void {
   const view = new View(run, folded(run));
   restore(view);
-  page.replaceChildren(header(view), cycleOf(view), strip(view), mapKey(view), ...why(view), stage(view).element, legend(view));
+  page.replaceChildren(header(view), waitsOf(view), cycleOf(view), strip(view), mapKey(view), ...why(view), stage(view).element, legend(view));
   keys(view);
   keep(view);
 }

@@ -131,7 +131,7 @@ func TestReportsNameTheConnection(t *testing.T) {
 			if !o.Failed() {
 				t.Fatal("the run passes")
 			}
-			check(t, o.Report(), append(c.more, c.told, "!waits for")...)
+			check(t, o.Report(), append(c.more, c.told, "!connection waits for")...)
 			check(t, pageOf(t, o.Result), strings.ReplaceAll(c.told, `"`, `\"`))
 		})
 	}

@@ -89,6 +89,7 @@
 //	source.go    finds the program's line for a return address
 //	locks.go     who holds and who awaits each mutex
 //	deadlock.go  reports cycles of locks, and a guest that is blocked for good
+//	waits.go     tells which goroutine or thread waits for which socket or mutex
 //	race.go      the output of the race detector
 //	alone.go     a guest that is the only node, such as a test binary
 //	linger.go    the goroutines that such a guest leaves at its exit

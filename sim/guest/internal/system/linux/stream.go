@@ -5,6 +5,7 @@ package linux
 import (
 	"syscall"
 
+	"distsim/sim/guest/internal/system/hooks"
 	"distsim/sim/guest/internal/system/wire"
 )
 
@@ -51,6 +52,8 @@ type stream struct {
 	taken  int64 // bytes that the program has read
 	resets bool  // as the simulator knows it: closing resets the connection, even if all is read
 	seen   int32 // unread bytes that a native program knows to have arrived, so no read may stop short of them
+
+	lastReader uint64 // the goroutine or thread
 }
 
 // rights are descriptions that travel with some bytes of a Unix socket; see SCM_RIGHTS in unix(7).
@@ -269,6 +272,7 @@ func (t *stream) receive(b []byte, peek bool) (int, sockaddr, errno) {
 	}
 	copy(b, t.in.bytes()[:n])
 	if !peek {
+		_, t.lastReader = hooks.Runtime.Current()
 		t.consume(n)
 	} else if t.s.native != nil {
 		t.seen = max(t.seen, int32(n))

@@ -1,0 +1,353 @@
+package activity
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"distsim/internal/guests"
+	"distsim/internal/guests/guesttrace"
+	"distsim/sim"
+	"distsim/sim/transcript/phrase"
+)
+
+// A Wait is one line of the chain of waits behind a liveness violation.
+type Wait struct {
+	Node   sim.NodeID
+	Since  sim.Time
+	Record uint64 // the latest up to then
+	Text   string
+	Key    string // Text without times, identifiers, nodes and line numbers
+	Fault  uint64 // the record of the fault that it goes back to, or that came just before it; 0: none
+
+	thread *guests.Thread // may be nil
+	holds  bool           // it holds a mutex
+}
+
+// mostWaits is the length of a chain.
+const mostWaits = 8
+
+// A chain is the search for who waits for whom.
+type chain struct {
+	*links
+	final   *guests.Snapshot
+	now     sim.Time
+	old     sim.Time // a wait that began before it is not just slow
+	careers map[sim.NodeID]*career
+
+	deadlock bool // so no node but its own matters
+
+	waits   []Wait
+	rooted  bool                // it has reached something that will never come
+	entered map[sim.NodeID]bool // servers
+	told    map[any]bool        // links, threads and series of requests
+}
+
+// A career is what the trace has of a node beside its packets.
+type career struct {
+	boot       *sim.Record   // the latest
+	ends       []*sim.Record // crashes and exits
+	operations []*sim.Record // their beginnings and ends
+	log        []*entry
+}
+
+func (l *career) printed(line *sim.Record) {
+	if len(l.log) == 0 || !l.log[len(l.log)-1].takes(line) {
+		l.log = append(l.log, new(entry))
+	}
+	l.log[len(l.log)-1].add(line)
+}
+
+// FinalSnapshot is the one of a run's liveness violation, or nil.
+func FinalSnapshot(t *sim.Trace) *guests.Snapshot {
+	for i := range slices.Backward(t.Snapshots) {
+		if t.Snapshots[i].Final {
+			return &t.Snapshots[i]
+		}
+	}
+	return nil
+}
+
+// HasWaits reports whether a violation is one of liveness, or a deadlock.
+func HasWaits(v sim.Violation) bool { return v.Stalled || v.Property == guests.Deadlock }
+
+// Waits follows the waits of the nodes that a violation names, through requests and mutexes. Unless that leads to
+// something that will never come, it adds the nodes that are stuck although nothing visibly waits for them, such as workers.
+func Waits(t *sim.Trace, v sim.Violation) []Wait {
+	final := FinalSnapshot(t)
+	if final == nil || !HasWaits(v) || !guesttrace.HasGuests(t) || uint64(len(t.Records())) < final.Record {
+		return nil
+	}
+	c := newChain(t, final)
+	for _, id := range v.Nodes {
+		if !v.Stalled {
+			c.fromDeadlock(id)
+		} else if id.IsClient() {
+			c.fromClient(id)
+		}
+	}
+	if v.Stalled && !c.rooted {
+		c.suspects()
+	}
+	if len(c.waits) > mostWaits { // the root matters more than the middle
+		c.waits = slices.Delete(c.waits, mostWaits/2, len(c.waits)-mostWaits/2)
+	}
+	return c.waits
+}
+
+// Stacks returns those of the threads in the chain of a violation, the holders of mutexes first; without any, the
+// violation's own. A deadlock keeps all of its stacks, in that order. name spells a node.
+func Stacks(t *sim.Trace, v sim.Violation, name func(string) string) string {
+	var holders, others []Wait
+	waits := Waits(t, v)
+	for _, w := range waits {
+		switch {
+		case w.thread == nil || w.thread.Stack == "":
+		case w.holds:
+			holders = slices.Insert(holders, 0, w)
+		default:
+			others = append(others, w)
+		}
+	}
+	beyond := func(w Wait) bool { return !slices.Contains(v.Nodes, w.Node) || w.Fault != 0 }
+	if v.Stalled && v.Stack != "" && len(holders) == 0 && !slices.ContainsFunc(waits, beyond) { // it may have those of servers
+		return v.Stack
+	}
+	var first []string
+	rest := strings.Split(strings.TrimRight(v.Stack, "\n"), "\n\n")
+	for _, w := range append(holders, others...) {
+		own := slices.IndexFunc(rest, func(stack string) bool { return strings.HasPrefix(stack, w.thread.Name+" [") })
+		if v.Stalled {
+			first = append(first, name(w.Node.String())+", "+w.thread.Stack)
+		} else if own >= 0 {
+			first = append(first, rest[own])
+			rest = slices.Delete(rest, own, own+1)
+		}
+	}
+	if v.Stalled || len(first) == 0 {
+		return cmp.Or(strings.Join(first, "\n"), v.Stack)
+	}
+	return strings.Join(append(first, rest...), "\n\n") + "\n"
+}
+
+func newChain(t *sim.Trace, final *guests.Snapshot) *chain {
+	const longestPatience = sim.Time(10 * time.Second)
+	c := &chain{links: linksOf(t, final.Record), final: final, now: sim.Time(final.At),
+		careers: map[sim.NodeID]*career{}, entered: map[sim.NodeID]bool{}, told: map[any]bool{}}
+	var calm sim.Time
+	for i := range final.Record {
+		r := &t.Records()[i]
+		switch l := c.career(r.Node); {
+		case r.Kind == sim.KindBoot:
+			l.boot = r
+		case r.Kind == sim.KindCrash || r.Kind == sim.KindHalt:
+			l.ends = append(l.ends, r)
+		case r.Kind == sim.KindInvoke || r.Kind == sim.KindReturn:
+			l.operations = append(l.operations, r)
+		case r.Kind == sim.KindFault || r.Kind == sim.KindHeal:
+			calm = r.At
+		case Printed(r) && strings.TrimSpace(r.Text) != "" && !strings.HasPrefix(r.Text, "distsim: "):
+			l.printed(r)
+		}
+	}
+	c.old = c.now - min((c.now-calm)/4, longestPatience)
+	return c
+}
+
+func (c *chain) career(id sim.NodeID) *career {
+	if c.careers[id] == nil {
+		c.careers[id] = new(career)
+	}
+	return c.careers[id]
+}
+
+// state is nil unless the node's program is running.
+func (c *chain) state(id sim.NodeID) *guests.State { return c.final.Node(uint32(id)) }
+
+// first reports whether something is told for the first time, and notes that it is.
+func (c *chain) first(thing any) bool {
+	defer func() { c.told[thing] = true }()
+	return !c.told[thing]
+}
+
+// closureNumber changes with edits elsewhere in a function.
+var closureNumber = regexp.MustCompile(`\.(func|gowrap)\d+(\.\d+)*`)
+
+// add appends a line, and returns it until the next is added.
+func (c *chain) add(node sim.NodeID, since sim.Time, key, format string, args ...any) *Wait {
+	records := c.trace.Records()
+	after, _ := slices.BinarySearchFunc(records, since+1, func(r sim.Record, at sim.Time) int { return cmp.Compare(r.At, at) })
+	c.waits = append(c.waits, Wait{Node: node, Since: since, Record: uint64(max(after, 1)), Text: fmt.Sprintf(format, args...), Key: closureNumber.ReplaceAllString(key, "")})
+	return &c.waits[len(c.waits)-1]
+}
+
+// fromClient begins with the operations of a client that keep failing, or with its oldest open one.
+func (c *chain) fromClient(id sim.NodeID) {
+	open, failed := c.operationsOf(id)
+	s := c.state(id)
+	switch {
+	case s != nil && open != nil && open.At <= c.old:
+		c.fromOperation(open, s)
+	case len(failed) > 0 && (s != nil || failed[0].At > c.old):
+		c.fromFailures(failed)
+	case s != nil && len(s.Threads) > 0:
+		since := c.career(id).boot.At
+		if operations := c.career(id).operations; len(operations) > 0 {
+			since = operations[len(operations)-1].At
+		}
+		c.throughThread(id, &s.Threads[0], id.String(), since)
+	}
+}
+
+// fromDeadlock begins with the open operation of a node, or else with a mutex, or with its main thread.
+func (c *chain) fromDeadlock(id sim.NodeID) {
+	s := c.state(id)
+	if s == nil || len(s.Threads) == 0 {
+		return
+	}
+	c.old, c.deadlock = c.now, true
+	if open, _ := c.operationsOf(id); open != nil {
+		c.fromOperation(open, s)
+	} else if !c.throughMutex(id) {
+		c.throughThread(id, &s.Threads[0], id.String(), c.career(id).boot.At)
+	}
+}
+
+// operationsOf returns the beginning of a client's oldest open operation, and the ends of those that have failed since
+// its last success, the latest first.
+func (c *chain) operationsOf(id sim.NodeID) (open *sim.Record, failed []*sim.Record) {
+	l, ended, succeeded := c.career(id), map[uint64]bool{}, false
+	for _, r := range slices.Backward(l.operations) {
+		if r.Kind == sim.KindInvoke {
+			if !ended[r.K] && r.Inc == l.boot.Inc {
+				open = r
+			}
+			continue
+		}
+		ended[r.K] = true
+		_, why := guesttrace.CutError(r.Text)
+		succeeded = succeeded || why == ""
+		if !succeeded {
+			failed = append(failed, r)
+		}
+	}
+	return open, failed
+}
+
+// callOf is the operation of a record, without its result.
+func callOf(r *sim.Record) string {
+	const longest = 40
+	_, call, _ := strings.Cut(r.Text, " ")
+	call, _, _ = strings.Cut(call, " -> ")
+	return cite(call, longest)
+}
+
+func (c *chain) fromOperation(invoke *sim.Record, s *guests.State) {
+	subject := fmt.Sprintf("%v's %s, begun at %s,", invoke.Node, callOf(invoke), phrase.Seconds(invoke.At))
+	for i := range s.Threads {
+		if t := &s.Threads[i]; slices.Contains(t.Operations, int(invoke.K)) {
+			c.throughThread(invoke.Node, t, subject, invoke.At)
+			return
+		}
+	}
+	c.add(invoke.Node, invoke.At, "has an operation that does not return", "%s has not returned", subject)
+	c.deadEnd(invoke.Node, invoke.At)
+}
+
+func (c *chain) fromFailures(failed []*sim.Record) {
+	const longest = 110
+	last, since := failed[0], failed[len(failed)-1].At
+	_, why := guesttrace.CutError(last.Text)
+	how := fmt.Sprintf("%v's %s failed at %s", last.Node, callOf(last), phrase.Seconds(since))
+	if len(failed) > 1 {
+		how = fmt.Sprintf("%v's last %d operations have failed, since %s; the latest is %s", last.Node, len(failed), phrase.Seconds(since), callOf(last))
+	}
+	c.add(last.Node, since, "has operations that keep failing", "%s: %s", how, cite(why, longest))
+	if running := c.state(last.Node) != nil; !c.throughRequests(last.Node, since, running) && running {
+		c.deadEnd(last.Node, since)
+	}
+}
+
+// throughRequests goes on from a node that has been held up since an instant to the server that it waits for, and
+// reports whether there is one. With polls, it may also be waiting for an answer to change that is no error.
+func (c *chain) throughRequests(id sim.NodeID, since sim.Time, polls bool) bool {
+	var live *link
+	for _, l := range c.openLinks(id) {
+		switch x := l.awaited(); {
+		case x == nil || x.sent.At > c.old || !c.answers(l.server):
+		case c.breach(l) != nil:
+			return c.throughLink(l)
+		case x.sent.At >= since && live == nil:
+			live = l
+		}
+	}
+	if live != nil {
+		return c.throughLink(live)
+	}
+	return c.throughRetries(id, since, polls)
+}
+
+// deadEnd tells what else is known of a node that has been held up since an instant, and that no request explains.
+func (c *chain) deadEnd(id sim.NodeID, since sim.Time) {
+	if !c.first(id) {
+		return
+	}
+	if !c.throughMutex(id) && !c.halfOpenSubscription(id) && !c.symptoms(id, true) {
+		fault := c.faultBefore(id, since)
+		c.lastError(id, fault)
+		c.changedThreads(id, fault)
+	}
+}
+
+// suspects adds the nodes that are stuck by themselves.
+func (c *chain) suspects() {
+	silent := func(id sim.NodeID) bool { return c.symptoms(id, false) }
+	for _, find := range []func(sim.NodeID) bool{c.throughMutex, c.lostReply, c.halfOpenSubscription, silent, c.retriesInVain} {
+		for _, s := range c.final.Nodes {
+			if id := sim.NodeID(s.ID); len(c.waits) < mostWaits-1 && !c.told[id] && find(id) {
+				c.told[id] = true
+			}
+		}
+	}
+	for _, s := range c.final.Nodes {
+		if len(c.waits) < mostWaits && !c.rooted {
+			c.repeatedError(sim.NodeID(s.ID))
+		}
+	}
+}
+
+// faultBefore is the latest fault up to an instant that may have reached a node: one on it, on one of its peers, or on the network.
+func (c *chain) faultBefore(id sim.NodeID, at sim.Time) *sim.Struck {
+	reached := map[sim.NodeID]bool{id: true}
+	for _, l := range c.all {
+		if l.client.node == id {
+			reached[l.server.node] = true
+		}
+	}
+	for i := range slices.Backward(c.trace.Struck) {
+		f := &c.trace.Struck[i]
+		near := len(f.Nodes) == 0 && !strings.HasSuffix(f.Kind, "_connection") || slices.ContainsFunc(f.Nodes, func(n sim.NodeID) bool { return reached[n] })
+		if near && c.began(f) <= at && Disturbs(*f) {
+			return f
+		}
+	}
+	return nil
+}
+
+// began is when a fault took effect; 0 for none.
+func (c *chain) began(f *sim.Struck) sim.Time {
+	if f == nil {
+		return 0
+	}
+	return c.trace.At(cmp.Or(f.Send, f.Fault)).At
+}
+
+// blame notes the fault of a line; it may be nil.
+func (w *Wait) blame(f *sim.Struck) {
+	if f != nil {
+		w.Fault = f.Fault
+	}
+}

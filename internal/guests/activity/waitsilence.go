@@ -1,0 +1,222 @@
+package activity
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"distsim/sim"
+	"distsim/sim/transcript/phrase"
+)
+
+// symptoms tells what a live node no longer sends or reads, with its last error and its threads, and reports whether
+// there is any such thing.
+func (c *chain) symptoms(id sim.NodeID, stuck bool) bool {
+	all, before := c.seriesOf(id), len(c.waits)
+	fault := c.silence(id, all, stuck)
+	if f, found := c.endedSubscription(id); found {
+		fault = cmp.Or(fault, f)
+	}
+	fault = cmp.Or(fault, c.unreadData(id))
+	if len(c.waits) == before {
+		return false
+	}
+	c.tellRest(id, all)
+	c.lastError(id, fault)
+	c.changedThreads(id, fault)
+	return true
+}
+
+// silence tells which requests a node has stopped sending, and returns the fault before that. Unless the node is
+// known to be stuck, its silence must be more than a lack of work.
+func (c *chain) silence(id sim.NodeID, all []*series, stuck bool) (fault *sim.Struck) {
+	last, stopped := latest(all, telling), c.stopped(all)
+	quiet := last.link != nil && !slices.ContainsFunc(all, c.goesOn)
+	gaveUp := quiet && last.fails() && !c.listens(last) && (last.request == nil && !c.servesRequests(id) || last.request != nil && !last.request.serving)
+	switch {
+	case stopped != nil && !(quiet && stuck):
+		fault = c.tellStopped(id, stopped)
+		if quiet && last.sent() != stopped.last().sent() {
+			c.tellLast(id, all)
+		}
+	case quiet && (stuck || gaveUp):
+		fault = c.tellLast(id, all)
+	}
+	return fault
+}
+
+func (s *series) last() attempt { return s.attempts[len(s.attempts)-1] }
+
+// telling leaves out heartbeats, and the handshakes that have succeeded.
+func telling(a attempt) bool {
+	if x := a.request; x != nil && (!x.housekeeping || x.pings()) {
+		return !x.pings()
+	}
+	return a.fails()
+}
+
+// latest is the last of a node's attempts of some sort; zero if there is none.
+func latest(all []*series, sort func(attempt) bool) (last attempt) {
+	for _, s := range all {
+		if a := s.last(); sort(a) && (last.link == nil || a.sent().Seq > last.sent().Seq) {
+			last = a
+		}
+	}
+	return last
+}
+
+// goesOn reports whether a node still sends the requests of a series, other than heartbeats.
+func (c *chain) goesOn(s *series) bool {
+	at, gap := s.last().sent().At, longestGap(s.attempts[max(0, len(s.attempts)-3):])
+	return telling(s.last()) && !c.deadlock && (at > c.old || c.now-at < gap+gap/2)
+}
+
+// listens reports whether an attempt is a request that a live server may still answer, such as a blocking read of a queue.
+func (c *chain) listens(a attempt) bool {
+	return a.request != nil && !a.request.answered() && c.socket(a.link, a.link.client) != nil && c.breach(a.link) == nil
+}
+
+func (c *chain) servesRequests(id sim.NodeID) bool { return c.inbound[id] != nil }
+
+// stopped picks the series that a node has most clearly given up: one whose last request was cut off, or one
+// that was periodic. It returns nil if there is none.
+func (c *chain) stopped(all []*series) (best *series) {
+	most := 0
+	for _, s := range all {
+		last := s.last()
+		x, at := last.request, last.sent().At
+		if x == nil || x.housekeeping || x.serving || at > c.old || c.now-at < 3*longestGap(s.attempts) || c.listens(last) || c.continued(all, s) {
+			continue
+		}
+		score := 0
+		if !x.answered() && c.answers(s.server) {
+			score += 2
+		}
+		if period(s.attempts) > 0 {
+			score++
+		}
+		if score > most || score == most && score > 0 && len(s.attempts) > len(best.attempts) {
+			best, most = s, score
+		}
+	}
+	return best
+}
+
+// continued reports whether a node has sent the requests of a series to another server since, as after a failover.
+func (c *chain) continued(all []*series, s *series) bool {
+	return slices.ContainsFunc(all, func(other *series) bool { return other.kind == s.kind && other.last().sent().Seq > s.last().sent().Seq })
+}
+
+// period is the time between attempts that a timer sends, which three in a row must show; 0 if they are irregular.
+func period(attempts []attempt) sim.Time {
+	for i := len(attempts) - 1; i >= max(2, len(attempts)-10); i-- {
+		a, b, c := attempts[i-2], attempts[i-1], attempts[i]
+		first, second := b.sent().At-a.sent().At, c.sent().At-b.sent().At
+		alike := a.request.text == b.request.text || first >= 1e8 && max(first-second, second-first) < first/100
+		if alike && first > lateFloor && max(first-second, second-first) < first/8 && !a.fails() && !b.fails() {
+			return second
+		}
+	}
+	return 0
+}
+
+func (c *chain) tellStopped(id sim.NodeID, s *series) *sim.Struck {
+	last := s.last()
+	x, at := last.request, last.sent().At
+	text := fmt.Sprintf("%v has not sent %s to %v since %s", id, x.quoted(), s.server.node, phrase.Seconds(at))
+	if every := period(s.attempts); every > 0 {
+		text += fmt.Sprintf(", as it did every %s", phrase.Seconds(every))
+	} else if n := len(s.attempts); n > 1 {
+		text += fmt.Sprintf(", after %d such requests", n)
+	}
+	fate, fault := c.fate(id, last)
+	if last.fails() {
+		text += "; the last " + fate
+	} else if next := c.faultBefore(id, at+2*longestGap(s.attempts)); next != nil {
+		fault = next
+	}
+	c.add(id, at, "no longer sends "+x.verb(), "%s", text).blame(fault)
+	return fault
+}
+
+// tellRest says what a node that is not silent altogether still sends.
+func (c *chain) tellRest(id sim.NodeID, all []*series) {
+	going := slices.DeleteFunc(slices.Clone(all), func(s *series) bool { return !c.goesOn(s) })
+	a := latest(going, func(a attempt) bool { return a.request != nil })
+	if c.retriesInVain(id) || a.link == nil {
+		return
+	}
+	if other := latest(slices.DeleteFunc(slices.Clone(all), c.goesOn), telling); len(going) == 1 && other.link != nil {
+		since := other.sent().At
+		c.add(id, since, "sends only "+a.request.verb(), "%v is alive, but since %s it has sent only %s", id, phrase.Seconds(since), a.request.quoted())
+		return
+	}
+	c.add(id, a.sent().At, "still sends other requests", "%v still sends other requests, such as %s at %s", id, a.request.quoted(), phrase.Seconds(a.sent().At))
+}
+
+// tellLast tells the last request of a silent node, its last vain attempt to connect, and whether it has a connection.
+func (c *chain) tellLast(id sim.NodeID, all []*series) (fault *sim.Struck) {
+	request := latest(all, func(a attempt) bool { return a.request != nil && telling(a) })
+	last, text := latest(all, telling), ""
+	if request.link != nil {
+		text, fault = c.fate(id, request)
+		text = fmt.Sprintf("%v sent its last request at %s, %s to %v: it %s", id, phrase.Seconds(request.sent().At), request.request.quoted(), request.link.server.node, text)
+		c.add(id, request.sent().At, "has gone silent after "+request.request.verb(), "%s", text).blame(fault)
+	}
+	if last.request == nil {
+		text, fault = c.fate(id, last)
+		c.add(id, last.sent().At, "has stopped connecting", "%v last tried to connect to %v at %s, and %s", id, last.link.server.node, phrase.Seconds(last.sent().At), text).blame(fault)
+	}
+	w, ping := &c.waits[len(c.waits)-1], latest(all, func(attempt) bool { return true })
+	switch s := c.state(id); {
+	case len(s.Sockets) == 0 && !s.Partial:
+		w.Text += "; it has no connection now"
+	case ping.request != nil && ping.sent().At > w.Since:
+		w.Text += "; since then it has sent only housekeeping, such as " + ping.request.quoted()
+	default:
+		w.Text += "; it has been silent since"
+	}
+	return fault
+}
+
+// fate says what became of an attempt, and which fault is behind that or came before it.
+func (c *chain) fate(id sim.NodeID, a attempt) (text string, fault *sim.Struck) {
+	fault = c.faultBefore(id, a.sent().At)
+	b, l := c.breach(a.link), a.link
+	switch outcome := a.outcome(); {
+	case outcome == connected:
+		text = "succeeded"
+	case outcome == refused:
+		return "was refused", fault
+	case a.request == nil:
+		return "got no answer", fault
+	case outcome != unanswered:
+		text = "got `" + cite(a.request.reply.plain(), longestReply) + "`"
+	case l.clientEnd != nil && (b == nil || l.clientEnd.At < b.at):
+		return fmt.Sprintf("got no reply before %v closed the connection at %s", id, phrase.Seconds(l.clientEnd.At)), c.faultBefore(id, l.clientEnd.At)
+	default:
+		text = "got no reply"
+	}
+	if b != nil && (l.clientEnd == nil || l.clientEnd.At >= b.at) {
+		return text + ", on a connection that " + b.text, b.fault
+	}
+	return text, fault
+}
+
+// unreadData tells of a reply that has long been waiting for a node, with no thread that would read it. It returns the fault before that.
+func (c *chain) unreadData(id sim.NodeID) *sim.Struck {
+	for _, l := range c.openLinks(id) {
+		k := c.socket(l, l.client)
+		if k.Unread == 0 || k.Reader != 0 || len(l.requests) == 0 || c.deadlock {
+			continue
+		}
+		if x := l.requests[len(l.requests)-1]; x.answered() && !x.serving && x.reply.arrived.At <= c.old {
+			at := x.reply.arrived.At
+			fault := c.faultBefore(id, at)
+			c.add(id, at, "does not read the reply to "+x.verb(), "%v has not read the reply to %s, which arrived at %s; no thread waits for that connection",
+				id, x.quoted(), phrase.Seconds(at)).blame(fault)
+			return fault
+		}
+	}
+	return nil
+}
