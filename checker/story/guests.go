@@ -27,7 +27,7 @@ var systemCalls = strings.NewReplacer("no env.SyncDir", "no fsync of its directo
 func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why explain.Result) *Story {
 	var moments []moment
 	var cast []witness
-	t.keep = telling(v, ops)
+	t.keep, ops = telling(v, ops), aboutSubject(v, ops)
 	if len(ops) > 0 {
 		moments, cast = t.testimony(v, ops, most)
 		if ops[0].Outcome == history.OK && t.unasked(ops[0]) {
@@ -40,7 +40,7 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 		}
 	}
 	waits, faults := t.waits(v)
-	moments = slices.Concat(moments, t.culprits(why, v, moments), faults)
+	moments = slices.Concat(moments, t.culprits(why, v, moments), faults, t.lastFaults(moments[0].seq))
 	if v.Stalled && len(ops) == 0 || v.Property == "check" { // found long after the last stall
 		moments = append(moments, t.stillOpen(v)...)
 	} else {
@@ -69,6 +69,34 @@ func telling(v sim.Violation, ops []history.Op) (words []string) {
 		words = slices.Concat(activity.Differences(fmt.Sprint(ops[0].Output), fmt.Sprint(ops[1].Output)), activity.Differences(ops[0].Call(), ops[1].Call()))
 	}
 	return slices.Concat(strings.Fields(v.Subject), words, activity.Names(v.Detail))
+}
+
+// aboutSubject leaves out the other submissions that a verdict on missing work lists: one is followed to its end instead.
+func aboutSubject(v sim.Violation, named []history.Op) []history.Op {
+	if s, ok := serviceOf(v); !ok || !s.work || s.anomaly != "missing effect" {
+		return named
+	}
+	return slices.DeleteFunc(slices.Clone(named), func(op history.Op) bool {
+		return op.ID != named[0].ID && excerpt(op, "") == "" && !explain.Mentions(op.Call(), v.Subject)
+	})
+}
+
+// lastFaults are the latest before a record, but for those on connections. They outweigh log lines if the run has as
+// few as most shrunk plans.
+func (t *Teller) lastFaults(end uint64) (moments []moment) {
+	const few = 3
+	for i := len(t.faults) - 1; i >= 0 && len(moments) < few; i-- {
+		f := &t.faults[i]
+		if f.Fault > end || f.onConnection() || f.Kind == "stall" || len(t.faults) > few && f.disturbsClock() {
+			continue
+		}
+		m := t.struck(f, "")
+		if m.weight = nextFault; len(t.faults) <= few {
+			m.weight = mainFault
+		}
+		moments = append(moments, m)
+	}
+	return moments
 }
 
 // withRestarts adds the restart after each crash that erased something. Both outweigh all log lines.

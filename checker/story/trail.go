@@ -18,7 +18,8 @@ func (t *Teller) Trail(v sim.Violation, ops []history.Op, n int) (steps []Step) 
 	if !t.guests {
 		return nil
 	}
-	for _, m := range t.follow(t.withSubject(v, ops), ops, n) {
+	v = t.withSubject(v, ops)
+	for _, m := range t.follow(v, aboutSubject(v, ops), n) {
 		steps = append(steps, t.step(m))
 	}
 	return steps
@@ -27,6 +28,9 @@ func (t *Teller) Trail(v sim.Violation, ops []history.Op, n int) (steps []Step) 
 // follow is Trail for a violation that has its subject.
 func (t *Teller) follow(v sim.Violation, ops []history.Op, n int) (moments []moment) {
 	start := activity.Violation{Text: v.Detail, Subject: v.Subject, Nodes: v.Nodes}
+	if s, ok := serviceOf(v); ok && s.anomaly == "missing effect" { // the rest lists other work
+		start.Text = s.headline
+	}
 	for _, op := range ops[:min(len(ops), mostSteps)] {
 		named := activity.Operation{Call: op.Call(), Invoked: op.Invoked, Returned: op.Returned}
 		if op.Outcome == history.OK {

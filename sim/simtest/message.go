@@ -9,6 +9,7 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/story"
+	"distsim/internal/guests/activity"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/nodenames"
 	"distsim/sim"
@@ -340,9 +341,9 @@ func (m *message) records(until uint64) {
 		rs = tr.Last(int(min(tr.Len, 1<<14)))
 	}
 	var last []string
-	guests := guesttrace.HasGuests(tr)
+	guests, routine := guesttrace.HasGuests(tr), routineLines(tr, until)
 	for i := len(rs) - 1; i >= 0 && len(last) < recordsShown; i-- {
-		if r := &rs[i]; r.Seq <= until && r.Kind != sim.KindDraw && !(guests && guesttrace.Noise(tr, r)) {
+		if r := &rs[i]; r.Seq <= until && r.Kind != sim.KindDraw && !(guests && guesttrace.Noise(tr, r)) && !routine[r.Seq] {
 			last = append(last, m.names.In(tr.Describe(r)))
 		}
 	}
@@ -353,6 +354,18 @@ func (m *message) records(until uint64) {
 	for _, l := range slices.Backward(last) {
 		m.line(2, "%s", l)
 	}
+}
+
+// routineLines are the records of guests' log lines that say nothing about a failure, such as those of every boot.
+func routineLines(tr *sim.Trace, until uint64) map[uint64]bool {
+	lines := map[uint64]bool{}
+	if !guesttrace.HasGuests(tr) {
+		return lines
+	}
+	for _, e := range activity.Of(tr, until) {
+		lines[e.Seq] = e.Routine && e.Kind == sim.KindLog
+	}
+	return lines
 }
 
 // transcript tells the run from the first operation that the finding names, or from a

@@ -87,7 +87,10 @@ func (e *Event) describe() {
 	}
 	e.words = wordsOf(e.Content)
 	e.Shape = shapeOf(e.Content, e.words)
-	e.Routine = binary(e.Content[:min(len(e.Content), longestText)]) || e.Kind == sim.KindLog && strings.Contains(e.Content, "is not supported in a guest")
+	e.Routine = e.Kind == sim.KindLog && (binary(e.Content[:min(len(e.Content), longestText)]) || strings.Contains(e.Content, "is not supported in a guest"))
+	if m := e.Message; e.IsMessage() && binary(m.Text) && (m.answer == "" || binary(m.answer)) {
+		e.Routine = true
+	}
 	if e.IsMessage() && e.Message.opaque { // a size names nothing
 		e.words, e.Routine = nil, true
 	}

@@ -39,7 +39,9 @@ func (s *script) crash(node sim.NodeID, erased ...string) {
 
 func (s *script) disk(node sim.NodeID, file string, kinds ...sim.Kind) {
 	for _, kind := range kinds {
-		s.add(kind, node, 0, file, "")
+		if seq := s.add(kind, node, 0, file, ""); kind == sim.KindSynced && s.records[seq-2].Kind == sim.KindSync {
+			s.records[seq-1].Cause = seq - 1
+		}
 	}
 }
 
@@ -93,6 +95,7 @@ func TestRepliesArePairedInOrder(t *testing.T) {
 		"cut reply":    {[]string{">get a", ">get b", "<" + long, ">get c", "<3"}, []string{long, "", "3"}},
 		"not Redis":    {[]string{">get a", ">get b", "<VALUE a; 1; END", "<END"}, []string{"", ""}},
 		"any order":    {[]string{">charge a", ">charge b", "<b", "<a"}, []string{"", ""}},
+		"lines":        {[]string{">charge a", ">charge b", "<done; refused"}, []string{"done", "refused"}},
 		"HTTP/1.1":     {[]string{">POST /a", ">… body", ">GET /b", "<200 OK", "<… more", "<404 Not Found"}, []string{"200 OK", "404 Not Found"}},
 		"HTTP/2":       {[]string{">[HTTP/2 SETTINGS]", ">GET /a", ">GET /b", "<404 Not Found", "<200 OK"}, []string{"", ""}},
 		"failed batch": {[]string{">[PostgreSQL startup]", "<[PostgreSQL ready]", ">INSERT a; INSERT b", ">SELECT c", "<ERROR: taken", "<[PostgreSQL ready]", "<NOTIFY x; SELECT 1"}, []string{"ERROR: taken", "SELECT 1"}},
@@ -165,6 +168,21 @@ func TestResultThatWasReadFromAnotherReply(t *testing.T) {
 				return []*Operation{op}
 			}), parts...)
 		})
+	}
+}
+
+func TestLateReplyOnAConnectionThatIsUsedAgain(t *testing.T) {
+	for reuses, part := range map[bool]string{true: "after n1 has sent its next request on that connection: OK", false: "!next request"} {
+		want(t, rows(`"c1.3" is lost`, func(s *script) []*Operation {
+			client, server := s.dial(n1, n2)
+			s.deliver(client.send("set k c1.3"))
+			reply := server.send("OK")
+			if s.wait(n1, time.Second); reuses {
+				client.send("set k c1.4")
+			}
+			s.deliver(reply)
+			return nil
+		}), "set k c1.3", part)
 	}
 }
 
@@ -251,6 +269,7 @@ func TestReplyBeforeTheDisk(t *testing.T) {
 			"n2 is killed at the end of its grace period (9ms after SIGTERM", "SET synchronous_commit = off"}},
 		"unsynced":         {write, nil, crash, []string{`n2 replied before its write to "wal" was synced, and crashes 3ms later`, "!grace"}},
 		"written too late": {nil, write, crash, []string{"n2 replied before any write to its disk, and crashes"}},
+		"an earlier sync":  {[]sim.Kind{sim.KindWrite, sim.KindSynced}, nil, crash, []string{`before its write to "wal" was synced`}},
 		"synced":           {synced, nil, crash, []string{"!replied before"}},
 		"synced in time":   {nil, synced, crash, []string{"!replied before"}},
 		"kept by a kill":   {write, nil, kill, []string{"!replied before"}},
@@ -274,6 +293,33 @@ func TestReplyBeforeTheDisk(t *testing.T) {
 				return nil
 			}), append(c.want, "!INSERT 0 1; n2 replied")...)
 		})
+	}
+}
+
+func TestReplyBeforeAnythingIsStoredOrPassedOn(t *testing.T) {
+	for _, c := range []struct {
+		call     string
+		passesOn bool
+		want     string
+	}{
+		{"submit", false, "n1 replied before it had stored or passed on anything, and crashes 1ms later"},
+		{"submit", true, "!replied before"},
+		{"get", false, "!replied before"},
+	} {
+		want(t, rows(`"c1.3" is lost`, func(s *script) []*Operation {
+			op := s.invoke(c.call + `("c1.3")`)
+			client, server := s.dial(c1, n1)
+			s.deliver(client.send("POST /jobs/c1.3"))
+			if c.passesOn {
+				s.call(n1, n2, "set c1.3", "OK")
+			}
+			s.deliver(server.send("200 OK"))
+			s.complete(op, "true")
+			s.crash(n1)
+			audit := s.invoke("effects()")
+			s.complete(audit, "[]")
+			return []*Operation{audit, op}
+		}), c.want)
 	}
 }
 

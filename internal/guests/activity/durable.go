@@ -1,6 +1,7 @@
 package activity
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -14,6 +15,11 @@ var (
 	// changing begins a request that asks its server to store something.
 	changing = regexp.MustCompile(`(?i)^(insert|update|delete|merge|commit|prepare transaction|with .*\b(insert|update|delete)|post|put|patch|` +
 		`exec|eval|evalsha|fcall|[mh]?set(nx|ex)?|hmset|del|append|h?incr\w*|decr\w*|[lr]push|[szx]add|write|store|save|add|cas)\b|^gRPC \S+/(Put|Txn|Set|Write|Create|Update|Delete|Append)`)
+	// ambiguous begins those of them that may only read, and idle is the reply to one that has changed nothing.
+	ambiguous = regexp.MustCompile(`(?i)^(post|eval|evalsha|fcall|commit|exec)\b|^gRPC \S+/Txn`)
+	idle      = regexp.MustCompile(`^(\(nil\)|\(empty\)|0|(UPDATE|DELETE|INSERT 0) 0)$`)
+	reading   = regexp.MustCompile(`(?i)^(get|read|list|scan|range|query|fetch|effects|decisions)`) // an operation
+
 	setting     = regexp.MustCompile(`(?i)^set (session |local )?\w+ (=|to) `)
 	syncSetting = regexp.MustCompile(`(?i)\b(set|pragma)\b[^;]{0,20}(sync|durab|appendonly)`)
 
@@ -68,14 +74,14 @@ func (f *follower) byDurability() {
 			continue
 		}
 		m := e.Message.commit()
-		if m == nil || m.Reply == nil || m.failed() {
+		if m == nil || m.Reply == nil || m.failed() || idle.MatchString(e.Message.answer) {
 			continue
 		}
 		stop := f.stopAfter(m.Reply.Sent)
 		if stop == nil || slices.Contains(told, stop) {
 			continue
 		}
-		if lack := f.unsaved(m, stop); lack != "" {
+		if lack := f.unsaved(m, stop, f.storing[e.Message] || !ambiguous.MatchString(e.Message.Text)); lack != "" {
 			told = append(told, stop)
 			f.remark(m, fmt.Sprintf("%v replied %s, and %s %v later", stop.Node, lack, stopVerb(stop), between(m.Reply.Sent, stop)), true)
 			f.tellStop(stop)
@@ -93,47 +99,55 @@ func (f *follower) favorSettings(m *Message) {
 	}
 }
 
-// unsaved says what the disk of a server lacked when it replied to a request and still when it stopped; "" if nothing, or if that is not known.
-func (f *follower) unsaved(m *Message, stop *sim.Record) string {
-	var before, after []string // files that are written, and not synced
-	asked := false             // it has passed the request on
-	for i, records := m.Arrived.Seq, f.trace.Records(); i < stop.Seq; i++ {
-		r := &records[i]
+// A diskUse is what a server has done between a request and its own end.
+type diskUse struct {
+	before, after []string // the files that it has written before its reply, and after it
+	synced        bool     // one of them since
+	passedOn      bool     // it has sent data to a third node
+}
+
+func (f *follower) diskUse(m *Message, stop *sim.Record) (use diskUse) {
+	var firstWrite uint64
+	for _, r := range f.trace.Records()[m.Arrived.Seq:stop.Seq] {
 		if r.Node != stop.Node {
 			continue
 		}
-		switch file := f.trace.NameOf(&r.Core); {
+		switch name := f.trace.NameOf(&r.Core); {
 		case r.Kind == sim.KindWrite && r.Seq < m.Reply.Sent.Seq:
-			before = append(before, file)
+			use.before, firstWrite = append(use.before, name), cmp.Or(firstWrite, r.Seq)
 		case r.Kind == sim.KindWrite:
-			after = append(after, file)
-		case r.Kind == sim.KindSynced && (slices.Contains(before, file) || slices.Contains(after, file)):
-			return ""
-		case r.Kind == sim.KindSend && r.Seq < m.Reply.Sent.Seq && r.Peer != m.Sent.Node && strings.HasPrefix(file, "tcp:"):
-			asked = true
+			use.after, firstWrite = append(use.after, name), cmp.Or(firstWrite, r.Seq)
+		case r.Kind == sim.KindSynced && r.Cause > firstWrite && (slices.Contains(use.before, name) || slices.Contains(use.after, name)):
+			use.synced = true
+			return use
+		case r.Kind == sim.KindSend && r.Peer != m.Sent.Node && strings.Contains(name, ":"):
+			use.passedOn = true
 		}
 	}
+	return use
+}
+
+// unsaved says what the disk of a server lacked when it replied to a request and still when it stopped; "" if nothing,
+// or if that is not known. That nothing was written counts only for a request that certainly stores something.
+func (f *follower) unsaved(m *Message, stop *sim.Record, stores bool) string {
 	erased := func(file string) bool {
 		return slices.ContainsFunc(f.trace.Erased, func(e sim.Erased) bool {
 			return e.Crash == stop.Seq && strings.Contains(e.Words, fmt.Sprintf("%q", file))
 		})
 	}
-	if i := slices.IndexFunc(before, erased); i >= 0 {
-		return fmt.Sprintf("before its write to %q was synced", before[i])
+	use := f.diskUse(m, stop)
+	syncs := slices.ContainsFunc(f.trace.Records(), func(r sim.Record) bool { return r.Kind == sim.KindSync && r.Node == stop.Node })
+	switch lost := slices.IndexFunc(use.before, erased); {
+	case use.synced:
+	case lost >= 0:
+		return fmt.Sprintf("before its write to %q was synced", use.before[lost])
+	case !stores || len(use.before) > 0 || len(use.after) > 0 && !slices.ContainsFunc(use.after, erased):
+	case syncs || m.conn.dialect() == redis || len(use.after) > 0:
+		return "before any write to its disk"
+	case !use.passedOn:
+		return "before it had stored or passed on anything"
 	}
-	if len(before) > 0 || !f.usesDisk(stop.Node) || asked && len(after) == 0 && !f.syncs(stop.Node) || len(after) > 0 && !slices.ContainsFunc(after, erased) {
-		return ""
-	}
-	return "before any write to its disk"
-}
-
-// usesDisk reports whether a node writes to its disk at any time.
-func (f *follower) usesDisk(node sim.NodeID) bool { return f.does(node, sim.KindWrite) }
-
-func (f *follower) syncs(node sim.NodeID) bool { return f.does(node, sim.KindSync) }
-
-func (f *follower) does(node sim.NodeID, kind sim.Kind) bool {
-	return slices.ContainsFunc(f.trace.Records(), func(r sim.Record) bool { return r.Kind == kind && r.Node == node })
+	return ""
 }
 
 // between is the time from one record to another, to three digits or so.

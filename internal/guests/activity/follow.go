@@ -3,6 +3,7 @@ package activity
 import (
 	"cmp"
 	"math/bits"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -82,11 +83,14 @@ type follower struct {
 	arrivals   map[uint64]*Message
 	operations map[sim.NodeID][]operation
 	clued      map[*Event]bool   // it has an identifier of the violation that few have
+	lastWords  map[*Event]bool   // it is what a node logs last before it stops
 	served     map[*Message]bool // it was sent for an operation that the violation names
+	storing    map[*Message]bool // that operation is an earlier one, and no read
 }
 
 func newFollower(t *sim.Trace, events []*Event, end uint64) *follower {
-	f := &follower{trace: t, end: cmp.Or(end, t.Len), operations: operationsOf(t), clued: map[*Event]bool{}, served: map[*Message]bool{}}
+	f := &follower{trace: t, end: cmp.Or(end, t.Len), operations: operationsOf(t),
+		clued: map[*Event]bool{}, lastWords: map[*Event]bool{}, served: map[*Message]bool{}, storing: map[*Message]bool{}}
 	f.requests, f.arrivals = requestsByNode(events)
 	for _, e := range slices.Concat(events, stopsOf(t, f.end)) {
 		if own := *e; !e.Routine {
@@ -189,11 +193,14 @@ func (f *follower) byContent() {
 var alarms = []string{"warn", "error", "fail", "fatal", "panic", "corrupt", "timeout", "exception", "refused", "invalid", "cannot", "unable", "unexpected",
 	"truncat", "discard", "dropp", "torn", "skipp", "ignor", "missing", "lost", "damaged", "incomplete", "repair", "revert", "mismatch", "abort"}
 
+// harmless are the errors with which Redis tells a client to take another way.
+var harmless = regexp.MustCompile(`\(error\) (NOSCRIPT|ERR unknown subcommand|BUSYGROUP)`)
+
 // alarming reports whether an event sounds like an error. Of a request, only the reply counts.
 func (e *Event) alarming() bool {
 	switch {
 	case e.IsMessage() && e.Message.toServer && !e.Message.conn.shared:
-		return e.Message.failed()
+		return e.Message.failed() && !harmless.MatchString(e.Message.answer)
 	case e.Kind == sim.KindReturn:
 		_, why := guesttrace.CutError(e.Text)
 		return why != ""
@@ -216,7 +223,7 @@ func (f *follower) byFaults() {
 				near[i] = true
 			}
 			if i, ok := lastLine[r.Node]; ok && r.At-f.events[i].At < justBefore {
-				near[i] = true
+				near[i], f.lastWords[f.events[i]] = true, true
 			}
 			due[r.Node] = afterwards
 		}
@@ -264,7 +271,7 @@ func (f *follower) byOperations(tasks [][]*task) {
 				if !f.served[m] && hop > 0 {
 					f.favor(m, forServing+points(forLog, i == 0))
 				}
-				f.served[m] = true
+				f.served[m], f.storing[m] = true, i > 0 && !reading.MatchString(ofOperation[0].name)
 			}
 			if i == 0 || t.begin.Kind == sim.KindInvoke {
 				f.bySource(t)
@@ -273,9 +280,10 @@ func (f *follower) byOperations(tasks [][]*task) {
 	}
 }
 
-// byViolation favors what the named nodes have printed last, and what has served the named operations.
+// byViolation favors what the named nodes have printed and sent last, and what has served the named operations.
 func (f *follower) byViolation(v Violation) {
-	const lastLines = 3
+	const lastLines, lastRequests = 3, 2
+	asked := map[sim.NodeID]int{}
 	later, judged := map[sim.NodeID]int{}, len(v.Operations)+len(v.Nodes) == 0
 	for i, e := range slices.Backward(f.events) {
 		if judged && e.Kind == sim.KindReturn { // a final check has most likely seen the last one
@@ -285,9 +293,13 @@ func (f *follower) byViolation(v Violation) {
 			f.score[i] += forLast
 			later[e.Node]++
 		}
+		if e.IsMessage() && len(v.Operations) == 0 && slices.Contains(v.Nodes, e.From()) && asked[e.From()] < lastRequests {
+			f.score[i] += forLast * (1 + points(1, e.From().IsClient())) // as no operation says it
+			asked[e.From()]++
+		}
 		for _, op := range v.Operations {
 			invoked := f.trace.At(op.Invoked)
-			if e.Seq == op.Returned {
+			if e.Seq == op.Returned || e.Kind == sim.KindReturn && e.Content == op.Call+" -> "+op.Result && f.audits(invoked) {
 				f.score[i] = 0
 				break
 			}
@@ -296,6 +308,11 @@ func (f *follower) byViolation(v Violation) {
 			}
 		}
 	}
+}
+
+// audits reports whether an operation is of a client that is started anew for each attempt, and asks only once.
+func (f *follower) audits(invoked *sim.Record) bool {
+	return invoked != nil && invoked.Inc > 1 && len(f.operations[invoked.Node]) <= int(invoked.Inc)
 }
 
 // best picks events by their scores, and of equal ones the latest. A log line stands for the request that led to it.

@@ -4,21 +4,23 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode"
 
 	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
+	"distsim/sim/transcript/phrase"
 )
 
 // An entry is the lines that a node prints for one event: mostly one, or else an error with its details or its traceback.
 type entry struct {
-	lines []string // without their timestamps
-	last  *sim.Record
+	lines   []string // without their timestamps
+	last    *sim.Record
+	heading bool // the first line has a timestamp and ends with a colon, so those without one are its text
 }
 
 const (
 	pythonTraceback = "Traceback (most recent call last):"
 	mostLines       = 400 // of an entry
+	longestHead     = 70  // characters of the line before an error
 )
 
 var (
@@ -43,6 +45,8 @@ func (e *entry) takes(r *sim.Record) bool {
 	switch {
 	case indented(text), sequel.MatchString(guesttrace.Message(text)):
 		return true
+	case e.heading && guesttrace.Message(text) == text:
+		return true
 	case indented(previous) && e.awaitsException():
 		return true
 	case strings.TrimSpace(previous) == "^" || strings.HasPrefix(strings.TrimSpace(previous), "^^"): // Node.js quotes the source first
@@ -64,7 +68,11 @@ func (e *entry) awaitsException() bool {
 }
 
 func (e *entry) add(r *sim.Record) {
-	e.lines, e.last = append(e.lines, guesttrace.Message(r.Text)), r
+	line := guesttrace.Message(r.Text)
+	if e.last == nil {
+		e.heading = line != r.Text && strings.HasSuffix(strings.TrimSpace(line), ":")
+	}
+	e.lines, e.last = append(e.lines, line), r
 }
 
 // String is the entry in one line. Of a traceback it has the first line, the error and the innermost frame.
@@ -75,7 +83,10 @@ func (e *entry) String() string {
 			if strings.Contains(head, err) {
 				err = ""
 			}
-			return join(" … ", head, err) + " at " + frame
+			if err != "" {
+				head = phrase.Cut(head, longestHead)
+			}
+			return join(" | ", head, err) + " at " + frame
 		}
 	}
 	text := e.lines[0]
@@ -135,18 +146,4 @@ func shortPath(text string) string {
 		return text
 	}
 	return folders.ReplaceAllString(text, "$1$2")
-}
-
-// blob is binary data in the text of a message or a line: in hexadecimal, with escapes, or as it is.
-var blob = regexp.MustCompile(`\(0x[0-9a-f]{18,}…?\)|(?:[^\s"\\]{0,3}\\(?:x[0-9a-f]{2}|u00[01][0-9a-f])){3,}|(?:[^\s]{0,3}[\x00-\x08\x0e-\x1a\x{fffd}]){3,}`)
-
-// binary reports whether a text has hardly anything to read.
-func binary(text string) bool {
-	const fewLetters = 4
-	rest := strings.ReplaceAll(blob.ReplaceAllString(text, ""), "(binary)", "")
-	letters := 0
-	for _, r := range rest {
-		letters += points(1, unicode.IsLetter(r) || unicode.IsDigit(r))
-	}
-	return rest != text && letters < fewLetters
 }

@@ -2,6 +2,7 @@ package activity
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -30,11 +31,13 @@ func TestLinesOfEveryBootAreLeftOut(t *testing.T) {
 		s.wait(n1, time.Second)
 		s.log(n1, "ERROR: n2 refused the connection again")
 		s.log(n1, "\x01\x02\x03\x04")
+		garbage, _ := s.dial(n1, n2)
+		s.lose(garbage.send(`(0x0102 "q<W!")`))
 		s.add(sim.KindHalt, n1, 0, "", "store exited with status 2")
 		return nil
 	})
 	want(t, text, "recovered 7 entries", "truncating the log", "refused the connection again", "n1 stops: store exited with status 2",
-		"!is starting", "!overcommit", "!loaded in", "!recovered 0", "!reading", "!the connection (", "!status 1", "!(binary)")
+		"!is starting", "!overcommit", "!loaded in", "!recovered 0", "!reading", "!the connection (", "!status 1", "!(binary", "!q<W")
 }
 
 func TestErrorsAfterAFaultAreShownOnce(t *testing.T) {
@@ -72,14 +75,14 @@ Traceback (most recent call last):
   File "/app/lib/conn.py", line 7, in send
     raise Gone("closed")
     ^^^^^^^^^^^^^^^^^^^^
-lib.Gone: closed`: "[ERROR] task failed … lib.Gone: closed at send (lib/conn.py:7)",
+lib.Gone: closed`: "[ERROR] task failed | lib.Gone: closed at send (lib/conn.py:7)",
 		`Error: connect ECONNREFUSED
     at TCP.done (node:net:16:1)
     at Pool.take (/app/node_modules/pool/index.js:5:2)
     at main (/app/main.js:1:1) {
   errno: -111
 }`: "Error: connect ECONNREFUSED at Pool.take (pool/index.js:5:2)",
-		"WARN lost\n\tat a.B.run(B.java:4)\nCaused by: java.io.IOException: full\n\tat a.Log.add(Log.java:9)\n\t... 3 more": "WARN lost … Caused by: java.io.IOException: full at a.Log.add(Log.java:9)",
+		"WARN lost\n\tat a.B.run(B.java:4)\nCaused by: java.io.IOException: full\n\tat a.Log.add(Log.java:9)\n\t... 3 more": "WARN lost | Caused by: java.io.IOException: full at a.Log.add(Log.java:9)",
 		"http: panic serving: boom\ngoroutine 7 [running]:\nnet/http.(*conn).serve.func1()\n\t/go/net/http/server.go:1 +0x1\npanic({0x1, 0x2})\n\t/go/runtime/panic.go:2 +0x1\n" +
 			"example.com/shop.(*Cart).Add(0x0)\n\t/src/shop/cart.go:12 +0x1": "http: panic serving: boom at shop.(*Cart).Add (shop/cart.go:12)",
 		"ERROR:  deadlock detected\nSTATEMENT:  UPDATE a": "ERROR:  deadlock detected STATEMENT:  UPDATE a",
@@ -95,6 +98,17 @@ lib.Gone: closed`: "[ERROR] task failed … lib.Gone: closed at send (lib/conn.p
 	}
 }
 
+func TestLinesBelowAHeadingBelongToIt(t *testing.T) {
+	_, events := play(func(s *script) {
+		for _, line := range []string{"2024/01/01 00:00:00 bad settings:", "no name", "2024/01/01 00:00:00 started", "ready"} {
+			s.log(n1, line)
+		}
+	})
+	if len(events) != 3 || events[0].Content != "bad settings: no name" {
+		t.Errorf("got %d events, the first %q", len(events), events[0].Content)
+	}
+}
+
 func TestCutsKeepWhatMatters(t *testing.T) {
 	filler := strings.Repeat("column, ", 20)
 	text := rows(`"c1.3" is lost`, func(s *script) []*Operation {
@@ -104,9 +118,11 @@ func TestCutsKeepWhatMatters(t *testing.T) {
 		return nil
 	})
 	want(t, text, "column, queued … ", "column, failed … ", "c1.3 … ", "RETURNING id (")
-	if got := Quote("set b (0x000d0aff000d0aff000d0aff) \\x00\\x01\\x02", 100); got != "set b (binary) (binary)" {
-		t.Errorf("got %q", got)
+	token := `(0x8521c08efe9c "tq<W" 0xdd7fe80790eb6a78 "c1.3")`
+	if a, b := Quote(token, 100), Quote(strings.Replace(token, "6a78", "6a79", 1), 100); a == b || !regexp.MustCompile(`^\(binary#\w{4} "c1.3"\)$`).MatchString(a) {
+		t.Errorf("two tokens are quoted as %s and %s", a, b)
 	}
+	want(t, quoteParts("(1, "+filler+"2); (error) WRONGTYPE; (3, "+filler+"4)", longestReply), "; (error) WRONGTYPE; (3, ")
 }
 
 func FuzzQuoteKeepsItsEnds(f *testing.F) {

@@ -16,6 +16,7 @@ const (
 	redis                   // one reply for each command, in order
 	postgres                // one result for each statement, in order, until one fails
 	http1                   // one response for each request, in order
+	lines                   // one line for each line, in order; assumed only if all of the connection bears it out
 )
 
 var (
@@ -102,20 +103,12 @@ type pairing struct {
 
 // pair gives each request its reply, or else marks the connection as shared.
 func (c *connection) pair() {
-	p, streaming := pairing{dialect: c.dialect()}, false
-	for _, m := range c.messages {
-		switch {
-		case c.shared:
-		case streaming:
-			m.unpaired = true
-		case m.toServer:
-			p.ask(m)
-		default:
-			p.reply(m)
-			streaming = p.dialect != unknown && m.request != nil && streamStart.MatchString(m.request.Text)
-		}
+	p := c.pairAs(c.dialect())
+	if p.dialect == unknown && p.overlapped && !c.multiplexed {
+		p = c.pairAs(lines)
+		p.surplus = p.surplus || !c.takesTurns(p)
 	}
-	c.shared = c.shared || p.overlapped && (p.dialect == unknown || p.surplus)
+	c.shared = c.shared || p.overlapped && (p.dialect == unknown || p.surplus) || p.dialect == lines && p.surplus
 	for _, m := range c.messages {
 		if c.shared {
 			m.Reply, m.request, m.answer, m.answers = nil, nil, "", nil
@@ -129,13 +122,48 @@ func (c *connection) pair() {
 	}
 }
 
+func (c *connection) pairAs(d dialect) *pairing {
+	p, streaming := &pairing{dialect: d}, false
+	for _, m := range c.messages {
+		m.Reply, m.request, m.answer, m.answers, m.unpaired = nil, nil, "", nil, streaming
+		switch {
+		case c.shared || streaming:
+		case m.toServer:
+			p.ask(m)
+		default:
+			p.reply(m)
+			streaming = (d == redis || d == postgres) && m.request != nil && streamStart.MatchString(m.request.Text)
+		}
+	}
+	return p
+}
+
+// takesTurns reports whether the replies of an unknown protocol can only be meant in order: each request that has
+// arrived has one, and none has a word that might tell which request it is for.
+func (c *connection) takesTurns(p *pairing) bool {
+	asked := map[string]bool{}
+	for _, m := range c.messages {
+		for _, w := range wordsOf(m.Text) {
+			asked[w.text] = asked[w.text] || m.toServer
+		}
+	}
+	return !slices.ContainsFunc(p.open, func(d debt) bool { return d.Arrived != nil }) && !slices.ContainsFunc(c.messages, func(m *Message) bool {
+		return m.opaque || onlyBytes.MatchString(m.Text) || !m.toServer && slices.ContainsFunc(wordsOf(m.Text), func(w word) bool { return asked[w.text] })
+	})
+}
+
+// countsParts reports whether each part of a message is a request or a reply of its own.
+func (p *pairing) countsParts(m *Message) bool {
+	return p.dialect == redis || p.dialect == lines || p.dialect == postgres && !m.housekeeping
+}
+
 func (p *pairing) ask(m *Message) {
 	if m.housekeeping && (p.dialect == unknown || strings.HasSuffix(m.Text, "Terminate]")) {
 		m.unpaired = true
 		return
 	}
 	d := debt{m, 1}
-	if p.dialect == redis || p.dialect == postgres && !m.housekeeping {
+	if p.countsParts(m) {
 		d.replies = len(m.parts())
 	}
 	if p.dialect == postgres { // neither all statements nor all housekeeping get a result of their own
@@ -152,7 +180,7 @@ func (p *pairing) reply(m *Message) {
 	switch {
 	case m.housekeeping && (p.dialect == unknown || p.dialect == postgres && (len(p.open) == 0 || !p.open[0].housekeeping)):
 	case p.dialect == http1 && strings.HasPrefix(m.Text, "…"):
-	case p.dialect == redis || p.dialect == postgres && !m.housekeeping:
+	case p.countsParts(m):
 		p.replyInParts(m)
 	case p.due(m) > 0:
 		p.settle(m, m.Text)
@@ -180,7 +208,7 @@ func (p *pairing) replyInParts(m *Message) {
 		case confirms && (p.due(m) == 0 || !strings.Contains(strings.ToLower(p.open[0].Text), "subscribe")):
 		case !confirms && unasked.MatchString(part):
 		case p.due(m) == 0:
-			p.surplus = p.surplus || p.dialect == redis && !slices.ContainsFunc(m.answers, (*Message).cutShort)
+			p.surplus = p.surplus || p.dialect != postgres && !slices.ContainsFunc(m.answers, (*Message).cutShort)
 			if n := len(m.answers); n > 0 {
 				m.answers[n-1].answer += "; " + part
 			}

@@ -1,6 +1,7 @@
 package activity
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -8,16 +9,22 @@ import (
 	"distsim/sim/transcript/phrase"
 )
 
+// hashWord is a hash, which its ends tell from others.
+var hashWord = regexp.MustCompile(`\b([0-9a-f]{6})[0-9a-f]{22,}([0-9a-f]{4})\b`)
+
 // Quote puts a text on one line of about so many characters, without binary data. What it leaves out is in the middle,
 // because errors end with their cause and statements with their arguments, and is none of the first few words to keep.
 func Quote(text string, most int, keep ...string) string {
-	text = blob.ReplaceAllString(text[:min(len(text), 4*longestText)], "(binary)")
+	text = withoutBinary(text[:min(len(text), 4*longestText)])
 	for _, w := range slices.Backward(wordsOf(text)) {
 		if len(w.text) > longestWord { // padding, or a blob, must not hide what follows
 			text = text[:w.at] + phrase.Cut(w.text, longestWord/4) + text[w.at+len(w.text):]
 		}
 	}
-	text = strings.Join(strings.Fields(phrase.Printable(text)), " ")
+	text = strings.Join(strings.Fields(phrase.Printable(strings.ReplaceAll(text, "……", "…"))), " ")
+	if utf8.RuneCountInString(text) > most {
+		text = hashWord.ReplaceAllString(text, "$1…$2")
+	}
 	if utf8.RuneCountInString(text) <= most {
 		return text
 	}
@@ -27,7 +34,8 @@ func Quote(text string, most int, keep ...string) string {
 		head, tail = wordEnd(text, most*2/5), wordStart(text, len(text)-most/5)
 		kept = passages(text, head, tail, keep)
 	}
-	out := strings.TrimSpace(text[:head])
+	out := strings.TrimRight(text[:head], " (")
+	head = len(out)
 	for _, p := range append(kept, [2]int{tail, len(text)}) {
 		if p[0] > head+len(" … ") {
 			out += " … " + strings.TrimSpace(text[p[0]:p[1]])
@@ -37,6 +45,24 @@ func Quote(text string, most int, keep ...string) string {
 		head = max(head, p[1])
 	}
 	return out
+}
+
+// quoteParts is Quote for a packet. If that has a few commands or replies, each keeps its beginning.
+func quoteParts(text string, most int, keep ...string) string {
+	const mostParts, shortestPart = 5, 36
+	whole, parts := Quote(text, most, keep...), split(text)
+	if len(parts) == 1 || len(parts) > mostParts || !strings.Contains(whole, " … ") {
+		return whole
+	}
+	spare, long := most, 0
+	for _, part := range parts {
+		spare -= points(len(part), len(part) <= shortestPart)
+		long += points(1, len(part) > shortestPart)
+	}
+	for i, part := range parts {
+		parts[i] = Quote(part, max(spare/max(long, 1), shortestPart), keep...)
+	}
+	return strings.Join(parts, "; ")
 }
 
 // passages are the places between head and tail that have a word to keep which the text has nowhere else, with the word before it.

@@ -12,7 +12,7 @@ import (
 func (f *follower) repeatKey(i int) line {
 	e := f.events[i]
 	switch {
-	case e.Decisive || e.note != "" || e.Kind == sim.KindReturn && !e.alarming() || e.IsMessage() && f.served[e.Message]:
+	case e.Decisive || e.note != "" || (e.Kind == sim.KindReturn || f.lastWords[e]) && !e.alarming() || e.IsMessage() && f.served[e.Message]:
 		return line{e.Node, fmt.Sprint("#", e.Seq)}
 	case e.alarming() && !f.clued[e]:
 		return line{e.Node, e.Shape}

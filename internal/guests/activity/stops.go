@@ -2,6 +2,7 @@ package activity
 
 import (
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 	"time"
@@ -121,7 +122,7 @@ func describeWork(serving, awaiting, inTransaction *Message, syncing string) str
 		work = append(work, fmt.Sprintf("a transaction of %v is open, after %s", m.Sent.Node, Quote(m.Text, longestReply)))
 	}
 	if syncing != "" {
-		work = append(work, fmt.Sprintf("syncing %q", syncing))
+		work = append(work, fmt.Sprintf("syncing %q", path.Base(syncing)))
 	}
 	if len(work) == 0 {
 		return ""

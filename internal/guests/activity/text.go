@@ -23,7 +23,7 @@ func (e *Event) Sentence() (text, note string) {
 	m := e.Message
 	switch {
 	case e.Kind == sim.KindHalt:
-		text = fmt.Sprintf("%v stops: %s", e.Node, e.quote(e.Content, longestError))
+		text = fmt.Sprintf("%v stops: %s", e.Node, Quote(e.Content, longestError, e.keep...))
 	case e.Kind == sim.KindCrash:
 		text = fmt.Sprintf("%v %s", e.Node, e.Content)
 	case e.Kind == sim.KindSend:
@@ -33,9 +33,9 @@ func (e *Event) Sentence() (text, note string) {
 	case e.Kind == sim.KindDeliver:
 		text, note = fmt.Sprintf("%v receives from %v: %s", e.Node, e.Peer, e.quote(m.Text, longestQuote)), join("; ", m.delay(), e.outcome())
 	case e.alarming():
-		text, note = fmt.Sprintf("%v logs: %s", e.Node, e.quote(e.Content, longestError)), e.occasion()
+		text, note = fmt.Sprintf("%v logs: %s", e.Node, Quote(e.Content, longestError, e.keep...)), e.occasion()
 	default:
-		text, note = fmt.Sprintf("%v logs: %s", e.Node, e.quote(e.Content, longestQuote)), e.occasion()
+		text, note = fmt.Sprintf("%v logs: %s", e.Node, Quote(e.Content, longestQuote, e.keep...)), e.occasion()
 	}
 	if e.repeats != "" && e.Kind == sim.KindLog && len(text)+len(note) > longestError {
 		note = ""
@@ -46,7 +46,7 @@ func (e *Event) Sentence() (text, note string) {
 // Remark is what [Follow] has found out about an event.
 func (e *Event) Remark() string { return join("; ", e.note, e.repeats) }
 
-func (e *Event) quote(text string, most int) string { return Quote(text, most, e.keep...) }
+func (e *Event) quote(text string, most int) string { return quoteParts(text, most, e.keep...) }
 
 // occasion names the message that led to a log line.
 func (e *Event) occasion() string {
@@ -100,6 +100,8 @@ func (e *Event) outcome() string {
 		fate = "is sent"
 	case r.abandoned:
 		fate = fmt.Sprintf("arrives after %v has closed the connection", m.Sent.Node)
+	case r.readable.At-m.Sent.At > lateFloor && (m.late || r.late) && m.overtaken():
+		fate = fmt.Sprintf("arrives at %s, after %v has sent its next request on that connection", phrase.Seconds(r.readable.At), m.Sent.Node)
 	case r.readable.At-m.Arrived.At > lateFloor:
 		fate = "arrives at " + phrase.Seconds(r.readable.At)
 	}
@@ -107,6 +109,13 @@ func (e *Event) outcome() string {
 		return "the reply " + fate
 	}
 	return "the reply " + fate + ": " + e.quote(m.answer, longestReply)
+}
+
+// overtaken reports whether the client of a request has sent the next one on its connection much later, but before the reply came.
+func (m *Message) overtaken() bool {
+	later := m.conn.messages[slices.Index(m.conn.messages, m)+1:]
+	i := slices.IndexFunc(later, func(next *Message) bool { return next.toServer })
+	return i >= 0 && later[i].Sent.At-m.Sent.At > lateFloor && !m.answeredBefore(later[i].Sent)
 }
 
 // join leaves out the empty parts.

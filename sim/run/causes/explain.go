@@ -140,7 +140,7 @@ func (e *explainer) start() explain.Start {
 
 // records counts those up to the failure as shrinking does: of a stall, until it is plain to see.
 func (e *explainer) records() uint64 {
-	if e.finding.Verdict == checker.Stalled && !(e.result.Guests.Sockets() && e.over()) {
+	if e.finding.Verdict == checker.Stalled && (!e.result.Guests.Sockets() || e.finding.Property == faults.ProgressProperty && !e.over()) {
 		if seen, fails := e.fails(e.plan.Clone()); fails {
 			return seen.Records
 		}

@@ -20,7 +20,7 @@ const fewFutures = 4
 const (
 	guestRows  = 15 // beside three unusual steps
 	roomy      = 23 // without any
-	leastTrail = 3  // rows for the events that mention the violation, however many faults there are
+	leastTrail = 4  // rows for the events that mention the violation, however many faults there are
 	mostFaults = 32
 	longestRow = 200 // characters, of one that has several faults
 )
@@ -85,7 +85,9 @@ func (x *Explanation) insert(s Step) {
 
 // addTrail fills the remaining rows with the events that mention the violation's identifiers. They get no reruns.
 func (e *explainer) addTrail(out *Explanation) {
-	room := max(guestRows-out.height(), leastTrail)
+	const faultRows = 4 // into which any number can be folded
+	tightest := out.height() - max(min(len(e.faults), mostFaults)-faultRows, 0)
+	room := min(max(guestRows-out.height(), leastTrail), roomy-tightest)
 	for _, s := range e.teller.Trail(e.finding.Violation, e.finding.Ops, guestRows) {
 		if room > 0 && !slices.ContainsFunc(out.Steps, func(x Step) bool { return x.Record == s.Record }) {
 			out.insert(Step{AtNS: s.AtNS, Record: s.Record, Node: e.trace.At(s.Record).Node.String(), Text: s.Text, Note: s.Note})
@@ -96,7 +98,7 @@ func (e *explainer) addTrail(out *Explanation) {
 
 // height is the number of lines that the events take.
 func (x *Explanation) height() int {
-	return len(x.rows()) + len(x.Cycle.Lines()) + len(story.WaitLines(x.Waits))
+	return len(x.rows()) + len(x.Cycle.Lines()) + len(story.WaitLines(x.Waits)) + min(len(x.Waits), 1) // an empty line follows those
 }
 
 // fitRows lets faults that follow each other share rows, the earliest first, while there are too many. Long rows are the last resort.

@@ -1,0 +1,62 @@
+package activity
+
+import (
+	"fmt"
+	"hash/crc32"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+)
+
+var (
+	// bytesOfPacket is how the text of a packet has binary data: hexadecimal digits and printable runs, in parentheses. It may be cut.
+	bytesOfPacket = regexp.MustCompile(`\((?:"[^"]*" )*0x[0-9a-f]+…?(?: (?:0x[0-9a-f]+|"[^"]*")…?)*…?\)?`)
+	printableRun  = regexp.MustCompile(`"[^"]*"`)
+	readableRun   = regexp.MustCompile(`^"([\w.:/@#-]+|.{8,})"$`)
+
+	// bytesOfLine is binary data in a log line: with escapes, or as it is.
+	bytesOfLine = regexp.MustCompile(`(?:[^\s"\\]{0,3}\\(?:x[0-9a-f]{2}|u00[01][0-9a-f])){3,}|(?:\S{0,3}[\x00-\x08\x0e-\x1a\x{fffd}]){3,}`)
+
+	// onlyBytes is the text of a packet of an unknown binary protocol.
+	onlyBytes = regexp.MustCompile(`^\(?((0x[0-9a-f]+|"[^"]*"?)…? ?)+\)?$`)
+
+	binaryTag = regexp.MustCompile(`\(binary(#[0-9a-f]{4})?`)
+)
+
+// withoutBinary replaces all but short binary data with a tag that is the same for equal data, and its readable parts.
+func withoutBinary(text string) string {
+	const fewDigits = 20 // of a number of 64 bits, with what surrounds them
+	tag := func(data string) string {
+		return fmt.Sprintf("(binary#%04x", uint16(crc32.ChecksumIEEE([]byte(data))))
+	}
+	text = bytesOfPacket.ReplaceAllStringFunc(text, func(data string) string {
+		if len(printableRun.ReplaceAllString(data, "")) <= fewDigits {
+			return data
+		}
+		short := tag(data)
+		for _, run := range printableRun.FindAllString(data, -1) {
+			if readableRun.MatchString(run) {
+				short += " " + run
+			}
+		}
+		return short + ")"
+	})
+	return bytesOfLine.ReplaceAllStringFunc(text, func(data string) string { return tag(data) + ")" })
+}
+
+// binary reports whether a text has hardly anything to read.
+func binary(text string) bool {
+	const fewLetters = 4
+	if onlyBytes.MatchString(text) {
+		return !slices.ContainsFunc(printableRun.FindAllString(text, -1), readableRun.MatchString)
+	}
+	rest := binaryTag.ReplaceAllString(bytesOfPacket.ReplaceAllStringFunc(withoutBinary(text), func(data string) string {
+		return strings.Join(printableRun.FindAllString(data, -1), " ")
+	}), "")
+	letters := 0
+	for _, r := range rest {
+		letters += points(1, unicode.IsLetter(r) || unicode.IsDigit(r))
+	}
+	return rest != text && letters < fewLetters
+}
