@@ -17,6 +17,9 @@ type Wait struct {
 	// Key is the same fact without times, identifiers, node numbers and line numbers, so that it is
 	// equal for other seeds and after edits: "waits for a mutex in store.(*Pool).Get".
 	Key string `json:"key"`
+
+	// Aside is set if it only adds to the wait before it. The last wait without it is the root.
+	Aside bool `json:"aside,omitempty"`
 }
 
 // WaitLines are a heading and a line for each wait; none if there are no waits.
@@ -34,7 +37,7 @@ func WaitLines(waits []Wait) (lines []string) {
 func (t *Teller) waits(v sim.Violation) (waits []Wait, faults []moment) {
 	const mostFaults = 2
 	for _, w := range activity.Waits(t.trace, v) {
-		waits = append(waits, Wait{Node: t.names.In(w.Node.String()), SinceNS: int64(w.Since), Record: w.Record, Text: t.names.In(w.Text), Key: w.Key})
+		waits = append(waits, Wait{Node: t.names.In(w.Node.String()), SinceNS: int64(w.Since), Record: w.Record, Text: t.names.In(w.Text), Key: w.Key, Aside: w.Aside})
 		if i := t.faultOf(w.Fault); i >= 0 {
 			m := t.struck(&t.faults[i], "")
 			m.weight = final - 1

@@ -76,11 +76,13 @@ func nodeNames(r *run.Result) (names []string) {
 	return names
 }
 
-// rootWait is the key of the last wait in the story of a property; "" if it has none.
+// rootWait is the key of the root of the waits in the story of a property; "" if it has none.
 func rootWait(stories []*story.Story, property string) string {
 	for _, s := range stories {
-		if s.Property == property && len(s.Waits) > 0 {
-			return s.Waits[len(s.Waits)-1].Key
+		for _, w := range slices.Backward(s.Waits) {
+			if s.Property == property && !w.Aside {
+				return w.Key
+			}
 		}
 	}
 	return ""

@@ -18,7 +18,6 @@ func TestWorker(t *testing.T) {
 	worker := guest.Build(t, ".")
 	cfg := simtest.Standard()
 	cfg.Judge, cfg.Audit = service.AtLeastOnce, audit.Node()
-	cfg.Quiet = 10 * time.Second
 	simtest.Run(t, cfg, func(t *testing.T, w *sim.World) {
 		w.AddNamedServer("redis", servers.Redis("appendonly yes", "appendfsync always").Node())
 		w.AddNamedServer("worker", worker.Node())

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"distsim/sim"
+	"distsim/sim/transcript/phrase"
 )
 
 // A link is the life of one TCP connection. Unlike traffic, it keeps handshakes, housekeeping and the ways in which
@@ -234,10 +235,10 @@ func (x *transfer) kinds() (kinds []string) {
 		return []string{"data"}
 	}
 	for command := range strings.SplitSeq(x.text, "; ") {
-		command, _, _ = strings.Cut(strings.TrimLeft(command, "[{"), "{")
+		command, _, _ = strings.Cut(strings.TrimLeft(command, "[{"), `{"`)
 		var words []string
 		for _, w := range wordsOf(command) {
-			if !w.identifier() && len(w.text) <= longestWord && len(words) < most {
+			if (!w.identifier() || w.label == "evalsha") && len(w.text) <= longestWord && len(words) < most {
 				words = append(words, w.text)
 			}
 		}
@@ -269,9 +270,9 @@ func (x *transfer) quoted() string {
 	return "`" + cite(digest.ReplaceAllString(x.plain(), "$1…"), longest) + "`"
 }
 
-// cite is Quote for the middle of a sentence. It closes a quotation that is cut, or the nodes after it would keep their numbers.
+// cite is the beginning of a text, for the middle of a sentence. It closes a quotation that is cut, or the nodes after it would keep their numbers.
 func cite(text string, most int) string {
-	text = Quote(text, most)
+	text = phrase.Cut(Quote(text, longestText), most)
 	if (strings.Count(text, `"`)-strings.Count(text, `\"`))%2 == 1 {
 		text += `"`
 	}

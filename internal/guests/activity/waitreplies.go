@@ -118,24 +118,24 @@ func (c *chain) lostReply(id sim.NodeID) bool {
 	var verbs []string
 	for _, l := range lost {
 		if verb := l.awaited().verb(); len(verbs) < most && !slices.Contains(verbs, verb) {
+			if len(verbs) > 0 {
+				defer c.asides(len(c.waits))
+			}
 			verbs = append(verbs, verb)
-			c.throughLink(l)
-			c.showReader(l)
+			c.fromReader(l)
 		}
 	}
 	return true
 }
 
-// showReader adds to the latest line the goroutine that is blocked on a link.
-func (c *chain) showReader(l *link) {
-	s := c.state(l.client.node)
-	if t := s.Thread(c.socket(l, l.client).Reader); t != nil && t.Stack != "" && !eventLoop(t) && c.first(t) {
-		w := &c.waits[len(c.waits)-1]
-		w.thread = t
-		if !s.Native {
-			c.add(l.client.node, w.Since, "reads"+inFunction(t), "%s of %v reads that connection%s", t.Name, l.client.node, place(t))
-		}
+// fromReader is throughLink, after the thread that is blocked on the link. The frames of an interpreter would say nothing.
+func (c *chain) fromReader(l *link) {
+	id, s := l.client.node, c.state(l.client.node)
+	if t := s.Thread(c.socket(l, l.client).Reader); t != nil && !s.Native && len(t.Frames) > 0 && c.first(t) {
+		text, key := c.waitOf(s, t)
+		c.add(id, cmp.Or(l.awaited(), l.latest).sent.At, key+inFunction(t), "%s of %v %s%s", t.Name, id, text, place(t)).thread = t
 	}
+	c.throughLink(l)
 }
 
 // throughLink tells the wait of a link's client, and goes on into its server. It reports false if that has been told.
@@ -212,12 +212,22 @@ func (c *chain) intoServer(server endpoint, l *link, since sim.Time) {
 	}
 	c.entered[id] = true
 	if s == nil {
-		c.down(id)
+		if !c.keepsExiting(id) {
+			c.down(id)
+		}
 		return
 	}
 	if t := c.handler(s, l); t != nil {
 		c.throughThread(id, t, id.String(), since)
 	} else if !c.throughMutex(id) && !c.throughRequests(id, since, false) && !c.openTransaction(server, l) {
+		c.serverSymptoms(id)
+	}
+}
+
+// serverSymptoms tells what is known of a server that fails its clients, although it waits for no other.
+func (c *chain) serverSymptoms(id sim.NodeID) {
+	defer c.asides(len(c.waits))
+	if c.state(id) == nil || !c.first(id) || !c.symptoms(id, true) {
 		c.repeatedError(id)
 	}
 }
@@ -231,7 +241,7 @@ func (c *chain) down(id sim.NodeID) {
 	end := l.ends[len(l.ends)-1]
 	why := ""
 	if end.Kind == sim.KindHalt && end.Text != "" {
-		why = ": " + cite(end.Text, longestQuote)
+		why = ": " + Quote(end.Text, longestQuote)
 	}
 	c.add(id, end.At, "is down", "%v has been down since its %s at %s%s", id, endName(end), phrase.Seconds(end.At), why).blame(c.faultOf(end))
 	c.rooted = true
@@ -308,8 +318,7 @@ func (c *chain) lostSubscriptions(id sim.NodeID) (lost []*link) {
 func (c *chain) halfOpenSubscription(id sim.NodeID) bool {
 	for _, l := range c.lostSubscriptions(id) {
 		if c.breach(l).unnoticed && c.socket(l, l.client) != nil {
-			c.throughLink(l)
-			c.showReader(l)
+			c.fromReader(l)
 			return true
 		}
 	}

@@ -184,6 +184,7 @@ func (c *chain) likewise(id sim.NodeID, told attempt) string {
 	if len(others) == 0 {
 		return ""
 	}
+	slices.Sort(others)
 	return "(and to " + strings.Join(others, ", ") + ") "
 }
 
@@ -206,13 +207,13 @@ func (c *chain) tellRetries(id sim.NodeID, same []attempt) {
 		c.add(id, since, "keeps getting no reply to "+x.verb(), "%v has sent %s to %v %s, and gets no reply%s", id, x.quoted(), server.node, often, c.whyNoReply(last)).blame(fault)
 		c.afterVainRequests(same)
 	default:
-		answer := cite(phrase.Cut(x.reply.plain(), longestAnswer), longestAnswer)
+		answer := cite(x.reply.plain(), longestAnswer)
 		key := fmt.Sprintf("keeps getting %s for %s", firstWords(answer), x.verb())
 		c.add(id, since, key, "%v has sent %s to %v %s, and keeps getting `%s`", id, x.quoted(), server.node, often, answer).blame(fault)
 		if last.fails() && !c.entered[server.node] {
 			c.entered[server.node] = true
 			if !c.throughRequests(server.node, since, false) {
-				c.repeatedError(server.node)
+				c.serverSymptoms(server.node)
 			}
 		}
 	}
@@ -255,15 +256,12 @@ func (c *chain) closedPort(server endpoint, since sim.Time) {
 		return
 	}
 	c.entered[id] = true
-	boot := c.career(id).boot.At
-	if boot > c.old { // it keeps exiting, and is up by chance
-		c.repeatedError(id)
+	if c.keepsExiting(id) { // and is up by chance
 		return
 	}
-	subject := fmt.Sprintf("%v has been up since %s, but does not listen there; its main thread", id, phrase.Seconds(boot))
-	if !s.Native {
-		subject = strings.Replace(subject, "thread", "goroutine", 1)
-	}
+	boot := c.career(id).boot.At
+	kind, _, _ := strings.Cut(s.Threads[0].Name, " ")
+	subject := fmt.Sprintf("%v has been up since %s, but does not listen there; its main %s", id, phrase.Seconds(boot), kind)
 	c.throughThread(id, &s.Threads[0], subject, boot)
 }
 

@@ -3,6 +3,7 @@ package activity
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -22,6 +23,7 @@ type Wait struct {
 	Text   string
 	Key    string // Text without times, identifiers, nodes and line numbers
 	Fault  uint64 // the record of the fault that it goes back to, or that came just before it; 0: none
+	Aside  bool   // it only adds to the line before it
 
 	thread *guests.Thread // may be nil
 	holds  bool           // it holds a mutex
@@ -37,6 +39,7 @@ type chain struct {
 	now     sim.Time
 	old     sim.Time // a wait that began before it is not just slow
 	careers map[sim.NodeID]*career
+	healed  map[uint64]sim.Time // by the record of the fault
 
 	deadlock bool // so no node but its own matters
 
@@ -83,14 +86,22 @@ func Waits(t *sim.Trace, v sim.Violation) []Wait {
 	}
 	c := newChain(t, final)
 	for _, id := range v.Nodes {
-		if !v.Stalled {
+		switch {
+		case !v.Stalled:
 			c.fromDeadlock(id)
-		} else if id.IsClient() {
+		case id.IsClient():
 			c.fromClient(id)
+		default:
+			c.keepsExiting(id)
 		}
 	}
 	if v.Stalled && !c.rooted {
 		c.suspects()
+	}
+	for i := len(c.waits) - 1; i >= 0 && len(c.waits) > mostWaits; i-- {
+		if c.waits[i].Aside {
+			c.waits = slices.Delete(c.waits, i, i+1)
+		}
 	}
 	if len(c.waits) > mostWaits { // the root matters more than the middle
 		c.waits = slices.Delete(c.waits, mostWaits/2, len(c.waits)-mostWaits/2)
@@ -136,7 +147,7 @@ func Stacks(t *sim.Trace, v sim.Violation, name func(string) string) string {
 func newChain(t *sim.Trace, final *guests.Snapshot) *chain {
 	const longestPatience = sim.Time(10 * time.Second)
 	c := &chain{links: linksOf(t, final.Record), final: final, now: sim.Time(final.At),
-		careers: map[sim.NodeID]*career{}, entered: map[sim.NodeID]bool{}, told: map[any]bool{}}
+		careers: map[sim.NodeID]*career{}, healed: map[uint64]sim.Time{}, entered: map[sim.NodeID]bool{}, told: map[any]bool{}}
 	var calm sim.Time
 	for i := range final.Record {
 		r := &t.Records()[i]
@@ -147,8 +158,11 @@ func newChain(t *sim.Trace, final *guests.Snapshot) *chain {
 			l.ends = append(l.ends, r)
 		case r.Kind == sim.KindInvoke || r.Kind == sim.KindReturn:
 			l.operations = append(l.operations, r)
-		case r.Kind == sim.KindFault || r.Kind == sim.KindHeal:
+		case r.Kind == sim.KindFault:
 			calm = r.At
+		case r.Kind == sim.KindHeal:
+			calm = r.At
+			c.healed[r.Cause] = r.At
 		case Printed(r) && strings.TrimSpace(r.Text) != "" && !strings.HasPrefix(r.Text, "distsim: "):
 			l.printed(r)
 		}
@@ -265,7 +279,7 @@ func (c *chain) fromFailures(failed []*sim.Record) {
 	if len(failed) > 1 {
 		how = fmt.Sprintf("%v's last %d operations have failed, since %s; the latest is %s", last.Node, len(failed), phrase.Seconds(since), callOf(last))
 	}
-	c.add(last.Node, since, "has operations that keep failing", "%s: %s", how, cite(why, longest))
+	c.add(last.Node, since, "has operations that keep failing", "%s: %s", how, Quote(why, longest))
 	if running := c.state(last.Node) != nil; !c.throughRequests(last.Node, since, running) && running {
 		c.deadEnd(last.Node, since)
 	}
@@ -295,11 +309,40 @@ func (c *chain) deadEnd(id sim.NodeID, since sim.Time) {
 	if !c.first(id) {
 		return
 	}
-	if !c.throughMutex(id) && !c.halfOpenSubscription(id) && !c.symptoms(id, true) {
+	if c.throughMutex(id) || c.halfOpenSubscription(id) {
+		return
+	}
+	defer c.asides(len(c.waits))
+	if !c.symptoms(id, true) {
 		fault := c.faultBefore(id, since)
 		c.lastError(id, fault)
 		c.changedThreads(id, fault)
 	}
+}
+
+// asides marks the lines from an index on.
+func (c *chain) asides(from int) {
+	for i := max(from, 1); i < len(c.waits); i++ {
+		c.waits[i].Aside = true
+	}
+}
+
+// keepsExiting tells of a server whose latest lives have all ended by themselves, and goes on with what it retries.
+func (c *chain) keepsExiting(id sim.NodeID) bool {
+	ends := c.career(id).ends
+	from := len(ends)
+	for from > 0 && ends[from-1].Kind == sim.KindHalt {
+		from--
+	}
+	exits := ends[from:]
+	if n := len(exits); n < leastRetries || exits[n-1].At <= c.old && c.now-exits[n-1].At > 2*(exits[n-1].At-exits[n-2].At) || !c.first(id) {
+		return false
+	}
+	since, why := exits[0].At, exits[len(exits)-1].Text
+	c.add(id, since, "keeps exiting", "%v has exited %d times since %s; the last time, %s", id, len(exits), phrase.Seconds(since), Quote(why, longestQuote)).blame(c.faultBefore(id, since))
+	c.entered[id] = true
+	c.retriesInVain(id)
+	return true
 }
 
 // suspects adds the nodes that are stuck by themselves.
@@ -312,6 +355,12 @@ func (c *chain) suspects() {
 			}
 		}
 	}
+	for _, id := range slices.Sorted(maps.Keys(c.careers)) {
+		if id.IsServer() && !c.told[id] && !c.entered[id] && !c.keepsExiting(id) {
+			c.down(id)
+		}
+	}
+	defer c.asides(len(c.waits))
 	for _, s := range c.final.Nodes {
 		if len(c.waits) < mostWaits && !c.rooted {
 			c.repeatedError(sim.NodeID(s.ID))

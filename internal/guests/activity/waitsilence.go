@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
@@ -21,6 +22,7 @@ func (c *chain) symptoms(id sim.NodeID, stuck bool) bool {
 	if len(c.waits) == before {
 		return false
 	}
+	defer c.asides(before + 1)
 	c.tellRest(id, all)
 	c.lastError(id, fault)
 	c.changedThreads(id, fault)
@@ -30,7 +32,7 @@ func (c *chain) symptoms(id sim.NodeID, stuck bool) bool {
 // silence tells which requests a node has stopped sending, and returns the fault before that. Unless the node is
 // known to be stuck, its silence must be more than a lack of work.
 func (c *chain) silence(id sim.NodeID, all []*series, stuck bool) (fault *sim.Struck) {
-	last, stopped := latest(all, telling), c.stopped(all)
+	last, stopped := latest(all, telling), c.stopped(id, all)
 	quiet := last.link != nil && !slices.ContainsFunc(all, c.goesOn)
 	gaveUp := quiet && last.fails() && !c.listens(last) && (last.request == nil && !c.servesRequests(id) || last.request != nil && !last.request.serving)
 	switch {
@@ -78,10 +80,10 @@ func (c *chain) listens(a attempt) bool {
 
 func (c *chain) servesRequests(id sim.NodeID) bool { return c.inbound[id] != nil }
 
-// stopped picks the series that a node has most clearly given up: one whose last request was cut off, or one
-// that was periodic. It returns nil if there is none.
-func (c *chain) stopped(all []*series) (best *series) {
-	most := 0
+// stopped picks the series that a node has most clearly given up: one of polls whose last was cut off, or one that was
+// periodic until a fault. It returns nil if there is none. Other requests also end when there is no more work.
+func (c *chain) stopped(id sim.NodeID, all []*series) (best *series) {
+	most, quiet := 0, !slices.ContainsFunc(all, c.goesOn)
 	for _, s := range all {
 		last := s.last()
 		x, at := last.request, last.sent().At
@@ -89,10 +91,11 @@ func (c *chain) stopped(all []*series) (best *series) {
 			continue
 		}
 		score := 0
-		if !x.answered() && c.answers(s.server) {
+		every := period(s.attempts)
+		if !x.answered() && c.answers(s.server) && (quiet || every > 0 || c.blocks(s)) {
 			score += 2
 		}
-		if period(s.attempts) > 0 {
+		if f := c.faultBefore(id, at+2*every); every > 0 && (quiet || f != nil && max(c.began(f), c.healed[f.Fault]) >= at-2*every) {
 			score++
 		}
 		if score > most || score == most && score > 0 && len(s.attempts) > len(best.attempts) {
@@ -100,6 +103,19 @@ func (c *chain) stopped(all []*series) (best *series) {
 		}
 	}
 	return best
+}
+
+// blocks reports whether the server has held a request of a series for long, as it does with a read of an empty queue.
+func (c *chain) blocks(s *series) bool {
+	const long = sim.Time(100 * time.Millisecond)
+	return slices.ContainsFunc(s.attempts, func(a attempt) bool {
+		x := a.request
+		if x.arrived != nil && x.reply != nil {
+			return x.reply.sent.At-x.arrived.At > long
+		}
+		b := c.breach(a.link)
+		return x.arrived != nil && b != nil && b.at-x.arrived.At > long
+	})
 }
 
 // continued reports whether a node has sent the requests of a series to another server since, as after a failover.
@@ -112,8 +128,14 @@ func period(attempts []attempt) sim.Time {
 	for i := len(attempts) - 1; i >= max(2, len(attempts)-10); i-- {
 		a, b, c := attempts[i-2], attempts[i-1], attempts[i]
 		first, second := b.sent().At-a.sent().At, c.sent().At-b.sent().At
-		alike := a.request.text == b.request.text || first >= 1e8 && max(first-second, second-first) < first/100
-		if alike && first > lateFloor && max(first-second, second-first) < first/8 && !a.fails() && !b.fails() {
+		if first <= lateFloor || a.fails() || b.fails() {
+			continue
+		}
+		tolerance := first / 100
+		if a.request.text == b.request.text && a.request.reply.text == b.request.reply.text { // an idle poll, which may have jitter
+			tolerance = max(first, second) / 2
+		}
+		if max(first-second, second-first) < tolerance {
 			return second
 		}
 	}
@@ -125,7 +147,7 @@ func (c *chain) tellStopped(id sim.NodeID, s *series) *sim.Struck {
 	x, at := last.request, last.sent().At
 	text := fmt.Sprintf("%v has not sent %s to %v since %s", id, x.quoted(), s.server.node, phrase.Seconds(at))
 	if every := period(s.attempts); every > 0 {
-		text += fmt.Sprintf(", as it did every %s", phrase.Seconds(every))
+		text += fmt.Sprintf(", as it did about every %s", phrase.Seconds(every))
 	} else if n := len(s.attempts); n > 1 {
 		text += fmt.Sprintf(", after %d such requests", n)
 	}

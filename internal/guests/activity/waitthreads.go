@@ -3,6 +3,7 @@ package activity
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -70,8 +71,38 @@ func (c *chain) beyondThread(id sim.NodeID, t *guests.Thread, since sim.Time, ho
 	case holds: // that the node is silent only follows from this
 		c.told[id] = true
 		c.waits[len(c.waits)-1].blame(c.faultBefore(id, since))
+		c.relatives(id, t)
 	default:
+		c.relatives(id, t)
 		c.deadEnd(id, since)
+	}
+}
+
+// ends matches the functions that wait for other goroutines to end.
+var ends = regexp.MustCompile(`(?i)\.(close|stop|shutdown|drain|wait)\w*$`)
+
+// relatives names other goroutines for which one may be waiting: those that cannot send to a channel, which an idle
+// one seldom tries, and if it waits for goroutines to end, the others of its package.
+func (c *chain) relatives(id sim.NodeID, t *guests.Thread) {
+	const most = 2
+	s := c.state(id)
+	if s.Native || len(t.Frames) == 0 || goWaits[t.State] == "" || t.State == "IO wait" {
+		return
+	}
+	defer c.asides(len(c.waits))
+	own, _, _ := strings.Cut(t.Frames[0].Function, ".")
+	joins := t.State == "sync.WaitGroup.Wait" || ends.MatchString(t.Frames[0].Function)
+	var places []guests.Frame
+	for _, sends := range []bool{true, false} {
+		for i := range s.Threads {
+			x := &s.Threads[i]
+			related := sends && x.State == "chan send" || !sends && joins && strings.HasPrefix(outermost(x), own+".") && x.Holder == 0
+			if related && len(x.Frames) > 0 && len(places) < most && !slices.Contains(places, x.Frames[0]) && c.first(x) {
+				places = append(places, x.Frames[0])
+				text, key := c.waitOf(s, x)
+				c.add(id, c.waits[len(c.waits)-1].Since, key+inFunction(x), "meanwhile %s of %v %s%s", x.Name, id, text, place(x)).thread = x
+			}
+		}
 	}
 }
 

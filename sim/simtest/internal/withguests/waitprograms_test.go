@@ -134,6 +134,17 @@ var consumer = guest.Func(func() {
 				listenForNews()
 			}
 		},
+		"deaf": func() {
+			time.Sleep(6 * time.Second)
+			fmt.Fprintln(dialBroker(0), "STATE")
+		},
+		"renewer": func() {
+			s := dialBroker(0)
+			for range 5 {
+				s.call("RENEW lease")
+				time.Sleep(200 * time.Millisecond)
+			}
+		},
 		"owner": func() {
 			if _, err := os.Stat("began"); err != nil {
 				marker, _ := os.Create("began")
@@ -203,6 +214,26 @@ var knot = guest.Func(func() {
 		mu.Lock()
 		return true, nil
 	})
+})
+
+func deliver() { make(chan bool) <- true }
+
+// closer waits for a goroutine that cannot end. A timer keeps that from being a deadlock.
+var closer = guest.Func(func() {
+	time.AfterFunc(100*time.Hour, awaitWakeUp)
+	var running sync.WaitGroup
+	running.Go(deliver)
+	guest.Do("close", func() (bool, error) {
+		running.Wait()
+		return true, nil
+	})
+})
+
+// fragile exits unless the broker listens.
+var fragile = guest.Func(func() {
+	if _, err := net.Dial("tcp", "n1:7000"); err != nil {
+		log.Fatal(err)
+	}
 })
 
 // grumbler is an audit that never succeeds, whatever the servers do.

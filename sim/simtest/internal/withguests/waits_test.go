@@ -88,7 +88,8 @@ const auditFails = "audit's last … operations have failed, since …: a job is
 // No operation names the worker. The chains without it are the controls: they are of workers that recover.
 func TestWaitsOfAWorker(t *testing.T) {
 	dropped := faults.Entry{At: sim.Time(4500 * time.Millisecond), For: time.Second, Fault: faults.DropConnection{Connection: faults.Connection{From: []sim.NodeID{sim.Server(1)}, Contains: "OK"}}}
-	const stopped = "n2 has not sent `POP jobs` to n1 since 4.0…, as it did every 1.00…; the last got no reply, on a connection that ended with the crash of n1 at 4.500s"
+	const stopped = "n2 has not sent `POP jobs` to n1 since 4.0…, as it did about every 1.00…; the last got no reply, on a connection that ended with the crash of n1 at 4.500s"
+	const reads = "goroutine … of n2 waits to read from n1 in withguests.session.call (waitprograms_test.go:…), called by withguests.repeat"
 	const beats, logged = "n2 is alive, but since 4.0… it has sent only `BEAT`", "n2 logged its last error at 4.50…: cannot take a job: EOF"
 	for _, c := range []struct {
 		name, worker string
@@ -96,10 +97,10 @@ func TestWaitsOfAWorker(t *testing.T) {
 		want         []string
 	}{
 		{"lost reply", "patient", brokerLosesPower, []string{
-			"n2 has waited since 4.0… for the reply to `POP jobs`, on a connection that n1 lost in its crash at 4.500s; set a timeout or keep-alive",
-			"goroutine … of n2 reads that connection in withguests.session.call (waitprograms_test.go:…), called by withguests.repeat"}},
+			reads,
+			"n2 has waited since 4.0… for the reply to `POP jobs`, on a connection that n1 lost in its crash at 4.500s; set a timeout or keep-alive"}},
 		{"dropped reply", "patient", dropped, []string{
-			"n2 has waited since 4.0… for the reply to `POP jobs`, on a connection that a fault dropped at 5.0…; set a timeout or keep-alive", "goroutine … reads …"}},
+			reads, "n2 has waited since 4.0… for the reply to `POP jobs`, on a connection that a fault dropped at 5.0…; set a timeout or keep-alive"}},
 		{"timeout", "careful", brokerLosesPower, nil},
 		{"closed connection", "patient", brokerIsKilled, nil},
 		{"blocking read", "blocking", brokerIsKilled, nil},
@@ -108,9 +109,13 @@ func TestWaitsOfAWorker(t *testing.T) {
 		{"blocked goroutine", "waiter", brokerIsKilled, []string{stopped, beats, logged,
 			"goroutine … of n2 waits for a value from a channel in withguests.awaitWakeUp (…; none did so as the fault at 4.500s began"}},
 		{"half-open subscription", "subscriber", brokerLosesPower, []string{
-			"n2 has waited since 0.0… for data from n1 after `SUBSCRIBE news`, on a connection that n1 lost in its crash at 4.500s; …", "goroutine … in withguests.listenForNews …"}},
+			"goroutine … of n2 waits to read from n1 in withguests.listenForNews …",
+			"n2 has waited since 0.0… for data from n1 after `SUBSCRIBE news`, on a connection that n1 lost in its crash at 4.500s; …"}},
 		{"ended subscription", "subscriber", brokerIsKilled, []string{
 			"n2 sent `SUBSCRIBE news` on a connection that ended with the crash of n1 at 4.500s, and has not sent it again", "n2 is alive, …", "no goroutine of n2 runs …listenForNews …"}},
+		{"unread reply", "deaf", brokerIsKilled, []string{
+			"n2 has not read the reply to `STATE`, which arrived at 6.0…; no thread waits for that connection", "n2 is alive, …", "no goroutine of n2 runs …"}},
+		{"finished work", "renewer", brokerIsKilled, nil},
 		{"renewed subscription", "resubscriber", brokerIsKilled, nil},
 		{"retries", "member", brokerIsKilled, []string{"n2 has sent `READ group` to n1 … times since 5.…, and keeps getting `ERR no such group`"}},
 	} {
@@ -173,6 +178,23 @@ func TestWaitsNameAnIdleTransaction(t *testing.T) {
 	r := stuckRun(t, stuckSystem(shopper.Node("0s"), broker.Node(""), front.Node("BEGIN"), consumer.Node("owner")), "operations-return", crashOf(3, sim.LoseAll))
 	checkChain(t, r.Stories()[0].Waits, "c1's order…", "c1 has waited …", "n2 waits to read from n1 …", "n2 has waited … `BEGIN`, which n1 has read but not answered",
 		"n1 has a session of n3 that may hold locks: it has been idle since 0.0…, after `BEGIN`; n3 lost that connection in its crash at 4.500s")
+}
+
+func TestWaitsNameWhatCloseWaitsFor(t *testing.T) {
+	r := stuckRun(t, stuckSystem(closer.Node(), broker.Node("")), "operations-return")
+	waits := r.Stories()[0].Waits
+	checkChain(t, waits, "c1's close, begun at 0.000s, waits for a WaitGroup in …", "meanwhile goroutine … of c1 waits for room in a channel in withguests.deliver …")
+	if len(waits) == 2 && (waits[0].Aside || !waits[1].Aside) {
+		t.Errorf("got %+v, want the first as the root", waits)
+	}
+}
+
+func TestWaitsNameAServerThatKeepsExiting(t *testing.T) {
+	fragile := fragile
+	fragile.Restart = time.Second
+	r := stuckRun(t, stuckSystem(nil, broker.Node("shy"), fragile.Node()), "starts")
+	checkChain(t, r.Stories()[0].Waits, "n2 has exited … times since 0.0…; the last time, … exited with status 1…",
+		"n2 has tried to connect to port 7000 of n1 … and is refused", "n1 has been up since 0.000s, but does not listen there; …")
 }
 
 func TestDeadlockShowsTheHolderFirst(t *testing.T) {
