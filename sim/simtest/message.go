@@ -131,13 +131,26 @@ func (m *message) counterexample(s *small) {
 		m.line(0, "%s", cutNote)
 	}
 	m.stack(s.stack())
-	unusual := s.why.Unusual.Text(0)
+	unusual := m.unusual(s)
 	if m.WriteString(unusual); unusual != "" && !s.shrunk {
 		m.line(0, "")
 	}
 	if !s.shrunk {
 		m.WriteString(m.o.facts())
 	}
+}
+
+// unusual is the text of the unusual steps. With guests it has only those that the stack has left room for.
+func (m *message) unusual(s *small) string {
+	const mostLines = 30
+	if s.why.Unusual == nil || !s.run.Guests.Sockets() {
+		return s.why.Unusual.Text(0)
+	}
+	u := *s.why.Unusual
+	for len(u.Steps) > 0 && strings.Count(m.String()+u.Text(0), "\n") > mostLines {
+		u.Steps = u.Steps[:len(u.Steps)-1]
+	}
+	return u.Text(0)
 }
 
 // explanation writes the headline, the steps, the violation and the ways to pass.

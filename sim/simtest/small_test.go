@@ -126,3 +126,15 @@ func TestWaysToPassNameOnlyFaultsWithoutWhichTheRunPasses(t *testing.T) {
 		}
 	}
 }
+
+func TestUnusualStepsOfGuestsGiveWayToTheRest(t *testing.T) {
+	s := &small{why: &causes.Explanation{Unusual: &causes.Unusual{Steps: make([]causes.UnusualStep, 3)}}, run: &run.Result{}}
+	s.run.Guests.Go = true
+	for above, want := range map[int]int{22: 30, 23: 29, 27: 27} {
+		m := &message{}
+		m.WriteString(strings.Repeat("\n", above))
+		if got := above + strings.Count(m.unusual(s), "\n"); got != want {
+			t.Errorf("below %d lines the unusual steps end at line %d, want %d", above, got, want)
+		}
+	}
+}

@@ -66,14 +66,23 @@ func traitsOf(r guestRun) (all []tracedEvent) {
 			continue
 		}
 		content, id := key{e.Node, e.Kind, e.Exact()}, key{e.Node, e.Kind, ids[0]}
-		if same := byContent[content]; same != nil {
+		if same := byContent[content]; same != nil && !askedAnew(same, e) {
 			all = append(all, tracedEvent{e, trait{shape: e.Shape, repeated: true}, same})
-		} else if previous := byIdentifier[id]; previous != nil && previous.Mentions(e) {
+		} else if previous := byIdentifier[id]; same == nil && previous != nil && previous.Mentions(e) {
 			all = append(all, tracedEvent{e, trait{shape: e.Shape, after: previous.Shape}, previous})
 		}
 		byContent[content], byIdentifier[id] = e, e
 	}
 	return all
+}
+
+// askedAnew reports whether a client has sent a request after the reply to an equal one, as for its next operation.
+func askedAnew(earlier, e *activity.Event) bool {
+	if !e.IsMessage() || !e.Peer.IsClient() {
+		return false
+	}
+	reply := earlier.Message.Reply
+	return reply != nil && reply.Arrived != nil && reply.Arrived.Seq < e.Message.Sent.Seq
 }
 
 // score is high for a trait that failing runs have and passing ones lack. Of equal ones, it prefers a log line and a simple trait.
