@@ -53,9 +53,9 @@ func (t *Teller) connections(moments []moment) (told []moment) {
 			took = append(took, f)
 		}
 	}
-	decisive := slices.DeleteFunc(slices.Clone(moments), func(m moment) bool { return m.sent == 0 })
-	if len(decisive) > 0 { // the bytes say which connections matter
-		moments = decisive
+	packets := slices.DeleteFunc(slices.Clone(moments), func(m moment) bool { return m.sent == 0 })
+	if len(packets) > 0 { // the bytes say which connections matter
+		moments = packets
 	}
 	slices.SortStableFunc(took, func(a, b *fault) int {
 		return cmp.Or(boolean(b.Kind == "drop_connection")-boolean(a.Kind == "drop_connection"), cmp.Compare(t.distance(a, moments), t.distance(b, moments)))
@@ -63,7 +63,7 @@ func (t *Teller) connections(moments []moment) (told []moment) {
 	for i, f := range took[:min(len(took), 2)] {
 		m := t.taken(f)
 		m.weight = []int{interruption, nextFault + mostSteps}[i] // above what is followed from the violation
-		if len(decisive) > 0 && t.distance(f, decisive) > sim.Time(nearby) {
+		if len(packets) > 0 && t.distance(f, packets) > sim.Time(nearby) {
 			m.weight = nextFault
 		}
 		told = append(told, m)

@@ -39,14 +39,18 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 			cast = append(cast, witness{id, v.Seq})
 		}
 	}
+	trail := t.follow(v, ops, mostSteps)
 	waits, faults := t.waits(v)
+	if slices.ContainsFunc(trail, func(m moment) bool { return m.forgotten }) { // the work is gone, so no node is to blame for waiting
+		waits, faults = nil, nil
+	}
 	moments = slices.Concat(moments, t.culprits(why, v, moments), faults, t.lastFaults(moments[0].seq))
 	if v.Stalled && len(ops) == 0 || v.Property == "check" { // found long after the last stall
 		moments = append(moments, t.stillOpen(v)...)
 	} else {
 		moments = t.withDelays(moments)
 	}
-	for i, m := range t.follow(v, ops, mostSteps) {
+	for i, m := range trail {
 		m.weight = max(m.weight, nextFault+max(mostSteps/2-i, 0))
 		moments = append(moments, m)
 	}

@@ -24,6 +24,7 @@ type moment struct {
 	sent       uint64     // of a message of guests that is evidence: the record of its sending
 	lost       bool       // it did not arrive
 	impossible bool
+	forgotten  bool // it is a confirmed request that its server has lost
 	turns      bool // it is about what a machine believes of itself
 	own        bool // it is told in the protocol's own words
 	weight     int  // of several moments those of the greatest weight are told

@@ -46,7 +46,7 @@ func (t *Teller) follow(v sim.Violation, ops []history.Op, n int) (moments []mom
 	for _, e := range activity.Follow(t.trace, events, start, n) {
 		m := t.followed(e)
 		if e.Decisive {
-			m.weight = evidence
+			m.weight, m.forgotten = decisive, e.Forgotten
 		}
 		if e.Decisive && e.IsMessage() {
 			m.sent = e.Message.Sent.Seq

@@ -15,6 +15,7 @@ import (
 const (
 	final        = 100
 	named        = 90
+	decisive     = 89 // of guests; after the first two operations
 	evidence     = 80
 	takeover     = 75
 	interruption = 72

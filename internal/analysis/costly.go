@@ -36,9 +36,14 @@ func (p Pace) Work(records uint64) time.Duration {
 	return time.Duration(float64(p.Took) * float64(records+p.each()) / float64(p.Records))
 }
 
-// Explain is about how long an explanation takes. Its reruns without each of the faults may overdraw its budget.
+// Reruns is about how long a step takes that starts a rerun only if its budget has room for it.
+func (p Pace) Reruns(budget uint64) time.Duration {
+	return p.Took * time.Duration(budget/max(p.each(), 1)) / time.Duration(p.Runs)
+}
+
+// Explain is Reruns for an explanation, whose reruns without each of the faults may overdraw its budget.
 func (p Pace) Explain(budget uint64, faults int) time.Duration {
-	return p.Work(max(budget, min(uint64(faults)*p.each(), reruns.ForFaults)))
+	return p.Reruns(max(budget, min(uint64(faults)*p.each(), max(reruns.ForFaults, p.each()))))
 }
 
 func (p Pace) each() uint64 { return p.Records / uint64(p.Runs) }

@@ -66,3 +66,20 @@ func TestWholeRunOfAPlanIsNotRepeated(t *testing.T) {
 		}
 	}
 }
+
+func TestLaterStepsAreAnnouncedWithTheRerunsThatFit(t *testing.T) {
+	p := Pace{Runs: 2, Records: 18_000_000, Took: 20 * time.Second}
+	for _, c := range []struct {
+		what      string
+		got, want time.Duration
+	}{
+		{"a budget below one run", p.Reruns(6_000_000), 0},
+		{"a budget of two runs and a half", p.Reruns(22_500_000), 20 * time.Second},
+		{"one fault", p.Explain(6_000_000, 1), 10 * time.Second},
+		{"ten faults", p.Explain(6_000_000, 10), 20 * time.Second},
+	} {
+		if c.got != c.want {
+			t.Errorf("%s: got %v, want %v", c.what, c.got, c.want)
+		}
+	}
+}

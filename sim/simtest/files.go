@@ -12,6 +12,7 @@ import (
 	"distsim/faults/planfile"
 	"distsim/sim/input/escape"
 	"distsim/sim/run/page"
+	"distsim/sim/run/triage"
 )
 
 // files are what a failed run has left on disk.
@@ -33,8 +34,12 @@ func unsaved(plan faults.Plan, err error) files {
 // filesOf writes the HTML report of a failed run beside its plan.
 func (r *runner) filesOf(o *Outcome, plan string) files {
 	o.file = plan
-	return r.withReport(plan, page.Run{Title: fmt.Sprintf("%s, seed %d", r.site.test, o.Plan.Seed), Result: o.record, Stories: o.stories,
-		Debug: r.site.debug(plan, o.Result, o.step())})
+	report := page.Run{Title: fmt.Sprintf("%s, seed %d", r.site.test, o.Plan.Seed), Result: o.record, Stories: o.stories,
+		Debug: r.site.debug(plan, o.Result, o.step())}
+	if s := o.small; s != nil && !s.shrunk { // the run itself is explained
+		report.Why = (&triage.Failure{Small: s.run, Why: s.why}).Page("").Why
+	}
+	return r.withReport(plan, report)
 }
 
 // withReport writes an HTML report beside a plan, if the run was recorded.

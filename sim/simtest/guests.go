@@ -46,9 +46,9 @@ func announce(t testing.TB, p analysis.Pace, shrink, later uint64, faults int, s
 	const usualFaults = 3 // after shrinking
 	var all time.Duration
 	if shrinks {
-		all, faults = p.Search(shrink)+p.Work(later), min(faults, usualFaults)
+		all, faults = p.Search(shrink)+p.Reruns(later), min(faults, usualFaults)
 	}
-	all += p.Explain(later, faults) + p.Work(later)
+	all += p.Explain(later, faults) + p.Reruns(later)
 	fmt.Print(printable("simtest: %s fails; analyzing it takes up to about %v (SIM_SHRINK=0 skips that)\n", t.Name(), analysis.About(all)))
 }
 

@@ -18,8 +18,9 @@ type Event struct {
 	Message     *Message // of a log line, the request or reply that led to it; nil if that is not known
 	Shape       string   // Content with its numbers masked
 
-	Routine  bool // every boot logs it, it is an error of the start-up before any fault, or it is binary data
-	Decisive bool // Follow has found that a result was read from it, that it came twice, or that its reply came too early
+	Routine   bool // every boot logs it, it is an error of the start-up before any fault, or it is binary data
+	Decisive  bool // Follow has found that a result was read from it, that it came twice, or that its reply came too early
+	Forgotten bool // that reply confirmed an operation of the violation, so its change is lost
 
 	words     []word
 	entry     *entry   // of a log line

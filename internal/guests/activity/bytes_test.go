@@ -65,7 +65,7 @@ func rows(text string, f func(*script) []*Operation) string {
 	for _, e := range told {
 		if e.Kind != sim.KindReturn {
 			text, note := e.Sentence()
-			lines = append(lines, text+" ("+note+")")
+			lines = append(lines, text+" ("+note+")"+map[bool]string{true: " FORGOTTEN"}[e.Forgotten])
 		}
 	}
 	return strings.Join(lines, "\n")
@@ -291,7 +291,7 @@ func TestReplyBeforeTheDisk(t *testing.T) {
 				s.disk(n2, "wal", c.after...)
 				c.stop(s)
 				return nil
-			}), append(c.want, "!INSERT 0 1; n2 replied")...)
+			}), append(c.want, "!INSERT 0 1; n2 replied", "!FORGOTTEN")...)
 		})
 	}
 }
@@ -302,7 +302,7 @@ func TestReplyBeforeAnythingIsStoredOrPassedOn(t *testing.T) {
 		passesOn bool
 		want     string
 	}{
-		{"submit", false, "n1 replied before it had stored or passed on anything, and crashes 1ms later"},
+		{"submit", false, "n1 replied before it had stored or passed on anything, and crashes 1ms later) FORGOTTEN"},
 		{"submit", true, "!replied before"},
 		{"get", false, "!replied before"},
 	} {

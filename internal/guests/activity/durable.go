@@ -85,6 +85,8 @@ func (f *follower) byDurability() {
 			told = append(told, stop)
 			f.remark(m, fmt.Sprintf("%v replied %s, and %s %v later", stop.Node, lack, stopVerb(stop), between(m.Reply.Sent, stop)), true)
 			f.tellStop(stop)
+			e.Forgotten, e.Decisive = f.storing[e.Message], e.Decisive || f.storing[e.Message]
+			f.favor(e.Message, points(forEvidence/2, e.Forgotten))
 			f.favorSettings(m)
 		}
 	}

@@ -158,7 +158,7 @@ func (p *pairing) countsParts(m *Message) bool {
 }
 
 func (p *pairing) ask(m *Message) {
-	if m.housekeeping && (p.dialect == unknown || strings.HasSuffix(m.Text, "Terminate]")) {
+	if m.Text == "cancel request" || m.housekeeping && (p.dialect == unknown || strings.HasSuffix(m.Text, "Terminate]")) {
 		m.unpaired = true
 		return
 	}
@@ -189,8 +189,9 @@ func (p *pairing) reply(m *Message) {
 
 // due counts the replies that the server owes when it sends a message.
 func (p *pairing) due(m *Message) (n int) {
+	const plenty = 1024 // more than a text shows
 	for _, d := range p.open {
-		if d.Arrived == nil || d.Arrived.Seq > m.Sent.Seq {
+		if n > plenty || d.Arrived == nil || d.Arrived.Seq > m.Sent.Seq {
 			break
 		}
 		n += d.replies

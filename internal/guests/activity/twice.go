@@ -105,7 +105,10 @@ func (f *follower) link(attempts []*Message) {
 	}
 	f.remark(first, again, relevant)
 	f.remark(last, fmt.Sprintf("%v's request reached %v %s, first at %s", last.Sent.Node, last.Arrived.Node, times, phrase.Seconds(first.Arrived.At)), relevant)
-	if stop := f.stopAfter(first.Arrived); relevant && stop != nil && stop.Seq < last.Arrived.Seq {
+	if !relevant {
+		return
+	}
+	if stop := f.stopAfter(first.Arrived); stop != nil && stop.Seq < last.Arrived.Seq {
 		f.tellStop(stop)
 	}
 }
