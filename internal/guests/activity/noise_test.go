@@ -27,6 +27,8 @@ func TestLinesOfEveryBootAreLeftOut(t *testing.T) {
 		s.crash(n1)
 		boot(s, "0.2s", "recovered 7 entries")
 		s.crash(n1)
+		boot(s, "0.2s", "recovered 0 entries")
+		s.crash(n1)
 		boot(s, "0.3s", "reading base", "reading tail", "reading index", "truncating the log at 412")
 		s.wait(n1, time.Second)
 		s.log(n1, "ERROR: n2 refused the connection again")
@@ -36,8 +38,8 @@ func TestLinesOfEveryBootAreLeftOut(t *testing.T) {
 		s.add(sim.KindHalt, n1, 0, "", "store exited with status 2")
 		return nil
 	})
-	want(t, text, "recovered 7 entries", "truncating the log", "refused the connection again", "n1 stops: store exited with status 2",
-		"!is starting", "!overcommit", "!loaded in", "!recovered 0", "!reading", "!the connection (", "!status 1", "!(binary", "!q<W")
+	want(t, text, "recovered 7 entries", "recovered 0 entries", "truncating the log", "refused the connection again", "n1 stops: store exited with status 2",
+		"!is starting", "!overcommit", "!loaded in", "!reading", "!the connection (", "!status 1", "!(binary", "!q<W")
 }
 
 func TestErrorsAfterAFaultAreShownOnce(t *testing.T) {

@@ -108,6 +108,9 @@ var (
 	// incidental is what differs between boots that do the same: times, sizes, addresses and generated names.
 	incidental = regexp.MustCompile(`(?i)\b\d+([.:/-][\da-f]+)+\w*|\b\d+ ?([nµm]?s|sec\w*|[kmg]i?b|bytes)\b|\b(pid|port)\W{1,2}\d+|\b[\da-f-]{8,}\b|\d{4,}`)
 
+	// recovered is a line that counts what a boot has found. That it finds no more than the first one is news.
+	recovered = regexp.MustCompile(`(?i)\b(recover|restor|replay|load|resum)\w*\W.*\b\d+\b`)
+
 	// everyRecovery is what sounds alarming, but PostgreSQL logs whenever it recovers.
 	everyRecovery = regexp.MustCompile(`invalid record length at .* got 0|database system was interrupted|the database system is (starting up|not yet accepting)`)
 )
@@ -137,7 +140,8 @@ func markRoutine(t *sim.Trace, net *traffic, events []*Event) {
 		}
 	}
 	for _, e := range later {
-		e.Routine = first[incidental.ReplaceAllString(e.Content, "#")] || everyRecovery.MatchString(e.Content)
+		key := incidental.ReplaceAllString(e.Content, "#")
+		e.Routine = first[key] && !recovered.MatchString(key) || everyRecovery.MatchString(e.Content)
 		news[lifeOf(e.Record)] += points(1, !e.Routine && !e.alarming())
 	}
 	const fewNews = 2 // with more, a program reports each stage of any recovery
