@@ -4,8 +4,8 @@
 // It describes a symptom, so two bugs can have one name, and one bug several. Users store names in files, so a
 // change to how they are made turns their tests red.
 //
-// name.go chooses the evidence · shape.go removes values from a text · stack.go finds functions · known.go reads
-// the list · tally.go reports on it · only.go keeps a cause while a run is shrunk
+// name.go chooses the evidence · waits.go finds the root of a chain of waits · shape.go removes values from a text
+// stack.go finds functions · known.go reads the list · tally.go reports on it · only.go keeps a cause while a run is shrunk
 package cause
 
 import (
@@ -37,7 +37,7 @@ func Of(r *run.Result, stories []*story.Story) (all []Cause) {
 		if !unexpected(r, f) || f.Verdict == checker.Unknown && followsViolation(r, f) {
 			continue
 		}
-		name := Name(f, nodeNames(r), rootWait(stories, f.Property))
+		name := nameIn(r, f, stories)
 		if !slices.ContainsFunc(all, func(c Cause) bool { return c.Name == name }) {
 			all = append(all, Cause{name, f})
 		}
@@ -45,9 +45,23 @@ func Of(r *run.Result, stories []*story.Story) (all []Cause) {
 	return all
 }
 
+func nameIn(r *run.Result, f *run.Finding, stories []*story.Story) string {
+	wait := ""
+	if at := slices.IndexFunc(stories, func(s *story.Story) bool { return s.Property == f.Property }); at >= 0 {
+		wait = rootWait(stories[at].Waits, clientNames(r))
+	}
+	return Name(f, nodeNames(r), wait)
+}
+
 // NeedsStories reports whether a name depends on the chain of waits, which only a run with records has.
 func NeedsStories(r *run.Result) bool {
-	return r.Guests.Any() && slices.ContainsFunc(r.Findings, func(f run.Finding) bool { return f.Verdict == checker.Stalled && unexpected(r, &f) })
+	waits := func(f run.Finding) bool { return (f.Verdict == checker.Stalled || allBlocked(&f)) && unexpected(r, &f) }
+	return r.Guests.Any() && slices.ContainsFunc(r.Findings, waits)
+}
+
+// allBlocked reports a deadlock that is no cycle of mutexes. Its stacks include those of idle bystanders.
+func allBlocked(f *run.Finding) bool {
+	return f.Property == "deadlock" && strings.Contains(f.Detail, " are blocked")
 }
 
 func unexpected(r *run.Result, f *run.Finding) bool {
@@ -74,18 +88,6 @@ func nodeNames(r *run.Result) (names []string) {
 		}
 	}
 	return names
-}
-
-// rootWait is the key of the root of the waits in the story of a property; "" if it has none.
-func rootWait(stories []*story.Story, property string) string {
-	for _, s := range stories {
-		for _, w := range slices.Backward(s.Waits) {
-			if s.Property == property && !w.Aside {
-				return w.Key
-			}
-		}
-	}
-	return ""
 }
 
 // Inconclusive is the evidence in the name of a check without a verdict.
@@ -118,6 +120,8 @@ func evidence(f *run.Finding, varying []string, wait string) string {
 		return "" // the property says it all
 	case p == "panic", p == "exit", p == run.HangProperty:
 		return join(", in ", ending(detail, varying), strings.Join(innermost(f.Stack, 2), ", called by "))
+	case allBlocked(f) && wait != "":
+		return wait
 	case (p == "race" || p == "deadlock") && f.Stack != "":
 		return cmp.Or(parties(f.Stack), shape(firstClause(detail), varying))
 	case (p == run.StartsProperty || p == run.SetupProperty) && programEnd.MatchString(detail):

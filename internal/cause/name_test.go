@@ -106,7 +106,7 @@ func names(all []Cause) (out []string) {
 func TestCausesOfARun(t *testing.T) {
 	open := run.Finding{Violation: sim.Violation{Property: "fair", Detail: "undecided: no audit ran"}, Verdict: checker.Unknown}
 	stuck, stale := stalled("operations-return", "c1 get(k1) has not returned 1m after the last fault healed"), verdict("linearizable", "stale read: …")
-	waits := []*story.Story{{Property: "operations-return", Waits: []story.Wait{{Key: "waits for a reply"}, {Key: "waits for a mutex in pool.get"}}}}
+	waits := []*story.Story{{Property: "operations-return", Waits: []story.Wait{{Key: "waits for a reply"}, {Key: "waits for a mutex in pool.get"}, {Key: "reads in pool.dial", Aside: true}}}}
 	for _, tt := range []struct {
 		facts run.Facts
 		want  []string
@@ -117,6 +117,21 @@ func TestCausesOfARun(t *testing.T) {
 	} {
 		if got := names(Of(&run.Result{Facts: tt.facts}, waits)); !slices.Equal(got, tt.want) {
 			t.Errorf("got %q, want %q", got, tt.want)
+		}
+	}
+}
+
+func TestRootOfAChainOfWaits(t *testing.T) {
+	inCode := story.Wait{Node: "c1", Key: "waits in a select in lock.(*Locker).Take"}
+	silent := func(node string) story.Wait { return story.Wait{Node: node, Key: "no longer sends POP"} }
+	ended := story.Wait{Node: "n2", Key: "no longer runs main.consume", Aside: true}
+	for want, waits := range map[string][]story.Wait{
+		inCode.Key:            {inCode, silent("c2")},
+		"no longer sends POP": {{Node: "c1", Key: "has operations that keep failing"}, silent("c2"), ended},
+		"no longer sends POP, and no longer runs main.consume": {inCode, silent("n2"), ended},
+	} {
+		if got := rootWait(waits, []string{"c1", "c2"}); got != want {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }

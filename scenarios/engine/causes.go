@@ -73,8 +73,8 @@ func (x *Failure) symptoms() []Symptom {
 	return append([]Symptom{first}, x.Also...)
 }
 
-// Symptoms names the unexpected violations of a finished run, first the one that Report.Violated returns. A liveness
-// violation of guests runs again for that, with records.
+// Symptoms names the unexpected violations of a finished run, first the one that Report.Violated returns. A run with
+// a stuck guest is repeated for that, with records.
 func (s *Scenario) Symptoms(r *Run) ([]Symptom, error) {
 	p, ok := r.Report.Violated()
 	if !ok || !p.Undeclared() {
