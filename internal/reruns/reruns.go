@@ -10,7 +10,7 @@ const (
 	Full = 20_000_000
 
 	// ForFaults is how many records an explanation may spend on the reruns without each fault, whatever its budget.
-	ForFaults = 24_000_000
+	ForFaults = 20_000_000
 )
 
 // Dearest is how many records a run counts for at most, of a budget.

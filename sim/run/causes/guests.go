@@ -21,6 +21,7 @@ const (
 	guestRows  = 15 // beside three unusual steps
 	roomy      = 23 // without any
 	leastTrail = 4  // rows for the events that mention the violation, however many faults there are
+	stackRows  = 13 // with their heading
 	mostFaults = 32
 	longestRow = 200 // characters, of one that has several faults
 )
@@ -88,6 +89,9 @@ func (e *explainer) addTrail(out *Explanation) {
 	const faultRows = 4 // into which any number can be folded
 	tightest := out.height() - max(min(len(e.faults), mostFaults)-faultRows, 0)
 	room := min(max(guestRows-out.height(), leastTrail), roomy-tightest)
+	if stack := e.finding.Stack; stack != "" { // a go test prints its beginning
+		room = min(room, roomy-tightest-min(strings.Count(stack, "\n")+2, stackRows))
+	}
 	for _, s := range e.teller.Trail(e.finding.Violation, e.finding.Ops, guestRows) {
 		if room > 0 && !slices.ContainsFunc(out.Steps, func(x Step) bool { return x.Record == s.Record }) {
 			out.insert(Step{AtNS: s.AtNS, Record: s.Record, Node: e.trace.At(s.Record).Node.String(), Text: s.Text, Note: s.Note})
