@@ -76,13 +76,9 @@ func TestAFailureWhileAgingReplays(t *testing.T) {
 		backends(nil)(w)
 		w.AddServer(shortLived.Node())
 	}
-	o := try(t, simtest.Standard(), aged, build)
+	o := try(t, simtest.Standard(), aged, build) // which replays its plan
 	if !o.Failed() || len(o.Result.Operations) > 0 {
 		t.Fatalf("got %v after %d operations, want a panic before the first", o, len(o.Result.Operations))
-	}
-	again, err := simtest.Replay(simtest.Standard(), o.Plan, build)
-	if err != nil || again.Hash() != o.Hash() {
-		t.Errorf("got %v and error %v, want %v", again, err, o)
 	}
 }
 
