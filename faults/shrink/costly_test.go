@@ -135,3 +135,19 @@ func TestIdleFaultsGoAtOnce(t *testing.T) {
 		t.Errorf("got %v, want %v; %v", found.Plan.Faults, needed, err)
 	}
 }
+
+// The checker blames what happens at 10.5 s, but only because of a fault that follows.
+func TestANeededFaultAfterTheFailureStays(t *testing.T) {
+	all := everySecond(24, pauseOf(1), time.Millisecond)
+	needed := []faults.Entry{all[9], all[12]}
+	found, err := shrink.Search(planOf(all), shrink.System{Run: func(p faults.Plan, _ shrink.Ask) (shrink.Seen, bool) {
+		seen := shrink.Seen{At: all[9].At + sim.Time(time.Second/2), Records: 5000, Took: dear, Costly: true, Final: true}
+		lacks := func(e faults.Entry) bool {
+			return !slices.ContainsFunc(p.Faults, func(x faults.Entry) bool { return x.String() == e.String() })
+		}
+		return seen, !slices.ContainsFunc(needed, lacks)
+	}}, shrink.SearchOptions{Budget: testBudget})
+	if err != nil || len(found.Plan.Faults) > 4 {
+		t.Errorf("got %v, want little more than %v; %v", found.Plan.Faults, needed, err)
+	}
+}

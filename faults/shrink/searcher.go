@@ -147,9 +147,12 @@ func (s *searcher) tryUpTo(p faults.Plan, slack int, limit uint64) bool {
 		return false
 	}
 	if seen.Final && (p.Quotas == nil || slices.Equal(p.Quotas, shorter.Quotas)) { // a client that ends sooner may change the run
-		p.Faults = shorter.Faults
-		s.trust(Found{Plan: p, Seen: seen})
-		return true
+		f = s.withoutLater(Found{Plan: p, Seen: seen}, shorter.Faults, limit)
+		better := len(f.Plan.Faults) == len(shorter.Faults) || f.weight() < s.best.weight()+slack
+		if better {
+			s.trust(f)
+		}
+		return better
 	}
 	for _, p := range []faults.Plan{shorter, p} { // what came later may have kept the run going
 		seen, fails := s.ask(p, Ask{})
@@ -160,6 +163,20 @@ func (s *searcher) tryUpTo(p faults.Plan, slack int, limit uint64) bool {
 		}
 	}
 	return false
+}
+
+// withoutLater leaves a failure only its earlier faults, if it does without the others. Those can matter to a
+// checker that blames an operation for what followed it, such as a grant for a holder that goes on too long.
+func (s *searcher) withoutLater(f Found, earlier []faults.Entry, limit uint64) Found {
+	if len(earlier) == len(f.Plan.Faults) {
+		return f
+	}
+	p := f.Plan
+	p.Faults = earlier
+	if seen, fails := s.glance(p, limit); fails {
+		return Found{Plan: p, Seen: seen}
+	}
+	return f
 }
 
 // trust keeps a failure of which only a first impression is known.
