@@ -146,8 +146,9 @@ const longestService = 30e9
 func (n *links) addReply(x *transfer) {
 	l, before := x.link, len(x.link.open)
 	routine := x.pings() || x.housekeeping && strings.Contains(x.text, "HTTP/2")
+	pushed := strings.HasPrefix(x.text, "(push)") && !strings.Contains(x.text, "; ")
 	l.open = slices.DeleteFunc(l.open, func(request *transfer) bool {
-		if request.arrived != nil && (request.housekeeping || !routine) {
+		if request.arrived != nil && (request.housekeeping || !routine) && (!pushed || subscribes.MatchString(request.text)) {
 			request.reply = x
 		}
 		return request.reply != nil

@@ -119,12 +119,8 @@ func (c *chain) retries(s *series) []attempt {
 	if n := len(all); n > 1 && all[n-1].outcome() == unanswered && all[n-1].sent().At > c.old { // it may be under way
 		all = all[:n-1]
 	}
-	from, outcome := len(all)-1, all[len(all)-1].outcome()
-	for from > 0 && all[from-1].outcome() == outcome {
-		from--
-	}
-	same := all[from:]
-	last := same[len(same)-1].sent().At
+	same := lastAlike(all)
+	last, outcome := same[len(same)-1].sent().At, same[0].outcome()
 	if len(same) < leastRetries || outcome == connected || same[0].sent().At > c.old || last <= c.old && c.now-last > 3*longestGap(same) {
 		return nil
 	}
@@ -132,6 +128,15 @@ func (c *chain) retries(s *series) []attempt {
 		return nil // a one-way stream
 	}
 	return same
+}
+
+// lastAlike are the attempts at the end of a list that have the same outcome.
+func lastAlike(all []attempt) []attempt {
+	from, outcome := len(all)-1, all[len(all)-1].outcome()
+	for from > 0 && all[from-1].outcome() == outcome {
+		from--
+	}
+	return all[from:]
 }
 
 // retriesInVain looks for a node whose own requests keep failing.

@@ -165,7 +165,7 @@ func (c *chain) tellStopped(id sim.NodeID, s *series) *sim.Struck {
 func (c *chain) tellRest(id sim.NodeID, all []*series) {
 	going := slices.DeleteFunc(slices.Clone(all), func(s *series) bool { return !c.goesOn(s) })
 	a := latest(going, func(a attempt) bool { return a.request != nil })
-	if c.retriesInVain(id) || a.link == nil {
+	if len(going) == 0 || c.retriesInVain(id) || a.link == nil {
 		return
 	}
 	if other := latest(slices.DeleteFunc(slices.Clone(all), c.goesOn), telling); len(going) == 1 && other.link != nil {
@@ -187,6 +187,10 @@ func (c *chain) tellLast(id sim.NodeID, all []*series) (fault *sim.Struck) {
 	}
 	if last.request == nil {
 		text, fault = c.fate(id, last)
+		if same := sameAsLast(all, last); len(same) > 1 {
+			text += fmt.Sprintf(", like its %d attempts since %s", len(same)-1, phrase.Seconds(same[0].sent().At))
+			fault = c.faultBefore(id, same[0].sent().At)
+		}
 		c.add(id, last.sent().At, "has stopped connecting", "%v last tried to connect to %v at %s, and %s", id, last.link.server.node, phrase.Seconds(last.sent().At), text).blame(fault)
 	}
 	w, ping := &c.waits[len(c.waits)-1], latest(all, func(attempt) bool { return true })
@@ -199,6 +203,12 @@ func (c *chain) tellLast(id sim.NodeID, all []*series) (fault *sim.Struck) {
 		w.Text += "; it has been silent since"
 	}
 	return fault
+}
+
+// sameAsLast are the latest attempts of the series that ends with one, as far as they have its outcome.
+func sameAsLast(all []*series, last attempt) []attempt {
+	i := slices.IndexFunc(all, func(s *series) bool { return s.last() == last })
+	return lastAlike(all[i].attempts)
 }
 
 // fate says what became of an attempt, and which fault is behind that or came before it.
