@@ -116,16 +116,28 @@ func (c *chain) lostReply(id sim.NodeID) bool {
 	}
 	slices.SortStableFunc(lost, func(a, b *link) int { return cmp.Compare(a.awaited().sent.Seq, b.awaited().sent.Seq) })
 	var verbs []string
+	root := 0
 	for _, l := range lost {
 		if verb := l.awaited().verb(); len(verbs) < most && !slices.Contains(verbs, verb) {
-			if len(verbs) > 0 {
-				defer c.asides(len(c.waits))
-			}
 			verbs = append(verbs, verb)
 			c.fromReader(l)
+			root = cmp.Or(root, len(c.waits))
 		}
 	}
+	c.blockedLater(lost[0])
+	c.lastError(id, c.breach(lost[0]).fault)
+	c.asides(root)
 	return true
+}
+
+// blockedLater tells of a native thread that has turned to a lost link only after the loss, such as to clean up after an error.
+func (c *chain) blockedLater(l *link) {
+	id, s := l.client.node, c.state(l.client.node)
+	t := s.Thread(c.socket(l, l.client).Reader)
+	if t != nil && !eventLoop(t) && t.Due == 0 && sim.Time(t.Since) > c.breach(l).at && sim.Time(t.Since) <= c.old {
+		c.add(id, sim.Time(t.Since), "blocks in "+t.State, "%s of %v has been blocked on that connection since %s, in %s without a timeout",
+			t.Name, id, phrase.Seconds(t.Since), t.State)
+	}
 }
 
 // fromReader is throughLink, after the thread that is blocked on the link. The frames of an interpreter would say nothing.

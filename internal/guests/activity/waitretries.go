@@ -64,6 +64,9 @@ func (a attempt) fails() bool {
 	case refused, unanswered:
 		return true
 	}
+	if x := a.request; x.housekeeping && (x != a.link.requests[len(a.link.requests)-1] || strings.Contains(x.text, "SETINFO")) {
+		return false // a part of a handshake that clients can do without
+	}
 	text := a.request.reply.text
 	return errorStatus.MatchString(text) || errorReply.MatchString(text)
 }
@@ -140,7 +143,7 @@ func lastAlike(all []attempt) []attempt {
 }
 
 // retriesInVain looks for a node whose own requests keep failing.
-func (c *chain) retriesInVain(id sim.NodeID) bool { return c.throughRetries(id, 0, false) }
+func (c *chain) retriesInVain(id sim.NodeID) bool { return c.throughRetries(id, c.now, false) }
 
 // throughRetries tells what a node keeps getting, and reports whether there is such a thing. With polls, that need
 // not be an error.
@@ -154,7 +157,7 @@ func (c *chain) throughRetries(id sim.NodeID, since sim.Time, polls bool) bool {
 	}
 	for _, s := range c.seriesOf(id) {
 		same := c.retries(s)
-		if same == nil || c.told[same[0].sent()] {
+		if same == nil || c.told[same[0].sent()] || since > same[0].sent().At && c.usual(s, same[0]) {
 			continue
 		}
 		if (same[0].fails() || polls && s.polls(same, since)) && rank(same) > rank(best) {
@@ -171,7 +174,18 @@ func (c *chain) throughRetries(id sim.NodeID, since sim.Time, polls bool) bool {
 // attempts to change: it has not asked before, once got another answer, or asks for the state of a server.
 func (s *series) polls(same []attempt, since sim.Time) bool {
 	x := same[0].request
-	return !x.pings() && !x.reply.opaque && (x.sent.At >= since || len(same) < len(s.attempts)-1 || x.housekeeping)
+	if x.housekeeping { // and no handshake
+		return !x.pings() && same[len(same)-2].link == same[len(same)-1].link
+	}
+	return !x.reply.opaque && (x.sent.At >= since || len(same) < len(s.attempts)-1)
+}
+
+// usual reports whether the reply to an attempt is an error that its series also got before the first fault.
+func (c *chain) usual(s *series, like attempt) bool {
+	i := slices.IndexFunc(c.trace.Struck, Disturbs)
+	return i >= 0 && like.fails() && slices.ContainsFunc(s.attempts, func(a attempt) bool {
+		return a.request != nil && a.request.answered() && a.request.reply.sent.Seq < c.trace.Struck[i].Fault && a.outcome() == like.outcome()
+	})
 }
 
 // likewise names the other servers from which a node keeps getting the same for the same requests.

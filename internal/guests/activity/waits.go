@@ -348,7 +348,8 @@ func (c *chain) keepsExiting(id sim.NodeID) bool {
 // suspects adds the nodes that are stuck by themselves.
 func (c *chain) suspects() {
 	silent := func(id sim.NodeID) bool { return c.symptoms(id, false) }
-	for _, find := range []func(sim.NodeID) bool{c.throughMutex, c.lostReply, c.halfOpenSubscription, silent, c.retriesInVain} {
+	retries := func(id sim.NodeID) bool { return !c.rooted && c.retriesInVain(id) }
+	for _, find := range []func(sim.NodeID) bool{c.throughMutex, c.lostReply, c.halfOpenSubscription, silent, retries} {
 		for _, s := range c.final.Nodes {
 			if id := sim.NodeID(s.ID); len(c.waits) < mostWaits-1 && !c.told[id] && find(id) {
 				c.told[id] = true

@@ -95,7 +95,7 @@ func (c *chain) stopped(id sim.NodeID, all []*series) (best *series) {
 		if !x.answered() && c.answers(s.server) && (quiet || every > 0 || c.blocks(s)) {
 			score += 2
 		}
-		if f := c.faultBefore(id, at+2*every); every > 0 && (quiet || f != nil && max(c.began(f), c.healed[f.Fault]) >= at-2*every) {
+		if every > 0 && (quiet || c.faultBetween(id, at-2*every, at+2*every)) {
 			score++
 		}
 		if score > most || score == most && score > 0 && len(s.attempts) > len(best.attempts) {
@@ -103,6 +103,12 @@ func (c *chain) stopped(id sim.NodeID, all []*series) (best *series) {
 		}
 	}
 	return best
+}
+
+// faultBetween reports whether a fault that may have reached a node was in force at some time between two instants.
+func (c *chain) faultBetween(id sim.NodeID, from, to sim.Time) bool {
+	f := c.faultBefore(id, to)
+	return f != nil && max(c.began(f), c.healed[f.Fault]) >= from
 }
 
 // blocks reports whether the server has held a request of a series for long, as it does with a read of an empty queue.

@@ -41,6 +41,8 @@ var broker = guest.Func(func() {
 					joined = true
 				case verb == "READ" && !joined:
 					reply = "ERR no such group"
+				case verb == "EXTRA":
+					reply = "ERR unknown command"
 				case verb == "STATE":
 					reply = "not configured"
 				case verb == "BEGIN":
@@ -123,6 +125,7 @@ var consumer = guest.Func(func() {
 		"patient":    func() { repeat("POP jobs", 0, 0) },
 		"blocking":   func() { repeat("BLOCK jobs", 0, 0) },
 		"member":     func() { repeat("READ group", time.Second, time.Second) },
+		"prober":     func() { repeat("EXTRA feature", time.Second, time.Second) },
 		"quitter":    consumeUntilError,
 		"subscriber": listenForNews,
 		"waiter": func() {

@@ -117,6 +117,7 @@ func TestWaitsOfAWorker(t *testing.T) {
 			"n2 has not read the reply to `STATE`, which arrived at 6.0…; no thread waits for that connection", "n2 is alive, …", "no goroutine of n2 runs …"}},
 		{"finished work", "renewer", brokerIsKilled, nil},
 		{"renewed subscription", "resubscriber", brokerIsKilled, nil},
+		{"usual error", "prober", brokerIsKilled, nil},
 		{"retries", "member", brokerIsKilled, []string{"n2 has sent `READ group` to n1 … times since 5.…, and keeps getting `ERR no such group`"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -222,8 +223,13 @@ func TestWaitsOfANativeWorker(t *testing.T) {
 	if stacks := r.Findings[0].Stack; !regexp.MustCompile(`(?s)^n2, thread 100 .*take_job.*\nn2, thread 101 .*report`).MatchString(stacks) {
 		t.Errorf("got the stacks\n%s\nwant the holder, and then the waiter", stacks)
 	}
-	r = stuckRun(t, stuckSystem(nil, broker.Node(""), worker.Node("with a timeout")), "audit", brokerLosesPower)
+	r = stuckRun(t, stuckSystem(nil, broker.Node(""), worker.Node("timeout")), "audit", brokerLosesPower)
 	checkChain(t, r.Stories()[0].Waits, auditFails)
+	early := brokerLosesPower
+	early.At = sim.Time(500 * time.Millisecond)
+	r = stuckRun(t, stuckSystem(nil, broker.Node(""), worker.Node("late")), "audit", early)
+	checkChain(t, r.Stories()[0].Waits, auditFails, "n2 has waited since 0.… for the reply to `POP jobs`, on a connection that n1 lost …",
+		"thread 100 (worker) of n2 has been blocked on that connection since 10.…, in read without a timeout")
 }
 
 func TestWaitsAreInExplanationsAndPages(t *testing.T) {
