@@ -95,6 +95,9 @@ func Waits(t *sim.Trace, v sim.Violation) []Wait {
 			c.keepsExiting(id)
 		}
 	}
+	if v.Stalled && len(c.waits) == 0 && !slices.ContainsFunc(v.Nodes, sim.NodeID.IsClient) {
+		c.fromLastClient()
+	}
 	if v.Stalled && !c.rooted {
 		c.suspects()
 	}
@@ -213,6 +216,18 @@ func (c *chain) fromClient(id sim.NodeID) {
 			since = operations[len(operations)-1].At
 		}
 		c.throughThread(id, &s.Threads[0], id.String(), since)
+	}
+}
+
+// fromLastClient is for a violation that names only servers, as one of progress does, whose probe is the last client.
+func (c *chain) fromLastClient() {
+	for _, s := range slices.Backward(c.final.Nodes) {
+		if id := sim.NodeID(s.ID); id.IsClient() {
+			if open, failed := c.operationsOf(id); open != nil && open.At <= c.old || len(failed) > 0 {
+				c.fromClient(id)
+				return
+			}
+		}
 	}
 }
 

@@ -172,7 +172,10 @@ func TestWaitsGoThroughServers(t *testing.T) {
 
 func TestWaitsNameTheAnswerThatDoesNotChange(t *testing.T) {
 	r := stuckRun(t, stuckSystem(starter.Node(), broker.Node("")), "operations-return")
-	checkChain(t, r.Stories()[0].Waits, "c1's start, begun at …", "c1 has sent `STATE` to n1 … times since 0.0…, and keeps getting `not configured`")
+	want := []string{"c1's start, begun at …", "c1 has sent `STATE` to n1 … times since 0.0…, and keeps getting `not configured`"}
+	checkChain(t, r.Stories()[0].Waits, want...)
+	progress := sim.Violation{Property: faults.ProgressProperty, Stalled: true, Nodes: r.Servers, Seq: r.Trace.Len}
+	checkChain(t, story.New(r.Trace, r.Servers, r.Clients).Stall(progress, nil).Waits, want...)
 }
 
 func TestWaitsNameAnIdleTransaction(t *testing.T) {
