@@ -81,6 +81,13 @@ var conversations = map[string][]segment{
 		{Client, "*2\r\n$4\r\nAUTH\r\n$6\r\nsecret\r\n", "[AUTH …]"},
 		{Server, "-WRONGPASS invalid\r\n", "(error) WRONGPASS invalid"},
 	},
+	"Redis quotes a password": {
+		{Client, "*5\r\n$5\r\nHELLO\r\n$1\r\n3\r\n$4\r\nauth\r\n$2\r\nme\r\n$6\r\nsecret\r\n", "[HELLO 3 auth …]"},
+		{Server, "-ERR unknown command `HELLO`, with args beginning with: `3`, `auth`, `me`, `secret`, \r\n",
+			"[(error) ERR unknown command `HELLO`, with args beginning with: `3`, `auth` …]"},
+		{Client, getKey, "GET k"},
+		{Server, "-ERR AUTH is required\r\n", "(error) ERR AUTH is required"},
+	},
 	"Redis with inline commands": {
 		{Client, "PING\r\n", "PING"},
 		{Server, "+PONG\r\n", "+PONG"},

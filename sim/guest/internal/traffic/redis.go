@@ -135,8 +135,8 @@ func (p *redis) onValue(t *title, from Side, text string) {
 	}
 }
 
-// password finds what follows AUTH, which HELLO may have too.
-var password = regexp.MustCompile(`(?i)\b(AUTH) .*`)
+// password finds what follows AUTH, which HELLO may have too. The error about an unknown command quotes its arguments.
+var password = regexp.MustCompile("(?i)\\b(AUTH['`]?),? .*")
 
 func (p *redis) onCommand(t *title, text string) {
 	upper := strings.ToUpper(text)
@@ -157,6 +157,9 @@ func (p *redis) onCommand(t *title, text string) {
 // onReply shows an error during the setup, unless the client has only tried a feature of a later release.
 func (p *redis) onReply(t *title, text string) {
 	failed := strings.HasPrefix(text, "(error) ") && !strings.HasPrefix(strings.ToLower(text), "(error) err unknown")
+	if strings.HasPrefix(strings.ToLower(text), "(error) err unknown command") {
+		text = password.ReplaceAllString(text, "$1 …")
+	}
 	if text == "PONG" || p.setups > 0 && !failed {
 		t.aside(text)
 	} else {

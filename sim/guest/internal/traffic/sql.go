@@ -7,7 +7,7 @@ import (
 
 // sqlToken finds the next part of a statement in which white space counts: a comment, a string with or without
 // escapes, a quoted name, or the tag that opens a dollar-quoted string.
-var sqlToken = regexp.MustCompile(`(?s)--[^\r\n]*|/\*.*?\*/|\b[eE]'(?:[^'\\]|\\.|'')*'?|'[^']*'?|"[^"]*"?|\B\$(?:[A-Za-z_]\w*)?\$`)
+var sqlToken = regexp.MustCompile(`(?s)--[^\r\n]*|/\*.*?(?:\*/|$)|\b[eE]'(?:[^'\\]|\\.|'')*'?|'[^']*'?|"[^"]*"?|\B\$(?:[A-Za-z_]\w*)?\$`)
 
 var whiteSpace = regexp.MustCompile(`\s+`)
 

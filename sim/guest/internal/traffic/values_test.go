@@ -109,6 +109,7 @@ func TestSQL(t *testing.T) {
 		"-- name: Get\nSELECT\n\t'a  b\n-- c\nd'":          "SELECT 'a␣␣b⏎-- c⏎d'",
 		`SELECT E'\'  --', "a  --b"  /* it's  -- */ , 2`:   `SELECT E'\'␣␣--', "a␣␣--b" /* it's -- */ , 2`,
 		"SELECT $x$ $$\n--$x$,  $1, a$b$ -- c":             "SELECT $x$ $$⏎--$x$, $1, a$b$",
+		"SELECT /* open -- c\n1":                           "SELECT /* open -- c 1",
 		"SELECT 'open  ":                                   "SELECT 'open␣␣",
 	} {
 		if got := sql(text); got != want {
