@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"distsim/checker/story"
 	"distsim/internal/cause"
@@ -135,7 +134,7 @@ func unknown(x *Failure, known []string) []Symptom {
 	return slices.DeleteFunc(x.symptoms(), func(s Symptom) bool { return slices.Contains(known, s.Cause) })
 }
 
-func (s Symptom) violated() bool { return !strings.HasSuffix(s.Cause, ": "+cause.Inconclusive) }
+func (s Symptom) violated() bool { return s.Cause != s.Property+": "+cause.Inconclusive }
 
 // isNew reports whether a run has an unexpected violation whose cause is not known.
 func (h *Hunt) isNew(o outcome) bool {

@@ -123,3 +123,11 @@ func TestKnownCausesAreCountedAndHideNoOthers(t *testing.T) {
 		t.Errorf("resumed with other causes: got %v", err)
 	}
 }
+
+func TestAViolationThatSaysInconclusiveIsAFailure(t *testing.T) {
+	var rep HuntReport
+	rep.admit(Failure{Seed: 1, Property: "check", Detail: "the vote on t7: inconclusive"})
+	if len(rep.Failures) != 1 || rep.Undecided != 0 {
+		t.Errorf("got %d failures and %d inconclusive runs, want 1 and 0", len(rep.Failures), rep.Undecided)
+	}
+}

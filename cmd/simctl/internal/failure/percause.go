@@ -21,7 +21,7 @@ const maxCauses = 20
 
 // SmallestOf is the failure of a cause with the fewest faults.
 func SmallestOf(rep *scenarios.HuntReport, c scenarios.Cause) *scenarios.Failure {
-	i, _ := slices.BinarySearchFunc(rep.Failures, c.Smallest, func(x scenarios.Failure, seed uint64) int { return cmp.Compare(x.Seed, seed) })
+	i := slices.IndexFunc(rep.Failures, func(x scenarios.Failure) bool { return x.Seed == c.Smallest }) // they need not be in order
 	return &rep.Failures[i]
 }
 

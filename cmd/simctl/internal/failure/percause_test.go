@@ -36,3 +36,13 @@ func TestRepresentatives(t *testing.T) {
 		}
 	}
 }
+
+// A hunt lists a nondeterministic seed first, even if a lower one has failed.
+func TestSmallestOfFailuresOutOfOrder(t *testing.T) {
+	rep := &scenarios.HuntReport{Failures: []scenarios.Failure{{Seed: 3}, {Seed: 1}}}
+	for _, seed := range []uint64{1, 3} {
+		if got := SmallestOf(rep, scenarios.Cause{Smallest: seed}); got.Seed != seed {
+			t.Errorf("got seed %d, want %d", got.Seed, seed)
+		}
+	}
+}
