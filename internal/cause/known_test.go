@@ -79,8 +79,8 @@ func TestOnlyAPlanOfTheCauseShowsThatItIsGone(t *testing.T) {
 		"not seen in 9 seeds; p.yaml still fails this way":                  {State: StateOf(name, faults.Plan{}, []string{"panic", name})},
 	} {
 		tally.Plan = "p.yaml"
-		if got := tally.seen(9); !strings.HasPrefix(got, want) || tally.Gone() != strings.Contains(want, "gone") {
-			t.Errorf("got %q and gone = %t, want %q", got, tally.Gone(), want)
+		if got := tally.seen(9); !strings.HasPrefix(got, want) || tally.Gone(9) != strings.Contains(want, "gone") {
+			t.Errorf("got %q and gone = %t, want %q", got, tally.Gone(9), want)
 		}
 	}
 }

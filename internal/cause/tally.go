@@ -49,8 +49,11 @@ type Tally struct {
 	OtherPlan bool // another plan than the entry's fails in this way
 }
 
-// Gone reports whether the cause's plan passes, and no other run has shown it. Seeds alone may have missed it.
-func (t *Tally) Gone() bool { return t.State == Passes && t.Count == 0 && !t.OtherPlan }
+// Gone reports whether the cause's plan passes, and neither another plan nor the seeds that ran have shown it.
+// Either alone may have missed it.
+func (t *Tally) Gone(ran uint64) bool {
+	return t.State == Passes && !t.OtherPlan && ran > 0 && t.Count == 0
+}
 
 // Summary is the lines about the known causes after so many seeds, in the columns of a test's summary.
 func Summary(all []Tally, ran uint64) (lines []string) {
@@ -74,16 +77,21 @@ func (t *Tally) seen(ran uint64) string {
 	}
 	plan := escape.Line(filepath.Base(t.Plan))
 	text := "not seen in " + seeds
+	if ran == 0 {
+		text = "no seed was run"
+	}
 	if t.Count > 0 {
 		text = fmt.Sprintf("in %s of %s: %s", phrase.Thousands(t.Count), seeds, FirstSeeds(t.Seeds, t.Count))
 	}
 	switch {
-	case t.Gone():
+	case t.Gone(ran):
 		return fmt.Sprintf("probably gone: %s passes now, and it was %s; remove the entry, or it would hide a regression", plan, text)
 	case t.State == StillFails:
 		return text + "; " + plan + " still fails this way"
-	case t.State == Passes && t.Count == 0, t.State == NotRun && t.OtherPlan:
+	case t.OtherPlan && (t.State == NotRun || t.State == Passes && t.Count == 0):
 		return text + "; another plan still fails this way"
+	case t.State == Passes && t.Count == 0:
+		return text + "; " + plan + " passes now"
 	case t.State == Passes:
 		return text + "; " + plan + " passes now, so this may be another bug"
 	case t.State == NeverFailed:

@@ -318,11 +318,14 @@ func unsteady() func(*testing.T, *sim.World) {
 }
 
 // module is a module with one package, for children to run in.
-type module struct{ root, dir string }
+type module struct {
+	root, dir string
+	flags     []string // for the test binary
+}
 
 func newModule(t *testing.T) module {
 	root := t.TempDir()
-	m := module{root, filepath.Join(root, "store")}
+	m := module{root: root, dir: filepath.Join(root, "store")}
 	write(t, filepath.Join(root, "go.mod"), "module example.com/app\n")
 	if err := os.Mkdir(m.dir, 0o755); err != nil {
 		t.Fatal(err)
@@ -341,6 +344,7 @@ func write(t *testing.T, file, text string) {
 func (m module) run(t *testing.T, system string, env ...string) (output string, passed bool) {
 	t.Helper()
 	cmd := exec.Command(os.Args[0], "-test.run=^(Test|Fuzz)InChild$", "-test.v", "-test.timeout=60s")
+	cmd.Args = append(cmd.Args, m.flags...)
 	cmd.Dir = m.dir
 	cmd.Env = append(withoutSim(os.Environ()), append(env, "SIMTEST_SYSTEM="+system)...)
 	out, err := cmd.CombinedOutput()

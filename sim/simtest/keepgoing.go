@@ -1,9 +1,11 @@
 package simtest
 
 import (
+	"flag"
 	"fmt"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -51,6 +53,14 @@ func (r *runner) reportCauses(t *testing.T, slowest time.Duration) {
 			}
 		})
 	}
+}
+
+var causeSubtest = regexp.MustCompile(`/\^?cause-\d`)
+
+// selectsCause reports whether -run names a subtest of reportCauses, as tools do that rerun a failed test.
+func selectsCause() bool {
+	run := flag.Lookup("test.run")
+	return run != nil && causeSubtest.MatchString(run.Value.String())
 }
 
 // knownLines are those of a summary about the known causes, after so many seeds.

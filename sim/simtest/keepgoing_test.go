@@ -53,6 +53,18 @@ func init() {
 	twice.Seeds, twice.Check = 3, func(*sim.World) error { return errors.New("3 files are left open") }
 	systems["failing twice"] = system{cfg: twice, build: serve(forgetful)}
 
+	alone := bolt()
+	alone.Seeds, alone.Parallel, alone.KeepGoing = 3, true, true
+	systems["forgetful in parallel"] = system{cfg: alone, build: serve(forgetful)}
+
+	alone.Parallel = false
+	systems["failing, then unsupported"] = system{cfg: alone, build: func(t *testing.T, w *sim.World) {
+		if strings.HasSuffix(t.Name(), "/seed-2") {
+			panic(errors.ErrUnsupported)
+		}
+		serve(forgetful)(t, w)
+	}}
+
 	lossy := bolt()
 	lossy.Seeds, lossy.Judge = 1, judgeLosses
 	lossy.Script = append(lossy.Script, lossy.Script[0])
@@ -131,6 +143,9 @@ func TestKeepGoingReportsEachCauseOnce(t *testing.T) {
 	if n := strings.Count(output, "replay: "); n != 2 || len(plans) != 4 {
 		t.Errorf("%d reports and the plans %v, want two causes with two plans each:\n%s", n, plans, output)
 	}
+	if strings.Contains(output, "distsim/sim.(*") {
+		t.Errorf("a stack has frames of the simulator:\n%s", output)
+	}
 
 	again := m.fails(t, "brittle", env, "FAIL (see above) after seeds 1-200")
 	if tableOf(again) != table || !slices.Equal(m.plans(t), plans) || strings.Count(again, "replay: ") != 2 {
@@ -143,6 +158,29 @@ func TestKeepGoingReportsEachCauseOnce(t *testing.T) {
 		}
 	}
 	newModule(t).fails(t, "brittle in parallel", "BUGS=early,late SIM_KEEP_GOING=0 SIM_SHRINK=0", "set SIM_KEEP_GOING=1")
+}
+
+func TestAFailureThatIsPutOffFailsTheTest(t *testing.T) {
+	newModule(t).fails(t, "forgetful in parallel", "SIM_SEED=2 SIM_SHRINK=0", "FAIL (see above) after seed 2", "cause: "+staleCause)
+	newModule(t).fails(t, "failing, then unsupported", "SIM_SHRINK=0", "cause: "+staleCause)
+
+	m := newModule(t)
+	m.know(t, accepting(staleCause))
+	m.passes(t, "forgetful in parallel", "SIM_SEEDS=33", "in 33 of 33 seeds")
+}
+
+func TestSeedsThatRunLeavesOutDoNotCount(t *testing.T) {
+	m := newModule(t)
+	output := m.fails(t, "brittle", "BUGS=early SIM_SHRINK=0")
+	m.know(t, pasted(t, output))
+	m.flags = []string{"-test.run=^TestInChild$/yaml"}
+	if output := m.passes(t, "brittle", "BUGS=", "(go test selected 0 of them)", "no seed was run; seed-"); strings.Contains(output, "gone") {
+		t.Errorf("a cause is called gone although no seed has run:\n%s", output)
+	}
+	m.flags = []string{"-test.run=^TestInChild$/^seed-1.$"}
+	m.passes(t, "brittle", "BUGS=", "not seen in 10 seeds")
+	m.flags = []string{"-test.run=^TestInChild$/^cause-1$"}
+	m.fails(t, "brittle", "BUGS=early", "-run cannot select a cause")
 }
 
 func TestKnownCausesFromTheFirstFailureToTheFix(t *testing.T) {

@@ -112,6 +112,6 @@ func trimStack(stack string) []string {
 }
 
 func callers() []string {
-	return []string{"distsim/sim.(*World).step(", "distsim/sim.(*Proc).body(",
-		"distsim/sim/simtest.Config.askCheck(", "distsim/sim/simtest.Config.build.", "distsim/sim/run.(*Trial)."}
+	return []string{"distsim/sim.(*World).step(", "distsim/sim.(*World).watchedStep(", "distsim/sim.(*machine).struckStep(",
+		"distsim/sim.(*Proc).body(", "distsim/sim/simtest.Config.askCheck(", "distsim/sim/simtest.Config.build.", "distsim/sim/run.(*Trial)."}
 }

@@ -44,6 +44,14 @@ func TestSystemOfAGoTest(t *testing.T) {
 			t.Errorf("replay: exit %d, and want %q in\n%s%s", replay.code, want, replay.stdout, replay.stderr)
 		}
 	}
+	known := filepath.Join(out, "known.txt")
+	if err := os.WriteFile(known, []byte("version: 1\ncause: linearizable: stale read\nreason: later\nplan: "+plans[0]), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	hunt = inModule(t, "sim").run("hunt", "--test", "./run/remote.TestRegister", "--seeds", "1-20", "--out", out, "--known", known)
+	if hunt.code != 0 || !strings.Contains(hunt.stdout, "still fails this way") || strings.Count(hunt.stderr, "building and starting") != 1 {
+		t.Errorf("hunt --known: exit %d, want 0 and one start of the test\n%s%s", hunt.code, hunt.stdout, hunt.stderr)
+	}
 	small := filepath.Join(out, "small.yaml")
 	shrunk := inModule(t, "").run("shrink", plans[0], "-o", small)
 	plan, err := planfile.Read(small)

@@ -218,7 +218,7 @@ func (a *app) huntHere(ctx context.Context, s *subject.Subject, h *scenarios.Hun
 func (a *app) chase(ctx context.Context, plans *failure.Finds, f *huntFlags, end func(unfinished bool)) error {
 	h := plans.Hunt
 	h.Found = plans.Found
-	if err := a.tryKnown(ctx, h, f); err != nil {
+	if err := f.tryKnown(ctx, plans.Subject, h); err != nil {
 		end(true)
 		return err
 	}

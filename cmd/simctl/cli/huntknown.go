@@ -33,7 +33,7 @@ func (f *huntFlags) readKnown() (err error) {
 }
 
 // tryKnown gives a hunt its known causes, and runs their plans.
-func (a *app) tryKnown(ctx context.Context, h *scenarios.Hunt, f *huntFlags) error {
+func (f *huntFlags) tryKnown(ctx context.Context, s *subject.Subject, h *scenarios.Hunt) error {
 	for i := range f.known {
 		k := &f.known[i]
 		h.Known = append(h.Known, k.Name)
@@ -41,7 +41,7 @@ func (a *app) tryKnown(ctx context.Context, h *scenarios.Hunt, f *huntFlags) err
 			continue
 		}
 		var err error
-		if k.State, err = a.stateOf(ctx, k.Entry, h.Scenario); err != nil {
+		if k.State, err = stateOf(ctx, k.Entry, s); err != nil {
 			return fmt.Errorf("--known: the plan of %s:%d: %w", f.knownFile, k.Line, err)
 		}
 	}
@@ -49,13 +49,13 @@ func (a *app) tryKnown(ctx context.Context, h *scenarios.Hunt, f *huntFlags) err
 }
 
 // stateOf runs the plan of a known cause.
-func (a *app) stateOf(ctx context.Context, e cause.Entry, hunted *scenarios.Scenario) (cause.PlanState, error) {
-	p, err := a.env.Open(ctx, subject.Ref{File: e.Plan})
+func stateOf(ctx context.Context, e cause.Entry, hunted *subject.Subject) (cause.PlanState, error) {
+	p, err := hunted.OpenPlan(ctx, e.Plan)
 	if err != nil {
 		return cause.NotRun, err
 	}
-	if p.Scenario.Name != hunted.Name {
-		return cause.NotRun, fmt.Errorf("%s belongs to %s, but this hunt is of %s; give each its own file", e.Plan, p.Scenario.Name, hunted.Name)
+	if p.Plan.Scenario != hunted.Scenario.Name {
+		return cause.NotRun, fmt.Errorf("%s belongs to %s, but this hunt is of %s; give each its own file", e.Plan, p.Plan.Scenario, hunted.Scenario.Name)
 	}
 	r, err := p.Run(scenarios.Options{})
 	if err != nil {
@@ -73,7 +73,7 @@ func (f *huntFlags) tallyKnown(rep *scenarios.HuntReport) {
 	for i := range rep.Known {
 		counted, k := &rep.Known[i], &f.known[i]
 		k.Count, k.Seeds = counted.Count, counted.Seeds
-		counted.Reason, counted.Gone = k.Reason, k.Gone()
+		counted.Reason, counted.Gone = k.Reason, k.Gone(rep.Ran)
 	}
 }
 
