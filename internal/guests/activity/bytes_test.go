@@ -92,6 +92,9 @@ func TestRepliesArePairedInOrder(t *testing.T) {
 			[]string{`("subscribe", "a", 1)`, "1"}},
 		"blocked":      {[]string{">get a", ">blpop b 0", "<1"}, []string{"1", "no reply"}},
 		"cut request":  {[]string{">" + long, ">get a", "<1; 2; 3"}, []string{"1; 2", "3"}},
+		"cut, pushes":  {[]string{">" + long, `<1; (push) "invalidate", ("a"); 2; (push) "invalidate", ("b")`, ">get a", "<(nil)"}, []string{"1; 2", "(nil)"}},
+		"script":       {[]string{`>eval 'a("x"); return 1' 0`, "<1", ">get a", "<2"}, []string{"1", "2"}},
+		"cut JSON":     {[]string{`>set a {"b":"c…; set d '{"e": "f…'; set g "h""; i"`, ">get a", "<OK; OK; OK; 1"}, []string{"OK; OK; OK", "1"}},
 		"cut reply":    {[]string{">get a", ">get b", "<" + long, ">get c", "<3"}, []string{long, "", "3"}},
 		"not Redis":    {[]string{">get a", ">get b", "<VALUE a; 1; END", "<END"}, []string{"", ""}},
 		"any order":    {[]string{">charge a", ">charge b", "<b", "<a"}, []string{"", ""}},
@@ -258,7 +261,7 @@ func TestReplyBeforeTheDisk(t *testing.T) {
 	write, synced := []sim.Kind{sim.KindWrite}, []sim.Kind{sim.KindWrite, sim.KindSync, sim.KindSynced}
 	crash := func(s *script) { s.crash(n2, "wal") }
 	kill := func(s *script) {
-		s.add(sim.KindCrash, n2, 0, "", "is terminated by a signal; its writes are kept")
+		s.add(sim.KindCrash, n2, 0, "", "is terminated by a signal; what it has written to the operating system is kept")
 	}
 	for name, c := range map[string]struct {
 		before, after []sim.Kind // the reply to the commit
@@ -352,6 +355,26 @@ func TestWhatANodeIsDoingAtAFault(t *testing.T) {
 		if got := Doing(trace, events, c.node, trace.At(c.at)); got != c.want {
 			t.Errorf("%v at #%d: got %q, want %q", c.node, c.at, got, c.want)
 		}
+	}
+}
+
+func TestANodeIsNotDoingWhatIsOver(t *testing.T) {
+	long := "MULTI; " + strings.Repeat("SET a b; ", 30) + "…"
+	for name, c := range map[string]struct{ request, reply, want string }{
+		"cut value":    {`MULTI; HSET a b '{"c": "d…'; EXEC`, "OK; QUEUED; (1)", "!while"},
+		"cut batch":    {long, "OK; QUEUED; (OK)", "!while"},
+		"without EXEC": {long, "OK; QUEUED", "a transaction of n1 is open"},
+		"one-way":      {"gossip a", "", "!while"},
+		"blocking":     {"blpop a 0", "", "while serving blpop a 0"},
+	} {
+		trace, events := play(func(s *script) {
+			client, server := s.dial(n1, n2)
+			s.deliver(client.send(c.request))
+			if c.reply != "" {
+				s.deliver(server.send(c.reply))
+			}
+		})
+		t.Run(name, func(t *testing.T) { want(t, Doing(trace, events, n2, trace.At(trace.Len)), c.want) })
 	}
 }
 

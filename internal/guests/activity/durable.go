@@ -44,6 +44,9 @@ func (c *connection) transactionAfter(seq uint64) (begin *Message) {
 				begin = nil
 			}
 		}
+		if begin != nil && m.cutShort() && c.dialect() == redis && !strings.HasSuffix(m.answer, "QUEUED") { // its EXEC may be out of sight
+			begin = nil
+		}
 	}
 	return begin
 }

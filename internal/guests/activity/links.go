@@ -271,14 +271,8 @@ func (x *transfer) quoted() string {
 	return "`" + cite(digest.ReplaceAllString(x.plain(), "$1…"), longest) + "`"
 }
 
-// cite is the beginning of a text, for the middle of a sentence. It closes a quotation that is cut, or the nodes after it would keep their numbers.
-func cite(text string, most int) string {
-	text = phrase.Cut(Quote(text, longestText), most)
-	if (strings.Count(text, `"`)-strings.Count(text, `\"`))%2 == 1 {
-		text += `"`
-	}
-	return text
-}
+// cite is the beginning of a text, for the middle of a sentence.
+func cite(text string, most int) string { return balanced(phrase.Cut(Quote(text, longestText), most)) }
 
 var heartbeat = regexp.MustCompile(`(?i)\bp[io]ng\b`)
 

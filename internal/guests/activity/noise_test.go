@@ -127,6 +127,20 @@ func TestCutsKeepWhatMatters(t *testing.T) {
 	want(t, quoteParts("(1, "+filler+"2); (error) WRONGTYPE; (3, "+filler+"4)", longestReply), "; (error) WRONGTYPE; (3, ")
 }
 
+func TestCutsLeaveNoQuotationOpen(t *testing.T) {
+	filler := strings.Repeat("word ", 20)
+	for text, want := range map[string]string{
+		`eval "` + filler + `" 1 ` + filler: `eval "word word …" word word`,
+		filler + `"` + filler + `" end`:     `word word word "… word " end`,
+		`set a '{"b": "c…' nx`:              `set a '{"b": "c…"' nx`,
+		`a 5" disk`:                         `a 5" disk`,
+	} {
+		if got := Quote(text, 30); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
+
 func FuzzQuoteKeepsItsEnds(f *testing.F) {
 	f.Add(strings.Repeat("é1 \"x\" ", 40), "x", 30)
 	f.Add(strings.Repeat("a-b.c", 9)+" k1) "+strings.Repeat("é", 50), "k1", 20)

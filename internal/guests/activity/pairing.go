@@ -54,23 +54,33 @@ func (c *connection) dialect() dialect {
 // parts are the commands, statements or replies of a message, as far as its text shows them.
 func (m *Message) parts() []string { return split(unbracketed(m.Text, m.housekeeping)) }
 
-// split cuts a text at each "; " outside of quotes and parentheses.
+// split cuts a text at each "; " outside of quotes. Only a quote that begins a word counts: within one, as in JSON
+// without blanks, a cut may have taken its partner.
 func split(text string) (parts []string) {
-	start, depth, inQuotes := 0, 0, false
-	for i := range len(text) {
+	start := 0
+	for i := 0; i < len(text); i++ {
 		switch c := text[i]; {
-		case c == '"':
-			inQuotes = !inQuotes
-		case inQuotes:
-		case c == '(' || c == '{':
-			depth++
-		case c == ')' || c == '}':
-			depth = max(depth-1, 0)
-		case depth == 0 && strings.HasPrefix(text[i:], "; "):
+		case (c == '"' || c == '\'') && (i == 0 || strings.IndexByte(" (=", text[i-1]) >= 0):
+			i = closingQuote(text, i)
+		case strings.HasPrefix(text[i:], "; "):
 			parts, start = append(parts, text[start:i]), i+len("; ")
 		}
 	}
 	return append(parts, text[start:])
+}
+
+// closingQuote is the place of the partner of a quote, or the length of the text. A doubled quote stands for itself.
+func closingQuote(text string, opening int) int {
+	for i := opening + 1; i < len(text); i++ {
+		if text[i] != text[opening] {
+			continue
+		}
+		if i+1 == len(text) || text[i+1] != text[opening] {
+			return i
+		}
+		i++
+	}
+	return len(text)
 }
 
 // cutShort reports whether the text of a message may lack some of its parts.
@@ -215,7 +225,7 @@ func (p *pairing) replyInParts(m *Message) {
 			}
 		default:
 			if first := &p.open[0]; first.cutShort() {
-				first.replies += max(len(parts)-i-p.due(m), 0)
+				first.replies += max(countReplies(parts[i:])-p.due(m), 0)
 			} else if p.dialect == postgres && failure.MatchString(part) {
 				first.replies = 1
 			}
@@ -225,6 +235,14 @@ func (p *pairing) replyInParts(m *Message) {
 	for m.cutShort() && m.request != nil && p.due(m) > 0 {
 		p.open[0].unpaired, p.open = true, p.open[1:]
 	}
+}
+
+// countReplies leaves out what a server sends unasked.
+func countReplies(parts []string) (n int) {
+	for _, part := range parts {
+		n += points(1, !unasked.MatchString(part))
+	}
+	return n
 }
 
 // settle gives a part of a message to the oldest open request.

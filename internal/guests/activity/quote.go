@@ -26,7 +26,7 @@ func Quote(text string, most int, keep ...string) string {
 		text = hashWord.ReplaceAllString(text, "$1…$2")
 	}
 	if utf8.RuneCountInString(text) <= most {
-		return text
+		return balanced(text)
 	}
 	head, tail := wordEnd(text, most*3/5), wordStart(text, len(text)-most*2/5)
 	kept := passages(text, head, tail, keep)
@@ -44,7 +44,23 @@ func Quote(text string, most int, keep ...string) string {
 		}
 		head = max(head, p[1])
 	}
-	return out
+	return balanced(out)
+}
+
+// balanced restores a quotation mark that a cut has taken. Without it the rest of a sentence would seem quoted, and its
+// nodes would not get their names.
+func balanced(text string) string {
+	open := func(s string) bool { return (strings.Count(s, `"`)-strings.Count(s, `\"`))%2 == 1 }
+	last := strings.LastIndex(text, "…")
+	if last < 0 || !open(text) {
+		return text
+	}
+	for i, r := range text {
+		if end := i + len("…"); r == '…' && open(text[:end]) {
+			return text[:end] + `"` + text[end:]
+		}
+	}
+	return text[:last] + `"` + text[last:]
 }
 
 // quoteParts is Quote for a packet. If that has a few commands or replies, each keeps its beginning.

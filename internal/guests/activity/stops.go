@@ -85,6 +85,7 @@ func Doing(t *sim.Trace, events []*Event, node sim.NodeID, at *sim.Record) strin
 			continue
 		}
 		switch {
+		case m.probablyOneWay(at):
 		case m.Sent.Node == node && m.Sent.Seq > born:
 			latest[m.conn] = m
 			if !m.answeredBefore(at) && (awaiting == nil || m.Sent.Seq > awaiting.Sent.Seq) {
@@ -103,6 +104,12 @@ func Doing(t *sim.Trace, events []*Event, node sim.NodeID, at *sim.Record) strin
 		}
 	}
 	return describeWork(serving, awaiting, inTransaction, unfinishedSync(t, node, born, at.Seq))
+}
+
+// probablyOneWay reports whether a message of an unknown protocol is an old one on a connection without any replies.
+func (m *Message) probablyOneWay(now *sim.Record) bool {
+	return m.Reply == nil && now.At-m.Sent.At > justBefore && m.conn.dialect() == unknown &&
+		!slices.ContainsFunc(m.conn.messages, func(x *Message) bool { return !x.toServer })
 }
 
 // describeWork names the first two of the things that a node is doing. Any may be missing.

@@ -294,8 +294,12 @@ func (c *chain) tellTransaction(l *link, began, last *transfer) {
 	owner := l.client.node
 	w := c.add(l.server.node, began.sent.At, "has an idle session that may hold locks", "%v has a session of %v that may hold locks: it has been idle since %s, after %s",
 		l.server.node, owner, phrase.Seconds(last.sent.At), last.quoted())
-	if last != began {
+	switch {
+	case last == began:
+	case opening.MatchString(began.plain()):
 		w.Text += " in an open transaction"
+	default:
+		w.Text += ", and earlier " + began.quoted()
 	}
 	switch end := c.endAfter(owner, l.opened); {
 	case end != nil:

@@ -87,7 +87,7 @@ func (c *chain) stopped(id sim.NodeID, all []*series) (best *series) {
 	for _, s := range all {
 		last := s.last()
 		x, at := last.request, last.sent().At
-		if x == nil || x.housekeeping || x.serving || at > c.old || c.now-at < 3*longestGap(s.attempts) || c.listens(last) || c.continued(all, s) {
+		if x == nil || x.housekeeping || x.serving || at > c.old || c.now-at < 3*longestGap(s.attempts) || c.listens(last) {
 			continue
 		}
 		score := 0
@@ -98,7 +98,8 @@ func (c *chain) stopped(id sim.NodeID, all []*series) (best *series) {
 		if every > 0 && (quiet || c.faultBetween(id, at-2*every, at+2*every)) {
 			score++
 		}
-		if score > most || score == most && score > 0 && len(s.attempts) > len(best.attempts) {
+		better := score > most || score == most && score > 0 && len(s.attempts) > len(best.attempts)
+		if better && !c.continued(all, s) { // asked last, as it reads all series
 			best, most = s, score
 		}
 	}
@@ -206,7 +207,7 @@ func (c *chain) tellLast(id sim.NodeID, all []*series) (fault *sim.Struck) {
 	case ping.request != nil && ping.sent().At > w.Since:
 		w.Text += "; since then it has sent only housekeeping, such as " + ping.request.quoted()
 	default:
-		w.Text += "; it has been silent since"
+		w.Text += "; it has sent no request since"
 	}
 	return fault
 }

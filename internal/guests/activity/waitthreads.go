@@ -316,7 +316,9 @@ func (c *chain) endedThreads(s, before *guests.State, f *sim.Struck) {
 	for i := range before.Threads {
 		t := &before.Threads[i]
 		name := outermost(t)
-		runs := slices.ContainsFunc(s.Threads, func(x guests.Thread) bool { return outermost(&x) == name })
+		runs := slices.ContainsFunc(s.Threads, func(x guests.Thread) bool {
+			return slices.ContainsFunc(x.Frames, func(f guests.Frame) bool { return f.Function == name })
+		})
 		serves := slices.ContainsFunc(before.Sockets, func(k guests.Socket) bool { return k.LastReader == t.ID && k.Port < k.PeerPort })
 		if name != "" && !runs && !serves && len(t.Operations) == 0 && len(gone) < most && !slices.ContainsFunc(gone, func(g string) bool { return strings.HasPrefix(name, g) }) {
 			gone = append(gone, name)
