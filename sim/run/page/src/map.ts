@@ -3,7 +3,7 @@
 
 import { type Cluster, type Cut, type Machine, type Step } from "./data";
 import { s } from "./dom";
-import { type Run } from "./run";
+import { pauseWord, type Run } from "./run";
 
 const gap = 46;
 const wallGap = 26;
@@ -47,7 +47,7 @@ function layOut(cluster: Cluster, run: Run): Layout {
   return { places, walls, wallEnd: neither.length > 0 ? 52 + below : 114, width: width + 8, height: 116 + below };
 }
 
-export function drawMap({ map: cluster, text, impossible = false }: Step, run: Run): SVGElement {
+export function drawMap({ map: cluster, text, record, impossible = false }: Step, run: Run): SVGElement {
   const { places, walls, wallEnd, width, height } = layOut(cluster, run);
   const svg = s("svg", { viewBox: `0 0 ${width} ${height}`, "aria-hidden": "true", class: "map" });
   for (const at of walls) svg.append(s("line", { x1: at, x2: at, y1: 2, y2: wallEnd, class: "wall" }));
@@ -60,7 +60,9 @@ export function drawMap({ map: cluster, text, impossible = false }: Step, run: R
     const at = places.get(machine.name);
     if (!at) continue;
     const involved = arrow !== undefined && (arrow.from === machine.name || arrow.to === machine.name);
-    svg.append(run.isServer(run.number(machine.name)) ? server(machine, at, run) : client(machine, at, involved));
+    const node = run.number(machine.name);
+    const paused = pauseWord(run.scene(node, run.time(record)));
+    svg.append(run.isServer(node) ? server(machine, at, run, paused) : client(machine, at, involved, paused));
   }
   const [from, to] = [places.get(arrow?.from ?? ""), places.get(arrow?.to ?? "")];
   const [, actor = "", verb = ""] = /^(?:A (?:goroutine|thread) of )?(\S+) (logs|restarts|stalls)\b/.exec(text) ?? [];
@@ -107,7 +109,7 @@ function drawDetour(from: Point, to: Point, below: number, impossible: boolean):
     s("path", { d: `M${to[0]},${end}l-5,${-8 * down}h10Z`, class: "head" }));
 }
 
-function server(m: Machine, [x, y]: [number, number], run: Run): SVGElement {
+function server(m: Machine, [x, y]: [number, number], run: Run, paused: string): SVGElement {
   const leader = m.leads ? m.name : (m.follows ?? "");
   const hue = leader === "" ? 0 : run.hue(run.number(leader));
   const kind = m.state ?? (m.leads ? "leads" : m.stands ? "stands" : "follows");
@@ -118,18 +120,18 @@ function server(m: Machine, [x, y]: [number, number], run: Run): SVGElement {
     m.leads ? s("path", { d: star(x + wider + 14, y - 14, 8), class: "star" }) : null,
     m.stands ? s("text", { x: x + wider + 15, y: y - 9, class: "mark" }, "?") : null,
     m.state === "down" ? s("path", { d: `M${x - 13},${y + 13}L${x + 13},${y - 13}`, class: "dead" }) : null,
-    m.state === "paused" ? s("text", { x, y: y - 20, class: "state" }, "paused") : null,
+    m.state === "paused" ? s("text", { x, y: y - 20, class: "state" }, paused) : null,
     m.lock ? s("text", { x, y: y + 30, class: "lock" }, "holds " + m.lock.slice(0, 8)) : null);
 }
 
-function client(m: Machine, [x, y]: [number, number], involved: boolean): SVGElement {
+function client(m: Machine, [x, y]: [number, number], involved: boolean, paused: string): SVGElement {
   const width = m.name.length > 4 ? gap - 2 : 30;
   const state = m.state ?? (m.lock ? "holds" : involved ? "asks" : "idle");
   return s("g", { class: `client ${state}` },
     s("rect", { x: x - width / 2, y: y - 10, width, height: 20, rx: 5 }),
     s("text", { x, y: y + 4 }, m.name),
     m.lock ? s("text", { x, y: y + 22, class: "lock" }, "holds " + m.lock.slice(0, 8)) : null,
-    m.state === "paused" ? s("text", { x, y: y - 14, class: "state" }, "paused") : null,
+    m.state === "paused" ? s("text", { x, y: y - 14, class: "state" }, paused) : null,
     m.state === "down" ? s("path", { d: `M${x - 13},${y + 9}L${x + 13},${y - 9}`, class: "dead" }) : null);
 }
 

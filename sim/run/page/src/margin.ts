@@ -2,7 +2,7 @@
 // thing pointed at is. It has a canvas of its own, so that moving repaints nothing else.
 
 import { h, lasting, seconds } from "./dom";
-import { type Scene } from "./run";
+import { pauseWord, type Scene } from "./run";
 import { type Tracks } from "./tracks";
 
 export class Margin {
@@ -108,7 +108,7 @@ export class Margin {
 // believed is what a machine believed, in a few words.
 export function believed(s: Scene, name: (node: number) => string): string {
   if (s.down) return "down";
-  if (s.paused) return "paused";
+  if (s.paused) return pauseWord(s);
   if (s.leads) return "★ " + s.role;
   if (s.stands) return "? candidate";
   if (s.lock) return "holds " + s.lock;

@@ -2,7 +2,7 @@
 
 import { lasting } from "./dom";
 import { type Spot } from "./labels";
-import { hasError, type Operation, type Scene } from "./run";
+import { hasError, pauseWord, type Operation, type Scene } from "./run";
 import { type Tracks } from "./tracks";
 
 const shortestOutage = 14; // px
@@ -37,13 +37,13 @@ export function drawScenes(t: Tracks, node: number): void {
     if (s.down) continue;
     const server = t.view.run.serves(node);
     const holds = !server && s.lock !== "";
-    if (s.paused && !holds) labels.inside("‖ paused", a, b, y - thick / 2 - 7, { colour: ink.soft, weight: 600 });
+    if (s.paused && !holds) labels.inside("‖ " + pauseWord(s), a, b, y - thick / 2 - 7, { colour: ink.soft, weight: 600 });
     if (server) drawRole(t, node, s, a, b);
     if (holds) {
       g.fillStyle = ink.lock;
       g.fillRect(a, y + thick / 2 + 1, Math.max(1, b - a), 5);
       labels.bars.push({ left: a, right: b, top: y, bottom: y + thick / 2 + 6 });
-      if (height >= 30) labels.cut(`holds ${s.lock}${s.paused ? ", paused" : ""}`, a - 4, b, y - thick / 2 - 6, { colour: ink.lock, weight: 650 });
+      if (height >= 30) labels.cut(`holds ${s.lock}${s.paused ? ", " + pauseWord(s) : ""}`, a - 4, b, y - thick / 2 - 6, { colour: ink.lock, weight: 650 });
     }
     g.fillStyle = ink.card;
     if (s.paused) for (let x = a + 3; x < b; x += 8) g.fillRect(x, y - thick / 2 - 1, 4, thick + 2);

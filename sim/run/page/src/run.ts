@@ -13,7 +13,13 @@ export interface Scene {
   stands: boolean;
   down: boolean;
   paused: boolean;
+  frozen: boolean; // it is paused, but its operating system still answers
   lock: string;
+}
+
+// pauseWord is what a paused machine is called.
+export function pauseWord(s: Scene | undefined): string {
+  return s?.frozen ? "frozen" : "paused";
 }
 
 export interface Operation {
@@ -140,8 +146,10 @@ export class Run {
       const from = this.time(record);
       const before = list?.[list.length - 1];
       if (before) before.to = from;
-      list?.push({ from, to: this.end, role, leader, lock,
-        leads: (flags & 1) > 0, stands: (flags & 2) > 0, down: (flags & 4) > 0, paused: (flags & 8) > 0 });
+      const paused = (flags & 8) > 0;
+      const frozen = paused && (this.col.kind[record] === this.kind("pause") ? this.text(record) !== "" : before?.frozen === true);
+      list?.push({ from, to: this.end, role, leader, lock, paused, frozen,
+        leads: (flags & 1) > 0, stands: (flags & 2) > 0, down: (flags & 4) > 0 });
     }
     return all.map((list) => list.filter((s) => s.to > s.from || s.to === this.end));
   }
