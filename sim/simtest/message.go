@@ -130,24 +130,30 @@ func (m *message) counterexample(s *small) {
 	if s.why.HasCuts() {
 		m.line(0, "%s", cutNote)
 	}
-	m.stack(s.stack())
-	unusual := m.unusual(s)
-	if m.WriteString(unusual); unusual != "" && !s.shrunk {
-		m.line(0, "")
-	}
+	gap, facts := "", ""
 	if !s.shrunk {
-		m.WriteString(m.o.facts())
+		gap, facts = "\n", m.o.facts()
 	}
+	m.stack(s.stack(), m.room(facts))
+	if unusual := m.unusual(s, m.room(gap+facts)); unusual != "" {
+		m.WriteString(unusual + gap)
+	}
+	m.WriteString(facts)
 }
 
-// unusual is the text of the unusual steps. With guests it has only those that the stack has left room for.
-func (m *message) unusual(s *small) string {
-	const mostLines = 30
+// guestLines bounds a counterexample with guests, up to its footer.
+const guestLines = 30
+
+// room is how many of guestLines are left before a text that is to come last.
+func (m *message) room(last string) int { return guestLines - strings.Count(m.String()+last, "\n") }
+
+// unusual is the text of the unusual steps. With guests it has only those that fit into some lines.
+func (m *message) unusual(s *small, room int) string {
 	if s.why.Unusual == nil || !s.run.Guests.Sockets() {
 		return s.why.Unusual.Text(0)
 	}
 	u := *s.why.Unusual
-	for len(u.Steps) > 0 && strings.Count(m.String()+u.Text(0), "\n") > mostLines {
+	for len(u.Steps) > 0 && strings.Count(u.Text(0), "\n") > room {
 		u.Steps = u.Steps[:len(u.Steps)-1]
 	}
 	return u.Text(0)
@@ -295,7 +301,7 @@ func (m *message) evidence(f Finding) {
 	if len(f.Ops) > 0 {
 		m.operations(f.Ops)
 	}
-	m.stack(f.Stack)
+	m.stack(f.Stack, guestLines)
 }
 
 // operations tells them in the order in which they were asked.

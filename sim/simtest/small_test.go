@@ -133,7 +133,7 @@ func TestUnusualStepsOfGuestsGiveWayToTheRest(t *testing.T) {
 	for above, want := range map[int]int{22: 30, 23: 29, 27: 27} {
 		m := &message{}
 		m.WriteString(strings.Repeat("\n", above))
-		if got := above + strings.Count(m.unusual(s), "\n"); got != want {
+		if got := above + strings.Count(m.unusual(s, m.room("")), "\n"); got != want {
 			t.Errorf("below %d lines the unusual steps end at line %d, want %d", above, got, want)
 		}
 	}

@@ -12,8 +12,8 @@ const handlerStackLines, guestStackLines = 24, 12
 
 const restOfStack = "; a replay prints all"
 
-// stack shows that of a panic, or those of guests.
-func (m *message) stack(stack string) {
+// stack shows that of a panic, or those of guests. Those take at most so many lines, or one.
+func (m *message) stack(stack string, room int) {
 	if stack == "" {
 		return
 	}
@@ -21,7 +21,10 @@ func (m *message) stack(stack string) {
 	switch {
 	case m.whole:
 	case m.o.Result.Guests.Any():
-		lines = briefStacks(lines)
+		if lines = stacksWithin(lines, room-1); lines == nil {
+			m.line(1, "stack: no room%s", restOfStack)
+			return
+		}
 	case len(lines) > handlerStackLines:
 		lines = append(lines[:handlerStackLines:handlerStackLines], "… "+count(len(lines)-handlerStackLines, "more line")+restOfStack)
 	}
@@ -37,13 +40,24 @@ type threadStack struct {
 	frames []string
 }
 
-// briefStacks shows the first few stacks. Of a long one it keeps both ends, since the outer frames say which work it does.
-func briefStacks(lines []string) (brief []string) {
-	const most = 3
+// stacksWithin is the longest of briefStacks that has at most n lines, or nil.
+func stacksWithin(lines []string, n int) []string {
+	const mostStacks, leastFrames = 3, 3 // of each
 	all := threadStacks(lines)
+	for frames := guestStackLines; frames >= leastFrames; frames-- {
+		if brief := briefStacks(all, min(mostStacks, frames/leastFrames), frames); len(brief) <= n {
+			return brief
+		}
+	}
+	return nil
+}
+
+// briefStacks shows the first few stacks, with so many lines for all their frames. Of a long one it keeps both ends,
+// since the outer frames say which work it does.
+func briefStacks(all []threadStack, most, frameLines int) (brief []string) {
 	shown := all[:min(len(all), most)]
 	for _, s := range shown {
-		frames, room := s.frames, guestStackLines/len(shown)
+		frames, room := s.frames, frameLines/len(shown)
 		if left := len(frames) - room + 1; left > 1 {
 			inner := room - 1 - room/3
 			frames = slices.Concat(frames[:inner], []string{"  … " + count(left, "frame") + restOfStack}, frames[inner+left:])

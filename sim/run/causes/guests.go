@@ -93,11 +93,21 @@ func (e *explainer) addTrail(out *Explanation) {
 		room = min(room, roomy-tightest-min(strings.Count(stack, "\n")+2, stackRows))
 	}
 	for _, s := range e.teller.Trail(e.finding.Violation, e.finding.Ops, guestRows) {
-		if room > 0 && !slices.ContainsFunc(out.Steps, func(x Step) bool { return x.Record == s.Record }) {
-			out.insert(Step{AtNS: s.AtNS, Record: s.Record, Node: e.trace.At(s.Record).Node.String(), Text: s.Text, Note: s.Note})
+		step := Step{AtNS: s.AtNS, Record: s.Record, Node: e.trace.At(s.Record).Node.String(), Text: s.Text, Note: s.Note}
+		if room > 0 && out.takes(step) {
+			out.insert(step)
 			room--
 		}
 	}
+}
+
+// takes reports whether a step is new, and fits. Between two faults it costs two rows, as those can no longer share one.
+func (x *Explanation) takes(s Step) bool {
+	with := *x
+	with.Steps, with.NoReturn = slices.Clone(x.Steps), nil
+	with.insert(s)
+	with.fitRows()
+	return with.height() <= roomy && !slices.ContainsFunc(x.Steps, func(other Step) bool { return other.Record == s.Record })
 }
 
 // height is the number of lines that the events take.

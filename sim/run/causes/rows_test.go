@@ -1,0 +1,19 @@
+package causes
+
+import "testing"
+
+func TestEventsBetweenFaultsLeaveTheRowsBounded(t *testing.T) {
+	x := &Explanation{Steps: []Step{{Record: 1000, Impossible: true}}}
+	for i := range uint64(mostFaults) {
+		x.insert(Step{Record: 2 * (i + 1), Text: "n1 crashes", Fault: true})
+	}
+	for i := range uint64(guestRows) {
+		if s := (Step{Record: 2*i + 3, Text: "n1 logs"}); x.takes(s) {
+			x.insert(s)
+		}
+	}
+	x.fitRows()
+	if got := x.height(); got > roomy || got < roomy-1 {
+		t.Errorf("got %d rows, want %d or one fewer", got, roomy)
+	}
+}
