@@ -78,7 +78,7 @@ func (m *message) failure(first Finding, whole bool) {
 	}
 	if told := story.OfResult(checker.Result{Verdict: first.Verdict, Detail: first.Detail, Ops: first.Ops, Cycle: first.Cycle}); told.Cycle != nil {
 		m.cycle(told.Cycle, told.Meaning)
-	} else if !strings.Contains(strings.ToLower(last), strings.ToLower(first.Detail)) {
+	} else if !o.tells(last, first.Detail) {
 		m.line(1, "%s", first.Detail)
 	}
 	if i >= 0 && o.Result.Guests.Sockets() && slices.ContainsFunc(o.stories[i].Steps, func(s story.Step) bool { return strings.Contains(s.Text+s.Note, "…") }) {
@@ -102,6 +102,15 @@ func (m *message) headline(text string) {
 		m.line(0, "%s", inLines(m.o.modified, 1))
 	}
 	m.line(0, "")
+}
+
+// tells reports whether a step makes a line for the detail needless. Without guests the detail appears
+// exactly as it is, since tests look for their own errors in a report.
+func (o *Outcome) tells(step, detail string) bool {
+	if o.Result.Guests.Any() {
+		return strings.Contains(strings.ToLower(step), strings.ToLower(detail))
+	}
+	return strings.HasPrefix(step, detail)
 }
 
 // waits writes the chain of waits, if there is one.
