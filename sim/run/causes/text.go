@@ -236,6 +236,9 @@ func (x *Explanation) HasCuts() bool {
 // neededValues explains what the column "needed" can have.
 func (x *Explanation) neededValues() []string {
 	values := []string{"yes = removing the event makes the run pass"}
+	if slices.ContainsFunc(x.Steps, func(s Step) bool { return s.Instead != "" }) {
+		values[0] += ", or fail in another way if its row says so"
+	}
 	if slices.ContainsFunc(x.Steps, func(s Step) bool { return s.Without == Later }) {
 		values = append(values, "timing = it then fails later")
 	}
