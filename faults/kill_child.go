@@ -10,7 +10,7 @@ import (
 
 // KillChild sends SIGKILL to one process of a native node other than its first, as the out-of-memory killer does: a
 // backend of PostgreSQL, or a worker of a Python service. The seed picks it among those whose command line, as ps shows
-// it, contains Title. Its connections close, and all its writes are kept. A paused node loses it when it resumes.
+// it, contains Title. Its connections close, and its writes that reached the operating system are kept. A paused node loses it when it resumes.
 //
 // The fault is over at once: the program must replace the process. If it exits within ten seconds instead, that is no
 // failure, and it is started again after its Restart delay, or else after a second. Planners generate the fault only

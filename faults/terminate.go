@@ -11,7 +11,7 @@ import (
 
 // Terminate stops nodes as systemd, Docker and Kubernetes do. A guest is sent SIGTERM, and runs its shutdown code. It
 // is killed after Grace, or when the fault heals if that comes first. Until then an exit is no failure, whatever its
-// status; a panic is. A guest without a handler, and any other node, ends at once. All writes are kept, and the
+// status; a panic is. A guest without a handler, and any other node, ends at once. Writes that reached the operating system are kept, and the
 // machine closes the process's connections.
 //
 // Healing starts the node again, unless it has been up since. Planners generate the fault only in worlds with guests
