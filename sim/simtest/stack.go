@@ -4,13 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"distsim/internal/guests"
+	"distsim/internal/guests/stacks"
 )
 
-// How many lines of stacks a failure shows, unless it is replayed.
-const handlerStackLines, guestStackLines = 24, 12
-
-const restOfStack = "; a replay prints all"
+// handlerStackLines is how many lines a failure shows of a panic, unless it is replayed.
+const handlerStackLines = 24
 
 // stack shows that of a panic, or those of guests. Those take at most so many lines, or one.
 func (m *message) stack(stack string, room int) {
@@ -21,89 +19,18 @@ func (m *message) stack(stack string, room int) {
 	switch {
 	case m.whole:
 	case m.o.Result.Guests.Any():
-		if lines = stacksWithin(lines, room-1); lines == nil {
-			m.line(1, "stack: no room%s", restOfStack)
+		lines = stacks.Within(lines, room-1)
+		if lines == nil {
+			m.line(1, "stack: no room%s", stacks.Rest)
 			return
 		}
 	case len(lines) > handlerStackLines:
-		lines = append(lines[:handlerStackLines:handlerStackLines], "… "+count(len(lines)-handlerStackLines, "more line")+restOfStack)
+		lines = append(lines[:handlerStackLines:handlerStackLines], "… "+count(len(lines)-handlerStackLines, "more line")+stacks.Rest)
 	}
 	m.line(1, "stack:")
 	for _, l := range lines {
 		m.line(2, "%s", l)
 	}
-}
-
-// A threadStack is the stack of a goroutine or a thread, with a line for each frame.
-type threadStack struct {
-	header []string
-	frames []string
-}
-
-// stacksWithin is the longest of briefStacks that has at most n lines, or nil.
-func stacksWithin(lines []string, n int) []string {
-	const mostStacks, leastFrames = 3, 3 // of each
-	all := threadStacks(lines)
-	for frames := guestStackLines; frames >= leastFrames; frames-- {
-		if brief := briefStacks(all, min(mostStacks, frames/leastFrames), frames); len(brief) <= n {
-			return brief
-		}
-	}
-	return nil
-}
-
-// briefStacks shows the first few stacks, with so many lines for all their frames. Of a long one it keeps both ends,
-// since the outer frames say which work it does.
-func briefStacks(all []threadStack, most, frameLines int) (brief []string) {
-	shown := all[:min(len(all), most)]
-	for _, s := range shown {
-		frames, room := s.frames, frameLines/len(shown)
-		if left := len(frames) - room + 1; left > 1 {
-			inner := room - 1 - room/3
-			frames = slices.Concat(frames[:inner], []string{"  … " + count(left, "frame") + restOfStack}, frames[inner+left:])
-		}
-		brief = slices.Concat(brief, s.header, frames)
-	}
-	if len(all) > most {
-		brief = append(brief, "… "+count(len(all)-most, "more stack")+restOfStack)
-	}
-	return brief
-}
-
-// threadStacks reads a dump, in which a frame is a function and, on an indented line, its place.
-func threadStacks(lines []string) (all []threadStack) {
-	for i := 0; i < len(lines); i++ {
-		isFrame := i+1 < len(lines) && strings.HasPrefix(lines[i+1], "\t")
-		if lines[i] == "" {
-			continue
-		}
-		if len(all) == 0 || !isFrame && len(all[len(all)-1].frames) > 0 {
-			all = append(all, threadStack{})
-		}
-		s := &all[len(all)-1]
-		if isFrame {
-			s.frames = append(s.frames, "  "+frameLine(lines[i], lines[i+1]))
-			i++
-		} else {
-			s.header = append(s.header, lines[i])
-		}
-	}
-	return all
-}
-
-// frameLine leaves out the folders of a Go function's package.
-func frameLine(function, place string) string {
-	place = strings.TrimSpace(place)
-	if !strings.Contains(place, ".go:") {
-		return function + " at " + place
-	}
-	name, _, _ := strings.Cut(function, "(...)")
-	name, created := strings.CutPrefix(name, "created by ")
-	name = name[strings.LastIndexByte(name, '/')+1:]
-	if created {
-		name = "created by " + name
-	}
-	return name + " at " + guests.ShortLine(place)
 }
 
 // trimStack keeps the frames between the panic and who called the code under test:

@@ -6,6 +6,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"distsim/internal/guests/stacks"
 	"distsim/sim"
 )
 
@@ -43,13 +44,14 @@ func showMessages(out *results, trace *sim.Trace) {
 	}
 }
 
-// showStack prints the stack of a guest, if there is one.
+// showStack prints the stacks of guests in brief, if there are any.
 func showStack(out *results, stack string) {
 	if stack != "" {
 		out.printf("\nstack:\n")
 	}
-	for line := range strings.Lines(stack) {
-		out.printf("  %s\n", untabbed(strings.TrimSuffix(line, "\n")))
+	const mostLines = 14
+	for _, line := range stacks.Within(strings.Split(stack, "\n"), mostLines) {
+		out.printf("  %s\n", untabbed(line))
 	}
 }
 

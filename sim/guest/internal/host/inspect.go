@@ -122,11 +122,9 @@ func (g goroutine) ownFrames() []string {
 	})
 }
 
-// brief is the stack with the program's innermost frames only.
+// brief is the stack with the program's frames only.
 func (g goroutine) brief() string {
-	const most = 3
-	frames := g.ownFrames()
-	return fmt.Sprintf("%s [%s]:\n%s", g.name, g.state, strings.Join(frames[:min(len(frames), most)], "\n"))
+	return fmt.Sprintf("%s [%s]:\n%s", g.name, g.state, strings.Join(g.ownFrames(), "\n"))
 }
 
 // unfinished says what a client has left undone when it returned, or "". Goroutines of its libraries do not count,
