@@ -62,7 +62,7 @@ func (f Stall) tells() string {
 	if len(f.Lines) == 0 {
 		return who + " at random lines"
 	}
-	return who + " at " + someLines(mapped(f.Lines, guests.ShortLine))
+	return who + " at " + someLines(slices.Compact(mapped(f.Lines, guests.ShortLine)))
 }
 
 // allCalls reports whether there are lines, and all are system calls of native programs.

@@ -154,7 +154,7 @@ func (t *Teller) guestEnding(v sim.Violation) moment {
 		m.seq = r.Seq
 	}
 	step := t.trace.At(t.stepOf(v.Seq))
-	if v.Property != "check" && step != nil && step.Kind == sim.KindDeliver && step.Peer != step.Node && !guesttrace.Noise(t.trace, step) {
+	if v.Property != "check" && !v.Stalled && step != nil && step.Kind == sim.KindDeliver && step.Peer != step.Node && !guesttrace.Noise(t.trace, step) {
 		m.from, m.to, m.note = step.Peer, step.Node, t.said(step)
 	}
 	return m

@@ -148,7 +148,11 @@ func invoked(client sim.NodeID, call string) string {
 // a number, as such a summary is made to stand beside the type: PreCommit c1#1.
 func (t *Teller) quote(r *sim.Record) string {
 	name := phrase.Bare(t.trace.NameOf(&r.Core))
-	words := plain(cmp.Or(t.trace.At(r.Message()), r).Text)
+	summary := cmp.Or(t.trace.At(r.Message()), r).Text
+	if i := strings.LastIndex(summary, " (port "); t.guests && i > 0 {
+		summary = summary[:i]
+	}
+	words := plain(summary)
 	end := strings.IndexFunc(words+" ", func(r rune) bool { return !unicode.IsLetter(r) && r != '-' })
 	switch {
 	case words == "" || words == "{}":

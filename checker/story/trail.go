@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"distsim/internal/guests/activity"
 	"distsim/internal/guests/guesttrace"
@@ -42,6 +43,9 @@ func (t *Teller) follow(v sim.Violation, ops []history.Op, n int) (moments []mom
 	if len(ops) > 0 {
 		start.End = cmp.Or(ops[0].Returned, v.Seq)
 	}
+	if s, ok := serviceOf(v); ok && s.anomaly == "two holders" { // what the old holder does next is the defect
+		start.End = t.recordAfter(start.End, afterGrant)
+	}
 	events := slices.DeleteFunc(activity.Of(t.trace, start.End), func(e *activity.Event) bool { return t.toldWithRestart(e.Record) })
 	for _, e := range activity.Follow(t.trace, events, start, n) {
 		m := t.followed(e)
@@ -54,6 +58,17 @@ func (t *Teller) follow(v sim.Violation, ops []history.Op, n int) (moments []mom
 		moments = append(moments, m)
 	}
 	return moments
+}
+
+// afterGrant is for how long two holders of a lock are followed.
+const afterGrant = sim.Time(10 * time.Second)
+
+// recordAfter is the last record within some time after another.
+func (t *Teller) recordAfter(seq uint64, d sim.Time) uint64 {
+	for until := t.trace.At(seq).At + d; t.trace.At(seq+1) != nil && t.trace.At(seq+1).At <= until; {
+		seq++
+	}
+	return seq
 }
 
 // followed is an event of a guest in words.

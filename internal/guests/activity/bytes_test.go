@@ -396,3 +396,17 @@ func TestJobIsFollowedByTheNameThatItsLibraryGaveIt(t *testing.T) {
 		return named[:1]
 	}), "lrem active 1 "+job(3), "!"+job(4), "!"+job(8))
 }
+
+func TestResultFromAnotherCommandOfABatch(t *testing.T) {
+	read := func(result string) string {
+		return rows("a wrong value of k1", func(s *script) []*Operation {
+			op := s.invoke("get(k1)")
+			client, server := s.dial(c1, n1)
+			exchange(client, server, "GET k0; GET k1", `"c2.1"; "c2.2"`)
+			s.complete(op, result)
+			return []*Operation{op}
+		})
+	}
+	want(t, read(`"c2.1"`), `c1 probably took "c2.1", the reply to GET k0, for the result of its get(k1)`)
+	want(t, read(`"c2.2"`), "!probably")
+}

@@ -63,7 +63,7 @@ func Follow(t *sim.Trace, events []*Event, v Violation, n int) []*Event {
 	f.byDurability()
 	for _, e := range f.events {
 		for _, c := range clues {
-			if !c.small() {
+			if !c.small() && (c.identifier() || strings.Contains(e.Content, `"`+c.text+`"`)) {
 				e.keep = append(e.keep, c.text)
 			}
 		}

@@ -26,11 +26,15 @@ const (
 var (
 	// sequel begins a line that belongs to the one before it, although it is not indented.
 	sequel = regexp.MustCompile(`^(Traceback \(most recent|During handling of the above|The above exception was|Caused by: |goroutine \d+ \[|created by |` +
-		`(DETAIL|HINT|STATEMENT|CONTEXT|QUERY):  |[\]})]+,?$|Node\.js v\d)`)
+		`(DETAIL|HINT|STATEMENT|CONTEXT|QUERY):  |[\]})]+,?$|Node\.js v\d|----- \w+ stack trace|\d+: (0x[\da-f]+ |.*:\d+\)?$))`)
+
+	// threadEnds is what Python and Java print when an error ends a thread.
+	threadEnds = regexp.MustCompile(`^Exception in thread`)
 
 	goCall      = regexp.MustCompile(`^[\w./-]+\.[\w.()*\[\]-]+\(.*\)$|^panic\(`)
 	goPlace     = regexp.MustCompile(`^\t(\S+\.go):(\d+)`)
 	pythonFrame = regexp.MustCompile(`^\s+File "(.+)", line (\d+), in (\S+)`)
+	pythonError = regexp.MustCompile(`^[\w.]+(: |$)`)
 	atFrame     = regexp.MustCompile(`^\s+at (\S.*?)( \{)?$`) // of JavaScript and Java
 	folders     = regexp.MustCompile(`(?:file://)?/(?:[^/ ()]+/)*?((?:[^/ ()]+/)?[^/ ()]+)(\)?)$`)
 	exception   = regexp.MustCompile(`^(Caused by: |Uncaught )?[\w.$]*(Error|Exception)\b`)
@@ -45,6 +49,8 @@ func (e *entry) takes(r *sim.Record) bool {
 	switch {
 	case indented(text), sequel.MatchString(guesttrace.Message(text)):
 		return true
+	case threadEnds.MatchString(e.lines[0]) && !e.complete(): // a logger may make a line of each write
+		return true
 	case e.heading && guesttrace.Message(text) == text:
 		return true
 	case indented(previous) && e.awaitsException():
@@ -53,6 +59,13 @@ func (e *entry) takes(r *sim.Record) bool {
 		return true
 	}
 	return goCall.MatchString(text) && (strings.HasPrefix(previous, "goroutine ") || goPlace.MatchString(previous))
+}
+
+// complete reports whether an entry has a traceback with its exception.
+func (e *entry) complete() bool {
+	last := e.lines[len(e.lines)-1]
+	java := strings.HasPrefix(e.lines[0], `Exception in thread "`) // its error comes first
+	return java || len(e.lines) > 2 && exception.MatchString(last) && strings.Contains(last, ": ")
 }
 
 func indented(line string) bool { return strings.HasPrefix(line, " ") || strings.HasPrefix(line, "\t") }
@@ -72,7 +85,10 @@ func (e *entry) add(r *sim.Record) {
 	if e.last == nil {
 		e.heading = line != r.Text && strings.HasSuffix(strings.TrimSpace(line), ":")
 	}
-	e.lines, e.last = append(e.lines, line), r
+	e.last = r
+	if line != "^" || len(e.lines) == 0 || !threadEnds.MatchString(e.lines[0]) {
+		e.lines = append(e.lines, line)
+	}
 }
 
 // String is the entry in one line. Of a traceback it has the first line, the error and the innermost frame.
@@ -103,7 +119,7 @@ func python(lines []string) (err, frame string) {
 	for i, line := range lines {
 		if m := pythonFrame.FindStringSubmatch(line); m != nil {
 			frame = m[3] + " (" + shortPath(m[1]) + ":" + m[2] + ")"
-		} else if frame != "" && !indented(line) && indented(lines[i-1]) {
+		} else if frame != "" && indented(lines[i-1]) && pythonError.MatchString(line) {
 			err = line
 		}
 	}

@@ -87,7 +87,10 @@ lib.Gone: closed`: "[ERROR] task failed | lib.Gone: closed at send (lib/conn.py:
 		"WARN lost\n\tat a.B.run(B.java:4)\nCaused by: java.io.IOException: full\n\tat a.Log.add(Log.java:9)\n\t... 3 more": "WARN lost | Caused by: java.io.IOException: full at a.Log.add(Log.java:9)",
 		"http: panic serving: boom\ngoroutine 7 [running]:\nnet/http.(*conn).serve.func1()\n\t/go/net/http/server.go:1 +0x1\npanic({0x1, 0x2})\n\t/go/runtime/panic.go:2 +0x1\n" +
 			"example.com/shop.(*Cart).Add(0x0)\n\t/src/shop/cart.go:12 +0x1": "http: panic serving: boom at shop.(*Cart).Add (shop/cart.go:12)",
-		"ERROR:  deadlock detected\nSTATEMENT:  UPDATE a": "ERROR:  deadlock detected STATEMENT:  UPDATE a",
+		"Error: gone\n----- Native stack trace -----\n 1: 0xb8 node::Abort\n10: 0xb9 main\n1: run (/a.js:2:2)":                  "Error: gone ----- Native stack trace ----- 1: 0xb8 node::Abort 10: 0xb9 main 1: run (/a.js:2:2)",
+		"Exception in thread\nw1\n:\n  File \"/app/q/ack.py\", line 4, in ack\n    send()\n^\n^\n    raise\nq.GoneError: reset": "Exception in thread | q.GoneError: reset at ack (q/ack.py:4)",
+		"Exception in thread \"w1\" java.io.IOException: full\n\tat a.Log.add(Log.java:9)":                                      "Exception in thread \"w1\" java.io.IOException: full at a.Log.add(Log.java:9)",
+		"ERROR:  deadlock detected\nSTATEMENT:  UPDATE a":                                                                       "ERROR:  deadlock detected STATEMENT:  UPDATE a",
 	} {
 		_, events := play(func(s *script) {
 			for line := range strings.Lines(printed + "\nnext") {
@@ -150,4 +153,20 @@ func FuzzQuoteKeepsItsEnds(f *testing.F) {
 			t.Errorf("%q is cut to %q without a mark", whole, got)
 		}
 	})
+}
+
+func TestABannerWithOtherSettingsIsLeftOut(t *testing.T) {
+	const banner = "INFO starting a=1 b=2 c=3 d=4 corrupt-check=false fresh="
+	text := rows("something is lost", func(s *script) []*Operation {
+		s.step = s.add(sim.KindBoot, n1, 0, "", "")
+		s.fault("partition", n2)
+		s.wait(n1, time.Millisecond)
+		s.log(n1, banner+"true")
+		s.wait(n1, 3*time.Second)
+		s.crash(n1)
+		s.log(n1, banner+"false")
+		s.log(n1, "WARN the index is corrupt")
+		return nil
+	})
+	want(t, text, "the index is corrupt", "!starting")
 }

@@ -120,6 +120,11 @@ func (f *follower) bySource(t *task) {
 	}
 	own := t.requests[i]
 	answered := own.answeredBefore(t.end)
+	if command, answer := t.neighbor(own); answered && command != "" {
+		const note = "%v probably took %s, the reply to %s, for the result of its %s"
+		f.remark(own, fmt.Sprintf(note, t.end.Node, Quote(answer, longestReply), Quote(command, longestReply), t.name), true)
+		return
+	}
 	source, other := t.source(own, answered)
 	if source == nil {
 		return
@@ -134,6 +139,25 @@ func (f *follower) bySource(t *task) {
 	f.insert(e, forEvidence)
 	f.favor(other, forServing)
 	f.favor(own, forServing)
+}
+
+// neighbor is another command of the same batch whose reply has a task's result, if the replies to its own commands lack that.
+func (t *task) neighbor(batch *Message) (command, answer string) {
+	commands, answers, values := split(batch.Text), split(batch.answer), valuesOf(t.result)
+	isOwn := func(text string) bool { return shared(t.words, wordsOf(text)) > 0 }
+	distinct := slices.ContainsFunc(values, func(w word) bool { return !w.small() && lacking(t.name)(w) })
+	if len(commands) != len(answers) || !distinct || !slices.ContainsFunc(commands, isOwn) {
+		return "", ""
+	}
+	for i := range commands {
+		switch has := !slices.ContainsFunc(values, lacking(answers[i])); {
+		case isOwn(commands[i]) && (has || strings.Contains(answers[i], "…")):
+			return "", ""
+		case has:
+			command, answer = commands[i], answers[i]
+		}
+	}
+	return command, answer
 }
 
 // source is the latest reply on the connection of a task's own request that has the task's result and answers another request.

@@ -139,9 +139,14 @@ func markRoutine(t *sim.Trace, net *traffic, events []*Event) {
 			e.Routine = e.alarming() && s.teething(e.Record)
 		}
 	}
+	original := s.linesOfFirstLives(events)
 	for _, e := range later {
 		key := incidental.ReplaceAllString(e.Content, "#")
-		e.Routine = first[key] && !recovered.MatchString(key) || everyRecovery.MatchString(e.Content)
+		same := original[line{e.Node, messageOf(key)}]
+		e.Routine = (first[key] || same != nil) && !recovered.MatchString(key) || everyRecovery.MatchString(e.Content)
+		if e.Routine && same != nil {
+			same.Routine = true
+		}
 		news[lifeOf(e.Record)] += points(1, !e.Routine && !e.alarming())
 	}
 	const fewNews = 2 // with more, a program reports each stage of any recovery
@@ -149,6 +154,23 @@ func markRoutine(t *sim.Trace, net *traffic, events []*Event) {
 		e.Routine = e.Routine || !e.alarming() && news[lifeOf(e.Record)] > fewNews
 	}
 }
+
+// linesOfFirstLives indexes what nodes log soon after their first boot, even if faults have begun by then.
+func (s *startups) linesOfFirstLives(events []*Event) map[line]*Event {
+	all := map[line]*Event{}
+	for _, e := range slices.Backward(events) {
+		if e.Kind == sim.KindLog && e.Inc == 1 && e.At-s.booted[lifeOf(e.Record)] < 2*longestStart {
+			all[line{e.Node, messageOf(incidental.ReplaceAllString(e.Content, "#"))}] = e
+		}
+	}
+	return all
+}
+
+// manyFields begins the settings that a structured log line lists after its message.
+var manyFields = regexp.MustCompile(` [\w-]+=.*( [\w-]+=.*){5}`)
+
+// messageOf leaves those out.
+func messageOf(text string) string { return manyFields.ReplaceAllString(text, "") }
 
 // identifiersOfOperations are those in the calls of all operations, without small numbers.
 func identifiersOfOperations(t *sim.Trace) map[string]bool {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
@@ -32,10 +33,24 @@ func (c *chain) lastError(id sim.NodeID, f *sim.Struck) {
 	}
 }
 
+// lostThread tells of a running program that has logged the end of one of its threads, and reports whether it has.
+func (c *chain) lostThread(id sim.NodeID) bool {
+	l := c.career(id)
+	for _, e := range slices.Backward(l.log) {
+		if e.last.Inc == l.boot.Inc && threadEnds.MatchString(e.lines[0]) {
+			const text = "%v is alive, but an error ended one of its threads at %s: %s%s"
+			w := c.add(id, e.last.At, "has lost a thread", text, id, phrase.Seconds(e.last.At), Quote(e.String(), longestError), caughtIn(e))
+			w.blame(c.faultBefore(id, e.last.At))
+			return true
+		}
+	}
+	return false
+}
+
 // caughtIn names the outermost call of an entry's last Python traceback, which is where the error was caught or has ended a thread.
 func caughtIn(e *entry) (text string) {
 	for i, line := range e.lines[1:] {
-		if m := pythonFrame.FindStringSubmatch(line); m != nil && !indented(e.lines[i]) {
+		if m := pythonFrame.FindStringSubmatch(line); m != nil && strings.Contains(e.lines[i], pythonTraceback) {
 			text = fmt.Sprintf("; its traceback begins in %s (%s:%s)", m[3], shortPath(m[1]), m[2])
 		}
 	}

@@ -223,12 +223,12 @@ func (c *chain) tellRetries(id sim.NodeID, same []attempt) {
 		c.add(id, since, "keeps connecting in vain", "%v has tried to connect to port %s of %v %s, and gets no answer", id, server.port, server.node, often).blame(fault)
 		c.intoServer(server, nil, since)
 	case outcome == unanswered:
-		c.add(id, since, "keeps getting no reply to "+x.verb(), "%v has sent %s to %v %s, and gets no reply%s", id, x.quoted(), server.node, often, c.whyNoReply(last)).blame(fault)
+		c.add(id, since, "keeps getting no reply to "+x.verb(), "%v has sent %s to %v %s, and gets no reply%s", id, repeated(same), server.node, often, c.whyNoReply(last)).blame(fault)
 		c.afterVainRequests(same)
 	default:
 		answer := cite(x.reply.plain(), longestAnswer)
 		key := fmt.Sprintf("keeps getting %s for %s", firstWords(answer), x.verb())
-		c.add(id, since, key, "%v has sent %s to %v %s, and keeps getting `%s`", id, x.quoted(), server.node, often, answer).blame(fault)
+		c.add(id, since, key, "%v has sent %s to %v %s, and keeps getting `%s`", id, repeated(same), server.node, often, answer).blame(fault)
 		if last.fails() && !c.entered[server.node] {
 			c.entered[server.node] = true
 			if !c.throughRequests(server.node, since, false) {
@@ -236,6 +236,15 @@ func (c *chain) tellRetries(id sim.NodeID, same []attempt) {
 			}
 		}
 	}
+}
+
+// repeated names the requests of some attempts, which may differ in their identifiers.
+func repeated(same []attempt) string {
+	last := same[len(same)-1].request
+	if slices.ContainsFunc(same, func(a attempt) bool { return a.request != nil && a.request.text != last.text }) {
+		return "requests like " + last.quoted()
+	}
+	return last.quoted()
 }
 
 // whyNoReply completes the sentence about a request without one.

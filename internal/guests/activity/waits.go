@@ -204,12 +204,16 @@ func (c *chain) add(node sim.NodeID, since sim.Time, key, format string, args ..
 // fromClient begins with the operations of a client that keep failing, or with its oldest open one.
 func (c *chain) fromClient(id sim.NodeID) {
 	open, failed := c.operationsOf(id)
+	which := "operations"
+	if len(failed) == 0 {
+		failed, which = c.failuresOfOneKind(id), "operations of one kind"
+	}
 	s := c.state(id)
 	switch {
 	case s != nil && open != nil && open.At <= c.old:
 		c.fromOperation(open, s)
 	case len(failed) > 0 && (s != nil || failed[0].At > c.old):
-		c.fromFailures(failed)
+		c.fromFailures(failed, which)
 	case s != nil && len(s.Threads) > 0:
 		since := c.career(id).boot.At
 		if operations := c.career(id).operations; len(operations) > 0 {
@@ -266,6 +270,31 @@ func (c *chain) operationsOf(id sim.NodeID) (open *sim.Record, failed []*sim.Rec
 	return open, failed
 }
 
+// failuresOfOneKind is for a client whose other operations succeed. It returns the ends of the latest operations of
+// one name, if those have all failed for some time.
+func (c *chain) failuresOfOneKind(id sim.NodeID) (failed []*sim.Record) {
+	nameOf := func(r *sim.Record) string {
+		name, _, _ := strings.Cut(callOf(r), "(")
+		return name
+	}
+	succeeded := map[string]bool{}
+	for _, r := range slices.Backward(c.career(id).operations) {
+		if r.Kind != sim.KindReturn {
+			continue
+		}
+		_, why := guesttrace.CutError(r.Text)
+		name := nameOf(r)
+		succeeded[name] = succeeded[name] || why == ""
+		if !succeeded[name] && (failed == nil || name == nameOf(failed[0])) {
+			failed = append(failed, r)
+		}
+	}
+	if len(failed) < leastRetries || failed[0].At <= c.old {
+		return nil
+	}
+	return failed
+}
+
 // callOf is the operation of a record, without its result.
 func callOf(r *sim.Record) string {
 	const longest = 40
@@ -286,13 +315,13 @@ func (c *chain) fromOperation(invoke *sim.Record, s *guests.State) {
 	c.deadEnd(invoke.Node, invoke.At)
 }
 
-func (c *chain) fromFailures(failed []*sim.Record) {
+func (c *chain) fromFailures(failed []*sim.Record, which string) {
 	const longest = 110
 	last, since := failed[0], failed[len(failed)-1].At
 	_, why := guesttrace.CutError(last.Text)
 	how := fmt.Sprintf("%v's %s failed at %s", last.Node, callOf(last), phrase.Seconds(since))
 	if len(failed) > 1 {
-		how = fmt.Sprintf("%v's last %d operations have failed, since %s; the latest is %s", last.Node, len(failed), phrase.Seconds(since), callOf(last))
+		how = fmt.Sprintf("%v's last %d %s have failed, since %s; the latest is %s", last.Node, len(failed), which, phrase.Seconds(since), callOf(last))
 	}
 	c.add(last.Node, since, "has operations that keep failing", "%s: %s", how, Quote(why, longest))
 	if running := c.state(last.Node) != nil; !c.throughRequests(last.Node, since, running) && running {
@@ -364,7 +393,7 @@ func (c *chain) keepsExiting(id sim.NodeID) bool {
 func (c *chain) suspects() {
 	silent := func(id sim.NodeID) bool { return c.symptoms(id, false) }
 	retries := func(id sim.NodeID) bool { return !c.rooted && c.retriesInVain(id) }
-	for _, find := range []func(sim.NodeID) bool{c.throughMutex, c.lostReply, c.halfOpenSubscription, silent, retries} {
+	for _, find := range []func(sim.NodeID) bool{c.throughMutex, c.lostReply, c.halfOpenSubscription, silent, c.lostThread, retries} {
 		for _, s := range c.final.Nodes {
 			if id := sim.NodeID(s.ID); len(c.waits) < mostWaits-1 && !c.told[id] && find(id) {
 				c.told[id] = true

@@ -208,7 +208,15 @@ func place(t *guests.Thread) string {
 	if len(t.Frames) > 1 && t.Frames[1].Function != "" {
 		text += ", called by " + t.Frames[1].Function
 	}
+	if outer := outermost(t); len(t.Frames) > 2 && packageOf(outer) != packageOf(t.Frames[1].Function) && !strings.HasPrefix(outer, "main.") && outer != "" {
+		text += ", for " + outer
+	}
 	return text
+}
+
+func packageOf(function string) string {
+	name, _, _ := strings.Cut(function, ".")
+	return name
 }
 
 // handler is the thread that serves the request on a link: the one that has read it, or one which that has started.

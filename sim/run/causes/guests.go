@@ -94,7 +94,7 @@ func (e *explainer) addTrail(out *Explanation) {
 	}
 	for _, s := range e.teller.Trail(e.finding.Violation, e.finding.Ops, guestRows) {
 		step := Step{AtNS: s.AtNS, Record: s.Record, Node: e.trace.At(s.Record).Node.String(), Text: s.Text, Note: s.Note}
-		if room > 0 && out.takes(step) {
+		if room > 0 && out.takes(step) && !e.quotedByRestart(out, step) {
 			out.insert(step)
 			room--
 		}
@@ -152,3 +152,12 @@ func (e *explainer) affordable(n int) int {
 
 // cost is the work of the failing run.
 func (e *explainer) cost() uint64 { return e.result.Trace.Len + e.result.GuestWork }
+
+// quotedByRestart reports whether a step is a log line that the note of a restart has already.
+func (e *explainer) quotedByRestart(out *Explanation, s Step) bool {
+	const beginning = 40 // characters; the two are cut differently
+	_, line, logs := strings.Cut(s.Text, " logs: ")
+	return logs && slices.ContainsFunc(out.Steps, func(boot Step) bool {
+		return boot.Record == e.trace.At(s.Record).Cause && strings.Contains(boot.Note, "logs: "+line[:min(len(line), beginning)])
+	})
+}
