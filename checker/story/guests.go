@@ -55,7 +55,7 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 		moments = append(moments, m)
 	}
 	moments = append(t.withRestarts(moments), t.takeovers(cast)...)
-	moments = append(moments, t.connections(moments)...)
+	moments = t.withRoomForAStall(append(moments, t.connections(moments)...))
 	if len(chosen(moments)) == 1 {
 		moments = t.beginning(v, ops, moments[0])
 	}
@@ -85,17 +85,20 @@ func aboutSubject(v sim.Violation, named []history.Op) []history.Op {
 	})
 }
 
+// fewFaults is how many most shrunk plans have at most.
+const fewFaults = 3
+
 // lastFaults are the latest before a record, but for those on connections. They outweigh log lines if the run has as
 // few as most shrunk plans.
 func (t *Teller) lastFaults(end uint64) (moments []moment) {
-	const few = 3
-	for i := len(t.faults) - 1; i >= 0 && len(moments) < few; i-- {
+	for i := len(t.faults) - 1; i >= 0 && len(moments) < fewFaults; i-- {
 		f := &t.faults[i]
-		if f.Fault > end || f.onConnection() || f.Kind == "stall" || len(t.faults) > few && f.disturbsClock() {
+		if f.Fault > end || f.onConnection() || f.Kind == "stall" || len(t.faults) > fewFaults && f.disturbsClock() {
 			continue
 		}
 		m := t.struck(f, "")
-		if m.weight = nextFault; len(t.faults) <= few {
+		m.weight = nextFault
+		if len(t.faults) <= fewFaults {
 			m.weight = mainFault
 		}
 		moments = append(moments, m)

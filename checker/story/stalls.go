@@ -24,6 +24,27 @@ func (t *Teller) withDelays(moments []moment) []moment {
 	return moments
 }
 
+// withRoomForAStall lets further evidence give way if the story of a run with few faults would have none of its delays.
+func (t *Teller) withRoomForAStall(moments []moment) []moment {
+	isDelay := func(m moment) bool {
+		r := t.trace.At(m.seq)
+		if r == nil {
+			return false
+		}
+		_, ok := guesttrace.DelayOf(r)
+		return ok
+	}
+	if len(t.faults) > fewFaults || !slices.ContainsFunc(moments, isDelay) || slices.ContainsFunc(chosen(slices.Clone(moments)), isDelay) {
+		return moments
+	}
+	for i, m := range moments {
+		if interruption < m.weight && m.weight < decisive {
+			moments[i].weight = nextFault
+		}
+	}
+	return moments
+}
+
 // delay is a delay of a stall before a record: the last that a crash has cut short, with that crash. Otherwise it is
 // the last, and the last before a crash of its node.
 func (t *Teller) delay(f *fault, end uint64) (told []moment) {

@@ -2,6 +2,7 @@ package story
 
 import (
 	"slices"
+	"strconv"
 	"testing"
 	"time"
 
@@ -28,5 +29,21 @@ func TestDelayBeforeACrashIsToldBesideAnEqualOne(t *testing.T) {
 	}
 	if want := []uint64{3, 4, 5}; !slices.Equal(got, want) {
 		t.Errorf("the story has the records %v, want %v", got, want)
+	}
+}
+
+func TestTheStallOfAShrunkPlanIsToldBeforeFurtherEvidence(t *testing.T) {
+	for faults, want := range map[int]bool{fewFaults: true, fewFaults + 1: false} {
+		trace := &sim.Trace{Names: []sim.Name{{}}}
+		var moments []moment
+		for i, weight := range []int{final, named, decisive, evidence, interruption, interruption, interruption} {
+			trace.Add(sim.Record{Core: sim.Core{Kind: sim.KindLog}, Text: map[int]string{6: "goroutine 1 stalls at apply.go:7 for 10ms"}[i]})
+			moments = append(moments, moment{seq: trace.Len, text: strconv.Itoa(i), weight: weight})
+		}
+		teller := &Teller{trace: trace, faults: make([]fault, faults)}
+		told := slices.ContainsFunc(chosen(teller.withRoomForAStall(moments)), func(m moment) bool { return m.seq == trace.Len })
+		if told != want {
+			t.Errorf("with %d faults the delay is told: %t", faults, told)
+		}
 	}
 }

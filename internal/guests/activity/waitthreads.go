@@ -208,7 +208,7 @@ func place(t *guests.Thread) string {
 	if len(t.Frames) > 1 && t.Frames[1].Function != "" {
 		text += ", called by " + t.Frames[1].Function
 	}
-	if outer := outermost(t); len(t.Frames) > 2 && packageOf(outer) != packageOf(t.Frames[1].Function) && !strings.HasPrefix(outer, "main.") && outer != "" {
+	if outer := outermost(t); len(t.Frames) > 2 && packageOf(outer) != packageOf(t.Frames[1].Function) && !strings.HasPrefix(outer, "main.") && strings.Contains(outer, ".") {
 		text += ", for " + outer
 	}
 	return text
