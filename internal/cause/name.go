@@ -72,8 +72,8 @@ func unexpected(r *run.Result, f *run.Finding) bool {
 // a kind that ends a run before its audit.
 func followsViolation(r *run.Result, open *run.Finding) bool {
 	return slices.ContainsFunc(r.Findings, func(f run.Finding) bool {
-		inHistory := f.Verdict == checker.Violated && len(f.Ops) > 0
-		return f.Verdict.Broken() && unexpected(r, &f) && (f.Property == open.Property || !inHistory)
+		afterwards := f.Property == "check" || f.Verdict == checker.Violated && len(f.Ops) > 0
+		return f.Verdict.Broken() && unexpected(r, &f) && (f.Property == open.Property || !afterwards)
 	})
 }
 

@@ -112,6 +112,8 @@ func TestCausesOfARun(t *testing.T) {
 		want  []string
 	}{
 		{run.Facts{Findings: []run.Finding{stuck, open}}, []string{"operations-return: waits for a mutex in pool.get"}},
+		{run.Facts{Findings: []run.Finding{{Violation: sim.Violation{Property: "check", Detail: "money is missing"}, Verdict: checker.Violated}, open}},
+			[]string{"check: money is missing", "fair: inconclusive"}},
 		{run.Facts{Findings: []run.Finding{stale, open, stale}}, []string{"linearizable: stale read", "fair: inconclusive"}},
 		{run.Facts{Findings: []run.Finding{stuck, open}, Declared: []run.Declared{{Property: "operations-return", Promise: run.Occasionally}}}, []string{"fair: inconclusive"}},
 	} {

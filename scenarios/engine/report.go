@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"distsim/checker"
@@ -170,7 +171,7 @@ func reportOf(r *run.Result) *Report {
 	out.Properties = slices.Grow(out.Properties, len(r.Properties))
 	for i := range r.Properties {
 		out.Properties = append(out.Properties, propertyReport(&r.Properties[i]))
-		if f := r.Properties[i].Finding; f != nil && r.Guests.Any() { // that of a handler differs between equal runs
+		if f := r.Properties[i].Finding; f != nil && r.Guests.Any() && !ofSimulator(f.Stack) {
 			out.Properties[i].Stack = f.Stack
 		}
 	}
@@ -184,6 +185,9 @@ func reportOf(r *run.Result) *Report {
 	}
 	return out
 }
+
+// ofSimulator reports whether a stack is that of a handler or a checker, whose addresses differ between equal runs.
+func ofSimulator(stack string) bool { return strings.Contains(stack, "distsim/sim.(*World).") }
 
 func propertyReport(p *run.Property) PropertyReport {
 	out := PropertyReport{Name: p.Name, Declared: p.Promise.String(), Verdict: p.Verdict.String(), Nodes: []string{},
