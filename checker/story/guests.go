@@ -89,7 +89,7 @@ func aboutSubject(v sim.Violation, named []history.Op) []history.Op {
 const fewFaults = 3
 
 // lastFaults are the latest before a record, but for those on connections. They outweigh log lines if the run has as
-// few as most shrunk plans.
+// few as most shrunk plans, except for a slow disk that has only led up to another fault.
 func (t *Teller) lastFaults(end uint64) (moments []moment) {
 	for i := len(t.faults) - 1; i >= 0 && len(moments) < fewFaults; i-- {
 		f := &t.faults[i]
@@ -98,7 +98,7 @@ func (t *Teller) lastFaults(end uint64) (moments []moment) {
 		}
 		m := t.struck(f, "")
 		m.weight = nextFault
-		if len(t.faults) <= fewFaults {
+		if len(t.faults) <= fewFaults && (f.Kind != "disk_stall" || len(moments) == 0) {
 			m.weight = mainFault
 		}
 		moments = append(moments, m)
@@ -148,6 +148,11 @@ func (t *Teller) stillOpen(v sim.Violation) (moments []moment) {
 		}
 	}
 	return moments
+}
+
+// getsReady reports whether a record ends the start-up of a server, which then has the role that it was given.
+func getsReady(r *sim.Record) bool {
+	return slices.ContainsFunc(r.Fields, func(f sim.Field) bool { return f.Name == "ready" && f.Value() == "1" })
 }
 
 // guestEnding is a violation, with the data whose arrival led to it.

@@ -183,7 +183,7 @@ func (t *Teller) takeovers(cast []witness) []moment {
 		if since == 0 && x.node.IsServer() {
 			since, until = t.cast.promoted(x.node, x.seq), 0
 		}
-		if r := t.trace.At(since); r == nil || r.Kind == sim.KindBoot && r.Inc == 1 {
+		if r := t.trace.At(since); r == nil || r.Inc == 1 && (r.Kind == sim.KindBoot || t.guests && getsReady(r)) {
 			continue
 		}
 		m := t.event(since, "")
