@@ -71,7 +71,7 @@ func TestSweepSuffixesSelectAtomicsAndGoStatements(t *testing.T) {
 		r := runPlan(t, s, faults.Plan{Version: faults.Version, Seed: 1, Faults: []faults.Entry{{Fault: stall}}}, run.Options{Records: true})
 		got := 0
 		for _, record := range r.Trace.Records() {
-			got += strings.Count(record.Text, " stalls at main.go:")
+			got += strings.Count(record.Text, " stalls at meter/main.go:")
 		}
 		if got != want || (len(r.Unapplied) > 0) != (want == 0) {
 			t.Errorf("%s stalls %d lines, want %d; not applied: %v", line, got, want, r.Unapplied)
