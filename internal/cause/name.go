@@ -10,7 +10,6 @@ package cause
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -19,6 +18,7 @@ import (
 	"distsim/checker"
 	"distsim/checker/story"
 	"distsim/internal/latenote"
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/run"
 )
@@ -142,7 +142,7 @@ func join(separator, a, b string) string {
 	return a + separator + b
 }
 
-var title = regexp.MustCompile(`^([\pL -]+|G[012][\w-]*): `) // stale read, G1c
+var title = lazyregexp.New(`^([\pL -]+|G[012][\w-]*): `) // stale read, G1c
 
 // anomaly is the title of a checker's verdict; "" for other findings. What follows it tells of particular operations.
 func anomaly(f *run.Finding, detail string) string {
@@ -154,8 +154,8 @@ func anomaly(f *run.Finding, detail string) string {
 }
 
 var (
-	openCall  = regexp.MustCompile(`^\S+ ([\pL_-]+).* has not returned `)
-	lastError = regexp.MustCompile(`; its last error was: ([^;]*)`)
+	openCall  = lazyregexp.New(`^\S+ ([\pL_-]+).* has not returned `)
+	lastError = lazyregexp.New(`; its last error was: ([^;]*)`)
 )
 
 // stall describes a liveness violation without a chain of waits.
@@ -176,11 +176,11 @@ func firstClause(detail string) string {
 }
 
 var (
-	asides     = regexp.MustCompile(` \([^()]*\)`)
-	programEnd = regexp.MustCompile(`(\S+) (?:exited with status \d+|was (?:ended|killed) by \w+|crashed: )`)
-	firstError = regexp.MustCompile(`error was (` + quoted + `)`)
-	lastWords  = regexp.MustCompile(`after printing (?:` + quoted + ` and )?(` + quoted + `)`)
-	badAccess  = regexp.MustCompile(`^(\S+) was killed by (SIGSEGV|SIGBUS|SIGFPE|SIGILL)\b`)
+	asides     = lazyregexp.New(` \([^()]*\)`)
+	programEnd = lazyregexp.New(`(\S+) (?:exited with status \d+|was (?:ended|killed) by \w+|crashed: )`)
+	firstError = lazyregexp.New(`error was (` + quoted + `)`)
+	lastWords  = lazyregexp.New(`after printing (?:` + quoted + ` and )?(` + quoted + `)`)
+	badAccess  = lazyregexp.New(`^(\S+) was killed by (SIGSEGV|SIGBUS|SIGFPE|SIGILL)\b`)
 )
 
 // ending is the message of a panic, or a program with the error that it printed before its end.

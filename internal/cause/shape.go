@@ -1,10 +1,11 @@
 package cause
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 const (
@@ -14,10 +15,10 @@ const (
 )
 
 var (
-	calls  = regexp.MustCompile(`\w\(`)                                       // get(k1)
-	titles = regexp.MustCompile(`^[\pL -]+:`)                                 // stale read:
-	values = regexp.MustCompile(quoted + `|[^\s,;:()\[\]]*\d[^\s,;:()\[\]]*`) // "c4#38", n3, 1.2s
-	series = regexp.MustCompile(`…(?:(?:, | and )…)+`)                        // n1, n2 and n5
+	calls  = lazyregexp.New(`\w\(`)                                       // get(k1)
+	titles = lazyregexp.New(`^[\pL -]+:`)                                 // stale read:
+	values = lazyregexp.New(quoted + `|[^\s,;:()\[\]]*\d[^\s,;:()\[\]]*`) // "c4#38", n3, 1.2s
+	series = lazyregexp.New(`…(?:(?:, | and )…)+`)                        // n1, n2 and n5
 )
 
 // Likeness is a detail without names, numbers and values. Where it tells of calls, they differ too, and
@@ -31,13 +32,13 @@ func Likeness(detail string) string {
 }
 
 var (
-	literals  = regexp.MustCompile(quoted + `|\B'[^'\s]*'\B`)
-	lists     = regexp.MustCompile(`\[[^\[\]]*\]|&?\{[^{}]*\}`)
-	arguments = regexp.MustCompile(`(\w)\([^()]*\)`)
-	folders   = regexp.MustCompile(`(^|[\s(=])(?:[A-Z]:)?(?:[/\\][^\s/\\:]+)+[/\\]`)
-	numbered  = regexp.MustCompile(`[^\s,;:()=]*\d[^\s,;:()=]*`)
-	gaps      = regexp.MustCompile(`…(?:(?:[\s,:/=-]| and |->)*…)+`)
-	words     = regexp.MustCompile(`[\pL\d_-]+`)
+	literals  = lazyregexp.New(quoted + `|\B'[^'\s]*'\B`)
+	lists     = lazyregexp.New(`\[[^\[\]]*\]|&?\{[^{}]*\}`)
+	arguments = lazyregexp.New(`(\w)\([^()]*\)`)
+	folders   = lazyregexp.New(`(^|[\s(=])(?:[A-Z]:)?(?:[/\\][^\s/\\:]+)+[/\\]`)
+	numbered  = lazyregexp.New(`[^\s,;:()=]*\d[^\s,;:()=]*`)
+	gaps      = lazyregexp.New(`…(?:(?:[\s,:/=-]| and |->)*…)+`)
+	words     = lazyregexp.New(`[\pL\d_-]+`)
 )
 
 // shape is the first line of a text without what differs between seeds and machines: quoted values, lists,
@@ -65,10 +66,10 @@ func shape(text string, varying []string) string {
 }
 
 var (
-	messages = regexp.MustCompile(`\b(?:msg|message|err|error)"?[=:] ?(` + quoted + `)`)
+	messages = lazyregexp.New(`\b(?:msg|message|err|error)"?[=:] ?(` + quoted + `)`)
 
 	// What loggers put before the message: a time, a process, a place in the source, a level in brackets.
-	logPrefix = regexp.MustCompile(`^(?:(?:\S*\d\S*|\[[^\]]*\]|Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec|Mon|Tue|Wed|Thu|Fri|Sat|Sun|UTC|[#*-])\s+)+`)
+	logPrefix = lazyregexp.New(`^(?:(?:\S*\d\S*|\[[^\]]*\]|Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec|Mon|Tue|Wed|Thu|Fri|Sat|Sun|UTC|[#*-])\s+)+`)
 )
 
 // logShape is the shape of a line of a log. Of a structured line it takes the message and the error.

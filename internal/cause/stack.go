@@ -2,9 +2,10 @@ package cause
 
 import (
 	"path"
-	"regexp"
 	"slices"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 // innermost returns up to n of the program's own functions in the first stack of a dump, the innermost first.
@@ -45,14 +46,14 @@ func parties(dump string) string {
 
 var (
 	// Functions that report an error for their caller.
-	onlyReports = regexp.MustCompile(`(?i)(^|\.)_*(panic|fatal|assert|must|check|die|abort)(f|ln|w)?$|^(zap|zapcore|logrus|zerolog|klog|glog)\.`)
+	onlyReports = lazyregexp.New(`(?i)(^|\.)_*(panic|fatal|assert|must|check|die|abort)(f|ln|w)?$|^(zap|zapcore|logrus|zerolog|klog|glog)\.`)
 
 	// The compiler numbers closures, so an edit may change these.
-	generated = regexp.MustCompile(`\[\.\.\.\]|(\.(func|gowrap|deferwrap)\d+|-range\d+)(\.\d+)*|-fm$`)
-	inliners  = regexp.MustCompile(`^([^.]+)\.(?:.*?\.)??((?:\(\*[^.]+\)\.)?[^.]+)$`) // precede a closure's function, depending on the build
-	version   = regexp.MustCompile(`/v\d+\.|%2ev\d+\.`)
-	simulator = regexp.MustCompile(`^distsim/(sim|faults|checker|internal|scenarios/engine)[./]`)
-	standard  = regexp.MustCompile(`^(archive|bufio|bytes|cmp|compress|container|context|crypto|database|encoding|errors|expvar|flag|fmt|go|hash|html|` +
+	generated = lazyregexp.New(`\[\.\.\.\]|(\.(func|gowrap|deferwrap)\d+|-range\d+)(\.\d+)*|-fm$`)
+	inliners  = lazyregexp.New(`^([^.]+)\.(?:.*?\.)??((?:\(\*[^.]+\)\.)?[^.]+)$`) // precede a closure's function, depending on the build
+	version   = lazyregexp.New(`/v\d+\.|%2ev\d+\.`)
+	simulator = lazyregexp.New(`^distsim/(sim|faults|checker|internal|scenarios/engine)[./]`)
+	standard  = lazyregexp.New(`^(archive|bufio|bytes|cmp|compress|container|context|crypto|database|encoding|errors|expvar|flag|fmt|go|hash|html|` +
 		`image|internal|io|iter|log|maps|math|mime|net|os|path|reflect|regexp|runtime|slices|sort|strconv|strings|sync|syscall|testing|text|time|` +
 		`unicode|unique|vendor|weak)(/|\.[^/]*$)`)
 )
@@ -89,4 +90,4 @@ func nativeFunction(symbol, place string) string {
 }
 
 // suffixes are what compilers add to a symbol: the hash of Rust, and the clones of gcc.
-var suffixes = regexp.MustCompile(`17h[0-9a-f]{16}E$|::h[0-9a-f]{16}$|\.(cold|isra|part|constprop|llvm)\b.*`)
+var suffixes = lazyregexp.New(`17h[0-9a-f]{16}E$|::h[0-9a-f]{16}$|\.(cold|isra|part|constprop|llvm)\b.*`)

@@ -1,14 +1,14 @@
 package cause
 
 import (
-	"regexp"
 	"slices"
 
 	"distsim/checker/story"
+	"distsim/internal/lazyregexp"
 	"distsim/sim/run"
 )
 
-var namesFunction = regexp.MustCompile(` (in|runs) [\w-]+\.[\w(]`)
+var namesFunction = lazyregexp.New(` (in|runs) [\w-]+\.[\w(]`)
 
 // rootWait is the key of the root of a chain of waits; "" if there is none. A root outside the code, such as
 // a request that is no longer sent, gets the first function that is told with it.

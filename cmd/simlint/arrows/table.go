@@ -20,6 +20,7 @@ const (
 	guestSuite = "distsim/internal/guests/suite"
 	guestStdio = "distsim/internal/guests/stdio"
 	startup    = "distsim/internal/startup"
+	lazyRegexp = "distsim/internal/lazyregexp"
 	reruns     = "distsim/internal/reruns"
 	lateNote   = "distsim/internal/latenote"
 	names      = "distsim/internal/names"
@@ -103,6 +104,8 @@ func internalArrows() []Arrow {
 	return []Arrow{
 		{guests, []string{"std"},
 			"the kernel imports it"},
+		{lazyRegexp, []string{"std"},
+			"it only defers work"},
 		{reruns, []string{"std"},
 			"it is only the arithmetic that a search and its announcement share"},
 		{lateNote, []string{"std"},
@@ -123,7 +126,7 @@ func internalArrows() []Arrow {
 			"it only connects simctl to the guests"},
 		{guestTrace, []string{"std", "distsim/sim", history, guests},
 			"transcripts and stories import it"},
-		{activity, []string{"std", "distsim/sim", phrase, guests, guestTrace},
+		{activity, []string{"std", lazyRegexp, "distsim/sim", phrase, guests, guestTrace},
 			"it only reads traces"},
 		{guests + "/stacks", []string{"std", phrase, guests},
 			"it only shortens text"},
@@ -139,7 +142,7 @@ func internalArrows() []Arrow {
 			"go test and simctl say the same about a shrunk plan"},
 		{textFile, []string{"std"},
 			"it only decodes bytes"},
-		{cause, []string{"std", "distsim/sim", phrase, input, "distsim/sim/run/...", "distsim/faults", "distsim/checker/...", lateNote, textFile},
+		{cause, []string{"std", lazyRegexp, "distsim/sim", phrase, input, "distsim/sim/run/...", "distsim/faults", "distsim/checker/...", lateNote, textFile},
 			"go test and hunts name a failure alike"},
 		{"distsim/internal/analysis", []string{"std", "distsim/sim/run/...", "distsim/faults/...", "distsim/internal/shrunk", cause, reruns},
 			"go test and simctl analyze a failure alike"},

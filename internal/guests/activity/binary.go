@@ -3,25 +3,26 @@ package activity
 import (
 	"fmt"
 	"hash/crc32"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
+
+	"distsim/internal/lazyregexp"
 )
 
 var (
 	// bytesOfPacket is how the text of a packet has binary data: hexadecimal digits and printable runs, in parentheses. It may be cut.
-	bytesOfPacket = regexp.MustCompile(`\((?:"[^"]*" )*0x[0-9a-f]+…?(?: (?:0x[0-9a-f]+|"[^"]*")…?)*…?\)?`)
-	printableRun  = regexp.MustCompile(`"[^"]*"`)
-	readableRun   = regexp.MustCompile(`^"([\w.:/@#-]+|.{8,})"$`)
+	bytesOfPacket = lazyregexp.New(`\((?:"[^"]*" )*0x[0-9a-f]+…?(?: (?:0x[0-9a-f]+|"[^"]*")…?)*…?\)?`)
+	printableRun  = lazyregexp.New(`"[^"]*"`)
+	readableRun   = lazyregexp.New(`^"([\w.:/@#-]+|.{8,})"$`)
 
 	// bytesOfLine is binary data in a log line: with escapes, or as it is.
-	bytesOfLine = regexp.MustCompile(`(?:[^\s"\\]{0,3}\\(?:x[0-9a-f]{2}|u00[01][0-9a-f])){3,}|(?:\S{0,3}[\x00-\x08\x0e-\x1a\x{fffd}]){3,}`)
+	bytesOfLine = lazyregexp.New(`(?:[^\s"\\]{0,3}\\(?:x[0-9a-f]{2}|u00[01][0-9a-f])){3,}|(?:\S{0,3}[\x00-\x08\x0e-\x1a\x{fffd}]){3,}`)
 
 	// onlyBytes is the text of a packet of an unknown binary protocol.
-	onlyBytes = regexp.MustCompile(`^\(?((0x[0-9a-f]+|"[^"]*"?)…? ?)+\)?$`)
+	onlyBytes = lazyregexp.New(`^\(?((0x[0-9a-f]+|"[^"]*"?)…? ?)+\)?$`)
 
-	binaryTag = regexp.MustCompile(`\(binary(#[0-9a-f]{4})?`)
+	binaryTag = lazyregexp.New(`\(binary(#[0-9a-f]{4})?`)
 )
 
 // withoutBinary replaces all but short binary data with a tag that is the same for equal data, and its readable parts.

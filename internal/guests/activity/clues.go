@@ -1,11 +1,11 @@
 package activity
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 )
 
@@ -94,7 +94,7 @@ func (f *follower) withNewNames(clues []clue, tasks []*task) []clue {
 	return clues
 }
 
-var timeOfDay = regexp.MustCompile(`^\d{4}-\d\d-\d\d`)
+var timeOfDay = lazyregexp.New(`^\d{4}-\d\d-\d\d`)
 
 // recurs reports whether the node of a task sends a name again in a request of the same shape, as it does the hash of a script.
 func (f *follower) recurs(c clue, t *task) bool {

@@ -3,28 +3,28 @@ package activity
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 )
 
 var (
 	// changing begins a request that asks its server to store something.
-	changing = regexp.MustCompile(`(?i)^(insert|update|delete|merge|commit|prepare transaction|with .*\b(insert|update|delete)|post|put|patch|` +
+	changing = lazyregexp.New(`(?i)^(insert|update|delete|merge|commit|prepare transaction|with .*\b(insert|update|delete)|post|put|patch|` +
 		`exec|eval|evalsha|fcall|[mh]?set(nx|ex)?|hmset|del|append|h?incr\w*|decr\w*|[lr]push|[szx]add|write|store|save|add|cas)\b|^gRPC \S+/(Put|Txn|Set|Write|Create|Update|Delete|Append)`)
 	// ambiguous begins those of them that may only read, and idle is the reply to one that has changed nothing.
-	ambiguous = regexp.MustCompile(`(?i)^(post|eval|evalsha|fcall|commit|exec)\b|^gRPC \S+/Txn`)
-	idle      = regexp.MustCompile(`^(\(nil\)|\(empty\)|0|(UPDATE|DELETE|INSERT 0) 0)$`)
-	reading   = regexp.MustCompile(`(?i)^(get|read|list|scan|range|query|fetch|effects|decisions)`) // an operation
+	ambiguous = lazyregexp.New(`(?i)^(post|eval|evalsha|fcall|commit|exec)\b|^gRPC \S+/Txn`)
+	idle      = lazyregexp.New(`^(\(nil\)|\(empty\)|0|(UPDATE|DELETE|INSERT 0) 0)$`)
+	reading   = lazyregexp.New(`(?i)^(get|read|list|scan|range|query|fetch|effects|decisions)`) // an operation
 
-	setting     = regexp.MustCompile(`(?i)^set (session |local )?\w+ (=|to) `)
-	syncSetting = regexp.MustCompile(`(?i)\b(set|pragma)\b[^;]{0,20}(sync|durab|appendonly)`)
+	setting     = lazyregexp.New(`(?i)^set (session |local )?\w+ (=|to) `)
+	syncSetting = lazyregexp.New(`(?i)\b(set|pragma)\b[^;]{0,20}(sync|durab|appendonly)`)
 
-	opening = regexp.MustCompile(`(?i)^(begin|start transaction|multi)\b`)
-	closing = regexp.MustCompile(`(?i)^(commit|end|rollback$|abort|prepare transaction|exec|discard)($| )`)
+	opening = lazyregexp.New(`(?i)^(begin|start transaction|multi)\b`)
+	closing = lazyregexp.New(`(?i)^(commit|end|rollback$|abort|prepare transaction|exec|discard)($| )`)
 )
 
 func (m *Message) changes() bool {

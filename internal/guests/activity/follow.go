@@ -3,11 +3,11 @@ package activity
 import (
 	"cmp"
 	"math/bits"
-	"regexp"
 	"slices"
 	"strings"
 
 	"distsim/internal/guests/guesttrace"
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 )
 
@@ -194,7 +194,7 @@ var alarms = []string{"warn", "error", "fail", "fatal", "panic", "corrupt", "tim
 	"truncat", "discard", "dropp", "torn", "skipp", "ignor", "missing", "lost", "damaged", "incomplete", "repair", "revert", "mismatch", "abort"}
 
 // harmless are the errors with which Redis tells a client to take another way.
-var harmless = regexp.MustCompile(`\(error\) (NOSCRIPT|ERR unknown subcommand|BUSYGROUP)`)
+var harmless = lazyregexp.New(`\(error\) (NOSCRIPT|ERR unknown subcommand|BUSYGROUP)`)
 
 // alarming reports whether an event sounds like an error. Of a request, only the reply counts.
 func (e *Event) alarming() bool {

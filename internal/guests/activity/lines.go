@@ -1,11 +1,11 @@
 package activity
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"distsim/internal/guests/guesttrace"
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
@@ -25,19 +25,19 @@ const (
 
 var (
 	// sequel begins a line that belongs to the one before it, although it is not indented.
-	sequel = regexp.MustCompile(`^(Traceback \(most recent|During handling of the above|The above exception was|Caused by: |goroutine \d+ \[|created by |` +
+	sequel = lazyregexp.New(`^(Traceback \(most recent|During handling of the above|The above exception was|Caused by: |goroutine \d+ \[|created by |` +
 		`(DETAIL|HINT|STATEMENT|CONTEXT|QUERY):  |[\]})]+,?$|Node\.js v\d|----- \w+ stack trace|\d+: (0x[\da-f]+ |.*:\d+\)?$))`)
 
 	// threadEnds is what Python and Java print when an error ends a thread.
-	threadEnds = regexp.MustCompile(`^Exception in thread`)
+	threadEnds = lazyregexp.New(`^Exception in thread`)
 
-	goCall      = regexp.MustCompile(`^[\w./-]+\.[\w.()*\[\]-]+\(.*\)$|^panic\(`)
-	goPlace     = regexp.MustCompile(`^\t(\S+\.go):(\d+)`)
-	pythonFrame = regexp.MustCompile(`^\s+File "(.+)", line (\d+), in (\S+)`)
-	pythonError = regexp.MustCompile(`^[\w.]+(: |$)`)
-	atFrame     = regexp.MustCompile(`^\s+at (\S.*?)( \{)?$`) // of JavaScript and Java
-	folders     = regexp.MustCompile(`(?:file://)?/(?:[^/ ()]+/)*?((?:[^/ ()]+/)?[^/ ()]+)(\)?)$`)
-	exception   = regexp.MustCompile(`^(Caused by: |Uncaught )?[\w.$]*(Error|Exception)\b`)
+	goCall      = lazyregexp.New(`^[\w./-]+\.[\w.()*\[\]-]+\(.*\)$|^panic\(`)
+	goPlace     = lazyregexp.New(`^\t(\S+\.go):(\d+)`)
+	pythonFrame = lazyregexp.New(`^\s+File "(.+)", line (\d+), in (\S+)`)
+	pythonError = lazyregexp.New(`^[\w.]+(: |$)`)
+	atFrame     = lazyregexp.New(`^\s+at (\S.*?)( \{)?$`) // of JavaScript and Java
+	folders     = lazyregexp.New(`(?:file://)?/(?:[^/ ()]+/)*?((?:[^/ ()]+/)?[^/ ()]+)(\)?)$`)
+	exception   = lazyregexp.New(`^(Caused by: |Uncaught )?[\w.$]*(Error|Exception)\b`)
 )
 
 // takes reports whether the next line of its node continues an entry.

@@ -2,10 +2,10 @@ package activity
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
@@ -125,7 +125,7 @@ func (n *links) transferOf(l *link, r *sim.Record, p *packet) *transfer {
 }
 
 // needsNoReply matches housekeeping that is itself an answer, or the rest of a request.
-var needsNoReply = regexp.MustCompile(`HTTP/2|PONG|part of a message|Terminate`)
+var needsNoReply = lazyregexp.New(`HTTP/2|PONG|part of a message|Terminate`)
 
 func (n *links) addRequest(x *transfer) {
 	l := x.link
@@ -214,7 +214,7 @@ func (l *link) awaited() (oldest *transfer) {
 // answered reports whether the reply to a request has reached the client.
 func (x *transfer) answered() bool { return x.reply != nil && x.reply.arrived != nil }
 
-var subscribes = regexp.MustCompile(`(?i)(^\[?|; |/)([ps]?subscribe|sub|listen|watch)\b`)
+var subscribes = lazyregexp.New(`(?i)(^\[?|; |/)([ps]?subscribe|sub|listen|watch)\b`)
 
 // subscription is the request after which a link's client expects data without asking, or nil.
 func (l *link) subscription() *transfer {
@@ -260,7 +260,7 @@ func (x *transfer) verb() string {
 }
 
 // digest matches a hash or a UUID, which would take the room of the arguments after it.
-var digest = regexp.MustCompile(`\b([0-9a-f]{8})[0-9a-f-]{20,}\b`)
+var digest = lazyregexp.New(`\b([0-9a-f]{8})[0-9a-f-]{20,}\b`)
 
 // quoted names a request in a sentence.
 func (x *transfer) quoted() string {
@@ -274,7 +274,7 @@ func (x *transfer) quoted() string {
 // cite is the beginning of a text, for the middle of a sentence.
 func cite(text string, most int) string { return balanced(phrase.Cut(Quote(text, longestText), most)) }
 
-var heartbeat = regexp.MustCompile(`(?i)\bp[io]ng\b`)
+var heartbeat = lazyregexp.New(`(?i)\bp[io]ng\b`)
 
 // pings reports whether a transfer only shows that its sender lives.
 func (x *transfer) pings() bool { return x.housekeeping && heartbeat.MatchString(x.text) }

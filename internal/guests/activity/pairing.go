@@ -1,10 +1,10 @@
 package activity
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 )
 
@@ -20,19 +20,19 @@ const (
 )
 
 var (
-	redisStart = regexp.MustCompile(`(?i)^(hello|auth|ping|client|info|select|cluster|sentinel|role|command|config|script|multi|watch|eval|evalsha|fcall|` +
+	redisStart = lazyregexp.New(`(?i)^(hello|auth|ping|client|info|select|cluster|sentinel|role|command|config|script|multi|watch|eval|evalsha|fcall|` +
 		`m?get|m?set|setnx|p?setex|del|exists|incr|incrby|decr|p?expire|publish|[ps]?subscribe|b?[lr](push|pop|move|poplpush)|h(m?get|m?set|getall)|[szx]add|xread|xreadgroup|xgroup)( |;|$)`)
-	httpStart = regexp.MustCompile(`^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) (/|http)`)
+	httpStart = lazyregexp.New(`^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) (/|http)`)
 
 	// After these requests, the server sends without being asked.
-	streamStart = regexp.MustCompile(`(?i)^(p?sync|monitor|start_replication|copy)\b`)
+	streamStart = lazyregexp.New(`(?i)^(p?sync|monitor|start_replication|copy)\b`)
 
 	// What a server sends besides replies, and the confirmations of a subscription.
-	unasked    = regexp.MustCompile(`^(\(push\) |\("?[ps]?message"?,|NOTIFY |(NOTICE|WARNING|INFO|LOG|DEBUG)\b.{0,8}:|rows: |…)`)
-	subscribed = regexp.MustCompile(`^(\(push\) |\()"?[ps]?(un)?subscribe"?,`)
+	unasked    = lazyregexp.New(`^(\(push\) |\("?[ps]?message"?,|NOTIFY |(NOTICE|WARNING|INFO|LOG|DEBUG)\b.{0,8}:|rows: |…)`)
+	subscribed = lazyregexp.New(`^(\(push\) |\()"?[ps]?(un)?subscribe"?,`)
 
 	// failure begins a reply that refuses its request.
-	failure = regexp.MustCompile(`^\[?(\(error\)|(ERROR|FATAL|PANIC)\b|-?ERR\b|[45]\d\d [A-Z]|gRPC status [^O])`)
+	failure = lazyregexp.New(`^\[?(\(error\)|(ERROR|FATAL|PANIC)\b|-?ERR\b|[45]\d\d [A-Z]|gRPC status [^O])`)
 )
 
 func (c *connection) dialect() dialect {

@@ -1,16 +1,16 @@
 package activity
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
+	"distsim/internal/lazyregexp"
 	"distsim/sim/transcript/phrase"
 )
 
 // hashWord is a hash, which its ends tell from others.
-var hashWord = regexp.MustCompile(`\b([0-9a-f]{6})[0-9a-f]{22,}([0-9a-f]{4})\b`)
+var hashWord = lazyregexp.New(`\b([0-9a-f]{6})[0-9a-f]{22,}([0-9a-f]{4})\b`)
 
 // Quote puts a text on one line of about so many characters, without binary data. What it leaves out is in the middle,
 // because errors end with their cause and statements with their arguments, and is none of the first few words to keep.

@@ -1,11 +1,11 @@
 package activity
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 )
 
@@ -106,13 +106,13 @@ func (s *startups) afterFault(r *sim.Record) bool {
 
 var (
 	// incidental is what differs between boots that do the same: times, sizes, addresses and generated names.
-	incidental = regexp.MustCompile(`(?i)\b\d+([.:/-][\da-f]+)+\w*|\b\d+ ?([nµm]?s|sec\w*|[kmg]i?b|bytes)\b|\b(pid|port)\W{1,2}\d+|\b[\da-f-]{8,}\b|\d{4,}`)
+	incidental = lazyregexp.New(`(?i)\b\d+([.:/-][\da-f]+)+\w*|\b\d+ ?([nµm]?s|sec\w*|[kmg]i?b|bytes)\b|\b(pid|port)\W{1,2}\d+|\b[\da-f-]{8,}\b|\d{4,}`)
 
 	// recovered is a line that counts what a boot has found. That it finds no more than the first one is news.
-	recovered = regexp.MustCompile(`(?i)\b(recover|restor|replay|load|resum)\w*\W.*\b\d+\b`)
+	recovered = lazyregexp.New(`(?i)\b(recover|restor|replay|load|resum)\w*\W.*\b\d+\b`)
 
 	// everyRecovery is what sounds alarming, but PostgreSQL logs whenever it recovers.
-	everyRecovery = regexp.MustCompile(`invalid record length at .* got 0|database system was interrupted|the database system is (starting up|not yet accepting)`)
+	everyRecovery = lazyregexp.New(`invalid record length at .* got 0|database system was interrupted|the database system is (starting up|not yet accepting)`)
 )
 
 // markRoutine finds the lines that every boot logs, and the errors of nodes that wait for each other to start.
@@ -167,7 +167,7 @@ func (s *startups) linesOfFirstLives(events []*Event) map[line]*Event {
 }
 
 // manyFields begins the settings that a structured log line lists after its message.
-var manyFields = regexp.MustCompile(` [\w-]+=.*( [\w-]+=.*){5}`)
+var manyFields = lazyregexp.New(` [\w-]+=.*( [\w-]+=.*){5}`)
 
 // messageOf leaves those out.
 func messageOf(text string) string { return manyFields.ReplaceAllString(text, "") }

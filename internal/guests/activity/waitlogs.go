@@ -2,16 +2,16 @@ package activity
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
 
 // errorLine guesses from the words of a log entry.
-var errorLine = regexp.MustCompile(`(?i:(^|[^\w=/.-])(err(or)?|fatal|panic|critical|cannot|can't|could not|unable to|fail(ed|ure)|refused|timed out|lost)($|[^\w-]))` +
+var errorLine = lazyregexp.New(`(?i:(^|[^\w=/.-])(err(or)?|fatal|panic|critical|cannot|can't|could not|unable to|fail(ed|ure)|refused|timed out|lost)($|[^\w-]))` +
 	`|\w(Error|Exception)(:|\(|$)|\bE(CONN\w+|PIPE|TIMEDOUT)\b|\bEOF\b|i/o timeout|deadline exceeded|"s":"[EFW]"`)
 
 // lastError quotes the last error that a node has logged since a fault, and its last line if that is another.

@@ -3,12 +3,12 @@ package activity
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"time"
 
 	"distsim/internal/guests"
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
@@ -260,8 +260,8 @@ func (c *chain) down(id sim.NodeID) {
 }
 
 var (
-	takesLocks    = regexp.MustCompile(`(?i)^(begin|start transaction)\b|pg_(try_)?advisory_lock`)
-	releasesLocks = regexp.MustCompile(`(?i)(^|; )(commit|rollback|end|abort)\b|pg_advisory_unlock`)
+	takesLocks    = lazyregexp.New(`(?i)^(begin|start transaction)\b|pg_(try_)?advisory_lock`)
+	releasesLocks = lazyregexp.New(`(?i)(^|; )(commit|rollback|end|abort)\b|pg_advisory_unlock`)
 )
 
 // openTransaction looks for another session of a database that has long been idle while it may hold locks.

@@ -3,10 +3,10 @@ package activity
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
@@ -52,8 +52,8 @@ func (a attempt) outcome() string {
 }
 
 var (
-	errorStatus = regexp.MustCompile(`^(HTTP/\S+ )?[45]\d\d\b`)
-	errorReply  = regexp.MustCompile(`^\[?(-|\(error\)|error\b|ERR|FATAL|\{ok: 0|(NOSCRIPT|READONLY|LOADING|MOVED|CLUSTERDOWN|NOGROUP|NOAUTH|BUSY|MISCONF|MASTERDOWN)\b)`)
+	errorStatus = lazyregexp.New(`^(HTTP/\S+ )?[45]\d\d\b`)
+	errorReply  = lazyregexp.New(`^\[?(-|\(error\)|error\b|ERR|FATAL|\{ok: 0|(NOSCRIPT|READONLY|LOADING|MOVED|CLUSTERDOWN|NOGROUP|NOAUTH|BUSY|MISCONF|MASTERDOWN)\b)`)
 )
 
 // fails reports whether an attempt has come to nothing, or to an error.

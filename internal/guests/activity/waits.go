@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"distsim/internal/guests"
 	"distsim/internal/guests/guesttrace"
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
@@ -191,7 +191,7 @@ func (c *chain) first(thing any) bool {
 }
 
 // closureNumber changes with edits elsewhere in a function.
-var closureNumber = regexp.MustCompile(`\.(func|gowrap)\d+(\.\d+)*`)
+var closureNumber = lazyregexp.New(`\.(func|gowrap)\d+(\.\d+)*`)
 
 // add appends a line, and returns it until the next is added.
 func (c *chain) add(node sim.NodeID, since sim.Time, key, format string, args ...any) *Wait {

@@ -3,11 +3,11 @@ package activity
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"distsim/internal/guests"
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
@@ -79,7 +79,7 @@ func (c *chain) beyondThread(id sim.NodeID, t *guests.Thread, since sim.Time, ho
 }
 
 // ends matches the functions that wait for other goroutines to end.
-var ends = regexp.MustCompile(`(?i)\.(close|stop|shutdown|drain|wait)\w*$`)
+var ends = lazyregexp.New(`(?i)\.(close|stop|shutdown|drain|wait)\w*$`)
 
 // relatives names other goroutines for which one may be waiting: those that cannot send to a channel, which an idle
 // one seldom tries, and if it waits for goroutines to end, the others of its package.
