@@ -82,7 +82,8 @@ func (t *Teller) followed(e *activity.Event) moment {
 		return t.struck(f, "")
 	}
 	m := moment{seq: e.Seq, own: e.Kind == sim.KindLog}
-	if m.text, m.note = e.Sentence(); e.IsMessage() && e.Peer != e.Node {
+	m.text, m.note = e.Sentence()
+	if e.IsMessage() && e.Peer != e.Node {
 		m.from, m.to, m.lost = e.From(), e.To(), e.Message.Lost()
 	}
 	return m

@@ -143,7 +143,8 @@ func (s *searcher) tryUpTo(p faults.Plan, slack int, limit uint64) bool {
 		return false
 	}
 	shorter := cut(p, seen)
-	if f.Plan = shorter; f.weight() >= s.best.weight()+slack {
+	f.Plan = shorter
+	if f.weight() >= s.best.weight()+slack {
 		return false
 	}
 	if seen.Final && (p.Quotas == nil || slices.Equal(p.Quotas, shorter.Quotas)) { // a client that ends sooner may change the run

@@ -52,7 +52,8 @@ func (s *small) waysToPass() (ways []string) {
 		if kind == "" {
 			continue
 		}
-		if shown++; step.Without == causes.Needed && step.Instead == "" {
+		shown++
+		if step.Without == causes.Needed && step.Instead == "" {
 			ways = append(ways, fmt.Sprintf("without the %s at %s", kind, phrase.Seconds(step.AtNS)))
 		}
 	}

@@ -260,7 +260,8 @@ func (p *pairing) settle(m *Message, part string) {
 	if len(d.answer) < longestText {
 		d.answer = join("; ", d.answer, part)
 	}
-	if d.replies--; d.replies == 0 {
+	d.replies--
+	if d.replies == 0 {
 		p.open = p.open[1:]
 	}
 }

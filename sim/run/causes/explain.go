@@ -173,7 +173,8 @@ func (e *explainer) run(p faults.Plan, o run.Options) (*run.Result, error) {
 	}
 	o.Property = ""
 	r, err := e.subject.Run(p, o)
-	if e.violated = ""; err == nil && len(r.Findings) > 0 {
+	e.violated = ""
+	if err == nil && len(r.Findings) > 0 {
 		e.violated = r.Findings[0].Property
 	}
 	return r, err

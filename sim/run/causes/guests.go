@@ -135,7 +135,8 @@ func (x *Explanation) fitRows() {
 // SetUnusual adds the unusual steps, or with guests as many of them as leave the text at 30 lines.
 func (x *Explanation) SetUnusual(u *Unusual) {
 	const heading, each = 2, 2 // lines
-	if x.Unusual = u; u != nil && x.guests {
+	x.Unusual = u
+	if u != nil && x.guests {
 		u.Steps = u.Steps[:min(len(u.Steps), max(roomy-x.height()-heading, 0)/each)]
 	}
 }

@@ -20,7 +20,8 @@ func (e *explainer) without(some func(*fact) bool) {
 		f.drop(&p)
 		e.thorough, e.violated = f.source == aFault && e.result.Guests.Sockets(), ""
 		seen, fails := e.fails(p)
-		switch e.thorough = false; {
+		e.thorough = false
+		switch {
 		case seen.Open:
 		case !fails && e.violated != "":
 			f.Without, f.Instead = Needed, e.violated
