@@ -1,0 +1,117 @@
+// Package project reads Compose files, and refuses what a simulation cannot honour.
+package project
+
+import (
+	"fmt"
+	"time"
+
+	"distsim/faults"
+)
+
+// Folder is where a node sees the project's folder.
+const Folder = "/opt/guest"
+
+// TemplateFolder is where a workload mounts the test templates of Antithesis.
+const TemplateFolder = "/opt/antithesis/test/v1"
+
+// A Project is a merged, interpolated and checked set of Compose files.
+type Project struct {
+	Dir       string            // the project's folder: absolute, and without symbolic links
+	Files     []string          // that were merged, in order, relative to the working directory
+	Profiles  []string          // that are active
+	Variables map[string]string // of the environment and of .env, as far as the files use them
+	Notes     []string          // on what was ignored, although it could matter
+
+	// The keys of x-sim.
+	Check        string        // "": assertions and exit statuses only
+	Faults       []faults.Kind // nil: the default ones
+	Recovery     time.Duration // 0: the default
+	CrashClients bool
+
+	Services []Service // that are active, by name
+}
+
+// A Role says what a service is to the test.
+type Role string
+
+// The roles. The files name the first three, and imply the others.
+const (
+	Server   Role = "server"
+	Client   Role = "client"
+	Audit    Role = "audit"
+	SetupJob Role = "setup job" // another service awaits its completion
+	Workload Role = "workload"  // it mounts a test template
+)
+
+// The images that stand for an installed server.
+const (
+	Postgres = "postgres"
+	Redis    = "redis"
+)
+
+// A Service is what a simulation needs of one.
+type Service struct {
+	Name     string
+	Role     Role
+	Protect  bool
+	Replicas int // at least 1
+
+	Image string // Postgres, Redis or ""; a service that runs only a tool of such an image, such as psql, has ""
+	Major int    // the major version in that image's tag; 0: it has none
+
+	Command []string // the entrypoint and the command; with an Image, only the arguments of the server
+	Dir     string   // the working directory in the node; Folder unless it is set
+	Env     []string // as NAME=VALUE, by name
+	Restart bool     // after an exit
+	Health  []string // the command of its health check; nil: it has none
+
+	Hostname string   // "": its name
+	Aliases  []string // further names under which the others reach it
+
+	Binds   []Bind            // by target
+	Volumes []string          // the targets of named and anonymous volumes
+	Files   map[string]string // secrets and configs: content by absolute path
+
+	DependsOn []Dependency // by name, on active services only
+}
+
+// A Bind shows a real file or folder in a node.
+type Bind struct {
+	Source string // absolute; it exists
+	Target string // clean and absolute
+}
+
+// A Dependency delays the first start of a service.
+type Dependency struct {
+	Service   string
+	Condition Condition
+}
+
+// A Condition is what a dependency waits for.
+type Condition string
+
+// The conditions, as Compose spells them.
+const (
+	Started   Condition = "service_started"
+	Healthy   Condition = "service_healthy"
+	Completed Condition = "service_completed_successfully"
+)
+
+// A Refusal says why a service cannot run as it is.
+type Refusal struct {
+	Service string // "": the key is at the top level
+	Key     string // such as image, or x-sim.role
+	Why     string
+	Add     string // the YAML to add to the service, such as "image: postgres:15"; "": there is none
+}
+
+func (r *Refusal) Error() string {
+	text := r.Key + ": " + r.Why
+	if r.Service != "" {
+		text = fmt.Sprintf("services.%s.%s", r.Service, text)
+	}
+	if r.Add != "" {
+		text += "; add " + r.Add
+	}
+	return text
+}
