@@ -41,6 +41,7 @@ func Design() Rules {
 		Soles: []Sole{
 			{yaml, "distsim/faults/planfile", "plans are values, and YAML is one way to write them"},
 			{gitdiff, "distsim/cmd/simctl/zoo", "bugs are patched in nowhere else"},
+			{"github.com/compose-spec/...", simctl + "compose/project", "the rest of simctl sees Compose files as one checked value"},
 			{"github.com/nats-io/...", "distsim/cmd/simfleet/broker", "a fleet needs little of its engine"},
 			{"distsim/cmd/...", "distsim/cmd/...", "users of a library package would download what the commands need"},
 			{"distsim/cmd/simfleet/...", "distsim/cmd/simfleet/...", "its server would double the time that simctl takes to build"},

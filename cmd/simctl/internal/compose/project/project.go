@@ -1,12 +1,32 @@
 // Package project reads Compose files, and refuses what a simulation cannot honour.
+//
+// compose-go interpolates, validates and merges, but opens no file and sees no environment: it gets both from here.
+//
+//	project.go     what the rest of simctl needs of the files
+//	load.go        which files are read, and the steps from them to a Project
+//	folder.go      reading files within the project's folder, and the limits
+//	document.go    YAML without aliases
+//	variables.go   interpolation, .env and env_file
+//	merge.go       include, extends and overrides
+//	keys.go        what becomes of each key
+//	xsim.go        the keys of x-sim
+//	service.go     one service
+//	image.go       the images that stand for installed servers
+//	mounts.go      volumes, secrets and configs
+//	relations.go   what holds between services
+//	refusal.go     refusals, and the YAML that they ask for
+//	dockerfile.go  what a Dockerfile says about running its image
+//	init.go        the first compose.sim.yaml
 package project
 
 import (
-	"fmt"
 	"time"
 
 	"distsim/faults"
 )
+
+// SimFile is merged over the default files.
+const SimFile = "compose.sim.yaml"
 
 // Folder is where a node sees the project's folder.
 const Folder = "/opt/guest"
@@ -19,7 +39,7 @@ type Project struct {
 	Dir       string            // the project's folder: absolute, and without symbolic links
 	Files     []string          // that were merged, in order, relative to the working directory
 	Profiles  []string          // that are active
-	Variables map[string]string // of the environment and of .env, as far as the files use them
+	Variables map[string]string // of the environment and of .env, as far as the result depends on them; never nil
 	Notes     []string          // on what was ignored, although it could matter
 
 	// The keys of x-sim.
@@ -29,6 +49,8 @@ type Project struct {
 	CrashClients bool
 
 	Services []Service // that are active, by name
+
+	places places
 }
 
 // A Role says what a service is to the test.
@@ -62,7 +84,7 @@ type Service struct {
 	Command []string // the entrypoint and the command; with an Image, only the arguments of the server
 	Dir     string   // the working directory in the node; Folder unless it is set
 	Env     []string // as NAME=VALUE, by name
-	Restart bool     // after an exit
+	Restart bool     // after any exit; only a Server has it
 	Health  []string // the command of its health check; nil: it has none
 
 	Hostname string   // "": its name
@@ -96,22 +118,3 @@ const (
 	Healthy   Condition = "service_healthy"
 	Completed Condition = "service_completed_successfully"
 )
-
-// A Refusal says why a service cannot run as it is.
-type Refusal struct {
-	Service string // "": the key is at the top level
-	Key     string // such as image, or x-sim.role
-	Why     string
-	Add     string // the YAML to add to the service, such as "image: postgres:15"; "": there is none
-}
-
-func (r *Refusal) Error() string {
-	text := r.Key + ": " + r.Why
-	if r.Service != "" {
-		text = fmt.Sprintf("services.%s.%s", r.Service, text)
-	}
-	if r.Add != "" {
-		text += "; add " + r.Add
-	}
-	return text
-}

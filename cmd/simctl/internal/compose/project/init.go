@@ -1,0 +1,276 @@
+package project
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v4"
+
+	"distsim/cmd/simctl/internal/files"
+	"distsim/internal/shell"
+)
+
+// A Draft is a SimFile that Init wrote.
+type Draft struct {
+	File    string   // relative to the working directory
+	Todo    []int    // the lines to complete
+	Guessed []string // the services whose commands are guesses
+	LeftOut []string // the services that do not run
+	Others  []string // problems that the file cannot solve
+	Command string   // that runs the test
+}
+
+// Init writes a SimFile with what the request's files lack. It never replaces a file. installed returns the
+// major version of the server for Postgres or Redis.
+func Init(request Request, installed func(image string) (major int, err error)) (*Draft, error) {
+	d := &drafter{Draft: &Draft{File: SimFile, Command: "simctl test"}, document: mapping(), installed: installed}
+	dir := request.Dir
+	if len(request.Files) > 0 {
+		dir = filepath.Dir(request.Files[0])
+		if !filepath.IsAbs(dir) {
+			dir = filepath.Join(request.Dir, dir)
+		}
+		d.File = path.Join(filepath.ToSlash(filepath.Dir(request.Files[0])), SimFile)
+		for _, file := range append(slices.Clone(request.Files), d.File) {
+			d.Command += " -f " + shell.Word(file)
+		}
+	}
+	for _, profile := range request.Profiles {
+		d.Command += " --profile " + shell.Word(profile)
+	}
+	exists := printableError{fmt.Errorf("%s exists already; run %s to see what it lacks, or remove it to start over", d.File, d.Command)}
+	if _, err := os.Lstat(filepath.Join(dir, SimFile)); err == nil {
+		return nil, exists
+	}
+	text, err := d.write(request)
+	if err != nil {
+		return nil, printableError{err}
+	}
+	err = files.CreateIn(dir, SimFile, []byte(text))
+	if errors.Is(err, fs.ErrExist) {
+		return nil, exists
+	}
+	if err != nil {
+		return nil, printableError{err}
+	}
+	return d.Draft, nil
+}
+
+// String says what was written, and what to do next.
+func (d *Draft) String() string {
+	lines := []string{"wrote " + d.File, ""}
+	step := func(format string, args ...any) {
+		lines = append(lines, fmt.Sprintf("%d. %s", len(lines)-1, printable(fmt.Sprintf(format, args...))))
+	}
+	if len(d.Todo) > 0 {
+		step("Replace each %s, in lines %s.", todo, strings.ReplaceAll(strings.Trim(fmt.Sprint(d.Todo), "[]"), " ", ", "))
+	}
+	if len(d.Guessed) > 0 {
+		step("Check the commands that are guessed from Dockerfiles: %s.", strings.Join(d.Guessed, ", "))
+	}
+	if len(d.LeftOut) > 0 {
+		step("Check that the test can do without the services that are left out: %s.", strings.Join(d.LeftOut, ", "))
+	}
+	for _, other := range d.Others {
+		step("%s", other)
+	}
+	step("Install what the commands need: no image is built, so they use this machine's tools, .venv and node_modules.")
+	step("Run: %s", d.Command)
+	return strings.Join(lines, "\n") + "\n"
+}
+
+// A drafter collects the YAML of a Draft.
+type drafter struct {
+	*Draft
+	*reader
+	document  *yaml.Node
+	installed func(image string) (int, error)
+}
+
+func (d *drafter) write(request Request) (string, error) {
+	p := &Project{}
+	head := "# The services and the test for simctl test. See docs/compose.md.\n"
+	var err error
+	d.reader, err = open(request)
+	if errors.Is(err, errNoFiles) {
+		d.reader, err = new(input).newReader(nil), nil
+		d.add("server", "command: "+todo, "The service under test. It runs in this folder. Add image: postgres or redis as further services.")
+	} else if err == nil {
+		p, err = d.draftServices()
+		head = fmt.Sprintf("# What simctl test needs beyond %s. Docker does not read this file. See docs/compose.md.\n", printable(strings.Join(p.Files, " and ")))
+	}
+	if err != nil {
+		return "", err
+	}
+	d.draftTest(p)
+	text := head + render(d.document)
+	for i, line := range strings.Split(text, "\n") {
+		if strings.Contains(line, ": "+todo) && !strings.HasPrefix(strings.TrimSpace(line), "#") {
+			d.Todo = append(d.Todo, i+1)
+		}
+	}
+	return text, nil
+}
+
+func (d *drafter) add(service, text, comment string) {
+	add(d.document, service, text, wrap(printable(comment)))
+}
+
+// wrap makes comment lines of a text.
+func wrap(text string) string {
+	var lines []string
+	for word := range strings.FieldsSeq(text) {
+		if len(lines) == 0 || len(lines[len(lines)-1])+len(word) > 110 {
+			lines = append(lines, "#")
+		}
+		lines[len(lines)-1] += " " + word
+	}
+	return strings.Join(lines, "\n")
+}
+
+// draftServices adds what the refusals ask for. It replaces images first, because the other refusals depend on them.
+func (d *drafter) draftServices() (*Project, error) {
+	p, err := d.project()
+	if err != nil {
+		return &Project{}, err
+	}
+	for _, s := range d.active() {
+		d.draftImage(s)
+	}
+	if err := d.reload(); err != nil {
+		return p, err
+	}
+	for _, s := range d.active() {
+		d.draftBuild(s)
+	}
+	if err := d.reload(); err != nil {
+		return p, err
+	}
+	for _, r := range d.refusals {
+		switch {
+		case r.Why == noClient || r.Key == "command" && r.Add == "":
+		case r.Add == "":
+			d.Others = append(d.Others, "Correct "+d.places.prefix(r.path())+r.Error())
+		default:
+			d.add(r.Service, r.Add, r.Key+": "+r.Why)
+		}
+	}
+	return p, nil
+}
+
+// reload reads the project again, with the draft merged over it.
+func (d *drafter) reload() (err error) {
+	file := filepath.Join(d.dir, SimFile)
+	if !slices.Contains(d.paths, file) {
+		d.paths = append(d.paths, file)
+	}
+	d.parsed[file], err = parser{SimFile, &budget{}}.parse([]byte(render(d.document)))
+	if err != nil {
+		return err
+	}
+	d.reader = d.newReader(d.lookup)
+	_, err = d.project()
+	return err
+}
+
+func (d *drafter) draftImage(s *service) {
+	image, built := s.config.Image, s.config.Build != nil
+	if built && s.Image == "" {
+		image = s.dockerfile().from
+	}
+	server, difference := lookAlike(image)
+	if base, _ := official(image); base != "" {
+		server, difference = base, "is the base of its Dockerfile, whose other steps are lost"
+	}
+	mountsDocker := slices.ContainsFunc(d.refusals, func(r *Refusal) bool { return r.Service == s.Name && strings.Contains(r.Why, "docker.sock") })
+	switch {
+	case s.Image != "":
+		if major := d.version(s.Image); major != 0 && s.Major != 0 && major != s.Major {
+			d.add(s.Name, fmt.Sprintf("image: %s:%d", s.Image, major), fmt.Sprintf("The installed version, in place of %s.", image))
+		}
+	case s.Role == Workload:
+	case server != "" && s.lacksCommand():
+		if major := d.version(server); major != 0 {
+			server = fmt.Sprintf("%s:%d", server, major)
+		}
+		d.add(s.Name, "image: "+server, fmt.Sprintf("Check that the installed server can stand in: %s %s.", image, difference))
+	case !built && image != "" && (s.lacksCommand() || mountsDocker):
+		d.LeftOut = append(d.LeftOut, s.Name)
+		d.add(s.Name, leaveOut, fmt.Sprintf("Left out, because the image %s is not run. To keep it, replace this line with a command that starts an installed program.", image))
+	case !built && image != "" && s.config.Entrypoint == nil && !isToolbox(image):
+		d.add(s.Name, "entrypoint: "+todo, fmt.Sprintf("The image %s is not run. Name the installed program that takes the service's command, or [] if that "+
+			"begins with a program. To leave the service out, replace this line with %s.", image, leaveOut))
+	}
+}
+
+// isToolbox reports whether an image is known to run its command as it is, without an entrypoint that matters.
+func isToolbox(image string) bool {
+	repository, _ := splitImage(image)
+	return slices.Contains(strings.Fields("alpine bash busybox debian ubuntu python pypy node golang rust ruby php perl openjdk "+
+		"eclipse-temurin amazoncorretto maven gradle postgres redis"), path.Base(repository))
+}
+
+// version is the installed major version of a server, or 0.
+func (d *drafter) version(server string) int {
+	major, err := d.installed(server)
+	if err == nil {
+		return major
+	}
+	if problem := fmt.Sprintf("Install %s: %v", server, err); !slices.Contains(d.Others, problem) {
+		d.Others = append(d.Others, problem)
+	}
+	return 0
+}
+
+// draftBuild adds what the image of a built service would provide.
+func (d *drafter) draftBuild(s *service) {
+	if s.config.Build == nil || s.Image != "" {
+		return
+	}
+	image := s.dockerfile()
+	if s.Role != Workload && (s.lacksCommand() || s.config.Entrypoint == nil && len(image.entrypoint) > 0) {
+		guess, comment := s.guessCommand(), "A guess from the Dockerfile."
+		if guess == "command: "+todo {
+			comment = fmt.Sprintf("The command that starts it, in place of that of %s. To leave the service out, replace this line with %s.", cmp.Or(image.from, "its image"), leaveOut)
+		} else {
+			d.Guessed = append(d.Guessed, s.Name)
+		}
+		d.add(s.Name, guess, comment)
+	}
+	if dir := s.guessWorkingDir(); dir != cmp.Or(s.config.WorkingDir, ".") {
+		d.add(s.Name, "working_dir: "+quote(dir), "")
+	}
+	for _, name := range s.lostEnv(image) {
+		value := image.env[name]
+		if path.IsAbs(value) && value != "/" {
+			value = cmp.Or(s.inNode(image, value), value)
+		}
+		d.add(s.Name, fmt.Sprintf("environment:\n  %s: %s", quote(name), quote(value)), "From the Dockerfile's ENV.")
+	}
+}
+
+// draftTest adds a client, an audit and the check, unless the files have a workload.
+func (d *drafter) draftTest(p *Project) {
+	has := func(role Role) bool {
+		return slices.ContainsFunc(d.active(), func(s *service) bool { return s.Role == role })
+	}
+	if has(Client) || has(Workload) {
+		return
+	}
+	d.add(d.freeName("client"), "command: "+todo+"\nx-sim: {role: client}",
+		"A program that uses the services while faults are injected, and records its operations in $SIM_HISTORY.")
+	if !has(Audit) {
+		d.add(d.freeName("audit"), "command: "+todo+"\nx-sim: {role: audit}",
+			"A program that reads the final state after the faults have healed. Remove this service if you need none.")
+	}
+	if p.Check == "" {
+		d.add("", "x-sim:\n  check: "+todo, "The property to check, such as at-least-once, exactly-once or kv. Remove x-sim to check only assertions and exit statuses.")
+	}
+}

@@ -1,0 +1,215 @@
+package project
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/compose-spec/compose-go/v2/types"
+
+	"distsim/internal/textfile"
+)
+
+// A share is a service's use of a named volume.
+type share struct {
+	volume, target string
+	writes         bool
+}
+
+func (s *service) readVolumes() {
+	mounts := slices.Clone(s.config.Volumes)
+	for i := range mounts {
+		mounts[i].Target = path.Clean(mounts[i].Target)
+	}
+	slices.SortStableFunc(mounts, func(a, b types.ServiceVolumeConfig) int { return cmp.Compare(a.Target, b.Target) })
+	for _, mount := range mounts {
+		switch {
+		case !path.IsAbs(mount.Target) || mount.Target == "/":
+			s.refuse("volumes", fmt.Sprintf("the target %q must be an absolute path below /", mount.Target), "")
+		case mount.Type == types.VolumeTypeBind:
+			s.readBind(mount)
+		case mount.Type == types.VolumeTypeVolume:
+			s.readVolume(mount)
+		default:
+			s.refuse("volumes", fmt.Sprintf("%s has the type %s, but a node has only bind mounts and folders on its disk", mount.Target, mount.Type), ownVolume(mount.Target))
+		}
+	}
+}
+
+// ownVolume is the YAML that replaces a mount by an empty folder on the node's disk.
+func ownVolume(target string) string { return "volumes: " + list(target) }
+
+func (s *service) readBind(mount types.ServiceVolumeConfig) {
+	source, target := s.onHost(s.dir, mount.Source), mount.Target
+	shown := s.show(source)
+	if s.holdsData(target) {
+		s.Volumes = append(s.Volumes, target)
+		s.note("volumes", "%s is not used; the server starts without data, on the node's disk", shown)
+		return
+	}
+	resolved, err := filepath.EvalSymlinks(source)
+	var info fs.FileInfo
+	if err == nil {
+		info, err = os.Stat(resolved)
+	}
+	switch {
+	case strings.HasSuffix(source, ".sock") || err == nil && info.Mode()&fs.ModeSocket != 0:
+		s.refuse("volumes", shown+" is a socket, and a node cannot reach real programs; do without it, or leave the service out", s.without(target))
+	case isSystem(source) || isSystem(resolved):
+		s.refuse("volumes", shown+" is a part of the real machine that a node cannot see; do without it, or leave the service out", s.without(target))
+	case errors.Is(err, fs.ErrNotExist) && !mount.ReadOnly && path.Ext(target) == "":
+		s.refuse("volumes", fmt.Sprintf("%s does not exist; create it, or if the service writes to %s, make that a folder on the node's disk", shown, target), ownVolume(target))
+	case err != nil:
+		s.refuse("volumes", fmt.Sprintf("cannot mount %s: %v; create it, or do without it", shown, withoutPath(err)), s.without(target))
+	case !info.IsDir() && !info.Mode().IsRegular():
+		s.refuse("volumes", fmt.Sprintf("%s is %s; only files and folders can be mounted", shown, kindOfFile(info.Mode())), s.without(target))
+	case target == Folder && resolved == s.dir:
+	case target == Folder:
+		s.refuse("volumes", Folder+" is the project's folder; mount "+shown+" elsewhere", s.without(target))
+	case info.IsDir() && !mount.ReadOnly && s.mayWrite(resolved, target) && isBare(resolved):
+		s.refuse("volumes", fmt.Sprintf("%s is empty and would be read-only; if the service writes to %s, make that a folder on the node's disk", shown, target), ownVolume(target))
+	default:
+		s.Binds = append(s.Binds, Bind{Source: resolved, Target: target})
+		if info.IsDir() && !mount.ReadOnly && s.mayWrite(resolved, target) {
+			s.note("volumes", "%s is read-only here; say so with :ro, or if the service writes there, add %s", target, ownVolume(target))
+		}
+	}
+}
+
+// holdsData reports whether a folder is where the service's server keeps its data.
+func (s *service) holdsData(target string) bool {
+	switch s.Image {
+	case Postgres:
+		return within("/var/lib/postgresql", target) && path.Ext(target) == "" || within(target, path.Clean(s.env["PGDATA"]))
+	case Redis:
+		i := slices.Index(s.Command, "--dir")
+		return target == "/data" || i >= 0 && i+1 < len(s.Command) && path.Clean(s.Command[i+1]) == target
+	default:
+		return false
+	}
+}
+
+// mayWrite reports whether a mounted folder may be for output: it is not the service's code, or its test template.
+func (s *service) mayWrite(source, target string) bool {
+	isCode := within(source, s.dir) || within(target, path.Clean(s.config.WorkingDir)) || source == s.context()
+	return !isCode && s.Image == "" && !within(TemplateFolder, target) && !within(target, TemplateFolder)
+}
+
+func isSystem(source string) bool {
+	return source == "/" || source == "/run" || source == "/var/run" || within("/proc", source) || within("/sys", source) ||
+		within("/dev", source) && !within("/dev/shm", source) || within("/var/lib/docker", source)
+}
+
+// isBare reports whether a folder is empty, but for the files that keep it in git.
+func isBare(dir string) bool {
+	entries, err := os.ReadDir(dir)
+	return err == nil && !slices.ContainsFunc(entries, func(e fs.DirEntry) bool {
+		return !slices.Contains([]string{".gitkeep", ".keep", ".gitignore"}, e.Name())
+	})
+}
+
+// without is the YAML that removes a mount. Compose cannot remove one item of a list, but one can take its place.
+func (s *service) without(target string) string {
+	if len(s.config.Volumes) == 1 {
+		return "volumes: !reset []"
+	}
+	return ownVolume(target)
+}
+
+func (s *service) readVolume(mount types.ServiceVolumeConfig) {
+	// Docker fills such a volume from the image. An empty one would hide the project's own packages.
+	if slices.Contains([]string{"node_modules", ".venv", "venv"}, path.Base(mount.Target)) && s.sourceOf(mount.Target) != "" {
+		return
+	}
+	s.Volumes = append(s.Volumes, mount.Target)
+	if mount.Source == "" {
+		return
+	}
+	volume, declared := s.top.Volumes[mount.Source]
+	switch {
+	case !declared:
+		s.refuse("volumes", fmt.Sprintf("the volume %s is not declared at the top level; for a folder of the project, write ./%[1]s", mount.Source), ownVolume(mount.Target))
+	case len(volume.DriverOpts) > 0 || volume.Driver != "" && volume.Driver != "local":
+		s.refuse("volumes", fmt.Sprintf("the volume %s has a driver or its options, but can only be an empty folder on the node's disk", mount.Source), ownVolume(mount.Target))
+	case bool(volume.External) || mount.ReadOnly:
+		s.note("volumes", "the volume %s starts empty", mount.Source)
+	}
+	s.shares = append(s.shares, share{cmp.Or(volume.Name, mount.Source), mount.Target, !mount.ReadOnly})
+}
+
+// readFiles reads the secrets and configs.
+func (s *service) readFiles() {
+	for _, use := range s.config.Secrets {
+		secret, declared := s.top.Secrets[use.Source]
+		s.readFile("secrets", "/run/secrets", types.FileReferenceConfig(use), types.FileObjectConfig(secret), declared)
+	}
+	for _, use := range s.config.Configs {
+		config, declared := s.top.Configs[use.Source]
+		s.readFile("configs", "/", types.FileReferenceConfig(use), types.FileObjectConfig(config), declared)
+	}
+}
+
+func (s *service) readFile(key, dir string, use types.FileReferenceConfig, object types.FileObjectConfig, declared bool) {
+	content, err := s.content(object)
+	if !declared {
+		err = errors.New("it is not declared at the top level")
+	}
+	if err != nil {
+		refusal := Refusal{
+			Key: key + "." + use.Source,
+			Why: fmt.Sprintf("%v; the service %s needs it", err, s.Name),
+			Add: fmt.Sprintf("%s: {%s: !override {file: %s}}", key, quote(use.Source), todo),
+		}
+		if !slices.ContainsFunc(s.refusals, func(other *Refusal) bool { return other.path() == refusal.Key }) {
+			s.refusals = append(s.refusals, &refusal)
+		}
+		return
+	}
+	target := cmp.Or(use.Target, use.Source)
+	if !path.IsAbs(target) {
+		target = path.Join(dir, target)
+	}
+	if s.Files == nil {
+		s.Files = map[string]string{}
+	}
+	s.Files[path.Clean(target)] = s.spendOnValue(content)
+	if use.Mode != nil && *use.Mode&0o111 != 0 {
+		s.note(key, "%s is not executable here; use a bind mount, or run it with its interpreter", target)
+	}
+	data := []byte(content)
+	if text := textfile.UTF8(data); utf8.Valid(text) && (!bytes.Equal(text, data) || bytes.Contains(text, []byte("\r\n"))) {
+		s.note(key, "%s has CRLF line ends, a byte order mark or UTF-16; as in Docker, the service gets these bytes", use.Source)
+	}
+}
+
+func (s *service) content(object types.FileObjectConfig) (string, error) {
+	switch {
+	case bool(object.External) || object.Driver != "" || object.TemplateDriver != "":
+		return "", errors.New("it is external or has a driver, which needs Docker")
+	case object.Environment != "":
+		value, ok := s.variable(object.Environment)
+		if !ok {
+			return "", fmt.Errorf("the variable %s is not set", object.Environment)
+		}
+		return value, nil
+	case filepath.Base(object.File) == todo:
+		return "", errors.New("replace " + todo + " with a file of the project")
+	case object.File != "":
+		file := s.onHost(s.dir, object.File)
+		data, err := s.read(file)
+		if err != nil {
+			return "", fmt.Errorf("cannot read %s: %w", s.show(file), err)
+		}
+		return string(data), nil
+	default:
+		return object.Content, nil
+	}
+}

@@ -1,0 +1,258 @@
+package project
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/compose-spec/compose-go/v2/types"
+)
+
+// relate reads and checks what involves several services.
+func (r *reader) relate() {
+	active := r.active()
+	if !r.checkSize(active) {
+		return
+	}
+	for _, s := range active {
+		s.findSetupJobs()
+	}
+	for _, s := range active {
+		s.readDependencies()
+		s.readRestart()
+	}
+	r.checkCycles(active)
+	r.readAliases(active)
+	r.checkRoles(active)
+	checkShares(active)
+	r.noteNetworks(active)
+}
+
+func (r *reader) checkSize(active []*service) bool {
+	nodes := 0
+	var largest *service
+	for _, s := range active {
+		nodes += min(s.Replicas, maxValues)
+		if largest == nil || s.Replicas > largest.Replicas {
+			largest = s
+		}
+	}
+	why := fmt.Sprintf("the services need more than the %d nodes that a test can have", maxNodes)
+	switch {
+	case nodes <= maxNodes:
+	case largest.Replicas > 1:
+		largest.refuse(largest.replicasKey(), why, largest.oneReplica())
+	default:
+		r.refusals = append(r.refusals, &Refusal{Key: "services", Why: why + "; leave some out with " + leaveOut})
+	}
+	return len(active) <= 4*maxNodes
+}
+
+// dependencies returns depends_on, with what links imply.
+func (s *service) dependencies() types.DependsOnConfig {
+	all := types.DependsOnConfig{}
+	for _, link := range s.config.Links {
+		name, _, _ := strings.Cut(link, ":")
+		all[name] = types.ServiceDependency{Condition: string(Started), Required: true}
+	}
+	maps.Copy(all, s.config.DependsOn)
+	return all
+}
+
+func (s *service) findSetupJobs() {
+	for name, dependency := range s.config.DependsOn {
+		other := s.named(name)
+		if other != nil && other.Role == Server && other.Image == "" && Condition(dependency.Condition) == Completed {
+			other.Role = SetupJob
+		}
+	}
+}
+
+func (s *service) readDependencies() {
+	all := s.dependencies()
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		key, drop := "depends_on."+name, reset([]string{"depends_on", name})
+		if _, ok := s.config.DependsOn[name]; !ok {
+			key, drop = "links", "links: !reset []"
+		}
+		other, condition := s.named(name), Condition(all[name].Condition)
+		switch {
+		case (other == nil || other.Replicas == 0) && !all[name].Required:
+		case other == nil:
+			s.refuse(key, "there is no service "+name, drop)
+		case !other.enabled:
+			s.refuse(key, fmt.Sprintf("%s runs only with the profile %s; activate that, or do without it", name, other.config.Profiles[0]), drop)
+		case other.Replicas == 0:
+			s.note(key, "%s is left out, so %s starts without it", name, s.Name)
+		case other.Role == Server || other.Role == SetupJob:
+			s.await(other, condition, key)
+		case s.Role == Audit && other.Role != Audit && condition != Healthy: // the audit runs last anyway
+		case other.Role != Audit && s.Role != Server && s.Role != SetupJob && condition == Started && other != s: // they start together
+		case other.Role == Audit:
+			s.refuse(key, name+" is the audit, which runs after everything else", drop)
+		default:
+			s.refuse(key, fmt.Sprintf("%s is a %s, which starts when the setup is over; to run it before, remove its role and await %s", name, other.Role, Completed), drop)
+		}
+	}
+}
+
+func (s *service) await(other *service, condition Condition, key string) {
+	instead := func(condition Condition) string {
+		return fmt.Sprintf("depends_on: {%s: {condition: %s}}", quote(other.Name), condition)
+	}
+	switch {
+	case condition == Completed && other.Image != "":
+		s.refuse(key, other.Name+" is a server, which never completes", instead(Healthy))
+	case condition == Healthy && other.Role == SetupJob:
+		s.refuse(key, other.Name+" is a setup job, which completes and is never healthy", instead(Completed))
+	case condition == Healthy && other.Health == nil && other.Image == "" && !other.mayBecomeServer():
+		s.refuse(key, fmt.Sprintf("%s has no healthcheck, and that of an image is not run; give it one, or wait only for its start", other.Name), instead(Started))
+	default:
+		s.DependsOn = append(s.DependsOn, Dependency{other.Name, condition})
+	}
+}
+
+// mayBecomeServer reports that the service's image is refused, which is the thing to change.
+func (s *service) mayBecomeServer() bool {
+	return slices.ContainsFunc(s.refusals, func(r *Refusal) bool { return r.Service == s.Name && r.Key == "image" })
+}
+
+func (r *reader) checkCycles(active []*service) {
+	done := map[string]bool{}
+	var visit func(s *service, trail []string)
+	visit = func(s *service, trail []string) {
+		if done[s.Name] {
+			return
+		}
+		trail = append(trail, s.Name)
+		for _, d := range s.DependsOn {
+			if i := slices.Index(trail, d.Service); i >= 0 {
+				cycle := strings.Join(trail[i:], " → ") + " → " + d.Service
+				s.refuse("depends_on."+d.Service, "the services wait for each other: "+cycle, reset([]string{"depends_on", d.Service}))
+			} else {
+				visit(r.named(d.Service), trail)
+			}
+		}
+		done[s.Name] = true
+	}
+	for _, s := range active {
+		visit(s, nil)
+	}
+}
+
+// readAliases gives each name to one service. Names of hosts ignore case.
+func (r *reader) readAliases(active []*service) {
+	owners := map[string]*service{}
+	claim := func(owner *service, name string, by *service, key ...string) (isNew bool) {
+		other := owners[strings.ToLower(name)]
+		switch {
+		case name == "" || other == owner:
+		case other == nil:
+			owners[strings.ToLower(name)] = owner
+			return true
+		case key == nil:
+			by.refuse("", "its name differs only in case from that of "+other.Name+"; rename one", "")
+		default:
+			by.refuse(strings.Join(key, "."), fmt.Sprintf("%s is already a name of the service %s, and all services are in one network", name, other.Name), reset(key))
+		}
+		return false
+	}
+	alias := func(owner *service, name string, by *service, key ...string) {
+		if claim(owner, name, by, key...) {
+			owner.Aliases = append(owner.Aliases, name)
+			slices.Sort(owner.Aliases)
+		}
+	}
+	for _, s := range active {
+		claim(s, s.Name, s)
+	}
+	for _, s := range active {
+		claim(s, s.Hostname, s, "hostname")
+		alias(s, s.config.ContainerName, s, "container_name")
+		for _, network := range slices.Sorted(maps.Keys(s.config.Networks)) {
+			if settings := s.config.Networks[network]; settings != nil {
+				for _, name := range settings.Aliases {
+					alias(s, name, s, "networks", network, "aliases")
+				}
+			}
+		}
+		for _, link := range s.config.Links {
+			name, as, _ := strings.Cut(link, ":")
+			if other := r.named(name); other != nil && other.Replicas > 0 {
+				alias(other, as, s, "links")
+			}
+		}
+	}
+}
+
+const noClient = "no service is a client, so nothing would be tested; add one, or give one x-sim: {role: client}"
+
+func (r *reader) checkRoles(active []*service) {
+	var audit *service
+	for _, s := range active {
+		if s.Role == Audit && audit != nil {
+			s.refuse("x-sim.role", audit.Name+" is the audit already; let one command do the work of both", leaveOut)
+		} else if s.Role == Audit {
+			audit = s
+		}
+	}
+	mistaken := slices.ContainsFunc(r.refusals, func(r *Refusal) bool { return r.Service != "" && strings.HasPrefix(r.Key, "x-sim") })
+	if !mistaken && !slices.ContainsFunc(active, func(s *service) bool { return s.Role == Client || s.Role == Workload }) {
+		add := fmt.Sprintf("services: {%s: {command: %s, x-sim: {role: client}}}", r.freeName("client"), todo)
+		r.refusals = append(r.refusals, &Refusal{Key: "services", Why: noClient, Add: add})
+	}
+}
+
+// freeName is a name for a new service.
+func (r *reader) freeName(name string) string {
+	for r.named(name) != nil {
+		name = "sim-" + name
+	}
+	return name
+}
+
+// checkShares refuses a volume through which nodes could talk.
+func checkShares(active []*service) {
+	users := map[string][]string{}
+	written := map[string]bool{}
+	for _, s := range active {
+		for _, use := range s.shares {
+			users[use.volume] = append(users[use.volume], s.Name)
+			written[use.volume] = written[use.volume] || use.writes
+		}
+	}
+	const remedy = ", but nodes share no disk; if it need not be shared, give each node its own"
+	for _, s := range active {
+		for i, use := range s.shares {
+			first := users[use.volume][0]
+			again := slices.ContainsFunc(s.shares[:i], func(earlier share) bool { return earlier.volume == use.volume })
+			switch {
+			case !written[use.volume]:
+			case first != s.Name:
+				s.refuse("volumes", fmt.Sprintf("it shares the volume %s with %s%s", use.volume, first, remedy), ownVolume(use.target))
+			case s.Replicas > 1:
+				s.refuse("volumes", fmt.Sprintf("its replicas share the volume %s%s", use.volume, remedy), ownVolume(use.target))
+			case again:
+				s.refuse("volumes", fmt.Sprintf("the volume %s is mounted twice, but can be only one folder on the node's disk", use.volume), ownVolume(use.target))
+			}
+		}
+	}
+}
+
+func (r *reader) noteNetworks(active []*service) {
+	networks := func(s *service) []string {
+		if len(s.config.Networks) == 0 {
+			return []string{"default"}
+		}
+		return slices.Collect(maps.Keys(s.config.Networks))
+	}
+	for i, a := range active {
+		for _, b := range active[i+1:] {
+			if !slices.ContainsFunc(networks(a), func(name string) bool { return slices.Contains(networks(b), name) }) {
+				r.notes = append(r.notes, fmt.Sprintf("networks are ignored: all services reach each other, also %s and %s", a.Name, b.Name))
+				return
+			}
+		}
+	}
+}

@@ -1,0 +1,237 @@
+package project
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/compose-spec/compose-go/v2/types"
+	"github.com/mattn/go-shellwords"
+)
+
+// leaveOut is the YAML that drops a service, and the dependencies on it.
+const leaveOut = "deploy: {replicas: 0}"
+
+// A service is a Service while it is read.
+type service struct {
+	Service
+	*reader
+	values model
+	config types.ServiceConfig
+
+	enabled bool // by the profiles
+	env     map[string]string
+	shares  []share
+}
+
+func (s *service) refuse(key, why, add string) {
+	s.refusals = append(s.refusals, &Refusal{Service: s.Name, Key: key, Why: why, Add: add})
+}
+
+func (s *service) note(key, format string, args ...any) {
+	s.notes = append(s.notes, fmt.Sprintf("services.%s.%s: %s", s.Name, key, fmt.Sprintf(format, args...)))
+}
+
+// ignore notes a key. All that have the same reason share a note.
+func (s *service) ignore(key, why string) {
+	s.ignored[why] = append(s.ignored[why], "services."+s.Name+"."+key)
+}
+
+func (r *reader) active() []*service {
+	return slices.DeleteFunc(slices.Clone(r.all), func(s *service) bool { return s.Replicas == 0 })
+}
+
+func (r *reader) named(name string) *service {
+	if i := slices.IndexFunc(r.all, func(s *service) bool { return s.Name == name }); i >= 0 {
+		return r.all[i]
+	}
+	return nil
+}
+
+// activate sets the number of replicas, which is 0 for a service that does not run.
+func (s *service) activate(profiles []string) {
+	s.enabled = s.config.HasProfile(profiles)
+	if !s.enabled {
+		return
+	}
+	var counts []int
+	if s.config.Scale != nil {
+		counts = append(counts, *s.config.Scale)
+	}
+	if s.config.Deploy != nil && s.config.Deploy.Replicas != nil {
+		counts = append(counts, *s.config.Deploy.Replicas)
+	}
+	if len(counts) == 0 {
+		counts = []int{1}
+	}
+	s.Replicas = max(0, slices.Min(counts))
+	switch {
+	case slices.Min(counts) < 0:
+		s.refuse(s.replicasKey(), "it cannot be negative", "")
+	case s.Replicas > 0 && s.Replicas != slices.Max(counts):
+		s.refuse("scale", "it differs from deploy.replicas", "scale: !reset null")
+	}
+}
+
+func (s *service) replicasKey() string {
+	if s.config.Scale != nil {
+		return "scale"
+	}
+	return "deploy.replicas"
+}
+
+// oneReplica is the YAML for a single replica.
+func (s *service) oneReplica() string {
+	if s.config.Scale != nil {
+		return "scale: 1"
+	}
+	return "deploy: {replicas: 1}"
+}
+
+// readKeys reads all that does not depend on other services.
+func (s *service) readKeys() {
+	settings := s.settings(s.Name, s.values)
+	s.Role = settings.role()
+	s.Protect = settings.flag("protect")
+	s.Hostname = s.config.Hostname
+	s.readEnv()
+	s.readCommand()
+	s.readVolumes()
+	s.readFiles()
+	s.readWorkingDir()
+	s.readHealth()
+	s.checkRole()
+	s.checkCommand()
+	s.checkKeys(s.values, []string{"services", s.Name})
+}
+
+func (s *service) checkRole() {
+	mountsTemplate := slices.ContainsFunc(s.Binds, func(b Bind) bool { return within(TemplateFolder, b.Target) || holdsTemplates(b) })
+	switch {
+	case mountsTemplate && (s.Role == Audit || s.Image != ""):
+		s.refuse("volumes", "an audit or a database cannot also run a test template; mount it in a service of its own", "")
+	case mountsTemplate:
+		s.Role = Workload
+	case s.Image != "" && s.Role != Server:
+		s.refuse("x-sim.role", fmt.Sprintf("it runs the %s server, so it cannot be a client or an audit; give it a command, or remove the role", s.Image), "")
+	}
+	if s.Replicas > 1 && (s.Role == Audit || s.Role == Workload) {
+		s.refuse(s.replicasKey(), fmt.Sprintf("the %s runs on one node", s.Role), s.oneReplica())
+	}
+}
+
+// holdsTemplates reports whether a bind mount above TemplateFolder has that folder.
+func holdsTemplates(b Bind) bool {
+	rest, above := strings.CutPrefix(TemplateFolder, b.Target+"/")
+	_, err := os.Stat(filepath.Join(b.Source, rest))
+	return above && err == nil
+}
+
+func (s *service) checkCommand() {
+	if s.Image != "" || s.Role == Workload {
+		return
+	}
+	switch {
+	case slices.Contains(s.Command, todo):
+		s.refuse("command", "replace "+todo+" with the command that starts it", "")
+	case !s.lacksCommand():
+		s.noteDockerfile()
+	case s.config.Build != nil:
+		s.refuse("command", "images are not built, so it needs a command that runs with the project's own files and tools", s.guessCommand())
+	case s.config.Image == "":
+		s.refuse("command", "it has neither a command nor an image", "command: "+todo)
+	default:
+		s.refuseImage()
+	}
+	for _, key := range []string{"entrypoint", "command"} {
+		text, _ := s.values[key].(string)
+		parser := shellwords.NewParser()
+		if _, err := parser.Parse(text); err == nil && parser.Position >= 0 {
+			s.note(key, "as in Compose, no shell runs it, so it ends before the first of ; & | < >. Write sh -c '…' for a script")
+		}
+	}
+}
+
+// lacksCommand reports that the files name no program, but at most arguments for the entrypoint of an image.
+func (s *service) lacksCommand() bool {
+	if len(s.Command) == 0 || s.Command[0] == "" || strings.HasPrefix(s.Command[0], "-") {
+		return true
+	}
+	server, _ := lookAlike(s.config.Image)
+	return s.config.Build == nil && server == Postgres && startsServer(Postgres, s.Command)
+}
+
+func (s *service) readWorkingDir() {
+	s.Dir = Folder
+	if path.IsAbs(s.config.WorkingDir) {
+		s.Dir = "/"
+	}
+	s.Dir = path.Join(s.Dir, s.config.WorkingDir)
+	if s.config.WorkingDir == "" || slices.ContainsFunc(s.Volumes, func(volume string) bool { return within(volume, s.Dir) }) {
+		return
+	}
+	add := "working_dir: " + quote(s.guessWorkingDir())
+	source := s.sourceOf(s.Dir)
+	if source == "" {
+		s.refuse("working_dir", fmt.Sprintf("%s is a folder of the image, which is not run; name a folder of the project, or mount one there", s.Dir), add)
+	} else if info, err := os.Stat(source); err != nil || !info.IsDir() {
+		s.refuse("working_dir", fmt.Sprintf("there is no folder %s", s.show(source)), add)
+	}
+}
+
+// sourceOf is the real file that a path of the node shows, or "".
+func (s *service) sourceOf(target string) string {
+	best := Bind{}
+	for _, b := range append([]Bind{{s.dir, Folder}}, s.Binds...) {
+		if within(b.Target, target) && len(b.Target) >= len(best.Target) {
+			best = b
+		}
+	}
+	if best.Source == "" {
+		return ""
+	}
+	return filepath.Join(best.Source, strings.TrimPrefix(target, best.Target))
+}
+
+func (s *service) readHealth() {
+	check := s.config.HealthCheck
+	if check == nil || check.Disable || len(check.Test) == 0 || check.Test[0] == "NONE" {
+		return
+	}
+	kind, words := check.Test[0], check.Test[1:]
+	switch {
+	case kind == "CMD" && len(words) > 0:
+		s.Health = words
+	case kind == "CMD-SHELL" && len(words) > 0:
+		s.Health = append([]string{"/bin/sh", "-c"}, words...)
+	default:
+		s.refuse("healthcheck.test", "a list must be [NONE], or begin with CMD or CMD-SHELL and go on with a command", "")
+	}
+}
+
+// readRestart needs the final role. deploy.restart_policy wins over restart.
+func (s *service) readRestart() {
+	key, policy := "restart", s.config.Restart
+	if s.config.Deploy != nil && s.config.Deploy.RestartPolicy != nil {
+		key, policy = "deploy.restart_policy", cmp.Or(s.config.Deploy.RestartPolicy.Condition, "any")
+	}
+	onFailure := policy == "on-failure" || strings.HasPrefix(policy, "on-failure:")
+	switch {
+	case slices.Contains([]string{"", "no", "none", "false"}, policy):
+	case !onFailure && !slices.Contains([]string{"always", "unless-stopped", "any"}, policy):
+		s.refuse(key, fmt.Sprintf("%q is no policy; %s", policy, suggest(policy, []string{"no", "always", "on-failure", "unless-stopped"})), "")
+	case s.Role == SetupJob && !onFailure:
+		s.refuse(key, "another service awaits its completion, but it would always start again", reset(strings.Split(key, ".")))
+	case s.Role != Server:
+		s.ignore(key, "only servers restart after an exit")
+	default:
+		s.Restart = true
+		if onFailure && s.Image == "" {
+			s.note(key, "%s restarts it after any exit here, also with status 0, and without a limit", policy)
+		}
+	}
+}

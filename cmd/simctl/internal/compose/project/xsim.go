@@ -1,0 +1,130 @@
+package project
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"distsim/faults"
+)
+
+// todo is the value that --init leaves for people to replace.
+const todo = "TODO"
+
+// settings is an x-sim mapping, at the top level or in a service.
+type settings struct {
+	*reader
+	service string
+	values  model
+}
+
+func (r *reader) settings(service string, parent model) settings {
+	values, ok := parent["x-sim"].(model)
+	if !ok && parent["x-sim"] != nil {
+		example := "{role: client}"
+		if service == "" {
+			example = "{check: at-least-once}"
+		}
+		r.refusals = append(r.refusals, &Refusal{Service: service, Key: "x-sim", Why: "want a mapping, such as " + example})
+	}
+	return settings{r, service, values}
+}
+
+func (s settings) refuse(key, format string, args ...any) {
+	s.refusals = append(s.refusals, &Refusal{Service: s.service, Key: "x-sim." + key, Why: fmt.Sprintf(format, args...)})
+}
+
+func (s settings) word(key, example string) string {
+	text, ok := s.values[key].(string)
+	if value, set := s.values[key]; set && (!ok || text == "") {
+		s.refuse(key, "got %s; want a value such as %s", describe(value), example)
+	}
+	return text
+}
+
+// flag also takes the texts that interpolation gives.
+func (s settings) flag(key string) bool {
+	value, set := s.values[key]
+	if set && value != true && value != "true" && value != false && value != "false" {
+		s.refuse(key, "got %s; want true or false", describe(value))
+	}
+	return value == true || value == "true"
+}
+
+func describe(value any) string {
+	switch value := value.(type) {
+	case nil:
+		return "nothing"
+	case []any:
+		return "a list"
+	case model:
+		return "a mapping"
+	case string:
+		return fmt.Sprintf("%q", value)
+	default:
+		return fmt.Sprint(value)
+	}
+}
+
+func suggestInXSim(key string, known []string) string {
+	if top, _ := ruleFor([]string{"x-sim", key}); top.treatment == honoured {
+		return "it belongs in the x-sim at the top level"
+	}
+	if own, _ := ruleFor([]string{"services", "", "x-sim", key}); own.treatment == honoured {
+		return "it belongs in the x-sim of a service"
+	}
+	return suggest(key, known)
+}
+
+// readInto sets the fields of the top-level x-sim.
+func (s settings) readInto(p *Project) {
+	p.Check = s.word("check", "at-least-once")
+	if p.Check == todo {
+		s.refuse("check", "replace %s with the property to check, or remove the key to check only assertions and exit statuses", todo)
+	}
+	p.CrashClients = s.flag("crash_clients")
+	p.Faults = s.faults()
+	if text := s.word("recovery", "30s"); text != "" {
+		p.Recovery, _ = time.ParseDuration(text)
+		if p.Recovery <= 0 {
+			s.refuse("recovery", "got %q; want a positive duration, such as 30s or 20m", text)
+		}
+	}
+}
+
+func (s settings) faults() []faults.Kind {
+	value, set := s.values["faults"]
+	if !set {
+		return nil
+	}
+	names, ok := value.([]any)
+	if !ok {
+		s.refuse("faults", "got %s; want a list, such as [crash, partition]", describe(value))
+	}
+	var known []string
+	for _, kind := range faults.Kinds() {
+		known = append(known, string(kind))
+	}
+	kinds := []faults.Kind{}
+	for _, name := range names {
+		text, _ := name.(string)
+		if !slices.Contains(known, text) {
+			s.refuse("faults", "%s is no kind of fault; %s", describe(name), suggest(text, known))
+		} else if !slices.Contains(kinds, faults.Kind(text)) {
+			kinds = append(kinds, faults.Kind(text))
+		}
+	}
+	return kinds
+}
+
+func (s settings) role() Role {
+	role := s.word("role", "client")
+	known := []string{string(Server), string(Client), string(Audit)}
+	if slices.Contains(known, role) {
+		return Role(role)
+	}
+	if role != "" {
+		s.refuse("role", "%q is no role; %s", role, suggest(role, known))
+	}
+	return Server
+}
