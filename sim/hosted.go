@@ -37,6 +37,8 @@ func (k hostedKernel) Now() time.Duration { return time.Duration(k.e.w.now) }
 
 func (k hostedKernel) IsSetup() bool { return k.e.w.isSetup(k.e.m) }
 
+func (k hostedKernel) SettingUp() bool { return k.e.w.startup.Holding }
+
 func (k hostedKernel) Interrupt(key any) {
 	if e := k.e; !e.dead {
 		i := e.timerIndex(key)

@@ -1,6 +1,10 @@
 package sim
 
-import "distsim/internal/startup"
+import (
+	"slices"
+
+	"distsim/internal/startup"
+)
 
 func init() { //simlint:allow global it sets a function that keeps no state
 	startup.Of = func(w any) startup.World { return starter{w.(*World)} } //simlint:allow global set once, before any run
@@ -14,8 +18,21 @@ func (s starter) State() *startup.State { return &s.w.startup }
 func (s starter) RunSetup(build any) {
 	state := &s.w.startup
 	state.Fatal = ""
+	if state.Client != 0 {
+		s.w.machine(NodeID(state.Client)).build = build.(func() Node)
+	}
 	state.Client = uint32(s.w.bootOwnClient(NodeID(state.Client), "setup", build.(func() Node)))
 }
+
+func (s starter) StartServer(id uint32) {
+	state := &s.w.startup
+	state.Held = slices.DeleteFunc(state.Held, func(held uint32) bool { return held == id })
+	if m := s.w.machine(NodeID(id)); m.inc == 0 && !m.booting {
+		s.w.bootSoon(m, 0)
+	}
+}
+
+func (s starter) Name(id uint32, name string) { s.w.setName(NodeID(id), name) }
 
 func (s starter) SyncDisks() {
 	for _, m := range s.w.servers {
@@ -42,11 +59,15 @@ func (s starter) StartClients() {
 	}
 }
 
-// bootUnlessHeld drops the boot of a client that must wait for StartClients.
+// bootUnlessHeld drops the boot of a client that must wait for StartClients, and of a server that must wait for StartServer.
 func (w *World) bootUnlessHeld(m *machine, cause uint64) {
 	if w.startup.Holding && m.id.IsClient() && !w.isSetup(m) {
 		m.booting = false
 		w.boots--
+		return
+	}
+	if slices.Contains(w.startup.Held, uint32(m.id)) {
+		m.booting = false
 		return
 	}
 	w.boot(m, cause)

@@ -19,6 +19,12 @@ type State struct {
 	// Age is for how long the servers run without clients and faults once the service is ready. A plan's start includes it.
 	Age time.Duration
 
+	// Order is what must start in turn before the clients. A world's build function sets it.
+	Order []Service
+
+	// Held are the servers that do not boot before StartServer.
+	Held []uint32
+
 	Boots Boots // that the faults of the run may cause
 
 	// Schedule schedules the faults that were installed while Holding was set. It moves them by a delay, and
@@ -32,6 +38,12 @@ type World interface {
 
 	// RunSetup boots the setup client, which the first call adds. build is a func() sim.Node.
 	RunSetup(build any)
+
+	// StartServer boots one of Held.
+	StartServer(id uint32)
+
+	// Name has reports show a server or a client by a name, which need not be a host name.
+	Name(id uint32, name string)
 
 	// SyncDisks makes durable what the servers have written.
 	SyncDisks()

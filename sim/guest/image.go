@@ -58,7 +58,7 @@ func (i *Image) get() (*images.Image, error) {
 		Key:    fmt.Sprintf("%s %q %q %q %q %q", spec.Digest, p.name, p.fn, i.args, p.Env, p.Files),
 		Run:    func() ([]byte, map[string]uint64, error) { return prepare(spec) },
 		Digest: func(path string) uint64 { return hostfile.Digest(spec.Tree.Real(path)) },
-	}, fmt.Sprintf("%q %q %v %v", p.command, p.Mounts, p.Hang, p.MaxDisk))
+	}, fmt.Sprintf("%q %q %v %v", p.command, p.Mounts, p.Hang, p.MaxDisk)+p.boundSources())
 	if err != nil {
 		return nil, fmt.Errorf("guest: cannot prepare an image: %w", err)
 	}

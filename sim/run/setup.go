@@ -20,13 +20,14 @@ const (
 	setupRetries    = sim.Time(2 * time.Minute)        // no attempt begins later
 )
 
-// runSetup runs the system's setup client until it succeeds, and reports whether it has.
-func (t *Trial) runSetup() bool {
+// runSetup runs a setup client until it succeeds, or only once, and reports whether it has.
+func (t *Trial) runSetup(build any, repeats bool) bool {
 	w, world := t.world, startup.Of(t.world)
+	lastAttempt := w.Now() + setupRetries
 	var latest, earlier string // the latest failure, and the latest that differs from it
-	for pause := firstSetupPause; ; pause *= 2 {
+	for attempts, pause := 1, firstSetupPause; ; attempts, pause = attempts+1, pause*2 {
 		first := w.Invoked()
-		world.RunSetup(t.system.Setup)
+		world.RunSetup(build)
 		t.result.SetupClient = sim.NodeID(world.State().Client)
 		if !t.awaitSetup() {
 			return false
@@ -40,11 +41,11 @@ func (t *Trial) runSetup() bool {
 			earlier = latest
 		}
 		latest = failure
-		if !w.ClientsDone() || w.Now() >= setupRetries {
-			t.reportSetup(latest, earlier)
+		if !repeats || !w.ClientsDone() || w.Now() >= lastAttempt {
+			t.reportSetup(attempts, latest, earlier)
 			return false
 		}
-		if !w.RunUntil(min(w.Now()+pause, setupRetries)) {
+		if !w.RunUntil(min(w.Now()+pause, lastAttempt)) {
 			return false
 		}
 	}
@@ -94,11 +95,11 @@ func (t *Trial) setupFailure(attempt []history.Op) string {
 	return operation
 }
 
-func (t *Trial) reportSetup(failure, earlier string) {
+func (t *Trial) reportSetup(attempts int, failure, earlier string) {
 	w, id := t.world, t.result.SetupClient
 	v := sim.Violation{Property: SetupProperty, Stalled: true, Headline: "the setup never succeeds", Nodes: []sim.NodeID{id}, Stack: t.start.stacks}
 	v.Detail = fmt.Sprintf("the setup has not succeeded in %s and %v, without any fault: %s",
-		plural(int(w.Incarnation(id)), "attempt"), time.Duration(w.Now()).Round(time.Millisecond), failure)
+		plural(attempts, "attempt"), time.Duration(w.Now()).Round(time.Millisecond), failure)
 	if earlier != "" { // it may be the cause, if the setup cannot be repeated
 		v.Detail += "; an earlier attempt failed differently: " + earlier
 	}

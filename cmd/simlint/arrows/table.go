@@ -19,6 +19,7 @@ const (
 	guestWiden = "distsim/internal/guests/widen"
 	guestSuite = "distsim/internal/guests/suite"
 	guestStdio = "distsim/internal/guests/stdio"
+	container  = "distsim/internal/guests/container"
 	startup    = "distsim/internal/startup"
 	lazyRegexp = "distsim/internal/lazyregexp"
 	reruns     = "distsim/internal/reruns"
@@ -63,7 +64,7 @@ func simArrows() []Arrow {
 			"the kernel imports it"},
 		{hosted, []string{"std", volume, guests},
 			"the kernel imports it"},
-		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, guestTrace, guestSuite, guestStdio, child, "distsim/sim/guest/...", "golang.org/x/sys/unix"},
+		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, guestTrace, guestSuite, guestStdio, container, child, "distsim/sim/guest/...", "golang.org/x/sys/unix"},
 			"a guest is a node like any other, and does not know how it is tested"},
 		{"distsim/sim/guest/internal/system/...", []string{"std", "distsim/sim/guest/internal/system/..."},
 			"it becomes a part of a guest's standard library"},
@@ -124,6 +125,8 @@ func internalArrows() []Arrow {
 		{safety, []string{"std"},
 			"checkers and invariants import it"},
 		{guestStdio, []string{"std", "distsim/sim"},
+			"it only connects simctl to the guests"},
+		{container, []string{"std"},
 			"it only connects simctl to the guests"},
 		{guestTrace, []string{"std", "distsim/sim", history, guests},
 			"transcripts and stories import it"},

@@ -30,6 +30,9 @@ type Kernel interface {
 	// IsSetup reports whether the node is the setup client, which the runner starts again if it fails.
 	IsSetup() bool
 
+	// SettingUp reports whether the run is in its setup phase.
+	SettingUp() bool
+
 	// Interrupt fires a timer of the node at once. It is no effect of a step, and can be called outside one.
 	Interrupt(key any)
 

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"distsim/internal/guests"
+	hold "distsim/internal/startup"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run"
@@ -47,7 +48,7 @@ func measureGuests(test Test) (_ Scale, control Control) {
 		if first := firstSuccess(r.Operations); first != nil {
 			answered = first.ReturnedAt
 		}
-		if test.Setup != nil {
+		if test.Setup != nil || len(hold.Of(r.World).State().Order) > 0 {
 			answered -= time.Duration(r.Plan.Start)
 		}
 		s.Timeout = rounded(min(max(answered, leastTimeout), mostTimeout))

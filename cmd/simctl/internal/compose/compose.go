@@ -1,0 +1,83 @@
+// Package compose makes a test of a Compose project: its services become nodes, and x-sim becomes a simtest.Config.
+package compose
+
+import (
+	"errors"
+	"slices"
+
+	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/internal/guests"
+	"distsim/internal/startup"
+	"distsim/sim"
+	"distsim/sim/simtest"
+)
+
+// A Test is what simtest runs. Any number of runs may use it at once.
+type Test struct {
+	Config simtest.Config
+	Build  func(*sim.World)
+}
+
+// Open finds the programs of a project, and prepares the disks of its databases. Its error joins all refusals.
+func Open(p *project.Project) (*Test, error) {
+	cfg, err := configOf(p)
+	refusals := []error{err}
+	nodes := nodesOf(p)
+	for i := range nodes {
+		refusals = append(refusals, prepare(p, nodes, i))
+	}
+	if err := errors.Join(refusals...); err != nil {
+		return nil, err
+	}
+	for _, n := range nodes {
+		if n.service.Role == project.Audit {
+			cfg.Audit = n.build
+		} else if n.service.Protect && n.id != 0 {
+			cfg = cfg.Protect(n.id)
+		}
+	}
+	order := orderOf(p, nodes)
+	return &Test{Config: cfg, Build: func(w *sim.World) { build(w, nodes, order) }}, nil
+}
+
+// prepare sets the build function of a node. Only the first replica of a service reports an error.
+func prepare(p *project.Project, nodes []node, i int) (err error) {
+	n := &nodes[i]
+	if i > 0 && nodes[i-1].service == n.service && nodes[i-1].build == nil {
+		return nil
+	}
+	defer func() {
+		switch r := recover().(type) {
+		case nil:
+		case guests.SetupError:
+			err = refusalOf(n.service, r.Err)
+		default:
+			panic(r)
+		}
+	}()
+	n.build, err = n.program(p, nodes)
+	return err
+}
+
+// build fills a world.
+func build(w *sim.World, nodes []node, order []startup.Service) {
+	world := startup.Of(w)
+	for _, n := range nodes {
+		switch {
+		case n.id.IsServer():
+			w.AddServer(n.build)
+		case n.id.IsClient():
+			w.AddClient(n.build)
+		default:
+			continue
+		}
+		world.Name(uint32(n.id), n.label())
+	}
+	state := world.State()
+	state.Order = order
+	for _, s := range order {
+		if len(s.Needs) > 0 {
+			state.Held = slices.Concat(state.Held, s.Servers)
+		}
+	}
+}

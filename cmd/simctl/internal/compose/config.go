@@ -1,0 +1,79 @@
+package compose
+
+import (
+	"errors"
+	"slices"
+	"time"
+
+	"distsim/checker/recorded"
+	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/faults"
+	"distsim/sim/simtest"
+)
+
+// defaultFaults stands for the kinds of simtest.Standard in x-sim.faults.
+const defaultFaults faults.Kind = "default"
+
+// The limits of the faults that simtest.Standard lacks.
+const (
+	clockDriftPPM  = 10_000
+	clockOffset    = 2 * time.Second
+	corruptPPM     = 10_000
+	bytesPerSecond = 100_000
+)
+
+// configOf is simtest.Standard with the keys of x-sim.
+func configOf(p *project.Project) (simtest.Config, error) {
+	cfg := simtest.Standard()
+	cfg.Quiet = p.Recovery
+	if p.CrashClients {
+		cfg = cfg.WithClientCrashes()
+	}
+	refused := setFaults(&cfg.Faults, p.Faults)
+	if p.Check == "" {
+		return cfg, refused
+	}
+	judge, err := recorded.Checker(p.Check)
+	if err != nil {
+		return cfg, errors.Join(refused, &project.Refusal{Key: "x-sim.check", Why: err.Error()})
+	}
+	cfg.Judge = judge
+	return cfg, refused
+}
+
+// setFaults replaces the kinds of a model, unless the list is nil.
+func setFaults(m *faults.Model, listed []faults.Kind) error {
+	if listed == nil {
+		return nil
+	}
+	var kinds []faults.Kind
+	if slices.Contains(listed, defaultFaults) {
+		kinds = m.Kinds
+	}
+	for _, k := range listed {
+		if k != defaultFaults && !slices.Contains(kinds, k) {
+			kinds = append(kinds, k)
+		}
+	}
+	m.Kinds = kinds
+	if len(m.ClientKinds) > 0 && !m.Allows("crash") {
+		return &project.Refusal{Key: "x-sim.crash_clients", Why: "it needs crash among x-sim.faults"}
+	}
+	for _, k := range kinds {
+		switch k {
+		case "clock_drift":
+			m.DriftPPM = clockDriftPPM
+		case "clock_offset":
+			m.Offset = clockOffset
+		case "clock_step", "clock_slew":
+			m.Step = clockOffset
+		case "corrupt":
+			m.CorruptPPM = corruptPPM
+		case "bandwidth":
+			m.Bandwidth = bytesPerSecond
+		case "filter", "upgrade":
+			return &project.Refusal{Key: "x-sim.faults", Why: string(k) + " needs settings that a Compose file does not have; leave it out"}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,75 @@
+package compose
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/internal/guests/container"
+	"distsim/sim"
+)
+
+// A node is a service, or one of its replicas.
+type node struct {
+	service *project.Service
+	name    string     // web, or web-2
+	id      sim.NodeID // 0 for a setup job and the audit, which the runner adds
+	build   func() sim.Node
+}
+
+// nodesOf numbers the servers and the clients in the order of their names.
+func nodesOf(p *project.Project) (nodes []node) {
+	servers, clients := 0, 0
+	for i := range p.Services {
+		s := &p.Services[i]
+		for replica := 1; replica <= s.Replicas; replica++ {
+			n := node{service: s, name: s.Name}
+			if s.Replicas > 1 {
+				n.name = fmt.Sprint(s.Name, "-", replica)
+			}
+			switch s.Role {
+			case project.Server:
+				servers++
+				n.id = sim.Server(servers)
+			case project.Client, project.Workload:
+				clients++
+				n.id = sim.Client(clients)
+			}
+			nodes = append(nodes, n)
+		}
+	}
+	return nodes
+}
+
+// label is the name in reports. It must not read as the number of another node.
+func (n *node) label() string {
+	numbered := len(n.name) > 1 && strings.Contains("nc", n.name[:1]) && strings.Trim(n.name[1:], "0123456789") == ""
+	if numbered && n.name != n.id.String() {
+		return "service_" + n.name
+	}
+	return n.name
+}
+
+func (n *node) hostname() string { return cmp.Or(n.service.Hostname, n.name) }
+
+// hostFiles resolve the names of all nodes for the one at an index. The name of a service has the addresses of all its
+// replicas, and each node gets them in another order, as from Docker's DNS.
+func hostFiles(nodes []node, self int) map[string]string {
+	var hosts strings.Builder
+	hosts.WriteString("127.0.0.1 localhost\n")
+	if n := &nodes[self]; n.id == 0 {
+		fmt.Fprintln(&hosts, "127.0.1.1", n.hostname())
+	}
+	for first := 0; first < len(nodes); first += nodes[first].service.Replicas {
+		replicas := nodes[first].service.Replicas
+		for i := range replicas {
+			if n := &nodes[first+(self+i)%replicas]; n.id != 0 {
+				names := slices.Concat([]string{n.hostname(), n.name, n.service.Name}, n.service.Aliases)
+				fmt.Fprintln(&hosts, container.Address(uint32(n.id)), strings.Join(slices.Compact(names), " "))
+			}
+		}
+	}
+	return map[string]string{"/etc/hosts": hosts.String(), "/etc/host.conf": "multi on\n"}
+}

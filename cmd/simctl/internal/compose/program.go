@@ -1,0 +1,101 @@
+package compose
+
+import (
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/internal/guests/container"
+	"distsim/internal/shell"
+	"distsim/sim"
+	"distsim/sim/guest"
+)
+
+const restartDelay = time.Second
+
+// imageFolders are writable in most images.
+var imageFolders = []string{"/var/log", "/var/run", "/var/tmp"}
+
+// program returns the build function of a node. Like guest.Program.Node, it may panic.
+func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error) {
+	s := n.service
+	options := container.Options{Name: s.Name, Hostname: n.hostname(), Binds: bindsOf(s)}
+	files := hostFiles(nodes, slices.IndexFunc(nodes, func(other node) bool { return other.name == n.name }))
+	maps.Copy(files, s.Files)
+	if s.Image != "" {
+		return installedServer(s, options, files)
+	}
+	if len(s.Command) == 0 {
+		return nil, &project.Refusal{Service: s.Name, Key: "command", Why: "it is missing"}
+	}
+	options.Project, options.Dir, options.Words = p.Dir, s.Dir, s.Command
+	options.Folders = slices.Concat(imageFolders, s.Volumes)
+	if healthIsAwaited(p, s.Name) {
+		options.Health = s.Health
+	}
+	if s.Role == project.Client && p.Check == "" {
+		options.Operation = commandOperation(shell.Join(s.Command...))
+	}
+	program := guest.Installed(s.Command[0])
+	program.Files = files
+	program.Env = withDefaults(s.Env, "HOSTNAME="+n.hostname(), "PYTHONUNBUFFERED=1")
+	if s.Restart {
+		program.Restart = restartDelay
+	}
+	return contained(program, options).Node(s.Command[1:]...), nil
+}
+
+func contained(p guest.Program, o container.Options) guest.Program {
+	return container.With(p, o).(guest.Program)
+}
+
+func bindsOf(s *project.Service) (binds []container.Bind) {
+	for _, b := range s.Binds {
+		binds = append(binds, container.Bind(b))
+	}
+	return binds
+}
+
+// withDefaults adds the variables that are not set.
+func withDefaults(env []string, defaults ...string) []string {
+	env = slices.Clone(env)
+	for _, v := range defaults {
+		name, _, _ := strings.Cut(v, "=")
+		if _, isSet := lookUp(env, name); !isSet {
+			env = append(env, v)
+		}
+	}
+	return env
+}
+
+func lookUp(env []string, name string) (value string, isSet bool) {
+	for _, v := range env {
+		if value, isSet = strings.CutPrefix(v, name+"="); isSet {
+			return value, true
+		}
+	}
+	return "", false
+}
+
+// A commandOperation is the whole command of a client that records no operations.
+type commandOperation string
+
+func (c commandOperation) String() string { return "run(" + string(c) + ")" }
+
+// refusalOf blames a service for an error of package guest.
+func refusalOf(s *project.Service, err error) error {
+	if errors.Is(err, errors.ErrUnsupported) {
+		return err
+	}
+	r := &project.Refusal{Service: s.Name, Key: "volumes", Why: strings.TrimPrefix(err.Error(), "guest: ")}
+	switch {
+	case errors.As(err, new(container.NotFound)):
+		r.Key = "command"
+	case s.Image != "":
+		r.Key = "image"
+	}
+	return r
+}

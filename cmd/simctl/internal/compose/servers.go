@@ -1,0 +1,122 @@
+package compose
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/internal/child"
+	"distsim/internal/guests/container"
+	"distsim/sim"
+	"distsim/sim/guest"
+	"distsim/sim/guest/servers"
+)
+
+// Installed returns the major version of the server that stands for project.Postgres or project.Redis.
+func Installed(image string) (major int, err error) {
+	server, debian := servers.Redis(), "redis-server"
+	if image == project.Postgres {
+		server, debian = servers.Postgres(""), "postgresql"
+	}
+	executable := container.Executable(server.Program)
+	if !filepath.IsAbs(executable) {
+		return 0, fmt.Errorf("no image is pulled, and %s is not installed; run apt-get install %s, or put it in PATH", executable, debian)
+	}
+	out, err := child.Command(context.Background(), "", executable, "--version").Output()
+	version := regexp.MustCompile(`(?:v=|PostgreSQL\) )(\d+)`).FindSubmatch(out)
+	if err != nil || version == nil {
+		return 0, fmt.Errorf("%s --version prints no version, but %.80q", executable, out)
+	}
+	return strconv.Atoi(string(version[1]))
+}
+
+// installedServer returns the build function of a service with a known image.
+func installedServer(s *project.Service, options container.Options, files map[string]string) (func() sim.Node, error) {
+	major, err := Installed(s.Image)
+	if err != nil {
+		return nil, &project.Refusal{Service: s.Name, Key: "image", Why: err.Error()}
+	}
+	if s.Major != 0 && s.Major != major {
+		return nil, &project.Refusal{Service: s.Name, Key: "image", Add: fmt.Sprintf("image: %s:%d", s.Image, major),
+			Why: fmt.Sprintf("it is version %d, but the installed server runs, which is version %d; put version %[1]d first in PATH, or accept the other", s.Major, major)}
+	}
+	server, args := servers.Redis(), redisArguments(s.Command)
+	if s.Image == project.Postgres {
+		server, args = postgres(s), s.Command
+	}
+	maps.Copy(server.Files, files)
+	server.Env = s.Env
+	server.Program = contained(server.Program, options)
+	return server.Node(args...), nil
+}
+
+// redisArguments turn a configuration file into an option, as the server has a file of its own.
+func redisArguments(args []string) []string {
+	if len(args) == 0 || strings.HasPrefix(args[0], "-") {
+		return args
+	}
+	return append([]string{"--include"}, args...)
+}
+
+// initFolder is where the image of PostgreSQL looks for the scripts that prepare a new database.
+const initFolder = "/docker-entrypoint-initdb.d"
+
+// postgres has the user, the database and the results of the scripts that the image would have.
+func postgres(s *project.Service) servers.Server {
+	server := servers.Postgres("")
+	user := cmp.Or(setting(s, "POSTGRES_USER"), "postgres")
+	database := cmp.Or(setting(s, "POSTGRES_DB"), user)
+	inInitFolder := func(path string) bool { return strings.HasPrefix(path+"/", initFolder+"/") }
+	hasScripts := slices.ContainsFunc(s.Binds, func(b project.Bind) bool { return inInitFolder(b.Target) }) ||
+		slices.ContainsFunc(slices.Collect(maps.Keys(s.Files)), inInitFolder)
+	if user == "postgres" && database == user && !hasScripts {
+		return server
+	}
+	sh := guest.Installed("/bin/sh")
+	if hasScripts {
+		sh = guest.Installed("/bin/bash")
+	}
+	sh.Image, sh.Mounts, sh.Files = server.Image, server.Mounts, s.Files
+	sh.Env = withDefaults([]string{
+		"PATH=" + filepath.Dir(container.Executable(server.Program)) + ":/usr/bin:/bin",
+		"POSTGRES_USER=" + user, "POSTGRES_DB=" + database, "PGHOST=127.0.0.1", "PGDATA=/data",
+	}, s.Env...)
+	options := container.Options{Name: "its initialization", Hostname: s.Name, Binds: bindsOf(s)}
+	server.Image = contained(sh, options).Prepared("-e", "-c", initPostgres)
+	return server
+}
+
+// setting is a variable of the image, which may also name a secret.
+func setting(s *project.Service, name string) string {
+	value, _ := lookUp(s.Env, name)
+	file, _ := lookUp(s.Env, name+"_FILE")
+	return cmp.Or(value, strings.TrimRight(s.Files[file], "\n"))
+}
+
+const initPostgres = `
+pg_ctl -w -s -l /dev/null start
+sql() { psql -X -q -v ON_ERROR_STOP=1 "$@"; }
+sql -U postgres -v user="$POSTGRES_USER" -v db="$POSTGRES_DB" <<'END'
+SELECT format('CREATE ROLE %I SUPERUSER LOGIN', :'user') WHERE :'user' <> 'postgres' \gexec
+SELECT format('CREATE DATABASE %I OWNER %I', :'db', :'user') WHERE :'db' <> 'postgres' \gexec
+END
+load() { sql -U "$POSTGRES_USER" -d "$POSTGRES_DB" "$@"; }
+for file in ` + initFolder + `/*; do
+	case $file in
+	*.sh) if [ -x "$file" ]; then "$file"; else . "$file"; fi ;;
+	*.sql) load -f "$file" ;;
+	*.sql.gz) gzip -dc "$file" >/tmp/script.sql; load -f /tmp/script.sql ;;
+	*.sql.xz) xz -dc "$file" >/tmp/script.sql; load -f /tmp/script.sql ;;
+	*.sql.zst) zstd -dc "$file" >/tmp/script.sql; load -f /tmp/script.sql ;;
+	esac
+done
+rm -f /tmp/script.sql
+pg_ctl -w -s stop
+`

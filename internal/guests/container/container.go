@@ -1,0 +1,43 @@
+// Package container lets simctl run a native program as Compose runs a service, without adding names to package guest.
+package container
+
+// Options are what a service has beyond a guest.Program. Its arguments, variables and files have no placeholders.
+type Options struct {
+	Name     string // for messages
+	Hostname string
+
+	Project string   // the real folder that the node sees as /opt/guest; "": none
+	Dir     string   // the working directory in the node; "": its root
+	Binds   []Bind   // they hide what else is at their targets
+	Folders []string // that the disk has at each boot
+
+	// Words are those of the commands that the program may run. The node gets each program of the machine that one names.
+	Words []string
+
+	// Health runs beside the program during the setup phase, until it succeeds. It then sets the view field "ready".
+	// Until then the field "health" has its last line.
+	Health []string
+
+	// Operation, if set, has each incarnation count as one operation with this input, which succeeds with exit status 0.
+	Operation any
+}
+
+// A Bind shows a real file or folder in the node, for reading.
+type Bind struct{ Source, Target string }
+
+// Package guest sets these functions. A program is a guest.Program.
+var (
+	// With returns a native program with options.
+	With func(program any, o Options) any
+
+	// Executable is the path or name of a native program on the machine.
+	Executable func(program any) string
+
+	// Address is the IP address of a sim.NodeID.
+	Address func(node uint32) string
+)
+
+// A NotFound says why the node cannot start its program.
+type NotFound string
+
+func (e NotFound) Error() string { return string(e) }

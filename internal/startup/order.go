@@ -1,0 +1,18 @@
+package startup
+
+// A Service is a part of a world that starts once others are ready, as with depends_on in a Compose file. One that has
+// neither servers nor a job only delays the clients.
+type Service struct {
+	Name    string
+	Servers []uint32
+	Needs   []Need
+
+	Job     any  // a func() sim.Node, which runs to its end as the setup client; may be nil
+	Repeats bool // the job runs again if it fails
+}
+
+// A Need is a service that must have started. If that is a job, it must have succeeded.
+type Need struct {
+	Service int  // its index in State.Order
+	Healthy bool // its servers must have had 1 in the view field "ready"
+}

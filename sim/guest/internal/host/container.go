@@ -1,0 +1,68 @@
+package host
+
+import (
+	"regexp"
+	"slices"
+
+	"distsim/internal/guests/container"
+	"distsim/sim/history"
+)
+
+// healthLoop repeats its arguments until they succeed. Computing takes no virtual time, so the first try seldom fails.
+const healthLoop = `sleep 0.1
+set -- timeout 30 "$@"
+for pause in 0.2 0.5 1 2 5 10 10 20 20 20 20; do
+	if output=$("$@" 2>&1); then
+		echo "distsim: the health check succeeds"
+		exit
+	fi
+	echo "distsim: the health check fails: status $?${output:+, }${output##*
+}"
+	sleep $pause
+done`
+
+// InContainer completes the options of a Spec with those of a service.
+func (s Spec) InContainer(c *container.Options) Spec {
+	s.Container = c
+	s.Expand = nil
+	if c.Health != nil {
+		s.Patterns = append(slices.Clip(s.Patterns),
+			Pattern{Match: regexp.MustCompile(`^distsim: the health check succeeds$`), Set: map[string]string{"ready": "1"}},
+			Pattern{Match: regexp.MustCompile(`^distsim: the health check fails: (?P<health>.*)`)})
+	}
+	return s
+}
+
+// healthCheck is the command that runs beside the program of an incarnation; nil: none.
+func (s Spec) healthCheck(in Incarnation) []string {
+	if s.Container == nil || s.Container.Health == nil || !in.SettingUp {
+		return nil
+	}
+	return append([]string{"/bin/sh", "-c", healthLoop, "health-check"}, s.Container.Health...)
+}
+
+func (n *node) hostname() string {
+	if c := n.spec.Container; c != nil {
+		return c.Hostname
+	}
+	return n.kernel.Name(uint32(n.proc.ID()))
+}
+
+// beginCommand opens the operation of a client that counts as one.
+func (n *node) beginCommand() {
+	if c := n.spec.Container; c != nil && c.Operation != nil {
+		n.command = n.proc.Invoke(n.proc.NextOp(), c.Operation)
+		n.kernel.InvokedBy(0)
+	}
+}
+
+// endCommand follows an exit.
+func (n *node) endCommand(succeeded bool, how string) {
+	switch {
+	case n.command == nil:
+	case succeeded:
+		n.command.OK(history.OK.String())
+	default:
+		n.command.Unknown(how)
+	}
+}
