@@ -1,0 +1,17 @@
+x-sim:
+  check: exactly-once
+services:
+  redis:
+    image: redis
+    command: redis-server --appendonly yes --appendfsync always
+  api:
+    build: .
+    command: node server.js
+    restart: always
+    depends_on: [redis]
+  payer:
+    command: node check.js pay
+    x-sim: {role: client}
+  audit:
+    command: node check.js audit
+    x-sim: {role: audit}
