@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"distsim/checker/recorded"
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/faults"
 	"distsim/sim/simtest"
@@ -33,12 +32,7 @@ func configOf(p *project.Project) (simtest.Config, error) {
 	if p.Check == "" {
 		return cfg, refused
 	}
-	judge, err := recorded.Checker(p.Check)
-	if err != nil {
-		return cfg, errors.Join(refused, &project.Refusal{Key: "x-sim.check", Why: err.Error()})
-	}
-	cfg.Judge = judge
-	return cfg, refused
+	return cfg, errors.Join(refused, &project.Refusal{Key: "x-sim.check", Why: "there is no checker of that name"})
 }
 
 // setFaults replaces the kinds of a model, unless the list is nil.
@@ -65,8 +59,10 @@ func setFaults(m *faults.Model, listed []faults.Kind) error {
 			m.DriftPPM = clockDriftPPM
 		case "clock_offset":
 			m.Offset = clockOffset
-		case "clock_step", "clock_slew":
+		case "clock_step":
 			m.Step = clockOffset
+		case "clock_slew":
+			m.Step, m.SlewPPM = clockOffset, clockDriftPPM
 		case "corrupt":
 			m.CorruptPPM = corruptPPM
 		case "bandwidth":

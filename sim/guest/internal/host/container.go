@@ -12,11 +12,13 @@ import (
 const healthLoop = `sleep 0.1
 set -- timeout 30 "$@"
 for pause in 0.2 0.5 1 2 5 10 10 20 20 20 20; do
-	if output=$("$@" 2>&1); then
+	output=$("$@" 2>&1)
+	status=$?
+	if [ $status = 0 ]; then
 		echo "distsim: the health check succeeds"
 		exit
 	fi
-	echo "distsim: the health check fails: status $?${output:+, }${output##*
+	echo "distsim: the health check fails: status $status${output:+, }${output##*
 }"
 	sleep $pause
 done`

@@ -1,0 +1,106 @@
+//go:build linux && amd64
+
+package compose
+
+import (
+	"cmp"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/faults"
+	"distsim/sim"
+	"distsim/sim/simtest"
+)
+
+// folder writes executable files into a new folder, by default an empty Compose file.
+func folder(t *testing.T, files map[string]string) string {
+	t.Helper()
+	dir, err := filepath.EvalSymlinks(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if files == nil {
+		files = map[string]string{"compose.yaml": ""}
+	}
+	for name, content := range files {
+		file := filepath.Join(dir, name)
+		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(file, []byte(content), 0o755); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
+}
+
+// script is a service that runs a shell command.
+func script(name string, role project.Role, command string, needs ...project.Dependency) project.Service {
+	return project.Service{Name: name, Role: role, Command: []string{"sh", "-c", command}, DependsOn: needs}
+}
+
+func after(service string, c project.Condition) project.Dependency {
+	return project.Dependency{Service: service, Condition: c}
+}
+
+// projectOf fills in the defaults of services.
+func projectOf(dir string, services ...project.Service) *project.Project {
+	for i := range services {
+		s := &services[i]
+		s.Replicas, s.Dir, s.Role = max(s.Replicas, 1), cmp.Or(s.Dir, project.Folder), cmp.Or(s.Role, project.Server)
+	}
+	return &project.Project{Dir: dir, Services: services}
+}
+
+// runOf runs a project once, with these faults.
+func runOf(t *testing.T, p *project.Project, entries ...faults.Entry) *simtest.Outcome {
+	t.Helper()
+	test, err := Open(p)
+	if err != nil {
+		t.Fatal(err)
+	}
+	cfg := test.Config
+	cfg.Records, cfg.Settle = true, -1
+	plan := faults.Plan{Version: faults.Version, Seed: 1, Faults: append([]faults.Entry{}, entries...)}
+	cfg.Adapt, cfg.Faults = false, faults.Model{}
+	o, err := simtest.Replay(cfg, plan, test.Build)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return o
+}
+
+// logOf has the lines that all nodes have printed, each after the name of its node.
+func logOf(o *simtest.Outcome) string {
+	var log strings.Builder
+	for _, r := range o.Result.Trace.Records() {
+		if r.Kind == sim.KindLog {
+			log.WriteString(o.Result.Trace.NodeNames[r.Node] + ": " + r.Text + "\n")
+		}
+	}
+	return log.String()
+}
+
+// requireLog fails unless a run has passed, and has printed exactly some lines.
+func requireLog(t *testing.T, o *simtest.Outcome, lines ...string) {
+	t.Helper()
+	if want := strings.Join(lines, "\n") + "\n"; o.Failed() || logOf(o) != want {
+		t.Fatalf("the log is\n%swant\n%sand a run that passes: %v", logOf(o), want, o.Findings)
+	}
+}
+
+// requireFailure fails unless a run has violated a property, and its detail has some parts.
+func requireFailure(t *testing.T, o *simtest.Outcome, property string, parts ...string) {
+	t.Helper()
+	if !o.Failed() || o.Findings[0].Property != property {
+		t.Fatalf("the findings are %v, want a violation of %s; the log is\n%s", o.Findings, property, logOf(o))
+	}
+	for _, part := range parts {
+		if !strings.Contains(o.Findings[0].Detail, part) {
+			t.Errorf("%q lacks %q", o.Findings[0].Detail, part)
+		}
+	}
+}

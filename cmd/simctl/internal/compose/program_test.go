@@ -1,0 +1,104 @@
+//go:build linux && amd64
+
+package compose
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/sim/history"
+)
+
+func idle() project.Service { return script("idle", project.Server, "sleep infinity") }
+
+func TestAClientWithoutACheckerIsOneOperation(t *testing.T) {
+	dir := folder(t, nil)
+	o := runOf(t, projectOf(dir, idle(), project.Service{Name: "suite", Role: project.Client, Command: []string{"true"}}))
+	if h := o.Result.Operations; o.Failed() || len(h) != 1 || h[0].Outcome != history.OK || h[0].Call() != "run(true)" {
+		t.Errorf("the history is %v, and the findings are %v", h, o.Findings)
+	}
+	o = runOf(t, projectOf(dir, idle(), script("suite", project.Client, "echo 1 failed; exit 1")))
+	requireFailure(t, o, "exit", "suite exited with status 1", "1 failed")
+}
+
+func TestTextsHaveNoPlaceholders(t *testing.T) {
+	s := project.Service{Name: "user", Role: project.Client, Command: []string{"grep", "-ahzoF", "{n}", "/proc/self/environ", "/run/secrets/key"}}
+	s.Env = []string{"log.format={n}"}
+	s.Files = map[string]string{"/run/secrets/key": "{n}"}
+	requireLog(t, runOf(t, projectOf(folder(t, nil), idle(), s)), "user: {n}\x00{n}\x00")
+}
+
+func TestNamesResolve(t *testing.T) {
+	web := script("My_Web", project.Server, "sleep infinity")
+	web.Replicas, web.Aliases = 2, []string{"front"}
+	user := script("user", project.Client, `for name in My_Web front My_Web-2 n1 $(hostname); do
+		echo $name $(getent ahostsv4 $name | grep STREAM | cut -d' ' -f1 | sort)
+	done`)
+	user.Hostname = "laptop"
+	o := runOf(t, projectOf(folder(t, nil), web, script("n1", project.Server, "echo third; sleep infinity"), user))
+	requireLog(t, o, "service_n1: third", "user: My_Web 10.0.0.1 10.0.0.2", "user: front 10.0.0.1 10.0.0.2",
+		"user: My_Web-2 10.0.0.2", "user: n1 10.0.0.3", "user: laptop 10.0.1.1")
+}
+
+func TestWhatANodeSeesOfTheMachine(t *testing.T) {
+	outside := folder(t, map[string]string{"secret": "hidden\n", "other.conf": "bound\n"})
+	dir := folder(t, map[string]string{
+		".env": "", ".git/HEAD": "", "failures/a.yaml": "", "found/a.yaml": "version: 1\nscenario: compose/x\n",
+		"conf/app.conf": "replaced\n", "conf/kept.conf": "kept\n",
+	})
+	if err := os.Symlink(outside+"/secret", dir+"/link"); err != nil {
+		t.Fatal(err)
+	}
+	user := script("user", project.Client, `pwd; echo $(ls -A); cat conf/*
+		cat link `+outside+`/secret 2>/dev/null
+		for folder in . /opt/guest conf /data; do touch $folder/new 2>/dev/null && echo writes $folder; done`)
+	user.Dir, user.Volumes = "/app", []string{"/data"}
+	user.Binds = []project.Bind{{Source: dir, Target: "/app"}, {Source: outside + "/other.conf", Target: "/app/conf/app.conf"}}
+	requireLog(t, runOf(t, projectOf(dir, idle(), user)), "user: /app", "user: .env conf link", "user: bound", "user: kept", "user: writes /data")
+}
+
+func TestToolsComeFromTheProjectAndThenFromThePath(t *testing.T) {
+	machine := folder(t, map[string]string{
+		"bin/first": "#!/bin/sh\necho machine\n", "bin/second": "#!/bin/sh\necho machine\n", "lib/empty": "",
+	})
+	t.Setenv("PATH", machine+"/bin:"+os.Getenv("PATH"))
+	dir := folder(t, map[string]string{"node_modules/.bin/first": "#!/bin/sh\necho project\n", "start.sh": "#!/bin/sh\nfirst && second\n"})
+	user := project.Service{Name: "user", Role: project.Client, Command: []string{"./start.sh"}}
+	requireLog(t, runOf(t, projectOf(dir, idle(), user)), "user: project", "user: machine")
+}
+
+func TestARunDoesNotDependOnThePlaceOfTheProject(t *testing.T) {
+	hash := func(text string) uint64 {
+		dir := folder(t, map[string]string{"data/text": text})
+		return runOf(t, projectOf(dir, idle(), script("user", project.Client, "cat data/* | wc -c"))).Hash()
+	}
+	if first := hash("a"); hash("a") != first || hash("b") == first {
+		t.Error("want one trace hash for two copies of a project, and another for other content")
+	}
+}
+
+func TestCommandsThatCannotRunAreRefused(t *testing.T) {
+	dir := folder(t, map[string]string{"crlf.sh": "#!/bin/sh\r\n", "plain.sh": "#!/bin/sh\n", "bare": "echo\n"})
+	if err := os.Chmod(filepath.Join(dir, "plain.sh"), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	outside := folder(t, map[string]string{"tool": "#!/bin/sh\n"})
+	for command, want := range map[string]string{
+		"no-such-program": "is not in .venv/bin, node_modules/.bin or this machine's PATH",
+		"./missing":       "the node has no file /opt/guest/missing",
+		outside + "/tool": "the node has no file " + outside,
+		"./crlf.sh":       "Unix line endings",
+		"./plain.sh":      "chmod +x",
+		"./bare":          "begins with #!",
+	} {
+		_, err := Open(projectOf(dir, project.Service{Name: "web", Replicas: 2, Command: []string{command}}))
+		r, ok := errors.AsType[*project.Refusal](err)
+		if !ok || r.Service != "web" || r.Key != "command" || strings.Count(err.Error(), want) != 1 {
+			t.Errorf("%s: the error is %v, want one refusal with %q", command, err, want)
+		}
+	}
+}
