@@ -3,8 +3,10 @@ package recorded
 import (
 	"cmp"
 	"iter"
+	"maps"
 	"slices"
 	"strconv"
+	"time"
 
 	"distsim/sim/history"
 )
@@ -18,6 +20,7 @@ type call struct {
 	request, response Value
 	saw               Value
 	outcome           history.Outcome // as the file has it
+	differed          bool            // a compare-and-set has returned false
 	marks
 	invoked, returned uint64
 	at                place // of the invocation
@@ -26,8 +29,8 @@ type call struct {
 
 func (c *call) reads() bool { return c.f == "read" || c.f == "get" }
 
-// unnumbered is the first client number of processes that have a name.
-const unnumbered = 1_000_000
+// unnumbered is the first client number of processes that have a name, while a file is read.
+const unnumbered = 1_000_000_000
 
 // process does one operation after the other.
 type process struct {
@@ -45,10 +48,15 @@ type builder struct {
 	clock     clock
 	events    uint64
 	numbers   int
-	maxOps    int   // see Options
-	kept      int64 // bytes of text
-	alone     place // of the first transaction, if the file has only their completions
+	maxOps    int        // see Options
+	kept      int64      // bytes of text
+	alone     place      // of the first transaction, if the file has only their completions
+	timed     bool       // times are kept
+	times     []interval // of the calls
 }
+
+// An interval is the times of the two lines of an operation.
+type interval struct{ from, to stamp }
 
 // take enters an event.
 func (b *builder) take(e *event) error {
@@ -93,6 +101,9 @@ func (b *builder) invoke(p *process, e *event) error {
 	}
 	p.open, p.since = b.calls.n, b.clock.latest
 	b.clock.tick(stampOf(e))
+	if b.timed {
+		b.times = append(b.times, interval{from: stampOf(e)})
+	}
 	b.invoked[p.client]++
 	b.calls.add(call{id: history.ID{Client: p.client, N: b.invoked[p.client]}, process: p.number, f: e.f, key: e.key, request: e.value, marks: e.marks, invoked: b.events, at: e.at})
 	return nil
@@ -107,10 +118,13 @@ func (b *builder) complete(p *process, e *event) error {
 		return b.at(e.at, "this response is to %s, but process %s invoked %s in line %d", brief(e.f), brief(e.process), brief(c.f), c.at.line)
 	case !e.key.isNil() && !c.key.isNil() && e.key != c.key:
 		return b.at(e.at, "this response is for key %s, but the invocation in line %d is for key %s", brief(e.key), c.at.line, brief(c.key))
-	case now.line > 0 && p.since.line > 0 && now.time < p.since.time:
+	case now.line > 0 && p.since.line > 0 && now.time < p.since.time-now.slack(time.Millisecond):
 		return b.at(e.at, outOfOrder, p.since.line)
 	}
 	b.clock.tick(now)
+	if b.timed {
+		b.times[p.open].to = now
+	}
 	p.open, c.final = -1, c.final || e.final
 	if c.key.isNil() {
 		c.key = cmp.Or(e.key, c.key)
@@ -142,6 +156,29 @@ func (b *builder) completeAlone(p *process, e *event) error {
 		c.returned += 1 << 62
 	}
 	return err
+}
+
+// numberNamed gives the processes that have a name the numbers after those of the others, and returns their names.
+func (b *builder) numberNamed() map[int]string {
+	byClient, last := map[int]string{}, 0
+	for name, p := range b.processes {
+		if _, err := strconv.Atoi(name); err != nil && p.client >= unnumbered {
+			byClient[p.client] = name
+		} else {
+			last = max(last, p.client)
+		}
+	}
+	if len(byClient) == 0 {
+		return nil
+	}
+	numbers, names := map[int]int{}, map[int]string{}
+	for i, client := range slices.Sorted(maps.Keys(byClient)) {
+		numbers[client], names[last+1+i] = last+1+i, byClient[client]
+	}
+	for c := range b.calls.all {
+		c.id.Client = cmp.Or(numbers[c.id.Client], c.id.Client)
+	}
+	return names
 }
 
 // pile is a list that may grow large: its parts are not copied as it does.

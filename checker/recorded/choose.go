@@ -20,6 +20,9 @@ func noModel(what string) error {
 func choose(calls *pile, opt *Options) (m *Model, hint string, err error) {
 	models := Models()
 	if c := calls.findName(func(f string) bool { return !slices.ContainsFunc(models, func(m *Model) bool { return m.has(f) }) }); c != nil {
+		if len(guaranteesOf(c.f)) > 0 {
+			return nil, "", c.errorf("%v", needsGuarantee(c.f))
+		}
 		return nil, "", c.errorf("%v", noModel("the operation "+brief(c.f)))
 	}
 	switch {

@@ -54,6 +54,18 @@ func (c *clock) tick(s stamp) {
 }
 
 // wentBack reports a step back of more than a quarter of the whole history.
-func (c *clock) wentBack() bool { return c.from.time-c.to.time > (c.latest.time-c.earliest.time)/4 }
+func (c *clock) wentBack() bool {
+	return c.from.time-c.to.time > max((c.latest.time-c.earliest.time)/4, c.to.slack(time.Second))
+}
+
+// slack is d for a date, and 0 for a time whose unit is unknown. Several programs may append to one file: some round their
+// dates to milliseconds, and any may be held up between reading the clock and writing.
+func (s stamp) slack(d time.Duration) float64 {
+	const year2001 = 1e18 // in nanoseconds
+	if s.time < year2001 {
+		return 0
+	}
+	return float64(d)
+}
 
 const outOfOrder = "the time goes back: this line is earlier than line %d. Sort the lines by time, or remove the times if the order of the lines is right"

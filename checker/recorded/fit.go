@@ -2,6 +2,7 @@ package recorded
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -10,9 +11,10 @@ import (
 )
 
 // misfit refuses a history whose model was inferred, if no read returns the type of any write. Every read
-// would be a violation, and it is far more likely that the file is of a test that has no model here.
+// would be a violation, and it is far more likely that the file is of a test that has no model here. With a model
+// that was given, a violation mentions the types; [History.note] does that for single values.
 func (h *History) misfit(calls *pile) error {
-	if h.opt.Model != nil || h.Model.values == nil || h.hint != "" {
+	if h.opt.Model == KV || h.opt.Model == Register || h.Model.values == nil || h.hint != "" {
 		return nil
 	}
 	var writes, reads typesOf
@@ -29,6 +31,11 @@ func (h *History) misfit(calls *pile) error {
 		}
 	}
 	if writes.first == nil || reads.first == nil {
+		return nil
+	}
+	if h.opt.Model != nil {
+		h.hint = fmt.Sprintf("the types differ: line %d writes %s, and line %d returns %s",
+			writes.first.at.line, described(writes.example), reads.first.endLine, described(reads.example))
 		return nil
 	}
 	return reads.first.errorf("no model fits, because no read returns the type of any write: line %d writes %s, and line %d returns %s; to check it anyway, use --model %s",

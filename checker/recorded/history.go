@@ -62,6 +62,11 @@ type History struct {
 	hasResults bool // a read or a transaction has returned a value
 	unrecorded int  // operations that are ok, but lack their result
 	logs       logFacts
+
+	run   []history.Op   // that the calls were made of, if they are not from a file
+	named map[int]string // the processes that have a name, by their number in Ops
+	times []interval     // of the calls, if the model needs them
+	began stamp
 }
 
 // Read makes operations of a recorded history. Those without an end are of unknown outcome.
@@ -71,6 +76,7 @@ func Read(r io.Reader, opt Options) (*History, error) {
 		return nil, err
 	}
 	b := builder{source: s, maxOps: opt.MaxOps, processes: map[string]*process{}, invoked: map[int]int{}}
+	b.timed = opt.Model != nil && opt.Model.service != nil && opt.Model.service.timed
 	switch err := s.events(opt.Format, b.take); {
 	case err != nil:
 		return nil, err
@@ -80,7 +86,7 @@ func Read(r io.Reader, opt Options) (*History, error) {
 	case b.clock.wentBack():
 		return nil, s.at(place{b.clock.to.line, 1}, outOfOrder, b.clock.from.line)
 	}
-	h := &History{Model: opt.Model, opt: opt}
+	h := &History{Model: opt.Model, opt: opt, named: b.numberNamed(), times: b.times, began: b.clock.earliest}
 	if b.alone.line > 0 {
 		h.untimed, h.remark = true, "the file has no invocations, so process order and real-time order were not checked"
 	}
@@ -101,7 +107,7 @@ func (h *History) interpret(calls *pile, format Format) (err error) {
 		}
 	}
 	if c := calls.findName(func(f string) bool { return !h.Model.has(f) }); c != nil {
-		return c.errorf("%s is not an operation of the %s model, which has %s", brief(c.f), h.Model.Name, strings.Join(h.Model.fs, ", "))
+		return c.errorf("%s is not an operation of the %s model, which has %s%s", brief(c.f), h.Model.Name, strings.Join(h.Model.fs, ", "), suggestion(c.f, h.Model.fs))
 	}
 	if err := h.Model.prepare(h, calls, format); err != nil {
 		return err
@@ -115,6 +121,11 @@ func (h *History) interpret(calls *pile, format Format) (err error) {
 	h.Ops = make([]history.Op, 0, calls.n)
 	for c := range calls.drain() {
 		o := history.Op{ID: c.id, Process: c.process, Outcome: c.outcome, Invoked: c.invoked, Returned: c.returned}
+		if h.run != nil {
+			from := &h.run[len(h.Ops)]
+			o.InvokedAt, o.ReturnedAt, o.Life = from.InvokedAt, from.ReturnedAt, from.Life
+			o.Note, o.Audit, o.Setup = from.Note, from.Audit, from.Setup
+		}
 		if err := h.Model.translate(h, c, &o); err != nil {
 			return err
 		}

@@ -145,11 +145,15 @@ func fromJSON(raw json.RawMessage) Value {
 	if v := plainArray(raw); v != absent {
 		return v
 	}
+	return canonical(parseJSON(raw))
+}
+
+func parseJSON(valid []byte) form {
 	var v any
-	d := json.NewDecoder(bytes.NewReader(raw))
+	d := json.NewDecoder(bytes.NewReader(valid))
 	d.UseNumber()
 	d.Decode(&v)
-	return canonical(jsonForm(v))
+	return jsonForm(v)
 }
 
 func jsonForm(v any) form {

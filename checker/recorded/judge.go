@@ -56,6 +56,7 @@ func (h *History) report(results []checker.Result, err error) ([]checker.Result,
 		} else if vacuous != "" {
 			r.Verdict, r.Detail = checker.Unknown, vacuous
 		}
+		r.Detail += h.legend(r.Ops)
 		if h.remark != "" {
 			r.Detail += "; " + h.remark
 		}
@@ -63,6 +64,18 @@ func (h *History) report(results []checker.Result, err error) ([]checker.Result,
 		r.Detail = escape.Line(r.Detail)
 	}
 	return results, nil
+}
+
+// legend says which processes of the file the clients of some operations are, if those have names.
+func (h *History) legend(named []history.Op) (text string) {
+	for _, o := range named {
+		if name, ok := h.named[o.ID.Client]; ok {
+			if clause := fmt.Sprintf("; c%d is the process %q", o.ID.Client, brief(name)); !strings.Contains(text, clause) {
+				text += clause
+			}
+		}
+	}
+	return text
 }
 
 // valuesOf are the values that an operation wrote, expected and saw; absent where it has none.

@@ -133,7 +133,7 @@ func translateKV(h *History, c *call, o *history.Op) error {
 		in.Kind, in.Expect, in.Value = ops.CAS, h.cells.encode(expect), h.cells.encode(value)
 		if c.outcome == history.Failed && c.saw != absent {
 			out, o.Outcome = found(c.saw), history.OK
-		} else if c.outcome == history.Failed && h.opt.RefusalsTell {
+		} else if c.outcome == history.Failed && (h.opt.RefusalsTell || c.differed) {
 			out, o.Outcome = ops.Refused(), history.OK
 		}
 	}

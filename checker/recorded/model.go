@@ -20,10 +20,11 @@ type Model struct {
 	prepare   func(h *History, calls *pile, format Format) error // sees all calls before any is translated
 	translate func(h *History, c *call, o *history.Op) error     // sets Input and Output, and may correct Outcome
 	judge     func(h *History, budget checker.Budget) ([]checker.Result, error)
-	values    valuesFunc // nil unless reads return what was written
+	values    valuesFunc   // nil unless reads return what was written
+	service   *combination // nil unless it stands for checkers of package service
 }
 
-// Models are all that there are.
+// Models are those that can be inferred from a file. [Choose] also has the guarantees of services.
 func Models() []*Model {
 	return []*Model{Register, KV, Mutex, Bank, IDs, ListAppend, RWRegister, MultiRegister, Set, SetFull, Counter, Kafka, queue, dirtyRows, dirtyRead, monotonic}
 }
@@ -62,7 +63,7 @@ func translateRegister(h *History, c *call, o *history.Op) error {
 		in.Expect, in.Value, _ = c.request.pair()
 		if c.outcome == history.Failed && c.saw != absent {
 			out, o.Outcome = registerHas{Value: c.saw}, history.OK
-		} else if c.outcome == history.Failed && h.opt.RefusalsTell {
+		} else if c.outcome == history.Failed && (h.opt.RefusalsTell || c.differed) {
 			in.Access, o.Outcome = spec.Differ, history.OK
 		}
 	}
@@ -91,6 +92,9 @@ func (h *History) prepareValues(calls *pile, format Format) (err error) {
 	answered := func(c *call) bool { return c.reads() && c.outcome == history.OK }
 	late := calls.has(valueInResponse)
 	for c := range calls.all {
+		if c.f == "cas" && c.outcome == history.OK && c.response == "false" {
+			c.outcome, c.differed = history.Failed, true
+		}
 		if err := settle(c, late); err != nil {
 			return err
 		}

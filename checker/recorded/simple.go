@@ -19,6 +19,9 @@ var Mutex = &Model{
 		if o.Input, o.Output = spec.Acquire, (spec.Done{}); c.f == "release" {
 			o.Input = spec.Release
 		}
+		if c.outcome == history.OK && c.response == "false" { // the mutex was taken, or not the client's
+			o.Outcome = history.Failed
+		}
 		return nil
 	},
 	judge: func(h *History, budget checker.Budget) ([]checker.Result, error) {

@@ -1,7 +1,6 @@
 package recorded
 
 import (
-	"bytes"
 	"cmp"
 	"encoding/json"
 	"fmt"
@@ -62,6 +61,10 @@ func asked(call *history.Op) object {
 		}
 		return object{F: name, Value: value(strings.TrimSuffix(rest, ")"))}
 	}
+	return askedOfMap(op)
+}
+
+func askedOfMap(op ops.Op) object {
 	o := object{F: op.Kind.String(), Key: value(op.Key)}
 	switch op.Kind {
 	case ops.Put, ops.Append:
@@ -118,12 +121,4 @@ func heardAsJepsen(o object, op *history.Op) object {
 }
 
 // value is a number, a text, or a list or map of those in JSON.
-func value(v any) json.RawMessage {
-	var text bytes.Buffer
-	e := json.NewEncoder(&text)
-	e.SetEscapeHTML(false)
-	if err := e.Encode(v); err != nil {
-		panic(err) // these can be encoded
-	}
-	return bytes.TrimSpace(text.Bytes())
-}
+func value(v any) json.RawMessage { return json.RawMessage(jepsen.Encode(v)) }

@@ -31,7 +31,7 @@ func Fencing(h []history.Op) ([]checker.Result, error) {
 			break
 		}
 	}
-	return []checker.Result{result(tokensIncrease, 0, found)}, nil
+	return []checker.Result{result(tokensIncrease, 0, cmp.Or(found, vacuousUnless(false)))}, nil
 }
 
 // Leases is [Fencing], and also checks that no lock stays held for ever. It needs an audit that tries to take every

@@ -1,5 +1,8 @@
 // Package jepsen spells transactions, and operations on sets, counters and logs, as Jepsen's workloads do.
 // The writers of histories in EDN and in JSON share it, and package recorded reads both.
+//
+// It also reads the lines that a native program appends to $SIM_HISTORY (event.go), and makes values of package ops
+// of them (ordinary.go, json.go).
 package jepsen
 
 import (

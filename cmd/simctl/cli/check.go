@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -46,13 +47,20 @@ history.txt, jepsen.log), Porcupine's test data and JSON lines, compressed or no
 file - is standard input.
 
 Models: register, kv, mutex, bank, ids, list-append, rw-register, multi-register, set,
-set-full, counter, kafka, queue, dirty-rows, dirty-read, monotonic.
+set-full, counter, kafka, queue, dirty-rows, dirty-read, monotonic. A level or an
+initial value may follow the name: list-append:serializable, register:0.
+
+For a service, name its guarantee as the model: exactly-once, at-least-once, at-most-once,
+atomic-commit, saga, fencing, leases, exclusive-for:2s, one-holder:100ms, unique-ids,
+increasing-ids, increasing-ids-per-client, time-based-ids:41-10-12. Join several with +.
+The names are those of x-sim.check, and the files those that clients write to $SIM_HISTORY.
 
 Exit status: 0 all pass, 1 a history fails, 2 usage error or unreadable file,
-3 inconclusive (the budget ran out, or no operation succeeded).`,
+3 inconclusive (the budget ran out, or there was nothing to check).`,
 		Example: `  simctl check history.edn
   simctl check --model register --initial 0 store/*/history.edn.gz
   simctl check --level snapshot-isolation --html cycle.html history.edn
+  simctl check --model exactly-once history.jsonl
   simctl check --json - < history.jsonl`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) == 0 {
@@ -81,7 +89,7 @@ Exit status: 0 all pass, 1 a history fails, 2 usage error or unreadable file,
 
 func (f *checkFlags) add(cmd *cobra.Command) {
 	f.given = cmd.Flags().Changed
-	cmd.Flags().StringVar(&f.model, "model", "auto", "the object that the history operates on, such as register or list-append; auto detects it")
+	cmd.Flags().StringVar(&f.model, "model", "auto", "the object that the history operates on, such as register or list-append, or a guarantee, such as exactly-once; auto detects an object")
 	cmd.Flags().StringVar(&f.format, "format", "auto", "the file format: edn, log (jepsen.log, history.txt), jsonl, or auto")
 	cmd.Flags().StringVar(&f.initial, "initial", "nil", "the initial value of a register or of every key, or the total of a bank")
 	cmd.Flags().StringVar(&f.nil, "nil", "value", "what a read of nil means: value (the key is absent) or unknown (no information)")
@@ -102,16 +110,13 @@ func (f *checkFlags) options() (recorded.Options, error) {
 	if l, ok := txn.ParseLevel(f.level); ok {
 		f.level = l.String() // of a synonym
 	}
-	name := strings.TrimPrefix(strings.ToLower(f.model), "cas-")
-	var models []string
-	for _, m := range recorded.Models() {
-		if models = append(models, m.Name); m.Name == name {
-			opt.Model = m
-		}
+	if !f.given("initial") {
+		opt.Initial = ""
+	}
+	if err := f.chooseModel(&opt); err != nil {
+		return opt, fmt.Errorf("--model %s: %w", f.model, err)
 	}
 	switch {
-	case opt.Model == nil && name != "auto":
-		return opt, fmt.Errorf("--model %s: want %s or auto", f.model, strings.Join(models, ", "))
 	case opt.Format != recorded.Auto && opt.Format != recorded.EDN && opt.Format != recorded.Log && opt.Format != recorded.JSONLines:
 		return opt, fmt.Errorf("--format %s: want edn, log, jsonl or auto", f.format)
 	case f.nil != "value" && f.nil != "unknown":
@@ -122,12 +127,27 @@ func (f *checkFlags) options() (recorded.Options, error) {
 		return opt, fmt.Errorf("--level %s: want %s for kv; %s for transactions; or %s", f.level,
 			strings.Join(texts(levels.All()), ", "), strings.Join(texts(txn.Levels()), ", "), strongest)
 	}
-	if !f.given("initial") {
-		opt.Initial = ""
-	}
 	opt.NilIsUnknown, opt.FailUnwritten = f.nil == "unknown", f.unwritten == "fail"
 	opt.MaxOps = int(min(addressSpace()/bytesPerOp, math.MaxInt32))
 	return opt, nil
+}
+
+// chooseModel reads --model, whose name may include the level or the initial value.
+func (f *checkFlags) chooseModel(opt *recorded.Options) error {
+	if strings.EqualFold(f.model, "auto") {
+		return nil
+	}
+	c, err := recorded.Choose(f.model)
+	switch {
+	case err != nil:
+		return err
+	case c.Level != "" && f.given("level"):
+		return errors.New("it has a level, so leave out --level")
+	case c.Initial != "" && f.given("initial"):
+		return errors.New("it has an initial value, so leave out --initial")
+	}
+	opt.Model, opt.Initial, f.level = c.Model, cmp.Or(c.Initial, opt.Initial), cmp.Or(c.Level, f.level)
+	return nil
 }
 
 // applyTo refuses an option that would have no effect on a history of a model.

@@ -32,7 +32,7 @@ func TestCheck(t *testing.T) {
 		{"lost.edn sound.edn --initial 0", 1, "lost.edn: FAIL, stale read: c1#1 read() returned 0"},
 		{"lost.edn --nil unknown --model cas-register --format EDN", 1, "phantom value"},
 		{"lost.edn --model kv", 2, "lost.edn:1:1: write has no key"},
-		{"lost.edn --model stack", 2, "--model stack: want register, kv, mutex, bank, ids, list-append, rw-register, multi-register, set, set-full, counter, kafka, queue, dirty-rows, dirty-read, monotonic or auto"},
+		{"lost.edn --model stack", 2, `--model stack: there is no checker "stack"; want one of register, kv, mutex, bank, ids, list-append,`},
 		{"lost.edn --format xml", 2, "--format xml: want edn, log, jsonl or auto"},
 		{"lost.edn --nil none", 2, "--nil none: want value or unknown"},
 		{"silent.edn", 3, "INCONCLUSIVE, no operation succeeded, so the history is inconclusive (linearizable; 1 operation: 1 unknown)"},

@@ -28,6 +28,9 @@ func levelsOf(m *recorded.Model) []string {
 	case recorded.Set, recorded.SetFull, recorded.Counter, recorded.Kafka:
 		return nil
 	}
+	if !slices.Contains(recorded.Models(), m) { // a guarantee of a service
+		return nil
+	}
 	return []string{linearizable}
 }
 

@@ -32,6 +32,8 @@ const (
 	simctl     = "distsim/cmd/simctl/internal/"
 	misuse     = "distsim/internal/misuse"
 	safety     = "distsim/internal/safety"
+	spelling   = "distsim/internal/spelling"
+	jepsen     = "distsim/internal/jepsen"
 	phrase     = "distsim/sim/transcript/phrase"
 )
 
@@ -64,7 +66,7 @@ func simArrows() []Arrow {
 			"the kernel imports it"},
 		{hosted, []string{"std", volume, guests},
 			"the kernel imports it"},
-		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, guestTrace, guestSuite, guestStdio, container, child, "distsim/sim/guest/...", "golang.org/x/sys/unix"},
+		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, guestTrace, guestSuite, guestStdio, container, child, jepsen, misuse, "distsim/sim/guest/...", "golang.org/x/sys/unix"},
 			"a guest is a node like any other, and does not know how it is tested"},
 		{"distsim/sim/guest/internal/system/...", []string{"std", "distsim/sim/guest/internal/system/..."},
 			"it becomes a part of a guest's standard library"},
@@ -140,8 +142,10 @@ func internalArrows() []Arrow {
 			"it only connects simctl to the guests"},
 		{"distsim/internal/shell", []string{"std", input},
 			"it only quotes words"},
-		{"distsim/internal/jepsen", []string{"std", history},
-			"histories in EDN and in JSON spell operations alike"},
+		{jepsen, []string{"std", history, spelling},
+			"histories in EDN and in JSON spell operations alike, and every guest imports it"},
+		{spelling, []string{"std"},
+			"it only compares words"},
 		{"distsim/internal/shrunk", []string{"std", "distsim/sim", phrase, "distsim/sim/run/...", "distsim/faults/..."},
 			"go test and simctl say the same about a shrunk plan"},
 		{textFile, []string{"std"},
@@ -159,7 +163,7 @@ func internalArrows() []Arrow {
 
 func faultsArrows() []Arrow {
 	return []Arrow{
-		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, guests, guestTrace, startup, names, reruns, "distsim/faults"},
+		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, guests, guestTrace, startup, names, reruns, spelling, "distsim/faults"},
 			"faults are values; they strike whatever runs"},
 		{"distsim/faults/planfile", []string{"std", "distsim/sim", history, "distsim/faults", guests, input, textFile, yaml},
 			"the codec is the only part of faults that sees YAML"},
@@ -197,7 +201,7 @@ func checkerArrows() []Arrow {
 	return []Arrow{
 		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, guestTrace, activity, nodeNames, "distsim/checker/...", misuse, safety, porcupine},
 			"a bug in a server must not hide in the checker that judges it"},
-		{"distsim/checker/recorded", []string{"std", history, input, "distsim/checker/...", "distsim/internal/jepsen", phrase, "golang.org/x/text/..."},
+		{"distsim/checker/recorded", []string{"std", history, input, "distsim/checker/...", jepsen, lazyRegexp, misuse, spelling, phrase, "golang.org/x/text/..."},
 			"files from elsewhere come in any encoding"},
 	}
 }

@@ -67,3 +67,6 @@ func (n *node) onKilled(process int64, title string) bool {
 func (n *node) lostChild() bool {
 	return n.children.graceEnds > 0 && n.proc.Elapsed() < n.children.graceEnds
 }
+
+// anyKilled reports whether a fault has killed a process of this incarnation.
+func (c *children) anyKilled() bool { return c.graceEnds > 0 }

@@ -32,6 +32,7 @@
 //	recovered.go   the panics that net/http has recovered and logged
 //	console.go     standard input and output as a protocol
 //	operations.go  the operations that a client records
+//	history.go     those that a native program appends to $SIM_HISTORY
 //	assertions.go  the assertions of the Antithesis SDK
 //	records.go     joins the pieces in which those are written
 //	inspect.go     stacks and open operations, on request

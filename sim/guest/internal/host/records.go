@@ -49,6 +49,20 @@ func (r *records) add(writer int64, data []byte) []byte {
 	return r.take(anyPiece)
 }
 
+// addLine is add for records that are one line each.
+func (r *records) addLine(writer int64, data []byte) []byte {
+	r.pieces = append(r.pieces, piece{writer, bytes.Clone(data)})
+	r.size += len(data)
+	if !bytes.HasSuffix(data, []byte("\n")) {
+		return nil
+	}
+	own := func(p piece) bool { return p.writer == writer }
+	if len(r.pieces) > 1 && parseObject(r.join(own)) != nil {
+		return r.take(anyPiece)
+	}
+	return r.take(own)
+}
+
 func (r *records) unfinished(which func(piece) bool) bool {
 	return errors.Is(parseObject(r.join(which)), io.ErrUnexpectedEOF)
 }
