@@ -188,7 +188,7 @@ func (s *service) lostEnv(image stage) []string {
 	})
 }
 
-var forTools = lazyregexp.New(`^(PATH|HOME|VIRTUAL_ENV|JAVA_HOME|GOPATH|GOOS|GOARCH|CGO_ENABLED|DEBIAN_FRONTEND|PYTHONUNBUFFERED|PYTHONDONTWRITEBYTECODE|` +
+var forTools = lazyregexp.New(`^(PATH|HOME|VIRTUAL_ENV|JAVA_HOME|USER|GOPATH|GOCACHE|GOMODCACHE|GOOS|GOARCH|CGO_ENABLED|DEBIAN_FRONTEND|PYTHONUNBUFFERED|PYTHONDONTWRITEBYTECODE|` +
 	`(PIP|POETRY|UV|NPM|PNPM|YARN|CARGO|RUSTUP)_\w+|\w+_(VERSION|SHA256))$`)
 
 // noteDockerfile says what the image would add to the service's command.
@@ -209,18 +209,37 @@ func (s *service) inNode(image stage, file string) string {
 		return file
 	}
 	for _, c := range slices.Backward(image.copies) {
-		source := filepath.Join(s.context(), c.Source)
-		if rest, ok := strings.CutPrefix(file, c.Target); ok && within(c.Target, file) {
-			if info, err := os.Stat(source); err == nil && !info.IsDir() && path.Base(file) == info.Name() {
-				rest = ""
-			}
-			source = filepath.Join(source, rest)
-			if _, err := os.Stat(source); err == nil && within(s.dir, source) {
-				return path.Join(Folder, s.relative(source))
-			}
+		source := origin(Bind{filepath.Join(s.context(), c.Source), c.Target}, file)
+		if _, err := os.Stat(source); err == nil && within(s.dir, source) {
+			return path.Join(Folder, s.relative(source))
 		}
 	}
 	return ""
+}
+
+// origin is the real file that a COPY suggests for a path of the image, or "".
+func origin(c Bind, file string) string {
+	info, err := os.Stat(c.Source)
+	switch {
+	case err != nil:
+		return ""
+	case !info.IsDir() && (file == c.Target && path.Ext(file) != "" || file == path.Join(c.Target, info.Name())):
+		return c.Source
+	case info.IsDir() && within(c.Target, file):
+		return filepath.Join(c.Source, strings.TrimPrefix(file, c.Target))
+	case info.IsDir() && within(file, c.Target) && strings.HasSuffix(c.Source, strings.TrimPrefix(c.Target, file)):
+		return filepath.Clean(strings.TrimSuffix(c.Source, strings.TrimPrefix(c.Target, file)))
+	default:
+		return ""
+	}
+}
+
+// translate replaces a path of the image by that in the node, if there is one.
+func (s *service) translate(image stage, word string) string {
+	if !path.IsAbs(word) || word == "/" {
+		return word
+	}
+	return cmp.Or(s.inNode(image, word), word)
 }
 
 // guessWorkingDir is a value of working_dir for the folder in which the image would run.
@@ -257,9 +276,7 @@ func (s *service) guessCommand() string {
 		return "command: " + todo
 	}
 	for i, word := range words {
-		if path.IsAbs(word) && word != "/" {
-			words[i] = cmp.Or(s.inNode(image, word), word)
-		}
+		words[i] = s.translate(image, word)
 	}
 	switch {
 	case len(entrypoint) == 0:

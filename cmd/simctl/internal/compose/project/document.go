@@ -115,6 +115,9 @@ func (p parser) expand(n *yaml.Node, depth int) (*yaml.Node, error) {
 	if strings.HasPrefix(n.Tag, "!") && !strings.HasPrefix(n.Tag, "!!") && n.Tag != resetTag && n.Tag != overrideTag {
 		return nil, p.errorAt(n, "unknown tag %s; want !reset or !override, or quote the value", n.Tag)
 	}
+	if strings.Contains(n.Value, "\x00") {
+		return nil, p.errorAt(n, "a value has a NUL character, which no program can get")
+	}
 	out := &yaml.Node{Kind: n.Kind, Tag: n.Tag, Style: n.Style &^ yaml.FlowStyle, Value: n.Value, Line: n.Line}
 	if n.Kind == yaml.MappingNode {
 		return out, p.expandMapping(out, n, depth)

@@ -35,7 +35,7 @@ type folder struct {
 	size  int
 }
 
-var errOutside = errors.New("it is outside the project's folder, which only bind mounts may leave")
+var errOutside = errors.New("it is outside the project's folder, which only bind mounts may leave; copy it into that folder")
 
 // within reports whether a clean path is dir or below it.
 func within(dir, file string) bool {

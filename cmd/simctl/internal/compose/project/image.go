@@ -50,7 +50,7 @@ func lookAlike(image string) (server, difference string) {
 		return Redis, "has modules that the installed Redis lacks"
 	case has("valkey", "keydb", "dragonfly"):
 		return Redis, "is another server than Redis, and may fail in other ways"
-	case name == "redis":
+	case name == Redis:
 		return Redis, "may have other variables and defaults than the official image"
 	default:
 		return "", ""
@@ -83,7 +83,7 @@ func (s *service) readCommand() {
 			return
 		}
 		words, ok = splitScript(script, s.env)
-		if !ok || len(s.Command) > 3 || !isServer(server, unwrap(words)) {
+		if !ok || !isServer(server, unwrap(words)) {
 			s.refuse("command", "a script cannot start the installed server; give only its arguments, and move other steps to a setup job",
 				s.plainServer(server))
 			words = nil
@@ -113,8 +113,13 @@ func (s *service) plainServer(server string) string {
 	return "command: " + programs[server]
 }
 
+// isServer also knows the forks of Redis, whose commands remain when SimFile replaces their image.
 func isServer(server string, words []string) bool {
-	return len(words) > 0 && path.Base(words[0]) == programs[server]
+	if len(words) == 0 {
+		return false
+	}
+	program := path.Base(words[0])
+	return program == programs[server] || server == Redis && (program == "valkey-server" || program == "keydb-server")
 }
 
 // unwrap drops the words before a program that only pass control to it.
@@ -136,7 +141,7 @@ func shellScript(words []string) (string, bool) {
 	return words[i+2], i >= 0
 }
 
-var commandWord = lazyregexp.New(`(?:^|[;&|(\n]|\b(?:exec|then|else|do|gosu \S+|su-exec \S+)\s|entrypoint\.sh\s)\s*(?:exec\s+)?(?:\S*entrypoint\.sh\s+)?(?:\w+=\S*\s+)*([^\s;&|()]+)`)
+var commandWord = lazyregexp.New(`(?:^|[;&|(\n])\s*(?:(?:exec|then|else|do|(?:gosu|su-exec)\s+\S+|\S*entrypoint\.sh|\w+=\S*)\s+)*([^\s;&|()]+)`)
 
 // startsServer reports whether a command, or a step of its script, is the server.
 func startsServer(server string, words []string) bool {
@@ -144,14 +149,12 @@ func startsServer(server string, words []string) bool {
 	if !ok {
 		return isServer(server, unwrap(words))
 	}
-	for _, user := range []string{"gosu", "su-exec"} {
-		script = strings.NewReplacer(user+" postgres ", "", user+" redis ", "").Replace(script)
-	}
 	return slices.ContainsFunc(commandWord.FindAllStringSubmatch(script, -1), func(match []string) bool { return isServer(server, match[1:]) })
 }
 
 var (
 	shellPiece    = lazyregexp.New("'[^']*'|\"[^\"\\\\`]*\"|[ \t]+|[^\\s'\"\\\\`;&|<>()*?#~]+")
+	positional    = lazyregexp.New(`\$\{?\d`)
 	shellVariable = lazyregexp.New(`\$(?:\w+|\{\w+(?::-[^${}]*)?\})`)
 )
 
@@ -159,7 +162,7 @@ var (
 func splitScript(script string, env map[string]string) (words []string, ok bool) {
 	script = strings.TrimSpace(strings.ReplaceAll(script, "\\\n", ""))
 	pieces := shellPiece.FindAllString(script, -1)
-	if strings.Join(pieces, "") != script {
+	if strings.Join(pieces, "") != script || len(pieces) > maxEntries {
 		return nil, false
 	}
 	open := false // the last word may go on
@@ -172,6 +175,7 @@ func splitScript(script string, env map[string]string) (words []string, ok bool)
 	}
 	for _, piece := range pieces {
 		text, plain := expandShell(piece, env)
+		plain = plain && !positional.MatchString(piece)
 		switch {
 		case piece[0] == '\'':
 			extend(piece[1 : len(piece)-1])

@@ -22,6 +22,7 @@ type Draft struct {
 	File    string   // relative to the working directory
 	Todo    []int    // the lines to complete
 	Guessed []string // the services whose commands are guesses
+	Changed []string // the services whose images are replaced by installed servers
 	LeftOut []string // the services that do not run
 	Others  []string // problems that the file cannot solve
 	Command string   // that runs the test
@@ -74,6 +75,9 @@ func (d *Draft) String() string {
 	}
 	if len(d.Guessed) > 0 {
 		step("Check the commands that are guessed from Dockerfiles: %s.", strings.Join(d.Guessed, ", "))
+	}
+	if len(d.Changed) > 0 {
+		step("Check that the installed servers can stand in for the images of: %s.", strings.Join(d.Changed, ", "))
 	}
 	if len(d.LeftOut) > 0 {
 		step("Check that the test can do without the services that are left out: %s.", strings.Join(d.LeftOut, ", "))
@@ -141,6 +145,9 @@ func (d *drafter) draftServices() (*Project, error) {
 	if err != nil {
 		return &Project{}, err
 	}
+	if dormant := d.dormant(); len(dormant) > 0 {
+		d.Others = append(d.Others, "If the test needs services that have a profile, start over with --profile: "+strings.Join(dormant, ", ")+".")
+	}
 	for _, s := range d.active() {
 		d.draftImage(s)
 	}
@@ -155,9 +162,9 @@ func (d *drafter) draftServices() (*Project, error) {
 	}
 	for _, r := range d.refusals {
 		switch {
-		case r.Why == noClient || r.Key == "command" && r.Add == "":
+		case r.Why == noClient || strings.HasPrefix(r.Why, "replace "+todo):
 		case r.Add == "":
-			d.Others = append(d.Others, "Correct "+d.places.prefix(r.path())+r.Error())
+			d.Others = append(d.Others, "Correct "+p.places.prefix(r.path())+r.Error())
 		default:
 			d.add(r.Service, r.Add, r.Key+": "+r.Why)
 		}
@@ -193,6 +200,7 @@ func (d *drafter) draftImage(s *service) {
 	switch {
 	case s.Image != "":
 		if major := d.version(s.Image); major != 0 && s.Major != 0 && major != s.Major {
+			d.Changed = append(d.Changed, s.Name)
 			d.add(s.Name, fmt.Sprintf("image: %s:%d", s.Image, major), fmt.Sprintf("The installed version, in place of %s.", image))
 		}
 	case s.Role == Workload:
@@ -200,10 +208,11 @@ func (d *drafter) draftImage(s *service) {
 		if major := d.version(server); major != 0 {
 			server = fmt.Sprintf("%s:%d", server, major)
 		}
-		d.add(s.Name, "image: "+server, fmt.Sprintf("Check that the installed server can stand in: %s %s.", image, difference))
+		d.Changed = append(d.Changed, s.Name)
+		d.add(s.Name, "image: "+server, fmt.Sprintf("The installed server. Note that %s %s.", image, difference))
 	case !built && image != "" && (s.lacksCommand() || mountsDocker):
 		d.LeftOut = append(d.LeftOut, s.Name)
-		d.add(s.Name, leaveOut, fmt.Sprintf("Left out, because the image %s is not run. To keep it, replace this line with a command that starts an installed program.", image))
+		d.add(s.Name, leaveOut, fmt.Sprintf("Left out: the image %s is not run. To keep it, replace this line with a command.", image))
 	case !built && image != "" && s.config.Entrypoint == nil && !isToolbox(image):
 		d.add(s.Name, "entrypoint: "+todo, fmt.Sprintf("The image %s is not run. Name the installed program that takes the service's command, or [] if that "+
 			"begins with a program. To leave the service out, replace this line with %s.", image, leaveOut))
@@ -235,7 +244,8 @@ func (d *drafter) draftBuild(s *service) {
 		return
 	}
 	image := s.dockerfile()
-	if s.Role != Workload && (s.lacksCommand() || s.config.Entrypoint == nil && len(image.entrypoint) > 0) {
+	moved := slices.ContainsFunc(s.Command, func(word string) bool { return s.translate(image, word) != word })
+	if s.Role != Workload && (s.lacksCommand() || moved || s.config.Entrypoint == nil && len(image.entrypoint) > 0) {
 		guess, comment := s.guessCommand(), "A guess from the Dockerfile."
 		if guess == "command: "+todo {
 			comment = fmt.Sprintf("The command that starts it, in place of that of %s. To leave the service out, replace this line with %s.", cmp.Or(image.from, "its image"), leaveOut)
@@ -248,10 +258,7 @@ func (d *drafter) draftBuild(s *service) {
 		d.add(s.Name, "working_dir: "+quote(dir), "")
 	}
 	for _, name := range s.lostEnv(image) {
-		value := image.env[name]
-		if path.IsAbs(value) && value != "/" {
-			value = cmp.Or(s.inNode(image, value), value)
-		}
+		value := s.translate(image, image.env[name])
 		d.add(s.Name, fmt.Sprintf("environment:\n  %s: %s", quote(name), quote(value)), "From the Dockerfile's ENV.")
 	}
 }

@@ -127,8 +127,22 @@ func (s source) keeps(path []string, value *yaml.Node) bool {
 		s.refuseOnce(path, "it belongs at the top level, or directly in a service")
 	case slices.Contains(path, "x-sim"):
 		s.refuseOnce(path, "unknown key; "+suggestInXSim(key, known))
-	case !strings.HasPrefix(key, "x-") || faults.Distance(strings.ToLower(key), "x-sim") <= 1:
+	case !strings.HasPrefix(key, "x-") || resemblesXSim(path, value):
 		s.refuseOnce(path, "unknown key; "+suggestKey(path, value, known))
+	}
+	return false
+}
+
+// resemblesXSim reports whether an extension has nearly the name of x-sim, and one of its keys.
+func resemblesXSim(path []string, value *yaml.Node) bool {
+	parent, name := path[:len(path)-1], path[len(path)-1]
+	if len(name) > 8 || faults.Distance(strings.ToLower(name), "x-sim") > 1 {
+		return false
+	}
+	for key := range pairs(value) {
+		if found, _ := ruleFor(append(slices.Clone(parent), "x-sim", key.Value)); found.treatment == honoured {
+			return true
+		}
 	}
 	return false
 }

@@ -184,7 +184,7 @@ func (in *input) first(names ...string) (found []string) {
 
 // show names a file in a message.
 func (in *input) show(file string) string {
-	if name, err := filepath.Rel(in.workDir, file); err == nil && within(filepath.Dir(in.workDir), file) {
+	if name, err := filepath.Rel(in.workDir, file); err == nil && within(in.workDir, file) {
 		return filepath.ToSlash(name)
 	}
 	return file
@@ -226,6 +226,9 @@ func (r *reader) project() (*Project, error) {
 		s.readKeys()
 	}
 	r.relate()
+	if dormant := r.dormant(); len(dormant) > 0 && !slices.ContainsFunc(r.active(), func(s *service) bool { return s.Role == Server }) {
+		r.notes = append(r.notes, "no server runs; these services need a profile: "+strings.Join(dormant, ", "))
+	}
 	for _, s := range r.active() {
 		p.Services = append(p.Services, s.Service)
 	}
@@ -303,6 +306,7 @@ func (r *reader) recordVariables(p *Project) {
 			return true
 		}
 		again := r.newReader(lookupIn(variables))
+		again.name = "" // a copy of the project may be in a folder of another name
 		other, err := again.project()
 		return err != nil || len(again.refusals) > 0 || !reflect.DeepEqual(other, p)
 	}

@@ -284,7 +284,7 @@ func (s source) include(entry *yaml.Node) (model, error) {
 	}
 	in, err := s.includeScope(entry, filepath.Dir(files[0]))
 	if err != nil {
-		return nil, s.errorAt(entry, "include: %w", err)
+		return nil, err
 	}
 	return s.merge(files, in)
 }
@@ -292,18 +292,22 @@ func (s source) include(entry *yaml.Node) (model, error) {
 func (s source) includeScope(entry *yaml.Node, dir string) (scope, error) {
 	if n := child(entry, "project_directory"); n != nil {
 		dir = s.onHost(s.scope.dir, n.Value)
-	}
-	if !within(s.folder.dir, dir) {
-		return scope{}, fmt.Errorf("project_directory: %w", errOutside)
+		if !within(s.folder.dir, dir) || strings.HasPrefix(n.Value, "~") {
+			return scope{}, s.errorAt(n, "include: project_directory: %w", errOutside)
+		}
 	}
 	values := map[string]string{}
 	in := scope{dir: dir, variables: either(s.variables, lookupIn(values)), depth: s.depth + 1}
-	files := items(child(entry, "env_file"))
-	if len(files) == 0 && dir != s.folder.dir { // the project's own .env is among the variables already
+	names := items(child(entry, "env_file"))
+	if len(names) == 0 && dir != s.folder.dir { // the project's own .env is among the variables already
 		return in, s.readDotEnv(dir, values, s.variables)
 	}
-	for _, file := range files {
-		if err := s.readEnvFile(s.onHost(s.scope.dir, file.Value), "", values, s.variables); err != nil {
+	for _, name := range names {
+		file, err := s.reference("include", name)
+		if err == nil {
+			err = s.readEnvFile(file, "", values, s.variables)
+		}
+		if err != nil {
 			return scope{}, err
 		}
 	}

@@ -30,16 +30,23 @@ func (s *service) readVolumes() {
 		mounts[i].Target = path.Clean(mounts[i].Target)
 	}
 	slices.SortStableFunc(mounts, func(a, b types.ServiceVolumeConfig) int { return cmp.Compare(a.Target, b.Target) })
+	s.dropped = map[string]*Refusal{}
 	for _, mount := range mounts {
 		switch {
 		case !path.IsAbs(mount.Target) || mount.Target == "/":
-			s.refuse("volumes", fmt.Sprintf("the target %q must be an absolute path below /", mount.Target), "")
+			s.drop(mount.Target, fmt.Sprintf("the target %q must be an absolute path below /", mount.Target))
 		case mount.Type == types.VolumeTypeBind:
 			s.readBind(mount)
 		case mount.Type == types.VolumeTypeVolume:
 			s.readVolume(mount)
 		default:
 			s.refuse("volumes", fmt.Sprintf("%s has the type %s, but a node has only bind mounts and folders on its disk", mount.Target, mount.Type), ownVolume(mount.Target))
+		}
+	}
+	if len(s.dropped) > 0 {
+		add := s.remaining(mounts)
+		for _, refusal := range s.dropped {
+			refusal.Add = add
 		}
 	}
 }
@@ -49,7 +56,10 @@ func ownVolume(target string) string { return "volumes: " + list(target) }
 
 func (s *service) readBind(mount types.ServiceVolumeConfig) {
 	source, target := s.onHost(s.dir, mount.Source), mount.Target
-	shown := s.show(source)
+	shown := source
+	if within(s.dir, source) {
+		shown = s.relative(source)
+	}
 	if s.holdsData(target) {
 		s.Volumes = append(s.Volumes, target)
 		s.note("volumes", "%s is not used; the server starts without data, on the node's disk", shown)
@@ -62,18 +72,18 @@ func (s *service) readBind(mount types.ServiceVolumeConfig) {
 	}
 	switch {
 	case strings.HasSuffix(source, ".sock") || err == nil && info.Mode()&fs.ModeSocket != 0:
-		s.refuse("volumes", shown+" is a socket, and a node cannot reach real programs; do without it, or leave the service out", s.without(target))
+		s.drop(target, shown+" is a socket, and a node cannot reach real programs; do without it, or leave the service out")
 	case isSystem(source) || isSystem(resolved):
-		s.refuse("volumes", shown+" is a part of the real machine that a node cannot see; do without it, or leave the service out", s.without(target))
+		s.drop(target, shown+" is a part of the real machine that a node cannot see; do without it, or leave the service out")
 	case errors.Is(err, fs.ErrNotExist) && !mount.ReadOnly && path.Ext(target) == "":
 		s.refuse("volumes", fmt.Sprintf("%s does not exist; create it, or if the service writes to %s, make that a folder on the node's disk", shown, target), ownVolume(target))
 	case err != nil:
-		s.refuse("volumes", fmt.Sprintf("cannot mount %s: %v; create it, or do without it", shown, withoutPath(err)), s.without(target))
+		s.drop(target, fmt.Sprintf("cannot mount %s: %v; create it, or do without it", shown, withoutPath(err)))
 	case !info.IsDir() && !info.Mode().IsRegular():
-		s.refuse("volumes", fmt.Sprintf("%s is %s; only files and folders can be mounted", shown, kindOfFile(info.Mode())), s.without(target))
+		s.drop(target, fmt.Sprintf("%s is %s; only files and folders can be mounted", shown, kindOfFile(info.Mode())))
 	case target == Folder && resolved == s.dir:
 	case target == Folder:
-		s.refuse("volumes", Folder+" is the project's folder; mount "+shown+" elsewhere", s.without(target))
+		s.drop(target, Folder+" is the project's folder; mount "+shown+" elsewhere")
 	case info.IsDir() && !mount.ReadOnly && s.mayWrite(resolved, target) && isBare(resolved):
 		s.refuse("volumes", fmt.Sprintf("%s is empty and would be read-only; if the service writes to %s, make that a folder on the node's disk", shown, target), ownVolume(target))
 	default:
@@ -116,12 +126,35 @@ func isBare(dir string) bool {
 	})
 }
 
-// without is the YAML that removes a mount. Compose cannot remove one item of a list, but one can take its place.
-func (s *service) without(target string) string {
-	if len(s.config.Volumes) == 1 {
+// drop refuses a mount that cannot be replaced. Compose cannot remove one item of a list, so its YAML
+// lists all the others, once they are known.
+func (s *service) drop(target, why string) {
+	s.refuse("volumes", why, "")
+	s.dropped[target] = s.refusals[len(s.refusals)-1]
+}
+
+// remaining is the YAML for the mounts that are not dropped.
+func (s *service) remaining(mounts []types.ServiceVolumeConfig) string {
+	var kept []string
+	for _, mount := range mounts {
+		text := mount.Target
+		switch {
+		case s.dropped[mount.Target] != nil:
+			continue
+		case mount.Type == types.VolumeTypeBind && within(s.dir, s.onHost(s.dir, mount.Source)):
+			text = s.relative(s.onHost(s.dir, mount.Source)) + ":" + text
+		case mount.Source != "":
+			text = mount.Source + ":" + text
+		}
+		if mount.ReadOnly && mount.Source != "" {
+			text += ":ro"
+		}
+		kept = append(kept, text)
+	}
+	if len(kept) == 0 {
 		return "volumes: !reset []"
 	}
-	return ownVolume(target)
+	return "volumes: !override " + list(kept...)
 }
 
 func (s *service) readVolume(mount types.ServiceVolumeConfig) {

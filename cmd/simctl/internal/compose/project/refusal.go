@@ -166,8 +166,8 @@ func add(document *yaml.Node, service, text, comment string) {
 func combine(into, from *yaml.Node) {
 	switch {
 	case into.Kind != from.Kind:
-	case into.Kind == yaml.SequenceNode && into.Tag != overrideTag:
-		into.Content = append(into.Content, from.Content...)
+	case into.Kind == yaml.SequenceNode:
+		combineLists(into, from)
 	case into.Kind == yaml.MappingNode:
 		for key, value := range pairs(from) {
 			if existing := child(into, key.Value); existing != nil {
@@ -176,6 +176,23 @@ func combine(into, from *yaml.Node) {
 				into.Content = append(into.Content, key, value)
 			}
 		}
+	}
+}
+
+// combineLists puts the items of a list that replaces the original before those that are merged into it.
+// Of two mounts with one target, Compose takes the later.
+func combineLists(into, from *yaml.Node) {
+	replaces := func(n *yaml.Node) bool { return n.Tag == overrideTag || n.Tag == resetTag }
+	switch {
+	case replaces(into) && replaces(from):
+		return
+	case replaces(from):
+		into.Content = append(from.Content, into.Content...)
+	default:
+		into.Content = append(into.Content, from.Content...)
+	}
+	if replaces(into) || replaces(from) {
+		into.Tag = overrideTag
 	}
 }
 

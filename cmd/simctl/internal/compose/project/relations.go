@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/compose-spec/compose-go/v2/types"
+
+	"distsim/internal/lazyregexp"
 )
 
 // relate reads and checks what involves several services.
@@ -60,6 +62,14 @@ func (s *service) dependencies() types.DependsOnConfig {
 	return all
 }
 
+// dependencyKey returns the key that causes a dependency, and the YAML that drops it.
+func (s *service) dependencyKey(name string) (key, drop string) {
+	if _, ok := s.config.DependsOn[name]; !ok {
+		return "links", "links: !reset []"
+	}
+	return "depends_on." + name, reset([]string{"depends_on", name})
+}
+
 func (s *service) findSetupJobs() {
 	for name, dependency := range s.config.DependsOn {
 		other := s.named(name)
@@ -72,10 +82,7 @@ func (s *service) findSetupJobs() {
 func (s *service) readDependencies() {
 	all := s.dependencies()
 	for _, name := range slices.Sorted(maps.Keys(all)) {
-		key, drop := "depends_on."+name, reset([]string{"depends_on", name})
-		if _, ok := s.config.DependsOn[name]; !ok {
-			key, drop = "links", "links: !reset []"
-		}
+		key, drop := s.dependencyKey(name)
 		other, condition := s.named(name), Condition(all[name].Condition)
 		switch {
 		case (other == nil || other.Replicas == 0) && !all[name].Required:
@@ -129,7 +136,8 @@ func (r *reader) checkCycles(active []*service) {
 		for _, d := range s.DependsOn {
 			if i := slices.Index(trail, d.Service); i >= 0 {
 				cycle := strings.Join(trail[i:], " → ") + " → " + d.Service
-				s.refuse("depends_on."+d.Service, "the services wait for each other: "+cycle, reset([]string{"depends_on", d.Service}))
+				key, drop := s.dependencyKey(d.Service)
+				s.refuse(key, "the services wait for each other: "+cycle, drop)
 			} else {
 				visit(r.named(d.Service), trail)
 			}
@@ -141,6 +149,8 @@ func (r *reader) checkCycles(active []*service) {
 	}
 }
 
+var hostName = lazyregexp.New(`^[\w.-]{1,253}$`)
+
 // readAliases gives each name to one service. Names of hosts ignore case.
 func (r *reader) readAliases(active []*service) {
 	owners := map[string]*service{}
@@ -148,6 +158,8 @@ func (r *reader) readAliases(active []*service) {
 		other := owners[strings.ToLower(name)]
 		switch {
 		case name == "" || other == owner:
+		case key != nil && !hostName.MatchString(name):
+			by.refuse(strings.Join(key, "."), fmt.Sprintf("%q is no host name", name), reset(key))
 		case other == nil:
 			owners[strings.ToLower(name)] = owner
 			return true

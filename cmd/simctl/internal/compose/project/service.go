@@ -26,6 +26,7 @@ type service struct {
 	enabled bool // by the profiles
 	env     map[string]string
 	shares  []share
+	dropped map[string]*Refusal // mounts, by target
 }
 
 func (s *service) refuse(key, why, add string) {
@@ -43,6 +44,16 @@ func (s *service) ignore(key, why string) {
 
 func (r *reader) active() []*service {
 	return slices.DeleteFunc(slices.Clone(r.all), func(s *service) bool { return s.Replicas == 0 })
+}
+
+// dormant returns the names of the services whose profiles are not active.
+func (r *reader) dormant() (names []string) {
+	for _, s := range r.all {
+		if !s.enabled {
+			names = append(names, s.Name)
+		}
+	}
+	return names
 }
 
 func (r *reader) named(name string) *service {
@@ -132,11 +143,11 @@ func holdsTemplates(b Bind) bool {
 }
 
 func (s *service) checkCommand() {
-	if s.Image != "" || s.Role == Workload {
-		return
-	}
 	switch {
-	case slices.Contains(s.Command, todo):
+	case s.Image != "" || s.Role == Workload:
+	case slices.Equal(s.config.Entrypoint, []string{todo}):
+		s.refuse("entrypoint", "replace "+todo+" with the program that takes the command, or with []", "")
+	case slices.Equal(s.config.Command, []string{todo}):
 		s.refuse("command", "replace "+todo+" with the command that starts it", "")
 	case !s.lacksCommand():
 		s.noteDockerfile()
@@ -156,13 +167,13 @@ func (s *service) checkCommand() {
 	}
 }
 
-// lacksCommand reports that the files name no program, but at most arguments for the entrypoint of an image.
+// lacksCommand reports that the files name no program, or only the server of an image that is not run.
 func (s *service) lacksCommand() bool {
 	if len(s.Command) == 0 || s.Command[0] == "" || strings.HasPrefix(s.Command[0], "-") {
 		return true
 	}
 	server, _ := lookAlike(s.config.Image)
-	return s.config.Build == nil && server == Postgres && startsServer(Postgres, s.Command)
+	return s.config.Build == nil && server != "" && startsServer(server, s.Command)
 }
 
 func (s *service) readWorkingDir() {

@@ -1,0 +1,147 @@
+package project
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func installed(image string) (int, error) {
+	return map[string]int{Postgres: 15, Redis: 7}[image], nil
+}
+
+func initialize(t *testing.T, request Request) (*Draft, string) {
+	t.Helper()
+	draft, err := Init(request, installed)
+	must(t, err)
+	text, err := os.ReadFile(filepath.Join(request.Dir, draft.File))
+	must(t, err)
+	return draft, string(text)
+}
+
+func TestInitWritesWhatIsMissing(t *testing.T) {
+	dir := tree{"api/start.sh": "", "api/Dockerfile": `
+FROM python:3 AS base
+ARG HOME_DIR=/srv
+WORKDIR ${HOME_DIR}/app
+COPY . .
+ENV PYTHONUNBUFFERED=1 MODE="a b" \
+    # a comment
+    PORT=80
+ENV SCRIPT /srv/app/start.sh
+RUN <<END
+CMD wrong
+END
+FROM base AS run
+ENTRYPOINT ["/srv/app/start.sh"]
+CMD ["serve", "$PORT"]
+FROM base
+CMD wrong
+`, "compose.yaml": `services:
+  api:
+    build: {context: api, target: run}
+    environment: [PORT=81]
+    cap_add: [NET_ADMIN]
+    depends_on: [db, cache, search]
+  db: {image: "postgres:17"}
+  cache: {image: valkey/valkey}
+  queue: {image: "redis:7"}
+  search: {image: elasticsearch, privileged: true}
+`}.write(t)
+	draft, text := initialize(t, Request{Dir: dir})
+	equal(t, "file", text, `# What simctl test needs beyond compose.yaml. Docker does not read this file. See docs/compose.md.
+services:
+  cache:
+    # The installed server. Note that valkey/valkey is another server than Redis, and may fail in other ways.
+    image: redis:7
+  db:
+    # The installed version, in place of postgres:17.
+    image: postgres:15
+  search:
+    # Left out: the image elasticsearch is not run. To keep it, replace this line with a command.
+    deploy: {replicas: 0}
+  api:
+    # A guess from the Dockerfile.
+    entrypoint: [/opt/guest/api/start.sh]
+    command: [serve, $$PORT]
+    working_dir: ./api
+    # From the Dockerfile's ENV.
+    environment:
+      MODE: a b
+      SCRIPT: /opt/guest/api/start.sh
+    # cap_add: a node cannot get privileges or change its kernel
+    cap_add: !reset null
+  client:
+    # A program that uses the services while faults are injected, and records its operations in $SIM_HISTORY.
+    command: TODO
+    x-sim: {role: client}
+  audit:
+    # A program that reads the final state after the faults have healed. Remove this service if you need none.
+    command: TODO
+    x-sim: {role: audit}
+# The property to check, such as at-least-once, exactly-once or kv. Remove x-sim to check only assertions and
+# exit statuses.
+x-sim:
+  check: TODO
+`)
+	equal(t, "message", draft.String(), `wrote compose.sim.yaml
+
+1. Replace each TODO, in lines 25, 29, 34.
+2. Check the commands that are guessed from Dockerfiles: api.
+3. Check that the installed servers can stand in for the images of: cache, db.
+4. Check that the test can do without the services that are left out: search.
+5. Install what the commands need: no image is built, so they use this machine's tools, .venv and node_modules.
+6. Run: simctl test
+`)
+
+	_, err := Load(Request{Dir: dir})
+	wantError(t, err, "3 problems", "compose.sim.yaml:25: services.client.command: replace TODO")
+
+	completed := strings.NewReplacer("check: TODO", "check: kv", todo, "./run").Replace(text)
+	must(t, os.WriteFile(filepath.Join(dir, SimFile), []byte(completed), 0o644))
+	p, err := Load(Request{Dir: dir})
+	must(t, err)
+	equal(t, "services", p.names(), strings.Fields("api audit cache client db queue"))
+	equal(t, "command", p.service(t, "api").Command, []string{Folder + "/api/start.sh", "serve", "$PORT"})
+
+	_, err = Init(Request{Dir: dir}, installed)
+	wantError(t, err, "exists already")
+	after, _ := os.ReadFile(filepath.Join(dir, SimFile))
+	equal(t, "file after a second time", string(after), completed)
+}
+
+func TestInitWithoutFiles(t *testing.T) {
+	dir := tree{}.write(t)
+	initialize(t, Request{Dir: dir})
+	_, err := Load(Request{Dir: dir})
+	wantError(t, err, "4 problems", "services.server.command: replace TODO")
+}
+
+func TestInitWritesBesideNamedFiles(t *testing.T) {
+	dir := tree{"my app/a.yaml": "services:\n" + client}.write(t)
+	draft, _ := initialize(t, Request{Dir: dir, Files: []string{"my app/a.yaml"}})
+	equal(t, "draft", draft, &Draft{File: "my app/" + SimFile, Command: "simctl test -f 'my app/a.yaml' -f 'my app/compose.sim.yaml'"})
+	_, err := Load(Request{Dir: dir, Files: []string{"my app/a.yaml", draft.File}})
+	must(t, err)
+}
+
+func TestInitSaysWhatItCannotSolve(t *testing.T) {
+	dir := services("  db: {image: redis, x-sim: {protect: 1}}\n  tool: {profiles: [x]}").write(t)
+	draft, err := Init(Request{Dir: dir}, func(string) (int, error) { return 0, errors.New("not found") })
+	must(t, err)
+	equal(t, "other problems", draft.Others, []string{
+		"If the test needs services that have a profile, start over with --profile: tool.",
+		"Install redis: not found",
+		"Correct compose.yaml:3: services.db.x-sim.protect: got 1; want true or false",
+	})
+}
+
+func TestInitWritesNothingForInvalidFiles(t *testing.T) {
+	dir := services("  s: [").write(t)
+	_, err := Init(Request{Dir: dir}, installed)
+	wantError(t, err, "invalid YAML")
+	entries, _ := os.ReadDir(dir)
+	equal(t, "files", len(entries), 1)
+}
