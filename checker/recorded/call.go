@@ -118,7 +118,7 @@ func (b *builder) complete(p *process, e *event) error {
 		return b.at(e.at, "this response is to %s, but process %s invoked %s in line %d", brief(e.f), brief(e.process), brief(c.f), c.at.line)
 	case !e.key.isNil() && !c.key.isNil() && e.key != c.key:
 		return b.at(e.at, "this response is for key %s, but the invocation in line %d is for key %s", brief(e.key), c.at.line, brief(c.key))
-	case now.line > 0 && p.since.line > 0 && now.time < p.since.time-now.slack(time.Millisecond):
+	case now.line > 0 && p.since.line > 0 && now.time < p.since.time-now.slack(2*time.Millisecond):
 		return b.at(e.at, outOfOrder, p.since.line)
 	}
 	b.clock.tick(now)

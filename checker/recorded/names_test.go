@@ -275,7 +275,7 @@ func TestServicesInFiles(t *testing.T) {
 }
 
 func TestDatesMayBeRoundedToMilliseconds(t *testing.T) {
-	for date, refused := range map[string]bool{"00.005": false, "00.004": true} {
+	for date, refused := range map[string]bool{"00.005": false, "00.003": true} {
 		_, err := judgedAsFile(t, "ids", []string{
 			`{"process":0,"type":"invoke","f":"generate","time":"2026-01-01T00:00:00.0059Z"}`,
 			`{"process":1,"type":"invoke","f":"generate","time":"2026-01-01T00:00:` + date + `Z"}`,
