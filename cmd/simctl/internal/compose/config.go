@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"distsim/checker/recorded"
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/faults"
 	"distsim/sim/simtest"
@@ -32,7 +33,12 @@ func configOf(p *project.Project) (simtest.Config, error) {
 	if p.Check == "" {
 		return cfg, refused
 	}
-	return cfg, errors.Join(refused, &project.Refusal{Key: "x-sim.check", Why: "there is no checker of that name"})
+	judge, err := recorded.Checker(p.Check)
+	if err != nil {
+		return cfg, errors.Join(refused, &project.Refusal{Key: "x-sim.check", Why: err.Error()})
+	}
+	cfg.Judge = judge
+	return cfg, refused
 }
 
 // setFaults replaces the kinds of a model, unless the list is nil.

@@ -42,7 +42,7 @@ func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error
 	program := guest.Installed(s.Command[0])
 	program.Files = files
 	program.Env = withDefaults(s.Env, "HOSTNAME="+n.hostname(), "PYTHONUNBUFFERED=1")
-	if s.Restart {
+	if s.Restart && s.Role == project.Server {
 		program.Restart = restartDelay
 	}
 	return contained(program, options).Node(s.Command[1:]...), nil

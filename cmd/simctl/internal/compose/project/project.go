@@ -84,7 +84,7 @@ type Service struct {
 	Command []string // the entrypoint and the command; with an Image, only the arguments of the server
 	Dir     string   // the working directory in the node; Folder unless it is set
 	Env     []string // as NAME=VALUE, by name
-	Restart bool     // after any exit; only a Server has it
+	Restart bool     // a Server after any exit, and a SetupJob after a failure
 	Health  []string // the command of its health check; nil: it has none
 
 	Hostname string   // "": its name

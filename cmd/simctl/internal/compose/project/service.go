@@ -237,8 +237,10 @@ func (s *service) readRestart() {
 		s.refuse(key, fmt.Sprintf("%q is no policy; %s", policy, suggest(policy, []string{"no", "always", "on-failure", "unless-stopped"})), "")
 	case s.Role == SetupJob && !onFailure:
 		s.refuse(key, "another service awaits its completion, but it would always start again", reset(strings.Split(key, ".")))
+	case s.Role == SetupJob:
+		s.Restart = true
 	case s.Role != Server:
-		s.ignore(key, "only servers restart after an exit")
+		s.ignore(key, "only servers and setup jobs restart after an exit")
 	default:
 		s.Restart = true
 		if onFailure && s.Image == "" {
