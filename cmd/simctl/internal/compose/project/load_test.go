@@ -291,7 +291,7 @@ func TestNotes(t *testing.T) {
 		"all services reach each other, also c and s":                    services("  s: {command: a, networks: [back]}\nnetworks: {back: }"),
 		"not simulated: services.s.deploy.resources, services.s.ulimits": services("  s: {command: a, ulimits: {nofile: 1}, deploy: {resources: {limits: {cpus: '1'}}}}"),
 		"services.s.restart: on-failure restarts it after any exit":      services("  s: {command: a, restart: on-failure}"),
-		"only servers restart after an exit: services.s.restart":         services("  s: {command: a, restart: always, x-sim: {role: audit}}"),
+		"only servers and setup jobs restart after an exit: services.s.restart":         services("  s: {command: a, restart: always, x-sim: {role: audit}}"),
 		"services.s.command: as in Compose, no shell runs it":            services("  s: {command: a && b}"),
 		"./data is not used; the server starts without data":             services("  s: {image: postgres, volumes: ['./data:/var/lib/postgresql/data']}"),
 		"/out is read-only here":                                         services("  s: {command: a, volumes: ['./out:/out']}").with("out/a", ""),
