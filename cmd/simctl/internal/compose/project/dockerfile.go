@@ -23,6 +23,9 @@ type stage struct {
 	copies     []Bind // folders of the build context, and where the image has them
 }
 
+// maxDockerfile is the size up to which a Dockerfile is worth guessing from.
+const maxDockerfile = 32 << 10
+
 // context is the folder that the service's image is built from, or "".
 func (s *service) context() string {
 	if s.config.Build == nil || strings.Contains(s.config.Build.Context, "://") {
@@ -40,6 +43,9 @@ func (s *service) dockerfile() stage {
 	text := []byte(build.DockerfileInline)
 	if len(text) == 0 {
 		text, _ = s.text(s.onHost(s.context(), cmp.Or(build.Dockerfile, "Dockerfile")))
+	}
+	if len(text) > maxDockerfile {
+		return stage{}
 	}
 	args := map[string]string{}
 	for name, value := range build.Args {

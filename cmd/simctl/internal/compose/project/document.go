@@ -6,16 +6,20 @@ import (
 	"fmt"
 	"io"
 	"iter"
+	"strconv"
 	"strings"
 
 	"go.yaml.in/yaml/v4"
 
 	"distsim/internal/lazyregexp"
+	"distsim/sim/input/escape"
 )
 
 const (
 	resetTag    = "!reset"
 	overrideTag = "!override"
+
+	noBreakSpace = "\u00a0" // comes with text that is copied from a web page
 )
 
 // A budget counts what the files expand to.
@@ -79,26 +83,47 @@ func (p parser) parse(text []byte) ([]*yaml.Node, error) {
 		if err != nil {
 			return nil, err
 		}
-		if root.Kind != yaml.MappingNode {
+		if root.Kind != yaml.MappingNode || root.Tag == resetTag {
 			return nil, p.errorAt(root, "a Compose file must be a mapping, with keys such as services")
 		}
 		documents = append(documents, root)
 	}
 }
 
-var lineInError = lazyregexp.New(`line (\d+)(?:, column \d+)?: `)
+var (
+	markInError = lazyregexp.New(`(?: at )?(?:line (\d+)(?:, column \d+)?|<unknown position>): `)
+	ofTheParser = lazyregexp.New(`^while parsing a (block|flow)|^[^:]*: did not find expected <`)
+)
+
+// lineOf finds the line to look at in a message of the library: where the quote or bracket began, but where a
+// block went wrong. Its parser counts lines from 0, and its scanner from 1.
+func lineOf(message string) int {
+	marks := markInError.FindAllStringSubmatch(message, 2)
+	if len(marks) == 0 {
+		return 1
+	}
+	if strings.HasPrefix(message, "while parsing a block") {
+		marks = marks[len(marks)-1:]
+	}
+	line, _ := strconv.Atoi(marks[0][1])
+	if ofTheParser.MatchString(message) {
+		line++
+	}
+	return max(line, 1)
+}
 
 func (p parser) syntaxError(err error, text []byte) error {
 	message := strings.TrimPrefix(err.Error(), "yaml: ")
-	where := p.file + ":1" // the library leaves out the first line
-	if match := lineInError.FindStringSubmatch(message); match != nil {
-		where = p.file + ":" + match[1]
-		message = strings.Replace(message, match[0], "", 1)
-	}
-	if bytes.Contains(text, []byte("\n\t")) {
+	lines := strings.Split(strings.TrimSuffix(string(text), "\n"), "\n")
+	number := min(lineOf(message), len(lines))
+	message = strings.TrimPrefix(strings.ReplaceAll(markInError.ReplaceAllString(message, ": "), ": : ", ": "), ": ")
+	switch {
+	case strings.Contains(string(text), "\n\t"):
 		message += "; indent with spaces, not tabs"
+	case strings.Contains(string(text), noBreakSpace):
+		message += "; replace the file's no-break spaces (U+00A0) with plain ones"
 	}
-	return fmt.Errorf("%s: invalid YAML: %s", where, message)
+	return fmt.Errorf("%s: invalid YAML at %q: %s", place{p.file, number}, escape.Short(strings.Trim(lines[number-1], " ")), message)
 }
 
 // expand copies a node, with its aliases replaced by what they stand for.

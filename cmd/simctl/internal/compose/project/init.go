@@ -265,15 +265,12 @@ func (d *drafter) draftBuild(s *service) {
 
 // draftTest adds a client, an audit and the check, unless the files have a workload.
 func (d *drafter) draftTest(p *Project) {
-	has := func(role Role) bool {
-		return slices.ContainsFunc(d.active(), func(s *service) bool { return s.Role == role })
-	}
-	if has(Client) || has(Workload) {
+	if d.has(Client) || d.has(Workload) {
 		return
 	}
 	d.add(d.freeName("client"), "command: "+todo+"\nx-sim: {role: client}",
 		"A program that uses the services while faults are injected, and records its operations in $SIM_HISTORY.")
-	if !has(Audit) {
+	if !d.has(Audit) {
 		d.add(d.freeName("audit"), "command: "+todo+"\nx-sim: {role: audit}",
 			"A program that reads the final state after the faults have healed. Remove this service if you need none.")
 	}

@@ -123,6 +123,7 @@ func (s source) keeps(path []string, value *yaml.Node) bool {
 		return false
 	case known == nil:
 		return found.treatment != ignored
+	case len(s.refusals) >= maxEntries:
 	case key == "x-sim":
 		s.refuseOnce(path, "it belongs at the top level, or directly in a service")
 	case slices.Contains(path, "x-sim"):
@@ -165,7 +166,7 @@ func (r *reader) refuseOnce(path []string, why string) {
 	if len(path) > 2 && path[0] == "services" {
 		refusal.Service, refusal.Key = path[1], strings.Join(path[2:], ".")
 	}
-	if len(r.refusals) < maxEntries && !slices.ContainsFunc(r.refusals, func(other *Refusal) bool { return *other == refusal }) {
+	if !slices.ContainsFunc(r.refusals, func(other *Refusal) bool { return *other == refusal }) {
 		r.refusals = append(r.refusals, &refusal)
 	}
 }

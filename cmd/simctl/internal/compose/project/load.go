@@ -222,13 +222,14 @@ func (r *reader) project() (*Project, error) {
 	for _, s := range r.all {
 		s.activate(p.Profiles)
 	}
+	r.checkSize()
+	if len(r.active()) > 4*maxNodes { // too many to look at
+		return p, nil
+	}
 	for _, s := range r.active() {
 		s.readKeys()
 	}
 	r.relate()
-	if dormant := r.dormant(); len(dormant) > 0 && !slices.ContainsFunc(r.active(), func(s *service) bool { return s.Role == Server }) {
-		r.notes = append(r.notes, "no server runs; these services need a profile: "+strings.Join(dormant, ", "))
-	}
 	for _, s := range r.active() {
 		p.Services = append(p.Services, s.Service)
 	}

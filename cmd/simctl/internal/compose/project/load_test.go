@@ -293,6 +293,7 @@ func TestNotes(t *testing.T) {
 		"services.s.restart: on-failure restarts it after any exit":      services("  s: {command: a, restart: on-failure}"),
 		"only servers and setup jobs restart after an exit: services.s.restart":         services("  s: {command: a, restart: always, x-sim: {role: audit}}"),
 		"services.s.command: as in Compose, no shell runs it":            services("  s: {command: a && b}"),
+		"services.s.command: it has a no-break space":                    services("  s: {command: a\u00a0b}"),
 		"./data is not used; the server starts without data":             services("  s: {image: postgres, volumes: ['./data:/var/lib/postgresql/data']}"),
 		"/out is read-only here":                                         services("  s: {command: a, volumes: ['./out:/out']}").with("out/a", ""),
 		"the volume rows starts empty":                                   services("  s: {command: a, volumes: ['rows:/v']}\nvolumes: {rows: {external: true}}"),

@@ -108,9 +108,9 @@ func (r *reader) locate(err error, files []string) error {
 	if rest, ok := strings.CutPrefix(message, "validating "); ok {
 		_, message, _ = strings.Cut(rest, ": ")
 	}
-	for word := range strings.FieldsSeq(message) {
+	for i, word := range strings.Fields(message) {
 		path := strings.NewReplacer("[", ".", "]", "").Replace(strings.Trim(word, `:"',`))
-		if prefix := r.places.prefix(path); prefix != "" && strings.Contains(path, ".") {
+		if prefix := r.places.prefix(path); prefix != "" && (i == 0 || strings.Contains(path, ".")) {
 			return errors.New(prefix + message)
 		}
 	}

@@ -109,7 +109,7 @@ func (s *service) holdsData(target string) bool {
 
 // mayWrite reports whether a mounted folder may be for output: it is not the service's code, or its test template.
 func (s *service) mayWrite(source, target string) bool {
-	isCode := within(source, s.dir) || within(target, path.Clean(s.config.WorkingDir)) || source == s.context()
+	isCode := within(source, s.dir) || within(target, path.Clean(s.config.WorkingDir)) || source == s.context() || path.Base(source) == "src"
 	return !isCode && s.Image == "" && !within(TemplateFolder, target) && !within(target, TemplateFolder)
 }
 

@@ -155,9 +155,15 @@ func TestExplainPrintsOtherRefusalsAlike(t *testing.T) {
 
 func TestInvalidFilesNameTheLine(t *testing.T) {
 	for text, want := range map[string]string{
-		"  s:\n    command: a: b":                       "compose.yaml:4: invalid YAML",
+		"  s:\n    command: a: b":                       `compose.yaml:4: invalid YAML at "command: a: b": mapping values`,
 		"  s:\n\tcommand: a":                            "indent with spaces",
 		"  s: {command: *nowhere}":                      "compose.yaml:3: invalid YAML",
+		"  s:\u00a0a\n  t: {}":                          "no-break spaces",
+		"  s:\n    command: [a\n    user: b":            `compose.yaml:4: invalid YAML at "command: [a": while parsing a flow sequence: did not find`,
+		"  s:\n    command: \"a\n    user: b":           "compose.yaml:4: invalid YAML",
+		"  s:\n    command: a\n   user: b\n  t: {}":     `compose.yaml:5: invalid YAML at "user: b"`,
+		"name: a\n- b\nx-c: d":                          `compose.yaml:4: invalid YAML at "- b"`,
+		"volumes: [a]":                                  "compose.yaml:3: volumes must be a mapping",
 		"  c: {}":                                       `compose.yaml:3: the key "c" is already in line 2`,
 		"  s:\n    command: !rest a":                    "compose.yaml:4: unknown tag !rest",
 		"  s:\n    command: a\n    restart: [a]":        "compose.yaml:5: services.s.restart must be a string",

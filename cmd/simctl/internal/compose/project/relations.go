@@ -14,9 +14,6 @@ import (
 // relate reads and checks what involves several services.
 func (r *reader) relate() {
 	active := r.active()
-	if !r.checkSize(active) {
-		return
-	}
 	for _, s := range active {
 		s.findSetupJobs()
 	}
@@ -29,12 +26,20 @@ func (r *reader) relate() {
 	r.checkRoles(active)
 	checkShares(active)
 	r.noteNetworks(active)
+	if dormant := r.dormant(); len(dormant) > 0 && !r.has(Server) {
+		r.notes = append(r.notes, "no server runs; these services need a profile: "+strings.Join(dormant, ", "))
+	}
 }
 
-func (r *reader) checkSize(active []*service) bool {
+// has reports whether an active service has a role.
+func (r *reader) has(role Role) bool {
+	return slices.ContainsFunc(r.active(), func(s *service) bool { return s.Role == role })
+}
+
+func (r *reader) checkSize() {
 	nodes := 0
 	var largest *service
-	for _, s := range active {
+	for _, s := range r.active() {
 		nodes += min(s.Replicas, maxValues)
 		if largest == nil || s.Replicas > largest.Replicas {
 			largest = s
@@ -48,7 +53,6 @@ func (r *reader) checkSize(active []*service) bool {
 	default:
 		r.refusals = append(r.refusals, &Refusal{Key: "services", Why: why + "; leave some out with " + leaveOut})
 	}
-	return len(active) <= 4*maxNodes
 }
 
 // dependencies returns depends_on, with what links imply.
@@ -210,7 +214,7 @@ func (r *reader) checkRoles(active []*service) {
 		}
 	}
 	mistaken := slices.ContainsFunc(r.refusals, func(r *Refusal) bool { return r.Service != "" && strings.HasPrefix(r.Key, "x-sim") })
-	if !mistaken && !slices.ContainsFunc(active, func(s *service) bool { return s.Role == Client || s.Role == Workload }) {
+	if !mistaken && !r.has(Client) && !r.has(Workload) {
 		add := fmt.Sprintf("services: {%s: {command: %s, x-sim: {role: client}}}", r.freeName("client"), todo)
 		r.refusals = append(r.refusals, &Refusal{Key: "services", Why: noClient, Add: add})
 	}
@@ -259,11 +263,14 @@ func (r *reader) noteNetworks(active []*service) {
 		}
 		return slices.Collect(maps.Keys(s.config.Networks))
 	}
-	for i, a := range active {
-		for _, b := range active[i+1:] {
-			if !slices.ContainsFunc(networks(a), func(name string) bool { return slices.Contains(networks(b), name) }) {
-				r.notes = append(r.notes, fmt.Sprintf("networks are ignored: all services reach each other, also %s and %s", a.Name, b.Name))
-				return
+	servers := slices.DeleteFunc(slices.Clone(active), func(s *service) bool { return s.Role != Server })
+	for _, group := range [][]*service{servers, active} { // two servers are the better example
+		for i, a := range group {
+			for _, b := range group[i+1:] {
+				if !slices.ContainsFunc(networks(a), func(name string) bool { return slices.Contains(networks(b), name) }) {
+					r.notes = append(r.notes, fmt.Sprintf("networks are ignored: all services reach each other, also %s and %s", a.Name, b.Name))
+					return
+				}
 			}
 		}
 	}

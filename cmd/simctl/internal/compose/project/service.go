@@ -160,6 +160,9 @@ func (s *service) checkCommand() {
 	}
 	for _, key := range []string{"entrypoint", "command"} {
 		text, _ := s.values[key].(string)
+		if strings.Contains(text, noBreakSpace) {
+			s.note(key, "it has a no-break space (U+00A0), which does not separate arguments")
+		}
 		parser := shellwords.NewParser()
 		if _, err := parser.Parse(text); err == nil && parser.Position >= 0 {
 			s.note(key, "as in Compose, no shell runs it, so it ends before the first of ; & | < >. Write sh -c '…' for a script")

@@ -102,6 +102,10 @@ func (r *reader) interpolate(text string, variables lookup, at place) (string, e
 
 // markUnset records an unset variable, if the text uses it without a default.
 func (r *reader) markUnset(name, text string, at place) {
+	r.budget.search += len(text) / 16 // a search for a fixed text is cheap
+	if r.budget.search > maxText {
+		return
+	}
 	text = strings.ReplaceAll(text, "$$", "")
 	bare := strings.Contains(text, "${"+name+"}") || strings.Contains(text, "$"+name)
 	if _, known := r.unset[name]; bare && !known {
@@ -158,7 +162,7 @@ func (r *reader) parseEnvFile(file, text, format string, into map[string]string,
 	missing := map[string]bool{}
 	err := dotenv.ParseWithFormat(bytes.NewBufferString(text), "", into, func(name string) (string, bool) {
 		value, ok := variables(name)
-		if !ok && len(missing) < maxEntries {
+		if !ok && len(missing) < mostShown {
 			missing[name] = true
 		}
 		return r.spendOnValue(value), ok
