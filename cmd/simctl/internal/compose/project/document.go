@@ -24,13 +24,15 @@ const (
 
 // A budget counts what the files expand to.
 type budget struct {
-	values, text, tags, documents, search int
+	values, merged, text, tags, documents, search int
 }
 
 func (b *budget) exceeded() error {
 	switch {
 	case b.values > maxValues:
 		return fmt.Errorf("the files have more than %d values once aliases, extends and include are expanded", maxValues)
+	case b.merged > maxMerged:
+		return fmt.Errorf("the files have more than %d values, counting those before each file again; use fewer files", maxMerged)
 	case b.text > maxText:
 		return fmt.Errorf("the files have more than %d MiB of text once aliases and variables are expanded", maxText>>20)
 	case b.search > maxText:

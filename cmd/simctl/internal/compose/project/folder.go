@@ -19,7 +19,8 @@ import (
 const (
 	maxFileSize  = 1 << 20
 	maxText      = 16 << 20 // of all files, after aliases and variables are expanded
-	maxValues    = 50_000   // of all files, after aliases, extends and include are expanded
+	maxValues    = 20_000   // of all files, after aliases, extends and include are expanded
+	maxMerged    = 100_000  // compose-go goes through all earlier values again with each file
 	maxEntries   = 1000     // of one list or mapping
 	maxTags      = 500      // !reset and !override
 	maxNesting   = 32       // of lists and mappings

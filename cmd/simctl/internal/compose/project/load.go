@@ -298,9 +298,10 @@ func (r *reader) allNotes() []string {
 }
 
 // recordVariables sets p.Variables, and notes the unset ones. It leaves out those that do not matter, such as a
-// password that SimFile overrides, by loading the project again without them.
+// password that SimFile overrides, by loading the project again without them, as often as is cheap.
 func (r *reader) recordVariables(p *Project) {
-	tries := 4 * maxValues / (r.budget.values + r.budget.search/100 + r.budget.text/100 + 2000)
+	cost := r.budget.merged + (r.budget.search+r.budget.text)/100 + 200*r.budget.documents // in values
+	tries := maxMerged / 2 / (cost + 500)
 	matters := func(variables map[string]string) bool {
 		tries--
 		if tries < 0 {

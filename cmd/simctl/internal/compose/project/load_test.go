@@ -257,6 +257,8 @@ func TestRestart(t *testing.T) {
 	} {
 		equal(t, keys, services("  web: {command: a, "+keys+"}").load(t).service(t, "web").Restart, want)
 	}
+	p := services("  job: {command: a, restart: on-failure}\n  web: {command: a, depends_on: {job: {condition: service_completed_successfully}}}").load(t)
+	equal(t, "a setup job repeats", p.service(t, "job").Restart, true)
 }
 
 func TestImages(t *testing.T) {

@@ -150,6 +150,12 @@ func (s source) prepare(document *yaml.Node) ([]types.ConfigFile, error) {
 	if err := s.addBases(child(root, "services"), included); err != nil {
 		return nil, err
 	}
+	if s.only == "" {
+		s.budget.merged += s.budget.values
+	}
+	if err := s.budget.exceeded(); err != nil {
+		return nil, s.errorAt(document, "%w", err)
+	}
 	content, err := yaml.Marshal(root)
 	return append(configs, types.ConfigFile{Filename: s.file, Content: content}), err
 }
