@@ -286,3 +286,33 @@ func TestDatesMayBeRoundedToMilliseconds(t *testing.T) {
 		}
 	}
 }
+
+func TestRecordedCallsAreWrittenAsTheyCame(t *testing.T) {
+	for _, e := range examples {
+		h := asRun(t, strings.ReplaceAll(e.operations, "?", e.bad))
+		if _, plain := h[0].Input.(Call); !plain {
+			continue
+		}
+		var file strings.Builder
+		if err := Write(&file, h); err != nil {
+			t.Fatal(err)
+		}
+		if r, err := judgedAsFile(t, e.name, []string{file.String()}); err != nil || !r.Verdict.Broken() {
+			t.Errorf("%s: got %v, %v; want a violation in\n%s", e.name, r.Verdict, err, &file)
+		}
+	}
+}
+
+func TestPropertiesOfARunKeepTheirNames(t *testing.T) {
+	judge, _ := Checker("set")
+	names := func(read string) (all []string) {
+		results, _ := judge(asRun(t, `1 add 1 1; 2 read null `+read))
+		for _, r := range results {
+			all = append(all, r.Property)
+		}
+		return all
+	}
+	if passing, failing := names("[1]"), names("[]"); len(passing) == 0 || !slices.Equal(passing, failing) {
+		t.Errorf("a run that passes has the properties %v, and one that fails %v", passing, failing)
+	}
+}

@@ -64,9 +64,10 @@ func withProtectedNames(h []history.Op) []history.Op {
 }
 
 // condense makes one result of those of several properties and keys, if all hold. It has the detail of
-// the main property on the first key, and the name of the model if there are other properties.
+// the main property on the first key, and the name of the model if there are other properties. A run keeps
+// them apart, as its properties have the same names whether they hold or not.
 func (h *History) condense(results []checker.Result, main string) []checker.Result {
-	if slices.ContainsFunc(results, func(r checker.Result) bool { return r.Verdict != checker.Holds }) {
+	if h.run != nil || slices.ContainsFunc(results, func(r checker.Result) bool { return r.Verdict != checker.Holds }) {
 		return results
 	}
 	keys := slices.DeleteFunc(slices.Clone(results), func(r checker.Result) bool { return r.Property != main })

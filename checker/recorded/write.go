@@ -107,6 +107,12 @@ func heard(o object, op *history.Op) object {
 func askedAsJepsen(op *history.Op) object {
 	line := jepsen.Spell(op, false)
 	o := object{F: line.F, Value: value(line.Value)}
+	if line.Key != nil {
+		o.Key = value(line.Key)
+	}
+	if line.Final {
+		o.Final = value(true)
+	}
 	if line.Rewind {
 		o.Rewind = value(true)
 	}
@@ -115,7 +121,11 @@ func askedAsJepsen(op *history.Op) object {
 
 func heardAsJepsen(o object, op *history.Op) object {
 	if o.Type = "fail"; op.Outcome == history.OK {
-		o.Type, o.Value = "ok", value(jepsen.Spell(op, true).Value)
+		line := jepsen.Spell(op, true)
+		o.Type, o.Value = "ok", value(line.Value)
+		if line.Final {
+			o.Final = value(true)
+		}
 	}
 	return o
 }

@@ -33,6 +33,8 @@ type Reply struct {
 	Value JSON
 	Saw   JSON // what a compare-and-set has found that did not write; otherwise empty
 	Final bool // "final?"
+
+	echo bool // the value is the argument of a write
 }
 
 // String prints the value, or what was found.
@@ -40,7 +42,7 @@ func (r Reply) String() string {
 	switch {
 	case r.Saw != "":
 		return "found " + string(r.Saw)
-	case r.Value == "":
+	case r.Value == "" || r.echo:
 		return "ok"
 	}
 	return string(r.Value)

@@ -6,6 +6,9 @@
 package jepsen
 
 import (
+	"encoding/json"
+	"fmt"
+
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
@@ -16,7 +19,9 @@ type Keyword string
 // Line is what an invocation or a completion says about its operation.
 type Line struct {
 	F      string
-	Value  any  // nil, int64, string, Keyword, []any or map[string]any
+	Value  any  // nil, bool, int64, json.Number, string, Keyword, []any or map[string]any
+	Key    any  // nil unless a client has recorded one
+	Final  bool // :final?
 	Rewind bool // :seek-to-beginning?
 }
 
@@ -32,6 +37,8 @@ func Spells(h []history.Op) bool {
 
 func workload(o *history.Op) string {
 	switch in := o.Input.(type) {
+	case Call:
+		return "recorded"
 	case ops.Txn:
 		return "txn"
 	case ops.Kafka:
@@ -54,6 +61,8 @@ func Spell(o *history.Op, answered bool) Line {
 		output = o.Output
 	}
 	switch in := o.Input.(type) {
+	case Call:
+		return asRecorded(in, output)
 	case ops.Txn:
 		out, _ := output.(ops.TxnResult)
 		return Line{F: "txn", Value: steps(in, out.Reads)}
@@ -62,6 +71,35 @@ func Spell(o *history.Op, answered bool) Line {
 		return onLogs(in, out, answered)
 	}
 	return onCRDT(o.Input.(ops.CRDT), output)
+}
+
+// asRecorded gives back the line of a native program. A compare-and-set that has found another value returns false.
+func asRecorded(in Call, output any) Line {
+	out, answered := output.(Reply)
+	value := in.Value
+	if out.Saw != "" {
+		value = "false"
+	} else if answered {
+		value = out.Value
+	}
+	line := Line{F: in.F, Key: withIntegers(in.Key.decode()), Value: withIntegers(value.decode()), Final: in.Final || out.Final, Rewind: in.Rewind}
+	if all, ok := line.Value.([]any); ok && (in.F == "txn" || in.F == "send" || in.F == "poll") {
+		for _, step := range all {
+			if parts, ok := step.([]any); ok && len(parts) > 0 {
+				parts[0] = Keyword(fmt.Sprint(parts[0]))
+			}
+		}
+	}
+	return line
+}
+
+func withIntegers(v any) any {
+	return withNumbers(v, func(n json.Number) any {
+		if i, err := n.Int64(); err == nil {
+			return i
+		}
+		return n
+	})
 }
 
 // steps is [[:r key value] [:w key value] [:append key value]].

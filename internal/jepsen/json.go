@@ -14,23 +14,29 @@ func normal(raw json.RawMessage) JSON {
 	if len(raw) == 0 {
 		return ""
 	}
-	return Encode(withPlainNumbers(JSON(raw).decode()))
+	return Encode(withNumbers(JSON(raw).decode(), plainNumber))
 }
 
-// withPlainNumbers spells 1.0 as 1, since JSON has one kind of number.
-func withPlainNumbers(v any) any {
+// plainNumber spells 1.0 as 1, since JSON has one kind of number.
+func plainNumber(n json.Number) any {
+	if strings.Contains(string(n), ".") && !strings.ContainsAny(string(n), "eE") {
+		return json.Number(strings.TrimSuffix(strings.TrimRight(string(n), "0"), "."))
+	}
+	return n
+}
+
+// withNumbers replaces each number within a value.
+func withNumbers(v any, replace func(json.Number) any) any {
 	switch v := v.(type) {
 	case json.Number:
-		if strings.Contains(string(v), ".") && !strings.ContainsAny(string(v), "eE") {
-			return json.Number(strings.TrimSuffix(strings.TrimRight(string(v), "0"), "."))
-		}
+		return replace(v)
 	case []any:
 		for i := range v {
-			v[i] = withPlainNumbers(v[i])
+			v[i] = withNumbers(v[i], replace)
 		}
 	case map[string]any:
 		for key := range v {
-			v[key] = withPlainNumbers(v[key])
+			v[key] = withNumbers(v[key], replace)
 		}
 	}
 	return v

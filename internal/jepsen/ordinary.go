@@ -149,7 +149,8 @@ func Output(c Call, input any, e *Event) (outcome history.Outcome, output any, e
 	case onMap:
 		output, err = mapOutput(c, e.Value)
 	case input == any(c):
-		output = Reply{Value: e.Value, Final: e.Final}
+		_, scalar := c.Value.name()
+		output = Reply{Value: e.Value, Final: e.Final, echo: scalar && e.Value == c.Value && c.F != "read"}
 	default:
 		output, err = serviceOutput(c, e.Value)
 	}

@@ -17,7 +17,8 @@ import (
 
 const recorders = "../../../testdata/recorders"
 
-// Each client submits work that succeeds, is refused and times out, and lists the effect of the first.
+// Each client submits work that succeeds, is refused and times out, and lists the effect of the first. Some also
+// append a comment in the usual way of their language.
 var recordingClients = map[string]string{
 	"client.py": `import asyncio, threading
 from history import op, unique, Failed
@@ -45,18 +46,23 @@ with op(0, "effects", key="mail") as o:
 assert o.ok
 `,
 	"client.mjs": `import { op, unique, Failed } from "./history.js";
+import { appendFileSync } from "node:fs";
 const first = unique();
 await op(0, "submit", first, async () => {});
 await Promise.all([new Failed("refused"), new Error("timeout")].map((e, i) => op(i, "submit", unique(), () => Promise.reject(e))));
+appendFileSync(process.env.SIM_HISTORY ?? "history.jsonl", "# audit\n", { flush: true });
 (await import("./audit.cjs")).default(first);
 `,
 	"audit.cjs": `module.exports = id => require("./history.js").op(1, "effects", null, async () => [id], { key: "mail" });`,
-	"Client.java": `public class Client {
+	"Client.java": `import java.nio.file.*;
+import static java.nio.file.StandardOpenOption.*;
+public class Client {
     public static void main(String[] args) throws Exception {
         String first = History.unique();
         History.op(0, "submit", null, first, () -> java.util.Map.of(1, true));
         History.op(0, "submit", null, History.unique(), () -> { throw new History.Failed("\"refused\"\n"); });
         History.op(0, "submit", null, History.unique(), () -> { throw new Exception("timeout"); });
+        Files.write(Path.of(System.getenv().getOrDefault("SIM_HISTORY", "history.jsonl")), "# audit\n".getBytes(), CREATE, APPEND, SYNC);
         History.op(0, "effects", "mail", null, () -> java.util.List.of(first));
     }
 }`,

@@ -130,7 +130,7 @@ func ofIDs(o *history.Op, answered bool) (keyword, edn) {
 // ofWorkload has transactions, sets, counters and logs.
 func ofWorkload(o *history.Op, answered bool) (keyword, edn) {
 	line := workloads.Spell(o, answered)
-	return keyword(line.F), fromWorkload(line.Value)
+	return word(line.F), fromWorkload(line.Value)
 }
 
 func fromWorkload(v any) edn {

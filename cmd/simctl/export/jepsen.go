@@ -6,9 +6,9 @@ import (
 	"io"
 	"slices"
 
+	workloads "distsim/internal/jepsen"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/history/ops"
 	"distsim/sim/run"
 )
 
@@ -34,9 +34,7 @@ func writeJepsen(w io.Writer, x *run.Result, speak dialect, extra table) error {
 			f, value := speak(m.op, m.kind == "ok")
 			line = table{{keyword("process"), thread(m.op, len(x.Clients))}, {keyword("type"), keyword(m.kind)}, {keyword("f"), f}, {keyword("value"), value}}
 			line = append(append(line, extra...), m.why()...)
-			if in, ok := m.op.Input.(ops.Kafka); ok && in.Rewind {
-				line = append(line, entry{keyword("seek-to-beginning?"), true})
-			}
+			line = append(line, m.marks()...)
 			if m.kind == "invoke" && m.op.Process>>20 > 0 {
 				line = append(line, entry{keyword("continues"), int64(m.op.ID.Client)})
 			}
@@ -47,6 +45,24 @@ func writeJepsen(w io.Writer, x *run.Result, speak dialect, extra table) error {
 		}
 	}
 	return nil
+}
+
+// marks are the fields that only some workloads have.
+func (m *moment) marks() (fields table) {
+	if !workloads.Spells([]history.Op{*m.op}) {
+		return nil
+	}
+	line := workloads.Spell(m.op, m.kind == "ok")
+	if line.Key != nil {
+		fields = append(fields, entry{keyword("key"), fromWorkload(line.Key)})
+	}
+	if line.Final {
+		fields = append(fields, entry{keyword("final?"), true})
+	}
+	if line.Rewind {
+		fields = append(fields, entry{keyword("seek-to-beginning?"), true})
+	}
+	return fields
 }
 
 // why says why an operation did not do what was asked.

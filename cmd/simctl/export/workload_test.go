@@ -56,6 +56,7 @@ func TestWorkloadsReadBackWithTheirVerdicts(t *testing.T) {
 		{"list-append", step(ops.StepAppend, "a b"), ops.TxnResult{}, read, saw(ops.TxnRead{List: []string{"a b"}}), saw(ops.TxnRead{})},
 		{"rw-register", step(ops.StepWrite, "nil"), ops.TxnResult{}, read, saw(ops.TxnRead{Value: "nil"}), saw(ops.TxnRead{})},
 		{"set", ops.CRDT{Kind: ops.Insert, Key: "k", Item: "a"}, ops.Result{}, ops.CRDT{Kind: ops.Members, Key: "k"}, ops.CRDTValue{Items: []string{"a"}}, ops.CRDTValue{}},
+		{"counter", recorded.Call{F: "add", Key: `"k"`, Value: "2"}, recorded.Reply{}, recorded.Call{F: "read", Key: `"k"`}, recorded.Reply{Value: "2"}, recorded.Reply{Value: "0"}},
 		{"counter", ops.CRDT{Kind: ops.Add, Key: "k", Amount: -2}, ops.Result{}, ops.CRDT{Kind: ops.Total, Key: "k"}, ops.CRDTValue{Total: -2}, ops.CRDTValue{}},
 	} {
 		for want, answer := range map[checker.Verdict]any{checker.Holds: c.fresh, checker.Violated: c.old} {
