@@ -114,7 +114,7 @@ func (p *Proc) deliver(e Envelope, reply bool) bool {
 func (p *Proc) start(env *Env) {
 	p.Env = env
 	env.proc = p
-	if env.m.id.IsClient() {
+	if env.m.id.IsClient() && !env.w.runsCommands(env.m) {
 		env.w.open++
 	}
 	p.next, p.stop = iter.Pull(p.body)
@@ -164,7 +164,9 @@ func growStack(i int) byte {
 func (p *Proc) finish() {
 	p.ended = true
 	if p.m.id.IsClient() {
-		p.w.open--
+		if !p.w.runsCommands(p.m) {
+			p.w.open--
+		}
 		p.w.noteEnd(p.m)
 	}
 }

@@ -61,12 +61,13 @@ func (s starter) StartClients() {
 
 // bootUnlessHeld drops the boot of a client that must wait for StartClients, and of a server that must wait for StartServer.
 func (w *World) bootUnlessHeld(m *machine, cause uint64) {
-	if w.startup.Holding && m.id.IsClient() && !w.isSetup(m) {
+	held := slices.Contains(w.startup.Held, uint32(m.id))
+	if w.startup.Holding && m.id.IsClient() && !w.isSetup(m) && (held || !w.runsCommands(m)) {
 		m.booting = false
 		w.boots--
 		return
 	}
-	if slices.Contains(w.startup.Held, uint32(m.id)) {
+	if held {
 		m.booting = false
 		return
 	}
@@ -74,6 +75,18 @@ func (w *World) bootUnlessHeld(m *machine, cause uint64) {
 }
 
 func (w *World) isSetup(m *machine) bool { return m.id == NodeID(w.startup.Client) }
+
+func (w *World) runsCommands(m *machine) bool { return w.startup.Commands.RunOn(uint32(m.id)) }
+
+// setsUp reports whether a client's operations are now those of the setup.
+func (w *World) setsUp(m *machine) bool {
+	return w.isSetup(m) || w.startup.Holding && w.runsCommands(m)
+}
+
+// audits reports whether a client's operations are now those of an audit.
+func (w *World) audits(m *machine) bool {
+	return m.id == w.auditor || w.startup.Commands.Stage == startup.Last && w.runsCommands(m)
+}
 
 // onlySetup reports whether the world has no client, apart from the setup client.
 func (w *World) onlySetup() bool {

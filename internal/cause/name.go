@@ -116,7 +116,8 @@ func evidence(f *run.Finding, varying []string, wait string) string {
 	switch p := f.Property; {
 	case f.Verdict == checker.Unknown:
 		return Inconclusive
-	case p == run.DeterministicProperty, p == testProperty, strings.HasPrefix(p, "always: "), strings.HasPrefix(p, "unreachable: "):
+	case p == run.DeterministicProperty, p == testProperty, strings.HasPrefix(p, "always: "), strings.HasPrefix(p, "unreachable: "),
+		strings.HasPrefix(p, "command: "), strings.HasPrefix(p, "command-ends: "):
 		return "" // the property says it all
 	case p == "panic", p == "exit", p == run.HangProperty:
 		return join(", in ", ending(detail, varying), strings.Join(innermost(f.Stack, 2), ", called by "))

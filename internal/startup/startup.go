@@ -25,6 +25,8 @@ type State struct {
 	// Held are the servers that do not boot before StartServer.
 	Held []uint32
 
+	Commands Commands // a world's build function sets them
+
 	Boots Boots // that the faults of the run may cause
 
 	// Schedule schedules the faults that were installed while Holding was set. It moves them by a delay, and

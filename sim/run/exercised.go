@@ -54,6 +54,7 @@ func (c *Coverage) Lines() []string {
 	add("start", c.Started.lines(c.Runs)...)
 	add("settling", c.Settled.lines()...)
 	add("late", c.Late.lines(c.Runs)...)
+	add("commands", c.commandLines()...)
 	if probes := c.unreached(); len(probes) > 0 {
 		add("probes", "never reached: "+strings.Join(probes, ", "))
 	}
@@ -193,7 +194,7 @@ func (c *Coverage) idleKinds() []string {
 func (c *Coverage) unreached() []string {
 	var out []string
 	for _, m := range c.Marks {
-		if m.Times == 0 {
+		if _, isCommand := m.command(); m.Times == 0 && !isCommand {
 			out = append(out, fmt.Sprintf("%q", m.Name))
 		}
 	}

@@ -34,13 +34,14 @@ func sumOutcomes(a, b *Coverage) *Outcomes {
 
 // Vacuous says why the runs prove nothing: no operation succeeded in any of them, or none of one client that is
 // a guest, and a history without a result satisfies every model. Otherwise it returns "", also for a system
-// without operations, whose checker may look at the world instead.
+// without operations, whose checker may look at the world instead. The services of a Compose file without a checker must
+// also evaluate an assertion, if they use the Antithesis SDK.
 func (c *Coverage) Vacuous() string {
 	switch {
 	case !c.NeedsSuccess || c.Operations == 0 || c.Outcomes == nil:
 		return ""
 	case c.Outcomes.OK > 0:
-		return c.neverServed()
+		return cmp.Or(c.neverServed(), c.neverAsserted())
 	}
 	return fmt.Sprintf("no operation succeeded in %s (%d failed, %d unknown), so the checker had nothing to check%s",
 		plural(c.Runs, "run"), c.Outcomes.Failed, c.Outcomes.Unknown, cmp.Or(mainError(c.Errors), "; make sure that servers reply and clients call OK"))

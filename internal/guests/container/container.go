@@ -14,6 +14,12 @@ type Options struct {
 	// Words are those of the commands that the program may run. The node gets each program of the machine that one names.
 	Words []string
 
+	// Programs are further ones that it runs, by name or by path in the node. One that cannot start is a NotFound.
+	Programs []string
+
+	// NeedsAssertions says that the test has no checker. A program that loads the Antithesis SDK then reaches UsesSDK.
+	NeedsAssertions bool
+
 	// Health runs beside the program during the setup phase, until it succeeds. It then sets the view field "ready".
 	// Until then the field "health" has its last line.
 	Health []string

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distsim/internal/guests"
+	"distsim/internal/startup"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -21,9 +22,10 @@ type Waiting struct {
 
 // WaitingClients lists those of a world.
 func WaitingClients(w *sim.World) (all []Waiting) {
+	commands := &startup.Of(w).State().Commands
 	for _, id := range w.Clients() {
 		p, ok := w.Node(id).(guests.Process)
-		if !ok || !p.Running() {
+		if !ok || !p.Running() || commands.RunOn(uint32(id)) && !commands.Busy {
 			continue
 		}
 		c, numbers := Waiting{Client: id, world: w, process: p}, p.OpenOperations()

@@ -1,9 +1,12 @@
 package host
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
+	"distsim/internal/guests"
 	"distsim/internal/guests/container"
 	"distsim/sim/history"
 )
@@ -66,5 +69,38 @@ func (n *node) endCommand(succeeded bool, how string) {
 		n.command.OK(history.OK.String())
 	default:
 		n.command.Unknown(how)
+	}
+}
+
+// recordOfService makes coverage probes of what an SDK writes, and passes on the reports of a shell.
+func (n *node) recordOfService(r *sdkRecord) {
+	a := r.Assertion
+	if n.spec.Container.NeedsAssertions && (r.Version != nil || a != nil && !a.Hit) {
+		n.reachOnce(container.UsesSDK)
+	}
+	if a != nil && a.Hit {
+		n.reachOnce(container.Asserted)
+	}
+	switch {
+	case r.Setup != nil:
+		n.reachOnce(container.SetupComplete)
+	case r.Shell != nil && n.shell != nil:
+		n.shell.listener.Report(strings.Trim(string(r.Shell), `"`))
+	case a == nil || a.Type != "always" || !a.MustHit:
+	case a.Hit:
+		n.reachOnce(fmt.Sprintf("always: %.200s", a.Message))
+	default:
+		n.reachOnce(fmt.Sprintf("%salways: %.200s", guests.NotYet, a.Message))
+	}
+}
+
+// reachOnce spares the trace the repetitions of each further process.
+func (n *node) reachOnce(probe string) {
+	if n.probes == nil {
+		n.probes = map[string]bool{}
+	}
+	if !n.probes[probe] {
+		n.probes[probe] = true
+		n.proc.Reached(probe)
 	}
 }

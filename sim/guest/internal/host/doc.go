@@ -45,6 +45,7 @@
 //	freeze.go    stops the process while its network goes on
 //	native.go    the effects that only a tracer sends
 //	container.go a service of a Compose file: its health check, and its command as an operation
+//	shell.go     a service that starts the test commands of Antithesis on request
 //	alone.go     a guest that is the only node, such as a test binary
 //	points.go    the steps of its goroutines
 package host

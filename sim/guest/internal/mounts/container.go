@@ -36,6 +36,11 @@ func (t *Tree) asContainer(program string, c *container.Options) ([]string, erro
 	if err != nil {
 		return nil, container.NotFound(err.Error())
 	}
+	for _, other := range c.Programs {
+		if _, err := tools.provide(other); err != nil {
+			return nil, container.NotFound(err.Error())
+		}
+	}
 	tools.scan(strings.Join(slices.Concat(c.Words, c.Health), " "))
 	return []string{name}, nil
 }

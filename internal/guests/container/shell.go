@@ -1,0 +1,38 @@
+package container
+
+// A Shell is one incarnation of a node that starts commands on request. Input can be called at any time, and the other
+// methods from Listener.Report.
+type Shell interface {
+	// Input passes a line to the standard input of its program.
+	Input(line string)
+
+	// Invoke opens an operation, and returns the function that ends it.
+	Invoke(input any) (end func(succeeded bool, how string))
+
+	Log(line string)
+	Reached(probe string)
+
+	// LastWords completes a sentence about the exit of a command with that output.
+	LastWords(output []byte) string
+}
+
+// A Listener follows the shells of one node in one run.
+type Listener interface {
+	Booted(Shell)
+
+	// Report takes the text of a line {"distsim_shell":"TEXT"} that the node has written to /dev/antithesis.
+	Report(text string)
+}
+
+// A Node is the sim.Node of a native program. With a Listener, set before it boots, it is a Shell.
+type Node interface{ SetListener(Listener) }
+
+// The coverage probes of services, which programs in a Go test do not have.
+const (
+	SetupComplete = "antithesis: setup_complete"
+	UsesSDK       = "antithesis: an SDK is loaded" // only with Options.NeedsAssertions
+	Asserted      = "antithesis: an assertion is evaluated"
+
+	// CommandProbe precedes the name of a test command that has begun. It also begins the property of its exit status.
+	CommandProbe = "command: "
+)

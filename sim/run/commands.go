@@ -1,0 +1,117 @@
+package run
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"distsim/internal/guests/container"
+	"distsim/internal/startup"
+	"distsim/sim"
+)
+
+// commandEnds precedes the name of a test command in the property that it ends.
+const commandEnds = "command-ends: "
+
+// setupSignalWait is for how long test commands wait for setup_complete.
+const setupSignalWait = sim.Time(time.Minute)
+
+func (t *Trial) commands() *startup.Commands { return &startup.Of(t.world).State().Commands }
+
+func (t *Trial) hasCommands() bool { return t.commands().Scheduler != nil }
+
+// awaitsCommands is false in a run that has no recovery phase, such as one that only measures a system.
+func (t *Trial) awaitsCommands() bool { return t.hasCommands() && t.system.Quiet > 0 }
+
+func (t *Trial) enterStage(s startup.Stage) {
+	if t.hasCommands() {
+		t.commands().Scheduler.Enter(s)
+	}
+}
+
+// runFirstCommand boots the nodes that have test commands, and prepares them. It reports whether the run goes on.
+func (t *Trial) runFirstCommand() bool {
+	w, c := t.world, t.commands()
+	for _, id := range c.Nodes {
+		startup.Of(w).StartServer(id)
+	}
+	if !w.RunWhile(w.Now()+setupSignalWait, c.Scheduler.AwaitsSetup) {
+		return false
+	}
+	t.enterStage(startup.First)
+	return t.awaitCommands(setupRetries)
+}
+
+// runLastCommand follows the audit, as the command may destroy what that reads.
+func (t *Trial) runLastCommand() bool {
+	if !t.awaitsCommands() || len(t.world.Violations()) > 0 || t.overtime.takenBack {
+		return true
+	}
+	t.enterStage(startup.Last)
+	return t.awaitCommands(sim.Time(t.system.Quiet))
+}
+
+// awaitCommands runs until those of the stage have ended. Each has a limit of time without faults. It reports whether
+// the run goes on.
+func (t *Trial) awaitCommands(limit sim.Time) bool {
+	w, c := t.world, t.commands()
+	for c.Busy {
+		command := c.Scheduler.Oldest()
+		running := func() bool { return c.Busy && c.Scheduler.Oldest() == command }
+		if !w.RunWhile(max(w.Now(), max(t.overtime.healed, sim.Time(command.Due))+limit), running) {
+			return false
+		}
+		if !running() {
+			continue
+		}
+		v := t.endless(command)
+		resume := func(until sim.Time) bool { return w.RunWhile(until, running) && !running() }
+		if !t.overdue(lateWork{violation: &v, ends: command.Name + " ends", resume: resume}) {
+			return false
+		}
+	}
+	return true
+}
+
+// endless is the violation by a command whose time is up.
+func (t *Trial) endless(c startup.Command) sim.Violation {
+	since := max(t.overtime.healed, sim.Time(c.Due))
+	return sim.Violation{
+		Property: commandEnds + c.Name, Stalled: true, Headline: c.Name + " never ends", Nodes: []sim.NodeID{sim.NodeID(c.Node)},
+		Detail: fmt.Sprintf("%s has not ended after %v without any fault; it began at %v",
+			c.Name, time.Duration(t.world.Now()-since).Round(time.Millisecond), c.Due.Round(time.Millisecond)),
+	}
+}
+
+// commandLines names the test commands that no run has begun.
+func (c *Coverage) commandLines() []string {
+	var names []string
+	for _, m := range c.Marks {
+		if name, ok := m.command(); ok && m.Times == 0 {
+			names = append(names, name)
+		}
+	}
+	if names == nil {
+		return nil
+	}
+	return []string{"never run: " + strings.Join(names, ", ")}
+}
+
+// command is the test command that a mark stands for, such as main/first_schema.
+func (m Mark) command() (name string, ok bool) {
+	name, ok = strings.CutPrefix(m.Name, container.CommandProbe)
+	return name, ok && strings.Contains(name, "/")
+}
+
+// neverAsserted says why runs prove nothing that have only assertions to check; "" if one was evaluated, or none was meant to be.
+func (c *Coverage) neverAsserted() string {
+	reached := func(name string) bool {
+		return slices.ContainsFunc(c.Marks, func(m Mark) bool { return m.Name == name && m.Times > 0 })
+	}
+	if !reached(container.UsesSDK) || reached(container.Asserted) {
+		return ""
+	}
+	return fmt.Sprintf("a service uses the Antithesis SDK, but no assertion was evaluated in %s; "+
+		"make sure that one is reached, or turn the SDK off with an empty ANTITHESIS_SDK_LOCAL_OUTPUT", plural(c.Runs, "run"))
+}
