@@ -16,6 +16,7 @@ import (
 type Test struct {
 	Config simtest.Config
 	Build  func(*sim.World)
+	Notes  []string // on the files of test templates that are not run
 }
 
 // Open finds the programs of a project, and prepares the disks of its databases. Its error joins all refusals.
@@ -29,7 +30,15 @@ func Open(p *project.Project) (*Test, error) {
 	if err := errors.Join(refusals...); err != nil {
 		return nil, err
 	}
+	templates, err := templatesOf(nodes)
+	if err != nil {
+		return nil, err
+	}
+	var notes []string
 	for _, n := range nodes {
+		if n.workload != nil {
+			notes = append(notes, n.workload.notes...)
+		}
 		if n.service.Role == project.Audit {
 			cfg.Audit = n.build
 		} else if n.service.Protect && n.id != 0 {
@@ -37,7 +46,9 @@ func Open(p *project.Project) (*Test, error) {
 		}
 	}
 	order := orderOf(p, nodes)
-	return &Test{Config: cfg, Build: func(w *sim.World) { build(w, nodes, order) }}, nil
+	return &Test{Config: cfg, Notes: notes, Build: func(w *sim.World) {
+		build(w, nodes, order, newScheduler(w, templates, p.Check == ""))
+	}}, nil
 }
 
 // prepare sets the build function of a node. Only the first replica of a service reports an error.
@@ -60,10 +71,12 @@ func prepare(p *project.Project, nodes []node, i int) (err error) {
 }
 
 // build fills a world.
-func build(w *sim.World, nodes []node, order []startup.Service) {
+func build(w *sim.World, nodes []node, order []startup.Service, commands *scheduler) {
 	world := startup.Of(w)
 	for _, n := range nodes {
 		switch {
+		case n.workload != nil:
+			w.AddClient(commands.add(&n))
 		case n.id.IsServer():
 			w.AddServer(n.build)
 		case n.id.IsClient():
@@ -75,6 +88,7 @@ func build(w *sim.World, nodes []node, order []startup.Service) {
 	}
 	state := world.State()
 	state.Order = order
+	state.Held = slices.Clone(state.Commands.Nodes)
 	for _, s := range order {
 		if len(s.Needs) > 0 {
 			state.Held = slices.Concat(state.Held, s.Servers)

@@ -64,7 +64,7 @@ func runOf(t *testing.T, p *project.Project, entries ...faults.Entry) *simtest.O
 	}
 	cfg := test.Config
 	cfg.Records, cfg.Settle = true, -1
-	plan := faults.Plan{Version: faults.Version, Seed: 1, Faults: append([]faults.Entry{}, entries...)}
+	plan := faults.Plan{Version: faults.Version, Semantics: faults.Semantics, Seed: 1, Faults: append([]faults.Entry{}, entries...)}
 	cfg.Adapt, cfg.Faults = false, faults.Model{}
 	o, err := simtest.Replay(cfg, plan, test.Build)
 	if err != nil {

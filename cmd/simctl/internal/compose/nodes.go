@@ -17,6 +17,8 @@ type node struct {
 	name    string     // web, or web-2
 	id      sim.NodeID // 0 for a setup job and the audit, which the runner adds
 	build   func() sim.Node
+
+	workload *workload // nil: it has no test commands
 }
 
 // nodesOf numbers the servers and the clients in the order of their names.

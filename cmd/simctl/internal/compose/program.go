@@ -28,7 +28,7 @@ func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error
 	if s.Image != "" {
 		return installedServer(s, options, files)
 	}
-	if len(s.Command) == 0 {
+	if len(s.Command) == 0 && s.Role != project.Workload {
 		return nil, &project.Refusal{Service: s.Name, Key: "command", Why: "it is missing"}
 	}
 	options.Project, options.Dir, options.Words = p.Dir, s.Dir, s.Command
@@ -39,13 +39,22 @@ func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error
 	if s.Role == project.Client && p.Check == "" {
 		options.Operation = commandOperation(shell.Join(s.Command...))
 	}
-	program := guest.Installed(s.Command[0])
+	options.NeedsAssertions = p.Check == ""
+	command, env := s.Command, s.Env
+	if s.Role == project.Workload {
+		var err error
+		if n.workload, err = readWorkload(p, s); err != nil {
+			return nil, err
+		}
+		command, env = n.workload.asShell(&options, files)
+	}
+	program := guest.Installed(command[0])
 	program.Files = files
-	program.Env = withDefaults(s.Env, "HOSTNAME="+n.hostname(), "PYTHONUNBUFFERED=1")
+	program.Env = withDefaults(env, "HOSTNAME="+n.hostname(), "PYTHONUNBUFFERED=1")
 	if s.Restart && s.Role == project.Server {
 		program.Restart = restartDelay
 	}
-	return contained(program, options).Node(s.Command[1:]...), nil
+	return contained(program, options).Node(command[1:]...), nil
 }
 
 func contained(p guest.Program, o container.Options) guest.Program {
@@ -92,7 +101,7 @@ func refusalOf(s *project.Service, err error) error {
 	}
 	r := &project.Refusal{Service: s.Name, Key: "volumes", Why: strings.TrimPrefix(err.Error(), "guest: ")}
 	switch {
-	case errors.As(err, new(container.NotFound)):
+	case errors.As(err, new(container.NotFound)) && (s.Role != project.Workload || len(s.Command) > 0 && strings.Contains(r.Why, s.Command[0])):
 		r.Key = "command"
 	case s.Image != "":
 		r.Key = "image"

@@ -1,0 +1,263 @@
+package compose
+
+import (
+	"cmp"
+	"encoding/hex"
+	"fmt"
+	"slices"
+	"time"
+
+	"distsim/internal/guests"
+	"distsim/internal/guests/container"
+	"distsim/internal/startup"
+	"distsim/sim"
+)
+
+// headStart is how long test commands wait for the own command of a workload that has restarted.
+const headStart = sim.Time(time.Second)
+
+// A scheduler starts the test commands of one run. It implements startup.Scheduler.
+type scheduler struct {
+	w        *sim.World
+	state    *startup.Commands
+	line     timeline
+	recorded bool // the commands are operations
+	runners  []*runner
+
+	steps  []step // of the stage, that have not begun
+	jobs   []*job // of the current step, that have not ended
+	lastID int
+	killed bool // a crash has ended a command
+}
+
+// A runner is a workload in one run. It implements container.Listener.
+type runner struct {
+	*scheduler
+	node  *node
+	shell container.Shell // of its latest incarnation
+	ready bool            // for test commands
+	ownID int             // of its own command; 0: that has exited, or it has none
+}
+
+// A job is one start of a command.
+type job struct {
+	*command
+	id     int
+	runner *runner
+	due    sim.Time
+
+	sent, begun bool
+	end         func(succeeded bool, how string) // of its operation; may be nil
+}
+
+// newScheduler returns nil if there are no templates.
+func newScheduler(w *sim.World, templates []template, recorded bool) *scheduler {
+	if len(templates) == 0 {
+		return nil
+	}
+	s := &scheduler{w: w, state: &startup.Of(w).State().Commands, line: timelineOf(templates, w.Seed()), recorded: recorded}
+	s.state.Scheduler = s
+	return s
+}
+
+// add returns the build function of a workload in this run.
+func (s *scheduler) add(n *node) func() sim.Node {
+	r := &runner{scheduler: s, node: n}
+	s.runners = append(s.runners, r)
+	s.state.Nodes = append(s.state.Nodes, uint32(n.id))
+	return guests.Mark(func() sim.Node {
+		incarnation := n.build()
+		incarnation.(container.Node).SetListener(r)
+		return incarnation
+	})
+}
+
+func (s *scheduler) AwaitsSetup() bool {
+	return s.w.Reached()[container.SetupComplete] == 0 && slices.ContainsFunc(s.runners, (*runner).setsUp)
+}
+
+// setsUp reports whether the workload has a command of its own that has not exited.
+func (r *runner) setsUp() bool {
+	return len(r.node.service.Command) > 0 && (r.shell == nil || r.ownID != 0)
+}
+
+func (s *scheduler) Enter(stage startup.Stage) {
+	s.state.Stage = stage
+	for _, r := range s.runners {
+		r.tellFaults()
+	}
+	switch stage {
+	case startup.First:
+		s.warnOfSilence()
+		s.begin(s.line.first)
+	case startup.Driving:
+		s.begin(s.line.drivers)
+	case startup.Last:
+		if s.killed {
+			s.begin(s.line.afterCrash)
+		} else {
+			s.begin(s.line.last)
+		}
+	}
+}
+
+func (s *scheduler) warnOfSilence() {
+	if !s.AwaitsSetup() {
+		return
+	}
+	r := s.runners[slices.IndexFunc(s.runners, (*runner).setsUp)]
+	m := guests.Find(s.w, uint32(r.node.id))
+	m.Warnings = append(m.Warnings, fmt.Sprint(r.node.id, " has a command of its own, so its test commands waited for setup_complete, "+
+		"which no service signalled; signal that, or remove the command"))
+}
+
+func (s *scheduler) Oldest() startup.Command {
+	j := slices.MinFunc(s.jobs, func(a, b *job) int { return cmp.Compare(a.due, b.due) })
+	return startup.Command{Name: j.name, Node: uint32(j.runner.node.id), Due: time.Duration(j.due)}
+}
+
+func (s *scheduler) begin(steps []step) {
+	s.steps = steps
+	s.advance()
+}
+
+// advance begins the next step, if the current one is over.
+func (s *scheduler) advance() {
+	if len(s.jobs) == 0 && len(s.steps) > 0 {
+		for _, start := range s.steps[0] {
+			s.schedule(start)
+		}
+		s.steps = s.steps[1:]
+	}
+	s.state.Busy = len(s.jobs) > 0
+}
+
+func (s *scheduler) schedule(start start) {
+	r := s.runners[slices.IndexFunc(s.runners, func(r *runner) bool { return r.node.service == start.service })]
+	s.lastID++
+	j := &job{command: start.command, id: s.lastID, runner: r, due: s.w.Now() + sim.Time(start.delay)}
+	s.jobs = append(s.jobs, j)
+	s.w.At(j.due, func(*sim.World) { r.sendDue() })
+}
+
+// sendDue orders the shell to start the jobs whose time has come. A node that is down gets them again when it boots.
+func (r *runner) sendDue() {
+	for _, j := range r.jobs {
+		if r.ready && j.runner == r && !j.sent && j.due <= r.w.Now() {
+			j.sent = true
+			r.shell.Input(fmt.Sprint("run ", j.id, " ", j.path()))
+		}
+	}
+}
+
+// tellFaults lets stop-faults.sh know whether it must wait.
+func (r *runner) tellFaults() {
+	switch {
+	case r.shell == nil:
+	case r.state.Stage == startup.Driving:
+		r.shell.Input("faults")
+	default:
+		r.shell.Input("calm")
+	}
+}
+
+func (r *runner) Booted(shell container.Shell) {
+	restarted, hasOwn := r.shell != nil, len(r.node.service.Command) > 0
+	r.shell = shell
+	r.tellFaults()
+	if restarted {
+		r.dropKilled()
+	} else {
+		for _, c := range r.node.workload.commands {
+			shell.Reached(guests.NotYet + container.CommandProbe + c.name)
+		}
+	}
+	if hasOwn {
+		r.lastID++
+		r.ownID = r.lastID
+		shell.Input(fmt.Sprint("own ", r.ownID))
+	}
+	r.ready = !restarted || !hasOwn
+	if !r.ready {
+		r.w.After(headStart, func(*sim.World) {
+			r.ready = r.ready || r.shell == shell
+			r.sendDue()
+		})
+	}
+	r.sendDue()
+}
+
+// dropKilled ends the jobs that the previous incarnation has begun. They do not run again.
+func (r *runner) dropKilled() {
+	for _, j := range slices.Clone(r.jobs) {
+		switch {
+		case j.runner != r:
+		case j.begun:
+			r.shell.Log("distsim: the crash has killed " + j.name)
+			r.killed = true
+			r.remove(j)
+		default:
+			j.sent = false
+		}
+	}
+}
+
+func (s *scheduler) remove(j *job) {
+	s.jobs = slices.DeleteFunc(s.jobs, func(other *job) bool { return other == j })
+	s.advance()
+}
+
+// Report takes "calm", "begin ID" or "end ID STATUS OUTPUT", with the end of a failed command's output in hexadecimal.
+func (r *runner) Report(text string) {
+	var what, output string
+	var id, status int
+	n, _ := fmt.Sscan(text, &what, &id, &status, &output)
+	printed, _ := hex.DecodeString(output)
+	how := fmt.Sprint("exited with status ", status)
+	if what == "end" && n < 3 { // something has killed the shell that waited for it
+		status, how = -1, "was killed"
+	}
+	i := slices.IndexFunc(r.jobs, func(j *job) bool { return j.id == id })
+	switch {
+	case what == "calm" && r.state.Stage == startup.Driving && !r.state.Calm:
+		r.shell.Log("distsim: ANTITHESIS_STOP_FAULTS ends the fault phase")
+		r.state.Calm = true
+	case what == "begin" && i >= 0:
+		r.began(r.jobs[i])
+	case what == "end" && i >= 0:
+		r.ended(r.jobs[i], status == 0, how, printed)
+	case what == "end" && id == r.ownID && status == 0:
+		r.ownID = 0
+	case what == "end" && id == r.ownID:
+		r.fail("exit", r.node.name, how, printed)
+	}
+}
+
+func (r *runner) began(j *job) {
+	j.begun = true
+	r.shell.Reached(container.CommandProbe + j.name)
+	if r.recorded {
+		j.end = r.shell.Invoke(commandOperation(j.name))
+	} else {
+		r.shell.Log("distsim: " + j.name + " begins")
+	}
+}
+
+func (r *runner) ended(j *job, succeeded bool, how string, output []byte) {
+	if j.end != nil {
+		j.end(succeeded, how)
+	} else {
+		r.shell.Log("distsim: " + j.name + " " + how)
+	}
+	if succeeded {
+		r.remove(j)
+	} else {
+		r.fail(container.CommandProbe+j.name, j.name, how, output)
+	}
+}
+
+func (r *runner) fail(property, name, how string, output []byte) {
+	headline := name + " " + how
+	r.w.Report(sim.Violation{Property: property, Headline: headline, Detail: headline + r.shell.LastWords(output), Nodes: []sim.NodeID{r.node.id}})
+	r.w.Stop()
+}

@@ -1,0 +1,4 @@
+#!/bin/sh
+set -e
+redis-cli -h redis del orders
+: >/tmp/acknowledged
