@@ -1,0 +1,29 @@
+"""Tasks share one Redis client, and each command has a deadline, as in a web server."""
+import asyncio
+import random
+
+from redis.asyncio import Redis
+
+from history import op, unique
+
+TASKS, OPERATIONS, DEADLINE = 3, 12, 1
+
+
+async def work(db, task):
+    for _ in range(OPERATIONS):
+        await asyncio.sleep(random.uniform(0, 0.5))
+        key = random.choice(["x", "y"])
+        if random.choice([True, False]):
+            with op(task, "put", unique(), key=key) as o:
+                await asyncio.wait_for(db.set(key, o.value), DEADLINE)
+        else:
+            with op(task, "get", key=key) as o:
+                o.value = await asyncio.wait_for(db.get(key), DEADLINE)
+
+
+async def main():
+    db = Redis(host="redis", decode_responses=True)
+    await asyncio.gather(*(work(db, task) for task in range(TASKS)))
+
+
+asyncio.run(main())
