@@ -16,7 +16,7 @@ import (
 )
 
 // folder writes executable files into a new folder, by default an empty Compose file.
-func folder(t *testing.T, files map[string]string) string {
+func folder(t testing.TB, files map[string]string) string {
 	t.Helper()
 	dir, err := filepath.EvalSymlinks(t.TempDir())
 	if err != nil {
