@@ -1,0 +1,152 @@
+package engine
+
+import (
+	"cmp"
+
+	"distsim/faults"
+	"distsim/faults/shrink"
+	"distsim/sim/run"
+)
+
+// HuntReport is what a hunt found, as `simctl hunt --json` prints it. Apart
+// from WallNS it is a function of the hunt alone, whatever the timing: a hunt
+// that stops at a failure covers exactly the seeds up to it.
+type HuntReport struct {
+	Scenario    string    `json:"scenario"`
+	BlackBox    bool      `json:"black_box,omitempty"`
+	From        uint64    `json:"from"`
+	To          *uint64   `json:"to"` // null: only its time ends it
+	Ran         uint64    `json:"ran"`
+	Failures    []Failure `json:"failures"`      // undeclared violations
+	Declared    uint64    `json:"declared"`      // runs with declared violations
+	Seen        []Failure `json:"declared_runs"` // the first of them
+	FirstSeen   *uint64   `json:"first_declared,omitempty"`
+	Undecided   uint64    `json:"undecided"`
+	Missing     uint64    `json:"missing"` // runs without their violated-always
+	Lacking     *uint64   `json:"first_missing,omitempty"`
+	Doubtful    *uint64   `json:"first_undecided,omitempty"`
+	Reason      string    `json:"first_undecided_reason,omitempty"`
+	Covered     string    `json:"covered"` // the seeds judged, such as 1-2000
+	Events      uint64    `json:"events"`
+	VirtualNS   int64     `json:"virtual_ns"`
+	WallNS      int64     `json:"wall_ns"`
+	Interrupted bool      `json:"interrupted,omitempty"`
+	Measures    []Spread  `json:"measures,omitempty"`
+
+	Coverage run.Coverage `json:"coverage"`          // what all runs together have exercised
+	Stuck    []uint64     `json:"stuck,omitempty"`   // seeds whose runs had not ended long after time was up
+	Causes   []Cause      `json:"causes,omitempty"`  // that the failures seem to have
+	Setback  *Setback     `json:"setback,omitempty"` // that has ended the hunt of a Crew
+
+	Known []KnownCause `json:"known,omitempty"` // one for each of Hunt.Known
+
+	promise Promise
+	listed  int // how many Seen may be
+}
+
+// seenFirst is how many runs with declared violations a report lists if it is not asked for
+// some number.
+const seenFirst = 10
+
+// Failure is one seed with a violation: undeclared, or declared and seen.
+type Failure struct {
+	Seed     uint64 `json:"seed"`
+	Property string `json:"property"`
+	Detail   string `json:"detail"`
+	Artifact string `json:"artifact"` // path of the plan that replays it; empty: none was written
+	Small    *Small `json:"small,omitempty"`
+
+	// Of an undeclared violation: the name of its cause, the other new causes of the run, and the size of the run.
+	Cause      string    `json:"cause,omitempty"`
+	Also       []Symptom `json:"also,omitempty"`
+	Faults     int       `json:"faults,omitempty"`
+	Operations int       `json:"operations,omitempty"`
+
+	Plan   faults.Plan `json:"-"` // of a find from before a hunt was resumed only after Hunt.Again, and so is Report
+	Report *Report     `json:"-"`
+	Replay []string    `json:"-"` // how simctl is asked to repeat it without the plan: replay raft --seed 57
+
+	hash uint64 // of its trace, if it came in a Batch
+}
+
+// Small is a smaller run that fails as a find does.
+type Small struct {
+	Artifact string `json:"artifact"` // path of the plan that replays it
+	shrink.Size
+	CutShort bool `json:"cut_short,omitempty"` // the budget or an interrupt ended the search
+}
+
+// enter adds the outcome of the next seed.
+func (r *HuntReport) enter(o outcome) {
+	r.Ran++
+	r.Events += o.report.Events
+	r.VirtualNS += o.report.VirtualNS
+	for _, p := range o.report.Properties {
+		r.promise = r.promise.or(p.promise)
+	}
+	r.Measures = addMeasures(r.Measures, o.report.Measures)
+	r.Coverage.Add(o.report.Coverage)
+	if o.failure != nil {
+		r.admit(*o.failure)
+		return
+	}
+	switch o.report.Verdict {
+	case "violated", "stalled":
+		r.see(o)
+	}
+	if o.report.Verdict == "unknown" || o.report.undecided() {
+		r.Undecided++
+		r.Doubtful, r.Reason = first(r.Doubtful, o.seed), cmp.Or(r.Reason, o.report.whyUndecided())
+	}
+	if o.report.AsDeclared != nil && !*o.report.AsDeclared {
+		r.Missing++
+		r.Lacking = first(r.Lacking, o.seed)
+	}
+}
+
+// see adds a run with declared violations.
+func (r *HuntReport) see(o outcome) {
+	r.Declared++
+	r.FirstSeen = first(r.FirstSeen, o.seed)
+	if p, ok := o.report.Violated(); ok && len(r.Seen) < r.listed {
+		r.Seen = append(r.Seen, o.as(p))
+	}
+}
+
+// as is the run as a report keeps it, for a violation of p.
+func (o outcome) as(p PropertyReport) Failure {
+	return Failure{Seed: o.seed, Property: p.Name, Detail: p.Detail, Plan: o.plan, Report: o.report, Replay: o.replay}
+}
+
+// first keeps the seed that is there already: seeds are entered in order.
+func first(seed *uint64, next uint64) *uint64 {
+	if seed != nil {
+		return seed
+	}
+	return &next
+}
+
+// Vacuous says why a hunt of several seeds that found no violation proves nothing: it has a checker,
+// and no operation succeeded. Otherwise it returns "".
+func (r *HuntReport) Vacuous() string {
+	if r.Ran < 2 || r.Declared > 0 || len(r.Failures) > 0 {
+		return ""
+	}
+	return r.Coverage.Vacuous()
+}
+
+// Exit is the exit code a hunt deserves.
+func (r *HuntReport) Exit() int {
+	switch {
+	case r.Interrupted:
+		return 130
+	case len(r.Failures) > 0 || r.Missing > 0 || r.Setback != nil:
+		return 1
+	case r.promise == SometimesFails && r.Declared == 0 && r.Ran > 0, len(r.Coverage.Missing()) > 0, r.Vacuous() != "":
+		return 1
+	case r.Undecided > 0 || r.Ran == 0 || len(r.Stuck) > 0:
+		return 3
+	default:
+		return 0
+	}
+}
