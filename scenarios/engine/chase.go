@@ -157,11 +157,15 @@ func (c *chase) done(o outcome, err error) (found bool) {
 		c.stopAt = min(c.stopAt, o.seed)
 	}
 	c.early[o.seed] = o
+	covered := c.rep.Ran
 	for o, ok := c.early[c.due]; ok && o.seed <= c.stopAt; o, ok = c.early[c.due] {
 		delete(c.early, c.due)
 		c.rep.enter(o)
 		c.note(o)
 		c.due++
+	}
+	if c.hunt.Enough != nil && c.rep.Ran > covered && !c.over {
+		c.over = c.hunt.Enough(c.rep)
 	}
 	c.ran++
 	if c.hunt.Progress != nil {

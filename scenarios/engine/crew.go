@@ -38,7 +38,7 @@ func (c *chase) delegate(ctx context.Context) {
 		hashes = append(hashes, b.Hashes[:min(len(b.Hashes), repeatedSeeds-len(hashes))]...)
 		return c.enterBatch(b)
 	})
-	if err == nil && c.rep.Ran >= repeatFrom && !c.hunt.OtherBuild {
+	if err == nil && c.repeats() && !c.hunt.OtherBuild {
 		err = c.repeatHere(ctx, hashes)
 	}
 	if c.rep.Interrupted = errors.Is(err, context.Canceled); !c.rep.Interrupted && !errors.As(err, &c.rep.Setback) {
@@ -112,6 +112,7 @@ func (r *HuntReport) merge(next *HuntReport) {
 	r.Seen = append(r.Seen, next.Seen[:min(len(next.Seen), max(0, r.listed-len(r.Seen)))]...)
 	r.promise = r.promise.or(next.promise)
 	r.Coverage.Add(&next.Coverage)
+	r.addTotals(next.Test)
 	both := min(len(r.Measures), len(next.Measures))
 	for i := range both {
 		r.Measures[i].merge(&next.Measures[i])

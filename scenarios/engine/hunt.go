@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/testrunner"
 	"distsim/sim"
 	"distsim/sim/run"
 )
@@ -22,6 +23,10 @@ type Hunt struct {
 	Declared int           // list this many runs with declared violations; 0: the first ten
 	Drawn    bool          // draw the parameters that are left open, and faults, as Options.Drawn says
 	Progress func(done uint64)
+
+	// Enough is asked, by one worker at a time, whenever the report covers more seeds. If it returns true,
+	// the hunt begins no further one. It is not asked with a Crew, and may be nil.
+	Enough func(*HuntReport) bool
 
 	// BlackBox ignores the violations of invariants, and generates all faults from the fault model in
 	// place of Scenario.Script. Expected violations are then allowed, but not required.
@@ -60,7 +65,8 @@ type outcome struct {
 	replay []string
 	build  string // that ran it; "": this one
 
-	failure *Failure // nil: it has no undeclared violation
+	failure *Failure           // nil: it has no undeclared violation
+	totals  *testrunner.Totals // nil unless Scenario.AsTest
 }
 
 // Run tries the seeds in parallel and reports them in order. An error means that the
@@ -137,6 +143,9 @@ func (h *Hunt) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
 	o := outcome{seed: seed, hash: ran.Result.Hash, report: ran.Report}
 	if h.Scenario.Elsewhere != nil { // here the build cannot change, but it covers guests, which drawn parameters can choose
 		o.build = ran.Result.Build
+	}
+	if h.Scenario.AsTest {
+		o.totals = testrunner.Of(ran.Result)
 	}
 	if repeated {
 		o.first = ran.Result

@@ -5,6 +5,7 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/shrink"
+	"distsim/internal/testrunner"
 	"distsim/sim/run"
 )
 
@@ -39,6 +40,8 @@ type HuntReport struct {
 	Setback  *Setback     `json:"setback,omitempty"` // that has ended the hunt of a Crew
 
 	Known []KnownCause `json:"known,omitempty"` // one for each of Hunt.Known
+
+	Test *testrunner.Totals `json:"test,omitempty"` // nil unless Scenario.AsTest
 
 	promise Promise
 	listed  int // how many Seen may be
@@ -86,6 +89,7 @@ func (r *HuntReport) enter(o outcome) {
 	}
 	r.Measures = addMeasures(r.Measures, o.report.Measures)
 	r.Coverage.Add(o.report.Coverage)
+	r.addTotals(o.totals)
 	if o.failure != nil {
 		r.admit(*o.failure)
 		return
@@ -102,6 +106,16 @@ func (r *HuntReport) enter(o outcome) {
 		r.Missing++
 		r.Lacking = first(r.Lacking, o.seed)
 	}
+}
+
+func (r *HuntReport) addTotals(t *testrunner.Totals) {
+	if t == nil {
+		return
+	}
+	if r.Test == nil {
+		r.Test = &testrunner.Totals{}
+	}
+	r.Test.Add(t)
 }
 
 // see adds a run with declared violations.
@@ -129,6 +143,9 @@ func first(seed *uint64, next uint64) *uint64 {
 // Vacuous says why a hunt of several seeds that found no violation proves nothing: it has a checker,
 // and no operation succeeded. Otherwise it returns "".
 func (r *HuntReport) Vacuous() string {
+	if r.Test != nil && r.Test.Vacuous != "" {
+		return r.Test.Vacuous
+	}
 	if r.Ran < 2 || r.Declared > 0 || len(r.Failures) > 0 {
 		return ""
 	}

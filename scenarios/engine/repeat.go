@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"distsim/faults"
+	"distsim/internal/testrunner"
 	"distsim/sim/run"
 )
 
@@ -27,12 +28,29 @@ func (c *chase) note(o outcome) {
 	}
 }
 
+// repeats reports whether the hunt has run enough seeds to repeat the first.
+func (c *chase) repeats() bool {
+	return c.rep.Ran >= repeatFrom || c.hunt.Scenario.AsTest && c.rep.Ran > 1 && len(c.rep.Failures) == 0
+}
+
+func (c *chase) dropExpensive() {
+	var first []*run.Result
+	for _, o := range c.first {
+		first = append(first, o.first)
+	}
+	seeds := testrunner.TooExpensive(first)
+	c.first = slices.DeleteFunc(c.first, func(o outcome) bool { return slices.Contains(seeds, o.seed) })
+}
+
 // repeat runs the first seeds again, the last one first. One that takes another course after all the
 // others is a failure: the code is not deterministic.
 func (c *chase) repeat(ctx context.Context) {
 	interrupted := errors.Is(ctx.Err(), context.Canceled)
-	if c.err != nil || interrupted || c.left || c.rep.Ran < repeatFrom {
+	if c.err != nil || interrupted || c.left || !c.repeats() {
 		return
+	}
+	if c.hunt.Scenario.AsTest {
+		c.dropExpensive()
 	}
 	for _, o := range slices.Backward(c.first) {
 		values, err := c.hunt.shape(o.seed)

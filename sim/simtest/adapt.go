@@ -94,12 +94,23 @@ func (r *runner) warnOfControl() {
 		return
 	}
 	m.warned.Do(func() {
-		control := *m.control.Coverage
-		control.NeedsSuccess = !r.cfg.AllowNoSuccess
-		for _, doubt := range warnings(&control) {
-			fmt.Print(printable("simtest: %s: warning: without any fault, %s\n", r.site.test, doubt))
+		for _, doubt := range r.cfg.controlWarnings() {
+			fmt.Print(printable("simtest: %s: warning: %s\n", r.site.test, doubt))
 		}
 	})
+}
+
+// controlWarnings are those of the run of guests that had no faults, which has been made.
+func (c Config) controlWarnings() (all []string) {
+	if c.measured.control.Coverage == nil {
+		return nil
+	}
+	control := *c.measured.control.Coverage
+	control.NeedsSuccess = !c.AllowNoSuccess
+	for _, doubt := range warnings(&control) {
+		all = append(all, "without any fault, "+doubt)
+	}
+	return all
 }
 
 // scaled derives the durations that are zero from a time scale.

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/testrunner"
 	"distsim/sim"
 	"distsim/sim/run"
 )
@@ -51,7 +52,9 @@ func (r *runner) repeat(t *testing.T, last uint64) (ok bool) {
 	}
 	f.done = true
 	if r.cfg.Repeat == 0 || r.cfg.repeatsByDefault {
-		f.dropExpensive()
+		for _, seed := range testrunner.TooExpensive(slices.Collect(maps.Values(f.results))) {
+			delete(f.results, seed)
+		}
 	}
 	return t.Run("again", func(t *testing.T) {
 		t.Helper()
@@ -64,22 +67,6 @@ func (r *runner) repeat(t *testing.T, last uint64) (ok bool) {
 			}
 		}
 	})
-}
-
-// repeatWork is what repeating seeds with guests may cost by default, unless the cheapest alone costs more.
-const repeatWork = 2_000_000
-
-// dropExpensive leaves the cheapest runs.
-func (f *firstRuns) dropExpensive() {
-	seeds := slices.Sorted(maps.Keys(f.results))
-	slices.SortStableFunc(seeds, func(a, b uint64) int { return cmp.Compare(f.results[a].GuestWork, f.results[b].GuestWork) })
-	var work uint64
-	for i, seed := range seeds {
-		work += f.results[seed].GuestWork
-		if i > 0 && work > repeatWork {
-			delete(f.results, seed)
-		}
-	}
 }
 
 // retrace fails the test if a seed takes another course than the first time.

@@ -34,6 +34,7 @@ type budget struct {
 	began, last, told time.Time
 	beganCPU          time.Duration
 	slowest           time.Duration // of the batches so far
+	before, spent     time.Duration // of the CPU time: by earlier processes, and in all
 }
 
 // An ending is why a sweep stops before its last seed.
@@ -46,12 +47,20 @@ const (
 	deadlineNear
 )
 
+// startBudget returns one without limits.
+func startBudget(read meter, workers int) *budget {
+	b := &budget{read: read, workers: workers}
+	b.began, b.beganCPU = read()
+	b.last, b.told = b.began, b.began
+	return b
+}
+
+func (b *budget) name() string { return fmt.Sprintf("the default budget of %v of CPU time", b.cpu) }
+
 // newBudget follows the first batch of seeds, which may have compiled guests. Only Standard's default number of seeds
 // has a limit on CPU time. It also leaves half of the time until the deadline to the tests that follow.
 func (r *runner) newBudget(o order, began, deadline time.Time) *budget {
-	b := &budget{read: r.meter, workers: 1}
-	b.began, b.beganCPU = b.read()
-	b.last, b.told = b.began, b.began
+	b := startBudget(r.meter, 1)
 	if r.cfg.Parallel {
 		b.workers = runtime.GOMAXPROCS(0)
 	}
@@ -74,14 +83,14 @@ func (r *runner) newBudget(o order, began, deadline time.Time) *budget {
 func (b *budget) after(guestWork time.Duration, awaiting bool) ending {
 	now, cpu := b.read()
 	b.slowest, b.last = max(b.slowest, now.Sub(b.last)), now
-	spent := guestWork
+	b.spent = guestWork
 	if !awaiting {
-		spent = max(spent, min(cpu-b.beganCPU, now.Sub(b.began)*time.Duration(b.workers)))
+		b.spent = max(b.spent, b.before+min(cpu-b.beganCPU, now.Sub(b.began)*time.Duration(b.workers)))
 	}
 	switch {
 	case !b.until.IsZero() && !now.Before(b.until):
 		return timeIsUp
-	case b.cpu > 0 && spent >= b.cpu:
+	case b.cpu > 0 && b.spent >= b.cpu:
 		return budgetSpent
 	case !b.deadline.IsZero() && !now.Add(b.slowest).Before(b.deadline):
 		return deadlineNear
@@ -118,9 +127,9 @@ func (r *runner) stopEarly(t testing.TB, o order, b *budget, why ending) {
 	case why == timeIsUp:
 		return
 	case why == budgetSpent:
-		r.seen.stoppedBy = fmt.Sprintf("the default budget of %v of CPU time; SIM_SEEDS or SIM_TIME runs more", b.cpu)
+		r.seen.StoppedBy = b.name() + "; SIM_SEEDS or SIM_TIME runs more"
 	case b.cpu > 0 || o.keepOn > 0 || len(r.ledger.groups) > 0:
-		r.seen.stoppedBy = "stopped in time for go test's -timeout"
+		r.seen.StoppedBy = "stopped in time for go test's -timeout"
 	default:
 		errorf(t, "simtest: go test's timeout leaves no time for all of seeds %d-%d; raise its -timeout flag, or run fewer seeds", o.from, o.to)
 		return

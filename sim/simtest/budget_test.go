@@ -80,7 +80,7 @@ func TestBudgetChangesNoRun(t *testing.T) {
 		r := newRunner(t, cfg, func(_ testing.TB, w *sim.World) { build(w) })
 		r.meter = ticking(cpu, cpu)
 		r.sweep(t, order{from: 1, to: standardSeeds})
-		contains(t, r.seen.stoppedBy, "the default budget of 40s")
+		contains(t, r.seen.StoppedBy, "the default budget of 40s")
 		return all
 	}
 	few, more := hashes(10*time.Second), hashes(5*time.Second)

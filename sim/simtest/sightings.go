@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/testrunner"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/transcript/phrase"
@@ -26,13 +26,9 @@ type sightings struct {
 	skipped  int          // runs that the test has skipped in the middle
 	coverage run.Coverage // of all runs together
 
-	judged    []string // properties
-	checked   []string // those that some run has exercised and decided
+	testrunner.Totals
 	events    uint64
 	simulated time.Duration
-
-	guestWork uint64 // of all runs together
-	stoppedBy string // what has ended the sweep before its last seed
 
 	stopped map[sim.NodeID]int // in how many runs the liveness check stopped each server
 
@@ -54,7 +50,7 @@ func (s *sightings) enter(o *Outcome) {
 	defer s.mu.Unlock()
 	s.coverage.Add(o.Result.Coverage)
 	s.restless.enter(o.Result)
-	s.guestWork += o.Result.GuestWork
+	s.Add(testrunner.Of(o.Result))
 	s.events, s.simulated = s.events+o.Result.Events, s.simulated+time.Duration(o.Result.End)
 	s.violated = s.violated || o.Result.Verdict().Broken()
 	if l := o.Result.Liveness; l != nil {
@@ -62,12 +58,6 @@ func (s *sightings) enter(o *Outcome) {
 	}
 	for i := range o.Result.Properties {
 		p := &o.Result.Properties[i]
-		if !slices.Contains(s.judged, p.Name) {
-			s.judged = append(s.judged, p.Name)
-		}
-		if !p.Vacuous && p.Verdict != checker.Unknown && !slices.Contains(s.checked, p.Name) {
-			s.checked = append(s.checked, p.Name)
-		}
 		if p.Promise != run.Occasionally {
 			continue
 		}
@@ -110,17 +100,25 @@ func (s *sightings) demand(t *testing.T) {
 // violation. A single run is a replay, and only warns, unless the test has only one seed.
 func (s *sightings) requireSuccess(t *testing.T, judge Judge, oneSeed bool) {
 	t.Helper()
+	if why := s.vacuous(judge, oneSeed); why != "" {
+		errorf(t, "simtest: %s", why)
+	}
+}
+
+// vacuous is the error of requireSuccess, or "".
+func (s *sightings) vacuous(judge Judge, oneSeed bool) string {
 	switch c := &s.coverage; {
 	case s.violated || c.Runs == 0 || c.Runs == 1 && !oneSeed:
 	case judge != nil && c.Operations == 0:
-		errorf(t, "simtest: no operation was recorded in %s, so the checker had nothing to check; clients record operations with Invoke, or guest.Do in a guest", count(c.Runs, "run"))
+		return fmt.Sprintf("no operation was recorded in %s, so the checker had nothing to check; clients record operations with Invoke, or guest.Do in a guest", count(c.Runs, "run"))
 	case c.Vacuous() != "":
 		slow := ""
-		if s.guestWork > 0 {
+		if s.Work > 0 {
 			slow = "If the service takes minutes to start, set Config.Setup to a client that waits for it.\n"
 		}
-		errorf(t, "simtest: %s\n%sIf that is expected, set Config.AllowNoSuccess.", c.Vacuous(), slow)
+		return c.Vacuous() + "\n" + slow + "If that is expected, set Config.AllowNoSuccess."
 	}
+	return ""
 }
 
 // covered is what the runs have exercised, in lines.
@@ -154,11 +152,11 @@ func (s *sightings) ran(out *strings.Builder, cfg Config) {
 		return
 	}
 	line := func(label, text string) { fmt.Fprintf(out, "  %-12s%s\n", label, text) }
-	if s.coverage.Operations == 0 && s.guestWork > 0 {
+	if s.coverage.Operations == 0 && s.Work > 0 {
 		line("operations", "none recorded; clients record them with guest.Do")
 	}
 	line("simulated", fmt.Sprintf("%v, %s events", s.simulated.Round(time.Millisecond), phrase.Thousands(int(s.events))))
-	checked := slices.DeleteFunc(slices.Sorted(slices.Values(s.checked)), func(name string) bool {
+	checked := slices.DeleteFunc(slices.Clone(s.Checked), func(name string) bool {
 		return slices.Contains([]string{"check", "panic", "exit", "deadlock", "race", run.HangProperty}, name) // named below
 	})
 	if len(checked) > propertiesListed {
@@ -168,7 +166,7 @@ func (s *sightings) ran(out *strings.Builder, cfg Config) {
 		checked = append(checked, "Config.Check")
 	}
 	always := "panics and hangs"
-	if s.guestWork > 0 {
+	if s.Work > 0 {
 		always = "unrecovered panics, exits, deadlocks, hangs and assertions"
 	}
 	if len(checked) == 0 {

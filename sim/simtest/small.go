@@ -255,14 +255,7 @@ func (r *runner) builder(t testing.TB) func(w *sim.World) {
 
 // candidate runs a plan that may fail in the same way.
 func (r *runner) candidate(t testing.TB, plan faults.Plan, opt run.Options) (*run.Result, error) {
-	tr, err := r.cfg.trial(plan, r.builder(t), opt)
-	if err == nil {
-		err = tr.Run()
-	}
-	if err != nil {
-		return nil, err
-	}
-	return tr.shown(), nil
+	return r.cfg.result(plan, r.builder(t), opt)
 }
 
 // keepSmall stores a small plan beside the whole one.

@@ -23,6 +23,7 @@ const (
 	startup    = "distsim/internal/startup"
 	lazyRegexp = "distsim/internal/lazyregexp"
 	reruns     = "distsim/internal/reruns"
+	testRunner = "distsim/internal/testrunner"
 	lateNote   = "distsim/internal/latenote"
 	names      = "distsim/internal/names"
 	nodeNames  = "distsim/internal/nodenames"
@@ -152,6 +153,8 @@ func internalArrows() []Arrow {
 			"it only decodes bytes"},
 		{cause, []string{"std", lazyRegexp, "distsim/sim", phrase, input, "distsim/sim/run/...", "distsim/faults", "distsim/checker/...", lateNote, textFile},
 			"go test and hunts name a failure alike"},
+		{testRunner, []string{"std", "distsim/sim", "distsim/sim/run", "distsim/faults", "distsim/checker"},
+			"go test and simctl test run a test alike"},
 		{"distsim/internal/analysis", []string{"std", "distsim/sim/run/...", "distsim/faults/...", "distsim/internal/shrunk", cause, reruns},
 			"go test and simctl analyze a failure alike"},
 		{"distsim/internal/...", []string{"std", "distsim/sim", phrase, "distsim/sim/run/...", "distsim/internal/..."},
@@ -219,7 +222,7 @@ func scenariosArrows() []Arrow {
 	return []Arrow{
 		{"distsim/scenarios/...", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/...", input},
 			"scenarios put the parts together, and leave presentation to cmd"},
-		{"distsim/scenarios/engine", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/client", "distsim/checker/...", input, cause},
+		{"distsim/scenarios/engine", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/client", "distsim/checker/...", input, cause, testRunner},
 			"the engine knows no scenario and no protocol"},
 		{"distsim/scenarios/internal/...", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/engine", "distsim/scenarios/internal/kit"},
 			"what families share is in kit"},
@@ -233,7 +236,7 @@ func cmdArrows() []Arrow {
 	return []Arrow{
 		{simctl + "files", []string{"std", child, input, "distsim/faults/..."},
 			"a file knows nothing of what runs"},
-		{simctl + "subject", slices.Concat(belowCommands, []string{"distsim/cmd/simctl/export", simctl + "instrument", simctl + "maelstrom/...", simctl + "revision", simctl + "sources"}),
+		{simctl + "subject", slices.Concat(belowCommands, []string{"distsim/cmd/simctl/export", "distsim/cmd/internal/projects", simctl + "compose/...", simctl + "instrument", simctl + "maelstrom/...", simctl + "revision", simctl + "sources"}),
 			"what runs knows neither cobra nor what becomes of a failure"},
 		{simctl + "failure", slices.Concat(belowCommands, []string{simctl + "subject", "distsim/cmd/internal/guestbuild", "golang.org/x/sync/errgroup"}),
 			"a failure takes one way, for every command and every kind of subject"},

@@ -20,6 +20,7 @@ type Control struct {
 	Coverage *run.Coverage // only of guests
 	Startup  *run.Startup  // likewise
 	Cost     Cost          // likewise
+	Failed   bool          // likewise: it has a violation
 
 	// The first server that does each of these, by name; "": none.
 	ReadsWall, ReadsElapsed, Syncs string

@@ -40,6 +40,7 @@ func measureGuests(test Test) (_ Scale, control Control) {
 	if r, startup, err := runWhenReady(system, test, opt); err == nil && len(r.Phases) > 0 {
 		busy, control = time.Duration(r.Phases[0].To-r.Phases[0].From), controlOf(r)
 		control.Startup, control.Messages, control.Cost = startup, messages.rounded(), cost
+		control.Failed = r.Verdict().Broken()
 		s.Long = cost.long()
 		if control.Coverage = r.Coverage; !r.Limited && len(guests.Of(r.World)) == len(r.Servers)+len(r.Clients) { // a handler might fail the test
 			control.FollowsWall = func(build func(w *sim.World)) bool { return followsWall(system, build, r, opt) }

@@ -1,0 +1,87 @@
+package simtest
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"distsim/faults"
+	"distsim/internal/testrunner"
+	"distsim/sim"
+	"distsim/sim/run"
+)
+
+func init() {
+	testrunner.New = func(config any, build func(*sim.World)) (testrunner.Runner, error) {
+		cfg := config.(Config)
+		return &forSimctl{cfg.complete(), build}, cfg.check()
+	}
+}
+
+// forSimctl is a test that simctl runs in its own process; see [testrunner.Runner].
+type forSimctl struct {
+	cfg   Config
+	build func(*sim.World)
+}
+
+func (f *forSimctl) Run(plan faults.Plan, opt run.Options) (*run.Result, error) {
+	return f.cfg.result(plan, f.build, opt)
+}
+
+func (f *forSimctl) RunWithoutFaults(plan faults.Plan, opt run.Options) (*run.Result, error) {
+	cfg := f.cfg
+	cfg.Faults.Kinds, cfg.Faults.ClientKinds = nil, nil
+	return cfg.result(plan, f.build, opt)
+}
+
+func (f *forSimctl) Control() (warnings []string, doubtful bool) {
+	if !f.cfg.Adapt {
+		return nil, false
+	}
+	control := f.cfg.measure(f.build).control
+	warnings = f.cfg.controlWarnings()
+	idle := f.cfg.Judge != nil && control.Coverage != nil && control.Coverage.Operations == 0
+	return warnings, control.Failed || idle || len(warnings) > 0
+}
+
+func (f *forSimctl) Seeds() uint64 { return uint64(f.cfg.Seeds) }
+
+func (f *forSimctl) Budget(workers int) func(*testrunner.Totals) bool {
+	b := startBudget(realMeter, workers)
+	b.cpu = sweepBudget
+	return func(t *testrunner.Totals) bool {
+		if b.spent == 0 { // a resumed hunt goes on with what it has left
+			b.before = time.Duration(t.SpentNS)
+		}
+		over := b.after(duration(t.Work), false) == budgetSpent
+		t.SpentNS = int64(b.spent)
+		if over {
+			t.StoppedBy = b.name()
+		}
+		return over
+	}
+}
+
+func (f *forSimctl) Conclude(sweep testrunner.Sweep) (lines []string) {
+	s := sightings{Totals: *sweep.Totals, coverage: sweep.Coverage, events: sweep.Events, simulated: sweep.Simulated, violated: sweep.Violated}
+	sweep.Vacuous = s.vacuous(f.cfg.Judge, sweep.WithoutFaults)
+	if !sweep.Failed && sweep.Vacuous == "" {
+		sweep.NotTested = s.untested()
+		if s.coverage.Runs > 1 {
+			sweep.NotTested = slices.Concat(sweep.NotTested, f.cfg.untested(f.build))
+		}
+	}
+	for line := range strings.Lines(s.covered(f.cfg) + labelledLines("not tested", sweep.NotTested)) {
+		lines = append(lines, strings.TrimSuffix(strings.TrimPrefix(line, "  "), "\n"))
+	}
+	return lines
+}
+
+func (f *forSimctl) Report(r *run.Result, want *faults.Expect) string {
+	o := outcomeOf(r, true)
+	o.stories = r.Stories()
+	if differences, sameInputs := r.Differences(want); sameInputs && len(differences) > 0 {
+		o = o.unsteady(differences[0].String())
+	}
+	return o.Report()
+}
