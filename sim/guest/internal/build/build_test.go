@@ -101,3 +101,22 @@ func TestTrimKeepsWhatIsInUse(t *testing.T) {
 		t.Errorf("left: %v", left)
 	}
 }
+
+func TestCacheAvoidsAFolderThatOthersControl(t *testing.T) {
+	if err := checkPlatform(runtime.GOOS, runtime.GOARCH); err != nil {
+		t.Skip(err)
+	}
+	dir := t.TempDir()
+	own, shared, link := filepath.Join(dir, "own"), filepath.Join(dir, "shared"), filepath.Join(dir, "link")
+	if err := errors.Join(os.Mkdir(shared, 0o777), os.Chmod(shared, 0o777), os.Symlink(own, link)); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := cacheIn(privateFolder(own)); err != nil {
+		t.Error(err)
+	}
+	for _, folder := range []string{shared, link} {
+		if root, err := cacheIn(privateFolder(folder)); err == nil {
+			t.Errorf("the cache is in %s", root)
+		}
+	}
+}

@@ -14,17 +14,40 @@ const unusedFor = 5 * 24 * time.Hour
 
 // cacheRoot holds overlays and executables between runs, so that the go command can skip what is up to date.
 var cacheRoot = sync.OnceValues(func() (string, error) {
-	root, err := os.UserCacheDir()
-	if err != nil {
-		root = filepath.Join(os.TempDir(), fmt.Sprint("user-", os.Getuid()))
+	root, err := cacheIn(os.UserCacheDir())
+	if err != nil { // as in a container, whose user may have no home
+		root, err = cacheIn(privateFolder(filepath.Join(os.TempDir(), fmt.Sprint("user-", os.Getuid()))))
 	}
-	root = filepath.Join(root, "distsim", "guests")
-	if err := os.MkdirAll(root, 0o700); err != nil {
-		return "", fmt.Errorf("guests need a cache folder; set XDG_CACHE_HOME to one that is writable: %w", err)
+	if err != nil {
+		return "", fmt.Errorf("there is no cache folder; set XDG_CACHE_HOME to one that is writable: %w", err)
 	}
 	trim(root, time.Now().Add(-unusedFor))
 	return root, nil
 })
+
+// cacheIn makes the cache in a folder, unless finding that has failed.
+func cacheIn(folder string, err error) (string, error) {
+	if err != nil {
+		return "", err
+	}
+	root := filepath.Join(folder, "distsim", "guests")
+	if err := os.MkdirAll(root, 0o700); err != nil {
+		return "", err
+	}
+	return root, checkWritable(root)
+}
+
+// privateFolder makes a folder in a place that other users share. One that they have made could hold their programs.
+func privateFolder(folder string) (string, error) {
+	if err := os.MkdirAll(folder, 0o700); err != nil {
+		return "", err
+	}
+	info, err := os.Lstat(folder)
+	if err == nil && (!info.IsDir() || !isOwn(info) || info.Mode()&0o022 != 0) {
+		err = fmt.Errorf("other users control %s", folder)
+	}
+	return folder, err
+}
 
 // trim removes what was last used before a time, as far as it can.
 func trim(root string, before time.Time) {

@@ -13,3 +13,13 @@ func lock(f *os.File) error {
 		}
 	}
 }
+
+func checkWritable(folder string) error {
+	const write = 2 // W_OK
+	if err := syscall.Access(folder, write); err != nil {
+		return &os.PathError{Op: "write", Path: folder, Err: err}
+	}
+	return nil
+}
+
+func isOwn(info os.FileInfo) bool { return int(info.Sys().(*syscall.Stat_t).Uid) == os.Getuid() }
