@@ -74,6 +74,11 @@ func (t *Tree) bind(source, target string) error {
 	return t.divide(target, real, leftBehind)
 }
 
+// IsProjectEntry reports whether a mount of a service is one of the files and folders in its project's folder.
+func (t *Tree) IsProjectEntry(m tracer.Mount) bool {
+	return slices.Contains(t.readOnly, path.Dir(m.Path)) && path.Dir(m.Real) == t.dir
+}
+
 // hide removes a path from the tree. A mounted folder above it is divided into its entries.
 func (t *Tree) hide(name string) error {
 	for {
@@ -120,11 +125,12 @@ func leftBehind(file string) bool {
 	entries, _ := os.ReadDir(file) // nil for a file
 	hasPlan, hasOthers := false, false
 	for _, e := range entries {
-		if !generated(path.Join(file, e.Name())) {
+		isJournal := path.Ext(e.Name()) == ".journal"
+		if !isJournal && !generated(path.Join(file, e.Name())) {
 			hasOthers = true
 			break
 		}
-		hasPlan = hasPlan || slices.Contains([]string{".yaml", ".html"}, path.Ext(e.Name()))
+		hasPlan = hasPlan || isJournal || slices.Contains([]string{".yaml", ".html"}, path.Ext(e.Name()))
 	}
 	return generated(file) || hasPlan && !hasOthers
 }
