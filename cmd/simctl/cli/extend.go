@@ -7,17 +7,31 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"distsim/cmd/internal/projects"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/scenarios"
 )
 
 // Extend is Main for a program of another name that changes simctl's commands first, as simfleet does.
 func Extend(program string, change func(root *cobra.Command, k Kit), all ...*scenarios.Scenario) int {
-	return start(program, change, all)
+	return start(program, func(root *cobra.Command, k Kit) {
+		projects.Open = k.openProject
+		if change != nil {
+			change(root, k)
+		}
+	}, all)
 }
 
 // Kit is what the commands of such a program share with those of simctl.
 type Kit struct{ a *app }
+
+func (k Kit) openProject(params scenarios.Values) (*scenarios.Scenario, error) {
+	s, err := k.a.env.OpenStored(params)
+	if err != nil {
+		return nil, err
+	}
+	return s.Scenario, nil
+}
 
 // Hunt is simctl's hunt command. prepare gives each hunt a Crew, which must keep its own journal.
 func (k Kit) Hunt(prepare func(context.Context, *scenarios.Hunt) error) *cobra.Command {
@@ -43,7 +57,7 @@ func (k Kit) Report(cmd *cobra.Command, open func(ctx context.Context, id string
 	f.addOutput(cmd)
 	cmd.Args = exactArgs("hunt's ID")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if err := errors.Join(f.check(cmd), f.checkDirs()); err != nil {
+		if err := errors.Join(f.check(k.a, cmd), f.checkDirs()); err != nil {
 			return err
 		}
 		h, err := open(cmd.Context(), args[0])
@@ -52,7 +66,13 @@ func (k Kit) Report(cmd *cobra.Command, open func(ctx context.Context, id string
 		}
 		f.seeds = seedRange{from: h.From, to: h.To, open: h.To == math.MaxUint64 && h.For > 0}
 		f.set, f.keep, k.a.env.Budget = h.Params, h.Keep, h.Scenario.Budget
-		return k.a.chase(cmd.Context(), f.finds(k.a.env.Of(h.Scenario), h), f, func(bool) {})
+		s := k.a.env.Of(h.Scenario)
+		if h.Scenario.AsTest {
+			if s, err = k.a.env.OpenStored(h.Params); err != nil {
+				return err
+			}
+		}
+		return k.a.chase(cmd.Context(), f.finds(s, h), f, func(bool) {})
 	}
 	return cmd
 }

@@ -43,6 +43,10 @@ type huntFlags struct {
 	shrink   bool
 	json     bool
 	blackBox bool
+	budgeted bool // the default budget of a test ends it
+
+	xml   string
+	junit *files.Out // of xml
 
 	knownFile string
 	known     []cause.Tally // its entries
@@ -102,7 +106,7 @@ one or missing required coverage, 2 usage error, 3 inconclusive, 130 interrupted
 		Args:              subjectArgs("scenario or plan file", &f.test),
 		ValidArgsFunction: a.completeScenario,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := f.check(cmd); err != nil {
+			if err := f.check(a, cmd); err != nil {
 				return err
 			}
 			what := a.env.Ref(args, f.test)
@@ -113,19 +117,24 @@ one or missing required coverage, 2 usage error, 3 inconclusive, 130 interrupted
 			return a.huntFor(cmd.Context(), what, f, by)
 		},
 	}
-	cmd.Flags().Var(&f.seeds, "seeds", "the seeds to run, or one seed")
 	cmd.Flags().Var(&f.set, "set", "set a parameter; repeat for more ('simctl list SCENARIO' shows them)")
 	cmd.Flags().Var(&f.shape, "shape", "parameters without --set: drawn (randomized per seed) or default; a plan file and --test use default")
 	cmd.Flags().StringVar(&f.test, "test", "", testFlag)
+	cmd.Flags().BoolVar(&f.blackBox, "black-box", false, "ignore invariants, and generate faults in place of the scenario's script")
+	f.addSweep(a, cmd)
+	f.addOutput(cmd)
+	return cmd
+}
+
+// addSweep adds the flags that say which seeds run, and how.
+func (f *huntFlags) addSweep(a *app, cmd *cobra.Command) {
+	cmd.Flags().Var(&f.seeds, "seeds", "the seeds to run, or one seed")
 	cmd.Flags().DurationVar(&f.limit, "for", 0, "stop after this much time, such as 30s or 10m; without --seeds, start at seed 1")
 	cmd.Flags().IntVarP(&f.workers, "jobs", "j", f.workers, "the number of parallel runs")
 	cmd.Flags().Lookup("jobs").DefValue = "one per processor"
 	cmd.Flags().BoolVar(&f.keep, "keep-going", false, "continue after a failing seed")
-	cmd.Flags().BoolVar(&f.blackBox, "black-box", false, "ignore invariants, and generate faults in place of the scenario's script")
 	cmd.Flags().BoolVar(&f.resume, "resume", false, "continue the same command after it was interrupted or killed")
 	a.addBudget(cmd)
-	f.addOutput(cmd)
-	return cmd
 }
 
 // addOutput adds the flags that say what becomes of the results.
@@ -135,6 +144,7 @@ func (f *huntFlags) addOutput(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.html, "html", "", "write an HTML report of one run per cause into this `DIR`, and an index.html")
 	cmd.Flags().BoolVar(&f.shrink, "shrink", false, "shrink one run per cause, and write it as SCENARIO-SEED-small.yaml")
 	cmd.Flags().StringVar(&f.knownFile, "known", "", "count the failures whose causes this `FILE` lists, and do not fail for them")
+	cmd.Flags().StringVar(&f.xml, "junit", "", "write JUnit XML to `FILE`")
 	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")
 }
 
@@ -156,7 +166,7 @@ func checkDir(flag, dir string) error {
 // defaultWorkers is one world per processor.
 func defaultWorkers() int { return runtime.GOMAXPROCS(0) }
 
-func (f *huntFlags) check(cmd *cobra.Command) error {
+func (f *huntFlags) check(a *app, cmd *cobra.Command) (err error) {
 	changed := cmd.Flags().Changed
 	switch {
 	case f.workers < 1 || f.workers > maxWorkers:
@@ -179,6 +189,9 @@ func (f *huntFlags) check(cmd *cobra.Command) error {
 	if changed("for") && !changed("seeds") {
 		f.seeds = seedRange{from: 1, to: math.MaxUint64, open: true}
 	}
+	if f.junit, err = a.openSide("--junit", "sim.xml", f.xml, f.json, changed("junit")); err != nil {
+		return err
+	}
 	return f.readKnown()
 }
 
@@ -189,6 +202,13 @@ func (a *app) huntFor(ctx context.Context, what subject.Ref, f *huntFlags, by hu
 		return err
 	}
 	f.set = settings(p.Params(what.Set))
+	if p.Test != nil { // the other parameters of a plan were measured, or belong to its seed
+		own := slices.DeleteFunc(slices.Clone(what.Set), func(v scenarios.Value) bool { return subject.NamesProject(v.Name) })
+		f.set, f.shape = settings(slices.Concat(p.Project, own)), defaultShape
+	}
+	if p.Test != nil && f.blackBox {
+		return errors.New("--black-box applies to scenarios only: a Compose project has no invariants; omit it")
+	}
 	if _, err := p.Scenario.Resolve(f.set); err != nil && len(what.Set) == 0 {
 		return p.Blame(err)
 	} else if err != nil {
@@ -197,52 +217,81 @@ func (a *app) huntFor(ctx context.Context, what subject.Ref, f *huntFlags, by hu
 	if err := f.checkDirs(); err != nil {
 		return err
 	}
-	h := &scenarios.Hunt{Scenario: p.Scenario, Params: f.set, From: f.seeds.from, To: f.seeds.to, For: f.limit,
+	return by(ctx, p.Subject, f.hunt(p.Subject), f)
+}
+
+func (f *huntFlags) hunt(s *subject.Subject) *scenarios.Hunt {
+	return &scenarios.Hunt{Scenario: s.Scenario, Params: f.set, From: f.seeds.from, To: f.seeds.to, For: f.limit,
 		Workers: f.workers, Keep: f.keep, Declared: max(f.seen, listedDeclared), Drawn: f.shape == drawnShape, BlackBox: f.blackBox}
-	return by(ctx, p.Subject, h, f)
 }
 
 // huntHere hunts in this process, with a journal.
 func (a *app) huntHere(ctx context.Context, s *subject.Subject, h *scenarios.Hunt, f *huntFlags) error {
-	plans := f.finds(s, h)
-	end, err := plans.OpenJournal(f.identity(a, h.Scenario.Name), f.resume)
+	if s.Test != nil {
+		return a.huntTest(ctx, s, h, f)
+	}
+	plans, end, err := a.openHunt(s, h, f)
 	if err != nil {
 		return err
 	}
-	h.Every = journalEvery
 	return a.chase(ctx, plans, f, end)
 }
 
-// chase tries the seeds, writes the plans of those that fail, and reports. end is told whether something
-// is left to resume.
+// openHunt gives a hunt its journal. end is told whether something is left to resume.
+func (a *app) openHunt(s *subject.Subject, h *scenarios.Hunt, f *huntFlags) (plans *failure.Finds, end func(unfinished bool), err error) {
+	plans, h.Every = f.finds(s, h), journalEvery
+	end, err = plans.OpenJournal(f.identity(a, s), f.resume)
+	return plans, end, err
+}
+
+// chase tries the seeds, writes the plans of those that fail, and reports.
 func (a *app) chase(ctx context.Context, plans *failure.Finds, f *huntFlags, end func(unfinished bool)) error {
-	h := plans.Hunt
-	h.Found = plans.Found
-	if err := f.tryKnown(ctx, plans.Subject, h); err != nil {
-		end(true)
-		return err
-	}
-	rep, err := a.sweep(ctx, plans.Subject.Label, h, f)
+	rep, err := a.search(ctx, plans, f, plans.Found)
 	if err != nil {
 		end(true)
 		return err
 	}
+	return a.reportHunt(ctx, plans, rep, f, end)
+}
+
+// search tries the plans of known causes, and then the seeds.
+func (a *app) search(ctx context.Context, plans *failure.Finds, f *huntFlags, found func(scenarios.Failure, bool)) (*scenarios.HuntReport, error) {
+	h := plans.Hunt
+	h.Found = found
+	if err := f.tryKnown(ctx, plans.Subject, h); err != nil {
+		return nil, err
+	}
+	return a.sweep(ctx, plans.Subject.Label, h, f)
+}
+
+// reportHunt does what the flags say with the failures, and prints the report.
+func (a *app) reportHunt(ctx context.Context, plans *failure.Finds, rep *scenarios.HuntReport, f *huntFlags, end func(unfinished bool)) error {
 	f.tallyKnown(rep)
 	var failed error
 	if err := plans.Finish(rep); err != nil {
 		failed = in("--out", err)
 	}
+	f.shrink = f.shrink && !nothingToShrink(rep)
 	if f.shrink || f.html != "" {
 		failed = cmp.Or(failed, a.processFinds(ctx, plans, rep, f))
 	}
+	test, undescribed := a.describeTest(plans, rep, f)
 	v := huntVerdict(rep)
-	err = a.conclude(plans.Subject.Label, v, f.json, rep, func() { a.showHunt(rep, v, f) })
+	if test != nil {
+		v = testVerdict(rep, v)
+	}
+	failed = cmp.Or(failed, undescribed, a.writeJUnit(plans.Subject, rep, v, test, f))
+	err := a.conclude(plans.Subject.Label, v, f.json, rep, func() { a.showHunt(rep, v, test, f) })
 	end(rep.Interrupted || len(rep.Stuck) > 0 || failed != nil || a.out.flush() != nil)
 	return cmp.Or(failed, err)
 }
 
 func (a *app) sweep(ctx context.Context, label string, h *scenarios.Hunt, f *huntFlags) (*scenarios.HuntReport, error) {
-	bar := a.progress("hunt "+label, "seed", f.seeds.count())
+	total := f.seeds.count()
+	if f.budgeted {
+		total = 0
+	}
+	bar := a.progress("hunt "+label, "seed", total)
 	a.signals.graceful.Store(true)
 	also := h.Progress
 	h.Progress = func(done uint64) {
@@ -268,19 +317,24 @@ func (a *app) sweep(ctx context.Context, label string, h *scenarios.Hunt, f *hun
 var journalEvery time.Duration
 
 // identity is the command of a hunt without what does not matter to its outcome.
-func (f *huntFlags) identity(a *app, scenario string) string {
+func (f *huntFlags) identity(a *app, s *subject.Subject) string {
+	scenario := s.Scenario.Name
 	words := []string{"hunt", scenario}
-	if f.test != "" {
+	if s.Test != nil { // the build covers its variables
+		words = s.TestArgs()
+	} else if f.test != "" {
 		words = []string{"hunt", "--test", strings.TrimPrefix(scenario, subject.TestPrefix)}
 	} else if f.shape == defaultShape {
 		words = append(words, "--shape", "default")
 	}
-	if !f.seeds.open {
+	if !f.seeds.open && !f.budgeted {
 		words = append(words, "--seeds", f.seeds.String())
 	}
 	set := slices.SortedFunc(slices.Values(f.set), func(x, y scenarios.Value) int { return strings.Compare(x.Name, y.Name) })
 	for _, v := range set {
-		words = append(words, "--set", v.Name+"="+v.Text)
+		if s.Test == nil || !subject.NamesProject(v.Name) {
+			words = append(words, "--set", v.Name+"="+v.Text)
+		}
 	}
 	if f.blackBox {
 		words = append(words, "--black-box")
@@ -309,6 +363,9 @@ func (a *app) processFinds(ctx context.Context, plans *failure.Finds, rep *scena
 	label, unit := "pages", "run"
 	if f.shrink {
 		label, unit = "shrink "+plans.Subject.Label, "plan"
+	}
+	if plans.Subject.Test != nil && len(rep.Failures) > 0 && f.shrink {
+		a.env.Notef("shrinking; with real programs that can take a few minutes, and Ctrl-C ends it early")
 	}
 	bar := a.progress(label, unit, uint64(len(plans.Selected(rep))))
 	defer bar.stop()

@@ -14,26 +14,36 @@ import (
 )
 
 // showHunt prints the failures of a hunt, statistics, and what to do next.
-func (a *app) showHunt(rep *scenarios.HuntReport, v verdict, f *huntFlags) {
-	if findings := huntFindings(rep, v.word(), f.keep || f.knownFile != ""); len(findings) > 0 {
-		a.out.printf("\n%s\n", strings.Join(findings, "\n"))
-	}
-	if rep.Ran > 0 {
-		a.out.printf("\n")
-		if len(rep.Measures) > 0 {
-			a.showMeasures(rep)
+func (a *app) showHunt(rep *scenarios.HuntReport, v verdict, test *testReport, f *huntFlags) {
+	if test != nil {
+		a.showTest(test, rep, v, f)
+	} else {
+		if findings := huntFindings(rep, v.word(), f.keep || f.knownFile != ""); len(findings) > 0 {
+			a.out.printf("\n%s\n", strings.Join(findings, "\n"))
 		}
-		if !strings.HasSuffix(v.reason, seedsRun(rep)) {
-			a.showFacts([]fact{{"seeds", seedsCovered(rep).String()}})
-		}
-		a.showFacts(nil, rep.Coverage.Lines()...)
-		a.showFacts(huntFacts(rep, f), cause.Summary(f.known, rep.Ran)...)
+		a.showStatistics(rep, v, f, rep.Coverage.Lines(), huntFacts(rep, f))
 	}
 	if next := append(a.huntNextSteps(rep, f), howToAccept(rep, f)...); len(next) > 0 {
 		a.out.printf("\n%s\n", strings.Join(next, "\n"))
 	}
 	a.out.flush() // before the line on stderr; execute reports an error
 	fmt.Fprintf(a.err, "%s in %v\n", scenarios.Plural(rep.Ran, "seed"), time.Duration(rep.WallNS).Round(time.Millisecond))
+}
+
+// showStatistics prints the seeds, some lines with labels, some facts, and the known causes.
+func (a *app) showStatistics(rep *scenarios.HuntReport, v verdict, f *huntFlags, lines []string, facts []fact) {
+	if rep.Ran == 0 {
+		return
+	}
+	a.out.printf("\n")
+	if len(rep.Measures) > 0 {
+		a.showMeasures(rep)
+	}
+	if reason, _, _ := strings.Cut(v.reason, " ("); !strings.HasSuffix(reason, seedsRun(rep)) {
+		a.showFacts([]fact{{"seeds", seedsCovered(rep).String()}})
+	}
+	a.showFacts(nil, lines...)
+	a.showFacts(facts, cause.Summary(f.known, rep.Ran)...)
 }
 
 // huntVerdict is the verdict on a hunt.
@@ -160,7 +170,7 @@ func huntFacts(rep *scenarios.HuntReport, f *huntFlags) []fact {
 	if rep.BlackBox {
 		out = append(out, fact{"black box", "invariants ignored, no scripted faults"})
 	}
-	if len(f.set) > 0 {
+	if len(f.set) > 0 && rep.Test == nil { // those of a project may be passwords
 		out = append(out, fact{"parameters", f.set.String()})
 	}
 	return append(out, selectionFacts(rep, f)...)
@@ -174,22 +184,28 @@ func (a *app) huntNextSteps(rep *scenarios.HuntReport, f *huntFlags) []string {
 	}
 	var out []string
 	for _, x := range append(shown, rep.Seen[:min(1, len(rep.Seen))]...) {
-		if command := failure.Replay(&a.env, x); command != "" {
-			out = append(out, "replay: "+printable(command))
-		}
-		if x.Small != nil {
-			out = append(out, "shrunk: "+printable(a.env.Replay(x.Small.Artifact))+"   # "+x.Small.Size.String())
-		}
-		if x.Small != nil && x.Small.CutShort {
-			file := files.Arg(x.Small.Artifact)
-			out = append(out, "continue: "+printable(a.env.Command("shrink", file, "-o", file))+"   # shrinking was cut short")
-		}
+		out = append(out, a.nextSteps(rep, &x)...)
 	}
 	unsaved := func(x scenarios.Failure) bool { return x.Artifact == "" }
 	if len(rep.Causes) < len(rep.Failures) && !slices.ContainsFunc(rep.Failures, unsaved) {
 		out = append(out, fmt.Sprintf("The plans of all %d failing seeds are in %s.", len(rep.Failures), printable(files.Arg(f.out))))
 	}
 	return out
+}
+
+// nextSteps are the commands for one failure.
+func (a *app) nextSteps(rep *scenarios.HuntReport, x *scenarios.Failure) (out []string) {
+	if command := failure.Replay(&a.env, *x); command != "" {
+		out = append(out, "replay: "+printable(command))
+	}
+	if x.Small != nil {
+		out = append(out, "shrunk: "+printable(a.env.Replay(x.Small.Artifact))+"   # "+x.Small.Size.String())
+	}
+	if x.Small != nil && x.Small.CutShort {
+		file := files.Arg(x.Small.Artifact)
+		out = append(out, "continue: "+printable(a.env.Command("shrink", file, "-o", file))+"   # shrinking was cut short")
+	}
+	return append(out, a.explainStep(rep, x)...)
 }
 
 // selectionFacts tells the user of --shrink or --html that some failures were left out.

@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"distsim/cmd/simctl/internal/subject"
 	"distsim/cmd/simctl/site/engine"
 	"distsim/scenarios"
 )
@@ -20,5 +21,10 @@ func answerBrowser(all []*scenarios.Scenario) int {
 func notify(chan<- os.Signal)          {}
 func (*app) serve() *cobra.Command     { return nil }
 func (*app) stress() *cobra.Command    { return nil }
+func (*app) test() *cobra.Command      { return nil }
 func (*app) try() *cobra.Command       { return nil }
 func (*app) maelstrom() *cobra.Command { return nil }
+
+func (*app) writeJUnit(*subject.Subject, *scenarios.HuntReport, verdict, *testReport, *huntFlags) error {
+	return nil
+}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"distsim/cmd/internal/projects"
 	"distsim/cmd/simfleet/broker"
 	"distsim/cmd/simfleet/work"
 	"distsim/scenarios"
@@ -94,7 +95,7 @@ that still have the same trace, and --shrink for plans that still fail.`
 
 // stored opens a hunt of another build.
 func (f *fleet) stored(cmd *cobra.Command, w *work.Watcher) (*scenarios.Hunt, error) {
-	if _, ok := scenarios.Find(f.scenarios, w.Hunt.Scenario); !ok {
+	if _, ok := scenarios.Find(f.scenarios, w.Hunt.Scenario); !ok && w.Hunt.Scenario != projects.Scenario {
 		for _, name := range []string{"declared", "html", "shrink"} {
 			if flag := cmd.Flags().Lookup(name); flag.Value.String() != flag.DefValue {
 				return nil, fmt.Errorf("--%s has to run scenario %q, which this program lacks; leave it out to get the report and the plans", name, w.Hunt.Scenario)

@@ -15,6 +15,7 @@ import (
 
 	"distsim/checker"
 	"distsim/cmd/internal/guestbuild"
+	"distsim/cmd/internal/projects"
 	"distsim/cmd/simfleet/broker"
 	"distsim/scenarios"
 )
@@ -75,9 +76,9 @@ var ErrOtherGuests = errors.New("this process cannot build the guests that the h
 
 // Open is the hunt that the record describes.
 func (h *Hunt) Open(all []*scenarios.Scenario) (*scenarios.Hunt, error) {
-	found, ok := scenarios.Find(all, h.Scenario)
-	if !ok {
-		return nil, fmt.Errorf("this program has no scenario %q", h.Scenario)
+	found, err := h.scenario(all)
+	if err != nil {
+		return nil, err
 	}
 	hunt := h.of(*found)
 	if h.Guests == "" {
@@ -86,10 +87,27 @@ func (h *Hunt) Open(all []*scenarios.Scenario) (*scenarios.Hunt, error) {
 	switch guests, err := guestbuild.Of(hunt); {
 	case err != nil:
 		return nil, fmt.Errorf("%w: %w", ErrOtherGuests, err)
+	case guests != h.Guests && found.AsTest:
+		return nil, fmt.Errorf("%w; run every simfleet of a hunt in an equal copy of the project, with the same programs installed", ErrOtherGuests)
 	case guests != h.Guests:
 		return nil, fmt.Errorf("%w; run every simfleet of a hunt on the same sources, Go version and architecture", ErrOtherGuests)
 	}
 	return hunt, nil
+}
+
+// scenario is one of the program's own, or else a Compose project in the working directory.
+func (h *Hunt) scenario(all []*scenarios.Scenario) (*scenarios.Scenario, error) {
+	if found, ok := scenarios.Find(all, h.Scenario); ok {
+		return found, nil
+	}
+	if h.Scenario != projects.Scenario || projects.Open == nil {
+		return nil, fmt.Errorf("this program has no scenario %q", h.Scenario)
+	}
+	found, err := projects.Open(h.Params)
+	if err != nil {
+		return nil, fmt.Errorf("%w; start simfleet in a copy of the project: %w", ErrOtherGuests, err)
+	}
+	return found, nil
 }
 
 func (h *Hunt) of(s scenarios.Scenario) *scenarios.Hunt {

@@ -48,8 +48,8 @@ func recheckOf(r *scenarios.HuntReport) recheck {
 // Stored is the hunt as another build has stored it. Its report needs no scenario: if this program lacks
 // the one that was hunted, Scenario has only a name.
 func (w *Watcher) Stored(all []*scenarios.Scenario) *scenarios.Hunt {
-	s, ok := scenarios.Find(all, w.Hunt.Scenario)
-	if !ok {
+	s, err := w.Hunt.scenario(all)
+	if err != nil {
 		s = &scenarios.Scenario{Name: w.Hunt.Scenario}
 	}
 	hunt := w.Hunt.of(*s)

@@ -1,0 +1,10 @@
+// Package projects lets simfleet hunt Compose projects, which only simctl's packages can open.
+package projects
+
+import "distsim/scenarios"
+
+// Scenario is the scenario in the plans of simctl test. Their parameters name the project.
+const Scenario = "compose"
+
+// Open returns the scenario of a project in the working directory. Package cli sets it.
+var Open func(params scenarios.Values) (*scenarios.Scenario, error)

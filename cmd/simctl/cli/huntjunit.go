@@ -1,0 +1,39 @@
+//go:build !js
+
+package cli
+
+import (
+	"cmp"
+	"io"
+	"strings"
+	"time"
+
+	"distsim/cmd/simctl/internal/failure"
+	"distsim/cmd/simctl/internal/stress/gotest"
+	"distsim/cmd/simctl/internal/subject"
+	"distsim/scenarios"
+	"distsim/sim/input/escape"
+)
+
+// writeJUnit carries out --junit. The hunt is one test case, and each cause of failures is another.
+func (a *app) writeJUnit(s *subject.Subject, rep *scenarios.HuntReport, v verdict, t *testReport, f *huntFlags) error {
+	if f.junit == nil {
+		return nil
+	}
+	t = cmp.Or(t, &testReport{lines: rep.Coverage.Lines()})
+	whole := gotest.Result{Name: "seeds", Action: gotest.Pass, Message: v.word() + ", " + v.reason, Elapsed: time.Duration(rep.WallNS)}
+	whole.Output = escape.Text(whole.Message + "\n" + rep.Vacuous() + "\n" + strings.Join(t.lines, "\n") + "\n" + t.logs)
+	if v.exit != exitOK {
+		whole.Action = gotest.Fail
+	}
+	suite := gotest.Result{Name: s.Label, Action: whole.Action, Elapsed: whole.Elapsed, Tests: []gotest.Result{whole}}
+	for _, c := range rep.Causes {
+		x := failure.SmallestOf(rep, c)
+		suite.Tests = append(suite.Tests, gotest.Result{Name: printable(c.Name), Action: gotest.Fail, Message: "seed " + failureLine(*x),
+			Output: escape.Text(t.summaries[x.Seed] + strings.Join(a.nextSteps(rep, x), "\n"))})
+	}
+	if err := f.junit.Save(func(w io.Writer) error { return gotest.WriteJUnit(w, []gotest.Result{suite}) }); err != nil {
+		return in("--junit", err)
+	}
+	return nil
+}

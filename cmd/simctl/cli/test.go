@@ -1,0 +1,68 @@
+//go:build !js
+
+package cli
+
+import (
+	"github.com/spf13/cobra"
+)
+
+// projectFlags say which Compose files to read.
+type projectFlags struct {
+	files, profiles []string
+}
+
+func (a *app) test() *cobra.Command {
+	var p projectFlags
+	f := &huntFlags{workers: defaultWorkers(), shape: defaultShape}
+	cmd := &cobra.Command{
+		Use:   "test [-f FILE]... [--profile NAME]...",
+		Short: "Test the services of a Compose file, in any language",
+		Long: `Run the services of a Compose file as simulated nodes, with partitions, crashes and other
+faults, and check what the clients saw. It needs neither Docker nor Go: commands run with
+the programs of this machine. docs/compose.md is the tutorial.
+
+Without -f it reads compose.yaml, and merges compose.sim.yaml over it. Each seed is one run.
+The test stops at the first failing seed, or after 3,000 seeds or 40 seconds of CPU time;
+--seeds and --for replace both limits. A test that fails without any fault is reported at
+once, with the last log lines.
+
+A failing seed is saved as a plan, for 'simctl explain', 'replay', 'shrink' and 'fixed'. The
+plan has the values of the variables that the files use, including passwords.
+
+Ctrl-C, --resume, --keep-going, --known, --shrink and --html work as in 'simctl hunt'.
+
+Exit status: 0 PASS, 1 a violation, or no operation succeeded, 2 usage error or a file that
+cannot run, 3 inconclusive, 130 interrupted.`,
+		Example: `  simctl test
+  simctl test --for 10m --keep-going --shrink --junit sim.xml
+  simctl test -f compose.yaml -f queue.yaml --profile workers
+  simctl test --seeds 6 --html found`,
+		Args: maximumArgs(0),
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if err := f.check(a, cmd); err != nil {
+				return err
+			}
+			if err := f.checkDirs(); err != nil {
+				return err
+			}
+			s, err := a.env.OpenProject(cmd.Context(), p.files, p.profiles)
+			if err != nil {
+				return err
+			}
+			f.set = settings(s.Project)
+			if f.budgeted = !cmd.Flags().Changed("seeds") && f.limit == 0; f.budgeted {
+				f.seeds = seedRange{from: 1, to: s.Test.Seeds()}
+			}
+			return a.huntHere(cmd.Context(), s, f.hunt(s), f)
+		},
+	}
+	cmd.Flags().StringArrayVarP(&p.files, "file", "f", nil, "read this Compose `FILE`; repeat to merge more over it")
+	cmd.Flags().StringArrayVar(&p.profiles, "profile", nil, "also run the services of the profile `NAME`; repeat for more")
+	f.addSweep(a, cmd)
+	f.addOutput(cmd)
+	cmd.Flags().Lookup("seeds").DefValue = ""
+	cmd.Flags().Lookup("declared").Hidden = true // a project expects no violation
+	cmd.Flags().Lookup("out").Usage = "write plans into this `DIR`, named after the Compose file and the seed"
+	cmd.Flags().Lookup("shrink").Usage = "shrink one run per cause, and write it as NAME-SEED-small.yaml"
+	return cmd
+}

@@ -1,0 +1,67 @@
+package subject
+
+import (
+	"go/scanner"
+	"go/token"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+// adviceSources have the texts that the runs of a Compose project can print.
+var adviceSources = []string{
+	"sim/*.go", "sim/run/*.go", "sim/run/causes/*.go", "checker/*.go", "checker/service/result.go", "checker/story/*.go",
+	"sim/guest/image.go", "sim/guest/internal/disk/*.go", "sim/guest/internal/host/*.go", "sim/guest/internal/mounts/*.go", "sim/guest/internal/tracer/main.go",
+	"sim/simtest/sightings.go", "sim/simtest/untested.go", "sim/simtest/message.go", "sim/simtest/outcome.go",
+}
+
+// onlyForGo are parts of the texts in them that need a Go test or a Go guest.
+var onlyForGo = []string{"Config.RestWithin", "Config.Check", "Program.Image is empty", "passed guest.Do", "guest.Do is called", "sim.Config."}
+
+func stringLiterals(t *testing.T, patterns []string) (all []string) {
+	root := os.DirFS(filepath.FromSlash("../../../.."))
+	for _, pattern := range patterns {
+		files, _ := fs.Glob(root, pattern)
+		if len(files) == 0 {
+			t.Errorf("no file matches %s", pattern)
+		}
+		for _, file := range slices.DeleteFunc(files, func(name string) bool { return strings.HasSuffix(name, "_test.go") }) {
+			source, err := fs.ReadFile(root, file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			var s scanner.Scanner
+			s.Init(token.NewFileSet().AddFile(file, -1, len(source)), source, nil, 0)
+			for _, kind, literal := s.Scan(); kind != token.EOF; _, kind, literal = s.Scan() {
+				if text, err := strconv.Unquote(literal); kind == token.STRING && err == nil {
+					all = append(all, text)
+				}
+			}
+		}
+	}
+	return all
+}
+
+func TestAllAdviceIsRewordedForCompose(t *testing.T) {
+	goTerm := regexp.MustCompile(`\b(Config|cfg|guest|Program|service|simtest)\.[A-Z]|SIM_(SEED|TIME|PLAN|SHRINK)|go test`)
+	for _, text := range stringLiterals(t, adviceSources) {
+		exempt := slices.ContainsFunc(onlyForGo, func(part string) bool { return strings.Contains(text, part) })
+		if strings.Contains(text, " ") && !exempt && goTerm.MatchString(inComposeTerms().Replace(text)) {
+			t.Errorf("%q is advice for Go; add it to composeAdvice, or to onlyForGo", text)
+		}
+	}
+}
+
+func TestNoRewordedAdviceIsOutOfDate(t *testing.T) {
+	sources := strings.Join(stringLiterals(t, append(adviceSources, "sim/simtest/config.go")), "\x00")
+	for pair := range slices.Chunk(composeAdvice, 2) {
+		if !strings.Contains(sources, pair[0]) {
+			t.Errorf("no source has the text %q", pair[0])
+		}
+	}
+}

@@ -1,0 +1,214 @@
+//go:build !js
+
+package subject
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"distsim/cmd/internal/projects"
+	"distsim/cmd/simctl/internal/compose"
+	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/faults"
+	"distsim/internal/testrunner"
+	"distsim/scenarios"
+	"distsim/sim/run"
+)
+
+// composeTest is the test of a Compose project. Its plans have parameters that name the project.
+type composeTest struct {
+	scenario
+	plan   string         // the file that names it; "": the user does
+	expect *faults.Expect // of that plan; may be nil
+	source source
+	digest string // of the project
+}
+
+var composeLacks = map[Feature]string{
+	Baseline:    "--against is for go tests; for a Compose project, run 'simctl shrink' on the plan while the code has the bug",
+	Breakpoints: "it stops only Go code that simctl compiles; step through the run with -i, or set SIM_STRACE to a folder to log each node's system calls",
+	Weakenings:  "simctl cannot weaken a Compose project; change a setting in its file, and run 'simctl test'",
+}
+
+// isCompose reports whether a name is that of simctl test's scenario, and none of the program's own has it.
+func (e *Env) isCompose(name string) bool {
+	_, taken := scenarios.Find(e.Known, name)
+	return !taken && name == projects.Scenario
+}
+
+// compose is the project that the parameters of a plan name.
+func (e *Env) compose(p *Plan) (*Subject, error) {
+	src, err := sourceOf(p.Params(p.ref.Set))
+	if err != nil {
+		return nil, err
+	}
+	k := e.composeOf(src)
+	k.plan, k.expect = p.Path, p.Plan.Expect
+	return k.s, nil
+}
+
+func (e *Env) composeOf(src source) *composeTest {
+	k := &composeTest{source: src}
+	k.s = e.Of(&scenarios.Scenario{Name: projects.Scenario, AsTest: true})
+	k.s.kind, k.s.lacks = k, composeLacks
+	k.s.Scenario.Elsewhere = func(plan faults.Plan, o run.Options) (*run.Result, error) { return k.run(k.s.Test.Run, plan, o) }
+	return k
+}
+
+// OpenProject opens the Compose files that the user names, or the default ones.
+func (e *Env) OpenProject(ctx context.Context, files, profiles []string) (*Subject, error) {
+	k := e.composeOf(source{files: files, profiles: profiles})
+	return k.s, k.start(ctx)
+}
+
+// OpenStored opens the project of a hunt that a fleet has stored, from the working directory. It is opened
+// again only if its Compose files have changed.
+func (e *Env) OpenStored(params scenarios.Values) (*Subject, error) {
+	src, err := sourceOf(params)
+	if err != nil {
+		return nil, err
+	}
+	k := e.composeOf(src)
+	p, err := k.load(func(*project.Project) bool { return true })
+	if err != nil {
+		return nil, err
+	}
+	key := fmt.Sprint(k.digest, k.s.Project)
+	if known, ok := e.stored.Load(key); ok {
+		return known.(*Subject), nil
+	}
+	if err := k.open(p); err != nil {
+		return nil, err
+	}
+	known, _ := e.stored.LoadOrStore(key, k.s)
+	return known.(*Subject), nil
+}
+
+func (k *composeTest) start(context.Context) error {
+	if k.s.Probed() {
+		return errors.New("--lines: only Go code has probes; leave it out, and the explanation quotes the services' log lines")
+	}
+	p, err := k.load(func(p *project.Project) bool { return k.expect != nil && k.expect.Files[projectFile] == digestOf(p) })
+	if err != nil {
+		return err
+	}
+	if k.plan == "" {
+		for _, note := range p.Notes {
+			k.s.Env.Notef("note: %s", note)
+		}
+	}
+	return k.open(p)
+}
+
+// load reads the project, and names the subject after it.
+func (k *composeTest) load(asRecorded func(*project.Project) bool) (*project.Project, error) {
+	k.s.Env.adviceForCompose.Store(true)
+	p, err := k.source.load(k.s.Env, k.plan, asRecorded)
+	if err != nil {
+		return nil, err
+	}
+	k.source, k.digest = source{p.Files, p.Profiles, p.Variables}, digestOf(p)
+	file := mainFile(p.Files)
+	k.s.Label, k.s.Title, k.s.Project = file, file, k.source.params()
+	k.s.Name = strings.TrimSuffix(filepath.Base(file), filepath.Ext(file))
+	return p, nil
+}
+
+func (k *composeTest) open(p *project.Project) error {
+	if slices.ContainsFunc(p.Services, func(s project.Service) bool { return s.Image == project.Postgres }) {
+		slow := time.AfterFunc(time.Second, func() { k.s.Env.Notef("creating the database with initdb; later commands reuse it") })
+		defer slow.Stop()
+	}
+	test, err := compose.Open(p)
+	if err == nil {
+		k.s.Test, err = testrunner.New(test.Config, test.Build)
+	}
+	return err
+}
+
+// mainFile is the last file that is more than the companion of another.
+func mainFile(files []string) string {
+	for _, file := range slices.Backward(files) {
+		if name := filepath.Base(file); !strings.Contains(name, ".sim.") && !strings.Contains(name, ".override.") {
+			return file
+		}
+	}
+	return files[0]
+}
+
+// projectFile is the name under which the files of a run have the digest of its project.
+const projectFile = "the Compose files"
+
+// digestOf covers what decides a run, and not where the project is. A run has the digests of the mounted files that it reads.
+func digestOf(p *project.Project) string {
+	bare := *p
+	bare.Dir, bare.Files, bare.Profiles, bare.Variables, bare.Notes = "", nil, nil, nil, nil
+	bare.Services = slices.Clone(p.Services)
+	for i := range bare.Services {
+		s := &bare.Services[i]
+		s.Binds = slices.Clone(s.Binds)
+		for b := range s.Binds {
+			s.Binds[b].Source = ""
+		}
+	}
+	data, _ := json.Marshal(bare) // it has only strings and numbers
+	return fmt.Sprintf("%.8x", sha256.Sum256(data))
+}
+
+// run hides the parameters of the project from the runner, and enters the project in the result.
+func (k *composeTest) run(by func(faults.Plan, run.Options) (*run.Result, error), plan faults.Plan, o run.Options) (*run.Result, error) {
+	plan.Params = slices.DeleteFunc(slices.Clone(plan.Params), func(p faults.Param) bool { return NamesProject(p.Name) })
+	r, err := by(plan, o)
+	if err != nil {
+		return nil, err
+	}
+	var params []faults.Param
+	for _, v := range k.s.Project {
+		params = append(params, faults.Param{Name: v.Name, Value: v.Text})
+	}
+	r.Plan.Params = append(params, r.Plan.Params...)
+	files := map[string]string{projectFile: k.digest}
+	maps.Copy(files, r.Files)
+	r.Files = files
+	rewordResult(r)
+	return r, nil
+}
+
+// WithoutFaults is the scenario of a subject with a Test, except that its seeds generate no faults.
+func (s *Subject) WithoutFaults() *scenarios.Scenario {
+	k, sc := s.kind.(*composeTest), *s.Scenario
+	sc.Elsewhere = func(plan faults.Plan, o run.Options) (*run.Result, error) {
+		if plan.Faults != nil {
+			return k.run(s.Test.Run, plan, o)
+		}
+		return k.run(s.Test.RunWithoutFaults, plan, o)
+	}
+	return &sc
+}
+
+// TestArgs are the words of the simctl test command for a subject with a Test.
+func (s *Subject) TestArgs() []string {
+	src, words := s.kind.(*composeTest).source, []string{"test"}
+	for _, file := range src.files {
+		words = append(words, "-f", file)
+	}
+	for _, profile := range src.profiles {
+		words = append(words, "--profile", profile)
+	}
+	return words
+}
+
+func (*composeTest) Debug(string, uint64) string { return "" }
+
+func (*composeTest) At(context.Context, string) (*Version, error) {
+	return nil, errors.New("--against cannot open another version of a Compose project; in that version, export the plan with --format jsonl, " +
+		"and give that file and the plan to 'simctl diff'")
+}
