@@ -9,6 +9,7 @@ import (
 // projectFlags say which Compose files to read.
 type projectFlags struct {
 	files, profiles []string
+	init            bool
 }
 
 func (a *app) test() *cobra.Command {
@@ -33,12 +34,16 @@ Ctrl-C, --resume, --keep-going, --known, --shrink and --html work as in 'simctl 
 
 Exit status: 0 PASS, 1 a violation, or no operation succeeded, 2 usage error or a file that
 cannot run, 3 inconclusive, 130 interrupted.`,
-		Example: `  simctl test
+		Example: `  simctl test --init
+  simctl test
   simctl test --for 10m --keep-going --shrink --junit sim.xml
   simctl test -f compose.yaml -f queue.yaml --profile workers
   simctl test --seeds 6 --html found`,
 		Args: maximumArgs(0),
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			if p.init {
+				return a.initProject(cmd, p)
+			}
 			if err := f.check(a, cmd); err != nil {
 				return err
 			}
@@ -58,6 +63,7 @@ cannot run, 3 inconclusive, 130 interrupted.`,
 	}
 	cmd.Flags().StringArrayVarP(&p.files, "file", "f", nil, "read this Compose `FILE`; repeat to merge more over it")
 	cmd.Flags().StringArrayVar(&p.profiles, "profile", nil, "also run the services of the profile `NAME`; repeat for more")
+	cmd.Flags().BoolVar(&p.init, "init", false, "write a compose.sim.yaml with what the Compose files lack, for you to complete")
 	f.addSweep(a, cmd)
 	f.addOutput(cmd)
 	cmd.Flags().Lookup("seeds").DefValue = ""

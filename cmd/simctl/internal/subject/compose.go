@@ -131,7 +131,7 @@ func (k *composeTest) open(p *project.Project) error {
 	if err == nil {
 		k.s.Test, err = testrunner.New(test.Config, test.Build)
 	}
-	return err
+	return p.Explain(err)
 }
 
 // mainFile is the last file that is more than the companion of another.

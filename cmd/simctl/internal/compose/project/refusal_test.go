@@ -50,7 +50,7 @@ func TestRefusals(t *testing.T) {
 		{services("x-sim: {recovery: -1s}"), "x-sim.recovery", "positive", ""},
 		{services("include: [a.yaml]").with("a.yaml", "x-sim: {check: kv}"), "x-sim", "a.yaml is included", ""},
 		{services("web: {image: a}"), "web", "belongs under services", ""},
-		{tree{"compose.yaml": "services: {client: {command: a}}"}, "services", "no service is a client", "services: {sim-client: {command: TODO, x-sim: {role: client}}}"},
+		{tree{"compose.yaml": "services: {client: {command: a}}"}, "services", "no service is a client", "services:\n  sim-client:\n    command: TODO\n    x-sim: {role: client}"},
 		{services("  a: &a {command: a, x-sim: {role: audit}}\n  b: *a"), "services.b.x-sim.role", "a is the audit", leaveOut},
 		{services("  s: {command: a, x-sim: {role: audit}, scale: 2}"), "services.s.scale", "one node", "scale: 1"},
 		{services("  s: {command: a, scale: 2, deploy: {replicas: 3}}"), "services.s.scale", "differs", "scale: !reset null"},

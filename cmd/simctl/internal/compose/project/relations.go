@@ -215,7 +215,7 @@ func (r *reader) checkRoles(active []*service) {
 	}
 	mistaken := slices.ContainsFunc(r.refusals, func(r *Refusal) bool { return r.Service != "" && strings.HasPrefix(r.Key, "x-sim") })
 	if !mistaken && !r.has(Client) && !r.has(Workload) {
-		add := fmt.Sprintf("services: {%s: {command: %s, x-sim: {role: client}}}", r.freeName("client"), todo)
+		add := fmt.Sprintf("services:\n  %s:\n    command: %s\n    x-sim: {role: client}", r.freeName("client"), todo)
 		r.refusals = append(r.refusals, &Refusal{Key: "services", Why: noClient, Add: add})
 	}
 }

@@ -1,0 +1,31 @@
+//go:build !js
+
+package cli
+
+import (
+	"fmt"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"distsim/cmd/simctl/internal/compose"
+	"distsim/cmd/simctl/internal/compose/project"
+)
+
+// initProject is simctl test --init.
+func (a *app) initProject(cmd *cobra.Command, p projectFlags) (err error) {
+	cmd.Flags().Visit(func(f *pflag.Flag) {
+		if f.Name != "init" && f.Name != "file" && f.Name != "profile" && cmd.InheritedFlags().Lookup(f.Name) == nil {
+			err = fmt.Errorf("--init runs no test; leave out --%s", f.Name)
+		}
+	})
+	if err != nil {
+		return err
+	}
+	draft, err := project.Init(project.Request{Dir: ".", Files: p.files, Profiles: p.profiles}, compose.Installed)
+	if err != nil {
+		return err
+	}
+	a.out.printf("%s", draft)
+	return nil
+}
