@@ -7,6 +7,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
+	"distsim/internal/guests/container"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -65,6 +66,9 @@ func (t *Trial) coverage(h []history.Op) *Coverage {
 	}
 	c.Overlapped = overlapped(h)
 	c.marks(t.world, t.system.Marks)
+	if t.system.Quiet == 0 { // a run that only measures the system ends before the last assertions
+		c.Marks = slices.DeleteFunc(c.Marks, func(m Mark) bool { return m.Name == container.UsesSDK })
+	}
 	c.Marks = append(c.Marks, t.result.probes...)
 	c.demands(t.system.Demand)
 	return c

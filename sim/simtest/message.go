@@ -86,6 +86,7 @@ func (m *message) failure(first Finding, whole bool) {
 	}
 	m.evidence(first)
 	until := cmp.Or(first.Seq, o.World.Trace().Len)
+	m.commands(1, o.World.Trace(), until)
 	m.faults(until)
 	if whole {
 		m.transcript(first)
@@ -120,6 +121,13 @@ func (m *message) waits(waits []story.Wait) {
 	}
 }
 
+// commands writes when the test commands of Antithesis ran, if there are any.
+func (m *message) commands(depth int, t *sim.Trace, until uint64) {
+	for _, line := range guesttrace.CommandLines(t, until) {
+		m.line(depth, "%s", line)
+	}
+}
+
 // age explains why the events of a run with aged servers begin so late.
 func (m *message) age(r *run.Result) {
 	if c := r.Coverage; c != nil && c.Started != nil && c.Started.Aged > 0 {
@@ -139,6 +147,7 @@ func (m *message) counterexample(s *small) {
 	if s.why.HasCuts() {
 		m.line(0, "%s", cutNote)
 	}
+	m.commands(0, s.run.Trace, 0)
 	gap, facts := "", ""
 	if !s.shrunk {
 		gap, facts = "\n", m.o.facts()

@@ -131,7 +131,7 @@ func internalArrows() []Arrow {
 			"it only connects simctl to the guests"},
 		{container, []string{"std"},
 			"it only connects simctl to the guests"},
-		{guestTrace, []string{"std", "distsim/sim", history, guests, startup},
+		{guestTrace, []string{"std", "distsim/sim", history, phrase, guests, startup},
 			"transcripts and stories import it"},
 		{activity, []string{"std", lazyRegexp, "distsim/sim", phrase, guests, guestTrace},
 			"it only reads traces"},

@@ -110,10 +110,10 @@ func (n *traffic) trigger(r *sim.Record) *Message {
 	return nil
 }
 
-// Printed reports whether a record is a node's own log line, and not the note of a stall or a kill.
+// Printed reports whether a record is a node's own log line, and not the note of a stall, a kill or a test command.
 func Printed(r *sim.Record) bool {
 	_, stalls := guesttrace.DelayOf(r)
-	return r.Kind == sim.KindLog && !stalls && !strings.HasPrefix(r.Text, guesttrace.Killed)
+	return r.Kind == sim.KindLog && !stalls && !strings.HasPrefix(r.Text, guesttrace.Killed) && !guesttrace.IsCommandNote(r)
 }
 
 // IsMessage reports whether the event is a message itself.

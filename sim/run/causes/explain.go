@@ -10,6 +10,7 @@ import (
 	"distsim/faults"
 	"distsim/faults/shrink"
 	"distsim/internal/nodenames"
+	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/reduce"
@@ -103,6 +104,7 @@ func (e *explainer) explain() *Explanation {
 		Cycle: told.Cycle, Meaning: told.Meaning, Waits: told.Waits,
 		Size: Size{len(e.result.Servers), len(e.result.Clients), len(e.plan.Faults) + len(e.plan.Overrides), e.operations(), e.records()}, Plan: e.plan}
 	if e.result.Guests.Sockets() {
+		out.commands = guesttrace.CommandLines(e.trace, e.finding.Seq)
 		e.explainGuests(out)
 		return out
 	}

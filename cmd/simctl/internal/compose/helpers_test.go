@@ -11,6 +11,7 @@ import (
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/faults"
+	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
 	"distsim/sim/simtest"
 )
@@ -77,7 +78,7 @@ func runOf(t *testing.T, p *project.Project, entries ...faults.Entry) *simtest.O
 func logOf(o *simtest.Outcome) string {
 	var log strings.Builder
 	for _, r := range o.Result.Trace.Records() {
-		if r.Kind == sim.KindLog {
+		if r.Kind == sim.KindLog && !guesttrace.IsCommandNote(&r) {
 			log.WriteString(o.Result.Trace.NodeNames[r.Node] + ": " + r.Text + "\n")
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"distsim/internal/guests"
 	"distsim/internal/guests/container"
+	"distsim/internal/guests/guesttrace"
 	"distsim/internal/startup"
 	"distsim/sim"
 )
@@ -193,7 +194,7 @@ func (r *runner) dropKilled() {
 		switch {
 		case j.runner != r:
 		case j.begun:
-			r.shell.Log("distsim: the crash has killed " + j.name)
+			r.note(j, "is found killed by the crash")
 			r.killed = true
 			r.remove(j)
 		default:
@@ -236,18 +237,16 @@ func (r *runner) Report(text string) {
 func (r *runner) began(j *job) {
 	j.begun = true
 	r.shell.Reached(container.CommandProbe + j.name)
+	r.note(j, guesttrace.CommandBegins)
 	if r.recorded {
 		j.end = r.shell.Invoke(commandOperation(j.name))
-	} else {
-		r.shell.Log("distsim: " + j.name + " begins")
 	}
 }
 
 func (r *runner) ended(j *job, succeeded bool, how string, output []byte) {
+	r.note(j, how)
 	if j.end != nil {
 		j.end(succeeded, how)
-	} else {
-		r.shell.Log("distsim: " + j.name + " " + how)
 	}
 	if succeeded {
 		r.remove(j)
@@ -255,6 +254,8 @@ func (r *runner) ended(j *job, succeeded bool, how string, output []byte) {
 		r.fail(container.CommandProbe+j.name, j.name, how, output)
 	}
 }
+
+func (r *runner) note(j *job, event string) { r.shell.Log(guesttrace.CommandNote(j.id, j.name, event)) }
 
 func (r *runner) fail(property, name, how string, output []byte) {
 	headline := name + " " + how

@@ -4,6 +4,7 @@ package compose
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -13,6 +14,7 @@ import (
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/faults"
 	"distsim/internal/cause"
+	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/simtest"
@@ -50,6 +52,10 @@ func operationOf(t *testing.T, o *simtest.Outcome, file string) history.Op {
 	return o.Result.Operations[i]
 }
 
+func commandsOf(o *simtest.Outcome) string {
+	return strings.Join(guesttrace.CommandLines(o.Result.Trace, 0), "\n")
+}
+
 func crashAt(at time.Duration) faults.Entry {
 	return faults.Entry{At: sim.Time(at), For: time.Second, Fault: faults.Crash{Target: faults.On(sim.Client(1)), Model: sim.LoseAll}}
 }
@@ -78,12 +84,13 @@ func TestACrashKeepsTheFilesAndRepeatsNoCommand(t *testing.T) {
 		"singleton_driver_a": "echo driver >>/tmp/state; sleep 3",
 		"finally_a":          "echo finally $(cat /tmp/state)",
 	}
-	const killed = "w: distsim: the crash has killed main/singleton_driver_a"
 	busy := script("x", project.Client, "sleep 10")
 	requireLog(t, runOf(t, templated(t, scripts, busy), crashAt(5*time.Second)), "w: finally first driver")
-	requireLog(t, runOf(t, templated(t, scripts), crashAt(2*time.Second)), killed)
+	if o := runOf(t, templated(t, scripts), crashAt(2*time.Second)); o.Failed() || logOf(o) != "" || !strings.Contains(commandsOf(o), "killed by the crash") {
+		t.Errorf("after a crash of the driver, the findings are %v, the log is %q, and there are these %s", o.Findings, logOf(o), commandsOf(o))
+	}
 	scripts["eventually_a"] = "echo eventually $(cat /tmp/state)"
-	requireLog(t, runOf(t, templated(t, scripts), crashAt(2*time.Second)), killed, "w: eventually first driver")
+	requireLog(t, runOf(t, templated(t, scripts), crashAt(2*time.Second)), "w: eventually first driver")
 }
 
 func TestDriversOverlapOnlyIfTheyMay(t *testing.T) {
@@ -124,6 +131,18 @@ func TestAnExitStatusIsAViolationOfItsCommand(t *testing.T) {
 	}
 }
 
+func TestAReportSaysWhenTheCommandsRan(t *testing.T) {
+	o := runOf(t, templated(t, map[string]string{"first_a": "sleep 1", "singleton_driver_a": "sleep 2; false", "anytime_a": "sleep 9"}))
+	want := regexp.MustCompile(`test commands:
+ +0.00\ds  main/first_a begins; at 1.00\ds it exited with status 0
+ +2.00\ds  main/singleton_driver_a begins; at 4.00\ds it exited with status 1
+ +2.\d+s  main/anytime_a begins, and is still running
+`)
+	if report := o.Report(); !want.MatchString(report) {
+		t.Errorf("the report is\n%s", report)
+	}
+}
+
 func TestACommandThatNeverEndsIsNamed(t *testing.T) {
 	for _, file := range []string{"first_a", "singleton_driver_a", "finally_a"} {
 		o := runOf(t, templated(t, map[string]string{file: "sleep 100000", "anytime_a": ""}))
@@ -136,6 +155,26 @@ func TestACommandThatNeverEndsIsNamed(t *testing.T) {
 	requireLog(t, runOf(t, late), "w: last")
 	late.Recovery = time.Minute
 	requireFailure(t, runOf(t, late), "command-ends: main/singleton_driver_a")
+}
+
+func TestAPlanCannotCutACommandShort(t *testing.T) {
+	test, err := Open(templated(t, map[string]string{"anytime_a": ""}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan := faults.Plan{Version: faults.Version, Seed: 1, Quotas: []faults.Quota{{Client: 1, Ops: 1}}}
+	if _, err := simtest.Replay(test.Config, plan, test.Build); err == nil || !strings.Contains(err.Error(), "runs test commands") {
+		t.Errorf("the error is %v", err)
+	}
+}
+
+func TestANewCommandMakesAnotherBuild(t *testing.T) {
+	p := templated(t, map[string]string{"anytime_a": ""})
+	before := runOf(t, p).Result.Build
+	link(t, p.Dir, "main/anytime_b", "anytime_a")
+	if runOf(t, p).Result.Build == before {
+		t.Errorf("the build is still %s", before)
+	}
 }
 
 func TestCommandsWaitForSetupComplete(t *testing.T) {
@@ -194,8 +233,8 @@ func TestCommandsRecordOperationsForAChecker(t *testing.T) {
 		if o.Failed() != fails || fails && !o.Findings[0].Verdict.Broken() || slices.ContainsFunc(o.Result.Operations, isCommand) {
 			t.Errorf("with %s, the findings are %v, and the operations %v", listed, o.Findings, o.Result.Operations)
 		}
-		if log := logOf(o); !strings.Contains(log, "main/finally_a begins") || !strings.Contains(log, "main/finally_a exited with status 0") {
-			t.Errorf("the log is\n%s", log)
+		if lines := commandsOf(o); !strings.Contains(lines, "main/finally_a begins; at ") {
+			t.Errorf("there are these %s", lines)
 		}
 	}
 }

@@ -128,9 +128,15 @@ func (k *composeTest) open(p *project.Project) error {
 		defer slow.Stop()
 	}
 	test, err := compose.Open(p)
-	if err == nil {
-		k.s.Test, err = testrunner.New(test.Config, test.Build)
+	if err != nil {
+		return p.Explain(err)
 	}
+	if k.plan == "" {
+		for _, note := range test.Notes {
+			k.s.Env.Notef("note: %s", note)
+		}
+	}
+	k.s.Test, err = testrunner.New(test.Config, test.Build)
 	return p.Explain(err)
 }
 

@@ -14,7 +14,7 @@ import (
 
 // asContainer mounts the project and the bind mounts of a service, and returns the words that start its program.
 func (t *Tree) asContainer(program string, c *container.Options) ([]string, error) {
-	t.WorkDir = c.Dir
+	t.WorkDir, t.Others = c.Dir, c.Programs
 	if c.Project == "" { // an installed server
 		command, err := t.command(program, 0)
 		if err != nil {

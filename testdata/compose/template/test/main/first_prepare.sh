@@ -1,4 +1,4 @@
 #!/bin/sh
 set -e
-redis-cli -h redis del orders
+redis-cli -h redis del orders >/dev/null
 : >/tmp/acknowledged
