@@ -78,8 +78,9 @@ func (t *Trial) awaitCommands(limit sim.Time) bool {
 func (t *Trial) endless(c startup.Command) sim.Violation {
 	since := max(t.overtime.healed, sim.Time(c.Due))
 	return sim.Violation{
-		Property: commandEnds + c.Name, Stalled: true, Headline: c.Name + " never ends", Nodes: []sim.NodeID{sim.NodeID(c.Node)},
-		Detail: fmt.Sprintf("%s has not ended after %v without any fault; it began at %v",
+		Property: commandEnds + c.Name, Stalled: true, Headline: "the command " + c.Name + " never ends",
+		Nodes: []sim.NodeID{sim.NodeID(c.Node)},
+		Detail: fmt.Sprintf("the command %s has not ended after %v without any fault; it began at %v",
 			c.Name, time.Duration(t.world.Now()-since).Round(time.Millisecond), c.Due.Round(time.Millisecond)),
 	}
 }

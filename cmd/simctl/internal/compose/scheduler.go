@@ -230,7 +230,7 @@ func (r *runner) Report(text string) {
 	case what == "end" && id == r.ownID && status == 0:
 		r.ownID = 0
 	case what == "end" && id == r.ownID:
-		r.fail("exit", r.node.name, how, printed)
+		r.fail("exit", "the command of "+r.node.name, how, printed)
 	}
 }
 
@@ -251,7 +251,7 @@ func (r *runner) ended(j *job, succeeded bool, how string, output []byte) {
 	if succeeded {
 		r.remove(j)
 	} else {
-		r.fail(container.CommandProbe+j.name, j.name, how, output)
+		r.fail(container.CommandProbe+j.name, "the command "+j.name, how, output)
 	}
 }
 

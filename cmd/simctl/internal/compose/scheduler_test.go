@@ -135,8 +135,8 @@ func TestAReportSaysWhenTheCommandsRan(t *testing.T) {
 	o := runOf(t, templated(t, map[string]string{"first_a": "sleep 1", "singleton_driver_a": "sleep 2; false", "anytime_a": "sleep 9"}))
 	want := regexp.MustCompile(`test commands:
  +0.00\ds  main/first_a begins; at 1.00\ds it exited with status 0
- +2.00\ds  main/singleton_driver_a begins; at 4.00\ds it exited with status 1
- +2.\d+s  main/anytime_a begins, and is still running
+ +1.00\ds  main/singleton_driver_a begins; at 3.00\ds it exited with status 1
+ +1.\d+s  main/anytime_a begins, and is still running
 `)
 	if report := o.Report(); !want.MatchString(report) {
 		t.Errorf("the report is\n%s", report)
@@ -204,6 +204,13 @@ func TestTheOwnCommandOfAWorkloadMustNotFail(t *testing.T) {
 	p := templated(t, map[string]string{"anytime_a": ""})
 	p.Services[0].Command = []string{"sh", "-c", "echo no config; exit 2"}
 	requireFailure(t, runOf(t, p), "exit", `w exited with status 2 after printing "no config"`)
+}
+
+func TestACommandHasItsOwnProcessGroupAndSignals(t *testing.T) {
+	requireLog(t, runOf(t, templated(t, map[string]string{
+		"singleton_driver_a": "trap 'echo interrupted' INT; kill -INT $$; sleep 100 & trap '' TERM; kill 0",
+		"anytime_a":          "sleep 1; echo alive",
+	})), "w: interrupted", "w: alive")
 }
 
 func TestACommandCanStopTheFaults(t *testing.T) {

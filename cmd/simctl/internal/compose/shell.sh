@@ -4,6 +4,10 @@
 
 chmod +x "$ANTITHESIS_STOP_FAULTS"
 
+# A command gets a process group of its own, and the signals that a shell ignores in the background, if env can do that.
+distsim_start="env --default-signal=INT,QUIT setsid"
+$distsim_start true 2>/dev/null || distsim_start=setsid
+
 report() {
 	echo "{\"distsim_shell\":\"$*\"}" >/dev/antithesis
 }
@@ -14,7 +18,7 @@ run() {
 	shift
 	distsim_output=/dev/shm/distsim-output-$distsim_job
 	report begin "$distsim_job"
-	status=$({ { SIM_NODE=$SIM_NODE.$distsim_job "$@" 2>&1 3>&- 4>&-; echo $? >&3; } | tee "$distsim_output" >&4 3>&- & } 3>&1)
+	status=$({ { SIM_NODE=$SIM_NODE.$distsim_job $distsim_start "$@" 2>&1 3>&- 4>&-; echo $? >&3; } | tee "$distsim_output" >&4 3>&- & } 3>&1)
 	words=
 	if [ "$status" != 0 ]; then
 		sleep 0.001 # for tee to finish

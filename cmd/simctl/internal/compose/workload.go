@@ -137,7 +137,7 @@ func interpreterOf(source string) string {
 func (w *workload) asShell(options *container.Options, files map[string]string) (command, env []string) {
 	own := w.service.Command
 	options.Binds = w.files.binds
-	options.Programs = slices.Concat(w.programs, own[:min(len(own), 1)])
+	options.Programs = slices.Concat(w.programs, own[:min(len(own), 1)], []string{"setsid"})
 	files[shellFile] = shellScript
 	files[stopFaultsFile] = stopFaultsScript
 	return append([]string{"/bin/sh", shellFile}, own...), withDefaults([]string{"ANTITHESIS_STOP_FAULTS=" + stopFaultsFile}, w.service.Env...)
