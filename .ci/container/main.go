@@ -6,6 +6,7 @@ package main
 
 import (
 	"encoding/json"
+	"flag"
 	"log"
 	"os"
 
@@ -16,12 +17,14 @@ import (
 const user = 54321
 
 func main() {
+	unrestricted := flag.Bool("unrestricted", false, "run as root, without the profile and the limit on CPU time")
+	flag.Parse()
 	quota, period := int64(150_000), uint64(100_000)
 	spec := &specs.Spec{
 		Version: "1.0.2",
 		Root:    &specs.Root{Path: "root", Readonly: true},
 		Process: &specs.Process{
-			Args:            os.Args[1:],
+			Args:            flag.Args(),
 			Cwd:             "/project",
 			Env:             []string{"PATH=/usr/bin:/bin", "HOME=/"},
 			User:            specs.User{UID: user, GID: user},
@@ -50,6 +53,9 @@ func main() {
 	var err error
 	if spec.Linux.Seccomp, err = seccomp.GetDefaultProfile(spec); err != nil {
 		log.Fatal(err)
+	}
+	if *unrestricted {
+		spec.Process.User, spec.Linux.Seccomp, spec.Linux.Resources = specs.User{}, nil, nil
 	}
 	if err := json.NewEncoder(os.Stdout).Encode(spec); err != nil {
 		log.Fatal(err)

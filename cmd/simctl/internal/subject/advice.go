@@ -53,7 +53,7 @@ var composeAdvice = []string{
 	"outgrown Program.MaxDisk, ", "outgrown the limit of ",
 	"so write less, or raise that limit", "so write less",
 	"printed more than Program.MaxLog", "printed too much",
-	"guest: cannot prepare an image", "cannot prepare its database",
+	"cannot prepare an image", "cannot prepare its database",
 }
 
 func addFaults(kinds string) string { return "set x-sim.faults: [default, " + kinds + "]" }
