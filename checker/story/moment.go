@@ -185,7 +185,7 @@ func (t *Teller) operation(op history.Op) moment {
 		m.from, m.to, m.note = by, client, cmp.Or(t.replies(op), "via "+t.withRole(by, t.sentAt(op)))
 	}
 	if server := t.reachedDespiteFailure(op); server != 0 {
-		m.note = fmt.Sprintf("but a request that it had sent reached %v; if the client retries, its last error is no reason for guest.Refused", server)
+		m.note = fmt.Sprintf("but a request that it had sent reached %v; if the client retries, its last error is no reason to record the operation as failed", server)
 	}
 	return m
 }

@@ -287,11 +287,14 @@ func (a *app) reportHunt(ctx context.Context, plans *failure.Finds, rep *scenari
 }
 
 func (a *app) sweep(ctx context.Context, label string, h *scenarios.Hunt, f *huntFlags) (*scenarios.HuntReport, error) {
-	total := f.seeds.count()
+	verb, total := "hunt ", f.seeds.count()
+	if h.Scenario.AsTest {
+		verb = "test "
+	}
 	if f.budgeted {
 		total = 0
 	}
-	bar := a.progress("hunt "+label, "seed", total)
+	bar := a.progress(verb+label, "seed", total)
 	a.signals.graceful.Store(true)
 	also := h.Progress
 	h.Progress = func(done uint64) {

@@ -3,6 +3,8 @@
 package cli
 
 import (
+	"fmt"
+
 	"github.com/spf13/cobra"
 )
 
@@ -39,7 +41,12 @@ cannot run, 3 inconclusive, 130 interrupted.`,
   simctl test --for 10m --keep-going --shrink --junit sim.xml
   simctl test -f compose.yaml -f queue.yaml --profile workers
   simctl test --seeds 6 --html found`,
-		Args: maximumArgs(0),
+		Args: func(_ *cobra.Command, args []string) error {
+			if len(args) > 0 {
+				return fmt.Errorf("test: unexpected argument %q; name a Compose file with -f, or give a plan to '%s replay'", args[0], a.env.Program)
+			}
+			return nil
+		},
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if p.init {
 				return a.initProject(cmd, p)

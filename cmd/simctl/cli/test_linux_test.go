@@ -157,6 +157,7 @@ func TestComposePlansCarryTheirProject(t *testing.T) {
 	other.do(os.CopyFS(other.dir, os.DirFS(in.dir)))
 	other.prints("replay plan.yaml", 0, "Exact replay")
 
+	in.prints("hunt compose.yaml", 2, "simctl test -f compose.yaml")
 	const head = "version: 1\nscenario: compose\nseed: 1\nsemantics: 2\n"
 	in.write("hand.yaml", head+"faults:\n  - crash: {target: store}\n    at: 1s\n    for: 1s\n")
 	in.prints("run hand.yaml", 1, "exited with status 3")
@@ -210,6 +211,11 @@ func TestComposeFailsWithoutAnyFault(t *testing.T) {
 	in.prints("test", 1, headline, "No operation was recorded", "$SIM_HISTORY", "forgot to record")
 	in.write("writer.sh", strings.ReplaceAll(writer, `"ok"`, `"fail"`))
 	in.prints("test", 1, headline, "No operation succeeded")
+
+	in.write("standby.sh", in.read("writer.sh"))
+	in.write("writer.sh", writer)
+	in.write("standby.yaml", "services: {standby: {command: sh standby.sh, x-sim: {role: client}}}")
+	in.prints("test -f compose.yaml -f standby.yaml --seeds 1-2", 1, "warning: without any fault", "in 2 runs, and none succeeded")
 }
 
 func TestComposeResumes(t *testing.T) {

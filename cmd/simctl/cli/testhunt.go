@@ -67,8 +67,12 @@ func withoutFaults(ctx context.Context, s *subject.Subject, f *huntFlags) (*fail
 	if rep.Ran == 0 {
 		return nil, nil, ctx.Err()
 	}
+	if len(rep.Failures) == 0 && rep.Coverage.Outcomes.OK > 0 { // a client without any success may be a standby
+		return nil, nil, nil
+	}
 	rep.Test.WithoutFaults = true
-	if concludeTest(s, rep); rep.Exit() != exitUnexpected {
+	concludeTest(s, rep)
+	if rep.Exit() != exitUnexpected {
 		return nil, nil, nil
 	}
 	return f.finds(s, h), rep, nil

@@ -1,3 +1,5 @@
+//go:build !js
+
 package subject
 
 import (
@@ -29,9 +31,8 @@ var composeAdvice = []string{
 	"the client in Config.Audit must", "the service with x-sim.role: audit must",
 	"set Config.Audit to a client that records", "add a service with x-sim.role: audit that records",
 	"(simctl --budget, or Budget of a simtest.Config)", "with --budget",
-	"; see service.ExclusiveFor and service.OneHolder", "; set x-sim.check to one-holder",
-	"; see service.OneHolder", "; set x-sim.check to one-holder",
-	"; if the client retries, its last error is no reason for guest.Refused", "; if the client retries, it must record info and not fail",
+	"; see service.ExclusiveFor and service.OneHolder", "; add +exclusive-for:LEASE or +one-holder:TOLERANCE to x-sim.check",
+	"; see service.OneHolder", "; add +one-holder:TOLERANCE to x-sim.check",
 
 	// Faults.
 	"wall clock; see Config.WithClockFaults", "wall clock; " + addFaults("clock_offset"),

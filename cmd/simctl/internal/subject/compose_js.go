@@ -22,3 +22,6 @@ func (*Subject) TestArgs() []string { return nil }
 
 // NamesProject is never called in a browser.
 func NamesProject(string) bool { return false }
+
+// Reword changes nothing in a browser.
+func (*Env) Reword(text string) string { return text }

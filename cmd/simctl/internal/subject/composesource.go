@@ -96,7 +96,7 @@ func sourceOf(params scenarios.Values) (s source, err error) {
 	}
 	for _, file := range s.files {
 		if !filepath.IsLocal(file) {
-			return s, paramError{filesParam, fmt.Errorf("%q is not below the project's folder; want a relative path without ..", file)}
+			return s, paramError{filesParam, fmt.Errorf("%q is not below the project's folder; want a relative path that does not leave it", file)}
 		}
 	}
 	return s, nil
