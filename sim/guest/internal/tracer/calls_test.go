@@ -66,7 +66,7 @@ func TestFilterPassesOnlyTheCallsOfRealLinux(t *testing.T) {
 		}
 	}
 	for number := range callLimit {
-		if verdictOn(t, number) != unix.SECCOMP_RET_TRACE {
+		if v := verdictOn(t, number); v != unix.SECCOMP_RET_TRACE && v != unix.SECCOMP_RET_TRAP { // both stop for the tracer
 			got = append(got, nameOf(number))
 		}
 	}
