@@ -14,7 +14,7 @@
 //
 // It installs simctl in a temporary GOBIN, which comes first in PATH. Two pages
 // run at a time. Each has a folder of its own in place of /tmp/, and must write
-// nowhere else.
+// nowhere else. A page with the comment <!-- without go --> has no go in PATH.
 package main
 
 import (
@@ -82,6 +82,9 @@ func checkAll(pages []string, update bool) (int64, error) {
 	return failed.Load(), err
 }
 
+// noGo marks a page whose commands run without the go command.
+const noGo = "<!-- without go -->"
+
 // step is one command of a page.
 type step struct {
 	line    int // of the command, from 1
@@ -98,6 +101,11 @@ func check(log io.Writer, sh shell, page string, update bool) (failed int, err e
 	steps := parse(string(text))
 	if len(steps) == 0 {
 		return 0, fmt.Errorf("%s: no console block with a command", page)
+	}
+	if strings.Contains(string(text), noGo) {
+		if sh, err = sh.withoutGo(); err != nil {
+			return 0, err
+		}
 	}
 	shown := make([][]string, len(steps))
 	for i, s := range steps {

@@ -1,9 +1,11 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"time"
@@ -13,6 +15,8 @@ import (
 type shell struct {
 	bin string // GOBIN, and the first folder of PATH
 	tmp string // what /tmp stands for, in commands and in their output
+
+	path string // the rest of PATH
 }
 
 // result is what a command did.
@@ -29,7 +33,7 @@ var progress = regexp.MustCompile(`(?m)^(simtest: .* so far \(.*\)|guest: still 
 func (sh shell) run(command string) result {
 	// The folder goes through a variable, so that bash does not split or expand its name.
 	cmd := exec.Command("bash", "-c", strings.ReplaceAll(" "+command, " /tmp/", ` "$PAGE_TMP"/`))
-	cmd.Env = append(os.Environ(), "PAGE_TMP="+sh.tmp, "GOBIN="+sh.bin, "PATH="+sh.bin+string(os.PathListSeparator)+os.Getenv("PATH"))
+	cmd.Env = append(os.Environ(), "PAGE_TMP="+sh.tmp, "GOBIN="+sh.bin, "PATH="+sh.bin+string(os.PathListSeparator)+cmp.Or(sh.path, os.Getenv("PATH")))
 	var stderr strings.Builder
 	cmd.Stderr = &stderr
 	start := time.Now()
@@ -51,4 +55,34 @@ func (sh shell) run(command string) result {
 
 func (r result) times() string {
 	return fmt.Sprintf("%5.1f s %5.1f CPU-s", r.wall.Seconds(), r.cpu.Seconds())
+}
+
+// withoutGo returns a shell whose PATH has everything but the go command. A folder that has it is replaced by
+// one with links to its other programs.
+func (sh shell) withoutGo() (shell, error) {
+	folders := filepath.SplitList(os.Getenv("PATH"))
+	for i, folder := range folders {
+		if _, err := os.Stat(filepath.Join(folder, "go")); err != nil {
+			continue
+		}
+		links, err := os.MkdirTemp(sh.tmp, "path")
+		if err != nil {
+			return sh, err
+		}
+		entries, err := os.ReadDir(folder)
+		if err != nil {
+			return sh, err
+		}
+		for _, e := range entries {
+			if e.Name() == "go" {
+				continue
+			}
+			if err := os.Symlink(filepath.Join(folder, e.Name()), filepath.Join(links, e.Name())); err != nil {
+				return sh, err
+			}
+		}
+		folders[i] = links
+	}
+	sh.path = strings.Join(folders, string(os.PathListSeparator))
+	return sh, nil
 }

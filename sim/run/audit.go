@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distsim/checker"
+	"distsim/internal/guests"
 	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -17,6 +18,9 @@ const AuditProperty = "audit"
 
 // firstAuditPause divides the audit's time limit into the pause after its first attempt. Each later one is twice as long.
 const firstAuditPause = 256
+
+// Each attempt of a native program is the boot of an interpreter, so its first pause and their growth are larger.
+const firstNativeAuditPause, nativeAuditGrowth = 64, 4
 
 // auditState is how far the audit of a run has got.
 type auditState struct {
@@ -54,7 +58,11 @@ func (t *Trial) awaitLateClients() bool {
 func (t *Trial) auditInTime() bool {
 	w, limit := t.world, sim.Time(t.system.Quiet)
 	began := w.Now()
-	for pause := max(limit/firstAuditPause, 1); ; pause *= 2 {
+	first, growth := limit/firstAuditPause, sim.Time(2)
+	if audit := t.system.Audit; !t.legacy() && guests.Marked(audit) && audit().(guests.Node).Program().Native {
+		first, growth = limit/firstNativeAuditPause, nativeAuditGrowth
+	}
+	for pause := max(first, 1); ; pause *= growth {
 		last := w.Now() >= began+limit
 		t.beginAudit()
 		if !w.RunClients(max(began+limit, w.Now()+limit/2)) { // the last attempt needs time too

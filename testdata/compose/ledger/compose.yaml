@@ -1,5 +1,6 @@
 x-sim:
   check: exactly-once
+  faults: [reset_connection, hold_connection]
 services:
   redis:
     image: redis

@@ -2,7 +2,7 @@ x-app: &app
   build: .
   restart: always
   environment:
-    DATABASE_URL: postgres://shop:secret@db/shop?connect_timeout=2&keepalives_idle=5
+    DATABASE_URL: postgres://shop:secret@db/shop?connect_timeout=2&keepalives_idle=5&tcp_user_timeout=10000
     REDIS_URL: redis://redis?socket_timeout=10
   depends_on: [db, redis]
 

@@ -1,11 +1,12 @@
-x-sim:
-  check: exactly-once
 services:
   web:
     command: gunicorn --bind 0.0.0.0:8000 web:app
-  buyer:
+  client:
     command: python check.py buy
     x-sim: {role: client}
   audit:
     command: python check.py audit
     x-sim: {role: audit}
+x-sim:
+  check: exactly-once
+  recovery: 30s
