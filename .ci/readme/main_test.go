@@ -21,6 +21,8 @@ func TestCheck(t *testing.T) {
 		{"slow build", "$ echo 'guest: still compiling kvd; a first build takes minutes'; echo PASS\nPASS", 0},
 		{"own tmp", "$ ls /tmp/\npage.md\n$ ls /tmp/*.md\n/tmp/page.md", 0},
 		{"program in own tmp", "$ echo echo ran > /tmp/x; chmod +x /tmp/x\n$ /tmp/x\nran", 0},
+		{"with go", "$ go env GOCACHE >/dev/null", 0},
+		{"without go", "$ command -v go # exit 1\n$ command -v gofmt >/dev/null # " + noGo, 0},
 		{"own bin", "$ cd \"$GOBIN\"; echo echo installed >ls; chmod +x ls\n$ ls\ninstalled", 0},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -1,6 +1,6 @@
 x-sim:
   check: exactly-once
-  faults: [reset_connection, hold_connection]
+  faults: [crash]
 services:
   redis:
     image: redis
