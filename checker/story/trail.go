@@ -30,7 +30,7 @@ func (t *Teller) Trail(v sim.Violation, ops []history.Op, n int) (steps []Step) 
 func (t *Teller) follow(v sim.Violation, ops []history.Op, n int) (moments []moment) {
 	start := activity.Violation{Text: v.Detail, Subject: v.Subject, Nodes: v.Nodes}
 	if s, ok := serviceOf(v); ok && s.anomaly == "missing effect" { // the rest lists other work
-		start.Text = s.headline
+		start.Text, start.Missing = s.headline, s.clue
 	}
 	for _, op := range ops[:min(len(ops), mostSteps)] {
 		named := activity.Operation{Call: op.Call(), Invoked: op.Invoked, Returned: op.Returned}

@@ -66,7 +66,7 @@ func mentionAt(text string, at []int) mention {
 }
 
 // In replaces the nodes in a text by their names. It leaves alone what is in quotes, what the text repeats from the
-// run's log lines, operations and messages, and the ids of operations, such as c3#1.
+// run's log lines, operations and messages, and ids, such as c3#1 and c3.1.
 func (n *Names) In(text string) string {
 	if n == nil {
 		return text
@@ -74,12 +74,17 @@ func (n *Names) In(text string) string {
 	var out strings.Builder
 	done := 0
 	for _, at := range nodeLike.FindAllStringIndex(text, -1) {
-		if m := mentionAt(text, at); n.of[m.word] != "" && m.after != "#" && !inQuotes(text[:at[0]]) && !n.quoted(m) {
+		if m := mentionAt(text, at); n.of[m.word] != "" && !continuesID(text[at[1]:]) && !inQuotes(text[:at[0]]) && !n.quoted(m) {
 			out.WriteString(text[done:at[0]] + n.of[m.word])
 			done = at[1]
 		}
 	}
 	return out.String() + text[done:]
+}
+
+// continuesID reports whether the text after a node makes it the id of an operation, or a unique value.
+func continuesID(rest string) bool {
+	return strings.HasPrefix(rest, "#") || len(rest) > 1 && rest[0] == '.' && '0' <= rest[1] && rest[1] <= '9'
 }
 
 // inQuotes reports whether a text ends within a quoted string.

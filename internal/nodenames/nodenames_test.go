@@ -15,6 +15,7 @@ func TestNamesReplaceNodesButNotTheUsersText(t *testing.T) {
 	for text, want := range map[string]string{
 		"n1 crashes (n1 n10 | n2 c3)":         "orders crashes (orders n10 | n2 audit)",
 		"c3 receives from n1: c3#1":           "audit receives from orders: c3#1",
+		"nothing about c3.1.100.2 from c3.":   "nothing about c3.1.100.2 from audit.",
 		"n2 logs: dialing n1:80":              "n2 logs: dialing n1:80",
 		"n1 logs: n1 is up":                   "orders logs: n1 is up",
 		"n1 logs: stored c3.1":                "orders logs: stored c3.1",

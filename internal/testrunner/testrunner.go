@@ -38,7 +38,7 @@ type Runner interface {
 	// Conclude fills in Vacuous and NotTested, and returns the labelled lines of the summary.
 	Conclude(Sweep) []string
 
-	// Report describes a run with its records as go test does without shrinking. It is the rerun of a plan
+	// Report describes a run with its records as go test does without shrinking, but for the raw trace. It is the rerun of a plan
 	// that expects something.
 	Report(*run.Result, *faults.Expect) string
 }

@@ -83,5 +83,6 @@ func (f *forSimctl) Report(r *run.Result, want *faults.Expect) string {
 	if differences, sameInputs := r.Differences(want); sameInputs && len(differences) > 0 {
 		o = o.unsteady(differences[0].String())
 	}
+	o.withoutRecords = true
 	return o.Report()
 }

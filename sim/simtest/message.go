@@ -90,7 +90,7 @@ func (m *message) failure(first Finding, whole bool) {
 	m.faults(until)
 	if whole {
 		m.transcript(first)
-	} else {
+	} else if !o.withoutRecords {
 		m.records(until)
 	}
 	m.WriteString(indented("  ", o.facts()))

@@ -31,9 +31,11 @@ type Outcome struct {
 	modified string // what a rerun with FreezeCheck found
 	small    *small // nil: the run was neither shrunk nor explained
 
-	troubled bool     // the rerun has met an error of the real machine, or has failed the test
-	fresh    []string // the names of its causes that are not known; see ledger.sort
-	file     string   // of its plan, once it has been reported
+	troubled bool // the rerun has met an error of the real machine, or has failed the test
+
+	withoutRecords bool     // its report leaves out the last records of the trace
+	fresh          []string // the names of its causes that are not known; see ledger.sort
+	file           string   // of its plan, once it has been reported
 }
 
 // Finding is a property that was violated, or whose check was inconclusive.

@@ -53,7 +53,10 @@ func exchange(client, server socket, request, reply string) {
 
 // rows follows a violation through a script, which returns the operations that it names.
 func rows(text string, f func(*script) []*Operation) string {
-	v := Violation{Text: text}
+	return rowsOf(Violation{Text: text}, f)
+}
+
+func rowsOf(v Violation, f func(*script) []*Operation) string {
 	trace, events := play(func(s *script) {
 		for _, op := range f(s) {
 			v.Operations = append(v.Operations, *op)
@@ -323,6 +326,28 @@ func TestReplyBeforeAnythingIsStoredOrPassedOn(t *testing.T) {
 			s.complete(audit, "[]")
 			return []*Operation{audit, op}
 		}), c.want)
+	}
+}
+
+func TestWorkThatAServerTakesAndLoses(t *testing.T) {
+	const lost = "n1 crashes 1ms later, and has sent nothing about c1.3"
+	for name, c := range map[string]struct {
+		then func(*script)
+		want string
+	}{
+		"a crash":          {func(s *script) { s.wait(n1, time.Millisecond); s.crash(n1) }, lost},
+		"no crash":         {func(*script) {}, "!nothing about"},
+		"a later crash":    {func(s *script) { s.wait(n1, time.Minute); s.crash(n1) }, "!nothing about"},
+		"it is passed on":  {func(s *script) { s.call(n1, n2, "RPUSH done c1.3", "1"); s.crash(n1) }, "!nothing about"},
+		"it is sent again": {func(s *script) { s.crash(n1); s.call(n1, n2, "LPOP jobs", `"c1.3"`) }, "!nothing about"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			want(t, rowsOf(Violation{Text: `"c1.3" is lost`, Missing: "c1.3"}, func(s *script) []*Operation {
+				s.call(n1, n2, "BRPOP jobs 5", `("jobs", "c1.3")`)
+				c.then(s)
+				return nil
+			}), c.want)
+		})
 	}
 }
 

@@ -15,6 +15,7 @@ import (
 type Violation struct {
 	Text       string
 	Subject    string       // the key, lock or ID that it is about, if that is known
+	Missing    string       // the ID of work that has had no effect; "": it is about something else
 	Nodes      []sim.NodeID // that it names
 	Operations []Operation  // likewise
 	End        uint64       // its record
@@ -61,6 +62,7 @@ func Follow(t *sim.Trace, events []*Event, v Violation, n int) []*Event {
 	f.byOperations(tasks)
 	f.byRetries()
 	f.byDurability()
+	f.byHandover(v.Missing)
 	for _, e := range f.events {
 		for _, c := range clues {
 			if !c.small() && (c.identifier() || strings.Contains(e.Content, `"`+c.text+`"`)) {

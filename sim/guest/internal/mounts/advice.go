@@ -25,8 +25,8 @@ func (t *Tree) Advice(complaint string) string {
 	if strings.Contains(complaint, "error while loading shared libraries") {
 		return "; mount the folder of that library, and name it in LD_LIBRARY_PATH"
 	}
-	if advice := t.commandAdvice(complaint); advice != "" {
-		return advice
+	if match := missingCommand.FindStringSubmatch(complaint); match != nil { // the other words name the script
+		return t.commandAdvice(match[1] + match[2])
 	}
 	for _, word := range strings.FieldsFunc(complaint, func(r rune) bool { return strings.ContainsRune(" \t'\"`‘’:,()[]", r) }) {
 		name := path.Join("/", word)
@@ -48,12 +48,7 @@ func (t *Tree) Advice(complaint string) string {
 var missingCommand = regexp.MustCompile(`(?:^|: )([\w.+-]+): (?:command )?not found$|env: ['‘]?([\w.+-]+)['’]?: No such file`)
 
 // commandAdvice is for a command that the test has in its PATH, and the node has not.
-func (t *Tree) commandAdvice(complaint string) string {
-	match := missingCommand.FindStringSubmatch(complaint)
-	if match == nil {
-		return ""
-	}
-	name := match[1] + match[2]
+func (t *Tree) commandAdvice(name string) string {
 	file, err := t.search(name)
 	if err != nil {
 		return ""

@@ -1,0 +1,45 @@
+package activity
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"distsim/sim"
+)
+
+// longestWork is for how long a server is taken to be working on what it was given.
+const longestWork = sim.Time(30 * time.Second)
+
+// byHandover finds the server that was the last to be given some missing work, in a reply, if it was stopped before it
+// had sent anything about it.
+func (f *follower) byHandover(id string) {
+	work := wordsOf(id)
+	names := func(text string) bool {
+		words := wordsOf(text)
+		return !slices.ContainsFunc(work, func(part word) bool {
+			return !slices.ContainsFunc(words, func(w word) bool { return w.has(part) })
+		})
+	}
+	var taken *Message
+	for _, e := range f.events {
+		m := e.Message
+		switch {
+		case !e.IsMessage() || !m.toServer || !m.Sent.Node.IsServer():
+		case names(m.answer) && !names(m.Text) && m.Reply != nil && m.Reply.Arrived != nil:
+			taken = m
+		case names(m.Text) && taken != nil && m.Sent.Seq > taken.Reply.Arrived.Seq:
+			taken = nil
+		}
+	}
+	if len(work) == 0 || taken == nil || f.served[taken] {
+		return
+	}
+	arrived := taken.Reply.Arrived
+	stop := f.stopAfter(arrived)
+	if stop == nil || stop.At-arrived.At > longestWork {
+		return
+	}
+	f.remark(taken, fmt.Sprintf("%v %s %v later, and has sent nothing about %s", stop.Node, stopVerb(stop), between(arrived, stop), id), true)
+	f.tellStop(stop)
+}
