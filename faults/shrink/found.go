@@ -45,7 +45,7 @@ func count(n int, what string) string {
 
 // Size is that of the failure.
 func (f *Found) Size() Size {
-	return Size{Faults: len(f.Plan.Faults) + len(f.Plan.Overrides), Operations: f.operations(), Records: f.Seen.Records}
+	return Size{Faults: len(f.Plan.Faults) + len(f.Plan.Overrides), Operations: f.operations() + f.Seen.Kept, Records: f.Seen.Records}
 }
 
 // Small is what a person can take in at a glance: 6 faults and overrides, 8 operations, 500 records.
@@ -53,12 +53,12 @@ func (f *Found) Size() Size {
 func (f *Found) Small() bool {
 	s := f.Size()
 	if f.Seen.Costly {
-		return s.Faults <= 3 && s.Operations <= 8
+		return s.Faults <= 3 && f.operations() <= 8
 	}
-	return s.Faults <= 6 && s.Operations <= 8 && s.Records < 500
+	return s.Faults <= 6 && f.operations() <= 8 && s.Records < 500
 }
 
-// operations counts those before the failure.
+// operations counts those before the failure that a search can remove.
 func (f *Found) operations() (n int) {
 	if f.Plan.Workload != nil {
 		return len(f.Plan.Workload.Calls)

@@ -58,6 +58,7 @@ type Seen struct {
 	At      sim.Time
 	Records uint64         // up to there; of a run that stands still, up to the end of one round
 	Asked   []faults.Quota // operations that clients had begun
+	Kept    int            // those of other clients, which a quota must not end
 	Took    uint64         // records of the whole run: what it cost
 	Costly  bool           // Took is far more than the run's own records, as with guests
 	Open    bool           // there was no failure, but no verdict either
