@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distsim/internal/guests/container"
+	"distsim/internal/guests/guesttrace"
 	"distsim/internal/startup"
 	"distsim/sim"
 )
@@ -77,9 +78,15 @@ func (t *Trial) awaitCommands(limit sim.Time) bool {
 // endless is the violation by a command whose time is up.
 func (t *Trial) endless(c startup.Command) sim.Violation {
 	since := max(t.overtime.healed, sim.Time(c.Due))
+	var stack string
+	for _, waiting := range guesttrace.WaitingClients(t.world) {
+		if uint32(waiting.Client) == c.Node {
+			stack = waiting.Stacks()
+		}
+	}
 	return sim.Violation{
 		Property: commandEnds + c.Name, Stalled: true, Headline: "the command " + c.Name + " never ends",
-		Nodes: []sim.NodeID{sim.NodeID(c.Node)},
+		Nodes: []sim.NodeID{sim.NodeID(c.Node)}, Stack: stack,
 		Detail: fmt.Sprintf("the command %s has not ended after %v without any fault; it began at %v",
 			c.Name, time.Duration(t.world.Now()-since).Round(time.Millisecond), c.Due.Round(time.Millisecond)),
 	}

@@ -74,6 +74,16 @@ func TestAServiceThatNeverBecomesHealthy(t *testing.T) {
 	requireFailure(t, runOf(t, p), run.SetupProperty, "migrate waits for", "has not become healthy in 2m0s", "status 3, no such table")
 }
 
+func TestAHealthCheckSucceedsLateOrAfterHalfALine(t *testing.T) {
+	for _, start := range []string{"sleep 110", "printf 'loading...'"} {
+		db := script("db", project.Server, start+"; : >/tmp/up; sleep infinity")
+		db.Health = []string{"test", "-e", "/tmp/up"}
+		if o := runOf(t, projectOf(folder(t, nil), db, script("user", project.Client, "", after("db", project.Healthy)))); o.Failed() {
+			t.Errorf("%s: the findings are %v", start, o.Findings)
+		}
+	}
+}
+
 func TestAFailingJobRunsAgainOnlyWithRestart(t *testing.T) {
 	p := stack(t)
 	p.Services[3].Command[2] = "test -e /tmp/tried || { : >/tmp/tried; echo not yet; exit 1; }"

@@ -10,7 +10,11 @@ import (
 	"testing"
 
 	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/faults"
 	"distsim/sim/history"
+	"distsim/sim/run"
+	"distsim/sim/run/reduce"
+	"distsim/sim/simtest"
 )
 
 func idle() project.Service { return script("idle", project.Server, "sleep infinity") }
@@ -23,6 +27,53 @@ func TestAClientWithoutACheckerIsOneOperation(t *testing.T) {
 	}
 	o = runOf(t, projectOf(dir, idle(), script("suite", project.Client, "echo 1 failed; exit 1")))
 	requireFailure(t, o, "exit", "suite exited with status 1", "1 failed")
+}
+
+func TestOperationsWithoutACheckerGetAWarning(t *testing.T) {
+	const put = `for type in invoke ok; do echo '{"process":0,"type":"'$type'","f":"put","key":"a","value":1}' >>$SIM_HISTORY; done`
+	for check, warns := range map[string]bool{"": true, "kv": false} {
+		p := projectOf(folder(t, nil), idle(), script("user", project.Client, put))
+		p.Check = check
+		if summary := strings.Join(runOf(t, p).Result.Coverage.Lines(), "\n"); strings.Contains(summary, "nothing checks them") != warns {
+			t.Errorf("with the checker %q, the summary is\n%s", check, summary)
+		}
+	}
+}
+
+func TestLinksBringNoFolderOfTheMachineIntoANode(t *testing.T) {
+	outside := folder(t, map[string]string{"secret": "", "app.conf": ""})
+	user := script("user", project.Client, "")
+	dir := folder(t, map[string]string{".venv/pyvenv.cfg": "", ".venv/bin/activate": ""})
+	link(t, dir, ".venv/bin/python", outside)
+	if _, err := Open(projectOf(dir, user)); err == nil || !strings.Contains(err.Error(), "python is not a program") {
+		t.Errorf("with a folder as the Python, the error is %v", err)
+	}
+	dir = folder(t, map[string]string{"own.conf": ""})
+	link(t, dir, "conf", outside)
+	user.Binds = []project.Bind{{Source: dir + "/own.conf", Target: project.Folder + "/conf/app.conf"}}
+	if _, err := Open(projectOf(dir, user)); err == nil || !strings.Contains(err.Error(), "/opt/guest/conf is a symbolic link") {
+		t.Errorf("with a mount behind a link, the error is %v", err)
+	}
+}
+
+func TestShrinkingLeavesAnAuditTheWorkThatItExpects(t *testing.T) {
+	p := projectOf(folder(t, nil), script("audit", project.Audit, "false"), script("user", project.Client, "sleep 1"))
+	test, err := Open(p)
+	if err != nil {
+		t.Fatal(err)
+	}
+	test.Config.Adapt, test.Config.Faults = false, faults.Model{}
+	replay := func(plan faults.Plan, _ run.Options) (*run.Result, error) {
+		o, err := simtest.Replay(test.Config, plan, test.Build)
+		if err != nil {
+			return nil, err
+		}
+		return o.Result, nil
+	}
+	small, err := reduce.Reduce(reduce.Subject{Run: replay}, runOf(t, p).Result, "exit", reduce.Options{Budget: 200_000})
+	if err != nil || small.Plan.Quotas != nil || small.Size().Operations != 1 {
+		t.Errorf("the shrunk run has %v and the quotas %v; the error is %v", small.Size(), small.Plan.Quotas, err)
+	}
 }
 
 func TestTextsHaveNoPlaceholders(t *testing.T) {

@@ -150,6 +150,9 @@ func TestACommandThatNeverEndsIsNamed(t *testing.T) {
 		if len(o.Findings) != 1 || o.Findings[0].Verdict != checker.Stalled {
 			t.Errorf("the findings are %v", o.Findings)
 		}
+		if report := o.Report(); !strings.Contains(report, "(sleep)") || strings.Contains(report, "(sh)") {
+			t.Errorf("want the stack of the command in\n%s", report)
+		}
 	}
 	late := templated(t, map[string]string{"singleton_driver_a": "sleep 600; sleep 100000 &", "finally_a": "echo last"})
 	requireLog(t, runOf(t, late), "w: last")

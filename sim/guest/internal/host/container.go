@@ -14,7 +14,8 @@ import (
 // healthLoop repeats its arguments until they succeed. Computing takes no virtual time, so the first try seldom fails.
 const healthLoop = `sleep 0.1
 set -- timeout 30 "$@"
-for pause in 0.2 0.5 1 2 5 10 10 20 20 20 20; do
+pauses="0.2 0.5 1 2 5 10"
+while :; do
 	output=$("$@" 2>&1)
 	status=$?
 	if [ $status = 0 ]; then
@@ -23,17 +24,18 @@ for pause in 0.2 0.5 1 2 5 10 10 20 20 20 20; do
 	fi
 	echo "distsim: the health check fails: status $status${output:+, }${output##*
 }"
-	sleep $pause
+	sleep ${pauses%% *}
+	pauses=${pauses#* }
 done`
 
 // InContainer completes the options of a Spec with those of a service.
 func (s Spec) InContainer(c *container.Options) Spec {
 	s.Container = c
 	s.Expand = nil
-	if c.Health != nil {
+	if c.Health != nil { // a line of the check may follow an unfinished one of the program
 		s.Patterns = append(slices.Clip(s.Patterns),
-			Pattern{Match: regexp.MustCompile(`^distsim: the health check succeeds$`), Set: map[string]string{"ready": "1"}},
-			Pattern{Match: regexp.MustCompile(`^distsim: the health check fails: (?P<health>.*)`)})
+			Pattern{Match: regexp.MustCompile(`distsim: the health check succeeds$`), Set: map[string]string{"ready": "1"}},
+			Pattern{Match: regexp.MustCompile(`distsim: the health check fails: (?P<health>.*)`)})
 	}
 	return s
 }

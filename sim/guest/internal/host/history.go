@@ -108,6 +108,9 @@ func (n *node) invoke(thread int64, e *jepsen.Event) error {
 	if meant := jepsen.Misspelled(e.F); meant != "" {
 		n.warn(fmt.Sprintf("recorded the operation %q, which the checkers of services do not read; did you mean %s?", e.F, meant))
 	}
+	if service := n.spec.Container; service != nil && service.NeedsAssertions {
+		n.warn("records operations, but nothing checks them; name a checker in x-sim.check")
+	}
 	r.invoked++
 	c.op, c.invocation, c.input, c.write = ofLines|r.invoked, *e, input, r.writes
 	n.ops.begin(n.proc.Env, n.kernel, c.number, thread, &note.Note{Op: c.op, Value: input})

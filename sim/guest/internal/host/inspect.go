@@ -46,10 +46,13 @@ func (n *node) StackOf(operation int) string {
 	return ""
 }
 
-// Stacks implements guests.Process. A server's newest goroutines are those of requests.
+// Stacks implements guests.Process. A server's newest goroutines are those of requests, and a shell's those of commands.
 func (n *node) Stacks(blocked bool) (stacks []string) {
 	all := slices.DeleteFunc(n.goroutines(), func(g goroutine) bool { return len(g.ownFrames()) == 0 || blocked && !g.blocked() })
-	if blocked {
+	if n.shell != nil {
+		all = slices.DeleteFunc(all, func(g goroutine) bool { return startsCommands(g.name) })
+	}
+	if blocked || n.shell != nil {
 		slices.Reverse(all)
 	}
 	var places []string

@@ -2,6 +2,7 @@ package host
 
 import (
 	"bytes"
+	"strings"
 
 	"distsim/internal/guests/container"
 	"distsim/sim/guest/internal/system/wire"
@@ -58,6 +59,11 @@ func (s *shell) Invoke(input any) func(succeeded bool, how string) {
 func (s *shell) Log(line string) { s.n.proc.Logf("%s", line) }
 
 func (s *shell) Reached(probe string) { s.n.proc.Reached(probe) }
+
+// startsCommands reports whether a thread belongs to the shell's own script. That of a command has the name of its file.
+func startsCommands(thread string) bool {
+	return strings.HasSuffix(thread, " (sh)") || strings.HasSuffix(thread, " (tee)")
+}
 
 // sdkGreeting begins what the Python SDK prints when it is loaded.
 const sdkGreeting = "Assertion output will be sent to: "

@@ -28,6 +28,10 @@ func (n *node) Inspect() (guests.State, bool) {
 	}
 	dump := n.ask(&wire.Message{Kind: wire.Stacks})
 	s.Threads, s.Partial = threadsOf(string(dump)), len(dump) == 0 || len(dump) == wire.MaxData
+	if n.shell != nil { // the first thread stands for the node
+		s.Threads = slices.DeleteFunc(s.Threads, func(t guests.Thread) bool { return startsCommands(t.Name) })
+		slices.Reverse(s.Threads)
+	}
 	for _, op := range slices.Sorted(maps.Keys(n.ops.open)) {
 		if t := s.Thread(n.ops.open[op].goroutine); t != nil {
 			t.Operations = append(t.Operations, n.ops.open[op].number)

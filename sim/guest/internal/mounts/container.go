@@ -90,12 +90,21 @@ func (t *Tree) hide(name string) error {
 			return within(m.Path, name) && m.Real+name[len(m.Path):] == t.Real(name)
 		})
 		above := t.Mounts[i]
+		if t.leadsOut(above.Real) {
+			return fmt.Errorf("%s is a symbolic link that leads out of the node; mount a folder in its place", above.Path)
+		}
 		t.Mounts = slices.Delete(t.Mounts, i, i+1)
 		t.readOnly = append(t.readOnly, above.Path)
 		if err := t.divide(above.Path, above.Real, func(string) bool { return false }); err != nil {
 			return err
 		}
 	}
+}
+
+// leadsOut reports whether a real path is a link to somewhere outside the project and the system's folders.
+func (t *Tree) leadsOut(link string) bool {
+	real, err := filepath.EvalSymlinks(link)
+	return err == nil && real != link && !within(t.dir, real) && !within("/usr", real)
 }
 
 // divide mounts the entries of a folder one by one, but for some. Symbolic links stay links, and so lead nowhere
@@ -161,6 +170,9 @@ func (t *Tree) follow(name, real string) error {
 // addEnvironment adds a virtual environment with its Python. An editable install names the project by its real path,
 // so it is shown there too.
 func (t *Tree) addEnvironment(name, real string) error {
+	if info, err := os.Stat(real + "/bin/python"); err == nil && (!info.Mode().IsRegular() || info.Mode()&0o111 == 0) {
+		return fmt.Errorf("%s/bin/python is not a program; create the virtual environment again", real)
+	}
 	t.addBin(name + "/bin")
 	if err := t.follow(name, real); err != nil {
 		return err

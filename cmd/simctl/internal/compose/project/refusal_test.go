@@ -54,6 +54,7 @@ func TestRefusals(t *testing.T) {
 		{services("  a: &a {command: a, x-sim: {role: audit}}\n  b: *a"), "services.b.x-sim.role", "a is the audit", leaveOut},
 		{services("  s: {command: a, x-sim: {role: audit}, scale: 2}"), "services.s.scale", "one node", "scale: 1"},
 		{services("  s: {command: a, scale: 2, deploy: {replicas: 3}}"), "services.s.scale", "differs", "scale: !reset null"},
+		{services("  j: {command: a, scale: 2}\n  s: {command: a, depends_on: {j: {condition: service_completed_successfully}}}"), "services.j.scale", "a setup job runs on one node", "scale: 1"},
 		{services("  s: {command: a, deploy: {replicas: 32}}"), "services.s.deploy.replicas", "32 nodes", "deploy: {replicas: 1}"},
 		{services("  s: {command: a, restart: alway}"), "services.s.restart", "did you mean always?", ""},
 		{services("  s: {command: a, healthcheck: {test: [CMD]}}"), "services.s.healthcheck.test", "go on with a command", ""},

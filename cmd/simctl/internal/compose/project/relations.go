@@ -18,6 +18,9 @@ func (r *reader) relate() {
 		s.findSetupJobs()
 	}
 	for _, s := range active {
+		if s.Role == SetupJob && s.Replicas > 1 {
+			s.refuse(s.replicasKey(), "a setup job runs on one node", s.oneReplica())
+		}
 		s.readDependencies()
 		s.readRestart()
 	}
