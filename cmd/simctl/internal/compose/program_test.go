@@ -122,6 +122,24 @@ func TestToolsComeFromTheProjectAndThenFromThePath(t *testing.T) {
 	requireLog(t, runOf(t, projectOf(dir, idle(), user)), "user: project", "user: machine")
 }
 
+func TestTheTargetOfALinkStaysOutOfThePath(t *testing.T) {
+	pkg := folder(t, map[string]string{"bin/cli": "#!/bin/sh\necho right\n", "bin/tool": "#!/bin/sh\necho wrong\n", "bin/true": "#!/bin/sh\necho wrong\n", "lib/empty": ""})
+	bin := folder(t, nil)
+	if err := os.Symlink(pkg+"/bin/cli", bin+"/tool"); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("PATH", bin+":"+os.Getenv("PATH"))
+	requireLog(t, runOf(t, projectOf(folder(t, nil), idle(), script("user", project.Client, "tool; env true"))), "user: right")
+}
+
+func TestAMisspelledCommandGetsNoAdviceAboutItsScript(t *testing.T) {
+	dir := folder(t, map[string]string{"start.sh": "#!/bin/sh\nstoer\n"})
+	o := runOf(t, projectOf(dir, idle(), project.Service{Name: "user", Role: project.Client, Command: []string{"sh", "start.sh"}}))
+	if requireFailure(t, o, "exit", "stoer: not found"); strings.Contains(o.Findings[0].Detail, "the node has") {
+		t.Error(o.Findings[0].Detail)
+	}
+}
+
 func TestARunDoesNotDependOnThePlaceOfTheProject(t *testing.T) {
 	hash := func(text string) uint64 {
 		dir := folder(t, map[string]string{"data/text": text})

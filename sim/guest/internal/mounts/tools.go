@@ -91,7 +91,10 @@ func (f *toolFinder) install(word string) (name string, err error) {
 	case !strings.Contains(":"+SystemPath+":", ":"+path.Dir(file)+":"):
 		t.addBin(path.Dir(file))
 	}
-	return file, t.install(file)
+	bins := len(t.Bins)
+	err = t.install(file)
+	t.Bins = t.Bins[:bins] // the folder of a link's target is not meant for PATH: that of npm has another npm
+	return file, err
 }
 
 // addNeeds adds the libraries of an executable, or the interpreter of a script and what a shell script runs.
