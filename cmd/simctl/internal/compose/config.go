@@ -11,9 +11,6 @@ import (
 	"distsim/sim/simtest"
 )
 
-// defaultFaults stands for the kinds of simtest.Standard in x-sim.faults.
-const defaultFaults faults.Kind = "default"
-
 // The limits of the faults that simtest.Standard lacks.
 const (
 	clockDriftPPM  = 10_000
@@ -47,11 +44,11 @@ func setFaults(m *faults.Model, listed []faults.Kind) error {
 		return nil
 	}
 	var kinds []faults.Kind
-	if slices.Contains(listed, defaultFaults) {
+	if slices.Contains(listed, project.DefaultFaults) {
 		kinds = m.Kinds
 	}
 	for _, k := range listed {
-		if k != defaultFaults && !slices.Contains(kinds, k) {
+		if k != project.DefaultFaults && !slices.Contains(kinds, k) {
 			kinds = append(kinds, k)
 		}
 	}

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"io"
 	"iter"
+	"maps"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -21,6 +23,8 @@ const (
 
 	noBreakSpace = "\u00a0" // comes with text that is copied from a web page
 )
+
+var errNUL = errors.New("has a NUL character, which no program can get")
 
 // A budget counts what the files expand to.
 type budget struct {
@@ -143,9 +147,12 @@ func (p parser) expand(n *yaml.Node, depth int) (*yaml.Node, error) {
 		return nil, p.errorAt(n, "unknown tag %s; want !reset or !override, or quote the value", n.Tag)
 	}
 	if strings.Contains(n.Value, "\x00") {
-		return nil, p.errorAt(n, "a value has a NUL character, which no program can get")
+		return nil, p.errorAt(n, "a value %w", errNUL)
 	}
 	out := &yaml.Node{Kind: n.Kind, Tag: n.Tag, Style: n.Style &^ yaml.FlowStyle, Value: n.Value, Line: n.Line}
+	if n.Style&(yaml.LiteralStyle|yaml.FoldedStyle) != 0 || strings.Contains(n.Value, "\n") {
+		out.Style = yaml.DoubleQuotedStyle // the library writes blocks that read back as another text, or not at all
+	}
 	if n.Kind == yaml.MappingNode {
 		return out, p.expandMapping(out, n, depth)
 	}
@@ -214,6 +221,40 @@ func scalar(text string) *yaml.Node {
 
 func mapping(keysAndValues ...*yaml.Node) *yaml.Node {
 	return &yaml.Node{Kind: yaml.MappingNode, Content: keysAndValues}
+}
+
+// quoted is a scalar that is written in double quotes, which keep any text as it is.
+func quoted(text string) *yaml.Node {
+	n := scalar(text)
+	n.Style = yaml.DoubleQuotedStyle
+	return n
+}
+
+// nodeOf turns a part of a model into YAML.
+func nodeOf(value any) (*yaml.Node, error) {
+	var parts []any
+	n := &yaml.Node{}
+	switch value := value.(type) {
+	case string:
+		return quoted(value), nil
+	case []any:
+		n.Kind, parts = yaml.SequenceNode, value
+	case model:
+		n.Kind = yaml.MappingNode
+		for _, key := range slices.Sorted(maps.Keys(value)) {
+			parts = append(parts, key, value[key])
+		}
+	default:
+		return n, n.Encode(value)
+	}
+	for _, part := range parts {
+		inner, err := nodeOf(part)
+		if err != nil {
+			return nil, err
+		}
+		n.Content = append(n.Content, inner)
+	}
+	return n, nil
 }
 
 func isNull(n *yaml.Node) bool {

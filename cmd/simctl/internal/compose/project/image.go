@@ -101,6 +101,9 @@ func (s *service) readCommand() {
 	}
 	s.Image, s.Major = server, major
 	s.Command = append([]string(nil), words...)
+	if server == Postgres && s.env["POSTGRES_INITDB_ARGS"] != "" {
+		s.note("environment", "POSTGRES_INITDB_ARGS is ignored, and the database has the C locale")
+	}
 	if s.config.Build != nil {
 		s.note("build", "the installed server runs, without what the Dockerfile adds")
 	}

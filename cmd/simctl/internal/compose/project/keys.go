@@ -173,6 +173,18 @@ func (r *reader) refuseOnce(path []string, why string) {
 
 // suggest names the known word that is nearest to another, or else all of them, if they are few.
 func suggest(word string, known []string) string {
+	switch near := didYouMean(word, known); {
+	case near != "":
+		return near
+	case len(known) > 40:
+		return "remove it, or begin it with x-"
+	default:
+		return "want one of " + strings.Join(known, ", ")
+	}
+}
+
+// didYouMean names the known word that is nearest to another. It is "" if none is near.
+func didYouMean(word string, known []string) string {
 	word = strings.ToLower(word[:min(len(word), 40)])
 	best, least := "", min(len(word), 12)/3+2
 	for _, candidate := range known {
@@ -180,14 +192,10 @@ func suggest(word string, known []string) string {
 			best, least = candidate, distance
 		}
 	}
-	switch {
-	case best != "":
-		return fmt.Sprintf("did you mean %s?", best)
-	case len(known) > 40:
-		return "remove it, or begin it with x-"
-	default:
-		return "want one of " + strings.Join(known, ", ")
+	if best == "" {
+		return ""
 	}
+	return fmt.Sprintf("did you mean %s?", best)
 }
 
 // checkKeys refuses or notes the keys of the merged files that are not honoured.

@@ -14,7 +14,7 @@ import (
 
 func TestReadsAWholeProject(t *testing.T) {
 	p := tree{"conf/a.ini": "", "password": "s3cret\n", "templates/first_a": "", "compose.yaml": `
-x-sim: {check: kv, faults: [crash, partition], recovery: 20m, crash_clients: true}
+x-sim: {check: kv, faults: [default, sync_fail], recovery: 20m, crash_clients: true}
 services:
   db:
     image: postgres:15-alpine
@@ -56,7 +56,7 @@ configs: {motd: {content: "costs $$1"}}
 	p.places = nil
 	equal(t, "project", p, &Project{
 		Dir: p.Dir, Files: []string{"compose.yaml"}, Variables: map[string]string{},
-		Check: "kv", Faults: []faults.Kind{"crash", "partition"}, Recovery: 20 * time.Minute, CrashClients: true,
+		Check: "kv", Faults: []faults.Kind{DefaultFaults, "sync_fail"}, Recovery: 20 * time.Minute, CrashClients: true,
 		Services: []Service{
 			{Name: "audit", Role: Audit, Replicas: 1, Command: []string{"./audit.sh"}, Dir: Folder},
 			{Name: "db", Role: Server, Protect: true, Replicas: 1, Image: Postgres, Major: 15, Command: []string{"-c", "fsync=on"},
@@ -111,6 +111,36 @@ func TestFormsGiveTheSameServices(t *testing.T) {
 			equal(t, "services", got.Services, want.Services)
 			equal(t, "notes", got.Notes, nil)
 		})
+	}
+}
+
+func TestTextsKeepTheirLines(t *testing.T) {
+	for written, want := range map[string]string{
+		">\n      sh -c \"a \\\n        b \\\n        c\"": "sh -c \"a \\\n  b \\\n  c\"\n",
+		">-\n      one\n      two\n\n      three":          "one two\nthree",
+		"|2\n        lead\n      x":                        "  lead\nx\n",
+		"|\n\n      blank":                                 "\nblank\n",
+		"|\n      \\\n      \ttab":                         "\\\n\ttab\n",
+		"x\n\n      y":                                     "x\ny",
+		"'010'":                                            "010",
+	} {
+		service := "  s:\n    command:\n    - " + written + "\n"
+		for how, files := range map[string]tree{
+			"directly":   services(service),
+			"by extends": services("  s: {extends: {file: b.yaml, service: s}}").with("b.yaml", "services:\n"+service),
+			"by include": services("include: [b.yaml]").with("b.yaml", "services:\n"+service),
+		} {
+			equal(t, written+" "+how, files.load(t).service(t, "s").Command, []string{want})
+		}
+	}
+}
+
+func TestResetRemovesAVariableOfEitherForm(t *testing.T) {
+	for _, form := range []string{"[A=1, B=2, C=3]", "{A: 1, B: 2, C: 3}"} {
+		p := services("  s: {command: a, env_file: s.env, environment: "+form+"}").with("s.env", "B=file").
+			with("compose.override.yaml", "services: {s: {environment: {D: 4}}}").
+			with(SimFile, "services: {s: {environment: {A: !reset null, B: !reset null}}}").load(t)
+		equal(t, form, p.service(t, "s").Env, []string{"B=file", "C=3", "D=4"})
 	}
 }
 
@@ -290,6 +320,7 @@ func TestNotes(t *testing.T) {
 	for want, files := range map[string]tree{
 		"compose.yaml:3: the variable T_NO is not set":                          services("  s: {command: a $T_NO}"),
 		"s.env:2: the variable T_NO is not set":                                 services("  s: {command: a, env_file: s.env}").with("s.env", "A=1\nB=${T_NO}"),
+		"POSTGRES_INITDB_ARGS is ignored":                                       services("  s: {image: postgres, environment: [POSTGRES_INITDB_ARGS=--locale=de]}"),
 		"all services reach each other, also c and s":                           services("  s: {command: a, networks: [back]}\nnetworks: {back: }"),
 		"not simulated: services.s.deploy.resources, services.s.ulimits":        services("  s: {command: a, ulimits: {nofile: 1}, deploy: {resources: {limits: {cpus: '1'}}}}"),
 		"services.s.restart: on-failure restarts it after any exit":             services("  s: {command: a, restart: on-failure}"),

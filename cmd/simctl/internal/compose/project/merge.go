@@ -127,7 +127,7 @@ func (s source) prepare(document *yaml.Node) ([]types.ConfigFile, error) {
 	if s.only != "" {
 		document = s.extended(document)
 	} else if name := child(document, "name"); name != nil && s.depth == 0 {
-		text, _ := template.Substitute(name.Value, s.variables)
+		text, _ := s.interpolate(name.Value, s.variables, place{s.file, name.Line}) // resolve reports the error
 		s.name = loader.NormalizeProjectName(text)
 	}
 	root, err := s.resolve(document, nil)
@@ -164,6 +164,9 @@ func (s source) prepare(document *yaml.Node) ([]types.ConfigFile, error) {
 func (s source) resolve(n *yaml.Node, path []string) (*yaml.Node, error) {
 	if err := s.budget.spend(n); err != nil {
 		return nil, s.errorAt(n, "%w", err)
+	}
+	if n.Tag == resetTag && matches(path, "services.*.environment.*") && path[3] != "[]" {
+		return quoted(resetVariable), nil
 	}
 	out := *n
 	out.Content = nil
@@ -393,8 +396,7 @@ func (s source) base(name, file *yaml.Node, services model) (*yaml.Node, error) 
 	if services[name.Value] == nil {
 		return nil, s.errorAt(name, "extends: %s has no service %q", where, name.Value)
 	}
-	var base yaml.Node
-	return &base, base.Encode(services[name.Value])
+	return nodeOf(services[name.Value])
 }
 
 // spendOnExtends counts the copies that compose-go makes of the services that are extended.

@@ -34,6 +34,9 @@ const Folder = "/opt/guest"
 // TemplateFolder is where a workload mounts the test templates of Antithesis.
 const TemplateFolder = "/opt/antithesis/test/v1"
 
+// DefaultFaults stands for the kinds of simtest.Standard in Project.Faults.
+const DefaultFaults faults.Kind = "default"
+
 // A Project is a merged, interpolated and checked set of Compose files.
 type Project struct {
 	Dir       string            // the project's folder: absolute, and without symbolic links

@@ -218,9 +218,9 @@ func quote(text string) string {
 
 // list writes texts as a YAML list on one line.
 func list(texts ...string) string {
-	var quoted []string
+	var words []string
 	for _, text := range texts {
-		quoted = append(quoted, quote(text))
+		words = append(words, quote(text))
 	}
-	return "[" + strings.Join(quoted, ", ") + "]"
+	return "[" + strings.Join(words, ", ") + "]"
 }

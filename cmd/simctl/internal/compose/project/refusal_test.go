@@ -46,6 +46,7 @@ func TestRefusals(t *testing.T) {
 		{services("x-sim: {check: TODO}"), "x-sim.check", "replace TODO", ""},
 		{services("x-sim: {faults: crash}"), "x-sim.faults", "want a list", ""},
 		{services("x-sim: {faults: [partitions]}"), "x-sim.faults", "did you mean partition?", ""},
+		{services("x-sim: {faults: [everything]}"), "x-sim.faults", "docs/faults.md lists them", ""},
 		{services("x-sim: {recovery: 30}"), "x-sim.recovery", "such as 30s", ""},
 		{services("x-sim: {recovery: -1s}"), "x-sim.recovery", "positive", ""},
 		{services("include: [a.yaml]").with("a.yaml", "x-sim: {check: kv}"), "x-sim", "a.yaml is included", ""},
@@ -60,6 +61,9 @@ func TestRefusals(t *testing.T) {
 		{services("  s: {command: a, healthcheck: {test: [CMD]}}"), "services.s.healthcheck.test", "go on with a command", ""},
 		{services("  s: {command: a, hostname: a b}"), "services.s.hostname", "no host name", "hostname: !reset null"},
 		{services("  s: {command: a, container_name: DB}" + db), "services.s.container_name", "a name of the service db", "container_name: !reset null"},
+		{services("  s: {command: a, scale: 2}\n  s-2: {command: b}"), "services.s.scale", "the name of the service s-2", ""},
+		{services("  s: {command: a, scale: 2}\n  t: {command: b, hostname: s-1}"), "services.t.hostname", "a name of the service s", "hostname: !reset null"},
+		{services("  s: {command: a, env_file: s.env}").with("s.env", `A="\0000"`), "services.s.environment", "A has a NUL", ""},
 		{services("  s: {command: a, working_dir: /app}"), "services.s.working_dir", "a folder of the image", "working_dir: ."},
 		{services("  s: {command: a, working_dir: ../x}"), "services.s.working_dir", "a folder of the image", "working_dir: ."},
 		{services("  s: {command: a, working_dir: src}"), "services.s.working_dir", "no folder src", "working_dir: ."},
@@ -185,6 +189,11 @@ func TestInvalidFilesNameTheLine(t *testing.T) {
 		_, err := Load(Request{Dir: services(text).write(t)})
 		wantError(t, err, want)
 	}
+}
+
+func TestRefusesANULFromAPlan(t *testing.T) {
+	_, err := Load(Request{Dir: services("  s: {command: a $T_A}").write(t), Variables: map[string]string{"T_A": "\x00"}})
+	wantError(t, err, "compose.yaml:3: services.s.command: a variable has a NUL")
 }
 
 func TestEscapesWhatUsersWrote(t *testing.T) {

@@ -187,6 +187,14 @@ func (r *reader) readAliases(active []*service) {
 		claim(s, s.Name, s)
 	}
 	for _, s := range active {
+		for _, name := range s.replicaNames() {
+			if other := owners[strings.ToLower(name)]; other != nil {
+				s.refuse(s.replicasKey(), fmt.Sprintf("its replica %s would have the name of the service %s; rename one of them", name, other.Name), "")
+			}
+			owners[strings.ToLower(name)] = s
+		}
+	}
+	for _, s := range active {
 		claim(s, s.Hostname, s, "hostname")
 		alias(s, s.config.ContainerName, s, "container_name")
 		for _, network := range slices.Sorted(maps.Keys(s.config.Networks)) {
@@ -203,6 +211,14 @@ func (r *reader) readAliases(active []*service) {
 			}
 		}
 	}
+}
+
+// replicaNames are the host names of the nodes of a service that has several.
+func (s *service) replicaNames() (names []string) {
+	for i := 1; s.Replicas > 1 && i <= min(s.Replicas, maxNodes); i++ {
+		names = append(names, fmt.Sprint(s.Name, "-", i))
+	}
+	return names
 }
 
 const noClient = "no service is a client, so nothing would be tested; add one, or give one x-sim: {role: client}"

@@ -97,6 +97,9 @@ func (r *reader) interpolate(text string, variables lookup, at place) (string, e
 	if err != nil {
 		return "", fmt.Errorf("invalid variable in %q; write $$ for a literal $", text)
 	}
+	if strings.Contains(result, "\x00") {
+		return "", fmt.Errorf("a variable %w", errNUL)
+	}
 	return result, r.budget.exceeded()
 }
 
@@ -196,8 +199,13 @@ func parseRaw(text string, into map[string]string, variables lookup) {
 	}
 }
 
+// resetVariable is the value of an entry of environment with !reset. compose-go would keep that entry if an earlier
+// file has a list, or two have been merged.
+const resetVariable = "\x00reset"
+
 // readEnv merges a service's environment over its env_file.
 func (s *service) readEnv() {
+	maps.DeleteFunc(s.config.Environment, func(_ string, value *string) bool { return value != nil && *value == resetVariable })
 	values := map[string]string{}
 	for name, value := range s.config.Environment {
 		if value != nil {
@@ -228,6 +236,9 @@ func (s *service) readEnv() {
 	s.env = values
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		s.Env = append(s.Env, name+"="+values[name])
+		if strings.Contains(values[name], "\x00") {
+			s.refuse("environment", fmt.Sprintf("%s %v", name, errNUL), "")
+		}
 	}
 }
 

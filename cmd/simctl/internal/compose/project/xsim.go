@@ -1,6 +1,7 @@
 package project
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -101,7 +102,7 @@ func (s settings) faults() []faults.Kind {
 	if !ok {
 		s.refuse("faults", "got %s; want a list, such as [crash, partition]", describe(value))
 	}
-	var known []string
+	known := []string{string(DefaultFaults)}
 	for _, kind := range faults.Kinds() {
 		known = append(known, string(kind))
 	}
@@ -109,7 +110,7 @@ func (s settings) faults() []faults.Kind {
 	for _, name := range names {
 		text, _ := name.(string)
 		if !slices.Contains(known, text) {
-			s.refuse("faults", "%s is no kind of fault; %s", describe(name), suggest(text, known))
+			s.refuse("faults", "%s is no kind of fault; %s", describe(name), cmp.Or(didYouMean(text, known), "docs/faults.md lists them"))
 		} else if !slices.Contains(kinds, faults.Kind(text)) {
 			kinds = append(kinds, faults.Kind(text))
 		}
