@@ -62,7 +62,8 @@ cannot run, 3 inconclusive, 130 interrupted.`,
 				return err
 			}
 			f.set = settings(s.Project)
-			if f.budgeted = !cmd.Flags().Changed("seeds") && f.limit == 0; f.budgeted {
+			f.budgeted = !cmd.Flags().Changed("seeds") && f.limit == 0
+			if f.budgeted {
 				f.seeds = seedRange{from: 1, to: s.Test.Seeds()}
 			}
 			return a.huntHere(cmd.Context(), s, f.hunt(s), f)

@@ -133,7 +133,8 @@ func TestComposeSeedIsThatOfAGoTest(t *testing.T) {
 		}
 	}
 	o := simtest.Try(test.Config, plan.Seed, test.Build)
-	if got := fmt.Sprintf("%016x", o.Hash()); got != plan.Expect.Hash || !strings.Contains(out, o.Report()) {
+	withoutRecords := regexp.MustCompile(`  last \d+ trace records.*\n(    .*\n)+`).ReplaceAllString(o.Report(), "")
+	if got := fmt.Sprintf("%016x", o.Hash()); got != plan.Expect.Hash || !strings.Contains(out, withoutRecords) {
 		t.Errorf("simctl test has the trace hash %s and prints\n%s\nsimtest.Try has\n%s", plan.Expect.Hash, out, o.Report())
 	}
 }
@@ -143,7 +144,8 @@ func TestComposePlansCarryTheirProject(t *testing.T) {
 	in := inProject(t, lockingStore)
 	in.write("store.sh", `printf %s "$NOTE" | cksum >/var/tmp/note`+"\n"+lockingStore)
 	plain := in.env
-	in.env = append(plain, "NOTE="+note)
+	in.write("compose.sim.yaml", "services: {store: {environment: [NUMBER, NOTHING, EMPTY, SPACED]}}")
+	in.env = append(plain, "NOTE="+note, "NUMBER=007", "NOTHING=null", "EMPTY=", "SPACED= a ")
 	_, plan := in.failingPlan()
 	in.env = plain
 	in.prints("replay "+plan, 0, "Exact replay")
@@ -193,6 +195,9 @@ func TestComposeSummary(t *testing.T) {
 	if err := json.Unmarshal([]byte(r.stdout), &doc); err != nil || len(doc.Test.Checked) == 0 || len(doc.Test.NotTested) == 0 || goAdvice.MatchString(r.stdout) {
 		t.Errorf("--json: %v\n%s", err, r.stdout)
 	}
+	advised := regexp.MustCompile(`x-sim.faults: (\[.*?\])`).FindStringSubmatch(r.stdout)[1]
+	in.write("compose.yaml", strings.Replace(lockingProject, "[crash]", advised, 1))
+	in.prints("test --seeds 1", 0, "PASS")
 }
 
 func TestComposeFailsWithoutAnyFault(t *testing.T) {
@@ -216,6 +221,7 @@ func TestComposeFailsWithoutAnyFault(t *testing.T) {
 	in.write("writer.sh", writer)
 	in.write("standby.yaml", "services: {standby: {command: sh standby.sh, x-sim: {role: client}}}")
 	in.prints("test -f compose.yaml -f standby.yaml --seeds 1-2", 1, "warning: without any fault", "in 2 runs, and none succeeded")
+	in.prints("test -f compose.yaml -f standby.yaml --for 1ms -j 1", 1, "in 1 run, and none succeeded")
 }
 
 func TestComposeResumes(t *testing.T) {

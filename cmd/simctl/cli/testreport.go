@@ -31,6 +31,10 @@ func concludeTest(s *subject.Subject, rep *scenarios.HuntReport) []string {
 	failed := len(rep.Failures) > 0
 	lines := s.Test.Conclude(testrunner.Sweep{Totals: rep.Test, Coverage: rep.Coverage, Events: rep.Events, Simulated: time.Duration(rep.VirtualNS),
 		Violated: failed || hasKnownFailures(rep), Failed: failed || rep.Interrupted})
+	cutShort := rep.Ran == 1 && (rep.To == nil || *rep.To > rep.From) // so its only run is no replay
+	if cutShort && !failed && !hasKnownFailures(rep) {
+		rep.Test.Vacuous = cmp.Or(rep.Test.Vacuous, rep.Coverage.Vacuous())
+	}
 	rep.Test.Vacuous = strings.TrimSpace(s.Env.Reword(rep.Test.Vacuous))
 	rep.Test.NotTested = mapped(rep.Test.NotTested, s.Env.Reword)
 	return mapped(lines, s.Env.Reword)

@@ -162,7 +162,8 @@ func (s source) folder(e *Env, plan string) (string, error) {
 		return here, err
 	}
 	for dir, _ := filepath.Abs(plan); dir != filepath.Dir(dir); {
-		if dir = filepath.Dir(dir); s.isIn(dir) {
+		dir = filepath.Dir(dir)
+		if s.isIn(dir) {
 			e.Notef("using the project in %s", dir)
 			return dir, nil
 		}
@@ -173,12 +174,12 @@ func (s source) folder(e *Env, plan string) (string, error) {
 
 // isIn reports whether a folder has all the files.
 func (s source) isIn(dir string) bool {
+	if len(s.files) == 0 {
+		return project.HasDefaultFiles(dir)
+	}
 	missing := func(file string) bool {
 		_, err := os.Stat(filepath.Join(dir, file))
 		return err != nil
-	}
-	if len(s.files) == 0 {
-		return len(slices.DeleteFunc([]string{"compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml", "compose.sim.yaml"}, missing)) > 0
 	}
 	return !slices.ContainsFunc(s.files, missing)
 }

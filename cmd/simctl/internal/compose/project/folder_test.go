@@ -96,6 +96,7 @@ func TestLimits(t *testing.T) {
 		{"cycle of extends across files", services("  a: {extends: {file: compose.yaml, service: a}}"), "in a cycle"},
 		{"copies by extends", services("  s0:\n    environment:\n" + lines(900, "    - A%[1]d=1") + lines(100, "  s%[1]d: {extends: s0}")), "more than 20000 values"},
 		{"variables that double", services("").with(".env", "T_0=aaaaaaaa\n"+lines(60, "T_%[1]d=$T_%[2]d$T_%[2]d")), "16 MiB of text"},
+		{"variables in the name", services("name: '" + strings.Repeat("${T_A:-a}", 100_000) + "'"), "too many variables"},
 		{"variables in a long line", services("  s: {command: '" + strings.Repeat("${T_A:-a}", 10_000) + "'}"), "too many variables"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -46,9 +46,14 @@ func Init(request Request, installed func(image string) (major int, err error)) 
 	for _, profile := range request.Profiles {
 		d.Command += " --profile " + shell.Word(profile)
 	}
-	exists := printableError{fmt.Errorf("%s exists already; run %s to see what it lacks, or remove it to start over", d.File, d.Command)}
-	if _, err := os.Lstat(filepath.Join(dir, SimFile)); err == nil {
-		return nil, exists
+	exists := func(name string) error {
+		file := path.Join(path.Dir(d.File), name)
+		return printableError{fmt.Errorf("%s exists already; run %s to see what it lacks, or remove it to start over", file, d.Command)}
+	}
+	for _, name := range simFiles {
+		if _, err := os.Lstat(filepath.Join(dir, name)); err == nil {
+			return nil, exists(name)
+		}
 	}
 	text, err := d.write(request)
 	if err != nil {
@@ -56,7 +61,7 @@ func Init(request Request, installed func(image string) (major int, err error)) 
 	}
 	err = files.CreateIn(dir, SimFile, []byte(text))
 	if errors.Is(err, fs.ErrExist) {
-		return nil, exists
+		return nil, exists(SimFile)
 	}
 	if err != nil {
 		return nil, printableError{err}

@@ -145,3 +145,8 @@ func TestInitWritesNothingForInvalidFiles(t *testing.T) {
 	entries, _ := os.ReadDir(dir)
 	equal(t, "files", len(entries), 1)
 }
+
+func TestInitDoesNotHideTheOtherSpelling(t *testing.T) {
+	_, err := Init(Request{Dir: services("").with("compose.sim.yml", "x-sim: {check: kv}").write(t)}, nil)
+	wantError(t, err, "compose.sim.yml exists already")
+}

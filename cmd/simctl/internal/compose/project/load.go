@@ -29,6 +29,7 @@ type Request struct {
 // The names that Compose looks for. It takes the first of each list that exists.
 var (
 	defaultFiles  = []string{"compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"}
+	simFiles      = []string{SimFile, "compose.sim.yml"}
 	overrideFiles = []string{"compose.override.yml", "compose.override.yaml", "docker-compose.override.yml", "docker-compose.override.yaml"}
 )
 
@@ -164,7 +165,13 @@ func (in *input) defaults() []string {
 	if len(names) > 0 {
 		names = append(names, in.first(overrideFiles...)...)
 	}
-	return append(names, in.first(SimFile, "compose.sim.yml")...)
+	return append(names, in.first(simFiles...)...)
+}
+
+// HasDefaultFiles reports whether a request without files finds any in a folder.
+func HasDefaultFiles(dir string) bool {
+	in := input{workDir: dir}
+	return len(in.defaults()) > 0
 }
 
 // first returns the first of the files that exists, if any, and notes the others.
