@@ -34,4 +34,8 @@ done >>$SIM_HISTORY`)
 		t.Fatalf("the plans are %v, want one", plans)
 	}
 	h.start("simfleet replay %s", plans[0]).exits(0, "Exact replay")
+
+	h.dir = t.TempDir()
+	h.start("simfleet results %s --nats %s", p.id(), url).exits(1, "violates exit")
+	h.start("simfleet results %s --shrink --nats %s", p.id(), url).exits(2, "^$").says("--shrink has to run the Compose project")
 }

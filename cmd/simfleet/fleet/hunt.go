@@ -79,12 +79,11 @@ that still have the same trace, and --shrink for plans that still fail.`
 		}
 		w := &work.Watcher{Broker: f.broker, Hunt: record, Note: f.Note}
 		if record.Build != f.build {
-			return f.stored(cmd, w)
+			return f.stored(cmd, w, fmt.Sprintf("was run by build %s; this is %s", record.Build, f.build))
 		}
 		h, err := record.Open(f.scenarios)
 		if errors.Is(err, work.ErrOtherGuests) {
-			f.Note(fmt.Sprintf("hunt %s was run with other guests, so a replay may differ from the report", record.ID))
-			return w.Stored(f.scenarios), nil
+			return f.stored(cmd, w, "was run with other guests")
 		}
 		if err == nil {
 			h.Crew = w.Read
@@ -93,17 +92,22 @@ that still have the same trace, and --shrink for plans that still fail.`
 	}))
 }
 
-// stored opens a hunt of another build.
-func (f *fleet) stored(cmd *cobra.Command, w *work.Watcher) (*scenarios.Hunt, error) {
-	if _, ok := scenarios.Find(f.scenarios, w.Hunt.Scenario); !ok && w.Hunt.Scenario != projects.Scenario {
+// stored opens a hunt that this process may not repeat exactly, and says why.
+func (f *fleet) stored(cmd *cobra.Command, w *work.Watcher, why string) (*scenarios.Hunt, error) {
+	h := w.Stored(f.scenarios)
+	if _, ok := scenarios.Find(f.scenarios, w.Hunt.Scenario); !ok && !h.Scenario.AsTest {
+		lacking := fmt.Sprintf("scenario %q, which this program lacks", w.Hunt.Scenario)
+		if w.Hunt.Scenario == projects.Scenario {
+			lacking = "the Compose project, which cannot be opened in this folder"
+		}
 		for _, name := range []string{"declared", "html", "shrink"} {
 			if flag := cmd.Flags().Lookup(name); flag.Value.String() != flag.DefValue {
-				return nil, fmt.Errorf("--%s has to run scenario %q, which this program lacks; leave it out to get the report and the plans", name, w.Hunt.Scenario)
+				return nil, fmt.Errorf("--%s has to run %s; leave it out to get the report and the plans", name, lacking)
 			}
 		}
 	}
-	f.Note(fmt.Sprintf("hunt %s was run by build %s; this is %s, so a replay may differ from the report", w.Hunt.ID, w.Hunt.Build, f.build))
-	return w.Stored(f.scenarios), nil
+	f.Note(fmt.Sprintf("hunt %s %s, so a replay may differ from the report", w.Hunt.ID, why))
+	return h, nil
 }
 
 // leased adds --lease to a command that watches a hunt, and says what its -j defaults to.
