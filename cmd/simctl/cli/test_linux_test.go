@@ -214,6 +214,7 @@ func TestComposeFailsWithoutAnyFault(t *testing.T) {
 	in.prints("test -f compose.yaml -f audit.yaml", 1, "audit.yaml: FAIL, even without any fault", "no module")
 	in.write("writer.sh", "echo forgot to record")
 	in.prints("test", 1, headline, "No operation was recorded", "$SIM_HISTORY", "forgot to record")
+	in.prints("test --seeds 1 --keep-going", 1, headline, "No operation was recorded")
 	in.write("writer.sh", strings.ReplaceAll(writer, `"ok"`, `"fail"`))
 	in.prints("test", 1, headline, "No operation succeeded")
 

@@ -9,7 +9,8 @@ import (
 	"distsim/scenarios"
 )
 
-// huntTest is huntHere for a Compose project. If that fails without any fault, it reports only this, unless it is to keep going.
+// huntTest is huntHere for a Compose project. If that fails without any fault, it reports only this,
+// unless that is a violation and it is to keep going.
 func (a *app) huntTest(ctx context.Context, s *subject.Subject, h *scenarios.Hunt, f *huntFlags) error {
 	a.env.Notef("running %s without faults, to measure it", s.Label)
 	warnings, doubtful := s.Test.Control()
@@ -21,7 +22,7 @@ func (a *app) huntTest(ctx context.Context, s *subject.Subject, h *scenarios.Hun
 		switch {
 		case err != nil:
 			return err
-		case rep != nil && !f.keep:
+		case rep != nil && (!f.keep || len(rep.Failures) == 0):
 			return a.reportHunt(ctx, plans, rep, f, func(bool) {})
 		case rep != nil:
 			a.env.Notef("warning: %s fails without any fault; omit --keep-going to see why", s.Label)

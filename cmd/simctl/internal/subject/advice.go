@@ -26,7 +26,7 @@ var composeAdvice = []string{
 
 	// Operations and checkers.
 	"clients record operations with Invoke, or guest.Do in a guest", "clients append operations to the file $SIM_HISTORY",
-	"clients record them with guest.Do", "give a service x-sim.role: client",
+	"clients record them with guest.Do", "clients append them to the file $SIM_HISTORY",
 	"; make sure that servers reply and clients call OK", "; make sure that servers reply and clients record the type ok",
 	"the client in Config.Audit must", "the service with x-sim.role: audit must",
 	"set Config.Audit to a client that records", "add a service with x-sim.role: audit that records",

@@ -320,11 +320,12 @@ func TestNotes(t *testing.T) {
 	for want, files := range map[string]tree{
 		"compose.yaml:3: the variable T_NO is not set":                          services("  s: {command: a $T_NO}"),
 		"s.env:2: the variable T_NO is not set":                                 services("  s: {command: a, env_file: s.env}").with("s.env", "A=1\nB=${T_NO}"),
+		"the test has only its clients":                                         services("  s: {command: a, scale: 0}"),
 		"POSTGRES_INITDB_ARGS is ignored":                                       services("  s: {image: postgres, environment: [POSTGRES_INITDB_ARGS=--locale=de]}"),
 		"all services reach each other, also c and s":                           services("  s: {command: a, networks: [back]}\nnetworks: {back: }"),
 		"not simulated: services.s.deploy.resources, services.s.ulimits":        services("  s: {command: a, ulimits: {nofile: 1}, deploy: {resources: {limits: {cpus: '1'}}}}"),
 		"services.s.restart: on-failure restarts it after any exit":             services("  s: {command: a, restart: on-failure}"),
-		"only servers and setup jobs restart after an exit: services.s.restart": services("  s: {command: a, restart: always, x-sim: {role: audit}}"),
+		"only servers and setup jobs restart after an exit: services.s.restart": services("  s: {command: a, restart: always, x-sim: {role: audit}}\n  t: {command: a}"),
 		"services.s.command: as in Compose, no shell runs it":                   services("  s: {command: a && b}"),
 		"services.s.command: it has a no-break space":                           services("  s: {command: a\u00a0b}"),
 		"./data is not used; the server starts without data":                    services("  s: {image: postgres, volumes: ['./data:/var/lib/postgresql/data']}"),
@@ -335,7 +336,7 @@ func TestNotes(t *testing.T) {
 		"ENV is not read; set MODE in environment":                              services("  s: {command: a, build: .}").with("Dockerfile", "FROM x\nENV MODE=a PATH=/b"),
 		"pw has CRLF line ends":                                                 services("  s: {command: a, secrets: [pw]}\nsecrets: {pw: {file: pw}}").with("pw", "a\r\n"),
 		"/run.sh is not executable":                                             services("  s: {command: a, configs: [{source: run.sh, mode: 0755}]}\nconfigs: {run.sh: {content: a}}"),
-		"compose.yml is ignored, because there is compose.yaml":                 services("").with("compose.yml", ""),
+		"compose.yml is ignored, because there is compose.yaml":                 services("  t: {command: a}").with("compose.yml", ""),
 		"no server runs; these services need a profile: s":                      services("  s: {command: a, profiles: [x]}"),
 	} {
 		if notes := files.load(t).Notes; len(notes) != 1 || !strings.Contains(notes[0], want) {

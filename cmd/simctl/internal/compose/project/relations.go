@@ -29,8 +29,12 @@ func (r *reader) relate() {
 	r.checkRoles(active)
 	checkShares(active)
 	r.noteNetworks(active)
-	if dormant := r.dormant(); len(dormant) > 0 && !r.has(Server) {
+	switch dormant := r.dormant(); {
+	case r.has(Server):
+	case len(dormant) > 0:
 		r.notes = append(r.notes, "no server runs; these services need a profile: "+strings.Join(dormant, ", "))
+	default:
+		r.notes = append(r.notes, "no server runs, so the test has only its clients")
 	}
 }
 
