@@ -77,14 +77,20 @@ func (t *Trial) allStarted() bool {
 }
 
 // starting reports whether it is too early to say if a server comes back from a fault: it has only just booted, or has
-// yet to open its port again.
+// yet to open its port again, or is a database that is still recovering.
 func (t *Trial) starting(m *guests.Machine) bool {
 	w, id := t.world, sim.NodeID(m.ID)
-	if !id.IsServer() || w.Halted(id) || w.Up(id) && w.Incarnation(id) == 1 {
+	if !id.IsServer() || w.Halted(id) {
 		return false
 	}
 	healed := w.Now() - t.overtime.healed
 	p, up := w.Node(id).(guests.Process)
+	if up && m.Native() && p.Listens() && !isReady(w, id) { // also in its first incarnation, after the loss of a child
+		return healed < startsPatience
+	}
+	if w.Up(id) && w.Incarnation(id) == 1 {
+		return false
+	}
 	if up && m.Listened && p.Running() && !p.Listens() {
 		return healed < startsPatience
 	}
