@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"regexp"
 	"time"
+
+	"distsim/internal/lazyregexp"
 )
 
 // recentLines are the last that a guest has printed, without indented frames of stacks.
@@ -76,10 +78,16 @@ var (
 	exception     = regexp.MustCompile(`(^|\w)(Error|Exception)(:|$)`)
 	farewell      = regexp.MustCompile(`(?i)\b(exiting|aborting|terminating|shutting down)( \w+){0,4}\W*$`)
 	numberedFrame = regexp.MustCompile(`^ ?\d+: `)
+
+	// tally is how pytest, unittest, Jest and cargo count failures, after they have named them.
+	tally = lazyregexp.New(`^(=+ )?\d+ \w+(, \d+ \w+)* in [\d.]+s|^!+ Interrupted: |^FAILED \(\w+=\d|^Test( Suite)?s: +\d+ |^test result: |^error: test failed, to rerun`)
 )
 
 func tellsError(line []byte) bool {
-	return !numberedFrame.Match(line) && (exception.Match(line) || readsAsError(line) && !farewell.Match(line))
+	if numberedFrame.Match(line) || tally.MatchString(string(line)) {
+		return false
+	}
+	return exception.Match(line) || bytes.HasPrefix(line, []byte("FAIL ")) || readsAsError(line) && !farewell.Match(line)
 }
 
 // firstAndLastWords is lastWords with the first error, which is usually the cause of those that follow.

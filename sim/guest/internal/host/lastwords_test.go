@@ -22,6 +22,19 @@ func TestLastWordsQuoteTheError(t *testing.T) {
 			"Error: Connection terminated|    at f (a.js:1:1)|----- Native stack trace -----| 1: 0xb8 node::Abort|10: 0xb9|1: handler (a.js:2:2)",
 			`"Error: Connection terminated"`,
 		},
+		"pytest": {
+			"E   ConnectionResetError|FAILED t.py::test_ping - ConnectionResetError: reset|1 failed, 2 warnings in 2.23s",
+			`"FAILED t.py::test_ping - ConnectionResetError: reset" and then "1 failed, 2 warnings in 2.23s"`,
+		},
+		"pytest that cannot import": {
+			"ERROR t.py|!!! Interrupted: 1 error during collection !!!|=== 1 error in 0.12s ===",
+			`"ERROR t.py" and then "=== 1 error in 0.12s ==="`,
+		},
+		"unittest": {"AssertionError: 1 != 2|Ran 1 test in 0.001s|FAILED (failures=1)", `"AssertionError: 1 != 2" and then "FAILED (failures=1)"`},
+		"Jest": {
+			"FAIL ./api.test.js|  ● pings|Test Suites: 1 failed, 1 total|Tests:       1 failed, 1 total|Ran all test suites.",
+			`"FAIL ./api.test.js" and then "Ran all test suites."`,
+		},
 		"a farewell":   {"could not open the log|bye", `"could not open the log" and then "bye"`},
 		"an old error": {"could not open the log|later|bye", `"bye"`},
 		"no error":     {"ready|bye", `"bye"`},
