@@ -63,8 +63,8 @@ func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
 	if failed.Guests.Any() && o.Paced != nil {
 		s = timed(s, time.Now, o.Paced)
 	}
-	if failed.Guests.Any() && !failed.WentOn { // or else every candidate is a plain run
-		s = remembering(s)
+	if failed.Guests.Any() {
+		s = remembering(s, func() bool { return !failed.WentOn || o.Stop() }) // or else every candidate is a plain run
 	}
 	r := &Result{}
 	found, err := r.search(s, failed, o)
@@ -79,7 +79,7 @@ func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
 	steps := o.Options
 	steps.Search.Stop = o.Stop
 	steps.Rank = false
-	certify := o.Certify && r.Replaced
+	certify := o.Certify && r.Replaced && !o.Stop()
 	certifyLast := certify && o.Explain && o.RankFirst
 	steps.Certify = certify && !certifyLast
 	r.Failure, err = triage.Analyze(s, plan, steps)
@@ -92,7 +92,7 @@ func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
 	}
 	cutShort := o.Stop()
 	r.rank(s, o)
-	if certifyLast {
+	if certifyLast && !o.Stop() {
 		steps.Explain, steps.Certify = false, true
 		certified, err := triage.Analyze(s, plan, steps)
 		if err != nil {
@@ -127,7 +127,7 @@ func (r *Result) search(s reduce.Subject, failed *run.Result, o Options) (shrink
 // rank adds the unusual steps to the explanation.
 func (r *Result) rank(s reduce.Subject, o Options) {
 	r.Why.SetUnusual(o.AroundRanking(r.Failure, func() *causes.Unusual {
-		if !o.Rank {
+		if !o.Rank || o.Search.Stop() {
 			return nil
 		}
 		return triage.Unusual(s, r.Small, o.Options)

@@ -7,6 +7,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/analysis"
 	"distsim/scenarios"
+	"distsim/sim/run"
 	"distsim/sim/run/causes"
 	"distsim/sim/run/reduce"
 	"distsim/sim/run/triage"
@@ -56,5 +57,34 @@ func TestWhatAnInterruptLeaves(t *testing.T) {
 		if ranked != c.ranked || baseline != c.baseline || noted != c.noted {
 			t.Errorf("%s: ranked %t, baseline %t, noted %t; want %t, %t, %t", c.name, ranked, baseline, noted, c.ranked, c.baseline, c.noted)
 		}
+	}
+}
+
+func TestAnInterruptedSearchIsFollowedByOneRun(t *testing.T) {
+	s, _ := scenarios.Find(scenarios.All(), "even-cluster")
+	failed, err := s.Run(faults.Plan{Version: faults.Version, Seed: 1}, scenarios.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	subject, runs, stopped := s.Subject(), 0, false
+	inner := subject.Run
+	subject.Run = func(plan faults.Plan, o run.Options) (*run.Result, error) {
+		runs++
+		return inner(plan, o)
+	}
+	stop := func() bool { return stopped }
+	bounds := reduce.Options{Budget: 20_000, Stop: stop}
+	_, err = analysis.Run(subject, failed.Result, analysis.Options{
+		Options:   triage.Options{Property: reduce.Broken(failed.Result, nil), Search: bounds, Explain: true, Rank: true, Certify: true},
+		Stop:      stop,
+		RankFirst: true,
+		AroundSearch: func(search analysis.Search) (*triage.Failure, error) {
+			defer func() { runs, stopped = 0, true }()
+			return search(bounds)
+		},
+		AroundRanking: func(_ *triage.Failure, rank analysis.Rank) *causes.Unusual { return rank() },
+	})
+	if err != nil || runs != 1 {
+		t.Errorf("got %v and %d runs, want only the one with the records to print", err, runs)
 	}
 }

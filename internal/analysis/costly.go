@@ -85,14 +85,14 @@ func timed(s reduce.Subject, now func() time.Time, report func(Pace)) reduce.Sub
 
 // remembering is a subject that does not repeat its latest plain run, and keeps the records of each. The shrunk plan
 // is run so by several steps, and may wait an hour for late work each time.
-func remembering(s reduce.Subject) reduce.Subject {
+func remembering(s reduce.Subject, applies func() bool) reduce.Subject {
 	var mu sync.Mutex
 	var latest faults.Plan
 	var result *run.Result
 	inner := s.Run
 	s.Run = func(plan faults.Plan, o run.Options) (*run.Result, error) {
 		plain := run.Options{World: o.World, Records: o.Records, Thorough: o.Thorough}
-		if plan.Faults == nil || !reflect.DeepEqual(o, plain) {
+		if plan.Faults == nil || !reflect.DeepEqual(o, plain) || !applies() {
 			return inner(plan, o)
 		}
 		mu.Lock()

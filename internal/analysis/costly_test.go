@@ -49,7 +49,7 @@ func TestAnnouncedTimeIsThatOfTheRunsThatTheBudgetPaysFor(t *testing.T) {
 
 func TestWholeRunOfAPlanIsNotRepeated(t *testing.T) {
 	m := &machine{}
-	s := remembering(m.subject())
+	s := remembering(m.subject(), func() bool { return true })
 	for i, c := range []struct {
 		seed    uint64
 		options run.Options

@@ -120,7 +120,7 @@ func (r *Report) checkGuests() error {
 
 // announce notes a step that takes long because the run has guests.
 func (r *Report) announce(step string) {
-	if r.Asked.Progress != nil && r.Failed.Result.Guests.Any() {
+	if r.Asked.Progress != nil && r.Failed.Result.Guests.Any() && !r.Asked.Search.Stop() {
 		r.From.Env.Notef("%s; with real programs that can take a few minutes, and Ctrl-C ends it early", step)
 	}
 }
@@ -154,6 +154,9 @@ func (r *Report) steps(ctx context.Context) analysis.Options {
 	}
 	if asked.Progress != nil {
 		o.Paced = func(p analysis.Pace) {
+			if asked.Search.Stop() {
+				return
+			}
 			asked.Progress.Stop() // clears its line, until its next tick
 			r.From.Env.Notef("shrinking takes up to about %v, and Ctrl-C ends it early", analysis.About(p.Search(asked.Search.Budget)))
 		}
