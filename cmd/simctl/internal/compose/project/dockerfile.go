@@ -111,7 +111,7 @@ func parseDockerfile(text, target string, buildArgs map[string]string) stage {
 		case "WORKDIR":
 			current.dir = current.absolute(strings.Trim(expanded, `"'`))
 		case "COPY", "ADD":
-			current.copy(strings.Fields(expanded))
+			current.copy(strings.Fields(expanded), stages)
 		case "CMD":
 			current.command, ownCommand = execForm(rest), true
 		case "ENTRYPOINT":
@@ -150,13 +150,27 @@ func (s *stage) absolute(file string) string {
 	return path.Join("/", s.dir, file)
 }
 
-func (s *stage) copy(words []string) {
-	if slices.ContainsFunc(words, func(word string) bool { return strings.HasPrefix(word, "--from") }) {
-		return
+func (s *stage) copy(words []string, stages map[string]stage) {
+	from := ""
+	for _, word := range words {
+		if name, ok := strings.CutPrefix(word, "--from="); ok {
+			from = strings.ToLower(name)
+		}
 	}
 	words = slices.DeleteFunc(words, func(word string) bool { return strings.HasPrefix(word, "--") })
-	if len(words) == 2 {
-		s.copies = append(s.copies, Bind{Source: words[0], Target: s.absolute(words[1])})
+	if len(words) != 2 {
+		return
+	}
+	target := s.absolute(words[1])
+	if from == "" {
+		s.copies = append(s.copies, Bind{Source: words[0], Target: target})
+		return
+	}
+	source := path.Join("/", words[0])
+	for _, c := range stages[from].copies {
+		if within(source, c.Target) && len(s.copies) < maxEntries {
+			s.copies = append(s.copies, Bind{Source: c.Source, Target: path.Join(target, strings.TrimPrefix(c.Target, source))})
+		}
 	}
 }
 

@@ -26,6 +26,9 @@ type Draft struct {
 	LeftOut []string // the services that do not run
 	Others  []string // problems that the file cannot solve
 	Command string   // that runs the test
+
+	Skeleton bool     // there was no Compose file
+	Nearby   []string // files that may have been meant
 }
 
 // Init writes a SimFile with what the request's files lack. It never replaces a file. installed returns the
@@ -71,9 +74,18 @@ func Init(request Request, installed func(image string) (major int, err error)) 
 
 // String says what was written, and what to do next.
 func (d *Draft) String() string {
-	lines := []string{"wrote " + d.File, ""}
+	lines := []string{"wrote " + d.File}
+	if d.Skeleton {
+		lines[0] += " as a skeleton, because this folder has no compose.yaml or docker-compose.yml"
+	}
+	if len(d.Nearby) > 0 {
+		lines = append(lines, printable(fmt.Sprintf("Found %s. To start from such a file, remove %s and run: simctl test --init -f %s",
+			strings.Join(d.Nearby, ", "), d.File, shell.Word(d.Nearby[0]))))
+	}
+	lines = append(lines, "")
+	before := len(lines)
 	step := func(format string, args ...any) {
-		lines = append(lines, fmt.Sprintf("%d. %s", len(lines)-1, printable(fmt.Sprintf(format, args...))))
+		lines = append(lines, fmt.Sprintf("%d. %s", len(lines)-before+1, printable(fmt.Sprintf(format, args...))))
 	}
 	if len(d.Todo) > 0 {
 		step("Replace each %s, in lines %s.", todo, strings.ReplaceAll(strings.Trim(fmt.Sprint(d.Todo), "[]"), " ", ", "))
@@ -110,6 +122,7 @@ func (d *drafter) write(request Request) (string, error) {
 	d.reader, err = open(request)
 	if errors.Is(err, errNoFiles) {
 		d.reader, err = new(input).newReader(nil), nil
+		d.Skeleton, d.Nearby = true, nearbyFiles(request.Dir)
 		d.add("server", "command: "+todo, "The service under test. It runs in this folder. Add image: postgres or redis as further services.")
 	} else if err == nil {
 		p, err = d.draftServices()
@@ -126,6 +139,17 @@ func (d *drafter) write(request Request) (string, error) {
 		}
 	}
 	return text, nil
+}
+
+// nearbyFiles are the first few that are named like Compose files, in a folder or one level down.
+func nearbyFiles(dir string) (found []string) {
+	const most = 5
+	for _, pattern := range []string{"*compose*.y*ml", "*/*compose*.y*ml"} {
+		names, _ := fs.Glob(os.DirFS(cmp.Or(dir, ".")), pattern)
+		found = append(found, names...)
+	}
+	found = slices.DeleteFunc(found, func(name string) bool { return strings.Contains(name, ".sim.") || strings.Contains(name, ".override.") })
+	return found[:min(len(found), most)]
 }
 
 func (d *drafter) add(service, text, comment string) {
@@ -155,6 +179,12 @@ func (d *drafter) draftServices() (*Project, error) {
 	}
 	for _, s := range d.active() {
 		d.draftImage(s)
+	}
+	if err := d.reload(); err != nil {
+		return p, err
+	}
+	for _, s := range d.active() {
+		d.draftContext(s)
 	}
 	if err := d.reload(); err != nil {
 		return p, err
@@ -241,6 +271,35 @@ func (d *drafter) version(server string) int {
 		d.Others = append(d.Others, problem)
 	}
 	return 0
+}
+
+// draftContext mounts the folders that a built service has from outside the project's folder.
+func (d *drafter) draftContext(s *service) {
+	if s.context() == "" || s.Image != "" || within(s.dir, s.context()) {
+		return
+	}
+	image, comment := s.dockerfile(), "A guess from the Dockerfile's COPY: the build context is outside this folder."
+	if image.from == "" {
+		image.dir = cmp.Or(s.config.WorkingDir, "/app")
+		image.copies = []Bind{{Source: ".", Target: image.dir}}
+		comment = "A guess: the build context is outside this folder, where no Dockerfile is read. Use the folder of its WORKDIR."
+	}
+	var mounts []string
+	for _, c := range image.copies {
+		source := filepath.Join(s.context(), c.Source)
+		info, err := os.Stat(source)
+		if err == nil && info.IsDir() && !within(s.dir, source) && path.IsAbs(c.Target) && c.Target != "/" && s.sourceOf(c.Target) == "" {
+			mounts = append(mounts, s.relative(source)+":"+c.Target+":ro")
+			s.Binds = append(s.Binds, Bind{Source: source, Target: c.Target})
+		}
+	}
+	if len(mounts) == 0 {
+		return
+	}
+	d.add(s.Name, "volumes: "+list(mounts...), comment)
+	if s.config.WorkingDir == "" && s.sourceOf(image.dir) != "" {
+		d.add(s.Name, "working_dir: "+quote(image.dir), "")
+	}
 }
 
 // draftBuild adds what the image of a built service would provide.

@@ -150,3 +150,33 @@ func TestInitDoesNotHideTheOtherSpelling(t *testing.T) {
 	_, err := Init(Request{Dir: services("").with("compose.sim.yml", "x-sim: {check: kv}").write(t)}, nil)
 	wantError(t, err, "compose.sim.yml exists already")
 }
+
+func TestInitNamesTheFilesThatMayBeMeant(t *testing.T) {
+	draft, _ := initialize(t, Request{Dir: tree{"docker/docker-compose.yml": "", "a/b/compose.yaml": ""}.write(t)})
+	for _, want := range []string{"as a skeleton, because", "Found docker/docker-compose.yml. ", "--init -f docker/docker-compose.yml\n\n1. "} {
+		if !strings.Contains(draft.String(), want) {
+			t.Errorf("the message lacks %q:\n%s", want, draft)
+		}
+	}
+}
+
+func TestInitMountsAContextOutsideTheProject(t *testing.T) {
+	const run = "WORKDIR /opt/x\nCMD [\"sh\", \"/opt/x/run.sh\"]\n"
+	for _, c := range []struct{ file, text, dir string }{
+		{"docker/Dockerfile", "FROM x\nCOPY . /opt/x\n" + run, "/opt/x"},
+		{"docker/Dockerfile", "FROM x AS builder\nCOPY . /src/\nFROM x\nCOPY --from=builder /src/ /opt/x/\n" + run, "/opt/x"},
+		{"Dockerfile", "FROM x\nCOPY . /opt/x\n" + run, "/app"}, // it is not read
+	} {
+		compose := "services:\n  web: {build: {context: .., dockerfile: " + c.file + "}}\n" + client
+		request := Request{Dir: tree{"run.sh": "", c.file: c.text, "docker/compose.yaml": compose}.write(t), Files: []string{"docker/compose.yaml"}}
+		draft, text := initialize(t, request)
+		must(t, os.WriteFile(filepath.Join(request.Dir, draft.File), []byte(strings.ReplaceAll(text, todo, "sh /opt/x/run.sh")), 0o644))
+		request.Files = append(request.Files, draft.File)
+		p, err := Load(request)
+		must(t, err)
+		web := p.service(t, "web")
+		equal(t, "mounts", web.Binds, []Bind{{filepath.Dir(p.Dir), c.dir}})
+		equal(t, "folder", web.Dir, c.dir)
+		equal(t, "command", web.Command, []string{"sh", "/opt/x/run.sh"})
+	}
+}

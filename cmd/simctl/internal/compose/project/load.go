@@ -16,6 +16,8 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 	"github.com/sirupsen/logrus"
 	"go.yaml.in/yaml/v4"
+
+	"distsim/internal/shell"
 )
 
 // A Request says which project to load.
@@ -44,6 +46,7 @@ type input struct {
 	parsed   map[string][]*yaml.Node
 	parsing  budget
 	found    []string // notes on the choice of files
+	unread   string   // that on a SimFile, which may explain the refusals
 }
 
 // A reader makes a Project of the input and one set of variables.
@@ -76,7 +79,7 @@ func Load(request Request) (*Project, error) {
 		return nil, printableError{err}
 	}
 	if len(r.refusals) > 0 {
-		return nil, &Refused{r.refusals, r.places, p.Files}
+		return nil, &Refused{r.refusals, r.places, p.Files, r.unread}
 	}
 	r.recordVariables(p)
 	return p, nil
@@ -157,7 +160,21 @@ func (in *input) find(request Request) error {
 		in.paths = append(in.paths, file)
 	}
 	in.dir = filepath.Dir(in.paths[0])
+	if len(request.Files) > 0 && request.Variables == nil {
+		in.noteUnread()
+	}
 	return nil
+}
+
+// noteUnread notes a SimFile in the project's folder that -f has not named.
+func (in *input) noteUnread() {
+	for _, name := range simFiles {
+		file := filepath.Join(in.dir, name)
+		if _, err := os.Lstat(file); err == nil && !slices.Contains(in.paths, file) {
+			in.unread = fmt.Sprintf("%s is not read, because -f names the files; to merge it, add -f %s", in.show(file), shell.Word(in.show(file)))
+			in.found = append(in.found, in.unread)
+		}
+	}
 }
 
 func (in *input) defaults() []string {

@@ -344,3 +344,27 @@ func TestNotes(t *testing.T) {
 		}
 	}
 }
+
+func TestASimFileThatIsNotNamedGetsANote(t *testing.T) {
+	const note = "compose.sim.yaml is not read, because -f names the files"
+	dir := tree{"a.yaml": "services:\n" + client, "b.yaml": "services: {s: {command: a}}", SimFile: "x-sim: {check: kv}"}.write(t)
+	_, err := Load(Request{Dir: dir, Files: []string{"b.yaml"}})
+	wantError(t, err, note)
+	for files, want := range map[string]bool{"a.yaml": true, "a.yaml " + SimFile: false} {
+		p, err := Load(Request{Dir: dir, Files: strings.Fields(files)})
+		must(t, err)
+		equal(t, "a note for "+files, strings.Contains(strings.Join(p.Notes, "\n"), note), want)
+	}
+}
+
+func TestAnUnquotedDateGetsANote(t *testing.T) {
+	p, err := Load(Request{Dir: services("  s: {command: a, environment: {BARE: 2024-05-06, QUOTED: '2024-05-06'}}").write(t)})
+	must(t, err)
+	equal(t, "variables", p.service(t, "s").Env, []string{"BARE=2024-05-06 00:00:00 +0000 UTC", "QUOTED=2024-05-06"})
+	equal(t, "notes", p.Notes, []string{"compose.yaml:3: as in Compose, the date in BARE is rewritten, and gets a time and a zone; quote it"})
+}
+
+func TestTheRootIsNoTargetOfAConfig(t *testing.T) {
+	_, err := Load(Request{Dir: services("  s: {command: a, configs: [{source: c, target: /}]}\nconfigs: {c: {content: x}}").write(t)})
+	wantError(t, err, "services.s.configs: the target of c is /; name a file, such as /c")
+}

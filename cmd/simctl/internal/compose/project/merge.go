@@ -217,6 +217,9 @@ func (s source) resolveScalar(n *yaml.Node, path []string) error {
 	changed := text != n.Value
 	if matches(path, "services.*.environment.*") {
 		text, changed = s.passThrough(n, path[3], text)
+		if !changed && n.ShortTag() == "!!timestamp" {
+			s.notes = append(s.notes, fmt.Sprintf("%s: as in Compose, the date in %s is rewritten, and gets a time and a zone; quote it", place{s.file, n.Line}, path[3]))
+		}
 	}
 	if changed {
 		n.Value = text

@@ -210,6 +210,10 @@ func (s *service) readFile(key, dir string, use types.FileReferenceConfig, objec
 	if !path.IsAbs(target) {
 		target = path.Join(dir, target)
 	}
+	if path.Clean(target) == "/" {
+		s.refuse(key, fmt.Sprintf("the target of %s is /; name a file, such as %s", use.Source, path.Join(dir, use.Source)), "")
+		return
+	}
 	if s.Files == nil {
 		s.Files = map[string]string{}
 	}

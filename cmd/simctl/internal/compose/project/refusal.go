@@ -72,6 +72,7 @@ type Refused struct {
 
 	places places
 	files  []string
+	note   string
 }
 
 // Explain turns the refusals in err, which may be joined, into a [*Refused]. Other errors are kept.
@@ -130,6 +131,9 @@ func (e *Refused) Error() string {
 	text := lines[0]
 	if len(lines) > 1 {
 		text = fmt.Sprintf("%d problems in the Compose files\n\n%s", len(sorted), strings.Join(lines, "\n"))
+	}
+	if e.note != "" {
+		text += "\n\n" + printable(e.note)
 	}
 	if len(additions.Content) == 0 {
 		return text
