@@ -57,10 +57,19 @@ const maxLines, maxLineName = 1000, 500
 func (Stall) Kind() Kind       { return "stall" }
 func (f Stall) String() string { return spell(f) }
 
-func (f Stall) tells() string {
-	who := either(allCalls(f.Lines), "threads of ", "goroutines of ") + people(f.Target.Known()) + " begin to stall"
+func (f Stall) tells() string { return f.tellsOf(false) }
+
+// tellsIn is tells for a world, which knows whether the targets are native programs.
+func (f Stall) tellsIn(w *sim.World) string {
+	targets := guestsAmong(w, f.Target.Known())
+	inGo := func(id sim.NodeID) bool { return !guests.Find(w, uint32(id)).Native() }
+	return f.tellsOf(len(targets) > 0 && !slices.ContainsFunc(targets, inGo))
+}
+
+func (f Stall) tellsOf(native bool) string {
+	who := either(native || allCalls(f.Lines), "threads of ", "goroutines of ") + people(f.Target.Known()) + " begin to stall"
 	if len(f.Lines) == 0 {
-		return who + " at random lines"
+		return who + " at random " + either(native, "system calls", "lines")
 	}
 	return who + " at " + someLines(slices.Compact(mapped(f.Lines, guests.ShortLine)))
 }
@@ -183,7 +192,7 @@ func (f Stall) recorder(s *Stage) func(line string) {
 		}
 		effect.hit, effect.lines = true, slices.Insert(effect.lines, i, line)
 		if struck >= 0 && f.OneIn > 0 {
-			trace.Struck[struck].Words = Stall{Target: f.Target, Lines: effect.lines}.tells()
+			trace.Struck[struck].Words = Stall{Target: f.Target, Lines: effect.lines}.tellsIn(s.World)
 		}
 	}
 }

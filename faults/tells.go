@@ -15,6 +15,9 @@ func told(f Fault, w *sim.World) string {
 	if p, ok := f.(Partition); ok {
 		return p.tellsAmong(w.Servers())
 	}
+	if s, ok := f.(Stall); ok {
+		return s.tellsIn(w)
+	}
 	if t, ok := f.(teller); ok {
 		return t.tells()
 	}

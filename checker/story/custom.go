@@ -24,6 +24,13 @@ func (t *Teller) withRole(id sim.NodeID, seq uint64) string {
 	return id.String() + ", the " + plain(b.role)
 }
 
+// standalone reports whether a guest's role says nothing, because no server ever has another. A lone Redis is a primary.
+func (t *Teller) standalone(name string) bool {
+	differs := func(s scene) bool { return s.role != "" && s.role != name }
+	hasOther := func(server sim.NodeID) bool { return slices.ContainsFunc(t.cast.scenes[server], differs) }
+	return t.guests && !slices.ContainsFunc(t.servers, hasOther)
+}
+
 // sentAt is the record that sent the response to an operation. The operation must have one.
 func (t *Teller) sentAt(op history.Op) uint64 {
 	return t.trace.At(t.trace.At(op.Returned).Cause).Message()

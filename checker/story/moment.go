@@ -231,7 +231,7 @@ func (t *Teller) struck(f *fault, subject string) moment {
 	}
 	m := moment{seq: f.Fault, text: f.Words}
 	if len(f.Nodes) == 1 {
-		if b := t.cast.at(f.Nodes[0], f.Fault-1); b.leads() && !b.down {
+		if b := t.cast.at(f.Nodes[0], f.Fault-1); b.leads() && !b.down && !t.standalone(b.role) {
 			m.text = strings.Replace(m.text, f.Nodes[0].String()+" ", fmt.Sprintf("%v, the %s, ", f.Nodes[0], b.role), 1)
 		} else if b.lock != "" {
 			m.note = "in the critical section of " + plain(b.lock)

@@ -58,3 +58,14 @@ func TestTwoHoldersAreFollowedPastTheSecondGrant(t *testing.T) {
 		}
 	}
 }
+
+func TestALoneGuestHasNoRoleToTell(t *testing.T) {
+	n1, n2 := sim.Server(1), sim.Server(2)
+	for other, want := range map[string]bool{"": true, "primary": true, "replica": false} {
+		teller := &Teller{guests: true, servers: []sim.NodeID{n1, n2}}
+		teller.cast = &cast{scenes: map[sim.NodeID][]scene{n1: {{1, belief{role: "primary"}}}, n2: {{2, belief{role: other}}}}}
+		if got := teller.standalone("primary"); got != want {
+			t.Errorf("beside a server with the role %q: got %v", other, got)
+		}
+	}
+}

@@ -25,11 +25,13 @@ type Runner interface {
 	RunWithoutFaults(faults.Plan, run.Options) (*run.Result, error)
 
 	// Control makes the run that measures the time scale, once. It has no faults, checker or audit.
-	// doubtful says that something in it has gone wrong.
-	Control() (warnings []string, doubtful bool)
+	Control() Control
 
-	// Seeds is how many run by default.
-	Seeds() uint64
+	// CPUTime is what this process and its guests have used.
+	CPUTime() time.Duration
+
+	// Defaults are the number of seeds and the CPU time, either of which ends the test.
+	Defaults() (seeds uint64, cpu time.Duration)
 
 	// Budget starts the default budget of CPU time. The function is called after each seed, by one
 	// goroutine at a time. It updates the totals, and reports whether the budget is spent.
@@ -41,6 +43,14 @@ type Runner interface {
 	// Report describes a run with its records as go test does without shrinking, but for the raw trace. It is the rerun of a plan
 	// that expects something.
 	Report(*run.Result, *faults.Expect) string
+}
+
+// Control is what the run without faults has shown.
+type Control struct {
+	Warnings []string
+	Doubtful bool // something in it has gone wrong
+
+	Work map[string]time.Duration // the estimated CPU time of each guest, by name
 }
 
 // A Sweep is what the seeds of a test have shown.

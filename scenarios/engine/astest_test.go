@@ -22,7 +22,7 @@ func asTest(t *testing.T, work uint64, pause func() time.Duration) (*Hunt, testr
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &Scenario{Name: "test", AsTest: true, Elsewhere: func(plan faults.Plan, o run.Options) (*run.Result, error) {
+	s := &Scenario{Name: "test", asTest: true, Elsewhere: func(plan faults.Plan, o run.Options) (*run.Result, error) {
 		r, err := runner.Run(plan, o)
 		if err == nil {
 			r.GuestWork = work
@@ -37,9 +37,9 @@ func TestTheBudgetOfATestEndsItsHunt(t *testing.T) {
 	for before, want := range map[time.Duration]uint64{0: 4, time.Minute: 1} {
 		h, runner := asTest(t, tenSeconds, func() time.Duration { return time.Second })
 		spent := runner.Budget(1)
-		h.Enough = func(r *HuntReport) bool {
-			r.Test.SpentNS = max(r.Test.SpentNS, int64(before)) // as after a resume
-			return spent(r.Test)
+		h.limits.Enough = func(totals *testrunner.Totals) bool {
+			totals.SpentNS = max(totals.SpentNS, int64(before)) // as after a resume
+			return spent(totals)
 		}
 		rep, err := h.Run(t.Context())
 		if err != nil || rep.Ran != want || rep.Exit() != 0 || !strings.Contains(rep.Test.StoppedBy, "40s of CPU time") {
@@ -64,6 +64,23 @@ func TestAShortTestRepeatsTheSeedsThatItCanAfford(t *testing.T) {
 		unsteady := func(x Failure) bool { return x.Seed == want && x.Property == run.DeterministicProperty }
 		if !slices.ContainsFunc(rep.Failures, unsteady) {
 			t.Errorf("work %d: the failures are %+v, want seed %d to be repeated first", work, rep.Failures, want)
+		}
+	}
+}
+
+func TestAHuntWaitsLongerForSlowSeeds(t *testing.T) {
+	for _, c := range []struct{ expected, took, patience, want time.Duration }{
+		{want: lastWait},
+		{took: time.Second, want: lastWait},
+		{expected: time.Second, took: 40 * time.Second, want: 200 * time.Second},
+		{expected: time.Minute, took: time.Second, want: 5 * time.Minute},
+		{took: time.Minute, patience: time.Second, want: time.Second},
+	} {
+		h := &Hunt{Patience: c.patience, limits: testrunner.Limits{Seed: c.expected}}
+		ch := &chase{hunt: h, rep: &HuntReport{}, early: map[uint64]outcome{}}
+		ch.done(outcome{seed: 2, took: c.took, report: &Report{}}, nil)
+		if least, more := ch.patience(); least+more != c.want || least > lastWait {
+			t.Errorf("%+v: it waits for %v and %v more", c, least, more)
 		}
 	}
 }

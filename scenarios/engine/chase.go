@@ -38,6 +38,7 @@ type chase struct {
 	others    []string // the builds of seeds that choose other guests
 
 	running map[uint64]bool // seeds under way
+	slowest time.Duration   // of the seeds with guests that have ended
 	left    bool            // the hunt has ended without them
 
 	telling sync.Mutex // one worker at a time
@@ -45,6 +46,7 @@ type chase struct {
 }
 
 func (c *chase) run(ctx context.Context) {
+	interrupted := ctx.Done()
 	if c.hunt.For > 0 && c.hunt.Crew == nil {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, c.hunt.For-c.before)
@@ -96,7 +98,7 @@ func (c *chase) run(ctx context.Context) {
 			}
 		})
 	}
-	c.wait(ctx, &wg)
+	c.wait(ctx, interrupted, &wg)
 	c.repeat(ctx)
 }
 
@@ -149,6 +151,7 @@ func (c *chase) done(o outcome, err error) (found bool) {
 		return false
 	}
 	delete(c.running, o.seed)
+	c.slowest = max(c.slowest, o.took)
 	if err != nil {
 		c.err = cmp.Or(c.err, err)
 		return false
@@ -164,8 +167,8 @@ func (c *chase) done(o outcome, err error) (found bool) {
 		c.note(o)
 		c.due++
 	}
-	if c.hunt.Enough != nil && c.rep.Ran > covered && !c.over {
-		c.over = c.hunt.Enough(c.rep)
+	if enough := c.hunt.limits.Enough; enough != nil && c.rep.Ran > covered && !c.over {
+		c.over = enough(c.rep.Test)
 	}
 	c.ran++
 	if c.hunt.Progress != nil {

@@ -24,10 +24,6 @@ type Hunt struct {
 	Drawn    bool          // draw the parameters that are left open, and faults, as Options.Drawn says
 	Progress func(done uint64)
 
-	// Enough is asked, by one worker at a time, whenever the report covers more seeds. If it returns true,
-	// the hunt begins no further one. It is not asked with a Crew, and may be nil.
-	Enough func(*HuntReport) bool
-
 	// BlackBox ignores the violations of invariants, and generates all faults from the fault model in
 	// place of Scenario.Script. Expected violations are then allowed, but not required.
 	BlackBox bool
@@ -45,7 +41,7 @@ type Hunt struct {
 	Every  time.Duration   // how often; 0: once a second, or less if that takes long
 	Resume *HuntState      // where an equal hunt was, to go on from there; For includes its time
 
-	Patience time.Duration // for runs that are under way when time is up; 0: half a minute
+	Patience time.Duration // for runs that are under way when time is up; 0: half a minute, or more if seeds with guests are slow
 
 	Crew Crew // runs the seeds in place of Workers; nil: they run here
 
@@ -53,6 +49,8 @@ type Hunt struct {
 	// again, and Again fails for a seed whose trace is different here.
 	OtherBuild bool
 	Spent      time.Duration // wall time that Crew has taken before; the report includes it
+
+	limits testrunner.Limits
 }
 
 // outcome is what the hunt keeps of one run.
@@ -65,8 +63,10 @@ type outcome struct {
 	replay []string
 	build  string // that ran it; "": this one
 
+	took time.Duration // of real time; 0 without guests
+
 	failure *Failure           // nil: it has no undeclared violation
-	totals  *testrunner.Totals // nil unless Scenario.AsTest
+	totals  *testrunner.Totals // nil unless the scenario is a test
 }
 
 // Run tries the seeds in parallel and reports them in order. An error means that the
@@ -136,6 +136,7 @@ func (h *Hunt) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
 	if repeated { // its world is compared later
 		in = nil
 	}
+	began := time.Now()
 	ran, err := h.Scenario.runIn(in, plan, Options{Drawn: h.Drawn, blackBox: h.BlackBox})
 	if err != nil {
 		return outcome{}, w, err
@@ -144,7 +145,10 @@ func (h *Hunt) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
 	if h.Scenario.Elsewhere != nil { // here the build cannot change, but it covers guests, which drawn parameters can choose
 		o.build = ran.Result.Build
 	}
-	if h.Scenario.AsTest {
+	if ran.Result.Guests.Any() {
+		o.took = time.Since(began)
+	}
+	if h.Scenario.asTest {
 		o.totals = testrunner.Of(ran.Result)
 	}
 	if repeated {

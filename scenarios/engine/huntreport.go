@@ -41,7 +41,7 @@ type HuntReport struct {
 
 	Known []KnownCause `json:"known,omitempty"` // one for each of Hunt.Known
 
-	Test *testrunner.Totals `json:"test,omitempty"` // nil unless Scenario.AsTest
+	Test *testrunner.Totals `json:"test,omitempty"` // only for the JSON of simctl test; its type is not part of the API
 
 	promise Promise
 	listed  int // how many Seen may be

@@ -30,7 +30,7 @@ func (c *chase) note(o outcome) {
 
 // repeats reports whether the hunt has run enough seeds to repeat the first.
 func (c *chase) repeats() bool {
-	return c.rep.Ran >= repeatFrom || c.hunt.Scenario.AsTest && c.rep.Ran > 1 && len(c.rep.Failures) == 0
+	return c.rep.Ran >= repeatFrom || c.hunt.Scenario.asTest && c.rep.Ran > 1 && len(c.rep.Failures) == 0
 }
 
 func (c *chase) dropExpensive() {
@@ -49,7 +49,7 @@ func (c *chase) repeat(ctx context.Context) {
 	if c.err != nil || interrupted || c.left || !c.repeats() {
 		return
 	}
-	if c.hunt.Scenario.AsTest {
+	if c.hunt.Scenario.asTest {
 		c.dropExpensive()
 	}
 	for _, o := range slices.Backward(c.first) {

@@ -98,8 +98,7 @@ type Scenario struct {
 	// RankElsewhere finds the unusual steps of a failure in the other process; see triage.Options.
 	RankElsewhere func(*run.Result, string, causes.RankOptions) *causes.Unusual
 
-	// AsTest is for simctl test: hunts fill in HuntReport.Test, and repeat their first seeds as package simtest does.
-	AsTest bool
+	asTest bool // see testrunner.Mark
 }
 
 // Build is what a scenario's Build gets to work with.

@@ -38,9 +38,9 @@ func (s *Started) lines(runs int) []string {
 	switch oldest := time.Duration(s.OldestNS); {
 	case s.Aged == 0:
 	case runs == 1:
-		lines = append(lines, fmt.Sprintf("the servers first ran for %v without clients or faults", oldest))
+		lines = append(lines, fmt.Sprintf("the servers were first left idle for %v on purpose, to reach their timers", oldest))
 	default:
-		lines = append(lines, fmt.Sprintf("in %d of %d runs the servers first ran without clients or faults, for up to %v", s.Aged, runs, oldest))
+		lines = append(lines, fmt.Sprintf("in %d of %d runs the servers were first left idle for up to %v, to reach their timers", s.Aged, runs, oldest))
 	}
 	return lines
 }

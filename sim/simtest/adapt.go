@@ -106,7 +106,8 @@ func (c Config) controlWarnings() (all []string) {
 		return nil
 	}
 	control := *c.measured.control.Coverage
-	control.NeedsSuccess = !c.AllowNoSuccess
+	explained := c.measured.control.Failed && c.Judge == nil // the failure is why nothing has succeeded
+	control.NeedsSuccess = !c.AllowNoSuccess && !explained
 	for _, doubt := range warnings(&control) {
 		all = append(all, "without any fault, "+doubt)
 	}

@@ -34,17 +34,29 @@ func (f *forSimctl) RunWithoutFaults(plan faults.Plan, opt run.Options) (*run.Re
 	return cfg.result(plan, f.build, opt)
 }
 
-func (f *forSimctl) Control() (warnings []string, doubtful bool) {
+func (f *forSimctl) Control() (c testrunner.Control) {
 	if !f.cfg.Adapt {
-		return nil, false
+		return c
 	}
 	control := f.cfg.measure(f.build).control
-	warnings = f.cfg.controlWarnings()
+	c.Warnings = f.cfg.controlWarnings()
 	idle := f.cfg.Judge != nil && control.Coverage != nil && control.Coverage.Operations == 0
-	return warnings, control.Failed || idle || len(warnings) > 0
+	c.Doubtful = control.Failed || idle || len(c.Warnings) > 0
+	c.Work = map[string]time.Duration{}
+	for name, work := range control.Work {
+		c.Work[name] = duration(work)
+	}
+	return c
 }
 
-func (f *forSimctl) Seeds() uint64 { return uint64(f.cfg.Seeds) }
+func (*forSimctl) CPUTime() time.Duration {
+	_, cpu := realMeter()
+	return cpu
+}
+
+func (f *forSimctl) Defaults() (seeds uint64, cpu time.Duration) {
+	return uint64(f.cfg.Seeds), sweepBudget
+}
 
 func (f *forSimctl) Budget(workers int) func(*testrunner.Totals) bool {
 	b := startBudget(realMeter, workers)
@@ -68,14 +80,20 @@ func (f *forSimctl) Conclude(sweep testrunner.Sweep) (lines []string) {
 	if !sweep.Failed && sweep.Vacuous == "" {
 		sweep.NotTested = s.untested()
 		if s.coverage.Runs > 1 {
-			sweep.NotTested = slices.Concat(sweep.NotTested, f.cfg.untested(f.build))
+			sweep.NotTested = slices.Concat(sweep.NotTested, slices.DeleteFunc(f.cfg.untested(f.build), needsGo))
 		}
+	}
+	if sweep.Violated && f.cfg.Judge == nil && s.coverage.Runs == 1 { // the failure is why nothing has succeeded
+		s.coverage.NeedsSuccess = false
 	}
 	for line := range strings.Lines(s.covered(f.cfg) + labelledLines("not tested", sweep.NotTested)) {
 		lines = append(lines, strings.TrimSuffix(strings.TrimPrefix(line, "  "), "\n"))
 	}
 	return lines
 }
+
+// needsGo reports whether a line of untested names a setting that only a Go test has.
+func needsGo(line string) bool { return strings.HasSuffix(line, setStrictDirs) }
 
 func (f *forSimctl) Report(r *run.Result, want *faults.Expect) string {
 	o := outcomeOf(r, true)

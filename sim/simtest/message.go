@@ -131,7 +131,7 @@ func (m *message) commands(depth int, t *sim.Trace, until uint64) {
 // age explains why the events of a run with aged servers begin so late.
 func (m *message) age(r *run.Result) {
 	if c := r.Coverage; c != nil && c.Started != nil && c.Started.Aged > 0 {
-		m.line(1, "the servers first ran for %v without clients or faults", time.Duration(c.Started.OldestNS))
+		m.line(1, "the servers were first left idle for %v on purpose, to reach their timers", time.Duration(c.Started.OldestNS))
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"distsim/cmd/internal/projects"
 	"distsim/cmd/simctl/internal/subject"
+	"distsim/internal/testrunner"
 	"distsim/scenarios"
 )
 
@@ -67,7 +68,7 @@ func (k Kit) Report(cmd *cobra.Command, open func(ctx context.Context, id string
 		f.seeds = seedRange{from: h.From, to: h.To, open: h.To == math.MaxUint64 && h.For > 0}
 		f.set, f.keep, k.a.env.Budget = h.Params, h.Keep, h.Scenario.Budget
 		s := k.a.env.Of(h.Scenario)
-		if h.Scenario.AsTest {
+		if testrunner.Marked(h.Scenario) {
 			if s, err = k.a.env.OpenStored(h.Params); err != nil {
 				return err
 			}

@@ -19,6 +19,7 @@ import (
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/cause"
 	"distsim/internal/shell"
+	"distsim/internal/testrunner"
 	"distsim/scenarios"
 )
 
@@ -44,6 +45,8 @@ type huntFlags struct {
 	json     bool
 	blackBox bool
 	budgeted bool // the default budget of a test ends it
+
+	cpuTime func() time.Duration // of this process and its guests; nil unless they run the seeds of a test
 
 	xml   string
 	junit *files.Out // of xml
@@ -288,7 +291,7 @@ func (a *app) reportHunt(ctx context.Context, plans *failure.Finds, rep *scenari
 
 func (a *app) sweep(ctx context.Context, label string, h *scenarios.Hunt, f *huntFlags) (*scenarios.HuntReport, error) {
 	verb, total := "hunt ", f.seeds.count()
-	if h.Scenario.AsTest {
+	if testrunner.Marked(h.Scenario) {
 		verb = "test "
 	}
 	if f.budgeted {

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/files"
@@ -27,7 +26,7 @@ func (a *app) showHunt(rep *scenarios.HuntReport, v verdict, test *testReport, f
 		a.out.printf("\n%s\n", strings.Join(next, "\n"))
 	}
 	a.out.flush() // before the line on stderr; execute reports an error
-	fmt.Fprintf(a.err, "%s in %v\n", scenarios.Plural(rep.Ran, "seed"), time.Duration(rep.WallNS).Round(time.Millisecond))
+	fmt.Fprintln(a.err, a.timeTaken(rep, f))
 }
 
 // showStatistics prints the seeds, some lines with labels, some facts, and the known causes.
@@ -132,7 +131,7 @@ func huntFindings(rep *scenarios.HuntReport, verdict string, named bool) []strin
 		add("Seed %d is undecided: %s", *rep.Doubtful, withBudgetHint(oneLine(rep.Reason)))
 	}
 	if len(rep.Stuck) > 0 {
-		add("Seed %d was still running long after the time limit; the statistics end before it.", rep.Stuck[0])
+		add("Seed %d was still running long after the time limit; the statistics end before it. To run it alone, use --seeds %[1]d without --for.", rep.Stuck[0])
 	}
 	return append(out, expectedFindings(rep)...)
 }

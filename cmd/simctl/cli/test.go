@@ -64,7 +64,8 @@ cannot run, 3 inconclusive, 130 interrupted.`,
 			f.set = settings(s.Project)
 			f.budgeted = !cmd.Flags().Changed("seeds") && f.limit == 0
 			if f.budgeted {
-				f.seeds = seedRange{from: 1, to: s.Test.Seeds()}
+				seeds, _ := s.Test.Defaults()
+				f.seeds = seedRange{from: 1, to: seeds}
 			}
 			return a.huntHere(cmd.Context(), s, f.hunt(s), f)
 		},

@@ -185,6 +185,9 @@ func TestComposeSummary(t *testing.T) {
 	if r.code != 0 || !regexp.MustCompile(want).MatchString(r.stdout) || goAdvice.MatchString(r.stdout) {
 		t.Errorf("exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
+	if want := `(?s)of CPU time: \w+ \d+%, \w+ \d+%\n.*a seed usually takes.*3 seeds in .* with the preparation`; !regexp.MustCompile(want).MatchString(r.stderr) {
+		t.Errorf("stderr lacks the cost:\n%s", r.stderr)
+	}
 	var doc struct {
 		Test struct {
 			Checked   []string
@@ -198,6 +201,8 @@ func TestComposeSummary(t *testing.T) {
 	advised := regexp.MustCompile(`x-sim.faults: (\[.*?\])`).FindStringSubmatch(r.stdout)[1]
 	in.write("compose.yaml", strings.Replace(lockingProject, "[crash]", advised, 1))
 	in.prints("test --seeds 1", 0, "PASS")
+	in.write("compose.yaml", strings.Replace(lockingProject, "[crash]", "[]", 1))
+	in.prints("test --for 1ms -j 1", 0, "PASS", "no run had any fault; list some kinds", "only 1 seed ran")
 }
 
 func TestComposeFailsWithoutAnyFault(t *testing.T) {
@@ -223,6 +228,11 @@ func TestComposeFailsWithoutAnyFault(t *testing.T) {
 	in.write("standby.yaml", "services: {standby: {command: sh standby.sh, x-sim: {role: client}}}")
 	in.prints("test -f compose.yaml -f standby.yaml --seeds 1-2", 1, "warning: without any fault", "in 2 runs, and none succeeded")
 	in.prints("test -f compose.yaml -f standby.yaml --for 1ms -j 1", 1, "in 1 run, and none succeeded")
+
+	in.write("compose.yaml", "services: {suite: {command: sh -c 'exit 1', x-sim: {role: client}}}")
+	if r := in.run("test"); r.code != 1 || strings.Contains(r.stdout+r.stderr, "no operation succeeded") {
+		t.Errorf("a client that fails, without a checker: exit %d\n%s%s", r.code, r.stdout, r.stderr)
+	}
 }
 
 func TestComposeResumes(t *testing.T) {
@@ -234,5 +244,19 @@ func TestComposeResumes(t *testing.T) {
 	resumed, alone := in.run("test", "--seeds", "1-4", "--keep-going", "--resume"), in.run("test", "--seeds", "1-4", "--keep-going")
 	if resumed.stdout != alone.stdout || resumed.code != 1 || strings.Contains(resumed.stderr, "no journal") {
 		t.Errorf("resumed: exit %d\n%s%s\nwant\n%s", resumed.code, resumed.stdout, resumed.stderr, alone.stdout)
+	}
+}
+
+func TestComposeResumeNeedsTimeLeft(t *testing.T) {
+	in := inProject(t, fixedStore)
+	in.prints("test --for 1ms -j 1 --junit /dev/full", 2, "add --resume")
+	journals, _ := filepath.Glob(filepath.Join(in.dir, "failures", "*.journal"))
+	if len(journals) != 1 {
+		t.Fatalf("the journals are %v, want one", journals)
+	}
+	name := filepath.Join("failures", filepath.Base(journals[0]))
+	in.write(name, strings.Replace(in.read(name), `"over":true`, `"over":false`, 1)) // as if a seed had been given up
+	if r := in.run("test", "--for", "1ms", "--resume"); r.code != 2 || !strings.Contains(r.stderr, "raise --for above") || strings.Contains(r.stderr, "to measure it") {
+		t.Errorf("exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 }

@@ -6,18 +6,26 @@ import (
 
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/subject"
+	"distsim/internal/testrunner"
 	"distsim/scenarios"
 )
 
 // huntTest is huntHere for a Compose project. If that fails without any fault, it reports only this,
 // unless that is a violation and it is to keep going.
 func (a *app) huntTest(ctx context.Context, s *subject.Subject, h *scenarios.Hunt, f *huntFlags) error {
+	if f.resume {
+		if err := f.finds(s, h).CheckTimeLeft(f.identity(a, s)); err != nil {
+			return err
+		}
+	}
+	f.cpuTime = s.Test.CPUTime
 	a.env.Notef("running %s without faults, to measure it", s.Label)
-	warnings, doubtful := s.Test.Control()
-	for _, w := range warnings {
+	control, cost := measureTest(s.Test)
+	a.env.Notef("%v", cost)
+	for _, w := range control.Warnings {
 		a.env.Notef("warning: %s", w)
 	}
-	if doubtful {
+	if control.Doubtful {
 		plans, rep, err := withoutFaults(ctx, s, f)
 		switch {
 		case err != nil:
@@ -32,11 +40,15 @@ func (a *app) huntTest(ctx context.Context, s *subject.Subject, h *scenarios.Hun
 	if err != nil {
 		return err
 	}
-	if f.budgeted {
-		spent := s.Test.Budget(f.workers)
-		h.Enough = func(rep *scenarios.HuntReport) bool { return spent(rep.Test) }
+	if _, budget := s.Test.Defaults(); h.Resume == nil {
+		a.env.Notef("%s", cost.forecast(f, budget))
 	}
-	mayNeedNoFault := func(x scenarios.Failure) bool { return x.Seed == h.From && !doubtful && !f.keep }
+	limits := testrunner.LimitsOf(h)
+	limits.Seed = runsPerSeed * cost.wall
+	if f.budgeted {
+		limits.Enough = s.Test.Budget(f.workers)
+	}
+	mayNeedNoFault := func(x scenarios.Failure) bool { return x.Seed == h.From && !control.Doubtful && !f.keep }
 	rep, err := a.search(ctx, plans, f, func(x scenarios.Failure, declared bool) {
 		if !mayNeedNoFault(x) { // or else it is saved with the report
 			plans.Found(x, declared)

@@ -12,6 +12,7 @@ import (
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
 	"distsim/internal/guests"
+	"distsim/internal/lazyregexp"
 	"distsim/internal/nodenames"
 	"distsim/internal/testrunner"
 	"distsim/scenarios"
@@ -31,23 +32,44 @@ func concludeTest(s *subject.Subject, rep *scenarios.HuntReport) []string {
 	failed := len(rep.Failures) > 0
 	lines := s.Test.Conclude(testrunner.Sweep{Totals: rep.Test, Coverage: rep.Coverage, Events: rep.Events, Simulated: time.Duration(rep.VirtualNS),
 		Violated: failed || hasKnownFailures(rep), Failed: failed || rep.Interrupted})
-	cutShort := rep.Ran == 1 && (rep.To == nil || *rep.To > rep.From) // so its only run is no replay
-	if cutShort && !failed && !hasKnownFailures(rep) {
-		rep.Test.Vacuous = cmp.Or(rep.Test.Vacuous, rep.Coverage.Vacuous())
-	}
+	rep.Test.Vacuous = cmp.Or(rep.Test.Vacuous, nothingChecked(rep))
 	rep.Test.Vacuous = strings.TrimSpace(s.Env.Reword(rep.Test.Vacuous))
 	rep.Test.NotTested = mapped(rep.Test.NotTested, s.Env.Reword)
 	return mapped(lines, s.Env.Reword)
+}
+
+// nothingChecked says why the runs of a test prove nothing, as far as their coverage shows; "" if they do.
+func nothingChecked(rep *scenarios.HuntReport) string {
+	replay := rep.To != nil && *rep.To == rep.From
+	switch c := &rep.Coverage; {
+	case replay || rep.Interrupted || len(rep.Failures) > 0 || hasKnownFailures(rep):
+		return ""
+	case c.NeedsSuccess && c.Operations == 0: // so it has a checker
+		return fmt.Sprintf("no operation was recorded in %s, so the checker had nothing to check", amount(c.Runs, "run"))
+	}
+	return rep.Coverage.Vacuous()
 }
 
 // describeTest concludes a test and, if there is text to write, runs one failure of each cause again for its summary.
 // It returns nil for any other subject.
 func (a *app) describeTest(plans *failure.Finds, rep *scenarios.HuntReport, f *huntFlags) (*testReport, error) {
 	s := plans.Subject
-	if s.Test == nil || rep.Test == nil {
+	if rep.Test == nil {
+		return nil, nil
+	}
+	if s.Test == nil { // a stored hunt, away from its project
+		rep.Test.Vacuous = nothingChecked(rep)
 		return nil, nil
 	}
 	t := &testReport{lines: concludeTest(s, rep), summaries: map[uint64]string{}}
+	if rep.Exit() == exitOK {
+		for _, warning := range weakPass(rep, f) {
+			t.lines = append(t.lines, fmt.Sprintf("%-12s%s", "warning", warning))
+			if f.json {
+				a.env.Notef("warning: %s", warning)
+			}
+		}
+	}
 	if f.json && f.junit == nil || a.interrupted() {
 		return t, nil
 	}
@@ -102,7 +124,6 @@ func nothingToShrink(rep *scenarios.HuntReport) bool {
 
 // lastLogLines quotes the nodes that a run's failure names and those that have had trouble, or else all of them.
 func lastLogLines(r *run.Result) string {
-	const most = 8
 	var nodes []sim.NodeID
 	if len(r.Findings) > 0 {
 		nodes = slices.Clone(r.Findings[0].Nodes)
@@ -118,19 +139,36 @@ func lastLogLines(r *run.Result) string {
 	logs := map[sim.NodeID][]string{}
 	for _, record := range r.Trace.Records() {
 		if record.Kind == sim.KindLog {
-			logs[record.Node] = append(logs[record.Node], "  "+printable(record.Text)+"\n")
+			logs[record.Node] = append(logs[record.Node], strings.Split(record.Text, "\n")...)
 		}
 	}
 	var blocks []string
 	for _, id := range nodes {
 		name := printable(cmp.Or(r.Trace.NodeNames[id], nodenames.Of(r.Trace).In(id.String())))
 		if lines := logs[id]; len(lines) > 0 {
-			blocks = append(blocks, "The log of "+name+" ends with:\n"+strings.Join(lines[max(len(lines)-most, 0):], ""))
+			blocks = append(blocks, "The log of "+name+" ends with:\n"+"  "+strings.Join(mapped(logTail(lines), printable), "\n  ")+"\n")
 		} else if len(r.Findings) > 0 {
 			blocks = append(blocks, name+" has printed nothing.\n")
 		}
 	}
 	return strings.Join(blocks, "\n")
+}
+
+// continuation matches the lines of a stack, and others that follow the message of an error.
+var continuation = lazyregexp.New(`^(\s|$|}|- /|Require stack:)`)
+
+// logTail returns the last lines of a log. If they begin within an error, its first lines precede them.
+func logTail(lines []string) []string {
+	const last, first = 8, 3
+	tail := max(len(lines)-last, 0)
+	head := tail
+	for head > 0 && continuation.MatchString(lines[head]) {
+		head--
+	}
+	if head+first+1 >= tail {
+		return lines[head:]
+	}
+	return slices.Concat(lines[head:head+first], []string{"…"}, lines[tail:])
 }
 
 // testVerdict shortens the reason of a hunt's verdict to one line, and says when no fault was needed.

@@ -11,6 +11,7 @@ import (
 	"distsim/cmd/internal/projects"
 	"distsim/cmd/simfleet/broker"
 	"distsim/cmd/simfleet/work"
+	"distsim/internal/testrunner"
 	"distsim/scenarios"
 	"distsim/sim/input/escape"
 )
@@ -95,7 +96,7 @@ that still have the same trace, and --shrink for plans that still fail.`
 // stored opens a hunt that this process may not repeat exactly, and says why.
 func (f *fleet) stored(cmd *cobra.Command, w *work.Watcher, why string) (*scenarios.Hunt, error) {
 	h := w.Stored(f.scenarios)
-	if _, ok := scenarios.Find(f.scenarios, w.Hunt.Scenario); !ok && !h.Scenario.AsTest {
+	if _, ok := scenarios.Find(f.scenarios, w.Hunt.Scenario); !ok && !testrunner.Marked(h.Scenario) {
 		lacking := fmt.Sprintf("scenario %q, which this program lacks", w.Hunt.Scenario)
 		if w.Hunt.Scenario == projects.Scenario {
 			lacking = "the Compose project, which cannot be opened in this folder"

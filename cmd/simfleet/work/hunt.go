@@ -17,6 +17,7 @@ import (
 	"distsim/cmd/internal/guestbuild"
 	"distsim/cmd/internal/projects"
 	"distsim/cmd/simfleet/broker"
+	"distsim/internal/testrunner"
 	"distsim/scenarios"
 )
 
@@ -87,7 +88,7 @@ func (h *Hunt) Open(all []*scenarios.Scenario) (*scenarios.Hunt, error) {
 	switch guests, err := guestbuild.Of(hunt); {
 	case err != nil:
 		return nil, fmt.Errorf("%w: %w", ErrOtherGuests, err)
-	case guests != h.Guests && found.AsTest:
+	case guests != h.Guests && testrunner.Marked(found):
 		return nil, fmt.Errorf("%w; run every simfleet of a hunt in an equal copy of the project, with the same programs installed", ErrOtherGuests)
 	case guests != h.Guests:
 		return nil, fmt.Errorf("%w; run every simfleet of a hunt on the same sources, Go version and architecture", ErrOtherGuests)

@@ -100,7 +100,12 @@ func refusalOf(s *project.Service, err error) error {
 		return err
 	}
 	r := &project.Refusal{Service: s.Name, Key: "volumes", Why: strings.TrimPrefix(err.Error(), "guest: ")}
+	_, file, ofFile := strings.Cut(r.Why, "Program.Files has the name ")
 	switch {
+	case ofFile:
+		r.Key, r.Why = "", "a secret or a config has the target "+file
+	case strings.Contains(r.Why, "Program.Env"):
+		r.Key, r.Why = "environment", strings.ReplaceAll(strings.TrimPrefix(r.Why, s.Name+": "), "Program.Env", "the environment")
 	case errors.As(err, new(container.NotFound)) && (s.Role != project.Workload || len(s.Command) > 0 && strings.Contains(r.Why, s.Command[0])):
 		r.Key = "command"
 	case s.Image != "":

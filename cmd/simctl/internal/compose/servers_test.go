@@ -7,8 +7,11 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/faults"
+	"distsim/sim"
 )
 
 // clientLines are those of the client called user.
@@ -63,5 +66,37 @@ func TestAnotherMajorVersionIsRefused(t *testing.T) {
 		if r, ok := errors.AsType[*project.Refusal](err); !ok || r.Add != fmt.Sprint("image: ", image, ":", major) {
 			t.Errorf("%s: the error is %v", image, err)
 		}
+	}
+}
+
+func TestTheAuditWaitsForADatabaseThatRecovers(t *testing.T) {
+	cache := project.Service{Name: "cache", Image: project.Redis,
+		Command: strings.Fields("--appendonly no --key-load-delay 500000 --loading-process-events-interval-bytes 1024 --rdbcompression no")}
+	user := script("user", project.Client, "for key in 1 2 3 4 5 6 7 8; do echo setrange $key 2000 x; done | redis-cli -h cache; redis-cli -h cache save; sleep 4", after("cache", project.Started))
+	audit := script("audit", project.Audit, "redis-cli -e -h cache strlen 8")
+	crash := faults.Entry{Fault: faults.Crash{Target: faults.On(sim.Server(1))}, At: sim.Time(3 * time.Second), For: time.Second}
+	o := runOf(t, projectOf(folder(t, nil), audit, cache, user), crash)
+	if log := logOf(o); o.Failed() || strings.Count(log, "Ready to accept") != 2 || !strings.Contains(log, "audit: 2001\n") {
+		t.Errorf("the findings are %v, and the log is\n%s", o.Findings, log)
+	}
+}
+
+func TestRefusalsOfAProgramHaveNoTermsOfGo(t *testing.T) {
+	for want, s := range map[string]project.Service{
+		`services.s: a secret or a config has the target "/tmp"`: {Files: map[string]string{"/tmp": "x"}},
+		`services.s.environment: the environment has "=x"`:       {Env: []string{"=x"}},
+	} {
+		s.Name, s.Command = "s", []string{"sh"}
+		if _, err := Open(projectOf(folder(t, nil), s)); err == nil || !strings.HasPrefix(err.Error(), want) {
+			t.Errorf("got %v, want %s", err, want)
+		}
+	}
+}
+
+func TestNativeProgramsHaveThreadsThatStall(t *testing.T) {
+	stall := faults.Entry{Fault: faults.Stall{Target: faults.On(sim.Server(1)), OneIn: 1_000_000}, For: time.Second}
+	o := runOf(t, projectOf(folder(t, nil), script("s", project.Server, "sleep 1000"), script("user", project.Client, "sleep 2")), stall)
+	if got, want := fmt.Sprint(o.Result.Trace.Struck), "threads of n1 begin to stall at random system calls"; !strings.Contains(got, want) {
+		t.Errorf("got %s, want %s", got, want)
 	}
 }

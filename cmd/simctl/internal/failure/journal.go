@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"distsim/cmd/internal/guestbuild"
 	"distsim/cmd/simctl/internal/files"
@@ -70,8 +71,7 @@ func (f *Finds) OpenJournal(command string, resume bool) (end func(unfinished bo
 func (f *Finds) openJournal(command string, resume bool) (*journal, error) {
 	guests, _ := guestbuild.Of(f.Hunt) // the hunt reports an error, with its seed
 	j := &journal{env: f.Subject.Env, build: run.BuildID() + guests, dir: f.Dir, hunt: command, from: f.Hunt.From, finds: f}
-	digest := sha256.Sum256([]byte(j.hunt))
-	j.path = filepath.Join(f.Dir, fmt.Sprintf("%s-%x.journal", f.Subject.Name, digest[:4]))
+	j.path = f.journalPath(command)
 	if _, err := os.Stat(f.Dir); errors.Is(err, fs.ErrNotExist) {
 		j.madeDir = true
 	}
@@ -96,6 +96,32 @@ func (f *Finds) openJournal(command string, resume bool) (*journal, error) {
 		j.env.Notef("an earlier run of this hunt covered seeds %s; add --resume to continue from there", old.Covered)
 	}
 	return j, nil
+}
+
+func (f *Finds) journalPath(command string) string {
+	digest := sha256.Sum256([]byte(command))
+	return filepath.Join(f.Dir, fmt.Sprintf("%s-%x.journal", f.Subject.Name, digest[:4]))
+}
+
+// CheckTimeLeft returns an error if resuming a hunt would run no seed, because --for is used up. It runs nothing.
+func (f *Finds) CheckTimeLeft(command string) error {
+	if old, err := readJournal(f.journalPath(command)); err == nil && f.moreTime(old) != "" {
+		return fmt.Errorf("--resume: --for %v includes the time of seeds %s, and is used up; %s", f.Hunt.For, escape.Line(old.Covered), f.moreTime(old))
+	}
+	return nil
+}
+
+// moreTime is the advice for an unfinished hunt whose time is up; "" for any other.
+func (f *Finds) moreTime(j *journalFile) string {
+	var data struct{ Report scenarios.HuntReport }
+	if f.Hunt.For == 0 || j.State.Over || json.Unmarshal(j.State.Data, &data) != nil {
+		return ""
+	}
+	spent := time.Duration(data.Report.WallNS)
+	if spent < f.Hunt.For {
+		return ""
+	}
+	return fmt.Sprintf("raise --for above %v", spent.Truncate(time.Second)+time.Second)
 }
 
 // journalName is how the journal of a hunt ends, after its scenario.
@@ -215,6 +241,10 @@ func (j *journal) close(unfinished bool) {
 		j.env.Notef("the hunt's journal could not be written: %s", j.trouble)
 	}
 	if kept, err := readJournal(j.path); err == nil {
-		j.env.Notef("%s covers seeds %s; add --resume to the same command to continue", j.path, kept.Covered)
+		advice := "add --resume to the same command to continue"
+		if more := j.finds.moreTime(kept); more != "" {
+			advice += ", and " + more
+		}
+		j.env.Notef("%s covers seeds %s; %s", j.path, kept.Covered, advice)
 	}
 }

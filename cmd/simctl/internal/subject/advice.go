@@ -25,6 +25,7 @@ var composeAdvice = []string{
 	"or add an audit", "or add a service with x-sim.role: audit",
 
 	// Operations and checkers.
+	" unknown), so the checker had nothing to check", " unknown)",
 	"clients record operations with Invoke, or guest.Do in a guest", "clients append operations to the file $SIM_HISTORY",
 	"clients record them with guest.Do", "clients append them to the file $SIM_HISTORY",
 	"; make sure that servers reply and clients call OK", "; make sure that servers reply and clients record the type ok",
@@ -41,8 +42,10 @@ var composeAdvice = []string{
 	"see Config.WithClientCrashes", "set x-sim.crash_clients: true",
 	"see Config.WithDroppedConnections", addFaults("drop_connection"),
 	`add cfg.Faults.Kinds = append(cfg.Faults.Kinds, "sync_fail", "disk_full", "read_error")`, addFaults("sync_fail, disk_full, read_error"),
-	"; set StrictDirs on its guest.Program", "",
 	"Config.Faults: ", "x-sim.faults: ",
+
+	// Reports.
+	"the trace in the report has more of each text", "'simctl replay' shows more of each text",
 
 	// Nodes.
 	"a guest does not exit, unless it is a client or has a supervisor", "a server does not exit, unless its service has restart: always or the like",

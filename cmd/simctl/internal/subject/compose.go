@@ -57,7 +57,8 @@ func (e *Env) compose(p *Plan) (*Subject, error) {
 
 func (e *Env) composeOf(src source) *composeTest {
 	k := &composeTest{source: src}
-	k.s = e.Of(&scenarios.Scenario{Name: projects.Scenario, AsTest: true})
+	k.s = e.Of(&scenarios.Scenario{Name: projects.Scenario})
+	testrunner.Mark(k.s.Scenario)
 	k.s.kind, k.s.lacks = k, composeLacks
 	k.s.Scenario.Elsewhere = func(plan faults.Plan, o run.Options) (*run.Result, error) { return k.run(k.s.Test.Run, plan, o) }
 	return k

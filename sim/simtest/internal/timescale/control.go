@@ -22,6 +22,8 @@ type Control struct {
 	Cost     Cost          // likewise
 	Failed   bool          // likewise: it has a violation
 
+	Work map[string]uint64 // of each guest, by name
+
 	// The first server that does each of these, by name; "": none.
 	ReadsWall, ReadsElapsed, Syncs string
 	LaxDirs                        string // it syncs, and creates or renames files without StrictDirs
@@ -50,6 +52,11 @@ func controlOf(r *run.Result) (c Control) {
 			return cmp.Or(r.Trace.NodeNames[r.Servers[i]], r.Servers[i].String())
 		}
 		return ""
+	}
+	c.Work = map[string]uint64{}
+	for _, m := range guests.Of(w) {
+		id := sim.NodeID(m.ID)
+		c.Work[cmp.Or(r.Trace.NodeNames[id], id.String())] += m.Work
 	}
 	handler := func(id sim.NodeID) bool { return guests.Find(w, uint32(id)) == nil }
 	recent := r.Trace.Last(1 << 14)

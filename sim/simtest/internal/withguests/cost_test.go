@@ -51,8 +51,8 @@ func TestSomeSeedsAgeTheServers(t *testing.T) {
 			t.Fatal(err)
 		}
 		check(t, string(text), "age: 1m5s, boots: ", "start: 1m7.001s")
-		check(t, o.Report(), "the servers first ran for 1m5s without clients or faults")
-		check(t, strings.Join(o.Result.Coverage.Lines(), "\n"), "waited for the service until 2.001s", "first ran for 1m5s")
+		check(t, o.Report(), "the servers were first left idle for 1m5s on purpose")
+		check(t, strings.Join(o.Result.Coverage.Lines(), "\n"), "waited for the service until 2.001s", "left idle for 1m5s")
 	}
 }
 
