@@ -25,7 +25,8 @@ type Runner interface {
 	RunWithoutFaults(faults.Plan, run.Options) (*run.Result, error)
 
 	// Control makes the run that measures the time scale, once. It has no faults, checker or audit.
-	Control() Control
+	// It calls watch, which may be nil, with how far it has got.
+	Control(watch func(progress string)) Control
 
 	// CPUTime is what this process and its guests have used.
 	CPUTime() time.Duration
@@ -69,6 +70,9 @@ type Totals struct {
 	Checked    []string `json:"checked"`    // those that some run has exercised and decided
 	Work       uint64   `json:"work"`       // of the guests; see run.Facts.GuestWork
 
+	Servers   []string `json:"servers,omitempty"`   // by name, sorted
+	Restarted []string `json:"restarted,omitempty"` // those that have booted again in some run
+
 	SpentNS   int64  `json:"spent_ns,omitempty"`   // of the default budget
 	StoppedBy string `json:"stopped_by,omitempty"` // what has ended the test before its last seed
 
@@ -87,6 +91,16 @@ func Of(r *run.Result) *Totals {
 			t.Checked = append(t.Checked, p.Name)
 		}
 	}
+	for _, id := range r.Servers {
+		name := r.Trace.NodeNames[id]
+		if name == "" || r.World == nil {
+			continue
+		}
+		t.Servers = append(t.Servers, name)
+		if r.World.Incarnation(id) > 1 {
+			t.Restarted = append(t.Restarted, name)
+		}
+	}
 	return t
 }
 
@@ -94,6 +108,8 @@ func Of(r *run.Result) *Totals {
 func (t *Totals) Add(other *Totals) {
 	t.Properties = union(t.Properties, other.Properties)
 	t.Checked = union(t.Checked, other.Checked)
+	t.Servers = union(t.Servers, other.Servers)
+	t.Restarted = union(t.Restarted, other.Restarted)
 	t.Work += other.Work
 }
 

@@ -6,9 +6,11 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/guests"
 	"distsim/internal/testrunner"
 	"distsim/sim"
 	"distsim/sim/run"
+	"distsim/sim/transcript/phrase"
 )
 
 func init() {
@@ -34,11 +36,16 @@ func (f *forSimctl) RunWithoutFaults(plan faults.Plan, opt run.Options) (*run.Re
 	return cfg.result(plan, f.build, opt)
 }
 
-func (f *forSimctl) Control() (c testrunner.Control) {
+func (f *forSimctl) Control(watch func(string)) (c testrunner.Control) {
 	if !f.cfg.Adapt {
 		return c
 	}
-	control := f.cfg.measure(f.build).control
+	control := f.cfg.measure(func(w *sim.World) {
+		f.build(w)
+		if watch != nil {
+			w.AddInvariant(progressOf(watch))
+		}
+	}).control
 	c.Warnings = f.cfg.controlWarnings()
 	idle := f.cfg.Judge != nil && control.Coverage != nil && control.Coverage.Operations == 0
 	c.Doubtful = control.Failed || idle || len(c.Warnings) > 0
@@ -47,6 +54,22 @@ func (f *forSimctl) Control() (c testrunner.Control) {
 		c.Work[name] = duration(work)
 	}
 	return c
+}
+
+// progressOf says how far a run has got, and which server has last exited.
+func progressOf(watch func(string)) sim.Invariant {
+	var next sim.Time
+	var exit string
+	return sim.Observe(func(w *sim.World, id sim.NodeID) {
+		m := guests.Find(w, uint32(id))
+		if m != nil && len(m.Exits) > 0 && !w.Up(id) {
+			exit, next = "; "+m.Exits[len(m.Exits)-1].Why, 0
+		}
+		if w.Now() >= next {
+			next = w.Now() + sim.Time(100*time.Millisecond)
+			watch(phrase.Seconds(w.Now()) + " simulated" + exit)
+		}
+	})
 }
 
 func (*forSimctl) CPUTime() time.Duration {
@@ -80,7 +103,7 @@ func (f *forSimctl) Conclude(sweep testrunner.Sweep) (lines []string) {
 	if !sweep.Failed && sweep.Vacuous == "" {
 		sweep.NotTested = s.untested()
 		if s.coverage.Runs > 1 {
-			sweep.NotTested = slices.Concat(sweep.NotTested, slices.DeleteFunc(f.cfg.untested(f.build), needsGo))
+			sweep.NotTested = slices.Concat(sweep.NotTested, f.neverCrashed(sweep.Totals), slices.DeleteFunc(f.cfg.untested(f.build), needsGo))
 		}
 	}
 	if sweep.Violated && f.cfg.Judge == nil && s.coverage.Runs == 1 { // the failure is why nothing has succeeded
@@ -90,6 +113,21 @@ func (f *forSimctl) Conclude(sweep testrunner.Sweep) (lines []string) {
 		lines = append(lines, strings.TrimSuffix(strings.TrimPrefix(line, "  "), "\n"))
 	}
 	return lines
+}
+
+// neverCrashed is a line on the servers that may crash, and have not in any run.
+func (f *forSimctl) neverCrashed(t *testrunner.Totals) []string {
+	w := sim.New(sim.Config{})
+	defer w.Close()
+	f.build(w)
+	spared := slices.DeleteFunc(slices.Clone(t.Servers), func(name string) bool {
+		protected := slices.ContainsFunc(f.cfg.Faults.Protected, func(id sim.NodeID) bool { return w.Trace().NodeNames[id] == name })
+		return protected || slices.Contains(t.Restarted, name)
+	})
+	if len(spared) == 0 || !f.cfg.Faults.Allows("crash") {
+		return nil
+	}
+	return []string{"a crash of " + strings.Join(spared, " or ") + ", which no seed had; run more seeds"}
 }
 
 // needsGo reports whether a line of untested names a setting that only a Go test has.

@@ -7,6 +7,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"distsim/faults"
@@ -27,10 +28,21 @@ type testCost struct {
 	work      map[string]time.Duration // see testrunner.Control
 }
 
-func measureTest(test testrunner.Runner) (testrunner.Control, testCost) {
+// measureTest makes the run without faults. At each tick it says how far that has got, since one boot can take minutes.
+func measureTest(test testrunner.Runner, tick <-chan time.Time, notef func(string, ...any)) (testrunner.Control, testCost) {
 	began, before := time.Now(), test.CPUTime()
-	control := test.Control()
-	return control, testCost{test.CPUTime() - before, time.Since(began), control.Work}
+	var progress atomic.Value
+	progress.Store("the nodes are booting")
+	done := make(chan testrunner.Control)
+	go func() { done <- test.Control(func(text string) { progress.Store(text) }) }()
+	for {
+		select {
+		case control := <-done:
+			return control, testCost{test.CPUTime() - before, time.Since(began), control.Work}
+		case <-tick:
+			notef("still running after %v: %s", time.Since(began).Round(time.Second), progress.Load())
+		}
+	}
 }
 
 func (c testCost) allWork() (sum time.Duration) {

@@ -1,12 +1,14 @@
 package cli
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/testrunner"
 	"distsim/scenarios"
 )
 
@@ -62,5 +64,33 @@ func TestTheTailOfALogBeginsWithItsError(t *testing.T) {
 	}
 	if got := logTail(strings.Fields("1 2 3 4 5 6 7 8 9 10")); strings.Join(got, " ") != "3 4 5 6 7 8 9 10" {
 		t.Errorf("a plain log ends with %q", got)
+	}
+}
+
+// slowTest is a test whose run without faults lasts until it has been asked for its progress.
+type slowTest struct {
+	testrunner.Runner
+	tick  chan time.Time
+	noted chan struct{}
+}
+
+func (slowTest) CPUTime() time.Duration { return 0 }
+
+func (s slowTest) Control(watch func(string)) testrunner.Control {
+	watch("2.000s simulated")
+	s.tick <- time.Time{}
+	<-s.noted
+	return testrunner.Control{}
+}
+
+func TestALongRunWithoutFaultsShowsProgress(t *testing.T) {
+	test := slowTest{tick: make(chan time.Time), noted: make(chan struct{})}
+	var note string
+	measureTest(test, test.tick, func(format string, args ...any) {
+		note = fmt.Sprintf(format, args...)
+		close(test.noted)
+	})
+	if !strings.HasPrefix(note, "still running after") || !strings.HasSuffix(note, ": 2.000s simulated") {
+		t.Errorf("the note is %q", note)
 	}
 }

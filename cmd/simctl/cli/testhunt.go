@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/subject"
@@ -20,7 +21,7 @@ func (a *app) huntTest(ctx context.Context, s *subject.Subject, h *scenarios.Hun
 	}
 	f.cpuTime = s.Test.CPUTime
 	a.env.Notef("running %s without faults, to measure it", s.Label)
-	control, cost := measureTest(s.Test)
+	control, cost := measureTest(s.Test, time.Tick(15*time.Second), a.env.Notef)
 	a.env.Notef("%v", cost)
 	for _, w := range control.Warnings {
 		a.env.Notef("warning: %s", w)

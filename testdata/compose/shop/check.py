@@ -10,7 +10,7 @@ def call(method, path):
 
 
 if sys.argv[1] == "buy":
-    for _ in range(10):
+    for _ in range(5):
         time.sleep(random.random())
         with op(0, "submit", unique()) as o:
             call("PUT", "/orders/" + o.value)

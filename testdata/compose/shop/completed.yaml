@@ -1,6 +1,11 @@
 services:
+  db:
+    x-sim: {protect: true}
+  redis:
+    x-sim: {protect: true}
   web:
     command: gunicorn --bind 0.0.0.0:8000 web:app
+    x-sim: {protect: true}
   client:
     command: python check.py buy
     x-sim: {role: client}
@@ -9,4 +14,5 @@ services:
     x-sim: {role: audit}
 x-sim:
   check: exactly-once
-  recovery: 30s
+  faults: [crash]
+  recovery: 20s

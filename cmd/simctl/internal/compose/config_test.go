@@ -5,12 +5,15 @@ package compose
 import (
 	"errors"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/faults"
+	"distsim/internal/testrunner"
 	"distsim/sim"
+	"distsim/sim/run"
 	"distsim/sim/simtest"
 )
 
@@ -44,5 +47,29 @@ func TestTheKeysOfTheTestReachTheConfig(t *testing.T) {
 	}
 	if test.Config.Quiet != time.Minute || test.Config.Audit == nil {
 		t.Errorf("the recovery phase takes %v; there is an audit: %t", test.Config.Quiet, test.Config.Audit != nil)
+	}
+}
+
+func TestTheSummaryNamesServersThatNeverCrashed(t *testing.T) {
+	safe := script("safe", project.Server, "sleep infinity")
+	safe.Protect = true
+	test, err := Open(projectOf(folder(t, nil), idle(), safe, script("user", project.Client, "sleep 2"), script("web", project.Server, "sleep infinity")))
+	if err != nil {
+		t.Fatal(err)
+	}
+	runner, err := testrunner.New(test.Config, test.Build)
+	if err != nil {
+		t.Fatal(err)
+	}
+	crash := faults.Entry{Fault: faults.Crash{Target: faults.On(sim.Server(3))}, At: sim.Time(time.Second), For: time.Millisecond}
+	r, err := runner.Run(faults.Plan{Version: faults.Version, Semantics: faults.Semantics, Seed: 1, Faults: []faults.Entry{crash}}, run.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	sweep := testrunner.Sweep{Totals: testrunner.Of(r)}
+	sweep.Coverage.Add(r.Coverage)
+	sweep.Coverage.Add(r.Coverage)
+	if summary := strings.Join(runner.Conclude(sweep), "\n"); !strings.Contains(summary, "a crash of idle, which no seed had") {
+		t.Errorf("the summary is\n%s", summary)
 	}
 }

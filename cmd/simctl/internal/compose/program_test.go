@@ -8,9 +8,11 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/faults"
+	"distsim/internal/guests"
 	"distsim/sim/history"
 	"distsim/sim/run"
 	"distsim/sim/run/reduce"
@@ -73,6 +75,17 @@ func TestShrinkingLeavesAnAuditTheWorkThatItExpects(t *testing.T) {
 	small, err := reduce.Reduce(reduce.Subject{Run: replay}, runOf(t, p).Result, "exit", reduce.Options{Budget: 200_000})
 	if err != nil || small.Plan.Quotas != nil || small.Size().Operations != 1 {
 		t.Errorf("the shrunk run has %v and the quotas %v; the error is %v", small.Size(), small.Plan.Quotas, err)
+	}
+}
+
+func TestAServerThatNeverStartsIsRestartedLessAndLessOften(t *testing.T) {
+	for status, want := range map[string]time.Duration{"1": (1 + 2 + 4) * time.Second, "0": 3 * time.Second} {
+		server := script("web", project.Server, "test $SIM_NODE = n1.4 && sleep infinity; exit "+status)
+		server.Restart = true
+		o := runOf(t, projectOf(folder(t, nil), server, script("user", project.Client, "sleep 9")))
+		if boots := guests.Find(o.World, 1).Boots; len(boots) != 4 || boots[3].Round(time.Second) != want {
+			t.Errorf("after exits with status %s it boots at %v, want the fourth at %v", status, boots, want)
+		}
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"distsim/internal/guests"
 	"distsim/internal/guests/container"
@@ -53,6 +54,18 @@ func (n *node) hostname() string {
 		return c.Hostname
 	}
 	return n.kernel.Name(uint32(n.proc.ID()))
+}
+
+// failedStarts is how often the restart delay of a service doubles, as Docker's does, while none of its boots has
+// opened a port or lasted. A mistake in its settings would otherwise cost a boot for each second.
+func (n *node) failedStarts() int {
+	const most, lasting = 4, 10 * time.Second
+	m := n.machine
+	lasted := slices.ContainsFunc(m.Exits, func(e guests.Exit) bool { return e.At-e.Booted >= lasting })
+	if n.spec.Container == nil || m.Listened || lasted || len(m.Exits) < len(m.Boots) {
+		return 0
+	}
+	return min(len(m.Exits)-1, most)
 }
 
 // beginCommand opens the operation of a client that counts as one.

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"unicode"
 
 	"go.yaml.in/yaml/v4"
 
@@ -261,6 +262,14 @@ func isToolbox(image string) bool {
 		"eclipse-temurin amazoncorretto maven gradle postgres redis"), path.Base(repository))
 }
 
+// buildsAtStart reports whether a command runs a build tool.
+func buildsAtStart(command string) bool {
+	words := strings.FieldsFunc(command, func(r rune) bool { return !unicode.IsLetter(r) })
+	return slices.ContainsFunc(words, func(word string) bool {
+		return slices.Contains([]string{"mvn", "mvnw", "gradle", "gradlew", "sbt", "cargo"}, word)
+	})
+}
+
 // version is the installed major version of a server, or 0.
 func (d *drafter) version(server string) int {
 	major, err := d.installed(server)
@@ -315,6 +324,9 @@ func (d *drafter) draftBuild(s *service) {
 			comment = fmt.Sprintf("The command that starts it, in place of that of %s. To leave the service out, replace this line with %s.", cmp.Or(image.from, "its image"), leaveOut)
 		} else {
 			d.Guessed = append(d.Guessed, s.Name)
+		}
+		if buildsAtStart(guess) {
+			comment += " A node can download nothing, and would compile at each boot: build first, and start the result here."
 		}
 		d.add(s.Name, guess, comment)
 	}

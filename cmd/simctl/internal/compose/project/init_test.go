@@ -180,3 +180,11 @@ func TestInitMountsAContextOutsideTheProject(t *testing.T) {
 		equal(t, "command", web.Command, []string{"sh", "/opt/x/run.sh"})
 	}
 }
+
+func TestBuildToolsAreRecognized(t *testing.T) {
+	for command, want := range map[string]bool{"command: [./mvnw, 'spring-boot:run']": true, "command: cargo run": true, "command: [java, -jar, app.jar]": false} {
+		if buildsAtStart(command) != want {
+			t.Errorf("%s: want %t", command, want)
+		}
+	}
+}
