@@ -67,7 +67,7 @@ func simArrows() []Arrow {
 			"the kernel imports it"},
 		{hosted, []string{"std", volume, guests},
 			"the kernel imports it"},
-		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, guestTrace, guestSuite, guestStdio, container, child, jepsen, misuse, "distsim/sim/guest/...", "golang.org/x/sys/unix"},
+		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, guestTrace, guestSuite, guestStdio, container, lazyRegexp, child, jepsen, misuse, "distsim/sim/guest/...", "golang.org/x/sys/unix"},
 			"a guest is a node like any other, and does not know how it is tested"},
 		{"distsim/sim/guest/internal/system/...", []string{"std", "distsim/sim/guest/internal/system/..."},
 			"it becomes a part of a guest's standard library"},
