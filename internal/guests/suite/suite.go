@@ -27,9 +27,12 @@ type Process struct {
 	Name      string // of the program
 	Args, Env []string
 
-	Dir   string            // the working directory, which is among Dirs
-	Dirs  []string          // clean absolute paths
-	Files map[string]string // content by clean absolute path
+	Dir  string   // the working directory, which is among Dirs
+	Dirs []string // clean absolute paths
+
+	// Modules are the real folders that the test can read, by their paths below SourceRoot. One of those is Module.
+	Modules map[string]string
+	Module  string
 
 	Timeout time.Duration // of virtual time, after which it violates the property "timeout"
 
@@ -40,6 +43,9 @@ type Process struct {
 	// Attach, if set, is called before the program's first statement, which waits for it. CPU time is then unlimited.
 	Attach func(pid int)
 }
+
+// SourceRoot has the source files, each by the name that it has in stacks. runtime.Caller returns the whole path.
+const SourceRoot = "/src"
 
 // After is what has happened since the tests passed.
 type After struct {
@@ -56,7 +62,8 @@ const AfterLimit = 2 * time.Minute
 type Step struct {
 	At        time.Duration `json:"at_ns"`
 	Goroutine int64         `json:"goroutine"`
-	Line      string        `json:"line"` // example.com/kvd/store.go:41; "": the tests have passed
+	Line      string        `json:"line"`           // example.com/kvd/store.go:41; "": the tests have passed
+	From      string        `json:"from,omitempty"` // the line of a test file, or else of the tested module, that has led there
 	Action    string        `json:"action"`
 	Stall     bool          `json:"stall,omitempty"`
 }

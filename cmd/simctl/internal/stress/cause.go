@@ -34,7 +34,7 @@ func (p *Package) causeIn(o *Outcome, code, output string, calls bool) string {
 	case strings.Contains(output, "executable file not found"):
 		return "it runs another program, which a guest cannot"
 	case file != "":
-		return "a file is missing, " + file + ": of the real files, a test sees only its testdata"
+		return "a file is missing, " + file + ": of the real files, a test sees only those of its modules"
 	case noHost.MatchString(output):
 		return "it needs another host: a test can reach only its own listeners"
 	case usesMemStats.MatchString(code):
@@ -59,15 +59,7 @@ var (
 // itself should have written may be missing because of a race.
 func (p *Package) missingFile(output string) string {
 	for _, match := range noFile.FindAllStringSubmatch(output, -1) {
-		name := match[1]
-		real := name
-		if rest, ok := strings.CutPrefix(strings.TrimPrefix(name, "/src/"), p.source.Module.Path+"/"); ok {
-			real = filepath.Join(p.source.Module.Dir, rest) // from os.Getwd or runtime.Caller
-		} else if !filepath.IsAbs(name) {
-			real = filepath.Join(p.source.Dir, name)
-		}
-		_, copied := p.process.Files[filepath.Join(p.process.Dir, strings.TrimPrefix(real, p.source.Dir))]
-		if _, err := os.Stat(real); err == nil && !copied {
+		if name := match[1]; p.onlyReal(name) {
 			return name
 		}
 	}

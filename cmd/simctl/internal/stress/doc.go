@@ -6,7 +6,7 @@
 //	together.go      several tests in one process
 //	subtests.go      the result of each subtest of a run
 //	package.go       builds a package, and lists its tests
-//	testdata.go      copies the files that its tests see
+//	modules.go       finds the files that its tests see
 //	run.go           one run: a test, a seed and a stall
 //	outcome.go       what a run showed, and which failures are the same
 //	leaks.go         the goroutines that it has left

@@ -21,7 +21,7 @@ func openWith(t *testing.T, name string, opt Options) *Package {
 	sweep.Only(t)
 	opt.Timeout = time.Minute
 	p := must(Find(t.Context(), "", []string{"./testdata/" + name}, opt))(t)[0]
-	return must(p.Package, p.build())(t)
+	return must(p.Package, p.build(t.Context()))(t)
 }
 
 // marked returns the lines of a package's test file that end with a mark, as file:line.
@@ -199,5 +199,11 @@ func TestInterleavingKeepsAGoroutineThatBlockedLongAgo(t *testing.T) {
 	rows := r.interleaving([]int64{7, 8})
 	if len(r.steps) > minRoom || len(rows) != shownSteps || rows[0].Action != "sends" || rows[1].Omitted != 3*minRoom-shownSteps+1 {
 		t.Errorf("%d steps are kept, and the rows are %+v", len(r.steps), rows)
+	}
+}
+
+func TestFastPollingIsSlowedDown(t *testing.T) {
+	if o := runOnce(t, "TestPollsFast"); o.Kind != "" {
+		t.Error(strings.Join(o.Output, "\n"))
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"path/filepath"
 	"reflect"
 	"regexp"
 	"strings"
@@ -14,7 +13,6 @@ import (
 	"testing"
 	"time"
 
-	"distsim/internal/guests/suite"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -32,7 +30,7 @@ func open(ctx context.Context, name string) (*Package, error) {
 	if all[0].Err != nil {
 		return nil, all[0].Err
 	}
-	return all[0].Package, all[0].build()
+	return all[0].Package, all[0].build(ctx)
 }
 
 func must[T any](v T, err error) func(*testing.T) T {
@@ -184,22 +182,6 @@ func TestInterruptReportsTheRunsSoFar(t *testing.T) {
 	s.Workers, s.Progress = 1, func(uint64) { cancel() }
 	if r := must(s.Run(ctx))(t)[0]; !r.Interrupted || r.Count(Pass) != 1 || r.Count(NotRun) != 1 {
 		t.Errorf("got %+v, want one run", r)
-	}
-}
-
-func TestLargeTestdataIsRefused(t *testing.T) {
-	dir := t.TempDir()
-	name := filepath.Join(dir, "testdata", "large")
-	if err := os.CopyFS(filepath.Dir(name), os.DirFS("testdata/features/testdata")); err != nil {
-		t.Fatal(err)
-	}
-	f := must(os.Create(name))(t)
-	defer f.Close()
-	if err := f.Truncate(maxTestdataBytes + 1); err != nil {
-		t.Fatal(err)
-	}
-	if err := copyTestdata(dir, &suite.Process{Files: map[string]string{}}); err == nil || !strings.Contains(err.Error(), "more than 16 MiB") {
-		t.Errorf("got %v, want the limit", err)
 	}
 }
 

@@ -47,5 +47,6 @@
 //	container.go a service of a Compose file: its health check, and its command as an operation
 //	shell.go     a service that starts the test commands of Antithesis on request
 //	alone.go     a guest that is the only node, such as a test binary
+//	modules.go   the files of its modules
 //	points.go    the steps of its goroutines
 package host

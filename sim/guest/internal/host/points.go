@@ -31,7 +31,7 @@ func (n *node) point(m *wire.Message) {
 		return
 	}
 	op := hooks.Op(m.Op())
-	s := suite.Step{At: time.Duration(m.Time - fixedOrigin), Goroutine: m.ID, Line: m.Name, Action: actions[op], Stall: op == hooks.OpStall || op == hooks.OpHold}
+	s := suite.Step{At: time.Duration(m.Time - fixedOrigin), Goroutine: m.ID, Line: m.Name, From: string(m.Data), Action: actions[op], Stall: op == hooks.OpStall || op == hooks.OpHold}
 	switch {
 	case op == hooks.OpGo:
 		s.Action += fmt.Sprint(" ", m.N)

@@ -197,6 +197,9 @@ func machine() []patch {
 		prepend("runtime/runtime.go", "syscall_Exit", "simExit(code)"),
 		replace("runtime/panic.go", "gopanic", "fatalpanic(", "simDying(); fatalpanic("),
 		prepend("runtime/panic.go", "fatal", "simDying()"),
+		replace("runtime/symtab.go", "Frames.Next", "= file, int(line)", "= simSourceFile(file), int(line)"),
+		replace("runtime/symtab.go", "Func.FileLine", "return fi.file,", "return simSourceFile(fi.file),"),
+		replace("runtime/symtab.go", "Func.FileLine", "return file,", "return simSourceFile(file),"),
 		prepend("runtime/time_nofake.go", "write", "if fd == 2 && simPrint(p, n) { return n }"),
 	)
 }

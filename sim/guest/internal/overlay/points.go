@@ -19,7 +19,10 @@ func points() []patch {
 			replace("runtime/proc.go", "newproc", "\n\t})", "\n\t}); simSpawned()"),
 			replace("runtime/proc.go", "gopark", "mcall(park_m)", "mcall(park_m); simWoke(reason)"),
 			replace("runtime/select.go", "selectgo", "return casi, recvOK", "simSelected(scases, casi, nsends); return casi, recvOK"),
-			replace("runtime/time.go", "timeSleep", "now + ns", "now + ns + simSleeps()"),
+			replace("runtime/time.go", "timeSleep", "now + ns", "simPace(now+ns, gp.bubble) + simSleeps()"),
+			replace("runtime/time.go", "timer.unlockAndRun", "t.when + t.period*(1+delay/t.period)", "simPace(t.when+t.period*(1+delay/t.period), bubble)"),
+			prepend("runtime/time.go", "newTimer", "when = simPace(when, getg().bubble)"),
+			prepend("runtime/time.go", "resetTimer", "when = simPace(when, getg().bubble)"),
 
 			// The runtime links to the renamed functions: a stall inside its StorePointer would hide a pointer from the collector.
 			replace("sync/atomic/doc.go", "", "\nfunc ", "\nfunc sim"),

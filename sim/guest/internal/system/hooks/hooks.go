@@ -106,6 +106,12 @@ var (
 	// Late, if set, returns by how much a sleep ends late.
 	Late func() int64
 
+	// Pace, if set, may postpone a timer of the program. It needs Leaks.
+	Pace func(when int64) int64
+
+	// SourceFile, if set, translates the names that runtime.Caller and its relatives return. It needs Leaks.
+	SourceFile func(file string) string
+
 	// KeepFinalizers is set if Runtime.FindLeaks may be called.
 	KeepFinalizers bool
 

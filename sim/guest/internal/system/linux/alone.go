@@ -24,6 +24,7 @@ type alone struct {
 	ahead int // by so many steps of the simulator; see advance
 
 	late, sleeps uint64 // the most by which a sleep ends late, and how many there were
+	shortWaits   int    // see pace
 	records      bool   // see point
 	linger       linger
 }
@@ -35,6 +36,7 @@ func (s *system) aloneEvent(m *wire.Message) {
 		seed: hooks.Runtime.Random(), late: uint64(o.Late), records: o.Points, linger: linger{wanted: o.Linger},
 	}
 	hooks.KeepFinalizers = o.Linger
+	hooks.Pace = s.alone.pace
 	if s.alone.late > 0 {
 		hooks.Late = s.alone.lateness
 	}
@@ -48,6 +50,22 @@ func (s *system) aloneEvent(m *wire.Message) {
 func (a *alone) lateness() int64 {
 	a.sleeps++
 	return int64(scramble(^a.seed, a.sleeps) % a.late)
+}
+
+// After exactWaits timers, sleeps and ticks that are shorter than shortestWait, each further one takes that long.
+const exactWaits, shortestWait = 1000, 100e3
+
+// pace implements hooks.Pace. A real machine cannot wake a program every microsecond either, and a ticker then drops
+// ticks. Otherwise each virtual second of such polling would cost seconds of CPU time.
+func (a *alone) pace(when int64) int64 {
+	if when <= hooks.Mono || when >= hooks.Mono+shortestWait {
+		return when
+	}
+	a.shortWaits++
+	if a.shortWaits <= exactWaits {
+		return when
+	}
+	return hooks.Mono + shortestWait
 }
 
 // bootAlone enters the working directory.

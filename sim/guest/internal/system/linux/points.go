@@ -67,5 +67,22 @@ func (s *system) point(op hooks.Op, l *line, goroutine uint64, n int64) {
 	if goroutine == 0 {
 		_, goroutine = hooks.Runtime.Current()
 	}
-	s.emit(wire.NewPoint(int64(goroutine), uint64(op), l.name, hooks.Mono, n))
+	s.emit(wire.NewPoint(int64(goroutine), uint64(op), l.name, s.origin(l), hooks.Mono, n))
+}
+
+// origin names the innermost line of a test file that has led to a line, or else that of the tested module. It
+// returns "" if that is the line itself, or if there is none.
+func (s *system) origin(l *line) string {
+	if l.name == "" || endsWith(l.file, "_test.go") {
+		return ""
+	}
+	pcs := s.stalls.pcs[:hooks.Runtime.Callers(s.stalls.pcs[:])]
+	from := s.source.search(pcs, inTest)
+	if from == nil {
+		from = s.source.search(pcs, inModule)
+	}
+	if from == nil || from.name == l.name {
+		return ""
+	}
+	return from.name
 }

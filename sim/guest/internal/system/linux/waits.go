@@ -68,8 +68,8 @@ func (l *locks) describe(w *lockUse) *wire.Message {
 // callerAt is the frame of a return address, or of the program's function into which that is inlined.
 func callerAt(pc uintptr) runtime.Frame {
 	frames := runtime.CallersFrames([]uintptr{pc, 0})
-	first, more := frames.Next()
-	for f := first; ; f, more = frames.Next() {
+	first, more := nextFrame(frames)
+	for f := first; ; f, more = nextFrame(frames) {
 		if wire.OfProgram(f.Function, f.File) {
 			return f
 		}

@@ -41,8 +41,9 @@ func (m *Message) AloneOptions() AloneOptions {
 }
 
 // NewPoint reports a hooks.Op of the goroutine ID, at the line Name. N is the new goroutine, or the delay.
-func NewPoint(goroutine int64, op uint64, line string, time, n int64) *Message {
-	return &Message{Kind: Point, ID: goroutine, Local: Addr(op), Name: line, Time: time, N: n}
+// Data is the line of the test that has led there, if that is another one.
+func NewPoint(goroutine int64, op uint64, line, from string, time, n int64) *Message {
+	return &Message{Kind: Point, ID: goroutine, Local: Addr(op), Name: line, Data: []byte(from), Time: time, N: n}
 }
 
 // Op is the hooks.Op of a Point.

@@ -201,7 +201,7 @@ func TestNeedsProcess(t *testing.T) {
 }
 
 func TestNeedsFile(t *testing.T) {
-	if _, err := os.Stat("features_test.go"); err != nil {
+	if _, err := os.Stat("/bin/sh"); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -226,7 +226,7 @@ func TestHiddenBesideMissingFile(t *testing.T) {
 	if rand.IntN(2) == 0 && !native() {
 		t.Fatal("no result")
 	}
-	if _, err := os.Stat("features_test.go"); err != nil {
+	if _, err := os.Stat("/bin/sh"); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -242,7 +242,7 @@ func TestRemovesTestdata(t *testing.T) {
 
 // It does without a file that only the real machine has, and then fails for another reason.
 func TestHiddenAfterLoggedFile(t *testing.T) {
-	if _, err := os.Stat("features_test.go"); err != nil {
+	if _, err := os.Stat("/bin/sh"); err != nil {
 		t.Log("using defaults:", err)
 	}
 	TestHiddenFailure(t)

@@ -45,3 +45,28 @@ func TestCountsSleeps(t *testing.T) {
 		t.Error("too slow")
 	}
 }
+
+// Each way to poll every microsecond for a second gets far fewer than a million turns. The first waits are exact.
+func TestPollsFast(t *testing.T) {
+	start := time.Now()
+	time.Sleep(time.Microsecond)
+	if took := time.Since(start); took > 50*time.Microsecond {
+		t.Errorf("the first sleep took %v", took)
+	}
+	ticker, timer := time.NewTicker(time.Microsecond), time.NewTimer(0)
+	defer ticker.Stop()
+	for name, wait := range map[string]func(){
+		"ticker": func() { <-ticker.C },
+		"sleep":  func() { time.Sleep(time.Microsecond) },
+		"after":  func() { <-time.After(time.Microsecond) },
+		"reset":  func() { timer.Reset(time.Microsecond); <-timer.C },
+	} {
+		turns := 0
+		for start := time.Now(); time.Since(start) < time.Second; turns++ {
+			wait()
+		}
+		if turns < 9000 || turns > 12_000 {
+			t.Errorf("%s: %d turns", name, turns)
+		}
+	}
+}
