@@ -32,18 +32,19 @@ const (
 // stressFlags are what a user says about a stress run.
 type stressFlags struct {
 	gotest.Line
-	opt     stress.Options
-	run     string
-	seeds   seedRange
-	seed    seedValue
-	limit   time.Duration
-	workers int
-	at      string
-	late    time.Duration
-	debug   bool
-	json    bool
-	verbose bool
-	xml     string
+	opt          stress.Options
+	run          string
+	seeds        seedRange
+	seed         seedValue
+	limit        time.Duration
+	workers      int
+	at           string
+	late         time.Duration
+	debug        bool
+	json         bool
+	verbose      bool
+	xml          string
+	with, schema []string
 
 	filter stress.Filter // of run
 	stalls stress.Stalls // of --stall and at
@@ -75,6 +76,10 @@ unsupported, which is not a failure, only if the cause is known: it needs a long
 or it passes there and uses something that a guest lacks. If it passes there and hangs or
 times out here for no known reason, it is inconclusive.
 
+With --with, each run also gets a fresh copy of the installed PostgreSQL or Redis on localhost,
+and variables such as PGHOST, DATABASE_URL and REDIS_URL. go test is then never run. Nor is it
+for a test that has tried to reach another host, or a port on which nothing simulated listens.
+
 It needs linux/amd64 or linux/arm64, the go command, and tests without cgo. The first build
 compiles the standard library, so it is slower than later ones.
 
@@ -91,6 +96,7 @@ func (a *app) stress() *cobra.Command {
   simctl stress ./store --run TestClose --seeds 1-5000
   simctl stress -race -short ./... --for 10m --junit stress.xml
   simctl stress ./store --for 10m --json
+  simctl stress ./store --with redis --with postgres://app@localhost/shop --schema migrations
   simctl stress ./store --run '^TestClose$' --seed 17 --stall-at store.go:41 --debug`,
 		DisableFlagParsing: true,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
@@ -127,6 +133,8 @@ func (f *stressFlags) add(cmd *cobra.Command) {
 	flags.IntVar(&f.opt.Count, "count", 1, "above 1, each seed runs a package's tests `N` times in one process")
 	flags.StringVar(&f.opt.Shuffle, "shuffle", "off", "run a package's tests in one process, in this `ORDER`: on (the seed's), or a number")
 	flags.StringArrayVar(&f.opt.Env, "env", nil, "pass the variable `NAME[=VALUE]` to the tests; can be repeated")
+	flags.StringArrayVar(&f.with, "with", nil, "give each run a fresh `SERVER` on localhost: postgres, redis, or a URL with a user, port and database; can be repeated")
+	flags.StringArrayVar(&f.schema, "schema", nil, "load the SQL file or folder at `PATH` into each database of --with postgres; can be repeated")
 	flags.BoolVarP(&f.verbose, "verbose", "v", false, "list every test, with the output of its first seed")
 	flags.StringVar(&f.xml, "junit", "", "write JUnit XML to `FILE`")
 	flags.StringVar(&f.run, "run", "", "only the tests that match this `REGEX`, as in go test")
@@ -189,7 +197,11 @@ func (f *stressFlags) check(changed func(string) bool) (err error) {
 		return err
 	}
 	f.opt.Args = f.Args
-	return f.opt.Check()
+	if err := f.opt.Check(); err != nil {
+		return err
+	}
+	f.opt.Servers, err = stress.PrepareServers(f.with, f.schema)
+	return err
 }
 
 func (f *stressFlags) title() string { return strings.Join(f.Patterns, " ") }

@@ -144,6 +144,12 @@ func (f *stressFlags) shaping() (args []string) {
 			args = append(args, "--"+name, flag.Value.String())
 		}
 	}
+	for _, v := range f.with {
+		args = append(args, "--with", v)
+	}
+	for _, v := range f.schema {
+		args = append(args, "--schema", v)
+	}
 	for _, v := range f.opt.Env {
 		args = append(args, "--env", v)
 	}

@@ -19,7 +19,7 @@ type Target struct {
 	Race    bool   // with the race detector
 }
 
-// A Binary returns the build function of a client that is the only node of its world.
+// A Binary returns the build function of a client that is the only node of its world, apart from Process.Servers.
 type Binary func(Process) func() sim.Node
 
 // A Process is one start of a test binary.
@@ -40,12 +40,31 @@ type Process struct {
 	After *After        // if set, the goroutines go on that the tests leave; the run fills it in
 	Step  func(Step)    // if set, it is called at each scheduling point. The run stays the same
 
+	Servers   []Server   // it starts when they are ready
+	Statement func(Step) // if set, and Step too, it gets each request to one of them, and each reply
+
 	// Attach, if set, is called before the program's first statement, which waits for it. CPU time is then unlimited.
 	Attach func(pid int)
 }
 
 // SourceRoot has the source files, each by the name that it has in stacks. runtime.Caller returns the whole path.
 const SourceRoot = "/src"
+
+// A Server is another node, which a process finds on ports of its own machine.
+type Server struct {
+	Name  string
+	Node  sim.NodeID
+	Port  uint16   // on which it listens
+	Ports []uint16 // that lead there
+	Ready func() bool
+}
+
+// StartLimit is the virtual time in which servers must become ready.
+const StartLimit = 30 * time.Second
+
+// Missed begins a line of the log about a place that the process has tried to reach, and where nothing listens:
+// "tcp 127.0.0.1:6379", "udp 10.1.2.3:8125", "unix /run/docker.sock" or "host example.com".
+const Missed = "distsim: nothing simulated listens at "
 
 // After is what has happened since the tests passed.
 type After struct {
@@ -66,6 +85,7 @@ type Step struct {
 	From      string        `json:"from,omitempty"` // the line of a test file, or else of the tested module, that has led there
 	Action    string        `json:"action"`
 	Stall     bool          `json:"stall,omitempty"`
+	Server    string        `json:"server,omitempty"` // of a request or a reply
 }
 
 // FailsTheTest is the Action of t.Error and the like.

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/cmd/simctl/internal/pgsetup"
 	"distsim/internal/child"
 	"distsim/internal/guests/container"
 	"distsim/sim"
@@ -104,9 +105,7 @@ const initPostgres = `
 pg_ctl -w -s -l /dev/null start
 sql() { psql -X -q -v ON_ERROR_STOP=1 "$@"; }
 sql -U postgres -v user="$POSTGRES_USER" -v db="$POSTGRES_DB" <<'END'
-SELECT format('CREATE ROLE %I SUPERUSER LOGIN', :'user') WHERE :'user' <> 'postgres' \gexec
-SELECT format('CREATE DATABASE %I OWNER %I', :'db', :'user') WHERE :'db' <> 'postgres' \gexec
-END
+` + pgsetup.CreateUser + pgsetup.CreateDatabase + `END
 load() { sql -U "$POSTGRES_USER" -d "$POSTGRES_DB" "$@"; }
 for file in ` + initFolder + `/*; do
 	case $file in

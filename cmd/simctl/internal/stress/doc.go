@@ -3,6 +3,11 @@
 //	options.go       the flags of go test that shape a run
 //	select.go        finds packages, and builds them in parallel
 //	env.go           the variables that a test gets, and those that it misses
+//	with.go          the values of --with, and the variables that they give
+//	schema.go        the script that prepares PostgreSQL
+//	servers.go       the servers of a run
+//	statements.go    their requests, replies and errors
+//	missed.go        tests that look for a real service, which go test must not run
 //	together.go      several tests in one process
 //	subtests.go      the result of each subtest of a run
 //	package.go       builds a package, and lists its tests

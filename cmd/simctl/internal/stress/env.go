@@ -48,7 +48,7 @@ func (p *Package) unset(t Test, seed uint64) (names []string, err error) {
 		return nil, err
 	}
 	for _, line := range o.Output {
-		if name, ok := strings.CutPrefix(line, "getenv "); ok && !slices.ContainsFunc(process.Env, sets(name)) {
+		if name, ok := strings.CutPrefix(line, "getenv "); ok && !slices.ContainsFunc(p.withServerEnv(process.Env), sets(name)) {
 			names = append(names, name)
 		}
 	}

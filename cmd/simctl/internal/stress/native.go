@@ -44,6 +44,9 @@ func (p *Package) passesNatively(ctx context.Context, a Attempt, subtest string,
 
 // runNatively runs a test as go test does, once for all its subtests.
 func (p *Package) runNatively(ctx context.Context, a Attempt, timeout time.Duration) (nativeRun, error) {
+	if p.mayReachService(a.Test) {
+		return nativeRun{}, fmt.Errorf("%s is not run with go test, as it could reach a real service", a.Test.Name)
+	}
 	opt := p.Options
 	opt.Skip = a.Test.Skip(opt.Skip)
 	args := []string{"test", p.ImportPath, "-json", "-count=1", "-vet=off", "-timeout=" + timeout.String(), "-run=" + a.Test.Pattern()}

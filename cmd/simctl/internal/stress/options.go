@@ -19,6 +19,7 @@ type Options struct {
 	Leaks                 string   // "": LeaksOn
 	Env                   []string // NAME=VALUE
 	Args                  []string // for the test binary
+	Servers               []Server
 }
 
 // Check says which option is wrong, or nil.

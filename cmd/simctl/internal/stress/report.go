@@ -76,7 +76,8 @@ type Example struct {
 	Stack   string   `json:"stack,omitempty"`
 	Replay  string   `json:"replay"` // a command, which the caller fills in
 
-	Interleaving []Step `json:"interleaving,omitempty"`
+	Interleaving []Step   `json:"interleaving,omitempty"`
+	ServerErrors []string `json:"server_errors,omitempty"`
 
 	Test Test `json:"-"`
 }
@@ -208,7 +209,7 @@ func (s Stalls) Example(o *Outcome) Example {
 	e := Example{
 		Test: o.Test, Seed: o.Seed, Lines: append([]string{}, o.Stall.Lines...), StallNS: int64(o.Stall.By),
 		Hash: fmt.Sprintf("%016x", o.Hash), Output: append([]string{}, o.Output...), Stack: o.Stack,
-		LateNS: int64(o.Late), Interleaving: o.Interleaving,
+		LateNS: int64(o.Late), Interleaving: o.Interleaving, ServerErrors: o.ServerErrors,
 	}
 	if o.Stall.OneIn > 0 {
 		e.Lines, e.StallNS = nil, int64(s.Longest)

@@ -48,5 +48,6 @@
 //	shell.go     a service that starts the test commands of Antithesis on request
 //	alone.go     a guest that is the only node, such as a test binary
 //	modules.go   the files of its modules
+//	outside.go   its servers, and the places that it tries to reach in vain
 //	points.go    the steps of its goroutines
 package host

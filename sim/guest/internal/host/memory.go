@@ -34,7 +34,9 @@ func (n *node) recall(in Incarnation) {
 	}
 	n.memory = &memory{origin: fixedOrigin}
 	n.machine.Memory = n.memory
-	if !n.oldSystem() && n.spec.Alone == nil {
+	if n.spec.Alone != nil { // it may have waited for its servers
+		n.memory.origin -= int64(n.proc.Elapsed())
+	} else if !n.oldSystem() {
 		n.memory.origin = int64(uptime(in) - n.proc.Elapsed())
 	}
 }

@@ -240,6 +240,12 @@ func (c *conn) flush() {
 	}
 }
 
+func (c *conn) watch(incoming bool, title string) {
+	if c.stack.Watch != nil {
+		c.stack.Watch(c.id, incoming, title)
+	}
+}
+
 // transmit addresses a segment, adds the acknowledgement and sends it.
 func (c *conn) transmit(p *packet) {
 	p.from, p.to, p.source, p.target = c.port, c.peerPort, c.end, c.peerEnd

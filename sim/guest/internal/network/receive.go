@@ -68,6 +68,9 @@ func (c *conn) deliver(p *packet) {
 		return
 	}
 	if len(p.data) > 0 {
+		if c.stack.Watch != nil {
+			c.watch(true, p.Title())
+		}
 		c.stack.tell(&wire.Message{Kind: wire.Data, ID: c.id, Data: p.data})
 	}
 	if p.last && !c.orphan {

@@ -89,7 +89,9 @@ func (c *conn) cutSegments() {
 		c.finSent = c.shut && n == len(c.unsent)
 		g := segment{name: c.name, data: c.unsent[:n:n], last: c.finSent}
 		if c.decoder != nil {
-			g.aside = asideOf(c.title(g.data))
+			title := c.title(g.data)
+			g.aside = asideOf(title)
+			c.watch(false, title)
 		}
 		c.enqueue(g)
 		c.unsent, c.sent = c.unsent[n:], c.sent+int64(n)

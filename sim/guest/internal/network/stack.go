@@ -31,6 +31,9 @@ const (
 type Stack struct {
 	TimeWait *TimeWait // of its machine; may be nil
 
+	// Watch, if set, gets the title of each new segment with data, in a recorded run.
+	Watch func(connection int64, incoming bool, title string)
+
 	env     *sim.Env
 	kernel  hosted.Network
 	machine hosted.Machine // replaces env when the node is down

@@ -22,6 +22,7 @@ func Run(out io.Writer, e *stress.Example, notes []string) {
 	stack := stackLines(e.Stack)
 	showIndented(out, "output", e.Output, len(e.Output))
 	showIndented(out, "stacks", stack, len(stack))
+	showIndented(out, "server errors", e.ServerErrors, len(e.ServerErrors))
 	showInterleaving(out, e.Interleaving)
 	showIndented(out, "notes", notes, len(notes))
 	fmt.Fprintf(out, "  trace hash: %s\n", e.Hash)
@@ -54,6 +55,7 @@ func showFailure(out io.Writer, t *stress.TestReport, f *stress.Failure) {
 	fmt.Fprintf(out, "  stalls: %s\n", escape.Line(stallsOf(e)))
 	showIndented(out, "output", e.Output, shownOutput)
 	showIndented(out, "stacks", stackLines(e.Stack), shownStack)
+	showIndented(out, "server errors", e.ServerErrors, shownOutput)
 	showInterleaving(out, e.Interleaving)
 	if f.Diverges {
 		fmt.Fprintf(out, "  warning: a second run had another trace hash, so the replay may differ; the test may depend on memory addresses\n")

@@ -27,6 +27,9 @@ type alone struct {
 	shortWaits   int    // see pace
 	records      bool   // see point
 	linger       linger
+
+	forwards    []forward
+	connections []*stream // see track
 }
 
 func (s *system) aloneEvent(m *wire.Message) {
@@ -79,7 +82,7 @@ func (s *system) bootAlone() {
 // node connects to a guest that is alone, or sends it a signal.
 func (s *system) mayBeWoken() bool {
 	if s.alone.deadline != 0 {
-		return s.waiting > 0 && len(s.syncs)+len(s.net.remote) > 0
+		return s.waiting > 0 && (len(s.syncs) > 0 || s.awaitsServer())
 	}
 	return s.waiting > 0 || hooks.Signals
 }

@@ -93,6 +93,7 @@
 //	waits.go     tells which goroutine or thread waits for which socket or mutex
 //	race.go      the output of the race detector
 //	alone.go     a guest that is the only node, such as a test binary
+//	outside.go   the servers of such a guest, and the places that it tries to reach in vain
 //	linger.go    the goroutines that such a guest leaves at its exit
 //
 // # The tracer's interface

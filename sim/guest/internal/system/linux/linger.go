@@ -58,7 +58,7 @@ func (s *system) endsLinger(next int64) bool {
 	}
 	l.work += stepWork
 	l.stuck = next == 0 && !s.mayBeWoken()
-	over := l.stuck || next > l.until || l.work >= lingerWork || runtime.NumGoroutine() == 1
+	over := l.stuck || next > l.until && !s.awaitsServer() || l.work >= lingerWork || runtime.NumGoroutine() == 1
 	if hooks.Mono < s.alone.deadline && (!over || s.locks.waiting > 0 && s.locks.cycle(hooks.Mono) != nil) {
 		return false
 	}

@@ -112,14 +112,16 @@ func (t *stream) connectTCP(to wire.Addr) errno {
 	}
 	t.local.inet, t.peer.inet = n.route(t.local.inet, to)
 	t.state, t.unreported = streamConnecting, true
+	to = t.forwarded(to)
 	if n.isLocal(to.IP()) {
 		t.connectLocal()
 		return syscall.EINPROGRESS
 	}
 	n.lastID += 2
-	t.s.emit(&wire.Message{
+	t.s.emit(t.s.stamped(&wire.Message{
 		Kind: wire.Connect, ID: n.lastID, Local: t.local.inet, Peer: to, N: int64(t.options.reuse()),
-	})
+	}))
+	t.s.alone.track(t)
 	t.attach(n.lastID)
 	return syscall.EINPROGRESS
 }
@@ -353,7 +355,7 @@ func (t *stream) send(b []byte, _ *sockaddr) (int, errno) {
 		return 0, syscall.EAGAIN
 	case t.twin == nil:
 		t.unacked += n
-		t.s.emit(&wire.Message{Kind: wire.Data, ID: t.id, Data: b[:n]})
+		t.s.emit(t.s.stamped(&wire.Message{Kind: wire.Data, ID: t.id, Data: b[:n]}))
 	case t.twin.closed: // the write succeeds, and draws a reset
 		t.fail(syscall.ECONNRESET)
 	default:

@@ -70,6 +70,7 @@ func (u *udpSocket) send(b []byte, to *sockaddr) (int, errno) {
 		return 0, u.takeError()
 	case u.writeShut:
 		return 0, syscall.EPIPE
+	case u.s.sendsOutside(source, destination, b):
 	case !u.s.net.isLocal(destination.IP()):
 		m := wire.Message{Kind: wire.Datagram, Local: source, Peer: destination, Data: b}
 		if u.connected {

@@ -1,0 +1,155 @@
+package stress
+
+import (
+	"cmp"
+	"fmt"
+	"net/netip"
+	"regexp"
+	"slices"
+	"strings"
+
+	"distsim/internal/guests/suite"
+	"distsim/sim/run"
+)
+
+// A miss is a place that a test has tried to reach, and where nothing simulated listens. On the real machine, a real
+// service may. See suite.Missed.
+type miss string
+
+func missesIn(output []string) (all []miss) {
+	for _, line := range output {
+		if rest, ok := strings.CutPrefix(line, suite.Missed); ok {
+			place, _, _ := strings.Cut(rest, "; ")
+			all = append(all, miss(place))
+		}
+	}
+	return all
+}
+
+// address is not valid for a host name or a Unix socket.
+func (m miss) address() netip.AddrPort {
+	_, text, _ := strings.Cut(string(m), " ")
+	address, _ := netip.ParseAddrPort(text)
+	return address
+}
+
+// remedy names the flag that puts a server there, or is "".
+func (m miss) remedy() string {
+	if strings.HasSuffix(string(m), "/.s.PGSQL.5432") {
+		return "add --with postgres, and connect to localhost"
+	}
+	for _, kind := range []string{postgres, redis} {
+		switch a := m.address(); {
+		case m == miss("host "+kind), a.Port() == usualPorts[kind] && a.Addr().IsLoopback():
+			return "add --with " + kind
+		case a.Port() == usualPorts[kind]:
+			return "add --with " + kind + ", and connect to localhost"
+		}
+	}
+	return ""
+}
+
+// reserved matches the names and addresses that no host has (RFC 2606 and 5737).
+var reserved = regexp.MustCompile(`^host (.*\.)?invalid$|^(tcp|udp) (192\.0\.2|198\.51\.100|203\.0\.113)\.`)
+
+// deliberate reports whether a test can only have expected to find nothing there.
+func (m miss) deliberate() bool {
+	const discardPort = 9
+	return m.address().IsValid() && m.address().Port() <= discardPort || reserved.MatchString(string(m))
+}
+
+func (m miss) String() string {
+	text := "it tries to reach " + string(m) + ", where nothing simulated listens"
+	if remedy := m.remedy(); remedy != "" {
+		text += "; " + remedy
+	}
+	return text
+}
+
+// noteMisses remembers those of a run, and adds their remedies to its output.
+func (p *Package) noteMisses(o *Outcome) {
+	for i, line := range o.Output {
+		for _, m := range missesIn([]string{line}) {
+			p.missed.LoadOrStore(o.Test.Name, true)
+			if m.remedy() == "" {
+				continue
+			}
+			o.Output[i] += "; " + m.remedy()
+			if note := "it skips itself: " + m.String(); o.Skipped && !slices.Contains(o.Notes, note) {
+				o.Notes = append(o.Notes, note)
+			}
+		}
+	}
+}
+
+// mayReachService reports whether go test could touch a real service with a test, or with any of its subtests.
+func (p *Package) mayReachService(t Test) bool {
+	_, missed := p.missed.Load(t.Name)
+	return missed || len(p.Servers) > 0
+}
+
+var unreachable = regexp.MustCompile(`connection refused|no such host|no route to host|network is unreachable|dial (tcp|udp|unix)`)
+
+// missOf returns a miss that may have caused a failure, or "". It is certain if the failure says so, or the test
+// itself has looked for a database.
+func missOf(o *Outcome) (m miss, certain bool) {
+	all := slices.DeleteFunc(missesIn(o.Output), miss.deliberate)
+	own := all
+	if o.Subtest != "" {
+		own = slices.DeleteFunc(missesIn(o.printedLines), miss.deliberate)
+	}
+	if i := slices.IndexFunc(own, func(m miss) bool { return m.remedy() != "" }); i >= 0 {
+		return own[i], true
+	}
+	if len(all) == 0 {
+		return "", false
+	}
+	messages := o.Summary + "\n" + strings.Join(o.errors, "\n")
+	return slices.Concat(own, all)[0], unreachable.MatchString(messages)
+}
+
+// diagnoseAlone is diagnose for a test that go test must not run.
+func (p *Package) diagnoseAlone(groups []*group) (result, reason string, err error) {
+	const notChecked = "go test was not run, as it could reach a real service"
+	var cause, doubt string
+	for _, g := range groups {
+		why, maybe, err := p.causesAlone(g.example)
+		switch {
+		case err != nil:
+			return Fail, "", err
+		case why != "":
+			cause = cmp.Or(cause, why)
+		case maybe != "":
+			doubt = cmp.Or(doubt, maybe)
+		default:
+			return Fail, "it fails on every seed; " + notChecked, nil
+		}
+	}
+	if doubt != "" {
+		return Inconclusive, fmt.Sprintf("it may matter that %s; %s", doubt, notChecked), nil
+	}
+	return Unsupported, cause, nil
+}
+
+// causesAlone returns the known cause of a failure, or else a possible one.
+func (p *Package) causesAlone(o *Outcome) (known, possible string, err error) {
+	m, certain := missOf(o)
+	if certain {
+		return m.String(), "", nil
+	}
+	if known, err = p.needsMoreTime(o); known != "" || err != nil {
+		return known, "", err
+	}
+	if slices.ContainsFunc(missesIn(o.Output), miss.deliberate) && m == "" && unreachable.MatchString(o.Summary) {
+		return "", "", nil
+	}
+	switch known = p.causeOf(o); {
+	case m != "":
+		possible = m.String()
+	case o.Kind == run.HangProperty:
+		possible = "it computes for seconds without waiting, and may only be slow"
+	default:
+		possible = p.possibleCauseOf(o)
+	}
+	return known, possible, nil
+}

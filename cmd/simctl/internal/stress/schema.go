@@ -1,0 +1,108 @@
+package stress
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"distsim/cmd/simctl/internal/pgsetup"
+)
+
+// A schemaFile is a script for psql.
+type schemaFile struct{ name, text string }
+
+// readSchema takes files, and folders of migrations.
+func readSchema(paths []string) (all []schemaFile, err error) {
+	for _, path := range paths {
+		names, err := schemaNames(path)
+		if err != nil {
+			return nil, fmt.Errorf("--schema: %w", err)
+		}
+		for _, name := range names {
+			text, err := os.ReadFile(name)
+			if err != nil {
+				return nil, fmt.Errorf("--schema: %w", err)
+			}
+			all = append(all, schemaFile{name, string(text)})
+		}
+	}
+	return all, nil
+}
+
+func schemaNames(path string) (names []string, err error) {
+	if info, err := os.Stat(path); err != nil || !info.IsDir() {
+		return []string{path}, err
+	}
+	entries, err := os.ReadDir(path)
+	for _, entry := range entries {
+		if name := entry.Name(); strings.HasSuffix(name, ".sql") && !strings.HasSuffix(name, ".down.sql") {
+			names = append(names, filepath.Join(path, name))
+		}
+	}
+	if err == nil && names == nil {
+		err = fmt.Errorf("the folder %s has no file *.sql", path)
+	}
+	return names, err
+}
+
+// A setupScript creates users and databases, and loads the schema into each database.
+type setupScript struct {
+	lines   []string
+	origins map[int]string // file:line, by the number of a line of the schema
+}
+
+func newSetupScript(endpoints []endpoint, schema []schemaFile) *setupScript {
+	s := &setupScript{origins: map[int]string{}}
+	users, databases := map[string]bool{}, map[string]bool{}
+	var owned []endpoint
+	for _, e := range endpoints {
+		if schema == nil && e.user == "postgres" && e.database == "postgres" {
+			continue
+		}
+		s.add(fmt.Sprintf("\\set user '%s'\n\\set db '%s'", e.user, e.database), "")
+		if !users[e.user] {
+			s.add(pgsetup.CreateUser, "")
+		}
+		if !databases[e.database] {
+			s.add(pgsetup.CreateDatabase, "")
+			owned = append(owned, e)
+		}
+		users[e.user], databases[e.database] = true, true
+	}
+	for _, e := range owned {
+		for _, file := range schema {
+			s.add(fmt.Sprintf(`\connect "%s" "%s"`, e.database, e.user), "") // each file has a session of its own
+			s.add(file.text+"\n;", file.name)
+		}
+	}
+	return s
+}
+
+func (s *setupScript) add(text, file string) {
+	for i, line := range strings.Split(text, "\n") {
+		s.lines = append(s.lines, line)
+		if file != "" {
+			s.origins[len(s.lines)] = fmt.Sprintf("%s:%d", file, i+1)
+		}
+	}
+}
+
+func (s *setupScript) String() string { return strings.Join(s.lines, "\n") }
+
+var psqlError = regexp.MustCompile(`\n +psql:[^:\s]+:(\d+): ((?:ERROR|error).*)`)
+
+// explain names the user's file if that has caused an error.
+func (s *setupScript) explain(err error) error {
+	m := psqlError.FindStringSubmatch(err.Error())
+	if m == nil {
+		return fmt.Errorf("--with postgres: %w", err)
+	}
+	line, _ := strconv.Atoi(m[1]) // digits
+	if s.origins[line] == "" {
+		return fmt.Errorf("--with postgres: %s", m[2])
+	}
+	return fmt.Errorf("--schema: %s: %s", s.origins[line], m[2])
+}

@@ -1,0 +1,79 @@
+package stress
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"distsim/internal/guests/suite"
+	"distsim/sim"
+)
+
+// shownStatements is how many requests and replies an interleaving has beside its other steps.
+const shownStatements = 20
+
+// statements collects the last requests to servers, and their replies, up to the first error of the test.
+type statements struct {
+	steps    []suite.Step
+	failed   bool
+	failedAt time.Duration
+}
+
+// watch has a process report its statements, and passes its other steps on.
+func (s *statements) watch(p *suite.Process) {
+	other := p.Step
+	p.Statement = s.add
+	p.Step = func(step suite.Step) {
+		if step.Action == suite.FailsTheTest && !s.failed {
+			s.failed, s.failedAt = true, step.At
+		}
+		other(step)
+	}
+}
+
+func (s *statements) add(step suite.Step) {
+	if !s.failed || step.At <= s.failedAt {
+		s.steps = append(s.steps[max(0, len(s.steps)+1-shownStatements):], step)
+	}
+}
+
+// withStatements merges some into an interleaving, by time.
+func withStatements(rows []Step, statements []suite.Step) []Step {
+	for _, s := range statements {
+		i := slices.IndexFunc(rows, func(row Step) bool { return row.At > s.At })
+		if i < 0 {
+			i = len(rows)
+		}
+		rows = slices.Insert(rows, i, Step{Step: s})
+	}
+	return rows
+}
+
+var (
+	postgresError = regexp.MustCompile(`^(ERROR|FATAL|PANIC):  `)
+	postgresMore  = regexp.MustCompile(`^((DETAIL|HINT|CONTEXT|STATEMENT):  |\t)`)
+	redisError    = regexp.MustCompile(`^([^\[].*)?\(error\) `) // a title in brackets is housekeeping
+	packetDetails = regexp.MustCompile(` \(port \d+→.*$`)
+)
+
+// serverErrors returns the errors in PostgreSQL's log, and those among the replies of Redis, which logs none.
+func (o *Options) serverErrors(records []sim.Record) (lines []string) {
+	inError := false
+	for i := range records {
+		r := &records[i]
+		if !r.Node.IsServer() {
+			continue
+		}
+		switch kind := o.Servers[r.Node.Ordinal()-1].kind(); {
+		case kind == postgres && r.Kind == sim.KindLog:
+			inError = postgresError.MatchString(r.Text) || inError && postgresMore.MatchString(r.Text)
+			if inError {
+				lines = append(lines, "postgres: "+r.Text)
+			}
+		case kind == redis && r.Kind == sim.KindSend && redisError.MatchString(r.Text):
+			lines = append(lines, "redis: "+strings.TrimPrefix(packetDetails.ReplaceAllString(r.Text, ""), "(error) "))
+		}
+	}
+	return lines
+}
