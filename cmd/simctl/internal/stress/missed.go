@@ -49,8 +49,8 @@ func (m miss) remedy() string {
 	return ""
 }
 
-// reserved matches the names and addresses that no host has (RFC 2606 and 5737).
-var reserved = regexp.MustCompile(`^host (.*\.)?invalid$|^(tcp|udp) (192\.0\.2|198\.51\.100|203\.0\.113)\.`)
+// reserved matches the names and addresses that no host has (RFC 2606, 3849 and 5737).
+var reserved = regexp.MustCompile(`^host (.*\.)?invalid$|^(tcp|udp) (192\.0\.2|198\.51\.100|203\.0\.113)\.|^(tcp|udp) \[2001:db8:`)
 
 // deliberate reports whether a test can only have expected to find nothing there.
 func (m miss) deliberate() bool {

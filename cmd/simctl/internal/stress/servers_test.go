@@ -79,6 +79,21 @@ func TestSweepSeedsVaryTheRepliesOfAFreshServer(t *testing.T) {
 	wantMatch(t, "the interleaving", actions(failing[0]), `_test.go:\d+ → redis: GET visits.*→ redis: GET visits.*← redis: OK.*fails the test\n$`)
 }
 
+func TestSweepServerAnswersOverIPv6(t *testing.T) {
+	sweep.Only(t)
+	if o := replayed(t, withRedis(t), "TestRedisOverIPv6", 1); o.Kind != "" {
+		t.Errorf("got %s: %s, want a pass", o.Kind, o.Summary)
+	}
+}
+
+func TestMissesOverIPv6AreNamed(t *testing.T) {
+	o := replayed(t, services(t, Options{Timeout: time.Minute}, nil), "TestMissesOverIPv6", 1)
+	want := []miss{"tcp [::1]:6379", "tcp [fd00::5]:80", "udp [fd00::5]:53"}
+	if got := missesIn(o.Output); !slices.Equal(got, want) || got[0].remedy() != "add --with redis" {
+		t.Errorf("got the misses %q, want %q, and the flag for the first", got, want)
+	}
+}
+
 func TestSweepWaitsBesideAServer(t *testing.T) {
 	sweep.Only(t)
 	p := withRedis(t)

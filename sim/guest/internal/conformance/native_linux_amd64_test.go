@@ -30,7 +30,7 @@ func TestUnderTracer(t *testing.T) {
 	self := guest.Native(t, os.Args[0])
 	for _, c := range cases() {
 		t.Run(c.Name, func(t *testing.T) {
-			if out := traced(t, 1, self.Node("-test.v", "-test.run=^TestOnLinux$/^"+c.Name+"$")); !strings.Contains(out, "--- PASS: TestOnLinux/"+c.Name+" ") {
+			if out := traced(t, 1, forCase(self, c.Name).Node("-test.v", "-test.run=^TestOnLinux$/^"+c.Name+"$")); !strings.Contains(out, "--- PASS: TestOnLinux/"+c.Name+" ") {
 				t.Error(out)
 			}
 		})

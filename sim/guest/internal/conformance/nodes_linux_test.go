@@ -112,7 +112,7 @@ func exploreRole() {
 		fmt.Println(name, addresses, cause(err))
 	}
 	fmt.Println(must(net.InterfaceAddrs()), must(net.InterfaceByIndex(2)).Name)
-	for _, address := range []string{"n1:7", "n1:8", "10.0.0.9:7", "[::1]:7"} {
+	for _, address := range []string{"n1:7", "n1:8", "10.0.0.9:7", "[::1]:7", "[2001:db8::1]:7"} {
 		_, err := net.Dial("tcp", address)
 		fmt.Println(address, cause(err))
 	}
@@ -216,7 +216,8 @@ nowhere.example [] lookup nowhere.example: no such host
 n1:7 <nil>
 n1:8 connection refused
 10.0.0.9:7 no route to host
-[::1]:7 address family not supported by protocol
+[::1]:7 connection refused
+[2001:db8::1]:7 network is unreachable
 listen at n1: cannot assign requested address
 outbound 10.0.1.1
 some reads are short: true

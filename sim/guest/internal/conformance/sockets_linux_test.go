@@ -15,7 +15,7 @@ import (
 	"distsim/sim"
 )
 
-var socketCases = slices.Concat(tcpCases, udpCases, localCases)
+var socketCases = slices.Concat(tcpCases, udpCases, localCases, ipv6Cases)
 
 // mirror is the address of a node that sends every packet back. A guest that connects to it reaches its own
 // listeners, but through the simulator's network. Without one the cases use loopback.

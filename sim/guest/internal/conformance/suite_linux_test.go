@@ -30,7 +30,7 @@ func TestInGuest(t *testing.T) {
 		t.Run(c.Name, func(t *testing.T) {
 			w := sim.New(sim.Config{Seed: 1, Records: true, Net: sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 5*time.Millisecond)}})
 			defer w.Close()
-			w.AddClient(suite.Node("-test.v", "-test.run=^"+c.Name+"$"))
+			w.AddClient(forCase(suite, c.Name).Node("-test.v", "-test.run=^"+c.Name+"$"))
 			w.RunClients(sim.Time(time.Hour))
 			if out := output(w); len(w.Violations()) > 0 || !strings.Contains(out, "--- PASS: "+c.Name+" ") {
 				t.Errorf("%v\n%s", w.Violations(), out)

@@ -16,6 +16,11 @@ var udpCases = []testing.InternalTest{
 	{Name: "UDPRefused", F: udpRefused},
 	{Name: "UDPQueueIsBounded", F: udpQueueIsBounded},
 	{Name: "UDPReadMakesRoom", F: udpReadMakesRoom},
+	{Name: "UDPTypeOfService", F: udpTypeOfService},
+	{Name: "UDPPacketInfo", F: udpPacketInfo},
+	{Name: "UDPSegments", F: udpSegments},
+	{Name: "UDPBatches", F: udpBatches},
+	{Name: "UDPForcedBuffers", F: forcedBuffers},
 }
 
 func listenUDP(t *testing.T) *net.UDPConn {

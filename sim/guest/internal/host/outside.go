@@ -127,6 +127,9 @@ func (n *node) missed(m *wire.Message) {
 func (o *outside) describe(m *wire.Message) string {
 	ip, port := m.Peer.IP(), m.Peer.Port()
 	address := netip.AddrPortFrom(netip.AddrFrom4([4]byte{byte(ip >> 24), byte(ip >> 16), byte(ip >> 8), byte(ip)}), port)
+	if ipv6, ok := netip.AddrFromSlice(m.Data); ok {
+		address = netip.AddrPortFrom(ipv6, port)
+	}
 	switch m.N {
 	case wire.MissedTCP:
 		if address.Addr().IsLoopback() && wire.IsEphemeral(port) && o.ownPorts[port] {

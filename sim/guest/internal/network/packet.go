@@ -30,6 +30,7 @@ type packet struct {
 	data     []byte
 
 	udp  bool
+	tos  byte // of a datagram
 	asks bool // for an answer. UDP: if no socket takes it. TCP: without delay, as the sender has a small buffer
 
 	// The two ends of the connection, by numbers that their nodes never use again. This keeps the segments

@@ -51,7 +51,7 @@ func (w *TimeWait) blocks(at wire.Addr, reuse wire.Reuse, now time.Duration) boo
 		return false
 	}
 	for a, e := range w.ends { //simlint:allow maprange it only asks whether any end matches
-		overlaps := a.local == at || at.IP() == 0 && a.local.Port() == at.Port()
+		overlaps := a.local == at || at.IP() == 0 && a.local == wire.At(a.local.IP(), at.Port()) // 0.0.0.0 does not cover ::1
 		if overlaps && e.reuse&reuse == 0 && now-e.since < waitTime {
 			return true
 		}

@@ -34,20 +34,22 @@ const (
 
 // The notes of calls.go about sockets and polling.
 const (
-	socketKinds   = "TCP and UDP over IPv4, Unix streams and datagrams, and the lists of `NETLINK_ROUTE`"
+	socketKinds   = "TCP and UDP over IPv4 and [IPv6](#ipv6), Unix streams and datagrams, and the lists of `NETLINK_ROUTE`"
 	goSocketKinds = "the same, but a Unix datagram socket cannot be bound to a name, send or receive"
 	onlyStreams   = "only `SOCK_STREAM`"
 	noAutobind    = "a Unix socket gets no automatic name: an empty address gives a reported EINVAL for a stream, and " +
 		"has no effect for datagrams"
 	noDisconnect  = "no multicast or broadcast; `AF_UNSPEC` does not disconnect, but gives EAFNOSUPPORT"
-	socketOptions = "address and port reuse, buffer sizes, timeouts, keep-alive and a `SO_LINGER` of 0 take effect; " +
-		"`TCP_NODELAY`, `TCP_CORK` and a few others are only stored; `TCP_INFO` has only the state, in which " +
+	socketOptions = "address and port reuse, buffer sizes, timeouts, keep-alive, a `SO_LINGER` of 0, `IPV6_V6ONLY` and " +
+		"the [options of datagrams](#network) take effect; `SO_RCVBUFFORCE` and `SO_SNDBUFFORCE` need root, which only Go guests are; " +
+		"`TCP_NODELAY`, `TCP_CORK`, `IP_MTU_DISCOVER`, `UDP_GRO` and a few others are only stored; `TCP_INFO` has only the state, in which " +
 		"a FIN counts as acknowledged at once; `SO_ERROR`, `SO_TYPE` and the like can be read; other options give a " +
 		"reported ENOPROTOOPT"
-	messageFlags = "no `MSG_OOB`, `MSG_ERRQUEUE` or `MSG_FASTOPEN`; `MSG_MORE` is ignored"
-	onlyRights   = "flags as for `sendto`; no control message but `SCM_RIGHTS`"
-	noControl    = "flags as for `sendto`; no control messages"
-	noSignals    = "no signal interrupts it"
+	messageFlags    = "no `MSG_OOB`, `MSG_ERRQUEUE` or `MSG_FASTOPEN`; `MSG_MORE` is ignored"
+	controlMessages = "flags as for `sendto`; no control messages but `SCM_RIGHTS` and [those of datagrams](#network)"
+	noRights        = "the same, without `SCM_RIGHTS`"
+	batches         = "as `sendmsg` and `recvmsg`; the timeout is not updated"
+	noSignals       = "no signal interrupts it"
 )
 
 // The notes of calls.go about memory.

@@ -74,7 +74,10 @@
 //	network.go   ports, routes, and the events of the network
 //	socket.go    the calls on sockets
 //	sockaddr.go  encodes addresses
+//	ipv6.go      IPv6 on loopback, and dual-stack sockets
 //	sockopt.go   socket options
+//	control.go   control messages
+//	mmsg.go      sendmmsg and recvmmsg in a Go guest
 //	stream.go    TCP and Unix stream connections
 //	listener.go  listen and accept
 //	timewait.go  TIME-WAIT

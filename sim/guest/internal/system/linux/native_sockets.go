@@ -132,19 +132,19 @@ func (k *Kernel) sendmsg(c socketCall) (int, errno) {
 }
 
 func (k *Kernel) parseRights(control []byte) (passed []*description, e errno) {
-	for h, ok := load[syscall.Cmsghdr](control); ok; h, ok = load[syscall.Cmsghdr](control) {
-		if h.Len < syscall.SizeofCmsghdr || h.Len > uint64(len(control)) {
-			return nil, syscall.EINVAL
-		}
-		if h.Level != syscall.SOL_SOCKET || h.Type != syscall.SCM_RIGHTS {
+	messages, e := parseControl(control)
+	if e != 0 {
+		return nil, e
+	}
+	for _, m := range messages {
+		if m.level != syscall.SOL_SOCKET || m.kind != syscall.SCM_RIGHTS {
 			_, e = k.s.refuse("a control message other than SCM_RIGHTS", syscall.EINVAL)
 			return nil, e
 		}
-		for b := range slices.Chunk(control[syscall.SizeofCmsghdr:h.Len&^3], 4) {
+		for b := range slices.Chunk(m.data[:len(m.data)&^3], 4) {
 			fd, _ := load[int32](b)
 			passed = append(passed, k.s.description(int(fd)))
 		}
-		control = control[min(int(h.Len+7)&^7, len(control)):]
 	}
 	if slices.Contains(passed, nil) {
 		return nil, syscall.EBADF

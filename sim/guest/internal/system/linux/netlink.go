@@ -20,6 +20,17 @@ type netInterface struct {
 	scope    uint8
 }
 
+// The numbers of the interfaces.
+const loopbackIndex, ethernetIndex = 1, 2
+
+// interfaceIndex is the number of the one that has a local address.
+func interfaceIndex(ip uint32) int {
+	if isLoopback(ip) {
+		return loopbackIndex
+	}
+	return ethernetIndex
+}
+
 func (n *network) interfaces() []netInterface {
 	const up = syscall.IFF_UP | syscall.IFF_RUNNING
 	return []netInterface{
@@ -45,6 +56,14 @@ func (i *netInterface) address(index int) []byte {
 	b := bytesOf(&syscall.IfAddrmsg{Family: syscall.AF_INET, Prefixlen: 8, Scope: i.scope, Index: uint32(index)})
 	b = appendAttribute(b, syscall.IFA_ADDRESS, appendIP(nil, i.ip))
 	return appendAttribute(b, syscall.IFA_LOCAL, appendIP(nil, i.ip))
+}
+
+// ipv6Address describes ::1.
+func ipv6Address() []byte {
+	b := bytesOf(&syscall.IfAddrmsg{Family: syscall.AF_INET6, Prefixlen: 128, Flags: syscall.IFA_F_PERMANENT,
+		Scope: syscall.RT_SCOPE_HOST, Index: loopbackIndex})
+	ip := encodeIPv6(loopbackIPv6)
+	return appendAttribute(b, syscall.IFA_ADDRESS, ip[:])
 }
 
 // route is that to the interface's own network. There is no default route.
@@ -78,16 +97,20 @@ func (k *netlinkSocket) send(b []byte, _ *sockaddr) (int, errno) {
 		}
 		reply = append(append(reply, bytesOf(&h)...), body...)
 	}
+	family := b[syscall.SizeofNlMsghdr]
 	for i, face := range k.s.net.interfaces() {
 		switch {
 		case request.Type == syscall.RTM_GETLINK:
 			add(syscall.RTM_NEWLINK, face.link(i+1))
-		case b[syscall.SizeofNlMsghdr] == syscall.AF_INET6:
+		case family == syscall.AF_INET6:
 		case request.Type == syscall.RTM_GETADDR:
 			add(syscall.RTM_NEWADDR, face.address(i+1))
 		default:
 			add(syscall.RTM_NEWROUTE, face.route(i+1))
 		}
+	}
+	if request.Type == syscall.RTM_GETADDR && family != syscall.AF_INET && k.s.net.hasIPv6 {
+		add(syscall.RTM_NEWADDR, ipv6Address())
 	}
 	add(syscall.NLMSG_DONE, make([]byte, 4))
 	k.replies = append(k.replies, reply)

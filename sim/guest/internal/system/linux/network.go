@@ -14,6 +14,7 @@ import (
 // carries the rest.
 type network struct {
 	ip       uint32 // of eth0
+	hasIPv6  bool   // on loopback, for all programs; see allowsIPv6
 	tcp, udp portTable
 	unix     map[string]*stream // that are bound, by unixKey
 	remote   map[int64]*stream  // connections with other nodes, by their number in the protocol
@@ -39,13 +40,13 @@ func (n *network) isLocal(ip uint32) bool { return ip == anyIP || ip == n.ip || 
 // route returns the two addresses that a packet from a bound address to a destination has.
 func (n *network) route(bound, to wire.Addr) (source, destination wire.Addr) {
 	if to.IP() == anyIP {
-		to = wire.At(loopbackIP, to.Port())
+		to = withIP(to, loopbackIP)
 	}
 	switch {
 	case bound.IP() != anyIP:
 		return bound, to
 	case isLoopback(to.IP()):
-		return wire.At(loopbackIP, bound.Port()), to
+		return withPort(withIP(to, loopbackIP), bound.Port()), to
 	}
 	return wire.At(n.ip, bound.Port()), to
 }
@@ -71,6 +72,7 @@ func (s *system) initNetwork() {
 // bootNetwork lets each incarnation begin at another ephemeral port.
 func (s *system) bootNetwork(m *wire.Message) {
 	s.net.ip, s.net.random = m.Local.IP(), hooks.Runtime.Random()|1
+	s.net.hasIPv6 = m.Errno != 0
 	s.net.tcp.last = int(m.N-1) * 1000
 	s.net.udp.last = s.net.tcp.last
 }
@@ -79,7 +81,7 @@ func (s *system) networkEvent(m *wire.Message) {
 	local := wire.At(s.net.ip, m.Local.Port())
 	switch m.Kind {
 	case wire.Datagram:
-		if !s.deliverDatagram(m.Peer, local, m.Data) && m.N == 1 {
+		if !s.deliverDatagram(ipHeader{m.Peer, local, byte(m.ID)}, m.Data) && m.N == 1 {
 			s.emit(&wire.Message{Kind: wire.Unreachable, Local: local, Peer: m.Peer})
 		}
 	case wire.Unreachable:
@@ -107,7 +109,7 @@ func (t *portTable) bind(k socket, a wire.Addr) errno {
 	for tries := 0; a.Port() == 0 && tries < count; tries++ {
 		t.last++
 		if port := uint16(wire.FirstEphemeral + t.last%count); len(t.bound[port]) == 0 {
-			a = wire.At(a.IP(), port)
+			a = withPort(a, port)
 		}
 	}
 	if a.Port() == 0 || t.conflicts(k, a) {
@@ -120,8 +122,8 @@ func (t *portTable) bind(k socket, a wire.Addr) errno {
 
 func (t *portTable) conflicts(k socket, a wire.Addr) bool {
 	return slices.ContainsFunc(t.bound[a.Port()], func(other socket) bool {
-		ip := other.base().local.inet.IP()
-		if other == k || ip != a.IP() && ip != anyIP && a.IP() != anyIP {
+		taken := other.base().local.inet
+		if other == k || !k.base().covers(a, taken) && !other.base().covers(taken, a) {
 			return false
 		}
 		both := func(o option) bool { return k.base().options[o] != 0 && other.base().options[o] != 0 }
@@ -137,13 +139,13 @@ func (t *portTable) release(k socket) {
 	}
 }
 
-// lookup returns the socket that gets a packet, or nil. A specific address goes before the wildcard, and
-// sockets that share an address share its traffic by the sender's port.
+// lookup returns the socket that gets a packet, or nil. A specific address goes before the wildcard, and that
+// before a dual-stack socket. Sockets that share an address share its traffic by the sender's port.
 func (t *portTable) lookup(from, to wire.Addr, eligible func(socket) bool) socket {
-	for _, ip := range [...]uint32{to.IP(), anyIP} {
+	for _, a := range [...]wire.Addr{to, withIP(to, anyIP), withPort(anyIPv6, to.Port())} {
 		group := make([]socket, 0, 4)
 		for _, k := range t.bound[to.Port()] {
-			if k.base().local.inet.IP() == ip && eligible(k) {
+			if p := k.base(); p.local.inet == a && p.covers(a, to) && eligible(k) {
 				group = append(group, k)
 			}
 		}
@@ -157,7 +159,7 @@ func (t *portTable) lookup(from, to wire.Addr, eligible func(socket) bool) socke
 // bindInet is bind(2) for TCP and UDP.
 func (s *system) bindInet(t *portTable, k socket, a wire.Addr) errno {
 	switch {
-	case k.base().local.inet.Port() != 0:
+	case k.base().local.inet.Port() != 0, k.base().options[optIPv6Only] != 0 && !isIPv6(a):
 		return syscall.EINVAL
 	case !s.net.isLocal(a.IP()):
 		return syscall.EADDRNOTAVAIL
@@ -167,7 +169,7 @@ func (s *system) bindInet(t *portTable, k socket, a wire.Addr) errno {
 
 // autobind gives a socket a port unless it has one.
 func (t *portTable) autobind(k socket) errno {
-	if k.base().local.inet.Port() == 0 && t.bind(k, 0) != 0 {
+	if wildcard := k.base().local.inet; wildcard.Port() == 0 && t.bind(k, wildcard) != 0 {
 		return syscall.EADDRNOTAVAIL
 	}
 	return 0

@@ -14,6 +14,7 @@ const (
 	sysGetrandom     = 318
 	sysMemfdCreate   = 319
 	sysCopyFileRange = 326
+	sysSendmmsg      = 307
 )
 
 // archCalls names the system calls from number 0 on. A dash stands for an unused number.

@@ -14,6 +14,7 @@ const (
 	sysGetrandom     = syscall.SYS_GETRANDOM
 	sysMemfdCreate   = 279
 	sysCopyFileRange = 285
+	sysSendmmsg      = syscall.SYS_SENDMMSG
 )
 
 // archCalls names the system calls from number 0 on. A dash stands for an unused number.

@@ -33,8 +33,28 @@ func (t *stream) forwarded(to wire.Addr) wire.Addr {
 			return f.server
 		}
 	}
-	s.emit(&wire.Message{Kind: wire.Missed, N: wire.MissedTCP, Peer: t.peer.inet})
+	s.missed(wire.MissedTCP, t.peer.inet)
 	return to
+}
+
+// missed reports a local address or one of IPv4. The Data of the effect is the IP, if that is of IPv6.
+func (s *system) missed(protocol int64, to wire.Addr) {
+	m := wire.Message{Kind: wire.Missed, N: protocol, Peer: to}
+	if ip := encodeIPv6(to); isIPv6(to) {
+		m.Data = ip[:]
+	}
+	s.emit(&m)
+}
+
+// missedIPv6 precedes an attempt to reach another machine over IPv6.
+func (p *endpoint) missedIPv6(ip [16]byte, port uint16) {
+	m := wire.Message{Kind: wire.Missed, N: wire.MissedUDP, Peer: wire.Addr(port), Data: ip[:]}
+	if p.isTCP() {
+		m.N = wire.MissedTCP
+	}
+	if p.s.alone.deadline != 0 {
+		p.s.emit(&m)
+	}
 }
 
 // missedUnix follows an attempt to connect to a path that does not exist.
@@ -63,10 +83,10 @@ func (s *system) sendsOutside(from, to wire.Addr, data []byte) (taken bool) {
 		answer := slices.Clone(data)
 		answer[2] |= dnsResponse
 		answer[3] = dnsRecursionAvailable | dnsNameError
-		s.deliverDatagram(to, from, answer)
+		s.deliverDatagram(ipHeader{from: to, to: from}, answer)
 		return true
 	default:
-		s.emit(&wire.Message{Kind: wire.Missed, N: wire.MissedUDP, Peer: to})
+		s.missed(wire.MissedUDP, to)
 	}
 	return false
 }

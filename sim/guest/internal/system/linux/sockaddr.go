@@ -16,16 +16,22 @@ type sockaddr struct {
 	path string // begins with a zero byte if it is abstract
 }
 
+// shortSockaddrInet6 is the size of struct sockaddr_in6 without its scope, which a program may leave out.
+const shortSockaddrInet6 = syscall.SizeofSockaddrInet6 - 4
+
 // parseSockaddr decodes an address for a socket of a family.
 func parseSockaddr(family int, b []byte) (sockaddr, errno) {
 	switch {
 	case len(b) < 2 || family == syscall.AF_INET && len(b) < syscall.SizeofSockaddrInet4:
 		return sockaddr{}, syscall.EINVAL
+	case family == syscall.AF_INET6 && len(b) < shortSockaddrInet6:
+		return sockaddr{}, syscall.EINVAL
 	case int(b[0]) != family:
 		return sockaddr{}, syscall.EAFNOSUPPORT
 	case family == syscall.AF_INET:
-		ip := uint32(b[4])<<24 | uint32(b[5])<<16 | uint32(b[6])<<8 | uint32(b[7])
-		return sockaddr{inet: wire.At(ip, uint16(b[2])<<8|uint16(b[3]))}, 0
+		return sockaddr{inet: wire.At(decodeIP([4]byte(b[4:])), portOf(b))}, 0
+	case family == syscall.AF_INET6:
+		return sockaddr{inet: withPort(decodeIPv6([16]byte(b[8:])), portOf(b))}, 0
 	case family == syscall.AF_UNIX:
 		path := b[2:]
 		if end := slices.Index(path, 0); end > 0 {
@@ -36,6 +42,20 @@ func parseSockaddr(family int, b []byte) (sockaddr, errno) {
 	return sockaddr{}, 0
 }
 
+// parseDestination is parseSockaddr for a peer. A UDP socket of IPv6 also takes addresses of IPv4.
+func (p *endpoint) parseDestination(b []byte) (sockaddr, errno) {
+	if p.family == syscall.AF_INET6 && p.kind == syscall.SOCK_DGRAM && len(b) > 0 && b[0] == syscall.AF_INET {
+		return parseSockaddr(syscall.AF_INET, b)
+	}
+	a, e := parseSockaddr(p.family, b)
+	if withPort(a.inet, 0) == foreignIPv6 {
+		p.missedIPv6([16]byte(b[8:]), a.inet.Port())
+	}
+	return a, e
+}
+
+func portOf(sockaddr []byte) uint16 { return uint16(sockaddr[2])<<8 | uint16(sockaddr[3]) }
+
 // store encodes an address into the program's buffer, whose size it replaces by that of the address.
 func (a sockaddr) store(family int, to unsafe.Pointer, size *uint32) {
 	if to == nil {
@@ -45,6 +65,10 @@ func (a sockaddr) store(family int, to unsafe.Pointer, size *uint32) {
 	switch family {
 	case syscall.AF_INET:
 		b = appendIP(append(b, byte(a.inet.Port()>>8), byte(a.inet.Port())), a.inet.IP())[:syscall.SizeofSockaddrInet4]
+	case syscall.AF_INET6:
+		ip := encodeIPv6(a.inet)
+		b = append(b, byte(a.inet.Port()>>8), byte(a.inet.Port()), 0, 0, 0, 0)
+		b = append(b, ip[:]...)[:syscall.SizeofSockaddrInet6]
 	case syscall.AF_NETLINK:
 		b = b[:syscall.SizeofSockaddrNetlink]
 	case syscall.AF_UNIX:
@@ -55,6 +79,10 @@ func (a sockaddr) store(family int, to unsafe.Pointer, size *uint32) {
 	}
 	copy(unsafe.Slice((*byte)(to), *size), b)
 	*size = uint32(len(b))
+}
+
+func decodeIP(b [4]byte) uint32 {
+	return uint32(b[0])<<24 | uint32(b[1])<<16 | uint32(b[2])<<8 | uint32(b[3])
 }
 
 func appendIP(b []byte, ip uint32) []byte {

@@ -54,7 +54,7 @@ func (p *endpoint) read(d *description, b []byte) (int, errno) {
 	return min(size, len(b)), e
 }
 
-func (p *endpoint) write(d *description, b []byte) (int, errno) { return p.sendTo(d, b, nil, 0) }
+func (p *endpoint) write(d *description, b []byte) (int, errno) { return p.sendTo(d, b, nil, nil, 0) }
 
 func (p *endpoint) blocker(d *description, flags int, timeout option) blocker {
 	b := p.s.blocker(d)
@@ -80,17 +80,21 @@ func (p *endpoint) receiveFrom(d *description, b []byte, flags int) (size int, f
 	return size, from, e
 }
 
-func (p *endpoint) sendTo(d *description, b, address []byte, flags int) (int, errno) {
+// sendTo takes control messages only for UDP.
+func (p *endpoint) sendTo(d *description, b, address, control []byte, flags int) (int, errno) {
 	if flags&(syscall.MSG_OOB|syscall.MSG_FASTOPEN) != 0 {
 		return p.s.refuse("MSG_OOB or MSG_FASTOPEN", syscall.EOPNOTSUPP)
 	}
 	var to *sockaddr
 	if len(address) > 0 {
-		a, e := parseSockaddr(p.family, address)
+		a, e := p.parseDestination(address)
 		if e != 0 {
 			return 0, e
 		}
 		to = &a
+	}
+	if len(control) > 0 {
+		return d.resource.(*udpSocket).sendWith(b, to, control)
 	}
 	k, wait := d.resource.(socket), p.blocker(d, flags, optSendTimeout)
 	return wait.all(&p.writable, b, func(rest []byte) (int, errno) { return k.send(rest, to) })
@@ -121,6 +125,8 @@ func (s *system) initSockets() {
 	s.onSocket(syscall.SYS_RECVFROM, socketCall.recvfrom)
 	s.onSocket(syscall.SYS_SENDMSG, socketCall.sendmsg)
 	s.onSocket(syscall.SYS_RECVMSG, socketCall.recvmsg)
+	s.onBatch(sysSendmmsg, socketCall.sendmmsg)
+	s.onBatch(syscall.SYS_RECVMMSG, socketCall.recvmmsg)
 	s.keepDatagramsWhole(syscall.SYS_WRITEV, socketCall.writev)
 	s.keepDatagramsWhole(syscall.SYS_READV, socketCall.readv)
 }
@@ -157,12 +163,15 @@ func (s *system) socket(c *call) (int, errno) {
 	protocol := c.int(2)
 	kind, flags := typ&socketKindMask, socketFlags(typ)
 	p := endpoint{s: s, family: family, kind: kind, options: defaultOptions}
+	if family == syscall.AF_INET6 {
+		p.local.inet = anyIPv6
+	}
 	switch {
-	case family == syscall.AF_INET6:
+	case family == syscall.AF_INET6 && !s.allowsIPv6():
 		return 0, syscall.EAFNOSUPPORT
 	case family == syscall.AF_NETLINK && protocol == syscall.NETLINK_ROUTE:
 		return s.install(&netlinkSocket{endpoint: p}, flags)
-	case family != syscall.AF_INET && family != syscall.AF_UNIX:
+	case !p.isIP() && family != syscall.AF_UNIX:
 		return s.refuse("a socket of family "+itoa(int(uint16(family))), syscall.EAFNOSUPPORT)
 	case kind == syscall.SOCK_STREAM && (protocol == 0 || protocol == syscall.IPPROTO_TCP):
 		return s.install(&stream{endpoint: p}, flags)
@@ -187,7 +196,7 @@ func (c socketCall) bind() (int, errno) {
 }
 
 func (c socketCall) connect() (int, errno) {
-	to, e := parseSockaddr(c.family, c.bytes(1))
+	to, e := c.parseDestination(c.bytes(1))
 	if e != 0 {
 		return 0, e
 	}
@@ -205,7 +214,7 @@ func (c socketCall) connect() (int, errno) {
 		}
 		return 0, e
 	})
-	if e == syscall.EAGAIN && c.family == syscall.AF_INET { // SO_SNDTIMEO has expired; see socket(7)
+	if e == syscall.EAGAIN && c.isIP() { // SO_SNDTIMEO has expired; see socket(7)
 		e = syscall.EINPROGRESS
 	}
 	return 0, e
@@ -271,7 +280,7 @@ func (c socketCall) sendto() (int, errno) {
 	buf := c.bytes(1)
 	flags := c.int(3)
 	destAddr := c.bytes(4)
-	return c.sendTo(c.d, buf, destAddr, flags)
+	return c.sendTo(c.d, buf, destAddr, nil, flags)
 }
 
 func (c socketCall) recvfrom() (int, errno) {
@@ -302,23 +311,37 @@ func received(size, room, flags int) int {
 }
 
 func (c socketCall) sendmsg() (int, errno) {
-	h, flags := (*syscall.Msghdr)(c.pointer(1)), c.int(2)
-	if h.Controllen > 0 {
+	msg, flags := (*syscall.Msghdr)(c.pointer(1)), c.int(2)
+	return c.sendMessage(msg, flags)
+}
+
+func (c socketCall) sendMessage(h *syscall.Msghdr, flags int) (int, errno) {
+	if _, isUDP := c.socket.(*udpSocket); h.Controllen > 0 && (!isUDP || c.s.legacy) {
 		return c.s.refuse("a control message on a socket", syscall.EINVAL)
 	}
-	return c.sendTo(c.d, gather(unsafe.Slice(h.Iov, h.Iovlen)), unsafe.Slice(h.Name, h.Namelen), flags)
+	address, control := unsafe.Slice(h.Name, h.Namelen), unsafe.Slice(h.Control, h.Controllen)
+	return c.sendTo(c.d, gather(unsafe.Slice(h.Iov, h.Iovlen)), address, control, flags)
 }
 
 func (c socketCall) recvmsg() (int, errno) {
-	h, flags := (*syscall.Msghdr)(c.pointer(1)), c.int(2)
+	msg, flags := (*syscall.Msghdr)(c.pointer(1)), c.int(2)
+	return c.receiveMessage(msg, flags)
+}
+
+func (c socketCall) receiveMessage(h *syscall.Msghdr, flags int) (int, errno) {
 	size, room, from, e := c.scatter(unsafe.Slice(h.Iov, h.Iovlen), flags)
 	if e != 0 {
 		return 0, e
 	}
 	c.storeSender(from, unsafe.Pointer(h.Name), &h.Namelen)
-	h.Controllen, h.Flags = 0, 0
+	h.Flags = 0
 	if size > room {
 		h.Flags = syscall.MSG_TRUNC
+	}
+	if u, ok := c.socket.(*udpSocket); ok && u.latest != (ipHeader{}) && !c.s.legacy {
+		storeControl(h, u.describe(u.latest))
+	} else {
+		h.Controllen = 0
 	}
 	return received(size, room, flags), 0
 }
@@ -327,7 +350,7 @@ func (c socketCall) vectors() []syscall.Iovec {
 	return unsafe.Slice((*syscall.Iovec)(c.pointer(1)), c.int(2))
 }
 
-func (c socketCall) writev() (int, errno) { return c.sendTo(c.d, gather(c.vectors()), nil, 0) }
+func (c socketCall) writev() (int, errno) { return c.sendTo(c.d, gather(c.vectors()), nil, nil, 0) }
 
 func (c socketCall) readv() (int, errno) {
 	size, room, _, e := c.scatter(c.vectors(), 0)

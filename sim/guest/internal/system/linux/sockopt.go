@@ -25,6 +25,8 @@ const (
 	optKeepInterval
 	optKeepCount
 	optUserTimeout
+	optTOS // of datagrams
+	optPacketInfo
 
 	// These have no effect.
 	optBroadcast
@@ -33,28 +35,46 @@ const (
 	optQuickAck
 	optDeferAccept
 	optFastOpen
-	optTOS
 	optTTL
-	optPacketInfo
 	optMTUDiscover
+
+	// Semantics 1 lacks those from here on.
+	optReceiveTOS
+	optIPv6Only
+	optClass // the TOS of IPv6
+	optReceiveClass
+	optPacketInfo6
+	optSegment
+
+	// These have no effect either.
+	optMTUDiscover6
+	optDontFragment
+	optHops
+	optMulticastHops
+	optCoalesce
 
 	optionCount
 )
+
+const firstNewOption = optReceiveTOS
 
 type optionValues [optionCount]int64
 
 // The options that package syscall lacks.
 const soReusePort, soIncomingNapiID, tcpUserTimeout, tcpFastOpen = 15, 56, 18, 23
+const ipv6DontFrag, udpSegment, udpGRO = 62, 103, 104
 
 const (
-	defaultBuffer = 212992
-	maxBuffer     = 8 << 20
-	maxKeepAlive  = 32767
+	defaultBuffer   = 212992
+	maxBuffer       = 8 << 20
+	maxForcedBuffer = 1<<31 - 2
+	maxKeepAlive    = 32767
 )
 
 var defaultOptions = optionValues{
 	optLinger: -1, optReceiveBuffer: defaultBuffer, optSendBuffer: defaultBuffer,
 	optKeepIdle: 7200, optKeepInterval: 75, optKeepCount: 9, optQuickAck: 1, optTTL: 64, optMTUDiscover: 1,
+	optMTUDiscover6: 1, optHops: 64, optMulticastHops: 1,
 }
 
 // An optionSpec is an option's name in the system calls, and the range of its values; 0 to 0 for a flag.
@@ -86,20 +106,38 @@ var optionSpecs = [optionCount]optionSpec{
 	optTTL:            {syscall.SOL_IP, syscall.IP_TTL, -1, 255},
 	optPacketInfo:     {syscall.SOL_IP, syscall.IP_PKTINFO, 0, 0},
 	optMTUDiscover:    {syscall.SOL_IP, syscall.IP_MTU_DISCOVER, 0, 5},
+	optReceiveTOS:     {syscall.SOL_IP, syscall.IP_RECVTOS, 0, 0},
+	optIPv6Only:       {syscall.SOL_IPV6, syscall.IPV6_V6ONLY, 0, 0},
+	optClass:          {syscall.SOL_IPV6, syscall.IPV6_TCLASS, -1, 255},
+	optReceiveClass:   {syscall.SOL_IPV6, syscall.IPV6_RECVTCLASS, 0, 0},
+	optPacketInfo6:    {syscall.SOL_IPV6, syscall.IPV6_RECVPKTINFO, 0, 0},
+	optMTUDiscover6:   {syscall.SOL_IPV6, syscall.IPV6_MTU_DISCOVER, 0, 5},
+	optDontFragment:   {syscall.SOL_IPV6, ipv6DontFrag, 0, 0},
+	optHops:           {syscall.SOL_IPV6, syscall.IPV6_UNICAST_HOPS, -1, 255},
+	optMulticastHops:  {syscall.SOL_IPV6, syscall.IPV6_MULTICAST_HOPS, -1, 255},
+	optSegment:        {syscall.IPPROTO_UDP, udpSegment, 0, 1<<16 - 1},
+	optCoalesce:       {syscall.IPPROTO_UDP, udpGRO, 0, 0},
 }
 
-func (p *endpoint) isTCP() bool { return p.family == syscall.AF_INET && p.kind == syscall.SOCK_STREAM }
+func (p *endpoint) isIP() bool  { return p.family == syscall.AF_INET || p.family == syscall.AF_INET6 }
+func (p *endpoint) isTCP() bool { return p.isIP() && p.kind == syscall.SOCK_STREAM }
 
 // option finds the one that a call names.
 func (c socketCall) option() (option, errno) {
 	level, name := c.int(1), c.int(2)
 	switch {
-	case level != syscall.SOL_SOCKET && c.family != syscall.AF_INET:
+	case level != syscall.SOL_SOCKET && !c.isIP():
 		return 0, syscall.EOPNOTSUPP
-	case level == syscall.SOL_IPV6 || level == syscall.SOL_TCP && !c.isTCP():
+	case level == syscall.SOL_IPV6 && c.family != syscall.AF_INET6,
+		level == syscall.SOL_TCP && !c.isTCP(),
+		level == syscall.IPPROTO_UDP && c.isTCP() && !c.s.legacy:
 		return 0, syscall.ENOPROTOOPT
 	}
-	for o, spec := range optionSpecs {
+	known := optionSpecs[:]
+	if c.s.legacy {
+		known = known[:firstNewOption]
+	}
+	for o, spec := range known {
 		if spec.level == level && spec.name == name {
 			return option(o), 0
 		}
@@ -109,15 +147,36 @@ func (c socketCall) option() (option, errno) {
 	return 0, e
 }
 
+// settable is option for setsockopt, with which root can also enlarge a buffer beyond the usual limit.
+func (c socketCall) settable() (o option, spec optionSpec, e errno) {
+	level, name := c.int(1), c.int(2)
+	switch {
+	case level != syscall.SOL_SOCKET || name != syscall.SO_RCVBUFFORCE && name != syscall.SO_SNDBUFFORCE || c.s.legacy:
+		o, e = c.option()
+		return o, optionSpecs[o], e
+	case c.s.user != 0:
+		return 0, spec, syscall.EPERM
+	case name == syscall.SO_RCVBUFFORCE:
+		o = optReceiveBuffer
+	default:
+		o = optSendBuffer
+	}
+	spec = optionSpecs[o]
+	spec.most = maxForcedBuffer
+	return o, spec, 0
+}
+
 func (c socketCall) setsockopt() (int, errno) {
-	o, e := c.option()
+	o, spec, e := c.settable()
 	if e != 0 {
 		return 0, e
 	}
 	value, ok := decodeOption(o, c.bytes(3))
-	switch spec := optionSpecs[o]; {
-	case !ok:
+	switch {
+	case !ok, o == optIPv6Only && c.local.inet.Port() != 0:
 		return 0, syscall.EINVAL
+	case value == -1 && spec.least == -1 && o >= firstNewOption:
+		value = defaultOptions[o]
 	case spec.most == 0:
 		value = int64(min(uint64(value), 1))
 	case o == optReceiveBuffer || o == optSendBuffer:
@@ -215,7 +274,7 @@ func (c socketCall) property() (value int32, ok bool) {
 		switch {
 		case c.isTCP():
 			return syscall.IPPROTO_TCP, true
-		case c.family == syscall.AF_INET:
+		case c.isIP():
 			return syscall.IPPROTO_UDP, true
 		}
 		return 0, true

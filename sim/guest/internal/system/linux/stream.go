@@ -101,7 +101,9 @@ func (t *stream) connect(to sockaddr) errno {
 
 func (t *stream) connectTCP(to wire.Addr) errno {
 	n := &t.s.net
-	switch {
+	switch e := t.checkVersion(to); {
+	case e != 0:
+		return e
 	case isGroup(to.IP()):
 		return syscall.ENETUNREACH
 	case isLoopback(t.local.inet.IP()) && !n.isLocal(to.IP()):

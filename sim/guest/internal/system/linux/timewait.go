@@ -17,8 +17,16 @@ func (t *stream) checkTimeWait(a wire.Addr) errno {
 	if t.s.legacy || a.Port() == 0 || t.local.inet.Port() != 0 {
 		return 0
 	}
-	t.s.emit(&wire.Message{Kind: wire.Bind, Local: a, N: int64(t.options.reuse()), Time: hooks.Mono})
-	return t.s.ask()
+	for _, covered := range [...]wire.Addr{withPort(loopbackIPv6, a.Port()), wire.At(a.IP(), a.Port())} {
+		if !t.covers(a, covered) {
+			continue
+		}
+		t.s.emit(&wire.Message{Kind: wire.Bind, Local: covered, N: int64(t.options.reuse()), Time: hooks.Mono})
+		if e := t.s.ask(); e != 0 {
+			return e
+		}
+	}
+	return 0
 }
 
 // enterTimeWait precedes the end of what a socket sends to its twin.

@@ -12,15 +12,25 @@ import (
 // datagramOverhead is about what Linux charges a receive buffer for a datagram, beside its payload.
 const datagramOverhead = 768
 
+// maxSegments is into how many datagrams one buffer can be cut.
+const maxSegments = 64
+
+// An ipHeader is what a datagram has beside its payload.
+type ipHeader struct {
+	from, to wire.Addr
+	tos      byte // or the traffic class of IPv6
+}
+
 type datagram struct {
-	from wire.Addr
+	ipHeader
 	data []byte
 }
 
 type udpSocket struct {
 	endpoint
 	queue               []datagram
-	queued              int64 // bytes, with overhead
+	queued              int64    // bytes, with overhead
+	latest              ipHeader // of what the last call of receive has returned; zero if that was no datagram
 	readShut, writeShut bool
 }
 
@@ -29,9 +39,10 @@ func (u *udpSocket) bind(a sockaddr) errno { return u.s.bindInet(&u.s.net.udp, u
 // route binds the socket if need be, and returns the addresses of a datagram.
 func (u *udpSocket) route(to wire.Addr) (source, destination wire.Addr, e errno) {
 	n := &u.s.net
-	switch {
+	switch e = u.checkVersion(to); {
 	case isGroup(to.IP()):
 		_, e = u.s.refuse("multicast or broadcast", syscall.ENETUNREACH)
+	case e != 0:
 	case isLoopback(u.local.inet.IP()) && !n.isLocal(to.IP()):
 		e = syscall.EINVAL
 	default:
@@ -51,7 +62,10 @@ func (u *udpSocket) connect(to sockaddr) errno {
 	return e
 }
 
-func (u *udpSocket) send(b []byte, to *sockaddr) (int, errno) {
+func (u *udpSocket) send(b []byte, to *sockaddr) (int, errno) { return u.sendWith(b, to, nil) }
+
+// sendWith is send with control messages.
+func (u *udpSocket) sendWith(b []byte, to *sockaddr, control []byte) (int, errno) {
 	switch {
 	case to == nil && !u.connected:
 		return 0, syscall.EDESTADDRREQ
@@ -60,27 +74,65 @@ func (u *udpSocket) send(b []byte, to *sockaddr) (int, errno) {
 	case to.inet.Port() == 0:
 		return 0, syscall.EINVAL
 	}
-	source, destination, e := u.route(to.inet)
+	t, e := u.prepare(to.inet, control)
 	switch {
 	case e != 0:
 		return 0, e
-	case len(b) > wire.MaxDatagram:
+	case len(b) > maxPayload(t.to):
 		return 0, syscall.EMSGSIZE
 	case u.pending != 0:
 		return 0, u.takeError()
 	case u.writeShut:
 		return 0, syscall.EPIPE
-	case u.s.sendsOutside(source, destination, b):
-	case !u.s.net.isLocal(destination.IP()):
-		m := wire.Message{Kind: wire.Datagram, Local: source, Peer: destination, Data: b}
+	case t.segment == 0 || len(b) == 0:
+		u.transmit(t.ipHeader, b)
+	case len(b) > maxSegments*t.segment:
+		return 0, syscall.EINVAL
+	default:
+		for at := 0; at < len(b); at += t.segment {
+			u.transmit(t.ipHeader, b[at:min(at+t.segment, len(b))])
+		}
+	}
+	return len(b), 0
+}
+
+// maxPayload is larger for IPv6, whose limit does not count its own header.
+func maxPayload(to wire.Addr) int {
+	if isIPv6(to) {
+		return wire.MaxDatagram + 20
+	}
+	return wire.MaxDatagram
+}
+
+// prepare combines the route, the socket's options and the control messages.
+func (u *udpSocket) prepare(to wire.Addr, control []byte) (t transmission, e errno) {
+	if t.from, t.to, e = u.route(to); e != 0 {
+		return t, e
+	}
+	t.segment = int(u.options[optSegment])
+	t.tos = byte(u.options[optTOS])
+	if isIPv6(to) {
+		t.tos = byte(u.options[optClass])
+	}
+	messages, e := parseControl(control)
+	for i := 0; i < len(messages) && e == 0; i++ {
+		e = u.apply(messages[i], &t)
+	}
+	return t, e
+}
+
+func (u *udpSocket) transmit(h ipHeader, b []byte) {
+	switch {
+	case u.s.sendsOutside(h.from, h.to, b):
+	case !u.s.net.isLocal(h.to.IP()):
+		m := wire.Message{Kind: wire.Datagram, ID: int64(h.tos), Local: h.from, Peer: h.to, Data: b}
 		if u.connected {
 			m.N = 1
 		}
 		u.s.emit(&m)
-	case !u.s.deliverDatagram(source, destination, b) && destination == u.peer.inet:
+	case !u.s.deliverDatagram(h, b) && h.to == u.peer.inet:
 		u.refused()
 	}
-	return len(b), 0
 }
 
 // refused handles the notice that the peer's port is closed.
@@ -102,10 +154,10 @@ func (s *system) udpSocketFor(from, to wire.Addr) *udpSocket {
 }
 
 // deliverDatagram reports whether there is a socket for it. That drops it if its queue is full.
-func (s *system) deliverDatagram(from, to wire.Addr, data []byte) bool {
-	u := s.udpSocketFor(from, to)
+func (s *system) deliverDatagram(h ipHeader, data []byte) bool {
+	u := s.udpSocketFor(h.from, h.to)
 	if u != nil && u.queued < u.options[optReceiveBuffer] {
-		u.queue = append(u.queue, datagram{from, slices.Clone(data)})
+		u.queue = append(u.queue, datagram{h, slices.Clone(data)})
 		u.queued += int64(len(data)) + datagramOverhead
 		u.readable.signal()
 	}
@@ -113,6 +165,7 @@ func (s *system) deliverDatagram(from, to wire.Addr, data []byte) bool {
 }
 
 func (u *udpSocket) receive(b []byte, peek bool) (int, sockaddr, errno) {
+	u.latest = ipHeader{}
 	switch {
 	case u.pending != 0:
 		return 0, sockaddr{}, u.takeError()
@@ -122,6 +175,7 @@ func (u *udpSocket) receive(b []byte, peek bool) (int, sockaddr, errno) {
 		return 0, sockaddr{}, syscall.EAGAIN
 	}
 	g := u.queue[0]
+	u.latest = g.ipHeader
 	if !peek {
 		u.queue[0], u.queue = datagram{}, u.queue[1:]
 		u.queued -= int64(len(g.data)) + datagramOverhead

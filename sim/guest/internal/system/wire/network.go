@@ -1,6 +1,6 @@
 package wire
 
-// An Addr is an IPv4 address<<16 | port.
+// An Addr is an IPv4 address<<16 | port. Within a machine, a bit above those marks an address of IPv6.
 type Addr int64
 
 // IP is the address without the port.
@@ -21,7 +21,7 @@ const (
 	Data                         // both ways; Data
 	Fin                          // both ways: no more Data follows
 	Credit                       // both ways; N: how many more bytes of Data have left the buffer
-	Datagram                     // both ways; Peer; Local; Data; N: 1 if the sender wants to know of Unreachable
+	Datagram                     // both ways; Peer; Local; Data; ID: its TOS byte; N: 1 if the sender wants to know of Unreachable
 	Unreachable                  // both ways: no socket took a Datagram; Peer; Local
 	Listen                       // effect; Local; N: PortClosed, PortOpen or PortFull; ID: the receive buffer, or 0; Time: its Reuse
 	Connect                      // effect; Peer; Local; N: its Reuse

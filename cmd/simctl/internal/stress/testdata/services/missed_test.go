@@ -3,6 +3,7 @@ package services
 import (
 	"net"
 	"os"
+	"strings"
 	"testing"
 )
 
@@ -44,6 +45,19 @@ func TestMissesSocket(t *testing.T) {
 func TestSkipsWithoutRedis(t *testing.T) {
 	if _, err := net.Dial("tcp", "localhost:6379"); err != nil {
 		t.Skip()
+	}
+}
+
+func TestMissesOverIPv6(t *testing.T) {
+	net.Dial("tcp", "[::1]:6379")
+	net.Dial("tcp", "[fd00::5]:80")
+	net.Dial("udp", "[fd00::5]:53")
+}
+
+func TestRedisOverIPv6(t *testing.T) {
+	c := dial(t, "[::1]:6379")
+	if got, peer := c.do("PING"), c.RemoteAddr().String(); !strings.Contains(got, "PONG") || peer != "[::1]:6379" {
+		t.Errorf("got %q from %s", got, peer)
 	}
 }
 
