@@ -37,20 +37,17 @@ func (p *Package) causeIn(o *Outcome, code, output string, calls bool) string {
 		return "a file is missing, " + file + ": of the real files, a test sees only those of its modules"
 	case noHost.MatchString(output):
 		return "it needs another host: a test can reach only its own listeners"
-	case usesMemStats.MatchString(code):
-		return "it reads memory statistics, which are zero in a guest"
 	case usesCollector.MatchString(code) && p.observesCollector():
 		return "it relies on the collector: in a guest, runtime.GC runs no finalizer or cleanup, and clears no weak pointer or pool"
 	}
-	return ""
+	return cmp.Or(firstLimit(limitsInMessages, output), firstLimit(limitsInCode, code))
 }
 
 var (
 	lineComment    = regexp.MustCompile(`(?m)(^|\s)//.*`)
 	noFile         = regexp.MustCompile(`([^\s"]+)"?: no such file or directory`)
 	noHost         = regexp.MustCompile(`no such host|network is unreachable|no route to host`)
-	refusal        = regexp.MustCompile(`not implemented|not supported|invalid argument`)
-	usesMemStats   = regexp.MustCompile(`\b(runtime\.ReadMemStats|testing\.AllocsPerRun)\(`)
+	refusal        = regexp.MustCompile(`not implemented|not supported|invalid argument|not permitted|protocol not available|is unreachable`)
 	usesCollector  = regexp.MustCompile(`\bruntime\.(GC|SetFinalizer|AddCleanup)\(|\bweak\.Make\b`)
 	showsCollector = regexp.MustCompile(`\b(runtime\.(SetFinalizer|AddCleanup|ReadMemStats)|weak\.Make|unique\.Make|sync\.Pool)\b`)
 )

@@ -18,6 +18,8 @@
 //	interleaving.go  its last steps
 //	sweep.go         many runs in parallel
 //	support.go       tells tests that cannot work in a guest from those that fail
+//	cause.go         what such a test lacks
+//	limits.go        the signs of the limits of guests
 //	native.go        asks go test about them
 //	shrink.go        the fewest stalls that still cause a failure
 //	report.go        the results

@@ -88,7 +88,7 @@ func TestSweepServerAnswersOverIPv6(t *testing.T) {
 
 func TestMissesOverIPv6AreNamed(t *testing.T) {
 	o := replayed(t, services(t, Options{Timeout: time.Minute}, nil), "TestMissesOverIPv6", 1)
-	want := []miss{"tcp [::1]:6379", "tcp [fd00::5]:80", "udp [fd00::5]:53"}
+	want := []miss{"tcp [::1]:6379", "tcp [2001:db8::5]:80", "udp [2001:db8::5]:53"}
 	if got := missesIn(o.Output); !slices.Equal(got, want) || got[0].remedy() != "add --with redis" {
 		t.Errorf("got the misses %q, want %q, and the flag for the first", got, want)
 	}

@@ -50,8 +50,8 @@ func TestSkipsWithoutRedis(t *testing.T) {
 
 func TestMissesOverIPv6(t *testing.T) {
 	net.Dial("tcp", "[::1]:6379")
-	net.Dial("tcp", "[fd00::5]:80")
-	net.Dial("udp", "[fd00::5]:53")
+	net.Dial("tcp", "[2001:db8::5]:80")
+	net.Dial("udp", "[2001:db8::5]:53")
 }
 
 func TestRedisOverIPv6(t *testing.T) {
