@@ -16,10 +16,12 @@
 //	outcome.go       what a run showed, and which failures are the same
 //	leaks.go         the goroutines that it has left
 //	interleaving.go  its last steps
+//	picker.go        chooses those that explain a failure
 //	sweep.go         many runs in parallel
 //	support.go       tells tests that cannot work in a guest from those that fail
 //	cause.go         what such a test lacks
 //	limits.go        the signs of the limits of guests
+//	alike.go         finds tests that fail for one cause
 //	native.go        asks go test about them
 //	shrink.go        the fewest stalls that still cause a failure
 //	report.go        the results

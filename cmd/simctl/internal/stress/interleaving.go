@@ -1,9 +1,11 @@
 package stress
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"distsim/internal/guests/suite"
 )
@@ -11,7 +13,8 @@ import (
 // A Step is one row of an interleaving.
 type Step struct {
 	suite.Step
-	Omitted int `json:"omitted_before,omitempty"` // steps since the previous row
+	Omitted int  `json:"omitted_before,omitempty"` // steps since the previous row
+	Folded  bool `json:"omitted_alike,omitempty"`  // each of those is like one of the rows
 
 	number int // from 0
 }
@@ -22,7 +25,35 @@ const shownSteps = 20
 // A recorder collects the steps of a run, up to the first error of the test.
 type recorder struct {
 	steps []Step
-	room  int // beyond minRoom
+	room  int               // beyond minRoom
+	spans map[likeness]span // of all steps, also those that it has forgotten
+}
+
+// A likeness is equal for steps that tell a reader the same.
+type likeness struct{ line, from, action string }
+
+// A span is the numbers of the first and the last of some steps, and how many there are.
+type span struct{ first, last, count int }
+
+// likeness ignores the numbers of goroutines, the length of a stall, and the details of a call of a dependency.
+func (s Step) likeness() likeness {
+	switch {
+	case s.Stall:
+		return likeness{s.Line, s.From, "stalls"}
+	case s.From != "" && strings.Contains(s.Line, "@"):
+		return likeness{from: s.From}
+	case strings.HasPrefix(s.Action, "starts goroutine "):
+		return likeness{s.Line, s.From, "starts"}
+	}
+	return likeness{s.Line, s.From, s.Action}
+}
+
+// testLine returns the line of a test file at which a step is, or that has led to it, or "".
+func (s Step) testLine() string {
+	if line := cmp.Or(s.From, s.Line); strings.Contains(line, "_test.go:") {
+		return line
+	}
+	return ""
 }
 
 const minRoom = 1 << 16
@@ -36,9 +67,22 @@ func (r *recorder) add(s suite.Step) {
 		}
 		next.number = last.number + 1
 	}
+	r.extendSpan(next)
 	if r.steps = append(r.steps, next); len(r.steps) > minRoom+r.room {
 		r.forget()
 	}
+}
+
+func (r *recorder) extendSpan(s Step) {
+	if r.spans == nil {
+		r.spans = map[likeness]span{}
+	}
+	like := s.likeness()
+	known, ok := r.spans[like]
+	if !ok {
+		known.first = s.number
+	}
+	r.spans[like] = span{known.first, s.number, known.count + 1}
 }
 
 // forget keeps the latest steps of each goroutine.
@@ -65,42 +109,30 @@ func involved(o *Outcome) (ids []int64) {
 	return ids
 }
 
-// interleaving picks the last steps of the goroutines that are involved, then the last stalls with the steps around
-// them, and then what else has happened last.
+// interleaving returns the rows that explain a failure best.
 func (r *recorder) interleaving(involved []int64) (rows []Step) {
-	var picked []int
-	// pick takes so many matching steps, from an index on in a direction, and returns their indexes.
-	pick := func(most, from, direction int, matches func(Step) bool) (found []int) {
-		for i := from; 0 <= i && i < len(r.steps) && len(found) < most && len(picked) < shownSteps; i += direction {
-			if !matches(r.steps[i]) {
-				continue
-			}
-			if found = append(found, i); !slices.Contains(picked, i) {
-				picked = append(picked, i)
-			}
-		}
-		return found
-	}
-	of := func(id int64) func(Step) bool { return func(s Step) bool { return s.Goroutine == id } }
-	end := len(r.steps) - 1
-	for _, id := range involved {
-		pick(min(4, 12/len(involved)), end, -1, of(id))
-	}
-	if picked != nil { // others may have gone on for long
-		end = slices.Max(picked)
-	}
-	for _, i := range pick(3, end, -1, func(s Step) bool { return s.Stall }) {
-		pick(1, i-1, -1, of(r.steps[i].Goroutine))
-		pick(1, i+1, 1, of(r.steps[i].Goroutine))
-	}
-	pick(shownSteps, end, -1, func(Step) bool { return true })
-	pick(shownSteps/4, end+1, 1, func(Step) bool { return true })
-
 	next := 0
-	for _, i := range slices.Sorted(slices.Values(picked)) {
+	for _, i := range r.pickSteps(involved) {
 		s := r.steps[i]
 		s.Omitted, next = s.number-next, s.number+1
 		rows = append(rows, s)
 	}
+	r.markFolds(rows)
 	return rows
+}
+
+// markFolds sets Step.Folded where no other sort of step can have been omitted.
+func (r *recorder) markFolds(rows []Step) {
+	shown := map[likeness]bool{}
+	for _, s := range rows {
+		shown[s.likeness()] = true
+	}
+	for i, s := range rows {
+		rows[i].Folded = s.Omitted > 0
+		for like, at := range r.spans {
+			if !shown[like] && at.first < s.number && at.last >= s.number-s.Omitted {
+				rows[i].Folded = false
+			}
+		}
+	}
 }

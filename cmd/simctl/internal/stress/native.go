@@ -3,9 +3,9 @@ package stress
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"maps"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -14,20 +14,21 @@ import (
 	"distsim/internal/child"
 )
 
-// A nativeRun is what go test has shown on the real machine.
+// A nativeRun is what a test has shown on the real machine.
 type nativeRun struct {
 	passed  bool
 	results map[string]string // of the subtests that have started
+	output  []string
 }
 
 // passesNatively reports whether the test of a failure, or one of its subtests, passes with go test. The subtests
-// below it do not count.
-func (p *Package) passesNatively(ctx context.Context, a Attempt, subtest string, timeout time.Duration) (bool, error) {
+// below it do not count. If it fails, output is what it has printed.
+func (p *Package) passesNatively(ctx context.Context, a Attempt, subtest string, timeout time.Duration) (passes bool, output []string, err error) {
 	r, err := p.runNatively(ctx, a, timeout)
 	name, narrower := cmp.Or(subtest, a.Test.Name), a.Test
 	result, started := r.results[name]
 	if err != nil || r.passed || subtest != "" && (result == Pass || result == Skip) {
-		return err == nil, err
+		return err == nil, nil, err
 	}
 	if subtest != "" && !started { // another has ended the process
 		narrower = narrower.alone(subtest)
@@ -39,8 +40,27 @@ func (p *Package) passesNatively(ctx context.Context, a Attempt, subtest string,
 	}
 	a.Test = narrower
 	r, err = p.runNatively(ctx, a, timeout)
-	return r.passed || subtest != "" && r.results[name] == Pass, err
+	if r.passed || subtest != "" && r.results[name] == Pass {
+		return true, nil, err
+	}
+	return false, r.outputOf(a.Test.Name, subtest), err
 }
+
+// outputOf returns the first and last lines of a test, or of one of its subtests if that has printed any.
+func (r nativeRun) outputOf(test, subtest string) []string {
+	const half = 15
+	lines := r.output
+	if own := (&Outcome{Output: lines}).transcript(test).lines[subtest]; own != nil {
+		lines = own
+	}
+	if omitted := len(lines) - 2*half; omitted > 1 {
+		return slices.Concat(lines[:half], []string{fmt.Sprintf("… %d more lines", omitted)}, tail(lines, half))
+	}
+	return lines
+}
+
+// nativeGrace is how long after its timeout a test is killed, which may be stuck in TestMain.
+const nativeGrace = time.Minute
 
 // runNatively runs a test as go test does, once for all its subtests.
 func (p *Package) runNatively(ctx context.Context, a Attempt, timeout time.Duration) (nativeRun, error) {
@@ -49,33 +69,73 @@ func (p *Package) runNatively(ctx context.Context, a Attempt, timeout time.Durat
 	}
 	opt := p.Options
 	opt.Skip = a.Test.Skip(opt.Skip)
-	args := []string{"test", p.ImportPath, "-json", "-count=1", "-vet=off", "-timeout=" + timeout.String(), "-run=" + a.Test.Pattern()}
-	args = slices.Concat(args, p.buildFlags(), opt.testFlags(a.Seed), []string{"-args"}, p.Args)
+	args := []string{"-test.v", "-test.paniconexit0", "-test.timeout=" + timeout.String(), "-test.run=" + a.Test.Pattern()}
+	args = slices.Concat(args, opt.testFlags(a.Seed), p.Args)
 	once, _ := p.native.LoadOrStore(fmt.Sprintf("%q", args), sync.OnceValues(func() (nativeRun, error) {
-		cmd := child.GoCommand(ctx, p.from, p.Env, args...)
-		out, err := cmd.CombinedOutput()
-		results, text := readEvents(string(out))
-		if err != nil && (cmd.ProcessState == nil || strings.Contains(text, p.ImportPath+" [build failed]")) {
-			return nativeRun{}, fmt.Errorf("cannot run %s with go test: %w\n%s", a.Test.Name, err, text)
+		binary, err := p.buildNatively(ctx)
+		if err != nil {
+			return nativeRun{}, fmt.Errorf("cannot run %s with go test: %w", a.Test.Name, err)
 		}
-		return nativeRun{err == nil, results}, nil
+		limited, cancel := context.WithTimeout(ctx, timeout+nativeGrace)
+		defer cancel()
+		cmd := child.Command(limited, p.source.Dir, binary, args...)
+		cmd.Env, cmd.OwnTemp = append(cmd.Environ(), p.Env...), true
+		out, err := cmd.CombinedOutput()
+		if cmd.ProcessState == nil {
+			return nativeRun{}, fmt.Errorf("cannot run %s with go test: %w", a.Test.Name, err)
+		}
+		lines := strings.Split(strings.TrimSuffix(string(out), "\n"), "\n")
+		return nativeRun{cmd.ProcessState.Success(), resultsIn(lines), lines}, nil
 	}))
 	return once.(func() (nativeRun, error))()
 }
 
-// readEvents returns the latest action of each test in the output of go test -json, or Fail, and the plain text.
-func readEvents(output string) (results map[string]string, text string) {
-	results = map[string]string{}
-	var plain strings.Builder
-	for line := range strings.Lines(output) {
-		var e struct{ Action, Test, Output string }
-		if json.Unmarshal([]byte(line), &e) != nil {
-			e.Output = line
-		}
-		plain.WriteString(e.Output)
-		if slices.Contains([]string{"run", Pass, Fail, Skip}, e.Action) && results[e.Test] != Fail {
-			results[e.Test] = e.Action
+// resultsIn returns the latest result of each test in the output of go test -v, or Fail, or "run" if it has not ended.
+func resultsIn(output []string) map[string]string {
+	results := map[string]string{}
+	for _, line := range output {
+		if m := subtestHeader.FindStringSubmatch(line); m != nil && m[1] == "RUN" && results[m[2]] != Fail {
+			results[m[2]] = "run"
+		} else if m := subtestEnd.FindStringSubmatch(line); m != nil && results[m[2]] != Fail {
+			results[m[2]] = strings.ToLower(m[1])
 		}
 	}
-	return results, plain.String()
+	return results
+}
+
+// A nativeBinary is the tests of a package, compiled for the real machine.
+type nativeBinary struct {
+	mu   sync.Mutex
+	file string // alone in a temporary folder; "": not built
+}
+
+// buildNatively returns the file of that binary, which it builds at the first call.
+func (p *Package) buildNatively(ctx context.Context) (string, error) {
+	p.real.mu.Lock()
+	defer p.real.mu.Unlock()
+	if p.real.file != "" {
+		return p.real.file, nil
+	}
+	dir, err := child.TempDir()
+	if err != nil {
+		return "", err
+	}
+	file := filepath.Join(dir, p.process.Name)
+	args := slices.Concat([]string{"test", "-c", "-vet=off", "-o", file}, p.buildFlags(), []string{p.ImportPath})
+	if _, err := child.Go(ctx, p.from, p.Env, args...); err != nil {
+		child.Remove(dir)
+		return "", err
+	}
+	p.real.file = file
+	return file, nil
+}
+
+// removeNativeBinaries is called when none of them runs.
+func (s *Sweep) removeNativeBinaries() {
+	for _, p := range s.Packages {
+		if p.real.file != "" {
+			child.Remove(filepath.Dir(p.real.file))
+			p.real.file = ""
+		}
+	}
 }

@@ -63,6 +63,10 @@ type Failure struct {
 	Example Example  `json:"example"`
 
 	Diverges bool `json:"diverges,omitempty"` // a second run of the example had another hash
+
+	NativeOutput []string `json:"native_output,omitempty"` // of the test on the real machine, if it fails there too
+	SameAs       string   `json:"same_as,omitempty"`       // the first test that fails for the same cause; only its example is shrunk
+	Alike        []string `json:"-"`                       // in that one: the others
 }
 
 // An Example is one run of a failure. Shrinking may have changed its seed.
@@ -153,7 +157,10 @@ func (t *tally) report(s Stalls) TestReport {
 	test.Result, test.Reason = t.result()
 	for _, g := range t.sorted() {
 		o := g.example
-		test.Failures = append(test.Failures, Failure{t.subtest, o.Kind, o.Summary, g.count, g.seeds, s.Example(o), g.diverges})
+		test.Failures = append(test.Failures, Failure{
+			Subtest: t.subtest, Kind: o.Kind, Summary: o.Summary, Count: g.count, Seeds: g.seeds, Example: s.Example(o),
+			Diverges: g.diverges, NativeOutput: g.native, SameAs: g.sameAs, Alike: g.alike,
+		})
 	}
 	return test
 }

@@ -55,6 +55,7 @@ type tally struct {
 	subtests  map[string]*tally // by name
 	anyFailed uint64            // the runs in which the test or a subtest has
 	goesOn    bool              // although it is settled, for the sake of its subtests
+	probed    bool              // further seeds have not helped another test that fails in the same way
 	givenUp   string            // why it gets no more seeds, although it is not settled
 }
 
@@ -70,6 +71,10 @@ type group struct {
 	example  *Outcome // with the fewest stalls
 	diverges bool
 	always   bool // its test fails on every seed
+
+	native []string // what the test has printed, if it fails with go test too
+	sameAs string   // the first test that fails for the same cause, if that is another
+	alike  []string // in that one: the others
 }
 
 const listedSeeds = 100
@@ -88,7 +93,7 @@ func (s *Sweep) Run(ctx context.Context) ([]*Report, error) {
 	if err := s.seeds(ctx, tallies, s.From, last); err != nil {
 		return nil, err
 	}
-	if err := each(s.Workers, slices.Values(tallies), func(t *tally) error { return s.drop(t.pkg, s.examine(ctx, t, last)) }); err != nil {
+	if err := s.examineAll(ctx, tallies, last); err != nil {
 		return nil, err
 	}
 	s.stopped = slices.ContainsFunc(failures(tallies), func(g *group) bool { return g.pkg.FailFast })
@@ -100,7 +105,8 @@ func (s *Sweep) Run(ctx context.Context) ([]*Report, error) {
 	if len(tallies) > 0 && !slices.ContainsFunc(tallies, func(t *tally) bool { return t.runs == 0 || t.unmatched < t.runs || t.leftOut != "" }) {
 		return nil, NoSubtest(tallies[0].Test)
 	}
-	groups := failures(tallies)
+	linkAlike(tallies)
+	groups := slices.DeleteFunc(failures(tallies), func(g *group) bool { return g.sameAs != "" })
 	if len(groups) > 0 && s.Shrinking != nil && ctx.Err() == nil {
 		s.Shrinking(len(groups))
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"path"
+	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
@@ -14,7 +15,7 @@ import (
 )
 
 // How much of a failure a sweep prints. Its replay prints all.
-const shownSeeds, shownOutput, shownStack = 8, 30, 60
+const shownSeeds, shownAlike, shownOutput, shownStack = 8, 8, 30, 60
 
 // Run prints the whole of a single run.
 func Run(out io.Writer, e *stress.Example, notes []string) {
@@ -31,10 +32,17 @@ func Run(out io.Writer, e *stress.Example, notes []string) {
 func showInterleaving(out io.Writer, steps []stress.Step) {
 	var text strings.Builder
 	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
+	from := map[int64]string{} // in the latest row of each goroutine
 	for _, s := range steps {
-		if s.Omitted > 0 {
+		if s.Folded {
+			fmt.Fprintf(table, "\t\t\t… %s like those shown\n", amount(s.Omitted, "step"))
+		} else if s.Omitted > 0 {
 			fmt.Fprintf(table, "\t\t\t… %s\n", amount(s.Omitted, "step"))
 		}
+		if s.From != "" && (s.Stall || s.From != from[s.Goroutine]) {
+			s.Action += " (from " + path.Base(s.From) + ")"
+		}
+		from[s.Goroutine] = s.From
 		who := "\t"
 		if s.Line != "" {
 			who = fmt.Sprintf("goroutine %d\t%s", s.Goroutine, path.Base(s.Line))
@@ -52,8 +60,10 @@ func showFailure(out io.Writer, t *stress.TestReport, f *stress.Failure) {
 	if t.Reason != "" {
 		fmt.Fprintf(out, "  %s\n", t.Reason)
 	}
+	showAlike(out, f)
 	fmt.Fprintf(out, "  stalls: %s\n", escape.Line(stallsOf(e)))
 	showIndented(out, "output", e.Output, shownOutput)
+	showIndented(out, "output of go test", f.NativeOutput, len(f.NativeOutput))
 	showIndented(out, "stacks", stackLines(e.Stack), shownStack)
 	showIndented(out, "server errors", e.ServerErrors, shownOutput)
 	showInterleaving(out, e.Interleaving)
@@ -65,6 +75,21 @@ func showFailure(out io.Writer, t *stress.TestReport, f *stress.Failure) {
 		where = " before -args"
 	}
 	fmt.Fprintf(out, "  replay: %s\n  debug:  add --debug%s to run it under Delve\n", e.Replay, where)
+}
+
+// showAlike names the other tests that fail for the same cause.
+func showAlike(out io.Writer, f *stress.Failure) {
+	if f.SameAs != "" {
+		fmt.Fprintf(out, "  the cause is the same as in %s\n", f.SameAs)
+	}
+	if f.Alike == nil {
+		return
+	}
+	names := strings.Join(f.Alike[:min(len(f.Alike), shownAlike)], ", ")
+	if len(f.Alike) > shownAlike {
+		names += ", …; -v lists all"
+	}
+	fmt.Fprintf(out, "  the same cause in %s: %s\n", amount(len(f.Alike), "more test"), names)
 }
 
 func someSeeds(f *stress.Failure) string {
@@ -94,12 +119,26 @@ func stalledLines(e *stress.Example) string {
 	}
 	var names []string
 	for _, line := range e.Lines {
-		names = append(names, path.Base(line))
+		names = append(names, path.Base(line)+originsOf(line, e.Interleaving))
 	}
 	if e.StallNS == 0 {
 		return "other goroutines run first at " + strings.Join(names, ", ")
 	}
 	return fmt.Sprintf("up to %v at %s", time.Duration(e.StallNS), strings.Join(names, ", "))
+}
+
+// originsOf names the lines of the test that have led to the stalls at a line, as far as an interleaving shows them.
+func originsOf(line string, steps []stress.Step) string {
+	var origins []string
+	for _, s := range steps {
+		if from := path.Base(s.From); s.Stall && s.From != "" && strings.HasSuffix(line, s.Line) && !slices.Contains(origins, from) {
+			origins = append(origins, from)
+		}
+	}
+	if origins == nil {
+		return ""
+	}
+	return " (from " + strings.Join(origins, " and ") + ")"
 }
 
 func stackLines(stack string) []string {

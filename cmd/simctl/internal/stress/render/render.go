@@ -23,9 +23,11 @@ func Package(out io.Writer, rep *stress.Report, titled, verbose bool) {
 		showIndented(out, "error", stackLines(rep.Error), len(rep.Error))
 	}
 	for _, t := range rep.Tests {
-		showOwn(out, &t, verbose)
+		if own := ownPart(&t); own != nil {
+			showOnce(out, *own, verbose)
+		}
 		for _, sub := range t.Subtests {
-			showTest(out, &sub, verbose)
+			showOnce(out, sub, verbose)
 		}
 	}
 	showSkipped(out, rep)
@@ -49,14 +51,25 @@ func Counts(rep *stress.Report) string {
 	return fmt.Sprintf("%s (%s)", cmp.Or(strings.Join(parts, ", "), "no test ran"), amount(rep.Runs, "run"))
 }
 
-// showOwn prints what a test has shown apart from its subtests.
-func showOwn(out io.Writer, t *stress.TestReport, verbose bool) {
+// ownPart returns what a test has shown apart from its subtests, or nil.
+func ownPart(t *stress.TestReport) *stress.TestReport {
 	switch {
 	case t.Itself == nil, t.Itself.Failed == 0 && t.Itself.Result == t.Result:
-		showTest(out, t, verbose)
+		return t
 	case t.Itself.Failed > 0:
-		showTest(out, t.Itself, verbose)
+		return t.Itself
 	}
+	return nil
+}
+
+// showOnce is showTest without the failures that the entry of another test covers, unless it is verbose.
+func showOnce(out io.Writer, t stress.TestReport, verbose bool) {
+	covered := func(f stress.Failure) bool { return f.SameAs != "" && !verbose }
+	if t.Result != stress.Fail && len(t.Failures) > 0 && covered(t.Failures[0]) {
+		return
+	}
+	t.Failures = slices.DeleteFunc(slices.Clone(t.Failures), covered)
+	showTest(out, &t, verbose)
 }
 
 func showTest(out io.Writer, t *stress.TestReport, verbose bool) {
@@ -64,7 +77,9 @@ func showTest(out io.Writer, t *stress.TestReport, verbose bool) {
 	case stress.Unsupported, stress.Inconclusive:
 		first := &t.Failures[0]
 		fmt.Fprintf(out, "\n%s: %s; it fails on every seed\n", t.Name, t.Result)
-		fmt.Fprintf(out, "  %s\n  %s: %s\n  replay: %s\n", escape.Line(t.Reason), first.Kind, escape.Line(first.Summary), first.Example.Replay)
+		fmt.Fprintf(out, "  %s\n  %s: %s\n", escape.Line(t.Reason), first.Kind, escape.Line(first.Summary))
+		showAlike(out, first)
+		fmt.Fprintf(out, "  replay: %s\n", first.Example.Replay)
 	case stress.Fail:
 		for i := range t.Failures {
 			showFailure(out, t, &t.Failures[i])

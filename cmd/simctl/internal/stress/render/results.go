@@ -41,7 +41,9 @@ func packageResult(r *stress.Report, verbose bool) gotest.Result {
 func testResult(t *stress.TestReport, verbose bool) gotest.Result {
 	var text strings.Builder
 	out := escape.NewWriter(&text)
-	showOwn(out, t, verbose || t.Result != stress.Pass)
+	if own := ownPart(t); own != nil {
+		showTest(out, own, verbose || t.Result != stress.Pass)
+	}
 	for _, sub := range t.Subtests {
 		if sub.Result != stress.Pass {
 			fmt.Fprintf(out, "%s: %s\n", sub.Name, sub.Result)

@@ -81,9 +81,9 @@ func TestNeedsOuterFile(t *testing.T) { want(t, "../../outside.txt", "outside\n"
 func TestSendsTooLate(t *testing.T) {
 	var closed atomic.Bool
 	go func() {
-		closed.Store(true) // @closes
+		closed.Store(true)
 	}()
-	codec.Encode() // @encodes
+	codec.Encode()
 	if closed.Load() {
 		t.Error("the stream is closed")
 	}
