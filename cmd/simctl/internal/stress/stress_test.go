@@ -66,6 +66,12 @@ func TestOrdinaryTestsPass(t *testing.T) {
 	}
 }
 
+func TestCodeThatInlinesAnIntrinsicRuns(t *testing.T) {
+	if o := runOnce(t, "TestConstantTime"); o.Kind != "" || o.Unmatched {
+		t.Errorf("got %q: %s, want a pass", o.Kind, o.Summary)
+	}
+}
+
 func TestPatternSelectsSubtests(t *testing.T) {
 	if r := sweepFeatures(t, "Sub[/t]ests/good", 1); r.Count(Pass) != 1 {
 		t.Errorf("got %+v, want a pass", r)

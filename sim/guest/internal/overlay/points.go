@@ -24,6 +24,9 @@ func points() []patch {
 			prepend("runtime/time.go", "newTimer", "when = simPace(when, getg().bubble)"),
 			prepend("runtime/time.go", "resetTimer", "when = simPace(when, getg().bubble)"),
 
+			// Its body only panics, and a package with NoIntrinsics calls it after inlining crypto/subtle.
+			prepend("crypto/internal/constanttime/constant_time.go", "boolToUint8", "if b { return 1 }; return 0"),
+
 			// The runtime links to the renamed functions: a stall inside its StorePointer would hide a pointer from the collector.
 			replace("sync/atomic/doc.go", "", "\nfunc ", "\nfunc sim"),
 			replace("sync/atomic/doc_64.go", "", "\nfunc ", "\nfunc sim"),

@@ -1,6 +1,7 @@
 package features
 
 import (
+	"crypto/subtle"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -68,5 +69,12 @@ func TestPollsFast(t *testing.T) {
 		if turns < 9000 || turns > 12_000 {
 			t.Errorf("%s: %d turns", name, turns)
 		}
+	}
+}
+
+func TestConstantTime(t *testing.T) {
+	first := t.Name()[0]
+	if subtle.ConstantTimeByteEq(first, 'T') != 1 || subtle.ConstantTimeByteEq(first, 't') != 0 {
+		t.Error("the comparison is wrong")
 	}
 }
