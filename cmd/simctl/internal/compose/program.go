@@ -26,7 +26,7 @@ func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error
 	files := hostFiles(nodes, slices.IndexFunc(nodes, func(other node) bool { return other.name == n.name }))
 	maps.Copy(files, s.Files)
 	if s.Image != "" {
-		return installedServer(s, options, files)
+		return installedServer(p, s, options, files)
 	}
 	if len(s.Command) == 0 && s.Role != project.Workload {
 		return nil, &project.Refusal{Service: s.Name, Key: "command", Why: "it is missing"}
@@ -50,6 +50,7 @@ func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error
 	}
 	program := guest.Installed(command[0])
 	program.Files = files
+	program.IPv6 = p.IPv6
 	program.Env = withDefaults(env, "HOSTNAME="+n.hostname(), "PYTHONUNBUFFERED=1")
 	if s.Restart && s.Role == project.Server {
 		program.Restart = restartDelay

@@ -39,7 +39,7 @@ func Installed(image string) (major int, err error) {
 }
 
 // installedServer returns the build function of a service with a known image.
-func installedServer(s *project.Service, options container.Options, files map[string]string) (func() sim.Node, error) {
+func installedServer(p *project.Project, s *project.Service, options container.Options, files map[string]string) (func() sim.Node, error) {
 	major, err := Installed(s.Image)
 	if err != nil {
 		return nil, &project.Refusal{Service: s.Name, Key: "image", Why: err.Error()}
@@ -54,6 +54,7 @@ func installedServer(s *project.Service, options container.Options, files map[st
 	}
 	maps.Copy(server.Files, files)
 	server.Env = s.Env
+	server.IPv6 = p.IPv6
 	server.Program = contained(server.Program, options)
 	return server.Node(args...), nil
 }

@@ -86,7 +86,8 @@ var rules = []rule{
 	{"services.*.volumes.[].bind", "create_host_path propagation recursive selinux", ignored, ""},
 	{"services.*.volumes.[].volume", "labels nocopy subpath", ignored, ""},
 
-	{"networks.*", "attachable driver driver_opts enable_ipv4 enable_ipv6 external internal ipam labels name", ignored, ""},
+	{"networks.*", "enable_ipv6", honoured, ""},
+	{"networks.*", "attachable driver driver_opts enable_ipv4 external internal ipam labels name", ignored, ""},
 	{"volumes.*", "driver driver_opts external name", honoured, ""},
 	{"volumes.*", "labels", ignored, ""},
 	{"secrets.*", "driver environment external file template_driver", honoured, ""},

@@ -257,8 +257,20 @@ func (r *reader) project() (*Project, error) {
 	for _, s := range r.active() {
 		p.Services = append(p.Services, s.Service)
 	}
+	p.IPv6 = enablesIPv6(merged)
 	p.Notes = r.allNotes()
 	return p, r.budget.exceeded()
+}
+
+// enablesIPv6 reports whether any network does, as all services are in one.
+func enablesIPv6(merged model) bool {
+	networks, _ := merged["networks"].(model)
+	for _, network := range networks {
+		if keys, _ := network.(model); strings.EqualFold(fmt.Sprint(keys["enable_ipv6"]), "true") {
+			return true
+		}
+	}
+	return false
 }
 
 func (r *reader) decode(merged model) (err error) {

@@ -75,6 +75,15 @@ configs: {motd: {content: "costs $$1"}}
 	})
 }
 
+func TestAnyNetworkEnablesIPv6(t *testing.T) {
+	for networks, want := range map[string]bool{
+		"{back: }": false, "{default: {enable_ipv6: false}}": false,
+		"{back: , default: {enable_ipv6: true}}": true, "{default: {enable_ipv6: '${T_NO:-true}'}}": true,
+	} {
+		equal(t, networks, services("  s: {command: a}\nnetworks: "+networks).load(t).IPv6, want)
+	}
+}
+
 func TestFormsGiveTheSameServices(t *testing.T) {
 	const db = "\n  db: {image: redis}"
 	want := services(`  web: {command: [run, "a b"], environment: {A: "1", B: x=y}, depends_on: {db: {condition: service_started}}}` + db).load(t)

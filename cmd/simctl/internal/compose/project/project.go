@@ -52,6 +52,7 @@ type Project struct {
 	CrashClients bool
 
 	Services []Service // that are active, by name
+	IPv6     bool      // a network has enable_ipv6
 
 	places places
 }
