@@ -30,14 +30,14 @@ type packet struct {
 	data     []byte
 
 	udp  bool
-	tos  byte // of a datagram
 	asks bool // for an answer. UDP: if no socket takes it. TCP: without delay, as the sender has a small buffer
 
 	// The two ends of the connection, by numbers that their nodes never use again. This keeps the segments
 	// of earlier connections out, which TCP does with initial sequence numbers and TIME-WAIT.
 	source, target uint64
 
-	// Segments are numbered, not bytes. Syn and SynAck have the number 0.
+	// Segments are numbered, not bytes. Syn and SynAck have the number 0. A datagram has its TOS byte in seq:
+	// another field would change the fingerprint of every packet.
 	seq    int64
 	last   bool // it carries the FIN
 	resent bool

@@ -11,7 +11,7 @@ func (s *Stack) sendDatagram(m *wire.Message) {
 	if len(m.Data) > wire.MaxDatagram {
 		return
 	}
-	p := &packet{name: unreachable, udp: true, tos: byte(m.ID), from: m.Local.Port(), to: m.Peer.Port()}
+	p := &packet{name: unreachable, udp: true, seq: m.ID, from: m.Local.Port(), to: m.Peer.Port()}
 	if m.Kind == wire.Datagram {
 		p.name, p.data, p.asks = s.name("udp", servicePort(p.from, p.to)), slices.Clone(m.Data), m.N == 1
 	}
@@ -34,7 +34,7 @@ func (s *Stack) onDatagram(from sim.NodeID, p *packet) {
 		}
 		return
 	}
-	m := wire.Message{Kind: wire.Datagram, ID: int64(p.tos), Peer: Address(from) | wire.Addr(p.from), Local: wire.Addr(p.to), Data: p.data}
+	m := wire.Message{Kind: wire.Datagram, ID: p.seq, Peer: Address(from) | wire.Addr(p.from), Local: wire.Addr(p.to), Data: p.data}
 	if p.name == unreachable {
 		m.Kind = wire.Unreachable
 	}

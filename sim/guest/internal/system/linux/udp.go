@@ -110,9 +110,10 @@ func (u *udpSocket) prepare(to wire.Addr, control []byte) (t transmission, e err
 		return t, e
 	}
 	t.segment = int(u.options[optSegment])
-	t.tos = byte(u.options[optTOS])
 	if isIPv6(to) {
 		t.tos = byte(u.options[optClass])
+	} else if !u.s.legacy {
+		t.tos = byte(u.options[optTOS])
 	}
 	messages, e := parseControl(control)
 	for i := 0; i < len(messages) && e == 0; i++ {
