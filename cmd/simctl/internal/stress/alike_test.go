@@ -43,3 +43,14 @@ func TestTestsWithOneCauseAreLinkedAndProbedOnce(t *testing.T) {
 		t.Errorf("the second test of a cause has run %d times", n)
 	}
 }
+
+func TestOneLineKeepsItsDifferentMessages(t *testing.T) {
+	test := newTally(Test{Name: "TestOrder"}, nil)
+	for seed, summary := range slices.Backward([]string{"got a header at 11", "got a trailer at 6", "got a header at 12", "got a trailer at 7"}) {
+		test.add(&Outcome{Attempt: Attempt{Seed: uint64(seed)}, Kind: "assertion", Summary: summary})
+	}
+	f := test.report(usual).Failures[0]
+	if want := []Message{{1, "got a trailer at 6"}}; f.Summary != "got a header at 11" || !slices.Equal(f.OtherMessages, want) {
+		t.Errorf("got %q and %v, want the header and %v", f.Summary, f.OtherMessages, want)
+	}
+}

@@ -18,6 +18,7 @@
 //	interleaving.go  its last steps
 //	picker.go        chooses those that explain a failure
 //	sweep.go         many runs in parallel
+//	messages.go      the different messages of one failing line
 //	support.go       tells tests that cannot work in a guest from those that fail
 //	cause.go         what such a test lacks
 //	limits.go        the signs of the limits of guests

@@ -39,7 +39,7 @@ func (r *recorder) pickSteps(involved []int64) []int {
 		p.pick(x.until)
 	}
 	for _, x := range pauses {
-		p.pickMeanwhile(x, meanwhileRows/len(pauses))
+		p.pickMeanwhile(x, meanwhileRows/len(pauses), end)
 	}
 	for _, x := range pauses {
 		p.pickBefore(x)
@@ -150,23 +150,41 @@ func (p *picker) allPauses(end int) (all []pause) {
 	return all
 }
 
-// pickMeanwhile adds what the others have done during a stall: first a step for each line of the test, then the last
-// step of each goroutine, and then any. Routine steps are the last resort.
-func (p *picker) pickMeanwhile(x pause, most int) {
-	noneShown := func(same func(Step) bool) bool {
-		return !slices.ContainsFunc(p.picked, func(i int) bool { return x.at < i && i < x.until && same(p.steps[i]) })
-	}
-	newTestLine := func(s Step) bool {
-		return s.testLine() != "" && noneShown(func(shown Step) bool { return shown.testLine() == s.testLine() })
-	}
-	newGoroutine := func(s Step) bool {
-		return p.isNew(s) && noneShown(func(shown Step) bool { return shown.Goroutine == s.Goroutine })
-	}
-	added := 0
-	for _, matches := range []func(Step) bool{newTestLine, newGoroutine, p.isNew} {
-		added += p.pickLast(most-added, x.at+1, x.until, func(s Step) bool { return !p.isRoutine(s) && matches(s) })
-	}
+// signals reports whether a step tells other goroutines of a change.
+func (s Step) signals() bool {
+	return slices.Contains([]string{"closes a channel", "begins to send", "signals a Cond"}, s.Action)
+}
+
+// pickMeanwhile adds what the others have done during a stall: the telling steps, then the last step of each
+// goroutine, and then any. Routine steps are the last resort.
+func (p *picker) pickMeanwhile(x pause, most, end int) {
+	from := x.at + 1
+	added := p.pickTelling(most, x, from, x.until)
+	added += p.pickTelling(most-added, x, x.until, end) // what the stall has let them begin
+	added += p.pickLast(most-added, from, x.until, func(s Step) bool { return !p.isRoutine(s) && !p.shows(s.Goroutine, from, x.until) })
+	added += p.pickLast(most-added, from, x.until, func(s Step) bool { return !p.isRoutine(s) && p.isNew(s) })
 	if added == 0 {
-		p.pickLast(most, x.at+1, x.until, p.isNew)
+		p.pickLast(most, from, x.until, p.isNew)
 	}
+}
+
+// pickTelling adds steps of a range that are not the stalled goroutine's: one for each line of the test, and then a
+// signal for each goroutine. It returns how many.
+func (p *picker) pickTelling(most int, x pause, from, to int) int {
+	ofOthers := func(s Step) bool { return s.Goroutine != p.steps[x.at].Goroutine && !p.isRoutine(s) }
+	added := p.pickLast(most, from, to, func(s Step) bool {
+		return s.testLine() != "" && ofOthers(s) && !p.anyShown(from, to, func(shown Step) bool { return shown.testLine() == s.testLine() })
+	})
+	return added + p.pickLast(most-added, from, to, func(s Step) bool {
+		return s.signals() && ofOthers(s) && !p.shows(s.Goroutine, from, to)
+	})
+}
+
+// shows reports whether a goroutine has a row in a range.
+func (p *picker) shows(goroutine int64, from, to int) bool {
+	return p.anyShown(from, to, func(s Step) bool { return s.Goroutine == goroutine })
+}
+
+func (p *picker) anyShown(from, to int, matches func(Step) bool) bool {
+	return slices.ContainsFunc(p.picked, func(i int) bool { return from <= i && i < to && matches(p.steps[i]) })
 }

@@ -64,9 +64,10 @@ type Failure struct {
 
 	Diverges bool `json:"diverges,omitempty"` // a second run of the example had another hash
 
-	NativeOutput []string `json:"native_output,omitempty"` // of the test on the real machine, if it fails there too
-	SameAs       string   `json:"same_as,omitempty"`       // the first test that fails for the same cause; only its example is shrunk
-	Alike        []string `json:"-"`                       // in that one: the others
+	OtherMessages []Message `json:"other_messages,omitempty"` // a few, of seeds that fail at the same line
+	NativeOutput  []string  `json:"native_output,omitempty"`  // of the test on the real machine, if it fails there too
+	SameAs        string    `json:"same_as,omitempty"`        // the first test that fails for the same cause; only its example is shrunk
+	Alike         []string  `json:"-"`                        // in that one: the others
 }
 
 // An Example is one run of a failure. Shrinking may have changed its seed.
@@ -159,7 +160,7 @@ func (t *tally) report(s Stalls) TestReport {
 		o := g.example
 		test.Failures = append(test.Failures, Failure{
 			Subtest: t.subtest, Kind: o.Kind, Summary: o.Summary, Count: g.count, Seeds: g.seeds, Example: s.Example(o),
-			Diverges: g.diverges, NativeOutput: g.native, SameAs: g.sameAs, Alike: g.alike,
+			Diverges: g.diverges, OtherMessages: g.otherMessages(), NativeOutput: g.native, SameAs: g.sameAs, Alike: g.alike,
 		})
 	}
 	return test

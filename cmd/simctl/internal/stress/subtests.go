@@ -273,7 +273,7 @@ func (p *Package) narrow(ctx context.Context, g *group) error {
 		if err != nil {
 			return err
 		}
-		if part := o.like(found); part != nil && number.ReplaceAllString(part.Summary, "") == number.ReplaceAllString(found.Summary, "") {
+		if part := o.like(found); part != nil && sameApartFromNumbers(part.Summary, found.Summary) {
 			g.example = part
 			return nil
 		}

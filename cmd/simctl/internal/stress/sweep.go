@@ -67,8 +67,9 @@ func newTally(t Test, p *Selection) *tally {
 type group struct {
 	pkg      *Selection
 	count    uint64
-	seeds    []uint64 // the lowest
-	example  *Outcome // with the fewest stalls
+	seeds    []uint64  // the lowest
+	example  *Outcome  // with the fewest stalls
+	messages []Message // see addMessage
 	diverges bool
 	always   bool // its test fails on every seed
 
@@ -236,6 +237,7 @@ func (t *tally) addPart(o *Outcome) {
 		t.failedWork += o.work
 	}
 	g.count++
+	g.addMessage(o)
 	i, _ := slices.BinarySearch(g.seeds, o.Seed)
 	g.seeds = slices.Insert(g.seeds, i, o.Seed)[:min(len(g.seeds)+1, listedSeeds)]
 	if cmp.Or(cmp.Compare(o.Late, g.example.Late), cmp.Compare(size(o.Stall), size(g.example.Stall)), cmp.Compare(o.Seed, g.example.Seed)) < 0 {

@@ -57,6 +57,9 @@ func showFailure(out io.Writer, t *stress.TestReport, f *stress.Failure) {
 	e := &f.Example
 	fmt.Fprintf(out, "\n%s: %s in %d of %s: %s\n", cmp.Or(f.Subtest, t.Name), f.Kind, f.Count, amount(t.Runs, "seed"), someSeeds(f))
 	fmt.Fprintf(out, "  %s\n", escape.Line(f.Summary))
+	for _, m := range f.OtherMessages {
+		fmt.Fprintf(out, "  seed %d has another message: %s\n", m.Seed, escape.Line(m.Summary))
+	}
 	if t.Reason != "" {
 		fmt.Fprintf(out, "  %s\n", t.Reason)
 	}
