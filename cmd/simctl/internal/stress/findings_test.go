@@ -207,3 +207,11 @@ func TestFastPollingIsSlowedDown(t *testing.T) {
 		t.Error(strings.Join(o.Output, "\n"))
 	}
 }
+
+func TestVeryShortTimerFiresWithinATimeSlice(t *testing.T) {
+	for seed := range uint64(16) {
+		if o := must(must(features())(t).Run(Attempt{Test: Test{Name: "TestTinyTimeout"}, Seed: seed}))(t); o.Kind != "" {
+			t.Errorf("seed %d: %s", seed, o.Summary)
+		}
+	}
+}

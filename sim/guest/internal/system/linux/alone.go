@@ -20,6 +20,7 @@ type alone struct {
 	switchCost, seed uint64
 	schedule         uint64 // hooks.Schedule at the last charge
 	computed         int64  // in this time slice
+	sliceEnds        int64  // at the latest, as a very short timer is then due; 0: none is
 
 	ahead int // by so many steps of the simulator; see advance
 
@@ -65,10 +66,13 @@ func (a *alone) pace(when int64) int64 {
 		return when
 	}
 	a.shortWaits++
-	if a.shortWaits <= exactWaits {
-		return when
+	if a.shortWaits > exactWaits {
+		return hooks.Mono + shortestWait
 	}
-	return hooks.Mono + shortestWait
+	if when < hooks.Mono+timeSlice && (a.sliceEnds == 0 || when < a.sliceEnds) {
+		a.sliceEnds = when // or a whole request could beat a timeout of nanoseconds
+	}
+	return when
 }
 
 // bootAlone enters the working directory.
@@ -143,6 +147,9 @@ func (s *system) compute() {
 	if a.schedule != hooks.Schedule {
 		a.schedule = hooks.Schedule
 		a.charge(scramble(a.seed, a.schedule) % a.switchCost)
+	}
+	if a.sliceEnds != 0 && hooks.Mono >= a.sliceEnds {
+		a.computed, a.sliceEnds = timeSlice, 0
 	}
 	if a.computed >= timeSlice {
 		hooks.Runtime.Park(hooks.Mono)

@@ -78,3 +78,21 @@ func TestConstantTime(t *testing.T) {
 		t.Error("the comparison is wrong")
 	}
 }
+
+// The messages take less than a time slice, but far longer than the timer.
+func TestTinyTimeout(t *testing.T) {
+	ping := make(chan int)
+	defer close(ping)
+	go func() {
+		for range ping {
+		}
+	}()
+	var fired atomic.Bool
+	time.AfterFunc(100*time.Nanosecond, func() { fired.Store(true) })
+	for start := time.Now(); time.Since(start) < 15*time.Microsecond; {
+		ping <- 1
+	}
+	if !fired.Load() {
+		t.Error("the timer has not fired")
+	}
+}
