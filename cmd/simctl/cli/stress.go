@@ -69,8 +69,8 @@ and printed with the test's output, the stacks, the interleaving and a command t
 exactly. --for limits only the seeds, not the build, shrinking or the check of a test that
 fails on every seed.
 
-Each run is a new process with a simulated disk and network. It sees a copy of the package's
-testdata (at most 16 MiB and 10,000 names), and no other real file or variable, except --env.
+Each run is a new process with a simulated disk and network. It sees copies of the files of its
+Go modules, and no other real file or variable, except --env.
 A test that fails on every seed is run once with go test, on the real machine. It is
 unsupported, which is not a failure, only if the cause is known: it needs a longer --timeout,
 or it passes there and uses something that a guest lacks. If it passes there and hangs or

@@ -75,7 +75,7 @@ func TestSweepStressNamesSubtests(t *testing.T) {
 		code int
 		want string
 	}{
-		{"-run WithTool", 1, `\nTestSuiteWithTool/flaky: assertion in .*--run '\^TestSuiteWithTool\$/\^flaky\$'.*\nTestSuiteWithTool/tool: unsupported`},
+		{"-run WithTool", 1, `\nTestSuiteWithTool/flaky: assertion in .*--run '\^TestSuiteWithTool\$/\^flaky\$'.*/tool: unsupported.*the same cause in 1 more test: TestSuiteWithTool/tool\n`},
 		{"-run WithTool -json", 1, `"Action":"fail",[^\n]*"Test":"TestSuiteWithTool".*"Action":"fail",[^\n]*"Test":"TestSuiteWithTool/flaky".*"Action":"skip",[^\n]*/tool"`},
 		{"-run WithTool --junit /dev/stdout", 1, `tests="6" failures="3" errors="0" skipped="2".*name="TestSuiteWithTool/flaky"`},
 		{"-run WithTool --json", 1, `"name": "TestSuiteWithTool",\s+"result": "fail".*"subtest": "TestSuiteWithTool/flaky".*"subtests": \[`},

@@ -107,9 +107,9 @@ func (s *Sweep) Run(ctx context.Context) ([]*Report, error) {
 		return nil, NoSubtest(tallies[0].Test)
 	}
 	linkAlike(tallies)
-	groups := slices.DeleteFunc(failures(tallies), func(g *group) bool { return g.sameAs != "" })
+	groups := failures(tallies)
 	if len(groups) > 0 && s.Shrinking != nil && ctx.Err() == nil {
-		s.Shrinking(len(groups))
+		s.Shrinking(len(slices.DeleteFunc(slices.Clone(groups), func(g *group) bool { return g.sameAs != "" })))
 	}
 	if err := each(s.Workers, slices.Values(groups), func(g *group) error { return s.drop(g.pkg, g.pkg.shrink(ctx, g)) }); err != nil {
 		return nil, err
