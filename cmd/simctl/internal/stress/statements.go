@@ -15,7 +15,7 @@ const shownStatements = 20
 
 // statements collects the last requests to servers, and their replies, up to the first error of the test.
 type statements struct {
-	steps    []suite.Step
+	steps    []Step
 	failed   bool
 	failedAt time.Duration
 }
@@ -33,19 +33,36 @@ func (s *statements) watch(p *suite.Process) {
 }
 
 func (s *statements) add(step suite.Step) {
-	if !s.failed || step.At <= s.failedAt {
-		s.steps = append(s.steps[max(0, len(s.steps)+1-shownStatements):], step)
+	if s.failed && step.At > s.failedAt {
+		return
 	}
+	s.steps = append(s.steps, Step{Step: step})
+	s.foldPolling()
+	s.steps = s.steps[max(0, len(s.steps)-shownStatements):]
+}
+
+// foldPolling drops the second of three equal exchanges in a row, so that polling does not push out what led to it.
+func (s *statements) foldPolling() {
+	const exchange = 2 // a request and its reply
+	first := len(s.steps) - 3*exchange
+	alike := func(a, b Step) bool { return a.Action == b.Action && a.Line == b.Line }
+	if first < 0 || !slices.EqualFunc(s.steps[first:first+2*exchange], s.steps[first+exchange:], alike) {
+		return
+	}
+	second, third := first+exchange, first+2*exchange
+	s.steps[third].Omitted = s.steps[second].Omitted + exchange
+	s.steps[third].Folded = true
+	s.steps = slices.Delete(s.steps, second, third)
 }
 
 // withStatements merges some into an interleaving, by time.
-func withStatements(rows []Step, statements []suite.Step) []Step {
+func withStatements(rows, statements []Step) []Step {
 	for _, s := range statements {
 		i := slices.IndexFunc(rows, func(row Step) bool { return row.At > s.At })
 		if i < 0 {
 			i = len(rows)
 		}
-		rows = slices.Insert(rows, i, Step{Step: s})
+		rows = slices.Insert(rows, i, s)
 	}
 	return rows
 }
