@@ -36,8 +36,8 @@ var limitsInCode = []limit{
 		"it measures CPU time, which a guest does not count",
 	},
 	{
-		regexp.MustCompile(`\b(ErrPermission|IsPermission|EACCES)\b|permission denied|` +
-			`\b(Chmod|Mkdir|MkdirAll|WriteFile)\((.*, )?0o?[0-5]?[0-7]{0,2}\)`), // a mode that restricts the owner
+		regexp.MustCompile(`\b(ErrPermission|IsPermission|EACCES)\b|` +
+			`\b(Chmod|Mkdir|MkdirAll|WriteFile)\((.*, )?0o?[0-5]?[0-7]{0,2}\)($|[^,])`), // a mode that restricts the owner
 		"it relies on file permissions, which a guest does not enforce",
 	},
 	{

@@ -30,6 +30,7 @@ func TestOnlyRestrictiveModesAreSigns(t *testing.T) {
 	for code, want := range map[string]bool{
 		"os.Chmod(dir, 0)": true, "f.Chmod(0o444)": true, "os.Mkdir(dir, 0555)": true,
 		"os.Chmod(dir, 0o600)": false, "os.MkdirAll(dir, 0755)": false, "os.OpenFile(name, os.O_RDONLY, 0)": false,
+		"os.WriteFile(name, make([]byte, 0), 0o644)": false, `wantError(t, err, "permission denied for table seats")`: false,
 	} {
 		if got := firstLimit(limitsInCode, code); (got != "") != want {
 			t.Errorf("%s: the reason is %q; want one: %v", code, got, want)
