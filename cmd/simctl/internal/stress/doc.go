@@ -8,6 +8,7 @@
 //	servers.go       the servers of a run
 //	statements.go    their requests, replies and errors
 //	missed.go        tests that look for a real service, which go test must not run
+//	variables.go     inherited variables that could lead go test to such a service
 //	together.go      several tests in one process
 //	subtests.go      the result of each subtest of a run
 //	package.go       builds a package, and lists its tests

@@ -213,6 +213,20 @@ func TestSweepRealServiceIsNeverTouched(t *testing.T) {
 	wantMatch(t, "after TestMain has dialed", verdicts(t, services(t, opt, nil), "Wrong"), `go test was not run`)
 }
 
+func TestSweepInheritedVariableLeadsToNoRealService(t *testing.T) {
+	sweep.Only(t)
+	t.Setenv("SHOP_ADDR", strings.TrimPrefix(realService(t), "SERVICE="))
+	got := verdicts(t, services(t, Options{Timeout: time.Minute}, nil), "NeedsVariable")
+	wantMatch(t, "the result", got, `fail: [^\n]*go test was not run[^\n]* through SHOP_ADDR`)
+}
+
+func TestOnlySocketsInTemporaryFoldersAreOwn(t *testing.T) {
+	o := replayed(t, services(t, Options{Timeout: time.Minute}, nil), "TestMissesSocketsInTmp", 1)
+	if got, want := missesIn(o.Output), []miss{"unix /tmp/absent/service.sock"}; !slices.Equal(got, want) {
+		t.Errorf("got the misses %q, want %q", got, want)
+	}
+}
+
 // This test does not sweep: if the guard were broken, go test would look for these services.
 func TestSweepMissesAreNamed(t *testing.T) {
 	sweep.Only(t)

@@ -3,6 +3,7 @@ package host
 import (
 	"fmt"
 	"net/netip"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -123,6 +124,9 @@ func (n *node) missed(m *wire.Message) {
 	}
 }
 
+// inTempDir matches a path in a folder with a random number, as from t.TempDir or os.MkdirTemp.
+var inTempDir = regexp.MustCompile(`^/tmp/[^/]*\d{6}[^/]*/`)
+
 // describe returns "" for a place that the test would have to itself on the real machine too.
 func (o *outside) describe(m *wire.Message) string {
 	ip, port := m.Peer.IP(), m.Peer.Port()
@@ -139,7 +143,7 @@ func (o *outside) describe(m *wire.Message) string {
 	case wire.MissedUDP:
 		return "udp " + address.String()
 	case wire.MissedUnix:
-		if rest, ok := strings.CutPrefix(m.Name, "/tmp/"); ok && strings.Contains(rest, "/") { // as from t.TempDir
+		if inTempDir.MatchString(m.Name) {
 			return ""
 		}
 		return "unix " + m.Name

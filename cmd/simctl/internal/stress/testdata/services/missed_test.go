@@ -30,6 +30,19 @@ func TestMissesInSubtest(t *testing.T) {
 	t.Run("service", func(t *testing.T) { dial(t, service) })
 }
 
+func TestNeedsVariable(t *testing.T) {
+	address := os.Getenv("SHOP_ADDR")
+	if address == "" {
+		t.Fatal("no database")
+	}
+	dial(t, address)
+}
+
+func TestMissesSocketsInTmp(t *testing.T) {
+	net.Dial("unix", t.TempDir()+"/own.sock")
+	net.Dial("unix", "/tmp/absent/service.sock")
+}
+
 func TestMissesHost(t *testing.T) {
 	if _, err := net.LookupHost("db.example.test"); err != nil {
 		t.Fatal(err)

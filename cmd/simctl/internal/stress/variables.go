@@ -1,0 +1,41 @@
+package stress
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// ofService matches the names of variables that usually say where a service is.
+var ofService = regexp.MustCompile(`^PG[A-Z]+$|POSTGRES|REDIS|DATABASE|MYSQL|MONGO|(^|_)(DB|DSN|URL|URI|ADDR|ADDRESS|HOST|ENDPOINT|BROKERS)(_|$)`)
+
+// serviceVariable returns such a variable that go test would inherit and a guest lacks, if the package's source or a
+// run's output names it. Without it a test can fail before it dials. The result is "" if there is none.
+func (p *Package) serviceVariable(o *Outcome) string {
+	var text strings.Builder
+	for _, file := range slices.Concat(p.source.GoFiles, p.source.TestGoFiles, p.source.XTestGoFiles) {
+		code, _ := os.ReadFile(filepath.Join(p.source.Dir, file)) // go test could not compile it either
+		text.Write(code)
+	}
+	for _, v := range slices.Sorted(slices.Values(os.Environ())) {
+		name, value, _ := strings.Cut(v, "=")
+		if value == "" || !ofService.MatchString(name) || slices.ContainsFunc(p.Env, sets(name)) {
+			continue
+		}
+		if strings.Contains(text.String(), `"`+name+`"`) || o.printed(name) {
+			return name
+		}
+	}
+	return ""
+}
+
+// diagnoseWithout is diagnoseAlone for a test that lacks such a variable.
+func (p *Package) diagnoseWithout(variable string, groups []*group) (result, reason string, err error) {
+	result, reason, err = p.diagnoseAlone(groups)
+	if result != Unsupported {
+		reason += " through " + variable + ", which the simulated test does not get; see --with and --env"
+	}
+	return result, reason, err
+}
