@@ -27,19 +27,21 @@ var resolverFiles = map[string]string{
 	"/etc/resolv.conf":   "nameserver 127.0.0.53\n",
 }
 
-// awaitServers reports whether they have all become ready.
-func (n *node) awaitServers() bool {
+// awaitServers waits until they are all ready, if the guest is alone.
+func (n *node) awaitServers() error {
 	const interval = 5 * time.Millisecond
+	if n.spec.Alone == nil {
+		return nil
+	}
 	for _, server := range n.spec.Alone.Servers {
 		for !server.Ready() {
 			if n.proc.Elapsed() >= suite.StartLimit {
-				n.abort(fmt.Sprintf("cannot start: %s is not ready after %v of virtual time", server.Name, suite.StartLimit))
-				return false
+				return fmt.Errorf("%s is not ready after %v of virtual time", server.Name, suite.StartLimit)
 			}
 			n.proc.Sleep(interval)
 		}
 	}
-	return true
+	return nil
 }
 
 // openOutside tells the guest of its servers.
