@@ -1,7 +1,6 @@
 package stress
 
 import (
-	"cmp"
 	"context"
 	"path"
 	"slices"
@@ -27,7 +26,16 @@ func lineOf(o *Outcome) string {
 	return o.key + " " + number.ReplaceAllString(nameless, "")
 }
 
-// constantCause returns the cause of a test that has failed in each run, or "" if it has passed or has no clear one.
+// lackOf names what the messages of a failure show that a guest lacks, or returns "".
+func (p *Package) lackOf(o *Outcome) string {
+	if m, certain := p.missOf(o); certain {
+		return m.String()
+	}
+	return p.shownCauseOf(o)
+}
+
+// constantCause returns what a test lacks that has failed for that in each run, or "". A common line is not enough: one
+// test may always fail there, and another only often.
 func (t *tally) constantCause() string {
 	if t.runs == 0 || t.anyFailed < t.runs {
 		return ""
@@ -35,7 +43,7 @@ func (t *tally) constantCause() string {
 	var all []string
 	for _, x := range t.all() {
 		for _, g := range x.sorted() {
-			what := cmp.Or(t.pkg.possibleCauseOf(g.example), lineOf(g.example))
+			what := t.pkg.lackOf(g.example)
 			if what == "" {
 				return ""
 			}
@@ -46,8 +54,8 @@ func (t *tally) constantCause() string {
 	return strings.Join(slices.Compact(all), "\n")
 }
 
-// examineAll examines the first test of each cause before the others. If further seeds have not helped that one, the
-// others get none.
+// examineAll examines the first test of each cause before the others. If that one is unsupported, the others get no
+// further seeds.
 func (s *Sweep) examineAll(ctx context.Context, tallies []*tally, last uint64) error {
 	examine := func(t *tally) error { return s.drop(t.pkg, s.examine(ctx, t, last)) }
 	var firsts, others []*tally
@@ -65,7 +73,7 @@ func (s *Sweep) examineAll(ctx context.Context, tallies []*tally, last uint64) e
 		return err
 	}
 	for _, t := range others {
-		t.probed = slices.ContainsFunc(firstOf[t].all(), func(x *tally) bool { return x.settled != "" })
+		t.probed = slices.ContainsFunc(firstOf[t].all(), func(x *tally) bool { return x.verdict == Unsupported })
 	}
 	return each(s.Workers, slices.Values(others), examine)
 }
@@ -74,11 +82,11 @@ func (s *Sweep) examineAll(ctx context.Context, tallies []*tally, last uint64) e
 func (t *tally) entryOf(g *group) string {
 	switch result, reason := t.result(); {
 	case t.members != "":
-	case result == Fail && lineOf(g.example) != "":
-		return lineOf(g.example) + "\n" + reason
-	case g != t.sorted()[0]: // an entry that is no FAIL shows only that one
-	case result == Unsupported, result == Inconclusive && t.pkg.possibleCauseOf(g.example) != "":
+	case result != Fail && g != t.sorted()[0]: // an entry that is no FAIL shows only that one
+	case result == Unsupported && (t.pkg.lackOf(g.example) != "" || t.pkg.causeOf(g.example) == ""): // not for a sign in its code
 		return result + "\n" + reason
+	case lineOf(g.example) != "":
+		return lineOf(g.example) + "\n" + result + "\n" + reason
 	}
 	return ""
 }

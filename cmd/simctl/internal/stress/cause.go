@@ -13,9 +13,16 @@ import (
 // causeOf names what a run has failed for and a guest lacks, or returns "". It goes by the messages that failed the
 // test, as a test may log such trouble and then go on.
 func (p *Package) causeOf(o *Outcome) string {
+	return p.causeInMessages(o, lineComment.ReplaceAllString(p.codeOfFailed(o), ""))
+}
+
+// shownCauseOf is causeOf without the signs in the test's code, which may have nothing to do with the failure.
+func (p *Package) shownCauseOf(o *Outcome) string { return p.causeInMessages(o, "") }
+
+func (p *Package) causeInMessages(o *Outcome, code string) string {
 	summary, _, _ := strings.Cut(o.Summary, " (unsupported calls that failed before")
 	messages := summary + "\n" + strings.Join(o.errors, "\n")
-	return p.causeIn(o, lineComment.ReplaceAllString(p.codeOfFailed(o), ""), messages, refusal.MatchString(messages))
+	return p.causeIn(o, code, messages, refusal.MatchString(messages))
 }
 
 // possibleCauseOf is causeOf for all that the run has printed and called, and for the helpers of the test.
@@ -125,4 +132,29 @@ func block(text string, start *regexp.Regexp) string {
 	indent := strings.TrimSuffix(lines[i], strings.TrimLeft(lines[i], "\t"))
 	code, _, _ := strings.Cut(strings.Join(lines[i:], "\n"), "\n"+indent+"}")
 	return code
+}
+
+// listensOn reports whether the package has a call such as net.Listen with a port, or with a name for its address.
+func (p *Package) listensOn(port string) bool {
+	if known, ok := p.listens.Load(port); ok {
+		return known.(bool)
+	}
+	text, address := p.sourceText(), `"[^"\n]*:`+port+`"`
+	arguments := []string{address}
+	for _, m := range regexp.MustCompile(`(\w+) *(:?=|:) *`+address).FindAllStringSubmatch(text, -1) {
+		arguments = append(arguments, `\b`+m[1]+`\b`)
+	}
+	listens := regexp.MustCompile(`\bListen\w*\(.*(` + strings.Join(arguments, "|") + `)`).MatchString(text)
+	p.listens.Store(port, listens)
+	return listens
+}
+
+// sourceText is that of the package and its tests.
+func (p *Package) sourceText() string {
+	var text strings.Builder
+	for _, file := range slices.Concat(p.source.GoFiles, p.source.TestGoFiles, p.source.XTestGoFiles) {
+		code, _ := os.ReadFile(filepath.Join(p.source.Dir, file)) // go test could not compile it either
+		text.Write(code)
+	}
+	return text.String()
 }

@@ -9,6 +9,7 @@
 //	statements.go    their requests, replies and errors
 //	missed.go        tests that look for a real service, which go test must not run
 //	variables.go     inherited variables that could lead go test to such a service
+//	clients.go       programs that talk to one
 //	together.go      several tests in one process
 //	subtests.go      the result of each subtest of a run
 //	package.go       builds a package, and lists its tests
@@ -25,6 +26,7 @@
 //	limits.go        the signs of the limits of guests
 //	alike.go         finds tests that fail for one cause
 //	native.go        asks go test about them
+//	started.go       limits go test to what the simulator has run
 //	shrink.go        the fewest stalls that still cause a failure
 //	report.go        the results
 //	debug.go         one run under Delve

@@ -66,9 +66,12 @@ func (m miss) String() string {
 	return text
 }
 
-// noteMisses remembers those of a run, and adds their remedies to its output.
+// noteMisses remembers those of a run and its attempts to start a client, and adds their remedies to its output.
 func (p *Package) noteMisses(o *Outcome) {
 	for i, line := range o.Output {
+		if showsClient(line) {
+			p.missed.LoadOrStore(o.Test.Name, true)
+		}
 		for _, m := range missesIn([]string{line}) {
 			p.missed.LoadOrStore(o.Test.Name, true)
 			if m.remedy() == "" {
@@ -84,19 +87,35 @@ func (p *Package) noteMisses(o *Outcome) {
 
 // mayReachService reports whether go test could touch a real service with a test, or with any of its subtests.
 func (p *Package) mayReachService(t Test) bool {
-	_, missed := p.missed.Load(t.Name)
-	return missed || len(p.Servers) > 0
+	missed := func(name string) bool {
+		_, found := p.missed.Load(name)
+		return found
+	}
+	return missed(t.Name) || slices.ContainsFunc(strings.Fields(t.members), missed) || len(p.Servers) > 0 || p.startsClient()
+}
+
+// mayBeOwn reports whether a run could have listened at the place of a miss, before or after it.
+func (o *Outcome) mayBeOwn(m miss) bool {
+	ip := m.address().Addr()
+	return o.listened && strings.HasPrefix(string(m), "tcp ") && (ip.IsLoopback() || ip.IsUnspecified())
+}
+
+// noExcuse returns whether a miss of a run is closed on purpose, or the port of the test's own server.
+func (p *Package) noExcuse(o *Outcome) func(miss) bool {
+	return func(m miss) bool {
+		return m.deliberate() || o.mayBeOwn(m) && p.listensOn(fmt.Sprint(m.address().Port()))
+	}
 }
 
 var unreachable = regexp.MustCompile(`connection refused|no such host|no route to host|network is unreachable|dial (tcp|udp|unix)`)
 
-// missOf returns a miss that may have caused a failure, or "". It is certain if the failure says so, or the test
-// itself has looked for a database.
-func missOf(o *Outcome) (m miss, certain bool) {
-	all := slices.DeleteFunc(missesIn(o.Output), miss.deliberate)
+// missOf returns a miss that may have caused a failure, or "". It is certain if the test itself has looked for a
+// database, or if the failure says so and the place cannot be the test's own.
+func (p *Package) missOf(o *Outcome) (m miss, certain bool) {
+	all := slices.DeleteFunc(missesIn(o.Output), p.noExcuse(o))
 	own := all
 	if o.Subtest != "" {
-		own = slices.DeleteFunc(missesIn(o.printedLines), miss.deliberate)
+		own = slices.DeleteFunc(missesIn(o.printedLines), p.noExcuse(o))
 	}
 	if i := slices.IndexFunc(own, func(m miss) bool { return m.remedy() != "" }); i >= 0 {
 		return own[i], true
@@ -105,7 +124,8 @@ func missOf(o *Outcome) (m miss, certain bool) {
 		return "", false
 	}
 	messages := o.Summary + "\n" + strings.Join(o.errors, "\n")
-	return slices.Concat(own, all)[0], unreachable.MatchString(messages)
+	m = slices.Concat(own, all)[0]
+	return m, unreachable.MatchString(messages) && !o.mayBeOwn(m)
 }
 
 // diagnoseAlone is diagnose for a test that go test must not run.
@@ -133,17 +153,18 @@ func (p *Package) diagnoseAlone(groups []*group) (result, reason string, err err
 
 // causesAlone returns the known cause of a failure, or else a possible one.
 func (p *Package) causesAlone(o *Outcome) (known, possible string, err error) {
-	m, certain := missOf(o)
+	m, certain := p.missOf(o)
 	if certain {
 		return m.String(), "", nil
 	}
-	if known, err = p.needsMoreTime(o); known != "" || err != nil {
+	known, err = p.needsMoreTime(o)
+	if known != "" || err != nil {
 		return known, "", err
 	}
-	if slices.ContainsFunc(missesIn(o.Output), miss.deliberate) && m == "" && unreachable.MatchString(o.Summary) {
+	if slices.ContainsFunc(missesIn(o.Output), p.noExcuse(o)) && m == "" && unreachable.MatchString(o.Summary) {
 		return "", "", nil
 	}
-	switch known = p.causeOf(o); {
+	switch {
 	case m != "":
 		possible = m.String()
 	case o.Kind == run.HangProperty:
@@ -151,5 +172,5 @@ func (p *Package) causesAlone(o *Outcome) (known, possible string, err error) {
 	default:
 		possible = p.possibleCauseOf(o)
 	}
-	return known, possible, nil
+	return p.shownCauseOf(o), possible, nil
 }

@@ -21,25 +21,34 @@ type nativeRun struct {
 	output  []string
 }
 
-// passesNatively reports whether the test of a failure, or one of its subtests, passes with go test. The subtests
-// below it do not count. If it fails, output is what it has printed.
-func (p *Package) passesNatively(ctx context.Context, a Attempt, subtest string, timeout time.Duration) (passes bool, output []string, err error) {
-	r, err := p.runNatively(ctx, a, timeout)
-	name, narrower := cmp.Or(subtest, a.Test.Name), a.Test
+// longestPattern is well below what Linux allows for one argument.
+const longestPattern = 64 << 10
+
+// passesNatively reports whether the test or subtest of a failure passes with go test, which runs only what the
+// simulator has started. The subtests below it do not count. If it fails, output is what it has printed.
+func (p *Package) passesNatively(ctx context.Context, failure *Outcome, withLeftOut bool, timeout time.Duration) (passes bool, output []string, err error) {
+	a, name, subtest, names := failure.Attempt, failure.Name(), failure.Subtest, failure.started()
+	if withLeftOut {
+		names = append(names, strings.Fields(a.Test.leftOut)...)
+		a.Test.leftOut = ""
+	}
+	if len(exactPattern(names)) > longestPattern {
+		names = []string{name, cmp.Or(subtest, failure.culprit().Name)}
+	}
+	r, err := p.runNatively(ctx, a, names, timeout)
 	result, started := r.results[name]
 	if err != nil || r.passed || subtest != "" && (result == Pass || result == Skip) {
 		return err == nil, nil, err
 	}
 	if subtest != "" && !started { // another has ended the process
-		narrower = narrower.alone(subtest)
+		names = within(names, subtest)
 	}
 	for _, other := range slices.Sorted(maps.Keys(r.results)) {
 		if isBelow(other, name) && r.results[other] == Fail {
-			narrower = narrower.without(other)
+			a.Test = a.Test.without(other)
 		}
 	}
-	a.Test = narrower
-	r, err = p.runNatively(ctx, a, timeout)
+	r, err = p.runNatively(ctx, a, names, timeout)
 	if r.passed || subtest != "" && r.results[name] == Pass {
 		return true, nil, err
 	}
@@ -62,14 +71,14 @@ func (r nativeRun) outputOf(test, subtest string) []string {
 // nativeGrace is how long after its timeout a test is killed, which may be stuck in TestMain.
 const nativeGrace = time.Minute
 
-// runNatively runs a test as go test does, once for all its subtests.
-func (p *Package) runNatively(ctx context.Context, a Attempt, timeout time.Duration) (nativeRun, error) {
+// runNatively runs the named parts of a test as go test does, once for all of them.
+func (p *Package) runNatively(ctx context.Context, a Attempt, names []string, timeout time.Duration) (nativeRun, error) {
 	if p.mayReachService(a.Test) {
 		return nativeRun{}, fmt.Errorf("%s is not run with go test, as it could reach a real service", a.Test.Name)
 	}
 	opt := p.Options
 	opt.Skip = a.Test.Skip(opt.Skip)
-	args := []string{"-test.v", "-test.paniconexit0", "-test.timeout=" + timeout.String(), "-test.run=" + a.Test.Pattern()}
+	args := []string{"-test.v", "-test.paniconexit0", "-test.timeout=" + timeout.String(), "-test.run=" + exactPattern(names)}
 	args = slices.Concat(args, opt.testFlags(a.Seed), p.Args)
 	once, _ := p.native.LoadOrStore(fmt.Sprintf("%q", args), sync.OnceValues(func() (nativeRun, error) {
 		binary, err := p.buildNatively(ctx)

@@ -2,7 +2,6 @@ package stress
 
 import (
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,17 +13,13 @@ var ofService = regexp.MustCompile(`^PG[A-Z]+$|POSTGRES|REDIS|DATABASE|MYSQL|MON
 // serviceVariable returns such a variable that go test would inherit and a guest lacks, if the package's source or a
 // run's output names it. Without it a test can fail before it dials. The result is "" if there is none.
 func (p *Package) serviceVariable(o *Outcome) string {
-	var text strings.Builder
-	for _, file := range slices.Concat(p.source.GoFiles, p.source.TestGoFiles, p.source.XTestGoFiles) {
-		code, _ := os.ReadFile(filepath.Join(p.source.Dir, file)) // go test could not compile it either
-		text.Write(code)
-	}
+	text := p.sourceText()
 	for _, v := range slices.Sorted(slices.Values(os.Environ())) {
 		name, value, _ := strings.Cut(v, "=")
 		if value == "" || !ofService.MatchString(name) || slices.ContainsFunc(p.Env, sets(name)) {
 			continue
 		}
-		if strings.Contains(text.String(), `"`+name+`"`) || o.printed(name) {
+		if strings.Contains(text, `"`+name+`"`) || o.printed(name) {
 			return name
 		}
 	}

@@ -1,8 +1,10 @@
 package services
 
 import (
+	"math/rand/v2"
 	"net"
 	"os"
+	"os/exec"
 	"strings"
 	"testing"
 )
@@ -92,3 +94,63 @@ func TestClosedListenerFails(t *testing.T) {
 	l.Close()
 	dial(t, l.Addr().String())
 }
+
+// endInGuest ends the process, unless go test has given it a PATH.
+func endInGuest(*testing.T) {
+	if os.Getenv("PATH") == "" {
+		os.Exit(3)
+	}
+}
+
+func TestUnseenLaterSubtest(t *testing.T) {
+	t.Run("parallel", func(t *testing.T) {
+		t.Parallel()
+		dial(t, service)
+	})
+	t.Run("ends", endInGuest)
+	t.Run("/service", func(t *testing.T) { dial(t, service) })
+}
+
+func TestUnseenAfterSetup(t *testing.T) {
+	if os.Getenv("PATH") == "" {
+		t.Fatal("no setup")
+	}
+	t.Run("service", func(t *testing.T) { dial(t, service) })
+}
+
+func TestSharedEnds(t *testing.T)  { endInGuest(t) }
+func TestSharedDials(t *testing.T) { dial(t, service) }
+
+func TestRunsClient(t *testing.T) {
+	if err := exec.Command(os.Getenv("CLIENT")).Run(); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestSignA(t *testing.T) { t.Error("a wrong sum beside", os.ErrPermission) }
+func TestSignB(t *testing.T) { t.Error("no reply beside", os.ErrPermission) }
+
+const ownAddress = "127.0.0.1:8123"
+
+func TestDialsTooEarly(t *testing.T) {
+	_, err := net.Dial("tcp", ownAddress)
+	net.Listen("tcp", ownAddress)
+	t.Error(err)
+}
+
+func TestDialsAndEnds(t *testing.T) { dial(t, ownAddress) }
+
+func TestDialsBesideListener(t *testing.T) {
+	net.Listen("tcp", "127.0.0.1:0")
+	dial(t, "127.0.0.1:8124")
+}
+
+// Both fail at one line. The second does on most seeds.
+func failUnless(t *testing.T, ok bool) {
+	if !ok {
+		t.Error("too early")
+	}
+}
+
+func TestOneLineAlways(t *testing.T) { failUnless(t, false) }
+func TestOneLineOften(t *testing.T)  { failUnless(t, rand.IntN(16) == 15) }

@@ -1,0 +1,104 @@
+//go:build linux && amd64
+
+package stress
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"distsim/sim/simtest/sweep"
+)
+
+func TestSweepGoTestRunsOnlyWhatTheSimulatorHas(t *testing.T) {
+	sweep.Only(t)
+	opt := Options{Timeout: time.Minute, Env: []string{realService(t)}}
+	got := verdicts(t, services(t, opt, nil), "Unseen")
+	wantMatch(t, "the subtest", got, `TestUnseenLaterSubtest/ends fail: [^\n]*but go test passes`)
+	wantMatch(t, "the setup", got, `TestUnseenAfterSetup fail: [^\n]*but go test passes`)
+	opt.Count = 2
+	wantMatch(t, "one process", verdicts(t, services(t, opt, nil), "Shared"), `TestSharedEnds fail: [^\n]*but go test passes`)
+}
+
+func TestSweepClientIsNeverStarted(t *testing.T) {
+	sweep.Only(t)
+	mock := filepath.Join(t.TempDir(), "psql")
+	if err := os.WriteFile(mock, []byte("#!/bin/sh\n: >\"$0.ran\"\n"), 0o777); err != nil {
+		t.Fatal(err)
+	}
+	got := verdicts(t, services(t, Options{Timeout: time.Minute, Env: []string{"CLIENT=" + mock}}, nil), "RunsClient")
+	wantMatch(t, "the result", got, `unsupported: [^\n]*starting a process`)
+	if _, err := os.Stat(mock + ".ran"); err == nil {
+		t.Error("go test has started the client")
+	}
+}
+
+func TestClientsAreRecognized(t *testing.T) {
+	for code, want := range map[string]bool{
+		`exec.Command("redis-cli", "flushall")`: true, `exec.CommandContext(ctx, "/usr/bin/docker", "rm")`: true,
+		`exec.Command("sh", "-c", "psql -f reset.sql")`: true, `exec.LookPath("pg_dump")`: true,
+		`exec.Command("go", "build")`: false, `// exec.Command("psql")`: false, `sql.Open("mysql", dsn)`: false,
+	} {
+		p := &Package{source: source{Dir: t.TempDir(), TestGoFiles: []string{"a_test.go"}}}
+		if err := os.WriteFile(filepath.Join(p.source.Dir, "a_test.go"), []byte(code), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		if got := p.mayReachService(Test{Name: "TestA"}); got != want {
+			t.Errorf("%s may reach a service: got %v, want %v", code, got, want)
+		}
+	}
+	for program, want := range map[string]bool{"docker": true, "git": false} {
+		if line := `exec: "` + program + `": executable file not found in $PATH`; showsClient(line) != want {
+			t.Errorf("%s shows a client: want %v", line, want)
+		}
+	}
+}
+
+func TestResultsWithoutGoTest(t *testing.T) {
+	p := services(t, Options{Timeout: time.Minute}, nil)
+	for test, want := range map[string]string{
+		"TestSignA": Inconclusive, "TestDialsTooEarly": Fail, "TestDialsAndEnds": Unsupported, "TestDialsBesideListener": Inconclusive,
+	} {
+		o := must(p.Run(Attempt{Test: Test{Name: test}, Seed: 1}))(t)
+		if got, reason, err := p.diagnoseAlone([]*group{{example: o}}); got != want || err != nil {
+			t.Errorf("%s: got %s (%s) and the error %v, want %s", test, got, reason, err, want)
+		}
+	}
+	if !p.mayReachService(Test{Name: "TestDialsTooEarly"}) {
+		t.Error("go test may dial a fixed port")
+	}
+}
+
+func TestSignInTheCodeJoinsNoFailures(t *testing.T) {
+	p := &Selection{Package: services(t, Options{Timeout: time.Minute}, nil)}
+	for _, result := range []string{Unsupported, Inconclusive} {
+		var entries []string
+		for _, name := range []string{"TestSignA", "TestSignB"} {
+			x := newTally(Test{Name: name}, p)
+			x.add(must(p.Run(Attempt{Test: x.Test, Seed: 1}))(t))
+			x.settle(x, result, "it relies on file permissions")
+			entries = append(entries, x.entryOf(x.sorted()[0]))
+		}
+		if entries[0] == entries[1] {
+			t.Errorf("both are %s in the entry %q", result, entries[0])
+		}
+	}
+}
+
+func TestSweepFlakyTestAtTheLineOfAnotherGetsItsSeeds(t *testing.T) {
+	sweep.Only(t)
+	p := services(t, Options{Timeout: time.Minute}, nil)
+	last := 0
+	for inARow := 0; inARow < firstSeeds && last < probeSeeds; {
+		last++
+		inARow++
+		if o := must(p.Run(usual.Attempt(Test{Name: "TestOneLineOften"}, uint64(last))))(t); o.Kind == "" {
+			inARow = 0
+		}
+	}
+	often := must(newSweep(t, p, "OneLine", last-firstSeeds+1, last).Run(t.Context()))(t)[0].Tests[1]
+	if often.Failed != firstSeeds || often.Result != Fail || often.Reason != "" {
+		t.Errorf("got %s (%s) on %d seeds, want a plain failure on all the first", often.Result, often.Reason, often.Failed)
+	}
+}
