@@ -46,7 +46,7 @@ func TestReportSaysThatARefusedRequestHadArrived(t *testing.T) {
 		}
 	}
 	slow := faults.Entry{Fault: faults.Pause{Target: faults.On(sim.Server(1))}, At: sim.Time(103 * time.Millisecond), For: 1500 * time.Millisecond}
-	check(t, replay(t, cfg, shop("retries"), slow).Report(), "has an unexpected charge", "a request that it had sent reached n1", "guest.Refused")
+	check(t, replay(t, cfg, shop("retries"), slow).Report(), "has an unexpected charge", "a request that it had sent reached n1", "no reason to record the operation as failed")
 	check(t, replay(t, cfg, shop("rejects")).Report(), "has an unexpected charge", "!reached n1")
 }
 
