@@ -151,8 +151,8 @@ func TestSweepRestartsAreNoDeaths(t *testing.T) {
 	sweep.Only(t)
 	h := newHarness(t)
 	_, url := h.server("s", -1, "", "")
-	g := h.gate("1")
-	watcher := h.start("simfleet hunt dice --seeds 1 --lease 1h --nats %s", url)
+	g := h.gate("2") // every process builds the world of the first seed, to see whether it has guests
+	watcher := h.start("simfleet hunt dice --seeds 1-2 --lease 1h --nats %s", url)
 	for range 6 {
 		w := h.start(worker, url)
 		_, pass := g.next()
@@ -163,7 +163,7 @@ func TestSweepRestartsAreNoDeaths(t *testing.T) {
 	}
 	g.Close()
 	h.start(worker, url)
-	watcher.exits(0, "PASS, no violations in seed 1\n")
+	watcher.exits(0, "PASS, no violations in seeds 1-2\n")
 }
 
 func TestSweepAnotherBuildTakesNothing(t *testing.T) {
