@@ -139,12 +139,14 @@ func (m *Model) with(argument string) (Choice, error) {
 		c.Initial = argument
 	case m == KV:
 		l, ok := levels.Parse(folded(argument))
-		if c.Level = l.String(); !ok {
+		c.Level = l.String()
+		if !ok {
 			return c, unknown("level of kv", argument, spell(levels.All()))
 		}
 	case m == ListAppend || m == RWRegister:
 		l, ok := txn.ParseLevel(folded(argument))
-		if c.Level = l.String(); !ok {
+		c.Level = l.String()
+		if !ok {
 			return c, unknown("isolation level", argument, spell(txn.Levels()))
 		}
 	default:

@@ -121,7 +121,8 @@ func mapInput(c Call) (any, error) {
 	op := ops.Op{Kind: kind, Key: c.Key.text()}
 	switch kind {
 	case ops.Put, ops.Append:
-		if op.Value = c.Value.text(); c.Value == "null" && kind == ops.Put {
+		op.Value = c.Value.text()
+		if c.Value == "null" && kind == ops.Put {
 			op.Kind = ops.Delete
 		}
 		return op, unless(c.Value != "", c.F+" needs its value in the invocation")
@@ -241,7 +242,8 @@ func grant(c Call, v JSON) (any, error) {
 		r.Answer = ops.Renewed
 	}
 	var hasToken bool
-	switch r.Token, hasToken = token(v); {
+	r.Token, hasToken = token(v)
+	switch {
 	case v == "false":
 		return ops.LockResult{Answer: ops.Busy}, nil
 	case c.F == Acquire && v != "true" && acknowledges(c, v):

@@ -83,7 +83,8 @@ func withDefaults(env []string, defaults ...string) []string {
 
 func lookUp(env []string, name string) (value string, isSet bool) {
 	for _, v := range env {
-		if value, isSet = strings.CutPrefix(v, name+"="); isSet {
+		value, isSet = strings.CutPrefix(v, name+"=")
+		if isSet {
 			return value, true
 		}
 	}

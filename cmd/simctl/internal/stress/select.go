@@ -76,7 +76,8 @@ func Build(ctx context.Context, all []*Selection, f Filter, workers int, progres
 	var mu sync.Mutex
 	done := uint64(len(all) - len(todo))
 	build := func(s *Selection) error {
-		if s.Err = s.build(ctx); s.Err == nil {
+		s.Err = s.build(ctx)
+		if s.Err == nil {
 			s.Tests, s.Err = s.Package.Tests(f)
 		}
 		mu.Lock()
