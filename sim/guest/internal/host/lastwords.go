@@ -90,6 +90,21 @@ func tellsError(line []byte) bool {
 	return exception.Match(line) || bytes.HasPrefix(line, []byte("FAIL ")) || readsAsError(line) && !farewell.Match(line)
 }
 
+// thrown is the line with which a JVM begins a stack trace.
+var thrown = lazyregexp.New(`^(?:\w+\.)+([\w$]*(?:Error|Exception)(?:: .*)?)$`)
+
+// noteError keeps the first error. A logger of Java prints the exception, which has the reason, on the next line.
+func (l *logs) noteError(line []byte) {
+	switch {
+	case l.firstError == nil && readsAsError(line):
+		l.firstError = bytes.Clone(line)
+	case l.firstError != nil && bytes.Equal(l.firstError, l.recent.back(1).text):
+		if m := thrown.FindStringSubmatch(string(line)); m != nil {
+			l.firstError = append(l.firstError, ": "+m[1]...)
+		}
+	}
+}
+
 // firstAndLastWords is lastWords with the first error, which is usually the cause of those that follow.
 func (l *logs) firstAndLastWords() string {
 	last, beforeLast := l.recent.back(0).text, l.recent.back(1).text

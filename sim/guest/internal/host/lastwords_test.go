@@ -53,3 +53,18 @@ func TestLastWordsQuoteTheError(t *testing.T) {
 		}
 	}
 }
+
+func TestFirstErrorHasItsException(t *testing.T) {
+	for lines, want := range map[string]string{
+		"ERROR cannot load|java.io.IOException: old epoch|\tat Peer.load|java.lang.Error: other": "ERROR cannot load: IOException: old epoch",
+		"ERROR cannot load|java.io.EOFException":                                                 "ERROR cannot load: EOFException",
+		"ERROR cannot load|INFO closing|java.io.IOException: closed":                             "ERROR cannot load",
+		"java.io.IOException: old epoch":                                                         "java.io.IOException: old epoch",
+	} {
+		l := logs{kernel: quietLogs{}, native: true, findsError: true, now: func() time.Duration { return 0 }}
+		l.write(stderr, []byte(strings.ReplaceAll(lines, "|", "\n")+"\nbye\n"))
+		if got := l.firstAndLastWords(); got != `; its first error was "`+want+`", and its last line "bye"` {
+			t.Errorf("%q: got%s, want %q", lines, got, want)
+		}
+	}
+}
