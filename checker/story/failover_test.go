@@ -12,8 +12,8 @@ import (
 )
 
 // lostInFailover tells a run of guests that start in these roles. n1 is cut off and acknowledges a write, n2 replaces it,
-// and a read from n2 lacks the item.
-func lostInFailover(roles ...string) (texts []string) {
+// and a read from the reader lacks the item.
+func lostInFailover(reader sim.NodeID, roles ...string) (texts []string) {
 	t := &sim.Trace{Names: []sim.Name{{}, {Name: guests.SeedDraw}}}
 	add := func(r sim.Record) uint64 {
 		r.Inc = 1
@@ -42,7 +42,7 @@ func lostInFailover(roles ...string) (texts []string) {
 	write := call(1, "add(x)", n1)
 	become(sim.KindTimer, n2, "primary")
 	become(sim.KindTimer, n1, "replica")
-	read := call(2, "read()", n2)
+	read := call(2, "read()", reader)
 	v := sim.Violation{Property: "no-lost-item", Detail: `lost write: the final read, read(), lacks "x", although add(x) was acknowledged before that read began (2 items are lost)`}
 	for _, s := range New(t, servers, []sim.NodeID{c1}).Violation(v, []history.Op{read, write}).Steps {
 		texts = append(texts, s.Text)
@@ -101,8 +101,15 @@ func TestLostWriteOfGuestsIsToldWithItsFailover(t *testing.T) {
 		"n1, the primary, is isolated": {"primary", "replica"},
 		"n1, a primary, is isolated":   {"primary", "replica", "primary", "replica"},
 	} {
-		if got, want := lostInFailover(roles...), append([]string{first}, rest...); !slices.Equal(got, want) {
+		if got, want := lostInFailover(sim.Server(2), roles...), append([]string{first}, rest...); !slices.Equal(got, want) {
 			t.Errorf("got %q, want %q", got, want)
 		}
+	}
+}
+
+func TestPrimaryOfAnotherShardIsNoSuccessor(t *testing.T) {
+	steps := lostInFailover(sim.Server(3), "primary", "replica", "primary", "replica")
+	if slices.ContainsFunc(steps, func(s string) bool { return strings.HasPrefix(s, "n3 ") }) {
+		t.Errorf("got %q, want no step of n3", steps)
 	}
 }
