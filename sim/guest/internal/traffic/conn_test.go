@@ -61,6 +61,7 @@ var conversations = map[string][]segment{
 		{Server, bus(1, "gossip") + bus(3, strings.Repeat("e8d0", 10)), "[cluster bus FAIL of node e8d0e8d0]"},
 		{Client, bus(5, "") + bus(4, "news"), "cluster bus FAILOVER_AUTH_REQUEST in epoch 7; cluster bus PUBLISH news"},
 		{Client, bus(8, "") + bus(99, ""), "[cluster bus MFSTART; cluster bus message of type 99]"},
+		{Client, "RCmb" + sized(20) + "\x00\x01\x00\x00\x80\x04\x00\x00news", "cluster bus PUBLISH news"},
 	},
 	"TLS after text": {{Server, "INFO {}\r\n", "INFO {}"}, {Client, clientHello, "TLS"}, {Server, "any bytes", "TLS"}},
 	"HTTP pipeline": {

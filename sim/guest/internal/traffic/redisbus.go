@@ -7,8 +7,9 @@ import (
 
 const (
 	busSignature = "RCmb"
-	busPrefix    = 16   // the bytes up to the epoch, which even Valkey's short messages have
-	busBody      = 2256 // where the header of the others ends
+	busPrefix    = 16     // the bytes up to the epoch, which are all the header of Valkey's short messages
+	busBody      = 2256   // where the header of the others ends
+	busShort     = 0x8000 // marks the kind of a short message
 )
 
 // busTypes are the kinds of messages, by number.
@@ -32,13 +33,17 @@ func (redisBus) next(t *title, _ Side, b []byte) int {
 	if !ok {
 		return incomplete
 	}
+	r = message[busPrefix:]
+	var epoch uint64
+	if kind&busShort == 0 {
+		epoch = r.uint(8)
+		r.take(busBody - busPrefix - 8)
+	}
+	kind &^= busShort
 	name := fmt.Sprint("message of type ", kind)
 	if kind < uint64(len(busTypes)) {
 		name = busTypes[kind]
 	}
-	r = message[busPrefix:]
-	epoch := r.uint(8)
-	r.take(busBody - busPrefix - 8)
 	switch name {
 	case "PING", "PONG", "MEET":
 		t.chore("cluster bus", name)
