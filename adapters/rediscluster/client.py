@@ -54,11 +54,12 @@ def operate():
 
 def audit():
     """Reads each set. A read fails, and so is repeated, until the cluster has recovered."""
-    nodes = {}
-    for key, slot in SLOTS.items():
+    nodes = shards = None
+    for key in SLOTS:
         with op(0, "read", key=key) as o:
             nodes = nodes or {name: connect(name) for name in NODES}
-            o.value = items_of(nodes, key, *shard(nodes, slot))
+            shards = shards or shards_of(nodes)
+            o.value = items_of(nodes, key, *shards[key])
 
 
 def connect(name):
@@ -67,6 +68,16 @@ def connect(name):
     if "cluster_known_nodes:1\r" in node.call("CLUSTER", "INFO"):
         sys.exit(f"error: {name} has forgotten the other nodes")
     return node
+
+
+def shards_of(nodes):
+    """Returns the shard of each key, if every node is in one. CLUSTER SLOTS omits a replica that has failed or never synced."""
+    shards = {key: shard(nodes, slot) for key, slot in SLOTS.items()}
+    serving = {name for primary, replicas in shards.values() for name in [primary, *replicas]}
+    idle = [name for name in nodes if name not in serving]
+    if idle:
+        raise Failed(f"no shard has {', '.join(idle)}")
+    return shards
 
 
 def shard(nodes, slot):

@@ -3,7 +3,7 @@ x-node: &node
   image: redis:${FIRST_TAG:-latest}
   command: >
     redis-server --cluster-enabled yes --cluster-node-timeout 1000
-    --cluster-replica-no-failover ${NO_FAILOVER:-no} --appendonly yes --appendfsync always
+    --cluster-replica-no-failover ${NO_FAILOVER:-no} --appendonly yes --appendfsync always ${REDIS_OPTIONS:-}
 
 # These begin as replicas, and so are the first to get a new version in a rolling upgrade.
 x-second: &second
