@@ -12,7 +12,7 @@ public class Repair extends QuorumPeerMain {
         } catch (Exception e) {
             e.printStackTrace();
             String cause = String.valueOf(e.getCause());
-            if (cause.contains("is older than the last zxid") || cause.contains("in currentEpoch.tmp")) {
+            if (cause.contains("is older than the last zxid") || cause.contains("currentEpoch.tmp")) {
                 boolean deleted = new File("/data/version-2/currentEpoch").delete();
                 System.err.println(deleted ? "Repair: deleted currentEpoch" : "Repair: cannot delete currentEpoch");
             }

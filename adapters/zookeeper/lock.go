@@ -15,6 +15,7 @@ import (
 	"distsim/sim/simtest"
 )
 
+// sessionTimeout is also the overlap of two holders that is tolerated, so only a longer section can violate one-holder.
 const sessionTimeout = time.Second
 
 // Lock has three members, and two clients that take a lock by ZooKeeper's recipe. The holder writes to a fourth
@@ -26,8 +27,9 @@ func Lock() *scenarios.Scenario {
 		Params: append(memberParams(),
 			scenarios.Param{Name: "fencing", Kind: scenarios.Bool, Default: "false", Help: "the store rejects a write with an old token"},
 			scenarios.Param{Name: "heed", Kind: scenarios.Bool, Default: "true", Keep: true, Help: "a holder stops when it loses its connection"},
-			scenarios.Param{Name: "section", Kind: scenarios.Duration, Default: "900ms", Min: int64(300 * time.Millisecond), Max: int64(time.Minute),
-				Draw: []string{"300ms", "900ms", "3s"}, Help: "how long a holder keeps the lock; it writes every 300ms"},
+			scenarios.Param{Name: "wait", Kind: scenarios.Bool, Default: "true", Keep: true, Help: "a client waits for those that are before it in the queue"},
+			scenarios.Param{Name: "section", Kind: scenarios.Duration, Default: "1.5s", Min: int64(300 * time.Millisecond), Max: int64(time.Minute),
+				Draw: []string{"300ms", "1.5s", "3s"}, Help: "how long a holder keeps the lock; it writes every 300ms"},
 		),
 		Operations: ops.Vocabulary{}, // the clients draw their own
 		Declare:    declareLock,
@@ -48,7 +50,7 @@ func declareLock(v scenarios.Values) scenarios.Declaration {
 	if !v.Bool("fencing") {
 		d.Properties = append(d.Properties, mayFail("no-stale-write"))
 	}
-	if !v.Bool("heed") {
+	if !v.Bool("heed") || !v.Bool("wait") {
 		d.Properties = append(d.Properties, mayFail("one-holder"))
 	}
 	return d
@@ -62,7 +64,7 @@ func buildLock(b *scenarios.Build) {
 	worker.Views = []guest.Pattern{{Match: workerRole}}
 	for i, start := range []string{"0s", "100ms"} {
 		b.World.AddClient(worker.Node(fmt.Sprint("-member=n", i+1), "-start", start, "-for", v.Text("duration"),
-			"-session", sessionTimeout.String(), "-section", v.Text("section"), "-heed="+v.Text("heed"), "lock"))
+			"-session", sessionTimeout.String(), "-section", v.Text("section"), "-heed="+v.Text("heed"), "-wait="+v.Text("wait"), "lock"))
 	}
 	b.Count("rejected writes", func() (n int64, known bool) {
 		for _, op := range b.World.History() {

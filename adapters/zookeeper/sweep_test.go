@@ -20,11 +20,13 @@ func TestSweepPausedHolder(t *testing.T) {
 	})
 }
 
-func TestSweepCutOffHolder(t *testing.T) {
+func TestSweepTwoHolders(t *testing.T) {
 	testlevel.ReleaseOnly(t, expensive)
 	adaptertest.Demos(t, Lock(), []adaptertest.Demo{
 		{Plan: "cut-off-holder", Violates: []string{"no-stale-write", "one-holder"}},
 		{Plan: "cut-off-holder", Set: "heed=true"},
+		{Plan: "no-wait", Violates: []string{"one-holder"}},
+		{Plan: "no-wait", Set: "wait=true"},
 	})
 }
 

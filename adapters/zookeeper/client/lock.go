@@ -97,7 +97,7 @@ func (s *session) watchPredecessor(name string) (<-chan zk.Event, error) {
 		if place < 0 {
 			return nil, zk.ErrSessionExpired
 		}
-		if place == 0 {
+		if place == 0 || !*wait {
 			return nil, nil
 		}
 		_, _, changed, err := s.GetW(lockPath + "/" + queue[place-1])

@@ -2,7 +2,7 @@
 version: 1
 scenario: zookeeper-lock
 semantics: 2
-params: {duration: 2.2s}
+params: {duration: 2.2s, section: 900ms}
 seed: 1
 start: 2s
 faults:
