@@ -11,7 +11,8 @@ import (
 	"distsim/sim/simtest"
 )
 
-// TestDefects replays plans of defects/ on the current releases. Each must fail, and pass without its last fault.
+// TestDefects replays the plans of defects/, and one of a documented limit of Patroni, on the current releases.
+// Each must fail, and pass without its last fault.
 func TestDefects(t *testing.T) {
 	noLostJobs := lostAfter(4*time.Minute, service.AtLeastOnce)
 	for _, d := range []struct {
@@ -22,6 +23,7 @@ func TestDefects(t *testing.T) {
 		{"dramatiq-acks-failed-retry", "dramatiq", "at-least-once", noLostJobs},
 		{"dramatiq-consumer-dies", "dramatiq", "at-least-once", noLostJobs},
 		{"dramatiq-forgets-delayed", "dramatiq", "at-least-once", noLostJobs},
+		{"patroni-paused-primary", "patroni", "at-least-once", nil},
 		{"rueidis-outlives-its-key", "rueidis", "one-holder", service.OneHolder(500 * time.Millisecond)},
 		{"rueidis-waits-for-good", "rueidis", "deadlock", nil},
 		{"taskq-close-drops-reserved", "taskq", "at-least-once", noLostJobs},

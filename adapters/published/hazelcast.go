@@ -32,7 +32,7 @@ func init() {
 		Name: "hazelcast-reference", Set: Servers, Bug: "3.8.3", Fixed: "3.12", Current: "5.4.0",
 		Report: hazelcastReport,
 		test: func(t *testing.T, version string) *system {
-			consensus := "<cp-subsystem><cp-member-count>3</cp-member-count></cp-subsystem>"
+			consensus := hazelcastCP
 			if version == "3.8.3" {
 				consensus = ""
 			}
@@ -42,6 +42,13 @@ func init() {
 		},
 	})
 }
+
+// hazelcastCP turns on the CP subsystem. By default that retries a swap whose outcome is unknown, and may then report
+// a refusal although it has swapped.
+const hazelcastCP = `<cp-subsystem>
+<cp-member-count>3</cp-member-count>
+<fail-on-indeterminate-operation-state>true</fail-on-indeterminate-operation-state>
+</cp-subsystem>`
 
 // hazelcastConfig has the members, further elements, and the size of the cluster. The timers are a few seconds instead
 // of minutes, and there are few partitions and threads.

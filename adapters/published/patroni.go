@@ -15,13 +15,12 @@ import (
 )
 
 // In synchronous mode Patroni promotes no server that may lack an acknowledged commit. Its timers are shortened;
-// since 3.2 it raises ttl to 20 s and retry_timeout to 3 s. It uses etcd's API v2: with v3, a primary that was paused
-// renews its lock from a stale cache, which is not the published bug.
+// since 3.2 it raises ttl to 20 s and retry_timeout to 3 s.
 const patroniConfig = `
 scope: main
 name: "{node}"
 restapi: {listen: "0.0.0.0:8008", connect_address: "{ip}:8008"}
-etcd: {host: "10.0.0.3:2379"}
+DCS: {host: "10.0.0.3:2379"}
 watchdog: {mode: "off"}
 bootstrap:
   dcs:
@@ -61,7 +60,7 @@ func init() {
 	})
 }
 
-// noRowIsLost does not wait for a row that the audit misses: it has read from the primary, so none can come late.
+// noRowIsLost does not wait for a row that the audit misses: it has read from a server that commits, so none can come late.
 func noRowIsLost(h []history.Op) ([]checker.Result, error) {
 	results, err := service.AtLeastOnce(h)
 	for i := range results {
@@ -82,8 +81,12 @@ func patroni(t *testing.T, version string) node {
 	p := python(t, "patroni", version)
 	p.Image = servers.Postgres("create table rows (id text)").Image
 	p.Mounts = append(p.Mounts, filepath.Dir(bin))
+	dcs := "etcd3"
+	if strings.HasPrefix(version, "3.") {
+		dcs = "etcd" // the API v2; with v3, the loss in testdata/patroni-paused-primary.yaml hides the published bug
+	}
 	p.Files = map[string]string{
-		"/patroni.yml":         strings.Replace(patroniConfig, "BINARIES", bin, 1),
+		"/patroni.yml":         strings.NewReplacer("BINARIES", bin, "DCS", dcs).Replace(patroniConfig),
 		"/data/postmaster.pid": "99999\n", // PostgreSQL does not start with one that a power loss has left empty
 	}
 	p.Views = []guest.Pattern{

@@ -1,6 +1,7 @@
 package published
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -54,10 +55,20 @@ func replay(t *testing.T, l Library, version string, deadline time.Duration) *si
 	return s.replay(t, plan)
 }
 
+// replay runs a plan. One that passes must have had all its faults, and an operation that succeeded.
 func (s *system) replay(t *testing.T, plan faults.Plan) *simtest.Outcome {
 	outcome, err := simtest.Replay(s.config, plan, s.build)
 	if err != nil {
 		t.Fatal(err)
+	}
+	if outcome.Failed() {
+		return outcome
+	}
+	if unapplied := outcome.Result.Unapplied; len(unapplied) > 0 {
+		t.Errorf("the plan passes, but these faults were not applied: %v", unapplied)
+	}
+	if !slices.ContainsFunc(outcome.Result.Operations, func(op history.Op) bool { return op.Outcome == history.OK }) {
+		t.Error("the plan passes, but no operation has succeeded")
 	}
 	return outcome
 }

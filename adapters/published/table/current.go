@@ -8,6 +8,7 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"distsim/adapters/published"
 	"distsim/internal/cause"
@@ -44,6 +45,9 @@ func (h *hunter) survey(ctx context.Context, l published.Library) (survey, error
 		return s, err
 	}
 	if s.CPU < h.cpu {
+		if err := h.checkWithoutFaults(ctx, j); err != nil {
+			return s, err
+		}
 		if err := h.extend(ctx, j, &s); err != nil {
 			return s, err
 		}
@@ -69,6 +73,16 @@ func (h *hunter) copyTraced(j job) error {
 		return err
 	}
 	return os.WriteFile(known, traced, 0o666)
+}
+
+// checkWithoutFaults refuses a release on which the operations fail anyway, since no seed could then violate safety.
+// simtest would notice that only after its last seed.
+func (h *hunter) checkWithoutFaults(ctx context.Context, j job) error {
+	run, err := h.test(ctx, j, "TestWithoutFaults", "without-faults", 0)
+	if err == nil && !strings.Contains(run.output, "--- PASS: TestWithoutFaults") {
+		err = fmt.Errorf("it fails even without faults; see %s", run.log)
+	}
+	return err
 }
 
 // extend runs further seeds until the limit, and saves its progress on the way.

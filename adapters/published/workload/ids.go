@@ -9,10 +9,10 @@ import (
 	"distsim/sim/history/ops"
 )
 
-// takeIDs takes ids in bursts, so that a generator uses up what it has reserved. It records the last of each burst.
+// takeIDs takes ids in bursts, so that a generator uses up what it has reserved.
 func takeIDs(host string) {
 	for range 30 {
 		time.Sleep(rand.N(time.Second))
-		guest.Do(ops.NextID{}, func() (int64, error) { return contract.Call[int64](host, "ids", "5000") })
+		guest.Do(ops.NextID{}, func() ([]int64, error) { return contract.Call[[]int64](host, "ids", "5000") })
 	}
 }

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Executors;
 
 /**
@@ -42,7 +44,7 @@ public class Member {
     private String call(String[] path) throws ReflectiveOperationException {
         switch (path[1]) {
             case "ids":
-                return lastOfIDs(Integer.parseInt(path[2])).toString();
+                return newIDs(Integer.parseInt(path[2])).toString();
             case "get":
                 Object value = invoke(reference(path[2]), "get");
                 return value == null ? "null" : "\"" + value + "\"";
@@ -54,15 +56,15 @@ public class Member {
         }
     }
 
-    private synchronized Object lastOfIDs(int count) throws ReflectiveOperationException {
+    private synchronized List<Object> newIDs(int count) throws ReflectiveOperationException {
         String getter = method(hazelcast, "getFlakeIdGenerator", 1) != null ? "getFlakeIdGenerator" : "getIdGenerator";
         Object generator = invoke(hazelcast, getter, "ids");
         Method newId = method(generator, "newId", 0);
-        Object id = null;
+        List<Object> ids = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            id = newId.invoke(generator);
+            ids.add(newId.invoke(generator));
         }
-        return id;
+        return ids;
     }
 
     private Object reference(String name) throws ReflectiveOperationException {

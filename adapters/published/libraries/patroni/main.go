@@ -27,7 +27,6 @@ func main() {
 			insert()
 		}
 	case "audit":
-		insert()
 		list()
 	default:
 		log.Fatalf("there is no role %q", role)
@@ -61,10 +60,15 @@ func insert() {
 	})
 }
 
+// list first commits a row without an id. A primary that was deposed cannot, since it has lost its synchronous standby.
 func list() {
 	guest.Do(ops.Effects{Of: "row"}, func() (ids []string, err error) {
 		err = onPrimary(func(ctx context.Context, db *pgx.Conn) error {
-			return db.QueryRow(ctx, "select array_agg(id) from rows").Scan(&ids)
+			_, err := db.Exec(ctx, "insert into rows values (null)")
+			if err != nil {
+				return err
+			}
+			return db.QueryRow(ctx, "select array_agg(id) from rows where id is not null").Scan(&ids)
 		})
 		return ids, err
 	})
