@@ -113,3 +113,20 @@ func TestPrimaryOfAnotherShardIsNoSuccessor(t *testing.T) {
 		t.Errorf("got %q, want no step of n3", steps)
 	}
 }
+
+func TestRestartAsPrimaryTellsWhatTheCrashErased(t *testing.T) {
+	trace, n1 := &sim.Trace{Names: []sim.Name{{}, {Name: guests.SeedDraw}}}, sim.Server(1)
+	add := func(kind sim.Kind, inc uint32, fields ...sim.Field) uint64 {
+		trace.Add(sim.Record{Core: sim.Core{Kind: kind, Node: n1, Inc: inc}, Fields: fields})
+		return trace.Len
+	}
+	add(sim.KindBoot, 1, sim.Field{Name: "role", Text: "replica"})
+	trace.Struck = []sim.Struck{{Fault: add(sim.KindFault, 1), Kind: "crash", Nodes: []sim.NodeID{n1}, Words: "n1 crashes"}}
+	trace.Erased = []sim.Erased{{Crash: add(sim.KindCrash, 1), Words: "1 write"}}
+	add(sim.KindBoot, 2, sim.Field{Name: "role", Text: "primary"})
+	v := sim.Violation{Property: "panic", Nodes: []sim.NodeID{n1}, Seq: add(sim.KindTimer, 2), Detail: "it is corrupt"}
+	s := New(trace, []sim.NodeID{n1}, nil).Violation(v, nil)
+	if !slices.ContainsFunc(s.Steps, func(s Step) bool { return s.Note == "the crash erased 1 write" }) {
+		t.Errorf("the steps are %+v", s.Steps)
+	}
+}

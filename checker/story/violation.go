@@ -188,6 +188,9 @@ func (t *Teller) takeovers(cast []witness) []moment {
 		}
 		m := t.event(since, "")
 		m.weight = takeover
+		if t.guests { // this replaces the step of withRestarts
+			m.note = cmp.Or(t.erased(t.trace.At(since)), m.note)
+		}
 		out = append(out, m)
 		if until != 0 {
 			m := t.event(until, "")
