@@ -90,6 +90,15 @@ func tellsError(line []byte) bool {
 	return exception.Match(line) || bytes.HasPrefix(line, []byte("FAIL ")) || readsAsError(line) && !farewell.Match(line)
 }
 
+// wordsOfCrash is lastWords, unless a program crashes as it starts, and a long crash report has buried its error.
+func (l *logs) wordsOfCrash(booted time.Duration) string {
+	buried := l.firstError != nil && l.fatalError() == nil && !tellsError(l.recent.back(0).text)
+	if buried && l.now()-booted <= shortlyBefore {
+		return l.firstAndLastWords()
+	}
+	return l.lastWords()
+}
+
 // thrown is the line with which a JVM begins a stack trace.
 var thrown = lazyregexp.New(`^(?:\w+\.)+([\w$]*(?:Error|Exception)(?:: .*)?)$`)
 

@@ -68,3 +68,23 @@ func TestFirstErrorHasItsException(t *testing.T) {
 		}
 	}
 }
+
+func TestCrashReportDoesNotBuryTheErrorOfAStart(t *testing.T) {
+	const failedStart = "cannot read the config\n"
+	report := strings.Repeat("a register\n", 100)
+	for _, c := range []struct {
+		printed string
+		at      time.Duration
+		want    string
+	}{
+		{failedStart + report, 0, `; its first error was "cannot read the config", and its last line "a register"`},
+		{failedStart + report, time.Minute, ` after printing "a register"`},
+		{failedStart + "Assertion `n > 0' failed.\n", 0, " after printing \"Assertion `n > 0' failed.\""},
+	} {
+		l := logs{kernel: quietLogs{}, native: true, findsError: true, now: func() time.Duration { return c.at }}
+		l.write(stderr, []byte(c.printed))
+		if got := l.wordsOfCrash(0); got != c.want {
+			t.Errorf("at %v: got%s, want%s", c.at, got, c.want)
+		}
+	}
+}
