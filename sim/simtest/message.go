@@ -322,16 +322,19 @@ func (m *message) evidence(f Finding) {
 	m.stack(f.Stack, guestLines)
 }
 
+// longestEvidence is how many characters of an operation or a record are shown. A result can be a list of thousands.
+const longestEvidence = 1000
+
 // operations tells them in the order in which they were asked.
 func (m *message) operations(ops []history.Op) {
 	ops = slices.SortedFunc(slices.Values(ops), func(a, b history.Op) int { return cmp.Compare(a.Invoked, b.Invoked) })
 	width := 0
 	for _, op := range ops {
-		width = max(width, len(op.String()))
+		width = max(width, len(phrase.Cut(op.String(), longestEvidence)))
 	}
 	m.line(1, "operations:")
 	for _, op := range ops {
-		m.line(2, "%-*v  %s", width, op, span(op))
+		m.line(2, "%-*v  %s", width, phrase.Cut(op.String(), longestEvidence), span(op))
 	}
 }
 
@@ -381,7 +384,7 @@ func (m *message) records(until uint64) {
 	guests, routine := guesttrace.HasGuests(tr), routineLines(tr, until)
 	for i := len(rs) - 1; i >= 0 && len(last) < recordsShown; i-- {
 		if r := &rs[i]; r.Seq <= until && r.Kind != sim.KindDraw && !(guests && guesttrace.Noise(tr, r)) && !routine[r.Seq] {
-			last = append(last, m.names.In(tr.Describe(r)))
+			last = append(last, phrase.Cut(m.names.In(tr.Describe(r)), longestEvidence))
 		}
 	}
 	if len(last) == 0 {
