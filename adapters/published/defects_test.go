@@ -11,7 +11,7 @@ import (
 	"distsim/sim/simtest"
 )
 
-// TestDefects replays the plans of defects/, and one of a documented limit of Patroni, on the current releases.
+// TestDefects replays the plans of defects/, and one in which Patroni loses commits, on the current releases.
 // Each must fail, and pass without its last fault.
 func TestDefects(t *testing.T) {
 	noLostJobs := lostAfter(4*time.Minute, service.AtLeastOnce)

@@ -27,7 +27,7 @@ func Lock() *scenarios.Scenario {
 		Params: append(memberParams(),
 			scenarios.Param{Name: "fencing", Kind: scenarios.Bool, Default: "false", Help: "the store rejects a write with an old token"},
 			scenarios.Param{Name: "heed", Kind: scenarios.Bool, Default: "true", Keep: true, Help: "a holder stops when it loses its connection"},
-			scenarios.Param{Name: "wait", Kind: scenarios.Bool, Default: "true", Keep: true, Help: "a client waits for those that are before it in the queue"},
+			scenarios.Param{Name: "wait", Kind: scenarios.Bool, Default: "true", Keep: true, Help: "a client waits for its predecessors in the queue"},
 			scenarios.Param{Name: "section", Kind: scenarios.Duration, Default: "1.5s", Min: int64(300 * time.Millisecond), Max: int64(time.Minute),
 				Draw: []string{"300ms", "1.5s", "3s"}, Help: "how long a holder keeps the lock; it writes every 300ms"},
 		),

@@ -19,10 +19,7 @@ func (t *Teller) failover(ops []history.Op) (moments []moment) {
 	read, write := ops[0], ops[1]
 	_, deposed := t.cast.reign(t.answeredBy(write), read.Returned)
 	promoted, ended := t.cast.reign(t.answeredBy(read), read.Returned)
-	if deposed < write.Returned || ended != 0 {
-		return nil
-	}
-	if len(t.faults) == 0 || promoted < t.faults[0].Fault { // it has led all along, so it leads another shard
+	if deposed < write.Returned || ended != 0 || !t.isTakeover(promoted) { // one that has led all along leads another shard
 		return nil
 	}
 	for _, seq := range []uint64{promoted, deposed} {

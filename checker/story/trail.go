@@ -44,7 +44,7 @@ func (t *Teller) follow(v sim.Violation, ops []history.Op, n int) (moments []mom
 		start.End = cmp.Or(ops[0].Returned, v.Seq)
 	}
 	if s, ok := serviceOf(v); ok && s.anomaly == "two holders" { // what the old holder does next is the defect
-		start.End = t.beforeNextGrant(ops, start.End, t.recordAfter(start.End, afterGrant))
+		start.End = t.beforeNextRound(ops, start.End, t.recordAfter(start.End, afterGrant))
 	}
 	events := slices.DeleteFunc(activity.Of(t.trace, start.End), func(e *activity.Event) bool { return t.toldWithRestart(e.Record) })
 	for _, e := range activity.Follow(t.trace, events, start, n) {
@@ -63,9 +63,9 @@ func (t *Teller) follow(v sim.Violation, ops []history.Op, n int) (moments []mom
 // afterGrant is for how long two holders of a lock are followed.
 const afterGrant = sim.Time(10 * time.Second)
 
-// beforeNextGrant is the last record in a range before the old holder has the answer to its next acquisition.
+// beforeNextRound is the last record in a range before the old holder has the answer to its next acquisition.
 // ops are the acquisitions of the new holder and of the old one.
-func (t *Teller) beforeNextGrant(ops []history.Op, from, to uint64) uint64 {
+func (t *Teller) beforeNextRound(ops []history.Op, from, to uint64) uint64 {
 	if len(ops) < 2 {
 		return to
 	}

@@ -183,7 +183,7 @@ func (t *Teller) takeovers(cast []witness) []moment {
 		if since == 0 && x.node.IsServer() {
 			since, until = t.cast.promoted(x.node, x.seq), 0
 		}
-		if r := t.trace.At(since); r == nil || r.Inc == 1 && (r.Kind == sim.KindBoot || t.guests && getsReady(r)) {
+		if !t.isTakeover(since) {
 			continue
 		}
 		m := t.event(since, "")
@@ -199,4 +199,10 @@ func (t *Teller) takeovers(cast []witness) []moment {
 		}
 	}
 	return out
+}
+
+// isTakeover reports whether a machine that begins to lead at a record has not led since its first boot.
+func (t *Teller) isTakeover(seq uint64) bool {
+	r := t.trace.At(seq)
+	return r != nil && (r.Inc != 1 || r.Kind != sim.KindBoot && !(t.guests && getsReady(r)))
 }

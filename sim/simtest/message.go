@@ -330,7 +330,9 @@ func (m *message) operations(ops []history.Op) {
 	ops = slices.SortedFunc(slices.Values(ops), func(a, b history.Op) int { return cmp.Compare(a.Invoked, b.Invoked) })
 	width := 0
 	for _, op := range ops {
-		width = max(width, len(phrase.Cut(op.String(), longestEvidence)))
+		if n := len(op.String()); n <= longestEvidence {
+			width = max(width, n)
+		}
 	}
 	m.line(1, "operations:")
 	for _, op := range ops {

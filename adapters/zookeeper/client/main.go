@@ -15,7 +15,7 @@ var (
 	reads    = flag.String("reads", "write", "what precedes a read: write, sync or nothing")
 	section  = flag.Duration("section", time.Second, "how long a holder keeps the lock")
 	heed     = flag.Bool("heed", true, "a holder stops when it loses its connection")
-	wait     = flag.Bool("wait", true, "wait for those that are before this client in the lock's queue")
+	wait     = flag.Bool("wait", true, "wait for the predecessors in the lock's queue")
 	fencing  = flag.Bool("fencing", false, "the store compares tokens")
 )
 

@@ -97,6 +97,7 @@ with contextlib.ExitStack() as cleanup:
     until("all know the replica", lambda: old.primary_of(new) == observer.primary_of(new) == old.id)
     until("it has synced", lambda: "master_link_status:up" in new.call("INFO replication"))
     until("the cluster is up", lambda: "cluster_state:ok" in old.call("CLUSTER INFO"))
+    until("the observer has both in one shard", lambda: observer.call("CLUSTER SHARDS").count("slots") == 2)
 
     slow = new.id, observer.id
     until("a message of the replica is held", holding.is_set)
