@@ -24,6 +24,7 @@ func TestDefects(t *testing.T) {
 		{"dramatiq-consumer-dies", "dramatiq", "at-least-once", noLostJobs},
 		{"dramatiq-forgets-delayed", "dramatiq", "at-least-once", noLostJobs},
 		{"patroni-paused-primary", "patroni", "at-least-once", nil},
+		{"river-starts-without-producer", "river", "audit", nil},
 		{"rueidis-outlives-its-key", "rueidis", "one-holder", service.OneHolder(500 * time.Millisecond)},
 		{"rueidis-waits-for-good", "rueidis", "deadlock", nil},
 		{"taskq-close-drops-reserved", "taskq", "at-least-once", noLostJobs},
