@@ -23,7 +23,7 @@ func TestDefectResetDuringStart(t *testing.T) {
 	}
 }
 
-// The same reset, at the statement before: Start fails, and the second Start works.
+// A connection of the pool breaks at the statement before: Start fails, and a new client works.
 func TestControlResetAtAnotherStatement(t *testing.T) {
 	if !worksAfterReset(t, "INSERT INTO river_queue") {
 		t.Fatal("the job was not worked")

@@ -91,7 +91,7 @@ func tellsError(line []byte) bool {
 }
 
 // wordsOfCrash is lastWords, unless a program crashes as it starts, and a long crash report has buried its error.
-// Only a program with a supervisor has a first error.
+// Only the setup and a program with a supervisor have a first error.
 func (l *logs) wordsOfCrash(booted time.Duration) string {
 	buried := l.firstError != nil && l.fatalError() == nil && !tellsError(l.recent.back(0).text)
 	if buried && l.now()-booted <= shortlyBefore {
