@@ -40,7 +40,7 @@ func TestWithoutFaults(t *testing.T) {
 		t.Fatal(outcome.Report())
 	}
 	for _, op := range outcome.Result.Operations {
-		if op.Outcome != history.OK {
+		if op.Outcome != history.OK && !op.Audit { // an audit is repeated until a slow queue has caught up
 			t.Errorf("%v: %s", op, op.Note)
 		}
 	}

@@ -55,6 +55,9 @@ func TestSweepKnownBugs(t *testing.T) {
 
 		// https://issues.apache.org/jira/browse/ZOOKEEPER-2354: a member does not start with transactions of a later epoch than its own.
 		{Plan: "testdata/stale-epoch.yaml", Property: "starts"},
+
+		// A member does not sync the log that it has recovered, so a later power loss leaves a hole.
+		{Plan: "testdata/recovered-log-not-synced.yaml", Property: "starts"},
 	} {
 		t.Run(bug.Plan, func(t *testing.T) { bug.Check(t, Ensemble()) })
 	}

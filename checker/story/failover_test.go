@@ -67,6 +67,9 @@ func TestServerThatCannotStartIsToldWithItsLastCrash(t *testing.T) {
 	add(sim.KindBoot, n1, 3)
 	const later = sim.Time(5 * time.Second)
 	crash(n1, later, "n1 crashes and breaks")
+	trace.Erased = []sim.Erased{{Crash: trace.Len - 1, Words: "1 write"}}
+	add(sim.KindBoot, n1, later)
+	crash(n1, later, "n1 crashes again, and loses nothing")
 	add(sim.KindBoot, n1, later+1)
 	add(sim.KindHalt, n1, later+1)
 	add(sim.KindBoot, n1, later+2)

@@ -130,10 +130,11 @@ func (t *Teller) lastCrashes(v sim.Violation) (moments []moment) {
 
 // crashBeforeFailedStarts also returns the boot after that crash. A crash after an exit counts only if the server has
 // started in between: as for the property, it has then lived a second more than twice as long as a failed start.
+// The same holds for a crash that erases nothing, after one that did.
 func (t *Teller) crashBeforeFailedStarts(id sim.NodeID) (crash *fault, nextBoot *sim.Record) {
 	started := 2*t.lastLife(id) + sim.Time(time.Second)
 	var boot *sim.Record // nil while the server is down
-	exited := false
+	exited, damaged := false, false
 	for r := t.trace.At(1); r != nil; r = t.trace.At(r.Seq + 1) {
 		switch {
 		case r.Node != id:
@@ -142,8 +143,10 @@ func (t *Teller) crashBeforeFailedStarts(id sim.NodeID) (crash *fault, nextBoot 
 		case r.Kind == sim.KindHalt:
 			boot, exited = nil, true
 		case r.Kind == sim.KindCrash:
-			if !exited || boot != nil && r.At-boot.At >= started {
-				crash, nextBoot, exited = t.stoppedBy(r), nil, false
+			erases := slices.ContainsFunc(t.trace.Erased, func(e sim.Erased) bool { return e.Crash == r.Seq })
+			hadStarted := boot != nil && r.At-boot.At >= started
+			if hadStarted || !exited && (erases || !damaged) {
+				crash, nextBoot, exited, damaged = t.stoppedBy(r), nil, false, erases
 			}
 			boot = nil
 		}
