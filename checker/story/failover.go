@@ -19,7 +19,7 @@ func (t *Teller) failover(ops []history.Op) (moments []moment) {
 	read, write := ops[0], ops[1]
 	_, deposed := t.cast.reign(t.answeredBy(write), read.Returned)
 	promoted, ended := t.cast.reign(t.answeredBy(read), read.Returned)
-	if deposed < write.Returned || ended != 0 || !t.isTakeover(promoted) { // one that has led all along leads another shard
+	if deposed < write.Returned || ended != 0 || !t.isTakeover(promoted) || promoted < t.workBegins() { // or it leads another shard
 		return nil
 	}
 	for _, seq := range []uint64{promoted, deposed} {
@@ -28,6 +28,15 @@ func (t *Teller) failover(ops []history.Op) (moments []moment) {
 		moments = append(moments, m)
 	}
 	return moments
+}
+
+// workBegins is the record of the first operation or fault. An election before it has replaced nobody.
+func (t *Teller) workBegins() uint64 {
+	seq := uint64(1)
+	for r := t.trace.At(seq); r != nil && r.Kind != sim.KindInvoke && r.Kind != sim.KindFault; r = t.trace.At(seq) {
+		seq++
+	}
+	return seq
 }
 
 // article is "a" for a leader of guests that have several at a time, as shards do, and otherwise "the".

@@ -35,7 +35,11 @@ func lostInFailover(reader sim.NodeID, roles ...string) (texts []string) {
 	var servers []sim.NodeID
 	for i, role := range roles {
 		servers = append(servers, sim.Server(i+1))
+		role, elected := strings.CutSuffix(role, ", then elected")
 		become(sim.KindBoot, servers[i], role)
+		if elected {
+			become(sim.KindTimer, servers[i], "primary")
+		}
 	}
 	fault := add(sim.Record{Core: sim.Core{Kind: sim.KindFault}})
 	t.Struck = []sim.Struck{{Fault: fault, Kind: "isolate", Nodes: []sim.NodeID{n1}, Words: "n1 is isolated"}}
@@ -131,5 +135,13 @@ func TestRestartAsPrimaryTellsWhatTheCrashErased(t *testing.T) {
 	s := New(trace, []sim.NodeID{n1}, nil).Violation(v, nil)
 	if !slices.ContainsFunc(s.Steps, func(s Step) bool { return s.Note == "the crash erased 1 write" }) {
 		t.Errorf("the steps are %+v", s.Steps)
+	}
+}
+
+func TestFirstElectionOfAnotherShardIsNoFailover(t *testing.T) {
+	reader := sim.Server(3)
+	steps := lostInFailover(reader, "primary", "replica", "replica, then elected", "replica")
+	if slices.Contains(steps, "n1 steps down as primary") {
+		t.Errorf("got %q, want no failover from n1 to n3", steps)
 	}
 }
