@@ -3,6 +3,7 @@
 //	go test -json ./... | tee EVENTS | go run ./.ci/results    prints a line for each package, and what failed
 //	go run ./.ci/results -skips .ci/skips.txt <EVENTS          fails if a test never ran and is not listed
 //	go run ./.ci/results -passed <EVENTS                       lists the tests and subtests that passed
+//	go run ./.ci/results -failed <EVENTS                       prints the folder and a -run pattern for each package with failed tests
 package main
 
 import (
@@ -19,21 +20,26 @@ import (
 func main() {
 	skips := flag.String("skips", "", "compare the skipped tests with this `file`")
 	passed := flag.Bool("passed", false, "list the tests that passed")
+	failed := flag.Bool("failed", false, "list the tests that failed, by folder")
 	flag.Parse()
-	if err := run(*skips, *passed); err != nil {
+	if err := run(*skips, *passed, *failed); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
 }
 
-func run(skips string, passed bool) error {
+func run(skips string, passed, failed bool) error {
 	progress := io.Writer(os.Stdout)
-	if skips != "" || passed {
+	if skips != "" || passed || failed {
 		progress = io.Discard
 	}
 	r, err := read(os.Stdin, progress)
 	if passed {
 		fmt.Println(strings.Join(slices.Sorted(maps.Keys(r.passed)), "\n"))
+	}
+	if failed {
+		fmt.Print(r.failedByFolder())
+		return nil // the events of a killed run end within a line
 	}
 	if err != nil || skips == "" {
 		return err
@@ -55,11 +61,21 @@ type event struct {
 type results struct {
 	passed  map[string]bool
 	skipped map[string]string // what the test printed
+
+	failed map[string][]string // the top-level tests of each package
+}
+
+// failedByFolder has a line "FOLDER PATTERN" for each package. The path of every module here is distsim and its folder.
+func (r results) failedByFolder() (lines string) {
+	for _, pkg := range slices.Sorted(maps.Keys(r.failed)) {
+		lines += fmt.Sprintf(".%s ^(%s)$\n", strings.TrimPrefix(pkg, "distsim"), strings.Join(r.failed[pkg], "|"))
+	}
+	return lines
 }
 
 // read prints the output of the tests that fail or never end. The events may be those of several runs.
 func read(in io.Reader, out io.Writer) (results, error) {
-	r := results{map[string]bool{}, map[string]string{}}
+	r := results{map[string]bool{}, map[string]string{}, map[string][]string{}}
 	printed := map[string]map[string][]string{} // by package and test
 	for events := json.NewDecoder(in); ; {
 		var e event
@@ -82,6 +98,8 @@ func read(in io.Reader, out io.Writer) (results, error) {
 			for _, test := range slices.Backward(slices.Sorted(maps.Keys(tests))) { // the package's own lines come last
 				fmt.Fprint(out, strings.Join(tests[test], ""))
 			}
+		case e.Action == "fail" && !strings.Contains(e.Test, "/"):
+			r.failed[e.Package] = append(r.failed[e.Package], e.Test)
 		case e.Action == "pass":
 			r.passed[name] = true
 			delete(tests, e.Test)
