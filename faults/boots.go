@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"distsim/internal/guests"
 	"distsim/internal/startup"
 	"distsim/sim"
 )
@@ -33,7 +32,7 @@ func restarted(f Fault, w *sim.World) []sim.NodeID {
 	})}
 }
 
-func budgetOf(w *sim.World) *startup.Boots { return &startup.Of(w).State().Boots }
+func budgetOf(w *sim.World) *startup.Boots { return &w.Internals().State().Boots }
 
 // bootCost is the part of the budget that a fault takes.
 func bootCost(f Fault, w *sim.World) (cost int) {
@@ -155,7 +154,7 @@ func (s *scenes) bootBytes(id sim.NodeID) (n int) {
 	switch {
 	case budgetOf(s.w).Cost(uint32(id)) > 0:
 		return 0
-	case guests.Find(s.w, uint32(id)) != nil:
+	case s.w.Internals().Guest(uint32(id)) != nil:
 		return unmeasuredGuest
 	}
 	for _, file := range s.w.DurableFiles(id) {

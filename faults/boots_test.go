@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/startup"
 	"distsim/sim"
 )
 
@@ -14,7 +13,7 @@ func budgeted(t *testing.T, seed uint64, budget map[uint32]int) (restarts map[si
 	m := patternsModel()
 	m.Kinds = append(m.Kinds, "wipe")
 	w := newClub(3, sim.Config{Seed: seed}).world
-	startup.Of(w).State().Boots.Restarts = budget
+	w.Internals().State().Boots.Restarts = budget
 	in, err := faults.Generate(m, w, time.Duration(scenesPhase))
 	if err != nil {
 		t.Fatal(err)

@@ -53,7 +53,7 @@ func (c Connection) intercept(s *Stage, t guests.Treatment, all bool, took func(
 	met, hit, trace := s.met, s.hit(), s.World.Trace()
 	struck := len(trace.Struck) - 1
 	number := func(id sim.NodeID) uint32 { return uint32(id) }
-	return guests.Intercept(s.World, guests.ConnectionRule{
+	return s.World.Internals().Intercept(guests.ConnectionRule{
 		From: mapped(c.From, number), To: mapped(c.To, number), Type: c.Type, Contains: c.Contains, All: all, Treatment: t,
 		Took: func(taken guests.Taken) {
 			if hit != nil {
@@ -132,4 +132,4 @@ func needsSockets(k Kind) bool {
 	return k == "hold_connection" || k == "reset_connection" || k == "drop_connection" || k == "freeze"
 }
 
-func hasSockets(w *sim.World) bool { return guests.KindsOf(guests.Of(w)).Sockets() }
+func hasSockets(w *sim.World) bool { return guests.KindsOf(w.Internals().Guests()).Sockets() }

@@ -31,6 +31,6 @@ func (in *Installed) postpone(state *startup.State) {
 
 // workload lists the clients that faults may aim at: all but the setup client.
 func workload(w *sim.World) []sim.NodeID {
-	setup := sim.NodeID(startup.Of(w).State().Client)
+	setup := sim.NodeID(w.Internals().State().Client)
 	return slices.DeleteFunc(w.Clients(), func(id sim.NodeID) bool { return id == setup })
 }

@@ -62,7 +62,7 @@ func (f Stall) tells() string { return f.tellsOf(false) }
 // tellsIn is tells for a world, which knows whether the targets are native programs.
 func (f Stall) tellsIn(w *sim.World) string {
 	targets := guestsAmong(w, f.Target.Known())
-	inGo := func(id sim.NodeID) bool { return !guests.Find(w, uint32(id)).Native() }
+	inGo := func(id sim.NodeID) bool { return !w.Internals().Guest(uint32(id)).Native() }
 	return f.tellsOf(len(targets) > 0 && !slices.ContainsFunc(targets, inGo))
 }
 
@@ -111,7 +111,7 @@ func (f Stall) hasAtomics() bool {
 
 // selectBuilds must precede the boots. It ignores the target, which shrinking changes.
 func (f Stall) selectBuilds(w *sim.World) {
-	for _, m := range guests.Of(w) {
+	for _, m := range w.Internals().Guests() {
 		m.Atomics = m.Atomics || f.delaysAtomics()
 	}
 }
@@ -169,7 +169,7 @@ func (f Stall) Apply(s *Stage) func() {
 	sample := sim.Draw(s.World.Seed(), sim.Identity{Subject: sim.OfPlanner, Name: s.name + " " + plain.String(), K: 1})
 	rule := &guests.Stall{Lines: f.Lines, OneIn: f.OneIn, Sample: sample, By: f.By, Always: f.Always, Atomics: f.delaysAtomics(), Delayed: f.recorder(s)}
 	return onEach(guestsAmong(s.World, f.Target.Known()), func(id sim.NodeID) func() {
-		m := guests.Find(s.World, uint32(id))
+		m := s.World.Internals().Guest(uint32(id))
 		m.Stalls = append(slices.Clip(m.Stalls), rule)
 		return func() {
 			m.Stalls = slices.DeleteFunc(slices.Clone(m.Stalls), func(x *guests.Stall) bool { return x == rule })

@@ -4,20 +4,19 @@ import (
 	"slices"
 	"time"
 
-	"distsim/internal/guests"
 	"distsim/sim"
 )
 
 // How the planners generate stalls. A world without guests gets the faults that it would without the kind.
 
 func guestsAmong(w *sim.World, nodes []sim.NodeID) []sim.NodeID {
-	return slices.DeleteFunc(slices.Clone(nodes), func(id sim.NodeID) bool { return guests.Find(w, uint32(id)) == nil })
+	return slices.DeleteFunc(slices.Clone(nodes), func(id sim.NodeID) bool { return w.Internals().Guest(uint32(id)) == nil })
 }
 
 // stallable lists the servers that are guests or, if there is none, the clients that are and may stall.
 // Otherwise stalls are aimed at clients like all faults.
 func (m Model) stallable(w *sim.World) []sim.NodeID {
-	if len(guests.Of(w)) == 0 || !m.Allows("stall") {
+	if len(w.Internals().Guests()) == 0 || !m.Allows("stall") {
 		return nil
 	}
 	if servers := guestsAmong(w, w.Servers()); len(servers) > 0 || !m.aimsAtClients("stall") {

@@ -28,7 +28,7 @@ func (standIn) Program() guests.Program { return guests.Program{Name: "kvd"} }
 
 func (g standIn) Step(env *sim.Env, _ sim.NodeID, _ sim.Message) {
 	env.Arm(tick{}, 10*time.Millisecond)
-	for _, s := range guests.Find(g.world, uint32(env.ID())).Stalls {
+	for _, s := range g.world.Internals().Guest(uint32(env.ID())).Stalls {
 		if s.OneIn == 1 || slices.Contains(s.Lines, standInLine) || slices.Contains(s.Lines, "store.go:41") {
 			s.Delayed(standInLine)
 			env.Logf("goroutine 7 stalls at store.go:41 for %v", s.By)

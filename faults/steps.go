@@ -3,7 +3,6 @@ package faults
 import (
 	"slices"
 
-	"distsim/internal/guests"
 	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
 )
@@ -46,7 +45,7 @@ const guestScale = 4
 func newStepCounter(w *sim.World, st *style) *stepCounter {
 	opening := stream{seed: w.Seed(), name: "opening"} // of the world: an excerpt begins at another step in each
 	c := &stepCounter{w: w, style: st, scale: 1}
-	if len(guests.Of(w)) > 0 {
+	if len(w.Internals().Guests()) > 0 {
 		c.scale = guestScale
 	}
 	c.left = c.scale * messageCost * opening.below(st.steps)

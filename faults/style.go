@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"distsim/internal/guests"
 	"distsim/sim"
 )
 
@@ -104,7 +103,7 @@ func (st *style) usePatterns(m Model, w *sim.World, seed uint64) bool {
 		share = 100
 	case m.Servers == 1:
 		share = lonePatternShare
-	case len(guests.Of(w)) > 0:
+	case len(w.Internals().Guests()) > 0:
 		share = guestPatternShare
 	}
 	st.recovery = oneOf(r, 1, 2, 2, 4, 4, 4, 8, 8, 8, 32) << 18

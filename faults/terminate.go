@@ -94,5 +94,5 @@ func (Terminate) draw(d *dice) Fault {
 
 // terminable reports whether planners generate Terminate in a world. For other nodes it would be one more crash.
 func (m Model) terminable(w *sim.World) bool {
-	return len(guests.Of(w)) > 0 && m.MinDowntime == 0 && len(guestsAmong(w, w.Servers())) > 0
+	return len(w.Internals().Guests()) > 0 && m.MinDowntime == 0 && len(guestsAmong(w, w.Servers())) > 0
 }

@@ -3,7 +3,6 @@ package faults
 import (
 	"slices"
 
-	"distsim/internal/guests"
 	"distsim/sim"
 )
 
@@ -123,7 +122,7 @@ func (st *style) skewClocks(m Model, w *sim.World, plan []Entry) []Entry {
 // hasReplicas reports whether three servers or more run the same program.
 func hasReplicas(w *sim.World) bool {
 	var programs []string
-	for _, m := range guests.Of(w) {
+	for _, m := range w.Internals().Guests() {
 		if sim.NodeID(m.ID).IsServer() {
 			programs = append(programs, m.Programs[0].Digest)
 		}

@@ -8,9 +8,7 @@ import (
 	"distsim/internal/guests"
 )
 
-func init() { //simlint:allow global it sets a function that keeps no state
-	guests.Intercept = func(w any, r guests.ConnectionRule) func() { return w.(*World).intercept(r) } //simlint:allow global set once, before any run
-}
+func (s internals) Intercept(r guests.ConnectionRule) (end func()) { return s.w.intercept(r) }
 
 // connections has the faults on single TCP connections of guests. They are looked at only when a segment arrives.
 type connections struct {

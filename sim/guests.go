@@ -7,8 +7,15 @@ import (
 	"distsim/internal/guests"
 )
 
-func init() { //simlint:allow global it sets a function that keeps no state
-	guests.Of = func(w any) []*guests.Machine { return w.(*World).guests } //simlint:allow global set once, before any run
+func (s internals) Guests() []*guests.Machine { return s.w.guests }
+
+func (s internals) Guest(id uint32) *guests.Machine {
+	for _, m := range s.w.guests {
+		if m.ID == id {
+			return m
+		}
+	}
+	return nil
 }
 
 // noteBuild lists a machine among the guests if a build function of its makes one.
@@ -24,7 +31,7 @@ func (w *World) noteGuest(id NodeID, node Node) {
 	if !ok {
 		return
 	}
-	m := guests.Find(w, uint32(id))
+	m := w.Internals().Guest(uint32(id))
 	if m == nil {
 		m = &guests.Machine{ID: uint32(id)}
 		w.guests = append(w.guests, m)
@@ -36,13 +43,13 @@ func (w *World) noteGuest(id NodeID, node Node) {
 
 // clearMemory makes the next boot of a guest that of its machine too.
 func (w *World) clearMemory(id NodeID) {
-	if m := guests.Find(w, uint32(id)); m != nil {
+	if m := w.Internals().Guest(uint32(id)); m != nil {
 		m.Memory = nil
 	}
 }
 
 func (k hostedKernel) Machine() *guests.Machine {
-	return cmp.Or(guests.Find(k.e.w, uint32(k.e.m.id)), &guests.Machine{})
+	return cmp.Or(k.e.w.Internals().Guest(uint32(k.e.m.id)), &guests.Machine{})
 }
 
 // logCost is about what a line takes in a trace beside its text.

@@ -27,10 +27,10 @@ func TestGuestsAreKnownBeforeTheyBoot(t *testing.T) {
 		{ID: uint32(sim.Server(2)), Programs: []guests.Program{{Name: "old"}, {Name: "new"}}},
 		{ID: uint32(sim.Client(1)), Programs: []guests.Program{{Name: "client"}}},
 	}
-	if got := guests.Of(w); !reflect.DeepEqual(got, want) {
+	if got := w.Internals().Guests(); !reflect.DeepEqual(got, want) {
 		t.Errorf("the guests are %v, want %v", got, want)
 	}
-	if w.Reset(sim.Config{}); len(guests.Of(w)) > 0 {
+	if w.Reset(sim.Config{}); len(w.Internals().Guests()) > 0 {
 		t.Error("a world has guests after Reset")
 	}
 }

@@ -3,28 +3,28 @@ package sim
 import (
 	"slices"
 
+	"distsim/internal/kernel"
 	"distsim/internal/startup"
 )
 
-func init() { //simlint:allow global it sets a function that keeps no state
-	startup.Of = func(w any) startup.World { return starter{w.(*World)} } //simlint:allow global set once, before any run
-}
+// Internals is for distsim's own packages. It is not part of the API, and may change in any version.
+func (w *World) Internals() kernel.World[Node] { return internals{w} }
 
-// starter implements startup.World.
-type starter struct{ w *World }
+// internals implements kernel.World.
+type internals struct{ w *World }
 
-func (s starter) State() *startup.State { return &s.w.startup }
+func (s internals) State() *startup.State { return &s.w.startup }
 
-func (s starter) RunSetup(build any) {
+func (s internals) RunSetup(build func() Node) {
 	state := &s.w.startup
 	state.Fatal = ""
 	if state.Client != 0 {
-		s.w.machine(NodeID(state.Client)).build = build.(func() Node)
+		s.w.machine(NodeID(state.Client)).build = build
 	}
-	state.Client = uint32(s.w.bootOwnClient(NodeID(state.Client), "setup", build.(func() Node)))
+	state.Client = uint32(s.w.bootOwnClient(NodeID(state.Client), "setup", build))
 }
 
-func (s starter) StartServer(id uint32) {
+func (s internals) StartServer(id uint32) {
 	state := &s.w.startup
 	state.Held = slices.DeleteFunc(state.Held, func(held uint32) bool { return held == id })
 	if m := s.w.machine(NodeID(id)); m.inc == 0 && !m.booting {
@@ -32,9 +32,9 @@ func (s starter) StartServer(id uint32) {
 	}
 }
 
-func (s starter) Name(id uint32, name string) { s.w.setName(NodeID(id), name) }
+func (s internals) Name(id uint32, name string) { s.w.setName(NodeID(id), name) }
 
-func (s starter) SyncDisks() {
+func (s internals) SyncDisks() {
 	for _, m := range s.w.servers {
 		d := &m.disk
 		for i := range d.journal {
@@ -50,7 +50,7 @@ func (s starter) SyncDisks() {
 	}
 }
 
-func (s starter) StartClients() {
+func (s internals) StartClients() {
 	s.w.startup.Holding = false
 	for _, m := range s.w.clients {
 		if m.inc == 0 && !m.booting {

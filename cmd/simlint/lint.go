@@ -33,9 +33,10 @@ func simulated(path string) bool {
 // exempt says whether patterns with "..." leave a package out: distsim's own that drive
 // simulations, judge them or show them. Of another module none is left out.
 func exempt(path string) bool {
-	ours := path == "distsim" || strings.HasPrefix(path, "distsim/")
-	return ours && !simulated(path) && !layer.Contains(path)
+	return ours(path) && !simulated(path) && !layer.Contains(path)
 }
+
+func ours(path string) bool { return path == "distsim" || strings.HasPrefix(path, "distsim/") }
 
 // result is what lint found in how many packages.
 type result struct {
@@ -56,7 +57,14 @@ func (f finding) String() string {
 // lint checks the packages that patterns match in the module at dir; no patterns
 // means ./.... It fails if there are none or one does not compile.
 func lint(dir string, patterns []string) (result, error) {
-	pkgs, err := load(dir, patterns)
+	if len(patterns) == 0 {
+		patterns = []string{"./..."}
+	}
+	all, err := packages.Load(&packages.Config{Mode: packages.NeedName | packages.NeedFiles, Dir: dir}, patterns...)
+	if err != nil {
+		return result{}, err
+	}
+	pkgs, err := load(dir, patterns, all)
 	if err != nil {
 		return result{}, err
 	}
@@ -69,6 +77,9 @@ func lint(dir string, patterns []string) (result, error) {
 		return result{}, err
 	}
 	found := result{packages: len(pkgs)}
+	if found.findings, err = injected(all); err != nil {
+		return result{}, err
+	}
 	for _, action := range graph.Roots {
 		if action.Err != nil {
 			return result{}, fmt.Errorf("%s: %w", action.Package.PkgPath, action.Err)
@@ -112,14 +123,8 @@ func relativize(findings []finding) {
 	}
 }
 
-func load(dir string, patterns []string) ([]*packages.Package, error) {
-	if len(patterns) == 0 {
-		patterns = []string{"./..."}
-	}
-	paths, err := withoutExempt(dir, patterns)
-	if err != nil {
-		return nil, err
-	}
+func load(dir string, patterns []string, all []*packages.Package) ([]*packages.Package, error) {
+	paths := withoutExempt(patterns, all)
 	if len(paths) == 0 {
 		return nil, fmt.Errorf("no packages match %s, or none that run inside a simulation", strings.Join(patterns, " "))
 	}
@@ -132,13 +137,9 @@ func load(dir string, patterns []string) ([]*packages.Package, error) {
 
 // withoutExempt is what patterns with "..." match if that has packages which they leave out:
 // those are not even compiled.
-func withoutExempt(dir string, patterns []string) ([]string, error) {
+func withoutExempt(patterns []string, all []*packages.Package) []string {
 	if !slices.ContainsFunc(patterns, func(p string) bool { return strings.Contains(p, "...") }) {
-		return patterns, nil
-	}
-	all, err := packages.Load(&packages.Config{Mode: packages.NeedName, Dir: dir}, patterns...)
-	if err != nil {
-		return nil, err
+		return patterns
 	}
 	var paths []string
 	for _, p := range all {
@@ -147,9 +148,9 @@ func withoutExempt(dir string, patterns []string) ([]string, error) {
 		}
 	}
 	if len(paths) == len(all) && len(all) > 0 {
-		return patterns, nil
+		return patterns
 	}
-	return paths, nil
+	return paths
 }
 
 // broken joins what keeps the packages, or what they import, from compiling: their

@@ -87,21 +87,6 @@ type Process interface {
 	Stacks(blocked bool) []string
 }
 
-// Of lists the guests of a *sim.World. Package sim sets it. The caller must not change the slice.
-//
-// A guest whose build function is wrapped in another function is listed only once it has booted.
-var Of func(world any) []*Machine
-
-// Find returns the guest with an ID in a *sim.World, or nil.
-func Find(world any, id uint32) *Machine {
-	for _, m := range Of(world) {
-		if m.ID == id {
-			return m
-		}
-	}
-	return nil
-}
-
 // Mark wraps a build function so that [Marked] recognizes it. The function must return a [Node] and have no other effect.
 //
 //go:noinline

@@ -60,10 +60,6 @@ type Taken struct {
 	Send     uint64  // the record of its send
 }
 
-// Intercept puts a rule in force in a *sim.World, right after the record of its fault. Package sim sets it.
-// Once end is called, the rule takes no connection, and what it has held arrives.
-var Intercept func(world any, r ConnectionRule) (end func())
-
 // A Freezer is a Node whose process can be stopped while its operating system goes on.
 type Freezer interface {
 	// Freeze stops the process until thaw is called, and calls waited whenever it would have run meanwhile.

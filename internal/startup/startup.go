@@ -33,26 +33,3 @@ type State struct {
 	// none begins before now.
 	Schedule func(delay time.Duration)
 }
-
-// A World is the part of a *sim.World that starts it.
-type World interface {
-	State() *State
-
-	// RunSetup boots the setup client, which the first call adds. build is a func() sim.Node.
-	RunSetup(build any)
-
-	// StartServer boots one of Held.
-	StartServer(id uint32)
-
-	// Name has reports show a server or a client by a name, which need not be a host name.
-	Name(id uint32, name string)
-
-	// SyncDisks makes durable what the servers have written.
-	SyncDisks()
-
-	// StartClients clears Holding, and boots the clients that were held.
-	StartClients()
-}
-
-// Of returns that part of a *sim.World. Package sim sets it.
-var Of func(world any) World

@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/guest"
 )
@@ -121,7 +120,7 @@ func TestLongPollingIsNamedAndThrottled(t *testing.T) {
 	if got := output(t, long); !regexp.MustCompile(`^distsim: .* polled at ` + line + ` .*\nset$`).MatchString(got) {
 		t.Errorf("a long loop prints %q", got)
 	}
-	m := guests.Find(long, uint32(sim.Client(1)))
+	m := long.Internals().Guest(uint32(sim.Client(1)))
 	if m.Loop.Line != line || !strings.Contains(m.Loop.Stack, "pollFlag") || len(m.Warnings) != 1 {
 		t.Errorf("loop %+v, warnings %q", m.Loop, m.Warnings)
 	}
@@ -140,7 +139,7 @@ func logPanic(request int) {
 }
 
 func TestRecoveredPanicIsOneWarning(t *testing.T) {
-	got := guests.Find(runAlone(t, 1, named, "recover twice"), uint32(sim.Client(1))).Warnings
+	got := runAlone(t, 1, named, "recover twice").Internals().Guest(uint32(sim.Client(1))).Warnings
 	want := withMarkedLines(t, "calls_test.go", "c1 had a panic in an HTTP handler at @handler, which net/http recovered: request 1")
 	if len(got) != 1 || got[0] != want {
 		t.Errorf("got the warnings %q, want %q", got, want)
@@ -151,7 +150,7 @@ func TestNewNamesWithoutStrictDirsAreNoted(t *testing.T) {
 	strict := named
 	strict.StrictDirs = true
 	lax := func(p guest.Program, program string) bool {
-		return guests.Find(runAlone(t, 1, p, program), uint32(sim.Client(1))).LaxDirs
+		return runAlone(t, 1, p, program).Internals().Guest(uint32(sim.Client(1))).LaxDirs
 	}
 	if !lax(named, "race on a file") || lax(strict, "race on a file") || lax(named, "race on a socket") {
 		t.Error("want LaxDirs only for the program that creates a file without StrictDirs")

@@ -5,18 +5,32 @@ import (
 
 	"distsim/internal/guests/container"
 	"distsim/sim"
+	"distsim/sim/guest/internal/mounts"
 	"distsim/sim/guest/internal/network"
 )
 
-func init() {
-	container.Address = func(node uint32) string { return network.IP(sim.NodeID(node)) }
-	container.Executable = func(program any) string { return program.(Program).command }
-	container.With = func(program any, o container.Options) any {
-		p := program.(Program)
-		p.name = o.Name
-		p.container = &o
-		return p
-	}
+// Internals is for distsim's own packages. It is not part of the API, and may change in any version.
+func (p Program) Internals() mounts.Internals[Program] { return internals{p} }
+
+type internals struct{ p Program }
+
+func (i internals) InContainer(o container.Options) Program {
+	i.p.name = o.Name
+	i.p.container = &o
+	return i.p
+}
+
+func (i internals) With(e mounts.Extra) Program {
+	i.p.extra = e
+	return i.p
+}
+
+func (i internals) Executable() string { return i.p.command }
+
+func (internals) Address(node uint32) string { return network.IP(sim.NodeID(node)) }
+
+func (i internals) Output(file string, args ...string) (string, error) {
+	return i.p.Prepared(args...).file(file)
 }
 
 // boundSources tells apart the programs that have other real files under the same paths.

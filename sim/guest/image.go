@@ -58,7 +58,7 @@ func (i *Image) get() (*images.Image, error) {
 	return image, nil
 }
 
-// file is mounts.Output.
+// file returns the real path of a cached copy of one file in the root folder.
 func (i *Image) file(name string) (string, error) {
 	recipe, err := i.recipe()
 	if err != nil {
@@ -110,7 +110,7 @@ func prepare(spec host.Spec) (snapshot []byte, used map[string]uint64, err error
 	if snapshot == nil {
 		return nil, nil, fmt.Errorf("%s has not exited after %v of virtual time; use a command that ends%s", spec.Name, prepareLimit, lastLines(w))
 	}
-	used = guests.Find(w, uint32(id)).Files
+	used = w.Internals().Guest(uint32(id)).Files
 	delete(used, guests.ImageFile+spec.Name) // the key has it
 	return snapshot, used, nil
 }

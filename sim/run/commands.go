@@ -18,7 +18,7 @@ const commandEnds = "command-ends: "
 // setupSignalWait is for how long test commands wait for setup_complete.
 const setupSignalWait = sim.Time(time.Minute)
 
-func (t *Trial) commands() *startup.Commands { return &startup.Of(t.world).State().Commands }
+func (t *Trial) commands() *startup.Commands { return &t.world.Internals().State().Commands }
 
 func (t *Trial) hasCommands() bool { return t.commands().Scheduler != nil }
 
@@ -35,7 +35,7 @@ func (t *Trial) enterStage(s startup.Stage) {
 func (t *Trial) runFirstCommand() bool {
 	w, c := t.world, t.commands()
 	for _, id := range c.Nodes {
-		startup.Of(w).StartServer(id)
+		w.Internals().StartServer(id)
 	}
 	if !w.RunWhile(w.Now()+setupSignalWait, c.Scheduler.AwaitsSetup) {
 		return false

@@ -61,7 +61,7 @@ func (t *Trial) coverage(h []history.Op) *Coverage {
 		drawn = t.system.Model
 	}
 	c.Faults = t.installed.Tally(drawn, func(at sim.Time) bool { return waits(h, time.Duration(at)) })
-	if len(guests.Of(t.world)) > 0 && sum(c.Faults, anyKind).Struck > 0 && starved(h, t.result.Phases) {
+	if len(t.world.Internals().Guests()) > 0 && sum(c.Faults, anyKind).Struck > 0 && starved(h, t.result.Phases) {
 		c.Starved = 1
 	}
 	c.Overlapped = overlapped(h)

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"distsim/checker"
-	"distsim/internal/guests"
 	"distsim/internal/startup"
 	"distsim/sim"
 )
@@ -29,7 +28,7 @@ type order struct {
 
 // startInOrder starts each service once those that it needs are ready. It reports whether the run goes on.
 func (t *Trial) startInOrder() bool {
-	w, world := t.world, startup.Of(t.world)
+	w, world := t.world, t.world.Internals()
 	services := world.State().Order
 	o := order{w: w, services: services, started: make([]bool, len(services)), healthy: map[uint32]bool{}}
 	if len(services) == 0 {
@@ -50,7 +49,7 @@ func (t *Trial) startInOrder() bool {
 		for _, id := range services[i].Servers {
 			world.StartServer(id)
 		}
-		if job := services[i].Job; job != nil && !t.runSetup(job, services[i].Repeats) {
+		if job, _ := services[i].Job.(func() sim.Node); job != nil && !t.runSetup(job, services[i].Repeats) {
 			return false
 		}
 		o.started[i] = true
@@ -104,7 +103,7 @@ func (o *order) isHealthy(id uint32) bool {
 }
 
 func (o *order) hadHeadStart(id uint32) bool {
-	m := guests.Find(o.w, id)
+	m := o.w.Internals().Guest(id)
 	return m == nil || len(m.Boots) > 0 && (isReady(o.w, sim.NodeID(id)) || time.Duration(o.w.Now()) >= m.Boots[0]+headStart)
 }
 

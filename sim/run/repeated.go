@@ -6,7 +6,6 @@ import (
 	"strings"
 	"unicode"
 
-	"distsim/internal/guests"
 	"distsim/sim"
 )
 
@@ -36,7 +35,7 @@ type sends struct {
 func watchSends(w *sim.World, heartbeat func(sim.Message) bool) *sends {
 	s := &sends{times: map[message]int{}}
 	w.AddInvariant(sim.ObserveSends(func(w *sim.World, from, to sim.NodeID, m sim.Message) {
-		if heartbeat != nil && heartbeat(m) || guests.Find(w, uint32(from)) != nil {
+		if heartbeat != nil && heartbeat(m) || w.Internals().Guest(uint32(from)) != nil {
 			return
 		}
 		x := message{from, to, kindOf(m), sim.Summary(m)}

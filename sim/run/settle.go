@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"time"
 
-	"distsim/internal/guests"
 	"distsim/sim"
 )
 
@@ -82,7 +81,7 @@ func (t *Trial) settleTime() (length time.Duration, chosen bool) {
 	switch length := cmp.Or(t.plan.Settle, t.system.Settle); {
 	case length != 0:
 		return length, true
-	case len(guests.Of(t.world)) > 0:
+	case len(t.world.Internals().Guests()) > 0:
 		return max(guestSettle, t.system.Model.Long+5*time.Second), false
 	}
 	return t.system.Quiet, false

@@ -7,7 +7,6 @@ import (
 
 	"distsim/checker"
 	"distsim/internal/guests/guesttrace"
-	"distsim/internal/startup"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -21,8 +20,8 @@ const (
 )
 
 // runSetup runs a setup client until it succeeds, or only once, and reports whether it has.
-func (t *Trial) runSetup(build any, repeats bool) bool {
-	w, world := t.world, startup.Of(t.world)
+func (t *Trial) runSetup(build func() sim.Node, repeats bool) bool {
+	w, world := t.world, t.world.Internals()
 	lastAttempt := w.Now() + setupRetries
 	var latest, earlier string // the latest failure, and the latest that differs from it
 	for attempts, pause := 1, firstSetupPause; ; attempts, pause = attempts+1, pause*2 {
@@ -90,7 +89,7 @@ func (t *Trial) setupFailure(attempt []history.Op) string {
 	case !w.ClientsDone():
 		return "it is still running"
 	case w.Halted(t.result.SetupClient):
-		return startup.Of(w).State().Fatal
+		return w.Internals().State().Fatal
 	}
 	return operation
 }

@@ -15,7 +15,7 @@ import (
 // be shown asks them.
 
 func (t *Trial) takesSnapshots() bool {
-	return t.opt.Records && !t.opt.Brief && len(guests.Of(t.world)) > 0
+	return t.opt.Records && !t.opt.Brief && len(t.world.Internals().Guests()) > 0
 }
 
 // snapshot notes what all guests wait for as their time is up, before the run goes on.
@@ -41,7 +41,7 @@ func (t *Trial) snapshotIfStalled() {
 // snapshotOf leaves out native programs unless it is final: their stacks are expensive, and say little about an interpreter.
 func snapshotOf(w *sim.World, final bool) guests.Snapshot {
 	s := guests.Snapshot{Record: w.Trace().Len, At: time.Duration(w.Now()), Final: final}
-	for _, m := range guests.Of(w) {
+	for _, m := range w.Internals().Guests() {
 		if node, ok := w.Node(sim.NodeID(m.ID)).(guests.Inspected); ok && (final || !m.Native()) {
 			if state, running := node.Inspect(); running {
 				s.Nodes = append(s.Nodes, state)

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"distsim/internal/guests"
-	"distsim/internal/startup"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/transcript/phrase"
@@ -72,11 +70,11 @@ func startedAt(start sim.Time, age time.Duration) *Started {
 func (t *Trial) coverStart(c *Coverage, h []history.Op) {
 	if t.plan.Start != 0 {
 		if len(t.result.Phases) > 0 && t.result.Phases[0].Name != "setup" {
-			c.Started = startedAt(t.plan.Start, startup.Of(t.world).State().Age)
+			c.Started = startedAt(t.plan.Start, t.world.Internals().State().Age)
 		}
 		return
 	}
-	if t.drawn || len(t.installed.Resolved()) > 0 || len(guests.Of(t.world)) == 0 {
+	if t.drawn || len(t.installed.Resolved()) > 0 || len(t.world.Internals().Guests()) == 0 {
 		return
 	}
 	first := slices.IndexFunc(h, func(op history.Op) bool { return op.Outcome == history.OK })

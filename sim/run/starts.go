@@ -73,7 +73,7 @@ func (t *Trial) loops(m *guests.Machine) bool {
 
 // allStarted reports whether no server is in a loop, or is still starting after a fault.
 func (t *Trial) allStarted() bool {
-	return !slices.ContainsFunc(guests.Of(t.world), func(m *guests.Machine) bool { return t.loops(m) || t.starting(m) })
+	return !slices.ContainsFunc(t.world.Internals().Guests(), func(m *guests.Machine) bool { return t.loops(m) || t.starting(m) })
 }
 
 // starting reports whether it is too early to say if a server comes back from a fault: it has only just booted, or has
@@ -100,7 +100,7 @@ func (t *Trial) starting(m *guests.Machine) bool {
 // looping lists the servers that are in a loop, and have failed often enough since a time. Those that only wait come last.
 func (t *Trial) looping(since sim.Time) []*guests.Machine {
 	var broken, waiting []*guests.Machine
-	for _, m := range guests.Of(t.world) {
+	for _, m := range t.world.Internals().Guests() {
 		switch {
 		case !t.loops(m) || len(inARow(m, since)) < startsExits:
 		case awaitsAnother(m):
@@ -129,7 +129,7 @@ func lifeOf(e guests.Exit) time.Duration { return e.At - e.Booted }
 // othersUp is the time since which the faults have healed, and the servers that were in a loop and no longer are have been up.
 func (t *Trial) othersUp() sim.Time {
 	since := t.overtime.healed
-	for _, m := range guests.Of(t.world) {
+	for _, m := range t.world.Internals().Guests() {
 		if n := len(m.Exits); n > 0 && sim.NodeID(m.ID).IsServer() && !t.loops(m) {
 			since = max(since, sim.Time(m.Exits[n-1].At))
 		}
@@ -175,7 +175,7 @@ func (t *Trial) describeLoops(looping []*guests.Machine, since sim.Time) string 
 	}
 	for _, id := range mayListen(t.world) {
 		p, up := t.world.Node(id).(guests.Process)
-		if awaitsAnother(looping[0]) && up && !p.Listens() && !t.loops(guests.Find(t.world, uint32(id))) {
+		if awaitsAnother(looping[0]) && up && !p.Listens() && !t.loops(t.world.Internals().Guest(uint32(id))) {
 			texts = append(texts, fmt.Sprintf("%v is up, but has no port open", id))
 		}
 	}
@@ -192,7 +192,7 @@ func awaitsAnother(m *guests.Machine) bool { return unreachable.MatchString(last
 // listStarts enters the property among those that were checked, if a supervisor has had anything to do.
 func (t *Trial) listStarts() {
 	exited := func(m *guests.Machine) bool { return sim.NodeID(m.ID).IsServer() && len(m.Exits) > 0 }
-	if t.checksStarts() && len(t.result.Phases) > 1 && slices.ContainsFunc(guests.Of(t.world), exited) {
+	if t.checksStarts() && len(t.result.Phases) > 1 && slices.ContainsFunc(t.world.Internals().Guests(), exited) {
 		t.Find(checker.Result{Property: StartsProperty, Verdict: checker.Holds})
 	}
 }

@@ -30,7 +30,7 @@ const (
 // supervise begins to do so. The function that it returns ends that, and starts the nodes that are held back.
 func (t *Trial) supervise() (end func()) {
 	w, account := t.world, t.guard.Account()
-	s := &supervisor{budget: &startup.Of(w).State().Boots}
+	s := &supervisor{budget: &w.Internals().State().Boots}
 	if s.budget.Restarts == nil || t.legacy() {
 		return func() {}
 	}

@@ -61,11 +61,11 @@ func commonest(list []Counted, n int) []Counted {
 	return list[:min(len(list), n)]
 }
 
-func (t *Trial) isGuest(id sim.NodeID) bool { return guests.Find(t.world, uint32(id)) != nil }
+func (t *Trial) isGuest(id sim.NodeID) bool { return t.world.Internals().Guest(uint32(id)) != nil }
 
 // ofGuests enters the warnings of guests, and the errors of those that are clients.
 func (c *Coverage) ofGuests(w *sim.World, h []history.Op, auditor, setup sim.NodeID) {
-	for _, m := range guests.Of(w) {
+	for _, m := range w.Internals().Guests() {
 		for _, text := range m.Warnings {
 			c.warn(Counted{nodenames.Of(w.Trace()).In(text), 1})
 		}
@@ -130,7 +130,7 @@ func starved(h []history.Op, phases []Phase) bool {
 // ofRestarts enters whether a guest has restarted since the clients began, and whether an operation could see the result.
 func (c *Coverage) ofRestarts(w *sim.World, start sim.Time) {
 	first := sim.Never
-	for _, m := range guests.Of(w) {
+	for _, m := range w.Internals().Guests() {
 		for i, at := range m.Boots {
 			if i > 0 && sim.NodeID(m.ID).IsServer() && sim.Time(at) >= start {
 				first = min(first, sim.Time(at))

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/guests"
 	"distsim/internal/testrunner"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -61,7 +60,7 @@ func progressOf(watch func(string)) sim.Invariant {
 	var next sim.Time
 	var exit string
 	return sim.Observe(func(w *sim.World, id sim.NodeID) {
-		m := guests.Find(w, uint32(id))
+		m := w.Internals().Guest(uint32(id))
 		if m != nil && len(m.Exits) > 0 && !w.Up(id) {
 			exit, next = "; "+m.Exits[len(m.Exits)-1].Why, 0
 		}

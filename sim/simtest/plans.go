@@ -121,16 +121,16 @@ func (c Config) space(build func(w *sim.World)) (Config, error) {
 		return c, inFaults(err)
 	}
 	space := Config{Faults: model, Chaos: system.Chaos}
-	if len(guests.Of(w)) == 0 {
+	if len(w.Internals().Guests()) == 0 {
 		space = space.withoutGuests()
-	} else if !slices.ContainsFunc(guests.Of(w), (*guests.Machine).Native) {
+	} else if !slices.ContainsFunc(w.Internals().Guests(), (*guests.Machine).Native) {
 		space = space.Without("kill_child")
 	}
-	if !guests.KindsOf(guests.Of(w)).Sockets() {
+	if !guests.KindsOf(w.Internals().Guests()).Sockets() {
 		space = space.withoutSockets()
 	}
 	adapts := c.Adapt && c.Chaos == 0
-	if !adapts && len(guests.Of(w)) == 0 && system.Setup == nil && c.AtRest == nil && system.Audit == nil {
+	if !adapts && len(w.Internals().Guests()) == 0 && system.Setup == nil && c.AtRest == nil && system.Audit == nil {
 		return space, nil
 	}
 	r := c.control(*system)

@@ -11,7 +11,6 @@ import (
 	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
-	"distsim/internal/guests"
 	"distsim/internal/lazyregexp"
 	"distsim/internal/nodenames"
 	"distsim/internal/testrunner"
@@ -128,7 +127,7 @@ func lastLogLines(r *run.Result) string {
 	if len(r.Findings) > 0 {
 		nodes = slices.Clone(r.Findings[0].Nodes)
 	}
-	for _, m := range guests.Of(r.World) {
+	for _, m := range r.World.Internals().Guests() {
 		if id := sim.NodeID(m.ID); len(m.Exits)+len(m.Warnings) > 0 && !slices.Contains(nodes, id) {
 			nodes = append(nodes, id)
 		}

@@ -20,6 +20,7 @@ const (
 	guestSuite = "distsim/internal/guests/suite"
 	guestStdio = "distsim/internal/guests/stdio"
 	container  = "distsim/internal/guests/container"
+	kernel     = "distsim/internal/kernel"
 	startup    = "distsim/internal/startup"
 	lazyRegexp = "distsim/internal/lazyregexp"
 	reruns     = "distsim/internal/reruns"
@@ -51,7 +52,7 @@ func Design() Rules {
 			{"distsim/cmd/simfleet/...", "distsim/cmd/simfleet/...", "its server would double the time that simctl takes to build"},
 		},
 		Reach: []Reach{
-			{"distsim/sim", []string{"std", "distsim/sim", history, role, hosted, volume, guests, startup, names},
+			{"distsim/sim", []string{"std", "distsim/sim", history, role, hosted, volume, guests, kernel, startup, names},
 				"whoever imports sim compiles only the standard library"},
 		},
 	}
@@ -61,7 +62,7 @@ func simArrows() []Arrow {
 	return []Arrow{
 		{history, []string{"std", history},
 			"a history is data that any checker can read"},
-		{"distsim/sim", []string{"std", "distsim/sim/history", role, hosted, volume, guests, startup, names},
+		{"distsim/sim", []string{"std", "distsim/sim/history", role, hosted, volume, guests, kernel, startup, names},
 			"the kernel knows no protocol, fault or checker"},
 		{volume, []string{"std"},
 			"the kernel imports it"},
@@ -117,6 +118,8 @@ func internalArrows() []Arrow {
 			"it is only the wording that the runner and the reports share"},
 		{startup, []string{"std"},
 			"the kernel imports it"},
+		{kernel, []string{guests, startup},
+			"package sim imports it"},
 		{names, []string{"std"},
 			"the kernel imports it"},
 		{nodeNames, []string{"std", "distsim/sim", history},

@@ -31,21 +31,8 @@ type Options struct {
 // A Bind shows a real file or folder in the node, for reading.
 type Bind struct{ Source, Target string }
 
-// Package guest sets these functions. A program is a guest.Program.
-var (
-	// With returns a native program with options.
-	With func(program any, o Options) any
-
-	// Executable is the path or name of a native program on the machine.
-	Executable func(program any) string
-
-	// Address is the IP address of a sim.NodeID.
-	Address func(node uint32) string
-)
-
-// Server returns the servers.Server, without a schema or settings, whose executable is a postgres or a redis-server.
-// Package servers sets it.
-var Server func(executable string) any
+// An Executable is the path of a postgres or a redis-server on the real machine.
+type Executable string
 
 // A NotFound says why the node cannot start its program.
 type NotFound string

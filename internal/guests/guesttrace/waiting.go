@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"distsim/internal/guests"
-	"distsim/internal/startup"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -22,7 +21,7 @@ type Waiting struct {
 
 // WaitingClients lists those of a world.
 func WaitingClients(w *sim.World) (all []Waiting) {
-	commands := &startup.Of(w).State().Commands
+	commands := &w.Internals().State().Commands
 	for _, id := range w.Clients() {
 		p, ok := w.Node(id).(guests.Process)
 		if !ok || !p.Running() || commands.RunOn(uint32(id)) && !commands.Busy {

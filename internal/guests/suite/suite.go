@@ -1,4 +1,4 @@
-// Package suite lets simctl run the test binary of a package as a guest, without adding names to package guest.
+// Package suite has the types of package sim/guest/testbinary, which runs the test binary of a package as a guest.
 package suite
 
 import (
@@ -6,9 +6,6 @@ import (
 
 	"distsim/sim"
 )
-
-// Build compiles the tests of a package. Package sim/guest/testbinary sets it.
-var Build func(Target) (Binary, error)
 
 // A Target is what to compile.
 type Target struct {

@@ -13,13 +13,13 @@ import (
 	"distsim/internal/guests/container"
 )
 
-func init() {
-	container.Server = func(executable string) any {
-		if filepath.Base(executable) == "redis-server" {
-			return redisServer(installation{path: executable})
-		}
-		return postgres(postgresAt(executable), "")
+// Installed is the server with an executable, without a schema or settings. It is for simctl, and not part of the API.
+func Installed(executable container.Executable) Server {
+	path := string(executable)
+	if filepath.Base(path) == "redis-server" {
+		return redisServer(installation{path: path})
 	}
+	return postgres(postgresAt(path), "")
 }
 
 // An installation is where a server is on the real machine.

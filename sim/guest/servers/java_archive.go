@@ -21,7 +21,7 @@ const archivePath = "/opt/distsim/classes.jsa"
 var archiveOptions = []string{"-Xshare:on", "-XX:SharedArchiveFile=" + archivePath, "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"}
 
 func withArchive(p guest.Program, real string) guest.Program {
-	return mounts.With(p, mounts.Extra{Files: []tracer.Mount{{Path: archivePath, Real: real}}}).(guest.Program)
+	return p.Internals().With(mounts.Extra{Files: []tracer.Mount{{Path: archivePath, Real: real}}})
 }
 
 var archives sync.Map // the real path of a training's list → func() (string, error)
@@ -49,8 +49,8 @@ const training = `"$@" & sleep 10; kill -KILL $! 2>/dev/null; grep -q java/lang/
 // train runs the program, and returns the real path of a list of the classes that it has loaded.
 func (j *jvm) train(p guest.Program, args []string) (string, error) {
 	p.Env = slices.Concat(p.Env, []string{"SIM_HISTORY=/dev/null", "SIM_NODE=n1"})
-	wrapped := mounts.With(p, mounts.Extra{Wrapper: []string{"/bin/sh", "-c", training, "sh"}})
-	return mounts.Output(wrapped, "loaded", j.command(args, "-XX:DumpLoadedClassList=/loaded")...)
+	wrapped := p.Internals().With(mounts.Extra{Wrapper: []string{"/bin/sh", "-c", training, "sh"}})
+	return wrapped.Internals().Output("loaded", j.command(args, "-XX:DumpLoadedClassList=/loaded")...)
 }
 
 // classList adds to the classes that were loaded the others of their packages, which a node may need once it has peers.
@@ -98,5 +98,5 @@ func (j *jvm) dump(list string) (string, error) {
 	} else {
 		args = append(args, "-Djava.class.path=") // or it would be the working directory
 	}
-	return mounts.Output(java, "classes.jsa", args...)
+	return java.Internals().Output("classes.jsa", args...)
 }

@@ -15,7 +15,9 @@ import (
 	"distsim/sim/guest/internal/process"
 )
 
-func trace(n stdio.Native) (stdio.Program, string, error) {
+// Trace makes a Program that runs under the tracer, and returns a hash of its code. Without a Console it is an ordinary
+// guest that may exit with status 0. The error matches errors.ErrUnsupported if this machine cannot trace.
+func Trace(n stdio.Native) (stdio.Program, string, error) {
 	if err := process.CanTrace(); err != nil {
 		return nil, "", err
 	}

@@ -72,7 +72,7 @@ func prepare(p *project.Project, nodes []node, i int) (err error) {
 
 // build fills a world.
 func build(w *sim.World, nodes []node, order []startup.Service, commands *scheduler) {
-	world := startup.Of(w)
+	world := w.Internals()
 	for _, n := range nodes {
 		switch {
 		case n.workload != nil:

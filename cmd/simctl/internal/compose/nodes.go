@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"distsim/cmd/simctl/internal/compose/project"
-	"distsim/internal/guests/container"
 	"distsim/sim"
+	"distsim/sim/guest"
 )
 
 // A node is a service, or one of its replicas.
@@ -69,7 +69,7 @@ func hostFiles(nodes []node, self int) map[string]string {
 		for i := range replicas {
 			if n := &nodes[first+(self+i)%replicas]; n.id != 0 {
 				names := slices.Concat([]string{n.hostname(), n.name, n.service.Name}, n.service.Aliases)
-				fmt.Fprintln(&hosts, container.Address(uint32(n.id)), strings.Join(slices.Compact(names), " "))
+				fmt.Fprintln(&hosts, guest.Program{}.Internals().Address(uint32(n.id)), strings.Join(slices.Compact(names), " "))
 			}
 		}
 	}

@@ -55,11 +55,7 @@ func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error
 	if s.Restart && s.Role == project.Server {
 		program.Restart = restartDelay
 	}
-	return contained(program, options).Node(command[1:]...), nil
-}
-
-func contained(p guest.Program, o container.Options) guest.Program {
-	return container.With(p, o).(guest.Program)
+	return program.Internals().InContainer(options).Node(command[1:]...), nil
 }
 
 func bindsOf(s *project.Service) (binds []container.Bind) {

@@ -12,7 +12,6 @@ import (
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/faults"
-	"distsim/internal/guests"
 	"distsim/sim/history"
 	"distsim/sim/run"
 	"distsim/sim/run/reduce"
@@ -83,7 +82,7 @@ func TestAServerThatNeverStartsIsRestartedLessAndLessOften(t *testing.T) {
 		server := script("web", project.Server, "test $SIM_NODE = n1.4 && sleep infinity; exit "+status)
 		server.Restart = true
 		o := runOf(t, projectOf(folder(t, nil), server, script("user", project.Client, "sleep 9")))
-		if boots := guests.Find(o.World, 1).Boots; len(boots) != 4 || boots[3].Round(time.Second) != want {
+		if boots := o.World.Internals().Guest(1).Boots; len(boots) != 4 || boots[3].Round(time.Second) != want {
 			t.Errorf("after exits with status %s it boots at %v, want the fourth at %v", status, boots, want)
 		}
 	}

@@ -56,7 +56,7 @@ func newScheduler(w *sim.World, templates []template, recorded bool) *scheduler 
 	if len(templates) == 0 {
 		return nil
 	}
-	s := &scheduler{w: w, state: &startup.Of(w).State().Commands, line: timelineOf(templates, w.Seed()), recorded: recorded}
+	s := &scheduler{w: w, state: &w.Internals().State().Commands, line: timelineOf(templates, w.Seed()), recorded: recorded}
 	s.state.Scheduler = s
 	return s
 }
@@ -107,7 +107,7 @@ func (s *scheduler) warnOfSilence() {
 		return
 	}
 	r := s.runners[slices.IndexFunc(s.runners, (*runner).setsUp)]
-	m := guests.Find(s.w, uint32(r.node.id))
+	m := s.w.Internals().Guest(uint32(r.node.id))
 	m.Warnings = append(m.Warnings, fmt.Sprint(r.node.id, " has a command of its own, so its test commands waited for setup_complete, "+
 		"which no service signalled; signal that, or remove the command"))
 }

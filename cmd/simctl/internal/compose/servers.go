@@ -21,14 +21,14 @@ func installedServer(p *project.Project, s *project.Service, options container.O
 	if err != nil {
 		return nil, err
 	}
-	server, args := container.Server(executable).(servers.Server), redisArguments(s.Command)
+	server, args := servers.Installed(container.Executable(executable)), redisArguments(s.Command)
 	if s.Image == project.Postgres {
 		server, args = postgres(server, s), s.Command
 	}
 	maps.Copy(server.Files, files)
 	server.Env = s.Env
 	server.IPv6 = p.IPv6
-	server.Program = contained(server.Program, options)
+	server.Program = server.Program.Internals().InContainer(options)
 	return server.Node(args...), nil
 }
 
@@ -59,11 +59,11 @@ func postgres(server servers.Server, s *project.Service) servers.Server {
 	}
 	sh.Image, sh.Mounts, sh.Files = server.Image, server.Mounts, s.Files
 	sh.Env = withDefaults([]string{
-		"PATH=" + filepath.Dir(container.Executable(server.Program)) + ":/usr/bin:/bin",
+		"PATH=" + filepath.Dir(server.Program.Internals().Executable()) + ":/usr/bin:/bin",
 		"POSTGRES_USER=" + user, "POSTGRES_DB=" + database, "PGHOST=127.0.0.1", "PGDATA=/data",
 	}, s.Env...)
 	options := container.Options{Name: "its initialization", Hostname: s.Name, Binds: bindsOf(s)}
-	server.Image = contained(sh, options).Prepared("-e", "-c", initPostgres)
+	server.Image = sh.Internals().InContainer(options).Prepared("-e", "-c", initPostgres)
 	return server
 }
 

@@ -10,7 +10,6 @@ import (
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/internal/child"
-	"distsim/internal/guests/container"
 	"distsim/sim/guest/servers"
 )
 
@@ -25,7 +24,7 @@ func firstInstalled(image string) (executable string, version project.Version, e
 	if image == project.Postgres {
 		server, debian = servers.Postgres(""), "postgresql"
 	}
-	executable = container.Executable(server.Program)
+	executable = server.Program.Internals().Executable()
 	if !filepath.IsAbs(executable) {
 		return "", "", fmt.Errorf("no image is pulled, and %s is not installed; run apt-get install %s, or put it in PATH", executable, debian)
 	}

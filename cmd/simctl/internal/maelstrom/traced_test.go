@@ -6,11 +6,12 @@ import (
 	"testing"
 
 	"distsim/internal/guests/stdio"
+	"distsim/sim/guest/stdionode"
 )
 
 // tracedFolder has a copy of echo.pl too.
 func tracedFolder(t *testing.T) folder {
-	if _, _, err := stdio.Trace(stdio.Native{Path: "sh"}); errors.Is(err, errors.ErrUnsupported) {
+	if _, _, err := stdionode.Trace(stdio.Native{Path: "sh"}); errors.Is(err, errors.ErrUnsupported) {
 		t.Skip(err)
 	}
 	needs(t, "perl")

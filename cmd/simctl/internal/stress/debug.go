@@ -9,6 +9,7 @@ import (
 
 	"distsim/internal/delve"
 	"distsim/internal/guests/suite"
+	"distsim/sim/guest/testbinary"
 	"distsim/sim/run"
 )
 
@@ -41,7 +42,7 @@ func (p *Package) Debug(a Attempt, warnings io.Writer) (*Outcome, error) {
 
 // buildForDebugger also reports whether that build gives the same run as the usual one.
 func (p *Package) buildForDebugger(usual *Outcome) (binary suite.Binary, same bool, err error) {
-	if binary, err = suite.Build(p.target(true)); err != nil {
+	if binary, err = testbinary.Build(p.target(true)); err != nil {
 		return nil, false, err
 	}
 	other, err := p.execute(binary, p.processOf(usual.Attempt), usual.Attempt, run.Options{})

@@ -11,7 +11,7 @@ import (
 	"distsim/internal/guests"
 	"distsim/internal/guests/stdio"
 	"distsim/sim"
-	_ "distsim/sim/guest/stdionode"
+	"distsim/sim/guest/stdionode"
 )
 
 // A Command is what to try.
@@ -45,7 +45,7 @@ type Line struct {
 
 // Run runs the command twice, and reports the first run.
 func (c Command) Run(ctx context.Context) (*Report, error) {
-	program, _, err := stdio.Trace(c.Program)
+	program, _, err := stdionode.Trace(c.Program)
 	if err != nil {
 		return nil, err
 	}
@@ -89,7 +89,7 @@ func (c Command) once(ctx context.Context, program stdio.Program) (*Report, *sim
 	if p, ok := w.Node(id).(interface{ FlushLog() }); ok {
 		p.FlushLog()
 	}
-	m := guests.Find(w, uint32(id))
+	m := w.Internals().Guest(uint32(id))
 	r := &Report{
 		At: w.Now(), Hash: fmt.Sprintf("%016x", w.Hash()), Log: logOf(w.Trace()),
 		Warnings: append([]string{}, m.Warnings...), Unsupported: append([]string{}, slices.Compact(slices.Sorted(slices.Values(m.Unsupported)))...),

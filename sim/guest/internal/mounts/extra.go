@@ -1,6 +1,9 @@
 package mounts
 
-import "distsim/sim/guest/internal/tracer"
+import (
+	"distsim/internal/guests/container"
+	"distsim/sim/guest/internal/tracer"
+)
 
 // Extra is what package servers adds to a program, beyond the options of a user.
 type Extra struct {
@@ -8,11 +11,20 @@ type Extra struct {
 	Files   []tracer.Mount // real files under paths of their own, so that a run does not depend on where they are
 }
 
-// Package guest sets these. A program is a guest.Program.
-var (
-	// With returns a copy of a native program.
-	With func(program any, e Extra) any
+// Internals is what guest.Program.Internals returns. P is guest.Program.
+type Internals[P any] interface {
+	// InContainer returns a copy of a native program that runs as a service of a Compose file.
+	InContainer(container.Options) P
 
-	// Output runs a program as Prepare does, and returns the real path of a cached copy of one file in its root folder.
-	Output func(program any, file string, args ...string) (string, error)
-)
+	// With returns a copy of a native program with additions.
+	With(Extra) P
+
+	// Executable is the path or name of a native program on the machine.
+	Executable() string
+
+	// Address is what {ip} stands for on the node with a sim.NodeID.
+	Address(node uint32) string
+
+	// Output runs the program as Prepare does, and returns the real path of a cached copy of one file in its root folder.
+	Output(file string, args ...string) (string, error)
+}

@@ -5,11 +5,10 @@ import (
 	"testing"
 
 	"distsim/faults"
-	"distsim/internal/guests"
 	"distsim/internal/guests/stdio"
 	"distsim/sim"
 	"distsim/sim/guest"
-	_ "distsim/sim/guest/stdionode"
+	"distsim/sim/guest/stdionode"
 	"distsim/sim/run"
 )
 
@@ -54,7 +53,7 @@ func TestAssertionsThatAreNotRead(t *testing.T) {
 	wantOutcome(t, assertingRun(t, script, 1), "[] /dev/antithesis")
 	wantOutcome(t, assertingRun(t, script, faults.Semantics, "ANTITHESIS_SDK_LOCAL_OUTPUT="), "[] /dev/antithesis")
 	r := assertingRun(t, `echo "$a$b" >>$file`, faults.Semantics, "ANTITHESIS_OUTPUT_DIR=/tmp")
-	wantParts(t, strings.Join(guests.Of(r.World)[0].Warnings, "|"), "n1 has ANTITHESIS_OUTPUT_DIR=/tmp, so the assertions")
+	wantParts(t, strings.Join(r.World.Internals().Guests()[0].Warnings, "|"), "n1 has ANTITHESIS_OUTPUT_DIR=/tmp, so the assertions")
 }
 
 // listener is a console that keeps a program's output.
@@ -69,7 +68,7 @@ func (l listener) Output(data []byte)                 { l.heard.Write(data) }
 
 func TestProgramWithAConsoleHasNoVariablesForAssertions(t *testing.T) {
 	guest.Native(t, "sh") // skips where it cannot run
-	program, _, err := stdio.Trace(stdio.Native{Path: "sh"})
+	program, _, err := stdionode.Trace(stdio.Native{Path: "sh"})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,7 +12,6 @@ import (
 	"distsim/checker/service"
 	"distsim/checker/spec"
 	"distsim/faults"
-	"distsim/internal/guests"
 	"distsim/internal/misuse"
 	"distsim/sim"
 	"distsim/sim/guest"
@@ -133,7 +132,7 @@ func TestMalformedLinesAreErrorsOfTheTest(t *testing.T) {
 
 func TestWarningsAboutLines(t *testing.T) {
 	r := recording{client: `printf '%s\n' "$a$b" "$ok" >>$h; line 0 invoke sumbit`}.mustRun(t)
-	wantParts(t, strings.Join(guests.Of(r.World)[0].Warnings, "|"), "wrote both lines of an operation", `"sumbit"`, "did you mean submit?", "it had open operations")
+	wantParts(t, strings.Join(r.World.Internals().Guests()[0].Warnings, "|"), "wrote both lines of an operation", `"sumbit"`, "did you mean submit?", "it had open operations")
 }
 
 func TestPlansOfSemantics1HaveNoHistoryDevice(t *testing.T) {

@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/guest"
 )
@@ -59,7 +58,7 @@ func TestASupervisorDoesNotHideAFailedStart(t *testing.T) {
 		defer w.Close()
 		id := w.AddServer(sh.Node("-c", script))
 		w.RunUntil(sim.Time(1500 * time.Millisecond))
-		if got := strings.Join(guests.Find(w, uint32(id)).Warnings, "|"); got != want {
+		if got := strings.Join(w.Internals().Guest(uint32(id)).Warnings, "|"); got != want {
 			t.Errorf("%s: got the warnings %q, want %q", script, got, want)
 		}
 	}

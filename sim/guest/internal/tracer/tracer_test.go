@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/guest"
 )
@@ -195,7 +194,7 @@ func TestLongPollIsReportedAtItsCaller(t *testing.T) {
 func TestEmptyAndMissingFilesAreInTheBuild(t *testing.T) {
 	script := filepath.Join(t.TempDir(), "script")
 	must(t, os.WriteFile(script, []byte("#!/bin/sh\ncat $0.empty; test ! -e $0.d/missing"), 0o777), os.WriteFile(script+".empty", nil, 0o666), os.Mkdir(script+".d", 0o777))
-	files := guests.Of(run(t, 1, guest.Native(t, script).Node()))[0].Files
+	files := run(t, 1, guest.Native(t, script).Node()).Internals().Guests()[0].Files
 	for _, name := range []string{"/opt/guest/script.empty", "/opt/guest/script.d"} {
 		if _, ok := files[name]; !ok {
 			t.Errorf("%s is not among %v", name, files)

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -54,11 +53,11 @@ func controlOf(r *run.Result) (c Control) {
 		return ""
 	}
 	c.Work = map[string]uint64{}
-	for _, m := range guests.Of(w) {
+	for _, m := range w.Internals().Guests() {
 		id := sim.NodeID(m.ID)
 		c.Work[cmp.Or(r.Trace.NodeNames[id], id.String())] += m.Work
 	}
-	handler := func(id sim.NodeID) bool { return guests.Find(w, uint32(id)) == nil }
+	handler := func(id sim.NodeID) bool { return w.Internals().Guest(uint32(id)) == nil }
 	recent := r.Trace.Last(1 << 14)
 	c.ReadsWall = first(func(id sim.NodeID) bool { return handler(id) && w.Activity(id).WallReads > 0 })
 	c.ReadsElapsed = first(func(id sim.NodeID) bool { return handler(id) && w.Activity(id).ClockReads > 0 })
@@ -66,7 +65,7 @@ func controlOf(r *run.Result) (c Control) {
 		return slices.ContainsFunc(recent, func(x sim.Record) bool { return x.Kind == sim.KindSync && x.Node == id })
 	}
 	c.Syncs = first(syncs)
-	c.LaxDirs = first(func(id sim.NodeID) bool { return !handler(id) && guests.Find(w, uint32(id)).LaxDirs && syncs(id) })
+	c.LaxDirs = first(func(id sim.NodeID) bool { return !handler(id) && w.Internals().Guest(uint32(id)).LaxDirs && syncs(id) })
 	c.UsesTCP = slices.ContainsFunc(r.Trace.Names, func(n sim.Name) bool { return strings.HasPrefix(n.Name, "tcp:") })
 	c.TakesLocks = slices.ContainsFunc(r.Operations, func(op history.Op) bool { _, is := op.Input.(ops.Lock); return is })
 	return c

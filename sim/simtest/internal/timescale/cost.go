@@ -30,10 +30,10 @@ func (c *Cost) watch(s *run.Setup) {
 	*c = Cost{boots: map[sim.NodeID]uint64{}}
 	start, clientsEnd := sim.Never, sim.Never
 	s.World.AddInvariant(sim.Observe(func(w *sim.World, id sim.NodeID) {
-		if !hold.Of(w).State().Holding {
+		if !w.Internals().State().Holding {
 			start = min(start, w.Now())
 		}
-		m := guests.Find(w, uint32(id))
+		m := w.Internals().Guest(uint32(id))
 		if m != nil && len(m.Boots) > 0 && (w.Now() <= start || m.Native() && w.Now() <= start+nativeBoot) {
 			c.boots[id] = m.Work / uint64(len(m.Boots))
 		}
@@ -58,7 +58,7 @@ func (c *Cost) watch(s *run.Setup) {
 
 func workOf(w *sim.World) uint64 {
 	work := w.Trace().Len
-	for _, m := range guests.Of(w) {
+	for _, m := range w.Internals().Guests() {
 		work += m.Work
 	}
 	return work

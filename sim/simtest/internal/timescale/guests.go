@@ -4,8 +4,6 @@ import (
 	"errors"
 	"time"
 
-	"distsim/internal/guests"
-	hold "distsim/internal/startup"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run"
@@ -42,14 +40,14 @@ func measureGuests(test Test) (_ Scale, control Control) {
 		control.Startup, control.Messages, control.Cost = startup, messages.rounded(), cost
 		control.Failed = r.Verdict().Broken()
 		s.Long = cost.long()
-		if control.Coverage = r.Coverage; !r.Limited && len(guests.Of(r.World)) == len(r.Servers)+len(r.Clients) { // a handler might fail the test
+		if control.Coverage = r.Coverage; !r.Limited && len(r.World.Internals().Guests()) == len(r.Servers)+len(r.Clients) { // a handler might fail the test
 			control.FollowsWall = func(build func(w *sim.World)) bool { return followsWall(system, build, r, opt) }
 		}
 		var answered time.Duration
 		if first := firstSuccess(r.Operations); first != nil {
 			answered = first.ReturnedAt
 		}
-		if test.Setup != nil || len(hold.Of(r.World).State().Order) > 0 {
+		if test.Setup != nil || len(r.World.Internals().State().Order) > 0 {
 			answered -= time.Duration(r.Plan.Start)
 		}
 		s.Timeout = rounded(min(max(answered, leastTimeout), mostTimeout))

@@ -2,7 +2,6 @@ package timescale
 
 import (
 	"distsim/internal/guests"
-	hold "distsim/internal/startup"
 	"distsim/sim"
 )
 
@@ -14,8 +13,8 @@ func (n *messageCount) watch(w *sim.World) {
 	*n = 0
 	w.AddInvariant(sim.ObserveSends(func(w *sim.World, _, _ sim.NodeID, m sim.Message) {
 		segment, isSegment := m.(guests.Segment)
-		idle := len(guests.Of(w)) > 0 && w.Invoked() > 0 && w.ClientsDone()
-		if (!isSegment || len(segment.NewData()) > 0) && !hold.Of(w).State().Holding && !idle {
+		idle := len(w.Internals().Guests()) > 0 && w.Invoked() > 0 && w.ClientsDone()
+		if (!isSegment || len(segment.NewData()) > 0) && !w.Internals().State().Holding && !idle {
 			*n++
 		}
 	}))

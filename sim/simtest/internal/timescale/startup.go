@@ -7,7 +7,6 @@ import (
 	"distsim/checker"
 	"distsim/faults"
 	"distsim/internal/guests"
-	hold "distsim/internal/startup"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run"
@@ -54,7 +53,7 @@ func runWhenReady(system run.System, test Test, opt run.Options) (*run.Result, *
 
 // noteListener lists a server that listens before the clients have booted.
 func noteListener(startup *run.Startup, w *sim.World, id sim.NodeID) {
-	if !id.IsServer() || !hold.Of(w).State().Holding || slices.Contains(startup.Servers, id) {
+	if !id.IsServer() || !w.Internals().State().Holding || slices.Contains(startup.Servers, id) {
 		return
 	}
 	if p, ok := w.Node(id).(guests.Process); ok && p.Listens() {

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/guests"
 	hold "distsim/internal/startup"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -133,7 +132,7 @@ func Measure(test Test, idle *Idle) (_ Scale, control Control) {
 	first := run.System{World: Scale{Latency: 20 * time.Microsecond}.Apply(world), MinChaos: time.Minute, Chaos: time.Hour, Setup: test.Setup, Build: func(s *run.Setup) {
 		build(s.World)
 		s.World.AddInvariant(sim.Observe(seen.observe))
-		if len(guests.Of(s.World)) > 0 {
+		if len(s.World.Internals().Guests()) > 0 {
 			s.Err = errGuests
 		}
 	}}

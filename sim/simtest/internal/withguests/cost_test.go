@@ -16,7 +16,6 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/planfile"
-	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/simtest"
@@ -195,7 +194,7 @@ func TestStuckRunEndsCheaply(t *testing.T) {
 		check(t, o.Report(), c.want...)
 		var work uint64 // with that of the run which records a failure
 		for _, w := range worlds {
-			work += guests.Of(w)[0].Work
+			work += w.Internals().Guests()[0].Work
 		}
 		if work > c.mostWork {
 			t.Errorf("polling every %s for %s takes the work %d in %d runs, want at most %d", c.interval, c.takes, work, len(worlds), c.mostWork)

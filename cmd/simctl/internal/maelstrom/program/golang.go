@@ -15,6 +15,7 @@ import (
 
 	"distsim/internal/child"
 	"distsim/internal/guests/stdio"
+	"distsim/sim/guest/stdionode"
 )
 
 // openGo builds a folder, or a single file.
@@ -27,7 +28,7 @@ func (s Spec) openGo(path string) (*Program, error) {
 		dir, pkg = filepath.Dir(path), filepath.Base(path)
 	}
 	tags, linkFlags := goFlags(s.Build)
-	node, digest, err := stdio.Compile(stdio.Source{Name: filepath.Base(absolute(path)), Dir: absolute(dir), Package: pkg, Tags: tags, LinkFlags: linkFlags, Env: apply(nil, s.Env)})
+	node, digest, err := stdionode.Compile(stdio.Source{Name: filepath.Base(absolute(path)), Dir: absolute(dir), Package: pkg, Tags: tags, LinkFlags: linkFlags, Env: apply(nil, s.Env)})
 	if errors.Is(err, errors.ErrUnsupported) && path != s.Path && filepath.Ext(s.Path) != ".go" { // an executable, as with cgo
 		err = needsTracer{err}
 	}

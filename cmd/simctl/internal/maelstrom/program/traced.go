@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"distsim/internal/guests/stdio"
+	"distsim/sim/guest/stdionode"
 )
 
 // needsTracer is the reason why a program can run neither as a Go guest nor behind a preamble.
@@ -45,7 +46,7 @@ func (s Spec) openTraced() (*Program, error) {
 	if isShell(s.Path, head) && filepath.IsLocal(s.Path) { // it probably names its program by a relative path
 		n.Dir = cmp.Or(n.Dir, ".")
 	}
-	node, digest, err := stdio.Trace(n)
+	node, digest, err := stdionode.Trace(n)
 	if err != nil {
 		return nil, err
 	}

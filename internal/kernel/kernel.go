@@ -1,0 +1,39 @@
+// Package kernel has the methods of a sim.World that only distsim's own packages may call.
+package kernel
+
+import (
+	"distsim/internal/guests"
+	"distsim/internal/startup"
+)
+
+// World is what sim.World.Internals returns. Node is sim.Node, and an id is a sim.NodeID.
+type World[Node any] interface {
+	// Guests lists the machines that run guests. The caller must not change the slice.
+	// A guest whose build function is wrapped in another function is listed only once it has booted.
+	Guests() []*guests.Machine
+
+	// Guest returns one of them, or nil.
+	Guest(id uint32) *guests.Machine
+
+	// Intercept puts a rule in force, right after the record of its fault.
+	// Once end is called, the rule takes no connection, and what it has held arrives.
+	Intercept(guests.ConnectionRule) (end func())
+
+	// State is how far the world has started.
+	State() *startup.State
+
+	// RunSetup boots the setup client, which the first call adds.
+	RunSetup(build func() Node)
+
+	// StartServer boots one of State.Held.
+	StartServer(id uint32)
+
+	// Name has reports show a server or a client by a name, which need not be a host name.
+	Name(id uint32, name string)
+
+	// SyncDisks makes durable what the servers have written.
+	SyncDisks()
+
+	// StartClients clears State.Holding, and boots the clients that were held.
+	StartClients()
+}
