@@ -133,6 +133,7 @@ func (d *drafter) write(request Request) (string, error) {
 		return "", err
 	}
 	d.draftTest(p)
+	d.add("", fmt.Sprintf("x-sim:\n  version: %d", xSimVersion), "")
 	text := head + render(d.document)
 	for i, line := range strings.Split(text, "\n") {
 		if strings.Contains(line, ": "+todo) && !strings.HasPrefix(strings.TrimSpace(line), "#") {
@@ -351,6 +352,6 @@ func (d *drafter) draftTest(p *Project) {
 			"A program that reads the final state after the faults have healed. Remove this service if you need none.")
 	}
 	if p.Check == "" {
-		d.add("", "x-sim:\n  check: "+todo, "The property to check, such as at-least-once, exactly-once or kv. Remove x-sim to check only assertions and exit statuses.")
+		d.add("", "x-sim:\n  check: "+todo, "The property to check, such as at-least-once, exactly-once or kv. Remove check to test only assertions and exit statuses.")
 	}
 }

@@ -81,10 +81,11 @@ services:
     # A program that reads the final state after the faults have healed. Remove this service if you need none.
     command: TODO
     x-sim: {role: audit}
-# The property to check, such as at-least-once, exactly-once or kv. Remove x-sim to check only assertions and
+# The property to check, such as at-least-once, exactly-once or kv. Remove check to test only assertions and
 # exit statuses.
 x-sim:
   check: TODO
+  version: 1
 `)
 	equal(t, "message", draft.String(), `wrote compose.sim.yaml
 

@@ -35,6 +35,7 @@ var rules = []rule{
 	{"", "version models", ignored, ""},
 	{"", "jobs", refused, "jobs are not run; make it a service that others await with service_completed_successfully"},
 	{"x-sim", "check faults recovery crash_clients", honoured, ""},
+	{"x-sim", "version", ignored, ""}, // checkVersions has read it
 	{"include.[]", "path env_file project_directory", honoured, ""},
 
 	{"services.*", "build command configs container_name depends_on deploy entrypoint env_file environment extends healthcheck " +
@@ -118,6 +119,8 @@ func (s source) keeps(path []string, value *yaml.Node) bool {
 	found, known := ruleFor(path)
 	switch {
 	case len(path) == 1 && isNull(value):
+		return false
+	case key == "x-sim" && len(path) == 1 && s.depth > 0 && hasOnlyVersion(value):
 		return false
 	case key == "x-sim" && len(path) == 1 && s.depth > 0:
 		s.refuseOnce(path, "only the project's own files can set it, and "+s.file+" is included")

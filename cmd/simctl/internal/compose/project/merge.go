@@ -42,6 +42,9 @@ func (s source) errorAt(n *yaml.Node, format string, args ...any) error {
 
 // merge reads files, and has compose-go merge them.
 func (r *reader) merge(files []string, in scope) (model, error) {
+	if err := r.checkVersions(files); err != nil {
+		return nil, err
+	}
 	var configs []types.ConfigFile
 	for _, file := range files {
 		documents, err := r.documents(file)

@@ -10,6 +10,7 @@
 //	merge.go       include, extends and overrides
 //	keys.go        what becomes of each key
 //	xsim.go        the keys of x-sim
+//	version.go     the version of x-sim
 //	service.go     one service
 //	image.go       the images that stand for installed servers
 //	mounts.go      volumes, secrets and configs

@@ -69,7 +69,7 @@ func describe(value any) string {
 }
 
 func suggestInXSim(key string, known []string) string {
-	if top, _ := ruleFor([]string{"x-sim", key}); top.treatment == honoured {
+	if top, _ := ruleFor([]string{"x-sim", key}); top.treatment != "" {
 		return "it belongs in the x-sim at the top level"
 	}
 	if own, _ := ruleFor([]string{"services", "", "x-sim", key}); own.treatment == honoured {
