@@ -6,6 +6,8 @@ import (
 	"errors"
 	"strings"
 	"unicode/utf8"
+
+	"distsim/internal/jepsen"
 )
 
 // object is an event as JSON has it. Values are read apart, as most are simple.
@@ -21,6 +23,8 @@ type object struct {
 	Siblings  json.RawMessage `json:"siblings,omitempty"`
 	Final     json.RawMessage `json:"final?,omitempty"`
 	Rewind    json.RawMessage `json:"seek-to-beginning?,omitempty"`
+
+	Version json.RawMessage `json:"version,omitempty"` // counts only in a version line
 
 	// The fields of a porcupine.Operation, to name that form.
 	Call   json.RawMessage `json:"call,omitempty"`
@@ -65,7 +69,7 @@ func (s *source) array(each func(*event) error) error {
 		if err == nil {
 			err = s.take(e, each)
 		}
-		if err != nil {
+		if err != nil && err != errNone {
 			return err
 		}
 	}
@@ -101,6 +105,12 @@ func (s *source) jsonObject(text []byte, at place) (*event, error) {
 	if o.Process == nil && o.Call != nil && o.Return != nil {
 		return nil, s.at(at, `this is Porcupine's form, with Call and Return in one object, which is not supported; `+
 			`write two lines for an operation, with "process", "f", "value" and a "type" of "invoke" and then "ok"`)
+	}
+	if o.Version != nil && o.Process == nil && o.Type == "" && o.F == "" {
+		if err := jepsen.CheckVersion(o.Version); err != nil {
+			return nil, s.at(at, "%s", err)
+		}
+		return nil, errNone
 	}
 	e := &event{
 		at: at, process: fromJSON(o.Process).text(), kind: o.Type, f: o.F, value: fromJSON(o.Value), key: fromJSON(o.Key),

@@ -57,8 +57,8 @@ type Event struct {
 	Error string
 }
 
-// ParseEvent reads a line. ok is false for one that is empty, a comment, or about a nemesis. An error completes the
-// sentence "a program wrote this line, but".
+// ParseEvent reads a line. ok is false for one that is empty, a comment, a version line, or about a nemesis. An error
+// completes the sentence "a program wrote this line, but".
 func ParseEvent(line []byte) (e Event, ok bool, err error) {
 	line = bytes.TrimSpace(line)
 	if len(line) == 0 || line[0] == '#' || bytes.HasPrefix(line, []byte("//")) {
@@ -70,6 +70,9 @@ func ParseEvent(line []byte) (e Event, ok bool, err error) {
 		return e, false, fmt.Errorf("that is not JSON (%v); %s", err, want)
 	} else if raw == nil {
 		return e, false, errors.New("that is not an object; " + want)
+	}
+	if raw["version"] != nil && raw["process"] == nil && raw["type"] == nil && raw["f"] == nil {
+		return e, false, CheckVersion(raw["version"])
 	}
 	field := func(name string) JSON { return normal(raw[name]) }
 	word := func(name string) string {
