@@ -15,6 +15,10 @@ import (
 // maxGuestRounds bounds the runs of a cheap system: each round has three.
 const maxGuestRounds = 30
 
+// trivialRounds is after how many rounds without a passing run a failure that needs no fault counts as certain.
+// Further runs would fail too, and a step is unusual only in comparison with runs that pass.
+const trivialRounds = 3
+
 // A guestRun is a run with its records, and how it relates to the failing one.
 type guestRun struct {
 	*run.Result
@@ -41,6 +45,9 @@ func Guests(s reduce.Subject, failing *run.Result, o Options) (steps []Step, sou
 	if o.Lines {
 		code, s, source.Err = newCodeTable(s, own)
 	}
+	if len(logs.own) == 0 && code == nil { // there is nothing to rank
+		return nil, source, !o.Stop()
+	}
 	otherGuestRuns(s, judge, failing, o, func(r guestRun) {
 		if logs.add(r); code != nil {
 			code.add(r)
@@ -58,6 +65,7 @@ func otherGuestRuns(s reduce.Subject, judge *reduce.Judge, failing *run.Result, 
 	plan := failing.Plan.Clone()
 	plan.Expect = nil
 	work, hashes := uint64(0), map[uint64]bool{failing.Hash: true}
+	trivial := len(plan.Faults) == 0 && len(plan.Overrides) == 0 && !o.Lines
 	compare := func(p faults.Plan, ifFails, ifPasses class) {
 		if work+failing.Trace.Len+failing.GuestWork > o.Budget || o.Stop() {
 			return
@@ -73,10 +81,14 @@ func otherGuestRuns(s reduce.Subject, judge *reduce.Judge, failing *run.Result, 
 		if seen, fails := judge.Seen(r); fails {
 			visit(guestRun{r, ifFails, seen.Records})
 		} else if len(r.Findings) == 0 {
+			trivial = false
 			visit(guestRun{r, ifPasses, r.Trace.Len})
 		}
 	}
 	for k := range uint64(maxGuestRounds) {
+		if trivial && k == trivialRounds {
+			return
+		}
 		if i := len(plan.Faults) - 1 - int(k); i >= 0 {
 			less := plan.Clone()
 			less.Faults = slices.Delete(less.Faults, i, i+1)
