@@ -68,7 +68,7 @@ func TestCasesRefuse(t *testing.T) {
 	refuses(t, on(t, "run", "thorough", "--check-determinism"), "thorough is many runs")
 	refuses(t, on(t, "run", "thorough", "--set", "mood=sad"), "no configuration with these parameters")
 	refuses(t, on(t, "run", "thorough", "--set", "mood=odd"), "mood=odd: want one of calm, hasty, sad")
-	refuses(t, on(t, "run", "thorough", "--out", "missing/case.yaml"), "missing")
+	refuses(t, on(t, "run", "thorough", "--out", "."), "is a directory")
 }
 
 // The document has the counts of each family.

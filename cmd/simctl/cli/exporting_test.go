@@ -55,7 +55,7 @@ func TestExportRefusesBadInputFirst(t *testing.T) {
 	for args, want := range map[string]string{
 		"export endless":                                "--format is required; choose one of these:\n  jsonl",
 		"export endless --format jsonk":                 `unknown format "jsonk" (did you mean "jsonl"?); the formats are:` + "\n  jsonl",
-		"export endless --format jsonl -o none/run":     "--out: cannot write",
+		"export endless --format jsonl -o none/run/":    "--out: cannot write",
 		"export endless --format jsonl -o folder":       "folder is a directory",
 		"export endless --format jsonl --out=":          "--out: want a file",
 		"export --format jsonl":                         "needs a plan file or scenario",

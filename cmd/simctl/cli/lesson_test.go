@@ -82,7 +82,7 @@ func TestBadLesson(t *testing.T) {
 		"lesson quorum --state newer.json":   "written by a newer simctl",
 		"lesson quorum --state damaged.json": "damaged",
 		"lesson quorum --state .":            "is a directory",
-		"lesson quorum --state no/such.json": "--state: ",
+		"lesson quorum --state no/such/":     "--state: ",
 	} {
 		r := in.study("", strings.Fields(line)...)
 		if r.code != 2 || r.stdout != "" || !strings.Contains(r.stderr, want) {

@@ -100,10 +100,10 @@ func TestOutIsCheckedFirst(t *testing.T) {
 		t.Fatal(err)
 	}
 	in := fixtureIn(t, dir)
-	refuses(t, in.run("run", "calm", "--out", "missing/plan.yaml"), "missing")
+	refuses(t, in.run("run", "calm", "--out", "missing/"), "missing")
 	refuses(t, in.run("run", "calm", "--out", "."), "directory")
 	refuses(t, in.run("run", "calm", "--out", "file/plan.yaml"), "file")
-	refuses(t, in.run("hunt", "broken", "--out", "missing/deeper"), "missing")
+	refuses(t, in.run("hunt", "broken", "--out", "file/missing/deeper"), "not a directory")
 	refuses(t, in.run("hunt", "broken", "--out", "file"), "not a directory")
 	if os.Geteuid() != 0 {
 		readOnly := filepath.Join(dir, "readonly")

@@ -43,7 +43,7 @@ func TestShrinkNothing(t *testing.T) {
 		"calm":                             {1, "seed 1 of calm passes"},
 		"doomed --property answerd":        {2, `no property "answerd" (did you mean "answered"?)`},
 		"calm --property answered":         {1, "does not violate answered or any other property"},
-		"flaky --seed 5 -o no/such/folder": {2, "--out: "},
+		"flaky --seed 5 -o no/such/place/": {2, "--out: "},
 		"nowhere.yaml":                     {2, "nowhere.yaml"},
 		"nowhere.yaml --seed 3":            {2, "already sets the seed"},
 		"calm --out=":                      {2, "want a file"},

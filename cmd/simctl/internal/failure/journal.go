@@ -10,7 +10,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -19,6 +18,7 @@ import (
 	"distsim/cmd/internal/guestbuild"
 	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
+	"distsim/internal/lazyregexp"
 	"distsim/scenarios"
 	"distsim/sim/input/escape"
 	"distsim/sim/input/limited"
@@ -34,22 +34,23 @@ type journalFile struct {
 	Hunt    string              `json:"hunt"`  // the command, as far as it decides what is found
 	Build   string              `json:"build"` // expect.build of plans
 	Covered string              `json:"covered"`
-	MadeDir bool                `json:"made_dir"`          // the folder goes with the journal, if nothing else is in it
-	Plans   []uint64            `json:"plans"`             // seeds whose plans are written
-	Digests map[uint64]string   `json:"digests,omitempty"` // of those plans, by seed; a plan without one is made again
+	MadeDir bool                `json:"made_dir"`               // the folder goes with the journal, if nothing else is in it
+	Parents int                 `json:"made_parents,omitempty"` // and so do that many of its parents
+	Plans   []uint64            `json:"plans"`                  // seeds whose plans are written
+	Digests map[uint64]string   `json:"digests,omitempty"`      // of those plans, by seed; a plan without one is made again
 	State   scenarios.HuntState `json:"state"`
 }
 
 // journal keeps a hunt's journalFile while the hunt runs.
 type journal struct {
-	env     *subject.Env
-	dir     string
-	path    string
-	hunt    string
-	build   string // with the guests
-	from    uint64
-	madeDir bool
-	finds   *Finds
+	env   *subject.Env
+	dir   string
+	path  string
+	hunt  string
+	build string // with the guests
+	from  uint64
+	made  int // folders that were missing: dir, and its parents
+	finds *Finds
 
 	mu      sync.Mutex // guards what follows
 	ahead   uint64     // seeds that the file of an earlier, equal hunt covers
@@ -72,9 +73,7 @@ func (f *Finds) openJournal(command string, resume bool) (*journal, error) {
 	guests, _ := guestbuild.Of(f.Hunt) // the hunt reports an error, with its seed
 	j := &journal{env: f.Subject.Env, build: run.BuildID() + guests, dir: f.Dir, hunt: command, from: f.Hunt.From, finds: f}
 	j.path = f.journalPath(command)
-	if _, err := os.Stat(f.Dir); errors.Is(err, fs.ErrNotExist) {
-		j.madeDir = true
-	}
+	j.made = files.Missing(f.Dir)
 	if resume {
 		files.RemoveLeftovers(f.Dir)
 	}
@@ -88,7 +87,9 @@ func (f *Finds) openJournal(command string, resume bool) (*journal, error) {
 		return nil, fmt.Errorf("--resume: %s was written by build %s, but this is %s, whose runs may differ; omit --resume to start over",
 			j.path, escape.Line(old.Build), j.build)
 	case resume:
-		j.madeDir = old.MadeDir
+		if old.MadeDir {
+			j.made = 1 + old.Parents
+		}
 		j.last = old.State
 		f.digests = old.Digests
 	case err == nil && old.Build == j.build:
@@ -125,7 +126,7 @@ func (f *Finds) moreTime(j *journalFile) string {
 }
 
 // journalName is how the journal of a hunt ends, after its scenario.
-var journalName = regexp.MustCompile(`^-[0-9a-f]{8}\.journal$`)
+var journalName = lazyregexp.New(`^-[0-9a-f]{8}\.journal$`)
 
 func readJournal(path string) (*journalFile, error) {
 	info, err := os.Stat(path)
@@ -209,7 +210,7 @@ func (j *journal) write() {
 	}
 	digests := j.finds.written()
 	file := journalFile{Version: journalVersion, Hunt: j.hunt, Build: j.build, Covered: fmt.Sprintf("%d-%d", j.from, j.from+j.last.Ran-1),
-		MadeDir: j.madeDir, Plans: slices.Sorted(maps.Keys(digests)), Digests: digests, State: j.last}
+		MadeDir: j.made > 0, Parents: max(0, j.made-1), Plans: slices.Sorted(maps.Keys(digests)), Digests: digests, State: j.last}
 	data, err := json.Marshal(&file)
 	if data = append(data, '\n'); err == nil {
 		err = checkJournalSize(data) // the last one that can be read stays
@@ -230,9 +231,7 @@ func (j *journal) close(unfinished bool) {
 	switch {
 	case !unfinished:
 		os.Remove(j.path)
-		if j.madeDir {
-			os.Remove(j.dir) // fails if there is something in it
-		}
+		files.RemoveEmpty(j.dir, j.made)
 		return
 	case j.last.Over:
 		j.write()

@@ -26,14 +26,19 @@ type Out struct {
 	Stdout  bool        // it is the standard output
 	Through io.Writer   // what else it is
 
+	makeDir   bool // its folder is missing, and is made when the file is written
 	exclusive bool // it must not replace a file that has appeared since it was opened
 }
 
 // Open says what is wrong with a place before the work that would be lost. A
 // pipe is opened, and waits for its reader; a regular file is left alone.
+// Missing folders are made only when the file is written.
 func Open(path string) (*Out, error) {
 	info, err := os.Stat(path)
+	dir, name := filepath.Split(path)
 	switch {
+	case errors.Is(err, fs.ErrNotExist) && name != "" && Missing(dir) > 0:
+		return &Out{Path: path, target: filepath.Clean(path), makeDir: true}, CheckDir(dir)
 	case errors.Is(err, fs.ErrNotExist):
 		return newOut(path, nil)
 	case err != nil:
@@ -157,7 +162,13 @@ func (o *Out) Fill(write func(io.Writer) error) error {
 // replace puts a finished file where the old one was, or none: nobody ever sees
 // half of it.
 func (o *Out) replace(write func(io.Writer) error) error {
-	f, err := createTemp(filepath.Dir(o.target))
+	dir := filepath.Dir(o.target)
+	if o.makeDir {
+		if err := os.MkdirAll(dir, 0o777); err != nil {
+			return err
+		}
+	}
+	f, err := createTemp(dir)
 	if err != nil {
 		return err
 	}
@@ -196,7 +207,7 @@ func createTemp(dir string) (f *os.File, err error) {
 // temps counts the temporary files, so that no name is used twice.
 var temps atomic.Uint64
 
-// CheckDir fails when a folder cannot take files, or cannot be made.
+// CheckDir fails when a folder cannot take files, or cannot be made with its missing parents.
 func CheckDir(dir string) error {
 	dir = filepath.Clean(dir)
 	info, err := os.Stat(dir)
@@ -211,7 +222,31 @@ func CheckDir(dir string) error {
 	if _, err := os.Lstat(dir); err == nil {
 		return fmt.Errorf("%s is a symbolic link to a directory that is not there; make it first", dir)
 	}
-	return checkWritable(filepath.Dir(dir))
+	if parent := filepath.Dir(dir); parent != dir {
+		return CheckDir(parent)
+	}
+	return Cannot("use", dir, err)
+}
+
+// Missing counts the folders that must be made for dir to exist, including itself.
+func Missing(dir string) int {
+	dir = filepath.Clean(dir)
+	parent := filepath.Dir(dir)
+	if _, err := os.Lstat(dir); !errors.Is(err, fs.ErrNotExist) || parent == dir {
+		return 0
+	}
+	return 1 + Missing(parent)
+}
+
+// RemoveEmpty removes up to n folders: dir, and then its parents. It stops at the first that is not empty.
+func RemoveEmpty(dir string, n int) {
+	dir = filepath.Clean(dir)
+	for range n {
+		if err := syscall.Rmdir(dir); err != nil { // os.Remove would remove a symbolic link too
+			return
+		}
+		dir = filepath.Dir(dir)
+	}
 }
 
 // checkWritable tries to make a file in a folder; nothing stays behind.
@@ -237,7 +272,7 @@ func SaveInto(dir, name string, plan faults.Plan) error {
 // pipe there.
 func OpenIn(dir, name string) (*Out, error) {
 	path := filepath.Join(dir, name)
-	if err := os.Mkdir(dir, 0o777); err != nil && !errors.Is(err, fs.ErrExist) {
+	if err := os.MkdirAll(dir, 0o777); err != nil && !errors.Is(err, fs.ErrExist) {
 		return nil, Cannot("make", dir, err)
 	}
 	if info, err := os.Stat(path); err == nil && info.Mode()&fs.ModeNamedPipe != 0 {
