@@ -4,8 +4,9 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"regexp"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 // event is a line of a history: the invocation or the completion of an operation.
@@ -44,10 +45,10 @@ const (
 
 // How files begin.
 var (
-	beginsArray   = regexp.MustCompile(`^\[\s*\{?\s*"`)
-	beginsObject  = regexp.MustCompile(`^\{\s*["}]`)
-	beginsEDN     = regexp.MustCompile(`^([{(#]|\[\s*($|[\[\]{#;,]))`)
-	beginsComment = regexp.MustCompile(`^(//|#[\s#]|#[^_{][^{\r\n]*[\r\n])`)
+	beginsArray   = lazyregexp.New(`^\[\s*\{?\s*"`)
+	beginsObject  = lazyregexp.New(`^\{\s*["}]`)
+	beginsEDN     = lazyregexp.New(`^([{(#]|\[\s*($|[\[\]{#;,]))`)
+	beginsComment = lazyregexp.New(`^(//|#[\s#]|#[^_{][^{\r\n]*[\r\n])`)
 )
 
 // guess looks at the beginning of a file, after any comments.

@@ -2,30 +2,31 @@ package recorded
 
 import (
 	"bytes"
-	"regexp"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 // Jepsen prints an operation as process, type, f and value, perhaps followed by an error. That is a
 // whole line of history.txt. In a log it follows the logger's name and " - ", ": " or " ".
 var (
-	logRow   = regexp.MustCompile(`jepsen\.(?:util|print)(?::|\s+-)?\s+(\S+)\s+:(invoke|ok|fail|info)(?:\s+|$)`)
-	tableRow = regexp.MustCompile(`^\s*(\d+ |\S+\t)\s*:(invoke|ok|fail|info)(?:\s+|$)`)
+	logRow   = lazyregexp.New(`jepsen\.(?:util|print)(?::|\s+-)?\s+(\S+)\s+:(invoke|ok|fail|info)(?:\s+|$)`)
+	tableRow = lazyregexp.New(`^\s*(\d+ |\S+\t)\s*:(invoke|ok|fail|info)(?:\s+|$)`)
 
 	// Other lines are skipped, but these are operations with a mistake.
-	damagedRow = regexp.MustCompile(`jepsen\.(util|print)\W+\d+\s+:|^\d+\t\S*\t|^\s*:(invoke|ok|fail|info)\t`)
+	damagedRow = lazyregexp.New(`jepsen\.(util|print)\W+\d+\s+:|^\d+\t\S*\t|^\s*:(invoke|ok|fail|info)\t`)
 )
 
 // logReader reads jepsen.log and history.txt. The first operation decides which of them a file is,
 // as a log may repeat operations in the report at its end.
 type logReader struct {
 	*source
-	row *regexp.Regexp
+	row *lazyregexp.Regexp
 }
 
 // event reads a line; most lines of a log are not operations.
 func (l *logReader) event(line []byte, at place) (*event, error) {
-	for _, row := range []*regexp.Regexp{logRow, tableRow} {
+	for _, row := range []*lazyregexp.Regexp{&logRow, &tableRow} {
 		if l.row == nil && row.Match(line) {
 			l.row = row
 		}
@@ -48,7 +49,7 @@ func (l *logReader) event(line []byte, at place) (*event, error) {
 
 // damaged reports an operation with a mistake. In a log only the lines of the logger count.
 func (l *logReader) damaged(line []byte) bool {
-	return (l.row == tableRow || bytes.Contains(line, []byte("jepsen."))) && damagedRow.Match(line)
+	return (l.row == &tableRow || bytes.Contains(line, []byte("jepsen."))) && damagedRow.Match(line)
 }
 
 // operation reads f and value, and leaves the error that may follow.

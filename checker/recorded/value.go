@@ -3,10 +3,11 @@ package recorded
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 // Value is a value of a recorded history in canonical EDN, so that == compares type and content:
@@ -60,7 +61,7 @@ func sorted(words []string) []string {
 	return words
 }
 
-var decimal = regexp.MustCompile(`^([+-]?)(\d+)\.?(\d*)(?:[eE]([+-]?\d{1,9}))?$`)
+var decimal = lazyregexp.New(`^([+-]?)(\d+)\.?(\d*)(?:[eE]([+-]?\d{1,9}))?$`)
 
 // normalDecimal gives equal decimal numbers one spelling, without rounding: 1.50e1 is 15.
 func normalDecimal(text string) (string, bool) {

@@ -50,3 +50,28 @@ func (r Regexp) ReplaceAllString(s, with string) string {
 func (r Regexp) ReplaceAllStringFunc(s string, with func(string) string) string {
 	return r.get().ReplaceAllStringFunc(s, with)
 }
+
+func (r Regexp) Match(b []byte) bool {
+	return r.get().Match(b)
+}
+
+func (r Regexp) FindIndex(b []byte) []int {
+	return r.get().FindIndex(b)
+}
+
+func (r Regexp) FindSubmatch(b []byte) [][]byte {
+	return r.get().FindSubmatch(b)
+}
+
+func (r Regexp) FindSubmatchIndex(b []byte) []int {
+	return r.get().FindSubmatchIndex(b)
+}
+
+func (r Regexp) ReplaceAll(b, with []byte) []byte {
+	return r.get().ReplaceAll(b, with)
+}
+
+// Compiled returns the expression for callers that need the standard type.
+func (r Regexp) Compiled() *regexp.Regexp {
+	return r.get()
+}

@@ -3,11 +3,12 @@ package lesson
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"distsim/internal/lazyregexp"
 )
 
 const (
@@ -19,12 +20,12 @@ const (
 
 var (
 	// answerBox matches an item of a task list, but not one that begins with the link [x](…).
-	answerBox = regexp.MustCompile(`^(?:[-*+•]|\d+[.)]) *\[ *[xX]? *\]([^(].*)?$`)
+	answerBox = lazyregexp.New(`^(?:[-*+•]|\d+[.)]) *\[ *[xX]? *\]([^(].*)?$`)
 
-	withLongDash   = regexp.MustCompile("^(.+?)(?: `([^`]+)`)?(?: — (.+))?$")
-	withExperiment = regexp.MustCompile("^(.+?) `([^`]+)` *(?:[-–—]+|:) *(.+)$")
-	withAnyDash    = regexp.MustCompile("^((?:[^`]|`[^`]*`)+?)(?: +(?:-{1,3}|–) +| *— *)(.+)$")
-	endOfRange     = regexp.MustCompile(`^\d\S*$`) // 100ms - 200ms
+	withLongDash   = lazyregexp.New("^(.+?)(?: `([^`]+)`)?(?: — (.+))?$")
+	withExperiment = lazyregexp.New("^(.+?) `([^`]+)` *(?:[-–—]+|:) *(.+)$")
+	withAnyDash    = lazyregexp.New("^((?:[^`]|`[^`]*`)+?)(?: +(?:-{1,3}|–) +| *— *)(.+)$")
+	endOfRange     = lazyregexp.New(`^\d\S*$`) // 100ms - 200ms
 )
 
 // answer reads the first line of one; the first answer makes a question of the paragraph before it.

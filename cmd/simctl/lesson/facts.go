@@ -2,21 +2,22 @@ package lesson
 
 import (
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 const factKeys = `(?i:minutes|scenario|teaches|seed|about|set|mode)`
 
 var (
-	knownFact = regexp.MustCompile(`^` + factKeys + ` *(:|·|$)`)
-	anyFact   = regexp.MustCompile(`^\w+ *:`)
+	knownFact = lazyregexp.New(`^` + factKeys + ` *(:|·|$)`)
+	anyFact   = lazyregexp.New(`^\w+ *:`)
 
 	// Separators other than · may be part of a value, so they count only before a key.
-	nextFact      = regexp.MustCompile(`(?:[,;|•]| [-–—]+ ) *(\w+ *:)`)
-	nextKnownFact = regexp.MustCompile(`(?:[,;|•]| [-–—]+ ) *(` + factKeys + ` *:)`)
-	nextScenario  = regexp.MustCompile(`(?i)\bscenario *:`)
+	nextFact      = lazyregexp.New(`(?:[,;|•]| [-–—]+ ) *(\w+ *:)`)
+	nextKnownFact = lazyregexp.New(`(?:[,;|•]| [-–—]+ ) *(` + factKeys + ` *:)`)
+	nextScenario  = lazyregexp.New(`(?i)\bscenario *:`)
 )
 
 // isFacts tells facts from a quotation. Where facts are expected, an unknown key is a mistake in them.

@@ -2,10 +2,11 @@ package lesson
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"distsim/internal/lazyregexp"
 )
 
 // parser reads a file line by line. It is not a CommonMark parser: indentation and missing blank
@@ -34,11 +35,11 @@ const (
 )
 
 var (
-	fence     = regexp.MustCompile("^(```+|~~~+)")
-	heading   = regexp.MustCompile(`^(#{1,6})\s+(.+?)(?:\s+#+)?$`)
-	underline = regexp.MustCompile(`^(={3,}|-{3,})$`)
-	rule      = regexp.MustCompile(`^([-*_] *){3,}$`)
-	directive = regexp.MustCompile("^`([^`]+)`$")
+	fence     = lazyregexp.New("^(```+|~~~+)")
+	heading   = lazyregexp.New(`^(#{1,6})\s+(.+?)(?:\s+#+)?$`)
+	underline = lazyregexp.New(`^(={3,}|-{3,})$`)
+	rule      = lazyregexp.New(`^([-*_] *){3,}$`)
+	directive = lazyregexp.New("^`([^`]+)`$")
 )
 
 func (p *parser) line(raw string, at int) error {
@@ -103,7 +104,7 @@ func (p *parser) codeLine(raw string) {
 }
 
 // codeOrComment matches inline code, in which no comment begins, or a comment up to its end or that of the line.
-var codeOrComment = regexp.MustCompile("`[^`]*`|<!--.*?(-->|$)")
+var codeOrComment = lazyregexp.New("`[^`]*`|<!--.*?(-->|$)")
 
 // uncomment removes HTML comments, which may span lines.
 func (p *parser) uncomment(line string, at int) string {

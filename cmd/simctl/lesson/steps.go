@@ -3,13 +3,13 @@ package lesson
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"distsim/checker/explain"
 	"distsim/checker/story"
 	"distsim/faults"
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/transcript/phrase"
@@ -19,7 +19,7 @@ import (
 const maxSteps = 6
 
 // stepLine matches step n3 send vote yes as "n3 votes yes": node, kind of record, words and caption.
-var stepLine = regexp.MustCompile(`^step +(?:([nc]\d+) +)?([a-z]+)((?: +\S+)*?) +as +["“](.+)["”]$`)
+var stepLine = lazyregexp.New(`^step +(?:([nc]\d+) +)?([a-z]+)((?: +\S+)*?) +as +["“](.+)["”]$`)
 
 // addStep attaches a step line to the story or run directive above it.
 func (p *parser) addStep(line string) error {

@@ -2,9 +2,10 @@ package lesson
 
 import (
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 // block collects the lines between two blank ones as a Text, or as the Code that shows a table.
@@ -24,7 +25,7 @@ type list struct {
 // maxNesting is how many levels of lists are told apart.
 const maxNesting = 8
 
-var listItem = regexp.MustCompile(`^( *)(?:[-*+•]|(\d{1,9})[.)]) +(\S.*)$`)
+var listItem = lazyregexp.New(`^( *)(?:[-*+•]|(\d{1,9})[.)]) +(\S.*)$`)
 
 func isTableRow(raw string) bool {
 	line := strings.TrimSpace(raw)
@@ -89,11 +90,11 @@ func (b *block) take() string {
 }
 
 // lineMarker matches the start of a list item or a quotation in a Text.
-var lineMarker = regexp.MustCompile(`^ *(-|\d+\.|>) `)
+var lineMarker = lazyregexp.New(`^ *(-|\d+\.|>) `)
 
 // inline matches the markup within a line: code, an escaped character, a link, and strong or simple
 // emphasis. The site has the same expression in src/widgets.ts.
-var inline = regexp.MustCompile("(`[^`]+`)" + `|\\([*_\[\]<>#|])|!?\[([^\[\]]+)\]\(((?:[^()\s]|\([^()\s]*\))+)\)` +
+var inline = lazyregexp.New("(`[^`]+`)" + `|\\([*_\[\]<>#|])|!?\[([^\[\]]+)\]\(((?:[^()\s]|\([^()\s]*\))+)\)` +
 	`|\*\*([^*]+)\*\*|\b__([^_]+)__\b|\*([^*\s](?:[^*]*[^*\s])?)\*|\b_([^_]+)_\b`)
 
 // unmarked is a text for a terminal: without emphasis, and with the address of a link behind its words.

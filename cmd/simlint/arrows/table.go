@@ -135,7 +135,7 @@ func internalArrows() []Arrow {
 			"it only connects simctl to the guests"},
 		{container, []string{"std"},
 			"it only connects simctl to the guests"},
-		{guestTrace, []string{"std", "distsim/sim", history, phrase, guests, startup},
+		{guestTrace, []string{"std", lazyRegexp, "distsim/sim", history, phrase, guests, startup},
 			"transcripts and stories import it"},
 		{activity, []string{"std", lazyRegexp, "distsim/sim", phrase, guests, guestTrace},
 			"it only reads traces"},

@@ -3,11 +3,11 @@ package guesttrace
 import (
 	"fmt"
 	"path"
-	"regexp"
 	"strconv"
 	"time"
 
 	"distsim/internal/guests"
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 )
 
@@ -38,7 +38,7 @@ func (d Delay) String() string {
 	return fmt.Sprintf("%s %d stalls at %s for %v", d.Noun(), d.Goroutine, d.Place(), d.For)
 }
 
-var delayText = regexp.MustCompile(`^(?:goroutine|thread) (\d+) stalls at (.+:\w+) (?:for (\S+)|until the others are blocked)$`)
+var delayText = lazyregexp.New(`^(?:goroutine|thread) (\d+) stalls at (.+:\w+) (?:for (\S+)|until the others are blocked)$`)
 
 // DelayOf reads the log line, and reports whether a record is one.
 func DelayOf(r *sim.Record) (d Delay, ok bool) {

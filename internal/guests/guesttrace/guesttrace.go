@@ -3,11 +3,11 @@
 package guesttrace
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"distsim/internal/guests"
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 )
 
@@ -71,7 +71,7 @@ func AnsweredBy(t *sim.Trace, end *sim.Record) sim.NodeID {
 	return step.Peer
 }
 
-var withError = regexp.MustCompile(`(?s)^(.*? -> (?:unknown|failed)) \((.*)\)$`)
+var withError = lazyregexp.New(`(?s)^(.*? -> (?:unknown|failed)) \((.*)\)$`)
 
 // CutError takes the error of guest.Do from the text that ends its operation; "" if it has none.
 func CutError(text string) (rest, why string) {

@@ -2,16 +2,17 @@ package guesttrace
 
 import (
 	"encoding/json"
-	"regexp"
 	"slices"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 // timestamp is how most loggers begin a line. Its record has the time already.
-var timestamp = regexp.MustCompile(`^(?:` + postgresPrefix + `|` + redisPrefix + `|(time=|\[\d+\] )?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d\S*)\s+`)
+var timestamp = lazyregexp.New(`^(?:` + postgresPrefix + `|` + redisPrefix + `|(time=|\[\d+\] )?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d\S*)\s+`)
 
 // prefixed is a timestamp after the name of a library, or within brackets as Celery has it.
-var prefixed = regexp.MustCompile(`^([\w.-]+: |\[)\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d[.,\d]*:? `)
+var prefixed = lazyregexp.New(`^([\w.-]+: |\[)\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d[.,\d]*:? `)
 
 const (
 	postgresPrefix = `\d{4}-\d\d-\d\d \d\d:\d\d:[\d.]+ [A-Z]{3,4} \[\d+\]`

@@ -6,11 +6,11 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
 	"distsim/internal/guests"
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/guest"
 )
@@ -54,7 +54,7 @@ func Java(classPath, main string, options ...string) Server {
 }
 
 // oldJava matches the line of a JDK's release file for versions below 17. Java 8 calls itself 1.8.
-var oldJava = regexp.MustCompile(`(?m)^JAVA_VERSION="((?:\d|1[0-6])\b[^"]*)"`)
+var oldJava = lazyregexp.New(`(?m)^JAVA_VERSION="((?:\d|1[0-6])\b[^"]*)"`)
 
 // checkJavaVersion refuses a JVM that lacks the options of the archive. One without a release file passes.
 func checkJavaVersion(java string) error {
@@ -93,16 +93,16 @@ type jvm struct {
 // option of the user matches.
 var jvmDefaults = []struct {
 	option string
-	unless *regexp.Regexp
+	unless lazyregexp.Regexp
 }{
-	{"-XX:+UseSerialGC", regexp.MustCompile(`^-XX:\+Use(Parallel|G1|Z|Shenandoah|Epsilon)GC$`)},
-	{"-XX:-UsePerfData", regexp.MustCompile(`UsePerfData$`)},
+	{"-XX:+UseSerialGC", lazyregexp.New(`^-XX:\+Use(Parallel|G1|Z|Shenandoah|Epsilon)GC$`)},
+	{"-XX:-UsePerfData", lazyregexp.New(`UsePerfData$`)},
 	{"-XX:TieredStopAtLevel=1", compilerOption},
 	{"-XX:CICompilerCount=1", compilerOption},
 	{"-XX:-UseDynamicNumberOfCompilerThreads", compilerOption},
 }
 
-var compilerOption = regexp.MustCompile(`^-XX:(TieredStopAtLevel=|[+-]TieredCompilation$)`)
+var compilerOption = lazyregexp.New(`^-XX:(TieredStopAtLevel=|[+-]TieredCompilation$)`)
 
 func withDefaults(options []string) (all []string) {
 	for _, d := range jvmDefaults {
@@ -119,7 +119,7 @@ func (j *jvm) command(args []string, options ...string) []string {
 }
 
 // sharingOption shows that the user has taken charge of class archives, or makes the JVM refuse ours.
-var sharingOption = regexp.MustCompile(`^-Xshare:(off|dump)$|^-XX:(SharedArchiveFile|AOTCache)=|^-Xbootclasspath/a:|^--patch-module`)
+var sharingOption = lazyregexp.New(`^-Xshare:(off|dump)$|^-XX:(SharedArchiveFile|AOTCache)=|^-Xbootclasspath/a:|^--patch-module`)
 
 func (j *jvm) node(p guest.Program, args []string) func() sim.Node {
 	if slices.ContainsFunc(j.options, sharingOption.MatchString) {

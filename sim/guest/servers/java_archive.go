@@ -4,11 +4,11 @@ import (
 	"maps"
 	"os"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
 
+	"distsim/internal/lazyregexp"
 	"distsim/sim/guest"
 	"distsim/sim/guest/internal/mounts"
 	"distsim/sim/guest/internal/tracer"
@@ -79,7 +79,7 @@ func classList(loaded string, archivable []string) string {
 }
 
 // layoutOption matches those that an archive must have been made with.
-var layoutOption = regexp.MustCompile(`^-Xmx|^-XX:MaxHeapSize=|^--enable-preview$|^--add-modules=|^-XX:.*(GC$|Compressed|Compact|ObjectAlignment|Unlock)`)
+var layoutOption = lazyregexp.New(`^-Xmx|^-XX:MaxHeapSize=|^--enable-preview$|^--add-modules=|^-XX:.*(GC$|Compressed|Compact|ObjectAlignment|Unlock)`)
 
 // dump makes an archive. It depends on nothing but the list, the jars and the layout of objects.
 func (j *jvm) dump(list string) (string, error) {

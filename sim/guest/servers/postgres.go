@@ -1,6 +1,6 @@
 package servers
 
-import "regexp"
+import "distsim/internal/lazyregexp"
 
 // Postgres returns a PostgreSQL server, version 12 or later: the one in PATH, or else the latest of Debian's packages.
 // Clients connect to postgres://postgres@HOST/postgres. Pass settings to Node, as in "-c", "synchronous_commit=off".
@@ -56,8 +56,8 @@ pg_ctl -D /data -w stop
 `
 
 var postgresLog = []logRule{
-	{regexp.MustCompile(`LOG:  database system is ready to accept connections`), "role", "primary"},
-	{regexp.MustCompile(`LOG:  entering standby mode`), "role", "replica"},
-	{regexp.MustCompile(`LOG:  database system is ready to accept`), "ready", "1"},
-	{regexp.MustCompile(`LOG:  (starting PostgreSQL|received \w+ shutdown request|terminating any other active server processes)`), "ready", "0"},
+	{lazyregexp.New(`LOG:  database system is ready to accept connections`), "role", "primary"},
+	{lazyregexp.New(`LOG:  entering standby mode`), "role", "replica"},
+	{lazyregexp.New(`LOG:  database system is ready to accept`), "ready", "1"},
+	{lazyregexp.New(`LOG:  (starting PostgreSQL|received \w+ shutdown request|terminating any other active server processes)`), "ready", "0"},
 }

@@ -1,8 +1,9 @@
 package servers
 
 import (
-	"regexp"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 // Redis returns the redis-server in PATH, on port 6379. Each argument is a line of its configuration file, such as
@@ -35,9 +36,9 @@ func redis(in installation, config string) Server {
 
 // Every line of the log begins with the process id and a letter for the role.
 var redisLog = []logRule{
-	{regexp.MustCompile(`^\d+:M `), "role", "primary"},
-	{regexp.MustCompile(`^\d+:S `), "role", "replica"},
-	{regexp.MustCompile(`^\d+:X `), "role", "sentinel"},
-	{regexp.MustCompile(`Ready to accept connections|Sentinel ID is`), "ready", "1"},
-	{regexp.MustCompile(`Redis is starting|User requested shutdown`), "ready", "0"},
+	{lazyregexp.New(`^\d+:M `), "role", "primary"},
+	{lazyregexp.New(`^\d+:S `), "role", "replica"},
+	{lazyregexp.New(`^\d+:X `), "role", "sentinel"},
+	{lazyregexp.New(`Ready to accept connections|Sentinel ID is`), "ready", "1"},
+	{lazyregexp.New(`Redis is starting|User requested shutdown`), "ready", "0"},
 }

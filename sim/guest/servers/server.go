@@ -10,12 +10,12 @@
 package servers
 
 import (
-	"regexp"
 	"runtime"
 	"slices"
 	"time"
 
 	"distsim/internal/guests"
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/guest"
 )
@@ -59,13 +59,13 @@ func newServer(in installation, args ...string) Server {
 
 // A logRule sets a view field when a line of the log matches.
 type logRule struct {
-	match        *regexp.Regexp
+	match        lazyregexp.Regexp
 	field, value string
 }
 
 func patterns(rules []logRule) (all []guest.Pattern) {
 	for _, r := range rules {
-		all = append(all, guest.Pattern{Match: r.match, Set: map[string]string{r.field: r.value}})
+		all = append(all, guest.Pattern{Match: r.match.Compiled(), Set: map[string]string{r.field: r.value}})
 	}
 	return all
 }

@@ -10,10 +10,10 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 
 	"distsim/cmd/simctl/internal/files"
+	"distsim/internal/lazyregexp"
 	"distsim/sim/input/limited"
 )
 
@@ -111,7 +111,7 @@ func digestOf(file string, plan []byte) string {
 func shrunkFile(plan string) string { return strings.TrimSuffix(plan, ".yaml") + "-small.yaml" }
 
 // codeDigests matches expect from its key build on, with the indented lines of files, and the parameter hash of a Maelstrom program.
-var codeDigests = regexp.MustCompile(`(?m)^(expect: .*), build: [^#\n]*(?:\n  [^#\n]*)*|^(params: .*), hash: [^,}]*`)
+var codeDigests = lazyregexp.New(`(?m)^(expect: .*), build: [^#\n]*(?:\n  [^#\n]*)*|^(params: .*), hash: [^,}]*`)
 
 // withoutDigests leaves out what an edit of the code changes in a plan even if its run stays the same.
 func withoutDigests(plan []byte) []byte { return codeDigests.ReplaceAll(plan, []byte("$1$2")) }

@@ -3,10 +3,10 @@ package maelstrom
 import (
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"slices"
 
 	"distsim/cmd/simctl/internal/maelstrom/program"
+	"distsim/internal/lazyregexp"
 	"distsim/internal/names"
 	"distsim/scenarios"
 )
@@ -66,7 +66,7 @@ func (o *options) open() (*program.Program, error) {
 	return p, nil
 }
 
-var nodeName, clientName = regexp.MustCompile(`^[a-z][a-z0-9_.-]{0,62}$`), regexp.MustCompile(`^c\d+$`)
+var nodeName, clientName = lazyregexp.New(`^[a-z][a-z0-9_.-]{0,62}$`), lazyregexp.New(`^c\d+$`)
 
 func (o *options) checkNames() error {
 	all := list(o.Text("nodes"))

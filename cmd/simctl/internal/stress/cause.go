@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 // causeOf names what a run has failed for and a guest lacks, or returns "". It goes by the messages that failed the
@@ -51,12 +53,12 @@ func (p *Package) causeIn(o *Outcome, code, output string, calls bool) string {
 }
 
 var (
-	lineComment    = regexp.MustCompile(`(?m)(^|\s)//.*`)
-	noFile         = regexp.MustCompile(`([^\s"]+)"?: no such file or directory`)
-	noHost         = regexp.MustCompile(`no such host|network is unreachable|no route to host`)
-	refusal        = regexp.MustCompile(`not implemented|not supported|invalid argument|not permitted|protocol not available|is unreachable`)
-	usesCollector  = regexp.MustCompile(`\bruntime\.(GC|SetFinalizer|AddCleanup)\(|\bweak\.Make\b`)
-	showsCollector = regexp.MustCompile(`\b(runtime\.(SetFinalizer|AddCleanup|ReadMemStats)|weak\.Make|unique\.Make|sync\.Pool)\b`)
+	lineComment    = lazyregexp.New(`(?m)(^|\s)//.*`)
+	noFile         = lazyregexp.New(`([^\s"]+)"?: no such file or directory`)
+	noHost         = lazyregexp.New(`no such host|network is unreachable|no route to host`)
+	refusal        = lazyregexp.New(`not implemented|not supported|invalid argument|not permitted|protocol not available|is unreachable`)
+	usesCollector  = lazyregexp.New(`\bruntime\.(GC|SetFinalizer|AddCleanup)\(|\bweak\.Make\b`)
+	showsCollector = lazyregexp.New(`\b(runtime\.(SetFinalizer|AddCleanup|ReadMemStats)|weak\.Make|unique\.Make|sync\.Pool)\b`)
 )
 
 // missingFile returns a file that the output reports as missing, and that only the real machine has. A file that the test
@@ -78,7 +80,7 @@ func (p *Package) observesCollector() bool {
 	})
 }
 
-var calledName = regexp.MustCompile(`[^.\w](\w+)\(`)
+var calledName = lazyregexp.New(`[^.\w](\w+)\(`)
 
 // withHelpers is code without comments, and with the functions of the test files that it calls itself.
 func (p *Package) withHelpers(code string) string {

@@ -1,8 +1,9 @@
 package stress
 
 import (
-	"regexp"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 // clients are programs that usually talk to a real service.
@@ -10,8 +11,8 @@ const clients = `(psql|pg_\w+|pgbench|createdb|dropdb|createuser|dropuser|(redis
 	`clickhouse-client|sqlcmd|etcdctl|migrate|goose|dbmate|flyway|liquibase|docker|docker-compose|podman|podman-compose|nerdctl|kubectl|helm)`
 
 var (
-	refusedClient = regexp.MustCompile(`exec: "(.*/)?` + clients + `":|fork/exec (\S*/)?` + clients + `:`)
-	clientInCode  = regexp.MustCompile(`\b(Command|CommandContext|LookPath|StartProcess)\(((.*,)?\s*\n)*.*["\x60/ ]` + clients + `("|\x60| [^"]*")`)
+	refusedClient = lazyregexp.New(`exec: "(.*/)?` + clients + `":|fork/exec (\S*/)?` + clients + `:`)
+	clientInCode  = lazyregexp.New(`\b(Command|CommandContext|LookPath|StartProcess)\(((.*,)?\s*\n)*.*["\x60/ ]` + clients + `("|\x60| [^"]*")`)
 )
 
 // showsClient reports whether a line of output is the error for such a program. A refused system call does not name it.

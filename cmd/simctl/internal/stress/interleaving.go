@@ -2,12 +2,12 @@ package stress
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"distsim/internal/guests/suite"
+	"distsim/internal/lazyregexp"
 )
 
 // A Step is one row of an interleaving.
@@ -98,7 +98,7 @@ func (r *recorder) forget() {
 	r.room = 2 * len(r.steps)
 }
 
-var stackHeader = regexp.MustCompile(`(?m)^goroutine (\d+) `)
+var stackHeader = lazyregexp.New(`(?m)^goroutine (\d+) `)
 
 // involved returns the first few goroutines whose stacks a failure has.
 func involved(o *Outcome) (ids []int64) {

@@ -4,11 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
 	"time"
+
+	"distsim/internal/lazyregexp"
 )
 
 // The values of Options.Leaks.
@@ -28,7 +29,7 @@ type wait struct {
 }
 
 var (
-	blockedState = regexp.MustCompile(`^goroutine \d+ \[(chan send|chan receive|select|sync\.[\w.]+)([^\]]*)`)
+	blockedState = lazyregexp.New(`^goroutine \d+ \[(chan send|chan receive|select|sync\.[\w.]+)([^\]]*)`)
 	stateWords   = strings.NewReplacer("chan ", "a ", "select", "a select", "sync.", "")
 	plainMethod  = strings.NewReplacer("(*", "", ")", "") // sync.(*WaitGroup).Go becomes sync.WaitGroup.Go
 )

@@ -1,26 +1,26 @@
 package stress
 
-import "regexp"
+import "distsim/internal/lazyregexp"
 
 // A limit is something that a guest lacks without refusing a system call; see "Limits" in docs/guest-reference.md.
 type limit struct {
-	sign   *regexp.Regexp
+	sign   lazyregexp.Regexp
 	reason string
 }
 
 // limitsInMessages show in the errors of a test.
 var limitsInMessages = []limit{
-	{regexp.MustCompile(`requires cgo|CGO_ENABLED=0|plugin: not implemented`), "it needs cgo, which a guest lacks"},
-	{regexp.MustCompile(`made a system call in assembly`), "it makes a system call in assembly, which a guest cannot"},
-	{regexp.MustCompile(`tracing is not supported`), "it needs an execution trace, which a guest cannot record"},
-	{regexp.MustCompile(`/dev/shm\S*: no such file`), "it needs /dev/shm, which a guest lacks"},
-	{regexp.MustCompile(`inappropriate ioctl for device`), "it uses ioctl, which a guest lacks"},
+	{lazyregexp.New(`requires cgo|CGO_ENABLED=0|plugin: not implemented`), "it needs cgo, which a guest lacks"},
+	{lazyregexp.New(`made a system call in assembly`), "it makes a system call in assembly, which a guest cannot"},
+	{lazyregexp.New(`tracing is not supported`), "it needs an execution trace, which a guest cannot record"},
+	{lazyregexp.New(`/dev/shm\S*: no such file`), "it needs /dev/shm, which a guest lacks"},
+	{lazyregexp.New(`inappropriate ioctl for device`), "it uses ioctl, which a guest lacks"},
 	{
-		regexp.MustCompile(`bind: cannot assign requested address|no such (multicast )?network interface`),
+		lazyregexp.New(`bind: cannot assign requested address|no such (multicast )?network interface`),
 		"it needs an address or interface of the real machine: a guest has only lo and eth0, and no IPv6 address but ::1",
 	},
 	{
-		regexp.MustCompile(`localhost: no suitable address found`),
+		lazyregexp.New(`localhost: no suitable address found`),
 		"it needs an IPv6 address for localhost, which in a guest is only 127.0.0.1",
 	},
 }
@@ -28,32 +28,32 @@ var limitsInMessages = []limit{
 // limitsInCode give a wrong result without an error, so only the code of a test shows them.
 var limitsInCode = []limit{
 	{
-		regexp.MustCompile(`\b(runtime\.ReadMemStats|testing\.AllocsPerRun)\(`),
+		lazyregexp.New(`\b(runtime\.ReadMemStats|testing\.AllocsPerRun)\(`),
 		"it reads memory statistics, which are zero in a guest",
 	},
 	{
-		regexp.MustCompile(`\b(pprof\.StartCPUProfile|(syscall|unix)\.Getrusage)\(`),
+		lazyregexp.New(`\b(pprof\.StartCPUProfile|(syscall|unix)\.Getrusage)\(`),
 		"it measures CPU time, which a guest does not count",
 	},
 	{
-		regexp.MustCompile(`\b(ErrPermission|IsPermission|EACCES)\b|` +
+		lazyregexp.New(`\b(ErrPermission|IsPermission|EACCES)\b|` +
 			`\b(Chmod|Mkdir|MkdirAll|WriteFile)\((.*, )?0o?[0-5]?[0-7]{0,2}\)($|[^,])`), // a mode that restricts the owner
 		"it relies on file permissions, which a guest does not enforce",
 	},
 	{
-		regexp.MustCompile(`\bunix\.(Get(pid|ppid|tid|e?uid|e?gid)|Umask)\(`),
+		lazyregexp.New(`\bunix\.(Get(pid|ppid|tid|e?uid|e?gid)|Umask)\(`),
 		"it calls unix.Getpid or the like, which return 0 in a guest; those of package syscall work",
 	},
 	{
-		regexp.MustCompile(`\b(syscall|unix)\.(Sendfile|Splice|CopyFileRange)\(`),
+		lazyregexp.New(`\b(syscall|unix)\.(Sendfile|Splice|CopyFileRange)\(`),
 		"it calls sendfile, splice or copy_file_range, which a guest lacks",
 	},
 	{
-		regexp.MustCompile(`\bRLIMIT_(AS|CPU|DATA|MEMLOCK|NPROC|STACK)\b`),
+		lazyregexp.New(`\bRLIMIT_(AS|CPU|DATA|MEMLOCK|NPROC|STACK)\b`),
 		"it relies on a resource limit that a guest does not enforce",
 	},
 	{
-		regexp.MustCompile(`\bdebug\.SetPanicOnFault\(`),
+		lazyregexp.New(`\bdebug\.SetPanicOnFault\(`),
 		"it expects a memory fault, but a store to a mapped file never raises SIGBUS in a guest",
 	},
 }

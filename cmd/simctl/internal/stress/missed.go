@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"net/netip"
-	"regexp"
 	"slices"
 	"strings"
 
 	"distsim/internal/guests/suite"
+	"distsim/internal/lazyregexp"
 	"distsim/sim/run"
 )
 
@@ -50,7 +50,7 @@ func (m miss) remedy() string {
 }
 
 // reserved matches the names and addresses that no host has (RFC 2606, 3849 and 5737).
-var reserved = regexp.MustCompile(`^host (.*\.)?invalid$|^(tcp|udp) (192\.0\.2|198\.51\.100|203\.0\.113)\.|^(tcp|udp) \[2001:db8:`)
+var reserved = lazyregexp.New(`^host (.*\.)?invalid$|^(tcp|udp) (192\.0\.2|198\.51\.100|203\.0\.113)\.|^(tcp|udp) \[2001:db8:`)
 
 // deliberate reports whether a test can only have expected to find nothing there.
 func (m miss) deliberate() bool {
@@ -107,7 +107,7 @@ func (p *Package) noExcuse(o *Outcome) func(miss) bool {
 	}
 }
 
-var unreachable = regexp.MustCompile(`connection refused|no such host|no route to host|network is unreachable|dial (tcp|udp|unix)`)
+var unreachable = lazyregexp.New(`connection refused|no such host|no route to host|network is unreachable|dial (tcp|udp|unix)`)
 
 // missOf returns a miss that may have caused a failure, or "". It is certain if the test itself has looked for a
 // database, or if the failure says so and the place cannot be the test's own.

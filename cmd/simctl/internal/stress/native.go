@@ -6,13 +6,13 @@ import (
 	"fmt"
 	"maps"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
 	"time"
 
 	"distsim/internal/child"
+	"distsim/internal/lazyregexp"
 )
 
 // A nativeRun is what a test has shown on the real machine.
@@ -57,7 +57,7 @@ func (p *Package) passesNatively(ctx context.Context, failure *Outcome, withLeft
 }
 
 // noInterface matches the errors of a program that has only loopback.
-var noInterface = regexp.MustCompile(`network is unreachable|cannot assign requested address|no such (multicast )?network interface|setsockopt: no such device`)
+var noInterface = lazyregexp.New(`network is unreachable|cannot assign requested address|no such (multicast )?network interface|setsockopt: no such device`)
 
 // lackedNetwork reports whether go test may have failed only because it was isolated: its output shows a missing
 // interface, or an error of the network that the simulated failure does not.

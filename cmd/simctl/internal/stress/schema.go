@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strconv"
 	"strings"
 
 	"distsim/cmd/simctl/internal/pgsetup"
+	"distsim/internal/lazyregexp"
 )
 
 // A schemaFile is a script for psql.
@@ -34,8 +34,8 @@ func readSchema(paths []string) (all []schemaFile, err error) {
 
 // The comments with which goose, sql-migrate, dbmate and tern divide a migration.
 var (
-	migrationUp   = regexp.MustCompile(`(?i)^-- *(\+goose +|\+migrate +|migrate:)up\b`)
-	migrationDown = regexp.MustCompile(`(?i)^-- *(\+goose +|\+migrate +|migrate:)down\b|^---- create above / drop below ----`)
+	migrationUp   = lazyregexp.New(`(?i)^-- *(\+goose +|\+migrate +|migrate:)up\b`)
+	migrationDown = lazyregexp.New(`(?i)^-- *(\+goose +|\+migrate +|migrate:)down\b|^---- create above / drop below ----`)
 )
 
 // withoutRollback empties the lines that undo a migration. The others keep their numbers.
@@ -111,7 +111,7 @@ func (s *setupScript) add(text, file string) {
 
 func (s *setupScript) String() string { return strings.Join(s.lines, "\n") }
 
-var psqlError = regexp.MustCompile(`\n +psql:[^:\s]+:(\d+): ((?:ERROR|error).*)`)
+var psqlError = lazyregexp.New(`\n +psql:[^:\s]+:(\d+): ((?:ERROR|error).*)`)
 
 // explain names the user's file if that has caused an error.
 func (s *setupScript) explain(err error) error {

@@ -1,12 +1,12 @@
 package stress
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"distsim/internal/guests/suite"
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 )
 
@@ -68,10 +68,10 @@ func withStatements(rows, statements []Step) []Step {
 }
 
 var (
-	postgresError = regexp.MustCompile(`^(ERROR|FATAL|PANIC):  `)
-	postgresMore  = regexp.MustCompile(`^((DETAIL|HINT|CONTEXT|STATEMENT):  |\t)`)
-	redisError    = regexp.MustCompile(`^([^\[].*)?\(error\) `) // a title in brackets is housekeeping
-	packetDetails = regexp.MustCompile(` \(port \d+→.*$`)
+	postgresError = lazyregexp.New(`^(ERROR|FATAL|PANIC):  `)
+	postgresMore  = lazyregexp.New(`^((DETAIL|HINT|CONTEXT|STATEMENT):  |\t)`)
+	redisError    = lazyregexp.New(`^([^\[].*)?\(error\) `) // a title in brackets is housekeeping
+	packetDetails = lazyregexp.New(` \(port \d+→.*$`)
 )
 
 // serverErrors returns the errors in PostgreSQL's log, and those among the replies of Redis, which logs none.

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"context"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
+	"distsim/internal/lazyregexp"
 	"distsim/internal/shell"
 )
 
@@ -52,8 +52,8 @@ func (t Test) Skip(pattern string) string {
 func isBelow(name, parent string) bool { return strings.HasPrefix(name, parent+"/") }
 
 var (
-	subtestHeader = regexp.MustCompile(`=== (RUN|CONT|NAME|PAUSE) +(\S+)$`)
-	subtestEnd    = regexp.MustCompile(`--- (PASS|FAIL|SKIP): (\S+) \(\d`)
+	subtestHeader = lazyregexp.New(`=== (RUN|CONT|NAME|PAUSE) +(\S+)$`)
+	subtestEnd    = lazyregexp.New(`--- (PASS|FAIL|SKIP): (\S+) \(\d`)
 )
 
 // A transcript is the output of go test -v, by the test or subtest that has printed it.
@@ -150,7 +150,7 @@ func (t *transcript) failsItself(name string) bool {
 	return len(t.errors[name]) > 0 || t.results[name] == Fail && !slices.ContainsFunc(t.names, failedBelow)
 }
 
-var testGoroutine = regexp.MustCompile(`(?m)^created by testing\.\(\*T\)\.Run in goroutine (\d+)$`)
+var testGoroutine = lazyregexp.New(`(?m)^created by testing\.\(\*T\)\.Run in goroutine (\d+)$`)
 
 // ender names the test or subtest in which a failure has ended the process. If that is one of several parallel
 // subtests, it returns the top-level test, and those.

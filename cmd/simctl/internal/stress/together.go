@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"distsim/internal/lazyregexp"
 )
 
 // together is the Test that runs several in one process, as -count and -shuffle do.
@@ -19,8 +21,8 @@ func together(tests []Test, f Filter) Test {
 }
 
 var (
-	testHeader = regexp.MustCompile(`^=== (RUN|CONT|NAME|PAUSE) +([^\s/]+)(/?)`)
-	testEnd    = regexp.MustCompile(`--- (PASS|FAIL|SKIP): ([^\s/]+) \(`)
+	testHeader = lazyregexp.New(`^=== (RUN|CONT|NAME|PAUSE) +([^\s/]+)(/?)`)
+	testEnd    = lazyregexp.New(`--- (PASS|FAIL|SKIP): ([^\s/]+) \(`)
 )
 
 // readMembers finds the result of each test of a shared process. A failure belongs to the tests that have failed, and

@@ -5,10 +5,12 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 // ofService matches the names of variables that usually say where a service is.
-var ofService = regexp.MustCompile(`^PG[A-Z]+$|POSTGRES|REDIS|DATABASE|MYSQL|MONGO|(^|_)(DB|DSN|URL|URI|ADDR|ADDRESS|HOST|ENDPOINT|BROKER)S?(_|$)`)
+var ofService = lazyregexp.New(`^PG[A-Z]+$|POSTGRES|REDIS|DATABASE|MYSQL|MONGO|(^|_)(DB|DSN|URL|URI|ADDR|ADDRESS|HOST|ENDPOINT|BROKER)S?(_|$)`)
 
 // serviceVariable returns such a variable that go test would inherit and a guest lacks, if the package's source or a
 // run's output names it. Without it a test can fail before it dials. The result is "" if there is none.

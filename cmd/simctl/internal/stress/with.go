@@ -6,10 +6,11 @@ import (
 	"fmt"
 	"net"
 	"net/url"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 // The kinds of servers. They are also the host names of their nodes.
@@ -18,7 +19,7 @@ const postgres, redis = "postgres", "redis"
 var (
 	usualPorts = map[string]uint16{postgres: 5432, redis: 6379}
 	schemes    = map[string]string{"postgres": postgres, "postgresql": postgres, "redis": redis}
-	plainName  = regexp.MustCompile(`^[\pL\pN_.@-]{1,63}$`)
+	plainName  = lazyregexp.New(`^[\pL\pN_.@-]{1,63}$`)
 )
 
 // An endpoint is one value of --with: where tests expect a server, and how they log in.

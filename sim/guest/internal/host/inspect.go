@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"distsim/internal/guests"
+	"distsim/internal/lazyregexp"
 	"distsim/sim/guest/internal/system/wire"
 )
 
@@ -86,9 +86,9 @@ type goroutine struct {
 }
 
 var (
-	goroutineHeader = regexp.MustCompile(`^(\w+ (\d+)(?: \(.*\))?) \[([^\],]*)`)
-	frameLines      = regexp.MustCompile(`(?m)^.+\n\t.+$`)
-	blockedState    = regexp.MustCompile(`^(chan |sync\.|semacquire|select)`)
+	goroutineHeader = lazyregexp.New(`^(\w+ (\d+)(?: \(.*\))?) \[([^\],]*)`)
+	frameLines      = lazyregexp.New(`(?m)^.+\n\t.+$`)
+	blockedState    = lazyregexp.New(`^(chan |sync\.|semacquire|select)`)
 )
 
 // parseStacks returns the goroutines of a dump, the oldest first.

@@ -3,7 +3,6 @@ package host
 import (
 	"bytes"
 	"fmt"
-	"regexp"
 	"time"
 
 	"distsim/internal/lazyregexp"
@@ -75,9 +74,9 @@ func (l *logs) fatalError() []byte {
 }
 
 var (
-	exception     = regexp.MustCompile(`(^|\w)(Error|Exception)(:|$)`)
-	farewell      = regexp.MustCompile(`(?i)\b(exiting|aborting|terminating|shutting down)( \w+){0,4}\W*$`)
-	numberedFrame = regexp.MustCompile(`^ ?\d+: `)
+	exception     = lazyregexp.New(`(^|\w)(Error|Exception)(:|$)`)
+	farewell      = lazyregexp.New(`(?i)\b(exiting|aborting|terminating|shutting down)( \w+){0,4}\W*$`)
+	numberedFrame = lazyregexp.New(`^ ?\d+: `)
 
 	// tally is how pytest, unittest, Jest and cargo count failures, after they have named them.
 	tally = lazyregexp.New(`^(=+ )?\d+ \w+(, \d+ \w+)* in [\d.]+s|^!+ Interrupted: |^FAILED \(\w+=\d|^Test( Suite)?s: +\d+ |^test result: |^error: test failed, to rerun`)
@@ -128,9 +127,9 @@ func (l *logs) firstAndLastWords() string {
 }
 
 var (
-	errorWords = regexp.MustCompile(`(?i:(^|[^\w=/.-])(error|fatal|panic|critical|severe|cannot|can't|could not|unable to|failed|corrupt(ed)?)($|[^\w=/-]))` +
+	errorWords = lazyregexp.New(`(?i:(^|[^\w=/.-])(error|fatal|panic|critical|severe|cannot|can't|could not|unable to|failed|corrupt(ed)?)($|[^\w=/-]))` +
 		`|\w(Error|Exception)(:|$)|(?i:level=(error|fatal))|"s":"[EF]"|^\S+ [EF] `)
-	lowLevel = regexp.MustCompile(`(?i)^.{0,60}\b(trace|debug|info|notice|warn|warning)\b|"s":"[DIW]|^\S+ [DIW] `)
+	lowLevel = lazyregexp.New(`(?i)^.{0,60}\b(trace|debug|info|notice|warn|warning)\b|"s":"[DIW]|^\S+ [DIW] `)
 )
 
 // readsAsError guesses from the words of a line, unless it begins with a lower level of severity.

@@ -3,13 +3,13 @@ package host
 import (
 	"fmt"
 	"net/netip"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"distsim/internal/guests"
 	"distsim/internal/guests/suite"
+	"distsim/internal/lazyregexp"
 	"distsim/sim/guest/internal/network"
 	"distsim/sim/guest/internal/system/wire"
 )
@@ -127,7 +127,7 @@ func (n *node) missed(m *wire.Message) {
 }
 
 // inTempDir matches a path in a folder with a random number, as from t.TempDir or os.MkdirTemp.
-var inTempDir = regexp.MustCompile(`^/tmp/[^/]*\d{6}[^/]*/`)
+var inTempDir = lazyregexp.New(`^/tmp/[^/]*\d{6}[^/]*/`)
 
 // describe returns "" for a place that the test would have to itself on the real machine too.
 func (o *outside) describe(m *wire.Message) string {

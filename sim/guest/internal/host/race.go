@@ -3,18 +3,18 @@ package host
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"strings"
 
 	"distsim/internal/guests"
+	"distsim/internal/lazyregexp"
 	"distsim/sim/guest/internal/system/wire"
 )
 
 // The parts of a report of the race detector.
 var (
-	raceAccess = regexp.MustCompile(`(?m)^([A-Za-z ]+) at 0x\w+ by (?:goroutine (\d+)|main goroutine):\n((?: .*\n)*)`)
-	raceStart  = regexp.MustCompile(`(?m)^Goroutine (\d+) \(\w+\) created at:\n((?: .*\n)*)`)
-	raceFrame  = regexp.MustCompile(`(?m)^  (.+)\(\)\n +(.+):(\d+) `)
+	raceAccess = lazyregexp.New(`(?m)^([A-Za-z ]+) at 0x\w+ by (?:goroutine (\d+)|main goroutine):\n((?: .*\n)*)`)
+	raceStart  = lazyregexp.New(`(?m)^Goroutine (\d+) \(\w+\) created at:\n((?: .*\n)*)`)
+	raceFrame  = lazyregexp.New(`(?m)^  (.+)\(\)\n +(.+):(\d+) `)
 )
 
 // raced handles what the race detector has written.

@@ -3,14 +3,14 @@ package host
 import (
 	"bytes"
 	"fmt"
-	"regexp"
 	"strings"
 
 	"distsim/internal/guests"
+	"distsim/internal/lazyregexp"
 )
 
 // servedPanic matches what net/http logs when it has recovered from a panic of a handler: the value, and the stack.
-var servedPanic = regexp.MustCompile(`(?s)http2?: panic serving \S*: (.*?)\n(goroutine \d+ .*)`)
+var servedPanic = lazyregexp.New(`(?s)http2?: panic serving \S*: (.*?)\n(goroutine \d+ .*)`)
 
 // unquote undoes what a structured logger, such as slog, does to a message.
 var unquote = strings.NewReplacer(`\n`, "\n", `\t`, "\t", `\"`, `"`, `\\`, `\`)

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"maps"
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"distsim/internal/guests"
+	"distsim/internal/lazyregexp"
 	"distsim/sim/guest/internal/system/wire"
 )
 
@@ -109,9 +109,9 @@ func (n *node) addWaits(s *guests.State) {
 }
 
 var (
-	createdBy = regexp.MustCompile(`(?m)^created by .* in goroutine (\d+)$`)
-	sleepCall = regexp.MustCompile(`(?m)^time\.Sleep\((0x\w+)\)$`)
-	majorPart = regexp.MustCompile(`/v\d+\.`)
+	createdBy = lazyregexp.New(`(?m)^created by .* in goroutine (\d+)$`)
+	sleepCall = lazyregexp.New(`(?m)^time\.Sleep\((0x\w+)\)$`)
+	majorPart = lazyregexp.New(`/v\d+\.`)
 )
 
 // threadsOf reads a dump of all stacks.

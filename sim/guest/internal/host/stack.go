@@ -1,23 +1,24 @@
 package host
 
 import (
-	"regexp"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 var (
-	crashStart  = regexp.MustCompile(`(?m)^(panic: |fatal error: |SIG[A-Z]+: )`)
-	recovered   = regexp.MustCompile(` \[recovered(, repanicked)?\]`)
-	stacksStart = regexp.MustCompile(`(?m)^(goroutine \d+ .*:|runtime stack:)$`)
+	crashStart  = lazyregexp.New(`(?m)^(panic: |fatal error: |SIG[A-Z]+: )`)
+	recovered   = lazyregexp.New(` \[recovered(, repanicked)?\]`)
+	stacksStart = lazyregexp.New(`(?m)^(goroutine \d+ .*:|runtime stack:)$`)
 
 	// A header has more about threads in the report of a fatal error, and a frame has its registers.
-	internals = regexp.MustCompile(`(?m) gp=0x\w+ m=\w+( mp=0x\w+)?| \+0x\w+( fp=0x\w+ sp=0x\w+ pc=0x\w+)?$`)
+	internals = lazyregexp.New(`(?m) gp=0x\w+ m=\w+( mp=0x\w+)?| \+0x\w+( fp=0x\w+ sp=0x\w+ pc=0x\w+)?$`)
 
 	// The arguments of a frame, which are mostly addresses.
-	arguments = regexp.MustCompile(`(?m)\([^()\n]*0x[^()\n]*\)$`)
+	arguments = lazyregexp.New(`(?m)\([^()\n]*0x[^()\n]*\)$`)
 
 	// The frames of the system layer and of the runtime, which say nothing about the program.
-	ownFrame = regexp.MustCompile(`(?m)^(0distsim/|runtime\.|internal/sync\.|syscall\.sim|sync/atomic\.sim).*\n\t.*\n`)
+	ownFrame = lazyregexp.New(`(?m)^(0distsim/|runtime\.|internal/sync\.|syscall\.sim|sync/atomic\.sim).*\n\t.*\n`)
 )
 
 // splitCrash divides what Go's runtime has printed into earlier output, the reason of a crash, and the stacks.

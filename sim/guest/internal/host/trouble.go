@@ -2,10 +2,10 @@ package host
 
 import (
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
 
+	"distsim/internal/lazyregexp"
 	"distsim/sim/guest/internal/process"
 )
 
@@ -14,11 +14,11 @@ import (
 const machineMemory = 8 << 30
 
 var (
-	outOfMemory = regexp.MustCompile(`^fatal error: .*(out of memory|cannot allocate memory|failed to reserve)`)
-	blockSize   = regexp.MustCompile(`cannot allocate (\d+)-byte block|runtime\.sysMap\w*\(0x\w+\??, (0x\w+)`)
+	outOfMemory = lazyregexp.New(`^fatal error: .*(out of memory|cannot allocate memory|failed to reserve)`)
+	blockSize   = lazyregexp.New(`cannot allocate (\d+)-byte block|runtime\.sysMap\w*\(0x\w+\??, (0x\w+)`)
 
 	// What Go's runtime prints for a signal that another process has sent: SI_USER or SI_TKILL.
-	sentSignal = regexp.MustCompile(`(?m)^(SIG[A-Z]+): .*\nPC=\w+ m=\d+ sigcode=(0|18446744073709551610)\b`)
+	sentSignal = lazyregexp.New(`(?m)^(SIG[A-Z]+): .*\nPC=\w+ m=\d+ sigcode=(0|18446744073709551610)\b`)
 )
 
 // trouble says what the real machine has done to end a process, and what to do about that. It returns "" if the

@@ -1,11 +1,11 @@
 package program
 
-import "regexp"
+import "distsim/internal/lazyregexp"
 
 var javaScript = script{
 	language:    "JavaScript",
 	extensions:  []string{".js", ".cjs", ".mjs"},
-	shebang:     regexp.MustCompile(`^node(js)?$`),
+	shebang:     lazyregexp.New(`^node(js)?$`),
 	interpreter: "node",
 	probe:       []string{"-p", "process.execPath + '\\nNode.js ' + process.versions.node"},
 	preamble:    "lockstep.cjs",

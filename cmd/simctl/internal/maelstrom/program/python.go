@@ -2,14 +2,15 @@ package program
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
+
+	"distsim/internal/lazyregexp"
 )
 
 var python = script{
 	language:    "Python",
 	extensions:  []string{".py"},
-	shebang:     regexp.MustCompile(`^python[\d.]*$`),
+	shebang:     lazyregexp.New(`^python[\d.]*$`),
 	interpreter: "python3",
 	probe:       []string{"-S", "-c", "import sys; print(sys.executable); print('Python ' + sys.version.split()[0])"},
 	preamble:    "lockstep.py",
@@ -28,7 +29,7 @@ sys.dont_write_bytecode = setting
 del sys.path[0], sys.argv[:2], sys.modules['lockstep']
 lockstep.main()`
 
-var fixedHashes = regexp.MustCompile(`^PYTHONHASHSEED=\d+$`)
+var fixedHashes = lazyregexp.New(`^PYTHONHASHSEED=\d+$`)
 
 // pythonHashSeed makes each process hash strings differently, as under Maelstrom, unless the user has fixed the hashes.
 func pythonHashSeed(env []string, seed uint64) []string {

@@ -6,20 +6,20 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
 	"distsim/internal/child"
+	"distsim/internal/lazyregexp"
 )
 
 // A script is a language that runs on the user's interpreter.
 type script struct {
 	language    string
 	extensions  []string
-	shebang     *regexp.Regexp // matches the names of its interpreters
-	interpreter string         // if the file names none
-	probe       []string       // arguments that print the interpreter's executable and its name with version, a line each
+	shebang     lazyregexp.Regexp // matches the names of its interpreters
+	interpreter string            // if the file names none
+	probe       []string          // arguments that print the interpreter's executable and its name with version, a line each
 	preamble    string
 	flags       []string // before the path of the preamble
 	env         []string

@@ -6,8 +6,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"regexp"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 // settingsOf returns the build settings that select the behaviour of a Go executable, as in Spec.Build.
@@ -63,7 +64,7 @@ func settingsIn(flag, value string) (settings []string) {
 	return settings
 }
 
-var word = regexp.MustCompile(`'[^']*'|"[^"]*"|\S+`)
+var word = lazyregexp.New(`'[^']*'|"[^"]*"|\S+`)
 
 // words splits a list of flags as the go command does: only a whole word can be quoted.
 func words(text string) []string {

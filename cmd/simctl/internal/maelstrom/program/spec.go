@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"distsim/internal/lazyregexp"
 )
 
 // A Spec is all that selects a program and its behaviour, but for its arguments. Plans record it.
@@ -22,14 +24,14 @@ type Spec struct {
 }
 
 var (
-	variable     = regexp.MustCompile(`^[A-Za-z_][\w.]*(=[^\x00]*)?$`)
-	buildSetting = regexp.MustCompile(`^(-tags=[\w.,]+|-X=[\w./%~-]+=[^\x00]*)$`)
+	variable     = lazyregexp.New(`^[A-Za-z_][\w.]*(=[^\x00]*)?$`)
+	buildSetting = lazyregexp.New(`^(-tags=[\w.,]+|-X=[\w./%~-]+=[^\x00]*)$`)
 
 	// loaderVariable matches the variables that make a process load other code; plainVariable has the exceptions.
-	loaderVariable = regexp.MustCompile(`^(LD_|DYLD_|PYTHON|__PYVENV|NODE_(OPTIONS|PATH|REPL|EXTRA|ICU|V8|COMPILE|REDIRECT)|BASH|OPENSSL_|GLIBC_|XDG_|PERL|RUBY|JAVA_|_JAVA|JDK_|LUA_|DISTSIM_|` +
+	loaderVariable = lazyregexp.New(`^(LD_|DYLD_|PYTHON|__PYVENV|NODE_(OPTIONS|PATH|REPL|EXTRA|ICU|V8|COMPILE|REDIRECT)|BASH|OPENSSL_|GLIBC_|XDG_|PERL|RUBY|JAVA_|_JAVA|JDK_|LUA_|DISTSIM_|` +
 		`(PATH|HOME|ENV|IFS|PS4|SHELLOPTS|CDPATH|ZDOTDIR|GCONV_PATH|LOCPATH|NLSPATH|BROWSER|CLASSPATH)(=|$))`)
-	plainVariable = regexp.MustCompile(`^(PYTHON(UNBUFFERED|HASHSEED|DONTWRITEBYTECODE|OPTIMIZE|UTF8|DEVMODE)(=|$)|[^=]*$)`)
-	plainOption   = regexp.MustCompile(`^(-[uOBbEIsq]+|--no-warnings|--enable-source-maps|--max-old-space-size=\d+)$`)
+	plainVariable = lazyregexp.New(`^(PYTHON(UNBUFFERED|HASHSEED|DONTWRITEBYTECODE|OPTIMIZE|UTF8|DEVMODE)(=|$)|[^=]*$)`)
+	plainOption   = lazyregexp.New(`^(-[uOBbEIsq]+|--no-warnings|--enable-source-maps|--max-old-space-size=\d+)$`)
 )
 
 // CheckEnv says what is wrong with an entry of Spec.Env.
@@ -118,7 +120,7 @@ func apply(env, changes []string) []string {
 }
 
 // ambient matches the variables that describe a machine or a session, and those that look like secrets.
-var ambient = regexp.MustCompile(`^(_|PWD|OLDPWD|SHLVL|SHELL|USER|LOGNAME|HOSTNAME|TERM|TZ|TMPDIR|LANG|LANGUAGE|LC_\w+|COLUMNS|LINES|SIM_BIN)$|` +
+var ambient = lazyregexp.New(`^(_|PWD|OLDPWD|SHLVL|SHELL|USER|LOGNAME|HOSTNAME|TERM|TZ|TMPDIR|LANG|LANGUAGE|LC_\w+|COLUMNS|LINES|SIM_BIN)$|` +
 	`(?i:TOKEN|SECRET|PASSW|CREDENTIAL|AUTH|PROXY|KEYS?$|_PASS$)`)
 
 // NamedVariables returns the variables of this process whose names occur in the program's code, as NAME=VALUE.

@@ -4,9 +4,10 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"regexp"
 	"slices"
 	"syscall"
+
+	"distsim/internal/lazyregexp"
 )
 
 // What the real machine does to a process is an error of the run, and no verdict on the program. Each text here
@@ -32,14 +33,14 @@ func cannotStart(err error) string {
 
 // shortages are how interpreters and libraries report the lack of a resource before they exit.
 var shortages = []struct {
-	report *regexp.Regexp
+	report lazyregexp.Regexp
 	text   string
 }{
-	{regexp.MustCompile(`(?m)^MemoryError$|Cannot allocate memory|memory allocation of \d{1,9} bytes failed|std::bad_alloc|Fatal process (OOM|out of memory)|failed to map segment`),
+	{lazyregexp.New(`(?m)^MemoryError$|Cannot allocate memory|memory allocation of \d{1,9} bytes failed|std::bad_alloc|Fatal process (OOM|out of memory)|failed to map segment`),
 		"ran out of real memory; free some, raise the limit (ulimit -v, or the container's), or run fewer seeds at once"},
-	{regexp.MustCompile(`can't start new thread|failed to spawn thread`), "could not start a thread; raise the limits on processes and memory (ulimit -u and -v)"},
-	{regexp.MustCompile(`(?i)too many open files`), "ran out of file descriptors; raise the limit (ulimit -n)"},
-	{regexp.MustCompile(`(?i)no space left on device`), "ran out of space on a real disk; free some"},
+	{lazyregexp.New(`can't start new thread|failed to spawn thread`), "could not start a thread; raise the limits on processes and memory (ulimit -u and -v)"},
+	{lazyregexp.New(`(?i)too many open files`), "ran out of file descriptors; raise the limit (ulimit -n)"},
+	{lazyregexp.New(`(?i)no space left on device`), "ran out of space on a real disk; free some"},
 }
 
 // trouble says what the real machine has done to a process that has ended by itself, or returns "".

@@ -8,28 +8,28 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"distsim/internal/child"
+	"distsim/internal/lazyregexp"
 )
 
 // wrapperLimit is how long a shell script may take to start its program. It may build it first.
 const wrapperLimit = 10 * time.Minute
 
 var (
-	shellLine  = regexp.MustCompile(`^#!\s*(\S*/env\s+(-S\s+)?)?(\S*/)?(sh|bash|dash|ash|ksh|zsh)\b`)
-	assignment = regexp.MustCompile(`^[A-Za-z_]\w*=`)
-	bashSource = regexp.MustCompile(`\$\{BASH_SOURCE(\[0\])?|\$BASH_SOURCE`)
+	shellLine  = lazyregexp.New(`^#!\s*(\S*/env\s+(-S\s+)?)?(\S*/)?(sh|bash|dash|ash|ksh|zsh)\b`)
+	assignment = lazyregexp.New(`^[A-Za-z_]\w*=`)
+	bashSource = lazyregexp.New(`\$\{BASH_SOURCE(\[0\])?|\$BASH_SOURCE`)
 
 	// lastCommand ends where the last simple command of a script begins, after its assignments.
-	lastCommand = regexp.MustCompile(`^(?:(?:` + shellText + `|;|&&)*(?:;|&&))?\s*(?:[A-Za-z_]\w*=(?:` + shellQuoted + `|[^\s'";&|])*\s+)*`)
-	pipeline    = regexp.MustCompile(`^(?:` + shellText + `|>&)*[|&]`)
-	comment     = regexp.MustCompile(`^((?:` + shellQuoted + `|[^'"])*?)\s#.*`)
-	systemTool  = regexp.MustCompile(`^(/usr)?/s?bin/[^/]+$`)
-	blockEnd    = regexp.MustCompile(`^(fi|esac|done|exec|\}|\))(\s|$)`)
+	lastCommand = lazyregexp.New(`^(?:(?:` + shellText + `|;|&&)*(?:;|&&))?\s*(?:[A-Za-z_]\w*=(?:` + shellQuoted + `|[^\s'";&|])*\s+)*`)
+	pipeline    = lazyregexp.New(`^(?:` + shellText + `|>&)*[|&]`)
+	comment     = lazyregexp.New(`^((?:` + shellQuoted + `|[^'"])*?)\s#.*`)
+	systemTool  = lazyregexp.New(`^(/usr)?/s?bin/[^/]+$`)
+	blockEnd    = lazyregexp.New(`^(fi|esac|done|exec|\}|\))(\s|$)`)
 )
 
 const (

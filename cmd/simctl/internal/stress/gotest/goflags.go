@@ -5,13 +5,13 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/spf13/pflag"
 
 	"distsim/internal/child"
+	"distsim/internal/lazyregexp"
 )
 
 // TakeGOFLAGS sets from GOFLAGS the flags that the command line has not. It removes them from the variable, so that
@@ -31,7 +31,7 @@ func (l *Line) TakeGOFLAGS(ctx context.Context, flags *pflag.FlagSet) error {
 	return os.Setenv("GOFLAGS", strings.Join(l.ForGo, " ")+" ") // an empty one would not override go env -w
 }
 
-var word = regexp.MustCompile(`'([^']*)'|"([^"]*)"|(\S+)`)
+var word = lazyregexp.New(`'([^']*)'|"([^"]*)"|(\S+)`)
 
 func (l *Line) defaults(flags *pflag.FlagSet, goflags string) (err error) {
 	given := map[string]bool{"json": l.eventsGiven}
