@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"distsim/internal/advice"
+	"distsim/internal/evidence"
 	"distsim/sim/history"
 )
 
@@ -68,6 +70,10 @@ type Result struct {
 	// Cycle is set if the violation is a cycle of dependencies between transactions. Cycle[i] leads from
 	// Ops[i] to Ops[i+1], and the last one back to Ops[0]. Ops may go on with other operations.
 	Cycle []Dependency
+
+	// These are for distsim's own packages, and not part of the API.
+	Evidence evidence.Evidence `json:"-"`
+	Wordings *advice.Wordings  `json:"-"` // of a Detail that has advice; nil: it has none
 
 	again func(Budget) Result // judges with another budget; nil unless Unknown
 }

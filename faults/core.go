@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/evidence"
 	"distsim/sim"
 )
 
@@ -145,6 +146,7 @@ func (p *Progress) stall() sim.Violation {
 		v.Fields = append(v.Fields, sim.Place{Node: id, Field: "role"})
 	}
 	v.Detail = fmt.Sprintf("no operation completed within %v after the faults stopped, although these servers were healthy: %s", p.Bound, strings.Join(names, ", "))
+	v.Evidence = evidence.Symptomf("no operation completed within … after the faults stopped, although these servers were healthy: %s", strings.Join(names, ", "))
 	if len(p.Stopped) > 0 {
 		v.Detail += " (the liveness check had stopped " + people(p.Stopped) + ")"
 	}

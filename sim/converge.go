@@ -3,6 +3,8 @@ package sim
 import (
 	"fmt"
 	"time"
+
+	"distsim/internal/evidence"
 )
 
 // AssertQuiet is an invariant, for one world, about what must settle whenever the system is quiet:
@@ -95,6 +97,9 @@ func (q *quiet) look(w *World) *Violation {
 	since := max(healthy, q.idle)
 	if w.now-max(since, q.wrong) < q.within {
 		return nil
+	}
+	if v.Headline == "" {
+		v.Evidence = evidence.Symptomf("%s, although there has been no fault and no operation since …", v.Detail)
 	}
 	v.Detail = fmt.Sprintf("%s, although there has been no fault and no operation since %s", v.Detail, seconds(since))
 	return v

@@ -5,6 +5,7 @@ import (
 	"math"
 	"reflect" //simlint:allow reflect walks payloads for hashing; order does not depend on addresses
 
+	"distsim/internal/evidence"
 	"distsim/sim/internal/hosted"
 )
 
@@ -47,7 +48,8 @@ func (f *freezer) verify(w *World, when string) {
 		if w.current != 0 {
 			who = w.current
 		}
-		w.violate(Violation{Property: "frozen", Nodes: []NodeID{who}, Detail: fmt.Sprintf(
+		facts := evidence.Symptomf("a %s sent by %v at %v was changed %s (last step: %v)", typeName(s.msg), s.by, s.at, when, who)
+		w.violate(Violation{Property: "frozen", Nodes: []NodeID{who}, Evidence: facts, Detail: fmt.Sprintf(
 			"a %s sent by %v at %v was changed %s (last step: %v); clone what you keep", typeName(s.msg), s.by, s.at, when, who)})
 	}
 }

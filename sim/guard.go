@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"runtime/debug" //simlint:allow os only captures the stack of code that has ended
 	"strings"
+
+	"distsim/internal/evidence"
 )
 
 // Guard runs code that asks about a run, such as a judge. A panic is the violated property
@@ -59,7 +61,7 @@ func (w *World) exits() {
 
 // here is a panic in the step that is running.
 func (w *World) here(detail string) Violation {
-	v := Violation{Property: "panic", Detail: detail, Stack: string(debug.Stack())}
+	v := Violation{Property: "panic", Detail: detail, Stack: string(debug.Stack()), Evidence: evidence.Evidence{Symptom: detail}}
 	if w.current != 0 {
 		v.Nodes = []NodeID{w.current}
 	}

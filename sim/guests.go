@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"distsim/internal/advice"
 	"distsim/internal/guests"
 )
 
@@ -55,8 +56,8 @@ func (k hostedKernel) Machine() *guests.Machine {
 // logCost is about what a line takes in a trace beside its text.
 const logCost = 100
 
-// droppedLog replaces the text of an old line.
-const droppedLog = "distsim: this line was dropped, as the node has printed more than Program.MaxLog"
+// droppedLog, with advice.LogLimit, replaces the text of an old line.
+const droppedLog = "distsim: this line was dropped, as the node has printed "
 
 // A guestLog is the output of one machine, in all its incarnations.
 type guestLog struct {
@@ -79,7 +80,7 @@ func (k hostedKernel) Log(line []byte, limit int64) (over bool) {
 		l.kept, l.texts = l.kept+cost, append(l.texts, len(texts)-1)
 		for ; l.kept > limit && len(l.texts) > 1; l.texts = l.texts[1:] {
 			oldest := &texts[l.texts[0]]
-			l.kept, oldest.text = l.kept-int64(len(oldest.text))-logCost, droppedLog
+			l.kept, oldest.text = l.kept-int64(len(oldest.text))-logCost, droppedLog+advice.LogLimit.For(k.Account().Audience)
 		}
 	}
 	return l.printed > limit

@@ -3,6 +3,7 @@ package sim
 import (
 	"time"
 
+	"distsim/internal/evidence"
 	"distsim/internal/guests"
 )
 
@@ -16,9 +17,9 @@ func (k hostedKernel) Digest(x uint64) {
 	}
 }
 
-func (k hostedKernel) Fail(property, detail, stack string) {
+func (k hostedKernel) Fail(property, detail, stack string, facts evidence.Evidence) {
 	if e := k.e; !e.dead {
-		e.w.violate(Violation{Property: property, Detail: detail, Stack: stack, Nodes: []NodeID{e.m.id}})
+		e.w.violate(Violation{Property: property, Detail: detail, Stack: stack, Nodes: []NodeID{e.m.id}, Evidence: facts})
 		e.w.Stop()
 	}
 }
@@ -26,7 +27,7 @@ func (k hostedKernel) Fail(property, detail, stack string) {
 // Abort leaves the error to the code that drives the run. A bare world has none, and must not seem to pass.
 func (k hostedKernel) Abort(why string) {
 	if account := k.e.w.account(); account == nil {
-		k.Fail("error", why, "")
+		k.Fail("error", why, "", evidence.Evidence{})
 	} else if account.Trouble == nil {
 		account.Trouble = guests.Trouble(why)
 	}

@@ -72,6 +72,7 @@ func holds(format string, args ...any) checker.Result {
 // violated reports an anomaly in the log of a key. An operation that is named twice is listed once.
 func violated(anomaly, key, sentence string, named ...*op) checker.Result {
 	r := checker.Result{Verdict: checker.Violated, Key: key, Anomaly: anomaly, Detail: anomaly + ": " + sentence}
+	r.Evidence.Anomaly = r.Anomaly
 	listed := map[*op]bool{}
 	for _, o := range named {
 		if !listed[o] {

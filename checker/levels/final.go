@@ -53,6 +53,7 @@ func Final(h []history.Op, last func(*history.Op) bool) ([]checker.Result, error
 			r.Anomaly = "stale read"
 		}
 		r.Detail = r.Anomaly + ": " + detail
+		r.Evidence.Anomaly = r.Anomaly
 		for _, e := range named {
 			r.Ops = append(r.Ops, *g.events[e].op)
 		}

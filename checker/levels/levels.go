@@ -6,6 +6,7 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/spec"
+	"distsim/internal/evidence"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
@@ -108,7 +109,8 @@ func linearizable(h []history.Op, budget checker.Budget) (checker.Result, error)
 	for i := range h {
 		if all, ok := h[i].Output.(ops.Versions); ok && h[i].Outcome == history.OK && len(all.Values) > 1 {
 			return checker.Result{Property: Linearizable.String(), Verdict: checker.Violated, Anomaly: "several values", Ops: h[i : i+1],
-				Detail: fmt.Sprintf("several values: %v %s returned %v at once", h[i].ID, h[i].Call(), all)}, nil
+				Evidence: evidence.Evidence{Anomaly: "several values"},
+				Detail:   fmt.Sprintf("several values: %v %s returned %v at once", h[i].ID, h[i].Call(), all)}, nil
 		}
 	}
 	results, err := checker.Linearizable(single, spec.KV(), budget)

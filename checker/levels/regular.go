@@ -34,6 +34,7 @@ func JudgeRegular(h []history.Op) (checker.Result, error) {
 		if w := g.missed(int32(i), acknowledged[e.key]); w != never {
 			newer := g.events[w].op
 			r.Verdict, r.Anomaly, r.Ops = checker.Violated, "stale read", []history.Op{*e.op, *newer}
+			r.Evidence.Anomaly = r.Anomaly
 			r.Detail = fmt.Sprintf("stale read: %v %s returned %v although %v %s was acknowledged before it began", e.op.ID, e.op.Call(), e.op.Output, newer.ID, newer.Call())
 			return r, nil
 		}

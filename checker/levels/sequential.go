@@ -38,6 +38,7 @@ func (g *graph) sequential(opt Options) checker.Result {
 		r.Detail = fmt.Sprintf("undecided: searching an order of the %d operations in %d sessions needs too much memory; check a shorter history", r.Checked, g.sessions)
 	default:
 		r.Verdict, r.Anomaly = checker.Violated, "no common order"
+		r.Evidence.Anomaly = r.Anomaly
 		r.Detail, r.Ops = g.disorder(ranks, budget)
 	}
 	return r

@@ -25,6 +25,7 @@ func (g *graph) guarantee(level Level) checker.Result {
 			if b := k.broken(int32(i)); b != nil {
 				r.Verdict = checker.Violated
 				r.Anomaly, r.Detail, r.Ops = k.explain(level, b)
+				r.Evidence.Anomaly = r.Anomaly
 				return r
 			}
 		}

@@ -88,6 +88,7 @@ func passed(detail string) checker.Result {
 
 func violation(anomaly, sentence string, named ...plainOp) checker.Result {
 	r := checker.Result{Verdict: checker.Violated, Anomaly: anomaly, Detail: anomaly + ": " + sentence}
+	r.Evidence.Anomaly = r.Anomaly
 	for _, o := range named {
 		r.Ops = append(r.Ops, *o.Op)
 	}

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"distsim/checker"
+	"distsim/internal/advice"
 	"distsim/internal/jepsen"
-	"distsim/internal/lazyregexp"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/transcript/phrase"
@@ -38,42 +38,22 @@ func (all *combination) model(name string) *Model {
 }
 
 // judge asks each checker. One may have a property that an earlier one has too.
-func (all *combination) judge(h []history.Op) (results []checker.Result, err error) {
+func (all *combination) judge(h []history.Op, who advice.Audience) (results []checker.Result, err error) {
 	for _, judge := range all.judges {
 		more, err := judge(h)
 		if err != nil {
 			return nil, err
 		}
 		for _, r := range more {
+			if r.Wordings != nil {
+				r.Detail = r.Wordings[who]
+			}
 			if !slices.ContainsFunc(results, func(o checker.Result) bool { return o.Property == r.Property && o.Detail == r.Detail }) {
 				results = append(results, r)
 			}
 		}
 	}
 	return results, nil
-}
-
-// goRead is how the checkers name the operation that an audit lacks.
-var goRead = lazyregexp.New(`ops\.(Effects|Decisions|Lock)\{[^"]*(".*")\}`)
-
-// inWordsOfLines rewrites the advice of an undecided result, which is for a client in Go.
-func inWordsOfLines(results []checker.Result, audit ...string) {
-	words := strings.NewReplacer(append(audit, "set the Token of ops.LockResult in", "return the token from", ` with the key "…"`, "", ` with the key ""`, "",
-		"an ops.Submit", "a submit", "an ops.Atomic", "an atomic", "an ops.Lock", "an acquire", "an ops.NextID", "a next-id")...)
-	for i := range results {
-		if r := &results[i]; r.Verdict == checker.Unknown {
-			r.Detail = words.Replace(withPlainRead(r.Detail))
-		}
-	}
-}
-
-func withPlainRead(detail string) string {
-	m := goRead.FindStringSubmatch(detail)
-	if m == nil {
-		return detail
-	}
-	f := strings.ToLower(strings.Replace(m[1], "Lock", jepsen.Acquire, 1))
-	return strings.Replace(detail, m[0], f+" with the key "+m[2], 1)
 }
 
 func readsService(f string) bool {
@@ -176,23 +156,15 @@ func (v Value) plain() any {
 
 // judgeService checks a file, and makes one result of all if they hold.
 func judgeService(h *History, _ checker.Budget) ([]checker.Result, error) {
-	results, err := h.Model.service.judge(withEnds(h.Ops))
+	results, err := h.Model.service.judge(withEnds(h.Ops), advice.HistoryFile)
 	if err != nil {
 		return nil, err
 	}
-	const final = `; record one after all other operations have ended, or mark it with "final?":true`
-	const noAudit = "the file has no final "
-	inWordsOfLines(results, "no audit ran; unless the run ended early, set Config.Audit to a client that records ", noAudit,
-		"the audit did not complete ", noAudit, "; the client in Config.Audit must record that operation", "")
 	var tested, idle []string
 	for i := range results {
 		switch r := &results[i]; {
 		case r.Verdict == checker.Stalled:
 			r.Detail += "; the last read of the file counts as the audit, so it must come after all retries and timers"
-		case strings.Contains(r.Detail, noAudit+jepsen.Acquire):
-			r.Detail += `; mark the last attempts with "final?":true, or check only fencing`
-		case strings.Contains(r.Detail, noAudit):
-			r.Detail += final
 		case r.Vacuous:
 			idle = append(idle, r.Property)
 		default:

@@ -90,6 +90,7 @@ func judgeIDs(h []history.Op) checker.Result {
 		id := h[i].Output.(Value)
 		if before, again := first[id]; again {
 			r.Verdict, r.Anomaly, r.Ops = checker.Violated, "duplicate id", []history.Op{h[i], h[before]}
+			r.Evidence.Anomaly = r.Anomaly
 			r.Detail = fmt.Sprintf("duplicate id: %v was given to %v and to %v", id, h[before].ID, h[i].ID)
 			return r
 		}
@@ -164,6 +165,7 @@ func judgeBank(h []history.Op, opt *Options) checker.Result {
 		if r.Anomaly, r.Detail = seen.anomaly(total, opt); r.Anomaly != "" {
 			r.Verdict, r.Ops = checker.Violated, []history.Op{h[i]}
 			r.Detail = fmt.Sprintf("%s: %v saw %v, %s", r.Anomaly, h[i].ID, seen, r.Detail)
+			r.Evidence.Anomaly = r.Anomaly
 			return r
 		}
 		r.Checked++

@@ -11,6 +11,7 @@ import (
 	"distsim/checker"
 	"distsim/checker/levels"
 	"distsim/checker/txn"
+	"distsim/internal/advice"
 	"distsim/internal/jepsen"
 	"distsim/internal/lazyregexp"
 	"distsim/internal/misuse"
@@ -130,10 +131,7 @@ func (all *combination) judgeRun(h []history.Op) ([]checker.Result, error) {
 			return nil, fmt.Errorf("%v %s returned %v, but %w", h[i].ID, h[i].Call(), reply, jepsen.ErrNoGrant)
 		}
 	}
-	results, err := all.judge(h)
-	inWordsOfLines(results, "set Config.Audit to a client", "add an audit (`x-sim: {role: audit}` in a Compose file, Config.Audit in Go)",
-		"the client in Config.Audit", "it")
-	return results, err
+	return all.judge(h, advice.Compose) // a Go test whose clients write lines reads the same words
 }
 
 // The messages of the models name lines. The operation at index i of a run is in line firstLine+i, which no value is likely to mention.

@@ -95,6 +95,7 @@ func undecided(format string, args ...any) checker.Result {
 
 func violated(anomaly, sentence string, named ...*history.Op) checker.Result {
 	r := checker.Result{Verdict: checker.Violated, Anomaly: anomaly, Detail: anomaly + ": " + sentence}
+	r.Evidence.Anomaly = r.Anomaly
 	for _, o := range named {
 		r.Ops = append(r.Ops, *o)
 	}

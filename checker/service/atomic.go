@@ -68,7 +68,7 @@ func (a *atomicity) check(h []history.Op) ([]checker.Result, error) {
 		found = a.unsettled()
 	}
 	if found == nil && attempted > 0 {
-		found = a.audits.incomplete(h, "ops.Decisions{At: %q}")
+		found = a.audits.incomplete(h, readDecisions)
 	}
 	found = cmp.Or(found, vacuousUnless(a.observed))
 	return []checker.Result{result(a.property, attempted+len(a.states), found)}, nil

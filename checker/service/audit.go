@@ -1,8 +1,6 @@
 package service
 
 import (
-	"fmt"
-
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
@@ -44,14 +42,14 @@ func (a *audits) expect(subject string) {
 	}
 }
 
-// incomplete finds a subject that no audit has read. read is the operation, with a verb for the subject.
-func (a *audits) incomplete(h []history.Op, read string) *finding {
+// incomplete finds a subject that no audit has read.
+func (a *audits) incomplete(h []history.Op, read auditRead) *finding {
 	if len(a.subjects) == 0 {
-		return unaudited(h, fmt.Sprintf(read, "…"))
+		return unaudited(h, read, anySubject)
 	}
 	for _, s := range a.subjects {
 		if a.latest[s] == nil {
-			return unaudited(h, fmt.Sprintf(read, s))
+			return unaudited(h, read, s)
 		}
 	}
 	return nil

@@ -32,7 +32,7 @@ func available(h []history.Op) checker.Result {
 		case l.audit != nil:
 			return result(property, attempts, l.stuck())
 		case found == nil:
-			found = unaudited(h, fmt.Sprintf("ops.Lock{Kind: ops.Try, Name: %q}", l.name))
+			found = unaudited(h, tryLock, l.name)
 		}
 	}
 	taken := func(l *lock) bool { return l.granted != nil || l.doubtful != nil }

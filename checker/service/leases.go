@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"distsim/checker"
+	"distsim/internal/advice"
 	"distsim/internal/safety"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -27,7 +28,9 @@ func Fencing(h []history.Op) ([]checker.Result, error) {
 	found := unused[ops.Lock](h)
 	for _, o := range byReturn[ops.Lock](h) {
 		if out, _ := o.Output.(ops.LockResult); out.Answer == ops.Granted {
-			found = undecided("nothing to check, because no grant has a token; set the Token of ops.LockResult in %s", named(o))
+			found = advised(func(who advice.Audience) string {
+				return "nothing to check, because no grant has a token; " + advice.ReturnToken.With(who, named(o))
+			})
 			break
 		}
 	}

@@ -125,7 +125,7 @@ func (d delivery) audit(h []history.Op, s submissions) *finding {
 			}
 		}
 	}
-	return a.incomplete(h, "ops.Effects{Of: %q}")
+	return a.incomplete(h, readEffects)
 }
 
 // mostMissing is how many submissions a finding names.

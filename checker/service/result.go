@@ -6,8 +6,10 @@ import (
 	"slices"
 
 	"distsim/checker"
+	"distsim/internal/advice"
 	"distsim/internal/misuse"
 	"distsim/sim/history"
+	"distsim/sim/history/ops"
 )
 
 // finding is a verdict other than Holds, or a vacuous Holds. Functions that look for one return nil if there is none.
@@ -16,18 +18,27 @@ type finding struct {
 	anomaly string
 	text    string // its part before the first semicolon is the headline of a report
 	ops     []*history.Op
+
+	advise func(advice.Audience) string // makes the text, if that depends on its reader
 }
 
 func violated(anomaly, text string, ops ...*history.Op) *finding {
-	return &finding{checker.Violated, anomaly, text, ops}
+	return &finding{verdict: checker.Violated, anomaly: anomaly, text: text, ops: ops}
 }
 
 func stalled(anomaly, text string, ops ...*history.Op) *finding {
-	return &finding{checker.Stalled, anomaly, text, ops}
+	return &finding{verdict: checker.Stalled, anomaly: anomaly, text: text, ops: ops}
 }
 
 func undecided(format string, args ...any) *finding {
 	return &finding{verdict: checker.Unknown, anomaly: "undecided", text: fmt.Sprintf(format, args...)}
+}
+
+// advised is undecided for a text that names types or settings.
+func advised(text func(advice.Audience) string) *finding {
+	f := undecided("%s", text(advice.GoTest))
+	f.advise = text
+	return f
 }
 
 // vacuousUnless is the finding that no operation could have violated a property.
@@ -46,6 +57,10 @@ func result(property string, checked int, f *finding) checker.Result {
 		return r
 	}
 	r.Verdict, r.Detail = f.verdict, f.anomaly+": "+f.text
+	r.Evidence.Anomaly = f.anomaly
+	if f.advise != nil {
+		r.Wordings = advice.ForAll(func(who advice.Audience) string { return f.anomaly + ": " + f.advise(who) })
+	}
 	if f.verdict == checker.Violated {
 		r.Anomaly = f.anomaly
 	}
@@ -57,12 +72,41 @@ func result(property string, checked int, f *finding) checker.Result {
 	return r
 }
 
-// unaudited is the finding that no audit has done something.
-func unaudited(h []history.Op, what string) *finding {
-	if slices.ContainsFunc(h, func(o history.Op) bool { return o.Audit }) {
-		return undecided("the audit did not complete %s; the client in Config.Audit must record that operation", what)
+// An auditRead is an operation that an audit must record.
+type auditRead struct {
+	inGo   string // with a verb for its subject
+	inLine string // its f in a line of a history
+	remedy advice.Advice
+}
+
+var (
+	readEffects   = auditRead{"ops.Effects{Of: %q}", "effects", advice.MarkFinalRead}
+	readDecisions = auditRead{"ops.Decisions{At: %q}", "decisions", advice.MarkFinalRead}
+	tryLock       = auditRead{"ops.Lock{Kind: ops.Try, Name: %q}", "acquire", advice.MarkFinalAttempts}
+)
+
+// anySubject stands for a subject that the history does not name.
+const anySubject = "…"
+
+func (r auditRead) spell(subject string, who advice.Audience) string {
+	switch {
+	case who == advice.GoTest:
+		return fmt.Sprintf(r.inGo, subject)
+	case subject == anySubject || subject == "":
+		return r.inLine
 	}
-	return undecided("no audit ran; unless the run ended early, set Config.Audit to a client that records %s", what)
+	return fmt.Sprintf("%s with the key %q", r.inLine, subject)
+}
+
+// unaudited is the finding that no audit has read a subject.
+func unaudited(h []history.Op, read auditRead, subject string) *finding {
+	lack := advice.NoAudit
+	if slices.ContainsFunc(h, func(o history.Op) bool { return o.Audit }) {
+		lack = advice.IncompleteAudit
+	}
+	return advised(func(who advice.Audience) string {
+		return lack.With(who, read.spell(subject, who)) + read.remedy.After("; ", who)
+	})
 }
 
 // unused is the finding that the clients work, but with other operations than those of a checker. A history
@@ -80,7 +124,26 @@ func unused[Input any](h []history.Op) *finding {
 	if other == nil {
 		return nil
 	}
-	return undecided("nothing to check, because no operation is an %T; the input of %s is a %T", *new(Input), named(other), other.Input)
+	return advised(func(who advice.Audience) string {
+		return fmt.Sprintf("nothing to check, because no operation is %s; the input of %s is a %T", oneOf(*new(Input), who), named(other), other.Input)
+	})
+}
+
+// oneOf names an operation with an input, and has an article.
+func oneOf(input any, who advice.Audience) string {
+	if who != advice.GoTest {
+		switch input.(type) {
+		case ops.Submit:
+			return "a submit"
+		case ops.Atomic:
+			return "an atomic"
+		case ops.Lock:
+			return "an acquire"
+		case ops.NextID:
+			return "a next-id"
+		}
+	}
+	return fmt.Sprintf("an %T", input)
 }
 
 // wrongOutput is the error for an output that a checker cannot read.

@@ -132,6 +132,7 @@ func (r *Report) Result(l Level) checker.Result {
 	switch a := r.against(l); {
 	case a != nil:
 		result.Verdict, result.Anomaly, result.Detail, result.Ops, result.Cycle = checker.Violated, a.Name, a.Detail, a.Ops, a.Cycle
+		result.Evidence.Anomaly = result.Anomaly
 	case p.certainty == outOfBudget:
 		result.Verdict = checker.Unknown
 		result.Detail = fmt.Sprintf("the search for an order of the writes ran out of budget after %d steps", p.steps)

@@ -4,22 +4,20 @@
 // It describes a symptom, so two bugs can have one name, and one bug several. Users store names in files, so a
 // change to how they are made turns their tests red.
 //
-// name.go chooses the evidence · waits.go finds the root of a chain of waits · shape.go removes values from a text
+// name.go chooses the evidence · text.go reads it from a bare text · waits.go finds the root of a chain of waits · shape.go removes values from a text
 // stack.go finds functions · known.go reads the list · tally.go reports on it · only.go keeps a cause while a run is shrunk
 package cause
 
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 
 	"distsim/checker"
 	"distsim/checker/story"
-	"distsim/internal/latenote"
+	"distsim/internal/evidence"
 	"distsim/internal/lazyregexp"
-	"distsim/sim"
 	"distsim/sim/run"
 )
 
@@ -61,7 +59,7 @@ func NeedsStories(r *run.Result) bool {
 
 // allBlocked reports a deadlock that is no cycle of mutexes. Its stacks include those of idle bystanders.
 func allBlocked(f *run.Finding) bool {
-	return f.Property == "deadlock" && strings.Contains(f.Detail, " are blocked")
+	return f.Property == "deadlock" && f.Evidence.AllBlocked
 }
 
 func unexpected(r *run.Result, f *run.Finding) bool {
@@ -97,7 +95,7 @@ const Inconclusive = "inconclusive"
 // its chain of waits, if any.
 func Name(f *run.Finding, nodes []string, wait string) string {
 	name := f.Property
-	if what := evidence(f, append(slices.Clip(nodes), f.Subject), wait); what != "" {
+	if what := distinction(f, append(slices.Clip(nodes), f.Subject), wait); what != "" {
 		name += ": " + what
 	}
 	return canonical(name)
@@ -109,10 +107,9 @@ func canonical(name string) string {
 	return strings.ReplaceAll(strings.Join(parts, " "), "...", gap)
 }
 
-// evidence is what tells a finding from others of its property. varying are words that differ between seeds.
-func evidence(f *run.Finding, varying []string, wait string) string {
-	detail, _ := latenote.Cut(f.Detail)
-	detail, _, _ = strings.Cut(detail, " (unsupported calls that failed before: ")
+// distinction is what tells a finding from others of its property. varying are words that differ between seeds.
+func distinction(f *run.Finding, varying []string, wait string) string {
+	e := evidenceOf(f)
 	switch p := f.Property; {
 	case f.Verdict == checker.Unknown:
 		return Inconclusive
@@ -120,19 +117,33 @@ func evidence(f *run.Finding, varying []string, wait string) string {
 		strings.HasPrefix(p, "command: "), strings.HasPrefix(p, "command-ends: "):
 		return "" // the property says it all
 	case p == "panic", p == "exit", p == run.HangProperty:
-		return join(", in ", ending(detail, varying), strings.Join(innermost(f.Stack, 2), ", called by "))
+		return join(", in ", ending(e, varying), strings.Join(innermost(f.Stack, 2), ", called by "))
 	case allBlocked(f) && wait != "":
 		return wait
 	case (p == "race" || p == "deadlock") && f.Stack != "":
-		return cmp.Or(parties(f.Stack), shape(firstClause(detail), varying))
-	case (p == run.StartsProperty || p == run.SetupProperty) && programEnd.MatchString(detail):
-		return ending(detail, varying)
+		return cmp.Or(parties(f.Stack), shape(firstClause(e.Symptom), varying))
+	case len(e.Exits) > 0, (p == run.StartsProperty || p == run.SetupProperty) && programEnd.MatchString(e.Symptom):
+		return ending(e, varying)
 	case f.Verdict == checker.Stalled && wait != "":
-		return join(": ", anomaly(f, detail), wait)
+		return join(": ", e.Anomaly, wait)
 	case f.Verdict == checker.Stalled:
-		return cmp.Or(anomaly(f, detail), stall(detail, varying))
+		return cmp.Or(e.Anomaly, stall(e, varying))
 	}
-	return cmp.Or(anomaly(f, detail), shape(cmp.Or(f.Headline, firstClause(detail)), varying))
+	return cmp.Or(e.Anomaly, shape(cmp.Or(f.Headline, firstClause(e.Symptom)), varying))
+}
+
+// evidenceOf is that of a finding. A user's invariant or checker records none, so its own words stand for that.
+func evidenceOf(f *run.Finding) evidence.Evidence {
+	e := f.Evidence
+	claim := e.Claim(f.Detail)
+	if e.Symptom == "" && e.Anomaly == "" && e.OpenCall == "" && len(e.Exits) == 0 {
+		e = evidenceIn(claim)
+	}
+	e.Symptom = cmp.Or(e.Symptom, claim)
+	if len(f.Ops) == 0 || !anomalyName.MatchString(e.Anomaly) {
+		e.Anomaly = ""
+	}
+	return e
 }
 
 // join leaves out the separator beside an empty text.
@@ -143,32 +154,31 @@ func join(separator, a, b string) string {
 	return a + separator + b
 }
 
-var title = lazyregexp.New(`^([\pL -]+|G[012][\w-]*): `) // stale read, G1c
-
-// anomaly is the title of a checker's verdict; "" for other findings. What follows it tells of particular operations.
-func anomaly(f *run.Finding, detail string) string {
-	m := title.FindStringSubmatch(detail)
-	if m == nil || len(f.Ops) == 0 {
-		return ""
-	}
-	return m[1]
-}
+const anomalies = `[\pL -]+|G[012][\w-]*` // stale read, G1c
 
 var (
-	openCall  = lazyregexp.New(`^\S+ ([\pL_-]+).* has not returned `)
-	lastError = lazyregexp.New(`; its last error was: ([^;]*)`)
+	anomalyName = lazyregexp.New(`^(?:` + anomalies + `)$`)
+	callName    = lazyregexp.New(`^[\pL_-]+`)
+	asides      = lazyregexp.New(` \([^()]*\)`)
 )
 
 // stall describes a liveness violation without a chain of waits.
-func stall(detail string, varying []string) string {
-	if m := openCall.FindStringSubmatch(detail); m != nil {
-		return m[1] + " does not return"
+func stall(e evidence.Evidence, varying []string) string {
+	if name := callName.FindString(e.OpenCall); name != "" {
+		return name + " does not return"
 	}
-	if m := lastError.FindStringSubmatch(detail); m != nil {
-		return shape(m[1], varying)
+	if e.OpenCall != "" {
+		return "… has not returned … after the last fault healed"
 	}
-	return shape(asides.ReplaceAllString(firstClause(detail), ""), varying)
+	if e.LastError != "" {
+		first, _, _ := strings.Cut(e.LastError, ";")
+		return shape(first, varying)
+	}
+	return shape(mainClause(e.Symptom), varying)
 }
+
+// mainClause is the first clause without its remarks in parentheses.
+func mainClause(text string) string { return asides.ReplaceAllString(firstClause(text), "") }
 
 // firstClause leaves out notes, and further instances of the same violation.
 func firstClause(detail string) string {
@@ -176,38 +186,40 @@ func firstClause(detail string) string {
 	return clause
 }
 
-var (
-	asides     = lazyregexp.New(` \([^()]*\)`)
-	programEnd = lazyregexp.New(`(\S+) (?:exited with status \d+|was (?:ended|killed) by \w+|crashed: )`)
-	firstError = lazyregexp.New(`error was (` + quoted + `)`)
-	lastWords  = lazyregexp.New(`after printing (?:` + quoted + ` and )?(` + quoted + `)`)
-	badAccess  = lazyregexp.New(`^(\S+) was killed by (SIGSEGV|SIGBUS|SIGFPE|SIGILL)\b`)
-)
+// badAccess are the signals that come without warning, after any line.
+var badAccess = []string{"SIGSEGV", "SIGBUS", "SIGFPE", "SIGILL"}
 
 // ending is the message of a panic, or a program with the error that it printed before its end.
-func ending(detail string, varying []string) string {
-	if m := badAccess.FindStringSubmatch(detail); m != nil { // it comes without warning, after any line
-		return m[1] + ": " + m[2]
+func ending(e evidence.Evidence, varying []string) string {
+	if len(e.Exits) == 0 {
+		return endingIn(e.Symptom, varying)
 	}
-	at := firstError.FindStringSubmatchIndex(detail)
-	if at == nil {
-		at = lastWords.FindStringSubmatchIndex(detail)
+	x := e.Exits[0]
+	x.Program = x.Program[strings.LastIndexByte(x.Program, ' ')+1:]
+	switch line := tellingLine(e.Exits); {
+	case x.Place != "" && slices.Contains(badAccess, x.Signal):
+		return x.Program + ": " + x.Signal
+	case line != "":
+		return join(": ", x.Program, logShape(line, varying))
+	case x.Panic != "":
+		return shape(mainClause(x.Program+" crashed: "+x.Panic), nil)
+	case x.Place != "":
+		return shape(mainClause(x.Program+" was killed by "+x.Signal+" at "+x.Place), nil)
+	case x.Signal != "":
+		return shape(x.Program+" was ended by "+x.Signal, nil)
 	}
-	if at == nil {
-		if end := programEnd.FindStringIndex(detail); end != nil {
-			return shape(asides.ReplaceAllString(firstClause(detail[end[0]:]), ""), nil)
+	return shape(x.Program+" exited with status "+gap, nil)
+}
+
+// tellingLine prefers a first error to the last line of a program.
+func tellingLine(exits []evidence.Exit) (line string) {
+	for _, x := range exits {
+		if x.FirstError {
+			return x.Line
 		}
-		return shape(detail, varying)
+		line = cmp.Or(line, x.Line)
 	}
-	program := ""
-	if m := programEnd.FindStringSubmatch(detail[:at[0]]); m != nil {
-		program = m[1]
-	}
-	line := detail[at[2]:at[3]]
-	if plain, err := strconv.Unquote(line); err == nil {
-		line = plain
-	}
-	return join(": ", program, logShape(line, varying))
+	return line
 }
 
 // testProperty is violated by a test that calls t.Error or t.Fatal.
@@ -232,12 +244,3 @@ func Unknowable(name string) string {
 
 // UnexpectedPass is the evidence in the name of a property that holds although it is expected to fail in every run.
 const UnexpectedPass = "unexpected pass"
-
-// OfText is the name of a violation of which only the text is left.
-func OfText(property, detail string) string {
-	f := &run.Finding{Violation: sim.Violation{Property: property, Detail: detail}, Verdict: checker.Violated}
-	if m := title.FindStringSubmatch(detail); m != nil && calls.MatchString(detail) { // a checker's verdict
-		f.Detail = m[1]
-	}
-	return Name(f, nil, "")
-}

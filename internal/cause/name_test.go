@@ -6,7 +6,6 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/story"
-	"distsim/internal/latenote"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run"
@@ -66,6 +65,7 @@ func TestNames(t *testing.T) {
 				" (unsupported calls that failed before: statx)", goStack("go.uber.org/zap.(*Logger).Fatal", "main.load")),
 		},
 		"exit: orders: address already in use": {violation("exit", `orders exited with status 1 after printing "[main] address already in use" and then "exiting now"`, "")},
+		"panic: disk full":                     {violation("panic", `gave up; last error was "disk full"`, "")},
 		"exit: orders exited with status …":    {violation("exit", "orders exited with status 3", "")},
 		"starts: redis-server: Bad file format reading the append only file": {
 			stalled("starts", `db keeps exiting: redis-server exited with status 1; its first error was "1:M 01 Jan 2024 00:00:02.113 # Bad file format reading the append only file", and its last line "bye" (5 times in a row)`),
@@ -82,7 +82,7 @@ func TestNames(t *testing.T) {
 		},
 		"operations-return: acquire does not return": {
 			stalled("operations-return", "c1 acquire(report) has not returned 1m40s after the last fault healed; it began at 26ms"),
-			stalled("operations-return", "c3 acquire(jobs) has not returned 9s after the last fault healed; it began at 1s"+latenote.Late+"the time was up"),
+			stalled("operations-return", "c3 acquire(jobs) has not returned 9s after the last fault healed; it began at 1s; it is late, not lost: the time was up"),
 		},
 		"clients-finish: dial tcp …: connection refused": {
 			stalled("clients-finish", "c1 has not ended 1m after the last fault healed, and has had no successful operation for 1m; its last error was: dial tcp 10.0.0.1:6379: connection refused"),

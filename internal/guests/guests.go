@@ -5,6 +5,8 @@ package guests
 import (
 	"reflect"
 	"time"
+
+	"distsim/internal/evidence"
 )
 
 // A Machine is a node that runs a guest in at least one of its builds.
@@ -34,6 +36,7 @@ type Machine struct {
 	Listened bool            // some incarnation has opened a TCP port
 	Boots    []time.Duration // in virtual time
 	Exits    []Exit          // the failures after which a supervisor has restarted it, since it last exited with status 0
+	Ended    evidence.Exit   // how its latest process has; zero: none has
 }
 
 // Booted is when the machine last did; 0 if it never has.
@@ -48,6 +51,7 @@ func (m *Machine) Booted() time.Duration {
 type Exit struct {
 	Booted, At time.Duration // in virtual time
 	Why        string        // how it ended, with its first error
+	Evidence   evidence.Exit
 }
 
 // A Loop is a goroutine that has polled for long without waiting.

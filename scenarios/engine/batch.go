@@ -6,8 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"distsim/faults"
+	"distsim/internal/hunt"
 	"distsim/sim"
 )
 
@@ -27,20 +29,27 @@ type Batch struct {
 // Batch runs the seeds from to to, inclusive, on one thread. It fails when the context ends.
 func (h *Hunt) Batch(ctx context.Context, from, to uint64) (*Batch, error) {
 	b := &Batch{From: from, Plans: map[uint64]faults.Plan{}}
-	c := &chase{hunt: h, rep: h.emptyReport(), stopAt: to}
-	w := sim.New(sim.Config{})
-	for seed, last := from, false; !last && ctx.Err() == nil; seed++ {
-		o, next, err := h.try(w, seed)
-		if err != nil {
-			return nil, fmt.Errorf("seed %d: %w", seed, err)
+	c := h.newChase(h.emptyReport(), time.Time{})
+	l := hunt.Loop[outcome]{From: from, To: max(from, to)}
+	l.Worker = func() func(uint64) (outcome, error) {
+		w := sim.New(sim.Config{})
+		return func(seed uint64) (o outcome, err error) {
+			if o, w, err = h.try(w, seed); err != nil {
+				err = fmt.Errorf("seed %d: %w", seed, err)
+			}
+			return o, err
 		}
-		w, b.Hashes = next, append(b.Hashes, o.hash)
-		c.rep.enter(o)
-		c.note(o)
-		last = seed >= c.stopAt || len(c.rep.Failures) > 0 && !h.Keep
-		if last || c.hangs > b.Hangs {
+	}
+	l.Enter = func(seed uint64, o outcome) (more bool) {
+		b.Hashes = append(b.Hashes, o.hash)
+		more = c.enter(seed, o) && seed < to && (h.Keep || len(c.rep.Failures) == 0)
+		if !more || c.hangs > b.Hangs {
 			b.endPart(c)
 		}
+		return more
+	}
+	if err := l.Run(ctx); err != nil {
+		return nil, err
 	}
 	if ctx.Err() != nil {
 		return nil, ctx.Err()

@@ -8,6 +8,7 @@ import (
 
 	"distsim/checker/story"
 	"distsim/internal/cause"
+	"distsim/internal/hunt"
 	"distsim/sim/run"
 )
 
@@ -40,27 +41,30 @@ type KnownCause struct {
 	Gone   bool   `json:"gone,omitempty"` // its plan passes now, and no seed has it
 }
 
-// causesOf groups failures by their first causes, in the order of their first seeds.
-func causesOf(failures []Failure) []Cause {
-	var all []Cause
-	var smallest []*Failure
-	at := map[string]int{}
-	for i := range failures {
-		x := &failures[i]
-		name := x.symptoms()[0].Cause
-		k, ok := at[name]
-		if !ok {
-			k = len(all)
-			at[name] = k
-			all = append(all, Cause{Property: x.Property, Like: cause.Likeness(x.Detail), Name: name})
-			smallest = append(smallest, x)
-		}
-		if cmp.Or(x.Faults-smallest[k].Faults, x.Operations-smallest[k].Operations) < 0 {
-			smallest[k] = x
-		}
-		all[k].Seeds, all[k].Smallest = append(all[k].Seeds, x.Seed), smallest[k].Seed
+// Groups has the failures by their first causes, in the order of the list. It is for simctl, and not part of the API.
+func (r *HuntReport) Groups() *hunt.Groups {
+	var groups hunt.Groups
+	for i := range r.Failures {
+		x := &r.Failures[i]
+		groups.Of(namesOf(x.symptoms())...).AddSeed(hunt.Size{Faults: x.Faults, Operations: x.Operations, Seed: x.Seed})
+	}
+	return &groups
+}
+
+// causes are the groups as JSON has them.
+func (r *HuntReport) causes() (all []Cause) {
+	for _, g := range r.Groups().All {
+		first := r.Failures[slices.IndexFunc(r.Failures, func(x Failure) bool { return x.Seed == g.Seeds[0] && x.symptoms()[0].Cause == g.Name })]
+		all = append(all, Cause{Property: first.Property, Like: cause.Likeness(first.Detail), Seeds: g.Seeds, Name: g.Name, Smallest: g.Smallest.Seed})
 	}
 	return all
+}
+
+func namesOf(symptoms []Symptom) (names []string) {
+	for _, s := range symptoms {
+		names = append(names, s.Cause)
+	}
+	return names
 }
 
 // symptoms are all those of a failure. The store of an earlier build has no names of causes.
@@ -130,32 +134,24 @@ func (s *Scenario) failureOf(o outcome, r *Run, p PropertyReport) (*Failure, err
 }
 
 // unknown returns the symptoms of a failure whose causes are not known.
-func unknown(x *Failure, known []string) []Symptom {
-	return slices.DeleteFunc(x.symptoms(), func(s Symptom) bool { return slices.Contains(known, s.Cause) })
+func (r *HuntReport) unknown(x *Failure) []Symptom {
+	return slices.DeleteFunc(x.symptoms(), func(s Symptom) bool { return r.known.Find(s.Cause) != nil })
 }
 
 func (s Symptom) violated() bool { return s.Cause != s.Property+": "+cause.Inconclusive }
 
 // isNew reports whether a run has an unexpected violation whose cause is not known.
-func (h *Hunt) isNew(o outcome) bool {
-	return o.failure != nil && slices.ContainsFunc(unknown(o.failure, h.Known), Symptom.violated)
+func (r *HuntReport) isNew(o outcome) bool {
+	return o.failure != nil && slices.ContainsFunc(r.unknown(o.failure), Symptom.violated)
 }
 
 // admit counts the known causes of the next failing run, and lists it if it has a new one.
 func (r *HuntReport) admit(x Failure) {
-	left := x.symptoms()
-	for i := range r.Known {
-		k := &r.Known[i]
-		at := slices.IndexFunc(left, func(s Symptom) bool { return s.Cause == k.Name })
-		if at < 0 {
-			continue
-		}
-		left = slices.Delete(left, at, at+1)
-		k.Count++
-		if len(k.Seeds) < seenFirst {
-			k.Seeds = append(k.Seeds, x.Seed)
-		}
+	r.known.CountSeed(x.Seed, namesOf(x.symptoms()))
+	for i, k := range r.known {
+		r.Known[i].Count, r.Known[i].Seeds = k.Count, append([]uint64{}, k.Seeds...)
 	}
+	left := r.unknown(&x)
 	switch i := slices.IndexFunc(left, Symptom.violated); {
 	case i >= 0:
 		x.Cause, x.Property, x.Detail = left[i].Cause, left[i].Property, left[i].Detail
@@ -164,6 +160,14 @@ func (r *HuntReport) admit(x Failure) {
 	case len(left) > 0:
 		r.Undecided++
 		r.Doubtful, r.Reason = first(r.Doubtful, x.Seed), cmp.Or(r.Reason, left[0].Property+": "+left[0].Detail)
+	}
+}
+
+// setKnown gives a report its known causes, with their counts so far.
+func (r *HuntReport) setKnown(all []KnownCause) {
+	r.Known, r.known = all, nil
+	for _, k := range all {
+		r.known = append(r.known, cause.Tally{Entry: cause.Entry{Name: k.Name}, Count: k.Count, Seeds: slices.Clone(k.Seeds)})
 	}
 }
 

@@ -34,7 +34,7 @@ func TestCauses(t *testing.T) {
 		}
 	}
 	failures = append(failures, Failure{Seed: 99, Property: "q", Detail: groups[0][0]})
-	causes := causesOf(failures)
+	causes := (&HuntReport{Failures: failures}).causes()
 	if len(causes) != len(groups)+1 {
 		t.Errorf("%d causes, want %d: %+v", len(causes), len(groups)+1, causes)
 	}
@@ -58,7 +58,7 @@ func TestTheSmallestRunStandsForItsCause(t *testing.T) {
 	for i, size := range [][2]int{{3, 1}, {2, 9}, {2, 5}, {2, 5}} {
 		failures = append(failures, Failure{Seed: uint64(i), Cause: "p", Faults: size[0], Operations: size[1]})
 	}
-	if got := causesOf(failures); len(got) != 1 || got[0].Smallest != 2 {
+	if got := (&HuntReport{Failures: failures}).causes(); len(got) != 1 || got[0].Smallest != 2 {
 		t.Errorf("got %+v, want one cause with seed 2", got)
 	}
 }

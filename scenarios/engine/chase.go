@@ -4,31 +4,30 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"runtime"
 	"slices"
 	"sync"
 	"time"
 
+	"distsim/internal/hunt"
 	"distsim/sim"
+	"distsim/sim/run"
 )
 
-// chase is a hunt at work. Workers take seeds in order, and what they find is
-// entered into the report in order: a hunt of any length keeps only what came
-// early. The report covers the seeds from From without gaps, up to To, to the
+// chase is a hunt at work. The report covers the seeds from From without gaps, up to To, to the
 // lowest failure, or to where time was up.
 type chase struct {
 	hunt *Hunt
+	loop hunt.Loop[outcome] // its lock guards what follows
 
-	mu     sync.Mutex
 	rep    *HuntReport
-	next   uint64 // the next seed to take
-	stopAt uint64 // the last seed worth taking
-	over   bool   // it is taken
-	due    uint64 // the next seed to enter
-	early  map[uint64]outcome
+	over   bool // no seed is left to run
 	ran    uint64
-	first  []outcome // those that run again
+	first  hunt.Repeats
+	theirs map[uint64]*Report // of those first runs, by seed
 	hangs  int
-	err    error // why a seed could not be run, which ends the hunt
+	err    error         // why a seed could not be run, which ends the hunt
+	spent  time.Duration // of Options.CPU
 
 	start  time.Time
 	before time.Duration // what the hunt had taken when it was resumed
@@ -37,12 +36,19 @@ type chase struct {
 	buildSeed uint64   // the one that has shown it
 	others    []string // the builds of seeds that choose other guests
 
-	running map[uint64]bool // seeds under way
-	slowest time.Duration   // of the seeds with guests that have ended
-	left    bool            // the hunt has ended without them
+	slowest time.Duration // of the seeds with guests that have ended
+	left    bool          // the hunt has ended without the seeds under way
+	early   []outcome     // that have waited for those
 
 	telling sync.Mutex // one worker at a time
 	told    struct{ failures, seen int }
+}
+
+func (h *Hunt) newChase(rep *HuntReport, start time.Time) *chase {
+	c := &chase{hunt: h, rep: rep, start: start, theirs: map[uint64]*Report{}}
+	c.first.From, c.first.Count = h.From, hunt.RepeatedSeeds
+	c.over = h.From > h.To || h.endsWithPlans()
+	return c
 }
 
 func (c *chase) run(ctx context.Context) {
@@ -67,6 +73,14 @@ func (c *chase) run(ctx context.Context) {
 		c.delegate(ctx)
 		return
 	}
+	if !c.over {
+		c.runHere(ctx, interrupted)
+	}
+	c.repeat(ctx)
+}
+
+// runHere runs the seeds that the report does not cover yet.
+func (c *chase) runHere(ctx context.Context, interrupted <-chan struct{}) {
 	news, over := make(chan struct{}, 1), make(chan struct{})
 	defer close(over)
 	go func() { // Found may take its time
@@ -79,53 +93,88 @@ func (c *chase) run(ctx context.Context) {
 			}
 		}
 	}()
-	var wg sync.WaitGroup
-	for range max(1, c.hunt.Workers) {
-		wg.Go(func() {
-			w := sim.New(sim.Config{})
-			for seed, ok := c.take(ctx); ok; seed, ok = c.take(ctx) {
-				o, next, err := c.hunt.try(w, seed)
-				if err == nil {
-					err = c.checkBuild(o)
-				}
-				if c.done(o, err) {
-					select {
-					case news <- struct{}{}:
-					default: // it is known
-					}
-				}
-				w = next
-			}
-		})
+	h, l := c.hunt, &c.loop
+	l.From, l.To, l.Workers = h.From+c.rep.Ran, h.To, h.Workers
+	l.Worker, l.Enter, l.Enough = c.worker, c.enter, c.budget()
+	l.Owed = func() bool { // on a busy machine a short hunt's time can be up before any worker has started
+		return l.From == h.From && h.For >= time.Millisecond && ctx.Err() == context.DeadlineExceeded
 	}
-	c.wait(ctx, interrupted, &wg)
-	c.repeat(ctx)
+	l.Last = func(o outcome) bool {
+		c.slowest = max(c.slowest, o.took)
+		return !h.Keep && c.rep.isNew(o)
+	}
+	l.Ended = func() { c.ended(news) }
+	c.wait(ctx, interrupted, l.Start(ctx))
+	c.err = l.Err()
 }
 
-func (c *chase) take(ctx context.Context) (seed uint64, ok bool) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	// On a busy machine a short hunt's time can be up before any worker has started.
-	owed := c.next == c.hunt.From && c.hunt.For >= time.Millisecond && ctx.Err() == context.DeadlineExceeded
-	if c.over || c.err != nil || c.next > c.stopAt || ctx.Err() != nil && !owed {
-		return 0, false
+// worker runs seeds one after the other, in one world.
+func (c *chase) worker() func(uint64) (outcome, error) {
+	w := sim.New(sim.Config{})
+	return func(seed uint64) (o outcome, err error) {
+		o, w, err = c.hunt.try(w, seed)
+		if err != nil {
+			return o, err
+		}
+		return o, c.checkBuild(o)
 	}
-	seed = c.next
-	c.over = seed == c.stopAt
-	c.next++
-	c.running[seed] = true
-	return seed, true
+}
+
+// enter adds the next seed to the report, and reports whether the hunt goes on.
+func (c *chase) enter(_ uint64, o outcome) (more bool) {
+	c.rep.enter(o)
+	c.keepFirst(o)
+	if o.failure != nil && o.failure.Property == run.HangProperty {
+		c.hangs++
+	}
+	return c.hangs < mostHangs
+}
+
+// mostHangs end a hunt: what hangs keeps a processor busy.
+const mostHangs = 3
+
+// ended counts a seed, and signals if there is something to tell.
+func (c *chase) ended(news chan<- struct{}) {
+	c.ran++
+	if c.hunt.Progress != nil {
+		c.hunt.Progress(c.ran)
+	}
+	if c.told.failures < len(c.rep.Failures) || c.told.seen < len(c.rep.Seen) {
+		select {
+		case news <- struct{}{}:
+		default: // it is known
+		}
+	}
+}
+
+// budget returns the function that tells when the CPU time is spent; nil if that has no limit.
+func (c *chase) budget() func() bool {
+	limit := c.hunt.Simctl.CPU
+	if limit.Time == 0 {
+		return nil
+	}
+	b := hunt.StartBudget(hunt.RealMeter, max(c.hunt.Workers, runtime.NumCPU())) // all of this process is the hunt's
+	b.CPU, b.Before = limit, c.spent
+	return func() bool {
+		totals := cmp.Or(c.rep.Test, &hunt.Totals{})
+		over := b.After(hunt.WorkTime(totals.Work), false) == hunt.BudgetSpent
+		c.spent, totals.SpentNS = b.Spent, int64(b.Spent)
+		if over {
+			totals.StoppedBy = limit.String()
+		}
+		return over
+	}
 }
 
 // checkBuild returns an error if the scenario's process has changed during the hunt. A seed may choose its guests,
 // so another build proves that only if the first seed now has another one too.
 func (c *chase) checkBuild(o outcome) error {
-	c.mu.Lock()
+	c.loop.Lock()
 	if c.build == "" {
 		c.build, c.buildSeed = o.build, o.seed
 	}
 	build, seed, known := c.build, c.buildSeed, slices.Contains(c.others, o.build)
-	c.mu.Unlock()
+	c.loop.Unlock()
 	if o.build == build || known {
 		return nil
 	}
@@ -136,43 +185,8 @@ func (c *chase) checkBuild(o outcome) error {
 	if again.build != build {
 		return fmt.Errorf("%s has changed since the first seeds of this hunt ran; start a new hunt", c.hunt.Scenario.Name)
 	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
+	c.loop.Lock()
+	defer c.loop.Unlock()
 	c.others = append(c.others, o.build)
 	return nil
-}
-
-// done enters an outcome, and those that waited for it, and reports whether there is something to
-// tell. After a failure that ends the hunt nothing is entered.
-func (c *chase) done(o outcome, err error) (found bool) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.left {
-		return false
-	}
-	delete(c.running, o.seed)
-	c.slowest = max(c.slowest, o.took)
-	if err != nil {
-		c.err = cmp.Or(c.err, err)
-		return false
-	}
-	if !c.hunt.Keep && c.hunt.isNew(o) {
-		c.stopAt = min(c.stopAt, o.seed)
-	}
-	c.early[o.seed] = o
-	covered := c.rep.Ran
-	for o, ok := c.early[c.due]; ok && o.seed <= c.stopAt; o, ok = c.early[c.due] {
-		delete(c.early, c.due)
-		c.rep.enter(o)
-		c.note(o)
-		c.due++
-	}
-	if enough := c.hunt.limits.Enough; enough != nil && c.rep.Ran > covered && !c.over {
-		c.over = enough(c.rep.Test)
-	}
-	c.ran++
-	if c.hunt.Progress != nil {
-		c.hunt.Progress(c.ran)
-	}
-	return c.hunt.Found != nil && (c.told.failures < len(c.rep.Failures) || c.told.seen < len(c.rep.Seen))
 }

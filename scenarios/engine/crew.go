@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"distsim/internal/hunt"
 	"distsim/sim/run"
 )
 
@@ -30,12 +31,12 @@ func (s *Setback) Error() string { return s.Detail }
 
 // delegate lets the crew do the hunt.
 func (c *chase) delegate(ctx context.Context) {
-	c.mu.Lock()
+	c.loop.Lock()
 	c.before += c.hunt.Spent
-	c.mu.Unlock()
+	c.loop.Unlock()
 	var hashes []uint64 // of the first seeds
 	err := c.hunt.Crew(ctx, func(b *Batch) (bool, error) {
-		hashes = append(hashes, b.Hashes[:min(len(b.Hashes), repeatedSeeds-len(hashes))]...)
+		hashes = append(hashes, b.Hashes[:min(len(b.Hashes), hunt.RepeatedSeeds-len(hashes))]...)
 		return c.enterBatch(b)
 	})
 	if err == nil && c.repeats() && !c.hunt.OtherBuild {
@@ -58,7 +59,9 @@ func (c *chase) repeatHere(ctx context.Context, hashes []uint64) (differs error)
 		if err != nil {
 			return err
 		}
-		if c.first = append(c.first, o); o.hash != there && differs == nil {
+		c.first.Keep(o.first)
+		c.theirs[seed] = o.report
+		if o.hash != there && differs == nil {
 			differs = &Setback{"nondeterministic", seed, seed, fmt.Sprintf(
 				"seed %d is not deterministic: its trace hash was %016x, but a rerun gives %016x", seed, there, o.hash)}
 		}
@@ -72,10 +75,10 @@ func (c *chase) repeatHere(ctx context.Context, hashes []uint64) (differs error)
 
 func (c *chase) enterBatch(b *Batch) (more bool, err error) {
 	defer c.tell()
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if b.From != c.due {
-		return false, fmt.Errorf("got the batch that starts at seed %d, but the next seed is %d", b.From, c.due)
+	c.loop.Lock()
+	defer c.loop.Unlock()
+	if due := c.hunt.From + c.rep.Ran; b.From != due {
+		return false, fmt.Errorf("got the batch that starts at seed %d, but the next seed is %d", b.From, due)
 	}
 	parts, err := b.reports()
 	if err != nil {
@@ -88,8 +91,7 @@ func (c *chase) enterBatch(b *Batch) (more bool, err error) {
 			}
 		}
 		c.rep.merge(parts[i])
-		c.due += parts[i].Ran
-		c.over = c.due-1 == c.stopAt || c.hangs == mostHangs || len(c.rep.Failures) > 0 && !c.hunt.Keep
+		c.over = c.rep.Ran-1 == c.hunt.To-c.hunt.From || c.hangs == mostHangs || len(c.rep.Failures) > 0 && !c.hunt.Keep
 	}
 	if c.hunt.Progress != nil {
 		c.hunt.Progress(c.rep.Ran)

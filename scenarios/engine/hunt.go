@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/testrunner"
+	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/run"
 )
@@ -50,7 +50,9 @@ type Hunt struct {
 	OtherBuild bool
 	Spent      time.Duration // wall time that Crew has taken before; the report includes it
 
-	limits testrunner.Limits
+	Simctl hunt.Options // it is not part of the API
+
+	baseline *hunt.Baseline // of a test, after Prepare
 }
 
 // outcome is what the hunt keeps of one run.
@@ -65,13 +67,22 @@ type outcome struct {
 
 	took time.Duration // of real time; 0 without guests
 
-	failure *Failure           // nil: it has no undeclared violation
-	totals  *testrunner.Totals // nil unless the scenario is a test
+	failure *Failure     // nil: it has no undeclared violation
+	totals  *hunt.Totals // nil unless the scenario is a test
 }
 
 // Run tries the seeds in parallel and reports them in order. An error means that the
 // arguments are wrong, or that the process with the scenario cannot run its plans.
 func (h *Hunt) Run(ctx context.Context) (*HuntReport, error) {
+	rep, err := h.sweep(ctx)
+	if err != nil || len(rep.Failures) == 0 || !h.mayNeedNoFault(rep.Failures[0]) {
+		return rep, err
+	}
+	bare, _ := h.withoutFaults(ctx) // after an error, the seed's failure stands
+	return cmp.Or(bare, rep), nil
+}
+
+func (h *Hunt) sweep(ctx context.Context) (*HuntReport, error) {
 	if _, err := h.Scenario.Resolve(h.Params); err != nil && !h.OtherBuild {
 		return nil, err
 	}
@@ -84,15 +95,18 @@ func (h *Hunt) Run(ctx context.Context) (*HuntReport, error) {
 		return nil, err
 	}
 	rep := h.emptyReport()
-	rep.Known = known
+	rep.setKnown(known)
+	if rep.Test != nil {
+		rep.Test.Plans = h.Simctl.Plans
+	}
 	defer debug.SetGCPercent(debug.SetGCPercent(400)) // short-lived worlds: trade memory for time
-	c := &chase{hunt: h, rep: rep, next: h.From, stopAt: h.To, due: h.From, early: map[uint64]outcome{}, running: map[uint64]bool{}, start: start}
-	c.over = c.next > c.stopAt
+	c := h.newChase(rep, start)
 	if h.Resume != nil {
 		if err := c.resume(h.Resume); err != nil {
 			return nil, err
 		}
 	}
+	h.forecast()
 	c.tell()
 	c.run(ctx)
 	c.tell()
@@ -109,7 +123,7 @@ func (h *Hunt) Run(ctx context.Context) (*HuntReport, error) {
 	for i := range rep.Measures {
 		rep.Measures[i].settle()
 	}
-	rep.Causes = causesOf(rep.Failures)
+	rep.Causes = rep.causes()
 	rep.Covered = "none"
 	if rep.Ran > 0 {
 		rep.Covered = covered(h.From, h.From+rep.Ran-1)
@@ -119,8 +133,12 @@ func (h *Hunt) Run(ctx context.Context) (*HuntReport, error) {
 }
 
 func (h *Hunt) emptyReport() *HuntReport {
-	return &HuntReport{Scenario: h.Scenario.Name, BlackBox: h.BlackBox, From: h.From, To: &h.To, Failures: []Failure{}, Seen: []Failure{},
+	rep := &HuntReport{Scenario: h.Scenario.Name, BlackBox: h.BlackBox, From: h.From, To: &h.To, Failures: []Failure{}, Seen: []Failure{},
 		Coverage: noCoverage(), listed: cmp.Or(h.Declared, seenFirst)}
+	if h.Scenario.Test != nil {
+		rep.addTotals(&hunt.Totals{})
+	}
+	return rep
 }
 
 // try runs one seed in a world that the next one will reset; the run's report
@@ -131,7 +149,7 @@ func (h *Hunt) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
 		return outcome{}, w, err
 	}
 	plan := faults.Plan{Version: faults.Version, Seed: seed, Scenario: h.Scenario.Name, Params: planParams(values)}
-	repeated := seed-h.From < repeatedSeeds
+	repeated := seed-h.From < hunt.RepeatedSeeds
 	in := w
 	if repeated { // its world is compared later
 		in = nil
@@ -148,8 +166,8 @@ func (h *Hunt) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
 	if ran.Result.Guests.Any() {
 		o.took = time.Since(began)
 	}
-	if h.Scenario.asTest {
-		o.totals = testrunner.Of(ran.Result)
+	if h.Scenario.Test != nil {
+		o.totals = hunt.TotalsOf(ran.Result)
 	}
 	if repeated {
 		o.first = ran.Result

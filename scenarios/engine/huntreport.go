@@ -2,10 +2,13 @@ package engine
 
 import (
 	"cmp"
+	"slices"
+	"time"
 
 	"distsim/faults"
 	"distsim/faults/shrink"
-	"distsim/internal/testrunner"
+	"distsim/internal/advice"
+	"distsim/internal/hunt"
 	"distsim/sim/run"
 )
 
@@ -13,6 +16,8 @@ import (
 // from WallNS it is a function of the hunt alone, whatever the timing: a hunt
 // that stops at a failure covers exactly the seeds up to it.
 type HuntReport struct {
+	Version int `json:"version,omitempty"` // of the JSON of simctl test; without it, 1
+
 	Scenario    string    `json:"scenario"`
 	BlackBox    bool      `json:"black_box,omitempty"`
 	From        uint64    `json:"from"`
@@ -41,8 +46,9 @@ type HuntReport struct {
 
 	Known []KnownCause `json:"known,omitempty"` // one for each of Hunt.Known
 
-	Test *testrunner.Totals `json:"test,omitempty"` // only for the JSON of simctl test; its type is not part of the API
+	Test *hunt.Totals `json:"test,omitempty"` // only for the JSON of simctl test; its type is not part of the API
 
+	known   hunt.Known
 	promise Promise
 	listed  int // how many Seen may be
 }
@@ -108,12 +114,12 @@ func (r *HuntReport) enter(o outcome) {
 	}
 }
 
-func (r *HuntReport) addTotals(t *testrunner.Totals) {
+func (r *HuntReport) addTotals(t *hunt.Totals) {
 	if t == nil {
 		return
 	}
 	if r.Test == nil {
-		r.Test = &testrunner.Totals{}
+		r.Test = &hunt.Totals{}
 	}
 	r.Test.Add(t)
 }
@@ -143,27 +149,27 @@ func first(seed *uint64, next uint64) *uint64 {
 // Vacuous says why a hunt of several seeds that found no violation proves nothing: it has a checker,
 // and no operation succeeded. Otherwise it returns "".
 func (r *HuntReport) Vacuous() string {
-	if r.Test != nil && r.Test.Vacuous != "" {
-		return r.Test.Vacuous
-	}
-	if r.Ran < 2 || r.Declared > 0 || len(r.Failures) > 0 {
-		return ""
-	}
-	return r.Coverage.Vacuous()
+	sweep := r.Sweep()
+	return sweep.WhyVacuous() + sweep.VacuousAdvice()
 }
 
 // Exit is the exit code a hunt deserves.
-func (r *HuntReport) Exit() int {
-	switch {
-	case r.Interrupted:
-		return 130
-	case len(r.Failures) > 0 || r.Missing > 0 || r.Setback != nil:
-		return 1
-	case r.promise == SometimesFails && r.Declared == 0 && r.Ran > 0, len(r.Coverage.Missing()) > 0, r.Vacuous() != "":
-		return 1
-	case r.Undecided > 0 || r.Ran == 0 || len(r.Stuck) > 0:
-		return 3
-	default:
-		return 0
+func (r *HuntReport) Exit() int { return r.Sweep().Verdict().Exit() }
+
+// Sweep is what the verdict depends on. It is for simctl, and not part of the API.
+func (r *HuntReport) Sweep() *hunt.Sweep {
+	s := &hunt.Sweep{
+		Ran: r.Ran, Coverage: r.Coverage, Events: r.Events, Simulated: time.Duration(r.VirtualNS), Totals: r.Test,
+		Failed: len(r.Failures) > 0, Expected: r.Declared > 0, Missing: r.Missing > 0,
+		Undecided: r.Undecided > 0, Stuck: len(r.Stuck) > 0, Setback: r.Setback != nil, Interrupted: r.Interrupted,
 	}
+	s.Unseen = r.promise == SometimesFails && r.Declared == 0 && r.Ran > 0
+	s.Known = slices.ContainsFunc(r.Known, func(k KnownCause) bool { return k.Count > 0 })
+	if r.Test != nil {
+		replay := r.To != nil && *r.To == r.From
+		s.OneSeedCounts = r.Test.WithoutFaults || !replay && !r.Interrupted
+		s.Checker = r.Coverage.NeedsSuccess
+		s.Coverage.Audience = advice.Compose // a stored coverage lacks it
+	}
+	return s
 }

@@ -17,7 +17,7 @@ func spoiled(deed func(p *sim.Proc)) *Scenario {
 	}
 }
 
-func hunt(t *testing.T, h Hunt) *HuntReport {
+func huntSeeds(t *testing.T, h Hunt) *HuntReport {
 	t.Helper()
 	rep, err := h.Run(t.Context())
 	if err != nil {
@@ -29,11 +29,11 @@ func hunt(t *testing.T, h Hunt) *HuntReport {
 // A hunt ends by running its first seeds again.
 func TestHuntFindsLeaks(t *testing.T) {
 	runs := 0
-	rep := hunt(t, Hunt{Scenario: spoiled(func(p *sim.Proc) { runs++; p.Sleep(time.Duration(min(runs, 25)) * time.Millisecond) }), From: 1, To: 30})
+	rep := huntSeeds(t, Hunt{Scenario: spoiled(func(p *sim.Proc) { runs++; p.Sleep(time.Duration(min(runs, 25)) * time.Millisecond) }), From: 1, To: 30})
 	if len(rep.Failures) != 1 || rep.Failures[0].Property != "deterministic" || !strings.Contains(rep.Failures[0].Detail, "earlier runs left behind") || rep.Exit() != 1 {
 		t.Errorf("got %+v, want one failure", rep.Failures)
 	}
-	if rep := hunt(t, Hunt{Scenario: spoiled(func(p *sim.Proc) { p.Sleep(time.Millisecond) }), From: 1, To: 30}); len(rep.Failures) != 0 {
+	if rep := huntSeeds(t, Hunt{Scenario: spoiled(func(p *sim.Proc) { p.Sleep(time.Millisecond) }), From: 1, To: 30}); len(rep.Failures) != 0 {
 		t.Errorf("without a leak: %+v", rep.Failures)
 	}
 }
@@ -48,7 +48,7 @@ func TestHuntEndsAfterAFewHangs(t *testing.T) {
 		}
 	})
 	s.Hang = 40 * time.Millisecond
-	rep := hunt(t, Hunt{Scenario: s, From: 1, To: 1 << 40, Keep: true})
+	rep := huntSeeds(t, Hunt{Scenario: s, From: 1, To: 1 << 40, Keep: true})
 	if len(rep.Failures) != mostHangs || rep.Failures[0].Property != "hang" || rep.Ran < mostHangs || rep.Ran > 100 {
 		t.Errorf("after %d runs: %+v, want %d hangs", rep.Ran, rep.Failures, mostHangs)
 	}

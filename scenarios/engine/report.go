@@ -10,6 +10,7 @@ import (
 	"distsim/checker"
 	"distsim/checker/story"
 	"distsim/faults"
+	"distsim/internal/evidence"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run"
@@ -62,6 +63,8 @@ type PropertyReport struct {
 	verdict   checker.Verdict
 	Violation sim.Violation `json:"-"`
 	Ops       []history.Op  `json:"-"` // the operations a history verdict names
+
+	Evidence evidence.Evidence `json:"-"` // for simctl; it is not part of the API
 }
 
 // Counts are the operations of a history by outcome.
@@ -194,6 +197,7 @@ func propertyReport(p *run.Property) PropertyReport {
 		Vacuous: p.Vacuous, promise: Promise(p.Promise), verdict: p.Verdict}
 	if f := p.Finding; f != nil {
 		out.Detail, out.Nodes, out.Ops = f.Detail, nodeNames(f.Nodes), f.Ops
+		out.Evidence = f.Evidence
 		out.Cycle = story.CycleOf(f.Ops, f.Cycle)
 		if f.Ops == nil && f.Seq != 0 {
 			out.Violation = f.Violation

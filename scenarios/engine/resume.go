@@ -21,6 +21,7 @@ type huntData struct {
 	Report  HuntReport `json:"report"`
 	Build   string     `json:"build,omitempty"`      // that ran the seeds, if it is in another process
 	Seed    uint64     `json:"build_seed,omitempty"` // one of those
+	SpentNS int64      `json:"spent_ns,omitempty"`   // of a limit on CPU time
 	Promise Promise    `json:"promise"`
 	Pools   []keptPool `json:"pools,omitempty"` // of Report.Measures
 	Replay  [][]string `json:"replay"`          // of Report.Failures, then of Report.Seen
@@ -76,9 +77,9 @@ func (c *chase) saving(done <-chan struct{}) {
 
 // state is how far the hunt is.
 func (c *chase) state(over bool) HuntState {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	k := huntData{Report: *c.rep, Build: c.build, Seed: c.buildSeed, Promise: c.rep.promise}
+	c.loop.Lock()
+	defer c.loop.Unlock()
+	k := huntData{Report: *c.rep, Build: c.build, Seed: c.buildSeed, SpentNS: int64(c.spent), Promise: c.rep.promise}
 	k.Report.WallNS = int64(c.wall())
 	for i := range c.rep.Measures {
 		k.Pools = append(k.Pools, keep(&c.rep.Measures[i].pool))
@@ -132,11 +133,15 @@ func (c *chase) resume(from *HuntState) error {
 		return errors.New("the known causes have changed since the hunt began; restore their file, or omit --resume to start over")
 	}
 	r.To, r.listed = c.rep.To, c.rep.listed
+	r.setKnown(r.Known)
+	if r.Test != nil {
+		r.Test.Plans = h.Simctl.Plans
+	}
 	*c.rep = *r
+	c.spent = time.Duration(k.SpentNS)
 	c.build, c.buildSeed = k.Build, k.Seed
 	c.before, c.ran = time.Duration(r.WallNS), r.Ran
-	c.next, c.due = h.From+r.Ran, h.From+r.Ran
-	c.over = r.Ran > 0 && r.Ran-1 == h.To-h.From || len(r.Failures) > 0 && !h.Keep
+	c.over = c.over || r.Ran > 0 && r.Ran-1 == h.To-h.From || len(r.Failures) > 0 && !h.Keep
 	return nil
 }
 
@@ -147,15 +152,22 @@ func (c *chase) tell() {
 	}
 	c.telling.Lock()
 	defer c.telling.Unlock()
-	c.mu.Lock()
+	c.loop.Lock()
 	failures, seen := c.rep.Failures[c.told.failures:], c.rep.Seen[c.told.seen:]
 	c.told.failures, c.told.seen = len(c.rep.Failures), len(c.rep.Seen)
-	c.mu.Unlock()
+	c.loop.Unlock()
 	for _, x := range failures {
-		c.hunt.Found(x, false)
+		c.hunt.tellFailure(x)
 	}
 	for _, x := range seen {
 		c.hunt.Found(x, true)
+	}
+}
+
+// tellFailure holds back a failure that the run without faults may replace.
+func (h *Hunt) tellFailure(x Failure) {
+	if h.Found != nil && !h.mayNeedNoFault(x) {
+		h.Found(x, false)
 	}
 }
 

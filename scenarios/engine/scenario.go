@@ -13,6 +13,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -98,7 +99,8 @@ type Scenario struct {
 	// RankElsewhere finds the unusual steps of a failure in the other process; see triage.Options.
 	RankElsewhere func(*run.Result, string, causes.RankOptions) *causes.Unusual
 
-	asTest bool // see testrunner.Mark
+	// Test is set, beside Elsewhere, for a test that simctl runs. It is not part of the API.
+	Test hunt.Test
 }
 
 // Build is what a scenario's Build gets to work with.

@@ -2,9 +2,6 @@ package engine
 
 import (
 	"context"
-	"maps"
-	"slices"
-	"sync"
 	"time"
 )
 
@@ -19,18 +16,17 @@ func (c *chase) patience() (least, more time.Duration) {
 	if c.hunt.Patience != 0 {
 		return c.hunt.Patience, 0
 	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return lastWait, max(slowSeed*max(c.slowest, c.hunt.limits.Seed)-lastWait, 0)
+	c.loop.Lock()
+	defer c.loop.Unlock()
+	slowest := c.slowest
+	if b := c.hunt.baseline; b != nil {
+		slowest = max(slowest, b.Cost.SlowSeed())
+	}
+	return lastWait, max(slowSeed*slowest-lastWait, 0)
 }
 
 // wait waits for the workers, but not for ever for runs that do not end.
-func (c *chase) wait(ctx context.Context, interrupted <-chan struct{}, workers *sync.WaitGroup) {
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
-		workers.Wait()
-	}()
+func (c *chase) wait(ctx context.Context, interrupted <-chan struct{}, done <-chan struct{}) {
 	select {
 	case <-done:
 		return
@@ -48,19 +44,19 @@ func (c *chase) wait(ctx context.Context, interrupted <-chan struct{}, workers *
 	case <-interrupted:
 	case <-time.After(more):
 	}
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.left = true
-	c.rep.Stuck = slices.Sorted(maps.Keys(c.running))
+	running, early := c.loop.Abandon()
+	c.loop.Lock()
+	defer c.loop.Unlock()
+	c.left, c.early = true, early
+	c.rep.Stuck = running
 }
 
 // salvage adds failures that were found after a seed that is stuck: all, or the first.
 func (c *chase) salvage() {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	for _, seed := range slices.Sorted(maps.Keys(c.early)) {
-		o := c.early[seed]
-		if c.hunt.isNew(o) && (c.hunt.Keep || len(c.rep.Failures) == 0) {
+	c.loop.Lock()
+	defer c.loop.Unlock()
+	for _, o := range c.early {
+		if c.rep.isNew(o) && (c.hunt.Keep || len(c.rep.Failures) == 0) {
 			c.rep.admit(*o.failure)
 		}
 	}

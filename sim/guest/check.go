@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/guests"
 	"distsim/sim/guest/internal/build"
 	"distsim/sim/guest/internal/disk"
 	"distsim/sim/guest/internal/mounts"
@@ -31,15 +32,15 @@ func (p Program) checkTexts(args []string) error {
 	}
 	for _, v := range p.Env {
 		if strings.Index(v, "=") < 1 {
-			return fmt.Errorf("Program.Env has %q; write NAME=VALUE", v)
+			return guests.EnvError{Variable: v}
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(p.Files)) {
 		if !path.IsAbs(name) || path.Clean(name) != name || name == "/" {
-			return fmt.Errorf("Program.Files has the name %q; write a clean absolute path, such as /etc/app.conf", name)
+			return guests.FileError{Name: name, Why: "; write a clean absolute path, such as /etc/app.conf"}
 		}
 		if err := disk.CheckFile(name, p.Files); err != nil {
-			return fmt.Errorf("Program.Files has the name %q, %w; choose another", name, err)
+			return guests.FileError{Name: name, Why: fmt.Sprintf(", %v; choose another", err)}
 		}
 	}
 	return nil
@@ -103,7 +104,7 @@ func (p Program) checkAssertions(exe *build.Executable) error {
 func (p Program) checkLinks(tree *mounts.Tree) error {
 	for _, name := range slices.Sorted(maps.Keys(p.Files)) {
 		if err := tree.CheckFile(path.Join("/", name)); err != nil {
-			return fmt.Errorf("Program.Files has the name %q, %w; choose another", name, err)
+			return guests.FileError{Name: name, Why: fmt.Sprintf(", %v; choose another", err)}
 		}
 	}
 	return nil

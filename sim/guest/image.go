@@ -53,7 +53,7 @@ func (i *Image) get() (*images.Image, error) {
 	defer guests.Compiling.Add(-1)
 	image, err := images.Get(recipe, i.place())
 	if err != nil {
-		return nil, fmt.Errorf("guest: cannot prepare an image: %w", err)
+		return nil, guests.ImageError{Err: err}
 	}
 	return image, nil
 }

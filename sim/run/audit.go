@@ -91,6 +91,7 @@ func (t *Trial) beginAudit() {
 func (t *Trial) auditOverdue(began sim.Time, failure *sim.Violation) bool {
 	w, before := t.world, t.audit
 	if failure != nil {
+		failure.Evidence.Symptom = "the audit has not succeeded … after it began: " + failure.Evidence.Symptom
 		failure.Detail = fmt.Sprintf("the audit has not succeeded %v after it began: %s", time.Duration(w.Now()-began).Round(time.Millisecond), failure.Detail)
 	}
 	again, passes := t.auditAgain(failure != nil)
@@ -123,6 +124,7 @@ func (t *Trial) auditOverdue(began sim.Time, failure *sim.Violation) bool {
 }
 
 // auditFailure describes the latest attempt if it has not ended, or has an operation that did not succeed.
+// Its words are in the names of causes.
 func (t *Trial) auditFailure() *sim.Violation {
 	attempt := t.world.PeekHistory()[t.audit.first:]
 	v := &sim.Violation{Property: AuditProperty, Stalled: true, Headline: "the audit never succeeds", Nodes: []sim.NodeID{t.result.Auditor}}
@@ -137,6 +139,7 @@ func (t *Trial) auditFailure() *sim.Violation {
 	default:
 		return nil
 	}
+	v.Evidence.Symptom = v.Detail
 	for _, c := range guesttrace.WaitingClients(t.world) {
 		v.Stack = c.Stacks()
 	}

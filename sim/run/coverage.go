@@ -1,11 +1,13 @@
 package run
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/advice"
 	"distsim/internal/guests"
 	"distsim/internal/guests/container"
 	"distsim/sim"
@@ -39,6 +41,8 @@ type Coverage struct {
 	Started *Started `json:"started,omitempty"` // nil: no run has had a setup phase
 	Settled *Settled `json:"settled,omitempty"` // nil: no run has come to wait for late effects
 	Late    *Late    `json:"late,omitempty"`    // nil: no work has ended after the recovery phase
+
+	Audience advice.Audience `json:"-"` // of the advice in its lines; it is not part of the API
 }
 
 // Mark is a situation that the code under test has a name for: env.Reached.
@@ -50,7 +54,7 @@ type Mark struct {
 // coverage sums up the finished run.
 func (t *Trial) coverage(h []history.Op) *Coverage {
 	n := history.Count(h)
-	c := &Coverage{Runs: 1, Operations: len(h), Outcomes: &Outcomes{n.OK, n.Failed, n.Unknown}}
+	c := &Coverage{Runs: 1, Operations: len(h), Outcomes: &Outcomes{n.OK, n.Failed, n.Unknown}, Audience: t.system.Audience}
 	c.NeedsSuccess = !t.system.AllowNoSuccess && (t.setup.Judge != nil || len(h) > 0)
 	c.ofGuests(t.world, h, t.result.Auditor, t.result.SetupClient)
 	t.coverStart(c, h)
@@ -170,6 +174,7 @@ func (c *Coverage) Add(other *Coverage) {
 		return
 	}
 	c.Outcomes, c.NeedsSuccess = sumOutcomes(c, other), c.NeedsSuccess || other.NeedsSuccess
+	c.Audience = cmp.Or(c.Audience, other.Audience)
 	c.Runs += other.Runs
 	c.Operations += other.Operations
 	c.Overlapped += other.Overlapped

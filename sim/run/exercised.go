@@ -52,8 +52,8 @@ func (c *Coverage) Lines() []string {
 	}
 	add("errors", c.errorLines()...)
 	add("start", c.Started.lines(c.Runs)...)
-	add("settling", c.Settled.lines()...)
-	add("late", c.Late.lines(c.Runs)...)
+	add("settling", c.Settled.lines(c.Audience)...)
+	add("late", c.Late.lines(c.Runs, c.Audience)...)
 	add("commands", c.commandLines()...)
 	if probes := c.unreached(); len(probes) > 0 {
 		add("probes", "never reached: "+strings.Join(probes, ", "))

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"distsim/internal/evidence"
 	"distsim/sim"
 )
 
@@ -72,7 +73,8 @@ func (g *guard) clock(w *sim.World, node sim.NodeID) {
 	if w.Events()-g.since < atOneInstant {
 		return
 	}
-	w.Report(sim.Violation{Property: "standstill", Nodes: []sim.NodeID{node}, Detail: fmt.Sprintf(
+	facts := evidence.Evidence{Symptom: "… events without simulated time advancing: look for a loop without latency or sleep"}
+	w.Report(sim.Violation{Property: "standstill", Nodes: []sim.NodeID{node}, Evidence: facts, Detail: fmt.Sprintf(
 		"%d events without simulated time advancing: look for a loop without latency or sleep", atOneInstant)})
 	w.Stop()
 }

@@ -3,12 +3,12 @@ package run
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"runtime"
 	"strings"
 	"time"
 
 	"distsim/checker"
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 )
 
@@ -61,10 +61,13 @@ func (t *Trial) prefix(at cut) *Trial {
 func hanging(w *sim.World, event uint64, node sim.NodeID, judged bool, limit time.Duration, stack string) Finding {
 	v := sim.Violation{Property: HangProperty, At: w.Now(), Seq: w.Trace().Len, Stack: stack,
 		Detail: fmt.Sprintf("a checker does not return: no progress for %v", limit)}
+	v.Evidence.Symptom = "a checker does not return: no progress for …"
 	if !judged {
+		v.Evidence.Symptom = "event … does not end: no progress for …"
 		v.Detail = fmt.Sprintf("event %d does not end: no progress for %v", event, limit)
 		if node != 0 {
 			v.Detail = fmt.Sprintf("the step of %v in event %d does not return: no progress for %v", node, event, limit)
+			v.Evidence.Symptom = "the step of … in event … does not return: no progress for …"
 			v.Nodes = []sim.NodeID{node}
 		}
 	}
@@ -77,8 +80,8 @@ func hanging(w *sim.World, event uint64, node sim.NodeID, judged bool, limit tim
 func last(w *sim.World) (event uint64, node sim.NodeID) { return w.Events(), w.Stepping() }
 
 var (
-	goroutineLine = regexp.MustCompile(`^goroutine (\d+) .*?\[([^\],]*)`)
-	createdLine   = regexp.MustCompile(`\ncreated by .* in goroutine (\d+)`)
+	goroutineLine = lazyregexp.New(`^goroutine (\d+) .*?\[([^\],]*)`)
+	createdLine   = lazyregexp.New(`\ncreated by .* in goroutine (\d+)`)
 )
 
 // thread is a goroutine as a dump shows it.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/checker"
+	"distsim/internal/evidence"
 	"distsim/internal/startup"
 	"distsim/sim"
 )
@@ -119,6 +120,7 @@ func (t *Trial) reportUnhealthy(o *order) {
 		id := sim.NodeID(servers[slices.IndexFunc(servers, func(id uint32) bool { return !o.healthy[id] })])
 		v.Nodes = []sim.NodeID{id}
 		v.Detail = fmt.Sprintf("%s waits for %v, which has not become healthy in %v, without any fault", s.Name, id, time.Duration(setupRetries))
+		v.Evidence = evidence.Symptomf("%s waits for %v, which has not become healthy in …, without any fault", s.Name, id)
 		if o.w.Up(id) && o.w.PeekAt(id, "health").Text != "" {
 			v.Detail += "; its health check ends with " + o.w.PeekAt(id, "health").Text
 		}
@@ -126,6 +128,7 @@ func (t *Trial) reportUnhealthy(o *order) {
 	}
 	if looping := t.looping(0); len(looping) > 0 {
 		v.Detail += "; " + t.describeLoops(looping, 0)
+		v.Evidence.Exits = lastExits(looping)
 	}
 	o.w.Report(v)
 }

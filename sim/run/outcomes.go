@@ -3,6 +3,8 @@ package run
 import (
 	"cmp"
 	"fmt"
+
+	"distsim/internal/advice"
 )
 
 // Outcomes counts operations by how they ended.
@@ -43,6 +45,7 @@ func (c *Coverage) Vacuous() string {
 	case c.Outcomes.OK > 0:
 		return cmp.Or(c.neverServed(), c.neverAsserted())
 	}
-	return fmt.Sprintf("no operation succeeded in %s (%d failed, %d unknown), so the checker had nothing to check%s",
-		plural(c.Runs, "run"), c.Outcomes.Failed, c.Outcomes.Unknown, cmp.Or(mainError(c.Errors), "; make sure that servers reply and clients call OK"))
+	remedy := cmp.Or(c.mainError(c.Errors), advice.RecordSuccess.After("; ", c.Audience))
+	return fmt.Sprintf("no operation succeeded in %s (%d failed, %d unknown)%s%s",
+		plural(c.Runs, "run"), c.Outcomes.Failed, c.Outcomes.Unknown, advice.CheckerIdle.After(", ", c.Audience), remedy)
 }

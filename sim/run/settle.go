@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"distsim/internal/advice"
 	"distsim/sim"
 )
 
@@ -28,12 +29,12 @@ func (s *Settled) plus(other *Settled) *Settled {
 	return &Settled{s.Runs + other.Runs, s.Skipped + other.Skipped, max(s.ForNS, other.ForNS)}
 }
 
-func (s *Settled) lines() []string {
+func (s *Settled) lines(who advice.Audience) []string {
 	if s == nil {
 		return nil
 	}
 	waited := fmt.Sprintf("the last audit waited %v for late effects", time.Duration(s.ForNS))
-	const remedy = "idle time is expensive here, and Config.Settle has every run wait"
+	remedy := "idle time is expensive here" + advice.AlwaysSettle.After(", and ", who)
 	switch {
 	case s.Skipped == 0:
 		return []string{waited}

@@ -3,9 +3,11 @@ package run
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"distsim/checker"
+	"distsim/internal/evidence"
 	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -23,7 +25,7 @@ const (
 func (t *Trial) runSetup(build func() sim.Node, repeats bool) bool {
 	w, world := t.world, t.world.Internals()
 	lastAttempt := w.Now() + setupRetries
-	var latest, earlier string // the latest failure, and the latest that differs from it
+	var latest, earlier failedAttempt // the latest failure, and the latest that differs from it
 	for attempts, pause := 1, firstSetupPause; ; attempts, pause = attempts+1, pause*2 {
 		first := w.Invoked()
 		world.RunSetup(build)
@@ -32,11 +34,11 @@ func (t *Trial) runSetup(build func() sim.Node, repeats bool) bool {
 			return false
 		}
 		failure := t.setupFailure(w.PeekHistory()[first:])
-		if failure == "" {
+		if failure.text == "" {
 			t.Find(checker.Result{Property: SetupProperty, Verdict: checker.Holds})
 			return true
 		}
-		if numbers.ReplaceAllString(failure, "0") != numbers.ReplaceAllString(latest, "0") {
+		if numbers.ReplaceAllString(failure.text, "0") != numbers.ReplaceAllString(latest.text, "0") {
 			earlier = latest
 		}
 		latest = failure
@@ -75,9 +77,15 @@ func (t *Trial) setupStacks() (stacks string) {
 	return stacks
 }
 
-// setupFailure says why an attempt with these operations has failed, or "". Only its last operation counts, as it may
+// A failedAttempt is why the setup client has not succeeded.
+type failedAttempt struct {
+	text  string          // "": it has. Without an exit, its words are in the name of the cause
+	exits []evidence.Exit // its own, if it has failed by that
+}
+
+// setupFailure says why an attempt with these operations has failed. Only its last operation counts, as it may
 // repeat one until that succeeds.
-func (t *Trial) setupFailure(attempt []history.Op) string {
+func (t *Trial) setupFailure(attempt []history.Op) failedAttempt {
 	w := t.world
 	var operation string
 	if n := len(attempt); n > 0 && attempt[n-1].Outcome != history.OK {
@@ -85,25 +93,32 @@ func (t *Trial) setupFailure(attempt []history.Op) string {
 	}
 	switch {
 	case !w.ClientsDone() && operation != "":
-		return "it is still running; " + operation
+		return failedAttempt{text: "it is still running; " + operation}
 	case !w.ClientsDone():
-		return "it is still running"
+		return failedAttempt{text: "it is still running"}
 	case w.Halted(t.result.SetupClient):
-		return w.Internals().State().Fatal
+		failure := failedAttempt{text: w.Internals().State().Fatal}
+		if m := w.Internals().Guest(uint32(t.result.SetupClient)); m != nil && m.Ended.Program != "" {
+			failure.exits = append(failure.exits, m.Ended)
+		}
+		return failure
 	}
-	return operation
+	return failedAttempt{text: operation}
 }
 
-func (t *Trial) reportSetup(attempts int, failure, earlier string) {
+func (t *Trial) reportSetup(attempts int, failure, earlier failedAttempt) {
 	w, id := t.world, t.result.SetupClient
 	v := sim.Violation{Property: SetupProperty, Stalled: true, Headline: "the setup never succeeds", Nodes: []sim.NodeID{id}, Stack: t.start.stacks}
 	v.Detail = fmt.Sprintf("the setup has not succeeded in %s and %v, without any fault: %s",
-		plural(attempts, "attempt"), time.Duration(w.Now()).Round(time.Millisecond), failure)
-	if earlier != "" { // it may be the cause, if the setup cannot be repeated
-		v.Detail += "; an earlier attempt failed differently: " + earlier
+		plural(attempts, "attempt"), time.Duration(w.Now()).Round(time.Millisecond), failure.text)
+	v.Evidence = evidence.Symptomf("the setup has not succeeded in %s and …, without any fault: %s", plural(attempts, "attempt"), failure.text)
+	v.Evidence.Exits = slices.Concat(failure.exits, earlier.exits)
+	if earlier.text != "" { // it may be the cause, if the setup cannot be repeated
+		v.Detail += "; an earlier attempt failed differently: " + earlier.text
 	}
 	if looping := t.looping(0); len(looping) > 0 {
 		v.Detail += "; " + t.describeLoops(looping, 0)
+		v.Evidence.Exits = append(v.Evidence.Exits, lastExits(looping)...)
 	}
 	w.Report(v)
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"distsim/internal/advice"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/transcript/phrase"
@@ -79,7 +80,7 @@ func (t *Trial) coverStart(c *Coverage, h []history.Op) {
 	}
 	first := slices.IndexFunc(h, func(op history.Op) bool { return op.Outcome == history.OK })
 	if first > 1 && 4*first >= len(h) {
-		c.warn(Counted{fmt.Sprintf("%d of %d operations failed before the service first answered at %v; with listed faults the clients wait only for Config.Setup",
-			first, len(h), h[first].ReturnedAt.Round(time.Millisecond)), 1})
+		c.warn(Counted{fmt.Sprintf("%d of %d operations failed before the service first answered at %v; %s",
+			first, len(h), h[first].ReturnedAt.Round(time.Millisecond), advice.ListedFaultsWait.For(c.Audience)), 1})
 	}
 }

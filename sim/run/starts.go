@@ -2,13 +2,14 @@ package run
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"distsim/checker"
+	"distsim/internal/evidence"
 	"distsim/internal/guests"
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 )
 
@@ -154,6 +155,7 @@ func (t *Trial) judgeStarts() (started bool) {
 	looping := t.looping(since)
 	v := sim.Violation{Property: StartsProperty, Stalled: true, Headline: fmt.Sprintf("%v cannot start", sim.NodeID(looping[0].ID))}
 	v.Detail = fmt.Sprintf("%s; the faults healed %v ago", t.describeLoops(looping, since), time.Duration(w.Now()-t.overtime.healed).Round(time.Second))
+	v.Evidence.Exits = lastExits(looping)
 	for _, m := range looping {
 		v.Nodes = append(v.Nodes, sim.NodeID(m.ID))
 	}
@@ -184,7 +186,14 @@ func (t *Trial) describeLoops(looping []*guests.Machine, since sim.Time) string 
 
 func lastFailure(m *guests.Machine) string { return m.Exits[len(m.Exits)-1].Why }
 
-var unreachable = regexp.MustCompile(`(?i)refused|connect|unreachable|no route|unavailable|timed out|timeout`)
+func lastExits(looping []*guests.Machine) (exits []evidence.Exit) {
+	for _, m := range looping {
+		exits = append(exits, m.Exits[len(m.Exits)-1].Evidence)
+	}
+	return exits
+}
+
+var unreachable = lazyregexp.New(`(?i)refused|connect|unreachable|no route|unavailable|timed out|timeout`)
 
 // awaitsAnother guesses from its error whether a server exits only because another does not answer.
 func awaitsAnother(m *guests.Machine) bool { return unreachable.MatchString(lastFailure(m)) }

@@ -6,7 +6,6 @@ import (
 	"distsim/checker"
 	"distsim/checker/story"
 	"distsim/faults"
-	"distsim/internal/latenote"
 )
 
 // Stories tells the run in a few steps each: once for each property that it broke, or as a
@@ -31,14 +30,13 @@ func (r *Result) Stories() []*story.Story {
 	out := make([]*story.Story, len(broken))
 	for i, p := range broken {
 		v := p.Finding.violation()
-		detail, note := latenote.Cut(v.Detail) // a step has no room for it
-		v.Detail = detail
+		v.Detail = v.Evidence.Claim(v.Detail) // a step has no room for the note
 		if p.Name == faults.ProgressProperty && r.Liveness != nil {
 			out[i] = t.Stall(v, r.Liveness.Lasso)
 		} else {
 			out[i] = t.Anomaly(v, p.Finding.Ops, p.Finding.Cycle)
 		}
-		out[i].Detail += note
+		out[i].Detail = v.Evidence.WithNote(out[i].Detail)
 	}
 	return out
 }

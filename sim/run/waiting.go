@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/checker"
+	"distsim/internal/evidence"
 	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -86,10 +87,16 @@ func (t *Trial) waitViolation(x wait, healed sim.Time) sim.Violation {
 		v.Property, v.Headline = operationsReturn, fmt.Sprintf("an operation of %v never returns", x.Client)
 		v.Detail = fmt.Sprintf("%v %s has not returned %v after the last fault healed; it began at %v",
 			x.Client, op.Call(), after, op.InvokedAt.Round(time.Millisecond))
+		v.Evidence.OpenCall = op.Call()
 	} else {
 		v.Property, v.Headline = clientsFinish, fmt.Sprintf("%v never ends", x.Client)
-		v.Detail = fmt.Sprintf("%v has not ended %v after the last fault healed, and has had no successful operation for %v%s",
-			x.Client, after, time.Duration(w.Now()-x.since).Round(time.Millisecond), lastError(w.PeekHistory(), x))
+		v.Detail = fmt.Sprintf("%v has not ended %v after the last fault healed, and has had no successful operation for %v",
+			x.Client, after, time.Duration(w.Now()-x.since).Round(time.Millisecond))
+		v.Evidence = evidence.Symptomf("%v has not ended … after the last fault healed, and has had no successful operation for …", x.Client)
+		if last := lastError(w.PeekHistory(), x); last != "" {
+			v.Detail += "; its last error was: " + last
+			v.Evidence.LastError = last
+		}
 	}
 	return v
 }
@@ -97,7 +104,7 @@ func (t *Trial) waitViolation(x wait, healed sim.Time) sim.Violation {
 func lastError(h []history.Op, x wait) string {
 	for _, op := range slices.Backward(h) {
 		if op.ID.Client == x.Client.Ordinal() && op.Note != "" && sim.Time(op.ReturnedAt) > x.since {
-			return fmt.Sprintf("; its last error was: %.300s", op.Note)
+			return fmt.Sprintf("%.300s", op.Note)
 		}
 	}
 	return ""

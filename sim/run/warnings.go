@@ -3,12 +3,13 @@ package run
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
+	"distsim/internal/advice"
 	"distsim/internal/guests"
+	"distsim/internal/lazyregexp"
 	"distsim/internal/nodenames"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -32,7 +33,7 @@ type Unserved struct {
 const mostCounted = 64
 
 // numbers matches what differs between occurrences of one error: numbers, addresses, durations and ids.
-var numbers = regexp.MustCompile(`\b(0x)?[0-9a-f-]*\d[0-9a-f.:-]*|\d[\d.]*`)
+var numbers = lazyregexp.New(`\b(0x)?[0-9a-f-]*\d[0-9a-f.:-]*|\d[\d.]*`)
 
 // count adds to a list, which is ordered by masked text. Of equal texts it keeps the least, so the order of runs does
 // not matter.
@@ -156,7 +157,7 @@ func (c *Coverage) oftenStarved() bool { return c.Starved >= 3 && 3*c.Starved >=
 func (c *Coverage) neverServed() string {
 	for _, u := range c.Unserved {
 		if n := total(u.Errors); u.Runs == c.Runs && n > 0 {
-			return fmt.Sprintf("%s had %s in %s, and none succeeded%s", u.Client, counted(n, "operation", "operations"), plural(c.Runs, "run"), mainError(u.Errors))
+			return fmt.Sprintf("%s had %s in %s, and none succeeded%s", u.Client, counted(n, "operation", "operations"), plural(c.Runs, "run"), c.mainError(u.Errors))
 		}
 	}
 	return ""
@@ -170,13 +171,13 @@ func total(list []Counted) (n int) {
 }
 
 // mainError continues a sentence with the most frequent error and, if that has a known one, its remedy.
-func mainError(errs []Counted) string {
+func (c *Coverage) mainError(errs []Counted) string {
 	if len(errs) == 0 {
 		return ""
 	}
 	text := commonest(errs, 1)[0].Text
 	if strings.Contains(text, "certificate has expired or is not yet valid") {
-		text += "; the simulated clock starts at 2024-01-01 unless Config.Date sets another date"
+		text += "; the simulated clock starts at 2024-01-01" + advice.SetDate.After(" ", c.Audience)
 	}
 	return "; the most frequent error: " + text
 }
@@ -188,15 +189,15 @@ func (c *Coverage) doubts() (all []string) {
 		all = append(all, c.Vacuous())
 	case c.Vacuous() != "": // several runs fail for that
 	case c.NeedsSuccess && len(top) > 0 && 2*top[0].Times > c.Operations:
-		all = append(all, fmt.Sprintf("%s of %s did not succeed%s", phrase.Thousands(total(c.Errors)), counted(c.Operations, "operation", "operations"), mainError(c.Errors)))
+		all = append(all, fmt.Sprintf("%s of %s did not succeed%s", phrase.Thousands(total(c.Errors)), counted(c.Operations, "operation", "operations"), c.mainError(c.Errors)))
 	}
 	if c.NeedsSuccess && c.Vacuous() == "" && c.oftenStarved() {
 		all = append(all, fmt.Sprintf("in %s of %s no operation succeeded until the faults had ended, so those runs tested little; "+
-			"let the clients reconnect sooner, or use fewer faults or a longer fault phase", phrase.Thousands(c.Starved), counted(c.Runs, "run", "runs")))
+			"let the clients reconnect sooner, or %s", phrase.Thousands(c.Starved), counted(c.Runs, "run", "runs"), advice.FewerFaults.For(c.Audience)))
 	}
 	if c.NeedsSuccess && c.Vacuous() == "" && c.Operations > 0 && c.seldomRecovered() {
 		all = append(all, fmt.Sprintf("in %s of %s with a restart no operation succeeded after it, so lost data would go unseen; "+
-			"let the clients work for longer than a boot takes, or add an audit", phrase.Thousands(c.Restarted-c.Recovered), counted(c.Restarted, "run", "runs")))
+			"let the clients work for longer than a boot takes, or %s", phrase.Thousands(c.Restarted-c.Recovered), counted(c.Restarted, "run", "runs"), advice.AddAudit.For(c.Audience)))
 	}
 	for _, u := range c.Unserved {
 		if c.NeedsSuccess && c.Operations > 0 && u.Runs == c.Runs && len(u.Errors) == 0 {

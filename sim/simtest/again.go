@@ -2,89 +2,76 @@ package simtest
 
 import (
 	"cmp"
-	"maps"
-	"slices"
-	"sync"
 	"testing"
 
 	"distsim/faults"
-	"distsim/internal/testrunner"
+	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/run"
 )
 
-// firstRuns are those of a sweep's first seeds, which run again. Seeds may run in parallel.
+// firstRuns are those of a sweep's first seeds, which run again. The zero value has none.
 type firstRuns struct {
-	from, to uint64
-	mu       sync.Mutex
-	results  map[uint64]*run.Result
-	done     bool
-
+	hunt.Repeats
+	done       bool
 	guestsOnly bool // runs without guests are not repeated
 }
 
-// newFirstRuns is nil if there is nothing to compare: one seed alone is somebody's replay.
-func newFirstRuns(o order, repeat int) *firstRuns {
+// cover chooses the seeds. One seed alone is a replay, so it is not repeated.
+func (f *firstRuns) cover(o order, repeat int) {
 	if repeat < 0 || o.from == o.to && o.chosen {
-		return nil
+		return
 	}
-	more := min(uint64(cmp.Or(repeat, defaultRepeat)-1), o.to-o.from)
-	return &firstRuns{from: o.from, to: o.from + more, results: map[uint64]*run.Result{}, guestsOnly: repeat == 0 || o.from == o.to}
+	f.From, f.Count = o.from, 1+min(uint64(cmp.Or(repeat, hunt.RepeatedSeeds)-1), o.to-o.from)
+	f.guestsOnly = repeat == 0 || o.from == o.to
 }
+
+func (f *firstRuns) last() uint64 { return f.From + f.Count - 1 }
 
 // enter keeps a run that holds, if it is one of the first.
 func (f *firstRuns) enter(o *Outcome) {
-	if f == nil || o == nil || o.Failed() || o.Plan.Seed < f.from || o.Plan.Seed > f.to || f.guestsOnly && !o.Result.Guests.Any() {
-		return
+	if o != nil && !o.Failed() && (!f.guestsOnly || o.Result.Guests.Any()) {
+		f.Keep(o.Result)
 	}
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	f.results[o.Plan.Seed] = o.Result
 }
 
-// repeat runs the first seeds again once all of them have run, the last one first: what earlier runs
-// have left behind is not what it was then.
+// repeat runs the first seeds again once all of them have run.
 func (r *runner) repeat(t *testing.T, last uint64) (ok bool) {
 	t.Helper()
-	f := r.first
-	if f == nil || f.done || last < f.to || f.guestsOnly && len(f.results) == 0 {
+	f := &r.first
+	if f.Count == 0 || f.done || last < f.last() || f.guestsOnly && f.Empty() {
 		return true
 	}
 	f.done = true
 	if r.cfg.Repeat == 0 || r.cfg.repeatsByDefault {
-		for _, seed := range testrunner.TooExpensive(slices.Collect(maps.Values(f.results))) {
-			delete(f.results, seed)
-		}
+		f.DropExpensive()
 	}
-	return t.Run("again", func(t *testing.T) {
-		t.Helper()
-		for seed := f.to; seed >= f.from && !t.Failed(); seed-- {
-			if first := f.results[seed]; first != nil {
-				r.retrace(t, seed, first)
-			}
-			if seed == 0 {
-				break
-			}
-		}
-	})
+	return t.Run("again", r.retrace)
 }
 
 // retrace fails the test if a seed takes another course than the first time.
-func (r *runner) retrace(t *testing.T, seed uint64, first *run.Result) {
+func (r *runner) retrace(t *testing.T) {
 	t.Helper()
-	tr, err := r.cfg.trial(faults.Plan{Version: faults.Version, Seed: seed}, func(w *sim.World) { r.build(t, w) }, run.Options{})
-	if err != nil {
-		fatalf(t, "simtest: %v", err)
+	again := func(seed uint64, opt run.Options) (*run.Result, error) {
+		tr, err := r.cfg.trial(faults.Plan{Version: faults.Version, Seed: seed}, func(w *sim.World) { r.build(t, w) }, run.Options{})
+		if err != nil {
+			return nil, err
+		}
+		return tr.again(opt)
 	}
-	unsteady, err := run.Retrace(first, tr.again, seed == r.first.from)
-	switch {
-	case err != nil:
-		fatalf(t, "simtest: %v", err)
-	case unsteady != nil:
-		errorf(t, "%s violated, seed %d\n  %v\n  see docs/design.md#determinism; to reproduce: SIM_SEEDS=%d-%d go test -run %s\n",
-			run.DeterministicProperty, seed, unsteady, r.first.from, r.first.to, r.site.pattern())
-	case t.Failed():
-		errorf(t, "%s violated, seed %d\n  non-determinism: this seed passed, but reported the error above when it was rerun after other seeds; "+
-			"look for state shared between runs", run.DeterministicProperty, seed)
+	for x, err := range r.first.Run(again) {
+		switch seed := x.First.Plan.Seed; {
+		case err != nil:
+			fatalf(t, "simtest: %v", err)
+		case x.Unsteady != nil:
+			errorf(t, "%s violated, seed %d\n  %v\n  see docs/design.md#determinism; to reproduce: SIM_SEEDS=%d-%d go test -run %s\n",
+				run.DeterministicProperty, seed, x.Unsteady, r.first.From, r.first.last(), r.site.pattern())
+		case t.Failed():
+			errorf(t, "%s violated, seed %d\n  non-determinism: this seed passed, but reported the error above when it was rerun after other seeds; "+
+				"look for state shared between runs", run.DeterministicProperty, seed)
+		}
+		if t.Failed() {
+			return
+		}
 	}
 }

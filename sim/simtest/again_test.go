@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"distsim/faults"
+	"distsim/internal/hunt"
 	"distsim/sim"
 )
 
@@ -23,7 +24,7 @@ func TestLeaksFailATest(t *testing.T) {
 // repeating is a short test that wants its first seeds to run again.
 func repeating() Config {
 	cfg := calm()
-	cfg.Repeat = defaultRepeat
+	cfg.Repeat = hunt.RepeatedSeeds
 	return cfg
 }
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/run"
 )
@@ -13,7 +14,7 @@ import (
 var midnight = time.Unix(0, sim.WallEpoch)
 
 // ticking is a meter on which each reading takes so much wall time and CPU time.
-func ticking(wall, cpu time.Duration) meter {
+func ticking(wall, cpu time.Duration) hunt.Meter {
 	var n time.Duration
 	return func() (time.Time, time.Duration) {
 		n++
@@ -29,26 +30,28 @@ func TestBudgetEndsASweep(t *testing.T) {
 		order              order
 		wall, cpu, timeout time.Duration
 		batches            int
-		why                ending
+		why                hunt.Ending
 	}{
-		"default":                   {Standard(), order{}, s, s, 0, 40, budgetSpent},
-		"on a busy machine":         {Standard(), order{}, 4 * s, s, 0, 40, budgetSpent},
-		"beside other tests":        {Standard(), order{}, s, 4 * s, 0, 40, budgetSpent},
-		"halfway to the timeout":    {Standard(), order{}, s, s, 21 * s, 9, deadlineNear},
-		"Config.Seeds":              {seeds(5000), order{}, s, s, 0, 1000, goesOn},
-		"SIM_SEEDS":                 {Standard(), order{chosen: true}, s, s, 0, 1000, goesOn},
-		"SIM_SEEDS and a timeout":   {Standard(), order{chosen: true}, s, s, 101 * s, 94, deadlineNear},
-		"SIM_TIME":                  {Standard(), order{keepOn: 90 * s}, s, s, 0, 89, timeIsUp},
-		"a model of the test's own": {Config{Seeds: standardSeeds}, order{}, s, s, 0, 1000, goesOn},
+		"default":                   {Standard(), order{}, s, s, 0, 40, hunt.BudgetSpent},
+		"on a busy machine":         {Standard(), order{}, 4 * s, s, 0, 40, hunt.BudgetSpent},
+		"beside other tests":        {Standard(), order{}, s, 4 * s, 0, 40, hunt.BudgetSpent},
+		"halfway to the timeout":    {Standard(), order{}, s, s, 21 * s, 9, hunt.DeadlineNear},
+		"Config.Seeds":              {seeds(5000), order{}, s, s, 0, 1000, hunt.GoesOn},
+		"SIM_SEEDS":                 {Standard(), order{chosen: true}, s, s, 0, 1000, hunt.GoesOn},
+		"SIM_SEEDS and a timeout":   {Standard(), order{chosen: true}, s, s, 101 * s, 94, hunt.DeadlineNear},
+		"SIM_TIME":                  {Standard(), order{keepOn: 90 * s}, s, s, 0, 89, hunt.TimeIsUp},
+		"SIM_CPU_TIME":              {Standard(), order{cpuTime: 70 * s}, 4 * s, s, 0, 70, hunt.BudgetSpent},
+		"SIM_CPU_TIME and SIM_TIME": {Config{}, order{cpuTime: 7 * s, keepOn: 90 * s}, s, s, 0, 7, hunt.BudgetSpent},
+		"a model of the test's own": {Config{Seeds: standardSeeds}, order{}, s, s, 0, 1000, hunt.GoesOn},
 	} {
 		r := &runner{cfg: c.cfg, meter: ticking(c.wall, c.cpu)}
 		var deadline time.Time
 		if c.timeout > 0 {
 			deadline = midnight.Add(c.timeout)
 		}
-		b, batches, why := r.newBudget(c.order, midnight, deadline), 0, goesOn
-		for ; why == goesOn && batches < 1000; batches++ {
-			why = b.after(0, false)
+		b, batches, why := r.newBudget(c.order, midnight, deadline), 0, hunt.GoesOn
+		for ; why == hunt.GoesOn && batches < 1000; batches++ {
+			why = b.After(0, false)
 		}
 		if batches != c.batches || why != c.why {
 			t.Errorf("%s: ended after %d batches with reason %d, want %d and %d", name, batches, why, c.batches, c.why)
@@ -58,15 +61,15 @@ func TestBudgetEndsASweep(t *testing.T) {
 
 func TestOnlyWorkEndsASweepThatAwaitsCoverage(t *testing.T) {
 	b := (&runner{cfg: Standard(), meter: ticking(time.Hour, time.Hour)}).newBudget(order{}, midnight, time.Time{})
-	if slow, worked := b.after(0, true), b.after(sweepBudget, true); slow != goesOn || worked != budgetSpent {
-		t.Errorf("got the reasons %d on a slow machine and %d after the guests' work, want %d and %d", slow, worked, goesOn, budgetSpent)
+	if slow, worked := b.After(0, true), b.After(hunt.DefaultCPUTime, true); slow != hunt.GoesOn || worked != hunt.BudgetSpent {
+		t.Errorf("got the reasons %d on a slow machine and %d after the guests' work, want %d and %d", slow, worked, hunt.GoesOn, hunt.BudgetSpent)
 	}
 }
 
 func TestLongSweepShowsProgress(t *testing.T) {
 	b := (&runner{meter: ticking(10*time.Second, 0)}).newBudget(order{}, midnight, time.Time{})
 	for i, want := range []string{"", "simtest: TestX: no violations in seeds 1-7 so far (20s)\n", ""} {
-		if b.after(0, false); b.progress("TestX", "no violations", 1, 7) != want {
+		if b.After(0, false); b.progress("TestX", "no violations", 1, 7) != want {
 			t.Errorf("after batch %d: want the line %q", i+1, want)
 		}
 	}

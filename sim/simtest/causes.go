@@ -13,6 +13,7 @@ import (
 	"distsim/checker"
 	"distsim/faults"
 	"distsim/internal/cause"
+	"distsim/internal/hunt"
 	"distsim/internal/shrunk"
 	"distsim/sim/run"
 )
@@ -23,51 +24,41 @@ type ledger struct {
 	keepGoing bool
 
 	mu     sync.Mutex
-	known  []cause.Tally
-	groups []*group          // of the new causes
-	plans  map[string]string // by name: a file that fails with that new cause
-	halted bool              // a failure has ended the sweep in spite of keepGoing
+	known  hunt.Known
+	groups hunt.Groups            // of the new causes
+	shown  map[string]reportedRun // by the name of a group, if one of its runs has been reported in full
+	noted  map[string]bool        // likewise, if it has been announced
+	plans  map[string]string      // by name: a file that fails with that new cause
+	halted bool                   // a failure has ended the sweep in spite of keepGoing
 }
 
-// A group is the failing runs whose first new cause is the same.
-type group struct {
-	name     string
-	also     []string // the further new causes in those runs
-	seeds    []uint64 // in order
-	smallest size     // of those seeds
-	told     bool     // one of its runs has been reported in full
-	shown    size     // that run, after shrinking
-	noted    bool     // it has been announced
+// A reportedRun is one that has been reported in full, after shrinking.
+type reportedRun struct {
+	hunt.Size
+	file string // of its plan; "": it has none
 }
 
-// size orders failing runs.
-type size struct {
-	faults, operations int
-	seed               uint64
-	file               string // of its plan; "": it has none
+func sizeOf(r *run.Result) hunt.Size {
+	return hunt.Size{Faults: len(r.Plan.Faults), Operations: r.History.Ops, Seed: r.Plan.Seed}
 }
 
-func sizeOf(r *run.Result, file string) size {
-	return size{len(r.Plan.Faults), r.History.Ops, r.Plan.Seed, file}
-}
-
-func (s size) less(other size) bool {
-	return cmp.Or(s.faults-other.faults, s.operations-other.operations, cmp.Compare(s.seed, other.seed)) < 0
+func (l *ledger) told(g *hunt.Group) bool {
+	_, told := l.shown[g.Name]
+	return told
 }
 
 // open reads the known causes of a test, unless the environment turns them off.
 func (l *ledger) open(s site, o order, keepGoing bool) error {
 	l.file, l.keepGoing = path.Join(s.folder(), cause.FileName), *cmp.Or(o.keepGoing, &keepGoing)
+	l.noted = map[string]bool{}
 	if o.known != nil && !*o.known {
 		return nil
 	}
-	known, err := cause.Read(filepath.FromSlash(l.file))
+	known, err := hunt.ReadKnown(filepath.FromSlash(l.file))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, syscall.ENOTDIR) {
 		return err
 	}
-	for _, e := range known {
-		l.known = append(l.known, cause.Tally{Entry: e})
-	}
+	l.known = known
 	return nil
 }
 
@@ -89,25 +80,15 @@ func (o *Outcome) causes() []string {
 	return names
 }
 
-// tally is that of a known cause; nil for any other.
-func (l *ledger) tally(name string) *cause.Tally {
-	for i := range l.known {
-		if l.known[i].Name == name {
-			return &l.known[i]
-		}
-	}
-	return nil
-}
-
 // sort divides the causes of a failed run, and puts its first new finding first.
-func (l *ledger) sort(o *Outcome) (known []*cause.Tally) {
+func (l *ledger) sort(o *Outcome) (known []string) {
 	o.fresh = nil
 	for i, name := range o.causes() {
-		k := l.tally(name)
+		k := l.known.Find(name)
 		switch {
 		case name == "":
 		case k != nil && !o.troubled:
-			known = append(known, k)
+			known = append(known, name)
 		case o.fresh == nil:
 			f := o.Findings[i]
 			o.Findings = slices.Insert(slices.Delete(o.Findings, i, i+1), 0, f)
@@ -136,29 +117,28 @@ func (l *ledger) enter(o *Outcome, a attempt) (_ standing, name string) {
 	if a.whole || a.again {
 		return isReported, ""
 	}
-	for _, k := range known {
-		l.count(k, o, a)
+	if a.swept {
+		l.known.CountSeed(o.Plan.Seed, known)
+	} else {
+		l.known.CountPlan(known)
 	}
 	l.ranPlan(a.file, a.plan, o.causes())
 	if len(o.fresh) == 0 && len(known) > 0 {
-		return isKnown, known[0].Name
+		return isKnown, known[0]
 	}
 	if len(o.fresh) == 0 {
 		return isReported, ""
 	}
-	g := l.group(o.fresh)
+	g := l.groups.Of(o.fresh...)
 	if a.swept {
-		if s := sizeOf(o.Result, ""); len(g.seeds) == 0 || s.less(g.smallest) {
-			g.smallest = s
-		}
-		g.seeds = inserted(g.seeds, o.Plan.Seed)
+		g.AddSeed(sizeOf(o.Result))
 	}
 	if o.troubled || slices.ContainsFunc(o.Findings, endsSweep) {
 		l.halted = true
 		return isReported, ""
 	}
-	if l.keepGoing && (a.swept || g.told) {
-		return isCounted, g.name
+	if l.keepGoing && (a.swept || l.told(g)) {
+		return isCounted, g.Name
 	}
 	return isReported, ""
 }
@@ -169,39 +149,6 @@ func endsSweep(f Finding) bool {
 	return f.Property == run.DeterministicProperty || f.Property == run.HangProperty || f.Property == testProperty && f.Verdict.Broken()
 }
 
-func (l *ledger) count(k *cause.Tally, o *Outcome, a attempt) {
-	if !a.swept {
-		k.OtherPlan = true
-		return
-	}
-	k.Count++
-	k.Seeds = inserted(k.Seeds, o.Plan.Seed)
-	k.Seeds = k.Seeds[:min(len(k.Seeds), cause.NamedSeeds)]
-}
-
-// inserted adds an element to a sorted set.
-func inserted[T cmp.Ordered](sorted []T, x T) []T {
-	at, found := slices.BinarySearch(sorted, x)
-	if found {
-		return sorted
-	}
-	return slices.Insert(sorted, at, x)
-}
-
-// group returns that of a run with these new causes.
-func (l *ledger) group(names []string) *group {
-	at := slices.IndexFunc(l.groups, func(g *group) bool { return g.name == names[0] })
-	if at < 0 {
-		at = len(l.groups)
-		l.groups = append(l.groups, &group{name: names[0]})
-	}
-	g := l.groups[at]
-	for _, name := range names[1:] {
-		g.also = inserted(g.also, name)
-	}
-	return g
-}
-
 // reported takes note of the plans of a run that has been reported in full. They run first next time, so the causes
 // of the shrunk one count too.
 func (l *ledger) reported(o *Outcome) {
@@ -210,18 +157,22 @@ func (l *ledger) reported(o *Outcome) {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	g, shown := l.group(o.fresh), sizeOf(o.Result, o.file)
+	g, run := l.groups.Of(o.fresh...), reportedRun{sizeOf(o.Result), o.file}
 	l.notePlan(o.fresh, o.file)
+	if s := o.small; s != nil {
+		run.Faults, run.Operations = s.why.Size.Faults, s.why.Size.Operations
+	}
 	if s := o.small; s != nil && s.shrunk && s.files.plan != "" {
 		names := l.newCauses(s.run)
-		l.group(append([]string{g.name}, slices.DeleteFunc(slices.Clone(names), func(name string) bool { return name == g.name })...))
+		l.groups.Of(append([]string{g.Name}, names...)...)
 		l.notePlan(names, s.files.plan)
-		shown = size{s.why.Size.Faults, s.why.Size.Operations, o.Plan.Seed, s.files.plan}
-	} else if s != nil {
-		shown.faults, shown.operations = s.why.Size.Faults, s.why.Size.Operations
+		run.file = s.files.plan
 	}
-	if !g.told || shown.less(g.shown) {
-		g.told, g.shown = true, shown
+	if l.shown == nil {
+		l.shown = map[string]reportedRun{}
+	}
+	if !l.told(g) || run.Less(l.shown[g.Name].Size) {
+		l.shown[g.Name] = run
 	}
 }
 
@@ -231,7 +182,7 @@ func (l *ledger) newCauses(r *run.Result) (names []string) {
 	if cause.NeedsStories(r) {
 		o.stories = r.Stories()
 	}
-	return slices.DeleteFunc(o.causes(), func(name string) bool { return name == "" || l.tally(name) != nil })
+	return slices.DeleteFunc(o.causes(), func(name string) bool { return name == "" || l.known.Find(name) != nil })
 }
 
 func (l *ledger) notePlan(names []string, file string) {
@@ -283,15 +234,8 @@ func (l *ledger) mustKeep(o *Outcome) string {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if len(l.known) == 0 && (!l.keepGoing || len(l.groups) < 2) {
+	if len(l.known) == 0 && (!l.keepGoing || len(l.groups.All) < 2) {
 		return ""
 	}
 	return o.fresh[0]
-}
-
-// sorted returns the groups in the order of their first seeds, after those that only saved plans have.
-func (l *ledger) sorted() []*group {
-	return slices.SortedStableFunc(slices.Values(l.groups), func(a, b *group) int {
-		return slices.Compare(a.seeds[:min(1, len(a.seeds))], b.seeds[:min(1, len(b.seeds))])
-	})
 }

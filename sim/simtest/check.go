@@ -18,7 +18,7 @@ import (
 // is saved in testdata/sim/<Test>, and runs first until it passes.
 //
 // The flag -rapid.checks sets the number of plans, and -rapid.seed which ones; without it, every go
-// test generates different plans. SIM_SEED, SIM_SEEDS and SIM_TIME are ignored; SIM_PLAN applies.
+// test generates different plans. SIM_SEED, SIM_SEEDS and the limits of time are ignored; SIM_PLAN applies.
 // build may run many times, and must not reuse state between calls.
 func Check(t *testing.T, cfg Config, build func(w *sim.World)) {
 	t.Helper()
@@ -52,8 +52,7 @@ func Check(t *testing.T, cfg Config, build func(w *sim.World)) {
 		h.report(t, r)
 		return
 	}
-	h.seen.demand(t)
-	h.seen.requireSuccess(t, cfg.Judge, false)
+	h.seen.fail(t, h.seen.sweep(cfg.Judge), "the plans")
 	verdict := "PASS, no violations in"
 	if t.Failed() {
 		verdict = "FAIL (see above) after"
@@ -61,8 +60,8 @@ func Check(t *testing.T, cfg Config, build func(w *sim.World)) {
 	say(t, fmt.Sprintf("simtest: %s: %s %s\n%s", t.Name(), verdict, count(h.seen.coverage.Runs, "plan"), h.seen.covered(cfg)))
 }
 
-// hunt is a property over plans: none of them fails.
-type hunt struct {
+// search is a property over plans: none of them fails.
+type search struct {
 	cfg     Config
 	model   faults.Model // that plans are drawn from
 	build   func(w *sim.World)
@@ -91,8 +90,8 @@ type verdict struct {
 }
 
 // newHunt draws plans from a space (see Config.space).
-func newHunt(cfg, space Config, build func(w *sim.World)) *hunt {
-	return &hunt{cfg: cfg.complete(), model: space.Faults, build: build, plans: plansOf(space, space.Faults.Servers), known: map[string]*verdict{}, seen: &sightings{}, hung: &hung{}}
+func newHunt(cfg, space Config, build func(w *sim.World)) *search {
+	return &search{cfg: cfg.complete(), model: space.Faults, build: build, plans: plansOf(space, space.Faults.Servers), known: map[string]*verdict{}, seen: &sightings{}, hung: &hung{}}
 }
 
 // add lets build, if there is one, add to a world.
@@ -103,7 +102,7 @@ func add(build func(w *sim.World), w *sim.World) {
 }
 
 // property fails if the plan that t draws does.
-func (h *hunt) property(t *rapid.T) {
+func (h *search) property(t *rapid.T) {
 	t.Helper()
 	plan := h.plans.Draw(t, "plan")
 	if h.hung.outcome != nil && h.hung.plan != plan.GoString() {
@@ -124,7 +123,7 @@ func (h *hunt) property(t *rapid.T) {
 }
 
 // judge runs a plan, unless it has been run: a run is a function of its plan.
-func (h *hunt) judge(plan faults.Plan) *verdict {
+func (h *search) judge(plan faults.Plan) *verdict {
 	name := plan.GoString()
 	if v := h.known[name]; v != nil {
 		return v
@@ -153,7 +152,7 @@ func (h *hunt) judge(plan faults.Plan) *verdict {
 }
 
 // run runs a plan.
-func (h *hunt) run(plan faults.Plan) (*trial, error) {
+func (h *search) run(plan faults.Plan) (*trial, error) {
 	tr, err := h.cfg.trial(plan, h.build, run.Options{})
 	if err == nil {
 		err = tr.Run()
@@ -162,14 +161,14 @@ func (h *hunt) run(plan faults.Plan) (*trial, error) {
 }
 
 // fails reports whether a plan breaks what failed first.
-func (h *hunt) fails(plan faults.Plan) bool {
+func (h *search) fails(plan faults.Plan) bool {
 	return slices.Contains(h.judge(plan).broken, h.broken)
 }
 
 // smallest is the plan that rapid ended with, unless delta debugging leaves fewer
 // faults of it or of the one that was found first: making a fault milder
 // may make another superfluous, and a smaller seed may need another.
-func (h *hunt) smallest() faults.Plan {
+func (h *search) smallest() faults.Plan {
 	bounds := h.cfg.bounds(h.model)
 	return triage.FewestFaults([]faults.Plan{*h.failing, *h.first}, &h.model, func(p faults.Plan) bool {
 		return bounds.Check(p.Faults, h.first.Faults) == nil && h.fails(p)
@@ -177,7 +176,7 @@ func (h *hunt) smallest() faults.Plan {
 }
 
 // report fails t with what the smallest failing plan shows.
-func (h *hunt) report(t *testing.T, r *runner) {
+func (h *search) report(t *testing.T, r *runner) {
 	t.Helper()
 	how, outcome, err := h.explain()
 	if err != nil {
@@ -189,7 +188,7 @@ func (h *hunt) report(t *testing.T, r *runner) {
 
 // explain runs the smallest failing plan once more, with records, and says how it was found. One that
 // hangs is told as it is.
-func (h *hunt) explain() (how string, o *Outcome, err error) {
+func (h *search) explain() (how string, o *Outcome, err error) {
 	if o := h.hung.outcome; o != nil {
 		return fmt.Sprintf("not shrunk, because each run would hang: %#v\n", *h.failing), o, nil
 	}

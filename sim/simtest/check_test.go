@@ -139,7 +139,7 @@ func TestShrinkingHoldsOnToTheProperty(t *testing.T) {
 }
 
 // huntIn is a hunt in the world that build makes.
-func huntIn(t *testing.T, cfg Config, build func(w *sim.World)) *hunt {
+func huntIn(t *testing.T, cfg Config, build func(w *sim.World)) *search {
 	t.Helper()
 	space, err := cfg.space(build)
 	if err != nil {

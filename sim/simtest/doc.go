@@ -56,6 +56,7 @@
 //	SIM_SEED=7       run only this seed, and no saved plans
 //	SIM_SEEDS=1-500  run only these seeds (500 means 1-500), and no saved plans
 //	SIM_TIME=10m     run seeds for this long, from 1 or from the start of SIM_SEEDS
+//	SIM_CPU_TIME=10m the same in CPU time
 //	SIM_PLAN=FILE    run only this plan, and print a transcript; fails if the same
 //	                 build recorded a different trace hash
 //	SIM_BREAK=126    with SIM_PLAN, in a debugger: stop before the step that begins

@@ -15,13 +15,14 @@ type order struct {
 	from, to uint64        // the seeds, both inclusive
 	chosen   bool          // SIM_SEED or SIM_SEEDS: those seeds and nothing else
 	keepOn   time.Duration // SIM_TIME: how long to try seeds; 0: until all are tried
+	cpuTime  time.Duration // SIM_CPU_TIME: the same in CPU time
 	shrink   time.Duration // SIM_SHRINK: how long to look for a smaller failure; 0: not at all
 
 	keepGoing *bool // SIM_KEEP_GOING; nil: as Config says
 	known     *bool // SIM_KNOWN: false ignores the file of known causes
 }
 
-// fromEnvironment reads SIM_PLAN, SIM_BREAK, SIM_SEED, SIM_SEEDS, SIM_TIME, SIM_SHRINK, SIM_KEEP_GOING and SIM_KNOWN.
+// fromEnvironment reads SIM_PLAN, SIM_BREAK, SIM_SEED, SIM_SEEDS, SIM_TIME, SIM_CPU_TIME, SIM_SHRINK, SIM_KEEP_GOING and SIM_KNOWN.
 // An empty variable counts as unset; a bad one is an error that says what would be good.
 func fromEnvironment(getenv func(string) string, seeds int) (order, error) {
 	o := order{plan: getenv("SIM_PLAN"), from: 1, to: uint64(max(seeds, 1))}
@@ -30,6 +31,10 @@ func fromEnvironment(getenv func(string) string, seeds int) (order, error) {
 		return o, err
 	}
 	if err := atMostOne("SIM_PLAN", o.plan, "SIM_SEED", seed, "SIM_TIME", keepOn); err != nil {
+		return o, err
+	}
+	cpuTime := getenv("SIM_CPU_TIME")
+	if err := atMostOne("SIM_PLAN", o.plan, "SIM_SEED", seed, "SIM_CPU_TIME", cpuTime); err != nil {
 		return o, err
 	}
 	var err error
@@ -58,9 +63,13 @@ func fromEnvironment(getenv func(string) string, seeds int) (order, error) {
 	if err == nil && keepOn != "" {
 		o.keepOn, err = parseTime(keepOn)
 		err = named("SIM_TIME", keepOn, "a duration such as 30s or 10m", err)
-		if span == "" {
-			o.to = 1<<64 - 1 // new seeds for as long as there is time
-		}
+	}
+	if err == nil && cpuTime != "" {
+		o.cpuTime, err = parseTime(cpuTime)
+		err = named("SIM_CPU_TIME", cpuTime, "a duration such as 30s or 10m", err)
+	}
+	if span == "" && keepOn+cpuTime != "" {
+		o.to = 1<<64 - 1 // new seeds for as long as there is time
 	}
 	return o, err
 }

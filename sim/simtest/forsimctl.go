@@ -6,20 +6,21 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/testrunner"
+	"distsim/internal/advice"
+	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/transcript/phrase"
 )
 
-func init() {
-	testrunner.New = func(config any, build func(*sim.World)) (testrunner.Runner, error) {
-		cfg := config.(Config)
-		return &forSimctl{cfg.complete(), build}, cfg.check()
-	}
+// ForSimctl makes a test that simctl runs in its own process. build must be safe for parallel runs.
+// It is not part of the API, and may change in any version.
+func ForSimctl(cfg Config, build func(*sim.World), who advice.Audience) (hunt.Test, error) {
+	cfg.audience = who
+	return &forSimctl{cfg.complete(), build}, cfg.check()
 }
 
-// forSimctl is a test that simctl runs in its own process; see [testrunner.Runner].
+// forSimctl implements [hunt.Test].
 type forSimctl struct {
 	cfg   Config
 	build func(*sim.World)
@@ -35,7 +36,7 @@ func (f *forSimctl) RunWithoutFaults(plan faults.Plan, opt run.Options) (*run.Re
 	return cfg.result(plan, f.build, opt)
 }
 
-func (f *forSimctl) Control(watch func(string)) (c testrunner.Control) {
+func (f *forSimctl) Control(watch func(string)) (c hunt.Control) {
 	if !f.cfg.Adapt {
 		return c
 	}
@@ -50,7 +51,7 @@ func (f *forSimctl) Control(watch func(string)) (c testrunner.Control) {
 	c.Doubtful = control.Failed || idle || len(c.Warnings) > 0
 	c.Work = map[string]time.Duration{}
 	for name, work := range control.Work {
-		c.Work[name] = duration(work)
+		c.Work[name] = hunt.WorkTime(work)
 	}
 	return c
 }
@@ -71,51 +72,28 @@ func progressOf(watch func(string)) sim.Invariant {
 	})
 }
 
-func (*forSimctl) CPUTime() time.Duration {
-	_, cpu := realMeter()
-	return cpu
-}
+func (f *forSimctl) Seeds() uint64 { return uint64(f.cfg.Seeds) }
 
-func (f *forSimctl) Defaults() (seeds uint64, cpu time.Duration) {
-	return uint64(f.cfg.Seeds), sweepBudget
-}
-
-func (f *forSimctl) Budget(workers int) func(*testrunner.Totals) bool {
-	b := startBudget(realMeter, workers)
-	b.cpu = sweepBudget
-	return func(t *testrunner.Totals) bool {
-		if b.spent == 0 { // a resumed hunt goes on with what it has left
-			b.before = time.Duration(t.SpentNS)
-		}
-		over := b.after(duration(t.Work), false) == budgetSpent
-		t.SpentNS = int64(b.spent)
-		if over {
-			t.StoppedBy = b.name()
-		}
-		return over
-	}
-}
-
-func (f *forSimctl) Conclude(sweep testrunner.Sweep) (lines []string) {
-	s := sightings{Totals: *sweep.Totals, coverage: sweep.Coverage, events: sweep.Events, simulated: sweep.Simulated, violated: sweep.Violated}
-	sweep.Vacuous = s.vacuous(f.cfg.Judge, sweep.WithoutFaults)
-	if !sweep.Failed && sweep.Vacuous == "" {
-		sweep.NotTested = s.untested()
+func (f *forSimctl) Summarize(sweep *hunt.Sweep) {
+	totals := sweep.Totals
+	s := sightings{Totals: *totals, coverage: sweep.Coverage, events: sweep.Events, simulated: sweep.Simulated}
+	if sweep.Verdict() >= hunt.Undecided {
+		totals.NotTested = s.untested()
 		if s.coverage.Runs > 1 {
-			sweep.NotTested = slices.Concat(sweep.NotTested, f.neverCrashed(sweep.Totals), slices.DeleteFunc(f.cfg.untested(f.build), needsGo))
+			totals.NotTested = slices.Concat(totals.NotTested, f.neverCrashed(totals), f.cfg.untested(f.build))
 		}
 	}
-	if sweep.Violated && f.cfg.Judge == nil && s.coverage.Runs == 1 { // the failure is why nothing has succeeded
+	if sweep.Violated() && f.cfg.Judge == nil && s.coverage.Runs == 1 { // the failure is why nothing has succeeded
 		s.coverage.NeedsSuccess = false
 	}
-	for line := range strings.Lines(s.covered(f.cfg) + labelledLines("not tested", sweep.NotTested)) {
-		lines = append(lines, strings.TrimSuffix(strings.TrimPrefix(line, "  "), "\n"))
+	totals.Summary = []string{}
+	for line := range strings.Lines(s.covered(f.cfg) + labelledLines("not tested", totals.NotTested)) {
+		totals.Summary = append(totals.Summary, strings.TrimSuffix(strings.TrimPrefix(line, "  "), "\n"))
 	}
-	return lines
 }
 
 // neverCrashed is a line on the servers that may crash, and have not in any run.
-func (f *forSimctl) neverCrashed(t *testrunner.Totals) []string {
+func (f *forSimctl) neverCrashed(t *hunt.Totals) []string {
 	w := sim.New(sim.Config{})
 	defer w.Close()
 	f.build(w)
@@ -129,15 +107,12 @@ func (f *forSimctl) neverCrashed(t *testrunner.Totals) []string {
 	return []string{"a crash of " + strings.Join(spared, " or ") + ", which no seed had; run more seeds"}
 }
 
-// needsGo reports whether a line of untested names a setting that only a Go test has.
-func needsGo(line string) bool { return strings.HasSuffix(line, setStrictDirs) }
-
 func (f *forSimctl) Report(r *run.Result, want *faults.Expect) string {
 	o := outcomeOf(r, true)
 	o.stories = r.Stories()
 	if differences, sameInputs := r.Differences(want); sameInputs && len(differences) > 0 {
 		o = o.unsteady(differences[0].String())
 	}
-	o.withoutRecords = true
+	o.withoutRecords, o.audience = true, f.cfg.audience
 	return o.Report()
 }

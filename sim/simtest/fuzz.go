@@ -55,7 +55,7 @@ type finds struct {
 }
 
 // tell says what the smallest failing plan shows, and keeps it.
-func (f *finds) tell(h *hunt) string {
+func (f *finds) tell(h *search) string {
 	how, outcome, err := h.explain()
 	if err != nil {
 		return "simtest: " + err.Error()

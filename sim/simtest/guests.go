@@ -22,11 +22,6 @@ const guestShrink = reruns.Full * (time.Second / recordsPerSecond)
 // work is how many records a processor simulates in a time. It is never 0, which would mean a default budget.
 func work(d time.Duration) uint64 { return max(uint64(d.Seconds()*recordsPerSecond), 1) }
 
-// duration is the inverse of work.
-func duration(records uint64) time.Duration {
-	return time.Duration(records) * (time.Second / recordsPerSecond)
-}
-
 // budgets are the work for shrinking a failed run, and that for each later step.
 func (r *runner) budgets(failed *run.Result, limit time.Duration) (shrink, later uint64) {
 	if failed.Guests.Any() && os.Getenv("SIM_SHRINK") == "" {

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"path"
 	"path/filepath"
-	"regexp"
-	"slices"
 	"strings"
 	"testing"
 	"text/tabwriter"
@@ -14,6 +12,8 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/cause"
+	"distsim/internal/hunt"
+	"distsim/internal/lazyregexp"
 )
 
 const (
@@ -26,10 +26,10 @@ func (r *runner) announceCauses(t testing.TB) {
 	if !r.ledger.goesOn() {
 		return
 	}
-	for i, g := range r.ledger.sorted() {
-		if !g.noted && !g.told && len(g.seeds) > 0 && i < causesListed {
-			g.noted = true
-			fmt.Print(printable("simtest: %s: seed %d fails (%s); going on\n", t.Name(), g.seeds[0], g.name))
+	for i, g := range r.ledger.groups.BySeed() {
+		if !r.ledger.noted[g.Name] && !r.ledger.told(g) && len(g.Seeds) > 0 && i < causesListed {
+			r.ledger.noted[g.Name] = true
+			fmt.Print(printable("simtest: %s: seed %d fails (%s); going on\n", t.Name(), g.Seeds[0], g.Name))
 		}
 	}
 }
@@ -39,23 +39,23 @@ func (r *runner) announceCauses(t testing.TB) {
 func (r *runner) reportCauses(t *testing.T, slowest time.Duration) {
 	t.Helper()
 	reported := 0
-	for i, g := range r.ledger.sorted() {
+	for i, g := range r.ledger.groups.BySeed() {
 		t.Fail()
-		if g.told || len(g.seeds) == 0 || reported == causesReported || timeoutShare(t) < slowest {
+		if r.ledger.told(g) || len(g.Seeds) == 0 || reported == causesReported || timeoutShare(t) < slowest {
 			continue
 		}
 		reported++
 		t.Run(fmt.Sprintf("cause-%d", i+1), func(t *testing.T) {
 			t.Helper()
-			r.try(t, attempt{plan: faults.Plan{Version: faults.Version, Seed: g.smallest.seed}, again: true, tell: r.tellSeed(t)})
+			r.try(t, attempt{plan: faults.Plan{Version: faults.Version, Seed: g.Smallest.Seed}, again: true, tell: r.tellSeed(t)})
 			if !t.Failed() {
-				errorf(t, "deterministic violated, seed %d\n  it failed (%s), but passes when it runs again; see docs/design.md#determinism", g.smallest.seed, g.name)
+				errorf(t, "deterministic violated, seed %d\n  it failed (%s), but passes when it runs again; see docs/design.md#determinism", g.Smallest.Seed, g.Name)
 			}
 		})
 	}
 }
 
-var causeSubtest = regexp.MustCompile(`/\^?cause-\d`)
+var causeSubtest = lazyregexp.New(`/\^?cause-\d`)
 
 // selectsCause reports whether -run names a subtest of reportCauses, as tools do that rerun a failed test.
 func selectsCause() bool {
@@ -72,20 +72,15 @@ func (l *ledger) knownLines(ran uint64) string {
 	return text.String()
 }
 
-// sawKnown reports whether a seed has failed with a known cause.
-func (l *ledger) sawKnown() bool {
-	return slices.ContainsFunc(l.known, func(k cause.Tally) bool { return k.Count > 0 })
-}
-
 // goesOn reports whether seeds run although something has failed.
-func (l *ledger) goesOn() bool { return l.keepGoing && !l.halted && len(l.groups) > 0 }
+func (l *ledger) goesOn() bool { return l.keepGoing && !l.halted && len(l.groups.All) > 0 }
 
 // found is what a sweep has found so far, for its progress.
 func (l *ledger) found() string {
 	switch {
-	case len(l.groups) > 0:
-		return count(len(l.groups), "new cause")
-	case l.sawKnown():
+	case len(l.groups.All) > 0:
+		return count(len(l.groups.All), "new cause")
+	case l.known.Seen():
 		return "only known failures"
 	}
 	return "no violations"
@@ -94,7 +89,7 @@ func (l *ledger) found() string {
 // advice ends the output of a test with new causes: their table, and what to do about them.
 func (r *runner) advice() string {
 	l := &r.ledger
-	groups := l.sorted()
+	groups := l.groups.BySeed()
 	if len(groups) == 0 {
 		return ""
 	}
@@ -109,18 +104,18 @@ func (r *runner) advice() string {
 }
 
 // table has a row for each new cause.
-func (l *ledger) table(groups []*group) string {
+func (l *ledger) table(groups []*hunt.Group) string {
 	var text strings.Builder
 	fmt.Fprintf(&text, "%s:\n", count(len(groups), "new cause"))
 	w := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(w, "count\tseeds\tsmallest plan\tcause")
 	for _, g := range groups[:min(len(groups), causesListed)] {
-		seeds := cause.FirstSeeds(g.seeds, uint64(len(g.seeds)))
+		seeds := cause.FirstSeeds(g.Seeds, uint64(len(g.Seeds)))
 		if seeds == "" {
 			seeds = "only saved plans"
 		}
-		fmt.Fprintf(w, "%d\t%s\t%s\t%s\n", len(g.seeds), seeds, g.smallestPlan(), g.name)
-		for _, name := range g.also {
+		fmt.Fprintf(w, "%d\t%s\t%s\t%s\n", len(g.Seeds), seeds, l.smallestPlan(g), g.Name)
+		for _, name := range g.Also {
 			fmt.Fprintf(w, "\t\t\talso: %s\n", name)
 		}
 	}
@@ -131,39 +126,32 @@ func (l *ledger) table(groups []*group) string {
 	return text.String()
 }
 
-func (g *group) smallestPlan() string {
-	if g.shown.file == "" {
-		return fmt.Sprintf("not saved; SIM_SEED=%d (%s)", g.smallest.seed, amounts(g.smallest.faults, g.smallest.operations))
+func (l *ledger) smallestPlan(g *hunt.Group) string {
+	run := l.shown[g.Name]
+	if run.file == "" {
+		return fmt.Sprintf("not saved; SIM_SEED=%d (%s)", g.Smallest.Seed, amounts(g.Smallest.Faults, g.Smallest.Operations))
 	}
-	return fmt.Sprintf("%s (%s)", path.Base(filepath.ToSlash(g.shown.file)), amounts(g.shown.faults, g.shown.operations))
+	return fmt.Sprintf("%s (%s)", path.Base(filepath.ToSlash(run.file)), amounts(run.Faults, run.Operations))
 }
 
 // howToAccept is the lines to paste into the file of known causes; "" if none of the causes can be known.
-func (r *runner) howToAccept(groups []*group) string {
-	var entries cause.Known
-	for _, g := range groups {
-		for _, name := range append([]string{g.name}, g.also...) {
-			if cause.Unknowable(name) != "" || entries.Index(name) >= 0 || r.ledger.tally(name) != nil {
-				continue
-			}
-			e := cause.Entry{Name: name}
-			if plan, err := filepath.Rel(r.site.folder(), r.ledger.plans[name]); err == nil && r.ledger.plans[name] != "" {
-				e.Plan = filepath.ToSlash(plan)
-			}
-			entries = append(entries, e)
+func (r *runner) howToAccept(groups []*hunt.Group) (text string) {
+	plans := map[string]string{}
+	for name, file := range r.ledger.plans {
+		if plan, err := filepath.Rel(r.site.folder(), file); err == nil {
+			plans[name] = filepath.ToSlash(plan)
 		}
 	}
-	if len(entries) == 0 {
-		return ""
+	for _, line := range r.ledger.known.HowToAccept(groups, r.site.fromRoot(r.ledger.file), plans) {
+		text += line + "\n"
 	}
-	return fmt.Sprintf("To accept a cause until it is fixed, add it to %s, with a reason:\n%s",
-		r.site.fromRoot(r.ledger.file), indented("  ", cause.Template(entries, len(r.ledger.known) == 0)))
+	return text
 }
 
 // knownNote is the line about the known causes of a run that is reported all the same.
 func (l *ledger) knownNote(o *Outcome) (text string) {
 	for _, name := range o.causes() {
-		if k := l.tally(name); k != nil {
+		if k := l.known.Find(name); k != nil {
 			text += labelled("known", k.Name+" ("+k.Reason+")")
 		}
 	}

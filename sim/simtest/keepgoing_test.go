@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"distsim/checker"
+	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -268,9 +269,9 @@ func TestBadSwitches(t *testing.T) {
 
 func TestReportsGetHalfOfTheTimeout(t *testing.T) {
 	timeout := midnight.Add(10 * time.Minute)
-	b := &budget{began: midnight, deadline: timeout.Add(-time.Second)}
+	b := &budget{Budget: &hunt.Budget{Began: midnight, Deadline: timeout.Add(-time.Second)}}
 	b.spareTimeForReports(timeout)
-	if want := midnight.Add(5 * time.Minute); !b.deadline.Equal(want) {
-		t.Errorf("the sweep ends at %v, want %v", b.deadline, want)
+	if want := midnight.Add(5 * time.Minute); !b.Deadline.Equal(want) {
+		t.Errorf("the sweep ends at %v, want %v", b.Deadline, want)
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/story"
+	"distsim/internal/advice"
 	"distsim/internal/guests/activity"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/nodenames"
@@ -82,7 +83,7 @@ func (m *message) failure(first Finding, whole bool) {
 		m.line(1, "%s", first.Detail)
 	}
 	if i >= 0 && o.Result.Guests.Sockets() && slices.ContainsFunc(o.stories[i].Steps, func(s story.Step) bool { return strings.Contains(s.Text+s.Note, "…") }) {
-		m.line(1, "%s", cutNote)
+		m.line(1, "%s", m.cutNote())
 	}
 	m.evidence(first)
 	until := cmp.Or(first.Seq, o.World.Trace().Len)
@@ -139,13 +140,15 @@ func (m *message) age(r *run.Result) {
 const explanationLines = 16
 
 // cutNote says where the rest of the texts of guests is.
-const cutNote = "… marks a cut; the trace in the report has more of each text."
+func (m *message) cutNote() string {
+	return "… marks a cut; " + advice.SeeWholeTexts.For(m.o.audience) + "."
+}
 
 // counterexample describes an explained run: the shrunk one, if there is one.
 func (m *message) counterexample(s *small) {
 	m.explanation(s)
 	if s.why.HasCuts() {
-		m.line(0, "%s", cutNote)
+		m.line(0, "%s", m.cutNote())
 	}
 	m.commands(0, s.run.Trace, 0)
 	gap, facts := "", ""

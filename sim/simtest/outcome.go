@@ -7,6 +7,7 @@ import (
 	"distsim/checker"
 	"distsim/checker/story"
 	"distsim/faults"
+	"distsim/internal/advice"
 	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -32,6 +33,8 @@ type Outcome struct {
 	small    *small // nil: the run was neither shrunk nor explained
 
 	troubled bool // the rerun has met an error of the real machine, or has failed the test
+
+	audience advice.Audience // of its report
 
 	withoutRecords bool     // its report leaves out the last records of the trace
 	fresh          []string // the names of its causes that are not known; see ledger.sort

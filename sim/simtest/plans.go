@@ -61,7 +61,7 @@ func plansOf(cfg Config, servers int) *rapid.Generator[faults.Plan] {
 	}
 	model := cfg.Faults
 	if err := firstError(model.CheckKinds(), model.CheckWorld(servers)); err != nil {
-		panic(fmt.Sprintf("simtest: %v", inFaults(err)))
+		panic(fmt.Sprintf("simtest: %v", cfg.inFaults(err)))
 	}
 	model.Servers = servers
 	entries := rapid.SliceOfN(entry(cfg, servers), 0, mostFaults)
@@ -118,7 +118,7 @@ func (c Config) space(build func(w *sim.World)) (Config, error) {
 	model := system.Model
 	model.Servers, model.Clients = w.ServerCount(), len(w.Clients())
 	if err := model.CheckWorld(model.Servers); err != nil {
-		return c, inFaults(err)
+		return c, c.inFaults(err)
 	}
 	space := Config{Faults: model, Chaos: system.Chaos}
 	if len(w.Internals().Guests()) == 0 {

@@ -10,7 +10,8 @@ import (
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/testrunner"
+	"distsim/internal/advice"
+	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/transcript/phrase"
@@ -26,7 +27,7 @@ type sightings struct {
 	skipped  int          // runs that the test has skipped in the middle
 	coverage run.Coverage // of all runs together
 
-	testrunner.Totals
+	hunt.Totals
 	events    uint64
 	simulated time.Duration
 
@@ -50,9 +51,9 @@ func (s *sightings) enter(o *Outcome) {
 	defer s.mu.Unlock()
 	s.coverage.Add(o.Result.Coverage)
 	s.restless.enter(o.Result)
-	s.Add(testrunner.Of(o.Result))
+	s.Add(hunt.TotalsOf(o.Result))
 	s.events, s.simulated = s.events+o.Result.Events, s.simulated+time.Duration(o.Result.End)
-	s.violated = s.violated || o.Result.Verdict().Broken()
+	s.violated = s.violated || slices.ContainsFunc(o.Declared, func(f Finding) bool { return f.Verdict.Broken() })
 	if l := o.Result.Liveness; l != nil {
 		s.countStopped(l.Stopped)
 	}
@@ -79,46 +80,28 @@ func (s *sightings) countStopped(servers []sim.NodeID) {
 	}
 }
 
-// missing are the declared ones, if none of them was ever violated: as in a hunt, one is
-// enough.
-func (s *sightings) missing() []string {
-	if len(s.seen) > 0 {
-		return nil
-	}
-	return s.declared
+// sweep is what the runs have shown. A violation that is neither known nor expected has failed its subtest already.
+func (s *sightings) sweep(judge Judge) *hunt.Sweep {
+	return &hunt.Sweep{Ran: uint64(s.coverage.Runs), Coverage: s.coverage, Totals: &s.Totals, Checker: judge != nil, Expected: s.violated}
 }
 
-// demand fails the test if no run has exercised what it must.
-func (s *sightings) demand(t *testing.T) {
+// fail fails a test for each reason that its runs together have, and no single one.
+func (s *sightings) fail(t testing.TB, sweep *hunt.Sweep, seeds string) {
 	t.Helper()
-	for _, d := range s.coverage.Missing() {
-		errorf(t, "simtest: %v", d)
-	}
-}
-
-// requireSuccess fails a test if no operation succeeded in any run, unless the runs showed a declared
-// violation. A single run is a replay, and only warns, unless the test has only one seed.
-func (s *sightings) requireSuccess(t *testing.T, judge Judge, oneSeed bool) {
-	t.Helper()
-	if why := s.vacuous(judge, oneSeed); why != "" {
-		errorf(t, "simtest: %s", why)
-	}
-}
-
-// vacuous is the error of requireSuccess, or "".
-func (s *sightings) vacuous(judge Judge, oneSeed bool) string {
-	switch c := &s.coverage; {
-	case s.violated || c.Runs == 0 || c.Runs == 1 && !oneSeed:
-	case judge != nil && c.Operations == 0:
-		return fmt.Sprintf("no operation was recorded in %s, so the checker had nothing to check; clients record operations with Invoke, or guest.Do in a guest", count(c.Runs, "run"))
-	case c.Vacuous() != "":
-		slow := ""
-		if s.Work > 0 {
-			slow = "If the service takes minutes to start, set Config.Setup to a client that waits for it.\n"
+	for _, reason := range sweep.Reasons() {
+		switch reason {
+		case hunt.NeverViolated:
+			for _, property := range s.declared {
+				errorf(t, "simtest: %s is expected to fail on some seeds, but holds in all of %s", property, seeds)
+			}
+		case hunt.MissingCoverage:
+			for _, d := range s.coverage.Missing() {
+				errorf(t, "simtest: %v", d)
+			}
+		case hunt.Vacuous:
+			errorf(t, "simtest: %s%s", sweep.WhyVacuous(), sweep.VacuousAdvice())
 		}
-		return c.Vacuous() + "\n" + slow + "If that is expected, set Config.AllowNoSuccess."
 	}
-	return ""
 }
 
 // covered is what the runs have exercised, in lines.
@@ -153,7 +136,7 @@ func (s *sightings) ran(out *strings.Builder, cfg Config) {
 	}
 	line := func(label, text string) { fmt.Fprintf(out, "  %-12s%s\n", label, text) }
 	if s.coverage.Operations == 0 && s.Work > 0 {
-		line("operations", "none recorded; clients record them with guest.Do")
+		line("operations", "none recorded; "+advice.RecordInGuests.For(cfg.audience))
 	}
 	line("simulated", fmt.Sprintf("%v, %s events", s.simulated.Round(time.Millisecond), phrase.Thousands(int(s.events))))
 	checked := slices.DeleteFunc(slices.Clone(s.Checked), func(name string) bool {

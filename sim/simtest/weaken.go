@@ -53,6 +53,9 @@ func Weaken(t *testing.T, cfg Config, build func(w *sim.World), own ...Weakening
 	if err != nil {
 		fatalf(t, "simtest: %v", err)
 	}
+	if !o.chosen && o.keepOn == 0 { // SIM_CPU_TIME does not limit it
+		o.to = uint64(r.cfg.Seeds)
+	}
 	ctx := context.Background()
 	if o.keepOn > 0 {
 		var cancel context.CancelFunc

@@ -6,5 +6,5 @@ import "distsim/scenarios"
 // Scenario is the scenario in the plans of simctl test. Their parameters name the project.
 const Scenario = "compose"
 
-// Open returns the scenario of a project in the working directory. Package cli sets it.
-var Open func(params scenarios.Values) (*scenarios.Scenario, error)
+// An Opener returns the scenario of a project in the working directory.
+type Opener func(params scenarios.Values) (*scenarios.Scenario, error)

@@ -127,7 +127,7 @@ func cells(row scenarios.VaryRow, columns int, tails bool) []any {
 
 // rowVerdict is the verdict on the runs of one row, with the reason if it is unexpected.
 func rowVerdict(rep *scenarios.HuntReport) string {
-	v := huntVerdict(rep)
+	v := huntVerdict(rep, rep.Sweep().Verdict())
 	if v.exit == exitOK || rep.Interrupted {
 		return v.word()
 	}
@@ -138,7 +138,7 @@ func rowVerdict(rep *scenarios.HuntReport) string {
 func experimentVerdict(r *scenarios.VaryReport) verdict {
 	var worst verdict
 	for _, row := range r.Rows {
-		if v := huntVerdict(row.Hunt); v.exit > worst.exit || worst.exit == exitOK && v.expected {
+		if v := huntVerdict(row.Hunt, row.Hunt.Sweep().Verdict()); v.exit > worst.exit || worst.exit == exitOK && v.expected {
 			worst = v
 		}
 	}

@@ -9,29 +9,26 @@ import (
 
 	"distsim/cmd/internal/projects"
 	"distsim/cmd/simctl/internal/subject"
-	"distsim/internal/testrunner"
 	"distsim/scenarios"
 )
 
 // Extend is Main for a program of another name that changes simctl's commands first, as simfleet does.
 func Extend(program string, change func(root *cobra.Command, k Kit), all ...*scenarios.Scenario) int {
-	return start(program, func(root *cobra.Command, k Kit) {
-		projects.Open = k.openProject
-		if change != nil {
-			change(root, k)
-		}
-	}, all)
+	return start(program, change, all)
 }
 
 // Kit is what the commands of such a program share with those of simctl.
 type Kit struct{ a *app }
 
-func (k Kit) openProject(params scenarios.Values) (*scenarios.Scenario, error) {
-	s, err := k.a.env.OpenStored(params)
-	if err != nil {
-		return nil, err
+// Projects opens the Compose projects of stored hunts. It is for simfleet, and not part of the API.
+func (k Kit) Projects() projects.Opener {
+	return func(params scenarios.Values) (*scenarios.Scenario, error) {
+		s, err := k.a.env.OpenStored(params)
+		if err != nil {
+			return nil, err
+		}
+		return s.Scenario, nil
 	}
-	return s.Scenario, nil
 }
 
 // Hunt is simctl's hunt command. prepare gives each hunt a Crew, which must keep its own journal.
@@ -40,15 +37,20 @@ func (k Kit) Hunt(prepare func(context.Context, *scenarios.Hunt) error) *cobra.C
 		if f.resume {
 			return errors.New("--resume: use '" + k.a.env.Program + " resume ID'; '" + k.a.env.Program + " status' lists the hunts")
 		}
+		if f.cpu.Time > 0 {
+			return errors.New("--cpu-time: a fleet does not measure the CPU time of its workers; use --for")
+		}
 		if f.knownFile != "" && !f.keep {
 			return errors.New("--known needs --keep-going here, because workers do not read the file; add that flag")
 		}
 		if err := prepare(ctx, h); err != nil {
 			return err
 		}
-		return k.a.chase(ctx, f.finds(s, h), f, func(bool) {})
+		return k.chase(ctx, s, h, f)
 	})
-	cmd.Flags().Lookup("resume").Hidden, cmd.Flags().Lookup("test").Hidden = true, true
+	for _, name := range []string{"resume", "test", "cpu-time"} {
+		cmd.Flags().Lookup(name).Hidden = true
+	}
 	return cmd
 }
 
@@ -67,15 +69,21 @@ func (k Kit) Report(cmd *cobra.Command, open func(ctx context.Context, id string
 		}
 		f.seeds = seedRange{from: h.From, to: h.To, open: h.To == math.MaxUint64 && h.For > 0}
 		f.set, f.keep, k.a.env.Budget = h.Params, h.Keep, h.Scenario.Budget
-		s := k.a.env.Of(h.Scenario)
-		if testrunner.Marked(h.Scenario) {
-			if s, err = k.a.env.OpenStored(h.Params); err != nil {
-				return err
-			}
+		s, err := k.a.env.OfHunt(h)
+		if err != nil {
+			return err
 		}
-		return k.a.chase(cmd.Context(), f.finds(s, h), f, func(bool) {})
+		return k.chase(cmd.Context(), s, h, f)
 	}
 	return cmd
+}
+
+// chase runs a hunt whose crew keeps its own journal.
+func (k Kit) chase(ctx context.Context, s *subject.Subject, h *scenarios.Hunt, f *huntFlags) error {
+	if _, err := k.a.tryPlans(ctx, s, h, f); err != nil {
+		return err
+	}
+	return k.a.chase(ctx, f.finds(s, h), f, func(bool) {})
 }
 
 // Graceful makes the first Ctrl-C end the command's context, not the process.

@@ -68,7 +68,7 @@ const hostileCommands = `
 2 run raft --@
 2 run --plan @.missing
 2 run --test @
-2 run raft --out ./@/missing/plan.yaml
+2 run raft --out /dev/null/@/plan.yaml
 0 hunt split-brain --set ops=4 --seeds 1 --out @.dir --shrink --html @.dir
 0 hunt raft --set ops=4 --seeds 1 --out @.dir --resume
 2 weaken raft --only @

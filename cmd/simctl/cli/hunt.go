@@ -7,19 +7,17 @@ import (
 	"fmt"
 	"math"
 	"runtime"
-	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
-	"distsim/internal/cause"
+	"distsim/internal/hunt"
 	"distsim/internal/shell"
-	"distsim/internal/testrunner"
 	"distsim/scenarios"
 )
 
@@ -44,15 +42,15 @@ type huntFlags struct {
 	shrink   bool
 	json     bool
 	blackBox bool
-	budgeted bool // the default budget of a test ends it
-
-	cpuTime func() time.Duration // of this process and its guests; nil unless they run the seeds of a test
+	chosen   bool // the user has named the seeds
+	cpu      hunt.CPULimit
 
 	xml   string
 	junit *files.Out // of xml
 
 	knownFile string
-	known     []cause.Tally // its entries
+	known     hunt.Known // its entries
+	planDir   string     // of the saved plans that run first; "": none
 }
 
 // hunter carries out a hunt whose flags have been checked.
@@ -88,7 +86,7 @@ counted, and neither stop nor fail the hunt. A hunt with --keep-going prints the
 for that file. A known cause also hides other bugs with the same symptom.
 
 --shrink and --html apply to the smallest failing run of each cause, for at most 20 causes.
-They start when the hunt has ended, so --for does not limit them.
+They start when the hunt has ended, so --for and --cpu-time do not limit them.
 
 A plan file supplies the scenario and its parameters; each seed generates its own faults.
 
@@ -113,7 +111,8 @@ one or missing required coverage, 2 usage error, 3 inconclusive, 130 interrupted
 				return err
 			}
 			what := a.env.Ref(args, f.test)
-			what.Set, what.Needs = scenarios.Values(f.set), needs
+			what.Set = scenarios.Values(f.set)
+			what.Needs = needs | subject.BlackBox.If(f.blackBox) | subject.CPULimit.If(f.cpu.Time > 0)
 			if !cmd.Flags().Changed("shape") && (what.File != "" || f.test != "") {
 				f.shape = defaultShape
 			}
@@ -131,13 +130,25 @@ one or missing required coverage, 2 usage error, 3 inconclusive, 130 interrupted
 
 // addSweep adds the flags that say which seeds run, and how.
 func (f *huntFlags) addSweep(a *app, cmd *cobra.Command) {
-	cmd.Flags().Var(&f.seeds, "seeds", "the seeds to run, or one seed")
+	f.seeds.addSeeds(cmd.Flags())
+	addCPUTime(cmd.Flags(), &f.cpu.Time)
 	cmd.Flags().DurationVar(&f.limit, "for", 0, "stop after this much time, such as 30s or 10m; without --seeds, start at seed 1")
 	cmd.Flags().IntVarP(&f.workers, "jobs", "j", f.workers, "the number of parallel runs")
 	cmd.Flags().Lookup("jobs").DefValue = "one per processor"
 	cmd.Flags().BoolVar(&f.keep, "keep-going", false, "continue after a failing seed")
 	cmd.Flags().BoolVar(&f.resume, "resume", false, "continue the same command after it was interrupted or killed")
 	a.addBudget(cmd)
+}
+
+func addCPUTime(flags *pflag.FlagSet, limit *time.Duration) {
+	flags.DurationVar(limit, "cpu-time", 0, "start no seed after the seeds have taken this much CPU time; without --seeds, start at seed 1")
+}
+
+func checkCPUTime(changed func(flag string) bool, limit time.Duration) error {
+	if changed("cpu-time") && limit <= 0 {
+		return fmt.Errorf("--cpu-time %v: want a positive duration, such as 30s", limit)
+	}
+	return nil
 }
 
 // addOutput adds the flags that say what becomes of the results.
@@ -189,7 +200,11 @@ func (f *huntFlags) check(a *app, cmd *cobra.Command) (err error) {
 	case changed("known") && f.knownFile == "":
 		return errors.New("--known: want a file, such as known.txt")
 	}
-	if changed("for") && !changed("seeds") {
+	f.chosen, err = chosenSeeds(changed)
+	if err := cmp.Or(err, checkCPUTime(changed, f.cpu.Time)); err != nil {
+		return err
+	}
+	if (changed("for") || changed("cpu-time")) && !f.chosen {
 		f.seeds = seedRange{from: 1, to: math.MaxUint64, open: true}
 	}
 	if f.junit, err = a.openSide("--junit", "sim.xml", f.xml, f.json, changed("junit")); err != nil {
@@ -204,13 +219,10 @@ func (a *app) huntFor(ctx context.Context, what subject.Ref, f *huntFlags, by hu
 	if err != nil {
 		return err
 	}
-	f.set = settings(p.Params(what.Set))
-	if p.Test != nil { // the other parameters of a plan were measured, or belong to its seed
-		own := slices.DeleteFunc(slices.Clone(what.Set), func(v scenarios.Value) bool { return subject.NamesProject(v.Name) })
-		f.set, f.shape = settings(slices.Concat(p.Project, own)), defaultShape
-	}
-	if p.Test != nil && f.blackBox {
-		return errors.New("--black-box applies to scenarios only: a Compose project has no invariants; omit it")
+	set, mayDraw := p.HuntParams(what.Set)
+	f.set = settings(set)
+	if !mayDraw {
+		f.shape = defaultShape
 	}
 	if _, err := p.Scenario.Resolve(f.set); err != nil && len(what.Set) == 0 {
 		return p.Blame(err)
@@ -230,41 +242,39 @@ func (f *huntFlags) hunt(s *subject.Subject) *scenarios.Hunt {
 
 // huntHere hunts in this process, with a journal.
 func (a *app) huntHere(ctx context.Context, s *subject.Subject, h *scenarios.Hunt, f *huntFlags) error {
-	if s.Test != nil {
-		return a.huntTest(ctx, s, h, f)
+	saved, err := a.tryPlans(ctx, s, h, f)
+	if err != nil {
+		return err
 	}
-	plans, end, err := a.openHunt(s, h, f)
+	plans, identity := f.finds(s, h), f.identity(a, s)
+	o := hunt.Options{CPU: f.cpu, Plans: saved, Notef: a.env.Notef}
+	if f.resume {
+		o.Check = func() error { return plans.CheckTimeLeft(identity) }
+	}
+	rep, err := h.Prepare(ctx, s.Label, o)
+	if err != nil {
+		return err
+	}
+	if rep != nil {
+		return a.reportHunt(ctx, plans, rep, f, func(bool) {})
+	}
+	h.Every = journalEvery
+	end, err := plans.OpenJournal(identity, f.resume)
 	if err != nil {
 		return err
 	}
 	return a.chase(ctx, plans, f, end)
 }
 
-// openHunt gives a hunt its journal. end is told whether something is left to resume.
-func (a *app) openHunt(s *subject.Subject, h *scenarios.Hunt, f *huntFlags) (plans *failure.Finds, end func(unfinished bool), err error) {
-	plans, h.Every = f.finds(s, h), journalEvery
-	end, err = plans.OpenJournal(f.identity(a, s), f.resume)
-	return plans, end, err
-}
-
-// chase tries the seeds, writes the plans of those that fail, and reports.
+// chase tries the seeds, writes the plans of those that fail, and reports. end is told whether something is left to resume.
 func (a *app) chase(ctx context.Context, plans *failure.Finds, f *huntFlags, end func(unfinished bool)) error {
-	rep, err := a.search(ctx, plans, f, plans.Found)
+	plans.Hunt.Found = plans.Found
+	rep, err := a.sweep(ctx, plans.Subject, plans.Hunt, f)
 	if err != nil {
 		end(true)
 		return err
 	}
 	return a.reportHunt(ctx, plans, rep, f, end)
-}
-
-// search tries the plans of known causes, and then the seeds.
-func (a *app) search(ctx context.Context, plans *failure.Finds, f *huntFlags, found func(scenarios.Failure, bool)) (*scenarios.HuntReport, error) {
-	h := plans.Hunt
-	h.Found = found
-	if err := f.tryKnown(ctx, plans.Subject, h); err != nil {
-		return nil, err
-	}
-	return a.sweep(ctx, plans.Subject.Label, h, f)
 }
 
 // reportHunt does what the flags say with the failures, and prints the report.
@@ -278,26 +288,21 @@ func (a *app) reportHunt(ctx context.Context, plans *failure.Finds, rep *scenari
 	if f.shrink || f.html != "" {
 		failed = cmp.Or(failed, a.processFinds(ctx, plans, rep, f))
 	}
+	v := huntVerdict(rep, plans.Hunt.Conclude(rep))
+	v.hint = f.seeds.countHint()
 	test, undescribed := a.describeTest(plans, rep, f)
-	v := huntVerdict(rep)
-	if test != nil {
-		v = testVerdict(rep, v)
-	}
 	failed = cmp.Or(failed, undescribed, a.writeJUnit(plans.Subject, rep, v, test, f))
 	err := a.conclude(plans.Subject.Label, v, f.json, rep, func() { a.showHunt(rep, v, test, f) })
 	end(rep.Interrupted || len(rep.Stuck) > 0 || failed != nil || a.out.flush() != nil)
 	return cmp.Or(failed, err)
 }
 
-func (a *app) sweep(ctx context.Context, label string, h *scenarios.Hunt, f *huntFlags) (*scenarios.HuntReport, error) {
-	verb, total := "hunt ", f.seeds.count()
-	if testrunner.Marked(h.Scenario) {
-		verb = "test "
-	}
-	if f.budgeted {
+func (a *app) sweep(ctx context.Context, s *subject.Subject, h *scenarios.Hunt, f *huntFlags) (*scenarios.HuntReport, error) {
+	total := f.seeds.count()
+	if f.cpu.Default {
 		total = 0
 	}
-	bar := a.progress(verb+label, "seed", total)
+	bar := a.progress(s.Verb+" "+s.Label, "seed", total)
 	a.signals.graceful.Store(true)
 	also := h.Progress
 	h.Progress = func(done uint64) {
@@ -324,24 +329,11 @@ var journalEvery time.Duration
 
 // identity is the command of a hunt without what does not matter to its outcome.
 func (f *huntFlags) identity(a *app, s *subject.Subject) string {
-	scenario := s.Scenario.Name
-	words := []string{"hunt", scenario}
-	if s.Test != nil { // the build covers its variables
-		words = s.TestArgs()
-	} else if f.test != "" {
-		words = []string{"hunt", "--test", strings.TrimPrefix(scenario, subject.TestPrefix)}
-	} else if f.shape == defaultShape {
-		words = append(words, "--shape", "default")
-	}
-	if !f.seeds.open && !f.budgeted {
+	words, parameters := s.HuntArgs(scenarios.Values(f.set), f.shape == drawnShape)
+	if !f.seeds.open && !f.cpu.Default {
 		words = append(words, "--seeds", f.seeds.String())
 	}
-	set := slices.SortedFunc(slices.Values(f.set), func(x, y scenarios.Value) int { return strings.Compare(x.Name, y.Name) })
-	for _, v := range set {
-		if s.Test == nil || !subject.NamesProject(v.Name) {
-			words = append(words, "--set", v.Name+"="+v.Text)
-		}
-	}
+	words = append(words, parameters...)
 	if f.blackBox {
 		words = append(words, "--black-box")
 	}
@@ -370,7 +362,7 @@ func (a *app) processFinds(ctx context.Context, plans *failure.Finds, rep *scena
 	if f.shrink {
 		label, unit = "shrink "+plans.Subject.Label, "plan"
 	}
-	if plans.Subject.Test != nil && len(rep.Failures) > 0 && f.shrink {
+	if rep.Test != nil && len(rep.Failures) > 0 && f.shrink {
 		a.env.Notef("shrinking; with real programs that can take a few minutes, and Ctrl-C ends it early")
 	}
 	bar := a.progress(label, unit, uint64(len(plans.Selected(rep))))

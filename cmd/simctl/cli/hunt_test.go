@@ -152,7 +152,7 @@ func TestHuntByTime(t *testing.T) {
 
 // One is not many.
 func TestOneSeed(t *testing.T) {
-	r := on(t, "hunt", "flaky", "--seeds", "5", "--set", "asks=1")
+	r := on(t, "hunt", "flaky", "--seed", "5", "--set", "asks=1")
 	for _, want := range []string{"flaky: FAIL (expected), violations in 1 of 1 seed\n", "Expected, in seed 5: "} {
 		if !strings.Contains(r.stdout, want) {
 			t.Errorf("no %q in\n%s", want, r.stdout)

@@ -32,6 +32,10 @@ func (a *app) writeJUnit(s *subject.Subject, rep *scenarios.HuntReport, v verdic
 		suite.Tests = append(suite.Tests, gotest.Result{Name: printable(c.Name), Action: gotest.Fail, Message: "seed " + failureLine(*x),
 			Output: escape.Text(t.summaries[x.Seed] + strings.Join(a.nextSteps(rep, x), "\n"))})
 	}
+	for _, p := range failedPlans(rep) {
+		suite.Tests = append(suite.Tests, gotest.Result{Name: printable(p.File), Action: gotest.Fail, Message: oneLine(p.Detail),
+			Output: "replay: " + printable(a.env.Replay(p.File))})
+	}
 	if err := f.junit.Save(func(w io.Writer) error { return gotest.WriteJUnit(w, []gotest.Result{suite}) }); err != nil {
 		return in("--junit", err)
 	}

@@ -7,7 +7,9 @@ import (
 
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/files"
+	"distsim/internal/advice"
 	"distsim/internal/cause"
+	"distsim/internal/hunt"
 	"distsim/scenarios"
 	"distsim/sim/transcript/phrase"
 )
@@ -38,54 +40,63 @@ func (a *app) showStatistics(rep *scenarios.HuntReport, v verdict, f *huntFlags,
 	if len(rep.Measures) > 0 {
 		a.showMeasures(rep)
 	}
-	if reason, _, _ := strings.Cut(v.reason, " ("); !strings.HasSuffix(reason, seedsRun(rep)) {
+	if !v.namesSeeds {
 		a.showFacts([]fact{{"seeds", seedsCovered(rep).String()}})
 	}
 	a.showFacts(nil, lines...)
 	a.showFacts(facts, cause.Summary(f.known, rep.Ran)...)
 }
 
-// huntVerdict is the verdict on a hunt.
-func huntVerdict(rep *scenarios.HuntReport) verdict {
-	v := verdict{exit: rep.Exit(), expected: rep.Declared > 0, reason: violationsFound(rep)}
-	switch {
-	case v.exit == exitInconclusive && rep.Undecided > 0:
-		v.reason = shareOfSeeds(rep.Undecided, rep) + " undecided"
-	case v.exit == exitInconclusive && len(rep.Stuck) > 0:
-		v.reason = fmt.Sprintf("seed %d did not finish", rep.Stuck[0])
-	case v.exit != exitUnexpected:
-	case rep.Setback != nil:
+// huntVerdict words the verdict on a hunt.
+func huntVerdict(rep *scenarios.HuntReport, why hunt.Reason) verdict {
+	v := verdict{exit: why.Exit(), expected: rep.Declared > 0}
+	switch why {
+	case hunt.WithoutFaults:
+		v.reason = "even without any fault"
+	case hunt.PlanFails:
+		p := failedPlans(rep)[0]
+		v.reason = fmt.Sprintf("the saved plan %s violates %s", p.File, p.Property)
+	case hunt.PlanUndecided:
+		v.reason = fmt.Sprintf("the saved plan %s is undecided", plansThat(rep, hunt.SavedPlan.Undecided)[0].File)
+	case hunt.Setback:
 		v.reason = rep.Setback.Detail
-	case len(rep.Failures) > 0:
-	case rep.Missing > 0:
+	case hunt.MissingViolation:
 		v.missing, v.reason = true, "an expected violation is missing in "+shareOfSeeds(rep.Missing, rep)
-	case rep.Vacuous() != "":
-		v.reason = rep.Vacuous()
-	case len(rep.Coverage.Missing()) > 0:
+	case hunt.Vacuous:
+		v.reason = rep.Sweep().WhyVacuous()
+	case hunt.MissingCoverage:
 		v.reason = "required coverage was not reached"
+	case hunt.Undecided:
+		v.reason = shareOfSeeds(rep.Undecided, rep) + " undecided"
+	case hunt.Stuck:
+		v.reason = fmt.Sprintf("seed %d did not finish", rep.Stuck[0])
 	default:
-		v.missing = true
+		v.missing = why == hunt.NeverViolated
+		v.reason, v.namesSeeds = violationsFound(rep, why)
+	}
+	if rep.Test != nil && rep.Test.StoppedBy != "" && v.exit == exitOK {
+		v.reason += " (" + rep.Test.StoppedBy + advice.RunMoreSeeds.After("; ", advice.Compose) + ")"
 	}
 	return v
 }
 
 // violationsFound counts the seeds with unexpected violations or, without any, with expected ones.
-func violationsFound(rep *scenarios.HuntReport) string {
+func violationsFound(rep *scenarios.HuntReport, why hunt.Reason) (text string, namesSeeds bool) {
 	switch n := uint64(len(rep.Failures)); {
 	case n == 1:
-		return fmt.Sprintf("seed %d violates %s", rep.Failures[0].Seed, rep.Failures[0].Property)
+		return fmt.Sprintf("seed %d violates %s", rep.Failures[0].Seed, rep.Failures[0].Property), false
 	case n > 1:
-		return "violations in " + shareOfSeeds(n, rep)
-	case rep.Declared > 0 && rep.Exit() != exitOK:
-		return "only expected violations in " + seedsRun(rep)
+		return "violations in " + shareOfSeeds(n, rep), false
+	case why == hunt.OnlyExpected:
+		return "violations in " + shareOfSeeds(rep.Declared, rep), false
 	case rep.Declared > 0:
-		return "violations in " + shareOfSeeds(rep.Declared, rep)
-	case hasKnownFailures(rep):
-		return "only known failures in " + seedsRun(rep)
+		return "only expected violations in " + seedsRun(rep), true
+	case rep.Sweep().Known:
+		return "only known failures in " + seedsRun(rep), true
 	case rep.Ran == 0:
-		return "no seed was run"
+		return "no seed was run", false
 	}
-	return "no violations in " + seedsRun(rep)
+	return "no violations in " + seedsRun(rep), true
 }
 
 // shareOfSeeds is "2 of 10 seeds". Failures found beyond a seed that never finished are not in rep.Ran.
@@ -107,11 +118,12 @@ func seedsCovered(rep *scenarios.HuntReport) *seedRange {
 func huntFindings(rep *scenarios.HuntReport, verdict string, named bool) []string {
 	var out []string
 	add := func(format string, args ...any) { out = append(out, fmt.Sprintf(format, args...)) }
+	groups := rep.Groups()
 	for _, c := range rep.Causes {
 		add("Seed %s", failureLine(*failure.SmallestOf(rep, c)))
 		if named {
 			add("  cause: %s", printable(c.Name))
-			for _, name := range alsoOf(rep, c) {
+			for _, name := range groups.Of(c.Name).Also {
 				add("  also: %s", printable(name))
 			}
 		}
@@ -131,7 +143,7 @@ func huntFindings(rep *scenarios.HuntReport, verdict string, named bool) []strin
 		add("Seed %d is undecided: %s", *rep.Doubtful, withBudgetHint(oneLine(rep.Reason)))
 	}
 	if len(rep.Stuck) > 0 {
-		add("Seed %d was still running long after the time limit; the statistics end before it. To run it alone, use --seeds %[1]d without --for.", rep.Stuck[0])
+		add("Seed %d was still running long after the time limit; the statistics end before it. To run it alone, use --seed %[1]d without --for.", rep.Stuck[0])
 	}
 	return append(out, expectedFindings(rep)...)
 }
@@ -182,6 +194,9 @@ func (a *app) huntNextSteps(rep *scenarios.HuntReport, f *huntFlags) []string {
 		shown = append(shown, *failure.SmallestOf(rep, c))
 	}
 	var out []string
+	for _, p := range failedPlans(rep) {
+		out = append(out, "replay: "+printable(a.env.Replay(p.File)))
+	}
 	for _, x := range append(shown, rep.Seen[:min(1, len(rep.Seen))]...) {
 		out = append(out, a.nextSteps(rep, &x)...)
 	}

@@ -70,7 +70,7 @@ func TestManyUnappliedOperationsAreCounted(t *testing.T) {
 
 func TestWeakenExplainsAMissingPlan(t *testing.T) {
 	r := simctl(t, "weaken", "raft", "--seeds", "1", "--only", "smaller-quorum", "--out", "plans")
-	if want := "no plan for smaller-quorum: it changes the protocol, which a plan cannot express; repeat it with --only smaller-quorum --seeds 1"; !strings.Contains(r.stderr, want) {
+	if want := "no plan for smaller-quorum: it changes the protocol, which a plan cannot express; repeat it with --only smaller-quorum --seed 1"; !strings.Contains(r.stderr, want) {
 		t.Errorf("got %s, want %s", r.stderr, want)
 	}
 }

@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -126,9 +127,10 @@ func (f *maelstromFlags) add(flags *pflag.FlagSet) {
 	flags.BoolVar(&f.logSends, "log-net-send", false, "print each message that is sent, in the same run as --log-stderr")
 	flags.BoolVar(&f.logReceipts, "log-net-recv", false, "print each message that arrives, in the same run as --log-stderr")
 	flags.Uint64Var(&f.count, "test-count", 0, "run seeds 1 to `N`")
-	flags.Var(&f.hunt.seeds, "seeds", "the seeds to run, or one seed")
+	f.hunt.seeds.addSeeds(flags)
+	addCPUTime(flags, &f.hunt.cpu.Time)
 	flags.Lookup("seeds").DefValue = "from 1 on"
-	flags.DurationVar(&f.hunt.limit, "for", 10*time.Second, "start no seed after this much real time; no limit with --seeds or --test-count")
+	flags.DurationVar(&f.hunt.limit, "for", 10*time.Second, "start no seed after this much real time; no limit with --seeds, --test-count or --cpu-time")
 	flags.IntVarP(&f.hunt.workers, "jobs", "j", defaultWorkers(), "the number of parallel runs")
 	flags.Lookup("jobs").DefValue = "one per processor"
 	flags.BoolVar(&f.strict, "strict", false, "also fail if a check fails that Maelstrom lacks")
@@ -139,10 +141,14 @@ func (f *maelstromFlags) add(flags *pflag.FlagSet) {
 
 func (f *maelstromFlags) check(cmd *cobra.Command) error {
 	changed := cmd.Flags().Changed
+	chosen, err := chosenSeeds(changed)
+	if err := cmp.Or(err, checkCPUTime(changed, f.hunt.cpu.Time)); err != nil {
+		return err
+	}
 	switch {
 	case !changed("bin"):
 		return errors.New("--bin is missing: name the program to test, as in --bin ./solution")
-	case changed("test-count") && (f.count == 0 || changed("seeds")):
+	case changed("test-count") && (f.count == 0 || chosen):
 		return errors.New("--test-count: want a positive number, and no --seeds beside it")
 	case f.hunt.workers < 1 || f.hunt.workers > maxWorkers:
 		return fmt.Errorf("-j %d: want 1 to %d parallel runs", f.hunt.workers, maxWorkers)
@@ -153,7 +159,7 @@ func (f *maelstromFlags) check(cmd *cobra.Command) error {
 	case changed("test-count"):
 		f.hunt.seeds = seedRange{from: 1, to: f.count}
 	}
-	if (changed("seeds") || changed("test-count")) && !changed("for") {
+	if (chosen || changed("test-count") || changed("cpu-time")) && !changed("for") {
 		f.hunt.limit = 0
 	}
 	return f.hunt.checkDirs()

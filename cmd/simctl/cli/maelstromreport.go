@@ -16,6 +16,7 @@ import (
 	"distsim/cmd/simctl/internal/maelstrom/program"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/internal/guests/guesttrace"
+	"distsim/internal/hunt"
 	"distsim/scenarios"
 	"distsim/sim"
 	"distsim/sim/run/reduce"
@@ -57,6 +58,7 @@ func (a *app) testMaelstrom(ctx context.Context, params scenarios.Values, f *mae
 	stoppable, stop := context.WithCancel(ctx)
 	defer stop()
 	h := &scenarios.Hunt{Scenario: s.Scenario, Params: params, From: f.hunt.seeds.from, To: f.hunt.seeds.to, For: f.hunt.limit, Workers: f.hunt.workers, Keep: true, Patience: time.Hour}
+	h.Simctl.CPU = f.hunt.cpu
 	h.Found = func(x scenarios.Failure, _ bool) {
 		if f.strict || !maelstrom.IsExtra(x.Property) {
 			stop()
@@ -72,7 +74,7 @@ func (a *app) testMaelstrom(ctx context.Context, params scenarios.Values, f *mae
 			slow.Stop()
 		}
 	}
-	rep, err := a.sweep(stoppable, s.Label, h, &f.hunt)
+	rep, err := a.sweep(stoppable, s, h, &f.hunt)
 	if err != nil {
 		return err
 	}
@@ -85,6 +87,7 @@ func (a *app) testMaelstrom(ctx context.Context, params scenarios.Values, f *mae
 		return err
 	}
 	v := r.verdict(rep, f.strict)
+	v.hint = f.hunt.seeds.countHint()
 	if r.Verdict = strings.ToLower(v.word()); v.exit == exitInconclusive {
 		r.Undecided = v.reason
 	}
@@ -94,23 +97,35 @@ func (a *app) testMaelstrom(ctx context.Context, params scenarios.Values, f *mae
 
 // verdict counts the extra properties only if strict is set.
 func (r *maelstromReport) verdict(rep *scenarios.HuntReport, strict bool) verdict {
-	switch {
-	case r.Failure != nil:
-		return verdict{exit: exitUnexpected, reason: fmt.Sprintf("seed %d violates %s", r.Failure.Seed, r.Failure.Property)}
-	case strict && len(r.Extra) > 0:
-		own := "hold"
-		if rep.Doubtful != nil {
-			own = "are undecided"
-		}
-		return verdict{exit: exitUnexpected, reason: fmt.Sprintf("seed %d violates %s (Maelstrom's own checks %s)", r.Extra[0].Seed, r.Extra[0].Property, own)}
-	case rep.Interrupted:
-		return verdict{exit: exitInterrupted, reason: "after " + amount(rep.Ran, "seed")}
-	case rep.Doubtful != nil:
-		return verdict{exit: exitInconclusive, reason: fmt.Sprintf("seed %d: %s", *rep.Doubtful, rep.Reason)}
-	case rep.Ran == 0:
-		return verdict{exit: exitInconclusive, reason: "no seed was run"}
+	failed := r.Failure != nil || strict && len(r.Extra) > 0
+	sweep := hunt.Sweep{Ran: rep.Ran, Failed: failed, Undecided: rep.Doubtful != nil, Interrupted: rep.Interrupted && !failed}
+	why := sweep.Verdict()
+	v := verdict{exit: why.Exit()}
+	switch why {
+	case hunt.Violations:
+		v.reason = r.violation(sweep.Undecided)
+	case hunt.Interrupted:
+		v.reason = "after " + amount(rep.Ran, "seed")
+	case hunt.Undecided:
+		v.reason = fmt.Sprintf("seed %d: %s", *rep.Doubtful, rep.Reason)
+	case hunt.NoSeeds:
+		v.reason = "no seed was run"
+	default:
+		v.reason = "Maelstrom's checks hold in " + seedsRun(rep)
 	}
-	return verdict{reason: "Maelstrom's checks hold in " + seedsRun(rep)}
+	return v
+}
+
+// violation names the failure that counts.
+func (r *maelstromReport) violation(undecided bool) string {
+	if r.Failure != nil {
+		return fmt.Sprintf("seed %d violates %s", r.Failure.Seed, r.Failure.Property)
+	}
+	own := "hold"
+	if undecided {
+		own = "are undecided"
+	}
+	return fmt.Sprintf("seed %d violates %s (Maelstrom's own checks %s)", r.Extra[0].Seed, r.Extra[0].Property, own)
 }
 
 // maelstromReportOf keeps one failure of Maelstrom's checks, and one of each extra property. It saves and repeats them.
@@ -122,14 +137,16 @@ func maelstromReportOf(s *subject.Subject, h *scenarios.Hunt, rep *scenarios.Hun
 			r.Loops = append(r.Loops, loop)
 		}
 	}
+	var byProperty hunt.Groups
 	for _, x := range rep.Failures {
-		switch i := slices.IndexFunc(r.Extra, func(y maelstromFailure) bool { return y.Property == x.Property }); {
-		case i >= 0:
-			r.Extra[i].Seeds++
-		case maelstrom.IsExtra(x.Property):
-			r.Extra = append(r.Extra, maelstromFailure{Failure: x, Seeds: 1})
-		case r.Failure == nil:
-			r.Failure = &maelstromFailure{Failure: x, Seeds: 1}
+		byProperty.Of(x.Property).AddSeed(hunt.Size{Seed: x.Seed})
+	}
+	for _, g := range byProperty.All {
+		first := rep.Failures[slices.IndexFunc(rep.Failures, func(x scenarios.Failure) bool { return x.Property == g.Name })]
+		if maelstrom.IsExtra(g.Name) {
+			r.Extra = append(r.Extra, maelstromFailure{Failure: first, Seeds: len(g.Seeds)})
+		} else if r.Failure == nil {
+			r.Failure = &maelstromFailure{Failure: first, Seeds: 1}
 		}
 	}
 	r.plans = &failure.Finds{Subject: s, Hunt: h, Dir: f.hunt.out, HTML: f.hunt.out}

@@ -23,8 +23,6 @@ type results struct {
 	text io.Writer // for people: data, with the line breaks of arguments escaped too
 	data io.Writer // for documents, whose meaning the escaping keeps
 	raw  *buffer
-
-	reword func(string) string // changes the advice in text; may be nil
 }
 
 func newResults(w io.Writer, args []string) *results {
@@ -34,13 +32,7 @@ func newResults(w io.Writer, args []string) *results {
 }
 
 // Write never fails, so that printing needs no checks; flush tells.
-func (r *results) Write(p []byte) (int, error) {
-	if r.reword == nil {
-		return r.text.Write(p)
-	}
-	_, err := io.WriteString(r.text, r.reword(string(p)))
-	return len(p), err
-}
+func (r *results) Write(p []byte) (int, error) { return r.text.Write(p) }
 
 func (r *results) flush() error { return r.raw.flush() }
 

@@ -6,12 +6,50 @@ import (
 	"math"
 	"strconv"
 	"strings"
+
+	"github.com/spf13/pflag"
 )
 
 // seedRange is the value of --seeds: A-B, or N alone.
 type seedRange struct {
 	from, to uint64
-	open     bool // nobody asked for an end: only --for ends it
+	open     bool // nobody asked for an end: only a limit of time ends it
+	alone    bool // it was typed as one number, which SIM_SEEDS would take for a count
+}
+
+// addSeeds adds --seeds, and --seed for one.
+func (r *seedRange) addSeeds(flags *pflag.FlagSet) {
+	flags.Var(r, "seeds", "the seeds to run")
+	flags.Var(oneSeed{r}, "seed", "run only this seed")
+}
+
+// chosenSeeds reports whether the flags of addSeeds name any seeds.
+func chosenSeeds(changed func(flag string) bool) (bool, error) {
+	if changed("seed") && changed("seeds") {
+		return true, errors.New("--seed runs one seed; omit --seeds")
+	}
+	return changed("seed") || changed("seeds"), nil
+}
+
+// oneSeed is the --seed beside a --seeds.
+type oneSeed struct{ seeds *seedRange }
+
+func (oneSeed) String() string { return "" }
+func (oneSeed) Type() string   { return "N" }
+
+func (s oneSeed) Set(text string) error {
+	var n seedValue
+	err := n.Set(text)
+	*s.seeds = seedRange{from: uint64(n), to: uint64(n)}
+	return err
+}
+
+// countHint is for the user who may have meant a number of seeds; "" for any other.
+func (r *seedRange) countHint() string {
+	if !r.alone || r.to <= 1 {
+		return ""
+	}
+	return fmt.Sprintf("--seeds %d is one seed; --seeds 1-%[1]d runs %s", r.to, amount(r.to, "seed"))
 }
 
 // String prints the range as it is typed.
@@ -53,7 +91,7 @@ func (r *seedRange) Set(text string) error {
 	if from > to {
 		return fmt.Errorf("the range is empty: %d comes after %d (want A-B with A up to B)", from, to)
 	}
-	*r = seedRange{from: from, to: to}
+	*r = seedRange{from: from, to: to, alone: !isRange}
 	return nil
 }
 

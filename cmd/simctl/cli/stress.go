@@ -37,6 +37,7 @@ type stressFlags struct {
 	seeds        seedRange
 	seed         seedValue
 	limit        time.Duration
+	cpuTime      time.Duration
 	workers      int
 	at           string
 	late         time.Duration
@@ -140,6 +141,7 @@ func (f *stressFlags) add(cmd *cobra.Command) {
 	flags.StringVar(&f.run, "run", "", "only the tests that match this `REGEX`, as in go test")
 	flags.Var(&f.seeds, "seeds", "the seeds to run for each test")
 	flags.DurationVar(&f.limit, "for", 0, "stop after this much time, such as 30s or 10m; without --seeds, start at seed 1")
+	addCPUTime(flags, &f.cpuTime)
 	flags.IntVarP(&f.workers, "jobs", "j", defaultWorkers(), "the number of parallel runs")
 	flags.Lookup("jobs").DefValue = "one per processor"
 	flags.DurationVar(&f.opt.Timeout, "timeout", defaultTestTimeout, "fail a test that has not ended after this much virtual time; 10m with --count or --shuffle")
@@ -158,6 +160,8 @@ func (f *stressFlags) check(changed func(string) bool) (err error) {
 		return fmt.Errorf("-j %d: want 1 to %d parallel runs", f.workers, maxWorkers)
 	case changed("for") && f.limit <= 0:
 		return fmt.Errorf("--for %v: want a positive duration, such as 30s", f.limit)
+	case checkCPUTime(changed, f.cpuTime) != nil:
+		return checkCPUTime(changed, f.cpuTime)
 	case f.opt.Timeout <= 0 || f.opt.Timeout > maxTestTimeout:
 		return fmt.Errorf("--timeout %v: want a positive duration of at most 1000h, such as 10m", f.opt.Timeout)
 	case f.stalls.Longest < 0 || f.stalls.Longest > maxStall:
@@ -166,6 +170,8 @@ func (f *stressFlags) check(changed func(string) bool) (err error) {
 		return fmt.Errorf("--late %v: want 0s to 1h, such as 5ms", f.late)
 	case changed("seed") && (changed("seeds") || changed("for")):
 		return errors.New("--seed runs one seed; omit --seeds and --for")
+	case changed("seed") && changed("cpu-time"):
+		return errors.New("--seed runs one seed; omit --cpu-time")
 	case f.opt.Count < 1:
 		return fmt.Errorf("--count %d: want at least 1", f.opt.Count)
 	case f.json && f.Events:
@@ -173,7 +179,7 @@ func (f *stressFlags) check(changed func(string) bool) (err error) {
 	case f.debug && (!changed("seed") || f.json || f.Events):
 		return errors.New("--debug needs --seed, and no --json; add it to the replay command of a failure")
 	}
-	if changed("for") && !changed("seeds") {
+	if (changed("for") || changed("cpu-time")) && !changed("seeds") {
 		f.seeds = seedRange{from: 1, to: math.MaxUint64, open: true}
 	}
 	if f.filter, err = stress.ParseFilter(f.run); err != nil {
@@ -252,7 +258,7 @@ func (a *app) stressSweep(ctx context.Context, all []*stress.Selection, f *stres
 	bar := a.stressProgress(f, "run", total)
 	stopBar := sync.OnceFunc(bar.stop)
 	a.signals.graceful.Store(true)
-	sweep := stress.Sweep{Packages: all, From: f.seeds.from, To: f.seeds.to, Stalls: f.stalls, For: f.limit, Workers: f.workers, Progress: bar.update}
+	sweep := stress.Sweep{Packages: all, From: f.seeds.from, To: f.seeds.to, Stalls: f.stalls, For: f.limit, CPUTime: f.cpuTime, Workers: f.workers, Progress: bar.update}
 	sweep.Shrinking = func(failures int) {
 		stopBar()
 		fmt.Fprintf(f.notes, "stress %s: shrinking %s\n", printable(f.title()), amount(failures, "failure"))

@@ -47,6 +47,7 @@ func (a *app) reportStress(reports []*stress.Report, f *stressFlags) error {
 	if f.Events {
 		return cmp.Or(exported, status(v.exit))
 	}
+	v.hint = f.seeds.countHint()
 	return cmp.Or(exported, a.conclude(title, v, f.json, document, func() {
 		for _, rep := range reports {
 			render.Package(a.out, rep, len(reports) > 1, f.verbose)

@@ -5,6 +5,8 @@ package cli
 import (
 	"fmt"
 
+	"distsim/internal/hunt"
+
 	"github.com/spf13/cobra"
 )
 
@@ -26,11 +28,14 @@ the programs of this machine. docs/compose.md is the tutorial.
 
 Without -f it reads compose.yaml, and merges compose.sim.yaml over it. Each seed is one run.
 The test stops at the first failing seed, or after 3,000 seeds or 40 seconds of CPU time;
---seeds and --for replace both limits. A test that fails without any fault is reported at
-once, with the last log lines.
+--seeds, --for and --cpu-time replace both limits. A test that fails without any fault is
+reported at once, with the last log lines.
 
 A failing seed is saved as a plan, for 'simctl explain', 'replay', 'shrink' and 'fixed'. The
 plan has the values of the variables that the files use, including passwords.
+
+Plans that you copy into testdata/sim/compose run before the seeds, as regression tests,
+unless you name seeds. A known.txt there lists the causes that you accept.
 
 Ctrl-C, --resume, --keep-going, --known, --shrink and --html work as in 'simctl hunt'.
 
@@ -40,7 +45,7 @@ cannot run, 3 inconclusive, 130 interrupted.`,
   simctl test
   simctl test --for 10m --keep-going --shrink --junit sim.xml
   simctl test -f compose.yaml -f queue.yaml --profile workers
-  simctl test --seeds 6 --html found`,
+  simctl test --seed 6 --html found`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 0 {
 				return fmt.Errorf("test: unexpected argument %q; name a Compose file with -f, or give a plan to '%s replay'", args[0], a.env.Program)
@@ -62,10 +67,11 @@ cannot run, 3 inconclusive, 130 interrupted.`,
 				return err
 			}
 			f.set = settings(s.Project)
-			f.budgeted = !cmd.Flags().Changed("seeds") && f.limit == 0
-			if f.budgeted {
-				seeds, _ := s.Test.Defaults()
-				f.seeds = seedRange{from: 1, to: seeds}
+			if err := f.usePlans(s); err != nil {
+				return err
+			}
+			if !f.chosen && !f.seeds.open {
+				f.seeds, f.cpu = seedRange{from: 1, to: s.Scenario.Test.Seeds()}, hunt.DefaultCPULimit()
 			}
 			return a.huntHere(cmd.Context(), s, f.hunt(s), f)
 		},
@@ -73,6 +79,7 @@ cannot run, 3 inconclusive, 130 interrupted.`,
 	cmd.Flags().StringArrayVarP(&p.files, "file", "f", nil, "read this Compose `FILE`; repeat to merge more over it")
 	cmd.Flags().StringArrayVar(&p.profiles, "profile", nil, "also run the services of the profile `NAME`; repeat for more")
 	cmd.Flags().BoolVar(&p.init, "init", false, "write a compose.sim.yaml with what the Compose files lack, for you to complete")
+	cmd.Flags().StringVar(&f.planDir, "plans", "", "run the plans in this `DIR` first, and read its known.txt (default testdata/sim/NAME, after the Compose file)")
 	f.addSweep(a, cmd)
 	f.addOutput(cmd)
 	cmd.Flags().Lookup("seeds").DefValue = ""

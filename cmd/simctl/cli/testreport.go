@@ -11,9 +11,9 @@ import (
 	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
+	"distsim/internal/hunt"
 	"distsim/internal/lazyregexp"
 	"distsim/internal/nodenames"
-	"distsim/internal/testrunner"
 	"distsim/scenarios"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -23,44 +23,18 @@ import (
 type testReport struct {
 	lines     []string          // of the summary, with their labels
 	summaries map[uint64]string // of failures, by seed
+	plans     []string          // on the saved plans that fail or are undecided
 	logs      string            // of a test that fails without any fault
 }
 
-// concludeTest applies the rules by which a test fails without a violation, and returns the lines of its summary.
-func concludeTest(s *subject.Subject, rep *scenarios.HuntReport) []string {
-	failed := len(rep.Failures) > 0
-	lines := s.Test.Conclude(testrunner.Sweep{Totals: rep.Test, Coverage: rep.Coverage, Events: rep.Events, Simulated: time.Duration(rep.VirtualNS),
-		Violated: failed || hasKnownFailures(rep), Failed: failed || rep.Interrupted})
-	rep.Test.Vacuous = cmp.Or(rep.Test.Vacuous, nothingChecked(rep))
-	rep.Test.Vacuous = strings.TrimSpace(s.Env.Reword(rep.Test.Vacuous))
-	rep.Test.NotTested = mapped(rep.Test.NotTested, s.Env.Reword)
-	return mapped(lines, s.Env.Reword)
-}
-
-// nothingChecked says why the runs of a test prove nothing, as far as their coverage shows; "" if they do.
-func nothingChecked(rep *scenarios.HuntReport) string {
-	replay := rep.To != nil && *rep.To == rep.From
-	switch c := &rep.Coverage; {
-	case replay || rep.Interrupted || len(rep.Failures) > 0 || hasKnownFailures(rep):
-		return ""
-	case c.NeedsSuccess && c.Operations == 0: // so it has a checker
-		return fmt.Sprintf("no operation was recorded in %s, so the checker had nothing to check", amount(c.Runs, "run"))
-	}
-	return rep.Coverage.Vacuous()
-}
-
-// describeTest concludes a test and, if there is text to write, runs one failure of each cause again for its summary.
-// It returns nil for any other subject.
+// describeTest runs one failure of each cause again for its summary, if there is text to write. It returns nil for the
+// report on any other hunt than that of a test which is at hand.
 func (a *app) describeTest(plans *failure.Finds, rep *scenarios.HuntReport, f *huntFlags) (*testReport, error) {
-	s := plans.Subject
-	if rep.Test == nil {
+	if rep.Test == nil || rep.Test.Summary == nil {
 		return nil, nil
 	}
-	if s.Test == nil { // a stored hunt, away from its project
-		rep.Test.Vacuous = nothingChecked(rep)
-		return nil, nil
-	}
-	t := &testReport{lines: concludeTest(s, rep), summaries: map[uint64]string{}}
+	s, test := plans.Subject, plans.Hunt.Scenario.Test
+	t := &testReport{lines: rep.Test.Summary, summaries: map[uint64]string{}}
 	if rep.Exit() == exitOK {
 		for _, warning := range weakPass(rep, f) {
 			t.lines = append(t.lines, fmt.Sprintf("%-12s%s", "warning", warning))
@@ -72,10 +46,13 @@ func (a *app) describeTest(plans *failure.Finds, rep *scenarios.HuntReport, f *h
 	if f.json && f.junit == nil || a.interrupted() {
 		return t, nil
 	}
+	if err := t.describePlans(s, rep); err != nil {
+		return t, err
+	}
 	if rep.Test.WithoutFaults && len(rep.Failures) == 0 {
-		r, err := plans.Hunt.Scenario.Run(faults.Plan{Version: faults.Version, Seed: rep.From}, scenarios.Options{Records: true})
+		r, err := test.RunWithoutFaults(faults.Plan{Version: faults.Version, Seed: rep.From}, run.Options{Records: true})
 		if err == nil {
-			t.logs = lastLogLines(r.Result)
+			t.logs = lastLogLines(r)
 		}
 		return t, err
 	}
@@ -98,9 +75,29 @@ func (a *app) describeTest(plans *failure.Finds, rep *scenarios.HuntReport, f *h
 		if x.Small != nil {
 			t.summaries[x.Seed] = fmt.Sprintf("Seed %d, shrunk to %v:\n", x.Seed, x.Small.Size)
 		}
-		t.summaries[x.Seed] += s.Env.Reword(s.Test.Report(r.Result, p.Plan.Expect))
+		t.summaries[x.Seed] += test.Report(r.Result, p.Plan.Expect)
 	}
 	return t, nil
+}
+
+// describePlans has a line for each saved plan that does not pass, and runs the first that fails again for its summary.
+func (t *testReport) describePlans(s *subject.Subject, rep *scenarios.HuntReport) error {
+	failed := failedPlans(rep)
+	for _, p := range slices.Concat(failed, plansThat(rep, hunt.SavedPlan.Undecided)) {
+		t.plans = append(t.plans, fmt.Sprintf("%s: %s (%s)", printable(p.File), oneLine(p.Detail), printable(p.Property)))
+	}
+	if len(failed) == 0 {
+		return nil
+	}
+	p, err := s.ReadSavedPlan(failed[0].File)
+	if err != nil {
+		return err
+	}
+	r, err := p.Run(scenarios.Options{Records: true})
+	if err == nil {
+		t.plans = append(t.plans, "", p.Scenario.Test.Report(r.Result, p.Plan.Expect))
+	}
+	return err
 }
 
 func smallestPlan(x *scenarios.Failure) string {
@@ -170,18 +167,6 @@ func logTail(lines []string) []string {
 	return slices.Concat(lines[head:head+first], []string{"…"}, lines[tail:])
 }
 
-// testVerdict shortens the reason of a hunt's verdict to one line, and says when no fault was needed.
-func testVerdict(rep *scenarios.HuntReport, v verdict) verdict {
-	v.reason, _, _ = strings.Cut(v.reason, "\n")
-	switch {
-	case rep.Test.WithoutFaults:
-		v.reason = "even without any fault"
-	case rep.Test.StoppedBy != "" && v.exit == exitOK:
-		v.reason += " (" + rep.Test.StoppedBy + "; --seeds or --for runs more)"
-	}
-	return v
-}
-
 // showTest is showHunt for a test.
 func (a *app) showTest(t *testReport, rep *scenarios.HuntReport, v verdict, f *huntFlags) {
 	paragraph := func(text string) {
@@ -189,14 +174,14 @@ func (a *app) showTest(t *testReport, rep *scenarios.HuntReport, v verdict, f *h
 			a.out.printf("\n%s\n", strings.TrimRight(text, "\n"))
 		}
 	}
+	paragraph(strings.Join(t.plans, "\n"))
 	switch named := f.keep || f.knownFile != ""; {
 	case rep.Test.WithoutFaults && len(rep.Failures) == 0:
 		paragraph(sentence(rep.Test.Vacuous))
 	case rep.Test.WithoutFaults && !named && len(t.summaries) == 0:
 		paragraph(fmt.Sprintf("%s (%s)", oneLine(rep.Failures[0].Detail), printable(rep.Failures[0].Property)))
 	case named || len(t.summaries) == 0 || rep.Undecided > 0 || len(rep.Stuck) > 0:
-		_, advice, _ := strings.Cut(rep.Test.Vacuous, "\n")
-		paragraph(advice)
+		paragraph(strings.TrimSpace(rep.Sweep().VacuousAdvice()))
 		paragraph(strings.Join(huntFindings(rep, v.word(), named), "\n"))
 	}
 	for _, c := range rep.Causes {
@@ -204,7 +189,7 @@ func (a *app) showTest(t *testReport, rep *scenarios.HuntReport, v verdict, f *h
 	}
 	paragraph(t.logs)
 	if !rep.Test.WithoutFaults {
-		a.showStatistics(rep, v, f, t.lines, selectionFacts(rep, f))
+		a.showStatistics(rep, v, f, t.lines, append(savedPlanFacts(rep), selectionFacts(rep, f)...))
 	}
 }
 
@@ -216,4 +201,36 @@ func (a *app) explainStep(rep *scenarios.HuntReport, x *scenarios.Failure) []str
 		return nil
 	}
 	return []string{"explain: " + printable(a.env.Command("explain", files.Arg(smallestPlan(x))))}
+}
+
+// fewSeeds is the number below which a PASS gets a warning.
+const fewSeeds = 10
+
+// weakPass says why a test that has passed shows little, and what to do.
+func weakPass(rep *scenarios.HuntReport, f *huntFlags) (warnings []string) {
+	struck := slices.ContainsFunc(rep.Coverage.Faults, func(t faults.Tally) bool { return t.Struck > 0 })
+	switch {
+	case struck:
+	case len(rep.Coverage.Faults) == 0:
+		warnings = append(warnings, "no run had any fault; list some kinds in x-sim.faults, or remove that key")
+	default:
+		warnings = append(warnings, "no run had any fault; run more seeds with --for or --seeds, and keep the clients busy for some seconds")
+	}
+	if rep.Ran < fewSeeds && (f.cpu.Default || f.seeds.open) {
+		warnings = append(warnings, fmt.Sprintf("only %s ran, and most bugs need more; use --seeds 1-50 or a longer --for, or make the services cheaper to boot", amount(rep.Ran, "seed")))
+	}
+	return warnings
+}
+
+// timeTaken is the last line of a hunt. For a test it covers the whole command.
+func (a *app) timeTaken(rep *scenarios.HuntReport, f *huntFlags) string {
+	seeds := scenarios.Plural(rep.Ran, "seed")
+	if rep.Test == nil || rep.Test.Summary == nil {
+		return fmt.Sprintf("%s in %v", seeds, time.Duration(rep.WallNS).Round(time.Millisecond))
+	}
+	wall, cpu := hunt.Roughly(time.Since(a.began)), hunt.Roughly(hunt.CPUTime())
+	if f.resume {
+		return fmt.Sprintf("%s in all; this command took %v, and %v of CPU time", seeds, wall, cpu)
+	}
+	return fmt.Sprintf("%s in %v with the preparation, and %v of CPU time", seeds, wall, cpu)
 }

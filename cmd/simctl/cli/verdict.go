@@ -29,6 +29,9 @@ type verdict struct {
 	undecided bool   // with exitOK: properties that may fail are undecided
 	missing   bool   // with exitUnexpected: an expected violation did not occur
 	caveat    string // follows the word
+	hint      string // follows the reason, in parentheses
+
+	namesSeeds bool // the reason ends with the seeds that ran
 }
 
 func (v verdict) word() string {
@@ -51,8 +54,14 @@ func (v verdict) word() string {
 
 // conclude prints a JSON document, or else a headline and the details, and returns the verdict's exit status.
 func (a *app) conclude(title string, v verdict, asJSON bool, document any, details func()) error {
+	if asJSON && v.hint != "" {
+		a.env.Notef("note: %s", v.hint)
+	}
 	if asJSON {
 		return cmp.Or(a.out.json(document), status(v.exit))
+	}
+	if v.hint != "" {
+		v.reason += " (" + v.hint + ")"
 	}
 	fmt.Fprintf(a.colored(), "%s: %s%s, %s\n", printable(title), a.term.verdict(v.word()), v.caveat, printable(v.reason))
 	details()

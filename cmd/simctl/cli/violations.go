@@ -2,12 +2,11 @@ package cli
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"distsim/checker/story"
-	"distsim/internal/latenote"
+	"distsim/internal/lazyregexp"
 	"distsim/scenarios"
 	"distsim/sim/transcript/phrase"
 )
@@ -70,15 +69,15 @@ func alsoViolated(p scenarios.PropertyReport, unexpectedRun bool) string {
 }
 
 // article matches one at the start of a headline.
-var article = regexp.MustCompile(`^(An?|The) `)
+var article = lazyregexp.New(`^(An?|The) `)
 
 // anomalyName is how the detail of a history checker begins if it can name the anomaly.
-var anomalyName = regexp.MustCompile(`^([a-z]+(?:[ -][a-z]+){1,2}): `)
+var anomalyName = lazyregexp.New(`^([a-z]+(?:[ -][a-z]+){1,2}): `)
 
 // summaryText is a summary under a headline that names the property. The checker's own words follow,
 // unless the summary has them, as it has those of a cycle, or shows a named anomaly of single operations.
 func summaryText(s story.Story, p scenarios.PropertyReport, width int) string {
-	detail, note := latenote.Cut(oneLine(p.Detail))
+	detail, note := oneLine(p.Evidence.Claim(p.Detail)), oneLine(p.Evidence.Note)
 	if m := anomalyName.FindStringSubmatch(detail); m != nil && len(p.Ops) > 0 && s.Meaning == "" {
 		if !strings.Contains(strings.ToLower(s.Headline), m[1]) {
 			s.Headline = strings.ToUpper(m[1][:1]) + m[1][1:] + ": " + article.ReplaceAllStringFunc(s.Headline, strings.ToLower)
@@ -94,7 +93,7 @@ func summaryText(s story.Story, p scenarios.PropertyReport, width int) string {
 		b.WriteString("Detail: " + detail + "\n")
 	}
 	if note != "" {
-		b.WriteString("Note: " + strings.TrimPrefix(note, "; ") + "\n")
+		b.WriteString("Note: " + note + "\n")
 	}
 	return b.String()
 }

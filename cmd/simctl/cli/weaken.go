@@ -45,13 +45,16 @@ control fails, 2 usage error, 130 interrupted.`,
 		Args:              exactArgs("scenario"),
 		ValidArgsFunction: a.completeScenario,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if _, err := chosenSeeds(cmd.Flags().Changed); err != nil {
+				return err
+			}
 			if err := f.check(cmd); err != nil {
 				return err
 			}
 			return a.weakenBy(cmd.Context(), args[0], f)
 		},
 	}
-	cmd.Flags().Var(&f.seeds, "seeds", "the seeds to run, or one seed")
+	f.seeds.addSeeds(cmd.Flags())
 	cmd.Flags().Var(&f.set, "set", "set a parameter; repeat for more ('simctl list SCENARIO' shows them)")
 	cmd.Flags().StringSliceVar(&f.only, "only", nil, "apply only the weakening with this `NAME`; separate several with commas")
 	cmd.Flags().IntVarP(&f.workers, "jobs", "j", f.workers, "the number of parallel runs")
@@ -89,7 +92,7 @@ func (a *app) weakenBy(ctx context.Context, name string, f *weakenFlags) error {
 	if err != nil {
 		return err
 	}
-	err = a.conclude(s.Label+", "+f.seeds.heading(), verdict{exit: r.Exit(), reason: weakenReason(r)}, f.json, r, func() { a.out.printf("\n%s", r.Text()) })
+	err = a.conclude(s.Label+", "+f.seeds.heading(), verdict{exit: r.Exit(), reason: weakenReason(r), hint: f.seeds.countHint()}, f.json, r, func() { a.out.printf("\n%s", r.Text()) })
 	if err := a.saveWeakened(f.out, s.Name, r); err != nil {
 		return in("--out", err)
 	}
@@ -122,7 +125,7 @@ func whyNoPlan(x weaken.Row) string {
 	if x.First == nil {
 		return "no run detected it"
 	}
-	return fmt.Sprintf("it changes the protocol, which a plan cannot express; repeat it with --only %s --seeds %d", x.Name, *x.First)
+	return fmt.Sprintf("it changes the protocol, which a plan cannot express; repeat it with --only %s --seed %d", x.Name, *x.First)
 }
 
 // saveWeakened writes a plan of the first run that noticed, for each weakening that a plan can show.

@@ -25,7 +25,7 @@ func Check(ctx context.Context, dir string, seeds int, out io.Writer) (ok bool, 
 	if err != nil || len(tests) == 0 {
 		return false, fmt.Errorf("%s has no tests; name a directory created by 'simctl exercise new'", dir)
 	}
-	env := []string{fmt.Sprintf("SIM_SEEDS=%d", seeds), "SIM_SEED=", "SIM_PLAN=", "SIM_TIME="}
+	env := []string{fmt.Sprintf("SIM_SEEDS=%d", seeds), "SIM_SEED=", "SIM_PLAN=", "SIM_TIME=", "SIM_CPU_TIME="}
 	cmd := child.GoCommand(ctx, dir, env, "test", "-count=1", "-timeout=0", ".")
 	var text bytes.Buffer
 	cmd.Stdout = io.MultiWriter(out, &text)

@@ -11,7 +11,6 @@ import (
 	"distsim/cmd/internal/projects"
 	"distsim/cmd/simfleet/broker"
 	"distsim/cmd/simfleet/work"
-	"distsim/internal/testrunner"
 	"distsim/scenarios"
 	"distsim/sim/input/escape"
 )
@@ -58,7 +57,7 @@ Use the build and the --nats or --store that it started with;
 			return nil, fmt.Errorf("hunt %s was started by build %s, but this is %s, whose runs may differ; resume it with the program that started it, or see its results with: %s",
 				record.ID, escape.Short(record.Build), f.build, f.again("results", record.ID))
 		}
-		h, err := record.Open(f.scenarios)
+		h, err := record.OpenWith(f.scenarios, f.Projects())
 		if err == nil {
 			f.watch(h, record, lanes, lease)
 		}
@@ -78,11 +77,11 @@ that still have the same trace, and --shrink for plans that still fail.`
 		if err != nil {
 			return nil, err
 		}
-		w := &work.Watcher{Broker: f.broker, Hunt: record, Note: f.Note}
+		w := &work.Watcher{Broker: f.broker, Hunt: record, Projects: f.Projects(), Note: f.Note}
 		if record.Build != f.build {
 			return f.stored(cmd, w, fmt.Sprintf("was run by build %s; this is %s", record.Build, f.build))
 		}
-		h, err := record.Open(f.scenarios)
+		h, err := record.OpenWith(f.scenarios, f.Projects())
 		if errors.Is(err, work.ErrOtherGuests) {
 			return f.stored(cmd, w, "was run with other guests")
 		}
@@ -96,7 +95,7 @@ that still have the same trace, and --shrink for plans that still fail.`
 // stored opens a hunt that this process may not repeat exactly, and says why.
 func (f *fleet) stored(cmd *cobra.Command, w *work.Watcher, why string) (*scenarios.Hunt, error) {
 	h := w.Stored(f.scenarios)
-	if _, ok := scenarios.Find(f.scenarios, w.Hunt.Scenario); !ok && !testrunner.Marked(h.Scenario) {
+	if _, ok := scenarios.Find(f.scenarios, w.Hunt.Scenario); !ok && h.Scenario.Test == nil {
 		lacking := fmt.Sprintf("scenario %q, which this program lacks", w.Hunt.Scenario)
 		if w.Hunt.Scenario == projects.Scenario {
 			lacking = "the Compose project, which cannot be opened in this folder"

@@ -56,7 +56,7 @@ func (f *fleet) work(cmd *cobra.Command) error {
 func (f *fleet) newWorker(lanes int) *work.Worker {
 	host, _ := os.Hostname() // only for people to read
 	member := broker.Member{Name: fmt.Sprintf("%s:%d", host, os.Getpid()), Build: f.build, Lanes: lanes}
-	return &work.Worker{Member: member, Broker: f.broker, Scenarios: f.scenarios, Note: f.Note}
+	return &work.Worker{Member: member, Broker: f.broker, Scenarios: f.scenarios, Projects: f.Projects(), Note: f.Note}
 }
 
 func withJobs(cmd *cobra.Command) *cobra.Command {

@@ -49,7 +49,7 @@ func (w *Worker) attempt(ctx context.Context, it *item) error {
 func (w *Worker) run(ctx context.Context, it *item, r result) error {
 	var batch *scenarios.Batch
 	start := time.Now()
-	hunt, err := it.Hunt.Open(w.Scenarios)
+	hunt, err := it.Hunt.OpenWith(w.Scenarios, w.Projects)
 	if err == nil {
 		batch, err = hunt.Batch(ctx, it.From, it.To)
 	}

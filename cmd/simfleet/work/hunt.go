@@ -17,7 +17,6 @@ import (
 	"distsim/cmd/internal/guestbuild"
 	"distsim/cmd/internal/projects"
 	"distsim/cmd/simfleet/broker"
-	"distsim/internal/testrunner"
 	"distsim/scenarios"
 )
 
@@ -76,8 +75,11 @@ func NewHunt(h *scenarios.Hunt, build string) *Hunt {
 var ErrOtherGuests = errors.New("this process cannot build the guests that the hunt began with")
 
 // Open is the hunt that the record describes.
-func (h *Hunt) Open(all []*scenarios.Scenario) (*scenarios.Hunt, error) {
-	found, err := h.scenario(all)
+func (h *Hunt) Open(all []*scenarios.Scenario) (*scenarios.Hunt, error) { return h.OpenWith(all, nil) }
+
+// OpenWith is Open for a hunt that may be of a Compose project. It is not part of the API.
+func (h *Hunt) OpenWith(all []*scenarios.Scenario, open projects.Opener) (*scenarios.Hunt, error) {
+	found, err := h.scenario(all, open)
 	if err != nil {
 		return nil, err
 	}
@@ -88,7 +90,7 @@ func (h *Hunt) Open(all []*scenarios.Scenario) (*scenarios.Hunt, error) {
 	switch guests, err := guestbuild.Of(hunt); {
 	case err != nil:
 		return nil, fmt.Errorf("%w: %w", ErrOtherGuests, err)
-	case guests != h.Guests && testrunner.Marked(found):
+	case guests != h.Guests && found.Test != nil:
 		return nil, fmt.Errorf("%w; run every simfleet of a hunt in an equal copy of the project, with the same programs installed", ErrOtherGuests)
 	case guests != h.Guests:
 		return nil, fmt.Errorf("%w; run every simfleet of a hunt on the same sources, Go version and architecture", ErrOtherGuests)
@@ -97,14 +99,14 @@ func (h *Hunt) Open(all []*scenarios.Scenario) (*scenarios.Hunt, error) {
 }
 
 // scenario is one of the program's own, or else a Compose project in the working directory.
-func (h *Hunt) scenario(all []*scenarios.Scenario) (*scenarios.Scenario, error) {
+func (h *Hunt) scenario(all []*scenarios.Scenario, open projects.Opener) (*scenarios.Scenario, error) {
 	if found, ok := scenarios.Find(all, h.Scenario); ok {
 		return found, nil
 	}
-	if h.Scenario != projects.Scenario || projects.Open == nil {
+	if h.Scenario != projects.Scenario || open == nil {
 		return nil, fmt.Errorf("this program has no scenario %q", h.Scenario)
 	}
-	found, err := projects.Open(h.Params)
+	found, err := open(h.Params)
 	if err != nil {
 		return nil, fmt.Errorf("%w; start simfleet in a copy of the project: %w", ErrOtherGuests, err)
 	}

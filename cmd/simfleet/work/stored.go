@@ -48,7 +48,7 @@ func recheckOf(r *scenarios.HuntReport) recheck {
 // Stored is the hunt as another build has stored it. Its report needs no scenario: if this program lacks
 // the one that was hunted, Scenario has only a name.
 func (w *Watcher) Stored(all []*scenarios.Scenario) *scenarios.Hunt {
-	s, err := w.Hunt.scenario(all)
+	s, err := w.Hunt.scenario(all, w.Projects)
 	if err != nil {
 		s = &scenarios.Scenario{Name: w.Hunt.Scenario}
 	}

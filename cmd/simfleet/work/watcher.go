@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"distsim/cmd/internal/projects"
 	"distsim/cmd/simfleet/broker"
 	"distsim/scenarios"
 	"distsim/sim/run"
@@ -30,6 +31,8 @@ type Watcher struct {
 	over     bool   // the hunt wants no more results
 	unusable bool   // the result that is due cannot be entered
 	lacking  string // the last note about workers
+
+	Projects projects.Opener // may be nil; it is not part of the API
 }
 
 // Read enters the results that there are, and changes nothing. It reports an unfinished hunt as

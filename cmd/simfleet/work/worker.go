@@ -11,6 +11,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"distsim/cmd/internal/projects"
 	"distsim/cmd/simfleet/broker"
 	"distsim/scenarios"
 )
@@ -25,6 +26,7 @@ type Worker struct {
 	broker.Member
 	Broker    *broker.Broker
 	Scenarios []*scenarios.Scenario
+	Projects  projects.Opener // may be nil; it is not part of the API
 	Note      func(string)
 
 	// Standing is set for a worker that outlives hunts. It names the builds that it lacks, and ends

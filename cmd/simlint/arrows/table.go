@@ -24,8 +24,9 @@ const (
 	startup    = "distsim/internal/startup"
 	lazyRegexp = "distsim/internal/lazyregexp"
 	reruns     = "distsim/internal/reruns"
-	testRunner = "distsim/internal/testrunner"
-	lateNote   = "distsim/internal/latenote"
+	hunt       = "distsim/internal/hunt"
+	advice     = "distsim/internal/advice"
+	evidence   = "distsim/internal/evidence"
 	names      = "distsim/internal/names"
 	nodeNames  = "distsim/internal/nodenames"
 	cause      = "distsim/internal/cause"
@@ -52,7 +53,7 @@ func Design() Rules {
 			{"distsim/cmd/simfleet/...", "distsim/cmd/simfleet/...", "its server would double the time that simctl takes to build"},
 		},
 		Reach: []Reach{
-			{"distsim/sim", []string{"std", "distsim/sim", history, role, hosted, volume, guests, kernel, startup, names},
+			{"distsim/sim", []string{"std", "distsim/sim", history, role, hosted, volume, guests, kernel, startup, names, advice, evidence},
 				"whoever imports sim compiles only the standard library"},
 		},
 	}
@@ -62,13 +63,13 @@ func simArrows() []Arrow {
 	return []Arrow{
 		{history, []string{"std", history},
 			"a history is data that any checker can read"},
-		{"distsim/sim", []string{"std", "distsim/sim/history", role, hosted, volume, guests, kernel, startup, names},
+		{"distsim/sim", []string{"std", "distsim/sim/history", role, hosted, volume, guests, kernel, startup, names, advice, evidence},
 			"the kernel knows no protocol, fault or checker"},
 		{volume, []string{"std"},
 			"the kernel imports it"},
-		{hosted, []string{"std", volume, guests},
+		{hosted, []string{"std", volume, guests, evidence},
 			"the kernel imports it"},
-		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, guestTrace, guestSuite, guestStdio, container, lazyRegexp, child, jepsen, misuse, "distsim/sim/guest/...", "golang.org/x/sys/unix"},
+		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, guestTrace, guestSuite, guestStdio, container, lazyRegexp, child, jepsen, misuse, advice, evidence, "distsim/sim/guest/...", "golang.org/x/sys/unix"},
 			"a guest is a node like any other, and does not know how it is tested"},
 		{"distsim/sim/guest/internal/system/...", []string{"std", "distsim/sim/guest/internal/system/..."},
 			"it becomes a part of a guest's standard library"},
@@ -89,7 +90,7 @@ func simArrows() []Arrow {
 			"runs of any build and protocol compare"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, guestWiden, reruns, startup, lateNote, names, nodeNames, misuse, child},
+		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, guestWiden, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt},
 			"a plan means one run, for every caller and every protocol"},
 		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/internal/...", input, rapid},
 			"simtest drives any protocol, so it knows none"},
@@ -108,14 +109,16 @@ func simArrows() []Arrow {
 
 func internalArrows() []Arrow {
 	return []Arrow{
-		{guests, []string{"std"},
+		{guests, []string{"std", advice, evidence},
 			"the kernel imports it"},
 		{lazyRegexp, []string{"std"},
 			"it only defers work"},
 		{reruns, []string{"std"},
 			"it is only the arithmetic that a search and its announcement share"},
-		{lateNote, []string{"std"},
-			"it is only the wording that the runner and the reports share"},
+		{advice, []string{"std"},
+			"the kernel imports it"},
+		{evidence, []string{"std"},
+			"the kernel imports it"},
 		{startup, []string{"std"},
 			"the kernel imports it"},
 		{kernel, []string{guests, startup},
@@ -136,7 +139,7 @@ func internalArrows() []Arrow {
 			"checkers and invariants import it"},
 		{guestStdio, []string{"std", "distsim/sim"},
 			"it only connects simctl to the guests"},
-		{container, []string{"std"},
+		{container, []string{"std", evidence},
 			"it only connects simctl to the guests"},
 		{guestTrace, []string{"std", lazyRegexp, "distsim/sim", history, phrase, guests, startup},
 			"transcripts and stories import it"},
@@ -158,10 +161,10 @@ func internalArrows() []Arrow {
 			"go test and simctl say the same about a shrunk plan"},
 		{textFile, []string{"std"},
 			"it only decodes bytes"},
-		{cause, []string{"std", lazyRegexp, "distsim/sim", phrase, input, "distsim/sim/run/...", "distsim/faults", "distsim/checker/...", lateNote, textFile},
+		{cause, []string{"std", lazyRegexp, "distsim/sim", phrase, input, "distsim/sim/run/...", "distsim/faults", "distsim/checker/...", evidence, textFile},
 			"go test and hunts name a failure alike"},
-		{testRunner, []string{"std", "distsim/sim", "distsim/sim/run", "distsim/faults", "distsim/checker"},
-			"go test and simctl test run a test alike"},
+		{hunt, []string{"std", "distsim/sim", "distsim/sim/run", phrase, "distsim/faults", "distsim/checker", advice, cause, input},
+			"go test and simctl run, group and judge seeds alike"},
 		{"distsim/internal/analysis", []string{"std", "distsim/sim/run/...", "distsim/faults/...", "distsim/internal/shrunk", cause, reruns},
 			"go test and simctl analyze a failure alike"},
 		{"distsim/internal/...", []string{"std", "distsim/sim", phrase, "distsim/sim/run/...", "distsim/internal/..."},
@@ -173,7 +176,7 @@ func internalArrows() []Arrow {
 
 func faultsArrows() []Arrow {
 	return []Arrow{
-		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, guests, guestTrace, startup, names, reruns, spelling, "distsim/faults"},
+		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, guests, guestTrace, startup, names, reruns, spelling, evidence, "distsim/faults"},
 			"faults are values; they strike whatever runs"},
 		{"distsim/faults/planfile", []string{"std", "distsim/sim", history, "distsim/faults", guests, input, textFile, yaml},
 			"the codec is the only part of faults that sees YAML"},
@@ -209,9 +212,9 @@ func nodesArrows() []Arrow {
 
 func checkerArrows() []Arrow {
 	return []Arrow{
-		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, guestTrace, activity, nodeNames, "distsim/checker/...", misuse, safety, porcupine},
+		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, guestTrace, activity, nodeNames, "distsim/checker/...", misuse, safety, advice, evidence, porcupine},
 			"a bug in a server must not hide in the checker that judges it"},
-		{"distsim/checker/recorded", []string{"std", history, input, "distsim/checker/...", jepsen, lazyRegexp, misuse, spelling, phrase, "golang.org/x/text/..."},
+		{"distsim/checker/recorded", []string{"std", history, input, "distsim/checker/...", jepsen, lazyRegexp, misuse, spelling, phrase, advice, "golang.org/x/text/..."},
 			"files from elsewhere come in any encoding"},
 	}
 }
@@ -229,7 +232,7 @@ func scenariosArrows() []Arrow {
 	return []Arrow{
 		{"distsim/scenarios/...", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/...", input},
 			"scenarios put the parts together, and leave presentation to cmd"},
-		{"distsim/scenarios/engine", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/client", "distsim/checker/...", input, cause, testRunner},
+		{"distsim/scenarios/engine", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/client", "distsim/checker/...", input, advice, cause, evidence, hunt},
 			"the engine knows no scenario and no protocol"},
 		{"distsim/scenarios/internal/...", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/engine", "distsim/scenarios/internal/kit"},
 			"what families share is in kit"},

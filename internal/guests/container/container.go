@@ -34,7 +34,7 @@ type Bind struct{ Source, Target string }
 // An Executable is the path of a postgres or a redis-server on the real machine.
 type Executable string
 
-// A NotFound says why the node cannot start its program.
-type NotFound string
+// A NotFound says why the node cannot start a program.
+type NotFound struct{ Program, Why string }
 
-func (e NotFound) Error() string { return string(e) }
+func (e NotFound) Error() string { return e.Why }

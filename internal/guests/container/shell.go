@@ -1,5 +1,7 @@
 package container
 
+import "distsim/internal/evidence"
+
 // A Shell is one incarnation of a node that starts commands on request. Input can be called at any time, and the other
 // methods from Listener.Report.
 type Shell interface {
@@ -13,7 +15,7 @@ type Shell interface {
 	Reached(probe string)
 
 	// LastWords completes a sentence about the exit of a command with that output.
-	LastWords(output []byte) string
+	LastWords(output []byte) (string, evidence.Quote)
 }
 
 // A Listener follows the shells of one node in one run.

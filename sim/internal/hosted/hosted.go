@@ -4,6 +4,7 @@ package hosted
 import (
 	"time"
 
+	"distsim/internal/evidence"
 	"distsim/internal/guests"
 )
 
@@ -16,7 +17,7 @@ type Kernel interface {
 	Digest(x uint64)
 
 	// Fail stops the run with a violation by this node.
-	Fail(property, detail, stack string)
+	Fail(property, detail, stack string, facts evidence.Evidence)
 
 	// Abort stops the run with an error of the real machine, which is no verdict.
 	Abort(why string)

@@ -5,10 +5,10 @@ import (
 	"context"
 	"fmt"
 	"runtime/debug"
-	"sync"
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/run"
 )
@@ -36,71 +36,30 @@ func (t *Test) Run(ctx context.Context) (*Report, error) {
 		x := &t.Weakenings[i]
 		r.Weakenings = append(r.Weakenings, Row{Name: x.Name, Shows: x.Shows, Tolerated: x.Tolerated, By: []Property{}, allow: x.Allow, idle: x.Idle})
 	}
-	w := &work{test: t, report: r, next: t.From, due: t.From, early: map[uint64][]*outcome{}}
-	w.run(ctx)
+	err := t.loop(r).Run(ctx)
 	r.Interrupted = ctx.Err() != nil && r.Ran-1 != t.To-t.From
-	return r, w.err
+	return r, err
 }
 
-// work is a Test under way. Seeds are taken, and entered into the report, in order: an interrupted
-// test covers the first ones without gaps.
-type work struct {
-	test *Test
-
-	mu     sync.Mutex
-	report *Report
-	next   uint64 // the next seed to take
-	over   bool   // the last one is taken
-	due    uint64 // the next seed to enter
-	early  map[uint64][]*outcome
-	ran    uint64
-	err    error
-}
-
-func (w *work) run(ctx context.Context) {
-	var all sync.WaitGroup
-	for range max(1, w.test.Workers) {
-		all.Go(func() {
-			world := sim.New(sim.Config{})
-			for seed, ok := w.take(ctx); ok; seed, ok = w.take(ctx) {
-				outcomes, err := w.test.seed(world, seed)
-				w.done(seed, outcomes, err)
-			}
-		})
+// loop enters the seeds into a report in order, so an interrupted test covers the first ones without gaps.
+func (t *Test) loop(r *Report) *hunt.Loop[[]*outcome] {
+	l := &hunt.Loop[[]*outcome]{From: t.From, To: t.To, Workers: t.Workers}
+	l.Worker = func() func(uint64) ([]*outcome, error) {
+		world := sim.New(sim.Config{})
+		return func(seed uint64) ([]*outcome, error) { return t.seed(world, seed) }
 	}
-	all.Wait()
-}
-
-func (w *work) take(ctx context.Context) (seed uint64, ok bool) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if w.over || w.err != nil || ctx.Err() != nil {
-		return 0, false
+	l.Enter = func(seed uint64, all []*outcome) bool {
+		r.enter(seed, all)
+		return true
 	}
-	seed = w.next
-	w.over = seed == w.test.To
-	w.next++
-	return seed, true
-}
-
-// done enters a seed, and those that waited for it.
-func (w *work) done(seed uint64, outcomes []*outcome, err error) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if err != nil {
-		w.err = cmp.Or(w.err, err)
-		return
+	var ended uint64
+	l.Ended = func() {
+		ended++
+		if t.Progress != nil {
+			t.Progress(ended)
+		}
 	}
-	w.early[seed] = outcomes
-	for all, ok := w.early[w.due]; ok; all, ok = w.early[w.due] {
-		delete(w.early, w.due)
-		w.report.enter(w.due, all)
-		w.due++
-	}
-	w.ran++
-	if w.test.Progress != nil {
-		w.test.Progress(w.ran)
-	}
+	return l
 }
 
 // enter adds a seed. If its control fails, the other runs say nothing.

@@ -16,7 +16,7 @@ import (
 type Test struct {
 	Config simtest.Config
 	Build  func(*sim.World)
-	Notes  []string // on the files of test templates that are not run
+	Notes  []string // on faults that stay on, and on the files of test templates that are not run
 }
 
 // Open finds the programs of a project, and prepares the disks of its databases. Its error joins all refusals.
@@ -34,7 +34,7 @@ func Open(p *project.Project) (*Test, error) {
 	if err != nil {
 		return nil, err
 	}
-	var notes []string
+	notes := remainingKinds(p.Faults, cfg)
 	for _, n := range nodes {
 		if n.workload != nil {
 			notes = append(notes, n.workload.notes...)

@@ -2,7 +2,9 @@ package compose
 
 import (
 	"errors"
+	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"distsim/checker/recorded"
@@ -78,4 +80,26 @@ func setFaults(m *faults.Model, listed []faults.Kind) error {
 		}
 	}
 	return nil
+}
+
+// remainingKinds has a note for each kind that is left out while others stay that act like it. A Go test's Without removes those too.
+func remainingKinds(listed []faults.Kind, cfg simtest.Config) (notes []string) {
+	for _, entry := range listed {
+		kind, leftOut := strings.CutPrefix(string(entry), "-")
+		if _, exists := faults.OfKind(faults.Kind(kind)); !leftOut || !exists {
+			continue
+		}
+		without := cfg.Without(faults.Kind(kind))
+		var related []string
+		for _, k := range cfg.Faults.Kinds {
+			if !without.Faults.Allows(k) {
+				related = append(related, string(k))
+			}
+		}
+		if related != nil {
+			notes = append(notes, fmt.Sprintf("x-sim.faults leaves out %s, but not %s; to leave that out too, add -%s",
+				kind, strings.Join(related, " or "), strings.Join(related, ", -")))
+		}
+	}
+	return notes
 }

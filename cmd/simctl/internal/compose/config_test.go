@@ -11,7 +11,8 @@ import (
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/faults"
-	"distsim/internal/testrunner"
+	"distsim/internal/advice"
+	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/simtest"
@@ -57,7 +58,7 @@ func TestTheSummaryNamesServersThatNeverCrashed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	runner, err := testrunner.New(test.Config, test.Build)
+	runner, err := simtest.ForSimctl(test.Config, test.Build, advice.Compose)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -66,10 +67,11 @@ func TestTheSummaryNamesServersThatNeverCrashed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	sweep := testrunner.Sweep{Totals: testrunner.Of(r)}
+	sweep := hunt.Sweep{Ran: 2, Totals: hunt.TotalsOf(r)}
 	sweep.Coverage.Add(r.Coverage)
 	sweep.Coverage.Add(r.Coverage)
-	if summary := strings.Join(runner.Conclude(sweep), "\n"); !strings.Contains(summary, "a crash of idle, which no seed had") {
+	runner.Summarize(&sweep)
+	if summary := strings.Join(sweep.Totals.Summary, "\n"); !strings.Contains(summary, "a crash of idle, which no seed had") {
 		t.Errorf("the summary is\n%s", summary)
 	}
 }
@@ -85,6 +87,25 @@ func TestMinusLeavesAFaultOut(t *testing.T) {
 		cfg, err := configOf(&project.Project{Faults: c.listed})
 		if err != nil || !slices.Equal(cfg.Faults.Kinds, c.want) {
 			t.Errorf("%v gives %v and the error %v, want %v", c.listed, cfg.Faults.Kinds, err, c.want)
+		}
+	}
+}
+
+func TestLeavingOutAFaultNamesThoseThatRemain(t *testing.T) {
+	for want, listed := range map[string][]faults.Kind{
+		"x-sim.faults leaves out crash, but not terminate or kill_child; to leave that out too, add -terminate, -kill_child": {"-crash"},
+		"x-sim.faults leaves out crash, but not kill_child; to leave that out too, add -kill_child":                          {"-crash", "-terminate"},
+		"x-sim.faults leaves out pause, but not freeze; to leave that out too, add -freeze":                                  {"default", "-pause"},
+		"": {"-crash", "-terminate", "-kill_child", "-loss"},
+	} {
+		p := projectOf(folder(t, nil), idle(), script("user", project.Client, "true"))
+		p.Faults = listed
+		test, err := Open(p)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := strings.Join(test.Notes, "\n"); got != want {
+			t.Errorf("%v: got %q, want %q", listed, got, want)
 		}
 	}
 }

@@ -2,12 +2,14 @@ package compose
 
 import (
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/internal/guests"
 	"distsim/internal/guests/container"
 	"distsim/internal/shell"
 	"distsim/sim"
@@ -98,13 +100,19 @@ func refusalOf(s *project.Service, err error) error {
 		return err
 	}
 	r := &project.Refusal{Service: s.Name, Key: "volumes", Why: strings.TrimPrefix(err.Error(), "guest: ")}
-	_, file, ofFile := strings.Cut(r.Why, "Program.Files has the name ")
+	if image, ok := errors.AsType[guests.ImageError](err); ok {
+		r.Why = "cannot prepare its database: " + image.Err.Error()
+	}
+	file, ofFile := errors.AsType[guests.FileError](err)
+	env, ofEnv := errors.AsType[guests.EnvError](err)
+	missing, notFound := errors.AsType[container.NotFound](err)
+	ownCommand := s.Role != project.Workload || len(s.Command) > 0 && missing.Program == s.Command[0]
 	switch {
 	case ofFile:
-		r.Key, r.Why = "", "a secret or a config has the target "+file
-	case strings.Contains(r.Why, "Program.Env"):
-		r.Key, r.Why = "environment", strings.ReplaceAll(strings.TrimPrefix(r.Why, s.Name+": "), "Program.Env", "the environment")
-	case errors.As(err, new(container.NotFound)) && (s.Role != project.Workload || len(s.Command) > 0 && strings.Contains(r.Why, s.Command[0])):
+		r.Key, r.Why = "", fmt.Sprintf("a secret or a config has the target %q%s", file.Name, file.Why)
+	case ofEnv:
+		r.Key, r.Why = "environment", fmt.Sprintf("the environment has %q; write NAME=VALUE", env.Variable)
+	case notFound && ownCommand:
 		r.Key = "command"
 	case s.Image != "":
 		r.Key = "image"

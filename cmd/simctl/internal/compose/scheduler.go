@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/guests/container"
 	"distsim/internal/guests/guesttrace"
@@ -226,11 +227,11 @@ func (r *runner) Report(text string) {
 	case what == "begin" && i >= 0:
 		r.began(r.jobs[i])
 	case what == "end" && i >= 0:
-		r.ended(r.jobs[i], status == 0, how, printed)
+		r.ended(r.jobs[i], status, how, printed)
 	case what == "end" && id == r.ownID && status == 0:
 		r.ownID = 0
 	case what == "end" && id == r.ownID:
-		r.fail("exit", "the command of "+r.node.name, how, printed)
+		r.fail("exit", "the command of "+r.node.name, status, how, printed)
 	}
 }
 
@@ -243,7 +244,8 @@ func (r *runner) began(j *job) {
 	}
 }
 
-func (r *runner) ended(j *job, succeeded bool, how string, output []byte) {
+func (r *runner) ended(j *job, status int, how string, output []byte) {
+	succeeded := status == 0
 	r.note(j, how)
 	if j.end != nil {
 		j.end(succeeded, how)
@@ -251,14 +253,22 @@ func (r *runner) ended(j *job, succeeded bool, how string, output []byte) {
 	if succeeded {
 		r.remove(j)
 	} else {
-		r.fail(container.CommandProbe+j.name, "the command "+j.name, how, output)
+		r.fail(container.CommandProbe+j.name, "the command "+j.name, status, how, output)
 	}
 }
 
 func (r *runner) note(j *job, event string) { r.shell.Log(guesttrace.CommandNote(j.id, j.name, event)) }
 
-func (r *runner) fail(property, name, how string, output []byte) {
+// fail reports the end of a command. Its status is negative if it was killed.
+func (r *runner) fail(property, name string, status int, how string, output []byte) {
 	headline := name + " " + how
-	r.w.Report(sim.Violation{Property: property, Headline: headline, Detail: headline + r.shell.LastWords(output), Nodes: []sim.NodeID{r.node.id}})
+	words, quote := r.shell.LastWords(output)
+	facts := evidence.Evidence{Exits: []evidence.Exit{{Program: name, Status: status, Quote: quote}}}
+	if status < 0 && quote.Line == "" {
+		facts = evidence.Symptomf("%s was killed", name)
+	} else if status < 0 {
+		facts.Exits[0].Program = ""
+	}
+	r.w.Report(sim.Violation{Property: property, Headline: headline, Detail: headline + words, Nodes: []sim.NodeID{r.node.id}, Evidence: facts})
 	r.w.Stop()
 }

@@ -4,9 +4,12 @@ import (
 	"cmp"
 	"context"
 	"iter"
+	"runtime"
 	"slices"
 	"sync"
 	"time"
+
+	"distsim/internal/hunt"
 
 	"golang.org/x/sync/errgroup"
 )
@@ -18,6 +21,7 @@ type Sweep struct {
 	From, To uint64
 	Stalls   Stalls
 	For      time.Duration // of wall time for the seeds; 0: no limit
+	CPUTime  time.Duration // likewise
 	Workers  int
 
 	Progress  func(runs uint64)  // is called by one worker at a time; may be nil
@@ -26,7 +30,8 @@ type Sweep struct {
 	mu      sync.Mutex
 	runs    uint64
 	until   time.Time
-	stopped bool // by Options.FailFast
+	budget  *hunt.Budget
+	stopped bool // by Options.FailFast or CPUTime
 }
 
 // firstSeeds is after how many seeds a test that has always failed is examined.
@@ -84,6 +89,8 @@ const listedSeeds = 100
 func (s *Sweep) Run(ctx context.Context) ([]*Report, error) {
 	start := time.Now()
 	s.runs, s.until, s.stopped = 0, start.Add(s.For), false
+	s.budget = hunt.StartBudget(hunt.RealMeter, max(s.Workers, runtime.NumCPU()))
+	s.budget.CPU.Time = s.CPUTime
 	var tallies []*tally
 	for _, p := range s.Packages {
 		for _, t := range p.Tests {
@@ -162,6 +169,7 @@ func (s *Sweep) drop(p *Selection, err error) error {
 func (s *Sweep) over(ctx context.Context, t *tally) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.stopped = s.stopped || s.CPUTime > 0 && s.budget.After(0, false) == hunt.BudgetSpent
 	return s.stopped || t.settled != "" && !t.goesOn || t.givenUp != "" || t.pkg.Err != nil || ctx.Err() != nil || s.For > 0 && time.Now().After(s.until)
 }
 

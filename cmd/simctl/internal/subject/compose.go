@@ -18,9 +18,11 @@ import (
 	"distsim/cmd/simctl/internal/compose"
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/faults"
-	"distsim/internal/testrunner"
+	"distsim/internal/advice"
+	"distsim/internal/hunt"
 	"distsim/scenarios"
 	"distsim/sim/run"
+	"distsim/sim/simtest"
 )
 
 // composeTest is the test of a Compose project. Its plans have parameters that name the project.
@@ -30,12 +32,18 @@ type composeTest struct {
 	expect *faults.Expect // of that plan; may be nil
 	source source
 	digest string // of the project
+
+	hunt.Test // once it is open; its runs know no project
 }
 
+const noBreakpoints = "it stops only Go code that simctl compiles; step through the run with -i, or set SIM_STRACE to a folder to log each node's system calls"
+
 var composeLacks = map[Feature]string{
-	Baseline:    "--against is for go tests; for a Compose project, run 'simctl shrink' on the plan while the code has the bug",
-	Breakpoints: "it stops only Go code that simctl compiles; step through the run with -i, or set SIM_STRACE to a folder to log each node's system calls",
-	Weakenings:  "simctl cannot weaken a Compose project; change a setting in its file, and run 'simctl test'",
+	Baseline:         "--against is for go tests; for a Compose project, run 'simctl shrink' on the plan while the code has the bug",
+	Breakpoints:      noBreakpoints,
+	GuestBreakpoints: noBreakpoints,
+	BlackBox:         "--black-box applies to scenarios only: a Compose project has no invariants; omit it",
+	Weakenings:       "simctl cannot weaken a Compose project; change a setting in its file, and run 'simctl test'",
 }
 
 // isCompose reports whether a name is that of simctl test's scenario, and none of the program's own has it.
@@ -58,9 +66,8 @@ func (e *Env) compose(p *Plan) (*Subject, error) {
 func (e *Env) composeOf(src source) *composeTest {
 	k := &composeTest{source: src}
 	k.s = e.Of(&scenarios.Scenario{Name: projects.Scenario})
-	testrunner.Mark(k.s.Scenario)
-	k.s.kind, k.s.lacks = k, composeLacks
-	k.s.Scenario.Elsewhere = func(plan faults.Plan, o run.Options) (*run.Result, error) { return k.run(k.s.Test.Run, plan, o) }
+	k.s.kind, k.s.lacks, k.s.Verb = k, composeLacks, "test"
+	k.s.Scenario.Test, k.s.Scenario.Elsewhere = k, k.Run
 	return k
 }
 
@@ -111,7 +118,6 @@ func (k *composeTest) start(context.Context) error {
 
 // load reads the project, and names the subject after it.
 func (k *composeTest) load(asRecorded func(*project.Project) bool) (*project.Project, error) {
-	k.s.Env.adviceForCompose.Store(true)
 	p, err := k.source.load(k.s.Env, k.plan, asRecorded)
 	if err != nil {
 		return nil, err
@@ -137,7 +143,7 @@ func (k *composeTest) open(p *project.Project) error {
 			k.s.Env.Notef("note: %s", note)
 		}
 	}
-	k.s.Test, err = testrunner.New(test.Config, test.Build)
+	k.Test, err = simtest.ForSimctl(test.Config, test.Build, advice.Compose)
 	return p.Explain(err)
 }
 
@@ -185,32 +191,57 @@ func (k *composeTest) run(by func(faults.Plan, run.Options) (*run.Result, error)
 	files := map[string]string{projectFile: k.digest}
 	maps.Copy(files, r.Files)
 	r.Files = files
-	rewordResult(r)
 	return r, nil
 }
 
-// WithoutFaults is the scenario of a subject with a Test, except that its seeds generate no faults.
-func (s *Subject) WithoutFaults() *scenarios.Scenario {
-	k, sc := s.kind.(*composeTest), *s.Scenario
-	sc.Elsewhere = func(plan faults.Plan, o run.Options) (*run.Result, error) {
-		if plan.Faults != nil {
-			return k.run(s.Test.Run, plan, o)
-		}
-		return k.run(s.Test.RunWithoutFaults, plan, o)
-	}
-	return &sc
+func (k *composeTest) Run(plan faults.Plan, o run.Options) (*run.Result, error) {
+	return k.run(k.Test.Run, plan, o)
 }
 
-// TestArgs are the words of the simctl test command for a subject with a Test.
-func (s *Subject) TestArgs() []string {
-	src, words := s.kind.(*composeTest).source, []string{"test"}
-	for _, file := range src.files {
-		words = append(words, "-f", file)
+func (k *composeTest) RunWithoutFaults(plan faults.Plan, o run.Options) (*run.Result, error) {
+	return k.run(k.Test.RunWithoutFaults, plan, o)
+}
+
+// HuntArgs leaves out the variables, which the build covers.
+func (k *composeTest) HuntArgs(set scenarios.Values, _ bool) (command, parameters []string) {
+	command = []string{"test"}
+	for _, file := range k.source.files {
+		command = append(command, "-f", file)
 	}
-	for _, profile := range src.profiles {
-		words = append(words, "--profile", profile)
+	for _, profile := range k.source.profiles {
+		command = append(command, "--profile", profile)
 	}
-	return words
+	return command, setArgs(ownParams(set))
+}
+
+func ownParams(set scenarios.Values) scenarios.Values {
+	return slices.DeleteFunc(slices.Clone(set), func(v scenarios.Value) bool { return NamesProject(v.Name) })
+}
+
+// HuntParams are the parameters for a hunt of a plan's system, given those of --set, and whether seeds may draw the others.
+func (p *Plan) HuntParams(set scenarios.Values) (all scenarios.Values, mayDraw bool) {
+	if p.Project == nil {
+		return p.Params(set), true
+	}
+	return slices.Concat(p.Project, ownParams(set)), false // the other parameters of its plan were measured, or belong to its seed
+}
+
+// ReadSavedPlan reads a regression test. It runs with the files, profiles and variables of the subject, not with those that it records.
+func (s *Subject) ReadSavedPlan(file string) (*Plan, error) {
+	p, err := s.ReadPlan(file)
+	if err != nil || p.Plan.Scenario != projects.Scenario {
+		return p, err
+	}
+	_, err = sourceOf(p.Params(nil)) // it may have a later format
+	return p, p.Blame(err)
+}
+
+// OfHunt is the subject of a hunt that a fleet has stored.
+func (e *Env) OfHunt(h *scenarios.Hunt) (*Subject, error) {
+	if h.Scenario.Test == nil {
+		return e.Of(h.Scenario), nil
+	}
+	return e.OpenStored(h.Params)
 }
 
 func (*composeTest) Debug(string, uint64) string { return "" }

@@ -14,14 +14,11 @@ func (*Env) compose(*Plan) (*Subject, error) { return nil, errors.ErrUnsupported
 // OpenStored is never called in a browser.
 func (*Env) OpenStored(scenarios.Values) (*Subject, error) { return nil, errors.ErrUnsupported }
 
-// WithoutFaults is never called in a browser.
-func (*Subject) WithoutFaults() *scenarios.Scenario { return nil }
+// HuntParams is never called in a browser.
+func (*Plan) HuntParams(scenarios.Values) (scenarios.Values, bool) { return nil, false }
 
-// TestArgs is never called in a browser.
-func (*Subject) TestArgs() []string { return nil }
+// OfHunt is never called in a browser.
+func (*Env) OfHunt(*scenarios.Hunt) (*Subject, error) { return nil, errors.ErrUnsupported }
 
-// NamesProject is never called in a browser.
-func NamesProject(string) bool { return false }
-
-// Reword changes nothing in a browser.
-func (*Env) Reword(text string) string { return text }
+// ReadSavedPlan is never called in a browser.
+func (*Subject) ReadSavedPlan(string) (*Plan, error) { return nil, errors.ErrUnsupported }

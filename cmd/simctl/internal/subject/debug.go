@@ -20,8 +20,8 @@ import (
 
 // DebugGuest stops a Go guest of the plan under Delve, at a record. It returns the run as it is without a debugger.
 func (p *Plan) DebugGuest(ctx context.Context, record uint64) (*scenarios.Run, error) {
-	if p.Test != nil {
-		return nil, p.Lacks(Breakpoints)
+	if err := p.Lacks(GuestBreakpoints); err != nil {
+		return nil, err
 	}
 	usual, err := p.Run(scenarios.Options{Records: true})
 	if err != nil {

@@ -8,7 +8,6 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -16,6 +15,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/child"
 	"distsim/internal/delve"
+	"distsim/internal/lazyregexp"
 	"distsim/internal/shell"
 	"distsim/scenarios"
 	"distsim/sim/run"
@@ -26,7 +26,7 @@ import (
 const TestPrefix = "go-test/"
 
 // testName finds where the package ends and the test begins.
-var testName = regexp.MustCompile(`\.(Test|Fuzz)`)
+var testName = lazyregexp.New(`\.(Test|Fuzz)`)
 
 // goTest is a system whose plans run in the binary of the go test that defines it.
 type goTest struct {
@@ -41,6 +41,7 @@ var goTestLacks = map[Feature]string{
 	History:     "--history: simctl cannot export the history of a go test; check it in the test",
 	Values:      "this --format needs the operations' typed values, but a go test sends them to simctl as text; use another format, such as jsonl",
 	Weakenings:  "simctl cannot weaken a go test; call simtest.Weaken in the test",
+	CPULimit:    "--cpu-time: simctl cannot measure the processes of a go test; use --for, or run go test with SIM_CPU_TIME",
 	Fleet:       "other machines cannot run a go test; make its system a scenario of this program, or use 'simctl hunt'",
 }
 
@@ -144,7 +145,7 @@ func (e *Env) startOther(ctx context.Context, dir string, env []string, test str
 	}}, nil
 }
 
-var testFunction = regexp.MustCompile(`(?m)^func ((?:Test|Fuzz)[\pL\pN_]*)\(`)
+var testFunction = lazyregexp.New(`(?m)^func ((?:Test|Fuzz)[\pL\pN_]*)\(`)
 
 // testsIn lists the tests of the package in a folder.
 func testsIn(dir string) (names []string) {
@@ -154,7 +155,7 @@ func testsIn(dir string) (names []string) {
 			continue
 		}
 		text, _ := os.ReadFile(filepath.Join(dir, f.Name()))
-		for _, m := range testFunction.FindAllSubmatch(text, -1) {
+		for _, m := range testFunction.Compiled().FindAllSubmatch(text, -1) {
 			names = append(names, string(m[1]))
 		}
 	}
@@ -205,4 +206,8 @@ func findPackage(ctx context.Context, dir, pkg string) (goPackage, error) {
 	}
 	path, folder, _ := strings.Cut(out, " ")
 	return goPackage{path, folder}, err
+}
+
+func (k *goTest) HuntArgs(set scenarios.Values, _ bool) (command, parameters []string) {
+	return []string{"hunt", "--test", strings.TrimPrefix(k.s.Scenario.Name, TestPrefix)}, setArgs(set)
 }

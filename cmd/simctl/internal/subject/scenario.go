@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime/debug"
+	"slices"
 	"strings"
 
 	"distsim/cmd/simctl/internal/files"
@@ -28,7 +29,7 @@ func (e *Env) Of(sc *scenarios.Scenario) *Subject {
 		more := *sc
 		sc, more.Budget = &more, e.Budget
 	}
-	s := &Subject{Env: e, Scenario: sc, Name: strings.ReplaceAll(sc.Name, "/", "-"), Label: sc.Name, Title: sc.Name, lacks: map[Feature]string{
+	s := &Subject{Env: e, Scenario: sc, Name: strings.ReplaceAll(sc.Name, "/", "-"), Label: sc.Name, Title: sc.Name, Verb: "hunt", lacks: map[Feature]string{
 		Baseline: "--against is for go tests; for a scenario, run 'simctl shrink' on the plan with a simctl that has the bug",
 	}}
 	s.kind = scenario{s}
@@ -70,6 +71,22 @@ const huntTime = "5m"
 
 func (k scenario) Hunt(file string) string {
 	return k.s.Env.Command("hunt", files.Arg(file), "--for", huntTime)
+}
+
+func (k scenario) HuntArgs(set scenarios.Values, drawn bool) (command, parameters []string) {
+	command = []string{"hunt", k.s.Scenario.Name}
+	if !drawn {
+		command = append(command, "--shape", "default")
+	}
+	return command, setArgs(set)
+}
+
+// setArgs spells parameters as flags, in the order of their names.
+func setArgs(set scenarios.Values) (words []string) {
+	for _, v := range slices.SortedFunc(slices.Values(set), func(x, y scenarios.Value) int { return strings.Compare(x.Name, y.Name) }) {
+		words = append(words, "--set", v.Name+"="+v.Text)
+	}
+	return words
 }
 
 // At takes another scenario, another simctl, or other sources of this one.

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/evidence"
 	"distsim/sim"
 	"distsim/sim/guest/internal/system/wire"
 	"distsim/sim/internal/hosted"
@@ -22,7 +23,7 @@ func (p *player) Host(k hosted.Kernel) { p.kernel = k }
 // tolerant lets a run go on after an invalid effect.
 type tolerant struct{ hosted.Kernel }
 
-func (tolerant) Fail(_, _, _ string) {}
+func (tolerant) Fail(_, _, _ string, _ evidence.Evidence) {}
 
 func play(effects func(*Disk, func(*wire.Message)), wrap func(hosted.Kernel) hosted.Kernel, opt Options) func() sim.Node {
 	return func() sim.Node {

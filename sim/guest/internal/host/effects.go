@@ -116,7 +116,7 @@ func (n *node) effect(m *wire.Message) (errno int64) {
 		}
 		n.exited(m.N, m.ID, string(m.Data))
 	case m.Kind == wire.Deadlock:
-		n.deadlocked(guests.ShortLines(m.Name), tidyStacks(string(m.Data)))
+		n.deadlocked(m.N == wire.AllBlocked, guests.ShortLines(m.Name), tidyStacks(string(m.Data)))
 	case !n.native() || !n.nativeEffect(m):
 		n.malformed(fmt.Sprint("an effect of kind ", m.Kind))
 	}

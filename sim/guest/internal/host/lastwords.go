@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"distsim/internal/evidence"
 	"distsim/internal/lazyregexp"
 )
 
@@ -44,17 +45,34 @@ func followsError(line []byte) bool {
 }
 
 // lastWords completes the sentence about an exit.
-func (l *logs) lastWords() string {
+func (l *logs) lastWords() words {
 	last, cause := l.recent.back(0).text, l.fatalError()
 	switch {
 	case last == nil:
-		return ""
+		return words{}
 	case cause == nil:
-		return fmt.Sprintf(" after printing %.300q", last)
+		return quoting(last, " after printing %.300q", last)
 	case numberedFrame.Match(last):
-		return fmt.Sprintf(" after printing %.300q", cause)
+		return quoting(cause, " after printing %.300q", cause)
 	}
-	return fmt.Sprintf(" after printing %.300q and then %.300q", cause, last)
+	return quoting(cause, " after printing %.300q and then %.300q", cause, last)
+}
+
+// words continue a sentence about an exit with lines that the program has printed.
+type words struct {
+	text  string
+	quote evidence.Quote
+}
+
+// quoting returns words whose most telling line is the given one.
+func quoting(line []byte, format string, args ...any) words {
+	return words{fmt.Sprintf(format, args...), evidence.Quote{Line: fmt.Sprintf("%.300s", line)}}
+}
+
+// tell is the sentence about an exit, and the exit with the quoted line.
+func (w words) tell(x evidence.Exit) (string, evidence.Exit) {
+	x.Quote = w.quote
+	return x.String() + w.text, x
 }
 
 // fatalError is the error that a guest has printed shortly before its last line, if that line does not say what went wrong.
@@ -91,7 +109,7 @@ func tellsError(line []byte) bool {
 
 // wordsOfCrash is lastWords, unless a program crashes as it starts, and a long crash report has buried its error.
 // Only the setup and a program with a supervisor have a first error.
-func (l *logs) wordsOfCrash(booted time.Duration) string {
+func (l *logs) wordsOfCrash(booted time.Duration) words {
 	buried := l.firstError != nil && l.fatalError() == nil && !tellsError(l.recent.back(0).text)
 	if buried && l.now()-booted <= shortlyBefore {
 		return l.firstAndLastWords()
@@ -115,15 +133,17 @@ func (l *logs) noteError(line []byte) {
 }
 
 // firstAndLastWords is lastWords with the first error, which is usually the cause of those that follow.
-func (l *logs) firstAndLastWords() string {
+func (l *logs) firstAndLastWords() words {
 	last, beforeLast := l.recent.back(0).text, l.recent.back(1).text
 	switch {
 	case l.firstError == nil && beforeLast != nil:
-		return fmt.Sprintf(" after printing %.300q and %.300q", beforeLast, last)
+		return quoting(last, " after printing %.300q and %.300q", beforeLast, last)
 	case l.firstError == nil || bytes.Equal(l.firstError, last):
 		return l.lastWords()
 	}
-	return fmt.Sprintf("; its first error was %.300q, and its last line %.300q", l.firstError, last)
+	w := quoting(l.firstError, "; its first error was %.300q, and its last line %.300q", l.firstError, last)
+	w.quote.FirstError = true
+	return w
 }
 
 var (

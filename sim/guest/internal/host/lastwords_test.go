@@ -48,7 +48,7 @@ func TestLastWordsQuoteTheError(t *testing.T) {
 				l.write(stderr, []byte(line+"\n"))
 			}
 		}
-		if got, want := l.lastWords(), " after printing "+c.want; got != want {
+		if got, want := l.lastWords().text, " after printing "+c.want; got != want {
 			t.Errorf("%s: got%s, want%s", name, got, want)
 		}
 	}
@@ -63,7 +63,7 @@ func TestFirstErrorHasItsException(t *testing.T) {
 	} {
 		l := logs{kernel: quietLogs{}, native: true, findsError: true, now: func() time.Duration { return 0 }}
 		l.write(stderr, []byte(strings.ReplaceAll(lines, "|", "\n")+"\nbye\n"))
-		if got := l.firstAndLastWords(); got != `; its first error was "`+want+`", and its last line "bye"` {
+		if got := l.firstAndLastWords().text; got != `; its first error was "`+want+`", and its last line "bye"` {
 			t.Errorf("%q: got%s, want %q", lines, got, want)
 		}
 	}
@@ -83,7 +83,7 @@ func TestCrashReportDoesNotBuryTheErrorOfAStart(t *testing.T) {
 	} {
 		l := logs{kernel: quietLogs{}, native: true, findsError: true, now: func() time.Duration { return c.at }}
 		l.write(stderr, []byte(c.printed))
-		if got := l.wordsOfCrash(0); got != c.want {
+		if got := l.wordsOfCrash(0).text; got != c.want {
 			t.Errorf("at %v: got%s, want%s", c.at, got, c.want)
 		}
 	}

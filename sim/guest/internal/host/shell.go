@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"strings"
 
+	"distsim/internal/evidence"
 	"distsim/internal/guests/container"
 	"distsim/sim/guest/internal/system/wire"
 	"distsim/sim/history"
@@ -68,7 +69,7 @@ func startsCommands(thread string) bool {
 // sdkGreeting begins what the Python SDK prints when it is loaded.
 const sdkGreeting = "Assertion output will be sent to: "
 
-func (s *shell) LastWords(output []byte) string {
+func (s *shell) LastWords(output []byte) (string, evidence.Quote) {
 	l := logs{now: s.n.kernel.Now}
 	for line := range bytes.Lines(output) {
 		line = bytes.TrimRight(line, "\r\n")
@@ -76,5 +77,6 @@ func (s *shell) LastWords(output []byte) string {
 			l.recent.add(line, l.now())
 		}
 	}
-	return l.lastWords()
+	w := l.lastWords()
+	return w.text, w.quote
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/lazyregexp"
 	"distsim/sim/guest/internal/system/wire"
@@ -42,7 +43,7 @@ func (n *node) Inspect() (guests.State, bool) {
 }
 
 // deadlocked fails the run. The process ends with that, so its state is taken first.
-func (n *node) deadlocked(what, stacks string) {
+func (n *node) deadlocked(allBlocked bool, what, stacks string) {
 	if n.kernel.Recorded() && n.spec.Alone == nil {
 		n.waiting = true
 		if s, ok := n.Inspect(); ok {
@@ -50,7 +51,9 @@ func (n *node) deadlocked(what, stacks string) {
 			n.deadlock = &s
 		}
 	}
-	n.fail(guests.Deadlock, n.spec.Name+" is deadlocked: "+what, stacks)
+	facts := evidence.Symptomf("%s is deadlocked: %s", n.spec.Name, what)
+	facts.AllBlocked = allBlocked
+	n.failFor(facts, guests.Deadlock, n.spec.Name+" is deadlocked: "+what, stacks)
 }
 
 // ask puts a question to a guest that waits for its next step. The answer is nil if it has none, and lasts until the next.

@@ -7,6 +7,8 @@ import (
 	"path"
 	"regexp"
 	"strings"
+
+	"distsim/internal/advice"
 )
 
 // Complains reports whether a line of a log is about a missing file.
@@ -21,9 +23,9 @@ func Complains(line string) bool {
 
 // Advice continues a sentence about a program that has failed after such a line, if that names a real file which
 // the tree lacks. Otherwise it is "".
-func (t *Tree) Advice(complaint string) string {
+func (t *Tree) Advice(complaint string, who advice.Audience) string {
 	if strings.Contains(complaint, "error while loading shared libraries") {
-		return "; mount the folder of that library, and name it in LD_LIBRARY_PATH"
+		return "; " + advice.MountLibrary.For(who) + ", and name it in LD_LIBRARY_PATH"
 	}
 	if match := missingCommand.FindStringSubmatch(complaint); match != nil { // the other words name the script
 		return t.commandAdvice(match[1] + match[2])
@@ -38,7 +40,7 @@ func (t *Tree) Advice(complaint string) string {
 		case exists(t.dir + relative):
 			return fmt.Sprintf("; mount %s, and the node has it as %s", relative[1:], Own+relative)
 		case exists(name):
-			return fmt.Sprintf("; %s is on this machine, but is not mounted in the node", name)
+			return fmt.Sprintf("; %s is on this machine, but %s", name, advice.NotMounted.For(who))
 		}
 	}
 	return ""

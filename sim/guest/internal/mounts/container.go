@@ -34,11 +34,11 @@ func (t *Tree) asContainer(program string, c *container.Options) ([]string, erro
 	tools := toolFinder{tree: t, seen: map[string]bool{}}
 	name, err := tools.provide(program)
 	if err != nil {
-		return nil, container.NotFound(err.Error())
+		return nil, container.NotFound{Program: program, Why: err.Error()}
 	}
 	for _, other := range c.Programs {
 		if _, err := tools.provide(other); err != nil {
-			return nil, container.NotFound(err.Error())
+			return nil, container.NotFound{Program: other, Why: err.Error()}
 		}
 	}
 	tools.scan(strings.Join(slices.Concat(c.Words, c.Health), " "))

@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"distsim/sim/guest/internal/system/hooks"
+	"distsim/sim/guest/internal/system/wire"
 )
 
 // A futexKey is an address in a space, or an offset in the shared memory.
@@ -175,7 +176,7 @@ func (t *thread) reportCycle() {
 		waits = append(waits, fmt.Sprintf("thread %d waits for a mutex that thread %d holds", x.id, x.holder().id))
 	}
 	if cycle != nil {
-		t.k.deadlock(strings.Join(waits, "; "), cycle)
+		t.k.deadlock(wire.LockCycle, strings.Join(waits, "; "), cycle)
 	}
 }
 

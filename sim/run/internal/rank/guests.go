@@ -16,7 +16,7 @@ import (
 const maxGuestRounds = 30
 
 // trivialRounds is after how many rounds without a passing run a failure that needs no fault counts as certain.
-// Further runs would fail too, and a step is unusual only in comparison with runs that pass.
+// A step is unusual only in comparison with runs that pass, so a failure of nearly every seed may get no ranking.
 const trivialRounds = 3
 
 // A guestRun is a run with its records, and how it relates to the failing one.

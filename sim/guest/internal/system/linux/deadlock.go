@@ -28,7 +28,7 @@ func (s *system) checkDeadlock(next int64) int64 {
 		s.lockDeadlock(cycle)
 	case stuck:
 		const what = "all goroutines are blocked, and none waits for a timer, the network or the disk"
-		s.deadlocked(what, stacks(true))
+		s.deadlocked(wire.AllBlocked, what, stacks(true))
 	case cycle == nil:
 		return next
 	}
@@ -99,12 +99,12 @@ func (s *system) lockDeadlock(cycle []lockEdge) {
 	if len(cycle) > most {
 		what += "; and so on, through " + itoa(len(cycle)) + " goroutines"
 	}
-	s.deadlocked(what, stacksOf(cycle))
+	s.deadlocked(wire.LockCycle, what, stacksOf(cycle))
 }
 
 // deadlocked does not return: the simulator may ask what the goroutines wait for, and then kills the process.
-func (s *system) deadlocked(what string, stacks []byte) {
-	s.send(&wire.Message{Kind: wire.Deadlock, Name: what, Data: stacks})
+func (s *system) deadlocked(kind int64, what string, stacks []byte) {
+	s.send(&wire.Message{Kind: wire.Deadlock, N: kind, Name: what, Data: stacks})
 	s.receive()
 }
 

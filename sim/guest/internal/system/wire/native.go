@@ -11,7 +11,7 @@ package wire
 const (
 	Kill     Kind = iota + 192 // event: SIGKILL for one of the processes beside the first whose titles contain Name; N picks it
 	Killed                     // effect; ID: that process, or 0 if there is none; Name: its title
-	Crashed                    // effect; ID: a process; Name: a sentence about its fatal signal; Data: the stack; N: 1 if it is the first process
+	Crashed                    // effect; ID: a process; Name: its name, fatal signal and instruction, with NUL between them; Data: the stack; N: 1 if it is the first process
 	Hung                       // effect; Data: the stack. With N 1 the node lives on, but runs no more
 	Trouble                    // effect; Name completes a sentence about what the real machine has done to the program
 	HostFile                   // effect: the first use of the content of a mounted file or directory; Name: its path; Data: the real path

@@ -1,6 +1,4 @@
-//go:build !js
-
-package subject
+package advice
 
 import (
 	"go/scanner"
@@ -19,14 +17,14 @@ import (
 var adviceSources = []string{
 	"sim/*.go", "sim/run/*.go", "sim/run/causes/*.go", "checker/*.go", "checker/service/result.go", "checker/story/*.go",
 	"sim/guest/image.go", "sim/guest/internal/disk/*.go", "sim/guest/internal/host/*.go", "sim/guest/internal/mounts/*.go", "sim/guest/internal/tracer/main.go",
-	"sim/simtest/sightings.go", "sim/simtest/untested.go", "sim/simtest/message.go", "sim/simtest/outcome.go",
+	"internal/hunt/*.go", "sim/simtest/sightings.go", "sim/simtest/untested.go", "sim/simtest/message.go", "sim/simtest/outcome.go",
 }
 
 // onlyForGo are parts of the texts in them that need a Go test or a Go guest.
-var onlyForGo = []string{"Config.RestWithin", "Config.Check", "Program.Image is empty", "passed guest.Do", "guest.Do is called", "sim.Config.", "set StrictDirs"}
+var onlyForGo = []string{"Config.RestWithin", "Config.Check", "Program.Image is empty", "passed guest.Do", "guest.Do is called", "sim.Config.", "Budget of a simtest.Config"}
 
 func stringLiterals(t *testing.T, patterns []string) (all []string) {
-	root := os.DirFS(filepath.FromSlash("../../../.."))
+	root := os.DirFS(filepath.FromSlash("../.."))
 	for _, pattern := range patterns {
 		files, _ := fs.Glob(root, pattern)
 		if len(files) == 0 {
@@ -49,21 +47,25 @@ func stringLiterals(t *testing.T, patterns []string) (all []string) {
 	return all
 }
 
-func TestAllAdviceIsRewordedForCompose(t *testing.T) {
-	goTerm := regexp.MustCompile(`\b(Config|cfg|guest|Program|service|simtest)\.[A-Z]|SIM_(SEED|TIME|PLAN|SHRINK)|go test`)
+var goTerm = regexp.MustCompile(`\b(Config|cfg|guest|Program|service|simtest)\.[A-Z]|SIM_(SEED|TIME|PLAN|SHRINK)|go test`)
+
+func TestAllAdviceForGoIsInTheTable(t *testing.T) {
 	for _, text := range stringLiterals(t, adviceSources) {
 		exempt := slices.ContainsFunc(onlyForGo, func(part string) bool { return strings.Contains(text, part) })
-		if strings.Contains(text, " ") && !exempt && goTerm.MatchString(inComposeTerms().Replace(text)) {
-			t.Errorf("%q is advice for Go; add it to composeAdvice, or to onlyForGo", text)
+		if strings.Contains(text, " ") && !exempt && goTerm.MatchString(text) {
+			t.Errorf("%q is advice for Go; add it to the table, or to onlyForGo", text)
 		}
 	}
 }
 
-func TestNoRewordedAdviceIsOutOfDate(t *testing.T) {
-	sources := strings.Join(stringLiterals(t, append(adviceSources, "sim/simtest/config.go")), "\x00")
-	for pair := range slices.Chunk(composeAdvice, 2) {
-		if !strings.Contains(sources, pair[0]) {
-			t.Errorf("no source has the text %q", pair[0])
+func TestEachAdviceHasWordsThatItsReaderCanFollow(t *testing.T) {
+	for i := range wordings {
+		a := Advice(i)
+		if a.For(GoTest) == "" && a.For(HistoryFile) == "" {
+			t.Errorf("the advice %d has no words", a)
+		}
+		if text := a.For(Compose); goTerm.MatchString(text) && !strings.Contains(text, "x-sim") {
+			t.Errorf("%q is no advice for a Compose file", text)
 		}
 	}
 }

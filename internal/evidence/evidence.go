@@ -1,0 +1,79 @@
+// Package evidence has the facts behind a finding as fields. The code that knows a fact records it here, so
+// that no other code has to find it again in a sentence. Package cause makes the name of a cause from them.
+package evidence
+
+import (
+	"fmt"
+	"strings"
+)
+
+// Evidence is what is known of a finding beside its detail. It is zero for one that a user's own code reports.
+type Evidence struct {
+	// Symptom says what has failed, if no other field does. It may have values, which a name leaves out.
+	// Users store those names, so its words must stay when those of the detail change.
+	Symptom string
+
+	Anomaly    string // of a history: "stale read"
+	Exits      []Exit // that the detail tells of, in its order
+	OpenCall   string // an operation that has not returned: get(k1)
+	LastError  string // of a client that has no success
+	AllBlocked bool   // the deadlock is no cycle of mutexes
+
+	// Note says what has come of late work when the run went on. The detail ends with it; see WithNote.
+	Note string
+}
+
+// Symptomf is the evidence with a symptom.
+func Symptomf(format string, args ...any) Evidence {
+	return Evidence{Symptom: fmt.Sprintf(format, args...)}
+}
+
+// Texts returns the fields that may name nodes.
+func (e *Evidence) Texts() []*string {
+	texts := []*string{&e.Symptom, &e.OpenCall, &e.LastError, &e.Note}
+	for i := range e.Exits {
+		texts = append(texts, &e.Exits[i].Line, &e.Exits[i].Panic)
+	}
+	return texts
+}
+
+// WithNote appends the note, if any, to a detail.
+func (e *Evidence) WithNote(claim string) string {
+	if e.Note == "" {
+		return claim
+	}
+	return claim + "; " + e.Note
+}
+
+// Claim is a detail without the note.
+func (e *Evidence) Claim(detail string) string { return strings.TrimSuffix(detail, e.WithNote("")) }
+
+// An Exit is the end of a program.
+type Exit struct {
+	Program string
+	Status  int    // counts only without Signal and Panic
+	Signal  string // that has ended it: SIGTERM
+	Place   string // of the instruction that has caused the signal; "": it was sent
+	Panic   string // the headline of a Go program's crash
+
+	Quote
+}
+
+// A Quote is the line of a program's output that best says why it has ended.
+type Quote struct {
+	Line       string // "": it has printed nothing
+	FirstError bool   // it is the first error of many lines, and not one of the last
+}
+
+// String is the end in a sentence, without the quoted line.
+func (x Exit) String() string {
+	switch {
+	case x.Panic != "":
+		return x.Program + " crashed: " + x.Panic
+	case x.Place != "":
+		return fmt.Sprintf("%s was killed by %s at %s", x.Program, x.Signal, x.Place)
+	case x.Signal != "":
+		return x.Program + " was ended by " + x.Signal
+	}
+	return fmt.Sprintf("%s exited with status %d", x.Program, x.Status)
+}

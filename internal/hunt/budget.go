@@ -1,0 +1,98 @@
+package hunt
+
+import (
+	"fmt"
+	"time"
+)
+
+// DefaultCPUTime is the budget of a standard test whose user has chosen no limit.
+const DefaultCPUTime = 40 * time.Second
+
+// A Meter reads the wall clock and the CPU time of this process and its guests. Tests replace it.
+type Meter func() (now time.Time, cpu time.Duration)
+
+// RealMeter is that of the real machine.
+func RealMeter() (time.Time, time.Duration) { return time.Now(), CPUTime() }
+
+// A CPULimit is the CPU time that the seeds of a hunt may take. The zero value is no limit.
+type CPULimit struct {
+	Time time.Duration
+
+	// Default says that the user has not chosen it. The estimated work of guests then counts too, so that a fast machine
+	// runs no more seeds than it would by that estimate.
+	Default bool
+}
+
+// DefaultCPULimit is the limit with DefaultCPUTime.
+func DefaultCPULimit() CPULimit { return CPULimit{DefaultCPUTime, true} }
+
+func (l CPULimit) String() string {
+	if l.Default {
+		return fmt.Sprintf("the default budget of %v of CPU time", l.Time)
+	}
+	return fmt.Sprintf("the budget of %v of CPU time", l.Time)
+}
+
+// A Budget says how long a hunt goes on. It decides only how many seeds run, never what a seed does.
+type Budget struct {
+	CPU      CPULimit
+	Until    time.Time     // zero: no limit
+	Deadline time.Time     // by which the last seed must have ended; zero: none
+	Before   time.Duration // of the CPU time, by earlier processes
+
+	Began, Last time.Time     // of the readings
+	Spent       time.Duration // of the CPU time, with Before
+
+	read     Meter
+	workers  int
+	beganCPU time.Duration
+	slowest  time.Duration // of the times between two readings
+}
+
+// An Ending is why a hunt stops before its last seed.
+type Ending int
+
+// The endings.
+const (
+	GoesOn Ending = iota
+	TimeIsUp
+	BudgetSpent
+	DeadlineNear
+)
+
+// StartBudget returns one without limits. The CPU time of this process counts only as far as so many workers have
+// had the wall time for it, since the rest is that of other tests.
+func StartBudget(read Meter, workers int) *Budget {
+	b := &Budget{read: read, workers: workers}
+	b.Began, b.beganCPU = read()
+	b.Last = b.Began
+	return b
+}
+
+// After is called after each seed or batch, with the estimated work of the guests so far. While required coverage is
+// awaited, only that estimate counts for a default limit, or the verdict would depend on the machine.
+func (b *Budget) After(guestWork time.Duration, awaiting bool) Ending {
+	now, cpu := b.read()
+	b.slowest, b.Last = max(b.slowest, now.Sub(b.Last)), now
+	measured := b.Before + min(cpu-b.beganCPU, now.Sub(b.Began)*time.Duration(b.workers))
+	switch {
+	case !b.CPU.Default:
+		b.Spent = measured
+	case awaiting:
+		b.Spent = guestWork
+	default:
+		b.Spent = max(guestWork, measured)
+	}
+	switch {
+	case !b.Until.IsZero() && !now.Before(b.Until):
+		return TimeIsUp
+	case b.CPU.Time > 0 && b.Spent >= b.CPU.Time:
+		return BudgetSpent
+	case !b.Deadline.IsZero() && !now.Add(b.slowest).Before(b.Deadline):
+		return DeadlineNear
+	}
+	return GoesOn
+}
+
+// WorkTime is about the CPU time of some work of guests; see run.Facts.GuestWork.
+func WorkTime(work uint64) time.Duration { return time.Duration(work) * time.Microsecond }

@@ -1,0 +1,156 @@
+package hunt
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"distsim/internal/cause"
+)
+
+// Known counts the runs of each cause that a team has accepted.
+type Known []cause.Tally
+
+// knownSeeds is how many seeds a known cause lists.
+const knownSeeds = 10
+
+// ReadKnown reads a file of known causes.
+func ReadKnown(file string) (Known, error) {
+	entries, err := cause.Read(file)
+	var known Known
+	for _, e := range entries {
+		known = append(known, cause.Tally{Entry: e})
+	}
+	return known, err
+}
+
+// Find returns the tally of a cause; nil if it is not known.
+func (k Known) Find(name string) *cause.Tally {
+	for i := range k {
+		if k[i].Name == name {
+			return &k[i]
+		}
+	}
+	return nil
+}
+
+// New returns those of some causes that are not known.
+func (k Known) New(names []string) []string {
+	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return k.Find(name) != nil })
+}
+
+// CountSeed counts the known ones among the causes of a seed. Seeds may come in any order.
+func (k Known) CountSeed(seed uint64, names []string) {
+	for i := range k {
+		if t := &k[i]; slices.Contains(names, t.Name) {
+			t.Count++
+			t.Seeds = inserted(t.Seeds, seed)
+			t.Seeds = t.Seeds[:min(len(t.Seeds), knownSeeds)]
+		}
+	}
+}
+
+// CountPlan notes the known ones among the causes of a saved plan.
+func (k Known) CountPlan(names []string) {
+	for i := range k {
+		k[i].OtherPlan = k[i].OtherPlan || slices.Contains(names, k[i].Name)
+	}
+}
+
+// Seen reports whether a seed has failed with a known cause.
+func (k Known) Seen() bool {
+	return slices.ContainsFunc(k, func(t cause.Tally) bool { return t.Count > 0 })
+}
+
+// A Size orders failing runs.
+type Size struct {
+	Faults, Operations int
+	Seed               uint64
+}
+
+// Less reports whether a run has fewer faults, or else fewer operations, or else a lower seed.
+func (s Size) Less(other Size) bool {
+	return cmp.Or(s.Faults-other.Faults, s.Operations-other.Operations, cmp.Compare(s.Seed, other.Seed)) < 0
+}
+
+// A Group is the failing runs whose first new cause is the same.
+type Group struct {
+	Name     string
+	Also     []string // the further new causes in those runs, sorted
+	Seeds    []uint64 // in order; none if only saved plans fail so
+	Smallest Size     // of those seeds
+}
+
+// AddSeed adds a failing seed. Seeds may come in any order.
+func (g *Group) AddSeed(run Size) {
+	if len(g.Seeds) == 0 || run.Less(g.Smallest) {
+		g.Smallest = run
+	}
+	g.Seeds = inserted(g.Seeds, run.Seed)
+}
+
+// Groups are the new causes of a hunt. The zero value has none.
+type Groups struct {
+	All    []*Group // in the order in which they were added
+	byName map[string]*Group
+}
+
+// Of returns the group of a run with some new causes, and adds it if need be.
+func (gs *Groups) Of(names ...string) *Group {
+	g := gs.byName[names[0]]
+	if g == nil {
+		g = &Group{Name: names[0]}
+		gs.add(g)
+	}
+	for _, name := range names[1:] {
+		if name != g.Name {
+			g.Also = inserted(g.Also, name)
+		}
+	}
+	return g
+}
+
+func (gs *Groups) add(g *Group) {
+	if gs.byName == nil {
+		gs.byName = map[string]*Group{}
+	}
+	gs.byName[g.Name] = g
+	gs.All = append(gs.All, g)
+}
+
+// BySeed returns the groups in the order of their first seeds, after those that only saved plans have.
+func (gs *Groups) BySeed() []*Group {
+	return slices.SortedStableFunc(slices.Values(gs.All), func(a, b *Group) int {
+		return slices.Compare(a.Seeds[:min(1, len(a.Seeds))], b.Seeds[:min(1, len(b.Seeds))])
+	})
+}
+
+// HowToAccept is a sentence, and the lines that add some causes to a file of known ones; nil if none of them can be known.
+// plans has, by the name of a cause, a plan that fails so, relative to that file.
+func (k Known) HowToAccept(groups []*Group, file string, plans map[string]string) []string {
+	var entries cause.Known
+	for _, g := range groups {
+		for _, name := range k.New(append([]string{g.Name}, g.Also...)) {
+			if cause.Unknowable(name) == "" && entries.Index(name) < 0 {
+				entries = append(entries, cause.Entry{Name: name, Plan: plans[name]})
+			}
+		}
+	}
+	if len(entries) == 0 {
+		return nil
+	}
+	lines := []string{"To accept a cause until it is fixed, add it to " + file + ", with a reason:"}
+	for line := range strings.Lines(cause.Template(entries, len(k) == 0)) {
+		lines = append(lines, "  "+strings.TrimSuffix(line, "\n"))
+	}
+	return lines
+}
+
+// inserted adds an element to a sorted set.
+func inserted[T cmp.Ordered](sorted []T, x T) []T {
+	at, found := slices.BinarySearch(sorted, x)
+	if found {
+		return sorted
+	}
+	return slices.Insert(sorted, at, x)
+}

@@ -1,0 +1,75 @@
+package hunt
+
+import (
+	"time"
+
+	"distsim/faults"
+	"distsim/sim/run"
+)
+
+// A Test is a simtest.Config that simctl runs as go test does, without a testing.T. Its methods may be called in parallel.
+type Test interface {
+	// Run runs a plan.
+	Run(faults.Plan, run.Options) (*run.Result, error)
+
+	// RunWithoutFaults runs a seed for which no fault is generated.
+	RunWithoutFaults(faults.Plan, run.Options) (*run.Result, error)
+
+	// Control makes the run that measures the time scale, once. It has no faults, checker or audit.
+	// It calls watch, which may be nil, with how far it has got.
+	Control(watch func(progress string)) Control
+
+	// Seeds is the default number of those.
+	Seeds() uint64
+
+	// Summarize fills in NotTested and Summary of the totals.
+	Summarize(*Sweep)
+
+	// Report describes a run with its records as go test does without shrinking, but for the raw trace. It is the rerun of a plan
+	// that expects something.
+	Report(*run.Result, *faults.Expect) string
+}
+
+// Control is what the run that measures a test has shown.
+type Control struct {
+	Warnings []string
+	Doubtful bool // something in it has gone wrong
+
+	Work map[string]time.Duration // the estimated CPU time of each guest, by name
+}
+
+// A SavedPlan is the result of a plan that a team keeps as a regression test.
+type SavedPlan struct {
+	File   string `json:"file"`
+	Result string `json:"result"` // one of the constants below
+
+	// Of its first new cause, or of the property that is undecided.
+	Cause    string `json:"cause,omitempty"`
+	Property string `json:"property,omitempty"`
+	Detail   string `json:"detail,omitempty"`
+}
+
+// The results of a saved plan.
+const (
+	PlanPassed       = "pass"
+	PlanKnown        = "known"
+	PlanFailed       = "fail"
+	PlanInconclusive = "inconclusive"
+)
+
+// Fails reports whether the plan has a new cause.
+func (p SavedPlan) Fails() bool { return p.Result == PlanFailed }
+
+// Undecided reports whether a checker could not decide it.
+func (p SavedPlan) Undecided() bool { return p.Result == PlanInconclusive }
+
+// Options are what simctl adds to a hunt.
+type Options struct {
+	CPU   CPULimit
+	Plans []SavedPlan // that have run; one that fails ends the hunt before its seeds, unless it keeps going
+
+	Notef func(format string, args ...any) // for a test; must be set
+
+	// Check, if set, is called before the costly preparation of a test. Its error ends the hunt.
+	Check func() error
+}

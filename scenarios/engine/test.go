@@ -1,0 +1,97 @@
+package engine
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"distsim/faults"
+	"distsim/internal/hunt"
+	"distsim/sim/run"
+)
+
+// What a hunt does more if its scenario has a Test. The methods are for simctl, and not part of the API.
+
+// testReportVersion is that of the JSON of simctl test.
+const testReportVersion = 1
+
+// Prepare sets Hunt.Simctl, and measures a test, which messages call by a label. It returns a report if the test fails
+// with a saved plan or without any fault, and is not to go on with its seeds.
+func (h *Hunt) Prepare(ctx context.Context, label string, o hunt.Options) (*HuntReport, error) {
+	h.Simctl = o
+	if h.Scenario.Test == nil {
+		return nil, nil
+	}
+	if h.endsWithPlans() {
+		return h.sweep(ctx) // of no seed
+	}
+	if o.Check != nil {
+		if err := o.Check(); err != nil {
+			return nil, err
+		}
+	}
+	h.baseline = hunt.Measure(h.Scenario.Test, label, h.Keep, o.Notef)
+	if !h.baseline.DueBeforeSeeds() {
+		return nil, nil
+	}
+	bare, err := h.withoutFaults(ctx)
+	if bare == nil || h.baseline.Ends(bare.Sweep()) {
+		return bare, err
+	}
+	o.Notef("warning: %s fails without any fault; omit --keep-going to see why", label)
+	return nil, nil
+}
+
+// endsWithPlans reports whether a saved plan keeps the seeds from running.
+func (h *Hunt) endsWithPlans() bool {
+	return !h.Keep && slices.ContainsFunc(h.Simctl.Plans, hunt.SavedPlan.Fails)
+}
+
+// forecast says what the seeds of a test will cost.
+func (h *Hunt) forecast() {
+	if h.baseline != nil && h.Resume == nil {
+		h.Simctl.Notef("%s", h.baseline.Cost.Forecast(hunt.Limits{CPU: h.Simctl.CPU, For: h.For, Seeds: h.To - h.From + 1, Workers: h.Workers}))
+	}
+}
+
+// mayNeedNoFault reports whether the run without faults is to follow a failure.
+func (h *Hunt) mayNeedNoFault(x Failure) bool {
+	return x.Seed == h.From && h.baseline.DueIfFirstSeedFails()
+}
+
+// withoutFaults is a hunt of one seed that has no faults. Its report is nil unless that fails the test.
+func (h *Hunt) withoutFaults(ctx context.Context) (*HuntReport, error) {
+	s := *h.Scenario
+	s.Elsewhere = func(plan faults.Plan, o run.Options) (*run.Result, error) {
+		if plan.Faults != nil {
+			return s.Test.Run(plan, o)
+		}
+		return s.Test.RunWithoutFaults(plan, o)
+	}
+	bare := Hunt{Scenario: &s, Params: h.Params, From: 1, To: 1, Known: h.Known, Simctl: hunt.Options{Plans: h.Simctl.Plans}}
+	rep, err := bare.sweep(ctx)
+	if err != nil {
+		return nil, fmt.Errorf("without any fault: %w", err)
+	}
+	if rep.Ran == 0 {
+		return nil, ctx.Err()
+	}
+	rep.Test.WithoutFaults = true
+	if !h.baseline.Fails(rep.Sweep()) {
+		return nil, nil
+	}
+	return rep, nil
+}
+
+// Conclude completes the report of a test, and returns the verdict on any hunt.
+func (h *Hunt) Conclude(rep *HuntReport) hunt.Reason {
+	sweep := rep.Sweep()
+	if rep.Test != nil {
+		rep.Version = testReportVersion
+		rep.Test.Vacuous = rep.Vacuous()
+	}
+	if rep.Test != nil && h.Scenario.Test != nil {
+		h.Scenario.Test.Summarize(sweep)
+	}
+	return sweep.Verdict()
+}
