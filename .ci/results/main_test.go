@@ -42,3 +42,18 @@ func TestASkipNeedsAReasonOrAnotherRun(t *testing.T) {
 		}
 	}
 }
+
+func TestFailedTestsAreListedByFolder(t *testing.T) {
+	const events = `{"Action":"fail","Package":"distsim/sim","Test":"TestA/sub"}
+		{"Action":"fail","Package":"distsim/sim","Test":"TestA"}
+		{"Action":"pass","Package":"distsim/sim","Test":"TestB"}
+		{"Action":"fail","Package":"distsim/sim","Test":"TestC"}
+		{"Action":"fail","Package":"distsim/sim"}
+		{"Action":"fail","Package":"distsim/nodes"}
+		{"Action":"fail","Package":"distsim/adapters/etcd","Test":"TestD"}
+		{"Action":"fa`
+	r, _ := read(strings.NewReader(events), io.Discard) // those of a killed run end within a line
+	if got, want := r.failedByFolder(), "./adapters/etcd ^(TestD)$\n./sim ^(TestA|TestC)$\n"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

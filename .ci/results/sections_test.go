@@ -10,9 +10,9 @@ import (
 
 // gate runs a script after .ci/sections, with the options of .ci/run.
 func gate(script string, args ...string) (string, error) {
-	const head = "set -euo pipefail; source .ci/sections; releases=(); need_tools() { :; }; "
+	const head = "set -euo pipefail; source .ci/sections; releases=(); need_tools() { :; }; costs() { :; }; "
 	cmd := exec.Command("bash", append([]string{"-c", head + script, "gate"}, args...)...)
-	cmd.Dir, cmd.Env = "../..", append(os.Environ(), "DISTSIM_EVENTS=")
+	cmd.Dir = "../.."
 	out, err := cmd.CombinedOutput()
 	return string(out), err
 }
@@ -29,6 +29,64 @@ func TestAFailedCommandInAnySectionFailsTheGate(t *testing.T) {
 		if err == nil || !strings.Contains(out, "=== failed: "+name) || strings.Contains(out, name+" went on") || strings.Contains(out, "=== passed") {
 			t.Errorf("with a failure in %s: %v\n%s", name, err, out)
 		}
+	}
+}
+
+func TestOnlyAFailureOfLintStopsLaterSections(t *testing.T) {
+	const script = `for name in lint tests api page speed; do eval "check_$name() { echo ran; [ $name != '$1' ]; }"; done
+		run_sections lint tests api page speed`
+	for failing, want := range map[string]int{"lint": 1, "tests": 5, "api": 5} {
+		if out, err := gate(script, failing); err == nil || strings.Count(out, ": ran\n") != want {
+			t.Errorf("with a failure in %s: got %v, want an error after %d sections:\n%s", failing, err, want, out)
+		}
+	}
+}
+
+func TestResumeSkipsOnlyWhatHasPassedForTheSameSources(t *testing.T) {
+	const script = `state=$1 sources=$2 resume=$3
+		for name in api page; do eval "check_$name() { echo ran; [ $name != '$4' ]; }"; done
+		run_sections api page`
+	state := t.TempDir()
+	for _, step := range []struct{ what, sources, resume, failing, want string }{
+		{"without an earlier run", "old", "1", "page", "api page"},
+		{"after a failure", "old", "1", "", "page"},
+		{"after a pass", "old", "1", "", ""},
+		{"without --resume", "old", "", "api", "api page"},
+		{"after a pass and a later failure", "old", "1", "", "api"},
+		{"after an edit", "new", "1", "", "api page"},
+	} {
+		out, err := gate(script, state, step.sources, step.resume, step.failing)
+		var ran []string
+		for line := range strings.Lines(out) {
+			if name, ok := strings.CutSuffix(line, ": ran\n"); ok {
+				ran = append(ran, name)
+			}
+		}
+		if got := strings.Join(ran, " "); got != step.want || (err != nil) != (step.failing != "") {
+			t.Fatalf("%s: got %v and the sections %q, want %q:\n%s", step.what, err, got, step.want, out)
+		}
+	}
+}
+
+func TestResumeRunsFailedTestsFirstWithTheirSeeds(t *testing.T) {
+	const script = `state=$1 sources=new resume=1 DISTSIM_SAMPLE=8 status=$2
+		echo '{"Action":"fail","Package":"distsim/sim","Test":"TestA"}' >"$state/tests.events"
+		echo 7 >"$state/tests.sample"
+		go() {
+			[ "$1" = test ] || { command go "$@"; return; }
+			echo "sample $DISTSIM_SAMPLE, rapid $RAPID_SEED: go $*"
+			return "$status"
+		}
+		check_lint() { echo ran; }
+		run_sections lint`
+	const rerun = "sample 7, rapid 7: go test -C ./sim -count=1 -vet=off -timeout 45m -run ^(TestA)$\n"
+	out, err := gate(script, t.TempDir(), "0")
+	if _, after, _ := strings.Cut(out, rerun); err != nil || !strings.Contains(after, "lint: ran") {
+		t.Errorf("if the test passes now: got %v, want it before the sections:\n%s", err, out)
+	}
+	out, err = gate(script, t.TempDir(), "1")
+	if err == nil || !strings.Contains(out, rerun+"=== still fails") || strings.Contains(out, "lint: ran") {
+		t.Errorf("if the test still fails: got %v, want an error and no section:\n%s", err, out)
 	}
 }
 

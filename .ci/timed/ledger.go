@@ -34,7 +34,16 @@ func parseMarker(line string) (action, test string, ok bool) {
 	return strings.TrimSuffix(words[1], ":"), words[2], true
 }
 
-func (l *ledger) apply(action, test string) {
+// unknown is the CPU time of a process that cannot be asked.
+const unknown time.Duration = -1
+
+// enter takes a marker, and the CPU time so far. The last markers may be read after the process has ended: their
+// tests stay at work then, and get the final charge.
+func (l *ledger) enter(action, test string, total time.Duration) {
+	if total == unknown {
+		return
+	}
+	l.charge(total)
 	switch action {
 	case "RUN", "CONT":
 		l.running[test] = true

@@ -52,8 +52,7 @@ func run(file string, command []string) (int, error) {
 		line, err := lines.ReadString('\n')
 		os.Stdout.WriteString(line)
 		if action, test, ok := parseMarker(line); ok {
-			costs.charge(cpuSoFar(cmd.Process.Pid))
-			costs.apply(action, test)
+			costs.enter(action, test, cpuSoFar(cmd.Process.Pid))
 		}
 		if err != nil {
 			break
@@ -79,12 +78,13 @@ func forwardSignals(to *os.Process) {
 	}
 }
 
-// cpuSoFar is the CPU time of a process and of the children that it has waited for. It is 0 without /proc.
+// cpuSoFar is the CPU time of a process and of the children that it has waited for. It is unknown after the process
+// has ended, and without /proc.
 func cpuSoFar(pid int) time.Duration {
 	const tick = 10 * time.Millisecond // USER_HZ is 100 on all of Go's Linux platforms
 	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
 	if err != nil {
-		return 0
+		return unknown
 	}
 	afterName := stat[bytes.LastIndexByte(stat, ')')+1:]
 	var total time.Duration
