@@ -1,10 +1,16 @@
 package scenarios
 
 import (
+	"cmp"
 	"context"
+	"fmt"
+	"maps"
+	"os"
 	"slices"
+	"strings"
 	"testing"
 
+	"distsim/internal/testlevel"
 	"distsim/sim/run/weaken"
 	"distsim/sim/simtest/sweep"
 )
@@ -29,10 +35,10 @@ func TestWeakeningsAreNamed(t *testing.T) {
 	}
 }
 
-func weakened(t *testing.T, name string, to uint64, only ...string) *weaken.Report {
+func weakened(t *testing.T, name string, from, to uint64, only ...string) *weaken.Report {
 	t.Helper()
 	s, _ := Find(All(), name)
-	w := Weaken{Scenario: s, Only: only, From: 1, To: to, Workers: 2}
+	w := Weaken{Scenario: s, Only: only, From: from, To: to, Workers: 2}
 	r, err := w.Run(context.Background())
 	if err != nil {
 		t.Fatal(err)
@@ -42,7 +48,7 @@ func weakened(t *testing.T, name string, to uint64, only ...string) *weaken.Repo
 
 // Without a guarantee of its protocol, or of the world, Raft fails.
 func TestRaftWeakened(t *testing.T) {
-	if r := weakened(t, "raft", 3); r.Exit() != 0 {
+	if r := weakened(t, "raft", 1, 3); r.Exit() != 0 {
 		t.Errorf("exit %d:\n%s", r.Exit(), r.Text())
 	}
 }
@@ -73,16 +79,84 @@ func correct() []*Scenario {
 	})
 }
 
+// firstSeeds is the golden file that has a line for each weakening of a scenario: its name, and the first seed that
+// detects it, or 0 if none does.
+func firstSeeds(s *Scenario) string { return "../testdata/weakened/" + s.Name + ".txt" }
+
+func weakenedSeeds(s *Scenario) uint64 { return max(50, moreSeeds[s.Name]) }
+
 // Runs of correct scenarios miss every guarantee, except those that they tolerate.
 func TestSweepWeakened(t *testing.T) {
+	testlevel.ReleaseOnly(t, "50 seeds of every weakening")
+	for _, s := range correct() {
+		t.Run(s.Name, func(t *testing.T) {
+			r := weakened(t, s.Name, 1, weakenedSeeds(s))
+			holes := slices.DeleteFunc(r.Unnoticed(), func(x weaken.Row) bool { return slices.Contains(unnoticed[s.Name], x.Name) })
+			if r.Control.Noticed > 0 || len(holes)+len(r.Needed()) > 0 {
+				t.Fatalf("%s", r.Text())
+			}
+			var text []byte
+			for _, x := range r.Weakenings {
+				text = fmt.Appendf(text, "%s %d\n", x.Name, *cmp.Or(x.First, new(uint64)))
+			}
+			golden(t, firstSeeds(s), string(text), false)
+		})
+	}
+}
+
+// Each weakening is detected by its stored seed. In a sample of seeds, the control and all that is tolerated pass.
+func TestSweepStoredSeedsDetectWeakenings(t *testing.T) {
 	sweep.Only(t)
 	for _, s := range correct() {
 		t.Run(s.Name, func(t *testing.T) {
-			r := weakened(t, s.Name, max(50, moreSeeds[s.Name]))
-			holes := slices.DeleteFunc(r.Unnoticed(), func(x weaken.Row) bool { return slices.Contains(unnoticed[s.Name], x.Name) })
-			if r.Control.Noticed > 0 || len(holes)+len(r.Needed()) > 0 {
-				t.Errorf("%s", r.Text())
+			remedy := fmt.Sprintf("to search again: DISTSIM_SWEEP=1 go test ./scenarios -run 'SweepWeakened/^%s$' -update", s.Name)
+			stored, err := readFirstSeeds(s)
+			if err != nil {
+				t.Fatalf("%v; %s", err, remedy)
+			}
+			from, to := sweep.Few(t, 1, int(weakenedSeeds(s)), 2)
+			sample := weakened(t, s.Name, uint64(from), uint64(to))
+			if sample.Control.Noticed > 0 || len(sample.Needed()) > 0 {
+				t.Errorf("%s", sample.Text())
+			}
+			bySeed := map[uint64][]string{}
+			for _, x := range sample.Weakenings {
+				seed, known := stored[x.Name]
+				excused := x.Tolerated || x.Runs == 0 || slices.Contains(unnoticed[s.Name], x.Name)
+				switch {
+				case seed > 0:
+					bySeed[seed] = append(bySeed[seed], x.Name)
+				case !known || !excused:
+					t.Errorf("%s has no stored seed; %s", x.Name, remedy)
+				}
+			}
+			if len(stored) != len(sample.Weakenings) {
+				t.Errorf("%d weakenings are stored, and the scenario has %d; %s", len(stored), len(sample.Weakenings), remedy)
+			}
+			for _, seed := range slices.Sorted(maps.Keys(bySeed)) {
+				for _, x := range weakened(t, s.Name, seed, seed, bySeed[seed]...).Weakenings {
+					if x.Noticed == 0 || x.Tolerated {
+						t.Errorf("seed %d detects %s: %t, and it is tolerated: %t; %s", seed, x.Name, x.Noticed > 0, x.Tolerated, remedy)
+					}
+				}
 			}
 		})
 	}
+}
+
+func readFirstSeeds(s *Scenario) (map[string]uint64, error) {
+	text, err := os.ReadFile(firstSeeds(s))
+	if err != nil {
+		return nil, err
+	}
+	seeds := map[string]uint64{}
+	for line := range strings.Lines(string(text)) {
+		var name string
+		var seed uint64
+		if _, err := fmt.Sscan(line, &name, &seed); err != nil {
+			return nil, fmt.Errorf("%s: %q: %w", firstSeeds(s), line, err)
+		}
+		seeds[name] = seed
+	}
+	return seeds, nil
 }
