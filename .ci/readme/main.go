@@ -1,7 +1,7 @@
 // Command readme runs the commands that a Markdown page shows and compares what
 // they print with what the page says.
 //
-//	go run ./.ci/readme [-update] PAGE.md...
+//	go run ./.ci/readme [-update] [-gate] PAGE.md...
 //
 // It looks at fenced blocks marked console. A line "$ command" is run by bash
 // in the current directory; the lines up to the next command are its expected
@@ -11,6 +11,9 @@
 //
 // With -update it rewrites the output that differs, and keeps the lines "…". A
 // command with another exit code still fails, and its output stays as it is.
+//
+// With -gate it lists, but does not run, the commands of a block that directly
+// follows the line <!-- release check -->.
 //
 // It installs simctl in a temporary GOBIN, which comes first in PATH. Two pages
 // run at a time. Each has a folder of its own in place of /tmp/, and must write
@@ -24,6 +27,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -33,12 +37,13 @@ import (
 
 func main() {
 	update := flag.Bool("update", false, "rewrite the page with what the commands print, keeping its lines …")
+	gate := flag.Bool("gate", false, "leave out the blocks that are release checks")
 	flag.Parse()
 	if flag.NArg() == 0 {
-		fmt.Fprintln(os.Stderr, "usage: go run ./.ci/readme [-update] PAGE.md...")
+		fmt.Fprintln(os.Stderr, "usage: go run ./.ci/readme [-update] [-gate] PAGE.md...")
 		os.Exit(2)
 	}
-	failed, err := checkAll(flag.Args(), *update)
+	failed, err := checkAll(flag.Args(), *update, *gate)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(2)
@@ -50,13 +55,16 @@ func main() {
 }
 
 // checkAll returns the number of commands that differ from their pages.
-func checkAll(pages []string, update bool) (int64, error) {
+func checkAll(pages []string, update, gate bool) (int64, error) {
 	root, err := os.MkdirTemp("", "readme")
 	if err != nil {
 		return 0, err
 	}
 	defer os.RemoveAll(root)
 	bin := filepath.Join(root, "bin")
+	if err := copyShared(bin); err != nil {
+		return 0, err
+	}
 	const install = "go install distsim/cmd/simctl"
 	r := shell{bin: bin, tmp: root}.run(install)
 	if r.exit != 0 {
@@ -73,7 +81,7 @@ func checkAll(pages []string, update bool) (int64, error) {
 			if err != nil {
 				return err
 			}
-			n, err := check(os.Stdout, shell{bin: bin, tmp: tmp}, page, update)
+			n, err := check(os.Stdout, shell{bin: bin, tmp: tmp, gate: gate}, page, update)
 			failed.Add(int64(n))
 			return err
 		})
@@ -82,8 +90,27 @@ func checkAll(pages []string, update bool) (int64, error) {
 	return failed.Load(), err
 }
 
+// copyShared puts the simctl that DISTSIM_SIMCTL names, if any, into bin. go install links no other if it is up to date.
+func copyShared(bin string) error {
+	shared := os.Getenv("DISTSIM_SIMCTL")
+	if shared == "" {
+		return nil
+	}
+	program, err := os.ReadFile(shared)
+	if err != nil {
+		return err
+	}
+	if err := os.Mkdir(bin, 0o755); err != nil {
+		return err
+	}
+	return os.WriteFile(filepath.Join(bin, "simctl"), program, 0o755)
+}
+
 // noGo marks a page whose commands run without the go command.
 const noGo = "<!-- without go -->"
+
+// releaseCheck marks the next block as one that the gate leaves out.
+const releaseCheck = "<!-- release check -->"
 
 // step is one command of a page.
 type step struct {
@@ -91,6 +118,7 @@ type step struct {
 	command string
 	exit    int
 	want    []string
+	release bool // its block is a release check
 }
 
 func check(log io.Writer, sh shell, page string, update bool) (failed int, err error) {
@@ -99,8 +127,8 @@ func check(log io.Writer, sh shell, page string, update bool) (failed int, err e
 		return 0, err
 	}
 	steps := parse(string(text))
-	if len(steps) == 0 {
-		return 0, fmt.Errorf("%s: no console block with a command", page)
+	if !slices.ContainsFunc(steps, func(s step) bool { return !s.release }) {
+		return 0, fmt.Errorf("%s: no console block with a command for the gate", page)
 	}
 	if strings.Contains(string(text), noGo) {
 		if sh, err = sh.withoutGo(); err != nil {
@@ -109,8 +137,12 @@ func check(log io.Writer, sh shell, page string, update bool) (failed int, err e
 	}
 	shown := make([][]string, len(steps))
 	for i, s := range steps {
-		r := sh.run(s.command)
 		shown[i] = s.want
+		if s.release && sh.gate {
+			fmt.Fprintf(log, "left to the release checks: %s:%d: $ %s\n", page, s.line, s.command)
+			continue
+		}
+		r := sh.run(s.command)
 		if update && r.exit == s.exit {
 			shown[i] = refresh(r.lines, s.want)
 		}
@@ -130,14 +162,18 @@ func check(log io.Writer, sh shell, page string, update bool) (failed int, err e
 
 func parse(text string) []step {
 	var steps []step
-	in := false
-	for i, line := range strings.Split(text, "\n") {
+	var in, release bool
+	lines := strings.Split(text, "\n")
+	for i, line := range lines {
 		switch {
 		case strings.HasPrefix(line, "```"):
 			in = !in && strings.TrimSpace(line) == "```console"
+			release = i > 0 && lines[i-1] == releaseCheck
 		case !in:
 		case strings.HasPrefix(line, "$ "):
-			steps = append(steps, newStep(i+1, line[2:]))
+			s := newStep(i+1, line[2:])
+			s.release = release
+			steps = append(steps, s)
 		case len(steps) > 0:
 			s := &steps[len(steps)-1]
 			s.want = append(s.want, line)

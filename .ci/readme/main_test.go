@@ -37,6 +37,23 @@ func TestCheck(t *testing.T) {
 	}
 }
 
+func TestOnlyTheGateLeavesOutAReleaseCheck(t *testing.T) {
+	marked := releaseCheck + "\n```console\n$ false\n```\n"
+	page := filepath.Join(t.TempDir(), "page.md")
+	write(t, page, marked+console("$ exit 2"))
+	for gate, want := range map[bool]int{true: 1, false: 2} {
+		var log strings.Builder
+		failed, err := check(&log, shell{gate: gate}, page, false)
+		if listed := strings.Contains(log.String(), "left to the release checks"); err != nil || failed != want || listed != gate {
+			t.Errorf("gate %t: %d commands failed, want %d; error %v\n%s", gate, failed, want, err, &log)
+		}
+	}
+	write(t, page, marked)
+	if _, err := check(new(strings.Builder), shell{gate: true}, page, false); err == nil {
+		t.Error("a page passes although the gate runs none of its commands")
+	}
+}
+
 func TestUpdate(t *testing.T) {
 	const output = "seed 7\nn1 logs a write\n0.5s n1 crashes\n0.6s n1 restarts\nc1 reads nil\ntook 3s\n"
 	for _, c := range []struct {

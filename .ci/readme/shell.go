@@ -17,6 +17,7 @@ type shell struct {
 	tmp string // what /tmp stands for, in commands and in their output
 
 	path string // the rest of PATH
+	gate bool   // it runs no release checks
 }
 
 // result is what a command did.
