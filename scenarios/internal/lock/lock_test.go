@@ -17,7 +17,7 @@ import (
 // Of the paused holder and of clocks that are wrong, one knob at a time makes the
 // difference. What is declared to hold must, in every run.
 func TestSweepLockKnobs(t *testing.T) {
-	check(t, scenariotest.Seeds(t, 10, 1000), []knob{
+	check(t, scenariotest.Few(t, 10, 1000, 20), []knob{
 		{lockPause(), nil, 60, 100},
 		{lockFencing(), nil, 0, 0},
 		{lockSkew(), []engine.Value{{Name: "ppm", Text: "50000"}}, 0, 0},

@@ -26,7 +26,7 @@ var naiveLocks = []struct {
 // The mistake is all that is wrong: with the one call put right nothing is violated,
 // though deletes are as late.
 func TestSweepNaiveLocksPutRight(t *testing.T) {
-	h := scenariotest.Seeds(t, 10, 800)
+	h := scenariotest.Few(t, 10, 800, 20)
 	for _, c := range naiveLocks {
 		huntNaiveLock(t, c.make(), h, c.right, engine.Value{Name: "ops", Text: "60"})
 	}
@@ -34,7 +34,7 @@ func TestSweepNaiveLocksPutRight(t *testing.T) {
 
 // Nor is anything when any message may be late. The naive delete shows then too.
 func TestSweepNaiveLocksPutRightUnderDelays(t *testing.T) {
-	h := scenariotest.Seeds(t, 25, 2000)
+	h := scenariotest.Few(t, 25, 2000, 25)
 	for _, c := range naiveLocks {
 		s, declare := c.make(), c.make().Declare
 		s.Script = nil
@@ -52,7 +52,7 @@ func TestSweepNaiveLocksPutRightUnderDelays(t *testing.T) {
 
 // What they declare always comes in the smallest runs that they declare it for.
 func TestSweepSmallestNaiveLocks(t *testing.T) {
-	h := scenariotest.Fixed(scenariotest.Seeds(t, 15, 800))
+	h := scenariotest.Fixed(scenariotest.Few(t, 15, 800, 20))
 	for _, c := range naiveLocks {
 		huntNaiveLock(t, c.make(), h, c.least...)
 		v, err := c.make().Resolve(c.least)

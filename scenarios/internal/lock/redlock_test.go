@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim/simtest/sweep"
@@ -70,7 +71,7 @@ func check(t *testing.T, h engine.Hunt, knobs []knob) {
 
 // Nothing but what a scenario is about makes the difference, and one knob mends it.
 func TestSweepRedlockKnobs(t *testing.T) {
-	check(t, scenariotest.Seeds(t, 20, 1000), []knob{
+	check(t, scenariotest.Few(t, 20, 1000, 20), []knob{
 		{redlockClock(), nil, 50, 95},
 		{redlockClock(), []engine.Value{{Name: "step", Text: "10ms"}}, 0, 10},
 		{redlockAmnesia(), nil, 50, 95},
@@ -86,7 +87,7 @@ func TestSweepRedlockRandomHunts(t *testing.T) {
 	if testing.Short() && !sweep.On() {
 		t.Skip("half the seeds show nothing")
 	}
-	h := scenariotest.Fixed(scenariotest.Seeds(t, 240, 20_000))
+	h := engine.Hunt{From: 1, To: testlevel.Pick[uint64](t, 240, 240, 20_000), Workers: 2}
 	for _, s := range []*engine.Scenario{redlockClock(), redlockAmnesia()} {
 		s.Script = nil
 		got := declared(t, h, s)
