@@ -3,13 +3,14 @@
 package simtest
 
 import (
+	"fmt"
 	"os"
 	"testing"
 
 	"distsim/sim/simtest/sweep"
 )
 
-// docs/guests.md shows these failures as they are found. Their worlds have audits, named servers and clients that crash.
+// docs/guests.md hunts these failures, and shows their seeds. Their worlds have audits, named servers and clients that crash.
 func TestSweepServicesOfTheManualAreExplained(t *testing.T) {
 	sweep.Only(t)
 	t.Parallel()
@@ -17,17 +18,17 @@ func TestSweepServicesOfTheManualAreExplained(t *testing.T) {
 	if err := os.CopyFS(app.dir, os.DirFS("../../testdata/guestservices")); err != nil {
 		t.Fatal(err)
 	}
-	explains := func(test string, want ...string) {
-		found, ok := app.run(t, "SIM_SHRINK=3s go test -vet=off -run "+test)
+	explains := func(test string, seed int, want ...string) {
+		found, ok := app.run(t, fmt.Sprintf("SIM_SEEDS=%d-%d SIM_SHRINK=3s go test -vet=off -run %s", seed, seed, test))
 		if ok {
-			t.Fatalf("%s passes", test)
+			t.Fatalf("%s passes seed %d; take the seed that its command in docs/guests.md finds", test, seed)
 		}
 		contains(t, found, append(want, "ounterexample (")...)
 	}
-	explains("Payments", "bank logs: charged order", "audit effects(charge) lists")
+	explains("Payments", 2, "bank logs: charged order", "audit effects(charge) lists")
 	app.mustRun(t, "sed -i 's/Key: rand.Text()/Key: order/; /crypto.rand/d' payments.go") // as the manual does, or that bug comes first
-	explains("Shipments", "audit effects(shipment) does not list")
-	explains("Locks", "of c1 is frozen (for", "files logs: stored")
+	explains("Shipments", 4, "audit effects(shipment) does not list")
+	explains("Locks", 43, "of c1 is frozen (for", "files logs: stored")
 	app.mustRun(t, "sed -i 's/token > 0 {/false {/' locks.go") // the server forgets its leases in a restart
-	explains("Exclusion", "try(report) = granted (via locks, c")
+	explains("Exclusion", 2, "try(report) = granted (via locks, c")
 }
