@@ -131,31 +131,77 @@ func simctl(t *testing.T, out any, path string, args ...string) time.Duration {
 	return cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 }
 
+// dozen are the bugs that the gate shrinks and explains. They cover every family of scenarios.
+var dozen = []int{3, 9, 19, 24, 31, 34, 35, 39, 43, 45, 75, 77}
+
 // The first find of each bug from each base seed is shrunk and explained in 25 lines and those of its cycle, the
 // comparison with a healthy build names the wrong step, and that build passes the shrunk plan. The results repeat
-// exactly, so testdata/explained has them, and any change shows in a diff.
+// exactly, so testdata/explained has them, and any change shows in a diff. The gate explains only a dozen.
 func TestSweepZooExplained(t *testing.T) {
 	sweep.Only(t)
 	t.Parallel()
 	all := patches(t)
+	few := slices.DeleteFunc(slices.Clone(all), func(p *zoo.Patch) bool { return !slices.Contains(dozen, p.Zoo) })
+	if len(few) != len(dozen) {
+		t.Fatalf("the zoo has only %d of the bugs %v", len(few), dozen)
+	}
 	var every []*find
 	for i := range bases(t) {
 		base := 1 + i*baseStride
 		t.Run(fmt.Sprint("from-", base), func(t *testing.T) {
-			var rows []string
-			for _, p := range all {
+			table := fmt.Sprintf("explained/zoo-from-%d.txt", base)
+			rows := storedRows(t, table)
+			for _, p := range testlevel.Pick(t, nil, few, all) {
 				t.Run(p.Name, func(t *testing.T) {
 					f := explainFrom(t, p, base)
 					f.check(t, i+1)
-					every, rows = append(every, f), append(rows, f.row(p.Name))
+					every = append(every, f)
+					rows[p.Name] = f.row(p.Name)
 				})
 			}
-			if len(rows) == len(all) { // else -run has selected some, or one has failed
-				golden.Compare(t, fmt.Sprintf("explained/zoo-from-%d.txt", base), []byte(rowHead+strings.Join(rows, "")))
+			text := rowHead
+			for _, p := range all {
+				text += rows[p.Name]
 			}
+			golden.Compare(t, table, []byte(text))
 		})
 	}
 	checkShares(t, every)
+}
+
+// storedRows returns the lines of a golden table by their bugs.
+func storedRows(t *testing.T, table string) map[string]string {
+	rows := map[string]string{}
+	for line := range strings.Lines(document(t, "testdata/"+table)) {
+		bug, _, _ := strings.Cut(line, " ")
+		rows[bug] = line
+	}
+	return rows
+}
+
+// shrunkPlan is the golden file with the first find of a bug from seed 1, after shrinking.
+func shrunkPlan(p *zoo.Patch) string { return "explained/plans/" + p.Name + ".yaml" }
+
+// The stored plan of every bug repeats its violation with the bug, and passes without it.
+func TestSweepZooPlansNeedTheirBugs(t *testing.T) {
+	sweep.Only(t)
+	t.Parallel()
+	const remedy = "DISTSIM_SWEEP=1 go test ./cmd/simctl/zoo -run 'ZooExplained/from-1$/^%s$' -update"
+	for _, p := range patches(t) {
+		t.Run(p.Name, func(t *testing.T) {
+			file := filepath.Join(root(t), "testdata", shrunkPlan(p))
+			if _, err := os.Stat(file); err != nil {
+				t.Fatalf("%v; to write it: "+remedy, err, p.Name)
+			}
+			property := passesWithoutTheBug(t, file)
+			type verdict struct{ Name, Verdict string }
+			var replayed struct{ Properties []verdict }
+			simctl(t, &replayed, switched(t, p), "run", file, "--json")
+			if !slices.Contains(replayed.Properties, verdict{property, "violated"}) && !slices.Contains(replayed.Properties, verdict{property, "stalled"}) {
+				t.Errorf("with the bug the plan does not violate %s: %v; to shrink it again: "+remedy, property, replayed.Properties, p.Name)
+			}
+		})
+	}
 }
 
 func shrinkingPatches(t *testing.T) []*zoo.Patch {
@@ -191,8 +237,8 @@ func TestSweepShrinkingKeepsTheBug(t *testing.T) {
 }
 
 // passesWithoutTheBug runs a shrunk plan on the correct code, which is this test's. The property that it was shrunk
-// for must hold, and must be one that has to.
-func passesWithoutTheBug(t *testing.T, file string) {
+// for must hold, and must be one that has to. It returns that property.
+func passesWithoutTheBug(t *testing.T, file string) string {
 	t.Helper()
 	data, err := os.ReadFile(file)
 	if err != nil {
@@ -219,25 +265,27 @@ func passesWithoutTheBug(t *testing.T, file string) {
 			t.Errorf("without the bug the shrunk plan violates %s:\n%s", p.Name, data)
 		}
 	}
+	return property
 }
 
 // firstFailure hunts a bug from a base seed, and returns the file of the plan.
 func firstFailure(t *testing.T, p *zoo.Patch, base int) string {
-	dir := t.TempDir()
-	seeds := fmt.Sprintf("%d-%d", base, base+19_999)
-	simctl(t, new(any), switched(t, p), slices.Concat([]string{"hunt"}, p.Hunt(), []string{"--seeds", seeds, "--out", dir, "--json"})...)
-	found, err := filepath.Glob(filepath.Join(dir, "*.yaml"))
-	if err != nil || len(found) == 0 {
-		t.Fatalf("seeds %s: found %v, %v", seeds, found, err)
+	file := filepath.Join(t.TempDir(), "found.yaml")
+	if err := os.WriteFile(file, hunted(t, p, base).Plan(), 0o600); err != nil {
+		t.Fatal(err)
 	}
-	return found[0]
+	return file
 }
 
 // explainFrom explains the first failure from a base seed, and tries its small plan without the bug.
 func explainFrom(t *testing.T, p *zoo.Patch, base int) *find {
-	f, small, healthy := &find{}, filepath.Join(t.TempDir(), "small.yaml"), switched(t, nil)
-	f.cpu = simctl(t, f, switched(t, p), "explain", firstFailure(t, p, base), "--against", healthy, "--json", "-o", small)
+	f, found, healthy := &find{}, firstFailure(t, p, base), switched(t, nil)
+	small := filepath.Join(filepath.Dir(found), "small.yaml") // it has the relative path of its original
+	f.cpu = simctl(t, f, switched(t, p), "explain", found, "--against", healthy, "--json", "-o", small)
 	passesWithoutTheBug(t, small)
+	if base == 1 {
+		golden.Compare(t, shrunkPlan(p), must(os.ReadFile(small)))
+	}
 	var after struct{ Verdict certify.Verdict }
 	simctl(t, &after, healthy, "fixed", small, "--json")
 	f.after = after.Verdict

@@ -79,15 +79,12 @@ func TestSweepEvaluation(t *testing.T) {
 	}
 }
 
-// A plan from the merged build has the same trace hash in a simctl with that one patch. The gate compares one bug.
+// A plan from the merged build has the same trace hash in a simctl with that one patch.
 func TestSweepMergedBuildRunsLikeThePatchedOne(t *testing.T) {
-	sweep.Only(t)
+	testlevel.ReleaseOnly(t, "builds a simctl for each bug; the zoo's tests compare one merged bug")
 	root, bugs := allBugs(t)
 	bugs = must(selected(bugs, []string{"zoo"}, nil))
 	o := options{cache: t.TempDir(), sets: "zoo", seeds: 1, jobs: runtime.GOMAXPROCS(0)}
-	if testlevel.Pick(t, true, true, false) {
-		bugs, o.bugs = bugs[:1], bugs[0].name
-	}
 	if err := evaluate(t.Context(), o, new(strings.Builder)); err != nil {
 		t.Fatal(err)
 	}

@@ -1,0 +1,9 @@
+version: 1
+scenario: twopc
+params: {participants: 1, clients: 1, accounts: 6, ops: 80, audits: 2, width: 3, decisions: alone, peers: true, batch: 1, snapshots: 0}
+seed: 1
+calm: true
+faults: []
+workload:
+  - {op: c1#1, transfer: {a2: -51, a3: 26, a5: 25}, at: 0s}
+expect: {verdict: violated, properties: {twopc.saved-before-said: violated}, near: {broken: 100, of: 100, distinct: true}, original: found.yaml, hash: 74bc7d1a4a1dcf5b, build: merged.exe, plan: 9e0082bd6e21187b}

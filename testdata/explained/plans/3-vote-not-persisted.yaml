@@ -1,0 +1,9 @@
+version: 1
+scenario: raft
+params: {nodes: 2, clients: 1, keys: 4, ops: 200, partial: false, reads: log, prevote: false, checkquorum: false, handover: 0s, batch: 64, window: 0, snapshots: 0, chunk: 65536, trailing: -1, changes: none, every: 200ms, mix: all, pace: steady, scale: 1}
+seed: 1
+calm: true
+faults: []
+workload:
+  - {op: c1#1, append: {key: k4}, at: 0s}
+expect: {verdict: violated, properties: {raft.saved-before-said: violated}, near: {broken: 100, of: 100, distinct: true}, original: found.yaml, hash: dc54d50a653351c5, build: merged.exe, plan: 3debf2dc1447df0c}

@@ -1,0 +1,9 @@
+version: 1
+scenario: snowflake-epoch
+params: {nodes: 1, clients: 1, ops: 480, batch: 500, policy: wait, patience: 2s, left: 1.5s}
+seed: 1
+calm: true
+faults: []
+workload:
+  - {op: c1#1, next_id: {count: 500}, at: 1s}
+expect: {verdict: violated, properties: {snowflake.saved-before-said: violated}, near: {broken: 75, of: 100, distinct: true}, original: found.yaml, hash: 3e3b22429ad16728, build: merged.exe, plan: 5940af80405182a1}

@@ -1,0 +1,10 @@
+version: 1
+scenario: shard-move
+params: {nodes: 3, groups: 2, replicas: 2, snapshots: 0, clients: 3, keys: 9, ops: 200, moves: 10, reads: log}
+seed: 1
+calm: true
+faults: []
+workload:
+  - {op: c1#1, put: {key: k5}, at: 290ms}
+  - {op: c1#2, get: {key: k5}, at: 290ms}
+expect: {verdict: violated, properties: {linearizable: violated}, near: {broken: 8, of: 100, distinct: true}, original: found.yaml, hash: e2e10eb61bb24555, build: merged.exe, plan: 41ad53ca10493d65}
