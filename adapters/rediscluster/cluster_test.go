@@ -11,12 +11,21 @@ import (
 	"testing"
 )
 
-func TestLostWriteNeedsAFailover(t *testing.T) {
+// builtSimctl returns the gate's simctl, or else a new one. This module does not require distsim, so it cannot use buildtest.
+func builtSimctl(t *testing.T) string {
+	if shared := os.Getenv("DISTSIM_SIMCTL"); shared != "" {
+		return shared
+	}
 	simctl := filepath.Join(t.TempDir(), "simctl")
 	out, err := exec.Command("go", "build", "-C", "../..", "-ldflags=-w", "-o", simctl, "./cmd/simctl").CombinedOutput()
 	if err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
+	return simctl
+}
+
+func TestLostWriteNeedsAFailover(t *testing.T) {
+	simctl := builtSimctl(t)
 	for _, c := range []struct {
 		noFailover string
 		exit       int

@@ -1,10 +1,13 @@
-// Package buildtest is for tests whose own executable is also the command that they start.
+// Package buildtest saves tests from linking and hashing the commands that they start.
 package buildtest
 
 import (
+	"context"
 	"os"
+	"path/filepath"
 	"strings"
 
+	"distsim/internal/child"
 	"distsim/sim/run"
 )
 
@@ -18,4 +21,15 @@ func ShareID() {
 	} else {
 		os.Setenv(variable, self+" "+run.BuildID())
 	}
+}
+
+// Simctl returns the path of a simctl that go build has made: the gate's, which DISTSIM_SIMCTL names, or else a new one
+// in dir. root is a folder of distsim's own module.
+func Simctl(root, dir string) (string, error) {
+	if path := os.Getenv("DISTSIM_SIMCTL"); path != "" {
+		return path, nil
+	}
+	path := filepath.Join(dir, "simctl.exe") // Windows needs the suffix
+	_, err := child.Go(context.Background(), root, nil, "build", "-ldflags=-s", "-o", path, "distsim/cmd/simctl")
+	return path, err
 }

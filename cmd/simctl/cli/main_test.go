@@ -3,7 +3,6 @@ package cli_test
 import (
 	"bytes"
 	"cmp"
-	"context"
 	"errors"
 	"flag"
 	"fmt"
@@ -18,7 +17,6 @@ import (
 
 	"distsim/cmd/simctl/cli"
 	"distsim/internal/buildtest"
-	"distsim/internal/child"
 	"distsim/internal/testlevel"
 	"distsim/scenarios"
 	"distsim/sim/simtest/sweep"
@@ -60,11 +58,7 @@ func linkOnce() string {
 	return fmt.Sprintf("GOFLAGS=%s -ldflags=-s '-o=%s%c'", os.Getenv("GOFLAGS"), builds, filepath.Separator)
 }
 
-var install = sync.OnceValues(func() (string, error) {
-	path := filepath.Join(builds, "simctl.exe") // Windows needs the suffix
-	_, err := child.Go(context.Background(), "", nil, "build", "-ldflags=-s", "-o", path, "distsim/cmd/simctl")
-	return path, err
-})
+var install = sync.OnceValues(func() (string, error) { return buildtest.Simctl(".", builds) })
 
 // installed switches to a simctl that go build has made. Unlike a test's executable, it knows where its sources are.
 func (i *invocation) installed() *invocation {

@@ -17,6 +17,7 @@ import (
 	"distsim/cmd/simctl/lesson"
 	"distsim/cmd/simctl/page/browser/browsertest"
 	"distsim/faults"
+	"distsim/internal/buildtest"
 	"distsim/internal/testlevel"
 	"distsim/scenarios"
 	"distsim/sim/simtest/sweep"
@@ -32,15 +33,17 @@ const lists = "Steps:\n1. **split**\n   * [Raft](raft.html)\n   * [no](javascrip
 func TestSweepSite(t *testing.T) {
 	sweep.Only(t)
 	tab, dir := browsertest.Tab(t, 1440, 1100), t.TempDir()
-	simctl, own := filepath.Join(dir, "simctl.exe"), filepath.Join(dir, "own.md")
+	simctl, err := buildtest.Simctl(".", dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	own := filepath.Join(dir, "own.md")
 	text := strings.ReplaceAll("# X\n> scenario: split-brain · teaches: X\n## X\n"+lists+"X\n- [ ] X — X\n- [ ] two\n\n`leaders at 1s`\n", "X", markup)
 	if err := os.WriteFile(own, []byte(text), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	for _, command := range [][]string{{"go", "build", "-ldflags=-w", "-o", simctl, ".."}, {simctl, "site", filepath.Join(dir, "course"), "--lesson", own}} {
-		if out, err := exec.Command(command[0], command[1:]...).CombinedOutput(); err != nil {
-			t.Fatalf("%v: %v\n%s", command, err, out)
-		}
+	if out, err := exec.Command(simctl, "site", filepath.Join(dir, "course"), "--lesson", own).CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
 	}
 	server := httptest.NewServer(http.FileServer(http.Dir(dir)))
 	defer server.Close()
