@@ -99,3 +99,12 @@ func (l listing) System([]faults.Param) (*run.System, []faults.Param, error) {
 func (l listing) Weakenings([]faults.Param) ([]weaken.Weakening, error) {
 	return []weaken.Weakening{{Name: "own", System: l.system}}, nil
 }
+
+func TestALimitOfCPUTimeGivesWeakenNoMoreSeeds(t *testing.T) {
+	t.Setenv("SIM_CPU_TIME", "1h")
+	cfg, build := pingers(false)
+	cfg.Seeds = 2
+	if ran := Weaken(t, cfg, build).Report.Ran; ran != 2 {
+		t.Errorf("%d seeds ran, want 2", ran)
+	}
+}

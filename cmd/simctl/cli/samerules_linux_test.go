@@ -109,7 +109,7 @@ func (i *invocation) byGoTest() sharedResult {
 	self, err := os.Executable()
 	i.do(err)
 	cmd := exec.Command(self, "-test.run=^"+i.t.Name()+"$")
-	cmd.Env = slices.Concat(os.Environ(), i.env, []string{projectEnv + "=" + i.dir, "SIM_SEEDS=" + sharedSeeds, "SIM_KEEP_GOING=1", "SIM_SHRINK=0"})
+	cmd.Env = slices.Concat(os.Environ(), i.env, []string{asSimctl + "=", projectEnv + "=" + i.dir, "SIM_SEEDS=" + sharedSeeds, "SIM_KEEP_GOING=1", "SIM_SHRINK=0"})
 	text, err := cmd.CombinedOutput()
 	i.t.Logf("%s", text)
 	out := sharedResult{passes: err == nil, vacuous: strings.Contains(string(text), "simtest: no operation succeeded")}

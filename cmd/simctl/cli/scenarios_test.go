@@ -27,10 +27,15 @@ func TestSweepOwnScenarios(t *testing.T) {
 // number of workers.
 func TestSweepOwnScenariosAreDeterministic(t *testing.T) {
 	seeds := testlevel.Pick(t, "1-2", "1-2", "1-4")
-	for _, s := range testlevel.Cases(t, 1, ownScenarios(t)) {
+	all := testlevel.Cases(t, 1, ownScenarios(t))
+	hunted := testlevel.Pick(t, 1, 3, len(all)) // one loop orders the seeds of every scenario
+	for i, s := range all {
 		t.Run(s.Name, func(t *testing.T) {
 			in := &invocation{t: t, dir: t.TempDir(), real: true}
 			in.runOne(s, "--check-determinism")
+			if i >= hunted {
+				return
+			}
 			one := in.run("hunt", s.Name, "--seeds", seeds, "--json", "--keep-going", "-j", "1").stdout
 			two := in.run("hunt", s.Name, "--seeds", seeds, "--json", "--keep-going", "-j", "2").stdout
 			if wall.ReplaceAllString(one, "") != wall.ReplaceAllString(two, "") {

@@ -3,12 +3,15 @@
 package fleet_test
 
 import (
+	"fmt"
 	"os"
 	"regexp"
 	"strings"
 	"testing"
 
+	"distsim/internal/testlevel"
 	"distsim/sim/simtest/sweep"
+	"distsim/sim/transcript/phrase"
 )
 
 const allSeeds = "hunt dice --seeds 1-6000 --keep-going --json"
@@ -98,5 +101,7 @@ func TestSweepTimeLimit(t *testing.T) {
 
 func TestSweepMillionSeeds(t *testing.T) {
 	sweep.Only(t)
-	newHarness(t).start("simfleet hunt dice --seeds 1-1000000 --keep-going").exits(1, `(?s) of 1,000,000 seeds\n.*seeds +1-1000000\n`)
+	seeds := testlevel.Pick(t, 0, 100_000, 1_000_000)
+	want := fmt.Sprintf(`(?s) of %s seeds\n.*seeds +1-%d\n`, phrase.Thousands(seeds), seeds)
+	newHarness(t).start("simfleet hunt dice --seeds 1-%d --keep-going", seeds).exits(1, want)
 }
