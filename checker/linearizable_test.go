@@ -154,7 +154,7 @@ func TestBudgetNeverChangesTheVerdict(t *testing.T) {
 func TestOutOfBudgetSaysWhatToDo(t *testing.T) {
 	got := checker.Merge(bySearch(t, hard(25), 150))
 	want := "undecided: searching an order of the 127 operations on k1 used up the budget of 150 steps; " +
-		"raise the budget (simctl --budget, or Budget of a simtest.Config), or reduce the operations with an unknown outcome"
+		"raise the budget (--budget in simctl, Budget in a Go test), or reduce the operations with an unknown outcome"
 	if got.Verdict != checker.Unknown || got.Detail != want || len(got.Ops) > 0 {
 		t.Errorf("%v: %q, want unknown: %q", got.Verdict, got.Detail, want)
 	}

@@ -32,6 +32,13 @@ func TestAFailedCommandInAnySectionFailsTheGate(t *testing.T) {
 	}
 }
 
+func TestAKilledSectionFailsTheGate(t *testing.T) {
+	out, err := gate(`check_api() { kill -KILL $BASHPID; }; run_sections api`)
+	if err == nil || !strings.Contains(out, "=== failed: api") {
+		t.Errorf("got %v, want a failure:\n%s", err, out)
+	}
+}
+
 func TestOnlyAFailureOfLintStopsLaterSections(t *testing.T) {
 	const script = `for name in lint tests api page speed; do eval "check_$name() { echo ran; [ $name != '$1' ]; }"; done
 		run_sections lint tests api page speed`

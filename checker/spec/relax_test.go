@@ -12,7 +12,6 @@ import (
 	"distsim/internal/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"distsim/sim/simtest/sweep"
 )
 
 // fewValued is a seeded history of one key with four values, by invocation.
@@ -44,7 +43,7 @@ func refutes(t *testing.T, h []history.Op) bool {
 
 func TestSweepRelaxationsAgreeWithBruteForce(t *testing.T) {
 	illegal, refuted := 0, 0
-	from, to := sweep.Seeds(t, 3000, 30_000)
+	from, to := 1, testlevel.Pick(t, 3000, 3000, 30_000) // 57% are refuted, too close to half for a sample
 	for seed := uint64(from); seed <= uint64(to); seed++ {
 		h := fewValued(histories.Shape{Clients: 1 + int(seed%4), Ops: 8, Doubt: int(seed % 3 * 15), Failed: 5, Lies: 10}, seed)
 		legal := histories.Linearizable(h)
@@ -63,9 +62,6 @@ func TestSweepRelaxationsAgreeWithBruteForce(t *testing.T) {
 		if found {
 			refuted++
 		}
-	}
-	if sampled := testlevel.Pick(t, false, true, false); sampled {
-		return // 57% are refuted, too close to half for a sample; the quick form checks as many fixed seeds
 	}
 	// The rest have an answer that is wrong in every state, or tell "" from an absent key.
 	if t.Logf("%d of %d are refuted", refuted, illegal); illegal < (to-from)/6 || refuted < illegal/2 {

@@ -99,6 +99,9 @@ func kinds(t *testing.T) map[string]kind {
 		"comes-to-rest: … after the faults had healed and the clients were done, … is open": with(func(c *simtest.Config) {
 			c.AtRest = func(*sim.World) error { return errors.New("t7 is open") }
 		}),
+		"comes-to-rest: timeout": with(func(c *simtest.Config) {
+			c.AtRest = func(*sim.World) error { return errors.New("a job is pending; its last error was: timeout") }
+		}),
 		"progress: no operation completed within … after the faults stopped, although these servers were healthy: …": {
 			func(c *simtest.Config) {
 				c.Live = &simtest.Live{Servers: 1, Bound: time.Second, Probe: func(p *sim.Proc) { p.Sleep(time.Hour) }}

@@ -164,6 +164,9 @@ var (
 
 // stall describes a liveness violation without a chain of waits.
 func stall(e evidence.Evidence, varying []string) string {
+	if e.OpenCall == "" && e.LastError == "" { // the symptom may quote a user's error
+		e = evidenceIn(e.Symptom)
+	}
 	if name := callName.FindString(e.OpenCall); name != "" {
 		return name + " does not return"
 	}

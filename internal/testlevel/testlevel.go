@@ -15,7 +15,7 @@ import (
 func Pick[T any](t testing.TB, quick, gate, release T) T {
 	t.Helper()
 	if test, _, _ := strings.Cut(t.Name(), "/"); !strings.Contains(test, "Sweep") {
-		t.Fatalf("%s needs Sweep in its name, or the gate runs only its quick form", test)
+		t.Fatalf("%s needs Sweep in its name, or the release checks leave out its full form", test)
 	}
 	switch {
 	case os.Getenv("DISTSIM_SWEEP") == "":

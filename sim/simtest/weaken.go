@@ -37,7 +37,7 @@ type Weakened struct {
 //
 //	simtest.Weaken(t, cfg, cluster).Want("lying-disk", "erased-disk")
 //
-// It runs as many seeds as [Run] for each weakening, and honors SIM_SEED, SIM_SEEDS and SIM_TIME.
+// It runs as many seeds as [Run] for each weakening, and honors SIM_SEED, SIM_SEEDS and SIM_TIME, but not SIM_CPU_TIME.
 func Weaken(t *testing.T, cfg Config, build func(w *sim.World), own ...Weakening) *Weakened {
 	t.Helper()
 	r := newRunner(t, cfg, func(_ testing.TB, w *sim.World) { add(build, w) })

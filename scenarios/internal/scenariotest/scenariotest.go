@@ -45,7 +45,7 @@ func Fixed(h engine.Hunt) engine.Hunt {
 
 // Hunt runs a scenario on the seeds of Few, each of which must have an expected verdict. A hunt also fails if none of its
 // runs has an expected violation or a required probe, which happens to a sample by chance. The report is then that of
-// the quick seeds, which plain go test checks on every commit. A whole sweep gets no second try.
+// the quick seeds, which are those of plain go test. A whole sweep gets no second try.
 func Hunt(t *testing.T, quick, whole, most int, s *engine.Scenario, params ...engine.Value) *engine.HuntReport {
 	t.Helper()
 	h := Few(t, quick, whole, most)
