@@ -40,7 +40,8 @@ func measureGuests(test Test) (_ Scale, control Control) {
 		control.Startup, control.Messages, control.Cost = startup, messages.rounded(), cost
 		control.Failed = r.Verdict().Broken()
 		s.Long = cost.long()
-		if control.Coverage = r.Coverage; !r.Limited && len(r.World.Internals().Guests()) == len(r.Servers)+len(r.Clients) { // a handler might fail the test
+		control.Coverage = r.Coverage
+		if !r.Limited && len(r.World.Internals().Guests()) == len(r.Servers)+len(r.Clients) { // a handler might fail the test
 			control.FollowsWall = func(build func(w *sim.World)) bool { return followsWall(system, build, r, opt) }
 		}
 		var answered time.Duration
