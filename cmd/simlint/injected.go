@@ -13,6 +13,7 @@ import (
 
 // settable are the variables of distsim that another of its packages may set, each with the reason.
 var settable = map[string]string{
+	"distsim/cmd/internal/projects.Default":   "released programs rely on cli.Extend to let their own workers open projects",
 	"distsim/testdata/bugswitch.Off":          "it breaks a cycle: patched protocols ask it, and the program that measures them imports those",
 	"distsim/sim/run.BuildID":                 "it is a released variable with a default, which only the support for tests replaces",
 	"distsim/sim/guest/internal/system/hooks": "they break a cycle: the patched runtime calls the system layer, which imports the runtime",

@@ -8,3 +8,6 @@ const Scenario = "compose"
 
 // An Opener returns the scenario of a project in the working directory.
 type Opener func(params scenarios.Values) (*scenarios.Scenario, error)
+
+// Default serves a program that calls cli.Extend, which sets it, and gives package work no Opener. Release c163ccf7 allowed that.
+var Default Opener

@@ -103,6 +103,9 @@ func (h *Hunt) scenario(all []*scenarios.Scenario, open projects.Opener) (*scena
 	if found, ok := scenarios.Find(all, h.Scenario); ok {
 		return found, nil
 	}
+	if open == nil {
+		open = projects.Default
+	}
 	if h.Scenario != projects.Scenario || open == nil {
 		return nil, fmt.Errorf("this program has no scenario %q", h.Scenario)
 	}
