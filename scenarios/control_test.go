@@ -136,9 +136,17 @@ func TestSweepControls(t *testing.T) {
 	}
 }
 
+// shrunkInGate has a broken scenario of each family, and each kind of control.
+var shrunkInGate = []string{"split-brain", "livelock", "kv-lww-skew", "shard-stale-owner", "es-naive", "twopc-naive-prepare",
+	"mvcc-write-skew", "lock-naive-delete", "snowflake-naive"}
+
 // A shrunk counterexample, of whichever property, still needs the scenario's cause.
 func TestSweepShrinkingKeepsTheCause(t *testing.T) {
-	for _, s := range testlevel.Cases(t, 1, broken()) {
+	var few []*Scenario
+	for _, name := range shrunkInGate {
+		few = append(few, named(name))
+	}
+	for _, s := range testlevel.Pick(t, few[:1], few, broken()) {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
 			for _, base := range []uint64{1, 1_000, 2_000}[:testlevel.Pick(t, 1, 1, 3)] {

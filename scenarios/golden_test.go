@@ -148,27 +148,35 @@ func TestSweepRecordedPlansRepeatTheirRuns(t *testing.T) {
 func TestSweepModesAndPlansKeepTheHash(t *testing.T) {
 	for _, s := range testlevel.Cases(t, 5, All()) {
 		t.Run(s.Name, func(t *testing.T) {
-			keepTheHash(t, s, map[string]Options{"records": {Records: true}})
+			keepTheHash(t, s)
 		})
 	}
 }
 
-// The checks of determinism keep it too: they hash every payload and view.
+// The checks of determinism keep it too. They hash every payload and view, and those repeat.
 func TestSweepChecksKeepTheHash(t *testing.T) {
 	for _, s := range testlevel.Cases(t, 3, All()) {
 		t.Run(s.Name, func(t *testing.T) {
-			keepTheHash(t, s, map[string]Options{"fingerprint": {Fingerprint: true}, "freeze check": {FreezeCheck: true}})
+			plan, checks := faults.Plan{Version: faults.Version, Seed: 7}, Options{Fingerprint: true, FreezeCheck: true}
+			bare := scenariotest.MustRun(t, s, plan, Options{}).Report
+			first := scenariotest.MustRun(t, s, plan, checks).Report
+			second := scenariotest.MustRun(t, s, plan, Options{Fingerprint: true}).Report
+			if first.TraceHash != bare.TraceHash || second.TraceHash != bare.TraceHash {
+				t.Errorf("with the checks the hashes are %s and %s, without %s", first.TraceHash, second.TraceHash, bare.TraceHash)
+			}
+			if first.Fingerprint == 0 || first.Fingerprint != second.Fingerprint {
+				t.Errorf("the fingerprints of two runs are %x and %x", first.Fingerprint, second.Fingerprint)
+			}
 		})
 	}
 }
 
-func keepTheHash(t *testing.T, s *Scenario, modes map[string]Options) {
+func keepTheHash(t *testing.T, s *Scenario) {
 	t.Helper()
-	bare := scenariotest.MustRun(t, s, faults.Plan{Version: faults.Version, Seed: 7}, Options{})
-	for name, opt := range modes {
-		if r := scenariotest.MustRun(t, s, faults.Plan{Version: faults.Version, Seed: 7}, opt).Report; r.TraceHash != bare.Report.TraceHash {
-			t.Errorf("with %s the hash is %s, without %s", name, r.TraceHash, bare.Report.TraceHash)
-		}
+	plan := faults.Plan{Version: faults.Version, Seed: 7}
+	bare := scenariotest.MustRun(t, s, plan, Options{})
+	if r := scenariotest.MustRun(t, s, plan, Options{Records: true}).Report; r.TraceHash != bare.Report.TraceHash {
+		t.Errorf("with records the hash is %s, without %s", r.TraceHash, bare.Report.TraceHash)
 	}
 	if r := scenariotest.MustRun(t, s, bare.Plan, Options{}).Report; r.TraceHash != bare.Report.TraceHash {
 		t.Errorf("the recorded plan runs to %s, the seed to %s", r.TraceHash, bare.Report.TraceHash)

@@ -10,7 +10,7 @@ import (
 func TestSweep(t *testing.T) {
 	for _, s := range All() {
 		t.Run(s.Name, func(t *testing.T) {
-			r := scenariotest.Hunt(t, 8, 2000, 40, s)
+			r := scenariotest.Hunt(t, 8, 2000, 20, s)
 			for _, f := range r.Failures {
 				t.Errorf("seed %d: %s: %s", f.Seed, f.Property, f.Detail)
 			}

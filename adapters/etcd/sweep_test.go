@@ -11,7 +11,7 @@ import (
 	"distsim/sim/simtest/golden"
 )
 
-func TestSweepRepeats(t *testing.T) { adaptertest.Repeats(t, Scenario()) }
+func TestSweepRepeats(t *testing.T) { adaptertest.RepeatsSeeds(t, Scenario(), 1000, 2) }
 
 func TestSweepKnownBugs(t *testing.T) {
 	const revisions = "always: revisions increase"

@@ -6,7 +6,7 @@ import (
 	"distsim/internal/adaptertest"
 )
 
-func TestSweepRepeats(t *testing.T) { adaptertest.Repeats(t, Scenario()) }
+func TestSweepRepeats(t *testing.T) { adaptertest.RepeatsSeeds(t, Scenario(), 1000, 2) }
 
 func TestSweepKnownBugs(t *testing.T) {
 	for _, bug := range []adaptertest.Bug{

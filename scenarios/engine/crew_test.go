@@ -52,7 +52,8 @@ func wantSameWithCrew(t *testing.T, h Hunt) {
 }
 
 func TestSweepCrewChangesNoReport(t *testing.T) {
-	for _, s := range testlevel.Cases(t, 2, All()) {
+	all := All()
+	for _, s := range testlevel.Pick(t, all[:2], all[:6], all) { // a crew treats all scenarios alike
 		wantSameWithCrew(t, Hunt{Scenario: s, From: math.MaxUint64 - 4, To: math.MaxUint64, Declared: 2, Drawn: true})
 	}
 }

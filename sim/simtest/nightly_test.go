@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/internal/shell"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -57,6 +58,7 @@ func checkOut(t *testing.T) app {
 	}
 	a.write(t, "hasty")
 	a.step(t, "go mod init example.com/app && "+shellBlock(t, modulesPage, "go mod edit -replace=distsim=../distsim"), 0)
+	a.step(t, "go mod edit -replace=distsim="+shell.Quote(repository(t)), 0) // the build cache is keyed by folder
 	return a
 }
 

@@ -24,18 +24,14 @@ func TestSweepOwnScenarios(t *testing.T) {
 }
 
 // Each is deterministic down to views and payloads, and a hunt finds the same with any
-// number of workers.
+// number of workers. TestSweepChecksKeepTheHash in scenarios checks the views and payloads of all in the gate.
 func TestSweepOwnScenariosAreDeterministic(t *testing.T) {
 	seeds := testlevel.Pick(t, "1-2", "1-2", "1-4")
-	all := testlevel.Cases(t, 1, ownScenarios(t))
-	hunted := testlevel.Pick(t, 1, 3, len(all)) // one loop orders the seeds of every scenario
-	for i, s := range all {
+	all := ownScenarios(t)
+	for _, s := range testlevel.Pick(t, all[:1], all[:3], all) {
 		t.Run(s.Name, func(t *testing.T) {
 			in := &invocation{t: t, dir: t.TempDir(), real: true}
 			in.runOne(s, "--check-determinism")
-			if i >= hunted {
-				return
-			}
 			one := in.run("hunt", s.Name, "--seeds", seeds, "--json", "--keep-going", "-j", "1").stdout
 			two := in.run("hunt", s.Name, "--seeds", seeds, "--json", "--keep-going", "-j", "2").stdout
 			if wall.ReplaceAllString(one, "") != wall.ReplaceAllString(two, "") {

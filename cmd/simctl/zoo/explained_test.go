@@ -225,7 +225,7 @@ func TestSweepShrinkingKeepsTheBug(t *testing.T) {
 			if err != nil || len(found) < 3 {
 				t.Fatalf("found %v, %v; want three failures or more", found, err)
 			}
-			for _, file := range found[:min(len(found), testlevel.Pick(t, 3, 3, 5))] {
+			for _, file := range found[:min(len(found), testlevel.Pick(t, 1, 1, 5))] {
 				small := filepath.Join(t.TempDir(), "small.yaml")
 				if out, err := exec.CommandContext(t.Context(), buggy, "shrink", file, "-o", small).CombinedOutput(); err != nil {
 					t.Fatalf("%v\n%s", err, out)

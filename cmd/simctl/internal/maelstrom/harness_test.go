@@ -125,8 +125,8 @@ func seeds(t *testing.T, whole, sampled int) (from, to int) {
 	return sweep.Few(t, 1, whole, sampled)
 }
 
-// explainsAll reports whether every mistake is explained, which takes up to a minute each. The gate explains one in
-// each language; see isExplained.
+// explainsAll reports whether every mistake is explained, which takes up to a minute each. The gate explains only
+// a few; see isExplained.
 func explainsAll(t *testing.T) bool { return testlevel.Pick(t, false, false, true) }
 
 // isExplained shrinks and explains a short run of a broadcast that does not retry.

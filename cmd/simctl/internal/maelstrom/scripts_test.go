@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/internal/testlevel"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -50,7 +51,8 @@ func TestSweepScriptsRepeat(t *testing.T) {
 func TestSweepAMistakeIsExplainedInEachLanguage(t *testing.T) {
 	sweep.Only(t)
 	needs(t, "python3", "node")
-	for _, s := range []solution{goSolution("3c"), python("3c", "broadcast.py"), javaScript("3c", "broadcast.cjs")} {
+	all := []solution{goSolution("3c"), python("3c", "broadcast.py"), javaScript("3c", "broadcast.cjs")}
+	for _, s := range testlevel.Pick(t, nil, all[:2], all) { // all interpreters run under one tracer
 		s.args = []string{"--mistake", "no-retry"}
 		t.Run(path.Base(s.bin), s.isExplained)
 	}
