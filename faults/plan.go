@@ -18,7 +18,7 @@ const Version = 1
 
 // Semantics numbers the current rules of a run, for Plan.Semantics. It grows when new rules would give a saved plan
 // another run or verdict.
-const Semantics = 2
+const Semantics = 3
 
 // Plan says all that a run depends on: two runs of one plan with one build have
 // the same trace hash.

@@ -61,7 +61,7 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 // withBudget is the measured scale with the age and the budget of boots of a seed of Standard.
 func (c Config) withBudget(m *measured, plan faults.Plan) timescale.Scale {
 	scale := m.scale
-	current := plan.Semantics == faults.Semantics || plan.Semantics == 0 && plan.Expect == nil
+	current := plan.Semantics >= 2 || plan.Semantics == 0 && plan.Expect == nil
 	if !c.standard || !current || plan.Faults != nil || c.Script != nil || len(c.Faults.Kinds) == 0 {
 		return scale
 	}

@@ -65,7 +65,7 @@ type Incarnation struct {
 	Host   string // the node's host name
 	Number uint32 // from 1
 	Seed   uint64
-	Legacy bool // see guests.Account
+	Legacy bool // the run has semantics 1
 
 	OldSystem bool // Legacy, or Spec.OldSystem
 	SettingUp bool // the run is in its setup phase
