@@ -136,7 +136,7 @@ func TestSweepControls(t *testing.T) {
 	}
 }
 
-// shrunkInGate has a broken scenario of each family, and each kind of control.
+// shrunkInGate has a broken scenario of each family, and each kind of control. Add one for a new family.
 var shrunkInGate = []string{"split-brain", "livelock", "kv-lww-skew", "shard-stale-owner", "es-naive", "twopc-naive-prepare",
 	"mvcc-write-skew", "lock-naive-delete", "snowflake-naive"}
 

@@ -28,7 +28,7 @@ var (
 const goldenSeeds = 3
 
 // TestGoldenHashes pins the trace hash of a few seeds of every scenario. CI runs
-// it under GOMAXPROCS 1 and 2, -race and GOAMD64 v1 and v3, and with -short, which
+// it with one processor and with all, under -race and GOAMD64 v1 and v3, and with -short, which
 // means the first seed only, on other processors: a run is the same everywhere.
 // See CONTRIBUTING.md.
 func TestGoldenHashes(t *testing.T) {

@@ -53,7 +53,8 @@ func wantSameWithCrew(t *testing.T, h Hunt) {
 
 func TestSweepCrewChangesNoReport(t *testing.T) {
 	all := All()
-	for _, s := range testlevel.Pick(t, all[:2], all[:6], all) { // a crew treats all scenarios alike
+	few := []*Scenario{named("raft"), named("split-brain"), named("livelock"), named("twopc"), named("twopc-batch")} // the last three take measures
+	for _, s := range testlevel.Pick(t, all[:2], few, all) {
 		wantSameWithCrew(t, Hunt{Scenario: s, From: math.MaxUint64 - 4, To: math.MaxUint64, Declared: 2, Drawn: true})
 	}
 }

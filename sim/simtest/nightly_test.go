@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"distsim/internal/shell"
+	"distsim/internal/testlevel"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -58,7 +59,9 @@ func checkOut(t *testing.T) app {
 	}
 	a.write(t, "hasty")
 	a.step(t, "go mod init example.com/app && "+shellBlock(t, modulesPage, "go mod edit -replace=distsim=../distsim"), 0)
-	a.step(t, "go mod edit -replace=distsim="+shell.Quote(repository(t)), 0) // the build cache is keyed by folder
+	if testlevel.Pick(t, true, true, false) { // the build cache is keyed by folder, so the link would compile all of distsim
+		a.step(t, "go mod edit -replace=distsim="+shell.Quote(repository(t)), 0)
+	}
 	return a
 }
 

@@ -105,7 +105,8 @@ func TestSweepProbesKeepTheTraceHashes(t *testing.T) {
 	if !strings.Contains(string(must(os.ReadFile(overlay))), "raft") {
 		t.Fatal("the overlay leaves out nodes/raft")
 	}
-	out := goCommand(t, checkout, "test", "-count=1", "-vet=off", "-v", "-overlay", overlay, "-short", "-run", "^TestGoldenHashes$", "./scenarios")
+	firstSeed := testlevel.Pick(t, "-short", "-short", "-short=false")
+	out := goCommand(t, checkout, "test", "-count=1", "-vet=off", "-v", "-overlay", overlay, firstSeed, "-run", "^TestGoldenHashes$", "./scenarios")
 	if !strings.Contains(out, "--- PASS: TestGoldenHashes/raft ") {
 		t.Errorf("the golden hashes were not compared:\n%s", out)
 	}
