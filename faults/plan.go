@@ -144,6 +144,9 @@ type Expect struct {
 	// Files are the libraries, mounted files and images that guests have read: a digest for each path. They
 	// complete Build, which is the same for all seeds.
 	Files map[string]string
+
+	// Causes are the names of the run's unexpected violations, as a list of known causes has them. Reports tell the first.
+	Causes []string
 }
 
 // Near counts the plans right beside one, and those of them that violated the same.
@@ -187,6 +190,7 @@ func (p Plan) Clone() Plan {
 	if p.Expect != nil {
 		expect := *p.Expect
 		expect.Properties, expect.Files = slices.Clone(expect.Properties), maps.Clone(expect.Files)
+		expect.Causes = slices.Clone(expect.Causes)
 		p.Expect = &expect
 	}
 	return p

@@ -3,6 +3,7 @@ package faults
 import (
 	"slices"
 
+	"distsim/internal/turns"
 	"distsim/sim"
 )
 
@@ -32,8 +33,8 @@ func resets(count int) densePattern { return densePattern{count, (*scenes).canRe
 func drops(count int) densePattern { return densePattern{count, (*scenes).canDrop, (*scenes).drop} }
 
 // themes are those of seeds 1 to 12, and so on. The zero theme leaves the seed to the other planners.
-func themes() []theme {
-	return []theme{
+func themes() [turns.Themes]theme {
+	return [...]theme{
 		{needs: "hold_connection", dense: []densePattern{longHolds(30), drops(2)}},
 		{needs: "crash", timings: allTimings},
 		{needs: "reset_connection", dense: []densePattern{resets(15), drops(4)}},
@@ -65,7 +66,7 @@ func (m Model) hasThemes(w *sim.World) bool { return m.Messages >= leastMessages
 // dealTheme gives a style the theme of its seed. It reports false if the model does not allow that.
 func (st *style) dealTheme(m Model, w *sim.World, seed uint64, r *stream) bool {
 	all := themes()
-	th := all[(seed+uint64(len(all))-1)%uint64(len(all))]
+	th := all[turns.Theme(seed)]
 	if m.OnlyPatterns { // hunts give it to every eighth seed, which would miss most themes
 		th = oneOf(r, all[:len(all)-1]...)
 	}

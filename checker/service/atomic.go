@@ -3,6 +3,7 @@ package service
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 
 	"distsim/checker"
@@ -38,7 +39,8 @@ type atomicity struct {
 	states map[*history.Op]map[string]ops.Decision // the outputs of reads
 	audits audits
 
-	observed bool // an answer or a read has shown a decision
+	observed   bool          // an answer or a read has shown a decision
+	firstAudit *history.Life // the first attempt of an audit that has run a transaction
 }
 
 type transaction struct {
@@ -48,6 +50,8 @@ type transaction struct {
 	anywhere           bool          // an attempt names none
 	ended              uint64        // the last record of its attempts
 	ofAudit            bool          // an audit made one of them
+	exempt             bool          // that was not its first attempt, so it need not settle: each attempt adds more
+	contradicted       bool          // it has a violation
 	committed, aborted []*history.Op // the first operation that shows this final decision, if any
 }
 
@@ -64,14 +68,14 @@ func (a *atomicity) check(h []history.Op) ([]checker.Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	if found = cmp.Or(found, unused[ops.Atomic](h)); found == nil {
-		found = a.unsettled()
+	found.or(unused[ops.Atomic](h))
+	a.unsettled(&found, false)
+	if attempted > 0 {
+		found.or(a.audits.incomplete(h, readDecisions))
 	}
-	if found == nil && attempted > 0 {
-		found = a.audits.incomplete(h, readDecisions)
-	}
-	found = cmp.Or(found, vacuousUnless(a.observed))
-	return []checker.Result{result(a.property, attempted+len(a.states), found)}, nil
+	a.unsettled(&found, true)
+	found.or(vacuousUnless(a.observed))
+	return found.results(a.property, attempted+len(a.states)), nil
 }
 
 func (a *atomicity) transaction(id string) *transaction {
@@ -90,23 +94,27 @@ func (a *atomicity) attempt(o *history.Op, in ops.Atomic) {
 	}
 	t.named, t.anywhere = append(t.named, in.Participants...), t.anywhere || len(in.Participants) == 0
 	t.ended, t.ofAudit = max(t.ended, o.Invoked, o.Returned), t.ofAudit || o.Audit
+	if o.Audit {
+		a.firstAudit = cmp.Or(a.firstAudit, o.Life)
+		t.exempt = t.exempt || !repeatableAudit(o) || o.Life != a.firstAudit
+	}
 	for _, p := range in.Participants {
 		a.audits.expect(p)
 	}
 }
 
-// contradiction finds the first answer or read that contradicts those before it.
-func (a *atomicity) contradiction(h []history.Op) (found *finding, err error) {
+// contradiction finds the answers and reads that contradict those before them.
+func (a *atomicity) contradiction(h []history.Op) (found findings, err error) {
 	for _, o := range byReturn[any](h) {
 		switch in := o.Input.(type) {
 		case ops.Atomic:
 			var d ops.Decision
-			if d, err = answer(o); found == nil && err == nil {
-				found = a.observe(a.byID[in.ID], d, o)
+			if d, err = answer(o); err == nil {
+				found.add(a.observeOnce(a.byID[in.ID], d, o))
 			}
 		case ops.Decisions:
-			if a.states[o], err = decisions(o); found == nil && err == nil {
-				found = a.observeAll(o)
+			if a.states[o], err = decisions(o); err == nil {
+				found.add(a.observeAll(o)...)
 			}
 		}
 		if err != nil {
@@ -116,16 +124,29 @@ func (a *atomicity) contradiction(h []history.Op) (found *finding, err error) {
 	return found, nil
 }
 
-// observeAll enters a read. Its finding is that about the smallest ID, whatever the order of the map.
-func (a *atomicity) observeAll(read *history.Op) (found *finding) {
-	known, smallest := len(a.order), ""
+// observeAll enters a read. Its findings are in the order of their IDs, whatever that of the map.
+func (a *atomicity) observeAll(read *history.Op) (found []*finding) {
+	known, byID := len(a.order), map[string]*finding{}
 	for id, d := range a.states[read] {
-		if f := a.observe(a.transaction(id), d, read); f != nil && (found == nil || id < smallest) {
-			found, smallest = f, id
+		if f := a.observeOnce(a.transaction(id), d, read); f != nil {
+			byID[id] = f
 		}
 	}
 	slices.SortFunc(a.order[known:], func(s, t *transaction) int { return cmp.Compare(s.id, t.id) })
+	for _, id := range slices.Sorted(maps.Keys(byID)) {
+		found = append(found, byID[id])
+	}
 	return found
+}
+
+// observeOnce is observe up to the first violation of a transaction, from which its others would follow.
+func (a *atomicity) observeOnce(t *transaction, d ops.Decision, o *history.Op) *finding {
+	if t.contradicted {
+		return nil
+	}
+	f := a.observe(t, d, o)
+	t.contradicted = f != nil
+	return f
 }
 
 // observe enters what an operation says about a transaction.
@@ -164,14 +185,17 @@ func (t *transaction) disagreement(d ops.Decision, o, other *history.Op) *findin
 	return violated("disagreement", text, o, other, t.possible)
 }
 
-// unsettled finds a transaction that has not come to one outcome everywhere by the latest audit.
-func (a *atomicity) unsettled() *finding {
+// unsettled finds the transactions of clients, or else of audits, that have not come to one outcome everywhere by the latest audit.
+func (a *atomicity) unsettled(found *findings, ofAudit bool) {
 	for _, t := range a.order {
+		if t.ofAudit != ofAudit || t.exempt || t.contradicted {
+			continue
+		}
 		if f := a.settle(t); f != nil {
-			return f
+			f.ofAudit = ofAudit
+			found.add(f)
 		}
 	}
-	return nil
 }
 
 func (a *atomicity) settle(t *transaction) *finding {
@@ -208,7 +232,7 @@ func (a *atomicity) readsAfter(t *transaction) (reads []*history.Op) {
 		participants = a.audits.subjects
 	}
 	for _, p := range participants {
-		if read := a.audits.latest[p]; read != nil && !t.ofAudit && t.ended < read.Invoked {
+		if read := a.audits.latest[p]; read != nil && t.ended < read.Invoked {
 			reads = append(reads, read)
 		}
 	}

@@ -14,6 +14,10 @@ func isRead(o *history.Op) bool {
 	return false
 }
 
+// repeatableAudit reports whether an operation is of an audit that runs again while work is missing. The final reads
+// of a recorded history are not.
+func repeatableAudit(o *history.Op) bool { return o.Audit && o.Life != nil }
+
 // audits has the latest successful read of an audit for each subject: a kind of effect, or a participant.
 type audits struct {
 	subjects []string // of all reads, whatever their outcome, in the order of the history

@@ -19,6 +19,21 @@ type claim struct {
 	release *history.Op // if that is what stops it
 	earlier *history.Op // the client's last release of unknown outcome before the claim
 	next    *claim      // of the same holder, by completion
+
+	// alone says that it is a grant which its own process releases, before that asks for the lock again. Two of those are
+	// rivals even within one client. Other claims of a client may be shared by its goroutines or threads.
+	alone bool
+}
+
+// rivals reports whether two claims are of different holders.
+func (c *claim) rivals(other *claim) bool {
+	return c.ID.Client != other.ID.Client || c.alone && other.alone && c.Life == other.Life && c.Process != other.Process
+}
+
+// A user is one process of a tenant.
+type user struct {
+	tenant
+	process int
 }
 
 // tenant is one incarnation of a client, as a user of one lock.
@@ -40,14 +55,25 @@ func holds(o *history.Op) bool {
 func claimsOf(h []history.Op) ([]*claim, error) {
 	var claims []*claim
 	releases := map[tenant][]*history.Op{}
+	granted := map[user]*claim{} // and not yet released
 	for _, o := range byInvocation[ops.Lock](h) {
 		if err := checkLock(o); err != nil {
 			return nil, err
 		}
-		if in := o.Input.(ops.Lock); in.Kind == ops.Release {
-			releases[tenantOf(o)] = append(releases[tenantOf(o)], o)
-		} else if holds(o) {
-			claims = append(claims, &claim{Op: o, lock: in.Name})
+		in, by := o.Input.(ops.Lock), user{tenantOf(o), o.Process}
+		switch out, _ := o.Output.(ops.LockResult); {
+		case in.Kind == ops.Release:
+			releases[by.tenant] = append(releases[by.tenant], o)
+			if c := granted[by]; c != nil {
+				c.alone = true
+			}
+			delete(granted, by)
+		case holds(o):
+			c := &claim{Op: o, lock: in.Name}
+			claims = append(claims, c)
+			if out.Answer == ops.Granted {
+				granted[by] = c
+			}
 		}
 	}
 	end, doubtful := lastInstant(h), map[tenant]*history.Op{}
@@ -100,15 +126,18 @@ func lastInstant(h []history.Op) (last time.Duration) {
 	return last
 }
 
-// contended reports whether some lock was granted that another client has asked for too.
+// contended reports whether some lock was granted that a rival has asked for too.
 func contended(h []history.Op, claims []*claim) bool {
-	holder := map[string]int{}
+	holder := map[string]*claim{}
 	for _, c := range claims {
-		holder[c.lock] = c.ID.Client
+		if before := holder[c.lock]; before != nil && before.rivals(c) {
+			return true
+		}
+		holder[c.lock] = c
 	}
 	for i := range h {
 		if o := &h[i]; takes(o) && o.Outcome != history.Failed {
-			if client, held := holder[o.Input.(ops.Lock).Name]; held && client != o.ID.Client {
+			if c := holder[o.Input.(ops.Lock).Name]; c != nil && c.ID.Client != o.ID.Client {
 				return true
 			}
 		}

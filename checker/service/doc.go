@@ -11,10 +11,10 @@
 // What no waiting can repair, such as a duplicate, is Violated, and any operation can prove it. What is only
 // missing is Stalled, and only the latest read of an audit (history.Op.Audit) can prove it. A checker that needs an
 // audit and has none returns Unknown. So does one that finds none of its operations although others succeeded.
+// A property has a result for each of its anomalies, so that a known one hides no other.
 // A result is Vacuous if the history has too few of them to violate the property, such as a single id.
 //
-// Limits: clients see neither the order of concurrent operations, nor what happens after the last audit. Work that
-// an audit itself submits is never missing, since each new attempt of the audit would add more.
+// Limits: clients see neither the order of concurrent operations, nor what happens after the last audit.
 //
 // Contents: once.go effects of submissions · atomic.go, decisions.go transactions and sagas · leases.go fencing ·
 // available.go stuck locks · exclusion.go, claims.go two holders at once · ids.go unique and increasing ids ·

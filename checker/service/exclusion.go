@@ -18,11 +18,13 @@ import (
 // A lease counts from the beginning of the ops.Lock that returned ops.Granted or ops.Renewed. It ends early when its
 // client begins an ops.Release, or ends. The property exclusive-leases is Violated if the leases of two clients overlap,
 // whenever the service has handled their requests. What a client does after its lease is left to [OneHolder].
+//
+// Two goroutines or threads of one client count as two clients if each is granted the lock and releases it itself.
 func ExclusiveFor(lease time.Duration) func([]history.Op) ([]checker.Result, error) {
 	if lease <= 0 {
 		return invalid("service.ExclusiveFor(%v) is invalid; want the length of a lease, or service.OneHolder for a lock without one", lease)
 	}
-	return exclusion("exclusive-leases", func(claims []*claim) *finding { return doubleGrant(claims, lease) })
+	return exclusion("exclusive-leases", func(claims []*claim) findings { return doubleGrants(claims, lease) })
 }
 
 // OneHolder checks that two clients do not both believe that they hold a lock, or that they lead. It fits any lock, also one
@@ -34,39 +36,58 @@ func ExclusiveFor(lease time.Duration) func([]history.Op) ([]checker.Result, err
 // The property one-holder is Violated if a client goes on for longer than the tolerance after another has got the lock.
 // The tolerance is the time that a holder may need to notice that it is deposed, including the drift of clocks. A holder
 // also gets back all the time for which faults have paused or delayed it since it last asked for the lock successfully.
+// Goroutines and threads count as in [ExclusiveFor].
 func OneHolder(tolerance time.Duration) func([]history.Op) ([]checker.Result, error) {
 	if tolerance < 0 {
 		return invalid("service.OneHolder(%v) is invalid; want a tolerance of 0 or more", tolerance)
 	}
-	return exclusion("one-holder", func(claims []*claim) *finding { return twoHolders(claims, tolerance) })
+	return exclusion("one-holder", func(claims []*claim) findings { return twoHolders(claims, tolerance) })
 }
 
-func exclusion(property string, search func([]*claim) *finding) func([]history.Op) ([]checker.Result, error) {
+func exclusion(property string, search func([]*claim) findings) func([]history.Op) ([]checker.Result, error) {
 	return func(h []history.Op) ([]checker.Result, error) {
 		claims, err := claimsOf(h)
 		if err != nil {
 			return nil, err
 		}
-		found := cmp.Or(unused[ops.Lock](h), search(claims), vacuousUnless(contended(h, claims)))
-		return []checker.Result{result(property, len(claims), found)}, nil
+		var found findings
+		found.add(unused[ops.Lock](h))
+		if len(found) == 0 {
+			found = search(claims)
+		}
+		found.or(vacuousUnless(contended(h, claims)))
+		return found.results(property, len(claims)), nil
 	}
 }
 
-// doubleGrant finds two claims of which neither can have expired before the service made the other.
-func doubleGrant(claims []*claim, lease time.Duration) *finding {
+// doubleGrants finds two claims of which neither can have expired before the service made the other.
+func doubleGrants(claims []*claim, lease time.Duration) (found findings) {
+	const anomaly = "double grant"
 	inForce := map[string][]*claim{}
 	for _, c := range claims {
 		live := slices.DeleteFunc(inForce[c.lock], func(x *claim) bool { return x.expiry(lease) <= c.ReturnedAt })
 		for _, other := range slices.Backward(live) {
-			if other.ID.Client != c.ID.Client && other.ReturnedAt < c.expiry(lease) {
-				text := fmt.Sprintf("%s is granted to two clients at once; %s got it at %s, but %s had asked for a lease of %v at %s, got it, and not released it%s",
-					lockName(c.lock), named(c.Op), phrase.Seconds(c.ReturnedAt), named(other.Op), lease, phrase.Seconds(other.InvokedAt), other.lateRelease())
-				return violated("double grant", text, c.Op, other.Op, other.earlier)
+			if fact := c.factWith(other, anomaly); c.rivals(other) && other.ReturnedAt < c.expiry(lease) && !found.has(anomaly, fact) {
+				holders := "two clients"
+				if fact != "" {
+					holders = "two processes of one client"
+				}
+				text := fmt.Sprintf("%s is granted to %s at once; %s got it at %s, but %s had asked for a lease of %v at %s, got it, and not released it%s",
+					lockName(c.lock), holders, named(c.Op), phrase.Seconds(c.ReturnedAt), named(other.Op), lease, phrase.Seconds(other.InvokedAt), other.lateRelease())
+				found.add(violated(anomaly, text, c.Op, other.Op, other.earlier).about(fact))
 			}
 		}
 		inForce[c.lock] = append(live, c)
 	}
-	return nil
+	return found
+}
+
+// factWith narrows an anomaly of two claims if they are of one client.
+func (c *claim) factWith(other *claim, anomaly string) string {
+	if c.ID.Client != other.ID.Client {
+		return ""
+	}
+	return anomaly + " within one client"
 }
 
 // expiry is the earliest time at which the service may give the lock to another client.
@@ -91,19 +112,17 @@ func (c *claim) lateRelease() string {
 	return fmt.Sprintf("; its earlier %s has an unknown outcome, and may have arrived late", named(c.earlier))
 }
 
-// twoHolders compares each claim with the latest one of each other client.
-func twoHolders(claims []*claim, tolerance time.Duration) *finding {
+// twoHolders compares each claim with the latest one of each rival.
+func twoHolders(claims []*claim, tolerance time.Duration) (found findings) {
 	latest := map[string][]*claim{}
 	for _, c := range claims {
-		others := slices.DeleteFunc(latest[c.lock], func(x *claim) bool { return x.ID.Client == c.ID.Client || x.stop <= c.ReturnedAt })
+		others := slices.DeleteFunc(latest[c.lock], func(x *claim) bool { return !x.rivals(c) || x.stop <= c.ReturnedAt })
 		for _, old := range others {
-			if f := cmp.Or(old.deposedBy(c, tolerance), old.sharesWith(c, tolerance)); f != nil {
-				return f
-			}
+			found.add(cmp.Or(old.deposedBy(c, tolerance), old.sharesWith(c, tolerance)))
 		}
 		latest[c.lock] = append(others, c)
 	}
-	return nil
+	return found
 }
 
 // deposedBy finds that a client goes on, although the service has certainly given the lock to another.
@@ -140,7 +159,12 @@ func (c *claim) overstay(rival *claim, until, tolerance time.Duration, excused .
 	if paused > 0 {
 		allowed += " plus pauses of " + phrase.Seconds(paused)
 	}
-	text := fmt.Sprintf("%s has two holders for %s; %s got it at %s, but the client that had got it with %s began no release before %s, and %s%s",
-		lockName(c.lock), phrase.Seconds(length), named(rival.Op), phrase.Seconds(rival.ReturnedAt), named(c.Op), phrase.Seconds(until), allowed, c.lateRelease())
-	return violated("two holders", text, rival.Op, c.Op, c.earlier)
+	const anomaly = "two holders"
+	fact, holder := c.factWith(rival, anomaly), "client"
+	if fact != "" {
+		holder = "process"
+	}
+	text := fmt.Sprintf("%s has two holders for %s; %s got it at %s, but the %s that had got it with %s began no release before %s, and %s%s",
+		lockName(c.lock), phrase.Seconds(length), named(rival.Op), phrase.Seconds(rival.ReturnedAt), holder, named(c.Op), phrase.Seconds(until), allowed, c.lateRelease())
+	return violated(anomaly, text, rival.Op, c.Op, c.earlier).about(fact)
 }

@@ -71,7 +71,7 @@ func fencing(h []history.Op) (results []checker.Result, err error) {
 		}
 	}
 	if len(grants) > 0 {
-		results = append(results, result(tokensIncrease, len(grants), wrongToken(grants)))
+		results = append(results, wrongTokens(grants).results(tokensIncrease, len(grants))...)
 	}
 	if len(writes) > 0 {
 		results = append(results, result("no-stale-write", len(writes), staleWrite(writes, firstAttempts(h))))
@@ -106,8 +106,8 @@ func takes(o *history.Op) bool {
 	return ok && in.Kind != ops.Release && in.Kind != ops.Inspect
 }
 
-// wrongToken searches the answers that tell a client its token.
-func wrongToken(answers []*history.Op) *finding {
+// wrongTokens searches the answers that tell a client its token.
+func wrongTokens(answers []*history.Op) (found findings) {
 	type grant struct {
 		lock  string
 		token uint64
@@ -118,7 +118,9 @@ func wrongToken(answers []*history.Op) *finding {
 		g := grant{o.Input.(ops.Lock).Name, o.Output.(ops.LockResult).Token}
 		other := known[g]
 		if other != nil && (other.ID.Client != o.ID.Client || isNew(o) && (isNew(other) || other.Returned < o.Invoked)) {
-			return violated("repeated token", fmt.Sprintf("%s is granted twice with token %d; %s got it, and so did %s", lockName(g.lock), g.token, named(other), named(o)), o, other)
+			text := fmt.Sprintf("%s is granted twice with token %d; %s got it, and so did %s", lockName(g.lock), g.token, named(other), named(o))
+			found.add(violated("repeated token", text, o, other))
+			continue
 		}
 		if other == nil || isNew(o) {
 			known[g] = o
@@ -126,11 +128,12 @@ func wrongToken(answers []*history.Op) *finding {
 		before, ok := tokens.add(g.lock, seen[uint64]{g.token, o})
 		if ok && safety.Stale(g.token, before.value) {
 			text := fmt.Sprintf("%s is granted with token %d after token %d; %s began after %s had completed", lockName(g.lock), g.token, before.value, named(o), named(before.op))
-			return violated("falling token", text, o, before.op)
+			found.add(violated("falling token", text, o, before.op))
 		}
 		compared = compared || ok
 	}
-	return vacuousUnless(compared)
+	found.or(vacuousUnless(compared))
+	return found
 }
 
 // firstAttempts has, for each write with a Value, the first attempt that the resource may have accepted.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"distsim/checker"
 	"distsim/sim/history"
@@ -16,6 +17,9 @@ import (
 //
 // A second effect is Violated, and so is an effect of a submission that failed or was never made. An effect that
 // the latest audit misses is Stalled, if the submission was acknowledged or any read lists an effect of it.
+// There is a result for each anomaly of each kind of effect.
+//
+// A submission of an audit is missing only once it has had as long as the slowest earlier one that took effect.
 func ExactlyOnce(h []history.Op) ([]checker.Result, error) {
 	return delivery{property: "exactly-once", atLeast: true, atMost: true}.check(h)
 }
@@ -45,29 +49,41 @@ type submissions struct {
 type submission struct {
 	request
 	acknowledged *history.Op   // first, and not to an audit
+	toAudit      *history.Op   // the first acknowledgement to an audit that can be repeated
 	listedBy     *history.Op   // the last read that was searched and has it
 	listings     []*history.Op // for each kind of effect, the first read that has it
 	began        uint64        // the invocation of its last attempt
 	ofAudit      bool          // an audit made one of them
 }
 
+// listing is the first read of the same kind as another that has the submission; nil if none has.
+func (s *submission) listing(like *history.Op) *history.Op {
+	if i := slices.IndexFunc(s.listings, func(o *history.Op) bool { return o.Input == like.Input }); i >= 0 {
+		return s.listings[i]
+	}
+	return nil
+}
+
+// due reports whether a client had its acknowledgement before a read.
+func (s *submission) due(read *history.Op) bool {
+	return s.acknowledged != nil && s.acknowledged.Returned < read.Invoked
+}
+
 func (d delivery) check(h []history.Op) ([]checker.Result, error) {
 	s, reads := submissionsOf(h), byReturn[ops.Effects](h)
-	var found *finding
+	var found findings
 	for _, read := range reads {
 		if _, ok := read.Output.([]string); !ok {
 			return nil, wrongOutput(read, "a []string with the ID of a submission for each effect")
 		}
-		if found == nil {
-			found = d.excess(s, read)
-		}
+		d.excess(s, read, &found)
 	}
-	found = cmp.Or(found, unused[ops.Submit](h))
-	if found == nil && len(s.order) > 0 {
-		found = d.audit(h, s)
+	found.or(unused[ops.Submit](h))
+	if len(s.order) > 0 {
+		d.audit(h, s, &found)
 	}
-	found = cmp.Or(found, vacuousUnless(slices.ContainsFunc(s.order, func(x *submission) bool { return x.listings != nil })))
-	return []checker.Result{result(d.property, len(s.order)+len(reads), found)}, nil
+	found.or(vacuousUnless(slices.ContainsFunc(s.order, func(x *submission) bool { return x.listings != nil })))
+	return found.results(d.property, len(s.order)+len(reads)), nil
 }
 
 func submissionsOf(h []history.Op) submissions {
@@ -88,86 +104,130 @@ func submissionsOf(h []history.Op) submissions {
 		if o.Outcome == history.OK && !o.Audit && (s.acknowledged == nil || o.Returned < s.acknowledged.Returned) {
 			s.acknowledged = o
 		}
+		if s.toAudit == nil && o.Outcome == history.OK && repeatableAudit(o) {
+			s.toAudit = o
+		}
 	}
 	return all
 }
 
-// excess finds an effect that a read must not show.
-func (d delivery) excess(all submissions, read *history.Op) *finding {
-	listed := read.Output.([]string)
+// excess finds the effects that a read must not show.
+func (d delivery) excess(all submissions, read *history.Op, found *findings) {
+	const unexpected, duplicate = "unexpected effect", "duplicate effect"
+	listed, kind := read.Output.([]string), effect(read)
 	for _, id := range listed {
 		s := all.byID[id]
 		if s == nil {
 			s = &submission{}
 		}
 		if why, attempt := s.unfounded(read); why != "" {
-			return violated("unexpected effect", fmt.Sprintf("%q has an unexpected %s; %s lists it, but %s", id, effect(read), named(read), why), read, attempt)
+			text := fmt.Sprintf("%q has an unexpected %s; %s lists it, but %s", id, kind, named(read), why)
+			found.add(violated(unexpected, text, read, attempt).about("unexpected " + kind))
+			continue
 		}
-		if d.atMost && s.listedBy == read {
-			n := occurrences(listed, id)
-			return violated("duplicate effect", fmt.Sprintf("%q has a duplicate %s; %s lists it %d times", id, effect(read), named(read), n),
-				read, cmp.Or(s.acknowledged, s.possible))
+		if d.atMost && s.listedBy == read && !found.has(duplicate, "duplicate "+kind) {
+			text := fmt.Sprintf("%q has a duplicate %s; %s lists it %d times", id, kind, named(read), occurrences(listed, id))
+			found.add(violated(duplicate, text, read, cmp.Or(s.acknowledged, s.possible)).about("duplicate " + kind))
 		}
 		s.listedBy = read
-		if !slices.ContainsFunc(s.listings, func(o *history.Op) bool { return o.Input == read.Input }) {
+		if s.listing(read) == nil {
 			s.listings = append(s.listings, read)
 		}
 	}
-	return nil
 }
 
-func (d delivery) audit(h []history.Op, s submissions) *finding {
+// audit finds what the latest read of each kind lacks.
+func (d delivery) audit(h []history.Op, all submissions, found *findings) {
 	a := auditsOf(h, func(e ops.Effects) string { return e.Of })
+	var own findings
 	for _, kind := range a.subjects {
-		if read := a.latest[kind]; read != nil && d.atLeast {
-			if f := cmp.Or(s.missing(read), s.partial(read)); f != nil {
-				return f
+		read := a.latest[kind]
+		if read == nil || !d.atLeast {
+			continue
+		}
+		for _, id := range read.Output.([]string) {
+			if s := all.byID[id]; s != nil {
+				s.listedBy = read
 			}
 		}
+		found.add(all.missing(read))
+		all.partial(read, found)
+		own.add(all.missingOfAudit(read))
 	}
-	return a.incomplete(h, readEffects)
+	found.or(a.incomplete(h, readEffects))
+	found.add(own...)
+}
+
+// missing finds the submissions of clients that were acknowledged before a read, and that it does not list.
+func (all submissions) missing(read *history.Op) *finding {
+	var lost []*history.Op
+	for _, s := range all.order {
+		if s.listedBy != read && s.due(read) {
+			lost = append(lost, s.acknowledged)
+		}
+	}
+	return missingEffect(read, lost)
+}
+
+// missingOfAudit is missing for the submissions of audits. Each new attempt adds some, so without the allowance
+// for the time that earlier ones took, the audit of a slow service would never pass.
+func (all submissions) missingOfAudit(read *history.Op) *finding {
+	var slowest time.Duration
+	for _, s := range all.order {
+		if first := s.listing(read); s.toAudit != nil && first != nil {
+			slowest = max(slowest, first.ReturnedAt-s.toAudit.ReturnedAt)
+		}
+	}
+	var lost []*history.Op
+	for _, s := range all.order {
+		if o := s.toAudit; o != nil && s.listedBy != read && o.Returned < read.Invoked && read.InvokedAt-o.ReturnedAt >= slowest {
+			lost = append(lost, o)
+		}
+	}
+	f := missingEffect(read, lost)
+	if f != nil {
+		f.ofAudit = true
+	}
+	return f
 }
 
 // mostMissing is how many submissions a finding names.
 const mostMissing = 3
 
-// missing finds the submissions that were acknowledged before a read, and that it does not list.
-func (all submissions) missing(read *history.Op) *finding {
-	for _, id := range read.Output.([]string) {
-		all.byID[id].listedBy = read
-	}
-	var lost []*history.Op
-	for _, s := range all.order {
-		if s.listedBy != read && s.acknowledged != nil && s.acknowledged.Returned < read.Invoked {
-			lost = append(lost, s.acknowledged)
-		}
-	}
+// missingEffect is the finding that a read lacks some acknowledged submissions; nil if there are none.
+func missingEffect(read *history.Op, lost []*history.Op) *finding {
 	if len(lost) == 0 {
 		return nil
 	}
 	shown := lost[:min(len(lost), mostMissing)]
 	text := fmt.Sprintf("%q was acknowledged but has no %s; in the last audit, %s lists no effect of %s",
 		lost[0].Input.(ops.Submit).ID, effect(read), named(read), enumerate(shown, len(lost)))
-	return stalled("missing effect", text, append([]*history.Op{read}, shown...)...)
+	return stalled("missing effect", text, append([]*history.Op{read}, shown...)...).about("missing " + effect(read))
 }
 
-// partial finds a submission that a read does not list, although it has taken effect. It must follow missing.
+// partial finds the other submissions that a read does not list, although they have taken effect.
 //
 // A read of another kind counts even if it came later, as an audit reads the kinds one after the other. If the
 // work was only under way, the audit's next attempt finds it complete.
-func (all submissions) partial(read *history.Op) *finding {
+func (all submissions) partial(read *history.Op, found *findings) {
 	for _, s := range all.order {
-		if s.listedBy == read || s.ofAudit || s.began >= read.Invoked {
-			continue
+		if s.listedBy != read && !s.due(read) && !s.ofAudit && s.began < read.Invoked {
+			found.add(s.partial(read))
 		}
-		for _, other := range s.listings {
-			evidence := fmt.Sprintf("%s lists it, but in the last audit, %s does not", named(other), named(read))
-			if other.Input != read.Input {
-				return stalled("partial effect", fmt.Sprintf("%q has its %s but no %s; %s", s.id, effect(other), effect(read), evidence), read, other, s.possible)
-			}
-			if other.Returned < read.Invoked {
-				return stalled("lost effect", fmt.Sprintf("%q had its %s, which is gone; %s", s.id, effect(read), evidence), read, other, s.possible)
-			}
+	}
+}
+
+func (s *submission) partial(read *history.Op) *finding {
+	kind := effect(read)
+	for _, other := range s.listings {
+		proof := fmt.Sprintf("%s lists it, but in the last audit, %s does not", named(other), named(read))
+		switch {
+		case other.Input != read.Input:
+			text := fmt.Sprintf("%q has its %s but no %s; %s", s.id, effect(other), kind, proof)
+			return stalled("partial effect", text, read, other, s.possible).about("partial effect without " + kind)
+		case other.Returned < read.Invoked:
+			text := fmt.Sprintf("%q had its %s, which is gone; %s", s.id, kind, proof)
+			return stalled("lost effect", text, read, other, s.possible).about("lost " + kind)
 		}
 	}
 	return nil

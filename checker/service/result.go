@@ -7,6 +7,7 @@ import (
 
 	"distsim/checker"
 	"distsim/internal/advice"
+	"distsim/internal/evidence"
 	"distsim/internal/misuse"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -19,6 +20,9 @@ type finding struct {
 	text    string // its part before the first semicolon is the headline of a report
 	ops     []*history.Op
 
+	fact    string // narrows the anomaly: "duplicate mail"
+	ofAudit bool   // it is only about work that an audit has submitted
+
 	advise func(advice.Audience) string // makes the text, if that depends on its reader
 }
 
@@ -28,6 +32,48 @@ func violated(anomaly, text string, ops ...*history.Op) *finding {
 
 func stalled(anomaly, text string, ops ...*history.Op) *finding {
 	return &finding{verdict: checker.Stalled, anomaly: anomaly, text: text, ops: ops}
+}
+
+// about narrows the anomaly of a finding.
+func (f *finding) about(fact string) *finding {
+	f.fact = fact
+	return f
+}
+
+// findings has the first finding of each anomaly and fact, so that a known one hides no other.
+type findings []*finding
+
+func (all findings) has(anomaly, fact string) bool {
+	return slices.ContainsFunc(all, func(f *finding) bool { return f.anomaly == anomaly && f.fact == fact })
+}
+
+// add ignores nil.
+func (all *findings) add(more ...*finding) {
+	for _, f := range more {
+		if f != nil && !all.has(f.anomaly, f.fact) {
+			*all = append(*all, f)
+		}
+	}
+}
+
+// or adds a finding if there is none.
+func (all *findings) or(f *finding) {
+	if len(*all) == 0 {
+		all.add(f)
+	}
+}
+
+// results are the verdicts on a property, of which so many operations were checked. There is at least one.
+func (all findings) results(property string, checked int) []checker.Result {
+	if len(all) == 0 {
+		return []checker.Result{result(property, checked, nil)}
+	}
+	out := make([]checker.Result, len(all))
+	for i, f := range all {
+		out[i] = result(property, checked, f)
+		out[i].Evidence.Further = i > 0
+	}
+	return out
 }
 
 func undecided(format string, args ...any) *finding {
@@ -57,7 +103,7 @@ func result(property string, checked int, f *finding) checker.Result {
 		return r
 	}
 	r.Verdict, r.Detail = f.verdict, f.anomaly+": "+f.text
-	r.Evidence.Anomaly = f.anomaly
+	r.Evidence = evidence.Evidence{Anomaly: f.anomaly, Fact: f.fact, OfAudit: f.ofAudit}
 	if f.advise != nil {
 		r.Wordings = advice.ForAll(func(who advice.Audience) string { return f.anomaly + ": " + f.advise(who) })
 	}

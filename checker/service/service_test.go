@@ -1,6 +1,7 @@
 package service_test
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -243,5 +244,100 @@ func TestIDsOfAllTypesAreSplit(t *testing.T) {
 			{fmt.Sprint(c.early), c.judge, []call{client(nextID, c.early), client(nextID, c.later)}, "holds [] | holds []"},
 			{fmt.Sprint(c.early), c.judge, []call{client(nextID, c.later), client(nextID, c.early)}, "holds [] | violated [2 1] overlapping id ranges"},
 		})
+	}
+}
+
+// facts lists the verdict and the narrowest name of each result.
+func facts(t *testing.T, j judge, h []history.Op) string {
+	t.Helper()
+	results, err := j(h)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var all []string
+	for _, r := range results {
+		all = append(all, strings.TrimSpace(fmt.Sprint(r.Verdict, " ", cmp.Or(r.Evidence.Fact, r.Evidence.Anomaly))))
+	}
+	return strings.Join(all, ", ")
+}
+
+func TestNoAnomalyHidesAnother(t *testing.T) {
+	submitB, mails, atomicB := ops.Submit{ID: "b"}, ops.Effects{Of: "mail"}, ops.Atomic{ID: "b", Participants: []string{"p", "q"}}
+	for _, e := range []example{
+		{"effects", service.ExactlyOnce, []call{client(submitA, true), client(submitB, true), audit(mails, []string{"a", "a", "b", "b", "x"}), audit(charges, []string{"b", "b"})},
+			"violated duplicate mail, violated unexpected mail, violated duplicate charge, stalled missing charge"},
+		{"decisions", service.AtomicCommit, []call{client(atomicA, true), client(atomicB, true),
+			audit(atP, map[string]string{"a": "aborted", "b": "undecided"}), audit(atQ, map[string]string{"b": "committed"})},
+			"violated disagreement, stalled in doubt"},
+		{"tokens", service.Fencing, []call{client(tryL, granted(5)), client(tryL, granted(5)), client(tryL, granted(4))},
+			"violated repeated token, violated falling token"},
+	} {
+		if got := facts(t, e.judge, serial(e.calls...)); got != e.want {
+			t.Errorf("%s:\n got %s\nwant %s", e.name, got, e.want)
+		}
+	}
+}
+
+// attempts is the history of an audit that runs several times, a second apart.
+func attempts(all ...[]call) []history.Op {
+	h := serial(slices.Concat(all...)...)
+	next := 0
+	for i, calls := range all {
+		life := new(history.Life)
+		for range calls {
+			o := &h[next]
+			o.Life, o.InvokedAt, o.ReturnedAt = life, time.Duration(i)*time.Second, time.Duration(i)*time.Second
+			next++
+		}
+	}
+	return h
+}
+
+func TestTheWorkOfAnAuditCounts(t *testing.T) {
+	probe := func(id string, done ...string) []call {
+		return []call{audit(ops.Submit{ID: id}, true), audit(charges, append([]string{}, done...))}
+	}
+	for want, all := range map[string][][]history.Op{
+		"stalled missing charge": {
+			attempts(probe("a")),
+			attempts(probe("a"), probe("b")),
+			attempts(probe("a"), probe("b", "a"), probe("c", "a")),
+		},
+		"holds": {
+			attempts(probe("a", "a")),
+			attempts(probe("a"), probe("b"), probe("c", "a")),
+			serial(probe("a")...), // the final reads of a recorded history are not repeated
+		},
+	} {
+		for i, h := range all {
+			if got := facts(t, service.AtLeastOnce, h); got != want {
+				t.Errorf("history %d: got %s, want %s", i+1, got, want)
+			}
+		}
+	}
+	undecided := []call{audit(atomicA, history.Unknown), audit(atP, a("undecided")), audit(atQ, a("undecided"))}
+	if got := facts(t, service.AtomicCommit, attempts(undecided)); got != "stalled in doubt" {
+		t.Errorf("the transaction of an audit: got %s", got)
+	}
+}
+
+func TestProcessesOfOneClientExcludeEachOther(t *testing.T) {
+	release, released := ops.Lock{Kind: ops.Release, Name: "l"}, ops.LockResult{Answer: ops.Released}
+	by := func(processes ...int) []history.Op {
+		h := serial(client(tryL, granted(0)), client(tryL, granted(0)), client(release, released), client(release, released))
+		for i := range h {
+			h[i].Process, h[i].InvokedAt, h[i].ReturnedAt = processes[i], time.Duration(i)*time.Second, time.Duration(i)*time.Second
+		}
+		return h
+	}
+	for anomaly, j := range map[string]judge{"double grant": service.ExclusiveFor(time.Minute), "two holders": service.OneHolder(0)} {
+		if got, want := facts(t, j, by(1, 2, 1, 2)), "violated "+anomaly+" within one client"; got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+		for _, shared := range [][]history.Op{by(1, 1, 1, 1), by(1, 2, 1, 1), by(1, 2, 3, 3)} {
+			if got := facts(t, j, shared); got != "holds" {
+				t.Errorf("a lock that the processes share: got %s", got)
+			}
+		}
 	}
 }

@@ -3,11 +3,13 @@ package story
 import (
 	"cmp"
 	"fmt"
+	"time"
 
 	"distsim/checker"
 	"distsim/checker/explain"
 	"distsim/sim"
 	"distsim/sim/history"
+	"distsim/sim/transcript/phrase"
 )
 
 // How much moments weigh: what is impossible comes first, and what a verdict names before
@@ -39,7 +41,18 @@ func (t *Teller) Anomaly(v sim.Violation, ops []history.Op, cycle []checker.Depe
 	}
 	s := t.violation(v, told, most)
 	s.explain(ops, cycle)
+	if watched := v.Evidence.Within; watched > 0 {
+		s.Headline += " within " + roughly(watched)
+	}
 	return s
+}
+
+// roughly rounds a time down to minutes, or else to seconds.
+func roughly(d time.Duration) string {
+	if d >= time.Minute {
+		return phrase.Count(int(d/time.Minute), "minute", "minutes")
+	}
+	return phrase.Count(int(d/time.Second), "second", "seconds")
 }
 
 // mostNamed is how many of the operations of a verdict are told, unless they form a cycle.

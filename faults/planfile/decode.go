@@ -175,6 +175,12 @@ func (d *decoder) expect(n *node, now string) *faults.Expect {
 			})
 		}
 	}
+	if v := f.take("causes"); v != nil {
+		for _, item := range d.items(v, "causes") {
+			name, _ := d.text(item, "a cause")
+			e.Causes = append(e.Causes, name)
+		}
+	}
 	if v := f.take("near"); v != nil {
 		near := d.mapping(v, "near")
 		e.Near = d.share(near)

@@ -44,7 +44,7 @@ func Encode(p faults.Plan) ([]byte, error) {
 	}
 	w.faults(p.Faults)
 	w.overrides(p.Overrides)
-	w.workload(p.Workload, p.Quotas)
+	w.workload(p.Workload, p.Quotas, p.Semantics >= 3)
 	if r := p.Reseed; r != nil {
 		w.quote(r.After.Name)
 		w.line("reseed: {after: {%s}, salt: %d}", identityText(r.After), r.Salt)
@@ -121,14 +121,18 @@ func (w *writer) overrides(list []faults.Override) {
 	}
 }
 
-func (w *writer) workload(load *faults.Workload, quotas []faults.Quota) {
+func (w *writer) workload(load *faults.Workload, quotas []faults.Quota, explained bool) {
 	switch {
 	case len(quotas) > 0:
 		parts := make([]string, len(quotas))
 		for i, q := range quotas {
 			parts[i] = fmt.Sprintf("%v: %d", sim.Client(q.Client), q.Ops)
 		}
-		w.line("workload: {%s}", strings.Join(parts, ", "))
+		remark := ""
+		if explained {
+			remark = " # each of these clients is ended after so many operations"
+		}
+		w.line("workload: {%s}%s", strings.Join(parts, ", "), remark)
 	case load == nil:
 		w.line("workload: drawn")
 	case len(load.Calls) == 0:
@@ -186,6 +190,13 @@ func (w *writer) expect(e *faults.Expect) string {
 			names[i] = w.quote(p.Name) + ": " + p.Verdict
 		}
 		say("properties", "{"+strings.Join(names, ", ")+"}")
+	}
+	if len(e.Causes) > 0 {
+		names := make([]string, len(e.Causes))
+		for i, name := range e.Causes {
+			names[i] = w.quote(name)
+		}
+		say("causes", "["+strings.Join(names, ", ")+"]")
 	}
 	if e.Near.Of > 0 {
 		say("near", "{"+shareText(e.Near)+"}")

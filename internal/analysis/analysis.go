@@ -27,7 +27,8 @@ type Options struct {
 	// Shrunk leaves out the search and the baseline, for a plan that is the result of an earlier search.
 	Shrunk bool
 
-	// Cause, if set, is the name of the cause that the search must keep. Otherwise any violation of Property will do.
+	// Cause is the narrower name of the cause that the search must keep. "": that of the first violation of Property if
+	// the run has guests with sockets, and otherwise any.
 	Cause string
 
 	// OnlyIfSmaller ignores a search that has made nothing smaller. The failed run is then explained, and has no baseline.
@@ -65,6 +66,12 @@ func Run(s reduce.Subject, failed *run.Result, o Options) (*Result, error) {
 	}
 	if failed.Guests.Any() {
 		s = remembering(s, func() bool { return !failed.WentOn || o.Stop() }) // or else every candidate is a plain run
+	}
+	if o.Cause == "" && failed.Guests.Sockets() {
+		o.Cause = cause.First(failed, o.Property)
+	}
+	if o.Cause != "" {
+		s, failed = cause.Leading(s, o.Cause), cause.Lead(failed, o.Cause)
 	}
 	r := &Result{}
 	found, err := r.search(s, failed, o)

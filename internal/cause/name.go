@@ -2,10 +2,12 @@
 //
 // A name is the violated property and the most specific evidence that other seeds share: "linearizable: stale read".
 // It describes a symptom, so two bugs can have one name, and one bug several. Users store names in files, so a
-// change to how they are made turns their tests red.
+// change to how they are made turns their tests red. A cause therefore has two: the released name, and a narrower one
+// that is made only of the facts that prove the violation.
 //
-// name.go chooses the evidence · text.go reads it from a bare text · waits.go finds the root of a chain of waits · shape.go removes values from a text
-// stack.go finds functions · known.go reads the list · tally.go reports on it · only.go keeps a cause while a run is shrunk
+// name.go chooses the evidence · narrow.go likewise for the narrower name · text.go reads it from a bare text · waits.go finds the root of a chain of waits
+// shape.go removes values from a text · stack.go finds functions · known.go reads the list · accept.go matches it · tally.go reports on it
+// only.go keeps a cause while a run is shrunk · plan.go records causes in plans
 package cause
 
 import (
@@ -23,21 +25,30 @@ import (
 
 // A Cause is one way in which a run has failed.
 type Cause struct {
-	Name    string
+	Names
 	Finding *run.Finding
 }
 
-// Of names the unexpected findings of a run, in their order and each name once. stories are those of the run
-// with its records, if NeedsStories.
+// Names are those of one cause.
+type Names struct {
+	Narrow   string // which reports print
+	Released string // which JSON has, and older lists of known causes
+}
+
+// Named returns the names of a cause that has only one.
+func Named(name string) Names { return Names{name, name} }
+
+// Of names the unexpected findings of a run, in their order and each narrower name once. stories are those of the run
+// with its records, if NeedsStories. Only the released names depend on them.
 func Of(r *run.Result, stories []*story.Story) (all []Cause) {
 	for i := range r.Findings {
 		f := &r.Findings[i]
 		if !unexpected(r, f) || f.Verdict == checker.Unknown && followsViolation(r, f) {
 			continue
 		}
-		name := nameIn(r, f, stories)
-		if !slices.ContainsFunc(all, func(c Cause) bool { return c.Name == name }) {
-			all = append(all, Cause{name, f})
+		name := narrowIn(r, f)
+		if !slices.ContainsFunc(all, func(c Cause) bool { return c.Narrow == name }) {
+			all = append(all, Cause{Names{name, nameIn(r, f, stories)}, f})
 		}
 	}
 	return all
@@ -51,7 +62,7 @@ func nameIn(r *run.Result, f *run.Finding, stories []*story.Story) string {
 	return Name(f, nodeNames(r), wait)
 }
 
-// NeedsStories reports whether a name depends on the chain of waits, which only a run with records has.
+// NeedsStories reports whether a released name depends on the chain of waits, which only a run with records has.
 func NeedsStories(r *run.Result) bool {
 	waits := func(f run.Finding) bool { return (f.Verdict == checker.Stalled || allBlocked(&f)) && unexpected(r, &f) }
 	return r.Guests.Any() && slices.ContainsFunc(r.Findings, waits)
@@ -91,7 +102,7 @@ func nodeNames(r *run.Result) (names []string) {
 // Inconclusive is the evidence in the name of a check without a verdict.
 const Inconclusive = "inconclusive"
 
-// Name is that of one finding. nodes are the names of nodes that its text may mention, and wait is the root of
+// Name is the released name of one finding. nodes are the names of nodes that its text may mention, and wait is the root of
 // its chain of waits, if any.
 func Name(f *run.Finding, nodes []string, wait string) string {
 	name := f.Property
@@ -228,13 +239,16 @@ func tellingLine(exits []evidence.Exit) (line string) {
 // testProperty is violated by a test that calls t.Error or t.Fatal.
 const testProperty = "test"
 
+// busyLoop is in both names of the hang of a guest, which can be killed.
+const busyLoop = " is in a busy loop"
+
 // Unknowable says why failures of a cause cannot be accepted as known; "" if they can.
 func Unknowable(name string) string {
 	switch property, rest, _ := strings.Cut(name, ": "); {
 	case property == run.DeterministicProperty:
 		return "runs that do not repeat prove nothing"
-	case property == run.HangProperty:
-		return "a hang is detected by the real clock, and may keep a processor busy"
+	case property == run.HangProperty && !strings.Contains(rest, busyLoop):
+		return "a handler or a checker that hangs cannot be stopped, and keeps a processor busy"
 	case property == testProperty:
 		return "t.Error and t.Fatal fail a test by themselves"
 	case rest == Inconclusive:

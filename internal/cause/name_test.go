@@ -98,7 +98,7 @@ func TestNames(t *testing.T) {
 
 func names(all []Cause) (out []string) {
 	for _, c := range all {
-		out = append(out, c.Name)
+		out = append(out, c.Released)
 	}
 	return out
 }

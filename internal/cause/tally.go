@@ -24,20 +24,27 @@ const (
 	FailsOtherwise // with other causes only
 )
 
-// StateOf is the state of a plan whose run has these causes.
-func StateOf(known string, plan faults.Plan, names []string) PlanState {
+// RanPlan notes the causes of the run of the entry's plan.
+func (t *Tally) RanPlan(plan faults.Plan, all []Names) {
+	t.Shown = nil
+	for _, n := range all {
+		if n.begins(stem(t.Name)) && Unknowable(n.Narrow) == "" {
+			t.Shown = append(t.Shown, n.Narrow)
+		}
+	}
 	recorded := func(p faults.Property) bool {
-		return (p.Verdict == "violated" || p.Verdict == "stalled") && strings.HasPrefix(known+": ", p.Name+": ")
+		return (p.Verdict == "violated" || p.Verdict == "stalled") && strings.HasPrefix(t.Name+": ", p.Name+": ")
 	}
 	switch {
-	case slices.Contains(names, known):
-		return StillFails
-	case len(names) > 0:
-		return FailsOtherwise
+	case t.Covers(all):
+		t.State = StillFails
+	case len(all) > 0:
+		t.State = FailsOtherwise
 	case plan.Expect != nil && slices.ContainsFunc(plan.Expect.Properties, recorded):
-		return Passes
+		t.State = Passes
+	default:
+		t.State = NeverFailed
 	}
-	return NeverFailed
 }
 
 // A Tally is what a test or hunt has seen of a known cause.
@@ -47,6 +54,9 @@ type Tally struct {
 	Seeds     []uint64 // the first of them
 	State     PlanState
 	OtherPlan bool // another plan than the entry's fails in this way
+
+	Shown    []string // the narrower names that its plan gives a name with a chain of waits
+	Narrower []string // those other than its own that it has accepted, sorted
 }
 
 // Gone reports whether the cause's plan passes, and neither another plan nor the seeds that ran have shown it.
@@ -63,6 +73,12 @@ func Summary(all []Tally, ran uint64) (lines []string) {
 		add("known", escape.Line(t.Name))
 		add("", "  "+t.seen(ran))
 		add("", "  reason: "+escape.Line(t.Reason))
+		if len(t.Narrower) > 0 {
+			add("", "  warning: this name may hide other bugs; replace it with those of these narrower names that you accept:")
+		}
+		for _, name := range t.Narrower {
+			add("", "    cause: "+escape.Line(name))
+		}
 	}
 	if slices.ContainsFunc(all, func(t Tally) bool { return t.Count > 0 }) {
 		add("", "A known cause also hides other bugs with the same symptom, so watch its count.")

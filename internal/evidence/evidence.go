@@ -5,6 +5,7 @@ package evidence
 import (
 	"fmt"
 	"strings"
+	"time"
 )
 
 // Evidence is what is known of a finding beside its detail. It is zero for one that a user's own code reports.
@@ -19,6 +20,19 @@ type Evidence struct {
 	LastError  string // of a client that has no success
 	AllBlocked bool   // the deadlock is no cycle of mutexes
 
+	// Fact narrows the name of the cause, and is the same in all seeds: "duplicate mail". Error follows it there, without its values.
+	Fact, Error string
+
+	Further bool   // its checker has reported another anomaly of the property first
+	OfAudit bool   // it is only about work that an audit has submitted
+	Stack   string // as it was reported, if the finding has that of its chain of waits instead
+
+	// Limit is the CPU time after which a guest in a busy loop was killed; 0: none was.
+	Limit time.Duration
+
+	// Within is for how long after the faults the work was watched, if a limit of the simulator has ended that.
+	Within time.Duration
+
 	// Note says what has come of late work when the run went on. The detail ends with it; see WithNote.
 	Note string
 }
@@ -30,7 +44,7 @@ func Symptomf(format string, args ...any) Evidence {
 
 // Texts returns the fields that may name nodes.
 func (e *Evidence) Texts() []*string {
-	texts := []*string{&e.Symptom, &e.OpenCall, &e.LastError, &e.Note}
+	texts := []*string{&e.Symptom, &e.OpenCall, &e.LastError, &e.Error, &e.Note}
 	for i := range e.Exits {
 		texts = append(texts, &e.Exits[i].Line, &e.Exits[i].Panic)
 	}
@@ -76,4 +90,10 @@ func (x Exit) String() string {
 		return x.Program + " was ended by " + x.Signal
 	}
 	return fmt.Sprintf("%s exited with status %d", x.Program, x.Status)
+}
+
+// Shortcuts are what a search leaves out of its runs, because its failure does not need it. The zero value is none.
+type Shortcuts struct {
+	FirstViolation bool          // the audit does not go on past a violation
+	Hang           time.Duration // if positive, it bounds the CPU time of a step of any guest
 }

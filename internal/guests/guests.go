@@ -33,9 +33,10 @@ type Machine struct {
 	// LaxDirs is whether it has created or renamed a file without StrictDirs, so that any later sync may have saved the name.
 	LaxDirs bool
 
+	HasTimer bool            // its latest step has left one
 	Listened bool            // some incarnation has opened a TCP port
 	Boots    []time.Duration // in virtual time
-	Exits    []Exit          // the failures after which a supervisor has restarted it, since it last exited with status 0
+	Exits    []Exit          // the failures after which a supervisor has restarted it, since it last ended as a job
 	Ended    evidence.Exit   // how its latest process has; zero: none has
 }
 

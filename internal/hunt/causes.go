@@ -24,25 +24,20 @@ func ReadKnown(file string) (Known, error) {
 	return known, err
 }
 
-// Find returns the tally of a cause; nil if it is not known.
-func (k Known) Find(name string) *cause.Tally {
+// Find returns the first tally that accepts a cause; nil if it is not known.
+func (k Known) Find(n cause.Names) *cause.Tally {
 	for i := range k {
-		if k[i].Name == name {
+		if k[i].Accepts(n) {
 			return &k[i]
 		}
 	}
 	return nil
 }
 
-// New returns those of some causes that are not known.
-func (k Known) New(names []string) []string {
-	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return k.Find(name) != nil })
-}
-
 // CountSeed counts the known ones among the causes of a seed. Seeds may come in any order.
-func (k Known) CountSeed(seed uint64, names []string) {
+func (k Known) CountSeed(seed uint64, all []cause.Names) {
 	for i := range k {
-		if t := &k[i]; slices.Contains(names, t.Name) {
+		if t := &k[i]; t.Covers(all) {
 			t.Count++
 			t.Seeds = inserted(t.Seeds, seed)
 			t.Seeds = t.Seeds[:min(len(t.Seeds), knownSeeds)]
@@ -51,9 +46,9 @@ func (k Known) CountSeed(seed uint64, names []string) {
 }
 
 // CountPlan notes the known ones among the causes of a saved plan.
-func (k Known) CountPlan(names []string) {
+func (k Known) CountPlan(all []cause.Names) {
 	for i := range k {
-		k[i].OtherPlan = k[i].OtherPlan || slices.Contains(names, k[i].Name)
+		k[i].OtherPlan = k[i].Covers(all) || k[i].OtherPlan
 	}
 }
 
@@ -73,7 +68,7 @@ func (s Size) Less(other Size) bool {
 	return cmp.Or(s.Faults-other.Faults, s.Operations-other.Operations, cmp.Compare(s.Seed, other.Seed)) < 0
 }
 
-// A Group is the failing runs whose first new cause is the same.
+// A Group is the failing runs whose first new cause is the same. Its names are the narrower ones.
 type Group struct {
 	Name     string
 	Also     []string // the further new causes in those runs, sorted
@@ -130,7 +125,7 @@ func (gs *Groups) BySeed() []*Group {
 func (k Known) HowToAccept(groups []*Group, file string, plans map[string]string) []string {
 	var entries cause.Known
 	for _, g := range groups {
-		for _, name := range k.New(append([]string{g.Name}, g.Also...)) {
+		for _, name := range append([]string{g.Name}, g.Also...) {
 			if cause.Unknowable(name) == "" && entries.Index(name) < 0 {
 				entries = append(entries, cause.Entry{Name: name, Plan: plans[name]})
 			}

@@ -45,6 +45,7 @@ type SavedPlan struct {
 
 	// Of its first new cause, or of the property that is undecided.
 	Cause    string `json:"cause,omitempty"`
+	Narrow   string `json:"narrow_cause,omitempty"`
 	Property string `json:"property,omitempty"`
 	Detail   string `json:"detail,omitempty"`
 }
@@ -67,6 +68,8 @@ func (p SavedPlan) Undecided() bool { return p.Result == PlanInconclusive }
 type Options struct {
 	CPU   CPULimit
 	Plans []SavedPlan // that have run; one that fails ends the hunt before its seeds, unless it keeps going
+
+	Known Known // with what their plans have shown; the hunt counts in a copy
 
 	Notef func(format string, args ...any) // for a test; must be set
 

@@ -13,6 +13,8 @@ type Totals struct {
 	Checked    []string `json:"checked"`    // those that some run has exercised and decided
 	Work       uint64   `json:"work"`       // of the guests; see run.Facts.GuestWork
 
+	EndedEarly uint64 `json:"ended_early,omitempty"` // runs that a failure has ended before their checks
+
 	Servers   []string `json:"servers,omitempty"`   // by name, sorted
 	Restarted []string `json:"restarted,omitempty"` // those that have booted again in some run
 
@@ -38,6 +40,9 @@ func TotalsOf(r *run.Result) *Totals {
 			t.Checked = append(t.Checked, p.Name)
 		}
 	}
+	if slices.ContainsFunc(r.Findings, endsRun) {
+		t.EndedEarly = 1
+	}
 	for _, id := range r.Servers {
 		name := r.Trace.NodeNames[id]
 		if name == "" || r.World == nil {
@@ -51,6 +56,10 @@ func TotalsOf(r *run.Result) *Totals {
 	return t
 }
 
+func endsRun(f run.Finding) bool {
+	return slices.Contains([]string{"panic", "exit", "deadlock", "race", "standstill", run.HangProperty, run.SetupProperty, run.StartsProperty}, f.Property)
+}
+
 // Add adds those of other runs.
 func (t *Totals) Add(other *Totals) {
 	t.Properties = union(t.Properties, other.Properties)
@@ -58,6 +67,7 @@ func (t *Totals) Add(other *Totals) {
 	t.Servers = union(t.Servers, other.Servers)
 	t.Restarted = union(t.Restarted, other.Restarted)
 	t.Work += other.Work
+	t.EndedEarly += other.EndedEarly
 }
 
 // union is sorted, and never nil.

@@ -51,6 +51,7 @@ const (
 	Undecided
 	PlanUndecided
 	Stuck
+	EndedEarly
 	NoSeeds
 
 	OnlyExpected
@@ -94,6 +95,7 @@ func (s *Sweep) Reasons() (all []Reason) {
 		Undecided:        s.Undecided,
 		PlanUndecided:    slices.ContainsFunc(totals.Plans, SavedPlan.Undecided),
 		Stuck:            s.Stuck,
+		EndedEarly:       s.Known && s.Ran > 0 && totals.EndedEarly == s.Ran && s.enoughRuns(),
 		NoSeeds:          s.Ran == 0,
 		OnlyExpected:     s.Expected,
 		OnlyKnown:        s.Known,
@@ -109,13 +111,16 @@ func (s *Sweep) Reasons() (all []Reason) {
 // Violated reports whether some seed has a violation, if only an expected or a known one.
 func (s *Sweep) Violated() bool { return s.Failed || s.Expected || s.Known }
 
+func (s *Sweep) enoughRuns() bool { return s.Ran > 1 || s.Ran == 1 && s.OneSeedCounts }
+
+// WhyEndedEarly is the reason EndedEarly in words.
+const WhyEndedEarly = "a known failure has ended every seed early, so no run was checked to its end; fix that failure, or keep some seeds from reaching it"
+
 // WhyVacuous says in one line why runs without a violation prove nothing; "" if they prove something.
 func (s *Sweep) WhyVacuous() string {
 	c := &s.Coverage
-	excused := s.Failed || s.Expected || s.Known && s.Totals != nil
-	enoughRuns := s.Ran > 1 || s.Ran == 1 && s.OneSeedCounts
 	switch {
-	case excused || !enoughRuns:
+	case s.Failed || s.Expected || !s.enoughRuns():
 		return ""
 	case s.Checker && c.Operations == 0:
 		return fmt.Sprintf("no operation was recorded in %s, so the checker had nothing to check; %s",

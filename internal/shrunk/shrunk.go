@@ -10,8 +10,10 @@ import (
 	"strings"
 
 	"distsim/faults"
+	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/reduce"
+	"distsim/sim/transcript/phrase"
 )
 
 // Change is a parameter that shrinking has changed.
@@ -96,4 +98,16 @@ func Doubt(file string, original *run.Result, small faults.Plan) string {
 		text += fmt.Sprintf("The shrunk plan has other parameters: %v.\n", changes)
 	}
 	return text
+}
+
+// EndedEarly says which clients a plan ends before they are done; "" if none.
+func EndedEarly(plan faults.Plan, name func(string) string) string {
+	var clients []string
+	for _, q := range plan.Quotas {
+		clients = append(clients, fmt.Sprintf("%s after %s", name(sim.Client(q.Client).String()), phrase.Count(q.Ops, "operation", "operations")))
+	}
+	if clients == nil {
+		return ""
+	}
+	return "the plan ends " + strings.Join(clients, ", and ")
 }

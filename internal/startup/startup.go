@@ -19,6 +19,12 @@ type State struct {
 	// Age is for how long the servers run without clients and faults once the service is ready. A plan's start includes it.
 	Age time.Duration
 
+	// LateWork is for how long the fault phase goes on after the clients, since the servers have work left.
+	LateWork time.Duration
+
+	// BeforeFault, if set, is called just before each fault is injected.
+	BeforeFault func()
+
 	// Order is what must start in turn before the clients. A world's build function sets it.
 	Order []Service
 

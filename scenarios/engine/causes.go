@@ -19,8 +19,9 @@ type Cause struct {
 	Like     string   `json:"like"`  // the detail of the first run, with … for what differs
 	Seeds    []uint64 `json:"seeds"` // of the runs, in order
 
-	Name     string `json:"name"`     // as a file of known causes has it
-	Smallest uint64 `json:"smallest"` // the seed with the fewest faults, and then operations
+	Name       string `json:"name"`        // of the first run's cause, as earlier versions gave it
+	NarrowName string `json:"narrow_name"` // which all the runs share, and which is for a file of known causes
+	Smallest   uint64 `json:"smallest"`    // the seed with the fewest faults, and then operations
 }
 
 // Symptom is one way in which a run has failed.
@@ -28,6 +29,13 @@ type Symptom struct {
 	Cause    string `json:"cause"` // its name
 	Property string `json:"property"`
 	Detail   string `json:"detail"`
+
+	NarrowCause string `json:"narrow_cause,omitempty"` // see Cause.NarrowName
+}
+
+// Names are those of its cause. It is for simctl, and not part of the API.
+func (s Symptom) Names() cause.Names {
+	return cause.Names{Narrow: cmp.Or(s.NarrowCause, s.Cause), Released: s.Cause}
 }
 
 // KnownCause counts the runs of a hunt that have one of Hunt.Known.
@@ -39,6 +47,8 @@ type KnownCause struct {
 	// simctl adds these from the file of known causes.
 	Reason string `json:"reason,omitempty"`
 	Gone   bool   `json:"gone,omitempty"` // its plan passes now, and no seed has it
+
+	NarrowNames []string `json:"narrow_names,omitempty"` // of the causes that a broader name has accepted
 }
 
 // Groups has the failures by their first causes, in the order of the list. It is for simctl, and not part of the API.
@@ -46,7 +56,11 @@ func (r *HuntReport) Groups() *hunt.Groups {
 	var groups hunt.Groups
 	for i := range r.Failures {
 		x := &r.Failures[i]
-		groups.Of(namesOf(x.symptoms())...).AddSeed(hunt.Size{Faults: x.Faults, Operations: x.Operations, Seed: x.Seed})
+		var names []string
+		for _, n := range namesOf(x.symptoms()) {
+			names = append(names, n.Narrow)
+		}
+		groups.Of(names...).AddSeed(hunt.Size{Faults: x.Faults, Operations: x.Operations, Seed: x.Seed})
 	}
 	return &groups
 }
@@ -54,22 +68,31 @@ func (r *HuntReport) Groups() *hunt.Groups {
 // causes are the groups as JSON has them.
 func (r *HuntReport) causes() (all []Cause) {
 	for _, g := range r.Groups().All {
-		first := r.Failures[slices.IndexFunc(r.Failures, func(x Failure) bool { return x.Seed == g.Seeds[0] && x.symptoms()[0].Cause == g.Name })]
-		all = append(all, Cause{Property: first.Property, Like: cause.Likeness(first.Detail), Seeds: g.Seeds, Name: g.Name, Smallest: g.Smallest.Seed})
+		first := r.Failures[slices.IndexFunc(r.Failures, func(x Failure) bool { return x.Seed == g.Seeds[0] && x.Names().Narrow == g.Name })]
+		all = append(all, Cause{Property: first.Property, Like: cause.Likeness(first.Detail), Seeds: g.Seeds,
+			Name: first.Names().Released, NarrowName: g.Name, Smallest: g.Smallest.Seed})
 	}
 	return all
 }
 
-func namesOf(symptoms []Symptom) (names []string) {
+func namesOf(symptoms []Symptom) (names []cause.Names) {
 	for _, s := range symptoms {
-		names = append(names, s.Cause)
+		names = append(names, s.Names())
 	}
 	return names
 }
 
+// Names are those of its first cause. It is for simctl, and not part of the API.
+func (x *Failure) Names() cause.Names { return x.symptoms()[0].Names() }
+
+// hangsForGood reports whether code hangs that cannot be killed, unlike a guest.
+func (x *Failure) hangsForGood() bool {
+	return x.Property == run.HangProperty && cause.Unknowable(x.Names().Narrow) != ""
+}
+
 // symptoms are all those of a failure. The store of an earlier build has no names of causes.
 func (x *Failure) symptoms() []Symptom {
-	first := Symptom{x.Cause, x.Property, x.Detail}
+	first := Symptom{x.Cause, x.Property, x.Detail, x.NarrowCause}
 	if first.Cause == "" {
 		first.Cause = cause.OfText(x.Property, x.Detail)
 	}
@@ -89,7 +112,7 @@ func (s *Scenario) Symptoms(r *Run) ([]Symptom, error) {
 	}
 	var all []Symptom
 	for _, c := range cause.Of(r.Result, stories) {
-		x := Symptom{c.Name, c.Finding.Property, c.Finding.Detail}
+		x := Symptom{c.Released, c.Finding.Property, c.Finding.Detail, c.Narrow}
 		reported := slices.ContainsFunc(r.Report.Properties, func(p PropertyReport) bool { return p.Name == x.Property }) // see Hunt.BlackBox
 		switch {
 		case x.Property == p.Name && c.Finding.Verdict.Broken() && (x.Detail == p.Detail || len(all) == 0 || all[0].Property != p.Name):
@@ -99,7 +122,7 @@ func (s *Scenario) Symptoms(r *Run) ([]Symptom, error) {
 		}
 	}
 	if diverged != "" {
-		all = append(all, Symptom{run.DeterministicProperty, run.DeterministicProperty, "a second run of the same plan diverged: " + diverged})
+		all = append(all, Symptom{Cause: run.DeterministicProperty, Property: run.DeterministicProperty, Detail: "a second run of the same plan diverged: " + diverged})
 	}
 	return all, nil
 }
@@ -128,14 +151,14 @@ func (s *Scenario) failureOf(o outcome, r *Run, p PropertyReport) (*Failure, err
 	x := o.as(p)
 	x.Faults, x.Operations = len(o.plan.Faults), r.Report.History.Ops
 	if len(all) > 0 {
-		x.Cause, x.Also = all[0].Cause, all[1:]
+		x.Cause, x.NarrowCause, x.Also = all[0].Cause, all[0].NarrowCause, all[1:]
 	}
 	return &x, nil
 }
 
 // unknown returns the symptoms of a failure whose causes are not known.
 func (r *HuntReport) unknown(x *Failure) []Symptom {
-	return slices.DeleteFunc(x.symptoms(), func(s Symptom) bool { return r.known.Find(s.Cause) != nil })
+	return slices.DeleteFunc(x.symptoms(), func(s Symptom) bool { return r.known.Find(s.Names()) != nil })
 }
 
 func (s Symptom) violated() bool { return s.Cause != s.Property+": "+cause.Inconclusive }
@@ -150,11 +173,14 @@ func (r *HuntReport) admit(x Failure) {
 	r.known.CountSeed(x.Seed, namesOf(x.symptoms()))
 	for i, k := range r.known {
 		r.Known[i].Count, r.Known[i].Seeds = k.Count, append([]uint64{}, k.Seeds...)
+		r.Known[i].NarrowNames = slices.Clone(k.Narrower)
 	}
 	left := r.unknown(&x)
 	switch i := slices.IndexFunc(left, Symptom.violated); {
 	case i >= 0:
 		x.Cause, x.Property, x.Detail = left[i].Cause, left[i].Property, left[i].Detail
+		x.NarrowCause = left[i].NarrowCause
+		x.Plan = cause.Put(x.Plan, x.NarrowCause)
 		x.Also = slices.Delete(left, i, i+1)
 		r.Failures = append(r.Failures, x)
 	case len(left) > 0:
@@ -163,11 +189,15 @@ func (r *HuntReport) admit(x Failure) {
 	}
 }
 
-// setKnown gives a report its known causes, with their counts so far.
-func (r *HuntReport) setKnown(all []KnownCause) {
+// setKnown gives a report its known causes, with their counts so far, and with what their plans have shown.
+func (r *HuntReport) setKnown(all []KnownCause, tried hunt.Known) {
 	r.Known, r.known = all, nil
 	for _, k := range all {
-		r.known = append(r.known, cause.Tally{Entry: cause.Entry{Name: k.Name}, Count: k.Count, Seeds: slices.Clone(k.Seeds)})
+		t := cause.Tally{Entry: cause.Entry{Name: k.Name}, Count: k.Count, Seeds: slices.Clone(k.Seeds), Narrower: slices.Clone(k.NarrowNames)}
+		if i := slices.IndexFunc(tried, func(x cause.Tally) bool { return x.Name == k.Name }); i >= 0 {
+			t.Shown = tried[i].Shown
+		}
+		r.known = append(r.known, t)
 	}
 }
 

@@ -11,7 +11,6 @@ import (
 
 	"distsim/internal/hunt"
 	"distsim/sim"
-	"distsim/sim/run"
 )
 
 // chase is a hunt at work. The report covers the seeds from From without gaps, up to To, to the
@@ -124,7 +123,7 @@ func (c *chase) worker() func(uint64) (outcome, error) {
 func (c *chase) enter(_ uint64, o outcome) (more bool) {
 	c.rep.enter(o)
 	c.keepFirst(o)
-	if o.failure != nil && o.failure.Property == run.HangProperty {
+	if o.failure != nil && o.failure.hangsForGood() {
 		c.hangs++
 	}
 	return c.hangs < mostHangs

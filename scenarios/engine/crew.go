@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"distsim/internal/hunt"
-	"distsim/sim/run"
 )
 
 // Crew has the seeds of a hunt run elsewhere, by Hunt.Batch. It enters the batches in order and without
@@ -86,7 +85,7 @@ func (c *chase) enterBatch(b *Batch) (more bool, err error) {
 	}
 	for i := 0; i < len(parts) && !c.over; i++ {
 		for _, x := range parts[i].Failures {
-			if x.Property == run.HangProperty {
+			if x.hangsForGood() {
 				c.hangs++
 			}
 		}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/cause"
 	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -95,7 +96,7 @@ func (h *Hunt) sweep(ctx context.Context) (*HuntReport, error) {
 		return nil, err
 	}
 	rep := h.emptyReport()
-	rep.setKnown(known)
+	rep.setKnown(known, h.Simctl.Known)
 	if rep.Test != nil {
 		rep.Test.Plans = h.Simctl.Plans
 	}
@@ -176,7 +177,7 @@ func (h *Hunt) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
 	}
 	p, broken := o.report.Violated()
 	if broken {
-		o.plan, o.replay = ran.Result.Recorded(), h.replayArgs(o.report)
+		o.plan, o.replay = cause.Recorded(ran.Result), h.replayArgs(o.report)
 		o.report.Replay = replayLine(o.replay)
 	}
 	if p.Undeclared() {

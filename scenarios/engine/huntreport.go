@@ -66,10 +66,11 @@ type Failure struct {
 	Small    *Small `json:"small,omitempty"`
 
 	// Of an undeclared violation: the name of its cause, the other new causes of the run, and the size of the run.
-	Cause      string    `json:"cause,omitempty"`
-	Also       []Symptom `json:"also,omitempty"`
-	Faults     int       `json:"faults,omitempty"`
-	Operations int       `json:"operations,omitempty"`
+	Cause       string    `json:"cause,omitempty"`
+	NarrowCause string    `json:"narrow_cause,omitempty"` // see Cause.NarrowName
+	Also        []Symptom `json:"also,omitempty"`
+	Faults      int       `json:"faults,omitempty"`
+	Operations  int       `json:"operations,omitempty"`
 
 	Plan   faults.Plan `json:"-"` // of a find from before a hunt was resumed only after Hunt.Again, and so is Report
 	Report *Report     `json:"-"`

@@ -133,7 +133,7 @@ func (c *chase) resume(from *HuntState) error {
 		return errors.New("the known causes have changed since the hunt began; restore their file, or omit --resume to start over")
 	}
 	r.To, r.listed = c.rep.To, c.rep.listed
-	r.setKnown(r.Known)
+	r.setKnown(r.Known, h.Simctl.Known)
 	if r.Test != nil {
 		r.Test.Plans = h.Simctl.Plans
 	}

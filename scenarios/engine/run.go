@@ -6,6 +6,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/cause"
 	"distsim/sim"
 	"distsim/sim/explore"
 	"distsim/sim/run"
@@ -57,6 +58,7 @@ func (s *Scenario) runIn(w *sim.World, plan faults.Plan, opt Options) (*Run, err
 	if err != nil {
 		return nil, err
 	}
+	result = cause.AsRecorded(result)
 	reported := result
 	if opt.blackBox {
 		reported = withoutInvariants(result)

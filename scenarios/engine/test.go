@@ -68,7 +68,7 @@ func (h *Hunt) withoutFaults(ctx context.Context) (*HuntReport, error) {
 		}
 		return s.Test.RunWithoutFaults(plan, o)
 	}
-	bare := Hunt{Scenario: &s, Params: h.Params, From: 1, To: 1, Known: h.Known, Simctl: hunt.Options{Plans: h.Simctl.Plans}}
+	bare := Hunt{Scenario: &s, Params: h.Params, From: 1, To: 1, Known: h.Known, Simctl: hunt.Options{Plans: h.Simctl.Plans, Known: h.Simctl.Known}}
 	rep, err := bare.sweep(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("without any fault: %w", err)

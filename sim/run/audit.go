@@ -9,8 +9,10 @@ import (
 	"distsim/checker"
 	"distsim/internal/guests"
 	"distsim/internal/guests/guesttrace"
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/history"
+	"distsim/sim/history/ops"
 )
 
 // AuditProperty is violated if a system's audit does not succeed in time.
@@ -39,10 +41,27 @@ func (t *Trial) runAudit() bool {
 			"let all clients end, or lengthen that phase", t.system.Quiet)
 		return true
 	}
-	if t.auditInTime() && t.settle() {
+	passes := t.auditInTime()
+	complete := t.audit.passed && !t.audit.timedOut
+	if (passes || complete && t.violations() > 0 && t.goesOnPastViolations()) && t.settle() {
 		t.auditInTime()
 	}
 	return true
+}
+
+// goesOnPastViolations reports whether the audit looks for further anomalies, which a known one would otherwise hide.
+func (t *Trial) goesOnPastViolations() bool {
+	return t.semantics() >= 3 && !t.opt.Shortcuts.FirstViolation
+}
+
+// violations counts the anomalies that the checker has found after the latest attempt, and that no waiting can repair.
+func (t *Trial) violations() (n int) {
+	for _, r := range t.overtime.judged {
+		if r.Verdict == checker.Violated {
+			n++
+		}
+	}
+	return n
 }
 
 // awaitLateClients reports whether the clients end after all, where the recovery phase is no deadline.
@@ -84,6 +103,7 @@ func (t *Trial) auditInTime() bool {
 
 func (t *Trial) beginAudit() {
 	t.audit.first, t.audit.passed = t.world.Invoked(), false
+	t.guard.Account().Auditing = true
 	t.result.Auditor = t.world.Audit(t.system.Audit)
 }
 
@@ -101,8 +121,9 @@ func (t *Trial) auditOverdue(began sim.Time, failure *sim.Violation) bool {
 		}
 		return passes
 	}
+	known := t.violations()
 	resume := func(until sim.Time) bool {
-		for again && w.Now() < until {
+		for again && t.violations() == known && w.Now() < until {
 			if w.ClientsDone() && w.RunUntil(min(until, w.Now()+max((w.Now()-began)/4, sim.Time(time.Millisecond)))) {
 				t.beginAudit()
 			}
@@ -111,13 +132,18 @@ func (t *Trial) auditOverdue(began sim.Time, failure *sim.Violation) bool {
 			}
 			again, passes = t.auditAgain(t.auditFailure() != nil)
 		}
-		if again || !t.lenient(t.system.NoDeadline) { // the run is taken back
+		kept := !again || t.violations() != known
+		if !kept || !t.lenient(t.system.NoDeadline) { // the run is taken back
 			t.audit = before
 		}
-		return !again
+		return kept
 	}
 	if !t.overdue(lateWork{violation: failure, ends: "the audit passes", resume: resume, passes: &passes}) {
 		return false
+	}
+	if again { // a new violation has ended the extra time, so that the run keeps it
+		t.audit.passed = t.auditFailure() == nil
+		return t.auditOverdue(began, t.auditFailure())
 	}
 	t.audit.passed, t.audit.timedOut = t.auditFailure() == nil, false
 	return passes
@@ -132,6 +158,7 @@ func (t *Trial) auditFailure() *sim.Violation {
 	switch ended := t.world.ClientsDone(); {
 	case failed >= 0:
 		v.Detail = fmt.Sprintf("%s: %.300s", attempt[failed].Call(), cmp.Or(attempt[failed].Note, "it has not returned"))
+		v.Evidence.Fact, v.Evidence.Error = callKind(&attempt[failed]), cmp.Or(attempt[failed].Note, "it has not returned")
 	case !ended:
 		v.Detail = "it is still running"
 	case t.world.Halted(t.result.Auditor):
@@ -146,6 +173,16 @@ func (t *Trial) auditFailure() *sim.Violation {
 	return v
 }
 
+// callKind is an operation without the arguments that differ between seeds.
+func callKind(op *history.Op) string {
+	if _, ok := op.Input.(ops.Effects); ok {
+		return op.Call()
+	}
+	return callName.FindString(op.Call())
+}
+
+var callName = lazyregexp.New(`^[\pL_-]*`)
+
 // auditAgain reports whether another attempt may change the verdict: the latest has failed, or a checker only misses something.
 // It also reports whether the run passes as it is.
 func (t *Trial) auditAgain(failed bool) (again, passes bool) {
@@ -154,13 +191,13 @@ func (t *Trial) auditAgain(failed bool) (again, passes bool) {
 	}
 	t.guard.pulse.enter(judging)
 	defer t.guard.pulse.enter(running)
-	results, err := t.setup.Judge()
+	results, err := t.judged()
 	t.overtime.judged = results
 	has := func(v checker.Verdict) bool {
 		return slices.ContainsFunc(results, func(r checker.Result) bool { return r.Verdict == v })
 	}
 	safe, unfinished := err == nil && !has(checker.Violated), failed || has(checker.Stalled)
-	return safe && unfinished, safe && !unfinished
+	return (safe || err == nil && t.goesOnPastViolations()) && unfinished, safe && !unfinished
 }
 
 // judgeAudit enters the audit among the checked properties. A run that has violated another needs no word on it.

@@ -40,9 +40,12 @@ type Coverage struct {
 
 	Started *Started `json:"started,omitempty"` // nil: no run has had a setup phase
 	Settled *Settled `json:"settled,omitempty"` // nil: no run has come to wait for late effects
+	Watched *Settled `json:"watched,omitempty"` // likewise for the restarted servers of runs without an audit
 	Late    *Late    `json:"late,omitempty"`    // nil: no work has ended after the recovery phase
 
 	Audience advice.Audience `json:"-"` // of the advice in its lines; it is not part of the API
+
+	explained bool // a run has a violation, which may be why nothing has succeeded
 }
 
 // Mark is a situation that the code under test has a name for: env.Reached.
@@ -60,6 +63,7 @@ func (t *Trial) coverage(h []history.Op) *Coverage {
 	t.coverStart(c, h)
 	c.ofRestarts(t.world, t.plan.Start)
 	c.Settled, c.Late = t.audit.settled, t.overtime.late
+	c.Watched, c.explained = t.restarts, t.broken || len(t.world.Violations()) > 0
 	drawn := faults.Model{}
 	if t.drawn {
 		drawn = t.system.Model
@@ -183,6 +187,8 @@ func (c *Coverage) Add(other *Coverage) {
 	c.Recovered += other.Recovered
 	c.Started = c.Started.plus(other.Started)
 	c.Settled, c.Late = c.Settled.plus(other.Settled), c.Late.plus(other.Late)
+	c.Watched = c.Watched.plus(other.Watched)
+	c.explained = c.explained || other.explained
 	count(&c.Errors, other.Errors...)
 	c.unserved(other.Unserved...)
 	c.warn(other.Warnings...)

@@ -53,6 +53,7 @@ func (c *Coverage) Lines() []string {
 	add("errors", c.errorLines()...)
 	add("start", c.Started.lines(c.Runs)...)
 	add("settling", c.Settled.lines(c.Audience)...)
+	add("settling", c.Watched.restartLines()...)
 	add("late", c.Late.lines(c.Runs, c.Audience)...)
 	add("commands", c.commandLines()...)
 	if probes := c.unreached(); len(probes) > 0 {

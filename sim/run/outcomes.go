@@ -45,7 +45,10 @@ func (c *Coverage) Vacuous() string {
 	case c.Outcomes.OK > 0:
 		return cmp.Or(c.neverServed(), c.neverAsserted())
 	}
-	remedy := cmp.Or(c.mainError(c.Errors), advice.RecordSuccess.After("; ", c.Audience))
+	remedy := c.mainError(c.Errors)
+	if remedy == "" && !c.explained {
+		remedy = advice.RecordSuccess.After("; ", c.Audience)
+	}
 	return fmt.Sprintf("no operation succeeded in %s (%d failed, %d unknown)%s%s",
 		plural(c.Runs, "run"), c.Outcomes.Failed, c.Outcomes.Unknown, advice.CheckerIdle.After(", ", c.Audience), remedy)
 }

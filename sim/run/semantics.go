@@ -1,6 +1,12 @@
 package run
 
-import "distsim/faults"
+import (
+	"slices"
+
+	"distsim/checker"
+	"distsim/faults"
+	"distsim/internal/turns"
+)
 
 // semantics numbers the rules of the run. A plan that names none has the first unless it is a bare seed.
 func (t *Trial) semantics() int {
@@ -22,4 +28,36 @@ func (t *Trial) recordSemantics(r *Result) {
 	if !t.legacy() && (r.Guests.Any() || t.system.Audit != nil || lateRest) {
 		r.Plan.Semantics = t.semantics()
 	}
+}
+
+// Under semantics 2, one seed in so many had faults at the first boot, and one waited for late effects.
+const oldTurns = 8
+
+func (t *Trial) firstBootsTurn() bool {
+	if t.semantics() < 3 {
+		return t.plan.Seed%oldTurns == 7
+	}
+	return turns.HasFaultsAtFirstBoot(t.plan.Seed)
+}
+
+func (t *Trial) settlingsTurn() bool {
+	if t.semantics() < 3 {
+		return t.plan.Seed%oldTurns == 2
+	}
+	return turns.Settles(t.plan.Seed)
+}
+
+// judged asks the checker. Before semantics 3, the work of an audit was never missing.
+func (t *Trial) judged() ([]checker.Result, error) {
+	results, err := t.setup.Judge()
+	if t.semantics() >= 3 {
+		return results, err
+	}
+	results = slices.Clone(results)
+	for i, r := range results {
+		if r.Evidence.OfAudit {
+			results[i] = checker.Result{Property: r.Property, Verdict: checker.Holds, Checked: r.Checked}
+		}
+	}
+	return results, err
 }

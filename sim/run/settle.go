@@ -11,7 +11,6 @@ import (
 
 const (
 	guestSettle = 65 * time.Second // outlasts a timer of a minute, and the work that it starts
-	settleEvery = 8                // one seed in so many waits although that is expensive
 	settleTrial = 16               // what waiting costs is judged by this part of the time
 )
 
@@ -44,6 +43,14 @@ func (s *Settled) lines(who advice.Audience) []string {
 	return []string{fmt.Sprintf("%s in %d of %d runs; %s", waited, s.Runs, s.Runs+s.Skipped, remedy)}
 }
 
+// restartLines say that some runs without an audit did not watch their restarted servers.
+func (s *Settled) restartLines() []string {
+	if s == nil || s.Skipped == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("restarted servers were watched for late exits in %d of %d runs; idle time is expensive here", s.Runs, s.Runs+s.Skipped)}
+}
+
 // settle follows an audit that has passed: it waits for rest, and for the system's timers. It reports whether another
 // audit must follow.
 func (t *Trial) settle() (again bool) {
@@ -58,23 +65,26 @@ func (t *Trial) settle() (again bool) {
 	if len(w.Violations()) > 0 {
 		return false
 	}
-	waited := t.awaitTimers()
+	var waited bool
+	t.audit.settled, waited = t.awaitTimers()
 	return t.runClients(w.Now()) && w.RunUntil(w.Now()) && (waited || t.rested) // a server may have begun to fail meanwhile
 }
 
-// awaitTimers reports whether the run has waited.
-func (t *Trial) awaitTimers() bool {
+// awaitTimers counts the run, unless it is never to wait, and reports whether it has waited.
+func (t *Trial) awaitTimers() (count *Settled, waited bool) {
 	length, chosen := t.settleTime()
 	if length < 0 {
-		return false
+		return nil, false
+	}
+	if t.semantics() >= 3 {
+		t.settlingFrom = t.world.Now()
 	}
 	end := t.world.Now() + sim.Time(length)
-	if !chosen && t.plan.Seed%settleEvery != 2 && !t.idlesCheaply(length) {
-		t.audit.settled = &Settled{Skipped: 1}
-		return false
+	if !chosen && !t.settlingsTurn() && !t.idlesCheaply(length) {
+		return &Settled{Skipped: 1}, false
 	}
-	t.plan.Settle, t.audit.settled = length, &Settled{Runs: 1, ForNS: int64(length)}
-	return t.world.RunUntil(end)
+	t.plan.Settle = length
+	return &Settled{Runs: 1, ForNS: int64(length)}, t.world.RunUntil(end)
 }
 
 // settleTime is how long to wait, and whether the plan or the system says so.

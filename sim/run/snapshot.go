@@ -80,6 +80,7 @@ func (b *baselines) Check(w *sim.World, _ sim.NodeID) *sim.Violation {
 func addStacksOfWaits(trace *sim.Trace, findings []Finding) {
 	for i := range findings {
 		if f := &findings[i]; activity.FinalSnapshot(trace) != nil && activity.HasWaits(f.violation()) {
+			f.Evidence.Stack = f.Stack
 			f.Stack = activity.Stacks(trace, f.violation(), nodenames.Of(trace).In)
 		}
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 // StartsProperty is violated by a server that its supervisor restarts again and again, although all faults have healed
-// and the other servers have long been up.
+// and the other servers have long been up. It is also violated by one that listened before the faults, and never does again.
 const StartsProperty = "starts"
 
 const (
@@ -43,6 +43,8 @@ func (t *Trial) runClients(end sim.Time) bool {
 			ok = w.RunUntil(w.Now() + startsPoll/4)
 		case len(t.looping(t.othersUp())) > 0: // its boots have used up the work
 			return t.judgeStarts() && w.RunUntil(w.Now())
+		case w.ClientsDone() && len(t.closed()) > 0:
+			ok = t.awaitPorts()
 		default:
 			return w.RunUntil(w.Now())
 		}
@@ -55,7 +57,7 @@ func (t *Trial) runClients(end sim.Time) bool {
 func (t *Trial) checksStarts() bool { return !t.legacy() && len(mayListen(t.world)) > 0 }
 
 // loops reports whether a guest's latest failure may be followed by another: it has not yet lived twice as long as then.
-// A long life that began among faults was no failed start.
+// A long life that began among faults was no failed start. After a failure in the settling time, it must live for that long.
 func (t *Trial) loops(m *guests.Machine) bool {
 	id := sim.NodeID(m.ID)
 	if len(m.Exits) == 0 || !id.IsServer() {
@@ -69,7 +71,16 @@ func (t *Trial) loops(m *guests.Machine) bool {
 	if sim.Time(last.Booted) < t.overtime.healed {
 		life = min(life, time.Duration(startsPatience))
 	}
-	return time.Duration(t.world.Now())-m.Booted() < 2*life+leastLife
+	return time.Duration(t.world.Now())-m.Booted() < t.lifeAfter(last, life)
+}
+
+// lifeAfter is how long a server must live to have started, after a failure that ended a life of some length.
+func (t *Trial) lifeAfter(failure guests.Exit, life time.Duration) time.Duration {
+	least := 2*life + leastLife
+	if t.settlingFrom > 0 && sim.Time(failure.At) >= t.settlingFrom {
+		return max(least, guestSettle)
+	}
+	return least
 }
 
 // allStarted reports whether no server is in a loop, or is still starting after a fault.
@@ -103,7 +114,7 @@ func (t *Trial) looping(since sim.Time) []*guests.Machine {
 	var broken, waiting []*guests.Machine
 	for _, m := range t.world.Internals().Guests() {
 		switch {
-		case !t.loops(m) || len(inARow(m, since)) < startsExits:
+		case !t.loops(m) || len(t.inARow(m, since)) < startsExits:
 		case awaitsAnother(m):
 			waiting = append(waiting, m)
 		default:
@@ -114,11 +125,11 @@ func (t *Trial) looping(since sim.Time) []*guests.Machine {
 }
 
 // inARow lists a server's latest failures, back to a time or to a life in which it had started.
-func inARow(m *guests.Machine, since sim.Time) []guests.Exit {
+func (t *Trial) inARow(m *guests.Machine, since sim.Time) []guests.Exit {
 	first := len(m.Exits)
 	for first > 0 && m.Exits[first-1].Booted >= time.Duration(since) {
 		first--
-		if first > 0 && lifeOf(m.Exits[first]) >= 2*lifeOf(m.Exits[first-1])+leastLife {
+		if first > 0 && lifeOf(m.Exits[first]) >= t.lifeAfter(m.Exits[first-1], lifeOf(m.Exits[first-1])) {
 			break
 		}
 	}
@@ -138,14 +149,19 @@ func (t *Trial) othersUp() sim.Time {
 	return min(since, t.overtime.healed+10*startsPatience) // or one that fails now and then would excuse the others for ever
 }
 
+// startsLimit is the time that a server has to start.
+func (t *Trial) startsLimit() sim.Time {
+	if t.lenient(t.system.NoDeadline) {
+		return startsPatience
+	}
+	return max(startsPatience, sim.Time(t.system.Quiet))
+}
+
 // cannotStart reports whether some server has had its time.
 func (t *Trial) cannotStart() bool {
-	patience, since := startsPatience, t.othersUp()
-	if !t.lenient(t.system.NoDeadline) {
-		patience = max(patience, sim.Time(t.system.Quiet))
-	}
+	patience, since := t.startsLimit(), t.othersUp()
 	return slices.ContainsFunc(t.looping(since), func(m *guests.Machine) bool {
-		return t.world.Now()-sim.Time(inARow(m, since)[0].At) >= patience
+		return t.world.Now()-sim.Time(t.inARow(m, since)[0].At) >= patience
 	})
 }
 
@@ -173,7 +189,7 @@ func (t *Trial) judgeStarts() (started bool) {
 func (t *Trial) describeLoops(looping []*guests.Machine, since sim.Time) string {
 	var texts []string
 	for _, m := range looping {
-		texts = append(texts, fmt.Sprintf("%v keeps exiting: %s (%d times in a row)", sim.NodeID(m.ID), lastFailure(m), len(inARow(m, since))))
+		texts = append(texts, fmt.Sprintf("%v keeps exiting: %s (%d times in a row)", sim.NodeID(m.ID), lastFailure(m), len(t.inARow(m, since))))
 	}
 	for _, id := range mayListen(t.world) {
 		p, up := t.world.Node(id).(guests.Process)
@@ -203,5 +219,24 @@ func (t *Trial) listStarts() {
 	exited := func(m *guests.Machine) bool { return sim.NodeID(m.ID).IsServer() && len(m.Exits) > 0 }
 	if t.checksStarts() && len(t.result.Phases) > 1 && slices.ContainsFunc(t.world.Internals().Guests(), exited) {
 		t.Find(checker.Result{Property: StartsProperty, Verdict: checker.Holds})
+	}
+}
+
+// watchesRestarts reports whether a run that has passed must go on to see if its restarted servers stay up. With an
+// audit, the wait for late effects does that.
+func (t *Trial) watchesRestarts() bool {
+	restarted := func(id sim.NodeID) bool { return t.world.Incarnation(id) > 1 }
+	return t.semantics() >= 3 && t.system.Audit == nil && t.system.Quiet > 0 && t.matters(StartsProperty) && t.passedSoFar() &&
+		t.world.ClientsDone() && slices.ContainsFunc(mayListen(t.world), restarted)
+}
+
+// watchRestarts runs on for the settling time.
+func (t *Trial) watchRestarts() {
+	w, chosen := t.world, t.plan.Settle
+	if t.restarts, _ = t.awaitTimers(); len(w.Violations()) == 0 {
+		t.runClients(w.Now())
+	}
+	if len(w.Violations()) == 0 { // the run is taken back
+		t.plan.Settle = chosen
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/turns"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/simtest/internal/timescale"
@@ -28,12 +29,19 @@ type measured struct {
 // network a failover takes longer than that. Seed 0 stands for all seeds, as in Weaken.
 const fastEvery = 4
 
+func isFast(seed uint64, scale timescale.Scale) bool {
+	if scale.Quiet != 0 { // guests take themes in turn
+		return seed != 0 && turns.Of(seed, fastEvery) == fastEvery-1
+	}
+	return seed != 0 && seed%fastEvery == 0
+}
+
 // adapted fills in the durations of a Config that has Adapt set, and returns the parameters that stand
 // for them in a plan. The plan's own parameters count first.
 func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []faults.Param, error) {
 	scale, err := timescale.Of(plan.Params, func() timescale.Scale {
 		scale := c.withBudget(c.measure(build), plan)
-		if c.Faults.Patterns && c.Faults.Allows("clock_drift") && plan.Faults == nil && plan.Seed != 0 && plan.Seed%fastEvery == 0 {
+		if c.Faults.Patterns && c.Faults.Allows("clock_drift") && plan.Faults == nil && isFast(plan.Seed, scale) {
 			return scale.Fast()
 		}
 		return scale
@@ -45,7 +53,7 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 		scale.Watch = watchTimeouts * scale.Timeout
 	}
 	scaled := c.scaled(scale)
-	scaled.age, scaled.boots = scale.Age, scale.Boots
+	scaled.age, scaled.boots, scaled.lateWork = scale.Age, scale.Boots, scale.LateWork
 	if plan.Faults == nil && c.Script == nil && scale.Quiet != 0 { // only guests have one of their own
 		scaled.startup = c.measure(build).control.Startup
 	}
@@ -61,6 +69,9 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 // withBudget is the measured scale with the age and the budget of boots of a seed of Standard.
 func (c Config) withBudget(m *measured, plan faults.Plan) timescale.Scale {
 	scale := m.scale
+	if plan.Semantics < 3 && (plan.Semantics != 0 || plan.Faults != nil || plan.Expect != nil) {
+		scale.Chaos, scale.LateWork = scale.Chaos-scale.LateWork, 0
+	}
 	current := plan.Semantics >= 2 || plan.Semantics == 0 && plan.Expect == nil
 	if !c.standard || !current || plan.Faults != nil || c.Script != nil || len(c.Faults.Kinds) == 0 {
 		return scale
@@ -78,11 +89,15 @@ func (c Config) withBudget(m *measured, plan faults.Plan) timescale.Scale {
 func (c Config) measure(build func(w *sim.World)) *measured {
 	m := c.measured
 	m.once.Do(func() {
-		m.scale, m.control = timescale.Measure(timescale.Test{
+		test := timescale.Test{
 			World: sim.Config{Net: c.Net, Disk: c.Disk, Date: c.Date},
 			Build: func(w *sim.World) { add(build, w) },
-			Setup: c.Setup, Hang: c.Hang, Scripted: c.Script != nil, AllowNoSuccess: c.AllowNoSuccess,
-		}, &m.idle)
+			Setup: c.Setup, Audit: c.Audit, Hang: c.Hang, Scripted: c.Script != nil, AllowNoSuccess: c.AllowNoSuccess,
+		}
+		if c.Judge != nil {
+			test.Judge = c.judgeOf
+		}
+		m.scale, m.control = timescale.Measure(test, &m.idle)
 	})
 	return m
 }

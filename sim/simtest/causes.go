@@ -62,31 +62,31 @@ func (l *ledger) open(s site, o order, keepGoing bool) error {
 	return nil
 }
 
-// causes names the findings of a recorded outcome, in their order. A finding that only follows from another has the name "".
-func (o *Outcome) causes() []string {
+// causes names the findings of a recorded outcome, in their order. A finding that only follows from another has no names.
+func (o *Outcome) causes() []cause.Names {
 	all := cause.Of(o.Result, o.stories)
-	names := make([]string, len(o.Findings))
+	names := make([]cause.Names, len(o.Findings))
 	for i, f := range o.Findings {
 		at := slices.IndexFunc(all, func(c cause.Cause) bool { return c.Finding.Property == f.Property && c.Finding.Detail == f.Detail })
 		switch {
 		case at >= 0:
-			names[i] = all[at].Name
+			names[i] = all[at].Names
 		case f.Property == run.DeterministicProperty:
-			names[i] = f.Property
+			names[i] = cause.Named(f.Property)
 		case f.Verdict == checker.Violated && run.Promised(o.Result.Declared, f.Property) == run.Always:
-			names[i] = f.Property + ": " + cause.UnexpectedPass
+			names[i] = cause.Named(f.Property + ": " + cause.UnexpectedPass)
 		}
 	}
 	return names
 }
 
 // sort divides the causes of a failed run, and puts its first new finding first.
-func (l *ledger) sort(o *Outcome) (known []string) {
+func (l *ledger) sort(o *Outcome) (known []cause.Names) {
 	o.fresh = nil
 	for i, name := range o.causes() {
 		k := l.known.Find(name)
 		switch {
-		case name == "":
+		case name.Narrow == "":
 		case k != nil && !o.troubled:
 			known = append(known, name)
 		case o.fresh == nil:
@@ -94,10 +94,25 @@ func (l *ledger) sort(o *Outcome) (known []string) {
 			o.Findings = slices.Insert(slices.Delete(o.Findings, i, i+1), 0, f)
 			fallthrough
 		default:
-			o.fresh = append(o.fresh, name)
+			o.fresh = append(o.fresh, name.Narrow)
 		}
 	}
+	if len(o.fresh) > 0 && len(known) > 0 {
+		o.lead(o.fresh[0])
+	}
 	return known
+}
+
+// lead lets the outcome's stories and its plan be about a cause.
+func (o *Outcome) lead(name string) {
+	o.Result = cause.Lead(o.Result, name)
+	switch {
+	case o.record != nil:
+		o.record = cause.Lead(o.record, name)
+		o.stories = o.record.Stories()
+	case o.stories != nil:
+		o.stories = o.Result.Stories()
+	}
 }
 
 // A standing says what becomes of a failed run.
@@ -124,7 +139,7 @@ func (l *ledger) enter(o *Outcome, a attempt) (_ standing, name string) {
 	}
 	l.ranPlan(a.file, a.plan, o.causes())
 	if len(o.fresh) == 0 && len(known) > 0 {
-		return isKnown, known[0]
+		return isKnown, known[0].Narrow
 	}
 	if len(o.fresh) == 0 {
 		return isReported, ""
@@ -133,7 +148,7 @@ func (l *ledger) enter(o *Outcome, a attempt) (_ standing, name string) {
 	if a.swept {
 		g.AddSeed(sizeOf(o.Result))
 	}
-	if o.troubled || slices.ContainsFunc(o.Findings, endsSweep) {
+	if o.troubled || o.endsSweep() {
 		l.halted = true
 		return isReported, ""
 	}
@@ -145,8 +160,15 @@ func (l *ledger) enter(o *Outcome, a attempt) (_ standing, name string) {
 
 // endsSweep reports whether a failure must be reported at once: a later rerun would not show it, would hang again, or
 // would repeat the test's own messages.
-func endsSweep(f Finding) bool {
-	return f.Property == run.DeterministicProperty || f.Property == run.HangProperty || f.Property == testProperty && f.Verdict.Broken()
+func (o *Outcome) endsSweep() bool {
+	return o.hangsForGood() || slices.ContainsFunc(o.Findings, func(f Finding) bool {
+		return f.Property == run.DeterministicProperty || f.Property == testProperty && f.Verdict.Broken()
+	})
+}
+
+// hangsForGood reports whether code hangs that cannot be killed, unlike a guest.
+func (o *Outcome) hangsForGood() bool {
+	return slices.ContainsFunc(o.Result.Findings, func(f run.Finding) bool { return f.Property == run.HangProperty && f.Evidence.Limit == 0 })
 }
 
 // reported takes note of the plans of a run that has been reported in full. They run first next time, so the causes
@@ -182,7 +204,12 @@ func (l *ledger) newCauses(r *run.Result) (names []string) {
 	if cause.NeedsStories(r) {
 		o.stories = r.Stories()
 	}
-	return slices.DeleteFunc(o.causes(), func(name string) bool { return name == "" || l.known.Find(name) != nil })
+	for _, name := range o.causes() {
+		if name.Narrow != "" && l.known.Find(name) == nil {
+			names = append(names, name.Narrow)
+		}
+	}
+	return names
 }
 
 func (l *ledger) notePlan(names []string, file string) {
@@ -205,13 +232,14 @@ func betterPlan(a, b string) bool {
 }
 
 // ranPlan takes note of the causes with which a saved plan has failed, if any. Such plans run one at a time.
-func (l *ledger) ranPlan(file string, plan faults.Plan, names []string) {
+func (l *ledger) ranPlan(file string, plan faults.Plan, names []cause.Names) {
 	if file == "" {
 		return
 	}
+	names = slices.DeleteFunc(names, func(n cause.Names) bool { return n.Narrow == "" })
 	for i := range l.known {
 		if k := &l.known[i]; k.Plan == filepath.Clean(file) {
-			k.State = cause.StateOf(k.Name, plan, names)
+			k.RanPlan(plan, names)
 		}
 	}
 }

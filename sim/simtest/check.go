@@ -144,7 +144,7 @@ func (h *search) judge(plan faults.Plan) *verdict {
 	}
 	if outcome.Failed() {
 		v.text = fmt.Sprintf("seed %d: %s", plan.Seed, outcome.Findings[0].head())
-		if outcome.Findings[0].Property == run.HangProperty {
+		if outcome.hangsForGood() {
 			*h.hung = hung{outcome.recorded(tr), name, v}
 		}
 	}

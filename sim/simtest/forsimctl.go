@@ -78,7 +78,7 @@ func (f *forSimctl) Summarize(sweep *hunt.Sweep) {
 	totals := sweep.Totals
 	s := sightings{Totals: *totals, coverage: sweep.Coverage, events: sweep.Events, simulated: sweep.Simulated}
 	if sweep.Verdict() >= hunt.Undecided {
-		totals.NotTested = s.untested()
+		totals.NotTested = s.untested(f.cfg)
 		if s.coverage.Runs > 1 {
 			totals.NotTested = slices.Concat(totals.NotTested, f.neverCrashed(totals), f.cfg.untested(f.build))
 		}

@@ -151,7 +151,7 @@ func (r *runner) howToAccept(groups []*hunt.Group) (text string) {
 // knownNote is the line about the known causes of a run that is reported all the same.
 func (l *ledger) knownNote(o *Outcome) (text string) {
 	for _, name := range o.causes() {
-		if k := l.known.Find(name); k != nil {
+		if k := l.known.Find(name); k != nil && name.Narrow != "" {
 			text += labelled("known", k.Name+" ("+k.Reason+")")
 		}
 	}

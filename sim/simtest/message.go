@@ -13,6 +13,7 @@ import (
 	"distsim/internal/guests/activity"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/nodenames"
+	"distsim/internal/shrunk"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run"
@@ -200,6 +201,9 @@ func (m *message) explanation(s *small) {
 		m.line(0, "Shrunk counterexample (%s):", size)
 	}
 	m.age(s.run)
+	if ended := shrunk.EndedEarly(s.run.Plan, m.names.In); ended != "" && s.run.Guests.Sockets() {
+		m.line(1, "%s", ended)
+	}
 	if setup := s.why.SetupText(); setup != "" {
 		m.line(1, "%s", setup)
 	}

@@ -8,6 +8,7 @@ import (
 	"distsim/checker/story"
 	"distsim/faults"
 	"distsim/internal/advice"
+	"distsim/internal/cause"
 	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -121,7 +122,7 @@ func (o *Outcome) recorded(tr *trial) *Outcome {
 	if !o.Failed() || tr.told {
 		return o
 	}
-	if o.Findings[0].Property == run.HangProperty && len(o.Result.Trace.Records()) > 0 { // it would hang again
+	if o.hangsForGood() && len(o.Result.Trace.Records()) > 0 { // it would hang again
 		o.record, o.stories = o.Result, o.Result.Stories()
 		return o
 	}
@@ -135,6 +136,7 @@ func (o *Outcome) recorded(tr *trial) *Outcome {
 	case !d.Same:
 		return o.unsteady(d.Message)
 	}
+	again = cause.AsRecorded(again)
 	o.World, o.record, o.stories = again.World, again, again.Stories()
 	o.takeStacks(again)
 	return o

@@ -13,6 +13,7 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/planfile"
+	"distsim/internal/cause"
 	"distsim/internal/guests"
 	"distsim/internal/shrunk"
 	"distsim/sim"
@@ -178,7 +179,7 @@ func (r *runner) keep(o *Outcome) files {
 
 // planOf is the plan that repeats an outcome, for a file of this test.
 func (r *runner) planOf(o *Outcome) faults.Plan {
-	plan := o.Result.Recorded()
+	plan := cause.Recorded(o.Result)
 	plan.Scenario = r.site.scenario()
 	return plan
 }
@@ -229,6 +230,9 @@ func (o *Outcome) compare(want *faults.Expect) (same bool, text string) {
 	case want.Hash == "":
 		return true, ""
 	}
+	if other := o.otherCause(want); other != "" {
+		return true, other
+	}
 	switch got := fmt.Sprintf("%016x", o.Hash()); {
 	case got == want.Hash:
 		return true, "exact replay (trace hash matches)\n"
@@ -244,4 +248,13 @@ func (o *Outcome) compare(want *faults.Expect) (same bool, text string) {
 	default:
 		return true, "another build recorded the plan (trace hash " + want.Hash + "), so this run may differ from the recorded one\n"
 	}
+}
+
+// otherCause is a line if the run has the verdicts of its plan, but other causes.
+func (o *Outcome) otherCause(want *faults.Expect) string {
+	list, _ := cause.Differences(o.Result, want)
+	if len(list) != 1 || list[0].What != "cause" {
+		return ""
+	}
+	return fmt.Sprintf("this is not the failure that the plan recorded, which was %s\n", escape.Line(list[0].Expected))
 }

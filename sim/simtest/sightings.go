@@ -98,6 +98,8 @@ func (s *sightings) fail(t testing.TB, sweep *hunt.Sweep, seeds string) {
 			for _, d := range s.coverage.Missing() {
 				errorf(t, "simtest: %v", d)
 			}
+		case hunt.EndedEarly:
+			errorf(t, "simtest: inconclusive: %s", hunt.WhyEndedEarly)
 		case hunt.Vacuous:
 			errorf(t, "simtest: %s%s", sweep.WhyVacuous(), sweep.VacuousAdvice())
 		}

@@ -122,7 +122,7 @@ func (r *runner) analyze(t testing.TB, o *Outcome, file string, budget time.Dura
 	}
 	apart(func() {
 		o.modified = run.ModifiedMessage(o.Result, func(opt run.Options) (*run.Result, error) { return r.candidate(t, o.Plan, opt) })
-		if file != "" && budget > 0 && (!o.Result.Guests.Any() || o.Findings[0].Property != run.HangProperty) {
+		if file != "" && budget > 0 && (!o.Result.Guests.Any() || !o.hangsForGood()) {
 			o.small = r.small(t, o, file, budget)
 		}
 	})

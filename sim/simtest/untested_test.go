@@ -61,7 +61,7 @@ func TestSummaryListsOnlyWhatWasChecked(t *testing.T) {
 				}))
 			}
 			contains(t, s.covered(c.cfg), "checked     "+c.checked)
-			if got := strings.Join(s.untested(), "\n"); !strings.Contains(got, c.missing) || c.missing == "" && got != "" {
+			if got := strings.Join(s.untested(Config{}), "\n"); !strings.Contains(got, c.missing) || c.missing == "" && got != "" {
 				t.Errorf("not tested: got %q, want %q", got, c.missing)
 			}
 		})

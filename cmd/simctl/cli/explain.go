@@ -13,6 +13,7 @@ import (
 	"distsim/cmd/simctl/internal/failure"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults/shrink"
+	"distsim/internal/nodenames"
 	"distsim/internal/shrunk"
 	"distsim/sim/run"
 	"distsim/sim/run/causes"
@@ -246,6 +247,9 @@ func (x *explained) origin() string {
 	}
 	if x.Plan.Seed != x.Seed {
 		how += fmt.Sprintf("; shrinking changed the seed to %d", x.Plan.Seed)
+	}
+	if ended := shrunk.EndedEarly(x.Plan, nodenames.Of(x.run.Trace).In); ended != "" && x.run.Guests.Sockets() {
+		how += "; " + ended
 	}
 	text := fmt.Sprintf("Seed %d, %s.", x.Seed, how)
 	if !x.saved {

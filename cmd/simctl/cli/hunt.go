@@ -247,7 +247,7 @@ func (a *app) huntHere(ctx context.Context, s *subject.Subject, h *scenarios.Hun
 		return err
 	}
 	plans, identity := f.finds(s, h), f.identity(a, s)
-	o := hunt.Options{CPU: f.cpu, Plans: saved, Notef: a.env.Notef}
+	o := hunt.Options{CPU: f.cpu, Plans: saved, Known: f.known, Notef: a.env.Notef}
 	if f.resume {
 		o.Check = func() error { return plans.CheckTimeLeft(identity) }
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"io/fs"
+	"slices"
 
 	"distsim/cmd/simctl/internal/files"
 	"distsim/internal/hunt"
@@ -30,6 +31,8 @@ func (f *huntFlags) tallyKnown(rep *scenarios.HuntReport) {
 	for i := range rep.Known {
 		counted, k := &rep.Known[i], &f.known[i]
 		k.Count, k.Seeds = counted.Count, counted.Seeds
+		k.Narrower = slices.Compact(slices.Sorted(slices.Values(slices.Concat(k.Narrower, counted.NarrowNames))))
+		counted.NarrowNames = k.Narrower
 		counted.Reason, counted.Gone = k.Reason, k.Gone(rep.Ran)
 	}
 }
@@ -38,7 +41,7 @@ func (f *huntFlags) tallyKnown(rep *scenarios.HuntReport) {
 func howToAccept(rep *scenarios.HuntReport, f *huntFlags) []string {
 	groups := rep.Groups()
 	for _, p := range failedPlans(rep) {
-		groups.Of(p.Cause)
+		groups.Of(cmp.Or(p.Narrow, p.Cause))
 	}
 	lines := f.known.HowToAccept(groups.All, cmp.Or(f.knownFile, "a file for --known"), nil)
 	if lines == nil || !f.keep && f.knownFile == "" {

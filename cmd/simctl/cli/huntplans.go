@@ -80,7 +80,7 @@ func (a *app) tryPlans(ctx context.Context, s *subject.Subject, h *scenarios.Hun
 			}
 		}
 		if p := ran[k.Plan]; p != nil && (len(p.symptoms) > 0 || p.undecided == nil) {
-			k.State = cause.StateOf(k.Name, p.plan, p.causes())
+			k.RanPlan(p.plan, p.causes())
 		}
 	}
 	return saved, nil
@@ -113,8 +113,8 @@ func tryPlan(hunted *subject.Subject, file string, open func(string) (*subject.P
 	return tried, err
 }
 
-func (p *triedPlan) causes() []string {
-	return mapped(p.symptoms, func(s scenarios.Symptom) string { return s.Cause })
+func (p *triedPlan) causes() []cause.Names {
+	return mapped(p.symptoms, scenarios.Symptom.Names)
 }
 
 // result judges a saved plan as a hunt judges a seed.
@@ -128,11 +128,11 @@ func (p *triedPlan) result(file string, known hunt.Known) hunt.SavedPlan {
 	}
 	for _, s := range p.symptoms {
 		switch {
-		case known.Find(s.Cause) != nil:
+		case known.Find(s.Names()) != nil:
 		case s.Cause == s.Property+": "+cause.Inconclusive:
 			out.Result, out.Property, out.Detail = hunt.PlanInconclusive, s.Property, s.Detail
 		default:
-			return hunt.SavedPlan{File: file, Result: hunt.PlanFailed, Cause: s.Cause, Property: s.Property, Detail: s.Detail}
+			return hunt.SavedPlan{File: file, Result: hunt.PlanFailed, Cause: s.Cause, Narrow: s.Names().Narrow, Property: s.Property, Detail: s.Detail}
 		}
 	}
 	return out

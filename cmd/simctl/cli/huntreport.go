@@ -68,6 +68,8 @@ func huntVerdict(rep *scenarios.HuntReport, why hunt.Reason) verdict {
 		v.reason = "required coverage was not reached"
 	case hunt.Undecided:
 		v.reason = shareOfSeeds(rep.Undecided, rep) + " undecided"
+	case hunt.EndedEarly:
+		v.reason = hunt.WhyEndedEarly
 	case hunt.Stuck:
 		v.reason = fmt.Sprintf("seed %d did not finish", rep.Stuck[0])
 	default:
@@ -122,8 +124,8 @@ func huntFindings(rep *scenarios.HuntReport, verdict string, named bool) []strin
 	for _, c := range rep.Causes {
 		add("Seed %s", failureLine(*failure.SmallestOf(rep, c)))
 		if named {
-			add("  cause: %s", printable(c.Name))
-			for _, name := range groups.Of(c.Name).Also {
+			add("  cause: %s", printable(c.NarrowName))
+			for _, name := range groups.Of(c.NarrowName).Also {
 				add("  also: %s", printable(name))
 			}
 		}

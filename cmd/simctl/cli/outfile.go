@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"distsim/cmd/simctl/internal/files"
+	"distsim/internal/cause"
 	"distsim/scenarios"
 )
 
@@ -44,7 +45,7 @@ func saveRun(o *files.Out, run *scenarios.Run) error {
 	if o == nil {
 		return nil
 	}
-	return o.SavePlan(run.Result.Recorded())
+	return o.SavePlan(cause.Recorded(run.Result))
 }
 
 // in says in which file an error lies.

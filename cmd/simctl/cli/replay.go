@@ -10,6 +10,7 @@ import (
 	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
+	"distsim/internal/cause"
 	"distsim/internal/delve"
 	"distsim/scenarios"
 	"distsim/sim"
@@ -98,6 +99,7 @@ type replayDocument struct {
 	*scenarios.Report
 	AsExpected   *bool            `json:"as_expected"` // null: the plan expects nothing
 	edited       bool             // the plan is no longer the one that was recorded
+	noCause      bool             // guests have failed, and the plan does not say how
 	HashCompared bool             `json:"hash_compared"`
 	Differences  []run.Difference `json:"differences"`
 	ChangedFiles string           `json:"changed_files,omitempty"`
@@ -141,7 +143,8 @@ func (a *app) retell(file *subject.Plan, stop *sim.Breakpoint, f *replayFlags) e
 func asExpected(r *scenarios.Run, e *faults.Expect) *replayDocument {
 	doc := &replayDocument{Report: r.Report, Differences: []run.Difference{}}
 	if e != nil {
-		doc.Differences, doc.HashCompared = r.Result.Differences(e)
+		doc.Differences, doc.HashCompared = cause.Differences(r.Result, e)
+		doc.noCause = len(e.Causes) == 0 && r.Result.Guests.Sockets() && r.Result.Verdict().Broken()
 		doc.edited, doc.ChangedFiles = e.Edited, r.Result.ChangedFiles(e)
 		same := len(doc.Differences) == 0
 		doc.AsExpected = &same
@@ -179,6 +182,9 @@ func (a *app) showExpectation(d *replayDocument, unrecorded string) {
 		a.out.printf("\nMISMATCH: the results differ from those in the plan, and so do the inputs of the run.\n")
 	default:
 		a.out.printf("\nMISMATCH: the results differ from those in the plan, which this build did not record.\n")
+	}
+	if *d.AsExpected && !d.HashCompared && d.noCause {
+		a.out.printf("  The plan names no cause, so this may be another failure of the same property.\n")
 	}
 	if d.ChangedFiles != "" {
 		a.out.printf("  %s\n", d.ChangedFiles)

@@ -11,6 +11,7 @@ import (
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/cmd/simctl/step"
 	"distsim/faults"
+	"distsim/internal/cause"
 	"distsim/scenarios"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -58,7 +59,7 @@ func (a *app) saveBranch(file string, r *run.Result) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return a.env.Replay(file), out.SavePlan(r.Recorded())
+	return a.env.Replay(file), out.SavePlan(cause.Recorded(r))
 }
 
 // prompt is standard output for a person, who waits for each answer.

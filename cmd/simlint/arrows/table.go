@@ -24,6 +24,7 @@ const (
 	startup    = "distsim/internal/startup"
 	lazyRegexp = "distsim/internal/lazyregexp"
 	reruns     = "distsim/internal/reruns"
+	turns      = "distsim/internal/turns"
 	hunt       = "distsim/internal/hunt"
 	advice     = "distsim/internal/advice"
 	evidence   = "distsim/internal/evidence"
@@ -90,7 +91,7 @@ func simArrows() []Arrow {
 			"runs of any build and protocol compare"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, guestWiden, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt},
+		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, guestWiden, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, turns, cause},
 			"a plan means one run, for every caller and every protocol"},
 		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/internal/...", input, rapid},
 			"simtest drives any protocol, so it knows none"},
@@ -113,6 +114,8 @@ func internalArrows() []Arrow {
 			"the kernel imports it"},
 		{lazyRegexp, []string{"std"},
 			"it only defers work"},
+		{turns, []string{"std"},
+			"it is only the arithmetic of seeds"},
 		{reruns, []string{"std"},
 			"it is only the arithmetic that a search and its announcement share"},
 		{advice, []string{"std"},
@@ -176,7 +179,7 @@ func internalArrows() []Arrow {
 
 func faultsArrows() []Arrow {
 	return []Arrow{
-		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, guests, guestTrace, startup, names, reruns, spelling, evidence, "distsim/faults"},
+		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, guests, guestTrace, startup, names, reruns, spelling, evidence, turns, "distsim/faults"},
 			"faults are values; they strike whatever runs"},
 		{"distsim/faults/planfile", []string{"std", "distsim/sim", history, "distsim/faults", guests, input, textFile, yaml},
 			"the codec is the only part of faults that sees YAML"},

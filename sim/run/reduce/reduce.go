@@ -6,6 +6,7 @@ import (
 	"distsim/checker"
 	"distsim/faults"
 	"distsim/faults/shrink"
+	"distsim/internal/evidence"
 	"distsim/sim/run"
 )
 
@@ -25,32 +26,39 @@ type Sizes interface {
 // Options bound the search.
 type Options = shrink.SearchOptions
 
-// ErrHangs is returned for runs that stand still: each candidate would keep a processor busy for good.
+// ErrHangs is returned for runs in which a handler or a checker hangs: each candidate would keep a processor busy for good.
 var ErrHangs = errors.New("a run that hangs cannot be shrunk: each attempt would hang too")
 
 // Reduce looks for a small plan that violates a property as a finished run did.
 func Reduce(s Subject, failing *run.Result, property string, o Options) (shrink.Found, error) {
-	if property == run.HangProperty {
+	f := found(failing, property)
+	killed := f != nil && f.Evidence.Limit > 0 && failing.Guests.Sockets()
+	if property == run.HangProperty && !killed {
 		return shrink.Found{Plan: failing.Plan}, ErrHangs
 	}
 	small, err := search(s.BriefFor(failing), failing, property, o)
-	if f := found(failing, property); err != nil || failing.WentOn || f == nil || f.Verdict != checker.Stalled || small.Plan.Semantics == 0 {
+	mayBeLate := f != nil && f.Verdict == checker.Stalled && !failing.WentOn && small.Plan.Semantics != 0
+	if err != nil || !mayBeLate && !killed {
 		return small, err
 	}
 	if _, fails := newJudge(s, failing, property).run(small.Plan, shrink.Ask{}); fails {
 		return small, nil
 	}
-	return search(s, failing, property, o) // in that plan the work was only late
+	return search(s, failing, property, o) // in that plan the work was only late, or a step only long
 }
+
+// hangShare divides the CPU time after which a guest hangs into that of a search.
+const hangShare = 4
 
 // BriefFor is the subject for a search around a failure: with run.Options.Brief set, unless the failure needs the extra time.
 func (s Subject) BriefFor(failing *run.Result) Subject {
-	if failing.WentOn {
-		return s
+	shortcuts := evidence.Shortcuts{FirstViolation: len(failing.Findings) == 1}
+	for _, f := range failing.Findings {
+		shortcuts.Hang = max(shortcuts.Hang, f.Evidence.Limit/hangShare)
 	}
 	whole := s.Run
 	s.Run = func(plan faults.Plan, o run.Options) (*run.Result, error) {
-		o.Brief = true
+		o.Brief, o.Shortcuts = o.Brief || !failing.WentOn, shortcuts
 		return whole(plan, o)
 	}
 	return s
@@ -58,6 +66,7 @@ func (s Subject) BriefFor(failing *run.Result) Subject {
 
 func search(s Subject, failing *run.Result, property string, o Options) (shrink.Found, error) {
 	j := newJudge(s, failing, property)
+	j.shrinks = len(failing.Plan.Quotas) == 0
 	system := shrink.System{Run: j.run, Together: j.together, Listed: j.listed, Drawn: j.drawn, Timed: j.timed, Races: j.races,
 		Occasions: j.occasions, Bounds: failing.Bounds}
 	if failing.Guests.Sockets() {

@@ -122,7 +122,7 @@ func TestAnExitStatusIsAViolationOfItsCommand(t *testing.T) {
 	for _, file := range []string{"first_1", "parallel_driver_2", "serial_driver_3", "singleton_driver_4", "anytime_5", "eventually_6", "finally_7"} {
 		o := runOf(t, templated(t, map[string]string{file: "echo earlier; echo no row $$ >&2; sleep 0.5; exit 3", "anytime_noise": "sleep 0.4; echo noise"}))
 		requireFailure(t, o, "command: main/"+file, "main/"+file+` exited with status 3 after printing "no row `)
-		if causes := cause.Of(o.Result, nil); len(causes) != 1 || causes[0].Name != "command: main/"+file {
+		if causes := cause.Of(o.Result, nil); len(causes) != 1 || causes[0].Released != "command: main/"+file {
 			t.Errorf("the causes of %s are %v", file, causes)
 		}
 		if !strings.Contains(file, "parallel") && strings.Count(logOf(o), "earlier") != 1 {

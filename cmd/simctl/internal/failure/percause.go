@@ -69,7 +69,7 @@ func (f *Finds) ProcessAll(ctx context.Context, rep *scenarios.HuntReport, shrin
 			}
 			o := Options{Shrink: shrink, Search: reduce.Options{Width: workers / len(all)}}
 			if len(rep.Causes)+len(rep.Known) > 1 && !f.Hunt.OtherBuild { // it could shrink to another
-				o.Cause = x.Cause
+				o.Cause = x.Names().Narrow
 			}
 			entries[i], err = f.entry(ctx, x, o)
 			f.mu.Lock()

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/guests"
 	"distsim/internal/jepsen"
 	"distsim/internal/misuse"
 	"distsim/sim/guest/internal/note"
@@ -26,7 +27,7 @@ func withHistory(env []string, in Incarnation) []string {
 	if !slices.ContainsFunc(env, func(v string) bool { return strings.HasPrefix(v, wire.NodeEnv) }) {
 		env = append(env, fmt.Sprintf("%s%v.%d", wire.NodeEnv, in.ID, in.Number))
 	}
-	return append(env, historyEnv+wire.HistoryDevice)
+	return append(append(env, historyEnv+wire.HistoryDevice), in.AuditEnv()...)
 }
 
 // A recorder pairs the lines of $SIM_HISTORY.
@@ -89,6 +90,8 @@ func (n *node) historyLine(thread int64, line []byte) {
 	}
 	if err != nil {
 		n.misused(line, err)
+	} else if ok {
+		n.remember(guests.Recorded{Line: slices.Clone(line)})
 	}
 }
 

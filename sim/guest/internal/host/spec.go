@@ -69,4 +69,5 @@ type Incarnation struct {
 
 	OldSystem bool // Legacy, or Spec.OldSystem
 	SettingUp bool // the run is in its setup phase
+	Audits    bool // it is the audit, and can read what the clients have recorded
 }

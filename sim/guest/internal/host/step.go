@@ -79,7 +79,7 @@ func (n *node) idle(m *wire.Message) {
 		n.dozes = wait > due
 		n.proc.Arm(n.timer(), wait)
 	}
-	n.wakeAt = m.Time
+	n.wakeAt, n.machine.HasTimer = m.Time, m.Time > 0
 }
 
 // timerDue wakes the guest for one of its own timers.

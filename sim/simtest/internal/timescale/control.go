@@ -21,6 +21,8 @@ type Control struct {
 	Cost     Cost          // likewise
 	Failed   bool          // likewise: it has a violation
 
+	WatchedFor time.Duration // for late work, if its cost has ended that early
+
 	Work map[string]uint64 // of each guest, by name
 
 	// The first server that does each of these, by name; "": none.

@@ -1,12 +1,14 @@
 package timescale
 
 import (
+	"errors"
 	"maps"
 	"slices"
 	"time"
 
 	"distsim/internal/guests"
 	hold "distsim/internal/startup"
+	"distsim/internal/turns"
 	"distsim/sim"
 	"distsim/sim/run"
 )
@@ -25,8 +27,8 @@ const idleFrom, idleFor = time.Second, 4 * time.Second
 // port early, or have none.
 const nativeBoot = sim.Time(100 * time.Millisecond)
 
-// watch has a run fill in the cost.
-func (c *Cost) watch(s *run.Setup) {
+// watch has a run fill in the cost, and go on while it is watched for late work.
+func (c *Cost) watch(s *run.Setup, late *lateWork) {
 	*c = Cost{boots: map[sim.NodeID]uint64{}}
 	start, clientsEnd := sim.Never, sim.Never
 	s.World.AddInvariant(sim.Observe(func(w *sim.World, id sim.NodeID) {
@@ -44,17 +46,30 @@ func (c *Cost) watch(s *run.Setup) {
 	}))
 	var before uint64
 	var from sim.Time
-	s.Rest = &run.Rest{Bound: idleFrom + idleFor, Hold: idleFrom + idleFor, Open: func(w *sim.World) error {
-		clientsEnd = min(clientsEnd, w.Now())
-		if w.Now() <= clientsEnd+sim.Time(idleFrom) {
+	watching := true
+	s.Rest = &run.Rest{Bound: 2 * longestLateWork, Hold: idleFrom + idleFor, Open: func(w *sim.World) error {
+		if clientsEnd == sim.Never {
+			clientsEnd = w.Now()
+			late.begin(w)
+		}
+		idle := time.Duration(w.Now() - clientsEnd)
+		if idle <= idleFrom {
 			before, from = workOf(w), w.Now()
 		}
-		if passed := (w.Now() - from + sim.Time(time.Second/2)) / sim.Time(time.Second); passed > 0 { // a limit may end the run early
+		if passed := (w.Now() - from + sim.Time(time.Second/2)) / sim.Time(time.Second); passed > 0 && idle <= idleFrom+idleFor { // a limit may end the run early
 			c.idle = (workOf(w) - before) / uint64(passed)
+		}
+		if idle < idleFrom+idleFor {
+			return nil
+		}
+		if watching = watching && late.goesOn(w, workOf(w)-c.run, c.run); watching {
+			return errWatching
 		}
 		return nil
 	}}
 }
+
+var errWatching = errors.New("the run is watched for late work")
 
 func workOf(w *sim.World) uint64 {
 	work := w.Trace().Len
@@ -92,23 +107,19 @@ func (c Cost) long() time.Duration {
 	return longFault
 }
 
-// agedEvery says that one seed in so many ages its servers, and the one before it too, for the least time. Seed 0 stands
-// for all seeds, and does not. The planner has twelve themes, so each gets its turn.
-const agedEvery = 5
-
 // Age is for how long a seed's servers run before the clients and faults begin, or 0. Seeds take turns over ages that are
-// a little over the usual periods of timers, and get a shorter one if theirs is not affordable.
+// a little over the usual periods of timers, and get a shorter one if theirs is not affordable. Seed 0 stands for all seeds.
 func (c Cost) Age(seed uint64) time.Duration {
 	switch {
 	case seed == 0 || len(c.boots) == 0 || c.longestIdle() < hold.LeastAge:
 		return 0
-	case seed%agedEvery == agedEvery-1:
+	case turns.AgesBriefly(seed):
 		return hold.LeastAge
-	case seed%agedEvery != 0:
+	case turns.Age(seed) < 0:
 		return 0
 	}
-	minutes := []time.Duration{1, 2, 1, 5, 2, 1, 10}
-	turn := minutes[(seed/agedEvery-1)%uint64(len(minutes))]
+	minutes := [turns.Ages]time.Duration{1, 2, 1, 5, 2, 1, 10, 1, 2, 1, 5, 2, 10}
+	turn := minutes[turns.Age(seed)]
 	affordable := c.idleTime(max(c.run, leastIdleWork))
 	longest := hold.LeastAge
 	for _, m := range minutes {

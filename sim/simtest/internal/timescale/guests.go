@@ -21,6 +21,9 @@ const (
 	longFault    = time.Minute // outlasts the usual leases and sessions
 )
 
+// controlRecords limits a run that measures guests.
+const controlRecords = 200_000
+
 // measureGuests runs a world with guests without faults. The time until the first operation succeeds stands for their
 // timeout: most services begin with an election.
 func measureGuests(test Test) (_ Scale, control Control) {
@@ -28,17 +31,27 @@ func measureGuests(test Test) (_ Scale, control Control) {
 	busy := 3 * mostTimeout // if the clients never finish
 	var messages messageCount
 	var cost Cost
+	var late lateWork
 	system := run.System{World: s.Apply(test.World), Chaos: busy, Setup: test.Setup, Build: func(s *run.Setup) {
 		test.Build(s.World)
 		watch(s.World)
 		messages.watch(s.World)
-		cost.watch(s)
+		late.watch(s.World)
+		cost.watch(s, &late)
 	}}
-	opt := run.Options{MaxRecords: 200_000, Hang: test.Hang, Brief: true}
+	opt := run.Options{MaxRecords: controlRecords, Hang: test.Hang, Brief: true}
 	if r, startup, err := runWhenReady(system, test, opt); err == nil && len(r.Phases) > 0 {
 		busy, control = time.Duration(r.Phases[0].To-r.Phases[0].From), controlOf(r)
-		control.Startup, control.Messages, control.Cost = startup, messages.rounded(), cost
 		control.Failed = r.Verdict().Broken()
+		if s.LateWork = withMargin(late.length()); s.LateWork > 0 {
+			messages += messageCount(late.messages)
+		}
+		if len(late.ids) > 0 && !late.showsIDs && !control.Failed && !test.Scripted && test.Audit != nil && test.Judge != nil {
+			s.LateWork = withMargin(auditedLength(system, test, r.Plan.Start))
+		} else {
+			control.WatchedFor = late.watchedFor
+		}
+		control.Startup, control.Messages, control.Cost = startup, messages.rounded(), cost
 		s.Long = cost.long()
 		control.Coverage = r.Coverage
 		if !r.Limited && len(r.World.Internals().Guests()) == len(r.Servers)+len(r.Clients) { // a handler might fail the test
@@ -53,7 +66,7 @@ func measureGuests(test Test) (_ Scale, control Control) {
 		}
 		s.Timeout = rounded(min(max(answered, leastTimeout), mostTimeout))
 	}
-	s.Chaos = s.faultPhase(busy)
+	s.Chaos = s.faultPhase(busy) + s.LateWork
 	// TCP doubles its wait, so after a fault it can be silent for as long again. Clients often wait for 30 seconds.
 	s.Quiet = rounded(s.Chaos + 10*s.Timeout + time.Minute)
 	return s, control

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"distsim/checker"
 	"distsim/faults"
 	hold "distsim/internal/startup"
 	"distsim/sim"
@@ -22,6 +23,8 @@ type Scale struct {
 	Quiet   time.Duration // that of the recovery phase; only guests have one of their own
 	Long    time.Duration // a fault that is to outlast all timers lasts for up to this long; 0: a few timeouts do
 	Watch   time.Duration // for how long a healed run may go on after its clients; it is not measured
+
+	LateWork time.Duration // the part of Chaos for the work that guests do after the clients
 
 	// Only seeds with guests have these; see Cost.
 	Age   time.Duration // for how long the servers run before the clients and faults begin
@@ -54,7 +57,7 @@ type field struct {
 
 func (s *Scale) fields() []field {
 	return []field{{"latency", &s.Latency}, {"timeout", &s.Timeout}, {"fault_phase", &s.Chaos}, {"recovery_phase", &s.Quiet}, {"long_fault", &s.Long}, {WatchParam, &s.Watch},
-		{hold.AgeParam, &s.Age}}
+		{hold.AgeParam, &s.Age}, {"late_work", &s.LateWork}}
 }
 
 // Params is the scale as the parameters of a plan.
@@ -91,7 +94,7 @@ func Of(params []faults.Param, measure func() Scale) (Scale, error) {
 		}
 		i := slices.IndexFunc(fields, func(f field) bool { return f.name == p.Name })
 		if i < 0 {
-			return s, fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout, fault_phase, recovery_phase, long_fault, watch, age and boots", p.Name)
+			return s, fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout, fault_phase, recovery_phase, long_fault, watch, age, late_work and boots", p.Name)
 		}
 		d, err := time.ParseDuration(p.Value)
 		if err != nil || d < shortest || d > longest {
@@ -117,6 +120,10 @@ type Test struct {
 	Build func(w *sim.World)
 	Setup func() sim.Node // may be nil
 	Hang  time.Duration
+
+	// These may be nil.
+	Audit func() sim.Node
+	Judge func(w *sim.World) func() ([]checker.Result, error)
 
 	Scripted       bool // its clients do not wait for the servers
 	AllowNoSuccess bool
@@ -171,8 +178,10 @@ func (s Scale) faultPhase(busy time.Duration) time.Duration {
 	return rounded(min(3*busy, 40*s.Timeout) + 8*s.Timeout)
 }
 
-// Busy is about how long the clients work under a few faults. It follows from the fault phase, so plans need not store it.
-func (s Scale) Busy() time.Duration { return max(s.Chaos-8*s.Timeout, 0)/3 + s.Timeout }
+// Busy is about how long there is work under a few faults. It follows from the fault phase, so plans need not store it.
+func (s Scale) Busy() time.Duration {
+	return max(s.Chaos-s.LateWork-8*s.Timeout, 0)/3 + s.Timeout + s.LateWork
+}
 
 // Apply gives a world the scale's latencies, where it has none of its own.
 func (s Scale) Apply(world sim.Config) sim.Config {

@@ -24,7 +24,7 @@ func TestCausesOfStuckWorkers(t *testing.T) {
 		alone := stuckRun(t, stuckSystem(nil, broker.Node(""), consumer.Node(worker)), "audit", brokerIsKilled)
 		third := stuckRun(t, stuckSystem(nil, broker.Node(""), consumer.Node("careful"), consumer.Node(worker)), "audit", later)
 		for _, got := range [][]cause.Cause{cause.Of(alone, alone.Stories()), cause.Of(third, third.Stories())} {
-			if len(got) != 1 || got[0].Name != want {
+			if len(got) != 1 || got[0].Released != want || got[0].Narrow != cause.First(alone, "audit") {
 				t.Errorf("%s: got the causes %v, want %s", worker, got, want)
 			}
 		}
@@ -35,7 +35,7 @@ func TestCausesOfStuckWorkers(t *testing.T) {
 func TestASearchKeepsTheCauseOfAStuckWorker(t *testing.T) {
 	system := stuckSystem(nil, broker.Node(""), consumer.Node("member"))
 	failed := stuckRun(t, system, "audit", brokerIsKilled)
-	for name, want := range map[string]checker.Verdict{cause.Of(failed, failed.Stories())[0].Name: checker.Stalled, "audit: another": checker.Unknown} {
+	for name, want := range map[string]checker.Verdict{cause.First(failed, "audit"): checker.Stalled, "audit: another": checker.Unknown} {
 		s, _ := cause.Only(reduce.Subject{Run: system.Run}, failed, "audit", name)
 		r, err := s.Run(failed.Plan, run.Options{Brief: true})
 		if err != nil {

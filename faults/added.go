@@ -1,0 +1,61 @@
+package faults
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"distsim/internal/turns"
+	"distsim/sim"
+)
+
+// unthemed are the kinds that no theme plays, and that a standard test lacks. One that adds them wants to see them strike.
+var unthemed = []Kind{
+	"sync_fail", "disk_full", "read_error", "bit_rot", "misdirect", "phantom_write", "wipe", "upgrade",
+	"corrupt", "bandwidth", "clock_step", "clock_slew", "clock_freeze",
+}
+
+// A seed gets so many faults of such a kind, and each lasts for at most this part of the time in which there is work.
+const addedEach, addedShare = 2, 6
+
+// withAddedKind adds timed faults to those of a seed with a theme. Seeds take the unthemed kinds of the model in turn.
+func (m Model) withAddedKind(plan []Entry, w *sim.World, chaos time.Duration) []Entry {
+	added := slices.DeleteFunc(All(), func(f Fault) bool { return !slices.Contains(unthemed, f.Kind()) || !m.generates(f, w) })
+	if len(added) == 0 {
+		return plan
+	}
+	f := added[turns.Of(w.Seed(), len(added))]
+	d := m.dice(w, min(chaos, cmp.Or(m.Busy, chaos)))
+	d.kind = f.Kind()
+	shortest, _ := m.lengths()
+	for d.k = 1; d.k <= addedEach; d.k++ {
+		e := d.entry(f)
+		if e.Fault == nil {
+			continue
+		}
+		e.For = min(e.For, max(d.round(d.chaos/addedShare), shortest, grain))
+		plan = m.add(m.add(plan, e), m.crashThatShows(e))
+	}
+	plan = withinBudget(plan, w)
+	slices.SortStableFunc(plan, func(a, b Entry) int { return cmp.Compare(a.At, b.At) })
+	return plan
+}
+
+// crashThatShows is the power loss without which a fault of a disk would go unseen: the cache has the data that a failed sync
+// has lost, and programs read their disks as they start. Its Fault is nil if there is none.
+func (m Model) crashThatShows(e Entry) Entry {
+	at := e.At
+	switch e.Fault.(type) {
+	case SyncFail, Misdirect, PhantomWrite, BitRot:
+		at += sim.Time(e.For + grain)
+	case ReadError:
+	default:
+		return Entry{}
+	}
+	if !m.Allows("crash") {
+		return Entry{}
+	}
+	target, _ := onlyTarget(e.Fault)
+	shortest, _ := m.lengths()
+	return Entry{Fault: Crash{Target: target, Model: m.crashModels()[0]}, At: at, For: max(e.For/4, shortest, m.MinDowntime, grain)}
+}

@@ -1,0 +1,64 @@
+package cause
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"distsim/faults"
+	"distsim/sim/run"
+)
+
+// violations lists the narrower names of a run's causes, without inconclusive checks.
+func violations(r *run.Result) (names []string) {
+	for _, c := range Of(r, nil) {
+		if c.Finding.Verdict.Broken() {
+			names = append(names, c.Narrow)
+		}
+	}
+	return names
+}
+
+// Recorded is r.Recorded with the run's causes. Only a plan that names semantics 3 or later has them, so
+// earlier versions still read all others.
+func Recorded(r *run.Result) faults.Plan {
+	plan := r.Recorded()
+	if plan.Semantics >= 3 {
+		plan.Expect.Causes = violations(r)
+	}
+	return plan
+}
+
+// AsRecorded is the result with the cause first that its plan names first.
+func AsRecorded(r *run.Result) *run.Result {
+	if e := r.Plan.Expect; e != nil && len(e.Causes) > 0 {
+		return Lead(r, e.Causes[0])
+	}
+	return r
+}
+
+// Put returns a plan that names one of its causes first.
+func Put(plan faults.Plan, name string) faults.Plan {
+	if plan.Expect == nil || slices.Index(plan.Expect.Causes, name) < 1 {
+		return plan
+	}
+	plan = plan.Clone()
+	others := slices.DeleteFunc(plan.Expect.Causes, func(other string) bool { return other == name })
+	plan.Expect.Causes = append([]string{name}, others...)
+	return plan
+}
+
+// Differences is r.Differences, and also compares the causes if the verdicts agree.
+func Differences(r *run.Result, e *faults.Expect) (list []run.Difference, hashCompared bool) {
+	list, hashCompared = r.Differences(e)
+	if len(list) > 0 || len(e.Causes) == 0 {
+		return list, hashCompared
+	}
+	want, got := sorted(e.Causes), sorted(violations(r))
+	if want != got {
+		list = append(list, run.Difference{What: "cause", Expected: want, Got: cmp.Or(got, "none")})
+	}
+	return list, hashCompared
+}
+
+func sorted(names []string) string { return strings.Join(slices.Sorted(slices.Values(names)), " and ") }

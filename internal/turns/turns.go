@@ -1,0 +1,38 @@
+// Package turns has what the seeds of a test with guests take in turn, since they are too few to draw it. The periods
+// have no common factor, so each choice meets every value of each other.
+package turns
+
+// The periods.
+const (
+	Themes    = 12
+	Aging     = 5
+	Ages      = 13 // that the aged seeds take in turn
+	Settling  = 7
+	FirstBoot = 11
+)
+
+// Theme is the index of a seed's theme.
+func Theme(seed uint64) int { return int((seed%Themes + Themes - 1) % Themes) }
+
+// Settles reports whether a seed waits for late effects although idle time is expensive.
+func Settles(seed uint64) bool { return seed%Settling == 2 }
+
+// HasFaultsAtFirstBoot reports whether a seed's faults and clients do not wait for the servers.
+func HasFaultsAtFirstBoot(seed uint64) bool { return seed%FirstBoot == 7 }
+
+// AgesBriefly reports whether a seed ages its servers for the least time.
+func AgesBriefly(seed uint64) bool { return seed%Aging == Aging-1 }
+
+// Age is the index of the age of a seed that ages its servers for longer; -1 for any other.
+func Age(seed uint64) int {
+	if seed == 0 || seed%Aging != 0 {
+		return -1
+	}
+	return int((seed/Aging - 1) % Ages)
+}
+
+// Of is which of n things a seed takes, for any n. Each round of the themes begins with the next one.
+func Of(seed uint64, n int) int {
+	round, theme := (seed-1)/Themes, uint64(Theme(seed))
+	return int((round%uint64(n) + theme) % uint64(n))
+}

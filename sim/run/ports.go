@@ -1,0 +1,85 @@
+package run
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"distsim/internal/evidence"
+	"distsim/internal/guests"
+	"distsim/sim"
+)
+
+// A server that had a port open before the faults must open one again. In an active-passive pair only the active one may
+// listen, so it is enough that as many servers do as before.
+
+// watchPorts notes the servers that listen as the first fault strikes, or the first after any has begun to.
+func (t *Trial) watchPorts() {
+	if t.semantics() < 3 || !t.checksStarts() {
+		return
+	}
+	w, served := t.world, new([]sim.NodeID)
+	t.served = served
+	w.Internals().State().BeforeFault = func() {
+		if len(*served) == 0 {
+			*served = slices.DeleteFunc(mayListen(w), func(id sim.NodeID) bool { return !listens(w, id) })
+		}
+	}
+}
+
+func listens(w *sim.World, id sim.NodeID) bool {
+	p, up := w.Node(id).(guests.Process)
+	return up && p.Listens()
+}
+
+// closed lists the servers that no longer listen, unless others have taken their places.
+func (t *Trial) closed() []sim.NodeID {
+	if t.served == nil {
+		return nil
+	}
+	w := t.world
+	excused := func(id sim.NodeID) bool { return listens(w, id) || !w.Up(id) && !w.Halted(id) } // or the test keeps it down
+	servers := mayListen(w)
+	places := len(servers) - len(slices.DeleteFunc(servers, excused))
+	if places >= len(*t.served) {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(*t.served), excused)
+}
+
+// awaitPorts runs until no server is closed, and otherwise reports those that are. It reports whether the run goes on.
+func (t *Trial) awaitPorts() bool {
+	w := t.world
+	opened := func(until sim.Time) bool {
+		for len(t.closed()) > 0 {
+			if w.Now() >= until || !w.RunUntil(w.Now()+startsPoll) {
+				return false
+			}
+		}
+		return true
+	}
+	if opened(max(t.overtime.healed+t.startsLimit(), w.Now()+startsPatience/6)) {
+		return true
+	}
+	if len(w.Violations()) > 0 || t.guard.limited {
+		return false
+	}
+	v := t.closedViolation(t.closed())
+	return t.overdue(lateWork{violation: &v, ends: "all servers listen again", resume: opened})
+}
+
+func (t *Trial) closedViolation(closed []sim.NodeID) sim.Violation {
+	w, id := t.world, closed[0]
+	m := w.Internals().Guest(uint32(id))
+	state := "it is up, but has no port open"
+	if p, up := w.Node(id).(guests.Process); !up || !p.Running() {
+		state = m.Ended.String() + ", and has not been started again"
+	}
+	return sim.Violation{
+		Property: StartsProperty, Stalled: true, Nodes: closed,
+		Headline: fmt.Sprintf("%v does not serve again", id),
+		Detail: fmt.Sprintf("%v listened before the faults, and does not %v after they healed: %s",
+			id, time.Duration(w.Now()-t.overtime.healed).Round(time.Second), state),
+		Evidence: evidence.Evidence{Fact: m.Programs[0].Name + " does not listen again", Symptom: m.Programs[0].Name + " does not listen again"},
+	}
+}

@@ -1,0 +1,59 @@
+package reduce
+
+import (
+	"fmt"
+	"slices"
+
+	"distsim/checker"
+	"distsim/faults"
+	"distsim/faults/shrink"
+	"distsim/sim"
+	"distsim/sim/history/ops"
+	"distsim/sim/run"
+)
+
+// A quota ends a client early. That is a crash, which the fault model may not allow, so correct code may fail under it.
+// It cannot make a checker find a violation in the history, but it can leave work undone.
+
+// expectsAllWork reports whether a finding is about what is left at the end of a run.
+func expectsAllWork(r *run.Result, f *run.Finding) bool {
+	return f.Property == "check" || f.Verdict == checker.Stalled && r.Guests.Sockets()
+}
+
+// mustFinish reports whether a client may have no quota. One would end a test command in the middle. And an audit, a check
+// of guests, or any program beside a native client may expect all that the client is written to do, such as a release.
+func mustFinish(r *run.Result, f *run.Finding, id sim.NodeID) bool {
+	if r.Guests.Sockets() && expectsAllWork(r, f) && (len(f.Ops) == 0 && len(f.Nodes) == 0 || f.Property == run.RestProperty || isOfLocks(f)) {
+		return true
+	}
+	if r.World == nil {
+		return false
+	}
+	hasCommands := r.World.Internals().State().Commands.RunOn(uint32(id))
+	auditFails := r.Auditor != 0 && slices.Contains(f.Nodes, r.Auditor)
+	return hasCommands || len(f.Ops) == 0 && (auditFails || r.World.Internals().Guest(uint32(id)).Native())
+}
+
+func isOfLocks(f *run.Finding) bool {
+	if len(f.Ops) == 0 {
+		return false
+	}
+	_, is := f.Ops[0].Input.(ops.Lock)
+	return is
+}
+
+// failsWithoutFaults reports whether the quotas of a candidate are enough for its failure. It adds what that costs.
+func (j *judge) failsWithoutFaults(plan faults.Plan, ask shrink.Ask, seen *shrink.Seen) (fails bool) {
+	key := fmt.Sprint(plan.Seed, plan.Params, plan.Quotas)
+	if known, ok := j.faked.Load(key); ok {
+		return known.(bool)
+	}
+	plan.Faults, plan.Overrides, plan.Reseed = []faults.Entry{}, nil, nil
+	j.result(plan, run.Options{Property: j.property}, func(r *run.Result) {
+		seen.Took += r.Trace.Len + r.GuestWork
+		f := found(r, j.property)
+		fails = f != nil && j.same(r, f, ask)
+	})
+	j.faked.Store(key, fails)
+	return fails
+}

@@ -1,0 +1,62 @@
+package main
+
+import (
+	"slices"
+	"time"
+)
+
+func init() {
+	roles["orders"] = orders
+	roles["provider"] = provider
+}
+
+// provider has the effects. It ignores a request whose key it has seen.
+func provider([]string) {
+	effects, keys := map[string][]string{}, map[string]bool{}
+	listen(func(r []string) []string {
+		if r[0] == "list" {
+			return effects[r[1]]
+		}
+		if kind, id, key := r[1], r[2], r[3]; !keys[key] {
+			keys[key] = true
+			effects[kind] = append(effects[kind], id)
+		}
+		return nil
+	})
+}
+
+// orders DELAY sends a receipt for each order, and charges it after a delay.
+func orders(args []string) {
+	var seen []string
+	listen(func(r []string) []string {
+		if id := r[1]; !slices.Contains(seen, id) {
+			seen = append(seen, id)
+			go sendReceipt(id)
+			time.AfterFunc(duration(args[0]), func() { charge(id) })
+		}
+		return nil
+	})
+}
+
+func sendReceipt(id string) {
+	retry("provider", "do", "receipt", id, "receipt "+id)
+	if has("two-receipts") {
+		retry("provider", "do", "receipt", id, "copy "+id)
+	}
+}
+
+func charge(id string) {
+	if has("forgets") {
+		return
+	}
+	key := "charge " + id
+	if _, err := call("provider", "do", "charge", id, key); err == nil || has("gives-up") {
+		return
+	}
+	for spins := has("spins"); spins; {
+	}
+	if has("new-key") {
+		key += " again"
+	}
+	retry("provider", "do", "charge", id, key)
+}
