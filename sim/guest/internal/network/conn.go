@@ -27,10 +27,11 @@ type conn struct {
 	name           string   // of its data segments
 	decoder        *decoder // nil unless the run is recorded
 
-	state  state
-	orphan bool // the guest has closed it
-	resets bool // closing resets it: it is not accepted yet, or SO_LINGER is 0
-	reuse  wire.Reuse
+	state   state
+	orphan  bool // the guest has closed it
+	lingers bool // and waits until the peer has acknowledged everything
+	resets  bool // closing resets it: it is not accepted yet, or SO_LINGER is 0
+	reuse   wire.Reuse
 	sender
 	receiver
 
@@ -109,6 +110,9 @@ func (s *Stack) onSegment(from sim.NodeID, p *packet) {
 	}
 	c.heardAt, c.probes = s.now(), 0
 	c.onAck(p)
+	if c.delivered() {
+		c.endLinger()
+	}
 	switch {
 	case p.name == probe:
 		c.ackNow = true
@@ -167,7 +171,11 @@ func (c *conn) apply(m *wire.Message) {
 		c.credit()
 		c.onRead(0)
 	case m.Kind == wire.Close:
+		c.lingers = m.N != 0
 		c.close()
+		if c.delivered() {
+			c.endLinger()
+		}
 	case m.Kind == wire.Reset:
 		c.flushData()
 		c.abort(0)
@@ -195,6 +203,7 @@ func (c *conn) close() {
 
 // closeAtExit does what the guest's close would.
 func (c *conn) closeAtExit() {
+	c.lingers = false
 	if !c.orphan && c.state == established && (c.resets || c.taken < c.received) {
 		c.flushData()
 		c.abort(0)
@@ -221,6 +230,7 @@ func (c *conn) drop(errno int64) {
 	if c.closedFirst {
 		s.TimeWait.remove(s.addresses(c.port, c.peer, c.peerPort))
 	}
+	c.endLinger()
 	c.state = closed
 	delete(s.conns, c.id)
 	if key := (origin{c.peer, c.peerEnd}); s.incoming[key] == c {
@@ -228,9 +238,20 @@ func (c *conn) drop(errno int64) {
 	}
 }
 
+// delivered reports whether the peer has acknowledged the whole stream, and its end.
+func (c *conn) delivered() bool { return c.finSent && len(c.flight) == 0 }
+
+// endLinger lets a close return that waits under SO_LINGER.
+func (c *conn) endLinger() {
+	if c.lingers {
+		c.lingers = false
+		c.stack.tell(&wire.Message{Kind: wire.Close, ID: c.id})
+	}
+}
+
 func (c *conn) flush() {
 	c.flushData()
-	finished := c.finSent && len(c.flight) == 0 && c.finReceived
+	finished := c.delivered() && c.finReceived
 	if c.ackNow || finished && c.ackAt != 0 {
 		c.transmit(&packet{name: ack})
 	}

@@ -75,7 +75,7 @@ func (c *conn) flushData() {
 		if g := &c.flight[i]; g.due {
 			p := &packet{name: g.name, data: g.data, aside: g.aside, last: g.last, seq: c.firstSeq() + int64(i), resent: g.sentAt != 0, stamp: c.stack.now()}
 			g.due, g.sentAt = false, p.stamp
-			p.asks = c.sendBuffer != 0 && c.sent-c.acked >= c.sendBuffer.Step()
+			p.asks = c.lingers || c.sendBuffer != 0 && c.sent-c.acked >= c.sendBuffer.Step()
 			c.transmit(p)
 		}
 	}

@@ -30,6 +30,7 @@ const (
 // Stack is the network of one incarnation. Apply and Handle change its state; Flush sends what follows from that.
 type Stack struct {
 	TimeWait *TimeWait // of its machine; may be nil
+	Before3  bool      // it has the timeouts of semantics 1 and 2
 
 	// Watch, if set, gets the title of each new segment with data, in a recorded run.
 	Watch func(connection int64, incoming bool, title string)

@@ -351,3 +351,37 @@ func FuzzApply(f *testing.F) {
 		settle(t, w)
 	})
 }
+
+func TestOrphanWaitsForASlowReader(t *testing.T) {
+	const size = 400_000
+	for _, c := range []struct {
+		pause          time.Duration
+		before3, whole bool
+	}{{300 * time.Second, false, true}, {400 * time.Second, false, false}, {70 * time.Second, true, false}} {
+		w, client, server := connected(t)
+		client.stack.Before3, server.stalled = c.before3, true
+		client.after(0, func() { client.write(text[:size]) })
+		client.after(time.Second, func() { client.do(wire.Close) })
+		server.after(c.pause, func() { server.stalled = false; server.pump() })
+		w.RunUntil(500 * second)
+		if whole := len(server.got) == size && server.eof; whole != c.whole {
+			t.Errorf("%+v: the reader has %d bytes, and errno %d", c, len(server.got), server.errno)
+		}
+	}
+}
+
+func TestUserTimeoutOutlastsADelayedAcknowledgement(t *testing.T) {
+	for _, c := range []struct {
+		cut, before3 bool
+		errno        int64
+	}{{false, false, 0}, {true, false, errTimedOut}, {false, true, errTimedOut}} {
+		w, client, _ := connected(t)
+		client.stack.Before3 = c.before3
+		w.Disturb(sim.LinkRule{Cut: c.cut})
+		client.after(0, func() { client.configure(wire.Timeouts{User: 100}); client.write(text[:1]) })
+		w.RunUntil(2 * second)
+		if client.errno != c.errno {
+			t.Errorf("%+v: got errno %d", c, client.errno)
+		}
+	}
+}

@@ -13,7 +13,11 @@ const (
 	noRoute    = 3 * time.Second // to an address that no node has
 	synTimeout = 127 * time.Second
 	ackTimeout = 924 * time.Second
-	orphanLife = 60 * time.Second // without progress
+
+	// For how long an orphan goes on without progress. The last two are measured on loopback.
+	finTimeout    = 60 * time.Second  // its peer has acknowledged everything, but does not close
+	orphanTimeout = 108 * time.Second // its peer does not acknowledge
+	orphanBlocked = 340 * time.Second // its peer does not read
 )
 
 // linearTries is how many timeouts pass before the wait begins to double, as with Linux's
@@ -22,11 +26,14 @@ const linearTries = 5
 
 // backoff is the time until the next retransmission or window probe.
 func (c *conn) backoff() time.Duration {
-	wait := synRetry
-	if c.state == established {
-		wait = c.rtt + max(minRetry, ackDelay+4*c.jitter)
+	return min(c.firstBackoff()<<min(max(c.tries-linearTries, 0), 10), maxRetry)
+}
+
+func (c *conn) firstBackoff() time.Duration {
+	if c.state != established {
+		return synRetry
 	}
-	return min(min(wait, maxRetry)<<min(max(c.tries-linearTries, 0), 10), maxRetry)
+	return min(c.rtt+max(minRetry, ackDelay+4*c.jitter), maxRetry)
 }
 
 // waiting reports whether the connection needs an answer from its peer.
@@ -40,15 +47,40 @@ func (c *conn) giveUpAt() time.Duration {
 	case c.peer == 0:
 		return c.progressAt + noRoute
 	case c.orphan:
-		return c.progressAt + orphanLife
+		return c.progressAt + c.orphanLife()
 	case c.userTimeout() > 0:
-		return c.progressAt + c.userTimeout()
+		return c.progressAt + c.patience()
 	case c.state != established:
 		return c.progressAt + synTimeout
 	case c.blocked: // for as long as the peer answers the probes
 		return max(c.progressAt, c.heardAt) + ackTimeout
 	}
 	return c.progressAt + ackTimeout
+}
+
+// orphanLife is how long an orphan goes on without progress. No user timeout keeps it for longer than other connections.
+func (c *conn) orphanLife() time.Duration {
+	switch {
+	case c.stack.Before3 || !c.waiting():
+		return finTimeout
+	case c.userTimeout() > 0:
+		return min(c.patience(), ackTimeout)
+	case c.blocked:
+		return orphanBlocked
+	}
+	return orphanTimeout
+}
+
+// patience is how long a connection with a user timeout waits. Linux checks that only when it retransmits or
+// probes, so a delayed acknowledgement never exceeds it.
+func (c *conn) patience() time.Duration {
+	switch {
+	case c.stack.Before3:
+		return c.userTimeout()
+	case c.state != established:
+		return max(c.firstBackoff(), c.userTimeout())
+	}
+	return c.firstBackoff() + c.userTimeout()
 }
 
 // keepAliveAt is when the next probe of an idle connection is due; 0: never.

@@ -40,7 +40,7 @@ const (
 	noAutobind    = "a Unix socket gets no automatic name: an empty address gives a reported EINVAL for a stream, and " +
 		"has no effect for datagrams"
 	noDisconnect  = "no multicast or broadcast; `AF_UNSPEC` does not disconnect, but gives EAFNOSUPPORT"
-	socketOptions = "address and port reuse, buffer sizes, timeouts, keep-alive, a `SO_LINGER` of 0, `IPV6_V6ONLY` and " +
+	socketOptions = "address and port reuse, buffer sizes, timeouts, keep-alive, `SO_LINGER`, `IPV6_V6ONLY` and " +
 		"the [options of datagrams](#network) take effect; `SO_RCVBUFFORCE` and `SO_SNDBUFFORCE` need root, which only Go guests are; " +
 		"`TCP_NODELAY`, `TCP_CORK`, `IP_MTU_DISCOVER`, `UDP_GRO` and a few others are only stored; `TCP_INFO` has only the state, in which " +
 		"a FIN counts as acknowledged at once; `SO_ERROR`, `SO_TYPE` and the like can be read; other options give a " +

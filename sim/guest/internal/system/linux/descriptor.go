@@ -39,7 +39,12 @@ func (s *system) initDescriptors() {
 	s.install(device{s, devStdout}, syscall.O_WRONLY)
 	s.install(device{s, devStderr}, syscall.O_WRONLY)
 
-	s.calls[syscall.SYS_CLOSE] = func(c *call) (int, errno) { return 0, s.closeDescriptor(c.fd(0)) }
+	s.calls[syscall.SYS_CLOSE] = func(c *call) (int, errno) {
+		d := s.description(c.fd(0))
+		e := s.closeDescriptor(c.fd(0))
+		s.lingerOn(d)
+		return 0, e
+	}
 	s.onDescriptor(syscall.SYS_READ, func(d *description, c *call) (int, errno) { return d.read(d, c.bytes(1)) })
 	s.onDescriptor(syscall.SYS_WRITE, func(d *description, c *call) (int, errno) { return d.write(d, c.bytes(1)) })
 	s.onDescriptor(syscall.SYS_READV, func(d *description, c *call) (int, errno) { return vectored(d, c, d.read) })
@@ -173,6 +178,7 @@ func vectored(d *description, c *call, transfer func(*description, []byte) (int,
 		}
 		total += n
 		if e != 0 || n < int(v.Len) {
+			keepError(d, e)
 			break
 		}
 	}

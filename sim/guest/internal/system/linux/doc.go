@@ -79,6 +79,7 @@
 //	control.go   control messages
 //	mmsg.go      sendmmsg and recvmmsg in a Go guest
 //	stream.go    TCP and Unix stream connections
+//	stream_linger.go  a close that waits under SO_LINGER
 //	listener.go  listen and accept
 //	timewait.go  TIME-WAIT
 //	udp.go       UDP

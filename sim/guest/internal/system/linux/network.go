@@ -18,6 +18,7 @@ type network struct {
 	tcp, udp portTable
 	unix     map[string]*stream // that are bound, by unixKey
 	remote   map[int64]*stream  // connections with other nodes, by their number in the protocol
+	closing  []*stream          // those whose close waits; see lingerOn
 	lastID   int64
 	random   uint64
 }
@@ -90,6 +91,8 @@ func (s *system) networkEvent(m *wire.Message) {
 		}
 	case wire.Accepted:
 		s.acceptRemote(m.ID, m.Peer, local)
+	case wire.Close:
+		s.net.endLinger(m.ID)
 	default:
 		if t := s.net.remote[m.ID]; t != nil {
 			t.onEvent(m)

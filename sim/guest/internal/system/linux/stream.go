@@ -54,6 +54,9 @@ type stream struct {
 	seen   int32 // unread bytes that a native program knows to have arrived, so no read may stop short of them
 
 	lastReader uint64 // the goroutine or thread
+
+	undelivered int64  // its id, from a close under SO_LINGER until the peer has acknowledged everything
+	closer      waiter // waits for that
 }
 
 // rights are descriptions that travel with some bytes of a Unix socket; see SCM_RIGHTS in unix(7).
@@ -289,6 +292,14 @@ func (t *stream) maySplit() bool {
 	return t.isTCP() && t.s.alone.deadline == 0 && (t.s.native == nil || t.twin == nil || t.in.len() > filePage)
 }
 
+// keepError leaves the error that has cut a transfer short to the next call, as that one returns only its count.
+func keepError(d *description, e errno) {
+	t, ok := d.resource.(*stream)
+	if ok && t.isTCP() && !t.s.before3 && (e == syscall.ETIMEDOUT || e == syscall.ECONNRESET) {
+		t.pending = e
+	}
+}
+
 // whyEmpty is the outcome of a read that finds no data; 0 is the end of the stream.
 func (t *stream) whyEmpty() errno {
 	switch {
@@ -414,6 +425,9 @@ func (t *stream) close(*description) {
 		t.stopListening()
 	case t.state == streamConnecting || t.in.len() > 0 || t.isTCP() && t.options[optLinger] == 0:
 		t.abort()
+	case t.id != 0 && t.options[optLinger] > 0 && !t.s.before3:
+		t.s.emit(&wire.Message{Kind: wire.Close, ID: t.id, N: 1})
+		t.undelivered = t.id
 	case t.id != 0:
 		t.s.emit(&wire.Message{Kind: wire.Close, ID: t.id})
 	case t.twin != nil:

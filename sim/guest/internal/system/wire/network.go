@@ -25,7 +25,7 @@ const (
 	Unreachable                  // both ways: no socket took a Datagram; Peer; Local
 	Listen                       // effect; Local; N: PortClosed, PortOpen or PortFull; ID: the receive buffer, or 0; Time: its Reuse
 	Connect                      // effect; Peer; Local; N: its Reuse
-	Close                        // effect: Fin, and nothing more will be read
+	Close                        // effect: Fin, and nothing more will be read; with N 1 it comes back as an event when all is acknowledged or lost
 	Configure                    // effect; N and Time: see Timeouts
 	Taken                        // effect: the program has accepted it; N: the bytes that it has read; Time: 1 if SO_LINGER is 0
 	Buffers                      // effect; N and Time: the sizes of the send and the receive buffer; 0 is SocketBuffer

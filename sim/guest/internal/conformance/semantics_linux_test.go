@@ -1,0 +1,99 @@
+package conformance
+
+import (
+	"fmt"
+	"io"
+	"net"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"distsim/faults"
+	"distsim/sim"
+	"distsim/sim/run"
+)
+
+func init() {
+	roles["sink"] = sinkRole
+	roles["linger"] = lingerRole
+	roles["short write"] = shortWriteRole
+}
+
+// logUnder runs a world for a minute, with the semantics and the faults of a plan. It joins the lines of output by "; ".
+func logUnder(t *testing.T, semantics int, build func(*sim.World), entries ...faults.Entry) string {
+	t.Helper()
+	system := run.System{Chaos: time.Minute, Build: func(s *run.Setup) {
+		build(s.World)
+		s.World.AddClient(sim.Go(func(p *sim.Proc) { p.Sleep(time.Minute) }))
+	}}
+	plan := faults.Plan{Version: faults.Version, Seed: 1, Semantics: semantics, Faults: append([]faults.Entry{}, entries...)}
+	r, err := system.Run(plan, run.Options{Records: true})
+	succeeds(t, err)
+	var lines []string
+	for _, record := range r.Trace.Records() {
+		if record.Kind == sim.KindLog {
+			lines = append(lines, record.Text)
+		}
+	}
+	for _, f := range r.Findings {
+		lines = append(lines, "FAIL "+f.Detail)
+	}
+	return strings.Join(lines, "; ")
+}
+
+// sinkRole begins to read each connection after five seconds.
+func sinkRole() {
+	l := must(net.Listen("tcp", ":7"))
+	for {
+		c := must(l.Accept())
+		time.AfterFunc(5*time.Second, func() { io.Copy(io.Discard, c) })
+	}
+}
+
+// dialSink returns a socket that blocks.
+func dialSink() int {
+	time.Sleep(time.Second)
+	fd := must(syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM, 0))
+	succeed(syscall.Connect(fd, &syscall.SockaddrInet4{Addr: [4]byte{10, 0, 0, 1}, Port: 7}))
+	return fd
+}
+
+func lingerRole() {
+	for _, c := range []struct{ size, seconds int }{{1, 9}, {400_000, 9}, {400_000, 2}} {
+		fd := dialSink()
+		must(syscall.Write(fd, make([]byte, c.size)))
+		succeed(syscall.SetsockoptLinger(fd, syscall.SOL_SOCKET, syscall.SO_LINGER, &syscall.Linger{Onoff: 1, Linger: int32(c.seconds)}))
+		began := time.Now()
+		succeed(syscall.Close(fd))
+		fmt.Println(time.Since(began).Round(time.Second))
+	}
+}
+
+func shortWriteRole() {
+	const userTimeout = 18
+	fd := dialSink()
+	succeed(syscall.SetsockoptInt(fd, syscall.SOL_TCP, userTimeout, 1000))
+	for range 3 {
+		fmt.Println(errorOf(syscall.Write(fd, make([]byte, 1<<20))))
+	}
+}
+
+func TestEndsOfConnectionsDependOnSemantics(t *testing.T) {
+	for _, c := range []struct {
+		role      string
+		semantics int
+		want      string
+	}{
+		{"linger", 3, "0s; 5s; 2s"},
+		{"linger", 2, "0s; 0s; 0s"},
+		{"short write", 3, "<nil>; connection timed out; broken pipe"},
+		{"short write", 2, "<nil>; broken pipe; broken pipe"},
+	} {
+		got := logUnder(t, c.semantics, func(w *sim.World) {
+			w.AddServer(actor.Node("sink"))
+			w.AddClient(actor.Node(c.role))
+		})
+		wantSame(t, fmt.Sprint(c.role, " under semantics ", c.semantics), got, c.want)
+	}
+}
