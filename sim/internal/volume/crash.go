@@ -186,6 +186,7 @@ func (v *Volume) leavesGap(c *Change, off int64) bool {
 // PowerOff ends a crash: only what is durable remains.
 func (v *Volume) PowerOff() {
 	v.journal, v.unsynced, v.inodes, v.flatOf, v.evictions = nil, 0, nil, nil, nil
+	v.differs = false
 	v.root.revert()
 	v.walk(durable, func(dir *inode, name string, n *inode) {
 		n.sides[durable].parent, n.sides[durable].name = dir, name

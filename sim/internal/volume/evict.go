@@ -1,6 +1,8 @@
 package volume
 
 import (
+	"bytes"
+	"iter"
 	"math"
 	"slices"
 )
@@ -87,4 +89,40 @@ func (v *Volume) Changed(data func(file, off int64, b []byte)) {
 		}
 	}
 	v.stale = nil
+}
+
+// MayDiffer reports whether a sync has left clean pages that the disk lacks, since the last power loss.
+func (v *Volume) MayDiffer() bool { return v.differs }
+
+// Bypass yields what the disk has in place of the clean pages of a file that differ from it, by offset. It takes
+// the pages that begin within a range. With evict, each replaces its page once the caller has taken it.
+func (v *Volume) Bypass(file, from, to int64, evict bool) iter.Seq2[int64, []byte] {
+	return func(yield func(int64, []byte) bool) {
+		n := v.inodes[file]
+		if n == nil || !n.is(Regular) || from < 0 || from > MaxSize {
+			return
+		}
+		f, dirty := &n.sides[visible], v.dirtyRanges()[n]
+		for off := f.nextWritten(blockEnd(from)); off < min(to, f.size); off = f.nextWritten(off + block) {
+			end := min(off+block, f.size)
+			old := n.sides[durable].read(off, end)
+			if dirty.until(off) != off || bytes.Equal(old, f.read(off, end)) {
+				continue
+			}
+			if !yield(off, old) {
+				return
+			}
+			if evict {
+				f.write(extent{off, old})
+			}
+		}
+	}
+}
+
+// nextWritten returns the first block from the one at off on that holds stored bytes, or MaxSize.
+func (c *content) nextWritten(off int64) int64 {
+	if i := c.after(off); i < len(c.extents) {
+		return max(off, blockStart(c.extents[i].off))
+	}
+	return MaxSize
 }

@@ -21,6 +21,7 @@ func (s *Sync) Misdirect(which, where func(n int64) int64) bool {
 	}
 	c := writes[which(int64(len(writes)))]
 	used := c.file.sides[visible].used()
+	s.v.differs = true
 	c.astray = 1 + (c.Off+1+where(used-1))%used
 	return true
 }

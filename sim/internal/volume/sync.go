@@ -93,6 +93,7 @@ func (s *Sync) Issue(number uint64) {
 
 // Lose makes the sync save nothing. The changes of its target never become durable; the others may later.
 func (s *Sync) Lose() {
+	s.v.differs = true
 	s.carried = nil
 	s.Issue(never)
 	s.own = nil

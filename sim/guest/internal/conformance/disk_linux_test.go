@@ -81,6 +81,15 @@ var diskCommands = map[string]func(a, b string) error{
 		return nil
 	}),
 	"cat": withFile(os.O_RDONLY, func(f *os.File, _ string) error { return show(os.ReadFile(f.Name())) }),
+	"direct": withFile(os.O_RDONLY|syscall.O_DIRECT, func(f *os.File, off string) error {
+		b := make([]byte, 512)
+		value(syscall.Pread(int(f.Fd()), b, int64(number(off))))
+		return errorOf(fmt.Printf("%c\n", b[0]))
+	}),
+	"evict": withFile(os.O_RDONLY, func(f *os.File, size string) error {
+		const dontNeed = 4
+		return errorOf(raw(syscall.SYS_FADVISE64, f.Fd(), 0, uintptr(number(size)), dontNeed))
+	}),
 	"stamp": func(path, _ string) error {
 		succeed(os.Chmod(path, 0o600))
 		return os.Chtimes(path, time.Time{}, time.Unix(7, 0))

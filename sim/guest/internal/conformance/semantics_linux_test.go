@@ -97,3 +97,24 @@ func TestEndsOfConnectionsDependOnSemantics(t *testing.T) {
 		wantSame(t, fmt.Sprint(c.role, " under semantics ", c.semantics), got, c.want)
 	}
 }
+
+// The sync that fails leaves its pages in memory under this seed, as the first case shows.
+func TestReadsThatBypassTheCacheSeeTheDisk(t *testing.T) {
+	const setup = "write f; pages f o; fsync f; sleep 2s; pages f N; fsync f; "
+	fails := faults.Entry{At: sim.Time(time.Second), For: 9 * time.Second, Fault: faults.SyncFail{PPM: 1_000_000, Storage: faults.Storage{Target: faults.On(sim.Server(1))}}}
+	for _, c := range []struct {
+		semantics    int
+		script, want string
+	}{
+		{3, "heads f", "NNN"},
+		{3, "direct f 0; direct f 4608; heads f", "o; o; NNN"},
+		{3, "put f D; direct f 0; direct f 4096", "D; o"},
+		{3, "evict f 0; heads f", "ooo"},
+		{3, "evict f 8000; heads f", "oNN"},
+		{3, "put f D; evict f 0; heads f", "Doo"},
+		{2, "direct f 0; evict f 0; heads f", "N; NNN"},
+	} {
+		got := logUnder(t, c.semantics, func(w *sim.World) { w.AddServer(diskShell.Node(setup + c.script)) }, fails)
+		wantSame(t, fmt.Sprint(c.script, " under semantics ", c.semantics), got, "sync f: input/output error; "+c.want)
+	}
+}

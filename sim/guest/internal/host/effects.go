@@ -80,6 +80,10 @@ func (n *node) effect(m *wire.Message) (errno int64) {
 		}
 		n.net.Apply(m)
 		n.machine.Listened = n.machine.Listened || m.Kind == wire.Listen
+	case m.Kind == wire.Bypass:
+		if p, ok := n.process.(supplier); ok {
+			p.Supply(n.disk.Bypass(m))
+		}
 	case m.Kind.OfDisk():
 		if (m.Kind == wire.Create || m.Kind == wire.Rename) && !n.spec.Disk.StrictDirs {
 			n.machine.LaxDirs = true

@@ -14,16 +14,16 @@ const (
 	ioctlRequests = "`FIONBIO`, `FIONREAD`, `FIOCLEX`, `FIONCLEX` and queries of network interfaces; `FIOASYNC` " +
 		"has no effect; on a socket, any other request from 0x8900 to 0x89ff, such as `SIOCATMARK`, is taken for such " +
 		"a query, and gives ENODEV, EFAULT or a reported EOPNOTSUPP; the rest gives ENOTTY"
-	openFlags = "`O_TMPFILE` gives EOPNOTSUPP; `O_DIRECT` does not bypass the page cache, but checks the " +
+	openFlags = "`O_TMPFILE` gives EOPNOTSUPP; `O_DIRECT` writes through the page cache, and checks the " +
 		"alignment of offsets, lengths and, except in vectored calls, addresses"
-	goOpenFlags     = "the same, but `O_DIRECT` checks no addresses"
-	syncInAssembly  = "`unix.Sync` crashes the guest; use `syscall.Sync`"
-	umaskInAssembly = "`unix.Umask` returns 0, and changes nothing; use `syscall.Umask`"
-	noSeals         = "no seals"
-	fallocateModes  = "it cannot collapse, insert or unshare a range"
-	notDurable      = "it makes nothing durable, and reports no disk error"
-	cacheStays      = "`POSIX_FADV_DONTNEED` evicts nothing, so a read after a failed sync may still return the " +
-		"lost data"
+	goOpenFlags      = "the same, but `O_DIRECT` checks no addresses"
+	syncInAssembly   = "`unix.Sync` crashes the guest; use `syscall.Sync`"
+	umaskInAssembly  = "`unix.Umask` returns 0, and changes nothing; use `syscall.Umask`"
+	noSeals          = "no seals"
+	fallocateModes   = "it cannot collapse, insert or unshare a range"
+	notDurable       = "it makes nothing durable, and reports no disk error"
+	onlyDontNeed     = "only `POSIX_FADV_DONTNEED` has an effect, and none on a file that is mapped"
+	allCached        = "all files are in memory"
 	fixedCapacity    = "1 TiB that is half full, or full during a `disk_full` fault"
 	noPermissions    = "modes are kept, but permissions are not enforced"
 	ownerIsLost      = "any owner is allowed, and is forgotten when the node restarts"

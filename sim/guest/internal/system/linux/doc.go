@@ -58,6 +58,7 @@
 //	disk_open.go         open
 //	disk_file.go         reads, writes, lseek, truncate and fallocate
 //	disk_sync.go         fsync and its relatives
+//	disk_bypass.go       O_DIRECT and fadvise, after a failed sync
 //	disk_names.go        mkdir, link, unlink and rename
 //	disk_directory.go    getdents, and the working directory
 //	disk_attributes.go   stat, access, chmod, chown and times

@@ -9,7 +9,7 @@ const (
 	Entry   Kind = iota + 128 // see NewEntry
 	Content                   // ID has Data at the offset N; after Boot, that is bit rot or an evicted page
 	Mounted                   // all entries have been sent; ID: the next free inode
-	Faults                    // N: DiskFull and DiskUnreadable, as far as they may apply from now on
+	Faults                    // N: DiskFull and its like, as far as they may apply from now on
 	Synced                    // N: the token of a Sync; Errno
 
 	// Effects. One that needs space can fail if it has Errno set, and Ask follows.
@@ -27,6 +27,7 @@ const (
 	Sync     // see NewSync
 	Release  // ID has no name, and is closed
 	Mapped   // ID has a shared mapping that is writable
+	Bypass   // see NewBypass
 )
 
 // NewEntry says that a name in a directory is a file; the directory of the root is 0. The caller adds the size as N,
@@ -83,6 +84,18 @@ func NewRename(oldDir int64, oldName string, dir int64, name string) *Message {
 	return &Message{Kind: Rename, N: oldDir, Data: []byte(oldName), Peer: Addr(dir), Name: name}
 }
 
+// NewBypass asks what the disk has in place of the clean pages that begin within Length bytes from the offset N.
+// Ask follows, and Mailbox.Answer has Content for the first of those that differ; none at the end.
+func NewBypass(file, off, length int64) *Message {
+	return &Message{Kind: Bypass, ID: file, N: off, Peer: Addr(length)}
+}
+
+// SetEvicts makes a Bypass also replace those pages.
+func (m *Message) SetEvicts() { m.Local = 1 }
+
+// Evicts reports whether it does.
+func (m *Message) Evicts() bool { return m.Local != 0 }
+
 // A SyncDepth tells fsync from fdatasync.
 type SyncDepth int
 
@@ -106,7 +119,7 @@ func (m *Message) Dir() int64 {
 // Mode is that of an Entry, a Create or a Chmod, as in stat(2).
 func (m *Message) Mode() uint32 { return uint32(m.Local) }
 
-// Length is that of the range of a Truncate, an Allocate or a Punch.
+// Length is that of the range of a Truncate, an Allocate, a Punch or a Bypass.
 func (m *Message) Length() int64 { return int64(m.Peer) }
 
 // Depth is that of a Sync.
@@ -126,6 +139,7 @@ func (m Message) IsStore() bool { return m.Kind == Write && m.Peer == storeMark 
 const (
 	DiskFull = 1 << iota
 	DiskUnreadable
+	DiskDiffers // from some clean pages, as after a failed sync
 )
 
 // OfDisk reports whether a kind is about the disk.
