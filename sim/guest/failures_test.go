@@ -21,9 +21,10 @@ import (
 	"testing"
 	"time"
 
-	"golang.org/x/sys/unix"
-
+	"distsim/faults"
 	"distsim/sim"
+	"distsim/sim/guest"
+	"distsim/sim/run"
 )
 
 func init() {
@@ -35,7 +36,6 @@ func init() {
 	programs["deadlock"] = func() { go waitForEver(); waitForEver() }
 	programs["busy loop"] = spin
 	programs["printing loop"] = printForEver
-	programs["assembly"] = func() { unix.SyscallNoError(unix.SYS_SOCKET, unix.AF_INET, unix.SOCK_STREAM, 0) }
 	programs["unknown call"] = func() { _, _, err := syscall.Syscall(syscall.SYS_SWAPOFF, 0, 0, 0); panic(err) }
 	programs["harmless call"] = func() {
 		syscall.Syscall(syscall.SYS_SWAPOFF, 0, 0, 0)
@@ -78,14 +78,10 @@ func TestFailuresHaveTheGuestsStack(t *testing.T) {
 		{"deadlock", "deadlock", `all goroutines are blocked`, "waitForEver"},
 		{"busy loop", "hang", `on c1 is in a busy loop`, "guest_test.spin"},
 		{"printing loop", "hang", `on c1 is in a busy loop`, "printForEver"},
-		{"assembly", "panic", `system call in assembly`, "SyscallNoError"},
 		{"harmless call", "panic", `^much later$`, "failures_test.go"},
 		{"unknown call", "panic", `not implemented \(unsupported calls that failed before: the system call swapoff \(called by `, "failures_test.go"},
 	} {
 		t.Run(c.program, func(t *testing.T) {
-			if c.program == "assembly" && os.Getenv("SIM_GUEST_ARCH") != "" {
-				t.Skip("qemu has no seccomp")
-			}
 			p := named
 			if c.property == "hang" && os.Getenv("SIM_GUEST_ARCH") == "" { // an emulator needs longer to boot
 				p.Hang = 200 * time.Millisecond
@@ -102,6 +98,18 @@ func TestFailuresHaveTheGuestsStack(t *testing.T) {
 				t.Errorf("want %s and nothing of the simulator in the stack:\n%s", c.frame, v.Stack)
 			}
 		})
+	}
+}
+
+func TestSystemCallInAssemblyIsAnErrorOfTheTest(t *testing.T) {
+	if os.Getenv("SIM_GUEST_ARCH") != "" {
+		t.Skip("qemu has no seccomp")
+	}
+	p := guest.Build(t, "./testdata/assembly")
+	system := run.System{Chaos: time.Second, Build: func(s *run.Setup) { s.World.AddClient(p.Node()) }}
+	_, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1}, run.Options{})
+	if got := fmt.Sprint(err); !strings.Contains(got, "made a system call in assembly") || !strings.Contains(got, "main.group") {
+		t.Errorf("got the error %s, want one that names the function", got)
 	}
 }
 

@@ -41,10 +41,6 @@ var limitsInCode = []limit{
 		"it relies on file permissions, which a guest does not enforce",
 	},
 	{
-		lazyregexp.New(`\bunix\.(Get(pid|ppid|tid|e?uid|e?gid)|Umask)\(`),
-		"it calls unix.Getpid or the like, which return 0 in a guest; those of package syscall work",
-	},
-	{
 		lazyregexp.New(`\b(syscall|unix)\.(Sendfile|Splice|CopyFileRange)\(`),
 		"it calls sendfile, splice or copy_file_range, which a guest lacks",
 	},

@@ -36,14 +36,15 @@ func (j *job) listPackages() error {
 	return err
 }
 
-// variantFlags are the flags for counters, atomics, the race detector or a debugger. None applies to the standard library,
-// which would take minutes to compile again.
+// variantFlags are the flags for the overlay, and for counters, atomics, the race detector or a debugger. None of the latter
+// applies to the standard library, which would take minutes to compile again.
 func (j *job) variantFlags() (flags []string, err error) {
 	if j.Counters || j.DWARF {
 		if err := j.listPackages(); err != nil {
 			return nil, err
 		}
 	}
+	flags = append(flags, overlay.AssemblyFlags)
 	atomics := ""
 	if j.Race { // atomic operations are calls anyway
 		flags = append(flags, "-gcflags="+overlay.GuestPath+"...=-race=false")

@@ -9,6 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"golang.org/x/sys/unix"
+
 	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -18,6 +20,9 @@ func init() {
 	roles["sink"] = sinkRole
 	roles["linger"] = lingerRole
 	roles["short write"] = shortWriteRole
+	roles["unix ids"] = func() { fmt.Println(unix.Getpid(), unix.Getppid(), unix.Umask(0o77), syscall.Umask(0)) }
+	diskCommands["unix.Sync"] = func(_, _ string) error { unix.Sync(); return nil }
+	diskCommands["unix.Exit"] = func(_, _ string) error { unix.Exit(0); return nil }
 }
 
 // logUnder runs a world for a minute, with the semantics and the faults of a plan. It joins the lines of output by "; ".
@@ -116,5 +121,18 @@ func TestReadsThatBypassTheCacheSeeTheDisk(t *testing.T) {
 	} {
 		got := logUnder(t, c.semantics, func(w *sim.World) { w.AddServer(diskShell.Node(setup + c.script)) }, fails)
 		wantSame(t, fmt.Sprint(c.script, " under semantics ", c.semantics), got, "sync f: input/output error; "+c.want)
+	}
+}
+
+func TestCallsThatPackageUnixMakesInAssembly(t *testing.T) {
+	for semantics, want := range map[int]string{2: "0 0 0 18", 3: "100 1 18 63"} {
+		got := logUnder(t, semantics, func(w *sim.World) { w.AddClient(actor.Node("unix ids")) })
+		wantSame(t, fmt.Sprint("semantics ", semantics), got, want)
+	}
+	for script, want := range map[string]string{
+		"write f x; unix.Sync":            `"x"`,
+		"write f x; unix.Exit; unix.Sync": "open f: no such file or directory",
+	} {
+		wantSame(t, script, afterCrashes(t, diskShell, 1, sim.LoseAll, script, "cat f"), want)
 	}
 }

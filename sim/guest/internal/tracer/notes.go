@@ -17,8 +17,6 @@ const (
 	openFlags = "`O_TMPFILE` gives EOPNOTSUPP; `O_DIRECT` writes through the page cache, and checks the " +
 		"alignment of offsets, lengths and, except in vectored calls, addresses"
 	goOpenFlags      = "the same, but `O_DIRECT` checks no addresses"
-	syncInAssembly   = "`unix.Sync` crashes the guest; use `syscall.Sync`"
-	umaskInAssembly  = "`unix.Umask` returns 0, and changes nothing; use `syscall.Umask`"
 	noSeals          = "no seals"
 	fallocateModes   = "it cannot collapse, insert or unshare a range"
 	notDurable       = "it makes nothing durable, and reports no disk error"
@@ -82,8 +80,7 @@ const (
 	someLimits   = "only `RLIMIT_NOFILE`, `RLIMIT_FSIZE`, `RLIMIT_AS` and `RLIMIT_NPROC` are enforced; " +
 		"`RLIMIT_STACK` can only enlarge the first thread's stack, from 8 MiB to at most 1 GiB"
 	goLimits         = "only `RLIMIT_NOFILE` and `RLIMIT_FSIZE`"
-	idsInAssembly    = "through `golang.org/x/sys/unix` it returns 0; use `os` or `syscall`"
-	oneThreadID      = "always the process id, but `unix.Gettid` returns 0"
+	oneThreadID      = "always the process id"
 	fixedMemory      = "8 GiB, of which half is free"
 	useGosched       = "use `runtime.Gosched`"
 	seedSchedules    = "the seed picks the next thread, so neither pinning nor a priority keeps another from running"

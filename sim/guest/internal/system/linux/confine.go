@@ -3,10 +3,12 @@
 package linux
 
 import (
+	"slices"
 	"syscall"
 	"unsafe"
 
 	"distsim/sim/guest/internal/system/hooks"
+	"distsim/sim/guest/internal/system/wire"
 )
 
 // The results of a seccomp filter; see seccomp(2).
@@ -18,6 +20,21 @@ const (
 
 // filter is not on a stack, which could move before the real system has read it.
 var filter syscall.SockFprog
+
+// harmless are the calls that return 0 in assembly code, as they cannot fail.
+var harmless = [...]uint32{
+	syscall.SYS_GETPID, syscall.SYS_GETPPID, syscall.SYS_GETTID, syscall.SYS_UMASK,
+	syscall.SYS_GETUID, syscall.SYS_GETEUID, syscall.SYS_GETGID, syscall.SYS_GETEGID,
+}
+
+// answersAssembly makes an ordinary call of one that has wire.InAssembly, or reports that its result is 0.
+func (s *system) answersAssembly(c *call) bool {
+	c.Trap &^= wire.InAssembly
+	if c.Trap == syscall.SYS_EXIT_GROUP {
+		s.exit(c.int32(0))
+	}
+	return s.before3 && slices.Contains(harmless[:], uint32(c.Trap))
+}
 
 // confine stops the system calls that assembly code makes past the hooks. It does nothing where seccomp
 // is not available, as under qemu.
@@ -55,9 +72,7 @@ func confine() {
 		syscall.SYS_MPROTECT, syscall.SYS_PRCTL,
 		syscall.SYS_RT_SIGRETURN, syscall.SYS_RT_SIGPROCMASK, syscall.SYS_RT_SIGACTION, syscall.SYS_RESTART_SYSCALL,
 		syscall.SYS_SCHED_YIELD, syscall.SYS_NANOSLEEP, syscall.SYS_MINCORE, syscall.SYS_EXIT, syscall.SYS_EXIT_GROUP)
-	// golang.org/x/sys/unix makes these in assembly, as they cannot fail.
-	rule(seccompZero, syscall.SYS_GETPID, syscall.SYS_GETPPID, syscall.SYS_GETTID, syscall.SYS_UMASK,
-		syscall.SYS_GETUID, syscall.SYS_GETEUID, syscall.SYS_GETGID, syscall.SYS_GETEGID)
+	rule(seccompZero, harmless[:]...)
 	code = append(code, syscall.SockFilter{Code: result, K: seccompTrap})
 
 	filter = syscall.SockFprog{Len: uint16(len(code)), Filter: &code[0]}

@@ -1,0 +1,6 @@
+TEXT ·group(SB),$0-8
+	MOVQ	$121, AX
+	MOVQ	$0, DI
+	SYSCALL
+	MOVQ	AX, ret+0(FP)
+	RET
