@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"os"
 	"strings"
 	"syscall"
 	"testing"
@@ -21,6 +22,7 @@ func init() {
 	roles["linger"] = lingerRole
 	roles["short write"] = shortWriteRole
 	roles["unix ids"] = func() { fmt.Println(unix.Getpid(), unix.Getppid(), unix.Umask(0o77), syscall.Umask(0)) }
+	roles["pid"] = func() { fmt.Println(os.Getpid(), syscall.Kill(100, 0) == nil) }
 	diskCommands["unix.Sync"] = func(_, _ string) error { unix.Sync(); return nil }
 	diskCommands["unix.Exit"] = func(_, _ string) error { unix.Exit(0); return nil }
 }
@@ -134,5 +136,24 @@ func TestCallsThatPackageUnixMakesInAssembly(t *testing.T) {
 		"write f x; unix.Exit; unix.Sync": "open f: no such file or directory",
 	} {
 		wantSame(t, script, afterCrashes(t, diskShell, 1, sim.LoseAll, script, "cat f"), want)
+	}
+}
+
+func TestProcessIDsGoOnUntilAPowerLoss(t *testing.T) {
+	var crashes []faults.Entry
+	for i, model := range []sim.CrashModel{sim.KeepAll, sim.KeepAll, sim.LoseAll} {
+		crash := faults.Crash{Target: faults.On(sim.Server(1)), Model: model}
+		crashes = append(crashes, faults.Entry{At: sim.Time(i+1) * sim.Time(time.Second), For: time.Millisecond, Fault: crash})
+	}
+	const repeated = "100 true; 100 true; 100 true; 100 true"
+	for _, c := range []struct {
+		semantics int
+		repeat    bool
+		want      string
+	}{{3, false, "100 true; 10100 false; 20100 false; 100 true"}, {3, true, repeated}, {2, false, repeated}} {
+		p := actor
+		p.RepeatPIDs = c.repeat
+		got := logUnder(t, c.semantics, func(w *sim.World) { w.AddServer(p.Node("pid")) }, crashes...)
+		wantSame(t, fmt.Sprint("semantics ", c.semantics, ", RepeatPIDs ", c.repeat), got, c.want)
 	}
 }

@@ -14,6 +14,7 @@ type memory struct {
 	origin int64  // the guest's monotonic clock when that of its node is 0
 	shared []byte // /dev/shm and System V's objects, as a tracer has encoded them
 	closed network.TimeWait
+	starts int // of its program
 }
 
 // fixedOrigin is that of all machines under semantics 1, and of a guest that is alone, which never reboots.
@@ -49,6 +50,19 @@ func uptime(in Incarnation) time.Duration {
 	}
 	random := rand.NewPCG(in.Seed, 0).Uint64()
 	return least + time.Duration(random%uint64(most-least))
+}
+
+// Each start of a program has a range of process ids. They wrap below the highest pid_max of Linux.
+const idsPerStart, idRanges = 10_000, 400
+
+// skippedIDs counts a start, and returns how many process ids belong to the earlier ones. A container has its own.
+func (n *node) skippedIDs() int {
+	earlier := n.memory.starts
+	n.memory.starts++
+	if n.before(3) || n.spec.RepeatPIDs || n.spec.Container != nil {
+		return 0
+	}
+	return earlier % idRanges * idsPerStart
 }
 
 // tellShared passes on what the machine's last native program has left.

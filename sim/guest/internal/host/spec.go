@@ -42,6 +42,7 @@ type Spec struct {
 
 	MaxOpenFiles int  // see guest.Program
 	IPv6         bool // likewise; a guest that is alone always has it
+	RepeatPIDs   bool // likewise; a container always does
 
 	Container *container.Options // see [Spec.InContainer]
 

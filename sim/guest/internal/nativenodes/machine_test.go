@@ -107,3 +107,11 @@ func TestScriptsOfAMountedVirtualEnvironmentRun(t *testing.T) {
 	sh.Mounts, sh.Env = []string{relative}, []string{"PATH=" + filepath.Join("/opt/guest", filepath.Join("/", relative)) + "/bin:/usr/bin"}
 	wantOutcome(t, under(t, faults.Semantics, sh.Node("-c", "tool"+stay)), "runs")
 }
+
+func TestProcessIDsOfANativeProgramGoOnAfterAnExit(t *testing.T) {
+	sh := guest.Native(t, "sh")
+	sh.Restart = 3 * time.Second
+	node := sh.Node("-c", `echo $$; sh -c 'echo $$'; [ -e again ] || { : >again; exit 1; }`+stay)
+	wantOutcome(t, under(t, 3, node), "100|101|10100|10101")
+	wantOutcome(t, under(t, 2, node), "100|101|100|101")
+}

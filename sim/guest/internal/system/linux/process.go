@@ -9,9 +9,9 @@ import (
 	"distsim/sim/guest/internal/system/wire"
 )
 
-// Every guest is the same process of the user root, on a machine of the same size.
+// Every guest is a process of the user root, on a machine of the same size.
 const (
-	pid       = 100
+	lowestPID = 100
 	parentPID = 1
 	memory    = 8 << 30
 	cpuCount  = 4
@@ -21,7 +21,8 @@ const sysPidfdOpen = 434 // on every architecture
 
 // initProcess registers the calls about the process and its machine.
 func (s *system) initProcess() {
-	s.answer(pid, 0, syscall.SYS_GETPID, syscall.SYS_GETTID)
+	s.calls[syscall.SYS_GETPID] = s.getpid
+	s.calls[syscall.SYS_GETTID] = s.getpid
 	s.answer(parentPID, 0, syscall.SYS_GETPPID)
 	s.calls[syscall.SYS_GETPGID] = s.getpgid
 	s.answer(0, 0, syscall.SYS_GETUID, syscall.SYS_GETEUID, syscall.SYS_GETGID, syscall.SYS_GETEGID)
@@ -49,8 +50,10 @@ func (s *system) initProcess() {
 // lacksProcess reports whether a call about a process id must fail with ESRCH; 0 stands for the caller.
 // Only the tracer knows the processes of a native program.
 func (s *system) lacksProcess(id int) bool {
-	return !s.legacy && s.native == nil && id != 0 && id != pid && id != parentPID
+	return !s.legacy && s.native == nil && id != 0 && id != s.pid && id != parentPID
 }
+
+func (s *system) getpid(*call) (int, errno) { return s.pid, 0 }
 
 // getpgid has the guest lead a group of its own.
 func (s *system) getpgid(c *call) (int, errno) {
@@ -60,7 +63,7 @@ func (s *system) getpgid(c *call) (int, errno) {
 	case id == parentPID && !s.legacy:
 		return parentPID, 0
 	}
-	return pid, 0
+	return s.pid, 0
 }
 
 func (s *system) uname(c *call) (int, errno) {

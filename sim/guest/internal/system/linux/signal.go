@@ -31,7 +31,7 @@ func (s *system) kill(target, signal int) (int, errno) {
 	switch {
 	case signal < 0 || signal > 64:
 		return 0, syscall.EINVAL
-	case target != pid && target != -pid && target != 0:
+	case target != s.pid && target != -s.pid && target != 0:
 		return 0, syscall.ESRCH
 	case signal != 0:
 		s.signal(syscall.Signal(signal))
