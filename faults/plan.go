@@ -37,6 +37,9 @@ type Plan struct {
 
 	Date time.Time // at which wall clocks start; zero: the system's
 
+	// FileSystem is that of all guests: ext4, xfs or posix. It needs semantics 3. "" leaves it to the system and the seed.
+	FileSystem string
+
 	// Semantics selects the rules of the run. Zero means the current ones for a plan that has neither Faults nor
 	// Expect, and otherwise 1. A run records them if they can make a difference to it.
 	Semantics int
@@ -203,6 +206,9 @@ func (p *Plan) Check() error {
 	}
 	if err := guests.CheckDate(p.Date); err != nil {
 		return err
+	}
+	if _, err := guests.ParseFileSystem(p.FileSystem); err != nil {
+		return within("file_system", fmt.Errorf("file_system: %w", err))
 	}
 	if p.Semantics < 0 || p.Semantics > Semantics {
 		return fmt.Errorf("semantics is %d; this build has 1 to %d", p.Semantics, Semantics)

@@ -83,6 +83,9 @@ func (d *decoder) plan(root *node, asks func(string) ops.Vocabulary) faults.Plan
 	if n := f.take("date"); n != nil {
 		p.Date = d.date(n)
 	}
+	if n := f.take("file_system"); n != nil {
+		p.FileSystem, _ = d.text(n, "file_system")
+	}
 	if n := f.take("start"); n != nil {
 		p.Start = d.instant(n, "start")
 	}

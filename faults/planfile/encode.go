@@ -33,6 +33,9 @@ func Encode(p faults.Plan) ([]byte, error) {
 	if !p.Date.IsZero() {
 		w.line("date: %s", p.Date.UTC().Format(time.RFC3339Nano))
 	}
+	if p.FileSystem != "" {
+		w.line("file_system: %s", p.FileSystem)
+	}
 	if p.Start != 0 {
 		w.line("start: %v", p.Start)
 	}

@@ -16,10 +16,14 @@ func (t *Trial) semantics() int {
 // legacy reports whether the plan has semantics 1.
 func (t *Trial) legacy() bool { return t.semantics() == 1 }
 
-// recordSemantics names the semantics in the result's plan, if the first ones could give another run.
+// recordSemantics names the semantics in the result's plan, if the first ones could give another run, and the file
+// system if there are guests.
 func (t *Trial) recordSemantics(r *Result) {
 	lateRest := t.setup.Rest != nil && t.setup.Rest.NoDeadline
 	if !t.legacy() && (r.Guests.Any() || t.system.Audit != nil || lateRest) {
 		r.Plan.Semantics = t.semantics()
+	}
+	if r.Guests.Any() {
+		r.Plan.FileSystem = t.guard.pulse.account.FileSystem.String()
 	}
 }

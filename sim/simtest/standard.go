@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/guests"
 	"distsim/sim"
 )
 
@@ -13,7 +14,7 @@ import (
 //
 //   - partitions of all shapes, and messages that are lost, duplicated, delayed and reordered;
 //   - crashes of any number of servers, in which unsynced writes are lost, torn or kept;
-//   - in guests, crashes that keep any of a write's sectors, or an append's size without its data;
+//   - in guests, crashes that keep any of a write's sectors, or an append's size without its data, on ext4 and xfs in turn;
 //   - paused and slow processes, and stalled disks;
 //   - in guests, goroutines that stall for up to 20ms before a lock, channel, file or socket operation, and SIGTERM;
 //   - in guests, single TCP connections that are delayed or reset, and frozen processes whose sockets still answer;
@@ -124,6 +125,17 @@ func (c Config) model() faults.Model {
 		}
 	}
 	return m
+}
+
+// fileSystems are those that the seeds take in turn.
+func (c Config) fileSystems(otherwise []string) []string {
+	switch {
+	case c.FileSystem != "":
+		return []string{c.FileSystem}
+	case c.standard:
+		return []string{guests.Ext4.String(), guests.XFS.String()}
+	}
+	return otherwise
 }
 
 // Protect returns the Config with some nodes that are never crashed, paused or frozen, such as a coordinator

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -66,6 +67,7 @@ func planChanges(x, y *side) (out []compare.Change) {
 	for _, c := range []compare.Change{
 		{What: "semantics", A: fmt.Sprint(max(p.Semantics, 1)), B: fmt.Sprint(max(q.Semantics, 1))},
 		{What: "date", A: date(p), B: date(q)},
+		{What: "file system", A: cmp.Or(p.FileSystem, "none"), B: cmp.Or(q.FileSystem, "none")},
 		{What: "start", A: p.Start.String(), B: q.Start.String()},
 		{What: "settle", A: p.Settle.String(), B: q.Settle.String()},
 		{What: "calm", A: fmt.Sprint(p.Calm), B: fmt.Sprint(q.Calm)},

@@ -45,6 +45,7 @@ var allSettings = []setting{
 	row("the steps of a checker", "~Config.Budget~", [4]string{"~--budget N~", "~--budget N~"}),
 	row("no crashes", `~Config.Without("crash")~`, [4]string{"~x-sim.faults: [-crash, -terminate, -kill_child]~", 3: "no kill in ~--nemesis~"}),
 	row("crashes of clients", "~Config.WithClientCrashes~", [4]string{"~x-sim.crash_clients~"}),
+	row("the file system", "~Config.FileSystem~", [4]string{"~x-sim.file_system~"}),
 	row("the recovery phase", "~Config.Quiet~", [4]string{"~x-sim.recovery~"}),
 	row("the checker", "~Config.Judge~", [4]string{"~x-sim.check~", 3: "~--workload NAME~"}),
 }

@@ -24,6 +24,7 @@ func (v *Volume) Unsynced() int { return len(v.journal) }
 // Kill ends the process but not the machine. The syncs after number done are forgotten, and what they cover
 // waits for another.
 func (v *Volume) Kill(done uint64) {
+	v.commits = slices.DeleteFunc(v.commits, func(c commit) bool { return c.sync > done })
 	for _, c := range v.journal {
 		if c.sync > done && c.sync != never {
 			c.sync = 0
@@ -58,8 +59,7 @@ func (v *Volume) Tear(i int, pick func(n int64) int64) {
 }
 
 // KeepSubset saves in a crash the changes that keeps chooses by index, as far as a file system could. Unless
-// the volume is strict, that is only the writes: of the other changes a prefix survives, whose length pick
-// chooses among n.
+// the volume is strict, that is only the writes: of the log a prefix survives, whose length pick chooses among n.
 func (v *Volume) KeepSubset(keeps func(i int) bool, pick func(n int64) int64) {
 	v.choose(keeps, pick)
 	v.saveChosen(nil)
@@ -69,19 +69,18 @@ func (v *Volume) KeepSubset(keeps func(i int) bool, pick func(n int64) int64) {
 // survive or not. keeps chooses those of change i by the offset at which they begin, and the size, or another change
 // than a write, by the offset -1.
 func (v *Volume) KeepSectors(keeps func(i int, off int64) bool, pick func(n int64) int64) {
-	v.choose(func(i int) bool { return v.journal[i].Kind == Write || keeps(i, -1) }, pick)
+	prefix := v.choose(func(i int) bool { return v.journal[i].Kind == Write || keeps(i, -1) }, pick)
 	reached := make([]bool, len(v.journal)) // by the disk, in part
 	for i, c := range v.journal {
-		if c.Kind == Write && c.left == kept {
+		if whole := i < prefix && v.inLog(c); c.Kind == Write && c.left == kept && !whole {
 			reached[i], c.left, c.sized = true, lost, c.extent().end() > c.oldSize && keeps(i, -1)
 		}
 	}
 	v.saveChosen(func(i int, off int64) bool { return reached[i] && keeps(i, off) })
 }
 
-// choose marks the changes that KeepSubset keeps for their own sake.
-func (v *Volume) choose(keeps func(i int) bool, pick func(n int64) int64) {
-	prefix := 0
+// choose marks the changes that KeepSubset keeps for their own sake. It returns where in the journal the log ends.
+func (v *Volume) choose(keeps func(i int) bool, pick func(n int64) int64) (prefix int) {
 	if !v.strict {
 		prefix = int(pick(int64(len(v.journal)) + 1))
 	}
@@ -89,7 +88,7 @@ func (v *Volume) choose(keeps func(i int) bool, pick func(n int64) int64) {
 	for i, c := range v.journal {
 		chosen := i < prefix
 		if c.sync != never && (v.strict || c.Kind == Write) {
-			chosen = keeps(i)
+			chosen = keeps(i) || chosen && v.inLog(c)
 		}
 		switch {
 		case c.sync == never:
@@ -99,6 +98,7 @@ func (v *Volume) choose(keeps func(i int) bool, pick func(n int64) int64) {
 			stale[c.file] = true
 		}
 	}
+	return prefix
 }
 
 // saveChosen saves the changes that are marked as kept, and the sectors of other writes that keeps chooses, if it
@@ -109,7 +109,7 @@ func (v *Volume) saveChosen(keeps func(i int, off int64) bool) {
 		switch {
 		case c.left != kept:
 			v.saveParts(c)
-		case c.Kind == Write && v.leavesGap(c, c.Off):
+		case c.Kind == Write && !v.admit(c, c.Off):
 			c.left = lost
 		default:
 			v.save(c)
@@ -160,7 +160,7 @@ func (c *Change) addPart(from, to int64) {
 func (v *Volume) saveParts(c *Change) {
 	f := &c.file.sides[durable]
 	for i, e := range c.parts {
-		if v.leavesGap(c, e.off) {
+		if !v.admit(c, e.off) {
 			c.parts = c.parts[:i]
 			break
 		}
@@ -169,24 +169,31 @@ func (v *Volume) saveParts(c *Change) {
 			c.left = kept
 		}
 	}
-	if c.sized && !v.safeAppend {
-		f.size = max(f.size, c.extent().end())
+	if end := c.extent().end(); c.sized && f.size < end && v.growEarly(c.file) {
+		f.size = end
 	}
 }
 
-// leavesGap reports whether appends are safe, and the bytes of a write from an offset on would follow appended
-// bytes that are lost.
-func (v *Volume) leavesGap(c *Change, off int64) bool {
+// admit reports whether a crash can save the bytes of a write from an offset on, although appended bytes before
+// them may be lost.
+func (v *Volume) admit(c *Change, off int64) bool {
+	needed := off
 	if off == c.Off { // a hole before it is the program's own
-		off = min(off, c.oldSize)
+		needed = min(off, c.oldSize)
 	}
-	return v.safeAppend && c.file.sides[durable].size < off
+	switch {
+	case c.file.sides[durable].size >= needed:
+		return true
+	case off%block == 0: // pages reach the disk in any order
+		return !v.safeAppend
+	}
+	return v.growEarly(c.file)
 }
 
 // PowerOff ends a crash: only what is durable remains.
 func (v *Volume) PowerOff() {
 	v.journal, v.unsynced, v.inodes, v.flatOf, v.evictions = nil, 0, nil, nil, nil
-	v.differs = false
+	v.differs, v.commits = false, nil
 	v.root.revert()
 	v.walk(durable, func(dir *inode, name string, n *inode) {
 		n.sides[durable].parent, n.sides[durable].name = dir, name
@@ -197,5 +204,6 @@ func (v *Volume) PowerOff() {
 func (n *inode) revert() {
 	f := n.sides[durable]
 	f.extents, f.entries = slices.Clone(f.extents), maps.Clone(f.entries)
-	n.sides[visible], n.allocated, n.gone = f, false, false
+	n.sides[visible] = f
+	n.allocated, n.gone, n.grewEarly = false, false, false
 }

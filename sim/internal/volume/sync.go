@@ -3,6 +3,8 @@ package volume
 import (
 	"math"
 	"slices"
+
+	"distsim/internal/guests"
 )
 
 // never stands for the sync that covers what no sync will save.
@@ -18,6 +20,7 @@ type Sync struct {
 	own     []*Change // of the target, in order
 	carried []*Change // that become durable with them
 	behind  bool      // an earlier sync of the target is under way
+	upTo    moments   // see commit
 }
 
 // SyncPath returns the name of an inode's syncs, and reports whether the program may refer to that inode.
@@ -32,10 +35,11 @@ func (v *Volume) SyncPath(number int64) (path string, ok bool) {
 }
 
 // Sync selects what the sync of an inode covers; dataOnly is fdatasync. Unless the volume is strict, a sync that
-// has metadata to save also saves all earlier changes of names and modes, as a commit of ext4's journal does.
+// has metadata to save commits the log: all earlier changes of names and modes, and what has joined them.
 func (v *Volume) Sync(number int64, dataOnly bool) *Sync {
 	s := &Sync{v: v, target: v.inodes[number]}
-	commits := !v.strict && v.hasMetadata(s.target, dataOnly)
+	commits := !v.strict && v.hasMetadata(v.system, s.target, dataOnly)
+	s.upTo = v.commitsUpTo(s.target, dataOnly)
 	var needs prerequisites
 	for _, c := range slices.Backward(v.journal) {
 		own := s.target == nil || c.concerns(s.target) && (c.Kind != Chmod || v.strict || commits)
@@ -47,7 +51,7 @@ func (v *Volume) Sync(number int64, dataOnly bool) *Sync {
 			continue
 		case own:
 			s.own = append(s.own, c)
-		case v.strict && needs.include(c), commits && (c.ofName() || c.Kind == Chmod):
+		case v.strict && needs.include(c), commits && (c.ofName() || c.Kind == Chmod || v.inLog(c)):
 			s.carried = append(s.carried, c)
 		case c.file.gone && !c.ofName(): // out of reach, so it need not stay in the journal
 			s.carried = append(s.carried, c)
@@ -63,10 +67,15 @@ func (v *Volume) Sync(number int64, dataOnly bool) *Sync {
 }
 
 // hasMetadata reports whether the sync of an inode must save more than the bytes of a file. For fsync, the times
-// that any change sets are metadata. For fdatasync, only what is needed to find the bytes is.
-func (v *Volume) hasMetadata(n *inode, dataOnly bool) bool {
-	return n == nil || n.is(Directory) || n.allocated || slices.ContainsFunc(v.journal, func(c *Change) bool {
-		return c.file == n && c.sync == 0 && (!dataOnly || c.Kind == Create || c.ofLayout() || c.allocates)
+// that any change sets are metadata. For fdatasync, only what is needed to find the bytes is. Only xfs skips the
+// commit for a directory that has not changed.
+func (v *Volume) hasMetadata(fs guests.FileSystem, n *inode, dataOnly bool) bool {
+	if n == nil || n.allocated || n.is(Directory) && fs != guests.XFS {
+		return true
+	}
+	return slices.ContainsFunc(v.journal, func(c *Change) bool {
+		counts := !dataOnly || n.is(Directory) || c.Kind == Create || c.ofLayout() || c.allocates
+		return (c.file == n || c.concerns(n)) && c.sync == 0 && counts && !v.settled(fs, c)
 	})
 }
 
@@ -82,6 +91,9 @@ func (c *Change) concerns(n *inode) bool {
 func (s *Sync) Issue(number uint64) {
 	if s.target != nil {
 		s.target.allocated = false
+	}
+	if number != never && s.upTo != (moments{}) {
+		s.v.commits = append(s.v.commits, commit{number, s.upTo})
 	}
 	for _, c := range s.own {
 		c.sync = number
@@ -115,6 +127,7 @@ func (s *Sync) SaveSome(pick func(n int64) int64) {
 
 // Finish makes durable what the syncs up to a number cover.
 func (v *Volume) Finish(number uint64) {
+	v.finishCommits(number)
 	v.journal = slices.DeleteFunc(v.journal, func(c *Change) bool {
 		done := c.sync != 0 && c.sync <= number
 		if done {

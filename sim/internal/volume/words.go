@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"distsim/internal/guests"
 )
 
 // String describes a change for people.
@@ -61,6 +63,9 @@ func (v *Volume) Erased() []string {
 	words := make([]string, len(firsts))
 	for i, c := range firsts {
 		words[i] = v.loss(c, changes[c.file]) + ": " + c.whyUnsynced()
+		if v.system != guests.Unnamed {
+			words[i] += " [possible on " + strings.Join(v.possibleOn(c), ", ") + "]"
+		}
 	}
 	return words
 }

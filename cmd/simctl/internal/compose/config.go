@@ -25,6 +25,7 @@ const (
 func configOf(p *project.Project) (simtest.Config, error) {
 	cfg := simtest.Standard()
 	cfg.Quiet = p.Recovery
+	cfg.FileSystem = p.FileSystem
 	if p.CrashClients {
 		cfg = cfg.WithClientCrashes()
 	}

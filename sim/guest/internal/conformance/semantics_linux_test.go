@@ -34,6 +34,11 @@ func logUnder(t *testing.T, semantics int, build func(*sim.World), entries ...fa
 		build(s.World)
 		s.World.AddClient(sim.Go(func(p *sim.Proc) { p.Sleep(time.Minute) }))
 	}}
+	return logOf(t, &system, semantics, entries...)
+}
+
+func logOf(t *testing.T, system *run.System, semantics int, entries ...faults.Entry) string {
+	t.Helper()
 	plan := faults.Plan{Version: faults.Version, Seed: 1, Semantics: semantics, Faults: append([]faults.Entry{}, entries...)}
 	r, err := system.Run(plan, run.Options{Records: true})
 	succeeds(t, err)
@@ -155,5 +160,17 @@ func TestProcessIDsGoOnUntilAPowerLoss(t *testing.T) {
 		p.RepeatPIDs = c.repeat
 		got := logUnder(t, c.semantics, func(w *sim.World) { w.AddServer(p.Node("pid")) }, crashes...)
 		wantSame(t, fmt.Sprint("semantics ", c.semantics, ", RepeatPIDs ", c.repeat), got, c.want)
+	}
+}
+
+func TestCloseWritesARewrittenFileOut(t *testing.T) {
+	const script = "write f old; write log 0; sync; write f new; append log 1; fsync log"
+	for fs, want := range map[string]string{"ext4": `"new"`, "xfs": `"new"`, "posix": `"old"`} {
+		system := run.System{Chaos: 2 * time.Second, FileSystems: []string{fs}, Build: func(s *run.Setup) {
+			s.World.AddServer(diskShell.Node(script, "cat f"))
+			s.World.AddClient(sim.Go(func(p *sim.Proc) { p.Sleep(2 * time.Second) }))
+		}}
+		crash := faults.Entry{At: sim.Time(time.Second), For: time.Millisecond, Fault: faults.Crash{Target: faults.On(sim.Server(1))}}
+		wantSame(t, fs, logOf(t, &system, 3, crash), want)
 	}
 }

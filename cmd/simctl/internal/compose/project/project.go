@@ -51,6 +51,7 @@ type Project struct {
 	Faults       []faults.Kind // nil: the default ones
 	Recovery     time.Duration // 0: the default
 	CrashClients bool
+	FileSystem   string // "": the default ones
 
 	Services []Service // that are active, by name
 	IPv6     bool      // a network has enable_ipv6

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/guests"
 )
 
 // todo is the value that --init leaves for people to replace.
@@ -86,6 +87,10 @@ func (s settings) readInto(p *Project) {
 	}
 	p.CrashClients = s.flag("crash_clients")
 	p.Faults = s.faults()
+	p.FileSystem = s.word("file_system", "ext4")
+	if _, err := guests.ParseFileSystem(p.FileSystem); err != nil {
+		s.refuse("file_system", "%v", err)
+	}
 	if text := s.word("recovery", "30s"); text != "" {
 		p.Recovery, _ = time.ParseDuration(text)
 		if p.Recovery <= 0 {

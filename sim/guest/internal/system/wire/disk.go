@@ -13,21 +13,22 @@ const (
 	Synced                    // N: the token of a Sync; Errno
 
 	// Effects. One that needs space can fail if it has Errno set, and Ask follows.
-	Write    // Data at the offset N of ID; Time; or see NewStore
-	Truncate // see NewTruncate; Time
-	Allocate // see NewAllocate
-	Punch    // see NewPunch; Time
-	Chmod    // see NewChmod
-	Touch    // ID was modified at Time
-	Create   // see NewCreate; Time
-	Link     // see NewLink; Time
-	Unlink   // see NewUnlink; Time
-	Rename   // see NewRename; Time
-	Read     // from ID; Ask follows
-	Sync     // see NewSync
-	Release  // ID has no name, and is closed
-	Mapped   // ID has a shared mapping that is writable
-	Bypass   // see NewBypass
+	Write     // Data at the offset N of ID; Time; or see NewStore
+	Truncate  // see NewTruncate; Time
+	Allocate  // see NewAllocate
+	Punch     // see NewPunch; Time
+	Chmod     // see NewChmod
+	Touch     // ID was modified at Time
+	Create    // see NewCreate; Time
+	Link      // see NewLink; Time
+	Unlink    // see NewUnlink; Time
+	Rename    // see NewRename; Time
+	Read      // from ID; Ask follows
+	Sync      // see NewSync
+	Release   // ID has no name, and is closed
+	Mapped    // ID has a shared mapping that is writable
+	Bypass    // see NewBypass
+	Rewritten // ID is closed for the first time since it was truncated to nothing
 )
 
 // NewEntry says that a name in a directory is a file; the directory of the root is 0. The caller adds the size as N,
