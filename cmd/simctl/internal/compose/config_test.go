@@ -37,6 +37,7 @@ func TestTheKeysOfTheTestReachTheConfig(t *testing.T) {
 	protected.Protect = true
 	p := projectOf(folder(t, nil), script("audit", project.Audit, "true"), idle(), protected)
 	p.Faults, p.Recovery, p.CrashClients = []faults.Kind{"drop_connection", "default", "crash"}, time.Minute, true
+	p.FileSystem = "posix"
 	test, err := Open(p)
 	if err != nil {
 		t.Fatal(err)
@@ -48,6 +49,9 @@ func TestTheKeysOfTheTestReachTheConfig(t *testing.T) {
 	}
 	if test.Config.Quiet != time.Minute || test.Config.Audit == nil {
 		t.Errorf("the recovery phase takes %v; there is an audit: %t", test.Config.Quiet, test.Config.Audit != nil)
+	}
+	if got := test.Config.FileSystem; got != "posix" {
+		t.Errorf("the file system is %q, want posix", got)
 	}
 }
 
