@@ -36,3 +36,9 @@ func Of(seed uint64, n int) int {
 	round, theme := (seed-1)/Themes, uint64(Theme(seed))
 	return int((round%uint64(n) + theme) % uint64(n))
 }
+
+// FileSystem is which of n a seed takes; seed 1 takes the first. It also moves on against Of.
+func FileSystem(seed uint64, n int) int {
+	m := uint64(n)
+	return int((seed%m + seed/Themes%m + seed/(Themes*Themes)%m + m - 1) % m)
+}

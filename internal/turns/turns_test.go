@@ -14,10 +14,11 @@ func TestChoicesAreIndependent(t *testing.T) {
 	}
 	choices := map[string]func(uint64) int{
 		"theme": Theme, "settling": flag(Settles), "first boot": flag(HasFaultsAtFirstBoot),
-		"age":       func(seed uint64) int { return Age(seed) + 100*flag(AgesBriefly)(seed) },
-		"one of 12": func(seed uint64) int { return Of(seed, 12) },
+		"age":         func(seed uint64) int { return Age(seed) + 100*flag(AgesBriefly)(seed) },
+		"one of 4":    func(seed uint64) int { return Of(seed, 4) },
+		"file system": func(seed uint64) int { return FileSystem(seed, 2) },
 	}
-	const period = 12 * Themes * Aging * Ages * Settling * FirstBoot
+	const period = 2 * Themes * Themes * Aging * Ages * Settling * FirstBoot
 	for x, first := range choices {
 		for y, second := range choices {
 			if x >= y {

@@ -14,16 +14,14 @@ const (
 	ioctlRequests = "`FIONBIO`, `FIONREAD`, `FIOCLEX`, `FIONCLEX` and queries of network interfaces; `FIOASYNC` " +
 		"has no effect; on a socket, any other request from 0x8900 to 0x89ff, such as `SIOCATMARK`, is taken for such " +
 		"a query, and gives ENODEV, EFAULT or a reported EOPNOTSUPP; the rest gives ENOTTY"
-	openFlags = "`O_TMPFILE` gives EOPNOTSUPP; `O_DIRECT` does not bypass the page cache, but checks the " +
+	openFlags = "`O_TMPFILE` gives EOPNOTSUPP; `O_DIRECT` writes through the page cache, and checks the " +
 		"alignment of offsets, lengths and, except in vectored calls, addresses"
-	goOpenFlags     = "the same, but `O_DIRECT` checks no addresses"
-	syncInAssembly  = "`unix.Sync` crashes the guest; use `syscall.Sync`"
-	umaskInAssembly = "`unix.Umask` returns 0, and changes nothing; use `syscall.Umask`"
-	noSeals         = "no seals"
-	fallocateModes  = "it cannot collapse, insert or unshare a range"
-	notDurable      = "it makes nothing durable, and reports no disk error"
-	cacheStays      = "`POSIX_FADV_DONTNEED` evicts nothing, so a read after a failed sync may still return the " +
-		"lost data"
+	goOpenFlags      = "the same, but `O_DIRECT` checks no addresses"
+	noSeals          = "no seals"
+	fallocateModes   = "it cannot collapse, insert or unshare a range"
+	notDurable       = "it makes nothing durable, and reports no disk error"
+	onlyDontNeed     = "only `POSIX_FADV_DONTNEED` has an effect, and none on a file that is mapped"
+	allCached        = "all files are in memory"
 	fixedCapacity    = "1 TiB that is half full, or full during a `disk_full` fault"
 	noPermissions    = "modes are kept, but permissions are not enforced"
 	ownerIsLost      = "any owner is allowed, and is forgotten when the node restarts"
@@ -40,7 +38,7 @@ const (
 	noAutobind    = "a Unix socket gets no automatic name: an empty address gives a reported EINVAL for a stream, and " +
 		"has no effect for datagrams"
 	noDisconnect  = "no multicast or broadcast; `AF_UNSPEC` does not disconnect, but gives EAFNOSUPPORT"
-	socketOptions = "address and port reuse, buffer sizes, timeouts, keep-alive, a `SO_LINGER` of 0, `IPV6_V6ONLY` and " +
+	socketOptions = "address and port reuse, buffer sizes, timeouts, keep-alive, `SO_LINGER`, `IPV6_V6ONLY` and " +
 		"the [options of datagrams](#network) take effect; `SO_RCVBUFFORCE` and `SO_SNDBUFFORCE` need root, which only Go guests are; " +
 		"`TCP_NODELAY`, `TCP_CORK`, `IP_MTU_DISCOVER`, `UDP_GRO` and a few others are only stored; `TCP_INFO` has only the state, in which " +
 		"a FIN counts as acknowledged at once; `SO_ERROR`, `SO_TYPE` and the like can be read; other options give a " +
@@ -82,8 +80,7 @@ const (
 	someLimits   = "only `RLIMIT_NOFILE`, `RLIMIT_FSIZE`, `RLIMIT_AS` and `RLIMIT_NPROC` are enforced; " +
 		"`RLIMIT_STACK` can only enlarge the first thread's stack, from 8 MiB to at most 1 GiB"
 	goLimits         = "only `RLIMIT_NOFILE` and `RLIMIT_FSIZE`"
-	idsInAssembly    = "through `golang.org/x/sys/unix` it returns 0; use `os` or `syscall`"
-	oneThreadID      = "always the process id, but `unix.Gettid` returns 0"
+	oneThreadID      = "always the process id"
 	fixedMemory      = "8 GiB, of which half is free"
 	useGosched       = "use `runtime.Gosched`"
 	seedSchedules    = "the seed picks the next thread, so neither pinning nor a priority keeps another from running"
