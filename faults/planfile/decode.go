@@ -23,7 +23,7 @@ func DecodeFor(name string, data []byte, asks func(scenario string) ops.Vocabula
 	return DecodeNamed(name, data, asks, func() map[sim.NodeID]string { return nil })
 }
 
-// DecodeNamed is DecodeFor for a plan that may call servers by their names, as in sim.Trace.NodeNames. It calls names
+// DecodeNamed is DecodeFor for a plan that may call nodes by their names, as in sim.Trace.NodeNames. It calls names
 // only if the plan has a node that is not numbered. A symbolic target, such as leader, goes before a name.
 func DecodeNamed(name string, data []byte, asks func(scenario string) ops.Vocabulary, names func() map[sim.NodeID]string) (faults.Plan, error) {
 	root, err := parse(name, data)

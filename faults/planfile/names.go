@@ -13,7 +13,7 @@ func (d *decoder) nodeCalled(word string) sim.NodeID {
 	if id, err := sim.ParseNodeID(word); err == nil {
 		return id
 	}
-	for _, id := range d.namedServers() {
+	for _, id := range d.namedNodes() {
 		if d.named[id] == word {
 			return id
 		}
@@ -21,22 +21,22 @@ func (d *decoder) nodeCalled(word string) sim.NodeID {
 	return 0
 }
 
-// namedServers lists the servers that have names. It asks for those once.
-func (d *decoder) namedServers() []sim.NodeID {
+// namedNodes lists the servers and clients that have names. It asks for those once.
+func (d *decoder) namedNodes() []sim.NodeID {
 	if d.names != nil {
 		d.named, d.names = d.names(), nil
 	}
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(d.named)), sim.NodeID.IsClient)
+	return slices.Sorted(maps.Keys(d.named))
 }
 
 // orNames continues an error about a node with the names that there are.
 func (d *decoder) orNames() string {
 	var all []string
-	for _, id := range d.namedServers() {
+	for _, id := range d.namedNodes() {
 		all = append(all, d.named[id])
 	}
 	if all == nil {
 		return ""
 	}
-	return "; the named servers are " + strings.Join(all, ", ")
+	return "; the named nodes are " + strings.Join(all, ", ")
 }

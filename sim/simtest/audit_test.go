@@ -167,7 +167,7 @@ func TestPlansAcceptNames(t *testing.T) {
 	build := mailing(mailer{}, 0)
 	r := newRunner(t, audited(), func(_ testing.TB, w *sim.World) { build(w) })
 	for target, want := range map[string]string{"mailer": "crash: {target: n1} at 0s", "n1": "crash: {target: n1} at 0s", "[mailer]": "crash: {target: n1} at 0s",
-		"postman": "the named servers are mailer"} {
+		"postman": "the named nodes are mailer"} {
 		text := fmt.Sprintf("version: 1\nscenario: %s\nseed: 1\nfaults:\n  - crash: {target: %s}\n    at: 0s\n", r.site.scenario(), target)
 		plan, err := r.decode(t, "plan.yaml", []byte(text))
 		contains(t, fmt.Sprint(plan.Faults, err), want)
