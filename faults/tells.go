@@ -18,6 +18,9 @@ func told(f Fault, w *sim.World) string {
 	if s, ok := f.(Stall); ok {
 		return s.tellsIn(w)
 	}
+	if t, ok := f.(Terminate); ok {
+		return t.tellsIn(w)
+	}
 	if t, ok := f.(teller); ok {
 		return t.tells()
 	}

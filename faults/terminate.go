@@ -3,9 +3,12 @@ package faults
 import (
 	"cmp"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"distsim/internal/guests"
+	"distsim/internal/startup"
 	"distsim/sim"
 )
 
@@ -16,6 +19,9 @@ import (
 //
 // Healing starts the node again, unless it has been up since. Planners generate the fault only in worlds with guests
 // as servers, and not if the fault model has a least downtime.
+//
+// A Compose service is sent its stop_signal, and without a Grace it has its stop_grace_period. Healing does not cut that
+// short: the service starts again once it has ended.
 type Terminate struct {
 	Target Target
 	Grace  time.Duration
@@ -24,10 +30,31 @@ type Terminate struct {
 // defaultGrace is that of Kubernetes.
 const defaultGrace = 30 * time.Second
 
+// stopOf says how a node is stopped, and whether it is a Compose service.
+func stopOf(w *sim.World, id sim.NodeID) (stop startup.Stop, isService bool) {
+	if stop, ok := w.Internals().State().Stops[uint32(id)]; ok {
+		return stop, true
+	}
+	return startup.Stop{Signal: 15, Name: "SIGTERM", Grace: defaultGrace}, false
+}
+
 func (Terminate) Kind() Kind       { return "terminate" }
 func (f Terminate) String() string { return spell(f) }
-func (f Terminate) tells() string {
-	return people(f.Target.Known()) + verb(f.Target, " is", " are") + " sent SIGTERM"
+func (f Terminate) tells() string  { return f.tellsOf("SIGTERM") }
+
+func (f Terminate) tellsOf(signal string) string {
+	return people(f.Target.Known()) + verb(f.Target, " is", " are") + " sent " + signal
+}
+
+// tellsIn names the signals that the victims get in a world.
+func (f Terminate) tellsIn(w *sim.World) string {
+	var signals []string
+	for _, id := range f.Target.Known() {
+		if stop, _ := stopOf(w, id); !slices.Contains(signals, stop.Name) {
+			signals = append(signals, stop.Name)
+		}
+	}
+	return f.tellsOf(cmp.Or(strings.Join(signals, " and "), "SIGTERM"))
 }
 
 func (f Terminate) Fields(v Fields) Fault {
@@ -55,21 +82,35 @@ func (f Terminate) Apply(s *Stage) func() {
 	})
 }
 
-// terminate asks a process to end, and kills it after a grace period, or when kill is called.
-func (s *Stage) terminate(id sim.NodeID, grace time.Duration) (kill func()) {
+// terminate asks a process to end, and kills it after a grace period, or when heal is called. A Compose service
+// keeps its grace period, and starts again after it.
+func (s *Stage) terminate(id sim.NodeID, grace time.Duration) (heal func()) {
 	w := s.World
-	if p, ok := w.Node(id).(guests.Process); !ok || !p.Terminate() {
+	stop, isService := stopOf(w, id)
+	if p, ok := w.Node(id).(guests.Process); !ok || !p.Terminate(stop.Signal) {
 		w.Terminate(id)
 		return func() {}
 	}
-	inc := w.Incarnation(id)
-	kill = func() {
-		if w.Incarnation(id) == inc {
-			w.Terminate(id)
+	inc, machine := w.Incarnation(id), w.Internals().Guest(uint32(id))
+	lives := func() bool { return w.Up(id) && w.Incarnation(id) == inc }
+	kill := func() {
+		if !lives() {
+			return
+		}
+		w.Terminate(id)
+		if machine.Overstays {
+			w.Restart(id)
 		}
 	}
-	w.After(sim.Time(cmp.Or(grace, defaultGrace)), func(*sim.World) { kill() })
-	return kill
+	w.After(sim.Time(cmp.Or(grace, stop.Grace)), func(*sim.World) { kill() })
+	if !isService {
+		return kill
+	}
+	return func() {
+		if lives() {
+			machine.Overstays = true
+		}
+	}
 }
 
 func (f Terminate) stops() Target { return f.Target }
@@ -83,10 +124,10 @@ func (Terminate) Within(m Model) error {
 
 func (Terminate) Weaker() []Fault { return nil }
 
-// draw sometimes kills the process in the middle of its shutdown.
+// draw sometimes kills the process in the middle of its shutdown, unless the grace periods are those of a Compose file.
 func (Terminate) draw(d *dice) Fault {
 	f := Terminate{Target: d.aim(4, 2)}
-	if _, most := d.model.lengths(); d.below("impatient", 4) == 3 {
+	if _, most := d.model.lengths(); d.below("impatient", 4) == 3 && !d.services {
 		f.Grace = max(grain, d.round(d.span("grace", most/64)))
 	}
 	return f

@@ -37,6 +37,17 @@ type Machine struct {
 	Boots    []time.Duration // in virtual time
 	Exits    []Exit          // the failures after which a supervisor has restarted it, since it last exited with status 0
 	Ended    evidence.Exit   // how its latest process has; zero: none has
+
+	// Of a Compose service.
+	Completed bool // it is a job that has exited with status 0, and stays down
+	Overstays bool // the fault that stops it has healed, so it starts again as soon as it has ended
+	Retries   Retries
+}
+
+// Retries counts how often in a row a supervisor has restarted a guest.
+type Retries struct {
+	Count int
+	As    uint32 // the incarnation that the latest restart begins
 }
 
 // Booted is when the machine last did; 0 if it never has.
@@ -80,8 +91,8 @@ type Process interface {
 	// Listens reports whether it has a TCP port open.
 	Listens() bool
 
-	// Terminate sends SIGTERM, after which an exit is no failure. It reports false if the program takes no signals.
-	Terminate() bool
+	// Terminate sends a signal, after which an exit is no failure. It reports false if the program takes no signals.
+	Terminate(signal int) bool
 
 	OpenOperations() []int
 	StackOf(operation int) string

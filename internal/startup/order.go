@@ -1,5 +1,7 @@
 package startup
 
+import "time"
+
 // A Service is a part of a world that starts once others are ready, as with depends_on in a Compose file. One that has
 // neither servers nor a job only delays the clients.
 type Service struct {
@@ -7,12 +9,15 @@ type Service struct {
 	Servers []uint32
 	Needs   []Need
 
-	Job     any  // a func() sim.Node, which runs to its end as the setup client; may be nil
-	Repeats bool // the job runs again if it fails
+	Patience time.Duration // for its servers to become healthy, if that is longer than usual
+
+	Job      any // a func() sim.Node, which runs to its end as the setup client; may be nil
+	Attempts int // that the job gets to succeed; 0: as many as time allows
 }
 
 // A Need is a service that must have started. If that is a job, it must have succeeded.
 type Need struct {
 	Service int  // its index in State.Order
 	Healthy bool // its servers must have had 1 in the view field "ready"
+	Checked bool // and in the field "healthy"
 }

@@ -12,6 +12,8 @@ const LeastAge = 65 * time.Second
 
 // A State is how far a world has started.
 type State struct {
+	Semantics int // of the plan, for a world's build function; 0: the current ones
+
 	Holding bool   // the clients of the workload do not boot, and faults are not scheduled
 	Client  uint32 // the sim.NodeID of the setup client; 0: there is none
 	Fatal   string // the reason that it gave when it last ended itself
@@ -27,9 +29,22 @@ type State struct {
 
 	Commands Commands // a world's build function sets them
 
+	// Stops says, by node, how services are stopped. A world's build function sets it.
+	Stops map[uint32]Stop
+
 	Boots Boots // that the faults of the run may cause
 
 	// Schedule schedules the faults that were installed while Holding was set. It moves them by a delay, and
 	// none begins before now.
 	Schedule func(delay time.Duration)
+}
+
+// Before reports whether the run has earlier semantics than some.
+func (s *State) Before(semantics int) bool { return s.Semantics != 0 && s.Semantics < semantics }
+
+// A Stop is how Docker stops a container: it sends a signal, and kills the process only when the grace period is over.
+type Stop struct {
+	Signal int
+	Name   string // of the signal
+	Grace  time.Duration
 }

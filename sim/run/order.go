@@ -25,19 +25,20 @@ type order struct {
 	services []startup.Service
 	started  []bool
 	healthy  map[uint32]bool // the servers that have been so
+	checked  map[uint32]bool // likewise, for startup.Need.Checked
 }
 
 // startInOrder starts each service once those that it needs are ready. It reports whether the run goes on.
 func (t *Trial) startInOrder() bool {
 	w, world := t.world, t.world.Internals()
 	services := world.State().Order
-	o := order{w: w, services: services, started: make([]bool, len(services)), healthy: map[uint32]bool{}}
+	o := order{w: w, services: services, started: make([]bool, len(services)), healthy: map[uint32]bool{}, checked: map[uint32]bool{}}
 	if len(services) == 0 {
 		return true
 	}
-	for limit := w.Now() + setupRetries; slices.Contains(o.started, false); {
+	for since := w.Now(); slices.Contains(o.started, false); {
 		i := o.next()
-		if i < 0 && w.Now() >= limit {
+		if i < 0 && w.Now() >= since+o.patience() {
 			t.reportUnhealthy(&o)
 			return false
 		}
@@ -50,11 +51,11 @@ func (t *Trial) startInOrder() bool {
 		for _, id := range services[i].Servers {
 			world.StartServer(id)
 		}
-		if job, _ := services[i].Job.(func() sim.Node); job != nil && !t.runSetup(job, services[i].Repeats) {
+		if job, _ := services[i].Job.(func() sim.Node); job != nil && !t.runSetup(job, services[i].Attempts) {
 			return false
 		}
 		o.started[i] = true
-		limit = w.Now() + setupRetries
+		since = w.Now()
 	}
 	t.Find(checker.Result{Property: SetupProperty, Verdict: checker.Holds})
 	return true
@@ -80,6 +81,19 @@ func (o *order) next() int {
 	return job
 }
 
+// patience is the longest that a service may take for which another waits.
+func (o *order) patience() sim.Time {
+	longest := setupRetries
+	for _, s := range o.services {
+		for _, need := range s.Needs {
+			if o.started[need.Service] && !o.met(need) {
+				longest = max(longest, sim.Time(o.services[need.Service].Patience))
+			}
+		}
+	}
+	return longest
+}
+
 // unmet is the first need for which a service still waits, or nil.
 func (o *order) unmet(service int) *startup.Need {
 	needs := o.services[service].Needs
@@ -92,15 +106,25 @@ func (o *order) unmet(service int) *startup.Need {
 }
 
 func (o *order) met(need startup.Need) bool {
-	lags := func(id uint32) bool { return !o.isHealthy(id) && (need.Healthy || !o.hadHeadStart(id)) }
-	return o.started[need.Service] && !slices.ContainsFunc(o.services[need.Service].Servers, lags)
+	return o.started[need.Service] && o.lagging(need) < 0
 }
 
-func (o *order) isHealthy(id uint32) bool {
-	if !o.healthy[id] && o.w.Up(sim.NodeID(id)) {
-		o.healthy[id] = o.w.PeekAt(sim.NodeID(id), "ready").Int == 1
+// lagging is the index of the first server that does not meet a need, or -1.
+func (o *order) lagging(need startup.Need) int {
+	return slices.IndexFunc(o.services[need.Service].Servers, func(id uint32) bool {
+		if need.Checked && !o.hasShown(id, "healthy", o.checked) {
+			return true
+		}
+		return !o.hasShown(id, "ready", o.healthy) && (need.Healthy || !o.hadHeadStart(id))
+	})
+}
+
+// hasShown reports whether a server has had 1 in a field of its view, and remembers that.
+func (o *order) hasShown(id uint32, field string, seen map[uint32]bool) bool {
+	if !seen[id] && o.w.Up(sim.NodeID(id)) {
+		seen[id] = o.w.PeekAt(sim.NodeID(id), field).Int == 1
 	}
-	return o.healthy[id]
+	return seen[id]
 }
 
 func (o *order) hadHeadStart(id uint32) bool {
@@ -116,10 +140,9 @@ func (t *Trial) reportUnhealthy(o *order) {
 		if o.started[i] || need == nil || !o.started[need.Service] {
 			continue
 		}
-		servers := o.services[need.Service].Servers
-		id := sim.NodeID(servers[slices.IndexFunc(servers, func(id uint32) bool { return !o.healthy[id] })])
+		id := sim.NodeID(o.services[need.Service].Servers[o.lagging(*need)])
 		v.Nodes = []sim.NodeID{id}
-		v.Detail = fmt.Sprintf("%s waits for %v, which has not become healthy in %v, without any fault", s.Name, id, time.Duration(setupRetries))
+		v.Detail = fmt.Sprintf("%s waits for %v, which has not become healthy in %v, without any fault", s.Name, id, time.Duration(o.patience()))
 		v.Evidence = evidence.Symptomf("%s waits for %v, which has not become healthy in …, without any fault", s.Name, id)
 		if o.w.Up(id) && o.w.PeekAt(id, "health").Text != "" {
 			v.Detail += "; its health check ends with " + o.w.PeekAt(id, "health").Text

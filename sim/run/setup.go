@@ -21,8 +21,8 @@ const (
 	setupRetries    = sim.Time(2 * time.Minute)        // no attempt begins later
 )
 
-// runSetup runs a setup client until it succeeds, or only once, and reports whether it has.
-func (t *Trial) runSetup(build func() sim.Node, repeats bool) bool {
+// runSetup runs a setup client until it succeeds, and reports whether it has. most limits its attempts, unless it is 0.
+func (t *Trial) runSetup(build func() sim.Node, most int) bool {
 	w, world := t.world, t.world.Internals()
 	lastAttempt := w.Now() + setupRetries
 	var latest, earlier failedAttempt // the latest failure, and the latest that differs from it
@@ -42,7 +42,7 @@ func (t *Trial) runSetup(build func() sim.Node, repeats bool) bool {
 			earlier = latest
 		}
 		latest = failure
-		if !repeats || !w.ClientsDone() || w.Now() >= lastAttempt {
+		if attempts == most || !w.ClientsDone() || w.Now() >= lastAttempt {
 			t.reportSetup(attempts, latest, earlier)
 			return false
 		}

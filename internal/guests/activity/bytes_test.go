@@ -272,7 +272,7 @@ func TestReplyBeforeTheDisk(t *testing.T) {
 		want          []string
 	}{
 		"unwritten": {nil, nil, kill, []string{"commit (the reply arrives: COMMIT; n2 replied before any write to its disk, and is killed 3ms later)",
-			"n2 is killed at the end of its grace period (9ms after SIGTERM", "SET synchronous_commit = off"}},
+			"n2 is killed at the end of its grace period (9ms after the signal", "SET synchronous_commit = off"}},
 		"unsynced":         {write, nil, crash, []string{`n2 replied before its write to "wal" was synced, and crashes 3ms later`, "!grace"}},
 		"written too late": {nil, write, crash, []string{"n2 replied before any write to its disk, and crashes"}},
 		"an earlier sync":  {[]sim.Kind{sim.KindWrite, sim.KindSynced}, nil, crash, []string{`before its write to "wal" was synced`}},

@@ -18,7 +18,7 @@ func stopsOf(t *sim.Trace, end uint64) (stops []*Event) {
 		case r.Kind == sim.KindHalt && !s.teething(r):
 			stops = append(stops, &Event{Record: r, Content: r.Text})
 		case r.Kind == sim.KindCrash && sigterm(t, r) != nil:
-			note := fmt.Sprintf("%v after SIGTERM; it loses what it has not written", between(sigterm(t, r), r))
+			note := fmt.Sprintf("%v after the signal; it loses what it has not written", between(sigterm(t, r), r))
 			stops = append(stops, &Event{Record: r, Content: "is killed at the end of its grace period", note: note})
 		}
 	}

@@ -1,6 +1,8 @@
 // Package container lets simctl run a native program as Compose runs a service, without adding names to package guest.
 package container
 
+import "time"
+
 // Options are what a service has beyond a guest.Program. Its arguments, variables and files have no placeholders.
 type Options struct {
 	Name     string // for messages
@@ -26,7 +28,34 @@ type Options struct {
 
 	// Operation, if set, has each incarnation count as one operation with this input, which succeeds with exit status 0.
 	Operation any
+
+	Rules Rules
 }
+
+// Rules apply from semantics 3 on. Earlier runs have the zero Rules.
+type Rules struct {
+	Restart  Policy // in place of guest.Program.Restart, which still gives the delay
+	Attempts int    // that OnFailure makes in a row; 0: no limit
+	MayEnd   bool   // exit status 0 is no failure if the program has opened no port, or has OnFailure
+
+	// Health is like Options.Health, for a server whose log says when it is ready. It sets the view field "healthy".
+	Health        []string
+	HealthTimeout time.Duration // of one try of either; 0: 30 seconds
+
+	Args  []string          // go before the program's own
+	Env   []string          // are added
+	Files map[string]string // are added, or replace others
+}
+
+// A Policy says after which exits a service starts again.
+type Policy string
+
+// The policies, as Compose spells them. The zero Policy leaves it to the program.
+const (
+	Never     Policy = "no"
+	OnFailure Policy = "on-failure"
+	Always    Policy = "always"
+)
 
 // A Bind shows a real file or folder in the node, for reading.
 type Bind struct{ Source, Target string }

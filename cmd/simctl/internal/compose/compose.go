@@ -7,7 +7,6 @@ import (
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/internal/guests"
-	"distsim/internal/startup"
 	"distsim/sim"
 	"distsim/sim/simtest"
 )
@@ -45,9 +44,8 @@ func Open(p *project.Project) (*Test, error) {
 			cfg = cfg.Protect(n.id)
 		}
 	}
-	order := orderOf(p, nodes)
 	return &Test{Config: cfg, Notes: notes, Build: func(w *sim.World) {
-		build(w, nodes, order, newScheduler(w, templates, p.Check == ""))
+		build(w, p, nodes, newScheduler(w, templates, p.Check == ""))
 	}}, nil
 }
 
@@ -71,7 +69,7 @@ func prepare(p *project.Project, nodes []node, i int) (err error) {
 }
 
 // build fills a world.
-func build(w *sim.World, nodes []node, order []startup.Service, commands *scheduler) {
+func build(w *sim.World, p *project.Project, nodes []node, commands *scheduler) {
 	world := w.Internals()
 	for _, n := range nodes {
 		switch {
@@ -87,9 +85,12 @@ func build(w *sim.World, nodes []node, order []startup.Service, commands *schedu
 		world.Name(uint32(n.id), n.label())
 	}
 	state := world.State()
-	state.Order = order
+	state.Order = orderOf(p, nodes, state.Before(3))
+	if !state.Before(3) {
+		state.Stops = stopsOf(nodes)
+	}
 	state.Held = slices.Clone(state.Commands.Nodes)
-	for _, s := range order {
+	for _, s := range state.Order {
 		if len(s.Needs) > 0 {
 			state.Held = slices.Concat(state.Held, s.Servers)
 		}

@@ -5,8 +5,11 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/internal/guests/container"
+	"distsim/internal/startup"
 	"distsim/sim"
 	"distsim/sim/guest"
 )
@@ -15,6 +18,7 @@ import (
 type node struct {
 	service *project.Service
 	name    string     // web, or web-2
+	replica int        // from 1
 	id      sim.NodeID // 0 for a setup job and the audit, which the runner adds
 	build   func() sim.Node
 
@@ -27,7 +31,7 @@ func nodesOf(p *project.Project) (nodes []node) {
 	for i := range p.Services {
 		s := &p.Services[i]
 		for replica := 1; replica <= s.Replicas; replica++ {
-			n := node{service: s, name: s.Name}
+			n := node{service: s, name: s.Name, replica: replica}
 			if s.Replicas > 1 {
 				n.name = fmt.Sprint(s.Name, "-", replica)
 			}
@@ -56,9 +60,22 @@ func (n *node) label() string {
 
 func (n *node) hostname() string { return cmp.Or(n.service.Hostname, n.name) }
 
-// hostFiles resolve the names of all nodes for the one at an index. The name of a service has the addresses of all its
+// names are those under which the others reach a node.
+func (n *node) names() []string {
+	return slices.Compact(slices.Concat([]string{n.hostname(), n.name, n.service.Name}, n.service.Aliases))
+}
+
+// allNames adds that of its container.
+func (n *node) allNames() []string {
+	if prefix := n.service.Since3.Container; prefix != "" {
+		return append(n.names(), fmt.Sprint(prefix, n.replica))
+	}
+	return n.names()
+}
+
+// hostsOf is the /etc/hosts of the node at an index. The name of a service has the addresses of all its
 // replicas, and each node gets them in another order, as from Docker's DNS.
-func hostFiles(nodes []node, self int) map[string]string {
+func hostsOf(nodes []node, self int, namesOf func(*node) []string) string {
 	var hosts strings.Builder
 	hosts.WriteString("127.0.0.1 localhost\n")
 	if n := &nodes[self]; n.id == 0 {
@@ -68,10 +85,25 @@ func hostFiles(nodes []node, self int) map[string]string {
 		replicas := nodes[first].service.Replicas
 		for i := range replicas {
 			if n := &nodes[first+(self+i)%replicas]; n.id != 0 {
-				names := slices.Concat([]string{n.hostname(), n.name, n.service.Name}, n.service.Aliases)
-				fmt.Fprintln(&hosts, guest.Program{}.Internals().Address(uint32(n.id)), strings.Join(slices.Compact(names), " "))
+				fmt.Fprintln(&hosts, guest.Program{}.Internals().Address(uint32(n.id)), strings.Join(namesOf(n), " "))
 			}
 		}
 	}
-	return map[string]string{"/etc/hosts": hosts.String(), "/etc/host.conf": "multi on\n"}
+	return hosts.String()
+}
+
+// stopsOf has the signal and the grace period of each server and client.
+func stopsOf(nodes []node) map[uint32]startup.Stop {
+	const defaultGrace = 10 * time.Second
+	stops := map[uint32]startup.Stop{}
+	for _, n := range nodes {
+		signal := container.SIGTERM
+		if n.service.Image == project.Postgres {
+			signal = container.SIGINT // the STOPSIGNAL of its image
+		}
+		settings := n.service.Since3
+		signal = cmp.Or(settings.StopSignal, signal)
+		stops[uint32(n.id)] = startup.Stop{Signal: signal, Name: container.SignalName(signal), Grace: cmp.Or(settings.StopGrace, defaultGrace)}
+	}
+	return stops
 }

@@ -18,15 +18,21 @@ import (
 
 const restartDelay = time.Second
 
+const hostsFile = "/etc/hosts"
+
 // imageFolders are writable in most images.
 var imageFolders = []string{"/var/log", "/var/run", "/var/tmp"}
 
 // program returns the build function of a node. Like guest.Program.Node, it may panic.
 func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error) {
 	s := n.service
-	options := container.Options{Name: s.Name, Hostname: n.hostname(), Binds: bindsOf(s)}
-	files := hostFiles(nodes, slices.IndexFunc(nodes, func(other node) bool { return other.name == n.name }))
+	options := container.Options{Name: s.Name, Hostname: n.hostname(), Binds: bindsOf(s), Rules: rulesOf(s)}
+	self := slices.IndexFunc(nodes, func(other node) bool { return other.name == n.name })
+	files := map[string]string{hostsFile: hostsOf(nodes, self, (*node).names), "/etc/host.conf": "multi on\n"}
 	maps.Copy(files, s.Files)
+	if _, replaced := s.Files[hostsFile]; !replaced {
+		options.Rules.Files[hostsFile] = hostsOf(nodes, self, (*node).allNames)
+	}
 	if s.Image != "" {
 		return installedServer(p, s, options, files)
 	}
@@ -58,6 +64,14 @@ func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error
 		program.Restart = restartDelay
 	}
 	return program.Internals().InContainer(options).Node(command[1:]...), nil
+}
+
+func rulesOf(s *project.Service) container.Rules {
+	settings := s.Since3
+	return container.Rules{
+		Restart: settings.Policy, Attempts: settings.Attempts, MayEnd: s.Role == project.Server && s.Image == "" && !settings.StaysUp,
+		HealthTimeout: settings.HealthTimeout, Files: map[string]string{},
+	}
 }
 
 func bindsOf(s *project.Service) (binds []container.Bind) {

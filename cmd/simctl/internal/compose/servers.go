@@ -25,6 +25,14 @@ func installedServer(p *project.Project, s *project.Service, options container.O
 	if s.Image == project.Postgres {
 		server, args = postgres(server, s), s.Command
 	}
+	if s.Health != nil && healthIsAwaited(p, s.Name) {
+		path, _ := lookUp(s.Env, "PATH")
+		path = filepath.Dir(server.Program.Internals().Executable()) + ":" + cmp.Or(path, "/usr/local/bin:/usr/bin:/bin")
+		options.Rules.Health = append([]string{"env", "PATH=" + path}, s.Health...)
+	}
+	if s.Image == project.Postgres {
+		addSockets(&options.Rules, args)
+	}
 	maps.Copy(server.Files, files)
 	server.Env = s.Env
 	server.IPv6 = p.IPv6
@@ -38,6 +46,27 @@ func redisArguments(args []string) []string {
 		return args
 	}
 	return append([]string{"--include"}, args...)
+}
+
+// socketFolders are where builds of PostgreSQL and of its clients have their Unix socket by default.
+var socketFolders = []string{"/var/run/postgresql", "/tmp"}
+
+// addSockets gives PostgreSQL the Unix socket that it has in its image, if a health check or its own configuration file may need that.
+func addSockets(rules *container.Rules, args []string) {
+	ownFile := slices.ContainsFunc(args, func(arg string) bool {
+		return strings.Contains(arg, "config_file=") || strings.Contains(arg, "config-file=")
+	})
+	switch {
+	case ownFile:
+		rules.Args = []string{"-c", "data_directory=/data"}
+	case rules.Health != nil:
+		rules.Args = []string{"-c", "unix_socket_directories=" + strings.Join(socketFolders, ",")}
+	default:
+		return
+	}
+	for _, folder := range socketFolders { // like postmaster.pid, a lock file that a power loss has emptied would keep it from starting
+		rules.Files[folder+"/.s.PGSQL.5432.lock"] = "100\n"
+	}
 }
 
 // initFolder is where the image of PostgreSQL looks for the scripts that prepare a new database.

@@ -28,10 +28,11 @@ import (
 // composeTest is the test of a Compose project. Its plans have parameters that name the project.
 type composeTest struct {
 	scenario
-	plan   string         // the file that names it; "": the user does
-	expect *faults.Expect // of that plan; may be nil
-	source source
-	digest string // of the project
+	plan    string         // the file that names it; "": the user does
+	expect  *faults.Expect // of that plan; may be nil
+	source  source
+	digest  string // of the project
+	before3 string // that for a run with earlier semantics
 
 	hunt.Test // once it is open; its runs know no project
 }
@@ -104,7 +105,9 @@ func (k *composeTest) start(context.Context) error {
 	if k.s.Probed() {
 		return errors.New("--lines: only Go code has probes; leave it out, and the explanation quotes the services' log lines")
 	}
-	p, err := k.load(func(p *project.Project) bool { return k.expect != nil && k.expect.Files[projectFile] == digestOf(p) })
+	p, err := k.load(func(p *project.Project) bool {
+		return k.expect != nil && slices.Contains([]string{digestOf(p), digestBefore3(p)}, k.expect.Files[projectFile])
+	})
 	if err != nil {
 		return err
 	}
@@ -123,6 +126,7 @@ func (k *composeTest) load(asRecorded func(*project.Project) bool) (*project.Pro
 		return nil, err
 	}
 	k.source, k.digest = source{p.Files, p.Profiles, p.Variables}, digestOf(p)
+	k.before3 = digestBefore3(p)
 	file := mainFile(p.Files)
 	k.s.Label, k.s.Title, k.s.Project = file, file, k.source.params()
 	k.s.Name = strings.TrimSuffix(filepath.Base(file), filepath.Ext(file))
@@ -176,6 +180,16 @@ func digestOf(p *project.Project) string {
 	return fmt.Sprintf("%.8x", sha256.Sum256(data))
 }
 
+// digestBefore3 leaves out what runs with earlier semantics ignore, so that their plans still match the project.
+func digestBefore3(p *project.Project) string {
+	earlier := *p
+	earlier.Services = slices.Clone(p.Services)
+	for i := range earlier.Services {
+		earlier.Services[i].Since3 = project.Since3{}
+	}
+	return digestOf(&earlier)
+}
+
 // run hides the parameters of the project from the runner, and enters the project in the result.
 func (k *composeTest) run(by func(faults.Plan, run.Options) (*run.Result, error), plan faults.Plan, o run.Options) (*run.Result, error) {
 	plan.Params = slices.DeleteFunc(slices.Clone(plan.Params), func(p faults.Param) bool { return NamesProject(p.Name) })
@@ -189,6 +203,9 @@ func (k *composeTest) run(by func(faults.Plan, run.Options) (*run.Result, error)
 	}
 	r.Plan.Params = append(params, r.Plan.Params...)
 	files := map[string]string{projectFile: k.digest}
+	if r.Plan.Semantics < 3 {
+		files[projectFile] = k.before3
+	}
 	maps.Copy(files, r.Files)
 	r.Files = files
 	return r, nil

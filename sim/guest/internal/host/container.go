@@ -1,6 +1,7 @@
 package host
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -14,7 +15,7 @@ import (
 
 // healthLoop repeats its arguments until they succeed. Computing takes no virtual time, so the first try seldom fails.
 const healthLoop = `sleep 0.1
-set -- timeout 30 "$@"
+set -- timeout %v "$@"
 pauses="0.2 0.5 1 2 5 10"
 while :; do
 	output=$("$@" 2>&1)
@@ -25,7 +26,7 @@ while :; do
 	fi
 	echo "distsim: the health check fails: status $status${output:+, }${output##*
 }"
-	sleep ${pauses%% *}
+	sleep ${pauses%%%% *}
 	pauses=${pauses#* }
 done`
 
@@ -33,20 +34,38 @@ done`
 func (s Spec) InContainer(c *container.Options) Spec {
 	s.Container = c
 	s.Expand = nil
-	if c.Health != nil { // a line of the check may follow an unfinished one of the program
+	field := "ready"
+	if c.Rules.Health != nil {
+		field = "healthy"
+	}
+	if c.Health != nil || c.Rules.Health != nil { // a line of the check may follow an unfinished one of the program
 		s.Patterns = append(slices.Clip(s.Patterns),
-			Pattern{Match: regexp.MustCompile(`distsim: the health check succeeds$`), Set: map[string]string{"ready": "1"}},
+			Pattern{Match: regexp.MustCompile(`distsim: the health check succeeds$`), Set: map[string]string{field: "1"}},
 			Pattern{Match: regexp.MustCompile(`distsim: the health check fails: (?P<health>.*)`)})
 	}
 	return s
 }
 
+// rules are those that apply to an incarnation.
+func (s Spec) rules(in Incarnation) container.Rules {
+	if s.Container == nil || in.Before3 {
+		return container.Rules{}
+	}
+	return s.Container.Rules
+}
+
 // healthCheck is the command that runs beside the program of an incarnation; nil: none.
 func (s Spec) healthCheck(in Incarnation) []string {
-	if s.Container == nil || s.Container.Health == nil || !in.SettingUp {
+	if s.Container == nil || !in.SettingUp {
 		return nil
 	}
-	return append([]string{"/bin/sh", "-c", healthLoop, "health-check"}, s.Container.Health...)
+	rules := s.rules(in)
+	check := slices.Concat(s.Container.Health, rules.Health) // it has at most one
+	if len(check) == 0 {
+		return nil
+	}
+	loop := fmt.Sprintf(healthLoop, cmp.Or(rules.HealthTimeout, 30*time.Second).Seconds())
+	return append([]string{"/bin/sh", "-c", loop, "health-check"}, check...)
 }
 
 func (n *node) hostname() string {

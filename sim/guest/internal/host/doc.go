@@ -22,6 +22,7 @@
 //	start.go    compiles and starts a process, and attaches a debugger
 //	account.go  counts its work, and limits its CPU time
 //	end.go      SIGTERM, exits, crashes and hangs
+//	policy.go   whether a service starts again after an exit
 //	trouble.go  tells trouble of the real machine from a failure of the program
 //	stack.go    tidies the stacks of a crash
 //	race.go     reads a report of the race detector

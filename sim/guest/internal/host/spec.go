@@ -68,5 +68,6 @@ type Incarnation struct {
 	Legacy bool // the run has semantics 1
 
 	OldSystem bool // Legacy, or Spec.OldSystem
+	Before3   bool // likewise, for semantics 1 and 2
 	SettingUp bool // the run is in its setup phase
 }

@@ -51,12 +51,13 @@ func runWhenReady(system run.System, test Test, opt run.Options) (*run.Result, *
 	}
 }
 
-// noteListener lists a server that listens before the clients have booted.
+// noteListener lists a server that listens, or a job that completes, before the clients have booted.
 func noteListener(startup *run.Startup, w *sim.World, id sim.NodeID) {
 	if !id.IsServer() || !w.Internals().State().Holding || slices.Contains(startup.Servers, id) {
 		return
 	}
-	if p, ok := w.Node(id).(guests.Process); ok && p.Listens() {
+	p, up := w.Node(id).(guests.Process)
+	if m := w.Internals().Guest(uint32(id)); up && p.Listens() || m != nil && m.Completed {
 		startup.Servers = append(startup.Servers, id)
 	}
 }

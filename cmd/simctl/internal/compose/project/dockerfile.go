@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/guests/container"
 	"distsim/internal/lazyregexp"
 )
 
@@ -19,6 +20,7 @@ type stage struct {
 	entrypoint []string
 	command    []string
 	dir        string
+	stopSignal string
 	env        map[string]string
 	copies     []Bind // folders of the build context, and where the image has them
 }
@@ -110,6 +112,8 @@ func parseDockerfile(text, target string, buildArgs map[string]string) stage {
 			maps.Copy(variables, current.env)
 		case "WORKDIR":
 			current.dir = current.absolute(strings.Trim(expanded, `"'`))
+		case "STOPSIGNAL":
+			current.stopSignal = strings.Trim(expanded, `"'`)
 		case "COPY", "ADD":
 			current.copy(strings.Fields(expanded), stages)
 		case "CMD":
@@ -211,11 +215,20 @@ func (s *service) lostEnv(image stage) []string {
 var forTools = lazyregexp.New(`^(PATH|HOME|VIRTUAL_ENV|JAVA_HOME|USER|GOPATH|GOCACHE|GOMODCACHE|GOOS|GOARCH|CGO_ENABLED|DEBIAN_FRONTEND|PYTHONUNBUFFERED|PYTHONDONTWRITEBYTECODE|` +
 	`(PIP|POETRY|UV|NPM|PNPM|YARN|CARGO|RUSTUP)_\w+|\w+_(VERSION|SHA256))$`)
 
+// lostSignal reports whether only the Dockerfile names another signal than the default.
+func (s *service) lostSignal(image stage) bool {
+	signal := container.ParseSignal(image.stopSignal)
+	return s.config.StopSignal == "" && signal != 0 && signal != container.SIGTERM
+}
+
 // noteDockerfile says what the image would add to the service's command.
 func (s *service) noteDockerfile() {
 	image := s.dockerfile()
 	if len(image.entrypoint) > 0 && s.config.Entrypoint == nil {
 		s.note("build", "the Dockerfile's ENTRYPOINT is not run; set entrypoint, to [] if it is not needed")
+	}
+	if s.lostSignal(image) {
+		s.note("build", "the Dockerfile's STOPSIGNAL is not read; set stop_signal: %s", image.stopSignal)
 	}
 	if lost := s.lostEnv(image); len(lost) > 0 {
 		s.note("build", "the Dockerfile's ENV is not read; set %s in environment", strings.Join(lost, ", "))

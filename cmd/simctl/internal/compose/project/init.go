@@ -334,6 +334,9 @@ func (d *drafter) draftBuild(s *service) {
 	if dir := s.guessWorkingDir(); dir != cmp.Or(s.config.WorkingDir, ".") {
 		d.add(s.Name, "working_dir: "+quote(dir), "")
 	}
+	if s.lostSignal(image) {
+		d.add(s.Name, "stop_signal: "+quote(image.stopSignal), "From the Dockerfile's STOPSIGNAL.")
+	}
 	for _, name := range s.lostEnv(image) {
 		value := s.translate(image, image.env[name])
 		d.add(s.Name, fmt.Sprintf("environment:\n  %s: %s", quote(name), quote(value)), "From the Dockerfile's ENV.")

@@ -39,9 +39,8 @@ var rules = []rule{
 	{"include.[]", "path env_file project_directory", honoured, ""},
 
 	{"services.*", "build command configs container_name depends_on deploy entrypoint env_file environment extends healthcheck " +
-		"hostname image links networks profiles restart scale secrets volumes working_dir x-sim", honoured, ""},
-	{"services.*", "annotations attach develop expose init label_file labels logging platform ports pull_policy pull_refresh_after " +
-		"stop_grace_period stop_signal", ignored, ""},
+		"hostname image links networks profiles restart scale secrets stop_grace_period stop_signal volumes working_dir x-sim", honoured, ""},
+	{"services.*", "annotations attach develop expose init label_file labels logging platform ports pull_policy pull_refresh_after", ignored, ""},
 	{"services.*", "blkio_config cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares cpus cpuset " +
 		"mem_limit mem_reservation mem_swappiness memswap_limit oom_kill_disable oom_score_adj pids_limit shm_size storage_opt ulimits",
 		noted, "limits on resources are not simulated"},
@@ -72,12 +71,12 @@ var rules = []rule{
 	{"services.*.deploy", "labels placement rollback_config update_config", ignored, ""},
 	{"services.*.deploy", "resources", noted, "limits on resources are not simulated"},
 	{"services.*.deploy", "endpoint_mode mode", noted, "a service has as many nodes as replicas, each with its own address"},
-	{"services.*.deploy.restart_policy", "condition", honoured, ""},
-	{"services.*.deploy.restart_policy", "delay max_attempts window", noted, "a server restarts after a second, however often it exits"},
+	{"services.*.deploy.restart_policy", "condition max_attempts", honoured, ""},
+	{"services.*.deploy.restart_policy", "delay window", ignored, ""}, // as by Compose; only Swarm has them
 	{"services.*.env_file.[]", "path format required", honoured, ""},
 	{"services.*.extends", "file service", honoured, ""},
-	{"services.*.healthcheck", "disable test", honoured, ""},
-	{"services.*.healthcheck", "interval retries start_interval start_period timeout", ignored, ""},
+	{"services.*.healthcheck", "disable interval retries start_period test timeout", honoured, ""},
+	{"services.*.healthcheck", "start_interval", ignored, ""},
 	{"services.*.networks.*", "aliases", honoured, ""},
 	{"services.*.networks.*", "driver_opts gw_priority interface_name priority", ignored, ""},
 	{"services.*.networks.*", "use_service_name_alias", noted, "a service is always reached by its name"},

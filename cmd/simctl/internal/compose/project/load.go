@@ -52,10 +52,11 @@ type input struct {
 // A reader makes a Project of the input and one set of variables.
 type reader struct {
 	*input
-	lookup lookup
-	name   string // of the project
-	budget budget
-	bases  int
+	lookup  lookup
+	name    string // of the project
+	isNamed bool   // by a file, and not after its folder
+	budget  budget
+	bases   int
 
 	used   map[string]string // the variables that were read
 	unset  map[string]place  // those that were missing, and had no default

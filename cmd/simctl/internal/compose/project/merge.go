@@ -131,7 +131,7 @@ func (s source) prepare(document *yaml.Node) ([]types.ConfigFile, error) {
 		document = s.extended(document)
 	} else if name := child(document, "name"); name != nil && s.depth == 0 {
 		text, _ := s.interpolate(name.Value, s.variables, place{s.file, name.Line}) // resolve reports the error
-		s.name = loader.NormalizeProjectName(text)
+		s.name, s.isNamed = loader.NormalizeProjectName(text), true
 	}
 	root, err := s.resolve(document, nil)
 	if err != nil {

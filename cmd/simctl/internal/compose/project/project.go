@@ -12,6 +12,7 @@
 //	xsim.go        the keys of x-sim
 //	version.go     the version of x-sim
 //	service.go     one service
+//	lifecycle.go   its health check, and how it is stopped and restarted
 //	image.go       the images that stand for installed servers
 //	mounts.go      volumes, secrets and configs
 //	relations.go   what holds between services
@@ -24,6 +25,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/guests/container"
 )
 
 // SimFile is merged over the default files.
@@ -89,7 +91,7 @@ type Service struct {
 	Command []string // the entrypoint and the command; with an Image, only the arguments of the server
 	Dir     string   // the working directory in the node; Folder unless it is set
 	Env     []string // as NAME=VALUE, by name
-	Restart bool     // a Server after any exit, and a SetupJob after a failure
+	Restart bool     // its policy restarts a Server or a SetupJob
 	Health  []string // the command of its health check; nil: it has none
 
 	Hostname string   // "": its name
@@ -100,6 +102,23 @@ type Service struct {
 	Files   map[string]string // secrets and configs: content by absolute path
 
 	DependsOn []Dependency // by name, on active services only
+
+	Since3 Since3 `json:",omitzero"`
+}
+
+// Since3 has the settings of a service that runs honour from semantics 3 on. They are no part of the digest of an earlier run.
+type Since3 struct {
+	Policy   container.Policy // "": it has none
+	Attempts int              // that container.OnFailure makes; 0: no limit
+	StaysUp  bool             // its role is stated, so it is no job
+
+	StopSignal int           // 0: that of its image
+	StopGrace  time.Duration // 0: the default
+
+	HealthTimeout  time.Duration // of one try; 0: the default
+	HealthPatience time.Duration // the longest that Docker waits for its first success
+
+	Container string // the names of its containers without their numbers, such as shop-web-; "": it has none
 }
 
 // A Bind shows a real file or folder in a node.

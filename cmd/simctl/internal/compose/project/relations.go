@@ -26,6 +26,7 @@ func (r *reader) relate() {
 	}
 	r.checkCycles(active)
 	r.readAliases(active)
+	r.nameContainers(active)
 	r.checkRoles(active)
 	checkShares(active)
 	r.noteNetworks(active)
@@ -215,6 +216,35 @@ func (r *reader) readAliases(active []*service) {
 			}
 		}
 	}
+}
+
+// nameContainers gives the services the names that Compose makes of the project's.
+func (r *reader) nameContainers(active []*service) {
+	project := r.projectName(active)
+	for _, s := range active {
+		if project != "" && s.config.ContainerName == "" {
+			s.Since3.Container = project + "-" + s.Name + "-"
+		}
+	}
+}
+
+// projectName is "" if it is only that of the folder, and no service uses it. A run then does not depend on the folder.
+func (r *reader) projectName(active []*service) string {
+	_, isSet := r.lookup(projectVariable)
+	_, isRead := r.used[projectVariable] // so a plan sets it
+	if r.isNamed && !isSet {
+		return r.name
+	}
+	var settings strings.Builder
+	for _, s := range active {
+		fmt.Fprintln(&settings, s.Command, s.Env, s.Health, s.Files)
+	}
+	isUsed := func(s *service) bool { return strings.Contains(settings.String(), r.name+"-"+s.Name+"-") }
+	if !isSet && !isRead && !slices.ContainsFunc(active, isUsed) {
+		return ""
+	}
+	name, _ := r.variable(projectVariable)
+	return name
 }
 
 // replicaNames are the host names of the nodes of a service that has several.

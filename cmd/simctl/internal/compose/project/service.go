@@ -1,7 +1,6 @@
 package project
 
 import (
-	"cmp"
 	"fmt"
 	"os"
 	"path"
@@ -107,6 +106,7 @@ func (s *service) oneReplica() string {
 func (s *service) readKeys() {
 	settings := s.settings(s.Name, s.values)
 	s.Role = settings.role()
+	s.Since3.StaysUp = settings.values["role"] == string(Server)
 	s.Protect = settings.flag("protect")
 	s.Hostname = s.config.Hostname
 	s.readEnv()
@@ -115,6 +115,7 @@ func (s *service) readKeys() {
 	s.readFiles()
 	s.readWorkingDir()
 	s.readHealth()
+	s.readStop()
 	s.checkRole()
 	s.checkCommand()
 	s.checkKeys(s.values, []string{"services", s.Name})
@@ -209,45 +210,4 @@ func (s *service) sourceOf(target string) string {
 		return ""
 	}
 	return filepath.Join(best.Source, strings.TrimPrefix(target, best.Target))
-}
-
-func (s *service) readHealth() {
-	check := s.config.HealthCheck
-	if check == nil || check.Disable || len(check.Test) == 0 || check.Test[0] == "NONE" {
-		return
-	}
-	kind, words := check.Test[0], check.Test[1:]
-	switch {
-	case kind == "CMD" && len(words) > 0:
-		s.Health = words
-	case kind == "CMD-SHELL" && len(words) > 0:
-		s.Health = append([]string{"/bin/sh", "-c"}, words...)
-	default:
-		s.refuse("healthcheck.test", "a list must be [NONE], or begin with CMD or CMD-SHELL and go on with a command", "")
-	}
-}
-
-// readRestart needs the final role. deploy.restart_policy wins over restart.
-func (s *service) readRestart() {
-	key, policy := "restart", s.config.Restart
-	if s.config.Deploy != nil && s.config.Deploy.RestartPolicy != nil {
-		key, policy = "deploy.restart_policy", cmp.Or(s.config.Deploy.RestartPolicy.Condition, "any")
-	}
-	onFailure := policy == "on-failure" || strings.HasPrefix(policy, "on-failure:")
-	switch {
-	case slices.Contains([]string{"", "no", "none", "false"}, policy):
-	case !onFailure && !slices.Contains([]string{"always", "unless-stopped", "any"}, policy):
-		s.refuse(key, fmt.Sprintf("%q is no policy; %s", policy, suggest(policy, []string{"no", "always", "on-failure", "unless-stopped"})), "")
-	case s.Role == SetupJob && !onFailure:
-		s.refuse(key, "another service awaits its completion, but it would always start again", reset(strings.Split(key, ".")))
-	case s.Role == SetupJob:
-		s.Restart = true
-	case s.Role != Server:
-		s.ignore(key, "only servers and setup jobs restart after an exit")
-	default:
-		s.Restart = true
-		if onFailure && s.Image == "" {
-			s.note(key, "%s restarts it after any exit here, also with status 0, and without a limit", policy)
-		}
-	}
 }

@@ -61,13 +61,15 @@ func (r *reader) pwd() string {
 	return strings.TrimSuffix(Folder+"/"+filepath.ToSlash(up), "/.")
 }
 
+const projectVariable = "COMPOSE_PROJECT_NAME"
+
 // variable is the lookup of the files. It records what they use.
 func (r *reader) variable(name string) (string, bool) {
 	if name == "PWD" {
 		return r.pwd(), true
 	}
 	value, ok := r.lookup(name)
-	if !ok && name == "COMPOSE_PROJECT_NAME" {
+	if !ok && name == projectVariable {
 		value, ok = r.name, true
 	}
 	if ok {
