@@ -12,8 +12,8 @@ import (
 
 // projectFlags say which Compose files to read.
 type projectFlags struct {
-	files, profiles []string
-	init            bool
+	files, profiles, envFiles []string
+	init                      bool
 }
 
 func (a *app) test() *cobra.Command {
@@ -62,7 +62,7 @@ cannot run, 3 inconclusive, 130 interrupted.`,
 			if err := f.checkDirs(); err != nil {
 				return err
 			}
-			s, err := a.env.OpenProject(cmd.Context(), p.files, p.profiles)
+			s, err := a.env.OpenProject(cmd.Context(), p.files, p.profiles, p.envFiles)
 			if err != nil {
 				return err
 			}
@@ -78,6 +78,7 @@ cannot run, 3 inconclusive, 130 interrupted.`,
 	}
 	cmd.Flags().StringArrayVarP(&p.files, "file", "f", nil, "read this Compose `FILE`; repeat to merge more over it")
 	cmd.Flags().StringArrayVar(&p.profiles, "profile", nil, "also run the services of the profile `NAME`; repeat for more")
+	cmd.Flags().StringArrayVar(&p.envFiles, "env-file", nil, "read variables from this `FILE` in place of .env; repeat for more")
 	cmd.Flags().BoolVar(&p.init, "init", false, "write a compose.sim.yaml with what the Compose files lack, for you to complete")
 	cmd.Flags().StringVar(&f.planDir, "plans", "", "run the plans in this `DIR` first, and read its known.txt (default testdata/sim/NAME, after the Compose file)")
 	f.addSweep(a, cmd)

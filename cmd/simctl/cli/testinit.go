@@ -4,6 +4,7 @@ package cli
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -15,14 +16,14 @@ import (
 // initProject is simctl test --init.
 func (a *app) initProject(cmd *cobra.Command, p projectFlags) (err error) {
 	cmd.Flags().Visit(func(f *pflag.Flag) {
-		if f.Name != "init" && f.Name != "file" && f.Name != "profile" && cmd.InheritedFlags().Lookup(f.Name) == nil {
+		if !slices.Contains([]string{"init", "file", "profile", "env-file"}, f.Name) && cmd.InheritedFlags().Lookup(f.Name) == nil {
 			err = fmt.Errorf("--init runs no test; leave out --%s", f.Name)
 		}
 	})
 	if err != nil {
 		return err
 	}
-	draft, err := project.Init(project.Request{Dir: ".", Files: p.files, Profiles: p.profiles}, compose.Installed)
+	draft, err := project.Init(project.Request{Dir: ".", Files: p.files, Profiles: p.profiles, EnvFiles: p.envFiles}, compose.Installed)
 	if err != nil {
 		return err
 	}

@@ -73,8 +73,8 @@ func (e *Env) composeOf(src source) *composeTest {
 }
 
 // OpenProject opens the Compose files that the user names, or the default ones.
-func (e *Env) OpenProject(ctx context.Context, files, profiles []string) (*Subject, error) {
-	k := e.composeOf(source{files: files, profiles: profiles})
+func (e *Env) OpenProject(ctx context.Context, files, profiles, envFiles []string) (*Subject, error) {
+	k := e.composeOf(source{files: files, profiles: profiles, envFiles: envFiles})
 	return k.s, k.start(ctx)
 }
 
@@ -125,7 +125,7 @@ func (k *composeTest) load(asRecorded func(*project.Project) bool) (*project.Pro
 	if err != nil {
 		return nil, err
 	}
-	k.source, k.digest = source{p.Files, p.Profiles, p.Variables}, digestOf(p)
+	k.source, k.digest = source{p.Files, p.Profiles, k.source.envFiles, p.Variables}, digestOf(p)
 	k.before3 = digestBefore3(p)
 	file := mainFile(p.Files)
 	k.s.Label, k.s.Title, k.s.Project = file, file, k.source.params()
@@ -227,6 +227,9 @@ func (k *composeTest) HuntArgs(set scenarios.Values, _ bool) (command, parameter
 	}
 	for _, profile := range k.source.profiles {
 		command = append(command, "--profile", profile)
+	}
+	for _, file := range k.source.envFiles {
+		command = append(command, "--env-file", file)
 	}
 	return command, setArgs(ownParams(set))
 }

@@ -22,6 +22,7 @@ import (
 // A source is what it takes to load a project again.
 type source struct {
 	files, profiles []string
+	envFiles        []string          // that the user has named; a plan has their values instead
 	variables       map[string]string // nil: those of the environment and of .env
 }
 
@@ -132,7 +133,7 @@ func (s source) load(e *Env, plan string, asRecorded func(*project.Project) bool
 		return nil, err
 	}
 	with := func(variables map[string]string) (*project.Project, error) {
-		return project.Load(project.Request{Dir: dir, Files: s.files, Profiles: s.profiles, Variables: variables})
+		return project.Load(project.Request{Dir: dir, Files: s.files, Profiles: s.profiles, EnvFiles: s.envFiles, Variables: variables})
 	}
 	local, err := with(nil)
 	if s.variables == nil {

@@ -36,7 +36,7 @@ func (s *service) context() string {
 	return s.onHost(s.dir, s.config.Build.Context)
 }
 
-// dockerfile returns the stage that would be built. It is empty if the project's folder has no such Dockerfile.
+// dockerfile returns the stage that would be built. It is empty if the working directory has no such Dockerfile.
 func (s *service) dockerfile() stage {
 	if s.context() == "" {
 		return stage{}

@@ -29,14 +29,15 @@ const (
 	maxNodes     = 32       // replicas of all services
 )
 
-// A folder reads the files below it, each once.
+// A folder reads the files of a project, each once.
 type folder struct {
-	dir   string // absolute, and without symbolic links
-	files map[string][]byte
-	size  int
+	dir     string // the project's: absolute, and without symbolic links
+	workDir string // likewise; it is dir or above it, and no file outside it is read
+	files   map[string][]byte
+	size    int
 }
 
-var errOutside = errors.New("it is outside the project's folder, which only bind mounts may leave; copy it into that folder")
+var errOutside = errors.New("it is outside the working directory, which only bind mounts may leave; copy it into the project, or run simctl in a folder above it")
 
 // within reports whether a clean path is dir or below it.
 func within(dir, file string) bool {
@@ -56,13 +57,13 @@ func (f *folder) onHost(base, file string) string {
 	}
 }
 
-// read returns a regular file of the folder. Its errors do not repeat the path.
+// read returns a regular file below the working directory. Its errors do not repeat the path.
 func (f *folder) read(file string) ([]byte, error) {
 	if data, ok := f.files[file]; ok {
 		return data, nil
 	}
 	target, err := filepath.EvalSymlinks(file)
-	if err != nil && !within(f.dir, file) || err == nil && !within(f.dir, target) {
+	if err != nil && !within(f.workDir, file) || err == nil && !within(f.workDir, target) {
 		return nil, errOutside
 	}
 	if err != nil {

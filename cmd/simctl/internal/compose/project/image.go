@@ -88,6 +88,9 @@ var programs = map[string]string{Postgres: "postgres", Redis: "redis-server"}
 
 // readCommand sets the command, and the image if the service runs its server.
 func (s *service) readCommand() {
+	if slices.Equal(s.config.Entrypoint, []string{""}) { // as in Docker, it clears that of the image
+		s.config.Entrypoint = []string{}
+	}
 	s.Command = append([]string(nil), slices.Concat(s.config.Entrypoint, s.config.Command)...)
 	server, version := official(s.config.Image)
 	if server == "" {

@@ -50,6 +50,9 @@ func Init(request Request, installed func(image string) (major int, err error)) 
 	for _, profile := range request.Profiles {
 		d.Command += " --profile " + shell.Word(profile)
 	}
+	for _, file := range request.EnvFiles {
+		d.Command += " --env-file " + shell.Word(file)
+	}
 	exists := func(name string) error {
 		file := path.Join(path.Dir(d.File), name)
 		return printableError{fmt.Errorf("%s exists already; run %s to see what it lacks, or remove it to start over", file, d.Command)}
@@ -292,7 +295,7 @@ func (d *drafter) draftContext(s *service) {
 	if image.from == "" {
 		image.dir = cmp.Or(s.config.WorkingDir, "/app")
 		image.copies = []Bind{{Source: ".", Target: image.dir}}
-		comment = "A guess: the build context is outside this folder, where no Dockerfile is read. Use the folder of its WORKDIR."
+		comment = "A guess: the build context is outside the working directory, where no Dockerfile is read. Use the folder of its WORKDIR."
 	}
 	var mounts []string
 	for _, c := range image.copies {

@@ -25,6 +25,7 @@ type Request struct {
 	Dir       string            // the working directory
 	Files     []string          // below Dir; none: the default files, and SimFile over them
 	Profiles  []string          // none: those of the variable COMPOSE_PROFILES
+	EnvFiles  []string          // in place of .env; none: those of the variable COMPOSE_ENV_FILES
 	Variables map[string]string // if not nil, they replace the environment and .env
 }
 
@@ -40,7 +41,6 @@ var errNoFiles = errors.New("there is no compose.yaml or " + SimFile + " in this
 // input is what all readings of one request share.
 type input struct {
 	folder
-	workDir  string
 	paths    []string // of the files to merge
 	profiles []string
 	parsed   map[string][]*yaml.Node
@@ -103,7 +103,7 @@ func open(request Request) (*reader, error) {
 	if request.Variables != nil {
 		return r, nil
 	}
-	variables, err := r.environment()
+	variables, err := r.environment(request.EnvFiles)
 	if err != nil {
 		return nil, err
 	}
@@ -142,7 +142,6 @@ func (in *input) find(request Request) error {
 	if len(names) == 0 {
 		return errNoFiles
 	}
-	below := folder{dir: in.workDir, files: in.files}
 	for _, name := range names {
 		file := filepath.Join(in.workDir, name)
 		if filepath.IsAbs(name) {
@@ -151,7 +150,7 @@ func (in *input) find(request Request) error {
 		if dir, err := filepath.EvalSymlinks(filepath.Dir(file)); err == nil {
 			file = filepath.Join(dir, filepath.Base(file))
 		}
-		_, err := below.read(file)
+		_, err := in.read(file)
 		if errors.Is(err, errOutside) || !within(in.workDir, file) {
 			return fmt.Errorf("%s is outside the working directory, so a plan could not name it; run simctl in a folder above it", name)
 		}
@@ -188,7 +187,7 @@ func (in *input) defaults() []string {
 
 // HasDefaultFiles reports whether a request without files finds any in a folder.
 func HasDefaultFiles(dir string) bool {
-	in := input{workDir: dir}
+	in := input{folder: folder{workDir: dir}}
 	return len(in.defaults()) > 0
 }
 

@@ -261,7 +261,7 @@ func matches(path []string, pattern string) bool {
 		slices.EqualFunc(path, strings.Split(pattern, "."), func(key, want string) bool { return want == "*" || key == want })
 }
 
-// reference is the file that include or extends names. It must be in the project's folder.
+// reference is the file that include or extends names. It must be below the working directory.
 func (s source) reference(key string, n *yaml.Node) (string, error) {
 	if s.depth >= maxChain {
 		return "", s.errorAt(n, "%s: files refer to each other more than %d deep, or in a cycle", key, maxChain)
@@ -307,7 +307,7 @@ func (s source) include(entry *yaml.Node) (model, error) {
 func (s source) includeScope(entry *yaml.Node, dir string) (scope, error) {
 	if n := child(entry, "project_directory"); n != nil {
 		dir = s.onHost(s.scope.dir, n.Value)
-		if !within(s.folder.dir, dir) || strings.HasPrefix(n.Value, "~") {
+		if !within(s.workDir, dir) || strings.HasPrefix(n.Value, "~") {
 			return scope{}, s.errorAt(n, "include: project_directory: %w", errOutside)
 		}
 	}

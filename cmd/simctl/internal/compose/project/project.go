@@ -4,7 +4,7 @@
 //
 //	project.go     what the rest of simctl needs of the files
 //	load.go        which files are read, and the steps from them to a Project
-//	folder.go      reading files within the project's folder, and the limits
+//	folder.go      reading files below the working directory, and the limits
 //	document.go    YAML without aliases
 //	variables.go   interpolation, .env and env_file
 //	merge.go       include, extends and overrides

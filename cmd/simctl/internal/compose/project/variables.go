@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/compose-spec/compose-go/v2/dotenv"
@@ -36,8 +37,8 @@ func either(first, second lookup) lookup {
 	}
 }
 
-// environment returns the variables of this process and of .env. In the former, the project's folder is Folder.
-func (r *reader) environment() (lookup, error) {
+// environment returns the variables of this process, and of some files or else .env. In the former, the project's folder is Folder.
+func (r *reader) environment(files []string) (lookup, error) {
 	process := func(name string) (string, bool) {
 		if name == "PWD" {
 			return r.pwd(), true
@@ -52,7 +53,23 @@ func (r *reader) environment() (lookup, error) {
 		return strings.Join(parts, ":"), ok
 	}
 	values := map[string]string{}
-	return either(process, lookupIn(values)), r.readDotEnv(r.dir, values, process)
+	return either(process, lookupIn(values)), r.readVariables(files, values, process)
+}
+
+// readVariables reads the files that the user has named, of which later ones win, or else .env.
+func (r *reader) readVariables(files []string, into map[string]string, process lookup) error {
+	if len(files) == 0 {
+		files = strings.FieldsFunc(os.Getenv("COMPOSE_ENV_FILES"), func(r rune) bool { return r == ',' })
+	}
+	if disabled, _ := strconv.ParseBool(os.Getenv("COMPOSE_DISABLE_ENV_FILE")); len(files) == 0 && !disabled {
+		return r.readDotEnv(r.dir, into, process)
+	}
+	for _, file := range files {
+		if err := r.readEnvFile(r.onHost(r.workDir, file), "", into, process); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // pwd is the working directory, as a path that does not depend on where the project is.
