@@ -99,7 +99,7 @@ func (in *Installed) lurk(i int) {
 func (in *Installed) strikeNow(i int, id sim.NodeID) bool {
 	s := &in.stage
 	t, _ := onlyTarget(in.entries[i].Fault)
-	if !t.mayMean(s, id) {
+	if in.suspended() || !t.mayMean(s, id) {
 		return false
 	}
 	s.name, s.impatient = in.entries[i].name(), true

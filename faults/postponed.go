@@ -16,6 +16,7 @@ func (in *Installed) postpone(state *startup.State) {
 			f.selectBuilds(w) // before the first boots
 		}
 	}
+	state.Commands.Suspend = in.suspend
 	state.Schedule = func(delay time.Duration) {
 		for i := range in.entries {
 			if e := &in.entries[i]; e.After.Subject == 0 {
@@ -28,6 +29,19 @@ func (in *Installed) postpone(state *startup.State) {
 		}
 	}
 }
+
+// suspend implements startup.Commands.Suspend.
+func (in *Installed) suspend(d time.Duration) {
+	if in.over {
+		return
+	}
+	in.resumes = max(in.resumes, in.stage.World.Now()+sim.Time(d))
+	for len(in.force) > 0 {
+		in.end(in.force[0])
+	}
+}
+
+func (in *Installed) suspended() bool { return in.stage.World.Now() < in.resumes }
 
 // workload lists the clients that faults may aim at: all but the setup client.
 func workload(w *sim.World) []sim.NodeID {

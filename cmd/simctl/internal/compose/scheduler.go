@@ -5,8 +5,10 @@ import (
 	"encoding/hex"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
+	"distsim/faults"
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/guests/container"
@@ -209,8 +211,12 @@ func (s *scheduler) remove(j *job) {
 	s.advance()
 }
 
-// Report takes "calm", "begin ID" or "end ID STATUS OUTPUT", with the end of a failed command's output in hexadecimal.
+// Report takes "suspend SECONDS", "calm", "begin ID" or "end ID STATUS OUTPUT", with the end of a failed command's output in hexadecimal.
 func (r *runner) Report(text string) {
+	if seconds, ok := strings.CutPrefix(text, "suspend "); ok {
+		r.suspendFaults(seconds)
+		return
+	}
 	var what, output string
 	var id, status int
 	n, _ := fmt.Sscan(text, &what, &id, &status, &output)
@@ -233,6 +239,19 @@ func (r *runner) Report(text string) {
 	case what == "end" && id == r.ownID:
 		r.fail("exit", "the command of "+r.node.name, status, how, printed)
 	}
+}
+
+// suspendFaults does nothing outside the fault phase.
+func (r *runner) suspendFaults(seconds string) {
+	if r.state.Stage != startup.Driving {
+		return
+	}
+	d, err := time.ParseDuration(seconds + "s")
+	if err != nil || d > faults.MaxDuration { // the script has checked that it is a number
+		d = faults.MaxDuration
+	}
+	r.shell.Log(fmt.Sprint("distsim: ANTITHESIS_STOP_FAULTS suspends the faults for ", d))
+	r.w.After(0, func(*sim.World) { r.state.Suspend(d) })
 }
 
 func (r *runner) began(j *job) {

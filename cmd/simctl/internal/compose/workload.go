@@ -19,7 +19,10 @@ var (
 	shellScript string
 
 	//go:embed stop-faults.sh
-	stopFaultsScript string
+	stopFaultsScript string // before semantics 3
+
+	//go:embed suspend-faults.sh
+	suspendFaultsScript string
 )
 
 // Where a workload has those.
@@ -140,5 +143,6 @@ func (w *workload) asShell(options *container.Options, files map[string]string) 
 	options.Programs = slices.Concat(w.programs, own[:min(len(own), 1)], []string{"setsid"})
 	files[shellFile] = shellScript
 	files[stopFaultsFile] = stopFaultsScript
+	options.Rules.Files[stopFaultsFile] = suspendFaultsScript
 	return append([]string{"/bin/sh", shellFile}, own...), withDefaults([]string{"ANTITHESIS_STOP_FAULTS=" + stopFaultsFile}, w.service.Env...)
 }
