@@ -42,6 +42,9 @@ type Rules struct {
 	Health        []string
 	HealthTimeout time.Duration // of one try of either; 0: 30 seconds
 
+	// Layer says, by the target of a Bind or of the project, whether the node can write there. Its changes go to its disk.
+	Layer map[string]bool
+
 	Args  []string          // go before the program's own
 	Env   []string          // are added
 	Files map[string]string // are added, or replace others
@@ -57,7 +60,7 @@ const (
 	Always    Policy = "always"
 )
 
-// A Bind shows a real file or folder in the node, for reading.
+// A Bind shows a real file or folder in the node. The real one never changes; see Rules.Layer.
 type Bind struct{ Source, Target string }
 
 // An Executable is the path of a postgres or a redis-server on the real machine.

@@ -18,6 +18,9 @@ import (
 
 const restartDelay = time.Second
 
+// noBytecode keeps Python from writing compiled modules. Each seed would pay for them, and crashes would tear them.
+const noBytecode = "PYTHONDONTWRITEBYTECODE"
+
 const hostsFile = "/etc/hosts"
 
 // imageFolders are writable in most images.
@@ -47,6 +50,9 @@ func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error
 	if s.Role == project.Client && p.Check == "" {
 		options.Operation = commandOperation(shell.Join(s.Command...))
 	}
+	if _, isSet := lookUp(s.Env, noBytecode); !isSet {
+		options.Rules.Env = []string{noBytecode + "=1"}
+	}
 	options.NeedsAssertions = p.Check == ""
 	command, env := s.Command, s.Env
 	if s.Role == project.Workload {
@@ -70,8 +76,19 @@ func rulesOf(s *project.Service) container.Rules {
 	settings := s.Since3
 	return container.Rules{
 		Restart: settings.Policy, Attempts: settings.Attempts, MayEnd: s.Role == project.Server && s.Image == "" && !settings.StaysUp,
-		HealthTimeout: settings.HealthTimeout, Files: map[string]string{},
+		HealthTimeout: settings.HealthTimeout, Files: map[string]string{}, Layer: layerOf(s),
 	}
+}
+
+func layerOf(s *project.Service) map[string]bool {
+	layer := map[string]bool{project.Folder: true}
+	for _, b := range s.Binds {
+		layer[b.Target] = true
+	}
+	for _, target := range s.Since3.ReadOnly {
+		layer[target] = false
+	}
+	return layer
 }
 
 func bindsOf(s *project.Service) (binds []container.Bind) {

@@ -18,7 +18,7 @@ import (
 	"distsim/internal/textfile"
 )
 
-// A share is a service's use of a named volume.
+// A share is a service's use of a named volume, or of an empty folder of the machine.
 type share struct {
 	volume, target string
 	writes         bool
@@ -31,6 +31,9 @@ func (s *service) readVolumes() {
 	}
 	slices.SortStableFunc(mounts, func(a, b types.ServiceVolumeConfig) int { return cmp.Compare(a.Target, b.Target) })
 	s.dropped = map[string]*Refusal{}
+	if s.config.ReadOnly {
+		s.Since3.ReadOnly = []string{Folder}
+	}
 	for _, mount := range mounts {
 		switch {
 		case !path.IsAbs(mount.Target) || mount.Target == "/":
@@ -82,15 +85,22 @@ func (s *service) readBind(mount types.ServiceVolumeConfig) {
 	case !info.IsDir() && !info.Mode().IsRegular():
 		s.drop(target, fmt.Sprintf("%s is %s; only files and folders can be mounted", shown, kindOfFile(info.Mode())))
 	case target == Folder && resolved == s.dir:
+		s.setReadOnly(target, mount.ReadOnly)
 	case target == Folder:
 		s.drop(target, Folder+" is the project's folder; mount "+shown+" elsewhere")
 	case info.IsDir() && !mount.ReadOnly && s.mayWrite(resolved, target) && isBare(resolved):
-		s.refuse("volumes", fmt.Sprintf("%s is empty and would be read-only; if the service writes to %s, make that a folder on the node's disk", shown, target), ownVolume(target))
+		s.Volumes = append(s.Volumes, target)
+		s.shares = append(s.shares, share{shown, target, true})
 	default:
 		s.Binds = append(s.Binds, Bind{Source: resolved, Target: target})
-		if info.IsDir() && !mount.ReadOnly && s.mayWrite(resolved, target) {
-			s.note("volumes", "%s is read-only here; say so with :ro, or if the service writes there, add %s", target, ownVolume(target))
-		}
+		s.setReadOnly(target, mount.ReadOnly)
+	}
+}
+
+func (s *service) setReadOnly(target string, readOnly bool) {
+	s.Since3.ReadOnly = slices.DeleteFunc(s.Since3.ReadOnly, func(other string) bool { return other == target })
+	if readOnly {
+		s.Since3.ReadOnly = append(s.Since3.ReadOnly, target)
 	}
 }
 

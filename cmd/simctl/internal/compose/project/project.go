@@ -118,6 +118,8 @@ type Since3 struct {
 	HealthTimeout  time.Duration // of one try; 0: the default
 	HealthPatience time.Duration // the longest that Docker waits for its first success
 
+	ReadOnly []string // the targets of Binds that it cannot write to, and perhaps Folder
+
 	Container string // the names of its containers without their numbers, such as shop-web-; "": it has none
 }
 

@@ -29,6 +29,7 @@ func (r *reader) relate() {
 	r.nameContainers(active)
 	r.checkRoles(active)
 	checkShares(active)
+	noteSharedBinds(active)
 	r.noteNetworks(active)
 	switch dormant := r.dormant(); {
 	case r.has(Server):
@@ -304,6 +305,23 @@ func checkShares(active []*service) {
 				s.refuse("volumes", fmt.Sprintf("its replicas share the volume %s%s", use.volume, remedy), ownVolume(use.target))
 			case again:
 				s.refuse("volumes", fmt.Sprintf("the volume %s is mounted twice, but can be only one folder on the node's disk", use.volume), ownVolume(use.target))
+			}
+		}
+	}
+}
+
+// noteSharedBinds notes the mounts through which nodes may be meant to talk.
+func noteSharedBinds(active []*service) {
+	nodes := map[string]int{}
+	for _, s := range active {
+		for _, b := range s.Binds {
+			nodes[b.Source] += s.Replicas
+		}
+	}
+	for _, s := range active {
+		for _, b := range s.Binds {
+			if nodes[b.Source] > 1 && !slices.Contains(s.Since3.ReadOnly, b.Target) && s.mayWrite(b.Source, b.Target) {
+				s.note("volumes", "other nodes do not see what it writes to %s; if it only reads there, say so with :ro", b.Target)
 			}
 		}
 	}

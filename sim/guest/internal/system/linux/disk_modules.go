@@ -108,6 +108,7 @@ func (o *original) add(dir *inode, m *wire.Message) *inode {
 
 // allEntries returns those of a folder, with all names of its original.
 func (n *inode) allEntries() []dirEntry {
+	n.listLower()
 	o := n.original
 	if o == nil || !n.isDir() {
 		return n.entries

@@ -27,6 +27,7 @@ const (
 	Sync     // see NewSync
 	Release  // ID has no name, and is closed
 	Mapped   // ID has a shared mapping that is writable
+	Fill     // appends Data at the offset N of ID, which has just been created; it is durable at once
 )
 
 // NewEntry says that a name in a directory is a file; the directory of the root is 0. The caller adds the size as N,
