@@ -17,7 +17,7 @@ import (
 // aimed draws plays: a fault at a moment, and before it, on even chances, a leader
 // cut off so that there is something to decide. No moments in the model, no plays.
 func aimed(m Model, w *sim.World, chaos time.Duration) []Entry {
-	d := &dice{seed: w.Seed(), kind: "nemesis", model: m, servers: w.Servers(), chaos: chaos}
+	d := &dice{seed: w.Seed(), kind: "nemesis", model: m, servers: w.Servers(), chaos: chaos, services: hasServices(w)}
 	if len(m.Moments) == 0 {
 		d.servers = nil // they come to none: all is for clients
 	}

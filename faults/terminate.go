@@ -30,6 +30,9 @@ type Terminate struct {
 // defaultGrace is that of Kubernetes.
 const defaultGrace = 30 * time.Second
 
+// hasServices reports whether the nodes of a world are those of a Compose file.
+func hasServices(w *sim.World) bool { return w.Internals().State().Stops != nil }
+
 // stopOf says how a node is stopped, and whether it is a Compose service.
 func stopOf(w *sim.World, id sim.NodeID) (stop startup.Stop, isService bool) {
 	if stop, ok := w.Internals().State().Stops[uint32(id)]; ok {

@@ -163,6 +163,8 @@ func TestComposePlansCarryTheirProject(t *testing.T) {
 	const head = "version: 1\nscenario: compose\nseed: 1\nsemantics: 2\n"
 	in.write("hand.yaml", head+"faults:\n  - crash: {target: store}\n    at: 1s\n    for: 1s\n")
 	in.prints("run hand.yaml", 1, "exited with status 3")
+	in.write("client.yaml", "version: 1\nscenario: compose\nseed: 1\nsemantics: 3\nfaults:\n  - pause: {target: writer}\n    at: 1s\n    for: 1s\n")
+	in.prints("run client.yaml", 0, "1 pause")
 	in.do(os.Symlink(filepath.Join(other.dir, "compose.yaml"), filepath.Join(in.dir, "link.yaml")))
 	in.write("bind.yaml", "services: {store: {command: sleep 9, volumes: ['${FROM:-.}:/mnt'], x-sim: {role: client}}}")
 	for params, want := range map[string]string{

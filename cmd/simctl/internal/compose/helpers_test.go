@@ -4,6 +4,7 @@ package compose
 
 import (
 	"cmp"
+	"maps"
 	"os"
 	"path/filepath"
 	"strings"
@@ -56,8 +57,31 @@ func projectOf(dir string, services ...project.Service) *project.Project {
 	return &project.Project{Dir: dir, Services: services}
 }
 
+// listen is a command that opens a port, and exits with status 0 after so many seconds.
+func listen(seconds string) string {
+	return `perl -e 'socket S, 2, 1, 0; bind S, pack("Snx12", 2, 80); listen S, 1; sleep ` + seconds + `'`
+}
+
+// loaded reads a Compose file with these services, beside some files.
+func loaded(t *testing.T, services string, files map[string]string) *project.Project {
+	t.Helper()
+	all := map[string]string{"compose.yaml": "services:\n" + services}
+	maps.Copy(all, files)
+	p, err := project.Load(project.Request{Dir: folder(t, all)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return p
+}
+
 // runOf runs a project once, with these faults.
 func runOf(t *testing.T, p *project.Project, entries ...faults.Entry) *simtest.Outcome {
+	t.Helper()
+	return runUnder(t, faults.Semantics, p, entries...)
+}
+
+// runUnder is runOf with some semantics.
+func runUnder(t *testing.T, semantics int, p *project.Project, entries ...faults.Entry) *simtest.Outcome {
 	t.Helper()
 	test, err := Open(p)
 	if err != nil {
@@ -65,7 +89,7 @@ func runOf(t *testing.T, p *project.Project, entries ...faults.Entry) *simtest.O
 	}
 	cfg := test.Config
 	cfg.Records, cfg.Settle = true, -1
-	plan := faults.Plan{Version: faults.Version, Semantics: faults.Semantics, Seed: 1, Faults: append([]faults.Entry{}, entries...)}
+	plan := faults.Plan{Version: faults.Version, Semantics: semantics, Seed: 1, Faults: append([]faults.Entry{}, entries...)}
 	cfg.Adapt, cfg.Faults = false, faults.Model{}
 	o, err := simtest.Replay(cfg, plan, test.Build)
 	if err != nil {

@@ -129,7 +129,8 @@ func TestWhatANodeSeesOfTheMachine(t *testing.T) {
 		for folder in . /opt/guest conf /data; do touch $folder/new 2>/dev/null && echo writes $folder; done`)
 	user.Dir, user.Volumes = "/app", []string{"/data"}
 	user.Binds = []project.Bind{{Source: dir, Target: "/app"}, {Source: outside + "/other.conf", Target: "/app/conf/app.conf"}}
-	requireLog(t, runOf(t, projectOf(dir, idle(), user)), "user: /app", "user: .env conf link", "user: bound", "user: kept", "user: writes /data")
+	requireLog(t, runOf(t, projectOf(dir, idle(), user)), "user: /app", "user: .env conf link", "user: bound", "user: kept",
+		"user: writes .", "user: writes /opt/guest", "user: writes conf", "user: writes /data")
 }
 
 func TestToolsComeFromTheProjectAndThenFromThePath(t *testing.T) {

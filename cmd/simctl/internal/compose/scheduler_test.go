@@ -226,6 +226,46 @@ func TestACommandCanStopTheFaults(t *testing.T) {
 	}
 }
 
+func TestTheFaultsResume(t *testing.T) {
+	p := templated(t, map[string]string{"singleton_driver_a": `sleep 1; "$ANTITHESIS_STOP_FAULTS" 2; sleep 5`}, idle())
+	crashAt := func(at time.Duration) faults.Entry {
+		return faultAt(at, time.Minute, faults.Crash{Target: firstServer})
+	}
+	for semantics, want := range map[int]int{3: 3, 2: 2} {
+		o := runUnder(t, semantics, p, crashAt(1500*time.Millisecond), crashAt(3*time.Second), crashAt(5*time.Second))
+		if boots := o.World.Internals().Guest(1).Boots; o.Failed() || len(boots) != want || boots[1] > 2100*time.Millisecond {
+			t.Errorf("under semantics %d the server boots at %v, want %d times and again at 2s; the findings are %v", semantics, boots, want, o.Findings)
+		}
+	}
+	o := runOf(t, templated(t, map[string]string{"singleton_driver_a": `"$ANTITHESIS_STOP_FAULTS" soon`}))
+	requireFailure(t, o, "command: main/singleton_driver_a", "want a number of seconds")
+}
+
+func TestThePlanOfASeedWaitsForTheServersToo(t *testing.T) {
+	late := script("late", project.Server, "sleep 0.3; "+listen("9999"))
+	p := templated(t, map[string]string{"first_a": "", "singleton_driver_a": `sleep 1; "$ANTITHESIS_STOP_FAULTS" 1; sleep 3`}, late, idle())
+	test := opened(t, p, "crash")
+	for seed := range uint64(3) {
+		o := simtest.Try(test.Config, seed+1, test.Build)
+		again, err := simtest.Replay(test.Config, o.Plan, test.Build)
+		if err != nil || again.Hash() != o.Hash() {
+			t.Errorf("the plan of seed %d gives another run; the error is %v", seed+1, err)
+		}
+	}
+}
+
+func TestFilesOfRecordsAreRegular(t *testing.T) {
+	p := templated(t, map[string]string{"singleton_driver_a": `set -e
+		for file in "$ANTITHESIS_OUTPUT_DIR/sdk.jsonl" "$ANTITHESIS_SDK_LOCAL_OUTPUT" "$SIM_HISTORY"; do
+			touch $file; test -f $file; flock $file sh -c "! flock -n $file true"
+		done
+		touch /dev/null
+		echo '{"antithesis_assert":{"assert_type":"always","message":"copied","hit":true}}' >/tmp/record
+		cat /tmp/record >"$ANTITHESIS_OUTPUT_DIR/sdk.jsonl"`})
+	requireFailure(t, runOf(t, p), "always: copied")
+	requireFailure(t, runUnder(t, 2, p), "command: main/singleton_driver_a", "Invalid argument")
+}
+
 func TestCommandsRecordOperationsForAChecker(t *testing.T) {
 	const record = `op() {
 		printf '{"process":%s,"type":"%s","f":"%s","value":%s}\n' $$ "$@" >>"$SIM_HISTORY"

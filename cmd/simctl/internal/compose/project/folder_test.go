@@ -31,7 +31,7 @@ func TestOnlyBindMountsLeaveTheFolder(t *testing.T) {
 	}
 	for _, file := range []string{"../outside/f", outside + "/f", "~/f", "link", "linked/f", "$PWD/../outside/f"} {
 		for name, text := range references {
-			if _, err := load(strings.ReplaceAll(text, "FILE", file)); err == nil || !strings.Contains(err.Error(), "outside the project's folder") {
+			if _, err := load(strings.ReplaceAll(text, "FILE", file)); err == nil || !strings.Contains(err.Error(), "outside the working directory") {
 				t.Errorf("%s %s: got %v, want it refused as outside", name, file, err)
 			}
 		}
@@ -44,7 +44,7 @@ func TestOnlyBindMountsLeaveTheFolder(t *testing.T) {
 	}
 	for _, folder := range []string{"../outside", "linked"} {
 		_, err := load("include: [{path: empty.yaml, project_directory: " + folder + "}]")
-		wantError(t, err, "outside the project's folder")
+		wantError(t, err, "outside the working directory")
 	}
 	for _, file := range []string{"../outside/f", outside + "/f", "link"} {
 		_, err := Load(Request{Dir: dir, Files: []string{file}})

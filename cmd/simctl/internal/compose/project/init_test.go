@@ -166,7 +166,8 @@ func TestInitMountsAContextOutsideTheProject(t *testing.T) {
 	for _, c := range []struct{ file, text, dir string }{
 		{"docker/Dockerfile", "FROM x\nCOPY . /opt/x\n" + run, "/opt/x"},
 		{"docker/Dockerfile", "FROM x AS builder\nCOPY . /src/\nFROM x\nCOPY --from=builder /src/ /opt/x/\n" + run, "/opt/x"},
-		{"Dockerfile", "FROM x\nCOPY . /opt/x\n" + run, "/app"}, // it is not read
+		{"Dockerfile", "FROM x\nCOPY . /opt/x\n" + run, "/opt/x"},
+		{"../Dockerfile", "FROM x\nCOPY . /opt/x\n" + run, "/app"}, // it is not read
 	} {
 		compose := "services:\n  web: {build: {context: .., dockerfile: " + c.file + "}}\n" + client
 		request := Request{Dir: tree{"run.sh": "", c.file: c.text, "docker/compose.yaml": compose}.write(t), Files: []string{"docker/compose.yaml"}}

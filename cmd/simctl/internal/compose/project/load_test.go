@@ -70,7 +70,8 @@ configs: {motd: {content: "costs $$1"}}
 				Binds:     []Bind{{p.Dir, "/app"}, {filepath.Join(p.Dir, "conf"), "/conf"}},
 				Volumes:   []string{"/cache"},
 				Files:     map[string]string{"/run/secrets/password": "s3cret\n", "/etc/pw": "s3cret\n", "/motd": "costs $1"},
-				DependsOn: []Dependency{{"db", Started}, {"migrate", Completed}}},
+				DependsOn: []Dependency{{"db", Started}, {"migrate", Completed}},
+				Since3:    Since3{Policy: "always", HealthPatience: 105 * time.Second, ReadOnly: []string{"/conf"}}},
 		},
 	})
 }
@@ -333,12 +334,11 @@ func TestNotes(t *testing.T) {
 		"POSTGRES_INITDB_ARGS is ignored":                                       services("  s: {image: postgres, environment: [POSTGRES_INITDB_ARGS=--locale=de]}"),
 		"all services reach each other, also c and s":                           services("  s: {command: a, networks: [back]}\nnetworks: {back: }"),
 		"not simulated: services.s.deploy.resources, services.s.ulimits":        services("  s: {command: a, ulimits: {nofile: 1}, deploy: {resources: {limits: {cpus: '1'}}}}"),
-		"services.s.restart: on-failure restarts it after any exit":             services("  s: {command: a, restart: on-failure}"),
 		"only servers and setup jobs restart after an exit: services.s.restart": services("  s: {command: a, restart: always, x-sim: {role: audit}}\n  t: {command: a}"),
 		"services.s.command: as in Compose, no shell runs it":                   services("  s: {command: a && b}"),
 		"services.s.command: it has a no-break space":                           services("  s: {command: a\u00a0b}"),
 		"./data is not used; the server starts without data":                    services("  s: {image: postgres, volumes: ['./data:/var/lib/postgresql/data']}"),
-		"/out is read-only here":                                                services("  s: {command: a, volumes: ['./out:/out']}").with("out/a", ""),
+		"other nodes do not see what it writes to /out":                         services("  s: {command: a, scale: 2, volumes: ['./out:/out']}").with("out/a", ""),
 		"the volume rows starts empty":                                          services("  s: {command: a, volumes: ['rows:/v']}\nvolumes: {rows: {external: true}}"),
 		"db is left out, so s starts without it":                                services("  s: {command: a, depends_on: [db]}\n  db: {image: mysql, scale: 0}"),
 		"ENTRYPOINT is not run":                                                 services("  s: {command: a, build: .}").with("Dockerfile", "FROM x\nENTRYPOINT [\"e\"]"),

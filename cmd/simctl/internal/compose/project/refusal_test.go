@@ -80,7 +80,7 @@ func TestRefusals(t *testing.T) {
 		{services("  a: {command: a, depends_on: [b]}\n  b: {command: b, links: [a]}"), "services.b.links", "a → b → a", "links: !reset []"},
 
 		{services("  s: {command: a, volumes: ['./data:/data']}"), "services.s.volumes", "./data does not exist", "volumes: [/data]"},
-		{services("  s: {command: a, volumes: ['./data:/data']}").with("data/.gitkeep", ""), "services.s.volumes", "./data is empty", "volumes: [/data]"},
+		{services("  s: {command: a, scale: 2, volumes: ['./data:/data']}").with("data/.gitkeep", ""), "services.s.volumes", "share the volume ./data", "volumes: [/data]"},
 		{services("  s: {command: a, volumes: ['./a.conf:/a.conf']}"), "services.s.volumes", "cannot mount ./a.conf", "volumes: !reset []"},
 		{services("  s: {command: a, volumes: ['./docker.sock:/var/run/docker.sock', /b]}"), "services.s.volumes", "is a socket", "volumes: !override [/b]"},
 		{services("  s: {command: a, volumes: [{type: tmpfs, target: /t}]}"), "services.s.volumes", "type tmpfs", "volumes: [/t]"},

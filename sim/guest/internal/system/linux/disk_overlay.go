@@ -68,12 +68,19 @@ func (n *inode) overlay(pinned bool) {
 	}
 	n.layer = &layer{shown: n.number, pinned: pinned}
 	for _, e := range slices.Clone(n.entries) {
-		if startsWith(e.name, whiteout) {
+		if e.isWhiteout() {
 			n.layer.hidden = append(n.layer.hidden, e.name[len(whiteout):])
 			n.detach(e.name)
 		}
 	}
+	for _, e := range n.entries {
+		if n.hides(e.name) && slices.ContainsFunc(e.node.entries, dirEntry.isWhiteout) { // a crash has cut its removal short
+			e.node.overlay(false)
+		}
+	}
 }
+
+func (e dirEntry) isWhiteout() bool { return startsWith(e.name, whiteout) }
 
 // listLower gives a directory all its lower entries.
 func (n *inode) listLower() {

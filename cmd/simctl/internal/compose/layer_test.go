@@ -1,0 +1,98 @@
+//go:build linux && amd64
+
+package compose
+
+import (
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
+	"time"
+
+	"distsim/faults"
+	"distsim/sim"
+)
+
+func layerFiles(script string) map[string]string {
+	return map[string]string{
+		"s.sh": script, "a": "a\n", "b": "b\n", "c": "c\n", "d": "d\n", "e": "e\n", "large": strings.Repeat("0123456789\n", 30_000),
+		"dir/f": "f\n", "dir/g": "g\n", "dir/sub/h": "h\n", "old/i": "i\n", "old/sub/j": "j\n", "moved/k": "k\n",
+	}
+}
+
+const layerServices = "  s: {command: sh s.sh, %s}\n  user: {command: sleep 3, x-sim: {role: client}}"
+
+func layerRun(t *testing.T, keys, script string, entries ...faults.Entry) (log, dir string) {
+	t.Helper()
+	p := loaded(t, strings.Replace(layerServices, "%s", keys, 1), layerFiles(script+"\nexec sleep infinity"))
+	o := runOf(t, p, entries...)
+	if o.Failed() {
+		t.Fatalf("the findings are %v, and the log is\n%s", o.Findings, logOf(o))
+	}
+	for line := range strings.Lines(logOf(o)) {
+		if !strings.HasPrefix(line, "s: distsim: ") { // mv asks for extended attributes
+			log += strings.TrimPrefix(line, "s: ")
+		}
+	}
+	return log, p.Dir
+}
+
+// changes has each kind of change to the files of a project, and listing prints the result.
+const (
+	changes = `echo more >>a; echo new >b; rm c; mv d dir/f; ln e dir/link; echo linked >>e; echo end >>large
+		chmod -x dir/g; echo fresh >dir/sub/new; mv dir/sub/h h; rm -r old; mkdir old; echo again >old/x; mv moved there; echo c2 >c`
+	listing = `find . ! -name s.sh ! -name compose.yaml | LC_ALL=C sort; cat a b c e dir/f dir/link there/k; cksum large; test -x dir/g || echo plain`
+)
+
+func outputIn(t *testing.T, dir, script string) string {
+	t.Helper()
+	sh := exec.Command("sh", "-c", script)
+	sh.Dir = dir
+	out, err := sh.CombinedOutput()
+	if err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+	return string(out)
+}
+
+func TestTheLayerBehavesLikeARealFolder(t *testing.T) {
+	real := folder(t, layerFiles(""))
+	before := outputIn(t, real, "cat a b c d e; ls dir old moved")
+	want := outputIn(t, real, changes+"\n"+listing)
+	crash := faultAt(time.Second, time.Millisecond, faults.Crash{Target: firstServer})
+	for _, keys := range []string{"", "volumes: ['.:/usr/src/app'], working_dir: /usr/src/app"} {
+		log, dir := layerRun(t, keys, "if [ $SIM_NODE = n1.1 ]; then "+changes+"; sync; fi\n"+listing, crash)
+		if log != want+want {
+			t.Errorf("%q: before and after a crash the node prints\n%swant twice\n%s", keys, log, want)
+		}
+		if after := outputIn(t, dir, "cat a b c d e; ls dir old moved"); after != before {
+			t.Errorf("the real files have changed to\n%s", after)
+		}
+		if _, err := os.Stat(dir + "/h"); err == nil {
+			t.Error("the real folder has a new file")
+		}
+	}
+}
+
+func TestACrashLeavesNoHalfCopy(t *testing.T) {
+	const script = `if [ $SIM_NODE = n1.1 ]; then echo more >>a; : >>large; rm c; sync .; echo lost >new; else head -n 1 a; wc -c <large; cat c new 2>/dev/null; fi`
+	for model, want := range map[sim.CrashModel]string{sim.LoseAll: "a\n330000\n", sim.KeepAll: "a\n330000\nlost\n"} {
+		if log, _ := layerRun(t, "", script, faultAt(time.Second, time.Millisecond, faults.Crash{Target: firstServer, Model: model})); log != want {
+			t.Errorf("after a crash with %v the node prints %q, want %q", model, log, want)
+		}
+	}
+}
+
+func TestWhereAServiceCanWrite(t *testing.T) {
+	const script = `for file in new dir/f /mnt/new /one /usr/new; do (: >>$file) 2>/dev/null && echo $file; done; rm /one 2>&1 | grep -o 'busy\|Read-only'`
+	for keys, want := range map[string]string{
+		"volumes: ['./dir:/mnt', './a:/one']":                                  "new dir/f /mnt/new /one busy",
+		"volumes: ['./dir:/mnt:ro', './a:/one:ro', './dir:/opt/guest/dir:ro']": "new Read-only",
+		"volumes: ['./dir:/mnt', './a:/one'], read_only: true":                 "/mnt/new /one busy",
+	} {
+		if log, _ := layerRun(t, keys, script); strings.Join(strings.Fields(log), " ") != want {
+			t.Errorf("%s: the node prints %q, want %q", keys, log, want)
+		}
+	}
+	requireFailure(t, runUnder(t, 2, withServer(t, "echo >new", "")), "exit", "Read-only file system")
+}
