@@ -18,15 +18,24 @@ import (
 
 const restartDelay = time.Second
 
+// noBytecode keeps Python from writing compiled modules. Each seed would pay for them, and crashes would tear them.
+const noBytecode = "PYTHONDONTWRITEBYTECODE"
+
+const hostsFile = "/etc/hosts"
+
 // imageFolders are writable in most images.
 var imageFolders = []string{"/var/log", "/var/run", "/var/tmp"}
 
 // program returns the build function of a node. Like guest.Program.Node, it may panic.
 func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error) {
 	s := n.service
-	options := container.Options{Name: s.Name, Hostname: n.hostname(), Binds: bindsOf(s)}
-	files := hostFiles(nodes, slices.IndexFunc(nodes, func(other node) bool { return other.name == n.name }))
+	options := container.Options{Name: s.Name, Hostname: n.hostname(), Binds: bindsOf(s), Rules: rulesOf(s)}
+	self := slices.IndexFunc(nodes, func(other node) bool { return other.name == n.name })
+	files := map[string]string{hostsFile: hostsOf(nodes, self, (*node).names), "/etc/host.conf": "multi on\n"}
 	maps.Copy(files, s.Files)
+	if _, replaced := s.Files[hostsFile]; !replaced {
+		options.Rules.Files[hostsFile] = hostsOf(nodes, self, (*node).allNames)
+	}
 	if s.Image != "" {
 		return installedServer(p, s, options, files)
 	}
@@ -40,6 +49,9 @@ func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error
 	}
 	if s.Role == project.Client && p.Check == "" {
 		options.Operation = commandOperation(shell.Join(s.Command...))
+	}
+	if _, isSet := lookUp(s.Env, noBytecode); !isSet {
+		options.Rules.Env = []string{noBytecode + "=1"}
 	}
 	options.NeedsAssertions = p.Check == ""
 	command, env := s.Command, s.Env
@@ -58,6 +70,25 @@ func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error
 		program.Restart = restartDelay
 	}
 	return program.Internals().InContainer(options).Node(command[1:]...), nil
+}
+
+func rulesOf(s *project.Service) container.Rules {
+	settings := s.Since3
+	return container.Rules{
+		Restart: settings.Policy, Attempts: settings.Attempts, MayEnd: s.Role == project.Server && s.Image == "" && !settings.StaysUp,
+		HealthTimeout: settings.HealthTimeout, Files: map[string]string{}, Layer: layerOf(s),
+	}
+}
+
+func layerOf(s *project.Service) map[string]bool {
+	layer := map[string]bool{project.Folder: true}
+	for _, b := range s.Binds {
+		layer[b.Target] = true
+	}
+	for _, target := range s.Since3.ReadOnly {
+		layer[target] = false
+	}
+	return layer
 }
 
 func bindsOf(s *project.Service) (binds []container.Bind) {

@@ -26,8 +26,10 @@ func (r *reader) relate() {
 	}
 	r.checkCycles(active)
 	r.readAliases(active)
+	r.nameContainers(active)
 	r.checkRoles(active)
 	checkShares(active)
+	noteSharedBinds(active)
 	r.noteNetworks(active)
 	switch dormant := r.dormant(); {
 	case r.has(Server):
@@ -217,6 +219,35 @@ func (r *reader) readAliases(active []*service) {
 	}
 }
 
+// nameContainers gives the services the names that Compose makes of the project's.
+func (r *reader) nameContainers(active []*service) {
+	project := r.projectName(active)
+	for _, s := range active {
+		if project != "" && s.config.ContainerName == "" {
+			s.Since3.Container = project + "-" + s.Name + "-"
+		}
+	}
+}
+
+// projectName is "" if it is only that of the folder, and no service uses it. A run then does not depend on the folder.
+func (r *reader) projectName(active []*service) string {
+	_, isSet := r.lookup(projectVariable)
+	_, isRead := r.used[projectVariable] // so a plan sets it
+	if r.isNamed && !isSet {
+		return r.name
+	}
+	var settings strings.Builder
+	for _, s := range active {
+		fmt.Fprintln(&settings, s.Command, s.Env, s.Health, s.Files)
+	}
+	isUsed := func(s *service) bool { return strings.Contains(settings.String(), r.name+"-"+s.Name+"-") }
+	if !isSet && !isRead && !slices.ContainsFunc(active, isUsed) {
+		return ""
+	}
+	name, _ := r.variable(projectVariable)
+	return name
+}
+
 // replicaNames are the host names of the nodes of a service that has several.
 func (s *service) replicaNames() (names []string) {
 	for i := 1; s.Replicas > 1 && i <= min(s.Replicas, maxNodes); i++ {
@@ -274,6 +305,23 @@ func checkShares(active []*service) {
 				s.refuse("volumes", fmt.Sprintf("its replicas share the volume %s%s", use.volume, remedy), ownVolume(use.target))
 			case again:
 				s.refuse("volumes", fmt.Sprintf("the volume %s is mounted twice, but can be only one folder on the node's disk", use.volume), ownVolume(use.target))
+			}
+		}
+	}
+}
+
+// noteSharedBinds notes the mounts through which nodes may be meant to talk.
+func noteSharedBinds(active []*service) {
+	nodes := map[string]int{}
+	for _, s := range active {
+		for _, b := range s.Binds {
+			nodes[b.Source] += s.Replicas
+		}
+	}
+	for _, s := range active {
+		for _, b := range s.Binds {
+			if nodes[b.Source] > 1 && !slices.Contains(s.Since3.ReadOnly, b.Target) && s.mayWrite(b.Source, b.Target) {
+				s.note("volumes", "other nodes do not see what it writes to %s; if it only reads there, say so with :ro", b.Target)
 			}
 		}
 	}
