@@ -40,6 +40,7 @@ type Machine struct {
 	Ended    evidence.Exit   // how its latest process has; zero: none has
 
 	// Of a Compose service.
+	IsJob     bool // it has been Completed
 	Completed bool // it is a job that has exited with status 0, and stays down
 	Overstays bool // the fault that stops it has healed, so it starts again as soon as it has ended
 	Retries   Retries

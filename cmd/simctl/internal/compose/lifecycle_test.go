@@ -203,3 +203,38 @@ name: shop`, nil)
 		}
 	}
 }
+
+func TestAWorkerThatEndsAfterAFaultIsNoJob(t *testing.T) {
+	for script, want := range map[string]string{
+		"test $SIM_NODE = n1.1 && exec sleep infinity; exit 0": "exit",
+		"exit 0": "",
+	} {
+		test := opened(t, withServer(t, script, ""), "crash")
+		plan := faults.Plan{Version: faults.Version, Semantics: faults.Semantics, Seed: 1, Start: sim.Time(time.Second)}
+		plan.Faults = []faults.Entry{faultAt(5*time.Second, time.Second, faults.Crash{Target: firstServer})}
+		o, err := simtest.Replay(test.Config, plan, test.Build)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if o.Failed() != (want != "") || o.Failed() && o.Findings[0].Property != want {
+			t.Errorf("%s: got the findings %v, want %q", script, o.Findings, want)
+		}
+	}
+}
+
+func TestTheAuditReadsWhatTheClientsRecorded(t *testing.T) {
+	p := loaded(t, `
+  s: {command: sleep infinity}
+  user: {command: sh user.sh, x-sim: {role: client}}
+  check: {command: sh check.sh, x-sim: {role: audit}}`, map[string]string{
+		"user.sh": `echo '{"process":0,"type":"invoke","f":"submit","value":7}' >>$SIM_HISTORY
+			echo '{"process":0,"type":"ok","f":"submit","value":"key-of-7"}' >>$SIM_HISTORY`,
+		"check.sh": `grep -qxF '{"node":"user","process":0,"type":"ok","f":"submit","value":"key-of-7"}' "$SIM_RECORDED"`,
+	})
+	if o := runOf(t, p); o.Failed() {
+		t.Errorf("got the findings %v", o.Findings)
+	}
+	if o := runUnder(t, 2, p); !o.Failed() {
+		t.Error("a plan of semantics 2 has the file too")
+	}
+}

@@ -40,15 +40,19 @@ func (n *node) usedAttempts() string {
 	return fmt.Sprintf("; it stays down, as its restart policy has a limit of %d", n.rules.Attempts)
 }
 
-// mayStayDown reports whether exit status 0 is no failure by itself.
+// mayStayDown reports whether exit status 0 is no failure by itself. A service without a port that first ends amid the
+// faults, although the setup has waited for the jobs, is a worker that has given up.
 func (n *node) mayStayDown() bool {
-	return n.rules.MayEnd && (!n.machine.Listened || n.rules.Restart == container.OnFailure)
+	if m := n.machine; !m.Listened {
+		return n.rules.MayEnd && (m.IsJob || !n.account.Faulted)
+	}
+	return n.rules.MayEnd && n.rules.Restart == container.OnFailure
 }
 
 // stayDown ends a service for good. One that has never opened a port is a job.
 func (n *node) stayDown(what string) {
 	m := n.machine
-	m.Exits, m.Completed = nil, !m.Listened
+	m.Exits, m.Completed, m.IsJob = nil, !m.Listened, !m.Listened
 	switch {
 	case m.Listened:
 		what += "; it stays down, as its restart policy is on-failure"
