@@ -55,7 +55,8 @@ func holds(o *history.Op) bool {
 func claimsOf(h []history.Op) ([]*claim, error) {
 	var claims []*claim
 	releases := map[tenant][]*history.Op{}
-	granted := map[user]*claim{} // and not yet released
+	granted := map[user]*claim{}     // and not yet released
+	ends := map[*history.Op]*claim{} // of a release, the claim that is alone
 	for _, o := range byInvocation[ops.Lock](h) {
 		if err := checkLock(o); err != nil {
 			return nil, err
@@ -65,7 +66,7 @@ func claimsOf(h []history.Op) ([]*claim, error) {
 		case in.Kind == ops.Release:
 			releases[by.tenant] = append(releases[by.tenant], o)
 			if c := granted[by]; c != nil {
-				c.alone = true
+				c.alone, ends[o] = true, c
 			}
 			delete(granted, by)
 		case holds(o):
@@ -86,6 +87,9 @@ func claimsOf(h []history.Op) ([]*claim, error) {
 			}
 		}
 		releases[t], c.earlier = rest, doubtful[t]
+		for c.alone && len(rest) > 0 && ends[rest[0]] != nil && ends[rest[0]] != c { // it has waited for that one
+			rest = rest[1:]
+		}
 		switch {
 		case len(rest) > 0:
 			c.stop, c.release = rest[0].InvokedAt, rest[0]

@@ -69,7 +69,7 @@ func doubleGrants(claims []*claim, lease time.Duration) (found findings) {
 		for _, other := range slices.Backward(live) {
 			if fact := c.factWith(other, anomaly); c.rivals(other) && other.ReturnedAt < c.expiry(lease) && !found.has(anomaly, fact) {
 				holders := "two clients"
-				if fact != "" {
+				if c.ID.Client == other.ID.Client {
 					holders = "two processes of one client"
 				}
 				text := fmt.Sprintf("%s is granted to %s at once; %s got it at %s, but %s had asked for a lease of %v at %s, got it, and not released it%s",
@@ -82,10 +82,10 @@ func doubleGrants(claims []*claim, lease time.Duration) (found findings) {
 	return found
 }
 
-// factWith narrows an anomaly of two claims if they are of one client.
+// factWith narrows an anomaly of two claims.
 func (c *claim) factWith(other *claim, anomaly string) string {
 	if c.ID.Client != other.ID.Client {
-		return ""
+		return anomaly + " across clients"
 	}
 	return anomaly + " within one client"
 }
@@ -161,7 +161,7 @@ func (c *claim) overstay(rival *claim, until, tolerance time.Duration, excused .
 	}
 	const anomaly = "two holders"
 	fact, holder := c.factWith(rival, anomaly), "client"
-	if fact != "" {
+	if c.ID.Client == rival.ID.Client {
 		holder = "process"
 	}
 	text := fmt.Sprintf("%s has two holders for %s; %s got it at %s, but the %s that had got it with %s began no release before %s, and %s%s",

@@ -334,6 +334,14 @@ func TestProcessesOfOneClientExcludeEachOther(t *testing.T) {
 		if got, want := facts(t, j, by(1, 2, 1, 2)), "violated "+anomaly+" within one client"; got != want {
 			t.Errorf("got %s, want %s", got, want)
 		}
+		waiting := serial(client(tryL, granted(0)), client(release, released), client(tryL, granted(0)), client(tryL, granted(0)), client(release, released), client(release, released))
+		for i, process := range []int{1, 1, 2, 3, 2, 3} {
+			waiting[i].Process, waiting[i].InvokedAt, waiting[i].ReturnedAt = process, time.Duration(i)*time.Second, time.Duration(i)*time.Second
+		}
+		waiting[2].Invoked, waiting[3].Invoked = 2, 2 // before the first release
+		if got := facts(t, j, waiting); !strings.Contains(got, "within one client") {
+			t.Errorf("two waiters that both get the lock: got %s", got)
+		}
 		for _, shared := range [][]history.Op{by(1, 1, 1, 1), by(1, 2, 1, 1), by(1, 2, 3, 3)} {
 			if got := facts(t, j, shared); got != "holds" {
 				t.Errorf("a lock that the processes share: got %s", got)

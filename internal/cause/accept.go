@@ -8,7 +8,7 @@ import (
 )
 
 // chained matches a released name that ends with the root of a chain of waits. The words are those of stored files.
-var chained = lazyregexp.New(`^([^:]+(?:: [^:]+)?): (?:waits (?:for|in) |blocks in |is down$|keeps (?:exiting|logging|getting|being refused|connecting)|` +
+var chained = lazyregexp.New(`^([^:]+(?:: [^:]+)?): (?:waits (?:for|in|to) |sleeps\b|is running\b|blocks in |is down$|keeps (?:exiting|logging|getting|being refused|connecting)|` +
 	`has (?:logged an error|stopped (?:logging|connecting)|lost a thread|an idle session|not renewed|an operation that|operations that|gone silent|locked a mutex)|` +
 	`no longer (?:sends|runs) |sends only |still sends other requests|does not read the reply)`)
 

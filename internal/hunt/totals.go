@@ -40,7 +40,7 @@ func TotalsOf(r *run.Result) *Totals {
 			t.Checked = append(t.Checked, p.Name)
 		}
 	}
-	if slices.ContainsFunc(r.Findings, endsRun) {
+	if r.EndedEarly {
 		t.EndedEarly = 1
 	}
 	for _, id := range r.Servers {
@@ -54,10 +54,6 @@ func TotalsOf(r *run.Result) *Totals {
 		}
 	}
 	return t
-}
-
-func endsRun(f run.Finding) bool {
-	return slices.Contains([]string{"panic", "exit", "deadlock", "race", "standstill", run.HangProperty, run.SetupProperty, run.StartsProperty}, f.Property)
 }
 
 // Add adds those of other runs.

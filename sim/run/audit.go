@@ -107,6 +107,9 @@ func (t *Trial) beginAudit() {
 	t.result.Auditor = t.world.Audit(t.system.Audit)
 }
 
+// mostLooks ends a run whose checker finds a new violation in each attempt.
+const mostLooks = 8
+
 // auditOverdue follows the last attempt for which there was time. It reports whether the run has passed so far.
 func (t *Trial) auditOverdue(began sim.Time, failure *sim.Violation) bool {
 	w, before := t.world, t.audit
@@ -143,7 +146,8 @@ func (t *Trial) auditOverdue(began sim.Time, failure *sim.Violation) bool {
 	}
 	if again { // a new violation has ended the extra time, so that the run keeps it
 		t.audit.passed = t.auditFailure() == nil
-		return t.auditOverdue(began, t.auditFailure())
+		goesOn := t.violations() > known && len(t.overtime.looks) < mostLooks && w.RunUntil(w.Now())
+		return goesOn && t.auditOverdue(began, t.auditFailure())
 	}
 	t.audit.passed, t.audit.timedOut = t.auditFailure() == nil, false
 	return passes

@@ -39,7 +39,12 @@ func (t *Trial) closed() []sim.NodeID {
 		return nil
 	}
 	w := t.world
-	excused := func(id sim.NodeID) bool { return listens(w, id) || !w.Up(id) && !w.Halted(id) } // or the test keeps it down
+	excused := func(id sim.NodeID) bool {
+		p, up := w.Node(id).(guests.Process)
+		keptDown := !w.Up(id) && !w.Halted(id)
+		returned := up && !p.Running() && w.Incarnation(id) == 1 // as a guest.Func may
+		return listens(w, id) || keptDown || returned
+	}
 	servers := mayListen(w)
 	places := len(servers) - len(slices.DeleteFunc(servers, excused))
 	if places >= len(*t.served) {
@@ -62,7 +67,7 @@ func (t *Trial) awaitPorts() bool {
 	if opened(max(t.overtime.healed+t.startsLimit(), w.Now()+startsPatience/6)) {
 		return true
 	}
-	if len(w.Violations()) > 0 || t.guard.limited {
+	if len(w.Violations()) > 0 || len(t.closed()) == 0 || !w.RunUntil(w.Now()) {
 		return false
 	}
 	v := t.closedViolation(t.closed())

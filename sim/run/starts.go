@@ -44,7 +44,7 @@ func (t *Trial) runClients(end sim.Time) bool {
 		case len(t.looping(t.othersUp())) > 0: // its boots have used up the work
 			return t.judgeStarts() && w.RunUntil(w.Now())
 		case w.ClientsDone() && len(t.closed()) > 0:
-			ok = t.awaitPorts()
+			ok = t.awaitPorts() && w.RunUntil(w.Now())
 		default:
 			return w.RunUntil(w.Now())
 		}

@@ -3,6 +3,7 @@ package reduce
 import (
 	"fmt"
 	"slices"
+	"sync"
 
 	"distsim/checker"
 	"distsim/faults"
@@ -42,18 +43,25 @@ func isOfLocks(f *run.Finding) bool {
 	return is
 }
 
-// failsWithoutFaults reports whether the quotas of a candidate are enough for its failure. It adds what that costs.
-func (j *judge) failsWithoutFaults(plan faults.Plan, ask shrink.Ask, seen *shrink.Seen) (fails bool) {
-	key := fmt.Sprint(plan.Seed, plan.Params, plan.Quotas)
-	if known, ok := j.faked.Load(key); ok {
-		return known.(bool)
-	}
+// A bareRun is what has come of some quotas without faults.
+type bareRun struct {
+	fails bool
+	took  uint64
+}
+
+// failsWithoutFaults reports whether the quotas of a candidate are enough for its failure. It adds what that costs, also if
+// the answer is known, since parallel candidates come to it in any order.
+func (j *judge) failsWithoutFaults(plan faults.Plan, seen *shrink.Seen) bool {
 	plan.Faults, plan.Overrides, plan.Reseed = []faults.Entry{}, nil, nil
-	j.result(plan, run.Options{Property: j.property}, func(r *run.Result) {
-		seen.Took += r.Trace.Len + r.GuestWork
-		f := found(r, j.property)
-		fails = f != nil && j.same(r, f, ask)
-	})
-	j.faked.Store(key, fails)
-	return fails
+	key := fmt.Sprint(plan.Seed, plan.Params, plan.Quotas, plan.Calm, plan.Start)
+	once, _ := j.bareRuns.LoadOrStore(key, sync.OnceValue(func() (bare bareRun) {
+		j.result(plan, run.Options{Property: j.property}, func(r *run.Result) {
+			f := found(r, j.property)
+			bare = bareRun{f != nil && j.same(r, f, shrink.Ask{}), r.Trace.Len + r.GuestWork}
+		})
+		return bare
+	}))
+	bare := once.(func() bareRun)()
+	seen.Took += bare.took
+	return bare.fails
 }

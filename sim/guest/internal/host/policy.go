@@ -40,8 +40,8 @@ func (n *node) usedAttempts() string {
 	return fmt.Sprintf("; it stays down, as its restart policy has a limit of %d", n.rules.Attempts)
 }
 
-// mayStayDown reports whether exit status 0 is no failure by itself. A service without a port that first ends amid the
-// faults, although the setup has waited for the jobs, is a worker that has given up.
+// mayStayDown reports whether exit status 0 is no failure by itself. A service without a port that first ends after a
+// fault, although the setup has waited for the jobs, is a worker that has given up.
 func (n *node) mayStayDown() bool {
 	if m := n.machine; !m.Listened {
 		return n.rules.MayEnd && (m.IsJob || !n.account.Faulted)

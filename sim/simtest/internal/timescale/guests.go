@@ -66,9 +66,10 @@ func measureGuests(test Test) (_ Scale, control Control) {
 		}
 		s.Timeout = rounded(min(max(answered, leastTimeout), mostTimeout))
 	}
-	s.Chaos = s.faultPhase(busy) + s.LateWork
+	s.Chaos = s.faultPhase(busy)
 	// TCP doubles its wait, so after a fault it can be silent for as long again. Clients often wait for 30 seconds.
 	s.Quiet = rounded(s.Chaos + 10*s.Timeout + time.Minute)
+	s.Chaos += s.LateWork
 	return s, control
 }
 

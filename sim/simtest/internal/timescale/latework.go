@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"distsim/checker"
 	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -118,7 +119,8 @@ func auditedLength(system run.System, test Test, start sim.Time) time.Duration {
 	plan := noFaults()
 	plan.Start = start
 	r, err := system.Run(plan, run.Options{MaxRecords: controlRecords, Hang: test.Hang, Brief: true})
-	if err != nil || len(r.Findings) > 0 || r.Auditor == 0 || r.World.Incarnation(r.Auditor) == 1 {
+	unfinished := func(f run.Finding) bool { return f.Verdict != checker.Violated || len(f.Ops) == 0 }
+	if err != nil || slices.ContainsFunc(r.Findings, unfinished) || r.Auditor == 0 || r.World.Incarnation(r.Auditor) == 1 {
 		return 0
 	}
 	audit := r.Phases[len(r.Phases)-1]
