@@ -23,7 +23,7 @@ func postgres(in installation, schema string) Server {
 	s := newServer(in, "-D", "/data")
 	s.Views = patterns(postgresLog)
 	// A power loss can leave the lock file empty, and then the server refuses to start. It replaces one that
-	// has its own process id, which is the same at every boot.
+	// has its own process id, or that of no process.
 	s.Files["/data/postmaster.pid"] = "100\n"
 	s.Image = in.prepared(nil, initdb)
 	if schema != "" {

@@ -96,3 +96,13 @@ func TestWhereAServiceCanWrite(t *testing.T) {
 	}
 	requireFailure(t, runUnder(t, 2, withServer(t, "echo >new", "")), "exit", "Read-only file system")
 }
+
+// The service has created no name, so even posix asks for no sync of a directory.
+func TestASyncedChangeOfAProjectFileSurvives(t *testing.T) {
+	p := loaded(t, strings.Replace(layerServices, "%s", "restart: always", 1), layerFiles("cat dir/sub/h; echo more >>dir/sub/h; sync dir/sub/h; exec sleep infinity"))
+	p.FileSystem = "posix"
+	o := runOf(t, p, faultAt(time.Second, time.Second, faults.Crash{Target: firstServer, Model: sim.LoseAll}))
+	if !strings.Contains(logOf(o), "more") {
+		t.Errorf("after the crash the file lacks its synced line:\n%s", logOf(o))
+	}
+}

@@ -183,6 +183,7 @@ func digestOf(p *project.Project) string {
 // digestBefore3 leaves out what runs with earlier semantics ignore, so that their plans still match the project.
 func digestBefore3(p *project.Project) string {
 	earlier := *p
+	earlier.FileSystem = ""
 	earlier.Services = slices.Clone(p.Services)
 	for i := range earlier.Services {
 		earlier.Services[i].Since3 = project.Since3{}

@@ -56,8 +56,9 @@ func (n *node) stayDown(what string) {
 	switch {
 	case m.Listened:
 		what += "; it stays down, as its restart policy is on-failure"
+		n.warn(what)
 	case !n.kernel.SettingUp():
-		n.warn("exited with status 0 after the setup phase, and stayed down like a job; if it must keep running, give it x-sim: {role: server}")
+		n.warn("exited with status 0 once the clients had begun, and stayed down like a job; if it must keep running, give it x-sim: {role: server}")
 	}
 	n.halt(what)
 }

@@ -94,6 +94,9 @@ func (s *service) readBind(mount types.ServiceVolumeConfig) {
 	default:
 		s.Binds = append(s.Binds, Bind{Source: resolved, Target: target})
 		s.setReadOnly(target, mount.ReadOnly)
+		if info.IsDir() && isBare(resolved) { // it may be for the output of another service
+			s.shares = append(s.shares, share{shown, target, false})
+		}
 	}
 }
 

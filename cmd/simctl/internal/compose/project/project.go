@@ -53,7 +53,7 @@ type Project struct {
 	Faults       []faults.Kind // nil: the default ones
 	Recovery     time.Duration // 0: the default
 	CrashClients bool
-	FileSystem   string // "": the default ones
+	FileSystem   string `json:",omitempty"` // "": the default ones, and no part of the digest in plans
 
 	Services []Service // that are active, by name
 	IPv6     bool      // a network has enable_ipv6

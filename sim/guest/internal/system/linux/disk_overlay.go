@@ -104,8 +104,8 @@ func mayChangeLayer(l *location) errno {
 	return 0
 }
 
-// copyUp puts a lower inode on the disk, and leaves any other alone. The content of a file is durable as soon as its
-// name is, so no crash leaves half a copy.
+// copyUp puts a lower inode on the disk, and leaves any other alone. The copy is durable at once, as its original is,
+// so the program owes it no sync.
 func (s *system) copyUp(n *inode) {
 	if !n.isLower() {
 		return
@@ -141,6 +141,7 @@ func (s *system) createCopy(n *inode) {
 	create := wire.NewCreate(n.parent.number, n.name, n.number, n.mode, target)
 	create.Time = n.mtime
 	s.emit(create)
+	s.emit(&wire.Message{Kind: wire.Keep, ID: n.number})
 }
 
 // hide precedes the removal of a name. It keeps a lower entry from coming back, and empties a directory on the disk.

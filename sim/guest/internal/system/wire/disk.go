@@ -30,6 +30,7 @@ const (
 	Bypass    // see NewBypass
 	Rewritten // ID is closed for the first time since it was truncated to nothing
 	Fill      // appends Data at the offset N of ID, which has just been created; it is durable at once
+	Keep      // ID has just been created as a copy, so its name is durable at once
 )
 
 // NewEntry says that a name in a directory is a file; the directory of the root is 0. The caller adds the size as N,
