@@ -95,7 +95,7 @@ func (s *Sweep) Reasons() (all []Reason) {
 		Undecided:        s.Undecided,
 		PlanUndecided:    slices.ContainsFunc(totals.Plans, SavedPlan.Undecided),
 		Stuck:            s.Stuck,
-		EndedEarly:       s.Known && s.Ran > 0 && totals.EndedEarly == s.Ran && s.enoughRuns(),
+		EndedEarly:       s.Known && s.Checker && totals.EndedEarly == s.Ran && s.enoughRuns(),
 		NoSeeds:          s.Ran == 0,
 		OnlyExpected:     s.Expected,
 		OnlyKnown:        s.Known,
