@@ -229,7 +229,7 @@ func TestTheAuditReadsWhatTheClientsRecorded(t *testing.T) {
   check: {command: sh check.sh, x-sim: {role: audit}}`, map[string]string{
 		"user.sh": `echo '{"process":0,"type":"invoke","f":"submit","value":7}' >>$SIM_HISTORY
 			echo '{"process":0,"type":"ok","f":"submit","value":"key-of-7"}' >>$SIM_HISTORY`,
-		"check.sh": `grep -qxF '{"node":"user","process":0,"type":"ok","f":"submit","value":"key-of-7"}' "$SIM_RECORDED"`,
+		"check.sh": `grep -qxF '{"node":"c1","process":0,"type":"ok","f":"submit","value":"key-of-7"}' "$SIM_RECORDED"`,
 	})
 	if o := runOf(t, p); o.Failed() {
 		t.Errorf("got the findings %v", o.Findings)
