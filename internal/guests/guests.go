@@ -33,11 +33,12 @@ type Machine struct {
 	// LaxDirs is whether it has created or renamed a file without StrictDirs, so that any later sync may have saved the name.
 	LaxDirs bool
 
-	HasTimer bool            // its latest step has left one
-	Listened bool            // some incarnation has opened a TCP port
-	Boots    []time.Duration // in virtual time
-	Exits    []Exit          // the failures after which a supervisor has restarted it, since it last ended as a job
-	Ended    evidence.Exit   // how its latest process has; zero: none has
+	ListenedAs uint32          // the latest incarnation that has opened a TCP port
+	HasTimer   bool            // its latest step has left one
+	Listened   bool            // some incarnation has opened a TCP port
+	Boots      []time.Duration // in virtual time
+	Exits      []Exit          // the failures after which a supervisor has restarted it, since it last ended as a job
+	Ended      evidence.Exit   // how its latest process has; zero: none has
 
 	// Of a Compose service.
 	IsJob     bool // it has been Completed

@@ -13,7 +13,6 @@ import (
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/reduce"
-	"distsim/sim/transcript/phrase"
 )
 
 // Change is a parameter that shrinking has changed.
@@ -100,14 +99,14 @@ func Doubt(file string, original *run.Result, small faults.Plan) string {
 	return text
 }
 
-// EndedEarly says which clients a plan ends before they are done; "" if none.
-func EndedEarly(plan faults.Plan, name func(string) string) string {
-	var clients []string
-	for _, q := range plan.Quotas {
-		clients = append(clients, fmt.Sprintf("%s after %s", name(sim.Client(q.Client).String()), phrase.Count(q.Ops, "operation", "operations")))
-	}
-	if clients == nil {
+// Quotas says after how many operations the plan of a run with guests ends its clients; "" if it ends none.
+func Quotas(r *run.Result, name func(string) string) string {
+	if len(r.Plan.Quotas) == 0 || !r.Guests.Sockets() || r.History.Ops == 0 {
 		return ""
 	}
-	return "the plan ends " + strings.Join(clients, ", and ")
+	var limits []string
+	for _, q := range r.Plan.Quotas {
+		limits = append(limits, fmt.Sprintf("%s after %d", name(sim.Client(q.Client).String()), q.Ops))
+	}
+	return "clients are ended if they begin more operations: " + strings.Join(limits, ", ")
 }

@@ -33,20 +33,20 @@ func listens(w *sim.World, id sim.NodeID) bool {
 	return up && p.Listens()
 }
 
-// closed lists the servers that no longer listen, unless others have taken their places.
+// closed lists the servers that have ended, or have not listened since they restarted, unless others have taken their places.
 func (t *Trial) closed() []sim.NodeID {
 	if t.served == nil {
 		return nil
 	}
 	w := t.world
 	excused := func(id sim.NodeID) bool {
-		p, up := w.Node(id).(guests.Process)
-		keptDown := !w.Up(id) && !w.Halted(id)
-		returned := up && !p.Running() && w.Incarnation(id) == 1 // as a guest.Func may
-		return listens(w, id) || keptDown || returned
+		if !w.Up(id) {
+			return !w.Halted(id) // the test keeps it down
+		}
+		return w.Internals().Guest(uint32(id)).ListenedAs == w.Incarnation(id) // if it has closed its port since, that was its choice
 	}
 	servers := mayListen(w)
-	places := len(servers) - len(slices.DeleteFunc(servers, excused))
+	places := len(servers) - len(slices.DeleteFunc(slices.Clone(servers), excused))
 	if places >= len(*t.served) {
 		return nil
 	}

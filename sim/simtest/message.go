@@ -201,7 +201,7 @@ func (m *message) explanation(s *small) {
 		m.line(0, "Shrunk counterexample (%s):", size)
 	}
 	m.age(s.run)
-	if ended := shrunk.EndedEarly(s.run.Plan, m.names.In); ended != "" && s.run.Guests.Sockets() {
+	if ended := shrunk.Quotas(s.run, m.names.In); ended != "" {
 		m.line(1, "%s", ended)
 	}
 	if setup := s.why.SetupText(); setup != "" {

@@ -248,7 +248,7 @@ func (x *explained) origin() string {
 	if x.Plan.Seed != x.Seed {
 		how += fmt.Sprintf("; shrinking changed the seed to %d", x.Plan.Seed)
 	}
-	if ended := shrunk.EndedEarly(x.Plan, nodenames.Of(x.run.Trace).In); ended != "" && x.run.Guests.Sockets() {
+	if ended := shrunk.Quotas(x.run, nodenames.Of(x.run.Trace).In); ended != "" {
 		how += "; " + ended
 	}
 	text := fmt.Sprintf("Seed %d, %s.", x.Seed, how)

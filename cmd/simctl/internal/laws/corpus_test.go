@@ -99,6 +99,9 @@ func replica(p guest.Program) (simtest.Config, func(*sim.World)) {
 	return simtest.Standard().Protect(sim.Server(1)), func(w *sim.World) {
 		w.AddNamedServer("jobs", p.Node("jobs"))
 		w.AddNamedServer("replica", supervised(p).Node("replica"))
+		correct := p
+		correct.Env = nil
+		w.AddNamedServer("retiring", correct.Node("replica", "2s"))
 		w.AddClient(p.Node("customer", "jobs"))
 	}
 }

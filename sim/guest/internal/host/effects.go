@@ -79,7 +79,9 @@ func (n *node) effect(m *wire.Message) (errno int64) {
 			n.kernel.Digest(checksum(m.Data))
 		}
 		n.net.Apply(m)
-		n.machine.Listened = n.machine.Listened || m.Kind == wire.Listen
+		if m.Kind == wire.Listen {
+			n.machine.Listened, n.machine.ListenedAs = true, n.proc.Incarnation()
+		}
 	case m.Kind == wire.Bypass:
 		if p, ok := n.process.(supplier); ok {
 			p.Supply(n.disk.Bypass(m))
