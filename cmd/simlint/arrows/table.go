@@ -66,7 +66,7 @@ func simArrows() []Arrow {
 			"a history is data that any checker can read"},
 		{"distsim/sim", []string{"std", "distsim/sim/history", role, hosted, volume, guests, kernel, startup, names, advice, evidence},
 			"the kernel knows no protocol, fault or checker"},
-		{volume, []string{"std"},
+		{volume, []string{"std", guests},
 			"the kernel imports it"},
 		{hosted, []string{"std", volume, guests, evidence},
 			"the kernel imports it"},
