@@ -108,5 +108,5 @@ func Quotas(r *run.Result, name func(string) string) string {
 	for _, q := range r.Plan.Quotas {
 		limits = append(limits, fmt.Sprintf("%s after %d", name(sim.Client(q.Client).String()), q.Ops))
 	}
-	return "clients are ended if they begin more operations: " + strings.Join(limits, ", ")
+	return "Clients are ended if they begin more operations: " + strings.Join(limits, ", ")
 }

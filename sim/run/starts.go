@@ -161,7 +161,11 @@ func (t *Trial) startsLimit() sim.Time {
 func (t *Trial) cannotStart() bool {
 	patience, since := t.startsLimit(), t.othersUp()
 	return slices.ContainsFunc(t.looping(since), func(m *guests.Machine) bool {
-		return t.world.Now()-sim.Time(t.inARow(m, since)[0].At) >= patience
+		exits, until := t.inARow(m, since), t.world.Now()
+		if last := sim.Time(exits[len(exits)-1].At); t.settlingFrom > 0 && last >= t.settlingFrom { // it may be up for good, but not yet for long
+			until = last
+		}
+		return until-sim.Time(exits[0].At) >= patience
 	})
 }
 

@@ -61,8 +61,8 @@ func standardKV() Config {
 }
 
 func TestStandardReportsOnlyEffectiveFaults(t *testing.T) {
-	output := newModule(t).passes(t, "standard", "", "faults      ", "operations  50 (")
-	for _, noise := range []string{"warning", "skipped", "no effect", "never took effect"} {
+	output := newModule(t).passes(t, "standard", "", "faults      ", "operations  50 (", "not tested  faults that never took effect: ")
+	for _, noise := range []string{"warning", "skipped", "no effect"} {
 		if strings.Contains(output, noise) {
 			t.Errorf("the output has %q:\n%s", noise, output)
 		}

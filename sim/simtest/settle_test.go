@@ -69,7 +69,7 @@ func TestLastAuditSeesALateDuplicate(t *testing.T) {
 
 func TestOnlySomeSeedsWaitWhereThatIsExpensive(t *testing.T) {
 	build := mailing(mailer{copies: 1, again: 30 * time.Second, ticks: 100 * time.Millisecond}, 0)
-	for settle, want := range map[time.Duration][]uint64{0: {2, 10}, time.Minute: {1, 2, 3, 4, 5, 6, 7, 8, 9, 10}} {
+	for settle, want := range map[time.Duration][]uint64{0: {2, 9}, time.Minute: {1, 2, 3, 4, 5, 6, 7, 8, 9, 10}} {
 		cfg := settling()
 		cfg.Settle = settle
 		var failed []uint64

@@ -248,10 +248,10 @@ func (x *explained) origin() string {
 	if x.Plan.Seed != x.Seed {
 		how += fmt.Sprintf("; shrinking changed the seed to %d", x.Plan.Seed)
 	}
-	if ended := shrunk.Quotas(x.run, nodenames.Of(x.run.Trace).In); ended != "" {
-		how += "; " + ended
-	}
 	text := fmt.Sprintf("Seed %d, %s.", x.Seed, how)
+	if ended := shrunk.Quotas(x.run, nodenames.Of(x.run.Trace).In); ended != "" {
+		text += " " + ended + "."
+	}
 	if !x.saved {
 		text += " Save the plan with -o FILE."
 	}

@@ -37,6 +37,7 @@
 //	console.go     standard input and output as a protocol
 //	operations.go  the operations that a client records
 //	history.go     those that a native program appends to $SIM_HISTORY
+//	recorded.go    all of them, in a file for the audit
 //	assertions.go  the assertions of the Antithesis SDK
 //	records.go     joins the pieces in which those are written
 //	inspect.go     stacks and open operations, on request
