@@ -250,7 +250,7 @@ func TestWhatIsNeverKnown(t *testing.T) {
 
 	m = newModule(t)
 	m.know(t, accepting("panic: three is too many, in simtest.loseTemper, called by simtest.grumpy.Step"))
-	m.passes(t, "panicking", "")
+	m.fails(t, "panicking", "", "inconclusive: a known failure has ended every seed early")
 	m.fails(t, "unsteady", "SIM_KEEP_GOING=1", "deterministic violated", "after seed 1\n")
 	newModule(t).fails(t, "failing itself", "SIM_KEEP_GOING=1", "the client has had enough", "after seed 1\n")
 

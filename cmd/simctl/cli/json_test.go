@@ -179,11 +179,13 @@ type foundDocument struct {
 	Detail   string  `json:"detail"`
 	Artifact string  `json:"artifact"`
 
-	Cause string `json:"cause"`
-	Also  []struct {
-		Cause    string `json:"cause"`
-		Property string `json:"property"`
-		Detail   string `json:"detail"`
+	Cause       string `json:"cause"`
+	NarrowCause string `json:"narrow_cause"`
+	Also        []struct {
+		Cause       string `json:"cause"`
+		NarrowCause string `json:"narrow_cause"`
+		Property    string `json:"property"`
+		Detail      string `json:"detail"`
 	} `json:"also"`
 	Faults     int `json:"faults"`
 	Operations int `json:"operations"`
@@ -195,14 +197,17 @@ type knownDocument struct {
 	Seeds  []uint64 `json:"seeds"`
 	Reason string   `json:"reason"`
 	Gone   bool     `json:"gone"`
+
+	NarrowNames []string `json:"narrow_names"`
 }
 
 type causeDocument struct {
-	Name     string   `json:"name"`
-	Smallest uint64   `json:"smallest"`
-	Property string   `json:"property"`
-	Like     string   `json:"like"`
-	Seeds    []uint64 `json:"seeds"`
+	Name       string   `json:"name"`
+	NarrowName string   `json:"narrow_name"`
+	Smallest   uint64   `json:"smallest"`
+	Property   string   `json:"property"`
+	Like       string   `json:"like"`
+	Seeds      []uint64 `json:"seeds"`
 }
 
 type measureDocument struct {
