@@ -33,6 +33,10 @@ func (m Model) withAddedKind(plan []Entry, w *sim.World, chaos time.Duration) []
 		if e.Fault == nil {
 			continue
 		}
+		if failure, ok := e.Fault.(SyncFail); ok { // it is short, and must meet one of the clients' syncs
+			failure.PPM = million
+			e.Fault, e.At = failure, sim.Time(d.round(time.Duration(e.At)/2))
+		}
 		e.For = min(e.For, max(d.round(d.chaos/addedShare), shortest, grain))
 		plan = m.add(m.add(plan, e), m.crashThatShows(e))
 	}

@@ -40,11 +40,15 @@ var lineNumber = lazyregexp.New(`(\.go):\d+`)
 // outermost is the function with which the first goroutine of a dump began; "" for a native program.
 func outermost(dump string) string {
 	const deepest = 100
-	if all := innermost(dump, deepest); len(all) > 0 && !strings.HasPrefix(dump, "thread ") {
-		return all[len(all)-1]
+	all := slices.DeleteFunc(innermost(dump, deepest), inInit.MatchString)
+	if len(all) == 0 || strings.HasPrefix(dump, "thread ") {
+		return ""
 	}
-	return ""
+	return all[len(all)-1]
 }
+
+// inInit matches a closure of an init function, which has only a number.
+var inInit = lazyregexp.New(`\.(init|\d+)$`)
 
 // interpreter matches the place of a native frame that says nothing about the program that is interpreted.
 var interpreter = lazyregexp.New(`/(lib)?(node|nodejs|python[\d.]*|ruby[\d.-]*|php[\d.]*|perl[\d.]*|jvm|java|beam\.smp)(\.so[\d.]*)?([^\w./-]|$)`)
