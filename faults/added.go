@@ -18,9 +18,24 @@ var unthemed = []Kind{
 // A seed gets so many faults of such a kind, and each lasts for at most this part of the time in which there is work.
 const addedEach, addedShare = 2, 6
 
-// withAddedKind adds timed faults to those of a seed with a theme. Seeds take the unthemed kinds of the model in turn.
+// fewKinds is the most that a test has if it has chosen them one by one. Themes and patterns may then play none.
+const fewKinds = 6
+
+// kindsInTurn lists the kinds of which each seed gets one: the unthemed ones beside themes, or all that a test of guests has chosen.
+func (m Model) kindsInTurn(w *sim.World) []Fault {
+	all := slices.DeleteFunc(All(), func(f Fault) bool { return !m.generates(f, w) })
+	switch {
+	case m.Patterns && len(m.Kinds) <= fewKinds && len(w.Internals().Guests()) > 0:
+		return all
+	case m.hasThemes(w):
+		return slices.DeleteFunc(all, func(f Fault) bool { return !slices.Contains(unthemed, f.Kind()) })
+	}
+	return nil
+}
+
+// withAddedKind adds timed faults of the seed's kind, if it has one, to those that go with its scenes.
 func (m Model) withAddedKind(plan []Entry, w *sim.World, chaos time.Duration) []Entry {
-	added := slices.DeleteFunc(All(), func(f Fault) bool { return !slices.Contains(unthemed, f.Kind()) || !m.generates(f, w) })
+	added := m.kindsInTurn(w)
 	if len(added) == 0 {
 		return plan
 	}

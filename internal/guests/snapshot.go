@@ -67,6 +67,9 @@ type Socket struct {
 type Inspected interface {
 	// Inspect reports false if the program is not running.
 	Inspect() (State, bool)
+
+	// LastTimer is when the latest of its timers up to a limit is due. It is 0 if there is none, and for a native program.
+	LastTimer(limit time.Duration) time.Duration
 }
 
 // Node returns the state of a node, or nil if it was not running.

@@ -25,10 +25,23 @@ func provider([]string) {
 	})
 }
 
-// orders DELAY sends a receipt for each order, and charges it after a delay.
+// poll keeps its server from ever being idle.
+func poll(every time.Duration) {
+	for range time.Tick(every) {
+		retry("provider", "list", "refund")
+	}
+}
+
+// orders DELAY [POLL] sends a receipt for each order, and charges it after a delay.
 func orders(args []string) {
+	if len(args) > 1 {
+		go poll(duration(args[1]))
+	}
 	var seen []string
 	listen(func(r []string) []string {
+		if has("panics") {
+			panic("out of stock")
+		}
 		if id := r[1]; !slices.Contains(seen, id) {
 			seen = append(seen, id)
 			go sendReceipt(id)

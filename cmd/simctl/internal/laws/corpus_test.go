@@ -3,68 +3,71 @@
 package laws
 
 import (
-	"strings"
 	"testing"
 	"time"
 
 	"distsim/checker/service"
 	"distsim/internal/advice"
-	"distsim/internal/hunt"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/simtest"
 )
 
-// A subject is a service of the corpus.
-type subject struct {
-	name string
-	open func(t *testing.T, bugs ...string) hunt.Test
-	bugs []bug
-
-	// mask is a bug that shows in every seed. It must hide none of the others.
-	mask *bug
-}
-
-type bug struct{ name, cause string }
-
-func corpus() []subject {
+func fromGo() []subject {
 	return []subject{
-		{
-			name: "orders", open: inGo(orders("0s")),
-			mask: &bug{"two-receipts", "exactly-once: duplicate receipt"},
-			bugs: []bug{
-				{"gives-up", "exactly-once: missing charge"},
-				{"new-key", "exactly-once: duplicate charge"},
-				{"spins", "hang: services is in a busy loop, in main.orders"},
-			},
-		},
-		{name: "delayed orders", open: inGo(orders("12s")), bugs: []bug{{"new-key", "exactly-once: duplicate charge"}}},
-		{name: "jobs", open: inGo(jobs), bugs: []bug{{"idles-out", "at-least-once: missing run"}}},
-		{name: "replica", open: inGo(replica), bugs: []bug{
-			{"never-listens", "starts: services does not listen again"},
-			{"quits", "starts: services exited with status …"},
-			{"keeps-dying", "starts: services exited with status …"},
-			{"keeps-quitting", "starts: services exited with status …"},
+		inGo("orders", orders("0s"),
+			bug{Name: "gives-up", Cause: "exactly-once: missing charge", Site: "retry"},
+			bug{Name: "new-key", Cause: "exactly-once: duplicate charge", Site: "retry"},
+			bug{Name: "spins", Cause: "hang: services is in a busy loop, in main.orders", Site: "retry", Fatal: true},
+			bug{Name: "two-receipts", Cause: "exactly-once: duplicate receipt", Always: true},
+			bug{Name: "panics", Cause: "panic: out of stock, in main.orders, called by main.listen", Always: true, Fatal: true},
+		),
+		inGo("delayed orders", orders("12s"), bug{Name: "new-key", Cause: "exactly-once: duplicate charge"}),
+		inGo("jobs", jobs, bug{Name: "idles-out", Cause: "at-least-once: missing run"}),
+		inGo("replica", replica,
+			bug{Name: "never-listens", Cause: "starts: services does not listen again", Site: "boot"},
+			bug{Name: "quits", Cause: "starts: services exited with status …", Site: "boot"},
+			bug{Name: "keeps-dying", Cause: "starts: services exited with status …", Site: "boot"},
+			bug{Name: "keeps-quitting", Cause: "starts: services exited with status …", Site: "boot"},
+		),
+		inGo("pastes", pastes, bug{Name: "ignores-sync-error", Cause: "at-least-once: missing effect"}),
+		inGo("mutex", mutex, bug{Name: "keeps-lock", Cause: "lock-available: stuck lock"}).without("client-crashes"),
+		{name: "journal", audience: advice.GoTest, define: journal, Bugs: []bug{
+			{Name: "no-sync", Cause: "at-least-once: missing effect"},
 		}},
-		{name: "pastes", open: inGo(pastes), bugs: []bug{{"ignores-sync-error", "at-least-once: missing effect"}}},
-		{name: "mutex", open: inGo(mutex), bugs: []bug{{"keeps-lock", "lock-available: stuck lock"}}},
 	}
 }
 
 // A goTest is a service whose nodes run testdata/laws/services.
 type goTest func(p guest.Program) (simtest.Config, func(*sim.World))
 
-func inGo(test goTest) func(*testing.T, ...string) hunt.Test {
-	return func(t *testing.T, bugs ...string) hunt.Test {
-		t.Helper()
-		p := guest.Build(t, "distsim/testdata/laws/services")
-		p.Env, p.Hang = []string{"BUGS=" + strings.Join(bugs, " ")}, 400*time.Millisecond
-		cfg, build := test(p)
-		opened, err := simtest.ForSimctl(cfg, build, advice.GoTest)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return opened
+func inGo(name string, test goTest, bugs ...bug) subject {
+	return subject{name: name, Bugs: bugs, audience: advice.GoTest, define: func(t *testing.T, on string) (simtest.Config, func(*sim.World)) {
+		return test(services(t, on))
+	}}
+}
+
+func services(t *testing.T, bugs string) guest.Program {
+	t.Helper()
+	p := guest.Build(t, "distsim/testdata/laws/services")
+	p.Env, p.Hang = []string{"BUGS=" + bugs}, 400*time.Millisecond
+	return p
+}
+
+func (s subject) without(settings ...string) subject {
+	s.Intolerant = settings
+	return s
+}
+
+// journal is a native server with clients in Go.
+func journal(t *testing.T, bugs string) (simtest.Config, func(*sim.World)) {
+	p, store := services(t, bugs), guest.Native(t, testdata+"/laws/common/store.py")
+	store.Env = p.Env
+	cfg := simtest.Standard()
+	cfg.Judge, cfg.Audit = service.AtLeastOnce, p.Node("audit", "store", "")
+	return cfg, func(w *sim.World) {
+		w.AddNamedServer("store", supervised(store).Node())
+		w.AddClient(p.Node("customer", "store"))
 	}
 }
 
@@ -73,12 +76,12 @@ func supervised(p guest.Program) guest.Program {
 	return p
 }
 
-func orders(delay string) goTest {
+func orders(args ...string) goTest {
 	return func(p guest.Program) (simtest.Config, func(*sim.World)) {
 		cfg := simtest.Standard().Protect(sim.Server(1), sim.Server(2))
 		cfg.Judge, cfg.Audit = service.ExactlyOnce, p.Node("audit", "provider", "receipt", "charge")
 		return cfg, func(w *sim.World) {
-			w.AddNamedServer("orders", p.Node("orders", delay))
+			w.AddNamedServer("orders", p.Node(append([]string{"orders"}, args...)...))
 			w.AddNamedServer("provider", p.Node("provider"))
 			w.AddClient(p.Node("customer", "orders"))
 		}
@@ -107,8 +110,7 @@ func replica(p guest.Program) (simtest.Config, func(*sim.World)) {
 }
 
 func pastes(p guest.Program) (simtest.Config, func(*sim.World)) {
-	cfg := simtest.Standard()
-	cfg.Faults.Kinds = append(cfg.Faults.Kinds, "sync_fail", "disk_full", "read_error")
+	cfg := withDiskErrors(simtest.Standard())
 	cfg.Judge, cfg.Audit = service.AtLeastOnce, p.Node("audit-by-keys", "pastes")
 	return cfg, func(w *sim.World) {
 		w.AddNamedServer("pastes", supervised(p).Node("pastes"))

@@ -1,3 +1,9 @@
 // Package laws has only tests. They state what must be true of distsim's verdicts for any service, and check it on a
-// corpus of services that each have a correct mode and several bugs. corpus_test.go lists those, and laws_test.go has the laws.
+// corpus of services that each have a correct mode and several bugs.
+//
+//	laws_test.go      the laws
+//	subject_test.go   what the laws need to know of a service
+//	settings_test.go  the planners and the further faults that each correct service must pass
+//	corpus_test.go    the services that are tested from Go
+//	projects_test.go  finds the Compose projects in testdata/laws
 package laws

@@ -3,7 +3,9 @@
 package laws
 
 import (
+	"flag"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -13,10 +15,12 @@ import (
 	"distsim/internal/cause"
 	"distsim/internal/hunt"
 	"distsim/internal/testlevel"
+	"distsim/scenarios/engine"
 	"distsim/sim/run"
 	"distsim/sim/run/causes"
 	"distsim/sim/run/reduce"
 	"distsim/sim/run/triage"
+	"distsim/sim/simtest"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -43,66 +47,152 @@ func causesOf(r *run.Result) (names []string) {
 	return names
 }
 
-// A correct program never fails, and the summary of its test names each kind of fault that has not struck.
+// hunted runs seeds as simctl test --keep-going does.
+func hunted(t *testing.T, test hunt.Test, from, to int, known ...string) *engine.HuntReport {
+	t.Helper()
+	scenario := &engine.Scenario{Name: "laws", Test: test, Elsewhere: test.Run}
+	h := engine.Hunt{Scenario: scenario, From: uint64(from), To: uint64(to), Workers: 1, Keep: true, Known: known}
+	report, err := h.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	h.Conclude(report)
+	return report
+}
+
+// passes requires a PASS, whose summary names each kind of fault that has not struck.
+func passes(t *testing.T, report *engine.HuntReport) {
+	t.Helper()
+	for _, f := range report.Failures {
+		t.Errorf("seed %d: %s: %s", f.Seed, f.Property, f.Detail)
+	}
+	if t.Failed() {
+		return
+	}
+	summary := strings.Join(report.Test.Summary, "\n")
+	if report.Exit() != 0 {
+		t.Errorf("the exit status is %d: %s%s\n%s", report.Exit(), report.Reason, report.Test.Vacuous, summary)
+	}
+	_, withoutEffect, _ := strings.Cut(summary, "never took effect:")
+	withoutEffect, _, _ = strings.Cut(withoutEffect, "\n")
+	named := strings.Join(report.Test.NotTested, " ") + withoutEffect
+	untested := strings.FieldsFunc(named, func(r rune) bool { return strings.ContainsRune(" ,;", r) })
+	for _, kind := range report.Coverage.Faults {
+		if kind.Struck == 0 && !slices.Contains(untested, string(kind.Kind)) {
+			t.Fatalf("no %s has struck, and the summary does not say so:\n%s", kind.Kind, summary)
+		}
+	}
+}
+
+// A correct program never fails.
 func TestSweepCorrectServicesPass(t *testing.T) {
-	for _, s := range testlevel.Cases(t, 1, corpus()) {
+	for _, s := range testlevel.Cases(t, 1, corpus(t)) {
 		t.Run(s.name, func(t *testing.T) {
-			test, all := s.open(t), hunt.Sweep{Totals: &hunt.Totals{}}
-			from, to := sweep.Few(t, 2, 200, 5)
-			for seed := from; seed <= to; seed++ {
-				r := mustRun(t, test, seeded(seed))
-				if len(r.Findings) > 0 {
-					t.Errorf("seed %d: %v", seed, &r.Findings[0])
-				}
-				all.Ran++
-				all.Coverage.Add(r.Coverage)
-				all.Totals.Add(hunt.TotalsOf(r))
-			}
-			test.Summarize(&all)
-			untested := strings.FieldsFunc(strings.Join(all.Totals.NotTested, " "), func(r rune) bool { return r == ' ' || r == ',' })
-			for _, kind := range all.Coverage.Faults {
-				if kind.Struck == 0 && !slices.Contains(untested, string(kind.Kind)) {
-					t.Errorf("no %s has struck, and the summary does not say so: %q", kind.Kind, all.Totals.Summary)
-				}
-			}
+			from, to := sweep.Few(t, 2, s.seeds(200), 4)
+			passes(t, hunted(t, s.open(t), from, to))
 		})
+	}
+}
+
+// Nor does it with another planner, or with further faults that it tolerates. In the gate each service has one setting.
+func TestSweepCorrectServicesPassEverySetting(t *testing.T) {
+	sweep.Only(t)
+	for i, s := range corpus(t) {
+		all := s.tolerated()
+		one := all[i%len(all):][:1]
+		for _, with := range testlevel.Pick(t, one, one, all) {
+			t.Run(s.name+"/"+with.name, func(t *testing.T) {
+				from, to := sweep.Few(t, 2, s.seeds(20), 2)
+				passes(t, hunted(t, s.openWith(t, with), from, to))
+			})
+		}
+	}
+}
+
+// Nor does it with the plans that rapid generates.
+func TestSweepCorrectServicesPassGeneratedPlans(t *testing.T) {
+	sweep.Only(t)
+	all := corpus(t)
+	ends := []subject{all[0], all[len(all)-1]}
+	for _, s := range testlevel.Pick(t, ends, ends, all) {
+		t.Run(s.name, func(t *testing.T) {
+			from, to := sweep.Few(t, 3, s.seeds(30), 3)
+			setFlag(t, "rapid.seed", from)
+			setFlag(t, "rapid.checks", to-from+1)
+			cfg, build := s.config(t)
+			t.Chdir(t.TempDir()) // for the plan of a failure
+			simtest.Check(t, cfg, build)
+		})
+	}
+}
+
+func setFlag(t *testing.T, name string, value int) {
+	t.Helper()
+	if err := flag.Set(name, strconv.Itoa(value)); err != nil {
+		t.Fatal(err)
 	}
 }
 
 // Each bug is found. Its plan replays, shrinks to the same cause, and passes without the bug.
 func TestSweepBugsAreFound(t *testing.T) {
-	for _, s := range testlevel.Cases(t, 1, corpus()) {
-		for _, b := range testlevel.Cases(t, 1, s.bugs) {
-			t.Run(s.name+"/"+b.name, func(t *testing.T) {
-				buggy, correct := s.open(t, b.name), s.open(t)
-				for _, failed := range find(t, buggy, b.cause, testlevel.Pick(t, 1, 1, 5)) {
+	for _, s := range testlevel.Cases(t, 1, corpus(t)) {
+		for _, b := range testlevel.Cases(t, 1, s.Bugs) {
+			t.Run(s.name+"/"+b.Name, func(t *testing.T) {
+				buggy, correct := s.open(t, b.Name), s.open(t)
+				for _, failed := range find(t, buggy, b.Cause, testlevel.Pick(t, 1, 1, max(s.seeds(5), 1))) {
 					replays(t, buggy, failed)
-					shrinks(t, buggy, correct, failed, b.cause)
+					shrinks(t, buggy, correct, failed, b.Cause)
 				}
 			})
 		}
 	}
 }
 
-// A known cause hides no other bug, although every seed has it.
+// A known cause hides no other bug. The gate knows only those that every seed has, and does not shrink.
 func TestSweepNoBugHidesAnother(t *testing.T) {
 	sweep.Only(t)
-	for _, s := range corpus() {
-		for _, b := range s.bugs {
-			if s.mask == nil {
-				break
+	release := testlevel.Pick(t, false, false, true)
+	for _, s := range corpus(t) {
+		for _, known := range s.Bugs {
+			for _, b := range s.Bugs {
+				if !known.goesWith(b) || known.Cause == b.Cause || !known.Always && !release {
+					continue
+				}
+				t.Run(s.name+"/"+known.Name+"/"+b.Name, func(t *testing.T) {
+					both := s.open(t, known.Name, b.Name)
+					failed := find(t, both, b.Cause, 1)[0]
+					seed := int(failed.Plan.Seed)
+					if report := hunted(t, both, seed, seed, known.Cause); len(report.Failures) == 0 {
+						t.Errorf("%q accepts all of %q", known.Cause, causesOf(failed))
+					}
+					if release {
+						shrinks(t, both, s.open(t), failed, b.Cause)
+					}
+				})
 			}
-			t.Run(s.name+"/"+b.name, func(t *testing.T) {
-				both := s.open(t, s.mask.name, b.name)
-				if got := causesOf(mustRun(t, both, withoutFaults())); !slices.Equal(got, []string{s.mask.cause}) {
-					t.Fatalf("without faults the causes are %q, want only %q", got, s.mask.cause)
+		}
+	}
+}
+
+// A PASS with a known cause meets every other condition of a PASS.
+func TestSweepAKnownCauseExcusesNothingElse(t *testing.T) {
+	sweep.Only(t)
+	for _, s := range corpus(t) {
+		for _, b := range s.Bugs {
+			if !b.Always {
+				continue
+			}
+			t.Run(s.name+"/"+b.Name, func(t *testing.T) {
+				to := testlevel.Pick(t, 2, 2, s.seeds(25))
+				report := hunted(t, s.open(t, b.Name), 1, to, b.Cause)
+				switch {
+				case report.Known[0].Count == 0:
+					t.Errorf("no seed has the cause %q", b.Cause)
+				case !b.Fatal:
+					passes(t, report)
+				case report.Exit() == 0:
+					t.Errorf("the test passes, although %q has ended every seed", b.Cause)
 				}
-				failed := find(t, both, b.cause, 1)[0]
-				known := hunt.Known{{Entry: cause.Entry{Name: s.mask.cause}}}
-				if !slices.ContainsFunc(cause.Of(failed, nil), func(c cause.Cause) bool { return known.Find(c.Names) == nil }) {
-					t.Errorf("%q accepts all of %q", s.mask.cause, causesOf(failed))
-				}
-				shrinks(t, both, s.open(t), failed, b.cause)
 			})
 		}
 	}
@@ -158,8 +248,16 @@ func replays(t *testing.T, test hunt.Test, failed *run.Result) {
 func shrinks(t *testing.T, buggy, correct hunt.Test, failed *run.Result, name string) {
 	t.Helper()
 	never := func() bool { return false }
-	search := reduce.Options{Budget: testlevel.Pick[uint64](t, 500_000, 1_500_000, 10_000_000), Width: 1, Stop: never}
-	small, err := analysis.Run(reduce.Subject{Run: buggy.Run}, failed, analysis.Options{
+	left := testlevel.Pick[int64](t, 300_000, 1_000_000, 10_000_000) // in work, of which a million take about a CPU-second
+	counted := func(plan faults.Plan, opt run.Options) (*run.Result, error) {
+		r, err := buggy.Run(plan, opt)
+		if err == nil {
+			left -= int64(r.Trace.Len + r.GuestWork)
+		}
+		return r, err
+	}
+	search := reduce.Options{Width: 1, Stop: func() bool { return left < 0 }}
+	small, err := analysis.Run(reduce.Subject{Run: counted}, failed, analysis.Options{
 		Options: triage.Options{Property: cause.Lead(failed, name).Findings[0].Property, Search: search},
 		Cause:   name, Stop: never,
 		AroundSearch:  func(shrink analysis.Search) (*triage.Failure, error) { return shrink(search) },
@@ -181,9 +279,10 @@ func shrinks(t *testing.T, buggy, correct hunt.Test, failed *run.Result, name st
 
 // A limit of the simulator never makes a verdict silently.
 func TestAHeadlineNamesTheTimeThatWasWaited(t *testing.T) {
+	late, prompt := inGo("late", orders("3h")), inGo("prompt", orders("0s"))
 	for want, test := range map[string]hunt.Test{
-		"has no charge within 6": inGo(orders("3h"))(t),
-		"has no charge\n":        inGo(orders("0s"))(t, "forgets"), // no timer is left, so more time would change nothing
+		"has no charge within 6": late.open(t),
+		"has no charge\n":        prompt.open(t, "forgets"), // no timer is left, so more time would change nothing
 	} {
 		r, err := test.Run(withoutFaults(), run.Options{Records: true})
 		if err != nil {
@@ -192,6 +291,15 @@ func TestAHeadlineNamesTheTimeThatWasWaited(t *testing.T) {
 		if got := r.Stories()[0].Headline + "\n"; !strings.Contains(got, want) {
 			t.Errorf("got the headline %q, want %q", got, want)
 		}
+	}
+}
+
+// Nor does it end a run before a timer that is known to be due within the hour.
+func TestSweepARunGoesOnToATimerOfAServerThatPolls(t *testing.T) {
+	sweep.Only(t)
+	s := inGo("patient", orders("30m", "250ms"))
+	if got := causesOf(mustRun(t, s.open(t), withoutFaults())); len(got) > 0 {
+		t.Errorf("a charge after 30 minutes fails with %q", got)
 	}
 }
 

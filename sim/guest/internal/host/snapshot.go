@@ -27,7 +27,7 @@ func (n *node) Inspect() (guests.State, bool) {
 	if !n.waiting {
 		return s, true
 	}
-	dump := n.ask(&wire.Message{Kind: wire.Stacks})
+	dump := n.ask(&wire.Message{Kind: wire.Stacks}).Data
 	s.Threads, s.Partial = threadsOf(string(dump)), len(dump) == 0 || len(dump) == wire.MaxData
 	if n.shell != nil { // the first thread stands for the node
 		s.Threads = slices.DeleteFunc(s.Threads, func(t guests.Thread) bool { return startsCommands(t.Name) })
@@ -40,6 +40,14 @@ func (n *node) Inspect() (guests.State, bool) {
 	}
 	n.addWaits(&s)
 	return s, true
+}
+
+// LastTimer implements guests.Inspected.
+func (n *node) LastTimer(limit time.Duration) time.Duration {
+	if !n.Running() || !n.waiting || n.native() {
+		return 0
+	}
+	return n.virtual(n.ask(&wire.Message{Kind: wire.Timers, Time: int64(limit + n.clockAhead)}).Time)
 }
 
 // deadlocked fails the run. The process ends with that, so its state is taken first.
@@ -56,16 +64,16 @@ func (n *node) deadlocked(allBlocked bool, what, stacks string) {
 	n.failFor(facts, guests.Deadlock, n.spec.Name+" is deadlocked: "+what, stacks)
 }
 
-// ask puts a question to a guest that waits for its next step. The answer is nil if it has none, and lasts until the next.
-func (n *node) ask(question *wire.Message) []byte {
+// ask puts a question to a guest that waits for its next step. The answer is zero if it has none, and lasts until the next.
+func (n *node) ask(question *wire.Message) wire.Message {
 	n.account.Computing.Store(true)
 	defer n.account.Computing.Store(false)
 	var m wire.Message
 	reply := n.process.Step(wire.Append(nil, question))
 	if _, ok := wire.Next(reply.Effects, &m); !ok || m.Kind != question.Kind || reply.End != nil {
-		return nil
+		return wire.Message{}
 	}
-	return m.Data
+	return m
 }
 
 // virtual converts an instant of the guest's clock, as if that had not drifted since its latest step. 0 stays 0.
@@ -87,7 +95,7 @@ func (n *node) addWaits(s *guests.State) {
 	}
 	var m wire.Message
 	var open []int64
-	for rest, ok := wire.Next(n.ask(&wire.Message{Kind: wire.Waits, Data: question}), &m); ok; rest, ok = wire.Next(rest, &m) {
+	for rest, ok := wire.Next(n.ask(&wire.Message{Kind: wire.Waits, Data: question}).Data, &m); ok; rest, ok = wire.Next(rest, &m) {
 		t, socket := s.Thread(m.ID), sockets[m.N]
 		switch {
 		case m.Kind == wire.OfSocket && sockets[m.ID] != nil:

@@ -31,6 +31,9 @@ var Runtime struct {
 	// goroutines wait. next is when the earliest timer is due that one of them waits for, or 0.
 	Run func() (next int64)
 
+	// LastTimer returns when the latest timer is due of those that are due by a limit, or 0.
+	LastTimer func(limit int64) int64
+
 	// Random draws from the stream that math/rand uses.
 	Random func() uint64
 

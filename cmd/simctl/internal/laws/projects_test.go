@@ -1,0 +1,60 @@
+//go:build linux
+
+package laws
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"go.yaml.in/yaml/v4"
+
+	"distsim/cmd/simctl/internal/compose"
+	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/internal/advice"
+	"distsim/sim"
+	"distsim/sim/simtest"
+)
+
+const testdata = "../../../../testdata"
+
+// projects has a subject for each folder of testdata/laws with a laws.yaml beside a compose.yaml.
+func projects(t *testing.T) (all []subject) {
+	t.Helper()
+	files, err := filepath.Glob(testdata + "/laws/*/laws.yaml")
+	if len(files) == 0 {
+		t.Fatalf("found no project: %v", err)
+	}
+	for _, file := range files {
+		name := filepath.Base(filepath.Dir(file))
+		s := subject{name: name, audience: advice.Compose, define: projectIn(name)}
+		text, err := os.ReadFile(file)
+		if err == nil {
+			err = yaml.Load(text, &s, yaml.WithKnownFields())
+		}
+		if err != nil {
+			t.Fatalf("%s: %v", file, err)
+		}
+		all = append(all, s)
+	}
+	return all
+}
+
+func projectIn(folder string) func(*testing.T, string) (simtest.Config, func(*sim.World)) {
+	return func(t *testing.T, bugs string) (simtest.Config, func(*sim.World)) {
+		t.Helper()
+		dir, err := filepath.Abs(filepath.Join(testdata, "laws", folder))
+		if err != nil {
+			t.Fatal(err)
+		}
+		p, err := project.Load(project.Request{Dir: dir, Variables: map[string]string{"BUGS": bugs}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		test, err := compose.Open(p)
+		if err != nil {
+			t.Fatal(p.Explain(err))
+		}
+		return test.Config, test.Build
+	}
+}

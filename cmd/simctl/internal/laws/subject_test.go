@@ -1,0 +1,72 @@
+//go:build linux
+
+package laws
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"distsim/internal/advice"
+	"distsim/internal/hunt"
+	"distsim/sim"
+	"distsim/sim/simtest"
+)
+
+// A subject is a service of the corpus. The exported fields are the keys of a project's laws.yaml.
+type subject struct {
+	Bugs []bug
+
+	Intolerant []string // the names of the settings that its correct mode need not survive
+	Costly     bool     // a release check runs a fifth of the seeds
+
+	name     string
+	audience advice.Audience
+	define   func(t *testing.T, variable string) (simtest.Config, func(*sim.World))
+}
+
+// A bug is on if the variable BUGS has its name.
+type bug struct {
+	Name  string
+	Cause string // as known.txt would have it
+
+	Site   string // bugs of one site exclude each other; "": a site of its own
+	Always bool   // it shows without faults
+	Fatal  bool   // it ends the run, or the work that other bugs need
+}
+
+// goesWith reports whether another bug can show while b is on.
+func (b bug) goesWith(other bug) bool {
+	return b.Name != other.Name && !b.Fatal && (b.Site == "" || b.Site != other.Site)
+}
+
+func corpus(t *testing.T) []subject { return slices.Concat(fromGo(), projects(t)) }
+
+func (s *subject) config(t *testing.T, bugs ...string) (simtest.Config, func(*sim.World)) {
+	t.Helper()
+	return s.define(t, strings.Join(bugs, " "))
+}
+
+// open returns the test of the service with some bugs.
+func (s *subject) open(t *testing.T, bugs ...string) hunt.Test {
+	t.Helper()
+	return s.openWith(t, standard, bugs...)
+}
+
+func (s *subject) openWith(t *testing.T, with setting, bugs ...string) hunt.Test {
+	t.Helper()
+	cfg, build := s.config(t, bugs...)
+	test, err := simtest.ForSimctl(with.apply(cfg), build, s.audience)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return test
+}
+
+// seeds scales a number of seeds to the cost of the service.
+func (s *subject) seeds(n int) int {
+	if s.Costly {
+		return n / 5
+	}
+	return n
+}

@@ -1,0 +1,3 @@
+intolerant: [disk-errors]
+bugs:
+  - {name: drops-buffer, cause: "at-least-once: missing effect"}

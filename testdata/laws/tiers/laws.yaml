@@ -1,0 +1,4 @@
+bugs:
+  - {name: no-sync, cause: "exactly-once: missing effect"}
+  - {name: no-dedup, cause: "exactly-once: duplicate effect"}
+  - {name: quits, cause: "starts: front does not listen again", fatal: true}

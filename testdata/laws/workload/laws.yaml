@@ -1,0 +1,2 @@
+bugs:
+  - {name: no-sync, cause: "command: main/finally_check.py"}
