@@ -1,0 +1,58 @@
+//go:build !js
+
+package subject
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"distsim/cmd/simctl/internal/compose/project"
+)
+
+// pinnedProject has keys that c163ccf7 honours, and some that only later semantics do.
+const pinnedProject = `name: shop
+x-sim: {check: at-least-once, faults: [default, -flap], recovery: 5m}
+services:
+  db:
+    image: postgres
+    restart: "no"
+    healthcheck: {test: pg_isready, interval: 2s}
+  migrate: {command: sh migrate.sh, restart: "on-failure:2", depends_on: {db: {condition: service_healthy}}}
+  web:
+    command: sh web.sh
+    scale: 2
+    restart: on-failure
+    stop_signal: SIGINT
+    stop_grace_period: 1m
+    mem_limit: 1g
+    environment: {MODE: test}
+    volumes: [".:/opt/guest", "./conf:/conf:ro", /data]
+    secrets: [key]
+    depends_on: {migrate: {condition: service_completed_successfully}}
+    x-sim: {role: server}
+  user: {command: sh user.sh, x-sim: {role: client}}
+secrets:
+  key: {file: conf/key}
+`
+
+// With another digest, a replay would say that the Compose files of a saved plan have changed.
+func TestAProjectKeepsTheDigestOfEarlierPlans(t *testing.T) {
+	const released = "3ead6e36a7cafcd1" // as c163ccf7 computes it
+	dir := t.TempDir()
+	if err := os.Mkdir(filepath.Join(dir, "conf"), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	for name, text := range map[string]string{"compose.yaml": pinnedProject, "conf/key": "secret"} {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	p, err := project.Load(project.Request{Dir: dir})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := digestBefore3(p); got != released {
+		t.Errorf("the digest is %s, want %s; put new settings into project.Since3", got, released)
+	}
+}
