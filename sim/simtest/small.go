@@ -76,10 +76,18 @@ func (s *small) waysToPass() (ways []string) {
 func (s *small) faultKind(step causes.Step) string {
 	for _, f := range s.run.Trace.Struck {
 		if (f.Fault == step.Record || f.Send == step.Record && step.Fault) && !step.Impossible {
-			return strings.NewReplacer("kill_child", "kill", "terminate", "SIGTERM", "_connection", "", "_", " ").Replace(f.Kind)
+			return faultNoun(f)
 		}
 	}
 	return ""
+}
+
+// faultNoun calls a terminate by its signal, which a Compose service chooses.
+func faultNoun(f sim.Struck) string {
+	if _, signals, ok := strings.Cut(f.Words, " sent "); ok && f.Kind == "terminate" {
+		return signals
+	}
+	return strings.NewReplacer("kill_child", "kill", "terminate", "stop signal", "_connection", "", "_", " ").Replace(f.Kind)
 }
 
 // neededAt lists the times of the faults without which the run passes.
