@@ -28,6 +28,7 @@ type Machine struct {
 
 	Unsupported []string // the system calls that were refused
 	Warnings    []string // about what may keep the run from testing anything
+	Caveats     []string // how its run differs from one under Docker
 	Loop        Loop     // the latest; zero: none
 
 	// LaxDirs is whether it has created or renamed a file without StrictDirs, so that any later sync may have saved the name.
@@ -41,10 +42,13 @@ type Machine struct {
 	Ended      evidence.Exit   // how its latest process has; zero: none has
 
 	// Of a Compose service.
-	IsJob     bool // it has been Completed
 	Completed bool // it is a job that has exited with status 0, and stays down
 	Overstays bool // the fault that stops it has healed, so it starts again as soon as it has ended
 	Retries   Retries
+
+	// Outlives follows an exit at some time after a fault. It returns for how long the service has been seen to keep
+	// running without faults, or 0 if it may be a job.
+	Outlives func(exit time.Duration) (time.Duration, error)
 }
 
 // Retries counts how often in a row a supervisor has restarted a guest.

@@ -1,13 +1,29 @@
 package guests
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
-// Recovered comes before the value of a panic in a warning.
-const Recovered = ", which net/http recovered: "
+// The rest of a warning after one of these may differ from run to run.
+const (
+	Recovered  = ", which net/http recovered: " // the value of a panic
+	FirstWrite = "; it first changed "          // a path
+)
 
-// SameWarning reports whether two warnings count as one. The value of a panic may differ from run to run.
-func SameWarning(a, b string) bool {
-	a, _, _ = strings.Cut(a, Recovered)
-	b, _, _ = strings.Cut(b, Recovered)
-	return a == b
+// SameWarning reports whether two warnings count as one.
+func SameWarning(a, b string) bool { return fixedPart(a) == fixedPart(b) }
+
+func fixedPart(warning string) string {
+	warning, _, _ = strings.Cut(warning, Recovered)
+	warning, _, _ = strings.Cut(warning, FirstWrite)
+	return warning
+}
+
+// WithWarning appends a warning, unless the list has the same.
+func WithWarning(list []string, text string) []string {
+	if slices.ContainsFunc(list, func(w string) bool { return SameWarning(w, text) }) {
+		return list
+	}
+	return append(list, text)
 }

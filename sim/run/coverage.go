@@ -32,6 +32,7 @@ type Coverage struct {
 	Errors   []Counted  `json:"errors,omitempty"`   // of the operations of guest.Do
 	Unserved []Unserved `json:"unserved,omitempty"` // by client
 	Warnings []Counted  `json:"warnings,omitempty"` // with the number of runs
+	Caveats  []Counted  `json:"caveats,omitempty"`  // how the runs differ from those under Docker; likewise
 	Starved  int        `json:"starved,omitempty"`  // runs in which operations began during the fault phase, and none succeeded before its end
 
 	// Of the runs in which a server that is a guest has restarted, those in which an operation succeeded afterwards.
@@ -192,6 +193,7 @@ func (c *Coverage) Add(other *Coverage) {
 	count(&c.Errors, other.Errors...)
 	c.unserved(other.Unserved...)
 	c.warn(other.Warnings...)
+	countWarnings(&c.Caveats, other.Caveats...)
 	for i := range other.Faults {
 		x := &other.Faults[i]
 		entry(&c.Faults, i, func(t *faults.Tally) bool { return t.Kind == x.Kind }, faults.Tally{Kind: x.Kind}).Add(*x)

@@ -62,6 +62,9 @@ func (c *Coverage) Lines() []string {
 	for _, doubt := range c.doubts() {
 		add("warning", doubt)
 	}
+	for _, caveat := range c.Caveats {
+		add("caveat", caveat.Text)
+	}
 	if calls := c.unsupported(); len(calls) > 0 {
 		add("warning", "guests made system calls that are not simulated, and failed: "+strings.Join(calls, ", "))
 	}

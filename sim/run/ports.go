@@ -21,7 +21,7 @@ func (t *Trial) watchPorts() {
 	w, served := t.world, new([]sim.NodeID)
 	t.served = served
 	w.Internals().State().BeforeFault = func() {
-		t.guard.Account().Faulted = t.plan.Start != 0
+		t.guard.Account().Faulted = true
 		if len(*served) == 0 {
 			*served = slices.DeleteFunc(mayListen(w), func(id sim.NodeID) bool { return !listens(w, id) })
 		}

@@ -70,6 +70,9 @@ func (c *Coverage) ofGuests(w *sim.World, h []history.Op, auditor, setup sim.Nod
 		for _, text := range m.Warnings {
 			c.warn(Counted{nodenames.Of(w.Trace()).In(text), 1})
 		}
+		for _, text := range m.Caveats {
+			countWarnings(&c.Caveats, Counted{text, 1})
+		}
 		id := sim.NodeID(m.ID)
 		if !id.IsClient() || id == auditor || id == setup {
 			continue
@@ -98,13 +101,15 @@ func errorsOf(h []history.Op, client sim.NodeID) (errs []Counted, served bool) {
 	return errs, served
 }
 
-func (c *Coverage) warn(all ...Counted) {
+func (c *Coverage) warn(all ...Counted) { countWarnings(&c.Warnings, all...) }
+
+func countWarnings(list *[]Counted, all ...Counted) {
 	for _, x := range all {
-		w := entry(&c.Warnings, 0, func(w *Counted) bool { return guests.SameWarning(w.Text, x.Text) }, Counted{Text: x.Text})
+		w := entry(list, 0, func(w *Counted) bool { return guests.SameWarning(w.Text, x.Text) }, Counted{Text: x.Text})
 		w.Text = min(w.Text, x.Text) // so the order of runs does not matter
 		w.Times += x.Times
 	}
-	slices.SortFunc(c.Warnings, func(a, b Counted) int { return cmp.Compare(a.Text, b.Text) })
+	slices.SortFunc(*list, func(a, b Counted) int { return cmp.Compare(a.Text, b.Text) })
 }
 
 func (c *Coverage) unserved(all ...Unserved) {

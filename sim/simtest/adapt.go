@@ -55,7 +55,10 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 	scaled := c.scaled(scale)
 	scaled.age, scaled.boots, scaled.lateWork = scale.Age, scale.Boots, scale.LateWork
 	if plan.Faults == nil && c.Script == nil && scale.Quiet != 0 { // only guests have one of their own
-		scaled.startup = c.measure(build).control.Startup
+		control := c.measure(build).control
+		scaled.startup, scale.Awaited = control.Startup, control.Awaited
+	} else if scale.Awaited != nil {
+		scaled.startup = &run.Startup{Servers: scale.Awaited}
 	}
 	if plan.Faults == nil && c.Faults.Patterns && c.Faults.Messages == 0 {
 		scaled.Faults.Messages = c.measure(build).control.Messages

@@ -134,7 +134,7 @@ func (a *app) showCaveats(r *scenarios.Report) {
 	}
 	for _, line := range r.Coverage.Lines() {
 		label, text, _ := strings.Cut(line, " ")
-		if (label == "warning" || label == "late") && !a.verbose {
+		if (label == "warning" || label == "late" || label == "caveat") && !a.verbose {
 			a.out.printf("%s: %s\n", label, strings.TrimSpace(text))
 		}
 	}

@@ -262,3 +262,26 @@ func TestComposeResumeNeedsTimeLeft(t *testing.T) {
 		t.Errorf("exit %d\n%s%s", r.code, r.stdout, r.stderr)
 	}
 }
+
+func TestEachVerdictOfAProjectHasItsCaveats(t *testing.T) {
+	const project = `x-sim: {faults: [crash]}
+services:
+  store: {command: sh store.sh, mem_limit: 1g, volumes: [".:/app"]}
+  user: {command: sleep 3, volumes: [".:/app"], x-sim: {role: client}}
+`
+	caveats := []string{"keys that are not simulated: services.store.mem_limit", "store wrote to a bind mount that Docker would share with user"}
+	in := inProject(t, "echo >/app/new\n"+fixedStore)
+	in.write("compose.yaml", project)
+	in.prints("test --seeds 1-2", 0, caveats...)
+
+	in.write("store.sh", "echo >/app/new\nexit 3")
+	in.prints("test --seeds 1", 1, append(caveats, "even without any fault")...)
+
+	in.write("store.sh", "echo >/app/new\n"+lockingStore)
+	out, plan := in.failingPlan()
+	if !strings.Contains(out, caveats[0]) || !strings.Contains(out, caveats[1]) {
+		t.Errorf("the report lacks a caveat:\n%s", out)
+	}
+	in.prints("replay "+plan, 0, caveats...)
+	in.prints("test --plans "+filepath.Dir(plan), 1, append(caveats, "the saved plan")...)
+}

@@ -95,7 +95,7 @@ func (t *testReport) describePlans(s *subject.Subject, rep *scenarios.HuntReport
 	}
 	r, err := p.Run(scenarios.Options{Records: true})
 	if err == nil {
-		t.plans = append(t.plans, "", p.Scenario.Test.Report(r.Result, p.Plan.Expect))
+		t.plans = append(t.plans, "", p.Scenario.Test.Report(r.Result, p.Plan.Expect), caveats(r.Result.Coverage))
 	}
 	return err
 }
@@ -188,9 +188,19 @@ func (a *app) showTest(t *testReport, rep *scenarios.HuntReport, v verdict, f *h
 		paragraph(t.summaries[c.Smallest])
 	}
 	paragraph(t.logs)
-	if !rep.Test.WithoutFaults {
+	if rep.Test.WithoutFaults {
+		paragraph(caveats(&rep.Coverage))
+	} else {
 		a.showStatistics(rep, v, f, t.lines, append(savedPlanFacts(rep), selectionFacts(rep, f)...))
 	}
+}
+
+// caveats are those of the summary, for a report that has none.
+func caveats(c *run.Coverage) (text string) {
+	for _, caveat := range c.Caveats {
+		text += "caveat: " + printable(caveat.Text) + "\n"
+	}
+	return text
 }
 
 func sentence(text string) string { return strings.ToUpper(text[:1]) + text[1:] }

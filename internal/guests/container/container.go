@@ -45,6 +45,9 @@ type Rules struct {
 	// Layer says, by the target of a Bind or of the project, whether the node can write there. Its changes go to its disk.
 	Layer map[string]bool
 
+	// Shared returns a caveat if other nodes would see a change of a path under Docker, or else "". It may be nil.
+	Shared func(path string) string
+
 	Args  []string          // go before the program's own
 	Env   []string          // are added
 	Files map[string]string // are added, or replace others

@@ -34,6 +34,9 @@ func (p *prerequisites) add(c *Change) {
 	}
 	p.keys[key{oneEntry, c.dir, c.Name}] = true
 	p.keys[key{sort: ownNames, of: c.file}] = true
+	for _, k := range c.needs {
+		p.keys[k] = true
+	}
 	if c.Kind == Rename {
 		p.keys[key{oneEntry, c.oldDir, c.OldName}] = true
 	}

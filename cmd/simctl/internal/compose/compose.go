@@ -4,6 +4,7 @@ package compose
 import (
 	"errors"
 	"slices"
+	"time"
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/internal/guests"
@@ -44,9 +45,13 @@ func Open(p *project.Project) (*Test, error) {
 			cfg = cfg.Protect(n.id)
 		}
 	}
-	return &Test{Config: cfg, Notes: notes, Build: func(w *sim.World) {
+	test := &Test{Config: cfg, Notes: notes}
+	jobs := &jobFinder{test: test, workers: map[time.Duration]map[uint32]bool{}}
+	test.Build = func(w *sim.World) {
 		build(w, p, nodes, newScheduler(w, templates, p.Check == ""))
-	}}, nil
+		jobs.serve(w)
+	}
+	return test, nil
 }
 
 // prepare sets the build function of a node. Only the first replica of a service reports an error.

@@ -3,6 +3,7 @@
 package compose
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"strings"
@@ -104,5 +105,55 @@ func TestASyncedChangeOfAProjectFileSurvives(t *testing.T) {
 	o := runOf(t, p, faultAt(time.Second, time.Second, faults.Crash{Target: firstServer, Model: sim.LoseAll}))
 	if !strings.Contains(logOf(o), "more") {
 		t.Errorf("after the crash the file lacks its synced line:\n%s", logOf(o))
+	}
+}
+
+// Each copy of the folder has its own luck in a crash.
+func TestACrashLeavesOnlyWhatARealFolderCould(t *testing.T) {
+	const copies = 12
+	files := map[string]string{"s.sh": `if [ $SIM_NODE = n1.1 ]; then
+		for d in copy*; do echo new >$d/moved; echo new >$d/removed; rm $d/dir/sub/first; mkdir $d/next; done; sync
+		perl -e 'for (<copy*>) {
+			rename "$_/moved", "$_/to/moved"; unlink "$_/removed"; rename "$_/next", "$_/empty";
+			unlink "$_/dir/sub/last"; rmdir "$_/dir/sub"; rmdir "$_/dir"; mkdir "$_/dir" }'
+	else
+		grep -rl old copy*; find . -name '.wh.*'
+		for d in copy*; do
+			test -d $d/empty || echo $d/empty is gone
+			test -e $d/moved -o -e $d/to/moved || echo $d/moved has no name
+			test -e $d/moved -a -e $d/to/moved && echo $d/moved has both names
+		done
+		echo checked
+	fi; exec sleep infinity`}
+	for i := range copies {
+		for name, text := range map[string]string{"moved": "old", "removed": "old", "to/other": "", "dir/sub/first": "old", "dir/sub/last": ""} {
+			files[fmt.Sprint("copy", i, "/", name)] = text
+		}
+	}
+	p := loaded(t, strings.Replace(layerServices, "%s", "", 1), files)
+	outputIn(t, p.Dir, "for d in copy*; do mkdir $d/empty; done")
+	p.FileSystem = "posix"
+	requireLog(t, runOf(t, p, faultAt(time.Second, time.Millisecond, faults.Crash{Target: firstServer, Model: sim.KeepSubset})), "s: checked")
+}
+
+func TestWritesThatDockerWouldShareGetACaveat(t *testing.T) {
+	const whole = "volumes: ['.:/app']"
+	for _, c := range []struct{ keys, script, other, want string }{
+		{whole, "echo >/app/new", whole, "share with other, but here no other node sees that; it first changed /app/new"},
+		{whole, "echo >>a", "volumes: ['./a:/one:ro']", "first changed /opt/guest/a"},
+		{"volumes: ['.:/opt/guest']", "rm dir/f", "volumes: ['./dir:/mnt']", "first changed /opt/guest/dir/"},
+		{"volumes: ['./a:/one'], scale: 2", "echo >>/one", "", "share with its other replicas,"},
+		{whole, "cat /app/a >/tmp/a", whole, ""},
+		{whole, "echo >/app/new", "", ""},
+		{"", "echo >new", whole, ""},
+		{whole, "echo >/app/old/new", "volumes: ['./dir:/mnt']", ""},
+		{"volumes: ['.:/app', /app/dir/own]", "echo >/app/dir/own/new", whole, ""},
+	} {
+		services := strings.Replace(layerServices, "%s", c.keys, 1) + "\n  other: {command: sleep infinity, " + c.other + "}"
+		o := runOf(t, loaded(t, services, layerFiles(c.script+" && exec sleep infinity")))
+		caveats := o.Result.Coverage.Caveats
+		if o.Failed() || len(caveats) != min(len(c.want), 1) || !strings.Contains(fmt.Sprint(caveats), c.want) {
+			t.Errorf("%+v: got the caveats %v and the findings %v", c, caveats, o.Findings)
+		}
 	}
 }

@@ -41,6 +41,7 @@ func TestRestartPolicies(t *testing.T) {
 		{"exit 1", "restart: on-failure", 3, 3, ""},
 		{"exit 1", "restart: 'on-failure:2'", 3, 3, ""},
 		{"exit 1", "restart: 'on-failure:1'", 3, 2, "restart policy has a limit of 1"},
+		{"test $SIM_NODE = n1.2 && sleep 11; exit 1", "restart: 'on-failure:1'", 3, 2, "limit of 1"}, // a long life resets only Docker's delay
 		{"exit 1", "restart: 'on-failure:1'", 2, 3, ""},
 		{"exit 1", "deploy: {restart_policy: {condition: on-failure, max_attempts: 1}}", 3, 2, "limit of 1"},
 		{"exit 1", "restart: 'no'", 3, 1, "exited with status 1"},
@@ -204,20 +205,48 @@ name: shop`, nil)
 	}
 }
 
-func TestAWorkerThatEndsAfterAFaultIsNoJob(t *testing.T) {
-	for script, want := range map[string]string{
-		"test $SIM_NODE = n1.1 && exec sleep infinity; exit 0": "exit",
-		"exit 0": "",
+func TestOnlyAJobMayEndAfterAFault(t *testing.T) {
+	for script, isJob := range map[string]bool{
+		"test $SIM_NODE = n1.1 && exec sleep infinity; exit 0": false,
+		"exit 0":    true,
+		"sleep 45":  true,
+		"sleep 200": true,
 	} {
-		test := opened(t, withServer(t, script, ""), "crash")
-		plan := faults.Plan{Version: faults.Version, Semantics: faults.Semantics, Seed: 1, Start: sim.Time(time.Second)}
-		plan.Faults = []faults.Entry{faultAt(5*time.Second, time.Second, faults.Crash{Target: firstServer})}
-		o, err := simtest.Replay(test.Config, plan, test.Build)
-		if err != nil {
-			t.Fatal(err)
+		p := withServer(t, script, "")
+		p.Services[1].Command[1] = "60"
+		test := opened(t, p, "crash")
+		for _, start := range []time.Duration{time.Second, 0} { // 0: faults in the first boot
+			plan := faults.Plan{Version: faults.Version, Semantics: faults.Semantics, Seed: 1, Start: sim.Time(start), Settle: 4 * time.Minute}
+			plan.Faults = []faults.Entry{faultAt(5*time.Second, time.Second, faults.Crash{Target: firstServer})}
+			o := replayed(t, test, plan)
+			if !isJob {
+				requireFailure(t, o, "exit", "it is no job", "still running after 2m0s")
+			} else if o.Failed() || !o.World.Internals().Guest(1).Completed {
+				t.Errorf("%s with the start %v: got the findings %v, want none and a job that has completed", script, start, o.Findings)
+			}
 		}
-		if o.Failed() != (want != "") || o.Failed() && o.Findings[0].Property != want {
-			t.Errorf("%s: got the findings %v, want %q", script, o.Findings, want)
+	}
+}
+
+func replayed(t *testing.T, test *Test, plan faults.Plan) *simtest.Outcome {
+	t.Helper()
+	o, err := simtest.Replay(test.Config, plan, test.Build)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return o
+}
+
+// The measuring run sees each job complete before the start, but the second takes longer than a run waits.
+func TestThePlanOfASeedWaitsForTheSameJobs(t *testing.T) {
+	commands := map[string]string{"first_a": "sleep 40", "singleton_driver_a": "sleep 2"}
+	for _, job := range []string{"sleep 3", "sleep 35"} {
+		for _, p := range []*project.Project{withServer(t, job, ""), templated(t, commands, script("job", project.Server, job))} {
+			test := opened(t, p, "crash")
+			o := simtest.Try(test.Config, 2, test.Build)
+			if again := replayed(t, test, o.Plan); o.Failed() || again.Hash() != o.Hash() {
+				t.Errorf("%s beside %s: the seed has the hash %v and the findings %v, and its plan %v", job, p.Services[0].Name, o.Hash(), o.Findings, again.Hash())
+			}
 		}
 	}
 }

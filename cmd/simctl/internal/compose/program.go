@@ -29,7 +29,7 @@ var imageFolders = []string{"/var/log", "/var/run", "/var/tmp"}
 // program returns the build function of a node. Like guest.Program.Node, it may panic.
 func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error) {
 	s := n.service
-	options := container.Options{Name: s.Name, Hostname: n.hostname(), Binds: bindsOf(s), Rules: rulesOf(s)}
+	options := container.Options{Name: s.Name, Hostname: n.hostname(), Binds: bindsOf(s), Rules: rulesOf(p, s)}
 	self := slices.IndexFunc(nodes, func(other node) bool { return other.name == n.name })
 	files := map[string]string{hostsFile: hostsOf(nodes, self, (*node).names), "/etc/host.conf": "multi on\n"}
 	maps.Copy(files, s.Files)
@@ -72,11 +72,11 @@ func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error
 	return program.Internals().InContainer(options).Node(command[1:]...), nil
 }
 
-func rulesOf(s *project.Service) container.Rules {
+func rulesOf(p *project.Project, s *project.Service) container.Rules {
 	settings := s.Since3
 	return container.Rules{
 		Restart: settings.Policy, Attempts: settings.Attempts, MayEnd: s.Role == project.Server && s.Image == "" && !settings.StaysUp,
-		HealthTimeout: settings.HealthTimeout, Files: map[string]string{}, Layer: layerOf(s),
+		HealthTimeout: settings.HealthTimeout, Files: map[string]string{}, Layer: layerOf(s), Shared: sharedOf(p, s),
 	}
 }
 

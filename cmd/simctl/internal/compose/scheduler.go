@@ -20,6 +20,9 @@ import (
 // headStart is how long test commands wait for the own command of a workload that has restarted.
 const headStart = sim.Time(time.Second)
 
+// calmPoll is how often suspend-faults.sh looks whether it may return.
+const calmPoll = 100 * time.Millisecond
+
 // A scheduler starts the test commands of one run. It implements startup.Scheduler.
 type scheduler struct {
 	w        *sim.World
@@ -241,9 +244,10 @@ func (r *runner) Report(text string) {
 	}
 }
 
-// suspendFaults does nothing outside the fault phase.
+// suspendFaults only lets the script return outside the fault phase.
 func (r *runner) suspendFaults(seconds string) {
 	if r.state.Stage != startup.Driving {
+		r.shell.Input("calm")
 		return
 	}
 	d, err := time.ParseDuration(seconds + "s")
@@ -251,7 +255,18 @@ func (r *runner) suspendFaults(seconds string) {
 		d = faults.MaxDuration
 	}
 	r.shell.Log(fmt.Sprint("distsim: ANTITHESIS_STOP_FAULTS suspends the faults for ", d))
-	r.w.After(0, func(*sim.World) { r.state.Suspend(d) })
+	r.w.After(0, func(*sim.World) { r.suspendAfterStops(d) })
+}
+
+// suspendAfterStops heals the faults. Their pause counts from when no service is in its grace period, and the script returns.
+func (r *runner) suspendAfterStops(d time.Duration) {
+	r.state.Suspend(d)
+	if !slices.ContainsFunc(r.w.Internals().Guests(), func(m *guests.Machine) bool { return m.Overstays }) {
+		r.shell.Input("calm")
+		return
+	}
+	r.state.Suspend(d + 2*calmPoll) // the next look of the scheduler, and then that of the script
+	r.w.After(sim.Time(calmPoll), func(*sim.World) { r.suspendAfterStops(d) })
 }
 
 func (r *runner) began(j *job) {

@@ -241,6 +241,13 @@ func TestTheFaultsResume(t *testing.T) {
 	requireFailure(t, o, "command: main/singleton_driver_a", "want a number of seconds")
 }
 
+func TestThePauseOfTheFaultsBeginsAfterAShutdown(t *testing.T) {
+	p := templated(t, map[string]string{"singleton_driver_a": `sleep 2; "$ANTITHESIS_STOP_FAULTS" 2; echo calm; sleep 4`}, script("s", project.Server, drains))
+	o := runOf(t, p, faultAt(1500*time.Millisecond, time.Minute, faults.Terminate{Target: firstServer}), // it ends 5 seconds later
+		faultAt(8*time.Second, time.Millisecond, faults.Crash{Target: firstServer}), faultAt(10*time.Second, time.Millisecond, faults.Crash{Target: firstServer}))
+	requireLog(t, o, "s: up", "w: distsim: ANTITHESIS_STOP_FAULTS suspends the faults for 2s", "s: terminated", "s: up", "w: calm", "s: up")
+}
+
 func TestThePlanOfASeedWaitsForTheServersToo(t *testing.T) {
 	late := script("late", project.Server, "sleep 0.3; "+listen("9999"))
 	p := templated(t, map[string]string{"first_a": "", "singleton_driver_a": `sleep 1; "$ANTITHESIS_STOP_FAULTS" 1; sleep 3`}, late, idle())

@@ -34,6 +34,8 @@ type composeTest struct {
 	digest  string // of the project
 	before3 string // that for a run with earlier semantics
 
+	unsimulated []string // keys of the project
+
 	hunt.Test // once it is open; its runs know no project
 }
 
@@ -127,6 +129,7 @@ func (k *composeTest) load(asRecorded func(*project.Project) bool) (*project.Pro
 	}
 	k.source, k.digest = source{p.Files, p.Profiles, k.source.envFiles, p.Variables}, digestOf(p)
 	k.before3 = digestBefore3(p)
+	k.unsimulated = p.Unsimulated
 	file := mainFile(p.Files)
 	k.s.Label, k.s.Title, k.s.Project = file, file, k.source.params()
 	k.s.Name = strings.TrimSuffix(filepath.Base(file), filepath.Ext(file))
@@ -209,6 +212,10 @@ func (k *composeTest) run(by func(faults.Plan, run.Options) (*run.Result, error)
 	}
 	maps.Copy(files, r.Files)
 	r.Files = files
+	if len(k.unsimulated) > 0 {
+		text := "keys that are not simulated: " + strings.Join(k.unsimulated, ", ")
+		r.Coverage.Caveats = append(r.Coverage.Caveats, run.Counted{Text: text, Times: 1})
+	}
 	return r, nil
 }
 

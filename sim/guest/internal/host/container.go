@@ -10,6 +10,7 @@ import (
 
 	"distsim/internal/guests"
 	"distsim/internal/guests/container"
+	"distsim/sim/guest/internal/system/wire"
 	"distsim/sim/history"
 )
 
@@ -75,8 +76,9 @@ func (n *node) hostname() string {
 	return n.kernel.Name(uint32(n.proc.ID()))
 }
 
-// failedStarts is how often the restart delay of a service doubles, as Docker's does, while none of its boots has
-// opened a port or lasted. A mistake in its settings would otherwise cost a boot for each second.
+// failedStarts is how often the restart delay of a service doubles, while none of its boots has opened a port or lasted.
+// A mistake in its settings would otherwise cost a boot for each second. Docker's delay doubles from 100 ms to a minute,
+// with or without a port, and begins anew after a life of 10 s.
 func (n *node) failedStarts() int {
 	const most, lasting = 4, 10 * time.Second
 	m := n.machine
@@ -85,6 +87,16 @@ func (n *node) failedStarts() int {
 		return 0
 	}
 	return min(len(m.Exits)-1, most)
+}
+
+// noteSharedWrite gives the run a caveat if other nodes would see an effect on the disk under Docker.
+func (n *node) noteSharedWrite(m *wire.Message) {
+	if n.rules.Shared == nil {
+		return
+	}
+	if text := n.rules.Shared(n.disk.Changes(m)); text != "" {
+		n.machine.Caveats = guests.WithWarning(n.machine.Caveats, text)
+	}
 }
 
 // beginCommand opens the operation of a client that counts as one.

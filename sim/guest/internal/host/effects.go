@@ -90,6 +90,7 @@ func (n *node) effect(m *wire.Message) (errno int64) {
 		if (m.Kind == wire.Create || m.Kind == wire.Rename) && !n.spec.Disk.StrictDirs {
 			n.machine.LaxDirs = true
 		}
+		n.noteSharedWrite(m)
 		return n.disk.Apply(m)
 	case m.Kind == wire.Log && m.ID == stdout && n.console != nil:
 		n.print(m.Data)

@@ -2,7 +2,9 @@ package host
 
 import (
 	"fmt"
+	"time"
 
+	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/guests/container"
 )
@@ -18,7 +20,8 @@ func (n *node) restartsAfter(succeeded bool) bool {
 	return n.spec.Restart > 0
 }
 
-// retries counts the restarts that have led to this incarnation. As in Docker, a start by anything else resets it.
+// retries counts the restarts that have led to this incarnation. As in Docker, a start by anything else resets it,
+// and a long life does not.
 func (n *node) retries() int {
 	if r := n.machine.Retries; r.As == n.proc.Incarnation() {
 		return r.Count
@@ -40,23 +43,46 @@ func (n *node) usedAttempts() string {
 	return fmt.Sprintf("; it stays down, as its restart policy has a limit of %d", n.rules.Attempts)
 }
 
-// mayStayDown reports whether exit status 0 is no failure by itself. A service without a port that first ends after a
-// fault, although the setup has waited for the jobs, is a worker that has given up.
+// mayStayDown reports whether exit status 0 need not be a failure.
 func (n *node) mayStayDown() bool {
-	if m := n.machine; !m.Listened {
-		return n.rules.MayEnd && (m.IsJob || !n.account.Faulted)
+	return n.rules.MayEnd && (!n.machine.Listened || n.rules.Restart == container.OnFailure)
+}
+
+// endForGood follows such an exit. A service without a port that ends only after a fault is a worker that has given up.
+func (n *node) endForGood(exit evidence.Exit, stack string) {
+	outlived, err := n.lifeWithoutFaults()
+	switch {
+	case err != nil:
+		n.abort(err.Error())
+	case outlived == 0:
+		n.stayDown(exit.String())
+	default:
+		what, exit := n.logs.lastWords().tell(exit)
+		what += fmt.Sprintf("; it is no job, since without faults it is still running after %v", outlived)
+		n.failFor(evidence.Evidence{Exits: []evidence.Exit{exit}}, "exit", what, running(stack))
 	}
-	return n.rules.MayEnd && n.rules.Restart == container.OnFailure
+}
+
+// lifeWithoutFaults is guests.Machine.Outlives, or 0 if there is no need to ask.
+func (n *node) lifeWithoutFaults() (time.Duration, error) {
+	m := n.machine
+	if m.Listened || !n.account.Faulted {
+		return 0, nil
+	}
+	n.account.Computing.Store(true) // the other run has a watchdog of its own
+	defer n.account.Computing.Store(false)
+	return m.Outlives(n.kernel.Now())
 }
 
 // stayDown ends a service for good. One that has never opened a port is a job.
 func (n *node) stayDown(what string) {
 	m := n.machine
-	m.Exits, m.Completed, m.IsJob = nil, !m.Listened, !m.Listened
+	m.Exits, m.Completed = nil, !m.Listened
 	switch {
 	case m.Listened:
-		what += "; it stays down, as its restart policy is on-failure"
-		n.warn(what)
+		const why = "; it stays down, as its restart policy is on-failure"
+		what += why
+		n.warn("exited with status 0" + why)
 	case !n.kernel.SettingUp():
 		n.warn("exited with status 0 once the clients had begun, and stayed down like a job; if it must keep running, give it x-sim: {role: server}")
 	}

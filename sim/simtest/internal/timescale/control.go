@@ -20,6 +20,7 @@ type Control struct {
 	Startup  *run.Startup  // likewise
 	Cost     Cost          // likewise
 	Failed   bool          // likewise: it has a violation
+	Awaited  Awaited       // the servers of Startup, if there are test commands
 
 	WatchedFor time.Duration // for late work, if its cost has ended that early
 

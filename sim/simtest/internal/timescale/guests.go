@@ -52,6 +52,9 @@ func measureGuests(test Test) (_ Scale, control Control) {
 			control.WatchedFor = late.watchedFor
 		}
 		control.Startup, control.Messages, control.Cost = startup, messages.rounded(), cost
+		if startup != nil && r.World.Internals().State().Commands.Scheduler != nil {
+			control.Awaited = append(Awaited{}, startup.Servers...)
+		}
 		s.Long = cost.long()
 		control.Coverage = r.Coverage
 		if !r.Limited && len(r.World.Internals().Guests()) == len(r.Servers)+len(r.Clients) { // a handler might fail the test

@@ -29,6 +29,8 @@ type Scale struct {
 	// Only seeds with guests have these; see Cost.
 	Age   time.Duration // for how long the servers run before the clients and faults begin
 	Boots Boots         // nil: no limit
+
+	Awaited Awaited // only for test commands; nil: a run finds them itself
 }
 
 // WatchParam is the name of Scale.Watch in plans.
@@ -71,6 +73,9 @@ func (s Scale) Params() []faults.Param {
 	if s.Boots != nil {
 		params = append(params, faults.Param{Name: bootsParam, Value: s.Boots.String()})
 	}
+	if s.Awaited != nil {
+		params = append(params, faults.Param{Name: awaitedParam, Value: s.Awaited.String()})
+	}
 	return params
 }
 
@@ -80,27 +85,37 @@ const (
 	longest  = 10_000 * time.Hour
 )
 
+// set reads one parameter of a plan.
+func (s *Scale) set(p faults.Param) (err error) {
+	switch p.Name {
+	case bootsParam:
+		s.Boots, err = parseBoots(p.Value)
+		return err
+	case awaitedParam:
+		s.Awaited, err = parseAwaited(p.Value)
+		return err
+	}
+	fields := s.fields()
+	i := slices.IndexFunc(fields, func(f field) bool { return f.name == p.Name })
+	if i < 0 {
+		return fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout, fault_phase, recovery_phase, long_fault, watch, age, late_work, awaited and boots", p.Name)
+	}
+	d, err := time.ParseDuration(p.Value)
+	if err != nil || d < shortest || d > longest {
+		return fmt.Errorf("the plan's parameter %s is %q; it must be a duration from 1us to 10000h, such as 20ms", p.Name, p.Value)
+	}
+	*fields[i].value = d
+	return nil
+}
+
 // Of reads a scale from the parameters of a plan. It calls measure only if some are missing.
 func Of(params []faults.Param, measure func() Scale) (Scale, error) {
 	var s Scale
 	fields := s.fields()
 	for _, p := range params {
-		if p.Name == bootsParam {
-			var err error
-			if s.Boots, err = parseBoots(p.Value); err != nil {
-				return s, err
-			}
-			continue
+		if err := s.set(p); err != nil {
+			return s, err
 		}
-		i := slices.IndexFunc(fields, func(f field) bool { return f.name == p.Name })
-		if i < 0 {
-			return s, fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout, fault_phase, recovery_phase, long_fault, watch, age, late_work and boots", p.Name)
-		}
-		d, err := time.ParseDuration(p.Value)
-		if err != nil || d < shortest || d > longest {
-			return s, fmt.Errorf("the plan's parameter %s is %q; it must be a duration from 1us to 10000h, such as 20ms", p.Name, p.Value)
-		}
-		*fields[i].value = d
 	}
 	if s.Latency == 0 || s.Timeout == 0 || s.Chaos == 0 {
 		m := measure()

@@ -16,8 +16,8 @@ type treatment string
 
 const (
 	honoured treatment = "honoured"
-	ignored  treatment = "ignored" // it cannot change a verdict, and is not even interpolated
-	noted    treatment = "ignored with a note"
+	ignored  treatment = "ignored"              // it cannot change a verdict, and is not even interpolated
+	noted    treatment = "named in the verdict" // it is not simulated, and could change one
 	refused  treatment = "refused"
 )
 
@@ -44,7 +44,8 @@ var rules = []rule{
 	{"services.*", "blkio_config cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares cpus cpuset " +
 		"mem_limit mem_reservation mem_swappiness memswap_limit oom_kill_disable oom_score_adj pids_limit shm_size storage_opt ulimits",
 		noted, "limits on resources are not simulated"},
-	{"services.*", "cap_drop group_add read_only security_opt umask user", noted, "all nodes have the same user and permissions"},
+	{"services.*", "cap_drop group_add security_opt umask user", noted, "all nodes have the same user and permissions"},
+	{"services.*", "read_only", noted, "only the project's folder becomes read-only"},
 	{"services.*", "stdin_open tty", noted, "a node has no terminal and no input"},
 	{"services.*", "cap_add credential_spec privileged sysctls", refused, "a node cannot get privileges or change its kernel"},
 	{"services.*", "device_cgroup_rules devices gpus", refused, "a node has no real devices"},

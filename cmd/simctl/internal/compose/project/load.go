@@ -67,6 +67,8 @@ type reader struct {
 	refusals []*Refusal
 	notes    []string
 	ignored  map[string][]string // keys, by the reason
+
+	unsimulated []string // see Project.Unsimulated
 }
 
 // Load reads a project. If the files are valid but cannot run as they are, the error is a [*Refused].
@@ -259,6 +261,7 @@ func (r *reader) project() (*Project, error) {
 	}
 	p.IPv6 = enablesIPv6(merged)
 	p.Notes = r.allNotes()
+	p.Unsimulated = slices.Sorted(slices.Values(r.unsimulated))
 	return p, r.budget.exceeded()
 }
 

@@ -85,6 +85,7 @@ func (s *service) readBind(mount types.ServiceVolumeConfig) {
 	case !info.IsDir() && !info.Mode().IsRegular():
 		s.drop(target, fmt.Sprintf("%s is %s; only files and folders can be mounted", shown, kindOfFile(info.Mode())))
 	case target == Folder && resolved == s.dir:
+		s.MountsProject = true
 		s.setReadOnly(target, mount.ReadOnly)
 	case target == Folder:
 		s.drop(target, Folder+" is the project's folder; mount "+shown+" elsewhere")

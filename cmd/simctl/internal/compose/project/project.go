@@ -48,6 +48,8 @@ type Project struct {
 	Variables map[string]string // of the environment and of .env, as far as the result depends on them; never nil
 	Notes     []string          // on what was ignored, although it could matter
 
+	Unsimulated []string `json:"-"` // the keys that could change a verdict under Docker, such as services.web.mem_limit
+
 	// The keys of x-sim.
 	Check        string        // "": assertions and exit statuses only
 	Faults       []faults.Kind // nil: the default ones
@@ -101,6 +103,8 @@ type Service struct {
 	Binds   []Bind            // by target
 	Volumes []string          // the targets of named and anonymous volumes
 	Files   map[string]string // secrets and configs: content by absolute path
+
+	MountsProject bool `json:"-"` // it has a bind mount of the project's folder at Folder, which Binds leave out
 
 	DependsOn []Dependency // by name, on active services only
 

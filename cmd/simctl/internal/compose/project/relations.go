@@ -340,6 +340,7 @@ func (r *reader) noteNetworks(active []*service) {
 			for _, b := range group[i+1:] {
 				if !slices.ContainsFunc(networks(a), func(name string) bool { return slices.Contains(networks(b), name) }) {
 					r.notes = append(r.notes, fmt.Sprintf("networks are ignored: all services reach each other, also %s and %s", a.Name, b.Name))
+					r.unsimulated = append(r.unsimulated, "networks")
 					return
 				}
 			}

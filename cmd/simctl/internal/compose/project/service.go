@@ -36,9 +36,11 @@ func (s *service) note(key, format string, args ...any) {
 	s.notes = append(s.notes, fmt.Sprintf("services.%s.%s: %s", s.Name, key, fmt.Sprintf(format, args...)))
 }
 
-// ignore notes a key. All that have the same reason share a note.
+// ignore notes a key, and has each verdict name it. All that have the same reason share a note.
 func (s *service) ignore(key, why string) {
-	s.ignored[why] = append(s.ignored[why], "services."+s.Name+"."+key)
+	key = "services." + s.Name + "." + key
+	s.ignored[why] = append(s.ignored[why], key)
+	s.unsimulated = append(s.unsimulated, key)
 }
 
 func (r *reader) active() []*service {

@@ -13,7 +13,7 @@ import (
 // changes, and is then copied up. A removed name leaves a whiteout on the disk. So changes have the crash model of the
 // disk, and a boot costs nothing for the files that it does not use.
 
-// whiteout begins the names on the disk that hide lower ones. Programs never see them.
+// whiteout begins the names on the disk that hide lower ones. Programs never see them. It is volume.Whiteout.
 const whiteout = ".wh."
 
 // A layer belongs to an inode that is in the lower layer, was copied from it, or is merged with one of its directories.
