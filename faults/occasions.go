@@ -99,13 +99,19 @@ func (x *occasions) sent(w *sim.World, from, to sim.NodeID, m sim.Message) {
 // read fills in what a segment shows, and returns the words of its request.
 func (x *occasions) read(o *occasion, segment guests.Segment) string {
 	source, target := segment.Ends()
-	o.reply = source%2 == 0
+	o.reply = isReply(segment)
 	if o.reply {
 		return x.asked[opener{o.to, target}]
 	}
 	o.words = firstWords(segment.NewData())
 	x.asked[opener{o.from, source}] = o.words
 	return o.words
+}
+
+// isReply reports whether a segment goes to the end that has opened its connection.
+func isReply(segment guests.Segment) bool {
+	source, _ := segment.Ends()
+	return source%2 == 0
 }
 
 // isBroadcast notes a message, and reports whether a node has ever sent its type to two others at one instant.

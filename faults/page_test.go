@@ -164,7 +164,7 @@ A test of guests has few seeds. If its run without faults has 16 or more TCP seg
 | seed | faults |
 |---|---|
 | 1 | 30 connections are held for 1 to 4 T, and some for up to 16 T |
-| 2, 6, 11 | the pattern *restart*, and at times another pattern |
+| 2, 6, 11 | the pattern *restart*, and at times another pattern. In seed 2, the native servers that other servers have asked during an operation also crash right after it succeeds, up to twice, unless three servers run the same program |
 | 3 | 15 resets, at a request or a reply; a quarter of them take all connections of two nodes |
 | 4 | a server on which others depend is down for ~Model.Long~, or for 8 T or more. That outlasts the retries of clients, and periodic tasks run into it |
 | 5 | 70 connections are held for 0.05 to 1 T |

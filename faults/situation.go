@@ -69,7 +69,7 @@ func (s *scenes) next() {
 	}
 	switch {
 	case last:
-	case s.dense != nil:
+	case s.dense != nil || len(s.cued) > 0:
 		s.playDense(n)
 	case s.patterns != nil:
 		s.playPattern(n)

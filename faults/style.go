@@ -34,6 +34,7 @@ type style struct {
 	slowRestart int        // that a crashed server stays down for long enough to be missed
 	blackout    int        // that all servers crash together
 	timings     []timing   // of which each restart takes one
+	backends    bool       // they also crash right after an acknowledgement
 
 	dense []densePattern // in place of situations and other patterns; nil: none
 	pace  int            // scales their counts, in percent

@@ -15,6 +15,7 @@ type theme struct {
 	timings []timing // in place of dense patterns: restarts at these, and at times another pattern
 
 	services bool // replicas get scenes instead, which find more bugs of consensus
+	backends bool // they also crash right after an acknowledgement, unless there are replicas
 }
 
 // always is a count at which a pattern takes about every second occasion that fits.
@@ -36,7 +37,7 @@ func drops(count int) densePattern { return densePattern{count, (*scenes).canDro
 func themes() [turns.Themes]theme {
 	return [...]theme{
 		{needs: "hold_connection", dense: []densePattern{longHolds(30), drops(2)}},
-		{needs: "crash", timings: allTimings},
+		{needs: "crash", timings: allTimings, backends: true},
 		{needs: "reset_connection", dense: []densePattern{resets(15), drops(4)}},
 		{needs: "crash", services: true, dense: []densePattern{{4, (*scenes).canTakeAway, (*scenes).takeAway}}},
 		{needs: "hold_connection", dense: []densePattern{briefHolds(70)}},
@@ -79,6 +80,7 @@ func (st *style) dealTheme(m Model, w *sim.World, seed uint64, r *stream) bool {
 		others := slices.DeleteFunc(drawPatterns(m, w, r)[1:], (*pattern).isDense)
 		st.patterns = append(patterns()[:1], others...)
 		st.timings = th.timings
+		st.backends = th.backends && !hasReplicas(w)
 	default:
 		st.dense = th.dense
 	}
