@@ -156,6 +156,9 @@ type Trace struct {
 
 	// Snapshots say what guests were waiting for, in order. Only a run that keeps its records has any.
 	Snapshots []guests.Snapshot
+
+	// Packets are those that guests have sent, in order; likewise. They are not part of the API.
+	Packets []guests.Packet
 }
 
 // Name is a message type, a timer key, a file or a kind of draw, with its Part.
