@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"distsim/checker/explain"
-	"distsim/internal/guests/activity"
 	"distsim/internal/guests/guesttrace"
+	"distsim/internal/guests/words"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -73,11 +73,11 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 }
 
 // telling are the words that tell the results of two operations apart, and the names in a violation.
-func telling(v sim.Violation, ops []history.Op) (words []string) {
+func telling(v sim.Violation, ops []history.Op) (differences []string) {
 	if len(ops) > 1 {
-		words = slices.Concat(activity.Differences(fmt.Sprint(ops[0].Output), fmt.Sprint(ops[1].Output)), activity.Differences(ops[0].Call(), ops[1].Call()))
+		differences = slices.Concat(words.Differences(fmt.Sprint(ops[0].Output), fmt.Sprint(ops[1].Output)), words.Differences(ops[0].Call(), ops[1].Call()))
 	}
-	return slices.Concat(strings.Fields(v.Subject), words, activity.Names(v.Detail))
+	return slices.Concat(strings.Fields(v.Subject), differences, words.Names(v.Detail))
 }
 
 // aboutSubject leaves out the other submissions that a verdict on missing work lists: one is followed to its end instead.
@@ -233,7 +233,7 @@ func (t *Teller) guestEnding(v sim.Violation) moment {
 
 // logLine is a guest's line as a story quotes it.
 func logLine(text string) string {
-	return activity.Quote(guesttrace.Message(text), 140)
+	return words.Quote(guesttrace.Message(text), 140)
 }
 
 // guestEvent is event for a run with guests: a change of role, or else a log line, or else the data that arrived.

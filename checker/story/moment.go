@@ -8,8 +8,8 @@ import (
 	"time"
 	"unicode"
 
-	"distsim/internal/guests/activity"
 	"distsim/internal/guests/guesttrace"
+	"distsim/internal/guests/words"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/transcript/phrase"
@@ -78,7 +78,7 @@ func (t *Teller) restart(r *sim.Record, now belief) moment {
 	if t.guests {
 		m.note = ""
 		if first := t.firstWords(r); first != nil {
-			m.note = "logs: " + activity.Quote(first.Content, longestError)
+			m.note = "logs: " + words.Quote(first.Content, longestError)
 		}
 	}
 	if now.leads() && !t.fleeting(r) {
@@ -179,7 +179,7 @@ func (t *Teller) operation(op history.Op) moment {
 	}
 	m.text = cmp.Or(transaction(op), m.text)
 	if t.guests && op.Note != "" { // the error of guest.Do
-		m.text = strings.Replace(m.text, "gets no response", "has an unknown outcome", 1) + ": " + activity.Quote(op.Note, 200)
+		m.text = strings.Replace(m.text, "gets no response", "has an unknown outcome", 1) + ": " + words.Quote(op.Note, 200)
 	}
 	if by := t.answeredBy(op); by != 0 {
 		m.from, m.to, m.note = by, client, cmp.Or(t.replies(op), "via "+t.withRole(by, t.sentAt(op)))

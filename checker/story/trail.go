@@ -9,6 +9,7 @@ import (
 
 	"distsim/internal/guests/activity"
 	"distsim/internal/guests/guesttrace"
+	"distsim/internal/guests/words"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -32,6 +33,9 @@ func (t *Teller) follow(v sim.Violation, ops []history.Op, n int) (moments []mom
 	if s, ok := serviceOf(v); ok && s.anomaly == "missing effect" { // the rest lists other work
 		start.Text, start.Missing = s.headline, s.clue
 	}
+	if len(ops) == 0 {
+		start.Nodes = slices.Concat(v.Nodes, t.serversIn(v.Detail))
+	}
 	for _, op := range ops[:min(len(ops), mostSteps)] {
 		named := activity.Operation{Call: op.Call(), Invoked: op.Invoked, Returned: op.Returned}
 		if op.Outcome == history.OK {
@@ -49,7 +53,7 @@ func (t *Teller) follow(v sim.Violation, ops []history.Op, n int) (moments []mom
 	events := slices.DeleteFunc(activity.Of(t.trace, start.End), func(e *activity.Event) bool { return t.toldWithRestart(e.Record) })
 	for _, e := range activity.Follow(t.trace, events, start, n) {
 		m := t.followed(e)
-		if e.Decisive {
+		if e.Decisive || e.LastOfID {
 			m.weight, m.forgotten = decisive, e.Forgotten
 		}
 		if e.Decisive && e.IsMessage() {
@@ -58,6 +62,14 @@ func (t *Teller) follow(v sim.Violation, ops []history.Op, n int) (moments []mom
 		moments = append(moments, m)
 	}
 	return moments
+}
+
+// serversIn are those that a text names, as the error of a test's own check may.
+func (t *Teller) serversIn(text string) []sim.NodeID {
+	said := words.Of(text)
+	return slices.DeleteFunc(slices.Clone(t.servers), func(id sim.NodeID) bool {
+		return !slices.ContainsFunc(said, func(w words.Word) bool { return w.Text == id.String() || w.Text == t.trace.NodeNames[id] })
+	})
 }
 
 // afterGrant is for how long two holders of a lock are followed.
@@ -113,9 +125,9 @@ func (t *Teller) ended(r *sim.Record) moment {
 	case why == "":
 		result = "= " + t.value(result)
 	case result == "failed":
-		result = "fails: " + activity.Quote(why, longestError)
+		result = "fails: " + words.Quote(why, longestError)
 	default:
-		result = "has an unknown outcome: " + activity.Quote(why, longestError)
+		result = "has an unknown outcome: " + words.Quote(why, longestError)
 	}
 	m := moment{seq: r.Seq, text: fmt.Sprintf("%v %s %s", r.Node, t.value(short(call)), result)}
 	if by := guesttrace.AnsweredBy(t.trace, r); by != 0 {
@@ -130,7 +142,7 @@ const longestError = 160
 // value is plain for the call or the result of an operation. That of a guest keeps its end, and the names of the violation.
 func (t *Teller) value(text string) string {
 	if t.guests {
-		return activity.Quote(text, longestPlain, t.keep...)
+		return words.Quote(text, longestPlain, t.keep...)
 	}
 	return plain(text)
 }

@@ -3,6 +3,7 @@ package story
 import (
 	"slices"
 
+	facts "distsim/internal/evidence"
 	"distsim/internal/guests/activity"
 	"distsim/sim"
 )
@@ -20,24 +21,40 @@ type Wait struct {
 
 	// Aside is set if it only adds to the wait before it. The last wait without it is the root.
 	Aside bool `json:"aside,omitempty"`
+
+	// Hint is set if the trace has no path of events from the wait to the violation. It is true all the same.
+	Hint bool `json:"hint,omitempty"`
+
+	// Evidence lists the records of the trace that show it. A wait of a thread has none, but is in the last of Trace.Snapshots.
+	Evidence []uint64 `json:"evidence,omitempty"`
+
+	Proof *facts.Proof `json:"-"` // it is not part of the API
 }
 
-// WaitLines are a heading and a line for each wait; none if there are no waits.
-func WaitLines(waits []Wait) (lines []string) {
-	if len(waits) > 0 {
-		lines = append(lines, "Who waits for whom:")
+// WaitLines are a heading and a line for each wait, and then the same for the hints; none if there are no waits.
+func WaitLines(waits []Wait) []string {
+	section := func(heading string, hints bool) (lines []string) {
+		for _, w := range waits {
+			if w.Hint == hints {
+				lines = append(lines, "  "+w.Text)
+			}
+		}
+		if len(lines) == 0 {
+			return nil
+		}
+		return slices.Insert(lines, 0, heading)
 	}
-	for _, w := range waits {
-		lines = append(lines, "  "+w.Text)
-	}
-	return lines
+	return slices.Concat(section("Who waits for whom:", false), section("Hints, which the trace does not link to the violation:", true))
 }
 
 // waits is the chain behind a liveness violation of guests, and a moment for each of the two faults nearest to its root.
 func (t *Teller) waits(v sim.Violation) (waits []Wait, faults []moment) {
 	const mostFaults = 2
 	for _, w := range activity.Waits(t.trace, v) {
-		waits = append(waits, Wait{Node: t.names.In(w.Node.String()), SinceNS: int64(w.Since), Record: w.Record, Text: t.names.In(w.Text), Key: w.Key, Aside: w.Aside})
+		waits = append(waits, Wait{
+			Node: t.names.In(w.Node.String()), SinceNS: int64(w.Since), Record: w.Record, Text: t.names.In(w.Text), Key: w.Key,
+			Aside: w.Aside, Hint: w.Hint(), Evidence: w.Proof.Records, Proof: w.Proof,
+		})
 		if i := t.faultOf(w.Fault); i >= 0 {
 			m := t.struck(&t.faults[i], "")
 			m.weight = final - 1

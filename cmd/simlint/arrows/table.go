@@ -16,6 +16,8 @@ const (
 	guests     = "distsim/internal/guests"
 	guestTrace = "distsim/internal/guests/guesttrace"
 	activity   = "distsim/internal/guests/activity"
+	guestConns = "distsim/internal/guests/conns"
+	guestWords = "distsim/internal/guests/words"
 	guestWiden = "distsim/internal/guests/widen"
 	guestSuite = "distsim/internal/guests/suite"
 	guestStdio = "distsim/internal/guests/stdio"
@@ -91,7 +93,7 @@ func simArrows() []Arrow {
 			"runs of any build and protocol compare"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, guestWiden, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, turns, cause},
+		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, guestConns, guestWords, guestWiden, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, turns, cause},
 			"a plan means one run, for every caller and every protocol"},
 		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/internal/...", input, rapid},
 			"simtest drives any protocol, so it knows none"},
@@ -146,8 +148,14 @@ func internalArrows() []Arrow {
 			"it only connects simctl to the guests"},
 		{guestTrace, []string{"std", lazyRegexp, "distsim/sim", history, phrase, guests, startup},
 			"transcripts and stories import it"},
-		{activity, []string{"std", lazyRegexp, "distsim/sim", phrase, guests, guestTrace},
+		{activity, []string{"std", lazyRegexp, "distsim/sim", phrase, guests, guestTrace, guestConns, guestWords, evidence},
 			"it only reads traces"},
+		{guestConns, []string{"std", lazyRegexp, "distsim/sim", guests, guestWords},
+			"every reader of connections imports it"},
+		{evidence + "/evidencetest", []string{"std", "distsim/sim", "distsim/checker/story", guests, evidence},
+			"it must share no code with the rules that it checks"},
+		{guestWords, []string{"std", lazyRegexp, "distsim/sim", phrase},
+			"it only reads text"},
 		{guests + "/stacks", []string{"std", phrase, guests},
 			"it only shortens text"},
 		{guestWiden, []string{"std", "distsim/faults", guests},
@@ -215,7 +223,7 @@ func nodesArrows() []Arrow {
 
 func checkerArrows() []Arrow {
 	return []Arrow{
-		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, guestTrace, activity, nodeNames, "distsim/checker/...", misuse, safety, advice, evidence, porcupine},
+		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, guestTrace, activity, guestWords, nodeNames, "distsim/checker/...", misuse, safety, advice, evidence, porcupine},
 			"a bug in a server must not hide in the checker that judges it"},
 		{"distsim/checker/recorded", []string{"std", history, input, "distsim/checker/...", jepsen, lazyRegexp, misuse, spelling, phrase, advice, "golang.org/x/text/..."},
 			"files from elsewhere come in any encoding"},

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"distsim/internal/guests/guesttrace"
+	"distsim/internal/guests/words"
 	"distsim/sim"
 )
 
@@ -20,9 +21,10 @@ type Event struct {
 
 	Routine   bool // every boot logs it, it is an error of the start-up before any fault, or it is binary data
 	Decisive  bool // Follow has found that a result was read from it, that it came twice, or that its reply came too early
+	LastOfID  bool // it is the last log line with the id of the violation
 	Forgotten bool // that reply confirmed an operation of the violation, so its change is lost
 
-	words     []word
+	terms     []words.Word
 	entry     *entry   // of a log line
 	restarted bool     // it is the first log line of an incarnation other than the first
 	note      string   // what Follow has found out about it
@@ -46,9 +48,9 @@ func read(t *sim.Trace, end uint64) (all []*Event, net *traffic) {
 	for i := range min(end, uint64(len(records))) {
 		r := &records[i]
 		switch m := net.at[r.Seq]; {
-		case m != nil && m.request == nil && m.worthListing():
-			all = append(all, &Event{Record: r, Content: join(" → ", m.Text, m.answer), Message: m})
-			if r.Kind == sim.KindDeliver && m.toServer && !m.conn.shared && !m.unpaired {
+		case m != nil && m.Request == nil && worthListing(m):
+			all = append(all, &Event{Record: r, Content: join(" → ", m.Text, m.Answer), Message: m})
+			if r.Kind == sim.KindDeliver && m.Asks() {
 				serving[r.Node] = append(serving[r.Node], m)
 			}
 		case r.Kind == sim.KindReturn:
@@ -63,7 +65,7 @@ func read(t *sim.Trace, end uint64) (all []*Event, net *traffic) {
 			e := &Event{Record: r, Content: guesttrace.Message(r.Text), entry: &entry{}, restarted: r.Inc > 1 && (previous == nil || previous.last.Inc < r.Inc)}
 			e.entry.add(r)
 			printing[r.Node] = e.entry
-			serving[r.Node] = slices.DeleteFunc(serving[r.Node], func(m *Message) bool { return m.overBefore(r) })
+			serving[r.Node] = slices.DeleteFunc(serving[r.Node], func(m *Message) bool { return overBefore(m, r) })
 			e.Message = occasion(t, e, net.trigger(r), serving[r.Node])
 			all, idle[e] = append(all, e), e.Message == nil && len(serving[r.Node]) == 0
 		}
@@ -86,25 +88,26 @@ func (e *Event) describe() {
 	if e.entry != nil {
 		e.Content = e.entry.String()
 	}
-	e.words = wordsOf(e.Content)
-	e.Shape = shapeOf(e.Content, e.words)
-	e.Routine = e.Kind == sim.KindLog && (binary(e.Content[:min(len(e.Content), longestText)]) || strings.Contains(e.Content, "is not supported in a guest"))
-	if m := e.Message; e.IsMessage() && binary(m.Text) && (m.answer == "" || binary(m.answer)) {
+	e.terms = words.Of(e.Content)
+	e.Shape = words.Shape(e.Content, e.terms)
+	e.Routine = e.Kind == sim.KindLog && (words.Binary(e.Content[:min(len(e.Content), words.LongestText)]) || strings.Contains(e.Content, "is not supported in a guest"))
+	if m := e.Message; e.IsMessage() && words.Binary(m.Text) && (m.Answer == "" || words.Binary(m.Answer)) {
 		e.Routine = true
 	}
-	if e.IsMessage() && e.Message.opaque { // a size names nothing
-		e.words, e.Routine = nil, true
+	if e.IsMessage() && e.Message.Opaque { // a size names nothing
+		e.terms, e.Routine = nil, true
 	}
 }
 
 // worthListing reports whether a message is more than housekeeping that went well.
-func (m *Message) worthListing() bool {
-	return !m.housekeeping || m.toServer && !m.unpaired && !m.conn.shared && (m.disturbed() || m.Reply != nil && !m.Reply.housekeeping)
+func worthListing(m *Message) bool {
+	gotMore := m.Reply != nil && !m.Reply.Housekeeping
+	return !m.Housekeeping || m.Asks() && (m.Disturbed() || gotMore)
 }
 
 // trigger is the message that began the step of a record, unless that is housekeeping.
 func (n *traffic) trigger(r *sim.Record) *Message {
-	if m := n.at[r.Cause]; m != nil && !m.housekeeping {
+	if m := n.at[r.Cause]; m != nil && !m.Housekeeping {
 		return m
 	}
 	return nil
@@ -121,9 +124,9 @@ func (e *Event) IsMessage() bool { return e.Kind == sim.KindSend || e.Kind == si
 
 // Identifiers are the words of the event that have a digit.
 func (e *Event) Identifiers() (ids []string) {
-	for _, w := range e.words {
-		if w.identifier() {
-			ids = append(ids, w.text)
+	for _, w := range e.terms {
+		if w.Identifier() {
+			ids = append(ids, w.Text)
 		}
 	}
 	return ids
@@ -132,13 +135,13 @@ func (e *Event) Identifiers() (ids []string) {
 // Exact is equal for two events only if one repeats the other. The text of a message may leave out what differs.
 func (e *Event) Exact() string {
 	if e.IsMessage() {
-		return e.Message.checksums
+		return e.Message.Checksums
 	}
 	return e.Content
 }
 
 // Mentions reports whether the event has an identifier of another.
-func (e *Event) Mentions(other *Event) bool { return shared(other.words, e.words) > 0 }
+func (e *Event) Mentions(other *Event) bool { return words.Shared(other.terms, e.terms) > 0 }
 
 // mostOpen is how many of a node's open requests are considered for a log line: the latest.
 const mostOpen = 32
@@ -149,11 +152,11 @@ const mostOpen = 32
 func occasion(t *sim.Trace, line *Event, trigger *Message, open []*Message) *Message {
 	open = open[max(0, len(open)-mostOpen):]
 	var best *Message
-	most, words := 0, wordsOf(line.Content)
+	most, terms := 0, words.Of(line.Content)
 	for _, m := range open {
-		fit := 2 * shared(words, m.words)
+		fit := 2 * words.Shared(terms, m.Words)
 		if m.Reply != nil && m.Reply.Sent.Cause == line.Cause {
-			fit += 1 + shared(words, m.Reply.words)
+			fit += 1 + words.Shared(terms, m.Reply.Words)
 		} else if m == trigger || len(open) == 1 && descends(t, line.Record, m.Arrived) {
 			fit++
 		}

@@ -3,11 +3,14 @@ package activity
 import (
 	"fmt"
 	"hash/crc32"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"distsim/internal/guests"
+	"distsim/internal/guests/words"
 	"distsim/sim"
 )
 
@@ -17,6 +20,7 @@ var n1, n2, n3 = sim.Server(1), sim.Server(2), sim.Server(3)
 type script struct {
 	head     sim.Trace
 	records  []sim.Record
+	packets  []guests.Packet
 	now      sim.Time
 	step     uint64
 	restarts map[sim.NodeID]uint32
@@ -56,23 +60,63 @@ func (s *script) restart(node sim.NodeID) {
 type socket struct {
 	*script
 	node, peer sim.NodeID
-	route      string
+	from, to   uint16
+	decoder    *decoder
 }
+
+// A decoder numbers the commands and replies of a connection that begins as one of Redis does.
+type decoder struct {
+	protocol        guests.Protocol
+	asked, answered int
+}
+
+var redisCommand = regexp.MustCompile(`(?i)^\[?(get|set|multi|client|blpop|evalsha|subscribe) [^/]|(?i)^multi`)
+
+func (d *decoder) payload(title string, toServer bool) guests.Payload {
+	if d.asked == 0 && toServer && redisCommand.MatchString(title) {
+		d.protocol = guests.Redis
+	}
+	p := guests.Payload{Protocol: d.protocol, Title: title, Housekeeping: strings.HasPrefix(title, "[")}
+	count, role := &d.answered, guests.Reply
+	if toServer {
+		count, role = &d.asked, guests.Request
+	}
+	for _, text := range words.Split(strings.Trim(title, "[]")) {
+		if *count++; d.protocol != "" {
+			p.Parts = append(p.Parts, guests.Part{Role: role, Number: *count, Text: text, Housekeeping: p.Housekeeping})
+		}
+	}
+	return p
+}
+
+const serverPort = 80
 
 func (s *script) dial(from, to sim.NodeID) (client, server socket) {
 	s.ports++
-	client, server = socket{s, from, to, fmt.Sprintf("port %d→80", 9000+s.ports)}, socket{s, to, from, fmt.Sprintf("port 80→%d", 9000+s.ports)}
+	port, d := uint16(9000+s.ports), new(decoder)
+	client, server = socket{s, from, to, port, serverPort, d}, socket{s, to, from, serverPort, port, d}
 	s.deliver(client.control("tcp.Syn"))
 	s.deliver(server.control("tcp.SynAck"))
 	return client, server
 }
 
-func (s socket) control(name string) uint64 {
-	return s.add(sim.KindSend, s.node, s.peer, name, "X ("+s.route+")")
+// packet adds one whose record has no text, since nothing may read that.
+func (s socket) packet(name string, p guests.Packet) uint64 {
+	p.Record, p.From, p.To = s.add(sim.KindSend, s.node, s.peer, name, ""), s.from, s.to
+	s.packets = append(s.packets, p)
+	return p.Record
 }
 
+func (s socket) control(name string) uint64 { return s.packet(name, guests.Packet{}) }
+
+// send takes the flags ", resent" and ", fin".
 func (s socket) send(text string, flags ...string) uint64 {
-	return s.add(sim.KindSend, s.node, s.peer, "tcp:80", fmt.Sprintf("%s (%s, 9 B, crc %08x%s)", text, s.route, crc32.ChecksumIEEE([]byte(text)), strings.Join(flags, "")))
+	p := guests.Packet{Size: 9, Checksum: crc32.ChecksumIEEE([]byte(text))}
+	p.Resent, p.Fin = slices.Contains(flags, ", resent"), slices.Contains(flags, ", fin")
+	if !p.Resent {
+		p.Payload = s.decoder.payload(text, s.to == serverPort)
+	}
+	return s.packet("tcp:80", p)
 }
 
 // call is an undisturbed request, on which the server may log.
@@ -91,6 +135,7 @@ func play(f func(*script)) (*sim.Trace, []*Event) {
 	f(s)
 	s.wait(n3, time.Minute)
 	t := sim.TraceOf(&s.head, s.records)
+	t.Packets = s.packets
 	return t, Of(t, t.Len)[1:]
 }
 
@@ -122,8 +167,8 @@ func TestLogLineNamesItsRequestAndTheFateOfTheReply(t *testing.T) {
 		}, on + "; the reply is lost: ok"},
 		"half of a reply": {func(s *script, _, server socket) {
 			s.lose(server.send("ok"))
-			s.deliver(server.send("… more"))
-		}, on + "; the reply is lost: ok more"},
+			s.deliver(server.send("more"))
+		}, on + "; the reply is lost: ok; more"},
 		"housekeeping": {func(s *script, _, server socket) {
 			s.deliver(server.send("[HTTP/2 PING]"))
 			s.deliver(server.send("ok"))
@@ -233,7 +278,7 @@ func TestAnIdentifierInMostLinesHasNoAliases(t *testing.T) {
 			}
 		})
 		clues := cluesOf(Violation{Text: "member 5aa594b5 is behind"}, events)
-		if got := slices.ContainsFunc(clues, func(c clue) bool { return c.text == "cl-1242" }); got != want {
+		if got := slices.ContainsFunc(clues, func(c clue) bool { return c.Text == "cl-1242" }); got != want {
 			t.Errorf("with %d more lines the clues are %v", lines, clues)
 		}
 	}
@@ -274,7 +319,7 @@ func TestShapeMasksNumbers(t *testing.T) {
 		`200 OK ["c1.1","c2.10"]`:          `200 OK ["#"]`,
 		`SELECT v WHERE k = $1 [$1="k-7"]`: `SELECT v WHERE k = $1 [$1="#"]`,
 	} {
-		if got := shapeOf(text, wordsOf(text)); got != want {
+		if got := words.Shape(text, words.Of(text)); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

@@ -84,50 +84,6 @@ func want(t *testing.T, text string, parts ...string) {
 	}
 }
 
-func TestRepliesArePairedInOrder(t *testing.T) {
-	long := "evalsha " + strings.Repeat("argument ", 30) + "…"
-	for name, c := range map[string]struct{ packets, want []string }{
-		"pipelined": {[]string{">get a", ">get b", "<1", "<2"}, []string{"1", "2"}},
-		"batched":   {[]string{">get a; get b", ">get c", `<"x; y"`, "<2; 3"}, []string{`"x; y"; 2`, "3"}},
-		"set-up":    {[]string{">[hello 3; ping]", ">get a", "<[OK]", "<PONG; 1"}, []string{"1"}},
-		"push":      {[]string{">get a", ">get b", `<(push) "invalidate", ("a")`, "<1; 2"}, []string{"1", "2"}},
-		"subscribed": {[]string{">subscribe a b", `<("subscribe", "a", 1); ("subscribe", "b", 2)`, ">get a", `<("message", "a", "x")`, "<1"},
-			[]string{`("subscribe", "a", 1)`, "1"}},
-		"blocked":      {[]string{">get a", ">blpop b 0", "<1"}, []string{"1", "no reply"}},
-		"cut request":  {[]string{">" + long, ">get a", "<1; 2; 3"}, []string{"1; 2", "3"}},
-		"cut, pushes":  {[]string{">" + long, `<1; (push) "invalidate", ("a"); 2; (push) "invalidate", ("b")`, ">get a", "<(nil)"}, []string{"1; 2", "(nil)"}},
-		"script":       {[]string{`>eval 'a("x"); return 1' 0`, "<1", ">get a", "<2"}, []string{"1", "2"}},
-		"cut JSON":     {[]string{`>set a {"b":"c…; set d '{"e": "f…'; set g "h""; i"`, ">get a", "<OK; OK; OK; 1"}, []string{"OK; OK; OK", "1"}},
-		"cut reply":    {[]string{">get a", ">get b", "<" + long, ">get c", "<3"}, []string{long, "", "3"}},
-		"not Redis":    {[]string{">get a", ">get b", "<VALUE a; 1; END", "<END"}, []string{"", ""}},
-		"any order":    {[]string{">charge a", ">charge b", "<b", "<a"}, []string{"", ""}},
-		"lines":        {[]string{">charge a", ">charge b", "<done; refused"}, []string{"done", "refused"}},
-		"HTTP/1.1":     {[]string{">POST /a", ">… body", ">GET /b", "<200 OK", "<… more", "<404 Not Found"}, []string{"200 OK", "404 Not Found"}},
-		"HTTP/2":       {[]string{">[HTTP/2 SETTINGS]", ">GET /a", ">GET /b", "<404 Not Found", "<200 OK"}, []string{"", ""}},
-		"failed batch": {[]string{">[PostgreSQL startup]", "<[PostgreSQL ready]", ">INSERT a; INSERT b", ">SELECT c", "<ERROR: taken", "<[PostgreSQL ready]", "<NOTIFY x; SELECT 1"}, []string{"ERROR: taken", "SELECT 1"}},
-	} {
-		_, events := play(func(s *script) {
-			client, server := s.dial(n1, n2)
-			for _, p := range c.packets {
-				end := map[byte]socket{'>': client, '<': server}[p[0]]
-				s.wait(end.node, time.Millisecond)
-				s.deliver(end.send(p[1:]))
-			}
-		})
-		var got []string
-		for _, e := range events {
-			if m := e.Message; m.Unanswered() {
-				got = append(got, "no reply")
-			} else if m.toServer && !m.housekeeping {
-				got = append(got, m.answer)
-			}
-		}
-		if !slices.Equal(got, c.want) {
-			t.Errorf("%s: got %q, want %q", name, got, c.want)
-		}
-	}
-}
-
 func TestResultThatWasReadFromAnotherReply(t *testing.T) {
 	const misread = "probably read as the result of "
 	t.Run("housekeeping", func(t *testing.T) {
@@ -242,6 +198,12 @@ func TestRequestThatReachesAServerTwice(t *testing.T) {
 			crashed(s, n1)
 			s.call(n1, n2, set, "OK")
 		}, []string{"!twice"}},
+		"concurrent": {func(s *script) {
+			first, _ := s.dial(n1, n2)
+			second, _ := s.dial(n1, n2)
+			s.deliver(first.send(set))
+			s.deliver(second.send(set))
+		}, []string{set, "!twice", "!again"}},
 		"retransmission": {func(s *script) {
 			client, _ := s.dial(n1, n2)
 			s.deliver(client.send(set))
@@ -384,11 +346,10 @@ func TestWhatANodeIsDoingAtAFault(t *testing.T) {
 }
 
 func TestANodeIsNotDoingWhatIsOver(t *testing.T) {
-	long := "MULTI; " + strings.Repeat("SET a b; ", 30) + "…"
+	long := "MULTI" + strings.Repeat("; SET a b", 30)
 	for name, c := range map[string]struct{ request, reply, want string }{
 		"cut value":    {`MULTI; HSET a b '{"c": "d…'; EXEC`, "OK; QUEUED; (1)", "!while"},
-		"cut batch":    {long, "OK; QUEUED; (OK)", "!while"},
-		"without EXEC": {long, "OK; QUEUED", "a transaction of n1 is open"},
+		"without EXEC": {long, "OK" + strings.Repeat("; QUEUED", 30), "a transaction of n1 is open"},
 		"one-way":      {"gossip a", "", "!while"},
 		"blocking":     {"blpop a 0", "", "while serving blpop a 0"},
 	} {
@@ -434,4 +395,29 @@ func TestResultFromAnotherCommandOfABatch(t *testing.T) {
 	}
 	want(t, read(`"c2.1"`), `c1 probably took "c2.1", the reply to GET k0, for the result of its get(k1)`)
 	want(t, read(`"c2.2"`), "!probably")
+}
+
+func TestTheLastLineWithTheIDIsKept(t *testing.T) {
+	trace, events := play(func(s *script) {
+		for _, id := range []string{"c1.3", "c1.4", "c1.5"} {
+			s.complete(s.invoke(`submit("`+id+`")`), "true")
+		}
+		for _, state := range []string{"new", "checked", "reserved"} {
+			s.wait(n1, time.Second)
+			s.log(n1, "order c1.3 is "+state)
+		}
+		s.wait(n1, 5*time.Second)
+		s.log(n1, "order c1.4 is paid")
+		s.crash(n1)
+		s.wait(n1, 5*time.Second)
+		s.log(n1, "order c1.5 is shipped")
+	})
+	told := Follow(trace, events, Violation{Text: "order c1.3 is still open", Nodes: []sim.NodeID{n1}}, 3)
+	var got []string
+	for _, e := range told {
+		got = append(got, e.Content)
+	}
+	if want := []string{"order c1.3 is reserved", "order c1.3 is checked", "order c1.3 is new"}; !slices.Equal(got, want) || !told[0].LastOfID {
+		t.Errorf("got %q, want %q", got, want)
+	}
 }

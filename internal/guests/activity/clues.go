@@ -3,15 +3,15 @@ package activity
 import (
 	"slices"
 	"strings"
-	"time"
 
+	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
 	"distsim/sim"
 )
 
 // A clue is an identifier that is followed.
 type clue struct {
-	word
+	words.Word
 	weight int
 }
 
@@ -23,12 +23,12 @@ const (
 
 // in is the weight of a clue in an event. A small number counts fully only with the same label, as in "token 7".
 func (c clue) in(e *Event) (weight int) {
-	for _, w := range e.words {
+	for _, w := range e.terms {
 		switch {
-		case !w.has(c.word):
-		case !c.small() || w.label == c.label:
+		case !w.Has(c.Word):
+		case !c.Small() || w.Label == c.Label:
 			return c.weight
-		case c.text != "0":
+		case c.Text != "0":
 			weight = c.weight / 4
 		}
 	}
@@ -45,21 +45,21 @@ func (c clue) matches(events []*Event) (n int) {
 
 // cluesOf takes the identifiers from a violation, and adds their aliases.
 func cluesOf(v Violation, events []*Event) (clues []clue) {
-	add := func(weight int, words []word) {
-		for _, w := range words {
-			known := slices.ContainsFunc(clues, func(c clue) bool { return c.text == w.text && (!w.small() || c.label == w.label) })
+	add := func(weight int, terms []words.Word) {
+		for _, w := range terms {
+			known := slices.ContainsFunc(clues, func(c clue) bool { return c.Text == w.Text && (!w.Small() || c.Label == w.Label) })
 			if !known && len(clues) < mostClues {
 				clues = append(clues, clue{w, weight})
 			}
 		}
 	}
-	add(forClue, namesIn(v.Text))
-	if subject := wordsOf(v.Subject); len(subject) == 1 {
+	add(forClue, words.NamesIn(v.Text))
+	if subject := words.Of(v.Subject); len(subject) == 1 {
 		add(forClue, subject)
 	}
 	for _, op := range v.Operations {
 		for _, text := range []string{op.Call, op.Result} {
-			if names := namesIn(text); len(names) <= shortList {
+			if names := words.NamesIn(text); len(names) <= shortList {
 				add(forClue*3/4, names)
 			}
 		}
@@ -78,10 +78,10 @@ func (f *follower) withNewNames(clues []clue, tasks []*task) []clue {
 	added := 0
 	for _, t := range tasks {
 		for _, m := range t.requests {
-			for _, w := range wordsOf(m.Text + " " + m.answer) {
+			for _, w := range words.Of(m.Text + " " + m.Answer) {
 				c := clue{w, forClue * 3 / 4}
-				if added == most || !w.identifier() || len(w.text) < shortest || len(w.text) > longestWord || !strings.ContainsAny(w.text, "abcdef") || timeOfDay.MatchString(w.text) ||
-					slices.ContainsFunc(clues, func(known clue) bool { return w.has(known.word) }) {
+				if added == most || !w.Identifier() || len(w.Text) < shortest || len(w.Text) > words.LongestWord || !strings.ContainsAny(w.Text, "abcdef") || timeOfDay.MatchString(w.Text) ||
+					slices.ContainsFunc(clues, func(known clue) bool { return w.Has(known.Word) }) {
 					continue
 				}
 				first := slices.IndexFunc(f.events, func(e *Event) bool { return c.in(e) > 0 })
@@ -100,28 +100,18 @@ var timeOfDay = lazyregexp.New(`^\d{4}-\d\d-\d\d`)
 func (f *follower) recurs(c clue, t *task) bool {
 	return slices.ContainsFunc(f.events, func(e *Event) bool {
 		return e.IsMessage() && e.Message.Sent.Node == t.begin.Node && e.Message.Sent.Seq > t.end.Seq && c.in(e) > 0 &&
-			slices.ContainsFunc(t.requests, func(m *Message) bool { return shapeOf(m.Text, m.words) == shapeOf(e.Message.Text, e.Message.words) })
-	})
-}
-
-// namesIn are the words of a text that are in quotes or have a digit, except for nodes and durations.
-func namesIn(text string) []word {
-	return slices.DeleteFunc(wordsOf(text), func(w word) bool {
-		if strings.HasSuffix(text[:w.at], `"`) {
-			return strings.HasPrefix(text[w.at+len(w.text):], `":`) // a key of JSON
-		}
-		_, notNode := sim.ParseNodeID(w.text)
-		_, notDuration := time.ParseDuration(w.text)
-		return !w.identifier() || notNode == nil || notDuration == nil
+			slices.ContainsFunc(t.requests, func(m *Message) bool {
+				return words.Shape(m.Text, m.Words) == words.Shape(e.Message.Text, e.Message.Words)
+			})
 	})
 }
 
 // argumentsIn are the plain words of a text that operations have as arguments, such as the account alice.
-func argumentsIn(text string, events []*Event) []word {
-	return slices.DeleteFunc(wordsOf(text), func(w word) bool {
-		return w.identifier() || !slices.ContainsFunc(events, func(e *Event) bool {
-			return e.Kind == sim.KindReturn && slices.ContainsFunc(e.words, func(x word) bool {
-				return x.text == w.text && x.at > 0 && !strings.Contains(e.Content[:x.at], " -> ")
+func argumentsIn(text string, events []*Event) []words.Word {
+	return slices.DeleteFunc(words.Of(text), func(w words.Word) bool {
+		return w.Identifier() || !slices.ContainsFunc(events, func(e *Event) bool {
+			return e.Kind == sim.KindReturn && slices.ContainsFunc(e.terms, func(x words.Word) bool {
+				return x.Text == w.Text && x.At > 0 && !strings.Contains(e.Content[:x.At], " -> ")
 			})
 		})
 	})
@@ -129,31 +119,31 @@ func argumentsIn(text string, events []*Event) []word {
 
 // aliases are other names for the same thing, such as the job number of an order. They appear together with the clue,
 // and never with another identifier of its form.
-func aliases(c clue, events []*Event) (names []word) {
-	if c.small() || !c.identifier() || c.matches(events) > ubiquitous {
+func aliases(c clue, events []*Event) (names []words.Word) {
+	if c.Small() || !c.Identifier() || c.matches(events) > ubiquitous {
 		return nil
 	}
 	var others []*Event
 	for _, e := range events {
 		switch {
 		case len(e.Identifiers()) > shortList:
-		case slices.ContainsFunc(e.words, func(w word) bool { return w.text != c.text && w.identifier() && form(w) == form(c.word) }):
+		case slices.ContainsFunc(e.terms, func(w words.Word) bool { return w.Text != c.Text && w.Identifier() && form(w) == form(c.Word) }):
 			others = append(others, e)
 		case c.in(e) > 0 && len(names) < 4*mostClues:
-			names = append(names, namesIn(e.Content)...)
+			names = append(names, words.NamesIn(e.Content)...)
 		}
 	}
-	return slices.DeleteFunc(names, func(w word) bool {
-		return !w.identifier() || w.has(c.word) || slices.ContainsFunc(others, func(e *Event) bool { return shared([]word{w}, e.words) > 0 })
+	return slices.DeleteFunc(names, func(w words.Word) bool {
+		return !w.Identifier() || w.Has(c.Word) || slices.ContainsFunc(others, func(e *Event) bool { return words.Shared([]words.Word{w}, e.terms) > 0 })
 	})
 }
 
 // form is a word without its digits.
-func form(w word) string {
+func form(w words.Word) string {
 	return strings.Map(func(r rune) rune {
 		if '0' <= r && r <= '9' {
 			return -1
 		}
 		return r
-	}, w.text)
+	}, w.Text)
 }

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/guests"
+	"distsim/internal/guests/conns"
 	"distsim/internal/lazyregexp"
 	"distsim/sim"
 )
@@ -27,38 +29,35 @@ var (
 	closing = lazyregexp.New(`(?i)^(commit|end|rollback$|abort|prepare transaction|exec|discard)($| )`)
 )
 
-func (m *Message) changes() bool {
-	return slices.ContainsFunc(m.parts(), func(part string) bool { return changing.MatchString(part) && !setting.MatchString(part) })
+func changes(m *Message) bool {
+	return slices.ContainsFunc(m.Commands(), func(part string) bool { return changing.MatchString(part) && !setting.MatchString(part) })
 }
 
 // transactionAfter is the request that began the transaction which is open after the requests that were sent before a record, or nil.
-func (c *connection) transactionAfter(seq uint64) (begin *Message) {
-	for _, m := range c.messages {
-		if !m.toServer || m.Sent.Seq > seq {
+func transactionAfter(c *conns.Conn, seq uint64) (begin *Message) {
+	for _, m := range c.Messages {
+		if !m.ToServer || m.Sent.Seq > seq {
 			continue
 		}
-		for _, part := range m.parts() {
+		for _, part := range m.Commands() {
 			if opening.MatchString(part) {
 				begin = m
 			} else if closing.MatchString(part) {
 				begin = nil
 			}
 		}
-		if begin != nil && m.cutShort() && c.dialect() == redis && !strings.HasSuffix(m.answer, "QUEUED") { // its EXEC may be out of sight
-			begin = nil
-		}
 	}
 	return begin
 }
 
 // commit is the request that makes a change final: itself, or the end of its transaction. It is nil if there is none.
-func (m *Message) commit() *Message {
-	if m.conn.transactionAfter(m.Sent.Seq) == nil {
+func commit(m *Message) *Message {
+	if transactionAfter(m.Conn, m.Sent.Seq) == nil {
 		return m
 	}
-	for _, later := range m.conn.messages {
-		if later.toServer && later.Sent.Seq > m.Sent.Seq && slices.ContainsFunc(later.parts(), closing.MatchString) {
-			if later.changes() {
+	for _, later := range m.Conn.Messages {
+		if later.ToServer && later.Sent.Seq > m.Sent.Seq && slices.ContainsFunc(later.Commands(), closing.MatchString) {
+			if changes(later) {
 				return later
 			}
 			break
@@ -73,11 +72,11 @@ func (f *follower) byDurability() {
 	const most = 2
 	var told []*sim.Record
 	for _, e := range slices.Backward(slices.Clone(f.events)) {
-		if e.Kind != sim.KindDeliver || !e.Message.toServer || !f.relevant(e.Message) || !e.Message.changes() || len(told) == most {
+		if e.Kind != sim.KindDeliver || !e.Message.ToServer || !f.relevant(e.Message) || !changes(e.Message) || len(told) == most {
 			continue
 		}
-		m := e.Message.commit()
-		if m == nil || m.Reply == nil || m.failed() || idle.MatchString(e.Message.answer) {
+		m := commit(e.Message)
+		if m == nil || m.Reply == nil || m.Failed() || idle.MatchString(e.Message.Answer) {
 			continue
 		}
 		stop := f.stopAfter(m.Reply.Sent)
@@ -97,8 +96,8 @@ func (f *follower) byDurability() {
 
 // favorSettings favors the requests on the connection of another that say when its server syncs.
 func (f *follower) favorSettings(m *Message) {
-	for _, earlier := range m.conn.messages {
-		if earlier.toServer && earlier.Sent.Seq < m.Sent.Seq && syncSetting.MatchString(earlier.Text) {
+	for _, earlier := range m.Conn.Messages {
+		if earlier.ToServer && earlier.Sent.Seq < m.Sent.Seq && syncSetting.MatchString(earlier.Text) {
 			f.favor(earlier, forEvidence/2)
 		}
 	}
@@ -147,7 +146,7 @@ func (f *follower) unsaved(m *Message, stop *sim.Record, stores bool) string {
 	case lost >= 0:
 		return fmt.Sprintf("before its write to %q was synced", use.before[lost])
 	case !stores || len(use.before) > 0 || len(use.after) > 0 && !slices.ContainsFunc(use.after, erased):
-	case syncs || m.conn.dialect() == redis || len(use.after) > 0:
+	case syncs || m.Conn.Protocol == guests.Redis || len(use.after) > 0:
 		return "before any write to its disk"
 	case !use.passedOn:
 		return "before it had stored or passed on anything"

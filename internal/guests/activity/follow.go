@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"distsim/internal/guests/guesttrace"
+	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
 	"distsim/sim"
 )
@@ -31,6 +32,7 @@ type Operation struct {
 const (
 	forEvidence  = 200 // is decisive
 	forClue      = 60  // has an identifier of the violation; less if many events do
+	forOwnLine   = 30  // is a log line with the id of the work that the violation is about
 	forServing   = 30  // belongs to the request of a named operation
 	forDisturbed = 30  // its message or the reply is lost or late
 	forFault     = 25  // is the last that a node does before it is stopped, or among the first afterwards
@@ -63,10 +65,11 @@ func Follow(t *sim.Trace, events []*Event, v Violation, n int) []*Event {
 	f.byRetries()
 	f.byDurability()
 	f.byHandover(v.Missing)
+	f.byID(v)
 	for _, e := range f.events {
 		for _, c := range clues {
-			if !c.small() && (c.identifier() || strings.Contains(e.Content, `"`+c.text+`"`)) {
-				e.keep = append(e.keep, c.text)
+			if !c.Small() && (c.Identifier() || strings.Contains(e.Content, `"`+c.Text+`"`)) {
+				e.keep = append(e.keep, c.Text)
 			}
 		}
 	}
@@ -167,7 +170,7 @@ func (f *follower) byClues(clues []clue) {
 		}
 		for i, e := range f.events {
 			score := c.in(e) / (1 + bits.Len(uint(matches/few)))
-			f.clued[e] = f.clued[e] || score >= forClue/2 && !c.small()
+			f.clued[e] = f.clued[e] || score >= forClue/2 && !c.Small()
 			f.score[i] = min(max(f.score[i], score)+min(f.score[i], score)/4, forClue*5/4)
 		}
 	}
@@ -186,7 +189,7 @@ func (f *follower) byContent() {
 	for i, e := range f.events {
 		log := e.Kind == sim.KindLog || e.Kind == sim.KindHalt || e.Kind == sim.KindCrash
 		f.score[i] += points(forRepeat, f.score[i] >= forClue/2 && contents[line{e.Node, e.Exact()}] == 2) +
-			points(forDisturbed, e.Message.disturbed()) + points(forRare/(1+rare/manyRare), shapes[e.Shape] <= 2) +
+			points(forDisturbed, e.Message.Disturbed()) + points(forRare/(1+rare/manyRare), shapes[e.Shape] <= 2) +
 			points(forAlarm, e.Kind != sim.KindReturn && e.alarming()) + points(forLog, log)
 	}
 }
@@ -201,14 +204,14 @@ var harmless = lazyregexp.New(`\(error\) (NOSCRIPT|ERR unknown subcommand|BUSYGR
 // alarming reports whether an event sounds like an error. Of a request, only the reply counts.
 func (e *Event) alarming() bool {
 	switch {
-	case e.IsMessage() && e.Message.toServer && !e.Message.conn.shared:
-		return e.Message.failed() && !harmless.MatchString(e.Message.answer)
+	case e.IsMessage() && e.Message.ToServer && !e.Message.Conn.Unpaired:
+		return e.Message.Failed() && !harmless.MatchString(e.Message.Answer)
 	case e.Kind == sim.KindReturn:
 		_, why := guesttrace.CutError(e.Text)
 		return why != ""
 	}
-	return e.Kind == sim.KindHalt || slices.ContainsFunc(e.words, func(w word) bool {
-		text := strings.ToLower(w.text)
+	return e.Kind == sim.KindHalt || slices.ContainsFunc(e.terms, func(w words.Word) bool {
+		text := strings.ToLower(w.Text)
 		return strings.HasSuffix(text, "error") || strings.HasSuffix(text, "exception") || text == "err" ||
 			slices.ContainsFunc(alarms, func(start string) bool { return strings.HasPrefix(text, start) })
 	})
@@ -331,7 +334,7 @@ func (f *follower) best(n int) (told []*Event) {
 		}
 		if j, ok := spokenFor[e.Message]; ok && e.IsMessage() && e.note == "" {
 			f.score[i], f.score[j] = 0, max(f.score[i], f.score[j])
-		} else if e.IsMessage() && e.Message.Sent.Node.IsClient() && !e.Message.disturbed() { // its operation says much the same
+		} else if e.IsMessage() && e.Message.Sent.Node.IsClient() && !e.Message.Disturbed() { // its operation says much the same
 			f.score[i] /= 2
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"distsim/internal/guests/words"
 	"distsim/sim"
 )
 
@@ -14,19 +15,19 @@ const longestWork = sim.Time(30 * time.Second)
 // byHandover finds the server that was the last to be given some missing work, in a reply, if it was stopped before it
 // had sent anything about it.
 func (f *follower) byHandover(id string) {
-	work := wordsOf(id)
+	work := words.Of(id)
 	names := func(text string) bool {
-		words := wordsOf(text)
-		return !slices.ContainsFunc(work, func(part word) bool {
-			return !slices.ContainsFunc(words, func(w word) bool { return w.has(part) })
+		terms := words.Of(text)
+		return !slices.ContainsFunc(work, func(part words.Word) bool {
+			return !slices.ContainsFunc(terms, func(w words.Word) bool { return w.Has(part) })
 		})
 	}
 	var taken *Message
 	for _, e := range f.events {
 		m := e.Message
 		switch {
-		case !e.IsMessage() || !m.toServer || !m.Sent.Node.IsServer():
-		case names(m.answer) && !names(m.Text) && m.Reply != nil && m.Reply.Arrived != nil:
+		case !e.IsMessage() || !m.ToServer || !m.Sent.Node.IsServer():
+		case names(m.Answer) && !names(m.Text) && m.Reply != nil && m.Reply.Arrived != nil:
 			taken = m
 		case names(m.Text) && taken != nil && m.Sent.Seq > taken.Reply.Arrived.Seq:
 			taken = nil

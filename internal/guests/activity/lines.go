@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"distsim/internal/guests/guesttrace"
+	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
@@ -107,7 +108,7 @@ func (e *entry) String() string {
 	}
 	text := e.lines[0]
 	for _, line := range e.lines[1:] {
-		if len(text) < longestText {
+		if len(text) < words.LongestText {
 			text += " " + strings.TrimSpace(line)
 		}
 	}

@@ -1,197 +1,121 @@
 package activity
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
+	"distsim/internal/guests/conns"
+	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
 
-// A link is the life of one TCP connection. Unlike traffic, it keeps handshakes, housekeeping and the ways in which
-// connections end, since a wait may be for any of those.
+type endpoint = conns.Endpoint
+
+// A link is a TCP connection as a chain of waits reads it.
 type link struct {
-	client, server endpoint
-	opened         *sim.Record // the first SYN
-	accepted       *sim.Record // the first SYN-ACK; nil: there is none
-	established    bool        // the client has received that
-	clientEnd      *sim.Record // the client's first FIN or RST
-	serverEnd      *sim.Record // the arrival of the server's, or of a fault's
-	dropped        *sim.Struck // the fault that has made its segments vanish for good
-
-	requests []*transfer
-	open     []*transfer // those of them without a reply
+	*conns.Conn
+	requests []*transfer // what its client has sent, but for housekeeping that expects no reply
 	pushes   int         // what the server has sent unasked, after the first request
-
-	bySummary map[string]*transfer
-	latest    *transfer
 }
 
-// A transfer is the data that one end of a link has sent in one step.
+// A transfer is a message of a client.
 type transfer struct {
-	link          *link
-	text          string
-	opaque        bool // text is only its size, or the name of its protocol
-	housekeeping  bool
-	sent, arrived *sim.Record
-	reply         *transfer // the server's next one
-	serving       bool      // its node was serving a request, so it is probably not sent of the node's own accord
+	*Message
+	link *link
+
+	awaits  bool     // it expects a reply, or may
+	reply   *Message // that completes its answer; on an unpaired connection, the server's next message
+	serving bool     // its node was serving a request, so it is probably not sent of the node's own accord
 }
 
 // links are the connections of a run up to a record.
 type links struct {
 	trace   *sim.Trace
+	traffic *conns.Traffic
 	all     []*link
-	byEnds  map[[2]endpoint]*link
-	bySend  map[uint64]*link
-	data    map[uint64]*transfer     // by the record of a transmission
-	inbound map[sim.NodeID]*transfer // the latest request that has reached a node
+	inbound map[sim.NodeID][]*transfer // the requests that have reached a node, in that order
 
 	asked, answered map[endpoint]int // requests, by server
 }
 
 func linksOf(t *sim.Trace, end uint64) *links {
-	n := &links{trace: t, byEnds: map[[2]endpoint]*link{}, bySend: map[uint64]*link{}, data: map[uint64]*transfer{},
-		inbound: map[sim.NodeID]*transfer{}, asked: map[endpoint]int{}, answered: map[endpoint]int{}}
-	records := t.Records()
-	for i := range min(end, uint64(len(records))) {
-		switch r := &records[i]; r.Kind {
-		case sim.KindSend:
-			n.sent(r)
-		case sim.KindDeliver:
-			n.delivered(r)
+	n := &links{trace: t, traffic: conns.Of(t, end), inbound: map[sim.NodeID][]*transfer{}, asked: map[endpoint]int{}, answered: map[endpoint]int{}}
+	for _, c := range n.traffic.Conns {
+		if c.Opened != nil {
+			n.all = append(n.all, n.linkOf(c))
 		}
 	}
-	for i := range t.Struck {
-		if f := &t.Struck[i]; f.Kind == "drop_connection" {
-			n.markDropped(f)
+	for _, list := range n.inbound {
+		slices.SortFunc(list, func(a, b *transfer) int { return int(a.Arrived.Seq) - int(b.Arrived.Seq) })
+	}
+	for _, l := range n.all {
+		for _, x := range l.requests {
+			x.serving = n.servesAt(x.Sent)
 		}
 	}
 	return n
 }
 
-func (n *links) sent(r *sim.Record) {
-	name := n.trace.NameOf(&r.Core)
-	p, ok := parsePacket(r.Text)
-	if !ok || !strings.HasPrefix(name, "tcp") {
-		return
-	}
-	from, to := endpoint{r.Node, p.from}, endpoint{r.Peer, p.to}
-	if name == "tcp.Syn" && !p.resent && r.Copy == 0 {
-		n.all = append(n.all, &link{client: from, server: to, opened: r, bySummary: map[string]*transfer{}})
-		n.byEnds[[2]endpoint{from, to}] = n.all[len(n.all)-1]
-	}
-	l := cmp.Or(n.byEnds[[2]endpoint{from, to}], n.byEnds[[2]endpoint{to, from}])
-	if l == nil {
-		return
-	}
-	n.bySend[r.Seq] = l
-	if name == "tcp.SynAck" {
-		l.accepted = cmp.Or(l.accepted, r)
-	}
-	if from == l.client && n.ends(r) && !p.injected {
-		l.clientEnd = cmp.Or(l.clientEnd, r)
-	}
-	if p.size != "" {
-		n.data[r.Seq] = n.transferOf(l, r, &p)
-	}
-}
-
-// ends reports whether a record sends a FIN or a RST.
-func (n *links) ends(send *sim.Record) bool {
-	name := n.trace.NameOf(&send.Core)
-	return name == "tcp.Fin" || name == "tcp.Rst" || strings.Contains(send.Text[max(0, len(send.Text)-len(", fin, resent)")):], ", fin")
-}
-
-// transferOf finds or begins the one that a segment belongs to.
-func (n *links) transferOf(l *link, r *sim.Record, p *packet) *transfer {
-	key := p.from + p.checksum
-	if original := l.bySummary[key]; original != nil && (p.resent || r.Copy > 0) {
-		return original
-	}
-	x := l.latest
-	if x == nil || x.sent.Node != r.Node || x.sent.Cause != r.Cause || x.housekeeping && !p.housekeeping() {
-		x = &transfer{link: l, text: cmp.Or(p.title, p.size), opaque: p.title == "" || p.title == "TLS", housekeeping: p.housekeeping(), sent: r}
-		if r.Node == l.client.node {
-			n.addRequest(x)
-		} else {
-			n.addReply(x)
+func (n *links) linkOf(c *conns.Conn) *link {
+	l := &link{Conn: c}
+	for i, m := range c.Messages {
+		if !m.ToServer {
+			l.pushes += points(1, len(l.requests) > 0 && isPush(m, c.Messages[i-1]))
+			continue
+		}
+		if m.Housekeeping && !m.Asks() {
+			continue
+		}
+		x := &transfer{Message: m, link: l, awaits: m.Asks() || c.Unpaired, reply: replyTo(m, c.Messages[i+1:])}
+		l.requests = append(l.requests, x)
+		n.asked[c.Server] += points(1, x.awaits)
+		n.answered[c.Server] += points(1, x.reply != nil)
+		if m.Arrived != nil && !m.Housekeeping {
+			n.inbound[c.Server.Node] = append(n.inbound[c.Server.Node], x)
 		}
 	}
-	l.latest, l.bySummary[key] = x, x
-	return x
+	return l
 }
 
-// needsNoReply matches housekeeping that is itself an answer, or the rest of a request.
-var needsNoReply = lazyregexp.New(`HTTP/2|PONG|part of a message|Terminate`)
+// isPush reports whether a server has sent a message unasked, and not right after the one before it.
+func isPush(m, previous *Message) bool {
+	unasked := m.Request == nil && (!m.Conn.Unpaired || !previous.ToServer)
+	return unasked && !m.Housekeeping && m.Sent.At-previous.Sent.At > lateFloor
+}
 
-func (n *links) addRequest(x *transfer) {
-	l := x.link
-	if x.housekeeping && needsNoReply.MatchString(x.text) {
-		return
+// replyTo is the value of transfer.reply, given the messages after a request.
+func replyTo(m *Message, later []*Message) (reply *Message) {
+	if m.Conn.Unpaired && m.Arrived != nil {
+		if i := slices.IndexFunc(later, func(x *Message) bool { return !x.ToServer && x.Sent.Seq > m.Arrived.Seq }); i >= 0 {
+			return later[i]
+		}
 	}
-	if in := n.inbound[x.sent.Node]; in != nil && in.arrived.Inc == x.sent.Inc {
-		x.serving = in.reply == nil && n.answers(in.link.server) && x.sent.At-in.arrived.At < longestService
+	for _, x := range m.Exchanges {
+		if x.Answered == nil {
+			return nil
+		}
+		if reply == nil || x.Answered.Sent.Seq > reply.Sent.Seq {
+			reply = x.Answered
+		}
 	}
-	l.requests, l.open = append(l.requests, x), append(l.open, x)
-	n.asked[l.server]++
+	return reply
 }
 
 // longestService is for how long after a request a node's own requests count as part of serving it.
 const longestService = 30e9
 
-// addReply takes what a server sends for the reply to all requests that have reached it.
-func (n *links) addReply(x *transfer) {
-	l, before := x.link, len(x.link.open)
-	routine := x.pings() || x.housekeeping && strings.Contains(x.text, "HTTP/2")
-	pushed := strings.HasPrefix(x.text, "(push)") && !strings.Contains(x.text, "; ")
-	l.open = slices.DeleteFunc(l.open, func(request *transfer) bool {
-		if request.arrived != nil && (request.housekeeping || !routine) && (!pushed || subscribes.MatchString(request.text)) {
-			request.reply = x
-		}
-		return request.reply != nil
-	})
-	n.answered[l.server] += before - len(l.open)
-	if before == 0 && len(l.requests) > 0 && !x.housekeeping && l.latest.sent.At < x.sent.At-lateFloor {
-		l.pushes++
+// servesAt reports whether the node of a record has yet to answer the latest request that it has got.
+func (n *links) servesAt(r *sim.Record) bool {
+	list := n.inbound[r.Node]
+	i, _ := slices.BinarySearchFunc(list, r.Seq, func(x *transfer, seq uint64) int { return int(x.Arrived.Seq) - int(seq) })
+	if i == 0 || list[i-1].Arrived.Inc != r.Inc {
+		return false
 	}
-}
-
-func (n *links) delivered(r *sim.Record) {
-	l := n.bySend[r.Cause]
-	if l == nil {
-		return
-	}
-	send, toClient := n.trace.At(r.Cause), r.Node == l.client.node
-	if toClient && r.Inc != l.opened.Inc || !toClient && (l.accepted == nil || r.Inc != l.accepted.Inc) {
-		return
-	}
-	if x := n.data[r.Cause]; x != nil && x.arrived == nil {
-		x.arrived = r
-		if !toClient && !x.housekeeping {
-			n.inbound[r.Node] = x
-		}
-	}
-	if toClient && n.ends(send) {
-		l.serverEnd = cmp.Or(l.serverEnd, r)
-	}
-	l.established = l.established || n.trace.NameOf(&send.Core) == "tcp.SynAck"
-}
-
-// markDropped finds the connection of a fault's packet. A fault without one has taken all connections between its nodes.
-func (n *links) markDropped(f *sim.Struck) {
-	if l := n.bySend[f.Send]; l != nil {
-		l.dropped = f
-		return
-	}
-	for _, l := range n.all {
-		between := slices.Contains(f.Nodes, l.client.node) && slices.Contains(f.Nodes, l.server.node)
-		if between && l.accepted != nil && l.accepted.Seq < f.Fault && (l.latest == nil || l.latest.arrived == nil || l.latest.sent.Seq < f.Fault) {
-			l.dropped = cmp.Or(l.dropped, f)
-		}
-	}
+	in := list[i-1]
+	open := in.awaits && (in.reply == nil || in.reply.Sent.Seq > r.Seq)
+	return open && n.answers(in.link.Server) && r.At-in.Arrived.At < longestService
 }
 
 // answers reports whether a server replies to most requests, unlike the receiver of a one-way stream.
@@ -200,63 +124,110 @@ func (n *links) answers(server endpoint) bool {
 	return 2*n.answered[server]+benefitOfDoubt >= n.asked[server]
 }
 
-// awaited is the oldest request of a link since the latest reply that has arrived, or nil.
+// awaited is the oldest request of a link since the latest whose reply has arrived, or nil.
 func (l *link) awaited() (oldest *transfer) {
 	for _, x := range slices.Backward(l.requests) {
 		if x.answered() {
 			break
 		}
-		oldest = x
+		if x.awaits {
+			oldest = x
+		}
 	}
 	return oldest
 }
 
 // answered reports whether the reply to a request has reached the client.
-func (x *transfer) answered() bool { return x.reply != nil && x.reply.arrived != nil }
+func (x *transfer) answered() bool { return x.reply != nil && x.reply.Arrived != nil }
 
-var subscribes = lazyregexp.New(`(?i)(^\[?|; |/)([ps]?subscribe|sub|listen|watch)\b`)
-
-// subscription is the request after which a link's client expects data without asking, or nil.
-func (l *link) subscription() *transfer {
-	for _, x := range l.requests {
-		if m := subscribes.FindString(x.text); m != "" && !strings.HasSuffix(m, "WATCH") && m != "watch" { // not that of a Redis transaction
-			return x
-		}
+// idleSince is when the last data was sent on a link, or else when it was opened.
+func (l *link) idleSince() sim.Time {
+	if l.LastData != nil {
+		return l.LastData.At
 	}
-	if l.pushes > 1 {
-		return l.requests[len(l.requests)-1]
-	}
-	return nil
+	return l.Opened.At
 }
 
-// kinds are what the commands of a request have in common with their repetitions: their first words, without identifiers.
-func (x *transfer) kinds() (kinds []string) {
-	const most = 4 // words
-	if x.opaque {
-		return []string{"data"}
-	}
-	for command := range strings.SplitSeq(x.text, "; ") {
-		command, _, _ = strings.Cut(strings.TrimLeft(command, "[{"), `{"`)
-		var words []string
-		for _, w := range wordsOf(command) {
-			if (!w.identifier() || w.label == "evalsha") && len(w.text) <= longestWord && len(words) < most {
-				words = append(words, w.text)
+var subscribes = lazyregexp.New(`(?i)(^|/)([ps]?subscribe|sub|listen|watch)\b`)
+
+// A subscription is a command after which a client expects data without asking.
+type subscription struct {
+	*transfer
+	command string
+}
+
+// subscriptions are those of a link. If its server keeps sending unasked, the last request counts as one.
+func (l *link) subscriptions() (all []subscription) {
+	for _, x := range l.requests {
+		for _, command := range x.Commands() {
+			ofTransaction := strings.EqualFold(subscribes.FindString(command), "watch") // of Redis
+			if subscribes.MatchString(command) && !ofTransaction {
+				all = append(all, subscription{x, command})
 			}
 		}
-		if kind := strings.Join(words, " "); kind != "" && !slices.Contains(kinds, kind) {
+	}
+	if all == nil && l.pushes > 1 {
+		last := l.requests[len(l.requests)-1]
+		return []subscription{{last, last.Plain()}}
+	}
+	return all
+}
+
+// kinds are what the commands of a request have in common with their repetitions.
+func (x *transfer) kinds() (kinds []string) {
+	if x.Opaque {
+		return []string{"data"}
+	}
+	for _, command := range x.Commands() {
+		if kind := kindOf(command); kind != "" && !slices.Contains(kinds, kind) {
 			kinds = append(kinds, kind)
 		}
 	}
 	return kinds
 }
 
+// kindOf is the first words of a command, without identifiers.
+func kindOf(command string) string {
+	const most = 4
+	command, _, _ = strings.Cut(strings.TrimLeft(command, "[{"), `{"`)
+	var first []string
+	for _, w := range words.Of(command) {
+		names := !w.Identifier() || w.Label == "evalsha"
+		if names && len(w.Text) <= words.LongestWord && len(first) < most {
+			first = append(first, w.Text)
+		}
+	}
+	return strings.Join(first, " ")
+}
+
 // verb names a request in a key.
 func (x *transfer) verb() string {
 	for _, kind := range x.kinds() {
-		verb, _, _ := strings.Cut(kind, " ")
-		return verb
+		return verbOf(kind)
 	}
 	return "data"
+}
+
+func verbOf(kind string) string {
+	verb, _, _ := strings.Cut(kind, " ")
+	return verb
+}
+
+// unheard names the first command of a request whose reply has not arrived.
+func (x *transfer) unheard() string {
+	i := slices.IndexFunc(x.Exchanges, func(e *conns.Exchange) bool { return !e.Heard() })
+	if i <= 0 {
+		return x.quoted()
+	}
+	return quoteCommand(x.Exchanges[i].Text)
+}
+
+// refusal is the first command of a request that has got an error, or nil.
+func (x *transfer) refusal() *conns.Exchange {
+	if i := slices.IndexFunc(x.Exchanges, func(e *conns.Exchange) bool { return e.Failed }); i >= 0 {
+		return x.Exchanges[i]
+	}
+	return nil
 }
 
 // digest matches a hash or a UUID, which would take the room of the arguments after it.
@@ -264,25 +235,23 @@ var digest = lazyregexp.New(`\b([0-9a-f]{8})[0-9a-f-]{20,}\b`)
 
 // quoted names a request in a sentence.
 func (x *transfer) quoted() string {
-	const longest = 60
-	if x.opaque {
-		return "a message (" + x.text + ")"
+	if x.Opaque {
+		return "a message (" + x.Text + ")"
 	}
-	return "`" + cite(digest.ReplaceAllString(x.plain(), "$1…"), longest) + "`"
+	return quoteCommand(x.Plain())
+}
+
+func quoteCommand(text string) string {
+	const longest = 60
+	return "`" + cite(digest.ReplaceAllString(text, "$1…"), longest) + "`"
 }
 
 // cite is the beginning of a text, for the middle of a sentence.
-func cite(text string, most int) string { return balanced(phrase.Cut(Quote(text, longestText), most)) }
+func cite(text string, most int) string {
+	return words.Balanced(phrase.Cut(words.Quote(text, words.LongestText), most))
+}
 
 var heartbeat = lazyregexp.New(`(?i)\bp[io]ng\b`)
 
 // pings reports whether a transfer only shows that its sender lives.
-func (x *transfer) pings() bool { return x.housekeeping && heartbeat.MatchString(x.text) }
-
-// plain is the text without the brackets of housekeeping.
-func (x *transfer) plain() string {
-	if x.housekeeping {
-		return x.text[1 : len(x.text)-1]
-	}
-	return x.text
-}
+func (x *transfer) pings() bool { return x.Housekeeping && heartbeat.MatchString(x.Text) }

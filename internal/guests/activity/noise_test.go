@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/guests/words"
 	"distsim/sim"
 )
 
@@ -124,10 +125,10 @@ func TestCutsKeepWhatMatters(t *testing.T) {
 	})
 	want(t, text, "column, queued … ", "column, failed … ", "c1.3 … ", "RETURNING id (")
 	token := `(0x8521c08efe9c "tq<W" 0xdd7fe80790eb6a78 "c1.3")`
-	if a, b := Quote(token, 100), Quote(strings.Replace(token, "6a78", "6a79", 1), 100); a == b || !regexp.MustCompile(`^\(binary#\w{4} "c1.3"\)$`).MatchString(a) {
+	if a, b := words.Quote(token, 100), words.Quote(strings.Replace(token, "6a78", "6a79", 1), 100); a == b || !regexp.MustCompile(`^\(binary#\w{4} "c1.3"\)$`).MatchString(a) {
 		t.Errorf("two tokens are quoted as %s and %s", a, b)
 	}
-	want(t, quoteParts("(1, "+filler+"2); (error) WRONGTYPE; (3, "+filler+"4)", longestReply), "; (error) WRONGTYPE; (3, ")
+	want(t, words.QuoteParts("(1, "+filler+"2); (error) WRONGTYPE; (3, "+filler+"4)", longestReply), "; (error) WRONGTYPE; (3, ")
 }
 
 func TestCutsLeaveNoQuotationOpen(t *testing.T) {
@@ -138,7 +139,7 @@ func TestCutsLeaveNoQuotationOpen(t *testing.T) {
 		`set a '{"b": "c…' nx`:              `set a '{"b": "c…"' nx`,
 		`a 5" disk`:                         `a 5" disk`,
 	} {
-		if got := Quote(text, 30); got != want {
+		if got := words.Quote(text, 30); got != want {
 			t.Errorf("got %s, want %s", got, want)
 		}
 	}
@@ -148,8 +149,8 @@ func FuzzQuoteKeepsItsEnds(f *testing.F) {
 	f.Add(strings.Repeat("é1 \"x\" ", 40), "x", 30)
 	f.Add(strings.Repeat("a-b.c", 9)+" k1) "+strings.Repeat("é", 50), "k1", 20)
 	f.Fuzz(func(t *testing.T, text, keep string, most int) {
-		got := Quote(text, 20+most&127, keep)
-		if whole := Quote(text, 1<<20); got != whole && !strings.Contains(got, "…") {
+		got := words.Quote(text, 20+most&127, keep)
+		if whole := words.Quote(text, 1<<20); got != whole && !strings.Contains(got, "…") {
 			t.Errorf("%q is cut to %q without a mark", whole, got)
 		}
 	})

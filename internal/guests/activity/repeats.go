@@ -3,6 +3,7 @@ package activity
 import (
 	"fmt"
 
+	"distsim/internal/guests/words"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
@@ -12,7 +13,7 @@ import (
 func (f *follower) repeatKey(i int) line {
 	e := f.events[i]
 	switch {
-	case e.Decisive || e.note != "" || (e.Kind == sim.KindReturn || f.lastWords[e]) && !e.alarming() || e.IsMessage() && f.served[e.Message]:
+	case e.Decisive || e.LastOfID || e.note != "" || (e.Kind == sim.KindReturn || f.lastWords[e]) && !e.alarming() || e.IsMessage() && f.served[e.Message]:
 		return line{e.Node, fmt.Sprint("#", e.Seq)}
 	case e.alarming() && !f.clued[e]:
 		return line{e.Node, e.Shape}
@@ -62,8 +63,8 @@ func tellApart(told []*Event) {
 			if n := min(len(a.Content), len(b.Content), sameStart); a.Content != b.Content && a.Content[:n] == b.Content[:n] {
 				x, _ := a.Sentence()
 				if y, _ := b.Sentence(); x == y {
-					a.keep = append(Differences(a.Content, b.Content), a.keep...)
-					b.keep = append(Differences(a.Content, b.Content), b.keep...)
+					a.keep = append(words.Differences(a.Content, b.Content), a.keep...)
+					b.keep = append(words.Differences(a.Content, b.Content), b.keep...)
 				}
 			}
 		}

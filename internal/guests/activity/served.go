@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/guests/conns"
+	"distsim/internal/guests/words"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
@@ -13,9 +15,9 @@ import (
 // A task is a piece of work of one node: an operation of a client, or a request that an app serves with requests of its own.
 type task struct {
 	begin, end *sim.Record
-	name       string // get(k0)
-	result     string // "" if it has failed
-	words      []word // of the call
+	name       string       // get(k0)
+	result     string       // "" if it has failed
+	terms      []words.Word // of the call
 	requests   []*Message
 }
 
@@ -31,7 +33,7 @@ func (f *follower) tasksOf(op Operation) (all []*task) {
 	if begin == nil || end == nil {
 		return nil
 	}
-	hop := []*task{{begin: begin, end: end, name: op.Call, result: op.Result, words: wordsOf(op.Call)}}
+	hop := []*task{{begin: begin, end: end, name: op.Call, result: op.Result, terms: words.Of(op.Call)}}
 	for range mostHops {
 		var next []*task
 		for _, t := range hop {
@@ -50,9 +52,9 @@ func (f *follower) tasksOf(op Operation) (all []*task) {
 
 // serving is the task of the node that has answered a request.
 func serving(m *Message, of *task) *task {
-	t := &task{begin: m.Arrived, end: m.Reply.Sent, name: "reply to " + Quote(m.Text, longestRequest), words: slices.Concat(m.words, of.words)}
-	if !m.failed() {
-		t.result = m.answer
+	t := &task{begin: m.Arrived, end: m.Reply.Sent, name: "reply to " + words.Quote(m.Text, longestRequest), terms: slices.Concat(m.Words, of.terms)}
+	if !m.Failed() {
+		t.result = m.Answer
 	}
 	return t
 }
@@ -63,15 +65,15 @@ func (f *follower) requestsOf(t *task) (requests []*Message) {
 	chain := map[*Message]bool{}
 	for r := t.end; r != nil && r.Seq > t.begin.Seq; {
 		reply := f.arrivals[r.Cause]
-		if reply == nil || reply.request == nil {
+		if reply == nil || reply.Request == nil {
 			break
 		}
-		chain[reply.request], r = true, reply.request.Sent
+		chain[reply.Request], r = true, reply.Request.Sent
 	}
 	alone := t.begin.Kind == sim.KindInvoke && !f.concurrent(t)
 	for _, m := range f.requests[t.begin.Node] {
 		during := m.Sent.Seq > t.begin.Seq && (m.Sent.Seq < t.end.Seq || m.Sent.Cause == t.end.Cause)
-		if during && (alone || chain[m] || m.Sent.Cause == t.begin.Seq || shared(t.words, m.words) > 0) {
+		if during && (alone || chain[m] || m.Sent.Cause == t.begin.Seq || words.Shared(t.terms, m.Words) > 0) {
 			requests = append(requests, m)
 		}
 	}
@@ -112,30 +114,30 @@ func operationsOf(t *sim.Trace) map[sim.NodeID][]operation {
 // bySource finds the packet that a task has read its result from, if that was the reply to another request.
 func (f *follower) bySource(t *task) {
 	i := len(t.requests) - 1
-	for i > 0 && (t.requests[i].housekeeping || shared(t.words, t.requests[i].words) == 0 && t.requests[i].Sent.Seq > t.end.Seq) {
+	for i > 0 && (t.requests[i].Housekeeping || words.Shared(t.terms, t.requests[i].Words) == 0 && t.requests[i].Sent.Seq > t.end.Seq) {
 		i--
 	}
-	if i < 0 || t.result == "" || t.requests[i].conn.shared || t.requests[i].unpaired || t.requests[i].housekeeping {
+	if i < 0 || t.result == "" || !t.requests[i].Asks() || t.requests[i].Housekeeping {
 		return
 	}
 	own := t.requests[i]
-	answered := own.answeredBefore(t.end)
+	answered := own.AnsweredBefore(t.end)
 	if command, answer := t.neighbor(own); answered && command != "" {
 		const note = "%v probably took %s, the reply to %s, for the result of its %s"
-		f.remark(own, fmt.Sprintf(note, t.end.Node, Quote(answer, longestReply), Quote(command, longestReply), t.name), true)
+		f.remark(own, fmt.Sprintf(note, t.end.Node, words.Quote(answer, longestReply), words.Quote(command, longestReply), t.name), true)
 		return
 	}
 	source, other := t.source(own, answered)
 	if source == nil {
 		return
 	}
-	why := "which ended before the reply to its own " + Quote(own.Text, longestReply) + " arrived"
+	why := "which ended before the reply to its own " + words.Quote(own.Text, longestReply) + " arrived"
 	if answered {
-		why = "whose own " + Quote(own.Text, longestReply) + " got " + Quote(own.answer, longestReply)
+		why = "whose own " + words.Quote(own.Text, longestReply) + " got " + words.Quote(own.Answer, longestReply)
 	}
 	e := &Event{Record: source.Arrived, Content: source.Text, Message: source, Decisive: true}
 	e.note = fmt.Sprintf("the reply to %s of %s; probably read as the result of %v's %s, %s",
-		Quote(other.Text, longestSource), phrase.Seconds(other.Sent.At), t.end.Node, t.name, why)
+		words.Quote(other.Text, longestSource), phrase.Seconds(other.Sent.At), t.end.Node, t.name, why)
 	f.insert(e, forEvidence)
 	f.favor(other, forServing)
 	f.favor(own, forServing)
@@ -143,10 +145,14 @@ func (f *follower) bySource(t *task) {
 
 // neighbor is another command of the same batch whose reply has a task's result, if the replies to its own commands lack that.
 func (t *task) neighbor(batch *Message) (command, answer string) {
-	commands, answers, values := split(batch.Text), split(batch.answer), valuesOf(t.result)
-	isOwn := func(text string) bool { return shared(t.words, wordsOf(text)) > 0 }
-	distinct := slices.ContainsFunc(values, func(w word) bool { return !w.small() && lacking(t.name)(w) })
-	if len(commands) != len(answers) || !distinct || !slices.ContainsFunc(commands, isOwn) {
+	var commands, answers []string
+	for _, x := range batch.Exchanges {
+		commands, answers = append(commands, x.Text), append(answers, x.Answer)
+	}
+	values := valuesOf(t.result)
+	isOwn := func(text string) bool { return words.Shared(t.terms, words.Of(text)) > 0 }
+	distinct := slices.ContainsFunc(values, func(w words.Word) bool { return !w.Small() && lacking(t.name)(w) })
+	if !distinct || !slices.ContainsFunc(commands, isOwn) {
 		return "", ""
 	}
 	for i := range commands {
@@ -167,24 +173,24 @@ func (t *task) source(own *Message, answered bool) (reply, request *Message) {
 	values := valuesOf(t.result)
 	has := func(text string) bool { return len(values) > 0 && !slices.ContainsFunc(values, lacking(text)) }
 	explains := func(m *Message) bool {
-		return !m.housekeeping && (has(m.answer) || has(m.Text) || strings.Contains(m.answer, "…"))
+		return !m.Housekeeping && (has(m.Answer) || has(m.Text) || strings.Contains(m.Answer, "…"))
 	}
-	computed := !slices.ContainsFunc(values, func(w word) bool { return !w.small() }) || has(t.name)
+	computed := !slices.ContainsFunc(values, func(w words.Word) bool { return !w.Small() }) || has(t.name)
 	if answered && (computed || slices.ContainsFunc(t.requests, explains)) {
 		return nil, nil
 	}
 	seen := 0
-	for _, m := range slices.Backward(own.conn.messages) {
-		if m.request == nil || m.readable == nil || m.readable.Seq > t.end.Seq || seen == recent {
+	for _, m := range slices.Backward(own.Conn.Messages) {
+		if m.Request == nil || m.Readable == nil || m.Readable.Seq > t.end.Seq || seen == recent {
 			continue
 		}
 		seen++
-		for _, asked := range slices.Backward(m.answers) {
-			switch {
+		for _, x := range slices.Backward(m.Exchanges) {
+			switch asked := x.Asked; {
 			case asked == own:
-			case has(asked.answer) && (!answered || m.readable.Seq > t.begin.Seq):
+			case has(x.Answer) && (!answered || m.Readable.Seq > t.begin.Seq):
 				return m, asked
-			case !answered && seen == 1 && reply == nil && (m.late || asked.Sent.Seq < t.begin.Seq && m.Arrived.Seq == t.end.Cause):
+			case !answered && seen == 1 && reply == nil && (m.Late || asked.Sent.Seq < t.begin.Seq && m.Arrived.Seq == t.end.Cause):
 				reply, request = m, asked
 			}
 		}
@@ -193,33 +199,33 @@ func (t *task) source(own *Message, answered bool) (reply, request *Message) {
 }
 
 // valuesOf are the words of a result that are in quotes or have a digit, after the status of HTTP.
-func valuesOf(result string) []word {
+func valuesOf(result string) []words.Word {
 	result = strings.TrimPrefix(result, "200 OK")
-	values := namesIn(result)
-	if words := wordsOf(result); len(values) == 0 && len(words) == 1 && !slices.Contains([]string{"ok", "true", "false", "nil"}, words[0].text) {
-		return words
+	values := words.NamesIn(result)
+	if terms := words.Of(result); len(values) == 0 && len(terms) == 1 && !slices.Contains([]string{"ok", "true", "false", "nil"}, terms[0].Text) {
+		return terms
 	}
 	return values
 }
 
-func lacking(text string) func(word) bool {
-	words := wordsOf(text)
-	return func(value word) bool {
-		return !slices.ContainsFunc(words, func(w word) bool { return w.text == value.text })
+func lacking(text string) func(words.Word) bool {
+	terms := words.Of(text)
+	return func(value words.Word) bool {
+		return !slices.ContainsFunc(terms, func(w words.Word) bool { return w.Text == value.Text })
 	}
 }
 
 // requestsByNode lists what each node has asked, in the order of sending, and indexes all messages by their arrival.
 func requestsByNode(events []*Event) (requests map[sim.NodeID][]*Message, arrivals map[uint64]*Message) {
 	requests, arrivals = map[sim.NodeID][]*Message{}, map[uint64]*Message{}
-	known := map[*connection]bool{}
+	known := map[*conns.Conn]bool{}
 	for _, e := range events {
-		if !e.IsMessage() || known[e.Message.conn] {
+		if !e.IsMessage() || known[e.Message.Conn] {
 			continue
 		}
-		known[e.Message.conn] = true
-		for _, m := range e.Message.conn.messages {
-			if m.toServer {
+		known[e.Message.Conn] = true
+		for _, m := range e.Message.Conn.Messages {
+			if m.ToServer {
 				requests[m.Sent.Node] = append(requests[m.Sent.Node], m)
 			}
 			if m.Arrived != nil {

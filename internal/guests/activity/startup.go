@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
 	"distsim/sim"
 )
@@ -56,9 +57,9 @@ func startupsOf(t *sim.Trace, net *traffic) *startups {
 		}
 	}
 	asking := map[sim.NodeID]uint64{}
-	for _, m := range net.all {
+	for _, m := range net.Messages {
 		switch {
-		case m.Arrived == nil || !m.toServer || m.failed():
+		case m.Housekeeping || m.Arrived == nil || !m.ToServer || m.Failed():
 		case m.Reply == nil:
 			if m.Sent.Node.IsClient() {
 				earliest(s.working, lifeOf(m.Arrived), m.Arrived.Seq)
@@ -122,10 +123,10 @@ func markRoutine(t *sim.Trace, net *traffic, events []*Event) {
 	first, news := map[string]bool{}, map[life]int{}
 	var later []*Event
 	for _, e := range events {
-		if e.IsMessage() && e.Message.failed() && (s.teething(e.Record) || everyRecovery.MatchString(e.Content)) {
+		if e.IsMessage() && e.Message.Failed() && (s.teething(e.Record) || everyRecovery.MatchString(e.Content)) {
 			e.Routine = true
 		}
-		if e.Kind != sim.KindLog || e.Routine || slices.ContainsFunc(e.words, func(w word) bool { return work[w.text] }) {
+		if e.Kind != sim.KindLog || e.Routine || slices.ContainsFunc(e.terms, func(w words.Word) bool { return work[w.Text] }) {
 			continue
 		}
 		ready := s.ready[lifeOf(e.Record)] != 0 || s.working[lifeOf(e.Record)] != 0
@@ -180,8 +181,8 @@ func identifiersOfOperations(t *sim.Trace) map[string]bool {
 			continue
 		}
 		_, call, _ := strings.Cut(records[i].Text, " ")
-		for _, w := range namesIn(call) {
-			ids[w.text] = w.identifier() && !w.small()
+		for _, w := range words.NamesIn(call) {
+			ids[w.Text] = w.Identifier() && !w.Small()
 		}
 	}
 	return ids

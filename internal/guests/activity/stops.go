@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/guests/conns"
+	"distsim/internal/guests/words"
 	"distsim/sim"
 )
 
@@ -77,29 +79,29 @@ func (f *follower) tellStop(stop *sim.Record) {
 // Doing says what a node was in the middle of at a record, given the events of the whole run; "" if nothing.
 func Doing(t *sim.Trace, events []*Event, node sim.NodeID, at *sim.Record) string {
 	var serving, awaiting, inTransaction *Message
-	latest := map[*connection]*Message{}
+	latest := map[*conns.Conn]*Message{}
 	born := bootBefore(t, node, at.Seq)
 	for _, e := range events {
 		m := e.Message
-		if !e.IsMessage() || !m.toServer || m.conn.shared || m.unpaired || m.opaque || m.Sent.Seq > at.Seq || m.conn.closedBefore(at) {
+		if !e.IsMessage() || !m.Asks() || m.Opaque || m.Sent.Seq > at.Seq || m.Conn.ClosedBefore(at) {
 			continue
 		}
 		switch {
-		case m.probablyOneWay(at):
+		case probablyOneWay(m, at):
 		case m.Sent.Node == node && m.Sent.Seq > born:
-			latest[m.conn] = m
-			if !m.answeredBefore(at) && (awaiting == nil || m.Sent.Seq > awaiting.Sent.Seq) {
+			latest[m.Conn] = m
+			if !m.AnsweredBefore(at) && (awaiting == nil || m.Sent.Seq > awaiting.Sent.Seq) {
 				awaiting = m
 			}
 		case m.Arrived != nil && m.Arrived.Node == node && born < m.Arrived.Seq && m.Arrived.Seq < at.Seq:
-			latest[m.conn] = m
+			latest[m.Conn] = m
 			if m.Reply == nil || m.Reply.Sent.Seq > at.Seq {
 				serving = m
 			}
 		}
 	}
 	for c, m := range latest {
-		if c.transactionAfter(m.Sent.Seq) != nil && (inTransaction == nil || m.Sent.Seq > inTransaction.Sent.Seq) {
+		if transactionAfter(c, m.Sent.Seq) != nil && (inTransaction == nil || m.Sent.Seq > inTransaction.Sent.Seq) {
 			inTransaction = m
 		}
 	}
@@ -107,26 +109,26 @@ func Doing(t *sim.Trace, events []*Event, node sim.NodeID, at *sim.Record) strin
 }
 
 // probablyOneWay reports whether a message of an unknown protocol is an old one on a connection without any replies.
-func (m *Message) probablyOneWay(now *sim.Record) bool {
-	return m.Reply == nil && now.At-m.Sent.At > justBefore && m.conn.dialect() == unknown &&
-		!slices.ContainsFunc(m.conn.messages, func(x *Message) bool { return !x.toServer })
+func probablyOneWay(m *Message, now *sim.Record) bool {
+	return m.Reply == nil && now.At-m.Sent.At > justBefore && m.Conn.Protocol == "" &&
+		!slices.ContainsFunc(m.Conn.Messages, func(x *Message) bool { return !x.ToServer })
 }
 
 // describeWork names the first two of the things that a node is doing. Any may be missing.
 func describeWork(serving, awaiting, inTransaction *Message, syncing string) string {
 	var work []string
 	if m := serving; m != nil {
-		work = append(work, fmt.Sprintf("serving %s from %v", Quote(m.Text, longestReply), m.Sent.Node))
+		work = append(work, fmt.Sprintf("serving %s from %v", words.Quote(m.Text, longestReply), m.Sent.Node))
 	}
 	if m := awaiting; m != nil {
-		work = append(work, fmt.Sprintf("waiting for the reply of %v to %s", m.Sent.Peer, Quote(m.Text, longestReply)))
+		work = append(work, fmt.Sprintf("waiting for the reply of %v to %s", m.Sent.Peer, words.Quote(m.Text, longestReply)))
 	}
 	switch m := inTransaction; {
 	case m == nil:
 	case m == serving || m == awaiting:
 		work[slices.Index(slices.DeleteFunc([]*Message{serving, awaiting}, func(x *Message) bool { return x == nil }), m)] += " in an open transaction"
 	default:
-		work = append(work, fmt.Sprintf("a transaction of %v is open, after %s", m.Sent.Node, Quote(m.Text, longestReply)))
+		work = append(work, fmt.Sprintf("a transaction of %v is open, after %s", m.Sent.Node, words.Quote(m.Text, longestReply)))
 	}
 	if syncing != "" {
 		work = append(work, fmt.Sprintf("syncing %q", path.Base(syncing)))
@@ -135,10 +137,6 @@ func describeWork(serving, awaiting, inTransaction *Message, syncing string) str
 		return ""
 	}
 	return "while " + strings.Join(work[:min(len(work), 2)], " and ")
-}
-
-func (c *connection) closedBefore(r *sim.Record) bool {
-	return c.clientClosed != nil && c.clientClosed.Seq < r.Seq || c.serverClosed != nil && c.serverClosed.Seq < r.Seq
 }
 
 // bootBefore is the record with which the process of a node at another record has begun.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/guests/words"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
@@ -16,13 +17,13 @@ type demand struct {
 }
 
 // demands are the commands of a request that has arrived. One whose text is cut is known by its bytes.
-func (m *Message) demands() (all []demand) {
-	if strings.Contains(m.Text, "…") || m.opaque {
-		return []demand{{m.Sent.Node, m.Arrived.Node, m.checksums}}
+func demands(m *Message) (all []demand) {
+	if strings.Contains(m.Text, "…") || m.Opaque {
+		return []demand{{m.Sent.Node, m.Arrived.Node, m.Checksums}}
 	}
-	parts := m.parts()
+	parts := m.Commands()
 	for _, part := range parts {
-		if len(parts) == 1 || slices.ContainsFunc(wordsOf(part), func(w word) bool { return w.identifier() && !w.small() }) {
+		if len(parts) == 1 || slices.ContainsFunc(words.Of(part), func(w words.Word) bool { return w.Identifier() && !w.Small() }) {
 			all = append(all, demand{m.Sent.Node, m.Arrived.Node, part})
 		}
 	}
@@ -34,8 +35,8 @@ func (f *follower) byRetries() {
 	var order []demand
 	arrivals := map[demand][]*Message{}
 	for _, e := range f.events {
-		if m := e.Message; e.Kind == sim.KindDeliver && m.toServer && !m.housekeeping && !m.conn.shared && !m.unpaired {
-			for _, d := range m.demands() {
+		if m := e.Message; e.Kind == sim.KindDeliver && m.Asks() && !m.Housekeeping {
+			for _, d := range demands(m) {
 				if arrivals[d] == nil {
 					order = append(order, d)
 				}
@@ -48,7 +49,7 @@ func (f *follower) byRetries() {
 		slices.SortFunc(same, func(a, b *Message) int { return int(a.Sent.Seq) - int(b.Sent.Seq) })
 		polled := false
 		for i := 1; i < len(same); i++ {
-			polled = polled || same[i-1].heardBefore(same[i]) && !same[i-1].failed()
+			polled = polled || heardBefore(same[i-1], same[i]) && !same[i-1].Failed()
 		}
 		for len(same) > 0 {
 			n := 1
@@ -62,29 +63,63 @@ func (f *follower) byRetries() {
 }
 
 // heardBefore reports whether the sender of a request had its reply in time, before it sent another.
-func (m *Message) heardBefore(next *Message) bool {
-	return m.answeredBefore(next.Sent) && !m.Reply.abandoned
+func heardBefore(m *Message, next *Message) bool {
+	return m.AnsweredBefore(next.Sent) && !m.Reply.Abandoned()
 }
 
 // retries reports whether a request is another attempt at an equal one. A client must have sent both for one operation.
 // Of other nodes, the request must name something, and must not be one that they also repeat after it has succeeded.
 func (f *follower) retries(m, first *Message, polled bool) bool {
-	if m == first || first.heardBefore(m) || m.Sent.Inc != first.Sent.Inc || m.conn == first.conn && !first.late && !first.Reply.disturbed() {
+	if m.Sent.Inc != first.Sent.Inc || !f.givenUpBefore(first, m) || f.askedAnew(first, m) {
 		return false
 	}
-	open := 0
-	for _, op := range f.operations[m.Sent.Node] {
-		begun := op.begin.Seq < m.Sent.Seq && op.begin.Inc == m.Sent.Inc
-		if begun && op.begin.Seq > first.Sent.Seq && shared(wordsOf(op.begin.Text), m.words) > 0 { // a new operation asks the same
-			return false
-		}
-		open += points(1, begun && op.begin.Seq < first.Sent.Seq && op.end > m.Sent.Seq)
-	}
+	open := f.operationsAcross(first, m)
 	if len(f.operations[m.Sent.Node]) > 0 && open == 0 {
 		return false
 	}
-	named := slices.ContainsFunc(m.words, func(w word) bool { return w.identifier() && !w.small() })
-	return !polled && (open == 1 || named) || open == 1 && f.served[m] && f.served[first]
+	forOneOperation := open == 1
+	if polled {
+		return forOneOperation && f.served[m] && f.served[first]
+	}
+	return forOneOperation || slices.ContainsFunc(m.Words, isName)
+}
+
+// isName reports whether a word is an identifier, and more than a small number.
+func isName(w words.Word) bool { return w.Identifier() && !w.Small() }
+
+// givenUpBefore reports whether the sender of a request could no longer count on its reply when it sent another.
+// Two threads that ask the same at once retry nothing:
+//
+//	1.200s  c1 sends GET /secrets/s1 on one connection
+//	1.200s  c1 sends GET /secrets/s1 on another
+//	1.203s  both get their replies
+func (f *follower) givenUpBefore(first, next *Message) bool {
+	if heardBefore(first, next) {
+		return false
+	}
+	if first.Conn == next.Conn {
+		return first.Late || first.Reply.Disturbed()
+	}
+	byThen := func(r *sim.Record) bool { return r != nil && r.At <= next.Sent.At }
+	closed := byThen(first.Conn.ClientClosed) && first.Conn.ClientClosed.At > first.Sent.At
+	overdue := next.Sent.At-first.Sent.At > lateFloor && first.Disturbed()
+	return closed || overdue || byThen(first.Conn.EndArrived) || byThen(f.stopAfter(first.Arrived))
+}
+
+// askedAnew reports whether an operation with an identifier of two equal requests has begun between them.
+func (f *follower) askedAnew(first, next *Message) bool {
+	return slices.ContainsFunc(f.operations[next.Sent.Node], func(op operation) bool {
+		between := first.Sent.Seq < op.begin.Seq && op.begin.Seq < next.Sent.Seq
+		return between && words.Shared(words.Of(op.begin.Text), next.Words) > 0
+	})
+}
+
+// operationsAcross counts those of a client that are open from one of its requests to another.
+func (f *follower) operationsAcross(first, next *Message) (n int) {
+	for _, op := range f.operations[next.Sent.Node] {
+		n += points(1, op.begin.Inc == next.Sent.Inc && op.begin.Seq < first.Sent.Seq && op.end > next.Sent.Seq)
+	}
+	return n
 }
 
 // link notes at the first and the last of several attempts that they are one request. They are evidence if the violation is about it.

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/evidence"
+	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
@@ -24,12 +26,12 @@ func (c *chain) lastError(id sim.NodeID, f *sim.Struck) {
 	for _, e := range slices.Backward(log) {
 		if e.last.At >= c.began(f) && errorLine.MatchString(e.String()) {
 			told = e
-			c.add(id, e.last.At, "has logged an error", "%v logged its last error at %s: %s%s", id, phrase.Seconds(e.last.At), Quote(e.String(), longestError), caughtIn(e))
+			c.add(id, e.last.At, "has logged an error", "%v logged its last error at %s: %s%s", id, phrase.Seconds(e.last.At), words.Quote(e.String(), longestError), caughtIn(e)).proves(evidence.Logged, e.last)
 			break
 		}
 	}
 	if e := log[len(log)-1]; e != told && e.last.At >= c.began(f) && e.last.At <= c.old {
-		c.add(id, e.last.At, "has stopped logging", "%v logged its last line at %s: %s", id, phrase.Seconds(e.last.At), Quote(e.String(), longestQuote))
+		c.add(id, e.last.At, "has stopped logging", "%v logged its last line at %s: %s", id, phrase.Seconds(e.last.At), words.Quote(e.String(), longestQuote)).proves(evidence.Logged, e.last)
 	}
 }
 
@@ -39,8 +41,8 @@ func (c *chain) lostThread(id sim.NodeID) bool {
 	for _, e := range slices.Backward(l.log) {
 		if e.last.Inc == l.boot.Inc && threadEnds.MatchString(e.lines[0]) {
 			const text = "%v is alive, but an error ended one of its threads at %s: %s%s"
-			w := c.add(id, e.last.At, "has lost a thread", text, id, phrase.Seconds(e.last.At), Quote(e.String(), longestError), caughtIn(e))
-			w.blame(c.faultBefore(id, e.last.At))
+			w := c.add(id, e.last.At, "has lost a thread", text, id, phrase.Seconds(e.last.At), words.Quote(e.String(), longestError), caughtIn(e))
+			w.proves(evidence.Logged, e.last).blame(c.faultBefore(id, e.last.At))
 			return true
 		}
 	}
@@ -66,7 +68,7 @@ func (c *chain) repeatedError(id sim.NodeID) bool {
 		if !errorLine.MatchString(text) {
 			continue
 		}
-		shape := shapeOf(text, wordsOf(text))
+		shape := words.Shape(text, words.Of(text))
 		same := append(byShape[shape], e)
 		byShape[shape] = same
 		if n := len(same); n >= leastRetries && n > len(best) && same[0].last.At <= c.old && (at > c.old || c.now-at < 2*(at-same[n-2].last.At)) {
@@ -78,7 +80,12 @@ func (c *chain) repeatedError(id sim.NodeID) bool {
 	}
 	text, since := best[len(best)-1].String(), best[0].last.At
 	if key := "keeps logging " + firstWords(text); c.first(key) { // once for all replicas
-		c.add(id, since, key, "%v keeps logging, %d times since %s: %s", id, len(best), phrase.Seconds(since), Quote(text, longestError))
+		var lines []*sim.Record
+		for _, e := range best {
+			lines = append(lines, e.last)
+		}
+		w := c.add(id, since, key, "%v keeps logging, %d times since %s: %s", id, len(best), phrase.Seconds(since), words.Quote(text, longestError))
+		w.proves(evidence.Logged, lines...)
 	}
 	return true
 }

@@ -4,26 +4,26 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"time"
 
+	"distsim/internal/evidence"
 	"distsim/internal/guests"
-	"distsim/internal/lazyregexp"
+	"distsim/internal/guests/words"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
 
 // socket is the end of a link in the final snapshot, or nil if its program does not have it open.
 func (c *chain) socket(l *link, end endpoint) *guests.Socket {
-	s, peer, began := c.state(end.node), l.server, l.opened
-	if end != l.client {
-		peer, began = l.client, l.accepted
+	s, peer, began := c.state(end.Node), l.Server, l.Opened
+	if end != l.Client {
+		peer, began = l.Client, l.Accepted
 	}
-	if s == nil || began == nil || began.Inc != c.career(end.node).boot.Inc || c.byEnds[[2]endpoint{l.client, l.server}] != l {
+	if s == nil || began == nil || began.Inc != c.career(end.Node).boot.Inc || l.Replaced {
 		return nil
 	}
 	for i := range s.Sockets {
-		if k := &s.Sockets[i]; sim.NodeID(k.Peer) == peer.node && strconv.Itoa(int(k.Port)) == end.port && strconv.Itoa(int(k.PeerPort)) == peer.port {
+		if k := &s.Sockets[i]; sim.NodeID(k.Peer) == peer.Node && k.Port == end.Port && k.PeerPort == peer.Port {
 			return k
 		}
 	}
@@ -33,7 +33,7 @@ func (c *chain) socket(l *link, end endpoint) *guests.Socket {
 // openLinks are those that a node has opened, still has, and has not been told of yet.
 func (c *chain) openLinks(id sim.NodeID) (open []*link) {
 	for _, l := range c.all {
-		if l.client.node == id && !c.told[l] && c.socket(l, l.client) != nil {
+		if l.Client.Node == id && !c.told[l] && c.socket(l, l.Client) != nil {
 			open = append(open, l)
 		}
 	}
@@ -50,28 +50,34 @@ type breach struct {
 
 // breach is nil if the link is intact.
 func (c *chain) breach(l *link) *breach {
-	server, end := l.server.node, c.endAfter(l.server.node, l.accepted)
+	server, end := l.Server.Node, c.endAfter(l.Server.Node, l.Accepted)
 	switch {
-	case l.dropped != nil && l.serverEnd == nil:
-		at := c.began(l.dropped)
-		return &breach{"a fault dropped at " + phrase.Seconds(at), "was dropped", at, l.dropped, true}
-	case end != nil && l.serverEnd == nil:
+	case l.Dropped != nil && l.EndArrived == nil:
+		at := c.began(l.Dropped)
+		return &breach{"a fault dropped at " + phrase.Seconds(at), "was dropped", at, l.Dropped, true}
+	case end != nil && l.EndArrived == nil:
 		text := fmt.Sprintf("%v lost in its %s at %s", server, endName(end), phrase.Seconds(end.At))
 		return &breach{text, "its peer has lost", end.At, c.faultOf(end), true}
-	case end != nil && end.Seq < l.serverEnd.Seq:
+	case end != nil && end.Seq < l.EndArrived.Seq:
 		text := fmt.Sprintf("ended with the %s of %v at %s", endName(end), server, phrase.Seconds(end.At))
 		return &breach{text, "has ended", end.At, c.faultOf(end), false}
-	case l.serverEnd != nil:
+	case l.EndArrived != nil:
 		how := "was closed by " + server.String()
-		if send := c.trace.At(l.serverEnd.Cause); c.trace.NameOf(&send.Core) == "tcp.Rst" {
+		if c.traffic.IsReset(l.EndArrived) {
 			how = "was reset"
 		}
-		return &breach{how + " at " + phrase.Seconds(l.serverEnd.At), "has ended", l.serverEnd.At, c.faultBefore(l.client.node, l.serverEnd.At), false}
-	case l.established && c.state(server) != nil && !c.state(server).Partial && c.socket(l, l.server) == nil && (l.latest == nil || l.latest.sent.At <= c.old):
-		at := cmp.Or(l.latest, &transfer{sent: l.opened}).sent.At
-		return &breach{fmt.Sprintf("%v no longer has", server), "its peer has lost", at, c.faultBefore(l.client.node, c.now), true}
+		return &breach{how + " at " + phrase.Seconds(l.EndArrived.At), "has ended", l.EndArrived.At, c.faultBefore(l.Client.Node, l.EndArrived.At), false}
+	case c.forgotten(l):
+		return &breach{fmt.Sprintf("%v no longer has", server), "its peer has lost", l.idleSince(), c.faultBefore(l.Client.Node, c.now), true}
 	}
 	return nil
+}
+
+// forgotten reports whether a running server lacks its end of a link that has long been idle.
+func (c *chain) forgotten(l *link) bool {
+	s := c.state(l.Server.Node)
+	known := s != nil && !s.Partial
+	return known && l.Established && l.idleSince() <= c.old && c.socket(l, l.Server) == nil
 }
 
 // endAfter is the first crash or exit of a node after a record; nil if either is missing.
@@ -107,14 +113,17 @@ func (c *chain) lostReply(id sim.NodeID) bool {
 	var lost []*link
 	for _, l := range c.openLinks(id) {
 		x, b := l.awaited(), c.breach(l)
-		if x != nil && b != nil && b.unnoticed && b.at <= c.old && x.sent.At <= c.old && !x.serving && c.answers(l.server) {
+		if x != nil && b != nil && b.unnoticed && b.at <= c.old && x.Sent.At <= c.old && !x.serving && c.answers(l.Server) {
 			lost = append(lost, l)
 		}
 	}
 	if len(lost) == 0 {
 		return false
 	}
-	slices.SortStableFunc(lost, func(a, b *link) int { return cmp.Compare(a.awaited().sent.Seq, b.awaited().sent.Seq) })
+	slices.SortStableFunc(lost, func(a, b *link) int {
+		first, second := a.awaited(), b.awaited()
+		return cmp.Or(len(c.stepByID(second).via)-len(c.stepByID(first).via), cmp.Compare(first.Sent.Seq, second.Sent.Seq))
+	})
 	var verbs []string
 	root := 0
 	for _, l := range lost {
@@ -132,69 +141,99 @@ func (c *chain) lostReply(id sim.NodeID) bool {
 
 // blockedLater tells of a native thread that has turned to a lost link only after the loss, such as to clean up after an error.
 func (c *chain) blockedLater(l *link) {
-	id, s := l.client.node, c.state(l.client.node)
-	t := s.Thread(c.socket(l, l.client).Reader)
+	id, s := l.Client.Node, c.state(l.Client.Node)
+	t := s.Thread(c.socket(l, l.Client).Reader)
 	if t != nil && !eventLoop(t) && t.Due == 0 && sim.Time(t.Since) > c.breach(l).at && sim.Time(t.Since) <= c.old {
 		c.add(id, sim.Time(t.Since), "blocks in "+t.State, "%s of %v has been blocked on that connection since %s, in %s without a timeout",
-			t.Name, id, phrase.Seconds(t.Since), t.State)
+			t.Name, id, phrase.Seconds(t.Since), t.State).about(t)
 	}
 }
 
 // fromReader is throughLink, after the thread that is blocked on the link. The frames of an interpreter would say nothing.
 func (c *chain) fromReader(l *link) {
-	id, s := l.client.node, c.state(l.client.node)
-	if t := s.Thread(c.socket(l, l.client).Reader); t != nil && !s.Native && len(t.Frames) > 0 && c.first(t) {
+	id, s := l.Client.Node, c.state(l.Client.Node)
+	how := c.stepByID(l.awaited())
+	if t := s.Thread(c.socket(l, l.Client).Reader); t != nil && !s.Native && len(t.Frames) > 0 && c.first(t) {
+		since := l.idleSince()
+		if x := l.awaited(); x != nil {
+			since = x.Sent.At
+		}
 		text, key := c.waitOf(s, t)
-		c.add(id, cmp.Or(l.awaited(), l.latest).sent.At, key+inFunction(t), "%s of %v %s%s", t.Name, id, text, place(t)).thread = t
+		c.add(id, since, key+inFunction(t), "%s of %v %s%s", t.Name, id, text, place(t)).showing(t)
+		c.reached(how)
 	}
-	c.throughLink(l)
+	c.throughLink(l, how)
 }
 
 // throughLink tells the wait of a link's client, and goes on into its server. It reports false if that has been told.
-func (c *chain) throughLink(l *link) bool {
+func (c *chain) throughLink(l *link, how step) bool {
 	if !c.first(l) {
 		return false
 	}
-	id, server, x := l.client.node, l.server.node, l.awaited()
-	what, key, since := fmt.Sprintf("data from %v", server), "waits for data", l.opened.At
-	switch {
-	case !l.established:
-		c.add(id, since, "waits for a connection", "%v has waited since %s for %v to accept a connection to port %s", id, phrase.Seconds(since), server, l.server.port)
-		c.intoServer(l.server, nil, since)
-		return true
-	case x != nil:
-		what, key, since = "the reply to "+x.quoted(), "waits for the reply to "+x.verb(), x.sent.At
-	case len(l.requests) > 0:
-		what, since = what+" after "+cmp.Or(l.subscription(), l.requests[len(l.requests)-1]).quoted(), l.latest.sent.At
-	}
-	waited := fmt.Sprintf("%v has waited since %s for %s", id, phrase.Seconds(since), what)
+	id, server, x := l.Client.Node, l.Server.Node, l.awaited()
+	w := c.tellWait(l)
+	c.reached(how)
 	switch b := c.breach(l); {
+	case !l.Established:
+		c.intoServer(l.Server, nil, w.Since, l.Opened)
 	case b != nil:
-		c.add(id, since, key+" on a connection that "+b.key, "%s, on a connection that %s%s", waited, b.text, c.remedy(l, b)).blame(b.fault)
+		w.extend(" on a connection that "+b.key, ", on a connection that %s%s", b.text, c.remedy(l, b)).blame(b.fault)
 		c.rooted = true
-	case x != nil && x.arrived == nil:
-		c.add(id, since, key+" that has not arrived", "%s; the request has not reached %v", waited, server).blame(c.faultBefore(id, c.now))
+	case x != nil && x.Arrived == nil:
+		w.extend(" that has not arrived", "; the request has not reached %v", server).blame(c.faultBefore(id, c.now))
 	case x != nil && x.reply != nil:
-		c.add(id, since, key+" that has not arrived", "%s, which %v sent at %s, but which has not arrived", waited, server, phrase.Seconds(x.reply.sent.At)).blame(c.faultBefore(id, c.now))
+		w.extend(" that has not arrived", ", which %v sent at %s, but which has not arrived", server, phrase.Seconds(x.reply.Sent.At)).blame(c.faultBefore(id, c.now))
 	case x != nil:
-		c.add(id, since, key, "%s, which %v has %s", waited, server, c.progress(l))
-		c.intoServer(l.server, l, x.arrived.At)
+		w.extend("", ", which %v has %s", server, c.progress(l))
+		c.intoServer(l.Server, l, x.Arrived.At, x.Sent, x.Arrived)
 	default:
-		c.add(id, since, key, "%s", waited)
-		c.intoServer(l.server, l, since)
+		c.intoServer(l.Server, l, w.Since, l.Opened)
 	}
 	return true
 }
 
+// tellWait adds the beginning of the line about what the client of a link waits for.
+func (c *chain) tellWait(l *link) *Wait {
+	const text = "%v has waited since %s for %s"
+	id, server := l.Client.Node, l.Server.Node
+	add := func(since sim.Time, key, what string) *Wait {
+		return c.add(id, since, key, text, id, phrase.Seconds(since), what)
+	}
+	data, subscriptions := fmt.Sprintf("data from %v", server), l.subscriptions()
+	switch x := l.awaited(); {
+	case !l.Established:
+		what := fmt.Sprintf("%v to accept a connection to port %d", server, l.Server.Port)
+		return add(l.Opened.At, "waits for a connection", what).proves(evidence.Connecting, l.Opened)
+	case x != nil:
+		return add(x.Sent.At, "waits for the reply to "+x.verb(), "the reply to "+x.unheard()).proves(evidence.Unanswered, x.Sent)
+	case len(subscriptions) > 0:
+		first := subscriptions[0]
+		return add(l.idleSince(), "waits for data", data+" after "+first.quoted()).proves(evidence.NoData, l.Opened, first.Sent)
+	case len(l.requests) > 0:
+		last := l.requests[len(l.requests)-1]
+		return add(l.idleSince(), "waits for data", data+" after "+last.quoted()).proves(evidence.NoData, l.Opened, last.Sent)
+	}
+	return add(l.idleSince(), "waits for data", data).proves(evidence.NoData, l.Opened)
+}
+
+// extend goes on with a line and its key.
+func (w *Wait) extend(key, format string, args ...any) *Wait {
+	w.Key += key
+	w.Text += fmt.Sprintf(format, args...)
+	return w
+}
+
 // remedy completes the sentence about a wait on a broken link.
 func (c *chain) remedy(l *link, b *breach) string {
-	k := c.socket(l, l.client)
-	t := c.state(l.client.node).Thread(k.Reader)
+	k := c.socket(l, l.Client)
+	t := c.state(l.Client.Node).Thread(k.Reader)
 	switch {
 	case !b.unnoticed:
 		return ", and that it has not closed"
 	case t != nil && t.Due != 0 && !eventLoop(t):
 		return "; the wait times out at " + phrase.Seconds(t.Due)
+	case l.Dropped != nil: // such a fault may answer the probes of keep-alive
+		return "; set a timeout"
 	case k.KeepAlive > 0 && k.KeepAlive > time.Duration(c.now-b.at):
 		return fmt.Sprintf("; keep-alive only begins after %v, so set a timeout", k.KeepAlive)
 	case k.KeepAlive > 0:
@@ -205,7 +244,7 @@ func (c *chain) remedy(l *link, b *breach) string {
 
 // progress says how far the live server of a link has got with a request.
 func (c *chain) progress(l *link) string {
-	switch k := c.socket(l, l.server); {
+	switch k := c.socket(l, l.Server); {
 	case k == nil:
 		return "received"
 	case k.Queued:
@@ -217,21 +256,26 @@ func (c *chain) progress(l *link) string {
 }
 
 // intoServer finds out why a server does not answer. l is the link of a request that it has had since an instant; nil: it takes none.
-func (c *chain) intoServer(server endpoint, l *link, since sim.Time) {
-	id, s := server.node, c.state(server.node)
+// sent is that request or a SYN, and arrivals are those of the requests that it is to answer.
+func (c *chain) intoServer(server endpoint, l *link, since sim.Time, sent *sim.Record, arrivals ...*sim.Record) {
+	id, s, how := server.Node, c.state(server.Node), by(evidence.Serves, sent)
 	if c.entered[id] {
 		return
 	}
-	c.entered[id] = true
+	c.entered[id], c.work = true, arrivals
 	if s == nil {
-		if !c.keepsExiting(id) {
-			c.down(id)
+		if !c.keepsExiting(id, how) {
+			c.down(id, how)
 		}
 		return
 	}
-	if t := c.handler(s, l); t != nil {
-		c.throughThread(id, t, id.String(), since)
-	} else if !c.throughMutex(id) && !c.throughRequests(id, since, false) && !c.openTransaction(server, l) {
+	switch t := c.handler(s, l); {
+	case c.lockHolder(l):
+	case t != nil:
+		c.throughThread(id, t, id.String(), since, how)
+	case c.throughMutex(id, step{}):
+	case c.throughRequests(id, since, false):
+	case !c.openTransaction(server, l):
 		c.serverSymptoms(id)
 	}
 }
@@ -245,7 +289,7 @@ func (c *chain) serverSymptoms(id sim.NodeID) {
 }
 
 // down tells of a server that is not running.
-func (c *chain) down(id sim.NodeID) {
+func (c *chain) down(id sim.NodeID, how step) {
 	l := c.career(id)
 	if len(l.ends) == 0 || l.boot != nil && l.boot.Seq > l.ends[len(l.ends)-1].Seq {
 		return
@@ -253,101 +297,10 @@ func (c *chain) down(id sim.NodeID) {
 	end := l.ends[len(l.ends)-1]
 	why := ""
 	if end.Kind == sim.KindHalt && end.Text != "" {
-		why = ": " + Quote(end.Text, longestQuote)
+		why = ": " + words.Quote(end.Text, longestQuote)
 	}
-	c.add(id, end.At, "is down", "%v has been down since its %s at %s%s", id, endName(end), phrase.Seconds(end.At), why).blame(c.faultOf(end))
+	w := c.add(id, end.At, "is down", "%v has been down since its %s at %s%s", id, endName(end), phrase.Seconds(end.At), why)
+	w.proves(evidence.Down, end).blame(c.faultOf(end))
+	c.reached(how)
 	c.rooted = true
-}
-
-var (
-	takesLocks    = lazyregexp.New(`(?i)^(begin|start transaction)\b|pg_(try_)?advisory_lock`)
-	releasesLocks = lazyregexp.New(`(?i)(^|; )(commit|rollback|end|abort)\b|pg_advisory_unlock`)
-)
-
-// openTransaction looks for another session of a database that has long been idle while it may hold locks.
-func (c *chain) openTransaction(server endpoint, waiting *link) bool {
-	for _, l := range c.all {
-		if l.server != server || l == waiting || l.latest == nil || l.latest.sent.At > c.old || c.socket(l, server) == nil {
-			continue
-		}
-		var began, last *transfer
-		for _, x := range l.requests {
-			switch {
-			case x.arrived == nil:
-				continue
-			case releasesLocks.MatchString(x.plain()):
-				began = nil
-			case takesLocks.MatchString(x.plain()):
-				began = cmp.Or(began, x)
-			}
-			last = x
-		}
-		if began != nil && last.reply != nil {
-			c.tellTransaction(l, began, last)
-			return true
-		}
-	}
-	return false
-}
-
-func (c *chain) tellTransaction(l *link, began, last *transfer) {
-	owner := l.client.node
-	w := c.add(l.server.node, began.sent.At, "has an idle session that may hold locks", "%v has a session of %v that may hold locks: it has been idle since %s, after %s",
-		l.server.node, owner, phrase.Seconds(last.sent.At), last.quoted())
-	switch {
-	case last == began:
-	case opening.MatchString(began.plain()):
-		w.Text += " in an open transaction"
-	default:
-		w.Text += ", and earlier " + began.quoted()
-	}
-	switch end := c.endAfter(owner, l.opened); {
-	case end != nil:
-		w.Text += fmt.Sprintf("; %v lost that connection in its %s at %s", owner, endName(end), phrase.Seconds(end.At))
-		w.blame(c.faultOf(end))
-		c.rooted = true
-	case l.dropped != nil:
-		w.Text += "; a fault dropped that connection at " + phrase.Seconds(c.began(l.dropped))
-		w.blame(l.dropped)
-		c.rooted = true
-	}
-}
-
-// lostSubscriptions are the links on which a node expected data without asking, and that are gone and have no successor.
-func (c *chain) lostSubscriptions(id sim.NodeID) (lost []*link) {
-	renewed := map[string]bool{}
-	for _, l := range slices.Backward(c.all) {
-		if l.client.node != id || l.opened.Inc != c.career(id).boot.Inc {
-			continue
-		}
-		if x := l.subscription(); x != nil && !renewed[fmt.Sprint(x.kinds())] {
-			renewed[fmt.Sprint(x.kinds())] = true
-			if b := c.breach(l); b != nil && b.at <= c.old && !x.serving && !c.told[l] {
-				lost = append(lost, l)
-			}
-		}
-	}
-	return lost
-}
-
-// halfOpenSubscription looks for a lost one for which the node still waits.
-func (c *chain) halfOpenSubscription(id sim.NodeID) bool {
-	for _, l := range c.lostSubscriptions(id) {
-		if c.breach(l).unnoticed && c.socket(l, l.client) != nil {
-			c.fromReader(l)
-			return true
-		}
-	}
-	return false
-}
-
-// endedSubscription looks for one that the node has not given up by itself, and returns the fault that has ended it.
-func (c *chain) endedSubscription(id sim.NodeID) (fault *sim.Struck, found bool) {
-	for _, l := range c.lostSubscriptions(id) {
-		if x, b := l.subscription(), c.breach(l); subscribes.MatchString(x.text) && (l.clientEnd == nil || l.clientEnd.At >= b.at) {
-			c.add(id, b.at, "has not renewed "+x.verb(), "%v sent %s on a connection that %s, and has not sent it again", id, x.quoted(), b.text).blame(b.fault)
-			return b.fault, true
-		}
-	}
-	return nil, false
 }

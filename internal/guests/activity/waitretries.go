@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/evidence"
+	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
@@ -26,9 +28,9 @@ type attempt struct {
 
 func (a attempt) sent() *sim.Record {
 	if a.request != nil {
-		return a.request.sent
+		return a.request.Sent
 	}
-	return a.link.opened
+	return a.link.Opened
 }
 
 // The outcomes of an attempt, beside the shapes of replies.
@@ -36,19 +38,30 @@ const (
 	connected  = "\x00connected"
 	refused    = "\x00refused"
 	unanswered = "\x00unanswered"
+	unknown    = "\x00unknown" // it expects no reply, or that cannot be told from others
 )
 
 func (a attempt) outcome() string {
 	switch x := a.request; {
-	case x == nil && a.link.established:
+	case x == nil && a.link.Established:
 		return connected
-	case x == nil && a.link.serverEnd != nil:
+	case x == nil && a.link.EndArrived != nil:
 		return refused
-	case x == nil || !x.answered() || a.link.clientEnd != nil && a.link.clientEnd.At > x.sent.At && a.link.clientEnd.Seq < x.reply.sent.Seq:
+	case x != nil && !x.awaits:
+		return unknown
+	case x == nil || !x.answered() || x.givenUp():
 		return unanswered
+	case a.link.Unpaired:
+		return unknown
 	}
-	text := a.request.reply.text
-	return shapeOf(text, wordsOf(text)) + errorStatus.FindString(text)
+	text := a.request.Answer
+	return words.Shape(text, words.Of(text)) + errorStatus.FindString(text)
+}
+
+// givenUp reports whether the client of a request had closed the connection before the reply was sent.
+func (x *transfer) givenUp() bool {
+	closed := x.link.ClientClosed
+	return closed != nil && closed.At > x.Sent.At && closed.Seq < x.reply.Sent.Seq
 }
 
 var (
@@ -59,16 +72,16 @@ var (
 // fails reports whether an attempt has come to nothing, or to an error.
 func (a attempt) fails() bool {
 	switch a.outcome() {
-	case connected:
+	case connected, unknown:
 		return false
 	case refused, unanswered:
 		return true
 	}
-	if x := a.request; x.housekeeping && (x != a.link.requests[len(a.link.requests)-1] || strings.Contains(x.text, "SETINFO")) {
+	if x := a.request; x.Housekeeping && (x != a.link.requests[len(a.link.requests)-1] || strings.Contains(x.Text, "SETINFO")) {
 		return false // a part of a handshake that clients can do without
 	}
-	text := a.request.reply.text
-	return errorStatus.MatchString(text) || errorReply.MatchString(text)
+	text := a.request.Answer
+	return a.request.Failed() || errorStatus.MatchString(text) || errorReply.MatchString(text)
 }
 
 // seriesOf lists those of a node, in the order in which they began.
@@ -79,7 +92,7 @@ func (c *chain) seriesOf(id sim.NodeID) (all []*series) {
 	}
 	known := map[key]*series{}
 	add := func(kind string, a attempt) {
-		k := key{a.link.server, kind}
+		k := key{a.link.Server, kind}
 		if known[k] == nil {
 			known[k] = &series{server: k.server, kind: kind}
 			all = append(all, known[k])
@@ -87,7 +100,7 @@ func (c *chain) seriesOf(id sim.NodeID) (all []*series) {
 		known[k].attempts = append(known[k].attempts, a)
 	}
 	for _, l := range c.all {
-		if l.client.node != id {
+		if l.Client.Node != id {
 			continue
 		}
 		add("", attempt{link: l})
@@ -124,7 +137,7 @@ func (c *chain) retries(s *series) []attempt {
 	}
 	same := lastAlike(all)
 	last, outcome := same[len(same)-1].sent().At, same[0].outcome()
-	if len(same) < leastRetries || outcome == connected || same[0].sent().At > c.old || last <= c.old && c.now-last > 3*longestGap(same) {
+	if len(same) < leastRetries || outcome == connected || outcome == unknown || same[0].sent().At > c.old || last <= c.old && c.now-last > 3*longestGap(same) {
 		return nil
 	}
 	if outcome == unanswered && s.kind != "" && !c.answers(s.server) && same[0].link == same[len(same)-1].link {
@@ -150,10 +163,11 @@ func (c *chain) retriesInVain(id sim.NodeID) bool { return c.throughRetries(id, 
 func (c *chain) throughRetries(id sim.NodeID, since sim.Time, polls bool) bool {
 	var best []attempt
 	rank := func(same []attempt) int {
-		if len(same) > 0 && same[0].fails() {
-			return len(c.trace.Records()) + len(same)
+		if len(same) == 0 {
+			return 0
 		}
-		return len(same)
+		many := len(c.trace.Records())
+		return points(2*many, same[0].fails()) + points(many, c.stepToAny(same).link != "") + len(same)
 	}
 	for _, s := range c.seriesOf(id) {
 		same := c.retries(s)
@@ -170,21 +184,31 @@ func (c *chain) throughRetries(id sim.NodeID, since sim.Time, polls bool) bool {
 	return best != nil
 }
 
+// stepToAny is stepTo for the latest of some attempts.
+func (c *chain) stepToAny(attempts []attempt) step {
+	for _, a := range slices.Backward(lastOf(attempts)) {
+		if how := c.stepTo(a); how.link != "" {
+			return how
+		}
+	}
+	return step{}
+}
+
 // polls reports whether a node that has been held up since an instant may be waiting for the answer to some
 // attempts to change: it has not asked before, once got another answer, or asks for the state of a server.
 func (s *series) polls(same []attempt, since sim.Time) bool {
 	x := same[0].request
-	if x.housekeeping { // and no handshake
+	if x.Housekeeping { // and no handshake
 		return !x.pings() && same[len(same)-2].link == same[len(same)-1].link
 	}
-	return !x.reply.opaque && (x.sent.At >= since || len(same) < len(s.attempts)-1)
+	return !x.reply.Opaque && (x.Sent.At >= since || len(same) < len(s.attempts)-1)
 }
 
 // usual reports whether the reply to an attempt is an error that its series also got before the first fault.
 func (c *chain) usual(s *series, like attempt) bool {
 	i := slices.IndexFunc(c.trace.Struck, Disturbs)
 	return i >= 0 && like.fails() && slices.ContainsFunc(s.attempts, func(a attempt) bool {
-		return a.request != nil && a.request.answered() && a.request.reply.sent.Seq < c.trace.Struck[i].Fault && a.outcome() == like.outcome()
+		return a.request != nil && a.request.answered() && a.request.reply.Sent.Seq < c.trace.Struck[i].Fault && a.outcome() == like.outcome()
 	})
 }
 
@@ -193,11 +217,11 @@ func (c *chain) likewise(id sim.NodeID, told attempt) string {
 	var others []string
 	for _, s := range c.seriesOf(id) {
 		same := c.retries(s)
-		if same == nil || s.server.node == told.link.server.node || same[0].outcome() != told.outcome() || (s.kind == "") != (told.request == nil) {
+		if same == nil || s.server.Node == told.link.Server.Node || same[0].outcome() != told.outcome() || (s.kind == "") != (told.request == nil) {
 			continue
 		}
-		if c.first(same[0].sent()) && !slices.Contains(others, s.server.node.String()) {
-			others = append(others, s.server.node.String())
+		if c.first(same[0].sent()) && !slices.Contains(others, s.server.Node.String()) {
+			others = append(others, s.server.Node.String())
 		}
 	}
 	if len(others) == 0 {
@@ -211,28 +235,42 @@ func (c *chain) tellRetries(id sim.NodeID, same []attempt) {
 	const longestAnswer = 110
 	first, last := same[0], same[len(same)-1]
 	c.told[first.sent()] = true
-	server, since, x := last.link.server, first.sent().At, last.request
+	server, since, x := last.link.Server, first.sent().At, last.request
 	often := fmt.Sprintf("%d times since %s", len(same), phrase.Seconds(since))
 	often = c.likewise(id, last) + often
-	fault := c.faultBefore(id, since)
+	var sent, arrivals []*sim.Record
+	for _, a := range same {
+		sent = append(sent, a.sent())
+		if a.request != nil && a.request.Arrived != nil {
+			arrivals = append(arrivals, a.request.Arrived)
+		}
+	}
+	tell := func(key, format string, args ...any) {
+		c.add(id, since, key, format, args...).proves(evidence.Repeated, sent...).blame(c.faultBefore(id, since))
+		c.reached(c.stepToAny(same))
+	}
 	switch outcome := last.outcome(); {
 	case outcome == refused:
-		c.add(id, since, "keeps being refused", "%v has tried to connect to port %s of %v %s, and is refused", id, server.port, server.node, often).blame(fault)
-		c.closedPort(server, since)
+		tell("keeps being refused", "%v has tried to connect to port %d of %v %s, and is refused", id, server.Port, server.Node, often)
+		c.closedPort(server, since, last.sent())
 	case x == nil:
-		c.add(id, since, "keeps connecting in vain", "%v has tried to connect to port %s of %v %s, and gets no answer", id, server.port, server.node, often).blame(fault)
-		c.intoServer(server, nil, since)
+		tell("keeps connecting in vain", "%v has tried to connect to port %d of %v %s, and gets no answer", id, server.Port, server.Node, often)
+		c.intoServer(server, nil, since, last.sent())
 	case outcome == unanswered:
-		c.add(id, since, "keeps getting no reply to "+x.verb(), "%v has sent %s to %v %s, and gets no reply%s", id, repeated(same), server.node, often, c.whyNoReply(last)).blame(fault)
+		tell("keeps getting no reply to "+x.verb(), "%v has sent %s to %v %s, and gets no reply%s", id, repeated(same), server.Node, often, c.whyNoReply(last))
 		c.afterVainRequests(same)
 	default:
-		answer := cite(x.reply.plain(), longestAnswer)
+		answer := x.Answer
+		if refusal := x.refusal(); refusal != nil {
+			answer = refusal.Answer
+		}
+		answer = cite(answer, longestAnswer)
 		key := fmt.Sprintf("keeps getting %s for %s", firstWords(answer), x.verb())
-		c.add(id, since, key, "%v has sent %s to %v %s, and keeps getting `%s`", id, repeated(same), server.node, often, answer).blame(fault)
-		if last.fails() && !c.entered[server.node] {
-			c.entered[server.node] = true
-			if !c.throughRequests(server.node, since, false) {
-				c.serverSymptoms(server.node)
+		tell(key, "%v has sent %s to %v %s, and keeps getting `%s`", id, repeated(same), server.Node, often, answer)
+		if last.fails() && !c.entered[server.Node] {
+			c.entered[server.Node], c.work = true, lastOf(arrivals)
+			if !c.throughRequests(server.Node, since, false) {
+				c.serverSymptoms(server.Node)
 			}
 		}
 	}
@@ -241,7 +279,7 @@ func (c *chain) tellRetries(id sim.NodeID, same []attempt) {
 // repeated names the requests of some attempts, which may differ in their identifiers.
 func repeated(same []attempt) string {
 	last := same[len(same)-1].request
-	if slices.ContainsFunc(same, func(a attempt) bool { return a.request != nil && a.request.text != last.text }) {
+	if slices.ContainsFunc(same, func(a attempt) bool { return a.request != nil && a.request.Text != last.Text }) {
 		return "requests like " + last.quoted()
 	}
 	return last.quoted()
@@ -250,9 +288,9 @@ func repeated(same []attempt) string {
 // whyNoReply completes the sentence about a request without one.
 func (c *chain) whyNoReply(a attempt) string {
 	switch b := c.breach(a.link); {
-	case b != nil && b.unnoticed && c.socket(a.link, a.link.client) != nil:
+	case b != nil && b.unnoticed && c.socket(a.link, a.link.Client) != nil:
 		return ", on a connection that " + b.text
-	case a.link.serverEnd != nil && (a.link.clientEnd == nil || a.link.serverEnd.Seq < a.link.clientEnd.Seq):
+	case a.link.EndArrived != nil && (a.link.ClientClosed == nil || a.link.EndArrived.Seq < a.link.ClientClosed.Seq):
 		return ": the connection ends first"
 	case a.request.reply != nil:
 		return " in time"
@@ -263,44 +301,44 @@ func (c *chain) whyNoReply(a attempt) string {
 // afterVainRequests goes on into the server with the oldest request that it still has.
 func (c *chain) afterVainRequests(same []attempt) {
 	for _, a := range same {
-		if b := c.breach(a.link); b != nil && b.unnoticed && c.socket(a.link, a.link.client) != nil {
+		if b := c.breach(a.link); b != nil && b.unnoticed && c.socket(a.link, a.link.Client) != nil {
 			c.waits[len(c.waits)-1].blame(b.fault)
 			c.told[a.link], c.rooted = true, true
 			return
 		}
-		if a.request.arrived != nil && a.request.reply == nil && c.socket(a.link, a.link.server) != nil {
-			c.intoServer(a.link.server, a.link, a.request.arrived.At)
+		if a.request.Arrived != nil && a.request.reply == nil && c.socket(a.link, a.link.Server) != nil {
+			c.intoServer(a.link.Server, a.link, a.request.Arrived.At, a.sent(), a.request.Arrived)
 			return
 		}
 	}
-	c.intoServer(same[0].link.server, nil, same[0].sent().At)
+	c.intoServer(same[0].link.Server, nil, same[0].sent().At, same[0].sent())
 }
 
 // closedPort goes on into a server that refuses connections.
-func (c *chain) closedPort(server endpoint, since sim.Time) {
-	id, s := server.node, c.state(server.node)
+func (c *chain) closedPort(server endpoint, since sim.Time, syn *sim.Record) {
+	id, s := server.Node, c.state(server.Node)
 	if s == nil || len(s.Threads) == 0 || c.entered[id] {
-		c.intoServer(server, nil, since)
+		c.intoServer(server, nil, since, syn)
 		return
 	}
-	c.entered[id] = true
-	if c.keepsExiting(id) { // and is up by chance
+	c.entered[id], c.work = true, nil
+	if c.keepsExiting(id, by(evidence.Serves, syn)) { // and is up by chance
 		return
 	}
 	boot := c.career(id).boot.At
 	kind, _, _ := strings.Cut(s.Threads[0].Name, " ")
 	subject := fmt.Sprintf("%v has been up since %s, but does not listen there; its main %s", id, phrase.Seconds(boot), kind)
-	c.throughThread(id, &s.Threads[0], subject, boot)
+	c.throughThread(id, &s.Threads[0], subject, boot, by(evidence.Serves, syn))
 }
 
 // firstWords is the beginning of a text for a key.
 func firstWords(text string) string {
 	const most = 4
-	words := strings.Fields(errorStatus.FindString(text))
-	for _, w := range wordsOf(text) {
-		if !w.identifier() && len(words) < most {
-			words = append(words, w.text)
+	terms := strings.Fields(errorStatus.FindString(text))
+	for _, w := range words.Of(text) {
+		if !w.Identifier() && len(terms) < most {
+			terms = append(terms, w.Text)
 		}
 	}
-	return cmp.Or(strings.Join(words, " "), "the same answer")
+	return cmp.Or(strings.Join(terms, " "), "the same answer")
 }

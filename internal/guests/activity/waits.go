@@ -8,8 +8,10 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/guests/guesttrace"
+	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
@@ -24,6 +26,7 @@ type Wait struct {
 	Key    string // Text without times, identifiers, nodes and line numbers
 	Fault  uint64 // the record of the fault that it goes back to, or that came just before it; 0: none
 	Aside  bool   // it only adds to the line before it
+	Proof  *evidence.Proof
 
 	thread *guests.Thread // may be nil
 	holds  bool           // it holds a mutex
@@ -42,6 +45,9 @@ type chain struct {
 	healed  map[uint64]sim.Time // by the record of the fault
 
 	deadlock bool // so no node but its own matters
+
+	subject []words.Word  // of the violation
+	work    []*sim.Record // the invocations, arrivals or exits by which the chain has come to its latest node
 
 	waits   []Wait
 	rooted  bool                // it has reached something that will never come
@@ -85,14 +91,15 @@ func Waits(t *sim.Trace, v sim.Violation) []Wait {
 		return nil
 	}
 	c := newChain(t, final)
+	c.subject = words.Of(v.Subject)
 	for _, id := range v.Nodes {
 		switch {
 		case !v.Stalled:
 			c.fromDeadlock(id)
 		case id.IsClient():
-			c.fromClient(id)
+			c.fromClient(id, by(evidence.Named))
 		default:
-			c.keepsExiting(id)
+			c.keepsExiting(id, by(evidence.Named))
 		}
 	}
 	if v.Stalled && len(c.waits) == 0 && !slices.ContainsFunc(v.Nodes, sim.NodeID.IsClient) {
@@ -193,16 +200,19 @@ func (c *chain) first(thing any) bool {
 // closureNumber changes with edits elsewhere in a function.
 var closureNumber = lazyregexp.New(`\.(func|gowrap)\d+(\.\d+)*`)
 
-// add appends a line, and returns it until the next is added.
+// add appends a line as a hint, and returns it until the next is added.
 func (c *chain) add(node sim.NodeID, since sim.Time, key, format string, args ...any) *Wait {
 	records := c.trace.Records()
 	after, _ := slices.BinarySearchFunc(records, since+1, func(r sim.Record, at sim.Time) int { return cmp.Compare(r.At, at) })
-	c.waits = append(c.waits, Wait{Node: node, Since: since, Record: uint64(max(after, 1)), Text: fmt.Sprintf(format, args...), Key: closureNumber.ReplaceAllString(key, "")})
+	c.waits = append(c.waits, Wait{
+		Node: node, Since: since, Record: uint64(max(after, 1)), Proof: &evidence.Proof{Node: uint32(node)},
+		Text: fmt.Sprintf(format, args...), Key: closureNumber.ReplaceAllString(key, ""),
+	})
 	return &c.waits[len(c.waits)-1]
 }
 
 // fromClient begins with the operations of a client that keep failing, or with its oldest open one.
-func (c *chain) fromClient(id sim.NodeID) {
+func (c *chain) fromClient(id sim.NodeID, how step) {
 	open, failed := c.operationsOf(id)
 	which := "operations"
 	if len(failed) == 0 {
@@ -211,15 +221,16 @@ func (c *chain) fromClient(id sim.NodeID) {
 	s := c.state(id)
 	switch {
 	case s != nil && open != nil && open.At <= c.old:
-		c.fromOperation(open, s)
+		c.fromOperation(open, s, how)
 	case len(failed) > 0 && (s != nil || failed[0].At > c.old):
-		c.fromFailures(failed, which)
+		c.fromFailures(failed, which, how)
 	case s != nil && len(s.Threads) > 0:
 		since := c.career(id).boot.At
 		if operations := c.career(id).operations; len(operations) > 0 {
 			since = operations[len(operations)-1].At
 		}
-		c.throughThread(id, &s.Threads[0], id.String(), since)
+		c.work = nil
+		c.throughThread(id, &s.Threads[0], id.String(), since, how)
 	}
 }
 
@@ -228,7 +239,7 @@ func (c *chain) fromLastClient() {
 	for _, s := range slices.Backward(c.final.Nodes) {
 		if id := sim.NodeID(s.ID); id.IsClient() {
 			if open, failed := c.operationsOf(id); open != nil && open.At <= c.old || len(failed) > 0 {
-				c.fromClient(id)
+				c.fromClient(id, by(evidence.Probe))
 				return
 			}
 		}
@@ -243,9 +254,9 @@ func (c *chain) fromDeadlock(id sim.NodeID) {
 	}
 	c.old, c.deadlock = c.now, true
 	if open, _ := c.operationsOf(id); open != nil {
-		c.fromOperation(open, s)
-	} else if !c.throughMutex(id) {
-		c.throughThread(id, &s.Threads[0], id.String(), c.career(id).boot.At)
+		c.fromOperation(open, s, by(evidence.Named))
+	} else if !c.throughMutex(id, by(evidence.Named)) {
+		c.throughThread(id, &s.Threads[0], id.String(), c.career(id).boot.At, by(evidence.Named))
 	}
 }
 
@@ -303,27 +314,31 @@ func callOf(r *sim.Record) string {
 	return cite(call, longest)
 }
 
-func (c *chain) fromOperation(invoke *sim.Record, s *guests.State) {
+func (c *chain) fromOperation(invoke *sim.Record, s *guests.State, how step) {
+	c.work = []*sim.Record{invoke}
 	subject := fmt.Sprintf("%v's %s, begun at %s,", invoke.Node, callOf(invoke), phrase.Seconds(invoke.At))
 	for i := range s.Threads {
 		if t := &s.Threads[i]; slices.Contains(t.Operations, int(invoke.K)) {
-			c.throughThread(invoke.Node, t, subject, invoke.At)
+			c.throughThread(invoke.Node, t, subject, invoke.At, how)
 			return
 		}
 	}
-	c.add(invoke.Node, invoke.At, "has an operation that does not return", "%s has not returned", subject)
+	c.add(invoke.Node, invoke.At, "has an operation that does not return", "%s has not returned", subject).proves(evidence.OperationOpen, invoke)
+	c.reached(how)
 	c.deadEnd(invoke.Node, invoke.At)
 }
 
-func (c *chain) fromFailures(failed []*sim.Record, which string) {
+func (c *chain) fromFailures(failed []*sim.Record, which string, how step) {
 	const longest = 110
 	last, since := failed[0], failed[len(failed)-1].At
 	_, why := guesttrace.CutError(last.Text)
-	how := fmt.Sprintf("%v's %s failed at %s", last.Node, callOf(last), phrase.Seconds(since))
+	text := fmt.Sprintf("%v's %s failed at %s", last.Node, callOf(last), phrase.Seconds(since))
 	if len(failed) > 1 {
-		how = fmt.Sprintf("%v's last %d %s have failed, since %s; the latest is %s", last.Node, len(failed), which, phrase.Seconds(since), callOf(last))
+		text = fmt.Sprintf("%v's last %d %s have failed, since %s; the latest is %s", last.Node, len(failed), which, phrase.Seconds(since), callOf(last))
 	}
-	c.add(last.Node, since, "has operations that keep failing", "%s: %s", how, Quote(why, longest))
+	c.add(last.Node, since, "has operations that keep failing", "%s: %s", text, words.Quote(why, longest)).proves(evidence.OperationsFailed, failed...)
+	c.reached(how)
+	c.work = c.invocationsOf(failed)
 	if running := c.state(last.Node) != nil; !c.throughRequests(last.Node, since, running) && running {
 		c.deadEnd(last.Node, since)
 	}
@@ -332,18 +347,21 @@ func (c *chain) fromFailures(failed []*sim.Record, which string) {
 // throughRequests goes on from a node that has been held up since an instant to the server that it waits for, and
 // reports whether there is one. With polls, it may also be waiting for an answer to change that is no error.
 func (c *chain) throughRequests(id sim.NodeID, since sim.Time, polls bool) bool {
-	var live *link
+	var best *link
+	most := 0
 	for _, l := range c.openLinks(id) {
-		switch x := l.awaited(); {
-		case x == nil || x.sent.At > c.old || !c.answers(l.server):
-		case c.breach(l) != nil:
-			return c.throughLink(l)
-		case x.sent.At >= since && live == nil:
-			live = l
+		x := l.awaited()
+		if x == nil || x.Sent.At > c.old || !c.answers(l.Server) {
+			continue
+		}
+		broken, linked := c.breach(l) != nil, c.stepTo(attempt{l, x}).link != ""
+		rank := points(4, linked) + points(2, broken) + points(1, x.Sent.At >= since)
+		if rank > most {
+			best, most = l, rank
 		}
 	}
-	if live != nil {
-		return c.throughLink(live)
+	if best != nil {
+		return c.throughLink(best, c.stepTo(attempt{best, best.awaited()}))
 	}
 	return c.throughRetries(id, since, polls)
 }
@@ -353,7 +371,7 @@ func (c *chain) deadEnd(id sim.NodeID, since sim.Time) {
 	if !c.first(id) {
 		return
 	}
-	if c.throughMutex(id) || c.halfOpenSubscription(id) {
+	if c.throughMutex(id, step{}) || c.halfOpenSubscription(id) {
 		return
 	}
 	defer c.asides(len(c.waits))
@@ -372,7 +390,7 @@ func (c *chain) asides(from int) {
 }
 
 // keepsExiting tells of a server whose latest lives have all ended by themselves, and goes on with what it retries.
-func (c *chain) keepsExiting(id sim.NodeID) bool {
+func (c *chain) keepsExiting(id sim.NodeID, how step) bool {
 	ends := c.career(id).ends
 	from := len(ends)
 	for from > 0 && ends[from-1].Kind == sim.KindHalt {
@@ -383,7 +401,10 @@ func (c *chain) keepsExiting(id sim.NodeID) bool {
 		return false
 	}
 	since, why := exits[0].At, exits[len(exits)-1].Text
-	c.add(id, since, "keeps exiting", "%v has exited %d times since %s; the last time, %s", id, len(exits), phrase.Seconds(since), Quote(why, longestQuote)).blame(c.faultBefore(id, since))
+	w := c.add(id, since, "keeps exiting", "%v has exited %d times since %s; the last time, %s", id, len(exits), phrase.Seconds(since), words.Quote(why, longestQuote))
+	w.proves(evidence.KeepsExiting, exits...).blame(c.faultBefore(id, since))
+	c.reached(how)
+	c.work = lastOf(exits)
 	c.entered[id] = true
 	c.retriesInVain(id)
 	return true
@@ -391,9 +412,11 @@ func (c *chain) keepsExiting(id sim.NodeID) bool {
 
 // suspects adds the nodes that are stuck by themselves.
 func (c *chain) suspects() {
+	c.work = nil
+	locked := func(id sim.NodeID) bool { return c.throughMutex(id, step{}) }
 	silent := func(id sim.NodeID) bool { return c.symptoms(id, false) }
 	retries := func(id sim.NodeID) bool { return !c.rooted && c.retriesInVain(id) }
-	for _, find := range []func(sim.NodeID) bool{c.throughMutex, c.lostReply, c.halfOpenSubscription, silent, c.lostThread, retries} {
+	for _, find := range []func(sim.NodeID) bool{locked, c.lostReply, c.halfOpenSubscription, silent, c.lostThread, retries} {
 		for _, s := range c.final.Nodes {
 			if id := sim.NodeID(s.ID); len(c.waits) < mostWaits-1 && !c.told[id] && find(id) {
 				c.told[id] = true
@@ -401,8 +424,8 @@ func (c *chain) suspects() {
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(c.careers)) {
-		if id.IsServer() && !c.told[id] && !c.entered[id] && !c.keepsExiting(id) {
-			c.down(id)
+		if id.IsServer() && !c.told[id] && !c.entered[id] && !c.keepsExiting(id, step{}) {
+			c.down(id, step{})
 		}
 	}
 	defer c.asides(len(c.waits))
@@ -417,8 +440,8 @@ func (c *chain) suspects() {
 func (c *chain) faultBefore(id sim.NodeID, at sim.Time) *sim.Struck {
 	reached := map[sim.NodeID]bool{id: true}
 	for _, l := range c.all {
-		if l.client.node == id {
-			reached[l.server.node] = true
+		if l.Client.Node == id {
+			reached[l.Server.Node] = true
 		}
 	}
 	for i := range slices.Backward(c.trace.Struck) {

@@ -2,6 +2,7 @@ package activity
 
 import (
 	"testing"
+	"time"
 
 	"distsim/internal/guests"
 	"distsim/sim"
@@ -33,15 +34,42 @@ func TestFunctionThatAnotherCallerRunsHasNotEnded(t *testing.T) {
 	want(t, ended(running("q.read", "q.reconnect")), "!no goroutine")
 }
 
-func TestAdvisoryLockIsNoTransaction(t *testing.T) {
-	session := func(first string) string {
-		return waitsAfter(func(*script) {}, func(c *chain) {
-			sent := &sim.Record{}
-			c.tellTransaction(c.all[0], &transfer{text: first, sent: sent}, &transfer{text: "SELECT 1", sent: sent})
+func TestSubscriptionThatIsRenewedInABatchHasNotEnded(t *testing.T) {
+	ended := func(renewal string) string {
+		return waitsAfter(func(s *script) {
+			s.step = s.add(sim.KindBoot, n1, 0, "", "")
+			client, server := s.dial(n1, n2)
+			exchange(client, server, "listen mail", "OK")
+			s.crash(n2)
+			s.deliver(server.control("tcp.Rst"))
+			client, server = s.dial(n1, n2)
+			exchange(client, server, renewal, "OK")
+		}, func(c *chain) {
+			c.old = sim.Never
+			c.endedSubscription(n1)
 		})
 	}
-	want(t, session("BEGIN"), "after `SELECT 1` in an open transaction")
-	want(t, session("SELECT pg_advisory_lock(5)"), "and earlier `SELECT pg_advisory_lock(5)`", "!transaction")
+	want(t, ended("listen jobs"), "n1 sent `listen mail` on a connection that ended with the crash of n2")
+	want(t, ended("listen jobs; listen mail"), "!listen")
+}
+
+func TestMigrationsAreNoPoll(t *testing.T) {
+	stopped := func(gap time.Duration) string {
+		return waitsAfter(func(s *script) {
+			s.step = s.add(sim.KindBoot, n1, 0, "", "")
+			s.invoke("start()")
+			client, server := s.dial(n1, n2)
+			for range 5 {
+				s.wait(n1, gap)
+				exchange(client, server, "BEGIN", "OK")
+			}
+		}, func(c *chain) {
+			c.now, c.old = sim.Time(time.Minute), sim.Time(50*time.Second)
+			c.silence(n1, c.seriesOf(n1), false)
+		})
+	}
+	want(t, stopped(time.Second), "n1 has not sent `BEGIN` to n2 since 5.0")
+	want(t, stopped(30*time.Millisecond), "!BEGIN")
 }
 
 func TestThreadThatAnErrorHasEnded(t *testing.T) {
@@ -78,7 +106,7 @@ func TestOperationsOfOneKindThatKeepFailing(t *testing.T) {
 }
 
 func TestRequestsThatDifferAreNotCalledTheSame(t *testing.T) {
-	first, second := attempt{request: &transfer{text: "GET /1"}}, attempt{request: &transfer{text: "GET /2"}}
+	first, second := attempt{request: &transfer{Message: &Message{Text: "GET /1"}}}, attempt{request: &transfer{Message: &Message{Text: "GET /2"}}}
 	want(t, repeated([]attempt{first, second}), "requests like `GET /2`")
 	want(t, repeated([]attempt{second, second}), "`GET /2`", "!like")
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"distsim/internal/evidence"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
@@ -51,7 +52,7 @@ func (s *series) last() attempt { return s.attempts[len(s.attempts)-1] }
 
 // telling leaves out heartbeats, and the handshakes that have succeeded.
 func telling(a attempt) bool {
-	if x := a.request; x != nil && (!x.housekeeping || x.pings()) {
+	if x := a.request; x != nil && (!x.Housekeeping || x.pings()) {
 		return !x.pings()
 	}
 	return a.fails()
@@ -75,10 +76,11 @@ func (c *chain) goesOn(s *series) bool {
 
 // listens reports whether an attempt is a request that a live server may still answer, such as a blocking read of a queue.
 func (c *chain) listens(a attempt) bool {
-	return a.request != nil && !a.request.answered() && c.socket(a.link, a.link.client) != nil && c.breach(a.link) == nil
+	waits := a.request != nil && a.request.awaits && !a.request.answered()
+	return waits && c.socket(a.link, a.link.Client) != nil && c.breach(a.link) == nil
 }
 
-func (c *chain) servesRequests(id sim.NodeID) bool { return c.inbound[id] != nil }
+func (c *chain) servesRequests(id sim.NodeID) bool { return len(c.inbound[id]) > 0 }
 
 // stopped picks the series that a node has most clearly given up: one of polls whose last was cut off, or one that was
 // periodic until a fault. It returns nil if there is none. Other requests also end when there is no more work.
@@ -87,15 +89,15 @@ func (c *chain) stopped(id sim.NodeID, all []*series) (best *series) {
 	for _, s := range all {
 		last := s.last()
 		x, at := last.request, last.sent().At
-		if x == nil || x.housekeeping || x.serving || at > c.old || c.now-at < 3*longestGap(s.attempts) || c.listens(last) {
+		if x == nil || x.Housekeeping || x.serving || at > c.old || c.now-at < 3*longestGap(s.attempts) || c.listens(last) {
 			continue
 		}
 		score := 0
 		every := period(s.attempts)
-		if !x.answered() && c.answers(s.server) && (quiet || every > 0 || c.blocks(s)) {
+		if x.awaits && !x.answered() && c.answers(s.server) && (quiet || every > 0 || c.blocks(s)) {
 			score += 2
 		}
-		if every > 0 && (quiet || c.faultBetween(id, at-2*every, at+2*every)) {
+		if every > 0 && (quiet && !c.endedWithStartup(s) || c.faultBetween(id, at-2*every, at+2*every)) {
 			score++
 		}
 		better := score > most || score == most && score > 0 && len(s.attempts) > len(best.attempts)
@@ -104,6 +106,19 @@ func (c *chain) stopped(id sim.NodeID, all []*series) (best *series) {
 		}
 	}
 	return best
+}
+
+// endedWithStartup reports whether a series was over before any operation or fault, or soon after it began in its life:
+//
+//	0.659s  n1 sends BEGIN, for a migration
+//	0.679s  n1 sends BEGIN, for the next
+//	0.699s  n1 sends BEGIN, for the last
+func (c *chain) endedWithStartup(s *series) bool {
+	const brief = sim.Time(2 * time.Second)
+	last := s.last().sent()
+	first := s.attempts[slices.IndexFunc(s.attempts, func(a attempt) bool { return a.sent().Inc == last.Inc })].sent()
+	begun := slices.ContainsFunc(c.trace.Records()[:last.Seq], func(r sim.Record) bool { return r.Kind == sim.KindInvoke || r.Kind == sim.KindFault })
+	return !begun || last.At-first.At < brief
 }
 
 // faultBetween reports whether a fault that may have reached a node was in force at some time between two instants.
@@ -117,11 +132,11 @@ func (c *chain) blocks(s *series) bool {
 	const long = sim.Time(100 * time.Millisecond)
 	return slices.ContainsFunc(s.attempts, func(a attempt) bool {
 		x := a.request
-		if x.arrived != nil && x.reply != nil {
-			return x.reply.sent.At-x.arrived.At > long
+		if x.Arrived != nil && x.reply != nil {
+			return x.reply.Sent.At-x.Arrived.At > long
 		}
 		b := c.breach(a.link)
-		return x.arrived != nil && b != nil && b.at-x.arrived.At > long
+		return x.Arrived != nil && b != nil && b.at-x.Arrived.At > long
 	})
 }
 
@@ -139,7 +154,7 @@ func period(attempts []attempt) sim.Time {
 			continue
 		}
 		tolerance := first / 100
-		if a.request.text == b.request.text && a.request.reply.text == b.request.reply.text { // an idle poll, which may have jitter
+		if a.request.Text == b.request.Text && a.request.Answer == b.request.Answer { // an idle poll, which may have jitter
 			tolerance = max(first, second) / 2
 		}
 		if max(first-second, second-first) < tolerance {
@@ -152,7 +167,7 @@ func period(attempts []attempt) sim.Time {
 func (c *chain) tellStopped(id sim.NodeID, s *series) *sim.Struck {
 	last := s.last()
 	x, at := last.request, last.sent().At
-	text := fmt.Sprintf("%v has not sent %s to %v since %s", id, x.quoted(), s.server.node, phrase.Seconds(at))
+	text := fmt.Sprintf("%v has not sent %s to %v since %s", id, x.quoted(), s.server.Node, phrase.Seconds(at))
 	if every := period(s.attempts); every > 0 {
 		text += fmt.Sprintf(", as it did about every %s", phrase.Seconds(every))
 	} else if n := len(s.attempts); n > 1 {
@@ -164,7 +179,7 @@ func (c *chain) tellStopped(id sim.NodeID, s *series) *sim.Struck {
 	} else if next := c.faultBefore(id, at+2*longestGap(s.attempts)); next != nil {
 		fault = next
 	}
-	c.add(id, at, "no longer sends "+x.verb(), "%s", text).blame(fault)
+	c.add(id, at, "no longer sends "+x.verb(), "%s", text).proves(evidence.NotSentAgain, x.Sent).blame(fault)
 	return fault
 }
 
@@ -177,10 +192,10 @@ func (c *chain) tellRest(id sim.NodeID, all []*series) {
 	}
 	if other := latest(slices.DeleteFunc(slices.Clone(all), c.goesOn), telling); len(going) == 1 && other.link != nil {
 		since := other.sent().At
-		c.add(id, since, "sends only "+a.request.verb(), "%v is alive, but since %s it has sent only %s", id, phrase.Seconds(since), a.request.quoted())
+		c.add(id, since, "sends only "+a.request.verb(), "%v is alive, but since %s it has sent only %s", id, phrase.Seconds(since), a.request.quoted()).proves(evidence.StillSends, a.sent())
 		return
 	}
-	c.add(id, a.sent().At, "still sends other requests", "%v still sends other requests, such as %s at %s", id, a.request.quoted(), phrase.Seconds(a.sent().At))
+	c.add(id, a.sent().At, "still sends other requests", "%v still sends other requests, such as %s at %s", id, a.request.quoted(), phrase.Seconds(a.sent().At)).proves(evidence.StillSends, a.sent())
 }
 
 // tellLast tells the last request of a silent node, its last vain attempt to connect, and whether it has a connection.
@@ -189,8 +204,8 @@ func (c *chain) tellLast(id sim.NodeID, all []*series) (fault *sim.Struck) {
 	last, text := latest(all, telling), ""
 	if request.link != nil {
 		text, fault = c.fate(id, request)
-		text = fmt.Sprintf("%v sent its last request at %s, %s to %v: it %s", id, phrase.Seconds(request.sent().At), request.request.quoted(), request.link.server.node, text)
-		c.add(id, request.sent().At, "has gone silent after "+request.request.verb(), "%s", text).blame(fault)
+		text = fmt.Sprintf("%v sent its last request at %s, %s to %v: it %s", id, phrase.Seconds(request.sent().At), request.request.quoted(), request.link.Server.Node, text)
+		c.add(id, request.sent().At, "has gone silent after "+request.request.verb(), "%s", text).proves(evidence.LastRequest, request.sent()).blame(fault)
 	}
 	if last.request == nil {
 		text, fault = c.fate(id, last)
@@ -198,7 +213,7 @@ func (c *chain) tellLast(id sim.NodeID, all []*series) (fault *sim.Struck) {
 			text += fmt.Sprintf(", like its %d attempts since %s", len(same)-1, phrase.Seconds(same[0].sent().At))
 			fault = c.faultBefore(id, same[0].sent().At)
 		}
-		c.add(id, last.sent().At, "has stopped connecting", "%v last tried to connect to %v at %s, and %s", id, last.link.server.node, phrase.Seconds(last.sent().At), text).blame(fault)
+		c.add(id, last.sent().At, "has stopped connecting", "%v last tried to connect to %v at %s, and %s", id, last.link.Server.Node, phrase.Seconds(last.sent().At), text).proves(evidence.LastRequest, last.sent()).blame(fault)
 	}
 	w, ping := &c.waits[len(c.waits)-1], latest(all, func(attempt) bool { return true })
 	switch s := c.state(id); {
@@ -229,14 +244,18 @@ func (c *chain) fate(id sim.NodeID, a attempt) (text string, fault *sim.Struck) 
 		return "was refused", fault
 	case a.request == nil:
 		return "got no answer", fault
+	case outcome == unknown && a.request.Arrived != nil:
+		text = "arrived"
+	case outcome == unknown:
+		text = "did not arrive"
 	case outcome != unanswered:
-		text = "got `" + cite(a.request.reply.plain(), longestReply) + "`"
-	case l.clientEnd != nil && (b == nil || l.clientEnd.At < b.at):
-		return fmt.Sprintf("got no reply before %v closed the connection at %s", id, phrase.Seconds(l.clientEnd.At)), c.faultBefore(id, l.clientEnd.At)
+		text = "got `" + cite(a.request.Answer, longestReply) + "`"
+	case l.ClientClosed != nil && (b == nil || l.ClientClosed.At < b.at):
+		return fmt.Sprintf("got no reply before %v closed the connection at %s", id, phrase.Seconds(l.ClientClosed.At)), c.faultBefore(id, l.ClientClosed.At)
 	default:
 		text = "got no reply"
 	}
-	if b != nil && (l.clientEnd == nil || l.clientEnd.At >= b.at) {
+	if b != nil && (l.ClientClosed == nil || l.ClientClosed.At >= b.at) {
 		return text + ", on a connection that " + b.text, b.fault
 	}
 	return text, fault
@@ -245,15 +264,15 @@ func (c *chain) fate(id sim.NodeID, a attempt) (text string, fault *sim.Struck) 
 // unreadData tells of a reply that has long been waiting for a node, with no thread that would read it. It returns the fault before that.
 func (c *chain) unreadData(id sim.NodeID) *sim.Struck {
 	for _, l := range c.openLinks(id) {
-		k := c.socket(l, l.client)
+		k := c.socket(l, l.Client)
 		if k.Unread == 0 || k.Reader != 0 || len(l.requests) == 0 || c.deadlock {
 			continue
 		}
-		if x := l.requests[len(l.requests)-1]; x.answered() && !x.serving && x.reply.arrived.At <= c.old {
-			at := x.reply.arrived.At
+		if x := l.requests[len(l.requests)-1]; x.answered() && !x.serving && x.reply.Arrived.At <= c.old {
+			at := x.reply.Arrived.At
 			fault := c.faultBefore(id, at)
 			c.add(id, at, "does not read the reply to "+x.verb(), "%v has not read the reply to %s, which arrived at %s; no thread waits for that connection",
-				id, x.quoted(), phrase.Seconds(at)).blame(fault)
+				id, x.quoted(), phrase.Seconds(at)).proves(evidence.Unread, x.Sent, x.reply.Arrived).blame(fault)
 			return fault
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/lazyregexp"
 	"distsim/sim"
@@ -14,13 +15,14 @@ import (
 
 // throughThread tells what a thread waits for, and goes on from there. subject begins the sentence, and since is the
 // earliest instant at which the wait may have begun.
-func (c *chain) throughThread(id sim.NodeID, t *guests.Thread, subject string, since sim.Time) {
+func (c *chain) throughThread(id sim.NodeID, t *guests.Thread, subject string, since sim.Time, how step) {
 	s, holds := c.state(id), false
 	for c.first(t) {
 		since = cmp.Or(sim.Time(t.Since), since)
 		text, key := c.waitOf(s, t)
 		w := c.add(id, since, key+inFunction(t), "%s %s%s%s", subject, text, place(t), c.timeout(s, t))
-		w.thread, w.holds = t, holds
+		w.showing(t).holds = holds
+		c.reached(how)
 		if t.Holder == 0 {
 			c.beyondThread(id, t, since, holds)
 			return
@@ -31,8 +33,20 @@ func (c *chain) throughThread(id sim.NodeID, t *guests.Thread, subject string, s
 			return
 		}
 		subject = fmt.Sprintf("%s of %v %s, and", holder.Name, id, locked(t))
-		t, holds = holder, true
+		t, holds, how, c.work = holder, true, by(evidence.Holds), nil
 	}
+}
+
+// about makes a line one about a thread.
+func (w *Wait) about(t *guests.Thread) *Wait {
+	w.Proof.Thread = t.ID
+	return w.proves(evidence.ThreadWaits)
+}
+
+// showing is about, with the stack of the thread below the chain.
+func (w *Wait) showing(t *guests.Thread) *Wait {
+	w.thread = t
+	return w.about(t)
 }
 
 // locked is what the holder of the mutex that a thread waits for has done.
@@ -55,11 +69,13 @@ func (c *chain) lastHolder(s *guests.State, t *guests.Thread, since sim.Time) {
 		c.add(id, since, key+" and ended", "goroutine %d of %v %s, and has ended without unlocking it", t.Holder, id, locked(t)).blame(c.faultBefore(id, since))
 		c.rooted = true
 	}
+	c.waits[len(c.waits)-1].proves(evidence.HoldsMutex).Proof.Thread = t.Holder
+	c.reached(by(evidence.Holds))
 }
 
 // beyondThread goes on from a thread that waits for something other than a mutex.
 func (c *chain) beyondThread(id sim.NodeID, t *guests.Thread, since sim.Time, holds bool) {
-	if l := c.blockedOn(id, t); l != nil && (l.latest == nil || l.latest.sent.At <= c.old) && c.throughLink(l) {
+	if l := c.blockedOn(id, t); l != nil && l.idleSince() <= c.old && c.throughLink(l, by(evidence.Blocks, l.Opened)) {
 		return
 	}
 	from := since
@@ -100,7 +116,7 @@ func (c *chain) relatives(id sim.NodeID, t *guests.Thread) {
 			if related && len(x.Frames) > 0 && len(places) < most && !slices.Contains(places, x.Frames[0]) && c.first(x) {
 				places = append(places, x.Frames[0])
 				text, key := c.waitOf(s, x)
-				c.add(id, c.waits[len(c.waits)-1].Since, key+inFunction(x), "meanwhile %s of %v %s%s", x.Name, id, text, place(x)).thread = x
+				c.add(id, c.waits[len(c.waits)-1].Since, key+inFunction(x), "meanwhile %s of %v %s%s", x.Name, id, text, place(x)).showing(x)
 			}
 		}
 	}
@@ -109,7 +125,7 @@ func (c *chain) relatives(id sim.NodeID, t *guests.Thread) {
 // blockedOn is the one link of its node on which a thread waits, or nil.
 func (c *chain) blockedOn(id sim.NodeID, t *guests.Thread) (only *link) {
 	for _, l := range c.openLinks(id) {
-		if k := c.socket(l, l.client); k.Reader == t.ID || k.Writer == t.ID {
+		if k := c.socket(l, l.Client); k.Reader == t.ID || k.Writer == t.ID {
 			if only != nil || eventLoop(t) {
 				return nil
 			}
@@ -225,7 +241,7 @@ func (c *chain) handler(s *guests.State, l *link) *guests.Thread {
 	if l == nil {
 		return nil
 	}
-	k := c.socket(l, l.server)
+	k := c.socket(l, l.Server)
 	if k == nil {
 		return nil
 	}
@@ -245,7 +261,7 @@ func (c *chain) handler(s *guests.State, l *link) *guests.Thread {
 }
 
 // throughMutex goes on from the thread of a node that has waited longest for a mutex, and reports whether there is one.
-func (c *chain) throughMutex(id sim.NodeID) bool {
+func (c *chain) throughMutex(id sim.NodeID, how step) bool {
 	s := c.state(id)
 	if s == nil {
 		return false
@@ -258,7 +274,7 @@ func (c *chain) throughMutex(id sim.NodeID) bool {
 		}
 	}
 	if longest != nil {
-		c.throughThread(id, longest, fmt.Sprintf("%s of %v", longest.Name, id), 0)
+		c.throughThread(id, longest, fmt.Sprintf("%s of %v", longest.Name, id), 0, how)
 	}
 	return longest != nil
 }
@@ -313,7 +329,7 @@ func (c *chain) changedThreads(id sim.NodeID, f *sim.Struck) {
 		}
 		c.told[t], places = true, append(places, t.Frames[0])
 		text, key := c.waitOf(s, t)
-		c.add(id, c.began(f), key+inFunction(t), "%s of %v %s%s; none did so as the fault at %s began", t.Name, id, text, place(t), phrase.Seconds(c.began(f))).thread = t
+		c.add(id, c.began(f), key+inFunction(t), "%s of %v %s%s; none did so as the fault at %s began", t.Name, id, text, place(t), phrase.Seconds(c.began(f))).showing(t)
 	}
 }
 
@@ -334,7 +350,7 @@ func (c *chain) endedThreads(s, before *guests.State, f *sim.Struck) {
 	}
 	if id := sim.NodeID(s.ID); len(gone) > 0 {
 		c.add(id, c.began(f), "no longer runs "+gone[0], "no goroutine of %v runs %s any more, as one did when the fault at %s began",
-			id, strings.Join(gone, " or "), phrase.Seconds(c.began(f))).blame(f)
+			id, strings.Join(gone, " or "), phrase.Seconds(c.began(f))).proves(evidence.FunctionEnded, c.trace.At(f.Fault)).blame(f)
 	}
 }
 
@@ -350,6 +366,6 @@ func (c *chain) mainThread(s *guests.State, after sim.Time) {
 		if t.Due != 0 {
 			limit = ", until " + phrase.Seconds(t.Due)
 		}
-		c.add(id, since, key+inFunction(t), "the main thread of %v %s%s%s", id, text, place(t), limit).thread = t
+		c.add(id, since, key+inFunction(t), "the main thread of %v %s%s%s", id, text, place(t), limit).showing(t)
 	}
 }

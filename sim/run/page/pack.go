@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"distsim/checker/story"
+	"distsim/internal/guests/conns"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/nodenames"
 	"distsim/sim"
@@ -42,6 +43,9 @@ type document struct {
 
 	// Answers has, by the record that ends an operation of a guest, the node that answered it; 0: unknown.
 	Answers map[uint64]int `json:"answers,omitempty"`
+
+	Parts [][2]uint64 `json:"parts,omitempty"` // a later segment or transmission of a guest's message, and its first
+	Pairs [][2]uint64 `json:"pairs,omitempty"` // the first of a request, and that of a reply to it
 }
 
 // belief is story.Belief in few bytes: node, record, role, leader, flags and lock. Flags: 1
@@ -83,6 +87,7 @@ func pack(r *Run) ([]byte, error) {
 	doc.anomalies(r)
 	doc.names(t)
 	doc.answers(t, index)
+	doc.pairs(t)
 	doc.scenes(story.New(t, r.Result.Servers, r.Result.Clients), t, index, byName)
 	doc.nameNodes(names)
 	c := columnsOf(t, index, names)
@@ -92,6 +97,27 @@ func pack(r *Run) ([]byte, error) {
 		return nil, err
 	}
 	return deflate(head, c.at, c.form, c.cause, c.text, c.changes, []byte(c.strings.all.String()))
+}
+
+// pairs fills in which packets are one message, and which messages answer which.
+func (d *document) pairs(t *sim.Trace) {
+	if len(t.Packets) == 0 {
+		return
+	}
+	traffic := conns.Of(t, t.Len)
+	for _, p := range t.Packets {
+		if m := traffic.MessageOf(p.Record); m != nil && m.Sent.Seq != p.Record {
+			d.Parts = append(d.Parts, [2]uint64{p.Record, m.Sent.Seq})
+		}
+	}
+	for _, m := range traffic.Messages {
+		for _, x := range m.Exchanges {
+			if !m.ToServer && !x.Housekeeping {
+				d.Pairs = append(d.Pairs, [2]uint64{x.Asked.Sent.Seq, m.Sent.Seq})
+			}
+		}
+	}
+	d.Pairs = slices.Compact(d.Pairs)
 }
 
 // nameNodes puts names into the descriptions of faults.

@@ -13,9 +13,11 @@ import (
 	"distsim/faults/planfile"
 	"distsim/internal/analysis"
 	"distsim/internal/cause"
+	"distsim/internal/evidence/evidencetest"
 	"distsim/internal/hunt"
 	"distsim/internal/testlevel"
 	"distsim/scenarios/engine"
+	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/causes"
 	"distsim/sim/run/reduce"
@@ -133,7 +135,7 @@ func setFlag(t *testing.T, name string, value int) {
 	}
 }
 
-// Each bug is found. Its plan replays, shrinks to the same cause, and passes without the bug.
+// Each bug is found. Its counterexample is true. Its plan replays, shrinks to the same cause, and passes without the bug.
 func TestSweepBugsAreFound(t *testing.T) {
 	for _, s := range testlevel.Cases(t, 1, corpus(t)) {
 		for _, b := range testlevel.Cases(t, 1, s.Bugs) {
@@ -141,6 +143,7 @@ func TestSweepBugsAreFound(t *testing.T) {
 				buggy, correct := s.open(t, b.Name), s.open(t)
 				for _, failed := range find(t, buggy, b.Cause, testlevel.Pick(t, 1, 1, max(s.seeds(5), 1))) {
 					replays(t, buggy, failed)
+					tellsTheTruth(t, buggy, failed.Plan)
 					shrinks(t, buggy, correct, failed, b.Cause)
 				}
 			})
@@ -241,6 +244,26 @@ func replays(t *testing.T, test hunt.Test, failed *run.Result) {
 	plan.Expect.Causes[0] += " of another sort"
 	if differences, _ := cause.Differences(again, plan.Expect); len(differences) == 0 {
 		t.Errorf("seed %d: a replay takes %q for %q", plan.Seed, causesOf(again), plan.Expect.Causes)
+	}
+}
+
+// tellsTheTruth requires the trace of a plan to bear out the sentences of its counterexamples.
+func tellsTheTruth(t *testing.T, test hunt.Test, plan faults.Plan) {
+	t.Helper()
+	r, err := test.Run(plan, run.Options{Records: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, s := range r.Stories() {
+		var nodes []sim.NodeID
+		for _, f := range r.Findings {
+			if f.Property == s.Property {
+				nodes = append(nodes, f.Nodes...)
+			}
+		}
+		for _, untrue := range evidencetest.Check(r.Trace, s, nodes) {
+			t.Errorf("seed %d: %s", plan.Seed, untrue)
+		}
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"distsim/internal/guests/activity"
+	"distsim/internal/guests/words"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
@@ -126,9 +127,9 @@ func (e tracedEvent) reason() string {
 	case e.repeated:
 		return "it repeats the " + what + " at " + phrase.Seconds(e.earlier.At)
 	case e.after != "":
-		return "it follows “" + activity.Quote(e.earlier.Content, longest, e.Identifiers()...) + "”"
+		return "it follows “" + words.Quote(e.earlier.Content, longest, e.Identifiers()...) + "”"
 	case e.IsMessage() && e.Message.Reply != nil:
-		return "it gets the reply " + activity.Quote(e.Message.Answer(), longest)
+		return "it gets the reply " + words.Quote(e.Message.Answer, longest)
 	case e.IsMessage() && e.Message.Unanswered():
 		return "it gets no reply"
 	}

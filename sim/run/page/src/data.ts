@@ -46,6 +46,7 @@ export interface Story {
 export interface Wait {
   since_ns: number;
   text: string;
+  hint?: boolean;
 }
 
 // Drawing has the operations of a verdict, as anomaly.go writes them.
@@ -105,6 +106,8 @@ export interface Doc {
   why?: string;
   whole?: string;
   answers?: Record<number, number>; // of guests: by the record that ends an operation, the node that answered it
+  parts?: [number, number][]; // a later segment or transmission of a guest's message, and its first
+  pairs?: [number, number][]; // the first of a request, and that of a reply to it
   verdict?: string; // only of a page without a run
   drawings?: Record<string, Drawing>; // by property
   holds: string[];

@@ -2,7 +2,7 @@
 // is counted.
 
 import { counted, h } from "./dom";
-import { exchanges, packetOf } from "./packets";
+import { packetOf } from "./packets";
 import { type Run } from "./run";
 import { type View } from "./view";
 
@@ -140,11 +140,11 @@ function about(run: Run, identifier: string): Set<number> {
   const literal = identifier.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
   const whole = new RegExp(`(?<![\\p{L}\\d_]|\\d[.#])${literal}(?![\\p{L}\\d_]|[.#-]\\d)`, "u");
   const { kind, cause, node } = run.col;
-  const [{ first, replies }, arrivals] = [exchanges(run), [run.kind("deliver"), run.kind("miss")]];
+  const [first, arrivals] = [new Map(run.doc.parts), [run.kind("deliver"), run.kind("miss")]];
   const group = (i: number) => first.get(arrivals.includes(kind[i] as number) ? (cause[i] as number) : i) ?? i;
   const records = [...kind.keys()];
   const found = new Set(records.filter((i) => whole.test(packetOf(run, i)?.text ?? run.said(i))).map(group));
-  for (const message of [...replies].filter((pair) => pair.some((m) => found.has(m))).flat()) found.add(message);
+  for (const message of (run.doc.pairs ?? []).filter((pair) => pair.some((m) => found.has(m))).flat()) found.add(message);
   const own = records.filter((i) => found.has(group(i)));
   const nodes = new Set(own.map((i) => node[i]));
   const between = records.slice(own[0] ?? 0, own.at(-1) ?? 0);

@@ -14,10 +14,11 @@ export function waitsOf(view: View): HTMLElement {
   };
   const item = (wait: Wait) => h("li", {}, h("button", { type: "button", onclick: () => open(wait) },
     ...wait.text.split("`").map((part, i) => (i % 2 === 1 ? h("code", {}, part) : part))));
-  const fill = () => {
-    const waits = view.story?.waits ?? [];
-    place.replaceChildren(...(waits.length > 0 ? [h("section", { class: "waits" }, h("h2", {}, "Who waits for whom"), h("ol", {}, ...waits.map(item)))] : []));
+  const section = (heading: string, hints: boolean) => {
+    const waits = (view.story?.waits ?? []).filter((wait) => Boolean(wait.hint) === hints);
+    return waits.length > 0 ? [h("section", { class: "waits" }, h("h2", {}, heading), h(hints ? "ul" : "ol", {}, ...waits.map(item)))] : [];
   };
+  const fill = () => place.replaceChildren(...section("Who waits for whom", false), ...section("Hints, which the trace does not link to the violation", true));
   view.listen((change) => change === "story" && fill());
   fill();
   return place;

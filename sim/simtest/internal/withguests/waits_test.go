@@ -7,12 +7,14 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"distsim/checker/story"
 	"distsim/faults"
+	"distsim/internal/evidence/evidencetest"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/run"
@@ -59,15 +61,25 @@ func stuckRun(t *testing.T, s *run.System, property string, list ...faults.Entry
 	if len(r.Findings) == 0 || r.Findings[0].Property != property {
 		t.Fatalf("got the findings %v, want %s", r.Findings, property)
 	}
+	for _, untrue := range evidencetest.Check(r.Trace, r.Stories()[0], r.Findings[0].Nodes) {
+		t.Error(untrue)
+	}
 	return r
 }
 
-// checkChain wants one wait for each pattern, in which … is any text.
+const hints = "(hints)"
+
+// checkChain wants one wait for each pattern, in which … is any text. From the pattern hints on, they must be hints.
 func checkChain(t *testing.T, waits []story.Wait, want ...string) {
 	t.Helper()
+	onPath := len(want)
+	if i := slices.Index(want, hints); i >= 0 {
+		onPath, want = i, slices.Concat(want[:i], want[i+1:])
+	}
 	ok := len(waits) == len(want)
 	for i := 0; ok && i < len(want); i++ {
 		ok = regexp.MustCompile("^" + strings.ReplaceAll(regexp.QuoteMeta(want[i]), "…", ".*") + "$").MatchString(waits[i].Text)
+		ok = ok && waits[i].Hint == (i >= onPath)
 		if key := waits[i].Key; regexp.MustCompile(`\b[nc]\d|\d\.\d|:\d`).MatchString(key) || key == "" {
 			t.Errorf("the key %q is empty, or has a node, a time or a line", key)
 		}
@@ -100,7 +112,7 @@ func TestWaitsOfAWorker(t *testing.T) {
 			reads,
 			"n2 has waited since 4.0… for the reply to `POP jobs`, on a connection that n1 lost in its crash at 4.500s; set a timeout or keep-alive"}},
 		{"dropped reply", "patient", dropped, []string{
-			reads, "n2 has waited since 4.0… for the reply to `POP jobs`, on a connection that a fault dropped at 5.0…; set a timeout or keep-alive"}},
+			reads, "n2 has waited since 4.0… for the reply to `POP jobs`, on a connection that a fault dropped at 5.0…; set a timeout"}},
 		{"timeout", "careful", brokerLosesPower, nil},
 		{"closed connection", "patient", brokerIsKilled, nil},
 		{"blocking read", "blocking", brokerIsKilled, nil},
@@ -122,7 +134,7 @@ func TestWaitsOfAWorker(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := stuckRun(t, stuckSystem(nil, broker.Node(""), consumer.Node(c.worker)), "audit", c.fault).Stories()[0]
-			checkChain(t, s.Waits, append([]string{auditFails}, c.want...)...)
+			checkChain(t, s.Waits, append([]string{auditFails, hints}, c.want...)...)
 			if c.want != nil && c.fault.Fault.Kind() == "crash" {
 				check(t, textOf(s), "4.500s  n1 crashes")
 			}
@@ -155,11 +167,11 @@ func TestWaitsGoThroughServers(t *testing.T) {
 			"goroutine … of n2 locked that mutex in withguests.… (waitprograms_test.go:…), and has ended without unlocking it"}},
 		{"timer", "clients-finish", "2s", "", "naps", nil, []string{timesOut, noReply, "n2 sleeps… in withguests.…"}},
 		{"error", "clients-finish", "2s", "", "refuses", nil, []string{"c1's last … operations have failed, …: 503 Service Unavailable",
-			"c1 has sent `GET /order` to n2 … times since 1.0…, and keeps getting `503 Service Unavailable try later…`",
+			"c1 has sent `GET /order` to n2 … times since 1.0…, and keeps getting `503 Service Unavailable try later…`", hints,
 			"n2 keeps logging, … times since 1.0…: error: the cache is cold"}},
 		{"closed port", "clients-finish", "2s", "shy", "", nil, []string{"c1's last … refused",
 			"c1 has tried to connect to port 80 of n2 … times since …, and is refused",
-			"n2 has been up since 0.000s, but does not listen there; its main goroutine sleeps… in withguests.dialBroker …",
+			"n2 has been up since 0.000s, but does not listen there; its main goroutine sleeps… in withguests.dialBroker …", hints,
 			"n2 has tried to connect to port 7000 of n1 … times since 0.000s, and is refused",
 			"n1 has been up since 0.000s, but does not listen there; its main goroutine sleeps…; no timer is due before 360000.000s"}},
 	} {
@@ -180,14 +192,14 @@ func TestWaitsNameTheAnswerThatDoesNotChange(t *testing.T) {
 
 func TestWaitsNameAnIdleTransaction(t *testing.T) {
 	r := stuckRun(t, stuckSystem(shopper.Node("0s"), broker.Node(""), front.Node("BEGIN"), consumer.Node("owner")), "operations-return", crashOf(3, sim.LoseAll))
-	checkChain(t, r.Stories()[0].Waits, "c1's order…", "c1 has waited …", "n2 waits to read from n1 …", "n2 has waited … `BEGIN`, which n1 has read but not answered",
+	checkChain(t, r.Stories()[0].Waits, "c1's order…", "c1 has waited …", "n2 waits to read from n1 …", "n2 has waited … `BEGIN`, which n1 has read but not answered", hints,
 		"n1 has a session of n3 that may hold locks: it has been idle since 0.0…, after `BEGIN`; n3 lost that connection in its crash at 4.500s")
 }
 
 func TestWaitsNameWhatCloseWaitsFor(t *testing.T) {
 	r := stuckRun(t, stuckSystem(closer.Node(), broker.Node("")), "operations-return")
 	waits := r.Stories()[0].Waits
-	checkChain(t, waits, "c1's close, begun at 0.000s, waits for a WaitGroup in …", "meanwhile goroutine … of c1 waits for room in a channel in withguests.deliver …")
+	checkChain(t, waits, "c1's close, begun at 0.000s, waits for a WaitGroup in …", hints, "meanwhile goroutine … of c1 waits for room in a channel in withguests.deliver …")
 	if len(waits) == 2 && (waits[0].Aside || !waits[1].Aside) {
 		t.Errorf("got %+v, want the first as the root", waits)
 	}
@@ -219,7 +231,7 @@ func TestWaitsOfANativeWorker(t *testing.T) {
 	}
 	worker := guest.Native(t, exe)
 	r := stuckRun(t, stuckSystem(nil, broker.Node(""), worker.Node()), "audit", brokerLosesPower)
-	checkChain(t, r.Stories()[0].Waits, auditFails,
+	checkChain(t, r.Stories()[0].Waits, auditFails, hints,
 		"thread 101 (worker) of n2 has waited since … for a mutex in report (worker)",
 		"thread 100 (worker) of n2 holds that mutex, and waits to read from n1 in take_job (worker), called by main",
 		"n2 has waited since 4.… for the reply to `POP jobs`, on a connection that n1 lost in its crash at 4.500s; set a timeout or keep-alive")
@@ -231,7 +243,7 @@ func TestWaitsOfANativeWorker(t *testing.T) {
 	early := brokerLosesPower
 	early.At = sim.Time(500 * time.Millisecond)
 	r = stuckRun(t, stuckSystem(nil, broker.Node(""), worker.Node("late")), "audit", early)
-	checkChain(t, r.Stories()[0].Waits, auditFails, "n2 has waited since 0.… for the reply to `POP jobs`, on a connection that n1 lost …",
+	checkChain(t, r.Stories()[0].Waits, auditFails, hints, "n2 has waited since 0.… for the reply to `POP jobs`, on a connection that n1 lost …",
 		"thread 100 (worker) of n2 has been blocked on that connection since 10.…, in read without a timeout")
 }
 
@@ -246,7 +258,7 @@ func TestWaitsAreInExplanationsAndPages(t *testing.T) {
 	}
 	var text strings.Builder
 	why.WriteText(&text, 0)
-	check(t, text.String(), "(audit)\n\nWho waits for whom:\n", line, "n1 crashes")
+	check(t, text.String(), "(audit)\n\nWho waits for whom:\n", "\nHints, which the trace does not link to the violation:\n", line, "n1 crashes")
 }
 
 // The run goes on after its snapshots, and its work decides how far.

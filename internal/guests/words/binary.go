@@ -1,11 +1,10 @@
-package activity
+package words
 
 import (
 	"fmt"
 	"hash/crc32"
 	"slices"
 	"strings"
-	"unicode"
 
 	"distsim/internal/lazyregexp"
 )
@@ -46,8 +45,8 @@ func withoutBinary(text string) string {
 	return bytesOfLine.ReplaceAllStringFunc(text, func(data string) string { return tag(data) + ")" })
 }
 
-// binary reports whether a text has hardly anything to read.
-func binary(text string) bool {
+// Binary reports whether a text has hardly anything to read.
+func Binary(text string) bool {
 	const fewLetters = 4
 	if onlyBytes.MatchString(text) {
 		return !slices.ContainsFunc(printableRun.FindAllString(text, -1), readableRun.MatchString)
@@ -57,7 +56,12 @@ func binary(text string) bool {
 	}), "")
 	letters := 0
 	for _, r := range rest {
-		letters += points(1, unicode.IsLetter(r) || unicode.IsDigit(r))
+		if inWord(r) {
+			letters++
+		}
 	}
 	return rest != text && letters < fewLetters
 }
+
+// OnlyBytes reports whether a text is that of a packet of an unknown binary protocol.
+func OnlyBytes(text string) bool { return onlyBytes.MatchString(text) }

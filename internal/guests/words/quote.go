@@ -1,4 +1,4 @@
-package activity
+package words
 
 import (
 	"slices"
@@ -15,10 +15,10 @@ var hashWord = lazyregexp.New(`\b([0-9a-f]{6})[0-9a-f]{22,}([0-9a-f]{4})\b`)
 // Quote puts a text on one line of about so many characters, without binary data. What it leaves out is in the middle,
 // because errors end with their cause and statements with their arguments, and is none of the first few words to keep.
 func Quote(text string, most int, keep ...string) string {
-	text = withoutBinary(text[:min(len(text), 4*longestText)])
-	for _, w := range slices.Backward(wordsOf(text)) {
-		if len(w.text) > longestWord { // padding, or a blob, must not hide what follows
-			text = text[:w.at] + phrase.Cut(w.text, longestWord/4) + text[w.at+len(w.text):]
+	text = withoutBinary(text[:min(len(text), 4*LongestText)])
+	for _, w := range slices.Backward(Of(text)) {
+		if len(w.Text) > LongestWord { // padding, or a blob, must not hide what follows
+			text = text[:w.At] + phrase.Cut(w.Text, LongestWord/4) + text[w.At+len(w.Text):]
 		}
 	}
 	text = strings.Join(strings.Fields(phrase.Printable(strings.ReplaceAll(text, "……", "…"))), " ")
@@ -26,7 +26,7 @@ func Quote(text string, most int, keep ...string) string {
 		text = hashWord.ReplaceAllString(text, "$1…$2")
 	}
 	if utf8.RuneCountInString(text) <= most {
-		return balanced(text)
+		return Balanced(text)
 	}
 	head, tail := wordEnd(text, most*3/5), wordStart(text, len(text)-most*2/5)
 	kept := passages(text, head, tail, keep)
@@ -44,12 +44,12 @@ func Quote(text string, most int, keep ...string) string {
 		}
 		head = max(head, p[1])
 	}
-	return balanced(out)
+	return Balanced(out)
 }
 
-// balanced restores a quotation mark that a cut has taken. Without it the rest of a sentence would seem quoted, and its
+// Balanced restores a quotation mark that a cut has taken. Without it the rest of a sentence would seem quoted, and its
 // nodes would not get their names.
-func balanced(text string) string {
+func Balanced(text string) string {
 	open := func(s string) bool { return (strings.Count(s, `"`)-strings.Count(s, `\"`))%2 == 1 }
 	last := strings.LastIndex(text, "…")
 	if last < 0 || !open(text) {
@@ -63,17 +63,20 @@ func balanced(text string) string {
 	return text[:last] + `"` + text[last:]
 }
 
-// quoteParts is Quote for a packet. If that has a few commands or replies, each keeps its beginning.
-func quoteParts(text string, most int, keep ...string) string {
+// QuoteParts is Quote for a packet. If that has a few commands or replies, each keeps its beginning.
+func QuoteParts(text string, most int, keep ...string) string {
 	const mostParts, shortestPart = 5, 36
-	whole, parts := Quote(text, most, keep...), split(text)
+	whole, parts := Quote(text, most, keep...), Split(text)
 	if len(parts) == 1 || len(parts) > mostParts || !strings.Contains(whole, " … ") {
 		return whole
 	}
 	spare, long := most, 0
 	for _, part := range parts {
-		spare -= points(len(part), len(part) <= shortestPart)
-		long += points(1, len(part) > shortestPart)
+		if len(part) <= shortestPart {
+			spare -= len(part)
+		} else {
+			long++
+		}
 	}
 	for i, part := range parts {
 		parts[i] = Quote(part, max(spare/max(long, 1), shortestPart), keep...)
@@ -84,13 +87,13 @@ func quoteParts(text string, most int, keep ...string) string {
 // passages are the places between head and tail that have a word to keep which the text has nowhere else, with the word before it.
 func passages(text string, head, tail int, keep []string) (places [][2]int) {
 	const mostPassages, context = 2, 12
-	words := wordsOf(text)
+	words := Of(text)
 	for _, k := range keep {
-		has := func(w word) bool { return w.has(word{text: k}) }
-		outside := slices.ContainsFunc(words, func(w word) bool { return has(w) && (w.at+len(w.text) <= head || w.at >= tail) })
+		has := func(w Word) bool { return w.Has(Word{Text: k}) }
+		outside := slices.ContainsFunc(words, func(w Word) bool { return has(w) && (w.At+len(w.Text) <= head || w.At >= tail) })
 		if i := slices.IndexFunc(words, has); i >= 0 && !outside && len(places) < mostPassages {
 			w := words[i]
-			places = append(places, [2]int{min(wordStart(text, w.at-context), w.at), closed(text, w.at+len(w.text))})
+			places = append(places, [2]int{min(wordStart(text, w.At-context), w.At), closed(text, w.At+len(w.Text))})
 		}
 	}
 	slices.SortFunc(places, func(a, b [2]int) int { return a[0] - b[0] })
@@ -104,7 +107,7 @@ const breaks = " ,;=&/\"'()[]{}"
 
 // wordEnd is a place at or before i that splits no short word: c1.30 must not become c1.3.
 func wordEnd(text string, i int) int {
-	if j := strings.LastIndexAny(text[:i+1], breaks); j > 0 && i-j < longestWord/2 {
+	if j := strings.LastIndexAny(text[:i+1], breaks); j > 0 && i-j < LongestWord/2 {
 		return j
 	}
 	for i > 0 && !utf8.RuneStart(text[i]) {
@@ -116,7 +119,7 @@ func wordEnd(text string, i int) int {
 // wordStart is a place at or after i that splits no short word.
 func wordStart(text string, i int) int {
 	i = max(i, 1)
-	if j := strings.IndexAny(text[i-1:], breaks); j >= 0 && j < longestWord/2 && i+j < len(text) {
+	if j := strings.IndexAny(text[i-1:], breaks); j >= 0 && j < LongestWord/2 && i+j < len(text) {
 		return i + j
 	}
 	for i < len(text) && !utf8.RuneStart(text[i]) {
@@ -127,20 +130,20 @@ func wordStart(text string, i int) int {
 
 // Differences are the first word in which each of two texts differs from the other.
 func Differences(a, b string) (words []string) {
-	x, y := wordsOf(a), wordsOf(b)
-	for len(x) > 0 && len(y) > 0 && x[0].text == y[0].text {
+	x, y := Of(a), Of(b)
+	for len(x) > 0 && len(y) > 0 && x[0].Text == y[0].Text {
 		x, y = x[1:], y[1:]
 	}
 	for _, w := range slices.Concat(x[:min(len(x), 1)], y[:min(len(y), 1)]) {
-		words = append(words, w.text)
+		words = append(words, w.Text)
 	}
 	return words
 }
 
 // Names are the words of a text that are in quotes or have a digit, except for nodes and durations.
 func Names(text string) (names []string) {
-	for _, w := range namesIn(text) {
-		names = append(names, w.text)
+	for _, w := range NamesIn(text) {
+		names = append(names, w.Text)
 	}
 	return names
 }

@@ -1,0 +1,75 @@
+package activity
+
+import (
+	"slices"
+	"strings"
+
+	"distsim/internal/evidence"
+	"distsim/sim"
+)
+
+// lostSubscriptions are those of a node whose connections are gone, and that it has not sent on a later one. Each
+// command counts by itself, since a client may renew several in one message:
+//
+//	1.0s  n1 sends listen "mail"
+//	3.0s  n2 crashes
+//	4.3s  n1 sends listen "jobs"; listen "mail"
+func (c *chain) lostSubscriptions(id sim.NodeID) (lost []subscription) {
+	renewed := map[string]bool{}
+	for _, l := range slices.Backward(c.all) {
+		if l.Client.Node != id || l.Opened.Inc != c.career(id).boot.Inc {
+			continue
+		}
+		b := c.breach(l)
+		gone := b != nil && b.at <= c.old && !c.told[l]
+		for _, s := range l.subscriptions() {
+			if kind := strings.ToLower(kindOf(s.command)); !renewed[kind] {
+				renewed[kind] = true
+				if gone && !s.serving {
+					lost = append(lost, s)
+				}
+			}
+		}
+	}
+	return lost
+}
+
+// quoted names a subscription in a sentence.
+func (s subscription) quoted() string {
+	if s.Opaque {
+		return s.transfer.quoted()
+	}
+	return quoteCommand(s.command)
+}
+
+// halfOpenSubscription looks for a lost one for which the node still waits.
+func (c *chain) halfOpenSubscription(id sim.NodeID) bool {
+	for _, s := range c.lostSubscriptions(id) {
+		if l := s.link; c.breach(l).unnoticed && c.socket(l, l.Client) != nil {
+			c.fromReader(l)
+			return true
+		}
+	}
+	return false
+}
+
+// endedSubscription looks for one that the node has not given up by itself, and returns the fault that has ended it.
+func (c *chain) endedSubscription(id sim.NodeID) (fault *sim.Struck, found bool) {
+	for _, s := range c.lostSubscriptions(id) {
+		l := s.link
+		b := c.breach(l)
+		if subscribes.MatchString(s.command) && (l.ClientClosed == nil || l.ClientClosed.At >= b.at) && !c.sentAgain(s) {
+			w := c.add(id, b.at, "has not renewed "+verbOf(kindOf(s.command)), "%v sent %s on a connection that %s, and has not sent it again", id, s.quoted(), b.text)
+			w.proves(evidence.NotSentAgain, s.Sent).blame(b.fault)
+			return b.fault, true
+		}
+	}
+	return nil, false
+}
+
+// sentAgain reports whether the node of a subscription has sent the same command later, on any connection.
+func (c *chain) sentAgain(s subscription) bool {
+	return slices.ContainsFunc(c.traffic.Messages, func(m *Message) bool {
+		return m.Sent.Node == s.Sent.Node && m.Sent.Seq > s.Sent.Seq && slices.Contains(m.Commands(), s.command)
+	})
+}
