@@ -152,7 +152,7 @@ func internalArrows() []Arrow {
 			"it only shortens text"},
 		{guestWiden, []string{"std", "distsim/faults", guests},
 			"it only edits plans"},
-		{guestSuite, []string{"std", "distsim/sim"},
+		{guestSuite, []string{"std", "distsim/sim", guests},
 			"it only connects simctl to the guests"},
 		{"distsim/internal/shell", []string{"std", input},
 			"it only quotes words"},

@@ -4,6 +4,7 @@ package suite
 import (
 	"time"
 
+	"distsim/internal/guests"
 	"distsim/sim"
 )
 
@@ -37,6 +38,8 @@ type Process struct {
 	After *After        // if set, the goroutines go on that the tests leave; the run fills it in
 	Step  func(Step)    // if set, it is called at each scheduling point. The run stays the same
 
+	Meter *guests.Meter // of the process and its servers; nil in every run that can be replayed
+
 	Servers   []Server   // it starts when they are ready
 	Statement func(Step) // if set, and Step too, it gets each request to one of them, and each reply
 
@@ -54,6 +57,12 @@ type Server struct {
 	Port  uint16   // on which it listens
 	Ports []uint16 // that lead there
 	Ready func() bool
+}
+
+// Postgres says how the disk of such a server is prepared.
+type Postgres struct {
+	Locale string // options of initdb, as words of a shell
+	Schema string // a script for psql; may be empty
 }
 
 // StartLimit is the virtual time in which servers must become ready.

@@ -19,7 +19,7 @@ func Installed(executable container.Executable) Server {
 	if filepath.Base(path) == "redis-server" {
 		return redisServer(installation{path: path})
 	}
-	return postgres(postgresAt(path), "")
+	return postgres(postgresAt(path), noLocale, "")
 }
 
 // An installation is where a server is on the real machine.

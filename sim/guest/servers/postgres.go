@@ -1,40 +1,53 @@
 package servers
 
-import "distsim/internal/lazyregexp"
+import (
+	"fmt"
+
+	"distsim/internal/guests/suite"
+	"distsim/internal/lazyregexp"
+)
 
 // Postgres returns a PostgreSQL server, version 12 or later: the one in PATH, or else the latest of Debian's packages.
 // Clients connect to postgres://postgres@HOST/postgres. Pass settings to Node, as in "-c", "synchronous_commit=off".
 //
 // The schema is a script for psql, and may be empty. It runs once after initdb, and the resulting disk is cached.
 // An error in it makes Node panic.
-func Postgres(schema string) Server { return postgres(findPostgres(debianPostgres), schema) }
+func Postgres(schema string) Server { return postgres(findPostgres(debianPostgres), noLocale, schema) }
+
+// PostgresWith is [Postgres] with a locale. It is for simctl, and not part of the API.
+func PostgresWith(setup suite.Postgres) Server {
+	return postgres(findPostgres(debianPostgres), setup.Locale, setup.Schema)
+}
 
 // PostgresStandby returns a hot standby that streams from the host of a [Postgres] with the same schema. Its
 // application_name is its own host name. After pg_promote it stays a primary, also across restarts.
 func PostgresStandby(primary, schema string) Server {
 	in := findPostgres(debianPostgres)
-	s := postgres(in, schema)
+	s := postgres(in, noLocale, schema)
 	s.Image = in.prepared(s.Image, ": >/data/standby.signal\n")
 	s.args = append(s.args, "-c", "primary_conninfo=user=postgres application_name={node} host="+primary)
 	return s
 }
 
-func postgres(in installation, schema string) Server {
+func postgres(in installation, locale, schema string) Server {
 	s := newServer(in, "-D", "/data")
 	s.Views = patterns(postgresLog)
 	// A power loss can leave the lock file empty, and then the server refuses to start. It replaces one that
 	// has its own process id, or that of no process.
 	s.Files["/data/postmaster.pid"] = "100\n"
-	s.Image = in.prepared(nil, initdb)
+	s.Image = in.prepared(nil, fmt.Sprintf(initdb, locale))
 	if schema != "" {
 		s.Image = in.prepared(s.Image, appendTo("/tmp/schema.sql", schema)+loadSchema)
 	}
 	return s
 }
 
+// noLocale is the option of initdb for the C locale.
+const noLocale = "--no-locale"
+
 // initdb keeps runs cheap with small segments and buffers. It changes no setting that affects durability or isolation.
 const initdb = `
-initdb -D /data -U postgres -A trust -E UTF8 --no-locale --no-sync --wal-segsize=1
+initdb -D /data -U postgres -A trust -E UTF8 %s --no-sync --wal-segsize=1
 echo 'host all,replication all all trust' >>/data/pg_hba.conf
 read version </data/PG_VERSION
 exec >>/data/postgresql.conf

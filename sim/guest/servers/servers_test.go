@@ -53,7 +53,7 @@ func TestOnlyFoldersOfPrefixAreMounted(t *testing.T) {
 
 func TestMissingServerNamesItsPackage(t *testing.T) {
 	t.Setenv("PATH", t.TempDir())
-	for name, s := range map[string]Server{"redis-server": Redis(), "postgresql": postgres(findPostgres(t.TempDir()), "")} {
+	for name, s := range map[string]Server{"redis-server": Redis(), "postgresql": postgres(findPostgres(t.TempDir()), noLocale, "")} {
 		t.Run(name, func(t *testing.T) {
 			defer func() {
 				if got := fmt.Sprint(recover()); !strings.Contains(got, "apt-get install "+name) {

@@ -54,5 +54,6 @@
 //	alone.go     a guest that is the only node, such as a test binary
 //	modules.go   the files of its modules
 //	outside.go   its servers, and the places that it tries to reach in vain
+//	meter.go     reruns of it that measure real CPU time
 //	points.go    the steps of its goroutines
 package host

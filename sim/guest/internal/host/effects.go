@@ -110,6 +110,8 @@ func (n *node) effect(m *wire.Message) (errno int64) {
 		n.kernel.Delayed(time.Duration(m.Time))
 	case m.Kind == wire.Loop:
 		n.loop(guests.ShortLines(m.Name), string(m.Data))
+	case m.Kind == wire.Computed && n.metered:
+		n.notePause(m)
 	case m.Kind == wire.Refused:
 		n.refused(m.Name)
 	case n.spec.Alone != nil && n.aloneEffect(m):

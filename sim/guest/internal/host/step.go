@@ -23,6 +23,7 @@ func (n *node) step() {
 		return
 	}
 	n.offerStep()
+	n.tellMeter()
 	for again := true; again && !n.ended; again = len(n.events) > 0 {
 		n.waiting = false
 		n.disk.BeginStep()

@@ -44,6 +44,7 @@
 //	futex.go         futexes, robust mutexes, and cycles of mutexes
 //	spin.go          detects loops that wait without a system call
 //	computing.go     estimates what a program computes between its calls
+//	meter.go         pauses after real computing, in reruns that ask for it
 //
 // Memory and time:
 //

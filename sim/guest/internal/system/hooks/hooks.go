@@ -115,6 +115,10 @@ var (
 	// KeepFinalizers is set if Runtime.FindLeaks may be called.
 	KeepFinalizers bool
 
+	// Turn, if set, is called before each operation that counts towards the limit of a step, such as a reading of
+	// the clock. It may call Runtime.Park.
+	Turn func()
+
 	// Busy, if set, is called by the first goroutine that must sleep because a step has had too many operations.
 	// It may postpone the end of that sleep.
 	Busy func(until int64) int64

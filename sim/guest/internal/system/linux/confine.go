@@ -37,8 +37,8 @@ func (s *system) answersAssembly(c *call) bool {
 }
 
 // confine stops the system calls that assembly code makes past the hooks. It does nothing where seccomp
-// is not available, as under qemu.
-func confine() {
+// is not available, as under qemu. A guest with a meter may read the real clocks.
+func confine(metered bool) {
 	const (
 		load   = syscall.BPF_LD | syscall.BPF_W | syscall.BPF_ABS
 		equal  = syscall.BPF_JMP | syscall.BPF_JEQ | syscall.BPF_K
@@ -66,6 +66,9 @@ func confine() {
 			{Code: equal, K: syscall.SYS_WRITE, Jf: 4}, {Code: load, K: firstArgument},
 			{Code: equal, K: detectorOutput, Jf: 1}, {Code: result, K: seccompAllow}, {Code: result, K: seccompTrap},
 		}...)
+	}
+	if metered {
+		rule(seccompAllow, syscall.SYS_CLOCK_GETTIME)
 	}
 	// The runtime and the mailbox need these.
 	rule(seccompAllow, syscall.SYS_FUTEX, syscall.SYS_MMAP, syscall.SYS_MUNMAP, syscall.SYS_MREMAP, syscall.SYS_MADVISE,

@@ -100,6 +100,7 @@
 //	race.go      the output of the race detector
 //	alone.go     a guest that is the only node, such as a test binary
 //	outside.go   the servers of such a guest, and the places that it tries to reach in vain
+//	meter.go     reruns of it that measure real CPU time
 //	linger.go    the goroutines that such a guest leaves at its exit
 //
 // # The tracer's interface

@@ -19,6 +19,11 @@ func (a *alone) forwardEvent(m *wire.Message) {
 	a.forwards = append(a.forwards, forward{m.Local.Port(), m.Peer})
 }
 
+// leads reports whether it takes a connection to an address. The server's own host has the port too.
+func (f forward) leads(to wire.Addr, local bool) bool {
+	return to == f.server || to.Port() == f.port && (local || to.IP() == f.server.IP())
+}
+
 func (a *alone) hasServers() bool { return len(a.forwards) > 0 }
 
 // forwarded returns where a connection to an address leads. The guest's own listener goes before a server.
@@ -29,7 +34,7 @@ func (t *stream) forwarded(to wire.Addr) wire.Addr {
 		return to
 	}
 	for _, f := range s.alone.forwards {
-		if local && f.port == to.Port() || f.server == to {
+		if f.leads(to, local) {
 			return f.server
 		}
 	}

@@ -54,6 +54,7 @@ func (s *system) beforeCall(c *call) {
 	if c.Trap >= callLimit || s.schedule.noIO[c.Trap] || !hooks.Runtime.MayPark() {
 		return
 	}
+	s.measure()
 	if !s.isStream(c.Args[0]) {
 		s.spend(&s.schedule.files)
 	}

@@ -2,7 +2,7 @@ package wire
 
 // Kinds about what a guest that is alone finds outside its process.
 const (
-	Forward Kind = iota + 62 // event, after Alone: the TCP port Local of the guest's machine leads to the server at Peer
+	Forward Kind = iota + 62 // event, after Alone: the TCP port Local of the guest's machine, and of the server's, leads to the server at Peer
 	Missed                   // effect: nothing is where it has tried to reach; N: one of the constants below
 )
 
