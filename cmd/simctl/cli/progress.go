@@ -54,6 +54,37 @@ func (p *plainLines) update(done uint64) {
 
 func (p *plainLines) stop() {}
 
+// phasedProgress shows work that alternates between phases, each with a progress of its own.
+type phasedProgress struct {
+	began   time.Time
+	phases  int
+	current int      // from 1
+	shown   progress // of the current phase; nil: none
+}
+
+// phase adds one, and returns its update. Calling that ends the display of any other phase.
+func (p *phasedProgress) phase(start func() progress) (update func(done uint64)) {
+	p.phases++
+	number := p.phases
+	return func(done uint64) {
+		if p.current != number {
+			p.stop()
+			p.current, p.shown = number, start()
+		}
+		if lines, ok := p.shown.(*plainLines); ok {
+			lines.start = p.began
+		}
+		p.shown.update(done)
+	}
+}
+
+func (p *phasedProgress) stop() {
+	if p.shown != nil {
+		p.shown.stop()
+	}
+	p.current, p.shown = 0, nil
+}
+
 // liveBar is a progress bar that goes away when it is stopped.
 type liveBar struct {
 	tracker *bar.Tracker

@@ -18,6 +18,24 @@ func TestProgressCountsTheTimeOfTheFirstSeed(t *testing.T) {
 	})
 }
 
+func TestEachPhaseHasItsOwnProgress(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var got strings.Builder
+		a := &app{err: &got}
+		bar := phasedProgress{began: time.Now()}
+		seeds := bar.phase(func() progress { return a.progress("seeds", "run", 8) })
+		examining := bar.phase(func() progress { return a.progress("examining", "run", 0) })
+		seeds(4)
+		<-time.After(time.Minute) // of virtual time
+		examining(30)
+		seeds(5)
+		const want = "seeds: 4 of 8 runs after 0s\nexamining: 30 runs after 1m0s\nseeds: 5 of 8 runs after 1m0s\n"
+		if got.String() != want {
+			t.Errorf("got %q, want %q", &got, want)
+		}
+	})
+}
+
 func TestSearchShowsProgressBeforeItsFirstResult(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var got strings.Builder

@@ -12,7 +12,6 @@ import (
 	"os/signal"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -32,20 +31,20 @@ const (
 // stressFlags are what a user says about a stress run.
 type stressFlags struct {
 	gotest.Line
-	opt          stress.Options
-	run          string
-	seeds        seedRange
-	seed         seedValue
-	limit        time.Duration
-	cpuTime      time.Duration
-	workers      int
-	at           string
-	late         time.Duration
-	debug        bool
-	json         bool
-	verbose      bool
-	xml          string
-	with, schema []string
+	opt     stress.Options
+	run     string
+	seeds   seedRange
+	seed    seedValue
+	limit   time.Duration
+	cpuTime time.Duration
+	workers int
+	at      string
+	late    time.Duration
+	debug   bool
+	json    bool
+	verbose bool
+	xml     string
+	servers stress.ServerFlags
 
 	filter stress.Filter // of run
 	stalls stress.Stalls // of --stall and at
@@ -75,11 +74,13 @@ Go modules, and no other real file or variable, except --env.
 A test that fails on every seed is run once with go test, on the real machine. It is
 unsupported, which is not a failure, only if the cause is known: it needs a longer --timeout,
 or it passes there and uses something that a guest lacks. If it passes there and hangs or
-times out here for no known reason, it is inconclusive.
+times out here for no known reason, it is inconclusive. So is a test that reruns show to fail
+only because computing takes no virtual time.
 
 With --with, each run also gets a fresh copy of the installed PostgreSQL or Redis on localhost,
-and variables such as PGHOST, DATABASE_URL and REDIS_URL. go test is then never run. Nor is it
-for a test that has tried to reach another host, or a port on which nothing simulated listens.
+and variables such as PGHOST, DATABASE_URL and REDIS_URL. go test is then never run, so a test
+that fails on every seed is inconclusive. Nor is go test run for a test that has tried to
+reach another host, or a port on which nothing simulated listens.
 
 It needs linux/amd64 or linux/arm64, the go command, and tests without cgo. The first build
 compiles the standard library, so it is slower than later ones.
@@ -134,8 +135,9 @@ func (f *stressFlags) add(cmd *cobra.Command) {
 	flags.IntVar(&f.opt.Count, "count", 1, "above 1, each seed runs a package's tests `N` times in one process")
 	flags.StringVar(&f.opt.Shuffle, "shuffle", "off", "run a package's tests in one process, in this `ORDER`: on (the seed's), or a number")
 	flags.StringArrayVar(&f.opt.Env, "env", nil, "pass the variable `NAME[=VALUE]` to the tests; can be repeated")
-	flags.StringArrayVar(&f.with, "with", nil, "give each run a fresh `SERVER` on localhost: postgres, redis, or a URL with a user, port and database; can be repeated")
-	flags.StringArrayVar(&f.schema, "schema", nil, "load the SQL file or folder at `PATH` into each database of --with postgres; can be repeated")
+	flags.StringArrayVar(&f.servers.With, "with", nil, "give each run a fresh `SERVER` on localhost: postgres, redis, or a URL with a user, port and database; can be repeated")
+	flags.StringArrayVar(&f.servers.Schema, "schema", nil, "load the SQL file or folder at `PATH` into each database of --with postgres; can be repeated")
+	flags.StringVar(&f.servers.Locale, "locale", "", "the locale of --with postgres: a `NAME` such as sv-SE, or C (default: "+stress.DefaultLocale+")")
 	flags.BoolVarP(&f.verbose, "verbose", "v", false, "list every test, with the output of its first seed")
 	flags.StringVar(&f.xml, "junit", "", "write JUnit XML to `FILE`")
 	flags.StringVar(&f.run, "run", "", "only the tests that match this `REGEX`, as in go test")
@@ -206,7 +208,7 @@ func (f *stressFlags) check(changed func(string) bool) (err error) {
 	if err := f.opt.Check(); err != nil {
 		return err
 	}
-	f.opt.Servers, err = stress.PrepareServers(f.with, f.schema)
+	f.opt.Servers, err = stress.PrepareServers(f.servers)
 	return err
 }
 
@@ -216,6 +218,11 @@ func (a *app) stressPackages(ctx context.Context, f *stressFlags) error {
 	if f.notes = a.err; f.Events && !a.term.live {
 		f.notes = io.Discard // gotestsum counts each line on stderr as an error
 	}
+	for _, server := range f.opt.Servers {
+		if server.Warning != "" {
+			fmt.Fprintf(f.notes, "warning: %s\n", server.Warning)
+		}
+	}
 	all, err := stress.Find(ctx, "", f.Patterns, f.opt)
 	if err != nil {
 		return err
@@ -224,7 +231,7 @@ func (a *app) stressPackages(ctx context.Context, f *stressFlags) error {
 		return fmt.Errorf("--seed runs one test, but %d packages match; name one, such as %s", len(all), all[0].Name())
 	}
 	fmt.Fprintf(f.notes, "stress %s: building the tests\n", printable(f.title()))
-	bar := a.stressProgress(f, "package", uint64(len(all)))
+	bar := a.stressProgress(f, f.title(), "package", uint64(len(all)))
 	err = stress.Build(ctx, all, f.filter, f.workers, bar.update)
 	bar.stop()
 	switch first := all[0]; {
@@ -240,11 +247,11 @@ func (a *app) stressPackages(ctx context.Context, f *stressFlags) error {
 	return a.stressSweep(ctx, all, f)
 }
 
-func (a *app) stressProgress(f *stressFlags, unit string, total uint64) progress {
+func (a *app) stressProgress(f *stressFlags, title, unit string, total uint64) progress {
 	if total == 1 || f.notes == io.Discard {
 		return &plainLines{w: io.Discard}
 	}
-	return a.progress("stress "+f.title(), unit, total)
+	return a.progress("stress "+title, unit, total)
 }
 
 func (a *app) stressSweep(ctx context.Context, all []*stress.Selection, f *stressFlags) error {
@@ -255,16 +262,17 @@ func (a *app) stressSweep(ctx context.Context, all []*stress.Selection, f *stres
 	if tests > 0 && f.seeds.count() <= math.MaxUint64/tests {
 		total = f.seeds.count() * tests
 	}
-	bar := a.stressProgress(f, "run", total)
-	stopBar := sync.OnceFunc(bar.stop)
+	bar := phasedProgress{began: time.Now()}
+	seeds := bar.phase(func() progress { return a.stressProgress(f, f.title(), "run", total) })
+	examining := bar.phase(func() progress { return a.stressProgress(f, f.title()+": examining failures", "further run", 0) })
 	a.signals.graceful.Store(true)
-	sweep := stress.Sweep{Packages: all, From: f.seeds.from, To: f.seeds.to, Stalls: f.stalls, For: f.limit, CPUTime: f.cpuTime, Workers: f.workers, Progress: bar.update}
+	sweep := stress.Sweep{Packages: all, From: f.seeds.from, To: f.seeds.to, Stalls: f.stalls, For: f.limit, CPUTime: f.cpuTime, Workers: f.workers, Progress: seeds, Examining: examining}
 	sweep.Shrinking = func(failures int) {
-		stopBar()
+		bar.stop()
 		fmt.Fprintf(f.notes, "stress %s: shrinking %s\n", printable(f.title()), amount(failures, "failure"))
 	}
 	reports, err := sweep.Run(ctx)
-	stopBar()
+	bar.stop()
 	if err != nil {
 		return err
 	}

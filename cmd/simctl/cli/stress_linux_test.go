@@ -30,6 +30,7 @@ func TestStressRefusesBadFlags(t *testing.T) {
 		". --run (":              "--run: ",
 		". --run A|B/c":          "in parentheses",
 		". --seed 1 --seeds 1-2": "omit --seeds",
+		". --locale C":           "add --with postgres",
 		". --debug":              "needs --seed",
 	} {
 		if r := on(t, strings.Fields("stress "+args)...); r.code != 2 || !strings.Contains(r.stderr, want) {

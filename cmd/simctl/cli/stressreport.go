@@ -136,7 +136,7 @@ func (a *app) stressReplay(pkg *stress.Package, e *stress.Example, f *stressFlag
 
 // shaping returns the arguments that all runs depend on. It keeps a default that was given, which may override GOFLAGS.
 func (f *stressFlags) shaping() (args []string) {
-	for _, name := range []string{"race", "tags", "short", "count", "shuffle", "failfast", "timeout", "leaks"} {
+	for _, name := range []string{"race", "tags", "short", "count", "shuffle", "failfast", "timeout", "leaks", "locale"} {
 		switch flag := f.set.Lookup(name); {
 		case !flag.Changed:
 		case flag.Value.Type() == "bool":
@@ -145,10 +145,10 @@ func (f *stressFlags) shaping() (args []string) {
 			args = append(args, "--"+name, flag.Value.String())
 		}
 	}
-	for _, v := range f.with {
+	for _, v := range f.servers.With {
 		args = append(args, "--with", v)
 	}
-	for _, v := range f.schema {
+	for _, v := range f.servers.Schema {
 		args = append(args, "--schema", v)
 	}
 	for _, v := range f.opt.Env {

@@ -5,6 +5,7 @@
 //	env.go           the variables that a test gets, and those that it misses
 //	with.go          the values of --with, and the variables that they give
 //	schema.go        the script that prepares PostgreSQL
+//	locale.go        chooses its locale
 //	servers.go       the servers of a run
 //	statements.go    their requests, replies and errors
 //	missed.go        tests that look for a real service, which go test must not run
@@ -24,6 +25,7 @@
 //	support.go       tells tests that cannot work in a guest from those that fail
 //	cause.go         what such a test lacks
 //	limits.go        the signs of the limits of guests
+//	computing.go     failures that occur only because computing takes no time
 //	alike.go         finds tests that fail for one cause
 //	native.go        asks go test about them
 //	isolate_*.go     cuts go test off from the network

@@ -130,6 +130,8 @@ func (p *Package) missOf(o *Outcome) (m miss, certain bool) {
 
 const notRunNatively = "go test was not run, as it could reach a real service"
 
+const serverDiffers = "the server of --with differs from yours, as in its locale, its settings, or in accepting any password if the URL has none"
+
 // diagnoseAlone is diagnose for a test that go test cannot judge, for the reason notChecked.
 func (p *Package) diagnoseAlone(groups []*group, notChecked string) (result, reason string, err error) {
 	var cause, doubt string
@@ -142,6 +144,8 @@ func (p *Package) diagnoseAlone(groups []*group, notChecked string) (result, rea
 			cause = cmp.Or(cause, why)
 		case maybe != "":
 			doubt = cmp.Or(doubt, maybe)
+		case len(p.Servers) > 0:
+			doubt = cmp.Or(doubt, serverDiffers)
 		default:
 			return Fail, "it fails on every seed; " + notChecked, nil
 		}

@@ -17,7 +17,7 @@ const (
 	Fail         = "fail"
 	Skip         = "skip"
 	Unsupported  = "unsupported"  // it fails on every seed, because it needs more time or something that a guest lacks
-	Inconclusive = "inconclusive" // it hangs or times out on every seed for no known reason, and passes natively
+	Inconclusive = "inconclusive" // it fails, but the simulator may be the cause
 	NotRun       = "not_run"
 )
 
@@ -63,6 +63,8 @@ type Failure struct {
 	Example Example  `json:"example"`
 
 	Diverges bool `json:"diverges,omitempty"` // a second run of the example had another hash
+
+	Computing string `json:"computing,omitempty"` // says so if it occurs only because computing takes no virtual time
 
 	OtherMessages []Message `json:"other_messages,omitempty"` // a few, of seeds that fail at the same line
 	NativeOutput  []string  `json:"native_output,omitempty"`  // of the test on the real machine, if it fails there too
@@ -160,7 +162,7 @@ func (t *tally) report(s Stalls) TestReport {
 		o := g.example
 		test.Failures = append(test.Failures, Failure{
 			Subtest: t.subtest, Kind: o.Kind, Summary: o.Summary, Count: g.count, Seeds: g.seeds, Example: s.Example(o),
-			Diverges: g.diverges, OtherMessages: g.otherMessages(), NativeOutput: g.native, SameAs: g.sameAs, Alike: g.alike,
+			Diverges: g.diverges, Computing: g.computing, OtherMessages: g.otherMessages(), NativeOutput: g.native, SameAs: g.sameAs, Alike: g.alike,
 		})
 	}
 	return test
@@ -199,7 +201,9 @@ func (r *TestReport) Parts() []TestReport {
 }
 
 func (t *tally) result() (result, reason string) {
-	switch {
+	switch doubt := t.computingDoubt(); {
+	case doubt != "":
+		return Inconclusive, doubt
 	case t.settled != "":
 		return t.verdict, t.settled
 	case t.failed > 0:

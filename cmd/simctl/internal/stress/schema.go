@@ -67,11 +67,16 @@ func schemaNames(path string) (names []string, err error) {
 	return names, err
 }
 
-// A setupScript creates users and databases, and loads the schema into each database.
+// A setupScript creates users with their passwords and databases, and loads the schema into each database.
 type setupScript struct {
 	lines   []string
 	origins map[int]string // file:line, by the number of a line of the schema
 }
+
+// setPassword takes a password, which it writes in hex so that it needs no quoting, and the name of a user.
+const setPassword = `SET password_encryption = 'scram-sha-256';
+SELECT convert_from('\x%x', 'UTF8') AS password \gset
+ALTER ROLE "%s" PASSWORD :'password';`
 
 func newSetupScript(endpoints []endpoint, schema []schemaFile) *setupScript {
 	s := &setupScript{origins: map[int]string{}}
@@ -90,6 +95,11 @@ func newSetupScript(endpoints []endpoint, schema []schemaFile) *setupScript {
 			owned = append(owned, e)
 		}
 		users[e.user], databases[e.database] = true, true
+	}
+	for _, e := range endpoints {
+		if e.checksPassword(endpoints) {
+			s.add(fmt.Sprintf(setPassword, e.password, e.user), "")
+		}
 	}
 	for _, e := range owned {
 		for _, file := range schema {

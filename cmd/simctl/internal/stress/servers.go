@@ -1,6 +1,7 @@
 package stress
 
 import (
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"runtime"
@@ -16,13 +17,21 @@ import (
 
 // A Server is one of which each run gets a fresh copy.
 type Server struct {
+	Warning string // how it differs from what the flags ask for, or ""
+
 	endpoints []endpoint // of one kind; the first gives the variables
 	node      func() sim.Node
 }
 
-// PrepareServers takes the values of --with and --schema. The disks that it prepares are cached.
-func PrepareServers(with, schema []string) (all []Server, err error) {
-	endpoints, err := parseEndpoints(with)
+// ServerFlags are the values of --with, --schema and --locale.
+type ServerFlags struct {
+	With, Schema []string
+	Locale       string // "": DefaultLocale, if PostgreSQL has it
+}
+
+// PrepareServers returns the servers that some flags ask for. The disks that it prepares are cached.
+func PrepareServers(flags ServerFlags) (all []Server, err error) {
+	endpoints, err := parseEndpoints(flags.With)
 	if err != nil {
 		return nil, err
 	}
@@ -31,46 +40,74 @@ func PrepareServers(with, schema []string) (all []Server, err error) {
 		ofKind[e.kind] = append(ofKind[e.kind], e)
 	}
 	switch {
-	case len(schema) > 0 && ofKind[postgres] == nil:
+	case len(flags.Schema) > 0 && ofKind[postgres] == nil:
 		return nil, errors.New("--schema is for PostgreSQL; add --with postgres")
-	case len(with) > 0 && runtime.GOARCH != "amd64":
+	case flags.Locale != "" && ofKind[postgres] == nil:
+		return nil, errors.New("--locale is for PostgreSQL; add --with postgres")
+	case len(endpoints) > 0 && runtime.GOARCH != "amd64":
 		return nil, errors.New("--with needs linux/amd64")
 	}
 	if endpoints := ofKind[postgres]; endpoints != nil {
-		node, err := preparePostgres(endpoints, schema)
+		server, err := preparePostgres(endpoints, flags)
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, Server{endpoints, node})
+		all = append(all, server)
 	}
 	if endpoints := ofKind[redis]; endpoints != nil {
 		node, err := nodeOf(servers.Redis(redisConfig(endpoints)...))
 		if err != nil {
 			return nil, fmt.Errorf("--with redis: %w", err)
 		}
-		all = append(all, Server{endpoints, node})
+		all = append(all, Server{endpoints: endpoints, node: node})
 	}
 	return all, nil
 }
 
-func preparePostgres(endpoints []endpoint, schema []string) (func() sim.Node, error) {
-	files, err := readSchema(schema)
+func preparePostgres(endpoints []endpoint, flags ServerFlags) (Server, error) {
+	files, err := readSchema(flags.Schema)
 	if err != nil {
-		return nil, err
+		return Server{}, err
+	}
+	locale, warning, err := chooseLocale(flags.Locale, tryPostgres)
+	if err != nil {
+		return Server{}, err
 	}
 	script := newSetupScript(endpoints, files)
-	node, err := nodeOf(servers.Postgres(script.String()))
+	server := servers.PostgresWith(suite.Postgres{Locale: locale, Schema: script.String()})
+	server.Files["/data/pg_hba.conf"] = accessRules(endpoints)
+	node, err := nodeOf(server)
 	if err != nil {
-		return nil, script.explain(err)
+		return Server{}, script.explain(err)
 	}
-	return node, nil
+	return Server{Warning: warning, endpoints: endpoints, node: node}, nil
 }
 
-// redisConfig has a user accept any password. The default user cannot: without a password of its own, it refuses AUTH.
+// tryPostgres says why a disk cannot be prepared, or returns nil.
+func tryPostgres(setup suite.Postgres) error {
+	_, err := nodeOf(servers.PostgresWith(setup))
+	return err
+}
+
+// accessRules are the content of pg_hba.conf. The first line that matches a user decides.
+func accessRules(endpoints []endpoint) string {
+	var text strings.Builder
+	for _, e := range endpoints {
+		if e.checksPassword(endpoints) {
+			fmt.Fprintf(&text, "host all,replication \"%s\" all scram-sha-256\n", e.user)
+		}
+	}
+	return text.String() + "host all,replication all all trust\n"
+}
+
+// redisConfig has a user without a password accept any. The default user cannot: it then refuses AUTH.
 func redisConfig(endpoints []endpoint) (lines []string) {
 	for _, e := range endpoints {
+		named := e.user != "" && e.user != "default"
 		switch {
-		case e.user != "" && e.user != "default":
+		case named && e.checksPassword(endpoints):
+			lines = append(lines, fmt.Sprintf("user %s on #%x ~* &* +@all", e.user, sha256.Sum256([]byte(e.password))))
+		case named:
 			lines = append(lines, "user "+e.user+" on nopass ~* &* +@all")
 		case e.password != "":
 			lines = append(lines, fmt.Sprintf("requirepass %q", e.password))

@@ -27,7 +27,7 @@ func services(t testing.TB, opt Options, with []string, schema ...string) *Packa
 	t.Helper()
 	built, err := builtServices()
 	if err == nil {
-		opt.Servers, err = PrepareServers(with, schema)
+		opt.Servers, err = PrepareServers(ServerFlags{With: with, Schema: schema})
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -140,7 +140,7 @@ func TestSweepErrorInTheSchemaNamesItsLine(t *testing.T) {
 	if err := os.WriteFile(file, []byte("SELECT 1;\nSELECT * FROM absent;\n"), 0o666); err != nil {
 		t.Fatal(err)
 	}
-	_, err := PrepareServers([]string{"postgres"}, []string{file})
+	_, err := PrepareServers(ServerFlags{With: []string{"postgres"}, Schema: []string{file}})
 	if err == nil || !strings.Contains(err.Error(), `wrong.sql:2: ERROR:  relation "absent"`) {
 		t.Errorf("got the error %v", err)
 	}
@@ -161,7 +161,7 @@ func TestWrongServersAreRefused(t *testing.T) {
 		{"postgres", "absent.sql", "no such file"},
 		{"postgres", "testdata/bugs", "has no file *.sql"},
 	} {
-		_, err := PrepareServers(strings.Fields(c.with), strings.Fields(c.schema))
+		_, err := PrepareServers(ServerFlags{With: strings.Fields(c.with), Schema: strings.Fields(c.schema)})
 		if err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("--with %s --schema %s: got the error %v, want %s", c.with, c.schema, err, c.want)
 		}

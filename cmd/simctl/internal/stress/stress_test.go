@@ -200,6 +200,20 @@ func TestOpenNeedsAPackageWithTests(t *testing.T) {
 	}
 }
 
+func TestProgressCountsTheRunsThatExamineFailures(t *testing.T) {
+	p := &Package{}
+	var shown []uint64
+	s := Sweep{Packages: []*Selection{{Package: p}}, Examining: func(runs uint64) { shown = append(shown, runs) }}
+	s.Progress = func(runs uint64) { t.Errorf("the progress of the seeds is shown: %d", runs) }
+	p.started.Add(36)
+	s.setExamining(true)
+	p.started.Add(5)
+	s.showProgress()
+	if !slices.Equal(shown, []uint64{5}) {
+		t.Errorf("got the progress %v, want 5", shown)
+	}
+}
+
 func TestProgressIsRepeatedWhileNoRunEnds(t *testing.T) {
 	var shown []uint64
 	s := Sweep{runs: 7, Progress: func(runs uint64) { shown = append(shown, runs) }}

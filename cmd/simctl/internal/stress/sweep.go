@@ -25,6 +25,7 @@ type Sweep struct {
 	Workers  int
 
 	Progress  func(runs uint64)  // is called by one worker at a time; may be nil
+	Examining func(runs uint64)  // takes its place while failures are examined, with the further runs for that; may be nil
 	Shrinking func(failures int) // is called after the last seed, if there are any; may be nil
 
 	mu      sync.Mutex
@@ -32,6 +33,9 @@ type Sweep struct {
 	until   time.Time
 	budget  *hunt.Budget
 	stopped bool // by Options.FailFast or CPUTime
+
+	examining     bool
+	startedBefore uint64 // the runs of all packages, when that began
 }
 
 // firstSeeds is after how many seeds a test that has always failed is examined.
@@ -78,6 +82,9 @@ type group struct {
 	diverges bool
 	always   bool // its test fails on every seed
 
+	computing string // see Failure.Computing
+	measured  uint64 // count, when that was last checked
+
 	native []string // what the test has printed, if it fails with go test too
 	sameAs string   // the first test that fails for the same cause, if that is another
 	alike  []string // in that one: the others
@@ -103,17 +110,26 @@ func (s *Sweep) Run(ctx context.Context) ([]*Report, error) {
 	if err := s.seeds(ctx, tallies, s.From, last); err != nil {
 		return nil, err
 	}
+	s.setExamining(true)
 	if err := s.examineAll(ctx, tallies, last); err != nil {
+		return nil, err
+	}
+	if err := s.checkComputing(ctx, failingFast(tallies)); err != nil {
 		return nil, err
 	}
 	s.stopped = slices.ContainsFunc(failures(tallies), func(g *group) bool { return g.pkg.FailFast })
 	if last < s.To {
+		s.setExamining(false)
 		if err := s.seeds(ctx, tallies, last+1, s.To); err != nil {
 			return nil, err
 		}
+		s.setExamining(true)
 	}
 	if len(tallies) > 0 && !slices.ContainsFunc(tallies, func(t *tally) bool { return t.runs == 0 || t.unmatched < t.runs || t.leftOut != "" }) {
 		return nil, NoSubtest(tallies[0].Test)
+	}
+	if err := s.checkComputing(ctx, tallies); err != nil {
+		return nil, err
 	}
 	quiet()
 	linkAlike(tallies)
@@ -127,10 +143,15 @@ func (s *Sweep) Run(ctx context.Context) ([]*Report, error) {
 	return s.reports(ctx, tallies, time.Since(start))
 }
 
-// repeatEvery is how often Progress is called even if no run has ended, as while tests are examined.
-const repeatEvery = 10 * time.Second
+// failingFast returns the tallies whose failures stop the sweep.
+func failingFast(tallies []*tally) []*tally {
+	return slices.DeleteFunc(slices.Clone(tallies), func(t *tally) bool { return !t.pkg.FailFast })
+}
 
-// repeatProgress calls Progress at each tick, until its result is called.
+// repeatEvery is how often Progress or Examining is called even if no run has ended.
+const repeatEvery = 2 * time.Second
+
+// repeatProgress calls one of them at each tick, until its result is called.
 func (s *Sweep) repeatProgress(ticks <-chan time.Time) (stop func()) {
 	stopped := make(chan struct{})
 	go func() {
@@ -149,9 +170,27 @@ func (s *Sweep) repeatProgress(ticks <-chan time.Time) (stop func()) {
 }
 
 func (s *Sweep) showProgress() {
-	if s.Progress != nil {
+	switch {
+	case s.examining && s.Examining != nil:
+		s.Examining(s.started() - s.startedBefore)
+	case !s.examining && s.Progress != nil:
 		s.Progress(s.runs)
 	}
+}
+
+func (s *Sweep) setExamining(examining bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.examining = examining
+	s.startedBefore = s.started()
+}
+
+// started counts the runs of all packages, for whatever purpose.
+func (s *Sweep) started() (runs uint64) {
+	for _, p := range s.Packages {
+		runs += p.started.Load()
+	}
+	return runs
 }
 
 // drop takes a package out of the sweep after an error. It returns the error if there is no other package.
@@ -197,7 +236,8 @@ func (s *Sweep) seeds(ctx context.Context, tallies []*tally, from, to uint64) er
 		start := time.Now()
 		o, err := j.pkg.Run(s.attempt(j.tally, j.seed))
 		if err == nil {
-			s.count(j.tally, o, time.Since(start))
+			flaky := s.count(j.tally, o, time.Since(start))
+			err = s.failFast(ctx, flaky)
 		}
 		return s.drop(j.pkg, err)
 	})
@@ -210,7 +250,8 @@ func (s *Sweep) attempt(t *tally, seed uint64) Attempt {
 	return s.Stalls.Attempt(t.Test, seed)
 }
 
-func (s *Sweep) count(t *tally, o *Outcome, took time.Duration) {
+// count enters a run. It returns the failures of the test and its subtests that some seed does not have.
+func (s *Sweep) count(t *tally, o *Outcome, took time.Duration) (flaky []*group) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	t.add(o)
@@ -225,10 +266,37 @@ func (s *Sweep) count(t *tally, o *Outcome, took time.Duration) {
 		if x.failedWork >= maxFailedWork && x.settled == "" {
 			t.settle(x, Fail, "it got no more seeds, because its failing runs take long")
 		}
-		s.stopped = s.stopped || t.pkg.FailFast
+		flaky = append(flaky, x.sorted()...)
 	}
 	s.runs++
 	s.showProgress()
+	return flaky
+}
+
+// failFast stops the sweep for a failure if its package asks for that, unless the failure is inconclusive.
+func (s *Sweep) failFast(ctx context.Context, groups []*group) error {
+	for _, g := range groups {
+		if !g.pkg.FailFast {
+			continue
+		}
+		s.mu.Lock()
+		known := *g // other workers add to g
+		known.seeds = slices.Clone(g.seeds)
+		decided := s.stopped || g.computing != ""
+		s.mu.Unlock()
+		if decided {
+			continue
+		}
+		cause, err := s.computingCause(ctx, &known)
+		if err != nil {
+			return err
+		}
+		s.mu.Lock()
+		g.computing, g.measured = cause, known.count
+		s.stopped = s.stopped || cause == ""
+		s.mu.Unlock()
+	}
+	return nil
 }
 
 // settle gives the test or one of its subtests its result. Later runs leave a subtest out.

@@ -26,7 +26,7 @@ var (
 type endpoint struct {
 	kind                     string
 	port                     uint16
-	user, password, database string
+	user, password, database string // the password is "" unless the URL has one
 }
 
 func parseEndpoints(values []string) (all []endpoint, err error) {
@@ -72,7 +72,6 @@ func parseEndpoint(text string) (endpoint, error) {
 	}
 	if e.kind == postgres {
 		e.user = cmp.Or(e.user, "postgres")
-		e.password = cmp.Or(e.password, "postgres")
 		e.database = cmp.Or(e.database, e.user)
 	}
 	return e, e.checkNames()
@@ -90,8 +89,18 @@ func (e endpoint) checkNames() error {
 	return nil
 }
 
+// checksPassword reports whether a server refuses other passwords for the user. It does if all of its endpoints with
+// that user have the same one.
+func (e endpoint) checksPassword(all []endpoint) bool {
+	disagrees := func(other endpoint) bool { return other.user == e.user && other.password != e.password }
+	return e.password != "" && !slices.ContainsFunc(all, disagrees)
+}
+
 // variables are those from which drivers and tests usually learn of the server.
 func (e endpoint) variables() []string {
+	if e.kind == postgres {
+		e.password = cmp.Or(e.password, "postgres")
+	}
 	port := fmt.Sprint(e.port)
 	u := url.URL{Scheme: e.kind, Host: net.JoinHostPort("localhost", port)}
 	if e.user != "" || e.password != "" {

@@ -63,6 +63,9 @@ func showFailure(out io.Writer, t *stress.TestReport, f *stress.Failure) {
 	if t.Reason != "" {
 		fmt.Fprintf(out, "  %s\n", t.Reason)
 	}
+	if f.Computing != "" {
+		fmt.Fprintf(out, "  %s\n", f.Computing)
+	}
 	showAlike(out, f)
 	fmt.Fprintf(out, "  stalls: %s\n", escape.Line(stallsOf(e)))
 	showIndented(out, "output", e.Output, shownOutput)

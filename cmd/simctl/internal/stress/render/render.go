@@ -76,7 +76,7 @@ func showTest(out io.Writer, t *stress.TestReport, verbose bool) {
 	switch t.Result {
 	case stress.Unsupported, stress.Inconclusive:
 		first := &t.Failures[0]
-		fmt.Fprintf(out, "\n%s: %s; it fails on every seed\n", t.Name, t.Result)
+		fmt.Fprintf(out, "\n%s: %s; it fails on %s\n", t.Name, t.Result, failingSeeds(t))
 		fmt.Fprintf(out, "  %s\n  %s: %s\n", escape.Line(t.Reason), first.Kind, escape.Line(first.Summary))
 		showAlike(out, first)
 		fmt.Fprintf(out, "  replay: %s\n", first.Example.Replay)
@@ -95,6 +95,14 @@ func showTest(out io.Writer, t *stress.TestReport, verbose bool) {
 			showIndented(out, "output", t.Output, len(t.Output))
 		}
 	}
+}
+
+// failingSeeds is "every seed" or "2 of 4 seeds".
+func failingSeeds(t *stress.TestReport) string {
+	if t.Failed < t.Runs && t.Failures[0].Computing != "" {
+		return fmt.Sprintf("%d of %s", t.Failed, amount(t.Runs, "seed"))
+	}
+	return "every seed"
 }
 
 // showSkipped names the tests that have skipped themselves, which some do only in a guest.
