@@ -1,5 +1,7 @@
 package sim
 
+import "distsim/internal/guests"
+
 // summary is a message's text if records are kept, else nil. It is taken when the message is
 // sent, because a sender with a bug may change the message later.
 func (w *World) summary(m Message) *string {
@@ -15,6 +17,16 @@ func (w *World) summary(m Message) *string {
 func (w *World) summarize(text *string) {
 	if text != nil {
 		w.trace.kept.message(*text)
+	}
+}
+
+// keepSend keeps the text of the send in record seq, and what is known of a guest's packet.
+func (w *World) keepSend(seq uint64, o *outgoing) {
+	w.summarize(o.text)
+	if m, ok := o.msg.(guests.Described); ok {
+		p := m.Packet()
+		p.Record = seq
+		w.trace.Packets = append(w.trace.Packets, p)
 	}
 }
 

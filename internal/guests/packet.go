@@ -15,6 +15,12 @@ type Packet struct {
 	Payload
 }
 
+// A Described is a message that a recorded run keeps as a Packet.
+type Described interface {
+	// Packet leaves Record to the caller.
+	Packet() Packet
+}
+
 // A Payload is what the decoder of a connection has read in a segment. A retransmission has that of its original.
 type Payload struct {
 	Protocol Protocol
@@ -23,6 +29,10 @@ type Payload struct {
 
 	Housekeeping bool // it only keeps its protocol going
 	Fragment     bool // it has nothing but a piece of a message that another segment shows
+
+	// Untracked is set from the segment on in which the decoder has lost track of the requests: too many were open, or
+	// the connection had bytes of no protocol. There are no more parts, so an open request may have been answered.
+	Untracked bool
 
 	Session *Session // of PostgreSQL, in a segment of the server that ends with ReadyForQuery
 }
@@ -60,6 +70,7 @@ type Part struct {
 	Housekeeping bool
 	Continues    bool // an earlier part with its role and number has its beginning
 	Failed       bool // it is a reply that refuses its request
+	Cancels      bool // it continues a request of HTTP/2, and withdraws it
 }
 
 // A Session is what a client of PostgreSQL holds between two statements.
@@ -72,4 +83,5 @@ type Session struct {
 type Lock struct {
 	Key     string // its arguments, such as "1" or "7, 2"
 	Request int    // the number of the one that got it
+	Shared  bool   // other sessions can hold it too
 }

@@ -1,10 +1,12 @@
 package stress
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
 
+	"distsim/internal/guests"
 	"distsim/internal/guests/suite"
 	"distsim/internal/lazyregexp"
 	"distsim/sim"
@@ -70,13 +72,11 @@ func withStatements(rows, statements []Step) []Step {
 var (
 	postgresError = lazyregexp.New(`^(ERROR|FATAL|PANIC):  `)
 	postgresMore  = lazyregexp.New(`^((DETAIL|HINT|CONTEXT|STATEMENT):  |\t)`)
-	redisError    = lazyregexp.New(`^([^\[].*)?\(error\) `) // a title in brackets is housekeeping
-	packetDetails = lazyregexp.New(` \(port \d+→.*$`)
 )
 
 // serverErrors returns the errors in PostgreSQL's log, and those among the replies of Redis, which logs none.
-func (o *Options) serverErrors(records []sim.Record) (lines []string) {
-	inError := false
+func (o *Options) serverErrors(trace *sim.Trace) (lines []string) {
+	records, inError := trace.Records(), false
 	for i := range records {
 		r := &records[i]
 		if !r.Node.IsServer() {
@@ -88,8 +88,22 @@ func (o *Options) serverErrors(records []sim.Record) (lines []string) {
 			if inError {
 				lines = append(lines, "postgres: "+r.Text)
 			}
-		case kind == redis && r.Kind == sim.KindSend && redisError.MatchString(r.Text):
-			lines = append(lines, "redis: "+strings.TrimPrefix(packetDetails.ReplaceAllString(r.Text, ""), "(error) "))
+		case kind == redis && r.Kind == sim.KindSend:
+			lines = append(lines, redisErrors(trace.Packets, r.Seq)...)
+		}
+	}
+	return lines
+}
+
+// redisErrors returns those in the packet of a record, also within a reply, as in that of EXEC.
+func redisErrors(packets []guests.Packet, record uint64) (lines []string) {
+	i, found := slices.BinarySearchFunc(packets, record, func(p guests.Packet, record uint64) int { return cmp.Compare(p.Record, record) })
+	if !found || packets[i].Resent {
+		return nil
+	}
+	for _, p := range packets[i].Parts {
+		if p.Role == guests.Reply && !p.Housekeeping && (p.Failed || strings.Contains(p.Text, "(error) ")) {
+			lines = append(lines, "redis: "+strings.TrimPrefix(p.Text, "(error) "))
 		}
 	}
 	return lines

@@ -49,7 +49,7 @@ type packet struct {
 	echo   time.Duration // the latest stamp that has arrived
 	held   time.Duration // how long ago
 
-	aside hosted.Aside // in a recorded run: the title of a segment with data, or the *decoder of a Syn; in any run: byFault
+	aside hosted.Aside // in a recorded run: the *guests.Payload of a segment with data, or the *decoder of a Syn; in any run: byFault
 }
 
 func (p *packet) TypeName() string { return p.name }
@@ -105,14 +105,24 @@ func (p *packet) Summary() string {
 }
 
 // Title implements guests.Segment.
-func (p *packet) Title() string {
+func (p *packet) Title() string { return p.payload().Title }
+
+func (p *packet) payload() guests.Payload {
 	switch {
 	case len(p.data) == 0:
-		return titles[p.name]
+		return guests.Payload{Title: titles[p.name]}
 	case p.aside == nil:
-		return plainTitle(p.data)
+		return guests.Payload{Title: plainTitle(p.data)}
 	}
-	return p.aside().(string)
+	return *p.aside().(*guests.Payload)
+}
+
+// Packet implements guests.Described.
+func (p *packet) Packet() guests.Packet {
+	return guests.Packet{
+		From: p.from, To: p.to, Size: len(p.data), Checksum: crc32.ChecksumIEEE(p.data),
+		Fin: p.last && len(p.data) > 0, Resent: p.resent, ByFault: p.injected(), Payload: p.payload(),
+	}
 }
 
 func asideOf(value any) hosted.Aside { return func() any { return value } }

@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"distsim/faults"
+	"distsim/internal/guests"
 	"distsim/sim"
 )
 
@@ -85,6 +87,51 @@ func TestRecordsHaveTheTitlesOfSegments(t *testing.T) {
 	want := []string{"send POST /charge", "deliver POST /charge", "send … c1.3", "send … c1.3", "deliver … c1.3", "send 200 OK true", "deliver 200 OK true"}
 	if !slices.Equal(got, want) {
 		t.Errorf("the records have %q, want %q", got, want)
+	}
+}
+
+func TestEverySendHasItsPacket(t *testing.T) {
+	p := newPool(t, during(2*second, 4*second, faults.ResetConnection{Connection: faults.Connection{Contains: "/b"}}))
+	p.Disturb(sim.LinkRule{Duplicate: 1e6})
+	p.say(second+ms, p.clients[0], "GET /a HTTP/1.1\r\n\r\n")
+	p.say(3*second, p.clients[0], "GET /b HTTP/1.1\r\n\r\n")
+	p.RunUntil(5 * second)
+	p.Lookahead(func() bool {
+		p.say(6*second, p.clients[1], "taken back")
+		p.RunUntil(7 * second)
+		return false
+	})
+
+	trace := p.Trace()
+	sends := slices.DeleteFunc(trace.Last(int(trace.Len)), func(r sim.Record) bool { return r.Kind != sim.KindSend })
+	if len(sends) != len(trace.Packets) {
+		t.Fatalf("got %d packets, want %d", len(trace.Packets), len(sends))
+	}
+	var got []string
+	for i, x := range trace.Packets {
+		if want := fmt.Sprintf("%s (port %d→%d", x.Title, x.From, x.To); x.Record != sends[i].Seq || !strings.HasPrefix(sends[i].Text, want) {
+			t.Errorf("the packet %+v is not that of record %d, %s", x, sends[i].Seq, sends[i].Text)
+		}
+		if x.ByFault {
+			got = append(got, x.Title)
+		}
+		for _, part := range x.Parts {
+			got = append(got, fmt.Sprint(part.Number, " ", part.Text))
+		}
+	}
+	if got, want := strings.Join(got, ", "), "1 GET /a, 1 GET /a, 2 GET /b, 2 GET /b, RST"; !strings.HasPrefix(got, want) {
+		t.Errorf("the parts and the packets of the fault are %s, want %s first", got, want)
+	}
+}
+
+func TestRetransmissionHasThePartsOfItsOriginal(t *testing.T) {
+	packets := slices.DeleteFunc(charge(t, true).Packets, func(p guests.Packet) bool { return p.Title != "… c1.3" })
+	want := []guests.Part{{Role: guests.Request, Number: 1, Text: "… c1.3", Continues: true}}
+	if len(packets) != 2 || packets[0].Resent || !packets[1].Resent || !slices.Equal(packets[1].Parts, want) {
+		t.Errorf("got %+v, want an original and a retransmission with %+v", packets, want)
+	}
+	if got := charge(t, false).Packets; got != nil {
+		t.Errorf("a run without records keeps %d packets", len(got))
 	}
 }
 

@@ -89,9 +89,9 @@ func (c *conn) cutSegments() {
 		c.finSent = c.shut && n == len(c.unsent)
 		g := segment{name: c.name, data: c.unsent[:n:n], last: c.finSent}
 		if c.decoder != nil {
-			title := c.title(g.data)
-			g.aside = asideOf(title)
-			c.watch(false, title)
+			payload := c.decode(g.data)
+			g.aside = asideOf(&payload)
+			c.watch(false, payload.Title)
 		}
 		c.enqueue(g)
 		c.unsent, c.sent = c.unsent[n:], c.sent+int64(n)

@@ -5,23 +5,25 @@ package network
 import (
 	"fmt"
 
+	"distsim/internal/guests"
 	"distsim/sim/guest/internal/traffic"
 )
 
 // A decoder belongs to both ends of a connection.
 type decoder = traffic.Conn
 
-// title describes the next segment that this end sends.
-func (c *conn) title(data []byte) (text string) {
+// decode describes the next segment that this end sends.
+func (c *conn) decode(data []byte) (p guests.Payload) {
 	defer func() { // a run must be the same with and without records
 		if r := recover(); r != nil {
-			text, *c.decoder = fmt.Sprintf("(the decoder panicked: %v)", r), decoder{}
+			p = guests.Payload{Title: fmt.Sprintf("(the decoder panicked: %v)", r), Untracked: true}
+			c.decoder.Reset()
 		}
 	}()
 	if c.id%2 == 0 {
-		return c.decoder.Title(traffic.Server, data)
+		return c.decoder.Decode(traffic.Server, data)
 	}
-	return c.decoder.Title(traffic.Client, data)
+	return c.decoder.Decode(traffic.Client, data)
 }
 
 func plainTitle(data []byte) string { return traffic.Plain(data) }

@@ -5,18 +5,22 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
+
+	"distsim/internal/guests"
 )
 
 var update = flag.Bool("update", false, "rewrite the titles in testdata")
 
 // A capture is a file with the segments of one real connection. Each has a line with its direction and its
-// bytes, and below that an indented one with its title.
+// bytes, and below that indented ones with its title and its parts.
 type capture struct {
 	file, text string
 	segments   []segment
+	held       map[int]string // what PostgreSQL itself said of the session after a segment
 }
 
 type segment struct {
@@ -36,8 +40,11 @@ func captures(t testing.TB) (all []capture) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		c := capture{file: file, text: string(text)}
+		c := capture{file: file, text: string(text), held: map[int]string{}}
 		for l := range strings.Lines(c.text) {
+			if held, ok := strings.CutPrefix(l, "= "); ok {
+				c.held[len(c.segments)-1] = strings.TrimSpace(held)
+			}
 			if from := strings.IndexByte(directions, l[0]); from >= 0 {
 				data, err := strconv.Unquote(strings.TrimSpace(l[1:]))
 				if err != nil {
@@ -55,20 +62,27 @@ func TestCaptures(t *testing.T) {
 	for _, x := range captures(t) {
 		var c Conn
 		got := strings.SplitAfter(x.text, "\n")[0]
-		for _, s := range x.segments {
-			got += fmt.Sprintf("%c %+q\n\t%s\n", directions[s.from], s.data, c.Title(s.from, []byte(s.data)))
+		for i, s := range x.segments {
+			p := c.Decode(s.from, []byte(s.data))
+			got += fmt.Sprintf("%c %+q\n\t%s\n", directions[s.from], s.data, p.Title)
+			for _, fact := range facts(p) {
+				got += "\t\t" + fact + "\n"
+			}
+			if held, ok := x.held[i]; ok {
+				got += "= " + held + "\n"
+			}
 		}
 		if *update {
 			if err := os.WriteFile(x.file, []byte(got), 0o644); err != nil {
 				t.Fatal(err)
 			}
 		} else if got != x.text {
-			t.Errorf("%s has other titles now; run with -update, and review the diff", x.file)
+			t.Errorf("%s has other titles or parts now; run with -update, and review the diff", x.file)
 		}
 	}
 }
 
-// A segment has the same title if all before it were sent byte by byte.
+// A segment has the same title and parts if all before it were sent byte by byte.
 func TestEarlierSegmentsMayBeCutAnywhere(t *testing.T) {
 	for _, x := range captures(t) {
 		var whole Conn
@@ -76,12 +90,48 @@ func TestEarlierSegmentsMayBeCutAnywhere(t *testing.T) {
 			var pieces Conn
 			for _, earlier := range x.segments[:i] {
 				for _, b := range []byte(earlier.data) {
-					pieces.Title(earlier.from, []byte{b})
+					pieces.Decode(earlier.from, []byte{b})
 				}
 			}
-			if got, want := pieces.Title(s.from, []byte(s.data)), whole.Title(s.from, []byte(s.data)); got != want {
-				t.Errorf("%s, segment %d: got %s, want %s", x.file, i+1, got, want)
+			got, want := pieces.Decode(s.from, []byte(s.data)), whole.Decode(s.from, []byte(s.data))
+			if got.Title != want.Title || !slices.Equal(facts(got), facts(want)) {
+				t.Errorf("%s, segment %d: got %s %q, want %s %q", x.file, i+1, got.Title, facts(got), want.Title, facts(want))
 			}
 		}
 	}
+}
+
+func TestSessionsAgreeWithPostgres(t *testing.T) {
+	compared := 0
+	for _, x := range captures(t) {
+		var c Conn
+		for i, s := range x.segments {
+			session := c.Decode(s.from, []byte(s.data)).Session
+			if want, ok := x.held[i]; ok {
+				compared++
+				if got := asPostgresTells(session); got != want {
+					t.Errorf("%s, segment %d: got %s, want %s", x.file, i+1, got, want)
+				}
+			}
+		}
+	}
+	if compared == 0 {
+		t.Error("no capture has a line with =")
+	}
+}
+
+func asPostgresTells(s *guests.Session) string {
+	state := "idle"
+	if s.Transaction != 0 {
+		state = "in a transaction"
+	}
+	var locks []string
+	for _, l := range s.Locks {
+		if l.Shared {
+			l.Key += " shared"
+		}
+		locks = append(locks, l.Key)
+	}
+	slices.Sort(locks)
+	return join(state, "; ", strings.Join(locks, "; "))
 }

@@ -5,10 +5,17 @@
 // bracket if and only if the segment has nothing but housekeeping, or a part of a message that another one shows.
 // Long payloads are cut, but two short ones of different meaning have different titles, apart from credentials and common headers.
 //
+// A segment also gets its parts: the requests, which are numbered, the replies with the numbers of their requests,
+// and the pushes. They do not depend on the length of the title.
+//
 // Any bytes are valid input, and the memory of a connection is bounded.
 package traffic
 
-import "bytes"
+import (
+	"bytes"
+
+	"distsim/internal/guests"
+)
 
 // A Side is the sender of a segment.
 type Side int
@@ -33,6 +40,8 @@ type protocol interface {
 
 	// flush adds what it has collected at the end of a segment.
 	flush(t *title)
+
+	name() guests.Protocol
 }
 
 const (
@@ -44,6 +53,8 @@ const (
 type Conn struct {
 	protocol protocol // nil: none is recognized
 	halves   [2]half
+	latest   Side // the sender of the previous segment
+	ledger
 }
 
 type half struct {
@@ -51,24 +62,34 @@ type half struct {
 	skip int    // the rest of a long message
 }
 
-// Title describes the next segment of one side. It must see each segment once, in the order of sending.
-func (c *Conn) Title(from Side, data []byte) string {
-	if c.protocol == nil && !c.recognize(from, data) {
-		return Plain(data)
+// Decode describes the next segment of one side. It must see each segment once, in the order of sending.
+func (c *Conn) Decode(from Side, data []byte) guests.Payload {
+	known := c.protocol != nil || c.recognize(from, data)
+	c.latest = from
+	if !known {
+		return guests.Payload{Title: Plain(data), Untracked: c.untracked}
 	}
-	var t title
-	rest := c.halves[from].decode(c.protocol, &t, from, data)
-	c.protocol.flush(&t)
+	p, t := c.protocol, title{ledger: &c.ledger}
+	rest := c.halves[from].decode(p, &t, from, data)
+	p.flush(&t)
 	if len(rest) == 0 {
-		return t.String()
+		return t.payload(p.name())
 	}
-	*c = Conn{}
+	*c = Conn{ledger: c.ledger}
+	c.untracked = c.untracked || c.answered < c.asked // a later protocol would take their replies for its own
 	if beginsTLS(rest) {
-		return c.Title(from, rest)
+		return c.Decode(from, rest)
+	}
+	name := p.name()
+	if t.text == "" && len(t.parts) == 0 {
+		name = ""
 	}
 	t.say(Plain(rest[max(0, len(rest)-len(data)):]))
-	return t.String()
+	return t.payload(name)
 }
+
+// Reset makes it recognize the protocol anew, and pair no more replies.
+func (c *Conn) Reset() { *c = Conn{ledger: ledger{untracked: true}} }
 
 // recognize looks at the first bytes of a side. TLS may also begin later.
 func (c *Conn) recognize(from Side, data []byte) bool {
@@ -90,9 +111,10 @@ func (c *Conn) recognize(from Side, data []byte) bool {
 	case beginsRedisBus(b):
 		c.protocol = redisBus{}
 	case beginsMongo(b):
-		c.protocol = mongo{}
+		c.protocol = mongo{open: map[uint64]*exchange{}}
 	case bytes.HasSuffix(h.held, []byte("\n")) && beginsRedis(data): // after inline commands, which were shown as text
-		*c = Conn{protocol: &redis{working: true}}
+		c.untracked = c.untracked || c.latest == Client // their replies are still to come
+		*c = Conn{protocol: &redis{working: true}, ledger: c.ledger}
 	}
 	if c.protocol == nil {
 		h.held = b
@@ -139,4 +161,5 @@ func beginsTLS(b []byte) bool {
 }
 
 func (tls) next(_ *title, _ Side, b []byte) int { return len(b) }
+func (tls) name() guests.Protocol               { return guests.TLS }
 func (tls) flush(t *title)                      { t.say("TLS") }

@@ -133,7 +133,7 @@ func TestConversations(t *testing.T) {
 	for name, segments := range conversations {
 		var c Conn
 		for i, s := range segments {
-			if got := c.Title(s.from, []byte(s.data)); got != s.title {
+			if got := c.Decode(s.from, []byte(s.data)).Title; got != s.title {
 				t.Errorf("%s, segment %d: got %q, want %q", name, i+1, got, s.title)
 			}
 		}
@@ -168,9 +168,9 @@ func TestMemoryIsBounded(t *testing.T) {
 		"streams":    {preface, frame("HEADERS", flagEndHeaders, 0x23232323, call)},
 	} {
 		c, before := new(Conn), liveHeap()
-		c.Title(Client, []byte(x.opening))
+		c.Decode(Client, []byte(x.opening))
 		for i := range 2 << 20 / len(x.piece) {
-			c.Title(Client, []byte(strings.ReplaceAll(x.piece, "####", fmt.Sprintf("%04x", uint16(i)))))
+			c.Decode(Client, []byte(strings.ReplaceAll(x.piece, "####", fmt.Sprintf("%04x", uint16(i)))))
 		}
 		if kept := liveHeap() - before; kept > 1<<20 {
 			t.Errorf("%s: the connection keeps %d bytes", name, kept)
@@ -202,7 +202,7 @@ func FuzzTitle(f *testing.F) {
 			if len(s) == 0 {
 				continue
 			}
-			got := c.Title(Side(s[0]&1), s[1:])
+			got := c.Decode(Side(s[0]&1), s[1:]).Title
 			if len(got) > maxTitle+len("'…'") || !utf8.ValidString(got) || strings.ContainsFunc(got, func(r rune) bool { return !unicode.IsPrint(r) }) {
 				t.Fatalf("the title %q is not one short printable line", got)
 			}

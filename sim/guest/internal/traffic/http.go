@@ -39,3 +39,10 @@ func (m *httpMessage) with(body string) string {
 	}
 	return withDetails(join(cmp.Or(m.start, "…"), " ", body), m.headers)
 }
+
+// isInterim reports whether another response follows the one with this status. None follows 101 Switching Protocols.
+func isInterim(status string) bool { return strings.HasPrefix(status, "1") && status != "101" }
+
+func isRefusal(status string) bool {
+	return strings.HasPrefix(status, "4") || strings.HasPrefix(status, "5")
+}

@@ -4,17 +4,28 @@ import (
 	"math"
 	"strconv"
 	"strings"
+
+	"distsim/internal/guests"
 )
 
 // http1 decodes HTTP/1.0 and 1.1 (RFC 9112).
 type http1 struct {
 	halves   [2]http1Half
-	methods  []string // of the requests without a response
-	switched bool     // to another protocol
+	open     []http1Request // those without a response
+	switched bool           // to another protocol
 	message  httpMessage
+	from     Side // the sender of the message
+}
+
+type http1Request struct {
+	method string
+	*exchange
 }
 
 type http1Half struct {
+	exchange *exchange // of the current message
+	status   string    // of a response: its code
+
 	expects   http1Line
 	remaining int64 // bytes of the body that come before that line
 
@@ -45,6 +56,7 @@ func requestLine(text string) (method, target string, ok bool) {
 }
 
 func (p *http1) next(t *title, from Side, b []byte) int {
+	p.from = from
 	h := &p.halves[from]
 	if h.remaining > 0 {
 		n := min(h.remaining, int64(len(b)))
@@ -79,7 +91,7 @@ func (p *http1) onLine(t *title, from Side, text string) bool {
 		return ok
 	}
 	p.flush(t)
-	*h = http1Half{expects: headerLine}
+	*h = http1Half{expects: headerLine, exchange: &exchange{}}
 	if from == Client {
 		return p.onRequest(text)
 	}
@@ -88,10 +100,10 @@ func (p *http1) onLine(t *title, from Side, text string) bool {
 
 func (p *http1) onRequest(text string) bool {
 	method, target, ok := requestLine(text)
-	if !ok || len(p.methods) == maxEntries {
+	if !ok || len(p.open) == maxEntries {
 		return false
 	}
-	p.methods = append(p.methods, strings.Clone(cut(method, maxValue)))
+	p.open = append(p.open, http1Request{strings.Clone(cut(method, maxValue)), p.halves[Client].exchange})
 	p.message.start = method + " " + target
 	return true
 }
@@ -102,16 +114,18 @@ func (p *http1) onResponse(t *title, text string) bool {
 	if !strings.HasPrefix(version, "HTTP/1.") || len(code) != 3 {
 		return false
 	}
-	method := ""
-	if code[0] != '1' && len(p.methods) > 0 {
-		method, p.methods = p.methods[0], p.methods[1:]
+	h, method := &p.halves[Server], ""
+	h.status = strings.Clone(code)
+	if !isInterim(code) && len(p.open) > 0 {
+		method, h.exchange = p.open[0].method, p.open[0].exchange
+		p.open = p.open[1:]
 	}
 	p.switched = code == "101" || method == "CONNECT" && code[0] == '2'
-	h := &p.halves[Server]
 	h.bodiless = p.switched || method == "HEAD" || code[0] == '1' || code == "204" || code == "304"
 	h.length = math.MaxInt64 // until the connection is closed
 	if code == "100" {
 		t.chore("HTTP", "100 Continue")
+		t.push(part{Text: "HTTP 100 Continue", Housekeeping: true})
 	} else {
 		p.message.start = strings.TrimSpace(status)
 	}
@@ -149,6 +163,16 @@ func (h *http1Half) onChunk(text string) bool {
 }
 
 func (p *http1) flush(t *title) {
-	t.say(p.message.String())
+	text, h := p.message.String(), &p.halves[p.from]
 	p.message = httpMessage{}
+	t.say(text)
+	switch {
+	case text == "":
+	case p.from == Client:
+		t.request(h.exchange, part{Text: text})
+	default:
+		t.reply(h.exchange, part{Text: text, Failed: isRefusal(h.status), Housekeeping: isInterim(h.status)})
+	}
 }
+
+func (*http1) name() guests.Protocol { return guests.HTTP1 }

@@ -2,11 +2,15 @@ package traffic
 
 import (
 	"bytes"
+	"cmp"
+	"maps"
 	"net/url"
 	"strconv"
 	"strings"
 
 	"golang.org/x/net/http2/hpack"
+
+	"distsim/internal/guests"
 )
 
 const (
@@ -43,8 +47,12 @@ type http2 struct {
 }
 
 type stream struct {
-	path string
-	grpc bool
+	exchange
+	path   string
+	grpc   bool
+	asks   bool // the client has opened it
+	failed bool // its response has an error status
+	reset  bool
 }
 
 // An http2Message is what one segment has of a stream.
@@ -124,9 +132,8 @@ func (p *http2) onFrame(t *title, from Side, kind string, flags, id uint64, r re
 		}
 		return p.onHeaders(p.message(t, from, id, flags), flags, r)
 	case "RST_STREAM":
-		if code, s := r.uint(4), p.streams[id]; code != 0 && s != nil {
-			p.flush(t)
-			t.say(join("RST_STREAM "+nameOf(http2Errors, code), " ", s.path))
+		if s := p.streams[id]; s != nil {
+			p.onReset(t, from, s, r.uint(4))
 		}
 	case "GOAWAY":
 		if _, code := r.take(4), r.uint(4); code != 0 {
@@ -135,6 +142,32 @@ func (p *http2) onFrame(t *title, from Side, kind string, flags, id uint64, r re
 		}
 	}
 	return true
+}
+
+func (p *http2) onReset(t *title, from Side, s *stream, code uint64) {
+	p.flush(t)
+	s.reset = true
+	text := join("RST_STREAM "+nameOf(http2Errors, code), " ", s.path)
+	if code != 0 {
+		t.say(text)
+	}
+	switch {
+	case s.number == 0:
+	case from == Client:
+		t.request(&s.exchange, part{Text: text, Cancels: true})
+	default:
+		t.reply(&s.exchange, part{Text: text, Failed: true})
+	}
+}
+
+// open adds a stream. Those that were reset stay as long as there is room, for the frames that were under way.
+func (p *http2) open(t *title, id uint64) {
+	if len(p.streams) == maxEntries {
+		p.flush(t)
+		maps.DeleteFunc(p.streams, func(_ uint64, s *stream) bool { return s.reset || !s.asks })
+	}
+	t.untracked = t.untracked || len(p.streams) == maxEntries
+	remember(p.streams, id, &stream{})
 }
 
 // message returns the one that a frame adds to. A stream is forgotten with the end of its response.
@@ -151,7 +184,7 @@ func (p *http2) message(t *title, from Side, id, flags uint64) *http2Message {
 		p.flush(t)
 	}
 	if p.streams[id] == nil {
-		remember(p.streams, id, &stream{})
+		p.open(t, id)
 	}
 	m := &http2Message{stream: p.streams[id], id: id, from: from}
 	p.messages = append(p.messages, m)
@@ -170,14 +203,17 @@ func (m *http2Message) onField(f hpack.HeaderField) {
 	case ":authority", ":scheme":
 	case ":method":
 		m.method = value
+		m.asks = m.from == Client
 	case ":path":
 		m.path = value
 	case ":status":
 		m.status = value
+		m.failed = isRefusal(value)
 	case "content-type":
 		m.grpc = strings.HasPrefix(value, "application/grpc")
 	case "grpc-status":
 		m.code = grpcCode(value)
+		m.failed = m.failed || m.code != "OK"
 	case "grpc-message":
 		if text, err := url.PathUnescape(value); err == nil {
 			value = text
@@ -204,7 +240,25 @@ func (m *http2Message) String() string {
 
 func (p *http2) flush(t *title) {
 	for _, m := range p.messages {
-		t.say(m.String())
+		m.addTo(t)
 	}
 	p.messages = nil
 }
+
+func (m *http2Message) addTo(t *title) {
+	text := m.String()
+	t.say(text)
+	switch {
+	case isInterim(m.status):
+		t.push(part{Text: cmp.Or(text, m.status), Housekeeping: true})
+	case text == "":
+	case m.from == Server:
+		t.reply(&m.exchange, part{Text: text, Failed: m.failed})
+	case m.asks:
+		t.request(&m.exchange, part{Text: text})
+	default: // the response has ended
+		t.push(part{Text: text})
+	}
+}
+
+func (*http2) name() guests.Protocol { return guests.HTTP2 }

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"distsim/internal/guests"
 )
 
 // The kinds of messages. Clients use the first two only for their greeting.
@@ -21,7 +23,17 @@ const (
 )
 
 // mongo decodes MongoDB's wire protocol.
-type mongo struct{}
+type mongo struct {
+	open map[uint64]*exchange // by the requestID that the next reply refers to
+}
+
+// A mongoMessage is a command or a reply.
+type mongoMessage struct {
+	id, answers uint64 // requestID and responseTo
+	text        string
+	failed      bool
+	moreToCome  bool // a command gets no reply; a reply is followed by another
+}
 
 func beginsMongo(b []byte) bool {
 	r := reader(b)
@@ -29,12 +41,12 @@ func beginsMongo(b []byte) bool {
 	return size > mongoHeader && size <= maxMongo && answers == 0 && (op == opQuery || op == opMsg)
 }
 
-func (mongo) next(t *title, _ Side, b []byte) int {
+func (p mongo) next(t *title, from Side, b []byte) int {
 	if len(b) < mongoHeader {
 		return incomplete
 	}
 	r := reader(b)
-	size, _, op := r.little(4), r.take(8), r.little(4)
+	size, id, answers, op := r.little(4), r.little(4), r.little(4), r.little(4)
 	if size < mongoHeader || size > maxMongo {
 		return foreign
 	}
@@ -43,49 +55,83 @@ func (mongo) next(t *title, _ Side, b []byte) int {
 		return incomplete
 	}
 	r = message[mongoHeader:]
+	m := mongoMessage{id: id, answers: answers}
 	switch op {
 	case opQuery:
 		r.take(4)
 		r.string()
 		r.take(8)
-		onMongoDocument(t, r.document(false, 0))
+		m.text = r.document(false, 0)
 	case opReply:
 		r.take(20)
-		onMongoDocument(t, r.document(false, 0))
+		m.failed = r.tellsFailure()
+		m.text = r.document(false, 0)
 	case opMsg:
-		onMongoDocument(t, r.sections())
+		m.readSections(r)
 	case opCompressed:
-		t.say("(compressed)")
+		m.text = "(compressed)"
 	default:
 		return foreign
 	}
+	p.onMessage(t, from, &m)
 	return int(size)
 }
 
+func (p mongo) onMessage(t *title, from Side, m *mongoMessage) {
+	shown := showMongo(t, m.text)
+	x := p.open[m.answers]
+	switch {
+	case from == Client && !m.moreToCome:
+		x = &exchange{housekeeping: shown.Housekeeping}
+		t.request(x, shown)
+		p.await(t, m.id, x)
+	case from == Client || x == nil:
+		t.push(shown)
+	default:
+		t.reply(x, part{Text: shown.Text, Failed: m.failed})
+		delete(p.open, m.answers)
+		if m.moreToCome {
+			p.await(t, m.id, x)
+		}
+	}
+}
+
+func (p mongo) await(t *title, id uint64, x *exchange) {
+	t.untracked = t.untracked || len(p.open) == maxEntries
+	remember(p.open, id, x)
+}
+
+func (mongo) name() guests.Protocol { return guests.MongoDB }
+
 func (mongo) flush(*title) {}
 
-// onMongoDocument tells the monitoring of servers, and its answers, by the first field.
-func onMongoDocument(t *title, text string) {
+// showMongo tells the monitoring of servers, and its answers, by the first field.
+func showMongo(t *title, text string) part {
 	first, _, _ := strings.Cut(strings.TrimPrefix(text, "{"), ":")
 	switch first {
 	case "saslStart", "saslContinue", "conversationId":
 		t.chore("MongoDB", "authentication")
+		return part{Text: "MongoDB authentication", Housekeeping: true}
 	case "hello", "isMaster", "ismaster", "ping", "helloOk", "isWritablePrimary":
 		t.aside(text)
-	default:
-		t.say(text)
+		return part{Text: text, Housekeeping: true}
 	}
+	t.say(text)
+	return part{Text: text}
 }
 
-// sections reads the command or reply of an OP_MSG, and the sequences of documents that belong to it.
-func (r *reader) sections() string {
-	const checksumPresent, sequence = 1, 1
-	if r.little(4)&checksumPresent != 0 {
-		*r = r.take(len(*r) - 4)
+// readSections reads the command or reply of an OP_MSG, and the sequences of documents that belong to it.
+func (m *mongoMessage) readSections(r reader) {
+	const checksumPresent, moreToCome, sequence = 1, 2, 1
+	flags := r.little(4)
+	m.moreToCome = flags&moreToCome != 0
+	if flags&checksumPresent != 0 {
+		r = r.take(len(r) - 4)
 	}
 	var body, lists string
-	for len(*r) > 0 {
+	for len(r) > 0 {
 		if r.little(1) != sequence {
+			m.failed = r.tellsFailure()
 			body = r.document(false, 0)
 			continue
 		}
@@ -96,7 +142,20 @@ func (r *reader) sections() string {
 		}
 		lists = join(lists, " ", name+": ["+list+"]")
 	}
-	return join(body, " ", lists)
+	m.text = join(body, " ", lists)
+}
+
+// tellsFailure reports whether the next document has ok: 0, or errors of its writes. It does not advance.
+func (r reader) tellsFailure() bool {
+	fields := reader(r.take(int(int32(r.little(4))) - 4))
+	for kind := fields.little(1); kind != 0; kind = fields.little(1) {
+		name := fields.string()
+		value := fields.bsonValue(kind, 0)
+		if name == "ok" && value == "0" || name == "writeErrors" && value != "[]" {
+			return true
+		}
+	}
+	return false
 }
 
 // mongoBookkeeping are the fields that drivers and servers add to every command and reply.

@@ -2,9 +2,9 @@ package traffic
 
 import (
 	"cmp"
-	"slices"
-	"strconv"
 	"strings"
+
+	"distsim/internal/guests"
 )
 
 // The codes of the messages that can open a connection, other than a version.
@@ -22,31 +22,33 @@ type postgres struct {
 
 	statements map[string]*statement
 	portals    map[string]*portal
-	pending    []request
-	rows       string // of the current result, in this segment
-}
+	session    session
 
-type statement struct {
-	text                string
-	parameters, columns []uint32 // their types
+	round   round
+	latest  *exchange // the startup, Query, Execute or FunctionCall
+	pending []step
+	refusal string // the error since the last ReadyForQuery
+	rows    string // of the current result, in this segment
 }
 
 // A portal is a statement with values for its parameters.
 type portal struct {
 	*statement
 	arguments string
+	values    []string // the same one by one, if it has calls for advisory locks
 	formats   []uint32 // of the columns
+	completed int      // commands of a Query
 }
 
-// A request waits for its answer. It is a Query, Describe, Execute or Sync.
-type request struct {
-	kind byte
-	*portal
-}
+func noPortal() *portal { return &portal{statement: &statement{}} }
+
+func (x *portal) command() command { return x.commands[x.completed] }
 
 func newPostgres() *postgres {
 	return &postgres{statements: map[string]*statement{}, portals: map[string]*portal{}}
 }
+
+func (*postgres) name() guests.Protocol { return guests.Postgres }
 
 func beginsPostgres(b []byte) bool {
 	r := reader(b)
@@ -57,8 +59,7 @@ func beginsPostgres(b []byte) bool {
 
 func (p *postgres) next(t *title, from Side, b []byte) int {
 	if from == Server && p.negotiating && b[0] != 'E' {
-		p.negotiating = false
-		t.chore("PostgreSQL", encryption(b[0]))
+		p.onEncryption(t, b[0])
 		return 1
 	}
 	header := 5
@@ -80,72 +81,13 @@ func (p *postgres) next(t *title, from Side, b []byte) int {
 	case header == 4:
 		p.onStartup(t, r)
 	case b[0] == 'd':
-		p.onCopyData(t, r)
+		p.onCopyData(t, from, r)
 	case from == Client:
 		p.onRequest(t, b[0], r)
 	default:
 		p.onResponse(t, b[0], r)
 	}
 	return header + int(size)
-}
-
-func encryption(answer byte) string {
-	if answer == 'N' {
-		return "encryption refused"
-	}
-	return "encryption accepted"
-}
-
-func (p *postgres) onStartup(t *title, r reader) {
-	switch r.uint(4) {
-	case cancelRequest:
-		t.say("cancel request")
-	case sslRequest, gssRequest:
-		p.negotiating = true
-		t.chore("PostgreSQL", "encryption request")
-	default:
-		t.chore("PostgreSQL", join("startup", " ", r.settings()))
-		p.started = true
-		p.expect('S', nil)
-	}
-}
-
-func (p *postgres) onRequest(t *title, kind byte, r reader) {
-	switch kind {
-	case 'Q':
-		p.execute(t, kind, &portal{statement: &statement{text: sql(r.string())}})
-	case 'P':
-		name := r.name()
-		s := &statement{text: sql(r.string()), parameters: r.list(4)}
-		remember(p.statements, name, s)
-		t.chore("PostgreSQL", "Parse ("+s.text+")")
-	case 'B':
-		x := p.onBind(r)
-		t.chore("PostgreSQL", "Bind ("+withDetails(x.text, x.arguments)+")")
-	case 'D':
-		if r.uint(1) == 'S' {
-			p.expect(kind, &portal{statement: p.statement(r.name())})
-		} else {
-			p.expect(kind, p.portal(r.name()))
-		}
-		t.chore("PostgreSQL", "Describe")
-	case 'E':
-		p.execute(t, kind, p.portal(r.name()))
-	case 'S':
-		p.expect(kind, nil)
-		t.chore("PostgreSQL", "Sync")
-	case 'C':
-		if r.uint(1) == 'S' {
-			delete(p.statements, r.name())
-		}
-		t.chore("PostgreSQL", "Close")
-	case 'f':
-		t.say("COPY failed: " + r.string())
-	case 'p':
-		t.chore("PostgreSQL", "authentication")
-	case 'X':
-		t.chore("PostgreSQL", "Terminate")
-	}
 }
 
 // statement stands in for one that it does not know: SQL can prepare them too.
@@ -157,99 +99,16 @@ func (p *postgres) portal(name string) *portal {
 	return cmp.Or(p.portals[name], &portal{statement: &statement{text: "FETCH " + name}})
 }
 
-func (p *postgres) onBind(r reader) *portal {
-	name := r.name()
-	x := &portal{statement: p.statement(r.name())}
-	for i, value := range r.values(x.parameters, r.list(2), quoted) {
-		x.arguments = join(x.arguments, ", ", "$"+strconv.Itoa(i+1)+"="+value)
-	}
-	x.formats = r.list(2)
-	remember(p.portals, name, x)
-	return x
-}
-
-func (p *postgres) execute(t *title, kind byte, x *portal) {
-	if p.expect(kind, x); x.text == "" {
-		t.chore("PostgreSQL", "ping")
-		return
-	}
-	t.say(withDetails(x.text, x.arguments))
-}
-
-func (p *postgres) expect(kind byte, x *portal) {
-	if len(p.pending) < maxEntries {
-		p.pending = append(p.pending, request{kind, x})
-	}
-}
-
-// answered returns the portal that a result is about. The result ends a request of the given kind.
-func (p *postgres) answered(ends byte) *portal {
-	for len(p.pending) > 0 && p.pending[0].kind == 'S' { // the server ignores it during COPY
-		p.pending = p.pending[1:]
-	}
-	if len(p.pending) == 0 {
-		return &portal{statement: &statement{}}
-	}
-	first := p.pending[0]
-	if first.kind == ends {
-		p.pending = p.pending[1:]
-	}
-	return first.portal
-}
-
-var transactionStates = map[uint64]string{'T': " in a transaction", 'E': " in a failed transaction"}
-
-func (p *postgres) onResponse(t *title, kind byte, r reader) {
-	switch kind {
-	case 't':
-		p.answered(0).parameters = r.list(4)
-	case 'T', 'n':
-		p.answered('D').columns = r.columns()
-		t.chore("PostgreSQL", "description")
-	case 'D':
-		if x := p.answered(0); len(p.rows) <= maxTitle {
-			p.rows = join(p.rows, ", ", "("+strings.Join(r.values(x.columns, x.formats, word), ", ")+")")
-		}
-	case 'C':
-		p.answered('E')
-		t.say(join(r.string(), ": ", p.rows))
-		p.rows = ""
-	case 'I', 's': // an empty statement, or as many rows as were asked for
-		p.answered('E')
-		p.flush(t)
-	case 'E', 'N':
-		p.flush(t)
-		t.say(r.notice())
-	case 'A':
-		r.take(4)
-		t.say("NOTIFY " + word([]byte(r.string())) + " " + word([]byte(r.string())))
-	case 'Z': // after an error, the server has skipped the requests before the Sync
-		i := slices.IndexFunc(p.pending, func(x request) bool { return x.kind == 'S' || x.kind == 'Q' })
-		p.pending = p.pending[i+1:]
-		t.chore("PostgreSQL", "ready"+transactionStates[r.uint(1)])
-	case 'R':
-		t.chore("PostgreSQL", "authentication")
-	case 'G', 'H', 'W':
-		p.replicating = kind == 'W'
-		t.chore("PostgreSQL", "COPY")
-	}
-}
-
-func (p *postgres) onCopyData(t *title, r reader) {
+func (p *postgres) onCopyData(t *title, from Side, r reader) {
 	switch {
+	case !p.replicating && from == Client:
+		p.sendMore(t, "COPY data "+content(r, maxTitle))
 	case !p.replicating:
-		t.say("COPY data " + content(r, maxTitle))
+		t.answer(p.current("EQ").exchange, "COPY data "+content(r, maxTitle))
 	case r.uint(1) == 'w':
 		r.take(24) // two positions and a time
-		t.say(join("WAL", " ", binaryText(r)))
+		t.announce(join("WAL", " ", binaryText(r)))
 	default:
-		t.chore("PostgreSQL", "replication status")
+		t.push(postgresChore(t, "replication status"))
 	}
-}
-
-func (p *postgres) flush(t *title) {
-	if p.rows != "" {
-		t.say("rows: " + p.rows)
-	}
-	p.rows = ""
 }

@@ -49,13 +49,15 @@ func (r *reader) settings() (list string) {
 	return list
 }
 
-// notice reads an error or a warning.
-func (r *reader) notice() string {
+// A notice is an error or a warning.
+type notice struct{ code, text string }
+
+func (r *reader) notice() notice {
 	fields := map[uint64]string{}
 	for kind := r.uint(1); kind != 0; kind = r.uint(1) {
 		fields[kind] = r.string()
 	}
-	return join(fields['S']+" "+fields['C']+": "+fields['M'], ": ", fields['D'])
+	return notice{code: fields['C'], text: join(fields['S']+" "+fields['C']+": "+fields['M'], ": ", fields['D'])}
 }
 
 // values reads parameters or a row. A single format applies to all values.

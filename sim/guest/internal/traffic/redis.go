@@ -5,13 +5,16 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+
+	"distsim/internal/guests"
 )
 
 const maxDepth = 16 // of nested values
 
 // redis decodes RESP2 and RESP3, and the stream to a replica.
 type redis struct {
-	open [2][]aggregate // the outermost first
+	open    [2][]aggregate // the outermost first
+	replies redisReplies
 
 	working bool // the client is past the commands that set up a connection
 	setups  int  // those without a reply
@@ -20,11 +23,33 @@ type redis struct {
 	snapshotEnd []byte // marks the end of the snapshot that it is sending
 }
 
+// A redisValue is a command, a reply or an element of one.
+type redisValue struct {
+	kind byte // its first one
+	text string
+	word string // the beginning of a string or a number, in lower case
+
+	size int       // of an aggregate: its elements so far
+	head [3]string // the words of the first
+}
+
+// maxWord exceeds the length of every keyword.
+const maxWord = 32
+
+func keyword(b []byte) string { return strings.ToLower(string(b[:min(len(b), maxWord)])) }
+
+func (v *redisValue) add(element redisValue, separator string) {
+	if v.size < len(v.head) {
+		v.head[v.size] = element.word
+	}
+	v.size++
+	v.text = join(v.text, separator, element.text)
+}
+
 // An aggregate is an array, a map or a set that lacks some elements.
 type aggregate struct {
+	redisValue
 	missing int
-	text    string
-	push    bool // the server sends it unasked
 }
 
 func beginsRedis(b []byte) bool {
@@ -51,31 +76,31 @@ func (p *redis) next(t *title, from Side, b []byte) int {
 	bulk, nested := strings.IndexByte("$=!", kind) >= 0, strings.IndexByte("*~>%|", kind) >= 0
 	switch {
 	case kind == '_' || (bulk || nested) && text == "-1":
-		p.onValue(t, from, "(nil)")
+		p.onValue(t, from, redisValue{kind: kind, text: "(nil)"})
 	case kind == '#':
-		p.onValue(t, from, strconv.FormatBool(text == "t"))
+		p.onValue(t, from, redisValue{kind: kind, text: strconv.FormatBool(text == "t")})
 	case kind == '-':
-		p.onValue(t, from, "(error) "+text)
+		p.onValue(t, from, redisValue{kind: kind, text: "(error) " + text})
 	case strings.IndexByte("+:,(", kind) >= 0:
-		p.onValue(t, from, text)
+		p.onValue(t, from, redisValue{kind: kind, text: text, word: keyword([]byte(text))})
 	case bulk && p.replica && strings.HasPrefix(text, "EOF:") && text != "EOF:":
 		p.snapshotEnd = []byte(text[len("EOF:"):])
-		t.say("(snapshot)")
+		p.onValue(t, from, redisValue{kind: kind, text: "(snapshot)"})
 	case bulk && err == nil:
 		message, ok := arrived(b, n+int(size))
 		if !ok {
 			return incomplete
 		}
-		p.onBulk(t, from, message[n:])
+		p.onBulk(t, from, kind, message[n:])
 		n += int(size)
 	case !nested || err != nil || len(p.open[from]) == maxDepth:
 		return foreign
 	case size == 0:
-		p.onValue(t, from, "(empty)")
+		p.onValue(t, from, redisValue{kind: kind, text: "(empty)"})
 	case kind == '%' || kind == '|':
-		p.open[from] = append(p.open[from], aggregate{missing: 2 * int(size)})
+		p.open[from] = append(p.open[from], aggregate{redisValue{kind: kind}, 2 * int(size)})
 	default:
-		p.open[from] = append(p.open[from], aggregate{missing: int(size), push: kind == '>'})
+		p.open[from] = append(p.open[from], aggregate{redisValue{kind: kind}, int(size)})
 	}
 	return n
 }
@@ -85,17 +110,22 @@ func (p *redis) onInline(t *title, text string, n int) int {
 	if !isText([]byte(text)) {
 		return foreign
 	}
-	p.onCommand(t, exact(text, maxTitle))
+	var command redisValue
+	for field := range strings.FieldsSeq(text) {
+		command.add(redisValue{word: keyword([]byte(field))}, " ")
+	}
+	command.text = exact(text, maxTitle)
+	p.onCommand(t, Client, &command)
 	return n
 }
 
 // onBulk quotes a string in a reply, as redis-cli does, which tells it from a status and from a number.
-func (p *redis) onBulk(t *title, from Side, b []byte) {
+func (p *redis) onBulk(t *title, from Side, kind byte, b []byte) {
+	show := quoted
 	if from == Client || p.replica {
-		p.onValue(t, from, word(b))
-	} else {
-		p.onValue(t, from, quoted(b))
+		show = word
 	}
+	p.onValue(t, from, redisValue{kind: kind, text: show(b), word: keyword(b)})
 }
 
 func (p *redis) skipSnapshot(b []byte) int {
@@ -108,64 +138,89 @@ func (p *redis) skipSnapshot(b []byte) int {
 }
 
 // onValue adds a value to the innermost aggregate, and closes those that it completes.
-func (p *redis) onValue(t *title, from Side, text string) {
+func (p *redis) onValue(t *title, from Side, v redisValue) {
 	separator, commands := ", ", from == Client || p.replica
 	if commands {
 		separator = " "
 	}
 	for i := len(p.open[from]) - 1; i >= 0; i-- {
 		a := &p.open[from][i]
-		a.text = join(a.text, separator, text)
-		if a.missing--; a.missing > 0 {
+		a.add(v, separator)
+		a.missing--
+		if a.missing > 0 {
 			return
 		}
-		text, p.open[from] = a.text, p.open[from][:i]
-		if a.push {
-			t.say("(push) " + text)
+		v, p.open[from] = a.redisValue, p.open[from][:i]
+		if v.kind == '>' {
+			v.text = "(push) " + v.text
+			t.say(v.text)
+			p.replies.onReply(t, &v, part{Text: v.text})
 			return
 		}
 		if !commands {
-			text = "(" + text + ")"
+			v.text = "(" + v.text + ")"
 		}
 	}
 	if commands {
-		p.onCommand(t, text)
+		p.onCommand(t, from, &v)
 	} else {
-		p.onReply(t, text)
+		p.onReply(t, &v)
 	}
 }
 
 // password finds what follows AUTH, which HELLO may have too. The error about an unknown command quotes its arguments.
 var password = regexp.MustCompile("(?i)\\b(AUTH['`]?),? .*")
 
-func (p *redis) onCommand(t *title, text string) {
-	upper := strings.ToUpper(text)
-	name, _, _ := strings.Cut(upper, " ")
-	setup := name == "HELLO" || name == "AUTH" || name == "PING" || name == "REPLCONF" ||
-		strings.HasPrefix(upper, "CLIENT SET") || strings.HasPrefix(upper, "CLIENT MAINT_NOTIFICATIONS ")
-	if !setup {
-		p.working, p.replica = true, p.replica || name == "PSYNC" || name == "SYNC"
-		t.say(text)
-		return
+// isSetup reports whether a command only sets up a connection, or keeps it alive.
+func (v *redisValue) isSetup() bool {
+	switch v.head[0] {
+	case "hello", "auth", "ping", "replconf":
+		return true
 	}
-	t.aside(password.ReplaceAllString(text, "$1 …"))
+	return v.head[0] == "client" && (strings.HasPrefix(v.head[1], "set") || v.head[1] == "maint_notifications")
+}
+
+// onCommand also handles all that a primary sends to its replica.
+func (p *redis) onCommand(t *title, from Side, v *redisValue) {
+	setup := v.isSetup()
+	if setup {
+		v.text = password.ReplaceAllString(v.text, "$1 …")
+		t.aside(v.text)
+	} else {
+		t.say(v.text)
+	}
+	p.working = p.working || !setup
 	if !p.working {
 		p.setups++
+	}
+	switch {
+	case from == Client:
+		p.replica = p.replica || v.head[0] == "psync" || v.head[0] == "sync"
+		p.replies.onCommand(t, v, setup)
+	case v.kind == '*':
+		t.push(part{Text: v.text, Housekeeping: setup})
+	default:
+		p.replies.onReply(t, v, part{Text: v.text, Failed: v.kind == '-'})
 	}
 }
 
 // onReply shows an error during the setup, unless the client has only tried a feature of a later release.
-func (p *redis) onReply(t *title, text string) {
-	failed := strings.HasPrefix(text, "(error) ") && !strings.HasPrefix(strings.ToLower(text), "(error) err unknown")
-	if strings.HasPrefix(strings.ToLower(text), "(error) err unknown command") {
-		text = password.ReplaceAllString(text, "$1 …")
+func (p *redis) onReply(t *title, v *redisValue) {
+	lower := strings.ToLower(v.text)
+	failed := v.kind == '-' || v.kind == '!'
+	harmless := !failed || strings.HasPrefix(lower, "(error) err unknown")
+	if strings.HasPrefix(lower, "(error) err unknown command") {
+		v.text = password.ReplaceAllString(v.text, "$1 …")
 	}
-	if text == "PONG" || p.setups > 0 && !failed {
-		t.aside(text)
+	if v.text == "PONG" || p.setups > 0 && harmless {
+		t.aside(v.text)
 	} else {
-		t.say(text)
+		t.say(v.text)
 	}
 	p.setups = max(0, p.setups-1)
+	p.replies.onReply(t, v, part{Text: v.text, Failed: failed, Housekeeping: failed && harmless})
 }
 
 func (*redis) flush(*title) {}
+
+func (*redis) name() guests.Protocol { return guests.Redis }

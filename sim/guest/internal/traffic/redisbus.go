@@ -3,6 +3,8 @@ package traffic
 import (
 	"bytes"
 	"fmt"
+
+	"distsim/internal/guests"
 )
 
 const (
@@ -60,3 +62,5 @@ func (redisBus) next(t *title, _ Side, b []byte) int {
 }
 
 func (redisBus) flush(*title) {}
+
+func (redisBus) name() guests.Protocol { return guests.RedisBus }

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"distsim/internal/guests"
 )
 
 // Lengths in bytes.
@@ -21,6 +23,10 @@ type title struct {
 	works    bool // some of the text is more than housekeeping
 	protocol string
 	chores   []string // the names of housekeeping messages, which are shown if there is no text
+
+	*ledger
+	parts   []part
+	session *guests.Session
 }
 
 func (t *title) say(message string) {

@@ -79,12 +79,12 @@ func TestShortPayloadsNeverReadTheSame(t *testing.T) {
 		r, payloads := rand.New(rand.NewPCG(1, 2)), map[string]string{}
 		for range 5000 {
 			var c Conn
-			c.Title(Client, []byte(x.opening))
+			c.Decode(Client, []byte(x.opening))
 			payload := x.payload(randomValues(r))
 			if name == "binary" && len(payload) > shortBinary {
 				continue
 			}
-			title := c.Title(x.from, []byte(payload))
+			title := c.Decode(x.from, []byte(payload)).Title
 			if other, seen := payloads[title]; seen && other != payload {
 				t.Errorf("%s: both %q and %q read %s", name, other, payload, title)
 				break
@@ -96,8 +96,8 @@ func TestShortPayloadsNeverReadTheSame(t *testing.T) {
 
 func TestRedisRepliesOfDifferentTypes(t *testing.T) {
 	var c Conn
-	c.Title(Client, []byte(getKey))
-	got := c.Title(Server, []byte("+OK\r\n$2\r\nOK\r\n:1\r\n$1\r\n1\r\n$-1\r\n$5\r\n(nil)\r\n*0\r\n$0\r\n\r\n"))
+	c.Decode(Client, []byte(getKey))
+	got := c.Decode(Server, []byte("+OK\r\n$2\r\nOK\r\n:1\r\n$1\r\n1\r\n$-1\r\n$5\r\n(nil)\r\n*0\r\n$0\r\n\r\n")).Title
 	if want := `OK; "OK"; 1; "1"; (nil); "(nil)"; (empty); ""`; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
