@@ -160,10 +160,13 @@ func commits(words string) bool {
 }
 
 // firstWords returns the words with which a request begins, such as "COMMIT", "evalsha" or "POST /orders". It
-// returns at most two, and "" if the first bytes have none.
+// returns at most two, and "" if the first bytes have none. Plans and reports show them, so they are never a password.
 func firstWords(data []byte) string {
 	const header, reach, least, most = 5, 16, 3, 24
 	if len(data) > header && data[1] == 0 && data[2] == 0 { // a tag and a length, whose last byte may look like a letter
+		if isPassword := data[0] == 'p' && bytes.IndexByte(data[header:], 0) == len(data)-header-1; isPassword {
+			return ""
+		}
 		data = data[header:]
 	}
 	start := bytes.IndexFunc(data[:min(len(data), reach)], isLetter)
@@ -174,6 +177,9 @@ func firstWords(data []byte) string {
 	end := wordEnd(data, 0)
 	if end < least {
 		return ""
+	}
+	if bytes.EqualFold(data[:end], []byte("AUTH")) {
+		return string(data[:end])
 	}
 	next := len(data) - len(bytes.TrimLeft(data[end:], " /"))
 	if second := wordEnd(data, next); next > end && second >= next+least {

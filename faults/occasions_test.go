@@ -11,6 +11,8 @@ func TestFirstWordsOfRequests(t *testing.T) {
 		"POST /orders/17 HTTP/1.1\r\n":                "POST /orders",
 		"GET /key7 HTTP/1.1\r\n":                      "GET",
 		"\x17\x03\x03\x00\x20k9\xff\xfe":              "",
+		"p\x00\x00\x00\x0bhunter\x00":                 "",
+		"AUTH hunter\r\n":                             "AUTH",
 		"\xff\xfe\x01":                                "",
 		"\x01\x01\x01\x01\x01\x01\x01\x01........far": "",
 	} {

@@ -72,10 +72,18 @@ func (p *packet) Size() int {
 func (p *packet) Corrupt(draw uint64) sim.Message {
 	altered := *p
 	if len(p.data) > 0 {
-		altered.data, altered.aside = slices.Clone(p.data), nil
+		altered.data, altered.aside = slices.Clone(p.data), p.corruptedAside()
 		altered.data[draw>>3%uint64(len(p.data))] ^= 1 << (draw & 7)
 	}
 	return &altered
+}
+
+// corruptedAside keeps the bytes of a decoded payload from being shown as they are, with their passwords.
+func (p *packet) corruptedAside() hosted.Aside {
+	if p.aside == nil || p.Title() == plainTitle(p.data) {
+		return nil
+	}
+	return asideOf(&guests.Payload{Protocol: p.payload().Protocol, Title: "(corrupted) " + p.Title()})
 }
 
 // titles are for the packets that have no payload. A report may show a summary without the name.

@@ -38,6 +38,14 @@ func TestCorruptAltersACopy(t *testing.T) {
 	}
 }
 
+func TestCorruptedPacketShowsNoPassword(t *testing.T) {
+	c, data := &conn{id: 1, decoder: new(decoder)}, []byte("*2\r\n$4\r\nAUTH\r\n$7\r\nhunter2\r\n")
+	p := &packet{data: data, aside: asideOf(new(c.decode(data)))}
+	if got, want := p.Corrupt(0).(*packet).Title(), "(corrupted) [AUTH …]"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
 func TestAddressesOfManyNodes(t *testing.T) {
 	w := newWorld(t, 1, func(*program) {}, func(*program) {})
 	for range 299 {

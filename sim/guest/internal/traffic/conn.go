@@ -67,6 +67,9 @@ func (c *Conn) Decode(from Side, data []byte) guests.Payload {
 	known := c.protocol != nil || c.recognize(from, data)
 	c.latest = from
 	if !known {
+		if from == Client {
+			data = hideInInlineCommands(data)
+		}
 		return guests.Payload{Title: Plain(data), Untracked: c.untracked}
 	}
 	p, t := c.protocol, title{ledger: &c.ledger}

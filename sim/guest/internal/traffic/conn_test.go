@@ -108,6 +108,10 @@ var conversations = map[string][]segment{
 		{Client, getKey + "PING\r\nGET j\r\n", "GET k; PING; GET j"},
 		{Server, "$4\r\nPONG\r\n+PONG\r\n$-1\r\n", `"PONG"; PONG; (nil)`},
 	},
+	"Redis with attributes": {
+		{Client, getKey + getKey, "GET k; GET k"},
+		{Server, "*2\r\n|1\r\n+ttl\r\n:3\r\n:1\r\n:2\r\n|0\r\n*1\r\n:4\r\n", "(1 [ttl, 3], 2); (4)"},
+	},
 	"Redis pushes": {
 		{Client, "*5\r\n$5\r\nHELLO\r\n$1\r\n3\r\n$4\r\nauth\r\n$2\r\nme\r\n$6\r\nsecret\r\n", "[HELLO 3 auth …]"},
 		{Server, ">2\r\n$10\r\ninvalidate\r\n*1\r\n$1\r\nk\r\n", `(push) "invalidate", ("k")`},

@@ -22,7 +22,7 @@ func (m *httpMessage) header(name, value string) {
 		"sec-fetch-mode", "server", "set-cookie", "te", "trailer", "transfer-encoding", "user-agent", "vary", "x-content-type-options",
 		"grpc-accept-encoding", "grpc-status-details-bin", "grpc-timeout":
 	default:
-		m.headers = join(m.headers, ", ", cut(name+": "+value, maxValue))
+		m.headers = join(m.headers, ", ", cut(name+": "+hideInURL(value), maxValue))
 	}
 }
 
@@ -30,7 +30,14 @@ func (m *httpMessage) write(b []byte) {
 	m.body = append(m.body, b[:min(len(b), maxBody-len(m.body))]...)
 }
 
-func (m *httpMessage) String() string { return m.with(content(m.body, maxTitle)) }
+// text leaves out the credentials of URLs in a response, which may quote that of its request.
+func (m *httpMessage) text(from Side) string {
+	body := content(m.body, maxTitle)
+	if from == Server {
+		body = hideInURL(body)
+	}
+	return m.with(body)
+}
 
 // with shows the message with a text for its body, which leaves some room for the headers.
 func (m *httpMessage) with(body string) string {

@@ -104,7 +104,7 @@ func (p *http1) onRequest(text string) bool {
 		return false
 	}
 	p.open = append(p.open, http1Request{strings.Clone(cut(method, maxValue)), p.halves[Client].exchange})
-	p.message.start = method + " " + target
+	p.message.start = method + " " + hideInURL(target)
 	return true
 }
 
@@ -163,7 +163,7 @@ func (h *http1Half) onChunk(text string) bool {
 }
 
 func (p *http1) flush(t *title) {
-	text, h := p.message.String(), &p.halves[p.from]
+	text, h := p.message.text(p.from), &p.halves[p.from]
 	p.message = httpMessage{}
 	t.say(text)
 	switch {

@@ -205,7 +205,7 @@ func (m *http2Message) onField(f hpack.HeaderField) {
 		m.method = value
 		m.asks = m.from == Client
 	case ":path":
-		m.path = value
+		m.path = cut(hideInURL(f.Value), maxTitle)
 	case ":status":
 		m.status = value
 		m.failed = isRefusal(value)
@@ -220,7 +220,7 @@ func (m *http2Message) onField(f hpack.HeaderField) {
 		}
 		m.reason = value
 	default:
-		m.header(cut(f.Name, maxValue), value)
+		m.header(cut(f.Name, maxValue), f.Value)
 	}
 }
 
@@ -235,7 +235,7 @@ func (m *http2Message) String() string {
 	case m.status != "100":
 		m.start = m.status
 	}
-	return m.httpMessage.String()
+	return m.text(m.from)
 }
 
 func (p *http2) flush(t *title) {

@@ -167,6 +167,9 @@ func (r *reader) document(array bool, depth int) string {
 	for kind := fields.little(1); kind != 0 && len(list) <= maxTitle; kind = fields.little(1) {
 		name := fields.string()
 		value := fields.bsonValue(kind, depth)
+		if depth == 0 && name == "pwd" {
+			value = hidden
+		}
 		switch {
 		case array:
 			list = join(list, ", ", value)

@@ -90,11 +90,6 @@ func (p *postgres) next(t *title, from Side, b []byte) int {
 	return header + int(size)
 }
 
-// statement stands in for one that it does not know: SQL can prepare them too.
-func (p *postgres) statement(name string) *statement {
-	return cmp.Or(p.statements[name], &statement{text: "EXECUTE " + name})
-}
-
 func (p *postgres) portal(name string) *portal {
 	return cmp.Or(p.portals[name], &portal{statement: &statement{text: "FETCH " + name}})
 }

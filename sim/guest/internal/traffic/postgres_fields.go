@@ -57,7 +57,13 @@ func (r *reader) notice() notice {
 	for kind := r.uint(1); kind != 0; kind = r.uint(1) {
 		fields[kind] = r.string()
 	}
-	return notice{code: fields['C'], text: join(fields['S']+" "+fields['C']+": "+fields['M'], ": ", fields['D'])}
+	text := join(fields['S']+" "+fields['C']+": "+fields['M'], ": ", fields['D'])
+	return notice{code: fields['C'], text: hideInConnectionString(text)}
+}
+
+// quotesStatement reports whether it may quote any piece: it is about syntax, a value or a connection string.
+func (n notice) quotesStatement() bool {
+	return n.code == "42601" || strings.HasPrefix(n.code, "22") || strings.HasPrefix(n.code, "08")
 }
 
 // values reads parameters or a row. A single format applies to all values.
@@ -104,7 +110,7 @@ func (r *reader) value(oid uint32, binary bool, text func([]byte) string) string
 	case size < 0:
 		return "NULL"
 	case !binary || len(b) == 0:
-		return text(b)
+		return b.text(text)
 	case isArray(oid):
 		return b.array()
 	}
@@ -129,9 +135,10 @@ func (r *reader) scalar(oid uint32, text func([]byte) string) string {
 		return cmp.Or(infinity(days, math.MaxInt32), time.Unix(year2000+days*86400, 0).UTC().Format(time.DateOnly))
 	case oidTime:
 		return timeOfDay(r.int(8))
-	case oidTimestamp, oidTimestampTZ:
-		micros := r.int(8)
-		return cmp.Or(infinity(micros, math.MaxInt64), time.Unix(year2000+micros/1e6, micros%1e6*1e3).UTC().Format(time.RFC3339Nano))
+	case oidTimestamp:
+		return timestamp(r.int(8), "2006-01-02T15:04:05.999999")
+	case oidTimestampTZ:
+		return timestamp(r.int(8), time.RFC3339Nano)
 	case oidInterval:
 		return r.interval()
 	case oidInet, oidCIDR:
@@ -143,7 +150,11 @@ func (r *reader) scalar(oid uint32, text func([]byte) string) string {
 	case oidJSONB:
 		r.take(1) // the version
 	}
-	return text(*r)
+	return r.text(text)
+}
+
+func (r reader) text(show func([]byte) string) string {
+	return show([]byte(hideInConnectionString(string(r))))
 }
 
 // year2000 is when PostgreSQL's dates begin, in Unix time.
@@ -158,6 +169,10 @@ func infinity(x, largest int64) string {
 		return "-infinity"
 	}
 	return ""
+}
+
+func timestamp(micros int64, layout string) string {
+	return cmp.Or(infinity(micros, math.MaxInt64), time.Unix(year2000+micros/1e6, micros%1e6*1e3).UTC().Format(layout))
 }
 
 // timeOfDay may be 24:00:00.

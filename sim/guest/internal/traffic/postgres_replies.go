@@ -72,6 +72,7 @@ func (p *postgres) complete(t *title, kind byte) {
 		return
 	}
 	p.pending = p.pending[1:]
+	p.confirm(s)
 	if s.ends {
 		t.reply(s.exchange, part{Text: "PostgreSQL description"})
 	}
@@ -101,9 +102,10 @@ func (p *postgres) onComplete(t *title, tag string) {
 	p.session.onComplete(p.running(s), tag, s.number)
 	if s.kind == 'E' {
 		p.complete(t, 'E')
-	} else {
-		s.completed++
+		return
 	}
+	p.confirm(s)
+	s.completed++
 }
 
 // running is the command that the server is at. Of one that EXECUTE runs, it only knows whether it may unlock.
@@ -139,9 +141,13 @@ func (p *postgres) onError(t *title, e notice) {
 		return
 	}
 	s := p.pending[0]
+	if s.hasPassword && e.quotesStatement() {
+		e.text = hideQuotations(e.text)
+	}
 	t.say(e.text)
 	t.reply(s.exchange, part{Text: e.text, Failed: true})
 	p.refusal = printable(e.text)
+	p.withdraw()
 	if s.kind == 'E' || s.kind == 'Q' {
 		p.session.onError(p.running(s), e.code)
 	} else {

@@ -15,6 +15,7 @@ type step struct {
 	kind      byte // its type; the messages that open a connection count as a Query
 	ends      bool // its completion answers its request, since a Flush follows
 	afterCopy bool // it is a Sync that follows the end of a COPY
+	changes   []change
 	*exchange
 	*portal
 }
@@ -88,8 +89,8 @@ func (p *postgres) onParse(t *title, r reader) {
 	name := r.name()
 	s := newStatement(r.string())
 	s.parameters = r.list(4)
-	remember(p.statements, name, s)
-	p.prepare(t, step{kind: 'P', portal: noPortal()}, "Parse ("+s.text+")")
+	changes := p.propose(t, change{name: name, statement: s})
+	p.prepare(t, step{kind: 'P', portal: &portal{statement: s}, changes: changes}, "Parse ("+s.text+")")
 }
 
 func (p *postgres) onBind(t *title, r reader) {
@@ -97,6 +98,9 @@ func (p *postgres) onBind(t *title, r reader) {
 	x := &portal{statement: p.statement(r.name())}
 	values := r.values(x.parameters, r.list(2), quoted)
 	for i, value := range values {
+		if x.passwordInParameter {
+			value = hidden
+		}
 		x.arguments = join(x.arguments, ", ", "$"+strconv.Itoa(i+1)+"="+value)
 	}
 	if x.command().calls != nil {
@@ -118,10 +122,11 @@ func (p *postgres) onDescribe(t *title, r reader) {
 }
 
 func (p *postgres) onClose(t *title, r reader) {
+	s := step{kind: 'C', portal: noPortal()}
 	if r.uint(1) == 'S' {
-		delete(p.statements, r.name())
+		s.changes = p.propose(t, change{name: r.name()})
 	}
-	p.prepare(t, step{kind: 'C', portal: noPortal()}, "Close")
+	p.prepare(t, s, "Close")
 }
 
 // prepare adds a step that belongs to the next request.
@@ -152,7 +157,7 @@ func (p *postgres) execute(t *title, kind byte, x *portal) {
 	if kind == 'E' {
 		p.round.executed = p.latest
 	}
-	p.expect(t, step{kind: kind, exchange: p.latest, portal: x})
+	p.expect(t, step{kind: kind, exchange: p.latest, portal: x, changes: p.propose(t, x.changes...)})
 }
 
 // sendMore adds to the latest request.
@@ -194,6 +199,10 @@ func (p *postgres) endCopy() {
 func (p *postgres) expect(t *title, s step) {
 	if len(p.pending) == maxSteps {
 		t.untracked = true
+		p.pending = append(p.pending, s)
+		for i := range p.pending {
+			p.pending[i].changes = p.propose(t, p.pending[i].changes...)
+		}
 		p.pending = slices.Clone(p.pending[:maxEntries])
 	}
 	if !t.untracked || len(p.pending) < maxEntries {

@@ -2,7 +2,6 @@ package traffic
 
 import (
 	"bytes"
-	"regexp"
 	"strconv"
 	"strings"
 
@@ -31,6 +30,7 @@ type redisValue struct {
 
 	size int       // of an aggregate: its elements so far
 	head [3]string // the words of the first
+	tail [2]string // and of the last
 }
 
 // maxWord exceeds the length of every keyword.
@@ -42,6 +42,7 @@ func (v *redisValue) add(element redisValue, separator string) {
 	if v.size < len(v.head) {
 		v.head[v.size] = element.word
 	}
+	v.tail = [...]string{v.tail[1], element.word}
 	v.size++
 	v.text = join(v.text, separator, element.text)
 }
@@ -80,9 +81,9 @@ func (p *redis) next(t *title, from Side, b []byte) int {
 	case kind == '#':
 		p.onValue(t, from, redisValue{kind: kind, text: strconv.FormatBool(text == "t")})
 	case kind == '-':
-		p.onValue(t, from, redisValue{kind: kind, text: "(error) " + text})
+		p.onValue(t, from, redisValue{kind: kind, text: "(error) " + hideInStatus(text)})
 	case strings.IndexByte("+:,(", kind) >= 0:
-		p.onValue(t, from, redisValue{kind: kind, text: text, word: keyword([]byte(text))})
+		p.onValue(t, from, redisValue{kind: kind, text: hideInStatus(text), word: keyword([]byte(text))})
 	case bulk && p.replica && strings.HasPrefix(text, "EOF:") && text != "EOF:":
 		p.snapshotEnd = []byte(text[len("EOF:"):])
 		p.onValue(t, from, redisValue{kind: kind, text: "(snapshot)"})
@@ -95,9 +96,11 @@ func (p *redis) next(t *title, from Side, b []byte) int {
 		n += int(size)
 	case !nested || err != nil || len(p.open[from]) == maxDepth:
 		return foreign
+	case kind == '|': // an attribute, and the value that it describes
+		p.open[from] = append(p.open[from], aggregate{redisValue{kind: kind}, 2*int(size) + 1})
 	case size == 0:
 		p.onValue(t, from, redisValue{kind: kind, text: "(empty)"})
-	case kind == '%' || kind == '|':
+	case kind == '%':
 		p.open[from] = append(p.open[from], aggregate{redisValue{kind: kind}, 2 * int(size)})
 	default:
 		p.open[from] = append(p.open[from], aggregate{redisValue{kind: kind}, int(size)})
@@ -110,11 +113,8 @@ func (p *redis) onInline(t *title, text string, n int) int {
 	if !isText([]byte(text)) {
 		return foreign
 	}
-	var command redisValue
-	for field := range strings.FieldsSeq(text) {
-		command.add(redisValue{word: keyword([]byte(field))}, " ")
-	}
-	command.text = exact(text, maxTitle)
+	command := inlineCommand(text)
+	command.text = exact(command.text, maxTitle)
 	p.onCommand(t, Client, &command)
 	return n
 }
@@ -145,6 +145,14 @@ func (p *redis) onValue(t *title, from Side, v redisValue) {
 	}
 	for i := len(p.open[from]) - 1; i >= 0; i-- {
 		a := &p.open[from][i]
+		if a.kind == '|' && a.missing == 1 {
+			v.text = withDetails(v.text, a.text)
+			p.open[from] = p.open[from][:i]
+			continue
+		}
+		if a.isPassword(v.word, commands) {
+			v.text = hidden
+		}
 		a.add(v, separator)
 		a.missing--
 		if a.missing > 0 {
@@ -168,9 +176,6 @@ func (p *redis) onValue(t *title, from Side, v redisValue) {
 	}
 }
 
-// password finds what follows AUTH, which HELLO may have too. The error about an unknown command quotes its arguments.
-var password = regexp.MustCompile("(?i)\\b(AUTH['`]?),? .*")
-
 // isSetup reports whether a command only sets up a connection, or keeps it alive.
 func (v *redisValue) isSetup() bool {
 	switch v.head[0] {
@@ -184,7 +189,7 @@ func (v *redisValue) isSetup() bool {
 func (p *redis) onCommand(t *title, from Side, v *redisValue) {
 	setup := v.isSetup()
 	if setup {
-		v.text = password.ReplaceAllString(v.text, "$1 …")
+		v.text = afterAuth.ReplaceAllString(v.text, "$1 "+hidden)
 		t.aside(v.text)
 	} else {
 		t.say(v.text)
@@ -206,12 +211,8 @@ func (p *redis) onCommand(t *title, from Side, v *redisValue) {
 
 // onReply shows an error during the setup, unless the client has only tried a feature of a later release.
 func (p *redis) onReply(t *title, v *redisValue) {
-	lower := strings.ToLower(v.text)
 	failed := v.kind == '-' || v.kind == '!'
-	harmless := !failed || strings.HasPrefix(lower, "(error) err unknown")
-	if strings.HasPrefix(lower, "(error) err unknown command") {
-		v.text = password.ReplaceAllString(v.text, "$1 …")
-	}
+	harmless := !failed || strings.HasPrefix(strings.ToLower(v.text), "(error) err unknown")
 	if v.text == "PONG" || p.setups > 0 && harmless {
 		t.aside(v.text)
 	} else {

@@ -10,6 +10,10 @@ type statement struct {
 	text                string
 	parameters, columns []uint32        // their types
 	commands            map[int]command // those that matter to the session, by their position
+	changes             []change
+
+	hasPassword         bool // its text leaves one out
+	passwordInParameter bool
 }
 
 // A command is what the decoder must know of one, beside the tag of its result.
@@ -30,8 +34,13 @@ const (
 )
 
 func newStatement(text string) *statement {
-	s := &statement{text: sql(text)}
+	shown, inParameter := hideInSQL(text)
+	s := &statement{text: sql(shown), hasPassword: shown != text, passwordInParameter: inParameter}
 	for i, p := range splitCommands(phraseOf(text)) {
+		if c, ok := changeOf(p, text); ok {
+			c.command = i
+			s.changes = append(s.changes, c)
+		}
 		if c := commandOf(p); c.verb != 0 || c.calls != nil || c.unlocks {
 			if s.commands == nil {
 				s.commands = map[int]command{}

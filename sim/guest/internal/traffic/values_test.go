@@ -110,6 +110,7 @@ func TestSQL(t *testing.T) {
 		`SELECT E'\'  --', "a  --b"  /* it's  -- */ , 2`:   `SELECT E'\'␣␣--', "a␣␣--b" /* it's -- */ , 2`,
 		"SELECT $x$ $$\n--$x$,  $1, a$b$ -- c":             "SELECT $x$ $$⏎--$x$, $1, a$b$",
 		"SELECT /* open -- c\n1":                           "SELECT /* open -- c 1",
+		"SELECT /* a /* b */ -- c */ WHERE false":          "SELECT /* a /* b */ -- c */ WHERE false",
 		"SELECT 'open  ":                                   "SELECT 'open␣␣",
 	} {
 		if got := sql(text); got != want {
