@@ -69,6 +69,7 @@ func (m *Machine) Booted() time.Duration {
 type Exit struct {
 	Booted, At time.Duration // in virtual time
 	Why        string        // how it ended, with its first error
+	FailedCall string        // continues Why with the last failed system call before a silent exit; no decision depends on it
 	Evidence   evidence.Exit
 }
 

@@ -193,7 +193,8 @@ func (t *Trial) judgeStarts() (started bool) {
 func (t *Trial) describeLoops(looping []*guests.Machine, since sim.Time) string {
 	var texts []string
 	for _, m := range looping {
-		texts = append(texts, fmt.Sprintf("%v keeps exiting: %s (%d times in a row)", sim.NodeID(m.ID), lastFailure(m), len(t.inARow(m, since))))
+		call := m.Exits[len(m.Exits)-1].FailedCall
+		texts = append(texts, fmt.Sprintf("%v keeps exiting: %s (%d times in a row)%s", sim.NodeID(m.ID), lastFailure(m), len(t.inARow(m, since)), call))
 	}
 	for _, id := range mayListen(t.world) {
 		p, up := t.world.Node(id).(guests.Process)

@@ -121,7 +121,7 @@ func (n *node) effect(m *wire.Message) (errno int64) {
 		if n.native() {
 			n.kernel.Digest(uint64(m.Time))
 		}
-		n.exited(m.N, m.ID, string(m.Data))
+		n.exited(m.N, m.ID, string(m.Data), m.Name)
 	case m.Kind == wire.Deadlock:
 		n.deadlocked(m.N == wire.AllBlocked, guests.ShortLines(m.Name), tidyStacks(string(m.Data)))
 	case !n.native() || !n.nativeEffect(m):

@@ -36,6 +36,7 @@
 //	scheduler.go     picks the next thread, blocks threads, and charges for calls
 //	process.go       clone, fork and exit
 //	exec.go          execve, and the loader of ELF files
+//	failed.go        the last failed call, for an exit without a message
 //	wait.go          wait4, waitid and SIGCHLD
 //	attributes.go    ids, groups, priorities, prctl and resource limits
 //	ids.go           answers gettid and getpid without a stop

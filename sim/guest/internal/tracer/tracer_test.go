@@ -36,9 +36,14 @@ func TestMain(m *testing.M) {
 // compile returns the path of testdata/probe.c as an executable.
 func compile(t *testing.T, flags ...string) string {
 	t.Helper()
-	exe := filepath.Join(built, "probe"+strings.Join(flags, ""))
+	return compileFile(t, "probe", flags...)
+}
+
+func compileFile(t *testing.T, name string, flags ...string) string {
+	t.Helper()
+	exe := filepath.Join(built, name+strings.Join(flags, ""))
 	if _, err := os.Stat(exe); err != nil {
-		out, err := exec.Command("cc", append(flags, "-pthread", "-fomit-frame-pointer", "-o", exe, "testdata/probe.c")...).CombinedOutput()
+		out, err := exec.Command("cc", append(flags, "-pthread", "-fomit-frame-pointer", "-o", exe, "testdata/"+name+".c")...).CombinedOutput()
 		if errors.Is(err, exec.ErrNotFound) {
 			t.Skip("the test needs a C compiler")
 		} else if err != nil {
