@@ -49,7 +49,7 @@ type packet struct {
 	echo   time.Duration // the latest stamp that has arrived
 	held   time.Duration // how long ago
 
-	aside hosted.Aside // in a recorded run: the title of a segment with data, or the *decoder of a Syn; in any run: byFault
+	aside hosted.Aside // in a recorded run: the *guests.Payload of a segment with data, or the *decoder of a Syn; in any run: byFault
 }
 
 func (p *packet) TypeName() string { return p.name }
@@ -72,10 +72,18 @@ func (p *packet) Size() int {
 func (p *packet) Corrupt(draw uint64) sim.Message {
 	altered := *p
 	if len(p.data) > 0 {
-		altered.data, altered.aside = slices.Clone(p.data), nil
+		altered.data, altered.aside = slices.Clone(p.data), p.corruptedAside()
 		altered.data[draw>>3%uint64(len(p.data))] ^= 1 << (draw & 7)
 	}
 	return &altered
+}
+
+// corruptedAside keeps the bytes of a decoded payload from being shown as they are, with their passwords.
+func (p *packet) corruptedAside() hosted.Aside {
+	if p.aside == nil || p.Title() == plainTitle(p.data) {
+		return nil
+	}
+	return asideOf(&guests.Payload{Protocol: p.payload().Protocol, Title: "(corrupted) " + p.Title()})
 }
 
 // titles are for the packets that have no payload. A report may show a summary without the name.
@@ -105,14 +113,24 @@ func (p *packet) Summary() string {
 }
 
 // Title implements guests.Segment.
-func (p *packet) Title() string {
+func (p *packet) Title() string { return p.payload().Title }
+
+func (p *packet) payload() guests.Payload {
 	switch {
 	case len(p.data) == 0:
-		return titles[p.name]
+		return guests.Payload{Title: titles[p.name]}
 	case p.aside == nil:
-		return plainTitle(p.data)
+		return guests.Payload{Title: plainTitle(p.data)}
 	}
-	return p.aside().(string)
+	return *p.aside().(*guests.Payload)
+}
+
+// Packet implements guests.Described.
+func (p *packet) Packet() guests.Packet {
+	return guests.Packet{
+		From: p.from, To: p.to, Size: len(p.data), Checksum: crc32.ChecksumIEEE(p.data),
+		Fin: p.last && len(p.data) > 0, Resent: p.resent, ByFault: p.injected(), Payload: p.payload(),
+	}
 }
 
 func asideOf(value any) hosted.Aside { return func() any { return value } }

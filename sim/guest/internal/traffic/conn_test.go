@@ -108,6 +108,10 @@ var conversations = map[string][]segment{
 		{Client, getKey + "PING\r\nGET j\r\n", "GET k; PING; GET j"},
 		{Server, "$4\r\nPONG\r\n+PONG\r\n$-1\r\n", `"PONG"; PONG; (nil)`},
 	},
+	"Redis with attributes": {
+		{Client, getKey + getKey, "GET k; GET k"},
+		{Server, "*2\r\n|1\r\n+ttl\r\n:3\r\n:1\r\n:2\r\n|0\r\n*1\r\n:4\r\n", "(1 [ttl, 3], 2); (4)"},
+	},
 	"Redis pushes": {
 		{Client, "*5\r\n$5\r\nHELLO\r\n$1\r\n3\r\n$4\r\nauth\r\n$2\r\nme\r\n$6\r\nsecret\r\n", "[HELLO 3 auth …]"},
 		{Server, ">2\r\n$10\r\ninvalidate\r\n*1\r\n$1\r\nk\r\n", `(push) "invalidate", ("k")`},
@@ -133,7 +137,7 @@ func TestConversations(t *testing.T) {
 	for name, segments := range conversations {
 		var c Conn
 		for i, s := range segments {
-			if got := c.Title(s.from, []byte(s.data)); got != s.title {
+			if got := c.Decode(s.from, []byte(s.data)).Title; got != s.title {
 				t.Errorf("%s, segment %d: got %q, want %q", name, i+1, got, s.title)
 			}
 		}
@@ -168,9 +172,9 @@ func TestMemoryIsBounded(t *testing.T) {
 		"streams":    {preface, frame("HEADERS", flagEndHeaders, 0x23232323, call)},
 	} {
 		c, before := new(Conn), liveHeap()
-		c.Title(Client, []byte(x.opening))
+		c.Decode(Client, []byte(x.opening))
 		for i := range 2 << 20 / len(x.piece) {
-			c.Title(Client, []byte(strings.ReplaceAll(x.piece, "####", fmt.Sprintf("%04x", uint16(i)))))
+			c.Decode(Client, []byte(strings.ReplaceAll(x.piece, "####", fmt.Sprintf("%04x", uint16(i)))))
 		}
 		if kept := liveHeap() - before; kept > 1<<20 {
 			t.Errorf("%s: the connection keeps %d bytes", name, kept)
@@ -202,7 +206,7 @@ func FuzzTitle(f *testing.F) {
 			if len(s) == 0 {
 				continue
 			}
-			got := c.Title(Side(s[0]&1), s[1:])
+			got := c.Decode(Side(s[0]&1), s[1:]).Title
 			if len(got) > maxTitle+len("'…'") || !utf8.ValidString(got) || strings.ContainsFunc(got, func(r rune) bool { return !unicode.IsPrint(r) }) {
 				t.Fatalf("the title %q is not one short printable line", got)
 			}
