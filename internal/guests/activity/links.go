@@ -130,11 +130,17 @@ func (l *link) awaited() (oldest *transfer) {
 		if x.answered() {
 			break
 		}
-		if x.awaits {
+		if x.pending() {
 			oldest = x
 		}
 	}
 	return oldest
+}
+
+// pending reports whether the client of a request still expects its reply.
+func (x *transfer) pending() bool {
+	wanted := func(e *conns.Exchange) bool { return !e.Heard() && !e.Withdrawn }
+	return x.link.Unpaired && !x.answered() || slices.ContainsFunc(x.Exchanges, wanted)
 }
 
 // answered reports whether the reply to a request has reached the client.
@@ -215,7 +221,7 @@ func verbOf(kind string) string {
 
 // unheard names the first command of a request whose reply has not arrived.
 func (x *transfer) unheard() string {
-	i := slices.IndexFunc(x.Exchanges, func(e *conns.Exchange) bool { return !e.Heard() })
+	i := slices.IndexFunc(x.Exchanges, func(e *conns.Exchange) bool { return !e.Heard() && !e.Withdrawn })
 	if i <= 0 {
 		return x.quoted()
 	}

@@ -46,10 +46,12 @@ func (c *chain) lockHolder(waiting *link) bool {
 	return false
 }
 
-// asksFor reports whether a request is for an advisory lock, and has all the arguments of one.
+// asksFor reports whether a request is for an advisory lock that conflicts with one which is held.
 func asksFor(x *transfer, lock guests.Lock) bool {
 	lacks := func(argument words.Word) bool { return !has(x.Words, argument) }
-	return strings.Contains(strings.ToLower(x.Text), "pg_advisory_") && !slices.ContainsFunc(words.Of(lock.Key), lacks)
+	text := strings.ToLower(x.Text)
+	compatible := lock.Shared && strings.Contains(text, "_shared")
+	return strings.Contains(text, "pg_advisory_") && !compatible && !slices.ContainsFunc(words.Of(lock.Key), lacks)
 }
 
 // openTransaction looks for another session of a database that has long been idle in a transaction.

@@ -76,7 +76,7 @@ func (c *chain) goesOn(s *series) bool {
 
 // listens reports whether an attempt is a request that a live server may still answer, such as a blocking read of a queue.
 func (c *chain) listens(a attempt) bool {
-	waits := a.request != nil && a.request.awaits && !a.request.answered()
+	waits := a.request != nil && a.request.pending()
 	return waits && c.socket(a.link, a.link.Client) != nil && c.breach(a.link) == nil
 }
 

@@ -44,6 +44,7 @@ type Exchange struct {
 	Asked, Answered *Message // Answered is nil without a reply
 	Housekeeping    bool
 	Failed          bool // the reply refuses it
+	Withdrawn       bool // the client has cancelled it, and kept the connection
 }
 
 // Heard reports whether the reply has reached the client.

@@ -12,7 +12,7 @@ import (
 // pair gives each request its reply, by the numbers of their parts.
 func (c *Conn) pair() {
 	numbered := slices.ContainsFunc(c.Messages, func(m *Message) bool { return len(m.parts) > 0 })
-	if c.Opened == nil || !numbered && !c.numberInTurns() {
+	if c.Unpaired || c.Opened == nil || !numbered && !c.numberInTurns() {
 		c.Unpaired = true
 		return
 	}
@@ -20,6 +20,8 @@ func (c *Conn) pair() {
 	for _, m := range c.Messages {
 		for _, part := range m.parts {
 			switch x := c.exchanges[part.Number]; {
+			case part.Cancels:
+				cmp.Or(x, &Exchange{}).Withdrawn = true
 			case part.Role == guests.Request && x == nil:
 				x = &Exchange{Text: part.Text, Asked: m, Housekeeping: part.Housekeeping}
 				c.exchanges[part.Number], m.Exchanges = x, append(m.Exchanges, x)

@@ -149,6 +149,7 @@ func (n *Traffic) segmentOf(r *sim.Record, x transmission, underWay bool) *segme
 		return original
 	}
 	c.LastData, c.Protocol = r, cmp.Or(p.Protocol, c.Protocol)
+	c.Unpaired = c.Unpaired || p.Untracked
 	if p.Fragment || p.Housekeeping && isHTTP(p.Protocol) {
 		c.segments[key] = nil
 		return nil
