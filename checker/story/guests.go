@@ -32,6 +32,7 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 	t.keep, ops = telling(v, ops), aboutSubject(v, ops)
 	if len(ops) > 0 {
 		moments, cast = t.testimony(v, ops, most)
+		nameTwins(moments, ops)
 		moments[0] = t.withoutItems(moments[0], v, ops[0])
 		if ops[0].Outcome == history.OK && t.unasked(ops[0]) {
 			moments[0].note = join2("without sending a request", moments[0].note)
@@ -70,6 +71,19 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 	s := t.story(v.Property, headline(v, ops), v.Detail, moments)
 	s.Waits = waits
 	return s
+}
+
+// nameTwins tells the first two operations of a verdict apart if they read alike, as those of two threads may.
+func nameTwins(moments []moment, ops []history.Op) {
+	if len(moments) < 2 || len(ops) < 2 || moments[0].text != moments[1].text {
+		return
+	}
+	last, other := ops[0], ops[1]
+	moments[0].note = join2(moments[0].note, "operation "+last.ID.String())
+	moments[1].note = join2(moments[1].note, "operation "+other.ID.String())
+	if last.Invoked < other.Returned && other.Invoked < last.Returned {
+		moments[0].note += ", concurrent with " + other.ID.String()
+	}
 }
 
 // telling are the words that tell the results of two operations apart, and the names in a violation.
