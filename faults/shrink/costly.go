@@ -60,6 +60,7 @@ func (s *searcher) listFew() {
 
 // thinOut removes most faults of a plan with few runs.
 func (s *searcher) thinOut() {
+	s.onlyBlamed()
 	s.within(s.share(25), s.trim)
 	s.within(s.share(25), func() { s.aimWhile(s.crowded) })
 	s.within(s.share(30), s.parts)

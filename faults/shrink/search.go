@@ -26,6 +26,10 @@ type System struct {
 	// Timed is a failing plan with times in place of the records that its faults follow; nil: there is none.
 	Timed func(p faults.Plan, failure Seen) (faults.Plan, bool)
 
+	// Blamed lists the faults of a failing plan that its report blames, and says what that has cost. A search of
+	// costly runs without Listed tries them first. nil: they are not known.
+	Blamed func(p faults.Plan) (list []faults.Entry, took uint64)
+
 	// Races lists the suspects of a failing plan with stalls, the likeliest first; nil: they are not known.
 	Races func(p faults.Plan, failure Seen) []Race
 

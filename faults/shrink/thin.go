@@ -21,6 +21,16 @@ func (s *searcher) tryFewer(list []faults.Entry) bool {
 	return len(list) < len(s.best.Plan.Faults) && s.tryOne(p, anyWeight)
 }
 
+// onlyBlamed tries the faults that the report blames. Finding them takes a run, which pays only if there are many.
+func (s *searcher) onlyBlamed() {
+	if s.Blamed == nil || !s.many() || s.over() {
+		return
+	}
+	list, took := s.Blamed(s.best.Plan.Clone())
+	s.count(Seen{Took: took})
+	s.tryFewer(list)
+}
+
 // trim drops the faults that have had no effect, and those after the last that is needed.
 func (s *searcher) trim() {
 	all := s.effective()

@@ -237,7 +237,9 @@ func (a *app) drawExplained(x *explained) error {
 // origin says which run is explained and how far it was shrunk.
 func (x *explained) origin() string {
 	how := "for which shrinking found nothing smaller"
-	switch from, to := x.Before, x.Size; {
+	from, to := x.Before, x.Size
+	to.Faults += x.IdleFaults // Before has those too
+	switch {
 	case to.Operations < from.Operations:
 		how = fmt.Sprintf("shrunk from %s to %d", phrase.Count(from.Operations, "operation", "operations"), to.Operations)
 	case to.Faults < from.Faults:

@@ -150,15 +150,10 @@ func (e *explainer) records() uint64 {
 	return e.seen.Records
 }
 
-// operations counts those that clients had begun.
-func (e *explainer) operations() (n int) {
-	for _, q := range e.seen.Asked {
-		n += q.Ops
-	}
-	if w := e.plan.Workload; w != nil {
-		n = len(w.Calls)
-	}
-	return n
+// operations counts those that clients had begun, as shrinking does.
+func (e *explainer) operations() int {
+	found := shrink.Found{Plan: e.plan, Seen: e.seen}
+	return found.Size().Operations
 }
 
 // over reports whether the budget is spent. With guests it must have room for a whole rerun.

@@ -3,11 +3,11 @@ package causes
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"distsim/checker/story"
 	"distsim/faults"
 	"distsim/sim"
+	"distsim/sim/run/internal/injected"
 )
 
 // fact is something that happened, and how a plan does without it.
@@ -77,25 +77,13 @@ type injection struct {
 
 // injected are the faults of the plan that were injected before the end.
 func (e *explainer) injected() (out []injection) {
-	taken := make([]bool, len(e.plan.Faults))
-	for _, struck := range e.teller.Faults() {
-		r, best := e.trace.At(struck.Struck.Fault), -1
-		for i, x := range e.plan.Faults {
-			if !taken[i] && strings.HasPrefix(r.Text, x.Fault.String()) && (best < 0 || fit(x, r) > fit(e.plan.Faults[best], r)) {
-				best = i
-			}
-		}
-		if best >= 0 && r.Seq <= e.seen.Records {
-			taken[best] = true
-			out = append(out, injection{struck, best})
+	entries := injected.Entries(e.plan.Faults, e.trace)
+	for i, struck := range e.teller.Faults() {
+		if entries[i] != injected.None && struck.Struck.Fault <= e.seen.Records {
+			out = append(out, injection{struck, entries[i]})
 		}
 	}
 	return out
-}
-
-// fit ranks entries with the same fault by how well their duration and start match its record.
-func fit(x faults.Entry, r *sim.Record) int {
-	return 4*boolean(x.At <= r.At) + 2*boolean(strings.HasSuffix(r.Text, " for "+x.For.String())) + boolean(x.At == r.At)
 }
 
 // collectFaults makes a fact of each injected fault.

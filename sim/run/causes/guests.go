@@ -7,6 +7,7 @@ import (
 
 	"distsim/checker/story"
 	"distsim/sim"
+	"distsim/sim/history"
 )
 
 // The kernel's steps say little about a guest: they are TCP segments and wake-ups, and TCP resends what a rerun
@@ -29,7 +30,7 @@ const (
 // explainGuests completes the explanation of a run with guests, whose faults have been tested.
 func (e *explainer) explainGuests(out *Explanation) {
 	e.facts = slices.DeleteFunc(e.facts, func(f fact) bool {
-		return f.source == aStep && e.trace.At(f.Record).Kind != sim.KindBoot
+		return f.source == aStep && e.trace.At(f.Record).Kind != sim.KindBoot || e.beforeRace(f.Record)
 	})
 	for i := range e.facts { // a restart counts although no segment may lead from it to the failure
 		e.facts[i].inPast = true
@@ -48,6 +49,18 @@ func (e *explainer) explainGuests(out *Explanation) {
 	out.Runs = e.runs
 	e.addTrail(out)
 	out.fitRows()
+}
+
+// beforeRace reports whether a record ends an operation that has no part in a race: the checker has proved an anomaly
+// with concurrent operations, and all that it names began later.
+func (e *explainer) beforeRace(record uint64) bool {
+	named := e.finding.Ops
+	if e.finding.Evidence.Anomaly == "" || len(named) < 2 || e.trace.At(record).Kind != sim.KindReturn {
+		return false
+	}
+	a, b := named[0], named[1]
+	race := a.Outcome == history.OK && b.Outcome == history.OK && a.Invoked < b.Returned && b.Invoked < a.Returned
+	return race && !slices.ContainsFunc(named, func(op history.Op) bool { return op.Invoked < record })
 }
 
 // takeFaults removes the faults from the facts, and returns them: first those that matter, and of equals the latest.
@@ -94,7 +107,7 @@ func (e *explainer) addTrail(out *Explanation) {
 	}
 	for _, s := range e.teller.Trail(e.finding.Violation, e.finding.Ops, guestRows) {
 		step := Step{AtNS: s.AtNS, Record: s.Record, Node: e.trace.At(s.Record).Node.String(), Text: s.Text, Note: s.Note}
-		if room > 0 && out.takes(step) && !e.quotedByRestart(out, step) {
+		if room > 0 && !e.beforeRace(s.Record) && out.takes(step) && !e.quotedByRestart(out, step) {
 			out.insert(step)
 			room--
 		}

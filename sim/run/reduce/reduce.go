@@ -36,15 +36,16 @@ func Reduce(s Subject, failing *run.Result, property string, o Options) (shrink.
 	if property == run.HangProperty && !killed {
 		return shrink.Found{Plan: failing.Plan}, ErrHangs
 	}
-	small, err := search(s.BriefFor(failing), failing, property, o)
+	whole := newJudge(s, failing, property)
+	small, err := search(s.BriefFor(failing), whole, failing, o)
 	mayBeLate := f != nil && f.Verdict == checker.Stalled && !failing.WentOn && small.Plan.Semantics != 0
 	if err != nil || !mayBeLate && !killed {
 		return small, err
 	}
-	if _, fails := newJudge(s, failing, property).run(small.Plan, shrink.Ask{}); fails {
+	if _, fails := whole.run(small.Plan, shrink.Ask{}); fails {
 		return small, nil
 	}
-	return search(s, failing, property, o) // in that plan the work was only late, or a step only long
+	return search(s, whole, failing, o) // in that plan the work was only late, or a step only long
 }
 
 // hangShare divides the CPU time after which a guest hangs into that of a search.
@@ -64,13 +65,15 @@ func (s Subject) BriefFor(failing *run.Result) Subject {
 	return s
 }
 
-func search(s Subject, failing *run.Result, property string, o Options) (shrink.Found, error) {
-	j := newJudge(s, failing, property)
+// search runs its candidates on a subject, which may be brief. whole judges runs that are not.
+func search(s Subject, whole *judge, failing *run.Result, o Options) (shrink.Found, error) {
+	j := newJudge(s, failing, whole.property)
 	j.shrinks = len(failing.Plan.Quotas) == 0
 	system := shrink.System{Run: j.run, Together: j.together, Listed: j.listed, Drawn: j.drawn, Timed: j.timed, Races: j.races,
 		Occasions: j.occasions, Bounds: failing.Bounds}
 	if failing.Guests.Sockets() {
 		system.Listed = nil // guests generate their own operations
+		system.Blamed = func(p faults.Plan) ([]faults.Entry, uint64) { return whole.blamed(p, failing.WentOn) }
 	}
 	if s.Sizes != nil {
 		system.Worlds, system.Smaller, system.Machines = s.Sizes.Worlds, s.Sizes.Smaller, j.machines

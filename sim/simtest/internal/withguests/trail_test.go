@@ -54,6 +54,9 @@ func TestErrorOfACheckLeadsToItsLogLines(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	if got := f.Why.Size.Operations; got != 12 {
+		t.Errorf("got %d operations, want all 12, although shrinking may not end their client", got)
+	}
 	var text strings.Builder
 	if err := f.Why.WriteText(&text, 0); err != nil {
 		t.Fatal(err)
