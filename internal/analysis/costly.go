@@ -26,6 +26,14 @@ const (
 	paceTime = 3 * time.Second
 )
 
+// Known reports whether the runs are enough for an estimate.
+func (p Pace) Known() bool { return p.Runs >= paceRuns || p.Took >= paceTime }
+
+// Time is about how long so many runs take.
+func (p Pace) Time(runs int) time.Duration {
+	return p.Took / time.Duration(p.Runs) * time.Duration(runs)
+}
+
 // Search is about how long a search takes that uses all of its budget; 0 is the default.
 func (p Pace) Search(budget uint64) time.Duration {
 	return p.Work(reruns.Work(cmp.Or(budget, shrink.DefaultBudget(true)), p.each()))
@@ -74,7 +82,7 @@ func timed(s reduce.Subject, now func() time.Time, report func(Pace)) reduce.Sub
 		pace.Runs++
 		pace.Records += r.Trace.Len + r.GuestWork
 		pace.Took = now().Sub(began)
-		reported = pace.Runs == paceRuns || pace.Took >= paceTime
+		reported = pace.Known()
 		if reported {
 			report(pace)
 		}

@@ -9,8 +9,8 @@ import (
 	"distsim/sim/run"
 )
 
-// violations lists the narrower names of a run's causes, without inconclusive checks.
-func violations(r *run.Result) (names []string) {
+// Violations lists the narrower names of a run's causes, without inconclusive checks.
+func Violations(r *run.Result) (names []string) {
 	for _, c := range Of(r, nil) {
 		if c.Finding.Verdict.Broken() {
 			names = append(names, c.Narrow)
@@ -24,9 +24,22 @@ func violations(r *run.Result) (names []string) {
 func Recorded(r *run.Result) faults.Plan {
 	plan := r.Recorded()
 	if plan.Semantics >= 3 {
-		plan.Expect.Causes = violations(r)
+		plan.Expect.Causes = Violations(r)
 	}
 	return plan
+}
+
+// Expected is the first cause that a plan records for a property; "" if there is none.
+func Expected(plan faults.Plan, property string) string {
+	if plan.Expect == nil {
+		return ""
+	}
+	for _, name := range plan.Expect.Causes {
+		if strings.HasPrefix(name+": ", canonical(property)+": ") {
+			return name
+		}
+	}
+	return ""
 }
 
 // AsRecorded is the result with the cause first that its plan names first.
@@ -54,7 +67,7 @@ func Differences(r *run.Result, e *faults.Expect) (list []run.Difference, hashCo
 	if len(list) > 0 || len(e.Causes) == 0 {
 		return list, hashCompared
 	}
-	want, got := sorted(e.Causes), sorted(violations(r))
+	want, got := sorted(e.Causes), sorted(Violations(r))
 	if want != got {
 		list = append(list, run.Difference{What: "cause", Expected: want, Got: cmp.Or(got, "none")})
 	}

@@ -9,8 +9,8 @@ import (
 	"distsim/faults/shrink"
 )
 
-// searchBar shows on stderr what a search for a smaller failure has found: on a terminal one line that
-// changes, else a line now and then.
+// searchBar shows on stderr what a search for a smaller failure has found, or how far the check of a fix is: on a
+// terminal one line that changes, else a line now and then.
 type searchBar struct {
 	w          io.Writer
 	label      string
@@ -30,6 +30,8 @@ func (a *app) searchBar(label string) *searchBar {
 }
 
 func (b *searchBar) Better(s shrink.Size) { b.best = s.String() }
+
+func (b *searchBar) Ran(n, of int) { b.best = fmt.Sprintf("%d of about %d runs", n, of) }
 
 // Tick is called before each run.
 func (b *searchBar) Tick() {

@@ -9,9 +9,10 @@
 //	plan.Expect.Near = share
 //	certificate, err := certify.Check(subject, plan, "linearizable", certify.Options{}) // after the change
 //
-// The verdict is Fixed if so many pass that Fisher's exact test rejects an unchanged failure rate at 1 in
-// 1,000, and a search that aims the plan's faults at other events finds no failure either. A change that
-// makes the bug much rarer, or moves it beyond that search, can still pass for a fix.
+// They run until so many have passed that Fisher's exact test rejects an unchanged failure rate at 1 in
+// 1,000. The verdict is then Fixed if a search that aims the plan's faults at other events finds no failure either.
+// A change that makes the bug rarer, or moves it beyond that search, can still pass for a fix.
+// If the plan records its cause, a run with another one does not fail as before; see Otherwise.
 //
 // If too few perturbed plans failed (Enough is 0), MeasureFutures gives Expect.Futures: many more seeds, or
 // reruns that are reseeded from a record on. The latter count only if the changed code runs exactly as

@@ -98,6 +98,17 @@ type Futures struct {
 	Enough  int         `json:"enough"` // futures to be sure; 0: no number is
 }
 
+// shifted is how many runs with the plan's own seed come before its futures.
+const shifted = 2 * measured
+
+// futureRuns is about how many runs checkFutures takes, if so many perturbed plans are enough.
+func futureRuns(p faults.Plan, enough int) int {
+	if enough > 0 || p.Expect == nil || p.Expect.Futures.Of == 0 {
+		return 0
+	}
+	return shifted + enoughFutures(p.Expect.Futures.Near)
+}
+
 // checkFutures runs new futures of the record that a plan names, and returns one that fails, if any does.
 func (s *sampler) checkFutures(p faults.Plan) (f *Futures, example *faults.Plan) {
 	was := p.Expect.Futures
@@ -109,9 +120,9 @@ func (s *sampler) checkFutures(p faults.Plan) (f *Futures, example *faults.Plan)
 	// Runs that keep the luck of the seed are the likeliest to find a shifted bug again. They are too much alike
 	// to count as evidence of a fix.
 	sameSeed := func(i int) faults.Plan { return near.ShiftedAfter(p, from.at, 4<<20+uint64(i)) }
-	f.After, example = s.count(sample{plan: sameSeed, runs: 2 * measured, broken: telling})
-	if example == nil {
-		f.After, example = s.count(sample{plan: from.futures(p, 3<<20), runs: margin * f.Enough, broken: telling})
+	f.After, example = s.count(sample{plan: sameSeed, runs: shifted, broken: s.failures()})
+	if !s.violated {
+		f.After, example = s.count(sample{plan: from.futures(p, 3<<20), runs: margin * f.Enough, enough: f.Enough, broken: s.failures()})
 	}
 	return f, example
 }

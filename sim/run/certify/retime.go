@@ -22,6 +22,7 @@ const (
 // search looks for the bug in plans that keep the seed and aim their faults and operations elsewhere.
 // These runs share the luck of the seed, so a failure is proof but passes are no evidence.
 func (s *sampler) search(p faults.Plan) (faults.Near, *faults.Plan) {
+	rest := s.expected - s.searchRuns(p)
 	p = p.Clone()
 	p.Expect = nil
 	plans := renumbered(p)
@@ -39,7 +40,23 @@ func (s *sampler) search(p faults.Plan) (faults.Near, *faults.Plan) {
 			plans = append(plans, retimed(p, from, to-from))
 		}
 	}
-	return s.count(sample{plan: func(i int) faults.Plan { return plans[i] }, runs: len(plans), broken: telling, records: searchRecords})
+	s.expected = rest + min(len(times), mostRetimed) + s.affordable(len(plans))
+	return s.count(sample{plan: func(i int) faults.Plan { return plans[i] }, runs: len(plans), broken: s.failures(), records: searchRecords})
+}
+
+// searchRuns guesses how many runs search takes: one for the gaps of each time, and the plans that it can afford.
+func (s *sampler) searchRuns(p faults.Plan) int {
+	const usualGaps = 25
+	times, plans := len(plannedTimes(p)), len(renumbered(p))
+	if times > 0 {
+		plans += measured/2 + min(usualGaps*times, mostRetimed)
+	}
+	return min(times, mostRetimed) + s.affordable(plans)
+}
+
+// affordable is about how many of some plans search has the records for.
+func (s *sampler) affordable(plans int) int {
+	return min(plans, int(searchRecords/max(cost(s.result), 1))+1)
 }
 
 // plannedTimes lists when a plan's faults begin and end and its operations start, in order.
@@ -89,6 +106,7 @@ func (s *sampler) gaps(p faults.Plan, earliest, from sim.Time) []sim.Time {
 		return nil
 	}
 	r, err := s.subject.Run(retimed(p, from, farthest), run.Options{Property: s.property, Records: true, MaxRecords: s.result.Trace.Len + lookAhead})
+	s.ran()
 	if err != nil {
 		return nil
 	}

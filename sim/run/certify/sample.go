@@ -1,6 +1,8 @@
 package certify
 
 import (
+	"cmp"
+
 	"distsim/faults"
 	"distsim/sim/run"
 	"distsim/sim/run/reduce"
@@ -10,7 +12,8 @@ import (
 type sample struct {
 	plan    func(i int) faults.Plan
 	runs    int
-	broken  int    // failures; 0: any number
+	enough  int    // runs that count; 0: any number
+	broken  int    // violations of the property; 0: any number
 	records uint64 // of all runs together; 0: any number
 }
 
@@ -24,6 +27,12 @@ type sampler struct {
 	judge    *reduce.Judge
 	property string
 	result   *run.Result // of the plan itself
+	cause    string      // that a failure must have to count; "": any
+
+	runs, expected int       // for Options.Ran
+	violated       bool      // a run has violated the property, with any cause
+	others         Otherwise // the runs with other causes
+	cutShort       bool      // Stop has prevented a run
 }
 
 func newSampler(s reduce.Subject, p faults.Plan, property string, o Options) (*sampler, error) {
@@ -35,14 +44,31 @@ func newSampler(s reduce.Subject, p faults.Plan, property string, o Options) (*s
 // cost is what a run takes of a sample's records. Samples with guests get ten times as long.
 func cost(r *run.Result) uint64 { return r.Trace.Len + r.GuestWork/10 }
 
-func (s *sampler) stopped() bool { return s.Stop != nil && s.Stop() }
+// stopped is asked before a run that is due.
+func (s *sampler) stopped() bool {
+	s.cutShort = s.cutShort || s.Stop != nil && s.Stop()
+	return s.cutShort
+}
 
-// count runs a sample and counts each trace once. It also returns the first plan that fails.
+// ran reports a run to Options.Ran.
+func (s *sampler) ran() {
+	s.runs++
+	if s.Ran != nil {
+		s.Ran(s.runs, max(s.runs, s.expected))
+	}
+}
+
+// complete reports whether a sample needs no more runs after so many that count, violations and records.
+func (x sample) complete(counted, violations int, spent uint64) bool {
+	return x.enough > 0 && counted >= x.enough || x.broken > 0 && violations >= x.broken || x.records > 0 && spent >= x.records
+}
+
+// count runs a sample and counts each trace once, unless it fails otherwise. It also returns the first plan that fails as before.
 func (s *sampler) count(x sample) (share faults.Near, example *faults.Plan) {
 	share.Distinct = true
-	seen, spent, repeats := map[uint64]bool{}, uint64(0), 0
-	for i := 0; i < x.runs && repeats < mostRepeats && !s.stopped(); i++ {
-		if x.broken > 0 && share.Broken >= x.broken || x.records > 0 && spent >= x.records {
+	seen, spent, repeats, violations := map[uint64]bool{}, uint64(0), 0, 0
+	for i := 0; i < x.runs && repeats < mostRepeats; i++ {
+		if x.complete(share.Of, violations, spent) || s.stopped() {
 			break
 		}
 		plan := s.bounded(x.plan(i))
@@ -52,9 +78,7 @@ func (s *sampler) count(x sample) (share faults.Near, example *faults.Plan) {
 			plan.Calm = false // fixed latencies often leave the seed nothing to vary
 			r, err = s.judge.Run(plan)
 		}
-		if s.Ran != nil {
-			s.Ran(i+1, x.runs)
-		}
+		s.ran()
 		if err != nil { // the variation does not fit the system
 			continue
 		}
@@ -63,31 +87,39 @@ func (s *sampler) count(x sample) (share faults.Near, example *faults.Plan) {
 			continue
 		}
 		seen[r.Hash], repeats = true, 0
-		if s.tally(&share, r) && example == nil {
-			example = &plan
+		if s.ignores(r) {
+			continue
+		}
+		switch s.outcome(plan, r) {
+		case passes:
+			share.Of++
+		case failsAsBefore:
+			share.Of++
+			share.Broken++
+			violations++
+			example = cmp.Or(example, &plan)
+		case failsOtherwise:
+			violations++
 		}
 	}
 	return share, example
 }
 
-// tally counts a run and reports whether it failed. It ignores a run that is undecided, or that left a
-// fault model which the plan itself keeps to.
-func (s *sampler) tally(share *faults.Near, r *run.Result) (fails bool) {
-	if s.judge.Open(r) || r.OutsideModel != nil && s.result.OutsideModel == nil {
-		return false
-	}
-	share.Of++
-	if _, fails = s.judge.Seen(r); fails {
-		share.Broken++
-	}
-	return fails
+// ignores reports whether a run is undecided, or has left a fault model which the plan itself keeps to.
+func (s *sampler) ignores(r *run.Result) bool {
+	return s.judge.Open(r) || r.OutsideModel != nil && s.result.OutsideModel == nil
 }
 
 // passesNeeded is how many runs in a row must pass to reject, at 1 in 1,000, that they fail as often as the
 // counted ones did. It is 0 if that takes more than limit, or if the counts may include repeated runs.
 //
-// A few failures give only a rough rate, so this is Fisher's exact test: if nothing has changed, all k
-// failures fall among the first m of m+n runs with probability ∏ (m−i)/(m+n−i), i < k.
+// This is Fisher's exact test, applied after each pass: if k of m runs failed, it needs the first n(k) with
+// h = ∏ (m−i)/(m+n−i) < 1/1,000, for i < k. Looking after each pass costs nothing, at any true rate. Let S(t) count the
+// failures in the first t of all runs, old and new. Wherever Check stops, a false certificate needs S(m) = k = S(m+n(k))
+// for some k. Given S(m+n(k)) = k, all places of those failures are equally likely, so S(m) = k has the chance h.
+// And S(m+n(k)) = k for at most one k, since S never falls and n(k) never rises. So the chances sum to less than 1/1,000.
+//
+// That proof is for a fixed m. TestEnoughBoundsFalseCertificates computes the chance for a baseline that ends early.
 func passesNeeded(before faults.Near, limit int) int {
 	if before.Broken == 0 || !before.Distinct {
 		return 0

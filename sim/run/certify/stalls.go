@@ -24,9 +24,10 @@ func (s *sampler) varyStalls(plans []faults.Plan, c *Certificate) (sure bool) {
 	}
 	c.Idle, sure = idle(r), c.Enough > 0
 	for _, p := range plans {
-		n, example := s.count(sample{plan: perturbed(p), runs: max(measured, margin*c.Enough), broken: telling})
+		n, example := s.count(s.evidence(p, c.Enough))
 		c.After.Broken, c.After.Of, c.After.Distinct = c.After.Broken+n.Broken, c.After.Of+n.Of, true
-		if c.Example = example; example != nil {
+		c.Example = example
+		if s.violated {
 			return false
 		}
 		sure = sure && n.Of >= c.Enough

@@ -5,13 +5,17 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"distsim/cmd/simctl/internal/subject"
+	"distsim/internal/analysis"
+	"distsim/internal/hunt"
 	"distsim/internal/shrunk"
 	"distsim/sim/run"
 	"distsim/sim/run/certify"
 	"distsim/sim/run/reduce"
 	"distsim/sim/run/triage"
+	"distsim/sim/transcript/phrase"
 )
 
 // A Fix is the evidence on whether a change has fixed the failure of a plan.
@@ -19,6 +23,23 @@ type Fix struct {
 	*certify.Certificate
 	Against  *Baseline `json:"against,omitempty"`
 	Original *Original `json:"original,omitempty"` // of a shrunk plan that still fails
+
+	OutOfTime bool `json:"out_of_time,omitempty"` // the budget has ended the runs
+}
+
+// FixOptions say what CheckFix checks, and for how long.
+type FixOptions struct {
+	Property string       // "": the plan's own
+	Against  string       // the version on which to measure the baseline; "": the plan has it
+	Budget   *hunt.Budget // for all runs, with those of the baseline
+	Progress FixProgress
+}
+
+// FixProgress follows the runs of CheckFix.
+type FixProgress interface {
+	Ran(n, of int) // as in certify.Options
+	Tick()         // before each run
+	Stop()
 }
 
 // A Baseline is the version on which the failures before the fix were measured.
@@ -35,16 +56,24 @@ type Original struct {
 	Run    *run.Result `json:"-"`
 }
 
-// CheckFix runs a plan that used to violate a property, and similar ones. A property of "" is the plan's own. If against
-// names a version, the plan is first replaced by the one that it records, with its failure counts.
-func CheckFix(ctx context.Context, p *subject.Plan, property, against string) (f Fix, err error) {
+// CheckFix runs a plan that used to violate a property, and similar ones. With FixOptions.Against, the plan is first
+// replaced by the one that that version records, with its failure counts. When the context or the budget ends, it
+// returns what it has.
+func CheckFix(ctx context.Context, p *subject.Plan, o FixOptions) (f Fix, err error) {
+	defer o.Progress.Stop()
+	stop := func() bool {
+		o.Progress.Tick()
+		f.OutOfTime = f.OutOfTime || o.Budget.After(0, false) != hunt.GoesOn
+		return f.OutOfTime || ctx.Err() != nil
+	}
+	property, against := o.Property, o.Against
 	if property == "" {
 		property, err = expected(p)
 	}
 	if against != "" {
 		var old *subject.Version
 		if old, err = p.At(ctx, against); err == nil {
-			property, err = measure(ctx, p, old, property)
+			property, err = measure(ctx, p, old, property, stop)
 		}
 		if err = cmp.Or(ctx.Err(), err); err != nil {
 			return f, fmt.Errorf("--against %s: %w", against, err)
@@ -54,11 +83,32 @@ func CheckFix(ctx context.Context, p *subject.Plan, property, against string) (f
 	if err != nil {
 		return f, err
 	}
-	f.Certificate, err = triage.CheckFix(p.Scenario.Subject(), p.Plan, property, certify.Options{Stop: ended(ctx)})
+	f.Certificate, err = triage.CheckFix(p.Scenario.Subject(), p.Plan, property, certify.Options{Stop: stop, Ran: estimating(p, o.Progress)})
 	if err == nil && f.Verdict == certify.There {
 		f.Original = runOriginal(p, property)
 	}
 	return f, p.Blame(err)
+}
+
+// estimating passes on the number of runs, and after the first few notes how long all will take. The first run is
+// not timed, because it may build programs.
+func estimating(p *subject.Plan, progress FixProgress) func(n, of int) {
+	var began time.Time
+	noted := false
+	return func(n, of int) {
+		progress.Ran(n, of)
+		if n == 1 {
+			began = time.Now()
+			return
+		}
+		pace := analysis.Pace{Runs: n - 1, Took: time.Since(began)}
+		if noted || !pace.Known() {
+			return
+		}
+		noted = true
+		progress.Stop() // clears its line, until its next tick
+		p.Env.Notef("checking takes about %v for about %s; --for or Ctrl-C ends it early", analysis.About(pace.Time(of)), phrase.Count(of, "run", "runs"))
+	}
 }
 
 // expected is the property that a plan was recorded for: the first that was broken.
@@ -74,7 +124,7 @@ func expected(file *subject.Plan) (string, error) {
 }
 
 // measure records in a plan how it fails on the old version of its test. A property of "" is whichever it violates.
-func measure(ctx context.Context, file *subject.Plan, v *subject.Version, property string) (string, error) {
+func measure(ctx context.Context, file *subject.Plan, v *subject.Version, property string, stop func() bool) (string, error) {
 	old, failed, err := v.Try(ctx, file.Plan)
 	if err != nil {
 		return "", err
@@ -90,7 +140,7 @@ func measure(ctx context.Context, file *subject.Plan, v *subject.Version, proper
 	if _, fails := reduce.NewJudgeOf(old, property).Seen(failed); !fails {
 		return "", fmt.Errorf("on that version the plan violates %s, not %s; add --property %[1]s, or name another version", broken, property)
 	}
-	f, err := triage.Analyze(old, file.Plan, triage.Options{Property: property, Search: reduce.Options{Stop: ended(ctx)}, Certify: true})
+	f, err := triage.Analyze(old, file.Plan, triage.Options{Property: property, Search: reduce.Options{Stop: stop}, Certify: true})
 	if err != nil {
 		return "", err
 	}
