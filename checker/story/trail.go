@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distsim/internal/guests/activity"
+	"distsim/internal/guests/follow"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/guests/words"
 	"distsim/sim"
@@ -29,7 +30,7 @@ func (t *Teller) Trail(v sim.Violation, ops []history.Op, n int) (steps []Step) 
 
 // follow is Trail for a violation that has its subject.
 func (t *Teller) follow(v sim.Violation, ops []history.Op, n int) (moments []moment) {
-	start := activity.Violation{Text: v.Detail, Subject: v.Subject, Nodes: v.Nodes}
+	start := follow.Violation{Text: v.Detail, Subject: v.Subject, Nodes: v.Nodes}
 	if s, ok := serviceOf(v); ok && s.anomaly == "missing effect" { // the rest lists other work
 		start.Text, start.Missing = s.headline, s.clue
 	}
@@ -37,7 +38,7 @@ func (t *Teller) follow(v sim.Violation, ops []history.Op, n int) (moments []mom
 		start.Nodes = slices.Concat(v.Nodes, t.serversIn(v.Detail))
 	}
 	for _, op := range ops[:min(len(ops), mostSteps)] {
-		named := activity.Operation{Call: op.Call(), Invoked: op.Invoked, Returned: op.Returned}
+		named := follow.Operation{Call: op.Call(), Invoked: op.Invoked, Returned: op.Returned}
 		if op.Outcome == history.OK {
 			named.Result = t.output(op)
 		}
@@ -51,7 +52,7 @@ func (t *Teller) follow(v sim.Violation, ops []history.Op, n int) (moments []mom
 		start.End = t.beforeNextRound(ops, start.End, t.recordAfter(start.End, afterGrant))
 	}
 	events := slices.DeleteFunc(activity.Of(t.trace, start.End), func(e *activity.Event) bool { return t.toldWithRestart(e.Record) })
-	for _, e := range activity.Follow(t.trace, events, start, n) {
+	for _, e := range follow.From(t.trace, events, start, n) {
 		m := t.followed(e)
 		if e.Decisive || e.LastOfID {
 			m.weight, m.forgotten = decisive, e.Forgotten
@@ -99,7 +100,7 @@ func (t *Teller) recordAfter(seq uint64, d sim.Time) uint64 {
 }
 
 // followed is an event of a guest in words.
-func (t *Teller) followed(e *activity.Event) moment {
+func (t *Teller) followed(e *follow.Event) moment {
 	if e.Kind == sim.KindReturn {
 		m := t.ended(e.Record)
 		m.note = join2(m.note, e.Remark())

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	facts "distsim/internal/evidence"
-	"distsim/internal/guests/activity"
+	"distsim/internal/guests/waits"
 	"distsim/sim"
 )
 
@@ -32,9 +32,9 @@ type Wait struct {
 }
 
 // WaitLines are a heading and a line for each wait, and then the same for the hints; none if there are no waits.
-func WaitLines(waits []Wait) []string {
+func WaitLines(chain []Wait) []string {
 	section := func(heading string, hints bool) (lines []string) {
-		for _, w := range waits {
+		for _, w := range chain {
 			if w.Hint == hints {
 				lines = append(lines, "  "+w.Text)
 			}
@@ -48,10 +48,10 @@ func WaitLines(waits []Wait) []string {
 }
 
 // waits is the chain behind a liveness violation of guests, and a moment for each of the two faults nearest to its root.
-func (t *Teller) waits(v sim.Violation) (waits []Wait, faults []moment) {
+func (t *Teller) waits(v sim.Violation) (chain []Wait, faults []moment) {
 	const mostFaults = 2
-	for _, w := range activity.Waits(t.trace, v) {
-		waits = append(waits, Wait{
+	for _, w := range waits.Of(t.trace, v) {
+		chain = append(chain, Wait{
 			Node: t.names.In(w.Node.String()), SinceNS: int64(w.Since), Record: w.Record, Text: t.names.In(w.Text), Key: w.Key,
 			Aside: w.Aside, Hint: w.Hint(), Evidence: w.Proof.Records, Proof: w.Proof,
 		})
@@ -61,5 +61,5 @@ func (t *Teller) waits(v sim.Violation) (waits []Wait, faults []moment) {
 			faults = append(slices.DeleteFunc(faults, func(x moment) bool { return x.seq == m.seq }), m)
 		}
 	}
-	return waits, faults[max(0, len(faults)-mostFaults):]
+	return chain, faults[max(0, len(faults)-mostFaults):]
 }

@@ -69,7 +69,7 @@ func (t *Trial) coverage(h []history.Op) *Coverage {
 	if t.drawn {
 		drawn = t.system.Model
 	}
-	c.Faults = t.installed.Tally(drawn, func(at sim.Time) bool { return waits(h, time.Duration(at)) })
+	c.Faults = t.installed.Tally(drawn, func(at sim.Time) bool { return clientWaits(h, time.Duration(at)) })
 	if len(t.world.Internals().Guests()) > 0 && sum(c.Faults, anyKind).Struck > 0 && starved(h, t.result.Phases) {
 		c.Starved = 1
 	}
@@ -83,8 +83,8 @@ func (t *Trial) coverage(h []history.Op) *Coverage {
 	return c
 }
 
-// waits reports whether a client was waiting for an answer at an instant.
-func waits(h []history.Op, at time.Duration) bool {
+// clientWaits reports whether a client was waiting for an answer at an instant.
+func clientWaits(h []history.Op, at time.Duration) bool {
 	later, _ := slices.BinarySearchFunc(h, at, func(op history.Op, at time.Duration) int {
 		if op.InvokedAt <= at {
 			return -1

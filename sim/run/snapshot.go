@@ -6,7 +6,7 @@ import (
 
 	"distsim/checker"
 	"distsim/internal/guests"
-	"distsim/internal/guests/activity"
+	"distsim/internal/guests/waits"
 	"distsim/internal/nodenames"
 	"distsim/sim"
 )
@@ -24,14 +24,14 @@ func (t *Trial) snapshot() {
 		return
 	}
 	trace := t.world.Trace()
-	if last := activity.FinalSnapshot(trace); last == nil || last.At != time.Duration(t.world.Now()) {
+	if last := waits.FinalSnapshot(trace); last == nil || last.At != time.Duration(t.world.Now()) {
 		trace.Snapshots = append(trace.Snapshots, snapshotOf(t.world, true))
 	}
 }
 
 // snapshotIfStalled is snapshot for a violation after which the run has not gone on.
 func (t *Trial) snapshotIfStalled() {
-	reported := slices.ContainsFunc(t.world.Violations(), activity.HasWaits)
+	reported := slices.ContainsFunc(t.world.Violations(), waits.Explains)
 	found := slices.ContainsFunc(t.result.Findings, func(f Finding) bool { return f.Verdict == checker.Stalled })
 	if reported || found {
 		t.snapshot()
@@ -79,9 +79,9 @@ func (b *baselines) Check(w *sim.World, _ sim.NodeID) *sim.Violation {
 // addStacksOfWaits gives each liveness violation the stacks of its chain of waits.
 func addStacksOfWaits(trace *sim.Trace, findings []Finding) {
 	for i := range findings {
-		if f := &findings[i]; activity.FinalSnapshot(trace) != nil && activity.HasWaits(f.violation()) {
+		if f := &findings[i]; waits.FinalSnapshot(trace) != nil && waits.Explains(f.violation()) {
 			f.Evidence.Stack = f.Stack
-			f.Stack = activity.Stacks(trace, f.violation(), nodenames.Of(trace).In)
+			f.Stack = waits.Stacks(trace, f.violation(), nodenames.Of(trace).In)
 		}
 	}
 }

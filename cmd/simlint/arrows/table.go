@@ -16,6 +16,8 @@ const (
 	guests     = "distsim/internal/guests"
 	guestTrace = "distsim/internal/guests/guesttrace"
 	activity   = "distsim/internal/guests/activity"
+	follow     = "distsim/internal/guests/follow"
+	waits      = "distsim/internal/guests/waits"
 	guestConns = "distsim/internal/guests/conns"
 	guestWords = "distsim/internal/guests/words"
 	guestWiden = "distsim/internal/guests/widen"
@@ -93,7 +95,7 @@ func simArrows() []Arrow {
 			"runs of any build and protocol compare"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, guestConns, guestWords, guestWiden, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, turns, cause},
+		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, turns, cause},
 			"a plan means one run, for every caller and every protocol"},
 		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/internal/...", input, rapid},
 			"simtest drives any protocol, so it knows none"},
@@ -105,7 +107,7 @@ func simArrows() []Arrow {
 			"how much of a test runs is no matter of what it tests"},
 		{input, []string{"std"},
 			"limits and escaping know nothing of what is read or printed"},
-		{"distsim/sim/run/page", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run", "distsim/checker", "distsim/checker/story", guestTrace, nodeNames},
+		{"distsim/sim/run/page", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run", "distsim/checker", "distsim/checker/story", guestTrace, guestConns, nodeNames},
 			"a page is of any run, and go tests write one too"},
 	}
 }
@@ -148,8 +150,14 @@ func internalArrows() []Arrow {
 			"it only connects simctl to the guests"},
 		{guestTrace, []string{"std", lazyRegexp, "distsim/sim", history, phrase, guests, startup},
 			"transcripts and stories import it"},
-		{activity, []string{"std", lazyRegexp, "distsim/sim", phrase, guests, guestTrace, guestConns, guestWords, evidence},
+		{activity, []string{"std", lazyRegexp, "distsim/sim", phrase, guests, guestTrace, guestConns, guestWords},
 			"it only reads traces"},
+		{follow, []string{"std", lazyRegexp, "distsim/sim", phrase, guests, guestTrace, guestConns, guestWords, activity},
+			"it only chooses among the events of a trace"},
+		{waits, []string{"std", lazyRegexp, "distsim/sim", phrase, guests, guestTrace, guestConns, guestWords, activity, evidence},
+			"it only reads a trace and its snapshots"},
+		{guests + "/tracetest", []string{"std", "distsim/sim", guests, guestWords},
+			"the tests of every reader of traces import it"},
 		{guestConns, []string{"std", lazyRegexp, "distsim/sim", guests, guestWords},
 			"every reader of connections imports it"},
 		{evidence + "/evidencetest", []string{"std", "distsim/sim", "distsim/checker/story", guests, evidence},
@@ -223,7 +231,7 @@ func nodesArrows() []Arrow {
 
 func checkerArrows() []Arrow {
 	return []Arrow{
-		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, guestTrace, activity, guestWords, nodeNames, "distsim/checker/...", misuse, safety, advice, evidence, porcupine},
+		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, guestTrace, activity, follow, waits, guestWords, nodeNames, "distsim/checker/...", misuse, safety, advice, evidence, porcupine},
 			"a bug in a server must not hide in the checker that judges it"},
 		{"distsim/checker/recorded", []string{"std", history, input, "distsim/checker/...", jepsen, lazyRegexp, misuse, spelling, phrase, advice, "golang.org/x/text/..."},
 			"files from elsewhere come in any encoding"},

@@ -11,11 +11,12 @@ import (
 	"distsim/sim/transcript/phrase"
 )
 
-// An entry is the lines that a node prints for one event: mostly one, or else an error with its details or its traceback.
-type entry struct {
+// An Entry is the lines that a node prints for one event: mostly one, or else an error with its details or its traceback.
+type Entry struct {
+	Last *sim.Record // of its latest line
+
 	lines   []string // without their timestamps
-	last    *sim.Record
-	heading bool // the first line has a timestamp and ends with a colon, so those without one are its text
+	heading bool     // the first line has a timestamp and ends with a colon, so those without one are its text
 }
 
 const (
@@ -41,16 +42,16 @@ var (
 	exception   = lazyregexp.New(`^(Caused by: |Uncaught )?[\w.$]*(Error|Exception)\b`)
 )
 
-// takes reports whether the next line of its node continues an entry.
-func (e *entry) takes(r *sim.Record) bool {
-	if e == nil || r.At != e.last.At || r.Inc != e.last.Inc || len(e.lines) >= mostLines {
+// Takes reports whether the next line of its node continues an entry.
+func (e *Entry) Takes(r *sim.Record) bool {
+	if e == nil || r.At != e.Last.At || r.Inc != e.Last.Inc || len(e.lines) >= mostLines {
 		return false
 	}
 	text, previous := r.Text, e.lines[len(e.lines)-1]
 	switch {
 	case indented(text), sequel.MatchString(guesttrace.Message(text)):
 		return true
-	case threadEnds.MatchString(e.lines[0]) && !e.complete(): // a logger may make a line of each write
+	case e.EndsThread() && !e.complete(): // a logger may make a line of each write
 		return true
 	case e.heading && guesttrace.Message(text) == text:
 		return true
@@ -63,7 +64,7 @@ func (e *entry) takes(r *sim.Record) bool {
 }
 
 // complete reports whether an entry has a traceback with its exception.
-func (e *entry) complete() bool {
+func (e *Entry) complete() bool {
 	last := e.lines[len(e.lines)-1]
 	java := strings.HasPrefix(e.lines[0], `Exception in thread "`) // its error comes first
 	return java || len(e.lines) > 2 && exception.MatchString(last) && strings.Contains(last, ": ")
@@ -72,7 +73,7 @@ func (e *entry) complete() bool {
 func indented(line string) bool { return strings.HasPrefix(line, " ") || strings.HasPrefix(line, "\t") }
 
 // awaitsException reports whether the entry ends in the frames of a Python traceback, which its exception follows.
-func (e *entry) awaitsException() bool {
+func (e *Entry) awaitsException() bool {
 	for _, line := range slices.Backward(e.lines) {
 		if !indented(line) {
 			return strings.HasSuffix(line, pythonTraceback)
@@ -81,19 +82,20 @@ func (e *entry) awaitsException() bool {
 	return false
 }
 
-func (e *entry) add(r *sim.Record) {
+// Add appends a line.
+func (e *Entry) Add(r *sim.Record) {
 	line := guesttrace.Message(r.Text)
-	if e.last == nil {
+	if e.Last == nil {
 		e.heading = line != r.Text && strings.HasSuffix(strings.TrimSpace(line), ":")
 	}
-	e.last = r
-	if line != "^" || len(e.lines) == 0 || !threadEnds.MatchString(e.lines[0]) {
+	e.Last = r
+	if line != "^" || len(e.lines) == 0 || !e.EndsThread() {
 		e.lines = append(e.lines, line)
 	}
 }
 
 // String is the entry in one line. Of a traceback it has the first line, the error and the innermost frame.
-func (e *entry) String() string {
+func (e *Entry) String() string {
 	head := strings.TrimSpace(strings.TrimSuffix(e.lines[0], pythonTraceback))
 	for _, read := range []func([]string) (string, string){python, javaScript, golang} {
 		if err, frame := read(e.lines); frame != "" {
@@ -103,7 +105,7 @@ func (e *entry) String() string {
 			if err != "" {
 				head = phrase.Cut(head, longestHead)
 			}
-			return join(" | ", head, err) + " at " + frame
+			return words.Join(" | ", head, err) + " at " + frame
 		}
 	}
 	text := e.lines[0]
@@ -163,4 +165,18 @@ func shortPath(text string) string {
 		return text
 	}
 	return folders.ReplaceAllString(text, "$1$2")
+}
+
+// EndsThread reports whether an entry is that of an error which has ended a thread.
+func (e *Entry) EndsThread() bool { return threadEnds.MatchString(e.lines[0]) }
+
+// OutermostCall names that of an entry's last Python traceback, which is where the error was caught or has ended a thread.
+// It is "" without one.
+func (e *Entry) OutermostCall() (call string) {
+	for i, line := range e.lines[1:] {
+		if m := pythonFrame.FindStringSubmatch(line); m != nil && strings.Contains(e.lines[i], pythonTraceback) {
+			call = m[3] + " (" + shortPath(m[1]) + ":" + m[2] + ")"
+		}
+	}
+	return call
 }

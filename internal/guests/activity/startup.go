@@ -18,6 +18,12 @@ type life struct {
 
 func lifeOf(r *sim.Record) life { return life{r.Node, r.Inc} }
 
+// line identifies the log lines of a node that have the same text, or the same shape.
+type line struct {
+	node sim.NodeID
+	text string
+}
+
 // longestStart bounds the start-up of a program that does not say when it is ready.
 const longestStart = sim.Time(time.Second)
 
@@ -95,8 +101,8 @@ func (s *startups) during(r *sim.Record) bool {
 	return !working && !disturbed && r.At-s.booted[l] < longestStart
 }
 
-// teething reports whether a record precedes all faults, and the first success of a node that has one.
-func (s *startups) teething(r *sim.Record) bool {
+// warmingUp reports whether a record precedes all faults, and the first success of a node that has one.
+func (s *startups) warmingUp(r *sim.Record) bool {
 	return r.Seq < s.settled[r.Node] && r.Seq < s.firstFault
 }
 
@@ -123,21 +129,21 @@ func markRoutine(t *sim.Trace, net *traffic, events []*Event) {
 	first, news := map[string]bool{}, map[life]int{}
 	var later []*Event
 	for _, e := range events {
-		if e.IsMessage() && e.Message.Failed() && (s.teething(e.Record) || everyRecovery.MatchString(e.Content)) {
+		if e.IsMessage() && e.Message.Failed() && (s.warmingUp(e.Record) || everyRecovery.MatchString(e.Content)) {
 			e.Routine = true
 		}
-		if e.Kind != sim.KindLog || e.Routine || slices.ContainsFunc(e.terms, func(w words.Word) bool { return work[w.Text] }) {
+		if e.Kind != sim.KindLog || e.Routine || slices.ContainsFunc(e.Words, func(w words.Word) bool { return work[w.Text] }) {
 			continue
 		}
 		ready := s.ready[lifeOf(e.Record)] != 0 || s.working[lifeOf(e.Record)] != 0
 		switch starting := s.during(e.Record); {
 		case starting && s.afterFault(e.Record):
 			later = append(later, e)
-		case starting && (!e.alarming() || ready && (e.Seq < s.firstFault || e.At == s.booted[lifeOf(e.Record)] || s.ready[lifeOf(e.Record)] != 0)):
+		case starting && (!e.Alarming() || ready && (e.Seq < s.firstFault || e.At == s.booted[lifeOf(e.Record)] || s.ready[lifeOf(e.Record)] != 0)):
 			e.Routine = true
 			first[incidental.ReplaceAllString(e.Content, "#")] = true
 		default:
-			e.Routine = e.alarming() && s.teething(e.Record)
+			e.Routine = e.Alarming() && s.warmingUp(e.Record)
 		}
 	}
 	original := s.linesOfFirstLives(events)
@@ -148,11 +154,13 @@ func markRoutine(t *sim.Trace, net *traffic, events []*Event) {
 		if e.Routine && same != nil {
 			same.Routine = true
 		}
-		news[lifeOf(e.Record)] += points(1, !e.Routine && !e.alarming())
+		if !e.Routine && !e.Alarming() {
+			news[lifeOf(e.Record)]++
+		}
 	}
 	const fewNews = 2 // with more, a program reports each stage of any recovery
 	for _, e := range later {
-		e.Routine = e.Routine || !e.alarming() && news[lifeOf(e.Record)] > fewNews
+		e.Routine = e.Routine || !e.Alarming() && news[lifeOf(e.Record)] > fewNews
 	}
 }
 
@@ -186,4 +194,15 @@ func identifiersOfOperations(t *sim.Trace) map[string]bool {
 		}
 	}
 	return ids
+}
+
+// Exits lists those of processes up to a record, except for the exits of nodes that wait for each other to start.
+func Exits(t *sim.Trace, end uint64) (exits []*Event) {
+	records, s := t.Records(), startupsOf(t, trafficOf(t, end))
+	for i := range min(end, uint64(len(records))) {
+		if r := &records[i]; r.Kind == sim.KindHalt && !s.warmingUp(r) {
+			exits = append(exits, EventAt(r, r.Text))
+		}
+	}
+	return exits
 }

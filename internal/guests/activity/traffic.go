@@ -6,20 +6,15 @@ import (
 	"distsim/sim"
 )
 
-// Message is that of the model of connections.
-type Message = conns.Message
-
-const lateFloor = conns.LateFloor
-
 // traffic is the messages of a run, each at one record.
 type traffic struct {
 	*conns.Traffic
-	at map[uint64]*Message // by its arrival, or else by its sending
+	at map[uint64]*conns.Message // by its arrival, or else by its sending
 }
 
 // trafficOf places a message that arrives after the record end at its sending.
 func trafficOf(t *sim.Trace, end uint64) *traffic {
-	n := &traffic{Traffic: conns.Of(t, t.Len), at: map[uint64]*Message{}}
+	n := &traffic{Traffic: conns.Of(t, t.Len), at: map[uint64]*conns.Message{}}
 	for _, m := range n.Messages {
 		if m.Arrived == nil || m.Arrived.Seq > end {
 			n.at[m.Sent.Seq] = m
@@ -28,13 +23,6 @@ func trafficOf(t *sim.Trace, end uint64) *traffic {
 		}
 	}
 	return n
-}
-
-// overBefore reports whether the server of a request was done with it before the step of a record.
-func overBefore(m *Message, r *sim.Record) bool {
-	replied := m.Reply != nil && m.Reply.Sent.Seq < r.Cause
-	closed := m.Conn.ServerClosed != nil && m.Conn.ServerClosed.Seq < r.Cause
-	return replied || closed || m.Arrived.Inc != r.Inc
 }
 
 // Packet quotes the message that a packet begins, and the first request that it replies to. Either is "" if there is none.
@@ -50,9 +38,9 @@ func Packet(events []*Event, sent *sim.Record, keep ...string) (text, request st
 				continue
 			}
 			if m.Request != nil {
-				request = words.Quote(m.Request.Text, longestRequest, keep...)
+				request = words.Quote(m.Request.Text, LongestRequest, keep...)
 			}
-			return words.Quote(m.Text, longestRequest, keep...), request
+			return words.Quote(m.Text, LongestRequest, keep...), request
 		}
 	}
 	return "", ""

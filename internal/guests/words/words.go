@@ -53,6 +53,9 @@ func (w Word) Identifier() bool { return strings.ContainsAny(w.Text, "0123456789
 // Small reports whether a word is a number that is as likely to be a count as to name something.
 func (w Word) Small() bool { return len(w.Text) < 4 && strings.Trim(w.Text, "0123456789") == "" }
 
+// IsName reports whether a word is an identifier, and more than a small number.
+func (w Word) IsName() bool { return w.Identifier() && !w.Small() }
+
 // Has reports whether a word is an identifier, or has it as a part: pay-c1.3 has c1.3, and c1.30 does not.
 func (w Word) Has(id Word) bool {
 	if w.Text == id.Text || id.Small() || !strings.Contains(w.Text, id.Text) {
@@ -61,6 +64,11 @@ func (w Word) Has(id Word) bool {
 	before, after, _ := strings.Cut(w.Text, id.Text)
 	ends := after == "" || after[0] == '-' || after[0] == '_' || after[0] == '.' && !unicode.IsDigit(rune(after[1]))
 	return ends && (before == "" || strings.ContainsAny(before[len(before)-1:], "-_"))
+}
+
+// Contain reports whether one of some words has an identifier.
+func Contain(words []Word, id Word) bool {
+	return slices.ContainsFunc(words, func(w Word) bool { return w.Has(id) })
 }
 
 // Shared counts the identifiers of one text that another has. A small number must have the same label.
@@ -102,6 +110,11 @@ func NamesIn(text string) []Word {
 		_, notDuration := time.ParseDuration(w.Text)
 		return !w.Identifier() || notNode == nil || notDuration == nil
 	})
+}
+
+// Join leaves out the empty parts.
+func Join(separator string, parts ...string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), separator)
 }
 
 // Split cuts a text at each "; " outside of quotes. Only a quote that begins a word counts: within one, as in JSON

@@ -10,6 +10,7 @@ import (
 	"distsim/checker/story"
 	"distsim/internal/guests"
 	"distsim/internal/guests/activity"
+	"distsim/internal/guests/conns"
 	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -152,7 +153,7 @@ func (s *search) leadingTo(r *sim.Record, since uint64) (blocks []*codeBlock) {
 }
 
 // serving returns the blocks with which the receiver has handled a message.
-func (s *search) serving(m *activity.Message) []*codeBlock {
+func (s *search) serving(m *conns.Message) []*codeBlock {
 	switch {
 	case m == nil || m.Arrived == nil:
 		return nil

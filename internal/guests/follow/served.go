@@ -1,4 +1,4 @@
-package activity
+package follow
 
 import (
 	"cmp"
@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"distsim/internal/guests/activity"
 	"distsim/internal/guests/conns"
 	"distsim/internal/guests/words"
 	"distsim/sim"
@@ -15,17 +16,20 @@ import (
 // A task is a piece of work of one node: an operation of a client, or a request that an app serves with requests of its own.
 type task struct {
 	begin, end *sim.Record
-	name       string       // get(k0)
-	result     string       // "" if it has failed
-	terms      []words.Word // of the call
-	requests   []*Message
+	name       string // get(k0)
+	result     string // "" if it has failed
+	call       []words.Word
+	requests   []*conns.Message
 }
 
 // longestSource is how much is quoted of the request whose reply was misread.
 const longestSource = 100
 
-// mostHops bounds how far an operation is followed from its client.
-const mostHops = 4
+// How far an operation is followed from its client.
+const (
+	mostHops  = 4
+	mostTasks = 32
+)
 
 // tasksOf follows an operation through the nodes that have served it.
 func (f *follower) tasksOf(op Operation) (all []*task) {
@@ -33,13 +37,13 @@ func (f *follower) tasksOf(op Operation) (all []*task) {
 	if begin == nil || end == nil {
 		return nil
 	}
-	hop := []*task{{begin: begin, end: end, name: op.Call, result: op.Result, terms: words.Of(op.Call)}}
+	hop := []*task{{begin: begin, end: end, name: op.Call, result: op.Result, call: words.Of(op.Call)}}
 	for range mostHops {
 		var next []*task
 		for _, t := range hop {
 			t.requests = f.requestsOf(t)
 			for _, m := range t.requests {
-				if m.Arrived != nil && m.Reply != nil && len(all)+len(next) < mostOpen {
+				if m.Arrived != nil && m.Reply != nil && len(all)+len(next) < mostTasks {
 					next = append(next, serving(m, t))
 				}
 			}
@@ -51,8 +55,8 @@ func (f *follower) tasksOf(op Operation) (all []*task) {
 }
 
 // serving is the task of the node that has answered a request.
-func serving(m *Message, of *task) *task {
-	t := &task{begin: m.Arrived, end: m.Reply.Sent, name: "reply to " + words.Quote(m.Text, longestRequest), terms: slices.Concat(m.Words, of.terms)}
+func serving(m *conns.Message, of *task) *task {
+	t := &task{begin: m.Arrived, end: m.Reply.Sent, name: "reply to " + words.Quote(m.Text, activity.LongestRequest), call: slices.Concat(m.Words, of.call)}
 	if !m.Failed() {
 		t.result = m.Answer
 	}
@@ -61,8 +65,8 @@ func serving(m *Message, of *task) *task {
 
 // requestsOf are those that a node has sent for a task: they have its identifiers, or a chain of replies leads from them
 // to its end. For a client that does nothing else meanwhile, they are all that it sends.
-func (f *follower) requestsOf(t *task) (requests []*Message) {
-	chain := map[*Message]bool{}
+func (f *follower) requestsOf(t *task) (requests []*conns.Message) {
+	chain := map[*conns.Message]bool{}
 	for r := t.end; r != nil && r.Seq > t.begin.Seq; {
 		reply := f.arrivals[r.Cause]
 		if reply == nil || reply.Request == nil {
@@ -73,7 +77,7 @@ func (f *follower) requestsOf(t *task) (requests []*Message) {
 	alone := t.begin.Kind == sim.KindInvoke && !f.concurrent(t)
 	for _, m := range f.requests[t.begin.Node] {
 		during := m.Sent.Seq > t.begin.Seq && (m.Sent.Seq < t.end.Seq || m.Sent.Cause == t.end.Cause)
-		if during && (alone || chain[m] || m.Sent.Cause == t.begin.Seq || words.Shared(t.terms, m.Words) > 0) {
+		if during && (alone || chain[m] || m.Sent.Cause == t.begin.Seq || words.Shared(t.call, m.Words) > 0) {
 			requests = append(requests, m)
 		}
 	}
@@ -114,7 +118,7 @@ func operationsOf(t *sim.Trace) map[sim.NodeID][]operation {
 // bySource finds the packet that a task has read its result from, if that was the reply to another request.
 func (f *follower) bySource(t *task) {
 	i := len(t.requests) - 1
-	for i > 0 && (t.requests[i].Housekeeping || words.Shared(t.terms, t.requests[i].Words) == 0 && t.requests[i].Sent.Seq > t.end.Seq) {
+	for i > 0 && (t.requests[i].Housekeeping || words.Shared(t.call, t.requests[i].Words) == 0 && t.requests[i].Sent.Seq > t.end.Seq) {
 		i--
 	}
 	if i < 0 || t.result == "" || !t.requests[i].Asks() || t.requests[i].Housekeeping {
@@ -124,18 +128,18 @@ func (f *follower) bySource(t *task) {
 	answered := own.AnsweredBefore(t.end)
 	if command, answer := t.neighbor(own); answered && command != "" {
 		const note = "%v probably took %s, the reply to %s, for the result of its %s"
-		f.remark(own, fmt.Sprintf(note, t.end.Node, words.Quote(answer, longestReply), words.Quote(command, longestReply), t.name), true)
+		f.remark(own, fmt.Sprintf(note, t.end.Node, words.Quote(answer, activity.LongestReply), words.Quote(command, activity.LongestReply), t.name), true)
 		return
 	}
 	source, other := t.source(own, answered)
 	if source == nil {
 		return
 	}
-	why := "which ended before the reply to its own " + words.Quote(own.Text, longestReply) + " arrived"
+	why := "which ended before the reply to its own " + words.Quote(own.Text, activity.LongestReply) + " arrived"
 	if answered {
-		why = "whose own " + words.Quote(own.Text, longestReply) + " got " + words.Quote(own.Answer, longestReply)
+		why = "whose own " + words.Quote(own.Text, activity.LongestReply) + " got " + words.Quote(own.Answer, activity.LongestReply)
 	}
-	e := &Event{Record: source.Arrived, Content: source.Text, Message: source, Decisive: true}
+	e := &Event{Event: &activity.Event{Record: source.Arrived, Content: source.Text, Message: source}, Decisive: true}
 	e.note = fmt.Sprintf("the reply to %s of %s; probably read as the result of %v's %s, %s",
 		words.Quote(other.Text, longestSource), phrase.Seconds(other.Sent.At), t.end.Node, t.name, why)
 	f.insert(e, forEvidence)
@@ -144,13 +148,13 @@ func (f *follower) bySource(t *task) {
 }
 
 // neighbor is another command of the same batch whose reply has a task's result, if the replies to its own commands lack that.
-func (t *task) neighbor(batch *Message) (command, answer string) {
+func (t *task) neighbor(batch *conns.Message) (command, answer string) {
 	var commands, answers []string
 	for _, x := range batch.Exchanges {
 		commands, answers = append(commands, x.Text), append(answers, x.Answer)
 	}
 	values := valuesOf(t.result)
-	isOwn := func(text string) bool { return words.Shared(t.terms, words.Of(text)) > 0 }
+	isOwn := func(text string) bool { return words.Shared(t.call, words.Of(text)) > 0 }
 	distinct := slices.ContainsFunc(values, func(w words.Word) bool { return !w.Small() && lacking(t.name)(w) })
 	if !distinct || !slices.ContainsFunc(commands, isOwn) {
 		return "", ""
@@ -168,11 +172,11 @@ func (t *task) neighbor(batch *Message) (command, answer string) {
 
 // source is the latest reply on the connection of a task's own request that has the task's result and answers another request.
 // If its own has no reply yet, then one that came after its asker had gone on will do as well.
-func (t *task) source(own *Message, answered bool) (reply, request *Message) {
+func (t *task) source(own *conns.Message, answered bool) (reply, request *conns.Message) {
 	const recent = 4
 	values := valuesOf(t.result)
 	has := func(text string) bool { return len(values) > 0 && !slices.ContainsFunc(values, lacking(text)) }
-	explains := func(m *Message) bool {
+	explains := func(m *conns.Message) bool {
 		return !m.Housekeeping && (has(m.Answer) || has(m.Text) || strings.Contains(m.Answer, "…"))
 	}
 	computed := !slices.ContainsFunc(values, func(w words.Word) bool { return !w.Small() }) || has(t.name)
@@ -202,22 +206,22 @@ func (t *task) source(own *Message, answered bool) (reply, request *Message) {
 func valuesOf(result string) []words.Word {
 	result = strings.TrimPrefix(result, "200 OK")
 	values := words.NamesIn(result)
-	if terms := words.Of(result); len(values) == 0 && len(terms) == 1 && !slices.Contains([]string{"ok", "true", "false", "nil"}, terms[0].Text) {
-		return terms
+	if said := words.Of(result); len(values) == 0 && len(said) == 1 && !slices.Contains([]string{"ok", "true", "false", "nil"}, said[0].Text) {
+		return said
 	}
 	return values
 }
 
 func lacking(text string) func(words.Word) bool {
-	terms := words.Of(text)
+	said := words.Of(text)
 	return func(value words.Word) bool {
-		return !slices.ContainsFunc(terms, func(w words.Word) bool { return w.Text == value.Text })
+		return !slices.ContainsFunc(said, func(w words.Word) bool { return w.Text == value.Text })
 	}
 }
 
 // requestsByNode lists what each node has asked, in the order of sending, and indexes all messages by their arrival.
-func requestsByNode(events []*Event) (requests map[sim.NodeID][]*Message, arrivals map[uint64]*Message) {
-	requests, arrivals = map[sim.NodeID][]*Message{}, map[uint64]*Message{}
+func requestsByNode(events []*activity.Event) (requests map[sim.NodeID][]*conns.Message, arrivals map[uint64]*conns.Message) {
+	requests, arrivals = map[sim.NodeID][]*conns.Message{}, map[uint64]*conns.Message{}
 	known := map[*conns.Conn]bool{}
 	for _, e := range events {
 		if !e.IsMessage() || known[e.Message.Conn] {
@@ -234,7 +238,7 @@ func requestsByNode(events []*Event) (requests map[sim.NodeID][]*Message, arriva
 		}
 	}
 	for _, list := range requests {
-		slices.SortFunc(list, func(a, b *Message) int { return cmp.Compare(a.Sent.Seq, b.Sent.Seq) })
+		slices.SortFunc(list, func(a, b *conns.Message) int { return cmp.Compare(a.Sent.Seq, b.Sent.Seq) })
 	}
 	return requests, arrivals
 }

@@ -1,10 +1,11 @@
-package activity
+package follow
 
 import (
 	"fmt"
 	"slices"
 	"strings"
 
+	"distsim/internal/guests/conns"
 	"distsim/internal/guests/words"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
@@ -17,7 +18,7 @@ type demand struct {
 }
 
 // demands are the commands of a request that has arrived. One whose text is cut is known by its bytes.
-func demands(m *Message) (all []demand) {
+func demands(m *conns.Message) (all []demand) {
 	if strings.Contains(m.Text, "…") || m.Opaque {
 		return []demand{{m.Sent.Node, m.Arrived.Node, m.Checksums}}
 	}
@@ -33,7 +34,7 @@ func demands(m *Message) (all []demand) {
 // byRetries links the arrivals of a request that its sender has sent again because it had no reply.
 func (f *follower) byRetries() {
 	var order []demand
-	arrivals := map[demand][]*Message{}
+	arrivals := map[demand][]*conns.Message{}
 	for _, e := range f.events {
 		if m := e.Message; e.Kind == sim.KindDeliver && m.Asks() && !m.Housekeeping {
 			for _, d := range demands(m) {
@@ -46,7 +47,7 @@ func (f *follower) byRetries() {
 	}
 	for _, d := range order {
 		same := arrivals[d]
-		slices.SortFunc(same, func(a, b *Message) int { return int(a.Sent.Seq) - int(b.Sent.Seq) })
+		slices.SortFunc(same, func(a, b *conns.Message) int { return int(a.Sent.Seq) - int(b.Sent.Seq) })
 		polled := false
 		for i := 1; i < len(same); i++ {
 			polled = polled || heardBefore(same[i-1], same[i]) && !same[i-1].Failed()
@@ -56,20 +57,20 @@ func (f *follower) byRetries() {
 			for n < len(same) && f.retries(same[n], same[n-1], polled) {
 				n++
 			}
-			f.link(same[:n])
+			f.markAttempts(same[:n])
 			same = same[n:]
 		}
 	}
 }
 
 // heardBefore reports whether the sender of a request had its reply in time, before it sent another.
-func heardBefore(m *Message, next *Message) bool {
+func heardBefore(m *conns.Message, next *conns.Message) bool {
 	return m.AnsweredBefore(next.Sent) && !m.Reply.Abandoned()
 }
 
 // retries reports whether a request is another attempt at an equal one. A client must have sent both for one operation.
 // Of other nodes, the request must name something, and must not be one that they also repeat after it has succeeded.
-func (f *follower) retries(m, first *Message, polled bool) bool {
+func (f *follower) retries(m, first *conns.Message, polled bool) bool {
 	if m.Sent.Inc != first.Sent.Inc || !f.givenUpBefore(first, m) || f.askedAnew(first, m) {
 		return false
 	}
@@ -81,11 +82,8 @@ func (f *follower) retries(m, first *Message, polled bool) bool {
 	if polled {
 		return forOneOperation && f.served[m] && f.served[first]
 	}
-	return forOneOperation || slices.ContainsFunc(m.Words, isName)
+	return forOneOperation || slices.ContainsFunc(m.Words, words.Word.IsName)
 }
-
-// isName reports whether a word is an identifier, and more than a small number.
-func isName(w words.Word) bool { return w.Identifier() && !w.Small() }
 
 // givenUpBefore reports whether the sender of a request could no longer count on its reply when it sent another.
 // Two threads that ask the same at once retry nothing:
@@ -93,7 +91,7 @@ func isName(w words.Word) bool { return w.Identifier() && !w.Small() }
 //	1.200s  c1 sends GET /secrets/s1 on one connection
 //	1.200s  c1 sends GET /secrets/s1 on another
 //	1.203s  both get their replies
-func (f *follower) givenUpBefore(first, next *Message) bool {
+func (f *follower) givenUpBefore(first, next *conns.Message) bool {
 	if heardBefore(first, next) {
 		return false
 	}
@@ -102,12 +100,12 @@ func (f *follower) givenUpBefore(first, next *Message) bool {
 	}
 	byThen := func(r *sim.Record) bool { return r != nil && r.At <= next.Sent.At }
 	closed := byThen(first.Conn.ClientClosed) && first.Conn.ClientClosed.At > first.Sent.At
-	overdue := next.Sent.At-first.Sent.At > lateFloor && first.Disturbed()
+	overdue := next.Sent.At-first.Sent.At > conns.LateFloor && first.Disturbed()
 	return closed || overdue || byThen(first.Conn.EndArrived) || byThen(f.stopAfter(first.Arrived))
 }
 
 // askedAnew reports whether an operation with an identifier of two equal requests has begun between them.
-func (f *follower) askedAnew(first, next *Message) bool {
+func (f *follower) askedAnew(first, next *conns.Message) bool {
 	return slices.ContainsFunc(f.operations[next.Sent.Node], func(op operation) bool {
 		between := first.Sent.Seq < op.begin.Seq && op.begin.Seq < next.Sent.Seq
 		return between && words.Shared(words.Of(op.begin.Text), next.Words) > 0
@@ -115,19 +113,19 @@ func (f *follower) askedAnew(first, next *Message) bool {
 }
 
 // operationsAcross counts those of a client that are open from one of its requests to another.
-func (f *follower) operationsAcross(first, next *Message) (n int) {
+func (f *follower) operationsAcross(first, next *conns.Message) (n int) {
 	for _, op := range f.operations[next.Sent.Node] {
 		n += points(1, op.begin.Inc == next.Sent.Inc && op.begin.Seq < first.Sent.Seq && op.end > next.Sent.Seq)
 	}
 	return n
 }
 
-// link notes at the first and the last of several attempts that they are one request. They are evidence if the violation is about it.
-func (f *follower) link(attempts []*Message) {
+// markAttempts notes at the first and the last of several attempts that they are one request. They are evidence if the violation is about it.
+func (f *follower) markAttempts(attempts []*conns.Message) {
 	if len(attempts) < 2 {
 		return
 	}
-	slices.SortFunc(attempts, func(a, b *Message) int { return int(a.Arrived.Seq) - int(b.Arrived.Seq) })
+	slices.SortFunc(attempts, func(a, b *conns.Message) int { return int(a.Arrived.Seq) - int(b.Arrived.Seq) })
 	first, last := attempts[0], attempts[len(attempts)-1]
 	times := "twice"
 	if len(attempts) > 2 {

@@ -1,4 +1,4 @@
-package activity
+package waits
 
 import (
 	"cmp"
@@ -75,7 +75,7 @@ func (c *chain) lastHolder(s *guests.State, t *guests.Thread, since sim.Time) {
 
 // beyondThread goes on from a thread that waits for something other than a mutex.
 func (c *chain) beyondThread(id sim.NodeID, t *guests.Thread, since sim.Time, holds bool) {
-	if l := c.blockedOn(id, t); l != nil && l.idleSince() <= c.old && c.throughLink(l, by(evidence.Blocks, l.Opened)) {
+	if conn := c.blockedOn(id, t); conn != nil && conn.idleSince() <= c.old && c.throughConn(conn, by(evidence.Blocks, conn.Opened)) {
 		return
 	}
 	from := since
@@ -122,14 +122,14 @@ func (c *chain) relatives(id sim.NodeID, t *guests.Thread) {
 	}
 }
 
-// blockedOn is the one link of its node on which a thread waits, or nil.
-func (c *chain) blockedOn(id sim.NodeID, t *guests.Thread) (only *link) {
-	for _, l := range c.openLinks(id) {
-		if k := c.socket(l, l.Client); k.Reader == t.ID || k.Writer == t.ID {
+// blockedOn is the one connection of its node on which a thread waits, or nil.
+func (c *chain) blockedOn(id sim.NodeID, t *guests.Thread) (only *connection) {
+	for _, conn := range c.openConns(id) {
+		if k := c.socket(conn, conn.Client); k.Reader == t.ID || k.Writer == t.ID {
 			if only != nil || eventLoop(t) {
 				return nil
 			}
-			only = l
+			only = conn
 		}
 	}
 	return only
@@ -235,13 +235,13 @@ func packageOf(function string) string {
 	return name
 }
 
-// handler is the thread that serves the request on a link: the one that has read it, or one which that has started.
-// It is nil if there is no link, or if an event loop has read it.
-func (c *chain) handler(s *guests.State, l *link) *guests.Thread {
-	if l == nil {
+// handler is the thread that serves the request on a connection: the one that has read it, or one which that has started.
+// It is nil if there is no connection, or if an event loop has read it.
+func (c *chain) handler(s *guests.State, conn *connection) *guests.Thread {
+	if conn == nil {
 		return nil
 	}
-	k := c.socket(l, l.Server)
+	k := c.socket(conn, conn.Server)
 	if k == nil {
 		return nil
 	}
@@ -284,7 +284,7 @@ func (c *chain) baseline(id sim.NodeID, f *sim.Struck) *guests.State {
 	for i := range c.trace.Snapshots {
 		s := &c.trace.Snapshots[i]
 		state := s.Node(uint32(id))
-		if !s.Final && state != nil && !state.Partial && s.Record > c.career(id).boot.Seq && (f == nil || s.Record >= f.Fault) {
+		if !s.Final && state != nil && !state.Partial && s.Record > c.historyOf(id).boot.Seq && (f == nil || s.Record >= f.Fault) {
 			if f != nil && sim.Time(s.At) > c.began(f) {
 				return nil
 			}

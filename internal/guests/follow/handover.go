@@ -1,10 +1,11 @@
-package activity
+package follow
 
 import (
 	"fmt"
 	"slices"
 	"time"
 
+	"distsim/internal/guests/conns"
 	"distsim/internal/guests/words"
 	"distsim/sim"
 )
@@ -17,12 +18,12 @@ const longestWork = sim.Time(30 * time.Second)
 func (f *follower) byHandover(id string) {
 	work := words.Of(id)
 	names := func(text string) bool {
-		terms := words.Of(text)
+		said := words.Of(text)
 		return !slices.ContainsFunc(work, func(part words.Word) bool {
-			return !slices.ContainsFunc(terms, func(w words.Word) bool { return w.Has(part) })
+			return !slices.ContainsFunc(said, func(w words.Word) bool { return w.Has(part) })
 		})
 	}
-	var taken *Message
+	var taken *conns.Message
 	for _, e := range f.events {
 		m := e.Message
 		switch {

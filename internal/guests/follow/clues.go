@@ -1,9 +1,10 @@
-package activity
+package follow
 
 import (
 	"slices"
 	"strings"
 
+	"distsim/internal/guests/conns"
 	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
 	"distsim/sim"
@@ -23,7 +24,7 @@ const (
 
 // in is the weight of a clue in an event. A small number counts fully only with the same label, as in "token 7".
 func (c clue) in(e *Event) (weight int) {
-	for _, w := range e.terms {
+	for _, w := range e.Words {
 		switch {
 		case !w.Has(c.Word):
 		case !c.Small() || w.Label == c.Label:
@@ -45,8 +46,8 @@ func (c clue) matches(events []*Event) (n int) {
 
 // cluesOf takes the identifiers from a violation, and adds their aliases.
 func cluesOf(v Violation, events []*Event) (clues []clue) {
-	add := func(weight int, terms []words.Word) {
-		for _, w := range terms {
+	add := func(weight int, names []words.Word) {
+		for _, w := range names {
 			known := slices.ContainsFunc(clues, func(c clue) bool { return c.Text == w.Text && (!w.Small() || c.Label == w.Label) })
 			if !known && len(clues) < mostClues {
 				clues = append(clues, clue{w, weight})
@@ -100,7 +101,7 @@ var timeOfDay = lazyregexp.New(`^\d{4}-\d\d-\d\d`)
 func (f *follower) recurs(c clue, t *task) bool {
 	return slices.ContainsFunc(f.events, func(e *Event) bool {
 		return e.IsMessage() && e.Message.Sent.Node == t.begin.Node && e.Message.Sent.Seq > t.end.Seq && c.in(e) > 0 &&
-			slices.ContainsFunc(t.requests, func(m *Message) bool {
+			slices.ContainsFunc(t.requests, func(m *conns.Message) bool {
 				return words.Shape(m.Text, m.Words) == words.Shape(e.Message.Text, e.Message.Words)
 			})
 	})
@@ -110,7 +111,7 @@ func (f *follower) recurs(c clue, t *task) bool {
 func argumentsIn(text string, events []*Event) []words.Word {
 	return slices.DeleteFunc(words.Of(text), func(w words.Word) bool {
 		return w.Identifier() || !slices.ContainsFunc(events, func(e *Event) bool {
-			return e.Kind == sim.KindReturn && slices.ContainsFunc(e.terms, func(x words.Word) bool {
+			return e.Kind == sim.KindReturn && slices.ContainsFunc(e.Words, func(x words.Word) bool {
 				return x.Text == w.Text && x.At > 0 && !strings.Contains(e.Content[:x.At], " -> ")
 			})
 		})
@@ -127,14 +128,14 @@ func aliases(c clue, events []*Event) (names []words.Word) {
 	for _, e := range events {
 		switch {
 		case len(e.Identifiers()) > shortList:
-		case slices.ContainsFunc(e.terms, func(w words.Word) bool { return w.Text != c.Text && w.Identifier() && form(w) == form(c.Word) }):
+		case slices.ContainsFunc(e.Words, func(w words.Word) bool { return w.Text != c.Text && w.Identifier() && form(w) == form(c.Word) }):
 			others = append(others, e)
 		case c.in(e) > 0 && len(names) < 4*mostClues:
 			names = append(names, words.NamesIn(e.Content)...)
 		}
 	}
 	return slices.DeleteFunc(names, func(w words.Word) bool {
-		return !w.Identifier() || w.Has(c.Word) || slices.ContainsFunc(others, func(e *Event) bool { return words.Shared([]words.Word{w}, e.terms) > 0 })
+		return !w.Identifier() || w.Has(c.Word) || slices.ContainsFunc(others, func(e *Event) bool { return words.Shared([]words.Word{w}, e.Words) > 0 })
 	})
 }
 

@@ -1,4 +1,4 @@
-package activity
+package waits
 
 import (
 	"cmp"
@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"distsim/internal/evidence"
+	"distsim/internal/guests/activity"
+	"distsim/internal/guests/conns"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
@@ -34,7 +36,7 @@ func (c *chain) symptoms(id sim.NodeID, stuck bool) bool {
 // known to be stuck, its silence must be more than a lack of work.
 func (c *chain) silence(id sim.NodeID, all []*series, stuck bool) (fault *sim.Struck) {
 	last, stopped := latest(all, telling), c.stopped(id, all)
-	quiet := last.link != nil && !slices.ContainsFunc(all, c.goesOn)
+	quiet := last.conn != nil && !slices.ContainsFunc(all, c.goesOn)
 	gaveUp := quiet && last.fails() && !c.listens(last) && (last.request == nil && !c.servesRequests(id) || last.request != nil && !last.request.serving)
 	switch {
 	case stopped != nil && !(quiet && stuck):
@@ -61,7 +63,7 @@ func telling(a attempt) bool {
 // latest is the last of a node's attempts of some sort; zero if there is none.
 func latest(all []*series, sort func(attempt) bool) (last attempt) {
 	for _, s := range all {
-		if a := s.last(); sort(a) && (last.link == nil || a.sent().Seq > last.sent().Seq) {
+		if a := s.last(); sort(a) && (last.conn == nil || a.sent().Seq > last.sent().Seq) {
 			last = a
 		}
 	}
@@ -77,7 +79,7 @@ func (c *chain) goesOn(s *series) bool {
 // listens reports whether an attempt is a request that a live server may still answer, such as a blocking read of a queue.
 func (c *chain) listens(a attempt) bool {
 	waits := a.request != nil && a.request.pending()
-	return waits && c.socket(a.link, a.link.Client) != nil && c.breach(a.link) == nil
+	return waits && c.socket(a.conn, a.conn.Client) != nil && c.broken(a.conn) == nil
 }
 
 func (c *chain) servesRequests(id sim.NodeID) bool { return len(c.inbound[id]) > 0 }
@@ -121,12 +123,6 @@ func (c *chain) endedWithStartup(s *series) bool {
 	return !begun || last.At-first.At < brief
 }
 
-// faultBetween reports whether a fault that may have reached a node was in force at some time between two instants.
-func (c *chain) faultBetween(id sim.NodeID, from, to sim.Time) bool {
-	f := c.faultBefore(id, to)
-	return f != nil && max(c.began(f), c.healed[f.Fault]) >= from
-}
-
 // blocks reports whether the server has held a request of a series for long, as it does with a read of an empty queue.
 func (c *chain) blocks(s *series) bool {
 	const long = sim.Time(100 * time.Millisecond)
@@ -135,7 +131,7 @@ func (c *chain) blocks(s *series) bool {
 		if x.Arrived != nil && x.reply != nil {
 			return x.reply.Sent.At-x.Arrived.At > long
 		}
-		b := c.breach(a.link)
+		b := c.broken(a.conn)
 		return x.Arrived != nil && b != nil && b.at-x.Arrived.At > long
 	})
 }
@@ -150,7 +146,7 @@ func period(attempts []attempt) sim.Time {
 	for i := len(attempts) - 1; i >= max(2, len(attempts)-10); i-- {
 		a, b, c := attempts[i-2], attempts[i-1], attempts[i]
 		first, second := b.sent().At-a.sent().At, c.sent().At-b.sent().At
-		if first <= lateFloor || a.fails() || b.fails() {
+		if first <= conns.LateFloor || a.fails() || b.fails() {
 			continue
 		}
 		tolerance := first / 100
@@ -187,10 +183,10 @@ func (c *chain) tellStopped(id sim.NodeID, s *series) *sim.Struck {
 func (c *chain) tellRest(id sim.NodeID, all []*series) {
 	going := slices.DeleteFunc(slices.Clone(all), func(s *series) bool { return !c.goesOn(s) })
 	a := latest(going, func(a attempt) bool { return a.request != nil })
-	if len(going) == 0 || c.retriesInVain(id) || a.link == nil {
+	if len(going) == 0 || c.retriesInVain(id) || a.conn == nil {
 		return
 	}
-	if other := latest(slices.DeleteFunc(slices.Clone(all), c.goesOn), telling); len(going) == 1 && other.link != nil {
+	if other := latest(slices.DeleteFunc(slices.Clone(all), c.goesOn), telling); len(going) == 1 && other.conn != nil {
 		since := other.sent().At
 		c.add(id, since, "sends only "+a.request.verb(), "%v is alive, but since %s it has sent only %s", id, phrase.Seconds(since), a.request.quoted()).proves(evidence.StillSends, a.sent())
 		return
@@ -200,12 +196,12 @@ func (c *chain) tellRest(id sim.NodeID, all []*series) {
 
 // tellLast tells the last request of a silent node, its last vain attempt to connect, and whether it has a connection.
 func (c *chain) tellLast(id sim.NodeID, all []*series) (fault *sim.Struck) {
-	request := latest(all, func(a attempt) bool { return a.request != nil && telling(a) })
+	asked := latest(all, func(a attempt) bool { return a.request != nil && telling(a) })
 	last, text := latest(all, telling), ""
-	if request.link != nil {
-		text, fault = c.fate(id, request)
-		text = fmt.Sprintf("%v sent its last request at %s, %s to %v: it %s", id, phrase.Seconds(request.sent().At), request.request.quoted(), request.link.Server.Node, text)
-		c.add(id, request.sent().At, "has gone silent after "+request.request.verb(), "%s", text).proves(evidence.LastRequest, request.sent()).blame(fault)
+	if asked.conn != nil {
+		text, fault = c.fate(id, asked)
+		text = fmt.Sprintf("%v sent its last request at %s, %s to %v: it %s", id, phrase.Seconds(asked.sent().At), asked.request.quoted(), asked.conn.Server.Node, text)
+		c.add(id, asked.sent().At, "has gone silent after "+asked.request.verb(), "%s", text).proves(evidence.LastRequest, asked.sent()).blame(fault)
 	}
 	if last.request == nil {
 		text, fault = c.fate(id, last)
@@ -213,7 +209,7 @@ func (c *chain) tellLast(id sim.NodeID, all []*series) (fault *sim.Struck) {
 			text += fmt.Sprintf(", like its %d attempts since %s", len(same)-1, phrase.Seconds(same[0].sent().At))
 			fault = c.faultBefore(id, same[0].sent().At)
 		}
-		c.add(id, last.sent().At, "has stopped connecting", "%v last tried to connect to %v at %s, and %s", id, last.link.Server.Node, phrase.Seconds(last.sent().At), text).proves(evidence.LastRequest, last.sent()).blame(fault)
+		c.add(id, last.sent().At, "has stopped connecting", "%v last tried to connect to %v at %s, and %s", id, last.conn.Server.Node, phrase.Seconds(last.sent().At), text).proves(evidence.LastRequest, last.sent()).blame(fault)
 	}
 	w, ping := &c.waits[len(c.waits)-1], latest(all, func(attempt) bool { return true })
 	switch s := c.state(id); {
@@ -236,7 +232,7 @@ func sameAsLast(all []*series, last attempt) []attempt {
 // fate says what became of an attempt, and which fault is behind that or came before it.
 func (c *chain) fate(id sim.NodeID, a attempt) (text string, fault *sim.Struck) {
 	fault = c.faultBefore(id, a.sent().At)
-	b, l := c.breach(a.link), a.link
+	b, conn := c.broken(a.conn), a.conn
 	switch outcome := a.outcome(); {
 	case outcome == connected:
 		text = "succeeded"
@@ -249,13 +245,13 @@ func (c *chain) fate(id sim.NodeID, a attempt) (text string, fault *sim.Struck) 
 	case outcome == unknown:
 		text = "did not arrive"
 	case outcome != unanswered:
-		text = "got `" + cite(a.request.Answer, longestReply) + "`"
-	case l.ClientClosed != nil && (b == nil || l.ClientClosed.At < b.at):
-		return fmt.Sprintf("got no reply before %v closed the connection at %s", id, phrase.Seconds(l.ClientClosed.At)), c.faultBefore(id, l.ClientClosed.At)
+		text = "got `" + cite(a.request.Answer, activity.LongestReply) + "`"
+	case conn.ClientClosed != nil && (b == nil || conn.ClientClosed.At < b.at):
+		return fmt.Sprintf("got no reply before %v closed the connection at %s", id, phrase.Seconds(conn.ClientClosed.At)), c.faultBefore(id, conn.ClientClosed.At)
 	default:
 		text = "got no reply"
 	}
-	if b != nil && (l.ClientClosed == nil || l.ClientClosed.At >= b.at) {
+	if b != nil && (conn.ClientClosed == nil || conn.ClientClosed.At >= b.at) {
 		return text + ", on a connection that " + b.text, b.fault
 	}
 	return text, fault
@@ -263,12 +259,12 @@ func (c *chain) fate(id sim.NodeID, a attempt) (text string, fault *sim.Struck) 
 
 // unreadData tells of a reply that has long been waiting for a node, with no thread that would read it. It returns the fault before that.
 func (c *chain) unreadData(id sim.NodeID) *sim.Struck {
-	for _, l := range c.openLinks(id) {
-		k := c.socket(l, l.Client)
-		if k.Unread == 0 || k.Reader != 0 || len(l.requests) == 0 || c.deadlock {
+	for _, conn := range c.openConns(id) {
+		k := c.socket(conn, conn.Client)
+		if k.Unread == 0 || k.Reader != 0 || len(conn.requests) == 0 || c.deadlock {
 			continue
 		}
-		if x := l.requests[len(l.requests)-1]; x.answered() && !x.serving && x.reply.Arrived.At <= c.old {
+		if x := conn.requests[len(conn.requests)-1]; x.answered() && !x.serving && x.reply.Arrived.At <= c.old {
 			at := x.reply.Arrived.At
 			fault := c.faultBefore(id, at)
 			c.add(id, at, "does not read the reply to "+x.verb(), "%v has not read the reply to %s, which arrived at %s; no thread waits for that connection",

@@ -1,4 +1,4 @@
-package activity
+package waits
 
 import (
 	"slices"
@@ -11,84 +11,82 @@ import (
 	"distsim/sim/transcript/phrase"
 )
 
-type endpoint = conns.Endpoint
-
-// A link is a TCP connection as a chain of waits reads it.
-type link struct {
+// A connection is one of TCP as a chain of waits reads it.
+type connection struct {
 	*conns.Conn
-	requests []*transfer // what its client has sent, but for housekeeping that expects no reply
-	pushes   int         // what the server has sent unasked, after the first request
+	requests []*request // what its client has sent, but for housekeeping that expects no reply
+	pushes   int        // what the server has sent unasked, after the first request
 }
 
-// A transfer is a message of a client.
-type transfer struct {
-	*Message
-	link *link
+// A request is a message of a client.
+type request struct {
+	*conns.Message
+	conn *connection
 
-	awaits  bool     // it expects a reply, or may
-	reply   *Message // that completes its answer; on an unpaired connection, the server's next message
-	serving bool     // its node was serving a request, so it is probably not sent of the node's own accord
+	awaits  bool           // it expects a reply, or may
+	reply   *conns.Message // that completes its answer; on an unpaired connection, the server's next message
+	serving bool           // its node was serving a request, so it is probably not sent of the node's own accord
 }
 
-// links are the connections of a run up to a record.
-type links struct {
+// A network is the connections of a run up to a record.
+type network struct {
 	trace   *sim.Trace
 	traffic *conns.Traffic
-	all     []*link
-	inbound map[sim.NodeID][]*transfer // the requests that have reached a node, in that order
+	all     []*connection
+	inbound map[sim.NodeID][]*request // the requests that have reached a node, in that order
 
-	asked, answered map[endpoint]int // requests, by server
+	asked, answered map[conns.Endpoint]int // requests, by server
 }
 
-func linksOf(t *sim.Trace, end uint64) *links {
-	n := &links{trace: t, traffic: conns.Of(t, end), inbound: map[sim.NodeID][]*transfer{}, asked: map[endpoint]int{}, answered: map[endpoint]int{}}
+func networkOf(t *sim.Trace, end uint64) *network {
+	n := &network{trace: t, traffic: conns.Of(t, end), inbound: map[sim.NodeID][]*request{}, asked: map[conns.Endpoint]int{}, answered: map[conns.Endpoint]int{}}
 	for _, c := range n.traffic.Conns {
 		if c.Opened != nil {
-			n.all = append(n.all, n.linkOf(c))
+			n.all = append(n.all, n.connectionOf(c))
 		}
 	}
 	for _, list := range n.inbound {
-		slices.SortFunc(list, func(a, b *transfer) int { return int(a.Arrived.Seq) - int(b.Arrived.Seq) })
+		slices.SortFunc(list, func(a, b *request) int { return int(a.Arrived.Seq) - int(b.Arrived.Seq) })
 	}
-	for _, l := range n.all {
-		for _, x := range l.requests {
+	for _, conn := range n.all {
+		for _, x := range conn.requests {
 			x.serving = n.servesAt(x.Sent)
 		}
 	}
 	return n
 }
 
-func (n *links) linkOf(c *conns.Conn) *link {
-	l := &link{Conn: c}
+func (n *network) connectionOf(c *conns.Conn) *connection {
+	conn := &connection{Conn: c}
 	for i, m := range c.Messages {
 		if !m.ToServer {
-			l.pushes += points(1, len(l.requests) > 0 && isPush(m, c.Messages[i-1]))
+			conn.pushes += points(1, len(conn.requests) > 0 && isPush(m, c.Messages[i-1]))
 			continue
 		}
 		if m.Housekeeping && !m.Asks() {
 			continue
 		}
-		x := &transfer{Message: m, link: l, awaits: m.Asks() || c.Unpaired, reply: replyTo(m, c.Messages[i+1:])}
-		l.requests = append(l.requests, x)
+		x := &request{Message: m, conn: conn, awaits: m.Asks() || c.Unpaired, reply: replyTo(m, c.Messages[i+1:])}
+		conn.requests = append(conn.requests, x)
 		n.asked[c.Server] += points(1, x.awaits)
 		n.answered[c.Server] += points(1, x.reply != nil)
 		if m.Arrived != nil && !m.Housekeeping {
 			n.inbound[c.Server.Node] = append(n.inbound[c.Server.Node], x)
 		}
 	}
-	return l
+	return conn
 }
 
 // isPush reports whether a server has sent a message unasked, and not right after the one before it.
-func isPush(m, previous *Message) bool {
+func isPush(m, previous *conns.Message) bool {
 	unasked := m.Request == nil && (!m.Conn.Unpaired || !previous.ToServer)
-	return unasked && !m.Housekeeping && m.Sent.At-previous.Sent.At > lateFloor
+	return unasked && !m.Housekeeping && m.Sent.At-previous.Sent.At > conns.LateFloor
 }
 
-// replyTo is the value of transfer.reply, given the messages after a request.
-func replyTo(m *Message, later []*Message) (reply *Message) {
+// replyTo is the value of request.reply, given the messages after a request.
+func replyTo(m *conns.Message, later []*conns.Message) (reply *conns.Message) {
 	if m.Conn.Unpaired && m.Arrived != nil {
-		if i := slices.IndexFunc(later, func(x *Message) bool { return !x.ToServer && x.Sent.Seq > m.Arrived.Seq }); i >= 0 {
+		if i := slices.IndexFunc(later, func(x *conns.Message) bool { return !x.ToServer && x.Sent.Seq > m.Arrived.Seq }); i >= 0 {
 			return later[i]
 		}
 	}
@@ -107,26 +105,26 @@ func replyTo(m *Message, later []*Message) (reply *Message) {
 const longestService = 30e9
 
 // servesAt reports whether the node of a record has yet to answer the latest request that it has got.
-func (n *links) servesAt(r *sim.Record) bool {
+func (n *network) servesAt(r *sim.Record) bool {
 	list := n.inbound[r.Node]
-	i, _ := slices.BinarySearchFunc(list, r.Seq, func(x *transfer, seq uint64) int { return int(x.Arrived.Seq) - int(seq) })
+	i, _ := slices.BinarySearchFunc(list, r.Seq, func(x *request, seq uint64) int { return int(x.Arrived.Seq) - int(seq) })
 	if i == 0 || list[i-1].Arrived.Inc != r.Inc {
 		return false
 	}
 	in := list[i-1]
 	open := in.awaits && (in.reply == nil || in.reply.Sent.Seq > r.Seq)
-	return open && n.answers(in.link.Server) && r.At-in.Arrived.At < longestService
+	return open && n.answers(in.conn.Server) && r.At-in.Arrived.At < longestService
 }
 
 // answers reports whether a server replies to most requests, unlike the receiver of a one-way stream.
-func (n *links) answers(server endpoint) bool {
+func (n *network) answers(server conns.Endpoint) bool {
 	const benefitOfDoubt = 4
 	return 2*n.answered[server]+benefitOfDoubt >= n.asked[server]
 }
 
-// awaited is the oldest request of a link since the latest whose reply has arrived, or nil.
-func (l *link) awaited() (oldest *transfer) {
-	for _, x := range slices.Backward(l.requests) {
+// awaited is the oldest request of a connection since the latest whose reply has arrived, or nil.
+func (conn *connection) awaited() (oldest *request) {
+	for _, x := range slices.Backward(conn.requests) {
 		if x.answered() {
 			break
 		}
@@ -138,33 +136,33 @@ func (l *link) awaited() (oldest *transfer) {
 }
 
 // pending reports whether the client of a request still expects its reply.
-func (x *transfer) pending() bool {
+func (x *request) pending() bool {
 	wanted := func(e *conns.Exchange) bool { return !e.Heard() && !e.Withdrawn }
-	return x.link.Unpaired && !x.answered() || slices.ContainsFunc(x.Exchanges, wanted)
+	return x.conn.Unpaired && !x.answered() || slices.ContainsFunc(x.Exchanges, wanted)
 }
 
 // answered reports whether the reply to a request has reached the client.
-func (x *transfer) answered() bool { return x.reply != nil && x.reply.Arrived != nil }
+func (x *request) answered() bool { return x.reply != nil && x.reply.Arrived != nil }
 
-// idleSince is when the last data was sent on a link, or else when it was opened.
-func (l *link) idleSince() sim.Time {
-	if l.LastData != nil {
-		return l.LastData.At
+// idleSince is when the last data was sent on a connection, or else when it was opened.
+func (conn *connection) idleSince() sim.Time {
+	if conn.LastData != nil {
+		return conn.LastData.At
 	}
-	return l.Opened.At
+	return conn.Opened.At
 }
 
 var subscribes = lazyregexp.New(`(?i)(^|/)([ps]?subscribe|sub|listen|watch)\b`)
 
 // A subscription is a command after which a client expects data without asking.
 type subscription struct {
-	*transfer
+	*request
 	command string
 }
 
-// subscriptions are those of a link. If its server keeps sending unasked, the last request counts as one.
-func (l *link) subscriptions() (all []subscription) {
-	for _, x := range l.requests {
+// subscriptions are those of a connection. If its server keeps sending unasked, the last request counts as one.
+func (conn *connection) subscriptions() (all []subscription) {
+	for _, x := range conn.requests {
 		for _, command := range x.Commands() {
 			ofTransaction := strings.EqualFold(subscribes.FindString(command), "watch") // of Redis
 			if subscribes.MatchString(command) && !ofTransaction {
@@ -172,15 +170,15 @@ func (l *link) subscriptions() (all []subscription) {
 			}
 		}
 	}
-	if all == nil && l.pushes > 1 {
-		last := l.requests[len(l.requests)-1]
+	if all == nil && conn.pushes > 1 {
+		last := conn.requests[len(conn.requests)-1]
 		return []subscription{{last, last.Plain()}}
 	}
 	return all
 }
 
 // kinds are what the commands of a request have in common with their repetitions.
-func (x *transfer) kinds() (kinds []string) {
+func (x *request) kinds() (kinds []string) {
 	if x.Opaque {
 		return []string{"data"}
 	}
@@ -207,7 +205,7 @@ func kindOf(command string) string {
 }
 
 // verb names a request in a key.
-func (x *transfer) verb() string {
+func (x *request) verb() string {
 	for _, kind := range x.kinds() {
 		return verbOf(kind)
 	}
@@ -220,7 +218,7 @@ func verbOf(kind string) string {
 }
 
 // unheard names the first command of a request whose reply has not arrived.
-func (x *transfer) unheard() string {
+func (x *request) unheard() string {
 	i := slices.IndexFunc(x.Exchanges, func(e *conns.Exchange) bool { return !e.Heard() && !e.Withdrawn })
 	if i <= 0 {
 		return x.quoted()
@@ -229,7 +227,7 @@ func (x *transfer) unheard() string {
 }
 
 // refusal is the first command of a request that has got an error, or nil.
-func (x *transfer) refusal() *conns.Exchange {
+func (x *request) refusal() *conns.Exchange {
 	if i := slices.IndexFunc(x.Exchanges, func(e *conns.Exchange) bool { return e.Failed }); i >= 0 {
 		return x.Exchanges[i]
 	}
@@ -240,7 +238,7 @@ func (x *transfer) refusal() *conns.Exchange {
 var digest = lazyregexp.New(`\b([0-9a-f]{8})[0-9a-f-]{20,}\b`)
 
 // quoted names a request in a sentence.
-func (x *transfer) quoted() string {
+func (x *request) quoted() string {
 	if x.Opaque {
 		return "a message (" + x.Text + ")"
 	}
@@ -259,5 +257,5 @@ func cite(text string, most int) string {
 
 var heartbeat = lazyregexp.New(`(?i)\bp[io]ng\b`)
 
-// pings reports whether a transfer only shows that its sender lives.
-func (x *transfer) pings() bool { return x.Housekeeping && heartbeat.MatchString(x.Text) }
+// pings reports whether a request only shows that its sender lives.
+func (x *request) pings() bool { return x.Housekeeping && heartbeat.MatchString(x.Text) }

@@ -1,4 +1,4 @@
-package activity
+package follow
 
 import (
 	"fmt"
@@ -13,9 +13,9 @@ import (
 func (f *follower) repeatKey(i int) line {
 	e := f.events[i]
 	switch {
-	case e.Decisive || e.LastOfID || e.note != "" || (e.Kind == sim.KindReturn || f.lastWords[e]) && !e.alarming() || e.IsMessage() && f.served[e.Message]:
+	case e.Decisive || e.LastOfID || e.note != "" || (e.Kind == sim.KindReturn || f.lastWords[e]) && !e.Alarming() || e.IsMessage() && f.served[e.Message]:
 		return line{e.Node, fmt.Sprint("#", e.Seq)}
-	case e.alarming() && !f.clued[e]:
+	case e.Alarming() && !f.clued[e]:
 		return line{e.Node, e.Shape}
 	}
 	return line{e.Node, e.Content}
@@ -36,7 +36,7 @@ func (f *follower) collapse() {
 	for _, key := range order {
 		group := groups[key]
 		first, last := f.events[group[0]], f.events[group[len(group)-1]]
-		if len(group) < 2 || len(group) == 2 && (f.clued[first] || !first.alarming()) {
+		if len(group) < 2 || len(group) == 2 && (f.clued[first] || !first.Alarming()) {
 			continue
 		}
 		best := group[0]

@@ -1,4 +1,4 @@
-package activity
+package waits
 
 import (
 	"cmp"
@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"distsim/internal/evidence"
+	"distsim/internal/guests/activity"
+	"distsim/internal/guests/conns"
 	"distsim/internal/guests/words"
 	"distsim/internal/lazyregexp"
 	"distsim/sim"
@@ -15,22 +17,22 @@ import (
 
 // A series is the attempts of a node to connect to one server, or its requests of one kind.
 type series struct {
-	server   endpoint
+	server   conns.Endpoint
 	kind     string // "": it connects
 	attempts []attempt
 }
 
-// An attempt is a request, or else the opening of a link.
+// An attempt is a request, or else the opening of a connection.
 type attempt struct {
-	link    *link
-	request *transfer
+	conn    *connection
+	request *request
 }
 
 func (a attempt) sent() *sim.Record {
 	if a.request != nil {
 		return a.request.Sent
 	}
-	return a.link.Opened
+	return a.conn.Opened
 }
 
 // The outcomes of an attempt, beside the shapes of replies.
@@ -43,15 +45,15 @@ const (
 
 func (a attempt) outcome() string {
 	switch x := a.request; {
-	case x == nil && a.link.Established:
+	case x == nil && a.conn.Established:
 		return connected
-	case x == nil && a.link.EndArrived != nil:
+	case x == nil && a.conn.EndArrived != nil:
 		return refused
 	case x != nil && !x.awaits:
 		return unknown
 	case x == nil || !x.answered() || x.givenUp():
 		return unanswered
-	case a.link.Unpaired:
+	case a.conn.Unpaired:
 		return unknown
 	}
 	text := a.request.Answer
@@ -59,8 +61,8 @@ func (a attempt) outcome() string {
 }
 
 // givenUp reports whether the client of a request had closed the connection before the reply was sent.
-func (x *transfer) givenUp() bool {
-	closed := x.link.ClientClosed
+func (x *request) givenUp() bool {
+	closed := x.conn.ClientClosed
 	return closed != nil && closed.At > x.Sent.At && closed.Seq < x.reply.Sent.Seq
 }
 
@@ -77,7 +79,7 @@ func (a attempt) fails() bool {
 	case refused, unanswered:
 		return true
 	}
-	if x := a.request; x.Housekeeping && (x != a.link.requests[len(a.link.requests)-1] || strings.Contains(x.Text, "SETINFO")) {
+	if x := a.request; x.Housekeeping && (x != a.conn.requests[len(a.conn.requests)-1] || strings.Contains(x.Text, "SETINFO")) {
 		return false // a part of a handshake that clients can do without
 	}
 	text := a.request.Answer
@@ -87,26 +89,26 @@ func (a attempt) fails() bool {
 // seriesOf lists those of a node, in the order in which they began.
 func (c *chain) seriesOf(id sim.NodeID) (all []*series) {
 	type key struct {
-		server endpoint
+		server conns.Endpoint
 		kind   string
 	}
 	known := map[key]*series{}
 	add := func(kind string, a attempt) {
-		k := key{a.link.Server, kind}
+		k := key{a.conn.Server, kind}
 		if known[k] == nil {
 			known[k] = &series{server: k.server, kind: kind}
 			all = append(all, known[k])
 		}
 		known[k].attempts = append(known[k].attempts, a)
 	}
-	for _, l := range c.all {
-		if l.Client.Node != id {
+	for _, conn := range c.all {
+		if conn.Client.Node != id {
 			continue
 		}
-		add("", attempt{link: l})
-		for _, x := range l.requests {
+		add("", attempt{conn: conn})
+		for _, x := range conn.requests {
 			for _, kind := range x.kinds() {
-				add(kind, attempt{l, x})
+				add(kind, attempt{conn, x})
 			}
 		}
 	}
@@ -140,7 +142,7 @@ func (c *chain) retries(s *series) []attempt {
 	if len(same) < leastRetries || outcome == connected || outcome == unknown || same[0].sent().At > c.old || last <= c.old && c.now-last > 3*longestGap(same) {
 		return nil
 	}
-	if outcome == unanswered && s.kind != "" && !c.answers(s.server) && same[0].link == same[len(same)-1].link {
+	if outcome == unanswered && s.kind != "" && !c.answers(s.server) && same[0].conn == same[len(same)-1].conn {
 		return nil // a one-way stream
 	}
 	return same
@@ -199,14 +201,14 @@ func (c *chain) stepToAny(attempts []attempt) step {
 func (s *series) polls(same []attempt, since sim.Time) bool {
 	x := same[0].request
 	if x.Housekeeping { // and no handshake
-		return !x.pings() && same[len(same)-2].link == same[len(same)-1].link
+		return !x.pings() && same[len(same)-2].conn == same[len(same)-1].conn
 	}
 	return !x.reply.Opaque && (x.Sent.At >= since || len(same) < len(s.attempts)-1)
 }
 
 // usual reports whether the reply to an attempt is an error that its series also got before the first fault.
 func (c *chain) usual(s *series, like attempt) bool {
-	i := slices.IndexFunc(c.trace.Struck, Disturbs)
+	i := slices.IndexFunc(c.trace.Struck, activity.Disturbs)
 	return i >= 0 && like.fails() && slices.ContainsFunc(s.attempts, func(a attempt) bool {
 		return a.request != nil && a.request.answered() && a.request.reply.Sent.Seq < c.trace.Struck[i].Fault && a.outcome() == like.outcome()
 	})
@@ -217,7 +219,7 @@ func (c *chain) likewise(id sim.NodeID, told attempt) string {
 	var others []string
 	for _, s := range c.seriesOf(id) {
 		same := c.retries(s)
-		if same == nil || s.server.Node == told.link.Server.Node || same[0].outcome() != told.outcome() || (s.kind == "") != (told.request == nil) {
+		if same == nil || s.server.Node == told.conn.Server.Node || same[0].outcome() != told.outcome() || (s.kind == "") != (told.request == nil) {
 			continue
 		}
 		if c.first(same[0].sent()) && !slices.Contains(others, s.server.Node.String()) {
@@ -235,7 +237,7 @@ func (c *chain) tellRetries(id sim.NodeID, same []attempt) {
 	const longestAnswer = 110
 	first, last := same[0], same[len(same)-1]
 	c.told[first.sent()] = true
-	server, since, x := last.link.Server, first.sent().At, last.request
+	server, since, x := last.conn.Server, first.sent().At, last.request
 	often := fmt.Sprintf("%d times since %s", len(same), phrase.Seconds(since))
 	often = c.likewise(id, last) + often
 	var sent, arrivals []*sim.Record
@@ -287,10 +289,10 @@ func repeated(same []attempt) string {
 
 // whyNoReply completes the sentence about a request without one.
 func (c *chain) whyNoReply(a attempt) string {
-	switch b := c.breach(a.link); {
-	case b != nil && b.unnoticed && c.socket(a.link, a.link.Client) != nil:
+	switch b := c.broken(a.conn); {
+	case b != nil && b.unnoticed && c.socket(a.conn, a.conn.Client) != nil:
 		return ", on a connection that " + b.text
-	case a.link.EndArrived != nil && (a.link.ClientClosed == nil || a.link.EndArrived.Seq < a.link.ClientClosed.Seq):
+	case a.conn.EndArrived != nil && (a.conn.ClientClosed == nil || a.conn.EndArrived.Seq < a.conn.ClientClosed.Seq):
 		return ": the connection ends first"
 	case a.request.reply != nil:
 		return " in time"
@@ -301,21 +303,21 @@ func (c *chain) whyNoReply(a attempt) string {
 // afterVainRequests goes on into the server with the oldest request that it still has.
 func (c *chain) afterVainRequests(same []attempt) {
 	for _, a := range same {
-		if b := c.breach(a.link); b != nil && b.unnoticed && c.socket(a.link, a.link.Client) != nil {
+		if b := c.broken(a.conn); b != nil && b.unnoticed && c.socket(a.conn, a.conn.Client) != nil {
 			c.waits[len(c.waits)-1].blame(b.fault)
-			c.told[a.link], c.rooted = true, true
+			c.told[a.conn], c.rooted = true, true
 			return
 		}
-		if a.request.Arrived != nil && a.request.reply == nil && c.socket(a.link, a.link.Server) != nil {
-			c.intoServer(a.link.Server, a.link, a.request.Arrived.At, a.sent(), a.request.Arrived)
+		if a.request.Arrived != nil && a.request.reply == nil && c.socket(a.conn, a.conn.Server) != nil {
+			c.intoServer(a.conn.Server, a.conn, a.request.Arrived.At, a.sent(), a.request.Arrived)
 			return
 		}
 	}
-	c.intoServer(same[0].link.Server, nil, same[0].sent().At, same[0].sent())
+	c.intoServer(same[0].conn.Server, nil, same[0].sent().At, same[0].sent())
 }
 
 // closedPort goes on into a server that refuses connections.
-func (c *chain) closedPort(server endpoint, since sim.Time, syn *sim.Record) {
+func (c *chain) closedPort(server conns.Endpoint, since sim.Time, syn *sim.Record) {
 	id, s := server.Node, c.state(server.Node)
 	if s == nil || len(s.Threads) == 0 || c.entered[id] {
 		c.intoServer(server, nil, since, syn)
@@ -325,7 +327,7 @@ func (c *chain) closedPort(server endpoint, since sim.Time, syn *sim.Record) {
 	if c.keepsExiting(id, by(evidence.Serves, syn)) { // and is up by chance
 		return
 	}
-	boot := c.career(id).boot.At
+	boot := c.historyOf(id).boot.At
 	kind, _, _ := strings.Cut(s.Threads[0].Name, " ")
 	subject := fmt.Sprintf("%v has been up since %s, but does not listen there; its main %s", id, phrase.Seconds(boot), kind)
 	c.throughThread(id, &s.Threads[0], subject, boot, by(evidence.Serves, syn))
@@ -334,11 +336,11 @@ func (c *chain) closedPort(server endpoint, since sim.Time, syn *sim.Record) {
 // firstWords is the beginning of a text for a key.
 func firstWords(text string) string {
 	const most = 4
-	terms := strings.Fields(errorStatus.FindString(text))
+	first := strings.Fields(errorStatus.FindString(text))
 	for _, w := range words.Of(text) {
-		if !w.Identifier() && len(terms) < most {
-			terms = append(terms, w.Text)
+		if !w.Identifier() && len(first) < most {
+			first = append(first, w.Text)
 		}
 	}
-	return cmp.Or(strings.Join(terms, " "), "the same answer")
+	return cmp.Or(strings.Join(first, " "), "the same answer")
 }

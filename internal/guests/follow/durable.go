@@ -1,4 +1,4 @@
-package activity
+package follow
 
 import (
 	"cmp"
@@ -24,39 +24,19 @@ var (
 
 	setting     = lazyregexp.New(`(?i)^set (session |local )?\w+ (=|to) `)
 	syncSetting = lazyregexp.New(`(?i)\b(set|pragma)\b[^;]{0,20}(sync|durab|appendonly)`)
-
-	opening = lazyregexp.New(`(?i)^(begin|start transaction|multi)\b`)
-	closing = lazyregexp.New(`(?i)^(commit|end|rollback$|abort|prepare transaction|exec|discard)($| )`)
 )
 
-func changes(m *Message) bool {
+func changes(m *conns.Message) bool {
 	return slices.ContainsFunc(m.Commands(), func(part string) bool { return changing.MatchString(part) && !setting.MatchString(part) })
 }
 
-// transactionAfter is the request that began the transaction which is open after the requests that were sent before a record, or nil.
-func transactionAfter(c *conns.Conn, seq uint64) (begin *Message) {
-	for _, m := range c.Messages {
-		if !m.ToServer || m.Sent.Seq > seq {
-			continue
-		}
-		for _, part := range m.Commands() {
-			if opening.MatchString(part) {
-				begin = m
-			} else if closing.MatchString(part) {
-				begin = nil
-			}
-		}
-	}
-	return begin
-}
-
 // commit is the request that makes a change final: itself, or the end of its transaction. It is nil if there is none.
-func commit(m *Message) *Message {
-	if transactionAfter(m.Conn, m.Sent.Seq) == nil {
+func commit(m *conns.Message) *conns.Message {
+	if m.Conn.TransactionAfter(m.Sent.Seq) == nil {
 		return m
 	}
 	for _, later := range m.Conn.Messages {
-		if later.ToServer && later.Sent.Seq > m.Sent.Seq && slices.ContainsFunc(later.Commands(), closing.MatchString) {
+		if later.ToServer && later.Sent.Seq > m.Sent.Seq && later.EndsTransaction() {
 			if changes(later) {
 				return later
 			}
@@ -95,7 +75,7 @@ func (f *follower) byDurability() {
 }
 
 // favorSettings favors the requests on the connection of another that say when its server syncs.
-func (f *follower) favorSettings(m *Message) {
+func (f *follower) favorSettings(m *conns.Message) {
 	for _, earlier := range m.Conn.Messages {
 		if earlier.ToServer && earlier.Sent.Seq < m.Sent.Seq && syncSetting.MatchString(earlier.Text) {
 			f.favor(earlier, forEvidence/2)
@@ -110,7 +90,7 @@ type diskUse struct {
 	passedOn      bool     // it has sent data to a third node
 }
 
-func (f *follower) diskUse(m *Message, stop *sim.Record) (use diskUse) {
+func (f *follower) diskUse(m *conns.Message, stop *sim.Record) (use diskUse) {
 	var firstWrite uint64
 	for _, r := range f.trace.Records()[m.Arrived.Seq:stop.Seq] {
 		if r.Node != stop.Node {
@@ -133,7 +113,7 @@ func (f *follower) diskUse(m *Message, stop *sim.Record) (use diskUse) {
 
 // unsaved says what the disk of a server lacked when it replied to a request and still when it stopped; "" if nothing,
 // or if that is not known. That nothing was written counts only for a request that certainly stores something.
-func (f *follower) unsaved(m *Message, stop *sim.Record, stores bool) string {
+func (f *follower) unsaved(m *conns.Message, stop *sim.Record, stores bool) string {
 	erased := func(file string) bool {
 		return slices.ContainsFunc(f.trace.Erased, func(e sim.Erased) bool {
 			return e.Crash == stop.Seq && strings.Contains(e.Words, fmt.Sprintf("%q", file))

@@ -1,10 +1,11 @@
-package activity
+package waits
 
 import (
 	"slices"
 	"strings"
 
 	"distsim/internal/evidence"
+	"distsim/internal/guests/conns"
 	"distsim/sim"
 )
 
@@ -16,13 +17,13 @@ import (
 //	4.3s  n1 sends listen "jobs"; listen "mail"
 func (c *chain) lostSubscriptions(id sim.NodeID) (lost []subscription) {
 	renewed := map[string]bool{}
-	for _, l := range slices.Backward(c.all) {
-		if l.Client.Node != id || l.Opened.Inc != c.career(id).boot.Inc {
+	for _, conn := range slices.Backward(c.all) {
+		if conn.Client.Node != id || conn.Opened.Inc != c.historyOf(id).boot.Inc {
 			continue
 		}
-		b := c.breach(l)
-		gone := b != nil && b.at <= c.old && !c.told[l]
-		for _, s := range l.subscriptions() {
+		b := c.broken(conn)
+		gone := b != nil && b.at <= c.old && !c.told[conn]
+		for _, s := range conn.subscriptions() {
 			if kind := strings.ToLower(kindOf(s.command)); !renewed[kind] {
 				renewed[kind] = true
 				if gone && !s.serving {
@@ -37,7 +38,7 @@ func (c *chain) lostSubscriptions(id sim.NodeID) (lost []subscription) {
 // quoted names a subscription in a sentence.
 func (s subscription) quoted() string {
 	if s.Opaque {
-		return s.transfer.quoted()
+		return s.request.quoted()
 	}
 	return quoteCommand(s.command)
 }
@@ -45,8 +46,8 @@ func (s subscription) quoted() string {
 // halfOpenSubscription looks for a lost one for which the node still waits.
 func (c *chain) halfOpenSubscription(id sim.NodeID) bool {
 	for _, s := range c.lostSubscriptions(id) {
-		if l := s.link; c.breach(l).unnoticed && c.socket(l, l.Client) != nil {
-			c.fromReader(l)
+		if conn := s.conn; c.broken(conn).unnoticed && c.socket(conn, conn.Client) != nil {
+			c.fromReader(conn)
 			return true
 		}
 	}
@@ -56,9 +57,9 @@ func (c *chain) halfOpenSubscription(id sim.NodeID) bool {
 // endedSubscription looks for one that the node has not given up by itself, and returns the fault that has ended it.
 func (c *chain) endedSubscription(id sim.NodeID) (fault *sim.Struck, found bool) {
 	for _, s := range c.lostSubscriptions(id) {
-		l := s.link
-		b := c.breach(l)
-		if subscribes.MatchString(s.command) && (l.ClientClosed == nil || l.ClientClosed.At >= b.at) && !c.sentAgain(s) {
+		conn := s.conn
+		b := c.broken(conn)
+		if subscribes.MatchString(s.command) && (conn.ClientClosed == nil || conn.ClientClosed.At >= b.at) && !c.sentAgain(s) {
 			w := c.add(id, b.at, "has not renewed "+verbOf(kindOf(s.command)), "%v sent %s on a connection that %s, and has not sent it again", id, s.quoted(), b.text)
 			w.proves(evidence.NotSentAgain, s.Sent).blame(b.fault)
 			return b.fault, true
@@ -69,7 +70,7 @@ func (c *chain) endedSubscription(id sim.NodeID) (fault *sim.Struck, found bool)
 
 // sentAgain reports whether the node of a subscription has sent the same command later, on any connection.
 func (c *chain) sentAgain(s subscription) bool {
-	return slices.ContainsFunc(c.traffic.Messages, func(m *Message) bool {
+	return slices.ContainsFunc(c.traffic.Messages, func(m *conns.Message) bool {
 		return m.Sent.Node == s.Sent.Node && m.Sent.Seq > s.Sent.Seq && slices.Contains(m.Commands(), s.command)
 	})
 }

@@ -1,4 +1,4 @@
-package activity
+package follow
 
 import (
 	"cmp"
@@ -14,7 +14,7 @@ const mostAttempts = 3
 // idOf is the id of the one piece of work that a violation is about.
 func (f *follower) idOf(v Violation) (id words.Word, ok bool) {
 	for _, w := range words.NamesIn(cmp.Or(v.Missing, v.Subject, v.Text)) {
-		if n := f.operationsWith(w); isName(w) && n > 0 && n <= mostAttempts {
+		if n := f.operationsWith(w); w.IsName() && n > 0 && n <= mostAttempts {
 			return w, true
 		}
 	}
@@ -44,12 +44,12 @@ func (f *follower) byID(v Violation) {
 	last := -1
 	for i, e := range f.events {
 		switch {
-		case slices.ContainsFunc(e.terms, func(w words.Word) bool { return w.Has(id) }):
+		case slices.ContainsFunc(e.Words, func(w words.Word) bool { return w.Has(id) }):
 			f.score[i] += points(forOwnLine, e.Kind == sim.KindLog)
 			if e.Kind == sim.KindLog {
 				last = i
 			}
-		case e.Kind == sim.KindLog && !f.clued[e] && !e.alarming() && isAboutOtherWork(e, id):
+		case e.Kind == sim.KindLog && !f.clued[e] && !e.Alarming() && isAboutOtherWork(e, id):
 			f.score[i] /= 2
 		}
 	}
@@ -61,5 +61,5 @@ func (f *follower) byID(v Violation) {
 
 // isAboutOtherWork reports whether an event has another id of the same form.
 func isAboutOtherWork(e *Event, id words.Word) bool {
-	return slices.ContainsFunc(e.terms, func(w words.Word) bool { return isName(w) && form(w) == form(id) })
+	return slices.ContainsFunc(e.Words, func(w words.Word) bool { return w.IsName() && form(w) == form(id) })
 }

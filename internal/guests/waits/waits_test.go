@@ -1,16 +1,29 @@
-package activity
+package waits
 
 import (
 	"testing"
 	"time"
 
 	"distsim/internal/guests"
+	"distsim/internal/guests/conns"
+	"distsim/internal/guests/tracetest"
 	"distsim/sim"
+)
+
+type (
+	script = tracetest.Script
+)
+
+var (
+	n1, n2, n3 = sim.Server(1), sim.Server(2), sim.Server(3)
+	c1         = sim.Client(1)
+
+	want = tracetest.Want
 )
 
 // waitsAfter has the lines that a function adds to the chain of a script.
 func waitsAfter(f func(*script), tell func(*chain)) (text string) {
-	trace, _ := play(f)
+	trace := tracetest.Play(f)
 	c := newChain(trace, &guests.Snapshot{Record: trace.Len})
 	tell(c)
 	for _, w := range c.waits {
@@ -28,7 +41,7 @@ func TestFunctionThatAnotherCallerRunsHasNotEnded(t *testing.T) {
 		return s
 	}
 	ended := func(now *guests.State) string {
-		return waitsAfter(func(s *script) { s.fault("crash", n2) }, func(c *chain) { c.endedThreads(now, running("q.read"), &c.trace.Struck[0]) })
+		return waitsAfter(func(s *script) { s.Fault("crash", n2) }, func(c *chain) { c.endedThreads(now, running("q.read"), &c.trace.Struck[0]) })
 	}
 	want(t, ended(running("q.reconnect")), "no goroutine of n1 runs q.read any more")
 	want(t, ended(running("q.read", "q.reconnect")), "!no goroutine")
@@ -37,13 +50,13 @@ func TestFunctionThatAnotherCallerRunsHasNotEnded(t *testing.T) {
 func TestSubscriptionThatIsRenewedInABatchHasNotEnded(t *testing.T) {
 	ended := func(renewal string) string {
 		return waitsAfter(func(s *script) {
-			s.step = s.add(sim.KindBoot, n1, 0, "", "")
-			client, server := s.dial(n1, n2)
-			exchange(client, server, "listen mail", "OK")
-			s.crash(n2)
-			s.deliver(server.control("tcp.Rst"))
-			client, server = s.dial(n1, n2)
-			exchange(client, server, renewal, "OK")
+			s.Boot(n1)
+			client, server := s.Dial(n1, n2)
+			s.Exchange(client, server, "listen mail", "OK")
+			s.Crash(n2)
+			s.Deliver(server.Control("tcp.Rst"))
+			client, server = s.Dial(n1, n2)
+			s.Exchange(client, server, renewal, "OK")
 		}, func(c *chain) {
 			c.old = sim.Never
 			c.endedSubscription(n1)
@@ -56,12 +69,12 @@ func TestSubscriptionThatIsRenewedInABatchHasNotEnded(t *testing.T) {
 func TestMigrationsAreNoPoll(t *testing.T) {
 	stopped := func(gap time.Duration) string {
 		return waitsAfter(func(s *script) {
-			s.step = s.add(sim.KindBoot, n1, 0, "", "")
-			s.invoke("start()")
-			client, server := s.dial(n1, n2)
+			s.Boot(n1)
+			s.Invoke("start()")
+			client, server := s.Dial(n1, n2)
 			for range 5 {
-				s.wait(n1, gap)
-				exchange(client, server, "BEGIN", "OK")
+				s.Wait(n1, gap)
+				s.Exchange(client, server, "BEGIN", "OK")
 			}
 		}, func(c *chain) {
 			c.now, c.old = sim.Time(time.Minute), sim.Time(50*time.Second)
@@ -75,12 +88,12 @@ func TestMigrationsAreNoPoll(t *testing.T) {
 func TestThreadThatAnErrorHasEnded(t *testing.T) {
 	lost := func(first string, restarts bool) string {
 		return waitsAfter(func(s *script) {
-			s.step = s.add(sim.KindBoot, n1, 0, "", "")
-			for _, line := range []string{first, pythonTraceback, `  File "/app/q/work.py", line 4, in run`, "q.GoneError: reset"} {
-				s.log(n1, line)
+			s.Boot(n1)
+			for _, line := range []string{first, "Traceback (most recent call last):", `  File "/app/q/work.py", line 4, in run`, "q.GoneError: reset"} {
+				s.Log(n1, line)
 			}
 			if restarts {
-				s.restart(n1)
+				s.Restart(n1)
 			}
 		}, func(c *chain) { c.lostThread(n1) })
 	}
@@ -94,8 +107,8 @@ func TestOperationsOfOneKindThatKeepFailing(t *testing.T) {
 	failures := func(lastSubmit string) (n int) {
 		waitsAfter(func(s *script) {
 			for _, result := range []string{failed, failed, failed, lastSubmit} {
-				s.complete(s.invoke("submit(1)"), result)
-				s.complete(s.invoke("effects()"), "[]")
+				s.Complete(s.Invoke("submit(1)"), result)
+				s.Complete(s.Invoke("effects()"), "[]")
 			}
 		}, func(c *chain) { n = len(c.failuresOfOneKind(c1)) })
 		return n
@@ -106,7 +119,7 @@ func TestOperationsOfOneKindThatKeepFailing(t *testing.T) {
 }
 
 func TestRequestsThatDifferAreNotCalledTheSame(t *testing.T) {
-	first, second := attempt{request: &transfer{Message: &Message{Text: "GET /1"}}}, attempt{request: &transfer{Message: &Message{Text: "GET /2"}}}
+	first, second := attempt{request: &request{Message: &conns.Message{Text: "GET /1"}}}, attempt{request: &request{Message: &conns.Message{Text: "GET /2"}}}
 	want(t, repeated([]attempt{first, second}), "requests like `GET /2`")
 	want(t, repeated([]attempt{second, second}), "`GET /2`", "!like")
 }

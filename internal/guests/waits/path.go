@@ -1,9 +1,10 @@
-package activity
+package waits
 
 import (
 	"slices"
 
 	"distsim/internal/evidence"
+	"distsim/internal/guests/activity"
 	"distsim/internal/guests/words"
 	"distsim/sim"
 )
@@ -63,9 +64,9 @@ func (c *chain) stepTo(a attempt) step {
 		case work.Node != sent.Node:
 		case work.Kind == sim.KindInvoke && c.onlyOpenAt(work, sent):
 			return by(evidence.During, work, sent)
-		case descends(c.trace, sent, work):
+		case activity.Descends(c.trace, sent, work):
 			return by(evidence.Descends, work, sent)
-		case descends(c.trace, work, sent):
+		case activity.Descends(c.trace, work, sent):
 			return by(evidence.Descends, sent, work)
 		case a.request != nil && work.Seq < sent.Seq && c.sharesID(work, a.request):
 			return by(evidence.SharesID, work, sent)
@@ -77,7 +78,7 @@ func (c *chain) stepTo(a attempt) step {
 // onlyOpenAt reports whether an operation is open at a record of its client, and no other is.
 func (c *chain) onlyOpenAt(invoke, at *sim.Record) bool {
 	open := map[uint64]bool{}
-	for _, r := range c.career(invoke.Node).operations {
+	for _, r := range c.historyOf(invoke.Node).operations {
 		switch {
 		case r.Seq > at.Seq || r.Inc != at.Inc:
 		case r.Kind == sim.KindInvoke:
@@ -90,27 +91,23 @@ func (c *chain) onlyOpenAt(invoke, at *sim.Record) bool {
 }
 
 // sharesID reports whether a request has an id of an invocation, or of the arrival of another request.
-func (c *chain) sharesID(work *sim.Record, x *transfer) bool {
+func (c *chain) sharesID(work *sim.Record, x *request) bool {
 	var own []words.Word
 	if m := c.traffic.MessageOf(work.Cause); work.Kind == sim.KindDeliver && m != nil {
 		own = m.Words
 	} else if work.Kind == sim.KindInvoke {
 		own = words.Of(callOf(work))
 	}
-	return slices.ContainsFunc(own, func(id words.Word) bool { return isName(id) && has(x.Words, id) })
-}
-
-func has(text []words.Word, id words.Word) bool {
-	return slices.ContainsFunc(text, func(w words.Word) bool { return w.Has(id) })
+	return slices.ContainsFunc(own, func(id words.Word) bool { return id.IsName() && words.Contain(x.Words, id) })
 }
 
 // stepByID links a request to the violation, if it or its reply has the id of the work that is missing.
-func (c *chain) stepByID(x *transfer) step {
+func (c *chain) stepByID(x *request) step {
 	switch {
-	case x == nil || len(c.subject) != 1 || !isName(c.subject[0]):
-	case has(x.Words, c.subject[0]):
+	case x == nil || len(c.subject) != 1 || !c.subject[0].IsName():
+	case words.Contain(x.Words, c.subject[0]):
 		return by(evidence.CarriesID, x.Sent)
-	case x.Reply != nil && has(words.Of(x.Answer), c.subject[0]):
+	case x.Reply != nil && words.Contain(words.Of(x.Answer), c.subject[0]):
 		return by(evidence.CarriesID, x.Reply.Sent)
 	}
 	return step{}
@@ -118,7 +115,7 @@ func (c *chain) stepByID(x *transfer) step {
 
 // invocationsOf are the beginnings of the operations that some records end.
 func (c *chain) invocationsOf(ends []*sim.Record) (begins []*sim.Record) {
-	for _, r := range c.career(ends[0].Node).operations {
+	for _, r := range c.historyOf(ends[0].Node).operations {
 		if r.Kind == sim.KindInvoke && slices.ContainsFunc(ends, func(end *sim.Record) bool { return end.K == r.K }) {
 			begins = append(begins, r)
 		}

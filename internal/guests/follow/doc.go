@@ -1,0 +1,15 @@
+// Package follow chooses the events of guests that a counterexample shows. It starts from a violation, lets each rule add
+// to the scores of events, and returns the best.
+//
+//	follow.go    the entry, and the choice by score
+//	event.go     an event with what has been found out about it
+//	clues.go     the identifiers that are followed
+//	scores.go    the rules that only add to scores
+//	id.go        the log lines about the one piece of work of a violation
+//	served.go    the requests behind an operation, and replies that were misread
+//	twice.go     requests that reach a server more than once
+//	durable.go   changes that were confirmed before they were on disk
+//	handover.go  work that a server took and then lost
+//	stops.go     crashes, exits and kills
+//	repeats.go   one row for events that repeat
+package follow
