@@ -53,11 +53,19 @@ func (m Model) withAddedKind(plan []Entry, w *sim.World, chaos time.Duration) []
 			e.Fault, e.At = failure, sim.Time(d.round(time.Duration(e.At)/2))
 		}
 		e.For = min(e.For, max(d.round(d.chaos/addedShare), shortest, grain))
-		plan = m.add(m.add(plan, e), m.crashThatShows(e))
+		plan = m.addBesideScenes(m.addBesideScenes(plan, e), m.crashThatShows(e))
 	}
 	plan = withinBudget(plan, w)
 	slices.SortStableFunc(plan, func(a, b Entry) int { return cmp.Compare(a.At, b.At) })
 	return plan
+}
+
+// addBesideScenes stops no server if MaxDown is a limit, since scenes count only those that they have stopped themselves.
+func (m Model) addBesideScenes(plan []Entry, e Entry) []Entry {
+	if _, stops := e.Fault.(stopper); stops && m.MaxDown < m.Servers {
+		return plan
+	}
+	return m.add(plan, e)
 }
 
 // crashThatShows is the power loss without which a fault of a disk would go unseen: the cache has the data that a failed sync

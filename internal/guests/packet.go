@@ -66,6 +66,7 @@ type Part struct {
 	Role   Role
 	Number int    // of the request on its connection, from 1; 0 for a push
 	Text   string // as a title with only this part would have it, without the brackets of housekeeping
+	Lock   Lock   // the first advisory one that a request asks for; its Key is "" if there is none
 
 	Housekeeping bool
 	Continues    bool // an earlier part with its role and number has its beginning

@@ -32,6 +32,7 @@ type Conn struct {
 	EndArrived                 *sim.Record // at the client: the server's, or that of a fault
 	Dropped                    *sim.Struck // the fault that has made its segments vanish for good
 
+	switched  bool              // to TLS, or to a protocol that the decoder does not know
 	exchanges map[int]*Exchange // by their numbers
 	segments  map[segmentKey]*segment
 }

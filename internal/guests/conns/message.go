@@ -30,6 +30,7 @@ type Message struct {
 	Exchanges []*Exchange // those that it asks, or those that it answers
 	Reply     *Message    // the first that answers one of its requests; nil: there is none
 	Request   *Message    // the first that it answers; nil: there is none
+	Stream    *Exchange   // that of HTTP/2 whose request it continues; nil: none
 	Answer    string      // the replies to its requests, wherever they are
 
 	parts    []guests.Part
@@ -41,7 +42,8 @@ type Message struct {
 // An Exchange is one command, statement or request with its reply.
 type Exchange struct {
 	Text, Answer    string
-	Asked, Answered *Message // Answered is nil without a reply
+	Asked, Answered *Message    // Answered is nil without a reply
+	Lock            guests.Lock // that it asks for; its Key is "" if there is none
 	Housekeeping    bool
 	Failed          bool // the reply refuses it
 	Withdrawn       bool // the client has cancelled it, and kept the connection

@@ -11,7 +11,7 @@ import (
 
 // pair gives each request its reply, by the numbers of their parts.
 func (c *Conn) pair() {
-	numbered := slices.ContainsFunc(c.Messages, func(m *Message) bool { return len(m.parts) > 0 })
+	numbered := !c.switched && slices.ContainsFunc(c.Messages, func(m *Message) bool { return len(m.parts) > 0 })
 	if c.Unpaired || c.Opened == nil || !numbered && !c.numberInTurns() {
 		c.Unpaired = true
 		return
@@ -23,10 +23,12 @@ func (c *Conn) pair() {
 			case part.Cancels:
 				cmp.Or(x, &Exchange{}).Withdrawn = true
 			case part.Role == guests.Request && x == nil:
-				x = &Exchange{Text: part.Text, Asked: m, Housekeeping: part.Housekeeping}
+				x = &Exchange{Text: part.Text, Asked: m, Housekeeping: part.Housekeeping, Lock: part.Lock}
 				c.exchanges[part.Number], m.Exchanges = x, append(m.Exchanges, x)
 			case part.Role == guests.Request && x.Asked == m:
 				x.Text = c.joined(x.Text, part)
+			case part.Role == guests.Request && c.Protocol == guests.HTTP2:
+				m.Stream = x
 			case part.Role == guests.Reply && x != nil:
 				c.answer(x, m, part)
 			}

@@ -148,7 +148,9 @@ func (n *Traffic) segmentOf(r *sim.Record, x transmission, underWay bool) *segme
 	if original, known := c.segments[key]; known && (p.Resent || r.Copy > 0) {
 		return original
 	}
-	c.LastData, c.Protocol = r, cmp.Or(p.Protocol, c.Protocol)
+	changes := c.Protocol != "" && p.Protocol != c.Protocol
+	c.switched = c.switched || changes && len(p.Parts) == 0
+	c.LastData, c.Protocol = r, p.Protocol
 	c.Unpaired = c.Unpaired || p.Untracked
 	if p.Fragment || p.Housekeeping && isHTTP(p.Protocol) {
 		c.segments[key] = nil

@@ -56,7 +56,8 @@ func (f *follower) byDurability() {
 			continue
 		}
 		m := commit(e.Message)
-		if m == nil || m.Reply == nil || m.Failed() || idle.MatchString(e.Message.Answer) {
+		confirmed := m != nil && m.Arrived != nil && m.Reply != nil
+		if !confirmed || m.Failed() || idle.MatchString(e.Message.Answer) {
 			continue
 		}
 		stop := f.stopAfter(m.Reply.Sent)

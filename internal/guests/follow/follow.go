@@ -67,6 +67,7 @@ type follower struct {
 	requests   map[sim.NodeID][]*conns.Message // by their sender, in order
 	arrivals   map[uint64]*conns.Message
 	operations map[sim.NodeID][]operation
+	stops      []*sim.Record           // crashes and exits, up to the end
 	clued      map[*Event]bool         // it has an identifier of the violation that few have
 	lastWords  map[*Event]bool         // it is what a node logs last before it stops
 	served     map[*conns.Message]bool // it was sent for an operation that the violation names
@@ -76,6 +77,7 @@ type follower struct {
 func newFollower(t *sim.Trace, events []*activity.Event, end uint64) *follower {
 	f := &follower{trace: t, end: cmp.Or(end, t.Len), operations: operationsOf(t),
 		clued: map[*Event]bool{}, lastWords: map[*Event]bool{}, served: map[*conns.Message]bool{}, storing: map[*conns.Message]bool{}}
+	f.stops = crashesAndExits(t, f.end)
 	f.requests, f.arrivals = requestsByNode(events)
 	f.events = killsOf(t, f.end)
 	for _, e := range slices.Concat(events, activity.Exits(t, f.end)) {

@@ -167,6 +167,12 @@ func TestRequestThatReachesAServerTwice(t *testing.T) {
 			crashed(s, n1)
 			s.Call(n1, n2, set, "OK")
 		}, []string{"!twice"}},
+		"twice in one pipeline": {func(s *script) {
+			client, _ := s.Dial(n1, n2)
+			sent := client.Send(set + "; " + set)
+			s.Wait(n1, time.Second)
+			s.Deliver(sent)
+		}, []string{set, "!twice"}},
 		"concurrent": {func(s *script) {
 			first, _ := s.Dial(n1, n2)
 			second, _ := s.Dial(n1, n2)

@@ -49,13 +49,23 @@ func stopVerb(stop *sim.Record) string {
 
 // stopAfter is the record that ends the process of another, if that comes before the violation.
 func (f *follower) stopAfter(r *sim.Record) *sim.Record {
-	records := f.trace.Records()
-	for i := r.Seq; i < min(f.end, uint64(len(records))); i++ {
-		if stop := &records[i]; stop.Node == r.Node && (stop.Kind == sim.KindCrash || stop.Kind == sim.KindHalt) {
+	for _, stop := range f.stops {
+		if stop.Seq > r.Seq && stop.Node == r.Node {
 			return stop
 		}
 	}
 	return nil
+}
+
+// crashesAndExits lists those up to a record.
+func crashesAndExits(t *sim.Trace, end uint64) (stops []*sim.Record) {
+	records := t.Records()
+	for i := range min(end, uint64(len(records))) {
+		if r := &records[i]; r.Kind == sim.KindCrash || r.Kind == sim.KindHalt {
+			stops = append(stops, r)
+		}
+	}
+	return stops
 }
 
 // tellStop makes the end of a process evidence.

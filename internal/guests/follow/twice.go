@@ -71,7 +71,8 @@ func heardBefore(m *conns.Message, next *conns.Message) bool {
 // retries reports whether a request is another attempt at an equal one. A client must have sent both for one operation.
 // Of other nodes, the request must name something, and must not be one that they also repeat after it has succeeded.
 func (f *follower) retries(m, first *conns.Message, polled bool) bool {
-	if m.Sent.Inc != first.Sent.Inc || !f.givenUpBefore(first, m) || f.askedAnew(first, m) {
+	another := m != first && m.Sent.Inc == first.Sent.Inc // a pipeline may have a command twice
+	if !another || !f.givenUpBefore(first, m) || f.askedAnew(first, m) {
 		return false
 	}
 	open := f.operationsAcross(first, m)

@@ -1,6 +1,7 @@
 package waits
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -24,7 +25,8 @@ type request struct {
 	conn *connection
 
 	awaits  bool           // it expects a reply, or may
-	reply   *conns.Message // that completes its answer; on an unpaired connection, the server's next message
+	reply   *conns.Message // that completes its answer; if the protocol does not say, the server's next message
+	Answer  string         // its own, or else that message if the two have taken turns; "": it is not known
 	serving bool           // its node was serving a request, so it is probably not sent of the node's own accord
 }
 
@@ -58,6 +60,7 @@ func networkOf(t *sim.Trace, end uint64) *network {
 
 func (n *network) connectionOf(c *conns.Conn) *connection {
 	conn := &connection{Conn: c}
+	ofServer := slices.DeleteFunc(slices.Clone(c.Messages), func(m *conns.Message) bool { return m.ToServer })
 	for i, m := range c.Messages {
 		if !m.ToServer {
 			conn.pushes += points(1, len(conn.requests) > 0 && isPush(m, c.Messages[i-1]))
@@ -66,7 +69,11 @@ func (n *network) connectionOf(c *conns.Conn) *connection {
 		if m.Housekeeping && !m.Asks() {
 			continue
 		}
-		x := &request{Message: m, conn: conn, awaits: m.Asks() || c.Unpaired, reply: replyTo(m, c.Messages[i+1:])}
+		x := &request{Message: m, conn: conn, awaits: m.Asks(), reply: replyTo(m), Answer: m.Answer}
+		if x.unnumbered() {
+			x.awaits, x.reply = true, nextAfter(m.Arrived, ofServer)
+			x.Answer = answerInTurn(c.Messages, i, x.reply)
+		}
 		conn.requests = append(conn.requests, x)
 		n.asked[c.Server] += points(1, x.awaits)
 		n.answered[c.Server] += points(1, x.reply != nil)
@@ -83,13 +90,32 @@ func isPush(m, previous *conns.Message) bool {
 	return unasked && !m.Housekeeping && m.Sent.At-previous.Sent.At > conns.LateFloor
 }
 
-// replyTo is the value of request.reply, given the messages after a request.
-func replyTo(m *conns.Message, later []*conns.Message) (reply *conns.Message) {
-	if m.Conn.Unpaired && m.Arrived != nil {
-		if i := slices.IndexFunc(later, func(x *conns.Message) bool { return !x.ToServer && x.Sent.Seq > m.Arrived.Seq }); i >= 0 {
-			return later[i]
-		}
+// unnumbered reports whether a request may expect a reply, but its protocol does not say which.
+func (x *request) unnumbered() bool { return x.Conn.Unpaired || x.Stream != nil && !x.Asks() }
+
+// nextAfter is the first of some messages that is sent after a record. Either may be nil.
+func nextAfter(r *sim.Record, messages []*conns.Message) *conns.Message {
+	if r == nil {
+		return nil
 	}
+	i, _ := slices.BinarySearchFunc(messages, r.Seq, func(m *conns.Message, seq uint64) int { return cmp.Compare(m.Sent.Seq, seq) })
+	if i == len(messages) {
+		return nil
+	}
+	return messages[i]
+}
+
+// answerInTurn is the text of a reply, if the request at an index is the only message between it and the server's last.
+func answerInTurn(all []*conns.Message, i int, reply *conns.Message) string {
+	alone := i == 0 || !all[i-1].ToServer
+	if reply != nil && alone && all[i+1] == reply {
+		return reply.Text
+	}
+	return ""
+}
+
+// replyTo is the message that completes the answers to a request, or nil.
+func replyTo(m *conns.Message) (reply *conns.Message) {
 	for _, x := range m.Exchanges {
 		if x.Answered == nil {
 			return nil
@@ -138,7 +164,10 @@ func (conn *connection) awaited() (oldest *request) {
 // pending reports whether the client of a request still expects its reply.
 func (x *request) pending() bool {
 	wanted := func(e *conns.Exchange) bool { return !e.Heard() && !e.Withdrawn }
-	return x.conn.Unpaired && !x.answered() || slices.ContainsFunc(x.Exchanges, wanted)
+	if x.unnumbered() {
+		return !x.answered() && (x.Stream == nil || !x.Stream.Withdrawn)
+	}
+	return slices.ContainsFunc(x.Exchanges, wanted)
 }
 
 // answered reports whether the reply to a request has reached the client.

@@ -126,7 +126,7 @@ func (c *chain) fromFailures(failed []*sim.Record, which string, how step) {
 	}
 	c.add(last.Node, since, "has operations that keep failing", "%s: %s", text, words.Quote(why, longest)).proves(evidence.OperationsFailed, failed...)
 	c.reached(how)
-	c.work = c.invocationsOf(failed)
+	c.work = c.invocationsOf(failed[:min(len(failed), latestFew)])
 	if running := c.state(last.Node) != nil; !c.throughRequests(last.Node, since, running) && running {
 		c.deadEnd(last.Node, since)
 	}

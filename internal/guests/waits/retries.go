@@ -53,7 +53,7 @@ func (a attempt) outcome() string {
 		return unknown
 	case x == nil || !x.answered() || x.givenUp():
 		return unanswered
-	case a.conn.Unpaired:
+	case x.unnumbered() && x.Answer == "":
 		return unknown
 	}
 	text := a.request.Answer

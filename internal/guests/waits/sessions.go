@@ -2,12 +2,10 @@ package waits
 
 import (
 	"slices"
-	"strings"
 
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/guests/conns"
-	"distsim/internal/guests/words"
 	"distsim/sim/transcript/phrase"
 )
 
@@ -49,10 +47,10 @@ func (c *chain) lockHolder(waiting *connection) bool {
 
 // asksFor reports whether a request is for an advisory lock that conflicts with one which is held.
 func asksFor(x *request, lock guests.Lock) bool {
-	lacks := func(argument words.Word) bool { return !words.Contain(x.Words, argument) }
-	text := strings.ToLower(x.Text)
-	compatible := lock.Shared && strings.Contains(text, "_shared")
-	return strings.Contains(text, "pg_advisory_") && !compatible && !slices.ContainsFunc(words.Of(lock.Key), lacks)
+	return slices.ContainsFunc(x.Exchanges, func(e *conns.Exchange) bool {
+		compatible := lock.Shared && e.Lock.Shared
+		return e.Answered == nil && e.Lock.Key == lock.Key && !compatible
+	})
 }
 
 // openTransaction looks for another session of a database that has long been idle in a transaction.

@@ -13,43 +13,48 @@ import (
 	"distsim/sim/simtest"
 )
 
-// The limits of the time for which a run without faults waits for jobs.
-const shortestJobWait, longestJobWait = 2 * time.Minute, 64 * time.Minute
+// A run without faults waits for jobs for the shortest of these times, and for the usual one before it finds that a service is none.
+const shortestJobWait, usualJobWait, longestJobWait = 2 * time.Minute, 16 * time.Minute, 64 * time.Minute
 
 // A jobFinder tells a job from a worker that gives up: only the job also exits without faults. It makes a run only
 // when a service without a port has exited with status 0 after a fault. Its answers do not depend on their order.
 type jobFinder struct {
 	test *Test
 
-	mu      sync.Mutex
-	runner  hunt.Test                         // nil before the first run
-	workers map[time.Duration]map[uint32]bool // by the wait that they have outlived
+	mu     sync.Mutex
+	runner hunt.Test                   // nil before the first run
+	lives  map[time.Duration]lifeSpans // by the wait of their run
 }
 
-// outlives implements guests.Machine.Outlives. It waits at least twice as long as the service has taken after the fault.
-func (f *jobFinder) outlives(node uint32, exit time.Duration) (time.Duration, error) {
-	wait := shortestJobWait
-	for wait < min(2*exit, longestJobWait) {
-		wait *= 2
+// lifeSpans has the nodes that have not completed in a run, with the time at which that has ended.
+type lifeSpans map[uint32]time.Duration
+
+// outlives implements guests.Machine.Outlives. A worker lives at least twice as long as the service has after the fault.
+func (f *jobFinder) outlives(node uint32, exit time.Duration) (life time.Duration, err error) {
+	longer := usualJobWait
+	for longer < min(2*exit, longestJobWait) {
+		longer *= 2
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.workers[wait] == nil {
-		workers, err := f.workersAfter(wait)
-		if err != nil {
-			return 0, fmt.Errorf("cannot run the project without faults, to tell whether it is a job: %w", err)
+	for _, wait := range []time.Duration{shortestJobWait, longer} {
+		if f.lives[wait] == nil {
+			if f.lives[wait], err = f.livesWithin(wait); err != nil {
+				return 0, fmt.Errorf("cannot run the project without faults, to tell whether it is a job: %w", err)
+			}
 		}
-		f.workers[wait] = workers
+		if life = min(f.lives[wait][node], wait); life < wait { // it has completed, or a failure has ended the run
+			break
+		}
 	}
-	if !f.workers[wait][node] {
+	if life < min(2*exit, longestJobWait) {
 		return 0, nil
 	}
-	return wait, nil
+	return life.Round(time.Second), nil
 }
 
-// workersAfter runs the project without faults, and returns the nodes that have not completed after some time.
-// A run that a failure ends before then proves that of none.
-func (f *jobFinder) workersAfter(wait time.Duration) (workers map[uint32]bool, err error) {
+// livesWithin runs the project without faults for some time.
+func (f *jobFinder) livesWithin(wait time.Duration) (lives lifeSpans, err error) {
 	if f.runner == nil {
 		f.runner, err = simtest.ForSimctl(f.test.Config, f.test.Build, advice.Compose)
 		if err != nil {
@@ -60,11 +65,13 @@ func (f *jobFinder) workersAfter(wait time.Duration) (workers map[uint32]bool, e
 	if err != nil {
 		return nil, err
 	}
-	workers = map[uint32]bool{}
+	lives = lifeSpans{}
 	for _, m := range r.World.Internals().Guests() {
-		workers[m.ID] = !m.Completed && r.End >= sim.Time(wait)
+		if !m.Completed {
+			lives[m.ID] = time.Duration(r.End)
+		}
 	}
-	return workers, nil
+	return lives, nil
 }
 
 // serve lets the guests of a world ask.

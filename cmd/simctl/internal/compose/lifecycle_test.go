@@ -220,7 +220,7 @@ func TestOnlyAJobMayEndAfterAFault(t *testing.T) {
 			plan.Faults = []faults.Entry{faultAt(5*time.Second, time.Second, faults.Crash{Target: firstServer})}
 			o := replayed(t, test, plan)
 			if !isJob {
-				requireFailure(t, o, "exit", "it is no job", "still running after 2m0s")
+				requireFailure(t, o, "exit", "it is no job", "still running after 16m0s")
 			} else if o.Failed() || !o.World.Internals().Guest(1).Completed {
 				t.Errorf("%s with the start %v: got the findings %v, want none and a job that has completed", script, start, o.Findings)
 			}

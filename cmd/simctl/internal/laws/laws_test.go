@@ -18,6 +18,7 @@ import (
 	"distsim/internal/testlevel"
 	"distsim/scenarios/engine"
 	"distsim/sim"
+	"distsim/sim/guest"
 	"distsim/sim/run"
 	"distsim/sim/run/causes"
 	"distsim/sim/run/reduce"
@@ -115,8 +116,8 @@ func TestSweepCorrectServicesPassEverySetting(t *testing.T) {
 func TestSweepCorrectServicesPassGeneratedPlans(t *testing.T) {
 	sweep.Only(t)
 	all := corpus(t)
-	ends := []subject{all[0], all[len(all)-1]}
-	for _, s := range testlevel.Pick(t, ends, ends, all) {
+	two := slices.DeleteFunc(slices.Clone(all), func(s subject) bool { return s.name != "replica" && s.name != "workload" })
+	for _, s := range testlevel.Pick(t, two, two, all) {
 		t.Run(s.name, func(t *testing.T) {
 			from, to := sweep.Few(t, 3, s.seeds(30), 3)
 			setFlag(t, "rapid.seed", from)
@@ -132,6 +133,29 @@ func setFlag(t *testing.T, name string, value int) {
 	t.Helper()
 	if err := flag.Set(name, strconv.Itoa(value)); err != nil {
 		t.Fatal(err)
+	}
+}
+
+// A seed's faults stay inside the model, also if that allows few kinds, and only one server to be down.
+func TestSweepSeedsStayInsideANarrowModel(t *testing.T) {
+	sweep.Only(t)
+	s := inGo("three", func(p guest.Program) (simtest.Config, func(*sim.World)) {
+		cfg := simtest.Standard()
+		cfg.Faults.Kinds, cfg.Faults.MaxDown = []faults.Kind{"crash", "pause"}, 1
+		return cfg, func(w *sim.World) {
+			for _, name := range []string{"jobs", "provider", "mutex"} {
+				w.AddNamedServer(name, p.Node(name))
+			}
+			w.AddClient(p.Node("customer", "jobs"))
+			w.AddClient(p.Node("customer", "jobs"))
+		}
+	})
+	test := s.open(t)
+	for seed := 1; seed <= testlevel.Pick(t, 24, 24, 200); seed++ {
+		plan := saved(t, cause.Recorded(mustRun(t, test, seeded(seed))))
+		if r := mustRun(t, test, plan); r.OutsideModel != nil {
+			t.Errorf("seed %d is outside the model: %v", seed, r.OutsideModel)
+		}
 	}
 }
 

@@ -46,6 +46,9 @@ func (s *Sweep) computingCause(ctx context.Context, g *group) (cause string, err
 	if g.example.ran() || g.native != nil { // a data race, a leak, or a failure that go test has too
 		return "", nil
 	}
+	if g.mixed { // the few seeds that run again may lack the other errors
+		return "", nil
+	}
 	e := experiment{ctx: ctx, pkg: g.pkg.Package, failure: g.example, computed: map[string]time.Duration{}}
 	for _, seed := range g.seeds[:min(len(g.seeds), pairedSeeds)] {
 		if !e.passesWithTime(s.Stalls.Attempt(g.example.Test, seed)) {

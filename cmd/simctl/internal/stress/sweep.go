@@ -80,6 +80,7 @@ type group struct {
 	example  *Outcome  // with the fewest stalls
 	messages []Message // see addMessage
 	diverges bool
+	mixed    bool // its runs have errors at different lines, beside the first
 	always   bool // its test fails on every seed
 
 	computing string // see Failure.Computing
@@ -342,6 +343,7 @@ func (t *tally) addPart(o *Outcome) {
 		t.failedWork += o.work
 	}
 	g.count++
+	g.mixed = g.mixed || !slices.Equal(o.errorPlaces(), g.example.errorPlaces())
 	g.addMessage(o)
 	i, _ := slices.BinarySearch(g.seeds, o.Seed)
 	g.seeds = slices.Insert(g.seeds, i, o.Seed)[:min(len(g.seeds)+1, listedSeeds)]

@@ -3,6 +3,8 @@ package traffic
 import (
 	"slices"
 	"strconv"
+
+	"distsim/internal/guests"
 )
 
 // This file has what a client of PostgreSQL sends.
@@ -151,13 +153,25 @@ func (p *postgres) execute(t *title, kind byte, x *portal) {
 	if p.latest.housekeeping {
 		t.request(p.latest, postgresChore(t, "ping"))
 	} else {
-		p.sendMore(t, withDetails(x.text, x.arguments))
+		text := withDetails(x.text, x.arguments)
+		t.say(text)
+		t.request(p.latest, part{Text: text, Lock: x.wantedLock()})
 	}
 	p.round = round{}
 	if kind == 'E' {
 		p.round.executed = p.latest
 	}
 	p.expect(t, step{kind: kind, exchange: p.latest, portal: x, changes: p.propose(t, x.changes...)})
+}
+
+// wantedLock is the first advisory lock that a statement asks for.
+func (x *portal) wantedLock() guests.Lock {
+	for _, call := range x.command().calls {
+		if !call.unlocks {
+			return guests.Lock{Key: call.key(x.values), Shared: call.shared}
+		}
+	}
+	return guests.Lock{}
 }
 
 // sendMore adds to the latest request.
