@@ -8,6 +8,7 @@ import (
 	"net"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -81,4 +82,10 @@ func duration(text string) time.Duration {
 	d, err := time.ParseDuration(text)
 	check(err)
 	return d
+}
+
+func number(text string) uint64 {
+	n, err := strconv.ParseUint(text, 10, 64)
+	check(err)
+	return n
 }

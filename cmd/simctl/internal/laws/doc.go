@@ -5,5 +5,6 @@
 //	subject_test.go   what the laws need to know of a service
 //	settings_test.go  the planners and the further faults that each correct service must pass
 //	corpus_test.go    the services that are tested from Go
+//	durable_test.go   more of those, whose servers save their state
 //	projects_test.go  finds the Compose projects in testdata/laws
 package laws

@@ -40,7 +40,7 @@ func (b bug) goesWith(other bug) bool {
 	return b.Name != other.Name && !b.Fatal && (b.Site == "" || b.Site != other.Site)
 }
 
-func corpus(t *testing.T) []subject { return slices.Concat(fromGo(), projects(t)) }
+func corpus(t *testing.T) []subject { return slices.Concat(fromGo(), durable(), projects(t)) }
 
 func (s *subject) config(t *testing.T, bugs ...string) (simtest.Config, func(*sim.World)) {
 	t.Helper()
