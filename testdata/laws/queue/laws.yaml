@@ -1,0 +1,6 @@
+costly: true
+intolerant: [disk-errors] # a failed sync can damage the append-only file, which Redis then refuses to load
+bugs:
+  - {name: two-steps, cause: "exactly-once: duplicate effect"}
+  # Left out, since it is expensive to shrink:
+  # - {name: no-recovery, cause: "exactly-once: missing effect", fatal: true} # no job is tried twice, which two-steps needs
