@@ -3,6 +3,7 @@ package follow
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"distsim/internal/guests/words"
 	"distsim/sim"
@@ -25,7 +26,8 @@ func (f *follower) idOf(v Violation) (id words.Word, ok bool) {
 func (f *follower) operationsWith(id words.Word) (n int) {
 	for _, ofNode := range f.operations {
 		for _, op := range ofNode {
-			n += points(1, slices.ContainsFunc(words.Of(op.begin.Text)[1:], func(w words.Word) bool { return w.Has(id) }))
+			_, call, _ := strings.Cut(op.begin.Text, " ")
+			n += points(1, words.Contain(words.Of(call), id))
 		}
 	}
 	return n

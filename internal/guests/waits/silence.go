@@ -163,7 +163,7 @@ func period(attempts []attempt) sim.Time {
 func (c *chain) tellStopped(id sim.NodeID, s *series) *sim.Struck {
 	last := s.last()
 	x, at := last.request, last.sent().At
-	text := fmt.Sprintf("%v has not sent %s to %v since %s", id, x.quoted(), s.server.Node, phrase.Seconds(at))
+	text := fmt.Sprintf("%v has not sent %s to %v since %s", id, repeated(s.attempts), s.server.Node, phrase.Seconds(at))
 	if every := period(s.attempts); every > 0 {
 		text += fmt.Sprintf(", as it did about every %s", phrase.Seconds(every))
 	} else if n := len(s.attempts); n > 1 {

@@ -1,5 +1,4 @@
 costly: true
 bugs:
   - {name: loses-deliverer, cause: "exactly-once: missing effect"}
-  # Left out, since it is expensive to shrink:
-  # - {name: trusts-pid, cause: "starts: mail: already running", fatal: true}
+  - {name: trusts-pid, cause: "starts: mail: already running", fatal: true, costly: true}

@@ -2,5 +2,4 @@ costly: true
 intolerant: [disk-errors] # a failed sync can damage the append-only file, which Redis then refuses to load
 bugs:
   - {name: two-steps, cause: "exactly-once: duplicate effect"}
-  # Left out, since it is expensive to shrink:
-  # - {name: no-recovery, cause: "exactly-once: missing effect", fatal: true} # no job is tried twice, which two-steps needs
+  - {name: no-recovery, cause: "exactly-once: missing effect", fatal: true, costly: true} # no job is tried twice, which two-steps needs

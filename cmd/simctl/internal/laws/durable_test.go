@@ -29,7 +29,7 @@ func durable() []subject {
 			bug{Name: "no-recovery", Cause: "atomic-commit: in doubt"},
 		),
 		inGo("outbox", outbox,
-			bug{Name: "skips-errors", Cause: "exactly-once: missing mail"},
+			bug{Name: "skips-errors", From: 25, Cause: "exactly-once: missing mail"},
 			bug{Name: "random-key", Cause: "exactly-once: duplicate mail"},
 		),
 		inGo("chain", chain,

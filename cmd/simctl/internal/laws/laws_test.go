@@ -105,7 +105,8 @@ func TestSweepCorrectServicesPassEverySetting(t *testing.T) {
 		one := all[i%len(all):][:1]
 		for _, with := range testlevel.Pick(t, one, one, all) {
 			t.Run(s.name+"/"+with.name, func(t *testing.T) {
-				from, to := sweep.Few(t, 2, s.seeds(20), 2)
+				from, to := sweep.Few(t, 2, 20, 2)
+				to = min(to, from+s.seeds(20)-1)
 				passes(t, hunted(t, s.openWith(t, with), from, to))
 			})
 		}
@@ -162,10 +163,10 @@ func TestSweepSeedsStayInsideANarrowModel(t *testing.T) {
 // Each bug is found. Its counterexample is true. Its plan replays, shrinks to the same cause, and passes without the bug.
 func TestSweepBugsAreFound(t *testing.T) {
 	for _, s := range testlevel.Cases(t, 1, corpus(t)) {
-		for _, b := range testlevel.Cases(t, 1, s.Bugs) {
+		for _, b := range s.bugs(t) {
 			t.Run(s.name+"/"+b.Name, func(t *testing.T) {
 				buggy, correct := s.open(t, b.Name), s.open(t)
-				for _, failed := range find(t, buggy, b.Cause, testlevel.Pick(t, 1, 1, max(s.seeds(5), 1))) {
+				for _, failed := range find(t, buggy, b, testlevel.Pick(t, 1, 1, max(s.seeds(5), 1))) {
 					replays(t, buggy, failed)
 					tellsTheTruth(t, buggy, failed.Plan)
 					shrinks(t, buggy, correct, failed, b.Cause)
@@ -181,13 +182,13 @@ func TestSweepNoBugHidesAnother(t *testing.T) {
 	release := testlevel.Pick(t, false, false, true)
 	for _, s := range corpus(t) {
 		for _, known := range s.Bugs {
-			for _, b := range s.Bugs {
+			for _, b := range s.bugs(t) {
 				if !known.goesWith(b) || known.Cause == b.Cause || !known.Always && !release {
 					continue
 				}
 				t.Run(s.name+"/"+known.Name+"/"+b.Name, func(t *testing.T) {
 					both := s.open(t, known.Name, b.Name)
-					failed := find(t, both, b.Cause, 1)[0]
+					failed := find(t, both, b, 1)[0]
 					seed := int(failed.Plan.Seed)
 					if report := hunted(t, both, seed, seed, known.Cause); len(report.Failures) == 0 {
 						t.Errorf("%q accepts all of %q", known.Cause, causesOf(failed))
@@ -225,13 +226,14 @@ func TestSweepAKnownCauseExcusesNothingElse(t *testing.T) {
 	}
 }
 
-// find returns up to so many runs that have a cause, of which the first must come early.
-func find(t *testing.T, test hunt.Test, name string, most int) (found []*run.Result) {
+// find returns up to so many runs that have the cause of a bug, of which the first must come early.
+func find(t *testing.T, test hunt.Test, b bug, most int) (found []*run.Result) {
 	t.Helper()
 	var others []string
-	for seed := 1; seed <= findsWithin*most && len(found) < most && (seed <= findsWithin || found != nil); seed++ {
+	from := max(b.From, 1)
+	for seed := from; len(found) < most && seed < from+findsWithin*(1+len(found)); seed++ {
 		r := mustRun(t, test, seeded(seed))
-		if names := causesOf(r); slices.Contains(names, name) {
+		if names := causesOf(r); slices.Contains(names, b.Cause) {
 			t.Logf("seed %d fails", seed)
 			found = append(found, r)
 		} else {
@@ -239,7 +241,7 @@ func find(t *testing.T, test hunt.Test, name string, most int) (found []*run.Res
 		}
 	}
 	if found == nil {
-		t.Fatalf("no seed up to %d has the cause %q; they have %q", findsWithin, name, others)
+		t.Fatalf("no seed up to %d has the cause %q; they have %q", from+findsWithin-1, b.Cause, others)
 	}
 	return found
 }

@@ -9,6 +9,7 @@ import (
 
 	"distsim/internal/advice"
 	"distsim/internal/hunt"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/simtest"
 )
@@ -31,6 +32,8 @@ type bug struct {
 	Cause string // as known.txt would have it
 
 	Site   string // bugs of one site exclude each other; "": a site of its own
+	From   int    // the first seed of the search for it, if the first rounds of the themes miss it
+	Costly bool   // only a release check has it
 	Always bool   // it shows without faults
 	Fatal  bool   // it ends the run, or the work that other bugs need
 }
@@ -41,6 +44,12 @@ func (b bug) goesWith(other bug) bool {
 }
 
 func corpus(t *testing.T) []subject { return slices.Concat(fromGo(), durable(), projects(t)) }
+
+// bugs are those that the level of the tests has.
+func (s *subject) bugs(t *testing.T) []bug {
+	cheap := slices.DeleteFunc(slices.Clone(s.Bugs), func(b bug) bool { return b.Costly })
+	return testlevel.Pick(t, cheap[:1], cheap, s.Bugs)
+}
 
 func (s *subject) config(t *testing.T, bugs ...string) (simtest.Config, func(*sim.World)) {
 	t.Helper()

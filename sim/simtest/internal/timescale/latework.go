@@ -17,6 +17,7 @@ import (
 // Delayed jobs, outboxes and batches do their work when the clients have ended. The run without faults finds out until when.
 const (
 	longestLateWork = 65 * time.Second // for which it watches, if that is affordable
+	longestAudited  = 16 * time.Minute // for which an audit waits, within the limit of records
 	leastLateWork   = time.Second      // the clients' earlier requests have such work while they run
 	leastWatchWork  = 500_000
 )
@@ -111,7 +112,7 @@ func (l *lateWork) length() time.Duration { return time.Duration(max(l.last-l.cl
 // auditedLength is how long after the clients the audit of a run without faults finds all their work. It is for work
 // that no message shows, because it stays in one server, is encrypted, or has other ids.
 func auditedLength(system run.System, test Test, start sim.Time) time.Duration {
-	system.Audit, system.Quiet, system.Settle, system.AllowNoSuccess = test.Audit, longestLateWork, -1, true
+	system.Audit, system.Quiet, system.Settle, system.AllowNoSuccess = test.Audit, longestAudited, -1, true
 	system.Build = func(s *run.Setup) {
 		test.Build(s.World)
 		s.Judge = test.Judge(s.World)
