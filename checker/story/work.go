@@ -19,17 +19,25 @@ func (t *Teller) wholeRun() []*activity.Event {
 
 // interrupted says what the one node that a fault stops was doing; "" if nothing, or if it is no guest.
 func (t *Teller) interrupted(f *fault) string {
-	if !t.guests || len(f.Nodes) != 1 || !f.stops() && f.Kind != "terminate" && f.Kind != "kill_child" && !strings.HasPrefix(f.Kind, "disk_") {
+	if !t.guests || len(f.Nodes) != 1 || !f.interrupts() {
 		return ""
 	}
 	return activity.Doing(t.trace, t.wholeRun(), f.Nodes[0], t.trace.At(f.Fault))
+}
+
+// endsProcess reports whether a fault stops its nodes, or asks them to end.
+func (f *fault) endsProcess() bool { return f.stops() || f.Kind == "terminate" }
+
+// interrupts reports whether the effect of a fault depends on what its node is in the middle of.
+func (f *fault) interrupts() bool {
+	return f.endsProcess() || f.Kind == "kill_child" || strings.HasPrefix(f.Kind, "disk_")
 }
 
 // stoppedBy is the fault whose beginning has crashed a node at a record, or nil.
 func (t *Teller) stoppedBy(crash *sim.Record) *fault {
 	for i := range t.faults {
 		f := &t.faults[i]
-		if t.trace.At(f.Fault).At == crash.At && slices.Contains(f.Nodes, crash.Node) && (f.stops() || f.Kind == "terminate") {
+		if f.endsProcess() && t.trace.At(f.Fault).At == crash.At && slices.Contains(f.Nodes, crash.Node) {
 			return f
 		}
 	}
@@ -59,7 +67,12 @@ func (t *Teller) unasked(op history.Op) bool {
 		talks = true
 	}
 	end, next := t.trace.At(op.Returned), t.trace.At(op.Returned+1)
-	return talks && end != nil && end.Cause == t.trace.At(op.Invoked).Cause && (next == nil || next.Cause != end.Cause || next.Kind != sim.KindSend)
+	if !talks || end == nil {
+		return false
+	}
+	inOneStep := end.Cause == t.trace.At(op.Invoked).Cause
+	sendsNext := next != nil && next.Cause == end.Cause && next.Kind == sim.KindSend
+	return inOneStep && !sendsNext
 }
 
 // hasGroups reports whether guests normally have several leaders, as shards or independent servers do. That is so if
@@ -68,7 +81,8 @@ func (t *Teller) hasGroups(leaders []sim.NodeID, seq uint64) bool {
 	fromStart := func(id sim.NodeID) bool {
 		scenes := t.cast.scenes[id]
 		i := slices.IndexFunc(scenes, func(s scene) bool { return s.role != "" })
-		return i >= 0 && scenes[i].leads() && !slices.ContainsFunc(scenes[i:], func(s scene) bool { return s.seq < seq && s.role != "" && !s.leads() })
+		follows := func(s scene) bool { return s.seq < seq && s.role != "" && !s.leads() }
+		return i >= 0 && scenes[i].leads() && !slices.ContainsFunc(scenes[i:], follows)
 	}
 	if len(leaders) > 2 || !slices.ContainsFunc(leaders, func(id sim.NodeID) bool { return !fromStart(id) }) {
 		return true
@@ -77,7 +91,8 @@ func (t *Teller) hasGroups(leaders []sim.NodeID, seq uint64) bool {
 	if first < 0 || t.faults[first].Fault > seq {
 		return false
 	}
-	before := slices.DeleteFunc(slices.Clone(t.servers), func(id sim.NodeID) bool { return !t.cast.at(id, t.faults[first].Fault-1).leads() })
+	calm := t.faults[first].Fault - 1
+	before := slices.DeleteFunc(slices.Clone(t.servers), func(id sim.NodeID) bool { return !t.cast.at(id, calm).leads() })
 	return len(before) > 1
 }
 

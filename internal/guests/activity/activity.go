@@ -61,7 +61,8 @@ func read(t *sim.Trace, end uint64) (all []*Event, net *traffic) {
 			printing[r.Node].Add(r)
 		default:
 			previous := printing[r.Node]
-			e := &Event{Record: r, Content: guesttrace.Message(r.Text), entry: &Entry{}, restarted: r.Inc > 1 && (previous == nil || previous.Last.Inc < r.Inc)}
+			e := &Event{Record: r, Content: guesttrace.Message(r.Text), entry: &Entry{}}
+			e.restarted = r.Inc > 1 && (previous == nil || previous.Last.Inc < r.Inc)
 			e.entry.Add(r)
 			printing[r.Node] = e.entry
 			serving[r.Node] = slices.DeleteFunc(serving[r.Node], func(m *conns.Message) bool { return overBefore(m, r) })
@@ -69,16 +70,10 @@ func read(t *sim.Trace, end uint64) (all []*Event, net *traffic) {
 			all, idle[e] = append(all, e), e.Message == nil && len(serving[r.Node]) == 0
 		}
 	}
-	background := map[line]bool{}
 	for _, e := range all {
 		e.describe()
-		background[line{e.Node, e.Shape}] = background[line{e.Node, e.Shape}] || idle[e]
 	}
-	for _, e := range all {
-		if e.Kind == sim.KindLog && background[line{e.Node, e.Shape}] {
-			e.Message = net.trigger(e.Record)
-		}
-	}
+	net.detachBackgroundLines(all, idle)
 	return all, net
 }
 
@@ -89,19 +84,36 @@ func (e *Event) describe() {
 	}
 	e.Words = words.Of(e.Content)
 	e.Shape = words.Shape(e.Content, e.Words)
-	e.Routine = e.Kind == sim.KindLog && (words.Binary(e.Content[:min(len(e.Content), words.LongestText)]) || strings.Contains(e.Content, "is not supported in a guest"))
-	if m := e.Message; e.IsMessage() && words.Binary(m.Text) && (m.Answer == "" || words.Binary(m.Answer)) {
-		e.Routine = true
-	}
-	if e.IsMessage() && e.Message.Opaque { // a size names nothing
+	switch {
+	case e.Kind == sim.KindLog:
+		e.Routine = isNoise(e.Content)
+	case e.IsMessage() && e.Message.Opaque: // a size names nothing
 		e.Words, e.Routine = nil, true
+	case e.IsMessage():
+		e.Routine = isUnreadable(e.Message)
 	}
 }
 
-// worthListing reports whether a message is more than housekeeping that went well.
+// isNoise reports whether a log line is binary data, or the simulator's own warning of something that it lacks.
+func isNoise(text string) bool {
+	return words.Binary(text[:min(len(text), words.LongestText)]) || strings.Contains(text, "is not supported in a guest")
+}
+
+// isUnreadable reports whether a message is binary data, and so is its reply if it has one.
+func isUnreadable(m *conns.Message) bool {
+	return words.Binary(m.Text) && (m.Answer == "" || words.Binary(m.Answer))
+}
+
+// worthListing reports whether a message is more than housekeeping that went well. This one is:
+//
+//	1.0s  n1 sends [client setinfo a]
+//	4.0s  its reply arrives, and n1 takes it for that to its next command
 func worthListing(m *conns.Message) bool {
+	if !m.Housekeeping {
+		return true
+	}
 	gotMore := m.Reply != nil && !m.Reply.Housekeeping
-	return !m.Housekeeping || m.Asks() && (m.Disturbed() || gotMore)
+	return m.Asks() && (m.Disturbed() || gotMore)
 }
 
 // Printed reports whether a record is a node's own log line, and not the note of a stall, a kill or a test command.

@@ -11,8 +11,11 @@ import (
 )
 
 // alarms begin the words of errors and warnings, and those of a recovery that has left something out.
-var alarms = []string{"warn", "error", "fail", "fatal", "panic", "corrupt", "timeout", "exception", "refused", "invalid", "cannot", "unable", "unexpected",
-	"truncat", "discard", "dropp", "torn", "skipp", "ignor", "missing", "lost", "damaged", "incomplete", "repair", "revert", "mismatch", "abort"}
+var alarms = []string{
+	"warn", "error", "fail", "fatal", "panic", "corrupt", "timeout", "exception", "refused", "invalid", "cannot", "unable", "unexpected",
+	"truncat", "discard", "dropp", "torn", "skipp", "ignor", "missing", "lost", "damaged", "incomplete", "repair", "revert",
+	"mismatch", "abort",
+}
 
 // harmless are the errors with which Redis tells a client to take another way.
 var harmless = lazyregexp.New(`\(error\) (NOSCRIPT|ERR unknown subcommand|BUSYGROUP)`)

@@ -45,6 +45,9 @@ func Doing(t *sim.Trace, events []*Event, node sim.NodeID, at *sim.Record) strin
 }
 
 // probablyOneWay reports whether a message of an unknown protocol is an old one on a connection without any replies.
+//
+//	1.0s  n2 receives from n1: gossip a
+//	9.0s  n2 crashes, and has never sent anything on that connection
 func probablyOneWay(m *conns.Message, now *sim.Record) bool {
 	return m.Reply == nil && now.At-m.Sent.At > JustBefore && m.Conn.Protocol == "" &&
 		!slices.ContainsFunc(m.Conn.Messages, func(x *conns.Message) bool { return !x.ToServer })
@@ -61,8 +64,10 @@ func describeWork(serving, awaiting, inTransaction *conns.Message, syncing strin
 	}
 	switch m := inTransaction; {
 	case m == nil:
-	case m == serving || m == awaiting:
-		work[slices.Index(slices.DeleteFunc([]*conns.Message{serving, awaiting}, func(x *conns.Message) bool { return x == nil }), m)] += " in an open transaction"
+	case m == serving:
+		work[0] += " in an open transaction"
+	case m == awaiting:
+		work[len(work)-1] += " in an open transaction"
 	default:
 		work = append(work, fmt.Sprintf("a transaction of %v is open, after %s", m.Sent.Node, words.Quote(m.Text, LongestReply)))
 	}

@@ -27,8 +27,9 @@ const (
 
 var (
 	// sequel begins a line that belongs to the one before it, although it is not indented.
-	sequel = lazyregexp.New(`^(Traceback \(most recent|During handling of the above|The above exception was|Caused by: |goroutine \d+ \[|created by |` +
-		`(DETAIL|HINT|STATEMENT|CONTEXT|QUERY):  |[\]})]+,?$|Node\.js v\d|----- \w+ stack trace|\d+: (0x[\da-f]+ |.*:\d+\)?$))`)
+	sequel = lazyregexp.New(`^(Traceback \(most recent|During handling of the above|The above exception was|Caused by: |` +
+		`goroutine \d+ \[|created by |(DETAIL|HINT|STATEMENT|CONTEXT|QUERY):  |[\]})]+,?$|` +
+		`Node\.js v\d|----- \w+ stack trace|\d+: (0x[\da-f]+ |.*:\d+\)?$))`)
 
 	// threadEnds is what Python and Java print when an error ends a thread.
 	threadEnds = lazyregexp.New(`^Exception in thread`)
@@ -67,7 +68,8 @@ func (e *Entry) Takes(r *sim.Record) bool {
 func (e *Entry) complete() bool {
 	last := e.lines[len(e.lines)-1]
 	java := strings.HasPrefix(e.lines[0], `Exception in thread "`) // its error comes first
-	return java || len(e.lines) > 2 && exception.MatchString(last) && strings.Contains(last, ": ")
+	raised := len(e.lines) > 2 && exception.MatchString(last) && strings.Contains(last, ": ")
+	return java || raised
 }
 
 func indented(line string) bool { return strings.HasPrefix(line, " ") || strings.HasPrefix(line, "\t") }
@@ -136,11 +138,16 @@ func javaScript(lines []string) (err, frame string) {
 		switch {
 		case exception.MatchString(line) && (frame == "" || strings.HasPrefix(line, "Caused by: ")):
 			err, frame = line, ""
-		case m != nil && (frame == "" || strings.Contains(frame, "node:") && strings.Contains(m[1], "/") && !strings.Contains(m[1], "node:")):
+		case m != nil && (frame == "" || leavesNodeJS(frame, m[1])):
 			frame = shortPath(m[1])
 		}
 	}
 	return err, frame
+}
+
+// leavesNodeJS reports whether one frame is of Node.js itself, and another is in a file of the program.
+func leavesNodeJS(inner, outer string) bool {
+	return strings.Contains(inner, "node:") && strings.Contains(outer, "/") && !strings.Contains(outer, "node:")
 }
 
 // golang reads the stack of a goroutine, from below the call of panic if it has one.

@@ -102,6 +102,9 @@ func (s *startups) during(r *sim.Record) bool {
 }
 
 // warmingUp reports whether a record precedes all faults, and the first success of a node that has one.
+//
+//	0.0s  n1 logs: ERROR: n2 refused the connection
+//	0.2s  n2 replies to the first request of n1
 func (s *startups) warmingUp(r *sim.Record) bool {
 	return r.Seq < s.settled[r.Node] && r.Seq < s.firstFault
 }
@@ -113,54 +116,99 @@ func (s *startups) afterFault(r *sim.Record) bool {
 
 var (
 	// incidental is what differs between boots that do the same: times, sizes, addresses and generated names.
-	incidental = lazyregexp.New(`(?i)\b\d+([.:/-][\da-f]+)+\w*|\b\d+ ?([nµm]?s|sec\w*|[kmg]i?b|bytes)\b|\b(pid|port)\W{1,2}\d+|\b[\da-f-]{8,}\b|\d{4,}`)
+	incidental = lazyregexp.New(`(?i)\b\d+([.:/-][\da-f]+)+\w*|\b\d+ ?([nµm]?s|sec\w*|[kmg]i?b|bytes)\b|` +
+		`\b(pid|port)\W{1,2}\d+|\b[\da-f-]{8,}\b|\d{4,}`)
 
 	// recovered is a line that counts what a boot has found. That it finds no more than the first one is news.
 	recovered = lazyregexp.New(`(?i)\b(recover|restor|replay|load|resum)\w*\W.*\b\d+\b`)
 
 	// everyRecovery is what sounds alarming, but PostgreSQL logs whenever it recovers.
-	everyRecovery = lazyregexp.New(`invalid record length at .* got 0|database system was interrupted|the database system is (starting up|not yet accepting)`)
+	everyRecovery = lazyregexp.New(`invalid record length at .* got 0|database system was interrupted|` +
+		`the database system is (starting up|not yet accepting)`)
 )
 
 // markRoutine finds the lines that every boot logs, and the errors of nodes that wait for each other to start.
 // A line that names an operation's identifier is never routine.
 func markRoutine(t *sim.Trace, net *traffic, events []*Event) {
 	s, work := startupsOf(t, net), identifiersOfOperations(t)
-	first, news := map[string]bool{}, map[life]int{}
-	var later []*Event
+	namesWork := func(w words.Word) bool { return work[w.Text] }
+	usual := map[string]bool{} // the lines of start-ups that follow no crash
+	var recoveries []*Event
 	for _, e := range events {
-		if e.IsMessage() && e.Message.Failed() && (s.warmingUp(e.Record) || everyRecovery.MatchString(e.Content)) {
+		if s.refusedWhileStarting(e) {
 			e.Routine = true
 		}
-		if e.Kind != sim.KindLog || e.Routine || slices.ContainsFunc(e.Words, func(w words.Word) bool { return work[w.Text] }) {
+		if e.Kind != sim.KindLog || e.Routine || slices.ContainsFunc(e.Words, namesWork) {
 			continue
 		}
-		ready := s.ready[lifeOf(e.Record)] != 0 || s.working[lifeOf(e.Record)] != 0
 		switch starting := s.during(e.Record); {
 		case starting && s.afterFault(e.Record):
-			later = append(later, e)
-		case starting && (!e.Alarming() || ready && (e.Seq < s.firstFault || e.At == s.booted[lifeOf(e.Record)] || s.ready[lifeOf(e.Record)] != 0)):
+			recoveries = append(recoveries, e)
+		case starting && (!e.Alarming() || s.survived(e.Record)):
 			e.Routine = true
-			first[incidental.ReplaceAllString(e.Content, "#")] = true
+			usual[incidental.ReplaceAllString(e.Content, "#")] = true
 		default:
 			e.Routine = e.Alarming() && s.warmingUp(e.Record)
 		}
 	}
-	original := s.linesOfFirstLives(events)
-	for _, e := range later {
+	markRepeatedBoots(recoveries, usual, s.linesOfFirstLives(events))
+	markVerboseRecoveries(recoveries)
+}
+
+// refusedWhileStarting reports whether an event is a request that has failed only because its server was not ready:
+//
+//	0.1s  n2 receives from n1: get a, and replies (error) LOADING
+//	0.3s  n2 receives from n1: get a, and replies "x"
+func (s *startups) refusedWhileStarting(e *Event) bool {
+	failed := e.IsMessage() && e.Message.Failed()
+	return failed && (s.warmingUp(e.Record) || everyRecovery.MatchString(e.Content))
+}
+
+// survived reports whether an error of a start-up is harmless: the program says later that it is ready, or it goes to
+// work and no fault can have caused the error.
+//
+//	0.0s  n1 logs: WARNING: overcommit is off
+//	0.1s  n1 replies to its first request
+func (s *startups) survived(r *sim.Record) bool {
+	l := lifeOf(r)
+	undisturbed := r.Seq < s.firstFault || r.At == s.booted[l]
+	return s.ready[l] != 0 || s.working[l] != 0 && undisturbed
+}
+
+// markRepeatedBoots finds the lines of recoveries that an ordinary boot logs too, and marks the node's original as well:
+//
+//	0.0s  n1 logs: loaded in 0.1s
+//	3.0s  n1 crashes
+//	3.1s  n1 logs: loaded in 0.2s
+func markRepeatedBoots(recoveries []*Event, usual map[string]bool, originals map[line]*Event) {
+	for _, e := range recoveries {
 		key := incidental.ReplaceAllString(e.Content, "#")
-		same := original[line{e.Node, messageOf(key)}]
-		e.Routine = (first[key] || same != nil) && !recovered.MatchString(key) || everyRecovery.MatchString(e.Content)
-		if e.Routine && same != nil {
-			same.Routine = true
+		original := originals[line{e.Node, messageOf(key)}]
+		repeated := (usual[key] || original != nil) && !recovered.MatchString(key)
+		e.Routine = repeated || everyRecovery.MatchString(e.Content)
+		if e.Routine && original != nil {
+			original.Routine = true
 		}
+	}
+}
+
+// markVerboseRecoveries leaves only the errors of a program that reports each stage of any recovery:
+//
+//	3.1s  n1 logs: reading base
+//	3.1s  n1 logs: reading tail
+//	3.1s  n1 logs: reading index
+func markVerboseRecoveries(recoveries []*Event) {
+	const fewNews = 2
+	news := map[life]int{}
+	for _, e := range recoveries {
 		if !e.Routine && !e.Alarming() {
 			news[lifeOf(e.Record)]++
 		}
 	}
-	const fewNews = 2 // with more, a program reports each stage of any recovery
-	for _, e := range later {
-		e.Routine = e.Routine || !e.Alarming() && news[lifeOf(e.Record)] > fewNews
+	for _, e := range recoveries {
+		if !e.Alarming() && news[lifeOf(e.Record)] > fewNews {
+			e.Routine = true
+		}
 	}
 }
 
@@ -190,7 +238,7 @@ func identifiersOfOperations(t *sim.Trace) map[string]bool {
 		}
 		_, call, _ := strings.Cut(records[i].Text, " ")
 		for _, w := range words.NamesIn(call) {
-			ids[w.Text] = w.Identifier() && !w.Small()
+			ids[w.Text] = w.IsName()
 		}
 	}
 	return ids

@@ -22,20 +22,22 @@ const (
 // the reply. A quotation does not cut the words to keep.
 func (e *Event) Sentence(keep ...string) (text, note string) {
 	m := e.Message
+	quoted := func(most int) string { return words.QuoteParts(m.Text, most, keep...) }
 	switch {
 	case e.Kind == sim.KindHalt:
 		text = fmt.Sprintf("%v stops: %s", e.Node, words.Quote(e.Content, LongestError, keep...))
 	case e.Kind == sim.KindCrash:
 		text = fmt.Sprintf("%v %s", e.Node, e.Content)
 	case e.Kind == sim.KindSend:
-		text, note = fmt.Sprintf("%v sends to %v: %s", e.Node, e.Peer, words.QuoteParts(m.Text, LongestQuote, keep...)), fate(m)
+		text, note = fmt.Sprintf("%v sends to %v: %s", e.Node, e.Peer, quoted(LongestQuote)), fate(m)
 	case e.Kind == sim.KindDeliver && m.Request != nil:
-		text = fmt.Sprintf("%v receives from %v: %s", e.Node, e.Peer, words.QuoteParts(m.Text, LongestError, keep...))
+		text = fmt.Sprintf("%v receives from %v: %s", e.Node, e.Peer, quoted(LongestError))
 	case e.Kind == sim.KindDeliver && m.Abandoned() && !m.ToServer:
-		text = fmt.Sprintf("%v has closed its connection to %v, and so does not receive: %s", e.Node, e.Peer, words.QuoteParts(m.Text, LongestQuote, keep...))
+		text = fmt.Sprintf("%v has closed its connection to %v, and so does not receive: %s", e.Node, e.Peer, quoted(LongestQuote))
 		note = delay(m)
 	case e.Kind == sim.KindDeliver:
-		text, note = fmt.Sprintf("%v receives from %v: %s", e.Node, e.Peer, words.QuoteParts(m.Text, LongestQuote, keep...)), words.Join("; ", delay(m), e.outcome(keep))
+		text = fmt.Sprintf("%v receives from %v: %s", e.Node, e.Peer, quoted(LongestQuote))
+		note = words.Join("; ", delay(m), e.outcome(keep))
 	case e.Alarming():
 		text, note = fmt.Sprintf("%v logs: %s", e.Node, words.Quote(e.Content, LongestError, keep...)), e.triggerNote(keep)
 	default:
@@ -52,9 +54,11 @@ func (e *Event) triggerNote(keep []string) string {
 	case m == nil:
 		return ""
 	case m.Request != nil:
-		return words.Join(", ", fmt.Sprintf("on the reply of %v to %s", m.Sent.Node, words.QuoteParts(m.Request.Text, LongestRequest, keep...)), delay(m))
+		on := fmt.Sprintf("on the reply of %v to %s", m.Sent.Node, words.QuoteParts(m.Request.Text, LongestRequest, keep...))
+		return words.Join(", ", on, delay(m))
 	default:
-		return words.Join("; ", words.Join(", ", fmt.Sprintf("on %s from %v", words.QuoteParts(m.Text, LongestRequest, keep...), m.Sent.Node), delay(m)), e.outcome(keep))
+		on := fmt.Sprintf("on %s from %v", words.QuoteParts(m.Text, LongestRequest, keep...), m.Sent.Node)
+		return words.Join("; ", words.Join(", ", on, delay(m)), e.outcome(keep))
 	}
 }
 
@@ -96,8 +100,9 @@ func (e *Event) outcome(keep []string) string {
 		fate = "is sent"
 	case r.Abandoned():
 		fate = fmt.Sprintf("arrives after %v has closed the connection", m.Sent.Node)
-	case r.Readable.At-m.Sent.At > conns.LateFloor && (m.Late || r.Late) && overtaken(m):
-		fate = fmt.Sprintf("arrives at %s, after %v has sent its next request on that connection", phrase.Seconds(r.Readable.At), m.Sent.Node)
+	case heldUp(m) && overtaken(m):
+		const text = "arrives at %s, after %v has sent its next request on that connection"
+		fate = fmt.Sprintf(text, phrase.Seconds(r.Readable.At), m.Sent.Node)
 	case r.Readable.At-m.Arrived.At > conns.LateFloor:
 		fate = "arrives at " + phrase.Seconds(r.Readable.At)
 	}
@@ -105,6 +110,11 @@ func (e *Event) outcome(keep []string) string {
 		return "the reply " + fate
 	}
 	return "the reply " + fate + ": " + words.QuoteParts(m.Answer, LongestReply, keep...)
+}
+
+// heldUp reports whether the network has made the client of a request wait long for the reply, which it can read.
+func heldUp(m *conns.Message) bool {
+	return m.Reply.Readable.At-m.Sent.At > conns.LateFloor && (m.Late || m.Reply.Late)
 }
 
 // overtaken reports whether the client of a request has sent the next one on its connection much later, but before the reply came.

@@ -43,6 +43,25 @@ func inferTrigger(t *sim.Trace, line *Event, trigger *conns.Message, open []*con
 	return best
 }
 
+// detachBackgroundLines takes the inferred request from each log line whose shape its node also logs while it is idle:
+//
+//	1.0s  n2 logs: collected b7, without any request
+//	1.1s  n2 receives from n1: tag b8
+//	1.2s  n2 logs: collected b8
+func (n *traffic) detachBackgroundLines(events []*Event, idle map[*Event]bool) {
+	background := map[line]bool{}
+	for _, e := range events {
+		if idle[e] {
+			background[line{e.Node, e.Shape}] = true
+		}
+	}
+	for _, e := range events {
+		if e.Kind == sim.KindLog && background[line{e.Node, e.Shape}] {
+			e.Message = n.trigger(e.Record)
+		}
+	}
+}
+
 // Descends reports whether a chain of causes without a timer leads from one record to a later one.
 func Descends(t *sim.Trace, r, from *sim.Record) bool {
 	const longest = 200

@@ -11,8 +11,7 @@ import (
 
 // pair gives each request its reply, by the numbers of their parts.
 func (c *Conn) pair() {
-	numbered := slices.ContainsFunc(c.Messages, func(m *Message) bool { return len(m.parts) > 0 })
-	if c.Unpaired || c.Opened == nil || !numbered && !c.numberInTurns() {
+	if c.Unpaired || c.Opened == nil || !c.ensureNumbers() {
 		c.Unpaired = true
 		return
 	}
@@ -35,6 +34,12 @@ func (c *Conn) pair() {
 	for _, m := range c.Messages {
 		m.collectAnswers()
 	}
+}
+
+// ensureNumbers numbers the messages in turns, unless the decoder has numbered them. It reports whether the numbers are safe.
+func (c *Conn) ensureNumbers() bool {
+	decoded := slices.ContainsFunc(c.Messages, func(m *Message) bool { return len(m.parts) > 0 })
+	return decoded || c.numberInTurns()
 }
 
 // answer enters a reply, or a piece of one. What later messages add to a body or a stream is no reply of its own.
@@ -120,6 +125,9 @@ func (c *Conn) number(textsOf func(*Message) []string) (t turns) {
 }
 
 // repliesMayNameRequests reports whether a reply is unreadable, or has a word of a request. They may then come in any order.
+//
+//	1.0s  n1 sends charge a, and then charge b
+//	1.1s  n2 sends b, and then a
 func (c *Conn) repliesMayNameRequests() bool {
 	asked := map[string]bool{}
 	for _, m := range c.Messages {

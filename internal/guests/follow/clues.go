@@ -74,15 +74,19 @@ func cluesOf(v Violation, events []*Event) (clues []clue) {
 
 // withNewNames adds the long identifiers that first appear in the requests for the named operations, such as the UUID
 // that a library gives to a job whose payload it encodes.
+//
+//	1.0s  c1 invokes submit("c1.3")
+//	1.0s  n1 sends, for that operation: evalsha … 7f3a9c1e-0003-4b2d-a6e8 (binary)
+//	1.2s  n3 sends lrem active 1 7f3a9c1e-0003-4b2d-a6e8
 func (f *follower) withNewNames(clues []clue, tasks []*task) []clue {
-	const shortest, most = 12, 4
+	const most = 4
 	added := 0
 	for _, t := range tasks {
 		for _, m := range t.requests {
 			for _, w := range words.Of(m.Text + " " + m.Answer) {
 				c := clue{w, forClue * 3 / 4}
-				if added == most || !w.Identifier() || len(w.Text) < shortest || len(w.Text) > words.LongestWord || !strings.ContainsAny(w.Text, "abcdef") || timeOfDay.MatchString(w.Text) ||
-					slices.ContainsFunc(clues, func(known clue) bool { return w.Has(known.Word) }) {
+				known := func(old clue) bool { return w.Has(old.Word) }
+				if added == most || !looksGenerated(w) || slices.ContainsFunc(clues, known) {
 					continue
 				}
 				first := slices.IndexFunc(f.events, func(e *Event) bool { return c.in(e) > 0 })
@@ -96,6 +100,13 @@ func (f *follower) withNewNames(clues []clue, tasks []*task) []clue {
 }
 
 var timeOfDay = lazyregexp.New(`^\d{4}-\d\d-\d\d`)
+
+// looksGenerated reports whether a word is a long identifier with hexadecimal digits, such as a UUID.
+func looksGenerated(w words.Word) bool {
+	const shortest = 12
+	long := shortest <= len(w.Text) && len(w.Text) <= words.LongestWord
+	return long && w.Identifier() && strings.ContainsAny(w.Text, "abcdef") && !timeOfDay.MatchString(w.Text)
+}
 
 // recurs reports whether the node of a task sends a name again in a request of the same shape, as it does the hash of a script.
 func (f *follower) recurs(c clue, t *task) bool {
@@ -120,6 +131,9 @@ func argumentsIn(text string, events []*Event) []words.Word {
 
 // aliases are other names for the same thing, such as the job number of an order. They appear together with the clue,
 // and never with another identifier of its form.
+//
+//	1.0s  n2 logs: c1.3 is job 53
+//	1.1s  n3 receives from n2: POST /run {"Job":53}
 func aliases(c clue, events []*Event) (names []words.Word) {
 	if c.Small() || !c.Identifier() || c.matches(events) > ubiquitous {
 		return nil
@@ -135,7 +149,8 @@ func aliases(c clue, events []*Event) (names []words.Word) {
 		}
 	}
 	return slices.DeleteFunc(names, func(w words.Word) bool {
-		return !w.Identifier() || w.Has(c.Word) || slices.ContainsFunc(others, func(e *Event) bool { return words.Shared([]words.Word{w}, e.Words) > 0 })
+		mentions := func(e *Event) bool { return words.Shared([]words.Word{w}, e.Words) > 0 }
+		return !w.Identifier() || w.Has(c.Word) || slices.ContainsFunc(others, mentions)
 	})
 }
 

@@ -11,5 +11,5 @@
 //	durable.go   changes that were confirmed before they were on disk
 //	handover.go  work that a server took and then lost
 //	stops.go     crashes, exits and kills
-//	repeats.go   one row for events that repeat
+//	repeats.go   one row for events that say the same
 package follow

@@ -15,8 +15,9 @@ import (
 
 var (
 	// changing begins a request that asks its server to store something.
-	changing = lazyregexp.New(`(?i)^(insert|update|delete|merge|commit|prepare transaction|with .*\b(insert|update|delete)|post|put|patch|` +
-		`exec|eval|evalsha|fcall|[mh]?set(nx|ex)?|hmset|del|append|h?incr\w*|decr\w*|[lr]push|[szx]add|write|store|save|add|cas)\b|^gRPC \S+/(Put|Txn|Set|Write|Create|Update|Delete|Append)`)
+	changing = lazyregexp.New(`(?i)^(insert|update|delete|merge|commit|prepare transaction|with .*\b(insert|update|delete)|` +
+		`post|put|patch|exec|eval|evalsha|fcall|[mh]?set(nx|ex)?|hmset|del|append|h?incr\w*|decr\w*|[lr]push|[szx]add|` +
+		`write|store|save|add|cas)\b|^gRPC \S+/(Put|Txn|Set|Write|Create|Update|Delete|Append)`)
 	// ambiguous begins those of them that may only read, and idle is the reply to one that has changed nothing.
 	ambiguous = lazyregexp.New(`(?i)^(post|eval|evalsha|fcall|commit|exec)\b|^gRPC \S+/Txn`)
 	idle      = lazyregexp.New(`^(\(nil\)|\(empty\)|0|(UPDATE|DELETE|INSERT 0) 0)$`)
@@ -48,6 +49,10 @@ func commit(m *conns.Message) *conns.Message {
 
 // byDurability finds the changes that the violation is about, and that a server has confirmed before they were on its
 // disk, if it was stopped before they got there.
+//
+//	1.000s  n2 receives from n1: INSERT c1.3
+//	1.001s  n2 writes to "wal", and replies INSERT 0 1
+//	1.004s  n2 crashes, and loses that write
 func (f *follower) byDurability() {
 	const most = 2
 	var told []*sim.Record
@@ -90,6 +95,10 @@ type diskUse struct {
 	passedOn      bool     // it has sent data to a third node
 }
 
+func (u diskUse) wrote(file string) bool {
+	return slices.Contains(u.before, file) || slices.Contains(u.after, file)
+}
+
 func (f *follower) diskUse(m *conns.Message, stop *sim.Record) (use diskUse) {
 	var firstWrite uint64
 	for _, r := range f.trace.Records()[m.Arrived.Seq:stop.Seq] {
@@ -101,7 +110,7 @@ func (f *follower) diskUse(m *conns.Message, stop *sim.Record) (use diskUse) {
 			use.before, firstWrite = append(use.before, name), cmp.Or(firstWrite, r.Seq)
 		case r.Kind == sim.KindWrite:
 			use.after, firstWrite = append(use.after, name), cmp.Or(firstWrite, r.Seq)
-		case r.Kind == sim.KindSynced && r.Cause > firstWrite && (slices.Contains(use.before, name) || slices.Contains(use.after, name)):
+		case r.Kind == sim.KindSynced && r.Cause > firstWrite && use.wrote(name):
 			use.synced = true
 			return use
 		case r.Kind == sim.KindSend && r.Peer != m.Sent.Node && strings.Contains(name, ":"):
@@ -121,11 +130,12 @@ func (f *follower) unsaved(m *conns.Message, stop *sim.Record, stores bool) stri
 	}
 	use := f.diskUse(m, stop)
 	syncs := slices.ContainsFunc(f.trace.Records(), func(r sim.Record) bool { return r.Kind == sim.KindSync && r.Node == stop.Node })
+	kept := len(use.before) > 0 || len(use.after) > 0 && !slices.ContainsFunc(use.after, erased)
 	switch lost := slices.IndexFunc(use.before, erased); {
 	case use.synced:
 	case lost >= 0:
 		return fmt.Sprintf("before its write to %q was synced", use.before[lost])
-	case !stores || len(use.before) > 0 || len(use.after) > 0 && !slices.ContainsFunc(use.after, erased):
+	case !stores || kept:
 	case syncs || m.Conn.Protocol == guests.Redis || len(use.after) > 0:
 		return "before any write to its disk"
 	case !use.passedOn:

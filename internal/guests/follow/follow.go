@@ -142,24 +142,9 @@ type line struct {
 	text string
 }
 
-// best picks events by their scores, and of equal ones the latest. A log line stands for the request that led to it.
+// best picks events by their scores, and of equal ones the latest.
 func (f *follower) best(n int) (told []*Event) {
-	spokenFor := map[*conns.Message]int{}
-	for i, e := range f.events {
-		if j, known := spokenFor[e.Message]; e.Kind == sim.KindLog && e.Message != nil && (!known || f.score[i] > f.score[j]) {
-			spokenFor[e.Message] = i
-		}
-	}
-	for i, e := range f.events {
-		if e.Decisive {
-			continue
-		}
-		if j, ok := spokenFor[e.Message]; ok && e.IsMessage() && e.note == "" {
-			f.score[i], f.score[j] = 0, max(f.score[i], f.score[j])
-		} else if e.IsMessage() && e.Message.Sent.Node.IsClient() && !e.Message.Disturbed() { // its operation says much the same
-			f.score[i] /= 2
-		}
-	}
+	f.demoteMessages()
 	f.collapse()
 	alike := map[line]int{}
 	for len(told) < n {

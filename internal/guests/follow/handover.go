@@ -15,12 +15,15 @@ const longestWork = sim.Time(30 * time.Second)
 
 // byHandover finds the server that was the last to be given some missing work, in a reply, if it was stopped before it
 // had sent anything about it.
+//
+//	1.000s  n1 sends BRPOP jobs 5, and gets ("jobs", "c1.3")
+//	1.001s  n1 crashes
 func (f *follower) byHandover(id string) {
 	work := words.Of(id)
 	names := func(text string) bool {
 		said := words.Of(text)
 		return !slices.ContainsFunc(work, func(part words.Word) bool {
-			return !slices.ContainsFunc(said, func(w words.Word) bool { return w.Has(part) })
+			return !words.Contain(said, part)
 		})
 	}
 	var taken *conns.Message
@@ -42,6 +45,7 @@ func (f *follower) byHandover(id string) {
 	if stop == nil || stop.At-arrived.At > longestWork {
 		return
 	}
-	f.remark(taken, fmt.Sprintf("%v %s %v later, and has sent nothing about %s", stop.Node, stopVerb(stop), between(arrived, stop), id), true)
+	const note = "%v %s %v later, and has sent nothing about %s"
+	f.remark(taken, fmt.Sprintf(note, stop.Node, stopVerb(stop), between(arrived, stop), id), true)
 	f.tellStop(stop)
 }

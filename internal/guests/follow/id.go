@@ -25,7 +25,7 @@ func (f *follower) idOf(v Violation) (id words.Word, ok bool) {
 func (f *follower) operationsWith(id words.Word) (n int) {
 	for _, ofNode := range f.operations {
 		for _, op := range ofNode {
-			n += points(1, slices.ContainsFunc(words.Of(op.begin.Text)[1:], func(w words.Word) bool { return w.Has(id) }))
+			n += points(1, words.Contain(words.Of(op.begin.Text)[1:], id))
 		}
 	}
 	return n
@@ -44,7 +44,7 @@ func (f *follower) byID(v Violation) {
 	last := -1
 	for i, e := range f.events {
 		switch {
-		case slices.ContainsFunc(e.Words, func(w words.Word) bool { return w.Has(id) }):
+		case words.Contain(e.Words, id):
 			f.score[i] += points(forOwnLine, e.Kind == sim.KindLog)
 			if e.Kind == sim.KindLog {
 				last = i

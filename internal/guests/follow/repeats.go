@@ -3,6 +3,7 @@ package follow
 import (
 	"fmt"
 
+	"distsim/internal/guests/conns"
 	"distsim/internal/guests/words"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
@@ -13,7 +14,7 @@ import (
 func (f *follower) repeatKey(i int) line {
 	e := f.events[i]
 	switch {
-	case e.Decisive || e.LastOfID || e.note != "" || (e.Kind == sim.KindReturn || f.lastWords[e]) && !e.Alarming() || e.IsMessage() && f.served[e.Message]:
+	case f.standsAlone(e):
 		return line{e.Node, fmt.Sprint("#", e.Seq)}
 	case e.Alarming() && !f.clued[e]:
 		return line{e.Node, e.Shape}
@@ -21,8 +22,21 @@ func (f *follower) repeatKey(i int) line {
 	return line{e.Node, e.Content}
 }
 
+// standsAlone reports whether an event needs a row of its own, even if others are equal to it.
+func (f *follower) standsAlone(e *Event) bool {
+	singledOut := e.Decisive || e.LastOfID || e.note != ""
+	milestone := (e.Kind == sim.KindReturn || f.lastWords[e]) && !e.Alarming()
+	served := e.IsMessage() && f.served[e.Message]
+	return singledOut || milestone || served
+}
+
 // collapse lets one of each group of repeats stand for the others: the first of those with the best score. Two equal
 // events that the violation is about remain two.
+// These become one row:
+//
+//	11.0s  n1 logs: renewal 10 failed
+//	12.0s  n1 logs: renewal 11 failed
+//	13.0s  n1 logs: renewal 12 failed
 func (f *follower) collapse() {
 	var order []line
 	groups := map[line][]int{}
@@ -36,7 +50,8 @@ func (f *follower) collapse() {
 	for _, key := range order {
 		group := groups[key]
 		first, last := f.events[group[0]], f.events[group[len(group)-1]]
-		if len(group) < 2 || len(group) == 2 && (f.clued[first] || !first.Alarming()) {
+		tellingPair := len(group) == 2 && (f.clued[first] || !first.Alarming())
+		if len(group) < 2 || tellingPair {
 			continue
 		}
 		best := group[0]
@@ -53,6 +68,39 @@ func (f *follower) collapse() {
 			f.events[best].repeats = fmt.Sprintf("%d times", len(group))
 		}
 	}
+}
+
+// demoteMessages hides a request behind the log line that it led to, and halves the score of one for which the
+// client's operation says much the same. Of these, only the second row is shown:
+//
+//	1.0s  n2 receives from n1: charge c1.3
+//	1.0s  n2 logs: charged c1.3 (on charge c1.3 from n1)
+func (f *follower) demoteMessages() {
+	lines := f.bestLines()
+	for i, e := range f.events {
+		if e.Decisive || !e.IsMessage() {
+			continue
+		}
+		if j, logged := lines[e.Message]; logged && e.note == "" {
+			f.score[i], f.score[j] = 0, max(f.score[i], f.score[j])
+		} else if e.Message.Sent.Node.IsClient() && !e.Message.Disturbed() {
+			f.score[i] /= 2
+		}
+	}
+}
+
+// bestLines has, for each message that has led to log lines, the place of the first with the best score.
+func (f *follower) bestLines() map[*conns.Message]int {
+	lines := map[*conns.Message]int{}
+	for i, e := range f.events {
+		if e.Kind != sim.KindLog || e.Message == nil {
+			continue
+		}
+		if j, known := lines[e.Message]; !known || f.score[i] > f.score[j] {
+			lines[e.Message] = i
+		}
+	}
+	return lines
 }
 
 // tellApart makes the quotes of events that begin alike keep the words in which they differ.

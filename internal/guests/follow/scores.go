@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"distsim/internal/guests/activity"
+	"distsim/internal/guests/conns"
 	"distsim/sim"
 )
 
@@ -27,6 +28,7 @@ const (
 	worthTelling  = 35
 )
 
+// byClues favors the events that have the identifiers of a violation; the more events have one, the less it counts.
 func (f *follower) byClues(clues []clue) {
 	for _, c := range clues {
 		const few = 16
@@ -42,6 +44,7 @@ func (f *follower) byClues(clues []clue) {
 	}
 }
 
+// byContent favors what happens exactly twice, is lost or late, is rare, sounds like an error, or is in a program's own words.
 func (f *follower) byContent() {
 	shapes, contents, rare := map[string]int{}, map[line]int{}, 0
 	for _, e := range f.events {
@@ -61,6 +64,10 @@ func (f *follower) byContent() {
 }
 
 // byFaults favors the events of a node around each of its crashes, exits and pauses.
+//
+//	1.0s  n2 logs: total 9
+//	1.1s  n2 crashes
+//	1.2s  n2 logs: recovered
 func (f *follower) byFaults() {
 	const afterwards = 2
 	last, lastLine, due := map[sim.NodeID]int{}, map[sim.NodeID]int{}, map[sim.NodeID]int{}
@@ -95,6 +102,10 @@ func (f *follower) byFaults() {
 }
 
 // byErrors favors the first errors after each fault that their nodes have not had before.
+//
+//	1.0s  n1 logs: WARN slow tick 9, as it always does
+//	1.5s  a partition begins
+//	2.0s  n1 logs: renewal 10 failed
 func (f *follower) byErrors() {
 	const afterEach = 3
 	faults := slices.DeleteFunc(slices.Clone(f.trace.Struck), func(s sim.Struck) bool { return !activity.Disturbs(s) })
@@ -128,34 +139,73 @@ func (f *follower) byOperations(tasks [][]*task) {
 	}
 }
 
-// byViolation favors what the named nodes have printed and sent last, and what has served the named operations.
+// byViolation favors the events that a violation points to by its nodes and operations, and hides those operations themselves.
 func (f *follower) byViolation(v Violation) {
-	const lastLines, lastRequests = 3, 2
-	asked := map[sim.NodeID]int{}
-	later, judged := map[sim.NodeID]int{}, len(v.Operations)+len(v.Nodes) == 0
-	for i, e := range slices.Backward(f.events) {
-		if judged && e.Kind == sim.KindReturn { // a final check has most likely seen the last one
-			f.score[i], judged = f.score[i]+forLast, false
-		}
-		if e.Kind == sim.KindLog && slices.Contains(v.Nodes, e.Node) && later[e.Node] < lastLines {
-			f.score[i] += forLast
-			later[e.Node]++
-		}
-		if e.IsMessage() && len(v.Operations) == 0 && slices.Contains(v.Nodes, e.From()) && asked[e.From()] < lastRequests {
-			f.score[i] += forLast * (1 + points(1, e.From().IsClient())) // as no operation says it
-			asked[e.From()]++
-		}
+	if len(v.Operations)+len(v.Nodes) == 0 {
+		f.byLastOperation()
+	}
+	if len(v.Operations) == 0 {
+		f.byLastRequests(v.Nodes)
+	}
+	f.byLastLines(v.Nodes)
+	for i, e := range f.events {
 		for _, op := range v.Operations {
-			invoked := f.trace.At(op.Invoked)
-			if e.Seq == op.Returned || e.Kind == sim.KindReturn && e.Content == op.Call+" -> "+op.Result && f.audits(invoked) {
+			if f.ends(e, op) {
 				f.score[i] = 0
 				break
 			}
-			if m := e.Message; m != nil && invoked != nil && m.Sent.Node == invoked.Node && m.Sent.Seq > op.Invoked && m.Sent.Seq < op.Returned {
-				f.score[i] += forServing
-			}
+			f.score[i] += points(forServing, f.sentDuring(e.Message, op))
 		}
 	}
+}
+
+// byLastOperation favors the one that a final check has most likely seen.
+func (f *follower) byLastOperation() {
+	for i, e := range slices.Backward(f.events) {
+		if e.Kind == sim.KindReturn {
+			f.score[i] += forLast
+			return
+		}
+	}
+}
+
+// byLastRequests favors what some nodes have sent last. That of a client counts twice, as no operation says it.
+func (f *follower) byLastRequests(nodes []sim.NodeID) {
+	const most = 2
+	later := map[sim.NodeID]int{}
+	for i, e := range slices.Backward(f.events) {
+		if e.IsMessage() && slices.Contains(nodes, e.From()) && later[e.From()] < most {
+			f.score[i] += forLast + points(forLast, e.From().IsClient())
+			later[e.From()]++
+		}
+	}
+}
+
+// byLastLines favors what some nodes have logged last.
+func (f *follower) byLastLines(nodes []sim.NodeID) {
+	const most = 3
+	later := map[sim.NodeID]int{}
+	for i, e := range slices.Backward(f.events) {
+		if e.Kind == sim.KindLog && slices.Contains(nodes, e.Node) && later[e.Node] < most {
+			f.score[i] += forLast
+			later[e.Node]++
+		}
+	}
+}
+
+// ends reports whether an event is the end of an operation, or of an attempt of an audit with the same result.
+func (f *follower) ends(e *Event, op Operation) bool {
+	same := e.Kind == sim.KindReturn && e.Content == op.Call+" -> "+op.Result
+	return e.Seq == op.Returned || same && f.audits(f.trace.At(op.Invoked))
+}
+
+// sentDuring reports whether the client of an operation has sent a message while that was open. The message may be nil.
+func (f *follower) sentDuring(m *conns.Message, op Operation) bool {
+	invoked := f.trace.At(op.Invoked)
+	if m == nil || invoked == nil {
+		return false
+	}
+	return m.Sent.Node == invoked.Node && op.Invoked < m.Sent.Seq && m.Sent.Seq < op.Returned
 }
 
 // audits reports whether an operation is of a client that is started anew for each attempt, and asks only once.
@@ -163,6 +213,7 @@ func (f *follower) audits(invoked *sim.Record) bool {
 	return invoked != nil && invoked.Inc > 1 && len(f.operations[invoked.Node]) <= int(invoked.Inc)
 }
 
+// points is n if a condition applies, and otherwise 0.
 func points(n int, applies bool) int {
 	if applies {
 		return n

@@ -56,7 +56,8 @@ func (f *follower) tasksOf(op Operation) (all []*task) {
 
 // serving is the task of the node that has answered a request.
 func serving(m *conns.Message, of *task) *task {
-	t := &task{begin: m.Arrived, end: m.Reply.Sent, name: "reply to " + words.Quote(m.Text, activity.LongestRequest), call: slices.Concat(m.Words, of.call)}
+	t := &task{begin: m.Arrived, end: m.Reply.Sent, call: slices.Concat(m.Words, of.call)}
+	t.name = "reply to " + words.Quote(m.Text, activity.LongestRequest)
 	if !m.Failed() {
 		t.result = m.Answer
 	}
@@ -77,12 +78,18 @@ func (f *follower) requestsOf(t *task) (requests []*conns.Message) {
 	alone := t.begin.Kind == sim.KindInvoke && !f.concurrent(t)
 	for _, m := range f.requests[t.begin.Node] {
 		during := m.Sent.Seq > t.begin.Seq && (m.Sent.Seq < t.end.Seq || m.Sent.Cause == t.end.Cause)
-		if during && (alone || chain[m] || m.Sent.Cause == t.begin.Seq || words.Shared(t.call, m.Words) > 0) {
+		if !during {
+			continue
+		}
+		if alone || chain[m] || m.Sent.Cause == t.begin.Seq || t.isNamedIn(m) {
 			requests = append(requests, m)
 		}
 	}
 	return requests
 }
+
+// isNamedIn reports whether a request has an identifier of a task.
+func (t *task) isNamedIn(m *conns.Message) bool { return words.Shared(t.call, m.Words) > 0 }
 
 // concurrent reports whether another operation of the same client overlaps with that of a task.
 func (f *follower) concurrent(t *task) bool {
@@ -116,19 +123,20 @@ func operationsOf(t *sim.Trace) map[sim.NodeID][]operation {
 }
 
 // bySource finds the packet that a task has read its result from, if that was the reply to another request.
+//
+//	1.0s  c1 sends get k1, and gives up
+//	2.0s  c1 sends get k0 on the same connection
+//	2.1s  the reply to get k1 arrives, and get(k0) returns it
 func (f *follower) bySource(t *task) {
-	i := len(t.requests) - 1
-	for i > 0 && (t.requests[i].Housekeeping || words.Shared(t.call, t.requests[i].Words) == 0 && t.requests[i].Sent.Seq > t.end.Seq) {
-		i--
-	}
-	if i < 0 || t.result == "" || !t.requests[i].Asks() || t.requests[i].Housekeeping {
+	own := t.ownRequest()
+	if own == nil || t.result == "" || !own.Asks() || own.Housekeeping {
 		return
 	}
-	own := t.requests[i]
 	answered := own.AnsweredBefore(t.end)
 	if command, answer := t.neighbor(own); answered && command != "" {
 		const note = "%v probably took %s, the reply to %s, for the result of its %s"
-		f.remark(own, fmt.Sprintf(note, t.end.Node, words.Quote(answer, activity.LongestReply), words.Quote(command, activity.LongestReply), t.name), true)
+		answer, command = words.Quote(answer, activity.LongestReply), words.Quote(command, activity.LongestReply)
+		f.remark(own, fmt.Sprintf(note, t.end.Node, answer, command, t.name), true)
 		return
 	}
 	source, other := t.source(own, answered)
@@ -147,7 +155,22 @@ func (f *follower) bySource(t *task) {
 	f.favor(own, forServing)
 }
 
+// ownRequest is the one whose reply should have the result of a task, or nil. That is its last, but for housekeeping and
+// for what its node has sent for the next task.
+func (t *task) ownRequest() *conns.Message {
+	for i, m := range slices.Backward(t.requests) {
+		ofNextTask := m.Sent.Seq > t.end.Seq && !t.isNamedIn(m)
+		if skipped := m.Housekeeping || ofNextTask; !skipped || i == 0 {
+			return m
+		}
+	}
+	return nil
+}
+
 // neighbor is another command of the same batch whose reply has a task's result, if the replies to its own commands lack that.
+//
+//	1.0s  c1 sends GET k0; GET k1, and gets "c2.1"; "c2.2"
+//	1.0s  its get(k1) returns "c2.1"
 func (t *task) neighbor(batch *conns.Message) (command, answer string) {
 	var commands, answers []string
 	for _, x := range batch.Exchanges {
@@ -177,7 +200,8 @@ func (t *task) source(own *conns.Message, answered bool) (reply, request *conns.
 	values := valuesOf(t.result)
 	has := func(text string) bool { return len(values) > 0 && !slices.ContainsFunc(values, lacking(text)) }
 	explains := func(m *conns.Message) bool {
-		return !m.Housekeeping && (has(m.Answer) || has(m.Text) || strings.Contains(m.Answer, "…"))
+		mayHave := has(m.Answer) || has(m.Text) || strings.Contains(m.Answer, "…")
+		return mayHave && !m.Housekeeping
 	}
 	computed := !slices.ContainsFunc(values, func(w words.Word) bool { return !w.Small() }) || has(t.name)
 	if answered && (computed || slices.ContainsFunc(t.requests, explains)) {
@@ -194,7 +218,7 @@ func (t *task) source(own *conns.Message, answered bool) (reply, request *conns.
 			case asked == own:
 			case has(x.Answer) && (!answered || m.Readable.Seq > t.begin.Seq):
 				return m, asked
-			case !answered && seen == 1 && reply == nil && (m.Late || asked.Sent.Seq < t.begin.Seq && m.Arrived.Seq == t.end.Cause):
+			case !answered && seen == 1 && reply == nil && t.mayHaveRead(m, asked):
 				reply, request = m, asked
 			}
 		}
@@ -202,11 +226,19 @@ func (t *task) source(own *conns.Message, answered bool) (reply, request *conns.
 	return reply, request
 }
 
+// mayHaveRead reports whether a task may have taken the reply to another request, although that lacks its result:
+// the reply was late, or it is to an older request and has ended the task.
+func (t *task) mayHaveRead(reply, request *conns.Message) bool {
+	endedByIt := request.Sent.Seq < t.begin.Seq && reply.Arrived.Seq == t.end.Cause
+	return reply.Late || endedByIt
+}
+
 // valuesOf are the words of a result that are in quotes or have a digit, after the status of HTTP.
 func valuesOf(result string) []words.Word {
 	result = strings.TrimPrefix(result, "200 OK")
 	values := words.NamesIn(result)
-	if said := words.Of(result); len(values) == 0 && len(said) == 1 && !slices.Contains([]string{"ok", "true", "false", "nil"}, said[0].Text) {
+	trivial := []string{"ok", "true", "false", "nil"}
+	if said := words.Of(result); len(values) == 0 && len(said) == 1 && !slices.Contains(trivial, said[0].Text) {
 		return said
 	}
 	return values

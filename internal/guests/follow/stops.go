@@ -27,7 +27,8 @@ func sigterm(t *sim.Trace, kill *sim.Record) *sim.Record {
 		return nil
 	}
 	for _, f := range slices.Backward(t.Struck) {
-		if f.Fault < kill.Seq && slices.Contains(f.Nodes, kill.Node) && (f.Kind == "terminate" || f.Kind == "upgrade") {
+		signals := f.Kind == "terminate" || f.Kind == "upgrade"
+		if signals && f.Fault < kill.Seq && slices.Contains(f.Nodes, kill.Node) {
 			if fault := t.At(f.Fault); fault.At < kill.At {
 				return fault
 			}

@@ -24,7 +24,7 @@ func demands(m *conns.Message) (all []demand) {
 	}
 	parts := m.Commands()
 	for _, part := range parts {
-		if len(parts) == 1 || slices.ContainsFunc(words.Of(part), func(w words.Word) bool { return w.Identifier() && !w.Small() }) {
+		if len(parts) == 1 || slices.ContainsFunc(words.Of(part), words.Word.IsName) {
 			all = append(all, demand{m.Sent.Node, m.Arrived.Node, part})
 		}
 	}
@@ -32,6 +32,10 @@ func demands(m *conns.Message) (all []demand) {
 }
 
 // byRetries links the arrivals of a request that its sender has sent again because it had no reply.
+//
+//	1.0s  n2 receives from c1: set k0 c1.8
+//	1.0s  n2 crashes
+//	1.4s  n2 receives from c1: set k0 c1.8
 func (f *follower) byRetries() {
 	var order []demand
 	arrivals := map[demand][]*conns.Message{}
@@ -120,7 +124,8 @@ func (f *follower) operationsAcross(first, next *conns.Message) (n int) {
 	return n
 }
 
-// markAttempts notes at the first and the last of several attempts that they are one request. They are evidence if the violation is about it.
+// markAttempts notes at the first and the last of several attempts that they are one request.
+// They are evidence if the violation is about it.
 func (f *follower) markAttempts(attempts []*conns.Message) {
 	if len(attempts) < 2 {
 		return
@@ -137,7 +142,8 @@ func (f *follower) markAttempts(attempts []*conns.Message) {
 		again = "this is a retry, and the earlier attempt arrives at " + phrase.Seconds(attempts[1].Arrived.At)
 	}
 	f.remark(first, again, relevant)
-	f.remark(last, fmt.Sprintf("%v's request reached %v %s, first at %s", last.Sent.Node, last.Arrived.Node, times, phrase.Seconds(first.Arrived.At)), relevant)
+	const note = "%v's request reached %v %s, first at %s"
+	f.remark(last, fmt.Sprintf(note, last.Sent.Node, last.Arrived.Node, times, phrase.Seconds(first.Arrived.At)), relevant)
 	if !relevant {
 		return
 	}

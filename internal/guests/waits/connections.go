@@ -39,7 +39,8 @@ type network struct {
 }
 
 func networkOf(t *sim.Trace, end uint64) *network {
-	n := &network{trace: t, traffic: conns.Of(t, end), inbound: map[sim.NodeID][]*request{}, asked: map[conns.Endpoint]int{}, answered: map[conns.Endpoint]int{}}
+	n := &network{trace: t, traffic: conns.Of(t, end), inbound: map[sim.NodeID][]*request{}}
+	n.asked, n.answered = map[conns.Endpoint]int{}, map[conns.Endpoint]int{}
 	for _, c := range n.traffic.Conns {
 		if c.Opened != nil {
 			n.all = append(n.all, n.connectionOf(c))

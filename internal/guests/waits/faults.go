@@ -19,7 +19,8 @@ func (c *chain) faultBefore(id sim.NodeID, at sim.Time) *sim.Struck {
 	}
 	for i := range slices.Backward(c.trace.Struck) {
 		f := &c.trace.Struck[i]
-		near := len(f.Nodes) == 0 && !strings.HasSuffix(f.Kind, "_connection") || slices.ContainsFunc(f.Nodes, func(n sim.NodeID) bool { return reached[n] })
+		onNetwork := len(f.Nodes) == 0 && !strings.HasSuffix(f.Kind, "_connection")
+		near := onNetwork || slices.ContainsFunc(f.Nodes, func(n sim.NodeID) bool { return reached[n] })
 		if near && c.began(f) <= at && activity.Disturbs(*f) {
 			return f
 		}

@@ -12,25 +12,33 @@ import (
 )
 
 // errorLine guesses from the words of a log entry.
-var errorLine = lazyregexp.New(`(?i:(^|[^\w=/.-])(err(or)?|fatal|panic|critical|cannot|can't|could not|unable to|fail(ed|ure)|refused|timed out|lost)($|[^\w-]))` +
+var errorLine = lazyregexp.New(`(?i:(^|[^\w=/.-])(err(or)?|fatal|panic|critical|cannot|can't|could not|` +
+	`unable to|fail(ed|ure)|refused|timed out|lost)($|[^\w-]))` +
 	`|\w(Error|Exception)(:|\(|$)|\bE(CONN\w+|PIPE|TIMEDOUT)\b|\bEOF\b|i/o timeout|deadline exceeded|"s":"[EFW]"`)
 
 // lastError quotes the last error that a node has logged since a fault, and its last line if that is another.
 func (c *chain) lastError(id sim.NodeID, f *sim.Struck) {
 	log := c.historyOf(id).log
-	if c.repeatedError(id) || len(log) == 0 || f == nil && !errorLine.MatchString(log[len(log)-1].String()) {
+	if c.repeatedError(id) || len(log) == 0 {
+		return
+	}
+	if f == nil && !errorLine.MatchString(log[len(log)-1].String()) { // it has gone on after its errors
 		return
 	}
 	var told *activity.Entry
 	for _, e := range slices.Backward(log) {
 		if e.Last.At >= c.began(f) && errorLine.MatchString(e.String()) {
 			told = e
-			c.add(id, e.Last.At, "has logged an error", "%v logged its last error at %s: %s%s", id, phrase.Seconds(e.Last.At), words.Quote(e.String(), activity.LongestError), caughtIn(e)).proves(evidence.Logged, e.Last)
+			const text = "%v logged its last error at %s: %s"
+			w := c.add(id, e.Last.At, "has logged an error", text, id, phrase.Seconds(e.Last.At), quoteError(e))
+			w.proves(evidence.Logged, e.Last)
 			break
 		}
 	}
 	if e := log[len(log)-1]; e != told && e.Last.At >= c.began(f) && e.Last.At <= c.old {
-		c.add(id, e.Last.At, "has stopped logging", "%v logged its last line at %s: %s", id, phrase.Seconds(e.Last.At), words.Quote(e.String(), activity.LongestQuote)).proves(evidence.Logged, e.Last)
+		line := words.Quote(e.String(), activity.LongestQuote)
+		w := c.add(id, e.Last.At, "has stopped logging", "%v logged its last line at %s: %s", id, phrase.Seconds(e.Last.At), line)
+		w.proves(evidence.Logged, e.Last)
 	}
 }
 
@@ -39,8 +47,8 @@ func (c *chain) lostThread(id sim.NodeID) bool {
 	h := c.historyOf(id)
 	for _, e := range slices.Backward(h.log) {
 		if e.Last.Inc == h.boot.Inc && e.EndsThread() {
-			const text = "%v is alive, but an error ended one of its threads at %s: %s%s"
-			w := c.add(id, e.Last.At, "has lost a thread", text, id, phrase.Seconds(e.Last.At), words.Quote(e.String(), activity.LongestError), caughtIn(e))
+			const text = "%v is alive, but an error ended one of its threads at %s: %s"
+			w := c.add(id, e.Last.At, "has lost a thread", text, id, phrase.Seconds(e.Last.At), quoteError(e))
 			w.proves(evidence.Logged, e.Last).blame(c.faultBefore(id, e.Last.At))
 			return true
 		}
@@ -48,12 +56,13 @@ func (c *chain) lostThread(id sim.NodeID) bool {
 	return false
 }
 
-// caughtIn completes the sentence about an error with where its traceback begins.
-func caughtIn(e *activity.Entry) string {
+// quoteError quotes an entry, and says where its traceback begins.
+func quoteError(e *activity.Entry) string {
+	text := words.Quote(e.String(), activity.LongestError)
 	if call := e.OutermostCall(); call != "" {
-		return "; its traceback begins in " + call
+		return text + "; its traceback begins in " + call
 	}
-	return ""
+	return text
 }
 
 // repeatedError tells the error that a node keeps logging, and reports whether there is one.
@@ -61,14 +70,14 @@ func (c *chain) repeatedError(id sim.NodeID) bool {
 	byShape := map[string][]*activity.Entry{}
 	var best []*activity.Entry
 	for _, e := range c.historyOf(id).log {
-		text, at := e.String(), e.Last.At
+		text := e.String()
 		if !errorLine.MatchString(text) {
 			continue
 		}
 		shape := words.Shape(text, words.Of(text))
 		same := append(byShape[shape], e)
 		byShape[shape] = same
-		if n := len(same); n >= leastRetries && n > len(best) && same[0].Last.At <= c.old && (at > c.old || c.now-at < 2*(at-same[n-2].Last.At)) {
+		if len(same) > len(best) && c.persists(same) {
 			best = same
 		}
 	}
@@ -76,13 +85,25 @@ func (c *chain) repeatedError(id sim.NodeID) bool {
 		return false
 	}
 	text, since := best[len(best)-1].String(), best[0].Last.At
-	if key := "keeps logging " + firstWords(text); c.first(key) { // once for all replicas
+	if key := "keeps logging " + firstWords(text); !c.told.errors[key] { // once for all replicas
+		c.told.errors[key] = true
 		var lines []*sim.Record
 		for _, e := range best {
 			lines = append(lines, e.Last)
 		}
-		w := c.add(id, since, key, "%v keeps logging, %d times since %s: %s", id, len(best), phrase.Seconds(since), words.Quote(text, activity.LongestError))
+		quoted := words.Quote(text, activity.LongestError)
+		w := c.add(id, since, key, "%v keeps logging, %d times since %s: %s", id, len(best), phrase.Seconds(since), quoted)
 		w.proves(evidence.Logged, lines...)
 	}
 	return true
+}
+
+// persists reports whether some entries of one shape began long ago, and still go on.
+func (c *chain) persists(same []*activity.Entry) bool {
+	n := len(same)
+	if n < leastRetries || same[0].Last.At > c.old {
+		return false
+	}
+	previous, last := same[n-2].Last.At, same[n-1].Last.At
+	return last > c.old || c.now-last < 2*(last-previous)
 }

@@ -111,7 +111,8 @@ func (c *chain) fromOperation(invoke *sim.Record, s *guests.State, how step) {
 			return
 		}
 	}
-	c.add(invoke.Node, invoke.At, "has an operation that does not return", "%s has not returned", subject).proves(evidence.OperationOpen, invoke)
+	w := c.add(invoke.Node, invoke.At, "has an operation that does not return", "%s has not returned", subject)
+	w.proves(evidence.OperationOpen, invoke)
 	c.reached(how)
 	c.deadEnd(invoke.Node, invoke.At)
 }
@@ -122,9 +123,11 @@ func (c *chain) fromFailures(failed []*sim.Record, which string, how step) {
 	_, why := guesttrace.CutError(last.Text)
 	text := fmt.Sprintf("%v's %s failed at %s", last.Node, callOf(last), phrase.Seconds(since))
 	if len(failed) > 1 {
-		text = fmt.Sprintf("%v's last %d %s have failed, since %s; the latest is %s", last.Node, len(failed), which, phrase.Seconds(since), callOf(last))
+		const several = "%v's last %d %s have failed, since %s; the latest is %s"
+		text = fmt.Sprintf(several, last.Node, len(failed), which, phrase.Seconds(since), callOf(last))
 	}
-	c.add(last.Node, since, "has operations that keep failing", "%s: %s", text, words.Quote(why, longest)).proves(evidence.OperationsFailed, failed...)
+	w := c.add(last.Node, since, "has operations that keep failing", "%s: %s", text, words.Quote(why, longest))
+	w.proves(evidence.OperationsFailed, failed...)
 	c.reached(how)
 	c.work = c.invocationsOf(failed)
 	if running := c.state(last.Node) != nil; !c.throughRequests(last.Node, since, running) && running {

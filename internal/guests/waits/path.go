@@ -102,6 +102,9 @@ func (c *chain) sharesID(work *sim.Record, x *request) bool {
 }
 
 // stepByID links a request to the violation, if it or its reply has the id of the work that is missing.
+//
+//	4.0s  n2 sends ACK c1.3, and waits for ever
+//	9.0s  the audit finds that c1.3 is missing
 func (c *chain) stepByID(x *request) step {
 	switch {
 	case x == nil || len(c.subject) != 1 || !c.subject[0].IsName():

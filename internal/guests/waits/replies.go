@@ -35,7 +35,7 @@ func (c *chain) socket(conn *connection, end conns.Endpoint) *guests.Socket {
 // openConns are those that a node has opened, still has, and has not been told of yet.
 func (c *chain) openConns(id sim.NodeID) (open []*connection) {
 	for _, conn := range c.all {
-		if conn.Client.Node == id && !c.told[conn] && c.socket(conn, conn.Client) != nil {
+		if conn.Client.Node == id && !c.told.conns[conn] && c.socket(conn, conn.Client) != nil {
 			open = append(open, conn)
 		}
 	}
@@ -68,9 +68,11 @@ func (c *chain) broken(conn *connection) *brokenConn {
 		if c.traffic.IsReset(conn.EndArrived) {
 			how = "was reset"
 		}
-		return &brokenConn{how + " at " + phrase.Seconds(conn.EndArrived.At), "has ended", conn.EndArrived.At, c.faultBefore(conn.Client.Node, conn.EndArrived.At), false}
+		at := conn.EndArrived.At
+		return &brokenConn{how + " at " + phrase.Seconds(at), "has ended", at, c.faultBefore(conn.Client.Node, at), false}
 	case c.forgotten(conn):
-		return &brokenConn{fmt.Sprintf("%v no longer has", server), "its peer has lost", conn.idleSince(), c.faultBefore(conn.Client.Node, c.now), true}
+		text := fmt.Sprintf("%v no longer has", server)
+		return &brokenConn{text, "its peer has lost", conn.idleSince(), c.faultBefore(conn.Client.Node, c.now), true}
 	}
 	return nil
 }
@@ -104,8 +106,7 @@ func (c *chain) lostReply(id sim.NodeID) bool {
 	const most = 2
 	var lost []*connection
 	for _, conn := range c.openConns(id) {
-		x, b := conn.awaited(), c.broken(conn)
-		if x != nil && b != nil && b.unnoticed && b.at <= c.old && x.Sent.At <= c.old && !x.serving && c.answers(conn.Server) {
+		if c.waitsInVain(conn) {
 			lost = append(lost, conn)
 		}
 	}
@@ -131,6 +132,19 @@ func (c *chain) lostReply(id sim.NodeID) bool {
 	return true
 }
 
+// waitsInVain reports whether the client of a connection has long been waiting for a reply that cannot come:
+//
+//	4.0s  n2 sends POP jobs, of its own accord
+//	4.5s  n1 loses power, and so sends no RST
+func (c *chain) waitsInVain(conn *connection) bool {
+	x, b := conn.awaited(), c.broken(conn)
+	if x == nil || b == nil || !b.unnoticed {
+		return false
+	}
+	long := b.at <= c.old && x.Sent.At <= c.old
+	return long && !x.serving && c.answers(conn.Server)
+}
+
 // blockedLater tells of a native thread that has turned to a lost connection only after the loss, such as to clean up after an error.
 func (c *chain) blockedLater(conn *connection) {
 	id, s := conn.Client.Node, c.state(conn.Client.Node)
@@ -145,7 +159,8 @@ func (c *chain) blockedLater(conn *connection) {
 func (c *chain) fromReader(conn *connection) {
 	id, s := conn.Client.Node, c.state(conn.Client.Node)
 	how := c.stepByID(conn.awaited())
-	if t := s.Thread(c.socket(conn, conn.Client).Reader); t != nil && !s.Native && len(t.Frames) > 0 && c.first(t) {
+	if t := s.Thread(c.socket(conn, conn.Client).Reader); t != nil && !s.Native && len(t.Frames) > 0 && !c.told.threads[t] {
+		c.told.threads[t] = true
 		since := conn.idleSince()
 		if x := conn.awaited(); x != nil {
 			since = x.Sent.At
@@ -159,9 +174,10 @@ func (c *chain) fromReader(conn *connection) {
 
 // throughConn tells the wait of a connection's client, and goes on into its server. It reports false if that has been told.
 func (c *chain) throughConn(conn *connection, how step) bool {
-	if !c.first(conn) {
+	if c.told.conns[conn] {
 		return false
 	}
+	c.told.conns[conn] = true
 	id, server, x := conn.Client.Node, conn.Server.Node, conn.awaited()
 	w := c.tellWait(conn)
 	c.reached(how)
@@ -174,7 +190,8 @@ func (c *chain) throughConn(conn *connection, how step) bool {
 	case x != nil && x.Arrived == nil:
 		w.extend(" that has not arrived", "; the request has not reached %v", server).blame(c.faultBefore(id, c.now))
 	case x != nil && x.reply != nil:
-		w.extend(" that has not arrived", ", which %v sent at %s, but which has not arrived", server, phrase.Seconds(x.reply.Sent.At)).blame(c.faultBefore(id, c.now))
+		w.extend(" that has not arrived", ", which %v sent at %s, but which has not arrived", server, phrase.Seconds(x.reply.Sent.At))
+		w.blame(c.faultBefore(id, c.now))
 	case x != nil:
 		w.extend("", ", which %v has %s", server, c.progress(conn))
 		c.intoServer(conn.Server, conn, x.Arrived.At, x.Sent, x.Arrived)
@@ -247,8 +264,8 @@ func (c *chain) progress(conn *connection) string {
 	return "read but not answered"
 }
 
-// intoServer finds out why a server does not answer. conn is the connection of a request that it has had since an instant; nil: it takes none.
-// sent is that request or a SYN, and arrivals are those of the requests that it is to answer.
+// intoServer finds out why a server does not answer. conn is the connection of a request that it has had since an instant;
+// nil: it takes none. sent is that request or a SYN, and arrivals are those of the requests that it is to answer.
 func (c *chain) intoServer(server conns.Endpoint, conn *connection, since sim.Time, sent *sim.Record, arrivals ...*sim.Record) {
 	id, s, how := server.Node, c.state(server.Node), by(evidence.Serves, sent)
 	if c.entered[id] {
@@ -275,9 +292,13 @@ func (c *chain) intoServer(server conns.Endpoint, conn *connection, since sim.Ti
 // serverSymptoms tells what is known of a server that fails its clients, although it waits for no other.
 func (c *chain) serverSymptoms(id sim.NodeID) {
 	defer c.asides(len(c.waits))
-	if c.state(id) == nil || !c.first(id) || !c.symptoms(id, true) {
-		c.repeatedError(id)
+	if c.state(id) != nil && !c.told.nodes[id] {
+		c.told.nodes[id] = true
+		if c.symptoms(id, true) {
+			return
+		}
 	}
+	c.repeatedError(id)
 }
 
 // down tells of a server that is not running.

@@ -68,7 +68,8 @@ func (x *request) givenUp() bool {
 
 var (
 	errorStatus = lazyregexp.New(`^(HTTP/\S+ )?[45]\d\d\b`)
-	errorReply  = lazyregexp.New(`^\[?(-|\(error\)|error\b|ERR|FATAL|\{ok: 0|(NOSCRIPT|READONLY|LOADING|MOVED|CLUSTERDOWN|NOGROUP|NOAUTH|BUSY|MISCONF|MASTERDOWN)\b)`)
+	errorReply  = lazyregexp.New(`^\[?(-|\(error\)|error\b|ERR|FATAL|\{ok: 0|` +
+		`(NOSCRIPT|READONLY|LOADING|MOVED|CLUSTERDOWN|NOGROUP|NOAUTH|BUSY|MISCONF|MASTERDOWN)\b)`)
 )
 
 // fails reports whether an attempt has come to nothing, or to an error.
@@ -138,14 +139,28 @@ func (c *chain) retries(s *series) []attempt {
 		all = all[:n-1]
 	}
 	same := lastAlike(all)
-	last, outcome := same[len(same)-1].sent().At, same[0].outcome()
-	if len(same) < leastRetries || outcome == connected || outcome == unknown || same[0].sent().At > c.old || last <= c.old && c.now-last > 3*longestGap(same) {
+	if outcome := same[0].outcome(); outcome == connected || outcome == unknown {
 		return nil
 	}
-	if outcome == unanswered && s.kind != "" && !c.answers(s.server) && same[0].conn == same[len(same)-1].conn {
-		return nil // a one-way stream
+	if len(same) < leastRetries || same[0].sent().At > c.old || c.stoppedTrying(same) || c.isOneWay(s, same) {
+		return nil
 	}
 	return same
+}
+
+// stoppedTrying reports whether the next of some attempts is long overdue.
+func (c *chain) stoppedTrying(same []attempt) bool {
+	last := same[len(same)-1].sent().At
+	return last <= c.old && c.now-last > 3*longestGap(same)
+}
+
+// isOneWay reports whether some attempts are messages on one connection to a server that replies to hardly any:
+//
+//	1.0s  n1 sends beat 1 to n2
+//	2.0s  n1 sends beat 2, and so on
+func (c *chain) isOneWay(s *series, same []attempt) bool {
+	oneConn := same[0].conn == same[len(same)-1].conn
+	return oneConn && s.kind != "" && same[0].outcome() == unanswered && !c.answers(s.server)
 }
 
 // lastAlike are the attempts at the end of a list that have the same outcome.
@@ -173,10 +188,14 @@ func (c *chain) throughRetries(id sim.NodeID, since sim.Time, polls bool) bool {
 	}
 	for _, s := range c.seriesOf(id) {
 		same := c.retries(s)
-		if same == nil || c.told[same[0].sent()] || since > same[0].sent().At && c.usual(s, same[0]) {
+		if same == nil || c.told.retries[same[0].sent()] {
 			continue
 		}
-		if (same[0].fails() || polls && s.polls(same, since)) && rank(same) > rank(best) {
+		if since > same[0].sent().At && c.usual(s, same[0]) {
+			continue
+		}
+		inVain := same[0].fails() || polls && s.polls(same, since)
+		if inVain && rank(same) > rank(best) {
 			best = same
 		}
 	}
@@ -207,10 +226,15 @@ func (s *series) polls(same []attempt, since sim.Time) bool {
 }
 
 // usual reports whether the reply to an attempt is an error that its series also got before the first fault.
+//
+//	1.0s  n2 sends GET lease, and gets ERR not found
+//	4.5s  n1 crashes
+//	6.0s  n2 sends GET lease, and gets ERR not found
 func (c *chain) usual(s *series, like attempt) bool {
 	i := slices.IndexFunc(c.trace.Struck, activity.Disturbs)
 	return i >= 0 && like.fails() && slices.ContainsFunc(s.attempts, func(a attempt) bool {
-		return a.request != nil && a.request.answered() && a.request.reply.Sent.Seq < c.trace.Struck[i].Fault && a.outcome() == like.outcome()
+		early := a.request != nil && a.request.answered() && a.request.reply.Sent.Seq < c.trace.Struck[i].Fault
+		return early && a.outcome() == like.outcome()
 	})
 }
 
@@ -219,10 +243,15 @@ func (c *chain) likewise(id sim.NodeID, told attempt) string {
 	var others []string
 	for _, s := range c.seriesOf(id) {
 		same := c.retries(s)
-		if same == nil || s.server.Node == told.conn.Server.Node || same[0].outcome() != told.outcome() || (s.kind == "") != (told.request == nil) {
+		if same == nil || s.server.Node == told.conn.Server.Node {
 			continue
 		}
-		if c.first(same[0].sent()) && !slices.Contains(others, s.server.Node.String()) {
+		alike := same[0].outcome() == told.outcome() && (s.kind == "") == (told.request == nil)
+		if !alike || c.told.retries[same[0].sent()] {
+			continue
+		}
+		c.told.retries[same[0].sent()] = true
+		if !slices.Contains(others, s.server.Node.String()) {
 			others = append(others, s.server.Node.String())
 		}
 	}
@@ -236,7 +265,7 @@ func (c *chain) likewise(id sim.NodeID, told attempt) string {
 func (c *chain) tellRetries(id sim.NodeID, same []attempt) {
 	const longestAnswer = 110
 	first, last := same[0], same[len(same)-1]
-	c.told[first.sent()] = true
+	c.told.retries[first.sent()] = true
 	server, since, x := last.conn.Server, first.sent().At, last.request
 	often := fmt.Sprintf("%d times since %s", len(same), phrase.Seconds(since))
 	often = c.likewise(id, last) + often
@@ -256,10 +285,12 @@ func (c *chain) tellRetries(id sim.NodeID, same []attempt) {
 		tell("keeps being refused", "%v has tried to connect to port %d of %v %s, and is refused", id, server.Port, server.Node, often)
 		c.closedPort(server, since, last.sent())
 	case x == nil:
-		tell("keeps connecting in vain", "%v has tried to connect to port %d of %v %s, and gets no answer", id, server.Port, server.Node, often)
+		const text = "%v has tried to connect to port %d of %v %s, and gets no answer"
+		tell("keeps connecting in vain", text, id, server.Port, server.Node, often)
 		c.intoServer(server, nil, since, last.sent())
 	case outcome == unanswered:
-		tell("keeps getting no reply to "+x.verb(), "%v has sent %s to %v %s, and gets no reply%s", id, repeated(same), server.Node, often, c.whyNoReply(last))
+		const text = "%v has sent %s to %v %s, and gets no reply%s"
+		tell("keeps getting no reply to "+x.verb(), text, id, repeated(same), server.Node, often, c.whyNoReply(last))
 		c.afterVainRequests(same)
 	default:
 		answer := x.Answer
@@ -305,7 +336,7 @@ func (c *chain) afterVainRequests(same []attempt) {
 	for _, a := range same {
 		if b := c.broken(a.conn); b != nil && b.unnoticed && c.socket(a.conn, a.conn.Client) != nil {
 			c.waits[len(c.waits)-1].blame(b.fault)
-			c.told[a.conn], c.rooted = true, true
+			c.told.conns[a.conn], c.rooted = true, true
 			return
 		}
 		if a.request.Arrived != nil && a.request.reply == nil && c.socket(a.conn, a.conn.Server) != nil {

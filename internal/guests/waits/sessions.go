@@ -23,7 +23,8 @@ func (c *chain) otherSessions(server conns.Endpoint, waiting *connection) (all [
 	return all
 }
 
-// lockHolder tells of the session that has the advisory lock which the open request of a connection asks for, and reports whether there is one.
+// lockHolder tells of the session that has the advisory lock which the open request of a connection asks for, and reports
+// whether there is one.
 //
 //	2.0s  n2 sends SELECT pg_advisory_lock(1), and gets its reply
 //	2.0s  n2 sends COMMIT
@@ -37,7 +38,8 @@ func (c *chain) lockHolder(waiting *connection) bool {
 		for _, lock := range conn.Session().Locks {
 			if got := conn.Exchange(lock.Request); got != nil && asksFor(x, lock) {
 				const text = "%v has a session of %v that holds the advisory lock %s: it sent %s at %s"
-				w := c.add(conn.Server.Node, got.Asked.Sent.At, idleSession, text, conn.Server.Node, conn.Client.Node, lock.Key, quoteCommand(got.Text), phrase.Seconds(got.Asked.Sent.At))
+				id, since := conn.Server.Node, got.Asked.Sent.At
+				w := c.add(id, since, idleSession, text, id, conn.Client.Node, lock.Key, quoteCommand(got.Text), phrase.Seconds(since))
 				c.reached(by(evidence.Serves, x.Sent))
 				c.tellOwner(w.proves(evidence.HoldsLocks, got.Asked.Sent, conn.requests[len(conn.requests)-1].Sent), conn)
 				return true
@@ -56,6 +58,10 @@ func asksFor(x *request, lock guests.Lock) bool {
 }
 
 // openTransaction looks for another session of a database that has long been idle in a transaction.
+//
+//	1.0s  n3 sends BEGIN, and then UPDATE a
+//	4.5s  n3 loses power
+//	5.0s  n2 sends UPDATE a, and gets no reply
 func (c *chain) openTransaction(server conns.Endpoint, waiting *connection) bool {
 	for _, conn := range c.otherSessions(server, waiting) {
 		last, began := conn.lastArrived(), conn.transaction()
@@ -63,7 +69,8 @@ func (c *chain) openTransaction(server conns.Endpoint, waiting *connection) bool
 			continue
 		}
 		const text = "%v has a session of %v that may hold locks: it has been idle since %s, after %s"
-		w := c.add(server.Node, began.Sent.At, idleSession, text, server.Node, conn.Client.Node, phrase.Seconds(last.Sent.At), last.quoted())
+		idle := phrase.Seconds(last.Sent.At)
+		w := c.add(server.Node, began.Sent.At, idleSession, text, server.Node, conn.Client.Node, idle, last.quoted())
 		if last.Message != began {
 			w.Text += " in an open transaction"
 		}

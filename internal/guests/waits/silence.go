@@ -37,7 +37,7 @@ func (c *chain) symptoms(id sim.NodeID, stuck bool) bool {
 func (c *chain) silence(id sim.NodeID, all []*series, stuck bool) (fault *sim.Struck) {
 	last, stopped := latest(all, telling), c.stopped(id, all)
 	quiet := last.conn != nil && !slices.ContainsFunc(all, c.goesOn)
-	gaveUp := quiet && last.fails() && !c.listens(last) && (last.request == nil && !c.servesRequests(id) || last.request != nil && !last.request.serving)
+	gaveUp := quiet && c.gaveUp(id, last)
 	switch {
 	case stopped != nil && !(quiet && stuck):
 		fault = c.tellStopped(id, stopped)
@@ -48,6 +48,20 @@ func (c *chain) silence(id sim.NodeID, all []*series, stuck bool) (fault *sim.St
 		fault = c.tellLast(id, all)
 	}
 	return fault
+}
+
+// gaveUp reports whether the last attempt of a quiet node has failed, and was of its own accord:
+//
+//	4.5s  n1 crashes
+//	4.6s  n2, which serves no requests, tries to connect to n1, and is refused
+func (c *chain) gaveUp(id sim.NodeID, last attempt) bool {
+	if !last.fails() || c.listens(last) {
+		return false
+	}
+	if last.request == nil {
+		return !c.servesRequests(id)
+	}
+	return !last.request.serving
 }
 
 func (s *series) last() attempt { return s.attempts[len(s.attempts)-1] }
@@ -73,7 +87,8 @@ func latest(all []*series, sort func(attempt) bool) (last attempt) {
 // goesOn reports whether a node still sends the requests of a series, other than heartbeats.
 func (c *chain) goesOn(s *series) bool {
 	at, gap := s.last().sent().At, longestGap(s.attempts[max(0, len(s.attempts)-3):])
-	return telling(s.last()) && !c.deadlock && (at > c.old || c.now-at < gap+gap/2)
+	recent := at > c.old || c.now-at < gap+gap/2
+	return recent && telling(s.last()) && !c.deadlock
 }
 
 // listens reports whether an attempt is a request that a live server may still answer, such as a blocking read of a queue.
@@ -89,25 +104,50 @@ func (c *chain) servesRequests(id sim.NodeID) bool { return len(c.inbound[id]) >
 func (c *chain) stopped(id sim.NodeID, all []*series) (best *series) {
 	most, quiet := 0, !slices.ContainsFunc(all, c.goesOn)
 	for _, s := range all {
-		last := s.last()
-		x, at := last.request, last.sent().At
-		if x == nil || x.Housekeeping || x.serving || at > c.old || c.now-at < 3*longestGap(s.attempts) || c.listens(last) {
+		if !c.isOverdue(s) {
 			continue
 		}
-		score := 0
-		every := period(s.attempts)
-		if x.awaits && !x.answered() && c.answers(s.server) && (quiet || every > 0 || c.blocks(s)) {
-			score += 2
-		}
-		if every > 0 && (quiet && !c.endedWithStartup(s) || c.faultBetween(id, at-2*every, at+2*every)) {
-			score++
-		}
-		better := score > most || score == most && score > 0 && len(s.attempts) > len(best.attempts)
-		if better && !c.continued(all, s) { // asked last, as it reads all series
+		score := points(2, c.wasCutOff(s, quiet)) + points(1, c.wasPeriodic(id, s, quiet))
+		longer := best != nil && score == most && len(s.attempts) > len(best.attempts)
+		if (score > most || longer) && !c.continued(all, s) { // asked last, as it reads all series
 			best, most = s, score
 		}
 	}
 	return best
+}
+
+// isOverdue reports whether a node has sent the requests of a series of its own accord, and should long have sent another.
+func (c *chain) isOverdue(s *series) bool {
+	last := s.last()
+	if x := last.request; x == nil || x.Housekeeping || x.serving {
+		return false
+	}
+	at := last.sent().At
+	return at <= c.old && c.now-at >= 3*longestGap(s.attempts) && !c.listens(last)
+}
+
+// wasCutOff reports whether the last request of a series has got no reply, and that was a poll or the node's last work:
+//
+//	4.0s  n2 sends POP jobs, as it does every second
+//	4.5s  n1 crashes, and the connection is reset
+func (c *chain) wasCutOff(s *series, quiet bool) bool {
+	if x := s.last().request; !x.awaits || x.answered() || !c.answers(s.server) {
+		return false
+	}
+	return quiet || period(s.attempts) > 0 || c.blocks(s)
+}
+
+// wasPeriodic reports whether a timer has sent a series until a fault, or until its node fell quiet:
+//
+//	3.0s  n2 sends RENEW a, and gets OK
+//	4.0s  n2 sends RENEW a, and gets OK
+//	4.5s  n1 crashes
+func (c *chain) wasPeriodic(id sim.NodeID, s *series, quiet bool) bool {
+	every, at := period(s.attempts), s.last().sent().At
+	if every == 0 {
+		return false
+	}
+	return quiet && !c.endedWithStartup(s) || c.faultBetween(id, at-2*every, at+2*every)
 }
 
 // endedWithStartup reports whether a series was over before any operation or fault, or soon after it began in its life:
@@ -119,7 +159,8 @@ func (c *chain) endedWithStartup(s *series) bool {
 	const brief = sim.Time(2 * time.Second)
 	last := s.last().sent()
 	first := s.attempts[slices.IndexFunc(s.attempts, func(a attempt) bool { return a.sent().Inc == last.Inc })].sent()
-	begun := slices.ContainsFunc(c.trace.Records()[:last.Seq], func(r sim.Record) bool { return r.Kind == sim.KindInvoke || r.Kind == sim.KindFault })
+	begins := func(r sim.Record) bool { return r.Kind == sim.KindInvoke || r.Kind == sim.KindFault }
+	begun := slices.ContainsFunc(c.trace.Records()[:last.Seq], begins)
 	return !begun || last.At-first.At < brief
 }
 
@@ -138,7 +179,8 @@ func (c *chain) blocks(s *series) bool {
 
 // continued reports whether a node has sent the requests of a series to another server since, as after a failover.
 func (c *chain) continued(all []*series, s *series) bool {
-	return slices.ContainsFunc(all, func(other *series) bool { return other.kind == s.kind && other.last().sent().Seq > s.last().sent().Seq })
+	last := s.last().sent().Seq
+	return slices.ContainsFunc(all, func(other *series) bool { return other.kind == s.kind && other.last().sent().Seq > last })
 }
 
 // period is the time between attempts that a timer sends, which three in a row must show; 0 if they are irregular.
@@ -188,10 +230,14 @@ func (c *chain) tellRest(id sim.NodeID, all []*series) {
 	}
 	if other := latest(slices.DeleteFunc(slices.Clone(all), c.goesOn), telling); len(going) == 1 && other.conn != nil {
 		since := other.sent().At
-		c.add(id, since, "sends only "+a.request.verb(), "%v is alive, but since %s it has sent only %s", id, phrase.Seconds(since), a.request.quoted()).proves(evidence.StillSends, a.sent())
+		const text = "%v is alive, but since %s it has sent only %s"
+		w := c.add(id, since, "sends only "+a.request.verb(), text, id, phrase.Seconds(since), a.request.quoted())
+		w.proves(evidence.StillSends, a.sent())
 		return
 	}
-	c.add(id, a.sent().At, "still sends other requests", "%v still sends other requests, such as %s at %s", id, a.request.quoted(), phrase.Seconds(a.sent().At)).proves(evidence.StillSends, a.sent())
+	const text = "%v still sends other requests, such as %s at %s"
+	w := c.add(id, a.sent().At, "still sends other requests", text, id, a.request.quoted(), phrase.Seconds(a.sent().At))
+	w.proves(evidence.StillSends, a.sent())
 }
 
 // tellLast tells the last request of a silent node, its last vain attempt to connect, and whether it has a connection.
@@ -200,8 +246,10 @@ func (c *chain) tellLast(id sim.NodeID, all []*series) (fault *sim.Struck) {
 	last, text := latest(all, telling), ""
 	if asked.conn != nil {
 		text, fault = c.fate(id, asked)
-		text = fmt.Sprintf("%v sent its last request at %s, %s to %v: it %s", id, phrase.Seconds(asked.sent().At), asked.request.quoted(), asked.conn.Server.Node, text)
-		c.add(id, asked.sent().At, "has gone silent after "+asked.request.verb(), "%s", text).proves(evidence.LastRequest, asked.sent()).blame(fault)
+		const sentence = "%v sent its last request at %s, %s to %v: it %s"
+		x, at := asked.request, asked.sent().At
+		w := c.add(id, at, "has gone silent after "+x.verb(), sentence, id, phrase.Seconds(at), x.quoted(), asked.conn.Server.Node, text)
+		w.proves(evidence.LastRequest, x.Sent).blame(fault)
 	}
 	if last.request == nil {
 		text, fault = c.fate(id, last)
@@ -209,7 +257,10 @@ func (c *chain) tellLast(id sim.NodeID, all []*series) (fault *sim.Struck) {
 			text += fmt.Sprintf(", like its %d attempts since %s", len(same)-1, phrase.Seconds(same[0].sent().At))
 			fault = c.faultBefore(id, same[0].sent().At)
 		}
-		c.add(id, last.sent().At, "has stopped connecting", "%v last tried to connect to %v at %s, and %s", id, last.conn.Server.Node, phrase.Seconds(last.sent().At), text).proves(evidence.LastRequest, last.sent()).blame(fault)
+		const sentence = "%v last tried to connect to %v at %s, and %s"
+		at := last.sent().At
+		w := c.add(id, at, "has stopped connecting", sentence, id, last.conn.Server.Node, phrase.Seconds(at), text)
+		w.proves(evidence.LastRequest, last.sent()).blame(fault)
 	}
 	w, ping := &c.waits[len(c.waits)-1], latest(all, func(attempt) bool { return true })
 	switch s := c.state(id); {
@@ -247,7 +298,8 @@ func (c *chain) fate(id sim.NodeID, a attempt) (text string, fault *sim.Struck) 
 	case outcome != unanswered:
 		text = "got `" + cite(a.request.Answer, activity.LongestReply) + "`"
 	case conn.ClientClosed != nil && (b == nil || conn.ClientClosed.At < b.at):
-		return fmt.Sprintf("got no reply before %v closed the connection at %s", id, phrase.Seconds(conn.ClientClosed.At)), c.faultBefore(id, conn.ClientClosed.At)
+		at := conn.ClientClosed.At
+		return fmt.Sprintf("got no reply before %v closed the connection at %s", id, phrase.Seconds(at)), c.faultBefore(id, at)
 	default:
 		text = "got no reply"
 	}
@@ -267,8 +319,9 @@ func (c *chain) unreadData(id sim.NodeID) *sim.Struck {
 		if x := conn.requests[len(conn.requests)-1]; x.answered() && !x.serving && x.reply.Arrived.At <= c.old {
 			at := x.reply.Arrived.At
 			fault := c.faultBefore(id, at)
-			c.add(id, at, "does not read the reply to "+x.verb(), "%v has not read the reply to %s, which arrived at %s; no thread waits for that connection",
-				id, x.quoted(), phrase.Seconds(at)).proves(evidence.Unread, x.Sent, x.reply.Arrived).blame(fault)
+			const text = "%v has not read the reply to %s, which arrived at %s; no thread waits for that connection"
+			w := c.add(id, at, "does not read the reply to "+x.verb(), text, id, x.quoted(), phrase.Seconds(at))
+			w.proves(evidence.Unread, x.Sent, x.reply.Arrived).blame(fault)
 			return fault
 		}
 	}

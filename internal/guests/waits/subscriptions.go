@@ -22,7 +22,7 @@ func (c *chain) lostSubscriptions(id sim.NodeID) (lost []subscription) {
 			continue
 		}
 		b := c.broken(conn)
-		gone := b != nil && b.at <= c.old && !c.told[conn]
+		gone := b != nil && b.at <= c.old && !c.told.conns[conn]
 		for _, s := range conn.subscriptions() {
 			if kind := strings.ToLower(kindOf(s.command)); !renewed[kind] {
 				renewed[kind] = true
@@ -59,8 +59,10 @@ func (c *chain) endedSubscription(id sim.NodeID) (fault *sim.Struck, found bool)
 	for _, s := range c.lostSubscriptions(id) {
 		conn := s.conn
 		b := c.broken(conn)
-		if subscribes.MatchString(s.command) && (conn.ClientClosed == nil || conn.ClientClosed.At >= b.at) && !c.sentAgain(s) {
-			w := c.add(id, b.at, "has not renewed "+verbOf(kindOf(s.command)), "%v sent %s on a connection that %s, and has not sent it again", id, s.quoted(), b.text)
+		closedFirst := conn.ClientClosed != nil && conn.ClientClosed.At < b.at
+		if subscribes.MatchString(s.command) && !closedFirst && !c.sentAgain(s) {
+			const text = "%v sent %s on a connection that %s, and has not sent it again"
+			w := c.add(id, b.at, "has not renewed "+verbOf(kindOf(s.command)), text, id, s.quoted(), b.text)
 			w.proves(evidence.NotSentAgain, s.Sent).blame(b.fault)
 			return b.fault, true
 		}

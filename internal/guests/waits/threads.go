@@ -17,7 +17,8 @@ import (
 // earliest instant at which the wait may have begun.
 func (c *chain) throughThread(id sim.NodeID, t *guests.Thread, subject string, since sim.Time, how step) {
 	s, holds := c.state(id), false
-	for c.first(t) {
+	for !c.told.threads[t] {
+		c.told.threads[t] = true
 		since = cmp.Or(sim.Time(t.Since), since)
 		text, key := c.waitOf(s, t)
 		w := c.add(id, since, key+inFunction(t), "%s %s%s%s", subject, text, place(t), c.timeout(s, t))
@@ -28,7 +29,7 @@ func (c *chain) throughThread(id sim.NodeID, t *guests.Thread, subject string, s
 			return
 		}
 		holder := s.Thread(t.Holder)
-		if holder == nil || c.told[holder] {
+		if holder == nil || c.told.threads[holder] {
 			c.lastHolder(s, t, since)
 			return
 		}
@@ -66,7 +67,8 @@ func (c *chain) lastHolder(s *guests.State, t *guests.Thread, since sim.Time) {
 	case s.Partial:
 		c.add(id, since, key, "goroutine %d of %v %s", t.Holder, id, locked(t))
 	default:
-		c.add(id, since, key+" and ended", "goroutine %d of %v %s, and has ended without unlocking it", t.Holder, id, locked(t)).blame(c.faultBefore(id, since))
+		const text = "goroutine %d of %v %s, and has ended without unlocking it"
+		c.add(id, since, key+" and ended", text, t.Holder, id, locked(t)).blame(c.faultBefore(id, since))
 		c.rooted = true
 	}
 	c.waits[len(c.waits)-1].proves(evidence.HoldsMutex).Proof.Thread = t.Holder
@@ -85,7 +87,7 @@ func (c *chain) beyondThread(id sim.NodeID, t *guests.Thread, since sim.Time, ho
 	switch {
 	case !c.deadlock && c.throughRequests(id, from, true):
 	case holds: // that the node is silent only follows from this
-		c.told[id] = true
+		c.told.nodes[id] = true
 		c.waits[len(c.waits)-1].blame(c.faultBefore(id, since))
 		c.relatives(id, t)
 	default:
@@ -109,17 +111,24 @@ func (c *chain) relatives(id sim.NodeID, t *guests.Thread) {
 	own, _, _ := strings.Cut(t.Frames[0].Function, ".")
 	joins := t.State == "sync.WaitGroup.Wait" || ends.MatchString(t.Frames[0].Function)
 	var places []guests.Frame
-	for _, sends := range []bool{true, false} {
+	cannotSend := func(x *guests.Thread) bool { return x.State == "chan send" }
+	awaited := func(x *guests.Thread) bool { return joins && strings.HasPrefix(outermost(x), own+".") && x.Holder == 0 }
+	for _, related := range []func(*guests.Thread) bool{cannotSend, awaited} {
 		for i := range s.Threads {
-			x := &s.Threads[i]
-			related := sends && x.State == "chan send" || !sends && joins && strings.HasPrefix(outermost(x), own+".") && x.Holder == 0
-			if related && len(x.Frames) > 0 && len(places) < most && !slices.Contains(places, x.Frames[0]) && c.first(x) {
+			if x := &s.Threads[i]; related(x) && len(places) < most && c.isNews(x, places) {
+				c.told.threads[x] = true
 				places = append(places, x.Frames[0])
 				text, key := c.waitOf(s, x)
-				c.add(id, c.waits[len(c.waits)-1].Since, key+inFunction(x), "meanwhile %s of %v %s%s", x.Name, id, text, place(x)).showing(x)
+				since := c.waits[len(c.waits)-1].Since
+				c.add(id, since, key+inFunction(x), "meanwhile %s of %v %s%s", x.Name, id, text, place(x)).showing(x)
 			}
 		}
 	}
+}
+
+// isNews reports whether the chain has yet to tell of a thread, and that is in the program at none of some places.
+func (c *chain) isNews(t *guests.Thread, places []guests.Frame) bool {
+	return !c.told.threads[t] && len(t.Frames) > 0 && !slices.Contains(places, t.Frames[0])
 }
 
 // blockedOn is the one connection of its node on which a thread waits, or nil.
@@ -142,8 +151,9 @@ func eventLoop(t *guests.Thread) bool { return strings.HasPrefix(t.State, "epoll
 var goWaits = map[string]string{
 	"sync.Mutex.Lock": "a mutex", "sync.RWMutex.Lock": "a mutex", "sync.RWMutex.RLock": "a read lock",
 	"chan receive": "a value from a channel", "chan send": "room in a channel", "select": "a select",
-	"chan receive (nil chan)": "a value from a nil channel", "chan send (nil chan)": "room in a nil channel", "select (no cases)": "an empty select",
-	"sync.Cond.Wait": "a sync.Cond", "sync.WaitGroup.Wait": "a WaitGroup", "semacquire": "a semaphore", "IO wait": "I/O",
+	"chan receive (nil chan)": "a value from a nil channel", "chan send (nil chan)": "room in a nil channel",
+	"select (no cases)": "an empty select",
+	"sync.Cond.Wait":    "a sync.Cond", "sync.WaitGroup.Wait": "a WaitGroup", "semacquire": "a semaphore", "IO wait": "I/O",
 }
 
 // libraryWaits says more of some functions of the standard library.
@@ -155,12 +165,13 @@ var libraryWaits = map[string]string{
 // waitOf is the verb of the sentence about a thread, with its object.
 func (c *chain) waitOf(s *guests.State, t *guests.Thread) (text, key string) {
 	what := cmp.Or(libraryWaits[t.Within], goWaits[t.State])
+	polls := s.Native && (strings.Contains(t.State, "poll") || strings.Contains(t.State, "select"))
 	for _, k := range s.Sockets {
 		switch {
 		case eventLoop(t):
 		case k.Writer == t.ID:
 			return fmt.Sprintf("waits to write to %v", sim.NodeID(k.Peer)), "waits to write"
-		case k.Reader == t.ID && (!s.Native || !strings.Contains(t.State, "poll") && !strings.Contains(t.State, "select")):
+		case k.Reader == t.ID && !polls:
 			return fmt.Sprintf("waits to read from %v", sim.NodeID(k.Peer)), "waits to read"
 		}
 	}
@@ -224,7 +235,9 @@ func place(t *guests.Thread) string {
 	if len(t.Frames) > 1 && t.Frames[1].Function != "" {
 		text += ", called by " + t.Frames[1].Function
 	}
-	if outer := outermost(t); len(t.Frames) > 2 && packageOf(outer) != packageOf(t.Frames[1].Function) && !strings.HasPrefix(outer, "main.") && strings.Contains(outer, ".") {
+	outer := outermost(t)
+	ofLibrary := strings.Contains(outer, ".") && !strings.HasPrefix(outer, "main.")
+	if len(t.Frames) > 2 && ofLibrary && packageOf(outer) != packageOf(t.Frames[1].Function) {
 		text += ", for " + outer
 	}
 	return text
@@ -269,7 +282,12 @@ func (c *chain) throughMutex(id sim.NodeID, how step) bool {
 	var longest *guests.Thread
 	for i := range s.Threads {
 		t := &s.Threads[i]
-		if t.Holder != 0 && sim.Time(t.Since) <= c.old && !c.told[t] && !c.told[s.Thread(t.Holder)] && (longest == nil || t.Since < longest.Since) {
+		if t.Holder == 0 || sim.Time(t.Since) > c.old {
+			continue
+		}
+		known := c.told.threads[t] || c.told.threads[s.Thread(t.Holder)]
+		longer := longest == nil || t.Since < longest.Since
+		if !known && longer {
 			longest = t
 		}
 	}
@@ -284,7 +302,9 @@ func (c *chain) baseline(id sim.NodeID, f *sim.Struck) *guests.State {
 	for i := range c.trace.Snapshots {
 		s := &c.trace.Snapshots[i]
 		state := s.Node(uint32(id))
-		if !s.Final && state != nil && !state.Partial && s.Record > c.historyOf(id).boot.Seq && (f == nil || s.Record >= f.Fault) {
+		complete := !s.Final && state != nil && !state.Partial
+		sinceFault := f == nil || s.Record >= f.Fault
+		if complete && sinceFault && s.Record > c.historyOf(id).boot.Seq {
 			if f != nil && sim.Time(s.At) > c.began(f) {
 				return nil
 			}
@@ -297,7 +317,8 @@ func (c *chain) baseline(id sim.NodeID, f *sim.Struck) *guests.State {
 // idleBefore reports whether some goroutine of a node waited at the same place as t when a fault began.
 func (c *chain) idleBefore(s *guests.State, t *guests.Thread, f *sim.Struck) bool {
 	before := c.baseline(sim.NodeID(s.ID), f)
-	return before != nil && slices.ContainsFunc(before.Threads, func(x guests.Thread) bool { return x.State == t.State && slices.Equal(x.Frames, t.Frames) })
+	alike := func(x guests.Thread) bool { return x.State == t.State && slices.Equal(x.Frames, t.Frames) }
+	return before != nil && slices.ContainsFunc(before.Threads, alike)
 }
 
 // outermost is the first function of the program on a thread's stack, or "".
@@ -323,13 +344,17 @@ func (c *chain) changedThreads(id sim.NodeID, f *sim.Struck) {
 	var places []guests.Frame
 	for i := range s.Threads {
 		t := &s.Threads[i]
-		blocked := goWaits[t.State] != "" && t.State != "IO wait" || t.Sleep > 0 && sim.Time(t.Sleep) > c.now-c.old
-		if !blocked || len(t.Frames) == 0 || len(places) == most || slices.Contains(places, t.Frames[0]) || c.idleBefore(s, t, f) || c.told[t] {
+		blocked := goWaits[t.State] != "" && t.State != "IO wait"
+		oversleeps := t.Sleep > 0 && sim.Time(t.Sleep) > c.now-c.old
+		stuck := blocked || oversleeps
+		if !stuck || len(places) == most || !c.isNews(t, places) || c.idleBefore(s, t, f) {
 			continue
 		}
-		c.told[t], places = true, append(places, t.Frames[0])
+		c.told.threads[t] = true
+		places = append(places, t.Frames[0])
 		text, key := c.waitOf(s, t)
-		c.add(id, c.began(f), key+inFunction(t), "%s of %v %s%s; none did so as the fault at %s began", t.Name, id, text, place(t), phrase.Seconds(c.began(f))).showing(t)
+		const sentence = "%s of %v %s%s; none did so as the fault at %s began"
+		c.add(id, c.began(f), key+inFunction(t), sentence, t.Name, id, text, place(t), phrase.Seconds(c.began(f))).showing(t)
 	}
 }
 
@@ -344,7 +369,9 @@ func (c *chain) endedThreads(s, before *guests.State, f *sim.Struck) {
 			return slices.ContainsFunc(x.Frames, func(f guests.Frame) bool { return f.Function == name })
 		})
 		serves := slices.ContainsFunc(before.Sockets, func(k guests.Socket) bool { return k.LastReader == t.ID && k.Port < k.PeerPort })
-		if name != "" && !runs && !serves && len(t.Operations) == 0 && len(gone) < most && !slices.ContainsFunc(gone, func(g string) bool { return strings.HasPrefix(name, g) }) {
+		temporary := serves || len(t.Operations) > 0
+		listed := slices.ContainsFunc(gone, func(g string) bool { return strings.HasPrefix(name, g) })
+		if name != "" && !runs && !temporary && !listed && len(gone) < most {
 			gone = append(gone, name)
 		}
 	}
@@ -360,7 +387,8 @@ func (c *chain) mainThread(s *guests.State, after sim.Time) {
 		return
 	}
 	t, id := &s.Threads[0], sim.NodeID(s.ID)
-	if since := sim.Time(t.Since); since >= after && since <= c.old && c.first(t) {
+	if since := sim.Time(t.Since); since >= after && since <= c.old && !c.told.threads[t] {
+		c.told.threads[t] = true
 		text, key := c.waitOf(s, t)
 		limit := ", without a timeout"
 		if t.Due != 0 {

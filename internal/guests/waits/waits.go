@@ -53,7 +53,16 @@ type chain struct {
 	waits   []Wait
 	rooted  bool                // it has reached something that will never come
 	entered map[sim.NodeID]bool // servers
-	told    map[any]bool        // connections, threads and series of requests
+	told    told
+}
+
+// told is what a chain has dealt with, so that it has no second line about it.
+type told struct {
+	nodes   map[sim.NodeID]bool
+	conns   map[*connection]bool
+	threads map[*guests.Thread]bool
+	retries map[*sim.Record]bool // by their first attempt
+	errors  map[string]bool      // that nodes keep logging, by their keys
 }
 
 // A history is what the trace has of a node beside its packets.
@@ -109,21 +118,28 @@ func Of(t *sim.Trace, v sim.Violation) []Wait {
 	if v.Stalled && !c.rooted {
 		c.suspects()
 	}
-	for i := len(c.waits) - 1; i >= 0 && len(c.waits) > mostWaits; i-- {
-		if c.waits[i].Aside {
-			c.waits = slices.Delete(c.waits, i, i+1)
+	return shortened(c.waits)
+}
+
+// shortened cuts a chain to mostWaits lines: first its asides from the end, and then its middle, as the root matters more.
+func shortened(waits []Wait) []Wait {
+	for i := len(waits) - 1; i >= 0 && len(waits) > mostWaits; i-- {
+		if waits[i].Aside {
+			waits = slices.Delete(waits, i, i+1)
 		}
 	}
-	if len(c.waits) > mostWaits { // the root matters more than the middle
-		c.waits = slices.Delete(c.waits, mostWaits/2, len(c.waits)-mostWaits/2)
+	if len(waits) > mostWaits {
+		waits = slices.Delete(waits, mostWaits/2, len(waits)-mostWaits/2)
 	}
-	return c.waits
+	return waits
 }
 
 func newChain(t *sim.Trace, final *guests.Snapshot) *chain {
 	const longestPatience = sim.Time(10 * time.Second)
 	c := &chain{network: networkOf(t, final.Record), final: final, now: sim.Time(final.At),
-		histories: map[sim.NodeID]*history{}, healed: map[uint64]sim.Time{}, entered: map[sim.NodeID]bool{}, told: map[any]bool{}}
+		histories: map[sim.NodeID]*history{}, healed: map[uint64]sim.Time{}, entered: map[sim.NodeID]bool{}}
+	c.told = told{nodes: map[sim.NodeID]bool{}, conns: map[*connection]bool{}, threads: map[*guests.Thread]bool{},
+		retries: map[*sim.Record]bool{}, errors: map[string]bool{}}
 	var calm sim.Time
 	for i := range final.Record {
 		r := &t.Records()[i]
@@ -156,12 +172,6 @@ func (c *chain) historyOf(id sim.NodeID) *history {
 
 // state is nil unless the node's program is running.
 func (c *chain) state(id sim.NodeID) *guests.State { return c.final.Node(uint32(id)) }
-
-// first reports whether something is told for the first time, and notes that it is.
-func (c *chain) first(thing any) bool {
-	defer func() { c.told[thing] = true }()
-	return !c.told[thing]
-}
 
 // closureNumber changes with edits elsewhere in a function.
 var closureNumber = lazyregexp.New(`\.(func|gowrap)\d+(\.\d+)*`)
@@ -215,9 +225,10 @@ func (c *chain) throughRequests(id sim.NodeID, since sim.Time, polls bool) bool 
 
 // deadEnd tells what else is known of a node that has been held up since an instant, and that no request explains.
 func (c *chain) deadEnd(id sim.NodeID, since sim.Time) {
-	if !c.first(id) {
+	if c.told.nodes[id] {
 		return
 	}
+	c.told.nodes[id] = true
 	if c.throughMutex(id, step{}) || c.halfOpenSubscription(id) {
 		return
 	}
@@ -244,17 +255,23 @@ func (c *chain) keepsExiting(id sim.NodeID, how step) bool {
 		from--
 	}
 	exits := ends[from:]
-	if n := len(exits); n < leastRetries || exits[n-1].At <= c.old && c.now-exits[n-1].At > 2*(exits[n-1].At-exits[n-2].At) || !c.first(id) {
+	if n := len(exits); n < leastRetries || c.stoppedExiting(exits[n-2].At, exits[n-1].At) || c.told.nodes[id] {
 		return false
 	}
-	since, why := exits[0].At, exits[len(exits)-1].Text
-	w := c.add(id, since, "keeps exiting", "%v has exited %d times since %s; the last time, %s", id, len(exits), phrase.Seconds(since), words.Quote(why, activity.LongestQuote))
+	c.told.nodes[id] = true
+	since, why := exits[0].At, words.Quote(exits[len(exits)-1].Text, activity.LongestQuote)
+	w := c.add(id, since, "keeps exiting", "%v has exited %d times since %s; the last time, %s", id, len(exits), phrase.Seconds(since), why)
 	w.proves(evidence.KeepsExiting, exits...).blame(c.faultBefore(id, since))
 	c.reached(how)
 	c.work = lastOf(exits)
 	c.entered[id] = true
 	c.retriesInVain(id)
 	return true
+}
+
+// stoppedExiting reports whether the next exit of a node is long overdue, given the times of its last two.
+func (c *chain) stoppedExiting(previous, last sim.Time) bool {
+	return last <= c.old && c.now-last > 2*(last-previous)
 }
 
 // suspects adds the nodes that are stuck by themselves.
@@ -265,13 +282,13 @@ func (c *chain) suspects() {
 	retries := func(id sim.NodeID) bool { return !c.rooted && c.retriesInVain(id) }
 	for _, find := range []func(sim.NodeID) bool{locked, c.lostReply, c.halfOpenSubscription, silent, c.lostThread, retries} {
 		for _, s := range c.final.Nodes {
-			if id := sim.NodeID(s.ID); len(c.waits) < mostWaits-1 && !c.told[id] && find(id) {
-				c.told[id] = true
+			if id := sim.NodeID(s.ID); len(c.waits) < mostWaits-1 && !c.told.nodes[id] && find(id) {
+				c.told.nodes[id] = true
 			}
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(c.histories)) {
-		if id.IsServer() && !c.told[id] && !c.entered[id] && !c.keepsExiting(id, step{}) {
+		if id.IsServer() && !c.told.nodes[id] && !c.entered[id] && !c.keepsExiting(id, step{}) {
 			c.down(id, step{})
 		}
 	}
