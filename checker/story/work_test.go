@@ -1,11 +1,13 @@
 package story
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
 
 	"distsim/internal/guests"
+	"distsim/internal/guests/tracetest"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -66,6 +68,114 @@ func TestALoneGuestHasNoRoleToTell(t *testing.T) {
 		teller.cast = &cast{scenes: map[sim.NodeID][]scene{n1: {{1, belief{role: "primary"}}}, n2: {{2, belief{role: other}}}}}
 		if got := teller.standalone("primary"); got != want {
 			t.Errorf("beside a server with the role %q: got %v", other, got)
+		}
+	}
+}
+
+func TestWhichFaultsInterruptAGuest(t *testing.T) {
+	n1, n2 := sim.Server(1), sim.Server(2)
+	for _, kind := range []string{"crash", "terminate", "kill_child", "disk_full"} {
+		tracetest.Rule(t, "while serving get a", func(given tracetest.Given) string {
+			s := tracetest.New()
+			client, _ := s.Dial(n2, n1)
+			s.Deliver(client.Send("get a"))
+			nodes := tracetest.Either(given("it is on one node"), []sim.NodeID{n1}, []sim.NodeID{n1, n2})
+			s.Fault(tracetest.Either(given("it interrupts"), kind, "partition"), nodes...)
+			teller := New(s.Trace(), []sim.NodeID{n1, n2}, nil)
+			teller.guests = given("the node is a guest")
+			return teller.interrupted(&teller.faults[0])
+		})
+	}
+}
+
+func TestFaultThatHasStoppedANode(t *testing.T) {
+	n1, n2 := sim.Server(1), sim.Server(2)
+	tracetest.Rule(t, "true", func(given tracetest.Given) string {
+		s := tracetest.New()
+		s.Fault(tracetest.Either(given("it ends a process"), "terminate", "partition"), tracetest.Either(given("of that node"), n1, n2))
+		s.Wait(n1, tracetest.Either(given("at once"), 0, time.Second))
+		crash := s.Add(sim.KindCrash, n1, 0, "", "")
+		return fmt.Sprint(New(s.Trace(), []sim.NodeID{n1, n2}, nil).stoppedBy(s.Record(crash)) != nil)
+	})
+}
+
+func TestFirstLineOfARestart(t *testing.T) {
+	n1 := sim.Server(1)
+	tracetest.Rule(t, "true", func(given tracetest.Given) string {
+		s := tracetest.New()
+		s.Log(n1, "starting")
+		s.Wait(n1, time.Minute)
+		s.Crash(n1)
+		boot := s.Len()
+		if !given("it is in the step of the boot") {
+			s.Wait(n1, time.Millisecond)
+		}
+		s.Log(n1, tracetest.Either(given("not every boot logs it"), "the log is torn", "starting"))
+		return fmt.Sprint(New(s.Trace(), []sim.NodeID{n1}, nil).firstWords(s.Record(boot)) != nil)
+	})
+}
+
+func TestOperationThatAsksNoServer(t *testing.T) {
+	c1, n1 := sim.Client(1), sim.Server(1)
+	tracetest.Rule(t, "true", func(given tracetest.Given) string {
+		s := tracetest.New()
+		client, server := s.Sockets(c1, n1)
+		tracetest.Either(given("the client talks to servers"), client, server).Send("get a")
+		op := s.Invoke("get(a)")
+		if !given("it sends nothing meanwhile") {
+			client.Send("get a")
+		}
+		if !given("the operation takes one step") {
+			s.Wait(c1, time.Millisecond)
+		}
+		if s.Complete(op, "1"); !given("that step sends nothing afterwards") {
+			client.Send("get a")
+		}
+		s.Log(c1, "done")
+		asked := history.Op{ID: history.ID{Client: 1}, Invoked: op.Invoked, Returned: op.Returned}
+		return fmt.Sprint(New(s.Trace(), []sim.NodeID{n1}, nil).unasked(asked))
+	})
+}
+
+func TestLossesOfSyncedFilesComeFirst(t *testing.T) {
+	n1, n2 := sim.Server(1), sim.Server(2)
+	s := tracetest.New()
+	s.Disk(n1, "wal", sim.KindWrite, sim.KindSync)
+	s.Disk(n1, "log", sim.KindWrite)
+	s.Disk(n1, "pid", sim.KindWrite)
+	s.Disk(n2, "log", sim.KindWrite, sim.KindSync)
+	s.Restart(n1)
+	losses := []string{`"log"`, `"pid"`, `"wal"`}
+	New(s.Trace(), []sim.NodeID{n1, n2}, nil).sortByImportance(losses, s.Record(s.Len()))
+	tracetest.Want(t, strings.Join(losses, " "), `"wal" "pid" "log"`)
+}
+
+func TestSeveralLeadersAreNormal(t *testing.T) {
+	servers := []sim.NodeID{sim.Server(1), sim.Server(2), sim.Server(3)}
+	for name, c := range map[string]struct {
+		roles   []string // that n2 has in turn, while n1 leads
+		leaders int
+		fault   uint64
+		want    bool
+	}{
+		"each from its start":   {[]string{"", "primary"}, 2, 0, true},
+		"one after a promotion": {[]string{"replica", "primary"}, 2, 0, false},
+		"one after a demotion":  {[]string{"primary", "replica", "primary"}, 2, 0, false},
+		"three":                 {[]string{"replica", "primary"}, 3, 0, true},
+		"two before a fault":    {[]string{"replica", "primary"}, 2, 5, true},
+		"one before a fault":    {[]string{"replica", "primary"}, 2, 2, false},
+		"the fault comes later": {[]string{"replica", "primary"}, 2, 20, false},
+	} {
+		scenes := map[sim.NodeID][]scene{servers[0]: {{1, belief{role: "primary"}}}}
+		for i, role := range c.roles {
+			scenes[servers[1]] = append(scenes[servers[1]], scene{uint64(i + 1), belief{role: role}})
+		}
+		teller := &Teller{servers: servers, cast: &cast{scenes: scenes}}
+		if c.fault != 0 {
+			teller.faults = []fault{{Struck: sim.Struck{Fault: c.fault, Kind: "partition"}}}
+		}
+		if got := teller.hasGroups(servers[:c.leaders], 10); got != c.want {
+			t.Errorf("%s: got %v", name, got)
 		}
 	}
 }

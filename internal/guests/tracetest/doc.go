@@ -2,5 +2,5 @@
 //
 //	script.go  nodes, operations, faults and disks
 //	socket.go  connections and their packets
-//	want.go    checks a text for its parts
+//	want.go    checks a text for its parts, and a rule against its controls
 package tracetest

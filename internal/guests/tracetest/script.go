@@ -13,26 +13,43 @@ type Script struct {
 	Now  sim.Time
 	Step uint64 // the record that causes the next ones
 
-	head     sim.Trace
-	records  []sim.Record
-	packets  []guests.Packet
-	restarts map[sim.NodeID]uint32
-	ports    int
+	// Transcribed gives the records of packets their texts. Otherwise they have none, since only a transcript may read them.
+	Transcribed bool
+
+	head      sim.Trace
+	records   []sim.Record
+	packets   []guests.Packet
+	snapshots []guests.Snapshot
+	restarts  map[sim.NodeID]uint32
+	ports     int
+}
+
+// New begins an empty trace of a run with guests.
+func New() *Script {
+	return &Script{head: sim.Trace{Names: []sim.Name{{}, {Name: guests.SeedDraw}}}, restarts: map[sim.NodeID]uint32{}}
+}
+
+// Trace is what has been written.
+func (s *Script) Trace() *sim.Trace {
+	t := sim.TraceOf(&s.head, s.records)
+	t.Packets, t.Snapshots = s.packets, s.snapshots
+	return t
 }
 
 // Play runs a script after one request of n3 to n2, and ends the run a minute later.
 func Play(f func(*Script)) *sim.Trace {
-	s := &Script{head: sim.Trace{Names: []sim.Name{{}}}, restarts: map[sim.NodeID]uint32{}}
+	s := New()
 	s.Call(sim.Server(3), sim.Server(2), "ping", "pong")
 	f(s)
 	s.Wait(sim.Server(3), time.Minute)
-	t := sim.TraceOf(&s.head, s.records)
-	t.Packets = s.packets
-	return t
+	return s.Trace()
 }
 
 // Len is the number of the latest record.
 func (s *Script) Len() uint64 { return s.head.Len }
+
+// Record is the one with a number. It may be changed until the next is added.
+func (s *Script) Record(seq uint64) *sim.Record { return &s.records[seq-1] }
 
 // Add appends a record, and returns its number.
 func (s *Script) Add(kind sim.Kind, node, peer sim.NodeID, name, text string) uint64 {
@@ -69,9 +86,10 @@ func (s *Script) Restart(node sim.NodeID) {
 	s.Boot(node)
 }
 
-// Fault injects one, which has no effect by itself.
-func (s *Script) Fault(kind string, node sim.NodeID) {
-	s.head.Struck = append(s.head.Struck, sim.Struck{Fault: s.Add(sim.KindFault, 0, 0, "", kind), Kind: kind, Nodes: []sim.NodeID{node}})
+// Fault injects one, which has no effect by itself. The result may be changed until the next.
+func (s *Script) Fault(kind string, nodes ...sim.NodeID) *sim.Struck {
+	s.head.Struck = append(s.head.Struck, sim.Struck{Fault: s.Add(sim.KindFault, 0, 0, "", kind), Kind: kind, Nodes: nodes})
+	return &s.head.Struck[len(s.head.Struck)-1]
 }
 
 // Crash is a fault that restarts a node, and erases its writes to some files.
@@ -110,4 +128,9 @@ func (s *Script) Invoke(call string) *Operation {
 func (s *Script) Complete(op *Operation, result string) {
 	op.Result, op.Returned = result, s.Add(sim.KindReturn, sim.Client(1), 0, "", "c1#1 "+op.Call+" -> "+result)
 	s.records[op.Returned-1].K = op.Invoked
+}
+
+// Snapshot notes the states of the running guests. The final one is that of a liveness violation.
+func (s *Script) Snapshot(final bool, nodes ...guests.State) {
+	s.snapshots = append(s.snapshots, guests.Snapshot{Record: s.head.Len, At: time.Duration(s.Now), Final: final, Nodes: nodes})
 }

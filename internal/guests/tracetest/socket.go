@@ -1,6 +1,7 @@
 package tracetest
 
 import (
+	"fmt"
 	"hash/crc32"
 	"regexp"
 	"strings"
@@ -21,14 +22,24 @@ type Socket struct {
 
 const serverPort = 80
 
-// Dial opens a connection.
-func (s *Script) Dial(from, to sim.NodeID) (client, server Socket) {
+// Sockets are the ends of a new connection, before its handshake.
+func (s *Script) Sockets(from, to sim.NodeID) (client, server Socket) {
 	s.ports++
 	port, d := uint16(9000+s.ports), new(decoder)
-	client, server = Socket{s, from, to, port, serverPort, d}, Socket{s, to, from, serverPort, port, d}
+	return Socket{s, from, to, port, serverPort, d}, Socket{s, to, from, serverPort, port, d}
+}
+
+// Dial opens a connection.
+func (s *Script) Dial(from, to sim.NodeID) (client, server Socket) {
+	client, server = s.Sockets(from, to)
 	s.Deliver(client.Control("tcp.Syn"))
 	s.Deliver(server.Control("tcp.SynAck"))
 	return client, server
+}
+
+// State is a socket as the snapshot of its node has it.
+func (k Socket) State() guests.Socket {
+	return guests.Socket{Peer: uint32(k.peer), Port: k.from, PeerPort: k.to}
 }
 
 // Deliver lets a packet arrive, which begins a step of its receiver.
@@ -57,11 +68,29 @@ func (s *Script) Call(from, to sim.NodeID, request, reply string, lines ...strin
 	s.Deliver(server.Send(reply))
 }
 
-// Packet sends one whose record has no text, since nothing may read that. It returns that record.
+// Packet sends one with a name such as tcp:80, and returns its record.
 func (k Socket) Packet(name string, p guests.Packet) uint64 {
-	p.Record, p.From, p.To = k.script.Add(sim.KindSend, k.node, k.peer, name, ""), k.from, k.to
+	p.From, p.To = k.from, k.to
+	text := ""
+	if k.script.Transcribed {
+		text = summary(name, p)
+	}
+	p.Record = k.script.Add(sim.KindSend, k.node, k.peer, name, text)
 	k.script.packets = append(k.script.packets, p)
 	return p.Record
+}
+
+// summary is the text of the record of a packet.
+func summary(name string, p guests.Packet) string {
+	ports := fmt.Sprintf("port %d→%d", p.From, p.To)
+	switch {
+	case p.Size == 0:
+		title := strings.ToUpper(strings.TrimPrefix(name, "tcp."))
+		return fmt.Sprintf("%s (%s)", strings.Replace(title, "SYNACK", "SYN-ACK", 1), ports)
+	case p.Resent:
+		return fmt.Sprintf("%s (%s, %d B, resent)", p.Title, ports, p.Size)
+	}
+	return fmt.Sprintf("%s (%s, %d B)", p.Title, ports, p.Size)
 }
 
 // Control sends a packet without data, such as tcp.Fin.
@@ -69,15 +98,20 @@ func (k Socket) Control(name string) uint64 { return k.Packet(name, guests.Packe
 
 // Send sends data. A text in brackets is housekeeping.
 func (k Socket) Send(text string) uint64 {
-	p := segment(text)
-	p.Payload = k.decoder.payload(text, k.to == serverPort)
+	return k.SendPayload(k.decoder.payload(text, k.to == serverPort))
+}
+
+// SendPayload sends data of which the test says what the decoder has read.
+func (k Socket) SendPayload(payload guests.Payload) uint64 {
+	p := segment(payload.Title)
+	p.Payload = payload
 	return k.Packet("tcp:80", p)
 }
 
 // Resend is a retransmission.
 func (k Socket) Resend(text string) uint64 {
 	p := segment(text)
-	p.Resent = true
+	p.Title, p.Resent = text, true
 	return k.Packet("tcp:80", p)
 }
 

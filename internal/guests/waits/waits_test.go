@@ -1,6 +1,8 @@
 package waits
 
 import (
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -8,17 +10,6 @@ import (
 	"distsim/internal/guests/conns"
 	"distsim/internal/guests/tracetest"
 	"distsim/sim"
-)
-
-type (
-	script = tracetest.Script
-)
-
-var (
-	n1, n2, n3 = sim.Server(1), sim.Server(2), sim.Server(3)
-	c1         = sim.Client(1)
-
-	want = tracetest.Want
 )
 
 // waitsAfter has the lines that a function adds to the chain of a script.
@@ -122,4 +113,131 @@ func TestRequestsThatDifferAreNotCalledTheSame(t *testing.T) {
 	first, second := attempt{request: &request{Message: &conns.Message{Text: "GET /1"}}}, attempt{request: &request{Message: &conns.Message{Text: "GET /2"}}}
 	want(t, repeated([]attempt{first, second}), "requests like `GET /2`")
 	want(t, repeated([]attempt{second, second}), "`GET /2`", "!like")
+}
+
+func TestClientWhoseOperationsFail(t *testing.T) {
+	rule(t, ofClient, "c1's last 2 operations have failed, since 0.002s; the latest is put(b): timeout", func(s *scene) {
+		s.Complete(s.Invoke("get(a)"), either(s.given("the one before has succeeded"), "1", "unknown (timeout)"))
+		s.Complete(s.Invoke("put(a)"), "unknown (timeout)")
+		s.Complete(s.Invoke("put(b)"), "unknown (timeout)")
+		if !s.given("the client still runs") {
+			s.exit(c1)
+		}
+	})
+	rule(t, ofClient, "operations of one kind have failed", func(s *scene) {
+		s.every(c1, either(s.given("there are three"), 10*second, 50*second), second, either(s.given("they go on"), recent, 30*second), func() {
+			s.Complete(s.Invoke("put(a)"), "unknown (timeout)")
+			s.Complete(s.Invoke("get(a)"), "1")
+		})
+	})
+}
+
+func TestClientThatIsStuckBetweenOperations(t *testing.T) {
+	rule(t, ofClient, "path: c1 sleeps in main.main", func(s *scene) {
+		s.run(c1, "sleep", "main.main")
+		s.Complete(s.Invoke("get(a)"), either(s.given("the last has succeeded"), "1", "unknown (timeout)"))
+	})
+}
+
+func TestServerThatKeepsExiting(t *testing.T) {
+	play := func(s *scene, work func()) {
+		gap, to := either(s.given("there are three exits"), 5*second, 50*second), either(s.given("they go on"), recent, 20*second)
+		s.every(n1, gap, second, to, func() {
+			work()
+			s.exit(n1)
+			s.start(n1)
+		})
+		if !s.given("no crash has followed") {
+			s.losePower(n1)
+		}
+	}
+	rule(t, ofAudit, "hint: n1 has exited", func(s *scene) { play(s, func() {}) })
+	rule(t, sim.Violation{Stalled: true, Nodes: []sim.NodeID{n1}}, "path: n1 has tried to connect to port 80 of n2", func(s *scene) {
+		play(s, func() { s.refuse(n1, n2) })
+	})
+}
+
+func TestSuspectsAreToldOnlyWithoutARoot(t *testing.T) {
+	rule(t, ofClient, "n2 has been down", func(s *scene) {
+		if s.order(n1, "GET /a"); !s.given("the chain has no root") {
+			s.losePower(n1)
+		}
+		s.exit(n2)
+	})
+}
+
+func TestLongChainLosesItsAsidesAndThenItsMiddle(t *testing.T) {
+	var waits []Wait
+	for _, text := range strings.Split("abcdeFghijK", "") {
+		waits = append(waits, Wait{Text: text, Aside: text == strings.ToUpper(text)})
+	}
+	for n, kept := range map[int]string{8: "abcdeFgh", 9: "abcdeghi", 11: "abcdghij"} {
+		got := ""
+		for _, w := range shortened(slices.Clone(waits[:n])) {
+			got += w.Text
+		}
+		if got != kept {
+			t.Errorf("of %d lines got %s, want %s", n, got, kept)
+		}
+	}
+}
+
+func TestOnlyLivenessAndDeadlocksHaveAChain(t *testing.T) {
+	tracetest.Rule(t, "has not returned", func(given tracetest.Given) string {
+		trace := traceOf(nil, func(s *scene) {
+			s.run(c1, "select")
+			s.Invoke("get(k)")
+		})
+		trace.Snapshots = either(given("there is a snapshot"), trace.Snapshots, nil)
+		return linesOf(trace, sim.Violation{Property: either(given("it is a deadlock"), guests.Deadlock, "linearizable"), Nodes: []sim.NodeID{c1}})
+	})
+}
+
+func TestServerThatHasStoppedExiting(t *testing.T) {
+	for _, c := range []struct {
+		gap, last time.Duration
+		part      string
+	}{{second, recent, "has exited"}, {20 * second, 45 * second, "has exited"}, {second, 45 * second, "!has exited"}} {
+		rule(t, ofAudit, c.part, func(s *scene) {
+			s.every(n1, c.gap, c.last-2*c.gap, c.last, func() {
+				s.exit(n1)
+				s.start(n1)
+			})
+		})
+	}
+}
+
+func TestStuckNodeThatNoRequestExplains(t *testing.T) {
+	for part, add := range map[string]func(*scene){
+		"for a mutex in q.get": func(s *scene) { s.run(c1, "sync.Mutex.Lock", "q.get").Holder = 9 },
+		"after `SUBSCRIBE news`": func(s *scene) {
+			s.connect(c1, n1).ask("SUBSCRIBE news").reply("OK")
+			s.losePower(n1)
+		},
+		"the main thread of c1": func(s *scene) {
+			s.states[c1].Native = true
+			s.run(c1, "futex")
+		},
+	} {
+		rule(t, ofClient, part, func(s *scene) {
+			if s.Invoke("get(k)"); s.given("there is that") {
+				add(s)
+			}
+		})
+	}
+}
+
+func TestFaultThatALineGoesBackTo(t *testing.T) {
+	rule(t, ofAudit, "[partition]", func(s *scene) {
+		s.Fault("partition")
+		s.Fault(either(s.given("a later one disturbs nothing"), "clock_skew", "delay"))
+		s.Fault(either(s.given("or has found no connection"), "reset_connection", "delay"))
+		s.Fault("crash", either(s.given("or is on no peer"), n3, n1))
+		s.connect(n2, n1).poll(second, recent, "READ group", "ERR no group")
+	})
+	rule(t, ofAudit, "[terminate]", func(s *scene) {
+		s.Fault("terminate", either(s.given("it is on the node"), n1, n2))
+		s.exit(n1)
+		s.Fault("crash", n1)
+	})
 }
