@@ -26,7 +26,8 @@ func Doing(t *sim.Trace, events []*Event, node sim.NodeID, at *sim.Record) strin
 		case probablyOneWay(m, at):
 		case m.Sent.Node == node && m.Sent.Seq > born:
 			latest[m.Conn] = m
-			if !m.AnsweredBefore(at) && (awaiting == nil || m.Sent.Seq > awaiting.Sent.Seq) {
+			waits := !m.AnsweredBefore(at) && !m.WithdrawnBefore(at)
+			if waits && (awaiting == nil || m.Sent.Seq > awaiting.Sent.Seq) {
 				awaiting = m
 			}
 		case m.Arrived != nil && m.Arrived.Node == node && born < m.Arrived.Seq && m.Arrived.Seq < at.Seq:

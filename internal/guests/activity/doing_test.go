@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/internal/guests"
 	"distsim/sim"
 )
 
@@ -56,4 +57,18 @@ func TestANodeIsNotDoingWhatIsOver(t *testing.T) {
 		})
 		t.Run(name, func(t *testing.T) { want(t, Doing(trace, events, n2, trace.At(trace.Len)), c.want) })
 	}
+}
+
+func TestANodeDoesNotWaitForARequestThatItHasCancelled(t *testing.T) {
+	var before uint64
+	trace, events := play(func(s *script) {
+		client, _ := s.Dial(n1, n2)
+		part := guests.Part{Role: guests.Request, Number: 1, Text: "GET /a"}
+		s.Deliver(client.SendPayload(guests.Payload{Protocol: guests.HTTP2, Title: part.Text, Parts: []guests.Part{part}}))
+		before = s.Len()
+		part.Text, part.Continues, part.Cancels = "RST_STREAM CANCEL /a", true, true
+		s.Deliver(client.SendPayload(guests.Payload{Protocol: guests.HTTP2, Title: part.Text, Parts: []guests.Part{part}}))
+	})
+	want(t, Doing(trace, events, n1, trace.At(before)), "waiting for the reply of n2 to GET /a")
+	want(t, Doing(trace, events, n1, trace.At(trace.Len)), "!waiting")
 }

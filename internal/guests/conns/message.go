@@ -45,6 +45,8 @@ type Exchange struct {
 	Housekeeping    bool
 	Failed          bool // the reply refuses it
 	Withdrawn       bool // the client has cancelled it, and kept the connection
+
+	withdrawal *sim.Record // that sends that
 }
 
 // Heard reports whether the reply has reached the client.
@@ -92,6 +94,11 @@ func (m *Message) Unanswered() bool { return m.Asks() && m.Reply == nil }
 // AnsweredBefore reports whether the sender of a request can read its reply before a record.
 func (m *Message) AnsweredBefore(r *sim.Record) bool {
 	return m.Reply != nil && precedes(m.Reply.Readable, r)
+}
+
+// WithdrawnBefore reports whether the client has cancelled all requests of a message before a record.
+func (m *Message) WithdrawnBefore(r *sim.Record) bool {
+	return m.Asks() && !slices.ContainsFunc(m.Exchanges, func(x *Exchange) bool { return !precedes(x.withdrawal, r) })
 }
 
 // Abandoned reports whether the client had closed the connection when a message arrived. It may close its half with the request.

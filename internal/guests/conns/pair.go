@@ -20,7 +20,9 @@ func (c *Conn) pair() {
 		for _, part := range m.parts {
 			switch x := c.exchanges[part.Number]; {
 			case part.Cancels:
-				cmp.Or(x, &Exchange{}).Withdrawn = true
+				if x != nil {
+					x.Withdrawn, x.withdrawal = true, m.Sent
+				}
 			case part.Role == guests.Request && x == nil:
 				x = &Exchange{Text: part.Text, Asked: m, Housekeeping: part.Housekeeping}
 				c.exchanges[part.Number], m.Exchanges = x, append(m.Exchanges, x)
