@@ -337,3 +337,15 @@ func TestFrameOfNodeJSKeepsItsPath(t *testing.T) {
 		s.Log(n1, "    at tick (node:internal/a/b/queue:5:1)")
 	})
 }
+
+func TestRepliesToABatchThatArePartlyLost(t *testing.T) {
+	running(t, "the reply is partly lost: x; y", func(s *script, given given) {
+		client, server := s.Dial(n1, n2)
+		s.Exchange(client, server, "get a; get b", "x")
+		if later := server.Send("y"); given("the later one is lost") {
+			s.Lose(later)
+		} else {
+			s.Deliver(later)
+		}
+	})
+}

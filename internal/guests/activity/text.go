@@ -96,6 +96,8 @@ func (e *Event) outcome(keep []string) string {
 	switch {
 	case r.Lost():
 		fate = "is lost"
+	case slices.ContainsFunc(m.Exchanges, hasLostReply):
+		fate = "is partly lost"
 	case r.Readable == nil:
 		fate = "is sent"
 	case r.Abandoned():
@@ -110,6 +112,10 @@ func (e *Event) outcome(keep []string) string {
 		return "the reply " + fate
 	}
 	return "the reply " + fate + ": " + words.QuoteParts(m.Answer, LongestReply, keep...)
+}
+
+func hasLostReply(x *conns.Exchange) bool {
+	return !x.Housekeeping && x.Answered != nil && x.Answered.Lost()
 }
 
 // heldUp reports whether the network has made the client of a request wait long for the reply, which it can read.
