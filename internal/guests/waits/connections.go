@@ -138,8 +138,17 @@ func (conn *connection) awaited() (oldest *request) {
 
 // pending reports whether the client of a request still expects its reply.
 func (x *request) pending() bool {
-	wanted := func(e *conns.Exchange) bool { return !e.Heard() && !e.Withdrawn }
-	return x.conn.Unpaired && !x.answered() || slices.ContainsFunc(x.Exchanges, wanted)
+	return x.conn.Unpaired && !x.answered() || slices.ContainsFunc(x.Exchanges, isAwaited)
+}
+
+func isAwaited(e *conns.Exchange) bool { return !e.Heard() && !e.Withdrawn }
+
+// missingReply is the message with the first reply that the client of a pending request lacks; nil if that has not been sent.
+func (x *request) missingReply() *conns.Message {
+	if i := slices.IndexFunc(x.Exchanges, isAwaited); i >= 0 {
+		return x.Exchanges[i].Answered
+	}
+	return x.reply
 }
 
 // answered reports whether the reply to a request has reached the client.
@@ -220,7 +229,7 @@ func verbOf(kind string) string {
 
 // unheard names the first command of a request whose reply has not arrived.
 func (x *request) unheard() string {
-	i := slices.IndexFunc(x.Exchanges, func(e *conns.Exchange) bool { return !e.Heard() && !e.Withdrawn })
+	i := slices.IndexFunc(x.Exchanges, isAwaited)
 	if i <= 0 {
 		return x.quoted()
 	}

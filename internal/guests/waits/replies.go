@@ -189,8 +189,9 @@ func (c *chain) throughConn(conn *connection, how step) bool {
 		c.rooted = true
 	case x != nil && x.Arrived == nil:
 		w.extend(" that has not arrived", "; the request has not reached %v", server).blame(c.faultBefore(id, c.now))
-	case x != nil && x.reply != nil:
-		w.extend(" that has not arrived", ", which %v sent at %s, but which has not arrived", server, phrase.Seconds(x.reply.Sent.At))
+	case x != nil && x.missingReply() != nil:
+		sent := phrase.Seconds(x.missingReply().Sent.At)
+		w.extend(" that has not arrived", ", which %v sent at %s, but which has not arrived", server, sent)
 		w.blame(c.faultBefore(id, c.now))
 	case x != nil:
 		w.extend("", ", which %v has %s", server, c.progress(conn))

@@ -247,3 +247,15 @@ func TestServerIsEnteredOnce(t *testing.T) {
 		s.connect(back, n2).ask("GET /d")
 	})
 }
+
+func TestLostReplyOfAPipelineWasSent(t *testing.T) {
+	for _, answersAll := range []bool{false, true} {
+		rule(t, ofClient, "the reply to `get b`, which n1 sent at 0.005s, but which has not arrived", func(s *scene) {
+			p := s.order(n1, "get a; get b; get c").reply("x")
+			s.Lose(p.server.Send("y"))
+			if s.Wait(n1, second); answersAll {
+				s.Lose(p.server.Send("z"))
+			}
+		})
+	}
+}
