@@ -123,10 +123,12 @@ func (c *chain) lostReply(id sim.NodeID) bool {
 		if verb := conn.awaited().verb(); len(verbs) < most && !slices.Contains(verbs, verb) {
 			verbs = append(verbs, verb)
 			c.fromReader(conn)
-			root = cmp.Or(root, len(c.waits))
+			if conn == lost[0] {
+				root = len(c.waits)
+				c.blockedLater(conn)
+			}
 		}
 	}
-	c.blockedLater(lost[0])
 	c.lastError(id, c.broken(lost[0]).fault)
 	c.asides(root)
 	return true

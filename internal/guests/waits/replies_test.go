@@ -1,6 +1,7 @@
 package waits
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -258,4 +259,16 @@ func TestLostReplyOfAPipelineWasSent(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestBlockedThreadFollowsItsConnection(t *testing.T) {
+	trace := traceOf(nil, func(s *scene) {
+		reader := s.run(n2, "read")
+		reader.Since = 10 * second
+		s.connect(n2, n1).ask("POP jobs").near.Reader = reader.ID
+		s.connect(n2, n1).ask("ACK job")
+		s.losePower(n1)
+	})
+	before, _, _ := strings.Cut(linesOf(trace, ofAudit), "blocked on that connection")
+	want(t, before, "POP jobs", "!ACK job")
 }
