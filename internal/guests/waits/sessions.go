@@ -54,7 +54,8 @@ func asksFor(x *request, lock guests.Lock) bool {
 	lacks := func(argument words.Word) bool { return !words.Contain(x.Words, argument) }
 	text := strings.ToLower(x.Text)
 	compatible := lock.Shared && strings.Contains(text, "_shared")
-	return strings.Contains(text, "pg_advisory_") && !compatible && !slices.ContainsFunc(words.Of(lock.Key), lacks)
+	locks := strings.Contains(text, "pg_advisory_lock") || strings.Contains(text, "pg_advisory_xact_lock")
+	return locks && !compatible && !slices.ContainsFunc(words.Of(lock.Key), lacks)
 }
 
 // openTransaction looks for another session of a database that has long been idle in a transaction.

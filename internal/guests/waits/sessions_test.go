@@ -82,3 +82,11 @@ func TestHolderOfAnAdvisoryLockThatHasCrashed(t *testing.T) {
 		s.connect(c1, n1).statement(1, "SELECT pg_advisory_lock(1)", nil)
 	})
 }
+
+func TestUnlockWaitsForNoHolder(t *testing.T) {
+	rule(t, ofClient, "holds the advisory lock", func(s *scene) {
+		s.connect(n2, n1).statement(1, "SELECT pg_advisory_lock(1)", &guests.Session{Locks: []guests.Lock{{Key: "1", Request: 1}}})
+		s.blockIn("select")
+		s.connect(c1, n1).statement(1, either(s.given("it locks"), "SELECT pg_advisory_xact_lock(1)", "SELECT pg_advisory_unlock(1)"), nil)
+	})
+}
