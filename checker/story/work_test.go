@@ -128,7 +128,8 @@ func TestOperationThatAsksNoServer(t *testing.T) {
 		if !given("the operation takes one step") {
 			s.Wait(c1, time.Millisecond)
 		}
-		if s.Complete(op, "1"); !given("that step sends nothing afterwards") {
+		s.Complete(op, "1")
+		if !given("that step sends nothing afterwards") {
 			client.Send("get a")
 		}
 		s.Log(c1, "done")

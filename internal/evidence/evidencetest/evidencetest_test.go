@@ -86,7 +86,8 @@ var claims = map[evidence.Claim]func(*scene){
 	},
 	evidence.OperationsFailed: func(s *scene) {
 		s.Complete(s.Invoke("get(a)"), either(s.given("it has failed"), "failed (EOF)", "1"))
-		s.say(c1, evidence.OperationsFailed, either(s.given("the count is right"), "c1's last 1 operations", "c1's last 2 operations"), s.Len())
+		text := either(s.given("the count is right"), "c1's last 1 operations", "c1's last 2 operations")
+		s.say(c1, evidence.OperationsFailed, text, s.Len())
 	},
 	evidence.ThreadWaits: func(s *scene) {
 		s.say(c1, evidence.ThreadWaits, "").Thread = either[int64](s.given("the thread exists"), 1, 9)
@@ -114,7 +115,8 @@ var claims = map[evidence.Claim]func(*scene){
 	},
 	evidence.NoData: func(s *scene) {
 		s.say(c1, evidence.NoData, "", s.syn)
-		if s.Wait(n1, time.Second); !s.given("none has been sent") {
+		s.Wait(n1, time.Second)
+		if !s.given("none has been sent") {
 			s.server.Send("news")
 		}
 		s.state.Sockets = either(s.given("the connection is open"), s.state.Sockets, nil)

@@ -84,7 +84,8 @@ func TestWhatSoundsLikeAnError(t *testing.T) {
 
 func TestStartUpEnds(t *testing.T) {
 	rule(t, "compacting () routine", func(s *script, given given) {
-		if s.Wait(n1, either(given("a second has not passed"), time.Millisecond, time.Second)); !given("it has served nothing") {
+		s.Wait(n1, either(given("a second has not passed"), time.Millisecond, time.Second))
+		if !given("it has served nothing") {
 			s.Call(n2, n1, "get a", "x")
 		}
 		if !given("no client has sent it anything") {
@@ -104,7 +105,8 @@ func TestStartUpEnds(t *testing.T) {
 		s.Wait(n1, 5*time.Second)
 		s.Log(n1, "WARN slow disk")
 		s.Wait(n1, time.Second)
-		view := sim.Field{Name: either(given("its view says that it is ready"), "ready", "term"), Text: either(given("and not the opposite"), "1", "0")}
+		view := sim.Field{Name: either(given("its view says that it is ready"), "ready", "term")}
+		view.Text = either(given("and not the opposite"), "1", "0")
 		s.Record(s.Len()).Fields = []sim.Field{view}
 	})
 }
@@ -119,7 +121,8 @@ func TestLineWithTheIDOfAnOperationIsNeverRoutine(t *testing.T) {
 func TestErrorOfAStartUpThatSucceeds(t *testing.T) {
 	rule(t, "routine", func(s *script, given given) {
 		s.Wait(n1, time.Millisecond)
-		if s.Log(n1, "WARN overcommit is off"); given("the node goes to work") {
+		s.Log(n1, "WARN overcommit is off")
+		if given("the node goes to work") {
 			client, _ := s.Dial(c1, n1)
 			s.Deliver(client.Send("get a"))
 		}
@@ -139,7 +142,8 @@ func TestRequestThatIsRefusedDuringAStartUp(t *testing.T) {
 		if !given("no fault has come") {
 			s.Fault("partition")
 		}
-		if s.Call(n1, n2, "run", "ERR loading"); given("a later one succeeds") {
+		s.Call(n1, n2, "run", "ERR loading")
+		if given("a later one succeeds") {
 			s.Call(n1, n2, "run", "done")
 		}
 	})
@@ -148,7 +152,8 @@ func TestRequestThatIsRefusedDuringAStartUp(t *testing.T) {
 	})
 	rule(t, "refused () routine", func(s *script, given given) {
 		s.Wait(n1, 2*time.Second)
-		if s.Log(n1, "n2 has refused"); given("its own request succeeds later") {
+		s.Log(n1, "n2 has refused")
+		if given("its own request succeeds later") {
 			s.Call(n1, n2, "run", "done")
 		}
 	})
@@ -160,7 +165,8 @@ func TestLinesOfARecovery(t *testing.T) {
 		s.Log(n1, either(given("every recovery logs it"), "database system was interrupted", "index was interrupted"))
 	})
 	running(t, "ready (after its restart)", func(s *script, given given) {
-		if s.Log(n1, "busy"); given("the node has restarted") {
+		s.Log(n1, "busy")
+		if given("the node has restarted") {
 			s.Crash(n1)
 		}
 		if !given("the line is its first") {
@@ -181,7 +187,8 @@ func TestTriggerOfALogLine(t *testing.T) {
 		s.Deliver(first.Send("run a"))
 		s.Deliver(second.Send("run b"))
 		s.Wait(n2, time.Millisecond)
-		if s.Log(n2, "done"); !given("the reply is sent in the same step") {
+		s.Log(n2, "done")
+		if !given("the reply is sent in the same step") {
 			s.Wait(n2, time.Millisecond)
 		}
 		server.Send("OK")
@@ -196,7 +203,8 @@ func TestTriggerOfALogLine(t *testing.T) {
 		if !given("its connection is open") {
 			server.Control("tcp.Fin")
 		}
-		if s.Call(n2, n3, "get a", "x"); !given("no timer lies between them") {
+		s.Call(n2, n3, "get a", "x")
+		if !given("no timer lies between them") {
 			s.Wait(n2, time.Millisecond)
 		}
 		s.Log(n2, "done")
@@ -272,7 +280,8 @@ func TestWhatIsOverAtAFault(t *testing.T) {
 func TestLinesThatContinueAnEntry(t *testing.T) {
 	running(t, "logs: a b", func(s *script, given given) {
 		s.Log(n1, "a")
-		if s.Wait(n1, either(given("no time has passed"), 0, time.Millisecond)); !given("the process is the same") {
+		s.Wait(n1, either(given("no time has passed"), 0, time.Millisecond))
+		if !given("the process is the same") {
 			s.Restart(n1)
 		}
 		s.Log(n1, "  b")
@@ -299,7 +308,8 @@ func TestEqualTextsMayBeDifferentMessages(t *testing.T) {
 func TestErrorsOfAVerboseRecoveryStay(t *testing.T) {
 	running(t, "index () routine", func(s *script, given given) {
 		s.Crash(n1)
-		for _, line := range []string{"reading base", "reading tail", "reading head", either(given("it is no error"), "read index", "torn index")} {
+		last := either(given("it is no error"), "read index", "torn index")
+		for _, line := range []string{"reading base", "reading tail", "reading head", last} {
 			s.Log(n1, line)
 		}
 	})

@@ -46,7 +46,7 @@ type Exchange struct {
 	Failed          bool // the reply refuses it
 	Withdrawn       bool // the client has cancelled it, and kept the connection
 
-	withdrawal *sim.Record // that sends that
+	withdrawal *sim.Record // the packet that cancels it
 }
 
 // Heard reports whether the reply has reached the client.

@@ -199,7 +199,8 @@ func TestWhichMessagesAreDisturbed(t *testing.T) {
 func TestMessageIsHeldUntilThoseBeforeItArrive(t *testing.T) {
 	rule(t, "<get b> held", func(s *script, client, _ tracetest.Socket, given given) {
 		first := client.Send("get a")
-		if s.Wait(n1, time.Millisecond); !given("it overtakes another") {
+		s.Wait(n1, time.Millisecond)
+		if !given("it overtakes another") {
 			s.Deliver(first)
 		}
 		s.Deliver(client.Send("get b"))
@@ -250,7 +251,8 @@ func TestPiecesOfARequestAreOneExchange(t *testing.T) {
 }
 
 func TestStreamThatFailsLaterHasFailed(t *testing.T) {
-	if m := connOf(guests.HTTP2, ">1:GET /a", "<1:200 OK", "<+!1:RST_STREAM", "<+1:… x").Messages[0]; !m.Failed() || m.Answer != "200 OK; RST_STREAM" {
+	m := connOf(guests.HTTP2, ">1:GET /a", "<1:200 OK", "<+!1:RST_STREAM", "<+1:… x").Messages[0]
+	if !m.Failed() || m.Answer != "200 OK; RST_STREAM" {
 		t.Errorf("got %q, failed: %v; want the failure after the status", m.Answer, m.Failed())
 	}
 }
@@ -266,7 +268,8 @@ func TestCopyOfASegmentIsNoMessage(t *testing.T) {
 
 func TestRestartedServerAcceptsAConnectionAnew(t *testing.T) {
 	rule(t, "!stale", func(s *script, client, server tracetest.Socket, given given) {
-		if s.Restart(n2); given("it has sent a SYN-ACK") {
+		s.Restart(n2)
+		if given("it has sent a SYN-ACK") {
 			s.Deliver(server.Control("tcp.SynAck"))
 		}
 		s.Deliver(client.Send("get a"))

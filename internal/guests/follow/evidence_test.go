@@ -24,7 +24,8 @@ func TestRequestsThatServeAnOperation(t *testing.T) {
 	rule(t, vague, "SELECT a", func(s *scene) {
 		serve(s, func(app, db tracetest.Socket) {
 			s.Wait(n1, time.Millisecond)
-			if s.Exchange(app, db, "SELECT a", "x"); !s.given("its reply leads to the end") {
+			s.Exchange(app, db, "SELECT a", "x")
+			if !s.given("its reply leads to the end") {
 				s.Wait(n1, time.Millisecond)
 			}
 		})
@@ -40,7 +41,8 @@ func TestRequestsThatServeAnOperation(t *testing.T) {
 	})
 	rule(t, vague, "SELECT a", func(s *scene) {
 		s.Complete(s.Invoke("size()"), "1")
-		if s.Invoke("size()"); s.given("no other operation is open") {
+		s.Invoke("size()")
+		if s.given("no other operation is open") {
 			s.Restart(c1)
 		}
 		op := s.Invoke("total()")
@@ -78,7 +80,8 @@ func TestReplyThatEndsAnotherOperation(t *testing.T) {
 		op := s.Invoke("get(k0)")
 		client.Send("get k0")
 		client.Send("[client ping]")
-		if s.Deliver(server.Send("x")); !s.given("its arrival ends the operation") {
+		s.Deliver(server.Send("x"))
+		if !s.given("its arrival ends the operation") {
 			s.Wait(c1, time.Millisecond)
 		}
 		s.Complete(op, "true")
@@ -170,7 +173,8 @@ func TestRetriesOfAClient(t *testing.T) {
 		s.Call(c1, n2, "pay c1.3", "OK")
 		op := s.Invoke("pay(c1.3)")
 		retry(s, "pay c1.3", func() {})
-		if s.Complete(op, "ok"); s.given("the operation of a poll is named") {
+		s.Complete(op, "ok")
+		if s.given("the operation of a poll is named") {
 			s.name(op)
 		}
 	})
@@ -206,7 +210,8 @@ func TestChangeThatWasConfirmedTooEarly(t *testing.T) {
 		}
 		reply := either(s.given("it has found a row"), "UPDATE 1", "UPDATE 0")
 		s.Exchange(client, server, request, either(s.given("it has succeeded"), reply, "ERROR no"))
-		if s.Disk(n3, "wal", sim.KindWrite); !s.given("no later write is kept") {
+		s.Disk(n3, "wal", sim.KindWrite)
+		if !s.given("no later write is kept") {
 			s.Disk(n2, "wal", sim.KindWrite)
 		}
 		s.Crash(n2, "index")
@@ -225,7 +230,8 @@ func TestHandoverIsOfAServerThatGotTheWorkInAReply(t *testing.T) {
 	rule(t, lost, "crashes 1.23s later, and has sent nothing about c1.3", func(s *scene) {
 		s.v.Missing = either(s.given("the work is missing"), "c1.3", "")
 		taker := either(s.given("it is a server"), n1, c1)
-		s.Call(taker, n2, either(s.given("it has not asked by the id"), "POP jobs", "POP c1.3"), either(s.given("the reply has it"), "c1.3", "c1.4"))
+		request := either(s.given("it has not asked by the id"), "POP jobs", "POP c1.3")
+		s.Call(taker, n2, request, either(s.given("the reply has it"), "c1.3", "c1.4"))
 		s.Call(n3, n2, "POP jobs", "none")
 		s.Wait(n1, 1230*time.Millisecond)
 		s.Crash(taker)
@@ -256,7 +262,8 @@ func TestRetryThatOvertakesTheFirstAttempt(t *testing.T) {
 	rule(t, lost, "this is a retry, and the earlier attempt arrives", func(s *scene) {
 		client, _ := s.Dial(n1, n2)
 		first := client.Send("pay c1.3")
-		if s.Wait(n1, time.Second); !s.given("the first is held up") {
+		s.Wait(n1, time.Second)
+		if !s.given("the first is held up") {
 			s.Deliver(first)
 		}
 		client.Control("tcp.Fin")
@@ -273,7 +280,8 @@ func TestMisreadReplyBringsItsRequest(t *testing.T) {
 		app.Send("get b")
 		s.Deliver(db.Send("x"))
 		s.Deliver(server.Send("200 OK c2.7"))
-		if s.Complete(op, "c2.7"); s.given("the operation is named") {
+		s.Complete(op, "c2.7")
+		if s.given("the operation is named") {
 			s.name(op)
 		}
 	})
@@ -295,7 +303,8 @@ func TestOwnRequestOfATask(t *testing.T) {
 
 func TestOneStopLosesOneChange(t *testing.T) {
 	rule(t, lost, "!INSERT a c1.3 (the reply arrives: OK; n2 replied", func(s *scene) {
-		if s.Call(n1, n2, "INSERT a c1.3", "OK"); !s.given("a later change has the same stop") {
+		s.Call(n1, n2, "INSERT a c1.3", "OK")
+		if !s.given("a later change has the same stop") {
 			s.Crash(n2)
 		}
 		s.Call(n1, n2, "INSERT b c1.3", "OK")

@@ -151,7 +151,8 @@ func TestLastEventsOfWhatAViolationNames(t *testing.T) {
 	})
 	rule(t, vague, "total() -> 9", func(s *scene) {
 		s.v.Nodes = either(s.given("it names nothing"), nil, []sim.NodeID{n3})
-		if s.Complete(s.Invoke("total()"), "9"); !s.given("the operation is the last") {
+		s.Complete(s.Invoke("total()"), "9")
+		if !s.given("the operation is the last") {
 			s.Complete(s.Invoke("size()"), "1")
 		}
 		s.log(n1, "idle")
@@ -161,7 +162,8 @@ func TestLastEventsOfWhatAViolationNames(t *testing.T) {
 func TestOperationsOfAViolationAreLeftOut(t *testing.T) {
 	rule(t, lost, "!get(c1.3)", func(s *scene) {
 		op := s.Invoke("get(c1.3)")
-		if s.Complete(op, "nil"); s.given("it is named") {
+		s.Complete(op, "nil")
+		if s.given("it is named") {
 			s.name(op)
 		}
 	})
@@ -171,7 +173,8 @@ func TestOperationsOfAViolationAreLeftOut(t *testing.T) {
 			s.Restart(c1)
 		}
 		op := s.Invoke("get(c1.3)")
-		if s.Complete(op, "nil"); !s.given("it asks only once") {
+		s.Complete(op, "nil")
+		if !s.given("it asks only once") {
 			s.Invoke("size()")
 		}
 		s.name(op)
@@ -188,7 +191,8 @@ func TestLinesOnTheRequestOfANamedOperation(t *testing.T) {
 		if during {
 			s.Call(either(s.given("its client has sent it"), c1, n2), n1, "read", "x", "cache hit")
 		}
-		if s.Complete(op, "x"); !s.given("nor after") {
+		s.Complete(op, "x")
+		if !s.given("nor after") {
 			s.Call(c1, n1, "read", "x", "cache hit")
 		}
 		s.name(op)
@@ -205,7 +209,8 @@ func TestEventsBeforeANodeStops(t *testing.T) {
 		})
 	}
 	rule(t, vague, "run a", func(s *scene) {
-		if s.Call(n2, n1, "run a", "OK"); !s.given("it is the last event") {
+		s.Call(n2, n1, "run a", "OK")
+		if !s.given("it is the last event") {
 			s.Call(n2, n1, "run b", "OK")
 		}
 		s.Restart(n1)
@@ -260,7 +265,8 @@ func TestWhichRepeatsShareARow(t *testing.T) {
 			s.Call(n1, n2, "read c1.3", "x")
 		}
 		s.Deliver(server.Send("200 OK"))
-		if s.Complete(op, "x"); !s.given("they serve no named operation") {
+		s.Complete(op, "x")
+		if !s.given("they serve no named operation") {
 			s.name(op)
 		}
 	})
@@ -287,7 +293,7 @@ func TestMessagesThatOtherRowsStandFor(t *testing.T) {
 	})
 }
 
-func TestLinesWithTheIDComeBeforeItsErrorsElsewhere(t *testing.T) {
+func TestLogLinesWithTheIDComeBeforeRequestsWithIt(t *testing.T) {
 	rule(t, lost, "2. n1 logs: paid c1.3", func(s *scene) {
 		s.Invoke(either(s.given("an operation has the id"), "submit(c1.3)", "submit()"))
 		s.log(n1, "paid c1.3")

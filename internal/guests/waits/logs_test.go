@@ -32,7 +32,8 @@ func TestLastLinesOfAStuckNode(t *testing.T) {
 		}
 		s.at(c1, second)
 		s.Log(c1, "cannot connect")
-		if s.Wait(c1, second); !s.given("none came after it") {
+		s.Wait(c1, second)
+		if !s.given("none came after it") {
 			s.Fault("partition")
 		}
 		s.Log(c1, "waiting")

@@ -67,7 +67,8 @@ func TestLinkFromAThreadToItsConnection(t *testing.T) {
 }
 
 func TestLinkFromAMutexToItsHolder(t *testing.T) {
-	rule(t, ofClient, "goroutine 1 of c1 holds that mutex, and sleeps in shop.nap (a.go:1); no timer is set"+linked(evidence.Holds), func(s *scene) {
+	const holds = "goroutine 1 of c1 holds that mutex, and sleeps in shop.nap (a.go:1); no timer is set"
+	rule(t, ofClient, holds+linked(evidence.Holds), func(s *scene) {
 		holder := s.run(c1, "sleep", "shop.nap").ID
 		s.blockIn("sync.Mutex.Lock").Holder = either(s.given("the holder is known"), holder, 0)
 	})

@@ -71,17 +71,21 @@ func TestLostRepliesAreToldForTwoVerbs(t *testing.T) {
 
 func TestWhatHasBecomeOfARequest(t *testing.T) {
 	for part, then := range map[string]func(*scene, *pipe){
-		"which n1 has not even accepted":                                  func(_ *scene, p *pipe) { p.far.Queued = true },
-		"which n1 has not read":                                           func(_ *scene, p *pipe) { p.far.Unread = 9 },
-		"which n1 has received":                                           func(s *scene, p *pipe) { p.far, s.states[n1].Partial = nil, true },
+		"which n1 has not even accepted": func(_ *scene, p *pipe) { p.far.Queued = true },
+		"which n1 has not read":          func(_ *scene, p *pipe) { p.far.Unread = 9 },
+		"which n1 has received": func(s *scene, p *pipe) {
+			p.far, s.states[n1].Partial = nil, true
+		},
 		"which n1 sent at 0.004s, but which has not arrived":              func(s *scene, p *pipe) { s.Lose(p.server.Send("OK")) },
 		"that n1 no longer has":                                           func(_ *scene, p *pipe) { p.far = nil },
 		"that was reset at 0.005s, and that it has not closed":            func(_ *scene, p *pipe) { p.reset() },
 		"that was closed by n1":                                           func(s *scene, p *pipe) { s.Deliver(p.server.Control("tcp.Fin")) },
 		"that n1 lost in its exit at 0.004s; set a timeout or keep-alive": func(s *scene, _ *pipe) { s.exit(n1) },
 		"that a fault dropped at 0.004s; set a timeout <":                 func(_ *scene, p *pipe) { p.drop() },
-		"; keep-alive only begins after 2h0m0s":                           func(_ *scene, p *pipe) { p.far, p.near.KeepAlive = nil, 2*time.Hour },
-		"no longer has; set a timeout <":                                  func(_ *scene, p *pipe) { p.far, p.near.KeepAlive = nil, second },
+		"; keep-alive only begins after 2h0m0s": func(_ *scene, p *pipe) {
+			p.far, p.near.KeepAlive = nil, 2*time.Hour
+		},
+		"no longer has; set a timeout <": func(_ *scene, p *pipe) { p.far, p.near.KeepAlive = nil, second },
 		"; the wait times out at 3600.000s": func(s *scene, p *pipe) {
 			p.far, p.near.Reader = nil, 1
 			s.states[c1].Threads[0].Due = time.Hour
@@ -129,9 +133,11 @@ func TestAnyDataAnswersOnAnUnpairedConnection(t *testing.T) {
 }
 
 func TestWaitToConnectLeadsToAServerThatIsDown(t *testing.T) {
-	const down = "n1 to accept a connection to port 80 <that thread is blocked on its connection>\npath: n1 has been down since its exit at 0.000s: exited"
+	const down = "n1 to accept a connection to port 80 <that thread is blocked on its connection>\n" +
+		"path: n1 has been down since its exit at 0.000s: exited"
 	rule(t, ofClient, down, func(s *scene) {
-		if s.exit(n1); !s.given("it stays down") {
+		s.exit(n1)
+		if !s.given("it stays down") {
 			s.start(n1)
 		}
 		reader := s.blockIn("IO wait").ID
@@ -146,7 +152,8 @@ func TestWaitToConnectLeadsToAServerThatIsDown(t *testing.T) {
 func TestWaitForDataNamesTheLastRequest(t *testing.T) {
 	rule(t, ofClient, "for data from n1 after `HELLO`", func(s *scene) {
 		reader, p := s.blockIn("IO wait").ID, s.connect(c1, n1)
-		if p.near.Reader = reader; s.given("there is one") {
+		p.near.Reader = reader
+		if s.given("there is one") {
 			p.ask("HELLO").reply("OK")
 		}
 	})
@@ -155,7 +162,8 @@ func TestWaitForDataNamesTheLastRequest(t *testing.T) {
 func TestOfSeveralOpenRequestsTheLikeliestIsFollowed(t *testing.T) {
 	rule(t, ofClient, "reply to `GET /b`", func(s *scene) {
 		s.order(n1, "GET /a")
-		if s.connect(c1, n2).ask("GET /b"); s.given("its connection is broken") {
+		s.connect(c1, n2).ask("GET /b")
+		if s.given("its connection is broken") {
 			s.losePower(n2)
 		}
 	})
@@ -207,7 +215,8 @@ func TestThreadThatTurnsToALostConnectionLater(t *testing.T) {
 func TestBrokenConnectionComesBeforeAnIntactOne(t *testing.T) {
 	rule(t, ofClient, "path: c1 has waited since 0.006s for the reply to `GET /b`", func(s *scene) {
 		s.order(n1, "GET /a")
-		if s.connect(c1, n2).ask("GET /b"); s.given("it is broken") {
+		s.connect(c1, n2).ask("GET /b")
+		if s.given("it is broken") {
 			s.losePower(n2)
 		}
 	})
@@ -217,7 +226,8 @@ func TestRequestBeforeAnAnsweredOneIsNotAwaited(t *testing.T) {
 	rule(t, ofClient, "!for the reply to `get a`", func(s *scene) {
 		p := s.order(n1, "get a")
 		s.Lose(p.server.Send("x"))
-		if p.ask("get b"); s.given("a later reply has arrived") {
+		p.ask("get b")
+		if s.given("a later reply has arrived") {
 			p.reply("y")
 		}
 	})

@@ -43,7 +43,9 @@ func TestAttemptThatIsUnderWayDoesNotEndTheRetries(t *testing.T) {
 }
 
 func TestRepliesThatAreErrors(t *testing.T) {
-	for reply, part := range map[string]string{"HTTP/1.1 503 Busy": "keeps", "LOADING the data": "keeps", "PANIC now": "keeps", "200 OK": "!keeps"} {
+	for reply, part := range map[string]string{
+		"HTTP/1.1 503 Busy": "keeps", "LOADING the data": "keeps", "PANIC now": "keeps", "200 OK": "!keeps",
+	} {
 		rule(t, ofAudit, part, func(s *scene) { s.connect(n2, n1).poll(second, recent, "READ group", reply) })
 	}
 }
@@ -213,7 +215,10 @@ func TestRetriesNameTheCommandsErrorInABatch(t *testing.T) {
 		s.every(n2, 5*second, second, recent, func() {
 			p.ask("get a; get b")
 			number := 2 * (int(time.Duration(s.Now)/(5*second)) + 1)
-			parts := []guests.Part{{Role: guests.Reply, Number: number - 1, Text: "x"}, {Role: guests.Reply, Number: number, Text: "ERR no group"}}
+			parts := []guests.Part{
+				{Role: guests.Reply, Number: number - 1, Text: "x"},
+				{Role: guests.Reply, Number: number, Text: "ERR no group"},
+			}
 			parts[1].Failed = s.given("the decoder has marked it")
 			s.Deliver(p.server.SendPayload(guests.Payload{Title: "x; ERR no group", Parts: parts}))
 		})
@@ -244,11 +249,13 @@ func TestVainAttemptsLeadToAServerThatIsDown(t *testing.T) {
 		rule(t, ofClient, "path: n1 has been down", func(s *scene) {
 			s.blockIn("sleep")
 			s.every(c1, second, 45*second, recent, func() {
-				if attempt(s); name == "reset" {
+				attempt(s)
+				if name == "reset" {
 					s.pipes[len(s.pipes)-1].near = nil
 				}
 			})
-			if s.exit(n1); !s.given("it stays down") {
+			s.exit(n1)
+			if !s.given("it stays down") {
 				s.start(n1)
 			}
 		})
@@ -267,7 +274,8 @@ func TestRefusalsLeadToAServerThatKeepsExiting(t *testing.T) {
 	rule(t, ofClient, "path: n1 has exited", func(s *scene) {
 		s.blockIn("sleep")
 		s.every(c1, 5*second, second, recent, func() {
-			if s.refuse(c1, n1); s.given("it exits each time") {
+			s.refuse(c1, n1)
+			if s.given("it exits each time") {
 				s.exit(n1)
 				s.start(n1)
 			}
@@ -281,7 +289,8 @@ func TestRetriesOnALostConnectionGoBackToItsFault(t *testing.T) {
 		p := s.connect(n2, n1)
 		s.Call(n3, n1, "get a; get a; get a", "x; x; x")
 		s.every(n2, 20*second, second, 41*second, func() { p.ask("get a") })
-		if s.at(n1, recent+4*second); s.given("a fault has dropped it") {
+		s.at(n1, recent+4*second)
+		if s.given("a fault has dropped it") {
 			p.drop()
 		}
 	})

@@ -19,7 +19,8 @@ func TestPollWhoseLastWasCutOff(t *testing.T) {
 		}
 		s.every(n2, second, second, either(s.given("it was periodic"), 4*second, second), func() { p.ask("POP jobs").reply("none") })
 		s.at(n2, 5*second)
-		if p.ask("POP jobs"); !s.given("the last has no reply") {
+		p.ask("POP jobs")
+		if !s.given("the last has no reply") {
 			p.reply("none")
 		}
 		if s.given("no reply can come") {
@@ -89,11 +90,12 @@ func TestWhatASilentNodeStillSends(t *testing.T) {
 
 func TestNodeThatHasGivenUpConnecting(t *testing.T) {
 	const line = "n2 last tried to connect to n1 at 3.000s, and was refused, like its 2 attempts since 1.000s; it has no connection now"
-	rule(t, ofAudit, line[:len("n2 last tried")], func(s *scene) {
+	rule(t, ofAudit, "n2 last tried", func(s *scene) {
 		if !s.given("it serves no requests") {
 			s.Call(n3, n2, "ping", "pong")
 		}
-		if s.refuse(n2, n1); !s.given("the last attempt has failed") {
+		s.refuse(n2, n1)
+		if !s.given("the last attempt has failed") {
 			s.Call(n2, n1, "HELLO", "OK")
 		}
 	})
@@ -114,10 +116,12 @@ func TestNodeThatHasGivenUpAfterAnError(t *testing.T) {
 
 func TestLastRequestOfAStuckClient(t *testing.T) {
 	for part, then := range map[string]func(*pipe){
-		"it got `OK`; it has sent no request since":            func(p *pipe) { p.reply("OK") },
-		"it got no reply before c1 closed the connection":      (*pipe).close,
-		"it got `OK`, on a connection that was reset":          func(p *pipe) { p.reply("OK").reset() },
-		"it has sent only housekeeping, such as `client ping`": func(p *pipe) { p.reply("OK").poll(second, recent, "[client ping]", "[PONG]") },
+		"it got `OK`; it has sent no request since":       func(p *pipe) { p.reply("OK") },
+		"it got no reply before c1 closed the connection": (*pipe).close,
+		"it got `OK`, on a connection that was reset":     func(p *pipe) { p.reply("OK").reset() },
+		"it has sent only housekeeping, such as `client ping`": func(p *pipe) {
+			p.reply("OK").poll(second, recent, "[client ping]", "[PONG]")
+		},
 	} {
 		rule(t, ofClient, part, func(s *scene) {
 			if p := s.order(n1, "get a"); s.given("that has happened") {
@@ -147,7 +151,8 @@ func TestSubscriptionOnAHalfOpenConnection(t *testing.T) {
 		}
 		p := s.connect(n2, n1).ask(either(s.given("it is no WATCH of Redis"), "SUBSCRIBE news", "WATCH news")).reply("OK")
 		s.at(n1, either(s.given("the crash is old"), second, recent+4*second))
-		if s.Restart(n1); !s.given("the client does not know") {
+		s.Restart(n1)
+		if !s.given("the client does not know") {
 			p.reset()
 		}
 		if !s.given("it keeps the connection") {
@@ -176,7 +181,8 @@ func TestSubscriptionThatHasEnded(t *testing.T) {
 		if !s.given("the client has not closed it first") {
 			p.close()
 		}
-		if p.reset(); !s.given("its process lives") {
+		p.reset()
+		if !s.given("its process lives") {
 			s.losePower(n2)
 		}
 	})
@@ -187,7 +193,8 @@ func TestQuietNodeWhoseLastRequestWasCutOff(t *testing.T) {
 		for range either(s.given("the server replies to most requests"), 0, 5) {
 			s.connect(n3, n1).ask("gossip")
 		}
-		if s.connect(n2, n1).ask("PUT a").reset(); !s.given("the node is quiet") {
+		s.connect(n2, n1).ask("PUT a").reset()
+		if !s.given("the node is quiet") {
 			s.beat()
 		}
 	})
@@ -195,7 +202,8 @@ func TestQuietNodeWhoseLastRequestWasCutOff(t *testing.T) {
 
 func TestStoppedSeriesIsFollowedByTheLastAttempt(t *testing.T) {
 	rule(t, ofAudit, "aside: n2 last tried to connect", func(s *scene) {
-		if s.connect(n2, n1).ask("PUT a").reset(); s.given("there is a later one") {
+		s.connect(n2, n1).ask("PUT a").reset()
+		if s.given("there is a later one") {
 			s.refuse(n2, n1)
 		}
 	})
@@ -212,7 +220,8 @@ func TestLongestOfEquallyStoppedSeriesIsTold(t *testing.T) {
 
 func TestHeartbeatsDoNotEndASilence(t *testing.T) {
 	rule(t, ofClient, "sent its last request at 0.003s", func(s *scene) {
-		s.order(n1, "get a").reply("x").poll(second, recent, either(s.given("they are housekeeping"), "[client ping]", "client ping"), "[PONG]")
+		ping := either(s.given("they are housekeeping"), "[client ping]", "client ping")
+		s.order(n1, "get a").reply("x").poll(second, recent, ping, "[PONG]")
 	})
 }
 
@@ -222,7 +231,8 @@ func TestSilentNodeIsToldWithItsErrorAndItsRetries(t *testing.T) {
 		"aside: n2 has sent `JOIN`":       func(s *scene) { s.connect(n2, n3).poll(40*second, recent, "JOIN", "ERR full") },
 	} {
 		rule(t, ofAudit, part, func(s *scene) {
-			if s.faultWith(); s.given("there is that") {
+			s.faultWith()
+			if s.given("there is that") {
 				add(s)
 			}
 		})
@@ -233,7 +243,8 @@ func TestFaultCountsUntilItHeals(t *testing.T) {
 	rule(t, ofAudit, "n2 has not sent `RENEW a`", func(s *scene) {
 		fault := s.Fault("partition").Fault
 		s.connect(n2, n1).poll(20*second, 30*second, "RENEW a", "OK")
-		if s.Step = fault; s.given("it was in force until the last request") {
+		s.Step = fault
+		if s.given("it was in force until the last request") {
 			s.Add(sim.KindHeal, 0, 0, "", "")
 		}
 		s.beat()
@@ -274,7 +285,8 @@ func TestFailingClientThatNoRequestExplains(t *testing.T) {
 	rule(t, ofClient, "c1 sent its last request", func(s *scene) {
 		s.Call(c1, n1, "JOIN", "OK")
 		s.at(c1, recent)
-		if s.Complete(s.Invoke("get(a)"), "unknown (closed)"); !s.given("it still runs") {
+		s.Complete(s.Invoke("get(a)"), "unknown (closed)")
+		if !s.given("it still runs") {
 			s.exit(c1)
 		}
 		s.Log(c1, "idle")

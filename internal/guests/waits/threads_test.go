@@ -79,7 +79,8 @@ func TestCycleOfMutexes(t *testing.T) {
 
 func TestDeadlockBeginsWithAnOperationOrTheMainThread(t *testing.T) {
 	rule(t, deadlock, "path: c1 waits for a value from a channel in main.main (a.go:1) <", func(s *scene) {
-		if s.run(c1, "chan receive", "main.main"); !s.given("no operation is open") {
+		s.run(c1, "chan receive", "main.main")
+		if !s.given("no operation is open") {
 			s.blockIn("select")
 		}
 	})

@@ -32,7 +32,8 @@ func TestFunctionThatAnotherCallerRunsHasNotEnded(t *testing.T) {
 		return s
 	}
 	ended := func(now *guests.State) string {
-		return waitsAfter(func(s *script) { s.Fault("crash", n2) }, func(c *chain) { c.endedThreads(now, running("q.read"), &c.trace.Struck[0]) })
+		crash := func(s *script) { s.Fault("crash", n2) }
+		return waitsAfter(crash, func(c *chain) { c.endedThreads(now, running("q.read"), &c.trace.Struck[0]) })
 	}
 	want(t, ended(running("q.reconnect")), "no goroutine of n1 runs q.read any more")
 	want(t, ended(running("q.read", "q.reconnect")), "!no goroutine")
@@ -80,7 +81,8 @@ func TestThreadThatAnErrorHasEnded(t *testing.T) {
 	lost := func(first string, restarts bool) string {
 		return waitsAfter(func(s *script) {
 			s.Boot(n1)
-			for _, line := range []string{first, "Traceback (most recent call last):", `  File "/app/q/work.py", line 4, in run`, "q.GoneError: reset"} {
+			const traceback = "Traceback (most recent call last):"
+			for _, line := range []string{first, traceback, `  File "/app/q/work.py", line 4, in run`, "q.GoneError: reset"} {
 				s.Log(n1, line)
 			}
 			if restarts {
@@ -88,7 +90,8 @@ func TestThreadThatAnErrorHasEnded(t *testing.T) {
 			}
 		}, func(c *chain) { c.lostThread(n1) })
 	}
-	want(t, lost("Exception in thread w1:", false), "n1 is alive, but an error ended one of its threads", "q.GoneError: reset at run (q/work.py:4)")
+	want(t, lost("Exception in thread w1:", false), "n1 is alive, but an error ended one of its threads",
+		"q.GoneError: reset at run (q/work.py:4)")
 	want(t, lost("Exception in thread w1:", true), "!alive")
 	want(t, lost("ERROR will retry", false), "!alive")
 }
@@ -110,9 +113,10 @@ func TestOperationsOfOneKindThatKeepFailing(t *testing.T) {
 }
 
 func TestRequestsThatDifferAreNotCalledTheSame(t *testing.T) {
-	first, second := attempt{request: &request{Message: &conns.Message{Text: "GET /1"}}}, attempt{request: &request{Message: &conns.Message{Text: "GET /2"}}}
-	want(t, repeated([]attempt{first, second}), "requests like `GET /2`")
-	want(t, repeated([]attempt{second, second}), "`GET /2`", "!like")
+	get := func(text string) attempt { return attempt{request: &request{Message: &conns.Message{Text: text}}} }
+	first, next := get("GET /1"), get("GET /2")
+	want(t, repeated([]attempt{first, next}), "requests like `GET /2`")
+	want(t, repeated([]attempt{next, next}), "`GET /2`", "!like")
 }
 
 func TestClientWhoseOperationsFail(t *testing.T) {
@@ -125,7 +129,8 @@ func TestClientWhoseOperationsFail(t *testing.T) {
 		}
 	})
 	rule(t, ofClient, "operations of one kind have failed", func(s *scene) {
-		s.every(c1, either(s.given("there are three"), 10*second, 50*second), second, either(s.given("they go on"), recent, 30*second), func() {
+		gap, to := either(s.given("there are three"), 10*second, 50*second), either(s.given("they go on"), recent, 30*second)
+		s.every(c1, gap, second, to, func() {
 			s.Complete(s.Invoke("put(a)"), "unknown (timeout)")
 			s.Complete(s.Invoke("get(a)"), "1")
 		})
@@ -159,7 +164,8 @@ func TestServerThatKeepsExiting(t *testing.T) {
 
 func TestSuspectsAreToldOnlyWithoutARoot(t *testing.T) {
 	rule(t, ofClient, "n2 has been down", func(s *scene) {
-		if s.order(n1, "GET /a"); !s.given("the chain has no root") {
+		s.order(n1, "GET /a")
+		if !s.given("the chain has no root") {
 			s.losePower(n1)
 		}
 		s.exit(n2)
@@ -189,7 +195,8 @@ func TestOnlyLivenessAndDeadlocksHaveAChain(t *testing.T) {
 			s.Invoke("get(k)")
 		})
 		trace.Snapshots = either(given("there is a snapshot"), trace.Snapshots, nil)
-		return linesOf(trace, sim.Violation{Property: either(given("it is a deadlock"), guests.Deadlock, "linearizable"), Nodes: []sim.NodeID{c1}})
+		property := either(given("it is a deadlock"), guests.Deadlock, "linearizable")
+		return linesOf(trace, sim.Violation{Property: property, Nodes: []sim.NodeID{c1}})
 	})
 }
 
@@ -220,7 +227,8 @@ func TestStuckNodeThatNoRequestExplains(t *testing.T) {
 		},
 	} {
 		rule(t, ofClient, part, func(s *scene) {
-			if s.Invoke("get(k)"); s.given("there is that") {
+			s.Invoke("get(k)")
+			if s.given("there is that") {
 				add(s)
 			}
 		})
