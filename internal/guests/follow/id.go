@@ -46,7 +46,7 @@ func (f *follower) byID(v Violation) {
 	last := -1
 	for i, e := range f.events {
 		switch {
-		case slices.ContainsFunc(e.Words, func(w words.Word) bool { return w.Has(id) }):
+		case words.Contain(e.Words, id):
 			f.score[i] += points(forOwnLine, e.Kind == sim.KindLog)
 			if e.Kind == sim.KindLog {
 				last = i

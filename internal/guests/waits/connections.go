@@ -41,7 +41,8 @@ type network struct {
 }
 
 func networkOf(t *sim.Trace, end uint64) *network {
-	n := &network{trace: t, traffic: conns.Of(t, end), inbound: map[sim.NodeID][]*request{}, asked: map[conns.Endpoint]int{}, answered: map[conns.Endpoint]int{}}
+	n := &network{trace: t, traffic: conns.Of(t, end), inbound: map[sim.NodeID][]*request{}}
+	n.asked, n.answered = map[conns.Endpoint]int{}, map[conns.Endpoint]int{}
 	for _, c := range n.traffic.Conns {
 		if c.Opened != nil {
 			n.all = append(n.all, n.connectionOf(c))
@@ -163,11 +164,20 @@ func (conn *connection) awaited() (oldest *request) {
 
 // pending reports whether the client of a request still expects its reply.
 func (x *request) pending() bool {
-	wanted := func(e *conns.Exchange) bool { return !e.Heard() && !e.Withdrawn }
 	if x.unnumbered() {
 		return !x.answered() && (x.Stream == nil || !x.Stream.Withdrawn)
 	}
-	return slices.ContainsFunc(x.Exchanges, wanted)
+	return slices.ContainsFunc(x.Exchanges, isAwaited)
+}
+
+func isAwaited(e *conns.Exchange) bool { return !e.Heard() && !e.Withdrawn }
+
+// missingReply is the message with the first reply that the client of a pending request lacks; nil if that has not been sent.
+func (x *request) missingReply() *conns.Message {
+	if i := slices.IndexFunc(x.Exchanges, isAwaited); i >= 0 {
+		return x.Exchanges[i].Answered
+	}
+	return x.reply
 }
 
 // answered reports whether the reply to a request has reached the client.
@@ -248,7 +258,7 @@ func verbOf(kind string) string {
 
 // unheard names the first command of a request whose reply has not arrived.
 func (x *request) unheard() string {
-	i := slices.IndexFunc(x.Exchanges, func(e *conns.Exchange) bool { return !e.Heard() && !e.Withdrawn })
+	i := slices.IndexFunc(x.Exchanges, isAwaited)
 	if i <= 0 {
 		return x.quoted()
 	}
