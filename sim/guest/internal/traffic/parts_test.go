@@ -170,3 +170,18 @@ func TestTooManyOpenRequestsEndTheParts(t *testing.T) {
 		}
 	}
 }
+
+func TestARequestNamesTheLockThatItAsksFor(t *testing.T) {
+	for statement, want := range map[string]guests.Lock{
+		"SELECT pg_advisory_lock(7,2)":           {Key: "7, 2"},
+		"SELECT pg_advisory_xact_lock_shared(1)": {Key: "1", Shared: true},
+		"SELECT pg_advisory_unlock(1)":           {},
+	} {
+		const startup = "\x00\x03\x00\x00user\x00app\x00\x00"
+		var c Conn
+		c.Decode(Client, []byte(sized(4+len(startup))+startup))
+		if got := partsOf(&c, Client, pg("Q", statement+"\x00")); len(got) != 1 || got[0].Lock != want {
+			t.Errorf("%s: got %+v, want the lock %+v", statement, got, want)
+		}
+	}
+}
