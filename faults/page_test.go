@@ -178,7 +178,7 @@ In three runs of ten, no connection is held while one from an earlier step still
 a few connections. If three servers run the same program, seed 4 is like seed 12.
 With several servers, and as far as the model allows, one server's clock runs slow and the others fast throughout half of the dense runs, and one wall clock is off throughout half.
 
-Seeds also take in turn the kinds that a test has added and no theme plays, such as ~sync_fail~ or ~clock_step~: two short faults each. If a test of guests allows six kinds or fewer, that holds for all of them. A power loss comes with those of disks that would otherwise go unseen.
+Seeds also take in turn the kinds that a test has added and no theme plays, such as ~sync_fail~ or ~clock_step~: two short faults each. If a test of guests allows six kinds or fewer, that holds for all of them. A power loss comes with those of disks that would otherwise go unseen. If the model limits how many servers are down, no fault that can stop one is added in this way.
 The summary of a PASS of several seeds names each allowed kind that never took effect. A seed's theme, age, settling and first boot are independent of each other.
 
 ### Your own runner

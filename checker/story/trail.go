@@ -34,6 +34,9 @@ func (t *Teller) follow(v sim.Violation, ops []history.Op, n int) (moments []mom
 	if s, ok := serviceOf(v); ok && s.anomaly == "missing effect" { // the rest lists other work
 		start.Text, start.Missing = s.headline, s.clue
 	}
+	if s, ok := serviceOf(v); ok {
+		start.OfWork = s.work
+	}
 	if len(ops) == 0 {
 		start.Nodes = slices.Concat(v.Nodes, t.serversIn(v.Detail))
 	}

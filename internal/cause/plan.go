@@ -29,17 +29,17 @@ func Recorded(r *run.Result) faults.Plan {
 	return plan
 }
 
-// Expected is the first cause that a plan records for a property; "" if there is none.
-func Expected(plan faults.Plan, property string) string {
+// Expected lists the causes that a plan records for a property.
+func Expected(plan faults.Plan, property string) (names []string) {
 	if plan.Expect == nil {
-		return ""
+		return nil
 	}
 	for _, name := range plan.Expect.Causes {
 		if strings.HasPrefix(name+": ", canonical(property)+": ") {
-			return name
+			names = append(names, name)
 		}
 	}
-	return ""
+	return names
 }
 
 // AsRecorded is the result with the cause first that its plan names first.

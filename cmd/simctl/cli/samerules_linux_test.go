@@ -62,6 +62,7 @@ func TestGoTestAndSimctlTestAgree(t *testing.T) {
 		{name: "no success", store: fixedStore, writer: strings.ReplaceAll(writer, `"ok"`, `"fail"`), vacuous: true},
 	} {
 		in := inProject(t, c.store)
+		in.write("compose.yaml", strings.Replace(lockingProject, "[crash]", "[crash, pause, slow]", 1)) // so that some seeds have no crash
 		in.write("writer.sh", c.writer)
 		for _, name := range []string{"compose", t.Name()} {
 			in.do(os.MkdirAll(filepath.Join(in.dir, "testdata/sim", name), 0o755))

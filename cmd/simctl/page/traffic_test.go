@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -12,6 +13,7 @@ import (
 	"distsim/cmd/simctl/page"
 	"distsim/cmd/simctl/page/browser/browsertest"
 	"distsim/faults"
+	"distsim/internal/guests"
 	"distsim/sim"
 	"distsim/sim/run"
 )
@@ -37,6 +39,15 @@ func (s segment) Summary() string {
 		return fmt.Sprintf("port %d→%d, 99 B, crc 00000000", s.from, s.to)
 	}
 	return fmt.Sprintf("%s (port %d→%d, 99 B, crc %08x%s)", s.title, s.from, s.to, crc32.ChecksumIEEE([]byte(s.title)), s.suffix)
+}
+
+// Packet implements guests.Described. Its protocol is unknown, so replies are paired while the ends take turns.
+func (s segment) Packet() guests.Packet {
+	p := guests.Packet{From: uint16(s.from), To: uint16(s.to), Resent: s.suffix != "", Checksum: crc32.ChecksumIEEE([]byte(s.title))}
+	if s.title != "SYN" {
+		p.Size, p.Title, p.Housekeeping = 99, s.title, strings.HasPrefix(s.title, "[")
+	}
+	return p
 }
 
 // talk is a run in which orders and payments, which has port 80, send the segments.
@@ -71,15 +82,16 @@ func TestTrafficIsFilteredByAnIdentifier(t *testing.T) {
 	const charge, other, markup = `POST /charge {"order":"c1.3"}`, `POST /charge {"order":"c1.30"}`, `200 OK <img src=x></script>`
 	ctx := browsertest.Tab(t, 1400, 1000)
 	address := open(t, ctx, page.Run{Result: talk(t, []segment{
+		{1, 80, "SYN", ""}, {2, 80, "SYN", ""},
 		{1, 80, charge, ""}, {2, 80, other, ""}, {80, 1, "[HTTP/2 PING]", ""}, {80, 2, "409 Conflict", ""},
 		{80, 1, markup, ""}, {80, 1, markup, ", resent"},
 		{1, 80, "GET /c1.3.1/xc1.3/c1x3", ""}, {80, 1, "404 Not Found", ""},
-		{2, 80, "GET /last", ""}, {80, 2, "200 OK", ""}, {80, 2, "… it is c1.3.", ""},
+		{2, 80, "GET /last", ""}, {80, 2, "200 OK it is c1.3.", ""},
 	})})
 	reopen(t, ctx, address+"#view=records&from=0&to=1000")
-	const drawn = sentRows + ".includes('… it is c1.3.')"
+	const drawn = sentRows + ".includes('200 OK it is c1.3.')"
 	browsertest.Eventually(t, ctx, drawn)
-	if got := browsertest.Ask[[]string](t, ctx, sentRows); len(got) != 10 || !slices.Contains(got, other) {
+	if got := browsertest.Ask[[]string](t, ctx, sentRows); len(got) != 9 || !slices.Contains(got, other) {
 		t.Errorf("the trace lists %q, want all but the PING", got)
 	}
 
@@ -87,7 +99,7 @@ func TestTrafficIsFilteredByAnIdentifier(t *testing.T) {
 	browsertest.Eventually(t, ctx, `location.hash.endsWith('key=c1.3')`)
 	reopen(t, ctx, address+browsertest.Ask[string](t, ctx, `location.hash`))
 	browsertest.Eventually(t, ctx, drawn)
-	want := []string{charge, markup, markup + " (resent)", "GET /last", "200 OK", "… it is c1.3."}
+	want := []string{charge, markup, markup + " (resent)", "GET /last", "200 OK it is c1.3."}
 	if got := browsertest.Ask[[]string](t, ctx, sentRows); !slices.Equal(got, want) {
 		t.Errorf("the trace of c1.3 lists %q, want %q", got, want)
 	}
@@ -102,11 +114,12 @@ func TestTrafficIsFilteredByAnIdentifier(t *testing.T) {
 func TestFilterKeepsOnlyTheRepliesOfItsRequests(t *testing.T) {
 	ctx := browsertest.Tab(t, 1400, 1000)
 	address := open(t, ctx, page.Run{Result: talk(t, []segment{
+		{1, 80, "SYN", ""}, {2, 80, "SYN", ""},
 		{1, 80, "GET 99", ""}, {1, 80, "GET 7", ""}, {80, 1, "a; b", ""}, // pipelined
 		{2, 80, "DEL 99", ""}, {2, 80, "SYN", ""}, {80, 2, "welcome", ""}, // the port is used again
 		{3, 80, "", ""}, // of 99 bytes
 		{4, 80, "SET 99 tcp:80 up", ""},
-	}, faults.Entry{Fault: faults.Crash{Target: faults.On(sim.Server(2))}, At: sim.Time(320 * time.Millisecond), For: 600 * time.Millisecond})})
+	}, faults.Entry{Fault: faults.Crash{Target: faults.On(sim.Server(2))}, At: sim.Time(420 * time.Millisecond), For: 600 * time.Millisecond})})
 	reopen(t, ctx, address+"#view=records&from=0&to=1000")
 	browsertest.Eventually(t, ctx, sentRows+".includes('99 B')")
 	const pasteAndEnter = `{ const field = document.querySelector("[aria-label='filter by identifier']"); field.value = '99';

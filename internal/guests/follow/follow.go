@@ -15,6 +15,7 @@ import (
 type Violation struct {
 	Text       string
 	Subject    string       // the key, lock or ID that it is about, if that is known
+	OfWork     bool         // its subject is the id of submitted work, and no key or lock
 	Missing    string       // the ID of work that has had no effect; "": it is about something else
 	Nodes      []sim.NodeID // that it names
 	Operations []Operation  // likewise

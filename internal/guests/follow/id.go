@@ -14,6 +14,9 @@ const mostAttempts = 3
 
 // idOf is the id of the one piece of work that a violation is about.
 func (f *follower) idOf(v Violation) (id words.Word, ok bool) {
+	if len(v.Operations) > 0 && !v.OfWork {
+		return id, false
+	}
 	for _, w := range words.NamesIn(cmp.Or(v.Missing, v.Subject, v.Text)) {
 		if n := f.operationsWith(w); w.IsName() && n > 0 && n <= mostAttempts {
 			return w, true

@@ -26,12 +26,15 @@ func MeasureFutures(s reduce.Subject, p faults.Plan, property string, o Options)
 	if err != nil {
 		return faults.Futures{}
 	}
+	x.baseline = true
 	seen, fails := x.judge.Seen(x.result)
 	if !fails || p.Reseed != nil {
 		return faults.Futures{}
 	}
 	count := func(from fork) faults.Near {
-		share, _ := x.count(sample{plan: from.futures(p, 1<<20), runs: 3000, broken: telling, records: 3_000_000})
+		const runs = 3000
+		x.expected = x.runs + runs
+		share, _ := x.count(sample{plan: from.futures(p, 1<<20), runs: runs, broken: telling, records: 3_000_000})
 		return share
 	}
 	if share := count(fork{}); enoughFutures(share) > 0 {

@@ -26,6 +26,7 @@ const (
 	passes outcome = iota // it may violate other properties
 	failsAsBefore
 	failsOtherwise
+	endsEarly // the violation of another property has kept it from being checked
 )
 
 // outcome judges the run of a plan, and notes its causes unless it fails as before.
@@ -33,10 +34,15 @@ func (s *sampler) outcome(p faults.Plan, r *run.Result) outcome {
 	_, violates := s.judge.Seen(r)
 	s.violated = s.violated || violates
 	names := cause.Violations(r)
-	if violates && (s.cause == "" || len(names) == 0 || slices.Contains(names, s.cause)) {
+	recorded := func(name string) bool { return slices.Contains(s.causes, name) }
+	same := len(s.causes) == 0 || len(names) == 0 || slices.ContainsFunc(names, recorded)
+	if violates && same {
 		return failsAsBefore
 	}
 	s.others.add(names)
+	if !violates && r.EndedEarly {
+		return endsEarly
+	}
 	if !violates {
 		return passes
 	}

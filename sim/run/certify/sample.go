@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"distsim/faults"
+	"distsim/internal/cause"
 	"distsim/sim/run"
 	"distsim/sim/run/reduce"
 )
@@ -27,7 +28,8 @@ type sampler struct {
 	judge    *reduce.Judge
 	property string
 	result   *run.Result // of the plan itself
-	cause    string      // that a failure must have to count; "": any
+	causes   []string    // of which a failure must have one to count; none: any
+	baseline bool        // it measures a rate, to which runs with other causes count as passes
 
 	runs, expected int       // for Options.Ran
 	violated       bool      // a run has violated the property, with any cause
@@ -38,7 +40,7 @@ type sampler struct {
 func newSampler(s reduce.Subject, p faults.Plan, property string, o Options) (*sampler, error) {
 	judge := reduce.NewJudgeOf(s, property)
 	r, err := judge.Run(p)
-	return &sampler{Options: o, subject: s, judge: judge, property: property, result: r}, err
+	return &sampler{Options: o, subject: s, judge: judge, property: property, result: r, causes: cause.Expected(p, property)}, err
 }
 
 // cost is what a run takes of a sample's records. Samples with guests get ten times as long.
@@ -98,8 +100,11 @@ func (s *sampler) count(x sample) (share faults.Near, example *faults.Plan) {
 			share.Broken++
 			violations++
 			example = cmp.Or(example, &plan)
-		case failsOtherwise:
+		case failsOtherwise, endsEarly:
 			violations++
+			if s.baseline {
+				share.Of++
+			}
 		}
 	}
 	return share, example

@@ -46,7 +46,7 @@ func Open(p *project.Project) (*Test, error) {
 		}
 	}
 	test := &Test{Config: cfg, Notes: notes}
-	jobs := &jobFinder{test: test, lives: map[time.Duration]lifeSpans{}}
+	jobs := &jobFinder{test: test, running: map[time.Duration]map[uint32]bool{}}
 	test.Build = func(w *sim.World) {
 		build(w, p, nodes, newScheduler(w, templates, p.Check == ""))
 		jobs.serve(w)

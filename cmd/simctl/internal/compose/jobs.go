@@ -21,13 +21,10 @@ const shortestJobWait, usualJobWait, longestJobWait = 2 * time.Minute, 16 * time
 type jobFinder struct {
 	test *Test
 
-	mu     sync.Mutex
-	runner hunt.Test                   // nil before the first run
-	lives  map[time.Duration]lifeSpans // by the wait of their run
+	mu      sync.Mutex
+	runner  hunt.Test                         // nil before the first run
+	running map[time.Duration]map[uint32]bool // by the wait that they have outlived
 }
-
-// lifeSpans has the nodes that have not completed in a run, with the time at which that has ended.
-type lifeSpans map[uint32]time.Duration
 
 // outlives implements guests.Machine.Outlives. A worker lives at least twice as long as the service has after the fault.
 func (f *jobFinder) outlives(node uint32, exit time.Duration) (life time.Duration, err error) {
@@ -38,23 +35,21 @@ func (f *jobFinder) outlives(node uint32, exit time.Duration) (life time.Duratio
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	for _, wait := range []time.Duration{shortestJobWait, longer} {
-		if f.lives[wait] == nil {
-			if f.lives[wait], err = f.livesWithin(wait); err != nil {
+		if f.running[wait] == nil {
+			if f.running[wait], err = f.runningAfter(wait); err != nil {
 				return 0, fmt.Errorf("cannot run the project without faults, to tell whether it is a job: %w", err)
 			}
 		}
-		if life = min(f.lives[wait][node], wait); life < wait { // it has completed, or a failure has ended the run
-			break
+		if !f.running[wait][node] {
+			return 0, nil
 		}
 	}
-	if life < min(2*exit, longestJobWait) {
-		return 0, nil
-	}
-	return life.Round(time.Second), nil
+	return longer, nil
 }
 
-// livesWithin runs the project without faults for some time.
-func (f *jobFinder) livesWithin(wait time.Duration) (lives lifeSpans, err error) {
+// runningAfter runs the project without faults, and returns the nodes that have not completed after some time.
+// A run that a failure ends before then proves that of none.
+func (f *jobFinder) runningAfter(wait time.Duration) (running map[uint32]bool, err error) {
 	if f.runner == nil {
 		f.runner, err = simtest.ForSimctl(f.test.Config, f.test.Build, advice.Compose)
 		if err != nil {
@@ -65,13 +60,11 @@ func (f *jobFinder) livesWithin(wait time.Duration) (lives lifeSpans, err error)
 	if err != nil {
 		return nil, err
 	}
-	lives = lifeSpans{}
+	running = map[uint32]bool{}
 	for _, m := range r.World.Internals().Guests() {
-		if !m.Completed {
-			lives[m.ID] = time.Duration(r.End)
-		}
+		running[m.ID] = !m.Completed && r.End >= sim.Time(wait)
 	}
-	return lives, nil
+	return running, nil
 }
 
 // serve lets the guests of a world ask.
