@@ -82,3 +82,18 @@ func TestCheckComparesCauses(t *testing.T) {
 		}
 	}
 }
+
+// A change that panics before the read would lose no write either.
+func TestARunThatEndsEarlyIsNoPass(t *testing.T) {
+	for early, want := range map[bool]certify.Verdict{false: certify.Fixed, true: certify.Moved} {
+		s := reduce.Subject{Run: func(p faults.Plan, _ run.Options) (*run.Result, error) {
+			r := &run.Result{Plan: p, Trace: &sim.Trace{}, Facts: run.Facts{Hash: p.Seed}}
+			r.Guests.Console, r.EndedEarly = true, early
+			r.Findings = []run.Finding{{Violation: sim.Violation{Property: "panic", Headline: "oops"}, Verdict: checker.Violated}}
+			return r, nil
+		}}
+		if c, err := certify.Check(s, threeOfFive(), "kept", certify.Options{}); err != nil || c.Verdict != want {
+			t.Errorf("ends early %t: got %+v, want %s; %v", early, c, want, err)
+		}
+	}
+}
