@@ -25,10 +25,9 @@ type Wait struct {
 	// Hint is set if the trace has no path of events from the wait to the violation. It is true all the same.
 	Hint bool `json:"hint,omitempty"`
 
-	// Evidence lists the records of the trace that show it. A wait of a thread has none, but is in the last of Trace.Snapshots.
-	Evidence []uint64 `json:"evidence,omitempty"`
-
-	Proof *facts.Proof `json:"-"` // it is not part of the API
+	// Evidence.Records are those of the trace that show it; its other fields are not part of the API.
+	// A wait of a thread has none, but is in the last of Trace.Snapshots.
+	Evidence *facts.Proof `json:"evidence,omitempty"`
 }
 
 // WaitLines are a heading and a line for each wait, and then the same for the hints; none if there are no waits.
@@ -53,7 +52,7 @@ func (t *Teller) waits(v sim.Violation) (chain []Wait, faults []moment) {
 	for _, w := range waits.Of(t.trace, v) {
 		chain = append(chain, Wait{
 			Node: t.names.In(w.Node.String()), SinceNS: int64(w.Since), Record: w.Record, Text: t.names.In(w.Text), Key: w.Key,
-			Aside: w.Aside, Hint: w.Hint(), Evidence: w.Proof.Records, Proof: w.Proof,
+			Aside: w.Aside, Hint: w.Hint(), Evidence: w.Proof,
 		})
 		if i := t.faultOf(w.Fault); i >= 0 {
 			m := t.struck(&t.faults[i], "")

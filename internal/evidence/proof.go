@@ -2,14 +2,14 @@ package evidence
 
 // A Proof is what the trace has for one sentence of a chain of waits, and for its path to the violation.
 type Proof struct {
-	Claim   Claim
-	Node    uint32   // a sim.NodeID
-	Records []uint64 // see the claims
-	Thread  int64    // in the final snapshot, if the claim or the link is about one
+	Claim   Claim    `json:"-"`
+	Node    uint32   `json:"-"`                 // a sim.NodeID
+	Records []uint64 `json:"records,omitempty"` // see the claims
+	Thread  int64    `json:"-"`                 // in the final snapshot, if the claim or the link is about one
 
-	Link Link     // "": there is no path, so the sentence is a hint
-	Via  []uint64 // see the links
-	From *Proof   // of the sentence that the link leads from; nil: it leads from the violation
+	Link Link     `json:"-"` // "": there is no path, so the sentence is a hint
+	Via  []uint64 `json:"-"` // see the links
+	From *Proof   `json:"-"` // of the sentence that the link leads from; nil: it leads from the violation
 }
 
 // A Claim is the kind of statement that a sentence makes.

@@ -25,7 +25,7 @@ var (
 
 // claim says why a sentence is not true; "" if it is.
 func (c *reader) claim(w *story.Wait) string {
-	p := w.Proof
+	p := w.Evidence
 	switch p.Claim {
 	case "":
 		return "it has no claim"
@@ -58,7 +58,7 @@ var kinds = map[evidence.Claim][]sim.Kind{
 
 // record checks one of those that a sentence cites.
 func (c *reader) record(w *story.Wait, r *sim.Record) string {
-	claim, owner := w.Proof.Claim, r.Node
+	claim, owner := w.Evidence.Claim, r.Node
 	want, known := kinds[claim]
 	switch {
 	case known && !slices.Contains(want, r.Kind), !known && c.packetAt(r.Seq).Record == nil:
@@ -72,13 +72,13 @@ func (c *reader) record(w *story.Wait, r *sim.Record) string {
 	case claim == evidence.HoldsLocks:
 		owner = r.Peer
 	}
-	return unless(uint32(owner) == w.Proof.Node, "#%d is of %v", r.Seq, owner)
+	return unless(uint32(owner) == w.Evidence.Node, "#%d is of %v", r.Seq, owner)
 }
 
 // sequel checks what a sentence says of the time after its first record.
 func (c *reader) sequel(w *story.Wait, first *sim.Record) string {
 	p := c.packetAt(first.Seq)
-	switch w.Proof.Claim {
+	switch w.Evidence.Claim {
 	case evidence.OperationOpen:
 		return unless(!c.has(first.Seq, ends(first)), "it has returned")
 	case evidence.Down:
@@ -119,7 +119,7 @@ func (c *reader) none(p packet, sort func(packet) bool) string {
 
 func (c *reader) stillRuns(w *story.Wait) string {
 	for name := range strings.SplitSeq(functions.FindStringSubmatch(w.Text)[1], " or ") {
-		for _, t := range c.final.Node(w.Proof.Node).Threads {
+		for _, t := range c.final.Node(w.Evidence.Node).Threads {
 			if slices.ContainsFunc(t.Frames, func(f guests.Frame) bool { return f.Function == name }) {
 				return t.Name + " does"
 			}

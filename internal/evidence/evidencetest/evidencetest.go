@@ -30,7 +30,7 @@ func Check(t *sim.Trace, s *story.Story, nodes []sim.NodeID) (untrue []string) {
 		if why := c.claim(&w); why != "" {
 			untrue = append(untrue, w.Text+": "+why)
 		}
-		if why := c.path(w.Proof); why != "" && !w.Hint {
+		if why := c.path(w.Evidence); why != "" && !w.Hint {
 			untrue = append(untrue, w.Text+": "+why)
 		}
 	}

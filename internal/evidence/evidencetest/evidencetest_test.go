@@ -48,14 +48,14 @@ func check(t *testing.T, play func(*scene)) {
 // say adds a hint, which needs no link.
 func (s *scene) say(node sim.NodeID, claim evidence.Claim, text string, records ...uint64) *evidence.Proof {
 	p := &evidence.Proof{Claim: claim, Node: uint32(node), Records: records}
-	s.story.Waits = append(s.story.Waits, story.Wait{Text: text, SinceNS: int64(s.Now), Hint: true, Proof: p})
+	s.story.Waits = append(s.story.Waits, story.Wait{Text: text, SinceNS: int64(s.Now), Hint: true, Evidence: p})
 	return p
 }
 
 // link makes the latest sentence more than a hint.
 func (s *scene) link(from *evidence.Proof, link evidence.Link, via ...uint64) {
 	w := &s.story.Waits[len(s.story.Waits)-1]
-	w.Hint, w.Proof.From, w.Proof.Link, w.Proof.Via = false, from, link, via
+	w.Hint, w.Evidence.From, w.Evidence.Link, w.Evidence.Via = false, from, link, via
 }
 
 // begin adds a true sentence about a thread of c1, to which the violation leads.
