@@ -112,7 +112,16 @@ func (l *lateWork) length() time.Duration { return time.Duration(max(l.last-l.cl
 // auditedLength is how long after the clients the audit of a run without faults finds all their work. It is for work
 // that no message shows, because it stays in one server, is encrypted, or has other ids.
 func auditedLength(system run.System, test Test, start sim.Time) time.Duration {
-	system.Audit, system.Quiet, system.Settle, system.AllowNoSuccess = test.Audit, longestAudited, -1, true
+	length, ends := auditedWithin(longestLateWork, system, test, start)
+	if !ends { // the attempts of a longer audit are too far apart to measure brief work
+		length, _ = auditedWithin(longestAudited, system, test, start)
+	}
+	return length
+}
+
+// auditedWithin is auditedLength with a limit. ends is false if the audit still misses something then.
+func auditedWithin(limit time.Duration, system run.System, test Test, start sim.Time) (length time.Duration, ends bool) {
+	system.Audit, system.Quiet, system.Settle, system.AllowNoSuccess = test.Audit, limit, -1, true
 	system.Build = func(s *run.Setup) {
 		test.Build(s.World)
 		s.Judge = test.Judge(s.World)
@@ -121,11 +130,14 @@ func auditedLength(system run.System, test Test, start sim.Time) time.Duration {
 	plan.Start = start
 	r, err := system.Run(plan, run.Options{MaxRecords: controlRecords, Hang: test.Hang, Brief: true})
 	unfinished := func(f run.Finding) bool { return f.Verdict != checker.Violated || len(f.Ops) == 0 }
-	if err != nil || slices.ContainsFunc(r.Findings, unfinished) || r.Auditor == 0 || r.World.Incarnation(r.Auditor) == 1 {
-		return 0
+	switch {
+	case err != nil || r.Auditor == 0 || r.World.Incarnation(r.Auditor) == 1:
+		return 0, true
+	case slices.ContainsFunc(r.Findings, unfinished):
+		return 0, r.Limited
 	}
 	audit := r.Phases[len(r.Phases)-1]
-	return time.Duration(audit.To - audit.From)
+	return time.Duration(audit.To - audit.From), true
 }
 
 // withMargin is the Scale.LateWork for work of some length.
