@@ -152,7 +152,7 @@ func TestSweepSeedsStayInsideANarrowModel(t *testing.T) {
 		}
 	})
 	test := s.open(t)
-	for seed := 1; seed <= testlevel.Pick(t, 24, 24, 200); seed++ {
+	for seed := 1; seed <= testlevel.Pick(t, 100, 100, 200); seed++ {
 		plan := saved(t, cause.Recorded(mustRun(t, test, seeded(seed))))
 		if r := mustRun(t, test, plan); r.OutsideModel != nil {
 			t.Errorf("seed %d is outside the model: %v", seed, r.OutsideModel)
