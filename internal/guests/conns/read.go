@@ -195,7 +195,8 @@ func (n *Traffic) delivered(r *sim.Record) {
 		return
 	}
 	s.delivered = true
-	if s.missing--; s.missing == 0 {
+	s.missing--
+	if s.missing == 0 {
 		s.Arrived = r
 	}
 }

@@ -137,7 +137,8 @@ func (d *decoder) payload(title string, toServer bool) guests.Payload {
 		count, role = &d.asked, guests.Request
 	}
 	for _, text := range words.Split(strings.Trim(title, "[]")) {
-		if *count++; d.protocol != "" {
+		*count++
+		if d.protocol != "" {
 			p.Parts = append(p.Parts, guests.Part{Role: role, Number: *count, Text: text, Housekeeping: p.Housekeeping})
 		}
 	}
