@@ -164,7 +164,7 @@ func (c *claim) overstay(rival *claim, until, tolerance time.Duration, excused .
 	if c.ID.Client == rival.ID.Client {
 		holder = "process"
 	}
-	text := fmt.Sprintf("%s has two holders for %s; %s got it at %s, but the %s that had got it with %s began no release before %s, and %s%s",
-		lockName(c.lock), phrase.Seconds(length), named(rival.Op), phrase.Seconds(rival.ReturnedAt), holder, named(c.Op), phrase.Seconds(until), allowed, c.lateRelease())
+	text := fmt.Sprintf("%s got %s at %s, but the %s that had got it with %s began no release before %s; that is %s later, and %s%s",
+		named(rival.Op), lockName(c.lock), phrase.Seconds(rival.ReturnedAt), holder, named(c.Op), phrase.Seconds(until), phrase.Seconds(length), allowed, c.lateRelease())
 	return violated(anomaly, text, rival.Op, c.Op, c.earlier).about(fact)
 }

@@ -177,7 +177,7 @@ func TestExclusionSaysWhoHeldTheLock(t *testing.T) {
 				"its earlier c1#1 release(l) has an unknown outcome, and may have arrived late"},
 		{"the service is right to depose", second, nil, deposed, "holds []"},
 		{"the holder is wrong to go on", tolerant, pausedFor(time.Second), deposed,
-			"violated [2 1] two holders: lock l has two holders for 1.499s; c2#2 try(l) got it at 1.501s, but the client that had got it with c1#1 try(l) began no release before 3.000s, and the tolerance is 100ms plus pauses of 1.000s"},
+			"violated [2 1] two holders: c2#2 try(l) got lock l at 1.501s, but the client that had got it with c1#1 try(l) began no release before 3.000s; that is 1.499s later, and the tolerance is 100ms plus pauses of 1.000s"},
 		{"unless it was paused", tolerant, pausedFor(1400 * time.Millisecond), deposed, "holds []"},
 		{"or has crashed", tolerant, &history.Life{Ended: true, EndedAt: time.Second}, deposed[:3], "holds []"},
 		{"no lease", service.ExclusiveFor(0), nil, nil, "misuse: service.ExclusiveFor(0s) is invalid; want the length of a lease, or service.OneHolder for a lock without one"},

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distsim/internal/guests/activity"
+	"distsim/internal/guests/words"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
@@ -45,7 +46,7 @@ func (t *Teller) taken(f *fault) moment {
 const nearby = 5 * time.Millisecond
 
 // connections are up to two faults that took a connection before the end of a story, which is its first moment. Those
-// that never heal come first, and then those that are closest to another of its moments.
+// that never heal come first, then those with most names of the violation, and then those closest to another of its moments.
 func (t *Teller) connections(moments []moment) (told []moment) {
 	var took []*fault
 	for i := range t.faults {
@@ -56,9 +57,18 @@ func (t *Teller) connections(moments []moment) (told []moment) {
 	packets := slices.DeleteFunc(slices.Clone(moments), func(m moment) bool { return m.sent == 0 })
 	if len(packets) > 0 { // the bytes say which connections matter
 		moments = packets
+	} else {
+		moments = chosen(slices.Clone(moments))
+	}
+	named := map[*fault]int{}
+	for _, f := range took {
+		if len(packets) == 0 {
+			named[f] = t.cluesIn(t.taken(f))
+		}
 	}
 	slices.SortStableFunc(took, func(a, b *fault) int {
-		return cmp.Or(boolean(b.Kind == "drop_connection")-boolean(a.Kind == "drop_connection"), cmp.Compare(t.distance(a, moments), t.distance(b, moments)))
+		lasting := boolean(b.Kind == "drop_connection") - boolean(a.Kind == "drop_connection")
+		return cmp.Or(lasting, named[b]-named[a], cmp.Compare(t.distance(a, moments), t.distance(b, moments)))
 	})
 	for i, f := range took[:min(len(took), 2)] {
 		m := t.taken(f)
@@ -71,14 +81,25 @@ func (t *Teller) connections(moments []moment) (told []moment) {
 	return told
 }
 
-// distance is the time between the packet of a fault and the nearest of some moments.
+// cluesIn counts the names of the violation in a moment. One alone may be a key that most requests have, and counts for none.
+func (t *Teller) cluesIn(m moment) (n int) {
+	said := words.Of(m.text + " " + m.note)
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(t.keep))) {
+		if w := (words.Word{Text: name}); w.IsName() && words.Contain(said, w) {
+			n++
+		}
+	}
+	return max(n-1, 0)
+}
+
+// distance is the time between the packet of a fault and the nearest of some moments on its nodes.
 func (t *Teller) distance(f *fault, moments []moment) sim.Time {
 	at, least := t.trace.At(t.taken(f).seq).At, sim.Never
 	for _, m := range moments {
-		if r := t.trace.At(m.seq); r != nil && m.text != "" {
+		if r := t.trace.At(m.seq); r != nil && m.text != "" && slices.Contains(f.Nodes, r.Node) {
 			least = min(least, max(r.At-at, at-r.At))
 		}
-		if r := t.trace.At(m.sent); r != nil {
+		if r := t.trace.At(m.sent); r != nil && slices.Contains(f.Nodes, r.Node) {
 			least = min(least, max(r.At-at, at-r.At))
 		}
 	}

@@ -113,6 +113,8 @@ func sentence(v sim.Violation) string {
 	switch {
 	case (v.Property == "exit" || v.Property == "deadlock" || v.Property == "race") && len(v.Nodes) == 1 && v.Stack != "":
 		return v.Nodes[0].String() + ": " + v.Detail
+	case v.Property != "panic" && beginsWithProgram(v): // whose name must not get a capital
+		return v.Nodes[0].String() + ": " + v.Detail
 	case v.Stack == "" || v.Property != "panic":
 		return v.Detail
 	}
@@ -192,4 +194,9 @@ func clause(detail string) string {
 		detail = strings.TrimSpace(detail[:i])
 	}
 	return detail
+}
+
+func beginsWithProgram(v sim.Violation) bool {
+	exits := v.Evidence.Exits
+	return len(v.Nodes) > 0 && len(exits) > 0 && strings.HasPrefix(v.Detail, exits[0].Program+" ")
 }

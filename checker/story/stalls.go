@@ -6,6 +6,7 @@ import (
 
 	"distsim/internal/guests/guesttrace"
 	"distsim/sim"
+	"distsim/sim/transcript/phrase"
 )
 
 // withDelays tells a stall by one of its delays, and not by its beginning, which is often that of the run. The first
@@ -48,6 +49,7 @@ func (t *Teller) withRoomForAStall(moments []moment) []moment {
 // delay is a delay of a stall before a record: the last that a crash has cut short, with that crash. Otherwise it is
 // the last, and the last before a crash of its node.
 func (t *Teller) delay(f *fault, end uint64) (told []moment) {
+	delays, first := 0, sim.Time(0)
 	for seq := end; seq > f.Fault; seq-- {
 		r := t.trace.At(seq)
 		d, ok := guesttrace.DelayOf(r)
@@ -72,6 +74,10 @@ func (t *Teller) delay(f *fault, end uint64) (told []moment) {
 		if told == nil {
 			told = []moment{m}
 		}
+		delays, first = delays+1, r.At
+	}
+	if len(told) == 1 && delays > 1 {
+		told[0].note = join2(told[0].note, fmt.Sprintf("the last of %d delays since %s", delays, phrase.Seconds(first)))
 	}
 	return told
 }

@@ -79,15 +79,15 @@ func (t *Teller) serversIn(text string) []sim.NodeID {
 // afterGrant is for how long two holders of a lock are followed.
 const afterGrant = sim.Time(10 * time.Second)
 
-// beforeNextRound is the last record in a range before the old holder has the answer to its next acquisition.
+// beforeNextRound is the last record in a range before the old holder begins its next acquisition.
 // ops are the acquisitions of the new holder and of the old one.
 func (t *Teller) beforeNextRound(ops []history.Op, from, to uint64) uint64 {
 	if len(ops) < 2 {
 		return to
 	}
-	holder, answer := sim.Client(ops[1].ID.Client), " "+ops[1].Call()+" -> "
+	holder, call := sim.Client(ops[1].ID.Client), " "+ops[1].Call()
 	for seq := max(from, ops[1].Returned) + 1; seq <= to; seq++ {
-		if r := t.trace.At(seq); r.Kind == sim.KindReturn && r.Node == holder && strings.Contains(r.Text, answer) {
+		if r := t.trace.At(seq); r.Kind == sim.KindInvoke && r.Node == holder && strings.HasSuffix(r.Text, call) {
 			return seq - 1
 		}
 	}

@@ -7,6 +7,7 @@ type Packet struct {
 	From, To uint16 // ports
 	Size     int    // of its data
 	Checksum uint32 // likewise
+	Number   int64  // of a segment in its direction, which a retransmission repeats
 
 	Fin     bool // it carries the FIN beside its data
 	Resent  bool

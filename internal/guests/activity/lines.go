@@ -64,6 +64,9 @@ func (e *Entry) Takes(r *sim.Record) bool {
 	return goCall.MatchString(text) && (strings.HasPrefix(previous, "goroutine ") || goPlace.MatchString(previous))
 }
 
+// EndsThread reports whether the text of an entry says that an error has ended a thread.
+func EndsThread(text string) bool { return threadEnds.MatchString(text) }
+
 // complete reports whether an entry has a traceback with its exception.
 func (e *Entry) complete() bool {
 	last := e.lines[len(e.lines)-1]

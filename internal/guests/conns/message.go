@@ -33,6 +33,11 @@ type Message struct {
 	Stream    *Exchange   // that of HTTP/2 whose request it continues; nil: none
 	Answer    string      // the replies to its requests, wherever they are
 
+	// Sequel is set only for an Unnumbered request: the first message that its server sends after it, on its stream if
+	// it has one. InTurn is set if the two have taken turns, so that this is probably its reply.
+	Sequel *Message
+	InTurn bool
+
 	parts    []guests.Part
 	session  *guests.Session
 	missing  int  // segments that have not arrived
@@ -56,6 +61,9 @@ func (x *Exchange) Heard() bool { return x.Answered != nil && x.Answered.Arrived
 
 // Asks reports whether a message has a request whose reply can be told.
 func (m *Message) Asks() bool { return m.ToServer && len(m.Exchanges) > 0 }
+
+// Unnumbered reports whether a request may expect a reply, but its protocol does not say which.
+func (m *Message) Unnumbered() bool { return m.Conn.Unpaired || m.Stream != nil && !m.Asks() }
 
 // Plain is the text without the brackets of housekeeping.
 func (m *Message) Plain() string { return unbracketed(m.Text, m.Housekeeping) }

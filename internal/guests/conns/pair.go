@@ -40,6 +40,33 @@ func (c *Conn) pair() {
 	}
 }
 
+// findSequels gives each unnumbered request its Sequel.
+func (c *Conn) findSequels() {
+	ofServer := map[*Exchange][]*Message{} // by their streams; nil: all
+	for _, m := range c.Messages {
+		if m.ToServer {
+			continue
+		}
+		ofServer[nil] = append(ofServer[nil], m)
+		for _, part := range m.parts {
+			if x := c.exchanges[part.Number]; x != nil {
+				ofServer[x] = append(ofServer[x], m)
+			}
+		}
+	}
+	for i, m := range c.Messages {
+		if !m.ToServer || !m.Unnumbered() || m.Arrived == nil {
+			continue
+		}
+		later := ofServer[m.Stream]
+		next, _ := slices.BinarySearchFunc(later, m.Arrived.Seq, func(x *Message, seq uint64) int { return cmp.Compare(x.Sent.Seq, seq) })
+		if next < len(later) {
+			alone := i == 0 || !c.Messages[i-1].ToServer
+			m.Sequel, m.InTurn = later[next], alone && c.Messages[i+1] == later[next]
+		}
+	}
+}
+
 // ensureNumbers numbers the messages in turns, unless the decoder has numbered them. It reports whether the numbers are safe.
 func (c *Conn) ensureNumbers() bool {
 	decoded := !c.switched && slices.ContainsFunc(c.Messages, func(m *Message) bool { return len(m.parts) > 0 })

@@ -38,6 +38,7 @@ type segment struct {
 // A segmentKey finds the original of a retransmission.
 type segmentKey struct {
 	toServer bool
+	number   int64
 	checksum uint32
 }
 
@@ -72,6 +73,7 @@ func Of(t *sim.Trace, end uint64) *Traffic {
 	}
 	for _, c := range n.Conns {
 		c.pair()
+		c.findSequels()
 		c.putInOrder()
 	}
 	for _, m := range n.Messages {
@@ -144,7 +146,7 @@ func (n *Traffic) sent(r *sim.Record, p *guests.Packet, underWay bool) {
 
 // segmentOf adds data to its message. It returns nil for data that no message shows, such as the PING of HTTP/2.
 func (n *Traffic) segmentOf(r *sim.Record, x transmission, underWay bool) *segment {
-	c, p, key := x.conn, x.Packet, segmentKey{x.toServer, x.Checksum}
+	c, p, key := x.conn, x.Packet, segmentKey{x.toServer, x.Number, x.Checksum}
 	if original, known := c.segments[key]; known && (p.Resent || r.Copy > 0) {
 		return original
 	}

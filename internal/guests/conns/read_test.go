@@ -275,3 +275,42 @@ func TestRestartedServerAcceptsAConnectionAnew(t *testing.T) {
 		s.Deliver(client.Send("get a"))
 	})
 }
+
+func TestARetransmissionIsOfTheSegmentWithItsNumber(t *testing.T) {
+	trace := tracetest.Play(func(s *script) {
+		client, _ := s.Dial(n1, n2)
+		beat := func(number int64, resent bool) uint64 {
+			s.Wait(n1, time.Millisecond)
+			return client.Packet("tcp:80", guests.Packet{Size: 4, Checksum: 7, Number: number, Resent: resent, Payload: guests.Payload{Title: "beat"}})
+		}
+		s.Lose(beat(1, false))
+		s.Deliver(beat(2, false))
+		s.Deliver(beat(1, true))
+	})
+	messages := lastConn(trace).Messages
+	if len(messages) != 2 || messages[0].Lost() || messages[1].Readable != messages[0].Arrived {
+		t.Errorf("want two messages that can be read once the first has arrived, got:\n%s", describe(trace))
+	}
+}
+
+func TestPostgresSaysWhetherATransactionIsOpen(t *testing.T) {
+	for _, open := range []int{0, 1} {
+		trace := tracetest.Play(func(s *script) {
+			client, server := s.Dial(n1, n2)
+			payload := func(role guests.Role, text string, session *guests.Session) guests.Payload {
+				return guests.Payload{Protocol: guests.Postgres, Title: text, Parts: []guests.Part{{Role: role, Number: 1, Text: text}}, Session: session}
+			}
+			s.Deliver(client.SendPayload(payload(guests.Request, "DO $$ DECLARE x int; BEGIN …", nil)))
+			s.Deliver(server.SendPayload(payload(guests.Reply, "DO", &guests.Session{Transaction: open})))
+		})
+		c := lastConn(trace)
+		if got := c.TransactionAfter(c.Messages[0].Sent.Seq) != nil; got != (open != 0) {
+			t.Errorf("the session has the transaction %d, but one is open: %t", open, got)
+		}
+	}
+}
+
+func lastConn(t *sim.Trace) *Conn {
+	all := Of(t, t.Len).Conns
+	return all[len(all)-1]
+}

@@ -276,6 +276,7 @@ func TestWorkThatAServerTakesAndLoses(t *testing.T) {
 		"no crash":         {func(*script) {}, "!nothing about"},
 		"a later crash":    {func(s *script) { s.Wait(n1, time.Minute); s.Crash(n1) }, "!nothing about"},
 		"it is passed on":  {func(s *script) { s.Call(n1, n2, "RPUSH done c1.3", "1"); s.Crash(n1) }, "!nothing about"},
+		"it is handed on":  {func(s *script) { s.Call(n3, n1, "GET /next", "c1.3"); s.Crash(n1) }, "!nothing about"},
 		"it is sent again": {func(s *script) { s.Crash(n1); s.Call(n1, n2, "LPOP jobs", `"c1.3"`) }, "!nothing about"},
 	} {
 		t.Run(name, func(t *testing.T) {

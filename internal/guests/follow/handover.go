@@ -40,6 +40,9 @@ func (f *follower) byHandover(id string) {
 	if len(work) == 0 || taken == nil || f.served[taken] {
 		return
 	}
+	if slices.ContainsFunc(f.events, func(e *Event) bool { return e.IsMessage() && passesOn(e.Message, taken, names) }) {
+		return
+	}
 	arrived := taken.Reply.Arrived
 	stop := f.stopAfter(arrived)
 	if stop == nil || stop.At-arrived.At > longestWork {
@@ -48,4 +51,12 @@ func (f *follower) byHandover(id string) {
 	const note = "%v %s %v later, and has sent nothing about %s"
 	f.remark(taken, fmt.Sprintf(note, stop.Node, stopVerb(stop), between(arrived, stop), id), true)
 	f.tellStop(stop)
+}
+
+// passesOn reports whether the node that has taken some work names it later in a reply or a push, which are a message or its answer.
+func passesOn(m, taken *conns.Message, names func(string) bool) bool {
+	later := func(x *conns.Message) bool {
+		return x != nil && !x.ToServer && x.Sent.Node == taken.Sent.Node && x.Sent.Seq > taken.Reply.Arrived.Seq && names(x.Text)
+	}
+	return later(m) || later(m.Reply)
 }

@@ -56,7 +56,7 @@ func TestErrorsAfterAFaultAreShownOnce(t *testing.T) {
 		}
 		return nil
 	})
-	if text != "n1 logs: renewal 10 failed (20 times from 11.004s to 30.004s)" {
+	if text != "n1 logs: renewal 10 failed (one of 20 like it from 11.004s to 30.004s)" {
 		t.Errorf("got:\n%s", text)
 	}
 }

@@ -2,6 +2,7 @@ package follow
 
 import (
 	"fmt"
+	"slices"
 
 	"distsim/internal/guests/conns"
 	"distsim/internal/guests/words"
@@ -49,7 +50,7 @@ func (f *follower) collapse() {
 	}
 	for _, key := range order {
 		group := groups[key]
-		first, last := f.events[group[0]], f.events[group[len(group)-1]]
+		first := f.events[group[0]]
 		tellingPair := len(group) == 2 && (f.clued[first] || !first.Alarming())
 		if len(group) < 2 || tellingPair {
 			continue
@@ -63,11 +64,25 @@ func (f *follower) collapse() {
 		for _, i := range group {
 			f.score[i] = points(f.score[i], i == best)
 		}
-		f.events[best].repeats = fmt.Sprintf("%d times from %s to %s", len(group), phrase.Seconds(first.At), phrase.Seconds(last.At))
-		if first.At == last.At {
-			f.events[best].repeats = fmt.Sprintf("%d times", len(group))
-		}
+		f.events[best].repeats = f.howOften(group)
 	}
+}
+
+// howOften counts the events that one row stands for, and says if they are not all the same.
+func (f *follower) howOften(group []int) string {
+	first, last := f.events[group[0]], f.events[group[len(group)-1]]
+	differs := func(i int) bool {
+		e := f.events[i]
+		return e.Content != first.Content || e.IsMessage() && e.From() != first.From()
+	}
+	text := fmt.Sprintf("%d times", len(group))
+	if slices.ContainsFunc(group, differs) {
+		text = fmt.Sprintf("one of %d like it", len(group))
+	}
+	if first.At == last.At {
+		return text
+	}
+	return fmt.Sprintf("%s from %s to %s", text, phrase.Seconds(first.At), phrase.Seconds(last.At))
 }
 
 // demoteMessages hides a request behind the log line that it led to, and halves the score of one for which the

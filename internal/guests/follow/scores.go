@@ -44,7 +44,7 @@ func (f *follower) byClues(clues []clue) {
 	}
 }
 
-// byContent favors what happens exactly twice, is lost or late, is rare, sounds like an error, or is in a program's own words.
+// byContent favors what happens exactly twice, is lost or late, is rare, sounds like an error, is in a program's own words, or ends a thread.
 func (f *follower) byContent() {
 	shapes, contents, rare := map[string]int{}, map[line]int{}, 0
 	for _, e := range f.events {
@@ -60,6 +60,7 @@ func (f *follower) byContent() {
 		f.score[i] += points(forRepeat, f.score[i] >= forClue/2 && contents[line{e.Node, e.Exact()}] == 2) +
 			points(forDisturbed, e.Message.Disturbed()) + points(forRare/(1+rare/manyRare), shapes[e.Shape] <= 2) +
 			points(forAlarm, e.Kind != sim.KindReturn && e.Alarming()) + points(forLog, log)
+		f.score[i] += points(forClue, e.Kind == sim.KindLog && activity.EndsThread(e.Content))
 	}
 }
 

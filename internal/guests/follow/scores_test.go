@@ -303,7 +303,7 @@ func TestLogLinesWithTheIDComeBeforeRequestsWithIt(t *testing.T) {
 }
 
 func TestBestOfSomeRepeatsStandsForThem(t *testing.T) {
-	rule(t, vague, "cannot pay d3 (3 times", func(s *scene) {
+	rule(t, vague, "cannot pay d3 (one of 3 like it", func(s *scene) {
 		for _, id := range []string{"d1", "d2", "d3"} {
 			s.log(n1, "cannot pay "+id)
 		}
@@ -311,4 +311,14 @@ func TestBestOfSomeRepeatsStandsForThem(t *testing.T) {
 			s.Restart(n1)
 		}
 	})
+}
+
+func TestTheEndOfAThreadIsShown(t *testing.T) {
+	want(t, rowsOf(Violation{Text: "it is lost"}, func(s *script) named {
+		for i := range 40 {
+			s.Log(n1, fmt.Sprint("step ", strings.Repeat("x", i%3), string(rune('A'+i))))
+		}
+		s.Log(n1, "Exception in thread consumer")
+		return nil
+	}), "Exception in thread consumer")
 }

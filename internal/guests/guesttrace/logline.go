@@ -14,6 +14,9 @@ var timestamp = lazyregexp.New(`^(?:` + postgresPrefix + `|` + redisPrefix + `|(
 // prefixed is a timestamp after the name of a library, or within brackets as Celery has it.
 var prefixed = lazyregexp.New(`^([\w.-]+: |\[)\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d[.,\d]*:? `)
 
+// bracketed is a timestamp and further fields in brackets, as Gunicorn and Dramatiq have them. The last is the level.
+var bracketed = lazyregexp.New(`^\[\d{4}-\d\d-\d\d \d\d:[^\]]*\](?: \[[^\]]*\])*? (\[(?:DEBUG|INFO|WARNING|ERROR|CRITICAL)\]) `)
+
 const (
 	postgresPrefix = `\d{4}-\d\d-\d\d \d\d:\d\d:[\d.]+ [A-Z]{3,4} \[\d+\]`
 	redisPrefix    = `\d+:[MSCX] \d\d \w{3} \d{4} \d\d:\d\d:[\d.]+ [-.*#]`
@@ -23,6 +26,9 @@ const (
 func Message(line string) string {
 	if plain, ok := fromJSON(line); ok {
 		return strings.TrimSpace(plain)
+	}
+	if prefix := bracketed.FindStringSubmatch(line); prefix != nil {
+		return prefix[1] + " " + line[len(prefix[0]):]
 	}
 	return prefixed.ReplaceAllString(timestamp.ReplaceAllString(line, ""), "$1")
 }

@@ -14,6 +14,7 @@ func TestLogLinesLoseTheirPreamble(t *testing.T) {
 		`{"key":"k","value":1}`:                                                                                         `{"key":"k","value":1}`,
 		`redis: 2024/01/01 00:00:03 pool.go:368: unread data`:                                                           "redis: pool.go:368: unread data",
 		`[2024-01-01 00:00:03,120: WARNING/MainProcess] lost`:                                                           "[WARNING/MainProcess] lost",
+		`[2024-01-01 00:00:03,120] [PID 101] [Thread-4] [a.b] [WARNING] lost [x]`:                                       "[WARNING] lost [x]",
 		`{not JSON}`: `{not JSON}`,
 	} {
 		if got := Message(line); got != want {

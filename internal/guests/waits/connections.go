@@ -61,7 +61,6 @@ func networkOf(t *sim.Trace, end uint64) *network {
 
 func (n *network) connectionOf(c *conns.Conn) *connection {
 	conn := &connection{Conn: c}
-	ofServer := slices.DeleteFunc(slices.Clone(c.Messages), func(m *conns.Message) bool { return m.ToServer })
 	for i, m := range c.Messages {
 		if !m.ToServer {
 			conn.pushes += points(1, len(conn.requests) > 0 && isPush(m, c.Messages[i-1]))
@@ -71,9 +70,11 @@ func (n *network) connectionOf(c *conns.Conn) *connection {
 			continue
 		}
 		x := &request{Message: m, conn: conn, awaits: m.Asks(), reply: replyTo(m), Answer: m.Answer}
-		if x.unnumbered() {
-			x.awaits, x.reply = true, nextAfter(m.Arrived, ofServer)
-			x.Answer = answerInTurn(c.Messages, i, x.reply)
+		if x.Unnumbered() {
+			x.awaits, x.reply = true, m.Sequel
+		}
+		if m.InTurn {
+			x.Answer = m.Sequel.Text
 		}
 		conn.requests = append(conn.requests, x)
 		n.asked[c.Server] += points(1, x.awaits)
@@ -89,30 +90,6 @@ func (n *network) connectionOf(c *conns.Conn) *connection {
 func isPush(m, previous *conns.Message) bool {
 	unasked := m.Request == nil && (!m.Conn.Unpaired || !previous.ToServer)
 	return unasked && !m.Housekeeping && m.Sent.At-previous.Sent.At > conns.LateFloor
-}
-
-// unnumbered reports whether a request may expect a reply, but its protocol does not say which.
-func (x *request) unnumbered() bool { return x.Conn.Unpaired || x.Stream != nil && !x.Asks() }
-
-// nextAfter is the first of some messages that is sent after a record. Either may be nil.
-func nextAfter(r *sim.Record, messages []*conns.Message) *conns.Message {
-	if r == nil {
-		return nil
-	}
-	i, _ := slices.BinarySearchFunc(messages, r.Seq, func(m *conns.Message, seq uint64) int { return cmp.Compare(m.Sent.Seq, seq) })
-	if i == len(messages) {
-		return nil
-	}
-	return messages[i]
-}
-
-// answerInTurn is the text of a reply, if the request at an index is the only message between it and the server's last.
-func answerInTurn(all []*conns.Message, i int, reply *conns.Message) string {
-	alone := i == 0 || !all[i-1].ToServer
-	if reply != nil && alone && all[i+1] == reply {
-		return reply.Text
-	}
-	return ""
 }
 
 // replyTo is the message that completes the answers to a request, or nil.
@@ -164,7 +141,7 @@ func (conn *connection) awaited() (oldest *request) {
 
 // pending reports whether the client of a request still expects its reply.
 func (x *request) pending() bool {
-	if x.unnumbered() {
+	if x.Unnumbered() {
 		return !x.answered() && (x.Stream == nil || !x.Stream.Withdrawn)
 	}
 	return slices.ContainsFunc(x.Exchanges, isAwaited)
@@ -256,13 +233,14 @@ func verbOf(kind string) string {
 	return verb
 }
 
-// unheard names the first command of a request whose reply has not arrived.
-func (x *request) unheard() string {
+// unheard names the first command of a request whose reply has not arrived, in a sentence and in a key.
+func (x *request) unheard() (quoted, verb string) {
 	i := slices.IndexFunc(x.Exchanges, isAwaited)
 	if i <= 0 {
-		return x.quoted()
+		return x.quoted(), x.verb()
 	}
-	return quoteCommand(x.Exchanges[i].Text)
+	text := x.Exchanges[i].Text
+	return quoteCommand(text), cmp.Or(verbOf(kindOf(text)), x.verb())
 }
 
 // refusal is the first command of a request that has got an error, or nil.

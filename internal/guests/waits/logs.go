@@ -68,16 +68,21 @@ func quoteError(e *activity.Entry) string {
 // repeatedError tells the error that a node keeps logging, and reports whether there is one.
 func (c *chain) repeatedError(id sim.NodeID) bool {
 	byShape := map[string][]*activity.Entry{}
-	var best []*activity.Entry
+	var shapes []string
 	for _, e := range c.historyOf(id).log {
 		text := e.String()
 		if !errorLine.MatchString(text) {
 			continue
 		}
 		shape := words.Shape(text, words.Of(text))
-		same := append(byShape[shape], e)
-		byShape[shape] = same
-		if len(same) > len(best) && c.persists(same) {
+		if byShape[shape] == nil {
+			shapes = append(shapes, shape)
+		}
+		byShape[shape] = append(byShape[shape], e)
+	}
+	var best []*activity.Entry
+	for _, shape := range shapes {
+		if same := byShape[shape]; len(same) > len(best) && c.persists(same) {
 			best = same
 		}
 	}
@@ -92,7 +97,8 @@ func (c *chain) repeatedError(id sim.NodeID) bool {
 			lines = append(lines, e.Last)
 		}
 		quoted := words.Quote(text, activity.LongestError)
-		w := c.add(id, since, key, "%v keeps logging, %d times since %s: %s", id, len(best), phrase.Seconds(since), quoted)
+		const sentence = "%v keeps logging, %d times since %s and last at %s: %s"
+		w := c.add(id, since, key, sentence, id, len(best), phrase.Seconds(since), phrase.Seconds(lines[len(lines)-1].At), quoted)
 		w.proves(evidence.Logged, lines...)
 	}
 	return true

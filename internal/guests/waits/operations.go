@@ -1,6 +1,7 @@
 package waits
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -16,16 +17,20 @@ import (
 // fromClient begins with the operations of a client that keep failing, or with its oldest open one.
 func (c *chain) fromClient(id sim.NodeID, how step) {
 	open, failed := c.operationsOf(id)
-	which := "operations"
+	several := "%v's last %d operations have failed, since %s"
 	if len(failed) == 0 {
-		failed, which = c.failuresOfOneKind(id), "operations of one kind"
+		failed, several = c.failuresOfOneKind(id), "%v's last %d operations of one kind have failed, since %s"
+	}
+	brief := len(failed) < leastRetries || failed[len(failed)-1].At > c.old
+	if alike := c.failuresAlike(id); brief && len(alike) > len(failed) {
+		failed, several = alike, "%v has had operations fail alike %d times since %s, between others that succeed"
 	}
 	s := c.state(id)
 	switch {
 	case s != nil && open != nil && open.At <= c.old:
 		c.fromOperation(open, s, how)
 	case len(failed) > 0 && (s != nil || failed[0].At > c.old):
-		c.fromFailures(failed, which, how)
+		c.fromFailures(failed, several, how)
 	case s != nil && len(s.Threads) > 0:
 		since := c.historyOf(id).boot.At
 		if operations := c.historyOf(id).operations; len(operations) > 0 {
@@ -94,6 +99,30 @@ func (c *chain) failuresOfOneKind(id sim.NodeID) (failed []*sim.Record) {
 	return failed
 }
 
+// failuresAlike is for a client whose operations fail only in part, as those through one of two servers do. It returns
+// the ends of those with the same sort of error as the latest, if that goes on, and none in between had another.
+//
+//	20.0s  c1 get(k) via n1 times out, and via n2 succeeds
+//	30.0s  likewise, and so on
+func (c *chain) failuresAlike(id sim.NodeID) (failed []*sim.Record) {
+	var sort string
+	for _, r := range slices.Backward(c.historyOf(id).operations) {
+		_, why := guesttrace.CutError(r.Text)
+		if r.Kind != sim.KindReturn || why == "" {
+			continue
+		}
+		shape := words.Shape(why, words.Of(why))
+		if sort = cmp.Or(sort, shape); shape != sort {
+			break
+		}
+		failed = append(failed, r)
+	}
+	if len(failed) < leastRetries || failed[0].At <= c.old || failed[len(failed)-1].At > c.old {
+		return nil
+	}
+	return failed
+}
+
 // callOf is the operation of a record, without its result.
 func callOf(r *sim.Record) string {
 	const longest = 40
@@ -117,14 +146,14 @@ func (c *chain) fromOperation(invoke *sim.Record, s *guests.State, how step) {
 	c.deadEnd(invoke.Node, invoke.At)
 }
 
-func (c *chain) fromFailures(failed []*sim.Record, which string, how step) {
+// fromFailures tells of failed operations. several is the format for their node, their number and the time of the first.
+func (c *chain) fromFailures(failed []*sim.Record, several string, how step) {
 	const longest = 110
 	last, since := failed[0], failed[len(failed)-1].At
 	_, why := guesttrace.CutError(last.Text)
 	text := fmt.Sprintf("%v's %s failed at %s", last.Node, callOf(last), phrase.Seconds(since))
 	if len(failed) > 1 {
-		const several = "%v's last %d %s have failed, since %s; the latest is %s"
-		text = fmt.Sprintf(several, last.Node, len(failed), which, phrase.Seconds(since), callOf(last))
+		text = fmt.Sprintf(several, last.Node, len(failed), phrase.Seconds(since)) + "; the latest is " + callOf(last)
 	}
 	w := c.add(last.Node, since, "has operations that keep failing", "%s: %s", text, words.Quote(why, longest))
 	w.proves(evidence.OperationsFailed, failed...)

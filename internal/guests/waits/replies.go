@@ -152,8 +152,8 @@ func (c *chain) blockedLater(conn *connection) {
 	id, s := conn.Client.Node, c.state(conn.Client.Node)
 	t := s.Thread(c.socket(conn, conn.Client).Reader)
 	if t != nil && !eventLoop(t) && t.Due == 0 && sim.Time(t.Since) > c.broken(conn).at && sim.Time(t.Since) <= c.old {
-		c.add(id, sim.Time(t.Since), "blocks in "+t.State, "%s of %v has been blocked on that connection since %s, in %s without a timeout",
-			t.Name, id, phrase.Seconds(t.Since), t.State).about(t)
+		c.add(id, sim.Time(t.Since), "blocks in "+t.State, "%s of %v has been blocked on its lost connection to %v since %s, in %s without a timeout",
+			t.Name, id, conn.Server.Node, phrase.Seconds(t.Since), t.State).about(t)
 	}
 }
 
@@ -217,7 +217,8 @@ func (c *chain) tellWait(conn *connection) *Wait {
 		what := fmt.Sprintf("%v to accept a connection to port %d", server, conn.Server.Port)
 		return add(conn.Opened.At, "waits for a connection", what).proves(evidence.Connecting, conn.Opened)
 	case x != nil:
-		return add(x.Sent.At, "waits for the reply to "+x.verb(), "the reply to "+x.unheard()).proves(evidence.Unanswered, x.Sent)
+		quoted, verb := x.unheard()
+		return add(x.Sent.At, "waits for the reply to "+verb, "the reply to "+quoted).proves(evidence.Unanswered, x.Sent)
 	case len(subscriptions) > 0:
 		first := subscriptions[0]
 		return add(conn.idleSince(), "waits for data", data+" after "+first.quoted()).proves(evidence.NoData, conn.Opened, first.Sent)

@@ -201,7 +201,7 @@ func TestThreadThatReadsALostConnection(t *testing.T) {
 }
 
 func TestThreadThatTurnsToALostConnectionLater(t *testing.T) {
-	rule(t, ofAudit, "has been blocked on that connection", func(s *scene) {
+	rule(t, ofAudit, "has been blocked on its lost connection", func(s *scene) {
 		reader := s.run(n2, either(s.given("it is no event loop"), "read", "epoll_wait"))
 		reader.Since = either(s.given("it came after the crash"), 10*second, second)
 		reader.Since = either(s.given("that was long ago"), reader.Since, recent)
@@ -279,7 +279,7 @@ func TestBlockedThreadFollowsItsConnection(t *testing.T) {
 		s.connect(n2, n1).ask("ACK job")
 		s.losePower(n1)
 	})
-	before, _, _ := strings.Cut(linesOf(trace, ofAudit), "blocked on that connection")
+	before, _, _ := strings.Cut(linesOf(trace, ofAudit), "blocked on its lost connection")
 	want(t, before, "POP jobs", "!ACK job")
 }
 

@@ -53,7 +53,7 @@ func (a attempt) outcome() string {
 		return unknown
 	case x == nil || !x.answered() || x.givenUp():
 		return unanswered
-	case x.unnumbered() && x.Answer == "":
+	case x.Unnumbered() && x.Answer == "":
 		return unknown
 	}
 	text := a.request.Answer
@@ -246,7 +246,7 @@ func (c *chain) likewise(id sim.NodeID, told attempt) string {
 		if same == nil || s.server.Node == told.conn.Server.Node {
 			continue
 		}
-		alike := same[0].outcome() == told.outcome() && (s.kind == "") == (told.request == nil)
+		alike := same[0].outcome() == told.outcome() && s.isOfKind(told)
 		if !alike || c.told.retries[same[0].sent()] {
 			continue
 		}
@@ -259,7 +259,15 @@ func (c *chain) likewise(id sim.NodeID, told attempt) string {
 		return ""
 	}
 	slices.Sort(others)
-	return "(and to " + strings.Join(others, ", ") + ") "
+	return " (and likewise to " + strings.Join(others, ", ") + ")"
+}
+
+// isOfKind reports whether an attempt would belong to a series if it went to the same node.
+func (s *series) isOfKind(a attempt) bool {
+	if a.request == nil {
+		return s.kind == "" && s.server.Port == a.conn.Server.Port
+	}
+	return slices.Contains(a.request.kinds(), s.kind)
 }
 
 func (c *chain) tellRetries(id sim.NodeID, same []attempt) {
@@ -268,7 +276,7 @@ func (c *chain) tellRetries(id sim.NodeID, same []attempt) {
 	c.told.retries[first.sent()] = true
 	server, since, x := last.conn.Server, first.sent().At, last.request
 	often := fmt.Sprintf("%d times since %s", len(same), phrase.Seconds(since))
-	often = c.likewise(id, last) + often
+	often += c.likewise(id, last)
 	var sent, arrivals []*sim.Record
 	for _, a := range same {
 		sent = append(sent, a.sent())
@@ -299,7 +307,11 @@ func (c *chain) tellRetries(id sim.NodeID, same []attempt) {
 		}
 		answer = cite(answer, longestAnswer)
 		key := fmt.Sprintf("keeps getting %s for %s", firstWords(answer), x.verb())
-		tell(key, "%v has sent %s to %v %s, and keeps getting `%s`", id, repeated(same), server.Node, often, answer)
+		what := "`" + answer + "`"
+		if slices.ContainsFunc(same, func(a attempt) bool { return a.request.Answer != x.Answer }) {
+			what = "answers like " + what
+		}
+		tell(key, "%v has sent %s to %v %s, and keeps getting %s", id, repeated(same), server.Node, often, what)
 		if last.fails() && !c.entered[server.Node] {
 			c.entered[server.Node], c.work = true, lastOf(arrivals)
 			if !c.throughRequests(server.Node, since, false) {
@@ -359,6 +371,9 @@ func (c *chain) closedPort(server conns.Endpoint, since sim.Time, syn *sim.Recor
 		return
 	}
 	boot := c.historyOf(id).boot.At
+	if syn.At < boot { // it may listen by now
+		return
+	}
 	kind, _, _ := strings.Cut(s.Threads[0].Name, " ")
 	subject := fmt.Sprintf("%v has been up since %s, but does not listen there; its main %s", id, phrase.Seconds(boot), kind)
 	c.throughThread(id, &s.Threads[0], subject, boot, by(evidence.Serves, syn))

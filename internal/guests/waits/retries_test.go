@@ -163,11 +163,21 @@ func TestFailuresComeBeforePolls(t *testing.T) {
 }
 
 func TestRetriesAtOtherServersShareALine(t *testing.T) {
-	rule(t, ofAudit, "to n1 (and to n3) 11 times", func(s *scene) {
+	rule(t, ofAudit, "to n1 11 times since 1.000s (and likewise to n3)", func(s *scene) {
 		first, other := s.connect(n2, n1), s.connect(n2, n3)
 		s.every(n2, 5*second, second, recent, func() {
 			first.ask("READ a").reply("ERR no leader")
-			other.ask("READ a").reply(either(s.given("the outcome is the same"), "ERR no leader", "ERR busy"))
+			other.ask(either(s.given("the request is alike"), "READ a", "SCAN b")).reply(either(s.given("the outcome is the same"), "ERR no leader", "ERR busy"))
+		})
+	})
+}
+
+func TestAnswersThatDifferAreNotQuotedAsOne(t *testing.T) {
+	rule(t, ofAudit, "keeps getting answers like `ERR term", func(s *scene) {
+		p, term := s.connect(n2, n1), 0
+		s.every(n2, 5*second, second, recent, func() {
+			term += points(1, s.given("they differ"))
+			p.ask("READ a").reply(fmt.Sprint("ERR term ", term))
 		})
 	})
 }
@@ -194,6 +204,17 @@ func TestRefusalsLeadToAServerThatDoesNotListen(t *testing.T) {
 				s.connect(n2, n1)
 			}
 		})
+	})
+}
+
+func TestServerThatHasBootedSinceTheLastAttemptMayListen(t *testing.T) {
+	rule(t, ofAudit, "!does not listen", func(s *scene) {
+		s.every(n2, 5*second, second, recent, func() { s.refuse(n2, n1) })
+		if s.given("it has booted since") {
+			s.at(n1, recent+second)
+			s.start(n1)
+		}
+		s.run(n1, "sleep", "main.main")
 	})
 }
 

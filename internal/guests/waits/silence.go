@@ -119,11 +119,20 @@ func (c *chain) stopped(id sim.NodeID, all []*series) (best *series) {
 // isOverdue reports whether a node has sent the requests of a series of its own accord, and should long have sent another.
 func (c *chain) isOverdue(s *series) bool {
 	last := s.last()
-	if x := last.request; x == nil || x.Housekeeping || x.serving {
+	if x := last.request; x == nil || x.Housekeeping || x.serving || s.mostlyServes() {
 		return false
 	}
 	at := last.sent().At
 	return at <= c.old && c.now-at >= 3*longestGap(s.attempts) && !c.listens(last)
+}
+
+// mostlyServes reports whether a node has sent most requests of a series for its own clients.
+func (s *series) mostlyServes() bool {
+	n := 0
+	for _, a := range s.attempts {
+		n += points(1, a.request.serving)
+	}
+	return 2*n > len(s.attempts)
 }
 
 // wasCutOff reports whether the last request of a series has got no reply, and that was a poll or the node's last work:
@@ -134,7 +143,7 @@ func (c *chain) wasCutOff(s *series, quiet bool) bool {
 	if x := s.last().request; !x.awaits || x.answered() || !c.answers(s.server) {
 		return false
 	}
-	return quiet || period(s.attempts) > 0 || c.blocks(s)
+	return quiet || beat(s.attempts) > 0 || c.blocks(s)
 }
 
 // wasPeriodic reports whether a timer has sent a series until a fault, or until its node fell quiet:
@@ -143,7 +152,7 @@ func (c *chain) wasCutOff(s *series, quiet bool) bool {
 //	4.0s  n2 sends RENEW a, and gets OK
 //	4.5s  n1 crashes
 func (c *chain) wasPeriodic(id sim.NodeID, s *series, quiet bool) bool {
-	every, at := period(s.attempts), s.last().sent().At
+	every, at := beat(s.attempts), s.last().sent().At
 	if every == 0 {
 		return false
 	}
@@ -183,23 +192,51 @@ func (c *chain) continued(all []*series, s *series) bool {
 	return slices.ContainsFunc(all, func(other *series) bool { return other.kind == s.kind && other.last().sent().Seq > last })
 }
 
-// period is the time between attempts that a timer sends, which three in a row must show; 0 if they are irregular.
-func period(attempts []attempt) sim.Time {
-	for i := len(attempts) - 1; i >= max(2, len(attempts)-10); i-- {
-		a, b, c := attempts[i-2], attempts[i-1], attempts[i]
-		first, second := b.sent().At-a.sent().At, c.sent().At-b.sent().At
-		if first <= conns.LateFloor || a.fails() || b.fails() {
-			continue
-		}
-		tolerance := first / 100
-		if a.request.Text == b.request.Text && a.request.Answer == b.request.Answer { // an idle poll, which may have jitter
-			tolerance = max(first, second) / 2
-		}
-		if max(first-second, second-first) < tolerance {
-			return second
+// recentGaps are the times between the latest attempts of a series that have followed one without a failure, the last first.
+func recentGaps(attempts []attempt) (gaps []sim.Time, idle bool) {
+	const most = 10
+	idle = true
+	for i := len(attempts) - 1; i >= max(1, len(attempts)-most); i-- {
+		if a, b := attempts[i-1], attempts[i]; !a.fails() {
+			gaps = append(gaps, b.sent().At-a.sent().At)
+			idle = idle && a.request.Text == b.request.Text && (b.fails() || a.request.Answer == b.request.Answer)
 		}
 	}
-	return 0
+	return gaps, idle
+}
+
+func near(a, b, tolerance sim.Time) bool { return max(a-b, b-a) < tolerance }
+
+// period is the time between the attempts of a series, if that is true of two thirds of the latest; otherwise 0.
+// An idle poll may have jitter.
+func period(attempts []attempt) sim.Time {
+	gaps, idle := recentGaps(attempts)
+	if len(gaps) < 2 {
+		return 0
+	}
+	median := slices.Sorted(slices.Values(gaps))[len(gaps)/2]
+	tolerance, regular := median/100, 0
+	if idle && len(gaps) > 2 {
+		tolerance = median / 2
+	}
+	for _, gap := range gaps {
+		regular += points(1, near(gap, median, tolerance))
+	}
+	if median <= conns.LateFloor || 3*regular < 2*len(gaps) {
+		return 0
+	}
+	return median
+}
+
+// beat is that of a timer which sends some of the attempts of a series: its period, or two equal gaps in a row; or else 0.
+func beat(attempts []attempt) sim.Time {
+	gaps, _ := recentGaps(attempts)
+	for i := 1; i < len(gaps); i++ {
+		if gaps[i] > conns.LateFloor && near(gaps[i-1], gaps[i], gaps[i]/100) {
+			return gaps[i]
+		}
+	}
+	return period(attempts)
 }
 
 func (c *chain) tellStopped(id sim.NodeID, s *series) *sim.Struck {
@@ -230,8 +267,13 @@ func (c *chain) tellRest(id sim.NodeID, all []*series) {
 	}
 	if other := latest(slices.DeleteFunc(slices.Clone(all), c.goesOn), telling); len(going) == 1 && other.conn != nil {
 		since := other.sent().At
+		later := slices.DeleteFunc(slices.Clone(going[0].attempts), func(x attempt) bool { return x.sent().At <= since })
+		what := repeated(append(later, a))
+		if ping := latest(all, func(x attempt) bool { return x.request != nil && x.request.pings() }); ping.conn != nil && ping.sent().At > since {
+			what += " and heartbeats"
+		}
 		const text = "%v is alive, but since %s it has sent only %s"
-		w := c.add(id, since, "sends only "+a.request.verb(), text, id, phrase.Seconds(since), a.request.quoted())
+		w := c.add(id, since, "sends only "+a.request.verb(), text, id, phrase.Seconds(since), what)
 		w.proves(evidence.StillSends, a.sent())
 		return
 	}
@@ -254,7 +296,7 @@ func (c *chain) tellLast(id sim.NodeID, all []*series) (fault *sim.Struck) {
 	if last.request == nil {
 		text, fault = c.fate(id, last)
 		if same := sameAsLast(all, last); len(same) > 1 {
-			text += fmt.Sprintf(", like its %d attempts since %s", len(same)-1, phrase.Seconds(same[0].sent().At))
+			text += fmt.Sprintf(", like its %d earlier attempts since %s", len(same)-1, phrase.Seconds(same[0].sent().At))
 			fault = c.faultBefore(id, same[0].sent().At)
 		}
 		const sentence = "%v last tried to connect to %v at %s, and %s"
@@ -316,7 +358,9 @@ func (c *chain) unreadData(id sim.NodeID) *sim.Struck {
 		if k.Unread == 0 || k.Reader != 0 || len(conn.requests) == 0 || c.deadlock {
 			continue
 		}
-		if x := conn.requests[len(conn.requests)-1]; x.answered() && !x.serving && x.reply.Arrived.At <= c.old {
+		x := conn.requests[len(conn.requests)-1]
+		isLast := x.answered() && x.reply == conn.Messages[len(conn.Messages)-1] // or the data may be a later message
+		if isLast && !x.serving && x.reply.Arrived.At <= c.old {
 			at := x.reply.Arrived.At
 			fault := c.faultBefore(id, at)
 			const text = "%v has not read the reply to %s, which arrived at %s; no thread waits for that connection"

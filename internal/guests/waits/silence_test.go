@@ -57,10 +57,42 @@ func TestPeriodicRequestThatEndsAtAFault(t *testing.T) {
 	})
 }
 
+func TestRequestsForClientsAreNoPoll(t *testing.T) {
+	rule(t, ofAudit, "has not sent `UNWATCH`", func(s *scene) {
+		p, caller := s.connect(n2, n1), s.connect(n3, n2)
+		s.every(n2, second, second, 4*second, func() {
+			if s.given("it was sent of the node's own accord") {
+				s.Wait(n2, time.Millisecond)
+				p.ask("UNWATCH").reply("OK")
+				return
+			}
+			caller.ask("POST /job")
+			p.ask("UNWATCH").reply("OK")
+			caller.reply("200 OK")
+		})
+		s.at(n2, 5*second+time.Millisecond)
+		p.ask("UNWATCH").reply("OK")
+		s.Fault("partition")
+		s.beat()
+	})
+}
+
+func TestAPeriodIsTrueOfMostGaps(t *testing.T) {
+	rule(t, ofAudit, "about every 1.000s", func(s *scene) {
+		p := s.connect(n2, n1)
+		for _, at := range either(s.given("the earlier ones have it too"), []time.Duration{1, 2, 3, 4, 5, 6}, []time.Duration{1, 4, 11, 20, 21, 22}) {
+			s.at(n2, at*second)
+			p.ask(fmt.Sprint("RENEW ", at)).reply("OK")
+		}
+		s.Fault("partition")
+		s.beat()
+	})
+}
+
 func TestPeriodAllowsJitterOnlyForIdlePolls(t *testing.T) {
 	rule(t, ofAudit, "about every", func(s *scene) {
 		p := s.connect(n2, n1)
-		for i, at := range []time.Duration{second, 3 * second, 6 * second} {
+		for i, at := range []time.Duration{second, 3 * second, 6 * second, 8500 * time.Millisecond} {
 			s.at(n2, at)
 			p.ask(fmt.Sprint("POP ", either(s.given("the requests are equal"), 0, i)))
 			p.reply(fmt.Sprint(either(s.given("they succeed"), "job ", "ERR "), either(s.given("so are the replies"), 0, i)))
@@ -89,7 +121,7 @@ func TestWhatASilentNodeStillSends(t *testing.T) {
 }
 
 func TestNodeThatHasGivenUpConnecting(t *testing.T) {
-	const line = "n2 last tried to connect to n1 at 3.000s, and was refused, like its 2 attempts since 1.000s; it has no connection now"
+	const line = "n2 last tried to connect to n1 at 3.000s, and was refused, like its 2 earlier attempts since 1.000s; it has no connection now"
 	rule(t, ofAudit, "n2 last tried", func(s *scene) {
 		if !s.given("it serves no requests") {
 			s.Call(n3, n2, "ping", "pong")
@@ -139,6 +171,9 @@ func TestReplyThatNoThreadReads(t *testing.T) {
 		p := s.connect(n2, n1).ask("STATE")
 		s.at(n1, either(s.given("it is old"), second, recent))
 		p.reply("OK")
+		if !s.given("nothing has followed it") {
+			p.reply("shutting down")
+		}
 		p.near.Unread = either(s.given("it is in the socket"), 9, 0)
 		p.near.Reader = either(s.given("no thread waits"), 0, s.run(n2, "IO wait").ID)
 	})

@@ -21,9 +21,13 @@ func (c *chain) lostSubscriptions(id sim.NodeID) (lost []subscription) {
 		if conn.Client.Node != id || conn.Opened.Inc != c.historyOf(id).boot.Inc {
 			continue
 		}
+		all := conn.subscriptions()
+		if len(all) == 0 { // broken reads all connections
+			continue
+		}
 		b := c.broken(conn)
 		gone := b != nil && b.at <= c.old && !c.told.conns[conn]
-		for _, s := range conn.subscriptions() {
+		for _, s := range all {
 			if kind := strings.ToLower(kindOf(s.command)); !renewed[kind] {
 				renewed[kind] = true
 				if gone && !s.serving {

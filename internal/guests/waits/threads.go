@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
@@ -297,8 +298,9 @@ func (c *chain) throughMutex(id sim.NodeID, how step) bool {
 	return longest != nil
 }
 
-// baseline is the state of a node's running program as a fault began, or nil. Without a fault it is the earliest one.
-func (c *chain) baseline(id sim.NodeID, f *sim.Struck) *guests.State {
+// baseline is the state of a node's running program as a fault was set, or nil. Without a fault it is the earliest one.
+// A fault on a connection takes effect later than that.
+func (c *chain) baseline(id sim.NodeID, f *sim.Struck) (*guests.State, sim.Time) {
 	for i := range c.trace.Snapshots {
 		s := &c.trace.Snapshots[i]
 		state := s.Node(uint32(id))
@@ -306,17 +308,17 @@ func (c *chain) baseline(id sim.NodeID, f *sim.Struck) *guests.State {
 		sinceFault := f == nil || s.Record >= f.Fault
 		if complete && sinceFault && s.Record > c.historyOf(id).boot.Seq {
 			if f != nil && sim.Time(s.At) > c.began(f) {
-				return nil
+				return nil, 0
 			}
-			return state
+			return state, sim.Time(s.At)
 		}
 	}
-	return nil
+	return nil, 0
 }
 
 // idleBefore reports whether some goroutine of a node waited at the same place as t when a fault began.
 func (c *chain) idleBefore(s *guests.State, t *guests.Thread, f *sim.Struck) bool {
-	before := c.baseline(sim.NodeID(s.ID), f)
+	before, _ := c.baseline(sim.NodeID(s.ID), f)
 	alike := func(x guests.Thread) bool { return x.State == t.State && slices.Equal(x.Frames, t.Frames) }
 	return before != nil && slices.ContainsFunc(before.Threads, alike)
 }
@@ -329,6 +331,9 @@ func outermost(t *guests.Thread) string {
 	return t.Frames[len(t.Frames)-1].Function
 }
 
+// starting is for how long after its boot the threads of a program say nothing about its usual state.
+const starting = sim.Time(100 * time.Millisecond)
+
 // changedThreads tells how the threads of a stuck node differ from before a fault.
 func (c *chain) changedThreads(id sim.NodeID, f *sim.Struck) {
 	const most = 2
@@ -336,11 +341,11 @@ func (c *chain) changedThreads(id sim.NodeID, f *sim.Struck) {
 	if s != nil && s.Native {
 		c.mainThread(s, c.began(f))
 	}
-	before := c.baseline(id, f)
-	if s == nil || s.Partial || before == nil || f == nil {
+	before, then := c.baseline(id, f)
+	if s == nil || s.Partial || before == nil || f == nil || then-c.historyOf(id).boot.At < starting {
 		return
 	}
-	c.endedThreads(s, before, f)
+	c.endedThreads(s, before, then, f)
 	var places []guests.Frame
 	for i := range s.Threads {
 		t := &s.Threads[i]
@@ -353,13 +358,13 @@ func (c *chain) changedThreads(id sim.NodeID, f *sim.Struck) {
 		c.told.threads[t] = true
 		places = append(places, t.Frames[0])
 		text, key := c.waitOf(s, t)
-		const sentence = "%s of %v %s%s; none did so as the fault at %s began"
-		c.add(id, c.began(f), key+inFunction(t), sentence, t.Name, id, text, place(t), phrase.Seconds(c.began(f))).showing(t)
+		const sentence = "%s of %v %s%s; none did so at %s, before the fault"
+		c.add(id, c.began(f), key+inFunction(t), sentence, t.Name, id, text, place(t), phrase.Seconds(then)).showing(t)
 	}
 }
 
 // endedThreads names the oldest goroutines from before a fault whose functions no goroutine runs any more.
-func (c *chain) endedThreads(s, before *guests.State, f *sim.Struck) {
+func (c *chain) endedThreads(s, before *guests.State, then sim.Time, f *sim.Struck) {
 	const most = 2
 	var gone []string
 	for i := range before.Threads {
@@ -376,8 +381,8 @@ func (c *chain) endedThreads(s, before *guests.State, f *sim.Struck) {
 		}
 	}
 	if id := sim.NodeID(s.ID); len(gone) > 0 {
-		c.add(id, c.began(f), "no longer runs "+gone[0], "no goroutine of %v runs %s any more, as one did when the fault at %s began",
-			id, strings.Join(gone, " or "), phrase.Seconds(c.began(f))).proves(evidence.FunctionEnded, c.trace.At(f.Fault)).blame(f)
+		c.add(id, c.began(f), "no longer runs "+gone[0], "no goroutine of %v runs %s any more, as one did at %s, before the fault",
+			id, strings.Join(gone, " or "), phrase.Seconds(then)).proves(evidence.FunctionEnded, c.trace.At(f.Fault)).blame(f)
 	}
 }
 

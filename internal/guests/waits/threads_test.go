@@ -136,7 +136,7 @@ func (s *scene) faultWith() {
 }
 
 func TestGoroutineThatIsBlockedSinceAFault(t *testing.T) {
-	rule(t, ofAudit, "none did so as the fault at 11.002s began", func(s *scene) {
+	rule(t, ofAudit, "none did so at 11.002s, before the fault", func(s *scene) {
 		s.run(n2, "select", either(s.given("none waited there before"), "q.poll", "q.await"))
 		s.faultWith()
 		s.run(n2, either(s.given("it is not at a socket"), "select", "IO wait"), "q.await")

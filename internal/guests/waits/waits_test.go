@@ -33,7 +33,7 @@ func TestFunctionThatAnotherCallerRunsHasNotEnded(t *testing.T) {
 	}
 	ended := func(now *guests.State) string {
 		crash := func(s *script) { s.Fault("crash", n2) }
-		return waitsAfter(crash, func(c *chain) { c.endedThreads(now, running("q.read"), &c.trace.Struck[0]) })
+		return waitsAfter(crash, func(c *chain) { c.endedThreads(now, running("q.read"), 0, &c.trace.Struck[0]) })
 	}
 	want(t, ended(running("q.reconnect")), "no goroutine of n1 runs q.read any more")
 	want(t, ended(running("q.read", "q.reconnect")), "!no goroutine")
@@ -133,6 +133,15 @@ func TestClientWhoseOperationsFail(t *testing.T) {
 		s.every(c1, gap, second, to, func() {
 			s.Complete(s.Invoke("put(a)"), "unknown (timeout)")
 			s.Complete(s.Invoke("get(a)"), "1")
+		})
+	})
+}
+
+func TestOperationsThatFailBetweenOthers(t *testing.T) {
+	rule(t, ofClient, "c1 has had operations fail alike 11 times since 1.001s", func(s *scene) {
+		s.every(c1, 5*second, second, either(s.given("that goes on"), recent, 20*second), func() {
+			s.Complete(s.Invoke("get(k1)"), either(s.given("they fail"), "failed (no reply from n1)", "7"))
+			s.Complete(s.Invoke("get(k1)"), "7")
 		})
 	})
 }

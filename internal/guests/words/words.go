@@ -62,8 +62,10 @@ func (w Word) Has(id Word) bool {
 		return w.Text == id.Text
 	}
 	before, after, _ := strings.Cut(w.Text, id.Text)
-	ends := after == "" || after[0] == '-' || after[0] == '_' || after[0] == '.' && !unicode.IsDigit(rune(after[1]))
-	return ends && (before == "" || strings.ContainsAny(before[len(before)-1:], "-_"))
+	begins := before == "" || strings.ContainsAny(before[len(before)-1:], "-_")
+	suffix := strings.HasPrefix(after, ".") && !unicode.IsDigit(rune(after[1]))
+	ends := after == "" || after[0] == '-' || after[0] == '_' || suffix
+	return begins && ends
 }
 
 // Contain reports whether one of some words has an identifier.
@@ -74,7 +76,8 @@ func Contain(words []Word, id Word) bool {
 // Shared counts the identifiers of one text that another has. A small number must have the same label.
 func Shared(a, b []Word) (n int) {
 	for _, id := range a {
-		if id.Identifier() && slices.ContainsFunc(b, func(w Word) bool { return w.Has(id) && (!id.Small() || w.Label == id.Label) }) {
+		same := func(w Word) bool { return w.Has(id) && (!id.Small() || w.Label == id.Label) }
+		if id.Identifier() && slices.ContainsFunc(b, same) {
 			n++
 		}
 	}
@@ -122,8 +125,10 @@ func Join(separator string, parts ...string) string {
 func Split(text string) (parts []string) {
 	start := 0
 	for i := 0; i < len(text); i++ {
-		switch c := text[i]; {
-		case (c == '"' || c == '\'') && (i == 0 || strings.IndexByte(" (=", text[i-1]) >= 0):
+		isQuote := text[i] == '"' || text[i] == '\''
+		beginsWord := i == 0 || strings.IndexByte(" (=", text[i-1]) >= 0
+		switch {
+		case isQuote && beginsWord:
 			i = closingQuote(text, i)
 		case strings.HasPrefix(text[i:], "; "):
 			parts, start = append(parts, text[start:i]), i+len("; ")

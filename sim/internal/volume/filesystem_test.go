@@ -133,3 +133,15 @@ func TestLossNamesTheFileSystemsThatAllowIt(t *testing.T) {
 		}
 	}
 }
+
+func TestAWhiteoutOutlivesAFailedSync(t *testing.T) {
+	for _, layered := range []bool{true, false} {
+		r := onFileSystem(1, Options{Layered: layered})
+		r.try(Op{Kind: Create, File: fileNew, Dir: Root, Name: Whiteout + "lower", Mode: Regular})
+		r.Sync(Root, false).Lose()
+		r.sync(Root)
+		if got := r.durableFile(Whiteout+"lower") != nil; got != layered {
+			t.Errorf("layered: %t, but the name is durable after the second sync: %t", layered, got)
+		}
+	}
+}

@@ -106,6 +106,7 @@ func (s *Sync) Issue(number uint64) {
 // Lose makes the sync save nothing. The changes of its target never become durable; the others may later.
 func (s *Sync) Lose() {
 	s.v.differs = true
+	s.own = slices.DeleteFunc(s.own, s.v.hides)
 	s.carried = nil
 	s.Issue(never)
 	s.own = nil

@@ -22,3 +22,9 @@ func (c *Change) whiteoutKeys() []key {
 	}
 	return []key{{oneEntry, c.dir, hidden}}
 }
+
+// hides reports whether a change creates a whiteout. A failed sync leaves that to the next one: a program may remove
+// the name again and sync that, but its layer makes the whiteout only once.
+func (v *Volume) hides(c *Change) bool {
+	return v.layered && c.Kind == Create && strings.HasPrefix(c.Name, Whiteout)
+}

@@ -62,7 +62,10 @@ func (s *sampler) ran() {
 
 // complete reports whether a sample needs no more runs after so many that count, violations and records.
 func (x sample) complete(counted, violations int, spent uint64) bool {
-	return x.enough > 0 && counted >= x.enough || x.broken > 0 && violations >= x.broken || x.records > 0 && spent >= x.records
+	enough := x.enough > 0 && counted >= x.enough
+	refuted := x.broken > 0 && violations >= x.broken
+	exhausted := x.records > 0 && spent >= x.records
+	return enough || refuted || exhausted
 }
 
 // count runs a sample and counts each trace once, unless it fails otherwise. It also returns the first plan that fails as before.
@@ -100,8 +103,10 @@ func (s *sampler) count(x sample) (share faults.Near, example *faults.Plan) {
 			share.Broken++
 			violations++
 			example = cmp.Or(example, &plan)
-		case failsOtherwise, endsEarly:
+		case failsOtherwise:
 			violations++
+			fallthrough
+		case endsEarly:
 			if s.baseline {
 				share.Of++
 			}

@@ -97,3 +97,20 @@ func TestARunThatEndsEarlyIsNoPass(t *testing.T) {
 		}
 	}
 }
+
+func TestOneRunThatEndsEarlyDoesNotEndTheSample(t *testing.T) {
+	runs := 0
+	s := reduce.Subject{Run: func(p faults.Plan, _ run.Options) (*run.Result, error) {
+		runs++
+		r := &run.Result{Plan: p, Trace: &sim.Trace{}, Facts: run.Facts{Hash: uint64(runs)}}
+		r.Guests.Console = true
+		if runs == 3 {
+			r.EndedEarly = true
+			r.Findings = []run.Finding{{Violation: sim.Violation{Property: "panic", Headline: "oops"}, Verdict: checker.Violated}}
+		}
+		return r, nil
+	}}
+	if c, err := certify.Check(s, threeOfFive(), "kept", certify.Options{}); err != nil || c.Verdict != certify.Fixed || c.Otherwise.Runs != 1 {
+		t.Errorf("got %+v, want fixed with one other failure; %v", c, err)
+	}
+}

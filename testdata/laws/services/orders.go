@@ -32,10 +32,13 @@ func poll(every time.Duration) {
 	}
 }
 
-// orders DELAY [POLL] sends a receipt for each order, and charges it after a delay.
+// orders DELAY [POLL [TIMER]] sends a receipt for each order, and charges it after a delay. The timer does nothing.
 func orders(args []string) {
 	if len(args) > 1 {
 		go poll(duration(args[1]))
+	}
+	if len(args) > 2 {
+		time.AfterFunc(duration(args[2]), func() {})
 	}
 	var seen []string
 	listen(func(r []string) []string {

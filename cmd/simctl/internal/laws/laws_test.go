@@ -350,6 +350,12 @@ func TestSweepARunGoesOnToATimerOfAServerThatPolls(t *testing.T) {
 	if got := causesOf(mustRun(t, s.open(t), withoutFaults())); len(got) > 0 {
 		t.Errorf("a charge after 30 minutes fails with %q", got)
 	}
+	if testlevel.Pick(t, false, false, true) {
+		s := inGo("busy", orders("18m", "100ms", "59m"))
+		if got := causesOf(mustRun(t, s.open(t), withoutFaults())); len(got) > 0 {
+			t.Errorf("a timer that is too far to reach hides a charge after 18 minutes: %q", got)
+		}
+	}
 }
 
 func withoutFaults() faults.Plan {

@@ -43,7 +43,9 @@ func (b bug) goesWith(other bug) bool {
 	return b.Name != other.Name && !b.Fatal && (b.Site == "" || b.Site != other.Site)
 }
 
-func corpus(t *testing.T) []subject { return slices.Concat(fromGo(), durable(), projects(t)) }
+func corpus(t *testing.T) []subject {
+	return slices.Concat(fromGo(), durable(), ofTheManual(), projects(t))
+}
 
 // bugs are those that the level of the tests has.
 func (s *subject) bugs(t *testing.T) []bug {

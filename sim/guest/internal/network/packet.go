@@ -128,7 +128,7 @@ func (p *packet) payload() guests.Payload {
 // Packet implements guests.Described.
 func (p *packet) Packet() guests.Packet {
 	return guests.Packet{
-		From: p.from, To: p.to, Size: len(p.data), Checksum: crc32.ChecksumIEEE(p.data),
+		From: p.from, To: p.to, Size: len(p.data), Checksum: crc32.ChecksumIEEE(p.data), Number: p.seq,
 		Fin: p.last && len(p.data) > 0, Resent: p.resent, ByFault: p.injected(), Payload: p.payload(),
 	}
 }

@@ -218,7 +218,7 @@ func (m *http2Message) onField(f hpack.HeaderField) {
 		if text, err := url.PathUnescape(value); err == nil {
 			value = text
 		}
-		m.reason = value
+		m.reason = hideInURL(value)
 	default:
 		m.header(cut(f.Name, maxValue), f.Value)
 	}

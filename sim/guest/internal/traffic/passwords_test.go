@@ -35,6 +35,7 @@ func TestPasswordsAreHidden(t *testing.T) {
 		data, want string
 	}{
 		{"", Client, "AUTH me hunter2\r\nPING\r\n", "AUTH …; PING"},
+		{"", Client, "AUTH hunter2\n", "AUTH …"},
 		{"", Client, command("SENTINEL SET main auth-pass hunter2 quorum 2"), "SENTINEL SET main auth-pass … quorum 2"},
 		{"", Client, command("HSET auth requirepass >x"), "HSET auth requirepass >x"},
 		{getKey, Server, "-ERR unknown command 'CONFIG', with args beginning with: 'SET' 'masterauth' 'hunter2' \r\n",

@@ -47,11 +47,12 @@ func inlineCommand(line string) (v redisValue) {
 
 // hideInInlineCommands is for the lines that a client sends before Redis is recognized.
 func hideInInlineCommands(data []byte) []byte {
-	lines := strings.Split(string(data), "\r\n")
+	lines := strings.Split(string(data), "\n")
 	for i := range lines[:len(lines)-1] {
-		lines[i] = inlineCommand(lines[i]).text
+		line := strings.TrimSuffix(lines[i], "\r")
+		lines[i] = inlineCommand(line).text + lines[i][len(line):]
 	}
-	return []byte(strings.Join(lines, "\r\n"))
+	return []byte(strings.Join(lines, "\n"))
 }
 
 // quotedPasswords find those in errors and in the output of MONITOR. Their groups stay.

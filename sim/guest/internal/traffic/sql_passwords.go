@@ -51,7 +51,9 @@ func (c *passwordContext) isPassword(t token) bool {
 	text := strings.ToLower(t.text)
 	expected := c.previous == "password" || c.previous == `"password"` || c.previous == "sslpassword"
 	ends := text == ";" || text == "," || text == ")" || text == "null"
-	c.hiding = expected && !ends && (c.hiding || t.kind == stringToken || c.ofRole && !c.hid)
+	unquoted := c.ofRole && !c.hid
+	secret := c.hiding || t.kind == stringToken || unquoted
+	c.hiding = expected && !ends && secret
 	c.hid = c.hiding
 	if c.hiding {
 		return true

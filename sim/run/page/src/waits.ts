@@ -18,7 +18,7 @@ export function waitsOf(view: View): HTMLElement {
     const waits = (view.story?.waits ?? []).filter((wait) => Boolean(wait.hint) === hints);
     return waits.length > 0 ? [h("section", { class: "waits" }, h("h2", {}, heading), h(hints ? "ul" : "ol", {}, ...waits.map(item)))] : [];
   };
-  const fill = () => place.replaceChildren(...section("Who waits for whom", false), ...section("Hints, which the trace does not link to the violation", true));
+  const fill = () => place.replaceChildren(...section("Who waits for whom", false), ...section("Hints, which may or may not be the cause", true));
   view.listen((change) => change === "story" && fill());
   fill();
   return place;

@@ -1,0 +1,2 @@
+CREATE TABLE queue (id text PRIMARY KEY);
+CREATE TABLE shipments (id text NOT NULL);
