@@ -240,7 +240,7 @@ func (t *Teller) guestEnding(v sim.Violation) moment {
 	}
 	step := t.trace.At(t.stepOf(v.Seq))
 	if v.Property != "check" && !v.Stalled && step != nil && step.Kind == sim.KindDeliver && step.Peer != step.Node && !guesttrace.Noise(t.trace, step) {
-		m.from, m.to, m.note = step.Peer, step.Node, t.said(step)
+		m.from, m.to, m.note = step.Peer, step.Node, "just after "+t.said(step)
 	}
 	return m
 }

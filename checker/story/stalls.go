@@ -49,7 +49,9 @@ func (t *Teller) withRoomForAStall(moments []moment) []moment {
 // delay is a delay of a stall before a record: the last that a crash has cut short, with that crash. Otherwise it is
 // the last, and the last before a crash of its node.
 func (t *Teller) delay(f *fault, end uint64) (told []moment) {
-	delays, first := 0, sim.Time(0)
+	var node sim.NodeID
+	var place string
+	delays, first := 0, sim.Time(0) // at that place
 	for seq := end; seq > f.Fault; seq-- {
 		r := t.trace.At(seq)
 		d, ok := guesttrace.DelayOf(r)
@@ -67,17 +69,19 @@ func (t *Teller) delay(f *fault, end uint64) (told []moment) {
 				return []moment{m, c}
 			}
 			if len(told) < 2 {
-				m.note = join2(m.note, "the last time before the crash") // or a later delay of equal length would stand for it
+				m.note = join2(m.note, "before the crash") // or a later delay of equal length would stand for it
 				told = append(told, m, c)
 			}
 		}
 		if told == nil {
-			told = []moment{m}
+			told, node, place = []moment{m}, r.Node, d.Place()
 		}
-		delays, first = delays+1, r.At
+		if r.Node == node && d.Place() == place {
+			delays, first = delays+1, r.At
+		}
 	}
 	if len(told) == 1 && delays > 1 {
-		told[0].note = join2(told[0].note, fmt.Sprintf("the last of %d delays since %s", delays, phrase.Seconds(first)))
+		told[0].note = join2(told[0].note, fmt.Sprintf("the last of %d there since %s", delays, phrase.Seconds(first)))
 	}
 	return told
 }

@@ -194,7 +194,7 @@ func (c *Coverage) doubts() (all []string) {
 		all = append(all, c.Vacuous())
 	case c.Vacuous() != "": // several runs fail for that
 	case c.NeedsSuccess && len(top) > 0 && 2*top[0].Times > c.Operations:
-		all = append(all, fmt.Sprintf("%s of %s did not succeed%s", phrase.Thousands(total(c.Errors)), counted(c.Operations, "operation", "operations"), c.mainError(c.Errors)))
+		all = append(all, fmt.Sprintf("%s of the workload's %s did not succeed%s", phrase.Thousands(total(c.Errors)), counted(c.Operations, "operation", "operations"), c.mainError(c.Errors)))
 	}
 	if c.NeedsSuccess && c.Vacuous() == "" && c.oftenStarved() {
 		all = append(all, fmt.Sprintf("in %s of %s no operation succeeded until the faults had ended, so those runs tested little; "+

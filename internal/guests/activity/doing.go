@@ -38,7 +38,9 @@ func Doing(t *sim.Trace, events []*Event, node sim.NodeID, at *sim.Record) strin
 		}
 	}
 	for c, m := range latest {
-		if c.TransactionAfter(m.Sent.Seq) != nil && (inTransaction == nil || m.Sent.Seq > inTransaction.Sent.Seq) {
+		begin := c.TransactionAfter(m.Sent.Seq)
+		open := begin != nil && begin != awaiting && begin != serving
+		if open && (inTransaction == nil || m.Sent.Seq > inTransaction.Sent.Seq) {
 			inTransaction = m
 		}
 	}

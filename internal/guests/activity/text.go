@@ -50,7 +50,7 @@ func (e *Event) Sentence(keep ...string) (text, note string) {
 func (e *Event) triggerNote(keep []string) string {
 	switch m := e.Message; {
 	case m == nil && e.restarted:
-		return "after its restart"
+		return "its first line since a restart"
 	case m == nil:
 		return ""
 	case m.Request != nil:
@@ -66,7 +66,7 @@ func (e *Event) triggerNote(keep []string) string {
 func fate(m *conns.Message) string {
 	switch {
 	case m.Stale:
-		return fmt.Sprintf("on a connection from before the restart of %v", m.Sent.Peer)
+		return fmt.Sprintf("on a connection that %v has lost in an earlier restart", m.Sent.Peer)
 	case m.Lost():
 		return "it is lost"
 	case m.Arrived != nil:

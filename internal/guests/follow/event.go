@@ -15,6 +15,8 @@ type Event struct {
 	LastOfID  bool // it is the last log line with the id of the violation
 	Forgotten bool // that reply confirmed an operation of the violation, so its change is lost
 
+	standsForOthers bool
+
 	note    string
 	repeats string   // how often it happens, if it stands for others
 	keep    []string // words that a quote must not cut

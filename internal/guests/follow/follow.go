@@ -55,6 +55,11 @@ func From(t *sim.Trace, events []*activity.Event, v Violation, n int) []*Event {
 		}
 	}
 	told := f.best(n)
+	for _, e := range told {
+		if e.standsForOthers {
+			e.repeats = f.howOften(e)
+		}
+	}
 	tellApart(told)
 	return told
 }
@@ -64,6 +69,8 @@ type follower struct {
 	end    uint64
 	events []*Event // in order
 	score  []int    // of each
+
+	all []*activity.Event // with the routine ones
 
 	requests   map[sim.NodeID][]*conns.Message // by their sender, in order
 	arrivals   map[uint64]*conns.Message
@@ -81,7 +88,8 @@ func newFollower(t *sim.Trace, events []*activity.Event, end uint64) *follower {
 	f.stops = crashesAndExits(t, f.end)
 	f.requests, f.arrivals = requestsByNode(events)
 	f.events = killsOf(t, f.end)
-	for _, e := range slices.Concat(events, activity.Exits(t, f.end)) {
+	f.all = slices.Concat(events, activity.Exits(t, f.end))
+	for _, e := range f.all {
 		if !e.Routine {
 			f.events = append(f.events, &Event{Event: e})
 		}

@@ -2,7 +2,6 @@ package follow
 
 import (
 	"fmt"
-	"slices"
 
 	"distsim/internal/guests/conns"
 	"distsim/internal/guests/words"
@@ -64,25 +63,32 @@ func (f *follower) collapse() {
 		for _, i := range group {
 			f.score[i] = points(f.score[i], i == best)
 		}
-		f.events[best].repeats = f.howOften(group)
+		f.events[best].standsForOthers = true
 	}
 }
 
-// howOften counts the events that one row stands for, and says if they are not all the same.
-func (f *follower) howOften(group []int) string {
-	first, last := f.events[group[0]], f.events[group[len(group)-1]]
-	differs := func(i int) bool {
-		e := f.events[i]
-		return e.Content != first.Content || e.IsMessage() && e.From() != first.From()
+// howOften counts all events like one that stands for others, also those with rows of their own, and says if they differ.
+func (f *follower) howOften(e *Event) string {
+	byShape := e.Alarming() && !f.clued[e]
+	n, differ := 0, false
+	first, last := e.At, e.At
+	for _, x := range f.all {
+		if x.Node != e.Node || x.Shape != e.Shape || !byShape && x.Content != e.Content {
+			continue
+		}
+		n++
+		first, last = min(first, x.At), max(last, x.At)
+		otherSender := e.IsMessage() && x.IsMessage() && x.From() != e.From()
+		differ = differ || x.Content != e.Content || otherSender
 	}
-	text := fmt.Sprintf("%d times", len(group))
-	if slices.ContainsFunc(group, differs) {
-		text = fmt.Sprintf("one of %d like it", len(group))
+	text := fmt.Sprintf("%d times", n)
+	if differ {
+		text = fmt.Sprintf("one of %d like it", n)
 	}
-	if first.At == last.At {
+	if first == last {
 		return text
 	}
-	return fmt.Sprintf("%s from %s to %s", text, phrase.Seconds(first.At), phrase.Seconds(last.At))
+	return fmt.Sprintf("%s from %s to %s", text, phrase.Seconds(first), phrase.Seconds(last))
 }
 
 // demoteMessages hides a request behind the log line that it led to, and halves the score of one for which the

@@ -322,3 +322,14 @@ func TestTheEndOfAThreadIsShown(t *testing.T) {
 		return nil
 	}), "Exception in thread consumer")
 }
+
+func TestRepeatsThatHaveTheirOwnRowsAreCounted(t *testing.T) {
+	want(t, rowsOf(Violation{Text: `"c1.3" is lost`}, func(s *script) named {
+		s.Complete(s.Invoke("submit(c1.3)"), "true")
+		for range 5 {
+			s.Wait(n1, time.Second)
+			s.Log(n1, "cannot pay c1.3")
+		}
+		return nil
+	}), "5 times from")
+}

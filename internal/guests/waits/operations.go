@@ -100,7 +100,7 @@ func (c *chain) failuresOfOneKind(id sim.NodeID) (failed []*sim.Record) {
 }
 
 // failuresAlike is for a client whose operations fail only in part, as those through one of two servers do. It returns
-// the ends of those with the same sort of error as the latest, if that goes on, and none in between had another.
+// the ends of those with the same sort of error as the latest, if that goes on.
 //
 //	20.0s  c1 get(k) via n1 times out, and via n2 succeeds
 //	30.0s  likewise, and so on
@@ -112,10 +112,9 @@ func (c *chain) failuresAlike(id sim.NodeID) (failed []*sim.Record) {
 			continue
 		}
 		shape := words.Shape(why, words.Of(why))
-		if sort = cmp.Or(sort, shape); shape != sort {
-			break
+		if sort = cmp.Or(sort, shape); shape == sort {
+			failed = append(failed, r)
 		}
-		failed = append(failed, r)
 	}
 	if len(failed) < leastRetries || failed[0].At <= c.old || failed[len(failed)-1].At > c.old {
 		return nil

@@ -244,7 +244,7 @@ func (c *chain) remedy(conn *connection, b *brokenConn) string {
 	case !b.unnoticed:
 		return ", and that it has not closed"
 	case t != nil && t.Due != 0 && !eventLoop(t):
-		return "; the wait times out at " + phrase.Seconds(t.Due)
+		return "; its current call times out at " + phrase.Seconds(t.Due)
 	case conn.Dropped != nil: // such a fault may answer the probes of keep-alive
 		return "; set a timeout"
 	case k.KeepAlive > 0 && k.KeepAlive > time.Duration(c.now-b.at):

@@ -86,7 +86,7 @@ func TestWhatHasBecomeOfARequest(t *testing.T) {
 			p.far, p.near.KeepAlive = nil, 2*time.Hour
 		},
 		"no longer has; set a timeout <": func(_ *scene, p *pipe) { p.far, p.near.KeepAlive = nil, second },
-		"; the wait times out at 3600.000s": func(s *scene, p *pipe) {
+		"; its current call times out at 3600.000s": func(s *scene, p *pipe) {
 			p.far, p.near.Reader = nil, 1
 			s.states[c1].Threads[0].Due = time.Hour
 		},

@@ -248,6 +248,12 @@ func (c *chain) tellStopped(id sim.NodeID, s *series) *sim.Struck {
 	} else if n := len(s.attempts); n > 1 {
 		text += fmt.Sprintf(", after %d such requests", n)
 	}
+	if boot := c.historyOf(id).boot; boot.Seq > x.Sent.Seq {
+		text += ", before its restart at " + phrase.Seconds(boot.At)
+	}
+	if other := c.successor(x); other != 0 {
+		text += fmt.Sprintf("; %v has sent it since", other)
+	}
 	fate, fault := c.fate(id, last)
 	if last.fails() {
 		text += "; the last " + fate
@@ -256,6 +262,21 @@ func (c *chain) tellStopped(id sim.NodeID, s *series) *sim.Struck {
 	}
 	c.add(id, at, "no longer sends "+x.verb(), "%s", text).proves(evidence.NotSentAgain, x.Sent).blame(fault)
 	return fault
+}
+
+// successor is another node that has sent a request for the first time after its last, as a new leader does; 0 if there is none.
+func (c *chain) successor(last *request) sim.NodeID {
+	before := map[sim.NodeID]bool{}
+	for _, m := range c.traffic.Messages {
+		switch sender := m.Sent.Node; {
+		case !m.ToServer || m.Text != last.Text:
+		case m.Sent.Seq <= last.Sent.Seq:
+			before[sender] = true
+		case !before[sender]:
+			return sender
+		}
+	}
+	return 0
 }
 
 // tellRest says what a node that is not silent altogether still sends.

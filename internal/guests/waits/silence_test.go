@@ -57,6 +57,18 @@ func TestPeriodicRequestThatEndsAtAFault(t *testing.T) {
 	})
 }
 
+func TestAPollThatHasMovedToAnotherNode(t *testing.T) {
+	rule(t, ofAudit, "before its restart at 11.002s; n3 has sent it since", func(s *scene) {
+		s.connect(n2, n1).poll(second, 11*second, "set lease", "OK")
+		s.Fault("partition")
+		if s.given("it has restarted") {
+			s.start(n2)
+		}
+		s.connect(n3, n1).ask(either(s.given("another sends the same"), "set lease", "set other")).reply("OK")
+		s.beat()
+	})
+}
+
 func TestRequestsForClientsAreNoPoll(t *testing.T) {
 	rule(t, ofAudit, "has not sent `UNWATCH`", func(s *scene) {
 		p, caller := s.connect(n2, n1), s.connect(n3, n2)

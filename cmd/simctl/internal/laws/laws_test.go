@@ -91,7 +91,7 @@ func passes(t *testing.T, report *engine.HuntReport) {
 func TestSweepCorrectServicesPass(t *testing.T) {
 	for _, s := range testlevel.Cases(t, 1, corpus(t)) {
 		t.Run(s.name, func(t *testing.T) {
-			from, to := sweep.Few(t, 2, s.seeds(200), 4)
+			from, to := sweep.Few(t, 2, s.seeds(200), s.sampled(4))
 			passes(t, hunted(t, s.open(t), from, to))
 		})
 	}
@@ -105,7 +105,7 @@ func TestSweepCorrectServicesPassEverySetting(t *testing.T) {
 		one := all[i%len(all):][:1]
 		for _, with := range testlevel.Pick(t, one, one, all) {
 			t.Run(s.name+"/"+with.name, func(t *testing.T) {
-				from, to := sweep.Few(t, 2, 20, 2)
+				from, to := sweep.Few(t, 2, 20, s.sampled(2))
 				to = min(to, from+s.seeds(20)-1)
 				passes(t, hunted(t, s.openWith(t, with), from, to))
 			})

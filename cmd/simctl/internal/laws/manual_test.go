@@ -23,7 +23,7 @@ func ofTheManual() []subject {
 		{name: "kvd", define: kvd, Intolerant: []string{"posix"}, Bugs: []bug{{Name: "no-sync", Cause: "linearizable: stale read"}}},
 		{name: "payments", define: payments, Bugs: []bug{
 			{Name: "random-key", Cause: "exactly-once: duplicate charge"},
-			{Name: "ships-at-once", Cause: "exactly-once: partial effects"},
+			{Name: "ships-at-once", Cause: "exactly-once: partial effect without shipment"},
 		}},
 		{name: "sqlite", define: sqlite, Bugs: []bug{{Name: "synchronous-normal", Cause: "unique-ids: repeated id"}}},
 	}

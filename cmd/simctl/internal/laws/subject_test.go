@@ -19,7 +19,7 @@ type subject struct {
 	Bugs []bug
 
 	Intolerant []string // the names of the settings that its correct mode need not survive
-	Costly     bool     // a release check runs a fifth of the seeds
+	Costly     bool     // a release check runs a fifth of the seeds, and the gate half
 
 	name     string
 	audience advice.Audience
@@ -50,7 +50,7 @@ func corpus(t *testing.T) []subject {
 // bugs are those that the level of the tests has.
 func (s *subject) bugs(t *testing.T) []bug {
 	cheap := slices.DeleteFunc(slices.Clone(s.Bugs), func(b bug) bool { return b.Costly })
-	return testlevel.Pick(t, cheap[:1], cheap, s.Bugs)
+	return testlevel.Pick(t, cheap[:min(len(cheap), 1)], cheap, s.Bugs)
 }
 
 func (s *subject) config(t *testing.T, bugs ...string) (simtest.Config, func(*sim.World)) {
@@ -78,6 +78,14 @@ func (s *subject) openWith(t *testing.T, with setting, bugs ...string) hunt.Test
 func (s *subject) seeds(n int) int {
 	if s.Costly {
 		return n / 5
+	}
+	return n
+}
+
+// sampled scales a number of seeds of the gate likewise.
+func (s *subject) sampled(n int) int {
+	if s.Costly {
+		return n / 2
 	}
 	return n
 }

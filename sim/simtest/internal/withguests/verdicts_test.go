@@ -145,7 +145,7 @@ func TestRunsThatCheckNothingAreVacuous(t *testing.T) {
 
 func TestSummaryHasErrorsAndWarnings(t *testing.T) {
 	lines := func(actions string) string { return strings.Join(summed(t, standard(), actions).Lines(), "\n") }
-	check(t, lines("ok,refused,refused,refused,certificate"), "errors      6 × dial 10.0.0.1:30", "2 × x509", "warning     8 of 10 operations did not succeed")
+	check(t, lines("ok,refused,refused,refused,certificate"), "errors      6 × dial 10.0.0.1:30", "2 × x509", "warning     8 of the workload's 10 operations did not succeed")
 	check(t, lines("ok,leave"), "warning     in 2 runs, c1 returned while its goroutines could still run, such as one at verdicts_test.go:")
 	check(t, lines("ok,nap"), "c1 returned while its goroutines could still run")
 	check(t, lines("ok,ok,refused,leave,wait,nap"), "!warning")
