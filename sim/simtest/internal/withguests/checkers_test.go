@@ -71,7 +71,7 @@ func TestHolderIsNotBlamedForFaults(t *testing.T) {
 			w.AddClient(usurper.Node(after))
 		}
 	}
-	check(t, replay(t, cfg, second("1.09s")).Report(), "lock l has two holders for 0.010s")
+	check(t, replay(t, cfg, second("1.09s")).Report(), "that is 0.010s later")
 	first := faults.On(sim.Client(1))
 	for _, fault := range []faults.Fault{
 		faults.Pause{Target: first},

@@ -117,9 +117,9 @@ func TestWaitsOfAWorker(t *testing.T) {
 		{"closed connection", "patient", brokerIsKilled, nil},
 		{"blocking read", "blocking", brokerIsKilled, nil},
 		{"ended goroutine", "quitter", brokerIsKilled, []string{stopped, beats, logged,
-			"no goroutine of n2 runs withguests.consumeUntilError any more, as one did when the fault at 4.500s began"}},
+			"no goroutine of n2 runs withguests.consumeUntilError any more, as one did at 4.500s, before the fault"}},
 		{"blocked goroutine", "waiter", brokerIsKilled, []string{stopped, beats, logged,
-			"goroutine … of n2 waits for a value from a channel in withguests.awaitWakeUp (…; none did so as the fault at 4.500s began"}},
+			"goroutine … of n2 waits for a value from a channel in withguests.awaitWakeUp (…; none did so at 4.500s, before the fault"}},
 		{"half-open subscription", "subscriber", brokerLosesPower, []string{
 			"goroutine … of n2 waits to read from n1 in withguests.listenForNews …",
 			"n2 has waited since 0.0… for data from n1 after `SUBSCRIBE news`, on a connection that n1 lost in its crash at 4.500s; …"}},
@@ -244,7 +244,7 @@ func TestWaitsOfANativeWorker(t *testing.T) {
 	early.At = sim.Time(500 * time.Millisecond)
 	r = stuckRun(t, stuckSystem(nil, broker.Node(""), worker.Node("late")), "audit", early)
 	checkChain(t, r.Stories()[0].Waits, auditFails, hints, "n2 has waited since 0.… for the reply to `POP jobs`, on a connection that n1 lost …",
-		"thread 100 (worker) of n2 has been blocked on that connection since 10.…, in read without a timeout")
+		"thread 100 (worker) of n2 has been blocked on its lost connection to n1 since 10.…, in read without a timeout")
 }
 
 func TestWaitsAreInExplanationsAndPages(t *testing.T) {
