@@ -16,4 +16,42 @@
 // roles and terms only through a node's View.
 //
 // Package planfile reads and writes plans as YAML, and package shrink reduces failing plans.
+//
+// # Planners
+//
+// [Generate] lets the seed choose one of three planners, within a [Model]. Their shares are the constants in style.go.
+// If the model allows no pattern, the other two planners get those seeds, and if it allows no scene, the timed one does.
+//
+// The timed planner, [Draw], chooses faults before the run, at random times. In some runs a nemesis adds faults that
+// aim at roles and moments, such as a crash during a sync.
+//
+// The scenes planner (scenes.go, situation.go) chooses them during the run. A scene is a short situation, such as "the
+// leader is cut off", that ends after some steps of servers. In each scene:
+//
+//   - The faults of the last scene heal, or sometimes last for a few scenes.
+//   - Servers may crash and restart within microseconds, unless the model has a MinDowntime.
+//   - A minority, often with the leader, is partitioned, crashed or paused, or its messages or syncs are held. If the
+//     servers never talk to each other, any number of them is cut off from some clients instead.
+//   - Single messages may be held for several scenes, and the clocks of the two sides may drift apart.
+//
+// The seed chooses how likely each of these is. Some of these runs also have timed faults that put no server out of
+// reach, such as loss. No scene has an upgrade or a disk error: those are always timed faults.
+//
+// The patterns planner (patterns.go) repeats one or two small patterns of faults throughout a run. Each repetition
+// follows a step of a node, and a rare kind of step is chosen more often. A dense pattern (dense.go) takes the place
+// of those, and injects one mild fault many times.
+//
+// Guests that talk over TCP have few seeds, which take the themes of themes.go in turn. They also take in turn the
+// kinds that a test has added and no theme plays (added.go). In a world with guests, all planners also generate stalls
+// (stall_draw.go). Restarts have a budget (boots.go).
+//
+// # Your own runner
+//
+// Hunts and go tests call the planners for you. To run a world with generated faults yourself:
+//
+//	installed, err := faults.Generate(model, w, phase) // the faults of the world's seed, for a fault phase of that length
+//	installed.RunWhile(until, goOn)                    // not w.RunUntil, under which no scenes are played
+//	installed.RunLongFaults(model)                     // until the faults that outlast Model.Most have healed
+//
+// [Installed.Scenes] says when each scene began, and an [Excerpt] plays only some scenes of a seed.
 package faults

@@ -7,7 +7,8 @@ import (
 	"distsim/sim"
 )
 
-// How the planners generate stalls. A world without guests gets the faults that it would without the kind.
+// How the planners generate stalls: each as the timed planner does, also beside scenes and patterns.
+// A world without guests gets the faults that it would without the kind.
 
 func guestsAmong(w *sim.World, nodes []sim.NodeID) []sim.NodeID {
 	return slices.DeleteFunc(slices.Clone(nodes), func(id sim.NodeID) bool { return w.Internals().Guest(uint32(id)) == nil })

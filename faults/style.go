@@ -96,7 +96,8 @@ func drawStyle(m Model, w *sim.World, seed uint64) (st style, ok bool) {
 	return st, ok
 }
 
-// usePatterns draws what Model.Patterns adds to a style, and reports whether the seed repeats patterns.
+// usePatterns draws what Model.Patterns adds to a style, and reports whether the seed repeats patterns. Every seed gets
+// a budget of bytes for the restarts of its scenes and patterns, as a real boot reads the whole log; see affords.
 func (st *style) usePatterns(m Model, w *sim.World, seed uint64) bool {
 	r, share := &stream{seed: seed, name: "patterns"}, patternShare
 	switch {

@@ -33,7 +33,8 @@ func resets(count int) densePattern { return densePattern{count, (*scenes).canRe
 
 func drops(count int) densePattern { return densePattern{count, (*scenes).canDrop, (*scenes).drop} }
 
-// themes are those of seeds 1 to 12, and so on. The zero theme leaves the seed to the other planners.
+// themes are those that the seeds take in turn, from seed 1. A theme has only the faults that the model allows. The zero
+// theme leaves the seed to the other planners.
 func themes() [turns.Themes]theme {
 	return [...]theme{
 		{needs: "hold_connection", dense: []densePattern{longHolds(30), drops(2)}},
