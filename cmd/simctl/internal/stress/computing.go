@@ -41,7 +41,13 @@ func (s *Sweep) checkComputing(ctx context.Context, tallies []*tally) error {
 	})
 }
 
-// computingCause says so if a failure occurs only because computing takes no time. Otherwise it returns "".
+// computingCause says so if a failure occurs only because computing takes no time. Otherwise it returns "". All of
+// these must hold:
+//
+//   - Its first failing seeds, up to pairedSeeds, pass if each pause lasts as long as the computing before it.
+//   - So do the seeds 1 to pairedSeeds without stalls.
+//   - Those still fail if a pause only lets the other goroutines run and finish their I/O. So a race, or a missing
+//     wait for a goroutine, stays a failure.
 func (s *Sweep) computingCause(ctx context.Context, g *group) (cause string, err error) {
 	if g.example.ran() || g.native != nil { // a data race, a leak, or a failure that go test has too
 		return "", nil

@@ -34,7 +34,8 @@ var (
 	plainMethod  = strings.NewReplacer("(*", "", ")", "") // sync.(*WaitGroup).Go becomes sync.WaitGroup.Go
 )
 
-// waits lists those of a run that has passed, the idle ones last.
+// waits lists those of a run that has passed, the idle ones last. A receive, a select and Cond.Wait are idle, and
+// beside such a worker WaitGroup.Wait is too.
 func (p *Package) waits(o *Outcome) (all []wait) {
 	for _, stack := range o.after.Stacks {
 		m := blockedState.FindStringSubmatch(stack)

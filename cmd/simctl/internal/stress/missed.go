@@ -132,7 +132,18 @@ const notRunNatively = "go test was not run, as it could reach a real service"
 
 const serverDiffers = "the server of --with differs from yours, as in its locale, its settings, or in accepting any password if the URL has none"
 
-// diagnoseAlone is diagnose for a test that go test cannot judge, for the reason notChecked.
+// diagnoseAlone is diagnose for a test that go test cannot judge, for the reason notChecked. The result depends on what
+// the test has tried to reach:
+//
+//   - the port of PostgreSQL or Redis: unsupported, and the reason names the flag;
+//   - another place, and its failure shows an error of the network: unsupported, and the reason names the place;
+//   - another place without such an error, or a port of localhost in a run that listens on some port: inconclusive;
+//   - only a port that the package's source passes to Listen, in a run that listens on some port: a failure;
+//   - only places that are closed on purpose (miss.deliberate): a failure;
+//   - nothing: unsupported if its messages show what a guest lacks, inconclusive if it hangs or has such a sign
+//     elsewhere, as in its code, and otherwise a failure.
+//
+// With servers, each of these failures is inconclusive, since they may differ from the user's.
 func (p *Package) diagnoseAlone(groups []*group, notChecked string) (result, reason string, err error) {
 	var cause, doubt string
 	for _, g := range groups {

@@ -15,7 +15,9 @@ import (
 // shownStatements is how many requests and replies an interleaving has beside its other steps.
 const shownStatements = 20
 
-// statements collects the last requests to servers, and their replies, up to the first error of the test.
+// statements collects the last requests to servers, and their replies, up to the first error of the test. It gets
+// none that only set up or ping a connection. Each names the innermost line of the module, which in the tests of a
+// driver is no line of the test.
 type statements struct {
 	steps    []Step
 	failed   bool

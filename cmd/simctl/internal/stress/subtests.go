@@ -36,7 +36,8 @@ func (t Test) without(subtest string) Test {
 }
 
 // Skip adds the subtests that are left out to a pattern for go test -skip. The first alternative that matches a part of
-// a name decides there, so those with fewer levels come first.
+// a name decides there, so those with fewer levels come first. Leaving out "pgx" also leaves out a sibling "pgx/v5",
+// as -skip cannot tell them apart.
 func (t Test) Skip(pattern string) string {
 	var all []string
 	for _, name := range strings.Fields(t.leftOut) {
@@ -153,7 +154,7 @@ func (t *transcript) failsItself(name string) bool {
 var testGoroutine = lazyregexp.New(`(?m)^created by testing\.\(\*T\)\.Run in goroutine (\d+)$`)
 
 // ender names the test or subtest in which a failure has ended the process. If that is one of several parallel
-// subtests, it returns the top-level test, and those.
+// subtests, it returns the top-level test, and those. Only a panic of a subtest's own goroutine is still that subtest's.
 func (t *transcript) ender(kind, stacks string) (name string, suspects []string) {
 	creators := testGoroutine.FindAllStringSubmatch(stacks, -1)
 	ofSubtest := func(m []string) bool { return m[1] != "1" }

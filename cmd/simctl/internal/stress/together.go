@@ -97,7 +97,7 @@ func (o *Outcome) failedSubtest(name string) string {
 }
 
 // unsupportedInMembers examines the tests alone that have failed a shared process, and returns the tallies of their
-// unsupported subtests.
+// unsupported subtests. In such a process only those are left out, and have results of their own.
 func (s *Sweep) unsupportedInMembers(ctx context.Context, t *tally, last uint64) (found []*tally, err error) {
 	failure := t.sorted()[0].example
 	for _, name := range failure.culprits {
