@@ -9,6 +9,10 @@
 //
 //	go doc distsim/scenarios/engine.Scenario
 //
+// The methods of engine.Build add what depends on a run's nodes: JudgeBy a checker that needs their state, PrepareBy
+// the history that it checks, ComesToRest the work that must end, and Probes coverage probes. To run the system of
+// a go test as a scenario, see package distsim/sim/run/remote.
+//
 // The built-in scenarios are in one folder for each family under scenarios/internal.
 package scenarios
 

@@ -17,7 +17,8 @@ func (s *searcher) ownWorkload() bool { return s.best.Seen.Costly && s.Listed ==
 // many reports whether the best plan has more faults than a reader wants to see.
 func (s *searcher) many() bool { return len(s.best.Plan.Faults) > handful }
 
-// frugal is the search for a failure whose runs are costly.
+// frugal is the search for a failure whose runs are costly. A rerun ends at its violation or at searcher.limit, and only
+// the result is confirmed in a whole run. While many faults are left, it merges neighbors and amplifies a few.
 func (s *searcher) frugal() {
 	if s.ownWorkload() {
 		s.thinOut()
@@ -58,7 +59,13 @@ func (s *searcher) listFew() {
 	}
 }
 
-// thinOut removes most faults of a plan with few runs.
+// thinOut removes most faults of a plan with few runs:
+//
+//  1. It keeps only the faults that the summary of the failure shows (System.Blamed).
+//  2. It drops those that had no effect, and finds the last one that is needed by bisection.
+//  3. It aims that fault at an earlier write, sync or message of the sort that it had followed, or at one in a calmer run.
+//  4. It keeps only the faults that belong with that one; see aroundLast.
+//  5. It widens a race with a stall that delays every visit of a line at which a node stalled just before it crashed.
 func (s *searcher) thinOut() {
 	s.onlyBlamed()
 	s.within(s.share(25), s.trim)

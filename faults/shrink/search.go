@@ -24,6 +24,7 @@ type System struct {
 	Listed func(p faults.Plan) (faults.Plan, bool)
 
 	// Timed is a failing plan with times in place of the records that its faults follow; nil: there is none.
+	// The search needs it to try short runs with a few sorts of a long run's faults, for which it sets Ask.AnyModel.
 	Timed func(p faults.Plan, failure Seen) (faults.Plan, bool)
 
 	// Blamed lists the faults of a failing plan that its report blames, and says what that has cost. A search of
@@ -54,6 +55,7 @@ type Ask struct {
 	Excerpt *faults.Excerpt // the scenes to play, in a plan that lists no faults
 
 	// AnyModel counts a failure outside the fault model too. For a model, faults that follow records all overlap.
+	// System.Run sets Seen.Outside for such a failure.
 	AnyModel bool
 }
 

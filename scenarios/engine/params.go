@@ -39,7 +39,7 @@ const (
 	Duration                  // 150ms
 	Bool                      // true, false
 	Choice                    // one of Words
-	Text                      // any text, such as a path
+	Text                      // any text, such as a path; read it with Values.Text, and check it in Scenario.Validate
 )
 
 // Value is a parameter with the text it was given.

@@ -132,7 +132,8 @@ func (c Config) controlWarnings() (all []string) {
 	return all
 }
 
-// scaled derives the durations that are zero from a time scale.
+// scaled derives the durations that are zero from a time scale. The longest fault lasts 4 timeouts. Without guests,
+// the recovery phase is longer than the fault phase by 10 timeouts and Faults.Long.
 func (c Config) scaled(s timescale.Scale) Config {
 	world := s.Apply(sim.Config{Net: c.Net, Disk: c.Disk})
 	c.Net, c.Disk, c.Adapt = world.Net, world.Disk, false

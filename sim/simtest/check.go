@@ -20,6 +20,9 @@ import (
 // The flag -rapid.checks sets the number of plans, and -rapid.seed which ones; without it, every go
 // test generates different plans. SIM_SEED, SIM_SEEDS and the limits of time are ignored; SIM_PLAN applies.
 // build may run many times, and must not reuse state between calls.
+//
+// A plan lists all faults before its run, so Check and [Fuzz] accept [Standard] but cannot play its scenes.
+// They do best with a model of few kinds.
 func Check(t *testing.T, cfg Config, build func(w *sim.World)) {
 	t.Helper()
 	cfg.byRapid = true

@@ -22,7 +22,8 @@ const guestShrink = reruns.Full * (time.Second / recordsPerSecond)
 // work is how many records a processor simulates in a time. It is never 0, which would mean a default budget.
 func work(d time.Duration) uint64 { return max(uint64(d.Seconds()*recordsPerSecond), 1) }
 
-// budgets are the work for shrinking a failed run, and that for each later step.
+// budgets are the work for shrinking a failed run, and that for each later step. Seeds in parallel share the
+// budget, unless the test has guests or keeps going.
 func (r *runner) budgets(failed *run.Result, limit time.Duration) (shrink, later uint64) {
 	if failed.Guests.Any() && os.Getenv("SIM_SHRINK") == "" {
 		limit = guestShrink

@@ -79,7 +79,7 @@ func (k *keyboard) Read(p []byte) (int, error) {
 	return copy(p, strings.NewReplacer("\x1b[1~", "\x1b[H", "\x1b[4~", "\x1b[F").Replace(string(p[:n]))), err
 }
 
-// commandHistory leaves out empty lines and immediate repetitions.
+// commandHistory leaves out empty lines and immediate repetitions. It has the last 100 commands, as term's own does.
 type commandHistory struct{ term.History }
 
 func (h commandHistory) Add(line string) {

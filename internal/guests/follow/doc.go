@@ -1,5 +1,14 @@
 // Package follow chooses the events of guests that a counterexample shows. It starts from a violation, lets each rule add
-// to the scores of events, and returns the best.
+// to the scores of events, and returns the best. The rules favor:
+//
+//   - the requests that served the violation's operations, also through an app to its database;
+//   - events with an identifier of the violation or its operations: a word that has a digit or is in quotes, an argument
+//     of an operation, or a small number with its label, as in "token 7";
+//   - names that appear only together with such an identifier, such as the job number of an order;
+//   - lost and late messages, exits, and the kill at the end of a grace period;
+//   - what a node did around a crash or pause, and the first new errors after each fault.
+//
+// The files:
 //
 //	follow.go    the entry, and the choice by score
 //	event.go     an event with what has been found out about it

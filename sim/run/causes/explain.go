@@ -18,7 +18,7 @@ import (
 
 // Options bound an explanation.
 type Options struct {
-	Budget uint64      // records of all runs together; 0: 5 million, or 16 million with guests, whose faults may take up to 20 million
+	Budget uint64      // records of all runs together; 0: 5 million, or 16 million with guests (12 with a Maelstrom program), whose faults may take up to 20 million
 	Stop   func() bool // asked between runs; nil: never
 }
 

@@ -19,11 +19,11 @@ const fewFutures = 4
 
 // The explanation of a run with guests has at most 30 lines.
 const (
-	guestRows  = 15 // beside three unusual steps
-	roomy      = 23 // without any
-	leastTrail = 4  // rows for the events that mention the violation, however many faults there are
-	stackRows  = 13 // with their heading
-	mostFaults = 32
+	guestRows  = 15  // beside three unusual steps
+	roomy      = 23  // without any
+	leastTrail = 4   // rows for the events that mention the violation, however many faults there are
+	stackRows  = 13  // with their heading
+	mostFaults = 32  // the heading counts the others, which only the plan lists
 	longestRow = 200 // characters, of one that has several faults
 )
 

@@ -14,7 +14,7 @@ import (
 )
 
 // mostLines bounds the text up to the unusual steps, if no line is wrapped. It leaves one line for the
-// caller, which says where the run comes from.
+// caller, which says where the run comes from. With the unusual steps there are at most 25.
 const mostLines = 15
 
 // WriteText writes the headline, a table of at most nine rows, the violation and a legend: at most 15

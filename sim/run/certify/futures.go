@@ -18,7 +18,7 @@ type fork struct {
 }
 
 // MeasureFutures finds evidence for a failure so rare that Measure saw too few perturbed plans fail. It counts
-// the failures under many more seeds and, if those are too few, among the futures of the earliest record
+// the failures under up to 3,000 more seeds and, if those are too few, among the futures of the earliest record
 // from which some fail. It runs about 12 million records at most, and returns zero if the plan does not fail
 // or has a Reseed of its own.
 func MeasureFutures(s reduce.Subject, p faults.Plan, property string, o Options) faults.Futures {

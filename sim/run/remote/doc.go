@@ -5,4 +5,11 @@
 // test that was asked for calls Serve instead of running seeds, and answers requests until
 // simctl hangs up. A request is a plan, a reply all that the run showed, the trace included:
 // whoever asked presents it as it does any other run.
+//
+// A tool of your own calls [Start], which starts the test and returns a [Host]. A scenario with
+// Elsewhere: host.Run runs its plans in that process, and with SizesElsewhere: host.Sizes() shrinking
+// also lowers its parameters. simtest.Run answers the requests; a test harness of your own calls
+// [ServeSubject]. In a result, Trace.NodeNames has the names of servers, which planfile.DecodeNamed
+// accepts in a plan. Auditor is the client that the audit has added, and WorkloadClients counts the
+// clients of the workload.
 package remote

@@ -63,7 +63,8 @@ func (g *group) nesting() int {
 	return least
 }
 
-// prior scores the i-th step of the failing run apart from its patterns.
+// prior scores the i-th step of the failing run apart from its patterns. It prefers steps that come late, change
+// the state or violate an invariant.
 func (e *evidence) prior(i int) int {
 	s, score := &e.steps[i], 125*i/len(e.steps)
 	for _, term := range []struct {

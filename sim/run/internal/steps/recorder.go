@@ -1,5 +1,7 @@
 // Package steps records what each step of a run received, changed and sent, for any protocol. It reads
 // the nodes and messages by reflection, unexported fields included, so a node needs no View.
+// It goes maxDepth structs deep. Of a slice it reads the length and the last element, and of a map the length and
+// the entry that the message or its sender selects. The variables of a Proc, and what all runs share, are not read.
 //
 // A [Recorder] first learns from a few runs which fields there are and which of them vary. After
 // [Recorder.Freeze] it reads only those, and the values of all runs can be compared.
