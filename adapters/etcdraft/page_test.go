@@ -8,11 +8,11 @@ import (
 	"testing"
 )
 
-// The code that the last section of docs/testing.md shows is that of this module.
+// The code that README.md shows is that of this module.
 func TestCodeOfThePage(t *testing.T) {
 	files, _ := filepath.Glob("[eh]*/*.go")
 	var code strings.Builder
-	for _, file := range append(files, "../../docs/testing.md") {
+	for _, file := range append(files, "README.md") {
 		text, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
@@ -21,8 +21,7 @@ func TestCodeOfThePage(t *testing.T) {
 			code.Write(text)
 			continue
 		}
-		_, section, _ := strings.Cut(string(text), "\n## Run a third-party library\n")
-		blocks := regexp.MustCompile("(?s)\n```go\n(.*?)```").FindAllStringSubmatch(section, -1)
+		blocks := regexp.MustCompile("(?s)\n```go\n(.*?)```").FindAllStringSubmatch(string(text), -1)
 		for _, block := range blocks {
 			if !strings.Contains(code.String(), block[1]) {
 				t.Errorf("%s shows code that is not there:\n%s", file, block[1])

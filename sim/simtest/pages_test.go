@@ -22,8 +22,7 @@ func TestCodeOfThePages(t *testing.T) {
 	}
 	shown := 0
 	for _, page := range []string{"README.md", "docs/tutorial.md", "docs/testing.md", "docs/sim.md", "docs/guests.md"} {
-		text, _, _ := strings.Cut(pageText(t, page), "\n## Run a third-party library\n") // adapters/etcdraft checks the rest
-		for _, block := range regexp.MustCompile("(?s)\n```go\n(.*?)```").FindAllStringSubmatch(text, -1) {
+		for _, block := range regexp.MustCompile("(?s)\n```go\n(.*?)```").FindAllStringSubmatch(pageText(t, page), -1) {
 			shown++
 			program := strings.HasPrefix(block[1], "package main\n") // TestSweepCommandsFromAnotherModule runs it
 			if !program && !strings.Contains(code, block[1]) {
