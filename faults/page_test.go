@@ -111,7 +111,7 @@ Hunts and ~simtest.Standard~ use all three. A plain ~faults.Model~ has only the 
 A seed that gets its faults from a script, or from a scenario's [~Outages~](testing.md#randomized-configuration), uses no planner.
 
 A crashed server may restart within microseconds; set ~MinDowntime~ if the protocol relies on a longer outage.
-Restarts are slow to simulate, so a run has a [budget](guest-reference.md#what-a-seed-costs) for them.
+Restarts are slow to simulate, so a run has a [budget](runs.md#what-a-seed-costs) for them.
 
 ~go doc distsim/faults~ describes the planners, and how to call them from a runner of your own.
 

@@ -2,6 +2,7 @@
 //
 //	go run ./.ci/perf                 a Markdown table for each section
 //	go run ./.ci/perf peers release   only these sections; -h lists them
+//	go run ./.ci/perf -update         all sections, and enter them into testdata/results/speed.md
 //	go run ./.ci/perf -check          only rows with a limit; exit 1 if one exceeds it
 //
 // Every ratio compares loops or programs that took turns. Times hold for this machine, now.
@@ -19,17 +20,20 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+
+	"distsim/internal/figures"
 )
 
 func main() {
 	checking := flag.Bool("check", false, "measure the rows that have a limit, and fail if one exceeds it")
+	updating := flag.Bool("update", false, "measure all sections, and enter them into their record")
 	rounds := flag.Int("rounds", 3, "a table shows the median of this many; -check tries at most this often")
 	flag.Usage = func() {
 		fmt.Fprintf(os.Stderr, "usage: go run ./.ci/perf [flags] [section...]\nsections: %s\n", names(sections()))
 		flag.PrintDefaults()
 	}
 	flag.Parse()
-	if err := run(flag.Args(), *checking, *rounds); err != nil {
+	if err := run(flag.Args(), *checking, *updating, *rounds); err != nil {
 		fmt.Fprintln(os.Stderr, "perf:", err)
 		if errors.Is(err, errExceeded) {
 			os.Exit(1)
@@ -38,7 +42,10 @@ func main() {
 	}
 }
 
-func run(wanted []string, checking bool, rounds int) error {
+func run(wanted []string, checking, updating bool, rounds int) error {
+	if updating && (checking || len(wanted) > 0) {
+		return errors.New("-update measures everything; give it without -check and sections")
+	}
 	picked, err := pick(sections(), wanted)
 	if err != nil {
 		return err
@@ -60,5 +67,9 @@ func run(wanted []string, checking bool, rounds int) error {
 	if checking {
 		return check(os.Stdout, m, picked)
 	}
-	return printTables(os.Stdout, m, picked)
+	measured, err := printTables(os.Stdout, m, picked)
+	if err != nil || !updating {
+		return err
+	}
+	return figures.Write(ctx, ".", "speed", measured)
 }

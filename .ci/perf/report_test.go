@@ -2,6 +2,7 @@ package main
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"math"
 	"strings"
@@ -55,7 +56,7 @@ func TestTableJudgesMediansAndSkipsWithoutCargo(t *testing.T) {
 	t.Setenv("PATH", t.TempDir())
 	shared := &scripted{9, 1, 2}
 	var out strings.Builder
-	err := printTables(&out, newMeter(&workspace{t.Context(), t.TempDir()}, 3), sectionOf(
+	measured, err := printTables(&out, newMeter(&workspace{t.Context(), t.TempDir()}, 3), sectionOf(
 		row{0, atMost(2), count, shared, "x", "a"},
 		row{0, atMost(1), count, shared, "x", "b"},
 		row{0, atLeast(2), count, shared, "x", "c"},
@@ -75,6 +76,9 @@ func TestTableJudgesMediansAndSkipsWithoutCargo(t *testing.T) {
 `
 	if err != nil || out.String() != want {
 		t.Errorf("got %v and\n%swant\n%s", err, &out, want)
+	}
+	if got := fmt.Sprint(measured[5:]); got != "[[title e 2.00×] [title f skipped: no cargo]]" {
+		t.Errorf("the record gets %s", got)
 	}
 }
 

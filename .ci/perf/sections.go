@@ -5,7 +5,7 @@ package main
 //	limit for -check (0: not checked), goal, unit, source, metric, text
 func sections() []section {
 	return []section{
-		{"kernel", "the kernel, per event over the frozen loop", kernelRows()},
+		{"kernel", "the kernel, per event over the reference loop", kernelRows()},
 		{"hunts", "hunts and enumeration", huntRows()},
 		{"growth", "growth of the time per event", growthRows()},
 		{"memory", "traces and memory", memoryRows()},
@@ -22,18 +22,18 @@ func kernelRows() []row {
 		{0, atMost(2), times, inSim("W1Any"), "ratio:any", "W1 with plain values as messages"},
 		{0, atMost(3.5), times, inSim("Procs"), "ratio:coroutines", "W1 with coroutines as nodes"},
 		{0, atMost(0.75), times, inSim("W1"), "ratio:bare", "a bare loop on the kernel's queue"},
-		{0, goal{}, nanos, inSim("W1"), "ns/event:frozen", "the frozen loop itself"},
+		{0, goal{}, nanos, inSim("W1"), "ns/event:frozen", "the reference loop itself"},
 	}
 }
 
 func huntRows() []row {
 	return []row{
-		{19, atMost(12), times, inScenarios("Event/raft"), "ratio:hunt", "an event of hunt raft, over the frozen loop"},
+		{19, atMost(12), times, inScenarios("Event/raft"), "ratio:hunt", "an event of hunt raft, over the reference loop"},
 		{19, atMost(12), times, inScenarios("Event/lock"), "ratio:hunt", "an event of hunt lock"},
 		{26, atMost(18), times, inScenarios("Event/twopc"), "ratio:hunt", "an event of hunt twopc"},
-		{4500, goal{}, count, inScenarios("Cases/alone"), "ratio:case", "a case of twopc-exhaustive (alone, 2 participants), in frozen events"},
+		{4500, goal{}, count, inScenarios("Cases/alone"), "ratio:case", "a case of twopc-exhaustive (alone, 2 participants), in events of the reference loop"},
 		{0, atLeast(10_000), count, inScenarios("Cases/alone"), "per-second:case", "such cases per CPU-second"},
-		{6500, goal{}, count, inScenarios("Cases/backup"), "ratio:case", "a case of twopc-exhaustive (backup, 2 participants), in frozen events"},
+		{6500, goal{}, count, inScenarios("Cases/backup"), "ratio:case", "a case of twopc-exhaustive (backup, 2 participants), in events of the reference loop"},
 		{0, atLeast(10_000), count, inScenarios("Cases/backup"), "per-second:case", "such cases per CPU-second"},
 	}
 }

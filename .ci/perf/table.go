@@ -1,13 +1,16 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
 )
 
 // printTables prints each section as Markdown as soon as it is measured. A missed goal is no error.
-func printTables(out io.Writer, m *meter, picked []section) error {
+// It returns the figures as the table of a record.
+func printTables(out io.Writer, m *meter, picked []section) (measured [][]string, err error) {
+	measured = [][]string{{"section", "measurement", "result"}}
 	for _, s := range picked {
 		table := fmt.Sprintf("| %s | goal | measured | |\n|---|---|---|---|\n", s.title)
 		for _, r := range s.rows {
@@ -16,11 +19,12 @@ func printTables(out io.Writer, m *meter, picked []section) error {
 			if errors.Is(err, errSkipped) {
 				figure, verdict = "", err.Error()
 			} else if err != nil {
-				return err
+				return nil, err
 			}
+			measured = append(measured, []string{s.title, r.what, cmp.Or(figure, verdict)})
 			table += fmt.Sprintf("| %s | %s | %s | %s |\n", r.what, r.goal.format(r.unit), figure, verdict)
 		}
 		fmt.Fprintln(out, table)
 	}
-	return nil
+	return measured, nil
 }

@@ -1,4 +1,4 @@
-// Command zootable measures the last two columns of the zoo's table in docs/evaluation.md: the seeds
+// Command zootable measures the last two columns of the table in testdata/results/zoo.md: the seeds
 // that ordinary hunts take, and the median of black-box hunts.
 //
 //	go run ./.ci/zootable [-update] [-cpu 1m] [-only seeds|black-box] [NUMBER]...
@@ -21,11 +21,12 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/zoo"
+	"distsim/internal/figures"
 	"distsim/scenarios"
 	"distsim/sim/transcript/phrase"
 )
 
-const page = "docs/evaluation.md"
+const record = "zoo"
 
 // column is one that is measured.
 type column struct {
@@ -39,7 +40,7 @@ type column struct {
 var columns = []column{{"seeds", 4, 5, false, seedsCell}, {"black-box", 5, 11, true, medianCell}}
 
 var (
-	update = flag.Bool("update", false, "rewrite the table in "+page)
+	update = flag.Bool("update", false, "rewrite the table of the record")
 	cpu    = flag.Duration("cpu", time.Minute, "the CPU time limit for the hunt from one base seed")
 	only   = flag.String("only", "", "measure one column: seeds or black-box")
 )
@@ -109,29 +110,22 @@ func (c column) measure(ctx context.Context, patches []*zoo.Patch) (exit int, er
 	return rep.Exit(), err
 }
 
-// enter prints a bug's cell, and with -update writes it into the page.
+// enter prints a bug's cell, and with -update writes it into the record.
 func (c column) enter(b *zoo.Bug) error {
 	fmt.Printf("%s, %s: %s\n", b.Name, c.name, c.cell(b))
 	if !*update {
 		return nil
 	}
-	text, err := os.ReadFile(page)
+	r, err := figures.Read(".", record)
 	if err != nil {
 		return err
 	}
-	lines := strings.Split(string(text), "\n")
-	start := "| " + strings.Replace(b.Name, "-", " | ", 1) + " | "
-	i := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, start) })
-	if i < 0 {
-		return fmt.Errorf("%s has no row for %s", page, b.Name)
+	i := slices.IndexFunc(r.Table, func(row []string) bool { return row[0]+"-"+row[1] == b.Name })
+	if i < 0 || len(r.Table[i]) <= c.index {
+		return fmt.Errorf("the record %s has no complete row for %s", record, b.Name)
 	}
-	cells := strings.Split(strings.Trim(lines[i], "| "), " | ")
-	for len(cells) <= c.index {
-		cells = append(cells, "")
-	}
-	cells[c.index] = c.cell(b)
-	lines[i] = "| " + strings.Join(cells, " | ") + " |"
-	return os.WriteFile(page, []byte(strings.Join(lines, "\n")), 0o666)
+	r.Table[i][c.index] = c.cell(b)
+	return figures.Write(context.Background(), ".", record, r.Table)
 }
 
 func seedsCell(b *zoo.Bug) string {

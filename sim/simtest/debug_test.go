@@ -98,7 +98,7 @@ func newDebugged(t *testing.T) debugged {
 		t.Fatal(err)
 	}
 	write(t, filepath.Join(d.dir, "store", "store_test.go"), d.source)
-	d.setUpAsInTheReadme(t)
+	d.setUpAsInTheManual(t)
 	return d
 }
 

@@ -27,7 +27,7 @@ func TestSweepSourceOfGuests(t *testing.T) {
 	if err := os.CopyFS(filepath.Join(app.dir, "store"), os.DirFS("testdata/tickets")); err != nil {
 		t.Fatal(err)
 	}
-	app.setUpAsInTheReadme(t)
+	app.setUpAsInTheManual(t)
 	app.source = app.mustRun(t, "cat store/main.go")
 	t.Run("cover", app.testCover)
 	found, _ := app.run(t, "SIM_SHRINK=2s go test -vet=off ./store -run Tickets")

@@ -23,16 +23,9 @@ var (
 // Every relative link in the manual leads to a file, and every anchor to a heading.
 func TestLinksOfTheManual(t *testing.T) {
 	repo := os.DirFS("../..")
-	pages := []string{"README.md", "CONTRIBUTING.md", "CHANGELOG.md"}
-	err := fs.WalkDir(repo, "docs", func(name string, _ fs.DirEntry, err error) error {
-		if path.Ext(name) == ".md" {
-			pages = append(pages, name)
-		}
-		return err
+	pages := slices.DeleteFunc(filesOf(t, repo, ".md"), func(page string) bool {
+		return page == "cmd/simctl/cli/testdata/reference.md" // a part of docs/simctl.md, whose links are checked there
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
 	for _, problem := range brokenLinks(repo, pages...) {
 		t.Error(problem)
 	}
@@ -93,4 +86,63 @@ func anchorsOf(repo fs.FS, page string) (anchors []string) {
 		anchors = append(anchors, anchor)
 	}
 	return anchors
+}
+
+// The table of packages in docs/design.md has each folder of internal.
+func TestDesignListsTheInternalPackages(t *testing.T) {
+	_, table, _ := strings.Cut(pageText(t, "docs/design.md"), "| in `internal` |")
+	table, _, _ = strings.Cut(table, "\n\n")
+	var listed []string
+	for _, row := range strings.Split(table, "\n")[2:] {
+		listed = append(listed, strings.Fields(strings.NewReplacer("`", "", ",", "").Replace(strings.Split(row, "|")[1]))...)
+	}
+	entries, err := os.ReadDir("../../internal")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var folders []string
+	for _, e := range entries {
+		folders = append(folders, e.Name())
+	}
+	if slices.Sort(listed); !slices.Equal(listed, folders) {
+		t.Errorf("the table has %v, and the folder %v", listed, folders)
+	}
+}
+
+var pageInCode = regexp.MustCompile(`\bdocs/[\w/-]+\.md(#[\w-]+)?`)
+
+// Every page and heading that a comment or a message names exists.
+func TestLinksInGoSources(t *testing.T) {
+	repo := os.DirFS("../..")
+	for _, name := range filesOf(t, repo, ".go") {
+		text, _ := fs.ReadFile(repo, name)
+		if strings.HasSuffix(name, "_test.go") {
+			continue
+		}
+		for _, link := range pageInCode.FindAllString(string(text), -1) {
+			page, anchor, _ := strings.Cut(link, "#")
+			if anchors := anchorsOf(repo, page); anchors == nil || anchor != "" && !slices.Contains(anchors, anchor) {
+				t.Errorf("%s names %s, which does not exist", name, link)
+			}
+		}
+	}
+}
+
+// filesOf lists those with an extension, outside hidden folders and installed packages.
+func filesOf(t *testing.T, repo fs.FS, extension string) (names []string) {
+	err := fs.WalkDir(repo, ".", func(name string, e fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case e.IsDir() && name != "." && (e.Name()[0] == '.' || e.Name() == "node_modules"):
+			return fs.SkipDir
+		case path.Ext(name) == extension:
+			names = append(names, name)
+		}
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return names
 }

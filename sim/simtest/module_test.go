@@ -22,7 +22,7 @@ func TestSweepFromAnotherModule(t *testing.T) {
 	t.Parallel()
 	app := newApp(t)
 	app.write(t, "hasty")
-	app.setUpAsInTheReadme(t)
+	app.setUpAsInTheManual(t)
 	app.mustRun(t, "go vet ./...")
 	found, ok := app.run(t, "go test ./...")
 	if ok {
@@ -244,10 +244,10 @@ func newApp(t *testing.T) app {
 	return a
 }
 
-// setUpAsInTheReadme makes go.mod and go.sum anew, for the code that the module has.
-func (a *app) setUpAsInTheReadme(t *testing.T) {
+// setUpAsInTheManual makes go.mod and go.sum anew, for the code that the module has.
+func (a *app) setUpAsInTheManual(t *testing.T) {
 	t.Helper()
-	contains(t, pageText(t, "README.md"), "mod edit -replace=distsim=$PWD && go -C /tmp/kv get -t . ")
+	contains(t, pageText(t, "docs/guests.md"), "mod edit -replace=distsim=$PWD; go -C /tmp/kvd get -t . ")
 	a.complete = true
 	a.mustRun(t, "rm go.mod go.sum && go mod init example.com/app && go mod edit -replace=distsim="+shell.Quote(repository(t)))
 	a.mustRun(t, "GOPROXY="+shell.Quote(os.Getenv("GOPROXY"))+" go -C store get -t .")

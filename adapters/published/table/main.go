@@ -1,8 +1,10 @@
 // Command table hunts the published bugs, and prints which it has found. Run it in the folder of the module:
 //
 //	go run ./table [-set tuning|held-out|servers] [-base SEED] [-cpu 60s] [-fixed] [-out FOLDER] [NAME…]
+//	go run ./table -update
 //	go run ./table -current [-base SEED] [-cpu 60s] [-out FOLDER] [NAME…]
 //
+// With -update it hunts the set held-out, and enters the table into testdata/results/published-tuned.md.
 // With -current it hunts the newest releases instead, and prints the causes of their failures.
 // It exits with 0 whatever it finds, with 2 after an error, and with 130 after Ctrl-C.
 package main
@@ -14,6 +16,7 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"path/filepath"
 	"slices"
 	"strings"
 	"syscall"
@@ -21,6 +24,7 @@ import (
 
 	"distsim/adapters/published"
 	"distsim/internal/child"
+	"distsim/internal/figures"
 )
 
 type options struct {
@@ -28,6 +32,7 @@ type options struct {
 	cpu       time.Duration
 	fixed     bool
 	current   bool
+	update    bool
 	out       string
 	libraries []published.Library
 }
@@ -40,7 +45,11 @@ func main() {
 	flag.BoolVar(&o.fixed, "fixed", false, "hunt the fixed versions")
 	flag.BoolVar(&o.current, "current", false, "hunt the newest releases of all sets, or continue those hunts")
 	flag.StringVar(&o.out, "out", "failures", "the folder for logs and failing plans")
+	flag.BoolVar(&o.update, "update", false, "hunt the set held-out with the defaults, and enter the table into its record")
 	flag.Parse()
+	if o.update {
+		*set = string(published.HeldOut)
+	}
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	var err error
@@ -101,6 +110,9 @@ func run(ctx context.Context, o options) error {
 	if o.fixed && o.current {
 		return errors.New("-fixed and -current name different versions; give one of them")
 	}
+	if o.update && len(os.Args) > 2 {
+		return errors.New("-update takes no other argument")
+	}
 	h, err := newHunter(ctx, o)
 	if err != nil {
 		return err
@@ -123,7 +135,10 @@ func run(ctx context.Context, o options) error {
 		rows = append(rows, r)
 	}
 	printTable(os.Stdout, rows, o)
-	return errors.Join(problems...)
+	if !o.update || len(problems) > 0 || ctx.Err() != nil {
+		return errors.Join(problems...)
+	}
+	return figures.Write(ctx, filepath.Join(h.module, "..", ".."), "published-tuned", recordOf(rows))
 }
 
 func progress(format string, args ...any) { fmt.Fprintf(os.Stderr, format+"\n", args...) }

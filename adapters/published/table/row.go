@@ -59,3 +59,12 @@ func printTable(out io.Writer, rows []row, o options) {
 	}
 	fmt.Fprintf(out, "\n%s, from seed %d and within %g CPU-s each. Logs and plans are in %s.\n", sum, o.base, o.cpu.Seconds(), o.out)
 }
+
+// recordOf is the table for a record of testdata/results.
+func recordOf(rows []row) [][]string {
+	table := [][]string{{"library", "version", "result", "CPU-s"}}
+	for _, r := range rows {
+		table = append(table, []string{r.library, r.version, string(r.result), fmt.Sprintf("%.0f", r.cpu.Seconds())})
+	}
+	return table
+}

@@ -6,7 +6,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"strings"
 	"testing"
 	"time"
 
@@ -128,18 +127,5 @@ func wantRecorded(t *testing.T, dir string, command []string) {
 	want := regexp.MustCompile(`^\[c1#1 submit\("(c1\.1\..*)"\) -> ok c1#2 submit\S* -> failed c1#3 submit\S* -> unknown c1#4 effects\(mail\) -> \[(.*)\]\]$`)
 	if m := want.FindStringSubmatch(fmt.Sprint(h)); m == nil || m[1] != m[2] || h[0].Input == h[1].Input || h[2].Note == "" {
 		t.Errorf("%s has recorded %v, want %v with unique ids and an error", command[0], h, want)
-	}
-}
-
-func TestManualShowsTheRecorders(t *testing.T) {
-	page, err := os.ReadFile("../../../docs/compose-reference.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, name := range []string{"history.py", "history.js", "History.java", "history.sh"} {
-		text, err := os.ReadFile(filepath.Join(recorders, name))
-		if err != nil || !strings.Contains(string(page), "\n"+string(text)+"```\n") {
-			t.Errorf("docs/compose-reference.md does not have testdata/recorders/%s as it is: %v", name, err)
-		}
 	}
 }

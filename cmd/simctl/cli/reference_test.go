@@ -21,7 +21,8 @@ func TestReferencePages(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for name, text := range map[string]string{"docs/simctl.md": commandsPage(strings.Replace(string(head), "<!-- the table of settings -->\n", settingsTable(), 1)), "docs/scenarios.md": scenariosPage()} {
+	pages := map[string]string{"docs/simctl.md": commandsPage(string(head)), "docs/scenarios.md": scenariosPage(), "docs/runs.md": pageWithSettings(t)}
+	for name, text := range pages {
 		path := "../../../" + name
 		if flag.Lookup("update").Value.String() == "true" {
 			if err := os.WriteFile(path, []byte(text), 0o644); err != nil {

@@ -46,6 +46,12 @@ var allSettings = []setting{
 	row("no crashes", `~Config.Without("crash")~`, [4]string{"~x-sim.faults: [-crash, -terminate, -kill_child]~", 3: "no kill in ~--nemesis~"}),
 	row("crashes of clients", "~Config.WithClientCrashes~", [4]string{"~x-sim.crash_clients~"}),
 	row("the file system", "~Config.FileSystem~", [4]string{"~x-sim.file_system~"}),
+	row("a server that is never stopped", "~Config.Protect~", [4]string{"~x-sim.protect~"}),
+	row("the setup", "~Config.Setup~", [4]string{"a job that others wait for"}),
+	row("the audit", "~Config.Audit~", [4]string{"~x-sim.role: audit~"}),
+	row("the time to settle", "~Config.Settle~", [4]string{}),
+	row("pass without a success", "~Config.AllowNoSuccess~", [4]string{}),
+	row("let clients wait for good", "~Config.AllowWaiting~", [4]string{}),
 	row("the recovery phase", "~Config.Quiet~", [4]string{"~x-sim.recovery~"}),
 	row("the checker", "~Config.Judge~", [4]string{"~x-sim.check~", 3: "~--workload NAME~"}),
 }
@@ -57,6 +63,17 @@ func settingsTable() string {
 		text += "| " + s.what + " | " + strings.Join(s.cells[:], " | ") + " |\n"
 	}
 	return strings.ReplaceAll(text, "~", "`")
+}
+
+// pageWithSettings is docs/runs.md with the current table.
+func pageWithSettings(t *testing.T) string {
+	const begin, end = "<!-- begin generated: settings -->\n", "<!-- end generated: settings -->\n"
+	before, rest, _ := strings.Cut(sourcesOf(t, "../../../docs/runs.md"), begin)
+	_, after, found := strings.Cut(rest, end)
+	if !found {
+		t.Fatal("docs/runs.md has no place for the table of settings")
+	}
+	return before + begin + "\n" + settingsTable() + "\n" + end + after
 }
 
 func sourcesOf(t *testing.T, pattern string) (text string) {
@@ -85,7 +102,7 @@ func commandOf(t *testing.T, wayIn string) *cobra.Command {
 var settingName = regexp.MustCompile(`~(--|SIM_|Config\.|x-sim\.)([\w-]+)`)
 
 func TestTheTableOfSettingsHasOnlyRealOnes(t *testing.T) {
-	variables, keys := sourcesOf(t, "../../../sim/simtest/env.go"), sourcesOf(t, "../internal/compose/project/xsim.go")
+	variables, keys := sourcesOf(t, "../../../sim/simtest/env.go"), sourcesOf(t, "../internal/compose/project/*.go")
 	config := reflect.TypeFor[simtest.Config]()
 	exists := func(wayIn, kind, name string) bool {
 		switch kind {

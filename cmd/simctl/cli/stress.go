@@ -71,7 +71,7 @@ fails on every seed.
 
 Each run is a new process with a simulated disk and network. It sees copies of the files of its
 Go modules, and no other real file or variable, except --env.
-A test that fails on every seed is run once with go test, on the real machine. It is
+A test that fails on every seed is also run with go test, on the real machine. It is
 unsupported, which is not a failure, only if the cause is known: it needs a longer --timeout,
 or it passes there and uses something that a guest lacks. If it passes there and hangs or
 times out here for no known reason, it is inconclusive. So is a test that reruns show to fail

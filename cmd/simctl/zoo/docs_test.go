@@ -11,6 +11,8 @@ import (
 	"testing"
 )
 
+const table = "testdata/results/zoo.md"
+
 func document(t *testing.T, name string) string {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(root(t), name))
@@ -23,23 +25,23 @@ func document(t *testing.T, name string) string {
 // The table lists every patch with its source, and no other.
 func TestDocsListThePatches(t *testing.T) {
 	var listed []string
-	for _, row := range regexp.MustCompile(`(?m)^\| (\d+) \| ([a-z0-9-]+) \| [^|]+ \| ([^|]+) \|`).FindAllStringSubmatch(document(t, "docs/evaluation.md"), -1) {
+	for _, row := range regexp.MustCompile(`(?m)^\| (\d+) \| ([a-z0-9-]+) \| [^|]+ \| ([^|]+) \|`).FindAllStringSubmatch(document(t, table), -1) {
 		listed = append(listed, row[1]+"-"+row[2]+": "+row[3])
 	}
 	all := patches(t)
 	for _, p := range all {
 		if row := p.Name + ": " + p.Source; !slices.Contains(listed, row) {
-			t.Errorf("docs/evaluation.md has no row for %s", row)
+			t.Errorf("%s has no row for %s", table, row)
 		}
 	}
 	if len(listed) != len(all) {
-		t.Errorf("docs/evaluation.md lists %d bugs, and the zoo has %d", len(listed), len(all))
+		t.Errorf("%s lists %d bugs, and the zoo has %d", table, len(listed), len(all))
 	}
 }
 
 // Each bug with a black-box median in the table has a limit that allows it, and no other bug has a limit.
 func TestDocumentedMediansHaveLimits(t *testing.T) {
-	rows := regexp.MustCompile(`(?m)^\| (\d+) \| [a-z0-9-]+ \|.*\| (\d+) \([\d.]+ s\) \|$`).FindAllStringSubmatch(document(t, "docs/evaluation.md"), -1)
+	rows := regexp.MustCompile(`(?m)^\| (\d+) \| [a-z0-9-]+ \|.*\| (\d+) \([\d.]+ s\) \|$`).FindAllStringSubmatch(document(t, table), -1)
 	for _, row := range rows {
 		if limit := medianLimits[must(strconv.Atoi(row[1]))]; limit < must(strconv.ParseUint(row[2], 10, 64)) {
 			t.Errorf("bug %s has the median %s, and the limit %d", row[1], row[2], limit)
@@ -58,15 +60,8 @@ func TestDocsCountTheSources(t *testing.T) {
 			others++
 		}
 	}
-	for _, name := range []string{"README.md", "docs/evaluation.md"} {
-		text := strings.Join(strings.Fields(document(t, name)), " ")
-		for _, want := range []string{
-			fmt.Sprintf(" %d known bugs", len(all)),
-			fmt.Sprintf(" %d were reported in real code, %d come from the literature or are close to a report", len(all)-others, others),
-		} {
-			if !strings.Contains(text, want) {
-				t.Errorf("%s does not say %q", name, want)
-			}
-		}
+	want := fmt.Sprintf(" %d known bugs: %d were reported in real code, %d come from the literature", len(all), len(all)-others, others)
+	if !strings.Contains(document(t, "docs/evaluation.md"), want) {
+		t.Errorf("docs/evaluation.md does not say %q", want)
 	}
 }

@@ -24,7 +24,7 @@ type Arrow struct {
 // Sole is a package that only one part may import.
 type Sole struct {
 	What string
-	By   string
+	By   string // a pattern, or several joined by " and "
 	Why  string
 }
 
@@ -81,7 +81,7 @@ func (r Rules) check(arrow Arrow, from string, to Import) []string {
 			to.At, from, to.Path, arrow.Why, strings.Join(arrow.To, ", ")))
 	}
 	for _, sole := range r.Soles {
-		if matches(sole.What, to.Path) && !matches(sole.By, from) {
+		if matches(sole.What, to.Path) && !matchesAny(strings.Split(sole.By, " and "), from) {
 			broken = append(broken, fmt.Sprintf("%s: %s -> %s is no arrow: only %s may, because %s",
 				to.At, from, to.Path, sole.By, sole.Why))
 		}

@@ -50,7 +50,7 @@ func Design() Rules {
 	return Rules{
 		Arrows: slices.Concat(simArrows(), internalArrows(), faultsArrows(), nodesArrows(), checkerArrows(), testdataArrows(), scenariosArrows(), cmdArrows(), adapters()),
 		Soles: []Sole{
-			{yaml, "distsim/faults/planfile", "plans are values, and YAML is one way to write them"},
+			{yaml, "distsim/faults/planfile and distsim/internal/figures", "plans are values, and YAML is one way to write them"},
 			{gitdiff, "distsim/cmd/simctl/zoo", "bugs are patched in nowhere else"},
 			{"github.com/compose-spec/...", simctl + "compose/project", "the rest of simctl sees Compose files as one checked value"},
 			{"github.com/nats-io/...", "distsim/cmd/simfleet/broker", "a fleet needs little of its engine"},
@@ -138,6 +138,8 @@ func internalArrows() []Arrow {
 			"every go test that uses simtest compiles it"},
 		{"distsim/internal/releases", []string{"std", child},
 			"it only runs package managers, for the adapters"},
+		{"distsim/internal/figures", []string{"std", child, yaml},
+			"it turns recorded measurements into tables, and measures nothing"},
 		{"distsim/internal/recording", []string{"std", "distsim/checker/story"},
 			"it only holds summaries, which adapters write and lessons show"},
 		{misuse, []string{"std"},

@@ -1,0 +1,123 @@
+package figures
+
+import (
+	"flag"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"distsim/internal/child"
+)
+
+var update = flag.Bool("update", false, "rewrite the generated parts of the pages")
+
+const checkout = "../.."
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// The pages agree with the records, show each of them, and have no other table.
+func TestPagesAreUpToDate(t *testing.T) {
+	var all []string
+	for _, page := range []string{"README.md", "docs/evaluation.md", "docs/real-systems.md"} {
+		file := filepath.Join(checkout, page)
+		old, err := os.ReadFile(file)
+		must(t, err)
+		text, shown, err := Fill(checkout, page, string(old))
+		must(t, err)
+		all = append(all, shown...)
+		if *update {
+			must(t, os.WriteFile(file, []byte(text), 0o666))
+		} else if text != string(old) {
+			t.Errorf("%s disagrees with %s: run go test ./internal/figures -update", page, Dir)
+		}
+		if table := firstTable.FindString(generated.ReplaceAllString(text, "")); table != "" && page != "README.md" {
+			t.Errorf("%s has a table that no record has:\n%s", page, table)
+		}
+	}
+	files, _ := filepath.Glob(fileOf(checkout, "[a-z]*"))
+	for _, file := range files {
+		if name := strings.TrimSuffix(filepath.Base(file), ".md"); !slices.Contains(all, name) {
+			t.Errorf("no page shows %s", file)
+		}
+	}
+}
+
+const example = `---
+version: 1
+subject: Hunts
+headline: '{{count "result" "^found"}} of {{rows}} in {{sum "seeds"}} seeds; b is {{cell "b" "result"}}.'
+method: One hunt each.
+basis: tuned
+command: hunt
+commit: "0"
+machine: none
+---
+| bug | result | seeds |
+|---|---|---|
+| [a](../../a.yaml) | found \| late | 1,200 |
+| b | missed | |
+
+A note.
+`
+
+func withExample(t *testing.T, text string) (root string) {
+	root = t.TempDir()
+	must(t, os.MkdirAll(filepath.Join(root, Dir), 0o777))
+	must(t, os.WriteFile(fileOf(root, "hunts"), []byte(text), 0o666))
+	return root
+}
+
+func TestEachFormHasTheFiguresOfTheTable(t *testing.T) {
+	const result = "1 of 2 in 1200 seeds; b is missed."
+	for form, want := range map[string]string{
+		"table":     result + "\n\n| bug | result | seeds |\n|---|---|---|\n| [a](../a.yaml) | found \\| late | 1,200 |\n| b | missed | |\n",
+		"summary":   "| [Hunts](../testdata/results/hunts.md) | " + result + " | One hunt each. | tuned | 0 |\n",
+		"headlines": "- [Hunts](../testdata/results/hunts.md) (tuned): " + result + "\n",
+	} {
+		page := "<!-- begin generated: " + form + " of hunts -->\nstale\n<!-- end generated -->"
+		got, _, err := Fill(withExample(t, example), "docs/page.md", page)
+		if err != nil || !strings.Contains(got, want) || strings.Contains(got, "stale") {
+			t.Errorf("%s: got %v and\n%s\nwant\n%s", form, err, got, want)
+		}
+	}
+}
+
+func TestABadRecordIsAnError(t *testing.T) {
+	for _, c := range []struct{ old, new, want string }{
+		{"version: 1", "version: 2", "its version is 2"},
+		{"basis: tuned\n", "", "it needs"},
+		{"method:", "methods:", "methods"},
+		{`sum "seeds"`, `sum "runs"`, `no column "runs"`},
+		{"| b | missed | |", "| b | missed |", "has 2 cells"},
+	} {
+		root := withExample(t, strings.Replace(example, c.old, c.new, 1))
+		_, _, err := Fill(root, "README.md", "<!-- begin generated: table of hunts -->\n<!-- end generated -->")
+		if err == nil || !strings.Contains(err.Error(), c.want) {
+			t.Errorf("with %q: got %v, want an error with %q", c.new, err, c.want)
+		}
+	}
+}
+
+func TestWriteReplacesTheTableAndItsOrigin(t *testing.T) {
+	root := withExample(t, example)
+	must(t, child.Command(t.Context(), root, "git", "init", "-q").Run())
+	must(t, child.Command(t.Context(), root, "git", "-c", "user.name=a", "-c", "user.email=a@b", "commit", "-q", "--allow-empty", "-m", "a").Run())
+	must(t, Write(t.Context(), root, "hunts", [][]string{{"bug", "result", "seeds"}, {"b", "found", "7"}}))
+	r, err := Read(root, "hunts")
+	must(t, err)
+	result, err := r.Result()
+	must(t, err)
+	if result != "1 of 1 in 7 seeds; b is found." || len(r.Commit) != 8 || r.Machine != machine() {
+		t.Errorf("got %q in %+v", result, r)
+	}
+	if text, _ := os.ReadFile(fileOf(root, "hunts")); !strings.HasSuffix(string(text), "\nA note.\n") {
+		t.Errorf("the note is gone:\n%s", text)
+	}
+}

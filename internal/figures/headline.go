@@ -1,0 +1,81 @@
+package figures
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"text/template"
+)
+
+// Result is the headline with its figures. A headline is a template with these functions of the table:
+//
+//	{{rows}}                     the number of rows
+//	{{count "result" "^found"}}  the rows whose cell in a column matches a pattern
+//	{{sum "tests"}}              the sum of the numbers with which the cells of a column begin
+//	{{cell "all" "tests"}}       one cell, by any other cell of its row
+func (r *Record) Result() (string, error) {
+	functions := template.FuncMap{"rows": r.rows, "count": r.count, "sum": r.sum, "cell": r.cell}
+	t, err := template.New("headline").Funcs(functions).Parse(r.Headline)
+	if err != nil {
+		return "", err
+	}
+	var b strings.Builder
+	err = t.Execute(&b, nil)
+	return b.String(), err
+}
+
+func (r *Record) rows() int { return max(len(r.Table)-1, 0) }
+
+func (r *Record) column(name string) (cells []string, err error) {
+	if r.rows() == 0 || !slices.Contains(r.Table[0], name) {
+		return nil, fmt.Errorf("the table has no column %q", name)
+	}
+	i := slices.Index(r.Table[0], name)
+	for _, row := range r.Table[1:] {
+		if len(row) != len(r.Table[0]) {
+			return nil, fmt.Errorf("the row %q has %d cells, want %d", row[0], len(row), len(r.Table[0]))
+		}
+		cells = append(cells, row[i])
+	}
+	return cells, nil
+}
+
+func (r *Record) count(column, pattern string) (n int, err error) {
+	matcher, err := regexp.Compile(pattern)
+	if err != nil {
+		return 0, err
+	}
+	cells, err := r.column(column)
+	for _, cell := range cells {
+		if matcher.MatchString(cell) {
+			n++
+		}
+	}
+	return n, err
+}
+
+var leadingNumber = regexp.MustCompile(`^[\d,]+`)
+
+func (r *Record) sum(column string) (total int, err error) {
+	cells, err := r.column(column)
+	for _, cell := range cells {
+		n, _ := strconv.Atoi(strings.ReplaceAll(leadingNumber.FindString(cell), ",", "")) // an empty cell is 0
+		total += n
+	}
+	return total, err
+}
+
+func (r *Record) cell(row, column string) (string, error) {
+	cells, err := r.column(column)
+	for i, cell := range cells {
+		if slices.Contains(r.Table[i+1], row) {
+			return cell, nil
+		}
+	}
+	if err == nil {
+		err = fmt.Errorf("the table has no row %q", row)
+	}
+	return "", err
+}

@@ -1,0 +1,67 @@
+package figures
+
+import (
+	"errors"
+	"fmt"
+	"path"
+	"path/filepath"
+	"regexp"
+	"strings"
+)
+
+// generated matches a part of a page that comes from records, with its form and their names.
+var generated = regexp.MustCompile(`(?s)<!-- begin generated: (table|summary|headlines) of ([^>]*) -->\n.*?<!-- end generated -->`)
+
+// Fill generates those parts in the text of a page, which is named from the root of the checkout. It returns the records that they show.
+func Fill(root, page, text string) (filled string, shown []string, err error) {
+	filled = generated.ReplaceAllStringFunc(text, func(old string) string {
+		m := generated.FindStringSubmatch(old)
+		names := strings.Fields(m[2])
+		part, problem := render(root, m[1], names)
+		shown, err = append(shown, names...), errors.Join(err, problem)
+		opening, _, _ := strings.Cut(old, "\n")
+		return opening + "\n\n" + rebased(part, path.Dir(page)) + "\n<!-- end generated -->"
+	})
+	return filled, shown, err
+}
+
+// render writes records in one of the forms. Its links are relative to Dir.
+func render(root, form string, names []string) (text string, err error) {
+	summary := [][]string{{"record", "result", "method", "basis", "commit"}}
+	for _, name := range names {
+		r, err := Read(root, name)
+		if err != nil {
+			return "", err
+		}
+		result, err := r.Result()
+		if err != nil {
+			return "", fmt.Errorf("the headline of %s: %w", name, err)
+		}
+		subject := fmt.Sprintf("[%s](%s.md)", r.Subject, name)
+		switch form {
+		case "table":
+			const stamp = "%s, %s; recorded at commit %s, on %s. Command: `%s`\n"
+			text += result + "\n\n" + markdown(r.Table) + "\n" + fmt.Sprintf(stamp, subject, r.Basis, r.Commit, r.Machine, r.Command)
+		case "headlines":
+			text += fmt.Sprintf("- %s (%s): %s\n", subject, r.Basis, result)
+		case "summary":
+			summary = append(summary, []string{subject, result, r.Method, r.Basis, r.Commit})
+			text = markdown(summary)
+		}
+	}
+	return text, nil
+}
+
+var linkTarget = regexp.MustCompile(`\]\(([^):#]+)`)
+
+// rebased makes the links of a record relative to another folder.
+func rebased(text, folder string) string {
+	return linkTarget.ReplaceAllStringFunc(text, func(link string) string {
+		target := strings.TrimPrefix(link, "](")
+		if target == "http" || target == "https" {
+			return link
+		}
+		relative, _ := filepath.Rel(folder, path.Join(Dir, target)) // both are relative to the root
+		return "](" + filepath.ToSlash(relative)
+	})
+}
