@@ -20,6 +20,7 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"slices"
 
 	"distsim/internal/figures"
 )
@@ -70,6 +71,9 @@ func run(wanted []string, checking, updating bool, rounds int) error {
 	measured, err := printTables(os.Stdout, m, picked)
 	if err != nil || !updating {
 		return err
+	}
+	if i := slices.IndexFunc(measured, func(row []string) bool { return row[2] == "" }); i >= 0 {
+		return fmt.Errorf("%q was skipped, so the record stays as it is", measured[i][1])
 	}
 	return figures.Write(ctx, ".", "speed", measured)
 }

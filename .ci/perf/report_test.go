@@ -77,7 +77,7 @@ func TestTableJudgesMediansAndSkipsWithoutCargo(t *testing.T) {
 	if err != nil || out.String() != want {
 		t.Errorf("got %v and\n%swant\n%s", err, &out, want)
 	}
-	if got := fmt.Sprint(measured[5:]); got != "[[title e 2.00×] [title f skipped: no cargo]]" {
+	if got := fmt.Sprint(measured[5:]); got != "[[title e 2.00×] [title f ]]" {
 		t.Errorf("the record gets %s", got)
 	}
 }

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -21,7 +20,7 @@ func printTables(out io.Writer, m *meter, picked []section) (measured [][]string
 			} else if err != nil {
 				return nil, err
 			}
-			measured = append(measured, []string{s.title, r.what, cmp.Or(figure, verdict)})
+			measured = append(measured, []string{s.title, r.what, figure})
 			table += fmt.Sprintf("| %s | %s | %s | %s |\n", r.what, r.goal.format(r.unit), figure, verdict)
 		}
 		fmt.Fprintln(out, table)

@@ -65,8 +65,22 @@ func main() {
 		}
 		code = max(code, exit)
 	}
+	if *update && code == 0 && flag.NArg() == 0 && len(chosen) == len(columns) {
+		if err := stamp(ctx); err != nil {
+			log.Fatal(err)
+		}
+	}
 	stop()
 	os.Exit(code)
+}
+
+// stamp enters this commit and machine, once all cells have been measured.
+func stamp(ctx context.Context) error {
+	r, err := figures.Read(".", record)
+	if err != nil {
+		return err
+	}
+	return figures.Write(ctx, ".", record, r.Table)
 }
 
 // selected are the named patches, or all.
@@ -125,7 +139,7 @@ func (c column) enter(b *zoo.Bug) error {
 		return fmt.Errorf("the record %s has no complete row for %s", record, b.Name)
 	}
 	r.Table[i][c.index] = c.cell(b)
-	return figures.Write(context.Background(), ".", record, r.Table)
+	return figures.Amend(".", record, r.Table)
 }
 
 func seedsCell(b *zoo.Bug) string {

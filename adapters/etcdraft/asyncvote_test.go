@@ -12,7 +12,7 @@ import (
 // With AsyncStorageWrites a candidate can win before its own vote is on disk. After a crash it
 // leads the same term again, and servers apply different commands at one index. This test uses
 // only the library: no simulator, and nothing of package host. If the first two cases start to
-// agree, the library was fixed: update docs/real-systems.md.
+// agree, the library was fixed: update README.md and testdata/results/defects.md.
 func TestLibraryElectsOneServerTwiceInATerm(t *testing.T) {
 	for _, tt := range []struct {
 		name string

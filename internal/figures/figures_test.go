@@ -121,3 +121,19 @@ func TestWriteReplacesTheTableAndItsOrigin(t *testing.T) {
 		t.Errorf("the note is gone:\n%s", text)
 	}
 }
+
+func TestATableIsRefusedIfItWouldSpoilItsRecord(t *testing.T) {
+	head := []string{"bug", "result", "seeds"}
+	for want, c := range map[string]struct {
+		record string
+		table  [][]string
+	}{
+		"is blind":     {strings.Replace(example, "basis: tuned", "basis: blind", 1), [][]string{head, {"b", "found", "7"}}},
+		"has 2 cells":  {example, [][]string{head, {"b", "found"}}},
+		"is no number": {example, [][]string{head, {"b", "found", "about 7"}}},
+	} {
+		if err := Amend(withExample(t, c.record), "hunts", c.table); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want an error with %q", err, want)
+		}
+	}
+}

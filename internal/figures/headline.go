@@ -61,7 +61,10 @@ var leadingNumber = regexp.MustCompile(`^[\d,]+`)
 func (r *Record) sum(column string) (total int, err error) {
 	cells, err := r.column(column)
 	for _, cell := range cells {
-		n, _ := strconv.Atoi(strings.ReplaceAll(leadingNumber.FindString(cell), ",", "")) // an empty cell is 0
+		n, bad := strconv.Atoi(strings.ReplaceAll(leadingNumber.FindString(cell), ",", ""))
+		if bad != nil && cell != "" {
+			return 0, fmt.Errorf("the column %q has %q, which is no number", column, cell)
+		}
 		total += n
 	}
 	return total, err

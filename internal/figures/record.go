@@ -107,22 +107,48 @@ func markdown(table [][]string) string {
 
 // Write replaces the table of a record, and enters this checkout's commit and this machine.
 func Write(ctx context.Context, root, name string, table [][]string) error {
-	old, err := os.ReadFile(fileOf(root, name))
-	if err != nil {
-		return err
-	}
-	place := firstTable.FindIndex(old)
-	if place == nil {
-		return fmt.Errorf("%s has no table", fileOf(root, name))
-	}
 	commit, err := child.Command(ctx, root, "git", "rev-parse", "--short=8", "HEAD").Output()
 	if err != nil {
 		return err
 	}
-	text := string(old[:place[0]]) + markdown(table) + string(old[place[1]:])
-	text = withKey(text, "commit", strings.TrimSpace(string(commit)))
-	text = withKey(text, "machine", machine())
-	return os.WriteFile(fileOf(root, name), []byte(text), 0o666)
+	return rewrite(root, name, table, func(text string) string {
+		text = withKey(text, "commit", strings.TrimSpace(string(commit)))
+		return withKey(text, "machine", machine())
+	})
+}
+
+// Amend is Write for a table of which only a part has been measured again. The record keeps its commit and machine.
+func Amend(root, name string, table [][]string) error {
+	return rewrite(root, name, table, func(text string) string { return text })
+}
+
+// rewrite leaves the file as it is unless the new table gives a headline.
+func rewrite(root, name string, table [][]string, stamp func(text string) string) error {
+	file := fileOf(root, name)
+	old, err := Read(root, name)
+	if err != nil {
+		return err
+	}
+	if strings.HasPrefix(old.Basis, "blind") {
+		return fmt.Errorf("%s is blind, and so cannot be measured again; add a new record", file)
+	}
+	text, err := os.ReadFile(file)
+	if err != nil {
+		return err
+	}
+	place := firstTable.FindIndex(text)
+	if place == nil {
+		return fmt.Errorf("%s has no table", file)
+	}
+	changed := stamp(string(text[:place[0]]) + markdown(table) + string(text[place[1]:]))
+	r, err := parse(changed)
+	if err == nil {
+		_, err = r.Result()
+	}
+	if err != nil {
+		return fmt.Errorf("the new table of %s: %w", file, err)
+	}
+	return os.WriteFile(file, []byte(changed), 0o666)
 }
 
 func withKey(text, key, value string) string {

@@ -138,6 +138,9 @@ func run(ctx context.Context, o options) error {
 	if !o.update || len(problems) > 0 || ctx.Err() != nil {
 		return errors.Join(problems...)
 	}
+	if i := slices.IndexFunc(rows, func(r row) bool { return r.skipped }); i >= 0 {
+		return fmt.Errorf("%s %s, so the record stays as it is", rows[i].library, rows[i].result)
+	}
 	return figures.Write(ctx, filepath.Join(h.module, "..", ".."), "published-tuned", recordOf(rows))
 }
 

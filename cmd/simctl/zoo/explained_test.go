@@ -89,7 +89,7 @@ func (f *find) check(t *testing.T, n int) {
 	}
 }
 
-// checkShares holds many finds to the goals that most meet, and logs the counts for docs/evaluation.md.
+// checkShares holds many finds to the goals that most meet, and logs the counts for testdata/results/shrinking.md.
 func checkShares(t *testing.T, finds []*find) {
 	for _, goal := range []struct {
 		what    string
