@@ -9,16 +9,17 @@ import (
 	"distsim/sim/history"
 )
 
-// A backend is a native server that other servers ask, such as the database behind a web tier. It has no step when a client
-// is acknowledged, so no other pattern aims at that moment, and native programs have too few seeds to meet it by chance.
+// No other pattern aims at the moment in which a client is acknowledged, as the servers behind the first have no step
+// then, and real services have too few seeds to meet it by chance. So one seed crashes the servers that have taken part
+// in its first operation, and after a later one all servers. It does so whatever their boots cost.
 
-// backendScenes is after how many acknowledgements a run crashes backends.
+// backendScenes is after how many acknowledgements a run crashes servers.
 const backendScenes = 2
 
-// backends watches a run for operations that succeed by way of them.
+// backends watches a run for operations that succeed.
 type backends struct {
 	s       *scenes
-	askedAt sim.PerNode[time.Duration] // by another server; 0: never
+	askedAt sim.PerNode[time.Duration] // 0: never
 	cursor  int                        // the operations of the history before it are in open, or have ended
 	open    []int
 	played  int
@@ -32,10 +33,7 @@ func watchBackends(s *scenes) {
 
 func (b *backends) sent(w *sim.World, from, to sim.NodeID, m sim.Message) {
 	segment, ok := m.(guests.Segment)
-	if !ok || len(segment.NewData()) == 0 || isReply(segment) || !from.IsServer() || !to.IsServer() || from == to {
-		return
-	}
-	if machine := w.Internals().Guest(uint32(to)); machine != nil && machine.Native() {
+	if ok && len(segment.NewData()) > 0 && !isReply(segment) && to.IsServer() && from != to {
 		*b.askedAt.Of(to) = time.Duration(w.Now())
 	}
 }
@@ -57,17 +55,20 @@ func (b *backends) stepped(w *sim.World, id sim.NodeID) {
 	})
 }
 
-// acknowledged cues a crash of the backends that have been asked during an operation.
+// acknowledged cues a crash.
 func (b *backends) acknowledged(op *history.Op) {
 	s := b.s
-	asked := slices.DeleteFunc(s.w.Servers(), func(id sim.NodeID) bool {
-		return *b.askedAt.Of(id) <= op.InvokedAt || !s.w.Up(id) || !s.mayStopNode("crash", id)
+	victims := slices.DeleteFunc(s.w.Servers(), func(id sim.NodeID) bool {
+		return b.played == 0 && *b.askedAt.Of(id) < op.InvokedAt || !s.w.Up(id) || !s.mayStopNode("crash", id)
 	})
-	if len(asked) == 0 || len(s.cued) > 0 || b.played == backendScenes {
+	if len(victims) == 0 || len(s.cued) > 0 || b.played == backendScenes {
 		return
 	}
 	b.played++
-	crash := func(s *scenes, _ occasion) { s.then(0, s.restartEntry(asked...)) }
+	crash := func(s *scenes, _ occasion) {
+		e := s.restartEntry(victims...)
+		s.todo = append(s.todo, action{timed: &e, free: true})
+	}
 	s.cued = append(s.cued, cued{pattern: densePattern{play: crash}})
 	s.steps.left = 0
 }

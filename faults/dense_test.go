@@ -20,6 +20,9 @@ type segment struct {
 var _ guests.Segment = segment{}
 
 func (segment) Title() string                         { return "" }
+func (segment) Payload() guests.Payload               { return guests.Payload{} }
+func (segment) Opens() bool                           { return false }
+func (segment) Closes() bool                          { return false }
 func (segment) TypeName() string                      { return "tcp:5432" }
 func (s segment) NewData() []byte                     { return []byte(s.data) }
 func (s segment) Ends() (source, target uint64)       { return s.source, s.target }

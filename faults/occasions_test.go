@@ -1,6 +1,10 @@
 package faults
 
-import "testing"
+import (
+	"testing"
+
+	"distsim/internal/guests"
+)
 
 func TestFirstWordsOfRequests(t *testing.T) {
 	for request, want := range map[string]string{
@@ -16,7 +20,7 @@ func TestFirstWordsOfRequests(t *testing.T) {
 		"\xff\xfe\x01":                                "",
 		"\x01\x01\x01\x01\x01\x01\x01\x01........far": "",
 	} {
-		if got := firstWords([]byte(request)); got != want {
+		if got := guests.FirstWords([]byte(request)); got != want {
 			t.Errorf("%q begins with %q, want %q", request, got, want)
 		}
 	}

@@ -22,8 +22,8 @@ func (in *Installed) postpone(state *startup.State) {
 			if e := &in.entries[i]; e.After.Subject == 0 {
 				e.At = max(e.At+sim.Time(delay), w.Now())
 			}
-			in.arrange(i)
 		}
+		in.arrangeAll()
 		if in.scenes != nil {
 			in.scenes.start()
 		}

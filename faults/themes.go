@@ -3,6 +3,7 @@ package faults
 import (
 	"slices"
 
+	"distsim/internal/guests"
 	"distsim/internal/turns"
 	"distsim/sim"
 )
@@ -15,7 +16,7 @@ type theme struct {
 	timings []timing // in place of dense patterns: restarts at these, and at times another pattern
 
 	services bool // replicas get scenes instead, which find more bugs of consensus
-	backends bool // they also crash right after an acknowledgement, unless there are replicas
+	backends bool // servers also crash right after an acknowledgement
 }
 
 // always is a count at which a pattern takes about every second occasion that fits.
@@ -34,7 +35,7 @@ func resets(count int) densePattern { return densePattern{count, (*scenes).canRe
 func drops(count int) densePattern { return densePattern{count, (*scenes).canDrop, (*scenes).drop} }
 
 // themes are those that the seeds take in turn, from seed 1. A theme has only the faults that the model allows. The zero
-// theme leaves the seed to the other planners.
+// theme leaves the seed to the other planners. Some give way to episodes, if the load can run again; see package turns.
 func themes() [turns.Themes]theme {
 	return [...]theme{
 		{needs: "hold_connection", dense: []densePattern{longHolds(30), drops(2)}},
@@ -81,7 +82,7 @@ func (st *style) dealTheme(m Model, w *sim.World, seed uint64, r *stream) bool {
 		others := slices.DeleteFunc(drawPatterns(m, w, r)[1:], (*pattern).isDense)
 		st.patterns = append(patterns()[:1], others...)
 		st.timings = th.timings
-		st.backends = th.backends && !hasReplicas(w)
+		st.backends = th.backends
 	default:
 		st.dense = th.dense
 	}
@@ -123,19 +124,6 @@ func (st *style) skewClocks(m Model, w *sim.World, plan []Entry) []Entry {
 	return plan
 }
 
-// hasReplicas reports whether three servers or more run the same program.
 func hasReplicas(w *sim.World) bool {
-	var programs []string
-	for _, m := range w.Internals().Guests() {
-		if sim.NodeID(m.ID).IsServer() {
-			programs = append(programs, m.Programs[0].Digest)
-		}
-	}
-	slices.Sort(programs)
-	for i := 2; i < len(programs); i++ {
-		if programs[i] == programs[i-2] {
-			return true
-		}
-	}
-	return false
+	return guests.HasReplicas(w.Internals().Guests(), func(id uint32) bool { return sim.NodeID(id).IsServer() })
 }

@@ -3,6 +3,7 @@ package sim
 import (
 	"slices"
 
+	"distsim/internal/guests"
 	"distsim/internal/kernel"
 	"distsim/internal/startup"
 )
@@ -22,6 +23,13 @@ func (s internals) RunSetup(build func() Node) {
 		s.w.machine(NodeID(state.Client)).build = build
 	}
 	state.Client = uint32(s.w.bootOwnClient(NodeID(state.Client), "setup", build))
+}
+
+func (s internals) Rerun(id uint32) {
+	if p, ok := s.w.Node(NodeID(id)).(guests.Process); ok && p.Running() {
+		s.w.Terminate(NodeID(id)) // which closes its connections
+	}
+	s.w.bootOwnClient(NodeID(id), "", nil)
 }
 
 func (s internals) StartServer(id uint32) {

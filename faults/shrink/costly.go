@@ -61,12 +61,13 @@ func (s *searcher) listFew() {
 
 // thinOut removes most faults of a plan with few runs:
 //
-//  1. It keeps only the faults that the summary of the failure shows (System.Blamed).
+//  1. It keeps only one episode, or the faults that the summary of the failure shows (System.Blamed).
 //  2. It drops those that had no effect, and finds the last one that is needed by bisection.
 //  3. It aims that fault at an earlier write, sync or message of the sort that it had followed, or at one in a calmer run.
 //  4. It keeps only the faults that belong with that one; see aroundLast.
 //  5. It widens a race with a stall that delays every visit of a line at which a node stalled just before it crashed.
 func (s *searcher) thinOut() {
+	s.oneEpisode()
 	s.onlyBlamed()
 	s.within(s.share(25), s.trim)
 	s.within(s.share(25), func() { s.aimWhile(s.crowded) })

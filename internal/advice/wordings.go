@@ -14,6 +14,9 @@ const (
 	SetDate
 	FewerFaults
 	AddAudit
+	AddProbe
+	FailOnExceptions
+	FailOnSilence
 
 	// Operations and checkers.
 	CheckerIdle
@@ -91,6 +94,18 @@ var wordings = [...]struct{ goTest, compose, historyFile string }{
 	AddAudit: {
 		goTest:  "add an audit",
 		compose: "add a service with x-sim.role: audit",
+	},
+	AddProbe: {
+		goTest:  "set Config.Probe",
+		compose: "add a service with x-sim.role: probe",
+	},
+	FailOnExceptions: {
+		goTest:  "Config.FailOnExceptions makes that a failure",
+		compose: "x-sim.exceptions: fail makes that a failure",
+	},
+	FailOnSilence: {
+		goTest:  "Config.WithDroppedConnections makes that a failure",
+		compose: "x-sim.faults: [default, drop_connection] makes that a failure",
 	},
 	CheckerIdle: {
 		goTest: "so the checker had nothing to check",

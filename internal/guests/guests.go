@@ -34,6 +34,8 @@ type Machine struct {
 	// LaxDirs is whether it has created or renamed a file without StrictDirs, so that any later sync may have saved the name.
 	LaxDirs bool
 
+	EndedCalls int // HTTP requests that it has answered under Account.KeepsCalls
+
 	ListenedAs uint32          // the latest incarnation that has opened a TCP port
 	HasTimer   bool            // its latest step has left one
 	Listened   bool            // some incarnation has opened a TCP port

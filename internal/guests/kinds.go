@@ -1,5 +1,7 @@
 package guests
 
+import "slices"
+
 // Kinds says which kinds of programs the nodes of a run have. The zero value is a run with only handlers.
 type Kinds struct {
 	Go      bool // Go guests that talk through sockets
@@ -29,3 +31,20 @@ func (k Kinds) Any() bool { return k != Kinds{} }
 
 // Sockets reports whether the run has a guest that talks through sockets.
 func (k Kinds) Sockets() bool { return k.Go || k.Native }
+
+// HasReplicas reports whether three servers or more run the same program.
+func HasReplicas(all []*Machine, isServer func(id uint32) bool) bool {
+	var programs []string
+	for _, m := range all {
+		if isServer(m.ID) {
+			programs = append(programs, m.Programs[0].Digest)
+		}
+	}
+	slices.Sort(programs)
+	for i := 2; i < len(programs); i++ {
+		if programs[i] == programs[i-2] {
+			return true
+		}
+	}
+	return false
+}

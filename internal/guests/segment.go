@@ -8,6 +8,15 @@ type Segment interface {
 	// Title says what its payload means, in a recorded run: "COMMIT". It is "" if that is not known.
 	Title() string
 
+	// Payload has its parts too, in a run that is recorded or has Account.Decodes.
+	Payload() Payload
+
+	TypeName() string
+
+	// Opens reports whether it is a SYN, and Closes whether it is a FIN or a reset.
+	Opens() bool
+	Closes() bool
+
 	// Ends returns the numbers that its sender and its receiver have for their ends of its TCP connection. A node
 	// never uses one twice, and that of the end which has opened it is odd. Both are 0 for UDP, and for a segment that a fault has made.
 	Ends() (source, target uint64)

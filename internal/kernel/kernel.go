@@ -25,6 +25,9 @@ type World[Node any] interface {
 	// RunSetup boots the setup client, which the first call adds.
 	RunSetup(build func() Node)
 
+	// Rerun boots a client anew, with the files that it has written. It kills one that is still running.
+	Rerun(id uint32)
+
 	// StartServer boots one of State.Held.
 	StartServer(id uint32)
 

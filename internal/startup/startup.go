@@ -14,9 +14,11 @@ const LeastAge = 65 * time.Second
 type State struct {
 	Semantics int // of the plan, for a world's build function; 0: the current ones
 
-	Holding bool   // the clients of the workload do not boot, and faults are not scheduled
-	Client  uint32 // the sim.NodeID of the setup client; 0: there is none
-	Fatal   string // the reason that it gave when it last ended itself
+	Holding   bool   // the clients of the workload do not boot, and faults are not scheduled
+	Client    uint32 // the sim.NodeID of the setup client; 0: there is none
+	Probe     uint32 // likewise of the probe; a world's build function sets it
+	ProbeName string // "": probe
+	Fatal     string // the reason that it gave when it last ended itself
 
 	// Age is for how long the servers run without clients and faults once the service is ready. A plan's start includes it.
 	Age time.Duration

@@ -2,6 +2,8 @@
 // have no common factor, so each choice meets every value of each other.
 package turns
 
+import "math/bits"
+
 // The periods.
 const (
 	Themes    = 12
@@ -13,6 +15,24 @@ const (
 
 // Theme is the index of a seed's theme.
 func Theme(seed uint64) int { return int((seed%Themes + Themes - 1) % Themes) }
+
+// The themes that have episodes, as bits: of a test with clients, of one whose servers are replicas, and of one that has
+// only a probe.
+const (
+	EpisodesOfClients  Episodes = 1<<3 | 1<<8
+	EpisodesOfReplicas Episodes = 1 << 8
+	EpisodesOfProbe    Episodes = 1<<Themes - 1 - 1<<1 - 1<<5 - 1<<7 - 1<<11
+)
+
+// Episodes is a set of themes.
+type Episodes uint16
+
+// Of reports whether a seed has episodes, and how many earlier ones have. Seed 0 stands for all seeds, and has none.
+func (e Episodes) Of(seed uint64) (turn uint64, has bool) {
+	theme := Theme(seed)
+	earlier := bits.OnesCount16(uint16(e) & (1<<theme - 1))
+	return (seed-1)/Themes*uint64(bits.OnesCount16(uint16(e))) + uint64(earlier), seed != 0 && e>>theme&1 == 1
+}
 
 // Settles reports whether a seed waits for late effects although idle time is expensive.
 func Settles(seed uint64) bool { return seed%Settling == 2 }

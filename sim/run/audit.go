@@ -104,6 +104,7 @@ func (t *Trial) auditInTime() bool {
 func (t *Trial) beginAudit() {
 	t.audit.first, t.audit.passed = t.world.Invoked(), false
 	t.guard.Account().Auditing = true
+	t.exactForAWhile()
 	t.result.Auditor = t.world.Audit(t.system.Audit)
 }
 

@@ -35,6 +35,8 @@ type Coverage struct {
 	Caveats  []Counted  `json:"caveats,omitempty"`  // how the runs differ from those under Docker; likewise
 	Starved  int        `json:"starved,omitempty"`  // runs in which operations began during the fault phase, and none succeeded before its end
 
+	Tolerated []Tolerated `json:"tolerated,omitempty"`
+
 	// Of the runs in which a server that is a guest has restarted, those in which an operation succeeded afterwards.
 	Restarted int `json:"restarted,omitempty"`
 	Recovered int `json:"recovered,omitempty"`
@@ -61,6 +63,9 @@ func (t *Trial) coverage(h []history.Op) *Coverage {
 	c := &Coverage{Runs: 1, Operations: len(h), Outcomes: &Outcomes{n.OK, n.Failed, n.Unknown}, Audience: t.system.Audience}
 	c.NeedsSuccess = !t.system.AllowNoSuccess && (t.setup.Judge != nil || len(h) > 0)
 	c.ofGuests(t.world, h, t.result.Auditor, t.result.SetupClient)
+	if t.hasEpisodes() { // most are in outages that are meant to fail them
+		c.Errors = nil
+	}
 	t.coverStart(c, h)
 	c.ofRestarts(t.world, t.plan.Start)
 	c.Settled, c.Late = t.audit.settled, t.overtime.late
@@ -193,6 +198,7 @@ func (c *Coverage) Add(other *Coverage) {
 	count(&c.Errors, other.Errors...)
 	c.unserved(other.Unserved...)
 	c.warn(other.Warnings...)
+	c.tolerate(other.Tolerated...)
 	countWarnings(&c.Caveats, other.Caveats...)
 	for i := range other.Faults {
 		x := &other.Faults[i]

@@ -62,6 +62,9 @@ func (c *Coverage) Lines() []string {
 	for _, doubt := range c.doubts() {
 		add("warning", doubt)
 	}
+	for _, x := range c.Tolerated {
+		add("warning", x.lines(c.Runs)...)
+	}
 	for _, caveat := range c.Caveats {
 		add("caveat", caveat.Text)
 	}

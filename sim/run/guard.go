@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"distsim/internal/evidence"
+	"distsim/internal/guests"
 	"distsim/sim"
 )
 
@@ -30,6 +31,8 @@ type guard struct {
 	work     uint64 // at which the run ends, in place of records; 0: there is no such limit
 	pulse    *pulse // what a watchdog looks at
 
+	exceptions int // of guests, that have their records
+
 	backsOff     bool     // supervisors do, or a server that cannot start would use up the work
 	overtimeFrom sim.Time // since when
 }
@@ -45,6 +48,9 @@ func (g *guard) Check(w *sim.World, node sim.NodeID) *sim.Violation {
 	if g.last != 0 && w.Events() >= g.last {
 		w.Stop()
 	}
+	if all := g.Account().Exceptions; len(all) > g.exceptions {
+		g.dateExceptions(w, all)
+	}
 	if g.backsOff {
 		g.Account().Backoff = time.Duration(w.Now()-g.overtimeFrom) / 2
 	}
@@ -59,6 +65,12 @@ func (g *guard) Check(w *sim.World, node sim.NodeID) *sim.Violation {
 		w.Stop()
 	}
 	return nil
+}
+
+func (g *guard) dateExceptions(w *sim.World, all []guests.Exception) {
+	for ; g.exceptions < len(all); g.exceptions++ {
+		all[g.exceptions].Record = w.Trace().Len
+	}
 }
 
 // workOf is what the run has cost so far, in records. It is the same on every machine.

@@ -19,7 +19,7 @@ func (t *Trial) watchPorts() {
 		return
 	}
 	w, served := t.world, new([]sim.NodeID)
-	t.served = served
+	t.listening = served
 	w.Internals().State().BeforeFault = func() {
 		t.guard.Account().Faulted = true
 		if len(*served) == 0 {
@@ -35,7 +35,7 @@ func listens(w *sim.World, id sim.NodeID) bool {
 
 // closed lists the servers that have ended, or have not listened since they restarted, unless others have taken their places.
 func (t *Trial) closed() []sim.NodeID {
-	if t.served == nil {
+	if t.listening == nil {
 		return nil
 	}
 	w := t.world
@@ -47,10 +47,10 @@ func (t *Trial) closed() []sim.NodeID {
 	}
 	servers := mayListen(w)
 	places := len(servers) - len(slices.DeleteFunc(slices.Clone(servers), excused))
-	if places >= len(*t.served) {
+	if places >= len(*t.listening) {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(*t.served), excused)
+	return slices.DeleteFunc(slices.Clone(*t.listening), excused)
 }
 
 // awaitPorts runs until no server is closed, and otherwise reports those that are. It reports whether the run goes on.

@@ -74,7 +74,7 @@ func (c *Coverage) ofGuests(w *sim.World, h []history.Op, auditor, setup sim.Nod
 			countWarnings(&c.Caveats, Counted{text, 1})
 		}
 		id := sim.NodeID(m.ID)
-		if !id.IsClient() || id == auditor || id == setup {
+		if !id.IsClient() || id == auditor || id == setup || m.ID == w.Internals().State().Probe {
 			continue
 		}
 		errs, served := errorsOf(h, id)

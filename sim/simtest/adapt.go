@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/recovery"
 	"distsim/internal/turns"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -22,7 +23,8 @@ type measured struct {
 	control timescale.Control
 	warned  sync.Once
 
-	idle timescale.Idle
+	idle   timescale.Idle
+	memory recovery.Memory
 }
 
 // With clock drift, one seed in so many has a fast network. Drift moves a timeout by a few percent, and on the usual
@@ -40,7 +42,7 @@ func isFast(seed uint64, scale timescale.Scale) bool {
 // for them in a plan. The plan's own parameters count first.
 func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []faults.Param, error) {
 	scale, err := timescale.Of(plan.Params, func() timescale.Scale {
-		scale := c.withBudget(c.measure(build), plan)
+		scale := c.withEpisodes(c.withBudget(c.measure(build), plan), plan, build)
 		if c.Faults.Patterns && c.Faults.Allows("clock_drift") && plan.Faults == nil && isFast(plan.Seed, scale) {
 			return scale.Fast()
 		}
@@ -53,6 +55,9 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 		scale.Watch = watchTimeouts * scale.Timeout
 	}
 	scaled := c.scaled(scale)
+	if err == nil && scale.Quiet != 0 {
+		scaled.checks = c.checksOf(scale, plan, build)
+	}
 	scaled.age, scaled.boots, scaled.lateWork = scale.Age, scale.Boots, scale.LateWork
 	if plan.Faults == nil && c.Script == nil && scale.Quiet != 0 { // only guests have one of their own
 		control := c.measure(build).control
@@ -66,7 +71,7 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 	if scaled.rest = scaled.stated(scale.Timeout); scaled.rest == nil && scale.Watch > 0 {
 		scaled.rest = &run.Rest{Param: timescale.WatchParam, Bound: scale.Watch, Hold: 2 * scale.Timeout, Heartbeat: c.measure(build).idle.Sends}
 	}
-	return scaled, scale.Params(), err
+	return scaled, scale.List(), err
 }
 
 // withBudget is the measured scale with the age and the budget of boots of a seed of Standard.
@@ -94,7 +99,10 @@ func (c Config) measure(build func(w *sim.World)) *measured {
 	m.once.Do(func() {
 		test := timescale.Test{
 			World: sim.Config{Net: c.Net, Disk: c.Disk, Date: c.Date},
-			Build: func(w *sim.World) { add(build, w) },
+			Build: func(w *sim.World) {
+				add(build, w)
+				c.addProbe(w)
+			},
 			Setup: c.Setup, Audit: c.Audit, Hang: c.Hang, Scripted: c.Script != nil, AllowNoSuccess: c.AllowNoSuccess,
 		}
 		if c.Judge != nil {
@@ -154,4 +162,9 @@ func (c Config) scaled(s timescale.Scale) Config {
 	m.Window = cmp.Or(m.Window, max(least, 2*s.Timeout))
 	m.Slow = cmp.Or(m.Slow, max(least/20, 5*s.Latency))
 	return c
+}
+
+// hopeless reports whether every operation of a test without a probe gives the same error, even without faults.
+func (c Config) hopeless(build func(w *sim.World)) bool {
+	return c.Adapt && c.Probe == nil && c.measure(build).control.Hopeless
 }

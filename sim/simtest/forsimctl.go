@@ -5,10 +5,12 @@ import (
 	"strings"
 	"time"
 
+	"distsim/checker"
 	"distsim/faults"
 	"distsim/internal/advice"
 	"distsim/internal/hunt"
 	"distsim/sim"
+	"distsim/sim/history"
 	"distsim/sim/run"
 	"distsim/sim/transcript/phrase"
 )
@@ -33,6 +35,10 @@ func (f *forSimctl) Run(plan faults.Plan, opt run.Options) (*run.Result, error) 
 func (f *forSimctl) RunWithoutFaults(plan faults.Plan, opt run.Options) (*run.Result, error) {
 	cfg := f.cfg
 	cfg.Faults.Kinds, cfg.Faults.ClientKinds = nil, nil
+	if cfg.hopeless(f.build) { // an audit would only wait in vain
+		cfg.Audit, cfg.Settle = nil, 0
+		cfg.Judge = func([]history.Op) ([]checker.Result, error) { return nil, nil }
+	}
 	return cfg.result(plan, f.build, opt)
 }
 
@@ -48,7 +54,7 @@ func (f *forSimctl) Control(watch func(string)) (c hunt.Control) {
 	}).control
 	c.Warnings = f.cfg.controlWarnings()
 	idle := f.cfg.Judge != nil && control.Coverage != nil && control.Coverage.Operations == 0
-	c.Doubtful = control.Failed || idle || len(c.Warnings) > 0
+	c.Doubtful = control.Failed || idle || len(c.Warnings) > 0 || f.cfg.Probe != nil && f.cfg.baseline(f.build).Unfit != ""
 	c.Work = map[string]time.Duration{}
 	for name, work := range control.Work {
 		c.Work[name] = hunt.WorkTime(work)

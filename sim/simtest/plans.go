@@ -57,7 +57,7 @@ func (c Config) withoutSockets() Config {
 func plansOf(cfg Config, servers int) *rapid.Generator[faults.Plan] {
 	var params []faults.Param
 	if cfg = cfg.complete(); cfg.Adapt {
-		cfg, params = cfg.scaled(timescale.Default), timescale.Default.Params()
+		cfg, params = cfg.scaled(timescale.Default), timescale.Default.List()
 	}
 	model := cfg.Faults
 	if err := firstError(model.CheckKinds(), model.CheckWorld(servers)); err != nil {

@@ -28,6 +28,8 @@ const (
 	startup    = "distsim/internal/startup"
 	lazyRegexp = "distsim/internal/lazyregexp"
 	reruns     = "distsim/internal/reruns"
+	recovery   = "distsim/internal/recovery"
+	uncaught   = "distsim/internal/guests/uncaught"
 	turns      = "distsim/internal/turns"
 	hunt       = "distsim/internal/hunt"
 	advice     = "distsim/internal/advice"
@@ -74,12 +76,12 @@ func simArrows() []Arrow {
 			"the kernel imports it"},
 		{hosted, []string{"std", volume, guests, evidence},
 			"the kernel imports it"},
-		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, guestTrace, guestSuite, guestStdio, container, lazyRegexp, child, jepsen, misuse, advice, evidence, "distsim/sim/guest/...", "golang.org/x/sys/unix"},
+		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, guestTrace, guestSuite, guestStdio, container, uncaught, lazyRegexp, child, jepsen, misuse, advice, evidence, "distsim/sim/guest/...", "golang.org/x/sys/unix"},
 			"a guest is a node like any other, and does not know how it is tested"},
 		{"distsim/sim/guest/internal/system/...", []string{"std", "distsim/sim/guest/internal/system/..."},
 			"it becomes a part of a guest's standard library"},
 		{"distsim/sim/guest/internal/traffic", []string{"std", guests, "golang.org/x/net/http2/hpack"},
-			"it turns bytes into text and facts, and cannot affect a run"},
+			"it turns bytes into text and facts, and cannot affect a guest"},
 		{"distsim/sim/guest/internal/tracer/...", []string{"std", "distsim/sim/guest/internal/system/...", "distsim/sim/guest/internal/tracer/...", "golang.org/x/sys/unix",
 			"golang.org/x/arch/x86/x86asm", "github.com/go-delve/delve/pkg/dwarf/frame"},
 			"a tracer is a process of its own, and knows the simulator only through the system layer"},
@@ -95,7 +97,7 @@ func simArrows() []Arrow {
 			"runs of any build and protocol compare"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, turns, cause},
+		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, turns, cause, recovery},
 			"a plan means one run, for every caller and every protocol"},
 		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/internal/...", input, rapid},
 			"simtest drives any protocol, so it knows none"},
@@ -118,6 +120,10 @@ func internalArrows() []Arrow {
 			"the kernel imports it"},
 		{lazyRegexp, []string{"std"},
 			"it only defers work"},
+		{recovery, []string{"std", "distsim/sim", guests},
+			"planners and the runner both use it"},
+		{uncaught, []string{"std", lazyRegexp},
+			"it only reads lines"},
 		{turns, []string{"std"},
 			"it is only the arithmetic of seeds"},
 		{reruns, []string{"std"},
@@ -197,7 +203,7 @@ func internalArrows() []Arrow {
 
 func faultsArrows() []Arrow {
 	return []Arrow{
-		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, guests, guestTrace, startup, names, reruns, spelling, evidence, turns, "distsim/faults"},
+		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, guests, guestTrace, startup, names, reruns, spelling, evidence, turns, recovery, "distsim/faults"},
 			"faults are values; they strike whatever runs"},
 		{"distsim/faults/planfile", []string{"std", "distsim/sim", history, "distsim/faults", guests, input, textFile, yaml},
 			"the codec is the only part of faults that sees YAML"},

@@ -8,6 +8,7 @@ import (
 	"distsim/checker"
 	"distsim/faults"
 	"distsim/faults/shrink"
+	"distsim/internal/recovery"
 	"distsim/sim"
 	"distsim/sim/history/ops"
 	"distsim/sim/run"
@@ -27,8 +28,14 @@ func mustFinish(r *run.Result, f *run.Finding, id sim.NodeID) bool {
 	if r.Guests.Sockets() && expectsAllWork(r, f) && (len(f.Ops) == 0 && len(f.Nodes) == 0 || f.Property == run.RestProperty || isOfLocks(f)) {
 		return true
 	}
+	if _, reruns := r.Plan.Param(recovery.LeadParam); reruns || slices.Contains(recovery.Properties, f.Property) {
+		return true
+	}
 	if r.World == nil {
 		return false
+	}
+	if r.World.Internals().State().Probe == uint32(id) {
+		return true
 	}
 	hasCommands := r.World.Internals().State().Commands.RunOn(uint32(id))
 	auditFails := r.Auditor != 0 && slices.Contains(f.Nodes, r.Auditor)

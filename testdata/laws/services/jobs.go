@@ -13,6 +13,8 @@ func init() {
 // jobs keeps each job until a runner has finished it.
 func jobs([]string) {
 	var open, finished []string
+	var leader string
+	var renewed time.Time
 	listen(func(r []string) []string {
 		switch r[0] {
 		case "submit":
@@ -20,6 +22,11 @@ func jobs([]string) {
 		case "finish":
 			finished = append(finished, r[1:]...)
 			open = slices.DeleteFunc(open, func(id string) bool { return slices.Contains(r[1:], id) })
+		case "lease":
+			if r[1] == leader || time.Since(renewed) > 6*time.Second {
+				leader, renewed = r[1], time.Now()
+			}
+			return []string{leader}
 		case "open":
 			return open
 		case "list":

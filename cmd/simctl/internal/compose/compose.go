@@ -41,6 +41,8 @@ func Open(p *project.Project) (*Test, error) {
 		}
 		if n.service.Role == project.Audit {
 			cfg.Audit = n.build
+		} else if n.service.Role == project.Probe {
+			cfg.Probe = n.build
 		} else if n.service.Protect && n.id != 0 {
 			cfg = cfg.Protect(n.id)
 		}
@@ -78,6 +80,9 @@ func build(w *sim.World, p *project.Project, nodes []node, commands *scheduler) 
 	world := w.Internals()
 	for _, n := range nodes {
 		switch {
+		case n.service.Role == project.Probe:
+			world.State().ProbeName = n.label()
+			continue
 		case n.workload != nil:
 			w.AddClient(commands.add(&n))
 		case n.id.IsServer():

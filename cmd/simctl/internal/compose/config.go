@@ -26,6 +26,7 @@ func configOf(p *project.Project) (simtest.Config, error) {
 	cfg := simtest.Standard()
 	cfg.Quiet = p.Recovery
 	cfg.FileSystem = p.FileSystem
+	cfg.FailOnExceptions = p.FailOnExceptions
 	if p.CrashClients {
 		cfg = cfg.WithClientCrashes()
 	}

@@ -46,6 +46,11 @@ func nodesOf(p *project.Project) (nodes []node) {
 			nodes = append(nodes, n)
 		}
 	}
+	for i := range nodes {
+		if nodes[i].service.Role == project.Probe { // simtest adds it last
+			nodes[i].id = sim.Client(clients + 1)
+		}
+	}
 	return nodes
 }
 

@@ -3,7 +3,9 @@ package failure
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
+	"fmt"
 	"maps"
 	"path/filepath"
 	"sync"
@@ -13,6 +15,7 @@ import (
 	"distsim/faults/planfile"
 	"distsim/faults/shrink"
 	"distsim/scenarios"
+	"distsim/sim/run"
 	"distsim/sim/run/reduce"
 )
 
@@ -54,7 +57,30 @@ func (f *Finds) Finish(rep *scenarios.HuntReport) (first error) {
 			}
 		}
 	}
+	for i := range rep.Coverage.Tolerated {
+		first = cmp.Or(first, f.saveWarning(&rep.Coverage.Tolerated[i]))
+	}
 	return first
+}
+
+// saveWarning writes the plan that fails with what is only a warning, if that is at hand.
+func (f *Finds) saveWarning(x *run.Tolerated) error {
+	if x.Plan == nil {
+		return nil
+	}
+	plan := x.Plan.Clone()
+	plan.Scenario = f.Hunt.Scenario.Name
+	text, err := planfile.Encode(plan)
+	if err != nil {
+		return err
+	}
+	name := fmt.Sprintf("%s-%d-warning-%.3x.yaml", f.Subject.Name, x.Seed, sha256.Sum256([]byte(x.Cause)))
+	if err := files.WriteInto(f.Dir, name, text); err != nil {
+		return err
+	}
+	x.File = filepath.Join(f.Dir, name)
+	x.Replay = f.Subject.Env.Replay(x.File)
+	return nil
 }
 
 // written returns the digests of the hunt's plans, by seed.

@@ -32,6 +32,17 @@ func fromGo() []subject {
 		),
 		inGo("pastes", pastes, bug{Name: "ignores-sync-error", Cause: "at-least-once: missing effect"}),
 		inGo("mutex", mutex, bug{Name: "keeps-lock", Cause: "lock-available: stuck lock"}).without("client-crashes"),
+		inGo("probed", fronts(true),
+			bug{Name: "stops-polling", Cause: "keeps-working: ping is no longer sent"},
+			bug{Name: "leaks", Cause: "capacity: fewer connections at once"},
+			bug{Name: "forgets-call", Cause: "calls-end: GET /submit is never answered", Site: "error"},
+			bug{Name: "gives-up", Cause: "recovers: the probe fails: cannot submit: … Service Unavailable"},
+			bug{Name: "panics", Cause: "exception: panic, in main.front.func1.1", Site: "error"},
+		),
+		inGo("browsed", fronts(false),
+			bug{Name: "stops-polling", Cause: "keeps-working: ping is no longer sent"},
+			bug{Name: "gives-up", Cause: "recovers: submit: … Service Unavailable"},
+		),
 		{name: "journal", audience: advice.GoTest, define: journal, Bugs: []bug{
 			{Name: "no-sync", Cause: "at-least-once: missing effect"},
 		}},
@@ -95,6 +106,27 @@ func jobs(p guest.Program) (simtest.Config, func(*sim.World)) {
 		w.AddNamedServer("jobs", p.Node("jobs"))
 		w.AddNamedServer("runner", p.Node("runner"))
 		w.AddClient(p.Node("customer", "jobs"))
+	}
+}
+
+// fronts has a probe, or else a client that runs again.
+func fronts(probed bool) goTest {
+	return func(p guest.Program) (simtest.Config, func(*sim.World)) {
+		cfg := simtest.Standard()
+		cfg.FailOnExceptions = true
+		if probed {
+			cfg.Probe = p.Node("smoke", "left")
+		}
+		front := supervised(p)
+		front.RestartOnPanic = true
+		return cfg, func(w *sim.World) {
+			w.AddNamedServer("jobs", p.Node("jobs"))
+			w.AddNamedServer("left", front.Node("front"))
+			w.AddNamedServer("right", front.Node("front"))
+			if !probed {
+				w.AddClient(p.Node("browser", "left"))
+			}
+		}
 	}
 }
 

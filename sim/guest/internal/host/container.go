@@ -101,11 +101,19 @@ func (n *node) noteSharedWrite(m *wire.Message) {
 
 // beginCommand opens the operation of a client that counts as one.
 func (n *node) beginCommand() {
-	if c := n.spec.Container; c != nil && c.Operation != nil {
-		n.command = n.proc.Invoke(n.proc.NextOp(), c.Operation)
+	var input any
+	if n.isProbe() {
+		input = guests.ProbeRun{}
+	} else if c := n.spec.Container; c != nil && c.Operation != nil {
+		input = c.Operation
+	}
+	if input != nil {
+		n.command = n.proc.Invoke(n.proc.NextOp(), input)
 		n.kernel.InvokedBy(0)
 	}
 }
+
+func (n *node) isProbe() bool { return n.machine.ID == n.account.Probe }
 
 // endCommand follows an exit.
 func (n *node) endCommand(succeeded bool, how string) {

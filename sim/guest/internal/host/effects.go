@@ -79,6 +79,7 @@ func (n *node) effect(m *wire.Message) (errno int64) {
 			n.kernel.Digest(checksum(m.Data))
 		}
 		n.net.Apply(m)
+		n.endCall(m)
 		if m.Kind == wire.Listen {
 			n.machine.Listened, n.machine.ListenedAs = true, n.proc.Incarnation()
 		}

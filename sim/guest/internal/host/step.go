@@ -10,6 +10,10 @@ import (
 func (n *node) tell(m *wire.Message) {
 	if m.Kind.OfNetwork() {
 		n.heardAt = n.kernel.Now()
+		n.received = n.received || m.Kind == wire.Data
+		if n.withholds(m) {
+			return
+		}
 	}
 	if !n.ended {
 		n.events = wire.Append(n.events, m)
@@ -64,6 +68,7 @@ func (n *node) nextBatch() []byte {
 func (n *node) idle(m *wire.Message) {
 	n.started, n.waiting = true, true
 	n.logs.record()
+	n.noteDeadThread()
 	n.net.Flush()
 	n.kernel.Digest(uint64(m.ID))
 	n.chargeStep(m)
@@ -76,7 +81,7 @@ func (n *node) idle(m *wire.Message) {
 		n.proc.Cancel(n.timer())
 	default:
 		due := max(time.Duration(m.Time-n.memory.origin)-n.proc.Elapsed(), 0)
-		wait := n.doze(due)
+		wait := n.putOff(n.doze(due))
 		n.dozes = wait > due
 		n.proc.Arm(n.timer(), wait)
 	}

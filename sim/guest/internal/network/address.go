@@ -33,6 +33,9 @@ func IP(id sim.NodeID) string {
 	return fmt.Sprintf("%d.%d.%d.%d", ip>>24, byte(ip>>16), byte(ip>>8), byte(ip))
 }
 
+// IsClient reports whether the address of a node is that of a client.
+func IsClient(a wire.Addr) bool { return byte(a.IP()>>8) == 1 }
+
 // nodeAt is the inverse of Address. It returns 0 unless the world has such a node.
 func (s *Stack) nodeAt(a wire.Addr) sim.NodeID {
 	ip := a.IP()

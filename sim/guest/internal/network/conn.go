@@ -25,7 +25,7 @@ type conn struct {
 	port, peerPort uint16
 	end, peerEnd   uint64   // see packet.source
 	name           string   // of its data segments
-	decoder        *decoder // nil unless the run is recorded
+	decoder        *decoder // nil unless the run is recorded, or the stack Decodes
 
 	state   state
 	orphan  bool // the guest has closed it
@@ -59,7 +59,7 @@ func (s *Stack) connect(m *wire.Message) {
 	c := s.open(m.ID, s.nodeAt(m.Peer), m.Local.Port(), m.Peer.Port())
 	c.name, c.reuse = s.name("tcp", c.peerPort), wire.Reuse(m.N)
 	g := segment{name: syn}
-	if s.kernel.Recorded() {
+	if s.kernel.Recorded() || s.Decodes {
 		c.decoder = new(decoder)
 		g.aside = asideOf(c.decoder)
 	}

@@ -16,6 +16,12 @@ func (p *packet) Ends() (source, target uint64) {
 	return p.source, p.target
 }
 
+// Opens implements guests.Segment.
+func (p *packet) Opens() bool { return p.name == syn }
+
+// Closes implements guests.Segment.
+func (p *packet) Closes() bool { return p.name == rst || p.last }
+
 // Resets implements guests.Segment. They wait for no data that is under way.
 func (p *packet) Resets() (onward, back guests.Segment) {
 	if p.name == rst {

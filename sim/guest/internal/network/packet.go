@@ -83,7 +83,7 @@ func (p *packet) corruptedAside() hosted.Aside {
 	if p.aside == nil || p.Title() == plainTitle(p.data) {
 		return nil
 	}
-	return asideOf(&guests.Payload{Protocol: p.payload().Protocol, Title: "(corrupted) " + p.Title()})
+	return asideOf(&guests.Payload{Protocol: p.Payload().Protocol, Title: "(corrupted) " + p.Title()})
 }
 
 // titles are for the packets that have no payload. A report may show a summary without the name.
@@ -113,9 +113,10 @@ func (p *packet) Summary() string {
 }
 
 // Title implements guests.Segment.
-func (p *packet) Title() string { return p.payload().Title }
+func (p *packet) Title() string { return p.Payload().Title }
 
-func (p *packet) payload() guests.Payload {
+// Payload implements guests.Segment.
+func (p *packet) Payload() guests.Payload {
 	switch {
 	case len(p.data) == 0:
 		return guests.Payload{Title: titles[p.name]}
@@ -129,7 +130,7 @@ func (p *packet) payload() guests.Payload {
 func (p *packet) Packet() guests.Packet {
 	return guests.Packet{
 		From: p.from, To: p.to, Size: len(p.data), Checksum: crc32.ChecksumIEEE(p.data), Number: p.seq,
-		Fin: p.last && len(p.data) > 0, Resent: p.resent, ByFault: p.injected(), Payload: p.payload(),
+		Fin: p.last && len(p.data) > 0, Resent: p.resent, ByFault: p.injected(), Payload: p.Payload(),
 	}
 }
 

@@ -31,6 +31,7 @@ const (
 type Stack struct {
 	TimeWait *TimeWait // of its machine; may be nil
 	Before3  bool      // it has the timeouts of semantics 1 and 2
+	Decodes  bool      // its segments have their parts also in a run that is not recorded
 
 	// Watch, if set, gets the title of each new segment with data, in a recorded run.
 	Watch func(connection int64, incoming bool, title string)

@@ -20,6 +20,7 @@ type Control struct {
 	Startup  *run.Startup  // likewise
 	Cost     Cost          // likewise
 	Failed   bool          // likewise: it has a violation
+	Hopeless bool          // likewise: all its operations end with one error, also if they begin later
 	Awaited  Awaited       // the servers of Startup, if there are test commands
 
 	WatchedFor time.Duration // for late work, if its cost has ended that early
@@ -33,6 +34,8 @@ type Control struct {
 	TakesLocks bool // some client does
 	Messages   int  // see faults.Model
 	UsesTCP    bool // between guests
+	Replicas   bool // three servers or more run one program, and talk to each other
+	Clients    int  // with the probe
 
 	// FollowsWall builds and runs guests again with their wall clocks off, and reports whether the history changes. It is nil
 	// without guests. Go's time.Now reads both clocks, so a reading alone says nothing there.
@@ -70,6 +73,7 @@ func controlOf(r *run.Result) (c Control) {
 	c.Syncs = first(syncs)
 	c.LaxDirs = first(func(id sim.NodeID) bool { return !handler(id) && w.Internals().Guest(uint32(id)).LaxDirs && syncs(id) })
 	c.UsesTCP = slices.ContainsFunc(r.Trace.Names, func(n sim.Name) bool { return strings.HasPrefix(n.Name, "tcp:") })
+	c.Clients = r.WorkloadClients()
 	c.TakesLocks = slices.ContainsFunc(r.Operations, func(op history.Op) bool { _, is := op.Input.(ops.Lock); return is })
 	return c
 }

@@ -30,19 +30,23 @@ func measureGuests(test Test) (_ Scale, control Control) {
 	s := Scale{Latency: lanLatency, Timeout: leastTimeout, Long: longFault}
 	busy := 3 * mostTimeout // if the clients never finish
 	var messages messageCount
+	var asked peers
 	var cost Cost
 	var late lateWork
 	system := run.System{World: s.Apply(test.World), Chaos: busy, Setup: test.Setup, Build: func(s *run.Setup) {
 		test.Build(s.World)
 		watch(s.World)
 		messages.watch(s.World)
+		asked.watch(s.World)
 		late.watch(s.World)
 		cost.watch(s, &late)
 	}}
 	opt := run.Options{MaxRecords: controlRecords, Hang: test.Hang, Brief: true}
-	if r, startup, err := runWhenReady(system, test, opt); err == nil && len(r.Phases) > 0 {
+	if r, startup, err := runWhenReady(system, test, opt, &cost); err == nil && len(r.Phases) > 0 {
 		busy, control = time.Duration(r.Phases[0].To-r.Phases[0].From), controlOf(r)
+		control.Replicas = asked.areReplicas(r.World)
 		control.Failed = r.Verdict().Broken()
+		control.Hopeless = !test.AllowNoSuccess && !test.Scripted && !control.Failed && sameError(r.Operations)
 		if s.LateWork = withMargin(late.length()); s.LateWork > 0 {
 			messages += messageCount(late.messages)
 		}

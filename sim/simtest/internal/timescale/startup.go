@@ -7,6 +7,7 @@ import (
 	"distsim/checker"
 	"distsim/faults"
 	"distsim/internal/guests"
+	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run"
@@ -18,8 +19,8 @@ const (
 )
 
 // runWhenReady runs a system without faults, with clients that start when its servers listen. If no operation succeeds,
-// it tries later starts. It also returns when the service first answered.
-func runWhenReady(system run.System, test Test, opt run.Options) (*run.Result, *run.Startup, error) {
+// it tries later starts. It also returns when the service first answered. cost is that of the latest run.
+func runWhenReady(system run.System, test Test, opt run.Options, cost *Cost) (*run.Result, *run.Startup, error) {
 	if test.Scripted {
 		r, err := system.Run(noFaults(), opt)
 		return r, nil, err
@@ -36,15 +37,22 @@ func runWhenReady(system run.System, test Test, opt run.Options) (*run.Result, *
 	if err != nil {
 		return nil, nil, err
 	}
-	listeners := startup.Servers
+	listeners, latest := startup.Servers, latestStart
+	if !test.AllowNoSuccess && !first.Verdict().Broken() && sameError(first.Operations) { // one run tells whether waiting helps
+		latest = min(latestStart, max(sim.Time(cost.idleTime(max(cost.run/2, leastIdleWork))), 2*first.End))
+		seed.Start = latest
+		if r, err := system.Run(seed, opt); err != nil || firstSuccess(r.Operations) == nil {
+			return first, &run.Startup{Servers: listeners}, err
+		}
+	}
 	for r := first; ; {
 		if success := firstSuccess(r.Operations); success != nil {
 			return r, &run.Startup{Servers: listeners, Least: answeredAt(r, success, r != first)}, nil
 		}
-		if test.AllowNoSuccess || r.Coverage.Operations == 0 || r.Verdict() == checker.Violated || r.Limited || r.Plan.Start >= latestStart {
+		if test.AllowNoSuccess || r.Coverage.Operations == 0 || r.Verdict() == checker.Violated || r.Limited || r.Plan.Start >= latest {
 			return first, &run.Startup{Servers: listeners}, nil
 		}
-		seed.Start = min(max(r.End, 4*r.Plan.Start, sim.Time(time.Second)), latestStart)
+		seed.Start = min(max(r.End, 4*r.Plan.Start, sim.Time(time.Second)), latest)
 		if r, err = system.Run(seed, opt); err != nil {
 			return nil, nil, err
 		}
@@ -75,4 +83,17 @@ func answeredAt(r *run.Result, success *history.Op, later bool) sim.Time {
 		return r.Plan.Start
 	}
 	return 0
+}
+
+var numbers = lazyregexp.New(`\w*\d[\w.:-]*`)
+
+// sameError reports whether all operations of the workload have ended with one error, apart from its numbers.
+func sameError(h []history.Op) bool {
+	var errors []string
+	for _, op := range h {
+		if !op.Setup {
+			errors = append(errors, numbers.ReplaceAllString(op.Note, "0"))
+		}
+	}
+	return len(slices.Compact(errors)) == 1 && errors[0] != "" && firstSuccess(h) == nil
 }

@@ -20,6 +20,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/recovery"
 	hold "distsim/internal/startup"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -40,6 +41,8 @@ type Scale struct {
 	// Only seeds with guests have these; see Cost.
 	Age   time.Duration // for how long the servers run before the clients and faults begin
 	Boots Boots         // nil: no limit
+
+	recovery.Params
 
 	Awaited Awaited // only for test commands; nil: a run finds them itself
 }
@@ -70,11 +73,12 @@ type field struct {
 
 func (s *Scale) fields() []field {
 	return []field{{"latency", &s.Latency}, {"timeout", &s.Timeout}, {"fault_phase", &s.Chaos}, {"recovery_phase", &s.Quiet}, {"long_fault", &s.Long}, {WatchParam, &s.Watch},
-		{hold.AgeParam, &s.Age}, {"late_work", &s.LateWork}}
+		{hold.AgeParam, &s.Age}, {"late_work", &s.LateWork},
+		{recovery.LeadParam, &s.Lead}, {recovery.LateParam, &s.LateAfter}}
 }
 
-// Params is the scale as the parameters of a plan.
-func (s Scale) Params() []faults.Param {
+// List is the scale as the parameters of a plan.
+func (s Scale) List() []faults.Param {
 	var params []faults.Param
 	for _, f := range s.fields() {
 		if *f.value != 0 {
@@ -86,6 +90,9 @@ func (s Scale) Params() []faults.Param {
 	}
 	if s.Awaited != nil {
 		params = append(params, faults.Param{Name: awaitedParam, Value: s.Awaited.String()})
+	}
+	if s.Exceptions {
+		params = append(params, faults.Param{Name: recovery.ExceptionsParam, Value: recovery.Fail})
 	}
 	return params
 }
@@ -102,6 +109,8 @@ func (s *Scale) set(p faults.Param) (err error) {
 	case bootsParam:
 		s.Boots, err = parseBoots(p.Value)
 		return err
+	case recovery.ExceptionsParam:
+		return s.SetExceptions(p.Value)
 	case awaitedParam:
 		s.Awaited, err = parseAwaited(p.Value)
 		return err
@@ -109,7 +118,7 @@ func (s *Scale) set(p faults.Param) (err error) {
 	fields := s.fields()
 	i := slices.IndexFunc(fields, func(f field) bool { return f.name == p.Name })
 	if i < 0 {
-		return fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout, fault_phase, recovery_phase, long_fault, watch, age, late_work, awaited and boots", p.Name)
+		return fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout, fault_phase, recovery_phase, long_fault, watch, age, late_work, episodes, late_timers, exceptions, awaited and boots", p.Name)
 	}
 	d, err := time.ParseDuration(p.Value)
 	if err != nil || d < shortest || d > longest {

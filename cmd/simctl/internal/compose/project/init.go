@@ -346,18 +346,19 @@ func (d *drafter) draftBuild(s *service) {
 	}
 }
 
-// draftTest adds a client, an audit and the check, unless the files have a workload.
+// draftTest adds a probe, unless the files have a workload. A checker needs a client and an audit instead.
 func (d *drafter) draftTest(p *Project) {
-	if d.has(Client) || d.has(Workload) {
-		return
-	}
-	d.add(d.freeName("client"), "command: "+todo+"\nx-sim: {role: client}",
-		"A program that uses the services while faults are injected, and records its operations in $SIM_HISTORY.")
-	if !d.has(Audit) {
-		d.add(d.freeName("audit"), "command: "+todo+"\nx-sim: {role: audit}",
-			"A program that reads the final state after the faults have healed. Remove this service if you need none.")
-	}
-	if p.Check == "" {
-		d.add("", "x-sim:\n  check: "+todo, "The property to check, such as at-least-once, exactly-once or kv. Remove check to test only assertions and exit statuses.")
+	switch {
+	case d.hasLoad():
+	case p.Check == "":
+		d.add(d.freeName("probe"), "command: "+todo+"\nx-sim: {role: probe}",
+			"A command that exits with 0 if the services work, such as a curl line or your smoke test. It must pass again after each fault.")
+	default:
+		d.add(d.freeName("client"), "command: "+todo+"\nx-sim: {role: client}",
+			"A program that uses the services while faults are injected, and records its operations in $SIM_HISTORY.")
+		if !d.has(Audit) {
+			d.add(d.freeName("audit"), "command: "+todo+"\nx-sim: {role: audit}",
+				"A program that reads the final state after the faults have healed. Remove this service if you need none.")
+		}
 	}
 }

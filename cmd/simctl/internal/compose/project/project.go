@@ -51,11 +51,12 @@ type Project struct {
 	Unsimulated []string `json:"-"` // the keys that could change a verdict under Docker, such as services.web.mem_limit
 
 	// The keys of x-sim.
-	Check        string        // "": assertions and exit statuses only
-	Faults       []faults.Kind // nil: the default ones
-	Recovery     time.Duration // 0: the default
-	CrashClients bool
-	FileSystem   string `json:",omitempty"` // "": the default ones, and no part of the digest in plans
+	Check            string        // "": assertions and exit statuses only
+	Faults           []faults.Kind // nil: the default ones
+	Recovery         time.Duration // 0: the default
+	CrashClients     bool
+	FailOnExceptions bool
+	FileSystem       string `json:",omitempty"` // "": the default ones, and no part of the digest in plans
 
 	Services []Service // that are active, by name
 	IPv6     bool      // a network has enable_ipv6
@@ -66,10 +67,11 @@ type Project struct {
 // A Role says what a service is to the test.
 type Role string
 
-// The roles. The files name the first three, and imply the others.
+// The roles. The files name the first four, and imply the others.
 const (
 	Server   Role = "server"
 	Client   Role = "client"
+	Probe    Role = "probe"
 	Audit    Role = "audit"
 	SetupJob Role = "setup job" // another service awaits its completion
 	Workload Role = "workload"  // it mounts a test template

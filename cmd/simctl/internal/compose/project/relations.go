@@ -256,23 +256,25 @@ func (s *service) replicaNames() (names []string) {
 	return names
 }
 
-const noClient = "no service is a client, so nothing would be tested; add one, or give one x-sim: {role: client}"
+const noClient = "no service is a probe or a client, so nothing would be tested; add one, or give one x-sim: {role: probe}"
 
 func (r *reader) checkRoles(active []*service) {
-	var audit *service
+	first := map[Role]*service{}
 	for _, s := range active {
-		if s.Role == Audit && audit != nil {
-			s.refuse("x-sim.role", audit.Name+" is the audit already; let one command do the work of both", leaveOut)
-		} else if s.Role == Audit {
-			audit = s
+		if other := first[s.Role]; other == nil {
+			first[s.Role] = s
+		} else if s.Role == Audit || s.Role == Probe {
+			s.refuse("x-sim.role", fmt.Sprintf("%s is the %s already; let one command do the work of both", other.Name, s.Role), leaveOut)
 		}
 	}
 	mistaken := slices.ContainsFunc(r.refusals, func(r *Refusal) bool { return r.Service != "" && strings.HasPrefix(r.Key, "x-sim") })
-	if !mistaken && !r.has(Client) && !r.has(Workload) {
-		add := fmt.Sprintf("services:\n  %s:\n    command: %s\n    x-sim: {role: client}", r.freeName("client"), todo)
+	if !mistaken && !r.hasLoad() {
+		add := fmt.Sprintf("services:\n  %s:\n    command: %s\n    x-sim: {role: probe}", r.freeName("probe"), todo)
 		r.refusals = append(r.refusals, &Refusal{Key: "services", Why: noClient, Add: add})
 	}
 }
+
+func (r *reader) hasLoad() bool { return r.has(Client) || r.has(Probe) || r.has(Workload) }
 
 // freeName is a name for a new service.
 func (r *reader) freeName(name string) string {

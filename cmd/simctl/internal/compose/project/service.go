@@ -126,14 +126,14 @@ func (s *service) readKeys() {
 func (s *service) checkRole() {
 	mountsTemplate := slices.ContainsFunc(s.Binds, func(b Bind) bool { return within(TemplateFolder, b.Target) || holdsTemplates(b) })
 	switch {
-	case mountsTemplate && (s.Role == Audit || s.Image != ""):
-		s.refuse("volumes", "an audit or a database cannot also run a test template; mount it in a service of its own", "")
+	case mountsTemplate && (s.Role == Audit || s.Role == Probe || s.Image != ""):
+		s.refuse("volumes", "a probe, an audit or a database cannot also run a test template; mount it in a service of its own", "")
 	case mountsTemplate:
 		s.Role = Workload
 	case s.Image != "" && s.Role != Server:
-		s.refuse("x-sim.role", fmt.Sprintf("it runs the %s server, so it cannot be a client or an audit; give it a command, or remove the role", s.Image), "")
+		s.refuse("x-sim.role", fmt.Sprintf("it runs the %s server, so it cannot be a client, a probe or an audit; give it a command, or remove the role", s.Image), "")
 	}
-	if s.Replicas > 1 && (s.Role == Audit || s.Role == Workload) {
+	if s.Replicas > 1 && (s.Role == Audit || s.Role == Probe || s.Role == Workload) {
 		s.refuse(s.replicasKey(), fmt.Sprintf("the %s runs on one node", s.Role), s.oneReplica())
 	}
 }

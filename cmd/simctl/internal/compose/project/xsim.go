@@ -86,6 +86,13 @@ func (s settings) readInto(p *Project) {
 		s.refuse("check", "replace %s with the property to check, or remove the key to check only assertions and exit statuses", todo)
 	}
 	p.CrashClients = s.flag("crash_clients")
+	switch word := s.word("exceptions", "fail"); word {
+	case "fail":
+		p.FailOnExceptions = true
+	case "warn", "":
+	default:
+		s.refuse("exceptions", "got %q; want warn or fail", word)
+	}
 	p.Faults = s.faults()
 	p.FileSystem = s.word("file_system", "ext4")
 	if _, err := guests.ParseFileSystem(p.FileSystem); err != nil {
@@ -126,7 +133,7 @@ func (s settings) faults() []faults.Kind {
 
 func (s settings) role() Role {
 	role := s.word("role", "client")
-	known := []string{string(Server), string(Client), string(Audit)}
+	known := []string{string(Server), string(Client), string(Probe), string(Audit)}
 	if slices.Contains(known, role) {
 		return Role(role)
 	}

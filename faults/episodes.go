@@ -1,0 +1,188 @@
+package faults
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"distsim/internal/recovery"
+	"distsim/sim"
+)
+
+// A run with episodes has a few faults, waits until the service has recovered, and then has the next few. The runner asks
+// for each episode in turn, and only then are its entries scheduled. So a seed and its plan have the same events.
+
+// episodes is how far such a run has got.
+type episodes struct {
+	waiting []int    // the entries that are not scheduled yet, by their instants
+	planner *planner // nil: the faults are listed
+}
+
+// InstallEpisodes is Install for a run with episodes. Without a list, they are generated within the model. It is
+// not part of the API.
+func InstallEpisodes(c *recovery.Checks, w *sim.World, listed []Entry, m Model, silent recovery.Silence) (*Installed, error) {
+	x := &episodes{}
+	for i := range listed {
+		x.waiting = append(x.waiting, i)
+	}
+	slices.SortStableFunc(x.waiting, func(a, b int) int { return cmp.Compare(listed[a].At, listed[b].At) })
+	if listed == nil {
+		x.planner = newPlanner(c, m.in(w), w, silent)
+	}
+	return install(w, listed, x)
+}
+
+// NextEpisode ends the previous one, and schedules the faults of the next. If its load is overdue, all later faults move.
+// It is not part of the API.
+func (in *Installed) NextEpisode(c *recovery.Checks) (e recovery.Episode, ok bool) {
+	x, lead := in.episodes, sim.Time(c.Lead)
+	earliest := in.stage.World.Now() + lead
+	if x.planner != nil {
+		for _, entry := range x.planner.next((earliest/sim.Time(grain) + 1) * sim.Time(grain)) {
+			x.waiting = append(x.waiting, in.add(entry))
+		}
+	}
+	if len(x.waiting) == 0 {
+		return e, false
+	}
+	delay := max(earliest-in.entries[x.waiting[0]].At, 0)
+	for _, i := range x.waiting {
+		if entry := &in.entries[i]; entry.After.Subject == 0 {
+			entry.At += delay
+		}
+	}
+	e.From = max(in.entries[x.waiting[0]].At, earliest)
+	for e.To = e.From; len(x.waiting) > 0 && in.entries[x.waiting[0]].At <= e.To+lead; x.waiting = x.waiting[1:] {
+		entry := in.entries[x.waiting[0]]
+		e.Begins = append(e.Begins, max(entry.At, e.From))
+		e.To = max(e.To, entry.At+sim.Time(entry.For))
+		if kind := string(entry.Fault.Kind()); !slices.Contains(e.Kinds, kind) {
+			e.Kinds = append(e.Kinds, kind)
+		}
+		in.arrange(x.waiting[0])
+	}
+	return e, true
+}
+
+// EndEpisode heals the faults that have no length of their own. It is not part of the API.
+func (in *Installed) EndEpisode(recovery.Episode) { in.suspend(0) }
+
+// A planner generates the episodes of one seed.
+type planner struct {
+	model   Model
+	w       *sim.World
+	rand    stream
+	longest time.Duration
+	turn    int // goes up with each episode of each seed
+
+	timeouts []time.Duration
+	aims     []*recovery.Request // the requests at which faults are aimed
+	openings []*recovery.Request // those that begin connections
+
+	todo []treatment
+
+	// Of the episode that is being planned.
+	entries []Entry
+	at      sim.Time
+}
+
+func newPlanner(c *recovery.Checks, m Model, w *sim.World, silent recovery.Silence) *planner {
+	m.ClientKinds, m.Long = nil, c.Longest
+	p := &planner{model: m, w: w, rand: stream{seed: w.Seed()}, longest: c.Longest, timeouts: c.Baseline.Timeouts}
+	p.chooseAims(c.Baseline)
+	p.todo = treatmentsOf(c.Turn, p.outages())
+	p.turn = int(c.Turn%1_000_000) * episodesPerRun
+	if silent != recovery.NoSilence {
+		p.aims = slices.DeleteFunc(p.aims, func(r *recovery.Request) bool { return (r.Period > 0) != (silent == recovery.AtPeriodic) })
+		p.turn = int(c.Turn/4%1_000_000) * silentEpisodes
+		p.model.Kinds = []Kind{"drop_connection"}
+		p.todo = slices.Repeat([]treatment{(*planner).silence}, min(len(p.aims), silentEpisodes))
+	}
+	return p
+}
+
+// episodesPerRun is about their number. It is a prime, so that each treatment meets each aim.
+const episodesPerRun = 7
+
+// outages is how many short ones a run has: one for each aim, as far as the boots of its back end are cheap.
+func (p *planner) outages() int {
+	const most = 4
+	n := min(len(p.aims), most)
+	for _, r := range p.aims {
+		if restarts := budgetOf(p.w).Restarts[uint32(r.To[0])]; restarts > 0 {
+			n = min(n, restarts/2)
+		}
+	}
+	return max(n, 1)
+}
+
+// silentEpisodes is the most that a run has if it has no others.
+const silentEpisodes = 6
+
+// chooseAims takes the requests of servers. Those of clients count if they go to the same servers, or if there are no others.
+// The most frequent come first. Of those that a fault cannot tell apart, only one counts.
+func (p *planner) chooseAims(b *recovery.Baseline) {
+	backends := b.Backends()
+	betweenServers := slices.ContainsFunc(b.Requests, (*recovery.Request).ByServer)
+	for _, r := range b.Requests {
+		if !r.ByServer() && betweenServers && !slices.Contains(backends, r.To[0]) {
+			continue
+		}
+		if r.Opening {
+			p.openings = append(p.openings, r)
+		} else if r.Gap > 0 || r.Period > 0 && r.Period <= longestWindow {
+			p.aims = append(p.aims, r)
+		}
+	}
+	if len(p.aims) == 0 { // each request has a connection of its own
+		p.aims = slices.DeleteFunc(slices.Clone(p.openings), func(r *recovery.Request) bool { return r.Gap == 0 && r.Period == 0 })
+	}
+	slices.SortStableFunc(p.aims, func(a, b *recovery.Request) int { return cmp.Compare(window(a), window(b)) })
+	var distinct []*recovery.Request
+	for _, r := range p.aims {
+		alike := func(x *recovery.Request) bool {
+			return x.Type == r.Type && x.Contains == r.Contains && slices.Equal(x.From, r.From) && (x.Period > 0) == (r.Period > 0)
+		}
+		if !slices.ContainsFunc(distinct, alike) {
+			distinct = append(distinct, r)
+		}
+	}
+	p.aims = distinct
+}
+
+// next plans the next episode of which the model allows any fault, from an instant on. It returns nil if there is none.
+func (p *planner) next(at sim.Time) []Entry {
+	for p.entries = nil; len(p.entries) == 0 && len(p.todo) > 0 && len(p.aims) > 0; p.todo = p.todo[1:] {
+		p.at = at
+		p.rand.seek(len(p.todo), "episode")
+		p.todo[0](p, p.aims[p.turn%len(p.aims)])
+		p.turn++
+	}
+	slices.SortStableFunc(p.entries, func(a, b Entry) int { return cmp.Compare(a.At, b.At) })
+	closeGaps(p.entries, at)
+	return p.entries
+}
+
+// closeGaps moves the faults that follow one which the model has refused, so that all are one episode.
+func closeGaps(entries []Entry, from sim.Time) {
+	var moved sim.Time
+	for i, end := 0, from; i < len(entries); i++ {
+		e := &entries[i]
+		moved = max(moved, e.At-end)
+		e.At -= moved
+		end = max(end, e.At+sim.Time(e.For)+sim.Time(grain))
+	}
+}
+
+// add plans a fault at the planner's instant, and reports whether the model allows it.
+func (p *planner) add(f Fault, length time.Duration) bool {
+	e := Entry{Fault: f, At: p.at, For: max(min(length, p.longest).Truncate(grain), grain)}
+	if e.Check() != nil || p.model.within(append(slices.Clip(p.entries), e), e) != nil {
+		return false
+	}
+	p.entries = append(p.entries, e)
+	return true
+}
+
+// wait moves the planner's instant on.
+func (p *planner) wait(d time.Duration) { p.at += sim.Time(min(d, p.longest).Truncate(grain)) }

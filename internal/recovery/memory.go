@@ -1,0 +1,45 @@
+package recovery
+
+import "sync"
+
+// Memory is what the runs of one test share, so that none pays for what another has found out. They may use it in parallel.
+type Memory struct {
+	baselines sync.Map // by Length
+	lost      sync.Map // by key
+
+	learning sync.Mutex
+}
+
+// Baseline returns what a run of some length learns, and makes that run unless an earlier call has.
+func (m *Memory) Baseline(l Length, learn func(Length) *Baseline) *Baseline {
+	if b := m.Learned(l); b != nil {
+		return b
+	}
+	m.learning.Lock()
+	defer m.learning.Unlock()
+	if b := m.Learned(l); b != nil {
+		return b
+	}
+	b := learn(l)
+	m.baselines.Store(l, b)
+	return b
+}
+
+// Learned is Baseline without a run; nil if none has been made.
+func (m *Memory) Learned(l Length) *Baseline {
+	value, _ := m.baselines.Load(l)
+	b, _ := value.(*Baseline)
+	return b
+}
+
+// First is the length of the run from which the checks learn.
+var First = Length{Rounds: 2}
+
+// NoteLost records that some work has not ended in all of its extra time, with exact timers.
+func (m *Memory) NoteLost(key string) { m.lost.Store(key, true) }
+
+// WasLost reports whether NoteLost has been called with a key.
+func (m *Memory) WasLost(key string) bool {
+	_, was := m.lost.Load(key)
+	return was
+}

@@ -1,0 +1,107 @@
+package run
+
+import (
+	"fmt"
+	"math/bits"
+	"slices"
+	"time"
+
+	"distsim/checker"
+	"distsim/faults"
+	"distsim/internal/recovery"
+	"distsim/sim"
+)
+
+// A run may take shortcuts, or fail a check that the service would fail without faults too. It is then made again, so that
+// its result depends on neither.
+
+// A control asks whether something would also have happened in a run without faults that is as long.
+type control struct {
+	length  recovery.Length
+	excuses func(later *recovery.Baseline) bool
+}
+
+// withoutFaults reports whether such a run is known to excuse a failure that has begun at an instant. If there has been no
+// such run, one follows this one. Their lengths are rounded up, so that few serve all seeds.
+func (t *Trial) withoutFaults(began sim.Time, excuses func(later *recovery.Baseline) bool) bool {
+	c := control{recovery.Length{Rounds: powerOfTwo(t.load.rounds), Idle: time.Duration(powerOfTwo(int(began/sim.Time(time.Minute))+1)) * time.Minute}, excuses}
+	if later := t.system.Recovery.Memory.Learned(c.length); later != nil {
+		return excuses(later)
+	}
+	t.checks.asked = append(t.checks.asked, c)
+	return false
+}
+
+func powerOfTwo(least int) int { return 1 << bits.Len(uint(least-1)) }
+
+// attemptUntilSure is attemptFromStart, as often as needed. An observer must see only one run.
+func (t *Trial) attemptUntilSure() (ending, *pulse) {
+	for fresh := *t; ; *t = fresh {
+		end, pulse := t.attemptFromStart()
+		if end != (ending{}) || t.system.Recovery == nil || t.opt.Observer != nil || t.opt.Break != nil || t.cut != nil {
+			return end, pulse
+		}
+		late := pulse.account.Late.Used
+		switch {
+		case t.overtime.hurried:
+			fresh.patient = true
+		case late && t.fails() && t.silence == recovery.NoSilence:
+			fresh.exact = true
+		case !t.isExcused():
+			return end, pulse
+		}
+	}
+}
+
+func (t *Trial) fails() bool { return t.broken || len(t.world.Violations()) > 0 }
+
+// isExcused makes the runs without faults that the run has asked for, and reports whether one changes it.
+func (t *Trial) isExcused() bool {
+	c := t.system.Recovery
+	return slices.ContainsFunc(t.checks.asked, func(x control) bool { return x.excuses(c.Memory.Baseline(x.length, c.Learn)) })
+}
+
+// lateAfter is that of the plan, unless the run is to confirm a failure.
+func (t *Trial) lateAfter() time.Duration {
+	if t.exact {
+		return 0
+	}
+	return t.system.Recovery.LateAfter
+}
+
+// withoutLateTimers removes their parameter, unless it has made a difference to the run.
+func (t *Trial) withoutLateTimers(params []faults.Param) []faults.Param {
+	if t.guard.Account().Late.Used {
+		return params
+	}
+	return slices.DeleteFunc(slices.Clone(params), func(p faults.Param) bool { return p.Name == recovery.LateParam })
+}
+
+// lostKey is the same for work that is lost for the same cause; "" if the run must not profit from that.
+func (t *Trial) lostKey(x lateWork) string {
+	if t.system.Recovery == nil || t.system.Recovery.Memory == nil || !t.drawn || t.opt.Brief {
+		return ""
+	}
+	var all []sim.Violation
+	if x.violation != nil {
+		all = append(all, *x.violation)
+	}
+	for _, r := range t.overtime.judged {
+		if r.Verdict == checker.Stalled {
+			all = append(all, sim.Violation{Property: r.Property, Evidence: r.Evidence})
+		}
+	}
+	key := ""
+	for _, v := range all {
+		e := v.Evidence
+		key += fmt.Sprintln(v.Property, e.Anomaly, e.Fact, e.Error, e.OpenCall, e.LastError, e.Exits)
+	}
+	return numbers.ReplaceAllString(key, "0")
+}
+
+// mayHurry reports whether timers may be late in the extra time of some work. That is so if an earlier seed has lost such work
+// with exact ones, or if a failure of this run will be confirmed anyway.
+func (t *Trial) mayHurry(key string) bool {
+	lostBefore := key != "" && !t.patient && t.system.Recovery.Memory.WasLost(key)
+	return lostBefore || t.silence != recovery.NoSilence || t.guard.Account().Late.Used
+}

@@ -1,0 +1,156 @@
+package run
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"distsim/checker"
+	"distsim/faults"
+	"distsim/internal/advice"
+	"distsim/internal/guests"
+	"distsim/internal/nodenames"
+	"distsim/internal/recovery"
+	"distsim/sim"
+	"distsim/sim/transcript/phrase"
+)
+
+// Tolerated is a failure that is only a warning, since many services are designed to have it: an uncaught exception in a
+// program that is restarted, or a wait on a connection that has gone silent.
+type Tolerated struct {
+	Cause string `json:"cause"`
+	Runs  int    `json:"runs"`
+
+	// Of the lowest seed that has it.
+	Seed   uint64       `json:"seed"`
+	Text   string       `json:"text"`
+	Plan   *faults.Plan `json:"-"`              // that fails with it; nil if the run was in another process
+	File   string       `json:"plan,omitempty"` // in which that has been saved
+	Replay string       `json:"-"`              // the command for that file
+}
+
+func (c *Coverage) tolerate(all ...Tolerated) {
+	for _, x := range all {
+		known := entry(&c.Tolerated, 0, func(k *Tolerated) bool { return k.Cause == x.Cause }, Tolerated{Cause: x.Cause})
+		if runs := known.Runs + x.Runs; known.Runs == 0 || x.Seed < known.Seed {
+			*known = x
+			known.Runs = runs
+		} else {
+			known.Runs = runs
+		}
+	}
+	slices.SortFunc(c.Tolerated, func(a, b Tolerated) int { return cmp.Or(cmp.Compare(a.Seed, b.Seed), cmp.Compare(a.Cause, b.Cause)) })
+}
+
+// lines are those of a warning.
+func (x Tolerated) lines(runs int) []string {
+	text := x.Text
+	if runs > 1 {
+		text = fmt.Sprintf("in %s, first in seed %d: %s", plural(x.Runs, "run"), x.Seed, text)
+	}
+	if x.Replay == "" {
+		return []string{text}
+	}
+	return []string{text, "replay: " + x.Replay}
+}
+
+// exceptionsFail reports whether they are no mere warnings.
+func (t *Trial) exceptionsFail() bool {
+	return t.system.Recovery != nil && t.system.Recovery.Exceptions
+}
+
+// judgeExceptions enters those of the run, if they fail it.
+func (t *Trial) judgeExceptions() {
+	if !t.exceptionsFail() {
+		return
+	}
+	t.Find(checker.Result{Property: recovery.Exception, Verdict: checker.Holds})
+	for i, x := range t.exceptions() {
+		t.broken = true
+		if t.matters(recovery.Exception) {
+			v := exceptionViolation(x)
+			v.Evidence.Further = i > 0
+			t.result.Findings = append(t.result.Findings, ofViolation(v))
+		}
+	}
+}
+
+// exceptions has the first of each name. It leaves out those of a part of the run that was taken back.
+func (t *Trial) exceptions() (all []guests.Exception) {
+	for _, x := range t.guard.Account().Exceptions {
+		known := slices.ContainsFunc(all, func(first guests.Exception) bool { return first.Name == x.Name })
+		if !known && x.Record != 0 && x.Record <= t.world.Trace().Len && sim.Time(x.At) <= t.world.Now() {
+			all = append(all, x)
+		}
+	}
+	return all
+}
+
+func exceptionViolation(x guests.Exception) sim.Violation {
+	id := sim.NodeID(x.Node)
+	v := sim.Violation{Property: recovery.Exception, Nodes: []sim.NodeID{id}, At: sim.Time(x.At), Seq: x.Record}
+	v.Headline = fmt.Sprintf("an uncaught exception ends %v", id)
+	if x.EndsThread {
+		v.Headline = fmt.Sprintf("an uncaught exception ends a thread of %v", id)
+	}
+	v.Detail = fmt.Sprintf("%s: %.200s", v.Headline, x.Message)
+	v.Evidence.Fact, v.Evidence.Symptom = x.Name, x.Name
+	return v
+}
+
+// tolerateExceptions warns of those of a seed.
+func (t *Trial) tolerateExceptions(r *Result) {
+	if !t.drawn || t.system.Recovery == nil || t.exceptionsFail() {
+		return
+	}
+	for _, x := range t.exceptions() {
+		if x.WhileLate {
+			continue
+		}
+		plan := r.Plan.Clone()
+		plan.Params = append(plan.Params, faults.Param{Name: recovery.ExceptionsParam, Value: recovery.Fail})
+		plan.Faults = slices.DeleteFunc(plan.Faults, func(e faults.Entry) bool { return time.Duration(e.At) > x.At })
+		_, where, _ := strings.Cut(x.Name, ", ")
+		text := fmt.Sprintf("at %s %s (%s)", phrase.Seconds(sim.Time(x.At)), nodenames.Of(r.Trace).In(exceptionViolation(x).Detail), cmp.Or(where, "no stack"))
+		text += advice.FailOnExceptions.After("; ", t.system.Audience)
+		r.Coverage.tolerate(Tolerated{Cause: recovery.Exception + ": " + x.Name, Runs: 1, Seed: t.plan.Seed, Text: text, Plan: &plan})
+	}
+}
+
+// trySilence follows some seeds with runs in which connections go silent for good, unless the test has that fault anyway.
+// Most libraries have no timeout by default, so what they find is a warning.
+func (t *Trial) trySilence(seed faults.Plan) {
+	const everyTurns = 4
+	looks := t.opt.Records || t.opt.Property != "" || t.opt.Observer != nil
+	if !t.drawn || t.silence != recovery.NoSilence || looks || !t.hasEpisodes() || t.system.Recovery.Turn%everyTurns != 1 || t.fails() ||
+		!t.mayHold() || t.system.Model.Allows("drop_connection") {
+		return
+	}
+	t.runSilent(seed, recovery.AtPeriodic)
+	t.runSilent(seed, recovery.AtOthers)
+}
+
+func (t *Trial) runSilent(seed faults.Plan, at recovery.Silence) {
+	if at == recovery.AtPeriodic && len(t.baseline().Periodic()) == 0 {
+		return
+	}
+	system := *t.system
+	system.Audit, system.Settle = nil, -1
+	second := system.Trial(seed, Options{Hang: t.opt.Hang})
+	second.silence = at
+	r, err := second.contained()
+	if err != nil {
+		return
+	}
+	t.guard.Account().Work += r.GuestWork
+	for _, f := range r.Findings {
+		if f.Verdict == checker.Stalled && len(f.Ops) == 0 {
+			text := "if a connection goes silent for good, " + nodenames.Of(r.Trace).In(f.Headline) + ": " + f.Evidence.Fact
+			text = strings.TrimSuffix(text, ": ") + advice.FailOnSilence.After("; ", t.system.Audience)
+			t.checks.tolerated = append(t.checks.tolerated, Tolerated{Cause: f.Property + ": " + f.Evidence.Fact, Runs: 1, Seed: seed.Seed, Text: text, Plan: &r.Plan})
+			return
+		}
+	}
+}

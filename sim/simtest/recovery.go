@@ -1,0 +1,146 @@
+package simtest
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
+
+	"distsim/faults"
+	"distsim/faults/planfile"
+	"distsim/internal/advice"
+	"distsim/internal/guests"
+	"distsim/internal/recovery"
+	"distsim/internal/turns"
+	"distsim/sim"
+	"distsim/sim/history"
+	"distsim/sim/simtest/internal/timescale"
+)
+
+// addProbe follows the function that builds a world.
+func (c Config) addProbe(w *sim.World) {
+	if c.Probe == nil {
+		return
+	}
+	id := w.AddClient(c.Probe)
+	world := w.Internals()
+	world.State().Probe = uint32(id)
+	world.Name(uint32(id), cmp.Or(world.State().ProbeName, "probe"))
+}
+
+// withoutProbe is a history without the operations that stand for runs of the probe.
+func withoutProbe(h []history.Op) []history.Op {
+	return slices.DeleteFunc(h, func(op history.Op) bool { return op.Input == guests.ProbeRun{} })
+}
+
+// episodes lists the themes that have some, if the probe or the clients turn out fit for that.
+func (c Config) episodes(control timescale.Control) turns.Episodes {
+	m := c.Faults
+	switch {
+	case !c.standard || !m.Scenes || !m.Patterns || len(m.Kinds) == 0 || c.Script != nil || c.byRapid || !control.UsesTCP || control.Awaited != nil:
+		return 0
+	case c.Probe != nil && control.Clients == 1:
+		return turns.EpisodesOfProbe
+	case c.Probe == nil && (c.AllowNoSuccess || c.AllowWaiting || c.Chaos != 0 || c.Live != nil):
+		return 0
+	case control.Replicas:
+		return turns.EpisodesOfReplicas
+	}
+	return turns.EpisodesOfClients
+}
+
+// withEpisodes gives the scale of a seed their parameters, if it is its turn.
+func (c Config) withEpisodes(scale timescale.Scale, plan faults.Plan, build func(w *sim.World)) timescale.Scale {
+	current := plan.Semantics >= 3 || plan.Semantics == 0 && plan.Expect == nil
+	if _, has := c.episodes(c.measured.control).Of(plan.Seed); has && current && plan.Faults == nil && c.baseline(build).Unfit == "" {
+		scale.Lead, scale.LateAfter = recovery.Lead, recovery.LateAfter
+	}
+	return scale
+}
+
+// baseline makes the run that learns, once.
+func (c Config) baseline(build func(w *sim.World)) *recovery.Baseline {
+	return c.measured.memory.Baseline(recovery.First, c.learner(build))
+}
+
+func (c Config) learner(build func(w *sim.World)) func(recovery.Length) *recovery.Baseline {
+	return func(length recovery.Length) *recovery.Baseline {
+		m := c.measure(build)
+		learning := c.scaled(m.scale)
+		learning.startup = m.control.Startup
+		system, _, err := learning.system(faults.Plan{Faults: []faults.Entry{}}, build)
+		if err != nil {
+			return &recovery.Baseline{Unfit: err.Error()}
+		}
+		return system.Learn(length, c.Hang)
+	}
+}
+
+// checksOf are those of a plan with a scale.
+func (c Config) checksOf(scale timescale.Scale, plan faults.Plan, build func(w *sim.World)) *recovery.Checks {
+	checks := &recovery.Checks{Params: scale.Params, Memory: &c.measured.memory, Learn: c.learner(build), Longest: c.longestOutage()}
+	checks.Exceptions = checks.Exceptions || c.FailOnExceptions
+	if c.Probe != nil || scale.Lead > 0 {
+		checks.Baseline = c.baseline(build)
+		checks.Turn, _ = c.episodes(c.measured.control).Of(plan.Seed)
+	}
+	return checks
+}
+
+// longestOutage keeps to the lengths that the test has set.
+func (c Config) longestOutage() time.Duration {
+	return cmp.Or(max(c.Faults.Long, c.Faults.Most), c.Chaos, recovery.LongOutage)
+}
+
+// learned is the baseline of a test that has needed one, or nil.
+func (c Config) learned() *recovery.Baseline {
+	if c.measured == nil {
+		return nil
+	}
+	return c.measured.memory.Learned(recovery.First)
+}
+
+// unrecovered says why a test of guests has not checked that they recover, or only in part.
+func (c Config) unrecovered() (lines []string) {
+	b, addProbe := c.learned(), advice.AddProbe.After("; ", c.audience)
+	switch {
+	case b == nil:
+	case b.Unfit != "" && c.Probe == nil:
+		lines = append(lines, "whether the service recovers, since the clients cannot run twice: "+b.Unfit+addProbe)
+	case b.Unfit == "" && c.Probe == nil && len(b.Backends()) > 0:
+		lines = append(lines, "leaks of pooled connections (capacity)"+addProbe)
+	}
+	return lines
+}
+
+// keepWarnings saves their plans. Those go to the user's cache, as a test that passes must leave its package as it is.
+func (r *runner) keepWarnings(t testing.TB) {
+	for i := range r.seen.coverage.Tolerated {
+		x := &r.seen.coverage.Tolerated[i]
+		plan := x.Plan.Clone()
+		plan.Scenario = r.site.scenario()
+		file, err := warningFile(plan, x.Cause)
+		if err == nil {
+			err = planfile.Write(file, plan)
+		}
+		if err != nil {
+			say(t, fmt.Sprintf("simtest: cannot save the plan of a warning: %v\n", err))
+			return
+		}
+		x.File, x.Replay = file, r.site.replay(filepath.ToSlash(file))
+	}
+}
+
+func warningFile(plan faults.Plan, cause string) (string, error) {
+	cache, err := os.UserCacheDir()
+	if err != nil {
+		return "", err
+	}
+	dir := filepath.Join(cache, "distsim", "warnings")
+	name := fmt.Sprintf("%.6x.yaml", sha256.Sum256([]byte(plan.Scenario+"\n"+cause)))
+	return filepath.Join(dir, name), os.MkdirAll(dir, 0o700)
+}
