@@ -119,7 +119,8 @@ Restarts are slow to simulate, so a run has a [budget](runs.md#what-a-seed-costs
 
 A test of [guests](guests.md) has time for few seeds. If they talk over TCP, the seeds take *themes* in turn. A theme is one sort of
 trouble, such as slow connections, restarts or a long outage.
-There are {themes} themes, so run at least that many seeds.
+There are {themes} themes, so run at least that many seeds. Some of them are [episodes](runs.md#episodes).
+Seed 2 crashes the servers that took part in an operation right after its acknowledgement, and later all servers.
 
 Seeds also take in turn the kinds that a test has added, such as ~sync_fail~. If a test allows only a few kinds, that holds for all of them.
 The summary of a PASS of several seeds names each allowed kind that never took effect.

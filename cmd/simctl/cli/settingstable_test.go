@@ -48,6 +48,8 @@ var allSettings = []setting{
 	row("the file system", "~Config.FileSystem~", [4]string{"~x-sim.file_system~"}),
 	row("a server that is never stopped", "~Config.Protect~", [4]string{"~x-sim.protect~"}),
 	row("the setup", "~Config.Setup~", [4]string{"a job that others wait for"}),
+	row("the probe", "~Config.Probe~", [4]string{"~x-sim.role: probe~"}),
+	row("uncaught exceptions fail", "~Config.FailOnExceptions~", [4]string{"~x-sim.exceptions: fail~"}),
 	row("the audit", "~Config.Audit~", [4]string{"~x-sim.role: audit~"}),
 	row("the time to settle", "~Config.Settle~", [4]string{}),
 	row("pass without a success", "~Config.AllowNoSuccess~", [4]string{}),
