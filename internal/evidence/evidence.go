@@ -33,6 +33,8 @@ type Evidence struct {
 	// Within is for how long after the faults the work was watched, if a limit of the simulator has ended that.
 	Within time.Duration
 
+	Unconfirmed bool // timers were late in that time, as an earlier seed has the same cause
+
 	// Note says what has come of late work when the run went on. The detail ends with it; see WithNote.
 	Note string
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distsim/internal/cause"
+	"distsim/sim/run"
 )
 
 // Known counts the runs of each cause that a team has accepted.
@@ -61,10 +62,20 @@ func (k Known) Seen() bool {
 type Size struct {
 	Faults, Operations int
 	Seed               uint64
+
+	Unconfirmed bool // it has failed with late timers, so its plan may pass
 }
 
-// Less reports whether a run has fewer faults, or else fewer operations, or else a lower seed.
+// Unconfirmed reports whether a finding of a run is.
+func Unconfirmed(r *run.Result) bool {
+	return slices.ContainsFunc(r.Findings, func(f run.Finding) bool { return f.Evidence.Unconfirmed })
+}
+
+// Less reports whether a run has fewer faults, or else fewer operations, or else a lower seed. Confirmed ones come first.
 func (s Size) Less(other Size) bool {
+	if s.Unconfirmed != other.Unconfirmed {
+		return other.Unconfirmed
+	}
 	return cmp.Or(s.Faults-other.Faults, s.Operations-other.Operations, cmp.Compare(s.Seed, other.Seed)) < 0
 }
 
@@ -77,11 +88,11 @@ type Group struct {
 }
 
 // AddSeed adds a failing seed. Seeds may come in any order.
-func (g *Group) AddSeed(run Size) {
-	if len(g.Seeds) == 0 || run.Less(g.Smallest) {
-		g.Smallest = run
+func (g *Group) AddSeed(size Size) {
+	if len(g.Seeds) == 0 || size.Less(g.Smallest) {
+		g.Smallest = size
 	}
-	g.Seeds = inserted(g.Seeds, run.Seed)
+	g.Seeds = inserted(g.Seeds, size.Seed)
 }
 
 // Groups are the new causes of a hunt. The zero value has none.

@@ -32,6 +32,7 @@ type Baseline struct {
 // A Request is a kind of request.
 type Request struct {
 	Key  string
+	Name string // its first words, which are the same in all seeds
 	Text string // of the first one
 	Type string // as in faults.Connection
 
@@ -49,16 +50,6 @@ type Request struct {
 
 // ByServer reports whether servers send it, and not clients.
 func (r *Request) ByServer() bool { return r.From[0].IsServer() }
-
-// Name is its first words, which are the same in all seeds.
-func (r *Request) Name() string {
-	const most = 6
-	words := strings.Fields(r.Key)[2:]
-	if len(words) == 0 {
-		return "data to " + r.Type
-	}
-	return strings.Join(words[:min(len(words), most)], " ")
-}
 
 // Periodic lists the requests that idle servers repeat.
 func (b *Baseline) Periodic() []*Request {

@@ -13,20 +13,21 @@ import (
 type sample struct {
 	text         string // "": it is not readable
 	housekeeping bool
+	undecoded    bool // so its text may have a password
 }
 
 // samplesOf lists the requests that begin in a segment. One of an unknown protocol counts as one request.
 func samplesOf(p guests.Payload, data []byte) (all []sample) {
 	for _, part := range p.Parts {
 		if part.Role == guests.Request && !part.Continues {
-			all = append(all, sample{part.Text, part.Housekeeping})
+			all = append(all, sample{text: part.Text, housekeeping: part.Housekeeping})
 		}
 	}
 	switch {
 	case len(p.Parts) > 0 || p.Fragment:
 		return all
 	case p.Protocol == "" && isText(data):
-		return []sample{{text: p.Title}}
+		return []sample{{text: p.Title, undecoded: true}}
 	}
 	return []sample{{housekeeping: p.Housekeeping}}
 }

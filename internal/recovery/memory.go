@@ -35,11 +35,15 @@ func (m *Memory) Learned(l Length) *Baseline {
 // First is the length of the run from which the checks learn.
 var First = Length{Rounds: 2}
 
-// NoteLost records that some work has not ended in all of its extra time, with exact timers.
-func (m *Memory) NoteLost(key string) { m.lost.Store(key, true) }
+// NoteLost records that some work of a seed has not ended in all of its extra time, with exact timers.
+func (m *Memory) NoteLost(key string, seed uint64) {
+	if first, known := m.lost.LoadOrStore(key, seed); known && seed < first.(uint64) {
+		m.lost.Store(key, seed)
+	}
+}
 
-// WasLost reports whether NoteLost has been called with a key.
-func (m *Memory) WasLost(key string) bool {
-	_, was := m.lost.Load(key)
-	return was
+// WasLost reports whether that is so for a lower seed. So the first seed that fails never depends on it.
+func (m *Memory) WasLost(key string, seed uint64) bool {
+	first, known := m.lost.Load(key)
+	return known && first.(uint64) < seed
 }

@@ -77,7 +77,7 @@ func (x *Watch) LapseOf(r *Request, since sim.Time) (l Lapse, lapsed bool) {
 	if k != nil {
 		l.Last = k.sent[len(k.sent)-1].at
 	}
-	if l.Last < since {
+	if k == nil || !k.cameSince(since) {
 		return l, !x.replaced(r, since)
 	}
 	senders := 0
@@ -92,6 +92,12 @@ func (x *Watch) LapseOf(r *Request, since sim.Time) (l Lapse, lapsed bool) {
 		}
 	}
 	return l, false
+}
+
+// cameSince requires a reply, or a second request: the first may be what finds its connection broken, and ends its task.
+func (k *kind) cameSince(since sim.Time) bool {
+	last := k.sent[len(k.sent)-1]
+	return last.at >= since && (k.latest[last.from].answered || len(k.sent) > 1 && k.sent[len(k.sent)-2].at >= since)
 }
 
 func (x *Watch) replaced(r *Request, since sim.Time) bool {

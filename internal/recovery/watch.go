@@ -2,6 +2,7 @@ package recovery
 
 import (
 	"bytes"
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -35,7 +36,7 @@ type kind struct {
 
 	// While learning.
 	sample []byte   // the beginning of its latest segment, in lower case
-	words  []string // those of its key that were in each segment
+	words  []string // that are no password, and were in each segment
 }
 
 type sending struct {
@@ -68,6 +69,7 @@ type conn struct {
 const (
 	mostKinds = 512
 	keptSends = 3
+	nameWords = 6
 
 	longestSample, shortestWord = 4 << 10, 3
 
@@ -167,8 +169,12 @@ func (x *Watch) kindOf(s sample, c *conn, segment guests.Segment) *kind {
 	key := sender + segment.TypeName() + " " + shape(s.text, x.names)
 	if x.kinds[key] == nil && (x.hasRoom() || x.isLearned(key)) {
 		request := Request{Key: key, Text: s.text, Type: segment.TypeName(), Contains: selector(segment.NewData()), Opening: true}
-		x.kinds[key] = &kind{Request: request, housekeeping: s.housekeeping, latest: map[sim.NodeID]*ask{}}
-		x.order = append(x.order, x.kinds[key])
+		k := &kind{Request: request, housekeeping: s.housekeeping, latest: map[sim.NodeID]*ask{}}
+		if k.words = strings.Fields(shape(s.text, x.names)); s.undecoded {
+			k.words = strings.Fields(request.Contains)
+		}
+		k.Name = cmp.Or(strings.Join(k.words[:min(len(k.words), nameWords)], " "), "data to "+k.Type)
+		x.kinds[key], x.order = k, append(x.order, k)
 	}
 	return x.kinds[key]
 }
@@ -199,9 +205,6 @@ func (k *kind) note(c *conn, data []byte) {
 	}
 	if !slices.Contains(k.To, c.peer) {
 		k.To = append(k.To, c.peer)
-	}
-	if len(k.sent) == 1 {
-		k.words = strings.Fields(k.Key)[2:]
 	}
 	k.sample = bytes.ToLower(data[:min(len(data), longestSample)])
 	k.words = slices.DeleteFunc(k.words, func(word string) bool { return len(word) < shortestWord || !k.has(word) })

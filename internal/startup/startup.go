@@ -26,6 +26,9 @@ type State struct {
 	// LateWork is for how long the fault phase goes on after the clients, since the servers have work left.
 	LateWork time.Duration
 
+	// SparesFirst has the scenes planner wait for the first operation that succeeds.
+	SparesFirst bool
+
 	// BeforeFault, if set, is called just before each fault is injected.
 	BeforeFault func()
 

@@ -51,3 +51,21 @@ func TestTheFirstSeedsTakeEachThing(t *testing.T) {
 		}
 	}
 }
+
+func TestEpisodesCountTheirTurns(t *testing.T) {
+	for _, e := range []Episodes{EpisodesOfClients, EpisodesOfReplicas, EpisodesOfProbe} {
+		var earlier uint64
+		for seed := uint64(1); seed <= 3*Themes; seed++ {
+			turn, has := e.Of(seed)
+			if has && turn != earlier {
+				t.Errorf("%b: seed %d has the turn %d, want %d", e, seed, turn, earlier)
+			}
+			if has {
+				earlier++
+			}
+		}
+		if _, has := e.Of(0); has || earlier == 0 {
+			t.Errorf("%b: seed 0 has episodes, or none has", e)
+		}
+	}
+}

@@ -8,6 +8,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/guests"
 	"distsim/internal/recovery"
 	"distsim/sim"
 )
@@ -22,9 +23,9 @@ type control struct {
 }
 
 // withoutFaults reports whether such a run is known to excuse a failure that has begun at an instant. If there has been no
-// such run, one follows this one. Their lengths are rounded up, so that few serve all seeds.
+// such run, one follows this one.
 func (t *Trial) withoutFaults(began sim.Time, excuses func(later *recovery.Baseline) bool) bool {
-	c := control{recovery.Length{Rounds: powerOfTwo(t.load.rounds), Idle: time.Duration(powerOfTwo(int(began/sim.Time(time.Minute))+1)) * time.Minute}, excuses}
+	c := control{t.lengthUntil(began), excuses}
 	if later := t.system.Recovery.Memory.Learned(c.length); later != nil {
 		return excuses(later)
 	}
@@ -41,12 +42,13 @@ func (t *Trial) attemptUntilSure() (ending, *pulse) {
 		if end != (ending{}) || t.system.Recovery == nil || t.opt.Observer != nil || t.opt.Break != nil || t.cut != nil {
 			return end, pulse
 		}
-		late := pulse.account.Late.Used
 		switch {
 		case t.overtime.hurried:
 			fresh.patient = true
-		case late && t.fails() && t.silence == recovery.NoSilence:
+		case pulse.account.Late.Used && (t.fails() || slices.ContainsFunc(t.exceptions(), whileLate)):
 			fresh.exact = true
+		case t.clientsWearOut():
+			fresh.once = true
 		case !t.isExcused():
 			return end, pulse
 		}
@@ -54,6 +56,29 @@ func (t *Trial) attemptUntilSure() (ending, *pulse) {
 }
 
 func (t *Trial) fails() bool { return t.broken || len(t.world.Violations()) > 0 }
+
+func whileLate(x guests.Exception) bool { return x.WhileLate }
+
+// clientsWearOut reports whether the test's own code has failed a run in which its clients have run often, and fails one
+// without faults that has as many rounds. They may have used up a stock or a quota.
+func (t *Trial) clientsWearOut() bool {
+	ofTest := func(v sim.Violation) bool {
+		ends := v.Property == "exit" || v.Property == "panic"
+		return v.Property == "check" || v.Property == AuditProperty || ends && slices.ContainsFunc(v.Nodes, sim.NodeID.IsClient)
+	}
+	if t.baseline() == nil || t.probeNode() != 0 || t.load.rounds <= recovery.First.Rounds || !slices.ContainsFunc(t.world.Violations(), ofTest) {
+		return false
+	}
+	c := t.system.Recovery
+	return c.Memory.Baseline(t.lengthUntil(0), c.Learn).Unfit != ""
+}
+
+// lengthUntil is that of a run without faults which has the rounds of this one, and lasts until an instant. It is rounded
+// up, so that few such runs serve all seeds.
+func (t *Trial) lengthUntil(at sim.Time) recovery.Length {
+	minutes := powerOfTwo(int(at/sim.Time(time.Minute)) + 1)
+	return recovery.Length{Rounds: powerOfTwo(t.load.rounds), Idle: time.Duration(minutes) * time.Minute}
+}
 
 // isExcused makes the runs without faults that the run has asked for, and reports whether one changes it.
 func (t *Trial) isExcused() bool {
@@ -69,12 +94,11 @@ func (t *Trial) lateAfter() time.Duration {
 	return t.system.Recovery.LateAfter
 }
 
-// withoutLateTimers removes their parameter, unless it has made a difference to the run.
-func (t *Trial) withoutLateTimers(params []faults.Param) []faults.Param {
-	if t.guard.Account().Late.Used {
-		return params
-	}
-	return slices.DeleteFunc(slices.Clone(params), func(p faults.Param) bool { return p.Name == recovery.LateParam })
+// effectiveParams removes those of shortcuts and episodes that the run has not had.
+func (t *Trial) effectiveParams(params []faults.Param) []faults.Param {
+	return slices.DeleteFunc(slices.Clone(params), func(p faults.Param) bool {
+		return p.Name == recovery.LateParam && !t.guard.Account().Late.Used || p.Name == recovery.LeadParam && t.once
+	})
 }
 
 // lostKey is the same for work that is lost for the same cause; "" if the run must not profit from that.
@@ -91,7 +115,7 @@ func (t *Trial) lostKey(x lateWork) string {
 			all = append(all, sim.Violation{Property: r.Property, Evidence: r.Evidence})
 		}
 	}
-	key := ""
+	key := fmt.Sprintln(t.silence != recovery.NoSilence)
 	for _, v := range all {
 		e := v.Evidence
 		key += fmt.Sprintln(v.Property, e.Anomaly, e.Fact, e.Error, e.OpenCall, e.LastError, e.Exits)
@@ -102,6 +126,6 @@ func (t *Trial) lostKey(x lateWork) string {
 // mayHurry reports whether timers may be late in the extra time of some work. That is so if an earlier seed has lost such work
 // with exact ones, or if a failure of this run will be confirmed anyway.
 func (t *Trial) mayHurry(key string) bool {
-	lostBefore := key != "" && !t.patient && t.system.Recovery.Memory.WasLost(key)
-	return lostBefore || t.silence != recovery.NoSilence || t.guard.Account().Late.Used
+	lostBefore := key != "" && !t.patient && t.system.Recovery.Memory.WasLost(key, t.plan.Seed)
+	return lostBefore || t.guard.Account().Late.Used
 }

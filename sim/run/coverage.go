@@ -66,6 +66,9 @@ func (t *Trial) coverage(h []history.Op) *Coverage {
 	if t.hasEpisodes() { // most are in outages that are meant to fail them
 		c.Errors = nil
 	}
+	if t.checks.worn || t.once {
+		c.warn(Counted{"the clients fail even without faults once they have run often or long enough, so recovery was checked only in part", 1})
+	}
 	t.coverStart(c, h)
 	c.ofRestarts(t.world, t.plan.Start)
 	c.Settled, c.Late = t.audit.settled, t.overtime.late

@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/recovery"
 	"distsim/sim"
@@ -22,13 +24,13 @@ func (s *System) Learn(length recovery.Length, hang time.Duration) *recovery.Bas
 	t := system.Trial(faults.Plan{Version: faults.Version, Seed: 1}, Options{Hang: hang, Brief: true})
 	r, err := t.contained()
 	switch {
-	case b.Unfit != "":
+	case b.Unfit != "" || t.world != nil && t.probeNode() != 0: // what else goes wrong, the seeds show
 	case err != nil:
 		b.Unfit = err.Error()
+	case len(r.Findings) > 0:
+		b.Unfit = r.Findings[0].Property + " then fails"
 	case !t.checks.learned:
 		b.Unfit = "the run has ended early"
-	case len(r.Findings) > 0 && t.probeNode() == 0: // otherwise the seeds show it
-		b.Unfit = r.Findings[0].Property + " then fails"
 	}
 	return b
 }
@@ -49,6 +51,11 @@ func (t *Trial) learn() bool {
 	w, b, length := t.world, t.system.Recovery.Baseline, t.system.Recovery.Learning
 	busy := recovery.Span{From: w.Now()}
 	var roundWork uint64
+	defer func() { // also of a run that ends early
+		if b.Requests == nil {
+			t.checks.watch.Learn(b, recovery.Span{From: busy.From, To: w.Now()}, recovery.Span{From: w.Now(), To: w.Now()})
+		}
+	}()
 	for round := 1; round <= length.Rounds; round++ {
 		if round == length.Rounds && length.Idle > 0 && !t.idle(0, length.Idle-time.Duration(w.Now()), guestOvertimeWork) {
 			return false
@@ -120,7 +127,7 @@ func (t *Trial) judgeProbe(round int) (unfit string) {
 	v.Property, v.Headline = recovery.Probe, "the probe fails without any fault"
 	if round > 1 {
 		v.Headline, v.Evidence.Fact = "the probe passes only once", "it passes only once"
-		v.Detail = "its first run has passed, but then " + v.Detail + "; let each run use new names, or accept what an earlier one has left"
+		v.Detail = fmt.Sprintf("after %s that passed, ", plural(round-1, "run")) + v.Detail + "; let each run use new names, or accept what an earlier one has left"
 	}
 	w.Report(v)
 	return v.Detail
@@ -189,7 +196,17 @@ func (t *Trial) learnTimeouts() {
 // passTwice takes the place of the fault phase if the probe is unfit. It reports whether the run goes on.
 func (t *Trial) passTwice() bool {
 	var b recovery.Baseline
-	return t.learnRound(&b, 1) && t.learnRound(&b, 2)
+	if t.learnRound(&b, 1) && t.learnRound(&b, 2) {
+		t.reportProbe("the probe does not always pass without faults", "it passes with this seed, but with seed 1 "+t.system.Recovery.Baseline.Unfit)
+	}
+	return false
+}
+
+func (t *Trial) reportProbe(headline, detail string) {
+	fact := strings.TrimPrefix(headline, "the probe ")
+	t.world.Report(sim.Violation{
+		Property: recovery.Probe, Stalled: true, Nodes: t.loadNodes(), Headline: headline, Detail: detail, Evidence: evidence.Evidence{Fact: fact, Symptom: fact},
+	})
 }
 
 func (t *Trial) probeIsUnfit() bool {

@@ -145,7 +145,7 @@ func (t *Trial) unserved(failed *history.Op) sim.Violation {
 
 // baseline is nil unless the run makes the checks of recovery.
 func (t *Trial) baseline() *recovery.Baseline {
-	if c := t.system.Recovery; c != nil && c.Learning == nil && c.Baseline != nil && c.Baseline.Unfit == "" {
+	if c := t.system.Recovery; c != nil && !t.once && c.Learning == nil && c.Baseline != nil && c.Baseline.Unfit == "" {
 		return c.Baseline
 	}
 	return nil

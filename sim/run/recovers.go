@@ -27,9 +27,11 @@ type checksState struct {
 	learned   bool        // a run that learns has come to its end
 	tolerated []Tolerated // by the run with silent connections
 
+	released sim.Time // the latest healing after which open calls were given up
+
 	// What would also have happened without faults.
 	ended []*recovery.Request // periodic work
-	worn  bool                // the load fails
+	worn  bool                // the clients fail
 	asked []control           // that no run has answered yet
 }
 
@@ -146,9 +148,13 @@ func (t *Trial) pursue(p promise) func(until sim.Time) bool {
 // prompt runs a round, until it has ended or has shown that the service works.
 func (t *Trial) prompt(until sim.Time) bool {
 	w, healed := t.world, t.overtime.healed
-	limit := max(t.probeLimit(), (w.Now()-healed)/2)
 	if t.probeNode() != 0 && w.Now() < until && !t.awaitRound(min(t.probeLimit(), max(until-t.load.began, 0))) {
 		return false
+	}
+	limit := max(t.probeLimit(), (w.Now()-healed)/2)
+	if !t.lenient(t.system.NoDeadline) { // a round that begins at the deadline gets little more than its usual time
+		const margin = 100 * time.Millisecond
+		limit = min(limit, max(until-w.Now(), 0)+sim.Time(2*t.baseline().Round+margin))
 	}
 	t.exactForAWhile()
 	if t.probeNode() != 0 || !t.inRound() {
@@ -168,7 +174,7 @@ func (t *Trial) prompt(until sim.Time) bool {
 }
 
 func (t *Trial) awaitService() bool {
-	healed, prompts := t.overtime.healed, 0
+	healed := t.overtime.healed
 	var failed *history.Op
 	kept := func() bool {
 		if t.checks.servedAt >= healed {
@@ -182,9 +188,10 @@ func (t *Trial) awaitService() bool {
 		return served
 	}
 	prompt := func(until sim.Time) bool {
-		if prompts++; prompts == 3 { // calls whose clients are gone may be what keeps it from working
+		if t.world.Now()-healed >= min(sim.Time(t.system.Quiet)/4, startsPatience) { // calls whose clients are gone may be what keeps it from working
 			t.guard.Account().KeepsCalls = false
 			t.releaseCalls()
+			t.checks.released = healed
 		}
 		return t.prompt(until)
 	}
@@ -198,7 +205,7 @@ func (t *Trial) awaitService() bool {
 	return t.await(promise{property: recovery.Recovers, ends: "the service works again", kept: kept, prompt: prompt, violation: violation, overdue: t.notServed})
 }
 
-// notServed leaves the matter to a property that says more, or drops it if the load would fail without faults too.
+// notServed leaves the matter to a property that says more, also if the load would fail without faults too.
 func (t *Trial) notServed() (goOn, settled bool) {
 	w := t.world
 	before := len(w.Violations())
@@ -213,8 +220,17 @@ func (t *Trial) notServed() (goOn, settled bool) {
 	if len(w.Violations()) > before || !w.RunUntil(w.Now()) {
 		return false, true
 	}
-	t.checks.worn = t.withoutFaults(t.overtime.healed, func(later *recovery.Baseline) bool { return later.Unfit != "" })
-	return true, t.checks.worn
+	why := ""
+	worn := t.withoutFaults(t.overtime.healed, func(later *recovery.Baseline) bool {
+		why = later.Unfit
+		return why != ""
+	})
+	if worn && t.probeNode() != 0 {
+		t.reportProbe("the probe stops passing even without faults", "in a run without faults that is as long, "+why)
+		return false, true
+	}
+	t.checks.worn = worn
+	return true, worn
 }
 
 // sinceFaults says how long ago the last faults before an instant have healed, and which they were.
@@ -257,7 +273,8 @@ func (t *Trial) awaitCalls() bool {
 		v.Evidence.Symptom = v.Evidence.Fact
 		return v
 	}
-	return !t.guard.Account().KeepsCalls || t.await(promise{property: recovery.CallsEnd, ends: "all requests are answered", kept: kept, violation: violation})
+	watched := t.guard.Account().KeepsCalls && t.checks.released != healed
+	return !watched || t.await(promise{property: recovery.CallsEnd, ends: "all requests are answered", kept: kept, violation: violation})
 }
 
 func (t *Trial) awaitRequest(r *recovery.Request) bool {
@@ -286,9 +303,9 @@ func (t *Trial) lapseViolation(r *recovery.Request, l recovery.Lapse) sim.Violat
 	if len(l.Nodes) == 1 {
 		who = fmt.Sprintf("%v has not sent", l.Nodes[0])
 	}
-	what, last := words.Quote(r.Text, longestQuote), "in this run"
+	what, last := "`"+words.Quote(r.Text, longestQuote)+"`", "in this run"
 	if r.Text == "" {
-		what = r.Name()
+		what = r.Name
 	}
 	if l.Last != 0 {
 		last = "since " + phrase.Seconds(l.Last)
@@ -298,7 +315,7 @@ func (t *Trial) lapseViolation(r *recovery.Request, l recovery.Lapse) sim.Violat
 	}
 	v := sim.Violation{Nodes: l.Nodes, Headline: fmt.Sprintf("a periodic task of %v does not run again", l.Nodes[0])}
 	v.Detail = fmt.Sprintf("%s, %s %s %s; without faults it comes at least every %v", t.sinceFaults(l.Last+sim.Time(r.Period)), who, what, last, r.Period)
-	v.Evidence.Fact = r.Name() + " is no longer sent"
+	v.Evidence.Fact = r.Name + " is no longer sent"
 	v.Evidence.Symptom = v.Evidence.Fact
 	return v
 }

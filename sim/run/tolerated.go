@@ -91,7 +91,7 @@ func (t *Trial) exceptions() (all []guests.Exception) {
 func exceptionViolation(x guests.Exception) sim.Violation {
 	id := sim.NodeID(x.Node)
 	v := sim.Violation{Property: recovery.Exception, Nodes: []sim.NodeID{id}, At: sim.Time(x.At), Seq: x.Record}
-	v.Headline = fmt.Sprintf("an uncaught exception ends %v", id)
+	v.Headline = fmt.Sprintf("an exception ends %v", id)
 	if x.EndsThread {
 		v.Headline = fmt.Sprintf("an uncaught exception ends a thread of %v", id)
 	}
@@ -106,9 +106,6 @@ func (t *Trial) tolerateExceptions(r *Result) {
 		return
 	}
 	for _, x := range t.exceptions() {
-		if x.WhileLate {
-			continue
-		}
 		plan := r.Plan.Clone()
 		plan.Params = append(plan.Params, faults.Param{Name: recovery.ExceptionsParam, Value: recovery.Fail})
 		plan.Faults = slices.DeleteFunc(plan.Faults, func(e faults.Entry) bool { return time.Duration(e.At) > x.At })

@@ -62,11 +62,12 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 	if plan.Faults == nil && c.Script == nil && scale.Quiet != 0 { // only guests have one of their own
 		control := c.measure(build).control
 		scaled.startup, scale.Awaited = control.Startup, control.Awaited
+		scaled.sparesFirst = c.standard && c.Probe == nil && isCurrent(plan) && control.SparesFirst(plan.Seed)
 	} else if scale.Awaited != nil {
 		scaled.startup = &run.Startup{Servers: scale.Awaited}
 	}
 	if plan.Faults == nil && c.Faults.Patterns && c.Faults.Messages == 0 {
-		scaled.Faults.Messages = c.measure(build).control.Messages
+		scaled.Faults.Messages = c.messages(c.measure(build).control)
 	}
 	if scaled.rest = scaled.stated(scale.Timeout); scaled.rest == nil && scale.Watch > 0 {
 		scaled.rest = &run.Rest{Param: timescale.WatchParam, Bound: scale.Watch, Hold: 2 * scale.Timeout, Heartbeat: c.measure(build).idle.Sends}
@@ -165,6 +166,11 @@ func (c Config) scaled(s timescale.Scale) Config {
 }
 
 // hopeless reports whether every operation of a test without a probe gives the same error, even without faults.
-func (c Config) hopeless(build func(w *sim.World)) bool {
-	return c.Adapt && c.Probe == nil && c.measure(build).control.Hopeless
+func (c Config) hopeless() bool {
+	return c.measured != nil && c.Probe == nil && c.measured.control.Hopeless
+}
+
+// isCurrent reports whether a plan without faults has the current semantics.
+func isCurrent(plan faults.Plan) bool {
+	return plan.Semantics >= 3 || plan.Semantics == 0 && plan.Expect == nil
 }

@@ -34,8 +34,11 @@ func (f *forSimctl) Run(plan faults.Plan, opt run.Options) (*run.Result, error) 
 
 func (f *forSimctl) RunWithoutFaults(plan faults.Plan, opt run.Options) (*run.Result, error) {
 	cfg := f.cfg
+	if cfg.Probe != nil { // what it learns depends on the kinds
+		cfg.baseline(f.build)
+	}
 	cfg.Faults.Kinds, cfg.Faults.ClientKinds = nil, nil
-	if cfg.hopeless(f.build) { // an audit would only wait in vain
+	if cfg.hopeless() { // an audit would only wait in vain
 		cfg.Audit, cfg.Settle = nil, 0
 		cfg.Judge = func([]history.Op) ([]checker.Result, error) { return nil, nil }
 	}

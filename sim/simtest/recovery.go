@@ -55,8 +55,10 @@ func (c Config) episodes(control timescale.Control) turns.Episodes {
 
 // withEpisodes gives the scale of a seed their parameters, if it is its turn.
 func (c Config) withEpisodes(scale timescale.Scale, plan faults.Plan, build func(w *sim.World)) timescale.Scale {
-	current := plan.Semantics >= 3 || plan.Semantics == 0 && plan.Expect == nil
-	if _, has := c.episodes(c.measured.control).Of(plan.Seed); has && current && plan.Faults == nil && c.baseline(build).Unfit == "" {
+	if _, has := c.episodes(c.measured.control).Of(plan.Seed); !has || !isCurrent(plan) || plan.Faults != nil {
+		return scale
+	}
+	if b := c.baseline(build); b.Unfit == "" && len(b.Requests) > 0 {
 		scale.Lead, scale.LateAfter = recovery.Lead, recovery.LateAfter
 	}
 	return scale
@@ -108,11 +110,15 @@ func (c Config) learned() *recovery.Baseline {
 func (c Config) unrecovered() (lines []string) {
 	b, addProbe := c.learned(), advice.AddProbe.After("; ", c.audience)
 	switch {
+	case b == nil && c.measured.control.UsesTCP:
+		lines = append(lines, "whether the service recovers"+addProbe)
 	case b == nil:
 	case b.Unfit != "" && c.Probe == nil:
 		lines = append(lines, "whether the service recovers, since the clients cannot run twice: "+b.Unfit+addProbe)
 	case b.Unfit == "" && c.Probe == nil && len(b.Backends()) > 0:
 		lines = append(lines, "leaks of pooled connections (capacity)"+addProbe)
+	case b.Unfit == "" && !c.Faults.Allows("hold_connection"):
+		lines = append(lines, "calls that never end, and leaks of pooled connections; those checks need the fault hold_connection")
 	}
 	return lines
 }
@@ -143,4 +149,13 @@ func warningFile(plan faults.Plan, cause string) (string, error) {
 	dir := filepath.Join(cache, "distsim", "warnings")
 	name := fmt.Sprintf("%.6x.yaml", sha256.Sum256([]byte(plan.Scenario+"\n"+cause)))
 	return filepath.Join(dir, name), os.MkdirAll(dir, 0o700)
+}
+
+// messages is how many a run without faults has. The probe runs once in that which measures, and several times in a seed.
+func (c Config) messages(control timescale.Control) int {
+	const rounds = 8
+	if c.Probe != nil && control.Clients == 1 {
+		return control.Messages * rounds
+	}
+	return control.Messages
 }

@@ -14,11 +14,11 @@ func TestInitLeadsToATest(t *testing.T) {
 	in.prints("test --init --seeds 1", 2, "leave out --seeds")
 	in.prints("test --init", 0, "wrote compose.sim.yaml", "Replace each TODO")
 	in.prints("test --init", 2, "exists already")
-	in.prints("test", 2, "services.client.command: replace TODO")
+	in.prints("test", 2, "services.probe.command: replace TODO")
 
-	draft := strings.NewReplacer("check: TODO", "check: kv", "TODO", "sh writer.sh").Replace(in.read("compose.sim.yaml"))
+	draft := strings.ReplaceAll(in.read("compose.sim.yaml"), "TODO", "sh writer.sh")
 	in.write("compose.sim.yaml", strings.Replace(draft, "sh writer.sh", "./absent", 1))
-	in.prints("test", 2, "compose.sim.yaml:10: services.client.command: ")
+	in.prints("test", 2, "compose.sim.yaml:11: services.probe.command: ")
 	in.write("compose.sim.yaml", draft)
 	in.prints("test --seeds 1", 0, "PASS")
 }

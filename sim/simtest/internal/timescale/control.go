@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/turns"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -40,6 +41,14 @@ type Control struct {
 	// FollowsWall builds and runs guests again with their wall clocks off, and reports whether the history changes. It is nil
 	// without guests. Go's time.Now reads both clocks, so a reading alone says nothing there.
 	FollowsWall func(build func(w *sim.World)) bool
+}
+
+// SparesFirst reports whether the faults of a seed wait for its first success. Three in four do, if the clients have so few
+// operations that one fault can fail them all, and enough to leave some for the faults.
+func (c Control) SparesFirst(seed uint64) bool {
+	const fewest, most, turn = 3, 6, 4
+	few := c.Coverage != nil && c.Coverage.Outcomes.OK >= fewest && c.Coverage.Operations <= most
+	return few && seed != 0 && turns.Of(seed, turn) != turn-1
 }
 
 // watch makes a world count what its nodes do with their clocks.

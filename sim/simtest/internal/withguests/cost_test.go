@@ -110,7 +110,11 @@ func TestSeedsCostAtMostThreeRunsWithoutFaults(t *testing.T) {
 	var dearest *simtest.Outcome
 	for seed := uint64(1); seed <= 12; seed++ {
 		o := simtest.Try(cfg, seed, build)
-		if work := o.Result.GuestWork; o.Failed() || work > plain*7/2 {
+		limit := plain * 7 / 2
+		if _, has := o.Plan.Param("episodes"); has { // its clients run several times
+			limit *= 2
+		}
+		if work := o.Result.GuestWork; o.Failed() || work > limit {
 			t.Errorf("seed %d: got %v with the work %d, want a pass with about three times %d at most", seed, o, work, plain)
 		}
 		if dearest == nil || len(o.Plan.Faults) > len(dearest.Plan.Faults) {

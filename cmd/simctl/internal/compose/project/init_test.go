@@ -73,23 +73,17 @@ services:
       SCRIPT: /opt/guest/api/start.sh
     # cap_add: a node cannot get privileges or change its kernel
     cap_add: !reset null
-  client:
-    # A program that uses the services while faults are injected, and records its operations in $SIM_HISTORY.
+  probe:
+    # A command that exits with 0 if the services work, such as a curl line or your smoke test. It must pass again
+    # after each fault.
     command: TODO
-    x-sim: {role: client}
-  audit:
-    # A program that reads the final state after the faults have healed. Remove this service if you need none.
-    command: TODO
-    x-sim: {role: audit}
-# The property to check, such as at-least-once, exactly-once or kv. Remove check to test only assertions and
-# exit statuses.
+    x-sim: {role: probe}
 x-sim:
-  check: TODO
   version: 1
 `)
 	equal(t, "message", draft.String(), `wrote compose.sim.yaml
 
-1. Replace each TODO, in lines 25, 29, 34.
+1. Replace each TODO, in lines 26.
 2. Check the commands that are guessed from Dockerfiles: api.
 3. Check that the installed servers can stand in for the images of: cache, db.
 4. Check that the test can do without the services that are left out: search.
@@ -98,13 +92,13 @@ x-sim:
 `)
 
 	_, err := Load(Request{Dir: dir})
-	wantError(t, err, "3 problems", "compose.sim.yaml:25: services.client.command: replace TODO")
+	wantError(t, err, "compose.sim.yaml:26: services.probe.command: replace TODO")
 
-	completed := strings.NewReplacer("check: TODO", "check: kv", todo, "./run").Replace(text)
+	completed := strings.ReplaceAll(text, todo, "./run")
 	must(t, os.WriteFile(filepath.Join(dir, SimFile), []byte(completed), 0o644))
 	p, err := Load(Request{Dir: dir})
 	must(t, err)
-	equal(t, "services", p.names(), strings.Fields("api audit cache client db queue"))
+	equal(t, "services", p.names(), strings.Fields("api cache db probe queue"))
 	equal(t, "command", p.service(t, "api").Command, []string{Folder + "/api/start.sh", "serve", "$PORT"})
 
 	_, err = Init(Request{Dir: dir}, installed)
@@ -117,7 +111,14 @@ func TestInitWithoutFiles(t *testing.T) {
 	dir := tree{}.write(t)
 	initialize(t, Request{Dir: dir})
 	_, err := Load(Request{Dir: dir})
-	wantError(t, err, "4 problems", "services.server.command: replace TODO")
+	wantError(t, err, "2 problems", "services.server.command: replace TODO")
+}
+
+func TestInitGivesACheckerAClientAndAnAudit(t *testing.T) {
+	dir := tree{"compose.yaml": "x-sim: {check: kv}\nservices: {store: {command: a}}"}.write(t)
+	initialize(t, Request{Dir: dir})
+	_, err := Load(Request{Dir: dir})
+	wantError(t, err, "2 problems", "services.client.command: replace TODO", "services.audit.command: replace TODO")
 }
 
 func TestInitWritesBesideNamedFiles(t *testing.T) {

@@ -55,7 +55,7 @@ type Project struct {
 	Faults           []faults.Kind // nil: the default ones
 	Recovery         time.Duration // 0: the default
 	CrashClients     bool
-	FailOnExceptions bool
+	FailOnExceptions bool   `json:",omitempty"`
 	FileSystem       string `json:",omitempty"` // "": the default ones, and no part of the digest in plans
 
 	Services []Service // that are active, by name

@@ -1,0 +1,333 @@
+//go:build linux && (amd64 || arm64)
+
+package withguests
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"os"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"distsim/faults"
+	"distsim/internal/advice"
+	"distsim/internal/cause"
+	"distsim/internal/hunt"
+	"distsim/sim"
+	"distsim/sim/guest"
+	"distsim/sim/history/ops"
+	"distsim/sim/run"
+	"distsim/sim/simtest"
+)
+
+func get(url string, timeout time.Duration) error {
+	reply, err := (&http.Client{Timeout: timeout}).Get(url)
+	if err != nil {
+		return err
+	}
+	defer reply.Body.Close()
+	if reply.StatusCode != http.StatusOK {
+		return errors.New(reply.Status)
+	}
+	return nil
+}
+
+// registry answers every request, or with "unique" each path only once.
+var registry = guest.Func(func() {
+	seen := map[string]bool{}
+	http.ListenAndServe(":80", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if seen[r.URL.Path] && slices.Contains(os.Args, "unique") {
+			w.WriteHeader(http.StatusConflict)
+		}
+		seen[r.URL.Path] = true
+	}))
+})
+
+// gateway passes requests on to the registry, and polls that. Its arguments are its quirks.
+var gateway = guest.Func(func() {
+	has := func(quirk string) bool { return slices.Contains(os.Args, quirk) }
+	timeout := time.Second
+	if has("waits") {
+		timeout = 0
+	}
+	var refusesUntil atomic.Int64
+	go func() {
+		for last := time.Now(); ; last = time.Now() {
+			time.Sleep(time.Second)
+			if has("watchdog") && time.Since(last) > 10*time.Second {
+				panic("the timers are late")
+			}
+			err := get("http://registry/poll", timeout)
+			switch {
+			case err != nil && has("panics"):
+				panic("the registry is away")
+			case err != nil && has("stops"):
+				return
+			case err != nil && has("dawdles"):
+				refusesUntil.Store(1)
+			case err != nil && has("sulks"):
+				refusesUntil.Store(time.Now().Add(5 * time.Minute).UnixNano())
+			}
+		}
+	}()
+	if has("expires") {
+		time.AfterFunc(20*time.Second, func() { panic("expired") })
+	}
+	var served atomic.Int32
+	http.ListenAndServe(":80", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if has("dawdles") && refusesUntil.Load() != 0 {
+			time.Sleep(9 * time.Second)
+		}
+		soldOut := has("sells-out") && served.Add(1) > 20
+		if soldOut || has("broken") || time.Now().UnixNano() < refusesUntil.Load() || get("http://registry"+r.URL.Path, time.Second) != nil {
+			w.WriteHeader(http.StatusServiceUnavailable)
+		}
+	}))
+})
+
+var smokeTest = guest.Func(func() {
+	if err := get("http://gateway/order", 0); err != nil {
+		fmt.Println(err)
+		os.Exit(1)
+	}
+})
+
+// smallClient has few operations, and does not retry.
+var smallClient = guest.Func(func() {
+	for i := range 5 {
+		time.Sleep(400 * time.Millisecond)
+		id := guest.Unique()
+		guest.Do(ops.Submit{ID: id}, func() (bool, error) { return true, get(fmt.Sprint("http://gateway/order/", i), 5*time.Second) })
+	}
+})
+
+// gated is a test of both servers with some quirks, and with a probe or else a client.
+func gated(t *testing.T, probe bool, change func(*simtest.Config), quirks ...string) hunt.Test {
+	t.Helper()
+	replay(t, simtest.Config{}, backends()) // it skips the test where Node would panic
+	cfg, supervised := simtest.Standard(), gateway
+	supervised.Restart, supervised.RestartOnPanic = time.Second, slices.Contains(quirks, "panics")
+	if probe {
+		cfg.Probe = smokeTest.Node()
+	}
+	if change != nil {
+		change(&cfg)
+	}
+	test, err := simtest.ForSimctl(cfg, func(w *sim.World) {
+		w.AddNamedServer("registry", registry.Node(quirks...))
+		w.AddNamedServer("gateway", supervised.Node(quirks...))
+		if !probe {
+			w.AddClient(smallClient.Node())
+		}
+	}, advice.GoTest)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return test
+}
+
+func runPlan(t *testing.T, test hunt.Test, plan faults.Plan) *run.Result {
+	t.Helper()
+	r, err := test.Run(plan, run.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+// runSeed requires the causes of a seed, and that its plan is the same run.
+func runSeed(t *testing.T, test hunt.Test, seed uint64, want ...string) *run.Result {
+	t.Helper()
+	r := runPlan(t, test, faults.Plan{Version: faults.Version, Seed: seed})
+	wantCauses(t, r, want...)
+	if again := runPlan(t, test, r.Plan); again.Hash != r.Hash {
+		t.Errorf("seed %d: its plan gives another run", seed)
+	}
+	return r
+}
+
+func wantCauses(t *testing.T, r *run.Result, want ...string) {
+	t.Helper()
+	var got []string
+	for _, c := range cause.Of(r, nil) {
+		got = append(got, c.Narrow)
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("seed %d: got the causes %q, want %q: %v", r.Plan.Seed, got, want, r.Findings)
+	}
+}
+
+// The seeds of a test that has only a probe.
+const seedWithMinute, seedWithLongOutage = 1, 3
+
+func TestAProbeMustPassTwiceWithoutFaults(t *testing.T) {
+	for quirk, want := range map[string]string{
+		"broken": "probe: the probe fails: … Service Unavailable",
+		"unique": "probe: it passes only once: … Service Unavailable",
+	} {
+		test := gated(t, true, nil, quirk)
+		if r := runSeed(t, test, 1, want); len(r.Plan.Faults) > 0 || !test.Control(nil).Doubtful {
+			t.Errorf("%s: got the faults %v, want none, and a control that is doubtful", quirk, r.Plan.Faults)
+		}
+	}
+}
+
+func TestClientsRunAgainOnlyIfThatIsHarmless(t *testing.T) {
+	const seed = 4
+	if r := runSeed(t, gated(t, false, nil), seed); r.World.Incarnation(sim.Client(1)) < 3 {
+		t.Errorf("the client has run %d times, want once for most episodes", r.World.Incarnation(sim.Client(1)))
+	}
+	test := gated(t, false, nil, "unique")
+	r := runSeed(t, test, seed)
+	if _, has := r.Plan.Param("episodes"); has {
+		t.Errorf("got episodes, although the client's second run fails: %v", r.Plan.Params)
+	}
+	sweep := &hunt.Sweep{Ran: 2, Totals: hunt.TotalsOf(r)}
+	sweep.Coverage.Add(r.Coverage)
+	sweep.Coverage.Add(runSeed(t, test, 1).Coverage)
+	test.Summarize(sweep)
+	check(t, strings.Join(sweep.Totals.NotTested, "\n"), "whether the service recovers, since the clients cannot run twice: ", "; set Config.Probe")
+}
+
+func TestEpisodesKeepToTheFaultsOfTheTest(t *testing.T) {
+	test := gated(t, true, func(c *simtest.Config) {
+		c.Faults.Kinds, c.Faults.Long = []faults.Kind{"crash", "partition"}, 20*time.Second
+		*c = c.Protect(sim.Server(1))
+	})
+	for _, seed := range []uint64{1, 3, 4, 5} {
+		r := runSeed(t, test, seed)
+		for _, e := range r.Plan.Faults {
+			if kind := e.Fault.Kind(); kind != "crash" && kind != "partition" || e.For > 20*time.Second {
+				t.Errorf("seed %d has %v", seed, e)
+			}
+		}
+		if len(r.Plan.Faults) < 2 || r.World.Incarnation(sim.Server(1)) > 1 {
+			t.Errorf("seed %d has the faults %v, want several that spare n1", seed, r.Plan.Faults)
+		}
+	}
+}
+
+func TestALateRecoveryFailsOnlyUnderADeadline(t *testing.T) {
+	if r := runSeed(t, gated(t, true, nil, "sulks"), seedWithMinute); r.Coverage.Late == nil {
+		t.Error("the summary does not say that the service has recovered late")
+	}
+	strict := gated(t, true, func(c *simtest.Config) { c.Quiet = time.Minute }, "sulks")
+	r := runSeed(t, strict, seedWithMinute, "recovers: the probe fails: … Service Unavailable")
+	check(t, fmt.Sprint(r.Findings[0].Detail), "it is late, not lost")
+}
+
+func TestAFailureThatNeedsLateTimersDoesNotCount(t *testing.T) {
+	cheap := runSeed(t, gated(t, true, nil), seedWithLongOutage)
+	exact := runSeed(t, gated(t, true, nil, "watchdog"), seedWithLongOutage)
+	_, late := cheap.Plan.Param("late_timers")
+	_, stillLate := exact.Plan.Param("late_timers")
+	if !late || stillLate || cheap.Events > exact.Events/2 {
+		t.Errorf("got the parameters %v with %d events, and %v with %d for the watchdog", cheap.Plan.Params, cheap.Events, exact.Plan.Params, exact.Events)
+	}
+}
+
+func TestWhatFailsWithoutFaultsTooIsNotBlamedOnThem(t *testing.T) {
+	protect := func(c *simtest.Config) { *c = c.Protect(sim.Server(2)) }
+	runSeed(t, gated(t, true, protect, "sells-out"), seedWithMinute, "probe: stops passing even without faults")
+	r := runSeed(t, gated(t, false, protect, "sells-out"), 4)
+	check(t, strings.Join(r.Coverage.Lines(), "\n"), "the clients fail even without faults")
+	counting := func(c *simtest.Config) {
+		c.Check = func(w *sim.World) error {
+			if len(w.History()) > 10 {
+				return errors.New("too many orders")
+			}
+			return nil
+		}
+	}
+	r = runSeed(t, gated(t, false, counting), 4)
+	check(t, strings.Join(r.Coverage.Lines(), "\n"), "the clients fail even without faults")
+}
+
+func TestAFailureOfTheRunThatLearnsLeavesTheSeedsTheirFaults(t *testing.T) {
+	if r := runSeed(t, gated(t, true, nil, "expires"), seedWithMinute, "panic: expired, in withguests.init"); len(r.Plan.Faults) == 0 {
+		t.Error("the seed has no faults")
+	}
+}
+
+func TestASlowAnswerMissesADeadline(t *testing.T) {
+	strict := gated(t, true, func(c *simtest.Config) { c.Quiet = 2 * time.Second }, "dawdles")
+	runSeed(t, strict, seedWithMinute, "recovers: the probe does not end")
+}
+
+func TestACauseThatWasSeenGetsCheapExtraTime(t *testing.T) {
+	const lapse = "keeps-working: GET poll is no longer sent"
+	test := gated(t, true, nil, "stops")
+	alone, first, second := runSeed(t, test, 4, lapse), runSeed(t, test, seedWithMinute, lapse), runSeed(t, test, 4, lapse)
+	check(t, first.Findings[0].Detail, "after the faults of ", "gateway has not sent `GET /poll` since ", "at least every 1.0")
+	check(t, second.Findings[0].Detail, "with late timers")
+	if alone.Hash != second.Hash || strings.Contains(first.Findings[0].Detail, "late timers") {
+		t.Errorf("the runs differ, or the first had late timers: %s", first.Findings[0].Detail)
+	}
+}
+
+func TestWarningsHavePlansThatFail(t *testing.T) {
+	for _, c := range []struct {
+		quirk string
+		seed  uint64
+		want  string
+	}{
+		{"panics", seedWithMinute, "exception: panic"},
+		{"waits", seedWithLongOutage, "keeps-working: GET poll is no longer sent"},
+	} {
+		test := gated(t, true, nil, c.quirk)
+		warnings := runSeed(t, test, c.seed).Coverage.Tolerated
+		if len(warnings) != 1 || warnings[0].Cause != c.want {
+			t.Fatalf("%s: got the warnings %+v, want only %q", c.quirk, warnings, c.want)
+		}
+		wantCauses(t, runPlan(t, test, *warnings[0].Plan), c.want)
+	}
+}
+
+func TestEarlySeedsRestartTheServersOfAnOperationAndThenAll(t *testing.T) {
+	var together []faults.Entry
+	r := runSeed(t, gated(t, true, nil), 2)
+	for _, e := range r.Plan.Faults {
+		if crash, ok := e.Fault.(faults.Crash); ok && len(crash.Target.Nodes) == 2 {
+			together = append(together, e)
+		}
+	}
+	if len(together) < 2 {
+		t.Errorf("got the faults %v, want two crashes of both servers", r.Plan.Faults)
+	}
+}
+
+func TestASmallClientHasASuccessUnderFaultsInMostSeeds(t *testing.T) {
+	const seeds = 36
+	test, starved := gated(t, false, nil), 0
+	for seed := uint64(1); seed <= seeds; seed++ {
+		starved += runPlan(t, test, faults.Plan{Version: faults.Version, Seed: seed}).Coverage.Starved
+	}
+	if 8*starved > seeds {
+		t.Errorf("no operation succeeds under faults in %d of %d seeds", starved, seeds)
+	}
+}
+
+func TestATestWhoseOperationsAllGiveOneErrorStopsAfterTwoRuns(t *testing.T) {
+	runs := 0
+	replay(t, simtest.Config{}, backends())
+	test, err := simtest.ForSimctl(simtest.Standard(), func(w *sim.World) {
+		w.AddNamedServer("registry", registry.Node())
+		w.AddNamedServer("gateway", gateway.Node("broken"))
+		w.AddClient(smallClient.Node())
+		w.AddInvariant(sim.Observe(func(w *sim.World, _ sim.NodeID) {
+			if w.Events() == 1 {
+				runs++
+			}
+		}))
+	}, advice.GoTest)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if control := test.Control(nil); !control.Doubtful || runs != 2 {
+		t.Errorf("got %+v after %d runs, want doubts after 2", control, runs)
+	}
+}

@@ -1,0 +1,3 @@
+costly: true
+bugs:
+  - {name: gives-up, cause: "recovers: the probe fails: no answer"}

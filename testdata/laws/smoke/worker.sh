@@ -1,0 +1,12 @@
+# Answers each request in the list that its ticket names.
+redis() { timeout 65 redis-cli -e -h redis "$@"; }
+
+while true; do
+  if ticket=$(redis blmove requests taken left right 60); then
+    [ -z "$ticket" ] || redis rpush "$ticket" answered >/dev/null
+  elif [ "$BUGS" = gives-up ]; then
+    sleep 100000
+  else
+    sleep 10
+  fi
+done
