@@ -35,6 +35,7 @@ type Checks struct {
 
 	Baseline *Baseline     // nil: only exceptions are checked
 	Longest  time.Duration // of the faults of an episode
+	Budget   uint64        // of work, for all episodes of a seed but its last
 	Turn     uint64        // how many earlier seeds have episodes
 
 	Memory *Memory

@@ -19,7 +19,7 @@ func (t *Trial) episodes() bool {
 		return false
 	}
 	for len(w.Violations()) == 0 && !t.checks.worn {
-		e, more := t.installed.NextEpisode(c)
+		e, more := t.installed.NextEpisode(c, t.guard.workOf(w))
 		if !more {
 			break
 		}
@@ -78,7 +78,7 @@ func offers(e recovery.Episode, lead sim.Time) (all []sim.Time) {
 		if i+1 < len(begins) {
 			end = begins[i+1]
 		}
-		for passed := justAfter; begin+passed < end; passed += max(lead, passed) {
+		for passed := justAfter; begin+passed < end; passed += max(lead, 2*passed) {
 			all = append(all, begin+passed)
 		}
 	}

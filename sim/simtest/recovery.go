@@ -60,6 +60,7 @@ func (c Config) withEpisodes(scale timescale.Scale, plan faults.Plan, build func
 	}
 	if b := c.baseline(build); b.Unfit == "" && len(b.Requests) > 0 {
 		scale.Lead, scale.LateAfter = recovery.Lead, recovery.LateAfter
+		scale.Age = 0 // its outages age the servers
 	}
 	return scale
 }
@@ -88,6 +89,7 @@ func (c Config) checksOf(scale timescale.Scale, plan faults.Plan, build func(w *
 	checks.Exceptions = checks.Exceptions || c.FailOnExceptions
 	if c.Probe != nil || scale.Lead > 0 {
 		checks.Baseline = c.baseline(build)
+		checks.Budget = c.measured.control.Cost.Episodes()
 		checks.Turn, _ = c.episodes(c.measured.control).Of(plan.Seed)
 	}
 	return checks

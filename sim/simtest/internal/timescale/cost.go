@@ -130,6 +130,12 @@ func (c Cost) Age(seed uint64) time.Duration {
 	return longest
 }
 
+// Episodes is the work that a seed may have cost before its last episode.
+func (c Cost) Episodes() uint64 {
+	const runs, least = 5, 5_000_000
+	return max(runs*c.run, least)
+}
+
 // Boots is the budget of a seed with an age, for the guests that may restart.
 func (c Cost) Boots(age time.Duration, mayRestart func(sim.NodeID) bool) (budget Boots) {
 	work := c.run * 5 / 4
