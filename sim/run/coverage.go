@@ -35,6 +35,7 @@ type Coverage struct {
 	Caveats  []Counted  `json:"caveats,omitempty"`  // how the runs differ from those under Docker; likewise
 	Starved  int        `json:"starved,omitempty"`  // runs in which operations began during the fault phase, and none succeeded before its end
 
+	Episodes  int         `json:"episodes,omitempty"` // in which the probe or the clients have run again
 	Tolerated []Tolerated `json:"tolerated,omitempty"`
 
 	// Of the runs in which a server that is a guest has restarted, those in which an operation succeeded afterwards.
@@ -63,9 +64,7 @@ func (t *Trial) coverage(h []history.Op) *Coverage {
 	c := &Coverage{Runs: 1, Operations: len(h), Outcomes: &Outcomes{n.OK, n.Failed, n.Unknown}, Audience: t.system.Audience}
 	c.NeedsSuccess = !t.system.AllowNoSuccess && (t.setup.Judge != nil || len(h) > 0)
 	c.ofGuests(t.world, h, t.result.Auditor, t.result.SetupClient)
-	if t.hasEpisodes() { // most are in outages that are meant to fail them
-		c.Errors = nil
-	}
+	c.Episodes = len(t.checks.episodes)
 	if t.checks.worn || t.once {
 		c.warn(Counted{"the clients fail even without faults once they have run often or long enough, so recovery was checked only in part", 1})
 	}
@@ -192,6 +191,7 @@ func (c *Coverage) Add(other *Coverage) {
 	c.Operations += other.Operations
 	c.Overlapped += other.Overlapped
 	c.Starved += other.Starved
+	c.Episodes += other.Episodes
 	c.Restarted += other.Restarted
 	c.Recovered += other.Recovered
 	c.Started = c.Started.plus(other.Started)

@@ -50,6 +50,9 @@ func (c *Coverage) Lines() []string {
 	if c.Operations > 0 {
 		add("operations", c.operations())
 	}
+	if c.Episodes > 0 {
+		add("episodes", phrase.Thousands(c.Episodes)+", each with its own load, faults and checks of recovery")
+	}
 	add("errors", c.errorLines()...)
 	add("start", c.Started.lines(c.Runs)...)
 	add("settling", c.Settled.lines(c.Audience)...)

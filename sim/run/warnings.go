@@ -193,6 +193,7 @@ func (c *Coverage) doubts() (all []string) {
 	case c.Vacuous() != "" && c.Runs == 1:
 		all = append(all, c.Vacuous())
 	case c.Vacuous() != "": // several runs fail for that
+	case c.Episodes > 0: // their outages are meant to fail most operations
 	case c.NeedsSuccess && len(top) > 0 && 2*top[0].Times > c.Operations:
 		all = append(all, fmt.Sprintf("%s of the workload's %s did not succeed%s", phrase.Thousands(total(c.Errors)), counted(c.Operations, "operation", "operations"), c.mainError(c.Errors)))
 	}

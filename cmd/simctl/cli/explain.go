@@ -246,6 +246,8 @@ func (x *explained) origin() string {
 		how = fmt.Sprintf("shrunk from %s to %d", phrase.Count(from.Faults, "fault", "faults"), to.Faults)
 	case to.Records < from.Records:
 		how = fmt.Sprintf("shrunk from %d trace records to %d", from.Records, to.Records)
+	case len(x.Unfinished) > 0:
+		how += " within its budget"
 	}
 	if x.Plan.Seed != x.Seed {
 		how += fmt.Sprintf("; shrinking changed the seed to %d", x.Plan.Seed)

@@ -73,7 +73,10 @@ func (e *explainer) restartWeight(f *fact, boot *sim.Record) int {
 		crash := e.trace.At(x.Crash)
 		return crash.Node == boot.Node && crash.Inc+1 == boot.Inc
 	})
+	substitutes := len(e.faults) > 0 && !slices.ContainsFunc(e.faults, func(g fact) bool { return g.Without != Irrelevant })
 	switch {
+	case erased && f.source == inStory && substitutes: // no fault is needed, as each can stand in for another
+		return ofRestart
 	case e.endsFault(boot, Irrelevant), !f.inPast && f.source != inStory:
 		return 0
 	case erased:

@@ -115,6 +115,17 @@ func TestExplanationShowsEveryFault(t *testing.T) {
 		`n1 replied before its write to "value" was synced, and crashes`)
 }
 
+func TestALossIsShownAlthoughEitherOfTwoCrashesWouldDo(t *testing.T) {
+	crash := faults.Crash{Target: faults.On(sim.Server(1)), Model: sim.LoseAll}
+	cfg, build := config(), pair("well", "first")
+	_, text := explain(t, cfg, build, replay(t, cfg, build,
+		faults.Entry{At: sim.Time(330 * time.Millisecond), For: 10 * time.Millisecond, Fault: crash},
+		faults.Entry{At: sim.Time(350 * time.Millisecond), For: 10 * time.Millisecond, Fault: crash}))
+	if strings.Count(text, "the run also fails without it") != 2 || !strings.Contains(text, "the crash erased") {
+		t.Errorf("want two crashes of which neither is needed, and what the first has erased:\n%s", text)
+	}
+}
+
 func TestFaultWithoutWhichTheRunFailsInAnotherWay(t *testing.T) {
 	long := "n1 has never restarted" + strings.Repeat(", not once", 20) + " in this run"
 	cfg, build := config(), pair("well", "first")

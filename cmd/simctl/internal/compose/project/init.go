@@ -92,7 +92,11 @@ func (d *Draft) String() string {
 		lines = append(lines, fmt.Sprintf("%d. %s", len(lines)-before+1, printable(fmt.Sprintf(format, args...))))
 	}
 	if len(d.Todo) > 0 {
-		step("Replace each %s, in lines %s.", todo, strings.ReplaceAll(strings.Trim(fmt.Sprint(d.Todo), "[]"), " ", ", "))
+		noun := "lines"
+		if len(d.Todo) == 1 {
+			noun = "line"
+		}
+		step("Replace each %s, in %s %s.", todo, noun, strings.ReplaceAll(strings.Trim(fmt.Sprint(d.Todo), "[]"), " ", ", "))
 	}
 	if len(d.Guessed) > 0 {
 		step("Check the commands that are guessed from Dockerfiles: %s.", strings.Join(d.Guessed, ", "))
@@ -352,7 +356,8 @@ func (d *drafter) draftTest(p *Project) {
 	case d.hasLoad():
 	case p.Check == "":
 		d.add(d.freeName("probe"), "command: "+todo+"\nx-sim: {role: probe}",
-			"A command that exits with 0 if the services work, such as a curl line or your smoke test. It must pass again after each fault.")
+			"A command that exits with 0 if the services work, such as a curl line or your smoke test. It must pass again after each fault. "+
+				"To check data too, add a client and x-sim.check.")
 	default:
 		d.add(d.freeName("client"), "command: "+todo+"\nx-sim: {role: client}",
 			"A program that uses the services while faults are injected, and records its operations in $SIM_HISTORY.")

@@ -75,7 +75,7 @@ services:
     cap_add: !reset null
   probe:
     # A command that exits with 0 if the services work, such as a curl line or your smoke test. It must pass again
-    # after each fault.
+    # after each fault. To check data too, add a client and x-sim.check.
     command: TODO
     x-sim: {role: probe}
 x-sim:
@@ -83,7 +83,7 @@ x-sim:
 `)
 	equal(t, "message", draft.String(), `wrote compose.sim.yaml
 
-1. Replace each TODO, in lines 26.
+1. Replace each TODO, in line 26.
 2. Check the commands that are guessed from Dockerfiles: api.
 3. Check that the installed servers can stand in for the images of: cache, db.
 4. Check that the test can do without the services that are left out: search.
