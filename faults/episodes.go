@@ -33,12 +33,15 @@ func InstallEpisodes(c *recovery.Checks, w *sim.World, listed []Entry, m Model, 
 }
 
 // NextEpisode ends the previous one, and schedules the faults of the next. If its load is overdue, all later faults move.
-// A seed that has cost more work than its budget goes on with its last episode. It is not part of the API.
+// A seed that has cost more work than its budget goes on with its last episode, or with none if it is far beyond. It is not part of the API.
 func (in *Installed) NextEpisode(c *recovery.Checks, work uint64) (e recovery.Episode, ok bool) {
 	x, lead := in.episodes, sim.Time(c.Lead)
 	earliest := in.stage.World.Now() + lead
 	if p := x.planner; p != nil {
-		if work > c.Budget {
+		switch {
+		case work > 3*c.Budget:
+			p.todo = nil
+		case work > c.Budget:
 			p.todo = p.todo[max(len(p.todo)-1, 0):]
 		}
 		for _, entry := range p.next((earliest/sim.Time(grain) + 1) * sim.Time(grain)) {

@@ -235,13 +235,13 @@ func (t *Trial) notServed() (goOn, settled bool) {
 
 // sinceFaults says how long ago the last faults before an instant have healed, and which they were.
 func (t *Trial) sinceFaults(before sim.Time) string {
-	faults, healed := "the faults", t.overtime.healed
+	since, healed := "the faults had healed", t.overtime.healed
 	for _, e := range t.checks.episodes {
 		if e.From <= before || e.From == t.checks.episodes[0].From {
-			faults, healed = fmt.Sprintf("the faults of %s (%s)", phrase.Seconds(e.From), strings.Join(e.Kinds, ", ")), e.To
+			since, healed = fmt.Sprintf("the episode that began at %s (%s)", phrase.Seconds(e.From), strings.Join(e.Kinds, ", ")), e.To
 		}
 	}
-	return fmt.Sprintf("%v after %s had healed", time.Duration(t.world.Now()-healed).Round(time.Second), faults)
+	return fmt.Sprintf("%v after %s", time.Duration(t.world.Now()-healed).Round(time.Second), since)
 }
 
 func (t *Trial) releaseCalls() {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"distsim/checker"
 	"distsim/faults"
@@ -105,14 +104,20 @@ func (t *Trial) tolerateExceptions(r *Result) {
 	if !t.drawn || t.system.Recovery == nil || t.exceptionsFail() {
 		return
 	}
+	var causes []string
 	for _, x := range t.exceptions() {
+		causes = append(causes, recovery.Exception+": "+x.Name)
+	}
+	for i, x := range t.exceptions() {
 		plan := r.Plan.Clone()
 		plan.Params = append(plan.Params, faults.Param{Name: recovery.ExceptionsParam, Value: recovery.Fail})
-		plan.Faults = slices.DeleteFunc(plan.Faults, func(e faults.Entry) bool { return time.Duration(e.At) > x.At })
+		if len(r.Findings) == 0 { // a replay then reports this one first
+			plan.Expect = &faults.Expect{Verdict: checker.Violated.String(), Causes: slices.Concat(causes[i:], causes[:i])}
+		}
 		_, where, _ := strings.Cut(x.Name, ", ")
 		text := fmt.Sprintf("at %s %s (%s)", phrase.Seconds(sim.Time(x.At)), nodenames.Of(r.Trace).In(exceptionViolation(x).Detail), cmp.Or(where, "no stack"))
 		text += advice.FailOnExceptions.After("; ", t.system.Audience)
-		r.Coverage.tolerate(Tolerated{Cause: recovery.Exception + ": " + x.Name, Runs: 1, Seed: t.plan.Seed, Text: text, Plan: &plan})
+		r.Coverage.tolerate(Tolerated{Cause: causes[i], Runs: 1, Seed: t.plan.Seed, Text: text, Plan: &plan})
 	}
 }
 

@@ -15,6 +15,7 @@ type cluster struct {
 	nodes   map[sim.NodeID]*node
 	columns []*node  // servers that have a column, ascending
 	term    int      // digits of the largest term there will be; 0: nobody has terms
+	end     sim.Time // of the last record
 	met     []string // of the words for roles, those that somebody's has
 	others  []string // roles of servers that have none of them
 }
@@ -33,6 +34,7 @@ func survey(t *sim.Trace, only []sim.NodeID) *cluster {
 	records := t.Records()
 	for i := range records {
 		r := &records[i]
+		c.end = max(c.end, r.At)
 		if r.Node == 0 {
 			continue
 		}

@@ -5,6 +5,7 @@ import (
 	"unicode/utf8"
 
 	"distsim/sim"
+	"distsim/sim/transcript/phrase"
 )
 
 // columns is how a page's width is shared out.
@@ -26,8 +27,8 @@ const (
 
 // layout shares out a width: cells get roles and terms while half of the page
 // remains for words, then roles only, then nothing.
-func layout(width, nodes, term int) columns {
-	c := columns{time: timeWidth, nodes: nodes, cell: max(3+term, 4), terms: true}
+func layout(width, nodes, term int, end sim.Time) columns {
+	c := columns{time: max(timeWidth, len(phrase.Seconds(end))), nodes: nodes, cell: max(3+term, 4), terms: true}
 	if c.left() > width/2 {
 		c.cell, c.terms = 2, false
 	}

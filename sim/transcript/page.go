@@ -21,7 +21,7 @@ type table struct {
 }
 
 func newTable(out *bufio.Writer, o *Options, c *cluster) *table {
-	return &table{out: out, o: o, g: glyphsOf(o.ASCII), cluster: c, columns: layout(o.Width, len(c.columns), c.term)}
+	return &table{out: out, o: o, g: glyphsOf(o.ASCII), cluster: c, columns: layout(o.Width, len(c.columns), c.term, c.end)}
 }
 
 // begin prints the heading.

@@ -178,6 +178,16 @@ func TestViewlessAndHostileNodes(t *testing.T) {
 	}
 }
 
+func TestTheTimesOfALongRunFitTheirColumn(t *testing.T) {
+	w := sim.New(sim.Config{Records: true})
+	w.AddServer(func() sim.Node { return actor("leader") })
+	w.At(ms(36_000_000), func(w *sim.World) { w.AddServer(func() sim.Node { return shouter{} }) })
+	w.RunUntil(ms(36_000_000))
+	if text := string(write(t, w, transcript.Options{})); !strings.Contains(text, "\n36000.000s ") {
+		t.Errorf("no line begins with the time:\n%s", text)
+	}
+}
+
 // actor shows a role and nothing else.
 type actor string
 

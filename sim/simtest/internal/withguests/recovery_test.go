@@ -262,7 +262,7 @@ func TestACauseThatWasSeenGetsCheapExtraTime(t *testing.T) {
 	const lapse = "keeps-working: GET poll is no longer sent"
 	test := gated(t, true, nil, "stops")
 	alone, first, second := runSeed(t, test, 4, lapse), runSeed(t, test, seedWithMinute, lapse), runSeed(t, test, 4, lapse)
-	check(t, first.Findings[0].Detail, "after the faults of ", "gateway has not sent `GET /poll` since ", "at least every 1.0")
+	check(t, first.Findings[0].Detail, "after the episode that began at ", "gateway has not sent `GET /poll` since ", "at least every 1.0")
 	check(t, second.Findings[0].Detail, "with late timers")
 	if alone.Hash != second.Hash || strings.Contains(first.Findings[0].Detail, "late timers") {
 		t.Errorf("the runs differ, or the first had late timers: %s", first.Findings[0].Detail)
