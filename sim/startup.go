@@ -16,6 +16,13 @@ type internals struct{ w *World }
 
 func (s internals) State() *startup.State { return &s.w.startup }
 
+func (s internals) SwapSeeds(a, b uint64) {
+	s.w.seed ^= a ^ b
+	for _, m := range s.w.all {
+		m.rekey(s.w)
+	}
+}
+
 func (s internals) RunSetup(build func() Node) {
 	state := &s.w.startup
 	state.Fatal = ""

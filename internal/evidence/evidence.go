@@ -98,4 +98,6 @@ func (x Exit) String() string {
 type Shortcuts struct {
 	FirstViolation bool          // the audit does not go on past a violation
 	Hang           time.Duration // if positive, it bounds the CPU time of a step of any guest
+
+	Uncached bool // the run does not even take the shortcut of all others, which is the cache of boots
 }

@@ -21,6 +21,7 @@ const runsPerSeed = 3
 type Cost struct {
 	cpu, wall time.Duration
 	work      map[string]time.Duration // see Control
+	shared    time.Duration            // likewise
 }
 
 // measure makes the run without faults. At each tick it says how far that has got, since one boot can take minutes.
@@ -33,7 +34,7 @@ func measure(test Test, tick <-chan time.Time, notef func(string, ...any)) (Cont
 	for {
 		select {
 		case control := <-done:
-			return control, Cost{CPUTime() - before, time.Since(began), control.Work}
+			return control, Cost{CPUTime() - before, time.Since(began), control.Work, control.Shared}
 		case <-tick:
 			notef("still running after %v: %s", time.Since(began).Round(time.Second), progress.Load())
 		}
@@ -62,8 +63,16 @@ func (c Cost) String() string {
 	return text + ": " + strings.Join(shares, ", ")
 }
 
-// SlowSeed is about the most real time that a seed will take.
-func (c Cost) SlowSeed() time.Duration { return runsPerSeed * c.wall }
+// SlowSeed is about the most real time that a seed will take. The cache of boots may have had all of the measured run.
+func (c Cost) SlowSeed() time.Duration { return runsPerSeed * max(c.wall, 2*c.allWork()) }
+
+// ofSeed is the cost as far as each seed has it again.
+func (c Cost) ofSeed() Cost {
+	if work := c.allWork() - c.shared; c.shared > 0 || c.cpu < work/4 { // or else the measured run was not from the cache
+		return Cost{cpu: work, wall: work}
+	}
+	return c
+}
 
 // Limits are what ends a hunt.
 type Limits struct {
@@ -75,7 +84,12 @@ type Limits struct {
 
 // Forecast says what a seed will cost, and how far the limits of the command go.
 func (c Cost) Forecast(l Limits) string {
+	shares := c.shared > 0
+	c = c.ofSeed()
 	text := fmt.Sprintf("a seed usually takes %v to %v", Roughly(c.cpu), Roughly(runsPerSeed*c.cpu))
+	if shares {
+		text += " once its boots are cached"
+	}
 	switch {
 	case l.CPU.Default:
 		return fmt.Sprintf("%s, so the default budget of %v covers about %s; --for runs more", text, l.CPU.Time, l.seedsIn(l.CPU.Time, max(c.cpu, c.allWork())))

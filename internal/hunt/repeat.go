@@ -6,6 +6,8 @@ import (
 	"slices"
 	"sync"
 
+	"distsim/faults"
+	"distsim/internal/startup"
 	"distsim/sim/run"
 )
 
@@ -48,11 +50,16 @@ func (f *Repeats) DropExpensive() {
 	var work uint64
 	for i, r := range f.runs {
 		work += r.GuestWork
-		if i > 0 && work > repeatWork {
+		if i > 0 && (work > repeatWork || sharesBoot(r)) {
 			f.runs = f.runs[:i]
 			return
 		}
 	}
+}
+
+// sharesBoot reports whether the work of a run leaves out a costly boot, which a repetition really makes.
+func sharesBoot(r *run.Result) bool {
+	return slices.ContainsFunc(r.Plan.Params, func(p faults.Param) bool { return p.Name == startup.BootSeedParam })
 }
 
 // A Repeat is what has come of running a seed again.

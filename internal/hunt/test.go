@@ -36,6 +36,9 @@ type Control struct {
 	Doubtful bool // something in it has gone wrong
 
 	Work map[string]time.Duration // the estimated CPU time of each guest, by name
+
+	// Shared is the part of that which the cache of boots will spare most seeds.
+	Shared time.Duration
 }
 
 // A SavedPlan is the result of a plan that a team keeps as a regression test.

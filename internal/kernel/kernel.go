@@ -37,6 +37,9 @@ type World[Node any] interface {
 	// SyncDisks makes durable what the servers have written.
 	SyncDisks()
 
+	// SwapSeeds has a world that draws from the seed a draw from b. The effect of a Reseed stays.
+	SwapSeeds(a, b uint64)
+
 	// StartClients clears State.Holding, and boots the clients that were held.
 	StartClients()
 }

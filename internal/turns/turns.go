@@ -11,6 +11,7 @@ const (
 	Ages      = 13 // that the aged seeds take in turn
 	Settling  = 7
 	FirstBoot = 11
+	WarmUp    = 17
 )
 
 // Theme is the index of a seed's theme.
@@ -62,3 +63,12 @@ func FileSystem(seed uint64, n int) int {
 	m := uint64(n)
 	return int((seed%m + seed/Themes%m + seed/(Themes*Themes)%m + m - 1) % m)
 }
+
+// BootSeed is the first of the seeds that begin like one. Each boot seed costs a boot of every program, and more for restarts.
+func BootSeed(seed uint64) uint64 {
+	const seeds = 48
+	return (seed-1)/seeds*seeds + 1
+}
+
+// WarmsUp reports whether the clients of a seed begin like those of others. About one in four has its own from the start.
+func WarmsUp(seed uint64) bool { return seed%WarmUp%4 != 3 }

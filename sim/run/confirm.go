@@ -10,6 +10,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/guests"
 	"distsim/internal/recovery"
+	"distsim/internal/startup"
 	"distsim/sim"
 )
 
@@ -35,17 +36,17 @@ func (t *Trial) withoutFaults(began sim.Time, excuses func(later *recovery.Basel
 
 func powerOfTwo(least int) int { return 1 << bits.Len(uint(least-1)) }
 
-// attemptUntilSure is attemptFromStart, as often as needed. An observer must see only one run.
+// attemptUntilSure is attemptFromStart, as often as needed.
 func (t *Trial) attemptUntilSure() (ending, *pulse) {
 	for fresh := *t; ; *t = fresh {
 		end, pulse := t.attemptFromStart()
-		if end != (ending{}) || t.system.Recovery == nil || t.opt.Observer != nil || t.opt.Break != nil || t.cut != nil {
+		if end != (ending{}) || !t.mayRunAgain() {
 			return end, pulse
 		}
 		switch {
 		case t.overtime.hurried:
 			fresh.patient = true
-		case pulse.account.Late.Used && (t.fails() || slices.ContainsFunc(t.exceptions(), whileLate)):
+		case (pulse.account.Late.Used || pulse.account.Shared.Lagged) && (t.fails() || slices.ContainsFunc(t.exceptions(), whileLate)):
 			fresh.exact = true
 		case t.clientsWearOut():
 			fresh.once = true
@@ -53,6 +54,11 @@ func (t *Trial) attemptUntilSure() (ending, *pulse) {
 			return end, pulse
 		}
 	}
+}
+
+// mayRunAgain is false for an observer, which must see only one run.
+func (t *Trial) mayRunAgain() bool {
+	return t.system.Recovery != nil && t.opt.Observer == nil && t.opt.Break == nil && t.cut == nil
 }
 
 func (t *Trial) fails() bool { return t.broken || len(t.world.Violations()) > 0 }
@@ -97,7 +103,13 @@ func (t *Trial) lateAfter() time.Duration {
 // effectiveParams removes those of shortcuts and episodes that the run has not had.
 func (t *Trial) effectiveParams(params []faults.Param) []faults.Param {
 	return slices.DeleteFunc(slices.Clone(params), func(p faults.Param) bool {
-		return p.Name == recovery.LateParam && !t.guard.Account().Late.Used || p.Name == recovery.LeadParam && t.once
+		switch p.Name {
+		case recovery.LateParam:
+			return !t.guard.Account().Late.Used
+		case startup.FastRestartsParam:
+			return !t.guard.Account().Shared.Lagged
+		}
+		return p.Name == recovery.LeadParam && t.once
 	})
 }
 

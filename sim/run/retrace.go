@@ -31,6 +31,7 @@ const inGuests = "a guest that prints, hashes or sorts a memory address, or argu
 // the first time; closely, it also compares payloads and views of two more runs. It returns nil if all
 // agree.
 func Retrace(first *Result, again func(Options) (*Result, error), closely bool) (*Unsteady, error) {
+	again = uncached(again)
 	second, err := again(Options{})
 	if err != nil {
 		return nil, err
@@ -101,4 +102,12 @@ func likely(d *sim.Divergence) string {
 		return "a duration that comes from " + outside
 	}
 	return "a value in a message or a view that comes from map iteration order, " + outside
+}
+
+// uncached has the programs of a run really run, as a record of them would hide that they do not repeat.
+func uncached(again func(Options) (*Result, error)) func(Options) (*Result, error) {
+	return func(opt Options) (*Result, error) {
+		opt.Shortcuts.Uncached = true
+		return again(opt)
+	}
 }

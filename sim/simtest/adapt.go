@@ -58,6 +58,7 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 	if err == nil && scale.Quiet != 0 {
 		scaled.checks = c.checksOf(scale, plan, build)
 	}
+	scaled.sharing = scale.Sharing
 	scaled.age, scaled.boots, scaled.lateWork = scale.Age, scale.Boots, scale.LateWork
 	if plan.Faults == nil && c.Script == nil && scale.Quiet != 0 { // only guests have one of their own
 		control := c.measure(build).control
@@ -87,6 +88,9 @@ func (c Config) withBudget(m *measured, plan faults.Plan) timescale.Scale {
 	}
 	if plan.Start == 0 {
 		scale.Age = m.control.Cost.Age(plan.Seed)
+	}
+	if isCurrent(plan) && !c.byRapid {
+		scale.Sharing = m.control.Sharing(plan.Seed)
 	}
 	scale.Boots = m.control.Cost.Boots(scale.Age, func(id sim.NodeID) bool {
 		return id.IsServer() || slices.ContainsFunc(c.Faults.ClientKinds, func(k faults.Kind) bool { return k != "pause" })

@@ -66,6 +66,7 @@
 //	                 at least 60 reruns; 0 turns shrinking off
 //	SIM_KEEP_GOING=1 go on after a failure, as with Config.KeepGoing; 0 turns that off
 //	SIM_KNOWN=0      ignore the file of known causes
+//	SIM_CHECKPOINTS=off  do without the cache of boots; a size such as 8GiB is its limit
 //
 // # Generated plans
 //

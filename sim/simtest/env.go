@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"distsim/internal/checkpoints"
 )
 
 // order is what one Run is to try: the environment, over what Config says.
@@ -37,7 +39,10 @@ func fromEnvironment(getenv func(string) string, seeds int) (order, error) {
 	if err := atMostOne("SIM_PLAN", o.plan, "SIM_SEED", seed, "SIM_CPU_TIME", cpuTime); err != nil {
 		return o, err
 	}
-	var err error
+	_, err := checkpoints.ParseLimit(getenv(checkpoints.Env))
+	if err != nil {
+		return o, err
+	}
 	if o.shrink, err = parseShrink(getenv("SIM_SHRINK")); err != nil {
 		return o, err
 	}

@@ -58,6 +58,7 @@ func (f *forSimctl) Control(watch func(string)) (c hunt.Control) {
 	c.Warnings = f.cfg.controlWarnings()
 	idle := f.cfg.Judge != nil && control.Coverage != nil && control.Coverage.Operations == 0
 	c.Doubtful = control.Failed || idle || len(c.Warnings) > 0 || f.cfg.Probe != nil && f.cfg.baseline(f.build).Unfit != ""
+	c.Shared = hunt.WorkTime(control.Cost.Shared())
 	c.Work = map[string]time.Duration{}
 	for name, work := range control.Work {
 		c.Work[name] = hunt.WorkTime(work)

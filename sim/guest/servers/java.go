@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"distsim/internal/guests"
+	"distsim/internal/guests/jvmoptions"
 	"distsim/internal/lazyregexp"
 	"distsim/sim"
 	"distsim/sim/guest"
@@ -89,29 +90,7 @@ type jvm struct {
 	options []string
 }
 
-// jvmDefaults save the threads and the work that pay only in a long life on several processors. Each is left out if an
-// option of the user matches.
-var jvmDefaults = []struct {
-	option string
-	unless lazyregexp.Regexp
-}{
-	{"-XX:+UseSerialGC", lazyregexp.New(`^-XX:\+Use(Parallel|G1|Z|Shenandoah|Epsilon)GC$`)},
-	{"-XX:-UsePerfData", lazyregexp.New(`UsePerfData$`)},
-	{"-XX:TieredStopAtLevel=1", compilerOption},
-	{"-XX:CICompilerCount=1", compilerOption},
-	{"-XX:-UseDynamicNumberOfCompilerThreads", compilerOption},
-}
-
-var compilerOption = lazyregexp.New(`^-XX:(TieredStopAtLevel=|[+-]TieredCompilation$)`)
-
-func withDefaults(options []string) (all []string) {
-	for _, d := range jvmDefaults {
-		if !slices.ContainsFunc(options, d.unless.MatchString) {
-			all = append(all, d.option)
-		}
-	}
-	return append(all, options...)
-}
+func withDefaults(options []string) []string { return append(jvmoptions.Beside(options), options...) }
 
 // command returns the arguments of java, with further options before the user's.
 func (j *jvm) command(args []string, options ...string) []string {

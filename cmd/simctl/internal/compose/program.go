@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 	"time"
@@ -11,6 +12,7 @@ import (
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/internal/guests"
 	"distsim/internal/guests/container"
+	"distsim/internal/guests/jvmoptions"
 	"distsim/internal/shell"
 	"distsim/sim"
 	"distsim/sim/guest"
@@ -61,6 +63,9 @@ func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error
 			return nil, err
 		}
 		command, env = n.workload.asShell(&options, files)
+	}
+	if path.Base(command[0]) == "java" {
+		options.Rules.Args = jvmoptions.ForCommand(command[1:], env)
 	}
 	program := guest.Installed(command[0])
 	program.Files = files

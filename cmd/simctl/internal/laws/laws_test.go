@@ -13,8 +13,11 @@ import (
 	"distsim/faults/planfile"
 	"distsim/internal/analysis"
 	"distsim/internal/cause"
+	"distsim/internal/checkpoints"
+	"distsim/internal/evidence"
 	"distsim/internal/evidence/evidencetest"
 	"distsim/internal/hunt"
+	"distsim/internal/startup"
 	"distsim/internal/testlevel"
 	"distsim/scenarios/engine"
 	"distsim/sim"
@@ -110,6 +113,35 @@ func TestSweepCorrectServicesPassEverySetting(t *testing.T) {
 				passes(t, hunted(t, s.openWith(t, with), from, to))
 			})
 		}
+	}
+}
+
+// Nor does it if its seeds begin alike. The cache of boots changes no run, and a plan replays without it.
+func TestSweepTheCacheOfBootsChangesNoRun(t *testing.T) {
+	for _, s := range testlevel.Cases(t, 1, projects(t)) {
+		t.Run(s.name, func(t *testing.T) {
+			checkpoints.Override = &checkpoints.Cache{Dir: t.TempDir(), Limit: checkpoints.DefaultLimit}
+			defer func() { checkpoints.Override = nil }()
+			test := s.open(t)
+			from, to := sweep.Few(t, 1, s.seeds(30), 1)
+			for seed := from; seed <= to; seed++ {
+				plan := seeded(seed)
+				plan.Params = []faults.Param{
+					{Name: startup.BootSeedParam, Value: "1"}, {Name: startup.WarmUpParam, Value: "20ms"}, {Name: startup.FastRestartsParam, Value: "true"},
+				}
+				cached := mustRun(t, test, plan) // the run that measures has recorded its boot
+				plain, err := test.Run(saved(t, cause.Recorded(cached)), run.Options{Shortcuts: evidence.Shortcuts{Uncached: true}})
+				if err != nil {
+					t.Fatal(err)
+				}
+				if cached.Hash != plain.Hash || len(cached.Findings) > 0 {
+					t.Errorf("seed %d has the causes %q and the hash %x; its plan has %x without the cache", seed, causesOf(cached), cached.Hash, plain.Hash)
+				}
+			}
+			if checkpoints.Override.Size() == 0 {
+				t.Error("no run has used the cache")
+			}
+		})
 	}
 }
 

@@ -28,6 +28,7 @@
 //	race.go     reads a report of the race detector
 //	stores.go   collects the stores to mapped files before a crash
 //	memory.go   what outlives a process while its machine stays up
+//	sharing.go  what it has in common with those of other runs
 //
 // What a guest reports:
 //
@@ -41,11 +42,14 @@
 //	assertions.go  the assertions of the Antithesis SDK
 //	records.go     joins the pieces in which those are written
 //	inspect.go     stacks and open operations, on request
+//	calls.go       the HTTP requests that a server has yet to answer
+//	exceptions.go  the uncaught exceptions in its log
 //	snapshot.go    what each goroutine or thread waits for, on request
 //
 // Faults, and special guests:
 //
 //	stalls.go    tells a guest which stalls are in force
+//	late.go      lets timers fire late in a long outage
 //	children.go  kills one process of a native node
 //	freeze.go    stops the process while its network goes on
 //	native.go    the effects that only a tracer sends

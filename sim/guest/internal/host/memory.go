@@ -30,7 +30,9 @@ const (
 // recall finds the memory of the machine, or boots the machine if it has none.
 func (n *node) recall(in Incarnation) {
 	if m, up := n.machine.Memory.(*memory); up {
-		n.memory = m
+		if n.memory = m; n.shares.lagged {
+			m.origin = int64(uptime(in) - n.proc.Elapsed())
+		}
 		return
 	}
 	n.memory = &memory{origin: fixedOrigin}

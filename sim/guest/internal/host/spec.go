@@ -3,6 +3,7 @@ package host
 import (
 	"time"
 
+	"distsim/internal/checkpoints"
 	"distsim/internal/guests/container"
 	"distsim/internal/guests/stdio"
 	"distsim/sim"
@@ -10,6 +11,7 @@ import (
 	"distsim/sim/guest/internal/modules"
 	"distsim/sim/guest/internal/mounts"
 	"distsim/sim/guest/internal/process"
+	"distsim/sim/guest/internal/tracer"
 )
 
 // Process is a running guest; see [process.Process].
@@ -72,4 +74,9 @@ type Incarnation struct {
 	Before3   bool // likewise, for semantics 1 and 2
 	SettingUp bool // the run is in its setup phase
 	Audits    bool // it is the audit, and can read what the clients have recorded
+
+	// Only for a native program; see tracer.Config.
+	Cache   checkpoints.Cache
+	Records tracer.Recording
+	Prelude *tracer.Prelude
 }

@@ -28,6 +28,7 @@ func (n *node) step() {
 	}
 	n.offerStep()
 	n.tellMeter()
+	n.tellParting()
 	for again := true; again && !n.ended; again = len(n.events) > 0 {
 		n.waiting = false
 		n.disk.BeginStep()
@@ -43,7 +44,7 @@ func (n *node) step() {
 func (n *node) nextBatch() []byte {
 	mono := n.memory.origin + int64(n.proc.Elapsed())
 	n.clockAhead = time.Duration(mono) - n.kernel.Now()
-	n.batch = wire.Append(n.batch[:0], &wire.Message{Kind: wire.Clock, Time: mono, N: n.proc.Now()})
+	n.batch = wire.Append(n.batch[:0], &wire.Message{Kind: wire.Clock, Time: mono, N: n.proc.Now() - n.shares.lag})
 	size, room := len(n.events), len(wire.Mailbox{}.Events)-len(n.batch)
 	if size > room {
 		var m wire.Message

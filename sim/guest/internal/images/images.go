@@ -15,6 +15,7 @@ import (
 	"distsim/sim/guest/internal/build"
 	"distsim/sim/guest/internal/hostfile"
 	"distsim/sim/guest/internal/system"
+	"distsim/sim/guest/internal/tracee"
 	"distsim/sim/guest/internal/tracer"
 	"distsim/sim/internal/volume"
 )
@@ -24,7 +25,9 @@ import (
 const version = "distsim image 1\n"
 
 // simulator identifies the code that answers the system calls of a preparation.
-var simulator = sync.OnceValue(func() string { return codeDigest(system.Sources) + codeDigest(tracer.Sources) })
+var simulator = sync.OnceValue(func() string {
+	return codeDigest(system.Sources) + codeDigest(tracer.Sources) + codeDigest(tracee.Sources)
+})
 
 // codeDigest covers all files but tests.
 func codeDigest(embedded fs.FS) string {

@@ -15,6 +15,7 @@ import (
 
 	"distsim/sim/guest/internal/system/hooks"
 	"distsim/sim/guest/internal/system/linux"
+	"distsim/sim/guest/internal/tracee"
 )
 
 var update = flag.Bool("update", false, "rewrite the list of system calls in the manual")
@@ -80,7 +81,7 @@ func TestFilterPassesOnlyTheCallsOfRealLinux(t *testing.T) {
 // verdictOn runs the seccomp filter on a call from outside the stub, whose arguments are 0.
 func verdictOn(t *testing.T, number int) uint32 {
 	data := [16]uint32{uint32(number), unix.AUDIT_ARCH_X86_64} // struct seccomp_data
-	code, loaded := filter(), uint32(0)
+	code, loaded := tracee.Filter(), uint32(0)
 	for pc := 0; ; pc++ {
 		switch op := code[pc]; op.Code {
 		case unix.BPF_LD | unix.BPF_W | unix.BPF_ABS:

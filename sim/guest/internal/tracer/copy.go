@@ -5,11 +5,8 @@ package tracer
 import (
 	"bytes"
 	"syscall"
-	"unsafe"
 
-	"golang.org/x/sys/unix"
-
-	"distsim/sim/guest/internal/system/linux"
+	"distsim/sim/guest/internal/tracee"
 )
 
 // A badCall is what the helpers of a handler panic with if an argument is invalid. The call then fails so.
@@ -37,23 +34,12 @@ func require(holds bool, otherwise errno) {
 	}
 }
 
-// copy moves bytes between the tracer and the program, up to the first page that the program could not use so.
-func (t *thread) copy(call uintptr, at uint64, b []byte) int {
-	if len(b) == 0 || t.dead {
-		return 0
-	}
-	local, remote := syscall.Iovec{Base: &b[0], Len: uint64(len(b))}, vector{at, uint64(len(b))}
-	n, _, e := syscall.RawSyscall6(call, uintptr(t.real),
-		uintptr(unsafe.Pointer(&local)), 1, uintptr(unsafe.Pointer(&remote)), 1, 0)
-	if e != 0 && e != syscall.EFAULT {
-		t.k.must(linux.CallName(uint64(call)), e)
-	}
-	return max(int(n), 0)
-}
-
-// peek returns as much of b as it can fill.
+// peek returns as much of b as it can fill, up to the first page that the program could not read.
 func (t *thread) peek(at uint64, b []byte) []byte {
-	return b[:t.copy(unix.SYS_PROCESS_VM_READV, at, b)]
+	if len(b) == 0 || t.dead {
+		return b[:0]
+	}
+	return b[:copy(b, perform(t, tracee.Read, tracee.Range{At: at, Size: uint64(len(b))}))]
 }
 
 // The other functions fail the call with EFAULT if memory is missing.
@@ -61,7 +47,9 @@ func (t *thread) peek(at uint64, b []byte) []byte {
 func (t *thread) read(at uint64, b []byte) { require(len(t.peek(at, b)) == len(b), syscall.EFAULT) }
 
 func (t *thread) write(at uint64, b []byte) {
-	require(t.copy(unix.SYS_PROCESS_VM_WRITEV, at, b) == len(b), syscall.EFAULT)
+	if len(b) > 0 {
+		require(!t.dead && tracee.As[int64](t.k.put(tracee.Write, t.real, at, b)) == int64(len(b)), syscall.EFAULT)
+	}
 }
 
 func fetch[T any](t *thread, at uint64) (v T) {
@@ -113,9 +101,6 @@ func (t *thread) texts(at uint64) (list []string) {
 	return list
 }
 
-// bytesOf and sliceBytes are the memory of values that have no pointers.
-func bytesOf[T any](v *T) []byte { return unsafe.Slice((*byte)(unsafe.Pointer(v)), unsafe.Sizeof(*v)) }
+func bytesOf[T any](v *T) []byte { return tracee.BytesOf(v) }
 
-func sliceBytes[T any](s []T) []byte {
-	return unsafe.Slice((*byte)(unsafe.Pointer(unsafe.SliceData(s))), len(s)*int(unsafe.Sizeof(s[0])))
-}
+func sliceBytes[T any](s []T) []byte { return tracee.SliceBytes(s) }

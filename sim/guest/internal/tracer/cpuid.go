@@ -5,6 +5,8 @@ package tracer
 import (
 	"encoding/binary"
 
+	"distsim/sim/guest/internal/tracee"
+
 	"golang.org/x/sys/unix"
 )
 
@@ -130,16 +132,15 @@ func (t *thread) emulateCPUID() bool {
 
 // trapCPUID makes it fault in a new real process. Threads and forks inherit that, and only spawn makes a real execve.
 func (t *thread) trapCPUID() {
-	const setCPUID = 0x1012
 	if t.k.Processor.Faults {
-		t.mustInject(unix.SYS_ARCH_PRCTL, args{setCPUID, 0})
+		t.mustInject(unix.SYS_ARCH_PRCTL, args{tracee.SetCPUID, 0})
 		t.k.calls-- // the work of a run is the same on all machines
 	}
 }
 
 // probeCPUID runs the instruction, as a hypervisor may accept the setting and ignore it.
 func (t *thread) probeCPUID() {
-	t.regs.Orig_rax, t.regs.Rip = noCall, stubCPUID
+	t.regs.Orig_rax, t.regs.Rip = tracee.NoCall, tracee.StubCPUID
 	if fault, _ := t.run(); fault == nil || !t.emulateCPUID() {
 		t.k.trouble("has run cpuid without a fault")
 	}

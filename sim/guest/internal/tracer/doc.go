@@ -7,7 +7,7 @@
 //
 // # The way of a call
 //
-// A program calls fsync. The seccomp filter of stub.go stops its thread, and thread.run returns. thread.serve in
+// A program calls fsync. The seccomp filter of package tracee stops its thread, and thread.run returns. thread.serve in
 // resume.go finds the call in the table of calls.go, and may first delay the thread or let another run. The table says
 // layer("i"), so forward.go copies the arguments into the tracer, and passes the call to package linux, whose comment
 // tells the rest. While the disk works, the thread's coroutine is parked in there, and scheduler.go runs other
@@ -43,7 +43,6 @@
 //	signal.go        pending signals, and their delivery
 //	signal_calls.go  the calls that send, block and await signals
 //	futex.go         futexes, robust mutexes, and cycles of mutexes
-//	spin.go          detects loops that wait without a system call
 //	computing.go     estimates what a program computes between its calls
 //	meter.go         pauses after real computing, in reruns that ask for it
 //
@@ -62,9 +61,8 @@
 // The real machine:
 //
 //	config.go           what the simulator tells a tracer
-//	stub.go             the only real executable, and its seccomp filter
-//	ptrace.go           registers, stops, and real calls within a thread
-//	affinity.go         keeps the tracer and the running thread on one processor
+//	real.go             reaches the real processes of package tracee, through the cache of package checkpoint
+//	parting.go          where an incarnation parts from those of other runs
 //	instructions.go     rdtsc, rdrand, rdseed and rdpid
 //	cpuid.go            the processor that every machine shows
 //	processor.go        describes the real one

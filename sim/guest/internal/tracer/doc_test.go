@@ -9,10 +9,10 @@ import (
 	"testing"
 )
 
-// TestDocsListEveryFile covers the three packages through which a system call goes.
+// TestDocsListEveryFile covers the packages through which a system call goes.
 func TestDocsListEveryFile(t *testing.T) {
 	line := regexp.MustCompile(`(?m)^//\t(\w+\.go) +\S`)
-	for _, dir := range []string{"../tracer", "../system/linux", "../host"} {
+	for _, dir := range []string{"../tracer", "../tracee", "../system/linux", "../host"} {
 		doc := filepath.Join(dir, "doc.go")
 		text, err := os.ReadFile(doc)
 		if err != nil {

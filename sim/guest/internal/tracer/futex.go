@@ -13,6 +13,7 @@ import (
 
 	"distsim/sim/guest/internal/system/hooks"
 	"distsim/sim/guest/internal/system/wire"
+	"distsim/sim/guest/internal/tracee"
 )
 
 // A futexKey is an address in a space, or an offset in the shared memory.
@@ -223,7 +224,7 @@ func (t *thread) lockPI(f futexArgs) int64 {
 		case failure(syscall.ETIMEDOUT):
 			return result
 		default: // this call restarts after any signal
-			t.regs.Rax, t.regs.Rip = unix.SYS_FUTEX, t.regs.Rip-syscallSize
+			t.regs.Rax, t.regs.Rip = unix.SYS_FUTEX, t.regs.Rip-tracee.SyscallSize
 			return keepRegisters
 		}
 	}

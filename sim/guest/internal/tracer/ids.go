@@ -9,6 +9,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"distsim/sim/guest/internal/system/linux"
+	"distsim/sim/guest/internal/tracee"
 )
 
 // The compiler of a JVM calls gettid thousands of times in a row. A seccomp filter can return only an error, so the
@@ -39,7 +40,7 @@ func (t *thread) countIDCall(number uint64) {
 	t.idCalls++
 	if t.idCalls == divertAfter {
 		t.idCalls = 0
-		attempt(func() { t.divert(t.regs.Rip - syscallSize) }) // if that fails, the calls go on stopping
+		attempt(func() { t.divert(t.regs.Rip - tracee.SyscallSize) }) // if that fails, the calls go on stopping
 	}
 }
 
@@ -66,7 +67,7 @@ func (t *thread) divert(call uint64) {
 		return
 	}
 	code := append(replaced[:], idText...)
-	code = append(code, jump(at+uint64(len(code)), call+syscallSize)...)
+	code = append(code, jump(at+uint64(len(code)), call+tracee.SyscallSize)...)
 	code = append(code, jump(at+uint64(len(code)), call)...)
 	t.place(region{from: at, to: at + page, prot: unix.PROT_READ | unix.PROT_EXEC})
 	t.patch(at, code)

@@ -3,6 +3,7 @@
 package tracer
 
 import (
+	"bytes"
 	"slices"
 	"syscall"
 	"unsafe"
@@ -10,17 +11,18 @@ import (
 	"golang.org/x/sys/unix"
 
 	"distsim/sim/guest/internal/system/linux"
+	"distsim/sim/guest/internal/tracee"
 )
 
-// sharedMemory is one sparse memfd for all memory that processes share, and all mapped files of the simulated disk.
+// sharedMemory has all memory that processes share, and all mapped files of the simulated disk.
 type sharedMemory struct {
-	fd, readOnly int
-	end          uint64 // of what has been given away; no offset is used twice
-	objects      []*object
+	end     uint64 // of what has been given away after the first page; no offset is used twice
+	objects []*object
 }
 
 // An object is a part of the shared memory. It lives for as long as a process maps it.
 type object struct {
+	k         *tracer
 	off, size uint64
 	pinned    bool // by a System V segment
 
@@ -30,27 +32,9 @@ type object struct {
 	mirror linux.Mirror
 }
 
-func (k *tracer) initShared() {
-	fd, err := unix.MemfdCreate("distsim-shared", unix.MFD_CLOEXEC)
-	k.must("memfd_create", err)
-	k.must("ftruncate", unix.Ftruncate(fd, 1<<62))
-	readOnly, err := unix.Open(descriptorPath(fd), unix.O_RDONLY|unix.O_CLOEXEC, 0)
-	k.must("opening /proc/self/fd", err)
-	k.shared = sharedMemory{fd: fd, readOnly: readOnly, end: page}
-	first := k.mapShared(0, page)
-	k.clock = (*clockPage)(unsafe.Pointer(&first[0]))
-	k.ids = (*idPage)(unsafe.Pointer(&first[unsafe.Sizeof(*k.clock)]))
-}
-
-func (k *tracer) mapShared(off, size uint64) []byte {
-	b, err := unix.Mmap(k.shared.fd, int64(off), int(size), readWrite, unix.MAP_SHARED|unix.MAP_NORESERVE)
-	k.must("mmap", err)
-	return b
-}
-
 func (k *tracer) newObject(size uint64) *object {
 	s := &k.shared
-	o := &object{off: s.end, size: size}
+	o := &object{k: k, off: page + s.end, size: size}
 	s.end, s.objects = s.end+size, append(s.objects, o)
 	return o
 }
@@ -61,8 +45,8 @@ func (k *tracer) objectOf(f linux.File, end uint64) *object {
 	o := find(k.shared.objects, func(o *object) bool { return o.file == f })
 	if o == nil {
 		o = k.newObject(max(end, roundUp(uint64(f.Size()))) + room)
-		o.file, o.memory = f, k.mapShared(o.off, o.size)
-		o.mirror = f.Mirror(o.memory)
+		o.file, o.memory = f, k.machine.View(o.extent())
+		o.mirror = f.Mirror(o.memory, o)
 	}
 	if end > o.size {
 		k.kernel.Refuse("mapping a file more than 16 GiB beyond its first mapping")
@@ -91,8 +75,30 @@ func (k *tracer) freeUnused() {
 			delete(k.code.files, o.file) // it may be overwritten now
 			k.must("munmap", unix.Munmap(o.memory))
 		}
-		const punch = unix.FALLOC_FL_PUNCH_HOLE | unix.FALLOC_FL_KEEP_SIZE
-		k.must("fallocate", unix.Fallocate(k.shared.fd, punch, int64(o.off), int64(o.size)))
+		k.cache.Perform(tracee.Free, 0, bytesOf(new(o.extent())))
 		return true
 	})
+}
+
+func (o *object) extent() tracee.Range { return tracee.Range{At: o.off, Size: o.size} }
+
+// Store implements [linux.SharedMemory].
+func (o *object) Store(off int, b []byte) { o.k.put(tracee.Store, 0, o.off+uint64(off), b) }
+
+// Inspect implements [linux.SharedMemory].
+func (o *object) Inspect(from, to int, look func() []linux.Extent) (found []linux.Extent) {
+	question := [...]int{int(o.off), from, to}
+	answer := o.k.cache.Inspect(bytesOf(&question), func() (encoded []byte) {
+		for _, x := range look() {
+			encoded = append(append(encoded, bytesOf(&[2]int{x.Off, len(x.Data)})...), x.Data...)
+		}
+		return encoded
+	})
+	for answer = bytes.Clone(answer); len(answer) > 0; {
+		head := tracee.As[[2]int](answer)
+		answer = answer[unsafe.Sizeof(head):]
+		found = append(found, linux.Extent{Off: head[0], Data: answer[:head[1]]})
+		answer = answer[head[1]:]
+	}
+	return found
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/go-delve/delve/pkg/dwarf/frame"
 
 	"distsim/sim/guest/internal/system/linux"
+	"distsim/sim/guest/internal/tracee"
 )
 
 // Stacks implements [linux.Tracer].
@@ -41,7 +42,7 @@ type savedRegisters struct {
 func (t *thread) stack() string {
 	const most = 32
 	r, state := &t.regs, "running"
-	if r.Orig_rax != noCall {
+	if r.Orig_rax != tracee.NoCall {
 		state = linux.CallName(r.Orig_rax)
 	}
 	out := fmt.Sprintf("thread %d (%s) [%s]:\n", t.id, t.name, state)

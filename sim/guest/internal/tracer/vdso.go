@@ -9,6 +9,7 @@ import (
 	"unsafe"
 
 	"distsim/sim/guest/internal/system/hooks"
+	"distsim/sim/guest/internal/tracee"
 )
 
 // A clockPage is memory that all processes share with the tracer. With it the vDSO reads the virtual clocks
@@ -92,7 +93,7 @@ func (k *tracer) putVDSO(image []byte) {
 		{},
 	}
 	size := uint64(unsafe.Sizeof(x.dynamic))
-	putHeaders(image, elf.ET_DYN, 0,
+	tracee.PutHeaders(image, elf.ET_DYN, 0,
 		elf.Prog64{
 			Type: uint32(elf.PT_LOAD), Flags: uint32(elf.PF_R | elf.PF_X), Filesz: page, Memsz: page, Align: page,
 		},

@@ -24,6 +24,8 @@ type Control struct {
 	Hopeless bool          // likewise: all its operations end with one error, also if they begin later
 	Awaited  Awaited       // the servers of Startup, if there are test commands
 
+	warmUp time.Duration // see Sharing
+
 	WatchedFor time.Duration // for late work, if its cost has ended that early
 
 	Work map[string]uint64 // of each guest, by name
@@ -88,17 +90,22 @@ func controlOf(r *run.Result) (c Control) {
 }
 
 // followsWall reports whether the history of a run changes if the servers boot with their wall clocks ahead by different
-// amounts, and are set back halfway.
-func followsWall(system run.System, build func(w *sim.World), control *run.Result, opt run.Options) bool {
+// amounts, and are set back halfway. If their boots are costly, the clocks go ahead after those.
+func followsWall(system run.System, build func(w *sim.World), control *run.Result, opt run.Options, costly bool) bool {
 	plan := noFaults()
 	plan.Start = control.Plan.Start
 	for i, id := range control.Servers {
+		if costly {
+			plan.Faults = append(plan.Faults, faults.Entry{Fault: faults.ClockStep{Target: faults.On(id), By: time.Duration(i+1) * time.Minute}, At: plan.Start})
+		}
 		plan.Faults = append(plan.Faults, faults.Entry{Fault: faults.ClockStep{Target: faults.On(id), By: -time.Duration(i+1) * time.Minute}, At: (plan.Start + control.End) / 2})
 	}
 	system.Build = func(s *run.Setup) {
 		build(s.World)
 		for i, id := range s.World.Servers() {
-			s.World.StepWall(id, time.Duration(i+1)*time.Minute)
+			if !costly {
+				s.World.StepWall(id, time.Duration(i+1)*time.Minute)
+			}
 		}
 	}
 	r, err := system.Run(plan, opt)

@@ -18,6 +18,8 @@ type Cost struct {
 	run   uint64                // up to the end of the clients
 	idle  uint64                // of each second after that
 	boots map[sim.NodeID]uint64 // of one boot of each guest
+
+	nativeBoots uint64 // of all native programs up to the start, with setup jobs
 }
 
 // The clients may leave work behind, so idle time is measured from a little after their end.
@@ -38,6 +40,7 @@ func (c *Cost) watch(s *run.Setup, late *lateWork) {
 		m := w.Internals().Guest(uint32(id))
 		if m != nil && len(m.Boots) > 0 && (w.Now() <= start || m.Native() && w.Now() <= start+nativeBoot) {
 			c.boots[id] = m.Work / uint64(len(m.Boots))
+			c.nativeBoots = nativeWorkOf(w)
 		}
 		if clientsEnd == sim.Never { // the whole run stands for its idle time, in case the clients never end
 			c.run = workOf(w)
@@ -75,6 +78,15 @@ func workOf(w *sim.World) uint64 {
 	work := w.Trace().Len
 	for _, m := range w.Internals().Guests() {
 		work += m.Work
+	}
+	return work
+}
+
+func nativeWorkOf(w *sim.World) (work uint64) {
+	for _, m := range w.Internals().Guests() {
+		if m.Native() && !m.Programs[0].Console {
+			work += m.Work
+		}
 	}
 	return work
 }

@@ -41,6 +41,7 @@ func measureGuests(test Test) (_ Scale, control Control) {
 		late.watch(s.World)
 		cost.watch(s, &late)
 	}}
+	system.Sharing.Cached = true
 	opt := run.Options{MaxRecords: controlRecords, Hang: test.Hang, Brief: true}
 	if r, startup, err := runWhenReady(system, test, opt, &cost); err == nil && len(r.Phases) > 0 {
 		busy, control = time.Duration(r.Phases[0].To-r.Phases[0].From), controlOf(r)
@@ -58,11 +59,13 @@ func measureGuests(test Test) (_ Scale, control Control) {
 		control.Startup, control.Messages, control.Cost = startup, messages.rounded(), cost
 		if startup != nil && r.World.Internals().State().Commands.Scheduler != nil {
 			control.Awaited = append(Awaited{}, startup.Servers...)
+		} else {
+			control.warmUp = warmUpOf(r)
 		}
 		s.Long = cost.long()
 		control.Coverage = r.Coverage
 		if !r.Limited && len(r.World.Internals().Guests()) == len(r.Servers)+len(r.Clients) { // a handler might fail the test
-			control.FollowsWall = func(build func(w *sim.World)) bool { return followsWall(system, build, r, opt) }
+			control.FollowsWall = func(build func(w *sim.World)) bool { return followsWall(system, build, r, opt, cost.SharesBoots()) }
 		}
 		var answered time.Duration
 		if first := firstSuccess(r.Operations); first != nil {

@@ -32,7 +32,7 @@ func runWhenReady(system run.System, test Test, opt run.Options, cost *Cost) (*r
 		startup.Servers = nil
 		s.World.AddInvariant(sim.Observe(func(w *sim.World, id sim.NodeID) { noteListener(startup, w, id) }))
 	}
-	seed := faults.Plan{Version: faults.Version, Seed: 1} // the system has no faults to generate
+	seed := faults.Plan{Version: faults.Version, Seed: controlSeed} // the system has no faults to generate
 	first, err := system.Run(seed, opt)
 	if err != nil {
 		return nil, nil, err

@@ -16,6 +16,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"time"
 
 	"distsim/checker"
@@ -43,6 +44,7 @@ type Scale struct {
 	Boots Boots         // nil: no limit
 
 	recovery.Params
+	hold.Sharing
 
 	Awaited Awaited // only for test commands; nil: a run finds them itself
 }
@@ -74,7 +76,7 @@ type field struct {
 func (s *Scale) fields() []field {
 	return []field{{"latency", &s.Latency}, {"timeout", &s.Timeout}, {"fault_phase", &s.Chaos}, {"recovery_phase", &s.Quiet}, {"long_fault", &s.Long}, {WatchParam, &s.Watch},
 		{hold.AgeParam, &s.Age}, {"late_work", &s.LateWork},
-		{recovery.LeadParam, &s.Lead}, {recovery.LateParam, &s.LateAfter}}
+		{recovery.LeadParam, &s.Lead}, {recovery.LateParam, &s.LateAfter}, {hold.WarmUpParam, &s.WarmUp}}
 }
 
 // List is the scale as the parameters of a plan.
@@ -90,6 +92,12 @@ func (s Scale) List() []faults.Param {
 	}
 	if s.Awaited != nil {
 		params = append(params, faults.Param{Name: awaitedParam, Value: s.Awaited.String()})
+	}
+	if s.BootSeed != 0 {
+		params = append(params, faults.Param{Name: hold.BootSeedParam, Value: strconv.FormatUint(s.BootSeed, 10)})
+	}
+	if s.FastRestarts {
+		params = append(params, faults.Param{Name: hold.FastRestartsParam, Value: "true"})
 	}
 	if s.Exceptions {
 		params = append(params, faults.Param{Name: recovery.ExceptionsParam, Value: recovery.Fail})
@@ -111,6 +119,8 @@ func (s *Scale) set(p faults.Param) (err error) {
 		return err
 	case recovery.ExceptionsParam:
 		return s.SetExceptions(p.Value)
+	case hold.BootSeedParam, hold.FastRestartsParam:
+		return s.setSharing(p)
 	case awaitedParam:
 		s.Awaited, err = parseAwaited(p.Value)
 		return err
@@ -118,7 +128,7 @@ func (s *Scale) set(p faults.Param) (err error) {
 	fields := s.fields()
 	i := slices.IndexFunc(fields, func(f field) bool { return f.name == p.Name })
 	if i < 0 {
-		return fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout, fault_phase, recovery_phase, long_fault, watch, age, late_work, episodes, late_timers, exceptions, awaited and boots", p.Name)
+		return fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout, fault_phase, recovery_phase, long_fault, watch, age, late_work, episodes, late_timers, exceptions, awaited, boots, boot_seed, warm_up and fast_restarts", p.Name)
 	}
 	d, err := time.ParseDuration(p.Value)
 	if err != nil || d < shortest || d > longest {
@@ -145,6 +155,7 @@ func Of(params []faults.Param, measure func() Scale) (Scale, error) {
 		if s.Boots == nil {
 			s.Boots = m.Boots
 		}
+		s.BootSeed, s.FastRestarts = cmp.Or(s.BootSeed, m.BootSeed), s.FastRestarts || m.FastRestarts
 	}
 	return s, nil
 }
@@ -225,7 +236,7 @@ func (s Scale) Apply(world sim.Config) sim.Config {
 }
 
 func noFaults() faults.Plan {
-	return faults.Plan{Version: faults.Version, Seed: 1, Semantics: faults.Semantics, Faults: []faults.Entry{}}
+	return faults.Plan{Version: faults.Version, Seed: controlSeed, Semantics: faults.Semantics, Faults: []faults.Entry{}}
 }
 
 // rounded is the nearest of 1, 1.5, 2, 3, 5 and 7 times a power of ten, so that a small change of the

@@ -20,6 +20,22 @@ type mapping struct {
 	shared   bool
 	mayWrite bool // the descriptor allows PROT_WRITE
 	written  bool // it has had PROT_WRITE
+
+	memory SharedMemory // of a tracer's mirror; nil in a Go guest
+}
+
+// SharedMemory is that of a mirror. The tracer may have a record of the processes that map it, in their place.
+type SharedMemory interface {
+	Store(off int, b []byte)
+
+	// Inspect returns what a function finds in a range. Only that function may read the memory.
+	Inspect(from, to int, look func() []Extent) []Extent
+}
+
+// An Extent is bytes at an offset.
+type Extent struct {
+	Off  int
+	Data []byte
 }
 
 func (m *mapping) end() uintptr { return m.at + uintptr(m.length) }
@@ -33,13 +49,19 @@ func (m *mapping) window(from, to int) (int, []byte) {
 	return from, unsafe.Slice((*byte)(toPointer(m.at+uintptr(from-m.off))), to-from)
 }
 
-// load copies the file's pages from an offset on into memory that is still zero.
-func (m *mapping) load(from int) {
-	m.node.pages.each(from, m.off+m.length, func(off int, b []byte) {
-		_, window := m.window(off, off+len(b))
-		copy(window, b)
-	})
+// put changes the memory that shows bytes of the file, as far as the mapping has them.
+func (m *mapping) put(off int, b []byte) {
+	switch at, window := m.window(off, off+len(b)); {
+	case len(window) == 0:
+	case m.memory != nil:
+		m.memory.Store(at, b[at-off:][:len(window)])
+	default:
+		copy(window, b[at-off:])
+	}
 }
+
+// load copies the file's pages from an offset on into memory that is still zero.
+func (m *mapping) load(from int) { m.node.pages.each(from, m.off+m.length, m.put) }
 
 func (s *system) addMapping(m *mapping) {
 	s.mappings = append(s.mappings, m)
@@ -139,25 +161,46 @@ var zeroPage [filePage]byte
 
 // collect is writeBack for one mapping.
 func (s *system) collect(m *mapping, from, to int) {
-	if m.takesStores() {
-		off, window := m.window(from, min(to, m.node.size))
-		s.eachTouched(m, off, off+len(window), func(from, to int) { s.compare(m, from, to) })
+	if !m.takesStores() {
+		return
+	}
+	from, window := m.window(from, min(to, m.node.size))
+	to = from + len(window)
+	if m.memory == nil {
+		s.eachChange(m, from, to, func(off int, now []byte) { s.storeChanged(m.node, off, m.node.known(off)[:len(now)], now) })
+		return
+	}
+	look := func() (all []Extent) {
+		s.eachChange(m, from, to, func(off int, now []byte) { all = append(all, Extent{off, now}) })
+		return all
+	}
+	for _, x := range m.memory.Inspect(from, to, look) {
+		if known := m.node.known(x.Off)[:len(x.Data)]; string(known) != string(x.Data) { // it may have been collected meanwhile
+			s.storeChanged(m.node, x.Off, known, x.Data)
+		}
 	}
 }
 
-// compare writes the bytes in a range of a mapping that differ from those of its file.
-func (s *system) compare(m *mapping, from, to int) {
-	for off, rest := m.window(from, to); len(rest) > 0; {
-		known := zeroPage[off%filePage:]
-		if i, ok := m.node.find(off); ok {
-			known = m.node.pages[i].data[off%filePage:]
-		}
-		n := min(len(known), len(rest))
-		if string(known[:n]) != string(rest[:n]) {
-			s.storeChanged(m.node, off, known[:n], rest[:n])
-		}
-		off, rest = off+n, rest[n:]
+// known is what the file has from an offset to the end of that page.
+func (n *inode) known(off int) []byte {
+	if i, ok := n.find(off); ok {
+		return n.pages[i].data[off%filePage:]
 	}
+	return zeroPage[off%filePage:]
+}
+
+// eachChange visits the pages in a range of a mapping that differ from those of its file.
+func (s *system) eachChange(m *mapping, from, to int, visit func(off int, now []byte)) {
+	s.eachTouched(m, from, to, func(from, to int) {
+		for off, rest := m.window(from, to); len(rest) > 0; {
+			known := m.node.known(off)
+			n := min(len(known), len(rest))
+			if string(known[:n]) != string(rest[:n]) {
+				visit(off, rest[:n])
+			}
+			off, rest = off+n, rest[n:]
+		}
+	})
 }
 
 // storeChanged writes the part of a page that differs. The file's other mappings get only the changed bytes,

@@ -23,12 +23,6 @@ type SharedInode struct {
 	Pages []Extent
 }
 
-// An Extent is a part of a file or of a segment. What lies in none is zero.
-type Extent struct {
-	Off  int
-	Data []byte
-}
-
 // Share returns what the last tracer of the machine has left. save encodes what this one leaves when it is killed.
 func (k *Kernel) Share(save func() []byte) (inherited []byte) {
 	k.s.sendShared = func() {

@@ -331,6 +331,34 @@ static void processor(void) {
 	}
 }
 
+static volatile int on_its_stack, protected;
+static char *guarded;
+
+static void note_signal(int signal) {
+	char here;
+	on_its_stack = alternate <= &here && &here < alternate + sizeof alternate;
+	if (signal == SIGSEGV) protected = 1, mprotect(guarded, 4096, PROT_READ);
+}
+
+// Its first step leaves state that only Linux knows.
+static void saved_state(void) {
+	long before[4] = {1, 2, 3, 4}, after[4], call = SYS_nanosleep;
+	char *wiped = mmap(0, 4096, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+	guarded = mmap(0, 4096, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+	*wiped = *guarded = 7;
+	madvise(wiped, 4096, MADV_WIPEONFORK);
+	mprotect(guarded, 4096, PROT_NONE);
+	sigaltstack(&(stack_t){.ss_sp = alternate, .ss_size = sizeof alternate}, 0);
+	sigaction(SIGSEGV, &(struct sigaction){.sa_handler = note_signal, .sa_flags = SA_ONSTACK}, 0);
+	struct timespec pause = {0, 1000000};
+	asm volatile("vmovdqu %2, %%ymm3; syscall; vmovdqu %%ymm3, %0" : "=m"(after), "+a"(call) : "m"(before), "D"(&pause), "S"(0) : "rcx", "r11", "xmm3", "memory");
+	int hidden = *(volatile char *)guarded;
+	if (fork() == 0) {
+		dprintf(1, "vectors %d, hidden %d, wiped %d, on its stack %d, protected %d\n", !memcmp(before, after, sizeof after), hidden, *wiped, on_its_stack, protected);
+	}
+	idle();
+}
+
 #define RUN(f) (strcmp(argv[1], #f) || (f(), exit(0), 0))
 
 int main(int argc, char **argv) {
@@ -340,5 +368,6 @@ int main(int argc, char **argv) {
 	RUN(spin), RUN(poll_calls), RUN(poll_clock), RUN(unsupported), RUN(segfault), RUN(abort_in_handler), RUN(busy), RUN(starve);
 	RUN(left_first), RUN(family), RUN(churn), RUN(count_boots), RUN(reach_out), RUN(await_signal), RUN(other_lock), RUN(back_off);
 	RUN(count_in_shared), RUN(spool), RUN(uptimes), RUN(print_brand), RUN(brands), RUN(processor), RUN(poll_ids), RUN(ids);
+	RUN(saved_state);
 	return 2;
 }

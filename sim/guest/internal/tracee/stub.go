@@ -1,6 +1,6 @@
 //go:build linux && amd64 && !distsim_guest
 
-package tracer
+package tracee
 
 import (
 	"debug/elf"
@@ -16,26 +16,23 @@ import (
 
 // The stub is the only executable that the real system ever starts for a native node. At a fixed address it has
 // the code with which the tracer makes real system calls in a process, room for their arguments, and the vDSO.
-type stub struct {
-	executable int // a memfd
-	clock      *clockPage
-	ids        *idPage
-}
-
 const (
-	page = 4096
+	PageSize = 4096
 
-	stubAt     = 0x6000_0000_0000
-	stubCode   = stubAt + 0x100
-	stubCPUID  = stubAt + 0x180 // for a probe
-	stubFilter = stubAt + 0x200
-	vdsoAt     = stubAt + page
-	stubData   = stubAt + 2*page
-	clockAt    = stubAt + 3*page // the start of the shared memory
-
-	// The descriptors of a real process. Through the last, mprotect cannot make the shared memory writable.
-	sharedFD, stubFD, readOnlyFD = 0, 1, 2
+	StubAt     = 0x6000_0000_0000
+	StubCode   = StubAt + 0x100
+	StubCPUID  = StubAt + 0x180 // that instruction and hlt, for a probe
+	stubFilter = StubAt + 0x200
+	VDSOAt     = StubAt + PageSize
+	StubData   = StubAt + 2*PageSize
+	PageAt     = StubAt + 3*PageSize // the start of the shared memory
 )
+
+// The descriptors of a real process. Through ReadOnlyFD, mprotect cannot make the shared memory writable. The last is
+// the one file that it may have opened.
+const SharedFD, stubFD, ReadOnlyFD, openedFD = 0, 1, 2, 3
+
+const readWrite = unix.PROT_READ | unix.PROT_WRITE
 
 // stubText makes the call that the registers describe, and then one that stops with its result as the first argument.
 const stubText = "" +
@@ -55,9 +52,9 @@ var refusedByContainers = [...]uint32{
 	unix.SYS_SYSLOG, unix.SYS_SYSFS, unix.SYS_PROCESS_MADVISE,
 }
 
-// filter lets the program change the protection of its memory, and the stub manage memory, threads and signals, and
+// Filter lets the program change the protection of its memory, and the stub manage memory, threads and signals, and
 // open files for reading. All else stops for the tracer. So no real process can have a socket, or write to a real file.
-func filter() []unix.SockFilter {
+func Filter() []unix.SockFilter {
 	const number, arch, ipLow, ipHigh, second, third = 0, 4, 8, 12, 24, 32 // in struct seccomp_data
 	type code = []unix.SockFilter
 	result := func(k uint32) code { return code{{Code: unix.BPF_RET | unix.BPF_K, K: k}} }
@@ -78,8 +75,8 @@ func filter() []unix.SockFilter {
 	allow := func(calls ...uint32) code { return answer(unix.SECCOMP_RET_ALLOW, calls...) }
 	refuse := result(unix.SECCOMP_RET_ERRNO | uint32(unix.ENOSYS))
 	return append(when(arch, unix.AUDIT_ARCH_X86_64,
-		when(ipHigh, stubCode>>32, when(ipLow, (stubCode+2)&math.MaxUint32,
-			allow(unix.SYS_ARCH_PRCTL),
+		when(ipHigh, StubCode>>32, when(ipLow, (StubCode+2)&math.MaxUint32,
+			allow(unix.SYS_ARCH_PRCTL, unix.SYS_MPROTECT, unix.SYS_SIGALTSTACK),
 			allow(unix.SYS_MMAP, unix.SYS_MUNMAP, unix.SYS_MREMAP, unix.SYS_MADVISE, unix.SYS_CLOSE,
 				unix.SYS_CLONE, unix.SYS_EXIT, unix.SYS_RT_SIGACTION, unix.SYS_SETITIMER),
 			when(second, unix.O_RDONLY, allow(unix.SYS_OPEN)),
@@ -91,47 +88,46 @@ func filter() []unix.SockFilter {
 }
 
 // The sizes of an ELF file's header, and of that of a segment.
-const headerSize, segmentSize = 64, 56
+const HeaderSize, SegmentSize = 64, 56
 
-// putHeaders begins an ELF file.
-func putHeaders(image []byte, kind elf.Type, entry uint64, segments ...elf.Prog64) {
-	copy(image, bytesOf(&elf.Header64{
+// PutHeaders begins an ELF file.
+func PutHeaders(image []byte, kind elf.Type, entry uint64, segments ...elf.Prog64) {
+	copy(image, BytesOf(&elf.Header64{
 		Ident: [16]byte{0x7f, 'E', 'L', 'F', 2, 1, 1}, Type: uint16(kind), Machine: uint16(elf.EM_X86_64), Version: 1,
-		Entry: entry, Phoff: headerSize, Ehsize: headerSize, Phentsize: segmentSize, Phnum: uint16(len(segments)),
+		Entry: entry, Phoff: HeaderSize, Ehsize: HeaderSize, Phentsize: SegmentSize, Phnum: uint16(len(segments)),
 	}))
-	copy(image[headerSize:], sliceBytes(segments))
+	copy(image[HeaderSize:], SliceBytes(segments))
 }
 
-func (k *tracer) stubImage() []byte {
+func stubImage(vdso []byte) []byte {
 	const text, data = uint32(elf.PF_R | elf.PF_X), uint32(elf.PF_R | elf.PF_W)
-	image, code := make([]byte, clockAt-stubAt), filter()
-	putHeaders(image, elf.ET_EXEC, stubCode,
+	image, code := make([]byte, PageAt-StubAt), Filter()
+	PutHeaders(image, elf.ET_EXEC, StubCode,
 		elf.Prog64{
-			Type: uint32(elf.PT_LOAD), Flags: text, Vaddr: stubAt, Filesz: 2 * page, Memsz: 2 * page, Align: page,
+			Type: uint32(elf.PT_LOAD), Flags: text, Vaddr: StubAt, Filesz: 2 * PageSize, Memsz: 2 * PageSize, Align: PageSize,
 		},
 		elf.Prog64{
-			Type: uint32(elf.PT_LOAD), Flags: data, Off: 2 * page,
-			Vaddr: stubData, Filesz: page, Memsz: page, Align: page,
+			Type: uint32(elf.PT_LOAD), Flags: data, Off: 2 * PageSize,
+			Vaddr: StubData, Filesz: PageSize, Memsz: PageSize, Align: PageSize,
 		},
 		elf.Prog64{Type: uint32(elf.PT_GNU_STACK), Flags: data})
-	copy(image[stubCode-stubAt:], stubText)
-	copy(image[stubCPUID-stubAt:], append([]byte(cpuidText), halt))
+	copy(image[StubCode-StubAt:], stubText)
+	copy(image[StubCPUID-StubAt:], "\x0f\xa2\xf4")
 	program := [2]uint64{uint64(len(code)), stubFilter + 16} // a struct sock_fprog, which the code follows
-	copy(image[stubFilter-stubAt:], append(bytesOf(&program), sliceBytes(code)...))
-	k.putVDSO(image[vdsoAt-stubAt:])
+	copy(image[stubFilter-StubAt:], append(BytesOf(&program), SliceBytes(code)...))
+	copy(image[VDSOAt-StubAt:], vdso)
 	return image
 }
 
-func (k *tracer) makeStub() {
+func (m *Machine) makeStub(vdso []byte) {
 	fd, err := unix.MemfdCreate("distsim-stub", unix.MFD_CLOEXEC|unix.MFD_EXEC)
 	if err == unix.EINVAL { // before Linux 6.3
 		fd, err = unix.MemfdCreate("distsim-stub", unix.MFD_CLOEXEC)
 	}
-	k.must("memfd_create", err)
-	_, err = unix.Write(fd, k.stubImage())
-	k.must("write", err)
-	k.executable = fd
-	k.initShared()
+	m.must("memfd_create", err)
+	_, err = unix.Write(fd, stubImage(vdso))
+	m.must("write", err)
+	m.executable = fd
 	inherited, _ := os.ReadDir("/proc/self/fd") // the mailbox, and whatever the simulator's parent has left open
 	for _, e := range inherited {
 		if fd, _ := strconv.Atoi(e.Name()); fd > unix.Stderr {
@@ -142,23 +138,20 @@ func (k *tracer) makeStub() {
 
 func descriptorPath(fd int) string { return "/proc/self/fd/" + strconv.Itoa(fd) }
 
-// spawn gives a thread a new real process that has nothing but the stub.
-func (t *thread) spawn() {
-	k := t.k
+func (m *Machine) spawn(id ID) *thread {
 	child, err := syscall.ForkExec(descriptorPath(stubFD), []string{"distsim-native"}, &syscall.ProcAttr{
 		Files: []uintptr{
-			sharedFD: uintptr(k.shared.fd), stubFD: uintptr(k.executable), readOnlyFD: uintptr(k.shared.readOnly),
+			SharedFD: uintptr(m.shared.fd), stubFD: uintptr(m.executable), ReadOnlyFD: uintptr(m.shared.readOnly),
 		},
 		Sys: &syscall.SysProcAttr{Ptrace: true, Pdeathsig: syscall.SIGKILL},
 	})
-	k.must("starting a process under ptrace", err)
-	t.real, t.p.realProcess = child, realProcess{real: child}
-	t.pinned = 0
+	m.must("starting a process under ptrace", err)
+	t := m.addThread(&process{}, id, child)
 	t.wait()
 	const options = unix.PTRACE_O_TRACESECCOMP | unix.PTRACE_O_TRACECLONE |
 		unix.PTRACE_O_TRACEFORK | unix.PTRACE_O_EXITKILL
 	t.ptrace(unix.PTRACE_SETOPTIONS, 0, options)
-	transfer(t, unix.PTRACE_SETSIGMASK, 8, new(sigset))
+	transfer(t, unix.PTRACE_SETSIGMASK, 8, new(uint64))
 	t.getRegs(&t.regs)
 	for _, a := range [...]args{
 		{unix.PR_SET_NO_NEW_PRIVS, 1},
@@ -169,20 +162,7 @@ func (t *thread) spawn() {
 		t.setRegs(&r)
 		t.proceed(unix.PTRACE_SINGLESTEP, 0)
 		t.getRegs(&r)
-		k.must(fmt.Sprint("prctl ", a[0]), errno(-r.Rax))
+		m.must(fmt.Sprint("prctl ", a[0]), syscall.Errno(-r.Rax))
 	}
-	t.trapCPUID()
-	t.mustInject(unix.SYS_MMAP, args{clockAt, page, readWrite, unix.MAP_SHARED | unix.MAP_FIXED, sharedFD})
-	t.startTicks()
-}
-
-// tick is how often a real timer interrupts a process that computes. The program never sees it.
-const tick, tickSignal = 10e6, syscall.SIGVTALRM
-
-// startTicks completes a new real process.
-func (t *thread) startTicks() {
-	const processCost = 150 // in system calls, with its page faults and its end
-	t.k.calls += processCost
-	store(t, stubData, unix.Itimerval{Interval: unix.NsecToTimeval(tick), Value: unix.NsecToTimeval(tick)})
-	t.mustInject(unix.SYS_SETITIMER, args{unix.ITIMER_VIRTUAL, stubData})
+	return t
 }

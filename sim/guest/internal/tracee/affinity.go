@@ -1,6 +1,6 @@
 //go:build linux && amd64 && !distsim_guest
 
-package tracer
+package tracee
 
 import (
 	"syscall"
@@ -24,27 +24,27 @@ type pin uint32
 func (a *affinity) initAffinity() { _ = unix.SchedGetaffinity(0, &a.allowed) }
 
 // move pins a real thread, or for 0 the tracer's.
-func (a *affinity) move(real int, to pin) {
+func (a *affinity) move(tid int, to pin) {
 	set := a.allowed
 	if to != 0 {
 		set.Zero()
 		set.Set(int(to - 1))
 	}
-	_ = unix.SchedSetaffinity(real, &set)
+	_ = unix.SchedSetaffinity(tid, &set)
 }
 
 // pin precedes the run of a thread.
 func (t *thread) pin() {
-	k := t.k
-	if k.pinned == 0 {
+	m := t.m
+	if m.pinned == 0 {
 		var cpu uint32
 		syscall.RawSyscall(unix.SYS_GETCPU, uintptr(unsafe.Pointer(&cpu)), 0, 0)
-		k.pinned = pin(cpu + 1)
-		k.move(0, k.pinned)
+		m.pinned = pin(cpu + 1)
+		m.move(0, m.pinned)
 	}
-	if t.pinned != k.pinned {
-		t.pinned = k.pinned
-		k.move(t.real, t.pinned)
+	if t.pinned != m.pinned {
+		t.pinned = m.pinned
+		m.move(t.tid, t.pinned)
 	}
 }
 
@@ -52,12 +52,13 @@ func (t *thread) pin() {
 func (t *thread) unpin() {
 	if t.pinned != 0 {
 		t.pinned = 0
-		t.k.move(t.real, 0)
+		t.m.move(t.tid, 0)
 	}
-	t.k.unpin()
+	t.m.Unpin()
 }
 
-func (a *affinity) unpin() {
+// Unpin ends a step.
+func (a *affinity) Unpin() {
 	if a.pinned != 0 {
 		a.pinned = 0
 		a.move(0, 0)

@@ -1,6 +1,6 @@
 //go:build linux && amd64 && !distsim_guest
 
-package tracer
+package tracee
 
 import (
 	"bytes"
@@ -22,11 +22,8 @@ type loopState struct {
 // spins reports whether the thread is in a loop that changes nothing, so that only another thread or a signal can end
 // it. If so, it leaves the thread at a fixed place in the loop: when the real timer has fired makes no difference then.
 // earlier counts the ticks since its last call.
-func (t *thread) spins(earlier int) bool {
-	if len(t.k.threads) == 1 && len(t.k.timers) == 0 {
-		return false
-	}
-	if earlier == 0 && !t.spun { // most threads make a call before the next tick
+func (t *thread) spins(suspicion Suspicion, earlier int) bool {
+	if suspicion == Never || suspicion == Seldom && earlier == 0 { // most threads make a call before the next tick
 		return false
 	}
 	longest := 32 // instructions; each costs a stop, so only some ticks look further
@@ -47,7 +44,7 @@ func (t *thread) spins(earlier int) bool {
 func leastRotation(rounds []loopState) (least int) {
 	n := len(rounds) / 2
 	for i := range n {
-		if bytes.Compare(sliceBytes(rounds[i:i+n]), sliceBytes(rounds[least:least+n])) < 0 {
+		if bytes.Compare(SliceBytes(rounds[i:i+n]), SliceBytes(rounds[least:least+n])) < 0 {
 			least = i
 		}
 	}
@@ -67,9 +64,10 @@ func (t *thread) follow(states []loopState) bool {
 // stepQuietly runs one instruction, if all that it can change shows in a loopState.
 func (t *thread) stepQuietly() (s loopState, ok bool) {
 	const longest, resumeFlag = 15, 1 << 16
-	text := t.peek(t.regs.Rip, make([]byte, longest))
+	text := make([]byte, longest)
+	text = text[:t.read(t.regs.Rip, text)]
 	in, err := x86asm.Decode(text, 64)
-	if (err != nil || !isMove(in.Op) && !isArithmetic(in.Op)) && !bytes.HasPrefix(text, []byte(endbr64)) {
+	if (err != nil || !isMove(in.Op) && !isArithmetic(in.Op)) && !bytes.HasPrefix(text, []byte(Endbr64)) {
 		return s, false
 	}
 	var at uint64
@@ -85,7 +83,7 @@ func (t *thread) stepQuietly() (s loopState, ok bool) {
 	t.regs.Eflags &^= resumeFlag
 	s.regs = t.regs
 	if at != 0 {
-		t.peek(at, bytesOf(&s.stored)[:in.MemBytes])
+		t.read(at, BytesOf(&s.stored)[:in.MemBytes])
 	}
 	if x, _ := in.Args[0].(x86asm.Reg); x86asm.X0 <= x && x <= x86asm.X15 {
 		const first = 10 // in struct user_fpregs_struct
@@ -101,7 +99,7 @@ func (t *thread) addressOf(m x86asm.Mem, length int) uint64 {
 	value := func(r x86asm.Reg) uint64 {
 		switch {
 		case x86asm.RAX <= r && r <= x86asm.R15:
-			return *t.register(byte(r - x86asm.RAX))
+			return *Register(&t.regs, byte(r-x86asm.RAX))
 		case r == x86asm.RIP:
 			return t.regs.Rip + uint64(length)
 		case r == x86asm.FS:
@@ -113,6 +111,17 @@ func (t *thread) addressOf(m x86asm.Mem, length int) uint64 {
 	}
 	return value(m.Segment) + value(m.Base) + value(m.Index)*uint64(m.Scale) + uint64(int32(m.Disp))
 }
+
+// Register returns a general one by its number in instructions.
+func Register(r *Registers, n byte) *uint64 {
+	return [...]*uint64{
+		&r.Rax, &r.Rcx, &r.Rdx, &r.Rbx, &r.Rsp, &r.Rbp, &r.Rsi, &r.Rdi,
+		&r.R8, &r.R9, &r.R10, &r.R11, &r.R12, &r.R13, &r.R14, &r.R15,
+	}[n]
+}
+
+// Endbr64 begins most functions on some distributions, and package x86asm does not know it.
+const Endbr64 = "\xf3\x0f\x1e\xfa"
 
 // isMove holds for the instructions that store nothing but constants and registers.
 func isMove(op x86asm.Op) bool {
@@ -137,17 +146,4 @@ func isArithmetic(op x86asm.Op) bool {
 		return true
 	}
 	return false
-}
-
-// pauseSpin lets other threads run, and returns for how long. Each try costs a tick, so the pauses grow.
-func (t *thread) pauseSpin(spun int64) int64 {
-	const longest, forever = 1e9, 60e9
-	if spun > forever && t.k.Hang > 0 {
-		t.hang()
-	}
-	pause := min(max(spun/2, burstTime), longest)
-	t.reportLoop(spun)
-	t.rest(pause)
-	t.addCPU(pause)
-	return pause
 }

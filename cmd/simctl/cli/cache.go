@@ -1,0 +1,80 @@
+package cli
+
+import (
+	"fmt"
+	"os"
+
+	"github.com/spf13/cobra"
+
+	"distsim/internal/checkpoints"
+)
+
+// cacheDocument is what `cache --json` prints.
+type cacheDocument struct {
+	Version int    `json:"version"`
+	Folder  string `json:"folder"`
+	Size    int64  `json:"size"`  // in bytes
+	Limit   int64  `json:"limit"` // 0: the cache is off
+	Freed   int64  `json:"freed"` // by --clear
+}
+
+func (a *app) cache() *cobra.Command {
+	var asJSON, clears bool
+	cmd := &cobra.Command{
+		Use:   "cache",
+		Short: "Show or clear the cache of boots",
+		Long: `Show the folder and the size of the cache of boots, which spares tests of native programs
+what earlier runs have computed. It changes only the cost of a run, so you can clear it
+at any time. It has the memory of your programs, and only you can read it.
+
+SIM_CHECKPOINTS=8GiB sets its limit, and SIM_CHECKPOINTS=off turns it off.
+
+Exit status: 0 success, 2 error.`,
+		Args: maximumArgs(0),
+		RunE: func(*cobra.Command, []string) error {
+			d, err := describeCache(clears)
+			switch {
+			case err != nil:
+				return err
+			case asJSON:
+				return a.out.json(d)
+			}
+			a.printCache(d, clears)
+			return nil
+		},
+	}
+	cmd.Flags().BoolVar(&clears, "clear", false, "remove all of it")
+	cmd.Flags().BoolVar(&asJSON, "json", false, "print one JSON document")
+	return cmd
+}
+
+func describeCache(clears bool) (d cacheDocument, err error) {
+	d.Version = 1
+	if d.Limit, err = checkpoints.ParseLimit(os.Getenv(checkpoints.Env)); err != nil {
+		return d, err
+	}
+	if d.Folder, err = checkpoints.Location(); err != nil {
+		return d, fmt.Errorf("there is no cache folder (%w); set XDG_CACHE_HOME", err)
+	}
+	cache := checkpoints.Cache{Dir: d.Folder}
+	if d.Size = cache.Size(); !clears {
+		return d, nil
+	}
+	if err := cache.Clear(); err != nil {
+		return d, fmt.Errorf("cannot clear the cache: %w", err)
+	}
+	d.Size, d.Freed = 0, d.Size
+	return d, nil
+}
+
+func (a *app) printCache(d cacheDocument, cleared bool) {
+	mib := func(bytes int64) string { return fmt.Sprintf("%d MiB", (bytes+1<<20-1)>>20) }
+	size, limit := mib(d.Size), mib(d.Limit)
+	if cleared {
+		size += ", after removing " + mib(d.Freed)
+	}
+	if d.Limit == 0 {
+		limit = "off, by " + checkpoints.Env
+	}
+	a.out.printf("folder  %s\nsize    %s\nlimit   %s\n", d.Folder, size, limit)
+}

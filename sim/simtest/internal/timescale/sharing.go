@@ -1,0 +1,87 @@
+package timescale
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"time"
+
+	"distsim/faults"
+	"distsim/internal/guests"
+	hold "distsim/internal/startup"
+	"distsim/internal/turns"
+	"distsim/sim"
+	"distsim/sim/history"
+	"distsim/sim/run"
+)
+
+// controlSeed is that of the runs that measure, and the boot seed of the first seeds.
+const controlSeed = 1
+
+// Seeds that begin alike vary less, so they do only if the boots of native programs cost about a second.
+const leastSharedWork = 1_000_000
+
+// SharesBoots reports whether seeds begin alike.
+func (c Cost) SharesBoots() bool { return c.nativeBoots >= leastSharedWork }
+
+// Shared is the work that the cache of boots then spares a seed.
+func (c Cost) Shared() uint64 {
+	if !c.SharesBoots() {
+		return 0
+	}
+	return guests.Spared(c.nativeBoots)
+}
+
+// Sharing is what a seed has in common with others. Seed 0 stands for all seeds.
+func (c Control) Sharing(seed uint64) hold.Sharing {
+	if seed == 0 || !c.Cost.SharesBoots() {
+		return hold.Sharing{}
+	}
+	s := hold.Sharing{BootSeed: turns.BootSeed(seed), FastRestarts: true}
+	if turns.WarmsUp(seed) {
+		s.WarmUp = c.warmUp
+	}
+	return s
+}
+
+// warmUpOf is when each client of a run has had a success. It is 0 if that would leave too few operations for the faults.
+func warmUpOf(r *run.Result) time.Duration {
+	first := map[int]time.Duration{}
+	var workload []history.Op
+	for _, op := range r.Operations {
+		if op.Setup {
+			continue
+		}
+		if op.Input != (guests.ProbeRun{}) {
+			workload = append(workload, op)
+		}
+		if _, known := first[op.ID.Client]; !known && op.Outcome == history.OK {
+			first[op.ID.Client] = op.ReturnedAt
+		}
+	}
+	var end time.Duration
+	for _, at := range first {
+		end = max(end, at)
+	}
+	const grain = 10 * time.Millisecond
+	length := (end - time.Duration(r.Plan.Start)).Truncate(grain) + 2*grain
+	later := slices.DeleteFunc(slices.Clone(workload), func(op history.Op) bool { return sim.Time(op.InvokedAt-length) < r.Plan.Start })
+	if len(first) == 0 || 4*len(later) < 3*len(workload) {
+		return 0
+	}
+	return length
+}
+
+func (s *Scale) setSharing(p faults.Param) (err error) {
+	want := "true or false"
+	if p.Name == hold.BootSeedParam {
+		want = "a whole number, as a seed is"
+		s.BootSeed, err = strconv.ParseUint(p.Value, 10, 64)
+	} else {
+		s.FastRestarts, err = strconv.ParseBool(p.Value)
+	}
+	if err != nil {
+		return fmt.Errorf("the plan's parameter %s is %q; it must be %s", p.Name, p.Value, want)
+	}
+	return nil
+}
