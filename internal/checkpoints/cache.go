@@ -4,8 +4,9 @@ package checkpoints
 
 import (
 	"cmp"
+	"encoding/hex"
+	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -24,7 +25,10 @@ const DefaultLimit = 4 << 30
 type Cache struct {
 	Dir   string
 	Limit int64
-	Eager bool // a snapshot is saved at every step
+
+	// For tests.
+	Eager  bool // a snapshot is saved at every step
+	Strict bool // it is an error if one cannot be restored, or if the processes do not repeat a tape
 }
 
 // Override, if set, is what Open returns. Only tests set it.
@@ -51,7 +55,11 @@ func ParseLimit(text string) (int64, error) {
 // Location is the user's folder, whether or not it exists.
 func Location() (string, error) {
 	dir, err := os.UserCacheDir()
-	return filepath.Join(dir, "distsim", "checkpoints"), err
+	dir = filepath.Join(dir, "distsim", "checkpoints")
+	if real, err := filepath.EvalSymlinks(dir); err == nil {
+		dir = real
+	}
+	return dir, err
 }
 
 // Open returns the user's cache. It is off if Env says so, or if there is no folder that only the user can read.
@@ -77,18 +85,30 @@ type file struct {
 	used time.Time
 }
 
+// folders lists those of keys. The cache may be a link to a folder that has other things too.
+func (c Cache) folders() (all []string) {
+	entries, _ := os.ReadDir(c.Dir)
+	for _, e := range entries {
+		if key, err := hex.DecodeString(e.Name()); err == nil && len(key) == keySize && e.IsDir() {
+			all = append(all, filepath.Join(c.Dir, e.Name()))
+		}
+	}
+	return all
+}
+
+const keySize = 16
+
 // files lists all, also those that are being written, or whose writer was killed.
 func (c Cache) files() (all []file, size int64) {
-	_ = filepath.WalkDir(c.Dir, func(path string, e fs.DirEntry, err error) error { // others may remove files meanwhile
-		if err != nil || !e.Type().IsRegular() {
-			return nil
+	for _, folder := range c.folders() {
+		entries, _ := os.ReadDir(folder) // others may remove files meanwhile
+		for _, e := range entries {
+			if info, err := e.Info(); err == nil {
+				all = append(all, file{filepath.Join(folder, e.Name()), info.Size(), info.ModTime()})
+				size += info.Size()
+			}
 		}
-		if info, err := e.Info(); err == nil {
-			all = append(all, file{path, info.Size(), info.ModTime()})
-			size += info.Size()
-		}
-		return nil
-	})
+	}
 	return all, size
 }
 
@@ -113,4 +133,9 @@ func (c Cache) Trim() {
 }
 
 // Clear removes everything. Runs that use the cache meanwhile only take longer.
-func (c Cache) Clear() error { return os.RemoveAll(c.Dir) }
+func (c Cache) Clear() (err error) {
+	for _, folder := range c.folders() {
+		err = errors.Join(err, os.RemoveAll(folder))
+	}
+	return err
+}

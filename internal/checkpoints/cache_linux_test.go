@@ -107,7 +107,25 @@ func TestTheLeastRecentlyUsedFilesGo(t *testing.T) {
 		t.Errorf("got %q with %d bytes, want %q", got, cache.Size(), want)
 	}
 	must(t, cache.Clear())
-	if put(&folder, "late", third) || cache.Size() != 0 {
+	if cache.Size() != 0 {
 		t.Errorf("after Clear the cache has %d bytes", cache.Size())
+	}
+}
+
+func TestALinkedFolderIsClearedOfNothingElse(t *testing.T) {
+	home, elsewhere := t.TempDir(), t.TempDir()
+	t.Setenv("XDG_CACHE_HOME", home)
+	t.Setenv(Env, "")
+	must(t, os.MkdirAll(elsewhere+"/photos/2025", 0o700))
+	must(t, os.Mkdir(home+"/distsim", 0o700))
+	must(t, os.Symlink(elsewhere, home+"/distsim/checkpoints"))
+	cache, err := Open()
+	must(t, err)
+	folder := cache.Folder(nil)
+	put(&folder, "a", []byte("password"))
+	size := cache.Size()
+	must(t, cache.Clear())
+	if left, _ := filepath.Glob(elsewhere + "/*/*"); size == 0 || !slices.Equal(left, []string{elsewhere + "/photos/2025"}) {
+		t.Errorf("the cache had %d bytes, and Clear has left %q", size, left)
 	}
 }

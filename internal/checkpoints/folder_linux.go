@@ -32,7 +32,7 @@ type Folder struct {
 
 // Folder returns that of a key, which need not exist.
 func (c Cache) Folder(key []byte) Folder {
-	return Folder{cache: c, path: filepath.Join(c.Dir, fmt.Sprintf("%.16x", sha256.Sum256(key)))}
+	return Folder{cache: c, path: filepath.Join(c.Dir, fmt.Sprintf("%.*x", keySize, sha256.Sum256(key)))}
 }
 
 // Names lists the files.

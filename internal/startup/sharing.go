@@ -13,9 +13,12 @@ type Sharing struct {
 	// WarmUp is for how long the clients run before the runs part, and before the first fault.
 	WarmUp time.Duration
 
-	// FastRestarts gives the preludes the same clocks in every run. Those are wrong, so a failure must show without them too.
-	FastRestarts bool
+	// FastRestarts says whose preludes have the same clocks in every run. Those are wrong, so a failure must show without them too.
+	FastRestarts string // "": nobody's
 }
+
+// The values of FastRestarts. Probes and audits count as clients.
+const AllNodes, OnlyClients = "all", "clients"
 
 // The names of its fields in plans.
 const (

@@ -12,6 +12,7 @@ const (
 	Settling  = 7
 	FirstBoot = 11
 	WarmUp    = 17
+	Clocks    = 19
 )
 
 // Theme is the index of a seed's theme.
@@ -72,3 +73,7 @@ func BootSeed(seed uint64) uint64 {
 
 // WarmsUp reports whether the clients of a seed begin like those of others. About one in four has its own from the start.
 func WarmsUp(seed uint64) bool { return seed%WarmUp%4 != 3 }
+
+// HasTrueClocks reports whether the servers of a seed that begins like others restart with their true clocks, as a bug may
+// depend on how old they then find their data. About one in four does, among them the first with a long outage.
+func HasTrueClocks(seed uint64) bool { return seed%Clocks%4 == 1 }

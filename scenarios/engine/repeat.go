@@ -54,7 +54,7 @@ func (h *Hunt) again(seed uint64, opt run.Options) (*run.Result, error) {
 		return nil, err
 	}
 	plan := faults.Plan{Version: faults.Version, Seed: seed, Params: planParams(values)}
-	return h.Scenario.resultIn(nil, plan, Options{Records: opt.Records, Fingerprint: opt.Fingerprint, Drawn: h.Drawn, blackBox: h.BlackBox, shortcuts: opt.Shortcuts})
+	return h.Scenario.resultIn(nil, plan, Options{Records: opt.Records, Fingerprint: opt.Fingerprint, Drawn: h.Drawn, blackBox: h.BlackBox, Shortcuts: opt.Shortcuts})
 }
 
 func (c *chase) failUnsteady(r hunt.Repeat) {

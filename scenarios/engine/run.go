@@ -28,11 +28,11 @@ type Options struct {
 
 	Break *sim.Breakpoint // see run.Options
 
+	Shortcuts evidence.Shortcuts // they are not part of the API
+
 	explored *explore.Case // decides beside the seed, if set
 	listed   bool          // list in the plan what the clients asked
 	blackBox bool          // see Hunt.BlackBox
-
-	shortcuts evidence.Shortcuts
 }
 
 // Run is a finished run: its report, the world it left (read only) and the plan
@@ -71,7 +71,7 @@ func (s *Scenario) runIn(w *sim.World, plan faults.Plan, opt Options) (*Run, err
 
 // resultIn is runIn without the report.
 func (s *Scenario) resultIn(w *sim.World, plan faults.Plan, opt Options) (*run.Result, error) {
-	o := run.Options{World: w, Shortcuts: opt.shortcuts, Records: opt.Records, Fingerprint: opt.Fingerprint, FreezeCheck: opt.FreezeCheck, ListOperations: opt.listed, Budget: s.Budget, Hang: s.Hang,
+	o := run.Options{World: w, Shortcuts: opt.Shortcuts, Records: opt.Records, Fingerprint: opt.Fingerprint, FreezeCheck: opt.FreezeCheck, ListOperations: opt.listed, Budget: s.Budget, Hang: s.Hang,
 		MaxRecords: opt.MaxRecords, Break: opt.Break}
 	if c := opt.explored; c != nil {
 		o.Chooser, o.Explore = c, c.Explore()

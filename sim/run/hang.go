@@ -52,6 +52,7 @@ func (t *Trial) prefix(at cut) *Trial {
 	}
 	again := t.system.Trial(t.plan, opt)
 	again.cut, again.look, again.start.measured = &at, t.look, t.start.measured
+	again.exact = t.exact
 	if end, _ := again.attempt(); end.hung || end.exited || end.signal != nil || end.err != nil {
 		return nil
 	}

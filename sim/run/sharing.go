@@ -12,10 +12,19 @@ import (
 func (t *Trial) shareBoot() {
 	s := &t.guard.pulse.account.Shared
 	s.Sharing = t.system.Sharing
-	s.FastRestarts = s.FastRestarts && !t.exact
+	if t.exact {
+		s.FastRestarts = ""
+	}
 	s.Cached = s.Cached && !t.opt.Shortcuts.Uncached && t.opt.Break == nil && t.guard.pulse.account.Debugger == nil
 	if s.BootSeed != 0 {
 		t.world.Internals().SwapSeeds(t.plan.Seed, s.BootSeed)
+	}
+}
+
+// reseedPreludes has those that begin after a plan's Reseed follow it too.
+func (t *Trial) reseedPreludes() {
+	if r, s := t.plan.Reseed, &t.guard.Account().Shared; r != nil && s.BootSeed != 0 {
+		t.world.When(r.After, func(*sim.World) { s.Salt = r.Salt })
 	}
 }
 

@@ -334,10 +334,11 @@ const longestEvidence = 1000
 
 // operations tells them in the order in which they were asked.
 func (m *message) operations(ops []history.Op) {
+	const widestColumn = 120 // a longer operation does not push the times of the others aside
 	ops = slices.SortedFunc(slices.Values(ops), func(a, b history.Op) int { return cmp.Compare(a.Invoked, b.Invoked) })
 	width := 0
 	for _, op := range ops {
-		if n := len(op.String()); n <= longestEvidence {
+		if n := len(op.String()); n <= widestColumn {
 			width = max(width, n)
 		}
 	}

@@ -4,7 +4,9 @@ package cli
 
 import (
 	"fmt"
+	"os"
 
+	"distsim/internal/checkpoints"
 	"distsim/internal/hunt"
 
 	"github.com/spf13/cobra"
@@ -57,6 +59,9 @@ cannot run, 3 inconclusive, 130 interrupted.`,
 				return a.initProject(cmd, p)
 			}
 			if err := f.check(a, cmd); err != nil {
+				return err
+			}
+			if _, err := checkpoints.ParseLimit(os.Getenv(checkpoints.Env)); err != nil {
 				return err
 			}
 			if err := f.checkDirs(); err != nil {

@@ -11,6 +11,7 @@ import (
 	"distsim/cmd/simctl/internal/files"
 	"distsim/cmd/simctl/internal/subject"
 	"distsim/faults"
+	"distsim/internal/evidence"
 	"distsim/internal/hunt"
 	"distsim/internal/lazyregexp"
 	"distsim/internal/nodenames"
@@ -64,7 +65,7 @@ func (a *app) describeTest(plans *failure.Finds, rep *scenarios.HuntReport, f *h
 		if err != nil {
 			return t, err
 		}
-		r, err := p.Run(scenarios.Options{Records: true})
+		r, err := p.Run(scenarios.Options{Records: true, Shortcuts: evidence.Shortcuts{Uncached: true}}) // the report says whether it repeats
 		if err != nil {
 			return t, err
 		}

@@ -14,7 +14,7 @@ var defaults = []struct {
 	option string
 	unless lazyregexp.Regexp
 }{
-	{"-XX:+UseSerialGC", lazyregexp.New(`^-XX:\+Use(Parallel|G1|Z|Shenandoah|Epsilon)GC$|^-XX:-UseSerialGC$`)},
+	{"-XX:+UseSerialGC", lazyregexp.New(`^-XX:\+Use(Parallel|ParallelOld|ParNew|ConcMarkSweep|G1|Z|Shenandoah|Epsilon)GC$|^-XX:-UseSerialGC$`)},
 	{"-XX:-UsePerfData", lazyregexp.New(`UsePerfData$`)},
 	{"-XX:TieredStopAtLevel=1", compilerOption},
 	{"-XX:CICompilerCount=1", compilerOption},
@@ -36,7 +36,8 @@ func Beside(options []string) (all []string) {
 // optionsFile is an option whose content is unknown, and may select another collector.
 var optionsFile = lazyregexp.New(`^@|^-XX:(Flags|VMOptionsFile)=`)
 
-// ForCommand is Beside for the arguments of java in an environment.
+// ForCommand is Beside for the arguments of java in an environment. Its version is unknown, so it leaves out those about
+// the threads of the compiler, which old JVMs may refuse.
 func ForCommand(args, env []string) []string {
 	options := slices.Clone(args)
 	for _, v := range env {
@@ -48,5 +49,5 @@ func ForCommand(args, env []string) []string {
 	if slices.ContainsFunc(options, optionsFile.MatchString) {
 		return nil
 	}
-	return Beside(options)
+	return slices.DeleteFunc(Beside(options), func(option string) bool { return strings.Contains(option, "Compiler") })
 }

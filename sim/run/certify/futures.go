@@ -85,6 +85,7 @@ func (f fork) futures(p faults.Plan, first uint64) func(i int) faults.Plan {
 		q.Expect = nil
 		if f.record == 0 {
 			q.Seed += salt
+			q = withOwnBoot(q)
 		} else {
 			q.Reseed = &faults.Reseed{After: sim.Identity{Subject: sim.OfRecord, K: f.record}, Salt: salt}
 		}

@@ -120,14 +120,14 @@ func TestSweepCorrectServicesPassEverySetting(t *testing.T) {
 func TestSweepTheCacheOfBootsChangesNoRun(t *testing.T) {
 	for _, s := range testlevel.Cases(t, 1, projects(t)) {
 		t.Run(s.name, func(t *testing.T) {
-			checkpoints.Override = &checkpoints.Cache{Dir: t.TempDir(), Limit: checkpoints.DefaultLimit}
+			checkpoints.Override = &checkpoints.Cache{Dir: t.TempDir(), Limit: checkpoints.DefaultLimit, Strict: true}
 			defer func() { checkpoints.Override = nil }()
 			test := s.open(t)
 			from, to := sweep.Few(t, 1, s.seeds(30), 1)
 			for seed := from; seed <= to; seed++ {
 				plan := seeded(seed)
 				plan.Params = []faults.Param{
-					{Name: startup.BootSeedParam, Value: "1"}, {Name: startup.WarmUpParam, Value: "20ms"}, {Name: startup.FastRestartsParam, Value: "true"},
+					{Name: startup.BootSeedParam, Value: "1"}, {Name: startup.WarmUpParam, Value: "20ms"}, {Name: startup.FastRestartsParam, Value: startup.AllNodes},
 				}
 				cached := mustRun(t, test, plan) // the run that measures has recorded its boot
 				plain, err := test.Run(saved(t, cause.Recorded(cached)), run.Options{Shortcuts: evidence.Shortcuts{Uncached: true}})

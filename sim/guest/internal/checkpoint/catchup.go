@@ -81,7 +81,9 @@ func (s *Session) restore() (done int, at position) {
 			s.size = len(snapshot)
 			return c.done, c.at
 		}
-		s.folder.Remove(name)
+		if s.folder.Remove(name); s.cache.Strict {
+			s.differs()
+		}
 	}
 	return 0, 0
 }

@@ -37,7 +37,7 @@ type Session struct {
 	machine  Machine
 	folder   checkpoints.Folder
 	differs  func()
-	eager    bool
+	cache    checkpoints.Cache
 	position position
 
 	playing bool
@@ -58,7 +58,7 @@ type Session struct {
 // Open begins a session for a machine without processes. The key is all else on which those depend. If the real processes
 // do not repeat a tape, differs is called, and must not return.
 func Open(m Machine, cache checkpoints.Cache, key []byte, records bool, differs func()) *Session {
-	s := &Session{machine: m, differs: differs, eager: cache.Eager, marked: -1}
+	s := &Session{machine: m, differs: differs, cache: cache, marked: -1}
 	if cache.Dir != "" {
 		s.folder = cache.Folder(append([]byte(format), key...))
 		s.playing, s.recording = true, records
@@ -182,7 +182,7 @@ func (s *Session) save(at position) bool {
 func (s *Session) Step(waited time.Duration) {
 	const long, much = 20 * time.Millisecond, 500 * time.Millisecond
 	due := waited >= long && s.unsaved >= much && s.worthSaving(s.unsaved/8)
-	if s.recording && !s.playing && (due || s.eager && s.unsaved > 0) {
+	if s.recording && !s.playing && (due || s.cache.Eager && s.unsaved > 0) {
 		s.endTape()
 		if !s.save(s.position) {
 			s.unsaved /= 2 // it is tried again later
@@ -204,7 +204,7 @@ func (s *Session) Mark() {
 // StopRecording keeps what has been recorded, unless that is so cheap that no run would gain.
 func (s *Session) StopRecording() {
 	const least = 10 * time.Millisecond
-	if s.firstTape && s.size == 0 && s.unsaved < least && !s.eager {
+	if s.firstTape && s.size == 0 && s.unsaved < least && !s.cache.Eager {
 		s.Abandon()
 	}
 	s.endTape()

@@ -6,6 +6,7 @@ import (
 
 	"distsim/internal/checkpoints"
 	"distsim/internal/guests"
+	"distsim/internal/startup"
 	"distsim/sim/guest/internal/system/wire"
 	"distsim/sim/guest/internal/tracer"
 )
@@ -42,8 +43,9 @@ func (n *node) givePrelude(in *Incarnation) {
 	const apart = 100 * time.Millisecond
 	s := &n.account.Shared
 	in.Prelude = &tracer.Prelude{Seed: in.Seed}
-	in.Seed = rand.NewPCG(s.BootSeed, uint64(in.ID)<<32|uint64(in.Number)).Uint64()
-	if lag := n.kernel.Now() - time.Duration(in.Number)*apart; s.FastRestarts && lag > 0 {
+	in.Seed = rand.NewPCG(s.BootSeed+s.Salt<<32, uint64(in.ID)<<32|uint64(in.Number)).Uint64()
+	fast := s.FastRestarts == startup.AllNodes || s.FastRestarts == startup.OnlyClients && in.ID.IsClient()
+	if lag := n.kernel.Now() - time.Duration(in.Number)*apart; fast && lag > 0 {
 		in.Prelude.Lag, in.Records = int64(lag), tracer.RecordShared
 		n.shares.lag, n.shares.lagged, s.Lagged = int64(lag), true, true
 	}

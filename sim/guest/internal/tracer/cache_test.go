@@ -25,8 +25,8 @@ import (
 )
 
 // useCache gives the test an empty one.
-func useCache(t *testing.T, eager bool) *checkpoints.Cache {
-	checkpoints.Override = &checkpoints.Cache{Dir: t.TempDir(), Limit: checkpoints.DefaultLimit, Eager: eager}
+func useCache(t *testing.T) *checkpoints.Cache {
+	checkpoints.Override = &checkpoints.Cache{Dir: t.TempDir(), Limit: checkpoints.DefaultLimit, Eager: true, Strict: true}
 	t.Cleanup(func() { checkpoints.Override = nil })
 	return checkpoints.Override
 }
@@ -89,15 +89,15 @@ func TestSweepARunIsTheSameWhereverItIsRestored(t *testing.T) {
 	}
 	for name, node := range nodes {
 		t.Run(name, func(t *testing.T) {
-			cache, random := useCache(t, true), rand.New(rand.NewPCG(1, 1))
+			cache, random := useCache(t), rand.New(rand.NewPCG(1, 1))
 			want, wantLogs := cachedRun{node: node}.run(t)
 			for round := range testlevel.Pick(t, 5, 5, 40) {
 				if got, logs := (cachedRun{node: node, sharing: cached}).run(t); got.Hash != want.Hash || !slices.Equal(logs, wantLogs) {
 					t.Fatalf("round %d prints %q, and a run without the cache %q", round, logs, wantLogs)
 				}
 				tapes := cachedFiles(cache, ".tape")
-				if len(tapes) == 0 {
-					t.Fatal("the cache has no tape, or has discarded them")
+				if len(tapes) == 0 || len(cachedFiles(cache, ".snapshot")) == 0 {
+					t.Fatal("the cache has no tape, or no snapshot")
 				}
 				for range 1 + len(tapes)/4 {
 					_ = os.Remove(tapes[random.IntN(len(tapes))]) // it may have been
@@ -109,7 +109,7 @@ func TestSweepARunIsTheSameWhereverItIsRestored(t *testing.T) {
 
 // No catching up can hide here what a snapshot lacks.
 func TestASnapshotHasWhatTheTracerDoesNotSee(t *testing.T) {
-	cache, node := useCache(t, true), supervised(probe(t), "saved_state")
+	cache, node := useCache(t), supervised(probe(t), "saved_state")
 	const want = "vectors 1, hidden 7, wiped 0, on its stack 1, protected 1"
 	for round := range 2 {
 		_, logs := cachedRun{node: node, sharing: cached}.run(t)
@@ -134,7 +134,7 @@ func size(t *testing.T, file string) int {
 }
 
 func TestARepeatedRunHasNoRealProcess(t *testing.T) {
-	useCache(t, true)
+	useCache(t)
 	var processes []int
 	c := cachedRun{node: supervised(probe(t), "await_sigterm"), sharing: cached}
 	c.probe = func() { processes = append(processes, len(descendants(os.Getpid()))-1) }
@@ -166,8 +166,9 @@ func TestDamageToTheCacheChangesNoRun(t *testing.T) {
 		"snapshots":   {snapshot: func(file string) { rewrite(file, flip) }},
 		"another run": {forge, func(file string) { must(t, os.Remove(file)) }},
 	} {
-		cache := useCache(t, true)
+		cache := useCache(t)
 		cachedRun{node: node, sharing: cached}.run(t)
+		cache.Strict = false
 		for _, file := range cachedFiles(cache, "") {
 			switch isTape := strings.HasSuffix(file, ".tape"); {
 			case isTape && contains(t, file, "line 3\n"): // so that the processes are needed
@@ -182,7 +183,7 @@ func TestDamageToTheCacheChangesNoRun(t *testing.T) {
 			t.Errorf("%s: the run differs, and prints %q", name, logs)
 		}
 	}
-	useCache(t, true).Dir = "/dev/full"
+	*useCache(t) = checkpoints.Cache{Dir: "/dev/full", Limit: checkpoints.DefaultLimit, Eager: true}
 	if got, logs := (cachedRun{node: node, sharing: cached}).run(t); got.Hash != want.Hash {
 		t.Errorf("without a folder the run differs, and prints %q", logs)
 	}
@@ -196,7 +197,7 @@ func contains(t *testing.T, file, text string) bool {
 
 // The tracer does not read the constants of a program, which only its processes map.
 func TestAChangedProgramIsNotTakenFromTheCache(t *testing.T) {
-	useCache(t, true)
+	useCache(t)
 	code, err := os.ReadFile(compile(t))
 	must(t, err)
 	program := filepath.Join(t.TempDir(), "probe")
@@ -227,7 +228,7 @@ func TestSeedsOfOneBootDifferOnceTheyHaveParted(t *testing.T) {
 
 func TestAWrongClockFailsNoRun(t *testing.T) {
 	const script = "old=$(cat f 2>/dev/null || echo 0); now=$(date +%s); echo $now; sleep 1; sync /etc/hosts; date +%s >f; "
-	fast := startup.Sharing{BootSeed: 1, FastRestarts: true}
+	fast := startup.Sharing{BootSeed: 1, FastRestarts: startup.AllNodes}
 	_, exact := cachedRun{node: shell(t, script+"sleep 9"), sharing: startup.Sharing{BootSeed: 1}}.run(t)
 	_, lagged := cachedRun{node: shell(t, script+"sleep 9"), sharing: fast}.run(t)
 	if exact[1] == exact[0] || lagged[1] != lagged[0] {

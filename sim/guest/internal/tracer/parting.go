@@ -3,10 +3,13 @@
 package tracer
 
 import (
+	"net/netip"
+
 	"golang.org/x/sys/unix"
 
 	"distsim/sim/guest/internal/system/hooks"
 	"distsim/sim/guest/internal/system/wire"
+	"distsim/sim/guest/internal/tracee"
 )
 
 // part ends what the incarnation has in common with those of other runs.
@@ -33,14 +36,32 @@ func (t *thread) followPrelude(number uint64, a args, result int64) {
 const notYet = -1
 
 func (t *thread) reachesOut(number uint64, a args, result int64) bool {
-	const loopback = 127
 	switch number {
 	case unix.SYS_ACCEPT, unix.SYS_ACCEPT4:
 		return result >= 0
 	case unix.SYS_CONNECT:
-		var to unix.RawSockaddrInet4
-		t.peek(a[1], bytesOf(&to))
-		return to.Family == unix.AF_INET && to.Addr[0] != loopback
+		return t.isOtherNode(a[1])
+	case unix.SYS_SENDTO:
+		return t.isOtherNode(a[4])
+	case unix.SYS_SENDMSG, unix.SYS_SENDMMSG:
+		var name uint64 // the first field of the header
+		t.peek(a[1], bytesOf(&name))
+		return t.isOtherNode(name)
 	}
 	return number == unix.SYS_FSYNC || number == unix.SYS_FDATASYNC || number == unix.SYS_MSYNC
+}
+
+// isOtherNode reads a socket address, which may be missing.
+func (t *thread) isOtherNode(at uint64) bool {
+	var raw [unix.SizeofSockaddrInet6]byte
+	if at != 0 {
+		t.peek(at, raw[:])
+	}
+	switch tracee.As[uint16](raw[:]) {
+	case unix.AF_INET:
+		return !netip.AddrFrom4(tracee.As[unix.RawSockaddrInet4](raw[:]).Addr).IsLoopback()
+	case unix.AF_INET6:
+		return !netip.AddrFrom16(tracee.As[unix.RawSockaddrInet6](raw[:]).Addr).Unmap().IsLoopback()
+	}
+	return false
 }

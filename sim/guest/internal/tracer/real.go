@@ -32,6 +32,8 @@ type realSide struct {
 	cache    *checkpoint.Session
 	lastReal tracee.ID
 	request  []byte
+
+	processor Processor // also under semantics 1
 }
 
 func (k *tracer) startMachine() {
@@ -39,7 +41,7 @@ func (k *tracer) startMachine() {
 	k.putVDSO(vdso)
 	k.machine.Tick, k.machine.Fail = k.tick, k.fail
 	k.machine.Start(vdso)
-	key := fmt.Append(vdso, k.Seed, k.Hang, k.Processor, kernelVersion(), os.Args[1:])
+	key := fmt.Append(vdso, k.Seed, k.Hang, k.processor, kernelVersion(), os.Args[1:])
 	if k.Cache.Dir != "" {
 		key = appendSources(key)
 	}
@@ -83,6 +85,9 @@ func (k *tracer) fail(err error) {
 // differs ends a run whose real processes have not done what the cache has said they would.
 func (k *tracer) differs() {
 	const text = "has not repeated what the cache of boots had recorded of it; that entry is removed, so run it again"
+	if k.Cache.Strict {
+		k.trouble(text)
+	}
 	k.kernel.End(wire.Message{Kind: wire.Trouble, Name: text, N: wire.CacheDiffers})
 }
 

@@ -37,7 +37,10 @@ func (c Control) Sharing(seed uint64) hold.Sharing {
 	if seed == 0 || !c.Cost.SharesBoots() {
 		return hold.Sharing{}
 	}
-	s := hold.Sharing{BootSeed: turns.BootSeed(seed), FastRestarts: true}
+	s := hold.Sharing{BootSeed: turns.BootSeed(seed), FastRestarts: hold.AllNodes}
+	if turns.HasTrueClocks(seed) {
+		s.FastRestarts = hold.OnlyClients
+	}
 	if turns.WarmsUp(seed) {
 		s.WarmUp = c.warmUp
 	}
@@ -73,15 +76,14 @@ func warmUpOf(r *run.Result) time.Duration {
 }
 
 func (s *Scale) setSharing(p faults.Param) (err error) {
-	want := "true or false"
 	if p.Name == hold.BootSeedParam {
-		want = "a whole number, as a seed is"
-		s.BootSeed, err = strconv.ParseUint(p.Value, 10, 64)
-	} else {
-		s.FastRestarts, err = strconv.ParseBool(p.Value)
+		if s.BootSeed, err = strconv.ParseUint(p.Value, 10, 64); err != nil {
+			return fmt.Errorf("the plan's parameter %s is %q; it must be a whole number, as a seed is", p.Name, p.Value)
+		}
+		return nil
 	}
-	if err != nil {
-		return fmt.Errorf("the plan's parameter %s is %q; it must be %s", p.Name, p.Value, want)
+	if s.FastRestarts = p.Value; p.Value != hold.AllNodes && p.Value != hold.OnlyClients {
+		return fmt.Errorf("the plan's parameter %s is %q; it must be %s or %s", p.Name, p.Value, hold.AllNodes, hold.OnlyClients)
 	}
 	return nil
 }

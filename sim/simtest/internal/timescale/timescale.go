@@ -96,8 +96,8 @@ func (s Scale) List() []faults.Param {
 	if s.BootSeed != 0 {
 		params = append(params, faults.Param{Name: hold.BootSeedParam, Value: strconv.FormatUint(s.BootSeed, 10)})
 	}
-	if s.FastRestarts {
-		params = append(params, faults.Param{Name: hold.FastRestartsParam, Value: "true"})
+	if s.FastRestarts != "" {
+		params = append(params, faults.Param{Name: hold.FastRestartsParam, Value: s.FastRestarts})
 	}
 	if s.Exceptions {
 		params = append(params, faults.Param{Name: recovery.ExceptionsParam, Value: recovery.Fail})
@@ -155,7 +155,7 @@ func Of(params []faults.Param, measure func() Scale) (Scale, error) {
 		if s.Boots == nil {
 			s.Boots = m.Boots
 		}
-		s.BootSeed, s.FastRestarts = cmp.Or(s.BootSeed, m.BootSeed), s.FastRestarts || m.FastRestarts
+		s.BootSeed, s.FastRestarts = cmp.Or(s.BootSeed, m.BootSeed), cmp.Or(s.FastRestarts, m.FastRestarts)
 	}
 	return s, nil
 }
