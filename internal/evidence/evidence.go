@@ -33,7 +33,7 @@ type Evidence struct {
 	// Within is for how long after the faults the work was watched, if a limit of the simulator has ended that.
 	Within time.Duration
 
-	Unconfirmed bool // timers were late in that time, as an earlier seed has the same cause
+	Unconfirmed bool // timers were late in that time, or restarts had wrong clocks, as an earlier seed has the same cause
 
 	// Note says what has come of late work when the run went on. The detail ends with it; see WithNote.
 	Note string
@@ -99,5 +99,6 @@ type Shortcuts struct {
 	FirstViolation bool          // the audit does not go on past a violation
 	Hang           time.Duration // if positive, it bounds the CPU time of a step of any guest
 
-	Uncached bool // the run does not even take the shortcut of all others, which is the cache of boots
+	Uncached    bool // the run does not even take the shortcut of all others, which is the cache of boots
+	Unconfirmed bool // it keeps its fast restarts even if it fails
 }

@@ -44,5 +44,5 @@ type Exception struct {
 	Message string // its line, with the type
 
 	EndsThread bool // and not the program
-	WhileLate  bool // timers were, or a program has started with a wrong clock, so it may not happen in an exact run
+	WhileLate  bool // timers were, so it may not happen with exact ones
 }

@@ -63,7 +63,7 @@ type Size struct {
 	Faults, Operations int
 	Seed               uint64
 
-	Unconfirmed bool // it has failed with late timers, so its plan may pass
+	Unconfirmed bool // it has failed with late timers or fast restarts, so its plan may pass
 }
 
 // Unconfirmed reports whether a finding of a run is.

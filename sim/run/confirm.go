@@ -46,11 +46,12 @@ func (t *Trial) attemptUntilSure() (ending, *pulse) {
 		switch {
 		case t.overtime.hurried:
 			fresh.patient = true
-		case (pulse.account.Late.Used || pulse.account.Shared.Lagged) && (t.fails() || slices.ContainsFunc(t.exceptions(), whileLate)):
+		case pulse.account.Late.Used && (t.fails() || slices.ContainsFunc(t.exceptions(), whileLate)) || t.needsTrueClocks():
 			fresh.exact = true
 		case t.clientsWearOut():
 			fresh.once = true
 		case !t.isExcused():
+			t.noteShown()
 			return end, pulse
 		}
 	}

@@ -9,6 +9,7 @@ import "distsim/sim"
 func Repeat(first *Result, again func(Options) (*Result, error)) (*Result, sim.Divergence, error) {
 	again = uncached(again)
 	recording := Options{Records: true, repeats: first}
+	recording.Shortcuts.Unconfirmed = first.hasWrongClocks()
 	second, err := again(recording)
 	if err != nil {
 		return nil, sim.Divergence{}, err

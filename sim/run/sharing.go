@@ -1,8 +1,14 @@
 package run
 
 import (
+	"fmt"
+	"slices"
 	"time"
 
+	"distsim/faults"
+	"distsim/internal/evidence"
+	"distsim/internal/recovery"
+	"distsim/internal/startup"
 	"distsim/sim"
 )
 
@@ -67,4 +73,54 @@ func (t *Trial) releaseFaults() {
 	t.part()
 	t.world.Internals().State().Schedule(time.Duration(t.start.delay))
 	t.checkModel(t.installed.Resolved())
+}
+
+// troubles has a key for each failure and exception of the run. Those of one cause mostly have the same.
+func (t *Trial) troubles() (keys []string) {
+	add := func(property string, e evidence.Evidence) {
+		key := fmt.Sprintln(property, e.Symptom, e.Anomaly, e.Fact, e.Error, e.OpenCall, e.LastError, e.AllBlocked, e.Exits)
+		keys = append(keys, numbers.ReplaceAllString(key, "0"))
+	}
+	for _, v := range t.world.Violations() {
+		add(v.Property, v.Evidence)
+	}
+	for _, f := range t.result.Findings {
+		add(f.Property, f.Evidence)
+	}
+	for _, x := range t.exceptions() {
+		keys = append(keys, x.Name)
+	}
+	return keys
+}
+
+// memory is that of the seeds of a search; nil if the run must not depend on other runs.
+func (t *Trial) memory() *recovery.Memory {
+	if !t.drawn || t.opt.Brief || t.opt.Property != "" || t.silence != recovery.NoSilence {
+		return nil
+	}
+	return t.system.Recovery.Memory
+}
+
+// needsTrueClocks reports whether a run with fast restarts must be made again. It need not for what a lower seed has shown
+// with true clocks: it then only counts under that cause.
+func (t *Trial) needsTrueClocks() bool {
+	if !t.guard.Account().Shared.Lagged || t.opt.Shortcuts.Unconfirmed {
+		return false
+	}
+	keys := t.troubles()
+	if m := t.memory(); m != nil && len(keys) > 0 {
+		return m.MustConfirm(keys, t.plan.Seed)
+	}
+	return t.fails() || len(keys) > 0
+}
+
+func (t *Trial) noteShown() {
+	if m := t.memory(); m != nil && t.system.Sharing.BootSeed != 0 && !t.guard.Account().Shared.Lagged {
+		m.NoteShown(t.troubles(), t.plan.Seed)
+	}
+}
+
+// hasWrongClocks reports whether the run has had fast restarts.
+func (r *Result) hasWrongClocks() bool {
+	return slices.ContainsFunc(r.Plan.Params, func(p faults.Param) bool { return p.Name == startup.FastRestartsParam })
 }

@@ -140,6 +140,7 @@ func (t *Trial) runSilent(seed faults.Plan, at recovery.Silence) {
 	}
 	system := *t.system
 	system.Audit, system.Settle = nil, -1
+	system.Sharing.FastRestarts = "" // these runs often fail, and would be made twice
 	second := system.Trial(seed, Options{Hang: t.opt.Hang})
 	second.silence = at
 	r, err := second.contained()

@@ -87,6 +87,6 @@ func (n *node) noteException(x uncaught.Exception, endsThread bool) bool {
 	if !n.proc.ID().IsServer() || n.stopping() || len(*all) == mostExceptions || !started && !endsThread {
 		return false
 	}
-	*all = append(*all, guests.Exception{Node: n.machine.ID, At: now, Name: x.Name(), Message: x.Message, EndsThread: endsThread, WhileLate: n.account.Late.Since != 0 || n.account.Shared.Lagged})
+	*all = append(*all, guests.Exception{Node: n.machine.ID, At: now, Name: x.Name(), Message: x.Message, EndsThread: endsThread, WhileLate: n.account.Late.Since != 0})
 	return true
 }
