@@ -7,9 +7,9 @@ import "distsim/sim"
 // recorded ones can name the record that differs. Extra time in which late work did not end is no part
 // of a trace, and is left out.
 func Repeat(first *Result, again func(Options) (*Result, error)) (*Result, sim.Divergence, error) {
-	again = uncached(again)
 	recording := Options{Records: true, repeats: first}
 	recording.Shortcuts.Unconfirmed = first.hasWrongClocks()
+	recording.Shortcuts.Uncached = !first.hasWrongClocks() // or else it is only counted, and never reported
 	second, err := again(recording)
 	if err != nil {
 		return nil, sim.Divergence{}, err
