@@ -63,7 +63,7 @@ func (k *kind) learnPeriod(r *Request, idle Span) {
 type Lapse struct {
 	Nodes []sim.NodeID // that are to send it
 	Last  sim.Time     // when one of them did; 0: never
-	Waits bool         // its only node still waits for that reply, while others send it
+	Waits bool         // its only node still waits for a reply, while others send it
 }
 
 // LapseOf reports whether a periodic request has not come since an instant. Work may move, so any server may send it. It may
@@ -87,7 +87,7 @@ func (x *Watch) LapseOf(r *Request, since sim.Time) (l Lapse, lapsed bool) {
 		}
 	}
 	for _, id := range r.Repeats {
-		if a := k.latest[id]; r.Answered && senders < len(r.Repeats) && a != nil && a.at < since && x.awaitsReply(a) {
+		if a := k.latest[id]; r.Answered && senders < len(r.Repeats) && a != nil && a.at < since && (x.awaitsReply(a) || x.awaitsNext(a, min(a.at+sim.Time(r.Period), since))) {
 			return Lapse{Nodes: []sim.NodeID{id}, Last: a.at, Waits: true}, true
 		}
 	}
@@ -108,10 +108,23 @@ func (x *Watch) replaced(r *Request, since sim.Time) bool {
 }
 
 // awaitsReply reports whether a request has had none, and its connection is still open.
-func (x *Watch) awaitsReply(a *ask) bool {
-	node, up := x.w.Node(a.end.node).(guests.Connected)
-	return up && !a.answered && slices.ContainsFunc(node.Connections(), func(c guests.Connection) bool {
+func (x *Watch) awaitsReply(a *ask) bool { return !a.answered && x.isOpen(a.end) }
+
+// awaitsNext reports whether the sender of a request awaits a reply to what it has sent to the same server after it, up to an
+// instant. That may be the first step of the next one, such as its BEGIN or the preparing of its statement.
+func (x *Watch) awaitsNext(a *ask, until sim.Time) bool {
+	for _, c := range x.conns {
+		if c.node == a.end.node && c.peer == a.peer && c.replied && a.at < c.asked && c.asked <= until && x.isOpen(c.end) {
+			return true
+		}
+	}
+	return false
+}
+
+func (x *Watch) isOpen(e end) bool {
+	node, up := x.w.Node(e.node).(guests.Connected)
+	return up && slices.ContainsFunc(node.Connections(), func(c guests.Connection) bool {
 		source, _ := c.Segment.Ends()
-		return source == a.end.number
+		return source == e.number
 	})
 }

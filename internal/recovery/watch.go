@@ -49,6 +49,7 @@ type ask struct {
 	kind     *kind
 	at       sim.Time
 	end      end
+	peer     sim.NodeID
 	answered bool
 }
 
@@ -63,7 +64,9 @@ type conn struct {
 	peer     sim.NodeID
 	opened   sim.Time
 	segments int
-	waiting  []*ask // since the latest data from the peer
+	waiting  []*ask   // since the latest data from the peer
+	asked    sim.Time // when it first sent anything since then; 0: it has not
+	replied  bool     // the peer has sent data
 }
 
 const (
@@ -125,7 +128,7 @@ func (c *conn) answer() {
 		a.answered = true
 		a.kind.unanswered--
 	}
-	c.waiting = c.waiting[:0]
+	c.waiting, c.asked, c.replied = c.waiting[:0], 0, true
 }
 
 func (x *Watch) close(e end) {
@@ -140,6 +143,7 @@ func (x *Watch) request(c *conn, segment guests.Segment) {
 	const mostWaiting = 64 // a protocol may have no replies
 	now, data := x.w.Now(), segment.NewData()
 	c.segments++
+	c.asked = cmp.Or(c.asked, now)
 	for _, s := range samplesOf(segment.Payload(), data) {
 		k := x.kindOf(s, c, segment)
 		if k == nil {
@@ -152,7 +156,7 @@ func (x *Watch) request(c *conn, segment guests.Segment) {
 		} else if len(k.sent) > keptSends {
 			k.sent = k.sent[1:]
 		}
-		a := &ask{kind: k, at: now, end: c.end}
+		a := &ask{kind: k, at: now, end: c.end, peer: c.peer}
 		k.latest[c.node] = a
 		k.unanswered++
 		c.waiting = append(c.waiting[:min(len(c.waiting), mostWaiting)], a)

@@ -132,7 +132,10 @@ func (s *Scenario) storiesOf(r *run.Result) (stories []*story.Story, diverged st
 	if !cause.NeedsStories(r) {
 		return nil, "", nil
 	}
-	again, d, err := run.Repeat(r, func(o run.Options) (*run.Result, error) { return s.Subject().Run(r.Plan, o) })
+	again, d, err := run.Repeat(r, func(o run.Options) (*run.Result, error) {
+		o.Shortcuts.Uncached = false // this is for every failing seed; those that are reported run once more without the cache
+		return s.Subject().Run(r.Plan, o)
+	})
 	switch {
 	case err != nil:
 		return nil, "", err

@@ -311,7 +311,7 @@ func (t *Trial) lapseViolation(r *recovery.Request, l recovery.Lapse) sim.Violat
 		last = "since " + phrase.Seconds(l.Last)
 	}
 	if l.Waits {
-		last += ", and still waits for that reply"
+		last += ", and still waits for a reply"
 	}
 	v := sim.Violation{Nodes: l.Nodes, Headline: fmt.Sprintf("a periodic task of %v does not run again", l.Nodes[0])}
 	v.Detail = fmt.Sprintf("%s, %s %s %s; without faults it comes at least every %v", t.sinceFaults(l.Last+sim.Time(r.Period)), who, what, last, r.Period)
