@@ -44,13 +44,14 @@ func (t *Trial) attemptUntilSure() (ending, *pulse) {
 			return end, pulse
 		}
 		switch {
+		case t.isExcused(): // first, so that the next attempt is the first of a run that knew the excuse
 		case t.overtime.hurried:
 			fresh.patient = true
 		case pulse.account.Late.Used && (t.fails() || slices.ContainsFunc(t.exceptions(), whileLate)) || t.needsTrueClocks():
 			fresh.exact = true
 		case t.clientsWearOut():
 			fresh.once = true
-		case !t.isExcused():
+		default:
 			t.noteShown()
 			return end, pulse
 		}

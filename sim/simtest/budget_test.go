@@ -106,6 +106,7 @@ func TestPassNamesTheFaultsThatWereOff(t *testing.T) {
 	wall, elapsed := func(e *sim.Env) { e.Now() }, func(e *sim.Env) { e.Elapsed() }
 	disk := func(e *sim.Env) { e.File("log").Append([]byte("x")); e.File("log").Sync() }
 	tcp := func(e *sim.Env) { e.Arm(segment{}, time.Hour) }
+	const noProbe = "whether the service recovers; set Config.Probe"
 	failing := Standard()
 	failing.Faults.Kinds = append(failing.Faults.Kinds, "disk_full")
 	for _, c := range []struct {
@@ -120,8 +121,8 @@ func TestPassNamesTheFaultsThatWereOff(t *testing.T) {
 		{Standard(), disk, `disk errors, although db syncs files; add cfg.Faults.Kinds = append(cfg.Faults.Kinds, "sync_fail", "disk_full", "read_error")`},
 		{Standard().Without("crash"), disk, "crashes, although db syncs files"},
 		{failing, disk, ""},
-		{Standard(), tcp, "connections that hang for good, although nodes use TCP; see Config.WithDroppedConnections"},
-		{Standard().WithDroppedConnections(), tcp, ""},
+		{Standard(), tcp, "connections that hang for good, although nodes use TCP; see Config.WithDroppedConnections\n" + noProbe},
+		{Standard().WithDroppedConnections(), tcp, noProbe},
 	} {
 		cfg := c.cfg.complete()
 		if _, err := cfg.trial(faults.Plan{}, func(w *sim.World) { w.AddNamedServer("db", func() sim.Node { return c.does }) }, run.Options{}); err != nil {

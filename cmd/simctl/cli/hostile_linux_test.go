@@ -105,6 +105,7 @@ const hostileCommands = `
 2 exercise new @
 2 site @.yaml
 2 serve @
+2 cache @
 2 version @
 2 help @
 2 completion bash @

@@ -24,6 +24,10 @@ const (
 	guestSuite = "distsim/internal/guests/suite"
 	guestStdio = "distsim/internal/guests/stdio"
 	container  = "distsim/internal/guests/container"
+	jvmOptions = "distsim/internal/guests/jvmoptions"
+	bootCache  = "distsim/internal/checkpoints"
+	tracee     = "distsim/sim/guest/internal/tracee"
+	checkpoint = "distsim/sim/guest/internal/checkpoint"
 	kernel     = "distsim/internal/kernel"
 	startup    = "distsim/internal/startup"
 	lazyRegexp = "distsim/internal/lazyregexp"
@@ -76,15 +80,19 @@ func simArrows() []Arrow {
 			"the kernel imports it"},
 		{hosted, []string{"std", volume, guests, evidence},
 			"the kernel imports it"},
-		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, guestTrace, guestSuite, guestStdio, container, uncaught, lazyRegexp, child, jepsen, misuse, advice, evidence, "distsim/sim/guest/...", "golang.org/x/sys/unix"},
+		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, guestTrace, guestSuite, guestStdio, container, uncaught, jvmOptions, bootCache, startup, lazyRegexp, child, jepsen, misuse, advice, evidence, "distsim/sim/guest/...", "golang.org/x/sys/unix"},
 			"a guest is a node like any other, and does not know how it is tested"},
 		{"distsim/sim/guest/internal/system/...", []string{"std", "distsim/sim/guest/internal/system/..."},
 			"it becomes a part of a guest's standard library"},
 		{"distsim/sim/guest/internal/traffic", []string{"std", guests, "golang.org/x/net/http2/hpack"},
 			"it turns bytes into text and facts, and cannot affect a guest"},
-		{"distsim/sim/guest/internal/tracer/...", []string{"std", "distsim/sim/guest/internal/system/...", "distsim/sim/guest/internal/tracer/...", "golang.org/x/sys/unix",
+		{"distsim/sim/guest/internal/tracer/...", []string{"std", "distsim/sim/guest/internal/system/...", "distsim/sim/guest/internal/tracer/...", tracee, checkpoint, bootCache, "golang.org/x/sys/unix",
 			"golang.org/x/arch/x86/x86asm", "github.com/go-delve/delve/pkg/dwarf/frame"},
 			"a tracer is a process of its own, and knows the simulator only through the system layer"},
+		{tracee, []string{"std", "golang.org/x/sys/unix", "golang.org/x/arch/x86/x86asm"},
+			"it only drives real processes"},
+		{checkpoint, []string{"std", tracee, bootCache},
+			"it records what is done to real processes, whatever that means"},
 		{role, []string{"std"},
 			"role names mean the same to faults, checkers and reports"},
 		{"distsim/sim/transcript", []string{"std", "distsim/sim", role, phrase, guestTrace, nodeNames},
@@ -116,7 +124,7 @@ func simArrows() []Arrow {
 
 func internalArrows() []Arrow {
 	return []Arrow{
-		{guests, []string{"std", advice, evidence},
+		{guests, []string{"std", advice, evidence, startup},
 			"the kernel imports it"},
 		{lazyRegexp, []string{"std"},
 			"it only defers work"},
@@ -190,7 +198,7 @@ func internalArrows() []Arrow {
 			"it only decodes bytes"},
 		{cause, []string{"std", lazyRegexp, "distsim/sim", phrase, input, "distsim/sim/run/...", "distsim/faults", "distsim/checker/...", evidence, textFile},
 			"go test and hunts name a failure alike"},
-		{hunt, []string{"std", "distsim/sim", "distsim/sim/run", phrase, "distsim/faults", "distsim/checker", advice, cause, input},
+		{hunt, []string{"std", "distsim/sim", "distsim/sim/run", phrase, "distsim/faults", "distsim/checker", advice, cause, input, startup},
 			"go test and simctl run, group and judge seeds alike"},
 		{"distsim/internal/analysis", []string{"std", "distsim/sim/run/...", "distsim/faults/...", "distsim/internal/shrunk", cause, reruns},
 			"go test and simctl analyze a failure alike"},

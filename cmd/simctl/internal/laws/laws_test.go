@@ -108,7 +108,7 @@ func TestSweepCorrectServicesPassEverySetting(t *testing.T) {
 		one := all[i%len(all):][:1]
 		for _, with := range testlevel.Pick(t, one, one, all) {
 			t.Run(s.name+"/"+with.name, func(t *testing.T) {
-				from, to := sweep.Few(t, 2, 20, s.sampled(2))
+				from, to := sweep.Few(t, 2, 20, 2) // the summary of one run does not list what it lacks
 				to = min(to, from+s.seeds(20)-1)
 				passes(t, hunted(t, s.openWith(t, with), from, to))
 			})
@@ -145,7 +145,19 @@ func TestSweepTheCacheOfBootsChangesNoRun(t *testing.T) {
 	}
 }
 
-// Nor does it with the plans that rapid generates.
+// A seed has the same run whether or not an earlier one has made the runs without faults that it needs.
+func TestSweepASeedDoesNotDependOnWhatWasLearned(t *testing.T) {
+	sweep.Only(t)
+	const needsALongerRun = 9
+	s := inGo("probed", fronts(true))
+	test := s.open(t)
+	first, again := mustRun(t, test, seeded(needsALongerRun)), mustRun(t, test, seeded(needsALongerRun))
+	if first.Hash != again.Hash {
+		t.Errorf("the first run has the parameters %v, and the second %v", first.Plan.Params, again.Plan.Params)
+	}
+}
+
+// A correct program does not fail with the plans that rapid generates.
 func TestSweepCorrectServicesPassGeneratedPlans(t *testing.T) {
 	sweep.Only(t)
 	all := corpus(t)

@@ -3,8 +3,6 @@
 package tracer
 
 import (
-	"net/netip"
-
 	"golang.org/x/sys/unix"
 
 	"distsim/sim/guest/internal/system/hooks"
@@ -51,17 +49,20 @@ func (t *thread) reachesOut(number uint64, a args, result int64) bool {
 	return number == unix.SYS_FSYNC || number == unix.SYS_FDATASYNC || number == unix.SYS_MSYNC
 }
 
-// isOtherNode reads a socket address, which may be missing.
+// isOtherNode reads a socket address, which may be missing. With net/netip, every tracer would run more initializers.
 func (t *thread) isOtherNode(at uint64) bool {
+	const loopbackNet = 127
 	var raw [unix.SizeofSockaddrInet6]byte
 	if at != 0 {
 		t.peek(at, raw[:])
 	}
 	switch tracee.As[uint16](raw[:]) {
 	case unix.AF_INET:
-		return !netip.AddrFrom4(tracee.As[unix.RawSockaddrInet4](raw[:]).Addr).IsLoopback()
+		return tracee.As[unix.RawSockaddrInet4](raw[:]).Addr[0] != loopbackNet
 	case unix.AF_INET6:
-		return !netip.AddrFrom16(tracee.As[unix.RawSockaddrInet6](raw[:]).Addr).Unmap().IsLoopback()
+		addr := tracee.As[unix.RawSockaddrInet6](raw[:]).Addr
+		mapped := [13]byte(addr[:13]) == [13]byte{10: 0xff, 11: 0xff, 12: loopbackNet}
+		return !mapped && addr != [16]byte{15: 1}
 	}
 	return false
 }
