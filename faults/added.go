@@ -11,7 +11,7 @@ import (
 
 // unthemed are the kinds that no theme plays, and that a standard test lacks. One that adds them wants to see them strike.
 var unthemed = []Kind{
-	"sync_fail", "disk_full", "read_error", "bit_rot", "misdirect", "phantom_write", "wipe", "upgrade",
+	"sync_fail", "disk_full", "read_error", "bit_rot", "misdirect", "phantom_write", "wipe", "upgrade", "recreate",
 	"corrupt", "bandwidth", "clock_step", "clock_slew", "clock_freeze",
 }
 

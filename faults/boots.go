@@ -14,7 +14,7 @@ import (
 // restarted lists the nodes that a fault restarts. A role stands for the most expensive nodes that may have it.
 func restarted(f Fault, w *sim.World) []sim.NodeID {
 	switch f.(type) {
-	case Crash, Terminate, KillChild, Upgrade, Wipe:
+	case Crash, Terminate, KillChild, Upgrade, Wipe, Recreate:
 	default:
 		return nil
 	}

@@ -87,6 +87,7 @@ func All() []Fault {
 		ResetConnection{},
 		DropConnection{},
 		Freeze{},
+		Recreate{},
 	}
 }
 

@@ -69,6 +69,8 @@ func (m Model) generates(f Fault, w *sim.World) bool {
 		return m.Allows(f.Kind()) && len(m.killable(w)) > 0
 	case Terminate:
 		return m.Allows(f.Kind()) && m.terminable(w)
+	case Recreate:
+		return len(m.recreatable(w)) > 0
 	}
 	return m.Allows(f.Kind()) && w.ServerCount() >= m.serversOf(f)
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distsim/internal/guests"
+	"distsim/internal/guests/container"
 	"distsim/internal/startup"
 	"distsim/sim"
 )
@@ -38,7 +39,11 @@ func stopOf(w *sim.World, id sim.NodeID) (stop startup.Stop, isService bool) {
 	if stop, ok := w.Internals().State().Stops[uint32(id)]; ok {
 		return stop, true
 	}
-	return startup.Stop{Signal: 15, Name: "SIGTERM", Grace: defaultGrace}, false
+	signal := container.SIGTERM
+	if m := w.Internals().Guest(uint32(id)); m.HasImage() {
+		signal = cmp.Or(m.Programs[0].StopSignal, signal)
+	}
+	return startup.Stop{Signal: signal, Name: container.SignalName(signal), Grace: defaultGrace}, false
 }
 
 func (Terminate) Kind() Kind       { return "terminate" }

@@ -14,8 +14,8 @@ import (
 
 func (k hostedKernel) Mount(opt volume.Options) *volume.Volume {
 	d := &k.e.m.disk
-	if d.volume == nil {
-		d.volume = volume.NewFrom(opt.Image)
+	if d.volume == nil || opt.Renew {
+		d.volume = volume.Renewed(d.volume, opt)
 	}
 	d.volume.Mount(opt)
 	return d.volume

@@ -247,7 +247,7 @@ func (t *Teller) struck(f *fault, subject string) moment {
 		notes = append(notes, m.note)
 	}
 	switch {
-	case f.lasts > 0 && (f.Kind == "upgrade" || f.Kind == "wipe"): // which are not undone
+	case f.lasts > 0 && (f.Kind == "upgrade" || f.Kind == "wipe" || f.Kind == "recreate"): // which are not undone
 		notes = append(notes, "down for "+span(f.lasts))
 	case f.lasts > 0:
 		notes = append(notes, "for "+span(f.lasts))

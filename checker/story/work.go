@@ -26,7 +26,7 @@ func (t *Teller) interrupted(f *fault) string {
 }
 
 // endsProcess reports whether a fault stops its nodes, or asks them to end.
-func (f *fault) endsProcess() bool { return f.stops() || f.Kind == "terminate" }
+func (f *fault) endsProcess() bool { return f.stops() || f.Kind == "terminate" || f.Kind == "recreate" }
 
 // interrupts reports whether the effect of a fault depends on what its node is in the middle of.
 func (f *fault) interrupts() bool {

@@ -103,7 +103,7 @@ func someSorts(all []faults.Entry, d *dice) (some []faults.Entry) {
 }
 
 // damaging are the kinds whose effect on a disk or a clock remains when they have healed.
-var damaging = []faults.Kind{"crash", "wipe", "bit_rot", "misdirect", "phantom_write", "sync_fail", "disk_full", "clock_step", "upgrade", "kill_child"}
+var damaging = []faults.Kind{"crash", "wipe", "recreate", "bit_rot", "misdirect", "phantom_write", "sync_fail", "disk_full", "clock_step", "upgrade", "kill_child"}
 
 func untargeted(e faults.Entry) string {
 	return faults.Retarget(e.Fault, faults.Aim(faults.Any)).String()

@@ -19,6 +19,8 @@ type Machine struct {
 	// Files has the digests of its image, and of the mounted files that it has read, by their paths in the node.
 	Files map[string]uint64
 
+	Images map[string]string // the digests of the container images that it has run, by their names
+
 	Work uint64 // its part of Account.Work
 
 	Processor string // the real one, once a native program has run
@@ -43,9 +45,12 @@ type Machine struct {
 	Exits      []Exit          // the failures after which a supervisor has restarted it, since it last ended as a job
 	Ended      evidence.Exit   // how its latest process has; zero: none has
 
+	Recreated bool // its next boot keeps only its volumes
+
 	// Of a Compose service.
-	Completed bool // it is a job that has exited with status 0, and stays down
-	Overstays bool // the fault that stops it has healed, so it starts again as soon as it has ended
+	Service   string // that has booted last
+	Completed bool   // it is a job that has exited with status 0, and stays down
+	Overstays bool   // the fault that stops it has healed, so it starts again as soon as it has ended
 	Retries   Retries
 
 	// Outlives follows an exit at some time after a fault. It returns for how long the service has been seen to keep
@@ -58,6 +63,9 @@ type Retries struct {
 	Count int
 	As    uint32 // the incarnation that the latest restart begins
 }
+
+// HasImage reports whether the machine, which may be nil, runs a container image.
+func (m *Machine) HasImage() bool { return m != nil && len(m.Programs) > 0 && m.Programs[0].HasImage }
 
 // Booted is when the machine last did; 0 if it never has.
 func (m *Machine) Booted() time.Duration {
@@ -89,6 +97,9 @@ type Program struct {
 	Source bool // it can be compiled again, with counters or for a debugger
 
 	Console bool // it talks through its standard streams, and not through sockets
+
+	HasImage   bool // it runs a container image
+	StopSignal int  // of that; 0: SIGTERM
 }
 
 // A Node is an incarnation of a guest.

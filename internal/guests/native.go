@@ -35,3 +35,10 @@ const NativeMark = "-native"
 
 // StayInForeground is the advice for a native server that has exited with status 0.
 const StayInForeground = "a node ends with its first process, so a server must stay in the foreground"
+
+// ContainerFile begins the name under which a plan has the digest of a container image.
+const ContainerFile = "the container image "
+
+// SharedVolumeProperty ends a run in which a node has looked for what another has written to its copy of a volume.
+// The runner makes that violation an inconclusive result.
+const SharedVolumeProperty = "shared-volume"

@@ -25,6 +25,11 @@ func (i internals) With(e mounts.Extra) Program {
 	return i.p
 }
 
+func (i internals) InImage(image *container.Image) Program {
+	i.p.extra.Image = image
+	return i.p
+}
+
 func (i internals) Executable() string { return i.p.command }
 
 func (internals) Address(node uint32) string { return network.IP(sim.NodeID(node)) }

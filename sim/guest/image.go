@@ -79,8 +79,12 @@ func (i *Image) recipe() (images.Recipe, error) {
 		return images.Recipe{}, errors.New("guest: Program.Image is empty; get one from Program.Prepare")
 	}
 	spec, err := p.spec(i.args)
+	key := fmt.Sprintf("%s %q %q %q %q %q", spec.Digest, p.name, p.fn, i.args, p.Env, p.Files)
+	if image := p.extra.Image; image != nil {
+		key += fmt.Sprint(image.ID, image.User, image.Dir, image.Init)
+	}
 	return images.Recipe{
-		Key:    fmt.Sprintf("%s %q %q %q %q %q", spec.Digest, p.name, p.fn, i.args, p.Env, p.Files),
+		Key:    key,
 		Run:    func() ([]byte, map[string]uint64, error) { return prepare(spec) },
 		Digest: func(path string) uint64 { return hostfile.Digest(spec.Tree.Real(path)) },
 	}, err
@@ -97,7 +101,7 @@ const prepareLimit = 10 * time.Minute
 func prepare(spec host.Spec) (snapshot []byte, used map[string]uint64, err error) {
 	w := sim.New(sim.Config{Seed: 1, Records: true})
 	defer w.Close()
-	spec.MayReturn, spec.OldSystem = true, true
+	spec.MayReturn, spec.OldSystem = true, spec.Tree == nil || spec.Tree.Image == nil
 	spec.Returned = func(disk func() []byte) {
 		snapshot = disk()
 		w.Stop()

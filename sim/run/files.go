@@ -35,10 +35,15 @@ func filesOf(machines []*guests.Machine, declared []guests.Program) map[string]s
 			}
 		}
 	}
-	if len(digests) == 0 {
+	files := make(map[string]string, len(digests))
+	for _, m := range machines {
+		for name, digest := range m.Images {
+			files[guests.ContainerFile+name] = digest
+		}
+	}
+	if len(digests)+len(files) == 0 {
 		return nil
 	}
-	files := make(map[string]string, len(digests))
 	for name, all := range digests {
 		var sum uint64
 		for _, digest := range all {
@@ -65,7 +70,7 @@ func (r *Result) ChangedFiles(e *faults.Expect) string {
 		if was, known := e.Files[name]; !known {
 			unshared = append(unshared, name)
 		} else if was != r.Files[name] {
-			changed = append(changed, name)
+			changed = append(changed, changeOf(name, was, r.Files[name]))
 		}
 	}
 	slices.SortStableFunc(changed, programsFirst)
@@ -83,6 +88,18 @@ func (r *Result) ChangedFiles(e *faults.Expect) string {
 		return ""
 	}
 	return "read by only one of this run and the recorded one, so probably added or removed: " + someFiles(unshared)
+}
+
+// changeOf names an entry of a plan's files that differs.
+func changeOf(name, was, now string) string {
+	const shown = len("sha256:") + 12
+	if program, isDisk := strings.CutPrefix(name, guests.ImageFile); isDisk {
+		return "the prepared disk of " + program
+	}
+	if strings.HasPrefix(name, guests.ContainerFile) {
+		return fmt.Sprintf("%s (it was %.*s, and is %.*s)", name, shown, was, shown, now)
+	}
+	return name
 }
 
 // changedBetween lists the real files that two runs have both read, with different contents.

@@ -23,6 +23,7 @@ type exportFlags struct {
 	format string
 	out    string
 	key    string
+	images string
 }
 
 func (a *app) export() *cobra.Command {
@@ -40,6 +41,9 @@ Exit status: 0 written, whatever the verdict, 2 usage error, 130 interrupted.`,
 		Args:              subjectArgs("plan file or scenario", &f.test),
 		ValidArgsFunction: a.completeScenario,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if cmd.Flags().Changed("images") {
+				return a.exportImages(cmd, args, f)
+			}
 			format, err := f.chosen(cmd.Flags().Changed("key"))
 			if err != nil {
 				return err
@@ -68,9 +72,29 @@ Exit status: 0 written, whatever the verdict, 2 usage error, 130 interrupted.`,
 	cmd.Flags().StringVar(&f.format, "format", "", "the output format: "+strings.Join(formatNames(), ", "))
 	cmd.Flags().StringVarP(&f.out, "out", "o", "", "write to `FILE` instead of standard output")
 	cmd.Flags().StringVar(&f.key, "key", "", "with --format jepsen: write only `KEY`, as a register that Knossos can check")
+	cmd.Flags().StringVar(&f.images, "images", "", "write the container images of a Compose plan to `FILE` instead, as docker save does")
 	f.pickFlags.add(cmd, "export")
 	a.addBudget(cmd)
 	return cmd
+}
+
+func (a *app) exportImages(cmd *cobra.Command, args []string, f *exportFlags) error {
+	if flags := cmd.Flags(); flags.Changed("format") || flags.Changed("out") || flags.Changed("key") {
+		return errors.New("--images writes only the images; export the run with another command")
+	}
+	out, err := a.openSide("--images", "images.tar", f.images, false, true)
+	if err != nil {
+		return err
+	}
+	file, err := a.picked(cmd, args, &f.pickFlags)
+	if err != nil {
+		return err
+	}
+	if err := out.Fill(file.Subject.ExportImages); err != nil {
+		return in("--images", err)
+	}
+	a.env.Notef("to use them elsewhere, set SIM_IMAGES to that file")
+	return nil
 }
 
 // chosen is the format that the flags ask for.

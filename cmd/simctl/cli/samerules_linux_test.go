@@ -81,7 +81,7 @@ func runAsGoTest(t *testing.T, dir string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	test, err := compose.Open(p)
+	test, err := compose.Open(t.Context(), p, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"errors"
 	"fmt"
 	"os"
 
@@ -16,6 +17,7 @@ import (
 type projectFlags struct {
 	files, profiles, envFiles []string
 	init                      bool
+	images                    []string
 }
 
 func (a *app) test() *cobra.Command {
@@ -26,7 +28,8 @@ func (a *app) test() *cobra.Command {
 		Short: "Test the services of a Compose file, in any language",
 		Long: `Run the services of a Compose file as simulated nodes, with partitions, crashes and other
 faults, and check what the clients saw. It needs neither Docker nor Go: commands run with
-the programs of this machine. docs/compose.md is the tutorial.
+the programs of this machine, or with x-sim.images in their container images.
+docs/compose.md is the tutorial.
 
 Without -f it reads compose.yaml, and merges compose.sim.yaml over it. Each seed is one run.
 The test stops at the first failing seed, or after 3,000 seeds or 40 seconds of CPU time;
@@ -58,6 +61,9 @@ cannot run, 3 inconclusive, 130 interrupted.`,
 			if p.init {
 				return a.initProject(cmd, p)
 			}
+			if p.images != nil {
+				return errors.New("--images goes with --init; to run images, list their sources under x-sim.images")
+			}
 			if err := f.check(a, cmd); err != nil {
 				return err
 			}
@@ -85,6 +91,7 @@ cannot run, 3 inconclusive, 130 interrupted.`,
 	cmd.Flags().StringArrayVar(&p.profiles, "profile", nil, "also run the services of the profile `NAME`; repeat for more")
 	cmd.Flags().StringArrayVar(&p.envFiles, "env-file", nil, "read variables from this `FILE` in place of .env; repeat for more")
 	cmd.Flags().BoolVar(&p.init, "init", false, "write a compose.sim.yaml with what the Compose files lack, for you to complete")
+	cmd.Flags().StringArrayVar(&p.images, "images", nil, "with --init: run the services' images, from this `SOURCE`: docker, podman, buildah, registry, a folder or an archive; repeat for more")
 	cmd.Flags().StringVar(&f.planDir, "plans", "", "run the plans in this `DIR` first, and read its known.txt (default testdata/sim/NAME, after the Compose file)")
 	f.addSweep(a, cmd)
 	f.addOutput(cmd)

@@ -125,7 +125,7 @@ func TestComposeSeedIsThatOfAGoTest(t *testing.T) {
 	in.do(err)
 	p, err := composefiles.Load(composefiles.Request{Dir: in.dir})
 	in.do(err)
-	test, err := compose.Open(p)
+	test, err := compose.Open(t.Context(), p, nil)
 	in.do(err)
 	for seed := uint64(2); seed < plan.Seed; seed++ {
 		if o := simtest.Try(test.Config, seed, test.Build); o.Failed() {

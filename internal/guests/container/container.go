@@ -13,6 +13,10 @@ type Options struct {
 	Binds   []Bind   // they hide what else is at their targets
 	Folders []string // that the disk has at each boot
 
+	Volumes []Volume // with an image, all of them; otherwise those that are shared
+	Memory  []string // folders in memory, as with tmpfs
+	OwnDisk bool     // it is a setup job that does not get the disk of the one before
+
 	// Words are those of the commands that the program may run. The node gets each program of the machine that one names.
 	Words []string
 

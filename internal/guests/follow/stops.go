@@ -27,7 +27,7 @@ func sigterm(t *sim.Trace, kill *sim.Record) *sim.Record {
 		return nil
 	}
 	for _, f := range slices.Backward(t.Struck) {
-		signals := f.Kind == "terminate" || f.Kind == "upgrade"
+		signals := f.Kind == "terminate" || f.Kind == "recreate" || f.Kind == "upgrade"
 		if signals && f.Fault < kill.Seq && slices.Contains(f.Nodes, kill.Node) {
 			if fault := t.At(f.Fault); fault.At < kill.At {
 				return fault

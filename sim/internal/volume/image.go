@@ -17,6 +17,9 @@ type imageEntry struct {
 	extents []extent // with the first name of a file
 }
 
+// ownerMark stands in a snapshot in place of the number of a file, before the owner of the latest entry.
+const ownerMark = -1
+
 // Snapshot encodes all that is visible, for [ParseImage].
 func (v *Volume) Snapshot() []byte {
 	b := binary.AppendVarint(make([]byte, 0, v.written+v.written/16), v.next)
@@ -27,7 +30,12 @@ func (v *Volume) Snapshot() []byte {
 		b = append(b, data...)
 	}
 	v.List(
-		func(e Entry) { put([]byte(e.Name), e.File, e.Dir, int64(e.Mode), e.Size, e.Time) },
+		func(e Entry) {
+			put([]byte(e.Name), e.File, e.Dir, int64(e.Mode), e.Size, e.Time)
+			if e.Owner != 0 {
+				b = binary.AppendVarint(binary.AppendVarint(b, ownerMark), e.Owner)
+			}
+		},
 		func(_, off int64, data []byte) { put(data, 0, off) }, // no file has the number 0
 	)
 	return b
@@ -38,13 +46,18 @@ func ParseImage(snapshot []byte) (*Image, error) {
 	r := imageReader{rest: snapshot}
 	image := &Image{next: r.number()}
 	for len(r.rest) > 0 {
-		if file := r.number(); file != 0 || len(image.entries) == 0 {
+		file := r.number()
+		if file > 0 || len(image.entries) == 0 {
 			e := Entry{File: file, Dir: r.number(), Mode: uint32(r.number()), Size: r.number(), Time: r.number(), Name: string(r.bytes())}
 			image.entries = append(image.entries, imageEntry{Entry: e})
 			continue
 		}
 		last := &image.entries[len(image.entries)-1]
-		last.extents = append(last.extents, extent{r.number(), r.bytes()})
+		if file == ownerMark {
+			last.Owner = r.number()
+		} else {
+			last.extents = append(last.extents, extent{r.number(), r.bytes()})
+		}
 	}
 	if r.failed || len(image.entries) == 0 || image.entries[0].File != Root {
 		return nil, errors.New("a malformed disk image")
@@ -103,7 +116,7 @@ func NewFrom(image *Image) *Volume {
 			inodes[e.File] = e.inode(dir)
 		}
 		if dir != nil {
-			dir.sides[visible].entries[e.Name], dir.sides[durable].entries[e.Name] = inodes[e.File], inodes[e.File]
+			dir.setEntry(e.Name, inodes[e.File])
 		}
 	}
 	return &Volume{root: inodes[Root], next: image.next}
@@ -114,6 +127,7 @@ func (e imageEntry) inode(dir *inode) *inode {
 	for s := range n.sides {
 		f := &n.sides[s]
 		f.content, f.parent, f.name = content{e.Size, slices.Clone(e.extents)}, dir, e.Name
+		f.owner = e.Owner
 	}
 	return n
 }

@@ -2,12 +2,14 @@
 package compose
 
 import (
+	"context"
 	"errors"
 	"slices"
 	"time"
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/internal/guests"
+	"distsim/internal/oci"
 	"distsim/sim"
 	"distsim/sim/simtest"
 )
@@ -17,14 +19,21 @@ type Test struct {
 	Config simtest.Config
 	Build  func(*sim.World)
 	Notes  []string // on faults that stay on, and on the files of test templates that are not run
+	Images []*oci.Image
 }
 
-// Open finds the programs of a project, and prepares the disks of its databases. Its error joins all refusals.
-func Open(p *project.Project) (*Test, error) {
+// Open finds the programs and images of a project, and prepares the disks of its databases. Its error joins all refusals.
+// progress is told of long work, and may be nil.
+func Open(ctx context.Context, p *project.Project, progress func(format string, args ...any)) (*Test, error) {
 	cfg, err := configOf(p)
 	refusals := []error{err}
+	p, images, err := withImages(ctx, p, progress)
+	if err != nil {
+		return nil, errors.Join(append(refusals, err)...)
+	}
 	nodes := nodesOf(p)
 	for i := range nodes {
+		nodes[i].images = images
 		refusals = append(refusals, prepare(p, nodes, i))
 	}
 	if err := errors.Join(refusals...); err != nil {
@@ -47,7 +56,7 @@ func Open(p *project.Project) (*Test, error) {
 			cfg = cfg.Protect(n.id)
 		}
 	}
-	test := &Test{Config: cfg, Notes: notes}
+	test := &Test{Config: cfg, Notes: notes, Images: images.found}
 	jobs := &jobFinder{test: test, running: map[time.Duration]map[uint32]bool{}}
 	test.Build = func(w *sim.World) {
 		build(w, p, nodes, newScheduler(w, templates, p.Check == ""))

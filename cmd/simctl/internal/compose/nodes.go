@@ -22,6 +22,7 @@ type node struct {
 	id      sim.NodeID // 0 for a setup job and the audit, which the runner adds
 	build   func() sim.Node
 
+	images   *images   // of the project
 	workload *workload // nil: it has no test commands
 }
 
@@ -85,6 +86,9 @@ func hostsOf(nodes []node, self int, namesOf func(*node) []string) string {
 	hosts.WriteString("127.0.0.1 localhost\n")
 	if n := &nodes[self]; n.id == 0 {
 		fmt.Fprintln(&hosts, "127.0.1.1", n.hostname())
+	}
+	for _, line := range nodes[self].service.Hosts {
+		fmt.Fprintln(&hosts, line)
 	}
 	for first := 0; first < len(nodes); first += nodes[first].service.Replicas {
 		replicas := nodes[first].service.Replicas

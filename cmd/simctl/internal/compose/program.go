@@ -46,6 +46,8 @@ func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error
 	}
 	options.Project, options.Dir, options.Words = p.Dir, s.Dir, s.Command
 	options.Folders = slices.Concat(imageFolders, s.Volumes)
+	options.Volumes, options.Memory = n.images.volumes[s.Name], s.Memory
+	options.OwnDisk = s.Role == project.SetupJob && n.images.separatesJobs()
 	if healthIsAwaited(p, s.Name) {
 		options.Health = s.Health
 	}
@@ -68,6 +70,11 @@ func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error
 		options.Rules.Args = jvmoptions.ForCommand(command[1:], env)
 	}
 	program := guest.Installed(command[0])
+	if image := n.images.ofService[s.Name]; image != nil {
+		own := *image
+		own.Entrypoint, own.Command = command[:1], nil
+		program = program.Internals().InImage(&own)
+	}
 	program.Files = files
 	program.IPv6 = p.IPv6
 	program.Env = withDefaults(env, "HOSTNAME="+n.hostname(), "PYTHONUNBUFFERED=1")
@@ -86,7 +93,10 @@ func rulesOf(p *project.Project, s *project.Service) container.Rules {
 }
 
 func layerOf(s *project.Service) map[string]bool {
-	layer := map[string]bool{project.Folder: true}
+	layer := map[string]bool{}
+	if s.Container == nil {
+		layer[project.Folder] = true
+	}
 	for _, b := range s.Binds {
 		layer[b.Target] = true
 	}

@@ -25,7 +25,10 @@ type mounter struct{ service, source string }
 // sharedOf implements container.Rules.Shared.
 func sharedOf(p *project.Project, s *project.Service) func(string) string {
 	sh := &sharing{service: s, sources: map[string]string{project.Folder: p.Dir}, binds: bindSources(p, s)}
-	for _, target := range slices.Concat(s.Volumes, slices.Sorted(maps.Keys(s.Files))) {
+	if s.Container != nil {
+		clear(sh.sources)
+	}
+	for _, target := range slices.Concat(s.Volumes, s.Memory, slices.Sorted(maps.Keys(s.Files))) {
 		sh.sources[target] = ""
 	}
 	for _, b := range s.Binds {

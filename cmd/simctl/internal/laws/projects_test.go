@@ -51,7 +51,7 @@ func projectIn(folder string) func(*testing.T, string) (simtest.Config, func(*si
 		if err != nil {
 			t.Fatal(err)
 		}
-		test, err := compose.Open(p)
+		test, err := compose.Open(t.Context(), p, nil)
 		if err != nil {
 			t.Fatal(p.Explain(err))
 		}

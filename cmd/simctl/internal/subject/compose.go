@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"path/filepath"
 	"slices"
@@ -19,7 +20,9 @@ import (
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/faults"
 	"distsim/internal/advice"
+	"distsim/internal/guests"
 	"distsim/internal/hunt"
+	"distsim/internal/oci"
 	"distsim/scenarios"
 	"distsim/sim/run"
 	"distsim/sim/simtest"
@@ -35,6 +38,7 @@ type composeTest struct {
 	before3 string // that for a run with earlier semantics
 
 	unsimulated []string // keys of the project
+	images      []*oci.Image
 
 	hunt.Test // once it is open; its runs know no project
 }
@@ -96,14 +100,14 @@ func (e *Env) OpenStored(params scenarios.Values) (*Subject, error) {
 	if known, ok := e.stored.Load(key); ok {
 		return known.(*Subject), nil
 	}
-	if err := k.open(p); err != nil {
+	if err := k.open(context.Background(), p); err != nil {
 		return nil, err
 	}
 	known, _ := e.stored.LoadOrStore(key, k.s)
 	return known.(*Subject), nil
 }
 
-func (k *composeTest) start(context.Context) error {
+func (k *composeTest) start(ctx context.Context) error {
 	if k.s.Probed() {
 		return errors.New("--lines: only Go code has probes; leave it out, and the explanation quotes the services' log lines")
 	}
@@ -118,7 +122,7 @@ func (k *composeTest) start(context.Context) error {
 			k.s.Env.Notef("note: %s", note)
 		}
 	}
-	return k.open(p)
+	return k.open(ctx, p)
 }
 
 // load reads the project, and names the subject after it.
@@ -136,12 +140,12 @@ func (k *composeTest) load(asRecorded func(*project.Project) bool) (*project.Pro
 	return p, nil
 }
 
-func (k *composeTest) open(p *project.Project) error {
+func (k *composeTest) open(ctx context.Context, p *project.Project) error {
 	if slices.ContainsFunc(p.Services, func(s project.Service) bool { return s.Image == project.Postgres }) {
 		slow := time.AfterFunc(time.Second, func() { k.s.Env.Notef("creating the database with initdb; later commands reuse it") })
 		defer slow.Stop()
 	}
-	test, err := compose.Open(p)
+	test, err := compose.Open(ctx, p, k.s.Env.Notef)
 	if err != nil {
 		return p.Explain(err)
 	}
@@ -150,6 +154,7 @@ func (k *composeTest) open(p *project.Project) error {
 			k.s.Env.Notef("note: %s", note)
 		}
 	}
+	k.images = test.Images
 	k.Test, err = simtest.ForSimctl(test.Config, test.Build, advice.Compose)
 	return p.Explain(err)
 }
@@ -273,6 +278,23 @@ func (e *Env) OfHunt(h *scenarios.Hunt) (*Subject, error) {
 		return e.Of(h.Scenario), nil
 	}
 	return e.OpenStored(h.Params)
+}
+
+// ExportImages writes the container images of a plan as docker save does. They must be those that it has recorded.
+func (s *Subject) ExportImages(w io.Writer) error {
+	k, isCompose := s.kind.(*composeTest)
+	if !isCompose || len(k.images) == 0 {
+		return errors.New("the plan is not of a Compose project that runs images; see x-sim.images")
+	}
+	for _, image := range k.images {
+		if k.expect == nil {
+			break
+		}
+		if was, _, _ := strings.Cut(k.expect.Files[guests.ContainerFile+image.Name], " "); was != "" && was != image.ID {
+			return fmt.Errorf("the plan has %s as %s, but here that is %s; export it on the machine where it has failed", image.Name, was, image.ID)
+		}
+	}
+	return oci.Export(w, k.images)
 }
 
 func (*composeTest) Debug(string, uint64) string { return "" }

@@ -2,6 +2,7 @@ package subject
 
 import (
 	"errors"
+	"io"
 
 	"distsim/scenarios"
 )
@@ -22,3 +23,6 @@ func (*Env) OfHunt(*scenarios.Hunt) (*Subject, error) { return nil, errors.ErrUn
 
 // ReadSavedPlan is never called in a browser.
 func (*Subject) ReadSavedPlan(string) (*Plan, error) { return nil, errors.ErrUnsupported }
+
+// ExportImages needs a Compose project.
+func (*Subject) ExportImages(io.Writer) error { return errors.ErrUnsupported }

@@ -16,6 +16,7 @@ import (
 	"unicode/utf8"
 
 	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/internal/oci"
 	"distsim/scenarios"
 )
 
@@ -154,7 +155,7 @@ func (s source) load(e *Env, plan string, asRecorded func(*project.Project) bool
 	if plan != "" {
 		s.noteOtherValues(e, local)
 	}
-	return p, checkBinds(p, local)
+	return p, errors.Join(checkBinds(p, local), checkImages(p, local))
 }
 
 func (s source) folder(e *Env, plan string) (string, error) {
@@ -216,6 +217,24 @@ func checkBinds(p, local *project.Project) error {
 				refusals = append(refusals, fmt.Errorf("with the recorded variables, service %s mounts %s, which is outside the project; "+
 					"if you trust them, set the same in your environment", service.Name, b.Source))
 			}
+		}
+	}
+	return errors.Join(refusals...)
+}
+
+// checkImages likewise refuses them if they would have a registry asked for another repository. They may choose its tag.
+func checkImages(p, local *project.Project) error {
+	if !slices.ContainsFunc(p.Images, func(s oci.Source) bool { return s.Registry }) {
+		return nil
+	}
+	var refusals []error
+	for _, service := range p.Services {
+		isOwn := func(own project.Service) bool {
+			return own.Container != nil && oci.SameRepository(own.Container.Image, service.Container.Image)
+		}
+		if service.Container != nil && !slices.ContainsFunc(local.Services, isOwn) {
+			refusals = append(refusals, fmt.Errorf("with the recorded variables, service %s runs the image %s; if you trust them, set the same in your environment",
+				service.Name, service.Container.Image))
 		}
 	}
 	return errors.Join(refusals...)

@@ -11,10 +11,11 @@ import (
 	"distsim/internal/guests"
 	"distsim/internal/guests/container"
 	"distsim/sim/guest/internal/system/wire"
+	"distsim/sim/guest/internal/tracer"
 	"distsim/sim/history"
 )
 
-// healthLoop repeats its arguments until they succeed. Computing takes no virtual time, so the first try seldom fails.
+// healthLoop repeats its arguments until they succeed, in a node without an image. Computing takes no virtual time, so the first try seldom fails.
 const healthLoop = `sleep 0.1
 set -- timeout %v "$@"
 pauses="0.2 0.5 1 2 5 10"
@@ -39,13 +40,21 @@ func (s Spec) InContainer(c *container.Options) Spec {
 	if c.Rules.Health != nil {
 		field = "healthy"
 	}
-	if c.Health != nil || c.Rules.Health != nil { // a line of the check may follow an unfinished one of the program
-		s.Patterns = append(slices.Clip(s.Patterns),
-			Pattern{Match: regexp.MustCompile(`distsim: the health check succeeds$`), Set: map[string]string{field: "1"}},
-			Pattern{Match: regexp.MustCompile(`distsim: the health check fails: (?P<health>.*)`)})
+	if c.Health != nil || c.Rules.Health != nil {
+		s.Patterns = append(slices.Clip(s.Patterns), healthPatterns(field)...)
 	}
 	return s
 }
+
+// healthPatterns have no anchor at the start: a line of the check may follow an unfinished one of the program.
+func healthPatterns(field string) []Pattern {
+	return []Pattern{
+		{Match: regexp.MustCompile(tracer.Healthy + `$`), Set: map[string]string{field: "1"}},
+		{Match: regexp.MustCompile(tracer.Unhealthy + `(?P<health>.*)`)},
+	}
+}
+
+const healthTimeout = 30 * time.Second
 
 // rules are those that apply to an incarnation.
 func (s Spec) rules(in Incarnation) container.Rules {
@@ -65,7 +74,7 @@ func (s Spec) healthCheck(in Incarnation) []string {
 	if len(check) == 0 {
 		return nil
 	}
-	loop := fmt.Sprintf(healthLoop, cmp.Or(rules.HealthTimeout, 30*time.Second).Seconds())
+	loop := fmt.Sprintf(healthLoop, cmp.Or(rules.HealthTimeout, healthTimeout).Seconds())
 	return append([]string{"/bin/sh", "-c", loop, "health-check"}, check...)
 }
 

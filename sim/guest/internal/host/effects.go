@@ -92,6 +92,7 @@ func (n *node) effect(m *wire.Message) (errno int64) {
 			n.machine.LaxDirs = true
 		}
 		n.noteSharedWrite(m)
+		n.noteVolumeWrite(m)
 		return n.disk.Apply(m)
 	case m.Kind == wire.Log && m.ID == stdout && n.console != nil:
 		n.print(m.Data)

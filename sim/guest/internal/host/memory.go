@@ -77,9 +77,9 @@ func (n *node) tellShared() {
 	}
 }
 
-// leavesShared reports whether the shared memory of a process that is about to be killed outlives it.
+// leavesShared reports whether the shared memory of a process that is about to be killed outlives it. A container has its own.
 func (n *node) leavesShared() bool {
-	return n.native() && n.launched && !n.oldSystem() && n.machine.Memory == n.memory
+	return n.native() && n.spec.image() == nil && n.launched && !n.oldSystem() && n.machine.Memory == n.memory
 }
 
 // keepShared takes the parts of the shared memory from a batch, and reports whether they hold anything.

@@ -5,16 +5,20 @@ import (
 	"distsim/sim/guest/internal/tracer"
 )
 
-// Extra is what package servers adds to a program, beyond the options of a user.
+// Extra is what distsim's other packages add to a program, beyond the options of a user.
 type Extra struct {
-	Wrapper []string       // a command of the system, whose last arguments become the program and its own
-	Files   []tracer.Mount // real files under paths of their own, so that a run does not depend on where they are
+	Wrapper []string         // a command of the system, whose last arguments become the program and its own
+	Image   *container.Image // that runs in place of a program of the machine
+	Files   []tracer.Mount   // real files under paths of their own, so that a run does not depend on where they are
 }
 
 // Internals is what guest.Program.Internals returns. P is guest.Program.
 type Internals[P any] interface {
 	// InContainer returns a copy of a native program that runs as a service of a Compose file.
 	InContainer(container.Options) P
+
+	// InImage returns a copy of a native program that runs an image in its place.
+	InImage(*container.Image) P
 
 	// With returns a copy of a native program with additions.
 	With(Extra) P

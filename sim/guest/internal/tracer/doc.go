@@ -38,7 +38,9 @@
 //	exec.go          execve, and the loader of ELF files
 //	failed.go        the last failed call, for an exit without a message
 //	wait.go          wait4, waitid and SIGCHLD
-//	attributes.go    ids, groups, priorities, prctl and resource limits
+//	health.go        the health check of an image
+//	credentials.go   users, groups and capabilities
+//	attributes.go    process groups, priorities, prctl and resource limits
 //	ids.go           answers gettid and getpid without a stop
 //	signal.go        pending signals, and their delivery
 //	signal_calls.go  the calls that send, block and await signals
@@ -68,6 +70,7 @@
 //	processor.go        describes the real one
 //	processor_other.go  the same where there is no tracer
 //	mounts.go           real files that a node can read
+//	image.go            the files of a container image, and volumes
 //	proc.go             the made-up /proc and /sys
 //	stack.go            unwinds stacks for reports
 //	snapshot.go         tells since when each thread waits, and for whose mutex

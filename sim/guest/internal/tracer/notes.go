@@ -24,10 +24,11 @@ const (
 	allCached        = "all files are in memory"
 	fixedCapacity    = "1 TiB that is half full, or full during a `disk_full` fault"
 	noPermissions    = "modes are kept, but permissions are not enforced"
-	ownerIsLost      = "any owner is allowed, and is forgotten when the node restarts"
+	ownerIsLost      = "any owner is allowed; without a container image, it is forgotten when the node restarts"
 	accessTimeIsLost = "the access time is forgotten when the node restarts"
 	renameFlags      = "no flag but `RENAME_NOREPLACE`"
 	onlyFIFOs        = "only named pipes"
+	ownChanges       = "only the node's own changes; a file with several names is reported under its latest"
 )
 
 // The notes of calls.go about sockets and polling.
@@ -76,10 +77,12 @@ const (
 	cloneFlags   = "threads, `fork` and `vfork`; no namespaces; at most 2,048 threads"
 	executables  = "amd64 executables and `#!` scripts; a file of the disk needs no x bit"
 	noUsage      = "the resource usage is all zeros"
-	prctlOptions = "a thread's name and `PR_SET_PDEATHSIG` work; a few other common options have fixed answers"
+	prctlOptions = "a thread's name and `PR_SET_PDEATHSIG` work, and with a container image subreapers and capabilities; a few other common options have fixed answers"
 	someLimits   = "only `RLIMIT_NOFILE`, `RLIMIT_FSIZE`, `RLIMIT_AS` and `RLIMIT_NPROC` are enforced; " +
 		"`RLIMIT_STACK` can only enlarge the first thread's stack, from 8 MiB to at most 1 GiB"
 	goLimits         = "only `RLIMIT_NOFILE` and `RLIMIT_FSIZE`"
+	effectiveOwns    = "new files belong to the effective ids"
+	onlyInImages     = "only with a container image, and only for the right to change ids"
 	oneThreadID      = "always the process id"
 	fixedMemory      = "8 GiB, of which half is free"
 	useGosched       = "use `runtime.Gosched`"

@@ -181,7 +181,7 @@ func (t *thread) semctl(a args) int64 {
 		t.read(arg, sliceBytes(s.values))
 		clear(s.undo)
 	case unix.IPC_STAT:
-		t.write(arg, slices.Concat(bytesOf(new(s.permissions())), bytesOf(&[7]uint64{4: s.length}))) // struct semid_ds
+		t.write(arg, slices.Concat(bytesOf(new(s.permissions(t.p))), bytesOf(&[7]uint64{4: s.length}))) // struct semid_ds
 	case unix.IPC_RMID:
 		s.removed = true
 	case unix.IPC_SET: // no effect, as permissions are not enforced

@@ -49,7 +49,7 @@ func (t *thread) sigaction(a args) int64 {
 }
 
 func (t *thread) signalFrom(signal uint64, code int32) siginfo {
-	return siginfo{Signo: signalNumber(signal), Code: code, Pid: int32(t.p.id), UID: UserID}
+	return siginfo{Signo: signalNumber(signal), Code: code, Pid: int32(t.p.id), UID: int32(t.p.uids.real)}
 }
 
 // queued reads the siginfo of sigqueue.
@@ -94,7 +94,7 @@ func (t *thread) tgsigqueueinfo(a args) int64 {
 func (t *thread) signalProcesses(which int, info siginfo) int64 {
 	result := failure(syscall.ESRCH)
 	for _, p := range slices.Clone(t.k.processes) {
-		if t.selects(p, which) && (which != -1 || p != t.p) {
+		if t.selects(p, which) && (which != -1 || p != t.p && p.id != initID) {
 			p.post(nil, info)
 			result = 0
 		}

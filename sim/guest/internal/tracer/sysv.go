@@ -22,8 +22,10 @@ type ipcEntry struct {
 
 func (e *ipcEntry) entry() *ipcEntry { return e }
 
-func (e *ipcEntry) permissions() unix.SysvIpcPerm {
-	return unix.SysvIpcPerm{Key: e.key, Uid: UserID, Gid: UserID, Cuid: UserID, Cgid: UserID, Mode: e.mode}
+// permissions show every object as that of the process which asks.
+func (e *ipcEntry) permissions(asker *process) unix.SysvIpcPerm {
+	uid, gid := asker.uids.effective, asker.gids.effective
+	return unix.SysvIpcPerm{Key: e.key, Uid: uid, Gid: gid, Cuid: uid, Cgid: gid, Mode: e.mode}
 }
 
 // ipcGet is shmget and semget.
@@ -99,7 +101,7 @@ func (t *thread) shmctl(a args) int64 {
 	s := t.k.segment(shmid)
 	switch command {
 	case unix.IPC_STAT:
-		store(t, buf, unix.SysvShmDesc{Perm: s.permissions(), Segsz: s.length, Nattch: t.k.users(s.object)})
+		store(t, buf, unix.SysvShmDesc{Perm: s.permissions(t.p), Segsz: s.length, Nattch: t.k.users(s.object)})
 	case unix.IPC_RMID: // it stays until the last process has detached it
 		s.removed, s.pinned = true, false
 		t.k.freeUnused()

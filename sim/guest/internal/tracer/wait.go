@@ -54,7 +54,7 @@ func (p *process) report() (info siginfo, option int) {
 		code, value = killed, low
 	}
 	info = siginfo{
-		Signo: int32(syscall.SIGCHLD), Code: int32(code), Pid: int32(p.id), UID: UserID, Value: uint64(value),
+		Signo: int32(syscall.SIGCHLD), Code: int32(code), Pid: int32(p.id), UID: int32(p.uids.real), Value: uint64(value),
 	}
 	return info, option
 }

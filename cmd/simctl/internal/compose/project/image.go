@@ -76,8 +76,8 @@ func lookAlike(image string) (server, difference string) {
 func (s *service) refuseImage() {
 	server, difference := lookAlike(s.config.Image)
 	if server == "" {
-		s.refuse("image", fmt.Sprintf("%s is not run, as only postgres and redis stand for installed servers; "+
-			"give the service a command that starts an installed program, or leave it out", s.config.Image), leaveOut)
+		s.refuse("image", fmt.Sprintf("%s is not run without x-sim.images, and only postgres and redis stand for installed servers; "+
+			"set that key, give the service a command that starts an installed program, or leave it out", s.config.Image), leaveOut)
 		return
 	}
 	s.refuse("image", fmt.Sprintf("%s %s; name %s if the installed server can stand in for it", s.config.Image, difference, server), "image: "+server)

@@ -15,6 +15,7 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"distsim/cmd/simctl/internal/files"
+	"distsim/internal/oci"
 	"distsim/internal/shell"
 )
 
@@ -28,14 +29,23 @@ type Draft struct {
 	Others  []string // problems that the file cannot solve
 	Command string   // that runs the test
 
+	Images   bool     // the services run their images
 	Skeleton bool     // there was no Compose file
 	Nearby   []string // files that may have been meant
 }
 
 // Init writes a SimFile with what the request's files lack. It never replaces a file. installed returns the
-// major version of the server for Postgres or Redis.
-func Init(request Request, installed func(image string) (major int, err error)) (*Draft, error) {
+// major version of the server for Postgres or Redis. sources are for x-sim.images, and may be nil.
+func Init(request Request, sources []string, installed func(image string) (major int, err error)) (*Draft, error) {
 	d := &drafter{Draft: &Draft{File: SimFile, Command: "simctl test"}, document: mapping(), installed: installed}
+	for _, source := range sources {
+		if _, err := oci.ParseSource(source); err != nil {
+			return nil, fmt.Errorf("--images: %w", err)
+		}
+	}
+	if sources != nil {
+		d.add("", "x-sim:\n  images: "+list(sources...), "Where the images of the services are looked for, in this order.")
+	}
 	dir := request.Dir
 	if len(request.Files) > 0 {
 		dir = filepath.Dir(request.Files[0])
@@ -110,7 +120,11 @@ func (d *Draft) String() string {
 	for _, other := range d.Others {
 		step("%s", other)
 	}
-	step("Install what the commands need: no image is built, so they use this machine's tools, .venv and node_modules.")
+	if d.Images {
+		step("Pull or save the images that the services name, unless registry is a source. If a build copies this folder, add failures to .dockerignore.")
+	} else {
+		step("Install what the commands need: they use this machine's tools, .venv and node_modules. To run your images instead, start over with --images docker.")
+	}
 	step("Run: %s", d.Command)
 	return strings.Join(lines, "\n") + "\n"
 }
@@ -180,9 +194,13 @@ func wrap(text string) string {
 // draftServices adds what the refusals ask for. It replaces images first, because the other refusals depend on them.
 func (d *drafter) draftServices() (*Project, error) {
 	p, err := d.project()
+	if err == nil && len(d.document.Content) > 0 {
+		err = d.reload()
+	}
 	if err != nil {
 		return &Project{}, err
 	}
+	d.Images = d.sources != nil
 	if dormant := d.dormant(); len(dormant) > 0 {
 		d.Others = append(d.Others, "If the test needs services that have a profile, start over with --profile: "+strings.Join(dormant, ", ")+".")
 	}
@@ -232,6 +250,14 @@ func (d *drafter) reload() (err error) {
 }
 
 func (d *drafter) draftImage(s *service) {
+	mountsDocker := slices.ContainsFunc(d.refusals, func(r *Refusal) bool { return r.Service == s.Name && strings.Contains(r.Why, "docker.sock") })
+	if s.Container != nil {
+		if mountsDocker {
+			d.LeftOut = append(d.LeftOut, s.Name)
+			d.add(s.Name, leaveOut, "Left out: it mounts docker.sock, and the simulation has no Docker daemon. If it can do without, replace this line with its other volumes.")
+		}
+		return
+	}
 	image, built := s.config.Image, s.config.Build != nil
 	if built && s.Image == "" {
 		image = s.dockerfile().from
@@ -240,7 +266,6 @@ func (d *drafter) draftImage(s *service) {
 	if base, _ := official(image); base != "" {
 		server, difference = base, "is the base of its Dockerfile, whose other steps are lost"
 	}
-	mountsDocker := slices.ContainsFunc(d.refusals, func(r *Refusal) bool { return r.Service == s.Name && strings.Contains(r.Why, "docker.sock") })
 	switch {
 	case s.Image != "":
 		if major := d.version(s.Image); major != 0 && s.Version != "" && major != s.Version.Major() {
@@ -292,7 +317,7 @@ func (d *drafter) version(server string) int {
 
 // draftContext mounts the folders that a built service has from outside the project's folder.
 func (d *drafter) draftContext(s *service) {
-	if s.context() == "" || s.Image != "" || within(s.dir, s.context()) {
+	if s.context() == "" || s.Image != "" || s.Container != nil || within(s.dir, s.context()) {
 		return
 	}
 	image, comment := s.dockerfile(), "A guess from the Dockerfile's COPY: the build context is outside this folder."
@@ -321,7 +346,7 @@ func (d *drafter) draftContext(s *service) {
 
 // draftBuild adds what the image of a built service would provide.
 func (d *drafter) draftBuild(s *service) {
-	if s.config.Build == nil || s.Image != "" {
+	if s.config.Build == nil || s.Image != "" || s.Container != nil {
 		return
 	}
 	image := s.dockerfile()

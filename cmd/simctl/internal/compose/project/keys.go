@@ -34,34 +34,36 @@ var rules = []rule{
 	{"", "services include name networks volumes secrets configs x-sim", honoured, ""},
 	{"", "version models", ignored, ""},
 	{"", "jobs", refused, "jobs are not run; make it a service that others await with service_completed_successfully"},
-	{"x-sim", "check faults recovery crash_clients file_system exceptions", honoured, ""},
+	{"x-sim", "check faults recovery crash_clients file_system exceptions images", honoured, ""},
 	{"x-sim", "version", ignored, ""}, // checkVersions has read it
 	{"include.[]", "path env_file project_directory", honoured, ""},
 
-	{"services.*", "build command configs container_name depends_on deploy entrypoint env_file environment extends healthcheck " +
-		"hostname image links networks profiles restart scale secrets stop_grace_period stop_signal volumes working_dir x-sim", honoured, ""},
-	{"services.*", "annotations attach develop expose init label_file labels logging platform ports pull_policy pull_refresh_after", ignored, ""},
+	{"services.*", "build command configs container_name depends_on deploy entrypoint env_file environment extends extra_hosts healthcheck " +
+		"hostname image init links networks profiles restart scale secrets stop_grace_period stop_signal tmpfs volumes working_dir x-sim", honoured, ""},
+	{"services.*", "annotations attach develop expose label_file labels logging platform ports pull_policy pull_refresh_after", ignored, ""},
 	{"services.*", "blkio_config cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares cpus cpuset " +
 		"mem_limit mem_reservation mem_swappiness memswap_limit oom_kill_disable oom_score_adj pids_limit shm_size storage_opt ulimits",
 		noted, "limits on resources are not simulated"},
 	{"services.*", "cap_drop group_add security_opt umask user", noted, "all nodes have the same user and permissions"},
 	{"services.*", "read_only", noted, "only the project's folder becomes read-only"},
 	{"services.*", "stdin_open tty", noted, "a node has no terminal and no input"},
-	{"services.*", "cap_add credential_spec privileged sysctls", refused, "a node cannot get privileges or change its kernel"},
+	{"services.*", "cap_add", noted, "a node cannot change its kernel, whatever its capabilities"},
+	{"services.*", "credential_spec privileged sysctls", refused, "a node cannot get privileges or change its kernel"},
 	{"services.*", "device_cgroup_rules devices gpus", refused, "a node has no real devices"},
 	{"services.*", "cgroup cgroup_parent ipc isolation pid runtime userns_mode uts", refused, "a node is a machine of its own, not a container"},
 	{"services.*", "mac_address network_mode", refused, "each node has its own address in one simulated network"},
-	{"services.*", "dns dns_opt dns_search domainname external_links extra_hosts", refused,
+	{"services.*", "dns dns_opt dns_search domainname external_links", refused,
 		"a node reaches only the services, by their names and aliases"},
 	{"services.*", "models provider use_api_socket", refused, "it needs Docker, which is not in the simulation"},
 	{"services.*", "post_start pre_start pre_stop", refused, "hooks are not run; move the step into the command or a setup job"},
-	{"services.*", "tmpfs", refused, "a node has no folders in memory; /tmp and volumes are on its disk"},
 	{"services.*", "volumes_from", refused, "nodes share no disk"},
 
 	{"services.*.x-sim", "role protect", honoured, ""},
-	{"services.*.build", "args context dockerfile dockerfile_inline target", honoured, ""},
-	{"services.*.build", "additional_contexts cache_from cache_to entitlements extra_hosts isolation labels network no_cache no_cache_filter " +
-		"platforms privileged provenance pull sbom secrets shm_size ssh tags ulimits", ignored, ""},
+	{"services.*.build", "additional_contexts args context dockerfile dockerfile_inline secrets target", honoured, ""},
+	{"services.*.build.secrets.[]", "source target", honoured, ""},
+	{"services.*.build.secrets.[]", "uid gid mode", ignored, ""},
+	{"services.*.build", "cache_from cache_to entitlements extra_hosts isolation labels network no_cache no_cache_filter " +
+		"platforms privileged provenance pull sbom shm_size ssh tags ulimits", ignored, ""},
 	{"services.*.configs.[]", "source target mode", honoured, ""},
 	{"services.*.configs.[]", "uid gid", ignored, ""},
 	{"services.*.secrets.[]", "source target mode", honoured, ""},
@@ -83,7 +85,7 @@ var rules = []rule{
 	{"services.*.networks.*", "use_service_name_alias", noted, "a service is always reached by its name"},
 	{"services.*.networks.*", "ipv4_address ipv6_address link_local_ips mac_address", refused, "the simulator assigns the addresses; use the service's name"},
 	{"services.*.volumes.[]", "bind read_only source target type volume", honoured, ""},
-	{"services.*.volumes.[]", "consistency image tmpfs", ignored, ""}, // the last two are refused by their type
+	{"services.*.volumes.[]", "consistency image tmpfs", ignored, ""}, // an image is refused by its type
 	{"services.*.volumes.[].bind", "create_host_path propagation recursive selinux", ignored, ""},
 	{"services.*.volumes.[].volume", "labels nocopy subpath", ignored, ""},
 
@@ -113,6 +115,9 @@ func ruleFor(path []string) (found rule, known []string) {
 	return rule{}, known
 }
 
+// onlyForImages has the keys that are ignored without x-sim.images, so that their variables need not be set.
+var onlyForImages = []string{"services.*.init", "services.*.build.additional_contexts", "services.*.build.secrets"}
+
 // keeps reports whether compose-go gets a key. It refuses an unknown one, which no later file can take back.
 func (s source) keeps(path []string, value *yaml.Node) bool {
 	key := path[len(path)-1]
@@ -124,6 +129,8 @@ func (s source) keeps(path []string, value *yaml.Node) bool {
 		return false
 	case key == "x-sim" && len(path) == 1 && s.depth > 0:
 		s.refuseOnce(path, "only the project's own files can set it, and "+s.file+" is included")
+		return false
+	case !s.hasImages && slices.ContainsFunc(onlyForImages, func(pattern string) bool { return matches(path, pattern) }):
 		return false
 	case known == nil:
 		return found.treatment != ignored
@@ -208,6 +215,9 @@ func (s *service) checkKeys(values model, path []string) {
 		below := append(slices.Clone(path), key)
 		name := strings.Join(below[2:], ".")
 		found, _ := ruleFor(below)
+		if s.Container != nil {
+			found = imageTreatment(name, found)
+		}
 		switch {
 		case isEmpty(values[key]):
 		case found.treatment == refused:

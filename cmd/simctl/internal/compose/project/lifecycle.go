@@ -3,6 +3,7 @@ package project
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,37 +14,41 @@ import (
 	"distsim/internal/guests/container"
 )
 
-// maxWait limits a grace period, and the wait for a health check.
-const maxWait = time.Hour
+const maxWait = container.MaxWait
 
 func (s *service) readHealth() {
 	check := s.config.HealthCheck
-	if check == nil || check.Disable || len(check.Test) == 0 || check.Test[0] == "NONE" {
+	if check == nil {
 		return
 	}
-	kind, words := check.Test[0], check.Test[1:]
-	switch {
-	case kind == "CMD" && len(words) > 0:
-		s.Health = words
-	case kind == "CMD-SHELL" && len(words) > 0:
-		s.Health = append([]string{"/bin/sh", "-c"}, words...)
-	default:
+	off := check.Disable || len(check.Test) > 0 && check.Test[0] == "NONE"
+	if s.Container != nil {
+		s.Container.NoHealth = off
+	}
+	if off || len(check.Test) == 0 && s.Container == nil {
+		return
+	}
+	health := container.Health{
+		Command:     container.HealthCommand(check.Test),
+		Timeout:     s.duration("healthcheck.timeout", check.Timeout),
+		Interval:    s.duration("healthcheck.interval", check.Interval),
+		StartPeriod: s.duration("healthcheck.start_period", check.StartPeriod),
+	}
+	if health.Command == nil && len(check.Test) > 0 {
 		s.refuse("healthcheck.test", "a list must be [NONE], or begin with CMD or CMD-SHELL and go on with a command", "")
 	}
-	s.readPatience(check)
+	if check.Retries != nil {
+		health.Retries = int(min(*check.Retries, math.MaxInt32))
+	}
+	s.SetHealth(health)
+	if s.Container != nil {
+		s.Container.Health = health
+	}
 }
 
-// readPatience finds when Docker gives up at the latest: after so many failures in a row that follow the start period.
-func (s *service) readPatience(check *types.HealthCheckConfig) {
-	const defaultDuration, defaultRetries, mostRetries = 30 * time.Second, 3, 1 << 20
-	retries := uint64(defaultRetries)
-	if check.Retries != nil && *check.Retries > 0 {
-		retries = min(*check.Retries, mostRetries)
-	}
-	s.Since3.HealthTimeout = s.duration("healthcheck.timeout", check.Timeout)
-	try := cmp.Or(s.duration("healthcheck.interval", check.Interval), defaultDuration) + cmp.Or(s.Since3.HealthTimeout, defaultDuration)
-	patience := s.duration("healthcheck.start_period", check.StartPeriod) + time.Duration(retries)*try
-	s.Since3.HealthPatience = min(patience, maxWait)
+// SetHealth gives the service a health check.
+func (s *Service) SetHealth(h container.Health) {
+	s.Health, s.Since3.HealthTimeout, s.Since3.HealthPatience = h.Command, h.Timeout, h.Patience()
 }
 
 // duration is 0 if it is not set, and at most maxWait.

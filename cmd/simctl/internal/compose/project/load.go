@@ -17,6 +17,7 @@ import (
 	"github.com/sirupsen/logrus"
 	"go.yaml.in/yaml/v4"
 
+	"distsim/internal/oci"
 	"distsim/internal/shell"
 )
 
@@ -47,6 +48,7 @@ type input struct {
 	parsing  budget
 	found    []string // notes on the choice of files
 	unread   string   // that on a SimFile, which may explain the refusals
+	own      lookup   // the user's variables, also if a request has others
 }
 
 // A reader makes a Project of the input and one set of variables.
@@ -61,6 +63,9 @@ type reader struct {
 	used   map[string]string // the variables that were read
 	unset  map[string]place  // those that were missing, and had no default
 	places places
+
+	hasImages, usesOwn bool // see runsImages and withOwnVariables
+	sources            []oci.Source
 
 	top      types.Project // the volumes, secrets and configs
 	all      []*service    // also the inactive ones, by name
@@ -102,10 +107,11 @@ func open(request Request) (*reader, error) {
 		return nil, err
 	}
 	r := in.newReader(lookupIn(request.Variables))
-	if request.Variables != nil {
-		return r, nil
-	}
 	variables, err := r.environment(request.EnvFiles)
+	in.own = variables
+	if request.Variables != nil { // they need no .env, so what that has failed or noted does not count
+		return in.newReader(r.lookup), nil
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -227,6 +233,7 @@ func (in *input) relative(file string) string {
 
 // project merges the files, and collects refusals and notes. An error means that the files are invalid.
 func (r *reader) project() (*Project, error) {
+	r.hasImages = r.runsImages()
 	merged, err := r.merge(r.paths, scope{dir: r.dir, variables: r.variable})
 	if err != nil && len(r.refusals) > 0 {
 		return nil, fmt.Errorf("%w; also %s%w", err, r.places.prefix(r.refusals[0].path()), r.refusals[0])
@@ -242,6 +249,7 @@ func (r *reader) project() (*Project, error) {
 		p.Files = append(p.Files, r.show(file))
 	}
 	r.settings("", merged).readInto(p)
+	r.sources = p.Images
 	if jobs, _ := ruleFor([]string{"jobs"}); !isEmpty(merged["jobs"]) {
 		r.refusals = append(r.refusals, &Refusal{Key: "jobs", Why: jobs.why, Add: "jobs: !reset null"})
 	}

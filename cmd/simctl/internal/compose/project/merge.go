@@ -208,6 +208,9 @@ func (s source) recordPlace(path []string, line int) {
 }
 
 func (s source) resolveScalar(n *yaml.Node, path []string) error {
+	if s.isOwnSetting(path) {
+		defer s.withOwnVariables()()
+	}
 	text := n.Value
 	mount := matches(path, "services.*.volumes.[]") || matches(path, "services.*.volumes.[].source")
 	if mount && (text == "~" || strings.HasPrefix(text, "~/") || strings.HasPrefix(text, "~:")) {

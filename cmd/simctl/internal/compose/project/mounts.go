@@ -15,14 +15,9 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"distsim/internal/guests/container"
 	"distsim/internal/textfile"
 )
-
-// A share is a service's use of a named volume, or of an empty folder of the machine.
-type share struct {
-	volume, target string
-	writes         bool
-}
 
 func (s *service) readVolumes() {
 	mounts := slices.Clone(s.config.Volumes)
@@ -31,7 +26,7 @@ func (s *service) readVolumes() {
 	}
 	slices.SortStableFunc(mounts, func(a, b types.ServiceVolumeConfig) int { return cmp.Compare(a.Target, b.Target) })
 	s.dropped = map[string]*Refusal{}
-	if s.config.ReadOnly {
+	if s.config.ReadOnly && s.Container == nil {
 		s.Since3.ReadOnly = []string{Folder}
 	}
 	for _, mount := range mounts {
@@ -42,8 +37,10 @@ func (s *service) readVolumes() {
 			s.readBind(mount)
 		case mount.Type == types.VolumeTypeVolume:
 			s.readVolume(mount)
+		case mount.Type == types.VolumeTypeTmpfs:
+			s.addMemory("volumes", mount.Target)
 		default:
-			s.refuse("volumes", fmt.Sprintf("%s has the type %s, but a node has only bind mounts and folders on its disk", mount.Target, mount.Type), ownVolume(mount.Target))
+			s.refuse("volumes", fmt.Sprintf("%s has the type %s, but a node has only bind mounts, tmpfs and folders on its disk", mount.Target, mount.Type), ownVolume(mount.Target))
 		}
 	}
 	if len(s.dropped) > 0 {
@@ -51,6 +48,41 @@ func (s *service) readVolumes() {
 		for _, refusal := range s.dropped {
 			refusal.Add = add
 		}
+	}
+}
+
+// readMemory reads tmpfs, after the volumes. Its options are limits and permissions, which are not enforced.
+func (s *service) readMemory() {
+	for _, text := range s.config.Tmpfs {
+		target, _, _ := strings.Cut(text, ":")
+		if path.IsAbs(target) && path.Clean(target) != "/" {
+			s.addMemory("tmpfs", path.Clean(target))
+		} else {
+			s.refuse("tmpfs", fmt.Sprintf("the target %q must be an absolute path below /", target), "")
+		}
+	}
+	writable := slices.Clone(s.Volumes)
+	for _, b := range s.Binds {
+		if !slices.Contains(s.Since3.ReadOnly, b.Target) {
+			writable = append(writable, b.Target)
+		}
+	}
+	if s.Container == nil && s.Image == "" {
+		writable = append(writable, Folder)
+	}
+	for _, folder := range s.Memory {
+		if i := slices.IndexFunc(writable, func(target string) bool { return within(folder, target) }); i >= 0 {
+			s.refuse("tmpfs", fmt.Sprintf("%s is in memory, so the writable mount %s cannot lie within it", folder, writable[i]), "tmpfs: !reset null")
+		}
+	}
+}
+
+func (s *service) addMemory(key, target string) {
+	switch {
+	case s.Image != "":
+		s.ignore(key, "an installed server has all its files on its disk")
+	case container.MayMount(target) && !slices.Contains(s.Memory, target): // /dev/shm is in memory anyway
+		s.Memory = append(s.Memory, target)
 	}
 }
 
@@ -78,19 +110,22 @@ func (s *service) readBind(mount types.ServiceVolumeConfig) {
 		s.drop(target, shown+" is a socket, and a node cannot reach real programs; do without it, or leave the service out")
 	case isSystem(source) || isSystem(resolved):
 		s.drop(target, shown+" is a part of the real machine that a node cannot see; do without it, or leave the service out")
+	case errors.Is(err, fs.ErrNotExist) && s.Container != nil && path.Ext(target) == "": // Docker would create it
+		s.addEmptyFolder(target)
+		s.shares = append(s.shares, share{shown, target, !mount.ReadOnly})
 	case errors.Is(err, fs.ErrNotExist) && !mount.ReadOnly && path.Ext(target) == "":
 		s.refuse("volumes", fmt.Sprintf("%s does not exist; create it, or if the service writes to %s, make that a folder on the node's disk", shown, target), ownVolume(target))
 	case err != nil:
 		s.drop(target, fmt.Sprintf("cannot mount %s: %v; create it, or do without it", shown, withoutPath(err)))
 	case !info.IsDir() && !info.Mode().IsRegular():
 		s.drop(target, fmt.Sprintf("%s is %s; only files and folders can be mounted", shown, kindOfFile(info.Mode())))
-	case target == Folder && resolved == s.dir:
+	case s.Container == nil && target == Folder && resolved == s.dir:
 		s.MountsProject = true
 		s.setReadOnly(target, mount.ReadOnly)
-	case target == Folder:
+	case s.Container == nil && target == Folder:
 		s.drop(target, Folder+" is the project's folder; mount "+shown+" elsewhere")
 	case info.IsDir() && !mount.ReadOnly && s.mayWrite(resolved, target) && isBare(resolved):
-		s.Volumes = append(s.Volumes, target)
+		s.addEmptyFolder(target)
 		s.shares = append(s.shares, share{shown, target, true})
 	default:
 		s.Binds = append(s.Binds, Bind{Source: resolved, Target: target})
@@ -98,6 +133,14 @@ func (s *service) readBind(mount types.ServiceVolumeConfig) {
 		if info.IsDir() && isBare(resolved) { // it may be for the output of another service
 			s.shares = append(s.shares, share{shown, target, false})
 		}
+	}
+}
+
+// addEmptyFolder makes a volume of a bind mount.
+func (s *service) addEmptyFolder(target string) {
+	s.Volumes = append(s.Volumes, target)
+	if s.Container != nil {
+		s.Container.Empty = append(s.Container.Empty, target)
 	}
 }
 
@@ -173,7 +216,7 @@ func (s *service) remaining(mounts []types.ServiceVolumeConfig) string {
 
 func (s *service) readVolume(mount types.ServiceVolumeConfig) {
 	// Docker fills such a volume from the image. An empty one would hide the project's own packages.
-	if slices.Contains([]string{"node_modules", ".venv", "venv"}, path.Base(mount.Target)) && s.sourceOf(mount.Target) != "" {
+	if s.Container == nil && slices.Contains([]string{"node_modules", ".venv", "venv"}, path.Base(mount.Target)) && s.sourceOf(mount.Target) != "" {
 		return
 	}
 	s.Volumes = append(s.Volumes, mount.Target)
@@ -186,11 +229,20 @@ func (s *service) readVolume(mount types.ServiceVolumeConfig) {
 		s.refuse("volumes", fmt.Sprintf("the volume %s is not declared at the top level; for a folder of the project, write ./%[1]s", mount.Source), ownVolume(mount.Target))
 	case len(volume.DriverOpts) > 0 || volume.Driver != "" && volume.Driver != "local":
 		s.refuse("volumes", fmt.Sprintf("the volume %s has a driver or its options, but can only be an empty folder on the node's disk", mount.Source), ownVolume(mount.Target))
-	case bool(volume.External) || mount.ReadOnly:
+	case bool(volume.External) || mount.ReadOnly && s.sources == nil && !s.isWritten(mount.Source):
 		s.note("volumes", "the volume %s starts empty", mount.Source)
 	}
 	s.shares = append(s.shares, share{cmp.Or(volume.Name, mount.Source), mount.Target, !mount.ReadOnly})
 }
+
+// isWritten reports whether a service that runs has a named volume without :ro.
+func (r *reader) isWritten(volume string) bool {
+	return slices.ContainsFunc(r.active(), func(s *service) bool {
+		return slices.ContainsFunc(s.config.Volumes, func(m types.ServiceVolumeConfig) bool { return m.Source == volume && !m.ReadOnly })
+	})
+}
+
+var errUndeclared = errors.New("it is not declared at the top level")
 
 // readFiles reads the secrets and configs.
 func (s *service) readFiles() {
@@ -207,7 +259,7 @@ func (s *service) readFiles() {
 func (s *service) readFile(key, dir string, use types.FileReferenceConfig, object types.FileObjectConfig, declared bool) {
 	content, err := s.content(object)
 	if !declared {
-		err = errors.New("it is not declared at the top level")
+		err = errUndeclared
 	}
 	if err != nil {
 		refusal := Refusal{

@@ -14,7 +14,9 @@
 //	service.go     one service
 //	lifecycle.go   its health check, and how it is stopped and restarted
 //	image.go       the images that stand for installed servers
-//	mounts.go      volumes, secrets and configs
+//	container.go   services that run their images
+//	mounts.go      volumes, tmpfs, secrets and configs
+//	shares.go      the volumes that services share
 //	relations.go   what holds between services
 //	refusal.go     refusals, and the YAML that they ask for
 //	dockerfile.go  what a Dockerfile says about running its image
@@ -26,6 +28,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests/container"
+	"distsim/internal/oci"
 )
 
 // SimFile is merged over the default files.
@@ -55,8 +58,9 @@ type Project struct {
 	Faults           []faults.Kind // nil: the default ones
 	Recovery         time.Duration // 0: the default
 	CrashClients     bool
-	FailOnExceptions bool   `json:",omitempty"`
-	FileSystem       string `json:",omitempty"` // "": the default ones, and no part of the digest in plans
+	FailOnExceptions bool         `json:",omitempty"`
+	FileSystem       string       `json:",omitempty"` // "": the default ones, and no part of the digest in plans
+	Images           []oci.Source `json:"-"`          // nil: no image is run
 
 	Services []Service // that are active, by name
 	IPv6     bool      // a network has enable_ipv6
@@ -90,6 +94,8 @@ type Service struct {
 	Protect  bool
 	Replicas int // at least 1
 
+	Container *Container `json:",omitzero"` // nil: it runs programs of the machine
+
 	Image   string  // Postgres, Redis or ""; a service that runs only a tool of such an image, such as psql, has ""
 	Version Version // in that image's tag
 
@@ -101,16 +107,32 @@ type Service struct {
 
 	Hostname string   // "": its name
 	Aliases  []string // further names under which the others reach it
+	Hosts    []string `json:",omitempty"` // further lines of its /etc/hosts
 
 	Binds   []Bind            // by target
 	Volumes []string          // the targets of named and anonymous volumes
 	Files   map[string]string // secrets and configs: content by absolute path
+
+	Shared map[string]string `json:",omitempty"` // the names of those Volumes that other nodes have too, by target
+	Memory []string          `json:",omitempty"` // the targets of tmpfs
 
 	MountsProject bool `json:"-"` // it has a bind mount of the project's folder at Folder, which Binds leave out
 
 	DependsOn []Dependency // by name, on active services only
 
 	Since3 Since3 `json:",omitzero"`
+}
+
+// A Container names the image of a service, and has what the service sets in place of the image's settings.
+// Until that is found, the Command, Dir, Env, Health and Volumes of the service lack what the image adds.
+type Container struct {
+	Image string
+	Build *oci.Build `json:"-"` // nil: it has none. A plan has the digest of the result
+	oci.Overrides
+
+	Health   container.Health
+	NoHealth bool
+	Empty    []string // the Volumes that stand for empty folders of the machine, and do not start with the image's content
 }
 
 // Since3 has the settings of a service that runs honour from semantics 3 on. They are no part of the digest of an earlier run.

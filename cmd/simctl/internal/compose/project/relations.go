@@ -28,7 +28,7 @@ func (r *reader) relate() {
 	r.readAliases(active)
 	r.nameContainers(active)
 	r.checkRoles(active)
-	checkShares(active)
+	r.readShares(active)
 	noteSharedBinds(active)
 	r.noteNetworks(active)
 	switch dormant := r.dormant(); {
@@ -126,7 +126,7 @@ func (s *service) await(other *service, condition Condition, key string) {
 		s.refuse(key, other.Name+" is a server, which never completes", instead(Healthy))
 	case condition == Healthy && other.Role == SetupJob:
 		s.refuse(key, other.Name+" is a setup job, which completes and is never healthy", instead(Completed))
-	case condition == Healthy && other.Health == nil && other.Image == "" && !other.mayBecomeServer():
+	case condition == Healthy && other.Health == nil && other.Image == "" && other.Container == nil && !other.mayBecomeServer():
 		s.refuse(key, fmt.Sprintf("%s has no healthcheck, and that of an image is not run; give it one, or wait only for its start", other.Name), instead(Started))
 	default:
 		s.DependsOn = append(s.DependsOn, Dependency{other.Name, condition})
@@ -282,51 +282,6 @@ func (r *reader) freeName(name string) string {
 		name = "sim-" + name
 	}
 	return name
-}
-
-// checkShares refuses a volume through which nodes could talk.
-func checkShares(active []*service) {
-	users := map[string][]string{}
-	written := map[string]bool{}
-	for _, s := range active {
-		for _, use := range s.shares {
-			users[use.volume] = append(users[use.volume], s.Name)
-			written[use.volume] = written[use.volume] || use.writes
-		}
-	}
-	const remedy = ", but nodes share no disk; if it need not be shared, give each node its own"
-	for _, s := range active {
-		for i, use := range s.shares {
-			first := users[use.volume][0]
-			again := slices.ContainsFunc(s.shares[:i], func(earlier share) bool { return earlier.volume == use.volume })
-			switch {
-			case !written[use.volume]:
-			case first != s.Name:
-				s.refuse("volumes", fmt.Sprintf("it shares the volume %s with %s%s", use.volume, first, remedy), ownVolume(use.target))
-			case s.Replicas > 1:
-				s.refuse("volumes", fmt.Sprintf("its replicas share the volume %s%s", use.volume, remedy), ownVolume(use.target))
-			case again:
-				s.refuse("volumes", fmt.Sprintf("the volume %s is mounted twice, but can be only one folder on the node's disk", use.volume), ownVolume(use.target))
-			}
-		}
-	}
-}
-
-// noteSharedBinds notes the mounts through which nodes may be meant to talk.
-func noteSharedBinds(active []*service) {
-	nodes := map[string]int{}
-	for _, s := range active {
-		for _, b := range s.Binds {
-			nodes[b.Source] += s.Replicas
-		}
-	}
-	for _, s := range active {
-		for _, b := range s.Binds {
-			if nodes[b.Source] > 1 && !slices.Contains(s.Since3.ReadOnly, b.Target) && s.mayWrite(b.Source, b.Target) {
-				s.note("volumes", "other nodes do not see what it writes to %s; if it only reads there, say so with :ro", b.Target)
-			}
-		}
-	}
 }
 
 func (r *reader) noteNetworks(active []*service) {

@@ -112,10 +112,16 @@ func (s *service) readKeys() {
 	s.Protect = settings.flag("protect")
 	s.Hostname = s.config.Hostname
 	s.readEnv()
-	s.readCommand()
+	if !s.readContainer() {
+		s.readCommand()
+	}
 	s.readVolumes()
+	s.readMemory()
 	s.readFiles()
-	s.readWorkingDir()
+	if s.Container == nil {
+		s.readWorkingDir()
+	}
+	s.readHosts()
 	s.readHealth()
 	s.readStop()
 	s.checkRole()
@@ -152,10 +158,11 @@ func (s *service) checkCommand() {
 		s.refuse("entrypoint", "replace "+todo+" with the program that takes the command, or with []", "")
 	case slices.Equal(s.config.Command, []string{todo}):
 		s.refuse("command", "replace "+todo+" with the command that starts it", "")
+	case s.Container != nil:
 	case !s.lacksCommand():
 		s.noteDockerfile()
 	case s.config.Build != nil:
-		s.refuse("command", "images are not built, so it needs a command that runs with the project's own files and tools", s.guessCommand())
+		s.refuse("command", "without x-sim.images nothing is built, so it needs a command that runs with the project's own files and tools", s.guessCommand())
 	case s.config.Image == "":
 		s.refuse("command", "it has neither a command nor an image", "command: "+todo)
 	default:

@@ -85,6 +85,9 @@ func (r *reader) variable(name string) (string, bool) {
 	if name == "PWD" {
 		return r.pwd(), true
 	}
+	if r.usesOwn {
+		return r.own(name)
+	}
 	value, ok := r.lookup(name)
 	if !ok && name == projectVariable {
 		value, ok = r.name, true

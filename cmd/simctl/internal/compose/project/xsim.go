@@ -94,6 +94,7 @@ func (s settings) readInto(p *Project) {
 		s.refuse("exceptions", "got %q; want warn or fail", word)
 	}
 	p.Faults = s.faults()
+	p.Images = s.images()
 	p.FileSystem = s.word("file_system", "ext4")
 	if _, err := guests.ParseFileSystem(p.FileSystem); err != nil {
 		s.refuse("file_system", "%v", err)

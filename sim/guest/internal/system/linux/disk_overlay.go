@@ -19,6 +19,7 @@ const whiteout = ".wh."
 // A layer belongs to an inode that is in the lower layer, was copied from it, or is merged with one of its directories.
 type layer struct {
 	shown  int64 // the inode number that programs see, which a copy keeps
+	links  int   // of a lower file; 0: one
 	pinned bool  // it is a mount point, whose name cannot change
 
 	// Of a directory.
@@ -139,7 +140,7 @@ func (s *system) createCopy(n *inode) {
 		target = []byte(n.target())
 	}
 	create := wire.NewCreate(n.parent.number, n.name, n.number, n.mode, target)
-	create.Time = n.mtime
+	create.N, create.Time = s.keepOwner(n), n.mtime
 	s.emit(create)
 	s.emit(&wire.Message{Kind: wire.Keep, ID: n.number})
 }

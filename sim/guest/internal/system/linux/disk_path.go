@@ -134,6 +134,7 @@ func (s *system) existing(at int, path string, flags int) (*inode, errno) {
 		follow = followAlways
 	}
 	l, e := s.locate(at, path, follow)
+	s.noteSought(&l)
 	switch {
 	case e != 0:
 		return nil, e

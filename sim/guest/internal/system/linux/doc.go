@@ -68,6 +68,8 @@
 //	disk_resident.go     skips the pages of a mapping that were never touched
 //	disk_modules.go      copies the files of a test's modules when it uses them
 //	disk_overlay.go      a lower layer below the disk: copies and whiteouts
+//	disk_shared.go       tells what programs look for in a volume that services share
+//	inotify.go           inotify
 //	disk_linux_amd64.go  numbers of calls that package syscall lacks
 //	disk_linux_arm64.go  the same for arm64
 //

@@ -27,6 +27,7 @@ func (s *system) initLegacy() {
 	s.forward(syscall.SYS_READLINK, syscall.SYS_READLINKAT, atCwd, a, b, c)
 	s.forward(syscall.SYS_PIPE, syscall.SYS_PIPE2, a, 0)
 	s.forward(syscall.SYS_EVENTFD, syscall.SYS_EVENTFD2, a, 0)
+	s.calls[syscall.SYS_INOTIFY_INIT] = s.oldInotifyInit
 	s.forward(syscall.SYS_PAUSE, syscall.SYS_PPOLL, 0, 0, 0)
 	s.forward(syscall.SYS_GETPGRP, syscall.SYS_GETPGID, 0)
 	s.calls[syscall.SYS_EPOLL_WAIT] = s.calls[syscall.SYS_EPOLL_PWAIT]
@@ -134,4 +135,11 @@ func oldGetdents(f *openFile, c *call) (int, errno) {
 		b = b[size:]
 	}
 	return n, e
+}
+
+func (s *system) oldInotifyInit(c *call) (int, errno) {
+	if s.lacksInotify() {
+		return s.refuse(callName(c.Trap), syscall.ENOSYS)
+	}
+	return s.inotifyInit(new(call))
 }

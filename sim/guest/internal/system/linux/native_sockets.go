@@ -31,7 +31,7 @@ func (k *Kernel) socket(c *call, inner handler) (fd int, e errno) {
 }
 
 func (k *Kernel) own(fd int) {
-	k.s.description(fd).resource.(socket).base().process = k.files.owner.process
+	k.s.description(fd).resource.(socket).base().process = syscall.Ucred{Pid: k.files.owner.process, Uid: k.s.user, Gid: k.s.group}
 }
 
 func (k *Kernel) socketpair(c *call, inner handler) (_ int, e errno) {
@@ -59,7 +59,7 @@ func (k *Kernel) getsockopt(c socketCall) (int, errno) {
 	}
 	peer, size := syscall.Ucred{Uid: ^uint32(0), Gid: ^uint32(0)}, (*uint32)(c.pointer(4))
 	if t, ok := c.socket.(*stream); ok && !t.isTCP() && t.twin != nil {
-		peer = syscall.Ucred{Pid: t.twin.process, Uid: k.s.user, Gid: k.s.user}
+		peer = t.twin.process
 	}
 	*size = uint32(copy(unsafe.Slice((*byte)(c.pointer(3)), *size), bytesOf(&peer)))
 	return 0, 0

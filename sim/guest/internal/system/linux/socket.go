@@ -31,7 +31,7 @@ type endpoint struct {
 	connected    bool
 	pending      errno // for SO_ERROR, or the next operation
 	options      optionValues
-	process      int32 // the native one that has made it, or its listener
+	process      syscall.Ucred // the native one that has made it, or its listener
 }
 
 func (p *endpoint) base() *endpoint { return p }

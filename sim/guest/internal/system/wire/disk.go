@@ -34,7 +34,7 @@ const (
 )
 
 // NewEntry says that a name in a directory is a file; the directory of the root is 0. The caller adds the size as N,
-// and Time.
+// Time, and any Owner as the eight bytes of Data, the lowest first.
 func NewEntry(dir int64, name string, file int64, mode uint32) *Message {
 	return &Message{Kind: Entry, Peer: Addr(dir), Name: name, ID: file, Local: Addr(mode)}
 }
@@ -62,12 +62,12 @@ func NewPunch(file, off, length int64) *Message {
 	return &Message{Kind: Punch, ID: file, N: off, Peer: Addr(length)}
 }
 
-// NewChmod gives a file a Mode.
+// NewChmod gives a file a Mode. N may be its Owner.
 func NewChmod(file int64, mode uint32) *Message {
 	return &Message{Kind: Chmod, ID: file, Local: Addr(mode)}
 }
 
-// NewCreate makes a file with a Mode, and names it in Dir. Data is the target of a symbolic link.
+// NewCreate makes a file with a Mode, and names it in Dir. Data is the target of a symbolic link. N may be its Owner.
 func NewCreate(dir int64, name string, file int64, mode uint32, target []byte) *Message {
 	return &Message{Kind: Create, Peer: Addr(dir), Name: name, ID: file, Local: Addr(mode), Data: target}
 }
@@ -147,3 +147,13 @@ const (
 
 // OfDisk reports whether a kind is about the disk.
 func (k Kind) OfDisk() bool { return k >= 128 && k < 192 }
+
+const idMask = 1<<31 - 1
+
+// Owner encodes the user and the group of a file. It is never 0. Only a node with a container image keeps owners on its disk.
+func Owner(uid, gid uint32) int64 { return 1<<62 | int64(uid&idMask)<<31 | int64(gid&idMask) }
+
+// OwnerIDs is the inverse of Owner.
+func OwnerIDs(owner int64) (uid, gid uint32) {
+	return uint32(owner >> 31 & idMask), uint32(owner & idMask)
+}

@@ -1,0 +1,3 @@
+// Answers each request with its number.
+let count = 0
+require('http').createServer((_, response) => response.end(String(++count))).listen(8000)
