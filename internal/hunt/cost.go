@@ -22,6 +22,7 @@ type Cost struct {
 	cpu, wall time.Duration
 	work      map[string]time.Duration // see Control
 	shared    time.Duration            // likewise
+	episodes  time.Duration            // likewise
 }
 
 // measure makes the run without faults. At each tick it says how far that has got, since one boot can take minutes.
@@ -34,7 +35,7 @@ func measure(test Test, tick <-chan time.Time, notef func(string, ...any)) (Cont
 	for {
 		select {
 		case control := <-done:
-			return control, Cost{CPUTime() - before, time.Since(began), control.Work, control.Shared}
+			return control, Cost{CPUTime() - before, time.Since(began), control.Work, control.Shared, control.Episodes}
 		case <-tick:
 			notef("still running after %v: %s", time.Since(began).Round(time.Second), progress.Load())
 		}
@@ -85,29 +86,33 @@ type Limits struct {
 // Forecast says what a seed will cost, and how far the limits of the command go.
 func (c Cost) Forecast(l Limits) string {
 	shares := c.shared > 0
+	further := c.episodes / 2 // a seed of a small service ends with its last episode before it has spent them
+	if shares {
+		further = max(further, c.allWork()) // restarts with true clocks, and their recoveries, are not cached
+	}
 	c = c.ofSeed()
-	text := fmt.Sprintf("a seed usually takes %v to %v", Roughly(c.cpu), Roughly(runsPerSeed*c.cpu))
+	text := fmt.Sprintf("a seed usually takes %v to %v", Roughly(c.cpu), Roughly(runsPerSeed*c.cpu+further))
 	if shares {
 		text += " once its boots are cached"
 	}
 	switch {
 	case l.CPU.Default:
-		return fmt.Sprintf("%s, so the default budget of %v covers about %s; --for runs more", text, l.CPU.Time, l.seedsIn(l.CPU.Time, max(c.cpu, c.allWork())))
+		return fmt.Sprintf("%s, so the default budget of %v covers about %s; --for runs more", text, l.CPU.Time, l.seedsIn(l.CPU.Time, max(c.cpu, c.allWork()), further))
 	case l.CPU.Time > 0:
-		return fmt.Sprintf("%s, so --cpu-time %v covers about %s", text, l.CPU.Time, l.seedsIn(l.CPU.Time, c.cpu))
+		return fmt.Sprintf("%s, so --cpu-time %v covers about %s", text, l.CPU.Time, l.seedsIn(l.CPU.Time, c.cpu, further))
 	case l.For > 0:
 		atOnce := time.Duration(min(l.Workers, runtime.GOMAXPROCS(0)))
-		return fmt.Sprintf("%s, so --for %v covers about %s", text, l.For, l.seedsIn(l.For, max(c.cpu, c.wall)/atOnce))
+		return fmt.Sprintf("%s, so --for %v covers about %s", text, l.For, l.seedsIn(l.For, max(c.cpu, c.wall)/atOnce, further/atOnce))
 	}
 	return text
 }
 
-// seedsIn is how many seeds begin within a limit, if a run without faults takes some of it.
-func (l Limits) seedsIn(limit, run time.Duration) string {
+// seedsIn is how many seeds begin within a limit, if a run without faults takes some of it, and a costly seed some further time.
+func (l Limits) seedsIn(limit, run, further time.Duration) string {
 	count := func(each time.Duration) uint64 {
 		return min(uint64(limit/max(each, time.Millisecond))+uint64(l.Workers), cmp.Or(l.Seeds, math.MaxUint64))
 	}
-	least, most := count(runsPerSeed*run), count(run)
+	least, most := count(runsPerSeed*run+further), count(run)
 	switch {
 	case most == 1:
 		return "1 seed"

@@ -39,6 +39,8 @@ type Control struct {
 
 	// Shared is the part of that which the cache of boots will spare most seeds.
 	Shared time.Duration
+
+	Episodes time.Duration // what a seed may spend on those, if most seeds have them
 }
 
 // A SavedPlan is the result of a plan that a team keeps as a regression test.

@@ -9,6 +9,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/advice"
 	"distsim/internal/hunt"
+	"distsim/internal/turns"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run"
@@ -59,6 +60,9 @@ func (f *forSimctl) Control(watch func(string)) (c hunt.Control) {
 	idle := f.cfg.Judge != nil && control.Coverage != nil && control.Coverage.Operations == 0
 	c.Doubtful = control.Failed || idle || len(c.Warnings) > 0 || f.cfg.Probe != nil && f.cfg.baseline(f.build).Unfit != ""
 	c.Shared = hunt.WorkTime(control.Cost.Shared())
+	if f.cfg.episodes(control) == turns.EpisodesOfProbe {
+		c.Episodes = hunt.WorkTime(control.Cost.Episodes())
+	}
 	c.Work = map[string]time.Duration{}
 	for name, work := range control.Work {
 		c.Work[name] = hunt.WorkTime(work)

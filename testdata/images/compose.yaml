@@ -11,7 +11,10 @@ services:
     profiles: [mariadb]
     environment: {MARIADB_DATABASE: app, MARIADB_USER: app, MARIADB_PASSWORD: secret}
   mongo: {image: localhost/mongo, profiles: [mongo]}
-  rabbitmq: {image: localhost/rabbitmq, profiles: [rabbitmq]}
+  rabbitmq:
+    image: localhost/rabbitmq
+    profiles: [rabbitmq]
+    environment: {RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: +S 1 +sbwt none +sbwtdcpu none +sbwtdio none} # it spins otherwise
   nginx:
     image: localhost/nginx
     profiles: [nginx]

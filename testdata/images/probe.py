@@ -1,5 +1,5 @@
 """Writes to the server that the argument names, and reads that back. Earlier writes must still be there."""
-import os, sys, urllib.request, uuid
+import os, sys, time, urllib.request, uuid
 
 token = uuid.uuid4().hex
 MARK = "/tmp/acknowledged"
@@ -44,6 +44,8 @@ def rabbitmq():
     channel = pika.BlockingConnection(pika.ConnectionParameters("rabbitmq", heartbeat=5)).channel()
     channel.confirm_delivery()
     channel.queue_declare("tokens", durable=True)
+    if not earlier:  # RabbitMQ 3.10 may answer before it has logged that it commits the declaration; that follows within 2 s
+        time.sleep(3)
     channel.basic_publish("", "tokens", token, pika.BasicProperties(delivery_mode=2))
     found = []
     while body := channel.basic_get("tokens")[2]:  # without acknowledgments, they return to the queue

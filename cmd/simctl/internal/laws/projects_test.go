@@ -5,6 +5,7 @@ package laws
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"go.yaml.in/yaml/v4"
@@ -12,6 +13,7 @@ import (
 	"distsim/cmd/simctl/internal/compose"
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/internal/advice"
+	"distsim/internal/oci/ocitest"
 	"distsim/sim"
 	"distsim/sim/simtest"
 )
@@ -51,10 +53,21 @@ func projectIn(folder string) func(*testing.T, string) (simtest.Config, func(*si
 		if err != nil {
 			t.Fatal(err)
 		}
+		if p.Images != nil {
+			p.Images[0].Path = imagesOfProjects(t)
+		}
 		test, err := compose.Open(t.Context(), p, nil)
 		if err != nil {
 			t.Fatal(p.Explain(err))
 		}
 		return test.Config, test.Build
 	}
+}
+
+// imagesOfProjects writes a layout with those that the projects name.
+func imagesOfProjects(t *testing.T) string {
+	t.Helper()
+	system := ocitest.Base(t, strings.Fields("chown date mkdir redis-cli redis-server setpriv sync timeout tr")...)
+	config := ocitest.Config{Volumes: map[string]struct{}{"/data": {}}}
+	return ocitest.Images{"example/redis": ocitest.Image(config, system)}.Layout(t.TempDir())
 }

@@ -22,6 +22,8 @@ var pollCases = []testing.InternalTest{
 	fileCase("Epoll", epollModes),
 	fileCase("EpollErrors", epollErrors),
 	fileCase("Eventfd", eventCounter),
+	fileCase("InotifyEvents", inotifyEvents),
+	fileCase("InotifyOptions", inotifyOptions),
 	fileCase("WaitsEnd", waitsEnd),
 	fileCase("LoopsEnd", loopsEnd),
 	fileCase("EdgeAfterShortRead", edgeAfterShortRead),
@@ -264,7 +266,7 @@ func socketProtocol(t *testing.T) {
 
 var refused = guest.Func(func() {
 	for range 2 {
-		_, _ = unix.InotifyInit1(0)
+		_, _ = unix.FanotifyInit(0, 0)
 	}
 	for _, trap := range []uintptr{unix.SYS_MEMFD_CREATE, unix.SYS_IO_URING_SETUP, unix.SYS_CLONE3, 9999} {
 		_, _ = raw(trap)
@@ -273,7 +275,7 @@ var refused = guest.Func(func() {
 
 func TestRefusedCallsAreNamed(t *testing.T) {
 	var want []string
-	for _, name := range []string{"the system call inotify_init1", "the system call memfd_create", "the system call io_uring_setup",
+	for _, name := range []string{"the system call fanotify_init", "the system call memfd_create", "the system call io_uring_setup",
 		"starting a process", "the unknown system call 9999 of linux/" + runtime.GOARCH} {
 		want = append(want, "distsim: "+name+" (called by distsim/sim/guest/internal/conformance) is not supported in a guest, and has failed")
 	}

@@ -1,0 +1,4 @@
+costly: true
+intolerant: [disk-errors] # a failed sync can damage the append-only file, which Redis then refuses to load
+bugs:
+  - {name: no-volume, cause: "at-least-once: missing effect"}
