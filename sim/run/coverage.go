@@ -50,6 +50,7 @@ type Coverage struct {
 	Audience advice.Audience `json:"-"` // of the advice in its lines; it is not part of the API
 
 	explained bool // a run has a violation, which may be why nothing has succeeded
+	abandoned bool // a run has ended at a limit of the simulation, so it is inconclusive even if nothing has succeeded
 }
 
 // Mark is a situation that the code under test has a name for: env.Reached.
@@ -72,6 +73,7 @@ func (t *Trial) coverage(h []history.Op) *Coverage {
 	c.ofRestarts(t.world, t.plan.Start)
 	c.Settled, c.Late = t.audit.settled, t.overtime.late
 	c.Watched, c.explained = t.restarts, t.broken || len(t.world.Violations()) > 0
+	c.abandoned = endedAtSharedVolume(t.world)
 	drawn := faults.Model{}
 	if t.drawn {
 		drawn = t.system.Model
@@ -198,6 +200,7 @@ func (c *Coverage) Add(other *Coverage) {
 	c.Settled, c.Late = c.Settled.plus(other.Settled), c.Late.plus(other.Late)
 	c.Watched = c.Watched.plus(other.Watched)
 	c.explained = c.explained || other.explained
+	c.abandoned = c.abandoned || other.abandoned
 	count(&c.Errors, other.Errors...)
 	c.unserved(other.Unserved...)
 	c.warn(other.Warnings...)

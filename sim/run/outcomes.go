@@ -40,7 +40,7 @@ func sumOutcomes(a, b *Coverage) *Outcomes {
 // also evaluate an assertion, if they use the Antithesis SDK.
 func (c *Coverage) Vacuous() string {
 	switch {
-	case !c.NeedsSuccess || c.Operations == 0 || c.Outcomes == nil:
+	case !c.NeedsSuccess || c.Operations == 0 || c.Outcomes == nil || c.abandoned:
 		return ""
 	case c.Outcomes.OK > 0:
 		return cmp.Or(c.neverServed(), c.neverAsserted())

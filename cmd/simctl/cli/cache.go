@@ -7,6 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"distsim/internal/checkpoints"
+	"distsim/internal/oci"
 )
 
 // cacheDocument is what `cache --json` prints.
@@ -15,19 +16,23 @@ type cacheDocument struct {
 	Folder  string `json:"folder"`
 	Size    int64  `json:"size"`  // in bytes
 	Limit   int64  `json:"limit"` // 0: the cache is off
-	Freed   int64  `json:"freed"` // by --clear
+	Freed   int64  `json:"freed"` // by --clear, of images too
+
+	ImagesFolder string `json:"images_folder"`
+	ImagesSize   int64  `json:"images_size"`
 }
 
 func (a *app) cache() *cobra.Command {
 	var asJSON, clears bool
 	cmd := &cobra.Command{
 		Use:   "cache",
-		Short: "Show or clear the cache of boots",
+		Short: "Show or clear the caches of boots and of container images",
 		Long: `Show the folder and the size of the cache of boots, which spares tests of native programs
 what earlier runs have computed. It changes only the cost of a run, so you can clear it
 at any time. It has the memory of your programs, and only you can read it.
 
 SIM_CHECKPOINTS=8GiB sets its limit, and SIM_CHECKPOINTS=off turns it off.
+Unpacked container images have a folder of their own, which is cleared too.
 
 Exit status: 0 success, 2 error.`,
 		Args: maximumArgs(0),
@@ -53,17 +58,24 @@ func describeCache(clears bool) (d cacheDocument, err error) {
 	if d.Limit, err = checkpoints.ParseLimit(os.Getenv(checkpoints.Env)); err != nil {
 		return d, err
 	}
-	if d.Folder, err = checkpoints.Location(); err != nil {
+	if d.Folder, err = checkpoints.Location(); err == nil {
+		d.ImagesFolder, err = oci.Location()
+	}
+	if err != nil {
 		return d, fmt.Errorf("there is no cache folder (%w); set XDG_CACHE_HOME", err)
 	}
 	cache := checkpoints.Cache{Dir: d.Folder}
-	if d.Size = cache.Size(); !clears {
+	d.Size, d.ImagesSize = cache.Size(), oci.Size(d.ImagesFolder)
+	if !clears {
 		return d, nil
 	}
 	if err := cache.Clear(); err != nil {
 		return d, fmt.Errorf("cannot clear the cache: %w", err)
 	}
-	d.Size, d.Freed = 0, d.Size
+	oci.Clear(d.ImagesFolder)
+	inUse := oci.Size(d.ImagesFolder)
+	d.Freed = d.Size + d.ImagesSize - inUse
+	d.Size, d.ImagesSize = 0, inUse
 	return d, nil
 }
 
@@ -77,4 +89,7 @@ func (a *app) printCache(d cacheDocument, cleared bool) {
 		limit = "off, by " + checkpoints.Env
 	}
 	a.out.printf("folder  %s\nsize    %s\nlimit   %s\n", d.Folder, size, limit)
+	if d.ImagesSize > 0 {
+		a.out.printf("images  %s in %s\n", mib(d.ImagesSize), d.ImagesFolder)
+	}
 }

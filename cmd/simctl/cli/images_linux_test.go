@@ -1,6 +1,7 @@
 package cli_test
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -64,14 +65,18 @@ func TestAPlanHasOneRunFromEachSourceAndForEachUser(t *testing.T) {
 	ocitest.Tool(tools, "docker", all["app"])
 	ocitest.Tool(tools, "podman", all["app"])
 	for _, source := range []string{all.Archive(t.TempDir() + "/a.tar"), "registry=" + all.Registry(t, nil), "docker", "podman"} {
-		in.with("SOURCE="+source, "PATH="+tools, "XDG_CACHE_HOME="+t.TempDir(), "DOCKER_CONFIG="+tools).says(1, "replay "+plan, exactReplay)
+		in.with("SOURCE="+source, "PATH="+tools, "XDG_CACHE_HOME="+t.TempDir(), "DOCKER_CONFIG="+tools).says(0, "replay "+plan, exactReplay)
+	}
+	in.says(0, "cache", "\nimages  ")
+	if out := in.says(0, "cache --clear"); strings.Contains(out, "\nimages  ") {
+		t.Errorf("images are left:\n%s", out)
 	}
 	if os.Geteuid() == 0 { // otherwise all of the above had no privileges
 		replayAsNobody(t, in, plan)
 	}
 }
 
-const exactReplay = "trace hash matches"
+const exactReplay = "Exact replay"
 
 func replayAsNobody(t *testing.T, in *invocation, plan string) {
 	const nobody = 65534
@@ -102,8 +107,8 @@ services:
 	ocitest.Tool(tools, "docker", all["app"])
 	in = in.with("PATH="+tools, "TOKEN=first-credential", "KEY=second-credential")
 	out, plan := in.failingPlan("--html", "pages")
-	pages, _ := filepath.Glob(in.dir + "/pages/*.html")
-	calls := in.read(tools + "/calls")
+	pages, _ := fs.Glob(os.DirFS(in.dir), "pages/*.html")
+	calls := fixtureIn(t, tools).read("calls")
 	if strings.Count(calls, "build ") != 1 || !strings.Contains(calls, "KEY=second-credential --build-arg TOKEN=first-credential -- "+in.dir) {
 		t.Errorf("docker was called with\n%s", calls)
 	}
@@ -112,11 +117,11 @@ services:
 	}
 	in.says(0, "export "+plan+" --images saved.tar", "set SIM_IMAGES")
 	ocitest.Tool(tools, "docker", ocitest.Image(lockingConfig, ocitest.Base(t, "mkdir", "sync"), ocitest.Layer{ocitest.File("edited", "")}))
-	if out := in.says(1, "replay "+plan); !regexp.MustCompile(`the container image team/app \(it was sha256:\w{12}, and is sha256:\w{12}\)`).MatchString(out) {
+	if out := in.says(0, "replay "+plan); !regexp.MustCompile(`the container image team/app \(it was sha256:\w{12}, and is sha256:\w{12}\)`).MatchString(out) {
 		t.Errorf("after an edit, replay prints\n%s", out)
 	}
 	in.says(2, "export "+plan+" --images other.tar", "export it on the machine where it has failed")
-	in.with("SIM_IMAGES=saved.tar", "XDG_CACHE_HOME="+t.TempDir()).says(1, "replay "+plan, exactReplay)
+	in.with("SIM_IMAGES=saved.tar", "XDG_CACHE_HOME="+t.TempDir()).says(0, "replay "+plan, exactReplay)
 }
 
 func TestAPlanDoesNotChooseARepository(t *testing.T) {
@@ -124,7 +129,7 @@ func TestAPlanDoesNotChooseARepository(t *testing.T) {
 	all["app:2"], all["other"] = all["app"], all["app"]
 	in = in.with("SOURCE=registry="+all.Registry(t, nil), "DOCKER_CONFIG="+t.TempDir())
 	_, plan := in.with("IMAGE=app:2").failingPlan()
-	in.says(1, "replay "+plan, exactReplay)
+	in.says(0, "replay "+plan, exactReplay)
 	_, plan = in.with("IMAGE=other").failingPlan("--out", "others")
 	in.says(2, "replay "+plan, "service store runs the image other; if you trust them")
 }
