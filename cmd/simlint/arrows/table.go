@@ -6,6 +6,7 @@ const (
 	yaml      = "github.com/goccy/go-yaml/..."
 	porcupine = "github.com/anishathalye/porcupine/..."
 	rapid     = "pgregory.net/rapid/..."
+	registry  = "github.com/google/go-containerregistry/..."
 	gitdiff   = "github.com/bluekeyes/go-gitdiff/..."
 
 	history    = "distsim/sim/history/..."
@@ -24,6 +25,8 @@ const (
 	guestSuite = "distsim/internal/guests/suite"
 	guestStdio = "distsim/internal/guests/stdio"
 	container  = "distsim/internal/guests/container"
+	rootfs     = "distsim/internal/guests/rootfs"
+	oci        = "distsim/internal/oci"
 	jvmOptions = "distsim/internal/guests/jvmoptions"
 	bootCache  = "distsim/internal/checkpoints"
 	tracee     = "distsim/sim/guest/internal/tracee"
@@ -59,6 +62,7 @@ func Design() Rules {
 			{yaml, "distsim/faults/planfile and distsim/internal/figures", "plans are values, and YAML is one way to write them"},
 			{gitdiff, "distsim/cmd/simctl/zoo", "bugs are patched in nowhere else"},
 			{"github.com/compose-spec/...", simctl + "compose/project", "the rest of simctl sees Compose files as one checked value"},
+			{registry, oci + "/...", "the rest of distsim sees an image as an index and its settings"},
 			{"github.com/nats-io/...", "distsim/cmd/simfleet/broker", "a fleet needs little of its engine"},
 			{"distsim/cmd/...", "distsim/cmd/...", "users of a library package would download what the commands need"},
 			{"distsim/cmd/simfleet/...", "distsim/cmd/simfleet/...", "its server would double the time that simctl takes to build"},
@@ -80,15 +84,17 @@ func simArrows() []Arrow {
 			"the kernel imports it"},
 		{hosted, []string{"std", volume, guests, evidence},
 			"the kernel imports it"},
-		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, guestTrace, guestSuite, guestStdio, container, uncaught, jvmOptions, bootCache, startup, lazyRegexp, child, jepsen, misuse, advice, evidence, "distsim/sim/guest/...", "golang.org/x/sys/unix"},
+		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, guestTrace, guestSuite, guestStdio, container, rootfs, uncaught, jvmOptions, bootCache, startup, lazyRegexp, child, jepsen, misuse, advice, evidence, "distsim/sim/guest/...", "golang.org/x/sys/unix"},
 			"a guest is a node like any other, and does not know how it is tested"},
 		{"distsim/sim/guest/internal/system/...", []string{"std", "distsim/sim/guest/internal/system/..."},
 			"it becomes a part of a guest's standard library"},
 		{"distsim/sim/guest/internal/traffic", []string{"std", guests, "golang.org/x/net/http2/hpack"},
 			"it turns bytes into text and facts, and cannot affect a guest"},
-		{"distsim/sim/guest/internal/tracer/...", []string{"std", "distsim/sim/guest/internal/system/...", "distsim/sim/guest/internal/tracer/...", tracee, checkpoint, bootCache, "golang.org/x/sys/unix",
+		{"distsim/sim/guest/internal/tracer/...", []string{"std", "distsim/sim/guest/internal/system/...", "distsim/sim/guest/internal/tracer/...", tracee, checkpoint, bootCache, rootfs, "golang.org/x/sys/unix",
 			"golang.org/x/arch/x86/x86asm", "github.com/go-delve/delve/pkg/dwarf/frame"},
 			"a tracer is a process of its own, and knows the simulator only through the system layer"},
+		{"distsim/sim/guest/docker", []string{"std", "distsim/sim/guest", "distsim/sim/guest/internal/process", guests, container, oci},
+			"only tests that run images compile the readers of those"},
 		{tracee, []string{"std", "golang.org/x/sys/unix", "golang.org/x/arch/x86/x86asm"},
 			"it only drives real processes"},
 		{checkpoint, []string{"std", tracee, bootCache},
@@ -162,7 +168,11 @@ func internalArrows() []Arrow {
 			"checkers and invariants import it"},
 		{guestStdio, []string{"std", "distsim/sim"},
 			"it only connects simctl to the guests"},
-		{container, []string{"std", evidence},
+		{rootfs, []string{"std"},
+			"every tracer imports it"},
+		{oci + "/...", []string{"std", container, rootfs, child, input, registry, oci + "/...", "golang.org/x/sys/unix"},
+			"it knows images, and no simulation"},
+		{container, []string{"std", evidence, rootfs},
 			"it only connects simctl to the guests"},
 		{guestTrace, []string{"std", lazyRegexp, "distsim/sim", history, phrase, guests, startup},
 			"transcripts and stories import it"},

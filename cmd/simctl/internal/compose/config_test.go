@@ -38,7 +38,7 @@ func TestTheKeysOfTheTestReachTheConfig(t *testing.T) {
 	p := projectOf(folder(t, nil), script("audit", project.Audit, "true"), idle(), protected)
 	p.Faults, p.Recovery, p.CrashClients = []faults.Kind{"drop_connection", "default", "crash"}, time.Minute, true
 	p.FileSystem = "posix"
-	test, err := Open(p)
+	test, err := Open(t.Context(), p, t.Logf)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -104,7 +104,7 @@ func TestLeavingOutAFaultNamesThoseThatRemain(t *testing.T) {
 	} {
 		p := projectOf(folder(t, nil), idle(), script("user", project.Client, "true"))
 		p.Faults = listed
-		test, err := Open(p)
+		test, err := Open(t.Context(), p, t.Logf)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -14,7 +14,7 @@ func installed(image string) (int, error) {
 
 func initialize(t *testing.T, request Request) (*Draft, string) {
 	t.Helper()
-	draft, err := Init(request, installed)
+	draft, err := Init(request, nil, installed)
 	must(t, err)
 	text, err := os.ReadFile(filepath.Join(request.Dir, draft.File))
 	must(t, err)
@@ -101,7 +101,7 @@ x-sim:
 	equal(t, "services", p.names(), strings.Fields("api cache db probe queue"))
 	equal(t, "command", p.service(t, "api").Command, []string{Folder + "/api/start.sh", "serve", "$PORT"})
 
-	_, err = Init(Request{Dir: dir}, installed)
+	_, err = Init(Request{Dir: dir}, nil, installed)
 	wantError(t, err, "exists already")
 	after, _ := os.ReadFile(filepath.Join(dir, SimFile))
 	equal(t, "file after a second time", string(after), completed)
@@ -131,7 +131,7 @@ func TestInitWritesBesideNamedFiles(t *testing.T) {
 
 func TestInitSaysWhatItCannotSolve(t *testing.T) {
 	dir := services("  db: {image: redis, x-sim: {protect: 1}}\n  tool: {profiles: [x]}").write(t)
-	draft, err := Init(Request{Dir: dir}, func(string) (int, error) { return 0, errors.New("not found") })
+	draft, err := Init(Request{Dir: dir}, nil, func(string) (int, error) { return 0, errors.New("not found") })
 	must(t, err)
 	equal(t, "other problems", draft.Others, []string{
 		"If the test needs services that have a profile, start over with --profile: tool.",
@@ -142,14 +142,14 @@ func TestInitSaysWhatItCannotSolve(t *testing.T) {
 
 func TestInitWritesNothingForInvalidFiles(t *testing.T) {
 	dir := services("  s: [").write(t)
-	_, err := Init(Request{Dir: dir}, installed)
+	_, err := Init(Request{Dir: dir}, nil, installed)
 	wantError(t, err, "invalid YAML")
 	entries, _ := os.ReadDir(dir)
 	equal(t, "files", len(entries), 1)
 }
 
 func TestInitDoesNotHideTheOtherSpelling(t *testing.T) {
-	_, err := Init(Request{Dir: services("").with("compose.sim.yml", "x-sim: {check: kv}").write(t)}, nil)
+	_, err := Init(Request{Dir: services("").with("compose.sim.yml", "x-sim: {check: kv}").write(t)}, nil, nil)
 	wantError(t, err, "compose.sim.yml exists already")
 }
 

@@ -83,7 +83,7 @@ func TestAnEmptyEntrypointIsNone(t *testing.T) {
 
 func TestInitReadsTheStopSignal(t *testing.T) {
 	dir := services("  s: {build: .}").with("Dockerfile", "FROM alpine\nSTOPSIGNAL SIGQUIT\nCMD [\"a\"]\n").write(t)
-	_, err := Init(Request{Dir: dir}, nil)
+	_, err := Init(Request{Dir: dir}, nil, nil)
 	must(t, err)
 	p, err := Load(Request{Dir: dir})
 	must(t, err)
