@@ -28,6 +28,7 @@ func DrawBy(answer Answers, m Model, servers int, chaos time.Duration) Entry {
 		d.servers = append(d.servers, sim.Server(i+1))
 	}
 	d.guests, d.natives = d.servers, without(d.servers, m.Protected)
+	d.containers = d.natives
 	kinds := slices.DeleteFunc(All(), func(f Fault) bool { return !m.Allows(f.Kind()) })
 	if len(kinds) == 0 {
 		return Entry{}

@@ -92,10 +92,10 @@ func observableFaults() []string {
 
 // A fault counts exactly when the nodes observe something other than they do without it.
 func TestFaultCountsOnlyWithAnEffect(t *testing.T) {
-	covered := []faults.Kind{"crash", "wipe", "upgrade", "terminate", "bit_rot"}        // these always change state
-	covered = append(covered, "stall")                                                  // see TestStallCountsOnlyWithADelay
-	covered = append(covered, "kill_child")                                             // see TestKillChildCountsOnlyWithAVictim
-	covered = append(covered, "hold_connection", "reset_connection", "drop_connection") // see TestConnectionFaultsWithoutAConnection
+	covered := []faults.Kind{"crash", "wipe", "upgrade", "terminate", "recreate", "bit_rot"} // these always change state
+	covered = append(covered, "stall")                                                       // see TestStallCountsOnlyWithADelay
+	covered = append(covered, "kill_child")                                                  // see TestKillChildCountsOnlyWithAVictim
+	covered = append(covered, "hold_connection", "reset_connection", "drop_connection")      // see TestConnectionFaultsWithoutAConnection
 	for _, text := range observableFaults() {
 		when := "\n    at: 25ms\n    for: 20ms\n"
 		if strings.HasPrefix(text, "clock_step") {

@@ -189,6 +189,9 @@ func strikes(t *testing.T, m faults.Model, servers int, seed uint64) bool {
 		if m.Allows("kill_child") {
 			build = guests.Mark(newParent)
 		}
+		if m.Allows("recreate") {
+			build = guests.Mark(newContainer)
+		}
 		id := w.AddServer(build)
 		w.AddBuild(id, "v2", func() sim.Node { return still{} })
 		w.AddBuild(id, "guest", guestIn(w))

@@ -70,6 +70,7 @@ saves them as a plan. Both also take [a Go test or a Compose project](simctl.md#
 | [~crash~](#crash), [~pause~](#pause), [~slow~](#slow) | restart a process from its disk; suspend it; make its steps take time |
 | [~stall~](#stall) | delays goroutines of a [guest](guests.md) at some source lines |
 | [~terminate~](#terminate) | send SIGTERM, kill after a grace period, and restart |
+| [~recreate~](#recreate) | the same, but a node with [an image](images.md) keeps only its volumes |
 | [~kill_child~](#kill_child) | kill one process of a native node |
 | [~wipe~](#wipe), [~upgrade~](#upgrade) | restart a node with an empty disk, or with another build |
 | [~clock_drift~](#clock_drift), [~clock_slew~](#clock_slew), [~clock_freeze~](#clock_freeze) | both clocks of a node run fast or slow, shift gradually, or stop |
@@ -140,7 +141,7 @@ Coverage reports and required coverage count only the faults that had an effect:
 | ~kill_child~ | it kills a process |
 | ~clock_step~, ~clock_offset~ | the node reads its wall clock while that is wrong |
 | ~clock_drift~, ~clock_slew~, ~clock_freeze~ | a timer runs during the fault, or the node reads a clock during or after it |
-| ~crash~, ~terminate~, ~wipe~, ~upgrade~, ~bit_rot~ | it has a target |
+| ~crash~, ~terminate~, ~recreate~, ~wipe~, ~upgrade~, ~bit_rot~ | it has a target |
 `
 
 func faultsPage(t *testing.T) []byte {

@@ -11,7 +11,7 @@ import (
 // stopped as by terminate. Healing starts a new one from the image, with only the volumes and bind mounts of the old one;
 // what those have is then durable.
 //
-// The fault shows state that a service keeps outside its volumes. No test has it unless it lists it, and it leaves other nodes alone.
+// The fault shows state that a service keeps outside its volumes. A test has it only if it lists it. Nodes without an image are left alone.
 type Recreate struct{ Target Target }
 
 func (Recreate) Kind() Kind       { return "recreate" }
@@ -49,6 +49,7 @@ func withImages(w *sim.World, nodes []sim.NodeID) []sim.NodeID {
 }
 
 func (f Recreate) stops() Target      { return f.Target }
+func (Recreate) serversOnly()         {}
 func (Recreate) Within(m Model) error { return Terminate{}.Within(m) }
 
 // Weaker proposes a restart of the same container.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/guests"
 	"distsim/sim"
 )
 
@@ -63,6 +64,7 @@ func TestFaultsTellWhatTheyDo(t *testing.T) {
 		{faults.SwizzleClog{Target: two, Step: time.Millisecond}, "messages to and from n1 and n3 are held, one server after another"},
 		{faults.SyncFail{PPM: 10, Storage: disk}, "syncs to the disk of n1 fail"},
 		{faults.Terminate{Target: one}, "n1 is sent SIGTERM"},
+		{faults.Recreate{Target: guest}, "c2 is stopped for a new container"},
 		{faults.KillChild{Target: guest}, "a child process of c2 is killed (postgres: checkpointer)"},
 		{faults.Stall{Target: guest, Lines: []string{"postgres:fsync"}}, "threads of c2 begin to stall at postgres:fsync"},
 		{faults.HoldConnection{Connection: faults.Connection{To: []sim.NodeID{n(1)}, Contains: "COMMIT"}}, `a hold of a connection waits for "COMMIT" to n1`},
@@ -79,6 +81,8 @@ func TestFaultsTellWhatTheyDo(t *testing.T) {
 			club.world.AddClient(guestIn(club.world))
 		} else if c.fault.Kind() == "kill_child" {
 			club.world.AddClient(newParent)
+		} else if c.fault.Kind() == "recreate" {
+			club.world.AddClient(guests.Mark(newContainer))
 		}
 		club.write(n(1), 5*ms)
 		club.world.At(6*ms, func(*sim.World) { club.nodes[n(1)].env.File("data").Sync() })

@@ -3,11 +3,12 @@ package planfile
 import (
 	"time"
 
+	"pgregory.net/rapid"
+
 	"distsim/faults"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
-	"pgregory.net/rapid"
 )
 
 // The generators draw plans that pass Check, with every field in play.
@@ -204,7 +205,7 @@ func randomClockFault(t *rapid.T) faults.Fault {
 
 func randomProcessFault(t *rapid.T) faults.Fault {
 	target := targets(false).Draw(t, "aim")
-	switch rapid.IntRange(0, 8).Draw(t, "kind") {
+	switch rapid.IntRange(0, 9).Draw(t, "kind") {
 	case 0:
 		return faults.Crash{Target: target, Model: sim.CrashModel(rapid.IntRange(0, 4).Draw(t, "model"))}
 	case 1:
@@ -221,6 +222,8 @@ func randomProcessFault(t *rapid.T) faults.Fault {
 		return faults.Freeze{Target: target}
 	case 7:
 		return randomConnectionFault(t)
+	case 8:
+		return faults.Recreate{Target: target}
 	default:
 		return faults.Upgrade{Target: target, To: words().Draw(t, "to")}
 	}

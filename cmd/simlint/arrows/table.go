@@ -170,7 +170,7 @@ func internalArrows() []Arrow {
 			"it only connects simctl to the guests"},
 		{rootfs, []string{"std"},
 			"every tracer imports it"},
-		{oci + "/...", []string{"std", container, rootfs, child, input, registry, oci + "/...", "golang.org/x/sys/unix"},
+		{oci + "/...", []string{"std", container, rootfs, child, registry, oci + "/...", "github.com/gofrs/flock"},
 			"it knows images, and no simulation"},
 		{container, []string{"std", evidence, rootfs},
 			"it only connects simctl to the guests"},

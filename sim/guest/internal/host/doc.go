@@ -18,6 +18,8 @@
 //	step.go     gives the process its events, and sets its timer
 //	effects.go  carries out what the process has done
 //	launch.go   how a native program is started, and its environment
+//	image.go    what the tracer is told of a container image
+//	volumes.go  the copies of a shared volume
 //	expand.go   replaces the placeholders in arguments and variables
 //	start.go    compiles and starts a process, and attaches a debugger
 //	account.go  counts its work, and limits its CPU time
