@@ -15,6 +15,10 @@ var unthemed = []Kind{
 	"corrupt", "bandwidth", "clock_step", "clock_slew", "clock_freeze",
 }
 
+func (m Model) hasOnlyUnthemed() bool {
+	return !slices.ContainsFunc(m.Kinds, func(k Kind) bool { return !slices.Contains(unthemed, k) })
+}
+
 // A seed gets so many faults of such a kind, and each lasts for at most this part of the time in which there is work.
 const addedEach, addedShare = 2, 6
 

@@ -2,6 +2,7 @@
 //
 //	oci.go       the search through the sources
 //	source.go    the kinds of sources, and registries
+//	guard.go     limits what a registry can make us print or wait for
 //	layout.go    OCI layouts
 //	archive.go   the output of docker save
 //	tool.go      docker, podman and buildah

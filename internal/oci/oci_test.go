@@ -164,27 +164,32 @@ func TestBuilds(t *testing.T) {
 		t.Errorf("a registry was asked for %s", r.URL)
 		return false
 	})
-	b := &Build{Context: "/src", Dockerfile: "/src/Web", Target: "last", Args: map[string]string{"TOKEN": "hunter2-hunter2"}, Secrets: map[string]string{"npm": "x"}}
+	b := &Build{Context: "/src", Dockerfile: "/src/Web", Target: "last", Args: map[string]string{"TOKEN": "hunter2-hunter2"}, Secrets: map[string]string{"npm": "last"}}
 	saved := stale.Layout(t.TempDir())
 	wantText(t, "with a tool", textOf(find(t, BuiltName("Web"), b, saved, "docker", "podman")), "built")
 	wantText(t, "its call", calls(dir), " --layers --format docker -f /src/Web --target last --build-arg TOKEN=hunter2-hunter2 --secret id=npm,src=/")
 	wantText(t, "without one", textOf(find(t, BuiltName("Web"), b, "docker", saved)), "stale")
 	wantText(t, "without either", textOf(find(t, BuiltName("Web"), b, "registry="+host)), "no source can build built/web")
 	_ = os.WriteFile(filepath.Join(dir, "broken"), nil, 0o600)
-	wantText(t, "a broken build", textOf(find(t, BuiltName("Web"), b, "podman", saved)), "--build-arg TOKEN=*** ")
+	wantText(t, "a broken build", textOf(find(t, BuiltName("Web"), b, "podman", saved)), "--target *** --build-arg TOKEN=*** ")
 }
 
 func TestCredentialsAreUsedAndNeverShown(t *testing.T) {
 	emptyCache(t)
 	host := images{"app": withText("private")}.Registry(t, func(w http.ResponseWriter, r *http.Request) bool {
 		_, password, _ := r.BasicAuth()
-		if password != "right-password" {
+		refused := password != "right-password" && (password != "half-password" || strings.Contains(r.URL.Path, "/blobs/"))
+		if refused {
 			w.Header().Set("WWW-Authenticate", `Basic realm="test"`)
 			http.Error(w, "wrong: "+password+" "+r.Header.Get("Authorization"), http.StatusUnauthorized)
 		}
-		return password != "right-password"
+		return refused
 	})
-	for password, want := range map[string]string{"wrong-password": "answers 401 Unauthorized, so check the name, or run docker login", "right-password": "private"} {
+	for password, want := range map[string]string{
+		"wrong-password": "answers 401 Unauthorized, so check the name, or run docker login",
+		"half-password":  "401 Unauthorized",
+		"right-password": "private",
+	} {
 		encoded := base64.StdEncoding.EncodeToString([]byte("user:" + password))
 		_ = os.WriteFile(os.Getenv("DOCKER_CONFIG")+"/config.json", fmt.Appendf(nil, `{"auths": {%q: {"auth": %q}}}`, host, encoded), 0o600)
 		got := textOf(find(t, "app", nil, "registry="+host))

@@ -9,7 +9,6 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/google/go-containerregistry/pkg/authn"
 	"github.com/google/go-containerregistry/pkg/name"
@@ -101,11 +100,9 @@ func fromRegistry(ctx context.Context, mirror string, ref name.Reference) (v1.Im
 			ref = repository.Digest(ref.Identifier())
 		}
 	}
-	patient := remote.DefaultTransport.(*http.Transport).Clone()
-	patient.ResponseHeaderTimeout = time.Minute
 	image, err := remote.Image(ref, remote.WithContext(ctx), remote.WithPlatform(platform),
-		remote.WithAuthFromKeychain(authn.DefaultKeychain), remote.WithTransport(patient))
-	if refusal, ok := errors.AsType[*transport.Error](err); ok { // its text is the server's, which may repeat a credential
+		remote.WithAuthFromKeychain(authn.DefaultKeychain), remote.WithTransport(guarded{remote.DefaultTransport}))
+	if refusal, ok := errors.AsType[*transport.Error](err); ok {
 		return nil, miss(fmt.Sprintf("%s answers %d %s%s", ref.Context().RegistryStr(), refusal.StatusCode, http.StatusText(refusal.StatusCode), loginAdvice(refusal)))
 	}
 	return image, err

@@ -2,6 +2,7 @@ package oci
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -199,8 +200,11 @@ func (b *Build) options(dir string) (flags []string, err error) {
 // masked hides the secrets, and the arguments that are long enough to be one. Tools print commands with their values.
 func (b *Build) masked(output string) string {
 	const shortest = 8
-	for _, value := range slices.Concat(slices.Collect(maps.Values(b.Args)), slices.Collect(maps.Values(b.Secrets))) {
-		if value = strings.TrimSpace(value); len(value) >= shortest {
+	values := slices.DeleteFunc(slices.Collect(maps.Values(b.Args)), func(arg string) bool { return len(arg) < shortest })
+	values = slices.AppendSeq(values, maps.Values(b.Secrets))
+	slices.SortFunc(values, func(x, y string) int { return cmp.Or(len(y)-len(x), strings.Compare(x, y)) }) // one may contain another
+	for _, value := range values {
+		if value = strings.TrimSpace(value); value != "" {
 			output = strings.ReplaceAll(output, value, "***")
 		}
 	}

@@ -137,8 +137,8 @@ func (c Config) controlWarnings() (all []string) {
 		return nil
 	}
 	control := *c.measured.control.Coverage
-	explained := c.measured.control.Failed && c.Judge == nil // the failure is why nothing has succeeded
-	control.NeedsSuccess = !c.AllowNoSuccess && !explained
+	explained := c.measured.control.Failed && c.Judge == nil                 // the failure is why nothing has succeeded
+	control.NeedsSuccess = !c.AllowNoSuccess && !explained && c.Probe == nil // a probe that never passes is a violation
 	for _, doubt := range warnings(&control) {
 		all = append(all, "without any fault, "+doubt)
 	}

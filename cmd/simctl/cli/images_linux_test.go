@@ -16,7 +16,7 @@ import (
 func withImages(t *testing.T, composeFile string, config ocitest.Config, layers ...ocitest.Layer) (*invocation, ocitest.Images) {
 	in := inProject(t, lockingStore)
 	in.write("compose.yaml", composeFile)
-	base := ocitest.Base(t, "mkdir", "sync")
+	base := ocitest.Base(t, "mkdir", "sync", "flock")
 	all := ocitest.Images{"app": ocitest.Image(config, append([]ocitest.Layer{base}, layers...)...), "plain": ocitest.Image(ocitest.Config{}, base)}
 	all.Layout(filepath.Join(in.dir, "images"))
 	in.env = append(in.env, "XDG_CACHE_HOME="+t.TempDir())
@@ -143,19 +143,20 @@ services:
     image: app
     user: "1001:app"
     cap_add: [NET_ADMIN]
+    environment: [NOT_SET_ANYWHERE]
     extra_hosts: ["api.example.com=127.0.0.1"]
     tmpfs: ["/var/run:size=1m"]
     configs: [{source: note, target: /var/run/note}]
-    volumes: [".:/srv", "modules:/srv/modules", "./missing:/data"]
-    command: [sh, -c, 'echo $$PWD $$FROM $$(cat /run/note store.sh/x 2>/dev/null) m*/* st* /data/* /hidden*; : >>store.sh; : >/run/x; cat /etc/hosts']
+    volumes: [".:/srv", "modules:/srv/modules", "./missing:/data", {type: volume, target: /hidden, volume: {nocopy: true}}]
+    command: [sh, -c, 'echo $$PWD $$FROM$$NOT_SET_ANYWHERE $$(cat /run/note store.sh/x 2>/dev/null) m*/* st* /data/* /hidden/*; : >>store.sh; : >/run/x; cat /etc/hosts']
     depends_on: {server: {condition: service_healthy}}
     x-sim: {role: client}
 configs: {note: {content: planted}}
 `
-	config := ocitest.Config{Cmd: []string{"sleep", "1000000"}, Env: []string{"FROM=image"}, WorkingDir: "/srv", Healthcheck: &ocitest.Health{Test: []string{"CMD", "cat"}}}
-	in, _ := withImages(t, file, config, ocitest.Layer{ocitest.File("srv/modules/library", ""), ocitest.File("srv/stale", ""), ocitest.File("data/seed", "")})
+	config := ocitest.Config{Cmd: []string{"sleep", "1000000"}, Env: []string{"FROM=image", "NOT_SET_ANYWHERE=x"}, WorkingDir: "/srv", Healthcheck: &ocitest.Health{Test: []string{"CMD", "cat"}}}
+	in, _ := withImages(t, file, config, ocitest.Layer{ocitest.File("srv/modules/library", ""), ocitest.File("srv/stale", ""), ocitest.File("data/seed", ""), ocitest.File("hidden/seed", "")})
 	in.says(0, "test --seed 1", "keys that are not simulated: services.client.cap_add\n")
-	in.says(0, "export compose --seed 1 --format jsonl", "/srv image planted modules/library store.sh /data/* /hidden*", "127.0.0.1 api.example.com")
+	in.says(0, "export compose --seed 1 --format jsonl", "/srv image planted modules/library store.sh /data/* /hidden/*", "127.0.0.1 api.example.com")
 	for edit, want := range map[[2]string]string{
 		{"{timeout: 1s}", "{disable: true}"}: "compose.yaml:4: services.server.healthcheck: another service waits until it is healthy",
 		{"1001:app", "nobody"}:               `compose.yaml:7: services.client.user: the image has no user "nobody"`,
@@ -177,6 +178,23 @@ func TestAFolderInMemoryIsEmptyAfterARestart(t *testing.T) {
 	in.says(1, "test --seeds 1-2", "exited with status 3")
 }
 
+func TestANewContainerKeepsAMountedFile(t *testing.T) {
+	const file = `x-sim: {images: [./images], faults: [recreate]}
+volumes: {data: {}}
+services:
+  store:
+    image: plain
+    volumes: ["./state:/state.txt", "data:/data"]
+    command: [sh, -c, '[ ! -e /data/booted ] || [ $$(cat /state.txt) = $EXPECT ] || exit 3; echo new >/state.txt; : >/data/booted; exec sleep 1000000']
+    init: true
+  client: {image: plain, command: sleep 3, x-sim: {role: client}}
+`
+	in, _ := withImages(t, file, ocitest.Config{})
+	in.write("state", "old")
+	in.with("EXPECT=new").says(0, "test --seeds 1-2")
+	in.with("EXPECT=old").says(1, "test --seeds 1-2", "store is stopped for a new container")
+}
+
 // sharing has two setup jobs, a server and a client, each with another path for one volume.
 const sharing = `x-sim: {images: [./images], faults: []}
 volumes: {shared: {}}
@@ -190,11 +208,11 @@ services:
   server:
     image: plain
     volumes: ["shared:/c"]
-    command: [sh, -c, 'mkdir -p /c/uploads; echo x >>/c/log; sleep 2; : >/c/uploads/file; exec sleep 1000000']
+    command: [sh, -c, 'mkdir -p /c/uploads /c/spool /c/ready; flock /c/first cat; echo x >>/c/log; sleep 2; : >/c/uploads/file; exec sleep 1000000']
     depends_on: {second: {condition: service_completed_successfully}}
   client:
     volumes: ["shared:/d"]
-    command: [sh, -c, 'sleep 3; mkdir -p /d/uploads; echo y >>/d/log; [ "$$(cat /d/of-image /d/second)" = 01 ] || exit 7; $LOOK']
+    command: [sh, -c, 'sleep 3; mkdir -p /d/uploads; [ -d /d/spool ] || mkdir /d/spool; echo y >>/d/log; [ "$$(cat /d/of-image /d/second)" = 01 ] || exit 7; $LOOK']
     x-sim: {role: client}
 `
 
@@ -204,6 +222,9 @@ func TestEachServiceHasACopyOfASharedVolume(t *testing.T) {
 	for look, want := range map[string]string{
 		"cat /d/uploads/file": `client looks for "uploads/file" in the volume shared, where server has written it`,
 		"ls /d/uploads":       `client looks for "uploads" in the volume shared, where server has written "uploads/file"`,
+		"test -d /d/ready":    `client looks for "ready"`,
+		"/d/uploads/file":     `client looks for "uploads/file"`,
+		"flock /d/first cat":  `client locks "first" in the volume shared, as server has`,
 		"cat /d/log":          `client looks for "log"`,
 	} {
 		if out := in.with("LOOK="+look).says(3, "test --seeds 1-2", want); strings.Contains(out, "FAIL") {

@@ -6,11 +6,11 @@ import (
 	"strings"
 )
 
-// Directory copies what is visible at and below a clean absolute path. It returns nil if there is no such directory.
-func (v *Volume) Directory(path string) *Image {
+// Subtree copies what is visible at and below a clean absolute path. It returns nil if there is nothing.
+func (v *Volume) Subtree(path string) *Image {
 	top := v.root
 	for _, name := range strings.Split(path, "/")[1:] {
-		if top = top.sides[visible].entries[name]; top == nil || !top.is(Directory) {
+		if top = top.sides[visible].entries[name]; top == nil {
 			return nil
 		}
 	}
@@ -31,7 +31,7 @@ func Renewed(old *Volume, opt Options) *Volume {
 	maps.Copy(grafts, opt.Grafts)
 	for _, path := range opt.Keep {
 		if old != nil {
-			grafts[path] = old.Directory(path)
+			grafts[path] = old.Subtree(path)
 		}
 	}
 	for _, path := range slices.Sorted(maps.Keys(grafts)) {
@@ -42,7 +42,7 @@ func Renewed(old *Volume, opt Options) *Volume {
 	return v
 }
 
-// graft puts the result of Directory at a path of a volume that has not been mounted, in place of what is there.
+// graft puts the result of Subtree at a path of a volume that has not been mounted, in place of what is there.
 func (v *Volume) graft(path string, image *Image, time int64) {
 	names := strings.Split(path, "/")[1:]
 	dir := v.root

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/internal/guests/container"
@@ -70,6 +71,10 @@ func (all *images) apply(found *oci.Image, s *project.Service, isAwaited bool) e
 	}
 	all.ofService[s.Name] = image
 	s.Command, s.Dir = slices.Concat(image.Entrypoint, image.Command), image.Dir
+	image.Env = slices.DeleteFunc(slices.Clone(image.Env), func(variable string) bool {
+		name, _, _ := strings.Cut(variable, "=")
+		return slices.Contains(c.Unset, name)
+	})
 	s.Env = image.Environment(s.Env)
 	s.Since3.StopSignal = cmp.Or(s.Since3.StopSignal, image.StopSignal)
 	if image.Health = c.Health.Over(image.Health); !c.NoHealth {

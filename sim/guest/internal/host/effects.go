@@ -33,7 +33,11 @@ func (n *node) apply(reply process.Reply) (errno int64, asked bool) {
 		if n.debugged != nil {
 			n.debugged.Effect(ok && m.Kind == wire.Idle)
 		}
+		if ok {
+			n.settleMissedFolders(&m)
+		}
 		switch {
+		case n.ended:
 		case !ok && reply.End != nil:
 			n.net.Flush()
 			n.crashed(reply.End, reply.Printed)

@@ -29,6 +29,21 @@ type sharedVolume struct {
 	writes  map[string][]write // the latest of each holder at or below a path within the volume
 	copied  map[holder]int     // the value of covered when each took its copy
 	watches []write
+
+	folders map[string]write  // by path: the latest mkdir
+	locks   map[string][]lock // by path
+}
+
+type lock struct {
+	holder
+	name      string // of the node in reports
+	exclusive bool
+}
+
+// A missedFolder is one that only another copy has. That does not matter if the node creates it before it acts on that.
+type missedFolder struct {
+	volume container.Volume
+	made   write
 }
 
 // A holder has a copy. The setup jobs take turns on one node.
@@ -72,7 +87,7 @@ func (n *node) sharedVolume(name string) *sharedVolume {
 		n.account.Volumes = all
 	}
 	if all[name] == nil {
-		all[name] = &sharedVolume{writes: map[string][]write{}, copied: map[holder]int{}}
+		all[name] = &sharedVolume{writes: map[string][]write{}, copied: map[holder]int{}, folders: map[string]write{}, locks: map[string][]lock{}}
 	}
 	return all[name]
 }
@@ -105,7 +120,7 @@ func (n *node) leaveVolumes() {
 	for _, v := range n.volumes() {
 		if v.Name != "" {
 			shared := n.sharedVolume(v.Name)
-			shared.left, shared.covered = n.disk.Directory(v.Target), shared.count
+			shared.left, shared.covered = n.disk.Subtree(v.Target), shared.count
 		}
 	}
 }
@@ -122,7 +137,8 @@ func (n *node) volumeOf(name string) (v container.Volume, within string) {
 
 func isShared(v container.Volume) bool { return v.Name != "" }
 
-// noteVolumeWrite precedes an effect on the disk. New folders and attributes do not count, since every service sets those up.
+// noteVolumeWrite precedes an effect on the disk. Attributes do not count, and new folders only where one is missing,
+// since every service sets those up.
 func (n *node) noteVolumeWrite(m *wire.Message) {
 	if !slices.ContainsFunc(n.volumes(), isShared) || m.Kind == wire.Chmod || m.Kind == wire.Touch {
 		return
@@ -132,12 +148,20 @@ func (n *node) noteVolumeWrite(m *wire.Message) {
 	}
 	changed := n.disk.Changes(m)
 	v, name := n.volumeOf(changed)
-	if !isShared(v) || strings.HasSuffix(changed, "/") {
+	if !isShared(v) {
 		return
 	}
 	shared := n.sharedVolume(v.Name)
 	shared.count++
 	w := write{n.holder(), n.shownName(), name, shared.count, n.kernel.IsSetup()}
+	if strings.HasSuffix(changed, "/") {
+		shared.folders[name] = w
+		n.missedFolders = slices.DeleteFunc(n.missedFolders, func(f missedFolder) bool { return f.volume.Name == v.Name && f.made.path == name })
+		return
+	}
+	if made := shared.folders[name]; made.holder == w.holder { // it is removed or renamed
+		delete(shared.folders, name)
+	}
 	for at := name; ; at = path.Dir(at) {
 		others := slices.DeleteFunc(shared.writes[at], func(old write) bool { return old.holder == w.holder })
 		shared.writes[at] = append(others, w)
@@ -165,14 +189,41 @@ func (n *node) sought(m *wire.Message) {
 		return
 	}
 	shared, own := n.sharedVolume(v.Name), n.holder()
-	if watch := (write{holder: own, name: n.shownName(), path: name}); m.N == 1 && !slices.Contains(shared.watches, watch) {
+	if m.N == wire.SoughtReadLock || m.N == wire.SoughtWriteLock {
+		n.locked(v, name, m.N == wire.SoughtWriteLock)
+		return
+	}
+	if watch := (write{holder: own, name: n.shownName(), path: name}); m.N == wire.SoughtChanges && !slices.Contains(shared.watches, watch) {
 		shared.watches = append(shared.watches, watch)
 	}
-	for _, w := range shared.writes[name] {
-		if isCopied := w.byJob && w.number <= shared.copied[own]; w.holder != own && !isCopied {
-			n.missedWrite(n.shownName()+" looks for", v, name, w)
+	isUnseen := func(w write) bool { return w.holder != own && !(w.byJob && w.number <= shared.copied[own]) }
+	if i := slices.IndexFunc(shared.writes[name], isUnseen); i >= 0 {
+		n.missedWrite(n.shownName()+" looks for", v, name, shared.writes[name][i])
+	} else if made, exists := shared.folders[name]; exists && m.N == wire.SoughtInVain && isUnseen(made) {
+		n.missedFolders = append(n.missedFolders, missedFolder{v, made})
+	}
+}
+
+// settleMissedFolders precedes an effect. It ends the run if that could depend on one of those.
+func (n *node) settleMissedFolders(m *wire.Message) {
+	isRecorded := m.Kind == wire.Log && m.ID != stdout && m.ID != stderr
+	if len(n.missedFolders) > 0 && (isRecorded || m.Kind.OfNetwork() || m.Kind == wire.Exit || m.Kind == wire.Idle) {
+		first := n.missedFolders[0]
+		n.missedWrite(n.shownName()+" looks for", first.volume, first.made.path, first.made)
+	}
+}
+
+// locked ends the run if the lock could exclude one of another node. Those of setup jobs end with them.
+func (n *node) locked(v container.Volume, name string, exclusive bool) {
+	locks, own := n.sharedVolume(v.Name).locks, lock{n.holder(), n.shownName(), exclusive}
+	for _, other := range locks[name] {
+		if other.holder != own.holder && (exclusive || other.exclusive) {
+			n.endAtSharedVolume(fmt.Sprintf("%s locks %q in the volume %s, as %s has", own.name, path.Join(".", name), v.Name, other.name))
 			return
 		}
+	}
+	if !n.kernel.IsSetup() && !slices.Contains(locks[name], own) {
+		locks[name] = append(locks[name], own)
 	}
 }
 
@@ -181,8 +232,11 @@ func (n *node) missedWrite(subject string, v container.Volume, name string, w wr
 	if w.path != name {
 		written = fmt.Sprintf("%q", w.path[1:])
 	}
+	n.endAtSharedVolume(fmt.Sprintf("%s %q in the volume %s, where %s has written %s", subject, path.Join(".", name), v.Name, w.name, written))
+}
+
+func (n *node) endAtSharedVolume(why string) {
 	n.ended = true
-	n.kernel.Fail(guests.SharedVolumeProperty, fmt.Sprintf("%s %q in the volume %s, where %s has written %s. Each node has its own copy of that volume, "+
-		"so from here on the run would differ from one under Docker. If a setup job can write the file, use one; if it need not be shared, "+
-		"give one of them a volume of its own", subject, path.Join(".", name), v.Name, w.name, written), "", evidence.Evidence{})
+	n.kernel.Fail(guests.SharedVolumeProperty, why+". Each node has its own copy of that volume, so from here on the run would differ from one under Docker. "+
+		"If a setup job can write the file, use one; if it need not be shared, give one of them a volume of its own", "", evidence.Evidence{})
 }

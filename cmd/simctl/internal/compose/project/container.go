@@ -84,6 +84,11 @@ func (s *service) readContainer() bool {
 		Entrypoint: c.Entrypoint, Command: c.Command, Dir: c.WorkingDir, User: c.User, Groups: c.GroupAdd, Init: s.hasInit(),
 	}
 	s.Command = slices.Concat(c.Entrypoint, c.Command)
+	for _, name := range slices.Sorted(maps.Keys(c.Environment)) {
+		if c.Environment[name] == nil {
+			s.Container.Unset = append(s.Container.Unset, name)
+		}
+	}
 	builder := s
 	if c.Build == nil { // another service may build the image, even one that does not run
 		i := slices.IndexFunc(s.all, func(other *service) bool { return other.config.Image == c.Image && other.config.Build != nil })
@@ -103,10 +108,20 @@ func (s *service) readBuild() *oci.Build {
 	c := s.config.Build
 	b := &oci.Build{
 		Context: cmp.Or(s.context(), c.Context), Inline: c.DockerfileInline, Target: c.Target,
-		Args: map[string]string{}, Contexts: c.AdditionalContexts, Secrets: map[string]string{},
+		Args: map[string]string{}, Contexts: map[string]string{}, Secrets: map[string]string{},
 	}
 	if b.Dockerfile = c.Dockerfile; b.Dockerfile != "" && s.context() != "" {
 		b.Dockerfile = s.onHost(s.context(), c.Dockerfile)
+	}
+	for _, name := range slices.Sorted(maps.Keys(c.AdditionalContexts)) {
+		switch place := c.AdditionalContexts[name]; {
+		case strings.HasPrefix(place, "service:"):
+			s.refuse("build.additional_contexts", place+" is not supported; build that image first, and name it as docker-image://NAME", "")
+		case strings.Contains(place, ":"): // an address or an image
+			b.Contexts[name] = place
+		default:
+			b.Contexts[name] = s.onHost(s.dir, place)
+		}
 	}
 	for name, value := range c.Args {
 		if value != nil {

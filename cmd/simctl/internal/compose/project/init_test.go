@@ -43,7 +43,7 @@ CMD wrong
   api:
     build: {context: api, target: run}
     environment: [PORT=81]
-    cap_add: [NET_ADMIN]
+    sysctls: [net.core.somaxconn=1]
     depends_on: [db, cache, search]
   db: {image: "postgres:17"}
   cache: {image: valkey/valkey}
@@ -71,8 +71,8 @@ services:
     environment:
       MODE: a b
       SCRIPT: /opt/guest/api/start.sh
-    # cap_add: a node cannot get privileges or change its kernel
-    cap_add: !reset null
+    # sysctls: a node cannot get privileges or change its kernel
+    sysctls: !reset null
   probe:
     # A command that exits with 0 if the services work, such as a curl line or your smoke test. It must pass again
     # after each fault. To check data too, add a client and x-sim.check.
@@ -87,7 +87,7 @@ x-sim:
 2. Check the commands that are guessed from Dockerfiles: api.
 3. Check that the installed servers can stand in for the images of: cache, db.
 4. Check that the test can do without the services that are left out: search.
-5. Install what the commands need: no image is built, so they use this machine's tools, .venv and node_modules.
+5. Install what the commands need: they use this machine's tools, .venv and node_modules. To run your images instead, start over with --images docker.
 6. Run: simctl test
 `)
 

@@ -87,7 +87,8 @@ var rules = []rule{
 	{"services.*.volumes.[]", "bind read_only source target type volume", honoured, ""},
 	{"services.*.volumes.[]", "consistency image tmpfs", ignored, ""}, // an image is refused by its type
 	{"services.*.volumes.[].bind", "create_host_path propagation recursive selinux", ignored, ""},
-	{"services.*.volumes.[].volume", "labels nocopy subpath", ignored, ""},
+	{"services.*.volumes.[].volume", "nocopy subpath", honoured, ""},
+	{"services.*.volumes.[].volume", "labels", ignored, ""},
 
 	{"networks.*", "enable_ipv6", honoured, ""},
 	{"networks.*", "attachable driver driver_opts enable_ipv4 external internal ipam labels name", ignored, ""},

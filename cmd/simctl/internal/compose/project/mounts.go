@@ -112,7 +112,7 @@ func (s *service) readBind(mount types.ServiceVolumeConfig) {
 		s.drop(target, shown+" is a part of the real machine that a node cannot see; do without it, or leave the service out")
 	case errors.Is(err, fs.ErrNotExist) && s.Container != nil && path.Ext(target) == "": // Docker would create it
 		s.addEmptyFolder(target)
-		s.shares = append(s.shares, share{shown, target, !mount.ReadOnly})
+		s.shares = append(s.shares, share{volume: shown, target: target, writes: !mount.ReadOnly})
 	case errors.Is(err, fs.ErrNotExist) && !mount.ReadOnly && path.Ext(target) == "":
 		s.refuse("volumes", fmt.Sprintf("%s does not exist; create it, or if the service writes to %s, make that a folder on the node's disk", shown, target), ownVolume(target))
 	case err != nil:
@@ -126,17 +126,17 @@ func (s *service) readBind(mount types.ServiceVolumeConfig) {
 		s.drop(target, Folder+" is the project's folder; mount "+shown+" elsewhere")
 	case info.IsDir() && !mount.ReadOnly && s.mayWrite(resolved, target) && isBare(resolved):
 		s.addEmptyFolder(target)
-		s.shares = append(s.shares, share{shown, target, true})
+		s.shares = append(s.shares, share{volume: shown, target: target, writes: true})
 	default:
 		s.Binds = append(s.Binds, Bind{Source: resolved, Target: target})
 		s.setReadOnly(target, mount.ReadOnly)
 		if info.IsDir() && isBare(resolved) { // it may be for the output of another service
-			s.shares = append(s.shares, share{shown, target, false})
+			s.shares = append(s.shares, share{volume: shown, target: target, writes: false})
 		}
 	}
 }
 
-// addEmptyFolder makes a volume of a bind mount.
+// addEmptyFolder adds a volume that no image fills.
 func (s *service) addEmptyFolder(target string) {
 	s.Volumes = append(s.Volumes, target)
 	if s.Container != nil {
@@ -219,7 +219,12 @@ func (s *service) readVolume(mount types.ServiceVolumeConfig) {
 	if s.Container == nil && slices.Contains([]string{"node_modules", ".venv", "venv"}, path.Base(mount.Target)) && s.sourceOf(mount.Target) != "" {
 		return
 	}
-	s.Volumes = append(s.Volumes, mount.Target)
+	options := cmp.Or(mount.Volume, &types.ServiceVolumeVolume{})
+	if options.NoCopy || options.Subpath != "" {
+		s.addEmptyFolder(mount.Target)
+	} else {
+		s.Volumes = append(s.Volumes, mount.Target)
+	}
 	if mount.Source == "" {
 		return
 	}
@@ -232,7 +237,7 @@ func (s *service) readVolume(mount types.ServiceVolumeConfig) {
 	case bool(volume.External) || mount.ReadOnly && s.sources == nil && !s.isWritten(mount.Source):
 		s.note("volumes", "the volume %s starts empty", mount.Source)
 	}
-	s.shares = append(s.shares, share{cmp.Or(volume.Name, mount.Source), mount.Target, !mount.ReadOnly})
+	s.shares = append(s.shares, share{cmp.Or(volume.Name, mount.Source), mount.Target, !mount.ReadOnly, options.Subpath})
 }
 
 // isWritten reports whether a service that runs has a named volume without :ro.

@@ -132,7 +132,8 @@ type Container struct {
 
 	Health   container.Health
 	NoHealth bool
-	Empty    []string // the Volumes that stand for empty folders of the machine, and do not start with the image's content
+	Empty    []string // the Volumes that do not start with the image's content
+	Unset    []string // the variables of the image that the service does without
 }
 
 // Since3 has the settings of a service that runs honour from semantics 3 on. They are no part of the digest of an earlier run.

@@ -17,7 +17,7 @@ func TestRefusals(t *testing.T) {
 		path, why, add string
 	}{
 		{services("  s: {}"), "services.s.command", "neither a command nor an image", "command: TODO"},
-		{services("  s: {build: .}").with("Dockerfile", "FROM x\nCMD [\"a\", \"$B, c\"]"), "services.s.command", "not built", `command: [a, "$$B, c"]`},
+		{services("  s: {build: .}").with("Dockerfile", "FROM x\nCMD [\"a\", \"$B, c\"]"), "services.s.command", "nothing is built", `command: [a, "$$B, c"]`},
 		{services("  s: {command: TODO}"), "services.s.command", "replace TODO", ""},
 		{services("  s: {command: a, entrypoint: TODO}"), "services.s.entrypoint", "replace TODO", ""},
 		{services("  s: {image: mongo, command: --quiet}"), "services.s.image", "mongo is not run", leaveOut},
@@ -85,15 +85,13 @@ func TestRefusals(t *testing.T) {
 		{services("  a: {command: a, depends_on: [b]}\n  b: {command: b, links: [a]}"), "services.b.links", "a → b → a", "links: !reset []"},
 
 		{services("  s: {command: a, volumes: ['./data:/data']}"), "services.s.volumes", "./data does not exist", "volumes: [/data]"},
-		{services("  s: {command: a, scale: 2, volumes: ['./data:/data']}").with("data/.gitkeep", ""), "services.s.volumes", "share the volume ./data", "volumes: [/data]"},
 		{services("  s: {command: a, volumes: ['./a.conf:/a.conf']}"), "services.s.volumes", "cannot mount ./a.conf", "volumes: !reset []"},
 		{services("  s: {command: a, volumes: ['./docker.sock:/var/run/docker.sock', /b]}"), "services.s.volumes", "is a socket", "volumes: !override [/b]"},
-		{services("  s: {command: a, volumes: [{type: tmpfs, target: /t}]}"), "services.s.volumes", "type tmpfs", "volumes: [/t]"},
+		{services("  s: {command: a, volumes: [{type: npipe, target: /t}]}"), "services.s.volumes", "type npipe", "volumes: [/t]"},
 		{services("  s: {command: a, volumes: ['rows:/v']}"), "services.s.volumes", "not declared", "volumes: [/v]"},
 		{services("  s: {command: a, volumes: ['rows:/v']}\nvolumes: {rows: {driver_opts: {o: bind, device: /a}}}"), "services.s.volumes", "driver", "volumes: [/v]"},
-		{services("  a: {command: a, volumes: ['rows:/v']}\n  b: {command: b, volumes: ['rows:/w:ro']}\nvolumes: {rows: }"), "services.b.volumes", "shares the volume rows with a", "volumes: [/w]"},
-		{services("  a: {command: a, volumes: ['rows:/v']}\n  b: {command: b, volumes: ['logs:/w']}\nvolumes: {rows: {name: x}, logs: {name: x}}"), "services.b.volumes", "shares the volume x", "volumes: [/w]"},
-		{services("  s: {command: a, scale: 2, volumes: ['rows:/v']}\nvolumes: {rows: }"), "services.s.volumes", "replicas share", "volumes: [/v]"},
+		{services("  a: {image: redis, volumes: ['rows:/v']}\n  b: {command: b, volumes: ['logs:/w']}\nvolumes: {rows: {name: x}, logs: {name: x}}"), "services.b.volumes", "shares the volume x with a", "volumes: [/w]"},
+		{services("  s: {command: a, scale: 2, volumes: [{type: volume, source: rows, target: /v, volume: {subpath: a}}]}\nvolumes: {rows: }"), "services.s.volumes", "without subpath", "volumes: [/v]"},
 		{services("  s: {command: a, env_file: [a.env, b.env, {path: c.env, required: false}]}").with("b.env", ""), "services.s.env_file", "cannot read a.env", "env_file: !override [./b.env]"},
 		{services("  s: {command: a, env_file: a.env}").with("a.env", "A=1\nB C=2"), "services.s.env_file", "a.env: line 2", "env_file: !override []"},
 		{services("  s: {command: a, secrets: [k]}\nsecrets: {k: {external: true}}"), "secrets.k", "external", "secrets: {k: !override {file: TODO}}"},
@@ -130,7 +128,7 @@ func TestListsAllRefusalsAndOnePieceOfYAML(t *testing.T) {
     image: elasticsearch:8`).write(t)})
 	equal(t, "message", err.Error(), `4 problems in the Compose files
 
-compose.yaml:8: services.search.image: elasticsearch:8 is not run, as only postgres and redis stand for installed servers; give the service a command that starts an installed program, or leave it out
+compose.yaml:8: services.search.image: elasticsearch:8 is not run without x-sim.images, and only postgres and redis stand for installed servers; set that key, give the service a command that starts an installed program, or leave it out
 compose.yaml:6: services.web.volumes: ./a does not exist; create it, or if the service writes to /a, make that a folder on the node's disk
 compose.yaml:6: services.web.volumes: ./b does not exist; create it, or if the service writes to /b, make that a folder on the node's disk
 compose.yaml:5: services.web.privileged: a node cannot get privileges or change its kernel
@@ -203,7 +201,7 @@ func TestRefusesANULFromAPlan(t *testing.T) {
 
 func TestEscapesWhatUsersWrote(t *testing.T) {
 	const text = `"a\e[2J\nb"`
-	for _, keys := range []string{"image: " + text, "command: a, " + text + ": 1", "command: a, volumes: [{type: tmpfs, target: \"/\\e\\nb\"}]", "extends: {service: a, file: \"\\e\\nb://\"}"} {
+	for _, keys := range []string{"image: " + text, "command: a, " + text + ": 1", "command: a, volumes: [{type: npipe, target: \"/\\e\\nb\"}]", "extends: {service: a, file: \"\\e\\nb://\"}"} {
 		_, err := Load(Request{Dir: services("  s: {" + keys + "}").write(t)})
 		if err == nil || strings.Contains(err.Error(), "\x1b") || strings.Contains(err.Error(), "\nb") {
 			t.Errorf("%s: got %q, want an error without control characters", keys, err)

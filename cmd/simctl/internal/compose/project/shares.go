@@ -11,6 +11,7 @@ import (
 type share struct {
 	volume, target string
 	writes         bool
+	subpath        string
 }
 
 // readShares finds the volumes through which nodes could talk. An image may fill one that no service writes.
@@ -39,6 +40,8 @@ func (r *reader) share(volume string, users []*service) {
 		switch {
 		case slices.Index(users, s) < i:
 			s.refuse("volumes", fmt.Sprintf("the volume %s is mounted twice, but can be only one folder on the node's disk", volume), ownVolume(target))
+		case uses[0].subpath != "":
+			s.refuse("volumes", fmt.Sprintf("the volume %s is shared, so it can be mounted only whole, without subpath", volume), ownVolume(target))
 		case installed >= 0 && (i != installed || s.Replicas > 1):
 			s.refuse("volumes", fmt.Sprintf("it shares the volume %s with %s, but that installed server keeps its files elsewhere; "+
 				"if it need not be shared, give each node its own", volume, users[installed].Name), ownVolume(target))

@@ -2,33 +2,50 @@
 
 package linux
 
-import "distsim/sim/guest/internal/system/wire"
+import (
+	"syscall"
+
+	"distsim/sim/guest/internal/system/wire"
+)
 
 // Each node has its own copy of a volume that services share. The simulator is told what a program looks for there, and
 // knows whether another node has written it.
 
 // noteSought follows the search for a path. A directory that the node has is no news.
 func (s *system) noteSought(l *location) {
-	if s.hasShared && l.dir != nil && (l.node == nil || !l.node.isDir()) {
-		s.tellSought(l.dir, l.name, false)
+	switch {
+	case !s.hasShared || l.dir == nil:
+	case l.node == nil:
+		s.tellSought(l.dir, l.name, wire.SoughtInVain)
+	case !l.node.isDir():
+		s.tellSought(l.dir, l.name, wire.SoughtContent)
 	}
 }
 
-// noteRead precedes the reading of a file or a directory.
-func (s *system) noteRead(n *inode, lasting bool) {
+// noteUse precedes the reading, watching or locking of a file or a directory.
+func (s *system) noteUse(n *inode, how int64) {
 	switch {
 	case !s.hasShared || n.links == 0:
 	case n.isDir():
-		s.tellSought(n, "", lasting)
+		s.tellSought(n, "", how)
 	case n.parent != nil:
-		s.tellSought(n.parent, n.name, lasting)
+		s.tellSought(n.parent, n.name, how)
 	}
 }
 
-func (s *system) tellSought(dir *inode, name string, lasting bool) {
+func (f *openFile) noteLock(kind int16) {
+	switch kind {
+	case syscall.F_RDLCK:
+		f.s.noteUse(f.node, wire.SoughtReadLock)
+	case syscall.F_WRLCK:
+		f.s.noteUse(f.node, wire.SoughtWriteLock)
+	}
+}
+
+func (s *system) tellSought(dir *inode, name string, how int64) {
 	for top := dir; top != s.root && top != nil; top = top.parent {
 		if top.shared {
-			s.emit(&wire.Message{Kind: wire.Sought, Name: s.pathOf(dir) + "/" + name, N: int64(when(lasting, 1))})
+			s.emit(&wire.Message{Kind: wire.Sought, Name: s.pathOf(dir) + "/" + name, N: how})
 			return
 		}
 	}

@@ -5,6 +5,8 @@ package linux
 import (
 	"slices"
 	"syscall"
+
+	"distsim/sim/guest/internal/system/wire"
 )
 
 // An inotifier is an instance of inotify(7). It reports what the node's own programs do to its files.
@@ -80,7 +82,7 @@ func (in *inotifier) add(c *call) (int, errno) {
 	if mask&syscall.IN_ONLYDIR != 0 && !n.isDir() {
 		return 0, syscall.ENOTDIR
 	}
-	in.s.noteRead(n, true)
+	in.s.noteUse(n, wire.SoughtChanges)
 	i := slices.IndexFunc(n.watches, func(w *fileWatch) bool { return w.owner == in })
 	switch {
 	case i < 0:

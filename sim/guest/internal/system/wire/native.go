@@ -18,7 +18,16 @@ const (
 	Load                           // effect; ID: a file; N: an offset. Ask follows, and Mailbox.Answer has the next Content from there on; none at the end
 	Shared                         // an event before Boot, and an effect after CollectShared; Data: a part of the encoded shared memory; N of the effect: its number
 	PreludeEnded                   // effect; see tracer.Prelude
-	Sought                         // effect: a program has looked for the path Name of a shared volume, or below it; N: 1 if it goes on watching
+	Sought                         // effect: a program has looked for the path Name of a shared volume, or below it; N: how
+)
+
+// The values of N in Sought.
+const (
+	SoughtContent   = iota
+	SoughtChanges   // the program goes on watching
+	SoughtInVain    // the node has nothing there
+	SoughtReadLock  // it asks for a lock on the file
+	SoughtWriteLock // likewise
 )
 
 // CacheDiffers is N of a Trouble that a run without the cache of boots would not have.
