@@ -187,7 +187,7 @@ services:
     volumes: ["./state:/state.txt", "data:/data"]
     command: [sh, -c, '[ ! -e /data/booted ] || [ $$(cat /state.txt) = $EXPECT ] || exit 3; echo new >/state.txt; : >/data/booted; exec sleep 1000000']
     init: true
-  client: {image: plain, command: sleep 3, x-sim: {role: client}}
+  client: {image: plain, command: sleep 20, x-sim: {role: client}}
 `
 	in, _ := withImages(t, file, ocitest.Config{})
 	in.write("state", "old")
