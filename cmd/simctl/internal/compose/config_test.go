@@ -58,7 +58,7 @@ func TestTheKeysOfTheTestReachTheConfig(t *testing.T) {
 func TestTheSummaryNamesServersThatNeverCrashed(t *testing.T) {
 	safe := script("safe", project.Server, "sleep infinity")
 	safe.Protect = true
-	test, err := Open(projectOf(folder(t, nil), idle(), safe, script("user", project.Client, "sleep 2"), script("web", project.Server, "sleep infinity")))
+	test, err := Open(t.Context(), projectOf(folder(t, nil), idle(), safe, script("user", project.Client, "sleep 2"), script("web", project.Server, "sleep infinity")), t.Logf)
 	if err != nil {
 		t.Fatal(err)
 	}

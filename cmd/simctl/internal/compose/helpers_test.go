@@ -83,7 +83,7 @@ func runOf(t *testing.T, p *project.Project, entries ...faults.Entry) *simtest.O
 // runUnder is runOf with some semantics.
 func runUnder(t *testing.T, semantics int, p *project.Project, entries ...faults.Entry) *simtest.Outcome {
 	t.Helper()
-	test, err := Open(p)
+	test, err := Open(t.Context(), p, t.Logf)
 	if err != nil {
 		t.Fatal(err)
 	}

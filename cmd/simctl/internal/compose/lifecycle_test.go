@@ -84,7 +84,7 @@ func TestASetupJobHasALimitOfAttempts(t *testing.T) {
 func opened(t *testing.T, p *project.Project, kind faults.Kind) *Test {
 	t.Helper()
 	p.Faults = []faults.Kind{kind}
-	test, err := Open(p)
+	test, err := Open(t.Context(), p, t.Logf)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -42,7 +42,7 @@ func TestWithoutDependenciesAllStartAtOnce(t *testing.T) {
 }
 
 func TestNoSeedHasAFaultInTheSetupPhase(t *testing.T) {
-	test, err := Open(stack(t))
+	test, err := Open(t.Context(), stack(t), t.Logf)
 	if err != nil {
 		t.Fatal(err)
 	}

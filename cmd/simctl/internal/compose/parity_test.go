@@ -53,7 +53,7 @@ func bothWays(t testing.TB, synchronous string) (fromFile, fromGo *Test) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	fromFile, err = Open(p)
+	fromFile, err = Open(t.Context(), p, t.Logf)
 	if err != nil {
 		t.Fatal(err)
 	}

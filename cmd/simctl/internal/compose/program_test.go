@@ -46,20 +46,20 @@ func TestLinksBringNoFolderOfTheMachineIntoANode(t *testing.T) {
 	user := script("user", project.Client, "")
 	dir := folder(t, map[string]string{".venv/pyvenv.cfg": "", ".venv/bin/activate": ""})
 	link(t, dir, ".venv/bin/python", outside)
-	if _, err := Open(projectOf(dir, user)); err == nil || !strings.Contains(err.Error(), "python is not a program") {
+	if _, err := Open(t.Context(), projectOf(dir, user), t.Logf); err == nil || !strings.Contains(err.Error(), "python is not a program") {
 		t.Errorf("with a folder as the Python, the error is %v", err)
 	}
 	dir = folder(t, map[string]string{"own.conf": ""})
 	link(t, dir, "conf", outside)
 	user.Binds = []project.Bind{{Source: dir + "/own.conf", Target: project.Folder + "/conf/app.conf"}}
-	if _, err := Open(projectOf(dir, user)); err == nil || !strings.Contains(err.Error(), "/opt/guest/conf is a symbolic link") {
+	if _, err := Open(t.Context(), projectOf(dir, user), t.Logf); err == nil || !strings.Contains(err.Error(), "/opt/guest/conf is a symbolic link") {
 		t.Errorf("with a mount behind a link, the error is %v", err)
 	}
 }
 
 func TestShrinkingLeavesAnAuditTheWorkThatItExpects(t *testing.T) {
 	p := projectOf(folder(t, nil), script("audit", project.Audit, "false"), script("user", project.Client, "sleep 1"))
-	test, err := Open(p)
+	test, err := Open(t.Context(), p, t.Logf)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -185,7 +185,7 @@ func TestCommandsThatCannotRunAreRefused(t *testing.T) {
 		"./plain.sh":      "chmod +x",
 		"./bare":          "begins with #!",
 	} {
-		_, err := Open(projectOf(dir, project.Service{Name: "web", Replicas: 2, Command: []string{command}}))
+		_, err := Open(t.Context(), projectOf(dir, project.Service{Name: "web", Replicas: 2, Command: []string{command}}), t.Logf)
 		r, ok := errors.AsType[*project.Refusal](err)
 		if !ok || r.Service != "web" || r.Key != "command" || strings.Count(err.Error(), want) != 1 {
 			t.Errorf("%s: the error is %v, want one refusal with %q", command, err, want)

@@ -161,7 +161,7 @@ func TestACommandThatNeverEndsIsNamed(t *testing.T) {
 }
 
 func TestAPlanCannotCutACommandShort(t *testing.T) {
-	test, err := Open(templated(t, map[string]string{"anytime_a": ""}))
+	test, err := Open(t.Context(), templated(t, map[string]string{"anytime_a": ""}), t.Logf)
 	if err != nil {
 		t.Fatal(err)
 	}

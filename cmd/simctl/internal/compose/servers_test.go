@@ -62,7 +62,7 @@ func TestAnotherMajorVersionIsRefused(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		_, err = Open(projectOf(folder(t, nil), project.Service{Name: "db", Image: image, Version: project.Version(fmt.Sprint(major + 1))}))
+		_, err = Open(t.Context(), projectOf(folder(t, nil), project.Service{Name: "db", Image: image, Version: project.Version(fmt.Sprint(major + 1))}), t.Logf)
 		if r, ok := errors.AsType[*project.Refusal](err); !ok || r.Add != fmt.Sprint("image: ", image, ":", major) {
 			t.Errorf("%s: the error is %v", image, err)
 		}
@@ -99,7 +99,7 @@ func TestRefusalsOfAProgramHaveNoTermsOfGo(t *testing.T) {
 		`services.s.environment: the environment has "=x"`:       {Env: []string{"=x"}},
 	} {
 		s.Name, s.Command = "s", []string{"sh"}
-		if _, err := Open(projectOf(folder(t, nil), s)); err == nil || !strings.HasPrefix(err.Error(), want) {
+		if _, err := Open(t.Context(), projectOf(folder(t, nil), s), t.Logf); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("got %v, want %s", err, want)
 		}
 	}

@@ -93,12 +93,12 @@ func TestTemplatesThatAreRefused(t *testing.T) {
 		if c.plain {
 			removeXBit(t, dir, c.file)
 		}
-		if _, err := Open(projectOf(dir, mounting(dir, "w", ".", "."))); err == nil || !strings.Contains(err.Error(), c.want) {
+		if _, err := Open(t.Context(), projectOf(dir, mounting(dir, "w", ".", ".")), t.Logf); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%+v: the error is %v", c, err)
 		}
 	}
 	dir := folder(t, map[string]string{"main/helper_a": ""})
-	if _, err := Open(projectOf(dir, mounting(dir, "w", ".", "."))); err == nil || !strings.Contains(err.Error(), "there is no test command") {
+	if _, err := Open(t.Context(), projectOf(dir, mounting(dir, "w", ".", ".")), t.Logf); err == nil || !strings.Contains(err.Error(), "there is no test command") {
 		t.Errorf("without commands, the error is %v", err)
 	}
 }
@@ -113,7 +113,7 @@ func removeXBit(t *testing.T, dir, name string) {
 func TestOtherFilesOfATemplateAreNoted(t *testing.T) {
 	dir := folder(t, map[string]string{"main/anytime_a": shebang, "main/data.json": "", "main/lib/util.py": ""})
 	removeXBit(t, dir, "main/data.json")
-	test, err := Open(projectOf(dir, mounting(dir, "w", ".", ".")))
+	test, err := Open(t.Context(), projectOf(dir, mounting(dir, "w", ".", ".")), t.Logf)
 	if err != nil {
 		t.Fatal(err)
 	}
