@@ -221,7 +221,7 @@ func internalArrows() []Arrow {
 
 func faultsArrows() []Arrow {
 	return []Arrow{
-		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, guests, guestTrace, startup, names, reruns, spelling, evidence, turns, recovery, "distsim/faults"},
+		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, guests, guestTrace, container, startup, names, reruns, spelling, evidence, turns, recovery, "distsim/faults"},
 			"faults are values; they strike whatever runs"},
 		{"distsim/faults/planfile", []string{"std", "distsim/sim", history, "distsim/faults", guests, input, textFile, yaml},
 			"the codec is the only part of faults that sees YAML"},

@@ -98,7 +98,7 @@ func TestAReplayNamesWhatHasChanged(t *testing.T) {
 	}
 	check(file)
 	sh.Image = other
-	check(file + ", the image of sh")
+	check(file + ", the prepared disk of sh")
 }
 
 func TestTheBuildDoesNotDependOnWhatARunReads(t *testing.T) {
