@@ -47,7 +47,8 @@ func (i *Image) With(o Overrides) (*container.Image, error) {
 	image.Env = variablesOf(c.Env)
 	image.Dir = image.Locate(path.Join("/", cmp.Or(o.Dir, c.WorkingDir)))
 	for _, target := range slices.Sorted(maps.Keys(c.Volumes)) {
-		if target = image.Locate(path.Join("/", target)); container.MayMount(target) {
+		target = image.Locate(path.Join("/", target))
+		if container.MayMount(target) {
 			image.Volumes = append(image.Volumes, target)
 		}
 	}

@@ -123,7 +123,8 @@ func (s store) hold(kind, digest string) (summary []byte, valid bool) {
 	if err := lock.RLock(); errors.Is(err, fs.ErrNotExist) { // without locks it is only not protected
 		return nil, false
 	}
-	if summary, valid = summaryOf(file); !valid {
+	summary, valid = summaryOf(file)
+	if !valid {
 		lock.Close()
 		return nil, false
 	}

@@ -204,7 +204,8 @@ func (b *Build) masked(output string) string {
 	values = slices.AppendSeq(values, maps.Values(b.Secrets))
 	slices.SortFunc(values, func(x, y string) int { return cmp.Or(len(y)-len(x), strings.Compare(x, y)) }) // one may contain another
 	for _, value := range values {
-		if value = strings.TrimSpace(value); value != "" {
+		value = strings.TrimSpace(value)
+		if value != "" {
 			output = strings.ReplaceAll(output, value, "***")
 		}
 	}
@@ -215,7 +216,8 @@ func (b *Build) masked(output string) string {
 func lastLines(output string, count int) string {
 	var lines []string
 	for line := range strings.Lines(output) {
-		if line = strings.TrimSpace(line); line != "" {
+		line = strings.TrimSpace(line)
+		if line != "" {
 			lines = append(lines, fmt.Sprintf("%.300s", line))
 		}
 	}

@@ -10,7 +10,8 @@ import (
 func (v *Volume) Subtree(path string) *Image {
 	top := v.root
 	for _, name := range strings.Split(path, "/")[1:] {
-		if top = top.sides[visible].entries[name]; top == nil {
+		top = top.sides[visible].entries[name]
+		if top == nil {
 			return nil
 		}
 	}

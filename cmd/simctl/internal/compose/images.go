@@ -77,7 +77,8 @@ func (all *images) apply(found *oci.Image, s *project.Service, isAwaited bool) e
 	})
 	s.Env = image.Environment(s.Env)
 	s.Since3.StopSignal = cmp.Or(s.Since3.StopSignal, image.StopSignal)
-	if image.Health = c.Health.Over(image.Health); !c.NoHealth {
+	image.Health = c.Health.Over(image.Health)
+	if !c.NoHealth {
 		s.SetHealth(image.Health)
 	}
 	locateMounts(s, image)

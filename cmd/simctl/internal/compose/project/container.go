@@ -110,7 +110,8 @@ func (s *service) readBuild() *oci.Build {
 		Context: cmp.Or(s.context(), c.Context), Inline: c.DockerfileInline, Target: c.Target,
 		Args: map[string]string{}, Contexts: map[string]string{}, Secrets: map[string]string{},
 	}
-	if b.Dockerfile = c.Dockerfile; b.Dockerfile != "" && s.context() != "" {
+	b.Dockerfile = c.Dockerfile
+	if b.Dockerfile != "" && s.context() != "" {
 		b.Dockerfile = s.onHost(s.context(), c.Dockerfile)
 	}
 	for _, name := range slices.Sorted(maps.Keys(c.AdditionalContexts)) {
