@@ -15,6 +15,7 @@ type Connection struct {
 	From, To []sim.NodeID // the direction of the packet; nil: any node
 	Type     string       // the protocol and the server's port, such as tcp:5432; "": any
 	Contains string       // what the packet's payload must contain, ignoring ASCII case, such as COMMIT; "": anything
+	Skip     int64        // how many matching packets pass first
 }
 
 func (c *Connection) fields(v Fields) {
@@ -22,6 +23,7 @@ func (c *Connection) fields(v Fields) {
 	v.Nodes("from", &c.From)
 	v.Nodes("to", &c.To)
 	v.Name("contains", &c.Contains)
+	v.Int("skip", &c.Skip)
 }
 
 func (Connection) otherwise(field string) string {
@@ -29,8 +31,14 @@ func (Connection) otherwise(field string) string {
 }
 
 func (c Connection) check(all bool) error {
-	if all && c.Contains != "" {
-		return wrong("contains", "contains selects a packet, but with all the fault waits for none; remove one of the two")
+	const needsNoPacket = "%s selects a packet, but with all the fault waits for none; remove one of the two"
+	switch {
+	case all && c.Contains != "":
+		return wrong("contains", needsNoPacket, "contains")
+	case all && c.Skip != 0:
+		return wrong("skip", needsNoPacket, "skip")
+	case c.Skip < 0:
+		return wrong("skip", "skip is %d; it is the number of matching packets that pass first, so it cannot be negative", c.Skip)
 	}
 	return firstError(checkName("type", c.Type), checkName("contains", c.Contains), distinct("from", c.From), distinct("to", c.To))
 }
@@ -42,6 +50,8 @@ func (c Connection) missed(all bool) string {
 	switch {
 	case all:
 		return "no matching connection was established at that time"
+	case c.Skip > 0:
+		return fmt.Sprintf("fewer than %d matching packets arrived while it was active", uint64(c.Skip)+1)
 	case c.Contains != "":
 		return fmt.Sprintf("no matching packet with %q arrived while it was active", c.Contains)
 	}
@@ -54,7 +64,7 @@ func (c Connection) intercept(s *Stage, t guests.Treatment, all bool, took func(
 	struck := len(trace.Struck) - 1
 	number := func(id sim.NodeID) uint32 { return uint32(id) }
 	return s.World.Internals().Intercept(guests.ConnectionRule{
-		From: mapped(c.From, number), To: mapped(c.To, number), Type: c.Type, Contains: c.Contains, All: all, Treatment: t,
+		From: mapped(c.From, number), To: mapped(c.To, number), Type: c.Type, Contains: c.Contains, Skip: c.Skip, All: all, Treatment: t,
 		Took: func(taken guests.Taken) {
 			if hit != nil {
 				*met, *hit = true, true
@@ -103,7 +113,8 @@ func quoted(title string) string {
 // waits says what the fault does until it has its packet; see retell.
 func (c Connection) waits(fault string) string {
 	what := either(c.Contains == "", "data ", fmt.Sprintf("%q ", c.Contains))
-	return strings.TrimSpace(fault + " of a connection waits for " + what + ends("from ", c.From) + ends("to ", c.To))
+	text := strings.TrimSpace(fault + " of a connection waits for " + what + ends("from ", c.From) + ends("to ", c.To))
+	return text + either(c.Skip == 0, "", fmt.Sprintf(", after it has let %d pass", c.Skip))
 }
 
 // every names the connections of a fault with All.

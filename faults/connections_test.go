@@ -57,10 +57,15 @@ func TestConnectionFaultsNeedSockets(t *testing.T) {
 	}
 }
 
-func TestAllExcludesContains(t *testing.T) {
-	err := faults.ResetConnection{Connection: faults.Connection{Contains: "COMMIT"}, All: true}.Check()
-	if err == nil || !strings.Contains(err.Error(), "remove one of the two") {
-		t.Errorf("got %v, want an error about contains and all", err)
+func TestImpossibleSelectionsOfPacketsAreRefused(t *testing.T) {
+	for want, f := range map[string]faults.ResetConnection{
+		"contains selects a packet": {Connection: faults.Connection{Contains: "COMMIT"}, All: true},
+		"skip selects a packet":     {Connection: faults.Connection{Skip: 1}, All: true},
+		"cannot be negative":        {Connection: faults.Connection{Skip: -1}},
+	} {
+		if err := f.Check(); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want %q", err, want)
+		}
 	}
 }
 

@@ -5,7 +5,7 @@ import "distsim/internal/guests"
 // HoldConnection delays one TCP connection between guests while all others pass. It takes the connection of the next
 // packet with new data that would arrive From some nodes at others, even if that is in flight already. Type is the
 // server's port, as in tcp:5432. With Contains the packet must have that text, in any ASCII case: so the fault delays
-// one request, such as a COMMIT.
+// one request, such as a COMMIT. With Skip it lets that many matching packets pass first.
 //
 // That packet waits, with all that follows it in the same direction: retransmissions, FIN and RST too. Healing releases
 // them in order. Overlapping faults take different packets, and none on a connection that is held in that direction.

@@ -31,6 +31,8 @@ type connectionRule struct {
 	text  []byte   // Contains, in lower case
 	fault uint64   // its record
 	flow  flow     // that it has taken; zero: none yet
+
+	skipped []guests.Segment // so that a duplicate does not count again
 }
 
 func (w *World) intercept(rule guests.ConnectionRule) (end func()) {
@@ -115,7 +117,11 @@ func (w *World) selecting(m *machine, ev *event, segment guests.Segment) *connec
 		if len(r.text) > 0 && lower == nil {
 			lower = lowerASCII(data)
 		}
-		if bytes.Contains(lower, r.text) && !slices.Contains(c.spent, segment) {
+		switch {
+		case !bytes.Contains(lower, r.text) || slices.Contains(c.spent, segment) || slices.Contains(r.skipped, segment):
+		case int64(len(r.skipped)) < r.Skip:
+			r.skipped = append(r.skipped, segment)
+		default:
 			return r
 		}
 	}

@@ -56,6 +56,7 @@ type ConnectionRule struct {
 	From, To  []uint32 // nil: any node
 	Type      string   // "": any
 	Contains  string   // ignoring ASCII case
+	Skip      int64    // how many pass first
 	All       bool     // instead it takes all established connections between From and To, at once
 	Treatment Treatment
 

@@ -14,13 +14,15 @@ type Baseline struct {
 	// Unfit says why the probe or the clients cannot run again and again; "": they can.
 	Unfit string
 
-	Round time.Duration // the longest that one run of them has taken
+	Round     time.Duration // the longest that one run of them has taken
+	RoundWork uint64        // of the last
 
 	// Of clients, without a probe.
 	Reliable []string // the kinds of operations that have always succeeded
 	Streak   int      // so many successes of those in a row show that the service works
 
 	Requests []*Request      // in the order of their first appearance
+	Steps    []Step          // in the order of a round
 	Timeouts []time.Duration // after which callers of a frozen back end have given up
 
 	CallsEnd bool // servers have had HTTP requests, and have ended each

@@ -11,8 +11,8 @@ import (
 // A Span is a stretch of a run.
 type Span struct{ From, To sim.Time }
 
-// Learn enters the requests so far into a baseline, given when the servers were busy and when they were idle.
-func (x *Watch) Learn(b *Baseline, busy, idle Span) {
+// Learn enters the requests so far into a baseline, given when the servers were busy, with a last round, and when they were idle.
+func (x *Watch) Learn(b *Baseline, busy, round, idle Span) {
 	b.Requests, b.known = nil, map[string]*Request{}
 	for _, k := range x.order {
 		r := k.Request
@@ -25,6 +25,7 @@ func (x *Watch) Learn(b *Baseline, busy, idle Span) {
 		b.Requests = append(b.Requests, &r)
 		b.known[r.Key] = &r
 	}
+	b.Steps = x.stepsOf(b, round)
 }
 
 func (k *kind) within(s Span) []sending {

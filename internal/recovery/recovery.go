@@ -6,6 +6,7 @@
 //	memory.go    what the runs of one test share
 //	watch.go     the requests of a run
 //	periodic.go  the requests that idle servers repeat
+//	steps.go     the requests of one round, and how a fault finds each
 //	kinds.go     when two requests are of one kind
 package recovery
 

@@ -40,10 +40,10 @@ func (t *Trial) width(b *recovery.Baseline, enough int) (n int, ok bool) {
 }
 
 // learnWidth enters a width that two measurements agree on. A probe that is expensive to start gets fewer starts.
-func (t *Trial) learnWidth(b *recovery.Baseline, roundWork uint64) bool {
+func (t *Trial) learnWidth(b *recovery.Baseline) bool {
 	const work, leastWidth, measurements = 2_000_000, 2, 4
 	const pause = sim.Time(437 * time.Millisecond) // no multiple of a usual period, so that no poll meets them all
-	enough := int(min(work/max(roundWork, 1), widest))
+	enough := int(min(work/max(b.RoundWork, 1), widest))
 	if t.probeNode() == 0 || !t.mayHold() || len(b.Backends()) == 0 || enough <= leastWidth {
 		return true
 	}

@@ -50,10 +50,10 @@ const (
 func (t *Trial) learn() bool {
 	w, b, length := t.world, t.system.Recovery.Baseline, t.system.Recovery.Learning
 	busy := recovery.Span{From: w.Now()}
-	var roundWork uint64
 	defer func() { // also of a run that ends early
 		if b.Requests == nil {
-			t.checks.watch.Learn(b, recovery.Span{From: busy.From, To: w.Now()}, recovery.Span{From: w.Now(), To: w.Now()})
+			none := recovery.Span{From: w.Now(), To: w.Now()}
+			t.checks.watch.Learn(b, recovery.Span{From: busy.From, To: w.Now()}, none, none)
 		}
 	}()
 	for round := 1; round <= length.Rounds; round++ {
@@ -64,7 +64,7 @@ func (t *Trial) learn() bool {
 		if !t.learnRound(b, round) {
 			return false
 		}
-		roundWork = t.guard.workOf(w) - before
+		b.RoundWork = t.guard.workOf(w) - before
 	}
 	busy.To = w.Now()
 	idle := recovery.Span{From: w.Now() + sim.Time(idleFrom)}
@@ -76,12 +76,12 @@ func (t *Trial) learn() bool {
 		return false
 	}
 	idle.To = w.Now()
-	t.checks.watch.Learn(b, busy, idle)
+	t.checks.watch.Learn(b, busy, recovery.Span{From: t.load.began, To: busy.To}, idle)
 	server, _ := t.oldestCall(w.Now())
 	b.CallsEnd = server == 0 && slices.ContainsFunc(w.Internals().Guests(), func(m *guests.Machine) bool { return m.EndedCalls > 0 })
 	t.guard.Account().KeepsCalls = false
 	t.releaseCalls()
-	t.checks.learned = t.learnWidth(b, roundWork)
+	t.checks.learned = t.learnWidth(b)
 	return t.checks.learned
 }
 

@@ -43,6 +43,7 @@ func fromGo() []subject {
 			bug{Name: "stops-polling", Cause: "keeps-working: ping is no longer sent", Fatal: true},
 			bug{Name: "gives-up", Cause: "recovers: submit: … Service Unavailable", Costly: true, Fatal: true},
 		),
+		inGo("catalog", catalog, bug{Name: "keeps-mutex", Cause: "recovers: the probe fails: cannot submit: … Service Unavailable", Fatal: true}),
 		{name: "journal", audience: advice.GoTest, define: journal, Bugs: []bug{
 			{Name: "no-sync", Cause: "at-least-once: missing effect"},
 		}},
@@ -127,6 +128,16 @@ func fronts(probed bool) goTest {
 				w.AddClient(p.Node("browser", "left"))
 			}
 		}
+	}
+}
+
+// catalog has many kinds of requests, and a worker that repeats one.
+func catalog(p guest.Program) (simtest.Config, func(*sim.World)) {
+	cfg := simtest.Standard()
+	cfg.Probe = p.Node("smoke", "catalog")
+	return cfg, func(w *sim.World) {
+		w.AddNamedServer("jobs", p.Node("jobs"))
+		w.AddNamedServer("catalog", p.Node("catalog"))
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"bytes"
+
 	"distsim/faults"
 	"distsim/internal/guests"
 	"distsim/sim"
@@ -100,6 +101,18 @@ func TestHoldDelaysOneRequest(t *testing.T) {
 		t.Error("the FIN is not released")
 	}
 	p.wantStory(t, "hold_connection")
+}
+
+func TestSkipLetsMatchingPacketsPass(t *testing.T) {
+	third := commits
+	third.Skip = 2
+	p := newPool(t, during(second, 2*second, faults.HoldConnection{Connection: third}))
+	p.Disturb(sim.LinkRule{Duplicate: 1_000_000})
+	for i, text := range []string{"COMMIT 1;", "BEGIN;", "COMMIT 2;", "COMMIT 3;"} {
+		p.say(1100*ms+sim.Time(i)*100*ms, p.clients[0], text)
+	}
+	p.wantGot(t, 2*second-1, p.servers[0], "COMMIT 1;BEGIN;COMMIT 2;")
+	p.wantGot(t, 2*second, p.servers[0], "COMMIT 1;BEGIN;COMMIT 2;COMMIT 3;")
 }
 
 func TestHoldsTakeDifferentPackets(t *testing.T) {
