@@ -23,7 +23,7 @@ func TestSweepEditedPlans(t *testing.T) {
 				t.Skip("takes long: set DISTSIM_SWEEP=1, as .ci/run does")
 			}
 			t.Parallel()
-			from, to := sweep.Few(t, 3, 290, 3)
+			from, to := sweep.Few(t, 3, 290, 2)
 			inside, more := 0, []faults.Entry(nil)
 			for seed := uint64(from); seed <= uint64(to); seed++ {
 				src := editable(t, s, seed)

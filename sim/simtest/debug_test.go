@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"distsim/internal/shell"
+	"distsim/internal/testlevel"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -47,7 +48,8 @@ func TestSweepDelve(t *testing.T) {
 	contains(t, output, "sim.Message(int) 42\n(dlv) ", "(dlv) 42\n")
 	output = app.stops(t, at(record("Sleep")-1), "client", "Sleep", "print len(p.mailbox)") // a delivery to the sleeping Proc
 	contains(t, output, "sim.Message(int) 43\n(dlv) 1\n")
-	for _, name := range []string{"boot", "timeout", "Recv", "RecvTimeout", "silence", "Sync", "SyncDir"} {
+	steps := []string{"boot", "Sync", "timeout", "Recv", "RecvTimeout", "silence", "SyncDir"}
+	for _, name := range testlevel.Pick(t, nil, steps[:2], steps) { // each links the test again
 		output = app.stops(t, at(record(name)), "client", name, "print world.trace.Len")
 		contains(t, output, fmt.Sprintf("(dlv) %d\n", record(name)))
 	}

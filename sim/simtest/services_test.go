@@ -7,6 +7,7 @@ import (
 	"os"
 	"testing"
 
+	"distsim/internal/testlevel"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -26,6 +27,9 @@ func TestSweepServicesOfTheManualAreExplained(t *testing.T) {
 		contains(t, found, append(want, "ounterexample (")...)
 	}
 	explains("Payments", 2, "bank logs: charged order", "audit effects(charge) lists")
+	if testlevel.Pick(t, true, true, false) { // the gate finds the others with the manual's commands
+		return
+	}
 	app.mustRun(t, "sed -i 's/Key: rand.Text()/Key: order/; /crypto.rand/d' payments.go") // as the manual does, or that bug comes first
 	explains("Shipments", 4, "audit effects(shipment) does not list")
 	explains("Locks", 43, "of c1 is frozen (for", "files logs: stored")

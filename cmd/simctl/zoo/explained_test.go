@@ -220,10 +220,12 @@ func TestSweepShrinkingKeepsTheBug(t *testing.T) {
 	for _, p := range shrinkingPatches(t) {
 		t.Run(p.Name, func(t *testing.T) {
 			dir, buggy := t.TempDir(), switched(t, p)
-			simctl(t, new(any), buggy, slices.Concat([]string{"hunt"}, p.Hunt(), []string{"--seeds", "1-40", "--keep-going", "--out", dir, "--json"})...)
+			release := testlevel.Pick(t, false, false, true)
+			flags := []string{"--seeds", "1-40", fmt.Sprint("--keep-going=", release), "--out", dir, "--json"}
+			simctl(t, new(any), buggy, slices.Concat([]string{"hunt"}, p.Hunt(), flags)...)
 			found, err := filepath.Glob(filepath.Join(dir, "*.yaml"))
-			if err != nil || len(found) < 3 {
-				t.Fatalf("found %v, %v; want three failures or more", found, err)
+			if least := testlevel.Pick(t, 1, 1, 3); err != nil || len(found) < least {
+				t.Fatalf("found %v, %v; want %d failures or more", found, err, least)
 			}
 			for _, file := range found[:min(len(found), testlevel.Pick(t, 1, 1, 5))] {
 				small := filepath.Join(t.TempDir(), "small.yaml")

@@ -11,6 +11,7 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/planfile"
+	"distsim/internal/advice"
 	"distsim/internal/analysis"
 	"distsim/internal/cause"
 	"distsim/internal/checkpoints"
@@ -100,12 +101,16 @@ func TestSweepCorrectServicesPass(t *testing.T) {
 	}
 }
 
-// Nor does it with another planner, or with further faults that it tolerates. In the gate each service has one setting.
+// Nor does it with another planner, or with further faults that it tolerates. In the gate each service that is not
+// costly has one setting.
 func TestSweepCorrectServicesPassEverySetting(t *testing.T) {
 	sweep.Only(t)
 	for i, s := range corpus(t) {
 		all := s.tolerated()
 		one := all[i%len(all):][:1]
+		if s.Costly {
+			one = nil
+		}
 		for _, with := range testlevel.Pick(t, one, one, all) {
 			t.Run(s.name+"/"+with.name, func(t *testing.T) {
 				from, to := sweep.Few(t, 2, 20, 2) // the summary of one run does not list what it lacks
@@ -117,8 +122,11 @@ func TestSweepCorrectServicesPassEverySetting(t *testing.T) {
 }
 
 // Nor does it if its seeds begin alike. The cache of boots changes no run, and a plan replays without it.
+// The gate has the projects that are not costly, and one from an image.
 func TestSweepTheCacheOfBootsChangesNoRun(t *testing.T) {
-	for _, s := range testlevel.Cases(t, 1, projects(t)) {
+	all := projects(t)
+	some := slices.DeleteFunc(slices.Clone(all), func(s subject) bool { return s.Costly && s.name != "imaged" })
+	for _, s := range testlevel.Pick(t, all[:1], some, all) {
 		t.Run(s.name, func(t *testing.T) {
 			checkpoints.Override = &checkpoints.Cache{Dir: t.TempDir(), Limit: checkpoints.DefaultLimit, Strict: true}
 			defer func() { checkpoints.Override = nil }()
@@ -205,15 +213,24 @@ func TestSweepSeedsStayInsideANarrowModel(t *testing.T) {
 }
 
 // Each bug is found. Its counterexample is true. Its plan replays, shrinks to the same cause, and passes without the bug.
+// The gate shrinks one bug of each property, and one of a Compose project.
 func TestSweepBugsAreFound(t *testing.T) {
+	release, shrunk := testlevel.Pick(t, false, false, true), map[string]bool{}
 	for _, s := range testlevel.Cases(t, 1, corpus(t)) {
 		for _, b := range s.bugs(t) {
 			t.Run(s.name+"/"+b.Name, func(t *testing.T) {
-				buggy, correct := s.open(t, b.Name), s.open(t)
+				kind, _, _ := strings.Cut(b.Cause, ":")
+				if s.audience == advice.Compose {
+					kind = "a project"
+				}
+				buggy := s.open(t, b.Name)
 				for _, failed := range find(t, buggy, b, testlevel.Pick(t, 1, 1, max(s.seeds(5), 1))) {
 					replays(t, buggy, failed)
 					tellsTheTruth(t, buggy, failed.Plan)
-					shrinks(t, buggy, correct, failed, b.Cause)
+					if release || !shrunk[kind] {
+						shrunk[kind] = true
+						shrinks(t, buggy, s.open(t), failed, b.Cause)
+					}
 				}
 			})
 		}

@@ -52,7 +52,7 @@ func TestSweepAMistakeIsExplainedInEachLanguage(t *testing.T) {
 	sweep.Only(t)
 	needs(t, "python3", "node")
 	all := []solution{goSolution("3c"), python("3c", "broadcast.py"), javaScript("3c", "broadcast.cjs")}
-	for _, s := range testlevel.Pick(t, nil, all[:2], all) { // all interpreters run under one tracer
+	for _, s := range testlevel.Pick(t, nil, all[:1], all) { // TestSweepRust explains a program under the tracer, as interpreters are
 		s.args = []string{"--mistake", "no-retry"}
 		t.Run(path.Base(s.bin), s.isExplained)
 	}
@@ -62,7 +62,11 @@ func TestSweepMistakesInScriptsAreFound(t *testing.T) {
 	sweep.Only(t)
 	t.Setenv("PYTHONUNBUFFERED", "")
 	for _, s := range scripts {
-		for _, mistake := range s.mistakes {
+		some := s.mistakes[:]
+		if s.challenge == "4" { // one mistake of each language shows that the checker sees a wrong total
+			some = some[:1]
+		}
+		for _, mistake := range testlevel.Pick(t, nil, some, s.mistakes[:]) {
 			t.Run(path.Base(s.bin)+"/"+mistake[0], func(t *testing.T) {
 				needs(t, s.interpreter)
 				s.args = []string{"--mistake", mistake[0]}
