@@ -43,7 +43,7 @@ func WaitLines(chain []Wait) []string {
 		}
 		return slices.Insert(lines, 0, heading)
 	}
-	return slices.Concat(section("Who waits for whom:", false), section("Hints, which may or may not be the cause:", true))
+	return slices.Concat(section("Where it is stuck:", false), section("Hints, which may or may not be the cause:", true))
 }
 
 // waits is the chain behind a liveness violation of guests, and a moment for each of the two faults nearest to its root.

@@ -235,7 +235,7 @@ func (t *Trial) notServed() (goOn, settled bool) {
 
 // sinceFaults says how long ago the last faults before an instant have healed, and which they were.
 func (t *Trial) sinceFaults(before sim.Time) string {
-	since, healed := "the faults had healed", t.overtime.healed
+	since, healed := "the end of the fault phase", t.overtime.healed
 	for _, e := range t.checks.episodes {
 		if e.From <= before || e.From == t.checks.episodes[0].From {
 			since, healed = fmt.Sprintf("the end of the faults that began at %s (%s)", phrase.Seconds(e.From), strings.Join(e.Kinds, ", ")), e.To

@@ -1,8 +1,10 @@
 package simtest
 
 import (
+	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"distsim/checker"
@@ -50,10 +52,11 @@ func (f *forSimctl) Control(watch func(string)) (c hunt.Control) {
 	if !f.cfg.Adapt {
 		return c
 	}
+	runs := 0
 	control := f.cfg.measure(func(w *sim.World) {
 		f.build(w)
 		if watch != nil {
-			w.AddInvariant(progressOf(watch))
+			w.AddInvariant(progressOf(watch, &runs))
 		}
 	}).control
 	c.Warnings = f.cfg.controlWarnings()
@@ -70,18 +73,25 @@ func (f *forSimctl) Control(watch func(string)) (c hunt.Control) {
 	return c
 }
 
-// progressOf says how far a run has got, and which server has last exited.
-func progressOf(watch func(string)) sim.Invariant {
+// progressOf says how far a run has got, and which server has last exited. It counts the runs, since it may
+// take several to find out when the service is ready.
+func progressOf(watch func(string), runs *int) sim.Invariant {
 	var next sim.Time
-	var exit string
+	var exit, which string
+	count := sync.OnceFunc(func() {
+		if *runs++; *runs > 1 {
+			which = fmt.Sprintf(" in run %d", *runs)
+		}
+	})
 	return sim.Observe(func(w *sim.World, id sim.NodeID) {
+		count()
 		m := w.Internals().Guest(uint32(id))
 		if m != nil && len(m.Exits) > 0 && !w.Up(id) {
 			exit, next = "; "+m.Exits[len(m.Exits)-1].Why, 0
 		}
 		if w.Now() >= next {
 			next = w.Now() + sim.Time(100*time.Millisecond)
-			watch(phrase.Seconds(w.Now()) + " simulated" + exit)
+			watch(phrase.Seconds(w.Now()) + " simulated" + which + exit)
 		}
 	})
 }

@@ -35,9 +35,12 @@ func (n *node) countRetry() {
 
 func (n *node) outOfAttempts() bool { return n.rules.Attempts > 0 && n.retries() >= n.rules.Attempts }
 
-// usedAttempts continues the sentence about an exit after which the policy gives up.
-func (n *node) usedAttempts() string {
-	if !n.outOfAttempts() {
+// whyNoRestart continues the sentence about an exit after which the policy leaves a service down.
+func (n *node) whyNoRestart() string {
+	switch {
+	case n.spec.Container != nil && n.machine.Listened && n.rules.Attempts == 0 && !n.restartsAfter(false):
+		return "; it stays down, as it has no restart policy"
+	case !n.outOfAttempts():
 		return ""
 	}
 	return fmt.Sprintf("; it stays down, as its restart policy has a limit of %d", n.rules.Attempts)

@@ -1,4 +1,4 @@
-// Who waits for whom, in a liveness violation of guests.
+// Where it is stuck, in a liveness violation of guests.
 
 import { type Wait } from "./data";
 import { h } from "./dom";
@@ -18,7 +18,7 @@ export function waitsOf(view: View): HTMLElement {
     const waits = (view.story?.waits ?? []).filter((wait) => Boolean(wait.hint) === hints);
     return waits.length > 0 ? [h("section", { class: "waits" }, h("h2", {}, heading), h(hints ? "ul" : "ol", {}, ...waits.map(item)))] : [];
   };
-  const fill = () => place.replaceChildren(...section("Who waits for whom", false), ...section("Hints, which may or may not be the cause", true));
+  const fill = () => place.replaceChildren(...section("Where it is stuck", false), ...section("Hints, which may or may not be the cause", true));
   view.listen((change) => change === "story" && fill());
   fill();
   return place;

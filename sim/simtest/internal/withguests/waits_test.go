@@ -258,7 +258,7 @@ func TestWaitsAreInExplanationsAndPages(t *testing.T) {
 	}
 	var text strings.Builder
 	why.WriteText(&text, 0)
-	check(t, text.String(), "(audit)\n\nWho waits for whom:\n", "\nHints, which may or may not be the cause:\n", line, "n1 crashes")
+	check(t, text.String(), "(audit)\n\nWhere it is stuck:\n", "\nHints, which may or may not be the cause:\n", line, "n1 crashes")
 }
 
 // The run goes on after its snapshots, and its work decides how far.
