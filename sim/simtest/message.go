@@ -78,6 +78,8 @@ func (m *message) failure(first Finding, whole bool) {
 	}
 	if told := story.OfResult(checker.Result{Verdict: first.Verdict, Detail: first.Detail, Ops: first.Ops, Cycle: first.Cycle}); told.Cycle != nil {
 		m.cycle(told.Cycle, told.Meaning)
+	} else if rest, adds := strings.CutPrefix(first.Detail, last+"; "); adds && o.Result.Guests.Any() {
+		m.line(1, "%s", rest)
 	} else if !o.tells(last, first.Detail) {
 		m.line(1, "%s", first.Detail)
 	}

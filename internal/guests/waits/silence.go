@@ -152,8 +152,9 @@ func (c *chain) wasCutOff(s *series, quiet bool) bool {
 //	4.0s  n2 sends RENEW a, and gets OK
 //	4.5s  n1 crashes
 func (c *chain) wasPeriodic(id sim.NodeID, s *series, quiet bool) bool {
+	const burst = sim.Time(500 * time.Millisecond) // as when a pool opens its connections in turn
 	every, at := beat(s.attempts), s.last().sent().At
-	if every == 0 {
+	if every == 0 || s.lasted() < burst && every < burst {
 		return false
 	}
 	return quiet && !c.endedWithStartup(s) || c.faultBetween(id, at-2*every, at+2*every)
@@ -167,10 +168,16 @@ func (c *chain) wasPeriodic(id sim.NodeID, s *series, quiet bool) bool {
 func (c *chain) endedWithStartup(s *series) bool {
 	const brief = sim.Time(2 * time.Second)
 	last := s.last().sent()
-	first := s.attempts[slices.IndexFunc(s.attempts, func(a attempt) bool { return a.sent().Inc == last.Inc })].sent()
 	begins := func(r sim.Record) bool { return r.Kind == sim.KindInvoke || r.Kind == sim.KindFault }
 	begun := slices.ContainsFunc(c.trace.Records()[:last.Seq], begins)
-	return !begun || last.At-first.At < brief
+	return !begun || s.lasted() < brief
+}
+
+// lasted is for how long a node has sent a series in the life of its last attempt.
+func (s *series) lasted() sim.Time {
+	last := s.last().sent()
+	first := s.attempts[slices.IndexFunc(s.attempts, func(a attempt) bool { return a.sent().Inc == last.Inc })].sent()
+	return last.At - first.At
 }
 
 // blocks reports whether the server has held a request of a series for long, as it does with a read of an empty queue.

@@ -57,6 +57,16 @@ func TestPeriodicRequestThatEndsAtAFault(t *testing.T) {
 	})
 }
 
+func TestABurstIsNoPeriodicRequest(t *testing.T) {
+	rule(t, ofAudit, "as it did about every 0.050s", func(s *scene) {
+		const gap = second / 20
+		p := s.connect(n2, n1)
+		s.every(n2, gap, second, either(s.given("it has lasted"), 2*second, second+5*gap), func() { p.ask("SHOW version").reply("15") })
+		s.Fault("partition", n1)
+		s.beat()
+	})
+}
+
 func TestAPollThatHasMovedToAnotherNode(t *testing.T) {
 	rule(t, ofAudit, "before its restart at 11.002s; n3 has sent it since", func(s *scene) {
 		s.connect(n2, n1).poll(second, 11*second, "set lease", "OK")

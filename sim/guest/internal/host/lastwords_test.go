@@ -35,6 +35,7 @@ func TestLastWordsQuoteTheError(t *testing.T) {
 			"FAIL ./api.test.js|  ● pings|Test Suites: 1 failed, 1 total|Tests:       1 failed, 1 total|Ran all test suites.",
 			`"FAIL ./api.test.js" and then "Ran all test suites."`,
 		},
+		"colors":       {"\x1b[91mERROR\x1b[39m no disk|\x1b[1;32mbye\x1b[0m", `"ERROR no disk" and then "bye"`},
 		"a farewell":   {"could not open the log|bye", `"could not open the log" and then "bye"`},
 		"an old error": {"could not open the log|later|bye", `"bye"`},
 		"no error":     {"ready|bye", `"bye"`},
