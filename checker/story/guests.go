@@ -50,7 +50,7 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 	if slices.ContainsFunc(trail, func(m moment) bool { return m.forgotten }) { // the work is gone, so no node is to blame for waiting
 		waits, faults = nil, nil
 	}
-	moments = slices.Concat(moments, t.culprits(why, v, moments), faults, t.lastFaults(moments[0].seq))
+	moments = slices.Concat(moments, t.culprits(why, v, moments), faults, t.namedCrash(v.Seq), t.lastFaults(moments[0].seq))
 	if v.Stalled && len(ops) == 0 || v.Property == "check" { // found long after the last stall
 		moments = slices.Concat(moments, t.stillOpen(v), t.errorWhenDue(v))
 	} else {

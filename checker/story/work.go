@@ -95,21 +95,3 @@ func (t *Teller) hasGroups(leaders []sim.NodeID, seq uint64) bool {
 	before := slices.DeleteFunc(slices.Clone(t.servers), func(id sim.NodeID) bool { return !t.cast.at(id, calm).leads() })
 	return len(before) > 1
 }
-
-// sortByImportance orders the losses of a crash: first those of files that the node has ever synced, then by their last write.
-func (t *Teller) sortByImportance(losses []string, boot *sim.Record) {
-	synced, written := map[string]bool{}, map[string]int{}
-	for i, r := range t.trace.Records()[:boot.Seq] {
-		if r.Node == boot.Node && r.Kind == sim.KindSync {
-			synced[t.trace.NameOf(&r.Core)] = true
-		} else if r.Node == boot.Node && r.Kind == sim.KindWrite {
-			written[t.trace.NameOf(&r.Core)] = i
-		}
-	}
-	importance := func(loss string) int {
-		_, file, _ := strings.Cut(loss, `"`)
-		file, _, _ = strings.Cut(file, `"`)
-		return written[file] + int(boot.Seq)*boolean(synced[file])
-	}
-	slices.SortStableFunc(losses, func(a, b string) int { return importance(b) - importance(a) })
-}

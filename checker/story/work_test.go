@@ -151,6 +151,20 @@ func TestLossesOfSyncedFilesComeFirst(t *testing.T) {
 	tracetest.Want(t, strings.Join(losses, " "), `"wal" "pid" "log"`)
 }
 
+func TestACrashIsToldIfAnErrorNamesWhatItErased(t *testing.T) {
+	n1, n2 := sim.Server(1), sim.Server(2)
+	tracetest.Rule(t, `the crash erased 1 write to "objects/5aa27741"`, func(given tracetest.Given) string {
+		s := tracetest.New()
+		s.Crash(n1, "first", "second", "objects/5aa27741")
+		for range fewFaults {
+			s.Crash(n2)
+		}
+		s.Log(tracetest.Either(given("its own node logs it"), n1, n2), tracetest.Either(given("it is an error"), "error", "note")+": 5aa27741 is empty")
+		v := sim.Violation{Property: "check", Seq: s.Len(), Detail: "the clone fails"}
+		return fmt.Sprint(New(s.Trace(), []sim.NodeID{n1, n2}, nil).Violation(v, nil).Steps)
+	})
+}
+
 func TestSeveralLeadersAreNormal(t *testing.T) {
 	servers := []sim.NodeID{sim.Server(1), sim.Server(2), sim.Server(3)}
 	for name, c := range map[string]struct {
