@@ -54,6 +54,14 @@ func (m *Memory) NoteShown(keys []string, seed uint64) {
 	}
 }
 
+// HasShown reports whether anything has.
+func (m *Memory) HasShown() bool {
+	for range m.shown.Range {
+		return true
+	}
+	return false
+}
+
 // MustConfirm reports whether a seed with wrong clocks has anything that no lower one has shown. Its answer for a seed stays.
 func (m *Memory) MustConfirm(keys []string, seed uint64) bool {
 	if slices.ContainsFunc(keys, func(key string) bool { return !hasLower(&m.shown, key, seed) }) {

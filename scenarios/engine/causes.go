@@ -132,6 +132,9 @@ func (s *Scenario) storiesOf(r *run.Result) (stories []*story.Story, diverged st
 	if !cause.NeedsStories(r) {
 		return nil, "", nil
 	}
+	if stories := r.Stories(); stories != nil && s.Test != nil { // it has kept its records
+		return stories, "", nil
+	}
 	again, d, err := run.Repeat(r, func(o run.Options) (*run.Result, error) {
 		o.Shortcuts.Uncached = false // this is for every failing seed; those that are reported run once more without the cache
 		return s.Subject().Run(r.Plan, o)

@@ -8,6 +8,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/advice"
 	"distsim/internal/guests"
 	"distsim/internal/recovery"
 	"distsim/internal/startup"
@@ -39,6 +40,7 @@ func powerOfTwo(least int) int { return 1 << bits.Len(uint(least-1)) }
 // attemptUntilSure is attemptFromStart, as often as needed.
 func (t *Trial) attemptUntilSure() (ending, *pulse) {
 	for fresh := *t; ; *t = fresh {
+		t.records = t.likelyFails()
 		end, pulse := t.attemptFromStart()
 		if end != (ending{}) || !t.mayRunAgain() {
 			return end, pulse
@@ -56,6 +58,14 @@ func (t *Trial) attemptUntilSure() (ending, *pulse) {
 			return end, pulse
 		}
 	}
+}
+
+// likelyFails reports whether a costly seed of a Compose project confirms a failure, or follows one. It then keeps its
+// records, which costs much less than another run to name its cause.
+func (t *Trial) likelyFails() bool {
+	c := t.system.Recovery
+	costly := t.system.Audience == advice.Compose && t.system.Sharing.BootSeed != 0
+	return costly && t.plan.Faults == nil && c != nil && c.Memory != nil && (t.exact || c.Memory.HasShown())
 }
 
 // mayRunAgain is false for an observer, which must see only one run.

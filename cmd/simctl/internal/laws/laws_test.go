@@ -237,6 +237,23 @@ func TestSweepBugsAreFound(t *testing.T) {
 	}
 }
 
+// A costly seed that confirms a failure keeps its records, and they name its cause as another run would.
+func TestSweepKeptRecordsNameTheSameCause(t *testing.T) {
+	sweep.Only(t)
+	s := subject{audience: advice.Compose, define: projectIn("smoke")}
+	test, plan := s.open(t, "gives-up"), seeded(1)
+	plan.Params = []faults.Param{{Name: startup.BootSeedParam, Value: "1"}, {Name: startup.FastRestartsParam, Value: startup.AllNodes}}
+	failed := mustRun(t, test, plan)
+	again, err := test.Run(saved(t, cause.Recorded(failed)), run.Options{Records: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	kept, want := failed.Stories(), again.Stories()
+	if len(kept) == 0 || cause.Of(failed, kept)[0].Names != cause.Of(again, want)[0].Names {
+		t.Errorf("the seed has the stories %v, and its plan %v", kept, want)
+	}
+}
+
 // A known cause hides no other bug. The gate knows only those that every seed has, and does not shrink.
 func TestSweepNoBugHidesAnother(t *testing.T) {
 	sweep.Only(t)
