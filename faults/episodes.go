@@ -97,7 +97,9 @@ func newPlanner(c *recovery.Checks, m Model, w *sim.World, silent recovery.Silen
 	p := &planner{model: m, w: w, rand: stream{seed: w.Seed()}, longest: c.Longest, timeouts: c.Baseline.Timeouts}
 	p.chooseAims(c.Baseline)
 	p.todo = treatmentsOf(c.Turn, p.outages())
-	p.todo = slices.Insert(p.todo, 1, sweep(c)...)
+	if w.Internals().State().Probe != 0 { // a round of clients begins before its faults, so its steps cannot be counted
+		p.todo = slices.Insert(p.todo, 1, sweep(c)...)
+	}
 	p.turn = int(c.Turn%1_000_000) * episodesPerRun
 	if silent != recovery.NoSilence {
 		p.aims = slices.DeleteFunc(p.aims, func(r *recovery.Request) bool { return (r.Period > 0) != (silent == recovery.AtPeriodic) })

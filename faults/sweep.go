@@ -24,7 +24,7 @@ func sweep(c *recovery.Checks) (episodes []treatment) {
 	if steps <= sweepAbove {
 		return nil
 	}
-	n := min(max(c.Budget/sweepShare/max(roundsEach*b.RoundWork, 1), 1), sweepMost, steps)
+	n := min(c.Budget/sweepShare/max(roundsEach*b.RoundWork, 1), sweepMost, steps)
 	for i := range n {
 		step := b.Steps[(c.Turn%steps*n+i)*stride(steps)%steps]
 		episodes = append(episodes, func(p *planner, _ *recovery.Request) { p.resetAt(step) })

@@ -52,7 +52,7 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 	}
 	moments = slices.Concat(moments, t.culprits(why, v, moments), faults, t.namedCrash(v.Seq), t.lastFaults(moments[0].seq))
 	if v.Stalled && len(ops) == 0 || v.Property == "check" { // found long after the last stall
-		moments = slices.Concat(moments, t.stillOpen(v), t.errorWhenDue(v))
+		moments = slices.Concat(moments, t.stillOpen(v), t.errorWhenDue(v), t.lastTaken(v))
 	} else {
 		moments = t.withDelays(moments)
 	}
@@ -123,6 +123,23 @@ func (t *Teller) lastFaults(end uint64) (moments []moment) {
 		moments = append(moments, m)
 	}
 	return moments
+}
+
+// lastTaken is the last fault before a service has not recovered, if that was on a connection. In a run with episodes, the
+// service has recovered from those before.
+func (t *Teller) lastTaken(v sim.Violation) []moment {
+	for i := range slices.Backward(t.faults) {
+		switch f := &t.faults[i]; {
+		case f.Fault > v.Seq || f.onConnection() && !f.tookConnection():
+		case f.onConnection() && v.Property == "recovers":
+			m := t.taken(f)
+			m.weight = evidence
+			return []moment{m}
+		default:
+			return nil
+		}
+	}
+	return nil
 }
 
 // lastCrashes has, for each server that cannot start, the last crash before its failed starts, and what that has erased.

@@ -233,6 +233,7 @@ func randomConnectionFault(t *rapid.T) faults.Fault {
 	c, all := faults.Connection{Type: "tcp:5432", To: []sim.NodeID{nodes().Draw(t, "to")}}, rapid.Bool().Draw(t, "all")
 	if !all {
 		c.Contains = rapid.StringN(0, 20, 80).Draw(t, "contains")
+		c.Skip = rapid.Int64Range(0, 3).Draw(t, "skip")
 	}
 	return rapid.SampledFrom([]faults.Fault{
 		faults.HoldConnection{Connection: c},

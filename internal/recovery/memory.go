@@ -47,19 +47,21 @@ func (m *Memory) NoteLost(key string, seed uint64) { noteSeed(&m.lost, key, seed
 // WasLost reports whether that is so for a lower seed. So the first seed that fails never depends on it.
 func (m *Memory) WasLost(key string, seed uint64) bool { return hasLower(&m.lost, key, seed) }
 
+// AnyLost is WasLost for any work.
+func (m *Memory) AnyLost(seed uint64) bool {
+	for _, first := range m.lost.Range {
+		if first.(uint64) < seed {
+			return true
+		}
+	}
+	return false
+}
+
 // NoteShown records what has gone wrong in a seed with true clocks.
 func (m *Memory) NoteShown(keys []string, seed uint64) {
 	for _, key := range keys {
 		noteSeed(&m.shown, key, seed)
 	}
-}
-
-// HasShown reports whether anything has.
-func (m *Memory) HasShown() bool {
-	for range m.shown.Range {
-		return true
-	}
-	return false
 }
 
 // MustConfirm reports whether a seed with wrong clocks has anything that no lower one has shown. Its answer for a seed stays.

@@ -34,7 +34,7 @@ func (x *Watch) stepsOf(b *Baseline, round Span) (steps []Step) {
 			continue
 		}
 		for _, use := range distinctUses(k.within(round)) {
-			skip := packetsBefore(use, index.having(k.Type, word), round)
+			skip := packetsBefore(use, r.To, index.having(k.Type, word), round)
 			steps = append(steps, Step{Request: r, From: use.from, Contains: word, Skip: skip, At: time.Duration(use.at - round.From)})
 		}
 	}
@@ -75,12 +75,12 @@ func distinctUses(all []sending) []sending {
 	return all[:min(len(all), 1)]
 }
 
-// packetsBefore counts those with requests of some kinds that the sender of a request has sent earlier in its round.
-func packetsBefore(use sending, kinds []*kind, round Span) int {
+// packetsBefore counts those with requests of some kinds that the sender of a request has sent to some peers earlier in its round.
+func packetsBefore(use sending, peers []sim.NodeID, kinds []*kind, round Span) int {
 	packets := map[sending]bool{}
 	for _, k := range kinds {
 		for _, earlier := range k.within(Span{round.From, use.at - 1}) {
-			if earlier.from == use.from {
+			if earlier.from == use.from && slices.Contains(peers, earlier.to) {
 				packets[earlier] = true
 			}
 		}

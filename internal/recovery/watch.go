@@ -40,8 +40,8 @@ type kind struct {
 }
 
 type sending struct {
-	at   sim.Time
-	from sim.NodeID
+	at       sim.Time
+	from, to sim.NodeID
 }
 
 // An ask is one request.
@@ -150,7 +150,7 @@ func (x *Watch) request(c *conn, segment guests.Segment) {
 			continue
 		}
 		k.Opening = k.Opening && c.segments <= openingSegments && now-c.opened < openingTime
-		k.sent = append(k.sent, sending{now, c.node})
+		k.sent = append(k.sent, sending{now, c.node, c.peer})
 		if x.baseline == nil {
 			k.note(c, data)
 		} else if len(k.sent) > keptSends {

@@ -132,8 +132,8 @@ func (s *Scenario) storiesOf(r *run.Result) (stories []*story.Story, diverged st
 	if !cause.NeedsStories(r) {
 		return nil, "", nil
 	}
-	if stories := r.Stories(); stories != nil && s.Test != nil { // it has kept its records
-		return stories, "", nil
+	if s.Test != nil && len(r.Trace.Records()) > 0 { // only a seed that is reported is then checked for determinism
+		return r.Stories(), "", nil
 	}
 	again, d, err := run.Repeat(r, func(o run.Options) (*run.Result, error) {
 		o.Shortcuts.Uncached = false // this is for every failing seed; those that are reported run once more without the cache

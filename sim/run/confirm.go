@@ -60,12 +60,12 @@ func (t *Trial) attemptUntilSure() (ending, *pulse) {
 	}
 }
 
-// likelyFails reports whether a costly seed of a Compose project confirms a failure, or follows one. It then keeps its
-// records, which costs much less than another run to name its cause.
+// likelyFails reports whether a costly seed of a Compose project confirms a failure, or follows one that has lost work.
+// It then keeps its records, which costs much less than another run to name its cause.
 func (t *Trial) likelyFails() bool {
 	c := t.system.Recovery
 	costly := t.system.Audience == advice.Compose && t.system.Sharing.BootSeed != 0
-	return costly && t.plan.Faults == nil && c != nil && c.Memory != nil && (t.exact || c.Memory.HasShown())
+	return costly && t.plan.Faults == nil && c != nil && c.Memory != nil && (t.exact || c.Memory.AnyLost(t.plan.Seed))
 }
 
 // mayRunAgain is false for an observer, which must see only one run.

@@ -202,7 +202,7 @@ func (t *Trial) awaitService() bool {
 	}
 	keeps := t.guard.Account().KeepsCalls
 	defer func() { t.guard.Account().KeepsCalls = keeps }()
-	return t.await(promise{property: recovery.Recovers, ends: "the service works again", kept: kept, prompt: prompt, violation: violation, overdue: t.notServed})
+	return t.await(promise{property: recovery.Recovers, ends: "a try of the service succeeds", kept: kept, prompt: prompt, violation: violation, overdue: t.notServed})
 }
 
 // notServed leaves the matter to a property that says more, also if the load would fail without faults too.

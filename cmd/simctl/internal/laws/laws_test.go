@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/checker/story"
 	"distsim/faults"
 	"distsim/faults/planfile"
 	"distsim/internal/advice"
@@ -251,6 +252,23 @@ func TestSweepKeptRecordsNameTheSameCause(t *testing.T) {
 	kept, want := failed.Stories(), again.Stories()
 	if len(kept) == 0 || cause.Of(failed, kept)[0].Names != cause.Of(again, want)[0].Names {
 		t.Errorf("the seed has the stories %v, and its plan %v", kept, want)
+	}
+}
+
+// Of many resets, a counterexample tells the one from which the service has not recovered.
+func TestSweepTheLastResetIsTold(t *testing.T) {
+	sweep.Only(t)
+	s := inGo("catalog", catalog)
+	r, err := s.open(t, "keeps-mutex").Run(seeded(1), run.Options{Records: true})
+	if err != nil || len(r.Findings) == 0 {
+		t.Fatalf("got no failure: %v", err)
+	}
+	began := r.Plan.Faults[len(r.Plan.Faults)-1].At
+	isLast := func(s story.Step) bool {
+		return sim.Time(s.AtNS) >= began && strings.Contains(s.Text, "its connection is reset")
+	}
+	if steps := r.Stories()[0].Steps; !slices.ContainsFunc(steps, isLast) {
+		t.Errorf("no step has the reset that began at %v: %v", began, steps)
 	}
 }
 

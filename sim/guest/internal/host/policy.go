@@ -39,7 +39,7 @@ func (n *node) outOfAttempts() bool { return n.rules.Attempts > 0 && n.retries()
 func (n *node) whyNoRestart() string {
 	switch {
 	case n.spec.Container != nil && n.machine.Listened && n.rules.Attempts == 0 && !n.restartsAfter(false):
-		return "; it stays down, as it has no restart policy"
+		return "; it stays down, as no restart policy applies"
 	case !n.outOfAttempts():
 		return ""
 	}
