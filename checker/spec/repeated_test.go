@@ -16,7 +16,7 @@ import (
 // Histories that zones do not decide: registers that hold 0 to 4, as Jepsen's do, and refusals that
 // do not say what they saw. Nearly all must be decided all the same.
 func TestSweepSearchDecides(t *testing.T) {
-	from, to := 1, testlevel.Pick(t, 6, 48, 150) // some must be violated, so they are not sampled
+	from, to := 1, testlevel.Pick(t, 6, 150, 150) // some must be violated, so they are not sampled
 	for name, change := range map[string]func(*history.Op) bool{"five values": fewValues, "silent refusals": silentRefusals} {
 		t.Run(name, func(t *testing.T) {
 			count := map[checker.Verdict]int{}
