@@ -79,7 +79,8 @@ func progressOf(watch func(string), runs *int) sim.Invariant {
 	var next sim.Time
 	var exit, which string
 	count := sync.OnceFunc(func() {
-		if *runs++; *runs > 1 {
+		*runs++
+		if *runs > 1 {
 			which = fmt.Sprintf(" in run %d", *runs)
 		}
 	})
