@@ -18,6 +18,9 @@ import (
 func (c *chain) fromClient(id sim.NodeID, how step) {
 	open, failed := c.operationsOf(id)
 	several := "%v's last %d operations have failed, since %s"
+	if open != nil {
+		several = "%v's last %d finished operations have failed, since %s"
+	}
 	if len(failed) == 0 {
 		failed, several = c.failuresOfOneKind(id), "%v's last %d operations of one kind have failed, since %s"
 	}

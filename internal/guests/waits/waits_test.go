@@ -128,6 +128,12 @@ func TestClientWhoseOperationsFail(t *testing.T) {
 			s.exit(c1)
 		}
 	})
+	rule(t, ofClient, "c1's last 2 finished operations have failed", func(s *scene) {
+		s.every(c1, recent, second, recent+second, func() { s.Complete(s.Invoke("put(a)"), "unknown (timeout)") })
+		if s.given("a third is open") {
+			s.Invoke("put(b)")
+		}
+	})
 	rule(t, ofClient, "operations of one kind have failed", func(s *scene) {
 		gap, to := either(s.given("there are three"), 10*second, 50*second), either(s.given("they go on"), recent, 30*second)
 		s.every(c1, gap, second, to, func() {

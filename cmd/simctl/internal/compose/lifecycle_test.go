@@ -45,6 +45,7 @@ func TestRestartPolicies(t *testing.T) {
 		{"exit 1", "restart: 'on-failure:1'", 2, 3, ""},
 		{"exit 1", "deploy: {restart_policy: {condition: on-failure, max_attempts: 1}}", 3, 2, "limit of 1"},
 		{"exit 1", "restart: 'no'", 3, 1, "exited with status 1"},
+		{listen("1") + "; exit 1", "restart: 'no'", 3, 1, "it stays down, as no restart policy applies"},
 		{"exit 0", "restart: on-failure", 3, 1, ""},
 		{"exit 0", "restart: on-failure", 2, 3, ""},
 		{"exit 0", "", 3, 1, ""},

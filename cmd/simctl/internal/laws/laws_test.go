@@ -253,6 +253,12 @@ func TestSweepKeptRecordsNameTheSameCause(t *testing.T) {
 	if len(kept) == 0 || cause.Of(failed, kept)[0].Names != cause.Of(again, want)[0].Names {
 		t.Errorf("the seed has the stories %v, and its plan %v", kept, want)
 	}
+
+	plan.Seed = 2
+	next, alone := mustRun(t, test, plan), mustRun(t, s.open(t, ""), plan)
+	if next.Stories() == nil || alone.Stories() != nil {
+		t.Errorf("seed 2 has the stories %v after a failure, and %v in a correct service; want some, and none", next.Stories(), alone.Stories())
+	}
 }
 
 // Of many resets, a counterexample tells the one from which the service has not recovered.

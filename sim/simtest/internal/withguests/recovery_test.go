@@ -345,7 +345,11 @@ func TestATestWhoseOperationsAllGiveOneErrorStopsAfterTwoRuns(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if control := test.Control(nil); !control.Doubtful || runs != 2 {
+	var progress []string
+	control := test.Control(func(text string) { progress = append(progress, text) })
+	if !control.Doubtful || runs != 2 {
 		t.Errorf("got %+v after %d runs, want doubts after 2", control, runs)
 	}
+	check(t, progress[0], "simulated", "!in run")
+	check(t, progress[len(progress)-1], "simulated in run 2")
 }
