@@ -100,6 +100,10 @@ func newPlanner(c *recovery.Checks, m Model, w *sim.World, silent recovery.Silen
 	if w.Internals().State().Probe != 0 { // a round of clients begins before its faults, so its steps cannot be counted
 		p.todo = slices.Insert(p.todo, 1, sweep(c)...)
 	}
+	if limited := p.limitedCallers(); len(limited) > 0 && c.Turn%4 == 0 {
+		d := limited[c.Turn/4%uint64(len(limited))]
+		p.todo = slices.Insert(p.todo, 0, func(p *planner, _ *recovery.Request) { p.outlastRestarts(d) })
+	}
 	p.turn = int(c.Turn%1_000_000) * episodesPerRun
 	if silent != recovery.NoSilence {
 		p.aims = slices.DeleteFunc(p.aims, func(r *recovery.Request) bool { return (r.Period > 0) != (silent == recovery.AtPeriodic) })

@@ -210,6 +210,42 @@ func (p *planner) bootInOutage(r *recovery.Request) {
 	}
 }
 
+// A dependency is a kind of request with one of its callers.
+type dependency struct {
+	caller  sim.NodeID
+	request *recovery.Request
+}
+
+// restartLimit is that of a node's restart policy; 0: none.
+func (p *planner) restartLimit(id sim.NodeID) int {
+	m := p.w.Internals().Guest(uint32(id))
+	if m == nil || !id.IsServer() {
+		return 0
+	}
+	return m.Programs[0].RestartLimit
+}
+
+// limitedCallers has a dependency for each back end of each server whose restart policy has a limit.
+func (p *planner) limitedCallers() (all []dependency) {
+	for _, r := range p.aims {
+		for _, id := range without(r.From, slices.Concat(r.To, p.model.Protected)) {
+			alike := func(d dependency) bool { return d.caller == id && slices.Equal(d.request.To, r.To) }
+			if p.restartLimit(id) > 0 && !slices.ContainsFunc(all, alike) {
+				all = append(all, dependency{id, r})
+			}
+		}
+	}
+	return all
+}
+
+// outlastRestarts is bootInOutage with a minute, Docker's longest delay, for each start that the caller's policy allows.
+// Other outages around a boot are short, since a crash loop is costly; here the limit ends it.
+func (p *planner) outlastRestarts(d dependency) {
+	starts := min(p.restartLimit(d.caller), int(p.longest/time.Minute)) + 1
+	p.outage(d.request, time.Duration(starts)*time.Minute)
+	p.add(p.kill(d.caller), max(10*time.Millisecond, p.model.MinDowntime))
+}
+
 func (p *planner) restartAll(r *recovery.Request) {
 	all := without(p.w.Servers(), p.model.Protected)
 	p.await(r)

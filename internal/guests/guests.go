@@ -101,6 +101,8 @@ type Program struct {
 
 	HasImage   bool // it runs a container image
 	StopSignal int  // of that; 0: SIGTERM
+
+	RestartLimit int // after which its restart policy gives up; 0: none
 }
 
 // A Node is an incarnation of a guest.

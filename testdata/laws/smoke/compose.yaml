@@ -9,6 +9,7 @@ services:
   worker:
     <<: *app
     command: sh worker.sh
+    restart: on-failure:9
   smoke:
     <<: *app
     command: sh smoke.sh

@@ -1,3 +1,4 @@
 costly: true
 bugs:
   - {name: gives-up, cause: "recovers: the probe fails: no answer"}
+  - {name: needs-redis, cause: "exit: worker: Could not connect to Redis at …: Connection refused", fatal: true}
