@@ -1,10 +1,8 @@
 package simtest
 
 import (
-	"fmt"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"distsim/checker"
@@ -15,7 +13,6 @@ import (
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run"
-	"distsim/sim/transcript/phrase"
 )
 
 // ForSimctl makes a test that simctl runs in its own process. build must be safe for parallel runs.
@@ -52,16 +49,18 @@ func (f *forSimctl) Control(watch func(string)) (c hunt.Control) {
 	if !f.cfg.Adapt {
 		return c
 	}
-	runs := 0
-	control := f.cfg.measure(func(w *sim.World) {
+	progress := measureProgress{watch: watch}
+	watched := func(w *sim.World) {
 		f.build(w)
 		if watch != nil {
-			w.AddInvariant(progressOf(watch, &runs))
+			w.AddInvariant(progress.ofNextRun())
 		}
-	}).control
+	}
+	control := f.cfg.measure(watched).control
 	c.Warnings = f.cfg.controlWarnings()
 	idle := f.cfg.Judge != nil && control.Coverage != nil && control.Coverage.Operations == 0
-	c.Doubtful = control.Failed || idle || len(c.Warnings) > 0 || f.cfg.Probe != nil && f.cfg.baseline(f.build).Unfit != ""
+	unfit := !control.Failed && f.cfg.Probe != nil && f.cfg.baseline(watched).Unfit != ""
+	c.Doubtful = control.Failed || idle || len(c.Warnings) > 0 || unfit
 	c.Shared = hunt.WorkTime(control.Cost.Shared())
 	if f.cfg.episodes(control) == turns.EpisodesOfProbe {
 		c.Episodes = hunt.WorkTime(control.Cost.Episodes())
@@ -71,30 +70,6 @@ func (f *forSimctl) Control(watch func(string)) (c hunt.Control) {
 		c.Work[name] = hunt.WorkTime(work)
 	}
 	return c
-}
-
-// progressOf says how far a run has got, and which server has last exited. It counts the runs, since it may
-// take several to find out when the service is ready.
-func progressOf(watch func(string), runs *int) sim.Invariant {
-	var next sim.Time
-	var exit, which string
-	count := sync.OnceFunc(func() {
-		*runs++
-		if *runs > 1 {
-			which = fmt.Sprintf(" in run %d", *runs)
-		}
-	})
-	return sim.Observe(func(w *sim.World, id sim.NodeID) {
-		count()
-		m := w.Internals().Guest(uint32(id))
-		if m != nil && len(m.Exits) > 0 && !w.Up(id) {
-			exit, next = "; "+m.Exits[len(m.Exits)-1].Why, 0
-		}
-		if w.Now() >= next {
-			next = w.Now() + sim.Time(100*time.Millisecond)
-			watch(phrase.Seconds(w.Now()) + " simulated" + which + exit)
-		}
-	})
 }
 
 func (f *forSimctl) Seeds() uint64 { return uint64(f.cfg.Seeds) }

@@ -351,5 +351,5 @@ func TestATestWhoseOperationsAllGiveOneErrorStopsAfterTwoRuns(t *testing.T) {
 		t.Errorf("got %+v after %d runs, want doubts after 2", control, runs)
 	}
 	check(t, progress[0], "simulated", "!in run")
-	check(t, progress[len(progress)-1], "simulated in run 2")
+	check(t, progress[len(progress)-1], "simulated in run 2; an operation has failed: ", "Service Unavailable")
 }

@@ -1,0 +1,64 @@
+package simtest
+
+import (
+	"fmt"
+	"sync"
+	"time"
+
+	"distsim/internal/guests/words"
+	"distsim/sim"
+	"distsim/sim/history"
+	"distsim/sim/transcript/phrase"
+)
+
+// A measureProgress says how far the runs without faults have got. It may take several to find out when the service is ready.
+type measureProgress struct {
+	watch func(string)
+
+	runs    int
+	failure string // of an operation, in any run, until one succeeds
+}
+
+// ofNextRun observes one. It also tells which server has last exited.
+func (p *measureProgress) ofNextRun() sim.Invariant {
+	var next sim.Time
+	var exit, which string
+	count := sync.OnceFunc(func() {
+		p.runs++
+		if p.runs > 1 {
+			which = fmt.Sprintf(" in run %d", p.runs)
+		}
+	})
+	return sim.Observe(func(w *sim.World, id sim.NodeID) {
+		count()
+		m := w.Internals().Guest(uint32(id))
+		if m != nil && len(m.Exits) > 0 && !w.Up(id) {
+			exit, next = "; "+m.Exits[len(m.Exits)-1].Why, 0
+		}
+		if h := w.PeekHistory(); len(h) > 0 {
+			p.noteOutcome(&h[len(h)-1])
+		}
+		if w.Now() >= next {
+			next = w.Now() + sim.Time(100*time.Millisecond)
+			p.watch(phrase.Seconds(w.Now()) + " simulated" + which + exit + p.failureText())
+		}
+	})
+}
+
+func (p *measureProgress) noteOutcome(op *history.Op) {
+	switch {
+	case op.Outcome == history.OK:
+		p.failure = ""
+	case op.Note != "":
+		p.failure = op.Note
+	}
+}
+
+// failureText lets the user stop a test whose probe is wrong.
+func (p *measureProgress) failureText() string {
+	const longest = 110
+	if p.failure == "" {
+		return ""
+	}
+	return "; an operation has failed: " + words.Quote(p.failure, longest)
+}
