@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 )
 
@@ -18,7 +19,8 @@ func TestEachTestIsAProbeAndAFewLines(t *testing.T) {
 	if len(files) == 0 {
 		t.Fatal("found no application")
 	}
-	for _, file := range files {
+	second, _ := filepath.Glob("*/second/compose.sim.yaml")
+	for _, file := range append(files, second...) {
 		text, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
@@ -26,7 +28,7 @@ func TestEachTestIsAProbeAndAFewLines(t *testing.T) {
 		if lines := bytes.Count(text, []byte("\n")); lines > mostLines || !bytes.Contains(text, []byte("role: probe")) {
 			t.Errorf("%s has %d lines; want a probe, and at most %d", file, lines, mostLines)
 		}
-		if name := filepath.Dir(file); !bytes.Contains(record, []byte("adapters/applications/"+name+")")) {
+		if name, _, _ := strings.Cut(filepath.ToSlash(file), "/"); !bytes.Contains(record, []byte("adapters/applications/"+name+")")) {
 			t.Errorf("the record has no row for %s", name)
 		}
 	}

@@ -48,9 +48,9 @@ services:
 
   register:
     image: localhost/python
-    command: python /probe.py register
+    command: python /register.py
     volumes:
-      - ./probe.py:/probe.py:ro
+      - ./register.py:/register.py:ro
     depends_on:
       web: {condition: service_healthy}
       hooks: {condition: service_started}

@@ -30,14 +30,6 @@ def wait_for(problem, condition):
     sys.exit(problem)
 
 
-def register():
-    call("POST", ONE + FLAGS, {"name": "counted"})
-    hook = {"provider": "webhook", "enabled": True, "parameters": {"url": HOOKS}}
-    hook["events"] = ["feature-environment-enabled"]
-    call("POST", ONE + "/admin/addons", hook)
-    time.sleep(61)  # Each replica caches the list of webhooks for a minute.
-
-
 def usage():
     rows = json.loads(call("GET", ONE + "/admin/client-metrics/features/counted/raw"))
     return sum(row["yes"] for row in rows["data"])
@@ -58,12 +50,9 @@ def roll_out(writer, reader):
     call("DELETE", f"{reader}{FLAGS}/{flag}")
 
 
-if sys.argv[1:] == ["register"]:
-    register()
-else:
-    before = usage()
-    report_usage(ONE)
-    report_usage(TWO)
-    roll_out(ONE, TWO)
-    roll_out(TWO, ONE)
-    wait_for("the reported usage is not counted", lambda: usage() >= before + 2)
+before = usage()
+report_usage(ONE)
+report_usage(TWO)
+roll_out(ONE, TWO)
+roll_out(TWO, ONE)
+wait_for("the reported usage is not counted", lambda: usage() >= before + 2)

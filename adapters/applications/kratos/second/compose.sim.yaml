@@ -1,0 +1,12 @@
+services:
+  migrate:
+    entrypoint: ./kratos
+  kratos:
+    entrypoint: ./kratos
+  courier:
+    entrypoint: ./kratos
+  probe:
+    command: python3 probe.py
+    x-sim: {role: probe}
+x-sim:
+  version: 1

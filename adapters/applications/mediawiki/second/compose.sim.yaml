@@ -1,0 +1,9 @@
+services:
+  probe:
+    image: localhost/python
+    command: python /probe.py
+    volumes: [./probe.py:/probe.py:ro]
+    x-sim: {role: probe}
+x-sim:
+  version: 1
+  images: [buildah]

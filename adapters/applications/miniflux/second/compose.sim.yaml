@@ -1,0 +1,13 @@
+services:
+  miniflux:
+    environment:
+      SCHEDULER_ROUND_ROBIN_MIN_INTERVAL: 1 # A feed is due after a minute, not an hour.
+  probe:
+    image: localhost/python
+    command: python /probe.py
+    volumes:
+      - ./probe.py:/probe.py:ro
+    x-sim: {role: probe}
+x-sim:
+  version: 1
+  images: [buildah]
