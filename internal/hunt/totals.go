@@ -49,6 +49,9 @@ func TotalsOf(r *run.Result) *Totals {
 		if name == "" || r.World == nil {
 			continue
 		}
+		if m := r.World.Internals().Guest(uint32(id)); m != nil && m.Completed { // a job, which stays down
+			continue
+		}
 		t.Servers = append(t.Servers, name)
 		if r.World.Incarnation(id) > 1 {
 			t.Restarted = append(t.Restarted, name)

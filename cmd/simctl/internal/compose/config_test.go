@@ -58,7 +58,8 @@ func TestTheKeysOfTheTestReachTheConfig(t *testing.T) {
 func TestTheSummaryNamesServersThatNeverCrashed(t *testing.T) {
 	safe := script("safe", project.Server, "sleep infinity")
 	safe.Protect = true
-	test, err := Open(t.Context(), projectOf(folder(t, nil), idle(), safe, script("user", project.Client, "sleep 2"), script("web", project.Server, "sleep infinity")), t.Logf)
+	job := script("work", project.Server, "true")
+	test, err := Open(t.Context(), projectOf(folder(t, nil), idle(), safe, script("user", project.Client, "sleep 2"), script("web", project.Server, "sleep infinity"), job), t.Logf)
 	if err != nil {
 		t.Fatal(err)
 	}
