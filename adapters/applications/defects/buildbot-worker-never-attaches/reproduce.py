@@ -166,6 +166,7 @@ def main():
             print("ERROR: the master has not noticed the fault")
             return 2
         built = succeeds(port, force(port))
+        started_builds = api(port, "builds")["builds"]
         ready = "Connected to buildmaster; worker is ready" in worker_log.read_text()
         connected = bool(api(port, "workers/worker")["workers"][0]["connected_to"])
         errors = log.read_text().count("worker worker cannot attach")
@@ -174,7 +175,7 @@ def main():
     if control and built and not errors:
         print("PASS: the worker has run the build")
         return 0
-    if not control and not built and ready and connected and errors:
+    if not control and not started_builds and ready and connected and errors:
         print(f"DEFECT: the master uses the database again, but has given its connected worker no build in {WAIT} s")
         return 1
     print("ERROR:", "the control has failed" if control else "not reproduced with these versions")
