@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"distsim/internal/guests"
 	"distsim/internal/recovery"
 	"distsim/sim"
 )
@@ -225,9 +226,12 @@ func (p *planner) restartLimit(id sim.NodeID) int {
 	return m.Programs[0].RestartLimit
 }
 
-// limitedCallers has a dependency for each back end of each server whose restart policy has a limit.
+// limitedCallers has a dependency for each unprotected back end of each server whose restart policy has a limit.
 func (p *planner) limitedCallers() (all []dependency) {
 	for _, r := range p.aims {
+		if len(without(r.To, p.model.Protected)) == 0 {
+			continue
+		}
 		for _, id := range without(r.From, slices.Concat(r.To, p.model.Protected)) {
 			alike := func(d dependency) bool { return d.caller == id && slices.Equal(d.request.To, r.To) }
 			if p.restartLimit(id) > 0 && !slices.ContainsFunc(all, alike) {
@@ -238,11 +242,15 @@ func (p *planner) limitedCallers() (all []dependency) {
 	return all
 }
 
-// outlastRestarts is bootInOutage with a minute, Docker's longest delay, for each start that the caller's policy allows.
-// Other outages around a boot are short, since a crash loop is costly; here the limit ends it.
+// outlastRestarts is bootInOutage for as long as the caller needs to use up its restarts, if each start fails quickly.
+// Other outages around a boot are short, since a crash loop is costly.
 func (p *planner) outlastRestarts(d dependency) {
-	starts := min(p.restartLimit(d.caller), int(p.longest/time.Minute)) + 1
-	p.outage(d.request, time.Duration(starts)*time.Minute)
+	length, delay := guests.LongLife, time.Duration(0)
+	for i := 0; i < p.restartLimit(d.caller) && length < p.longest; i++ {
+		delay = guests.NextRestartDelay(delay)
+		length += delay + guests.LongLife
+	}
+	p.outage(d.request, length)
 	p.add(p.kill(d.caller), max(10*time.Millisecond, p.model.MinDowntime))
 }
 

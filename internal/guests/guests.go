@@ -62,7 +62,16 @@ type Machine struct {
 // Retries counts how often in a row a supervisor has restarted a guest.
 type Retries struct {
 	Count int
-	As    uint32 // the incarnation that the latest restart begins
+	As    uint32        // the incarnation that the latest restart begins
+	Delay time.Duration // that Docker has before that
+}
+
+// LongLife is for how long a container must run for Docker to begin its delays anew.
+const LongLife = 10 * time.Second
+
+// NextRestartDelay is Docker's delay before a restart, given the previous one, or 0.
+func NextRestartDelay(previous time.Duration) time.Duration {
+	return min(max(2*previous, 100*time.Millisecond), time.Minute)
 }
 
 // HasImage reports whether the machine, which may be nil, runs a container image.

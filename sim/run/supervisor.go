@@ -9,7 +9,7 @@ import (
 )
 
 // A supervisor keeps the restarts that follow from other faults within the run's budget of boots. A service that exits
-// while its database is down would otherwise boot every second of a long outage.
+// while its database is down would otherwise boot every second of a long outage. One with a limit of restarts has Docker's delays instead.
 type supervisor struct {
 	budget *startup.Boots
 	slowed []slowedNode

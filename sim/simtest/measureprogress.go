@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"distsim/internal/guests/words"
+	guestwords "distsim/internal/guests/words"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/transcript/phrase"
@@ -21,6 +21,7 @@ type measureProgress struct {
 
 // ofNextRun observes one. It also tells which server has last exited.
 func (p *measureProgress) ofNextRun() sim.Invariant {
+	const latest = 8 // operations; the last few may still be open
 	var next sim.Time
 	var exit, which string
 	count := sync.OnceFunc(func() {
@@ -35,8 +36,9 @@ func (p *measureProgress) ofNextRun() sim.Invariant {
 		if m != nil && len(m.Exits) > 0 && !w.Up(id) {
 			exit, next = "; "+m.Exits[len(m.Exits)-1].Why, 0
 		}
-		if h := w.PeekHistory(); len(h) > 0 {
-			p.noteOutcome(&h[len(h)-1])
+		h := w.PeekHistory()
+		for i := max(len(h)-latest, 0); i < len(h); i++ {
+			p.noteOutcome(&h[i])
 		}
 		if w.Now() >= next {
 			next = w.Now() + sim.Time(100*time.Millisecond)
@@ -60,5 +62,5 @@ func (p *measureProgress) failureText() string {
 	if p.failure == "" {
 		return ""
 	}
-	return "; an operation has failed: " + words.Quote(p.failure, longest)
+	return "; an operation has failed: " + guestwords.Quote(p.failure, longest)
 }

@@ -60,6 +60,19 @@ func TestRestartPolicies(t *testing.T) {
 	}
 }
 
+// Other delays would change which outages a server survives.
+func TestALimitOfRestartsHasDockersDelays(t *testing.T) {
+	const script = "case $SIM_NODE in n1.4) sleep 11;; n1.6) exec sleep infinity;; esac; exit 1"
+	boots := runOf(t, withServer(t, script, "restart: 'on-failure:9'")).World.Internals().Guest(1).Boots
+	var gaps []time.Duration
+	for i := 1; i < len(boots); i++ {
+		gaps = append(gaps, (boots[i] - boots[i-1]).Round(100*time.Millisecond))
+	}
+	if got, want := fmt.Sprint(gaps), "[100ms 200ms 400ms 11.1s 200ms]"; got != want {
+		t.Errorf("the times between its boots are %s, want %s", got, want)
+	}
+}
+
 func TestOnFailureLeavesAServerDownAfterStatus0(t *testing.T) {
 	o := runOf(t, withServer(t, listen("1"), "restart: on-failure"))
 	if m := o.World.Internals().Guest(1); bootsOf(o) != 1 || m.Completed {

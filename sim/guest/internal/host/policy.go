@@ -30,7 +30,12 @@ func (n *node) retries() int {
 }
 
 func (n *node) countRetry() {
-	n.machine.Retries = guests.Retries{Count: n.retries() + 1, As: n.proc.Incarnation() + 1}
+	m := n.machine
+	var previous time.Duration
+	if n.retries() > 0 && n.kernel.Now()-m.Booted() < guests.LongLife {
+		previous = m.Retries.Delay
+	}
+	m.Retries = guests.Retries{Count: n.retries() + 1, As: n.proc.Incarnation() + 1, Delay: guests.NextRestartDelay(previous)}
 }
 
 func (n *node) outOfAttempts() bool { return n.rules.Attempts > 0 && n.retries() >= n.rules.Attempts }
