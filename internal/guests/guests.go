@@ -63,7 +63,7 @@ type Machine struct {
 type Retries struct {
 	Count int
 	As    uint32        // the incarnation that the latest restart begins
-	Delay time.Duration // that Docker has before that
+	Delay time.Duration // for which Docker waits before that restart
 }
 
 // LongLife is for how long a container must run for Docker to begin its delays anew.

@@ -62,14 +62,18 @@ func TestRestartPolicies(t *testing.T) {
 
 // Other delays would change which outages a server survives.
 func TestALimitOfRestartsHasDockersDelays(t *testing.T) {
-	const script = "case $SIM_NODE in n1.4) sleep 11;; n1.6) exec sleep infinity;; esac; exit 1"
-	boots := runOf(t, withServer(t, script, "restart: 'on-failure:9'")).World.Internals().Guest(1).Boots
-	var gaps []time.Duration
-	for i := 1; i < len(boots); i++ {
-		gaps = append(gaps, (boots[i] - boots[i-1]).Round(100*time.Millisecond))
-	}
-	if got, want := fmt.Sprint(gaps), "[100ms 200ms 400ms 11.1s 200ms]"; got != want {
-		t.Errorf("the times between its boots are %s, want %s", got, want)
+	for script, want := range map[string]string{
+		"test $SIM_NODE = n1.4 && exec sleep infinity; exit 1":                        "[5.1s 5.2s 5.4s]",
+		"case $SIM_NODE in n1.2) sleep 11;; n1.3) exec sleep infinity;; esac; exit 1": "[5.1s 11.1s]",
+	} {
+		boots := runOf(t, withServer(t, script, "restart: 'on-failure:9'")).World.Internals().Guest(1).Boots
+		var gaps []time.Duration
+		for i := 1; i < len(boots); i++ {
+			gaps = append(gaps, (boots[i] - boots[i-1]).Round(100*time.Millisecond))
+		}
+		if got := fmt.Sprint(gaps); got != want {
+			t.Errorf("%s: the times between its boots are %s, want %s", script, got, want)
+		}
 	}
 }
 
@@ -82,7 +86,7 @@ func TestOnFailureLeavesAServerDownAfterStatus0(t *testing.T) {
 
 func TestACrashResetsTheAttempts(t *testing.T) {
 	p := withServer(t, "case $SIM_NODE in n1.[13]) exit 1; esac; exec sleep infinity", "restart: 'on-failure:1'")
-	if o := runOf(t, p, faultAt(5*time.Second, time.Second, faults.Crash{Target: firstServer})); o.Failed() || bootsOf(o) != 4 {
+	if o := runOf(t, p, faultAt(7*time.Second, time.Second, faults.Crash{Target: firstServer})); o.Failed() || bootsOf(o) != 4 {
 		t.Errorf("got %d boots and the findings %v, want 4 and none", bootsOf(o), o.Findings)
 	}
 }
