@@ -26,7 +26,7 @@ func TestEntries(t *testing.T) {
 	}
 }
 
-// The plans were written by hand, from the reports. They show that the tests can detect the bugs, and not that a hunt does.
+// A language model staged the plans from the reports. They show that the tests can detect the bugs, and not that a hunt does.
 func TestStagedPlans(t *testing.T) {
 	deadlines := map[string]time.Duration{
 		"asynq":     200 * time.Second, // after the search for abandoned jobs at 120s, and a retry's delay of up to 45s

@@ -50,11 +50,12 @@ func TestPagesAreUpToDate(t *testing.T) {
 }
 
 const example = `---
-version: 1
+version: 2
 subject: Hunts
 headline: '{{count "result" "^found"}} of {{rows}} in {{sum "seeds"}} seeds; b is {{cell "b" "result"}}.'
 method: One hunt each.
 basis: tuned
+tests_by: language models
 command: hunt
 commit: "0"
 machine: none
@@ -77,9 +78,10 @@ func withExample(t *testing.T, text string) (root string) {
 func TestEachFormHasTheFiguresOfTheTable(t *testing.T) {
 	const result = "1 of 2 in 1200 seeds; b is missed."
 	for form, want := range map[string]string{
-		"table":     result + "\n\n| bug | result | seeds |\n|---|---|---|\n| [a](../a.yaml) | found \\| late | 1,200 |\n| b | missed | |\n",
-		"summary":   "| [Hunts](../testdata/results/hunts.md) | " + result + " | One hunt each. | tuned | 0 |\n",
-		"headlines": "- [Hunts](../testdata/results/hunts.md) (tuned): " + result + "\n",
+		"table": result + "\n\n| bug | result | seeds |\n|---|---|---|\n| [a](../a.yaml) | found \\| late | 1,200 |\n| b | missed | |\n" +
+			"\n[Hunts](../testdata/results/hunts.md), tuned; tests by language models; recorded at commit 0",
+		"summary":   "| [Hunts](../testdata/results/hunts.md) | " + result + " | One hunt each. | tuned; tests by language models | 0 |\n",
+		"headlines": "- [Hunts](../testdata/results/hunts.md) (tuned; tests by language models): " + result + "\n",
 	} {
 		page := "<!-- begin generated: " + form + " of hunts -->\nstale\n<!-- end generated -->"
 		got, _, err := Fill(withExample(t, example), "docs/page.md", page)
@@ -89,9 +91,34 @@ func TestEachFormHasTheFiguresOfTheTable(t *testing.T) {
 	}
 }
 
+func TestVersion1NeedNotSayWhoWroteTheTests(t *testing.T) {
+	old := strings.NewReplacer("version: 2", "version: 1", "tests_by: language models\n", "").Replace(example)
+	got, err := render(withExample(t, old), "headlines", []string{"hunts"})
+	must(t, err)
+	if want := "- [Hunts](hunts.md) (tuned): 1 of 2 in 1200 seeds; b is missed.\n"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+// An older version would let a new record omit who wrote its tests.
+func TestOurRecordsHaveTheNewestVersion(t *testing.T) {
+	files, err := filepath.Glob(fileOf(checkout, "[a-z]*"))
+	must(t, err)
+	for _, file := range files {
+		r, err := Read(checkout, strings.TrimSuffix(filepath.Base(file), ".md"))
+		must(t, err)
+		if r.Version != version {
+			t.Errorf("%s has version %d, want %d", file, r.Version, version)
+		}
+	}
+}
+
 func TestABadRecordIsAnError(t *testing.T) {
 	for _, c := range []struct{ old, new, want string }{
-		{"version: 1", "version: 2", "its version is 2"},
+		{"version: 2", "version: 3", "its version is 3"},
+		{"version: 2\n", "", "its version is 0"},
+		{"tests_by: language models\n", "", "it needs tests_by"},
+		{"tests_by: language models", `tests_by: " "`, "it needs tests_by"},
 		{"basis: tuned\n", "", "it needs"},
 		{"method:", "methods:", "methods"},
 		{`sum "seeds"`, `sum "runs"`, `no column "runs"`},

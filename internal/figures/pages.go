@@ -41,15 +41,23 @@ func render(root, form string, names []string) (text string, err error) {
 		switch form {
 		case "table":
 			const stamp = "%s, %s; recorded at commit %s, on %s. Command: `%s`\n"
-			text += result + "\n\n" + markdown(r.Table) + "\n" + fmt.Sprintf(stamp, subject, r.Basis, r.Commit, r.Machine, r.Command)
+			text += result + "\n\n" + markdown(r.Table) + "\n" + fmt.Sprintf(stamp, subject, r.provenance(), r.Commit, r.Machine, r.Command)
 		case "headlines":
-			text += fmt.Sprintf("- %s (%s): %s\n", subject, r.Basis, result)
+			text += fmt.Sprintf("- %s (%s): %s\n", subject, r.provenance(), result)
 		case "summary":
-			summary = append(summary, []string{subject, result, r.Method, r.Basis, r.Commit})
+			summary = append(summary, []string{subject, result, r.Method, r.provenance(), r.Commit})
 			text = markdown(summary)
 		}
 	}
 	return text, nil
+}
+
+// provenance is the basis of a result, and who wrote its tests if the record says so.
+func (r *Record) provenance() string {
+	if r.TestsBy == "" {
+		return r.Basis
+	}
+	return r.Basis + "; tests by " + r.TestsBy
 }
 
 var linkTarget = regexp.MustCompile(`\]\(([^):#]+)`)

@@ -24,7 +24,8 @@ import (
 // Dir has the records, below the root of the checkout.
 const Dir = "testdata/results"
 
-const version = 1
+// version is the newest format. Version 1 does not require tests_by.
+const version = 2
 
 // A Record is one measurement.
 type Record struct {
@@ -33,6 +34,7 @@ type Record struct {
 	Headline string // the result in a sentence; see headline.go
 	Method   string // one sentence
 	Basis    string // such as "blind", "tuned" or "speed"
+	TestsBy  string `yaml:"tests_by"` // who wrote the tests, such as "language models"
 	Command  string
 	Commit   string // at which the figures were recorded
 	Machine  string
@@ -69,11 +71,14 @@ func parse(text string) (*Record, error) {
 	if err := yaml.UnmarshalWithOptions([]byte(head[1]), r, yaml.Strict()); err != nil {
 		return nil, err
 	}
-	if r.Version != version {
-		return nil, fmt.Errorf("its version is %d, want %d", r.Version, version)
+	if r.Version < 1 || r.Version > version {
+		return nil, fmt.Errorf("its version is %d, want 1 to %d", r.Version, version)
 	}
 	if slices.Contains([]string{r.Subject, r.Headline, r.Basis, r.Command, r.Commit, r.Machine}, "") {
 		return nil, fmt.Errorf("it needs a subject, a headline, a basis, a command, a commit and a machine")
+	}
+	if r.Version >= 2 && strings.TrimSpace(r.TestsBy) == "" {
+		return nil, fmt.Errorf("it needs tests_by, which says who wrote its tests")
 	}
 	for i, line := range strings.Split(strings.TrimSpace(firstTable.FindString(text)), "\n") {
 		if i != 1 && line != "" {

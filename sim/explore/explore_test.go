@@ -95,7 +95,7 @@ func (x *toy) judge() string {
 	return "broken"
 }
 
-// The cases of two servers, by hand. Where nothing deviates the run comes to twelve
+// The cases of two servers, one by one. Where nothing deviates the run comes to twelve
 // decisions, C before or after an effect and L about a message:
 //
 //	n1 boots    C1 put L2 C3

@@ -17,7 +17,7 @@ import (
 
 // The reference pages are generated from the commands and the scenarios.
 func TestReferencePages(t *testing.T) {
-	head, err := os.ReadFile("testdata/reference.md") // the hand-written part of docs/simctl.md
+	head, err := os.ReadFile("testdata/reference.md") // the part of docs/simctl.md that is not generated
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -26,7 +26,7 @@ type Suspect struct {
 	Reason string
 }
 
-// What a function scores for. The weights were set by hand; do not fit them to the bugs in testdata/blind.
+// What a function scores for. A language model chose the weights; do not fit them to the bugs in testdata/blind.
 const (
 	forStack     = 300 // is innermost on the stack of the violation; each further frame gets half
 	forStall     = 180 // has the only line that is stalled
