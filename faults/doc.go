@@ -19,7 +19,8 @@
 //
 // # Planners
 //
-// [Generate] lets the seed choose one of three planners, within a [Model]. Their shares are the constants in style.go.
+// There are four planners. [Generate] lets the seed choose one of the first three, within a [Model].
+// Their shares are the constants in style.go.
 // If the model allows no pattern, the other two planners get those seeds, and if it allows no scene, the timed one does.
 //
 // The timed planner, [Draw], chooses faults before the run, at random times. In some runs a nemesis adds faults that
@@ -40,6 +41,9 @@
 // The patterns planner (patterns.go) repeats one or two small patterns of faults throughout a run. Each repetition
 // follows a step of a node, and a rare kind of step is chosen more often. A dense pattern (dense.go) takes the place
 // of those, and injects one mild fault many times.
+//
+// The episodes planner (episodes.go) aims a fault at one kind of request, and waits for the service to recover before
+// the next. Package run uses it instead of Generate for some seeds of a service, and for most if the test has only a probe.
 //
 // Guests that talk over TCP have few seeds, which take the themes of themes.go in turn. They also take in turn the
 // kinds that a test has added and no theme plays (added.go). In a world with guests, all planners also generate stalls

@@ -102,13 +102,15 @@ A target is a node, ~n1~, a list, ~[n1, c2]~, or a symbol, which is resolved whe
 ## How a seed generates faults
 
 A *fault model* (~faults.Model~) lists the kinds that a system must tolerate, and their limits. Each seed generates faults within it, by one of
-three *planners*:
+four *planners*:
 
 - The *timed* planner chooses faults before the run, at random times. Each seed has another mix of kinds.
 - The *scenes* planner changes the faults every few steps of the servers. A scene is a short situation, such as "the leader is cut off".
 - The *patterns* planner repeats a few related faults throughout a run, such as a crash during a sync, or many delayed messages.
+- The *episodes* planner aims a fault at one kind of request, and waits for the service to recover before the next.
 
-Hunts and ~simtest.Standard~ use all three. A plain ~faults.Model~ has only the timed planner, unless it sets ~Scenes~ and ~Patterns~.
+Hunts and ~simtest.Standard~ use the first three, and [episodes](runs.md#episodes) for guests whose recovery they check. Most seeds of a test that has only a probe have episodes.
+A plain ~faults.Model~ has only the timed planner, unless it sets ~Scenes~ and ~Patterns~.
 A seed that gets its faults from a script, or from a scenario's [~Outages~](testing.md#randomized-configuration), uses no planner.
 
 A crashed server may restart within microseconds; set ~MinDowntime~ if the protocol relies on a longer outage.
@@ -120,8 +122,11 @@ Restarts are slow to simulate, so a run has a [budget](runs.md#what-a-seed-costs
 
 A test of [guests](guests.md) has time for few seeds. If they talk over TCP, the seeds take *themes* in turn. A theme is one sort of
 trouble, such as slow connections, restarts or a long outage.
-There are {themes} themes, so run at least that many seeds. Some of them are [episodes](runs.md#episodes).
+There are {themes} themes, so it takes that many seeds to try them all. Some of them are [episodes](runs.md#episodes).
 Seed 2 crashes the servers that took part in an operation right after its acknowledgement, and later all servers.
+
+The [default budget](runs.md#what-a-seed-costs) gives a real application only a few seeds, or one. The themes of the later seeds are then untested,
+such as crashes after a stall, and clock faults. To reach them, run ~simctl test --seeds 1-{themes}~, or set ~SIM_SEEDS~ for a Go test.
 
 Seeds also take in turn the kinds that a test has added, such as ~sync_fail~. If a test allows only a few kinds, that holds for all of them.
 The summary of a PASS of several seeds names each allowed kind that never took effect.

@@ -18,7 +18,7 @@
 //
 // A guest is compiled against a patched copy of the local Go runtime, in which the seed decides the order of
 // goroutines and all randomness, and time is virtual. Its system calls go to the simulator. Each incarnation is
-// a process, and the same executables and plan give the same run.
+// a process, and the same executables and plan give the same run. Package run describes one exception, after a failure.
 //
 // Go guests need linux/amd64 or linux/arm64, the go command at run time, and no cgo. [Native] runs any other
 // program on linux/amd64, such as a database or a Python service, under ptrace.
