@@ -137,5 +137,5 @@ func (c Cache) Clear() (err error) {
 	for _, folder := range c.folders() {
 		err = errors.Join(err, os.RemoveAll(folder))
 	}
-	return err
+	return errors.Join(err, os.RemoveAll(filepath.Join(c.Dir, discardsFile)))
 }

@@ -64,13 +64,13 @@ func (f *Folder) Read(name string) []byte {
 		b, _ = syscall.Mmap(int(file.Fd()), 0, int(info.Size()), syscall.PROT_READ, syscall.MAP_SHARED|syscall.MAP_POPULATE)
 	}
 	if b == nil {
-		f.Remove(name)
+		f.Discard(name)
 		return nil
 	}
 	f.mapped = append(f.mapped, b)
 	content := b[:len(b)-sumSize]
 	if addToSum(addToSum(0, []byte(name)), content) != binary.LittleEndian.Uint32(b[len(content):]) {
-		f.Remove(name)
+		f.Discard(name)
 		return nil
 	}
 	_ = os.Chtimes(path, time.Time{}, time.Now()) // at worst it is removed early
@@ -85,11 +85,27 @@ func (f *Folder) Release() {
 	f.mapped = nil
 }
 
-// Remove removes a file, if it can.
-func (f *Folder) Remove(name string) { _ = os.Remove(filepath.Join(f.path, name)) }
+// Discard removes a file that cannot be used, and counts it.
+func (f *Folder) Discard(name string) {
+	if os.Remove(filepath.Join(f.path, name)) == nil {
+		f.countDiscard()
+	}
+}
 
-// RemoveAll removes all of them, if it can.
-func (f *Folder) RemoveAll() { _ = os.RemoveAll(f.path) }
+// DiscardAll removes all files, and counts them as one entry.
+func (f *Folder) DiscardAll() {
+	_ = os.RemoveAll(f.path) // a later run discards what is left
+	f.countDiscard()
+}
+
+func (f *Folder) countDiscard() {
+	file, err := os.OpenFile(filepath.Join(f.cache.Dir, discardsFile), os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o600)
+	if err != nil {
+		return
+	}
+	defer file.Close()
+	_, _ = file.WriteString(".") // trouble with the cache never fails a run
+}
 
 // A Writer makes a file, which others see only after Commit. After an error all writes fail.
 type Writer struct {

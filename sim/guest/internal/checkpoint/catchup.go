@@ -81,7 +81,8 @@ func (s *Session) restore() (done int, at position) {
 			s.size = len(snapshot)
 			return c.done, c.at
 		}
-		if s.folder.Remove(name); s.cache.Strict {
+		s.folder.Discard(name)
+		if s.cache.Strict {
 			s.differs()
 		}
 	}
@@ -137,5 +138,5 @@ func (s *Session) Tick() bool {
 // Discard removes all that the cache has for the key.
 func (s *Session) Discard() {
 	s.Abandon()
-	s.folder.RemoveAll()
+	s.folder.DiscardAll()
 }

@@ -10,7 +10,9 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -127,6 +129,27 @@ func TestASnapshotHasWhatTheTracerDoesNotSee(t *testing.T) {
 	}
 }
 
+// The second run restores the snapshot of the first step, and then compares the signal's frame with that on a tape.
+func TestARestoredProgramGetsTheSameSignalFrame(t *testing.T) {
+	for signal, want := range map[syscall.Signal]string{syscall.SIGUSR1: "trap 0 at 0", syscall.SIGSEGV: "trap 0 at 0", syscall.SIGILL: "trap 6 at 0"} {
+		t.Run(signal.String(), func(t *testing.T) {
+			cache := useCache(t)
+			c := cachedRun{node: supervised(probe(t), "signal_after_fault", strconv.Itoa(int(signal))), sharing: cached}
+			for round := range 2 {
+				if _, logs := c.run(t); len(logs) == 0 || logs[0] != want {
+					t.Fatalf("round %d prints %q, want %q", round, logs, want)
+				}
+				for _, file := range cachedFiles(cache, "") {
+					isTape := strings.HasSuffix(file, ".tape")
+					if isTape && contains(t, file, "later: 1\n") || !isTape && contains(t, file, want) {
+						must(t, os.Remove(file))
+					}
+				}
+			}
+		})
+	}
+}
+
 func size(t *testing.T, file string) int {
 	info, err := os.Stat(file)
 	must(t, err)
@@ -135,6 +158,7 @@ func size(t *testing.T, file string) int {
 
 func TestARepeatedRunHasNoRealProcess(t *testing.T) {
 	useCache(t)
+	discards := checkpoints.CountDiscards()
 	var processes []int
 	c := cachedRun{node: supervised(probe(t), "await_sigterm"), sharing: cached}
 	c.probe = func() { processes = append(processes, len(descendants(os.Getpid()))-1) }
@@ -143,6 +167,9 @@ func TestARepeatedRunHasNoRealProcess(t *testing.T) {
 	c.sharing.Cached = false
 	if c.run(t); !slices.Equal(processes, []int{1, 0, 1}) {
 		t.Errorf("the first run, the second and one without the cache have %v processes beside the tracer", processes)
+	}
+	if discards.Count() != 0 {
+		t.Error(discards)
 	}
 }
 
@@ -179,8 +206,12 @@ func TestDamageToTheCacheChangesNoRun(t *testing.T) {
 				c.snapshot(file)
 			}
 		}
+		discards := checkpoints.CountDiscards()
 		if got, logs := (cachedRun{node: node, sharing: cached}).run(t); got.Hash != want.Hash {
 			t.Errorf("%s: the run differs, and prints %q", name, logs)
+		}
+		if discards.Count() == 0 {
+			t.Errorf("%s: no discarded entry was counted", name)
 		}
 	}
 	*useCache(t) = checkpoints.Cache{Dir: "/dev/full", Limit: checkpoints.DefaultLimit, Eager: true}

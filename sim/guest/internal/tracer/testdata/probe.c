@@ -359,6 +359,26 @@ static void saved_state(void) {
 	idle();
 }
 
+static void print_trap(int signal, siginfo_t *info, void *context) {
+	greg_t *registers = ((ucontext_t *)context)->uc_mcontext.gregs;
+	dprintf(1, "trap %lld at %#llx\n", registers[REG_TRAPNO], registers[REG_CR2]);
+	usleep(1000);
+	dprintf(1, "later: %d\n", 1);
+	idle();
+}
+
+// Its first step has a page fault, which Linux remembers. The second has the signal that the argument numbers.
+static void signal_after_fault(void) {
+	int number = atoi(args[0]);
+	guarded = mmap(0, 4096, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+	signal(SIGSEGV, note_signal);
+	(void)*(volatile char *)guarded;
+	usleep(1000);
+	sigaction(number, &(struct sigaction){.sa_sigaction = print_trap, .sa_flags = SA_SIGINFO}, 0);
+	if (number == SIGILL) __builtin_trap();
+	raise(number);
+}
+
 #define RUN(f) (strcmp(argv[1], #f) || (f(), exit(0), 0))
 
 int main(int argc, char **argv) {
@@ -368,6 +388,6 @@ int main(int argc, char **argv) {
 	RUN(spin), RUN(poll_calls), RUN(poll_clock), RUN(unsupported), RUN(segfault), RUN(abort_in_handler), RUN(busy), RUN(starve);
 	RUN(left_first), RUN(family), RUN(churn), RUN(count_boots), RUN(reach_out), RUN(await_signal), RUN(other_lock), RUN(back_off);
 	RUN(count_in_shared), RUN(spool), RUN(uptimes), RUN(print_brand), RUN(brands), RUN(processor), RUN(poll_ids), RUN(ids);
-	RUN(saved_state);
+	RUN(saved_state), RUN(signal_after_fault);
 	return 2;
 }
