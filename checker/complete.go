@@ -9,7 +9,7 @@ import (
 // completed gives each answered operation that an order leaves out the first place where its answer
 // is right and it changes nothing, as reads do, if that is in time. It returns nil if there is none,
 // or if the order names what there is not.
-func (s Spec[S, I, O]) completed(view []history.Op, order []int) []int {
+func (s completeSpec[S, I, O]) completed(view []history.Op, order []int) []int {
 	placed := make([]bool, len(view))
 	for _, i := range order {
 		if i < 0 || i >= len(view) || placed[i] {

@@ -91,7 +91,7 @@ func (d *descent[S, I, O]) isDead(state S) bool {
 }
 
 // hasher is the specification's hash, or one for states that are plain values.
-func (s Spec[S, I, O]) hasher() func(S) uint64 {
+func (s completeSpec[S, I, O]) hasher() func(S) uint64 {
 	switch {
 	case s.Hash != nil:
 		return s.Hash

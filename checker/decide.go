@@ -65,7 +65,7 @@ func (b Budget) rounds(try func(limit int64) (done bool)) {
 }
 
 // decide settles a view without a search, or searches within the budget.
-func (s Spec[S, I, O]) decide(view []history.Op, budget Budget) finding {
+func (s completeSpec[S, I, O]) decide(view []history.Op, budget Budget) finding {
 	f := s.settle(view, budget)
 	if f.verdict != Unknown {
 		return f
@@ -78,7 +78,7 @@ func (s Spec[S, I, O]) decide(view []history.Op, budget Budget) finding {
 }
 
 // search is one round.
-func (s Spec[S, I, O]) search(view []history.Op, limit allowance) finding {
+func (s completeSpec[S, I, O]) search(view []history.Op, limit allowance) finding {
 	f := s.byDescent(view, limit)
 	if f.verdict == Unknown && !limit.quick && porcupineCanReach(f.depth, len(view), limit.steps) {
 		if other := s.byPorcupine(view, limit.steps); !other.full {

@@ -14,7 +14,7 @@ import (
 // order exists (Lowe 2017): the object's state, and who has a place. The cost of a turn grows with
 // concurrency and with the distinct inputs of unknown outcome, not with the length of the history.
 type descent[S, I, O any] struct {
-	spec    Spec[S, I, O]
+	spec    completeSpec[S, I, O]
 	limit   allowance
 	steps   int64
 	broken  bool // a step was refused for lack of budget
@@ -68,7 +68,7 @@ type choice[S any] struct {
 var mostChoices = 1 << 24
 
 // byDescent searches within so many steps of the specification.
-func (s Spec[S, I, O]) byDescent(view []history.Op, limit allowance) finding {
+func (s completeSpec[S, I, O]) byDescent(view []history.Op, limit allowance) finding {
 	d := &descent[S, I, O]{spec: s, limit: limit, dead: deadEnds[S]{hash: s.hasher()},
 		answered: make([]task[I, O], 0, len(view)), path: make([]turn[S], 0, len(view)), choices: make([]choice[S], 0, len(view))}
 	d.load(view)

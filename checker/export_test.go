@@ -4,15 +4,15 @@ import "distsim/sim/history"
 
 // Decide is the verdict on a history of one object alone, without words for a violation.
 func Decide[S, I, O any](h []history.Op, spec Spec[S, I, O]) Verdict {
-	spec, err := spec.complete()
+	s, err := withDefaults(spec)
 	if err != nil {
 		panic(err)
 	}
-	q := inquiry[S, I, O]{spec: spec, ops: h}
-	if f := spec.settle(h, 0); f.verdict != Unknown {
+	q := inquiry[S, I, O]{spec: s, ops: h}
+	if f := s.settle(h, 0); f.verdict != Unknown {
 		return f.verdict
 	}
-	return spec.decide(q.view(everything, nil), 0).verdict
+	return s.decide(q.view(everything, nil), 0).verdict
 }
 
 // SetPatience lets searches go back sooner, until the function that it returns is called.
@@ -24,22 +24,22 @@ func SetPatience(places int) (reset func()) {
 
 // ByDescent is the verdict of our own search alone.
 func ByDescent[S, I, O any](h []history.Op, spec Spec[S, I, O]) Verdict {
-	spec, err := spec.complete()
+	s, err := withDefaults(spec)
 	if err != nil {
 		panic(err)
 	}
-	q := inquiry[S, I, O]{spec: spec, ops: h}
-	return spec.byDescent(q.view(everything, nil), allowance{steps: 1_000_000}).verdict
+	q := inquiry[S, I, O]{spec: s, ops: h}
+	return s.byDescent(q.view(everything, nil), allowance{steps: 1_000_000}).verdict
 }
 
 // ByPorcupine is the verdict of Porcupine alone.
 func ByPorcupine[S, I, O any](h []history.Op, spec Spec[S, I, O], limit int64) Verdict {
-	spec, err := spec.complete()
+	s, err := withDefaults(spec)
 	if err != nil {
 		panic(err)
 	}
-	q := inquiry[S, I, O]{spec: spec, ops: h}
-	return spec.byPorcupine(q.view(everything, nil), limit).verdict
+	q := inquiry[S, I, O]{spec: s, ops: h}
+	return s.byPorcupine(q.view(everything, nil), limit).verdict
 }
 
 // SetMemory lowers the searches' limits on memory, until the function that it returns is called.

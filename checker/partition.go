@@ -18,7 +18,7 @@ type partitions struct {
 }
 
 // partition splits a history. order is that of its invocations.
-func (s Spec[S, I, O]) partition(h []history.Op, order []int) *partitions {
+func (s completeSpec[S, I, O]) partition(h []history.Op, order []int) *partitions {
 	p := &partitions{h: h}
 	number := map[string]int32{} // of a key, as they come
 	of := make([]int32, len(h))  // by operation: the number of its key

@@ -14,7 +14,7 @@ import (
 // "no legal order" is believed only if no step was ever refused for lack of
 // budget.
 type porcupineRun[S, I, O any] struct {
-	spec     Spec[S, I, O]
+	spec     completeSpec[S, I, O]
 	limit    int64
 	steps    int64
 	compared int64 // states, which takes most of the time without a Hash
@@ -68,7 +68,7 @@ func porcupineCanReach(depth, ops int, limit int64) bool {
 }
 
 // byPorcupine searches within the budget.
-func (s Spec[S, I, O]) byPorcupine(view []history.Op, limit int64) finding {
+func (s completeSpec[S, I, O]) byPorcupine(view []history.Op, limit int64) finding {
 	run := &porcupineRun[S, I, O]{spec: s, limit: limit, room: porcupineRoom(len(view)), guard: newGuard()}
 	model := porcupine.Model{
 		Init:  func() any { return &place[S]{state: s.Init()} },
@@ -177,7 +177,7 @@ func (r *porcupineRun[S, I, O]) operations(view []history.Op) []porcupine.Operat
 
 // mattering asks the specification which unknown outcomes make a difference, if
 // it can tell and there are any.
-func (s Spec[S, I, O]) mattering(view []history.Op) func(history.Op) (uint64, bool) {
+func (s completeSpec[S, I, O]) mattering(view []history.Op) func(history.Op) (uint64, bool) {
 	for i := range view {
 		if view[i].Outcome == history.Unknown && s.Matters != nil {
 			return s.Matters(view)

@@ -120,8 +120,13 @@ func (b Budget) steps() int64 {
 	return int64(b)
 }
 
-// complete fills in the defaults, or says what is missing.
-func (s Spec[S, I, O]) complete() (Spec[S, I, O], error) {
+// A completeSpec is a Spec with its defaults. The search consists of its methods. Spec itself has none, because Go
+// would compile them in every package that only names a specification.
+type completeSpec[S, I, O any] Spec[S, I, O]
+
+// withDefaults fills in the defaults, or says what is missing.
+func withDefaults[S, I, O any](spec Spec[S, I, O]) (completeSpec[S, I, O], error) {
+	s := completeSpec[S, I, O](spec)
 	if s.Init == nil || s.Step == nil {
 		return s, fmt.Errorf("specification %q needs Init and Step", s.Name)
 	}
@@ -147,7 +152,7 @@ func (s Spec[S, I, O]) complete() (Spec[S, I, O], error) {
 }
 
 // subject names a partition in a sentence.
-func (s Spec[S, I, O]) subject(key string) string {
+func (s completeSpec[S, I, O]) subject(key string) string {
 	switch {
 	case key != "":
 		return key

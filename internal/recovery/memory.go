@@ -6,14 +6,26 @@ import (
 )
 
 // Memory is what the runs of one test share, so that none pays for what another has found out. They may use it in parallel.
+//
+// It has no sync.Map, because Go would compile the generic code of that type again in every package that uses run.System.
 type Memory struct {
-	baselines sync.Map // by Length
-	lost      sync.Map // by key
+	learning sync.Mutex // is held during a run that learns
 
-	learning sync.Mutex
+	mu        sync.Mutex // guards the maps
+	baselines map[Length]*Baseline
+	lost      lowestSeeds     // that have lost some work
+	shown     lowestSeeds     // in which something has gone wrong with true clocks
+	confirmed map[uint64]bool // the seeds that have run again with true clocks
+}
 
-	shown     sync.Map // as lost, for what has gone wrong with true clocks
-	confirmed sync.Map // the seeds that have run again for that
+// lock makes the maps ready for use.
+func (m *Memory) lock() {
+	m.mu.Lock()
+	if m.baselines == nil {
+		m.baselines = map[Length]*Baseline{}
+		m.lost, m.shown = lowestSeeds{}, lowestSeeds{}
+		m.confirmed = map[uint64]bool{}
+	}
 }
 
 // Baseline returns what a run of some length learns, and makes that run unless an earlier call has.
@@ -27,30 +39,42 @@ func (m *Memory) Baseline(l Length, learn func(Length) *Baseline) *Baseline {
 		return b
 	}
 	b := learn(l)
-	m.baselines.Store(l, b)
+	m.lock()
+	defer m.mu.Unlock()
+	m.baselines[l] = b
 	return b
 }
 
 // Learned is Baseline without a run; nil if none has been made.
 func (m *Memory) Learned(l Length) *Baseline {
-	value, _ := m.baselines.Load(l)
-	b, _ := value.(*Baseline)
-	return b
+	m.lock()
+	defer m.mu.Unlock()
+	return m.baselines[l]
 }
 
 // First is the length of the run from which the checks learn.
 var First = Length{Rounds: 2}
 
 // NoteLost records that some work of a seed has not ended in all of its extra time, with exact timers.
-func (m *Memory) NoteLost(key string, seed uint64) { noteSeed(&m.lost, key, seed) }
+func (m *Memory) NoteLost(key string, seed uint64) {
+	m.lock()
+	defer m.mu.Unlock()
+	m.lost.note(key, seed)
+}
 
 // WasLost reports whether that is so for a lower seed. So the first seed that fails never depends on it.
-func (m *Memory) WasLost(key string, seed uint64) bool { return hasLower(&m.lost, key, seed) }
+func (m *Memory) WasLost(key string, seed uint64) bool {
+	m.lock()
+	defer m.mu.Unlock()
+	return m.lost.hasLower(key, seed)
+}
 
 // AnyLost is WasLost for any work.
 func (m *Memory) AnyLost(seed uint64) bool {
-	for _, first := range m.lost.Range {
-		if first.(uint64) < seed {
+	m.lock()
+	defer m.mu.Unlock()
+	for _, first := range m.lost {
+		if first < seed {
 			return true
 		}
 	}
@@ -59,27 +83,33 @@ func (m *Memory) AnyLost(seed uint64) bool {
 
 // NoteShown records what has gone wrong in a seed with true clocks.
 func (m *Memory) NoteShown(keys []string, seed uint64) {
+	m.lock()
+	defer m.mu.Unlock()
 	for _, key := range keys {
-		noteSeed(&m.shown, key, seed)
+		m.shown.note(key, seed)
 	}
 }
 
 // MustConfirm reports whether a seed with wrong clocks has anything that no lower one has shown. Its answer for a seed stays.
 func (m *Memory) MustConfirm(keys []string, seed uint64) bool {
-	if slices.ContainsFunc(keys, func(key string) bool { return !hasLower(&m.shown, key, seed) }) {
-		m.confirmed.Store(seed, true)
+	m.lock()
+	defer m.mu.Unlock()
+	if slices.ContainsFunc(keys, func(key string) bool { return !m.shown.hasLower(key, seed) }) {
+		m.confirmed[seed] = true
 	}
-	_, must := m.confirmed.Load(seed)
-	return must
+	return m.confirmed[seed]
 }
 
-func noteSeed(lowest *sync.Map, key string, seed uint64) {
-	if first, known := lowest.LoadOrStore(key, seed); known && seed < first.(uint64) {
-		lowest.Store(key, seed)
+// lowestSeeds has the lowest seed that was noted for each key.
+type lowestSeeds map[string]uint64
+
+func (l lowestSeeds) note(key string, seed uint64) {
+	if !l.hasLower(key, seed) {
+		l[key] = seed
 	}
 }
 
-func hasLower(lowest *sync.Map, key string, seed uint64) bool {
-	first, known := lowest.Load(key)
-	return known && first.(uint64) < seed
+func (l lowestSeeds) hasLower(key string, seed uint64) bool {
+	first, known := l[key]
+	return known && first < seed
 }
