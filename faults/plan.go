@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distsim/internal/guests"
+	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -18,7 +19,7 @@ const Version = 1
 
 // Semantics numbers the current rules of a run, for Plan.Semantics. It grows when new rules would give a saved plan
 // another run or verdict.
-const Semantics = 3
+const Semantics = semantics.Current
 
 // Plan says all that a run depends on: two runs of one plan with one build have
 // the same trace hash.
@@ -51,6 +52,14 @@ type Plan struct {
 
 	// Settle is how long the last audit waits for late effects. Zero leaves that to the system and the seed.
 	Settle time.Duration
+}
+
+// Rules resolves the field Semantics. It is not part of the API.
+func (p *Plan) Rules() semantics.Rules {
+	if p.Semantics == 0 && p.Faults == nil && p.Expect == nil {
+		return semantics.Of(semantics.Current)
+	}
+	return semantics.Of(p.Semantics)
 }
 
 // Param is one resolved parameter of the scenario.
@@ -214,7 +223,7 @@ func (p *Plan) Check() error {
 	if _, err := guests.ParseFileSystem(p.FileSystem); err != nil {
 		return within("file_system", fmt.Errorf("file_system: %w", err))
 	}
-	if p.Semantics < 0 || p.Semantics > Semantics {
+	if p.Semantics != 0 && !semantics.Known(p.Semantics) {
 		return fmt.Errorf("semantics is %d; this build has 1 to %d", p.Semantics, Semantics)
 	}
 	if min(time.Duration(p.Start), p.Settle) < 0 || max(time.Duration(p.Start), p.Settle) > MaxDuration {

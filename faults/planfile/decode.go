@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"distsim/faults"
+	"distsim/internal/semantics"
 	"distsim/internal/textfile"
 	"distsim/sim"
 	"distsim/sim/history/ops"
@@ -129,7 +130,7 @@ func (d *decoder) version(f *fields) int {
 
 func (d *decoder) semantics(n *node) int {
 	v := d.natural(n, "semantics", 1)
-	if v > faults.Semantics {
+	if v != 0 && !semantics.Known(v) {
 		d.fail(n, "semantics is %d, and this build has only 1 to %d; run the plan with a later version of distsim", v, faults.Semantics)
 		return 0
 	}

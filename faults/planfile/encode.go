@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"distsim/faults"
+	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/history/ops"
 )
@@ -47,7 +48,7 @@ func Encode(p faults.Plan) ([]byte, error) {
 	}
 	w.faults(p.Faults)
 	w.overrides(p.Overrides)
-	w.workload(p.Workload, p.Quotas, p.Semantics >= 3)
+	w.workload(p.Workload, p.Quotas, semantics.Of(p.Semantics).Has(semantics.QuotaComment))
 	if r := p.Reseed; r != nil {
 		w.quote(r.After.Name)
 		w.line("reseed: {after: {%s}, salt: %d}", identityText(r.After), r.Salt)

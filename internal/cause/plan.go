@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distsim/faults"
+	"distsim/internal/semantics"
 	"distsim/sim/run"
 )
 
@@ -19,11 +20,11 @@ func Violations(r *run.Result) (names []string) {
 	return names
 }
 
-// Recorded is r.Recorded with the run's causes. Only a plan that names semantics 3 or later has them, so
+// Recorded is r.Recorded with the run's causes. Only a plan with the rule RecordedCauses has them, so
 // earlier versions still read all others.
 func Recorded(r *run.Result) faults.Plan {
 	plan := r.Recorded()
-	if plan.Semantics >= 3 {
+	if plan.Rules().Has(semantics.RecordedCauses) {
 		plan.Expect.Causes = Violations(r)
 	}
 	return plan

@@ -25,7 +25,7 @@ type Commands struct {
 
 	Stage Stage
 	Busy  bool // the stage has commands that have not ended; until then the clients are not done
-	Calm  bool // a command has asked for the end of the faults, before semantics 3
+	Calm  bool // a command has asked for the end of the faults, without the rule SuspendFaults
 
 	// Suspend heals all faults, and lets none begin for some time. It must be called between steps.
 	Suspend func(time.Duration)

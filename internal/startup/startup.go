@@ -2,7 +2,11 @@
 // without adding names to packages sim and faults.
 package startup
 
-import "time"
+import (
+	"time"
+
+	"distsim/internal/semantics"
+)
 
 // AgeParam is the parameter under which a plan has State.Age.
 const AgeParam = "age"
@@ -12,7 +16,7 @@ const LeastAge = 65 * time.Second
 
 // A State is how far a world has started.
 type State struct {
-	Semantics int // of the plan, for a world's build function; 0: the current ones
+	Rules semantics.Rules // of the plan, for a world's build function
 
 	Holding   bool   // the clients of the workload do not boot, and faults are not scheduled
 	Client    uint32 // the sim.NodeID of the setup client; 0: there is none
@@ -49,9 +53,6 @@ type State struct {
 	// none begins before now.
 	Schedule func(delay time.Duration)
 }
-
-// Before reports whether the run has earlier semantics than some.
-func (s *State) Before(semantics int) bool { return s.Semantics != 0 && s.Semantics < semantics }
 
 // A Stop is how Docker stops a container: it sends a signal, and kills the process only when the grace period is over.
 type Stop struct {

@@ -101,7 +101,8 @@ const prepareLimit = 10 * time.Minute
 func prepare(spec host.Spec) (snapshot []byte, used map[string]uint64, err error) {
 	w := sim.New(sim.Config{Seed: 1, Records: true})
 	defer w.Close()
-	spec.MayReturn, spec.OldSystem = true, spec.Tree == nil || spec.Tree.Image == nil
+	spec.MayReturn = true
+	spec.FirstSemantics = spec.Tree == nil || spec.Tree.Image == nil
 	spec.Returned = func(disk func() []byte) {
 		snapshot = disk()
 		w.Stop()

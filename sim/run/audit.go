@@ -10,6 +10,7 @@ import (
 	"distsim/internal/guests"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -51,7 +52,7 @@ func (t *Trial) runAudit() bool {
 
 // goesOnPastViolations reports whether the audit looks for further anomalies, which a known one would otherwise hide.
 func (t *Trial) goesOnPastViolations() bool {
-	return t.semantics() >= 3 && !t.opt.Shortcuts.FirstViolation
+	return t.rules.Has(semantics.AuditGoesOn) && !t.opt.Shortcuts.FirstViolation
 }
 
 // violations counts the anomalies that the checker has found after the latest attempt, and that no waiting can repair.
@@ -78,7 +79,7 @@ func (t *Trial) auditInTime() bool {
 	w, limit := t.world, sim.Time(t.system.Quiet)
 	began := w.Now()
 	first, growth := limit/firstAuditPause, sim.Time(2)
-	if audit := t.system.Audit; !t.legacy() && guests.Marked(audit) && audit().(guests.Node).Program().Native {
+	if audit := t.system.Audit; t.rules.Has(semantics.NativeAuditPauses) && guests.Marked(audit) && audit().(guests.Node).Program().Native {
 		first, growth = limit/firstNativeAuditPause, nativeAuditGrowth
 	}
 	for pause := max(first, 1); ; pause *= growth {

@@ -7,6 +7,7 @@ import (
 
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
+	"distsim/internal/semantics"
 	"distsim/sim"
 )
 
@@ -15,7 +16,7 @@ import (
 
 // watchPorts notes the servers that listen as the first fault strikes, or the first after any has begun to.
 func (t *Trial) watchPorts() {
-	if t.semantics() < 3 || !t.checksStarts() {
+	if !t.rules.Has(semantics.ListensAgain) || !t.checksStarts() {
 		return
 	}
 	w, served := t.world, new([]sim.NodeID)

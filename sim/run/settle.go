@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/internal/advice"
+	"distsim/internal/semantics"
 	"distsim/sim"
 )
 
@@ -55,7 +56,7 @@ func (s *Settled) restartLines() []string {
 // audit must follow.
 func (t *Trial) settle() (again bool) {
 	w := t.world
-	if t.legacy() && t.plan.Settle == 0 || t.opt.Chooser != nil || len(w.Violations()) > 0 {
+	if !t.rules.Has(semantics.LateEffects) && t.plan.Settle == 0 || t.opt.Chooser != nil || len(w.Violations()) > 0 {
 		return false
 	}
 	if rest := t.setup.Rest; rest != nil && rest.Open != nil && !rest.busy(w) {
@@ -76,7 +77,7 @@ func (t *Trial) awaitTimers() (count *Settled, waited bool) {
 	if length < 0 {
 		return nil, false
 	}
-	if t.semantics() >= 3 {
+	if t.rules.Has(semantics.LateExits) {
 		t.settlingFrom = t.world.Now()
 	}
 	end := t.world.Now() + sim.Time(length)

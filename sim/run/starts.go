@@ -10,6 +10,7 @@ import (
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/semantics"
 	"distsim/sim"
 )
 
@@ -54,7 +55,9 @@ func (t *Trial) runClients(end sim.Time) bool {
 	}
 }
 
-func (t *Trial) checksStarts() bool { return !t.legacy() && len(mayListen(t.world)) > 0 }
+func (t *Trial) checksStarts() bool {
+	return t.rules.Has(semantics.CrashLoops) && len(mayListen(t.world)) > 0
+}
 
 // loops reports whether a guest's latest failure may be followed by another: it has not yet lived twice as long as then.
 // A long life that began among faults was no failed start. After a failure in the settling time, it must live for that long.
@@ -231,7 +234,7 @@ func (t *Trial) listStarts() {
 // audit, the wait for late effects does that.
 func (t *Trial) watchesRestarts() bool {
 	restarted := func(id sim.NodeID) bool { return t.world.Incarnation(id) > 1 }
-	return t.semantics() >= 3 && t.system.Audit == nil && t.system.Quiet > 0 && t.matters(StartsProperty) && t.passedSoFar() &&
+	return t.rules.Has(semantics.LateExits) && t.system.Audit == nil && t.system.Quiet > 0 && t.matters(StartsProperty) && t.passedSoFar() &&
 		t.world.ClientsDone() && slices.ContainsFunc(mayListen(t.world), restarted)
 }
 

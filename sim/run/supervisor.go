@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"distsim/internal/semantics"
 	"distsim/internal/startup"
 	"distsim/sim"
 )
@@ -31,7 +32,7 @@ const (
 func (t *Trial) supervise() (end func()) {
 	w, account := t.world, t.guard.Account()
 	s := &supervisor{budget: &w.Internals().State().Boots}
-	if s.budget.Restarts == nil || t.legacy() {
+	if s.budget.Restarts == nil || !t.rules.Has(semantics.BootBudget) {
 		return func() {}
 	}
 	account.Supervise = func(node uint32, delay time.Duration) time.Duration { return s.delay(w, sim.NodeID(node), delay) }

@@ -9,6 +9,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/recovery"
+	"distsim/internal/semantics"
 	"distsim/internal/turns"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -63,7 +64,7 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 	if plan.Faults == nil && c.Script == nil && scale.Quiet != 0 { // only guests have one of their own
 		control := c.measure(build).control
 		scaled.startup, scale.Awaited = control.Startup, control.Awaited
-		scaled.sparesFirst = c.standard && c.Probe == nil && isCurrent(plan) && control.SparesFirst(plan.Seed)
+		scaled.sparesFirst = c.standard && c.Probe == nil && plan.Rules().Has(semantics.SpareFirstOperation) && control.SparesFirst(plan.Seed)
 	} else if scale.Awaited != nil {
 		scaled.startup = &run.Startup{Servers: scale.Awaited}
 	}
@@ -78,18 +79,17 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 
 // withBudget is the measured scale with the age and the budget of boots of a seed of Standard.
 func (c Config) withBudget(m *measured, plan faults.Plan) timescale.Scale {
-	scale := m.scale
-	if plan.Semantics < 3 && (plan.Semantics != 0 || plan.Faults != nil || plan.Expect != nil) {
+	scale, rules := m.scale, plan.Rules()
+	if !rules.Has(semantics.FaultsAfterClients) {
 		scale.Chaos, scale.LateWork = scale.Chaos-scale.LateWork, 0
 	}
-	current := plan.Semantics >= 2 || plan.Semantics == 0 && plan.Expect == nil
-	if !c.standard || !current || plan.Faults != nil || c.Script != nil || len(c.Faults.Kinds) == 0 {
+	if !c.standard || !rules.Has(semantics.BootBudget) || plan.Faults != nil || c.Script != nil || len(c.Faults.Kinds) == 0 {
 		return scale
 	}
 	if plan.Start == 0 {
 		scale.Age = m.control.Cost.Age(plan.Seed)
 	}
-	if isCurrent(plan) && !c.byRapid {
+	if rules.Has(semantics.SharedBoots) && !c.byRapid {
 		scale.Sharing = m.control.Sharing(plan.Seed)
 	}
 	scale.Boots = m.control.Cost.Boots(scale.Age, func(id sim.NodeID) bool {
@@ -172,9 +172,4 @@ func (c Config) scaled(s timescale.Scale) Config {
 // hopeless reports whether every operation of a test without a probe gives the same error, even without faults.
 func (c Config) hopeless() bool {
 	return c.measured != nil && c.Probe == nil && c.measured.control.Hopeless
-}
-
-// isCurrent reports whether a plan without faults has the current semantics.
-func isCurrent(plan faults.Plan) bool {
-	return plan.Semantics >= 3 || plan.Semantics == 0 && plan.Expect == nil
 }

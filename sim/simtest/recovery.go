@@ -15,6 +15,7 @@ import (
 	"distsim/internal/advice"
 	"distsim/internal/guests"
 	"distsim/internal/recovery"
+	"distsim/internal/semantics"
 	"distsim/internal/turns"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -55,7 +56,7 @@ func (c Config) episodes(control timescale.Control) turns.Episodes {
 
 // withEpisodes gives the scale of a seed their parameters, if it is its turn.
 func (c Config) withEpisodes(scale timescale.Scale, plan faults.Plan, build func(w *sim.World)) timescale.Scale {
-	if _, has := c.episodes(c.measured.control).Of(plan.Seed); !has || !isCurrent(plan) || plan.Faults != nil {
+	if _, has := c.episodes(c.measured.control).Of(plan.Seed); !has || !plan.Rules().Has(semantics.RecoveryChecks) || plan.Faults != nil {
 		return scale
 	}
 	if b := c.baseline(build); b.Unfit == "" && len(b.Requests) > 0 {

@@ -65,7 +65,7 @@ func planChanges(x, y *side) (out []compare.Change) {
 		out = append(out, compare.Change{What: "operations", A: workload(p), B: workload(q)})
 	}
 	for _, c := range []compare.Change{
-		{What: "semantics", A: fmt.Sprint(max(p.Semantics, 1)), B: fmt.Sprint(max(q.Semantics, 1))},
+		{What: "semantics", A: fmt.Sprint(p.Rules().Version()), B: fmt.Sprint(q.Rules().Version())},
 		{What: "date", A: date(p), B: date(q)},
 		{What: "file system", A: cmp.Or(p.FileSystem, "none"), B: cmp.Or(q.FileSystem, "none")},
 		{What: "start", A: p.Start.String(), B: q.Start.String()},

@@ -33,6 +33,7 @@ const (
 	checkpoint = "distsim/sim/guest/internal/checkpoint"
 	kernel     = "distsim/internal/kernel"
 	startup    = "distsim/internal/startup"
+	semantics  = "distsim/internal/semantics"
 	lazyRegexp = "distsim/internal/lazyregexp"
 	reruns     = "distsim/internal/reruns"
 	recovery   = "distsim/internal/recovery"
@@ -68,7 +69,7 @@ func Design() Rules {
 			{"distsim/cmd/simfleet/...", "distsim/cmd/simfleet/...", "its server would double the time that simctl takes to build"},
 		},
 		Reach: []Reach{
-			{"distsim/sim", []string{"std", "distsim/sim", history, role, hosted, volume, guests, kernel, startup, names, advice, evidence},
+			{"distsim/sim", []string{"std", "distsim/sim", history, role, hosted, volume, guests, kernel, startup, names, advice, evidence, semantics},
 				"whoever imports sim compiles only the standard library"},
 		},
 	}
@@ -84,13 +85,13 @@ func simArrows() []Arrow {
 			"the kernel imports it"},
 		{hosted, []string{"std", volume, guests, evidence},
 			"the kernel imports it"},
-		{"distsim/sim/guest/...", []string{"std", "distsim/sim", history, hosted, volume, guests, guestTrace, guestSuite, guestStdio, container, rootfs, uncaught, jvmOptions, bootCache, startup, lazyRegexp, child, jepsen, misuse, advice, evidence, "distsim/sim/guest/...", "golang.org/x/sys/unix"},
+		{"distsim/sim/guest/...", []string{"std", semantics, "distsim/sim", history, hosted, volume, guests, guestTrace, guestSuite, guestStdio, container, rootfs, uncaught, jvmOptions, bootCache, startup, lazyRegexp, child, jepsen, misuse, advice, evidence, "distsim/sim/guest/...", "golang.org/x/sys/unix"},
 			"a guest is a node like any other, and does not know how it is tested"},
-		{"distsim/sim/guest/internal/system/...", []string{"std", "distsim/sim/guest/internal/system/..."},
+		{"distsim/sim/guest/internal/system/...", []string{"std", semantics, "distsim/sim/guest/internal/system/..."},
 			"it becomes a part of a guest's standard library"},
 		{"distsim/sim/guest/internal/traffic", []string{"std", guests, "golang.org/x/net/http2/hpack"},
 			"it turns bytes into text and facts, and cannot affect a guest"},
-		{"distsim/sim/guest/internal/tracer/...", []string{"std", "distsim/sim/guest/internal/system/...", "distsim/sim/guest/internal/tracer/...", tracee, checkpoint, bootCache, rootfs, "golang.org/x/sys/unix",
+		{"distsim/sim/guest/internal/tracer/...", []string{"std", semantics, "distsim/sim/guest/internal/system/...", "distsim/sim/guest/internal/tracer/...", tracee, checkpoint, bootCache, rootfs, "golang.org/x/sys/unix",
 			"golang.org/x/arch/x86/x86asm", "github.com/go-delve/delve/pkg/dwarf/frame"},
 			"a tracer is a process of its own, and knows the simulator only through the system layer"},
 		{"distsim/sim/guest/docker", []string{"std", "distsim/sim/guest", "distsim/sim/guest/internal/process", guests, container, oci},
@@ -111,7 +112,7 @@ func simArrows() []Arrow {
 			"runs of any build and protocol compare"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, turns, cause, recovery},
+		{"distsim/sim/run/...", []string{"std", semantics, "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, turns, cause, recovery},
 			"a plan means one run, for every caller and every protocol"},
 		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/internal/...", input, rapid},
 			"simtest drives any protocol, so it knows none"},
@@ -130,8 +131,10 @@ func simArrows() []Arrow {
 
 func internalArrows() []Arrow {
 	return []Arrow{
-		{guests, []string{"std", advice, evidence, startup},
+		{guests, []string{"std", semantics, advice, evidence, startup},
 			"the kernel imports it"},
+		{semantics, []string{"std"},
+			"the kernel imports it, and it becomes a part of a guest's standard library"},
 		{lazyRegexp, []string{"std"},
 			"it only defers work"},
 		{recovery, []string{"std", "distsim/sim", guests},
@@ -146,7 +149,7 @@ func internalArrows() []Arrow {
 			"the kernel imports it"},
 		{evidence, []string{"std"},
 			"the kernel imports it"},
-		{startup, []string{"std"},
+		{startup, []string{"std", semantics},
 			"the kernel imports it"},
 		{kernel, []string{guests, startup},
 			"package sim imports it"},
@@ -172,7 +175,7 @@ func internalArrows() []Arrow {
 			"every tracer imports it"},
 		{oci + "/...", []string{"std", container, rootfs, child, registry, oci + "/...", "github.com/gofrs/flock"},
 			"it knows images, and no simulation"},
-		{container, []string{"std", evidence, rootfs},
+		{container, []string{"std", semantics, evidence, rootfs},
 			"it only connects simctl to the guests"},
 		{guestTrace, []string{"std", lazyRegexp, "distsim/sim", history, phrase, guests, startup},
 			"transcripts and stories import it"},
@@ -206,7 +209,7 @@ func internalArrows() []Arrow {
 			"go test and simctl say the same about a shrunk plan"},
 		{textFile, []string{"std"},
 			"it only decodes bytes"},
-		{cause, []string{"std", lazyRegexp, "distsim/sim", phrase, input, "distsim/sim/run/...", "distsim/faults", "distsim/checker/...", evidence, textFile},
+		{cause, []string{"std", semantics, lazyRegexp, "distsim/sim", phrase, input, "distsim/sim/run/...", "distsim/faults", "distsim/checker/...", evidence, textFile},
 			"go test and hunts name a failure alike"},
 		{hunt, []string{"std", "distsim/sim", "distsim/sim/run", phrase, "distsim/faults", "distsim/checker", advice, cause, input, startup},
 			"go test and simctl run, group and judge seeds alike"},
@@ -221,9 +224,9 @@ func internalArrows() []Arrow {
 
 func faultsArrows() []Arrow {
 	return []Arrow{
-		{"distsim/faults/...", []string{"std", "distsim/sim", history, role, guests, guestTrace, container, startup, names, reruns, spelling, evidence, turns, recovery, "distsim/faults"},
+		{"distsim/faults/...", []string{"std", semantics, "distsim/sim", history, role, guests, guestTrace, container, startup, names, reruns, spelling, evidence, turns, recovery, "distsim/faults"},
 			"faults are values; they strike whatever runs"},
-		{"distsim/faults/planfile", []string{"std", "distsim/sim", history, "distsim/faults", guests, input, textFile, yaml},
+		{"distsim/faults/planfile", []string{"std", semantics, "distsim/sim", history, "distsim/faults", guests, input, textFile, yaml},
 			"the codec is the only part of faults that sees YAML"},
 	}
 }

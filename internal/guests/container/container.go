@@ -1,8 +1,6 @@
 // Package container lets simctl run a native program as Compose runs a service, without adding names to package guest.
 package container
 
-import "time"
-
 // Options are what a service has beyond a guest.Program. Its arguments, variables and files have no placeholders.
 type Options struct {
 	Name     string // for messages
@@ -33,36 +31,13 @@ type Options struct {
 	// Operation, if set, has each incarnation count as one operation with this input, which succeeds with exit status 0.
 	Operation any
 
-	Rules Rules
+	Settings Settings
 }
 
 // An Address is the fixed IPv4 address of a node.
 type Address struct {
 	Node uint32
 	IP   uint32
-}
-
-// Rules apply from semantics 3 on. Earlier runs have the zero Rules.
-type Rules struct {
-	Restart  Policy // in place of guest.Program.Restart, which still gives the delay
-	Attempts int    // that OnFailure makes in a row; 0: no limit
-	MayEnd   bool   // exit status 0 is no failure if the program has opened no port, or has OnFailure
-
-	Addresses []Address // the fixed ones of all nodes
-
-	// Health is like Options.Health, for a server whose log says when it is ready. It sets the view field "healthy".
-	Health        []string
-	HealthTimeout time.Duration // of one try of either; 0: 30 seconds
-
-	// Layer says, by the target of a Bind or of the project, whether the node can write there. Its changes go to its disk.
-	Layer map[string]bool
-
-	// Shared returns a caveat if other nodes would see a change of a path under Docker, or else "". It may be nil.
-	Shared func(path string) string
-
-	Args  []string          // go before the program's own
-	Env   []string          // are added
-	Files map[string]string // are added, or replace others
 }
 
 // A Policy says after which exits a service starts again.

@@ -7,6 +7,7 @@ import (
 	"distsim/faults"
 	"distsim/faults/shrink"
 	"distsim/internal/evidence"
+	"distsim/internal/semantics"
 	"distsim/sim/run"
 )
 
@@ -38,7 +39,7 @@ func Reduce(s Subject, failing *run.Result, property string, o Options) (shrink.
 	}
 	whole := newJudge(s, failing, property)
 	small, err := search(s.BriefFor(failing), whole, failing, o)
-	mayBeLate := f != nil && f.Verdict == checker.Stalled && !failing.WentOn && small.Plan.Semantics != 0
+	mayBeLate := f != nil && f.Verdict == checker.Stalled && !failing.WentOn && small.Plan.Rules().Has(semantics.LateWork)
 	if err != nil || !mayBeLate && !killed {
 		return small, err
 	}

@@ -10,6 +10,7 @@ import (
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/internal/guests"
 	"distsim/internal/oci"
+	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/simtest"
 )
@@ -104,8 +105,8 @@ func build(w *sim.World, p *project.Project, nodes []node, commands *scheduler) 
 		world.Name(uint32(n.id), n.label())
 	}
 	state := world.State()
-	state.Order = orderOf(p, nodes, state.Before(3))
-	if !state.Before(3) {
+	state.Order = orderOf(p, nodes, state.Rules)
+	if state.Rules.Has(semantics.StopSignals) {
 		state.Stops = stopsOf(nodes)
 	}
 	state.Held = slices.Clone(state.Commands.Nodes)

@@ -5,16 +5,17 @@ import (
 	"time"
 
 	"distsim/cmd/simctl/internal/compose/project"
+	"distsim/internal/semantics"
 	"distsim/internal/startup"
 )
 
 // orderOf is the setup phase of a project, with an entry for each service; nil if none waits for another.
-func orderOf(p *project.Project, nodes []node, before3 bool) []startup.Service {
+func orderOf(p *project.Project, nodes []node, rules semantics.Rules) []startup.Service {
 	order := make([]startup.Service, len(p.Services))
 	waits := false
 	for i := range p.Services {
 		s := &p.Services[i]
-		order[i] = turnOf(p, s, before3)
+		order[i] = turnOf(p, s, rules)
 		waits = waits || len(order[i].Needs) > 0 || s.Role == project.SetupJob
 		for _, n := range nodes {
 			switch {
@@ -36,28 +37,27 @@ func orderOf(p *project.Project, nodes []node, before3 bool) []startup.Service {
 const healthPause = 10 * time.Second
 
 // turnOf is the entry of a service, without its nodes.
-func turnOf(p *project.Project, s *project.Service, before3 bool) startup.Service {
-	turn := startup.Service{Name: s.Name, Needs: needsOf(p, s, before3)}
+func turnOf(p *project.Project, s *project.Service, rules semantics.Rules) startup.Service {
+	turn := startup.Service{Name: s.Name, Needs: needsOf(p, s, rules)}
 	if !s.Restart {
 		turn.Attempts = 1
 	}
-	if before3 {
-		return turn
-	}
-	if s.Since3.Attempts > 0 {
+	if s.Since3.Attempts > 0 && rules.Has(semantics.RestartPolicies) {
 		turn.Attempts = 1 + s.Since3.Attempts
 	}
-	turn.Patience = s.Since3.HealthPatience + healthPause
+	if rules.Has(semantics.HealthTimes) {
+		turn.Patience = s.Since3.HealthPatience + healthPause
+	}
 	return turn
 }
 
 // needsOf are the dependencies of a service. An installed server is awaited until it is ready, whatever the condition:
 // on a real machine it starts faster than an interpreter.
-func needsOf(p *project.Project, s *project.Service, before3 bool) (needs []startup.Need) {
+func needsOf(p *project.Project, s *project.Service, rules semantics.Rules) (needs []startup.Need) {
 	for _, d := range s.DependsOn {
 		i := slices.IndexFunc(p.Services, func(other project.Service) bool { return other.Name == d.Service })
 		healthy, installed := d.Condition == project.Healthy, p.Services[i].Image != ""
-		checked := healthy && installed && p.Services[i].Health != nil && !before3
+		checked := healthy && installed && p.Services[i].Health != nil && rules.Has(semantics.InstalledHealthChecks)
 		needs = append(needs, startup.Need{Service: i, Healthy: healthy || installed, Checked: checked})
 	}
 	return needs

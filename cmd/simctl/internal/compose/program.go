@@ -13,6 +13,7 @@ import (
 	"distsim/internal/guests"
 	"distsim/internal/guests/container"
 	"distsim/internal/guests/jvmoptions"
+	"distsim/internal/semantics"
 	"distsim/internal/shell"
 	"distsim/sim"
 	"distsim/sim/guest"
@@ -31,13 +32,13 @@ var imageFolders = []string{"/var/log", "/var/run", "/var/tmp"}
 // program returns the build function of a node. Like guest.Program.Node, it may panic.
 func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error) {
 	s := n.service
-	options := container.Options{Name: s.Name, Hostname: n.hostname(), Binds: bindsOf(s), Rules: rulesOf(p, s)}
-	options.Rules.Addresses = fixedAddresses(nodes)
+	options := container.Options{Name: s.Name, Hostname: n.hostname(), Binds: bindsOf(s), Settings: settingsOf(p, s)}
+	options.Settings.Addresses = fixedAddresses(nodes)
 	self := slices.IndexFunc(nodes, func(other node) bool { return other.name == n.name })
 	files := map[string]string{hostsFile: hostsOf(nodes, self, (*node).names, (*node).assignedAddress), "/etc/host.conf": "multi on\n"}
 	maps.Copy(files, s.Files)
 	if _, replaced := s.Files[hostsFile]; !replaced {
-		options.Rules.Files[hostsFile] = hostsOf(nodes, self, (*node).allNames, (*node).address)
+		options.Settings.AddFile(semantics.ContainerAddresses, hostsFile, hostsOf(nodes, self, (*node).allNames, (*node).address))
 	}
 	if s.Image != "" {
 		return installedServer(p, s, options, files)
@@ -56,7 +57,7 @@ func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error
 		options.Operation = commandOperation(shell.Join(s.Command...))
 	}
 	if _, isSet := lookUp(s.Env, noBytecode); !isSet {
-		options.Rules.Env = []string{noBytecode + "=1"}
+		options.Settings.Env = []string{noBytecode + "=1"}
 	}
 	options.NeedsAssertions = p.Check == ""
 	command, env := s.Command, s.Env
@@ -68,7 +69,8 @@ func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error
 		command, env = n.workload.asShell(&options, files)
 	}
 	if path.Base(command[0]) == "java" {
-		options.Rules.Args = jvmoptions.ForCommand(command[1:], env)
+		options.Settings.Args = jvmoptions.ForCommand(command[1:], env)
+		options.Settings.ArgsRule = semantics.JVMOptions
 	}
 	program := guest.Installed(command[0])
 	if image := n.images.ofService[s.Name]; image != nil {
@@ -85,11 +87,11 @@ func (n *node) program(p *project.Project, nodes []node) (func() sim.Node, error
 	return program.Internals().InContainer(options).Node(command[1:]...), nil
 }
 
-func rulesOf(p *project.Project, s *project.Service) container.Rules {
+func settingsOf(p *project.Project, s *project.Service) container.Settings {
 	settings := s.Since3
-	return container.Rules{
+	return container.Settings{
 		Restart: settings.Policy, Attempts: settings.Attempts, MayEnd: s.Role == project.Server && s.Image == "" && !settings.StaysUp,
-		HealthTimeout: settings.HealthTimeout, Files: map[string]string{}, Layer: layerOf(s), Shared: sharedOf(p, s),
+		HealthTimeout: settings.HealthTimeout, Layer: layerOf(s), Shared: sharedOf(p, s),
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/cmd/simctl/internal/pgsetup"
 	"distsim/internal/guests/container"
+	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/guest/servers"
@@ -28,10 +29,10 @@ func installedServer(p *project.Project, s *project.Service, options container.O
 	if s.Health != nil && healthIsAwaited(p, s.Name) {
 		path, _ := lookUp(s.Env, "PATH")
 		path = filepath.Dir(server.Program.Internals().Executable()) + ":" + cmp.Or(path, "/usr/local/bin:/usr/bin:/bin")
-		options.Rules.Health = append([]string{"env", "PATH=" + path}, s.Health...)
+		options.Settings.Health = append([]string{"env", "PATH=" + path}, s.Health...)
 	}
 	if s.Image == project.Postgres {
-		addSockets(&options.Rules, args)
+		addSockets(&options.Settings, args)
 	}
 	maps.Copy(server.Files, files)
 	server.Env = s.Env
@@ -52,20 +53,21 @@ func redisArguments(args []string) []string {
 var socketFolders = []string{"/var/run/postgresql", "/tmp"}
 
 // addSockets gives PostgreSQL the Unix socket that it has in its image, if a health check or its own configuration file may need that.
-func addSockets(rules *container.Rules, args []string) {
+func addSockets(settings *container.Settings, args []string) {
 	ownFile := slices.ContainsFunc(args, func(arg string) bool {
 		return strings.Contains(arg, "config_file=") || strings.Contains(arg, "config-file=")
 	})
 	switch {
 	case ownFile:
-		rules.Args = []string{"-c", "data_directory=/data"}
-	case rules.Health != nil:
-		rules.Args = []string{"-c", "unix_socket_directories=" + strings.Join(socketFolders, ",")}
+		settings.Args = []string{"-c", "data_directory=/data"}
+	case settings.Health != nil:
+		settings.Args = []string{"-c", "unix_socket_directories=" + strings.Join(socketFolders, ",")}
 	default:
 		return
 	}
+	settings.ArgsRule = semantics.PostgresSocket
 	for _, folder := range socketFolders { // like postmaster.pid, a lock file that a power loss has emptied would keep it from starting
-		rules.Files[folder+"/.s.PGSQL.5432.lock"] = "100\n"
+		settings.AddFile(semantics.PostgresSocket, folder+"/.s.PGSQL.5432.lock", "100\n")
 	}
 }
 

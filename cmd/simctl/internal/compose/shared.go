@@ -22,7 +22,7 @@ type sharing struct {
 // A mounter is a service with a bind mount of a real file or folder.
 type mounter struct{ service, source string }
 
-// sharedOf implements container.Rules.Shared.
+// sharedOf implements container.Settings.Shared.
 func sharedOf(p *project.Project, s *project.Service) func(string) string {
 	sh := &sharing{service: s, sources: map[string]string{project.Folder: p.Dir}, binds: bindSources(p, s)}
 	if s.Container != nil {

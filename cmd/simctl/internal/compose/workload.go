@@ -12,6 +12,7 @@ import (
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/internal/guests/container"
+	"distsim/internal/semantics"
 )
 
 var (
@@ -19,7 +20,7 @@ var (
 	shellScript string
 
 	//go:embed stop-faults.sh
-	stopFaultsScript string // before semantics 3
+	stopFaultsScript string // for runs without the rule SuspendFaults
 
 	//go:embed suspend-faults.sh
 	suspendFaultsScript string
@@ -143,6 +144,6 @@ func (w *workload) asShell(options *container.Options, files map[string]string) 
 	options.Programs = slices.Concat(w.programs, own[:min(len(own), 1)], []string{"setsid"})
 	files[shellFile] = shellScript
 	files[stopFaultsFile] = stopFaultsScript
-	options.Rules.Files[stopFaultsFile] = suspendFaultsScript
+	options.Settings.AddFile(semantics.SuspendFaults, stopFaultsFile, suspendFaultsScript)
 	return append([]string{"/bin/sh", shellFile}, own...), withDefaults([]string{"ANTITHESIS_STOP_FAULTS=" + stopFaultsFile}, w.service.Env...)
 }

@@ -23,6 +23,7 @@ import (
 	"distsim/internal/guests"
 	"distsim/internal/hunt"
 	"distsim/internal/oci"
+	"distsim/internal/semantics"
 	"distsim/scenarios"
 	"distsim/sim/run"
 	"distsim/sim/simtest"
@@ -35,7 +36,7 @@ type composeTest struct {
 	expect  *faults.Expect // of that plan; may be nil
 	source  source
 	digest  string // of the project
-	before3 string // that for a run with earlier semantics
+	partial string // its digest without the rule FullProjectDigest
 
 	unsimulated []string // keys of the project
 	images      []*oci.Image
@@ -112,7 +113,7 @@ func (k *composeTest) start(ctx context.Context) error {
 		return errors.New("--lines: only Go code has probes; leave it out, and the explanation quotes the services' log lines")
 	}
 	p, err := k.load(func(p *project.Project) bool {
-		return k.expect != nil && slices.Contains([]string{digestOf(p), digestBefore3(p)}, k.expect.Files[projectFile])
+		return k.expect != nil && slices.Contains([]string{digestOf(p), partialDigest(p)}, k.expect.Files[projectFile])
 	})
 	if err != nil {
 		return err
@@ -132,7 +133,7 @@ func (k *composeTest) load(asRecorded func(*project.Project) bool) (*project.Pro
 		return nil, err
 	}
 	k.source, k.digest = source{p.Files, p.Profiles, k.source.envFiles, p.Variables}, digestOf(p)
-	k.before3 = digestBefore3(p)
+	k.partial = partialDigest(p)
 	k.unsimulated = p.Unsimulated
 	file := mainFile(p.Files)
 	k.s.Label, k.s.Title, k.s.Project = file, file, k.source.params()
@@ -188,8 +189,8 @@ func digestOf(p *project.Project) string {
 	return fmt.Sprintf("%.8x", sha256.Sum256(data))
 }
 
-// digestBefore3 leaves out what runs with earlier semantics ignore, so that their plans still match the project.
-func digestBefore3(p *project.Project) string {
+// partialDigest leaves out what runs with earlier semantics ignore, so that their plans still match the project.
+func partialDigest(p *project.Project) string {
 	earlier := *p
 	earlier.FileSystem = ""
 	earlier.Services = slices.Clone(p.Services)
@@ -215,8 +216,8 @@ func (k *composeTest) run(by func(faults.Plan, run.Options) (*run.Result, error)
 	}
 	r.Plan.Params = append(params, r.Plan.Params...)
 	files := map[string]string{projectFile: k.digest}
-	if r.Plan.Semantics < 3 {
-		files[projectFile] = k.before3
+	if !r.Plan.Rules().Has(semantics.FullProjectDigest) {
+		files[projectFile] = k.partial
 	}
 	maps.Copy(files, r.Files)
 	r.Files = files

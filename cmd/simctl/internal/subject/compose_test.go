@@ -52,7 +52,7 @@ func TestAProjectKeepsTheDigestOfEarlierPlans(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := digestBefore3(p); got != released {
+	if got := partialDigest(p); got != released {
 		t.Errorf("the digest is %s, want %s; put new settings into project.Since3", got, released)
 	}
 }

@@ -10,7 +10,7 @@ import (
 
 // toProgram replaces the address of a node by its fixed one.
 func (n *node) toProgram(a wire.Addr) wire.Addr {
-	for _, fixed := range n.rules.Addresses {
+	for _, fixed := range n.settings.Addresses {
 		if a.IP() == network.Address(sim.NodeID(fixed.Node)).IP() {
 			return a.WithIP(fixed.IP)
 		}
@@ -20,7 +20,7 @@ func (n *node) toProgram(a wire.Addr) wire.Addr {
 
 // fromProgram is the inverse.
 func (n *node) fromProgram(a wire.Addr) wire.Addr {
-	for _, fixed := range n.rules.Addresses {
+	for _, fixed := range n.settings.Addresses {
 		if a.IP() == fixed.IP {
 			return a.WithIP(network.Address(sim.NodeID(fixed.Node)).IP())
 		}

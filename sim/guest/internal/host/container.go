@@ -37,10 +37,10 @@ func (s Spec) InContainer(c *container.Options) Spec {
 	s.Container = c
 	s.Expand = nil
 	field := "ready"
-	if c.Rules.Health != nil {
+	if c.Settings.Health != nil {
 		field = "healthy"
 	}
-	if c.Health != nil || c.Rules.Health != nil {
+	if c.Health != nil || c.Settings.Health != nil {
 		s.Patterns = append(slices.Clip(s.Patterns), healthPatterns(field)...)
 	}
 	return s
@@ -56,12 +56,12 @@ func healthPatterns(field string) []Pattern {
 
 const healthTimeout = 30 * time.Second
 
-// rules are those that apply to an incarnation.
-func (s Spec) rules(in Incarnation) container.Rules {
-	if s.Container == nil || in.Before3 {
-		return container.Rules{}
+// settings are those of its container that apply to an incarnation.
+func (s Spec) settings(in Incarnation) container.Settings {
+	if s.Container == nil {
+		return container.Settings{}
 	}
-	return s.Container.Rules
+	return s.Container.Settings.Under(in.Rules)
 }
 
 // healthCheck is the command that runs beside the program of an incarnation; nil: none.
@@ -69,12 +69,12 @@ func (s Spec) healthCheck(in Incarnation) []string {
 	if s.Container == nil || !in.SettingUp {
 		return nil
 	}
-	rules := s.rules(in)
-	check := slices.Concat(s.Container.Health, rules.Health) // it has at most one
+	settings := s.settings(in)
+	check := slices.Concat(s.Container.Health, settings.Health) // it has at most one
 	if len(check) == 0 {
 		return nil
 	}
-	loop := fmt.Sprintf(healthLoop, cmp.Or(rules.HealthTimeout, healthTimeout).Seconds())
+	loop := fmt.Sprintf(healthLoop, cmp.Or(settings.HealthTimeout, healthTimeout).Seconds())
 	return append([]string{"/bin/sh", "-c", loop, "health-check"}, check...)
 }
 
@@ -100,10 +100,10 @@ func (n *node) failedStarts() int {
 
 // noteSharedWrite gives the run a caveat if other nodes would see an effect on the disk under Docker.
 func (n *node) noteSharedWrite(m *wire.Message) {
-	if n.rules.Shared == nil {
+	if n.settings.Shared == nil {
 		return
 	}
-	if text := n.rules.Shared(n.disk.Changes(m)); text != "" {
+	if text := n.settings.Shared(n.disk.Changes(m)); text != "" {
 		n.machine.Caveats = guests.WithWarning(n.machine.Caveats, text)
 	}
 }

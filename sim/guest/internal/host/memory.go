@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"distsim/internal/semantics"
 	"distsim/sim/guest/internal/network"
 	"distsim/sim/guest/internal/system/wire"
 )
@@ -17,7 +18,7 @@ type memory struct {
 	starts int // of its program
 }
 
-// fixedOrigin is that of all machines under semantics 1, and of a guest that is alone, which never reboots.
+// fixedOrigin is that of all machines without the rule Uptime, and of a guest that is alone, which never reboots.
 const fixedOrigin = int64(time.Second)
 
 // The bounds of the uptime with which a program starts: at the beginning of a run, and after a power loss. The first
@@ -39,7 +40,7 @@ func (n *node) recall(in Incarnation) {
 	n.machine.Memory = n.memory
 	if n.spec.Alone != nil { // it may have waited for its servers
 		n.memory.origin -= int64(n.proc.Elapsed())
-	} else if !n.oldSystem() {
+	} else if n.rules().Has(semantics.Uptime) {
 		n.memory.origin = int64(uptime(in) - n.proc.Elapsed())
 	}
 }
@@ -61,7 +62,7 @@ const idsPerStart, idRanges = 10_000, 400
 func (n *node) skippedIDs() int {
 	earlier := n.memory.starts
 	n.memory.starts++
-	if n.before(3) || n.spec.RepeatPIDs || n.spec.Container != nil {
+	if !n.rules().Has(semantics.FreshPIDs) || n.spec.RepeatPIDs || n.spec.Container != nil {
 		return 0
 	}
 	return earlier % idRanges * idsPerStart
@@ -79,7 +80,7 @@ func (n *node) tellShared() {
 
 // leavesShared reports whether the shared memory of a process that is about to be killed outlives it. A container has its own.
 func (n *node) leavesShared() bool {
-	return n.native() && n.spec.image() == nil && n.launched && !n.oldSystem() && n.machine.Memory == n.memory
+	return n.native() && n.spec.image() == nil && n.launched && n.rules().Has(semantics.SharedMemory) && n.machine.Memory == n.memory
 }
 
 // keepShared takes the parts of the shared memory from a batch, and reports whether they hold anything.

@@ -11,7 +11,7 @@ import (
 
 // restartsAfter reports whether a supervisor starts the program again after an exit.
 func (n *node) restartsAfter(succeeded bool) bool {
-	switch n.rules.Restart {
+	switch n.settings.Restart {
 	case container.Never:
 		return false
 	case container.OnFailure:
@@ -38,17 +38,19 @@ func (n *node) countRetry() {
 	m.Retries = guests.Retries{Count: n.retries() + 1, As: n.proc.Incarnation() + 1, Delay: guests.NextRestartDelay(previous)}
 }
 
-func (n *node) outOfAttempts() bool { return n.rules.Attempts > 0 && n.retries() >= n.rules.Attempts }
+func (n *node) outOfAttempts() bool {
+	return n.settings.Attempts > 0 && n.retries() >= n.settings.Attempts
+}
 
 // whyNoRestart continues the sentence about an exit after which the policy leaves a service down.
 func (n *node) whyNoRestart() string {
 	switch {
-	case n.spec.Container != nil && n.machine.Listened && n.rules.Attempts == 0 && !n.restartsAfter(false):
+	case n.spec.Container != nil && n.machine.Listened && n.settings.Attempts == 0 && !n.restartsAfter(false):
 		return "; it stays down, as no restart policy applies"
 	case !n.outOfAttempts():
 		return ""
 	}
-	return fmt.Sprintf("; it stays down, as its restart policy has a limit of %d", n.rules.Attempts)
+	return fmt.Sprintf("; it stays down, as its restart policy has a limit of %d", n.settings.Attempts)
 }
 
 // isAwaitedAsHealthy reports whether the setup phase waits for its health check, so that it is no job.
@@ -59,7 +61,7 @@ func (n *node) isAwaitedAsHealthy() bool {
 
 // mayStayDown reports whether exit status 0 need not be a failure.
 func (n *node) mayStayDown() bool {
-	return n.rules.MayEnd && (!n.machine.Listened || n.rules.Restart == container.OnFailure)
+	return n.settings.MayEnd && (!n.machine.Listened || n.settings.Restart == container.OnFailure)
 }
 
 // endForGood follows such an exit. A service without a port that ends only after a fault is a worker that has given up.

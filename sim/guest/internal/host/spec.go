@@ -6,6 +6,7 @@ import (
 	"distsim/internal/checkpoints"
 	"distsim/internal/guests/container"
 	"distsim/internal/guests/stdio"
+	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/guest/internal/disk"
 	"distsim/sim/guest/internal/modules"
@@ -54,8 +55,8 @@ type Spec struct {
 	// Returned, if set, is called when the program exits with status 0. It can take a snapshot of the disk.
 	Returned func(snapshot func() []byte)
 
-	// OldSystem keeps the operating system at semantics 1 in every run. Plans of all semantics share one image.
-	OldSystem bool
+	// FirstSemantics keeps the operating system at semantics 1 in every run. Plans of all semantics share one image.
+	FirstSemantics bool
 
 	MayReturn      bool          // exit status 0 is no failure, even on a server
 	Restart        time.Duration // after an exit; 0: an exit is a failure
@@ -68,10 +69,10 @@ type Incarnation struct {
 	Host   string // the node's host name
 	Number uint32 // from 1
 	Seed   uint64
-	Legacy bool // the run has semantics 1
 
-	OldSystem bool // Legacy, or Spec.OldSystem
-	Before3   bool // likewise, for semantics 1 and 2
+	Rules     semantics.Rules // of the node's operating system
+	PlanRules semantics.Rules // of the run; they differ from Rules only with Spec.FirstSemantics
+
 	SettingUp bool // the run is in its setup phase
 	Audits    bool // it is the audit, and can read what the clients have recorded
 

@@ -15,7 +15,7 @@ func (n *node) tell(m *wire.Message) {
 			return
 		}
 	}
-	if m.Kind.OfNetwork() && n.rules.Addresses != nil {
+	if m.Kind.OfNetwork() && n.settings.Addresses != nil {
 		translated := *m
 		translated.Peer = n.toProgram(m.Peer)
 		m = &translated

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"sync"
 
+	"distsim/internal/semantics"
 	"distsim/sim/guest/internal/build"
 	"distsim/sim/guest/internal/hostfile"
 	"distsim/sim/guest/internal/system"
@@ -26,7 +27,7 @@ const version = "distsim image 1\n"
 
 // simulator identifies the code that answers the system calls of a preparation.
 var simulator = sync.OnceValue(func() string {
-	return codeDigest(system.Sources) + codeDigest(tracer.Sources) + codeDigest(tracee.Sources)
+	return codeDigest(semantics.Sources) + codeDigest(system.Sources) + codeDigest(tracer.Sources) + codeDigest(tracee.Sources)
 })
 
 // codeDigest covers all files but tests.

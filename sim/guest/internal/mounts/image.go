@@ -16,7 +16,7 @@ func (t *Tree) fromImage(r Request) error {
 	t.Image, t.Command, t.WorkDir = image, image.Entrypoint, image.Dir
 	var binds []container.Bind
 	if c := r.Container; c != nil {
-		binds, t.Layer = slices.Clone(c.Binds), c.Rules.Layer
+		binds, t.Layer = slices.Clone(c.Binds), c.Settings.Layer
 	} else {
 		binds = t.ofGoTest(r.Mounts)
 	}

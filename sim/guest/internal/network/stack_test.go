@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/guest/internal/system/wire"
 )
@@ -355,11 +356,16 @@ func FuzzApply(f *testing.F) {
 func TestOrphanWaitsForASlowReader(t *testing.T) {
 	const size = 400_000
 	for _, c := range []struct {
-		pause          time.Duration
-		before3, whole bool
-	}{{300 * time.Second, false, true}, {400 * time.Second, false, false}, {70 * time.Second, true, false}} {
+		pause   time.Duration
+		version int
+		whole   bool
+	}{
+		{300 * time.Second, semantics.OrphanTimeout.Since(), true},
+		{400 * time.Second, semantics.OrphanTimeout.Since(), false},
+		{70 * time.Second, semantics.OrphanTimeout.Before(), false},
+	} {
 		w, client, server := connected(t)
-		client.stack.Before3, server.stalled = c.before3, true
+		client.stack.Rules, server.stalled = semantics.Of(c.version), true
 		client.after(0, func() { client.write(text[:size]) })
 		client.after(time.Second, func() { client.do(wire.Close) })
 		server.after(c.pause, func() { server.stalled = false; server.pump() })
@@ -372,11 +378,16 @@ func TestOrphanWaitsForASlowReader(t *testing.T) {
 
 func TestUserTimeoutOutlastsADelayedAcknowledgement(t *testing.T) {
 	for _, c := range []struct {
-		cut, before3 bool
-		errno        int64
-	}{{false, false, 0}, {true, false, errTimedOut}, {false, true, errTimedOut}} {
+		cut     bool
+		version int
+		errno   int64
+	}{
+		{false, semantics.UserTimeout.Since(), 0},
+		{true, semantics.UserTimeout.Since(), errTimedOut},
+		{false, semantics.UserTimeout.Before(), errTimedOut},
+	} {
 		w, client, _ := connected(t)
-		client.stack.Before3 = c.before3
+		client.stack.Rules = semantics.Of(c.version)
 		w.Disturb(sim.LinkRule{Cut: c.cut})
 		client.after(0, func() { client.configure(wire.Timeouts{User: 100}); client.write(text[:1]) })
 		w.RunUntil(2 * second)

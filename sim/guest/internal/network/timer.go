@@ -3,6 +3,8 @@ package network
 import (
 	"container/heap"
 	"time"
+
+	"distsim/internal/semantics"
 )
 
 // The timeouts of Linux with its default settings.
@@ -61,7 +63,7 @@ func (c *conn) giveUpAt() time.Duration {
 // orphanLife is how long an orphan goes on without progress. No user timeout keeps it for longer than other connections.
 func (c *conn) orphanLife() time.Duration {
 	switch {
-	case c.stack.Before3 || !c.waiting():
+	case !c.stack.Rules.Has(semantics.OrphanTimeout) || !c.waiting():
 		return finTimeout
 	case c.userTimeout() > 0:
 		return min(c.patience(), ackTimeout)
@@ -75,7 +77,7 @@ func (c *conn) orphanLife() time.Duration {
 // probes, so a delayed acknowledgement never exceeds it.
 func (c *conn) patience() time.Duration {
 	switch {
-	case c.stack.Before3:
+	case !c.stack.Rules.Has(semantics.UserTimeout):
 		return c.userTimeout()
 	case c.state != established:
 		return max(c.firstBackoff(), c.userTimeout())

@@ -2,7 +2,7 @@
 // system calls, hooks connects that to the patched runtime, and wire to the simulator.
 //
 // The overlay copies these packages into the guest's standard library. They start before package time,
-// so they may import only each other and packages that do not depend on it, such as syscall and slices.
+// so they may import only each other, package semantics, and packages that do not depend on it, such as syscall and slices.
 package system
 
 import "embed"

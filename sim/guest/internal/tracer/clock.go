@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"distsim/internal/semantics"
 	"distsim/sim/guest/internal/system/hooks"
 )
 
@@ -20,7 +21,7 @@ const quickCost = 875
 
 // readingCost is what the vDSO adds to the clocks.
 func (k *tracer) readingCost() int64 {
-	if k.legacy {
+	if !k.rules.Has(semantics.NativeClocks) {
 		return clockCost
 	}
 	return quickCost
@@ -61,7 +62,7 @@ func (t *thread) clockGettime(a args) int64 {
 	value := now(id)
 	t.useCPU()
 	switch owner := ^(id >> ownerShift); {
-	case t.k.legacy:
+	case !t.k.rules.Has(semantics.NativeClocks):
 	case id == unix.CLOCK_PROCESS_CPUTIME_ID:
 		value = t.p.cpu
 	case id == unix.CLOCK_THREAD_CPUTIME_ID:

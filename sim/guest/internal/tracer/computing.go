@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"golang.org/x/sys/unix"
+
+	"distsim/internal/semantics"
 )
 
 // Real CPU time differs from run to run, so the tracer estimates a program's computing from the code that it loads.
@@ -41,7 +43,7 @@ func (f *hostFile) countMapping(bytes, prot uint64) {
 	switch c := &f.k.computing; {
 	case prot&unix.PROT_EXEC != 0:
 		c.mapped += int64(bytes)
-	case strings.HasSuffix(f.path, ".jsa") && !f.k.legacy:
+	case strings.HasSuffix(f.path, ".jsa") && f.k.rules.Has(semantics.ClassArchiveCost):
 		c.archived += int64(bytes)
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"distsim/internal/semantics"
 	"distsim/sim/guest/internal/system/hooks"
 	"distsim/sim/guest/internal/system/linux"
 )
@@ -172,7 +173,7 @@ func (t *thread) dispatch(c *hooks.Call) int64 {
 		return restartable
 	case e == linux.NoRestart:
 		e = syscall.EINTR
-	case e == syscall.EFBIG && t.p.limits[unix.RLIMIT_FSIZE].Cur != unix.RLIM_INFINITY && !t.k.legacy:
+	case e == syscall.EFBIG && t.p.limits[unix.RLIMIT_FSIZE].Cur != unix.RLIM_INFINITY && t.k.rules.Has(semantics.ResourceLimits):
 		t.p.post(t, t.signalFrom(uint64(syscall.SIGXFSZ), fromKill))
 	case e == syscall.EPIPE && raisesSigpipe(c):
 		t.p.post(t, t.signalFrom(uint64(syscall.SIGPIPE), fromKill))

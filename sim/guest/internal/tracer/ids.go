@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"distsim/internal/semantics"
 	"distsim/sim/guest/internal/system/linux"
 	"distsim/sim/guest/internal/tracee"
 )
@@ -33,7 +34,7 @@ const divertAfter = 16
 
 // countIDCall follows the start of any system call.
 func (t *thread) countIDCall(number uint64) {
-	if number != unix.SYS_GETTID && number != unix.SYS_GETPID || t.k.legacy {
+	if number != unix.SYS_GETTID && number != unix.SYS_GETPID || !t.k.rules.Has(semantics.CheapIDCalls) {
 		t.idCalls = 0
 		return
 	}

@@ -33,7 +33,7 @@ type realSide struct {
 	lastReal tracee.ID
 	request  []byte
 
-	processor Processor // also under semantics 1
+	processor Processor // Config.Processor, which is cleared without the rule FixedCPUID
 }
 
 func (k *tracer) startMachine() {

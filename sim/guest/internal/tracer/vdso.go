@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unsafe"
 
+	"distsim/internal/semantics"
 	"distsim/sim/guest/internal/system/hooks"
 	"distsim/sim/guest/internal/tracee"
 )
@@ -63,7 +64,7 @@ func (k *tracer) putVDSO(image []byte) {
 		}
 	}
 	clockGettime := uint64(vdsoClockGettime)
-	if k.legacy { // the clocks of CPU time are the monotonic one
+	if !k.rules.Has(semantics.NativeClocks) { // the clocks of CPU time are the monotonic one
 		clockGettime = vdsoAnyClock
 	}
 	x := vdsoTables{

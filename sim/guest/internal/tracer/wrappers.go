@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"distsim/internal/semantics"
 	"distsim/sim/guest/internal/system/hooks"
 	"distsim/sim/guest/internal/system/linux"
 )
@@ -53,7 +54,7 @@ func aligned(h handler) handler {
 func ofThread(h handler) handler {
 	return func(t *thread, a args) int64 {
 		id := a.int(0)
-		require(t.k.legacy || id == 0 || t.k.thread(id) != nil || t.k.process(id) != nil, syscall.ESRCH)
+		require(!t.k.rules.Has(semantics.OtherProcesses) || id == 0 || t.k.thread(id) != nil || t.k.process(id) != nil, syscall.ESRCH)
 		return h(t, a)
 	}
 }

@@ -64,7 +64,7 @@ type Project struct {
 	Images           []oci.Source `json:"-"`          // nil: no image is run
 
 	Services []Service // that are active, by name
-	IPv6     bool      // a network has enable_ipv6, which matters only before semantics 3
+	IPv6     bool      // a network has enable_ipv6, which matters only without the rule ContainerIPv6
 
 	places places
 }
@@ -137,7 +137,8 @@ type Container struct {
 	Unset    []string // the variables of the image that the service does without
 }
 
-// Since3 has the settings of a service that runs honour from semantics 3 on. They are no part of the digest of an earlier run.
+// Since3 has the settings of a service that runs honour from semantics 3 on. Only the rule FullProjectDigest
+// includes them in the digest of a project. That digest covers the name of the field, so the name must stay.
 type Since3 struct {
 	Address netip.Addr `json:",omitzero"` // its ipv4_address
 

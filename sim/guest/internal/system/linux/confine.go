@@ -7,6 +7,7 @@ import (
 	"syscall"
 	"unsafe"
 
+	"distsim/internal/semantics"
 	"distsim/sim/guest/internal/system/hooks"
 	"distsim/sim/guest/internal/system/wire"
 )
@@ -33,7 +34,7 @@ func (s *system) answersAssembly(c *call) bool {
 	if c.Trap == syscall.SYS_EXIT_GROUP {
 		s.exit(c.int32(0))
 	}
-	return s.before3 && slices.Contains(harmless[:], uint32(c.Trap))
+	return !s.rules.Has(semantics.InfallibleCalls) && slices.Contains(harmless[:], uint32(c.Trap))
 }
 
 // confine stops the system calls that assembly code makes past the hooks. It does nothing where seccomp

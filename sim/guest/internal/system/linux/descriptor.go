@@ -6,6 +6,7 @@ import (
 	"syscall"
 	"unsafe"
 
+	"distsim/internal/semantics"
 	"distsim/sim/guest/internal/system/wire"
 )
 
@@ -159,7 +160,7 @@ func (s *system) fcntl(d *description, c *call) (int, errno) {
 	case syscall.F_SETFD:
 		return 0, 0
 	case syscall.F_DUPFD, syscall.F_DUPFD_CLOEXEC:
-		if uint(arg) >= uint(s.limit) && !s.legacy {
+		if uint(arg) >= uint(s.limit) && s.rules.Has(semantics.ResourceLimits) {
 			return 0, syscall.EINVAL
 		}
 		return s.duplicate(d, arg)

@@ -5,6 +5,7 @@ package linux
 import (
 	"syscall"
 
+	"distsim/internal/semantics"
 	"distsim/sim/guest/internal/system/hooks"
 	"distsim/sim/guest/internal/system/wire"
 )
@@ -211,7 +212,7 @@ func (s *system) mprotect(c *call, length int) (int, errno) {
 // after which a program would expect zeros.
 func (s *system) madvise(c *call, length int) (int, errno) {
 	addr, advice := c.Args[0], c.int32(2)
-	if advice == syscall.MADV_REMOVE && !s.legacy {
+	if advice == syscall.MADV_REMOVE && s.rules.Has(semantics.MadviseRemove) {
 		return s.refuse("MADV_REMOVE", syscall.EOPNOTSUPP)
 	}
 	if m := s.mappingAt(addr); advice != syscall.MADV_DONTNEED || m == nil || m.shared {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"syscall"
 
+	"distsim/internal/semantics"
 	"distsim/sim/guest/internal/system/wire"
 )
 
@@ -40,7 +41,7 @@ func (s *system) initWatches() {
 }
 
 // lacksInotify reports whether saved plans expect its calls to be refused.
-func (s *system) lacksInotify() bool { return s.before3 && !s.hasImage }
+func (s *system) lacksInotify() bool { return !s.rules.Has(semantics.Inotify) && !s.hasImage }
 
 func (s *system) onInotifier(trap int, h func(*inotifier, *call) (int, errno)) {
 	s.calls[trap] = func(c *call) (int, errno) {

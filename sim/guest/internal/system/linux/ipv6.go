@@ -6,6 +6,7 @@ import (
 	"runtime"
 	"syscall"
 
+	"distsim/internal/semantics"
 	"distsim/sim/guest/internal/system/hooks"
 	"distsim/sim/guest/internal/system/wire"
 )
@@ -61,7 +62,7 @@ func encodeIPv6(a wire.Addr) (b [16]byte) {
 // Most runtimes try one at their start, and use dual-stack sockets from then on, so the mere presence of IPv6 gives
 // each seed another run. Unless the node has it, only a Go program that names an IPv6 address itself gets one.
 func (s *system) allowsIPv6() bool {
-	return s.net.hasIPv6 || !s.legacy && s.native == nil && !netIsProbing()
+	return s.net.hasIPv6 || s.rules.Has(semantics.IPv6) && s.native == nil && !netIsProbing()
 }
 
 // netIsProbing reports whether the call comes from package net's test of what the machine supports.

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"syscall"
 	"unsafe"
+
+	"distsim/internal/semantics"
 )
 
 const noLimit = ^uint64(0)
@@ -65,7 +67,7 @@ func (s *system) prlimit(resource int, set, get unsafe.Pointer) errno {
 	}
 	old := *kept
 	switch l := (*syscall.Rlimit)(set); {
-	case l == nil || s.legacy:
+	case l == nil || !s.rules.Has(semantics.ResourceLimits):
 	case l.Cur > l.Max:
 		return syscall.EINVAL
 	case l.Max > most:
@@ -82,5 +84,5 @@ func (s *system) prlimit(resource int, set, get unsafe.Pointer) errno {
 
 // outOfDescriptors comes before a call does what it could not undo. Linux reserves the descriptor first.
 func (s *system) outOfDescriptors() bool {
-	return !s.legacy && len(s.table) >= s.limit && !slices.Contains(s.table[:s.limit], nil)
+	return s.rules.Has(semantics.ResourceLimits) && len(s.table) >= s.limit && !slices.Contains(s.table[:s.limit], nil)
 }

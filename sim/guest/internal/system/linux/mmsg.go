@@ -6,6 +6,7 @@ import (
 	"syscall"
 	"unsafe"
 
+	"distsim/internal/semantics"
 	"distsim/sim/guest/internal/system/hooks"
 )
 
@@ -18,12 +19,12 @@ type batchEntry struct {
 // maxBatch is how many messages one call handles at most.
 const maxBatch = 1024
 
-// onBatch registers sendmmsg or recvmmsg, which semantics 1 lacks. The tracer has its own, as it must copy each message.
+// onBatch registers sendmmsg or recvmmsg. The tracer has its own, as it must copy each message.
 func (s *system) onBatch(trap int, h func(socketCall) (int, errno)) {
 	s.onSocket(trap, h)
 	inner := s.calls[trap]
 	s.calls[trap] = func(c *call) (int, errno) {
-		if s.legacy {
+		if !s.rules.Has(semantics.BatchedMessages) {
 			return s.refuse(callName(c.Trap), syscall.ENOSYS)
 		}
 		return inner(c)

@@ -5,6 +5,7 @@ package linux
 import (
 	"syscall"
 
+	"distsim/internal/semantics"
 	"distsim/sim/guest/internal/system/hooks"
 	"distsim/sim/guest/internal/system/wire"
 )
@@ -50,7 +51,7 @@ func (s *system) initProcess() {
 // lacksProcess reports whether a call about a process id must fail with ESRCH; 0 stands for the caller.
 // Only the tracer knows the processes of a native program.
 func (s *system) lacksProcess(id int) bool {
-	return !s.legacy && s.native == nil && id != 0 && id != s.pid && id != parentPID
+	return s.rules.Has(semantics.OtherProcesses) && s.native == nil && id != 0 && id != s.pid && id != parentPID
 }
 
 func (s *system) getpid(*call) (int, errno) { return s.pid, 0 }
@@ -60,7 +61,7 @@ func (s *system) getpgid(c *call) (int, errno) {
 	switch id := c.int32(0); {
 	case s.lacksProcess(id):
 		return 0, syscall.ESRCH
-	case id == parentPID && !s.legacy:
+	case id == parentPID && s.rules.Has(semantics.OtherProcesses):
 		return parentPID, 0
 	}
 	return s.pid, 0

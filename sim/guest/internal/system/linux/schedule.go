@@ -3,6 +3,7 @@
 package linux
 
 import (
+	"distsim/internal/semantics"
 	"distsim/sim/guest/internal/system/hooks"
 	"distsim/sim/guest/internal/system/wire"
 )
@@ -118,7 +119,7 @@ func (l *schedule) noteRefusal() {
 // retries reports whether connections keep being refused.
 func (s *system) retries() bool {
 	l := &s.schedule
-	return l.refusals >= leastRefusals && hooks.Mono < l.refusedAt+retryWindow && !s.legacy && s.alone.deadline == 0
+	return l.refusals >= leastRefusals && hooks.Mono < l.refusedAt+retryWindow && s.rules.Has(semantics.RetryLoops) && s.alone.deadline == 0
 }
 
 // busyMicros is about the CPU time of a step that has had too many operations.

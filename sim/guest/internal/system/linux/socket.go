@@ -5,6 +5,8 @@ package linux
 import (
 	"syscall"
 	"unsafe"
+
+	"distsim/internal/semantics"
 )
 
 // A socket is a stream, a udpSocket, a unixSender or a netlinkSocket. Its methods never wait: they fail with EAGAIN.
@@ -316,7 +318,7 @@ func (c socketCall) sendmsg() (int, errno) {
 }
 
 func (c socketCall) sendMessage(h *syscall.Msghdr, flags int) (int, errno) {
-	if _, isUDP := c.socket.(*udpSocket); h.Controllen > 0 && (!isUDP || c.s.legacy) {
+	if _, isUDP := c.socket.(*udpSocket); h.Controllen > 0 && (!isUDP || !c.s.rules.Has(semantics.SocketOptions)) {
 		return c.s.refuse("a control message on a socket", syscall.EINVAL)
 	}
 	if h.Control == nil && h.Controllen > 0 {
@@ -345,7 +347,7 @@ func (c socketCall) receiveMessage(h *syscall.Msghdr, flags int) (int, errno) {
 	if size > room {
 		h.Flags = syscall.MSG_TRUNC
 	}
-	if u, ok := c.socket.(*udpSocket); ok && u.latest != (ipHeader{}) && !c.s.legacy {
+	if u, ok := c.socket.(*udpSocket); ok && u.latest != (ipHeader{}) && c.s.rules.Has(semantics.SocketOptions) {
 		storeControl(h, u.describe(u.latest))
 	} else {
 		h.Controllen = 0

@@ -6,6 +6,7 @@ import (
 	"syscall"
 	"unsafe"
 
+	"distsim/internal/semantics"
 	"distsim/sim/guest/internal/system/wire"
 )
 
@@ -38,7 +39,7 @@ const (
 	optTTL
 	optMTUDiscover
 
-	// Semantics 1 lacks those from here on.
+	// The options from here on need the rule SocketOptions.
 	optReceiveTOS
 	optIPv6Only
 	optClass // the TOS of IPv6
@@ -130,11 +131,11 @@ func (c socketCall) option() (option, errno) {
 		return 0, syscall.EOPNOTSUPP
 	case level == syscall.SOL_IPV6 && c.family != syscall.AF_INET6,
 		level == syscall.SOL_TCP && !c.isTCP(),
-		level == syscall.IPPROTO_UDP && c.isTCP() && !c.s.legacy:
+		level == syscall.IPPROTO_UDP && c.isTCP() && c.s.rules.Has(semantics.SocketOptions):
 		return 0, syscall.ENOPROTOOPT
 	}
 	known := optionSpecs[:]
-	if c.s.legacy {
+	if !c.s.rules.Has(semantics.SocketOptions) {
 		known = known[:firstNewOption]
 	}
 	for o, spec := range known {
@@ -151,7 +152,7 @@ func (c socketCall) option() (option, errno) {
 func (c socketCall) settable() (o option, spec optionSpec, e errno) {
 	level, name := c.int(1), c.int(2)
 	switch {
-	case level != syscall.SOL_SOCKET || name != syscall.SO_RCVBUFFORCE && name != syscall.SO_SNDBUFFORCE || c.s.legacy:
+	case level != syscall.SOL_SOCKET || name != syscall.SO_RCVBUFFORCE && name != syscall.SO_SNDBUFFORCE || !c.s.rules.Has(semantics.SocketOptions):
 		o, e = c.option()
 		return o, optionSpecs[o], e
 	case c.s.user != 0:
@@ -245,7 +246,7 @@ func (t *stream) tcpState() uint8 {
 		return synSent
 	case t.state != streamOpen:
 		return closed
-	case t.s.legacy:
+	case !t.s.rules.Has(semantics.TCPStates):
 		return established
 	case t.eof && t.writeShut:
 		return closed
@@ -279,7 +280,7 @@ func (c socketCall) property() (value int32, ok bool) {
 		}
 		return 0, true
 	case soIncomingNapiID: // Java asks for it
-		return 0, !c.s.legacy
+		return 0, c.s.rules.Has(semantics.SocketOptions)
 	case syscall.SO_ACCEPTCONN:
 		if isListening(c.socket) {
 			return 1, true

@@ -5,6 +5,7 @@ package linux
 import (
 	"syscall"
 
+	"distsim/internal/semantics"
 	"distsim/sim/guest/internal/system/hooks"
 	"distsim/sim/guest/internal/system/wire"
 )
@@ -164,7 +165,7 @@ func (t *stream) configure() {
 
 // buffer is the size that the program has given one, if that is below the usual.
 func (t *stream) buffer(o option) wire.Buffer {
-	if size := t.options[o]; size != defaultBuffer && size < wire.SocketBuffer && !t.s.legacy {
+	if size := t.options[o]; size != defaultBuffer && size < wire.SocketBuffer && t.s.rules.Has(semantics.SmallBuffers) {
 		return wire.Buffer(size)
 	}
 	return 0
@@ -295,7 +296,7 @@ func (t *stream) maySplit() bool {
 // keepError leaves the error that has cut a transfer short to the next call, as that one returns only its count.
 func keepError(d *description, e errno) {
 	t, ok := d.resource.(*stream)
-	if ok && t.isTCP() && !t.s.before3 && (e == syscall.ETIMEDOUT || e == syscall.ECONNRESET) {
+	if ok && t.isTCP() && t.s.rules.Has(semantics.PendingErrors) && (e == syscall.ETIMEDOUT || e == syscall.ECONNRESET) {
 		t.pending = e
 	}
 }
@@ -425,7 +426,7 @@ func (t *stream) close(*description) {
 		t.stopListening()
 	case t.state == streamConnecting || t.in.len() > 0 || t.isTCP() && t.options[optLinger] == 0:
 		t.abort()
-	case t.id != 0 && t.options[optLinger] > 0 && !t.s.before3:
+	case t.id != 0 && t.options[optLinger] > 0 && t.s.rules.Has(semantics.Linger):
 		t.s.emit(&wire.Message{Kind: wire.Close, ID: t.id, N: 1})
 		t.undelivered = t.id
 	case t.id != 0:

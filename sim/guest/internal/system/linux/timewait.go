@@ -3,6 +3,7 @@
 package linux
 
 import (
+	"distsim/internal/semantics"
 	"distsim/sim/guest/internal/system/hooks"
 	"distsim/sim/guest/internal/system/wire"
 )
@@ -14,7 +15,7 @@ func (v *optionValues) reuse() wire.Reuse { return wire.Reuse(v[optReuseAddr] | 
 
 // checkTimeWait returns EADDRINUSE if a closed connection keeps the socket from an address.
 func (t *stream) checkTimeWait(a wire.Addr) errno {
-	if t.s.legacy || a.Port() == 0 || t.local.inet.Port() != 0 {
+	if !t.s.rules.Has(semantics.TimeWait) || a.Port() == 0 || t.local.inet.Port() != 0 {
 		return 0
 	}
 	for _, covered := range [...]wire.Addr{withPort(loopbackIPv6, a.Port()), wire.At(a.IP(), a.Port())} {
@@ -32,7 +33,7 @@ func (t *stream) checkTimeWait(a wire.Addr) errno {
 // enterTimeWait precedes the end of what a socket sends to its twin.
 func (t *stream) enterTimeWait() {
 	matters := t.accepted || !wire.IsEphemeral(t.local.inet.Port())
-	if !t.s.legacy && t.isTCP() && !t.writeShut && !t.eof && matters {
+	if t.s.rules.Has(semantics.TimeWait) && t.isTCP() && !t.writeShut && !t.eof && matters {
 		t.timeWait = true
 		t.s.emit(&wire.Message{
 			Kind: wire.TimeWait, Local: t.local.inet, Peer: t.peer.inet, N: int64(t.options.reuse()), Time: hooks.Mono,

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"syscall"
 
+	"distsim/internal/semantics"
 	"distsim/sim/guest/internal/system/wire"
 )
 
@@ -112,7 +113,7 @@ func (u *udpSocket) prepare(to wire.Addr, control []byte) (t transmission, e err
 	t.segment = int(u.options[optSegment])
 	if isIPv6(to) {
 		t.tos = byte(u.options[optClass])
-	} else if !u.s.legacy {
+	} else if u.s.rules.Has(semantics.SocketOptions) {
 		t.tos = byte(u.options[optTOS])
 	}
 	messages, e := parseControl(control)

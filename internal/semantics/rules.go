@@ -1,0 +1,392 @@
+package semantics
+
+// This file is the table of all rules. The value of a rule is the first version that has it. Its comment says what it
+// is about, and how that behaves before and since that version; docs/plans.md is generated from those comments.
+
+// The runner, since version 2.
+const (
+	// LateEffects: the audit
+	//  - before: ends with its first success
+	//  - since: [waits for late effects](runs.md#wait-for-late-effects)
+	LateEffects Rule = 2
+
+	// NativeAuditPauses: the pauses between the attempts of a native audit
+	//  - before: are those of any other audit
+	//  - since: are longer, and grow faster
+	NativeAuditPauses Rule = 2
+
+	// LateWork: work that ends after the recovery phase
+	//  - before: fails
+	//  - since: [passes](runs.md#late-or-lost), unless there is a deadline
+	LateWork Rule = 2
+
+	// BoundedOvertime: the extra time for unfinished work of guests
+	//  - before: has a fixed length
+	//  - since: is shorter if idle time is expensive
+	BoundedOvertime Rule = 2
+
+	// CrashLoops: a server that keeps exiting under a supervisor
+	//  - before: is not checked
+	//  - since: violates [`starts`](runs.md#a-server-that-cannot-start)
+	CrashLoops Rule = 2
+
+	// AwaitPorts: the clients of guests, in the run of a seed
+	//  - before: start at once
+	//  - since: wait for the servers' ports
+	AwaitPorts Rule = 2
+
+	// BootBudget: expensive boots
+	//  - before: have no budget, and servers are not aged
+	//  - since: have a budget, which also slows a crash loop; some seeds age their servers
+	BootBudget Rule = 2
+)
+
+// All guests, since version 2.
+const (
+	// Uptime: a guest's monotonic clock
+	//  - before: reads 1 s when the run begins
+	//  - since: counts from its machine's boot
+	Uptime Rule = 2
+
+	// EscapedPlaceholders: `\{n}`, `\{node}` and `\{ip}` in a guest's arguments
+	//  - before: are expanded, and keep the backslash
+	//  - since: stand for the text without the backslash
+	EscapedPlaceholders Rule = 2
+
+	// TimeWait: the port of a connection in TIME-WAIT
+	//  - before: is free
+	//  - since: is in use, as on Linux
+	TimeWait Rule = 2
+
+	// ResourceLimits: resource limits
+	//  - before: are not enforced
+	//  - since: are enforced
+	ResourceLimits Rule = 2
+
+	// SmallBuffers: a small `SO_SNDBUF` or `SO_RCVBUF`
+	//  - before: is ignored
+	//  - since: limits the buffer
+	SmallBuffers Rule = 2
+
+	// DirectAlignment: a misaligned transfer with `O_DIRECT`
+	//  - before: succeeds
+	//  - since: gives `EINVAL`
+	DirectAlignment Rule = 2
+
+	// QuietTmpfile: `open` with `O_TMPFILE`
+	//  - before: fails, and is reported as unsupported
+	//  - since: fails without a report
+	QuietTmpfile Rule = 2
+
+	// TCPStates: `TCP_INFO` after a FIN
+	//  - before: says established
+	//  - since: has the state that Linux has
+	TCPStates Rule = 2
+
+	// OtherProcesses: `getpgid` and the like for a missing process
+	//  - before: succeed
+	//  - since: give `ESRCH`
+	OtherProcesses Rule = 2
+
+	// IPv6: IPv6
+	//  - before: is missing
+	//  - since: [works](guest-reference.md#network)
+	IPv6 Rule = 2
+
+	// SocketOptions: the options and control messages of datagrams, and `SO_RCVBUFFORCE`
+	//  - before: are missing
+	//  - since: [work](guest-reference.md#network)
+	SocketOptions Rule = 2
+)
+
+// Go guests, since version 2.
+const (
+	// RetryLoops: a Go guest's busy loop while connections keep being refused
+	//  - before: pauses after 1 s, like any other
+	//  - since: [pauses after 100 ms](guest-reference.md#time-and-goroutines)
+	RetryLoops Rule = 2
+
+	// MadviseRemove: `MADV_REMOVE` in a Go guest
+	//  - before: does nothing
+	//  - since: is reported as unsupported
+	MadviseRemove Rule = 2
+
+	// BatchedMessages: `recvmmsg` and `sendmmsg` in a Go guest
+	//  - before: are missing
+	//  - since: work
+	BatchedMessages Rule = 2
+)
+
+// Native programs, since version 2.
+const (
+	// SharedMemory: shared memory and semaphores after a kill
+	//  - before: are gone
+	//  - since: stay
+	SharedMemory Rule = 2
+
+	// FixedCPUID: `cpuid` in a native program
+	//  - before: is the real processor's
+	//  - since: is fixed, where the processor allows it
+	FixedCPUID Rule = 2
+
+	// NativeClocks: a native program's clocks
+	//  - before: count a sleep as CPU time, and no two readings share a microsecond
+	//  - since: are as on Linux
+	NativeClocks Rule = 2
+
+	// CheapIDCalls: many calls of `gettid` or `getpid` in a row
+	//  - before: may each let another thread run
+	//  - since: [mostly do not](guest-reference.md#threads-and-time)
+	CheapIDCalls Rule = 2
+
+	// OutputCost: a native program's write of many lines
+	//  - before: takes the time of one call
+	//  - since: takes the time of a call for each line
+	OutputCost Rule = 2
+
+	// ClassArchiveCost: a class archive that a JVM maps
+	//  - before: adds nothing to the estimated CPU cost
+	//  - since: adds to it
+	ClassArchiveCost Rule = 2
+
+	// BusyShutdown: a busy loop of a native program with several threads, after `terminate`
+	//  - before: is a hang
+	//  - since: lasts until the node is killed
+	BusyShutdown Rule = 2
+
+	// VirtualEnvironments: the interpreter of a mounted virtual environment
+	//  - before: needs a mount of its own, at its real path
+	//  - since: is found
+	VirtualEnvironments Rule = 2
+
+	// NativeAssertions: Antithesis assertions of native programs
+	//  - before: are off, unless the test sets their variable
+	//  - since: [count](guest-reference.md#antithesis-assertions)
+	NativeAssertions Rule = 2
+
+	// HistoryFile: `$SIM_HISTORY` of a native program
+	//  - before: is not set
+	//  - since: names the file that records operations
+	HistoryFile Rule = 2
+)
+
+// The runner, since version 3.
+const (
+	// AuditGoesOn: the audit after a violation
+	//  - before: ends
+	//  - since: [goes on](runs.md#the-audit)
+	AuditGoesOn Rule = 3
+
+	// RecordedFile: `$SIM_RECORDED` of the audit
+	//  - before: is not set
+	//  - since: names a file with the clients' operations
+	RecordedFile Rule = 3
+
+	// AuditWork: work that the audit submits
+	//  - before: is never missing
+	//  - since: [counts](checkers.md)
+	AuditWork Rule = 3
+
+	// ListensAgain: a server that never listens again after a fault
+	//  - before: passes
+	//  - since: violates [`starts`](runs.md#a-server-that-cannot-start)
+	ListensAgain Rule = 3
+
+	// CleanExitLoops: a server that keeps exiting with status 0
+	//  - before: passes
+	//  - since: violates `starts`
+	CleanExitLoops Rule = 3
+
+	// LateExits: a restarted server that keeps exiting after long lives
+	//  - before: passes
+	//  - since: violates `starts`
+	LateExits Rule = 3
+
+	// AwaitTimers: the extra time for unfinished work, if idle time is expensive
+	//  - before: ignores the servers' timers
+	//  - since: lasts until those have fired
+	AwaitTimers Rule = 3
+
+	// CoprimePeriods: seeds that wait although idle time is expensive, and seeds with faults at the first boot
+	//  - before: are one in eight each
+	//  - since: have periods that are independent of each other
+	CoprimePeriods Rule = 3
+
+	// FileSystems: the file system of a standard test
+	//  - before: has no name, and its rules are a mixture
+	//  - since: is [ext4 and xfs in turn](guest-reference.md#file-systems)
+	FileSystems Rule = 3
+)
+
+// Seeds of a standard test with guests, since version 3.
+const (
+	// FaultsAfterClients: the fault phase
+	//  - before: covers the clients
+	//  - since: also covers [the servers' later work](runs.md#work-after-the-clients)
+	FaultsAfterClients Rule = 3
+
+	// SpareFirstOperation: the first of only a few operations
+	//  - before: gets faults like the others
+	//  - since: gets none in most seeds
+	SpareFirstOperation Rule = 3
+
+	// SharedBoots: expensive boots of different seeds
+	//  - before: are independent
+	//  - since: can be shared
+	SharedBoots Rule = 3
+
+	// RecoveryChecks: the [checks of recovery](runs.md#recovery)
+	//  - before: do not run
+	//  - since: run in some seeds
+	RecoveryChecks Rule = 3
+)
+
+// Plan files, since version 3.
+const (
+	// RecordedCauses: `expect.causes`
+	//  - before: is not written
+	//  - since: is written
+	RecordedCauses Rule = 3
+
+	// QuotaComment: a `workload` with a number of operations for each client
+	//  - before: is written without a comment
+	//  - since: is written with one
+	QuotaComment Rule = 3
+)
+
+// All guests, since version 3.
+const (
+	// UserTimeout: `TCP_USER_TIMEOUT`
+	//  - before: counts from the write, so a delayed acknowledgement can exceed it
+	//  - since: counts from the first retransmission
+	UserTimeout Rule = 3
+
+	// OrphanTimeout: a closed socket with data left
+	//  - before: gives up after 60 s
+	//  - since: gives up after [108 s or 340 s](guest-reference.md#network), or its user timeout
+	OrphanTimeout Rule = 3
+
+	// Linger: `close` with a positive `SO_LINGER`
+	//  - before: returns at once
+	//  - since: waits
+	Linger Rule = 3
+
+	// PendingErrors: a reset or timeout that cuts a transfer short
+	//  - before: is lost
+	//  - since: is the error of the next call
+	PendingErrors Rule = 3
+
+	// UncachedReads: a read with `O_DIRECT` or after `POSIX_FADV_DONTNEED`, after a failed sync
+	//  - before: may return the lost data
+	//  - since: returns what the disk has
+	UncachedReads Rule = 3
+
+	// FreshPIDs: process ids after an exit or a kill
+	//  - before: begin at 100 again
+	//  - since: [go on](guest-reference.md#time-and-goroutines), except in a Compose project
+	FreshPIDs Rule = 3
+
+	// TouchDevices: `futimens` on a device, a pipe or a socket
+	//  - before: gives `EINVAL`
+	//  - since: succeeds
+	TouchDevices Rule = 3
+
+	// Inotify: inotify, outside a container image
+	//  - before: is reported as unsupported
+	//  - since: works
+	Inotify Rule = 3
+
+	// InformativeQuotes: the last line of output that a finding quotes
+	//  - before: may be a ruler or a footer
+	//  - since: is neither
+	InformativeQuotes Rule = 3
+)
+
+// Go guests, since version 3.
+const (
+	// InfallibleCalls: `unix.Getpid`, `unix.Umask` and the like in a Go guest
+	//  - before: return 0
+	//  - since: work
+	InfallibleCalls Rule = 3
+)
+
+// Native programs, since version 3.
+const (
+	// RegularRecordFiles: `sdk.jsonl`, `/dev/antithesis` and `$SIM_HISTORY` of a native program
+	//  - before: are devices
+	//  - since: are regular files that stay empty
+	RegularRecordFiles Rule = 3
+
+	// StripColors: color codes in the log of a native program
+	//  - before: are kept
+	//  - since: are removed
+	StripColors Rule = 3
+)
+
+// Compose projects, since version 3.
+const (
+	// CommandsAwaitPorts: the commands of a test template, in a plan with faults or `start`
+	//  - before: do not wait for the servers' ports
+	//  - since: wait as in the run of a seed
+	CommandsAwaitPorts Rule = 3
+
+	// SuspendFaults: `$ANTITHESIS_STOP_FAULTS`
+	//  - before: ends the faults
+	//  - since: [suspends them](compose-reference.md#differences-from-antithesis)
+	SuspendFaults Rule = 3
+
+	// RestartPolicies: `restart` of a Compose service
+	//  - before: treats `on-failure` as `always`, without a limit; PostgreSQL and Redis ignore it
+	//  - since: is [as in Docker](compose-reference.md#the-keys-of-a-service)
+	RestartPolicies Rule = 3
+
+	// Jobs: a service that exits with 0 and has never opened a port
+	//  - before: violates `exit`
+	//  - since: is [a job](compose-reference.md#nodes)
+	Jobs Rule = 3
+
+	// StopSignals: `terminate` of a service
+	//  - before: sends SIGTERM, and kills after 30 s or when it heals
+	//  - since: sends its `stop_signal`, and kills after its `stop_grace_period`
+	StopSignals Rule = 3
+
+	// HealthTimes: a health check
+	//  - before: has two minutes, and 30 s for each try
+	//  - since: has [the times of its keys](compose-reference.md#the-setup-phase)
+	HealthTimes Rule = 3
+
+	// InstalledHealthChecks: the health check of an installed PostgreSQL or Redis
+	//  - before: does not run
+	//  - since: runs
+	InstalledHealthChecks Rule = 3
+
+	// PostgresSocket: PostgreSQL with a health check or a `config_file`
+	//  - before: has no Unix socket
+	//  - since: has one
+	PostgresSocket Rule = 3
+
+	// ContainerAddresses: `ipv4_address`, and names of containers such as `shop-web-1`
+	//  - before: are unknown to the network
+	//  - since: work
+	ContainerAddresses Rule = 3
+
+	// ContainerIPv6: IPv6 in a Compose service
+	//  - before: needs `enable_ipv6`
+	//  - since: is always there
+	ContainerIPv6 Rule = 3
+
+	// WritableMounts: the project's folder, and bind mounts without `:ro`
+	//  - before: are read-only
+	//  - since: are [writable in the node](compose-reference.md#files-and-programs), and `PYTHONDONTWRITEBYTECODE` is set
+	WritableMounts Rule = 3
+
+	// JVMOptions: a service whose command is `java`
+	//  - before: has only its own options
+	//  - since: also has options that make it cheaper to simulate
+	JVMOptions Rule = 3
+
+	// FullProjectDigest: the digest of a Compose project in `expect.files`
+	//  - before: leaves out the keys that only semantics 3 honours
+	//  - since: covers them
+	FullProjectDigest Rule = 3
+)
