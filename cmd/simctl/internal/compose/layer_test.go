@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/semantics"
 	"distsim/sim"
 )
 
@@ -95,7 +96,7 @@ func TestWhereAServiceCanWrite(t *testing.T) {
 			t.Errorf("%s: the node prints %q, want %q", keys, log, want)
 		}
 	}
-	requireFailure(t, runUnder(t, 2, withServer(t, "echo >new", "")), "exit", "Read-only file system")
+	requireFailure(t, runUnder(t, semantics.WritableMounts.Before(), withServer(t, "echo >new", "")), "exit", "Read-only file system")
 }
 
 // The service has created no name, so even posix asks for no sync of a directory.

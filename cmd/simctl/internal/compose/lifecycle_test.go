@@ -10,6 +10,8 @@ import (
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/faults"
+	"distsim/internal/semantics"
+	"distsim/internal/semantics/semanticstest"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/simtest"
@@ -37,21 +39,21 @@ func TestRestartPolicies(t *testing.T) {
 		boots        int
 		failure      string
 	}{
-		{"exit 0", "restart: always", 3, 3, ""},
-		{"exit 1", "restart: on-failure", 3, 3, ""},
-		{"exit 1", "restart: 'on-failure:2'", 3, 3, ""},
-		{"exit 1", "restart: 'on-failure:1'", 3, 2, "restart policy has a limit of 1"},
-		{"test $SIM_NODE = n1.2 && sleep 11; exit 1", "restart: 'on-failure:1'", 3, 2, "limit of 1"}, // a long life resets only Docker's delay
-		{"exit 1", "restart: 'on-failure:1'", 2, 3, ""},
-		{"exit 1", "deploy: {restart_policy: {condition: on-failure, max_attempts: 1}}", 3, 2, "limit of 1"},
-		{"exit 1", "restart: 'no'", 3, 1, "exited with status 1"},
-		{listen("1") + "; exit 1", "restart: 'no'", 3, 1, "it stays down, as no restart policy applies"},
-		{"exit 0", "restart: on-failure", 3, 1, ""},
-		{"exit 0", "restart: on-failure", 2, 3, ""},
-		{"exit 0", "", 3, 1, ""},
-		{"exit 0", "", 2, 1, "must stay in the foreground"},
-		{"exit 0", "x-sim: {role: server}", 3, 1, "must stay in the foreground"},
-		{listen("1"), "", 3, 1, "must stay in the foreground"},
+		{"exit 0", "restart: always", semantics.RestartPolicies.Since(), 3, ""},
+		{"exit 1", "restart: on-failure", semantics.RestartPolicies.Since(), 3, ""},
+		{"exit 1", "restart: 'on-failure:2'", semantics.RestartPolicies.Since(), 3, ""},
+		{"exit 1", "restart: 'on-failure:1'", semantics.RestartPolicies.Since(), 2, "restart policy has a limit of 1"},
+		{"test $SIM_NODE = n1.2 && sleep 11; exit 1", "restart: 'on-failure:1'", semantics.RestartPolicies.Since(), 2, "limit of 1"}, // a long life resets only Docker's delay
+		{"exit 1", "restart: 'on-failure:1'", semantics.RestartPolicies.Before(), 3, ""},
+		{"exit 1", "deploy: {restart_policy: {condition: on-failure, max_attempts: 1}}", semantics.RestartPolicies.Since(), 2, "limit of 1"},
+		{"exit 1", "restart: 'no'", semantics.RestartPolicies.Since(), 1, "exited with status 1"},
+		{listen("1") + "; exit 1", "restart: 'no'", semantics.RestartPolicies.Since(), 1, "it stays down, as no restart policy applies"},
+		{"exit 0", "restart: on-failure", semantics.RestartPolicies.Since(), 1, ""},
+		{"exit 0", "restart: on-failure", semantics.RestartPolicies.Before(), 3, ""},
+		{"exit 0", "", semantics.Jobs.Since(), 1, ""},
+		{"exit 0", "", semantics.Jobs.Before(), 1, "must stay in the foreground"},
+		{"exit 0", "x-sim: {role: server}", semantics.Jobs.Since(), 1, "must stay in the foreground"},
+		{listen("1"), "", semantics.Jobs.Since(), 1, "must stay in the foreground"},
 	} {
 		o := runUnder(t, c.semantics, withServer(t, thirdStays+c.script, c.keys))
 		if bootsOf(o) != c.boots || o.Failed() != (c.failure != "") || !strings.Contains(fmt.Sprint(o.Findings), c.failure) {
@@ -129,12 +131,12 @@ func TestStopSignalAndGracePeriod(t *testing.T) {
 		log       string
 		told      string
 	}{
-		{"", 3, "up terminated up", "SIGTERM"},
-		{"", 2, "up up", "SIGTERM"},
-		{"stop_grace_period: 4s", 3, "up up", "SIGTERM"},
-		{"stop_signal: SIGINT", 3, "up up", "SIGINT"},
-		{"stop_signal: SIGINT, stop_grace_period: 1m", 3, "up interrupted up", "SIGINT"},
-		{"stop_signal: SIGABRT", 3, "up up", "SIGABRT"},
+		{"", semantics.StopSignals.Since(), "up terminated up", "SIGTERM"},
+		{"", semantics.StopSignals.Before(), "up up", "SIGTERM"},
+		{"stop_grace_period: 4s", semantics.StopSignals.Since(), "up up", "SIGTERM"},
+		{"stop_signal: SIGINT", semantics.StopSignals.Since(), "up up", "SIGINT"},
+		{"stop_signal: SIGINT, stop_grace_period: 1m", semantics.StopSignals.Since(), "up interrupted up", "SIGINT"},
+		{"stop_signal: SIGABRT", semantics.StopSignals.Since(), "up up", "SIGABRT"},
 	} {
 		for _, client := range []string{"30", "2"} { // the shutdown outlasts the second
 			p := withServer(t, drains, c.keys)
@@ -191,11 +193,7 @@ func TestRedisRunsItsOwnHealthCheck(t *testing.T) {
   cache: {image: redis, healthcheck: {test: redis-cli get full | grep -q 1}}
   filler: {command: "sh -c 'sleep 1; redis-cli -h cache set full 1'", depends_on: [cache]}
   user: {command: redis-cli -h cache exists full, depends_on: {cache: {condition: service_healthy}}, x-sim: {role: client}}`, nil)
-	for semantics, want := range map[int]string{3: "1\n", 2: "0\n"} {
-		if got := clientLines(logOf(runUnder(t, semantics, p))); got != want {
-			t.Errorf("under semantics %d the client prints %q, want %q", semantics, got, want)
-		}
-	}
+	semanticstest.Sides(t, semantics.InstalledHealthChecks, "0\n", "1\n", clientLinesOf(t, p))
 }
 
 func TestPostgresHasItsSocketAndItsStopSignal(t *testing.T) {
@@ -216,11 +214,10 @@ func TestNamesOfContainersResolve(t *testing.T) {
   web: {command: sleep infinity, scale: 2}
   user: {command: "sh -c 'getent hosts shop-web-2 || echo unknown'", x-sim: {role: client}}
 name: shop`, nil)
-	for semantics, want := range map[int]string{3: "10.0.0.2 ", 2: "unknown"} {
-		if got := clientLines(logOf(runUnder(t, semantics, p))); !strings.HasPrefix(got, want) {
-			t.Errorf("under semantics %d the client prints %q, want %q", semantics, got, want)
-		}
-	}
+	semanticstest.Sides(t, semantics.ContainerAddresses, "unknown\n", "10.0.0.2", func(version int) string {
+		address, _, _ := strings.Cut(clientLines(logOf(runUnder(t, version, p))), " ")
+		return address
+	})
 }
 
 func TestOnlyAJobMayEndAfterAFault(t *testing.T) {
@@ -278,10 +275,5 @@ func TestTheAuditReadsWhatTheClientsRecorded(t *testing.T) {
 			echo '{"process":0,"type":"ok","f":"submit","value":"key-of-7"}' >>$SIM_HISTORY`,
 		"check.sh": `grep -qxF '{"node":"c1","process":0,"type":"ok","f":"submit","value":"key-of-7"}' "$SIM_RECORDED"`,
 	})
-	if o := runOf(t, p); o.Failed() {
-		t.Errorf("got the findings %v", o.Findings)
-	}
-	if o := runUnder(t, 2, p); !o.Failed() {
-		t.Error("a plan of semantics 2 has the file too")
-	}
+	semanticstest.Sides(t, semantics.RecordedFile, true, false, func(version int) bool { return runUnder(t, version, p).Failed() })
 }

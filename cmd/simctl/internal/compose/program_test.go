@@ -13,6 +13,7 @@ import (
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/faults"
+	"distsim/internal/semantics"
 	"distsim/sim/history"
 	"distsim/sim/run"
 	"distsim/sim/run/reduce"
@@ -135,8 +136,8 @@ func TestNodesHaveIPv6AndUnderSemantics2OnlyIfANetworkEnablesIt(t *testing.T) {
 	for enabled, want := range map[bool]string{true: "user: has ::1", false: "user: lacks ::1"} {
 		p := projectOf(folder(t, nil), script("user", project.Client, "test -e /proc/net/if_inet6 && echo has ::1 || echo lacks ::1"))
 		p.IPv6 = enabled
-		requireLog(t, runUnder(t, 2, p), want)
-		requireLog(t, runOf(t, p), "user: has ::1")
+		requireLog(t, runUnder(t, semantics.ContainerIPv6.Before(), p), want)
+		requireLog(t, runUnder(t, semantics.ContainerIPv6.Since(), p), "user: has ::1")
 	}
 }
 

@@ -15,6 +15,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/cause"
 	"distsim/internal/guests/guesttrace"
+	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/simtest"
@@ -231,10 +232,10 @@ func TestTheFaultsResume(t *testing.T) {
 	crashAt := func(at time.Duration) faults.Entry {
 		return faultAt(at, time.Minute, faults.Crash{Target: firstServer})
 	}
-	for semantics, want := range map[int]int{3: 3, 2: 2} {
-		o := runUnder(t, semantics, p, crashAt(1500*time.Millisecond), crashAt(3*time.Second), crashAt(5*time.Second))
+	for version, want := range map[int]int{semantics.SuspendFaults.Since(): 3, semantics.SuspendFaults.Before(): 2} {
+		o := runUnder(t, version, p, crashAt(1500*time.Millisecond), crashAt(3*time.Second), crashAt(5*time.Second))
 		if boots := o.World.Internals().Guest(1).Boots; o.Failed() || len(boots) != want || boots[1] > 2100*time.Millisecond {
-			t.Errorf("under semantics %d the server boots at %v, want %d times and again at 2s; the findings are %v", semantics, boots, want, o.Findings)
+			t.Errorf("under semantics %d the server boots at %v, want %d times and again at 2s; the findings are %v", version, boots, want, o.Findings)
 		}
 	}
 	o := runOf(t, templated(t, map[string]string{"singleton_driver_a": `"$ANTITHESIS_STOP_FAULTS" soon`}))

@@ -2,19 +2,14 @@ package conformance
 
 import (
 	"fmt"
-	"net"
 	"os"
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
 	"golang.org/x/sys/unix"
 
-	"distsim/faults"
-	"distsim/sim"
 	"distsim/sim/guest"
-	"distsim/sim/run"
 )
 
 // refusable are the calls that the system layer refuses with a handler, and statx for those that have none.
@@ -53,7 +48,6 @@ const (
 
 func init() {
 	roles["call"] = func() { makeCall(os.Args[2]) }
-	roles["corrected"] = correctedRole
 }
 
 func makeCall(name string) {
@@ -125,34 +119,5 @@ func TestRefusalsMatchTheManual(t *testing.T) {
 		self.Env = []string{callEnv + "=" + name}
 		out := traced(t, 1, self.Node("-test.run=^"+t.Name()+"$"))
 		wantSame(t, "native "+name, refusalIn(t, out), listed[name][0])
-	}
-}
-
-// correctedRole prints answers that semantics 2 have corrected.
-func correctedRole() {
-	l := must(net.Listen("tcp", "localhost:0"))
-	client, server := must(net.Dial("tcp", l.Addr().String())), must(l.Accept())
-	client.Close()
-	readError(server)
-	m := must(unix.Mmap(-1, 0, 1, readWrite, unix.MAP_SHARED|unix.MAP_ANON))
-	removal := unix.Madvise(m, unix.MADV_REMOVE)
-	fmt.Printf("state %d, getpgid %v, madvise %v\n", tcpState(server), errorOf(unix.Getpgid(noProcess)), removal)
-}
-
-func TestOldPlansKeepTheOldAnswers(t *testing.T) {
-	system := run.System{Chaos: time.Second, Build: func(s *run.Setup) { s.World.AddClient(actor.Node("corrected")) }}
-	for semantics, want := range map[int]string{
-		1: "state 1, getpgid <nil>, madvise <nil>",
-		2: "state 8, getpgid no such process, madvise operation not supported",
-	} {
-		r, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1, Semantics: semantics}, run.Options{Records: true})
-		succeeds(t, err)
-		got := ""
-		for _, record := range r.Trace.Records() {
-			if record.Kind == sim.KindLog && strings.HasPrefix(record.Text, "state") {
-				got = record.Text
-			}
-		}
-		wantSame(t, fmt.Sprint("semantics ", semantics), got, want)
 	}
 }

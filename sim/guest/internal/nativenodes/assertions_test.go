@@ -6,6 +6,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests/stdio"
+	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/guest/stdionode"
@@ -19,11 +20,11 @@ ok="$a"'"condition": true}}'
 sdk=$ANTITHESIS_SDK_LOCAL_OUTPUT file=$ANTITHESIS_OUTPUT_DIR/sdk.jsonl
 `
 
-func assertingRun(t *testing.T, script string, semantics int, env ...string) *run.Result {
+func assertingRun(t *testing.T, script string, version int, env ...string) *run.Result {
 	t.Helper()
 	sh := guest.Native(t, "sh")
 	sh.Env = env
-	plan := faults.Plan{Version: faults.Version, Seed: 1, Semantics: semantics, Faults: []faults.Entry{}}
+	plan := faults.Plan{Version: faults.Version, Seed: 1, Semantics: version, Faults: []faults.Entry{}}
 	return replay(t, sh.Node("-c", recordParts+script+stay), plan)
 }
 
@@ -50,7 +51,7 @@ func TestAssertionsOfNativePrograms(t *testing.T) {
 
 func TestAssertionsThatAreNotRead(t *testing.T) {
 	const script = `echo "[$sdk$ANTITHESIS_OUTPUT_DIR]" /dev/anti*`
-	wantOutcome(t, assertingRun(t, script, 1), "[] /dev/antithesis")
+	wantOutcome(t, assertingRun(t, script, semantics.NativeAssertions.Before()), "[] /dev/antithesis")
 	wantOutcome(t, assertingRun(t, script, faults.Semantics, "ANTITHESIS_SDK_LOCAL_OUTPUT="), "[] /dev/antithesis")
 	r := assertingRun(t, `echo "$a$b" >>$file`, faults.Semantics, "ANTITHESIS_OUTPUT_DIR=/tmp")
 	wantParts(t, strings.Join(r.World.Internals().Guests()[0].Warnings, "|"), "n1 has ANTITHESIS_OUTPUT_DIR=/tmp, so the assertions")

@@ -13,6 +13,8 @@ import (
 	"distsim/checker/spec"
 	"distsim/faults"
 	"distsim/internal/misuse"
+	"distsim/internal/semantics"
+	"distsim/internal/semantics/semanticstest"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/history"
@@ -135,10 +137,10 @@ func TestWarningsAboutLines(t *testing.T) {
 	wantParts(t, strings.Join(r.World.Internals().Guests()[0].Warnings, "|"), "wrote both lines of an operation", `"sumbit"`, "did you mean submit?", "it had open operations")
 }
 
-func TestPlansOfSemantics1HaveNoHistoryDevice(t *testing.T) {
+func TestRuleHistoryFile(t *testing.T) {
 	const script = `echo "[$SIM_NODE $SIM_HISTORY]" /dev/sim*`
-	wantOutcome(t, assertingRun(t, script, 1), "[ ] /dev/sim*")
-	wantOutcome(t, assertingRun(t, script, faults.Semantics), "[n1.1 /dev/sim-history] /dev/sim-history")
+	node := guest.Native(t, "sh").Node("-c", script+stay)
+	semanticstest.Sides(t, semantics.HistoryFile, "[ ] /dev/sim*", "[n1.1 /dev/sim-history] /dev/sim-history", outcomeOf(t, node))
 }
 
 func TestCheckersOfGoAndByNameAgree(t *testing.T) {

@@ -10,15 +10,17 @@ import (
 	"distsim/faults"
 	"distsim/faults/planfile"
 	"distsim/internal/guests"
+	"distsim/internal/semantics"
+	"distsim/internal/semantics/semanticstest"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/run"
 )
 
 // under runs a server for five seconds without faults, under some semantics.
-func under(t *testing.T, semantics int, node func() sim.Node) *run.Result {
+func under(t *testing.T, version int, node func() sim.Node) *run.Result {
 	t.Helper()
-	return replay(t, node, faults.Plan{Version: faults.Version, Scenario: "test", Seed: 1, Semantics: semantics, Faults: []faults.Entry{}})
+	return replay(t, node, faults.Plan{Version: faults.Version, Scenario: "test", Seed: 1, Semantics: version, Faults: []faults.Entry{}})
 }
 
 func TestAReplayNamesAnotherProcessorOnlyIfItsRunDiffers(t *testing.T) {
@@ -53,21 +55,24 @@ func TestABackslashEscapesAPlaceholder(t *testing.T) {
 	sh := guest.Native(t, "sh")
 	sh.Env, sh.Files = []string{`V=\{node}`}, map[string]string{"/f": `\{ip}{ip}` + "\n"}
 	node := sh.Node("-c", `printf '%s\n' "$0 $V"; cat /f`+stay, `\{n} {{n}} \{x}`)
-	wantOutcome(t, under(t, faults.Semantics, node), `{n} {1} \{x} {node}|{ip}10.0.0.1`)
-	wantOutcome(t, under(t, 1, node), `\1 {1} \{x} \n1|\10.0.0.110.0.0.1`)
+	const expanded, escaped = `\1 {1} \{x} \n1|\10.0.0.110.0.0.1`, `{n} {1} \{x} {node}|{ip}10.0.0.1`
+	semanticstest.Sides(t, semantics.EscapedPlaceholders, expanded, escaped, outcomeOf(t, node))
 }
 
 func TestAFloodOfOutputTakesTime(t *testing.T) {
 	node := guest.Native(t, "sh").Node("-c", "seq 50000; date +%-N"+stay)
-	for semantics, want := range map[int][2]time.Duration{1: {0, 5 * time.Millisecond}, faults.Semantics: {30 * time.Millisecond, 60 * time.Millisecond}} {
+	for version, want := range map[int][2]time.Duration{
+		semantics.OutputCost.Before(): {0, 5 * time.Millisecond},
+		semantics.OutputCost.Since():  {30 * time.Millisecond, 60 * time.Millisecond},
+	} {
 		var last sim.Record
-		for _, x := range under(t, semantics, node).Trace.Records() {
+		for _, x := range under(t, version, node).Trace.Records() {
 			if x.Kind == sim.KindLog {
 				last = x
 			}
 		}
 		if took := time.Duration(last.At); took < want[0] || took > want[1] {
-			t.Errorf("semantics %d: 50,000 lines take %v, want %v to %v", semantics, took, want[0], want[1])
+			t.Errorf("semantics %d: 50,000 lines take %v, want %v to %v", version, took, want[0], want[1])
 		}
 	}
 }
@@ -105,13 +110,12 @@ func TestScriptsOfAMountedVirtualEnvironmentRun(t *testing.T) {
 	wantParts(t, outcome(under(t, faults.Semantics, sh.Node("-c", "tool"))), "so mount "+venv+", and add "+venv+"/bin to the node's PATH")
 
 	sh.Mounts, sh.Env = []string{relative}, []string{"PATH=" + filepath.Join("/opt/guest", filepath.Join("/", relative)) + "/bin:/usr/bin"}
-	wantOutcome(t, under(t, faults.Semantics, sh.Node("-c", "tool"+stay)), "runs")
+	semanticstest.Sides(t, semantics.VirtualEnvironments, "fails", "runs", outcomeOf(t, sh.Node("-c", "tool 2>&- || echo fails"+stay)))
 }
 
 func TestProcessIDsOfANativeProgramGoOnAfterAnExit(t *testing.T) {
 	sh := guest.Native(t, "sh")
 	sh.Restart = 3 * time.Second
 	node := sh.Node("-c", `echo $$; sh -c 'echo $$'; [ -e again ] || { : >again; exit 1; }`+stay)
-	wantOutcome(t, under(t, 3, node), "100|101|10100|10101")
-	wantOutcome(t, under(t, 2, node), "100|101|100|101")
+	semanticstest.Sides(t, semantics.FreshPIDs, "100|101|100|101", "100|101|10100|10101", outcomeOf(t, node))
 }

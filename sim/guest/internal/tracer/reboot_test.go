@@ -10,12 +10,13 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/semantics"
 	"distsim/sim"
 	simrun "distsim/sim/run"
 )
 
 // logsOf runs two servers for 15 s under some semantics, and returns the lines of each. The fault strikes n1 at 5 s for 1 s.
-func logsOf(t *testing.T, semantics int, node func() sim.Node, fault faults.Fault) (n1, n2 []string) {
+func logsOf(t *testing.T, version int, node func() sim.Node, fault faults.Fault) (n1, n2 []string) {
 	t.Helper()
 	const end = 15 * time.Second
 	system := simrun.System{Chaos: end, Build: func(s *simrun.Setup) {
@@ -24,7 +25,7 @@ func logsOf(t *testing.T, semantics int, node func() sim.Node, fault faults.Faul
 		s.World.AddClient(func() sim.Node { return sim.NewProc(func(p *sim.Proc) { p.Sleep(end) }) })
 	}}
 	entries := []faults.Entry{{At: sim.Time(5 * time.Second), For: time.Second, Fault: fault}}
-	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1, Semantics: semantics, Faults: entries}, simrun.Options{Records: true})
+	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1, Semantics: version, Faults: entries}, simrun.Options{Records: true})
 	must(t, err)
 	if len(r.Findings) > 0 {
 		t.Fatal(r.Findings)
@@ -65,11 +66,11 @@ func TestMonotonicClockCountsFromTheBootOfItsMachine(t *testing.T) {
 	if after := uptimeIn(t, n1[1]); after != before+6 {
 		t.Errorf("a kill takes the clock from %d to %d, want %d", before, after, before+6)
 	}
-	n1, _ = logsOf(t, faults.Semantics, node, powerLoss)
+	n1, _ = logsOf(t, semantics.Uptime.Since(), node, powerLoss)
 	if after := uptimeIn(t, n1[1]); after > 30 {
 		t.Errorf("after a power loss the clock reads %d, want at most 30", after)
 	}
-	n1, _ = logsOf(t, 1, node, powerLoss)
+	n1, _ = logsOf(t, semantics.Uptime.Before(), node, powerLoss)
 	if before, after := uptimeIn(t, n1[0]), uptimeIn(t, n1[1]); before != 1 || after != 7 {
 		t.Errorf("an old plan has the clock at %d and %d, want 1 and 7", before, after)
 	}
@@ -88,11 +89,11 @@ func TestSharedMemoryOutlivesAllButAPowerLoss(t *testing.T) {
 		fault     faults.Fault
 		want      string
 	}{
-		{"kill", faults.Semantics, kill, kept},
+		{"kill", semantics.SharedMemory.Since(), kill, kept},
 		{"terminate", faults.Semantics, faults.Terminate{Target: first}, kept},
 		{"power loss", faults.Semantics, powerLoss, fresh},
 		{"wipe", faults.Semantics, faults.Wipe{Target: first}, fresh},
-		{"kill in an old plan", 1, kill, fresh},
+		{"kill in an old plan", semantics.SharedMemory.Before(), kill, fresh},
 	} {
 		if got, _ := logsOf(t, c.semantics, p.Node("count_in_shared"), c.fault); !slices.Equal(got, []string{fresh, c.want}) {
 			t.Errorf("%s: got %q, want the second line to be %q", c.name, got, c.want)

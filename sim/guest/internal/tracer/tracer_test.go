@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"distsim/faults"
+	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/guest"
 )
@@ -120,7 +120,7 @@ func TestRepeatedCallsForIDsDoNotStop(t *testing.T) {
 	const calls = 12_006
 	for _, c := range []struct {
 		semantics, least, most int
-	}{{faults.Semantics, 6, calls / 50}, {1, calls, calls}} {
+	}{{semantics.CheapIDCalls.Since(), 6, calls / 50}, {semantics.CheapIDCalls.Before(), calls, calls}} {
 		folder, p := t.TempDir(), probe(t)
 		t.Setenv("SIM_STRACE", folder)
 		p.Restart = time.Hour

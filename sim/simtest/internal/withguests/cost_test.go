@@ -16,6 +16,7 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/planfile"
+	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/simtest"
@@ -143,17 +144,25 @@ func TestSupervisorsBackOffOnceTheBootsAreSpent(t *testing.T) {
 	cfg := simtest.Standard()
 	cfg.AllowWaiting = true
 	scale := timesOfALAN()
-	for boots, want := range map[string][2]uint32{"": {30, 34}, "n2=10": {8, 12}} {
-		plan := faults.Plan{Version: faults.Version, Semantics: 2, Seed: 1, Start: 2 * second, Faults: outage, Params: scale}
-		if boots != "" {
-			plan.Params = append(scale, faults.Param{Name: "boots", Value: boots})
+	for _, c := range []struct {
+		version     int
+		boots       string
+		least, most uint32
+	}{
+		{semantics.BootBudget.Since(), "", 30, 34},
+		{semantics.BootBudget.Since(), "n2=10", 8, 12},
+		{semantics.BootBudget.Before(), "n2=10", 30, 34},
+	} {
+		plan := faults.Plan{Version: faults.Version, Semantics: c.version, Seed: 1, Start: 2 * second, Faults: outage, Params: scale}
+		if c.boots != "" {
+			plan.Params = append(scale, faults.Param{Name: "boots", Value: c.boots})
 		}
 		o, err := simtest.Replay(cfg, plan, build)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if n := o.World.Incarnation(sim.Server(2)); o.Failed() || n < want[0] || n > want[1] || o.World.Now() > 70*second {
-			t.Errorf("boots %q: got %v at %v after %d boots, want a pass soon after the outage, with %v", boots, o, o.World.Now(), n, want)
+		if n := o.World.Incarnation(sim.Server(2)); o.Failed() || n < c.least || n > c.most || o.World.Now() > 70*second {
+			t.Errorf("%+v: got %v at %v after %d boots, want a pass soon after the outage", c, o, o.World.Now(), n)
 		}
 	}
 }
@@ -206,9 +215,11 @@ func TestStuckRunEndsCheaply(t *testing.T) {
 	}
 }
 
-// spinner spins for ten seconds. It tries to connect to n1 so many times meanwhile, every 20ms at first and then every second.
+// spinner spins for the time of its second argument. Its first says how often it tries to connect to n1 meanwhile,
+// every 20ms at first and then every second.
 var spinner = guest.Func(func() {
 	attempts, _ := strconv.Atoi(os.Args[1])
+	length, _ := time.ParseDuration(os.Args[2])
 	go func() {
 		for i := range attempts {
 			request("n1", "")
@@ -219,7 +230,7 @@ var spinner = guest.Func(func() {
 		}
 	}()
 	var mu sync.Mutex
-	for end := time.Now().Add(10 * time.Second); time.Now().Before(end); mu.Unlock() {
+	for end := time.Now().Add(length); time.Now().Before(end); mu.Unlock() {
 		mu.Lock()
 	}
 })
@@ -229,7 +240,7 @@ func TestOnlyALoopAmidRefusedConnectionsIsCheap(t *testing.T) {
 	work := func(attempts string) uint64 {
 		o := simtest.Try(simtest.Config{Script: []faults.Entry{}}, 1, func(w *sim.World) {
 			w.AddServer(poller.Node("1h", "1h"))
-			w.AddClient(spinner.Node(attempts))
+			w.AddClient(spinner.Node(attempts, "10s"))
 		})
 		check(t, strings.Join(o.Result.Coverage.Lines(), "\n"), "has a busy loop")
 		return o.Result.GuestWork

@@ -51,6 +51,10 @@ var backend = guest.Func(func() {
 			}
 		case "dies":
 			time.AfterFunc(d, func() { log.Fatal("out of luck") })
+		case "recovers": // in each life but the first
+			if os.Mkdir("/ran", 0o777) != nil {
+				time.Sleep(d)
+			}
 		case "lock":
 			takeLockFile(d)
 		}

@@ -222,14 +222,20 @@ func TestDeadlockShowsTheHolderFirst(t *testing.T) {
 	}
 }
 
-func TestWaitsOfANativeWorker(t *testing.T) {
+// nativeWorker compiles testdata/worker.c.
+func nativeWorker(t *testing.T) guest.Program {
+	t.Helper()
 	exe := filepath.Join(t.TempDir(), "worker")
 	if out, err := exec.Command("cc", "-pthread", "-o", exe, "testdata/worker.c").CombinedOutput(); errors.Is(err, exec.ErrNotFound) {
 		t.Skip("the test needs a C compiler")
 	} else if err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	worker := guest.Native(t, exe)
+	return guest.Native(t, exe)
+}
+
+func TestWaitsOfANativeWorker(t *testing.T) {
+	worker := nativeWorker(t)
 	r := stuckRun(t, stuckSystem(nil, broker.Node(""), worker.Node()), "audit", brokerLosesPower)
 	checkChain(t, r.Stories()[0].Waits, auditFails, hints,
 		"thread 101 (worker) of n2 has waited since … for a mutex in report (worker)",

@@ -379,6 +379,30 @@ static void signal_after_fault(void) {
 	raise(number);
 }
 
+// It prints the seconds of CPU time that a sleep takes, through the vDSO and by a system call, and whether two readings
+// of the clock ever share a microsecond.
+static void clock_costs(void) {
+	struct timespec before, after, by_call;
+	int shared = 0;
+	clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &before);
+	sleep(2);
+	clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &after);
+	syscall(SYS_clock_gettime, CLOCK_PROCESS_CPUTIME_ID, &by_call);
+	printf("cpu=%ld,%ld ", after.tv_sec - before.tv_sec, by_call.tv_sec - before.tv_sec);
+	for (int i = 0; i < 50; i++) {
+		before = after;
+		clock_gettime(CLOCK_MONOTONIC, &after);
+		shared |= i > 0 && before.tv_nsec / 1000 == after.tv_nsec / 1000;
+	}
+	printf("shared=%d\n", shared);
+}
+
+// It maps the first MiB of the file that its argument names.
+static void map_file(void) {
+	mmap(0, 1 << 20, PROT_READ, MAP_PRIVATE, open(args[0], O_RDONLY), 0);
+	sleep(1);
+}
+
 #define RUN(f) (strcmp(argv[1], #f) || (f(), exit(0), 0))
 
 int main(int argc, char **argv) {
@@ -388,6 +412,6 @@ int main(int argc, char **argv) {
 	RUN(spin), RUN(poll_calls), RUN(poll_clock), RUN(unsupported), RUN(segfault), RUN(abort_in_handler), RUN(busy), RUN(starve);
 	RUN(left_first), RUN(family), RUN(churn), RUN(count_boots), RUN(reach_out), RUN(await_signal), RUN(other_lock), RUN(back_off);
 	RUN(count_in_shared), RUN(spool), RUN(uptimes), RUN(print_brand), RUN(brands), RUN(processor), RUN(poll_ids), RUN(ids);
-	RUN(saved_state), RUN(signal_after_fault);
+	RUN(saved_state), RUN(signal_after_fault), RUN(clock_costs), RUN(map_file);
 	return 2;
 }

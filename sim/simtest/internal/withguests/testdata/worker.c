@@ -2,7 +2,10 @@
 // With the argument "timeout", its reads time out and it connects again. With "late" it has no second thread, and
 // reads each reply only after 10 s.
 #include <arpa/inet.h>
+#include <fcntl.h>
 #include <pthread.h>
+#include <string.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
 static pthread_mutex_t state = PTHREAD_MUTEX_INITIALIZER;
@@ -25,7 +28,18 @@ static int take_job(int broker) {
 	return ok;
 }
 
+// Mapped code counts as computing, so its idle time is estimated like that of a poll every 50 ms, but takes no real time.
+static void costly_idle(void) {
+	const size_t size = 80 << 20;
+	int fd = open("/opt/guest/worker", O_RDONLY);
+	for (;;) {
+		munmap(mmap(0, size, PROT_READ | PROT_EXEC, MAP_PRIVATE, fd, 0), size);
+		sleep(60);
+	}
+}
+
 int main(int argc, char **argv) {
+	if (argc > 1 && !strcmp(argv[1], "costly")) costly_idle();
 	struct sockaddr_in address = {AF_INET, htons(7000), {inet_addr("10.0.0.1")}};
 	struct timeval timeout = {argc > 1 && argv[1][0] == 't' ? 2 : 0};
 	pthread_t reporter;
