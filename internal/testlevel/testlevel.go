@@ -1,7 +1,7 @@
 // Package testlevel sizes distsim's own tests for the three ways to run them: plain go test, the gate (.ci/run) and
 // the release checks (.ci/full). Nothing here depends on the value of DISTSIM_SAMPLE, which picks only seeds.
 //
-// The upper two levels run the tests that have Sweep in their names, so a test that asks for its level needs such a name.
+// The release checks repeat the tests that have Sweep in their names, so a test with a size for that level needs such a name.
 package testlevel
 
 import (
