@@ -58,7 +58,7 @@ const (
 	//  - since: is in use, as on Linux
 	TimeWait Rule = 2
 
-	// ResourceLimits: resource limits
+	// ResourceLimits: resource limits that a program sets
 	//  - before: are not enforced
 	//  - since: are enforced
 	ResourceLimits Rule = 2
@@ -149,7 +149,7 @@ const (
 	//  - since: adds to it
 	ClassArchiveCost Rule = 2
 
-	// BusyShutdown: a busy loop of a native program with several threads, after `terminate`
+	// BusyShutdown: a busy loop of a native program with several threads or processes, after `terminate`
 	//  - before: is a hang
 	//  - since: lasts until the node is killed
 	BusyShutdown Rule = 2
@@ -164,9 +164,9 @@ const (
 	//  - since: [count](guest-reference.md#antithesis-assertions)
 	NativeAssertions Rule = 2
 
-	// HistoryFile: `$SIM_HISTORY` of a native program
-	//  - before: is not set
-	//  - since: names the file that records operations
+	// HistoryFile: `$SIM_HISTORY` and `$SIM_NODE` of a native program
+	//  - before: are not set
+	//  - since: name the file that records operations, and the incarnation
 	HistoryFile Rule = 2
 )
 
@@ -192,7 +192,7 @@ const (
 	//  - since: violates [`starts`](runs.md#a-server-that-cannot-start)
 	ListensAgain Rule = 3
 
-	// CleanExitLoops: a server that keeps exiting with status 0
+	// CleanExitLoops: a server that has listened or is awaited as healthy, and keeps exiting with status 0
 	//  - before: passes
 	//  - since: violates `starts`
 	CleanExitLoops Rule = 3
@@ -203,7 +203,7 @@ const (
 	LateExits Rule = 3
 
 	// AwaitTimers: the extra time for unfinished work, if idle time is expensive
-	//  - before: ignores the servers' timers
+	//  - before: ignores the timers of Go servers
 	//  - since: lasts until those have fired
 	AwaitTimers Rule = 3
 
@@ -227,7 +227,7 @@ const (
 
 	// SpareFirstOperation: the first of only a few operations
 	//  - before: gets faults like the others
-	//  - since: gets none in most seeds
+	//  - since: is spared by scenes and patterns in most seeds
 	SpareFirstOperation Rule = 3
 
 	// SharedBoots: expensive boots of different seeds
