@@ -9,6 +9,7 @@ import (
 	"distsim/checker"
 	"distsim/checker/internal/histories"
 	"distsim/checker/spec"
+	"distsim/internal/testlevel"
 	"distsim/sim/history"
 )
 
@@ -18,7 +19,7 @@ func TestGoingBackLosesNothing(t *testing.T) {
 	shape := histories.Shape{Clients: 4, Keys: 1, Ops: 9, Doubt: 10, Lies: 15, Letters: true}
 	for _, patience := range []int{1, 3} {
 		defer checker.SetPatience(patience)()
-		for seed := range uint64(4000) {
+		for seed := range testlevel.Size[uint64](400, 4000) {
 			h := histories.Random(shape, rand.New(rand.NewPCG(seed, uint64(patience))).IntN)
 			slices.SortFunc(h, func(a, b history.Op) int { return cmp.Compare(a.Invoked, b.Invoked) })
 			want := checker.Violated
@@ -31,7 +32,7 @@ func TestGoingBackLosesNothing(t *testing.T) {
 			count[want]++
 		}
 	}
-	if count[checker.Holds] < 2000 || count[checker.Violated] < 2000 {
+	if count[checker.Holds] < testlevel.Size(150, 2000) || count[checker.Violated] < testlevel.Size(150, 2000) {
 		t.Errorf("generator is lopsided: %v", count)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"distsim/checker"
 	"distsim/checker/internal/histories"
 	"distsim/checker/spec"
+	"distsim/internal/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/simtest/bench"
@@ -43,6 +44,7 @@ func cost(t testing.TB, h []history.Op, want checker.Verdict) (steps, bytes int6
 }
 
 func TestCostOfARegisterWithTimeoutsGrowsLinearly(t *testing.T) {
+	testlevel.Costly(t)
 	for _, c := range []struct {
 		name     string
 		timeouts int
@@ -119,6 +121,7 @@ func TestLengthAloneDoesNotUseUpTheBudget(t *testing.T) {
 }
 
 func TestSearchesStopAtTheirMemoryLimits(t *testing.T) {
+	testlevel.Costly(t)
 	h := register(10, 3_000, 2, 1)
 	defer checker.SetMemory(100, 1<<20)()
 	results, err := checker.Linearizable(h, spec.KV(), 0)

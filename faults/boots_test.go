@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 )
 
@@ -29,6 +30,7 @@ func budgeted(t *testing.T, seed uint64, budget map[uint32]int) (restarts map[si
 }
 
 func TestEveryPlannerKeepsToTheBudgetOfBoots(t *testing.T) {
+	testlevel.Costly(t)
 	n1, n2, n3 := sim.Server(1), sim.Server(2), sim.Server(3)
 	budget := map[uint32]int{uint32(n1): 2, uint32(n2): 2, uint32(n3): 2}
 	exceeds := map[bool]int{} // without the budget, by whether the planner is the timed one

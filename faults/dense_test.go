@@ -7,6 +7,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/simtest"
 )
@@ -178,6 +179,7 @@ func (querier) Step(env *sim.Env, from sim.NodeID, m sim.Message) {
 }
 
 func TestSomeSeedsOfHandlersHoldManyBroadcasts(t *testing.T) {
+	testlevel.Costly(t)
 	dense := 0
 	for seed := range uint64(100) {
 		w := sim.New(sim.Config{Seed: seed, Net: sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 2*time.Millisecond)}})

@@ -8,6 +8,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/simtest"
 )
@@ -56,6 +57,7 @@ func TestKillChildCountsOnlyWithAVictim(t *testing.T) {
 }
 
 func TestKillChildIsGeneratedOnlyForNativeServers(t *testing.T) {
+	testlevel.Costly(t)
 	standard, protected := simtest.Standard().Faults, simtest.Standard().Faults
 	protected.Protected = []sim.NodeID{n(4)}
 	kills := func(m faults.Model, seed uint64) []faults.Entry {

@@ -1,9 +1,18 @@
 package faults_test
 
 import (
+	"flag"
 	"testing"
 
+	"distsim/internal/testlevel"
 	"distsim/sim/simtest/sweep"
 )
 
-func TestMain(m *testing.M) { sweep.Main(m) }
+func TestMain(m *testing.M) {
+	flag.Parse()
+	// Plain go test tries few cases of each property, unless the command asks for a number.
+	if checks := flag.Lookup("rapid.checks"); testlevel.Quick() && checks.Value.String() == checks.DefValue {
+		_ = checks.Value.Set("5") // a valid number
+	}
+	sweep.Main(m)
+}

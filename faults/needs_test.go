@@ -12,6 +12,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 )
 
@@ -88,6 +89,7 @@ func everDrawn(m faults.Model) bool {
 // What CheckKinds asks for is what the planners ask for: with it a kind is drawn,
 // without it never, and nothing else is needed.
 func TestCheckKindsAsksForWhatPlannersNeed(t *testing.T) {
+	testlevel.Costly(t)
 	var bounds []string
 	for _, k := range faults.Kinds() {
 		bounds = append(bounds, needed(k)...)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 )
 
@@ -32,6 +33,7 @@ func follows(plan []faults.Entry, first, second faults.Kind) bool {
 }
 
 func TestSeedsPlayEveryPattern(t *testing.T) {
+	testlevel.Costly(t)
 	has := func(is func(faults.Entry) bool) func([]faults.Entry) bool {
 		return func(plan []faults.Entry) bool { return slices.ContainsFunc(plan, is) }
 	}

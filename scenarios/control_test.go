@@ -122,7 +122,7 @@ func TestSweepControls(t *testing.T) {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
 			c := controls[s.Name]
-			from, to := sweep.Few(t, 2, 200, 5)
+			from, to := sweep.Few(t, testlevel.Size(1, 2), 200, 5)
 			for seed := from; seed <= to; seed++ {
 				plan := scenariotest.MustRun(t, s, scenariotest.Seeded(uint64(seed)), Options{}).Plan
 				if len(c.without(plan)) == 0 {
@@ -142,6 +142,7 @@ var shrunkInGate = []string{"split-brain", "livelock", "kv-lww-skew", "shard-sta
 
 // A shrunk counterexample, of whichever property, still needs the scenario's cause.
 func TestSweepShrinkingKeepsTheCause(t *testing.T) {
+	testlevel.Costly(t)
 	var few []*Scenario
 	for _, name := range shrunkInGate {
 		few = append(few, named(name))

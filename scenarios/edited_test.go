@@ -7,6 +7,7 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/near"
+	"distsim/internal/testlevel"
 	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim/simtest/sweep"
 )
@@ -23,7 +24,7 @@ func TestSweepEditedPlans(t *testing.T) {
 				t.Skip("takes long: set DISTSIM_SWEEP=1, as .ci/run does")
 			}
 			t.Parallel()
-			from, to := sweep.Few(t, 3, 290, 2)
+			from, to := sweep.Few(t, testlevel.Size(1, 3), 290, 2)
 			inside, more := 0, []faults.Entry(nil)
 			for seed := uint64(from); seed <= uint64(to); seed++ {
 				src := editable(t, s, seed)

@@ -8,6 +8,7 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/planfile"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/explore"
 )
@@ -70,6 +71,7 @@ func counters(w *sim.World, c sim.Chooser, x *sim.Explore) {
 // Every case is a plan that is valid, survives being written down, strikes as it says
 // and has the same trace, whatever began the step that the crash is in.
 func TestEveryCaseIsAPlan(t *testing.T) {
+	testlevel.Costly(t)
 	bounds := explore.Bounds{Crashes: 1, Losses: 1, RestartAfter: []time.Duration{3 * time.Millisecond, 60 * time.Millisecond}}
 	w, again := sim.New(sim.Config{}), sim.New(sim.Config{})
 	began := map[sim.Subject]int{}

@@ -33,7 +33,7 @@ const goldenSeeds = 3
 // See CONTRIBUTING.md.
 func TestGoldenHashes(t *testing.T) {
 	seeds := uint64(goldenSeeds)
-	if testing.Short() && !*update {
+	if testlevel.Quick() || testing.Short() && !*update {
 		seeds = 1
 	}
 	for _, s := range All() {
@@ -100,6 +100,7 @@ func golden(t *testing.T, path, got string, partly bool) {
 
 // In another process the golden runs have the same hashes.
 func TestHashesInAnotherProcess(t *testing.T) {
+	testlevel.Costly(t)
 	const child = "DISTSIM_PRINT_HASHES"
 	if os.Getenv(child) != "" {
 		fmt.Print("<<")
@@ -155,7 +156,7 @@ func TestSweepModesAndPlansKeepTheHash(t *testing.T) {
 
 // The checks of determinism keep it too. They hash every payload and view, and those repeat.
 func TestSweepChecksKeepTheHash(t *testing.T) {
-	for _, s := range testlevel.Cases(t, 3, All()) {
+	for _, s := range testlevel.Cases(t, testlevel.Size(1, 3), All()) {
 		t.Run(s.Name, func(t *testing.T) {
 			plan, checks := faults.Plan{Version: faults.Version, Seed: 7}, Options{Fingerprint: true, FreezeCheck: true}
 			bare := scenariotest.MustRun(t, s, plan, Options{}).Report

@@ -5,12 +5,14 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/testlevel"
 	"distsim/scenarios/internal/scenariotest"
 )
 
 // What a scenario declares depends on its parameters: with too little load or
 // too short a partition the violations of split-brain are not certain.
 func TestSweepSplitBrainDeclaresByItsParameters(t *testing.T) {
+	testlevel.Costly(t)
 	h := scenariotest.Few(t, 10, 600, 20)
 	for _, set := range [][]Value{
 		{{Name: "ops", Text: "1"}}, {{Name: "ops", Text: "60"}}, {{Name: "partition", Text: "500ms"}}, {{Name: "partition", Text: "1s"}}, {{Name: "partition", Text: "10s"}},

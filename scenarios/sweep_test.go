@@ -3,6 +3,7 @@ package scenarios
 import (
 	"testing"
 
+	"distsim/internal/testlevel"
 	"distsim/scenarios/internal/scenariotest"
 )
 
@@ -10,9 +11,13 @@ import (
 func TestSweep(t *testing.T) {
 	for _, s := range All() {
 		t.Run(s.Name, func(t *testing.T) {
-			r := scenariotest.Hunt(t, 8, 2000, 20, s)
+			r := scenariotest.Hunt(t, testlevel.Size(1, 8), 2000, 20, s)
 			for _, f := range r.Failures {
 				t.Errorf("seed %d: %s: %s", f.Seed, f.Property, f.Detail)
+			}
+			// One seed need not reach every probe, or a violation that only some seeds have.
+			if testlevel.Quick() && r.Missing == 0 && r.Undecided == 0 {
+				return
 			}
 			if r.Exit() != 0 {
 				t.Errorf("exit %d over seeds %s: %d with declared violations, %d without the one declared always, %d undecided",

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
+
+	"distsim/internal/testlevel"
 )
 
 const samples = 1_000_000
@@ -31,6 +33,7 @@ func within(t *testing.T, what string, got, want time.Duration, permille int64) 
 }
 
 func TestExponential(t *testing.T) {
+	testlevel.Costly(t)
 	within(t, "mean", mean(Exponential(0, millis(10), time.Hour)), millis(10), 10)
 	within(t, "mean above the least", mean(Exponential(millis(50), millis(10), time.Hour)), millis(60), 10)
 	over := 0

@@ -3,6 +3,8 @@ package sim
 import (
 	"testing"
 	"time"
+
+	"distsim/internal/testlevel"
 )
 
 // numbered is a timer key: one of many timers of one type.
@@ -11,6 +13,7 @@ type numbered int
 // Whatever the pattern of re-arming, a timer has at most two entries in the queue:
 // ten million re-arms, a thousand a step, with crashes among them.
 func TestATimerHasAtMostTwoEntries(t *testing.T) {
+	testlevel.Costly(t)
 	const timers, perStep, steps = 7, 1000, 10_000
 	long := 1000 * time.Hour
 	patterns := map[string]func(i uint64) time.Duration{

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"distsim/checker/explain"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -15,7 +16,7 @@ import (
 )
 
 // seeds is how many runs each experiment takes.
-const seeds = 10
+func seeds() int { return testlevel.Size(2, 10) }
 
 // Experiment: on a five-node split brain under load the slice of a lost write
 // is small and holds the replication messages that were cut.
@@ -24,7 +25,7 @@ func TestSliceOfALostWriteIsSmallAndTrue(t *testing.T) {
 		for _, sync := range []bool{false, true} {
 			var worst, total int
 			var of uint64
-			for seed := uint64(1); seed <= seeds; seed++ {
+			for seed := uint64(1); seed <= uint64(seeds()); seed++ {
 				w := brain{seed: seed, sync: sync, clients: 3}.run(t)
 				l := mustLose(t, w, when)
 				r := explain.Slice(w.Trace(), explain.OfHistory(l.ops()))
@@ -33,7 +34,7 @@ func TestSliceOfALostWriteIsSmallAndTrue(t *testing.T) {
 				}
 				worst, total, of = max(worst, r.Fraction()), total+len(r.Records), of+r.Of
 			}
-			t.Logf("lost %s, sync %-5v: on average %d of %d records, at most %d.%d %%", when, sync, total/seeds, of/seeds, worst/10, worst%10)
+			t.Logf("lost %s, sync %-5v: on average %d of %d records, at most %d.%d %%", when, sync, total/seeds(), of/uint64(seeds()), worst/10, worst%10)
 		}
 	}
 }
@@ -147,7 +148,7 @@ func TestJudgeRejectsMutants(t *testing.T) {
 // A slice must hold both suspicions that made n3 primary, not only the last,
 // and the heartbeats that each of them missed.
 func TestSliceOfTwoPrimaries(t *testing.T) {
-	for seed := uint64(1); seed <= seeds; seed++ {
+	for seed := uint64(1); seed <= uint64(seeds()); seed++ {
 		w := brain{seed: seed, clients: 3}.run(t)
 		v := w.Violations()[0]
 		r := explain.Slice(w.Trace(), explain.OfViolation(v))

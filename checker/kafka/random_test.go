@@ -8,6 +8,7 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/internal/histories"
+	"distsim/internal/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/history/workload"
@@ -107,7 +108,7 @@ func withoutOffsets(h []history.Op) []history.Op {
 }
 
 func TestSweepCorrectBrokerPasses(t *testing.T) {
-	from, to := sweep.Seeds(t, 200, 10_000)
+	from, to := sweep.Seeds(t, testlevel.Size(40, 200), 10_000)
 	for seed := from; seed <= to; seed++ {
 		h := generate(seed, "", 100)
 		if got := describe(t, append(violations(t, h), violations(t, withoutOffsets(h))...)); got != "" {
@@ -117,6 +118,7 @@ func TestSweepCorrectBrokerPasses(t *testing.T) {
 }
 
 func TestMutantsAreCaught(t *testing.T) {
+	seeds := testlevel.Size(4, 20)
 	for bug, anomaly := range map[string]string{
 		"reuses an offset":         "inconsistent offsets",
 		"appends twice":            "duplicate message",
@@ -128,13 +130,13 @@ func TestMutantsAreCaught(t *testing.T) {
 		"commits the whole log":    "uncommitted offset",
 	} {
 		withOffsets, without := 0, 0
-		for seed := 1; seed <= 20; seed++ {
+		for seed := 1; seed <= seeds; seed++ {
 			h := generate(seed, bug, 300)
 			withOffsets += shows(t, h, anomaly)
 			without += shows(t, withoutOffsets(h), anomaly)
 		}
-		if min(withOffsets, without) < 10 {
-			t.Errorf("a broker that %s shows %q in %d of 20 seeds, and in %d without offsets; want 10 or more", bug, anomaly, withOffsets, without)
+		if min(withOffsets, without) < seeds/2 {
+			t.Errorf("a broker that %s shows %q in %d of %d seeds, and in %d without offsets; want half or more", bug, anomaly, withOffsets, seeds, without)
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/internal/histories"
+	"distsim/internal/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/simtest/bench"
@@ -23,6 +24,7 @@ func withTimeouts(n int, kinds ...ops.Kind) []history.Op {
 }
 
 func TestMemoryOfEachLevelGrowsLinearly(t *testing.T) {
+	testlevel.Costly(t)
 	short, long := withTimeouts(2_000, ops.Get, ops.Put, ops.Get, ops.Delete), withTimeouts(20_000, ops.Get, ops.Put, ops.Get, ops.Delete)
 	for _, l := range All() {
 		allocated := func(h []history.Op) int64 {
@@ -65,7 +67,7 @@ func TestClocksAgreeWithPlainVectors(t *testing.T) {
 
 // These histories have dozens of sessions, and stale reads that only some levels forbid.
 func TestSweepManySessionsAgreeWithDefinitions(t *testing.T) {
-	from, to := sweep.Seeds(t, 300, 30_000)
+	from, to := sweep.Seeds(t, testlevel.Size(100, 300), 30_000)
 	violated := map[Level]int{}
 	for seed := from; seed <= to; seed++ {
 		h := histories.Recorded(histories.Shape{Clients: 3, Keys: 2 + seed%2, Ops: 50, Doubt: 10 + seed%20, Kinds: getsAndPuts}, uint64(seed))

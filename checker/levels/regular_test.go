@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"distsim/checker"
+	"distsim/internal/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
@@ -34,7 +35,8 @@ func isRegular(h []history.Op) bool {
 
 func TestRegularAgreesWithItsDefinition(t *testing.T) {
 	held := 0
-	for seed := range uint64(20_000) {
+	seeds := testlevel.Size(2000, 20_000)
+	for seed := range uint64(seeds) {
 		h := weak(seed, 4, 8, ops.Get, ops.Put, ops.Get, ops.Delete)
 		r, err := JudgeRegular(h)
 		if err != nil {
@@ -47,7 +49,7 @@ func TestRegularAgreesWithItsDefinition(t *testing.T) {
 			held++
 		}
 	}
-	if held < 2000 || held > 18_000 {
-		t.Errorf("of 20,000 histories %d are regular", held)
+	if held < seeds/10 || held > seeds*9/10 {
+		t.Errorf("of %d histories %d are regular", seeds, held)
 	}
 }

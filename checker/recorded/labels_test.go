@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"distsim/checker"
+	"distsim/internal/testlevel"
 )
 
 // judged reads and judges a file.
@@ -52,6 +53,7 @@ func porcupineDir(t testing.TB) string {
 // Porcupine's own tests say what they expect of their files: 102 logs of etcd, and six of a
 // key-value store. They are read from its module.
 func TestVerdictsOfPorcupinesTests(t *testing.T) {
+	testlevel.Costly(t)
 	dir := porcupineDir(t)
 	tests, err := os.ReadFile(filepath.Join(dir, "porcupine_test.go"))
 	if err != nil {

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"unicode"
+
+	"distsim/internal/testlevel"
 )
 
 // endless repeats a text for ever, and counts what was read.
@@ -24,6 +26,7 @@ func (e *endless) Read(p []byte) (int, error) {
 }
 
 func TestEndlessInputIsRefusedEarly(t *testing.T) {
+	testlevel.Costly(t)
 	defer func(values, file int64) { mostValueBytes, mostFileBytes = values, file }(mostValueBytes, mostFileBytes)
 	mostValueBytes, mostFileBytes = 1<<20, 2<<20
 	const ednWrite, jsonWrite = "{:process 0 :type :invoke :f :write :value ", `{"process":0,"type":"invoke","f":"write","value":`

@@ -6,6 +6,8 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+
+	"distsim/internal/testlevel"
 )
 
 func TestPlainMapsAreReadAsAllOthers(t *testing.T) {
@@ -14,7 +16,7 @@ func TestPlainMapsAreReadAsAllOthers(t *testing.T) {
 {:process 1, :type :invoke, :f :txn, :value [[:r "x" nil]], :f :read, :node "n1"}
 {:process 1, :type :ok, :f :txn, :value [[:r "x" [1]]]}`
 	const noise = `{}[]:," 01an-;#\` + "\n"
-	for seed := range uint64(3000) {
+	for seed := range testlevel.Size[uint64](300, 3000) {
 		draw, damaged := rand.New(rand.NewPCG(seed, 4)), []byte(strings.ReplaceAll(text, `\r`, "\r"))
 		for range seed % 3 {
 			damaged[draw.IntN(len(damaged))] = noise[draw.IntN(len(noise))]

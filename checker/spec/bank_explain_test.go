@@ -6,6 +6,7 @@ import (
 	"distsim/checker"
 	. "distsim/checker/internal/histories"
 	"distsim/checker/spec"
+	"distsim/internal/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/simtest/sweep"
 )
@@ -183,6 +184,7 @@ func TestBankRejectsAndExplains(t *testing.T) {
 // As TestExplanationsAreProofs: with any answer as the culprit, no explanation
 // may be given for a history that has a legal order.
 func TestSweepExplanationsOfABankAreProofs(t *testing.T) {
+	testlevel.Costly(t)
 	from, to := sweep.Seeds(t, 4000, 120_000)
 	count, innocent := map[string]int{}, 0
 	for seed := uint64(from); seed <= uint64(to); seed++ {

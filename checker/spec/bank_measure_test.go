@@ -7,6 +7,7 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/internal/histories"
+	"distsim/internal/testlevel"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -43,6 +44,7 @@ func TestSweepRunsOfABankAreDecidedCheaply(t *testing.T) {
 
 // Without Matters, some of these would use up a tenth of the budget.
 func TestMattersMakesDoubtAffordableOnABank(t *testing.T) {
+	testlevel.Costly(t)
 	shape := runs(8, 8, 10)
 	var with, without int64
 	for seed := range uint64(20) {

@@ -5,6 +5,7 @@ import (
 
 	"distsim/checker"
 	. "distsim/checker/internal/histories"
+	"distsim/internal/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
@@ -105,6 +106,7 @@ func staleAudits() settle {
 }
 
 func TestBrokenBanksAreFound(t *testing.T) {
+	testlevel.Costly(t)
 	for _, c := range brokenBanks {
 		t.Run(c.name, func(t *testing.T) {
 			verdicts, anomalies := map[checker.Verdict]int{}, map[string]int{}

@@ -7,6 +7,7 @@ import (
 	"distsim/checker"
 	"distsim/checker/internal/histories"
 	"distsim/checker/spec"
+	"distsim/internal/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/simtest/sweep"
@@ -92,7 +93,7 @@ func TestSweepMattersChangesNoVerdictOnABank(t *testing.T) {
 // but legal by construction. Neither the search nor any rule may find fault.
 func TestACorrectBankIsNotFaulted(t *testing.T) {
 	decided := 0
-	for seed := range uint64(200) {
+	for seed := range testlevel.Size[uint64](20, 200) {
 		shape := histories.BankShape{
 			Clients: 4, Accounts: 2 + int(seed%2), Ops: 40, Initial: 30, Amount: 20, Step: 1 + int(seed%5),
 			Audits: 20, Doubt: 50,
@@ -114,8 +115,8 @@ func TestACorrectBankIsNotFaulted(t *testing.T) {
 			}
 		}
 	}
-	if decided < 100 {
-		t.Errorf("decided only %d of 200", decided)
+	if decided < testlevel.Size(5, 100) {
+		t.Errorf("decided only %d histories", decided)
 	}
 }
 

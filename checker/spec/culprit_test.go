@@ -22,7 +22,7 @@ var long = []histories.Shape{
 // The culprit found at once is the one that judging one prefix after the other finds.
 func TestCulpritCompletesTheShortestPrefix(t *testing.T) {
 	named := map[string]int{}
-	for seed := range uint64(1500) {
+	for seed := range testlevel.Size[uint64](150, 1500) {
 		h := seeded(long[seed%3], seed)
 		slow := spec.KV()
 		slow.Culprit = nil
@@ -32,7 +32,7 @@ func TestCulpritCompletesTheShortestPrefix(t *testing.T) {
 		}
 		named[got.Anomaly]++
 	}
-	if len(named) < 10 {
+	if len(named) < testlevel.Size(3, 10) {
 		t.Errorf("only these anomalies: %v", named)
 	}
 }

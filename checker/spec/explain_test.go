@@ -7,6 +7,7 @@ import (
 	"distsim/checker"
 	. "distsim/checker/internal/histories"
 	"distsim/checker/spec"
+	"distsim/internal/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/simtest/sweep"
@@ -318,7 +319,7 @@ func names(evidence []history.Op) string {
 // every answer of every history as the culprit, guilty or not: for a history
 // that has a legal order, none may be given.
 func TestSweepExplanationsAreProofs(t *testing.T) {
-	from, to := sweep.Seeds(t, 10_000, 300_000)
+	from, to := sweep.Seeds(t, testlevel.Size(1000, 10_000), 300_000)
 	count, innocent := map[string]int{}, 0
 	for seed := uint64(from); seed <= uint64(to); seed++ {
 		shape := Shape{Clients: 3, Keys: 1, Ops: 4 + int(seed%4), Doubt: 15, Failed: 10, Lies: 15}
@@ -344,7 +345,7 @@ func TestSweepExplanationsAreProofs(t *testing.T) {
 		}
 	}
 	t.Log(count, innocent)
-	if testing.Short() { // half as many seeds, which need not show every anomaly
+	if testing.Short() || testlevel.Quick() { // fewer seeds, which need not show every anomaly
 		return
 	}
 	tally{seeds: 300_000, least: 3, counts: map[string]int{

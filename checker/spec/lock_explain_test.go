@@ -7,6 +7,7 @@ import (
 	"distsim/checker"
 	. "distsim/checker/internal/histories"
 	"distsim/checker/spec"
+	"distsim/internal/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/simtest/sweep"
@@ -305,6 +306,7 @@ func TestLockRejectsAndExplains(t *testing.T) {
 // As TestExplanationsAreProofs: with any answer as the culprit, no explanation may be
 // given for a history that has a legal order.
 func TestSweepExplanationsOfLocksAreProofs(t *testing.T) {
+	testlevel.Costly(t)
 	from, to := sweep.Seeds(t, 1300, 40_000)
 	count, innocent := map[string]int{}, 0
 	for seed := uint64(from); seed <= uint64(to); seed++ {
@@ -346,7 +348,7 @@ func TestSweepExplanationsOfLocksAreProofs(t *testing.T) {
 // else was known by then is in doubt, and all processes go on.
 func TestAnswersNamedOfALockExcludeEachOther(t *testing.T) {
 	tried := 0
-	for seed := range uint64(1500) {
+	for seed := range testlevel.Size[uint64](150, 1500) {
 		shape := SmallLocks(seed)
 		shape.Ops, shape.Doubts = 5, 1
 		h, ended := locking(shape, seed)
@@ -360,7 +362,7 @@ func TestAnswersNamedOfALockExcludeEachOther(t *testing.T) {
 			t.Fatalf("seed %d: they do not: %s\n%v\n%v", seed, r.Detail, h, ended)
 		}
 	}
-	if tried < 200 {
+	if tried < testlevel.Size(10, 200) {
 		t.Errorf("only %d histories", tried)
 	}
 }

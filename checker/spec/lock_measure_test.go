@@ -8,6 +8,7 @@ import (
 	"distsim/checker"
 	"distsim/checker/internal/histories"
 	"distsim/checker/spec"
+	"distsim/internal/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
@@ -48,6 +49,7 @@ func answeredAt(o history.Op) uint64 {
 
 // As much in doubt and on one lock, and an answer that may be wrong.
 func TestImpossibleRunsOfLocksAreDecidedCheaply(t *testing.T) {
+	testlevel.Costly(t)
 	count := map[checker.Verdict]int{}
 	for seed := range uint64(60) {
 		shape := contended(15, 2, 1)

@@ -6,6 +6,7 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/internal/histories"
+	"distsim/internal/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
@@ -145,6 +146,7 @@ func grantsNoToken(l Held, in LockOp, out ops.LockResult, known bool) (Held, boo
 // A wrong specification must be noticed by TestSweepLockAgreesWithBruteForce, whichever rule is
 // wrong.
 func TestBrokenLocksDisagreeWithBruteForce(t *testing.T) {
+	testlevel.Costly(t)
 	var cases []lockCase
 	for name, broken := range brokenLocks {
 		t.Run(name, func(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 	"distsim/checker"
 	. "distsim/checker/internal/histories"
 	"distsim/checker/spec"
+	"distsim/internal/testlevel"
 	"distsim/sim/history/ops"
 )
 
@@ -107,6 +108,7 @@ func inspectsToDeath(now LockState, by Caller, in ops.Lock) (LockState, ops.Lock
 }
 
 func TestBrokenLockServicesAreFound(t *testing.T) {
+	testlevel.Costly(t)
 	for _, c := range brokenServices {
 		t.Run(c.name, func(t *testing.T) {
 			verdicts, anomalies := map[checker.Verdict]int{}, map[string]int{}

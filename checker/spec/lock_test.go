@@ -7,6 +7,7 @@ import (
 	"distsim/checker"
 	"distsim/checker/internal/histories"
 	"distsim/checker/spec"
+	"distsim/internal/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 	"distsim/sim/simtest/sweep"
@@ -46,7 +47,7 @@ func bruteLocks(h []history.Op, ended []histories.Ended) checker.Verdict {
 func TestSweepLockAgreesWithBruteForce(t *testing.T) {
 	count := map[checker.Verdict]int{}
 	doubts, lapses := 0, 0
-	from, to := sweep.Seeds(t, 800, 25_000)
+	from, to := sweep.Seeds(t, testlevel.Size(200, 800), 25_000)
 	for seed := uint64(from); seed <= uint64(to); seed++ {
 		shape := histories.SmallLocks(seed)
 		h, ended := locking(shape, seed)

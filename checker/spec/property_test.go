@@ -10,6 +10,7 @@ import (
 	"distsim/checker"
 	"distsim/checker/internal/histories"
 	"distsim/checker/spec"
+	"distsim/internal/testlevel"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
 )
@@ -59,6 +60,7 @@ func TestKVAgreesWithBruteForce(t *testing.T) {
 // The same over many seeds, with a count of both verdicts: a generator that only
 // makes one kind would test nothing.
 func TestKVAgreesWithBruteForceOnManySeeds(t *testing.T) {
+	testlevel.Costly(t)
 	count := map[checker.Verdict]int{}
 	doubts := 0
 	for seed := range uint64(6000) {
@@ -152,7 +154,7 @@ func brokenSteps() map[string]brokenStep {
 // Narrowing down what is in doubt is an optimisation: it must change no verdict.
 func TestMattersChangesNoVerdict(t *testing.T) {
 	shape := histories.Shape{Clients: 3, Keys: 1, Ops: 14, Doubt: 35, Lies: 8}
-	for seed := range uint64(1500) {
+	for seed := range testlevel.Size[uint64](300, 1500) {
 		shape.Letters = seed%3 == 0
 		h := seeded(shape, seed)
 		narrowed, plain := spec.KV(), spec.KV()
@@ -198,7 +200,7 @@ func TestKeyByKeyAgreesWithWholeStore(t *testing.T) {
 	}
 	shape := histories.Shape{Clients: 3, Keys: 3, Ops: 14, Doubt: 8, Lies: 6}
 	count := map[checker.Verdict]int{}
-	for seed := range uint64(400) {
+	for seed := range testlevel.Size[uint64](30, 400) {
 		h := seeded(shape, seed)
 		results, err := checker.Linearizable(h, whole, 0)
 		if err != nil {
@@ -210,7 +212,7 @@ func TestKeyByKeyAgreesWithWholeStore(t *testing.T) {
 		}
 		count[got]++
 	}
-	if count[checker.Holds] < 80 || count[checker.Violated] < 80 {
+	if count[checker.Holds] < testlevel.Size(3, 80) || count[checker.Violated] < testlevel.Size(3, 80) {
 		t.Errorf("generator is lopsided: %v", count)
 	}
 }

@@ -43,7 +43,7 @@ func refutes(t *testing.T, h []history.Op) bool {
 
 func TestSweepRelaxationsAgreeWithBruteForce(t *testing.T) {
 	illegal, refuted := 0, 0
-	from, to := 1, testlevel.Pick(t, 3000, 3000, 30_000) // 57% are refuted, too close to half for a sample
+	from, to := 1, testlevel.Pick(t, testlevel.Size(200, 3000), 3000, 30_000) // 57% are refuted, too close to half for a sample
 	for seed := uint64(from); seed <= uint64(to); seed++ {
 		h := fewValued(histories.Shape{Clients: 1 + int(seed%4), Ops: 8, Doubt: int(seed % 3 * 15), Failed: 5, Lies: 10}, seed)
 		legal := histories.Linearizable(h)
@@ -97,6 +97,7 @@ func inserted(h []history.Op, percent int, extra [][2]any) []history.Op {
 }
 
 func TestContradictionsInBusyHistoriesAreFound(t *testing.T) {
+	testlevel.Costly(t)
 	put, get, cas, ok, saw := histories.Put, histories.Get(), histories.CAS, histories.Ok(), histories.Saw
 	for name, extra := range map[string][][2]any{
 		"a value comes back": {{put("7"), nil}, {get, saw("7")}, {put("8"), ok}, {get, saw("7")}},

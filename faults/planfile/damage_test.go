@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"distsim/internal/testlevel"
 )
 
 // survive decodes anything; what it accepts must be a plan that can be written
@@ -78,6 +80,7 @@ func wound(t *rapid.T, data []byte) []byte {
 }
 
 func TestHostileFilesAreRefusedQuickly(t *testing.T) {
+	testlevel.Costly(t)
 	const deep = 50_000
 	for name, text := range map[string]string{
 		"nested lists":         head + "params: " + strings.Repeat("[", deep),

@@ -8,6 +8,7 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/shrink"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 )
 
@@ -65,6 +66,7 @@ func TestFaultsThatOnlySetTheTimingOfARaceAreRemoved(t *testing.T) {
 // The race needs one of a thousand lines to be stalled alone, which the search finds only if the system names it, and a
 // crash of n1 at about its time. As under MinDowntime, a plan with a shorter crash does not count.
 func TestASuspectedLineIsStalledAloneWithItsCrash(t *testing.T) {
+	testlevel.Costly(t)
 	n1, at := faults.On(sim.Server(1)), sim.Time(120*time.Millisecond)
 	stall := faults.Stall{Target: n1, By: time.Millisecond}
 	for i := range 1000 {

@@ -8,6 +8,7 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/shrink"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 )
 
@@ -79,6 +80,7 @@ func TestLastNeededFaultIsAimedAtAnEarlierOccasion(t *testing.T) {
 }
 
 func TestBudgetPaysForSixtyCostlyRuns(t *testing.T) {
+	testlevel.Costly(t)
 	brittle := planOf(everySecond(100, pauseOf(1), time.Millisecond))
 	for _, c := range []struct {
 		budget, took uint64

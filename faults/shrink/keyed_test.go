@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 )
 
@@ -124,6 +125,7 @@ func failingPlans(want int, shared bool) []faults.Plan {
 // (The rarer the coincidence that a failure needs, the wider the gap: where one
 // plan in three fails, the control often finds another failure by luck.)
 func TestKeyedIdentitiesMakeShrinkingWork(t *testing.T) {
+	testlevel.Costly(t)
 	const plans = 20
 	left := map[bool]int{}
 	for _, shared := range []bool{false, true} {

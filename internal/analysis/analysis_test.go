@@ -6,6 +6,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/analysis"
+	"distsim/internal/testlevel"
 	"distsim/scenarios"
 	"distsim/sim/run"
 	"distsim/sim/run/causes"
@@ -15,6 +16,7 @@ import (
 
 // A user may interrupt the analysis when its ranking begins, or when that has ended.
 func TestWhatAnInterruptLeaves(t *testing.T) {
+	testlevel.Costly(t)
 	s, _ := scenarios.Find(scenarios.All(), "even-cluster")
 	failed, err := s.Run(faults.Plan{Version: faults.Version, Seed: 1}, scenarios.Options{})
 	if err != nil {

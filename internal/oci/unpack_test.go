@@ -27,6 +27,7 @@ import (
 
 	"distsim/internal/guests/rootfs"
 	"distsim/internal/oci/ocitest"
+	"distsim/internal/testlevel"
 )
 
 var amd64 = v1.ConfigFile{OS: "linux", Architecture: "amd64"}
@@ -39,6 +40,7 @@ func claiming(size int64) []byte {
 }
 
 func TestBadImagesAreRefused(t *testing.T) {
+	testlevel.Costly(t)
 	one := func(entries ...ocitest.Entry) v1.Image { return ocitest.Image(ocitest.Config{}, entries) }
 	whole := layer{file("a", strings.Repeat("x", 2000))}.Tar()
 	foreign, _ := mutate.Append(one(), mutate.Addendum{Layer: static.NewLayer(whole, types.OCIRestrictedLayer), URLs: []string{"http://127.0.0.1:1/layer"}})

@@ -1,9 +1,14 @@
 package turns
 
-import "testing"
+import (
+	"testing"
+
+	"distsim/internal/testlevel"
+)
 
 // Over one period of all choices, each pair of values is exactly as frequent as if the two were drawn apart.
 func TestChoicesAreIndependent(t *testing.T) {
+	testlevel.Costly(t)
 	flag := func(f func(uint64) bool) func(uint64) int {
 		return func(seed uint64) int {
 			if f(seed) {

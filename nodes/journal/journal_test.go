@@ -8,6 +8,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/nodes/client"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -71,7 +72,8 @@ func TestAHastyServerIsFound(t *testing.T) {
 	calm := crashes
 	calm.Faults = faults.Model{}
 	found := 0
-	for seed := uint64(1); seed <= 50; seed++ {
+	seeds := testlevel.Size[uint64](8, 50)
+	for seed := uint64(1); seed <= seeds; seed++ {
 		if outcome := simtest.Try(calm, seed, build); outcome.Failed() {
 			t.Fatalf("without a crash: %v", outcome)
 		}
@@ -79,7 +81,7 @@ func TestAHastyServerIsFound(t *testing.T) {
 			found++
 		}
 	}
-	t.Logf("%d of 50 seeds show that a record was lost", found)
+	t.Logf("%d of %d seeds show that a record was lost", found, seeds)
 	if found == 0 {
 		t.Error("no seed shows that a record was lost")
 	}

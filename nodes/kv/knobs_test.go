@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/testlevel"
 	"distsim/nodes/kv"
 	"distsim/nodes/raft"
 	"distsim/sim"
@@ -42,7 +43,7 @@ func TestOneCutLinkDisturbsNobody(t *testing.T) {
 		leader := c.awaitLeader()
 		return sim.LinkRule{Groups: [][]sim.NodeID{{leader}, others(c, leader)[:1]}}
 	}
-	for seed := uint64(1); seed <= 10; seed++ {
+	for seed := uint64(1); seed <= testlevel.Size[uint64](2, 10); seed++ {
 		c := newClusterOf(t, 3, lan(seed), preVoteAndCheckQuorum)
 		if passed, goesOn := c.terms(link(c)); passed > 0 || !goesOn {
 			t.Errorf("seed %d: %d terms passed, a write went through: %v", seed, passed, goesOn)
@@ -61,7 +62,7 @@ func TestDeafLeaderStepsDown(t *testing.T) {
 		leader := c.awaitLeader()
 		return sim.LinkRule{From: others(c, leader), To: []sim.NodeID{leader}}
 	}
-	for seed := uint64(1); seed <= 10; seed++ {
+	for seed := uint64(1); seed <= testlevel.Size[uint64](1, 10); seed++ {
 		c := newClusterOf(t, 5, lan(seed), preVoteAndCheckQuorum)
 		if _, goesOn := c.terms(deaf(c)); !goesOn {
 			t.Errorf("seed %d: no write went through", seed)
@@ -75,7 +76,7 @@ func TestDeafLeaderStepsDown(t *testing.T) {
 
 // A follower that was cut off comes back without a new term.
 func TestFollowerThatWasCutOffDisturbsNobody(t *testing.T) {
-	for seed := uint64(1); seed <= 10; seed++ {
+	for seed := uint64(1); seed <= testlevel.Size[uint64](2, 10); seed++ {
 		c := newClusterOf(t, 5, lan(seed), preVoteAndCheckQuorum)
 		leader := c.awaitLeader()
 		alone := sim.LinkRule{Groups: [][]sim.NodeID{others(c, leader)[:1], append(others(c, leader)[1:], leader)}}

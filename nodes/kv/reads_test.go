@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/testlevel"
 	"distsim/nodes/kv"
 	"distsim/nodes/raft"
 	"distsim/sim"
@@ -27,7 +28,7 @@ func TestReadsAreSpelledAsTheyAreParsed(t *testing.T) {
 // mode none of them stands in the log.
 func TestReadsInAGroupOfAnySize(t *testing.T) {
 	for _, reads := range []kv.Reads{kv.FromLog, kv.ByIndex, kv.FromMemory, kv.ByLease} {
-		for n := 1; n <= 5; n++ {
+		for n := 1; n <= testlevel.Size(3, 5); n++ {
 			t.Run(fmt.Sprintf("%v/%d", reads, n), func(t *testing.T) {
 				c := newClusterOf(t, n, lan(uint64(n)), kv.Config{Reads: reads, Raft: raft.Config{CheckQuorum: reads == kv.ByLease}})
 				for range 3 {

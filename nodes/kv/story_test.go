@@ -173,6 +173,7 @@ func TestIdleLogIsSealed(t *testing.T) {
 
 // A tail that a crash tore is dropped, and the node starts with what it knew.
 func TestSweepTornLogStarts(t *testing.T) {
+	testlevel.Costly(t)
 	from, to := 1, testlevel.Pick(t, 12, 40, 400) // fixed, since a sample may tear too few tails
 	torn := 0
 	for seed := uint64(from); seed <= uint64(to); seed++ {

@@ -7,6 +7,7 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/spec"
+	"distsim/internal/testlevel"
 	"distsim/nodes/kv"
 	"distsim/nodes/raft"
 	"distsim/sim"
@@ -17,11 +18,15 @@ import (
 // The sweep runs random faults over clusters of every size. While they last,
 // the invariants must hold and the history stay linearizable; when they are
 // over, a write must go through.
-func TestSweep(t *testing.T) { sweepAll(t, 20, plain) }
+func TestSweep(t *testing.T) {
+	sweepAll(t, testlevel.Size(5, 20), plain)
+}
 
 // The same with reads by index, PreVote and CheckQuorum, each on or off by the
 // seed.
-func TestSweepKnobs(t *testing.T) { sweepAll(t, 20, knobs) }
+func TestSweepKnobs(t *testing.T) {
+	sweepAll(t, testlevel.Size(5, 20), knobs)
+}
 
 func sweepAll(t *testing.T, quick int, set func(*nemesis) kv.Config) {
 	from, to := sweep.Seeds(t, quick, 2000)

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/testlevel"
 	"distsim/nodes/lock/invariant"
 	"distsim/sim"
 )
@@ -11,6 +12,7 @@ import (
 // All servers crash at once, whatever that leaves on their disks, and come back: who holds
 // what, under which token, and who waits, is as it was acknowledged.
 func TestLocksSurviveCrashesOfAllServers(t *testing.T) {
+	testlevel.Costly(t)
 	for _, model := range []sim.CrashModel{sim.LoseAll, sim.KeepPrefix, sim.KeepAll, sim.TornTail, sim.KeepSubset} {
 		w := newTale(t, Config{TTL: 10 * time.Second}, 3)
 		w.reigns[sim.Server(1)] = []int{100, 100, 100}
@@ -78,6 +80,7 @@ func (h *hasty) Answered(a Answer) {
 // What was refused has had no effect, on a network that loses, doubles and delays, while
 // leaders come and go: its number was never carried out.
 func TestWhatWasRefusedWasNeverDone(t *testing.T) {
+	testlevel.Costly(t)
 	refused := 0
 	for seed := uint64(1); seed <= 40; seed++ {
 		w := sim.New(sim.Config{Seed: seed, Net: sim.NetConfig{Latency: sim.Uniform(time.Millisecond, 150*time.Millisecond), Loss: 450_000, Duplicate: 300_000}})

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/testlevel"
 	"distsim/nodes/kv"
 	"distsim/nodes/shard"
 	"distsim/sim"
@@ -26,7 +27,7 @@ func TestStaticMapServes(t *testing.T) {
 
 // Shards move while clients use them.
 func TestMoves(t *testing.T) {
-	for seed := uint64(1); seed <= 3; seed++ {
+	for seed := uint64(1); seed <= testlevel.Size[uint64](1, 3); seed++ {
 		cfg := shard.Config{Groups: 3, Cuts: []string{"k2", "k4", "k6"}, Chunk: 1}
 		c := newCluster(t, 5, lan(seed), cfg)
 		c.addClients(3, 100, 8)

@@ -6,6 +6,7 @@ import (
 
 	"distsim/checker"
 	"distsim/checker/spec"
+	"distsim/internal/testlevel"
 	"distsim/nodes/shard"
 	"distsim/nodes/twopc"
 	"distsim/sim"
@@ -32,7 +33,7 @@ func (c *cluster) judgeBank() {
 
 // Money moves between accounts in several shards while the shards move between groups.
 func TestTransactionsOnMovingShards(t *testing.T) {
-	for seed := uint64(1); seed <= 3; seed++ {
+	for seed := uint64(1); seed <= testlevel.Size[uint64](1, 3); seed++ {
 		c, client := bank(t, seed)
 		for range 3 {
 			c.AddClient(client.Node)

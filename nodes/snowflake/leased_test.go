@@ -10,6 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"distsim/internal/testlevel"
 	"distsim/nodes/lock"
 	"distsim/nodes/snowflake"
 	"distsim/sim"
@@ -156,6 +157,7 @@ func TestTheServiceKeepsTheMark(t *testing.T) {
 // Whatever happens to generators that lease and to the service, on a network that loses and
 // doubles, and however leaders change, no invariant is violated.
 func TestLeasedGeneratorsUnderEverything(t *testing.T) {
+	testlevel.Costly(t)
 	lease := snowflake.Lease{Service: lock.Config{TTL: 200 * ms, Timeout: 50 * ms, Patience: 300 * ms}, Workers: 2}
 	rapid.Check(t, func(t *rapid.T) {
 		w := sim.New(sim.Config{Seed: rapid.Uint64().Draw(t, "seed"),

@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"distsim/internal/testlevel"
 	"distsim/nodes/snowflake"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -41,7 +42,7 @@ func alone(seed uint64, cfg snowflake.Config, clients int) *sim.World {
 func TestRecovery(t *testing.T) {
 	const reserve = 40 * ms
 	for _, model := range crashModels {
-		for seed := uint64(1); seed <= 60; seed++ {
+		for seed := uint64(1); seed <= testlevel.Size[uint64](10, 60); seed++ {
 			w := alone(seed, snowflake.Config{Policy: snowflake.Wait, Reserve: reserve}, 3)
 			at := 300*ms + time.Duration(sim.Draw(seed, sim.Identity{Name: "crash"})%uint64(2*reserve))
 			back := time.Duration(sim.Draw(seed, sim.Identity{Name: "back"}) % uint64(100*ms))

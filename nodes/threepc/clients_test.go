@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/testlevel"
 	"distsim/nodes/twopc/bank"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -47,7 +48,7 @@ func crowd(seed uint64, node func(*Participant) sim.Node) *town {
 // of money, some are wounded and tried again; and no audit sees money in transit.
 func TestManyClientsWithoutFaults(t *testing.T) {
 	var short, again, waited int
-	for seed := range uint64(10) {
+	for seed := range testlevel.Size[uint64](2, 10) {
 		w := crowd(seed, nil)
 		w.RunClients(sim.Time(time.Minute))
 		w.RunUntil(w.Now() + 100*millisecond)

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/testlevel"
 	"distsim/sim"
 )
 
@@ -126,7 +127,10 @@ func TestNoCrashOfOneSplitsOrBlocks(t *testing.T) {
 	}
 }
 
-func TestNoCrashOfTwoSplitsOrBlocks(t *testing.T) { searchAll(t, oneTransaction, 2) }
+func TestNoCrashOfTwoSplitsOrBlocks(t *testing.T) {
+	testlevel.Costly(t)
+	searchAll(t, oneTransaction, 2)
+}
 
 func searchAll(t *testing.T, story func(*town), most int) {
 	t.Helper()

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/testlevel"
 	"distsim/nodes/twopc"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -28,7 +29,7 @@ func lateCopies(by time.Duration) sim.ChooserFunc {
 // A client that gives up without doubt must not have its transaction run afterwards, by
 // a copy of the request that comes late, in the next epoch or in one that has not begun.
 func TestSweepNoCopyRunsWhatHasFailed(t *testing.T) {
-	from, to := sweep.Seeds(t, 20, 600)
+	from, to := sweep.Seeds(t, testlevel.Size(5, 20), 600)
 	for _, keeping := range []twopc.Keeping{twopc.Alone, twopc.WithBackup, twopc.OnRaft} {
 		failed := 0
 		for seed := from; seed <= to; seed++ {

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/testlevel"
 	"distsim/nodes/twopc"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -127,6 +128,7 @@ func (c *cluster) judgeHistory(t *testing.T, run string, commits map[[2]int]int)
 
 // Without faults everything is settled, and nearly nothing has to be tried in vain.
 func TestSweepCalm(t *testing.T) {
+	testlevel.Costly(t)
 	from, to := sweep.Seeds(t, 2, 40)
 	for _, cfg := range shapes() {
 		for seed := uint64(from); seed <= uint64(to); seed++ {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/run"
 )
@@ -43,6 +44,7 @@ func TestBlackBoxIgnoresInvariants(t *testing.T) {
 }
 
 func TestBlackBoxIgnoresWorkThatOnlyNodesShow(t *testing.T) {
+	testlevel.Costly(t)
 	s := named("twopc")
 	build := s.Build
 	s.Build = func(b *Build) {
@@ -96,6 +98,7 @@ func TestBlackBoxPlansReplay(t *testing.T) {
 
 // Every scenario can be hunted without its script, and none then misses an expected violation.
 func TestBlackBoxOfEveryScenario(t *testing.T) {
+	testlevel.Costly(t)
 	for _, s := range All() {
 		if s.Script == nil {
 			continue

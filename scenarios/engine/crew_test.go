@@ -98,6 +98,7 @@ func TestCrewRepeatsTheFirstSeeds(t *testing.T) {
 }
 
 func TestMergedPoolsRoundAlike(t *testing.T) {
+	testlevel.Costly(t)
 	const values = poolExact + 1000
 	for _, split := range []int64{10, values / 2, values - 10} {
 		var whole pool

@@ -143,6 +143,7 @@ func pooled(values []int64) Times {
 // part in 1,024 when they are many. Sum and greatest are exact, and the order of the
 // values is all the same.
 func TestPool(t *testing.T) {
+	testlevel.Costly(t)
 	r := rand.New(rand.NewPCG(1, 2))
 	for _, c := range []struct {
 		n     int
@@ -289,6 +290,7 @@ func TestVaryOfAnUnknownMeasure(t *testing.T) {
 // The experiments that simctl comes with take every measure that they show, for the first
 // value and in sweeps for every value, and name what stands beside in the same way.
 func TestSweepVaryOfOwnScenarios(t *testing.T) {
+	testlevel.Costly(t)
 	for _, s := range All() {
 		if s.Vary == nil {
 			continue

@@ -4,10 +4,13 @@ import (
 	"context"
 	"strings"
 	"testing"
+
+	"distsim/internal/testlevel"
 )
 
 // With batch=1, the retries of 30 clients arrive faster than Raft commits them.
 func TestOverloadedRaftIsOutsideTheModel(t *testing.T) {
+	testlevel.Costly(t)
 	params := []Value{{"nodes", "3"}, {"clients", "30"}, {"ops", "4000"}, {"batch", "1"}, {"handover", "500ms"}, {"checkquorum", "true"}}
 	h := Hunt{Scenario: named("raft"), Params: params, From: 21, To: 21, Workers: 1}
 	rep, err := h.Run(context.Background())

@@ -15,6 +15,7 @@ import (
 
 // Skimmed or not, an enumeration has the same cases with the same hashes.
 func TestSweepSkimmedCases(t *testing.T) {
+	testlevel.Costly(t)
 	all := named("twopc-exhaustive").Cases.Of
 	for _, f := range testlevel.Cases(t, 1, all) {
 		f.Bounds.Limit = testlevel.Pick(t, 1000, 1000, f.Bounds.Limit)
@@ -31,6 +32,7 @@ func TestAllFamiliesAreSkimmed(t *testing.T) {
 }
 
 func TestSkimmedCasesKeepOverrides(t *testing.T) {
+	testlevel.Costly(t)
 	f := named("twopc-exhaustive").Cases.Of[0]
 	f.Bounds.Limit = 300
 	_, lost := faults.Explored(nil, []sim.Identity{
@@ -63,7 +65,7 @@ func wantSameSkimmed(t *testing.T, f Family, overrides []faults.Override) {
 // A Chooser that agrees with the seed changes no run by coming and going, whatever the faults.
 func TestSweepChooserComesAndGoes(t *testing.T) {
 	s, _ := Find(All(), "raft")
-	from, to := sweep.Seeds(t, 10, 500)
+	from, to := sweep.Seeds(t, testlevel.Size(2, 10), 500)
 	for seed := uint64(from); seed <= uint64(to); seed++ {
 		w, asked := sim.New(sim.Config{}), 0
 		agrees := sim.ChooserFunc(func(id sim.Identity, _ sim.Outcomes, drawn int64) int64 {

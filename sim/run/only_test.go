@@ -7,11 +7,14 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"distsim/internal/testlevel"
 )
 
 // Only this package installs a plan's faults and drives the phases of a run. Tests may, and so
 // may package faults.
 func TestOnlyRunDrivesRuns(t *testing.T) {
+	testlevel.Costly(t)
 	drives := regexp.MustCompile(`faults\.Install\(|\.HealAll\(|\.RunCore\(|\.Phase\(`)
 	found := 0
 	err := filepath.WalkDir("../..", func(path string, d fs.DirEntry, err error) error {

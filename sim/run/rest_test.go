@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/run"
 )
@@ -88,6 +89,7 @@ func TestComingToRestLeavesNoTrace(t *testing.T) {
 }
 
 func TestWorkThatNeverEndsStalls(t *testing.T) {
+	testlevel.Costly(t)
 	r := worked(t, time.Hour, jobsEnd(), run.Options{})
 	const want = `comes-to-rest (liveness) violated at 25s: 20s after the faults had healed and the clients were done, n1 still has job7; n1 keeps sending run_test.chore to c1: {Job:job7}`
 	if len(r.Findings) != 1 || r.Findings[0].String() != want {
@@ -102,6 +104,7 @@ func TestWorkThatNeverEndsStalls(t *testing.T) {
 }
 
 func TestWorkMustStayFinished(t *testing.T) {
+	testlevel.Costly(t)
 	rest := jobsEnd()
 	open := rest.Open
 	rest.Open = func(w *sim.World) error { // like a server that is still recovering

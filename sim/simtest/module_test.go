@@ -138,7 +138,7 @@ func TestSweepDefinedOnceInAnotherModule(t *testing.T) {
 	t.Parallel()
 	app := newApp(t)
 	app.write(t, "careful")
-	scenario, err := os.ReadFile("../scenario_example_test.go")
+	scenario, err := os.ReadFile("../examples/scenario_example_test.go")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -271,13 +271,13 @@ func repository(t *testing.T) string {
 
 // write puts the worked example's protocol and its test into the package.
 func (a app) write(t *testing.T, version string) {
-	example, err := os.ReadFile("../example_test.go")
+	example, err := os.ReadFile("../examples/example_test.go")
 	if err != nil {
 		t.Fatal(err)
 	}
 	code, _, ok := strings.Cut(string(example), "// found is the first seed")
 	if !ok {
-		t.Fatal("sim/example_test.go has lost its function found")
+		t.Fatal("sim/examples/example_test.go has lost its function found")
 	}
 	write(t, filepath.Join(a.dir, "store", "register_test.go"), strings.NewReplacer(
 		"package sim_test", "package store", "\t\"fmt\"\n", "", "cluster(careful)", "cluster("+version+")",
@@ -286,7 +286,7 @@ func (a app) write(t *testing.T, version string) {
 
 // writeProperty puts its property run beside them, with the corpus of its fuzz target.
 func (a app) writeProperty(t *testing.T, version string) {
-	property, err := os.ReadFile("../property_test.go")
+	property, err := os.ReadFile("../examples/property_test.go")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -297,7 +297,7 @@ func (a app) writeProperty(t *testing.T, version string) {
 	if err := os.RemoveAll(corpus); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.CopyFS(corpus, os.DirFS("../testdata/fuzz")); err != nil {
+	if err := os.CopyFS(corpus, os.DirFS("../examples/testdata/fuzz")); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"distsim/internal/testlevel"
 )
 
 // printed runs a program, and returns the lines of its output.
@@ -43,6 +45,7 @@ def work():
 `
 
 func TestReportsOfRealRuntimes(t *testing.T) {
+	testlevel.Costly(t)
 	python, node, java := []string{"python3", "-S"}, []string{"node"}, []string{"java", "-XX:TieredStopAtLevel=1"}
 	for _, c := range []struct {
 		file, source string

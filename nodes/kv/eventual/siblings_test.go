@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/testlevel"
 	"distsim/nodes/client"
 	"distsim/nodes/kv/eventual"
 	"distsim/sim"
@@ -46,6 +47,7 @@ func TestARetriedPutLeavesOneSibling(t *testing.T) {
 // However many puts there are, a key has no more siblings than there were processes: each
 // replaces its own earlier value.
 func TestSiblingsStayBounded(t *testing.T) {
+	testlevel.Costly(t)
 	c := newCluster(t, 3, eventual.Config{Resolve: eventual.Siblings{}, W: 1})
 	c.Disturb(sim.LinkRule{Loss: 100_000, Duplicate: 100_000})
 	most := 0

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/nodes/kv/eventual"
 	"distsim/sim"
 	"distsim/sim/simtest"
@@ -54,6 +55,7 @@ func losing(cfg simtest.Config, r eventual.Resolver, seeds uint64) (lost uint64,
 // Last-write-wins by wall clocks loses acknowledged writes if these are wrong. A hybrid clock
 // and siblings lose none under the same faults.
 func TestOnlyWrongWallClocksLoseAcknowledgedWrites(t *testing.T) {
+	testlevel.Costly(t)
 	const seeds = 30
 	lost, _ := losing(skewed, eventual.Wall{}, seeds)
 	t.Logf("by wrong wall clocks %d of %d seeds lose a write", lost, seeds)

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/testlevel"
 	"distsim/nodes/lock/invariant"
 	"distsim/sim"
 	"distsim/sim/simtest/sweep"
@@ -266,7 +267,7 @@ func TestEveryAttemptHasItsOwnValue(t *testing.T) {
 
 // Under everything that the algorithm is made for, no two clients are ever inside.
 func TestSweepOneHolder(t *testing.T) {
-	from, to := sweep.Seeds(t, 40, 2000)
+	from, to := sweep.Seeds(t, testlevel.Size(8, 40), 2000)
 	for seed := from; seed <= to; seed++ {
 		w := busyTown(uint64(seed))
 		w.RunClients(sim.Time(time.Minute))

@@ -16,6 +16,7 @@ import (
 // Nothing is left out, nothing counted twice, and whatever the number of workers the
 // report is the same.
 func TestCasesAreCounted(t *testing.T) {
+	testlevel.Costly(t)
 	s, _ := engine.Find(All(), "twopc-exhaustive")
 	given := []engine.Value{{Name: "protocol", Text: "alone"}, {Name: "participants", Text: "2"}}
 	var done uint64
@@ -57,6 +58,7 @@ func brokenByCrash() *engine.Scenario {
 
 // A property that is broken in some cases is undeclared, and the first of them replays.
 func TestBrokenCasesReplay(t *testing.T) {
+	testlevel.Costly(t)
 	s := brokenByCrash()
 	r, err := s.Explore(context.Background(), []engine.Value{{Name: "protocol", Text: "alone"}, {Name: "participants", Text: "2"}}, 1, 1, func(uint64) {})
 	if err != nil {

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim"
@@ -33,6 +34,7 @@ func TestThreePhaseScriptsAreSound(t *testing.T) {
 // The scripts reach what the scenarios are about: coordinators that die while somebody is
 // in doubt, backups that die too, and everybody dead.
 func TestThreePhaseDeathsAreOfEveryKind(t *testing.T) {
+	testlevel.Costly(t)
 	s, seen := threepcScenario(), map[string]int{}
 	for seed := uint64(1); seed <= 100; seed++ {
 		run := scenariotest.MustRun(t, s, faults.Plan{Version: faults.Version, Seed: seed}, engine.Options{Records: true})

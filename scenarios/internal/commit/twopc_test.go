@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/scenarios/internal/scenariotest"
@@ -32,6 +33,7 @@ func TestSweepTwopcKnobs(t *testing.T) {
 // A paused coordinator comes back, and nothing it does counts: also for those who have
 // it for a pause what others have for a crash.
 func TestPausedCoordinatorsAreFenced(t *testing.T) {
+	testlevel.Costly(t)
 	for name, want := range map[string]string{"twopc-backup": "replaced", "twopc-raft": "active"} {
 		s, _ := engine.Find(All(), name)
 		seen := 0

@@ -4,11 +4,13 @@ import (
 	"context"
 	"testing"
 
+	"distsim/internal/testlevel"
 	"distsim/scenarios/engine"
 )
 
 // What a naive twin declares always comes in the smallest runs that it accepts too.
 func TestSmallestNaiveTwins(t *testing.T) {
+	testlevel.Costly(t)
 	for name, ops := range map[string]string{"twopc-naive-decision": "20", "twopc-naive-prepare": "8", "twopc-naive-timeout": "8"} {
 		s, _ := engine.Find(All(), name)
 		params := []engine.Value{{Name: "participants", Text: "2"}, {Name: "clients", Text: "2"}, {Name: "accounts", Text: "4"}, {Name: "ops", Text: ops}}

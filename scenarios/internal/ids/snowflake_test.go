@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/nodes/snowflake"
 	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/scenariotest"
@@ -49,6 +50,7 @@ func spreadOf(t *testing.T, r *engine.HuntReport, name string) engine.Spread {
 
 // What the knobs of the snowflake scenarios change is as declared too.
 func TestSweepSnowflakeKnobs(t *testing.T) {
+	testlevel.Costly(t)
 	h := scenariotest.Seeds(t, 5, 300)
 	for _, c := range []struct {
 		name   string
@@ -83,6 +85,7 @@ func TestBurstReachesTheCapacity(t *testing.T) {
 
 // One policy holds requests and the other refuses them.
 func TestRollbackHoldsOrRefuses(t *testing.T) {
+	testlevel.Costly(t)
 	holds := huntIDs(t, "snowflake-rollback", 40)
 	refuses := huntIDs(t, "snowflake-rollback", 40, engine.Value{Name: "policy", Text: "refuse"})
 	if held := spreadOf(t, holds, heldBack); *held.Samples == 0 {
@@ -131,6 +134,7 @@ func TestEpochEndsWhileClientsAsk(t *testing.T) {
 
 // Ids are in order while clocks agree, and the less the less they do.
 func TestOrderFollowsTheSkew(t *testing.T) {
+	testlevel.Costly(t)
 	last := -1.0
 	for _, skew := range []string{"0s", "2ms", "10ms", "50ms"} {
 		r := huntIDs(t, "snowflake-order", 10, engine.Value{Name: "skew", Text: skew})

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/nodes/lock/resource"
 	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
@@ -17,6 +18,7 @@ import (
 // Of the paused holder and of clocks that are wrong, one knob at a time makes the
 // difference. What is declared to hold must, in every run.
 func TestSweepLockKnobs(t *testing.T) {
+	testlevel.Costly(t)
 	check(t, scenariotest.Few(t, 10, 1000, 20), []knob{
 		{lockPause(), nil, 60, 100},
 		{lockFencing(), nil, 0, 0},
@@ -79,7 +81,7 @@ func TestLocksStall(t *testing.T) {
 		(&lockWorld{cfg: lockConfig(b.Values), client: c, resource: &resource.Config{}}).build(b)
 	}
 	for _, s := range []*engine.Scenario{alone, endless} {
-		for seed := uint64(1); seed <= 5; seed++ {
+		for seed := uint64(1); seed <= testlevel.Size[uint64](1, 5); seed++ {
 			plan := scenariotest.Seeded(seed)
 			plan.Faults = []faults.Entry{}
 			if r := scenariotest.MustRun(t, s, plan, engine.Options{}).Report; r.Verdict != "stalled" {

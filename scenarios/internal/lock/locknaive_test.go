@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/scenarios/internal/scenariotest"
@@ -34,6 +35,7 @@ func TestSweepNaiveLocksPutRight(t *testing.T) {
 
 // Nor is anything when any message may be late. The naive delete shows then too.
 func TestSweepNaiveLocksPutRightUnderDelays(t *testing.T) {
+	testlevel.Costly(t)
 	h := scenariotest.Few(t, 25, 2000, 25)
 	for _, c := range naiveLocks {
 		s, declare := c.make(), c.make().Declare
@@ -52,6 +54,7 @@ func TestSweepNaiveLocksPutRightUnderDelays(t *testing.T) {
 
 // What they declare always comes in the smallest runs that they declare it for.
 func TestSweepSmallestNaiveLocks(t *testing.T) {
+	testlevel.Costly(t)
 	h := scenariotest.Fixed(scenariotest.Few(t, 15, 800, 20))
 	for _, c := range naiveLocks {
 		huntNaiveLock(t, c.make(), h, c.least...)
@@ -88,7 +91,7 @@ func TestSweepLocksPassWithOperationsDropped(t *testing.T) {
 		{lockNaiveDelete(), []faults.Param{{Name: "unlock", Value: "compare"}}},
 		{redlockScenario(), nil}, {lockScenario(), nil}, {lockFencing(), nil},
 	} {
-		from, to := sweep.Seeds(t, 4, 300)
+		from, to := sweep.Seeds(t, testlevel.Size(1, 4), 300)
 		for seed := from; seed <= to; seed++ {
 			plan := scenariotest.Seeded(uint64(seed))
 			plan.Params = append([]faults.Param{{Name: "ops", Value: "20"}}, c.set...)

@@ -71,6 +71,7 @@ func check(t *testing.T, h engine.Hunt, knobs []knob) {
 
 // Nothing but what a scenario is about makes the difference, and one knob mends it.
 func TestSweepRedlockKnobs(t *testing.T) {
+	testlevel.Costly(t)
 	check(t, scenariotest.Few(t, 20, 1000, 20), []knob{
 		{redlockClock(), nil, 50, 95},
 		{redlockClock(), []engine.Value{{Name: "step", Text: "10ms"}}, 0, 10},
@@ -84,6 +85,7 @@ func TestSweepRedlockKnobs(t *testing.T) {
 
 // Who only draws from the declared fault models finds it too.
 func TestSweepRedlockRandomHunts(t *testing.T) {
+	testlevel.Costly(t)
 	if testing.Short() && !sweep.On() {
 		t.Skip("half the seeds show nothing")
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/scenariotest"
 	"distsim/sim"
@@ -118,6 +119,7 @@ func TestScriptIsOptional(t *testing.T) {
 }
 
 func TestSweepFeaturesTogether(t *testing.T) {
+	testlevel.Costly(t)
 	for _, s := range featured() {
 		t.Run(s.Name, func(t *testing.T) {
 			h := scenariotest.Few(t, 5, 1000, 25)

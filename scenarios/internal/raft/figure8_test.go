@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/nodes/kv"
 	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/scenariotest"
@@ -14,6 +15,7 @@ import (
 // Under both rules the script erases the client's write from every log. Only the naive rule has
 // committed it before, and large batches hide that.
 func TestFigure8OverwritesTheEntry(t *testing.T) {
+	testlevel.Costly(t)
 	const runs, most = 100, 70
 	for _, c := range []struct {
 		scenario, batch string

@@ -8,6 +8,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/scenarios/internal/scenariotest"
@@ -25,7 +26,7 @@ func unanimous() *engine.Scenario {
 // Progress is promised while a minority has failed for good, and a system that
 // needs the minority is caught in every run.
 func TestProgressFails(t *testing.T) {
-	for seed := uint64(1); seed <= 5; seed++ {
+	for seed := uint64(1); seed <= testlevel.Size[uint64](1, 5); seed++ {
 		r := scenariotest.MustRun(t, unanimous(), scenariotest.Seeded(seed), engine.Options{}).Report
 		i := slices.IndexFunc(r.Properties, func(p engine.PropertyReport) bool { return p.Name == kit.Progress })
 		p := r.Properties[i]
@@ -115,7 +116,7 @@ func TestProgressIsUnknownAfterAPanic(t *testing.T) {
 // A livelock is a lasso that begins where the bound ends and lasts one election
 // timeout, whatever the number of servers; a recorded run shows the same one.
 func TestLivelockIsALasso(t *testing.T) {
-	for _, nodes := range []string{"2", "5", "9"} {
+	for _, nodes := range []string{"2", "5", "9"}[:testlevel.Size(1, 3)] {
 		plan := scenariotest.Seeded(1)
 		plan.Params = []faults.Param{{Name: "nodes", Value: nodes}, {Name: "timeout", Value: "200ms"}}
 		for _, records := range []bool{false, true} {

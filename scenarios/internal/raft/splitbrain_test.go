@@ -36,6 +36,7 @@ func TestSweepSplitBrainOfEverySize(t *testing.T) {
 }
 
 func TestSweepSplitBrainIsExplainedByItsPartition(t *testing.T) {
+	testlevel.Costly(t)
 	s := splitBrain()
 	for seed := 1; seed <= testlevel.Pick(t, 1, 2, 60); seed++ {
 		failing := scenariotest.MustRun(t, s, scenariotest.Seeded(uint64(seed)), engine.Options{})

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/scenarios/internal/scenariotest"
@@ -15,6 +16,7 @@ import (
 // Over the same faults a leader that answers from memory gives old values in
 // most runs, and one that asks a quorum first never does.
 func TestStaleReadTwins(t *testing.T) {
+	testlevel.Costly(t)
 	const seeds = 60
 	stale := 0
 	for seed := uint64(1); seed <= seeds; seed++ {
@@ -46,6 +48,7 @@ func TestStaleReadTwins(t *testing.T) {
 // ReadIndex, PreVote and CheckQuorum keep their promises under all faults that
 // Raft must survive, in groups of every size.
 func TestSweepKnobsOfRaft(t *testing.T) {
+	testlevel.Costly(t)
 	for _, nodes := range []string{"1", "2", "3", "4", "5"} {
 		for _, on := range [][2]string{{"true", "true"}, {"true", "false"}, {"false", "true"}, {"false", "false"}} {
 			set := []engine.Value{{Name: "nodes", Text: nodes}, {Name: "reads", Text: "index"}, {Name: "prevote", Text: on[0]}, {Name: "checkquorum", Text: on[1]}}
@@ -62,6 +65,7 @@ func TestSweepKnobsOfRaft(t *testing.T) {
 
 // What the read scenarios declare fits other parameters too.
 func TestSweepStaleReadIndexHoldsForAllParameters(t *testing.T) {
+	testlevel.Costly(t)
 	h := scenariotest.Seeds(t, 5, 200)
 	for _, set := range [][]engine.Value{
 		{{Name: "nodes", Text: "3"}}, {{Name: "nodes", Text: "4"}}, {{Name: "nodes", Text: "9"}}, {{Name: "clients", Text: "2"}}, {{Name: "clients", Text: "12"}, {Name: "ops", Text: "1200"}},

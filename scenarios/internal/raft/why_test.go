@@ -5,6 +5,7 @@ import (
 
 	"distsim/checker/explain"
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
 	"distsim/scenarios/internal/scenariotest"
@@ -15,7 +16,7 @@ import (
 // load, the slice of each violation holds less than a tenth of the records, and
 // names the replication traffic that the partition cut.
 func TestWhySlicesAreSmallAndTrue(t *testing.T) {
-	for seed := uint64(1); seed <= 10; seed++ {
+	for seed := uint64(1); seed <= testlevel.Size[uint64](2, 10); seed++ {
 		plan := faults.Plan{Version: faults.Version, Seed: seed, Params: []faults.Param{{Name: "ops", Value: "1000"}, {Name: "clients", Value: "8"}}}
 		run := scenariotest.MustRun(t, splitBrain(), plan, engine.Options{Records: true})
 		for _, p := range run.Report.Properties {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/nodes/raft/quorum"
 	"distsim/scenarios/engine"
 	"distsim/scenarios/internal/kit"
@@ -50,6 +51,7 @@ func firstViolations(t *testing.T, s *engine.Scenario, seeds uint64) map[string]
 // what it had confirmed. That is not only seen on the disks: acknowledged writes are
 // lost. Without wipes, and otherwise the same, nothing is violated.
 func TestRaftDoesNotSurviveWipes(t *testing.T) {
+	testlevel.Costly(t)
 	const seeds = 100
 	wiped := firstViolations(t, wipedRaft(true), seeds)
 	t.Logf("first seeds: %v", wiped)

@@ -6,6 +6,7 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/planfile"
+	"distsim/internal/testlevel"
 	"distsim/scenarios"
 	"distsim/sim/run"
 	"distsim/sim/run/certify"
@@ -90,6 +91,7 @@ func TestCheck(t *testing.T) {
 
 // Nothing can be said about a plan without neighbours that failed.
 func TestUnmeasured(t *testing.T) {
+	testlevel.Costly(t)
 	plan := small(t)
 	plan.Expect = nil
 	got, err := certify.Check(subject(t, "stale-read-index"), plan, "linearizable", certify.Options{})

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/sim/run/certify"
 )
 
@@ -41,6 +42,7 @@ func (need *needs) falseCertificate(rate float64, ends baseline) float64 {
 // Whatever the true failure rate, a bug that keeps it is certified in less than 1 case of 1,000. If the baseline ends
 // at the worst possible moment, that is less than 2.
 func TestEnoughBoundsFalseCertificates(t *testing.T) {
+	testlevel.Costly(t)
 	need := &needs{}
 	for m := range need {
 		for k := range m + 1 {

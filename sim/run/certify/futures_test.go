@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/certify"
@@ -33,6 +34,7 @@ func check(t *testing.T, s reduce.Subject, plan faults.Plan, f faults.Futures) *
 
 // Where no plan beside it fails, futures certify a fix, but neither a shift nor a run that begins differently.
 func TestFutures(t *testing.T) {
+	testlevel.Costly(t)
 	plan, fix := small(t), subject(t, "stale-read-index")
 	f := certify.MeasureFutures(rare(subject(t, "stale-read"), plan), plan, "linearizable", certify.Options{})
 	if f.After == 0 || f.Broken == 0 {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/certify"
@@ -128,6 +129,7 @@ func crashAt(at time.Duration) faults.Plan {
 }
 
 func TestMovedBugIsNotCertified(t *testing.T) {
+	testlevel.Costly(t)
 	const ms = time.Millisecond
 	secondRequest := sim.Identity{Subject: sim.OfMessage, Node: sim.Client(1), Peer: sim.Server(1), Name: "certify_test.request", K: 2, Purpose: sim.ForLoss}
 	loseWrite := faults.Plan{Overrides: []faults.Override{{ID: secondRequest, Kind: sim.Chance, Value: 1}}}

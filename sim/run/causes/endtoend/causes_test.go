@@ -105,6 +105,7 @@ workload:
 
 // The cause is a timer, which cannot be left out, and a message that would be sent again.
 func TestStepsThatCannotBeTestedAreTold(t *testing.T) {
+	testlevel.Costly(t)
 	text := textOf(t, explained(t, tombstone, "no-resurrection", nil))
 	wantAll(t, text, ": timer tickDue fires (", "receives from n1: exchange k29=")
 	if n := strings.Count(text, "\n"); n > 15 {

@@ -1,4 +1,6 @@
-package cause_test
+// This test uses packages that import cause. Next to its internal tests, it would make go test compile those a second time.
+
+package endtoend_test
 
 import (
 	"errors"
@@ -11,6 +13,7 @@ import (
 	"distsim/checker/service"
 	"distsim/checker/spec"
 	"distsim/internal/cause"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/history"
@@ -79,12 +82,12 @@ func kinds(t *testing.T) map[string]kind {
 	with := func(configure func(*simtest.Config)) kind { return kind{configure, proc(func(*sim.Proc) {})} }
 	unanswered := sim.Go(func(p *sim.Proc) { invoke(p, 0, get).Failed("no such table") })
 	return map[string]kind{
-		"panic: the log is full, in cause_test.init":                           client(panics),
-		"exit: kinds_linux_test.go:… exited with status …, in cause_test.init": client(exits),
-		"deadlock: in cause_test.init":                                         client(blocked),
-		"deadlock: in cause_test.relock":                                       client(relocks),
-		"operations-return: get does not return":                               client(hangs),
-		"clients-finish: no leader in term …":                                  client(refused),
+		"panic: the log is full, in endtoend_test.init":                           client(panics),
+		"exit: kinds_linux_test.go:… exited with status …, in endtoend_test.init": client(exits),
+		"deadlock: in endtoend_test.init":                                         client(blocked),
+		"deadlock: in endtoend_test.relock":                                       client(relocks),
+		"operations-return: get does not return":                                  client(hangs),
+		"clients-finish: no leader in term …":                                     client(refused),
 
 		"exit: sh exited with status …":  server(sh, "exit 3"),
 		"exit: sh: cannot open …/wal":    server(sh, "echo cannot open /data/wal; echo exiting now; exit 1"),
@@ -108,7 +111,7 @@ func kinds(t *testing.T) map[string]kind {
 			},
 			func(w *sim.World) { w.AddServer(sim.Go(func(p *sim.Proc) { p.Sleep(time.Hour) })) },
 		},
-		"panic: a handler's bug, in cause_test.kinds": {build: proc(func(*sim.Proc) { panic("a handler's bug") })},
+		"panic: a handler's bug, in endtoend_test.kinds": {build: proc(func(*sim.Proc) { panic("a handler's bug") })},
 		"linearizable: stale read": {
 			func(c *simtest.Config) { c.Judge = simtest.Linearizable(spec.KV()) },
 			proc(func(p *sim.Proc) {
@@ -128,6 +131,7 @@ func kinds(t *testing.T) map[string]kind {
 }
 
 func TestRewordingAFindingChangesNoName(t *testing.T) {
+	testlevel.Costly(t)
 	for want, k := range kinds(t) {
 		cfg := simtest.Standard()
 		cfg.Adapt, cfg.Faults.Kinds, cfg.Faults.ClientKinds = false, nil, nil

@@ -19,11 +19,13 @@ import (
 
 const corpus = "testdata/fuzz/FuzzRegister"
 
+var update = flag.Bool("update", false, "rewrite the corpus")
+
 // The seed corpus of FuzzRegister: plans of none to three faults, some of which
 // undo the hasty register. When rapid or the planner reads bytes otherwise than
-// when it was made, go test ./sim -run TestCorpus -update makes it anew.
+// when it was made, go test ./sim/examples -run TestCorpus -update makes it anew.
 func TestCorpus(t *testing.T) {
-	if flag.Lookup("update").Value.String() == "true" {
+	if *update {
 		makeCorpus(t)
 	}
 	files, err := filepath.Glob(corpus + "/*")

@@ -1,4 +1,4 @@
-package page_test
+package scenarios_test
 
 import (
 	"bytes"

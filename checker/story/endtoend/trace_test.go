@@ -1,3 +1,5 @@
+// These tests use packages that import story. Next to its internal tests, they would make go test compile those a second time.
+
 package story_test
 
 import (
@@ -22,7 +24,7 @@ func TestMain(m *testing.M) { sweep.Main(m) }
 // Every time, node, partition side and message in a summary, an explanation and the data of an
 // HTML report is checked against the trace.
 func TestSweepOutputMatchesTrace(t *testing.T) {
-	for _, s := range testlevel.Cases(t, 10, scenarios.All()) {
+	for _, s := range testlevel.Cases(t, testlevel.Size(2, 10), scenarios.All()) {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
 			from, to := sweep.Seeds(t, 1, 10)
@@ -34,7 +36,7 @@ func TestSweepOutputMatchesTrace(t *testing.T) {
 	for _, strict := range []bool{false, true} {
 		t.Run(fmt.Sprint("register,strict=", strict), func(t *testing.T) {
 			t.Parallel()
-			from, to := sweep.Seeds(t, 25, 500)
+			from, to := sweep.Seeds(t, testlevel.Size(3, 25), 500)
 			for seed := uint64(from); seed <= uint64(to); seed++ {
 				checkRun(t, reduce.Subject{Run: register(5, 2, strict).Run}, faults.Plan{Version: faults.Version, Seed: seed, Faults: randomFaults(seed)}, true)
 			}

@@ -1,0 +1,9 @@
+package levels
+
+import (
+	"testing"
+
+	"distsim/sim/simtest/sweep"
+)
+
+func TestMain(m *testing.M) { sweep.Main(m) }

@@ -1,0 +1,9 @@
+package txn_test
+
+import (
+	"testing"
+
+	"distsim/sim/simtest/sweep"
+)
+
+func TestMain(m *testing.M) { sweep.Main(m) }

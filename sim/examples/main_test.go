@@ -1,0 +1,12 @@
+// These are the examples of the tutorial and the manual. In the directory of package sim, they would make go test
+// compile everything that they import a second time.
+
+package sim_test
+
+import (
+	"testing"
+
+	"distsim/sim/simtest/sweep"
+)
+
+func TestMain(m *testing.M) { sweep.Main(m) }
