@@ -20,11 +20,20 @@ type frozenMessage struct {
 	hash uint64
 	by   NodeID
 	at   Time
+
+	footprint *footprint // of the content that has the hash; nil once the message is old, or has changed
 }
+
+// recentMessages is what a step can reasonably reach; the end of the run looks at all.
+const recentMessages = 256
 
 // freeze notes what a message looks like as it is sent.
 func (f *freezer) freeze(w *World, m Message) {
-	f.sent = append(f.sent, frozenMessage{m, deepHash(m), w.current, w.now})
+	h := hasher{footprint: &footprint{}}
+	f.sent = append(f.sent, frozenMessage{m, h.whole(m), w.current, w.now, h.footprint})
+	if old := len(f.sent) - recentMessages - 1; old >= 0 {
+		f.sent[old].footprint = nil
+	}
 }
 
 // verifyStep checks every message still known after a step.
@@ -33,17 +42,16 @@ func (f *freezer) verifyStep(w *World) { f.verify(w, "in the step that just ende
 func (f *freezer) verifyAll(w *World) { f.verify(w, "by the end of the run") }
 
 func (f *freezer) verify(w *World, when string) {
-	const recent = 256 // what a step can reasonably reach; the end of the run looks at all
 	from := 0
 	if !w.closed {
-		from = max(0, len(f.sent)-recent)
+		from = max(0, len(f.sent)-recentMessages)
 	}
 	for i := from; i < len(f.sent); i++ {
 		s := &f.sent[i]
-		if deepHash(s.msg) == s.hash {
+		if s.footprint.unchanged() || deepHash(s.msg) == s.hash {
 			continue
 		}
-		s.hash = deepHash(s.msg)
+		s.hash, s.footprint = deepHash(s.msg), nil
 		who := s.by
 		if w.current != 0 {
 			who = w.current
@@ -67,6 +75,8 @@ type hasher struct {
 	depth  int
 	exact  bool // tell nil slices and maps from empty ones
 	opaque bool // it has met what has no content, such as a function
+
+	footprint *footprint // gets the memory on the way; may be nil
 }
 
 func (h *hasher) whole(v any) uint64 {
@@ -79,6 +89,9 @@ func (h *hasher) whole(v any) uint64 {
 func (h *hasher) value(v reflect.Value, acc uint64) uint64 {
 	if h.depth++; h.depth > 64 {
 		panic("sim: a payload points to itself, or is more than 64 levels deep")
+	}
+	if h.footprint != nil {
+		h.footprint.add(v)
 	}
 	acc = h.content(v, acc)
 	h.depth--
