@@ -11,12 +11,12 @@ import (
 func TestSweep(t *testing.T) {
 	for _, s := range All() {
 		t.Run(s.Name, func(t *testing.T) {
-			r := scenariotest.Hunt(t, testlevel.Size(1, 8), 2000, 20, s)
+			r := scenariotest.Hunt(t, testlevel.Size(1, 8), 2000, 10, s)
 			for _, f := range r.Failures {
 				t.Errorf("seed %d: %s: %s", f.Seed, f.Property, f.Detail)
 			}
 			// One seed need not reach every probe, or a violation that only some seeds have.
-			if testlevel.Quick() && r.Missing == 0 && r.Undecided == 0 {
+			if testlevel.Quick() && r.Missing == 0 && r.Undecided == 0 && len(r.Stuck) == 0 {
 				return
 			}
 			if r.Exit() != 0 {

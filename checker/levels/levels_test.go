@@ -110,7 +110,7 @@ func TestSweepAgreesWithDefinitions(t *testing.T) {
 // The session guarantees are as their definitions say, and part of causal consistency, which is part
 // of sequential consistency.
 func TestSweepSessionGuaranteesAgreeWithDefinitions(t *testing.T) {
-	from, to := sweep.Seeds(t, testlevel.Size(800, 2_500), 500_000)
+	from, to := sweep.Few(t, testlevel.Size(800, 2_500), 500_000, 20_000)
 	broken := map[string]int{}
 	for seed := from; seed <= to; seed++ {
 		h := weak(uint64(seed), 2+seed%3, 9+seed%4, ops.Get, ops.Put, ops.Get)

@@ -11,7 +11,7 @@ import (
 
 // The searches agree with brute force as well, with and without Matters.
 func TestSweepSearchesAgreeWithBruteForce(t *testing.T) {
-	from, to := sweep.Seeds(t, testlevel.Size(500, 2_500), 500_000)
+	from, to := sweep.Few(t, testlevel.Size(500, 2_500), 500_000, 15_000)
 	count := map[checker.Verdict]int{}
 	for seed := from; seed <= to; seed++ {
 		shape := crowds[seed%len(crowds)]

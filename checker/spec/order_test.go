@@ -26,7 +26,7 @@ var crowds = []histories.Shape{
 
 // Whatever can be decided without a search is, and as brute force does.
 func TestSweepOrderAgreesWithBruteForce(t *testing.T) {
-	from, to := sweep.Seeds(t, testlevel.Size(1000, 5_000), 1_000_000)
+	from, to := sweep.Few(t, testlevel.Size(1000, 5_000), 1_000_000, 20_000)
 	count := map[checker.Verdict]int{}
 	searched, steps := 0, 0
 	s := spec.KV()

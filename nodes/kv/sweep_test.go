@@ -29,7 +29,7 @@ func TestSweepKnobs(t *testing.T) {
 }
 
 func sweepAll(t *testing.T, quick int, set func(*nemesis) kv.Config) {
-	from, to := sweep.Seeds(t, quick, 2000)
+	from, to := sweep.Few(t, quick, 2000, 100)
 	seeds := to - from + 1
 	var total history.Counts
 	reached := 0

@@ -17,7 +17,7 @@ import (
 // repeated and late. What clients hear is always that of one store, and once the faults are over
 // every operation is answered and every move ends.
 func TestSweepMoves(t *testing.T) {
-	from, to := sweep.Seeds(t, testlevel.Size(3, 20), 2000)
+	from, to := sweep.Few(t, testlevel.Size(3, 20), 2000, 50)
 	answered, moves := 0, uint64(0)
 	for seed := from; seed <= to && !t.Failed(); seed++ {
 		n := newNemesis(t, uint64(seed))

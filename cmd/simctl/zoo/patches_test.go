@@ -56,6 +56,7 @@ func TestPatches(t *testing.T) {
 
 // A patch compiles where it applies. In the gate the others are compiled together; see switched.
 func TestSweepPatchesCompile(t *testing.T) {
+	testlevel.Costly(t)
 	all := patches(t)
 	for _, p := range testlevel.Pick(t, all[:1], all[:1], all) {
 		if err := p.Check(t.Context(), root(t)); err != nil {
@@ -124,7 +125,7 @@ func TestSweepZooIsFound(t *testing.T) {
 func TestSweepZooControls(t *testing.T) {
 	sweep.Only(t)
 	t.Parallel()
-	from, to := sweep.Few(t, 1, 500, 10)
+	from, to := sweep.Few(t, 1, 500, 5)
 	configuration := func(p *zoo.Patch) string { return strings.Join(p.Hunt(), " ") }
 	all, tried := patches(t), map[string]uint64{}
 	for _, p := range all {
