@@ -225,9 +225,8 @@ func TestSweepBugsAreFound(t *testing.T) {
 					kind = "a project"
 				}
 				buggy := s.open(t, b.Name)
-				for _, failed := range find(t, buggy, b, testlevel.Pick(t, 1, 1, max(s.seeds(5), 1))) {
-					replays(t, buggy, failed)
-					tellsTheTruth(t, buggy, failed.Plan)
+				for _, failed := range s.failures(t, buggy, b) {
+					tellsTheTruth(t, replays(t, buggy, failed))
 					if release || !shrunk[kind] {
 						shrunk[kind] = true
 						shrinks(t, buggy, s.open(t), failed, b.Cause)
@@ -328,26 +327,6 @@ func TestSweepAKnownCauseExcusesNothingElse(t *testing.T) {
 	}
 }
 
-// find returns up to so many runs that have the cause of a bug, of which the first must come early.
-func find(t *testing.T, test hunt.Test, b bug, most int) (found []*run.Result) {
-	t.Helper()
-	var others []string
-	from := max(b.From, 1)
-	for seed := from; len(found) < most && seed < from+findsWithin*(1+len(found)); seed++ {
-		r := mustRun(t, test, seeded(seed))
-		if names := causesOf(r); slices.Contains(names, b.Cause) {
-			t.Logf("seed %d fails", seed)
-			found = append(found, r)
-		} else {
-			others = append(others, names...)
-		}
-	}
-	if found == nil {
-		t.Fatalf("no seed up to %d has the cause %q; they have %q", from+findsWithin-1, b.Cause, others)
-	}
-	return found
-}
-
 // saved is a plan as it comes back from its file.
 func saved(t *testing.T, plan faults.Plan) faults.Plan {
 	t.Helper()
@@ -362,10 +341,14 @@ func saved(t *testing.T, plan faults.Plan) faults.Plan {
 }
 
 // replays requires the saved plan of a failed run to be the same run, and a replay to notice another cause.
-func replays(t *testing.T, test hunt.Test, failed *run.Result) {
+// It returns the replay, which has records.
+func replays(t *testing.T, test hunt.Test, failed *run.Result) *run.Result {
 	t.Helper()
 	plan := saved(t, cause.Recorded(failed))
-	again := mustRun(t, test, plan)
+	again, err := test.Run(plan, run.Options{Records: true})
+	if err != nil {
+		t.Fatal(err)
+	}
 	if differences, compared := cause.Differences(again, plan.Expect); len(differences) > 0 || !compared || !slices.Equal(plan.Expect.Causes, causesOf(failed)) {
 		t.Errorf("seed %d: its plan has the causes %q and the differences %v; hashes compared: %t", plan.Seed, plan.Expect.Causes, differences, compared)
 	}
@@ -373,15 +356,12 @@ func replays(t *testing.T, test hunt.Test, failed *run.Result) {
 	if differences, _ := cause.Differences(again, plan.Expect); len(differences) == 0 {
 		t.Errorf("seed %d: a replay takes %q for %q", plan.Seed, causesOf(again), plan.Expect.Causes)
 	}
+	return again
 }
 
-// tellsTheTruth requires the trace of a plan to bear out the sentences of its counterexamples.
-func tellsTheTruth(t *testing.T, test hunt.Test, plan faults.Plan) {
+// tellsTheTruth requires the trace of a run to bear out the sentences of its counterexamples.
+func tellsTheTruth(t *testing.T, r *run.Result) {
 	t.Helper()
-	r, err := test.Run(plan, run.Options{Records: true})
-	if err != nil {
-		t.Fatal(err)
-	}
 	for _, s := range r.Stories() {
 		var nodes []sim.NodeID
 		for _, f := range r.Findings {
@@ -390,7 +370,7 @@ func tellsTheTruth(t *testing.T, test hunt.Test, plan faults.Plan) {
 			}
 		}
 		for _, untrue := range evidencetest.Check(r.Trace, s, nodes) {
-			t.Errorf("seed %d: %s", plan.Seed, untrue)
+			t.Errorf("seed %d: %s", r.Plan.Seed, untrue)
 		}
 	}
 }

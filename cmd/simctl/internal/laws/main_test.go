@@ -1,0 +1,14 @@
+//go:build linux
+
+package laws
+
+import (
+	"testing"
+
+	"distsim/internal/testlevel"
+)
+
+func TestMain(m *testing.M) {
+	testlevel.Smoke()
+	m.Run()
+}
