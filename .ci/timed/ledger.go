@@ -88,7 +88,7 @@ func (l *ledger) atWork() []string {
 	return tests
 }
 
-// appendTo writes all lines at once, since other test binaries share the file.
+// appendTo adds a line for each test to a file.
 func (l *ledger) appendTo(file string) error {
 	folder, err := os.Getwd()
 	if err != nil {
@@ -98,11 +98,16 @@ func (l *ledger) appendTo(file string) error {
 	for _, test := range slices.Sorted(maps.Keys(l.spent)) {
 		fmt.Fprintf(&lines, "%.2f\t%s\t%s\n", l.spent[test].Seconds(), folder, test)
 	}
+	return appendText(file, lines.String())
+}
+
+// appendText writes all of it at once, since other test binaries share the file.
+func appendText(file, text string) error {
 	f, err := os.OpenFile(file, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o644)
 	if err != nil {
 		return err
 	}
-	if _, err := f.WriteString(lines.String()); err != nil {
+	if _, err := f.WriteString(text); err != nil {
 		f.Close()
 		return err
 	}

@@ -4,23 +4,27 @@
 //
 // A line has the seconds, the package's folder and the test, with tabs between them. Child processes count.
 // Tests that run at the same time get equal shares. Time outside any test has the name "-".
+//
+// FILE.packages gets a line with the quoted folder, its seconds without compiling, and from one second on also those of
+// the two calibration loops.
 package main
 
 import (
 	"bufio"
-	"bytes"
+	"errors"
 	"fmt"
 	"io"
 	"os"
 	"os/exec"
 	"os/signal"
-	"strconv"
-	"strings"
 	"syscall"
 	"time"
 )
 
 func main() {
+	if len(os.Args) == 2 && os.Args[1] == idleFlag {
+		return
+	}
 	if len(os.Args) < 3 {
 		fmt.Fprintln(os.Stderr, "usage: timed FILE COMMAND [ARGUMENT...]")
 		os.Exit(2)
@@ -44,6 +48,7 @@ func run(file string, command []string) (int, error) {
 	if err := cmd.Start(); err != nil {
 		return 0, err
 	}
+	stopWatching := watchBuilds(cmd.Process.Pid)
 	go forwardSignals(cmd.Process)
 	go func() { input.CloseWithError(cmd.Wait()) }()
 
@@ -59,12 +64,14 @@ func run(file string, command []string) (int, error) {
 		}
 	}
 	state := cmd.ProcessState
-	costs.charge(state.UserTime() + state.SystemTime())
+	cpu := state.UserTime() + state.SystemTime()
+	costs.charge(cpu)
+	err := errors.Join(costs.appendTo(file), notePackage(file+".packages", cpu-stopWatching()))
 	if !state.Exited() {
 		fmt.Println(state)
-		return 1, costs.appendTo(file)
+		return 1, err
 	}
-	return state.ExitCode(), costs.appendTo(file)
+	return state.ExitCode(), err
 }
 
 // forwardSignals passes on what go test sends to a test that takes too long. Ctrl-C reaches the test by itself.
@@ -78,19 +85,22 @@ func forwardSignals(to *os.Process) {
 	}
 }
 
-// cpuSoFar is the CPU time of a process and of the children that it has waited for. It is unknown after the process
-// has ended, and without /proc.
-func cpuSoFar(pid int) time.Duration {
-	const tick = 10 * time.Millisecond // USER_HZ is 100 on all of Go's Linux platforms
-	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
+// notePackage appends the line for .ci/budgets. The calibration follows the tests, so that it meets the same load.
+func notePackage(file string, cpu time.Duration) error {
+	folder, err := syscall.Getwd() // os.Getwd has symbolic links or not, depending on how go test was started
 	if err != nil {
-		return unknown
+		return err
 	}
-	afterName := stat[bytes.LastIndexByte(stat, ')')+1:]
-	var total time.Duration
-	for _, field := range strings.Fields(string(afterName))[11:15] { // utime, stime, cutime, cstime
-		ticks, _ := strconv.Atoi(field)
-		total += time.Duration(ticks) * tick
+	line := fmt.Sprintf("%q %.2f", folder, max(cpu.Seconds(), 0))
+	if cpu < time.Second {
+		return appendText(file, line+"\n")
 	}
-	return total
+	for _, loop := range []func() error{compute, spawn} {
+		cost, err := costOf(loop)
+		if err != nil {
+			return err
+		}
+		line += fmt.Sprintf(" %.4f", cost.Seconds())
+	}
+	return appendText(file, line+"\n")
 }
