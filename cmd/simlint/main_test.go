@@ -6,11 +6,14 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"distsim/internal/testlevel"
 )
 
 // TestRepoIsDeterministic applies the determinism rules to the packages they are
 // meant for.
 func TestRepoIsDeterministic(t *testing.T) {
+	testlevel.Costly(t)
 	notice(t, "../../sim", "../../nodes", "../../faults")
 	found, err := lint("../..", nil)
 	if err != nil {
@@ -52,6 +55,7 @@ func TestExempt(t *testing.T) {
 
 // A package that drives simulations is checked when it is named.
 func TestRunOverTheRepository(t *testing.T) {
+	testlevel.Costly(t)
 	t.Chdir("../..")
 	for args, want := range map[string]int{"./cmd/simlint": breaches, "./cmd/...": unusable} {
 		var stdout, stderr strings.Builder

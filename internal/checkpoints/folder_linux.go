@@ -94,6 +94,9 @@ func (f *Folder) Discard(name string) {
 
 // DiscardAll removes all files, and counts them as one entry.
 func (f *Folder) DiscardAll() {
+	if len(f.Names()) == 0 { // another process has discarded them
+		return
+	}
 	_ = os.RemoveAll(f.path) // a later run discards what is left
 	f.countDiscard()
 }

@@ -44,7 +44,8 @@ func Costly(t testing.TB) {
 }
 
 // Smoke limits a package to some of its tests if the tests are quick. It is for the TestMain of a package whose tests
-// start real programs, so that a new test there does not slow down plain go test.
+// start real programs, so that a new test there does not slow down plain go test. It selects them as -run does, so
+// they have their full size.
 func Smoke(tests ...func(*testing.T)) {
 	flag.Parse()
 	if !Quick() || isSet("test.list") {

@@ -11,6 +11,7 @@ import (
 
 	"distsim/faults"
 	"distsim/faults/planfile"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/run/certify"
 	"distsim/sim/run/triage"
@@ -102,6 +103,7 @@ func TestShrunkPlanPassesAfterTheFix(t *testing.T) {
 
 // Earlier versions saved plans outside the bounds, which did not name their original.
 func TestShrunkPlanOutsideTheBounds(t *testing.T) {
+	testlevel.Costly(t)
 	for name, how := range map[string]string{"script": "for 100µs, but the script has crash", "least": "a crash lasts 300ms or more"} {
 		m := newModule(t)
 		m.fails(t, "impatient, "+name, "SIM_SHRINK=100ms")

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 )
 
@@ -48,6 +49,7 @@ func TestCheckLeavesTheSmallestPlan(t *testing.T) {
 
 // A run that hangs ends the search: it is told at once, and no other run is started.
 func TestHangsEndTheSearch(t *testing.T) {
+	testlevel.Costly(t)
 	for system, more := range map[string]string{
 		"spinning under any plan": "--- FAIL: TestInChild/plans ",
 		"spinning when fuzzed":    "not run, because another plan hangs",

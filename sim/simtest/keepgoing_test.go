@@ -12,6 +12,7 @@ import (
 
 	"distsim/checker"
 	"distsim/internal/hunt"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -136,6 +137,7 @@ func tableOf(output string) string {
 }
 
 func TestKeepGoingReportsEachCauseOnce(t *testing.T) {
+	testlevel.Costly(t)
 	m := newModule(t)
 	const env = "BUGS=early,late SIM_KEEP_GOING=1" + quickly
 	output := m.fails(t, "brittle", env, "FAIL (see above) after seeds 1-200", "fails ("+lateCause+"); going on")

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"distsim/internal/testlevel"
 )
 
 var (
@@ -113,6 +115,7 @@ var pageInCode = regexp.MustCompile(`\bdocs/[\w/-]+\.md(#[\w-]+)?`)
 
 // Every page and heading that a comment or a message names exists.
 func TestLinksInGoSources(t *testing.T) {
+	testlevel.Costly(t)
 	repo := os.DirFS("../..")
 	for _, name := range filesOf(t, repo, ".go") {
 		text, _ := fs.ReadFile(repo, name)

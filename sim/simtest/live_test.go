@@ -7,6 +7,7 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/history/ops"
 	"distsim/sim/run"
@@ -120,6 +121,7 @@ func fourServers(w *sim.World) {
 
 // The run stalls exactly when n1 is stopped, even if messages take no time, and the report names n1.
 func TestLiveStopsServersBeforeTheProbe(t *testing.T) {
+	testlevel.Costly(t)
 	for _, latency := range []time.Duration{0, time.Millisecond} {
 		cfg := Config{Net: sim.NetConfig{Latency: sim.Fixed(latency)}, Live: &Live{Servers: 3, Bound: time.Second, Probe: askMasterAndReplica}}
 		stalls := 0

@@ -8,11 +8,13 @@ import (
 	"testing"
 
 	"distsim/internal/shell"
+	"distsim/internal/testlevel"
 )
 
 // TestFromAGitServer follows docs/tutorial.md where distsim is on a git server, with a
 // repository in a folder as the server: git is told to look there, and never to use https.
 func TestFromAGitServer(t *testing.T) {
+	testlevel.Costly(t)
 	if testing.Short() {
 		t.Skip("makes a git repository")
 	}

@@ -8,6 +8,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/internal/hosted"
 )
@@ -52,6 +53,7 @@ func init() {
 }
 
 func TestShrunkPlanWithAnotherInterpreter(t *testing.T) {
+	testlevel.Costly(t)
 	const (
 		small   = "SIM_PLAN=testdata/sim/TestInChild/seed-1-small.yaml"
 		changed = "the program python (it was /usr/bin/python3.11, and is /opt/python/bin/python3.12)"

@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"distsim/checker"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -20,6 +21,7 @@ func absent() func(w *sim.World) error {
 // A panic of Check or Judge is told as one of a step is: with its stack, a plan and a
 // replay, and the same at every replay.
 func TestPanicsOfCheckAndJudge(t *testing.T) {
+	testlevel.Costly(t)
 	for system, want := range map[string][]string{
 		"panicking check": {"sim: there is no node n9; this world has n1, c1", "simtest.View("},
 		"panicking judge": {"index out of range [0] with length 0", "simtest.firstResult("},

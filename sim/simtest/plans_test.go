@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 )
 
@@ -89,6 +90,7 @@ func TestPlansWithoutFaults(t *testing.T) {
 // To drop a fault is to drop it: any two of a plan are left as they were when rapid
 // drops all the others.
 func TestDroppingAFaultMovesNoOther(t *testing.T) {
+	testlevel.Costly(t)
 	setRapid(t, "nofailfile", "true")
 	plans := Plans(Config{Faults: everything(), Chaos: time.Second}, 5)
 	most := 0

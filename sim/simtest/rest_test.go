@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/testlevel"
 	"distsim/sim"
 )
 
@@ -99,6 +100,7 @@ func TestViolationAfterTheClientsFailsItsSeedAndItsPlan(t *testing.T) {
 }
 
 func TestAtRest(t *testing.T) {
+	testlevel.Costly(t)
 	m := newModule(t)
 	m.fails(t, "restless, stated", "", "comes-to-rest", "n1 still has job1; n1 keeps sending simtest.handOff to n2")
 	m.passes(t, "resting, stated", "", "checked     comes-to-rest")

@@ -12,6 +12,7 @@ import (
 	"distsim/checker/spec"
 	"distsim/faults"
 	"distsim/internal/shrunk"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/history"
 )
@@ -109,6 +110,7 @@ func TestEnvironmentChoosesSeeds(t *testing.T) {
 
 // Who chooses seeds wants those: a plan that still fails does not come before them.
 func TestChosenSeedsRunWithoutSavedPlans(t *testing.T) {
+	testlevel.Costly(t)
 	for env, want := range map[string]string{
 		"SIM_SEED=3": "seed-3", "SIM_SEEDS=2-4": "seed-2", "SIM_SEEDS=5-9 SIM_TIME=1m": "seed-5",
 		"SIM_TIME=1m": "seed-1-small.yaml", "": "seed-1-small.yaml",
@@ -256,6 +258,7 @@ func TestPlanThatCannotBeKept(t *testing.T) {
 
 // A plan that was edited is not overwritten by what its seed finds.
 func TestEditedPlanIsKept(t *testing.T) {
+	testlevel.Costly(t)
 	m := newModule(t)
 	m.fails(t, "forgetful", "SIM_SEED=1")
 	m.fails(t, "forgetful", "SIM_SEED=1")

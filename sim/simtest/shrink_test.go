@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"distsim/faults/shrink"
+	"distsim/internal/testlevel"
 )
 
 var bases = flag.Int("bases", 3, "how many base seeds of rapid to measure shrinking with")
@@ -19,6 +20,7 @@ var bases = flag.Int("bases", 3, "how many base seeds of rapid to measure shrink
 //
 //	go test -v -run TestShrinking ./sim/simtest -bases 100
 func TestShrinking(t *testing.T) {
+	testlevel.Costly(t)
 	if testing.Short() {
 		t.Skip("rapid draws fewer plans")
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/internal/testlevel"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -22,6 +23,7 @@ func script(t *testing.T, dir, text string) string {
 
 // A simctl and a scenario without the bug show the step in which a minority takes the lead.
 func TestExplainAgainst(t *testing.T) {
+	testlevel.Costly(t)
 	dir := t.TempDir()
 	in := &invocation{t: t, dir: dir, real: true}
 	fixed := script(t, dir, "sed 's/scenario: even-cluster/&-majority/' $2 > fixed.yaml && exec "+simctlPath+" export fixed.yaml $3 $4")

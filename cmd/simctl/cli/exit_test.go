@@ -3,6 +3,8 @@ package cli_test
 import (
 	"strings"
 	"testing"
+
+	"distsim/internal/testlevel"
 )
 
 // Each command returns the exit code that the help promises.
@@ -53,6 +55,7 @@ func TestExitCodes(t *testing.T) {
 // Whatever is wrong with what was typed, nothing goes to stdout, the exit code
 // is 2 and one line says what is wrong and what to do.
 func TestBadUsage(t *testing.T) {
+	testlevel.Costly(t)
 	for _, tt := range []struct {
 		args string
 		want string // in the message

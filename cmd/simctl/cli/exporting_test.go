@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"distsim/cmd/simctl/export"
+	"distsim/internal/testlevel"
 	"distsim/sim/transcript/portable"
 )
 
@@ -75,6 +76,7 @@ func TestExportRefusesBadInputFirst(t *testing.T) {
 
 // Operations of a go test are texts in simctl.
 func TestExportOfAGoTest(t *testing.T) {
+	testlevel.Costly(t)
 	if testing.Short() {
 		t.Skip("compiles a test binary")
 	}

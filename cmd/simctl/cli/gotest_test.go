@@ -19,6 +19,7 @@ import (
 
 // inModule runs the real simctl in a folder of this module, where go test finds packages.
 func inModule(t *testing.T, folder string) *invocation {
+	testlevel.Costly(t)
 	testlevel.Reads(t, "../../../sim/run/*/*_test.go") // the systems that --test names
 	return &invocation{t: t, dir: filepath.Join("..", "..", "..", folder), real: true, env: []string{linkOnce()}}
 }

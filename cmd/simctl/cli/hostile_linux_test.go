@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 	"unicode/utf8"
+
+	"distsim/internal/testlevel"
 )
 
 // hostile clears the screen, reverses the text, and tries to start a line of its own.
@@ -113,6 +115,7 @@ const hostileCommands = `
 
 // No text from a file or an argument controls the terminal or starts a line, in any command.
 func TestHostileTextIsEscapedByEveryCommand(t *testing.T) {
+	testlevel.Costly(t)
 	in := hostileFiles(t)
 	for line := range strings.SplitSeq(strings.TrimSpace(hostileCommands), "\n") {
 		words := strings.Split(strings.ReplaceAll(line, "@", hostile), " ")
@@ -150,6 +153,7 @@ func TestHostileTextIsEscapedAmongColors(t *testing.T) {
 
 // A shell reads the escaped name in a replay command as the file's name.
 func TestReplayCommandWithHostileFileName(t *testing.T) {
+	testlevel.Costly(t)
 	r := on(t, "run", "calm", "--out", hostile+"'\\.yaml")
 	_, word, _ := strings.Cut(r.stdout, "simctl replay ")
 	name, err := exec.Command("bash", "-c", "printf %s "+word).Output()

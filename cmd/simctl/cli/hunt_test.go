@@ -7,12 +7,15 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"distsim/internal/testlevel"
 )
 
 var wall = regexp.MustCompile(`"wall_ns": \d+`)
 
 // A hunt prints the same bytes with any number of workers, and when repeated.
 func TestHuntIsIndependentOfTiming(t *testing.T) {
+	testlevel.Costly(t)
 	for _, args := range []string{
 		"hunt broken --seeds 1-60 --json", "hunt broken --seeds 1-60 --keep-going --json", "hunt broken --seeds 1-60",
 		"hunt flaky --seeds 1-30 --json", "hunt flaky --seeds 1-70", "hunt doomed --seeds 1-30 --json", "hunt undecided --seeds 2-9",
@@ -137,6 +140,7 @@ func TestSeedForms(t *testing.T) {
 
 // A hunt without an end says so, and does not make one up.
 func TestHuntByTime(t *testing.T) {
+	testlevel.Costly(t)
 	r := on(t, "hunt", "calm", "--for", "200ms")
 	if !regexp.MustCompile(`^calm: PASS, no violations in (seed 1|seeds 1-\d{1,9})\n`).MatchString(r.stdout) || strings.Contains(r.stderr, " of ") || r.code != 0 {
 		t.Errorf("exit %d\n%s%s", r.code, r.stdout, r.stderr)

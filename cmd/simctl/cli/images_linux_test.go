@@ -10,10 +10,12 @@ import (
 	"testing"
 
 	"distsim/internal/oci/ocitest"
+	"distsim/internal/testlevel"
 )
 
 // withImages is a project whose folder "images" has the image app, with a shell and further layers, and the image plain without those.
 func withImages(t *testing.T, composeFile string, config ocitest.Config, layers ...ocitest.Layer) (*invocation, ocitest.Images) {
+	testlevel.Costly(t)
 	in := inProject(t, lockingStore)
 	in.write("compose.yaml", composeFile)
 	base := ocitest.Base(t, "mkdir", "sync", "flock", "mv")

@@ -73,6 +73,7 @@ func (i *invocation) installed() *invocation {
 // needs ends a test if a program is missing.
 func needs(t *testing.T, program string) {
 	t.Helper()
+	testlevel.Costly(t)
 	if _, err := exec.LookPath(program); err != nil {
 		testlevel.Missing(t, err)
 	}

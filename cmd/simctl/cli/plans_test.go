@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"distsim/internal/testlevel"
 )
 
 // write puts a file into the folder of an invocation.
@@ -30,6 +32,7 @@ const calmPlan = "version: 1\nscenario: calm\nseed: 3\n"
 // A plan that cannot be used is refused with what, where and what to do, by
 // every command that takes one.
 func TestBadPlans(t *testing.T) {
+	testlevel.Costly(t)
 	in := fixtureIn(t, t.TempDir())
 	if err := os.Mkdir(filepath.Join(in.dir, "folder.yaml"), 0o755); err != nil {
 		t.Fatal(err)

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"distsim/internal/testlevel"
 )
 
 const testNode = "maelstrom test --node-count 1 --time-limit 1 --seeds 1 --bin node.py "
@@ -37,6 +39,7 @@ func (i *invocation) prints(line string, code int, texts ...string) {
 }
 
 func TestHeadlineDocumentAndExitStatusAgree(t *testing.T) {
+	testlevel.Costly(t)
 	in := withNode(t)
 	in.write("h.jsonl", `{"process":0,"type":"invoke","f":"read"}`+"\n"+`{"process":0,"type":"ok","f":"read","value":1}`)
 	for _, c := range []struct {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/sim/guest"
 	"distsim/sim/run"
 )
@@ -76,6 +77,7 @@ op 0 effects mail null printf '[\n"%s"\n]\n' "$first"
 }
 
 func TestRecorders(t *testing.T) {
+	testlevel.Costly(t)
 	in := fixtureIn(t, t.TempDir())
 	if err := os.CopyFS(in.dir, os.DirFS(recorders)); err != nil {
 		t.Fatal(err)

@@ -11,6 +11,7 @@ import (
 // Every scenario that simctl comes with is listed and gives its expected result, and its recorded plan
 // replays to the same hash.
 func TestSweepOwnScenarios(t *testing.T) {
+	testlevel.Costly(t)
 	for _, s := range testlevel.Cases(t, 4, ownScenarios(t)) {
 		t.Run(s.Name, func(t *testing.T) {
 			in := &invocation{t: t, dir: t.TempDir(), real: true}
@@ -26,6 +27,7 @@ func TestSweepOwnScenarios(t *testing.T) {
 // Each is deterministic down to views and payloads, and a hunt finds the same with any
 // number of workers. TestSweepChecksKeepTheHash in scenarios checks the views and payloads of all in the gate.
 func TestSweepOwnScenariosAreDeterministic(t *testing.T) {
+	testlevel.Costly(t)
 	seeds := testlevel.Pick(t, "1-2", "1-2", "1-4")
 	all := ownScenarios(t)
 	for _, s := range testlevel.Pick(t, all[:1], all[:3], all) {

@@ -6,11 +6,14 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"distsim/internal/testlevel"
 )
 
 // A search that is cut short says so, and its command goes on from the plan so far. The result lists the
 // parameters that changed, and names the first plan, with which fixed compares it.
 func TestShrinkGoesOn(t *testing.T) {
+	testlevel.Costly(t)
 	in := &invocation{t: t, dir: t.TempDir(), real: true}
 	want := func(code int, line string, texts ...string) string {
 		t.Helper()

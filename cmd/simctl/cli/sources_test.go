@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"distsim/internal/testlevel"
 )
 
 func TestSiteWithoutSources(t *testing.T) {
@@ -27,6 +29,7 @@ func TestSweepSourcesWhereTheProgramWasBuilt(t *testing.T) {
 
 // dependentModule is a module whose distsim is the aviary, downloaded into a module cache of its own.
 func dependentModule(t *testing.T) *invocation {
+	testlevel.Costly(t)
 	proxy, in := fixtureIn(t, t.TempDir()), fixtureIn(t, t.TempDir())
 	const mod = "module distsim\n\ngo 1.26\n"
 	var archive bytes.Buffer

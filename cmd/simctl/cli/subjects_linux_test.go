@@ -18,6 +18,7 @@ import (
 
 // A failure takes the same way through the commands, whatever has failed.
 func TestSweepCommandsTreatSubjectsAlike(t *testing.T) {
+	testlevel.Costly(t)
 	type kind struct {
 		name, title string
 		in          func(*testing.T) *invocation

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"golang.org/x/sys/unix"
+
+	"distsim/internal/testlevel"
 )
 
 // openPTY is a terminal: what is written to its far end is read from the near one.
@@ -90,6 +92,7 @@ func TestTablesFitTheTerminal(t *testing.T) {
 
 // A hunt on a terminal shows a bar that is gone in the end.
 func TestProgressBar(t *testing.T) {
+	testlevel.Costly(t)
 	got := onTerminal(t, nil, "hunt", "calm", "--seeds", "1-1000000", "--for", "1s")
 	if !strings.Contains(got, "hunt calm") || !strings.Contains(got, "%") {
 		t.Errorf("no progress bar in\n%q", got)

@@ -12,6 +12,7 @@ import (
 	"distsim/cmd/simctl/internal/compose"
 	composefiles "distsim/cmd/simctl/internal/compose/project"
 	"distsim/faults/planfile"
+	"distsim/internal/testlevel"
 	"distsim/sim/simtest"
 )
 
@@ -39,8 +40,14 @@ done >>$SIM_HISTORY
 `
 )
 
-// inProject is a folder with lockingProject. The only go in its PATH fails the test if it is started.
+// inProject is projectFolder for all tests but the smoke test.
 func inProject(t *testing.T, store string) *invocation {
+	testlevel.Costly(t)
+	return projectFolder(t, store)
+}
+
+// projectFolder has lockingProject. The only go in its PATH fails the test if it is started.
+func projectFolder(t *testing.T, store string) *invocation {
 	if r := on(t, "try", "--", "true"); r.code == 2 {
 		t.Skip(r.stderr)
 	}
@@ -117,8 +124,9 @@ func TestComposeFailureFromItsSeedToAnEdit(t *testing.T) {
 	in.prints("replay "+small, 1, ": PASS", "changed since the plan was recorded: the Compose files")
 }
 
+// This is the smoke test of simctl test and of native programs.
 func TestComposeSeedIsThatOfAGoTest(t *testing.T) {
-	in := inProject(t, lockingStore)
+	in := projectFolder(t, lockingStore)
 	t.Setenv("PATH", strings.TrimPrefix(in.env[0], "PATH="))
 	out, file := in.failingPlan("-j", "2", "--seeds", "2-20")
 	plan, err := planfile.Read(filepath.Join(in.dir, file))

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/internal/testlevel"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -61,6 +62,7 @@ func bird(failsAt, property, spins string) string {
 // zooOf makes a module with the aviary and its birds.
 func zooOf(t *testing.T) string {
 	t.Helper()
+	testlevel.Costly(t)
 	dir := t.TempDir()
 	for name, text := range map[string]string{
 		"go.mod":                          "module example.org/aviary\n\ngo 1.26\n",

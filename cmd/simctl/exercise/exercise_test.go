@@ -6,11 +6,13 @@ import (
 	"path/filepath"
 	"testing"
 
+	"distsim/internal/testlevel"
 	"distsim/sim/simtest/sweep"
 )
 
 // The skeleton compiles and fails, the solution passes, and the test finds each mistake and names it.
 func TestEcho(t *testing.T) {
+	testlevel.Costly(t)
 	e, err := Find("echo")
 	if err != nil {
 		t.Fatal(err)

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"distsim/internal/recording"
+	"distsim/internal/testlevel"
 	"distsim/scenarios"
 	"distsim/sim/simtest/sweep"
 )
@@ -65,6 +66,7 @@ func complete(t *testing.T, l *Lesson) {
 }
 
 func TestLessons(t *testing.T) {
+	testlevel.Costly(t)
 	for _, l := range lessons(t) {
 		if slices.Contains([]string{"quorum", "unique-ids", "backup-coordinator"}, l.Name) {
 			t.Run(l.Name, func(t *testing.T) { complete(t, l) })

@@ -6,6 +6,7 @@ import (
 
 	"distsim/cmd/simctl/page"
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/scenarios"
 	"distsim/sim/run"
 )
@@ -35,6 +36,7 @@ func write(t testing.TB, r page.Run) []byte {
 
 // The page of a run of 200,000 records stays below 1.5 MB.
 func TestSizeOfALargeRun(t *testing.T) {
+	testlevel.Costly(t)
 	if testing.Short() {
 		t.Skip("runs 5,000 operations")
 	}

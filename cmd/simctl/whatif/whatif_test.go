@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/testlevel"
 	"distsim/scenarios"
 	"distsim/sim"
 )
@@ -81,6 +82,7 @@ func TestReseedKeepsThePast(t *testing.T) {
 
 // Shrinking must not tighten the bound that defines the property.
 func TestExplainKeepsDurations(t *testing.T) {
+	testlevel.Costly(t)
 	b, err := Start(scenarios.All(), Origin{Scenario: "twopc-timeout", Seed: 1})
 	if err != nil {
 		t.Fatal(err)

@@ -20,6 +20,7 @@ import (
 	"distsim/cmd/simfleet/fleet"
 	"distsim/cmd/simfleet/work"
 	"distsim/internal/buildtest"
+	"distsim/internal/testlevel"
 	"distsim/scenarios"
 	"distsim/sim"
 )
@@ -38,6 +39,7 @@ func TestMain(m *testing.M) {
 	case "nats-server":
 		natsServer(os.Args[1])
 	default:
+		testlevel.Smoke(TestTheLowestFailingSeed, TestResultsOfFirstRelease)
 		m.Run()
 	}
 }

@@ -12,6 +12,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"distsim/internal/testlevel"
 )
 
 // steps are the functions that shrink, explain and certify, by package. Other packages import these
@@ -82,6 +84,7 @@ func uses(fset *token.FileSet, file *ast.File, spec *ast.ImportSpec, pkg string)
 }
 
 func TestOnlyTriageShrinksExplainsAndCertifies(t *testing.T) {
+	testlevel.Costly(t)
 	repository := os.DirFS("../../..")
 	for _, use := range strayCalls(t, repository, mayUse) {
 		t.Errorf("%s: call sim/run/triage instead, so that simctl and go test treat a failure alike", use)

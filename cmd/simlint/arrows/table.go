@@ -110,6 +110,8 @@ func simArrows() []Arrow {
 			"other builds read a run, so it knows no protocol"},
 		{"distsim/sim/transcript/compare", []string{"std", "distsim/sim", "distsim/sim/transcript/portable", phrase, guests},
 			"runs of any build and protocol compare"},
+		{"distsim/sim/examples", []string{"std"},
+			"it has only tests"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
 		{"distsim/sim/run/...", []string{"std", semantics, "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, turns, cause, recovery},

@@ -10,10 +10,13 @@ import (
 	"golang.org/x/tools/go/analysis/analysistest"
 	"golang.org/x/tools/go/analysis/checker"
 	"golang.org/x/tools/go/packages"
+
+	"distsim/internal/testlevel"
 )
 
 // TestFixtures compares what is found in testdata/src with the want comments there.
 func TestFixtures(t *testing.T) {
+	testlevel.Costly(t)
 	dirs, err := os.ReadDir("testdata/src")
 	if err != nil {
 		t.Fatal(err)

@@ -35,6 +35,7 @@ func allBugs(t *testing.T) (root string, bugs []*bug) {
 }
 
 func TestEveryBugCanBeSwitched(t *testing.T) {
+	testlevel.Costly(t)
 	_, bugs := allBugs(t)
 	for _, b := range bugs {
 		if b.problem != "" || len(b.job.Funcs) == 0 {

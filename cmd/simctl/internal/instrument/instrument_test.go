@@ -6,6 +6,8 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"distsim/internal/testlevel"
 )
 
 // windows has a byte order mark, CRLF inside a raw string that ends a condition, and no final newline.
@@ -33,6 +35,7 @@ main.go:62 negative enter
 
 func goCommand(t *testing.T, dir string, args ...string) string {
 	t.Helper()
+	testlevel.Costly(t)
 	if _, err := exec.LookPath("go"); err != nil {
 		t.Skip(err)
 	}

@@ -31,6 +31,7 @@ func TestMain(m *testing.M) {
 		}
 		os.Exit(cli.Main())
 	}
+	testlevel.Smoke(TestGoMistakeIsFound)
 	os.Exit(m.Run())
 }
 

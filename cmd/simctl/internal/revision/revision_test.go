@@ -11,6 +11,7 @@ import (
 
 	"distsim/cmd/simctl/internal/revision"
 	"distsim/internal/child"
+	"distsim/internal/testlevel"
 )
 
 // files are contents by path.
@@ -23,6 +24,7 @@ type tree struct {
 }
 
 func newTree(t *testing.T, f files) tree {
+	testlevel.Costly(t)
 	if _, err := exec.LookPath("git"); err != nil {
 		t.Skip("needs git")
 	}

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 )
 
@@ -272,6 +273,7 @@ func TestMain(m *testing.M) {
 		connectionRole(os.Args[2])
 		return
 	}
+	testlevel.Smoke()
 	m.Run()
 }
 

@@ -198,20 +198,19 @@ func socketsRole() {
 
 func TestSocketsDependOnSemanticsAndOption(t *testing.T) {
 	const withoutIPv6 = "wildcard 0.0.0.0:7 in [127.0.0.1/8 10.0.1.1/8]\n"
-	const batches = "recvmmsg resource temporarily unavailable\n"
-	const options = "IP_RECVTOS <nil>\nSO_RCVBUFFORCE <nil>\ncontrol bytes 56\n"
+	const current = "::1 <nil>\nrecvmmsg resource temporarily unavailable\nIP_RECVTOS <nil>\nSO_RCVBUFFORCE <nil>\ncontrol bytes 56\n"
+	const old = "::1 address family not supported by protocol\nrecvmmsg function not implemented\n" +
+		"IP_RECVTOS protocol not available\nSO_RCVBUFFORCE protocol not available\ncontrol bytes 0\n"
+	withNone := min(semantics.IPv6.Before(), semantics.BatchedMessages.Before(), semantics.SocketOptions.Before())
+	withAll := max(semantics.IPv6.Since(), semantics.BatchedMessages.Since(), semantics.SocketOptions.Since())
 	for _, c := range []struct {
 		semantics int
 		ipv6      bool
 		want      string
 	}{
-		{semantics.IPv6.Before(), true, withoutIPv6 + "::1 address family not supported by protocol\n"},
-		{semantics.IPv6.Since(), false, withoutIPv6 + "::1 <nil>\n"},
-		{semantics.IPv6.Since(), true, "wildcard [::]:7 in [127.0.0.1/8 10.0.1.1/8 ::1/128]\n::1 <nil>\n" + batches + options},
-		{semantics.BatchedMessages.Before(), false, "recvmmsg function not implemented\n"},
-		{semantics.BatchedMessages.Since(), false, batches},
-		{semantics.SocketOptions.Before(), false, "IP_RECVTOS protocol not available\nSO_RCVBUFFORCE protocol not available\ncontrol bytes 0\n"},
-		{semantics.SocketOptions.Since(), false, options},
+		{withNone, true, withoutIPv6 + old},
+		{withAll, false, withoutIPv6 + current},
+		{withAll, true, "wildcard [::]:7 in [127.0.0.1/8 10.0.1.1/8 ::1/128]\n" + current},
 	} {
 		program := actor
 		program.IPv6 = c.ipv6
@@ -224,8 +223,6 @@ func TestSocketsDependOnSemanticsAndOption(t *testing.T) {
 				got += record.Text + "\n"
 			}
 		}
-		if !strings.Contains(got, c.want) {
-			t.Errorf("semantics %d, IPv6 %t: got %q, want it to contain %q", c.semantics, c.ipv6, got, c.want)
-		}
+		wantSame(t, fmt.Sprint("semantics ", c.semantics, ", IPv6 ", c.ipv6), got, c.want)
 	}
 }

@@ -15,6 +15,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"distsim/internal/testlevel"
 )
 
 // A patch point that is gone stops the build. These tests are for what a release of Go adds, which no patch notices.
@@ -113,6 +115,7 @@ func inGuests(dir, name string) bool {
 }
 
 func TestSourcesOfNondeterminismAreKnown(t *testing.T) {
+	testlevel.Costly(t)
 	found, err := sources(stdlib(t), inGuests)
 	if err != nil || len(found) < 50 {
 		t.Fatalf("%d sources, error %v", len(found), err)

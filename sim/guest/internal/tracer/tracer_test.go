@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"distsim/internal/semantics"
+	"distsim/internal/testlevel"
 	"distsim/sim"
 	"distsim/sim/guest"
 )
@@ -30,6 +31,7 @@ func TestMain(m *testing.M) {
 		panic(err)
 	}
 	defer os.RemoveAll(built)
+	testlevel.Smoke()
 	m.Run()
 }
 

@@ -11,6 +11,8 @@ import (
 	"testing"
 	"unicode"
 	"unicode/utf8"
+
+	"distsim/internal/testlevel"
 )
 
 func sized(n int) string { return string(binary.BigEndian.AppendUint32(nil, uint32(n))) }
@@ -161,6 +163,7 @@ func liveHeap() int64 {
 
 // Each client repeats a piece for 2 MB, with a new number in place of ####, and gets no answer.
 func TestMemoryIsBounded(t *testing.T) {
+	testlevel.Costly(t)
 	for name, x := range map[string]struct{ opening, piece string }{
 		"unknown":    {"", long[:100]},
 		"line":       {getRoot, long[:100]},

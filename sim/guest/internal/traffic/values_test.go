@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+
+	"distsim/internal/testlevel"
 )
 
 // awkward are pieces that titles also use, or that have no glyph.
@@ -59,6 +61,7 @@ func sqlStrings(values []string) string {
 
 // Each payload carries its values unambiguously, so different payloads have different meanings.
 func TestShortPayloadsNeverReadTheSame(t *testing.T) {
+	testlevel.Costly(t)
 	for name, x := range map[string]struct {
 		opening string
 		from    Side

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"distsim/internal/testlevel"
 )
 
 const original = `package p
@@ -85,6 +87,7 @@ func main() {
 `
 
 func TestEachBugBehavesAsItsPatch(t *testing.T) {
+	testlevel.Costly(t)
 	m, want := must(NewMerger(patched())), "2 3 11 4 p/p.go:21\n"
 	for _, c := range []struct {
 		edits                 []string

@@ -39,9 +39,10 @@ func start(cleanup func(func())) (context.Context, error) {
 	return ctx, nil
 }
 
-// Tab is one of a real Chromium. If none is installed a sweep fails, and any other test is skipped.
+// Tab is one of a real Chromium. Plain go test starts none. If none is installed a sweep fails, and any other test is skipped.
 func Tab(t *testing.T, width, height int) context.Context {
 	t.Helper()
+	testlevel.Costly(t)
 	chromium := shared
 	if chromium == nil {
 		chromium = func() (context.Context, error) { return start(t.Cleanup) }

@@ -1,0 +1,12 @@
+package build
+
+import (
+	"testing"
+
+	"distsim/internal/testlevel"
+)
+
+func TestMain(m *testing.M) {
+	testlevel.Smoke()
+	m.Run()
+}

@@ -1,0 +1,14 @@
+//go:build linux && (amd64 || arm64)
+
+package withguests
+
+import (
+	"testing"
+
+	"distsim/internal/testlevel"
+)
+
+func TestMain(m *testing.M) {
+	testlevel.Smoke()
+	m.Run()
+}
