@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"distsim/internal/child"
+	"distsim/internal/testlevel"
 )
 
 var update = flag.Bool("update", false, "rewrite the generated parts of the pages")
@@ -133,6 +134,7 @@ func TestABadRecordIsAnError(t *testing.T) {
 }
 
 func TestWriteReplacesTheTableAndItsOrigin(t *testing.T) {
+	testlevel.Costly(t)
 	root := withExample(t, example)
 	must(t, child.Command(t.Context(), root, "git", "init", "-q").Run())
 	must(t, child.Command(t.Context(), root, "git", "-c", "user.name=a", "-c", "user.email=a@b", "commit", "-q", "--allow-empty", "-m", "a").Run())

@@ -7,9 +7,12 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"distsim/internal/testlevel"
 )
 
 func TestInstallsOnceForEachVersion(t *testing.T) {
+	testlevel.Costly(t)
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	log := filepath.Join(t.TempDir(), "log")
 	for _, version := range []string{"1", "2", "1"} {

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"distsim/internal/testlevel"
 	"distsim/sim/simtest/sweep"
 )
 
@@ -59,6 +60,7 @@ func TestSweepReadersHaveLimits(t *testing.T) {
 }
 
 func TestJournalHasLimits(t *testing.T) {
+	testlevel.Costly(t)
 	const hunt = "simctl hunt raft --set ops=4 --seeds 1 --out ."
 	dir, journal := t.TempDir(), fmt.Sprintf("raft-%.4x.journal", sha256.Sum256([]byte("hunt raft --seeds 1 --set ops=4")))
 	for fill, want := range map[string]string{

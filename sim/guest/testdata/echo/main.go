@@ -2,8 +2,8 @@
 package main
 
 import (
+	"bufio"
 	"fmt"
-	"io"
 	"math/rand/v2"
 	"net"
 	"os"
@@ -26,7 +26,8 @@ func serve() {
 	listener := must(net.Listen("tcp", ":7"))
 	for {
 		conn := must(listener.Accept())
-		go io.Copy(conn, conn)
+		line := must(bufio.NewReader(conn).ReadBytes('\n'))
+		must(conn.Write(line))
 	}
 }
 
