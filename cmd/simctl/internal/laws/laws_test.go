@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"distsim/checker/story"
 	"distsim/faults"
@@ -210,6 +211,42 @@ func TestSweepSeedsStayInsideANarrowModel(t *testing.T) {
 		if r := mustRun(t, test, plan); r.OutsideModel != nil {
 			t.Errorf("seed %d is outside the model: %v", seed, r.OutsideModel)
 		}
+	}
+}
+
+// If a test allows only a few kinds of faults, its seeds take them in turn, also those that no theme plays.
+func TestFewKindsAreTakenInTurn(t *testing.T) {
+	kinds := []faults.Kind{"terminate", "duplicate", "disk_stall"}
+	s := inGo("few", func(p guest.Program) (simtest.Config, func(*sim.World)) {
+		_, build := orders("0s")(p) // its own configuration protects the servers
+		cfg := simtest.Standard()
+		cfg.Faults.Kinds = kinds
+		return cfg, build
+	})
+	test, planned := s.open(t), map[faults.Kind]bool{}
+	for seed := 1; seed <= len(kinds); seed++ {
+		for _, e := range mustRun(t, test, seeded(seed)).Plan.Faults {
+			planned[e.Fault.Kind()] = true
+		}
+	}
+	for _, kind := range kinds {
+		if !planned[kind] {
+			t.Errorf("none of the first %d seeds has a %s", len(kinds), kind)
+		}
+	}
+}
+
+// Faults cover the work that servers do after the clients, also if no audit waits for it.
+func TestFaultsCoverLateWorkWithoutAnAudit(t *testing.T) {
+	const delay = 12 * time.Second
+	s := inGo("unaudited", func(p guest.Program) (simtest.Config, func(*sim.World)) {
+		cfg, build := orders(delay.String())(p)
+		cfg.Judge, cfg.Audit = nil, nil
+		return cfg, build
+	})
+	text, _ := mustRun(t, s.open(t), seeded(1)).Plan.Param("late_work")
+	if got, err := time.ParseDuration(text); err != nil || got < delay-time.Second {
+		t.Errorf("the plan has late_work %q, want about %v or more", text, delay)
 	}
 }
 
