@@ -14,6 +14,7 @@ func (k *knowledge) oneLeaderPerTerm(m *member) *sim.Violation {
 	other, led := k.leaders[m.now.Term]
 	if !led {
 		k.leaders[m.now.Term] = m.id
+		k.lastLed = max(k.lastLed, m.now.Term)
 		return nil
 	}
 	if other == m.id {

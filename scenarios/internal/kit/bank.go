@@ -16,22 +16,26 @@ import (
 // JudgeBank asks Porcupine whether the history is that of one bank, and whether any
 // audit found another sum than there is.
 func JudgeBank(v engine.Values, w *sim.World) ([]checker.Result, error) {
-	names := twopc.AccountNames(v.Int("accounts"))
-	h := w.History()
+	return JudgeAccounts(v.Int("accounts"), w.History())
+}
+
+// JudgeAccounts does so for the history of a bank with this many accounts.
+func JudgeAccounts(accounts int, h []history.Op) ([]checker.Result, error) {
+	names := twopc.AccountNames(accounts)
 	results, err := checker.Linearizable(h, spec.Bank(names, InitialBalance), 0)
 	if err != nil {
 		return nil, err
 	}
 	merged := checker.Merge(results)
 	merged.Property = Serializable
-	return []checker.Result{merged, judgeAudits(v, h)}, nil
+	return []checker.Result{merged, judgeAudits(accounts, h)}, nil
 }
 
-func judgeAudits(v engine.Values, h []history.Op) checker.Result {
-	want := int64(v.Int("accounts")) * InitialBalance
+func judgeAudits(accounts int, h []history.Op) checker.Result {
+	want := int64(accounts) * InitialBalance
 	for _, op := range h {
 		t, s := op.Input.(ops.Transaction), Settlement(op)
-		if !t.ReadOnly() || len(s.Balances) < v.Int("accounts") {
+		if !t.ReadOnly() || len(s.Balances) < accounts {
 			continue
 		}
 		var sum int64

@@ -1,0 +1,51 @@
+package protocoltest
+
+import (
+	"errors"
+	"slices"
+
+	"distsim/sim"
+	"distsim/sim/history"
+	"distsim/sim/simtest"
+)
+
+// clients is the number of clients of each workload.
+const clients = 3
+
+// require panics if an adapter is misused.
+func require(ok bool, remedy string) {
+	if !ok {
+		panic("protocoltest: " + remedy)
+	}
+}
+
+// audited is Standard with a last client, which must succeed once all faults have healed.
+func audited(audit func() sim.Node) simtest.Config {
+	cfg := simtest.Standard()
+	cfg.Audit = audit
+	cfg.Settle = -1
+	return cfg
+}
+
+// stateShown is the invariant "adapter", without which the others could hold for lack of evidence.
+// Once an operation that writes has succeeded, missing must return "".
+func stateShown(writes func(input any) bool, missing func() string) sim.Invariant {
+	acknowledged := func(op history.Op) bool { return op.Outcome == history.OK && writes(op.Input) }
+	return sim.Assert("adapter", func(w *sim.World, id sim.NodeID) error {
+		if !id.IsClient() || missing() == "" {
+			return nil
+		}
+		// A crash in the middle of a step hides that step's state.
+		crashed := func(id sim.NodeID) bool { return !w.Up(id) || w.Incarnation(id) > 1 }
+		if slices.ContainsFunc(w.Servers(), crashed) || !slices.ContainsFunc(w.PeekHistory(), acknowledged) {
+			return nil
+		}
+		return errors.New("a write has succeeded, but State has never returned " + missing() +
+			": complete the adapter, unless a server replies too early")
+	})
+}
+
+// except leaves out the invariants that need more than an adapter shows, so that no report lists them as checked.
+func except(all []sim.Invariant, names ...string) []sim.Invariant {
+	return slices.DeleteFunc(all, func(inv sim.Invariant) bool { return slices.Contains(names, inv.Name()) })
+}

@@ -1,0 +1,127 @@
+package protocoltest
+
+import (
+	"cmp"
+	"maps"
+	"time"
+
+	"distsim/checker"
+	"distsim/nodes/client"
+	"distsim/nodes/twopc"
+	"distsim/scenarios/internal/kit"
+	"distsim/sim"
+	"distsim/sim/history"
+	"distsim/sim/history/ops"
+	"distsim/sim/simtest"
+)
+
+// TwoPhaseCommit adapts a bank whose accounts are spread over participants. The coordinator is n1, and the
+// participants follow. A transaction that would leave an account below 0 must abort. Participants is optional.
+type TwoPhaseCommit struct {
+	Coordinator  func(owners map[string]sim.NodeID) sim.Node // gets the participant of each account, at every boot
+	Participant  func(balances map[string]int64) sim.Node    // gets a new map of its opening balances, at every boot
+	Participants int                                         // at least 2; 0 means 3
+	Timeout      time.Duration                               // how long the coordinator waits for votes, which paces the clients
+
+	// Call sends a transaction to the coordinator, and waits for a limited time. It returns Committed with the new
+	// balance of each leg's account, or Aborted. After Unknown, the client retries with the same id.
+	Call func(p *sim.Proc, to sim.NodeID, id history.ID, tx ops.Transaction) (balances []int64, outcome TxState)
+
+	// State reads a transaction at the coordinator or a participant, after each step of that server.
+	State func(server sim.Node, id history.ID) TxState
+}
+
+// TxState is what a node knows of a transaction.
+type TxState uint8
+
+// The states of a transaction.
+const (
+	Unknown   TxState = iota // not seen, still collecting votes, or forgotten
+	Prepared                 // a participant has voted yes, and is in doubt
+	Committed                // it has taken effect, or will
+	Aborted                  // it never takes effect
+)
+
+// transferCommitted is a coverage probe. A bank that aborts every transfer violates no property.
+const transferCommitted = "transfer committed"
+
+// Config returns Standard, and checks that the history is strictly serializable and that no transaction blocks for ever.
+func (c TwoPhaseCommit) Config() simtest.Config {
+	c = c.complete()
+	cfg := audited(sim.Go(func(p *sim.Proc) { c.do(p, p.NextOp(), twopc.Audit(c.accounts())) }))
+	cfg.Judge = func(h []history.Op) ([]checker.Result, error) { return kit.JudgeAccounts(c.accounts(), h) }
+	cfg.AtRest = c.noneInDoubt
+	cfg.Demand = []simtest.Demand{{Mark: transferCommitted}}
+	return cfg
+}
+
+// Build adds the servers, clients and invariants to a world without other servers.
+func (c TwoPhaseCommit) Build(w *sim.World) {
+	c = c.complete()
+	require(w.ServerCount() == 0, "call TwoPhaseCommit.Build before you add other servers")
+	owners := map[string]sim.NodeID{}
+	for i, account := range twopc.AccountNames(c.accounts()) {
+		owners[account] = sim.Server(2 + i%c.Participants)
+	}
+	w.AddServer(func() sim.Node { return c.Coordinator(maps.Clone(owners)) })
+	for i := range c.Participants {
+		w.AddServer(func() sim.Node { return c.Participant(openingBalances(owners, sim.Server(2+i))) })
+	}
+	w.AddInvariant(commitInvariants(w, owners, c.State)...)
+	for range clients {
+		w.AddClient(sim.Go(c.workload))
+	}
+}
+
+func (c TwoPhaseCommit) complete() TwoPhaseCommit {
+	c.Participants = cmp.Or(c.Participants, 3)
+	require(c.Coordinator != nil, "set TwoPhaseCommit.Coordinator to the constructor of the coordinator")
+	require(c.Participant != nil, "set TwoPhaseCommit.Participant to the constructor of a participant")
+	require(c.Participants >= 2, "TwoPhaseCommit.Participants must be at least 2")
+	require(c.Timeout > 0, "set TwoPhaseCommit.Timeout to how long the coordinator waits for votes")
+	require(c.Call != nil, "set TwoPhaseCommit.Call to a function that sends one transaction")
+	require(c.State != nil, "set TwoPhaseCommit.State to a function that reads a server")
+	return c
+}
+
+func (c TwoPhaseCommit) accounts() int { return 2 * c.Participants }
+
+func openingBalances(owners map[string]sim.NodeID, id sim.NodeID) map[string]int64 {
+	balances := map[string]int64{}
+	for _, account := range twopc.AccountNames(len(owners)) {
+		if owners[account] == id {
+			balances[account] = kit.InitialBalance
+		}
+	}
+	return balances
+}
+
+func (c TwoPhaseCommit) workload(p *sim.Proc) {
+	teller := twopc.Client{Config: twopc.Config{Accounts: c.accounts()}, Audits: 2, Width: 3}
+	work := client.Workload[ops.Transaction]{Ops: 10, Think: sim.Uniform(0, c.Timeout), Draw: teller.Draw}
+	for id, tx := range work.Operations(p) {
+		c.do(p, id, tx)
+	}
+}
+
+// do records a transaction, and sends it until its outcome is known or its time is up.
+func (c TwoPhaseCommit) do(p *sim.Proc, id history.ID, tx ops.Transaction) {
+	op := p.Invoke(id, tx)
+	deadline := p.Elapsed() + 10*c.Timeout
+	for p.Elapsed() < deadline {
+		switch balances, outcome := c.Call(p, sim.Server(1), id, tx); outcome {
+		case Committed:
+			require(len(balances) == len(tx.Legs), "with Committed, TwoPhaseCommit.Call must return a balance for each leg, also on a retry")
+			op.OK(ops.Settlement{Balances: balances})
+			if !tx.ReadOnly() {
+				p.Reached(transferCommitted)
+			}
+			return
+		case Aborted:
+			op.Failed("aborted")
+			return
+		}
+		p.Sleep(c.Timeout / 10)
+	}
+	op.Unknown("no answer in time")
+}

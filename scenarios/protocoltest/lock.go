@@ -1,0 +1,89 @@
+package protocoltest
+
+import (
+	"cmp"
+	"time"
+
+	"distsim/checker/service"
+	"distsim/nodes/lock/invariant"
+	"distsim/sim"
+	"distsim/sim/simtest"
+)
+
+// Lock adapts a lock with leases and fencing tokens. Servers is optional.
+type Lock struct {
+	Server  func() sim.Node              // called at every boot
+	Servers int                          // 0 means 1
+	Lease   time.Duration                // how long a lease lasts, which paces the clients
+	Client  func(p *sim.Proc) LockClient // called at every boot of a client
+}
+
+// LockClient is the client side of one lock. Acquire, Renew and Release may block the client's Proc for a limited
+// time. They return false after a refusal or a timeout.
+type LockClient interface {
+	// Acquire tries to take the lock. Each new holder must get a larger token, from 1.
+	Acquire() (token uint64, ok bool)
+
+	// Renew tries to extend the lease, with the same token. Without renewals, it returns false.
+	Renew() bool
+
+	// Release gives the lock back. It is also called after the lease has expired.
+	Release() bool
+
+	// Valid reports whether the client may rely on its lease now, by its own clock. An invariant calls it too,
+	// even while the client is paused or waits in Renew, so it must not block or change anything.
+	Valid() bool
+}
+
+// Config returns Standard, and checks that tokens increase and that the lock becomes available again.
+// Clocks are exact until you add the skew that your leases allow for.
+func (l Lock) Config() simtest.Config {
+	l = l.complete()
+	cfg := audited(l.holder((*holder).audit))
+	cfg.Judge = service.Fencing
+	cfg.Faults.Long = 3 * l.Lease // a lease is often no timer, so Standard cannot measure it
+	return cfg
+}
+
+// Build adds the servers, clients and the invariant to a world.
+func (l Lock) Build(w *sim.World) {
+	l = l.complete()
+	for range l.Servers {
+		w.AddServer(l.Server)
+	}
+	for _, rule := range invariant.All(invariant.System{}) {
+		if rule.Name() == "lock.one-holder" { // the others read the servers
+			w.AddInvariant(oneHolder{rule})
+		}
+	}
+	for range clients {
+		var token uint64
+		w.AddClient(l.holder(func(h *holder) { h.compete(&token) }))
+	}
+}
+
+// oneHolder gives the invariant the name that package service has for the property.
+type oneHolder struct{ sim.Invariant }
+
+func (oneHolder) Name() string { return "one-holder" }
+
+func (l Lock) complete() Lock {
+	l.Servers = cmp.Or(l.Servers, 1)
+	require(l.Server != nil, "set Lock.Server to the constructor of a server")
+	require(l.Servers > 0, "Lock.Servers must not be negative")
+	require(l.Lease > 0, "set Lock.Lease to how long a lease lasts")
+	require(l.Client != nil, "set Lock.Client to the constructor of a LockClient")
+	return l
+}
+
+func (l Lock) holder(work func(*holder)) func() sim.Node {
+	return func() sim.Node {
+		h := &holder{lease: l.Lease}
+		h.Proc = sim.NewProc(func(p *sim.Proc) {
+			h.lock = l.Client(p)
+			require(h.lock != nil, "Lock.Client returned nil")
+			work(h)
+		})
+		return h
+	}
+}
