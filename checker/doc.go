@@ -4,7 +4,7 @@
 // The promise checked here is linearizability (Herlihy and Wing 1990): every
 // operation takes effect at one instant between its invocation and its response,
 // and the answers are those of a sequential object. The object is a Spec; ready
-// ones live in package spec.
+// ones live in package spec. [Porcupine] takes a porcupine.Model instead.
 //
 //	results, err := checker.Linearizable(h, spec.KV(), 0)
 //	verdict := checker.Merge(results)

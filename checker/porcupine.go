@@ -70,8 +70,9 @@ func porcupineCanReach(depth, ops int, limit int64) bool {
 // byPorcupine searches within the budget.
 func (s completeSpec[S, I, O]) byPorcupine(view []history.Op, limit int64) finding {
 	run := &porcupineRun[S, I, O]{spec: s, limit: limit, room: porcupineRoom(len(view)), guard: newGuard()}
+	first := &place[S]{state: s.Init()} // here, because Porcupine's goroutine must not panic
 	model := porcupine.Model{
-		Init:  func() any { return &place[S]{state: s.Init()} },
+		Init:  func() any { return first },
 		Step:  run.step,
 		Equal: run.equal,
 	}

@@ -10,6 +10,7 @@ import (
 
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/guests/words"
+	"distsim/internal/visualize"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/transcript/phrase"
@@ -198,8 +199,11 @@ func unsettled(op history.Op) string {
 	return "gets no response"
 }
 
-// output is an operation's answer as the trace has it. A checker may have simplified op.Output.
+// output is an operation's answer as a model describes it, or as the trace has it. A checker may have simplified op.Output.
 func (t *Teller) output(op history.Op) string {
+	if text, ok := op.Output.(visualize.Described); ok {
+		return t.value(string(text))
+	}
 	if call, end := t.trace.At(op.Invoked), t.trace.At(op.Returned); call != nil && end != nil {
 		if answer, ok := strings.CutPrefix(end.Text, call.Text+" -> "); ok {
 			return t.value(answer)

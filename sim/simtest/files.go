@@ -19,6 +19,7 @@ import (
 type files struct {
 	plan, report  string // "": not written
 	replay, debug string // the commands
+	history       string // the command for Porcupine's visualization, if linearizability is violated
 	problem       string // lines that say why a file is missing
 }
 
@@ -48,6 +49,9 @@ func (r *runner) withReport(plan string, report page.Run) files {
 	if report.Result == nil {
 		return f
 	}
+	if report.Result.Drawing.Violated() {
+		f.history = r.site.visualize(plan)
+	}
 	report.Shows, report.Replay = r.site.pkg, f.replay
 	var text bytes.Buffer
 	err := page.Write(&text, report)
@@ -75,7 +79,7 @@ func labelled(label, value string) string {
 
 // lines say how to look at the run.
 func (f files) lines() string {
-	return labelled("replay", f.replay) + labelled("debug", f.debug) + labelled("report", f.report) + f.problem
+	return labelled("replay", f.replay) + labelled("debug", f.debug) + labelled("report", f.report) + labelled("history", f.history) + f.problem
 }
 
 // footer ends the message of a failed run, whose files and notes are given. After a shrunk

@@ -89,6 +89,9 @@ func TestExportOfAGoTest(t *testing.T) {
 	if len(run.Operations) != 8 || run.Operations[0].Call != "write(1)" || run.Operations[0].Outcome != "ok" || run.Operations[0].Answer == "" {
 		t.Errorf("operations %+v, want 8 that begin with write(1)", run.Operations)
 	}
+	if r := inModule(t, "").run("export", "--test", test, "--format", "porcupine"); r.code != 0 || !strings.Contains(r.stdout, `"Description":"c1#1 write(1)`) {
+		t.Errorf("porcupine: exit %d, want a page with write(1)\n%s", r.code, r.stderr)
+	}
 	if r := inModule(t, "").run("export", "--test", test, "--format", "jepsen"); r.code != 2 || !strings.Contains(r.stderr, "a go test sends them to simctl as text") {
 		t.Errorf("jepsen: exit %d\n%s", r.code, r.stderr)
 	}

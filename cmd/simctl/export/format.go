@@ -30,7 +30,7 @@ func Formats() []Format {
 		{Name: "shiviz", Shows: "a log with vector clocks for ShiViz", write: shiviz},
 		{Name: "mermaid", Shows: "a sequence diagram of the events that led to the violation", write: mermaid},
 		{Name: "jepsen", Shows: "the history in EDN, for simctl check; with --key, for Knossos too", Values: true, write: jepsen},
-		{Name: "porcupine", Shows: "Porcupine's visualization of the history and the orders it tried", Values: true, write: porcupinePage},
+		{Name: "porcupine", Shows: "Porcupine's visualization of the history and the orders it tried", write: porcupinePage},
 		{Name: "html", Shows: "the HTML report, as --html writes it", write: wholePage},
 	}
 }

@@ -42,6 +42,7 @@ const (
 	hunt       = "distsim/internal/hunt"
 	advice     = "distsim/internal/advice"
 	evidence   = "distsim/internal/evidence"
+	visualize  = "distsim/internal/visualize"
 	names      = "distsim/internal/names"
 	nodeNames  = "distsim/internal/nodenames"
 	cause      = "distsim/internal/cause"
@@ -114,9 +115,9 @@ func simArrows() []Arrow {
 			"it has only tests"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", semantics, "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, turns, cause, recovery},
+		{"distsim/sim/run/...", []string{"std", semantics, "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, turns, cause, visualize, recovery},
 			"a plan means one run, for every caller and every protocol"},
-		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/internal/...", input, rapid},
+		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/internal/...", input, porcupine, rapid},
 			"simtest drives any protocol, so it knows none"},
 		{"distsim/sim/simtest/internal/fixtures/...", []string{"std", "distsim/sim", history, "distsim/nodes/wal/...", "distsim/checker/spec", "distsim/sim/simtest/internal/fixtures/kv"},
 			"the fixtures are written as a user would, and do not know how they are tested"},
@@ -149,6 +150,8 @@ func internalArrows() []Arrow {
 			"it is only the arithmetic that a search and its announcement share"},
 		{advice, []string{"std"},
 			"the kernel imports it"},
+		{visualize, []string{"std", history, input, porcupine},
+			"the checker imports it"},
 		{evidence, []string{"std"},
 			"the kernel imports it"},
 		{startup, []string{"std", semantics},
@@ -262,7 +265,7 @@ func nodesArrows() []Arrow {
 
 func checkerArrows() []Arrow {
 	return []Arrow{
-		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, guestTrace, activity, follow, waits, guestWords, nodeNames, "distsim/checker/...", misuse, safety, advice, evidence, porcupine},
+		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, guestTrace, activity, follow, waits, guestWords, nodeNames, "distsim/checker/...", misuse, safety, advice, evidence, visualize, porcupine},
 			"a bug in a server must not hide in the checker that judges it"},
 		{"distsim/checker/recorded", []string{"std", history, input, "distsim/checker/...", jepsen, lazyRegexp, misuse, spelling, phrase, advice, "golang.org/x/text/..."},
 			"files from elsewhere come in any encoding"},

@@ -170,7 +170,11 @@ func (h *Host) Run(plan faults.Plan, opt run.Options) (*run.Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	return r.result()
+	result, err := r.result()
+	if err == nil && opt.Records {
+		result.Drawing.Remote = func() ([]byte, error) { return h.draw(*q) }
+	}
+	return result, err
 }
 
 // ask sends a request on a free connection and waits for the reply.

@@ -91,6 +91,9 @@ func (r *request) answer(decode Decode, s reduce.Subject) *reply {
 	if r.Rank != nil {
 		return r.Rank.answer(s, plan, r.Property)
 	}
+	if r.Draw {
+		return drawingOf(s.Run(plan, r.options()))
+	}
 	return replyOf(s.Run(plan, r.options()))
 }
 

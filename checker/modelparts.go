@@ -1,0 +1,106 @@
+package checker
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/anishathalye/porcupine"
+
+	"distsim/sim/history"
+)
+
+// partitions splits the history as the model does, which may also drop operations, or divide one among
+// several partitions. Many models return them in the order of a map, so they are sorted.
+func (m *userModel) partitions() (parts []*modelPart) {
+	h := slices.DeleteFunc(slices.Clone(m.h), func(o history.Op) bool { return o.Outcome == history.Failed })
+	ops, byCall := ToPorcupine(h), map[int64][]*history.Op{}
+	for i := range ops {
+		byCall[ops[i].Call] = append(byCall[ops[i].Call], &h[i])
+		if h[i].Outcome == history.Unknown {
+			ops[i].Output = m.unknown
+		}
+	}
+	for _, list := range m.split(ops) {
+		if len(list) > 0 {
+			parts = append(parts, m.partOf(list, byCall))
+		}
+	}
+	slices.SortFunc(parts, func(a, b *modelPart) int { return slices.CompareFunc(a.ops, b.ops, compareCalls) })
+	if len(parts) > 1 {
+		for i, p := range parts {
+			p.key = fmt.Sprint("partition ", i+1)
+		}
+	}
+	return parts
+}
+
+func (m *userModel) split(ops []porcupine.Operation) (lists [][]porcupine.Operation) {
+	switch {
+	case len(ops) == 0:
+		return nil
+	case m.Partition != nil:
+		defer m.blame("Partition", nil)
+		return m.Partition(ops)
+	case m.PartitionEvent != nil:
+		defer m.blame("PartitionEvent", nil)
+		for _, events := range m.PartitionEvent(eventsOf(ops)) {
+			lists = append(lists, operationsOf(events, ops))
+		}
+		return lists
+	}
+	return [][]porcupine.Operation{ops}
+}
+
+// operationsOf pairs some of the events of all.
+func operationsOf(events []porcupine.Event, all []porcupine.Operation) (list []porcupine.Operation) {
+	inputs := map[int]any{}
+	for _, e := range events {
+		if e.Kind == porcupine.CallEvent {
+			inputs[e.Id] = e.Value
+			continue
+		}
+		in, called := inputs[e.Id]
+		if !called {
+			panic("a partition has a return event without its call")
+		}
+		op := all[e.Id]
+		op.Input, op.Output = in, e.Value
+		list = append(list, op)
+	}
+	if len(list) != len(inputs) {
+		panic("a partition has a call event without exactly one return")
+	}
+	return list
+}
+
+// partOf finds the operations of a partition in the history, by their times and, if those are equal, their names.
+func (m *userModel) partOf(list []porcupine.Operation, byCall map[int64][]*history.Op) *modelPart {
+	p, seen := &modelPart{model: m}, map[*history.Op]bool{}
+	for _, op := range list {
+		same := byCall[op.Call]
+		i := slices.IndexFunc(same, func(o *history.Op) bool { return len(same) == 1 || op.Metadata == o.ID })
+		if i < 0 || seen[same[i]] {
+			m.misused("the Porcupine model's Partition invented or repeated %s; keep the Call and Metadata of each operation, "+
+				"and list it at most once in a partition", history.Call(op.Input))
+		}
+		seen[same[i]] = true
+		o := *same[i]
+		c := modelCall{model: m, in: op.Input, out: op.Output, unknown: o.Outcome == history.Unknown}
+		o.Input, o.Output = c, modelOutput(c)
+		if m.DescribeOperation != nil {
+			o.Asked = ""
+		}
+		p.ops = append(p.ops, o)
+	}
+	slices.SortStableFunc(p.ops, func(a, b history.Op) int { return cmp.Compare(a.Invoked, b.Invoked) })
+	return p
+}
+
+// compareCalls orders operations by invocation, and the pieces of one by their inputs.
+func compareCalls(a, b history.Op) int {
+	if a.Invoked != b.Invoked {
+		return cmp.Compare(a.Invoked, b.Invoked)
+	}
+	return cmp.Compare(fmt.Sprint(a.ID, a.Input.(modelCall).in), fmt.Sprint(b.ID, b.Input.(modelCall).in))
+}

@@ -1,0 +1,25 @@
+package simtest
+
+import (
+	"github.com/anishathalye/porcupine"
+
+	"distsim/checker"
+	"distsim/sim/history"
+)
+
+// Porcupine checks histories for linearizability against a Porcupine model.
+//
+// The model never sees a failed operation. For one of unknown outcome, Step gets a nil output, and must accept it
+// and return the state after the operation. For a model that cannot take nil, pass as unknown one output with
+// which every write takes effect, such as kvOutput{}. For a NondeterministicModel, pass its ToModel().
+// [checker.Porcupine] has the details.
+func Porcupine(model porcupine.Model, unknown ...any) Judge {
+	return func(h []history.Op) ([]checker.Result, error) {
+		return checker.Porcupine(h, model, checker.DefaultBudget, unknown...)
+	}
+}
+
+// visualize is the command that writes Porcupine's visualization of a plan, for a shell in the module's root.
+func (s site) visualize(plan string) string {
+	return simctl + " export --format porcupine -o history.html " + s.fromRoot(plan)
+}
