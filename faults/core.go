@@ -39,10 +39,8 @@ type Core struct {
 // Group is servers of which so many are well in a core; which of them is drawn. A
 // server is of the first group that lists it, and one of no group fails.
 //
-//	{{Well: 3}}                                             any three of all servers
-//	{{Members: participants, Well: len(participants)},      all participants, and
-//	 {Members: coordinators, Well: len(coordinators)/2 + 1}} a majority of the coordinators
-//	{{Members: []sim.NodeID{n1}, Well: 1}, {Well: 2}}       n1 and any two others
+// One group with a Well of 3 means any three servers. For all participants and a majority of the coordinators,
+// list each as the Members of a group.
 type Group struct {
 	Members []sim.NodeID // nil: all servers
 	Well    int

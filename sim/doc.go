@@ -2,29 +2,37 @@
 // decides every latency, loss, crash and clock error, and the same plan gives
 // the same trace hash on every machine.
 //
-// A server is a handler:
+// A server is a handler. This one is a register with one writer, which numbers its writes:
 //
-//	type register struct{ value string }
+//	type register struct {
+//		log            wal.Log // of distsim/nodes/wal; it drops a record that a crash has torn
+//		version, value int
+//	}
 //
 //	func (r *register) Step(env *sim.Env, from sim.NodeID, m sim.Message) {
 //		switch m := m.(type) {
 //		case sim.Boot:
-//			r.value = string(env.File("value").Bytes())
+//			r.log.Open(env, "log", func(record []byte) error {
+//				_, err := fmt.Sscan(string(record), &r.version, &r.value)
+//				return err
+//			})
 //		case write:
-//			r.value = m.value
-//			f := env.File("value")
-//			f.Truncate(0)
-//			f.Append([]byte(m.value))
-//			f.Sync()
-//			env.SyncDir()
-//			env.Reply(env.ReplyTo(), wrote{}) // leaves when the syncs are durable
+//			if m.version > r.version { // not a late or duplicate message
+//				r.version, r.value = m.version, m.value
+//				r.log.Append(fmt.Append(r.log.Begin(), m.version, m.value))
+//				r.log.Sync()
+//			}
+//			env.Reply(env.ReplyTo(), wrote{}) // leaves when the sync is durable
+//		case read:
+//			env.Reply(env.ReplyTo(), r.value)
 //		}
 //	}
 //
 // A client is straight-line code:
 //
 //	w.AddClient(sim.Go(func(p *sim.Proc) {
-//		reply, ok := sim.Call[wrote](p, sim.Server(1), write{"x"}, time.Second)
+//		_, ok := sim.Call[wrote](p, sim.Server(1), write{version: 1, value: 7}, time.Second)
+//		fmt.Println("acknowledged:", ok)
 //	}))
 //
 // What holds: a step runs in zero virtual time, unless its machine is slow, and

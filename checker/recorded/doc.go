@@ -2,6 +2,7 @@
 // and Maelstrom, of Porcupine's tests, and JSON lines.
 //
 //	h, err := recorded.Read(file, recorded.Options{Name: "run.edn"})
+//
 //	results, err := h.Judge(0)
 //
 // [Checker] gives the same checkers by name to a simulated test whose clients append such lines to $SIM_HISTORY.

@@ -2,6 +2,7 @@
 // handlers and for guests.
 //
 //	cfg.Judge = service.ExactlyOnce
+//
 //	cfg.Judge = simtest.Judges(service.Leases, service.UniqueIDs)
 //
 // Each checker reads its own operations of package ops, and ignores all others. An operation that failed has no

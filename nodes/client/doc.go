@@ -3,20 +3,19 @@
 //
 //	func user(p *sim.Proc) {
 //		servers := client.NewServers(p.Servers(), p.ID().Ordinal())
-//		id := p.NextOp()
-//		op := client.Begin(p, id, add{}, 3*time.Second)
-//		for op.Next() {
-//			r, ok := sim.Call[*reply](p, servers.Target, &request{p.Process(), id.N}, 300*time.Millisecond)
-//			switch {
-//			case !ok: // silence: the attempt stays in doubt
-//				servers.Next()
-//			case r.done:
-//				op.OK(r.total)
-//			default:
-//				op.Refused("not the leader")
-//				if !servers.Follow(r.leader, r.term) { // it knows no better
+//		for range 3 {
+//			id := p.NextOp()
+//			op := client.Begin(p, id, "add", 3*time.Second)
+//			for op.Next() {
+//				s, ok := sim.Call[sum](p, servers.Target, add{p.Process(), id.N}, 50*time.Millisecond)
+//				switch {
+//				case !ok:
 //					servers.Next()
-//					p.Sleep(20 * time.Millisecond)
+//				case s.Leader == 0:
+//					op.OK(s.Total)
+//				default:
+//					op.Refused("not the leader")
+//					servers.Follow(s.Leader, 0)
 //				}
 //			}
 //		}
@@ -33,10 +32,7 @@
 // of unknown outcome. The example is a whole protocol that does so.
 //
 // What clients ask is drawn from the seed, or listed in a plan. A Workload is either, and its
-// Operations are one after another, each at its time and under its name:
-//
-//	w := client.Workload[add]{List: c.List, Ops: 20, Think: c.Think, Draw: c.draw}
-//	for id, op := range w.Operations(p) {
+// Operations are one after another, each at its time and under its name.
 //
 // What it is not for: an operation that must not be sent again after a silence (package
 // threepc), or one that waits for a lock, where a refusal is an answer (package redlock).

@@ -6,7 +6,7 @@ import "fmt"
 // given knows only the latest. Formats count from 1; step i takes data from format i to the next,
 // so an old event goes through all steps after its format.
 //
-//	Fold: events.Upcast(sumOfCents, formatOf, eurosToCents)
+//	fold := events.Upcast(sumOfCents, formatOf, eurosToCents)
 //
 // Events in the store never change. While older builds still run, write the format that they read:
 // the Fold panics at an event of a later format, because it could only misread it.

@@ -16,7 +16,7 @@ import (
 //
 //	u.locks = lock.NewSession(cfg, u)
 //	env.Part("locks").Attach(u.locks)
-//	…
+//
 //	u.locks.Acquire("l1", time.Second) // then u.Answered
 //
 // It has one request under way at a time. When its lease has ended on this machine's own

@@ -6,10 +6,9 @@
 //
 //	s.raft = raft.New(raft.Config{}, s.store, s)
 //	env.Part("raft").Attach(s.raft)
-//	…
-//	if at, ok := s.raft.Propose(command); !ok { … s.raft.Leader() … }
-//	…
-//	s.raft.Read() // and s.Readable when the state machine may be read
+//
+// The server then calls [Node.Propose] for a command, and [Node.Read] before it reads the state machine.
+// If the node refuses, [Node.Leader] says where to ask.
 //
 // What it keeps, whatever the network loses, doubles, delays or reorders and
 // whichever machines crash: one leader per term; committed entries are on the

@@ -4,8 +4,8 @@ package snowflake
 // everything when it ends: what must not be given out again is in the mark, which its
 // owner keeps. It allocates nothing.
 //
-//	g := NewGenerator(worker, mark) // nothing at or before the mark: others may have given that out
-//	g.Extend(mark + 1000)           // once it is certain that nobody will start before that
+//	g := snowflake.NewGenerator(worker, mark) // nothing at or before the mark: others may have given that out
+//	g.Extend(mark + 1000)                     // once it is certain that nobody will start before that
 //	id, status := g.Next(now)
 type Generator struct {
 	worker   ID    // its bits

@@ -10,7 +10,7 @@
 //	s.log.Sync()
 //	env.Send(self, durable{s.log.End()}) // the notice; comes when the file is durable so far
 //	env.Send(coordinator, yes)           // the promise; leaves no earlier
-//	…
+//
 //	case durable:
 //		s.log.Marked(m.End)
 //

@@ -14,7 +14,7 @@
 //	w := sim.New(sim.Config{})
 //	res := explore.Run(explore.Bounds{Crashes: 1, Losses: 1, RestartAfter: []time.Duration{time.Second}},
 //		func(c *explore.Case) string {
-//			w.Reset(sim.Config{Seed: 1, Chooser: c, Explore: c.Explore(), Invariants: …})
+//			w.Reset(sim.Config{Seed: 1, Chooser: c, Explore: c.Explore()})
 //			addNodes(w)
 //			w.RunUntil(sim.Time(time.Minute))
 //			if len(w.Violations()) > 0 {

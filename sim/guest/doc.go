@@ -1,20 +1,18 @@
 // Package guest runs unmodified programs as nodes, with their threads, sockets and files.
 //
-//	var client = guest.Func(func() {
-//		c := kv.Dial("n1:7000", "n2:7000", "n3:7000") // the service's own client
-//		put := ops.Op{Kind: ops.Put, Key: "k", Value: guest.Unique()}
-//		guest.Do(put, func() (ops.Result, error) { return ops.Result{OK: true}, c.Put(put.Key, put.Value) })
-//	})
-//
 //	func TestKV(t *testing.T) {
-//		kvd := guest.Build(t, "./cmd/kvd")
-//		simtest.Run(t, config, func(t *testing.T, w *sim.World) {
-//			for range 3 {
-//				w.AddServer(kvd.Node("--listen", "{ip}:7000", "--peers", "n1,n2,n3", "--data", "/data"))
-//				w.AddClient(client.Node())
-//			}
+//		kvd := guest.Build(t, ".")
+//		cfg := simtest.Standard()
+//		cfg.Judge = simtest.Linearizable(spec.KV())
+//		simtest.Run(t, cfg, func(t *testing.T, w *sim.World) {
+//			w.AddServer(kvd.Node("-data", "/data", "-backups", "n2:8080"))
+//			w.AddServer(kvd.Node("-data", "/data"))
+//			w.AddClient(client.Node())
+//			w.AddClient(client.Node())
 //		})
 //	}
+//
+// The client is a [Func], which records its operations with [Do]; docs/guests.md has the whole test.
 //
 // A guest is compiled against a patched copy of the local Go runtime, in which the seed decides the order of
 // goroutines and all randomness, and time is virtual. Its system calls go to the simulator. Each incarnation is

@@ -3,10 +3,13 @@
 // one verdict, everywhere.
 //
 //	system := &run.System{
-//		Build: func(s *run.Setup) { s.World.AddServer(newRegister); s.World.AddClient(sim.Go(client)) },
+//		Build: func(s *run.Setup) {
+//			s.World.AddServer(newRegister)
+//			s.World.AddClient(sim.Go(client))
+//			s.Judge = func() ([]checker.Result, error) { return judge(s.World.History()) }
+//		},
 //		Model: faults.Model{Kinds: []faults.Kind{"crash"}, MaxDown: 1},
 //		Chaos: 10 * time.Second, Quiet: 10 * time.Second,
-//		Judge: judge,
 //	}
 //	result, err := system.Run(plan, run.Options{})
 //

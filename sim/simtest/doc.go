@@ -74,7 +74,7 @@
 // go test -fuzz generate them.
 //
 //	func TestRegisterUnderAnyPlan(t *testing.T) {
-//		simtest.Check(t, cfg, func(w *sim.World) { … })
+//		simtest.Check(t, cfg, cluster)
 //	}
 //
 // Tests may create three directories. Commit testdata/sim: plans stay valid when the code or the

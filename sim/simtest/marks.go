@@ -18,7 +18,7 @@ import (
 // directory), or to compare a scenario's Marks with its sources. It panics if a directory has no Go
 // code, or code that does not parse.
 //
-//	simtest.Config{Marks: simtest.MarksIn("."), …}
+//	cfg.Marks = simtest.MarksIn(".")
 func MarksIn(folders ...string) []string {
 	var marks []string
 	for _, folder := range folders {

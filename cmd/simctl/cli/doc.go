@@ -1,7 +1,7 @@
 // Package cli is simctl, as a library: hand Main your scenarios and you have a
 // simctl of your own.
 //
-//	func main() { os.Exit(cli.Main(append(scenarios.All(), mine)...)) }
+//	os.Exit(cli.Main(scenarios.All()...)) // in func main; append your scenarios to the list
 //
 // Results go to stdout, progress and diagnostics to stderr; the same command
 // prints the same bytes. Exit status: 0 expected result, 1 unexpected result,

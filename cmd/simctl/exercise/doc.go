@@ -1,9 +1,7 @@
 // Package exercise has exercises in distributed systems: each a task, a skeleton that compiles, a test that
 // fails until the task is solved, and hints.
 //
-//	e, err := exercise.Find("echo")
-//	c, err := exercise.FindCheckout(ctx, "")
-//	err = e.Write(ctx, c, "echo") // then: go test -C echo
+// [Find] returns an exercise, and its method Write copies it to a folder, for the checkout that [FindCheckout] returns.
 //
 // An exercise is a folder of testdata, named as in the catalogue:
 //

@@ -1,8 +1,7 @@
 // Package site makes a static web site of lessons and scenarios. Its runs happen in the visitor's
 // browser: the program that writes the site is compiled again, to WebAssembly.
 //
-//	simulator, err := site.Compile(ctx, "", "./cmd/simctl")
-//	files, err := site.Files(site.Content{Lessons: lessons, Sections: sections}, simulator)
+// [Compile] builds the simulator, and [Files] returns the site for it.
 //
 // Any web server will do, under any path and without configuration. The Content Security Policy lets
 // the page ask only its own origin. Texts go onto the page as text.

@@ -1,7 +1,6 @@
 // Package step goes through a run step by step, forwards and backwards, and branches it.
 //
-//	s := step.New(os.Stdout, result, step.Options{Run: run, Save: save})
-//	err := s.Read(os.Stdin)
+// [New] opens a run, and [Session.Read] executes commands on it.
 //
 // The run has been executed once, with its records: moving is looking elsewhere in its trace. A
 // branch is a changed plan, which is run from the beginning and takes the place of the run. The

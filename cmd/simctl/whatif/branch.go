@@ -1,8 +1,6 @@
-// Package whatif repeats a run with a change that is written in a few words:
+// Package whatif repeats a run with a change that is written in a few words.
 //
-//	first, err := whatif.Start(scenarios.All(), whatif.Origin{Scenario: "split-brain", Seed: 1})
-//	short, err := first.With("fault 1 for 100ms")
-//	run, err := short.Run()
+// [Start] returns the first run's Branch, [Branch.With] applies a change such as "fault 1 for 100ms", and [Branch.Run] runs it.
 //
 // Lessons write their experiments this way, and the site keeps them in its links. Each change is an
 // edit of the plan, so the changed run can be saved and replayed like any other. docs/simctl.md

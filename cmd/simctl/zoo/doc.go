@@ -1,8 +1,7 @@
 // Package zoo keeps known bugs as patches over correct code, and shows that
 // a hunt finds each.
 //
-//	patches, err := zoo.ReadDir(filepath.Join(root, zoo.Dir), scenarios.All())
-//	rep, err := (&zoo.Visit{Root: root, Main: "./cmd/simctl", Patches: patches, Bases: 5, CPU: time.Minute}).Run(ctx)
+// [ReadDir] reads the patches, and [Visit.Run] hunts for their bugs.
 //
 // A patch is applied in memory: what it changes is written into a temporary folder, and
 // a simctl is built over that by an overlay of the go command, so the sources are never

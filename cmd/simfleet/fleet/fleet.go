@@ -1,6 +1,6 @@
 // Package fleet is the command line of simfleet, for any scenarios:
 //
-//	func main() { os.Exit(fleet.Main(myScenarios()...)) }
+//	os.Exit(fleet.Main(all...)) // in func main; all lists your scenarios
 //
 // Hunts take the flags and print the reports of simctl's. Package work says how they are divided.
 //

@@ -138,6 +138,8 @@ func internalArrows() []Arrow {
 			"the kernel imports it"},
 		{semantics, []string{"std"},
 			"the kernel imports it, and it becomes a part of a guest's standard library"},
+		{"distsim/internal/docexamples", []string{"std"},
+			"it has only tests"},
 		{lazyRegexp, []string{"std"},
 			"it only defers work"},
 		{recovery, []string{"std", "distsim/sim", guests},
@@ -285,6 +287,8 @@ func scenariosArrows() []Arrow {
 	return []Arrow{
 		{"distsim/scenarios/...", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/...", input},
 			"scenarios put the parts together, and leave presentation to cmd"},
+		{"distsim/scenarios/protocoltest", []string{"std", "distsim/sim", "distsim/sim/simtest", history, "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/internal/kit"},
+			"it gives the parts of three scenarios to a user's go test"},
 		{"distsim/scenarios/engine", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/client", "distsim/checker/...", input, advice, cause, evidence, hunt},
 			"the engine knows no scenario and no protocol"},
 		{"distsim/scenarios/internal/...", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/engine", "distsim/scenarios/internal/kit"},

@@ -1,10 +1,8 @@
 // Package segment keeps the older part of an event store in files that never change, each with an
 // index, so that memory has the latest events only and a restart need not apply all commands again.
 //
-//	log.Open(env, s.adopt)                  // at boot; adopt takes over the index of each segment
-//	log.Write(segment.Segment{…})           // once enough events have been applied
-//	case segment.Written: log.Rename()      // the notice that it is durable; now drop it from memory
-//	log.Event(7)
+// Call [Log.Open] at boot, and [Log.Write] once enough events have been applied. When the notice [Written] arrives,
+// call [Log.Rename] and drop those events from memory; [Log.Event] reads them.
 //
 // A segment is written as a whole, synced, and gets its name when that is done. So whatever has the
 // name of a segment was durable, and so was all that the machine had synced before: in particular

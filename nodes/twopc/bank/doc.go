@@ -4,9 +4,9 @@
 //
 //	if b.Acquire(tx, legs) {
 //		balances, short := b.Execute(tx) // in place; the before-images are kept
-//		…                                // vote, and learn the decision
-//		granted := b.Commit(tx)          // or b.Abort(tx)
+//		vote(balances, short)
 //	}
+//	granted := b.Commit(tx) // or b.Abort(tx), once it is decided
 //
 // Locks are strict: shared for a leg that only reads, exclusive for one that
 // changes its account, held from before the first access until the decision. So

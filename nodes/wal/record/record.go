@@ -3,10 +3,10 @@
 // read in the order in which it was written, is its user's business.
 //
 //	b = record.AppendText(record.AppendInt(b, version), key)
-//	…
+//
 //	d := record.Decode(b)
 //	version, key := d.Int(), d.Text()
-//	if !d.End() { … the bytes are no such thing … }
+//	valid := d.End()
 //
 // Numbers are uvarints; bytes and strings stand behind their length. What is read
 // back equals what was written, and bytes that nobody wrote are never read beyond

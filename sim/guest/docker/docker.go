@@ -1,8 +1,6 @@
-// Package docker runs a container image as a guest, without Docker, root or namespaces:
+// Package docker runs a container image as a guest, without Docker, root or namespaces.
 //
-//	db := docker.Image{Name: "postgres:17", Sources: []string{"docker"}}.Program(t)
-//	db.Env = []string{"POSTGRES_PASSWORD=secret"}
-//	w.AddNamedServer("db", db.Node())
+// [Image.Program] returns a guest.Program, whose method Node makes a server; see docs/images.md.
 //
 // The programs of an image run with the user's rights, and in no sandbox.
 package docker

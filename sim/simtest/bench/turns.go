@@ -1,7 +1,7 @@
 // Package bench measures speed as ratios, which hold on a busy machine where times do not: loops
 // take short turns in one process, and the last one is the reference.
 //
-//	bench.InTurns(b, bench.Lane{Name: "mine", Turn: turn}, bench.Frozen(time.Second))
+// Call [InTurns] in a benchmark, with a [Lane] for each loop.
 package bench
 
 import (

@@ -1,8 +1,7 @@
 // Package golden compares what tests tell with files under testdata, at the top of the
 // repository. With -update the files are rewritten; then look at the difference.
 //
-//	golden.InOrder(t, got, "n1 leads", "n2 votes") // whatever the file says
-//	golden.Compare(t, "raft/election.txt", []byte(got))
+// [Compare] checks a whole text, and [InOrder] the phrases that it must have whatever the file says.
 package golden
 
 import (

@@ -3,6 +3,7 @@
 //
 //	run := portable.Of(portable.Header{Scenario: "raft", Seed: 57}, trace, history, nil)
 //	err := run.Write(file)
+//
 //	again, err := portable.Read(file) // equals run
 //
 // The first line is a Header. It counts what follows: the records of the trace in order, the
