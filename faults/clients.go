@@ -46,9 +46,11 @@ func noneOr(kinds []Kind) string {
 // checkClients says what of the model's talk of clients would come to nothing.
 func (m Model) checkClients() error {
 	for _, k := range m.ClientKinds {
-		f, _ := OfKind(k)
+		f, known := OfKind(k)
 		_, spares := f.(sparing)
 		switch {
+		case !known:
+			return fmt.Errorf("ClientKinds: %w", noSuchKind(k))
 		case !m.Allows(k):
 			return fmt.Errorf("ClientKinds has %s, but Kinds does not, so it would never be generated; add it to Kinds", k)
 		case spares:

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"distsim/internal/spelling"
 )
 
 // CheckKinds says which of the model's kinds no planner can ever draw, because there
@@ -138,6 +140,9 @@ func (m Model) serversOf(f Fault) int {
 
 // noSuchKind names the kind that looks most like one that there is not.
 func noSuchKind(typed Kind) error {
+	if hint := spelling.SkewHint(string(typed)); hint != "" {
+		return fmt.Errorf("there is no fault %q; %s", typed, hint)
+	}
 	kinds := Kinds()
 	best := slices.MinFunc(kinds, func(a, b Kind) int {
 		return cmp.Compare(Distance(string(typed), string(a)), Distance(string(typed), string(b)))

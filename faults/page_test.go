@@ -78,6 +78,8 @@ saves them as a plan. Both also take [a Go test or a Compose project](simctl.md#
 | [~sync_fail~](#sync_fail), [~phantom_write~](#phantom_write), [~misdirect~](#misdirect), [~bit_rot~](#bit_rot) | a disk fails a sync, silently drops a write, writes to the wrong place, or corrupts stored data |
 | [~read_error~](#read_error), [~disk_full~](#disk_full), [~disk_stall~](#disk_stall) | reads fail; writes fail; syncs do not complete |
 
+For *clock skew*, use ~clock_offset~ (clocks show different times) and ~clock_drift~ (they run at different rates).
+
 ## Targets
 
 A target is a node, ~n1~, a list, ~[n1, c2]~, or a symbol, which is resolved when the fault is injected:

@@ -35,7 +35,7 @@ func (f *Field) UnmarshalBinary(b []byte) error {
 // TraceOf puts a trace together from its parts, such as those that came from another
 // process: what is exported of a Trace, and its records if it kept them.
 func TraceOf(of *Trace, records []Record) *Trace {
-	t := &Trace{Names: of.Names, Walls: of.Walls, Struck: of.Struck, Erased: of.Erased, NodeNames: of.NodeNames, Snapshots: of.Snapshots, Packets: of.Packets}
+	t := &Trace{Names: of.Names, Walls: of.Walls, Struck: of.Struck, Erased: of.Erased, NodeNames: of.NodeNames, Date: of.Date, Snapshots: of.Snapshots, Packets: of.Packets}
 	for _, r := range records {
 		t.Add(r)
 	}

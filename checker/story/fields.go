@@ -43,7 +43,7 @@ func (t *Teller) changes(r *sim.Record, v sim.Violation, turn string) string {
 		if slices.ContainsFunc(v.Fields, func(p sim.Place) bool { return strings.HasSuffix("."+f.Name, "."+p.Field) }) {
 			c.rank = 0
 		}
-		was, now = differing(was, now, v.Subject)
+		was, now = differing(t.wall.In(was), t.wall.In(now), v.Subject)
 		c.words = fmt.Sprintf("%s %s → %s", t.shortName(f.Name), was, now)
 		all = append(all, c)
 	}

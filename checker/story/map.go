@@ -28,6 +28,7 @@ type Node struct {
 	Follows string `json:"follows,omitempty"` // whom it takes for the leader
 	Lock    string `json:"lock,omitempty"`    // in whose critical section it is
 	State   string `json:"state,omitempty"`   // down or paused; "": well
+	Skew    string `json:"skew,omitempty"`    // of its wall clock, in a story: +31.2ms; "": none
 }
 
 // Arrow is the message that matters.

@@ -153,7 +153,7 @@ func (t *Teller) quote(r *sim.Record) string {
 	if i := strings.LastIndex(summary, " (port "); t.guests && i > 0 {
 		summary = summary[:i]
 	}
-	words := plain(summary)
+	words := plain(t.wall.In(summary))
 	end := strings.IndexFunc(words+" ", func(r rune) bool { return !unicode.IsLetter(r) && r != '-' })
 	switch {
 	case words == "" || words == "{}":

@@ -9,6 +9,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"distsim/internal/wallclock"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
@@ -41,6 +42,7 @@ func (s *Story) WriteText(w io.Writer, width int) error {
 		if step.Note != "" {
 			text += " (" + step.Note + ")"
 		}
+		text = wallclock.After(text, step.Clocks)
 		head := fmt.Sprintf("%s %d %8s  ", mark, i+1, clock(step.AtNS))
 		margin := utf8.RuneCountInString(head)
 		if room := width - margin; room >= minTextWidth {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distsim/faults"
+	"distsim/internal/spelling"
 	"distsim/sim"
 )
 
@@ -129,7 +130,8 @@ func (f *fields) noFault() {
 		case "at", "after", "moment", "for":
 		default:
 			f.taken = append(f.taken, p.key.text)
-			f.d.fail(p.key, "there is no fault called %s; %s", show(p.key.text), suggestion(p.key.text, kinds))
+			hint := cmp.Or(spelling.SkewHint(p.key.text), suggestion(p.key.text, kinds))
+			f.d.fail(p.key, "there is no fault called %s; %s", show(p.key.text), hint)
 			return
 		}
 	}

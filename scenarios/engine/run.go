@@ -18,6 +18,7 @@ type Options struct {
 	Records     bool // keep the trace, for transcripts and explanations
 	Fingerprint bool // hash payloads and views too
 	FreezeCheck bool // report messages changed after they were sent
+	Fields      bool // see run.Options
 
 	// Drawn draws faults as hunts of simctl do (faults.Model.Thorough): other ones than the seed
 	// has otherwise, and more that strike.
@@ -72,7 +73,7 @@ func (s *Scenario) runIn(w *sim.World, plan faults.Plan, opt Options) (*Run, err
 // resultIn is runIn without the report.
 func (s *Scenario) resultIn(w *sim.World, plan faults.Plan, opt Options) (*run.Result, error) {
 	o := run.Options{World: w, Shortcuts: opt.Shortcuts, Records: opt.Records, Fingerprint: opt.Fingerprint, FreezeCheck: opt.FreezeCheck, ListOperations: opt.listed, Budget: s.Budget, Hang: s.Hang,
-		MaxRecords: opt.MaxRecords, Break: opt.Break}
+		MaxRecords: opt.MaxRecords, Break: opt.Break, Fields: opt.Fields}
 	if c := opt.explored; c != nil {
 		o.Chooser, o.Explore = c, c.Explore()
 	}

@@ -5,6 +5,7 @@ import (
 
 	"distsim/checker/story"
 	"distsim/internal/shrunk"
+	"distsim/internal/wallclock"
 	"distsim/sim/run/causes"
 	"distsim/sim/transcript/phrase"
 )
@@ -73,7 +74,7 @@ func (m *message) explanation(s *small) {
 	}
 	last, clock := "", phrase.Clock(s.why.Steps, func(s causes.Step) int64 { return s.AtNS })
 	for _, row := range inRows(s.why.Steps, clock) {
-		m.step(row.Impossible, clock(row.AtNS), row.Text, row.Note)
+		m.step(row.Impossible, clock(row.AtNS), wallclock.After(withNote(row.Text, row.Note), row.Clocks))
 		last = row.Text + row.Note
 	}
 	if d := s.why.Detail; len(s.why.Cycle) > 0 {
@@ -95,6 +96,7 @@ func inRows(steps []causes.Step, clock func(int64) string) (rows []causes.Step) 
 		}
 		row := &rows[len(rows)-1]
 		row.Text, row.Note = withNote(row.Text, row.Note)+" | "+strings.TrimSpace(clock(s.AtNS))+" "+s.Text, s.Note
+		row.Clocks = s.Clocks
 	}
 	return rows
 }

@@ -13,6 +13,7 @@ import (
 	"distsim/internal/guests/activity"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/nodenames"
+	"distsim/internal/wallclock"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run"
@@ -70,7 +71,7 @@ func (m *message) failure(first Finding, whole bool) {
 	if i >= 0 {
 		clock := phrase.Clock(o.stories[i].Steps, func(s story.Step) int64 { return s.AtNS })
 		for _, s := range o.stories[i].Steps {
-			m.step(s.Impossible, clock(s.AtNS), s.Text, s.Note)
+			m.step(s.Impossible, clock(s.AtNS), wallclock.After(withNote(s.Text, s.Note), s.Clocks))
 			last = s.Text
 		}
 	} else if o.modified != "" {
@@ -146,12 +147,12 @@ func (m *message) cutNote() string {
 }
 
 // step writes one event; ✗ is at the violation.
-func (m *message) step(violation bool, at, text, note string) {
+func (m *message) step(violation bool, at, text string) {
 	sign := " "
 	if violation {
 		sign = "✗"
 	}
-	m.line(0, "%s %s  %s", sign, at, withNote(text, note))
+	m.line(0, "%s %s  %s", sign, at, text)
 }
 
 // facts are the lines that end the description of a failed run: its other findings and its trace hash.
@@ -281,10 +282,11 @@ func (m *message) records(until uint64) {
 		rs = tr.Last(int(min(tr.Len, 1<<14)))
 	}
 	var last []string
+	clocks := wallclock.Of(tr)
 	guests, routine := guesttrace.HasGuests(tr), routineLines(tr, until)
 	for i := len(rs) - 1; i >= 0 && len(last) < recordsShown; i-- {
 		if r := &rs[i]; r.Seq <= until && r.Kind != sim.KindDraw && !(guests && guesttrace.Noise(tr, r)) && !routine[r.Seq] {
-			last = append(last, phrase.Cut(m.names.In(tr.Describe(r)), longestEvidence))
+			last = append(last, phrase.Cut(m.names.In(clocks.In(tr.Describe(r))), longestEvidence))
 		}
 	}
 	if len(last) == 0 {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"distsim/internal/guests/guesttrace"
+	"distsim/internal/wallclock"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
@@ -42,6 +43,7 @@ type teller struct {
 	t       *sim.Trace
 	o       *Options
 	cluster *cluster
+	clocks  *wallclock.Clocks
 	page    page
 	phrase  func(r *sim.Record) string // what a step did, in the page's manner
 	fold    fold
@@ -237,7 +239,7 @@ func (t *teller) put(kind lineKind, r *sim.Record, text string) {
 	if t.fold.started && t.now-t.fold.since >= sim.Time(t.o.Fold) {
 		t.flush()
 	}
-	l := line{kind: kind, at: r.At, node: r.Node, text: text, r: r}
+	l := line{kind: kind, at: r.At, node: r.Node, text: t.clocks.In(text), r: r}
 	if kind == lostLine {
 		l.node = r.From()
 	}

@@ -40,7 +40,7 @@ func (t *teller) event(r *sim.Record) phrase.Event {
 	if strings.HasPrefix(e.Type, "tcp:") || strings.HasPrefix(e.Type, "udp:") {
 		room *= 3 // the payload of a guest, like its log lines
 	}
-	e.Text = phrase.Cut(e.Text, room)
+	e.Text = phrase.Cut(t.clocks.In(e.Text), room)
 	return e
 }
 

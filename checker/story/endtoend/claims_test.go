@@ -309,6 +309,10 @@ func (o *oracle) fault(x step, r *sim.Record) {
 		}
 		return
 	}
+	if nodes, ok := strings.CutPrefix(x.Text, "Clock skew begins on "); ok {
+		o.require(all(nodes, func(node string) bool { return o.getsClockFault(node, r.At) }), "a node gets no clock fault at that time")
+		return
+	}
 	if m := role.FindStringSubmatch(x.Text); m != nil {
 		s := o.state(m[1], r.Seq-1)
 		o.require(!s.down && s.fields["role"] == m[2], "%s is %+v", m[1], s)
@@ -317,6 +321,12 @@ func (o *oracle) fault(x step, r *sim.Record) {
 	if m := groupCount.FindStringSubmatch(x.Text); m != nil && !strings.HasSuffix(x.Note, "…") {
 		o.require(fmt.Sprint(strings.Count(x.Note, "|")+1) == strings.Replace(m[1], "two", "2", 1), "the note has another number of sides")
 	}
+}
+
+func (o *oracle) getsClockFault(node string, at sim.Time) bool {
+	return slices.ContainsFunc(o.result.Trace.Records(), func(r sim.Record) bool {
+		return r.Kind == sim.KindFault && r.At == at && strings.HasPrefix(r.Text, "clock_") && slices.Contains(nodeName.FindAllString(r.Text, -1), node)
+	})
 }
 
 var groupCount = regexp.MustCompile(`(?:splits in|splits into|separates) (two|\d+)`)

@@ -29,8 +29,12 @@ func checkSteps(cmd *cobra.Command) error {
 
 // steps goes through a recorded run as the standard input says.
 func (a *app) steps(file *subject.Plan, recorded *scenarios.Run, f *replayFlags) error {
+	fields := !recorded.Result.Guests.Any() && f.breakAt == "" // a debugger would stop in the second run too
+	if fields {
+		readFields(file, recorded.Result)
+	}
 	o := step.Options{Width: f.view.width, From: sim.Time(f.view.from), Colour: a.term.colour, Save: a.saveBranch, Run: func(plan faults.Plan) (*run.Result, error) {
-		again, err := file.Scenario.Run(plan, scenarios.Options{Records: true, Drawn: f.shape == drawnShape})
+		again, err := file.Scenario.Run(plan, scenarios.Options{Records: true, Fields: fields, Drawn: f.shape == drawnShape})
 		if err != nil {
 			return nil, err
 		}
@@ -51,6 +55,14 @@ func (a *app) steps(file *subject.Plan, recorded *scenarios.Run, f *replayFlags)
 		return err
 	}
 	return s.Read(input)
+}
+
+// readFields repeats a run to add the fields of its nodes without a View. A run that does not repeat gets none.
+func readFields(file *subject.Plan, r *run.Result) {
+	again, err := file.Run(scenarios.Options{Records: true, Fields: true})
+	if err == nil && again.Result.Hash == r.Hash {
+		r.Fields = again.Result.Fields
+	}
 }
 
 // saveBranch writes the plan of a run, and says how to repeat it.

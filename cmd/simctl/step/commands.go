@@ -27,7 +27,7 @@ func commands() []command {
 		{names: []string{"break", "br"}, usage: "[WHAT | off]", help: "set a breakpoint, list the breakpoints, or clear them", do: (*Session).pause},
 		{names: []string{"continue", "c"}, help: "go to the next breakpoint or violation, or to the end", do: (*Session).proceed},
 		{},
-		{names: []string{"show", "s"}, usage: "[NODE]", help: "show all nodes and their connectivity, or the view of NODE", do: (*Session).show},
+		{names: []string{"show", "s"}, usage: "[NODE]", help: "show all nodes and their connectivity, or the fields of NODE", do: (*Session).show},
 		{names: []string{"messages", "m"}, help: "list the messages in flight", do: (*Session).messages},
 		{names: []string{"operations", "o", "ops"}, help: "list the pending client operations", do: (*Session).operations},
 		{names: []string{"why", "w"}, usage: "[NODE.FIELD] [all]", help: "show what led to this step, or to the value of a field", do: (*Session).why},

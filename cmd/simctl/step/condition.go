@@ -152,7 +152,7 @@ func (p *path) place(word string) (sim.NodeID, string, error) {
 		names[i] = phrase.Bare(name)
 	}
 	if id != 0 {
-		return 0, "", fmt.Errorf("%v has no view field %q%s", id, field, scenarios.Suggest(field, names))
+		return 0, "", fmt.Errorf("%v has no field %q%s", id, field, scenarios.Suggest(field, names))
 	}
 	for _, n := range p.trace.Names[1:] {
 		names = append(names, phrase.Bare(n.Name))

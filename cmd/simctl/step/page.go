@@ -14,7 +14,7 @@ func plain(text string) string { return strings.Join(strings.Fields(phrase.Print
 
 // say prints a text, wrapped. Lines after the first begin below the text, which stands behind head.
 func (s *Session) say(head, format string, args ...any) {
-	text := plain(fmt.Sprintf(format, args...))
+	text := plain(s.now.clocks.In(fmt.Sprintf(format, args...)))
 	margin := utf8.RuneCountInString(head)
 	for i, line := range phrase.Wrap(text, max(s.o.Width-margin, 20)) {
 		if i > 0 {

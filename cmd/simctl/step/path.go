@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"distsim/checker/story"
+	"distsim/internal/wallclock"
 	"distsim/sim"
 	"distsim/sim/run"
 )
@@ -19,6 +20,7 @@ type path struct {
 	broken  map[int][]*run.Finding
 	arrived map[uint64]uint64 // the end of a message's flight, by the record of its sending
 	teller  *story.Teller
+	clocks  *wallclock.Clocks
 }
 
 // step is an event, and what it brought about at once.
@@ -28,7 +30,8 @@ type step struct {
 }
 
 func newPath(r *run.Result) *path {
-	p := &path{result: r, trace: r.Trace, records: r.Trace.Records(), broken: map[int][]*run.Finding{},
+	trace := withFields(r)
+	p := &path{result: r, trace: trace, records: trace.Records(), clocks: wallclock.Of(trace), broken: map[int][]*run.Finding{},
 		arrived: map[uint64]uint64{}, teller: story.New(r.Trace, r.Servers, r.Clients)}
 	frees := map[uint64]bool{} // syncs that held sends waited for
 	for i := range p.records {
@@ -57,6 +60,20 @@ func newPath(r *run.Result) *path {
 		p.broken[at] = append(p.broken[at], f)
 	}
 	return p
+}
+
+// withFields is the trace of a run as if all of its nodes had a View.
+func withFields(r *run.Result) *sim.Trace {
+	if len(r.Fields) == 0 {
+		return r.Trace
+	}
+	records := slices.Clone(r.Trace.Records())
+	for i := range records {
+		if fields := r.Fields[records[i].Seq]; fields != nil {
+			records[i].Fields = fields
+		}
+	}
+	return sim.TraceOf(r.Trace, records)
 }
 
 // within says which step a record belongs to; false: it begins one.

@@ -116,7 +116,7 @@ func TestCommands(t *testing.T) {
 		{"show", "n2   backup of n1  cut off from n1"},
 		{"show n1", "role     primary"},
 		{"show n9", `unknown node "n9"`},
-		{"until n2.rol", `n2 has no view field "rol" (did you mean "role"?)`},
+		{"until n2.rol", `n2 has no field "rol" (did you mean "role"?)`},
 		{"until Heartbeet", `did you mean "Heartbeat"?`},
 		{"until violation", "there is no later step with: violation. You are still at #814"},
 		{"until n1>n3 lost", "✗ Heartbeat to n2 n3 n4 n5: cut"},

@@ -34,7 +34,7 @@ func (s *Session) show(args []string) error {
 // machine prints all that one shows of itself.
 func (s *Session) machine(id sim.NodeID) {
 	fields := s.now.view(id, s.now.end(s.at))
-	s.say("", "%v at %s%s", id, phrase.Seconds(s.now.event(s.at).At), state(s.belief(id)))
+	s.say("", "%v at %s%s%s", id, phrase.Seconds(s.now.event(s.at).At), state(s.belief(id)), s.clock(id))
 	wide := 0
 	for _, f := range fields {
 		wide = max(wide, len(f.Name))
@@ -43,8 +43,17 @@ func (s *Session) machine(id sim.NodeID) {
 		s.say(fmt.Sprintf("  %-*s  ", wide, plain(f.Name)), "%s", cmp.Or(f.Value(), "-"))
 	}
 	if len(fields) == 0 {
-		s.say("  ", "it has no view fields")
+		s.say("  ", "it has no fields to show; the variables of a Proc or a guest cannot be read")
 	}
+}
+
+// clock is a remark on a node's wall clock after this step; "" in a run whose clocks are all exact.
+func (s *Session) clock(id sim.NodeID) string {
+	p := s.now
+	if p.clocks.Exact() {
+		return ""
+	}
+	return "; its clock reads " + p.clocks.Describe(p.clocks.Read(id, p.end(s.at), p.event(s.at).At))
 }
 
 func state(b story.Belief) string {
@@ -90,10 +99,10 @@ func (s *Session) cluster() {
 		if beliefs[id].Down {
 			reached = ""
 		}
-		if id.IsClient() && roles[i] == "" && reached == reachesAll { // nothing to say
+		if id.IsClient() && roles[i] == "" && reached == reachesAll && p.clocks.Exact() { // nothing to say
 			continue
 		}
-		s.say(fmt.Sprintf("  %-4v %s%s  ", id, roles[i], strings.Repeat(" ", wide-len([]rune(roles[i])))), "%s", reached)
+		s.say(fmt.Sprintf("  %-4v %s%s  ", id, roles[i], strings.Repeat(" ", wide-len([]rune(roles[i])))), "%s", strings.TrimPrefix(reached+s.clock(id), "; "))
 	}
 }
 

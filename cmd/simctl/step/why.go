@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"distsim/checker/explain"
+	"distsim/internal/wallclock"
 	"distsim/sim"
 )
 
@@ -41,6 +42,13 @@ func (s *Session) why(args []string) error {
 		items = items[more:]
 	}
 	for _, item := range items {
+		switch {
+		case item.For != 0:
+		case len(args) == 1:
+			item.Why = "set " + args[0]
+		case len(p.broken[s.at]) == 0:
+			item.Why = "this step"
+		}
 		s.reason(item)
 	}
 	return nil
@@ -66,6 +74,9 @@ func (s *Session) reason(i explain.Item) {
 	text := p.plainly(r)
 	if at := p.of[i.Seq-1]; p.steps[at].seq == i.Seq {
 		text = p.headline(at)
+	}
+	if r.Kind != sim.KindBoot && p.result.Fields[r.Seq] != nil { // the headline knows only views
+		text += " (" + p.changes(r) + ")"
 	}
 	why := i.Why
 	if i.For != 0 {
@@ -102,7 +113,7 @@ func (s *Session) story(args []string) error {
 		if x.Note != "" {
 			text += " (" + x.Note + ")"
 		}
-		s.say(s.head(mark, s.now.at(x.Record)), "%s", text)
+		s.say(s.head(mark, s.now.at(x.Record)), "%s", wallclock.After(text, x.Clocks))
 	}
 	return nil
 }

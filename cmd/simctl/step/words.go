@@ -51,9 +51,10 @@ func (p *path) details(i int) []string {
 	if len(r.Fields) > 0 {
 		out = append(out, p.changes(r))
 	}
-	if on := phrase.Bare(p.trace.NameOf(&r.Core)); len(r.Fields) > 0 && r.Kind == sim.KindTimer {
+	viewed := len(r.Fields) > 0 && p.result.Fields[r.Seq] == nil // or the headline names the message or timer
+	if on := phrase.Bare(p.trace.NameOf(&r.Core)); viewed && r.Kind == sim.KindTimer {
 		out = append(out, "on its timer "+on)
-	} else if len(r.Fields) > 0 && r.Kind == sim.KindDeliver && r.Peer != r.Node {
+	} else if viewed && r.Kind == sim.KindDeliver && r.Peer != r.Node {
 		out = append(out, fmt.Sprintf("on %s from %v", on, r.Peer))
 	}
 	out = append(out, p.sends(i)...)
@@ -65,8 +66,11 @@ func (p *path) details(i int) []string {
 			out = append(out, fmt.Sprintf("✗ never sent: %s to %v", phrase.Bare(p.trace.NameOf(&x.Core)), x.Peer))
 		}
 	}
-	head := plain(p.headline(i))
-	out = slices.DeleteFunc(out, func(line string) bool { return strings.HasPrefix(head, plain(line)) })
+	if clocks := p.clocks.AtEvent(r.Seq, r.At); clocks != "" {
+		out = append(out, "clocks: "+clocks)
+	}
+	head := plain(p.clocks.In(p.headline(i)))
+	out = slices.DeleteFunc(out, func(line string) bool { return strings.HasPrefix(head, plain(p.clocks.In(line))) })
 	for _, f := range p.broken[i] {
 		out = append(out, fmt.Sprintf("✗ %s %v: %s", f.Property, f.Verdict, f.Detail))
 	}

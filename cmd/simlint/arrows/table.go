@@ -45,6 +45,7 @@ const (
 	visualize  = "distsim/internal/visualize"
 	names      = "distsim/internal/names"
 	nodeNames  = "distsim/internal/nodenames"
+	wallClock  = "distsim/internal/wallclock"
 	cause      = "distsim/internal/cause"
 	textFile   = "distsim/internal/textfile"
 	child      = "distsim/internal/child"
@@ -103,7 +104,7 @@ func simArrows() []Arrow {
 			"it records what is done to real processes, whatever that means"},
 		{role, []string{"std"},
 			"role names mean the same to faults, checkers and reports"},
-		{"distsim/sim/transcript", []string{"std", "distsim/sim", role, phrase, guestTrace, nodeNames},
+		{"distsim/sim/transcript", []string{"std", "distsim/sim", role, phrase, guestTrace, nodeNames, wallClock},
 			"a transcript is told from the trace alone"},
 		{phrase, []string{"std", "distsim/sim"},
 			"an event reads the same in every report"},
@@ -115,7 +116,7 @@ func simArrows() []Arrow {
 			"it has only tests"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", semantics, "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, turns, cause, visualize, recovery},
+		{"distsim/sim/run/...", []string{"std", semantics, "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, wallClock, spelling, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, turns, cause, visualize, recovery},
 			"a plan means one run, for every caller and every protocol"},
 		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/internal/...", input, porcupine, rapid},
 			"simtest drives any protocol, so it knows none"},
@@ -127,7 +128,7 @@ func simArrows() []Arrow {
 			"how much of a test runs is no matter of what it tests"},
 		{input, []string{"std"},
 			"limits and escaping know nothing of what is read or printed"},
-		{"distsim/sim/run/page", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run", "distsim/checker", "distsim/checker/story", guestTrace, guestConns, nodeNames},
+		{"distsim/sim/run/page", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run", "distsim/checker", "distsim/checker/story", guestTrace, guestConns, nodeNames, wallClock},
 			"a page is of any run, and go tests write one too"},
 	}
 }
@@ -164,6 +165,8 @@ func internalArrows() []Arrow {
 			"the kernel imports it"},
 		{nodeNames, []string{"std", "distsim/sim", history},
 			"transcripts and stories import it"},
+		{wallClock, []string{"std", "distsim/sim", guestTrace, lazyRegexp},
+			"clocks are read from the trace alone"},
 		{child, []string{"std"},
 			"every go test that uses simtest compiles it"},
 		{"distsim/internal/releases", []string{"std", child},
@@ -233,7 +236,7 @@ func faultsArrows() []Arrow {
 	return []Arrow{
 		{"distsim/faults/...", []string{"std", semantics, "distsim/sim", history, role, guests, guestTrace, container, startup, names, reruns, spelling, evidence, turns, recovery, "distsim/faults"},
 			"faults are values; they strike whatever runs"},
-		{"distsim/faults/planfile", []string{"std", semantics, "distsim/sim", history, "distsim/faults", guests, input, textFile, yaml},
+		{"distsim/faults/planfile", []string{"std", semantics, "distsim/sim", history, "distsim/faults", guests, input, textFile, spelling, yaml},
 			"the codec is the only part of faults that sees YAML"},
 	}
 }
@@ -267,7 +270,7 @@ func nodesArrows() []Arrow {
 
 func checkerArrows() []Arrow {
 	return []Arrow{
-		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, guestTrace, activity, follow, waits, guestWords, nodeNames, "distsim/checker/...", misuse, safety, advice, evidence, visualize, porcupine},
+		{"distsim/checker/...", []string{"std", "distsim/sim", history, role, phrase, guestTrace, activity, follow, waits, guestWords, nodeNames, wallClock, "distsim/checker/...", misuse, safety, advice, evidence, visualize, porcupine},
 			"a bug in a server must not hide in the checker that judges it"},
 		{"distsim/checker/recorded", []string{"std", history, input, "distsim/checker/...", jepsen, lazyRegexp, misuse, spelling, phrase, advice, "golang.org/x/text/..."},
 			"files from elsewhere come in any encoding"},

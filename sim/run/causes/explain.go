@@ -55,6 +55,7 @@ func Explain(s reduce.Subject, failing *run.Result, property string, o Options) 
 		}
 	}
 	out := e.explain()
+	out.readClocks(e.trace)
 	out.nameNodes(nodenames.Of(e.trace))
 	return out, nil
 }
@@ -63,7 +64,7 @@ func (x *Explanation) nameNodes(names *nodenames.Names) {
 	names.Replace(&x.Headline, &x.Detail)
 	for _, steps := range [][]Step{x.Steps, x.Setup} {
 		for i := range steps {
-			names.Replace(&steps[i].Text, &steps[i].Note)
+			names.Replace(&steps[i].Text, &steps[i].Note, &steps[i].Clocks)
 		}
 	}
 	if x.Nearest != nil {

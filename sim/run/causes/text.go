@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"distsim/checker/story"
+	"distsim/internal/wallclock"
 	"distsim/sim/input/escape"
 	"distsim/sim/transcript/phrase"
 )
@@ -90,7 +91,7 @@ func (x *Explanation) rows() (out []row) {
 	}
 	for i, s := range x.Steps {
 		if !s.SameRow {
-			out = append(out, row{x.sign(i), clock(s.AtNS), s.alone(), x.rate(i), s.event()})
+			out = append(out, row{x.sign(i), clock(s.AtNS), s.alone(), x.rate(i), wallclock.After(s.event(), s.Clocks)})
 			continue
 		}
 		last := &out[len(out)-1]

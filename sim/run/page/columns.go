@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"distsim/internal/nodenames"
+	"distsim/internal/wallclock"
 	"distsim/sim"
 )
 
@@ -72,6 +73,7 @@ func shorten(s string) string {
 func columnsOf(t *sim.Trace, index map[sim.NodeID]int, names *nodenames.Names) *columns {
 	c := &columns{formAt: map[[5]int]int{}, fieldAt: map[string]int{}, strings: texts{seen: map[string]int{}}}
 	before := uint64(0)
+	clocks := wallclock.Of(t)
 	records := t.Records()
 	for i := range records {
 		r := &records[i]
@@ -88,9 +90,9 @@ func columnsOf(t *sim.Trace, index map[sim.NodeID]int, names *nodenames.Names) *
 		if r.Kind == sim.KindDeliver || r.Kind == sim.KindMiss { // the send has said it
 			text = ""
 		}
-		c.text = binary.AppendUvarint(c.text, c.strings.ref(text))
+		c.text = binary.AppendUvarint(c.text, c.strings.ref(clocks.In(text)))
 		for _, f := range r.Fields {
-			c.change(r.Seq, f)
+			c.change(r.Seq, f.Name, clocks.In(f.Value()))
 		}
 	}
 	return c
@@ -107,15 +109,15 @@ func (c *columns) number(form [5]int) int {
 	return i
 }
 
-func (c *columns) change(seq uint64, f sim.Field) {
-	i, known := c.fieldAt[f.Name]
+func (c *columns) change(seq uint64, field, value string) {
+	i, known := c.fieldAt[field]
 	if !known {
 		i = len(c.fields)
-		c.fieldAt[f.Name] = i
-		c.fields = append(c.fields, f.Name)
+		c.fieldAt[field] = i
+		c.fields = append(c.fields, field)
 	}
 	c.changes = binary.AppendUvarint(c.changes, seq-c.last)
 	c.changes = binary.AppendUvarint(c.changes, uint64(i))
-	c.changes = binary.AppendUvarint(c.changes, c.strings.ref(f.Value()))
+	c.changes = binary.AppendUvarint(c.changes, c.strings.ref(value))
 	c.last = seq
 }

@@ -34,6 +34,20 @@ type path struct {
 // maxDepth is how many structs a path may pass through.
 const maxDepth = 4
 
+// enters reports whether the fields of a struct at the end of the path are read.
+func (at path) enters(t reflect.Type) bool {
+	return !opaque(t) && len(at.around) < maxDepth && !slices.Contains(at.around, t)
+}
+
+// field extends the path to a field of that struct.
+func (at path) field(t reflect.Type, i int) path {
+	in := path{at.name, append(slices.Clip(at.around), t), at.key}
+	if f := t.Field(i); !f.Anonymous || f.Type.Kind() != reflect.Struct {
+		in.name = strings.TrimPrefix(at.name+"."+f.Name, ".")
+	}
+	return in
+}
+
 var nodeType = reflect.TypeFor[sim.NodeID]()
 
 // opaque reports whether a struct is part of the simulator, a library or the test, and not of the protocol.
@@ -54,16 +68,12 @@ func (s *Schema) place(t reflect.Type, at path) *place {
 	}
 	switch t.Kind() {
 	case reflect.Struct:
-		if opaque(t) || len(at.around) >= maxDepth || slices.Contains(at.around, t) {
+		if !at.enters(t) {
 			return nil
 		}
 		s.structs[t] = true
 		for i := range t.NumField() {
-			f, in := t.Field(i), path{at.name, append(slices.Clip(at.around), t), at.key}
-			if !f.Anonymous || f.Type.Kind() != reflect.Struct {
-				in.name = strings.TrimPrefix(at.name+"."+f.Name, ".")
-			}
-			if inner := s.place(f.Type, in); inner != nil {
+			if inner := s.place(t.Field(i).Type, at.field(t, i)); inner != nil {
 				inner.index, p.inside = i, append(p.inside, inner)
 			}
 		}

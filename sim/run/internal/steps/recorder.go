@@ -4,7 +4,7 @@
 // the entry that the message or its sender selects. The variables of a Proc, and what all runs share, are not read.
 //
 // A [Recorder] first learns from a few runs which fields there are and which of them vary. After
-// [Recorder.Freeze] it reads only those, and the values of all runs can be compared.
+// [Recorder.Freeze] it reads only those, and the values of all runs can be compared. A [Watcher] prints the fields of one run.
 package steps
 
 import (

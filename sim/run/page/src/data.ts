@@ -5,6 +5,7 @@ export interface Step {
   record: number;
   text: string;
   note?: string;
+  clocks?: string;
   impossible?: boolean;
   map: Cluster;
 }
@@ -32,6 +33,7 @@ export interface Machine {
   follows?: string;
   lock?: string;
   state?: "down" | "paused";
+  skew?: string;
 }
 
 export interface Story {

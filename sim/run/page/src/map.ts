@@ -71,10 +71,25 @@ export function drawMap({ map: cluster, text, record, impossible = false }: Step
   const [, actor = "", verb = ""] = /^(?:A (?:goroutine|thread) of )?(\S+) (logs|restarts|stalls)\b/.exec(text) ?? [];
   const place = places.get(actor);
   if (place && !arrow) svg.append(drawCallout(verb, place));
-  if (!arrow || !from || !to) return svg;
-  const around = !arrow.lost && from[1] > wallEnd !== to[1] > wallEnd && walls.some((x) => (x - from[0]) * (x - to[0]) < 0);
-  svg.append(around ? drawDetour(from, to, wallEnd + 12, impossible) : drawArrow(from, to, Boolean(arrow.lost), impossible));
+  if (arrow && from && to) {
+    const around = !arrow.lost && from[1] > wallEnd !== to[1] > wallEnd && walls.some((x) => (x - from[0]) * (x - to[0]) < 0);
+    svg.append(around ? drawDetour(from, to, wallEnd + 12, impossible) : drawArrow(from, to, Boolean(arrow.lost), impossible));
+  }
+  for (const machine of cluster.nodes) {
+    const at = places.get(machine.name);
+    if (at && machine.skew) svg.append(drawSkew(machine, at, run.isServer(run.number(machine.name)), from?.[1] === at[1] && to?.[1] === at[1]));
+  }
   return svg;
+}
+
+// drawSkew is a clock face on a node, and the error of its clock on a side that has no other label.
+function drawSkew(m: Machine, [x, y]: Point, isServer: boolean, arrowAbove: boolean): SVGElement {
+  const [cx, cy] = isServer ? [x - 15 - stretch(m.name), y - 11] : [x - 16, y - 8];
+  const dy = isServer ? (m.state === "paused" || (arrowAbove && !m.lock) ? 28 : -21) : m.lock ? -16 : 22;
+  return s("g", { class: "skew" },
+    s("circle", { cx, cy, r: 6 }),
+    s("path", { d: `M${cx},${cy - 4}v4h3` }),
+    s("text", { x, y: y + dy }, m.skew ?? ""));
 }
 
 // drawCallout points at the node of a step that changes nothing else on the map.

@@ -91,6 +91,7 @@ export function signsOf(steps: Step[]): HTMLElement[] {
     [nodes.some((n) => n.follows), "ring color: whom a server follows"],
     [nodes.some((n) => n.stands), "? candidate"],
     [nodes.some((n) => n.state === "down"), "crossed out: down"],
+    [nodes.some((n) => n.skew), "clock face: its wall clock is ahead (+) or behind (-)"],
     [maps.some((m) => m.sides.length > 1), "dashed wall: partition"],
     [maps.some((m) => m.cuts), "dashed line with ×: failed link"],
     [maps.some((m) => m.arrow), "arrow: message"],
@@ -112,6 +113,7 @@ export function face(step: Step, i: number, run: Cast): Element[] {
     h("span", { class: "when" }, h("span", { class: "num" }, String(i + 1)), when, Boolean(step.impossible) && h("b", {}, "✗ violation")),
     h("span", { class: "text" }, step.text),
     ...(step.note ? [h("span", { class: "note" }, step.note)] : []),
+    ...(step.clocks ? [h("span", { class: "note clocks" }, "clocks:\n" + step.clocks.replace(/, (?![^(]*\))/g, "\n"))] : []), // a line for each node
   ];
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
+	"distsim/internal/spelling"
 )
 
 // todo is the value that --init leaves for people to replace.
@@ -124,7 +125,7 @@ func (s settings) faults() []faults.Kind {
 	for _, name := range names {
 		text, _ := name.(string)
 		if kind := strings.TrimPrefix(text, "-"); !slices.Contains(known, kind) || text == "-"+string(DefaultFaults) {
-			s.refuse("faults", "%s is no kind of fault; %s", describe(name), cmp.Or(didYouMean(kind, known), "docs/faults.md lists them"))
+			s.refuse("faults", "%s is no kind of fault; %s", describe(name), cmp.Or(spelling.SkewHint(kind), didYouMean(kind, known), "docs/faults.md lists them"))
 		} else if !slices.Contains(kinds, faults.Kind(text)) {
 			kinds = append(kinds, faults.Kind(text))
 		}

@@ -1,0 +1,80 @@
+package story
+
+import (
+	"fmt"
+	"slices"
+
+	"distsim/sim"
+)
+
+// withSkew adds the clock faults before a violation to the chosen moments, in a run with as few other faults as
+// most shrunk ones. A why-slice cannot lead to them, because a trace does not record the reads of clocks.
+func (t *Teller) withSkew(told []moment) []moment {
+	end := slices.IndexFunc(told, func(m moment) bool { return m.impossible })
+	others := slices.DeleteFunc(slices.Clone(t.faults), func(f fault) bool { return f.disturbsClock() })
+	if end < 0 || t.guests || len(others) > fewFaults { // guests have lastFaults
+		return told
+	}
+	groups := t.clockFaults(told[end].seq)
+	if len(groups) == 0 {
+		return told
+	}
+	told = slices.DeleteFunc(told, t.isClockFault)
+	for i := range told { // what has been chosen stays, if there is room
+		told[i].weight = max(told[i].weight, nextFault)
+	}
+	weight := evidence + 1 // the latest is told even if there is none
+	for _, group := range slices.Backward(groups) {
+		m := t.skew(group)
+		m.weight, weight = weight, nextFault
+		told = append(told, m)
+	}
+	return chosen(told)
+}
+
+// clockFaults are those before a record, grouped by the instant at which they begin.
+func (t *Teller) clockFaults(end uint64) (groups [][]fault) {
+	latest := sim.Never
+	for _, f := range t.faults {
+		if !f.disturbsClock() || f.Fault >= end {
+			continue
+		}
+		if at := t.trace.At(f.Fault).At; at != latest {
+			groups, latest = append(groups, nil), at
+		}
+		groups[len(groups)-1] = append(groups[len(groups)-1], f)
+	}
+	return groups
+}
+
+// skew is one moment for a group of clock faults. The readings of its step have the amounts.
+func (t *Teller) skew(group []fault) moment {
+	last := &group[len(group)-1]
+	if len(group) == 1 {
+		return t.struck(last, "")
+	}
+	var nodes []sim.NodeID
+	for _, f := range group {
+		nodes = append(nodes, f.Nodes...)
+	}
+	slices.Sort(nodes)
+	return moment{seq: last.Fault, text: fmt.Sprintf("clock skew begins on %s", people(slices.Compact(nodes))), note: fmt.Sprintf("%d faults", len(group))}
+}
+
+func (t *Teller) isClockFault(m moment) bool {
+	i := t.faultOf(m.seq)
+	return i >= 0 && t.faults[i].disturbsClock() && !m.impossible
+}
+
+// blamesClock reports whether a moment is a clock fault that does more than fill up a story.
+func (t *Teller) blamesClock(m moment) bool {
+	return t.isClockFault(m) && m.weight >= nextFault
+}
+
+// markSkew labels the nodes of a step's map whose clocks are wrong.
+func (t *Teller) markSkew(s *Step) {
+	_, end := t.wall.Effects(s.Record)
+	for i, id := range slices.Concat(t.servers, t.clients) {
+		s.Map.Nodes[i].Skew = t.wall.Read(id, end, sim.Time(s.AtNS)).Label()
+	}
+}
