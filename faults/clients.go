@@ -12,7 +12,9 @@ import (
 // them changes no draw about servers.
 
 // aimsAtClients reports whether faults of a kind may be aimed at clients.
-func (m Model) aimsAtClients(k Kind) bool { return slices.Contains(m.ClientKinds, k) }
+func (m Model) aimsAtClients(k Kind) bool {
+	return slices.Contains(m.ClientKinds, k) || m.ClockSkew && isSkew(k)
+}
 
 // mayBeClient reports whether the target may mean a client.
 func (t Target) mayBeClient() bool {

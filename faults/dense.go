@@ -27,7 +27,7 @@ const (
 // offer lets each dense pattern of the run choose an occasion. The chance grows with the messages since the last
 // occasion of that kind, up to one half.
 func (s *scenes) offer(o occasion, since, kinds int) {
-	if s.in.over {
+	if s.in.over || s.spent {
 		return
 	}
 	all := int64(kinds) * int64(cmp.Or(s.model.Messages, usualMessages)) * 100

@@ -165,7 +165,7 @@ func (s *scenes) restartEnd(o occasion) {
 }
 
 func (s *scenes) canShiftClock(o occasion) bool {
-	return o.to != 0 && o.from.IsServer() && s.model.Allows("clock_offset") && s.model.Offset > 0
+	return o.to != 0 && o.from.IsServer() && s.model.offsets()
 }
 
 // shiftClock sets the wall clock of a server back, or less often ahead, and mostly cuts it off from its peer meanwhile.

@@ -78,6 +78,7 @@ func linkCases() []strike {
 		{faults.Flap{Down: 10 * time.Millisecond, Up: 10 * time.Millisecond, Scope: to2}, "1@12 2@22 4@42 6@62 7@72 8@82 9@92"},
 		{faults.Filter{Type: "faults_test.number", To: []sim.NodeID{n(2)}}, "1@12 2@22 7@72 8@82 9@92"},
 		{faults.Straggler{Type: "faults_test.number"}, "1@12 2@22 4@42 5@52 6@62 3@65 7@72 8@82 9@92"},
+		{faults.Straggler{Duplicate: true}, "1@12 2@22 3@32 4@42 5@52 6@62 3@65 7@72 8@82 9@92"},
 		{faults.Straggler{To: []sim.NodeID{n(2)}, Count: 3}, "1@12 2@22 5@52 6@62 3@65 4@65 7@72 8@82 9@92"},
 		{faults.Filter{Type: "faults_test.other"}, "1@12 2@22 3@32 4@42 5@52 6@62 7@72 8@82 9@92"},
 	}

@@ -30,14 +30,14 @@ func (m Model) overloaded(entries []Entry) bool {
 	slices.SortStableFunc(edges, func(a, b edge) int {
 		return cmp.Or(cmp.Compare(a.at, b.at), b.sign-a.sign) // a fault heals after what begins then
 	})
-	now := inForceNow{model: m, sums: map[Kind]int64{}, stopped: map[sim.NodeID]int{}}
+	now := inForceNow{model: m, sums: map[account]int64{}, stopped: map[sim.NodeID]int{}}
 	return slices.ContainsFunc(edges, now.exceeds)
 }
 
 // inForceNow is what the faults in force at an instant come to.
 type inForceNow struct {
 	model   Model
-	sums    map[Kind]int64
+	sums    map[account]int64
 	stopped map[sim.NodeID]int // faults that stop a server, by its name
 	unknown int                // servers that others may stop
 }
@@ -45,9 +45,9 @@ type inForceNow struct {
 // exceeds counts an entry in or out, and reports whether that is too much.
 func (n *inForceNow) exceeds(x edge) bool {
 	if f, adds := x.entry.Fault.(summing); adds {
-		kind := x.entry.Fault.Kind()
-		n.sums[kind] += int64(x.sign) * f.load()
-		if n.sums[kind] > f.bound(n.model) {
+		of := n.model.accountOf(x.entry.Fault)
+		n.sums[of] += int64(x.sign) * f.load()
+		if n.sums[of] > f.bound(n.model) {
 			return true
 		}
 	}

@@ -34,8 +34,10 @@ func patterns() []*pattern {
 		{3, anyMessage, mayStraggle, nil},
 		{5, clientStep, func(m Model, _ *sim.World) bool { return m.Clients > 0 && len(m.clientStoppers()) > 0 }, (*scenes).stopClient},
 		{3, serverStep, func(m Model, _ *sim.World) bool { return len(m.outages()) > 0 }, (*scenes).outage},
-		{8, serverStep, func(m Model, _ *sim.World) bool { return m.Allows("clock_offset") && m.Offset > 0 }, (*scenes).offsetClock},
-		{4, serverStep, func(m Model, _ *sim.World) bool { return m.Allows("clock_drift") && m.DriftPPM > 0 && m.Servers > 1 }, (*scenes).driftApart},
+		{8, serverStep, func(m Model, _ *sim.World) bool { return m.offsets() }, (*scenes).offsetClock},
+		{4, serverStep, func(m Model, _ *sim.World) bool { return m.drifts() && m.Servers > 1 }, (*scenes).driftApart},
+		{4, serverStep, maySkew, (*scenes).skewApart},
+		{8, clientStep, maySkewClient, (*scenes).skewApart},
 	}
 }
 

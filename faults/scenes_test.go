@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"distsim/faults"
+	"distsim/internal/rounds"
 	"distsim/sim"
 )
 
@@ -43,6 +44,10 @@ func TestScenesStayInsideTheModelAndReplay(t *testing.T) {
 		}
 		if m.Most != 0 {
 			m.Most = max(m.Most, 100*time.Microsecond)
+		}
+		m.ClockSkew = rapid.Bool().Draw(t, "skew")
+		if m.Allows("partition") && rapid.Bool().Draw(t, "rounds") {
+			m.Rounds = rounds.Options{Events: 1, Omission: true, Lasting: true, Peers: true}
 		}
 		seed := rapid.Uint64().Draw(t, "seed")
 		plan, hash := generated(t, m, m.Servers, seed)

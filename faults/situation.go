@@ -54,6 +54,7 @@ func (x situation) possible(m Model) bool {
 func (s *scenes) next() {
 	s.at = (s.w.Now()/tick + 1) * tick
 	s.begun = append(s.begun, s.at)
+	s.spent = s.events > 0 && s.w.Events() >= s.events
 	n, last := len(s.begun), s.playedAll()
 	if s.excerpt != nil && !last {
 		n = s.excerpt.Scenes[n-1]
@@ -63,7 +64,7 @@ func (s *scenes) next() {
 	}
 	s.todo, s.steps.replaced = s.todo[:0], 0
 	for _, o := range s.open {
-		if last || o.until <= len(s.begun) || s.at-s.in.entries[o.index].At >= s.longest() {
+		if last || o.until <= len(s.begun) || o.ages() && s.at-s.in.entries[o.index].At >= s.longest() {
 			s.todo = append(s.todo, action{end: o.index, wait: o.lingers})
 		}
 	}
@@ -71,6 +72,8 @@ func (s *scenes) next() {
 	case last:
 	case s.dense != nil || len(s.cued) > 0:
 		s.playDense(n)
+	case s.rounds != nil:
+		s.planRound(n)
 	case s.patterns != nil:
 		s.playPattern(n)
 	default:

@@ -69,6 +69,10 @@ func (c *stepCounter) newScene() {
 		c.left, c.cue, c.pattern = messageCost*int(st.rand.spread(1, int64(st.steps))), 0, oneOf(&st.rand, st.patterns...)
 		return
 	}
+	if st := c.style; st.rounds != nil { // long enough for an election and a write
+		c.left = messageCost * (2 + st.rand.below(st.steps))
+		return
+	}
 	c.left = c.scale * messageCost * int(c.style.rand.spread(2, int64(c.style.steps)))
 	clear(c.seen[:])
 }

@@ -2,6 +2,7 @@ package faults
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 
 	"distsim/sim"
@@ -11,6 +12,9 @@ import (
 // messages of one Type that would arrive from some nodes at others. Without Type, From or
 // To, any will do. Type is a name from the trace, as for a filter.
 //
+// With Duplicate, the next messages that are sent arrive as usual, and a copy of each is
+// held back: a stale duplicate. The fault model must then allow duplicate too.
+//
 // Healing releases them: they arrive at that instant, even if their sender or receiver has
 // restarted meanwhile. They are lost if the receiver is down or cut off then. FIFO links
 // keep their order, so the fault is skipped there.
@@ -18,6 +22,8 @@ type Straggler struct {
 	Type     string
 	From, To []sim.NodeID
 	Count    int64 // 0 means 1
+
+	Duplicate bool
 }
 
 // maxStragglers bounds Straggler.Count.
@@ -28,10 +34,11 @@ func (f Straggler) String() string { return spell(f) }
 
 func (f Straggler) tells() string {
 	what := either(f.Type != "", f.Type+" message", "message")
+	fate := either(f.Duplicate, "duplicated, to arrive again later", "held back")
 	if f.Count > 1 {
-		return fmt.Sprintf("the next %d %ss %s%sare held back", f.Count, what, ends("from ", f.From), ends("to ", f.To))
+		return fmt.Sprintf("the next %d %ss %s%sare %s", f.Count, what, ends("from ", f.From), ends("to ", f.To), fate)
 	}
-	return fmt.Sprintf("the next %s %s%sis held back", what, ends("from ", f.From), ends("to ", f.To))
+	return fmt.Sprintf("the next %s %s%sis %s", what, ends("from ", f.From), ends("to ", f.To), fate)
 }
 
 func (f Straggler) Fields(v Fields) Fault {
@@ -39,6 +46,7 @@ func (f Straggler) Fields(v Fields) Fault {
 	v.Nodes("from", &f.From)
 	v.Nodes("to", &f.To)
 	v.Int("count", &f.Count)
+	v.Flag("duplicate", &f.Duplicate)
 	return f
 }
 
@@ -61,7 +69,10 @@ func (Straggler) Blocked(s *Stage) error {
 }
 
 func (f Straggler) Apply(s *Stage) func() {
-	return s.World.Disturb(sim.LinkRule{From: f.From, To: f.To, Type: f.Type, Hold: true, Limit: int(cmp.Or(f.Count, 1)), Met: s.met, Hit: s.hit()})
+	return s.World.Disturb(sim.LinkRule{
+		From: f.From, To: f.To, Type: f.Type, Hold: !f.Duplicate, Copies: f.Duplicate,
+		Limit: int(cmp.Or(f.Count, 1)), Met: s.met, Hit: s.hit(),
+	})
 }
 
 func (f Straggler) missed() string {
@@ -76,8 +87,14 @@ func (f Straggler) Weaker() []Fault {
 	return []Fault{f}
 }
 
-func (Straggler) serversOnly()       {}
-func (Straggler) Within(Model) error { return nil }
+func (Straggler) serversOnly() {}
+
+func (f Straggler) Within(m Model) error {
+	if f.Duplicate && (!m.Allows("duplicate") || m.DuplicatePPM == 0) {
+		return errors.New("it duplicates messages, which the fault model does not allow")
+	}
+	return nil
+}
 
 // draw holds back messages to one server. Scenes also choose a type, among those that the run has shown.
 func (Straggler) draw(d *dice) Fault {

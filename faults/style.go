@@ -40,6 +40,9 @@ type style struct {
 	pace  int            // scales their counts, in percent
 
 	singly bool // holds of different steps do not overlap, so that the other connections overtake at full speed
+
+	rounds *roundStyle // nil: its scenes are no rounds
+	events uint64      // faults end after so many; 0: the run is a long one
 }
 
 // scenesShare is the percentage of seeds that use scenes. The others use the timed planner, which has
@@ -60,6 +63,11 @@ const (
 func drawStyle(m Model, w *sim.World, seed uint64) (st style, ok bool) {
 	st.rand = stream{seed: seed, name: "style"}
 	r := &st.rand
+	st.drawLength(m, seed)
+	if m.Scenes && m.Servers > 1 && m.Rounds.Has(seed) {
+		st.useRounds(m, w)
+		return st, true
+	}
 	if m.Scenes && m.Patterns && m.Servers > 0 && st.usePatterns(m, w, seed) {
 		return st, true
 	}
@@ -84,16 +92,37 @@ func drawStyle(m Model, w *sim.World, seed uint64) (st style, ok bool) {
 	if m.Allows("straggler") && !w.Net().FIFO {
 		st.stragglers = oneOf(r, 0, 0, 0, 30, 30, 80)
 	}
-	if m.Allows("clock_drift") && m.DriftPPM > 0 {
+	if m.drifts() {
 		st.skew = oneOf(r, 0, 0, 90)
 	}
+	ok = st.drawWeights(m)
+	return st, ok
+}
+
+// drawWeights weighs the situations, and reports whether the model allows any.
+func (st *style) drawWeights(m Model) (ok bool) {
 	st.weights = make([]int, len(situations))
 	for i, s := range situations {
 		if s.possible(m) {
-			st.weights[i], ok = oneOf(r, s.weights...), true
+			st.weights[i], ok = oneOf(&st.rand, s.weights...), true
 		}
 	}
-	return st, ok
+	return ok
+}
+
+// Retries and growing logs make the end of a long run expensive, and few bugs need it. So the faults of most seeds end
+// after some events, and the clients then finish undisturbed. The other seeds are for snapshots and long leases.
+const (
+	longShare   = 12   // percent of the seeds without rounds
+	shortEvents = 5000 // at least; a larger workload gets twice as many as it has without faults
+)
+
+// drawLength makes a run short, if the model has such runs.
+func (st *style) drawLength(m Model, seed uint64) {
+	r := &stream{seed: seed, name: "length"}
+	if m.Rounds.Events > 0 && (m.Rounds.Has(seed) || !r.chance(longShare)) {
+		st.events = uint64(max(shortEvents, 2*m.Rounds.Events))
+	}
 }
 
 // usePatterns draws what Model.Patterns adds to a style, and reports whether the seed repeats patterns. Every seed gets
@@ -108,7 +137,7 @@ func (st *style) usePatterns(m Model, w *sim.World, seed uint64) bool {
 	case len(w.Internals().Guests()) > 0:
 		share = guestPatternShare
 	}
-	st.recovery = oneOf(r, 1, 2, 2, 4, 4, 4, 8, 8, 8, 32) << 18
+	st.drawRecovery(r)
 	if !m.hasThemes(w) || !st.dealTheme(m, w, seed, r) {
 		st.drawTheme(m, w, r, share)
 	}
@@ -129,6 +158,14 @@ func (st *style) usePatterns(m Model, w *sim.World, seed uint64) bool {
 	st.pace = oneOf(r, 50, 100, 100, 200)
 	st.singly = r.chance(30)
 	return true
+}
+
+// drawRecovery sets the budget of bytes for restarts. A short run gets a part of it.
+func (st *style) drawRecovery(r *stream) {
+	st.recovery = oneOf(r, 1, 2, 2, 4, 4, 4, 8, 8, 8, 32) << 18
+	if st.events > 0 {
+		st.recovery /= 8
+	}
 }
 
 // window is the time over which a seed's timed faults are spread: mostly that in which the clients are busy.

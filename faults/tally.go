@@ -63,6 +63,8 @@ func (m Model) generates(f Fault, w *sim.World) bool {
 		return false
 	}
 	switch f.(type) {
+	case Filter: // only some protocols get those of rounds
+		m.Rounds.Omission = false
 	case Stall:
 		return len(m.stallable(w)) > 0
 	case KillChild:

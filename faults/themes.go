@@ -114,11 +114,11 @@ func (st *style) skewClocks(m Model, w *sim.World, plan []Entry) []Entry {
 	}
 	r := &st.rand
 	odd := []sim.NodeID{sim.Server(1 + r.below(m.Servers))}
-	if m.Allows("clock_drift") && m.DriftPPM > 0 && r.chance(50) {
+	if m.drifts() && r.chance(50) {
 		plan = m.add(plan, Entry{Fault: ClockDrift{On(odd...), max(-m.DriftPPM, -million)}})
 		plan = m.add(plan, Entry{Fault: ClockDrift{On(without(w.Servers(), odd)...), m.DriftPPM}})
 	}
-	if m.Allows("clock_offset") && m.Offset > 0 && r.chance(50) {
+	if m.offsets() && r.chance(50) {
 		plan = m.add(plan, Entry{Fault: ClockOffset{On(odd...), oneOf(r, m.Offset, -m.Offset)}})
 	}
 	return plan

@@ -71,7 +71,7 @@ func (w *World) passes(from, to NodeID, typ int32, k uint64) bool {
 // leaveDatagram decides loss, latency and duplication.
 func (w *World) leaveDatagram(m, dst *machine, s *messageStream, o *outgoing, e *linkEffect, queued uint64) {
 	lost := e.loss > 0 && chance(drawKeyed(s.key, s.k, 0, ForLoss), e.loss)
-	doubled := e.duplicate > 0 && chance(drawKeyed(s.key, s.k, 0, ForDuplicate), e.duplicate)
+	doubled := e.copies != nil || e.duplicate > 0 && chance(drawKeyed(s.key, s.k, 0, ForDuplicate), e.duplicate)
 	if w.chooser != nil {
 		lost = w.decide(s, o, m.id, ForLoss, e.loss, lost)
 	}
@@ -86,12 +86,24 @@ func (w *World) leaveDatagram(m, dst *machine, s *messageStream, o *outgoing, e 
 	if w.chooser != nil {
 		doubled = w.decide(s, o, m.id, ForDuplicate, e.duplicate, doubled)
 	}
-	if doubled {
+	if doubled && e.copies != nil {
+		w.keepCopy(m, s, o, e.copies)
+	} else if doubled {
 		if decidedByRule(s, ForDuplicate, w.net.cfg.Duplicate, e.duplicate) {
 			w.net.hit(func(r *LinkRule) bool { return r.Duplicate > 0 })
 		}
 		w.transmit(m, dst, s, o, 1, Duplicated, addTime(w.in(w.latency(s, o, m.id, e, 1)), queued))
 	}
+}
+
+// keepCopy parks a duplicate of a message until a rule ends.
+func (w *World) keepCopy(m *machine, s *messageStream, o *outgoing, r *LinkRule) {
+	ev := w.launch(m, o, s.k, 1, Duplicated, w.now)
+	notice(r.Hit)
+	r.waiting = append(r.waiting, parked{ev: *ev})
+	r.full = len(r.waiting) == r.Limit
+	ev.kind = evNothing // its slot in the queue comes up and does nothing
+	ev.msg = nil
 }
 
 // decidedByRule reports whether a message's draw says yes at the chance that rules have raised, but

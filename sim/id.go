@@ -94,3 +94,6 @@ func assert(ok bool, format string, args ...any) {
 		panic("sim: " + fmt.Sprintf(format, args...))
 	}
 }
+
+// GoString is the name too, for logs that print with %#v, such as rapid's.
+func (id NodeID) GoString() string { return id.String() }

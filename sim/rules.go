@@ -25,6 +25,7 @@ type LinkRule struct {
 	Altered uint32 // parts per million, added: damaged unnoticed, if the message is Corruptible
 	Hold    bool   // what would arrive waits until the rule ends, and then arrives at once
 	Limit   int    // with Hold: only so many messages wait, and later ones pass; 0: all wait
+	Copies  bool   // messages are duplicated as they leave, and the copies, at most Limit, wait until the rule ends
 	Clog    bool   // what is sent waits until the rule ends, and then sets out
 	Rate    int64  // bytes per second of each direction of each link; 0: no limit
 	Queue   int    // how many messages may wait for a line of limited Rate
@@ -50,7 +51,7 @@ type LinkRule struct {
 	group       []int // by machine index, 0: in no group
 	next        *LinkRule
 	nextReorder *LinkRule
-	waiting     []parked // by Hold or Clog
+	waiting     []parked // by Hold, Clog or Copies
 	lines       []line   // by Rate
 }
 
@@ -62,6 +63,7 @@ type linkEffect struct {
 	delays           *LinkRule // those with a delay, linked by next
 	reorders         *LinkRule // those with a window, linked by nextReorder
 	hold, clog       *LinkRule // the first of each
+	copies           *LinkRule // likewise
 	narrow           []*LinkRule
 }
 
@@ -197,6 +199,9 @@ func (e *linkEffect) add(r *LinkRule) {
 	}
 	if r.Clog && e.clog == nil {
 		e.clog = r
+	}
+	if r.Copies && e.copies == nil {
+		e.copies = r
 	}
 	if r.Rate > 0 {
 		e.narrow = append(e.narrow, r)

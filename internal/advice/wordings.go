@@ -151,11 +151,11 @@ var wordings = [...]struct{ goTest, compose, historyFile string }{
 		historyFile: `mark the last attempts with "final?":true, or check only fencing`,
 	},
 	AddClockOffsets: {
-		goTest:  "see Config.WithClockFaults",
+		goTest:  "see Config.WithClockSkew",
 		compose: "set x-sim.faults: [default, clock_offset]",
 	},
 	AddClockDrift: {
-		goTest:  "see Config.WithClockFaults",
+		goTest:  "see Config.WithClockSkew",
 		compose: "set x-sim.faults: [default, clock_drift]",
 	},
 	AddClientCrashes: {

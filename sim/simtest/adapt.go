@@ -9,6 +9,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/recovery"
+	"distsim/internal/rounds"
 	"distsim/internal/semantics"
 	"distsim/internal/turns"
 	"distsim/sim"
@@ -26,6 +27,9 @@ type measured struct {
 
 	idle   timescale.Idle
 	memory recovery.Memory
+
+	calibrated sync.Once
+	essential  []string // see rounds.Options
 }
 
 // With clock drift, one seed in so many has a fast network. Drift moves a timeout by a few percent, and on the usual
@@ -47,6 +51,9 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 		if c.Faults.Patterns && c.Faults.Allows("clock_drift") && plan.Faults == nil && isFast(plan.Seed, scale) {
 			return scale.Fast()
 		}
+		if c.Disk.Sync == (sim.Dist{}) && c.rounds(scale, plan, build).Has(plan.Seed) {
+			return scale.FastDisks()
+		}
 		return scale
 	})
 	if err == nil && plan.Faults != nil && plan.Start == 0 && scale.Age > 0 { // an earlier start is that of a failure while aging
@@ -59,6 +66,7 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 	if err == nil && scale.Quiet != 0 {
 		scaled.checks = c.checksOf(scale, plan, build)
 	}
+	scaled.Faults.Rounds = c.rounds(scale, plan, build)
 	scaled.sharing = scale.Sharing
 	scaled.age, scaled.boots, scaled.lateWork = scale.Age, scale.Boots, scale.LateWork
 	if plan.Faults == nil && c.Script == nil && scale.Quiet != 0 { // only guests have one of their own
@@ -77,6 +85,31 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 	return scaled, scale.List(), err
 }
 
+// rounds is what the test allows of the search for bugs of consensus. Guests have themes instead.
+func (c Config) rounds(scale timescale.Scale, plan faults.Plan, build func(w *sim.World)) (o rounds.Options) {
+	m := c.Faults
+	if !c.standard || !m.Scenes || len(m.Kinds) == 0 || scale.Quiet != 0 {
+		return o
+	}
+	o.Omission = !c.noFilters && !c.Net.FIFO && m.Allows("loss") && m.Allows("partition")
+	o.Lasting = o.Omission && m.Most == 0
+	if plan.Faults != nil || c.Script != nil {
+		return o
+	}
+	seen := c.measure(build)
+	if c.Chaos == 0 {
+		o.Events = seen.control.Events
+	}
+	o.Peers = seen.control.PeersTalk && m.Allows("partition") && !m.OnlyPatterns
+	if o.Lasting && (o.Has(plan.Seed) || len(plan.Params) > 0) { // an excerpt has parameters, and the rounds of another seed
+		seen.calibrated.Do(func() {
+			seen.essential = timescale.Essential(c.measurable(build), seen.scale)
+		})
+		o.Essential = seen.essential
+	}
+	return o
+}
+
 // withBudget is the measured scale with the age and the budget of boots of a seed of Standard.
 func (c Config) withBudget(m *measured, plan faults.Plan) timescale.Scale {
 	scale, rules := m.scale, plan.Rules()
@@ -89,7 +122,7 @@ func (c Config) withBudget(m *measured, plan faults.Plan) timescale.Scale {
 	if plan.Start == 0 {
 		scale.Age = m.control.Cost.Age(plan.Seed)
 	}
-	if rules.Has(semantics.SharedBoots) && !c.byRapid {
+	if rules.Has(semantics.SharedBoots) && !c.listsFaults {
 		scale.Sharing = m.control.Sharing(plan.Seed)
 	}
 	scale.Boots = m.control.Cost.Boots(scale.Age, func(id sim.NodeID) bool {
@@ -101,21 +134,24 @@ func (c Config) withBudget(m *measured, plan faults.Plan) timescale.Scale {
 // measure makes the runs without faults, once.
 func (c Config) measure(build func(w *sim.World)) *measured {
 	m := c.measured
-	m.once.Do(func() {
-		test := timescale.Test{
-			World: sim.Config{Net: c.Net, Disk: c.Disk, Date: c.Date},
-			Build: func(w *sim.World) {
-				add(build, w)
-				c.addProbe(w)
-			},
-			Setup: c.Setup, Audit: c.Audit, Hang: c.Hang, Scripted: c.Script != nil, AllowNoSuccess: c.AllowNoSuccess,
-		}
-		if c.Judge != nil {
-			test.Judge = c.judgeOf
-		}
-		m.scale, m.control = timescale.Measure(test, &m.idle)
-	})
+	m.once.Do(func() { m.scale, m.control = timescale.Measure(c.measurable(build), &m.idle) })
 	return m
+}
+
+// measurable is the test without its faults.
+func (c Config) measurable(build func(w *sim.World)) timescale.Test {
+	test := timescale.Test{
+		World: sim.Config{Net: c.Net, Disk: c.Disk, Date: c.Date},
+		Build: func(w *sim.World) {
+			add(build, w)
+			c.addProbe(w)
+		},
+		Setup: c.Setup, Audit: c.Audit, Hang: c.Hang, Scripted: c.Script != nil, AllowNoSuccess: c.AllowNoSuccess,
+	}
+	if c.Judge != nil {
+		test.Judge = c.judgeOf
+	}
+	return test
 }
 
 // warnOfControl says at once what is wrong with the run of guests that had no faults, as the seeds take long.

@@ -1,217 +1,153 @@
 package simtest
 
 import (
+	"flag"
 	"fmt"
-	"slices"
+	"os"
 	"testing"
-
-	"pgregory.net/rapid"
+	"time"
 
 	"distsim/faults"
 	"distsim/sim"
-	"distsim/sim/run"
-	"distsim/sim/run/triage"
+	"distsim/sim/transcript/phrase"
+
+	"pgregory.net/rapid"
 )
 
-// Check is a property-based test: rapid generates plans (see [Plans]), and each runs in a new world. A
-// failing plan is shrunk, keeping the violated property, and reported like a failing seed of [Run]. It
-// is saved in testdata/sim/<Test>, and runs first until it passes.
+// Check is a property-based test. For each check rapid draws a seed, which has the very run that it has in [Run]: with
+// [Standard], that includes scenes, rounds, patterns and aimed faults. A failure is shrunk to a short list of explicit
+// faults, and reported like a failing seed. It is saved in testdata/sim/<Test>, and runs first until it passes.
 //
-// The flag -rapid.checks sets the number of plans, and -rapid.seed which ones; without it, every go
-// test generates different plans. SIM_SEED, SIM_SEEDS and the limits of time are ignored; SIM_PLAN applies.
-// build may run many times, and must not reuse state between calls.
+// The flag -rapid.checks sets the number of checks, and -rapid.seed which ones; without it, every go test makes
+// different ones. -rapid.shrinktime stands for SIM_SHRINK. SIM_SEED, SIM_SEEDS and the limits of time are ignored;
+// SIM_PLAN applies. build may run many times, and must not reuse state between calls.
 //
-// A plan lists all faults before its run, so Check and [Fuzz] accept [Standard] but cannot play its scenes.
-// They do best with a model of few kinds.
+// The seeds of a Config.System with scripted faults would all play the script, so it gets the lists of [Plans].
 func Check(t *testing.T, cfg Config, build func(w *sim.World)) {
 	t.Helper()
-	cfg.byRapid = true
-	o, err := environment(1)
-	var space Config
-	if err == nil {
-		space, err = cfg.space(build)
+	h := newSearch(t, cfg, build)
+	plans := h.plans(t)
+	h.check(t, func(t *rapid.T) {
+		t.Helper()
+		h.tryDrawn(t, plans.Draw(t, "plan"))
+	})
+}
+
+// plans generates those of Check. Each begins with a list of faults, and the bits after the list are a seed that
+// replaces it. The fail files of earlier versions end after the list, and so keep their plans.
+func (h *search) plans(t testing.TB) *rapid.Generator[faults.Plan] {
+	t.Helper()
+	lists, scripted := h.lists(t)
+	if scripted {
+		return lists
 	}
+	return rapid.Custom(func(t *rapid.T) (plan faults.Plan) {
+		plan = lists.Draw(t, "list")
+		defer func() { _ = recover() }() // that is how rapid says that its input has ended
+		return seedPlan(seeds().Draw(t, "seed"))
+	})
+}
+
+// lists generates plans that list their faults, and reports whether the seeds have scripted faults.
+func (h *search) lists(t testing.TB) (_ *rapid.Generator[faults.Plan], scripted bool) {
+	t.Helper()
+	space, err := h.cfg.space(h.world)
 	if err != nil {
 		fatalf(t, "simtest: %v", err)
 	}
-	r := newRunner(t, cfg, func(_ testing.TB, w *sim.World) { add(build, w) })
-	r.shrink, r.breakAt = o.shrink, o.breakAt
-	if r.served(t) {
+	return plansOf(space, space.Faults.Servers), space.Script != nil
+}
+
+// seedBits is the size of a generated seed: short enough to type, and long enough to be new.
+const seedBits = 30
+
+// seeds generates each seed equally often. rapid's integers prefer small values, which would repeat runs.
+func seeds() *rapid.Generator[uint64] {
+	bit := rapid.Bool()
+	return rapid.Custom(func(t *rapid.T) (seed uint64) {
+		for i := range seedBits {
+			if bit.Draw(t, "bit") {
+				seed |= 1 << i
+			}
+		}
+		return seed + 1
+	})
+}
+
+func seedPlan(seed uint64) faults.Plan { return faults.Plan{Version: faults.Version, Seed: seed} }
+
+// tryDrawn fails t if a plan fails. A smaller seed is no smaller failure, so rapid may shrink only a list.
+func (h *search) tryDrawn(t *rapid.T, plan faults.Plan) {
+	t.Helper()
+	name := plan.GoString()
+	if h.failing != nil && h.failing.generated && h.failing.name != name {
 		return
 	}
-	if o.plan != "" {
-		r.replay(t, o.plan)
+	h.try(t, name, func() *failure { return h.run(t, plan) })
+}
+
+// check runs the saved plans and then a property, and reports the result.
+func (h *search) check(t *testing.T, property func(*rapid.T)) {
+	t.Helper()
+	if h.served(t) {
 		return
 	}
-	if !r.saved(t) {
+	if h.order.plan != "" {
+		h.replay(t, h.order.plan)
 		return
 	}
-	h := newHunt(cfg, space, build)
+	if !h.saved(t) {
+		return
+	}
+	h.seen = sightings{}                // without what saved plans have shown
 	t.Run("plans", func(t *testing.T) { // apart, for rapid ends the test that it fails
 		t.Helper()
-		rapid.Check(t, h.property)
+		rapid.Check(t, property)
 	})
 	if h.failing != nil {
-		h.report(t, r)
+		h.report(t)
 		return
 	}
-	h.seen.fail(t, h.seen.sweep(cfg.Judge), "the plans")
-	verdict := "PASS, no violations in"
-	if t.Failed() {
-		verdict = "FAIL (see above) after"
-	}
-	say(t, fmt.Sprintf("simtest: %s: %s %s\n%s", t.Name(), verdict, count(h.seen.coverage.Runs, "plan"), h.seen.covered(cfg)))
+	h.sum(t)
 }
 
-// search is a property over plans: none of them fails.
-type search struct {
-	cfg     Config
-	model   faults.Model // that plans are drawn from
-	build   func(w *sim.World)
-	plans   *rapid.Generator[faults.Plan]
-	seen    *sightings
-	known   map[string]*verdict // by plan: rapid asks again, and so do plans that came out alike
-	broken  string              // what failed first: shrinking holds on to it
-	first   *faults.Plan        // the plan that showed it
-	failing *faults.Plan        // the last plan that broke it, which at the end is the smallest
-	hung    *hung
-}
-
-// hung is the run that ended a hunt, because code under test did not return: it goes on in the
-// background, and each further run would take as long to be given up.
-type hung struct {
-	outcome *Outcome // nil: none has hung
-	plan    string
-	verdict *verdict
-}
-
-// verdict is what a run came to.
-type verdict struct {
-	broken []string // the properties that do not hold, and how
-	text   string
-	err    error // the plan does not fit the world
-}
-
-// newHunt draws plans from a space (see Config.space).
-func newHunt(cfg, space Config, build func(w *sim.World)) *search {
-	return &search{cfg: cfg.complete(), model: space.Faults, build: build, plans: plansOf(space, space.Faults.Servers), known: map[string]*verdict{}, seen: &sightings{}, hung: &hung{}}
-}
-
-// add lets build, if there is one, add to a world.
-func add(build func(w *sim.World), w *sim.World) {
-	if build != nil {
-		build(w)
-	}
-}
-
-// property fails if the plan that t draws does.
-func (h *search) property(t *rapid.T) {
+// sum says what the checks have covered.
+func (h *search) sum(t *testing.T) {
 	t.Helper()
-	plan := h.plans.Draw(t, "plan")
-	if h.hung.outcome != nil && h.hung.plan != plan.GoString() {
-		t.Skip("not run, because another plan hangs")
+	runs := h.seen.coverage.Runs
+	if !t.Failed() {
+		h.seen.fail(t, h.seen.sweep(h.cfg.Judge), "the plans")
 	}
-	v := h.judge(plan)
-	if v.err != nil {
-		fatalf(t, "simtest: %v", v.err)
+	verdict, summary := "FAIL (see above) after", h.seen.covered(h.cfg)
+	if !t.Failed() {
+		verdict = "PASS, no violations in"
+		summary += h.gaps(t, runs > 1) + fewChecks(runs)
 	}
-	if h.broken == "" && len(v.broken) > 0 {
-		h.broken, h.first = v.broken[0], &plan
-	}
-	if !h.fails(plan) {
-		return
-	}
-	h.failing = &plan
-	fatalf(t, "%s", v.text)
+	say(t, fmt.Sprintf("simtest: %s: %s %s\n%s", t.Name(), verdict, count(runs, "plan"), summary))
 }
 
-// judge runs a plan, unless it has been run: a run is a function of its plan.
-func (h *search) judge(plan faults.Plan) *verdict {
-	name := plan.GoString()
-	if v := h.known[name]; v != nil {
-		return v
+// fewChecks is the note of a test that has passed with no more than rapid's default number of checks.
+func fewChecks(runs int) string {
+	const byDefault = 100
+	if runs == 0 || rapidFlag[int]("checks") > byDefault {
+		return ""
 	}
-	if h.hung.plan == name {
-		return h.hung.verdict
-	}
-	v := &verdict{}
-	h.known[name] = v
-	tr, err := h.run(plan)
-	if v.err = err; err != nil {
-		return v
-	}
-	outcome := tr.outcome()
-	h.seen.enter(outcome)
-	for _, f := range outcome.Findings {
-		v.broken = append(v.broken, f.Property+" "+f.Verdict.String())
-	}
-	if outcome.Failed() {
-		v.text = fmt.Sprintf("seed %d: %s", plan.Seed, outcome.Findings[0].head())
-		if outcome.hangsForGood() {
-			*h.hung = hung{outcome.recorded(tr), name, v}
-		}
-	}
-	return v
-}
-
-// run runs a plan.
-func (h *search) run(plan faults.Plan) (*trial, error) {
-	tr, err := h.cfg.trial(plan, h.build, run.Options{})
-	if err == nil {
-		err = tr.Run()
-	}
-	return tr, err
-}
-
-// fails reports whether a plan breaks what failed first.
-func (h *search) fails(plan faults.Plan) bool {
-	return slices.Contains(h.judge(plan).broken, h.broken)
-}
-
-// smallest is the plan that rapid ended with, unless delta debugging leaves fewer
-// faults of it or of the one that was found first: making a fault milder
-// may make another superfluous, and a smaller seed may need another.
-func (h *search) smallest() faults.Plan {
-	bounds := h.cfg.bounds(h.model)
-	return triage.FewestFaults([]faults.Plan{*h.failing, *h.first}, &h.model, func(p faults.Plan) bool {
-		return bounds.Check(p.Faults, h.first.Faults) == nil && h.fails(p)
+	return labelledLines("note", []string{
+		fmt.Sprintf("%s prove little: they usually miss a bug that fails 1 plan in %s", count(runs, "plan"), phrase.Thousands(3*runs)),
+		fmt.Sprintf("to run more, add -rapid.checks=%d or set RAPID_CHECKS=%[1]d", standardSeeds),
 	})
 }
 
-// report fails t with what the smallest failing plan shows.
-func (h *search) report(t *testing.T, r *runner) {
-	t.Helper()
-	how, outcome, err := h.explain()
-	if err != nil {
-		fatalf(t, "simtest: %v", err)
+// shrinkBudget is that of SIM_SHRINK, or else -rapid.shrinktime if that differs from its default.
+func shrinkBudget(o order) time.Duration {
+	const byDefault = 30 * time.Second
+	if d := rapidFlag[time.Duration]("shrinktime"); d != byDefault && os.Getenv("SIM_SHRINK") == "" {
+		return max(d, 0)
 	}
-	told := r.withSmall(t, outcome, how)
-	errorf(t, "%s%s", outcome.Report(), told)
+	return o.shrink
 }
 
-// explain runs the smallest failing plan once more, with records, and says how it was found. One that
-// hangs is told as it is.
-func (h *search) explain() (how string, o *Outcome, err error) {
-	if o := h.hung.outcome; o != nil {
-		return fmt.Sprintf("not shrunk, because each run would hang: %#v\n", *h.failing), o, nil
-	}
-	plan := h.smallest()
-	tr, err := h.run(plan)
-	if err != nil {
-		return "", nil, err
-	}
-	o = tr.outcome().recorded(tr)
-	how = fmt.Sprintf("%s: %#v\n", reduction(len(h.first.Faults), len(plan.Faults), len(h.known)), plan)
-	return how, o, nil
-}
-
-// reduction says in words what became of how many faults.
-func reduction(from, to, runs int) string {
-	switch {
-	case from == 0:
-		return fmt.Sprintf("rapid found it with no faults (%s)", count(runs, "run"))
-	case from == to:
-		return fmt.Sprintf("rapid found it with %s and could remove none (%s)", count(from, "fault"), count(runs, "run"))
-	}
-	return fmt.Sprintf("rapid's plan was shrunk from %s to %d (%s)", count(from, "fault"), to, count(runs, "run"))
+// rapidFlag is the value of one of rapid's flags.
+func rapidFlag[V any](name string) V {
+	return flag.Lookup("rapid." + name).Value.(flag.Getter).Get().(V)
 }

@@ -21,12 +21,13 @@ func TestCheckLeavesTheSmallestPlan(t *testing.T) {
 	first := m.fails(t, "forgetful under any plan", "RAPID_SEED=1",
 		"--- FAIL: TestInChild/plans ", "[rapid] failed after ", "[rapid] draw plan: seed ",
 		"child_test.go:", ": linearizable violated at ", " although c1#1 write(1) was acknowledged before",
-		"crash: {target: ", "  n1 crashes (for ", "trace hash ",
-		"shrunk from ", " faults to 1 (", " runs): seed ",
+		"  n1 crashes (for ", "trace hash ",
+		"Shrunk counterexample (1 fault, ",
 		"SIM_PLAN=testdata/sim/TestInChild/seed-",
 		"replay:   SIM_PLAN=testdata/sim/TestInChild/seed-",
 	)
-	plan := strings.Join(m.plans(t), " ")
+	plans := m.plans(t)
+	plan := plans[0] // the shrunk one
 	if n := strings.Count(first, "was acknowledged before"); n != 1 {
 		t.Errorf("the violation is told %d times, want once:\n%s", n, first)
 	}
@@ -34,15 +35,16 @@ func TestCheckLeavesTheSmallestPlan(t *testing.T) {
 	if got := subtests(again); got != plan {
 		t.Errorf("next time it ran %q, want the plan alone", got)
 	}
-	if a, b := hashLine(first), hashLine(again); a == "" || a != b {
+	original := m.fails(t, "forgetful under any plan", "SIM_PLAN=testdata/sim/TestInChild/"+plans[1], "exact replay")
+	if a, b := hashLine(first), hashLine(original); a == "" || a != b {
 		t.Errorf("found with %q, run again with %q", a, b)
 	}
 	replay := m.fails(t, "forgetful under any plan", "SIM_PLAN=store/testdata/sim/TestInChild/"+plan, "exact replay")
 	if got := subtests(replay); got != "replay" {
 		t.Errorf("with SIM_PLAN it ran %q, want the replay alone", got)
 	}
-	fixed := m.passes(t, "durable under any plan", "RAPID_CHECKS=7", plan+" passes now", "[rapid] OK, passed 7 tests")
-	if got := subtests(fixed); got != plan+" plans" {
+	fixed := m.passes(t, "durable under any plan", "RAPID_CHECKS=7", plan+" passes now", "[rapid] OK, passed 7 tests", "7 plans prove little", "-rapid.checks=3000")
+	if got := subtests(fixed); got != strings.Join(plans, " ")+" plans" {
 		t.Errorf("after the fix it ran %q, want the plan first, then those of rapid", got)
 	}
 }
@@ -71,26 +73,22 @@ func TestCheckRepeatsItself(t *testing.T) {
 	}
 }
 
-func TestCheckRefusesWhatItCannotDo(t *testing.T) {
-	for system, want := range map[string]string{
-		"scripted under any plan": "simtest: Config.Script fixes the faults of every run, so there are no plans to generate",
-		"dwindling":               "simtest: fault 1 (crash): there is no node n",
-	} {
-		newModule(t).fails(t, system, "RAPID_SEED=1 RAPID_NOFAILFILE=true", want)
+// A failure of rapid is shrunk like that of its seed, so it is no longer.
+func TestCheckShrinksLikeASeed(t *testing.T) {
+	m, other := newModule(t), newModule(t)
+	found := m.fails(t, "forgetful under any plan", "RAPID_SEED=2")
+	_, checked := m.replayed(t, found)
+	_, seeded := other.replayed(t, other.fails(t, "forgetful in a storm", "SIM_SEED="+submatch(t, found, `draw plan: seed (\d+)`)))
+	if checked.Expect.Hash != seeded.Expect.Hash {
+		t.Errorf("rapid ends with %#v, and its seed with %#v", checked, seeded)
+	}
+	if out := newModule(t).fails(t, "forgetful under any plan", "RAPID_SEED=2 RAPID_SHRINKTIME=0s"); strings.Contains(out, "-small.yaml") {
+		t.Errorf("it is shrunk without time for that:\n%s", out)
 	}
 }
 
-func TestShrunkInWords(t *testing.T) {
-	for want, n := range map[string][3]int{
-		"rapid's plan was shrunk from 3 faults to 1 (58 runs)":        {3, 1, 58},
-		"rapid's plan was shrunk from 1 fault to 0 (2 runs)":          {1, 0, 2},
-		"rapid found it with 1 fault and could remove none (17 runs)": {1, 1, 17},
-		"rapid found it with no faults (1 run)":                       {0, 0, 1},
-	} {
-		if got := reduction(n[0], n[1], n[2]); got != want {
-			t.Errorf("got %q, want %q", got, want)
-		}
-	}
+func TestCheckRefusesWhatItCannotDo(t *testing.T) {
+	newModule(t).fails(t, "scripted under any plan", "", "simtest: Config.Script fixes the faults of every run, so there are no plans to generate")
 }
 
 // A smaller plan that breaks something else is not what is looked for.
@@ -125,27 +123,18 @@ func TestShrinkingHoldsOnToTheProperty(t *testing.T) {
 	met := map[string]bool{}
 	for seed := 1; seed <= 40 && len(met) < len(wanted); seed++ {
 		setRapid(t, "seed", fmt.Sprint(1000*seed))
-		h := huntIn(t, cfg, build)
-		rapid.Check(&recorder{}, h.property)
+		h := newSearch(t, cfg, build)
+		lists, _ := h.lists(t)
+		rapid.Check(&recorder{}, func(t *rapid.T) { h.tryDrawn(t, lists.Draw(t, "plan")) })
 		if h.failing == nil {
 			continue
 		}
 		met[h.broken] = true
-		if got := len(h.failing.Faults); got != wanted[h.broken] {
-			t.Errorf("%s: shrunk to %#v, want %d faults", h.broken, *h.failing, wanted[h.broken])
+		if got := len(h.failing.plan.Faults); got != wanted[h.broken] {
+			t.Errorf("%s: shrunk to %#v, want %d faults", h.broken, h.failing.plan, wanted[h.broken])
 		}
 	}
 	if len(met) < len(wanted) {
 		t.Errorf("met only %v", met)
 	}
-}
-
-// huntIn is a hunt in the world that build makes.
-func huntIn(t *testing.T, cfg Config, build func(w *sim.World)) *search {
-	t.Helper()
-	space, err := cfg.space(build)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return newHunt(cfg, space, build)
 }

@@ -27,6 +27,10 @@ func TestInChild(t *testing.T) {
 	if name == "" {
 		t.Skip("run by other tests")
 	}
+	if property := properties[name]; property != nil {
+		property(t)
+		return
+	}
 	s := systems[name]
 	if s.build == nil {
 		t.Fatalf("there is no system %q", name)
@@ -121,6 +125,7 @@ var systems = map[string]system{
 	"panicking check":  {cfg: judging(absent(), nil), build: serve(durable)},
 	"panicking judge":  {cfg: judging(nil, firstResult), build: serve(durable)},
 
+	"forgetful in a storm":     {cfg: storm, build: serve(forgetful)},
 	"check that ends the test": checkThatEnds(),
 	"editing a message":        {cfg: calm(), build: twoEditors},
 	"in parallel":              {cfg: sideBySide(), build: serve(durable)},
@@ -147,7 +152,6 @@ var systems = map[string]system{
 	"mistyped under any plan":  {under(faults.Model{Kinds: []faults.Kind{"crsh"}, MaxDown: 1}), serve(durable), true, false},
 	"spinning under any plan":  {impatient(), serve(func() sim.Node { return spinning{} }), true, false},
 	"spinning when fuzzed":     {impatient(), serve(func() sim.Node { return spinning{} }), false, true},
-	"dwindling":                {storm, dwindling(), true, false},
 }
 
 // refusing is a system that accepts no plan.
@@ -288,18 +292,6 @@ func picky() func(*testing.T, *sim.World) {
 			t.Fatal("small worlds are refused")
 		}
 		serve(forgetful)(t, w)
-	}
-}
-
-// dwindling has three servers once, and then one: what was counted is not what runs.
-func dwindling() func(*testing.T, *sim.World) {
-	servers := 3
-	return func(_ *testing.T, w *sim.World) {
-		for range servers {
-			w.AddServer(durable)
-		}
-		servers = 1
-		addReader(w, 3)
 	}
 }
 

@@ -85,11 +85,13 @@ func (f files) lines() string {
 // footer ends the message of a failed run, whose files and notes are given. After a shrunk
 // counterexample, everything about the failed run itself is under the label "original".
 func (o *Outcome) footer(own files, notes string) string {
+	drawn, _ := o.Plan.Param(inputParam)
+	begin := "\n" + labelled("input", drawn)
 	if o.small == nil {
-		return indented("  ", notes) + "\n" + own.lines()
+		return indented("  ", notes) + begin + own.lines()
 	}
 	if !o.small.shrunk {
-		return notes + o.small.unfinished + "\n" + own.lines() + o.small.commands()
+		return notes + o.small.unfinished + begin + own.lines() + o.small.commands()
 	}
 	where := own.replay
 	if o.small.files.plan != "" {
@@ -100,5 +102,5 @@ func (o *Outcome) footer(own files, notes string) string {
 		where += " in the same directory"
 	}
 	about := fmt.Sprintf("%s, seed %d\n", o.Findings[0].head(), o.Plan.Seed) + o.facts() + notes + own.problem
-	return o.small.unfinished + "\n" + labelled("params", o.small.params) + o.small.files.lines() + o.small.commands() + labelled("original", where) + indented("          ", about)
+	return o.small.unfinished + begin + labelled("params", o.small.params) + o.small.files.lines() + o.small.commands() + labelled("original", where) + indented("          ", about)
 }

@@ -37,7 +37,7 @@ func TestPanicsOfCheckAndJudge(t *testing.T) {
 		}
 		m.fails(t, system, "SIM_PLAN=testdata/sim/TestInChild/seed-1.yaml", "panic violated at ", "exact replay")
 	}
-	newModule(t).fails(t, "panicking under any plan", "RAPID_SEED=1 RAPID_NOFAILFILE=true", "(panic)", "seed-0.yaml", "simtest.View(")
+	newModule(t).fails(t, "panicking under any plan", "RAPID_SEED=1 RAPID_NOFAILFILE=true", "(panic)", "SIM_PLAN=testdata/sim/TestInChild/seed-", "simtest.View(")
 }
 
 // After a panic neither the world nor the history is worth judging.

@@ -11,6 +11,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
+	"distsim/internal/rounds"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/simtest/internal/timescale"
@@ -33,12 +34,12 @@ const mostFaults = 12
 //		}
 //	})
 //
-// [Check] does the same, and also saves failing plans. Every plan is within the model. Shrinking
+// Such lists find fewer bugs than the seeds of [Check] and [CheckWith], which also save failing plans. Every plan is within the model. Shrinking
 // prefers fewer faults, then shorter, milder and earlier ones that target a node by name, then a small
 // seed. Faults are generated independently, so removing one does not change the others. Plans panics
 // if the model allows a kind that it cannot generate, or if there are too few servers for any fault.
-// It sees no protocol, so for cfg.Adapt it assumes timeouts of 100ms; Check measures them.
-// It sees no guests either, so only Check generates stalls, and crashes with the model keep-sectors.
+// It sees no protocol, so for cfg.Adapt it assumes timeouts of 100ms.
+// It sees no guests either, so it generates no stalls, and no crashes with the model keep-sectors.
 func Plans(cfg Config, servers int) *rapid.Generator[faults.Plan] {
 	return plansOf(cfg.withoutGuests(), servers)
 }
@@ -108,6 +109,7 @@ func (c Config) space(build func(w *sim.World)) (Config, error) {
 	if err := c.check(); err != nil {
 		return c, err
 	}
+	c.listsFaults = true
 	system, _, err := c.complete().system(faults.Plan{}, build)
 	if err != nil {
 		return c, err
@@ -116,11 +118,15 @@ func (c Config) space(build func(w *sim.World)) (Config, error) {
 	defer w.Close()
 	system.Build(&run.Setup{World: w})
 	model := system.Model
+	model.Rounds = rounds.Options{}
 	model.Servers, model.Clients = w.ServerCount(), len(w.Clients())
 	if err := model.CheckWorld(model.Servers); err != nil {
 		return c, c.inFaults(err)
 	}
 	space := Config{Faults: model, Chaos: system.Chaos}
+	if system.Script != nil {
+		space.Script = system.Script(1)
+	}
 	if len(w.Internals().Guests()) == 0 {
 		space = space.withoutGuests()
 	} else if !slices.ContainsFunc(w.Internals().Guests(), (*guests.Machine).Native) {

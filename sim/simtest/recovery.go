@@ -42,7 +42,7 @@ func withoutProbe(h []history.Op) []history.Op {
 func (c Config) episodes(control timescale.Control) turns.Episodes {
 	m := c.Faults
 	switch {
-	case !c.standard || !m.Scenes || !m.Patterns || len(m.Kinds) == 0 || c.Script != nil || c.byRapid || !control.UsesTCP || control.Awaited != nil:
+	case !c.standard || !m.Scenes || !m.Patterns || len(m.Kinds) == 0 || c.Script != nil || c.listsFaults || !control.UsesTCP || control.Awaited != nil:
 		return 0
 	case c.Probe != nil && control.Clients == 1:
 		return turns.EpisodesOfProbe

@@ -119,7 +119,11 @@ func (r *runner) rerun(t testing.TB, file string, whole bool) {
 		return
 	}
 	r.ledger.ranPlan(file, plan, nil)
-	text := fmt.Sprintf("simtest: %s passes now; keep it as a regression test, or delete it\n%s%s", escape.Line(file), o.report(whole), indented("  ", o.idle()+compared))
+	verdict := "passes now; keep it as a regression test, or delete it"
+	if r.cfg.input != nil && filepath.Base(filepath.Dir(file)) == assertionsFolder {
+		verdict = "violates no property; only go test without SIM_PLAN evaluates the assertions of the actions"
+	}
+	text := fmt.Sprintf("simtest: %s %s\n%s%s", escape.Line(file), verdict, o.report(whole), indented("  ", o.idle()+compared))
 	if whole {
 		say(t, text)
 	} else {

@@ -18,10 +18,11 @@ import (
 //   - paused and slow processes, and stalled disks;
 //   - in guests, goroutines that stall for up to 20ms before a lock, channel, file or socket operation, and SIGTERM;
 //   - in guests, single TCP connections that are delayed or reset, and frozen processes whose sockets still answer;
+//   - between servers that are handlers, the omission of single types of messages, and stale duplicates;
 //   - such faults aimed at the moment of a sync or a timeout;
 //   - paused clients, and faults that outlast the system's timers: with guests, up to a minute, or Faults.Long.
 //
-// Clocks are exact, unless you call [Config.WithClockFaults]. Disks keep what was synced, and clients
+// Clocks are exact, unless you call [Config.WithClockSkew]. Disks keep what was synced, and clients
 // do not crash, unless you call [Config.WithClientCrashes]. No connection hangs for good, unless you call
 // [Config.WithDroppedConnections]. Latencies and the lengths of faults follow the protocol's timeouts; see Config.Adapt.
 // Set Judge, and run it:
@@ -70,7 +71,8 @@ const (
 
 // Without returns the Config without some kinds of faults, such as "duplicate" for a protocol that
 // assumes its transport removes duplicates. Without "crash" there is no "terminate" or "kill_child" either,
-// without "pause" no "freeze", and without "hold" no "hold_connection". It panics if there is no such kind.
+// without "pause" no "freeze", and without "hold" no "hold_connection". Standard omits single types of messages
+// with "filter", but not without "loss" or "partition". It panics if there is no such kind.
 func (c Config) Without(kinds ...faults.Kind) Config {
 	for _, k := range kinds {
 		if _, ok := faults.OfKind(k); !ok {
@@ -80,6 +82,7 @@ func (c Config) Without(kinds ...faults.Kind) Config {
 	for _, k := range kinds {
 		kinds = append(slices.Clip(kinds), variants[k]...)
 	}
+	c.noFilters = c.noFilters || slices.Contains(kinds, "filter")
 	c.Faults.Kinds = slices.DeleteFunc(slices.Clone(c.Faults.Kinds), func(k faults.Kind) bool { return slices.Contains(kinds, k) })
 	c.Faults.ClientKinds = slices.DeleteFunc(slices.Clone(c.Faults.ClientKinds), func(k faults.Kind) bool { return slices.Contains(kinds, k) })
 	return c
@@ -148,9 +151,12 @@ func (c Config) Protect(servers ...sim.NodeID) Config {
 // WithClockFaults returns the Config with server clocks that run fast or slow by up to driftPPM parts
 // per million, and wall clocks that are up to offset ahead or behind, on top of what they have drifted.
 // Zero leaves that fault off. The bounds hold for each clock: two clocks can differ by twice as much.
+// The clocks of clients stay exact, so prefer [Config.WithClockSkew].
 func (c Config) WithClockFaults(driftPPM int64, offset time.Duration) Config {
 	c = c.Without("clock_drift", "clock_offset")
 	c.Faults.DriftPPM, c.Faults.Offset = driftPPM, offset
+	c.Faults.ClockSkew = false
+	c.exactClients = true
 	if driftPPM != 0 {
 		c.Faults.Kinds = append(c.Faults.Kinds, "clock_drift")
 	}

@@ -35,6 +35,7 @@ const (
 	startup    = "distsim/internal/startup"
 	semantics  = "distsim/internal/semantics"
 	lazyRegexp = "distsim/internal/lazyregexp"
+	rounds     = "distsim/internal/rounds"
 	reruns     = "distsim/internal/reruns"
 	recovery   = "distsim/internal/recovery"
 	uncaught   = "distsim/internal/guests/uncaught"
@@ -149,6 +150,8 @@ func internalArrows() []Arrow {
 			"it only reads lines"},
 		{turns, []string{"std"},
 			"it is only the arithmetic of seeds"},
+		{rounds, []string{"std", "distsim/sim"},
+			"it is what a test tells the fault planner, and plans nothing"},
 		{reruns, []string{"std"},
 			"it is only the arithmetic that a search and its announcement share"},
 		{advice, []string{"std"},
@@ -234,7 +237,7 @@ func internalArrows() []Arrow {
 
 func faultsArrows() []Arrow {
 	return []Arrow{
-		{"distsim/faults/...", []string{"std", semantics, "distsim/sim", history, role, guests, guestTrace, container, startup, names, reruns, spelling, evidence, turns, recovery, "distsim/faults"},
+		{"distsim/faults/...", []string{"std", semantics, "distsim/sim", history, role, guests, guestTrace, container, startup, names, reruns, spelling, evidence, turns, rounds, recovery, "distsim/faults"},
 			"faults are values; they strike whatever runs"},
 		{"distsim/faults/planfile", []string{"std", semantics, "distsim/sim", history, "distsim/faults", guests, input, textFile, spelling, yaml},
 			"the codec is the only part of faults that sees YAML"},

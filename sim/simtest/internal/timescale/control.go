@@ -30,7 +30,7 @@ type Control struct {
 
 	Work map[string]uint64 // of each guest, by name
 
-	// The first server that does each of these, by name; "": none.
+	// The first server that does each of these, by name; "": none. ReadsWall may be a client.
 	ReadsWall, ReadsElapsed, Syncs string
 	LaxDirs                        string // it syncs, and creates or renames files without StrictDirs
 
@@ -39,6 +39,9 @@ type Control struct {
 	UsesTCP    bool // between guests
 	Replicas   bool // three servers or more run one program, and talk to each other
 	Clients    int  // with the probe
+
+	Events    int  // of handlers, rounded
+	PeersTalk bool // servers that are handlers send each other messages
 
 	// FollowsWall builds and runs guests again with their wall clocks off, and reports whether the history changes. It is nil
 	// without guests. Go's time.Now reads both clocks, so a reading alone says nothing there.
@@ -77,6 +80,11 @@ func controlOf(r *run.Result) (c Control) {
 	handler := func(id sim.NodeID) bool { return w.Internals().Guest(uint32(id)) == nil }
 	recent := r.Trace.Last(1 << 14)
 	c.ReadsWall = first(func(id sim.NodeID) bool { return handler(id) && w.Activity(id).WallReads > 0 })
+	for _, id := range w.Clients() {
+		if c.ReadsWall == "" && handler(id) && w.Activity(id).WallReads > 0 {
+			c.ReadsWall = id.String()
+		}
+	}
 	c.ReadsElapsed = first(func(id sim.NodeID) bool { return handler(id) && w.Activity(id).ClockReads > 0 })
 	syncs := func(id sim.NodeID) bool {
 		return slices.ContainsFunc(recent, func(x sim.Record) bool { return x.Kind == sim.KindSync && x.Node == id })

@@ -37,6 +37,7 @@ type Scale struct {
 	Long    time.Duration // a fault that is to outlast all timers lasts for up to this long; 0: a few timeouts do
 	Watch   time.Duration // for how long a healed run may go on after its clients; it is not measured
 
+	SyncTime time.Duration // of every sync, in a seed with fast disks; 0: it follows from Latency
 	LateWork time.Duration // the part of Chaos for the work that guests do after the clients
 
 	// Only seeds with guests have these; see Cost.
@@ -65,7 +66,18 @@ func (s Scale) Fast() Scale {
 }
 
 // Sync is how long the disk takes.
-func (s Scale) Sync() sim.Dist { return sim.Uniform(s.Latency/2, 3*s.Latency) }
+func (s Scale) Sync() sim.Dist {
+	if s.SyncTime > 0 {
+		return sim.Fixed(s.SyncTime)
+	}
+	return sim.Uniform(s.Latency/2, 3*s.Latency)
+}
+
+// FastDisks is the scale with syncs that take a small part of a message's time, so that no server falls behind.
+func (s Scale) FastDisks() Scale {
+	s.SyncTime = rounded(s.Latency / 30)
+	return s
+}
 
 // field is a Scale's duration under its name in plans.
 type field struct {
@@ -76,7 +88,7 @@ type field struct {
 func (s *Scale) fields() []field {
 	return []field{{"latency", &s.Latency}, {"timeout", &s.Timeout}, {"fault_phase", &s.Chaos}, {"recovery_phase", &s.Quiet}, {"long_fault", &s.Long}, {WatchParam, &s.Watch},
 		{hold.AgeParam, &s.Age}, {"late_work", &s.LateWork},
-		{recovery.LeadParam, &s.Lead}, {recovery.LateParam, &s.LateAfter}, {hold.WarmUpParam, &s.WarmUp}}
+		{recovery.LeadParam, &s.Lead}, {recovery.LateParam, &s.LateAfter}, {hold.WarmUpParam, &s.WarmUp}, {"sync", &s.SyncTime}}
 }
 
 // List is the scale as the parameters of a plan.
@@ -128,7 +140,7 @@ func (s *Scale) set(p faults.Param) (err error) {
 	fields := s.fields()
 	i := slices.IndexFunc(fields, func(f field) bool { return f.name == p.Name })
 	if i < 0 {
-		return fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout, fault_phase, recovery_phase, long_fault, watch, age, late_work, episodes, late_timers, exceptions, awaited, boots, boot_seed, warm_up and fast_restarts", p.Name)
+		return fmt.Errorf("the plan has the parameter %q, but this test has only latency, timeout, fault_phase, recovery_phase, long_fault, watch, age, late_work, episodes, late_timers, exceptions, awaited, boots, boot_seed, warm_up, fast_restarts and sync", p.Name)
 	}
 	d, err := time.ParseDuration(p.Value)
 	if err != nil || d < shortest || d > longest {
@@ -204,15 +216,19 @@ func Measure(test Test, idle *Idle) (_ Scale, control Control) {
 	}
 	busy := 40 * s.Timeout // if the clients never finish
 	var messages messageCount
+	var types peerTypes
 	second := run.System{World: s.Apply(world), Chaos: busy, Setup: test.Setup, Build: func(setup *run.Setup) {
 		build(setup.World)
 		watch(setup.World)
 		messages.watch(setup.World)
+		types.watch(setup.World)
 		idle.watch(setup, s.Timeout)
 	}}
 	if r, err := second.Run(noFaults(), run.Options{MaxRecords: 1_000_000, Hang: hang}); err == nil && len(r.Phases) > 0 {
 		busy, control = time.Duration(r.Phases[0].To-r.Phases[0].From), controlOf(r)
 		control.Messages = messages.rounded()
+		control.PeersTalk = len(types) > 0
+		control.Events = messageCount(r.Events).rounded()
 		idle.Known = idle.Known || r.Verdict().Broken() // if that was after the clients, only a seed that goes on shows it
 	}
 	s.Chaos = s.faultPhase(busy)

@@ -1,0 +1,23 @@
+// Package rounds is what a standard test of handlers tells the fault planner for its search for bugs of consensus.
+// The planner is in package faults. It plays rounds: scenes that omit single types of messages on single links.
+package rounds
+
+import "distsim/sim"
+
+// Options are the ingredients that a test allows. The zero Options allow none.
+type Options struct {
+	Events   int  // of a run without faults, from which those of a short run follow; 0: all runs are long
+	Omission bool // messages may be lost by their type, which allows the fault filter
+	Lasting  bool // such a filter may outlast the model's longest fault
+
+	Peers     bool     // the servers talk to each other; otherwise no seed has rounds
+	Essential []string // the types of messages between them without which operations stop succeeding
+}
+
+// share is the percentage of seeds that have rounds.
+const share = 40
+
+// Has reports whether a seed has rounds. Seed 0 stands for all seeds, and has none.
+func (o Options) Has(seed uint64) bool {
+	return o.Peers && seed != 0 && sim.Draw(seed, sim.Identity{Subject: sim.OfPlanner, Name: "rounds", K: 1})%100 < share
+}

@@ -1,0 +1,189 @@
+package simtest
+
+import (
+	"math"
+	"path/filepath"
+	"sync"
+	"testing"
+
+	"distsim/faults"
+	"distsim/faults/planfile"
+	"distsim/faults/shrink"
+	"distsim/sim"
+	"distsim/sim/run"
+
+	"pgregory.net/rapid"
+)
+
+// CheckWith is [Check] for a world that depends on an input, such as the size of the cluster, its settings and the
+// operations of its clients. Each check draws an input from your generator, and runs it with the faults of ten seeds.
+// With Config.Adapt, the time scale is measured for each input.
+//
+// The input and the faults of a failure shrink together. The plan stores the input as JSON, in the parameter input, so it
+// needs exported fields. SIM_PLAN and simctl then replay the plan without rapid.
+func CheckWith[In any](t *testing.T, cfg Config, inputs *rapid.Generator[In], build func(w *sim.World, in In)) {
+	t.Helper()
+	if cfg.System != nil || inputs == nil || build == nil {
+		t.Fatal("simtest: CheckWith needs a generator and a function that builds the world, and takes no Config.System")
+	}
+	cfg.input = inputOf(inputs, build)
+	h := &inputSearch{search: newSearch(t, cfg, nil), t: t, searched: map[[2]int]bool{}, extents: map[string]extent{}}
+	h.check(t, func(t *rapid.T) {
+		t.Helper()
+		seed := seeds().Draw(t, "seed")
+		text, err := encode(inputs.Draw(t, "input"))
+		if err != nil {
+			fatalf(t, "simtest: %v", err)
+		}
+		h.tryInput(t, seed, text)
+	})
+}
+
+// inputOf keeps the time scale of the latest input, whose runs follow each other.
+func inputOf[In any](inputs *rapid.Generator[In], build func(w *sim.World, in In)) *input {
+	var (
+		mu     sync.Mutex
+		latest string
+		scale  *measured
+	)
+	in := &input{param: inputParam}
+	in.ofSeed = func(seed uint64) (string, error) {
+		return encode(inputs.Example(int(seed / seedsPerInput % math.MaxInt32)))
+	}
+	in.bind = func(c Config, text string) (Config, func(w *sim.World), error) {
+		mu.Lock()
+		defer mu.Unlock()
+		if text != latest {
+			latest, scale = text, &measured{}
+		}
+		if c.Adapt {
+			c.measured = scale
+		}
+		_, err := decode[In](text)
+		return c, func(w *sim.World) {
+			value, _ := decode[In](text) // for each world, which may modify it
+			build(w, value)
+		}, err
+	}
+	return in
+}
+
+const (
+	seedsPerInput = 10  // so that they share the cost of measuring its time scale
+	seedsPerSize  = 300 // at least, for the first input with fewer nodes, which mostly needs other faults
+	mostMoves     = 4   // ways in which the faults of a failure are moved for a smaller input
+)
+
+// inputSearch is a search whose cases are inputs.
+type inputSearch struct {
+	*search
+	t        *testing.T
+	seed     uint64            // of the check that has failed
+	searched map[[2]int]bool   // the sizes of worlds that have had seedsPerSize
+	extents  map[string]extent // by input
+	stored   []faults.Plan     // see savedWith
+}
+
+// tryInput fails t if some faults make an input fail.
+func (h *inputSearch) tryInput(t *rapid.T, seed uint64, text string) {
+	t.Helper()
+	if h.failing != nil && seed != h.seed { // a smaller seed is no smaller failure
+		return
+	}
+	h.seed = seed
+	h.try(t, text, func() *failure {
+		if h.failing != nil {
+			return h.smaller(t, text)
+		}
+		if f := h.savedWith(t, text); f != nil {
+			return f
+		}
+		return h.underSeeds(t, text, seedsPerInput)
+	})
+}
+
+// underSeeds returns the first failure of an input in n seeds, with its faults shrunk, or nil.
+func (h *inputSearch) underSeeds(t T, text string, n int) *failure {
+	for i := range uint64(n) {
+		if f := h.run(t, withParam(seedPlan(h.seed+i), inputParam, text)); f != nil {
+			return h.reduced(h.t, f, h.shrink/3, timeoutShare(h.t))
+		}
+	}
+	return nil
+}
+
+// smaller judges an input that rapid has shrunk. It gets the few faults of the smallest failure so far, also sooner by
+// as much as its work is shorter. Failing that, less work or fewer nodes get new faults.
+func (h *inputSearch) smaller(t T, text string) *failure {
+	plan := withParam(h.failing.plan, inputParam, text)
+	now, before := h.extentOf(plan), h.extentOf(h.failing.plan)
+	plan = shrink.Fit(plan, now.nodes[0], now.nodes[1])
+	plan.Quotas = nil // the input says what the clients do
+	if f := h.run(t, plan); f != nil {
+		return f
+	}
+	for from := 0; from < min(len(plan.Faults), mostMoves) && now.end < before.end; from++ {
+		if f := h.run(t, sooner(plan, from, before.end-now.end)); f != nil {
+			return f
+		}
+	}
+	switch {
+	case now.nodes != before.nodes && !h.searched[now.nodes]:
+		h.searched[now.nodes] = true
+		return h.underSeeds(t, text, max(seedsPerSize, h.seen.coverage.Runs))
+	case now.operations < before.operations:
+		return h.underSeeds(t, text, seedsPerInput)
+	}
+	return nil
+}
+
+// sooner moves the faults of a plan from an index on.
+func sooner(plan faults.Plan, from int, by sim.Time) faults.Plan {
+	plan = plan.Clone()
+	for i := from; i < len(plan.Faults); i++ {
+		plan.Faults[i].At = max(plan.Faults[i].At-by, 0)
+	}
+	return plan
+}
+
+// extent is how large the run of an input is without faults.
+type extent struct {
+	nodes      [2]int // servers and clients
+	operations int
+	end        sim.Time
+}
+
+func (h *inputSearch) extentOf(plan faults.Plan) extent {
+	text, _ := plan.Param(inputParam)
+	if x, ok := h.extents[text]; ok {
+		return x
+	}
+	bare := faults.Plan{Version: faults.Version, Params: plan.Params, Seed: plan.Seed, Calm: true, Faults: []faults.Entry{}}
+	if r, err := h.candidate(h.t, bare, run.Options{}); err == nil {
+		h.extents[text] = extent{[2]int{len(r.Servers), r.WorkloadClients()}, len(r.Operations), r.End}
+	}
+	return h.extents[text]
+}
+
+// savedWith returns the failure of a saved plan with this input, or nil. rapid's fail file has the shrunk input, and the
+// faults that were shrunk with it are in that plan.
+func (h *inputSearch) savedWith(t T, text string) *failure {
+	if h.stored == nil {
+		h.stored = []faults.Plan{}
+		files, _ := filepath.Glob(filepath.Join(h.site.folder(), "*.yaml"))
+		for _, file := range files {
+			if plan, err := planfile.Read(file); err == nil { // its own subtest reports an error
+				h.stored = append(h.stored, plan)
+			}
+		}
+	}
+	for _, plan := range h.stored {
+		if stored, _ := plan.Param(inputParam); stored != text {
+			continue
+		}
+		if f := h.run(t, plan); f != nil {
+			return f
+		}
+	}
+	return nil
+}

@@ -1,0 +1,243 @@
+package simtest
+
+import (
+	"slices"
+	"time"
+
+	"distsim/faults"
+	"distsim/sim"
+	"distsim/sim/history"
+	"distsim/sim/run"
+
+	"pgregory.net/rapid"
+)
+
+// Cluster is what the actions of [CheckStateMachine] act on. Each action adds to a plan. Only Advance and Do let time pass,
+// apart from a microsecond between two actions. World and Do run the plan so far from its start, so they cost a run each.
+type Cluster[Op any] struct {
+	t       *rapid.T
+	search  *search
+	machine StateMachine[Op]
+
+	seed   uint64
+	now    sim.Time
+	calls  []call[Op]
+	faults []faults.Entry // those without a length are in force
+	judged bool           // the checkers, and not the actions, decide the check
+}
+
+const actionTick = sim.Time(time.Microsecond)
+
+func newCluster[Op any](t *rapid.T, h *search, m StateMachine[Op]) *Cluster[Op] {
+	t.Helper()
+	seed := rapid.IntRange(1, 1<<16).Draw(t, "seed")
+	return &Cluster[Op]{t: t, search: h, machine: m, seed: uint64(seed), faults: []faults.Entry{}}
+}
+
+// next is the instant of a new action, after all that World has shown.
+func (c *Cluster[Op]) next() sim.Time {
+	c.now += actionTick
+	return c.now
+}
+
+// Start has a client begin an operation, after its earlier ones. It does not wait, so operations can overlap.
+func (c *Cluster[Op]) Start(client sim.NodeID, op Op) {
+	c.t.Helper()
+	if !client.IsClient() || client.Ordinal() > c.machine.Clients {
+		c.misused("there is no client %v; the state machine has %s, from c1", client, count(c.machine.Clients, "client"))
+	}
+	text, err := encode(op)
+	if err != nil {
+		c.misused("%v", err)
+	}
+	op, _ = decode[Op](text) // the caller may go on to modify its own
+	c.calls = append(c.calls, call[Op]{At: c.next(), Client: client.Ordinal(), Op: op})
+}
+
+// Do is Start that lets time pass until the client has finished, but no longer than limit. It returns the last operation
+// that Perform has recorded for op. Its outcome is unknown if it is still open, or has not begun.
+func (c *Cluster[Op]) Do(client sim.NodeID, op Op, limit time.Duration) history.Op {
+	c.t.Helper()
+	c.Start(client, op)
+	began := c.now
+	c.Advance(limit)
+	first := -1 // in the history
+	w := c.runSoFar(func(w *sim.World, clients []*performer[Op]) {
+		p := clients[client.Ordinal()-1]
+		w.At(began, func(*sim.World) {
+			p.perform = func(proc *sim.Proc, op Op) {
+				if len(p.queue) == 0 {
+					first = w.Invoked()
+					defer w.Stop()
+				}
+				c.machine.Perform(proc, op)
+			}
+		})
+	})
+	c.now = min(c.now, (w.Now()/actionTick+1)*actionTick)
+	for i, o := range slices.Backward(w.PeekHistory()) {
+		if first >= 0 && i >= first && o.ID.Client == client.Ordinal() {
+			return o
+		}
+	}
+	return history.Op{Input: op, Outcome: history.Unknown}
+}
+
+// Advance lets virtual time pass.
+func (c *Cluster[Op]) Advance(d time.Duration) {
+	c.t.Helper()
+	if d < 0 || d > faults.MaxDuration/2-time.Duration(c.now) {
+		c.misused("time cannot advance by %v from %v", d, c.now)
+	}
+	c.now += sim.Time(d)
+}
+
+// Inject begins a fault of any kind, and returns the function that heals it.
+func (c *Cluster[Op]) Inject(f faults.Fault) (heal func()) {
+	c.t.Helper()
+	e := faults.Entry{Fault: f, At: c.next()}
+	if err := e.Check(); err != nil {
+		c.misused("cannot inject %v: %v", f, err)
+	}
+	i := len(c.faults)
+	c.faults = append(c.faults, e)
+	return func() { c.heal(i) }
+}
+
+// heal ends a fault, unless it has ended or is permanent.
+func (c *Cluster[Op]) heal(i int) {
+	e := c.faults[i]
+	if e.For != 0 {
+		return
+	}
+	if e.For = time.Duration(c.next() - e.At); e.Check() == nil {
+		c.faults[i] = e
+	}
+}
+
+// healEach ends the faults that match.
+func (c *Cluster[Op]) healEach(matches func(faults.Fault) bool) {
+	for i, e := range c.faults {
+		if matches(e.Fault) {
+			c.heal(i)
+		}
+	}
+}
+
+// Heal ends all faults: partitions heal, crashed nodes restart, and clocks lose their offsets and run true again.
+func (c *Cluster[Op]) Heal() { c.healEach(func(faults.Fault) bool { return true }) }
+
+// Partition cuts the links between groups of nodes, in place of the earlier partitions. Nodes in no group reach all.
+// With fewer than two groups that have a node, it only heals.
+func (c *Cluster[Op]) Partition(groups ...[]sim.NodeID) {
+	c.t.Helper()
+	c.healEach(func(f faults.Fault) bool { return f.Kind() == "partition" })
+	var f faults.Partition
+	for _, group := range groups {
+		if len(group) > 0 {
+			f.Groups = append(f.Groups, slices.Clone(group))
+		}
+	}
+	if len(f.Groups) > 1 {
+		c.Inject(f)
+	}
+}
+
+// Crash stops a node until Restart or Heal. It loses all that it has not synced.
+func (c *Cluster[Op]) Crash(id sim.NodeID) {
+	c.t.Helper()
+	c.Inject(faults.Crash{Target: faults.On(id)})
+}
+
+// Restart starts a node again, if Crash has stopped it.
+func (c *Cluster[Op]) Restart(id sim.NodeID) {
+	c.healEach(func(f faults.Fault) bool {
+		crash, ok := f.(faults.Crash)
+		return ok && isOnly(crash.Target, id)
+	})
+}
+
+// Skew has the clocks of a node run fast by driftPPM parts per million, and sets its wall clock ahead by offset, in place
+// of its earlier skew. Negative values mean slow and behind.
+func (c *Cluster[Op]) Skew(id sim.NodeID, driftPPM int64, offset time.Duration) {
+	c.t.Helper()
+	c.healEach(func(f faults.Fault) bool {
+		drift, _ := f.(faults.ClockDrift)
+		shift, _ := f.(faults.ClockOffset)
+		return isOnly(drift.Target, id) || isOnly(shift.Target, id)
+	})
+	if driftPPM != 0 {
+		c.Inject(faults.ClockDrift{Target: faults.On(id), PPM: driftPPM})
+	}
+	if offset != 0 {
+		c.Inject(faults.ClockOffset{Target: faults.On(id), By: offset})
+	}
+}
+
+func isOnly(t faults.Target, id sim.NodeID) bool { return slices.Equal(t.Nodes, []sim.NodeID{id}) }
+
+// World is the world as it is now, to be read: its nodes, their views and the history.
+func (c *Cluster[Op]) World() *sim.World {
+	c.t.Helper()
+	return c.runSoFar(func(*sim.World, []*performer[Op]) {})
+}
+
+// plan is that of the actions so far.
+func (c *Cluster[Op]) plan() faults.Plan {
+	text, _ := encode(schedule[Op]{Version: scheduleVersion, Calls: c.calls, End: c.now + actionTick}) // Start has tried each
+	plan := withParam(seedPlan(c.seed), actionsParam, text)
+	plan.Faults, plan.Semantics = slices.Clone(c.faults), faults.Semantics
+	return plan
+}
+
+// runSoFar runs the plan until now, without its checkers. A violated invariant ends the check.
+func (c *Cluster[Op]) runSoFar(prepare func(w *sim.World, clients []*performer[Op])) *sim.World {
+	c.t.Helper()
+	plan := c.plan()
+	cfg, _, stored, err := c.search.cfg.bound(plan)
+	if err != nil {
+		c.misused("%v", err)
+	}
+	cfg.Judge, cfg.Check, cfg.AtRest, cfg.Live, cfg.Audit = nil, nil, nil, nil, nil
+	plan.Params = nil
+	r, err := cfg.result(plan, func(w *sim.World) {
+		s, _ := decode[schedule[Op]](stored.Value)
+		prepare(w, c.machine.populate(w, s))
+		w.At(c.now+1, (*sim.World).Stop)
+	}, run.Options{})
+	if err != nil {
+		c.misused("%v", err)
+	}
+	if r.Verdict().Broken() {
+		c.judge()
+	}
+	return r.World
+}
+
+// judge fails the check if the actions so far violate a property.
+func (c *Cluster[Op]) judge() {
+	c.t.Helper()
+	if c.t.Failed() {
+		return
+	}
+	plan := c.plan()
+	c.judged = true
+	c.search.try(c.t, nameOf(plan), func() *failure { return c.search.run(c.t, plan) })
+	c.judged = false
+}
+
+func nameOf(plan faults.Plan) string { return plan.GoString() + " " + plan.Params[0].Value }
+
+// misused fails the check for a mistake of the test.
+func (c *Cluster[Op]) misused(format string, args ...any) {
+	c.t.Helper()
+	c.judged = true
+	fatalf(c.t, "simtest: "+format, args...)
+}
+
+// noteAssertion keeps the plan of a check that the actions have failed themselves.
+func (c *Cluster[Op]) noteAssertion() {
+	if c.t.Failed() && !c.judged {
+		c.search.failing = &failure{plan: c.plan(), asserted: true}
+	}
+}

@@ -1,0 +1,93 @@
+package simtest
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"distsim/faults"
+	"distsim/sim"
+	"distsim/sim/run"
+)
+
+// An input is a value that rapid has drawn for a run. The plan stores it as a parameter, in JSON, so that it replays
+// without rapid, and after the generator has changed.
+type input struct {
+	param string
+	// bind returns the test for a stored value.
+	bind func(c Config, text string) (Config, func(w *sim.World), error)
+	// ofSeed is the value for a plan that has none, as in simctl hunt --test.
+	ofSeed func(seed uint64) (string, error)
+}
+
+// The parameters of [CheckWith] and [CheckStateMachine].
+const (
+	inputParam   = "input"
+	actionsParam = "actions"
+)
+
+// bound is the test for the input of a plan, with that input.
+func (c Config) bound(plan faults.Plan) (_ Config, build func(w *sim.World), stored faults.Param, err error) {
+	in := c.input
+	text, ok := plan.Param(in.param)
+	if !ok {
+		if text, err = in.ofSeed(plan.Seed); err != nil {
+			return c, nil, stored, err
+		}
+	}
+	c.input = nil
+	if c, build, err = in.bind(c, text); err != nil {
+		err = fmt.Errorf("the plan's parameter %s does not fit this test: %w; correct it, or delete the plan", in.param, err)
+	}
+	return c, build, faults.Param{Name: in.param, Value: text}, err
+}
+
+// systemWithInput is Config.system for a test that has an input.
+func (c Config) systemWithInput(plan faults.Plan) (*run.System, []faults.Param, error) {
+	c, build, stored, err := c.bound(plan)
+	if err != nil {
+		return nil, nil, err
+	}
+	plan.Params = withoutParam(plan.Params, stored.Name)
+	s, params, err := c.system(plan, build)
+	return s, append(params, stored), err
+}
+
+func withoutParam(params []faults.Param, name string) []faults.Param {
+	return slices.DeleteFunc(slices.Clone(params), func(p faults.Param) bool { return p.Name == name })
+}
+
+// withParam is a plan with another value of a parameter.
+func withParam(plan faults.Plan, name, value string) faults.Plan {
+	plan.Params = append(withoutParam(plan.Params, name), faults.Param{Name: name, Value: value})
+	return plan
+}
+
+// encode is a value as a plan stores it. It refuses one that would replay as another.
+func encode[V any](value V) (string, error) {
+	var again V
+	data, err := json.Marshal(value)
+	if err == nil {
+		again, err = decode[V](string(data))
+	}
+	if err == nil && !reflect.DeepEqual(value, again) {
+		err = fmt.Errorf("%#v comes back as %#v", value, again)
+	}
+	if err != nil {
+		return "", fmt.Errorf("a plan cannot store a %T as JSON: %w; export its fields, and use no interfaces, functions or omitempty", value, err)
+	}
+	return string(data), nil
+}
+
+// decode refuses unknown fields, so that a plan does not silently lose one that was renamed.
+func decode[V any](text string) (value V, err error) {
+	d := json.NewDecoder(strings.NewReader(text))
+	d.DisallowUnknownFields()
+	if err = d.Decode(&value); err == nil && strings.TrimSpace(text[d.InputOffset():]) != "" {
+		err = errors.New("there is text after the JSON value")
+	}
+	return value, err
+}

@@ -1,0 +1,208 @@
+package simtest
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path"
+	"testing"
+	"time"
+
+	"distsim/faults"
+	"distsim/faults/planfile"
+	"distsim/sim"
+	"distsim/sim/run"
+	"distsim/sim/run/page"
+
+	"pgregory.net/rapid"
+)
+
+// StateMachine is a system whose operations and faults a test chooses one by one; see [CheckStateMachine].
+type StateMachine[Op any] struct {
+	// Build adds the servers and the invariants.
+	Build func(w *sim.World)
+	// Clients is the number of clients that perform the operations. They are c1, c2 and so on.
+	Clients int
+	// Perform is a client's code for one operation, which it records with p.Invoke. Plans store operations as JSON, so
+	// they need exported fields.
+	Perform func(p *sim.Proc, op Op)
+}
+
+// CheckStateMachine is [Check] for rapid's state machines. actions gets a new [Cluster] for each check, and calls
+// t.Repeat with actions that start operations, inject faults and advance the time. When it returns, all faults heal, the
+// clients finish, and the Config's checkers judge the run. Config.Faults does not apply: the actions are all the faults.
+//
+// rapid shrinks the actions of a failure, and they are saved as a plan that replays without rapid. If t.Fatal has failed
+// the check, the plan repeats the run but not that assertion, so prefer Config.Judge and invariants.
+func CheckStateMachine[Op any](t *testing.T, cfg Config, m StateMachine[Op], actions func(t *rapid.T, c *Cluster[Op])) {
+	t.Helper()
+	switch {
+	case m.Build == nil || m.Perform == nil || m.Clients < 1 || actions == nil:
+		t.Fatal("simtest: CheckStateMachine needs actions, and a StateMachine with Build, Perform and one client or more")
+	case cfg.System != nil || cfg.Script != nil || cfg.Setup != nil || cfg.Probe != nil:
+		t.Fatal("simtest: the actions of CheckStateMachine decide the whole run; remove System, Script, Setup and Probe from its Config")
+	}
+	cfg.Faults, cfg.input = faults.Model{}, m.input()
+	h := newSearch(t, cfg, nil)
+	h.check(t, func(t *rapid.T) {
+		t.Helper()
+		c := newCluster(t, h, m)
+		defer c.noteAssertion()
+		actions(t, c)
+		c.judge()
+	})
+}
+
+// scheduleVersion is that of the parameter actions.
+const scheduleVersion = 1
+
+// schedule is the operations of a state machine's run. Its faults are those of the plan.
+type schedule[Op any] struct {
+	Version int        `json:"version"`
+	Calls   []call[Op] `json:"calls"`
+	End     sim.Time   `json:"end_ns"` // of the actions
+}
+
+// call is an operation that a client begins at a time, or when it has finished its earlier ones.
+type call[Op any] struct {
+	At     sim.Time `json:"at_ns"`
+	Client int      `json:"client"`
+	Op     Op       `json:"op"`
+}
+
+func (s schedule[Op]) check(clients int) error {
+	if s.Version != scheduleVersion {
+		return fmt.Errorf("version is %d, and this build reads version %d", s.Version, scheduleVersion)
+	}
+	if s.End < 0 || s.End > sim.Time(faults.MaxDuration) {
+		return fmt.Errorf("end_ns is %d, want 0 to %d", s.End, faults.MaxDuration)
+	}
+	for i, c := range s.Calls {
+		if c.Client < 1 || c.Client > clients || c.At < 0 || c.At > s.End {
+			return fmt.Errorf("call %d needs a client from 1 to %d, and an at_ns from 0 to end_ns", i+1, clients)
+		}
+	}
+	return nil
+}
+
+func (m StateMachine[Op]) input() *input {
+	in := &input{param: actionsParam}
+	in.ofSeed = func(uint64) (string, error) {
+		return "", errors.New("only rapid generates the actions of a state machine; run go test, and use a plan that it saves")
+	}
+	in.bind = func(c Config, text string) (Config, func(w *sim.World), error) {
+		s, err := decode[schedule[Op]](text)
+		if err = firstError(err, s.check(m.Clients)); err != nil {
+			return c, nil, err
+		}
+		if c.Adapt { // without operations, so that a further action does not change the network of the earlier ones
+			c.measure(func(w *sim.World) { m.populate(w, schedule[Op]{}) })
+		}
+		c.Chaos = time.Duration(s.End + actionTick)
+		c.minChaos = c.Chaos // also while all clients are down
+		return c, func(w *sim.World) {
+			own, _ := decode[schedule[Op]](text) // for each world, which may modify it
+			m.populate(w, own)
+		}, nil
+	}
+	return in
+}
+
+// populate builds a world whose clients follow a schedule.
+func (m StateMachine[Op]) populate(w *sim.World, s schedule[Op]) []*performer[Op] {
+	clients := make([]*performer[Op], m.Clients)
+	for i := range clients {
+		clients[i] = &performer[Op]{perform: m.Perform}
+		w.AddClient(sim.Go(clients[i].run))
+	}
+	m.Build(w)
+	for _, c := range s.Calls {
+		w.At(c.At, func(*sim.World) { clients[c.Client-1].give(c.Op) })
+	}
+	w.At(s.End, func(*sim.World) {
+		for _, c := range clients {
+			c.dismiss()
+		}
+	})
+	return clients
+}
+
+// performer is a client that waits for operations. They come at true times, whatever its own clock does.
+type performer[Op any] struct {
+	perform   func(p *sim.Proc, op Op)
+	queue     []Op
+	idle      *sim.Proc // while it waits for one
+	dismissed bool
+}
+
+// nextAction is the timer that wakes a performer.
+type nextAction struct{}
+
+func (c *performer[Op]) run(p *sim.Proc) {
+	c.idle = nil // that of a life before a crash
+	for len(c.queue) > 0 || !c.dismissed {
+		if len(c.queue) == 0 {
+			c.await(p)
+			continue
+		}
+		op := c.queue[0]
+		c.queue = c.queue[1:]
+		c.perform(p, op)
+	}
+}
+
+// await drops the messages that arrive between two operations.
+func (c *performer[Op]) await(p *sim.Proc) {
+	c.idle = p
+	for woken := false; !woken; {
+		_, woken = p.Recv().Message.(nextAction)
+	}
+}
+
+func (c *performer[Op]) give(op Op) {
+	c.queue = append(c.queue, op)
+	c.wake()
+}
+
+func (c *performer[Op]) dismiss() {
+	c.dismissed = true
+	c.wake()
+}
+
+func (c *performer[Op]) wake() {
+	if c.idle != nil && !c.idle.Returned() {
+		c.idle.Arm(nextAction{}, 0)
+	}
+	c.idle = nil
+}
+
+// assertionsFolder is in that of a test's saved plans.
+const assertionsFolder = "assertions"
+
+// reportAssertion saves the run in which an assertion of the actions has failed. That plan passes, so it is kept apart
+// from those that run first.
+func (h *search) reportAssertion(t *testing.T) {
+	t.Helper()
+	r, err := h.candidate(t, h.failing.plan, run.Options{Records: true})
+	if err != nil {
+		return // rapid has reported it
+	}
+	o := outcomeOf(r, true)
+	if o.Failed() {
+		h.failing.asserted = false
+		h.report(t)
+		return
+	}
+	plan := h.planOf(o)
+	folder := path.Join(h.site.folder(), assertionsFolder)
+	file := free(fmt.Sprintf("%s/seed-%d", folder, plan.Seed), plan)
+	if err = os.MkdirAll(folder, 0o755); err == nil {
+		err = planfile.Write(file, plan)
+	}
+	if err != nil {
+		fatalf(t, "%s", unsaved(plan, err).lines())
+	}
+	saved := h.withReport(file, page.Run{Title: h.site.test, Result: r})
+	errorf(t, "The actions failed an assertion (see above). This plan repeats their run, but not the assertion:\n\n%s%s",
+		saved.lines(), labelled("step", simctl+" replay -i "+h.site.fromRoot(file)))
+}
