@@ -120,6 +120,22 @@ Restarts are slow to simulate, so a run has a [budget](runs.md#what-a-seed-costs
 
 ~go doc distsim/faults~ describes the planners, and how to call them from a runner of your own.
 
+### Rounds
+
+A protocol's own repairs hide many bugs of consensus: when a partition heals, a heartbeat deposes the stale leader. So under ~simtest.Standard~,
+two seeds in five play *rounds*, if the servers are handlers that talk to each other. Rounds are scenes that act on types of messages. Each such seed has fast disks, and some of these:
+
+| ingredient | fault | left out |
+|---|---|---|
+| Optional types of messages, such as heartbeats, are omitted throughout the run. One run without each type shows whether operations need it. | ~filter~ | as the next, or if you set ~Faults.Most~ |
+| A round omits single types on single links. | ~filter~ | without ~filter~ or ~loss~, or on FIFO links |
+| A round cuts one link, or cuts a server off. | ~partition~ and others | without ~partition~ there are no rounds |
+| A stale duplicate arrives just before a new message of its type. | ~straggler~ | without ~straggler~ or ~duplicate~, or on FIFO links |
+| A server restarts right after a reply, and for a round nobody hears the receiver. | ~crash~, ~partition_one_way~ | without ~crash~, or with ~MinDowntime~ |
+
+Most seeds of handlers are also *short*, unless you set ~Chaos~. Their scenes and patterns end after 5,000 events, or twice as many as a run without faults has, if that is more.
+The clients always finish their work. One seed in 14 is long, for snapshots and long leases.
+
 ### Themes
 
 A test of [guests](guests.md) has time for few seeds. If they talk over TCP, the seeds take *themes* in turn. A theme is one sort of

@@ -28,7 +28,7 @@ func checkRaft(t *testing.T) {
 }
 
 func skewed() simtest.Config {
-	cfg := myLock.Config().WithClockFaults(50_000, time.Second)
+	cfg := myLock.Config().WithClockSkew(50_000, time.Second)
 	return cfg
 }
 

@@ -58,7 +58,7 @@ func TestRaftLeaseMutants(t *testing.T) {
 		r.ReadsLocally = func(server sim.Node) bool { return server.(*raftServer).readsLocally() }
 		return r.Build
 	}
-	cfg := myRaft.Config().WithClockFaults(200_000, 0)
+	cfg := myRaft.Config().WithClockSkew(200_000, 0)
 	passes(t, cfg, leased(electionTimeout/4))
 	mutant{"long lease", "lease-is-exclusive"}.detect(t, myRaft.Config(), leased(electionTimeout))
 	mutant{"no margin", "lease-is-exclusive"}.detect(t, cfg, leased(electionTimeout/2))

@@ -13,7 +13,7 @@
 // # Faults
 //
 // [Standard] injects every fault that a crash-tolerant protocol should survive, scaled to the
-// protocol's timeouts. Adjust it with [Config.Without], [Config.Protect] and [Config.WithClockFaults],
+// protocol's timeouts. Adjust it with [Config.Without], [Config.Protect] and [Config.WithClockSkew],
 // or by setting its fields.
 //
 // For full control, write your own model in Config.Faults. Each kind of fault needs certain limits,
@@ -70,8 +70,8 @@
 //
 // # Generated plans
 //
-// [Check] works like [Run], but rapid generates and shrinks the plans (see [Plans]). [Fuzz] lets
-// go test -fuzz generate them.
+// [Check] works like [Run], but rapid draws the seeds. [CheckWith] draws inputs of your own too, and
+// [CheckStateMachine] every operation and fault. [Fuzz] lets go test -fuzz generate the plans.
 //
 //	func TestRegisterUnderAnyPlan(t *testing.T) {
 //		simtest.Check(t, cfg, cluster)
