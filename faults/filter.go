@@ -2,6 +2,7 @@ package faults
 
 import (
 	"fmt"
+	"slices"
 
 	"distsim/sim"
 )
@@ -18,7 +19,11 @@ type Filter struct {
 func (Filter) Kind() Kind       { return "filter" }
 func (f Filter) String() string { return spell(f) }
 func (f Filter) tells() string {
-	return "messages " + either(f.Type != "", "of type "+f.Type+" ", "") + ends("from ", f.From) + ends("to ", f.To) + "are lost"
+	what := "messages " + either(f.Type != "", "of type "+f.Type+" ", "")
+	if len(f.From) > 1 && slices.Equal(f.From, f.To) {
+		return what + ends("between ", f.From) + "are lost"
+	}
+	return what + ends("from ", f.From) + ends("to ", f.To) + "are lost"
 }
 
 func (f Filter) Fields(v Fields) Fault {

@@ -20,6 +20,7 @@ const (
 	ofEnd     = 1000
 	ofFault   = 180
 	ofNamed   = 150 // an operation or another event of the story that is no node's step
+	ofStale   = 140
 	ofRestart = 120
 	ofStory   = 60
 	worthARow = 40
@@ -38,6 +39,8 @@ func (e *explainer) weight(f *fact) int {
 		return ofFault + 10*boolean(f.Without == Needed)
 	case f.shape == "":
 		return ofNamed
+	case f.stale != "":
+		return ofStale
 	case r.Kind == sim.KindBoot:
 		return e.restartWeight(f, r)
 	case f.source == inStory:
@@ -164,7 +167,7 @@ func (e *explainer) untoldFaults(steps []Step) (n int) {
 // isSetup reports whether a fact is a step that passing runs have too, and that is no evidence of the violation.
 func (e *explainer) isSetup(f *fact) bool {
 	r := e.trace.At(f.Record)
-	if !f.ordinary || f.belated || f.source == theEnd || r.Kind == sim.KindBoot || e.lastChange(r) {
+	if !f.ordinary || f.belated || f.stale != "" || f.source == theEnd || r.Kind == sim.KindBoot || e.lastChange(r) {
 		return false
 	}
 	return f.source != inStory || !slices.ContainsFunc(e.finding.Fields, func(p sim.Place) bool {
@@ -210,6 +213,9 @@ func (e *explainer) told(f *fact) Step {
 	s := f.Step
 	words := e.teller.Elaborate(story.Step{AtNS: s.AtNS, Record: s.Record, Text: s.Text, Note: s.Note, Impossible: s.Impossible}, e.finding.Violation)
 	s.Text, s.Note = words.Text, words.Note
+	if f.stale != "" {
+		s.Note = strings.TrimPrefix(s.Note+"; "+f.stale, "; ")
+	}
 	if len(f.also) > 0 {
 		s.Note = strings.TrimPrefix(s.Note+"; likewise "+strings.Join(slices.Sorted(slices.Values(f.also)), ", "), "; ")
 	}

@@ -21,6 +21,8 @@ type traits struct {
 	viewed   bool // its node has a view, which would show a change
 	rarest   int  // how many steps of the failing run change the one of its fields that changes least; 0: it has none
 	peers    int  // steps of its shape in the failing run, itself included
+
+	stale string // its note, if it is the step that staleStep finds
 }
 
 // outline describes a step without naming its node, so that runs can be compared.
@@ -86,8 +88,12 @@ func (e *explainer) describe() {
 		f.viewed = viewed[e.trace.At(f.Record).Node]
 		peers[f.shape]++
 	}
+	stale, note := staleStep(e.trace, func(seq uint64) bool { return past[seq] && all[seq].changes })
 	for i := range e.facts {
 		f := &e.facts[i]
+		if f.Record == stale {
+			f.stale = note
+		}
 		f.peers = peers[f.shape]
 		for _, field := range e.trace.At(f.Record).Fields {
 			f.rarest = min(cmp.Or(f.rarest, changes[field.Name]), changes[field.Name])
