@@ -128,13 +128,13 @@ two seeds in five play *rounds*, if the servers are handlers that talk to each o
 | ingredient | fault | left out |
 |---|---|---|
 | Optional types of messages, such as heartbeats, are omitted throughout the run. One run without each type shows whether operations need it. | ~filter~ | as the next, or if you set ~Faults.Most~ |
-| A round omits single types on single links. | ~filter~ | without ~filter~ or ~loss~, or on FIFO links |
+| A round omits single types on single links. | ~filter~ | without ~filter~ or ~loss~, with a lower ~LossPPM~, or on FIFO links |
 | A round cuts one link, or cuts a server off. | ~partition~ and others | without ~partition~ there are no rounds |
 | A stale duplicate arrives just before a new message of its type. | ~straggler~ | without ~straggler~ or ~duplicate~, or on FIFO links |
 | A server restarts right after a reply, and for a round nobody hears the receiver. | ~crash~, ~partition_one_way~ | without ~crash~, or with ~MinDowntime~ |
 
 Most seeds of handlers are also *short*, unless you set ~Chaos~. Their scenes and patterns end after 5,000 events, or twice as many as a run without faults has, if that is more.
-The clients always finish their work. One seed in 14 is long, for snapshots and long leases.
+The clients always finish their work. One in eight of the seeds without rounds is long, for snapshots and long leases.
 
 ### Themes
 

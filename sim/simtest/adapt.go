@@ -88,10 +88,10 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 // rounds is what the test allows of the search for bugs of consensus. Guests have themes instead.
 func (c Config) rounds(scale timescale.Scale, plan faults.Plan, build func(w *sim.World)) (o rounds.Options) {
 	m := c.Faults
-	if !c.standard || !m.Scenes || len(m.Kinds) == 0 || scale.Quiet != 0 {
+	if !c.standard || c.listsFaults || !m.Scenes || len(m.Kinds) == 0 || scale.Quiet != 0 {
 		return o
 	}
-	o.Omission = !c.noFilters && !c.Net.FIFO && m.Allows("loss") && m.Allows("partition")
+	o.Omission = !c.noFilters && !c.Net.FIFO && m.Allows("loss") && m.LossPPM >= standardLoss && m.Allows("partition")
 	o.Lasting = o.Omission && m.Most == 0
 	if plan.Faults != nil || c.Script != nil {
 		return o
@@ -101,7 +101,8 @@ func (c Config) rounds(scale timescale.Scale, plan faults.Plan, build func(w *si
 		o.Events = seen.control.Events
 	}
 	o.Peers = seen.control.PeersTalk && m.Allows("partition") && !m.OnlyPatterns
-	if o.Lasting && (o.Has(plan.Seed) || len(plan.Params) > 0) { // an excerpt has parameters, and the rounds of another seed
+	ofOtherSeeds := plan.Seed == 0 || len(plan.Params) > 0 // as in Weaken, and in an excerpt
+	if o.Lasting && o.Peers && (o.Has(plan.Seed) || ofOtherSeeds) {
 		seen.calibrated.Do(func() {
 			seen.essential = timescale.Essential(c.measurable(build), seen.scale)
 		})

@@ -9,7 +9,6 @@ import (
 
 	"distsim/faults"
 	"distsim/sim"
-	"distsim/sim/transcript/phrase"
 
 	"pgregory.net/rapid"
 )
@@ -99,25 +98,24 @@ func (h *search) check(t *testing.T, property func(*rapid.T)) {
 	if !h.saved(t) {
 		return
 	}
-	h.seen = sightings{}                // without what saved plans have shown
-	t.Run("plans", func(t *testing.T) { // apart, for rapid ends the test that it fails
+	h.seen = sightings{}                          // without what saved plans have shown
+	passed := t.Run("plans", func(t *testing.T) { // apart, for rapid ends the test that it fails
 		t.Helper()
 		rapid.Check(t, property)
 	})
-	if h.failing != nil {
+	switch {
+	case h.failing != nil:
 		h.report(t)
-		return
+	case passed:
+		h.sum(t)
 	}
-	h.sum(t)
 }
 
 // sum says what the checks have covered.
 func (h *search) sum(t *testing.T) {
 	t.Helper()
 	runs := h.seen.coverage.Runs
-	if !t.Failed() {
-		h.seen.fail(t, h.seen.sweep(h.cfg.Judge), "the plans")
-	}
+	h.seen.fail(t, h.seen.sweep(h.cfg.Judge), "the plans")
 	verdict, summary := "FAIL (see above) after", h.seen.covered(h.cfg)
 	if !t.Failed() {
 		verdict = "PASS, no violations in"
@@ -129,11 +127,12 @@ func (h *search) sum(t *testing.T) {
 // fewChecks is the note of a test that has passed with no more than rapid's default number of checks.
 func fewChecks(runs int) string {
 	const byDefault = 100
-	if runs == 0 || rapidFlag[int]("checks") > byDefault {
+	checks := min(runs, rapidFlag[int]("checks"))
+	if checks == 0 || rapidFlag[int]("checks") > byDefault {
 		return ""
 	}
 	return labelledLines("note", []string{
-		fmt.Sprintf("%s prove little: they usually miss a bug that fails 1 plan in %s", count(runs, "plan"), phrase.Thousands(3*runs)),
+		fmt.Sprintf("%s prove little: they usually miss a bug that fails 1 check in %d", count(checks, "check"), 3*checks),
 		fmt.Sprintf("to run more, add -rapid.checks=%d or set RAPID_CHECKS=%[1]d", standardSeeds),
 	})
 }

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"sync"
 	"testing"
+	"time"
 
 	"distsim/faults"
 	"distsim/faults/planfile"
@@ -71,6 +72,7 @@ func inputOf[In any](inputs *rapid.Generator[In], build func(w *sim.World, in In
 const (
 	seedsPerInput = 10  // so that they share the cost of measuring its time scale
 	seedsPerSize  = 300 // at least, for the first input with fewer nodes, which mostly needs other faults
+	seedsPerScale = 30  // for an input with other timeouts
 	mostMoves     = 4   // ways in which the faults of a failure are moved for a smaller input
 )
 
@@ -119,15 +121,15 @@ func (h *inputSearch) smaller(t T, text string) *failure {
 	now, before := h.extentOf(plan), h.extentOf(h.failing.plan)
 	plan = shrink.Fit(plan, now.nodes[0], now.nodes[1])
 	plan.Quotas = nil // the input says what the clients do
-	if f := h.run(t, plan); f != nil {
-		return f
-	}
-	for from := 0; from < min(len(plan.Faults), mostMoves) && now.end < before.end; from++ {
-		if f := h.run(t, sooner(plan, from, before.end-now.end)); f != nil {
-			return f
-		}
+	f := h.run(t, plan)
+	for from := 0; f == nil && from < min(len(plan.Faults), mostMoves) && now.end < before.end; from++ {
+		f = h.run(t, sooner(plan, from, before.end-now.end))
 	}
 	switch {
+	case f != nil && h.paceOf(h.failing.plan) == h.paceOf(plan):
+		return f
+	case f != nil: // it may fail only because that network is too slow for its timeouts
+		return h.underSeeds(t, text, seedsPerScale)
 	case now.nodes != before.nodes && !h.searched[now.nodes]:
 		h.searched[now.nodes] = true
 		return h.underSeeds(t, text, max(seedsPerSize, h.seen.coverage.Runs))
@@ -135,6 +137,15 @@ func (h *inputSearch) smaller(t T, text string) *failure {
 		return h.underSeeds(t, text, seedsPerInput)
 	}
 	return nil
+}
+
+// paceOf is the latency and the timeout that Config.Adapt gives to the input of a plan.
+func (h *inputSearch) paceOf(plan faults.Plan) (pace [2]time.Duration) {
+	if cfg, build, _, err := h.cfg.bound(plan); err == nil && cfg.Adapt {
+		scale := cfg.measure(build).scale
+		pace = [2]time.Duration{scale.Latency, scale.Timeout}
+	}
+	return pace
 }
 
 // sooner moves the faults of a plan from an index on.

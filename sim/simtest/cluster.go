@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -104,15 +105,23 @@ func (c *Cluster[Op]) Inject(f faults.Fault) (heal func()) {
 	return func() { c.heal(i) }
 }
 
-// heal ends a fault, unless it has ended or is permanent.
+// heal ends a fault, unless it has ended.
 func (c *Cluster[Op]) heal(i int) {
 	e := c.faults[i]
 	if e.For != 0 {
 		return
 	}
-	if e.For = time.Duration(c.next() - e.At); e.Check() == nil {
-		c.faults[i] = e
+	c.faults[i] = endingAt(e, c.next())
+}
+
+// endingAt gives a fault an end, unless it has one or is permanent.
+func endingAt(e faults.Entry, end sim.Time) faults.Entry {
+	ended := e
+	ended.For = time.Duration(end - e.At)
+	if e.For != 0 || ended.Check() != nil {
+		return e
 	}
+	return ended
 }
 
 // healEach ends the faults that match.
@@ -182,11 +191,14 @@ func (c *Cluster[Op]) World() *sim.World {
 	return c.runSoFar(func(*sim.World, []*performer[Op]) {})
 }
 
-// plan is that of the actions so far.
+// plan is that of the actions so far, after which all faults heal.
 func (c *Cluster[Op]) plan() faults.Plan {
 	text, _ := encode(schedule[Op]{Version: scheduleVersion, Calls: c.calls, End: c.now + actionTick}) // Start has tried each
 	plan := withParam(seedPlan(c.seed), actionsParam, text)
 	plan.Faults, plan.Semantics = slices.Clone(c.faults), faults.Semantics
+	for i, e := range plan.Faults {
+		plan.Faults[i] = endingAt(e, c.now+actionTick)
+	}
 	return plan
 }
 
@@ -235,9 +247,14 @@ func (c *Cluster[Op]) misused(format string, args ...any) {
 	fatalf(c.t, "simtest: "+format, args...)
 }
 
-// noteAssertion keeps the plan of a check that the actions have failed themselves.
+// noteAssertion keeps the plan of a check that the actions have failed themselves. It must be deferred.
 func (c *Cluster[Op]) noteAssertion() {
-	if c.t.Failed() && !c.judged {
+	signal := recover()
+	panicked := signal != nil && fmt.Sprintf("%T", signal) != "rapid.invalidData" // that is how rapid skips a check
+	if (c.t.Failed() || panicked) && !c.judged {
 		c.search.failing = &failure{plan: c.plan(), asserted: true}
+	}
+	if signal != nil {
+		panic(signal)
 	}
 }

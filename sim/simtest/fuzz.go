@@ -31,7 +31,6 @@ func Fuzz(f *testing.F, cfg Config, build func(w *sim.World)) {
 		f.SkipNow() // testing wants that, or a call of f.Fuzz; a failure stays one
 	}
 	f.Fuzz(func(t *testing.T, input []byte) {
-		t.Helper()
 		for _, plan := range fuzzedPlans(t, lists, input) {
 			h.tryFuzzed(t, plan)
 		}
@@ -46,7 +45,8 @@ func fuzzedPlans(t *testing.T, lists *rapid.Generator[faults.Plan], input []byte
 		defer func() { _ = recover() }() // that is how rapid says that its input has ended
 		plans = append(plans, lists.Draw(t, "plan"))
 	})(t, input)
-	return append(plans, seedPlan(1+uint64(crc32.ChecksumIEEE(input))%(1<<seedBits)))
+	head := input[:min(len(input), 4)] // or the fuzzer could not shorten an input without changing its run
+	return append(plans, seedPlan(1+uint64(crc32.ChecksumIEEE(head))%(1<<seedBits)))
 }
 
 // finds keeps the plans that a fuzz target comes to.
@@ -84,6 +84,7 @@ func (f *finds) replace(file string) {
 	}
 	if f.last != "" && f.last != file {
 		_ = os.Remove(filepath.FromSlash(f.last)) // it is only one too many
+		_ = os.Remove(filepath.FromSlash(pageFile(f.last)))
 	}
 	if f.last != file {
 		f.last = ""

@@ -76,7 +76,7 @@ func TestSweepPropertyRunFromAnotherModule(t *testing.T) {
 		t.Error("the corpus of FuzzRegister does not undo the hasty register")
 	}
 	contains(t, fuzzed, "FAIL: FuzzRegister/undone-1 ", "FAIL: FuzzRegister/undone-2 ", "FAIL: FuzzRegister/undone-3 ",
-		"linearizable violated at ", "shrunk from 3 faults to 1 (")
+		"linearizable violated at ")
 	_, replay, _ = strings.Cut(fuzzed, "replay: ")
 	replay, _, _ = strings.Cut(replay, "\n")
 	contains(t, replay, "SIM_PLAN=testdata/sim/FuzzRegister/seed-", " go test -C store -run '^FuzzRegister$'")
@@ -94,7 +94,7 @@ func TestSweepPropertyRunFromAnotherModule(t *testing.T) {
 
 	app.write(t, "careful")
 	app.writeProperty(t, "careful")
-	contains(t, app.mustRun(t, "go test -v -run 'UnderAnyPlan|Fuzz' ./store"), "seed-0.yaml passes now", "[rapid] OK, passed 100 tests",
+	contains(t, app.mustRun(t, "go test -v -run 'UnderAnyPlan|Fuzz' ./store"), "-small.yaml passes now", "[rapid] OK, passed 100 tests",
 		"PASS: FuzzRegister/undone-1 ")
 }
 

@@ -11,7 +11,6 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
-	"distsim/internal/rounds"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/simtest/internal/timescale"
@@ -118,7 +117,6 @@ func (c Config) space(build func(w *sim.World)) (Config, error) {
 	defer w.Close()
 	system.Build(&run.Setup{World: w})
 	model := system.Model
-	model.Rounds = rounds.Options{}
 	model.Servers, model.Clients = w.ServerCount(), len(w.Clients())
 	if err := model.CheckWorld(model.Servers); err != nil {
 		return c, c.inFaults(err)

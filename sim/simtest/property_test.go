@@ -29,6 +29,28 @@ var properties = map[string]func(t *testing.T){
 	"forgetful machine": crashingMachine(forgetful, storm.Judge),
 	"durable machine":   crashingMachine(durable, nil),
 	"asserting machine": crashingMachine(forgetful, nil),
+	"slow machine": lateRead(func(p *sim.Proc, op ask) {
+		p.Sleep(time.Minute)
+		request(p, op)
+	}),
+	"stuck machine": lateRead(func(p *sim.Proc, _ ask) { p.Recv() }),
+	"panicking machine": func(t *testing.T) {
+		CheckStateMachine(t, Standard(), machineOf(durable), func(*rapid.T, *Cluster[ask]) { loseTemper() })
+	},
+	"protected cluster": func(t *testing.T) {
+		CheckWith(t, storm.Protect(sim.Server(1)), rapid.IntRange(1, 5), func(w *sim.World, servers int) {
+			for range servers {
+				w.AddServer(durable)
+			}
+			addReader(w, 3)
+			w.AddInvariant(sim.Assert("never-restarts", func(w *sim.World, id sim.NodeID) error {
+				if id.IsServer() && w.Incarnation(id) > 1 {
+					return errors.New("it has")
+				}
+				return nil
+			}))
+		})
+	},
 	"hidden input": func(t *testing.T) {
 		type secret struct{ n int }
 		CheckWith(t, storm, rapid.Just(secret{1}), func(*sim.World, secret) {})
@@ -91,6 +113,29 @@ func crashingMachine(server func() sim.Node, judge Judge) func(t *testing.T) {
 			})
 		})
 	}
+}
+
+// lateRead leaves the read that shows a lost write until after the last action.
+func lateRead(perform func(*sim.Proc, ask)) func(t *testing.T) {
+	return func(t *testing.T) {
+		cfg, m := Standard(), machineOf(forgetful)
+		cfg.Judge, m.Perform = storm.Judge, perform
+		CheckStateMachine(t, cfg, m, func(_ *rapid.T, c *Cluster[ask]) {
+			c.Do(sim.Client(1), ask{Access: spec.Write, Value: 1}, 2*time.Minute)
+			c.Crash(sim.Server(1))
+			c.Start(sim.Client(1), ask{Access: spec.Read})
+		})
+	}
+}
+
+func TestStateMachineLosesNothing(t *testing.T) {
+	newModule(t).fails(t, "slow machine", "SIM_SHRINK=0", "stale read")
+	newModule(t).fails(t, "stuck machine", "SIM_SHRINK=0", "clients-finish")
+	newModule(t).fails(t, "panicking machine", "", "three is too many", "loseTemper", "assertions/seed-1.yaml")
+}
+
+func TestInputsShrinkWithinTheFaultModel(t *testing.T) {
+	newModule(t).fails(t, "protected cluster", "RAPID_SEED=1", "input:    2\n", "n2 crashes")
 }
 
 // replayed is the plan that a failure says to replay.
@@ -337,4 +382,8 @@ func TestClockFaultsWarnOfExactClients(t *testing.T) {
 			t.Errorf("got %q, want a warning about %q", lines, c.want)
 		}
 	}
+}
+
+func TestClockJumpsReachClients(t *testing.T) {
+	Weaken(t, Config{Seeds: 3}, twoClocks(time.Second)).Want("clock-jumps")
 }

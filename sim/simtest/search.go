@@ -22,6 +22,7 @@ type search struct {
 
 	// From the first failure on, rapid shrinks.
 	broken  string              // what failed first, which shrinking holds on to
+	outside bool                // its plan was outside the fault model
 	failing *failure            // the latest case that broke it, which at the end is the smallest
 	known   map[string]*failure // by the name of the case, as rapid asks again; nil: it passed
 	hung    *failure            // its code goes on in the background, so there are no further runs
@@ -107,6 +108,10 @@ func (h *search) run(t T, plan faults.Plan) *failure {
 	}
 	if h.broken == "" {
 		h.broken = o.Findings[0].kind()
+		h.outside = o.Result.OutsideModel != nil
+	}
+	if o.Result.OutsideModel != nil && !h.outside { // correct code may fail there too
+		return nil
 	}
 	if !slices.ContainsFunc(o.Findings, func(x Finding) bool { return x.kind() == h.broken }) {
 		return nil

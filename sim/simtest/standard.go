@@ -52,7 +52,7 @@ func Standard() Config {
 				"hold_connection", "reset_connection", "freeze",
 			},
 			MaxDown:      anyNumber,
-			LossPPM:      300_000,
+			LossPPM:      standardLoss,
 			DuplicatePPM: 300_000,
 			Stall:        20 * time.Millisecond,
 			CrashModels:  []sim.CrashModel{sim.LoseAll, sim.KeepPrefix, sim.TornTail, sim.KeepSubset, sim.KeepAll, sim.KeepSectors},
@@ -66,13 +66,14 @@ func Standard() Config {
 
 const (
 	standardSeeds = 3000
+	standardLoss  = 300_000
 	anyNumber     = 1 << 20 // of servers
 )
 
 // Without returns the Config without some kinds of faults, such as "duplicate" for a protocol that
 // assumes its transport removes duplicates. Without "crash" there is no "terminate" or "kill_child" either,
 // without "pause" no "freeze", and without "hold" no "hold_connection". Standard omits single types of messages
-// with "filter", but not without "loss" or "partition". It panics if there is no such kind.
+// with "filter", but not without "loss" or "partition", or with a lower Faults.LossPPM. It panics if there is no such kind.
 func (c Config) Without(kinds ...faults.Kind) Config {
 	for _, k := range kinds {
 		if _, ok := faults.OfKind(k); !ok {

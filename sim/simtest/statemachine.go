@@ -32,6 +32,9 @@ type StateMachine[Op any] struct {
 // t.Repeat with actions that start operations, inject faults and advance the time. When it returns, all faults heal, the
 // clients finish, and the Config's checkers judge the run. Config.Faults does not apply: the actions are all the faults.
 //
+// Clients that need more than an hour for that violate clients-finish, unless Config.AllowWaiting is set. Config.Adapt
+// sees only the timers of idle servers. Without any, messages take 1 to 5ms, so set Config.Net for shorter timeouts.
+//
 // rapid shrinks the actions of a failure, and they are saved as a plan that replays without rapid. If t.Fatal has failed
 // the check, the plan repeats the run but not that assertion, so prefer Config.Judge and invariants.
 func CheckStateMachine[Op any](t *testing.T, cfg Config, m StateMachine[Op], actions func(t *rapid.T, c *Cluster[Op])) {
@@ -98,14 +101,33 @@ func (m StateMachine[Op]) input() *input {
 		if c.Adapt { // without operations, so that a further action does not change the network of the earlier ones
 			c.measure(func(w *sim.World) { m.populate(w, schedule[Op]{}) })
 		}
-		c.Chaos = time.Duration(s.End + actionTick)
-		c.minChaos = c.Chaos // also while all clients are down
+		c.minChaos = time.Duration(s.End + actionTick) // also while all clients are down
+		c.Chaos = c.minChaos + drainTime
+		if !c.AllowWaiting {
+			c.Check = withDrained(c.Check)
+		}
 		return c, func(w *sim.World) {
 			own, _ := decode[schedule[Op]](text) // for each world, which may modify it
 			m.populate(w, own)
 		}, nil
 	}
 	return in
+}
+
+// drainTime is how long the clients have for the operations that they have left after the last action.
+const drainTime = time.Hour
+
+// withDrained adds to a Config.Check that no operation is left, since the checkers would not see it.
+func withDrained(check func(*sim.World) error) func(*sim.World) error {
+	return func(w *sim.World) error {
+		if !w.ClientsDone() && w.Now() > sim.Time(drainTime) {
+			w.Report(sim.Violation{Property: "clients-finish", Stalled: true, Detail: "a client has not finished its operations an hour after all faults have healed"})
+		}
+		if check == nil {
+			return nil
+		}
+		return check(w)
+	}
 }
 
 // populate builds a world whose clients follow a schedule.
@@ -203,6 +225,6 @@ func (h *search) reportAssertion(t *testing.T) {
 		fatalf(t, "%s", unsaved(plan, err).lines())
 	}
 	saved := h.withReport(file, page.Run{Title: h.site.test, Result: r})
-	errorf(t, "The actions failed an assertion (see above). This plan repeats their run, but not the assertion:\n\n%s%s",
+	errorf(t, "The actions failed an assertion or panicked (see above). This plan repeats their run, but not the assertion:\n\n%s%s",
 		saved.lines(), labelled("step", simctl+" replay -i "+h.site.fromRoot(file)))
 }

@@ -22,11 +22,7 @@ func clocks(m faults.Model) []Weakening {
 			Allow: "clock_drift (a larger DriftPPM)", Shows: fmt.Sprintf("clocks and timers run %s%% fast or slow, beyond their bound", percent(rate))})
 	}
 	if rulesOut(m, "clock_step", "clock_offset") {
-		all = append(all, Weakening{Name: "clock-jumps", Shows: "servers' wall clocks jump 10s back or forward", Allow: "clock_step (Step)", Faults: func(c *Control) []faults.Entry {
-			return once(c, c.often(4, func(k int) faults.Fault {
-				return faults.ClockStep{Target: faults.Aim(faults.Any), By: 10 * time.Second * time.Duration(2*(k%2)-1)}
-			}))
-		}})
+		all = append(all, Weakening{Name: "clock-jumps", Shows: "wall clocks jump 10s back or forward", Allow: "clock_step (Step)", Faults: jumps})
 	}
 	return all
 }
@@ -53,3 +49,17 @@ func apart(c *Control, rate int64) []faults.Fault {
 
 // percent spells parts per million: 200000 is 20, 1500 is 0.15.
 func percent(ppm int64) string { return fmt.Sprint(float64(ppm) / 10_000) }
+
+// jumps steps the wall clock of some server several times, and that of one client after the other in the opposite direction.
+func jumps(c *Control) []faults.Entry {
+	by := func(k int) time.Duration { return 10 * time.Second * time.Duration(2*(k%2)-1) }
+	all := once(c, c.often(4, func(k int) faults.Fault { return faults.ClockStep{Target: faults.Aim(faults.Any), By: by(k)} }))
+	if len(c.Clients) == 0 {
+		return all
+	}
+	for k, e := range all[len(c.Faults):] {
+		e.Fault = faults.ClockStep{Target: faults.On(c.Clients[k%len(c.Clients)]), By: -by(k)}
+		all = append(all, e)
+	}
+	return all
+}
