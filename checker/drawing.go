@@ -7,11 +7,15 @@ import (
 	"distsim/sim/history"
 )
 
-// withDrawing gives results the source of their visualization.
-func withDrawing(results []Result, parts func() []visualize.Part) []Result {
-	source := &visualize.Source{Parts: parts}
-	for i := range results {
-		results[i].Drawing = source
+// withDrawing gives violations the source of their visualization. Other results must keep their nil Ops.
+func withDrawing(results []Result, source *visualize.Source) []Result {
+	for i, r := range results {
+		if len(r.Ops) > 0 {
+			results[i].Ops = visualize.Attach(r.Ops, source)
+		}
+		if again := r.again; again != nil {
+			results[i].again = func(budget Budget) Result { return withDrawing([]Result{again(budget)}, source)[0] }
+		}
 	}
 	return results
 }

@@ -21,7 +21,8 @@ import (
 // history without a legal order is an error, not a violation.
 //
 // The optional argument unknown is an output that Step gets in place of nil, such as kvOutput{}. Step may
-// reject it where the operation would leave the state as it is, as a read does.
+// reject it where the operation would leave the state as it is, as a read does. The checker cannot tell that
+// from a rejected write, so the Detail of a violation in that partition ends with a warning.
 //
 // The operations of a violation have their outputs as text if the model has DescribeOperation.
 func Porcupine(h []history.Op, model porcupine.Model, budget Budget, unknown ...any) (results []Result, err error) {
@@ -67,6 +68,7 @@ type modelPart struct {
 
 	inert    bool       // an operation of unknown outcome had no effect in some state
 	rejected *modelCall // the first one that Step should have accepted
+	suspect  *modelCall // the first one that Step rejected, perhaps rightly
 	guesses  []any      // other outputs to try for those
 }
 
@@ -88,12 +90,16 @@ func (m *userModel) check(budget Budget) []Result {
 			results[i] = p.check(budget)
 		}
 	}
-	return withDrawing(results, func() (drawn []visualize.Part) {
+	source := visualize.NewSource(func() (drawn []visualize.Part) {
 		for _, p := range parts {
 			drawn = append(drawn, p.drawn())
 		}
 		return drawn
 	})
+	if len(results) > 0 { // a model also draws a history without a violation
+		results[0].Ops = visualize.Attach(results[0].Ops, source)
+	}
+	return withDrawing(results, source)
 }
 
 func (p *modelPart) spec() Spec[any, modelCall, modelOutput] {
@@ -115,6 +121,10 @@ func (p *modelPart) check(budget Budget) Result {
 			p.rejected.name(), p.model.unknownRemedy())
 	}
 	r.Detail = strings.TrimSuffix(r.Detail, whateverOthers) // only their real outputs were tried
+	if r.Verdict == Violated && p.suspect != nil {
+		r.Detail += fmt.Sprintf("; but the model's Step rejected %s, so this may be a false alarm if it rejects writes of unknown outcome: %s",
+			p.suspect.name(), p.model.unknownRemedy())
+	}
 	for i := range r.Ops {
 		r.Ops[i] = unwrapped(r.Ops[i])
 	}
@@ -132,6 +142,5 @@ func (p *modelPart) search(budget Budget) Result {
 	if err != nil {
 		p.model.fail(err)
 	}
-	results[0].Drawing = nil // check adds that of all partitions
 	return results[0]
 }

@@ -82,7 +82,7 @@ func inTurn(pairs ...any) (h []history.Op) {
 func drawing(r checker.Result) (string, error) {
 	var page visualize.Page
 	var text strings.Builder
-	page.Add(r.Drawing)
+	page.Add(visualize.Attached(r.Ops))
 	err := page.Write(&text)
 	return text.String(), err
 }
@@ -128,6 +128,12 @@ func TestModelOutcomes(t *testing.T) {
 	const lost = history.Unknown
 	counter := fromZero(func(s, _, out any) (bool, any) { return out == nil || out == s.(int)+1, s.(int) + 1 })
 	strict := fromZero(func(s, _, out any) (bool, any) { return out == s.(int)+1, s.(int) + 1 })
+	quiet := fromZero(func(s, _, out any) (bool, any) {
+		if out != s.(int)+1 {
+			return false, s
+		}
+		return true, out
+	})
 	flag := fromZero(func(s, in, out any) (bool, any) { // it takes nil for a failed swap
 		if in == "swap" && out == true {
 			return s == 0, 1
@@ -156,6 +162,7 @@ func TestModelOutcomes(t *testing.T) {
 		"failed":                 {counter, nil, inTurn("inc", history.Failed, "inc", 2), "violated"},
 		"nil rejected":           {strict, nil, inTurn("inc", lost, "inc", 2), "Step rejected c1#1 inc (unknown outcome"},
 		"write rejected":         {strict, zero, inTurn("inc", lost, "inc", 2), "Step rejected c1#1"},
+		"write rejected quietly": {quiet, zero, inTurn("inc", lost, "inc", 2), "false alarm if it rejects writes of unknown outcome: for that output, make Step"},
 		"nil misread":            {flag, nil, inTurn("swap", lost, "read", 1), "holds"},
 		"nil panics":             {cells(), nil, inTurn(set, lost, get, 1), "simtest.Porcupine(model, OUTPUT)"},
 		"declared output":        {cells(), zero, inTurn(set, lost, get, 1, get, lost), "holds"},
@@ -166,7 +173,8 @@ func TestModelOutcomes(t *testing.T) {
 		"impossible choice":      {lossy.ToModel(), nil, inTurn(1, nil, "read", lost, "read", 0, "read", 1), "violated"},
 	} {
 		results, err := checker.Porcupine(c.h, c.model, 0, c.unknown...)
-		got := checker.Merge(results).Verdict.String()
+		merged := checker.Merge(results)
+		got := fmt.Sprint(merged.Verdict, ": ", merged.Detail)
 		if err != nil {
 			got = err.Error()
 		}
@@ -253,4 +261,29 @@ func panicking(name string, n int) (m porcupine.Model, calls *int) {
 		return original.Call(args)
 	}))
 	return m, calls
+}
+
+func TestModelMayRenumberEvents(t *testing.T) {
+	h := checker.FromPorcupine([]porcupine.Operation{
+		{ClientId: 0, Input: cell{0, 1}, Output: 0, Call: 1, Return: 4},
+		{ClientId: 1, Input: cell{0, 0}, Output: 0, Call: 2, Return: 3},
+		{ClientId: 0, Input: cell{1, 1}, Output: 0, Call: 5, Return: 6},
+		{ClientId: 1, Input: cell{1, 0}, Output: 0, Call: 7, Return: 8},
+	})
+	for keepsMetadata, want := range map[bool]string{true: "violated", false: "with their Metadata"} {
+		m := cellsByEvent()
+		m.PartitionEvent = func(all []porcupine.Event) [][]porcupine.Event {
+			for i := range all {
+				all[i].Id %= 2
+				if !keepsMetadata {
+					all[i].Metadata = nil
+				}
+			}
+			return [][]porcupine.Event{all[:4], all[4:]}
+		}
+		results, err := checker.Porcupine(h, m, 0)
+		if got := fmt.Sprint(checker.Merge(results).Verdict, err); !strings.Contains(got, want) {
+			t.Errorf("Metadata kept: %t: got %q, want %q", keepsMetadata, got, want)
+		}
+	}
 }

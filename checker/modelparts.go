@@ -3,6 +3,8 @@ package checker
 import (
 	"cmp"
 	"fmt"
+	"math"
+	"reflect"
 	"slices"
 
 	"github.com/anishathalye/porcupine"
@@ -43,35 +45,62 @@ func (m *userModel) split(ops []porcupine.Operation) (lists [][]porcupine.Operat
 		defer m.blame("Partition", nil)
 		return m.Partition(ops)
 	case m.PartitionEvent != nil:
-		defer m.blame("PartitionEvent", nil)
-		for _, events := range m.PartitionEvent(eventsOf(ops)) {
-			lists = append(lists, operationsOf(events, ops))
+		for _, events := range m.splitEvents(ops) {
+			lists = append(lists, m.operationsOf(events, ops))
 		}
 		return lists
 	}
 	return [][]porcupine.Operation{ops}
 }
 
-// operationsOf pairs some of the events of all.
-func operationsOf(events []porcupine.Event, all []porcupine.Operation) (list []porcupine.Operation) {
-	inputs := map[int]any{}
+func (m *userModel) splitEvents(ops []porcupine.Operation) [][]porcupine.Event {
+	defer m.blame("PartitionEvent", nil)
+	return m.PartitionEvent(eventsOf(ops))
+}
+
+// operationsOf pairs some of the events of all by their ids, which the model may have renumbered.
+func (m *userModel) operationsOf(events []porcupine.Event, all []porcupine.Operation) (list []porcupine.Operation) {
+	open := map[int]porcupine.Operation{}
+	var times []int64
 	for _, e := range events {
+		op, called := open[e.Id]
 		if e.Kind == porcupine.CallEvent {
-			inputs[e.Id] = e.Value
+			op = m.origin(e, all)
+			op.Input = e.Value
+			open[e.Id] = op
+			times = append(times, op.Call)
 			continue
 		}
-		in, called := inputs[e.Id]
-		if !called {
-			panic("a partition has a return event without its call")
-		}
-		op := all[e.Id]
-		op.Input, op.Output = in, e.Value
+		m.requireEvents(called, "a return without its call")
+		mistaken := e.Metadata == nil && op.Return == math.MaxInt64 && !reflect.DeepEqual(e.Value, op.Output)
+		m.requireEvents(!mistaken, "an output for an operation of unknown outcome")
+		delete(open, e.Id)
+		op.Output = e.Value
 		list = append(list, op)
+		times = append(times, op.Return)
 	}
-	if len(list) != len(inputs) {
-		panic("a partition has a call event without exactly one return")
-	}
+	m.requireEvents(2*len(list) == len(events), "a call without its return")
+	m.requireEvents(slices.IsSorted(times), "events out of order")
 	return list
+}
+
+// origin finds the operation of a call by its Metadata or, without any, by its id and client.
+func (m *userModel) origin(e porcupine.Event, all []porcupine.Operation) porcupine.Operation {
+	if 0 <= e.Id && e.Id < len(all) {
+		op := all[e.Id]
+		if e.Metadata == op.Metadata || e.Metadata == nil && e.ClientId == op.ClientId {
+			return op
+		}
+	}
+	i := slices.IndexFunc(all, func(op porcupine.Operation) bool { return op.Metadata == e.Metadata })
+	m.requireEvents(i >= 0, "a call that is not in the history")
+	return all[i]
+}
+
+func (m *userModel) requireEvents(ok bool, problem string) {
+	if !ok {
+		m.misused("the Porcupine model's PartitionEvent returned %s; keep both events of an operation, in order and with their Metadata", problem)
+	}
 }
 
 // partOf finds the operations of a partition in the history, by their times and, if those are equal, their names.

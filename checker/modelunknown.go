@@ -20,6 +20,9 @@ func (p *modelPart) step(state any, c modelCall, _ modelOutput, _ bool) (any, bo
 		return next, ok
 	}
 	p.inert = true
+	if !ok && p.suspect == nil {
+		p.suspect = new(c)
+	}
 	for _, out := range p.guesses {
 		if after, changed := m.guess(state, c.in, out); changed {
 			return after, true

@@ -1,13 +1,11 @@
 package checker
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
 	"distsim/internal/advice"
 	"distsim/internal/evidence"
-	"distsim/internal/visualize"
 	"distsim/sim/history"
 )
 
@@ -76,7 +74,6 @@ type Result struct {
 	// These are for distsim's own packages, and not part of the API.
 	Evidence evidence.Evidence `json:"-"`
 	Wordings *advice.Wordings  `json:"-"` // of a Detail that has advice; nil: it has none
-	Drawing  *visualize.Source `json:"-"` // of the whole history; nil unless it was checked for linearizability
 
 	again func(Budget) Result // judges with another budget; nil unless Unknown
 }
@@ -103,9 +100,7 @@ func (r Result) Retry(budget Budget) Result {
 	if r.Verdict != Unknown || r.again == nil {
 		return r
 	}
-	again := r.again(budget)
-	again.Drawing = cmp.Or(again.Drawing, r.Drawing)
-	return again
+	return r.again(budget)
 }
 
 // Merge condenses the results of one property, one per partition, into a single

@@ -57,7 +57,7 @@ func (p *Page) annotations(parts []*part) (list []porcupine.Annotation) {
 	add := func(op history.Op, label, details string) {
 		list = append(list, porcupine.Annotation{
 			Tag: "checker", Start: int64(op.Invoked), End: int64(op.Returned),
-			Description: label, Details: tooltip(details), BackgroundColor: "#fcc",
+			Description: label, Details: oneLine(details, longestTooltip), BackgroundColor: "#fcc",
 		})
 	}
 	for _, v := range p.violations {

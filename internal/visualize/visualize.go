@@ -11,10 +11,13 @@ import (
 )
 
 // A Source is a history that was checked for linearizability. It does no work until it is drawn.
-type Source struct{ Parts func() []Part }
+type Source struct{ parts hidden[func() []Part] }
 
-// String keeps an address out of a printed result, which must be the same in every run.
-func (*Source) String() string { return "drawing" }
+// NewSource returns a source that calls parts when it is drawn.
+func NewSource(parts func() []Part) *Source { return &Source{hide(parts)} }
+
+// Parts returns the partitions of the history.
+func (s *Source) Parts() []Part { return s.parts.value()() }
 
 // A Part is one partition of a history, with its specification.
 type Part struct {
@@ -33,8 +36,7 @@ type Part struct {
 type Page struct {
 	sources    []*Source
 	violations []Violation
-
-	Remote func() ([]byte, error) // of a run in another process: fetches the finished page
+	remote     hidden[func() ([]byte, error)]
 }
 
 // A Violation is shown in a row below the clients.
@@ -47,8 +49,8 @@ type Violation struct {
 type Described string
 
 // errNoModel is the error of a page without a source.
-var errNoModel = errors.New("the run was not checked against a specification or a Porcupine model; " +
-	"set Config.Judge to simtest.Linearizable(spec) or simtest.Porcupine(model), or use jsonl or html")
+var errNoModel = errors.New("the run has neither a violation of a checker.Spec nor a Porcupine model; " +
+	"export a run that fails simtest.Linearizable(spec), set Config.Judge to simtest.Porcupine(model), or use jsonl or html")
 
 // Add adds a source, unless the page has it already.
 func (p *Page) Add(s *Source) {
@@ -57,6 +59,9 @@ func (p *Page) Add(s *Source) {
 	}
 }
 
+// SetRemote is for a run in another process, from which fetch gets the finished page.
+func (p *Page) SetRemote(fetch func() ([]byte, error)) { p.remote = hide(fetch) }
+
 // Mark adds a violation.
 func (p *Page) Mark(v Violation) { p.violations = append(p.violations, v) }
 
@@ -64,16 +69,16 @@ func (p *Page) Mark(v Violation) { p.violations = append(p.violations, v) }
 func (p *Page) Violated() bool { return len(p.violations) > 0 }
 
 // Empty reports whether the page has neither a source nor a process to ask.
-func (p *Page) Empty() bool { return len(p.sources) == 0 && p.Remote == nil }
+func (p *Page) Empty() bool { return len(p.sources) == 0 && p.remote == nil }
 
 // Write writes the page as HTML. Equal runs give equal bytes. A panic of a specification is an error.
 func (p *Page) Write(w io.Writer) error {
 	if p.Empty() {
 		return errNoModel
 	}
-	render := p.Remote
-	if render == nil {
-		render = p.render
+	render := p.render
+	if p.remote != nil {
+		render = p.remote.value()
 	}
 	text, err := render()
 	if err != nil {

@@ -89,7 +89,13 @@ func TestExportOfAGoTest(t *testing.T) {
 	if len(run.Operations) != 8 || run.Operations[0].Call != "write(1)" || run.Operations[0].Outcome != "ok" || run.Operations[0].Answer == "" {
 		t.Errorf("operations %+v, want 8 that begin with write(1)", run.Operations)
 	}
-	if r := inModule(t, "").run("export", "--test", test, "--format", "porcupine"); r.code != 0 || !strings.Contains(r.stdout, `"Description":"c1#1 write(1)`) {
+	out := t.TempDir()
+	inModule(t, "").run("hunt", "--test", test, "--seeds", "1-60", "--out", out)
+	plans, _ := filepath.Glob(filepath.Join(out, "*.yaml"))
+	if len(plans) == 0 {
+		t.Fatal("the hunt found no failure to draw")
+	}
+	if r := inModule(t, "").run("export", plans[0], "--format", "porcupine"); r.code != 0 || !strings.Contains(r.stdout, `"Description":"c1#1 write(1)`) {
 		t.Errorf("porcupine: exit %d, want a page with write(1)\n%s", r.code, r.stderr)
 	}
 	if r := inModule(t, "").run("export", "--test", test, "--format", "jepsen"); r.code != 2 || !strings.Contains(r.stderr, "a go test sends them to simctl as text") {

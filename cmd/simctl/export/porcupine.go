@@ -32,17 +32,16 @@ func porcupinePage(w io.Writer, r *Run) error {
 	case !slices.ContainsFunc(h, func(o history.Op) bool { return !isOf[spec.LockOp, ops.LockResult](&o) }):
 		return draw(w, h, spec.Lock())
 	}
-	return fmt.Errorf("this format shows histories of key-value maps, event stores and locks, and any that is checked for linearizability, "+
+	return fmt.Errorf("this format shows histories of key-value maps, event stores and locks, and any that violates linearizability, "+
 		"but the run has operations such as %s; use jsonl or html", plain(h[0].Call()))
 }
 
 func draw[S, I, O any](w io.Writer, h []history.Op, s checker.Spec[S, I, O]) error {
-	const noSearch = 1 // the verdict is not needed
-	results, err := checker.Linearizable(h, s, noSearch)
+	results, err := checker.Linearizable(h, s, visualize.SourceOnly)
 	if err != nil {
 		return err
 	}
 	var page visualize.Page
-	page.Add(results[0].Drawing)
+	page.Add(visualize.Attached(results[0].Ops))
 	return page.Write(w)
 }

@@ -172,7 +172,7 @@ func (h *Host) Run(plan faults.Plan, opt run.Options) (*run.Result, error) {
 	}
 	result, err := r.result()
 	if err == nil && opt.Records {
-		result.Drawing.Remote = func() ([]byte, error) { return h.draw(*q) }
+		result.Drawing.SetRemote(func() ([]byte, error) { return h.draw(*q) })
 	}
 	return result, err
 }
