@@ -27,7 +27,9 @@ type TwoPhaseCommit struct {
 	// balance of each leg's account, or Aborted. After Unknown, the client retries with the same id.
 	Call func(p *sim.Proc, to sim.NodeID, id history.ID, tx ops.Transaction) (balances []int64, outcome TxState)
 
-	// State reads a transaction at the coordinator or a participant, after each step of that server.
+	// State reads a transaction at the coordinator or a participant, after each step of that server. It may show a
+	// decision that is not yet synced. Agreement covers only the decisions that it shows: not that of a participant
+	// that goes from Prepared straight to Unknown.
 	State func(server sim.Node, id history.ID) TxState
 }
 

@@ -20,6 +20,17 @@ type commitGroup struct {
 
 	transfers []transfer
 	scanned   int // operations of the history
+	servers   sim.PerNode[commitServer]
+}
+
+// commitServer is what is known of a server over all its incarnations.
+type commitServer struct {
+	states []TxState // the latest of each transfer
+
+	// A crash in the middle of a step may let a vote out, and hide that step's state.
+	// These count the transfers that such a vote could be for.
+	unread int // at its latest send, unless its state was read afterwards
+	hidden int // at the latest such crash
 }
 
 // transfer is a transaction that writes at several participants. Others may skip a phase, so only the checker sees them.
@@ -30,12 +41,28 @@ type transfer struct {
 
 func commitInvariants(w *sim.World, owners map[string]sim.NodeID, read func(sim.Node, history.ID) TxState) []sim.Invariant {
 	g := &commitGroup{world: w, owners: owners, read: read}
-	rules := invariant.All(invariant.System{Node: func(id sim.NodeID) invariant.Node {
-		return &commitMirror{group: g, server: w.Node(id)}
-	}})
+	rules := invariant.All(invariant.System{Node: g.mirror})
 	rules = except(rules, "twopc.no-needless-abort", "twopc.no-stray-lock", "twopc.saved-before-said")
 	distributed := func(input any) bool { return len(g.writers(input)) > 1 }
-	return append(rules, stateShown(distributed, g.missing))
+	return append(rules, stateShown(distributed, g.missing), sim.ObserveSends(g.onSend))
+}
+
+func (g *commitGroup) mirror(id sim.NodeID) invariant.Node {
+	known := g.servers.Of(id)
+	known.hidden = max(known.hidden, known.unread)
+	return &commitMirror{group: g, server: g.world.Node(id), known: known, coordinates: id == sim.Server(1)}
+}
+
+func (g *commitGroup) onSend(_ *sim.World, from, _ sim.NodeID, _ sim.Message) {
+	g.servers.Of(from).unread = len(g.begun())
+}
+
+// visibleVoters lists the participants of transfer i whose yes vote State would have shown.
+func (g *commitGroup) visibleVoters(i int) []sim.NodeID {
+	return slices.DeleteFunc(slices.Clone(g.transfers[i].participants), func(id sim.NodeID) bool {
+		known := g.servers.Of(id)
+		return i < max(known.unread, known.hidden)
+	})
 }
 
 func (g *commitGroup) missing() string {
@@ -72,39 +99,50 @@ func (g *commitGroup) begun() []transfer {
 
 // commitMirror turns the states of one incarnation of a server into changes, for the invariants.
 type commitMirror struct {
-	group   *commitGroup
-	server  sim.Node
-	states  []TxState // of each transfer
-	changes []invariant.Change
+	group       *commitGroup
+	server      sim.Node
+	known       *commitServer
+	coordinates bool
+	booted      bool // its state has been read
+	changes     []invariant.Change
 }
 
-// forgotten is a decision that a server has dropped. A late copy of a request may then prepare and abort it without harm.
+// forgotten is a transfer that a server has dropped. A late copy of a request may then prepare and abort it without harm.
 const forgotten = Aborted + 1
 
 var invariantStates = [...]invariant.State{Prepared: invariant.Prepared, Committed: invariant.Committed, Aborted: invariant.Aborted}
 
 func (m *commitMirror) Changes() []invariant.Change {
-	for i, t := range m.group.begun() {
-		if i == len(m.states) {
-			m.states = append(m.states, Unknown)
+	known := m.known
+	known.unread = 0
+	for i := range m.group.begun() {
+		if i == len(known.states) {
+			known.states = append(known.states, Unknown)
 		}
-		m.states[i] = m.follow(t, m.states[i])
+		known.states[i] = m.follow(i, known.states[i])
 	}
+	m.booted = true
 	return m.changes
 }
 
-// follow returns the state of a transfer, and notes a change.
-func (m *commitMirror) follow(t transfer, was TxState) TxState {
-	now := m.group.read(m.server, t.id)
+// follow returns the state of transfer i, and notes a change.
+func (m *commitMirror) follow(i int, was TxState) TxState {
+	id := m.group.transfers[i].id
+	now := m.group.read(m.server, id)
 	require(now <= Aborted, "TwoPhaseCommit.State must return Unknown, Prepared, Committed or Aborted")
 	m.group.shown[now] = true
+	lost := m.coordinates && !m.booted // after a crash, the coordinator's next decision must still agree
 	switch {
-	case was == forgotten, now == Unknown && was >= Committed:
+	case was == forgotten, now == Unknown && was != Unknown && !lost:
 		return forgotten
-	case now != was && now != Unknown:
-		tx := bank.Tx{Process: t.id.Client, N: t.id.N}
-		m.changes = append(m.changes, invariant.Change{Tx: tx, State: invariantStates[now], Of: t.participants})
+	case now == Unknown, now == was && m.booted:
+		return now
 	}
+	change := invariant.Change{Tx: bank.Tx{Process: id.Client, N: id.N}, State: invariantStates[now]}
+	if now == Committed {
+		change.Of = m.group.visibleVoters(i)
+	}
+	m.changes = append(m.changes, change)
 	return now
 }
 

@@ -67,6 +67,7 @@ func (h *holder) granted(token uint64) ops.LockResult {
 }
 
 // hold is the critical section. Half of the sections last until the lease expires, and half of those release late.
+// A lease that is still valid, as with background renewal, is always released.
 func (h *holder) hold() {
 	h.inside = true
 	for renewals := 0; renewals < 3 && h.Intn("renew", 3) == 0; renewals++ {
@@ -79,7 +80,7 @@ func (h *holder) hold() {
 	}
 	h.rest("work", h.lease/4)
 	h.inside = false
-	if !expires || h.Intn("late release", 2) == 0 {
+	if !expires || h.Intn("late release", 2) == 0 || h.lock.Valid() {
 		h.release()
 	}
 }

@@ -27,7 +27,8 @@ type LockClient interface {
 	// Renew tries to extend the lease, with the same token. Without renewals, it returns false.
 	Renew() bool
 
-	// Release gives the lock back. It is also called after the lease has expired.
+	// Release tries to give the lock back, and is not retried. Once Valid is false, it may or may not be called.
+	// A client that crashes does not call it.
 	Release() bool
 
 	// Valid reports whether the client may rely on its lease now, by its own clock. An invariant calls it too,

@@ -50,12 +50,17 @@ func TestRaftMutants(t *testing.T) {
 	}
 }
 
+func withLocalReads() protocoltest.Raft {
+	r := myRaft
+	r.ReadsLocally = func(server sim.Node) bool { return server.(*raftServer).readsLocally() }
+	return r
+}
+
 func TestRaftLeaseMutants(t *testing.T) {
 	testlevel.Costly(t)
 	leased := func(lease time.Duration) func(*sim.World) {
-		r := myRaft
+		r := withLocalReads()
 		r.Server = func() sim.Node { return &raftServer{lease: lease} }
-		r.ReadsLocally = func(server sim.Node) bool { return server.(*raftServer).readsLocally() }
 		return r.Build
 	}
 	cfg := myRaft.Config().WithClockSkew(200_000, 0)
