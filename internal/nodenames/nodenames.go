@@ -77,6 +77,9 @@ func (n *Names) In(text string) string {
 		if m := mentionAt(text, at); n.of[m.word] != "" && !continuesID(text[at[1]:]) && !inQuotes(text[:at[0]]) && !n.quoted(m) {
 			out.WriteString(text[done:at[0]] + n.of[m.word])
 			done = at[1]
+			if strings.HasPrefix(text[done:], " "+n.of[m.word]+"(") { // an operation with the name of its client
+				out.WriteString(" calls")
+			}
 		}
 	}
 	return out.String() + text[done:]

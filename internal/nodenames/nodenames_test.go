@@ -17,6 +17,7 @@ func TestNamesReplaceNodesButNotTheUsersText(t *testing.T) {
 		"c3 receives from n1: c3#1":           "audit receives from orders: c3#1",
 		"nothing about c3.1.100.2 from c3.":   "nothing about c3.1.100.2 from audit.",
 		"n2 logs: dialing n1:80":              "n2 logs: dialing n1:80",
+		"c3 audit(a1) = [100]":                "audit calls audit(a1) = [100]",
 		"n1 logs: n1 is up":                   "orders logs: n1 is up",
 		"n1 logs: stored c3.1":                "orders logs: stored c3.1",
 		"c1 get(n1) = 1 (via n1)":             "c1 get(n1) = 1 (via orders)",

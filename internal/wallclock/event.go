@@ -8,10 +8,12 @@ import (
 	"distsim/sim"
 )
 
-// mostListed is how many clocks are listed for one event.
-const mostListed = 4
+const (
+	mostListed = 4 // clocks for one event
+	fewWrong   = 3 // with more wrong clocks, an event lists only those of its own nodes, and at most this many
+)
 
-// AtEvent lists the clocks of an event's nodes, and then the others that are wrong:
+// AtEvent lists the clocks of an event's nodes, and then the others that are wrong, if those are few:
 // "c2 00:00:00.240, n1 00:00:00.271 (31.2ms ahead)". It is "" if all clocks are exact at that time.
 func (c *Clocks) AtEvent(seq uint64, at sim.Time) string {
 	event := c.trace.At(seq)
@@ -23,13 +25,18 @@ func (c *Clocks) AtEvent(seq uint64, at sim.Time) string {
 	if len(wrong) == 0 {
 		return ""
 	}
+	limit := mostListed
+	if len(wrong) > fewWrong {
+		wrong = nil
+		limit = fewWrong
+	}
 	var list []string
 	nodes := slices.Concat([]sim.NodeID{event.Node, event.Peer}, targets, wrong)
 	for i, id := range nodes {
 		if id == 0 || slices.Contains(nodes[:i], id) {
 			continue
 		}
-		if len(list) == mostListed {
+		if len(list) == limit {
 			return strings.Join(list, ", ") + " and others"
 		}
 		r := c.Read(id, end, at)

@@ -26,11 +26,32 @@ func Of(t *sim.Trace) *Clocks {
 	}
 	records := t.Records()
 	for i := range records {
-		if r := &records[i]; r.Kind == sim.KindClock {
+		if r := &records[i]; r.Kind == sim.KindClock && !isZeroStep(r, records[i+1:]) {
 			c.changes[r.Node] = append(c.changes[r.Node], r)
 		}
 	}
 	return c
+}
+
+// isZeroStep recognizes StepWall(id, 0) on a drifting clock. Its record equals that of Drift(id, 0),
+// so only the node's later records can show that the drift has continued.
+func isZeroStep(r *sim.Record, later []sim.Record) bool {
+	if r.Due != 0 || r.K != 0 {
+		return false
+	}
+	for i := range later {
+		next := &later[i]
+		if next.Node != r.Node {
+			continue
+		}
+		if next.Local-r.Local != time.Duration(next.At-r.At) {
+			return true
+		}
+		if next.Kind == sim.KindClock && next.K != 0 {
+			break
+		}
+	}
+	return false
 }
 
 // Exact reports whether no clock of the run ever steps or changes its rate.

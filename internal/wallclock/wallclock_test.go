@@ -24,6 +24,7 @@ func TestReadAgreesWithTheWorld(t *testing.T) {
 	look := func() { samples = append(samples, sample{w.Trace().Len, w.Now(), w.Wall(id)}) }
 	for _, ppm := range []int64{333_333, -1_000_000, 0, -7, 1_000_000_000, 0} {
 		w.Drift(id, ppm)
+		w.StepWall(id, 0)
 		w.RunUntil(w.Now() + sim.Time(time.Hour) + 7)
 		look()
 		w.StepWall(id, time.Duration(ppm-5))
@@ -50,5 +51,16 @@ func TestOnlyTimesAreReplaced(t *testing.T) {
 		if got := clocks.In(text); got != want {
 			t.Errorf("%s: got %s, want %s", text, got, want)
 		}
+	}
+}
+
+func TestManyWrongClocksAreNotListed(t *testing.T) {
+	w := sim.New(sim.Config{Records: true})
+	for range 5 {
+		w.StepWall(w.AddClient(func() sim.Node { return idle{} }), time.Second)
+	}
+	const want = "c5 00:00:01.000 (1s ahead)"
+	if got := wallclock.Of(w.Trace()).AtEvent(w.Trace().Len, 0); got != want {
+		t.Errorf("got %s, want %s", got, want)
 	}
 }

@@ -90,11 +90,16 @@ func (p *path) term(word string) (term, error) {
 	if err != nil {
 		return nil, err
 	}
-	return func(_ *path, _ int, r *sim.Record) bool {
+	return func(p *path, _ int, r *sim.Record) bool {
 		return (id == 0 || r.Node == id) && slices.ContainsFunc(r.Fields, func(f sim.Field) bool {
-			return called(f.Name, field) && (!valued || strings.EqualFold(f.Value(), value))
+			return called(f.Name, field) && (!valued || p.hasValue(f, value))
 		})
 	}, nil
+}
+
+// hasValue reports whether a field has a value, as it is stored or as it is displayed.
+func (p *path) hasValue(f sim.Field, value string) bool {
+	return strings.EqualFold(f.Value(), value) || strings.EqualFold(p.clocks.In(f.Value()), value)
 }
 
 // route fits messages from one machine to another.

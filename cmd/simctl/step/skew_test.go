@@ -145,3 +145,11 @@ func TestSkewIsNoKindOfFault(t *testing.T) {
 		wantIn(t, s.answer("fault "+kind+": {target: n1}"), "clock_offset (", "clock_drift (")
 	}
 }
+
+func TestConditionsMatchTimes(t *testing.T) {
+	for _, value := range []string{"00:00:00.100", "1704067200100000000"} {
+		_, s := runOffice(t, "")
+		s.Do("until n1.first.Now=" + value)
+		wantIn(t, s.answer("show n1"), "n1 at 0.101s")
+	}
+}

@@ -1,8 +1,11 @@
 package steps
 
 import (
+	"crypto/sha256"
+	"encoding/binary"
 	"fmt"
 	"reflect"
+	"strings"
 	"time"
 
 	"distsim/sim"
@@ -19,6 +22,8 @@ func texts(v reflect.Value, at path) []sim.Field {
 	case k == reflect.Interface && !v.IsNil() && v.Type() == reflect.TypeFor[error]():
 	case k == reflect.Interface, k == reflect.Pointer && v.Type().Elem().Kind() == reflect.Struct:
 		return texts(v.Elem(), at)
+	case v.Type().PkgPath() == nodeType.PkgPath() && strings.HasPrefix(v.Type().Name(), "PerNode["):
+		v = reflect.ValueOf(byNode(v))
 	case k == reflect.Struct && v.Type() != reflect.TypeFor[time.Time]():
 		return structTexts(v, at)
 	}
@@ -44,14 +49,47 @@ func structTexts(v reflect.Value, at path) (out []sim.Field) {
 	return out
 }
 
-// text prints a value; of a long slice only the end, and of a large map only the size.
+// byNode reads a sim.PerNode, which has servers and clients in turn. Its method Of would add entries.
+func byNode(v reflect.Value) map[sim.NodeID]any {
+	values := map[sim.NodeID]any{}
+	all := v.FieldByName("all")
+	for i := range all.Len() {
+		p := all.Index(i)
+		if p.IsNil() {
+			continue
+		}
+		var id sim.NodeID
+		switch {
+		case i%2 == 1:
+			id = sim.Client(i / 2)
+		case i > 0:
+			id = sim.Server(i / 2)
+		}
+		values[id] = reflect.NewAt(p.Type().Elem(), p.UnsafePointer()).Elem().Interface()
+	}
+	return values
+}
+
+// text prints a value; of a long slice only the end, and of a large map only the size. A hash shows their other changes.
 func text(v reflect.Value) string {
 	switch k := v.Kind(); {
 	case k == reflect.Map && v.Len() > maxItems:
-		return fmt.Sprintf("%d entries", v.Len())
+		return fmt.Sprintf("%d entries (hash %08x)", v.Len(), digest(v))
 	case k == reflect.Slice && v.Len() > maxItems:
 		end := v.Slice(v.Len()-maxItems, v.Len())
-		return fmt.Sprintf("%d elements, ending with %s", v.Len(), sim.Summary(end.Interface()))
+		return fmt.Sprintf("%d elements, ending with %s (hash %08x)", v.Len(), sim.Summary(end.Interface()), digest(v))
 	}
 	return sim.Summary(v.Interface())
+}
+
+// digest hashes a slice or map. It is a sum, so the order of iteration does not matter.
+func digest(v reflect.Value) (sum uint32) {
+	if data, ok := v.Interface().([]byte); ok {
+		return uint32(hash(string(data)))
+	}
+	for key, value := range v.Seq2() {
+		entry := sha256.Sum256([]byte(sim.Summary(key.Interface()) + ":" + sim.Summary(value.Interface())))
+		sum += binary.BigEndian.Uint32(entry[:])
+	}
+	return sum
 }
