@@ -1,5 +1,5 @@
-// Package wal is a write-ahead log: an append-only file of records of which what
-// was synced survives a crash, and is found again or missed aloud.
+// Package wal is a write-ahead log: an append-only file of records. Synced records survive
+// a crash. If data that is marked as durable is damaged, Open ends the process with an error.
 //
 // A node writes down what it is about to promise, starts the sync, and says it:
 // the kernel lets the message go when the disk is done.
@@ -17,6 +17,12 @@
 // and when it boots it reads what it had written:
 //
 //	mended, ok := s.log.Open(env, "log", s.replay)
+//
+// Only Open, with a check of ok, and Begin, Append and Sync are mandatory. A notice is a message
+// that the node sends to itself after Sync; it arrives when the sync is done. Notices, Marked,
+// Seal and mended are optional: synced records survive a crash without them. But without Marked,
+// Durable does not advance, and Open drops a corrupt frame and all after it as a torn tail.
+// A node that compacts its log must wait for a notice between Rewrite and Replace.
 //
 // What it keeps: every record that was durable comes back, in order, before any
 // that was not; a frame comes back whole or not at all. A tail that a crash tore

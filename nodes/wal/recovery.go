@@ -13,7 +13,8 @@ import (
 //
 // It is not ok if the file is corrupt or cannot be read: the process ends (see
 // Env.Fatal), and what was replayed is to be forgotten. Mended says that the file
-// was put in order and is being synced: the node owes itself a notice, as after Sync.
+// was repaired and is being synced. A node that uses Marked should then send itself a
+// message with End, as after Sync; other nodes can ignore mended.
 func (l *Log) Open(env *sim.Env, name string, replay func(payload []byte) error) (mended, ok bool) {
 	*l = Log{env: env, name: name, file: env.File(name)}
 	l.adopt()
