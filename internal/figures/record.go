@@ -44,6 +44,7 @@ type Record struct {
 
 var (
 	frontMatter = regexp.MustCompile(`(?s)\A---\n(.*?\n)---\n`)
+	digitCommit = regexp.MustCompile(`(?m)^commit: (\d\w+)$`) // which YAML may read as a number
 	firstTable  = regexp.MustCompile(`(?m)(^\|.*\|\n)+`)
 )
 
@@ -70,6 +71,9 @@ func parse(text string) (*Record, error) {
 	r := new(Record)
 	if err := yaml.UnmarshalWithOptions([]byte(head[1]), r, yaml.Strict()); err != nil {
 		return nil, err
+	}
+	if m := digitCommit.FindStringSubmatch(head[1]); m != nil {
+		r.Commit = m[1]
 	}
 	if r.Version < 1 || r.Version > version {
 		return nil, fmt.Errorf("its version is %d, want 1 to %d", r.Version, version)

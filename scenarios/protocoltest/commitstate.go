@@ -37,6 +37,7 @@ type commitServer struct {
 type transfer struct {
 	id           history.ID
 	participants []sim.NodeID
+	committed    bool // at some server
 }
 
 func commitInvariants(w *sim.World, owners map[string]sim.NodeID, read func(sim.Node, history.ID) TxState) []sim.Invariant {
@@ -91,7 +92,7 @@ func (g *commitGroup) begun() []transfer {
 	for ; g.scanned < g.world.Invoked(); g.scanned++ {
 		op := g.world.PeekHistory()[g.scanned]
 		if writers := g.writers(op.Input); len(writers) > 1 {
-			g.transfers = append(g.transfers, transfer{op.ID, writers})
+			g.transfers = append(g.transfers, transfer{id: op.ID, participants: writers})
 		}
 	}
 	return g.transfers
@@ -131,7 +132,8 @@ func (m *commitMirror) follow(i int, was TxState) TxState {
 	now := m.group.read(m.server, id)
 	require(now <= Aborted, "TwoPhaseCommit.State must return Unknown, Prepared, Committed or Aborted")
 	m.group.shown[now] = true
-	lost := m.coordinates && !m.booted // after a crash, the coordinator's next decision must still agree
+	// What a crash has lost must agree when it is decided again. Only a participant that may have committed is excused.
+	lost := !m.booted && (m.coordinates || !m.group.transfers[i].committed)
 	switch {
 	case was == forgotten, now == Unknown && was != Unknown && !lost:
 		return forgotten
@@ -140,6 +142,7 @@ func (m *commitMirror) follow(i int, was TxState) TxState {
 	}
 	change := invariant.Change{Tx: bank.Tx{Process: id.Client, N: id.N}, State: invariantStates[now]}
 	if now == Committed {
+		m.group.transfers[i].committed = true
 		change.Of = m.group.visibleVoters(i)
 	}
 	m.changes = append(m.changes, change)

@@ -119,3 +119,51 @@ func TestParticipantMayForgetAsItCommits(t *testing.T) {
 		t.Error("no participant crashed")
 	}
 }
+
+// waverer refuses its first prepare in memory, and loses that in a crash. A copy of the prepare then succeeds.
+type waverer struct {
+	participant
+	refused *prepare // outlives the crash, like the copy in the network
+	refuses bool
+}
+
+func (p *waverer) Step(env *sim.Env, from sim.NodeID, m sim.Message) {
+	if request, ok := m.(prepare); ok && p.refused.ID.N == 0 {
+		*p.refused, p.refuses = request, true
+		return
+	}
+	if _, ok := m.(latePrepare); ok {
+		from, m = sim.Server(1), *p.refused
+	}
+	p.participant.Step(env, from, m)
+	if _, ok := m.(sim.Boot); ok && p.refused.ID.N != 0 {
+		env.Send(env.ID(), latePrepare{})
+	}
+}
+
+func TestCrashMayLoseARefusal(t *testing.T) {
+	cfg := myBank.Config()
+	cfg.AtRest = nil // it knows no waverer
+	first := sim.Identity{Subject: sim.OfMessage, Node: sim.Server(1), Peer: sim.Server(2), Name: "protocoltest_test.prepare", K: 1}
+	cfg.Seeds, cfg.Script = 10, []faults.Entry{{Fault: faults.Crash{Target: faults.On(sim.Server(2))}, After: first, For: time.Microsecond}}
+	simtest.Run(t, cfg, func(_ *testing.T, w *sim.World) {
+		b, refused := myBank, &prepare{}
+		b.Participant = func(balances map[string]int64) sim.Node {
+			if _, isFirst := balances["a1"]; !isFirst {
+				return myBank.Participant(balances)
+			}
+			return &waverer{participant: participant{balances: balances}, refused: refused}
+		}
+		b.State = func(server sim.Node, id history.ID) protocoltest.TxState {
+			p, ok := server.(*waverer)
+			switch {
+			case !ok:
+				return myBank.State(server, id)
+			case p.refuses && id == refused.ID:
+				return protocoltest.Aborted
+			}
+			return myBank.State(&p.participant, id)
+		}
+		b.Build(w)
+	})
+}

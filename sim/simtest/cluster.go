@@ -105,23 +105,15 @@ func (c *Cluster[Op]) Inject(f faults.Fault) (heal func()) {
 	return func() { c.heal(i) }
 }
 
-// heal ends a fault, unless it has ended.
+// heal ends a fault, unless it has ended or is permanent.
 func (c *Cluster[Op]) heal(i int) {
 	e := c.faults[i]
 	if e.For != 0 {
 		return
 	}
-	c.faults[i] = endingAt(e, c.next())
-}
-
-// endingAt gives a fault an end, unless it has one or is permanent.
-func endingAt(e faults.Entry, end sim.Time) faults.Entry {
-	ended := e
-	ended.For = time.Duration(end - e.At)
-	if e.For != 0 || ended.Check() != nil {
-		return e
+	if e.For = time.Duration(c.next() - e.At); e.Check() == nil {
+		c.faults[i] = e
 	}
-	return ended
 }
 
 // healEach ends the faults that match.
@@ -191,14 +183,11 @@ func (c *Cluster[Op]) World() *sim.World {
 	return c.runSoFar(func(*sim.World, []*performer[Op]) {})
 }
 
-// plan is that of the actions so far, after which all faults heal.
+// plan is that of the actions so far.
 func (c *Cluster[Op]) plan() faults.Plan {
 	text, _ := encode(schedule[Op]{Version: scheduleVersion, Calls: c.calls, End: c.now + actionTick}) // Start has tried each
 	plan := withParam(seedPlan(c.seed), actionsParam, text)
 	plan.Faults, plan.Semantics = slices.Clone(c.faults), faults.Semantics
-	for i, e := range plan.Faults {
-		plan.Faults[i] = endingAt(e, c.now+actionTick)
-	}
 	return plan
 }
 

@@ -130,7 +130,7 @@ func lateRead(perform func(*sim.Proc, ask)) func(t *testing.T) {
 
 func TestStateMachineLosesNothing(t *testing.T) {
 	newModule(t).fails(t, "slow machine", "SIM_SHRINK=0", "stale read")
-	newModule(t).fails(t, "stuck machine", "SIM_SHRINK=0", "clients-finish")
+	newModule(t).fails(t, "stuck machine", "SIM_SHRINK=0", "a client is still waiting at 1h")
 	newModule(t).fails(t, "panicking machine", "", "three is too many", "loseTemper", "assertions/seed-1.yaml")
 }
 

@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -32,7 +33,7 @@ type StateMachine[Op any] struct {
 // t.Repeat with actions that start operations, inject faults and advance the time. When it returns, all faults heal, the
 // clients finish, and the Config's checkers judge the run. Config.Faults does not apply: the actions are all the faults.
 //
-// Clients that need more than an hour for that violate clients-finish, unless Config.AllowWaiting is set. Config.Adapt
+// Clients that need more than Config.Quiet, by default an hour, fail it, unless Config.AllowWaiting is set. Config.Adapt
 // sees only the timers of idle servers. Without any, messages take 1 to 5ms, so set Config.Net for shorter timeouts.
 //
 // rapid shrinks the actions of a failure, and they are saved as a plan that replays without rapid. If t.Fatal has failed
@@ -101,10 +102,13 @@ func (m StateMachine[Op]) input() *input {
 		if c.Adapt { // without operations, so that a further action does not change the network of the earlier ones
 			c.measure(func(w *sim.World) { m.populate(w, schedule[Op]{}) })
 		}
-		c.minChaos = time.Duration(s.End + actionTick) // also while all clients are down
-		c.Chaos = c.minChaos + drainTime
+		c.Chaos = time.Duration(s.End + actionTick)
+		c.minChaos = c.Chaos // also while all clients are down
+		if c.guessesQuiet && !c.AllowWaiting {
+			c.drain = drainTime
+		}
 		if !c.AllowWaiting {
-			c.Check = withDrained(c.Check)
+			c.Check = withDrained(c.Check, s.End+sim.Time(cmp.Or(c.drain, c.Quiet)))
 		}
 		return c, func(w *sim.World) {
 			own, _ := decode[schedule[Op]](text) // for each world, which may modify it
@@ -117,11 +121,11 @@ func (m StateMachine[Op]) input() *input {
 // drainTime is how long the clients have for the operations that they have left after the last action.
 const drainTime = time.Hour
 
-// withDrained adds to a Config.Check that no operation is left, since the checkers would not see it.
-func withDrained(check func(*sim.World) error) func(*sim.World) error {
+// withDrained adds to a Config.Check that no operation is left at a deadline, since the checkers would not see it.
+func withDrained(check func(*sim.World) error, deadline sim.Time) func(*sim.World) error {
 	return func(w *sim.World) error {
-		if !w.ClientsDone() && w.Now() > sim.Time(drainTime) {
-			w.Report(sim.Violation{Property: "clients-finish", Stalled: true, Detail: "a client has not finished its operations an hour after all faults have healed"})
+		if err := ClientsDone(w); err != nil && w.Now() >= deadline {
+			return err
 		}
 		if check == nil {
 			return nil
