@@ -123,7 +123,7 @@ Restarts are slow to simulate, so a run has a [budget](runs.md#what-a-seed-costs
 ### Rounds
 
 A protocol's own repairs hide many bugs of consensus: when a partition heals, a heartbeat deposes the stale leader. So under ~simtest.Standard~,
-two seeds in five play *rounds*, if the servers are handlers that talk to each other. Rounds are scenes that act on types of messages. Each such seed has fast disks, and some of these:
+up to two seeds in five play *rounds*, if the servers are handlers that talk to each other. Rounds are scenes that act on types of messages. Each such seed has fast disks, and some of these:
 
 | ingredient | fault | left out |
 |---|---|---|

@@ -100,7 +100,8 @@ func (c Config) rounds(scale timescale.Scale, plan faults.Plan, build func(w *si
 	if c.Chaos == 0 {
 		o.Events = seen.control.Events
 	}
-	o.Peers = seen.control.PeersTalk && m.Allows("partition") && !m.OnlyPatterns
+	forLeases := m.Allows("clock_drift") && scale.Latency < seen.scale.Latency // the few seeds with a fast network
+	o.Peers = seen.control.PeersTalk && !forLeases && m.Allows("partition") && !m.OnlyPatterns
 	ofOtherSeeds := plan.Seed == 0 || len(plan.Params) > 0 // as in Weaken, and in an excerpt
 	if o.Lasting && o.Peers && (o.Has(plan.Seed) || ofOtherSeeds) {
 		seen.calibrated.Do(func() {

@@ -110,6 +110,7 @@ type storyDocument struct {
 		Record     uint64 `json:"record"`
 		Text       string `json:"text"`
 		Note       string `json:"note"`
+		Clocks     string `json:"clocks"`
 		Impossible bool   `json:"impossible"`
 		Map        struct {
 			Sides   [][]string `json:"sides"`
@@ -127,6 +128,7 @@ type storyDocument struct {
 				Follows string `json:"follows"`
 				Lock    string `json:"lock"`
 				State   string `json:"state"`
+				Skew    string `json:"skew"`
 			} `json:"nodes"`
 			Arrow *struct {
 				From string `json:"from"`

@@ -52,8 +52,8 @@ func TestPorcupinePage(t *testing.T) {
 	r := nastyRun(t)
 	open(t, ctx, saved(t, "history.html", written(t, "porcupine", r)))
 	texts := strings.Join(browsertest.Ask[[]string](t, ctx, `[...document.querySelectorAll('#canvas .history-text')].map(x => x.textContent)`), "\n")
-	if boxes := strings.Count(texts, "\n") + 1; boxes != len(r.Result.Operations) {
-		t.Errorf("the page shows %d operations, want %d", boxes, len(r.Result.Operations))
+	if boxes := strings.Count(texts, "\n") + 1; boxes != len(r.Result.Operations)+1 {
+		t.Errorf("the page shows %d boxes, want %d operations and the violation", boxes, len(r.Result.Operations))
 	}
 	if !strings.Contains(texts, "</script><script>document.title") {
 		t.Errorf("the page has changed a text:\n%s", texts)
