@@ -10,6 +10,7 @@ import (
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/reduce"
+	"distsim/sim/run/triage"
 
 	"pgregory.net/rapid"
 )
@@ -146,11 +147,11 @@ func (h *search) reduced(t testing.TB, f *failure, budget, limit time.Duration) 
 	}
 	end := time.Now().Add(limit)
 	options := reduce.Options{Budget: work(budget), Stop: func() bool { return time.Now().After(end) }}
-	small, err := reduce.Reduce(h.subject(t), o.Result, o.Findings[i].Property, options)
+	small, err := triage.Run(h.subject(t), o.Result, triage.Options{Property: o.Findings[i].Property, Search: options})
 	if err != nil {
 		return f
 	}
-	return &failure{plan: small.Plan, text: f.text}
+	return &failure{plan: small.Search.Plan, text: f.text}
 }
 
 // recorded runs a failure once more, with its records, and returns a note on it.

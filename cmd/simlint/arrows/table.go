@@ -113,7 +113,7 @@ func simArrows() []Arrow {
 			"other builds read a run, so it knows no protocol"},
 		{"distsim/sim/transcript/compare", []string{"std", "distsim/sim", "distsim/sim/transcript/portable", phrase, guests},
 			"runs of any build and protocol compare"},
-		{"distsim/sim/examples", []string{"std"},
+		{"distsim/sim/examples/...", []string{"std"},
 			"it has only tests"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
