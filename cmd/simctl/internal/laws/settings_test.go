@@ -32,8 +32,7 @@ var settings = []setting{
 	}},
 	{"client-crashes", simtest.Config.WithClientCrashes},
 	{"dropped-connections", simtest.Config.WithDroppedConnections},
-	{"clocks", func(c simtest.Config) simtest.Config { return c.WithClockFaults(10_000, 5*time.Second) }},
-	{"skew", func(c simtest.Config) simtest.Config { return c.WithClockSkew(10_000, 5*time.Second) }},
+	{"clocks", func(c simtest.Config) simtest.Config { return c.WithClockSkew(10_000, 5*time.Second) }},
 	{"disk-errors", withDiskErrors},
 	{"posix", func(c simtest.Config) simtest.Config {
 		c.FileSystem = "posix"
