@@ -64,7 +64,7 @@ func (m *machine) backlogged() bool { return m.disk.issued-m.disk.done > maxBack
 func (w *World) coversAny(r *LinkRule, nodes []NodeID) bool {
 	for _, a := range nodes {
 		for _, b := range nodes {
-			if a != b && r.covers(w.machine(a).index, w.machine(b).index) {
+			if a != b && r.spans(w.machine(a).index, w.machine(b).index) {
 				return true
 			}
 		}

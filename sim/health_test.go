@@ -17,7 +17,12 @@ func TestHealthySince(t *testing.T) {
 		"drift": func(w *World) func() { w.Drift(n1, 10); return func() { w.Drift(n1, 0) } },
 		"disk":  func(w *World) func() { return w.DisturbDisk(n1, DiskRule{Full: true}) },
 		"hold":  func(w *World) func() { return w.Disturb(LinkRule{From: []NodeID{n2}, To: []NodeID{n1}, Hold: true}) },
-		"cut":   func(w *World) func() { return w.Disturb(LinkRule{Groups: [][]NodeID{{n1}, {n2, n3}}, Cut: true}) },
+		"straggler": func(w *World) func() {
+			heal := w.Disturb(LinkRule{From: []NodeID{n2}, To: []NodeID{n1}, Hold: true, Limit: 1})
+			w.At(w.Now(), func(*World) { w.Node(n2).(*puppet).env.Send(n1, "held") })
+			return heal
+		},
+		"cut": func(w *World) func() { return w.Disturb(LinkRule{Groups: [][]NodeID{{n1}, {n2, n3}}, Cut: true}) },
 	} {
 		w := puppets(t, nil)
 		w.RunUntil(second)

@@ -239,10 +239,10 @@ func (w *World) coversType(r *LinkRule, typ int32) bool {
 	return r.types[typ] > 0
 }
 
-func (r *LinkRule) covers(a, b int) bool {
-	if r.full {
-		return false
-	}
+func (r *LinkRule) covers(a, b int) bool { return !r.full && r.spans(a, b) }
+
+// spans reports whether a link is one of the rule's, even if that takes no more messages.
+func (r *LinkRule) spans(a, b int) bool {
 	if r.group != nil {
 		return a < len(r.group) && b < len(r.group) &&
 			r.group[a] != 0 && r.group[b] != 0 && r.group[a] != r.group[b]
