@@ -90,7 +90,8 @@ func (s *scenes) sentInRound(w *sim.World, from, to sim.NodeID, _ sim.Message) {
 		return
 	}
 	const usually = 4 // so that a frequent type does not keep its senders down
-	if t.replies++; s.rand.below(t.replies) < usually {
+	t.replies++
+	if s.rand.below(t.replies) < usually {
 		s.round.reply = occasion{from: from, to: to}
 		s.steps.left = 0
 	}
@@ -153,7 +154,8 @@ func (s *scenes) planRound(n int) {
 		return
 	}
 	s.planFaults(n)
-	if s.rand.seek(n, "link"); s.rand.chance(s.rounds.link) {
+	s.rand.seek(n, "link")
+	if s.rand.chance(s.rounds.link) {
 		a, b := s.link()
 		s.plan(Partition{Groups: [][]sim.NodeID{a, b}}, 1)
 	}

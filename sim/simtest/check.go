@@ -13,7 +13,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// Check is a property-based test. For each check rapid draws a seed, which has the very run that it has in [Run]: with
+// Check is a property-based test. For each check rapid draws a seed, which has the same run as in [Run]: with
 // [Standard], that includes scenes, rounds, patterns and aimed faults. A failure is shrunk to a short list of explicit
 // faults, and reported like a failing seed. It is saved in testdata/sim/<Test>, and runs first until it passes.
 //

@@ -111,7 +111,8 @@ func (c *Cluster[Op]) heal(i int) {
 	if e.For != 0 {
 		return
 	}
-	if e.For = time.Duration(c.next() - e.At); e.Check() == nil {
+	e.For = time.Duration(c.next() - e.At)
+	if e.Check() == nil {
 		c.faults[i] = e
 	}
 }

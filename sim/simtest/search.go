@@ -164,7 +164,8 @@ func (h *search) recorded(t T, f *failure) (o *Outcome, note string) {
 	if err != nil {
 		fatalf(t, "simtest: %v", err)
 	}
-	if o = tr.outcome(); !o.Failed() {
+	o = tr.outcome()
+	if !o.Failed() {
 		return o.unsteady("it passed, after " + f.text), ""
 	}
 	return o.recorded(tr), ""
