@@ -18,6 +18,8 @@
 // message is quoted by its Summary, an invariant by the Headline and Detail of its
 // Violation, and a step that wrote a log line (Env.Logf) is told by that line.
 //
+// A livelock is shown from its first rounds. Its state is said to repeat only where a lasso proves that.
+//
 // A violation of isolation also has its cycle of transactions, with a sentence for each edge: see Teller.Anomaly.
 //
 // A verdict of checker/service follows the ID that it names through messages, or through the log lines of guests.

@@ -79,9 +79,7 @@ func (t *Teller) hit(id sim.NodeID, f *fault) bool {
 
 // cutsOff reports whether a fault cut a link from a node to a server.
 func (t *Teller) cutsOff(id sim.NodeID, f *fault) bool {
-	return slices.ContainsFunc(t.trace.Walls, func(x sim.Wall) bool {
-		return x.Began == f.Fault && slices.ContainsFunc(t.servers, func(other sim.NodeID) bool { return x.Covers(id, other) })
-	})
+	return slices.ContainsFunc(t.servers, func(other sim.NodeID) bool { return t.separates(f, id, other) })
 }
 
 // successor is who first took over from a leader after a record, and when.

@@ -9,13 +9,13 @@ import (
 
 // round is what happens in a round that repeats: what machines come to believe, those alike
 // together, and the last kind of message.
-func (t *Teller) round(lasso *sim.Lasso) []moment {
+func (t *Teller) round(records []sim.Record) []moment {
 	var out []moment
 	who := map[string][]sim.NodeID{} // by what they do and when
 	var last *sim.Record
 	counts := map[int32]int{} // of messages, by type
-	for seq := lasso.FromSeq + 1; seq <= lasso.ToSeq; seq++ {
-		r := t.trace.At(seq)
+	for i := range records {
+		r, seq := &records[i], records[i].Seq
 		if r.Kind == sim.KindDeliver && r.Peer != r.Node && r.Node.IsServer() && r.Peer.IsServer() {
 			last = r
 			counts[r.Type]++

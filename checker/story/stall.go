@@ -21,14 +21,15 @@ func (t *Teller) Stall(v sim.Violation, lasso *sim.Lasso) *Story {
 	switch {
 	case lasso == nil:
 		short = "no operation completes in time"
-		moments, end.at = t.stuck(v.Seq), v.At
+		moments, end.at = append(t.stuck(v.Seq), t.failedElections(v.Seq)...), v.At
 	case lasso.Still:
 		moments = t.stuck(lasso.FromSeq)
 		end.seq, end.text = lasso.FromSeq, "nothing will ever happen again: no message is in flight, and no timer is set"
 	default:
-		moments = t.round(lasso)
+		moments = t.livelock(lasso)
 		end.seq, end.note = lasso.ToSeq, "no operation will ever complete"
-		end.text = fmt.Sprintf("%s later the state is the same, and the cycle repeats", span(time.Duration(lasso.Period())))
+		end.text = fmt.Sprintf("the state is the same as at %s, apart from growing counters, so it repeats every %s",
+			phrase.Seconds(int64(lasso.From)), span(time.Duration(lasso.Period())))
 	}
 	moments = append(moments, t.connections(append([]moment{end}, moments...))...)
 	waits, faults := t.waits(v)

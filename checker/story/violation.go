@@ -95,6 +95,9 @@ func (t *Teller) violation(v sim.Violation, ops []history.Op, most int) *Story {
 	moments = append(moments, t.takeovers(cast)...)
 	moments = append(moments, t.lastAbout(v.Subject, moments[0].seq-1, v.Nodes))
 	moments = append(moments, t.before(v, moments, len(ops) > 0)...)
+	if len(ops) == 0 {
+		moments = append(moments, t.divergence(v)...)
+	}
 	if t.consoles && len(ops) > 0 {
 		moments = append(moments, t.firstLoss(ops))
 	}

@@ -9,6 +9,7 @@ import (
 
 	"distsim/sim"
 	"distsim/sim/run"
+	"distsim/sim/transcript/phrase"
 )
 
 // A claim is a form of sentence, and the condition under which it is true of a record. m holds
@@ -39,7 +40,7 @@ func (o *oracle) sentence(x step, r *sim.Record, f *run.Finding) {
 		x.Note = x.Note[:at[0]]
 	}
 	if x.Impossible && f != nil && isVerdict(x.Text, f) {
-		o.require(r.At == f.At || len(f.Ops) > 0, "the violation was at %v", f.At)
+		o.require(x.AtNS == int64(f.At) || len(f.Ops) > 0, "the violation was at %v", f.At)
 	} else if r.Kind == sim.KindFault && !strings.HasPrefix(x.Text, "No fault") && !strings.Contains(x.Text, "propert") {
 		o.fault(x, r)
 	} else if !slices.ContainsFunc(sentences, func(c claim) bool { return o.holds(c, x.Text, r) }) {
@@ -209,9 +210,12 @@ var sentences = []claim{
 	says(`^NODE: timer (\S+) fires$`, func(o *oracle, r *sim.Record, m []string) bool {
 		return r.Kind == sim.KindTimer && r.Node.String() == m[1] && strings.HasSuffix(o.result.Trace.NameOf(&r.Core), m[2])
 	}),
-	says(`^(\S+) later the state is the same`, func(o *oracle, r *sim.Record, m []string) bool {
+	says(`^The state is the same as at (\S+), .* repeats every (\S+)$`, func(o *oracle, r *sim.Record, m []string) bool {
 		lasso := o.result.Liveness.Lasso
-		return r.Seq == lasso.ToSeq && about(m[1], lasso.To-lasso.From)
+		return r.Seq == lasso.ToSeq && m[1] == phrase.Seconds(int64(lasso.From)) && about(m[2], r.At-lasso.From)
+	}),
+	says(`^The partition heals$`, func(o *oracle, r *sim.Record, _ []string) bool {
+		return r.Kind == sim.KindHeal && slices.ContainsFunc(o.result.Trace.Walls, func(w sim.Wall) bool { return w.Began == r.Cause })
 	}),
 	says(`^Nothing will ever happen again`, func(o *oracle, _ *sim.Record, _ []string) bool { return o.result.Liveness.Lasso.Still }),
 	says(`^(All \d+ properties hold|The property holds)$`, func(o *oracle, _ *sim.Record, _ []string) bool { return len(o.result.Findings) == 0 }),

@@ -51,7 +51,7 @@ func reportOf(t *testing.T, r *run.Result) *report {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var parts [7][]byte
+	var parts [9][]byte
 	rest := data[4*len(parts):]
 	for i := range parts {
 		size := binary.LittleEndian.Uint32(data[4*i:])
@@ -72,7 +72,7 @@ func (d *report) node(number int) string {
 	return d.Nodes[number-1]
 }
 
-func (d *report) readRows(parts [7][]byte) {
+func (d *report) readRows(parts [9][]byte) {
 	const times, forms, causes, texts, changes, stringTable = 1, 2, 3, 4, 5, 6
 	next := func(column int) uint64 {
 		x, n := binary.Uvarint(parts[column])

@@ -1,0 +1,117 @@
+package story
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"distsim/sim"
+)
+
+// roundsShown is how many of the first rounds of a livelock a summary has.
+const roundsShown = 3
+
+// livelock is the first rounds that have the events of a lasso, and the lasso's own. Only for that one
+// is the state known to recur, so the others are just numbered.
+func (t *Teller) livelock(lasso *sim.Lasso) []moment {
+	last := t.round(t.between(lasso.From, lasso.To))
+	if len(last) == 0 {
+		return nil
+	}
+	period := lasso.Period()
+	proved := t.serverEvents(lasso.From, lasso.To)
+	start := t.trace.At(last[0].seq).At - 1 // a lasso may begin in the middle of a round
+	rounds := 1
+	for len(proved) > 0 && maps.Equal(t.serverEvents(start-period, start), proved) {
+		start -= period
+		rounds++
+	}
+	out := t.round(t.between(start, start+period))
+	if rounds == 1 || len(out) == 0 {
+		return last
+	}
+	for i := 1; i < len(out); i++ { // the details of a round must leave room for the next rounds
+		out[i].weight = evidence
+	}
+	for n := 2; n <= rounds; n++ {
+		if n > roundsShown && n < rounds {
+			continue
+		}
+		elapsed := sim.Time(n-1) * period
+		moments := t.round(t.between(start+elapsed, start+elapsed+period))
+		if len(moments) == 0 {
+			continue
+		}
+		m := moments[0]
+		gap := time.Duration(t.trace.At(m.seq).At - t.trace.At(out[0].seq).At)
+		m.note = fmt.Sprintf("round %d, %v after the first", n, gap.Round(time.Microsecond))
+		m.weight = named - 1
+		out = append(out, m)
+	}
+	return out
+}
+
+// between returns the records after one instant, up to and including another.
+func (t *Teller) between(from, to sim.Time) []sim.Record {
+	records := t.trace.Records()
+	after := func(at sim.Time) int {
+		i, _ := slices.BinarySearchFunc(records, at+1, func(r sim.Record, at sim.Time) int { return cmp.Compare(r.At, at) })
+		return i
+	}
+	return records[after(from):after(to)]
+}
+
+// serverEvent is a timer of a server or a message between servers, without its time and contents.
+type serverEvent struct {
+	node, peer sim.NodeID
+	name       int32
+}
+
+// serverEvents counts the events of a round.
+func (t *Teller) serverEvents(from, to sim.Time) map[serverEvent]int {
+	counts := map[serverEvent]int{}
+	for _, r := range t.between(from, to) {
+		if r.Node.IsServer() && (r.Kind == sim.KindTimer || r.Kind == sim.KindDeliver && r.Peer.IsServer()) {
+			counts[serverEvent{r.Node, r.Peer, r.Type}]++
+		}
+	}
+	return counts
+}
+
+// failedElections is the first elections of a series that has no winner up to a record. It is empty if there
+// are few, or if a running server leads.
+func (t *Teller) failedElections(until uint64) []moment {
+	leads := func(id sim.NodeID) bool {
+		b := t.cast.at(id, until)
+		return b.leads() && !b.down && !b.paused
+	}
+	if t.guests || slices.ContainsFunc(t.servers, leads) {
+		return nil
+	}
+	var starts []uint64 // the first candidacy of each term
+	terms := map[string]bool{}
+	for _, r := range t.trace.Records() {
+		if r.Seq > until || len(r.Fields) == 0 {
+			continue
+		}
+		switch b := t.cast.at(r.Node, r.Seq); {
+		case b.leads():
+			starts = nil
+		case b.stands() && !terms[b.term]:
+			terms[b.term] = true
+			starts = append(starts, r.Seq)
+		}
+	}
+	if len(starts) <= roundsShown {
+		return nil
+	}
+	out := make([]moment, roundsShown)
+	for i := range out {
+		out[i] = t.event(starts[i], "")
+		out[i].weight = takeover
+	}
+	out[0].note = fmt.Sprintf("the first of %d elections without a winner", len(starts))
+	return out
+}
