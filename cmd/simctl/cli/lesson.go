@@ -28,7 +28,7 @@ func (a *app) lesson() *cobra.Command {
 		Short: "Take an interactive lesson",
 		Long: `Without a name, list the lessons in course order. With a name, start that lesson: you
 predict what a run will do, then watch it and change it. Answer with a letter on a line,
-from the keyboard or a pipe.
+from the keyboard or a pipe. A terminal shows a screen at a time: Enter goes on, q quits.
 
 FILE.md is a lesson of your own; docs/course.md shows how to write one.
 
@@ -137,11 +137,23 @@ func (a *app) play(name string, p *progressFile) error {
 		Ask:      a.term.width > 0 && term.IsTerminal(int(os.Stdin.Fd())),
 		Progress: func(r lesson.Result) error { return p.enter(key, r) },
 	}
+	if s.Ask {
+		s.Screen = screenSize
+	}
 	if before := p.state.Lessons[key]; !before.Done {
 		s.Before = before
 	}
 	_, err = l.Play(a.env.Known, s)
 	return err
+}
+
+// screenSize is the current size of the terminal, or zero if it is unknown.
+func screenSize() (columns, rows int) {
+	columns, rows, err := term.GetSize(int(os.Stdout.Fd()))
+	if err != nil {
+		return 0, 0
+	}
+	return columns, rows
 }
 
 // findLesson reads a lesson, and says under which name its progress is kept.

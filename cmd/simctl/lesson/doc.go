@@ -27,10 +27,12 @@
 //
 //	`step n3 send vote yes as "n3 votes yes"`
 //
+// `beside set spread=150ms` below them adds a second run, which may have steps too.
+//
 // Code between fences is shown as it is. docs/course.md has the format.
 //
 // Contents: parse.go, markdown.go, facts.go, answers.go, text.go the file ·
 // session.go its runs · judge.go, truth.go, experiment.go grading ·
-// show.go, steps.go, measure.go, exhibit.go what is shown · play.go a lesson in a terminal ·
+// show.go, steps.go, stretch.go, measure.go, exhibit.go what is shown · play.go, pager.go a lesson in a terminal ·
 // state.go what the student has done · catalogue.go the lessons of this project.
 package lesson

@@ -19,6 +19,9 @@ type Exhibit struct {
 	Why   *causes.Explanation `json:"why,omitempty"`
 	Table *Table              `json:"table,omitempty"`
 	Hint  string              `json:"hint,omitempty"` // about the site's controls; a terminal does not show it
+
+	Stretch *Stretch `json:"stretch,omitempty"` // of Run
+	Beside  *Exhibit `json:"beside,omitempty"`  // a second run, to compare with
 }
 
 // Table is a measure over many seeds, with a row for each value of a parameter.
@@ -40,6 +43,8 @@ func (x *Exhibit) WriteText(w io.Writer, width int) error {
 		fmt.Fprintln(w, line)
 	}
 	switch {
+	case x.Beside != nil:
+		return x.writePair(w, width)
 	case x.Story != nil:
 		return x.Story.WriteText(w, width)
 	case x.Why != nil:
@@ -48,6 +53,17 @@ func (x *Exhibit) WriteText(w io.Writer, width int) error {
 		return x.Table.writeText(w)
 	}
 	return nil
+}
+
+// writePair writes two runs, one below the other.
+func (x *Exhibit) writePair(w io.Writer, width int) error {
+	if x.Story != nil {
+		if err := x.Story.WriteText(w, width); err != nil {
+			return err
+		}
+	}
+	fmt.Fprintf(w, "\nThe same seed with `%s`:\n", strings.Join(x.Beside.Run.Changes, ", "))
+	return x.Beside.WriteText(w, width)
 }
 
 func (t *Table) writeText(w io.Writer) error {

@@ -161,6 +161,9 @@ func (p *parser) directive(code string, at int) error {
 	if strings.HasPrefix(code, "step ") {
 		return p.addStep(code)
 	}
+	if word, changes, _ := strings.Cut(code, " "); word == "beside" {
+		return p.addBeside(strings.TrimSpace(changes))
+	}
 	p.add(Show{What: code, Line: at})
 	return nil
 }

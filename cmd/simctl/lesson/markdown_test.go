@@ -106,10 +106,10 @@ func TestMarkdownInATerminal(t *testing.T) {
 		`\*g\* '*h*'`:                            "*g* `*h*`",
 	} {
 		var out strings.Builder
-		s := &Student{Out: &out, Width: 30}
+		s := &Student{page: &pager{out: &out}, Width: 30}
 		for _, item := range parsed(t, "# T\n> scenario: split-brain\n\n"+text).Items() {
 			fmt.Fprintln(&out)
-			if _, err := s.item(nil, item, nil); err != nil {
+			if err := s.item(nil, item, nil); err != nil {
 				t.Fatal(err)
 			}
 		}

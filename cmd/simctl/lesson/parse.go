@@ -60,6 +60,9 @@ type Show struct {
 	Line int
 
 	steps string // the step lines below it, each with its line break
+
+	beside      string // the changes of a second run, which is shown next to it
+	besideSteps string
 }
 
 // Question has one right answer, which a run gives.

@@ -19,6 +19,11 @@ type Student struct {
 	Ask      bool // print a prompt
 	Before   Result
 	Progress func(Result) error // called after each question and at the end; may be nil
+
+	// Screen returns the size of the terminal, to show a screen at a time. If it is nil, only questions read from In.
+	Screen func() (columns, rows int)
+
+	page *pager
 }
 
 // Result is how far a student came in a lesson.
@@ -36,25 +41,54 @@ func (l *Lesson) Play(all []*scenarios.Scenario, s *Student) (Result, error) {
 	if err != nil {
 		return done, err
 	}
-	fmt.Fprintf(s.Out, "%s\n", strings.ToUpper(l.Title))
-	for _, part := range l.Parts {
-		if part.Title != "" {
-			fmt.Fprintf(s.Out, "\n── %s ──\n", part.Title)
-		}
-		for _, item := range part.Items {
-			if show, ok := item.(Show); ok && strings.HasPrefix(show.What, "hint ") {
-				continue
-			}
-			fmt.Fprintln(s.Out)
-			goOn, err := s.item(session, item, &done)
-			if err != nil || !goOn {
-				return done, err
-			}
+	s.page = &pager{in: s.In, out: s.Out, size: s.Screen}
+	err = s.play(session, &done)
+	if errors.Is(err, io.EOF) {
+		return done, nil
+	}
+	return done, err
+}
+
+// play returns io.EOF if the student leaves early.
+func (s *Student) play(session *Session, done *Result) error {
+	fmt.Fprintf(s.page, "%s\n", strings.ToUpper(session.lesson.Title))
+	for _, part := range session.lesson.Parts {
+		if err := s.part(session, part, done); err != nil {
+			return err
 		}
 	}
 	done.Done = true
-	fmt.Fprintf(s.Out, "\nDone. %d of %d answers were right on the first try.\n", done.Right, done.Questions)
-	return done, s.report(done)
+	fmt.Fprintf(s.page, "\nDone. %d of %d answers were right on the first try.\n", done.Right, done.Questions)
+	if err := s.report(*done); err != nil {
+		return err
+	}
+	return s.page.flush()
+}
+
+func (s *Student) part(session *Session, part Part, done *Result) error {
+	if part.Title != "" {
+		fmt.Fprintf(s.page, "\n── %s ──\n", part.Title)
+	}
+	for _, item := range part.Items {
+		if show, ok := item.(Show); ok && strings.HasPrefix(show.What, "hint ") {
+			continue
+		}
+		flush := s.page.flush
+		if done.Questions < s.Before.Questions {
+			flush = s.page.skip
+		}
+		fmt.Fprintln(s.page)
+		if err := s.item(session, item, done); err != nil {
+			return err
+		}
+		if text, ok := item.(Text); ok && strings.HasSuffix(string(text), ":") {
+			continue // it stays with what it introduces
+		}
+		if err := flush(); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (s *Student) report(r Result) error {
@@ -64,57 +98,54 @@ func (s *Student) report(r Result) error {
 	return s.Progress(r)
 }
 
-func (s *Student) item(session *Session, item Item, done *Result) (goOn bool, err error) {
+func (s *Student) item(session *Session, item Item, done *Result) error {
 	switch x := item.(type) {
 	case Text:
 		s.say(string(x))
 	case Code:
-		fmt.Fprintf(s.Out, "    %s\n", strings.ReplaceAll(string(x), "\n", "\n    "))
+		fmt.Fprintf(s.page, "    %s\n", strings.ReplaceAll(string(x), "\n", "\n    "))
 	case Show:
 		exhibit, err := session.Show(x)
 		if err != nil {
-			return false, err
+			return err
 		}
-		return true, exhibit.WriteText(s.Out, s.Width)
+		return exhibit.WriteText(s.page, s.Width)
 	case *Question:
 		graded, err := session.Grade(x)
 		if err != nil {
-			return false, err
+			return err
 		}
 		return s.question(x, session.lesson.Mode, graded, done)
 	}
-	return true, nil
+	return nil
 }
 
 // question asks one, or repeats the answer that was given before.
-func (s *Student) question(q *Question, mode Mode, graded []Feedback, done *Result) (goOn bool, err error) {
+func (s *Student) question(q *Question, mode Mode, graded []Feedback, done *Result) error {
 	if q.Text != "" {
 		s.say(q.Text)
 	}
 	s.list(q.Choices)
 	if done.Questions < s.Before.Questions {
 		if mode == Pretest {
-			fmt.Fprintln(s.Out, "Already answered.")
+			fmt.Fprintln(s.page, "Already answered.")
 		} else {
-			fmt.Fprintf(s.Out, "Already answered; the right answer is %c.\n", 'a'+rightOne(graded))
+			fmt.Fprintf(s.page, "Already answered; the right answer is %c.\n", 'a'+rightOne(graded))
 		}
 		if done.Questions++; done.Questions == s.Before.Questions {
 			done.Right = s.Before.Right
 		}
-		return true, nil
+		return nil
 	}
 	first, err := s.answer(q, mode, graded)
-	if errors.Is(err, io.EOF) {
-		return false, nil
-	}
 	if err != nil {
-		return false, err
+		return err
 	}
 	done.Questions++
 	if first {
 		done.Right++
 	}
-	return true, s.report(*done)
+	return s.report(*done)
 }
 
 // answer reads as many answers as the mode allows, and reports whether the first one was right.
@@ -139,23 +170,25 @@ func (s *Student) answer(q *Question, mode Mode, graded []Feedback) (first bool,
 
 // choice reads an answer: its letter or its text. The error is io.EOF at the end of the input.
 func (s *Student) choice(all []Choice) (int, error) {
+	prompt := ""
+	if s.Ask {
+		prompt = "your answer: "
+	}
 	for {
-		if s.Ask {
-			fmt.Fprint(s.Out, "your answer: ")
+		if err := s.page.flush(); err != nil {
+			return 0, err
 		}
-		typed, err := s.In.ReadSlice('\n')
-		line := strings.ToLower(strings.Trim(strings.TrimSpace(string(typed)), ")"))
+		line, err := s.page.read(prompt)
 		byText := slices.IndexFunc(all, func(c Choice) bool { return plain(c.Text) == plain(line) })
 		switch {
-		case errors.Is(err, bufio.ErrBufferFull):
-			return 0, fmt.Errorf("cannot read the answers: a line is longer than %d bytes; type one letter", len(typed))
-		case err != nil && line == "":
-			fmt.Fprintln(s.Out)
-			return 0, io.EOF
+		case err != nil:
+			return 0, err
 		case len(line) == 1 && line[0] >= 'a' && int(line[0]-'a') < len(all):
 			return int(line[0] - 'a'), nil
 		case byText >= 0 && line != "":
 			return byText, nil
+		case s.page.quits(line):
+			return 0, io.EOF
 		case line == "?" || line == "help":
 			s.say("If you are not sure, guess. The choices are:")
 			s.list(all)
@@ -181,21 +214,21 @@ func (s *Student) say(text string) {
 // hang wraps a text behind a label, and below itself.
 func (s *Student) hang(label, text string) {
 	margin := len([]rune(label))
-	fmt.Fprint(s.Out, label)
+	fmt.Fprint(s.page, label)
 	at := margin
 	for word := range strings.FieldsSeq(unmarked(text)) {
 		n := len([]rune(word))
 		switch {
 		case at == margin:
 		case s.Width > 0 && at+1+n > s.Width:
-			fmt.Fprintf(s.Out, "\n%*s", margin, "")
+			fmt.Fprintf(s.page, "\n%*s", margin, "")
 			at = margin
 		default:
-			fmt.Fprint(s.Out, " ")
+			fmt.Fprint(s.page, " ")
 			at++
 		}
-		fmt.Fprint(s.Out, word)
+		fmt.Fprint(s.page, word)
 		at += n
 	}
-	fmt.Fprintln(s.Out)
+	fmt.Fprintln(s.page)
 }

@@ -55,6 +55,9 @@ func (s *Session) Grade(q *Question) ([]Feedback, error) {
 // Show executes what a directive asks for.
 func (s *Session) Show(directive Show) (*Exhibit, error) {
 	x, err := s.show(directive.What, directive.steps)
+	if err == nil && directive.beside != "" {
+		x.Beside, err = s.story(directive.beside, directive.besideSteps)
+	}
 	if err != nil {
 		return nil, s.lesson.at(directive.Line, err)
 	}

@@ -33,7 +33,7 @@ func (s *Session) show(what, steps string) (*Exhibit, error) {
 		o, err := s.try(rest)
 		return &Exhibit{Lines: []string{fmt.Sprintf("  %s: %v", rest, o)}}, err
 	}
-	return nil, fmt.Errorf("%q is not a directive; use story, why, faults, step, hint TEXT, ask QUESTION, try EXPERIMENT, run SCENARIO, recording NAME or measure NAME=A,B over 20 seeds", what)
+	return nil, fmt.Errorf("%q is not a directive; use story, why, faults, step, beside CHANGE, hint TEXT, ask QUESTION, try EXPERIMENT, run SCENARIO, recording NAME or measure NAME=A,B over 20 seeds", what)
 }
 
 // story tells the first run, or a changed one.
@@ -46,7 +46,7 @@ func (s *Session) story(changes, steps string) (*Exhibit, error) {
 	if told == nil {
 		return nil, errors.New("the run is inconclusive and has no summary; choose another seed")
 	}
-	return &Exhibit{Story: told, Run: new(b.Path)}, err
+	return &Exhibit{Story: told, Run: new(b.Path), Stretch: stretchOf(run.Result, told)}, err
 }
 
 // recorded shows a stored run of a real system. It has no Run, since it cannot be repeated here.
@@ -83,5 +83,5 @@ func (s *Session) other(words []string, steps string) (*Exhibit, error) {
 	} else if told.Property == "" {
 		verdict = "PASS"
 	}
-	return &Exhibit{Lines: []string{strings.Join(words, " ") + ": " + verdict}, Story: told, Run: new(b.Path)}, err
+	return &Exhibit{Lines: []string{strings.Join(words, " ") + ": " + verdict}, Story: told, Run: new(b.Path), Stretch: stretchOf(run.Result, told)}, err
 }

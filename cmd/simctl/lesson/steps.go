@@ -26,20 +26,52 @@ func (p *parser) addStep(line string) error {
 	if !stepLine.MatchString(line) {
 		return fmt.Errorf(`%q: want step NODE KIND WORDS as "CAPTION", such as step n3 send vote yes as "n3 votes yes"`, line)
 	}
-	items := p.lesson.lastItems()
-	var show Show
-	if len(items) > 0 {
-		show, _ = items[len(items)-1].(Show)
+	show, ok := p.lesson.lastRun()
+	if !ok {
+		return errors.New("a step must follow `story`, `run SCENARIO`, `beside CHANGE` or another step")
 	}
-	if word, _, _ := strings.Cut(show.What, " "); word != "story" && word != "run" {
-		return errors.New("a step must follow `story`, `run SCENARIO` or another step")
+	steps := &show.steps
+	if show.beside != "" {
+		steps = &show.besideSteps
 	}
-	if strings.Count(show.steps, "\n") == maxSteps {
+	if strings.Count(*steps, "\n") == maxSteps {
 		return fmt.Errorf("a run can show %d steps; show it a second time for more", maxSteps)
 	}
-	show.steps += line + "\n"
-	items[len(items)-1] = show
+	*steps += line + "\n"
+	p.lesson.replaceLast(show)
 	return nil
+}
+
+// addBeside attaches a second run to the story or run directive above it.
+func (p *parser) addBeside(changes string) error {
+	show, ok := p.lesson.lastRun()
+	switch {
+	case !ok:
+		return errors.New("`beside` must follow `story`, `run SCENARIO` or their steps")
+	case changes == "":
+		return errors.New("want beside CHANGE, such as beside set spread=150ms")
+	case show.beside != "":
+		return errors.New("only two runs fit side by side; show the third with `story with CHANGE`")
+	}
+	show.beside = changes
+	p.lesson.replaceLast(show)
+	return nil
+}
+
+// lastRun returns the last item if it shows a run.
+func (l *Lesson) lastRun() (Show, bool) {
+	items := l.lastItems()
+	if len(items) == 0 {
+		return Show{}, false
+	}
+	show, _ := items[len(items)-1].(Show)
+	word, _, _ := strings.Cut(show.What, " ")
+	return show, word == "story" || word == "run"
+}
+
+func (l *Lesson) replaceLast(item Item) {
+	items := l.lastItems()
+	items[len(items)-1] = item
 }
 
 func (l *Lesson) lastItems() []Item {
@@ -70,7 +102,27 @@ func summary(r *run.Result, property, steps string) (*story.Story, error) {
 	}
 	named, err := findSteps(r, steps, verdict.Record)
 	s.Steps = append(named, *verdict)
+	if len(r.Clients) > maxClients {
+		hideOtherClients(r, s.Steps)
+	}
 	return s, err
+}
+
+// maxClients is how many clients fit on the map of a step.
+const maxClients = 8
+
+// hideOtherClients redraws the maps with only the clients that take part in a step.
+func hideOtherClients(r *run.Result, steps []story.Step) {
+	clients := slices.DeleteFunc(slices.Clone(r.Clients), func(id sim.NodeID) bool {
+		return !slices.ContainsFunc(steps, func(step story.Step) bool {
+			record := r.Trace.At(step.Record)
+			return record.Node == id || record.Peer == id
+		})
+	})
+	teller := story.New(r.Trace, r.Servers, clients)
+	for i := range steps {
+		steps[i].Map = teller.Map(steps[i].Record)
+	}
 }
 
 // livenessClient is the client that the liveness check added to the run, or 0.

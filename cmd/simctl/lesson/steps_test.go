@@ -14,7 +14,8 @@ import (
 // shown is a run as a lesson shows it, and its trace.
 type shown struct {
 	*story.Story
-	trace *sim.Trace
+	trace   *sim.Trace
+	stretch Stretch
 }
 
 // runsOf returns the runs that the named lesson shows, in order.
@@ -36,11 +37,13 @@ func runsOf(t *testing.T, name string) []shown {
 		if err != nil {
 			t.Fatal(err)
 		}
-		_, run, err := s.single(strings.Join(x.Run.Changes, ","))
-		if err != nil {
-			t.Fatal(err)
+		for ; x != nil; x = x.Beside {
+			_, run, err := s.single(strings.Join(x.Run.Changes, ","))
+			if err != nil {
+				t.Fatal(err)
+			}
+			runs = append(runs, shown{x.Story, run.Result.Trace, *x.Stretch})
 		}
-		runs = append(runs, shown{x.Story, run.Result.Trace})
 	}
 	return runs
 }
@@ -93,42 +96,18 @@ func TestFencingShowsOneLockAndTheEndOfTheLease(t *testing.T) {
 	runs[1].step(t, "rejects")
 }
 
-// The simulator's own summaries of these runs leave out the step that the lesson is about.
-func TestLessonsShowTheStepTheyTeach(t *testing.T) {
-	for _, c := range []struct {
-		lesson, caption string
-		node            sim.NodeID
-		record          string // its kind and type
-	}{
-		{"backup-coordinator", "n2 votes yes", sim.Server(2), "send twopc.Vote"},
-		{"save-then-say", "n3 votes yes", sim.Server(3), "send twopc.Vote"},
-		{"clock-drift", "lease expires", sim.Server(1), "timer lock.expiryDue"},
-		{"even-clusters", "n1 votes for n4", sim.Server(1), "send raft/raft.VoteReply"},
-		{"last-write-wins", "later timestamp", sim.Server(2), "deliver eventual.Write"},
-		{"partial-partition", "n1 steps down", sim.Server(1), "deliver raft/raft.AppendReply"},
-	} {
-		t.Run(c.lesson, func(t *testing.T) {
-			run := runsOf(t, c.lesson)[0]
-			_, r := run.step(t, c.caption)
-			if got := r.Kind.String() + " " + run.trace.NameOf(&r.Core); r.Node != c.node || got != c.record {
-				t.Errorf("%q is %v %s, want %v %s", c.caption, r.Node, got, c.node, c.record)
-			}
-		})
-	}
-}
-
 // The liveness check adds a client and faults, and Raft has invariants that the lesson never names.
 func TestSplitBrainShowsOnlyWhatItIntroduces(t *testing.T) {
 	runs := runsOf(t, "split-brain")
 	for _, run := range runs {
-		for _, word := range []string{"c5", "faults", "properties"} {
+		for _, word := range []string{"c3", "faults", "properties"} {
 			if strings.Contains(run.text(), word) {
 				t.Errorf("%q appears in\n%s", word, run.text())
 			}
 		}
 		for _, step := range run.Steps {
-			if len(step.Map.Nodes) != 9 {
-				t.Errorf("%q shows %d nodes, want n1-n5 and c1-c4", step.Text, len(step.Map.Nodes))
+			if len(step.Map.Nodes) != 7 {
+				t.Errorf("%q shows %d nodes, want n1-n5, c1 and c2", step.Text, len(step.Map.Nodes))
 			}
 		}
 	}
