@@ -52,6 +52,9 @@ type Plan struct {
 
 	// Settle is how long the last audit waits for late effects. Zero leaves that to the system and the seed.
 	Settle time.Duration
+
+	// MinChaos is how long the fault phase lasts at least, even beyond the system's limit. Zero leaves that to the system.
+	MinChaos time.Duration
 }
 
 // Rules resolves the field Semantics. It is not part of the API.
@@ -228,6 +231,9 @@ func (p *Plan) Check() error {
 	}
 	if min(time.Duration(p.Start), p.Settle) < 0 || max(time.Duration(p.Start), p.Settle) > MaxDuration {
 		return fmt.Errorf("start is %v and settle %v, want 0s … %v", p.Start, p.Settle, maxDurationText())
+	}
+	if p.MinChaos < 0 || p.MinChaos > MaxDuration {
+		return fmt.Errorf("min_chaos is %v, want 0s … %v", p.MinChaos, maxDurationText())
 	}
 	for i, x := range p.Params {
 		if x.Name == "" || slices.ContainsFunc(p.Params[:i], func(y Param) bool { return y.Name == x.Name }) {

@@ -32,7 +32,7 @@ const (
 )
 
 var files = []struct{ folder, source, built string }{
-	{report, "main.ts", "page.js"}, {report, "page.css", "page.css"},
+	{report, "main.ts", "page.js"}, {report, "page.css", "page.css"}, {report, "loader.ts", "loader.js"},
 	{site, "main.ts", "site.js"}, {site, "site.css", "site.css"}, {site, "worker.ts", "worker.js"},
 	{site, "relay.ts", "relay.js"},
 }

@@ -93,6 +93,9 @@ func (d *decoder) plan(root *node, asks func(string) ops.Vocabulary) faults.Plan
 	if n := f.take("settle"); n != nil {
 		p.Settle = d.duration(n, "settle", false)
 	}
+	if n := f.take("min_chaos"); n != nil {
+		p.MinChaos = d.duration(n, "min_chaos", false)
+	}
 	if n := f.take("calm"); n != nil {
 		p.Calm = d.flag(n, "calm")
 	}

@@ -43,6 +43,9 @@ func Encode(p faults.Plan) ([]byte, error) {
 	if p.Settle != 0 {
 		w.line("settle: %v", p.Settle)
 	}
+	if p.MinChaos != 0 {
+		w.line("min_chaos: %v", p.MinChaos)
+	}
 	if p.Calm {
 		w.line("calm: true")
 	}

@@ -16,6 +16,7 @@ type Participant struct {
 	bank    *bank.Bank
 	records map[bank.Tx]*record
 	dead    []sim.NodeID // who has been silent for too long
+	refused []bank.Tx    // on which it has voted no, for Display
 	leading int          // transactions of which it is the backup coordinator
 }
 
@@ -121,6 +122,7 @@ func (p *Participant) onCanCommit(env *sim.Env, from sim.NodeID, m *CanCommit) {
 func (p *Participant) vote(env *sim.Env, r *record) {
 	balances, short := p.bank.Execute(r.tx)
 	if short != "" {
+		p.refused = append(p.refused, r.tx)
 		p.decide(env, r, Aborted)
 		env.Send(r.waitsFor, &Vote{Tx: r.tx, Short: short})
 		return

@@ -19,6 +19,7 @@ type Options struct {
 	Fingerprint bool // hash payloads and views too
 	FreezeCheck bool // report messages changed after they were sent
 	Fields      bool // see run.Options
+	Display     bool // likewise
 
 	// Drawn draws faults as hunts of simctl do (faults.Model.Thorough): other ones than the seed
 	// has otherwise, and more that strike.
@@ -73,7 +74,7 @@ func (s *Scenario) runIn(w *sim.World, plan faults.Plan, opt Options) (*Run, err
 // resultIn is runIn without the report.
 func (s *Scenario) resultIn(w *sim.World, plan faults.Plan, opt Options) (*run.Result, error) {
 	o := run.Options{World: w, Shortcuts: opt.Shortcuts, Records: opt.Records, Fingerprint: opt.Fingerprint, FreezeCheck: opt.FreezeCheck, ListOperations: opt.listed, Budget: s.Budget, Hang: s.Hang,
-		MaxRecords: opt.MaxRecords, Break: opt.Break, Fields: opt.Fields}
+		MaxRecords: opt.MaxRecords, Break: opt.Break, Fields: opt.Fields, Display: opt.Display}
 	if c := opt.explored; c != nil {
 		o.Chooser, o.Explore = c, c.Explore()
 	}
@@ -141,7 +142,7 @@ func (s *Scenario) System(given []faults.Param) (*run.System, []faults.Param, er
 
 // build fills a world, and hands over what Build has put aside.
 func (s *Scenario) build(setup *run.Setup, values Values, live *Liveness) {
-	b := &Build{World: setup.World, Values: values, Workload: setup.Workload}
+	b := &Build{World: setup.World, Values: values, Workload: setup.Workload, MinChaos: setup.MinChaos}
 	s.Build(b)
 	setup.Judge, setup.Prepared, setup.Measures = b.judge, b.prepared, b.measured
 	setup.Asks, setup.Askers, setup.Rest, setup.Probes = b.asked, b.askers, b.rest, b.probes

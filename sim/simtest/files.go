@@ -36,7 +36,7 @@ func unsaved(plan faults.Plan, err error) files {
 func (r *runner) filesOf(o *Outcome, plan string) files {
 	o.file = plan
 	report := page.Run{Title: fmt.Sprintf("%s, seed %d", r.site.test, o.Plan.Seed), Result: o.record, Stories: o.stories,
-		Debug: r.site.debug(plan, o.Result, o.step())}
+		Debug: r.site.debug(plan, o.Result, o.step()), Again: o.subject.Run}
 	if s := o.small; s != nil && !s.shrunk { // the run itself is explained
 		report.Why = (&triage.Failure{Small: s.run, Why: s.why}).Page("").Why
 	}

@@ -156,7 +156,7 @@ func (r *runner) small(t testing.TB, o *Outcome, file string, budget time.Durati
 	out := &small{why: f.Why, run: f.Small, shrunk: f.Replaced}
 	if out.shrunk {
 		out.params = shrunk.Changed(o.Plan, f.Search.Plan).String()
-		out.files = r.keepShrunk(f.Failure, file)
+		out.files = r.keepShrunk(t, f.Failure, file)
 	}
 	file = cmp.Or(out.files.plan, file)
 	if !o.Result.Guests.Any() || len(f.Small.GoGuests) > 0 {
@@ -243,7 +243,7 @@ func (c Config) sizes() reduce.Sizes {
 }
 
 // keepShrunk writes the plan and the HTML report of a shrunk run beside the original's file.
-func (r *runner) keepShrunk(f *triage.Failure, original string) files {
+func (r *runner) keepShrunk(t testing.TB, f *triage.Failure, original string) files {
 	plan := f.Plan.Clone()
 	plan.Scenario, plan.Expect.Original = r.site.scenario(), filepath.Base(original)
 	place, err := r.site.keepSmall(original, plan)
@@ -251,6 +251,7 @@ func (r *runner) keepShrunk(f *triage.Failure, original string) files {
 		return unsaved(plan, err)
 	}
 	report := f.Page(r.site.test)
+	report.Again = r.subject(t).Run
 	report.Whole = filepath.Base(pageFile(original))
 	report.Debug = r.site.debug(place, f.Small, delve.Explained(f.Small, f.Why))
 	return r.withReport(place, report)

@@ -18,7 +18,7 @@ func recorded(t testing.TB, name string, params ...faults.Param) *run.Result {
 	if !ok {
 		t.Fatalf("no scenario %s", name)
 	}
-	r, err := s.Run(faults.Plan{Version: faults.Version, Seed: 1, Params: params}, scenarios.Options{Records: true})
+	r, err := s.Run(faults.Plan{Version: faults.Version, Seed: 1, Params: params}, scenarios.Options{Records: true, Display: true})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,6 +1,7 @@
 package page_test
 
 import (
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -44,6 +45,13 @@ func (e *echo) Step(env *sim.Env, _ sim.NodeID, m sim.Message) {
 
 func (e *echo) View(v *sim.View) { v.Text("role", e.last) }
 
+func (e *echo) Display(d *sim.Display) {
+	d.Value(e.last, e.last)
+	d.Log(1, 1, 0, func(int) (int, any) { return 1, e.last })
+	d.Lease(e.last, sim.Client(1), 1, math.MaxInt64)
+	d.Transaction(e.last, e.last, e.last, false)
+}
+
 // evilRun is a run in which users say nothing else, and which breaks a promise with such a
 // name and such a sentence.
 func evilRun(t *testing.T) *run.Result {
@@ -53,6 +61,7 @@ func evilRun(t *testing.T) *run.Result {
 			server := s.World.AddServer(func() sim.Node { return &echo{} })
 			s.World.AddClient(sim.Go(func(p *sim.Proc) {
 				for _, text := range evil() {
+					p.Sleep(time.Millisecond)
 					called := p.Invoke(p.NextOp(), say{text})
 					if answer, ok := sim.Call[say](p, server, say{text}, time.Second); ok {
 						called.OK(answer)
@@ -66,7 +75,7 @@ func evilRun(t *testing.T) *run.Result {
 		},
 		Chaos: time.Second, Quiet: time.Second,
 	}
-	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1, Faults: []faults.Entry{}}, run.Options{Records: true})
+	r, err := system.Run(faults.Plan{Version: faults.Version, Seed: 1, Faults: []faults.Entry{}}, run.Options{Records: true, Display: true})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -21,6 +21,7 @@ type participant struct {
 	ended   map[twopc.Tx]twopc.State // Committed or Aborted
 	journal journal
 	changes []twopc.Change
+	refused []twopc.Tx // on which it has voted no, for Display
 }
 
 // local is a transaction that may still commit here.
@@ -74,6 +75,7 @@ func (p *participant) onPrepare(from sim.NodeID, m *twopc.Prepare) *local {
 func (p *participant) execute(t *local) bool {
 	balances, short := p.bank.Execute(t.tx)
 	if short != "" {
+		p.refused = append(p.refused, t.tx)
 		p.journal.save(entry{state: twopc.Aborted, tx: t.tx})
 		p.env.Send(t.coordinator, &twopc.Vote{Tx: t.tx, Short: short})
 		return false

@@ -24,7 +24,7 @@ func WriteAnomaly(w io.Writer, title string, r checker.Result) error {
 	if err != nil {
 		return err
 	}
-	data, err := deflate(head, nil, nil, nil, nil, nil, nil) // no records, so no columns
+	data, err := deflate(head, nil, nil, nil, nil, nil, nil, nil, nil) // no records, so no columns
 	if err != nil {
 		return err
 	}

@@ -2,6 +2,7 @@ package page
 
 import (
 	"encoding/binary"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -55,6 +56,12 @@ func (t *texts) ref(s string) uint64 {
 	return 1
 }
 
+// number is a text's place among all, from 1; 0 for none. Unlike a ref, it is the same each time.
+func (t *texts) number(s string) uint64 {
+	t.ref(s)
+	return uint64(t.seen[s])
+}
+
 // shorten cuts a long text, makes it valid, and has a sign for what would steer: control
 // characters but line breaks, and marks that turn the direction of writing.
 func shorten(s string) string {
@@ -69,11 +76,10 @@ func shorten(s string) string {
 	}, strings.ToValidUTF8(s, "\uFFFD"))
 }
 
-// columnsOf packs the records of a trace. index numbers the machines from 1.
-func columnsOf(t *sim.Trace, index map[sim.NodeID]int, names *nodenames.Names) *columns {
+// columnsOf packs the records of a trace, with the fields of its nodes without a View. index numbers the machines from 1.
+func columnsOf(t *sim.Trace, fields map[uint64][]sim.Field, clocks *wallclock.Clocks, index map[sim.NodeID]int, names *nodenames.Names) *columns {
 	c := &columns{formAt: map[[5]int]int{}, fieldAt: map[string]int{}, strings: texts{seen: map[string]int{}}}
 	before := uint64(0)
-	clocks := wallclock.Of(t)
 	records := t.Records()
 	for i := range records {
 		r := &records[i]
@@ -91,7 +97,7 @@ func columnsOf(t *sim.Trace, index map[sim.NodeID]int, names *nodenames.Names) *
 			text = ""
 		}
 		c.text = binary.AppendUvarint(c.text, c.strings.ref(clocks.In(text)))
-		for _, f := range r.Fields {
+		for _, f := range slices.Concat(r.Fields, fields[r.Seq]) {
 			c.change(r.Seq, f.Name, clocks.In(f.Value()))
 		}
 	}

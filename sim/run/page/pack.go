@@ -11,6 +11,7 @@ import (
 	"distsim/internal/guests/conns"
 	"distsim/internal/guests/guesttrace"
 	"distsim/internal/nodenames"
+	"distsim/internal/wallclock"
 	"distsim/sim"
 )
 
@@ -37,6 +38,10 @@ type document struct {
 	Faults   []fault        `json:"faults"`
 	Walls    []wall         `json:"walls"`
 	Findings []uint64       `json:"findings"` // records after which something was found violated
+
+	Clocks    []clockChange       `json:"clocks,omitempty"`
+	Conflicts map[string][]uint64 `json:"conflicts,omitempty"` // by property: the records that invoke the operations of its violation
+	Note      string              `json:"note,omitempty"`      // what the player cannot show
 
 	Drawings map[string]drawing `json:"drawings,omitempty"` // by property
 	Verdict  string             `json:"verdict,omitempty"`  // only of a page without a run
@@ -90,13 +95,34 @@ func pack(r *Run) ([]byte, error) {
 	doc.pairs(t)
 	doc.scenes(story.New(t, r.Result.Servers, r.Result.Clients), t, index, byName)
 	doc.nameNodes(names)
-	c := columnsOf(t, index, names)
-	doc.Forms, doc.Fields = c.forms, append([]string{}, c.fields...)
-	head, err := json.Marshal(doc)
+	clocks := wallclock.Of(t)
+	doc.Clocks = clockChanges(t, clocks, index)
+	full, note := withDisplay(r)
+	doc.Note = note
+	shown := itemsOf(full, clocks, index)
+	data, err := doc.encode(columnsOf(t, full.Fields, clocks, index, names), shown)
+	if err != nil || len(full.Fields) == 0 || len(data) <= roomForFields {
+		return data, err
+	}
+	doc.Note = "The fields of nodes without a View would make this report too large. 'simctl replay -i' shows them."
+	smaller, err := doc.encode(columnsOf(t, nil, clocks, index, names), shown)
+	if len(data) > len(smaller)*5/4+roomForFields {
+		return smaller, err
+	}
+	return data, nil
+}
+
+// roomForFields is how many bytes the fields of nodes without a View may take, beside a quarter of the other data.
+const roomForFields = 24 << 10
+
+// encode deflates the document and the columns.
+func (d *document) encode(c *columns, shown *items) ([]byte, error) {
+	d.Forms, d.Fields = c.forms, append([]string{}, c.fields...)
+	head, err := json.Marshal(d)
 	if err != nil {
 		return nil, err
 	}
-	return deflate(head, c.at, c.form, c.cause, c.text, c.changes, []byte(c.strings.all.String()))
+	return deflate(head, c.at, c.form, c.cause, c.text, c.changes, []byte(c.strings.all.String()), shown.data, []byte(shown.strings.all.String()))
 }
 
 // pairs fills in which packets are one message, and which messages answer which.
@@ -133,6 +159,7 @@ func (d *document) nameNodes(names *nodenames.Names) {
 }
 
 func (d *document) verdicts(r *Run) {
+	d.Conflicts = map[string][]uint64{}
 	for _, p := range r.Result.Properties {
 		switch {
 		case p.Finding == nil:
@@ -141,6 +168,9 @@ func (d *document) verdicts(r *Run) {
 			d.Open = append(d.Open, p.Name)
 		default:
 			d.Findings = append(d.Findings, p.Finding.Seq)
+			for _, op := range p.Finding.Ops {
+				d.Conflicts[p.Name] = append(d.Conflicts[p.Name], op.Invoked)
+			}
 		}
 	}
 }
@@ -191,7 +221,7 @@ func (d *document) scenes(s *story.Teller, t *sim.Trace, index map[sim.NodeID]in
 				flags |= 1 << i
 			}
 		}
-		d.Beliefs = append(d.Beliefs, belief{index[b.Node], b.Record, b.Role, index[b.Leader], flags, b.Lock})
+		d.Beliefs = append(d.Beliefs, belief{index[b.Node], b.Record, shorten(b.Role), index[b.Leader], flags, shorten(b.Lock)})
 	}
 	for _, f := range s.Faults() {
 		x := fault{From: f.Struck.Fault, To: f.Ended, Kind: f.Kind, Words: f.Words, Nodes: []int{}}
@@ -224,17 +254,25 @@ func wallOf(p story.Partition, byName map[string]int) wall {
 
 // deflate packs parts behind their lengths.
 func deflate(parts ...[]byte) ([]byte, error) {
+	head := []byte{}
+	for _, p := range parts {
+		head = binary.LittleEndian.AppendUint32(head, uint32(len(p)))
+	}
+	return compress(append([][]byte{head}, parts...)...)
+}
+
+// compress deflates parts as one stream. Each begins a new block, with codes that fit it.
+func compress(parts ...[]byte) ([]byte, error) {
 	var out bytes.Buffer
 	z, err := flate.NewWriter(&out, flate.BestCompression)
 	if err != nil {
 		return nil, err
 	}
-	head := []byte{}
 	for _, p := range parts {
-		head = binary.LittleEndian.AppendUint32(head, uint32(len(p)))
-	}
-	for _, p := range append([][]byte{head}, parts...) {
 		if _, err := z.Write(p); err != nil {
+			return nil, err
+		}
+		if err := z.Flush(); err != nil {
 			return nil, err
 		}
 	}

@@ -1,5 +1,5 @@
-// Package page writes a run as one web page: its stories as a strip of pictures, and below it
-// the whole run to look into, time to the right.
+// Package page writes a run as one web page: its summaries as a strip of pictures, a player that
+// animates the cluster, and a timeline of the whole run.
 //
 //	err := page.Write(w, page.Run{Title: "split-brain, seed 1", Result: result})
 //
@@ -12,7 +12,7 @@
 // Limits: a text of more than 1,000 characters is cut. A run of 205,514 records takes less than 1.5 MB.
 //
 // Contents: page.go the file · pack.go the run as data · columns.go how records are packed ·
-// anomaly.go the transactions of a verdict as data ·
+// items.go timers, logs and leases · anomaly.go the transactions of a verdict as data ·
 // src/ the page itself, in TypeScript: main.ts first · dist/ what
 // `go run -C .ci/bundle .` makes of it.
 package page
@@ -20,14 +20,16 @@ package page
 import (
 	"bytes"
 	"crypto/sha256"
-	"embed"
+	_ "embed"
 	"encoding/base64"
 	"fmt"
 	"html"
 	"io"
 	"path/filepath"
+	"sync"
 
 	"distsim/checker/story"
+	"distsim/faults"
 	"distsim/sim/run"
 )
 
@@ -44,10 +46,23 @@ type Run struct {
 	// the same folder. Both may be empty.
 	Why   string
 	Whole string
+
+	// Again executes a plan. If Result was made without run.Options.Display, its plan is repeated with that option,
+	// for the timers, logs and leases of the player. nil: the player shows only what Result has.
+	Again func(faults.Plan, run.Options) (*run.Result, error) `json:"-"`
 }
 
-//go:embed dist
-var dist embed.FS
+var (
+	//go:embed dist/page.js
+	script []byte
+	//go:embed dist/loader.js
+	loader []byte
+	//go:embed dist/page.css
+	style []byte
+)
+
+// packedScript is what the loader unpacks.
+var packedScript = sync.OnceValues(func() ([]byte, error) { return compress(script) })
 
 // Write writes the page of a run that kept its records.
 func Write(w io.Writer, r Run) error {
@@ -85,26 +100,25 @@ func guestStacks(r *run.Result) (text string) {
 
 // assemble puts title and data into the page.
 func assemble(w io.Writer, title string, data []byte) error {
-	script, err := dist.ReadFile("dist/page.js")
-	if err != nil {
-		return err
-	}
-	style, err := dist.ReadFile("dist/page.css")
+	code, err := packedScript()
 	if err != nil {
 		return err
 	}
 	var b bytes.Buffer
 	fmt.Fprintf(&b, `<!doctype html>
 <html lang="en"><head><meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src '%s'; style-src '%s'">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src '%s' '%s'; style-src '%s'">
 <meta name="viewport" content="width=device-width,initial-scale=1">
 <meta name="referrer" content="no-referrer">
 <title>%s</title>
 <style>%s</style></head>
 <body><main id="page"><noscript>This report needs JavaScript.</noscript></main>
-<script type="text/plain" id="data">`, digest(script), digest(style), html.EscapeString(title), style)
+<script type="text/plain" id="data">`, digest(loader), digest(script), digest(style), html.EscapeString(title), style)
 	b.WriteString(base64.StdEncoding.EncodeToString(data))
-	fmt.Fprintf(&b, "</script>\n<script>%s</script></body></html>\n", script)
+	fmt.Fprintf(&b, `</script>
+<script type="text/plain" id="code">%s</script>
+<script>%s</script></body></html>
+`, base64.StdEncoding.EncodeToString(code), loader)
 	_, err = w.Write(b.Bytes())
 	return err
 }

@@ -18,7 +18,8 @@ import (
 // Page is a recorded run with what its page says about it.
 func Page(s *subject.Subject, run *scenarios.Run) page.Run {
 	r := run.Report
-	return page.Run{Title: fmt.Sprintf("%s, seed %d", s.Title, r.Seed), Shows: s.Scenario.Shows, Replay: r.Replay, Result: run.Result, Stories: r.Stories}
+	return page.Run{Title: fmt.Sprintf("%s, seed %d", s.Title, r.Seed), Shows: s.Scenario.Shows, Replay: r.Replay, Result: run.Result, Stories: r.Stories,
+		Again: s.Scenario.Subject().Run}
 }
 
 // SavePage writes the report of a recorded run; to nil, nothing.
@@ -56,6 +57,7 @@ func (r *Report) writePages() error {
 	}
 	small := r.Page(s.Title)
 	small.Shows, small.Replay, small.Debug, small.Whole = s.Scenario.Shows, r.Replay, r.Debug, name+".html"
+	small.Again = s.Scenario.Subject().Run
 	out, err := files.OpenIn(r.Asked.HTML, name+"-small.html")
 	if err != nil {
 		return err

@@ -2,7 +2,8 @@
 //
 //	go run ./cmd/simctl/page/picture docs/split-brain.png=split-brain docs/stale-read.png=stale-read@390x1300
 //
-// Each argument is FILE=SCENARIO[:SEED][@WIDTHxHEIGHT][#WHAT-THE-LINK-SAYS]. It needs a Chromium.
+// Each argument is FILE=SCENARIO[:SEED][@WIDTHxHEIGHT][#WHAT-THE-LINK-SAYS]. A FILE that ends in .gif gets an animation
+// of the player. It needs a Chromium.
 package main
 
 import (
@@ -15,6 +16,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/chromedp/chromedp"
@@ -27,19 +29,25 @@ import (
 
 func main() {
 	dark := flag.Bool("dark", false, "on a dark screen")
+	var params []faults.Param
+	flag.Func("set", "set a parameter, as `NAME=VALUE`", func(setting string) error {
+		name, value, _ := strings.Cut(setting, "=")
+		params = append(params, faults.Param{Name: name, Value: value})
+		return nil
+	})
 	flag.Parse()
 	for _, arg := range flag.Args() {
-		if err := picture(arg, *dark); err != nil {
+		if err := picture(arg, params, *dark); err != nil {
 			fmt.Fprintf(os.Stderr, "picture: %s: %v\n", arg, err)
 			os.Exit(1)
 		}
 	}
 }
 
-var request = regexp.MustCompile(`^(.+\.png)=([\w-]+)(?::(\d+))?(?:@(\d+)x(\d+))?(#.*)?$`)
+var request = regexp.MustCompile(`^(.+\.(?:png|gif))=([\w-]+)(?::(\d+))?(?:@(\d+)x(\d+))?(#.*)?$`)
 
 // picture takes one.
-func picture(arg string, dark bool) error {
+func picture(arg string, params []faults.Param, dark bool) error {
 	m := request.FindStringSubmatch(arg)
 	if m == nil {
 		return errors.New("want FILE.png=SCENARIO[:SEED][@WIDTHxHEIGHT][#LINK]")
@@ -55,7 +63,7 @@ func picture(arg string, dark bool) error {
 		return other
 	}
 	seed := uint64(size(m[3], 1))
-	run, err := s.Run(faults.Plan{Version: faults.Version, Seed: seed}, scenarios.Options{Records: true})
+	run, err := s.Run(faults.Plan{Version: faults.Version, Seed: seed, Params: params}, scenarios.Options{Records: true, Display: true})
 	if err != nil {
 		return err
 	}
@@ -79,15 +87,18 @@ func picture(arg string, dark bool) error {
 
 // shoot opens an address and writes what is to be seen.
 func shoot(address, file string, width, height int, dark bool) error {
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Minute)
 	defer cancel()
 	ctx, stop, err := browser.Open(ctx, width, height, dark)
 	if err != nil {
 		return err
 	}
 	defer stop()
-	if err := chromedp.Do(ctx, chromedp.Navigate(address), chromedp.WaitVisible(chromedp.CSS("html[data-ready=yes] h1"))); err != nil {
+	if err := chromedp.Do(ctx, chromedp.EmulateViewport(int64(width), int64(height)), chromedp.Navigate(address), chromedp.WaitVisible(chromedp.CSS("html[data-ready=yes] h1"))); err != nil {
 		return err
+	}
+	if filepath.Ext(file) == ".gif" {
+		return animate(ctx, file)
 	}
 	png, err := chromedp.Run(ctx, chromedp.CaptureScreenshot())
 	if err != nil {

@@ -14,18 +14,21 @@ import (
 // maxItems is how many elements of a slice or map are printed. They are printed after every step.
 const maxItems = 16
 
+// printer is text or briefText.
+type printer func(reflect.Value) string
+
 // texts lists the fields at a path of a node. It enters the same structs as a Schema.
-func texts(v reflect.Value, at path) []sim.Field {
+func texts(v reflect.Value, at path, text printer) []sim.Field {
 	switch k := v.Kind(); {
 	case k == reflect.Invalid, k == reflect.Func, k == reflect.Chan:
 		return nil
 	case k == reflect.Interface && !v.IsNil() && v.Type() == reflect.TypeFor[error]():
 	case k == reflect.Interface, k == reflect.Pointer && v.Type().Elem().Kind() == reflect.Struct:
-		return texts(v.Elem(), at)
+		return texts(v.Elem(), at, text)
 	case v.Type().PkgPath() == nodeType.PkgPath() && strings.HasPrefix(v.Type().Name(), "PerNode["):
 		v = reflect.ValueOf(byNode(v))
 	case k == reflect.Struct && v.Type() != reflect.TypeFor[time.Time]():
-		return structTexts(v, at)
+		return structTexts(v, at, text)
 	}
 	if at.name == "" { // the node is no struct
 		at.name = "value"
@@ -33,7 +36,7 @@ func texts(v reflect.Value, at path) []sim.Field {
 	return []sim.Field{{Name: at.name, Text: text(v)}}
 }
 
-func structTexts(v reflect.Value, at path) (out []sim.Field) {
+func structTexts(v reflect.Value, at path, text printer) (out []sim.Field) {
 	t := v.Type()
 	if !at.enters(t) {
 		return nil
@@ -44,7 +47,7 @@ func structTexts(v reflect.Value, at path) (out []sim.Field) {
 	for i := range t.NumField() {
 		f := v.Field(i)
 		exported := reflect.NewAt(f.Type(), f.Addr().UnsafePointer()).Elem()
-		out = append(out, texts(exported, at.field(t, i))...)
+		out = append(out, texts(exported, at.field(t, i), text)...)
 	}
 	return out
 }
@@ -70,14 +73,22 @@ func byNode(v reflect.Value) map[sim.NodeID]any {
 	return values
 }
 
-// text prints a value; of a long slice only the end, and of a large map only the size. A hash shows their other changes.
+// text is briefText with a hash of a long slice or large map, which shows its other changes.
 func text(v reflect.Value) string {
+	if k := v.Kind(); (k == reflect.Map || k == reflect.Slice) && v.Len() > maxItems {
+		return fmt.Sprintf("%s (hash %08x)", briefText(v), digest(v))
+	}
+	return briefText(v)
+}
+
+// briefText prints a value; of a long slice only the end, and of a large map only the size.
+func briefText(v reflect.Value) string {
 	switch k := v.Kind(); {
 	case k == reflect.Map && v.Len() > maxItems:
-		return fmt.Sprintf("%d entries (hash %08x)", v.Len(), digest(v))
+		return fmt.Sprintf("%d entries", v.Len())
 	case k == reflect.Slice && v.Len() > maxItems:
 		end := v.Slice(v.Len()-maxItems, v.Len())
-		return fmt.Sprintf("%d elements, ending with %s (hash %08x)", v.Len(), sim.Summary(end.Interface()), digest(v))
+		return fmt.Sprintf("%d elements, ending with %s", v.Len(), sim.Summary(end.Interface()))
 	}
 	return sim.Summary(v.Interface())
 }

@@ -14,7 +14,7 @@ func TestTextsShowPerNode(t *testing.T) {
 	*node.next.Of(sim.Server(2)) = 7
 	*node.next.Of(sim.Client(1)) = 8
 	want := []sim.Field{{Name: "next", Text: sim.Summary(map[sim.NodeID]int{sim.Server(2): 7, sim.Client(1): 8})}}
-	if got := texts(reflect.ValueOf(&node), path{}); !slices.Equal(got, want) {
+	if got := texts(reflect.ValueOf(&node), path{}, text); !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"slices"
 
+	"distsim/internal/display"
 	"distsim/sim"
 )
 
@@ -11,6 +12,10 @@ import (
 type Watcher struct {
 	Changes map[uint64][]sim.Field // by the record that begins a step; a boot has all fields
 
+	world     *sim.World      // see Display
+	displayed display.Changes // likewise
+
+	print  printer
 	nodes  map[sim.NodeID]*watched
 	latest sim.Core // of the record that begins the running step
 	seq    uint64   // its number
@@ -19,12 +24,21 @@ type Watcher struct {
 // watched is the running incarnation of a node.
 type watched struct {
 	root   sim.Node
-	fields []sim.Field // after its latest step
+	fields []sim.Field    // after its latest step
+	items  []display.Item // likewise
 }
 
 // NewWatcher returns a watcher for one run.
 func NewWatcher() *Watcher {
-	return &Watcher{Changes: map[uint64][]sim.Field{}, nodes: map[sim.NodeID]*watched{}}
+	return &Watcher{Changes: map[uint64][]sim.Field{}, print: text, nodes: map[sim.NodeID]*watched{}}
+}
+
+// Display makes the watcher collect what the player draws too. The result is filled in while the world runs.
+func (w *Watcher) Display(world *sim.World) display.Changes {
+	w.world = world
+	w.displayed = display.Changes{}
+	w.print = briefText
+	return w.displayed
 }
 
 // Record implements sim.Observer.
@@ -48,11 +62,28 @@ func (*Watcher) Send(sim.NodeID, sim.Message, bool) {}
 
 // EndStep implements sim.Observer.
 func (w *Watcher) EndStep(completed bool) {
-	n := w.nodes[w.latest.Node]
-	if _, hasView := n.root.(sim.Viewer); hasView || !completed {
+	if !completed {
 		return
 	}
-	now := texts(reflect.ValueOf(n.root), path{})
+	n := w.nodes[w.latest.Node]
+	if w.world != nil {
+		w.readItems(n)
+	}
+	if _, hasView := n.root.(sim.Viewer); !hasView {
+		w.readFields(n)
+	}
+}
+
+func (w *Watcher) readItems(n *watched) {
+	now := w.world.Displayed(w.latest.Node)
+	if !slices.Equal(n.items, now) {
+		w.displayed[w.seq] = display.Diff(n.items, now)
+	}
+	n.items = now
+}
+
+func (w *Watcher) readFields(n *watched) {
+	now := texts(reflect.ValueOf(n.root), path{}, w.print)
 	for _, f := range now {
 		if !slices.Contains(n.fields, f) {
 			w.Changes[w.seq] = append(w.Changes[w.seq], f)

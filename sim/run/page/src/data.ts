@@ -1,4 +1,5 @@
 // What the page is given: a document and columns, as pack.go and columns.go write them.
+import { inflate } from "./inflate";
 
 export interface Step {
   at_ns: number;
@@ -127,6 +128,9 @@ export interface Doc {
   faults: Fault[];
   walls: Wall[];
   findings: number[];
+  clocks?: [node: number, record: number, skew: number, ppm: number][]; // steps and changes of rate; the skew is in µs
+  conflicts?: Record<string, number[]>; // by property: the records that invoke the operations of its violation
+  note?: string; // what the player cannot show
 }
 
 // Columns of the records; all are numbered from 1.
@@ -141,6 +145,8 @@ export interface Columns {
   text: Uint32Array; // which text; 0: none
   changes: Changes;
   texts: string[]; // from 1
+  items: Uint8Array; // as items.go writes them
+  itemTexts: string[]; // from 1
 }
 
 // Changes of view fields, in the order of their records.
@@ -152,28 +158,26 @@ export interface Changes {
 
 // read unpacks what stands in the page.
 export async function read(packed: string): Promise<[Doc, Columns]> {
-  const bytes = Uint8Array.from(atob(packed), (c) => c.charCodeAt(0));
-  const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
-  const all = new Uint8Array(await new Response(stream).arrayBuffer());
+  const all = await inflate(packed);
   const sizes = new DataView(all.buffer);
   const parts: Uint8Array[] = [];
-  const count = 7;
+  const count = 9;
   for (let i = 0, from = 4 * count; i < count; i++) {
     const size = sizes.getUint32(4 * i, true);
     parts.push(all.subarray(from, from + size));
     from += size;
   }
-  const [head, at, form, cause, text, changes, strings] = parts as [
-    Uint8Array, Uint8Array, Uint8Array, Uint8Array, Uint8Array, Uint8Array, Uint8Array,
+  const [head, at, form, cause, text, changes, strings, items, itemStrings] = parts as [
+    Uint8Array, Uint8Array, Uint8Array, Uint8Array, Uint8Array, Uint8Array, Uint8Array, Uint8Array, Uint8Array,
   ];
   const utf8 = new TextDecoder();
   const doc = JSON.parse(utf8.decode(head)) as Doc;
-  const texts = ["", ...utf8.decode(strings).split("\0")];
-  return [doc, { ...records(doc, at, form, cause, text, changes), texts }];
+  const split = (part: Uint8Array) => ["", ...utf8.decode(part).split("\0")];
+  return [doc, { ...records(doc, at, form, cause, text, changes), texts: split(strings), items, itemTexts: split(itemStrings) }];
 }
 
-// numbers reads varints one after the other.
-function numbers(bytes: Uint8Array): () => number {
+// numbers reads varints one after the other, and then zeros.
+export function numbers(bytes: Uint8Array): () => number {
   let p = 0;
   return () => {
     let value = 0;
@@ -187,7 +191,7 @@ function numbers(bytes: Uint8Array): () => number {
 
 function records(
   doc: Doc, at: Uint8Array, form: Uint8Array, cause: Uint8Array, text: Uint8Array, changes: Uint8Array,
-): Omit<Columns, "texts"> {
+): Omit<Columns, "texts" | "items" | "itemTexts"> {
   const n = doc.records + 1;
   const out = {
     at: new Float64Array(n), kind: new Uint8Array(n), fate: new Uint8Array(n), node: new Uint16Array(n), peer: new Uint16Array(n),

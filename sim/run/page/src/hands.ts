@@ -16,7 +16,13 @@ export function hands(tracks: Tracks, margin: Margin): void {
     else return; // the page scrolls
     e.preventDefault();
   }, { passive: false });
+  let pressed = 0; // x
+  canvas.addEventListener("click", (e) => {
+    const dragged = Math.abs(e.offsetX - pressed) > 4;
+    if (!dragged && e.offsetX > tracks.gutter) view.seek(tracks.time(e.offsetX));
+  });
   canvas.addEventListener("pointerdown", (e) => {
+    pressed = e.offsetX;
     fingers.set(e.pointerId, e.offsetX);
     canvas.setPointerCapture(e.pointerId);
   });
@@ -38,7 +44,7 @@ export function hands(tracks: Tracks, margin: Margin): void {
 // keys steer the one view of a page.
 export function keys(view: View): void {
   addEventListener("keydown", (e) => {
-    if (e.ctrlKey || e.metaKey || e.altKey || (e.target as Element).closest("input, select, .rows")) return;
+    if (e.ctrlKey || e.metaKey || e.altKey || e.defaultPrevented || (e.target as Element).closest("input, select, .rows")) return;
     const acts: Record<string, () => void> = {
       ArrowRight: () => view.go(view.step + 1), ArrowLeft: () => view.go(view.step < 0 ? Infinity : view.step - 1),
       "+": () => view.zoom(0.5), "=": () => view.zoom(0.5), "-": () => view.zoom(2),

@@ -1,4 +1,4 @@
-// The part of the address behind #: which story, step and window the page shows. It works in a
+// The part of the address behind #: which story, step, window and instant the page shows. It works in a
 // local file as well.
 
 import { type View } from "./view";
@@ -18,6 +18,9 @@ export function restore(view: View): void {
   const [from, to] = [Number(link.get("from")), Number(link.get("to"))];
   if (to > from) view.look(from * 1000, to * 1000);
   else view.lookAtStory();
+  const at = parseFloat(link.get("at") ?? "");
+  const step = story?.steps[Math.max(0, view.step)];
+  view.seek(Number.isFinite(at) ? Math.round(at * 1000) : (step?.at_ns ?? 0) / 1000);
 }
 
 // keep writes it, once things have settled.
@@ -29,6 +32,7 @@ export function keep(view: View): void {
     if (view.step >= 0) link.set("step", String(view.step + 1));
     link.set("from", (view.from / 1000).toFixed(2)); // ms
     link.set("to", (view.to / 1000).toFixed(2));
+    link.set("at", (view.cursor / 1000).toFixed(3));
     link.set("fold", view.scale === view.folded ? "1" : "0");
     if (view.rows) link.set("view", "records");
     if (view.find) link.set("find", view.find);

@@ -2,10 +2,11 @@
 
 import { cycleOf } from "./cycle";
 import { read } from "./data";
-import { h } from "./dom";
 import { keys } from "./hands";
+import { fail } from "./inflate";
 import { legend } from "./legend";
 import { keep, restore } from "./link";
+import { player } from "./player/player";
 import { result } from "./result";
 import { Run } from "./run";
 import { folded } from "./scale";
@@ -25,14 +26,9 @@ async function main(): Promise<void> {
 function show(page: HTMLElement, run: Run): void {
   const view = new View(run, folded(run));
   restore(view);
-  page.replaceChildren(header(view), waitsOf(view), cycleOf(view), strip(view), mapKey(view), ...why(view), stage(view).element, legend(view));
+  page.replaceChildren(header(view), waitsOf(view), cycleOf(view), strip(view), mapKey(view), ...why(view), player([view]).element, stage(view).element, legend(view));
   keys(view);
   keep(view);
 }
 
-main().catch((problem: unknown) => {
-  const text = problem instanceof Error ? problem.message : String(problem);
-  document.getElementById("page")?.replaceChildren(h("p", { class: "problem" },
-    `Cannot load this report: ${text}. Use a browser from 2023 or later, or print the run with 'simctl replay'.`));
-  document.documentElement.dataset["ready"] = "failed";
-});
+main().catch(fail);

@@ -1,4 +1,4 @@
-// What follows the pointer: a line in time, what each machine believed then, and what the
+// The cursor, and what follows the pointer: a line in time, what each machine believed then, and what the
 // thing pointed at is. It has a canvas of its own, so that moving repaints nothing else.
 
 import { h, lasting, seconds } from "./dom";
@@ -27,8 +27,8 @@ export class Margin {
     const density = devicePixelRatio || 1;
     g.setTransform(density, 0, 0, density, 0, 0);
     g.clearRect(0, 0, width, height);
-    const step = view.story?.steps[view.step];
-    const at = this.x > gutter ? this.tracks.time(this.x) : step ? step.at_ns / 1000 + 1 : undefined;
+    const at = this.x > gutter ? this.tracks.time(this.x) : view.cursor;
+    this.drawCursor(g);
     if (this.x > gutter) {
       g.fillStyle = ink.soft;
       g.fillRect(this.x, 18, 1, height);
@@ -37,7 +37,7 @@ export class Margin {
     const wide = gutter > 60 && lanes.height >= 28;
     for (const node of lanes.order) {
       const y = lanes.y[node] as number;
-      const scene = at === undefined ? undefined : view.run.scene(node, at);
+      const scene = view.run.scene(node, at);
       const words = wide && scene ? believed(scene, (n) => view.run.name(n)) : "";
       g.fillStyle = ink.ink;
       g.font = "650 13px system-ui, sans-serif";
@@ -49,8 +49,13 @@ export class Margin {
     }
   }
 
-  // moved draws again if what is shown depends on the window.
-  moved(): void { if (this.x > this.tracks.gutter) this.draw(); }
+  private drawCursor(g: CanvasRenderingContext2D): void {
+    const { view, ink, gutter, height } = this.tracks;
+    const x = this.tracks.x(view.cursor);
+    if (x < gutter) return;
+    g.fillStyle = ink.lock;
+    g.fill(new Path2D(`M${x - 7},0h14l-6,8V${height}h-2V8Z`));
+  }
 
   // point says what is under the pointer.
   point(x: number, y: number): void {

@@ -100,5 +100,7 @@ export class Overview {
     g.strokeStyle = ink.ink;
     g.lineWidth = 1.5;
     g.strokeRect(a, 1, Math.max(3, b - a), height - 2);
+    g.fillStyle = ink.lock;
+    g.fillRect(this.x(view.cursor) - 1, 0, 2, height);
   }
 }

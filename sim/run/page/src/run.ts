@@ -41,6 +41,7 @@ export interface Messages {
   record: Uint32Array; // of the send, ascending
   from: Float64Array; // µs
   to: Float64Array;
+  end: Uint32Array; // the record of its arrival or loss; 0: it is under way when the run ends
   lost: Uint8Array; // its fate, if it did not arrive
   losses: Uint32Array; // which of them did not
   slow: Uint32Array; // which of them were long under way
@@ -181,6 +182,7 @@ export class Run {
     const sends = all.filter((i) => loss(i) || !/^tcp\.(Syn|SynAck|Ack|Probe)$/.test(this.doc.types[this.col.type[i] as number] ?? ""));
     const out: Messages = {
       record: Uint32Array.from(sends), from: Float64Array.from(sends, (i) => at[i] as number), to: new Float64Array(sends.length),
+      end: Uint32Array.from(sends, (i) => ends[i] || (loss(i) ? i : 0)),
       lost: new Uint8Array(sends.length), losses: new Uint32Array(0), slow: new Uint32Array(0),
     };
     const losses: number[] = [];
@@ -214,7 +216,8 @@ export class Run {
       } else if (kind[i] === answer) {
         const op = open.get(id(i));
         if (!op) continue;
-        const step = cause[i] as number;
+        let step = cause[i] as number;
+        while (kind[step] === deliver && peer[step] === client) step = cause[cause[step] as number] as number; // from one of its parts
         const by = this.doc.answers ? (this.doc.answers[i] ?? 0) : kind[step] === deliver ? peer[step] : 0;
         Object.assign(op, { ended: i, to: this.time(i), heard: this.text(i), by });
         open.delete(id(i));

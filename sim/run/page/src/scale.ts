@@ -38,24 +38,28 @@ function interpolate(xs: number[], ys: number[], x: number): number {
 }
 
 // folded is the scale that folds all idle time of a run.
-export function folded(run: Run): Scale {
-  const times = events(run);
+export function folded(run: Run): Scale { return foldIdle([run], shortestFold, foldWidth).scale; }
+
+// foldIdle folds the stretches in which none of the runs has an event. The unit, in µs, is that of shortest and width.
+export function foldIdle(runs: Run[], shortest: number, width: number): { scale: Scale; unit: number } {
+  const times = Float64Array.from(runs.flatMap(events)).sort();
+  const flights = runs.flatMap(({ messages }) => Array.from(messages.to, (at, j) => at - (messages.from[j] as number)));
   const gaps = times.subarray(1).map((at, i) => at - (times[i] as number));
-  const unit = median(run.messages.to.map((at, j) => at - (run.messages.from[j] as number))) ?? median(gaps) ?? 1;
+  const unit = median(Float64Array.from(flights)) ?? median(gaps) ?? 1;
   const folds: Fold[] = [];
   gaps.forEach((gap, i) => {
-    if (gap > shortestFold * unit) folds.push({ from: times[i] as number, to: times[i + 1] as number });
+    if (gap > shortest * unit) folds.push({ from: times[i] as number, to: times[i + 1] as number });
   });
-  return new Scale(folds, foldWidth * unit);
+  return { scale: new Scale(folds, width * unit), unit };
 }
 
-// events are the times of all that the tracks show, in order.
-function events({ doc, col, end, messages, operations, scenes }: Run): Float64Array {
-  return Float64Array.from([
+// events are the times of all that the tracks show.
+function events({ doc, col, end, messages, operations, scenes }: Run): number[] {
+  return [
     0, end, ...messages.from, ...messages.to, ...operations.flatMap((op) => [op.from, op.to]), ...scenes.flat().map((s) => s.from),
     ...doc.faults.flatMap((f) => [col.at[f.from] ?? 0, col.at[f.to] ?? 0]),
     ...(doc.stories ?? []).flatMap((story) => story.steps.map((s) => Math.floor(s.at_ns / 1000))),
-  ]).sort();
+  ];
 }
 
 // median ignores zeros.

@@ -52,13 +52,16 @@ export function stage(view: View, gone?: AbortSignal): { element: HTMLElement; t
     if (view.rows) rows.fill();
   };
   view.listen((change) => {
+    if (change === "cursor" || change === "select") {
+      overview.draw();
+      return margin.draw();
+    }
     if (change === "story" || change === "scale") fit();
     if (change === "layout") show();
     if (view.rows) rows.fill();
     else tracks.later();
     overview.draw();
-    if (change === "window") margin.moved();
-    else margin.draw();
+    margin.draw();
   });
   let width = 0;
   new ResizeObserver(() => {

@@ -1,11 +1,11 @@
 // What the page shows at the moment. Every part looks here, and is told when it changes.
 
 import { type Story, type Wall } from "./data";
-import { clamp } from "./dom";
+import { after, clamp } from "./dom";
 import { type Run } from "./run";
 import { Scale } from "./scale";
 
-export type Change = "window" | "scale" | "step" | "story" | "layout" | "find" | "marks";
+export type Change = "window" | "scale" | "step" | "story" | "layout" | "find" | "marks" | "cursor" | "select";
 
 export class View {
   from = 0; // the window, in µs
@@ -13,6 +13,9 @@ export class View {
   scale = new Scale();
   story: Story | undefined;
   step = -1; // -1: none
+  cursor = 0; // µs
+  record = 0; // the last one that has happened at the cursor
+  readonly selected = new Set<number>(); // nodes
   rows = false; // the second view: a line for each record
   find = "";
   machine = 0; // filters; 0: all
@@ -27,7 +30,10 @@ export class View {
   private readonly listeners: ((change: Change) => void)[] = [];
 
   // folded is the scale that the reader may choose instead of the proportional one.
-  constructor(readonly run: Run, readonly folded = new Scale()) { this.to = run.end; }
+  constructor(readonly run: Run, readonly folded = new Scale()) {
+    this.to = run.end;
+    this.seek(0);
+  }
 
   listen(listener: (change: Change) => void): void { this.listeners.push(listener); }
   tell(change: Change): void { for (const listener of this.listeners) listener(change); }
@@ -59,6 +65,13 @@ export class View {
 
   // reveal moves the window only if a time is not in it.
   reveal(at: number): void { if (at < this.from || at > this.to) this.center(at); }
+
+  // seek moves the cursor. Without a record, all of that instant have happened.
+  seek(at: number, record?: number): void {
+    this.cursor = clamp(Math.floor(at), 0, this.run.end);
+    this.record = record ?? after(this.run.col.at, this.cursor) - 1;
+    this.tell("cursor");
+  }
 
   fold(on: boolean): void {
     this.scale = on ? this.folded : new Scale();
@@ -96,11 +109,13 @@ export class View {
     return this.run.operations.filter((op) => story.steps.some((s) => s.record === op.ended)).map((op) => op.from);
   }
 
-  // go selects a step, and moves the window only if the step is not in it.
+  // go selects a step and puts the cursor there. It moves the window only if the step is not in it.
   go(step: number): void {
     const steps = this.story?.steps ?? [];
     this.step = clamp(step, 0, steps.length - 1);
-    this.reveal((steps[this.step]?.at_ns ?? 0) / 1000);
+    const at = (steps[this.step]?.at_ns ?? 0) / 1000;
+    this.reveal(at);
+    this.seek(at);
     this.tell("step");
   }
 }

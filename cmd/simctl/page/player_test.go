@@ -1,0 +1,204 @@
+package page_test
+
+import (
+	"context"
+	_ "embed"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"distsim/cmd/simctl/page"
+	"distsim/cmd/simctl/page/browser/browsertest"
+	"distsim/faults"
+	"distsim/sim"
+)
+
+//go:embed testdata/player.js
+var probeScript string
+
+// player is that of an open report.
+type player struct {
+	*testing.T
+	tab context.Context
+}
+
+func openPlayer(t *testing.T, width int, r page.Run) player {
+	t.Helper()
+	p := player{t, browsertest.Tab(t, width, 720)}
+	open(t, p.tab, r)
+	browsertest.Ask[chromedp.Void](t, p.tab, probeScript)
+	browsertest.Eventually(t, p.tab, "probe.record()")
+	return p
+}
+
+func ask[T any](p player, format string, args ...any) T {
+	p.Helper()
+	return browsertest.Ask[T](p.T, p.tab, fmt.Sprintf(format, args...))
+}
+
+// askAt evaluates an expression at each of some instants.
+func askAt[T any](p player, instants []sim.Time, expression string) []T {
+	p.Helper()
+	var list strings.Builder
+	for _, at := range instants {
+		fmt.Fprintf(&list, "%d,", int64(at)/1000)
+	}
+	return ask[[]T](p, "[%s].map(at => { probe.seek(at / 1e6); return %s })", &list, expression)
+}
+
+func (p player) seek(at sim.Time) {
+	p.Helper()
+	ask[chromedp.Void](p, "probe.seek(%d / 1e6)", int64(at)/1000)
+}
+
+func (p player) press(label string) {
+	p.Helper()
+	browsertest.Do(p.T, p.tab, chromedp.Click(chromedp.CSS(fmt.Sprintf(".player [aria-label=%q]", label))))
+}
+
+// shows wants so many elements with a text.
+func (p player) shows(want int, selector, text string) {
+	p.Helper()
+	all := ask[[]string](p, "probe.texts(%q)", selector)
+	matching := slices.DeleteFunc(slices.Clone(all), func(s string) bool { return !strings.Contains(s, text) })
+	if len(matching) != want {
+		p.Errorf("%s has %q, want %q in %d", selector, all, text, want)
+	}
+}
+
+func (p player) isAt(seconds float64) {
+	p.Helper()
+	if got := ask[float64](p, "probe.now()"); math.Abs(got-seconds) > 0.001 {
+		p.Errorf("the cursor is at %vs, want %vs", got, seconds)
+	}
+}
+
+const ms = sim.Time(1e6)
+
+func TestPlayerShowsSplitBrain(t *testing.T) {
+	p := openPlayer(t, 1280, page.Run{Result: recorded(t, "split-brain")})
+	p.seek(454 * ms)
+	p.shows(1, ".tile", "★ primary")
+	p.shows(0, ":is(.wall, .lost, .conflict)", "")
+	p.seek(1304 * ms)
+	p.shows(2, ".tile", "★ primary")
+	p.shows(12, ".lost", "Heartbeat (partitioned)")
+	p.shows(0, ".conflict", "")
+	ask[[]float64](p, "probe.play(200, 50)")
+	p.isAt(1.311) // it pauses at the violation
+	p.shows(1, ".conflict", "✗ c1 get(k1)")
+	p.shows(1, ".conflict", "✗ c3 cas(k1")
+}
+
+func TestPlayerShowsWhoIsBlocked(t *testing.T) {
+	p := openPlayer(t, 1280, page.Run{Result: recorded(t, "twopc-blocking")})
+	p.seek(5534 * ms)
+	p.shows(1, ".tile", "✕ down")
+	p.shows(1, ".transactions [data-of=n1]", "2/2 yes → commit")
+	p.shows(1, ".transactions [data-of=n3]", "yes → blocked 4.0")
+	p.shows(1, "[data-node=n3]", "blocked")
+	p.seek(1512 * ms) // before n3 votes
+	p.shows(0, "[data-node=n3]", "blocked")
+}
+
+func TestPlayerShowsALeaseThatExpires(t *testing.T) {
+	p := openPlayer(t, 1280, page.Run{Result: recorded(t, "lock-pause")})
+	p.seek(1800 * ms)
+	p.shows(2, ".leases .countdown", "c1 holds l1, token 15") // the leader and the holder
+	p.shows(0, ".leases .countdown", "expired")
+	p.seek(2891 * ms)
+	p.shows(1, ".leases .countdown", "c1 believes: c1 holds l1, token 15 expired")
+	p.shows(2, ".tile", "holds l1")
+}
+
+func TestPlayerControls(t *testing.T) {
+	p := openPlayer(t, 1280, page.Run{Result: recorded(t, "livelock")})
+	p.seek(200 * ms)
+	p.shows(5, ".tile .countdown", "election 100ms")
+	p.press("next change")
+	p.isAt(0.3)
+	p.shows(2, ".elections li", "1:1:1:1:1no leader")
+	p.seek(300*ms - 1)
+	p.press("step forward")
+	browsertest.Do(t, p.tab, chromedp.KeyEvent(kb.ArrowRight))
+	p.shows(2, ".tile", "term 2") // the five timers fire in one instant, but one by one
+	p.press("step back")
+	p.shows(1, ".tile", "term 2")
+	p.press("previous change")
+	p.isAt(0.15)
+
+	browsertest.Do(t, p.tab, chromedp.KeyEvent("0"), chromedp.Click(chromedp.CSS(".tracks")))
+	clicked := ask[float64](p, "probe.now()")
+	if clicked < 10 {
+		t.Errorf("a click in the middle of the timeline leaves the cursor at %vs", clicked)
+	}
+	browsertest.Eventually(t, p.tab, `/at=\d{5}/.test(location.hash)`)
+	reopen(t, p.tab, ask[string](p, "location.href"))
+	browsertest.Ask[chromedp.Void](t, p.tab, probeScript)
+	p.isAt(clicked)
+}
+
+func motion(preference string) chromedp.Action[chromedp.Void] {
+	return func(ctx context.Context, target *chromedp.Target) (none chromedp.Void, err error) {
+		features := []*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: preference}}
+		_, err = cdp.Call(ctx, target, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: features})
+		return none, err
+	}
+}
+
+func TestReducedMotionPlaysStillPictures(t *testing.T) {
+	p := openPlayer(t, 1280, page.Run{Result: recorded(t, "livelock")})
+	browsertest.Do(t, p.tab, motion("reduce"))
+	defer browsertest.Do(t, p.tab, motion(""))
+	p.seek(150 * ms)
+	if got := slices.Compact(ask[[]float64](p, "probe.play(60, 50)")); !slices.Equal(got, []float64{0.15, 0.3, 0.45}) {
+		t.Errorf("three seconds show the instants %v, want three elections", got)
+	}
+}
+
+func TestNothingInThePlayerOverlaps(t *testing.T) {
+	runs := map[string]page.Run{"own": ownRun(t, func() sim.Node { return &grantor{} }), "texts": {Result: evilRun(t)},
+		"nine": {Result: recorded(t, "raft", faults.Param{Name: "nodes", Value: "9"}, faults.Param{Name: "ops", Value: "40"})}}
+	for _, name := range []string{"split-brain", "livelock", "twopc-blocking", "lock-pause", "raft-partial-partition"} {
+		runs[name] = page.Run{Result: recorded(t, name)}
+	}
+	for name, r := range runs {
+		var instants []sim.Time
+		const samples = 8
+		for i := range uint64(samples) {
+			instants = append(instants, r.Result.Trace.At(1+i*r.Result.Trace.Len/samples).At)
+		}
+		for _, width := range []int{1280, 390} {
+			found := askAt[[]string](openPlayer(t, width, r), instants, "probe.overlaps()")
+			if len(slices.Concat(found...)) > 0 {
+				t.Errorf("%s at %v, %d pixels wide: %.80q", name, instants, width, found)
+			}
+		}
+	}
+}
+
+func TestTextsOfUsersInThePlayer(t *testing.T) {
+	r := evilRun(t)
+	p := openPlayer(t, 1280, page.Run{Result: r})
+	for i, op := range r.Operations {
+		p.seek(r.Trace.At(op.Returned).At)
+		p.shows(0, ":is(img, script)", "")
+		p.shows(0, "*", "\u202E")
+		if i < 2 {
+			p.shows(3, ":is(.tile .value, .leases, .transactions)", evil()[i])
+		}
+	}
+}
+
+func TestPlayerDrawsAFewOfManyClients(t *testing.T) {
+	p := openPlayer(t, 1280, page.Run{Result: recorded(t, "split-brain", faults.Param{Name: "clients", Value: "12"})})
+	p.shows(8, ".tile", "client")
+	p.shows(1, ".note", "4 more clients")
+}

@@ -1,0 +1,54 @@
+// What the tests of the player read from its elements.
+window.probe = {
+  all: (selector) => [...document.querySelectorAll(".player " + selector)],
+  texts: (selector) => probe.all(selector).map((e) => e.textContent.trim()),
+  control: (label) => probe.all(`[aria-label="${label}"]`)[0],
+  now: () => Number(probe.control("cursor in seconds").value),
+  record: () => Number(probe.all(".picture")[0].dataset.record),
+
+  seek(seconds) {
+    const field = probe.control("cursor in seconds");
+    field.value = seconds;
+    field.dispatchEvent(new Event("change"));
+  },
+
+  // nodes selects each in turn.
+  nodes: () => probe.all(".tile").map((tile) => {
+    tile.click();
+    const fields = Object.fromEntries(probe.all(".fields dl div").map((pair) => [...pair.children].map((e) => e.textContent)));
+    const name = tile.dataset.node;
+    const entries = probe.all(`[data-of="${name}"] .entry`)
+      .map((e) => ({ index: Number(e.dataset.index), term: /T(\d+)/.exec(e.firstChild.textContent)[1], committed: e.textContent.includes("✓") }));
+    return { name, lines: [...tile.children].map((e) => e.textContent), fields, entries };
+  }),
+
+  // overlaps lists what covers something else, or is outside its box.
+  overlaps() {
+    const boxes = probe.all(":is(.tile, .cluster text, .panels details, .controls > *, .caption, .event)").map((e) => [e.textContent, e.getBoundingClientRect()]);
+    const meet = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+    return [
+      ...boxes.flatMap(([text, a], i) => boxes.slice(0, i).filter(([, b]) => meet(a, b)).map(([other]) => `${text} / ${other}`)),
+      ...boxes.filter(([, a]) => a.left < 0 || a.right > document.documentElement.clientWidth).map(([text]) => "outside: " + text),
+      ...probe.all(".tile").filter((e) => e.scrollHeight > e.clientHeight).map((e) => "too low: " + e.textContent),
+    ];
+  },
+
+  // play plays frames of a made-up length in ms. It returns the cursor after each.
+  play(frames, length) {
+    const real = requestAnimationFrame;
+    const waiting = [];
+    window.requestAnimationFrame = (draw) => waiting.push(draw);
+    const start = performance.now();
+    performance.now = () => start;
+    probe.control("play").click();
+    delete performance.now;
+    const cursors = [];
+    for (let i = 1; i <= frames && probe.control("pause"); i++) {
+      for (const draw of waiting.splice(0)) draw(start + i * length);
+      cursors.push(probe.now());
+    }
+    probe.control("pause")?.click();
+    window.requestAnimationFrame = real;
+    return cursors;
+  },
+};

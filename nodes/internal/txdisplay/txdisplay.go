@@ -1,0 +1,93 @@
+// Package txdisplay shows the transactions of the commit protocols in the player.
+package txdisplay
+
+import (
+	"fmt"
+	"slices"
+
+	"distsim/nodes/twopc/bank"
+	"distsim/nodes/twopc/invariant"
+	"distsim/sim"
+)
+
+// recent is how many of a node's latest transactions are shown.
+const recent = 4
+
+// Coordinator shows how many votes each recent transaction has, and its decision.
+func Coordinator(d *sim.Display, changes []invariant.Change) {
+	for _, tx := range latest(changes) {
+		p := progressOf(tx, changes)
+		votes := ""
+		if p.asked > 0 {
+			votes = fmt.Sprintf("%d/%d yes", p.votes, p.asked)
+		}
+		d.Transaction(tx.String(), votes, p.decision, false)
+	}
+}
+
+// Participant shows the recent transactions, and all that hold locks. refused reports whether it has voted no on one.
+func Participant(d *sim.Display, changes []invariant.Change, held []bank.Lock, refused func(bank.Tx) bool) {
+	all := latest(changes)
+	for _, lock := range held {
+		if !slices.Contains(all, lock.Tx) {
+			all = append(all, lock.Tx)
+		}
+	}
+	for _, tx := range all {
+		p := progressOf(tx, changes)
+		vote := ""
+		switch {
+		case p.prepared:
+			vote = "yes"
+		case refused(tx):
+			vote = "no"
+		}
+		d.Transaction(tx.String(), vote, p.decision, p.prepared && p.decision == "")
+	}
+}
+
+// latest lists the transactions that have changed last, oldest first.
+func latest(changes []invariant.Change) []bank.Tx {
+	var all []bank.Tx
+	for i := len(changes) - 1; i >= 0 && len(all) < recent; i-- {
+		if !slices.Contains(all, changes[i].Tx) {
+			all = append(all, changes[i].Tx)
+		}
+	}
+	slices.Reverse(all)
+	return all
+}
+
+// progress is what a node's changes say about one transaction.
+type progress struct {
+	asked, votes int
+	prepared     bool
+	decision     string
+}
+
+func progressOf(tx bank.Tx, changes []invariant.Change) (p progress) {
+	for _, c := range slices.Backward(changes) {
+		if c.Tx != tx {
+			continue
+		}
+		switch c.State {
+		case invariant.Committed:
+			p.decision = "commit"
+		case invariant.Aborted:
+			p.decision = "abort"
+		case invariant.PreCommitted:
+			if p.decision == "" {
+				p.decision = "precommit"
+			}
+		case invariant.Voted:
+			p.votes++
+		case invariant.Prepared:
+			p.prepared = true
+			return p
+		case invariant.Waiting:
+			p.asked = len(c.Of)
+			return p
+		}
+	}
+	return p
+}

@@ -1,0 +1,14 @@
+package twopc
+
+import (
+	"distsim/nodes/internal/txdisplay"
+	"distsim/sim"
+)
+
+// Display shows the votes and decisions in the player.
+func (c *Coordinator) Display(d *sim.Display) { txdisplay.Coordinator(d, c.changes) }
+
+// Display shows the votes and decisions in the player, and what is blocked.
+func (p *Participant) Display(d *sim.Display) {
+	txdisplay.Participant(d, p.changes, p.bank.Held(), func(tx Tx) bool { return p.ended[tx] == hasSavedAbort })
+}

@@ -1,0 +1,79 @@
+// The panels of a replicated log: its entries on each node, and the elections of its leaders.
+import { counted, h } from "../dom";
+import { type Model, type NodeState } from "./model";
+import { grid, type Panel } from "./panels";
+import { field, isField, Kind } from "./states";
+
+const entryWidth = 64; // px
+const termWidth = 104;
+
+// logPanels has one for each part that has a log.
+export function logPanels(model: Model): Panel[] {
+  const parts = [...new Set(model.histories.flatMap(({ changes }) => changes.filter((x) => x.kind === Kind.Entry).map((x) => x.name)))];
+  return parts.map((part) => {
+    const nodes = model.having((x) => x.kind === Kind.Log && x.name === part);
+    return { name: "logs", title: parts.length > 1 ? "Logs of " + part : "Logs", key: "T1: term 1 · filled, ✓: committed",
+      draw: (states, width) => [logs(states.filter((s) => nodes.includes(s.node)), part, Math.floor((width - 40) / entryWidth))] };
+  });
+}
+
+function logs(states: NodeState[], part: string, columns: number): HTMLElement {
+  const logOf = (s: NodeState) => s.items.find((x) => x.kind === Kind.Log && x.name === part);
+  const least = Math.min(1, ...states.flatMap((s) => s.items.filter((x) => x.kind === Kind.Entry && x.name === part).map((x) => x.index)));
+  const first = Math.max(least, ...states.map((s) => (logOf(s)?.m ?? 0) + 1 - columns));
+  const indexes = Array.from({ length: columns }, (_, i) => first + i);
+  const row = (state: NodeState) => {
+    const { n: commit = 0, m: last = -1 } = logOf(state) ?? {};
+    if (last < first && first > least) return [h("td", { colspan: columns, class: "behind" }, last > 0 ? `← ends at ${last}` : "empty")];
+    return indexes.map((i) => {
+      const x = state.items.find((y) => y.kind === Kind.Entry && y.name === part && y.index === i);
+      if (!x) return h("td", {}, i <= last && "…");
+      const look = `entry hue${((x.n + 4) % 5) + 1}` + (i <= commit ? " committed" : "");
+      return h("td", { class: look, title: x.text, "data-index": i }, h("b", {}, `T${x.n}` + (i <= commit ? " ✓" : "")), h("small", {}, x.text));
+    });
+  };
+  return grid(indexes.map(String), states, row);
+}
+
+interface Vote { record: number; voter: number; candidate: string }
+interface Term { name: string; record: number; votes: Vote[]; leaders: { record: number; name: string }[] }
+
+// termsOf follows the fields term and vote.
+function termsOf(model: Model): Term[] {
+  const terms = new Map<string, Term>();
+  for (const node of model.having((x) => isField(x, "vote"))) {
+    const { changes = [] } = model.histories[node] ?? {};
+    const own = ["term", "vote"].map((name) => changes.find((x) => isField(x, name))?.name ?? "");
+    if (own[0]?.slice(0, -4) !== own[1]?.slice(0, -4)) continue; // they are of different parts
+    const fields = changes.filter((x) => x.kind === Kind.Field && own.includes(x.name));
+    const leading = new Set(model.beliefs[node]?.filter((b) => b[4] & 1).map((b) => b[1]));
+    for (const record of new Set([...fields.map((x) => x.record), ...leading])) {
+      const items = model.histories[node]?.at(record) ?? [];
+      const [name, candidate] = [field(items, "term"), field(items, "vote")];
+      if (!candidate) continue;
+      const term = terms.get(name) ?? { name, record, votes: [], leaders: [] };
+      terms.set(name, term);
+      term.record = Math.min(term.record, record);
+      if (!term.votes.some((v) => v.voter === node && v.candidate === candidate)) term.votes.push({ record, voter: node, candidate });
+      if (leading.has(record)) term.leaders.push({ record, name: model.run.name(node) });
+    }
+  }
+  return [...terms.values()].sort((a, b) => a.record - b.record);
+}
+
+// electionPanels has one if nodes vote, and show whether they lead.
+export function electionPanels(model: Model): Panel[] {
+  const terms = model.run.doc.beliefs.some((b) => b[4] & 3) ? termsOf(model) : [];
+  const election = ({ name, votes, leaders }: Term) => {
+    const { record } = model.view;
+    const counts = new Map<string, number>();
+    for (const v of votes) if (v.record <= record) counts.set(v.candidate, (counts.get(v.candidate) ?? 0) + 1);
+    const tally = [...counts.values()].sort((a, b) => b - a);
+    const winners = [...new Set(leaders.filter((x) => x.record <= record).map((x) => "★ " + x.name))];
+    return h("li", { class: winners.length > 0 && "won", title: [...counts].map(([who, n]) => `${who}: ${n}`).join(", ") },
+      h("b", {}, "term " + name), h("span", {}, tally.length === 1 ? counted(tally[0] ?? 0, "vote") : tally.join(":")), h("span", {}, winners.join(" ") || "no leader"));
+  };
+  const draw = (_: NodeState[], width: number) =>
+    [h("ol", {}, ...terms.filter((t) => t.record <= model.view.record).slice(-Math.max(1, Math.floor(width / termWidth))).map(election))];
+  return terms.length > 0 ? [{ name: "elections", title: "Elections", key: "votes for each candidate", draw }] : [];
+}

@@ -1,0 +1,141 @@
+// A run as the player reads it: the state of each node at the cursor, and where the cursor can stop.
+import { type Belief, type Wall } from "../data";
+import { after } from "../dom";
+import { type Run } from "../run";
+import { type View } from "../view";
+import { historiesOf, type History, isField, isLease, type Item, Kind } from "./states";
+
+// Clock has a node's readings, in µs since the start of the run.
+export interface Clock { monotonic: number; wall: number; ppm: number }
+
+export interface NodeState {
+  node: number;
+  name: string;
+  role: string;
+  leader: number;
+  leads: boolean;
+  stands: boolean;
+  down: boolean;
+  paused: boolean;
+  lock: string;
+  clock: Clock;
+  items: Item[];
+}
+
+const mostClients = 8;
+
+export class Model {
+  readonly run: Run;
+  readonly nodes: number[]; // that are drawn
+  readonly histories: History[];
+  readonly events: number[] = []; // the last record of each
+  readonly changes: number[]; // likewise, of those that are more than routine
+  readonly beliefs: Belief[][]; // by node
+  private readonly believed: number[][]; // their records
+
+  constructor(readonly view: View) {
+    this.run = view.run;
+    this.nodes = drawnNodes(view);
+    this.histories = historiesOf(this.run);
+    this.beliefs = this.histories.map(() => []);
+    for (const belief of this.run.doc.beliefs) this.beliefs[belief[0]]?.push(belief);
+    this.believed = this.beliefs.map((list) => list.map((b) => b[1]));
+    this.findEvents();
+    this.changes = [...new Set(this.notable().map((record) => this.endOf(record)))].sort((a, b) => a - b);
+  }
+
+  // state is that of a node at the cursor.
+  state(node: number): NodeState {
+    const { record, cursor } = this.view;
+    const belief = this.beliefs[node]?.[after(this.believed[node] ?? [], record) - 1];
+    const [, , role = "", leader = 0, flags = 0, lock = ""] = belief ?? [];
+    const down = (flags & 4) > 0;
+    return { node, name: this.run.name(node), role, leader, lock, down,
+      leads: (flags & 1) > 0 && !down, stands: (flags & 2) > 0 && !down, paused: (flags & 8) > 0,
+      clock: this.clock(node, record, cursor), items: this.histories[node]?.at(record) ?? [] };
+  }
+
+  // left is the µs until the deadline of a timer or lease, on its node's clock.
+  left({ node, clock }: NodeState, x: Item): number {
+    const then = this.clock(node, x.record, this.run.time(x.record));
+    return x.n - (x.kind === Kind.WallLease ? clock.wall - then.wall : clock.monotonic - then.monotonic);
+  }
+
+  // present are the nodes at a record. A client appears in the instant in which it starts.
+  present(record = this.view.record): number[] {
+    const { run } = this;
+    return this.nodes.filter((node) => run.isServer(node) || run.time(this.believed[node]?.[0] ?? 0) <= run.time(record));
+  }
+
+  // wall is the partition at the cursor.
+  wall(): Wall | undefined {
+    const { record } = this.view;
+    return this.run.doc.walls.find((w) => w.from <= record && (w.to === 0 || record < w.to));
+  }
+
+  // having lists the nodes that ever have such an item.
+  having(test: (x: Item) => boolean): number[] { return this.nodes.filter((node) => this.histories[node]?.changes.some(test)); }
+
+  // violated reports whether the cursor has reached the violation of the summary.
+  violated(): boolean {
+    const { story, record, cursor } = this.view;
+    return Boolean(story?.steps.some((step) => step.impossible && step.record <= record && step.at_ns < (cursor + 1) * 1000));
+  }
+
+  private clock(node: number, record: number, at: number): Clock {
+    let last = { at: 0, monotonic: 0, wall: 0, ppm: 0 };
+    const since = (time: number) => (time - last.at) * (1 + last.ppm / 1e6);
+    for (const [whose, changed, skew, ppm] of this.run.doc.clocks ?? []) {
+      if (whose !== node || changed > record) continue;
+      const time = this.run.time(changed);
+      last = { at: time, monotonic: last.monotonic + since(time), wall: time + skew, ppm };
+    }
+    return { monotonic: last.monotonic + since(at), wall: last.wall + since(at), ppm: last.ppm };
+  }
+
+  // findEvents groups each record that begins a step with what follows from it in the same instant.
+  private findEvents(): void {
+    const { kind, at } = this.run.col;
+    const kinds = (...names: string[]) => new Set(names.map((name) => this.run.kind(name)));
+    const begins = kinds("boot", "timer", "deliver", "miss", "fault", "heal");
+    const unseen = kinds("write", "sync", "synced", "draw", "reached", "skip", "phase");
+    let seen = false;
+    for (let i = 1; i < kind.length; i++) {
+      seen ||= !unseen.has(kind[i] as number);
+      if (!seen || (at[i + 1] === at[i] && !begins.has(kind[i + 1] as number))) continue;
+      this.events.push(i);
+      seen = false;
+    }
+  }
+
+  private endOf(record: number): number { return this.events[after(this.events, record - 1)] ?? this.run.doc.records; }
+
+  private notable(): number[] {
+    const { doc, operations } = this.run;
+    return [
+      ...doc.beliefs.map((b) => b[1]), ...doc.findings, ...doc.faults.flatMap((f) => [f.from, f.to]),
+      ...operations.flatMap((op) => [op.begun, op.ended]), ...this.histories.flatMap(notableChanges),
+    ].filter((record) => record > 0);
+  }
+}
+
+// drawnNodes are all servers and a few clients, first those of the summary.
+function drawnNodes({ run, story }: View): number[] {
+  const all = run.doc.nodes.map((_, i) => i + 1);
+  const records = [...(story?.steps ?? []).map((step) => step.record), ...Object.values(run.doc.conflicts ?? {}).flat()];
+  const told = records.flatMap((r) => [run.col.node[r] ?? 0, run.col.peer[r] ?? 0]);
+  const clients = [...new Set([...told, ...all])].filter((node) => !run.isServer(node)).slice(0, mostClients);
+  return all.filter((node) => run.isServer(node) || clients.includes(node));
+}
+
+// notableChanges are the records at which a node votes or declares something new. The renewal of a lease is routine.
+function notableChanges({ changes }: History): number[] {
+  const tokens = new Map<string, string | undefined>();
+  const isNew = (x: Item) => {
+    const key = `${x.index} ${x.name}`;
+    const before = tokens.get(key);
+    tokens.set(key, x.removed ? undefined : x.text);
+    return tokens.get(key) !== before;
+  };
+  return changes.filter((x) => (isLease(x) ? isNew(x) : x.kind > Kind.Timer || isField(x, "vote"))).map((x) => x.record);
+}

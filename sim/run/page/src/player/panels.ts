@@ -1,0 +1,97 @@
+// The panels beside the cluster. A run has those for which its nodes show something.
+import { after, h, lasting } from "../dom";
+import { type Operation } from "../run";
+import { type Model, type NodeState } from "./model";
+import { isLease, Kind } from "./states";
+import { countdown, reading, timerName, timersOf } from "./tiles";
+
+export interface Panel {
+  name: string; // its class
+  title: string;
+  key: string; // how to read it
+  draw(states: NodeState[], width: number): HTMLElement[];
+}
+
+const listedOperations = 4;
+const transactionWidth = 170; // px
+
+// grid is a table with a row for each node.
+export function grid(heads: string[], states: NodeState[], row: (state: NodeState) => HTMLElement[]): HTMLElement {
+  return h("table", {}, h("tr", {}, h("td"), ...heads.map((text) => h("th", {}, text))),
+    ...states.map((s) => h("tr", { class: s.down && "down", "data-of": s.name }, h("th", {}, s.name + (s.down ? "✕" : s.leads ? "★" : "")), ...row(s))));
+}
+
+// transactionPanels shows the latest transactions, but first those that have been blocked for longest.
+export function transactionPanels(model: Model): Panel[] {
+  const nodes = model.having((x) => x.kind === Kind.Transaction);
+  const begun = new Map<string, number>();
+  for (const { changes } of model.histories) {
+    for (const x of changes) if (x.kind === Kind.Transaction) begun.set(x.name, Math.min(x.record, begun.get(x.name) ?? Infinity));
+  }
+  const byAge = (a: string, b: string) => (begun.get(a) ?? 0) - (begun.get(b) ?? 0);
+  const cell = (state: NodeState, id: string) => {
+    const x = state.items.find((y) => y.kind === Kind.Transaction && y.name === id);
+    const [vote, decision] = x?.text.split("\t") ?? [];
+    const waits = x?.n && !state.down ? lasting(model.view.cursor - model.run.time(x.record)) : "";
+    const outcome = waits ? "blocked" : decision;
+    return h("td", { class: waits ? "blocked" : x && "known" }, vote, vote && outcome && " → ", h("b", {}, outcome), waits && h("small", {}, " " + waits));
+  };
+  const draw = (states: NodeState[], width: number) => {
+    const all = states.flatMap((s) => s.items).filter((x) => x.kind === Kind.Transaction);
+    const blocked = all.filter((x) => x.n).map((x) => x.name).sort(byAge);
+    const latest = all.sort((a, b) => b.record - a.record).map((x) => x.name);
+    const ids = [...new Set([...blocked, ...latest])].slice(0, Math.max(1, Math.floor((width - 40) / transactionWidth))).sort(byAge);
+    return [grid(ids.length > 0 ? ids : ["none yet"], states.filter((s) => nodes.includes(s.node)), (s) => ids.map((id) => cell(s, id)))];
+  };
+  return nodes.length > 0 ? [{ name: "transactions", title: "Transactions", key: "vote → decision", draw }] : [];
+}
+
+export function leasePanels(model: Model): Panel[] {
+  const draw = (states: NodeState[]) => {
+    const all = states.filter((s) => !s.down).flatMap((state) => state.items.filter(isLease).map((x) => ({ state, x })));
+    return all.sort((a, b) => a.x.name.localeCompare(b.x.name)).map(({ state, x }) => {
+      const words = `${state.name} believes: ${model.run.name(x.index)} holds ${x.name}` + (x.text && ", token " + x.text);
+      return countdown(words, model.left(state, x), x.n, "expired");
+    });
+  };
+  return model.having(isLease).length > 0 ? [{ name: "leases", title: "Leases", key: "time left by each node's own clock", draw }] : [];
+}
+
+// operationPanels shows the latest operations. From a violation on, those that conflict stay, and are marked.
+export function operationPanels(model: Model): Panel[] {
+  const { view, run } = model;
+  const invoked = run.operations.map((op) => op.begun);
+  const conflicting = () => {
+    const named = run.doc.conflicts?.[view.story?.property ?? ""];
+    const told = view.story?.steps.map((step) => step.record) ?? [];
+    return run.operations.filter((op) => op.begun <= view.record && (named ? named.includes(op.begun) : told.includes(op.ended || op.begun)));
+  };
+  const row = (op: Operation, conflicts: boolean) => {
+    const done = op.ended > 0 && op.ended <= view.record;
+    const text = (done ? op.heard.replace(" -> ", " → ") : op.asked + " … no response yet").replace(/^\S+ /, "");
+    return h("p", { class: conflicts && "conflict", title: text },
+      h("b", {}, (conflicts ? "✗ " : "") + run.name(op.client)), " ", h("span", {}, text), " ", done && op.by > 0 && h("small", {}, "via " + run.name(op.by)));
+  };
+  const draw = () => {
+    const count = after(invoked, view.record);
+    const conflicts = model.violated() ? conflicting().slice(-2 * listedOperations) : [];
+    const latest = run.operations.slice(Math.max(0, count - listedOperations), count).reverse();
+    const shown = [...new Set([...conflicts, ...latest])].slice(0, Math.max(listedOperations, conflicts.length + 1));
+    return shown.sort((a, b) => a.begun - b.begun).map((op) => row(op, conflicts.includes(op)));
+  };
+  return invoked.length > 0 ? [{ name: "operations", title: "Client operations", key: view.story?.property ? "✗: part of the violation" : "", draw }] : [];
+}
+
+// detailPanel shows all that the selected nodes have.
+export function detailPanel(model: Model): Panel {
+  const details = (state: NodeState) => {
+    const pairs = [
+      ...state.items.filter((x) => x.kind === Kind.Field || x.kind === Kind.Value).map((x) => [x.name, x.text || "-"]),
+      ...timersOf(state).map((x) => ["timer " + timerName(x), lasting(Math.max(0, Math.round(model.left(state, x))))]),
+      ["wall clock", reading(state.clock.wall) + " s"],
+    ];
+    return h("dl", { "data-of": state.name }, h("b", {}, state.name + (state.down ? ", before it went down" : "")),
+      ...pairs.map(([name, value]) => h("div", {}, h("dt", {}, name), h("dd", {}, value))));
+  };
+  return { name: "fields", title: "All fields", key: "of the node that you select", draw: (states) => states.filter((s) => model.view.selected.has(s.node)).map(details) };
+}

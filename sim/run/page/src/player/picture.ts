@@ -1,0 +1,135 @@
+// One run at the cursor: a caption, the cluster, and the panels.
+import { after, clamp, counted, h, s } from "../dom";
+import { Layout, type Pair, rowWidth } from "./layout";
+import { electionPanels, logPanels } from "./logs";
+import { type Model } from "./model";
+import { Network, type Pace } from "./network";
+import { detailPanel, leasePanels, operationPanels, type Panel, transactionPanels } from "./panels";
+import { reading, Tile } from "./tiles";
+
+const panelWidth = 400; // px, at least
+const gap = 16;
+
+// unfolded has the panels that were opened or closed by hand. It outlives a player.
+const unfolded = new Map<string, boolean>();
+
+export class Picture {
+  readonly element: HTMLElement;
+  private readonly caption = h("p", { class: "caption" });
+  private readonly event = h("p", { class: "event" });
+  private readonly network = s("svg", { "aria-hidden": "true" });
+  private readonly cluster: HTMLElement;
+  private readonly side: HTMLElement;
+  private readonly tiles: Tile[];
+  private readonly panels: { panel: Panel; box: HTMLDetailsElement; body: HTMLElement }[];
+  private layout: Layout | undefined;
+  private widths = { cluster: 0, panel: 0 };
+
+  constructor(private readonly model: Model, private readonly pace: Pace, label: string | undefined, private readonly multiple: boolean) {
+    this.tiles = model.nodes.map((node) => new Tile(model, node, multiple));
+    const subject = [...transactionPanels(model), ...leasePanels(model)];
+    const consensus = [...logPanels(model), ...electionPanels(model)];
+    const operations = operationPanels(model);
+    const open = subject.length > 0 || consensus.length > 2 ? [...subject, ...operations] : [...consensus, ...operations];
+    this.panels = [...new Set([...open, ...consensus, detailPanel(model)])].map((panel) => this.frame(panel, open.includes(panel)));
+    this.cluster = h("div", { class: "cluster" }, this.network, ...this.tiles.map((tile) => tile.element));
+    this.side = h("div", { class: "panels" }, ...this.panels.map((p) => p.box));
+    const omitted = model.run.doc.nodes.length - model.nodes.length;
+    const note = (omitted > 0 ? `Not drawn: ${counted(omitted, "more client")}. ` : "") + (model.run.doc.note ?? "");
+    this.element = h("div", { class: "picture" }, label && h("h3", {}, label), this.caption,
+      h("div", { class: "scene" }, h("div", {}, this.cluster, this.event), this.side), note && h("p", { class: "note" }, note));
+  }
+
+  // fit puts the panels beside the cluster if there is room, and otherwise below it.
+  fit(width: number): void {
+    const side = clamp(width * 0.35, panelWidth, 640);
+    const beside = width - side - gap >= Math.max(500, rowWidth(this.model));
+    const columns = beside ? 1 : Math.max(1, Math.floor(width / panelWidth));
+    this.widths = beside ? { cluster: width - side - gap, panel: side } : { cluster: width, panel: (width + gap) / columns - gap };
+    this.element.style.setProperty("--scene", beside ? `minmax(0, 1fr) ${side}px` : "minmax(0, 1fr)");
+    this.element.style.setProperty("--panels", String(columns));
+    this.layout = undefined;
+    this.draw();
+  }
+
+  // showSelection opens the panel of the selected node, unless nodes are selected in order to act on them.
+  showSelection(): void {
+    const details = this.panels.at(-1);
+    if (details && !this.multiple) details.box.open = this.model.view.selected.size > 0;
+    this.drawNodes();
+  }
+
+  draw(): void {
+    if (this.widths.cluster <= 0) return;
+    const { model } = this;
+    if (!this.layout || this.layout.wall !== model.wall() || this.layout.boxes.size !== model.present().length) this.layout = this.arrange();
+    this.network.replaceChildren(...new Network(model, this.layout, this.pace).draw());
+    this.drawNodes();
+    this.describe();
+    this.element.dataset["record"] = String(model.view.record);
+  }
+
+  private drawNodes(): void {
+    const states = this.model.nodes.map((node) => this.model.state(node));
+    const { scale, unit } = this.pace;
+    const { cursor, run } = this.model.view;
+    const lately = scale.time(scale.position(cursor) - 3 * unit); // an outage may be shorter than a frame
+    const restarted = run.outages.filter((o) => o.to !== undefined && o.from >= lately && o.to <= cursor).map((o) => o.node);
+    states.forEach((state, i) => this.tiles[i]?.draw(state, restarted.includes(state.node)));
+    for (const { panel, box, body } of this.panels) {
+      if (!box.open) continue;
+      const parts = panel.draw(states, this.widths.panel);
+      body.replaceChildren(...(parts.length > 0 ? parts : [h("small", {}, "none")]));
+    }
+  }
+
+  private frame(panel: Panel, open: boolean) {
+    const body = h("div");
+    const summary = h("summary", { onclick: () => unfolded.set(panel.title, !box.open) }, h("b", {}, panel.title), " ", h("small", {}, panel.key));
+    const box: HTMLDetailsElement = h("details", { class: panel.name, open: unfolded.get(panel.title) ?? open, ontoggle: () => this.draw() }, summary, body);
+    return { panel, box, body };
+  }
+
+  private arrange(): Layout {
+    const { model, tiles } = this;
+    const heights = [true, false].map((server) => Math.max(0, ...tiles.filter((t) => model.run.isServer(t.node) === server).map((t) => t.height)));
+    const layout = new Layout(model, model.wall(), this.widths.cluster, heights as Pair<number>);
+    this.cluster.style.height = layout.height + "px";
+    for (const { node, element } of tiles) {
+      element.hidden = !layout.boxes.has(node);
+      const { x = 0, y = 0, width = 0, height = 0 } = layout.boxes.get(node) ?? {};
+      Object.assign(element.style, { left: x + "px", top: y + "px", width: width + "px", height: height + "px", fontSize: clamp(width / 8.4, 12, 20) + "px" });
+    }
+    return layout;
+  }
+
+  // describe names the latest step of the summary, and the latest event.
+  private describe(): void {
+    const { story, record, cursor } = this.model.view;
+    const step = story?.steps.filter((x) => x.record <= record && x.at_ns < (cursor + 1) * 1000).at(-1);
+    this.caption.className = step?.impossible ? "caption wrong" : "caption";
+    this.caption.textContent = step ? `${step.impossible ? "✗ " : ""}${reading(step.at_ns / 1000)} s: ${step.text}` : "";
+    this.caption.title = this.caption.textContent;
+    this.event.textContent = cursor >= this.model.run.end && record === this.model.run.doc.records ? "The run has ended." : this.latestEvent();
+  }
+
+  private latestEvent(): string {
+    const { run, events, view } = this.model;
+    const i = after(events, view.record) - 1;
+    for (let r = (events[i - 1] ?? 0) + 1; r <= (events[i] ?? 0); r++) {
+      const [node, peer] = [run.name(run.col.node[r] as number), run.name(run.col.peer[r] as number)];
+      const kind = run.doc.kinds[run.col.kind[r] as number];
+      if (kind === "timer" && run.type(r).startsWith("sim.")) continue; // a sleep ends
+      switch (kind) {
+        case "invoke": case "return": return run.text(r);
+        case "deliver": return `${node} ${peer && peer !== node ? `receives from ${peer}:` : "handles"} ${run.label(r)}`;
+        case "miss": return `${node} misses a message from ${peer}: ${run.fate(run.col.fate[r] as number)}`;
+        case "send": return `${node} sends to ${peer}: ${run.label(r)}`;
+        case "timer": return `${node}: the timer ${run.type(r)} fires`;
+        case "boot": return `${node} starts`;
+        case "fault": case "heal": case "crash": case "halt": case "violated": return `${kind}: ${node} ${run.text(r)}`;
+      }
+    }
+    return "";
+  }
+}

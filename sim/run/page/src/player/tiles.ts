@@ -1,0 +1,145 @@
+// The box of a node: its role, term and vote, what it holds, its clock, and its timers.
+import { clamp, h, lasting } from "../dom";
+import { pauseWord } from "../run";
+import { type Model, type NodeState } from "./model";
+import { field, isField, type Item, Kind } from "./states";
+
+// Line is one of a box, if it has something to say.
+type Line = (state: NodeState) => HTMLElement | false;
+
+const lineHeight = 22; // px, as in player.css
+const mostValues = 3;
+const timeOfDay = /\b00:00:0?(\d+\.\d{3})\d*/g; // of the first minute; it is shortened to match the clocks
+
+export class Tile {
+  readonly element: HTMLButtonElement;
+  readonly height: number;
+  private readonly lines: Line[];
+
+  constructor(private readonly model: Model, readonly node: number, multiple: boolean) {
+    const { view, run } = model;
+    const select = () => {
+      const was = view.selected.delete(node);
+      if (!multiple) view.selected.clear();
+      if (!was) view.selected.add(node);
+      view.tell("select");
+    };
+    this.element = h("button", { type: "button", "data-node": run.name(node), onclick: select });
+    this.lines = linesOf(model, node);
+    this.height = 36 + lineHeight * this.lines.length;
+  }
+
+  draw(state: NodeState, restarted: boolean): void {
+    const { view, run } = this.model;
+    const status = state.down ? "down" : state.paused ? "paused" : state.leads ? "leads" : state.stands ? "stands" : "";
+    const hue = state.down ? 0 : run.hue(state.leader);
+    const words = state.down ? "✕ down" : state.paused ? "‖ " + pauseWord(run.scene(this.node, view.cursor)) : (state.leads ? "★ " : "") + state.role;
+    this.element.className = `tile ${status} hue${hue}` + (restarted ? " restarted" : "");
+    this.element.setAttribute("aria-pressed", String(view.selected.has(this.node)));
+    const head = h("span", { class: "head" }, h("b", {}, state.name), " ", h("span", {}, restarted && !state.down && "↻ ", words || (run.serves(this.node) ? "" : "client")));
+    this.element.replaceChildren(head, ...this.lines.flatMap((line) => line(state) || []));
+  }
+}
+
+function line(text: string | false | undefined, look = ""): HTMLElement | false {
+  return Boolean(text) && h("span", { class: look }, text);
+}
+
+// linesOf are the lines that a node needs at some time in the run.
+function linesOf(model: Model, node: number): Line[] {
+  const changes = model.histories[node]?.changes ?? [];
+  const beliefs = model.beliefs[node] ?? [];
+  const operations = model.run.operations.filter((op) => op.client === node);
+  const lines: Line[] = [];
+  if (changes.some((x) => isField(x, "term"))) lines.push(({ items }) => line(field(items, "term") && "term " + field(items, "term"), "term"));
+  if (changes.some((x) => isField(x, "vote"))) lines.push(vote);
+  else if (beliefs.some((b) => b[3]) && model.run.doc.beliefs.some((b) => b[3] && b[3] !== b[0])) lines.push((s) => follows(model, s));
+  if (beliefs.some((b) => b[5])) lines.push((s) => line(s.lock && "holds " + s.lock, "holds"));
+  if (changes.some((x) => x.kind === Kind.Transaction && x.n)) lines.push(blocked);
+  if (operations.length > 0) {
+    lines.push((s) => {
+      const { record, cursor } = model.view;
+      const open = operations.find((op) => op.begun <= record && (op.ended ? record < op.ended : cursor <= op.to));
+      return line(!s.down && open?.asked.replace(/^\S+ /, ""), "asks");
+    });
+  }
+  if (model.run.doc.clocks) lines.push((s) => clock(model, s));
+  if (model.run.isServer(node) || operations.length === 0) lines.push(...values(model, changes), ...timers(model, changes));
+  else if (changes.some((x) => x.kind === Kind.Value)) lines.push(...values(model, changes));
+  return lines;
+}
+
+function vote({ items, name }: NodeState): HTMLElement | false {
+  const whom = field(items, "vote");
+  return line(whom === name ? "vote: itself" : "vote: " + (whom || "none"), "vote");
+}
+
+// follows keeps its line even if it is empty, so that the values of all nodes are level.
+function follows({ run }: Model, { leader, leads, down }: NodeState): HTMLElement | false {
+  return line(leader && !leads && !down ? "follows " + run.name(leader) : " ");
+}
+
+function blocked({ items, down }: NodeState): HTMLElement | false {
+  return line(!down && items.some((x) => x.kind === Kind.Transaction && x.n) && "blocked", "blocked");
+}
+
+function clock(model: Model, { clock: { wall, ppm } }: NodeState): HTMLElement | false {
+  const skew = Math.round(wall - model.view.cursor);
+  const error = ppm ? `×${+(1 + ppm / 1e6).toFixed(6)}` : skew ? (skew > 0 ? "+" : "−") + lasting(Math.abs(skew)) : "";
+  return line(`◷ ${reading(wall)} ${error}`, error ? "clock skewed" : "clock");
+}
+
+// reading prints µs as seconds, and never rounds up.
+export function reading(us: number): string { return (Math.floor(us / 1000) / 1000).toFixed(3); }
+
+// values are the lines of the declared values, or of the fields that change if the node declares nothing.
+// Of too many, it shows those that the violation names, and then those that have changed last.
+function values(model: Model, changes: Item[]): Line[] {
+  const declares = changes.some((x) => x.kind > Kind.Timer && x.kind < Kind.Boot);
+  const kind = declares ? Kind.Value : Kind.Field;
+  const first = new Map<string, string>();
+  const names = new Set<string>();
+  for (const x of changes.filter((y) => y.kind === kind)) {
+    if (!first.has(x.name)) first.set(x.name, x.text);
+    if (declares || (first.get(x.name) !== x.text && !isField(x, "term") && !isField(x, "vote"))) names.add(x.name);
+  }
+  return [...names].slice(0, mostValues).map((_, i) => ({ items, role }) => {
+    const all = items.filter((x) => x.kind === kind && names.has(x.name) && !(role && isField(x, "role")));
+    const words = model.view.story?.headline.split(/[^\w.]+/) ?? [];
+    const rank = (x: Item) => x.record + (words.includes(x.name) ? model.run.doc.records : 0);
+    const x = all.sort((a, b) => rank(b) - rank(a)).slice(0, mostValues).sort(byName)[i];
+    return line(x && `${x.name}=${x.text.replace(timeOfDay, "$1") || "–"}`, "value");
+  });
+}
+
+function byName(a: Item, b: Item): number { return a.name < b.name ? -1 : 1; }
+
+// timers are the lines of the two that fire next.
+function timers(model: Model, changes: Item[]): Line[] {
+  const armed = new Set<string>();
+  let most = 0;
+  changes.forEach((x, i) => {
+    if (x.kind === Kind.Boot) armed.clear();
+    if (x.kind === Kind.Timer) armed[x.removed ? "delete" : "add"](x.index + x.name);
+    if (changes[i + 1]?.record !== x.record) most = Math.max(most, armed.size);
+  });
+  return Array.from({ length: Math.min(2, most) }, (_, i) => (state) => {
+    if (state.down) return line(i === 0 && state.role && "was " + state.role);
+    const next = timersOf(state).sort((a, b) => model.left(state, a) - model.left(state, b)).slice(0, 2);
+    const x = next.sort(byName)[i];
+    return x !== undefined && countdown(timerName(x), model.left(state, x), x.n, "due");
+  });
+}
+
+export function timersOf({ items, down }: NodeState): Item[] { return down ? [] : items.filter((x) => x.kind === Kind.Timer); }
+
+// timerName has no package, and no ending that only says that it is a timer.
+export function timerName(x: Item): string { return x.name.replace(/^[^[]*\.|\[.*/g, "").replace(/(.)(Due|Timer|Timeout)$/, "$1"); }
+
+// countdown is a bar that empties, with a label and the time that is left.
+export function countdown(label: string, left: number, whole: number, over: string): HTMLElement {
+  const time = left <= 0 ? over : left < 1e6 ? Math.ceil(left / 1000) + "ms" : (left / 1e6).toFixed(1) + "s";
+  const bar = h("span", { class: "countdown" }, h("span", {}, label), " ", h("b", {}, time));
+  bar.style.setProperty("--left", clamp(left / Math.max(1, whole), 0, 1) * 100 + "%");
+  return bar;
+}
