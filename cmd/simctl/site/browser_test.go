@@ -51,7 +51,9 @@ func TestSweepSite(t *testing.T) {
 	run("heartbeat", heartbeat)
 	run("changes", changes)
 	run("steps", namedSteps)
+	run("exhibits", exhibits)
 	run("texts", texts)
+	run("hands", func(v visitor) { handsOn(v, simctl) })
 	run("hashes", hashes)
 	run("lessons", func(v visitor) {
 		if testlevel.Pick(v, false, false, true) {
@@ -79,15 +81,16 @@ func heartbeat(v visitor) {
 	v.sees("figure", "n3 takes over as primary")
 
 	v.open("#/lesson?name=split-brain")
-	v.clicks(".choice button", "a tenth of a second")
+	v.clicks(".choice button", "lasted a tenth of a second")
 	v.sees("figcaption", "✓")
 	v.clicks("a", "Change this run")
-	v.types("time in seconds", "0.650")
+	v.types("cursor in seconds", "0.650")
 	v.clicks(labelled("drop n1 → n3 Heartbeat at 0.650 s"), "")
 	v.changed("lose n1>n3", "PASS → FAIL. Now violated: one-primary. The runs diverge at 0.650 s.")
 	v.sees(".pane[data-verdict=holds] .verdict", "PASS")
 	v.sees(".pane[data-verdict=holds] + .pane h2", "n1 and n3 both believe they are the primary")
 	if *picture != "" {
+		v.types("cursor in seconds", "0.7")
 		png, err := chromedp.Run(v.tab, chromedp.CaptureScreenshot())
 		if err != nil || os.WriteFile(*picture, png, 0o644) != nil {
 			v.Errorf("no picture in %s: %v", *picture, err)
@@ -118,13 +121,32 @@ func namedSteps(v visitor) {
 	v.sees("figure .signs", "★ believes it is the leader")
 }
 
+// A lesson's player opens before the first step, ends after the first rounds, and has the control beside the livelock.
+func exhibits(v visitor) {
+	v.open("#/lesson?name=livelock")
+	v.clicks(".choice button", "none")
+	v.sees("figure .player ~ .strip .card", "election in term 1")
+	cursor := v.sees(labelled("cursor in seconds"), "")
+	opens := v.eval("%s.valueAsNumber", cursor)
+	v.types("cursor in seconds", "40")
+	if ends := v.eval("%s.valueAsNumber", cursor); opens != "0.1" || ends != "0.5" {
+		v.Errorf("the player runs from %s to %s seconds, want 0.1 to 0.5", opens, ends)
+	}
+	v.clicks(".choice button", "random length")
+	v.sees(".end", "2 of 2")
+	v.clicks("figure .card", "Term 3: again")
+	v.sees(".pictures > :first-child", "Term 3: again")
+	v.sees(".pictures > :nth-child(2) [data-node=n1]", "leader")
+	v.sees(".lesson a[href*='challenge=livelock']", "")
+}
+
 func changes(v visitor) {
 	v.open("#/run?scenario=split-brain")
 	v.types("ops", "20")
 	v.changed("turn ops=20", "Still FAIL")
 	v.types("fault 1 for", "200 ms")
 	v.changed("fault 1 for 200ms", "Still FAIL")
-	v.types("time in seconds", "0.650")
+	v.types("cursor in seconds", "0.650")
 	v.clicks(labelled("deliver n1 → n3 Heartbeat at 0.650 s"), "")
 	v.changed("deliver n1>n3", "FAIL → PASS")
 	v.clicks(labelled("delay n1 → n3 Heartbeat at 0.650 s"), "")
@@ -219,17 +241,23 @@ func lessons(v visitor) {
 
 // served is a visitor of simctl serve.
 func served(v visitor, simctl, own string) visitor {
-	cmd := exec.CommandContext(v.Context(), simctl, "serve", "--port", "0", "--lesson", own)
+	v.site = startServer(v.T, simctl, "--lesson", own)
+	return v
+}
+
+// startServer runs simctl serve until the test ends, and returns its address.
+func startServer(t testing.TB, simctl string, flags ...string) string {
+	cmd := exec.CommandContext(t.Context(), simctl, append([]string{"serve", "--port", "0"}, flags...)...)
 	out, err := cmd.StdoutPipe()
 	if err != nil || cmd.Start() != nil {
-		v.Fatalf("simctl serve does not start: %v", err)
+		t.Fatalf("simctl serve does not start: %v", err)
 	}
-	v.Cleanup(func() { _ = cmd.Wait() }) // the context has ended it
+	t.Cleanup(func() { _ = cmd.Wait() }) // the context has ended it
 	line, err := bufio.NewReader(out).ReadString(' ')
-	if v.site = strings.TrimSpace(line); !strings.HasPrefix(v.site, "http://127.0.0.1:") {
-		v.Fatalf("it listens on %q, %v", line, err)
+	if !strings.HasPrefix(line, "http://127.0.0.1:") {
+		t.Fatalf("it listens on %q, %v", line, err)
 	}
-	return v
+	return strings.TrimSpace(line)
 }
 
 // The same pages work with the engine in the server.
@@ -237,5 +265,6 @@ func serve(v visitor) {
 	v.open("#/run?scenario=split-brain")
 	v.sees(".pane h2", "c1 reads an old value of k1")
 	changes(v)
+	links(student{visitor: v})
 	texts(v)
 }

@@ -2,7 +2,9 @@ package site
 
 import (
 	"encoding/json"
+	"slices"
 
+	"distsim/cmd/simctl/internal/challenge"
 	"distsim/cmd/simctl/lesson"
 )
 
@@ -68,7 +70,21 @@ func (c Content) encode() ([]byte, error) {
 		}
 		lessons = append(lessons, o)
 	}
-	return json.Marshal(map[string]any{"lessons": lessons, "sections": append([]Section{}, c.Sections...)})
+	return json.Marshal(map[string]any{"lessons": lessons, "challenges": c.challenges(), "sections": append([]Section{}, c.Sections...)})
+}
+
+// challenges are those whose scenario the site has, together with its twin.
+func (c Content) challenges() []*challenge.Challenge {
+	listed := map[string]Scenario{}
+	for _, section := range c.Sections {
+		for _, s := range section.Scenarios {
+			listed[s.Name] = s
+		}
+	}
+	return slices.DeleteFunc(challenge.All(), func(x *challenge.Challenge) bool {
+		_, has := listed[listed[x.Start.Scenario].Twin]
+		return !has
+	})
 }
 
 func itemOf(i lesson.Item) item {

@@ -7,7 +7,7 @@
 // lists the changes.
 //
 // Contents: branch.go a run and how it came about · change.go faults, parameters and futures ·
-// message.go single messages · explain.go the causes of a failure.
+// message.go single messages · hands.go moves made by hand · explain.go the causes of a failure.
 package whatif
 
 import (
@@ -40,15 +40,22 @@ type Branch struct {
 	Path     Path
 	Scenario *scenarios.Scenario
 
-	all    []*scenarios.Scenario
-	plan   faults.Plan
-	edited bool           // its faults are no longer those of the scenario
-	run    *scenarios.Run // nil until it is needed
+	all     []*scenarios.Scenario
+	plan    faults.Plan
+	edited  bool           // its faults are no longer those of the scenario
+	run     *scenarios.Run // nil until it is needed
+	played  []played       // the moves at the end of the path, in the order of their times
+	display bool
 }
 
 // Start executes an unchanged run.
-func Start(all []*scenarios.Scenario, o Origin) (*Branch, error) {
-	b := &Branch{Path: Path{Origin: o}, all: all, plan: faults.Plan{Seed: o.Seed}}
+func Start(all []*scenarios.Scenario, o Origin) (*Branch, error) { return start(all, o, false) }
+
+// StartDisplayed is Start for runs that also record what the player draws. It is not part of the API.
+func StartDisplayed(all []*scenarios.Scenario, o Origin) (*Branch, error) { return start(all, o, true) }
+
+func start(all []*scenarios.Scenario, o Origin, display bool) (*Branch, error) {
+	b := &Branch{Path: Path{Origin: o}, all: all, display: display, plan: faults.Plan{Seed: o.Seed}}
 	if err := b.switchTo(o.Scenario); err != nil {
 		return nil, err
 	}
@@ -70,7 +77,7 @@ func (b *Branch) With(change string) (*Branch, error) {
 	words := strings.Fields(change)
 	change = strings.Join(words, " ")
 	next := *b
-	next.plan, next.run = b.plan.Clone(), nil
+	next.plan, next.run, next.played = b.plan.Clone(), nil, nil
 	next.Path.Changes = append(slices.Clip(b.Path.Changes), change)
 	if err := next.change(b, words); err != nil {
 		return nil, fmt.Errorf("%q: %w", change, err)
@@ -86,7 +93,7 @@ func (b *Branch) Run() (*scenarios.Run, error) {
 	if b.run != nil {
 		return b.run, nil
 	}
-	run, err := b.Scenario.Run(b.Plan(), scenarios.Options{Records: true, MaxRecords: MaxRecords})
+	run, err := b.Scenario.Run(b.Plan(), scenarios.Options{Records: true, Display: b.display, MaxRecords: MaxRecords})
 	if err != nil {
 		return nil, err
 	}

@@ -9,23 +9,28 @@ import (
 	"strings"
 	"time"
 
+	"distsim/cmd/simctl/internal/moves"
 	"distsim/faults"
 	"distsim/scenarios"
 	"distsim/sim"
 )
 
-var errNoChange = errors.New("unknown change; use without, fault, set, turn, scenario, drop (or lose), deliver, delay or reseed")
+var errNoChange = errors.New("unknown change; use without, fault, set, turn, scenario, drop (or lose), deliver, delay, reseed, " +
+	"quiet, extend, against, crash, restart, pause, resume, split, heal, skew or request")
 
 // change edits the plan, which is a copy of its parent's.
 func (b *Branch) change(parent *Branch, words []string) error {
 	if len(words) == 0 {
 		return errNoChange
 	}
+	if moves.Is(words[0]) {
+		return b.play(parent, strings.Join(words, " "))
+	}
 	switch verb, rest := words[0], words[1:]; verb {
 	case "without":
 		return b.without(parent, rest)
 	case "fault":
-		return b.move(parent, rest)
+		return b.retime(parent, rest)
 	case "set":
 		return b.set(strings.Join(rest, " "))
 	case "turn":
@@ -34,6 +39,12 @@ func (b *Branch) change(parent *Branch, words []string) error {
 		return b.switchTo(strings.Join(rest, " "))
 	case "drop", "lose", "deliver", "delay":
 		return b.message(parent, verb, rest)
+	case "quiet":
+		return b.quiet(rest)
+	case "extend":
+		return b.extend(parent, rest)
+	case "against":
+		return b.against(parent, rest)
 	case "reseed":
 		return b.reseed(parent, rest)
 	}
@@ -88,8 +99,8 @@ func (b *Branch) without(parent *Branch, words []string) error {
 	return err
 }
 
-// move changes when a fault begins (at) or how long it lasts (for).
-func (b *Branch) move(parent *Branch, words []string) error {
+// retime changes when a fault begins (at) or how long it lasts (for).
+func (b *Branch) retime(parent *Branch, words []string) error {
 	if len(words) != 3 || words[1] != "at" && words[1] != "for" {
 		return errors.New("want fault 1 for 100ms, or fault 1 at 2s")
 	}

@@ -91,6 +91,9 @@ func (l *lockWorld) build(b *engine.Build) {
 	sessionsEnd(b, l.cfg)
 	l.client.Config, l.client.Locks = l.cfg, b.Values.Int("locks")
 	l.client.Workload = kit.ListOf[ops.Lock](b.Workload)
+	if b.Workload != nil && b.MinChaos > 0 { // a user may add requests until then
+		l.client.Stays = func() bool { return w.Now() < sim.Time(b.MinChaos) }
+	}
 	n, total := b.Values.Int("clients"), b.Values.Int("ops")
 	for i := range n {
 		c := l.client

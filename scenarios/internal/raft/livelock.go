@@ -81,6 +81,7 @@ func electionParams(spread string) []engine.Param {
 		{Name: "spread", Kind: engine.Duration, Default: spread, Max: int64(time.Second), Help: "width of the range of random election timeouts"},
 		{Name: "latency", Kind: engine.Duration, Default: "5ms", Min: int64(100 * time.Microsecond), Max: int64(20 * time.Millisecond), Help: "latency of every message"},
 		{Name: "keys", Default: "1", Min: 1, Max: 1, Help: "keys in the store"},
+		{Name: "wait", Kind: engine.Choice, Default: "long", Words: []string{"long", "short"}, Help: "how long the liveness check waits: 300 elections, or 5"},
 	}
 }
 
@@ -97,11 +98,16 @@ func declareElections(v engine.Values) engine.Declaration {
 	bound := 300*(v.Duration("timeout")+v.Duration("spread")) + time.Second
 	d := engine.Declaration{Live: &engine.Liveness{Core: faults.AnyOf(v.Int("nodes")), Bound: bound, Probe: kit.KVProbe,
 		Why: "300 elections that each succeed with probability 0.075 or more, plus a second for the client; false alarm below 1e-9"}}
+	short := v.Choice("wait") == "short"
+	if short {
+		d.Live.Bound = 5*(v.Duration("timeout")+v.Duration("spread")) + time.Second
+		d.Live.Why = "5 elections, plus a second for the client; without a lasso, a stall may be a false alarm"
+	}
 	promise := engine.Open
 	switch spread := v.Duration("spread"); {
 	case spread == 0:
 		promise = engine.AlwaysFails
-	case spread > 4*request:
+	case spread > 4*request && !short:
 		promise = engine.Holds
 	}
 	d.Properties = []engine.Declared{{Property: kit.Progress, Promise: promise}, {Property: kit.Linearizable, Promise: engine.Holds}}

@@ -2,6 +2,7 @@
 // corpus of services that each have a correct mode and several bugs.
 //
 //	laws_test.go      the laws
+//	moves_test.go     the law of moves made by hand
 //	search_test.go    finds a seed that shows a bug
 //	subject_test.go   what the laws need to know of a service
 //	settings_test.go  the planners and the further faults that each correct service must pass

@@ -6,13 +6,14 @@
 // it in the middle of a run and start another.
 //
 // Contents: engine.go requests · runs.go runs and their changes · lessons.go questions and exhibits ·
-// worker_js.go the worker.
+// hands.go moves and challenges · worker_js.go the worker.
 package engine
 
 import (
 	"encoding/json"
 	"fmt"
 
+	"distsim/cmd/simctl/internal/challenge"
 	"distsim/cmd/simctl/lesson"
 	"distsim/cmd/simctl/whatif"
 	"distsim/scenarios"
@@ -23,21 +24,23 @@ type Engine struct {
 	Scenarios []*scenarios.Scenario
 	Progress  func(done, of int) // of many runs; may be nil
 
-	recent  []*whatif.Branch // the latest last
-	lesson  *lesson.Lesson
-	session *lesson.Session
+	recent   []*whatif.Branch // the latest last
+	attempts map[string]challenge.Progress
+	lesson   *lesson.Lesson
+	session  *lesson.Session
 }
 
 // request has the arguments of all operations.
 type request struct {
-	Op       string       `json:"op"`
-	Path     whatif.Path  `json:"path"`     // run, name, why
-	Beside   *whatif.Path `json:"beside"`   // run: the one to compare it with
-	Record   uint64       `json:"record"`   // name
-	Property string       `json:"property"` // why
-	File     string       `json:"file"`     // item: the name of the lesson
-	Text     string       `json:"text"`     // item: the lesson; state: a file of progress
-	Item     int          `json:"item"`
+	Op        string       `json:"op"`
+	Path      whatif.Path  `json:"path"`      // run, name, why, examples, attempt
+	Beside    *whatif.Path `json:"beside"`    // run: the one to compare it with
+	Record    uint64       `json:"record"`    // name
+	Property  string       `json:"property"`  // why
+	File      string       `json:"file"`      // item: the name of the lesson
+	Text      string       `json:"text"`      // item: the lesson; state: a file of progress
+	Challenge string       `json:"challenge"` // attempt
+	Item      int          `json:"item"`
 }
 
 // Answer is {"value": …} or {"error": "…"}.
@@ -61,6 +64,10 @@ func (e *Engine) dispatch(message []byte) (any, error) {
 	switch r.Op {
 	case "run":
 		return e.run(r.Path, r.Beside)
+	case "examples":
+		return e.examples(r.Path)
+	case "attempt":
+		return e.attempt(r.Challenge, r.Path)
 	case "name":
 		return e.name(r.Path, r.Record)
 	case "why":

@@ -27,7 +27,8 @@ type outcome struct {
 	Plan     string            `json:"plan"` // in YAML
 	Params   map[string]string `json:"params"`
 	Faults   []fault           `json:"faults"`
-	Notes    []string          `json:"notes"`              // why the verdict may prove less than it seems to
+	Notes    []string          `json:"notes"` // why the verdict may prove less than it seems to
+	Hands    *hands            `json:"hands"`
 	PartsNS  *sim.Time         `json:"parts_ns,omitempty"` // from the run beside it; nil: never
 }
 
@@ -48,7 +49,7 @@ func (e *Engine) branch(p whatif.Path) (b *whatif.Branch, err error) {
 		b = e.recent[i]
 		e.recent = slices.Delete(e.recent, i, i+1)
 	case n == 0:
-		b, err = whatif.Start(e.Scenarios, p.Origin)
+		b, err = whatif.StartDisplayed(e.Scenarios, p.Origin)
 	default:
 		if b, err = e.branch(whatif.Path{Origin: p.Origin, Changes: p.Changes[:n-1]}); err == nil {
 			b, err = b.With(p.Changes[n-1])
@@ -80,6 +81,10 @@ func (e *Engine) run(p whatif.Path, beside *whatif.Path) (*outcome, error) {
 		return nil, err
 	}
 	o, err := describe(run)
+	if err != nil {
+		return nil, err
+	}
+	o.Hands, err = e.hands(p)
 	if err != nil || beside == nil {
 		return o, err
 	}

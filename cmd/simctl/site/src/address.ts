@@ -7,20 +7,46 @@ export interface Experiment {
   changes: string[]; // what if?
   about: string; // the property whose story is told first
   lesson: string; // from which it was opened
+  challenge?: string; // that the changes attempt
+  versus?: string; // one more change, whose run is shown beside that of the others
+  at?: string; // where the cursor starts, in µs
 }
 
+const version = "1";
+
+// address begins with a checksum of the rest, so that a link that was cut short cannot give another run.
 export function address(e: Experiment): string {
+  const query = queryOf(e);
+  return `#/run?check=${version}-${checksum(query)}&${query}`;
+}
+
+function queryOf(e: Experiment): string {
   const query = new URLSearchParams({ scenario: e.base.scenario, seed: e.base.seed });
-  const lists = { set: e.base.set, given: e.base.changes, if: e.changes, about: [e.about], lesson: [e.lesson] };
+  const lists = { set: e.base.set, given: e.base.changes, if: e.changes, about: [e.about], lesson: [e.lesson], challenge: [e.challenge], versus: [e.versus], at: [e.at] };
   for (const [key, values] of Object.entries(lists)) {
     for (const value of values ?? []) if (value) query.append(key, value);
   }
-  return "#/run?" + query.toString();
+  return query.toString();
 }
 
+// checksum is 32-bit FNV-1a.
+function checksum(text: string): string {
+  let hash = 0x811c9dc5;
+  for (const char of text) hash = Math.imul(hash ^ char.charCodeAt(0), 0x01000193);
+  return (hash >>> 0).toString(16).padStart(8, "0");
+}
+
+// experiment reads an address, and throws if it is damaged. One that is written by hand needs no checksum.
 export function experiment(query: URLSearchParams): Experiment {
-  const base = { scenario: query.get("scenario") ?? "", seed: query.get("seed") ?? "1", set: query.getAll("set"), changes: query.getAll("given") };
-  return { base, changes: query.getAll("if"), about: query.get("about") ?? "", lesson: query.get("lesson") ?? "" };
+  const text = (key: string) => query.get(key) ?? "";
+  const base = { scenario: text("scenario"), seed: query.get("seed") ?? "1", set: query.getAll("set"), changes: query.getAll("given") };
+  const e = { base, changes: query.getAll("if"), about: text("about"), lesson: text("lesson"), challenge: text("challenge"), versus: text("versus"), at: text("at") };
+  const written = /^(\d+)-/.exec(text("check"))?.[1] ?? version;
+  if (written !== version) throw new Error(`This link has version ${written}, and this site reads version ${version}. Open it on a site of a newer simctl.`);
+  if (!base.scenario || (query.has("check") && text("check") !== `${version}-${checksum(queryOf(e))}`)) {
+    throw new Error('This link is damaged: it was cut short or altered. Ask for the whole link. If you edited it on purpose, remove its "check=…" part.');
+  }
+  return e;
 }
 
 // changed is the run with all changes.

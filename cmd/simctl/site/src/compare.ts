@@ -4,7 +4,7 @@ import { seconds } from "../../../../sim/run/page/src/dom";
 import { type View } from "../../../../sim/run/page/src/view";
 import { type Shown } from "./pane";
 
-function verdictOf({ outcome }: Shown): string {
+export function verdictOf({ outcome }: Shown): string {
   return { holds: "PASS", unknown: "inconclusive" }[outcome.verdict] ?? "FAIL";
 }
 
@@ -43,6 +43,27 @@ function together(a: View, b: View): void {
       if (change !== "window" || (other.from === one.from && other.to === one.to)) return;
       [other.from, other.to] = [one.from, one.to];
       other.tell("window");
+    });
+  }
+}
+
+// copySelection selects the nodes of the same names in another run.
+export function copySelection(from: View, to: View): void {
+  to.selected.clear();
+  for (const node of from.selected) to.selected.add(to.run.number(from.run.name(node)));
+  to.selected.delete(0); // the other run has no such node
+  to.tell("select");
+}
+
+// shareSelection lets a click in either picture select a node in both.
+export function shareSelection(views: View[]): void {
+  let copying = false;
+  for (const view of views) {
+    view.listen((change) => {
+      if (change !== "select" || copying) return;
+      copying = true;
+      for (const other of views) if (other !== view) copySelection(view, other);
+      copying = false;
     });
   }
 }

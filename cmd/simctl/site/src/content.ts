@@ -1,6 +1,20 @@
 // What the site lists, as content.go writes it.
 
+import { type Path } from "./engine";
+
+export interface Challenge {
+  name: string;
+  title: string;
+  task: string;
+  hints: string[];
+  start: Path;
+  property: string;
+  requests: string[] | null;
+  fix: { title: string; change: string; note: string };
+}
+
 export interface Content {
+  challenges: Challenge[];
   lessons: Lesson[];
   sections: { title: string; scenarios: Scenario[] }[];
 }

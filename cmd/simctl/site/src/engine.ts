@@ -20,7 +20,14 @@ export interface Outcome {
   params: Record<string, string>;
   faults: { text: string; at: string; for: string }[];
   notes: string[];
+  hands: { until_ns: number; requests: "listed" | "generated" | "none"; outside: Record<string, string> };
   parts_ns?: number;
+}
+
+// Attempt is how far a run has got in a challenge.
+export interface Attempt {
+  solved: boolean;
+  text: string;
 }
 
 export interface Feedback {
@@ -36,6 +43,8 @@ export interface Exhibit {
   why?: Why;
   table?: Table;
   hint?: string;
+  stretch?: { from_ns: number; to_ns: number };
+  beside?: Exhibit;
 }
 
 export interface Table {

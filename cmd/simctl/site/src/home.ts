@@ -1,7 +1,7 @@
 // The lists of lessons and of scenarios.
 
 import { h } from "../../../../sim/run/page/src/dom";
-import { lessonAddress } from "./address";
+import { address, lessonAddress } from "./address";
 import { type Content, type Lesson, type Scenario } from "./content";
 import { type Engine } from "./engine";
 import { progressFile, results } from "./progress";
@@ -13,7 +13,15 @@ export function lessonList(content: Content, engine: Engine): HTMLElement {
   return h("div", { class: "list" }, h("h1", {}, "Watch distributed systems fail"),
     h("p", { class: "lead" }, "Predict what a cluster will do, watch it, find the cause, and measure the fix. Real code runs in a simulator on your computer, " +
       "and the run checks your answers. No background in distributed systems is needed."),
-    list, progressFile(engine, fill));
+    ...challengeList(content), h("h2", {}, "Lessons"), list, progressFile(engine, fill));
+}
+
+function challengeList({ challenges }: Content): HTMLElement[] {
+  const tiles = challenges.map((c, i) => {
+    const href = address({ base: c.start, changes: [], about: c.property, lesson: "", challenge: c.name });
+    return h("li", {}, h("a", { class: "card", href }, h("b", {}, c.title), h("span", { class: "when" }, `${i + 1} · ${c.name}`)));
+  });
+  return tiles.length === 0 ? [] : [h("h2", {}, "Challenges: break a cluster by hand"), h("ol", { class: "tiles challenges" }, ...tiles)];
 }
 
 function tile(lesson: Lesson): HTMLElement {
@@ -25,7 +33,8 @@ function tile(lesson: Lesson): HTMLElement {
 
 export function scenarioList(content: Content): HTMLElement {
   return h("div", { class: "list" }, h("h1", {}, "Scenarios"),
-    h("p", { class: "lead" }, "Open a run and change it: drop a message, move a fault, set a parameter. Many scenarios are broken on purpose, and some of those fail only on certain seeds."),
+    h("p", { class: "lead" }, "Open a run and change it: crash a node, split the network, drop a message, set a parameter. Many scenarios are broken on purpose, and some of those fail only on certain seeds."),
+    ...(content.lessons.length === 0 ? challengeList(content) : []),
     ...content.sections.flatMap((s) => [h("h2", {}, s.title), h("ul", { class: "scenarios" }, ...s.scenarios.map(line))]));
 }
 

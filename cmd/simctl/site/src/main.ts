@@ -1,7 +1,6 @@
 // The site: the part of the address behind # says which page is shown.
 
 import { h } from "../../../../sim/run/page/src/dom";
-import { experiment } from "./address";
 import { type Content, load } from "./content";
 import { Engine } from "./engine";
 import { lessonList, scenarioList } from "./home";
@@ -33,13 +32,14 @@ class Site {
     if (this.reading?.page.element.isConnected) this.reading.scrolled = scrollY;
     if (path === "#/run") {
       this.lab ??= new Lab(this.content, this.engine);
-      void this.lab.open(experiment(query));
+      void this.lab.follow(query);
       return this.show(query.get("scenario") ?? "", this.lab.element);
     }
     this.lab?.close();
     this.lab = undefined;
     if (path === "#/lesson") return this.lesson(query.get("name") ?? "");
     this.closeLesson();
+    if (!["", "#", "#/", "#/scenarios"].includes(path ?? "")) return this.show("Damaged link", complaint("This link is damaged: the site has no such page. Ask for the whole link."));
     if (path === "#/scenarios" || this.content.lessons.length === 0) this.show("Scenarios", scenarioList(this.content));
     else this.show("Lessons", lessonList(this.content, this.engine));
   }

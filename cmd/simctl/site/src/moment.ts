@@ -1,13 +1,12 @@
-// The messages around an instant that the user picks, and what can be done to them.
+// The messages around the cursor, and what can be done to them.
 
-import { after, clamp, h, lasting, seconds } from "../../../../sim/run/page/src/dom";
+import { after, h, lasting, seconds } from "../../../../sim/run/page/src/dom";
 import { type Tracks } from "../../../../sim/run/page/src/tracks";
 import { type View } from "../../../../sim/run/page/src/view";
 import { button } from "./widgets";
 
 // Focus is what the user looks at. It outlives a change of the run.
 export interface Focus {
-  at: number; // µs
   from: string; // machines; "": any
   to: string;
   delay: string;
@@ -23,21 +22,19 @@ const listed = 5;
 export class Moment {
   readonly element: HTMLElement;
   private readonly list = h("ul", { class: "messages" });
-  private readonly time = h("input", { type: "number", min: 0, step: 0.001, "aria-label": "time in seconds" });
   private readonly ends: Record<"from" | "to", HTMLSelectElement>;
-  private readonly marks: View["marks"];
+  private due = 0;
 
   constructor(private readonly view: View, private readonly focus: Focus, private readonly actions: Actions) {
-    this.marks = view.marks;
     this.ends = { from: this.machines("from"), to: this.machines("to") };
-    this.time.addEventListener("input", () => this.typed());
+    view.listen((change) => change === "cursor" && this.fillSoon());
     const delay = h("input", { value: focus.delay, oninput: () => (focus.delay = delay.value.replace(/\s/g, "")) });
     this.element = h("details", { open: true }, h("summary", {}, "Messages"),
       h("p", { class: "soft" }, "Click a message or a point in time on the timeline."),
-      h("p", { class: "line" }, h("label", {}, "at ", this.time, " s"), this.ends.from, "→", this.ends.to), this.list,
+      h("p", { class: "line" }, "Near the cursor:", this.ends.from, "→", this.ends.to), this.list,
       h("p", { class: "line" }, h("label", {}, "delay by ", delay)),
-      h("p", {}, button("Reseed from this time", () => actions.reseed(focus.at), { title: "Keeps the run up to this time and picks new random delays, losses and timeouts after it. Replaces an earlier reseed." })));
-    this.point(focus.at, focus.from, focus.to);
+      h("p", {}, button("Reseed from this time", () => actions.reseed(Math.round(view.cursor)), { title: "Keeps the run up to this time and picks new random delays, losses and timeouts after it. Replaces an earlier reseed." })));
+    this.filter(focus.from, focus.to);
   }
 
   // watch takes clicks on tracks, but not the end of a drag.
@@ -48,8 +45,9 @@ export class Moment {
       if (Math.abs(e.offsetX - down) > 4 || e.offsetX < tracks.gutter) return;
       const { run } = tracks.view;
       const send = run.messages.record[tracks.near(e.offsetX, e.offsetY)];
-      if (send === undefined) this.point(tracks.time(e.offsetX), "", "");
-      else this.point(run.time(send), run.name(run.col.node[send] as number), run.name(run.col.peer[send] as number));
+      if (send === undefined) return this.filter("", "");
+      this.view.seek(run.time(send));
+      this.filter(run.name(run.col.node[send] as number), run.name(run.col.peer[send] as number));
     });
   }
 
@@ -61,33 +59,31 @@ export class Moment {
     return select;
   }
 
-  private point(at: number, from: string, to: string): void {
+  private filter(from: string, to: string): void {
     const { run } = this.view;
-    this.focus.at = clamp(Math.round(at), 0, run.end);
     this.ends.from.value = this.focus.from = run.number(from) ? from : "";
     this.ends.to.value = this.focus.to = run.number(to) ? to : "";
-    this.time.value = (this.focus.at / 1e6).toFixed(3);
     this.fill();
   }
 
-  private typed(): void {
-    this.focus.at = clamp(Math.round(Number(this.time.value) * 1e6), 0, this.view.run.end);
-    this.view.reveal(this.focus.at);
-    this.fill();
+  // fillSoon lists the messages a few times a second while the cursor moves.
+  private fillSoon(): void {
+    this.due ||= setTimeout(() => {
+      this.due = 0;
+      this.fill();
+    }, 100);
   }
 
   private fill(): void {
     const rows = this.nearest().map((j) => this.row(j));
     this.list.replaceChildren(...(rows.length > 0 ? rows : [h("li", { class: "soft" }, "No matching messages.")]));
-    this.view.marks = [{ at: this.focus.at, text: seconds(this.focus.at, 1e5) }, ...this.marks];
-    this.view.tell("marks");
   }
 
   // nearest are the messages that were sent closest to the instant, in order.
   private nearest(): number[] {
     const { run } = this.view;
     const { from: sent, record } = run.messages;
-    const [at, from, to] = [this.focus.at, run.number(this.focus.from), run.number(this.focus.to)];
+    const [at, from, to] = [this.view.cursor, run.number(this.focus.from), run.number(this.focus.to)];
     const copy = run.doc.fates.indexOf("duplicated");
     const found: number[] = [];
     for (let late = after(sent, at - 1), early = late - 1; found.length < listed && (early >= 0 || late < sent.length); ) {
@@ -110,7 +106,7 @@ export class Moment {
       view.message = message;
       view.tell("marks");
     };
-    return h("li", { class: run.time(send) === this.focus.at && "picked", onpointerenter: bold(send), onfocusin: bold(send), onpointerleave: bold(0), onfocusout: bold(0), title: run.said(send) },
+    return h("li", { class: run.time(send) === this.view.cursor && "picked", onpointerenter: bold(send), onfocusin: bold(send), onpointerleave: bold(0), onfocusout: bold(0), title: run.said(send) },
       h("span", {}, h("b", {}, name), h("span", { class: "soft" }, `${when}, ` + (fate ? "✗ " + run.fate(run.messages.lost[j] as number) : "takes " + lasting((run.messages.to[j] as number) - run.time(send))))),
       ...(fate === "" ? [act("drop", "lose"), act("delay", "delay")] : ["lost", "cut", "corrupted"].includes(fate) ? [act("deliver", "deliver")] : []));
   }

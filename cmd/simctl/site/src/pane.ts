@@ -42,13 +42,18 @@ function header(label: string, { outcome, view, about }: Shown): HTMLElement {
     kept && h("span", { class: "kept" }, "✓ " + kept)), headline);
 }
 
-function footer({ path, outcome, view }: Shown, engine: Engine): HTMLElement {
+export function savePlan({ path, outcome }: Shown): HTMLElement {
+  const name = `${outcome.scenario}-${path.seed}.yaml`;
+  return button("Save the plan", () => save(name, outcome.plan), { title: `simctl replay ${name} reproduces this run` });
+}
+
+function footer(run: Shown, engine: Engine): HTMLElement {
+  const { path, outcome, view } = run;
   const why = h("div");
   const explain = async () => {
     why.replaceChildren();
     why.replaceChildren(causes(await insist(why, () => engine.ask<Why>({ op: "why", path, property: view.story?.property }))));
   };
-  const name = `${outcome.scenario}-${path.seed}.yaml`;
   return h("div", {}, h("p", { class: "line soft" }, Boolean(view.story?.property) && button("Find the cause", explain),
-    button("Save the plan", () => save(name, outcome.plan), { title: `simctl replay ${name} reproduces this run` }), `trace hash ${outcome.hash}`), why);
+    savePlan(run), `trace hash ${outcome.hash}`), why);
 }

@@ -1,0 +1,166 @@
+package challenge
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"distsim/cmd/simctl/whatif"
+	"distsim/scenarios"
+	"distsim/sim"
+	"distsim/sim/run"
+)
+
+// student plays a script. Its steps are changes, moves without their times, "wait 1s", and "until NODE FIELD VALUE".
+type student struct {
+	*testing.T
+	challenge *Challenge
+	branch    *whatif.Branch
+	result    *run.Result
+	progress  Progress
+	cursor    sim.Time
+	reaction  time.Duration // passes after each until
+}
+
+func begin(t *testing.T, name string, cursor time.Duration) *student {
+	all := All()
+	c := all[slices.IndexFunc(all, func(c *Challenge) bool { return c.Name == name })]
+	b, err := whatif.Start(scenarios.All(), c.Start.Origin)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := &student{T: t, challenge: c, branch: b, cursor: sim.Time(cursor)}
+	for _, change := range c.Start.Changes {
+		s.change(change)
+	}
+	s.progress = Progress{}
+	if len(s.result.Findings) > 0 {
+		t.Fatalf("%s fails without a move: %v", name, s.result.Findings)
+	}
+	return s
+}
+
+func (s *student) change(change string) {
+	next, err := s.branch.With(change)
+	if err != nil {
+		s.Fatal(err)
+	}
+	r, err := next.Run()
+	if err != nil {
+		s.Fatal(err)
+	}
+	s.branch, s.result = next, r.Result
+	s.progress = s.challenge.Advance(s.progress, change, s.result)
+}
+
+func (s *student) play(script string) {
+	for step := range strings.SplitSeq(script, "; ") {
+		switch words := strings.Fields(step); words[0] {
+		case "wait":
+			d, _ := time.ParseDuration(words[1])
+			s.cursor += sim.Time(d)
+		case "until":
+			s.cursor = s.when(words[1], words[2], words[3]) + sim.Time(s.reaction)
+		case "set":
+			s.change(step)
+		default:
+			s.cursor += sim.Time(time.Microsecond)
+			s.change(fmt.Sprintf("%s at %v", step, s.cursor))
+		}
+	}
+}
+
+func (s *student) when(node, field, value string) sim.Time {
+	matches := func(f sim.Field) bool {
+		return f.Name == field && (strings.HasSuffix(f.Text, value) || fmt.Sprint(f.Int) == value)
+	}
+	for _, r := range s.result.Trace.Records() {
+		if r.At > s.cursor && r.Node.String() == node && slices.ContainsFunc(r.Fields, matches) {
+			return r.At
+		}
+	}
+	s.Fatalf("after %q, %s of %s is never %s", s.branch.Path.Changes, field, node, value)
+	return 0
+}
+
+const (
+	put      = "put: {key: x, value: red}"
+	transfer = "request c1 transfer: {a1: -30, a2: 30}; "
+	held     = "request c1 acquire: {lock: l1}; wait 500ms; "
+	contend  = "; request c2 acquire: {lock: l1}"
+	stalled  = "crash n1; wait 520ms; restart n1"
+	twoLogs  = "split n1; request c1 " + put + "; until n3 raft.role leader; split n3; until n1 raft.commit 2; "
+)
+
+func TestHintsSolveEachChallengeAtAnyTime(t *testing.T) {
+	solutions := map[string]string{
+		"split-brain":    "split n1,c1; until n2 role primary; request c2 " + put + "; wait 700ms; heal",
+		"livelock":       stalled + "; wait 400ms; skew n2,n3 rate 0.5",
+		"blocked-commit": transfer + "until n2 transactions prepared; crash n1",
+		"two-holders":    "skew c1 rate 0.5; " + held + "split c1" + contend,
+		"figure-8":       twoLogs + "split n1",
+	}
+	for _, c := range All() {
+		for i := range time.Duration(5) {
+			s := begin(t, c.Name, (500+613*i)*time.Millisecond)
+			s.reaction = 2 * i * time.Millisecond
+			s.play(solutions[c.Name])
+			if !s.progress.Solved {
+				t.Errorf("%s: not solved by %q: %s", c.Name, s.branch.Path.Changes, s.progress.Text)
+			}
+			s.change(c.Fix.Change)
+			if len(s.result.Findings)+len(s.result.Unapplied) > 0 {
+				t.Errorf("%q: found %v, not applied: %v", s.branch.Path.Changes, s.result.Findings, s.result.Unapplied)
+			}
+		}
+	}
+}
+
+func TestNearMissesSolveNothing(t *testing.T) {
+	for _, c := range []struct{ name, script, want string }{
+		{"split-brain", "split n1,c1; wait 1s; heal", "reports one-primary"},
+		{"split-brain", "split n1,c1; request c1 " + put + "; wait 1s; heal", "reports one-primary"},
+		{"livelock", "crash n1,n2,n3,n4", "all servers running"},
+		{"livelock", "crash n1,n2,n3; wait 1s; skew n4 rate 2", ""},
+		{"livelock", "skew n2 rate 2", ""},
+		{"livelock", stalled, "Now cure it"},
+		{"livelock", stalled + "; skew n2 step 1s", "Now cure it"},
+		{"livelock", stalled + "; wait -800ms; skew n2 rate 2", ""},
+		{"livelock", stalled + "; set spread=150ms", "Only moves count"},
+		{"blocked-commit", transfer + "crash n1", ""},
+		{"blocked-commit", transfer + "wait 100ms; crash n1", ""},
+		{"blocked-commit", transfer + "until n2 transactions prepared; crash n1; wait 1s; restart n1", ""},
+		{"two-holders", held + "split c1" + contend, ""},
+		{"two-holders", "skew c1 rate 0.96; " + held + "split c1" + contend, ""},
+		{"two-holders", held + "pause c1" + contend, "with a clock"},
+		{"figure-8", twoLogs + "wait 30ms; split n1", "reports raft.commits-own-term"},
+	} {
+		s := begin(t, c.name, time.Second)
+		s.play(c.script)
+		if s.progress.Solved || !strings.Contains(s.progress.Text, c.want) {
+			t.Errorf("%s: %s: got %+v, want %q", c.name, c.script, s.progress, c.want)
+		}
+	}
+}
+
+// The corrected protocols meet the same situation, and do not merely avoid it.
+func TestFixesAreExercised(t *testing.T) {
+	s := begin(t, "blocked-commit", time.Second)
+	s.play(transfer + "until n2 transactions prepared; crash n1")
+	crashed := s.cursor
+	s.change(s.challenge.Fix.Change)
+	s.cursor = 0
+	if s.when("n1", "role", "coordinator") > crashed || s.when("n4", "transactions", "prepared") > crashed {
+		t.Error("n1 does not crash as the coordinator of a prepared transaction")
+	}
+
+	s = begin(t, "livelock", time.Second)
+	s.play(stalled)
+	s.change(s.challenge.Fix.Change)
+	s.cursor = 0
+	if s.when("n1", "raft.role", "leader") > sim.Time(time.Second) || len(s.result.Findings) > 0 {
+		t.Errorf("with random timeouts n1 does not crash as the leader, or there are findings: %v", s.result.Findings)
+	}
+}

@@ -1,0 +1,263 @@
+package site_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"distsim/cmd/simctl/page/browser/browsertest"
+)
+
+// student works the page with real input events, of the mouse or of the keyboard alone.
+type student struct {
+	visitor
+	keyboard bool
+}
+
+// solutions follow the hints.
+var solutions = []struct {
+	challenge, verdict string
+	solve              func(student)
+}{
+	{"split-brain", "violated", func(s student) {
+		s.toggles("n1", "c1")
+		s.moves("Split off")
+		s.advancesUntil("[data-node=n2]", "★")
+		s.toggles("n1", "c1", "c2")
+		s.moves("Send from c2")
+		s.advancesUntil(".pictures", "→ ok")
+		s.moves("Heal")
+	}},
+	{"livelock", "holds", func(s student) {
+		s.toggles("n1")
+		s.moves("Crash")
+		s.advancesUntil("[data-node=n2]", "term 3")
+		s.moves("Restart")
+		s.sees(".status", "Now cure it")
+		s.advancesUntil("[data-node=n2]", "term 5")
+		s.toggles("n1", "n2", "n3")
+		s.moves("Skew clock")
+	}},
+	{"blocked-commit", "violated", func(s student) {
+		s.moves("Send from c1")
+		s.advancesUntil(".pictures", "yes →")
+		s.toggles("n1")
+		s.moves("Crash")
+	}},
+	{"two-holders", "violated", func(s student) {
+		s.toggles("c1")
+		s.moves("Skew clock")
+		s.moves("Send from c1")
+		s.advancesUntil("[data-node=c1]", "holds l1")
+		s.moves("Split off")
+		s.toggles("c1", "c2")
+		s.moves("Send from c2")
+	}},
+	{"figure-8", "violated", func(s student) {
+		s.toggles("n1")
+		s.moves("Split off")
+		s.moves("Send from c1")
+		s.advancesUntil("[data-node=n3]", "★")
+		s.toggles("n1", "n3")
+		s.moves("Split off")
+		s.advancesUntil(".pictures", "✓x=red")
+		s.toggles("n3", "n1")
+		s.moves("Split off")
+	}},
+}
+
+func handsOn(v visitor, simctl string) {
+	browsertest.Do(v.T, v.tab, chromedp.EmulateViewport(1280, 720))
+	defer browsertest.Do(v.T, v.tab, chromedp.EmulateViewport(1440, 1100))
+	v.open("#/scenarios")
+	for i, solution := range append(solutions, solutions[0]) {
+		keyboard := i == len(solutions)
+		v.run(fmt.Sprintf("%s,keyboard=%t", solution.challenge, keyboard), func(v visitor) {
+			s := student{v, keyboard}
+			s.visit("#/")
+			s.presses(".challenges a", solution.challenge)
+			s.sees(".status", "PASS")
+			s.presses(".task button", "Hint 1")
+			s.sees(".task", "Hint 1 of")
+			solution.solve(s)
+			s.shows(".status", "Solved")
+			s.replays(simctl, solution.verdict)
+			s.presses("header button", "Same faults")
+			s.sees(".pictures > :nth-child(2)", "With")
+			s.shows(".status", "→ PASS")
+			s.drawn()
+		})
+	}
+	v.run("free play", func(v visitor) { freePlay(student{visitor: v}) })
+	v.run("links", func(v visitor) { links(student{visitor: v}) })
+}
+
+func freePlay(s student) {
+	s.visit("#/run?scenario=split-brain&set=ops=20")
+	s.presses("button", "Send your own requests")
+	s.sees(".request option", "put:")
+	quiet := s.hash()
+	s.toggles("n2")
+	s.moves("Crash")
+	s.shows(".changes .outside", "does not allow crash")
+	s.shows(":focus", "Crash")
+	s.shows("[data-node][aria-pressed=true]", "n2")
+	crashed := s.hash()
+	s.presses("header button", "Undo")
+	s.sees(fmt.Sprintf("[data-hash=%q]", quiet), "")
+	s.eval("history.back()")
+	s.sees(fmt.Sprintf("[data-hash=%q]", crashed), "")
+
+	s.types("cursor in seconds", "100")
+	s.moves("Keep going")
+	s.moves("Restart")
+	s.shows(".changes li:last-child", "restart n2 at 4.000s")
+	s.types("request", fmt.Sprintf("put: {key: x, value: %q}", markup))
+	s.moves("Send")
+	s.types("cursor in seconds", "5")
+	s.shows(".changes li:last-child", markup)
+	if s.eval(`document.querySelectorAll('img, .outside').length`) != "1" {
+		s.Error("a text has become an element, or a tolerated move is labelled")
+	}
+	s.drawn()
+}
+
+func links(s student) {
+	const released = "#/run?scenario=split-brain&seed=1&set=ops%3D20&if=fault+1+for+200ms&about=one-primary"
+	s.visit(released)
+	s.changed("fault 1 for 200ms", "Still FAIL")
+	s.types("cursor in seconds", "0.55")
+	s.moves("Heal")
+	s.presses("button", "Copy link")
+	link, hash := s.eval("location.hash"), s.hash()
+	for damaged, want := range map[string]string{
+		link[:strings.LastIndex(link, "&if=")]: "This link is damaged",
+		link[:len(link)-1]:                     "This link is damaged",
+		link[:9]:                               "This link is damaged",
+		link[:4]:                               "This link is damaged",
+		strings.Replace(link, "200ms", "300ms", 1):     "This link is damaged",
+		strings.Replace(link, "check=1", "check=2", 1): "has version 2",
+		released + "&if=explode+n1+at+1s":              "unknown change",
+		released + "&if=crash+n9+at+1s":                "there is no node n9",
+		released + "&challenge=%3Cimg+src%3Dx%3E":      `there is no challenge "<img src=x>"`,
+		released + "&challenge=split-brain":            "does not begin as the challenge",
+	} {
+		s.visit("#/")
+		s.visit(damaged)
+		s.sees(".complaint", want)
+	}
+	s.open(link)
+	cursor := s.eval("%s.valueAsNumber", s.sees(labelled("cursor in seconds"), ""))
+	if s.hash() != hash || cursor != "0.55" {
+		s.Errorf("the link opens run %s at %s s, want %s at 0.55 s", s.hash(), cursor, hash)
+	}
+}
+
+func (s student) hash() string { return s.eval("%s.dataset.hash", s.sees(".pane", "")) }
+
+func (s student) text(selector string) string { return s.eval("%s.textContent", s.sees(selector, "")) }
+
+// shows checks a text without waiting for it.
+func (s student) shows(selector, want string) {
+	s.Helper()
+	if got := s.text(selector); !strings.Contains(got, want) {
+		s.Fatalf("%s shows %q, want %q; the moves: %s", selector, got, want, s.text(".changes"))
+	}
+}
+
+// presses clicks the middle of an element without scrolling, or tabs to it and presses Enter.
+func (s student) presses(selector, text string) {
+	s.Helper()
+	element := s.sees(selector, text)
+	if s.keyboard {
+		s.tabsTo(element)
+		browsertest.Do(s.T, s.tab, chromedp.KeyEvent(kb.Enter))
+		return
+	}
+	at := browsertest.Ask[[]float64](s.T, s.tab, `new Promise(drawn => requestAnimationFrame(() => setTimeout(drawn))).then(() => {
+		const element = `+element+`, box = element.getBoundingClientRect();
+		const middle = [box.x + box.width / 2, box.y + box.height / 2];
+		return element.contains(document.elementFromPoint(...middle)) ? middle : [];
+	})`)
+	if len(at) == 0 {
+		s.Fatalf("%s %q is covered, or outside the window", selector, text)
+	}
+	browsertest.Do(s.T, s.tab, chromedp.MouseClickXY(at[0], at[1]))
+}
+
+func (s student) tabsTo(element string) {
+	s.Helper()
+	const preceding = 2 // Node.DOCUMENT_POSITION_PRECEDING
+	for range 60 {
+		position := browsertest.Ask[int](s.T, s.tab, "document.activeElement.compareDocumentPosition("+element+")")
+		switch {
+		case position == 0:
+			return
+		case position&preceding != 0:
+			browsertest.Do(s.T, s.tab, chromedp.KeyEvent(kb.Tab, chromedp.KeyModifiers(chromedp.ModifierShift)))
+		default:
+			browsertest.Do(s.T, s.tab, chromedp.KeyEvent(kb.Tab))
+		}
+	}
+	s.Fatalf("Tab does not reach %s", element)
+}
+
+func (s student) toggles(nodes ...string) {
+	s.Helper()
+	for _, node := range nodes {
+		s.presses(".player button[data-node="+node+"]", "")
+	}
+}
+
+// moves makes a move in a challenge that is not solved yet, and waits for its run.
+func (s student) moves(button string) {
+	s.Helper()
+	if strings.Contains(s.text(".status"), "Solved") {
+		s.Errorf("solved before %s", button)
+	}
+	made := browsertest.Ask[int](s.T, s.tab, `document.querySelectorAll('.changes li').length`)
+	s.presses(".moves button", button)
+	s.sees(".changes li:nth-child("+strconv.Itoa(made+1)+")", "")
+}
+
+func (s student) advancesUntil(selector, text string) {
+	s.Helper()
+	for range 25 {
+		s.presses(labelled("next change"), "")
+		if strings.Contains(s.text(selector), text) {
+			return
+		}
+	}
+	s.shows(selector, text)
+}
+
+// replays saves the plan, and gives it to the real command.
+func (s student) replays(simctl, verdict string) {
+	s.Helper()
+	s.eval(`URL.createObjectURL = blob => { window.saved = blob; return 'data:,' }, HTMLAnchorElement.prototype.click = () => {}`)
+	s.presses("header button", "Save the plan")
+	s.eval(`delete HTMLAnchorElement.prototype.click`)
+	file := filepath.Join(s.TempDir(), "plan.yaml")
+	if err := os.WriteFile(file, []byte(browsertest.Ask[string](s.T, s.tab, "saved.text()")), 0o644); err != nil {
+		s.Fatal(err)
+	}
+	out, exit := exec.Command(simctl, "replay", file, "--json").Output()
+	var replay struct {
+		Hash    string `json:"trace_hash"`
+		Verdict string
+	}
+	if err := json.Unmarshal(out, &replay); err != nil {
+		s.Fatalf("simctl replay: %v, %v\n%s", exit, err, out)
+	}
+	shown := s.eval("%s.dataset.verdict", s.sees(".pane", ""))
+	if replay.Hash != s.hash() || replay.Verdict != verdict || shown != verdict {
+		s.Errorf("simctl replays %+v; the page has %s and %s; want %s", replay, s.hash(), shown, verdict)
+	}
+}

@@ -1,0 +1,90 @@
+// What stands above the player: the title, the buttons for the whole experiment, and the verdict.
+
+import { h, seconds } from "../../../../sim/run/page/src/dom";
+import { verdict } from "../../../../sim/run/page/src/strip";
+import { address, changed, type Experiment, lessonAddress } from "./address";
+import { turn, verdictOf } from "./compare";
+import { type Challenge, type Content, findScenario } from "./content";
+import { field } from "./controls";
+import { type Attempt } from "./engine";
+import { savePlan, type Shown } from "./pane";
+import { button } from "./widgets";
+
+// Runs are what an experiment shows.
+export interface Runs {
+  all: [Shown] | [Shown, Shown];
+  labels: string[];
+  now: Shown; // the one that changes apply to
+  attempt: Attempt | undefined;
+}
+
+export function isQuiet(e: Experiment): boolean {
+  return e.base.changes?.includes("quiet") ?? false;
+}
+
+// quiet is the same scenario with the same parameters, but without faults and requests.
+export function quiet(e: Experiment): Experiment {
+  const kept = (changed(e).changes ?? []).filter((c) => /^(set|turn|scenario) /.test(c));
+  return { ...e, base: { ...e.base, changes: [...kept, "quiet"] }, changes: [], versus: "" };
+}
+
+export function header(content: Content, e: Experiment, { all, now }: Runs, go: (e: Experiment) => Promise<boolean>): HTMLElement {
+  const { scenario } = all[0].outcome;
+  const challenge = content.challenges.find((c) => c.name === e.challenge);
+  const twin = findScenario(content, findScenario(content, now.outcome.scenario)?.twin ?? "")?.name;
+  const act = (text: string, edit: Partial<Experiment>, key = text) => button(text, () => go({ ...e, ...edit }), { "data-key": key });
+  const compare = () => {
+    if (e.versus) return act("Stop comparing", { versus: "" }, "Compare");
+    if (challenge) return act("Same faults with " + challenge.fix.title, { versus: challenge.fix.change }, "Compare");
+    if (!twin || twin === scenario) return false;
+    if (isQuiet(e)) return act("Same faults in " + twin, { versus: "against " + twin }, "Compare");
+    return act("Compare with " + twin, { changes: ["scenario " + twin] });
+  };
+  const given = [...(e.base.set ?? []), ...(e.base.changes ?? [])].filter((c) => !c.startsWith("scenario ") && c !== "quiet");
+  const shows = isQuiet(e) ? "from a quiet cluster" : findScenario(content, scenario)?.shows;
+  const settings = challenge ? [] : [
+    h("span", { class: "soft" }, given.length > 0 ? "with " + given.join(", ") : shows),
+    h("label", {}, "seed ", field("seed", e.base.seed, null, (seed) => go({ ...e, base: { ...e.base, seed }, changes: [] }))),
+    !isQuiet(e) && act("Quiet cluster", quiet(e)),
+  ];
+  const canUndo = e.changes.length > 0; // the button stays, and so keeps the focus
+  const undo = button("Undo", () => canUndo && go({ ...e, changes: e.changes.slice(0, -1) }), { "data-key": "Undo", "aria-disabled": String(!canUndo) });
+  return h("header", { class: "line" }, e.lesson && h("a", { class: "act main", href: lessonAddress(e.lesson) }, "← Back to the lesson"),
+    h("h1", {}, challenge?.title ?? scenario), ...settings, compare(),
+    h("span", { class: "line share" }, e.changes.length > 1 && act("Undo all", { changes: [] }),
+      undo, copyLink(e, now), savePlan(now)));
+}
+
+// copyLink puts the link into the address bar too: only a secure site may write to the clipboard.
+function copyLink(e: Experiment, { view }: Shown): HTMLElement {
+  const copy = button("Copy link", async () => {
+    history.replaceState(null, "", address({ ...e, at: String(Math.floor(view.cursor)) }));
+    try {
+      await navigator.clipboard.writeText(location.href);
+      copy.textContent = "Link copied";
+    } catch {
+      copy.textContent = "Copy it from the address bar";
+    }
+  });
+  return copy;
+}
+
+// status is the verdict on the whole run, wherever the cursor is.
+export function status(e: Experiment, { all, now, attempt }: Runs, challenge: Challenge | undefined): HTMLElement {
+  const line = h("p", { class: attempt?.solved ? "status solved" : "status", role: "status" });
+  const [first, second] = all;
+  if (second && e.versus) {
+    const note = e.versus === challenge?.fix.change ? challenge.fix.note : "Faults and requests keep their times and node names; the nodes may have other roles there.";
+    const skipped = second.outcome.notes.filter((n) => n.startsWith("No effect"));
+    line.append(h("b", {}, `${verdictOf(first)} → ${verdictOf(second)}.`), [note, ...skipped].join(" "));
+  } else if (second) {
+    line.append(h("span", { class: "turn" }, turn(first, second)));
+  } else {
+    const { view, view: { story } } = now;
+    const headline = now.outcome.verdict === "holds" ? "All properties hold to the end of this run." : story?.headline;
+    line.append(attempt?.solved ? h("b", { class: "fine" }, "✓ Solved") : verdict(view) || "", attempt?.text || headline || "", " ");
+    const last = story?.property && story.steps.at(-1);
+    if (last) line.append(button("Go to " + seconds(last.at_ns / 1000, 1e5), () => view.go(story.steps.length - 1), { class: "jump" }));
+  }
+  return line;
+}
