@@ -126,6 +126,8 @@ func freePlay(s student) {
 	if s.eval(`document.querySelectorAll('img, .outside').length`) != "1" {
 		s.Error("a text has become an element, or a tolerated move is labelled")
 	}
+	s.eval("%s.scrollIntoView()", s.sees(".pane", ""))
+	s.sees(".pane .tracks", "")
 	s.drawn()
 }
 

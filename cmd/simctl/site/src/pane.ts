@@ -21,10 +21,20 @@ export interface Shown {
 export function pane(label: string, run: Shown, engine: Engine, gone: AbortSignal): { element: HTMLElement; tracks: Tracks } {
   const { outcome, view } = run;
   const { element, tracks } = stage(view, gone);
+  const place = (part: HTMLElement) => (run.path.changes?.includes("quiet") ? whenVisible(part, gone) : part);
   const notes = outcome.notes.length > 0 &&
     h("details", { class: "notes", open: outcome.notes.length < 3 }, h("summary", {}, counted(outcome.notes.length, "note")), ...outcome.notes.map((n) => h("p", {}, n)));
   return { tracks, element: h("section", { class: "pane", "aria-label": label, "data-verdict": outcome.verdict, "data-hash": outcome.hash },
-    header(label, run), element, h("div", {}, legend(view), notes, strip(view), mapKey(view), cycleOf(view), footer(run, engine))) };
+    header(label, run), place(element), h("div", {}, legend(view), notes, place(strip(view)), mapKey(view), cycleOf(view), footer(run, engine))) };
+}
+
+// whenVisible adds an element to the page once its place is scrolled into view. Painting a timeline would delay each move.
+function whenVisible(element: HTMLElement, gone: AbortSignal): HTMLElement {
+  const place = h("div", { class: "deferred" });
+  const observer = new IntersectionObserver((entries) => entries.some((e) => e.isIntersecting) && place.replaceWith(element));
+  observer.observe(place);
+  gone.addEventListener("abort", () => observer.disconnect());
+  return place;
 }
 
 function header(label: string, { outcome, view, about }: Shown): HTMLElement {
