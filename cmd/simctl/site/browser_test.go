@@ -51,7 +51,7 @@ func TestSweepSite(t *testing.T) {
 	run("heartbeat", heartbeat)
 	run("changes", changes)
 	run("steps", namedSteps)
-	run("exhibits", exhibits)
+	run("exhibits", func(v visitor) { exhibits(served(v, simctl, own)) })
 	run("texts", texts)
 	run("hands", func(v visitor) { handsOn(v, simctl) })
 	run("hashes", hashes)

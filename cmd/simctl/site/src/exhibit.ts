@@ -1,12 +1,14 @@
-// What a lesson shows between its questions: a run in pictures, its causes, or a measure.
+// What a lesson shows between its questions: runs in the player, its causes, or a measure.
 
 import { cycleOf } from "../../../../sim/run/page/src/cycle";
 import { type Step, type Story } from "../../../../sim/run/page/src/data";
 import { h, seconds } from "../../../../sim/run/page/src/dom";
 import { legend } from "../../../../sim/run/page/src/legend";
 import { type Cast } from "../../../../sim/run/page/src/map";
+import { player } from "../../../../sim/run/page/src/player/player";
 import { stage } from "../../../../sim/run/page/src/stage";
 import { face, mapKey, signsOf, strip } from "../../../../sim/run/page/src/strip";
+import { type View } from "../../../../sim/run/page/src/view";
 import { type Engine, type Exhibit, type Outcome, type Path, type Table, type Why } from "./engine";
 import { viewOf } from "./unpack";
 import { prose } from "./widgets";
@@ -17,13 +19,44 @@ export async function exhibit(x: Exhibit, engine: Engine, link: (run: Path) => s
   if (x.why) return causes(x.why);
   if (!x.story) return h("pre", {}, (x.lines ?? []).join("\n"));
   if (!x.run) return recording(x.story, (x.lines ?? []).join(" "));
-  const view = await viewOf(await engine.ask<Outcome>({ op: "run", path: x.run }), x.story.property);
-  view.tellStory(x.story); // with the steps that the lesson names
-  const broken = x.story.property !== "";
-  return h("figure", {},
-    h("figcaption", { class: "line" }, h("b", { class: broken ? "wrong" : "fine" }, (broken ? "✗ " : "✓ ") + x.story.headline),
-      h("span", { class: "soft" }, view.run.doc.title), h("a", { class: "act", href: link(x.run) }, "Change this run")),
-    strip(view), mapKey(view), cycleOf(view), h("details", {}, h("summary", {}, "Timeline of all nodes and messages"), stage(view, gone).element, legend(view)));
+  const runs: Shown[] = [];
+  for (const { run, story } of x.beside ? [x, x.beside] : [x]) {
+    if (!run || !story) continue;
+    const view = await viewOf(await engine.ask<Outcome>({ op: "run", path: run }), story.property);
+    view.tellStory(story); // with the steps that the lesson names
+    runs.push({ view, story, href: link(run), label: x.beside ? (run.changes?.join(", ") ?? "unchanged") : view.run.doc.title });
+  }
+  const stretches = [x.stretch, x.beside?.stretch].flatMap((s) => s ?? []);
+  const from = Math.min(...stretches.map((s) => s.from_ns)) / 1000;
+  const to = Math.max(...stretches.map((s) => s.to_ns)) / 1000;
+  return playable(runs, from, to, gone);
+}
+
+interface Shown {
+  view: View;
+  story: Story;
+  label: string;
+  href: string; // of the page that changes it
+}
+
+// playable has one player for a stretch (µs) of all runs, and below it the steps of each.
+function playable(runs: Shown[], from: number, to: number, gone: AbortSignal): HTMLElement {
+  const pair = runs.length > 1;
+  const views = runs.map((run) => run.view);
+  const below = runs.flatMap((run) => [pair && verdict("p", run), strip(run.view), mapKey(run.view), cycleOf(run.view), timeline(run.view, gone)]);
+  for (const view of views) view.seek(from);
+  const { element } = player(views, { gone, from, to, labels: pair ? runs.map((run) => run.label) : [] });
+  return h("figure", {}, ...runs.map((run) => !pair && verdict("figcaption", run)), element, ...below);
+}
+
+function verdict(tag: "figcaption" | "p", { story, label, href }: Shown): HTMLElement {
+  const broken = story.property !== "";
+  return h(tag, { class: "line" }, h("b", { class: broken ? "wrong" : "fine" }, (broken ? "✗ " : "✓ ") + story.headline),
+    h("span", { class: "soft" }, label), h("a", { class: "act", href }, "Change this run"));
+}
+
+function timeline(view: View, gone: AbortSignal): HTMLElement {
+  return h("details", {}, h("summary", {}, "Timeline of all nodes and messages"), stage(view, gone).element, legend(view));
 }
 
 // recording is a summary without its run, so it has no timeline and cannot be changed.

@@ -2,7 +2,7 @@
 
 import { h } from "../../../../sim/run/page/src/dom";
 import { address, lessonAddress } from "./address";
-import { type Item, type Lesson } from "./content";
+import { type Item, type Lesson, load } from "./content";
 import { type Engine, type Exhibit, type Feedback, type Path } from "./engine";
 import { exhibit } from "./exhibit";
 import { enter, type Result, results } from "./progress";
@@ -32,8 +32,19 @@ export class LessonPage {
       else page.append(await insist(page, () => this.show(i)));
     }
     enter(this.lesson.name, { ...this.result, done: true });
+    page.append(...(await insist(page, () => this.challenges())));
     page.append(h("p", { class: "end line" }, `${this.result.right} of ${this.result.questions} answers were right on the first try.`,
       h("a", { class: "act main", href: this.next ? lessonAddress(this.next.name) : "#/" }, this.next ? "Next: " + this.next.title : "All lessons")));
+  }
+
+  // challenges links to those that are about the lesson's property.
+  private async challenges(): Promise<HTMLElement[]> {
+    const { about, mode, name } = this.lesson;
+    const { challenges } = await load();
+    return challenges.filter((c) => mode === "" && c.property === about).map((c) => {
+      const href = address({ base: c.start, changes: [], about, lesson: name, challenge: c.name });
+      return h("p", { class: "line" }, "Now cause this failure by hand:", h("a", { class: "act", href }, c.title));
+    });
   }
 
   private ask<T>(item: number): Promise<T> {
