@@ -52,7 +52,7 @@ func TestSameRunSameBytes(t *testing.T) {
 func TestTextsStayText(t *testing.T) {
 	evil := `</script><img src=x onerror=alert(1)>`
 	text := string(write(t, page.Run{Title: evil, Shows: evil, Replay: evil, Result: recorded(t, "split-brain")}))
-	if strings.Contains(text, "<img") || strings.Count(text, "</script>") != 2 {
+	if strings.Contains(text, "<img") || strings.Count(text, "</script>") != 3 {
 		t.Error("a title gets into the page as markup")
 	}
 	if !strings.Contains(text, `default-src 'none'`) || strings.Contains(text, "unsafe") {

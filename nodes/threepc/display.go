@@ -1,17 +1,14 @@
 package threepc
 
 import (
-	"slices"
-
 	"distsim/nodes/internal/txdisplay"
-	"distsim/nodes/twopc/bank"
 	"distsim/sim"
 )
 
 // Display shows the votes and decisions in the player.
 func (c *Coordinator) Display(d *sim.Display) { txdisplay.Coordinator(d, c.changes) }
 
-// Display shows the votes and decisions in the player, and what is blocked.
+// Display shows the votes and decisions in the player.
 func (p *Participant) Display(d *sim.Display) {
-	txdisplay.Participant(d, p.changes, p.bank.Held(), func(tx bank.Tx) bool { return slices.Contains(p.refused, tx) })
+	txdisplay.Participant(d, p.changes, p.bank.Held(), p.refused, false)
 }

@@ -10,5 +10,5 @@ func (c *Coordinator) Display(d *sim.Display) { txdisplay.Coordinator(d, c.chang
 
 // Display shows the votes and decisions in the player, and what is blocked.
 func (p *Participant) Display(d *sim.Display) {
-	txdisplay.Participant(d, p.changes, p.bank.Held(), func(tx Tx) bool { return p.ended[tx] == hasSavedAbort })
+	txdisplay.Participant(d, p.changes, p.bank.Held(), p.refused, true)
 }

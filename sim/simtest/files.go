@@ -2,15 +2,19 @@ package simtest
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"os"
 	"path"
 	"path/filepath"
 	"strings"
+	"sync"
+	"testing"
 
 	"distsim/faults"
 	"distsim/faults/planfile"
 	"distsim/sim/input/escape"
+	"distsim/sim/run"
 	"distsim/sim/run/page"
 	"distsim/sim/run/triage"
 )
@@ -36,11 +40,27 @@ func unsaved(plan faults.Plan, err error) files {
 func (r *runner) filesOf(o *Outcome, plan string) files {
 	o.file = plan
 	report := page.Run{Title: fmt.Sprintf("%s, seed %d", r.site.test, o.Plan.Seed), Result: o.record, Stories: o.stories,
-		Debug: r.site.debug(plan, o.Result, o.step()), Again: o.subject.Run}
+		Debug: r.site.debug(plan, o.Result, o.step()), Again: o.again}
 	if s := o.small; s != nil && !s.shrunk { // the run itself is explained
 		report.Why = (&triage.Failure{Small: s.run, Why: s.why}).Page("").Why
 	}
 	return r.withReport(plan, report)
+}
+
+// A repeater is page.Run.Again for the reports of one run.
+type repeater func(faults.Plan, run.Options) (*run.Result, error)
+
+// repeater runs only once. A t.Fatal in that run does not keep the failure from being reported.
+func (r *runner) repeater(t testing.TB) repeater {
+	var once sync.Once
+	var result *run.Result
+	err := errors.New("the test ended the run")
+	return func(plan faults.Plan, opt run.Options) (*run.Result, error) {
+		once.Do(func() {
+			apart(func() { result, err = r.candidate(t, plan, opt) })
+		})
+		return result, err
+	}
 }
 
 // withReport writes an HTML report beside a plan, if the run was recorded.

@@ -13,7 +13,6 @@ import (
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run"
-	"distsim/sim/run/reduce"
 	"distsim/sim/transcript/phrase"
 )
 
@@ -29,7 +28,7 @@ type Outcome struct {
 	Result *run.Result // the full result
 
 	record  *run.Result    // of a failed run: the same with its records
-	subject reduce.Subject // repeats it for the HTML report; zero: that would repeat the test's own errors
+	again   repeater       // repeats it for the HTML report; nil: that would repeat the test's own errors
 	stories []*story.Story // and told
 
 	modified string // what a rerun with FreezeCheck found

@@ -179,7 +179,7 @@ func (h *search) report(t *testing.T) {
 		return
 	}
 	outcome, note := h.recorded(t, h.failing)
-	outcome.subject = h.subject(t)
+	outcome.again = h.repeater(t)
 	told := h.withSmall(t, outcome, note)
 	errorf(t, "%s%s", outcome.Report(), told)
 }

@@ -251,7 +251,7 @@ func (r *runner) keepShrunk(t testing.TB, f *triage.Failure, original string) fi
 		return unsaved(plan, err)
 	}
 	report := f.Page(r.site.test)
-	report.Again = r.subject(t).Run
+	report.Again = r.repeater(t)
 	report.Whole = filepath.Base(pageFile(original))
 	report.Debug = r.site.debug(place, f.Small, delve.Explained(f.Small, f.Why))
 	return r.withReport(place, report)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/reporttest"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/run/causes"
@@ -61,7 +62,13 @@ func TestFailingSeedIsRerunWithFreezeCheck(t *testing.T) {
 
 // The explanation belongs to the shrunk run, and the trace hash to the original.
 func TestReportSeparatesShrunkAndOriginalRun(t *testing.T) {
-	out := newModule(t).fails(t, "forgetful", "")
+	m := newModule(t)
+	out := m.fails(t, "forgetful", "")
+	for _, name := range []string{"seed-1.html", "seed-1-small.html"} {
+		if r := reporttest.Read(t, filepath.Join(m.dir, "testdata/sim/TestInChild", name)); !r.Displays {
+			t.Errorf("%s has no timers for the player: %s", name, r.Note)
+		}
+	}
 	head, rest, _ := strings.Cut(out, "Shrunk counterexample (")
 	shrunk, original, _ := strings.Cut(rest, "original: ")
 	original, _, _ = strings.Cut(original, "FAIL (see above)")

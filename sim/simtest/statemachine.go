@@ -228,7 +228,7 @@ func (h *search) reportAssertion(t *testing.T) {
 	if err != nil {
 		fatalf(t, "%s", unsaved(plan, err).lines())
 	}
-	saved := h.withReport(file, page.Run{Title: h.site.test, Result: r, Again: h.subject(t).Run})
+	saved := h.withReport(file, page.Run{Title: h.site.test, Result: r, Again: h.repeater(t)})
 	errorf(t, "The actions failed an assertion or panicked (see above). This plan repeats their run, but not the assertion:\n\n%s%s",
 		saved.lines(), labelled("step", simctl+" replay -i "+h.site.fromRoot(file)))
 }

@@ -1,10 +1,6 @@
 package cli_test
 
 import (
-	"bytes"
-	"compress/flate"
-	"encoding/base64"
-	"encoding/json"
 	"io"
 	"os"
 	"path/filepath"
@@ -13,6 +9,7 @@ import (
 	"syscall"
 	"testing"
 
+	"distsim/internal/reporttest"
 	"distsim/internal/testlevel"
 )
 
@@ -76,7 +73,10 @@ func (i *invocation) terminateHunt(args ...string) {
 // checkReports requires a report of the original run, and an explained one of the shrunk run that links to it.
 func checkReports(t *testing.T, base, title string) {
 	t.Helper()
-	whole, small := readReport(t, base+".html"), readReport(t, base+"-small.html")
+	whole, small := reporttest.Read(t, base+".html"), reporttest.Read(t, base+"-small.html")
+	if handlers := !strings.HasSuffix(title, ".py"); whole.Displays != handlers || small.Note != "" {
+		t.Errorf("want timers exactly in the reports of handlers, got %+v and %+v", whole, small)
+	}
 	title = "^" + regexp.QuoteMeta(title) + `, seed \d+`
 	if !regexp.MustCompile(title+"$").MatchString(whole.Title) || whole.Replay != "simctl replay "+base+".yaml" {
 		t.Errorf("the original's report has %+v", whole)
@@ -85,15 +85,4 @@ func checkReports(t *testing.T, base, title string) {
 		!strings.Contains(small.Why, "✗") || small.Whole != filepath.Base(base)+".html" {
 		t.Errorf("the shrunk run's report has %+v", small)
 	}
-}
-
-func readReport(t *testing.T, file string) (head struct{ Title, Replay, Why, Whole string }) {
-	t.Helper()
-	in := fixtureIn(t, "")
-	_, packed, _ := strings.Cut(in.text(file), `id="data">`)
-	packed, _, _ = strings.Cut(packed, "<")
-	data, err := io.ReadAll(flate.NewReader(base64.NewDecoder(base64.StdEncoding, strings.NewReader(packed))))
-	in.do(err)
-	in.do(json.NewDecoder(bytes.NewReader(data[max(0, bytes.Index(data, []byte(`{"title"`))):])).Decode(&head))
-	return head
 }

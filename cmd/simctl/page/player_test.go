@@ -104,7 +104,8 @@ func TestPlayerShowsWhoIsBlocked(t *testing.T) {
 	p.shows(1, ".transactions [data-of=n1]", "2/2 yes → commit")
 	p.shows(1, ".transactions [data-of=n3]", "yes → blocked 4.0")
 	p.shows(1, "[data-node=n3]", "blocked")
-	p.seek(1512 * ms) // before n3 votes
+	p.seek(1520 * ms) // n3 has just voted
+	p.shows(1, "[data-node=n3]", "waiting")
 	p.shows(0, "[data-node=n3]", "blocked")
 }
 

@@ -83,6 +83,10 @@ func TestThePictureEqualsTheStepper(t *testing.T) {
 			}
 			nodes := askAt[[]drawnNode](p, instants, "probe.nodes()")
 			messages := askAt[[]uint64](p, instants, "probe.all('.message:not(.lost)').map(e => Number(e.dataset.record))")
+			hasLog := slices.ContainsFunc(slices.Concat(nodes...), func(n drawnNode) bool { return len(n.Entries) > 0 })
+			if !hasLog && (name == "raft" || name == "figure-8") {
+				t.Error("no log is drawn")
+			}
 			for i, record := range samples {
 				do("to #%d", record.Seq)
 				for _, n := range nodes[i] {

@@ -142,6 +142,30 @@ func (b *Branch) against(parent *Branch, words []string) error {
 	for i, e := range b.plan.Faults {
 		b.plan.Faults[i].Fault = faults.Rename(e.Fault, rename)
 	}
+	if !moves.TakesRequests(b.Scenario.Operations) && b.plan.Workload != nil {
+		return fmt.Errorf("%s takes no requests by hand, so it cannot repeat this run; open it under Scenarios", b.Scenario.Name)
+	}
+	var known []sim.NodeID
+	for _, id := range run.Result.Servers {
+		known = append(known, rename(id))
+	}
+	return b.placeNewServers(known)
+}
+
+// placeNewServers puts those that are not known on the last side of each partition, with the nodes that were not split off.
+func (b *Branch) placeNewServers(known []sim.NodeID) error {
+	start, err := b.Scenario.Run(b.Plan(), scenarios.Options{MaxRecords: 1})
+	if err != nil {
+		return err
+	}
+	added := slices.DeleteFunc(slices.Clone(start.Result.Servers), func(id sim.NodeID) bool { return slices.Contains(known, id) })
+	for i, e := range b.plan.Faults {
+		if p, ok := e.Fault.(faults.Partition); ok && len(p.Groups) > 0 {
+			last := len(p.Groups) - 1
+			p.Groups = append(slices.Clone(p.Groups[:last]), slices.Concat(p.Groups[last], added))
+			b.plan.Faults[i].Fault = p
+		}
+	}
 	return nil
 }
 

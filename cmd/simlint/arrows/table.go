@@ -46,6 +46,7 @@ const (
 	visualize  = "distsim/internal/visualize"
 	names      = "distsim/internal/names"
 	nodeNames  = "distsim/internal/nodenames"
+	display    = "distsim/internal/display"
 	wallClock  = "distsim/internal/wallclock"
 	cause      = "distsim/internal/cause"
 	textFile   = "distsim/internal/textfile"
@@ -72,7 +73,7 @@ func Design() Rules {
 			{"distsim/cmd/simfleet/...", "distsim/cmd/simfleet/...", "its server would double the time that simctl takes to build"},
 		},
 		Reach: []Reach{
-			{"distsim/sim", []string{"std", "distsim/sim", history, role, hosted, volume, guests, kernel, startup, names, advice, evidence, semantics},
+			{"distsim/sim", []string{"std", "distsim/sim", history, role, hosted, volume, guests, kernel, startup, names, advice, evidence, semantics, display},
 				"whoever imports sim compiles only the standard library"},
 		},
 	}
@@ -82,7 +83,7 @@ func simArrows() []Arrow {
 	return []Arrow{
 		{history, []string{"std", history},
 			"a history is data that any checker can read"},
-		{"distsim/sim", []string{"std", "distsim/sim/history", role, hosted, volume, guests, kernel, startup, names, advice, evidence},
+		{"distsim/sim", []string{"std", "distsim/sim/history", role, hosted, volume, guests, kernel, startup, names, advice, evidence, display},
 			"the kernel knows no protocol, fault or checker"},
 		{volume, []string{"std", guests},
 			"the kernel imports it"},
@@ -117,7 +118,7 @@ func simArrows() []Arrow {
 			"it has only tests"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", semantics, "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, wallClock, spelling, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, turns, cause, visualize, recovery},
+		{"distsim/sim/run/...", []string{"std", display, semantics, "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, wallClock, spelling, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, turns, cause, visualize, recovery},
 			"a plan means one run, for every caller and every protocol"},
 		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/internal/...", input, porcupine, rapid},
 			"simtest drives any protocol, so it knows none"},
@@ -129,7 +130,7 @@ func simArrows() []Arrow {
 			"how much of a test runs is no matter of what it tests"},
 		{input, []string{"std"},
 			"limits and escaping know nothing of what is read or printed"},
-		{"distsim/sim/run/page", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run", "distsim/checker", "distsim/checker/story", guestTrace, guestConns, nodeNames, wallClock},
+		{"distsim/sim/run/page", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run", "distsim/checker", "distsim/checker/story", guestTrace, guestConns, nodeNames, wallClock, display, "distsim/faults"},
 			"a page is of any run, and go tests write one too"},
 	}
 }
@@ -168,6 +169,8 @@ func internalArrows() []Arrow {
 			"the kernel imports it"},
 		{nodeNames, []string{"std", "distsim/sim", history},
 			"transcripts and stories import it"},
+		{display, []string{"std"},
+			"the kernel imports it"},
 		{wallClock, []string{"std", "distsim/sim", guestTrace, lazyRegexp},
 			"clocks are read from the trace alone"},
 		{child, []string{"std"},

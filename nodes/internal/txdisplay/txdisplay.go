@@ -25,8 +25,9 @@ func Coordinator(d *sim.Display, changes []invariant.Change) {
 	}
 }
 
-// Participant shows the recent transactions, and all that hold locks. refused reports whether it has voted no on one.
-func Participant(d *sim.Display, changes []invariant.Change, held []bank.Lock, refused func(bank.Tx) bool) {
+// Participant shows the recent transactions, and all that hold locks. It has voted no on those of refused.
+// blocks says whether a yes leaves it unable to decide by itself.
+func Participant(d *sim.Display, changes []invariant.Change, held []bank.Lock, refused []bank.Tx, blocks bool) {
 	all := latest(changes)
 	for _, lock := range held {
 		if !slices.Contains(all, lock.Tx) {
@@ -39,10 +40,10 @@ func Participant(d *sim.Display, changes []invariant.Change, held []bank.Lock, r
 		switch {
 		case p.prepared:
 			vote = "yes"
-		case refused(tx):
+		case slices.Contains(refused, tx):
 			vote = "no"
 		}
-		d.Transaction(tx.String(), vote, p.decision, p.prepared && p.decision == "")
+		d.Transaction(tx.String(), vote, p.decision, blocks && p.prepared && p.decision == "")
 	}
 }
 

@@ -1,10 +1,7 @@
 package naive
 
 import (
-	"slices"
-
 	"distsim/nodes/internal/txdisplay"
-	"distsim/nodes/twopc/bank"
 	"distsim/sim"
 )
 
@@ -13,5 +10,5 @@ func (c *coordinator) Display(d *sim.Display) { txdisplay.Coordinator(d, c.chang
 
 // Display shows the votes and decisions in the player, and what is blocked.
 func (p *participant) Display(d *sim.Display) {
-	txdisplay.Participant(d, p.changes, p.bank.Held(), func(tx bank.Tx) bool { return slices.Contains(p.refused, tx) })
+	txdisplay.Participant(d, p.changes, p.bank.Held(), p.refused, true)
 }

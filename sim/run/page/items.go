@@ -23,6 +23,9 @@ func withDisplay(r *Run) (result *run.Result, note string) {
 	if err != nil || again.Hash != first.Hash {
 		return first, "Timers, logs and leases are not shown, because the run did not repeat exactly when they were collected."
 	}
+	if again.Displayed == nil {
+		return first, "Timers, logs and leases are not shown, because the system has an Observer, or was built with an older distsim."
+	}
 	full := *first
 	full.Fields = again.Fields
 	full.Displayed = again.Displayed

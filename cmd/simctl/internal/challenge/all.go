@@ -5,6 +5,7 @@ import (
 
 	"distsim/cmd/simctl/whatif"
 	"distsim/faults"
+	"distsim/sim"
 	"distsim/sim/run"
 )
 
@@ -21,7 +22,7 @@ func splitBrain() *Challenge {
 	return &Challenge{
 		Name:  "split-brain",
 		Title: "Lose an acknowledged write",
-		Task:  "A server acts as primary when it hears no lower-numbered one. Make the store acknowledge a write, and then discard it.",
+		Task:  "A server acts as primary when it hears no lower-numbered one. Split and heal the network so that the store acknowledges a write, and then discards it.",
 		Hints: []string{
 			"A server cannot tell a dead primary from one that it cannot reach.",
 			"Select n1 and c1, and split them off. Play until n2 is a primary too.",
@@ -47,7 +48,7 @@ func livelock() *Challenge {
 			"Each heartbeat resets the timers of all followers at once. What if they all run out together?",
 			"Crash n1 while it leads, and play a few terms: each candidate votes for itself.",
 			"Restart n1. Its one vote gives no candidate a majority.",
-			"To cure it, the timers must differ. Play on, select n2 and n3, and make their clocks run at 0.5×.",
+			"To cure it, the timers must differ. Play two more terms, select n2 and n3, and make their clocks run at 0.5×.",
 		},
 		Start:    start,
 		Property: faults.ProgressProperty,
@@ -60,8 +61,20 @@ func livelock() *Challenge {
 			}
 			return faultLeft(r)
 		},
-		cure: "Livelock: all servers run, and no leader is elected. Now cure it with a later move.",
+		cure: "Livelock: all servers run, and no leader is elected. Now cure it, with a move at least two terms later.",
 	}
+}
+
+// termAt is the highest term of any server at an instant.
+func termAt(r *run.Result, at sim.Time) (term int64) {
+	for _, record := range r.Trace.Records() {
+		for _, f := range record.Fields {
+			if record.At <= at && f.Name == "raft.term" {
+				term = max(term, f.Int)
+			}
+		}
+	}
+	return term
 }
 
 // faultLeft objects to nodes that stay down, paused or partitioned until the simulator heals them.
@@ -84,11 +97,11 @@ func blockedCommit() *Challenge {
 			`Send a transfer. Press "next change" until a participant has voted yes.`,
 			"Crash n1 before it sends its decision, and leave it down.",
 		},
-		Start:    quiet("twopc-blocking", 1, "participants=2", "accounts=2", "clients=1", "ops=1", "down=500ms", "bound=2s"),
+		Start:    quiet("twopc-blocking", 1, "participants=2", "accounts=2", "clients=1", "ops=1", "down=1s", "bound=2s"),
 		Property: "in-doubt-bounded",
 		Requests: []string{"transfer: {a1: -30, a2: 30}", "audit: [a1, a2]"},
 		Fix: Fix{"three coordinators", "against twopc-raft n2=n4 n3=n5",
-			"The same faults and requests at the same times. n1 to n3 share decisions by Raft, and the participants are n4 and n5. Your splits do not affect the two new servers."},
+			"The same faults and requests at the same times. n1 to n3 share decisions by Raft, and the participants are n4 and n5. In a split, the two new servers stay with the nodes that you did not select."},
 	}
 }
 

@@ -67,7 +67,8 @@ func (c *Challenge) Advance(p Progress, change string, r *run.Result) Progress {
 	m, err := moves.Parse(change)
 	isMove := err == nil
 	p.void = p.void || !isMove && !strings.HasPrefix(change, "extend ")
-	p.caused = p.caused && (!isMove || m.At > p.causedAt)
+	early := p.caused && isMove && termAt(r, m.At) < termAt(r, p.causedAt)+2
+	p.caused = p.caused && !early
 	p.last = max(p.last, m.At)
 	p.Solved = false
 
@@ -75,6 +76,8 @@ func (c *Challenge) Advance(p Progress, change string, r *run.Result) Progress {
 	switch {
 	case p.void:
 		p.Text = "Only moves count in a challenge; undo the other changes."
+	case early && len(r.Findings) == 0:
+		p.Text = "That move prevents the livelock before anything has repeated. Undo it, and first play two more terms."
 	case c.cure != "" && p.caused && len(r.Findings) == 0:
 		p.Text = faultLeft(r)
 		p.Solved = p.Text == ""

@@ -127,7 +127,8 @@ func TestNearMissesSolveNothing(t *testing.T) {
 		{"livelock", "skew n2 rate 2", ""},
 		{"livelock", stalled, "Now cure it"},
 		{"livelock", stalled + "; skew n2 step 1s", "Now cure it"},
-		{"livelock", stalled + "; wait -800ms; skew n2 rate 2", ""},
+		{"livelock", stalled + "; wait -800ms; skew n2 rate 2", "prevents the livelock"},
+		{"livelock", "crash n1; restart n1; skew n2 rate 2", "prevents the livelock"},
 		{"livelock", stalled + "; set spread=150ms", "Only moves count"},
 		{"blocked-commit", transfer + "crash n1", ""},
 		{"blocked-commit", transfer + "wait 100ms; crash n1", ""},
@@ -139,7 +140,7 @@ func TestNearMissesSolveNothing(t *testing.T) {
 	} {
 		s := begin(t, c.name, time.Second)
 		s.play(c.script)
-		if s.progress.Solved || !strings.Contains(s.progress.Text, c.want) {
+		if s.progress.Solved || !strings.Contains(s.progress.Text, c.want) || c.want == "" && s.progress.Text != "" {
 			t.Errorf("%s: %s: got %+v, want %q", c.name, c.script, s.progress, c.want)
 		}
 	}
@@ -156,6 +157,13 @@ func TestFixesAreExercised(t *testing.T) {
 		t.Error("n1 does not crash as the coordinator of a prepared transaction")
 	}
 
+	s = begin(t, "blocked-commit", time.Second)
+	s.play(transfer + "until n2 transactions prepared; split n1")
+	solved := s.progress.Solved
+	s.change(s.challenge.Fix.Change)
+	if !solved || len(s.result.Findings) > 0 {
+		t.Errorf("with an isolated coordinator: solved is %t, and three coordinators have %v", solved, s.result.Findings)
+	}
 	s = begin(t, "livelock", time.Second)
 	s.play(stalled)
 	s.change(s.challenge.Fix.Change)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"time"
 
 	"distsim/faults"
 	"distsim/sim/run"
@@ -11,17 +12,20 @@ import (
 
 // Outside says why a move of a run is outside a fault model, alone or with the tolerated faults before it; nil: it is not.
 func (m Move) Outside(model faults.Model, r *run.Result) error {
-	if r.OutsideModel == nil {
-		return nil
-	}
 	model.Servers = cmp.Or(model.Servers, len(r.Servers))
 	model.Clients = cmp.Or(model.Clients, r.WorkloadClients())
 	var tolerated []faults.Entry
 	for _, e := range r.Plan.Faults {
+		if kind := e.Fault.Kind(); e.For == 0 && (kind == "crash" || kind == "pause") { // as if a move ended it
+			e.For = max(0, time.Duration(FaultPhase(r).To-e.At))
+		}
 		err := model.Check(append(tolerated, e))
 		if err == nil {
 			tolerated = append(tolerated, e)
 		} else if e.At == m.At && m.injects(e.Fault) {
+			if len(model.Kinds) == 0 {
+				return errors.New("this scenario claims to tolerate no faults")
+			}
 			return cmp.Or(errors.Unwrap(err), err) // without the number of the entry
 		}
 	}

@@ -36,6 +36,9 @@ func (e *Engine) hands(p whatif.Path) (*hands, error) {
 	h := &hands{UntilNS: moves.FaultPhase(run.Result).To, Requests: "none", Outside: map[string]string{}}
 	if run.Plan.Workload != nil {
 		h.Requests = "listed"
+		if run.Plan.MinChaos > 0 { // clients that are done leave then
+			h.UntilNS = min(h.UntilNS, run.Plan.Start+sim.Time(run.Plan.MinChaos))
+		}
 	} else if moves.TakesRequests(system.Operations) {
 		h.Requests = "generated"
 	}

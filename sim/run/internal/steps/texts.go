@@ -104,3 +104,19 @@ func digest(v reflect.Value) (sum uint32) {
 	}
 	return sum
 }
+
+// displayBudget is how many bytes of fields a run that is drawn may print: about a second's work.
+const displayBudget = 16 << 20
+
+// limited is briefText until it has printed so many bytes. After that it prints only numbers and booleans.
+// Otherwise a nested value that keeps growing would take quadratic time.
+func limited(budget int) printer {
+	return func(v reflect.Value) string {
+		if budget <= 0 && v.Kind() > reflect.Complex128 {
+			return "(no longer read, because the fields of this run are too large)"
+		}
+		s := briefText(v)
+		budget -= len(s)
+		return s
+	}
+}

@@ -34,3 +34,11 @@ func TestTextsChangeWithAnyElement(t *testing.T) {
 		}
 	}
 }
+
+func TestALimitedPrinterStopsReadingLargeValues(t *testing.T) {
+	text, nested := limited(5), reflect.ValueOf([][]int{{1, 2, 3}})
+	first, second, number := text(nested), text(nested), text(reflect.ValueOf(7))
+	if first != "[[1 2 3]]" || second == first || number != "7" {
+		t.Errorf("got %q, then %q and %q", first, second, number)
+	}
+}

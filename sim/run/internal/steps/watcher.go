@@ -37,7 +37,7 @@ func NewWatcher() *Watcher {
 func (w *Watcher) Display(world *sim.World) display.Changes {
 	w.world = world
 	w.displayed = display.Changes{}
-	w.print = briefText
+	w.print = limited(displayBudget)
 	return w.displayed
 }
 

@@ -18,9 +18,9 @@ export function restore(view: View): void {
   const [from, to] = [Number(link.get("from")), Number(link.get("to"))];
   if (to > from) view.look(from * 1000, to * 1000);
   else view.lookAtStory();
-  const at = parseFloat(link.get("at") ?? "");
-  const step = story?.steps[Math.max(0, view.step)];
-  view.seek(Number.isFinite(at) ? Math.round(at * 1000) : (step?.at_ns ?? 0) / 1000);
+  const at = Math.round(parseFloat(link.get("at") ?? "") * 1000);
+  view.seekStep(story?.steps[Math.max(0, view.step)]);
+  if (Number.isFinite(at) && at !== view.cursor) view.seek(at);
 }
 
 // keep writes it, once things have settled.

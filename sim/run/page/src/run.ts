@@ -52,6 +52,8 @@ export interface Outage { node: number; kind: string; from: number; to?: number 
 
 export const long = 2e5; // µs
 
+const beginEvents = new Set(["boot", "timer", "deliver", "miss", "fault", "heal"]);
+
 export class Run {
   readonly end: number;
   readonly scenes: Scene[][];
@@ -88,6 +90,13 @@ export class Run {
   serves(node: number): boolean { return this.isServer(node) || !/^(c\d+|audit)$/.test(this.name(node)); } // a service of Maelstrom too
   time(record: number): number { return this.col.at[record] ?? this.end; }
   text(record: number): string { return this.col.texts[this.col.text[record] ?? 0] ?? ""; }
+
+  // endOfEvent is the last record that follows from the same event as this one, in the same instant.
+  endOfEvent(record: number): number {
+    const { at, kind } = this.col;
+    while (at[record + 1] === this.time(record) && !beginEvents.has(this.doc.kinds[kind[record + 1] as number] ?? "")) record++;
+    return record;
+  }
 
   // said is what a record says: an arrival says what was sent.
   said(record: number): string {

@@ -41,8 +41,8 @@ function interpolate(xs: number[], ys: number[], x: number): number {
 export function folded(run: Run): Scale { return foldIdle([run], shortestFold, foldWidth).scale; }
 
 // foldIdle folds the stretches in which none of the runs has an event. The unit, in µs, is that of shortest and width.
-export function foldIdle(runs: Run[], shortest: number, width: number): { scale: Scale; unit: number } {
-  const times = Float64Array.from(runs.flatMap(events)).sort();
+export function foldIdle(runs: Run[], shortest: number, width: number, moreEvents: number[] = []): { scale: Scale; unit: number } {
+  const times = Float64Array.from(runs.flatMap(events).concat(moreEvents)).sort();
   const flights = runs.flatMap(({ messages }) => Array.from(messages.to, (at, j) => at - (messages.from[j] as number)));
   const gaps = times.subarray(1).map((at, i) => at - (times[i] as number));
   const unit = median(Float64Array.from(flights)) ?? median(gaps) ?? 1;

@@ -1,6 +1,6 @@
 // What the page shows at the moment. Every part looks here, and is told when it changes.
 
-import { type Story, type Wall } from "./data";
+import { type Step, type Story, type Wall } from "./data";
 import { after, clamp } from "./dom";
 import { type Run } from "./run";
 import { Scale } from "./scale";
@@ -73,6 +73,13 @@ export class View {
     this.tell("cursor");
   }
 
+  // seekStep stops after the event of a step, or after its whole instant if no later step shares that.
+  seekStep(step: Step | undefined): void {
+    const at = Math.floor((step?.at_ns ?? 0) / 1000);
+    const shared = step && this.story?.steps.some((x) => x.record > step.record && this.run.time(x.record) === at);
+    this.seek(at, shared ? this.run.endOfEvent(step.record) : undefined);
+  }
+
   fold(on: boolean): void {
     this.scale = on ? this.folded : new Scale();
     this.tell("scale");
@@ -113,9 +120,8 @@ export class View {
   go(step: number): void {
     const steps = this.story?.steps ?? [];
     this.step = clamp(step, 0, steps.length - 1);
-    const at = (steps[this.step]?.at_ns ?? 0) / 1000;
-    this.reveal(at);
-    this.seek(at);
+    this.seekStep(steps[this.step]);
+    this.reveal(this.cursor);
     this.tell("step");
   }
 }

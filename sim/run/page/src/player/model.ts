@@ -33,7 +33,8 @@ export class Model {
   readonly beliefs: Belief[][]; // by node
   private readonly believed: number[][]; // their records
 
-  constructor(readonly view: View) {
+  // flight is the µs that a message usually takes.
+  constructor(readonly view: View, private readonly flight: number) {
     this.run = view.run;
     this.nodes = drawnNodes(view);
     this.histories = historiesOf(this.run);
@@ -41,7 +42,7 @@ export class Model {
     for (const belief of this.run.doc.beliefs) this.beliefs[belief[0]]?.push(belief);
     this.believed = this.beliefs.map((list) => list.map((b) => b[1]));
     this.findEvents();
-    this.changes = [...new Set(this.notable().map((record) => this.endOf(record)))].sort((a, b) => a - b);
+    this.changes = [...new Set(this.notable().map((record) => this.run.endOfEvent(record)))].sort((a, b) => a - b);
   }
 
   // state is that of a node at the cursor.
@@ -59,6 +60,12 @@ export class Model {
   left({ node, clock }: NodeState, x: Item): number {
     const then = this.clock(node, x.record, this.run.time(x.record));
     return x.n - (x.kind === Kind.WallLease ? clock.wall - then.wall : clock.monotonic - then.monotonic);
+  }
+
+  // wait names the state of a node that cannot decide a transaction by itself. A few round trips are normal.
+  wait(state: NodeState, x: Item | undefined): "" | "waiting" | "blocked" {
+    if (state.down || x?.kind !== Kind.Transaction || !x.n) return "";
+    return this.view.cursor - this.run.time(x.record) > 20 * this.flight ? "blocked" : "waiting";
   }
 
   // present are the nodes at a record. A client appears in the instant in which it starts.
@@ -93,22 +100,16 @@ export class Model {
     return { monotonic: last.monotonic + since(at), wall: last.wall + since(at), ppm: last.ppm };
   }
 
-  // findEvents groups each record that begins a step with what follows from it in the same instant.
+  // findEvents leaves out those that change nothing in the picture.
   private findEvents(): void {
-    const { kind, at } = this.run.col;
-    const kinds = (...names: string[]) => new Set(names.map((name) => this.run.kind(name)));
-    const begins = kinds("boot", "timer", "deliver", "miss", "fault", "heal");
-    const unseen = kinds("write", "sync", "synced", "draw", "reached", "skip", "phase");
-    let seen = false;
-    for (let i = 1; i < kind.length; i++) {
-      seen ||= !unseen.has(kind[i] as number);
-      if (!seen || (at[i + 1] === at[i] && !begins.has(kind[i + 1] as number))) continue;
+    const { run } = this;
+    const unseen = new Set(["write", "sync", "synced", "draw", "reached", "skip", "phase"].map((name) => run.kind(name)));
+    for (let i = 1; i <= run.doc.records; i++) {
+      if (unseen.has(run.col.kind[i] as number)) continue;
+      i = run.endOfEvent(i);
       this.events.push(i);
-      seen = false;
     }
   }
-
-  private endOf(record: number): number { return this.events[after(this.events, record - 1)] ?? this.run.doc.records; }
 
   private notable(): number[] {
     const { doc, operations } = this.run;

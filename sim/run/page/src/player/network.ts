@@ -75,7 +75,7 @@ export class Network {
     for (let j = first; (all.record[j] ?? Infinity) <= record; j++) candidates.push(j);
     const { node, peer } = this.model.run.col;
     const drawn = candidates.filter((j) => this.joins(node[all.record[j] as number], peer[all.record[j] as number]));
-    return drawn.filter((j) => !all.end[j] || (all.end[j] as number) > record || (all.lost[j] && (all.to[j] as number) >= lostSince));
+    return drawn.filter((j) => !all.end[j] || (all.end[j] as number) > record || ((all.lost[j] || all.from[j] === all.to[j]) && (all.to[j] as number) >= lostSince));
   }
 
   private message(j: number): void {
@@ -87,11 +87,11 @@ export class Network {
     const route = this.route(from, to);
     const fate = all.lost[j] as number;
     const start = scale.position(all.from[j] as number);
-    // The network drops some messages as they are sent. They are drawn on their way to where they end.
-    const duration = all.end[j] === send ? unit / 2 : scale.position(all.to[j] as number) - start;
-    const progress = clamp((scale.position(view.cursor) - start) / (duration || 1), 0.12, 1);
+    // Some messages are dropped or delivered as they are sent. They are drawn on their way all the same.
+    const duration = all.from[j] === all.to[j] ? unit / 2 : scale.position(all.to[j] as number) - start;
+    const progress = clamp((scale.position(view.cursor) - start) / duration, 0.12, 1);
     const share = progress * (fate ? this.reach(from, to, fate) : 0.95);
-    const lost = fate > 0 && (all.end[j] as number) <= view.record && (progress === 1 || duration === 0);
+    const lost = fate > 0 && (all.end[j] as number) <= view.record && progress === 1;
     const [x, y] = route(share);
     const [x0, y0] = route(share - 0.01);
     const angle = lost ? 0 : (Math.atan2(y - y0, x - x0) * 180) / Math.PI;
@@ -103,7 +103,8 @@ export class Network {
       s("path", { class: "marker", d: lost ? "M-6,-6L6,6M6,-6L-6,6" : "M8,0L-7,-7L-3,0L-7,7Z", transform: `translate(${x},${y}) rotate(${angle})` })));
     this.taken.push({ x: x - 8, y: y - 8, width: 16, height: 16 });
     const type = label.split(/[ (]/, 1)[0] ?? "";
-    this.labels.push({ texts: lost ? [`${type} lost`, "lost"] : label.length <= 36 ? [label, type] : [type], at: [x, y], look: lost ? "fault" : "" });
+    const loss = { cut: "lost", lost: "dropped", down: "lost: node down" }[run.doc.fates[fate] ?? ""] ?? run.fate(fate);
+    this.labels.push({ texts: lost ? [`${type} ${loss}`, loss] : label.length <= 36 ? [label, type] : [type], at: [x, y], look: lost ? "fault" : "" });
   }
 
   // reach is the share of its route at which a lost message ends: at a receiver that is down, at a wall, or halfway.

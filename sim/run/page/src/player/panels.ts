@@ -32,8 +32,9 @@ export function transactionPanels(model: Model): Panel[] {
   const cell = (state: NodeState, id: string) => {
     const x = state.items.find((y) => y.kind === Kind.Transaction && y.name === id);
     const [vote, decision] = x?.text.split("\t") ?? [];
-    const waits = x?.n && !state.down ? lasting(model.view.cursor - model.run.time(x.record)) : "";
-    const outcome = waits ? "blocked" : decision;
+    const wait = model.wait(state, x);
+    const waits = x && wait === "blocked" ? lasting(model.view.cursor - model.run.time(x.record)) : "";
+    const outcome = wait || decision;
     return h("td", { class: waits ? "blocked" : x && "known" }, vote, vote && outcome && " → ", h("b", {}, outcome), waits && h("small", {}, " " + waits));
   };
   const draw = (states: NodeState[], width: number) => {
@@ -77,9 +78,10 @@ export function operationPanels(model: Model): Panel[] {
     const conflicts = model.violated() ? conflicting().slice(-2 * listedOperations) : [];
     const latest = run.operations.slice(Math.max(0, count - listedOperations), count).reverse();
     const shown = [...new Set([...conflicts, ...latest])].slice(0, Math.max(listedOperations, conflicts.length + 1));
-    return shown.sort((a, b) => a.begun - b.begun).map((op) => row(op, conflicts.includes(op)));
+    const rows = shown.sort((a, b) => a.begun - b.begun).map((op) => row(op, conflicts.includes(op)));
+    return conflicts.length > 0 ? [...rows, h("b", { class: "wrong" }, `✗ violates ${view.story?.property}`)] : rows;
   };
-  return invoked.length > 0 ? [{ name: "operations", title: "Client operations", key: view.story?.property ? "✗: part of the violation" : "", draw }] : [];
+  return invoked.length > 0 ? [{ name: "operations", title: "Client operations", key: "the latest ones", draw }] : [];
 }
 
 // detailPanel shows all that the selected nodes have.

@@ -1,5 +1,6 @@
 // The player: one set of controls that moves the cursor of one run, or of several side by side.
 import { after, clamp, h, s } from "../dom";
+import { type Run } from "../run";
 import { foldIdle } from "../scale";
 import { type View } from "../view";
 import { Model } from "./model";
@@ -52,8 +53,8 @@ export class Player {
     const end = Math.max(...views.map((view) => view.run.end));
     this.from = clamp(Math.floor(options.from ?? 0), 0, end - 1);
     this.to = clamp(Math.ceil(options.to ?? end), this.from + 1, end);
-    this.pace = foldIdle(views.map((view) => view.run), longestIdle, longestIdle);
-    this.models = views.map((view) => new Model(view));
+    this.pace = foldIdle(views.map((view) => view.run), longestIdle, longestIdle, views.flatMap(({ run }) => silentEvents(run)));
+    this.models = views.map((view) => new Model(view, this.pace.unit));
     this.pictures = this.models.map((model, i) => new Picture(model, this.pace, options.labels?.[i], options.multiple ?? false));
     this.speed.value = String(chosenSpeed ?? (options.to === undefined ? 1 : this.speedForAMinute()));
     const pictures = h("div", { class: "pictures" }, ...this.pictures.map((p) => p.element));
@@ -62,7 +63,8 @@ export class Player {
     views.forEach((view, i) => this.follow(view, this.pictures[i] as Picture));
     options.gone?.addEventListener("abort", () => this.pause());
     this.pause();
-    this.seek(Math.max(...views.map((view) => view.cursor)));
+    const at = Math.max(...views.map((view) => view.cursor));
+    this.seek(at, views.map((view) => (view.cursor === at ? view.record : undefined)));
   }
 
   // play begins again if the cursor is at the end.
@@ -200,6 +202,9 @@ export class Player {
     }).observe(ruler);
   }
 }
+
+// silentEvents are the times of all records of a run without messages, which would otherwise count as idle.
+function silentEvents({ messages, col }: Run): number[] { return messages.record.length > 0 ? [] : [...col.at]; }
 
 function icon(name: keyof typeof icons): SVGElement {
   return s("svg", { viewBox: "0 0 16 16", "aria-hidden": "true" }, s("path", { d: icons[name] }));

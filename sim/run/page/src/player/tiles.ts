@@ -55,7 +55,7 @@ function linesOf(model: Model, node: number): Line[] {
   if (changes.some((x) => isField(x, "vote"))) lines.push(vote);
   else if (beliefs.some((b) => b[3]) && model.run.doc.beliefs.some((b) => b[3] && b[3] !== b[0])) lines.push((s) => follows(model, s));
   if (beliefs.some((b) => b[5])) lines.push((s) => line(s.lock && "holds " + s.lock, "holds"));
-  if (changes.some((x) => x.kind === Kind.Transaction && x.n)) lines.push(blocked);
+  if (changes.some((x) => x.kind === Kind.Transaction && x.n)) lines.push((s) => waits(model, s));
   if (operations.length > 0) {
     lines.push((s) => {
       const { record, cursor } = model.view;
@@ -79,8 +79,9 @@ function follows({ run }: Model, { leader, leads, down }: NodeState): HTMLElemen
   return line(leader && !leads && !down ? "follows " + run.name(leader) : " ");
 }
 
-function blocked({ items, down }: NodeState): HTMLElement | false {
-  return line(!down && items.some((x) => x.kind === Kind.Transaction && x.n) && "blocked", "blocked");
+function waits(model: Model, state: NodeState): HTMLElement | false {
+  const worst = ["blocked", "waiting"].find((word) => state.items.some((x) => model.wait(state, x) === word));
+  return line(worst, worst === "blocked" ? worst : "");
 }
 
 function clock(model: Model, { clock: { wall, ppm } }: NodeState): HTMLElement | false {
