@@ -17,7 +17,7 @@ const plausible = 30 * 24 * time.Hour
 // In replaces the wall-clock values in a text by times of day. It does not round, so different values stay different.
 // The texts of guests are left as they are.
 func (c *Clocks) In(text string) string {
-	if c.verbatim {
+	if c.verbatim || !hasLongNumber(text) {
 		return text
 	}
 	return nanoseconds.ReplaceAllStringFunc(text, func(digits string) string {
@@ -28,6 +28,18 @@ func (c *Clocks) In(text string) string {
 		}
 		return c.format(t)
 	})
+}
+
+// hasLongNumber spares most texts the regular expression.
+func hasLongNumber(text string) bool {
+	digits := 0
+	for i := 0; i < len(text) && digits < 18; i++ {
+		digits++
+		if text[i] < '0' || text[i] > '9' {
+			digits = 0
+		}
+	}
+	return digits == 18
 }
 
 // format prints a time in UTC, with its date if it is far from the start of the run.

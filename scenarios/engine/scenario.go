@@ -108,7 +108,7 @@ type Build struct {
 	World    *sim.World
 	Values   Values
 	Workload *faults.Workload // nil: drawn
-	MinChaos time.Duration    // of the plan; it is not part of the API
+	MinChaos time.Duration    // of the plan: until then a user may add requests by hand
 
 	measures []measure
 	judge    func() ([]checker.Result, error)

@@ -31,9 +31,9 @@ const timeFrames = `(async () => {
 // BenchmarkPlayer draws nine Raft servers and their clients: in a usual run from frame to frame, and
 // in one of over 100,000 events at scattered instants. It needs Chromium.
 func BenchmarkPlayer(b *testing.B) {
-	for _, c := range []struct{ name, ops, position string }{{"frame", "200", "1000 + 5 * i"}, {"scrub", "4500", "i * 6181 % 10000"}} {
+	for _, c := range []struct{ name, clients, ops, position string }{{"frame", "3", "200", "1000 + 5 * i"}, {"scrub", "8", "6000", "i * 6181 % 10000"}} {
 		b.Run(c.name, func(b *testing.B) {
-			r := recorded(b, "raft", faults.Param{Name: "nodes", Value: "9"}, faults.Param{Name: "ops", Value: c.ops})
+			r := recorded(b, "raft", faults.Param{Name: "nodes", Value: "9"}, faults.Param{Name: "ops", Value: c.ops}, faults.Param{Name: "clients", Value: c.clients})
 			file := filepath.Join(b.TempDir(), "run.html")
 			must(b, os.WriteFile(file, write(b, page.Run{Result: r}), 0o644))
 			tab, stop, err := browser.Open(b.Context(), 1280, 720, false)

@@ -51,7 +51,7 @@ type Branch struct {
 // Start executes an unchanged run.
 func Start(all []*scenarios.Scenario, o Origin) (*Branch, error) { return start(all, o, false) }
 
-// StartDisplayed is Start for runs that also record what the player draws. It is not part of the API.
+// StartDisplayed is Start for runs that also record what the player draws.
 func StartDisplayed(all []*scenarios.Scenario, o Origin) (*Branch, error) { return start(all, o, true) }
 
 func start(all []*scenarios.Scenario, o Origin, display bool) (*Branch, error) {

@@ -12,8 +12,14 @@ export function logPanels(model: Model): Panel[] {
   const parts = [...new Set(model.histories.flatMap(({ changes }) => changes.filter((x) => x.kind === Kind.Entry).map((x) => x.name)))];
   return parts.map((part) => {
     const nodes = model.having((x) => x.kind === Kind.Log && x.name === part);
-    return { name: "logs", title: parts.length > 1 ? "Logs of " + part : "Logs", key: "T1: term 1 · filled, ✓: committed",
-      draw: (states, width) => [logs(states.filter((s) => nodes.includes(s.node)), part, Math.floor((width - 40) / entryWidth))] };
+    let drawn = ""; // all that the table depends on
+    const draw = (all: NodeState[], width: number) => {
+      const states = all.filter((s) => nodes.includes(s.node));
+      const before = drawn;
+      drawn = [width, states.map((s) => [s.down, s.leads, s.items.filter((x) => x.name === part).map((x) => x.record)])].join();
+      return drawn === before ? undefined : [logs(states, part, Math.max(1, Math.floor((width - 40) / entryWidth)))];
+    };
+    return { name: "logs", title: parts.length > 1 ? "Logs of " + part : "Logs", key: "T1: term 1 · filled, ✓: committed", draw };
   });
 }
 

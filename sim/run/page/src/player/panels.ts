@@ -9,7 +9,7 @@ export interface Panel {
   name: string; // its class
   title: string;
   key: string; // how to read it
-  draw(states: NodeState[], width: number): HTMLElement[];
+  draw(states: NodeState[], width: number): HTMLElement[] | undefined; // undefined: as before
 }
 
 const listedOperations = 4;

@@ -5,6 +5,7 @@ import { electionPanels, logPanels } from "./logs";
 import { type Model } from "./model";
 import { Network, type Pace } from "./network";
 import { detailPanel, leasePanels, operationPanels, type Panel, transactionPanels } from "./panels";
+import { patch } from "./patch";
 import { reading, Tile } from "./tiles";
 
 const panelWidth = 400; // px, at least
@@ -79,7 +80,7 @@ export class Picture {
     for (const { panel, box, body } of this.panels) {
       if (!box.open) continue;
       const parts = panel.draw(states, this.widths.panel);
-      body.replaceChildren(...(parts.length > 0 ? parts : [h("small", {}, "none")]));
+      if (parts) patch(body, parts.length > 0 ? parts : [h("small", {}, "none")]);
     }
   }
 
@@ -92,7 +93,8 @@ export class Picture {
 
   private arrange(): Layout {
     const { model, tiles } = this;
-    const heights = [true, false].map((server) => Math.max(0, ...tiles.filter((t) => model.run.isServer(t.node) === server).map((t) => t.height)));
+    const present = tiles.filter((t) => model.present().includes(t.node));
+    const heights = [true, false].map((server) => Math.max(0, ...present.filter((t) => model.run.isServer(t.node) === server).map((t) => t.height)));
     const layout = new Layout(model, model.wall(), this.widths.cluster, heights as Pair<number>);
     this.cluster.style.height = layout.height + "px";
     for (const { node, element } of tiles) {
@@ -103,13 +105,16 @@ export class Picture {
     return layout;
   }
 
-  // describe names the latest step of the summary, and the latest event.
+  // describe names the latest step of the summary or a later fault, and the latest event.
   private describe(): void {
     const { story, record, cursor } = this.model.view;
     const step = story?.steps.filter((x) => x.record <= record && x.at_ns < (cursor + 1) * 1000).at(-1);
     this.caption.className = step?.impossible ? "caption wrong" : "caption";
-    this.caption.textContent = step ? `${step.impossible ? "✗ " : ""}${reading(step.at_ns / 1000)} s: ${step.text}` : "";
-    this.caption.title = this.caption.textContent;
+    const { run } = this.model;
+    const fault = step?.impossible ? undefined : run.doc.faults.filter((f) => f.from <= record && run.time(f.from) * 1000 > (step?.at_ns ?? -1)).at(-1);
+    const told = step ? `${step.impossible ? "✗ " : ""}${reading(step.at_ns / 1000)} s: ${step.text}` : "";
+    this.caption.title = fault ? `${reading(run.time(fault.from))} s: ${fault.words}` : told;
+    patch(this.caption, [new Text(this.caption.title)]);
     this.event.textContent = cursor >= this.model.run.end && record === this.model.run.doc.records ? "The run has ended." : this.latestEvent();
   }
 

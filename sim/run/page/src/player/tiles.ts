@@ -2,6 +2,7 @@
 import { clamp, h, lasting } from "../dom";
 import { pauseWord } from "../run";
 import { type Model, type NodeState } from "./model";
+import { patch } from "./patch";
 import { field, isField, type Item, Kind } from "./states";
 
 // Line is one of a box, if it has something to say.
@@ -37,7 +38,7 @@ export class Tile {
     this.element.className = `tile ${status} hue${hue}` + (restarted ? " restarted" : "");
     this.element.setAttribute("aria-pressed", String(view.selected.has(this.node)));
     const head = h("span", { class: "head" }, h("b", {}, state.name), " ", h("span", {}, restarted && !state.down && "↻ ", words || (run.serves(this.node) ? "" : "client")));
-    this.element.replaceChildren(head, ...this.lines.flatMap((line) => line(state) || []));
+    patch(this.element, [head, ...this.lines.flatMap((line) => line(state) || [])]);
   }
 }
 
