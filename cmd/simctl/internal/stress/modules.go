@@ -46,6 +46,7 @@ func (s *source) inModule() string { return strings.TrimPrefix(s.ImportPath, s.M
 
 // findModules returns the real folders of all modules that the tests are built from; see suite.Process.Modules. A
 // nearby module also has the place that it has beside the tested one, so that a relative path leads there.
+// It also recognizes a lab.
 func (p *Package) findModules(ctx context.Context) (map[string]string, error) {
 	list := []string{"list", "-e", "-deps", "-test", "-buildvcs=false", "-json=ImportPath,Dir,Module"}
 	out, err := child.Go(ctx, p.from, nil, slices.Concat(list, p.buildFlags(), []string{"--", p.ImportPath})...)
@@ -66,6 +67,9 @@ func (p *Package) findModules(ctx context.Context) (map[string]string, error) {
 			continue
 		}
 		src.ImportPath, _, _ = strings.Cut(src.ImportPath, " [") // compiled again for the test
+		if strings.HasSuffix(src.ImportPath, "/labrpc") {
+			p.labrpc = src.ImportPath
+		}
 		if src.Module.folder() != own {
 			folders[src.Module.folder()] = src.moduleDir()
 		}
