@@ -59,6 +59,7 @@
 //	container.go a service of a Compose file: its health check, and its command as an operation
 //	shell.go     a service that starts the test commands of Antithesis on request
 //	alone.go     a guest that is the only node, such as a test binary
+//	observe.go   what a test binary reports or asks without a mark in the trace
 //	modules.go   the files of its modules
 //	outside.go   its servers, and the places that it tries to reach in vain
 //	meter.go     reruns of it that measure real CPU time

@@ -101,6 +101,9 @@
 //	waits.go     tells which goroutine or thread waits for which socket or mutex
 //	race.go      the output of the race detector
 //	alone.go     a guest that is the only node, such as a test binary
+//	prints.go    its prints, which take no part in the schedule
+//	stall_text.go  its stalls, at lines that are named by their text
+//	observe.go   what it reports without a mark in the trace
 //	outside.go   the servers of such a guest, and the places that it tries to reach in vain
 //	meter.go     reruns of it that measure real CPU time
 //	linger.go    the goroutines that such a guest leaves at its exit

@@ -113,7 +113,9 @@ func gettimeofday(c *call) (int, errno) {
 func (s *system) clockGettime(c *call) (int, errno) {
 	const realtime, monotonic, monotonicRaw, realtimeCoarse, monotonicCoarse, boottime = 0, 1, 4, 5, 6, 7
 	clockID, to := c.int(0), (*syscall.Timespec)(c.pointer(1))
-	hooks.Mono++ // as in time.Now
+	if !isFree() {
+		hooks.Mono++ // as in time.Now
+	}
 	switch clockID {
 	case realtime, realtimeCoarse:
 		*to = syscall.NsecToTimespec(wallClock())

@@ -37,7 +37,7 @@ func (s *system) initRace() {
 	hooks.Dying = func() {
 		defer hide()()
 		s.checkRace()
-		s.flushDisk()
+		s.dying()
 	}
 }
 

@@ -1,0 +1,52 @@
+//go:build linux && (amd64 || arm64)
+
+package linux
+
+import (
+	"distsim/sim/guest/internal/system/hooks"
+	"distsim/sim/guest/internal/system/wire"
+)
+
+// observed implements hooks.Observed.
+func (s *system) observed(event []byte) {
+	if hooks.Runtime.Hide != nil {
+		defer hide()()
+	}
+	s.emit(&wire.Message{Kind: wire.Observed, Time: hooks.Mono, Data: event[:min(len(event), wire.MaxData)]})
+}
+
+// observeError reports the first t.Error or the like.
+func (s *system) observeError() {
+	if hooks.Observed != nil && !s.alone.failed {
+		s.alone.failed = true
+		s.observed([]byte("failed"))
+	}
+}
+
+// send is mailbox.send, and puts a summary before a message that ends the process.
+func (s *system) send(m *wire.Message) {
+	switch m.Kind {
+	case wire.Exit, wire.Deadlock, wire.Overdue, wire.Race:
+		s.summarize()
+	}
+	s.mailbox.send(m)
+}
+
+// dying implements hooks.Dying.
+func (s *system) dying() {
+	s.flushDisk()
+	s.summarize()
+}
+
+// summarize reports the schedule of a test binary.
+func (s *system) summarize() {
+	a := &s.alone
+	if a.deadline == 0 || s.native != nil {
+		return
+	}
+	summary := wire.RunSummary{Schedule: hooks.Schedule, Printed: a.prints.used, Exhausted: a.prints.exhausted()}
+	if s.raced() { // the run ends at the next system call, which may be a print
+		summary.Schedule = a.beforeRace
+	}
+	s.emit(summary.Message())
+}
