@@ -29,6 +29,7 @@
 //	trouble.go  tells trouble of the real machine from a failure of the program
 //	stack.go    tidies the stacks of a crash
 //	race.go     reads a report of the race detector
+//	gocrash.go  reads a panic or a race from the output of a native Go program
 //	stores.go   collects the stores to mapped files before a crash
 //	memory.go   what outlives a process while its machine stays up
 //	sharing.go  what it has in common with those of other runs
