@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"distsim/internal/child"
@@ -101,7 +102,8 @@ func (t *toolchain) emulator() []string {
 // output returns what a command prints. Its error is the command's own message, if there is one.
 func output(dir string, env []string, name string, args ...string) ([]byte, error) {
 	cmd := child.Command(context.Background(), dir, name, args...)
-	cmd.Env, cmd.OwnTemp = append(cmd.Environ(), env...), true
+	cmd.Env = append(cmd.Environ(), env...)
+	cmd.OwnTemp = !slices.ContainsFunc(env, func(v string) bool { return strings.HasPrefix(v, "GOTMPDIR=") })
 	var problems bytes.Buffer
 	cmd.Stderr = &problems
 	out, err := cmd.Output()
