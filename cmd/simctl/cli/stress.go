@@ -24,8 +24,8 @@ import (
 )
 
 const (
-	defaultStall, maxStall             = 5 * time.Millisecond, time.Hour
-	defaultTestTimeout, maxTestTimeout = time.Minute, 1000 * time.Hour
+	defaultStall, maxStall = 5 * time.Millisecond, time.Hour
+	maxTestTimeout         = 1000 * time.Hour
 )
 
 // stressFlags are what a user says about a stress run.
@@ -44,11 +44,15 @@ type stressFlags struct {
 	json    bool
 	verbose bool
 	xml     string
+	html    string
 	servers stress.ServerFlags
+
+	schedule string // that a replay should have
 
 	filter stress.Filter // of run
 	stalls stress.Stalls // of --stall and at
 	junit  *files.Out    // of xml
+	page   *files.Out    // of html
 	set    *pflag.FlagSet
 	notes  io.Writer // for progress
 }
@@ -57,6 +61,7 @@ const stressHelp = `Build the existing tests of packages as guests, and run each
 in virtual time. The seed decides the order of goroutines, the choices of select, and where
 goroutines stall: at locks, channels, atomic operations and go statements, for at most --stall.
 The goroutines that a test leaves run on, and fail it if they panic, deadlock, race or leak.
+In a course lab, whose tests import labrpc, such a leak or deadlock is only a warning.
 Each subtest has a result of its own; one that fails on every seed is then left out.
 
 The command line is that of go test: package patterns (default .), flags with one dash or two,
@@ -69,9 +74,14 @@ and printed with the test's output, the stacks, the interleaving and a command t
 exactly. --for limits only the seeds, not the build, shrinking or the check of a test that
 fails on every seed.
 
+A failing seed still fails after you add prints or turn on a log, and its replay says whether
+the schedule is still the same. With --seed and either --stall-at or --late, --prints defaults
+to stall and --timeout to 1m, so that the replay commands of earlier releases give their runs.
+
 Each run is a new process with a simulated disk and network. It sees copies of the files of its
 Go modules, and no other real file or variable, except --env.
-A test that fails on every seed is also run with go test, on the real machine. It is
+A test that fails on every seed is also run with go test, on the real machine, except in a
+course lab. That run gets a minute, unless you give --timeout, --count or --shuffle. It is
 unsupported, which is not a failure, only if the cause is known: it needs a longer --timeout,
 or it passes there and uses something that a guest lacks. If it passes there and hangs or
 times out here for no known reason, it is inconclusive. So is a test that reruns show to fail
@@ -82,7 +92,11 @@ and variables such as PGHOST, DATABASE_URL and REDIS_URL. go test is then never 
 that fails on every seed is inconclusive. Nor is go test run for a test that has tried to
 reach another host, or a port on which nothing simulated listens.
 
-It needs linux/amd64 or linux/arm64, the go command, and tests without cgo. The first build
+A test that needs child processes or cgo runs as a native program in the simulator, on
+linux/amd64. That explores fewer schedules: it has no stalls, leak check or interleaving.
+Such a test also sees the system's programs and libraries, and is never run with go test.
+
+It needs linux/amd64 or linux/arm64, and the go command. The first build
 compiles the standard library, so it is slower than later ones.
 
 Exit status: 0 no test failed, 1 a test failed, 2 usage or build error, 3 a test is
@@ -117,6 +131,10 @@ func (a *app) stress() *cobra.Command {
 			if f.junit, err = a.openSide("--junit", "stress.xml", f.xml, f.json || f.Events, f.set.Changed("junit")); err != nil {
 				return err
 			}
+			f.page, err = a.openSide("--html", "run.html", f.html, f.json || f.Events, f.set.Changed("html"))
+			if err != nil {
+				return err
+			}
 			return a.stressPackages(cmd.Context(), f)
 		},
 	}
@@ -140,17 +158,23 @@ func (f *stressFlags) add(cmd *cobra.Command) {
 	flags.StringVar(&f.servers.Locale, "locale", "", "the locale of --with postgres: a `NAME` such as sv-SE, or C (default: "+stress.DefaultLocale+")")
 	flags.BoolVarP(&f.verbose, "verbose", "v", false, "list every test, with the output of its first seed")
 	flags.StringVar(&f.xml, "junit", "", "write JUnit XML to `FILE`")
+	flags.StringVar(&f.opt.Server, "server", "", "report the fields and RPCs of each value of `TYPE[:FIELD]`, named by that field; or none (default: the Raft of a course lab)")
+	flags.StringVar(&f.opt.RPC, "rpc", "", "with --server: the `FUNCTIONS` that send an RPC, such as call or Client.Call (default: those of labrpc or net/rpc)")
+	flags.StringVar(&f.html, "html", "", "write the servers of the run, or of the first failure, to `FILE` as an HTML report with a player")
 	flags.StringVar(&f.run, "run", "", "only the tests that match this `REGEX`, as in go test")
-	flags.Var(&f.seeds, "seeds", "the seeds to run for each test")
+	flags.Var(&f.seeds, "seeds", "the seeds to run for each test; a course lab gets 1-8 without this flag")
 	flags.DurationVar(&f.limit, "for", 0, "stop after this much time, such as 30s or 10m; without --seeds, start at seed 1")
 	addCPUTime(flags, &f.cpuTime)
 	flags.IntVarP(&f.workers, "jobs", "j", defaultWorkers(), "the number of parallel runs")
 	flags.Lookup("jobs").DefValue = "one per processor"
-	flags.DurationVar(&f.opt.Timeout, "timeout", defaultTestTimeout, "fail a test that has not ended after this much virtual time; 10m with --count or --shuffle")
+	flags.DurationVar(&f.opt.Timeout, "timeout", stress.DefaultTimeout, "fail a test that has not ended after this much virtual time")
 	flags.DurationVar(&f.stalls.Longest, "stall", defaultStall, "the longest delay of a goroutine; with 0s a stall only lets others run first")
 	flags.StringVar(&f.at, "stall-at", "", "stall at these `LINES` only, such as store.go:41,store.go:57, or none (default: a sample for each seed)")
 	flags.DurationVar(&f.late, "late", 0, "end each sleep up to this much late, as on a busy machine (default: --stall, on one seed in eight)")
-	flags.StringVar(&f.opt.Leaks, "leaks", stress.LeaksOn, "which leaked goroutines fail a test, as a `MODE`: on (not those that are always left idle), all, or off (nothing runs after the test)")
+	flags.StringVar(&f.opt.Leaks, "leaks", stress.LeaksOn, "which leaked goroutines fail a test, as a `MODE`: on (not those that are always left idle), all, or off (nothing runs after the test); a course lab gets warnings without this flag")
+	flags.StringVar(&f.opt.Tier, "tier", stress.TierAuto, "the `TIER` of the tests: guest, native (explores fewer schedules), or auto (native for child processes and cgo)")
+	flags.StringVar(&f.stalls.Prints, "prints", "", "how prints affect the schedule, as a `MODE`: free (not at all), or stall (like other locks and writes) (default: free, and some seeds again with stall)")
+	flags.StringVar(&f.schedule, "schedule", "", "with --seed, say whether the order of goroutines still has this `HASH`")
 	flags.Var(&f.seed, "seed", "run one test once with this seed, and print all its output")
 	flags.BoolVar(&f.debug, "debug", false, "with --seed, run the test under Delve (dlv)")
 	flags.BoolVar(&f.json, "json", false, "print one JSON document; -json, with one dash, prints the events of go test")
@@ -187,8 +211,11 @@ func (f *stressFlags) check(changed func(string) bool) (err error) {
 	if f.filter, err = stress.ParseFilter(f.run); err != nil {
 		return in("--run", err)
 	}
-	if f.opt.Shares() && !changed("timeout") {
-		f.opt.Timeout = 10 * time.Minute // as in go test
+	if !changed("timeout") && !f.opt.Shares() { // a process of many tests may need all that time in any run
+		f.opt.Timeout = 0
+	}
+	if !changed("leaks") {
+		f.opt.Leaks = ""
 	}
 	if changed("late") {
 		f.stalls.Late = &f.late
@@ -201,7 +228,13 @@ func (f *stressFlags) check(changed func(string) bool) (err error) {
 	if err := f.stalls.Check(); err != nil {
 		return in("--stall-at", err)
 	}
+	if err := f.checkPrints(changed); err != nil {
+		return err
+	}
 	if f.opt.Env, err = stress.ResolveEnv(f.opt.Env); err != nil {
+		return err
+	}
+	if err := f.checkTier(f.opt.Tier); err != nil {
 		return err
 	}
 	f.opt.Args = f.Args
@@ -241,6 +274,8 @@ func (a *app) stressPackages(ctx context.Context, f *stressFlags) error {
 		return errors.Join(first.Err, a.exportStress([]*stress.Report{{Package: first.ImportPath, Error: first.Err.Error()}}, f))
 	case !slices.ContainsFunc(all, func(p *stress.Selection) bool { return p.Err == nil || p.Broken() }):
 		return fmt.Errorf("no test of %s is selected; 'go test -list .' shows a package's tests", f.title())
+	case f.checkPage(all) != nil:
+		return f.checkPage(all)
 	case f.set.Changed("seed"):
 		return a.stressOnce(first.Package, first.Tests, f)
 	}
@@ -255,18 +290,14 @@ func (a *app) stressProgress(f *stressFlags, title, unit string, total uint64) p
 }
 
 func (a *app) stressSweep(ctx context.Context, all []*stress.Selection, f *stressFlags) error {
-	var tests, total uint64 // a total of 0 is not known
-	for _, p := range all {
-		tests += uint64(len(p.Tests))
-	}
-	if tests > 0 && f.seeds.count() <= math.MaxUint64/tests {
-		total = f.seeds.count() * tests
-	}
+	var total uint64
 	bar := phasedProgress{began: time.Now()}
 	seeds := bar.phase(func() progress { return a.stressProgress(f, f.title(), "run", total) })
 	examining := bar.phase(func() progress { return a.stressProgress(f, f.title()+": examining failures", "further run", 0) })
 	a.signals.graceful.Store(true)
 	sweep := stress.Sweep{Packages: all, From: f.seeds.from, To: f.seeds.to, Stalls: f.stalls, For: f.limit, CPUTime: f.cpuTime, Workers: f.workers, Progress: seeds, Examining: examining}
+	sweep.DefaultSeeds = !slices.ContainsFunc([]string{"seeds", "for", "cpu-time"}, f.set.Changed)
+	total = plannedRuns(&sweep)
 	sweep.Shrinking = func(failures int) {
 		bar.stop()
 		fmt.Fprintf(f.notes, "stress %s: shrinking %s\n", printable(f.title()), amount(failures, "failure"))
@@ -278,8 +309,20 @@ func (a *app) stressSweep(ctx context.Context, all []*stress.Selection, f *stres
 	}
 	for i, rep := range reports {
 		a.completeStress(rep, all[i].Package, f)
+		f.warnOfTier(rep)
 	}
 	return a.reportStress(reports, f)
+}
+
+// plannedRuns counts the seeds of all tests, or returns 0 if there are too many.
+func plannedRuns(s *stress.Sweep) (total uint64) {
+	if s.To-s.From >= math.MaxUint32 {
+		return 0
+	}
+	for _, p := range s.Packages {
+		total += uint64(len(p.Tests)) * (s.LastSeed(p) - s.From + 1)
+	}
+	return total
 }
 
 // stressOnce replays one run.
@@ -287,14 +330,29 @@ func (a *app) stressOnce(pkg *stress.Package, tests []stress.Test, f *stressFlag
 	if len(tests) > 1 {
 		return fmt.Errorf("--seed runs one test, but %d match; select one, as in --run %s", len(tests), shell.Word(tests[0].Pattern()))
 	}
+	if err := f.checkTier(tests[0].Tier()); err != nil {
+		return err
+	}
+	if f.isEarlierReplay(f.set.Changed) {
+		fmt.Fprintln(f.notes, earlierReplayNote)
+	}
 	run := pkg.Replay
 	if f.debug {
 		signal.Ignore(os.Interrupt) // Ctrl-C is Delve's
 		run = func(attempt stress.Attempt) (*stress.Outcome, error) { return pkg.Debug(attempt, a.err) }
 	}
+	start := time.Now()
 	o, err := run(f.stalls.Attempt(tests[0], uint64(f.seed)))
 	if err != nil {
 		return err
+	}
+	if native, wanted := pkg.Fallback(o); wanted && f.guestFlags() == "" {
+		return a.stressOnce(pkg, []stress.Test{native}, f)
+	}
+	if f.page != nil {
+		if err := pkg.AddServers(o); err != nil {
+			return err
+		}
 	}
 	if o.Unmatched {
 		return stress.NoSubtest(o.Test)
@@ -302,5 +360,5 @@ func (a *app) stressOnce(pkg *stress.Package, tests []stress.Test, f *stressFlag
 	if o.Unused != "" && o.Kind == "" {
 		fmt.Fprintf(a.err, "warning: %s\n", printable(o.Unused))
 	}
-	return a.reportStressRun(pkg, o, f)
+	return a.reportStressRun(pkg, o, f, time.Since(start))
 }

@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -31,6 +32,11 @@ func TestStressRefusesBadFlags(t *testing.T) {
 		". --run A|B/c":          "in parentheses",
 		". --seed 1 --seeds 1-2": "omit --seeds",
 		". --locale C":           "add --with postgres",
+		"--prints off":           "want free or stall",
+		"--schedule 0123abcd":    "needs --seed",
+		"--seed 1 --schedule x":  "8 hexadecimal digits",
+		". --tier real":          "want auto, guest or native",
+		"--tier native --late 0": "omit --late",
 		". --debug":              "needs --seed",
 	} {
 		if r := on(t, strings.Fields("stress "+args)...); r.code != 2 || !strings.Contains(r.stderr, want) {
@@ -80,7 +86,7 @@ func TestSweepStressIsInconclusiveWithoutASupportedTest(t *testing.T) {
 		"TakesLong|Skips|PassMain":  {0, "PASS (2 tests not judged), 1 of 3 tests passed"},
 		"HiddenWait|Skips|PassMain": {3, "INCONCLUSIVE, 1 of 3 tests passed, 1 inconclusive"},
 	} {
-		r := in.run("stress", "./features", "--run", pattern, "--seeds", "1-2")
+		r := in.run("stress", "./features", "--run", pattern, "--seeds", "1-2", "--timeout", "1m")
 		if r.code != want.code || !strings.Contains(r.stdout, want.verdict) || !strings.Contains(r.stdout, "skipped: TestSkips") {
 			t.Errorf("%s: exit code %d, want %v and the skipped test\n%s%s", pattern, r.code, want, r.stdout, r.stderr)
 		}
@@ -96,5 +102,28 @@ func TestSweepStressReplaysUnderDelve(t *testing.T) {
 	out, _ := cmd.CombinedOutput() // the test fails
 	if !regexp.MustCompile(`(?s)TestBugOverdraft\(\).*check_test.go:29 \(hits.*trace hash: ` + hash).Match(out) {
 		t.Errorf("want a stop in the test, one at line 29, and the hash %s:\n%s", hash, out)
+	}
+}
+
+func TestSweepStressComparesTheSchedule(t *testing.T) {
+	in, replay, _ := stressed(t)
+	if r := in.run(replay...); !strings.Contains(r.stdout, "schedule: the same") {
+		t.Errorf("%v: want the same schedule\n%s%s", replay, r.stdout, r.stderr)
+	}
+	if r := in.run(append(replay, "--stall-at", "none")...); r.code != 0 || !strings.Contains(r.stdout, "schedule: differs") {
+		t.Errorf("without the stall: exit code %d, want 0 and another schedule\n%s%s", r.code, r.stdout, r.stderr)
+	}
+}
+
+func TestSweepStressKeepsEarlierReplays(t *testing.T) {
+	in, _, _ := stressed(t)
+	replay := strings.Fields("stress ./bugs --run ^TestBugOverdraft$ --seed 23 --stall-at bugs.overdraft.func1+5 --stall 0s")
+	const hash = "10504e976637c7b0" // both are from a release without --prints, with Go 1.26
+	r := in.run(replay...)
+	if r.code != 1 || strings.HasPrefix(runtime.Version(), "go1.26") && !strings.Contains(r.stdout, hash) {
+		t.Errorf("exit code %d, want 1 and the hash %s\n%s%s", r.code, hash, r.stdout, r.stderr)
+	}
+	if r := in.run(append(replay, "--prints", "free")...); r.code > 1 || strings.Contains(r.stdout, hash) {
+		t.Errorf("with free prints: exit code %d, want another run\n%s%s", r.code, r.stdout, r.stderr)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -23,6 +24,9 @@ func (a *app) completeStress(rep *stress.Report, pkg *stress.Package, f *stressF
 		rep.To = nil
 	}
 	for _, t := range rep.Tests {
+		for i := range t.Warnings {
+			t.Warnings[i].Replay = a.stressReplay(pkg, &t.Warnings[i].Example, f)
+		}
 		for _, part := range append(t.Parts(), t) {
 			for i := range part.Failures {
 				part.Failures[i].Example.Replay = a.stressReplay(pkg, &part.Failures[i].Example, f)
@@ -43,17 +47,20 @@ func (a *app) reportStress(reports []*stress.Report, f *stressFlags) error {
 	if len(reports) > 1 {
 		title, document = f.title(), stressPackages{stress.Version, reports}
 	}
-	exported := a.exportStress(reports, f)
+	exported := cmp.Or(a.exportStress(reports, f), f.saveFirstPage(reports))
 	if f.Events {
 		return cmp.Or(exported, status(v.exit))
 	}
 	v.hint = f.seeds.countHint()
+	if slices.ContainsFunc(reports, func(r *stress.Report) bool { return r.Runs > 0 && r.To != nil && *r.To < f.seeds.to }) {
+		v.hint = fmt.Sprintf("a course lab gets seeds 1-%d; for more, add --seeds 1-100 or --for 10m", stress.LabSeeds)
+	}
 	return cmp.Or(exported, a.conclude(title, v, f.json, document, func() {
 		for _, rep := range reports {
 			render.Package(a.out, rep, len(reports) > 1, f.verbose)
 		}
 		a.out.flush() // before the line on stderr; execute reports an error
-		fmt.Fprintf(a.err, "%s in %v\n", amount(sum.Runs, "run"), time.Duration(sum.WallNS).Round(time.Millisecond))
+		fmt.Fprintln(a.err, render.AllRuns(&sum, time.Duration(sum.WallNS)))
 	}))
 }
 
@@ -74,6 +81,7 @@ func stressVerdict(reports []*stress.Report) (sum stress.Report, v verdict) {
 	broken := 0
 	for _, r := range reports {
 		sum.Tests, sum.Runs = append(sum.Tests, r.Tests...), sum.Runs+r.Runs
+		sum.Further.Add(r.Further)
 		sum.Interrupted, sum.WallNS = r.Interrupted, r.WallNS
 		if r.Error != "" {
 			sum.Error = r.Error
@@ -124,10 +132,21 @@ func (a *app) stressReplay(pkg *stress.Package, e *stress.Example, f *stressFlag
 	if e.LateNS > 0 || e.Lines == nil {
 		args = append(args, "--late", typed(e.LateNS))
 	}
+	args = append(args, "--prints", e.Prints)
+	if e.Schedule != "" {
+		args = append(args, "--schedule", e.Schedule)
+	}
 	if skip := e.Test.Skip(f.opt.Skip); skip != "" || f.set.Changed("skip") {
 		args = append(args, "--skip", skip)
 	}
-	command := a.env.Command(append(args, f.shaping()...)...)
+	if f.opt.Tier == stress.TierGuest {
+		args = append(args, "--tier", stress.TierGuest)
+	}
+	args = append(args, f.shaping()...)
+	if e.Tier == stress.TierNative {
+		args = nativeReplay(args)
+	}
+	command := a.env.Command(args...)
 	if flags := f.BuildFlags(); flags != "" {
 		return "GOFLAGS=" + shell.Word(flags) + " " + command
 	}
@@ -136,7 +155,7 @@ func (a *app) stressReplay(pkg *stress.Package, e *stress.Example, f *stressFlag
 
 // shaping returns the arguments that all runs depend on. It keeps a default that was given, which may override GOFLAGS.
 func (f *stressFlags) shaping() (args []string) {
-	for _, name := range []string{"race", "tags", "short", "count", "shuffle", "failfast", "timeout", "leaks", "locale"} {
+	for _, name := range []string{"race", "tags", "short", "count", "shuffle", "failfast", "timeout", "leaks", "server", "rpc", "locale"} {
 		switch flag := f.set.Lookup(name); {
 		case !flag.Changed:
 		case flag.Value.Type() == "bool":
@@ -170,10 +189,18 @@ type stressRun struct {
 	Summary string   `json:"summary,omitempty"`
 	Notes   []string `json:"notes,omitempty"`
 	stress.Example
+
+	SameSchedule *bool `json:"same_schedule,omitempty"` // as --schedule; nil if either is unknown
+
+	Warnings []stress.Warning   `json:"warnings,omitempty"`
+	Further  stress.FurtherRuns `json:"further_runs"`
 }
 
-func (a *app) reportStressRun(pkg *stress.Package, o *stress.Outcome, f *stressFlags) error {
-	r := stressRun{stress.Version, o.Test.Name, o.Subtest, stress.Pass, o.Kind, o.Summary, o.Notes, f.stalls.Example(o)}
+func (a *app) reportStressRun(pkg *stress.Package, o *stress.Outcome, f *stressFlags, took time.Duration) error {
+	r := stressRun{
+		Version: stress.Version, Name: o.Test.Name, Subtest: o.Subtest, Result: stress.Pass,
+		Kind: o.Kind, Summary: o.Summary, Notes: o.Notes, Example: f.stalls.Example(o),
+	}
 	r.Replay = a.stressReplay(pkg, &r.Example, f)
 	v := verdict{reason: "the test passed"}
 	if o.Kind != "" {
@@ -181,10 +208,29 @@ func (a *app) reportStressRun(pkg *stress.Package, o *stress.Outcome, f *stressF
 	} else if o.Skipped {
 		r.Result, v.reason = stress.Skip, "the test was skipped"
 	}
+	if f.schedule != "" && o.Schedule != "" {
+		r.SameSchedule = new(o.Schedule == f.schedule)
+		if !*r.SameSchedule {
+			v.caveat = " (with another schedule)"
+		}
+	}
+	if err := f.savePage(&r.Example, o.Kind, o.Summary); err != nil {
+		return err
+	}
 	rep := pkg.ReportOf(o, f.stalls)
 	a.completeStress(rep, pkg, f)
+	r.Further = rep.Further
+	for _, t := range rep.Tests {
+		r.Warnings = append(r.Warnings, t.Warnings...)
+	}
 	if err := a.exportStress([]*stress.Report{rep}, f); err != nil || f.Events {
 		return cmp.Or(err, status(v.exit))
 	}
-	return a.conclude(fmt.Sprintf("%s, seed %d", o.Name(), r.Seed), v, f.json, r, func() { render.Run(a.out, &r.Example, r.Notes) })
+	return a.conclude(fmt.Sprintf("%s, seed %d", o.Name(), r.Seed), v, f.json, r, func() {
+		render.Run(a.out, &r.Example, r.Notes)
+		render.Schedule(a.out, o.Schedule, f.schedule)
+		render.Warnings(a.out, rep.Tests...)
+		a.out.flush() // before the line on stderr
+		fmt.Fprintln(a.err, render.AllRuns(rep, took))
+	})
 }

@@ -37,11 +37,14 @@ func (p *Package) possibleCauseOf(o *Outcome) string {
 }
 
 func (p *Package) causeIn(o *Outcome, code, output string, calls bool) string {
+	if o.Test.traced {
+		return p.tracedCause(o, output, calls)
+	}
 	switch file := p.missingFile(output); {
 	case calls && len(o.unsupported) > 0:
-		return "it uses what a guest lacks: " + strings.Join(o.unsupported, "; ")
+		return "it uses what a guest lacks: " + strings.Join(o.unsupported, "; ") + p.tierAdvice(o)
 	case strings.Contains(output, "executable file not found"):
-		return "it runs another program, which a guest cannot"
+		return "it runs another program, which a guest cannot" + p.tierAdvice(o)
 	case file != "":
 		return "a file is missing, " + file + ": of the real files, a test sees only those of its modules"
 	case noHost.MatchString(output):

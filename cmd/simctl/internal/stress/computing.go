@@ -1,8 +1,8 @@
 package stress
 
 // Computing takes no virtual time, so a test fails here if it expects a timeout to cancel a long computation. The
-// reruns of this file show whether that is the cause of a failure. They measure real CPU time, so they are never counted
-// or shown as runs. All that they can do is to make a result inconclusive.
+// reruns of this file show whether that is the cause of a failure. They measure real CPU time, so they count only as
+// probes. All that they can do is to make a result inconclusive.
 //
 // That a failure goes away in such a rerun shows little, as any pause changes the order of goroutines. So the reruns
 // come in pairs that pause after the same amount of computing, and differ only in whether the pauses take time.
@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"distsim/internal/guests"
+	"distsim/sim/run"
 )
 
 // pairedSeeds is the number of those pairs. If pauses make no difference to a race that fails at the rate p, all pairs
@@ -52,17 +53,25 @@ func (s *Sweep) computingCause(ctx context.Context, g *group) (cause string, err
 	if g.example.ran() || g.native != nil { // a data race, a leak, or a failure that go test has too
 		return "", nil
 	}
+	if g.pkg.isLab() && g.example.Kind != run.HangProperty { // its only deadline for computing is that of the linearizability check
+		return "", nil
+	}
+	if g.example.Test.traced { // the native tier has no such reruns
+		return "", nil
+	}
 	if g.mixed { // the few seeds that run again may lack the other errors
 		return "", nil
 	}
 	e := experiment{ctx: ctx, pkg: g.pkg.Package, failure: g.example, computed: map[string]time.Duration{}}
+	stalls := s.Stalls
+	stalls.Prints = g.example.prints()
 	for _, seed := range g.seeds[:min(len(g.seeds), pairedSeeds)] {
-		if !e.passesWithTime(s.Stalls.Attempt(g.example.Test, seed)) {
+		if !e.passesWithTime(stalls.Attempt(g.example.Test, seed)) {
 			return "", e.err
 		}
 	}
 	for seed := uint64(1); seed <= pairedSeeds; seed++ {
-		unstalled := Attempt{Test: g.example.Test, Seed: seed}
+		unstalled := Attempt{Test: g.example.Test, Seed: seed, PrintsStall: g.example.PrintsStall}
 		if !e.failsWithoutTime(unstalled) || !e.passesWithTime(unstalled) {
 			return "", e.err
 		}

@@ -15,10 +15,15 @@
 //	subtests.go      the result of each subtest of a run
 //	package.go       builds a package, and lists its tests
 //	modules.go       finds the files that its tests see
+//	tier.go          chooses between a Go guest and a native program
+//	cgo.go           whether the tests require cgo
+//	peers.go         the programs that the tester of a lab starts
+//	traced.go        a run as a native program, in the simulator
 //	run.go           one run: a test, a seed and a stall
 //	outcome.go       what a run showed, and which failures are the same
 //	leaks.go         the goroutines that it has left
 //	interleaving.go  its last steps
+//	watch.go         its servers and RPCs, with the packages rewrite and cluster
 //	picker.go        chooses those that explain a failure
 //	sweep.go         many runs in parallel
 //	messages.go      the different messages of one failing line

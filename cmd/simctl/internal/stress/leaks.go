@@ -6,7 +6,6 @@ import (
 	"path"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"distsim/internal/lazyregexp"
@@ -103,7 +102,7 @@ func libraryLine(stack string) string {
 	return path.Base(lines[max(0, slices.IndexFunc(lines, outside))])
 }
 
-// judgeLeaks fails a run that has passed, or adds notes to it.
+// judgeLeaks fails a run that has passed, or adds notes or warnings to it.
 func (p *Package) judgeLeaks(o *Outcome) error {
 	if o.after.Busy {
 		o.work += hangWork / 5
@@ -114,19 +113,25 @@ func (p *Package) judgeLeaks(o *Outcome) error {
 		if !w.leaked && !(p.Leaks == LeaksAll && o.after.Stuck) {
 			continue
 		}
-		if w.idle && p.Leaks != LeaksAll {
-			always, err := p.alwaysLeft(o.Test, w)
+		if w.idle && p.Leaks != LeaksAll && !p.onlyWarns() {
+			note := "a goroutine is always left idle " + w.what
+			if slices.Contains(o.knownNotes, note) {
+				continue
+			}
+			always, err := p.alwaysLeft(o.Attempt, w)
 			if err != nil {
 				return err
 			}
 			if always {
-				o.Notes = append(o.Notes, "a goroutine is always left idle "+w.what)
+				o.Notes = append(o.Notes, note)
 				continue
 			}
 		}
 		leaks = append(leaks, w)
 	}
-	if leaks != nil {
+	if p.onlyWarns() {
+		o.warnOfLeaks(leaks)
+	} else if leaks != nil {
 		o.describeLeaks(leaks)
 	}
 	return nil
@@ -142,11 +147,15 @@ func (o *Outcome) describeLeaks(leaks []wait) {
 	if len(leaks) > 1 {
 		o.Summary += "; the stacks show further leaks"
 	}
+	o.Stack = stacksOf(leaks)
+}
+
+func stacksOf(leaks []wait) string {
 	var stacks []string
 	for _, w := range leaks {
 		stacks = append(stacks, w.stack)
 	}
-	o.Stack = withoutTesting(strings.Join(stacks, "\n"))
+	return withoutTesting(strings.Join(stacks, "\n"))
 }
 
 // idleSeeds decide whether a goroutine is always left idle. They do not depend on the sweep, so that a replay gets the
@@ -154,23 +163,30 @@ func (o *Outcome) describeLeaks(leaks []wait) {
 const idleSeeds, idleStall = 16, 5 * time.Millisecond
 
 // alwaysLeft reports whether each of those seeds leaves a wait, if the test passes.
-func (p *Package) alwaysLeft(t Test, w wait) (bool, error) {
-	once, _ := p.left.LoadOrStore(t, sync.OnceValues(func() (bySeed [][]wait, err error) {
-		for seed, work := uint64(1), uint64(0); seed <= idleSeeds && work < probeWork; seed++ {
-			a := Stalls{Longest: idleStall}.Attempt(t, seed)
-			a.once = true // of many repetitions, one would leave even a rare wait
-			o, err := p.unjudged(a, nil)
-			if err != nil {
-				return nil, err
-			}
-			if work += o.work; o.Kind == "" && !o.after.Busy && o.Notes == nil {
-				bySeed = append(bySeed, p.waits(o))
-			}
+func (p *Package) alwaysLeft(like Attempt, w wait) (bool, error) {
+	for seed, work := uint64(1), uint64(0); seed <= idleSeeds && work < probeWork; seed++ {
+		a := Stalls{Longest: idleStall, Prints: like.prints()}.Attempt(like.Test, seed)
+		a.once = true // of many repetitions, one would leave even a rare wait
+		left, err := p.leftBy(a)
+		if err != nil || left.checked && !slices.Contains(left.waits, w.what) {
+			return false, err
 		}
-		return bySeed, nil
-	}))
-	bySeed, err := once.(func() ([][]wait, error))()
-	return !slices.ContainsFunc(bySeed, func(left []wait) bool {
-		return !slices.ContainsFunc(left, func(x wait) bool { return x.what == w.what })
-	}), err
+		work += left.work
+	}
+	return true, nil
+}
+
+// setLeaksApart puts the leaks of a test after its other failures, and notes if there are no others.
+func (r *TestReport) setLeaksApart() {
+	var leaks []Failure
+	others := []Failure{}
+	for _, f := range r.Failures {
+		if f.Kind == "leak" {
+			leaks = append(leaks, f)
+		} else {
+			others = append(others, f)
+		}
+	}
+	r.OnlyLeaks = r.Result == Fail && len(others) == 0
+	r.Failures = append(others, leaks...)
 }

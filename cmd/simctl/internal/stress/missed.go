@@ -91,7 +91,7 @@ func (p *Package) mayReachService(t Test) bool {
 		_, found := p.missed.Load(name)
 		return found
 	}
-	return missed(t.Name) || slices.ContainsFunc(strings.Fields(t.members), missed) || len(p.Servers) > 0 || p.startsClient()
+	return t.traced || missed(t.Name) || slices.ContainsFunc(strings.Fields(t.members), missed) || len(p.Servers) > 0 || p.startsClient()
 }
 
 // mayBeOwn reports whether a run could have listened at the place of a miss, before or after it.

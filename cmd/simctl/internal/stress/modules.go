@@ -48,7 +48,7 @@ func (s *source) inModule() string { return strings.TrimPrefix(s.ImportPath, s.M
 // nearby module also has the place that it has beside the tested one, so that a relative path leads there.
 // It also recognizes a lab.
 func (p *Package) findModules(ctx context.Context) (map[string]string, error) {
-	list := []string{"list", "-e", "-deps", "-test", "-buildvcs=false", "-json=ImportPath,Dir,Module"}
+	list := []string{"list", "-e", "-deps", "-test", "-buildvcs=false", "-json=ImportPath,Dir,Module,GoFiles,CgoFiles,Imports"}
 	out, err := child.Go(ctx, p.from, nil, slices.Concat(list, p.buildFlags(), []string{"--", p.ImportPath})...)
 	if err != nil {
 		return nil, err
@@ -67,6 +67,7 @@ func (p *Package) findModules(ctx context.Context) (map[string]string, error) {
 			continue
 		}
 		src.ImportPath, _, _ = strings.Cut(src.ImportPath, " [") // compiled again for the test
+		p.tiers.sources = append(p.tiers.sources, src)
 		if strings.HasSuffix(src.ImportPath, "/labrpc") {
 			p.labrpc = src.ImportPath
 		}

@@ -108,6 +108,7 @@ func (p *Package) runNatively(ctx context.Context, a Attempt, names []string, ti
 		defer cancel()
 		cmd := isolatedCommand(limited, p.source.Dir, binary, args...)
 		cmd.Env, cmd.OwnTemp = append(cmd.Environ(), p.Env...), true
+		p.further.goTest.Add(1)
 		out, err := cmd.CombinedOutput()
 		if cmd.ProcessState == nil {
 			return nativeRun{}, fmt.Errorf("cannot run %s with go test: %w", a.Test.Name, err)

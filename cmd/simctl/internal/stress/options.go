@@ -11,15 +11,18 @@ import (
 
 // Options shape all runs of a package. They mean what the flags of go test do.
 type Options struct {
-	Timeout               time.Duration // of a run, in virtual time
+	Timeout               time.Duration // of a run, in virtual time; 0: DefaultTimeout
 	Race, Short, FailFast bool
 	Tags, Skip            string
 	Count                 int      // 0: once
 	Shuffle               string   // "" or off, on for each seed's own order, or a number
-	Leaks                 string   // "": LeaksOn
+	Leaks                 string   // "": LeaksOn, or warnings in a lab
+	Tier                  string   // "": TierAuto
 	Env                   []string // NAME=VALUE
 	Args                  []string // for the test binary
 	Servers               []Server
+	Server                string // the type to watch, as TYPE or TYPE:FIELD; "": the Raft of a lab
+	RPC                   string // the functions that send its RPCs; "": those of labrpc or net/rpc
 }
 
 // Check says which option is wrong, or nil.
@@ -32,6 +35,12 @@ func (o *Options) Check() error {
 	}
 	if !slices.Contains([]string{"", LeaksOn, LeaksAll, LeaksOff}, o.Leaks) {
 		return fmt.Errorf("--leaks %s: want on, all or off", o.Leaks)
+	}
+	if err := o.checkTier(); err != nil {
+		return err
+	}
+	if o.RPC != "" && (o.Server == "" || o.Server == NoServer) {
+		return fmt.Errorf("--rpc %s needs --server, with the type of the servers", o.RPC)
 	}
 	for _, arg := range o.Args {
 		if strings.HasPrefix(arg, "-test.") || strings.HasPrefix(arg, "--test.") {

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"distsim/cmd/simctl/internal/stress/cluster"
 )
 
 // Version is that of the JSON form of a Report.
@@ -28,6 +30,7 @@ type Report struct {
 	From        uint64       `json:"from"`
 	To          *uint64      `json:"to"` // null: the range has no end
 	Runs        uint64       `json:"runs"`
+	Further     FurtherRuns  `json:"further_runs"`
 	Tests       []TestReport `json:"tests"`
 	Interrupted bool         `json:"interrupted"`
 	WallNS      int64        `json:"wall_ns"`
@@ -38,12 +41,16 @@ type Report struct {
 type TestReport struct {
 	Name     string    `json:"name"`
 	Result   string    `json:"result"`
+	Tier     string    `json:"tier,omitempty"` // see Test.Tier
 	Runs     uint64    `json:"runs"`
 	Failed   uint64    `json:"failed"`
 	Reason   string    `json:"reason,omitempty"` // why it was not judged, or got no more seeds
 	Failures []Failure `json:"failures"`
 	Unset    []string  `json:"unset_env,omitempty"` // the variables that a skipped test has read and not got
 	Notes    []string  `json:"notes,omitempty"`     // about goroutines that it leaves, which are no failure
+
+	OnlyLeaks bool      `json:"only_leaks,omitempty"` // it fails only for goroutines that it leaves after passing
+	Warnings  []Warning `json:"warnings,omitempty"`
 
 	// The fields above cover the subtests too. Here each has a report of its own, with its full name.
 	Subtests []TestReport `json:"subtests,omitempty"`
@@ -75,6 +82,7 @@ type Failure struct {
 // An Example is one run of a failure. Shrinking may have changed its seed.
 type Example struct {
 	Seed    uint64   `json:"seed"`
+	Tier    string   `json:"tier,omitempty"`    // see Test.Tier
 	Lines   []string `json:"stall_lines"`       // null: the seed's own sample
 	StallNS int64    `json:"stall_ns"`          // as Stalls.Longest
 	LateNS  int64    `json:"late_ns,omitempty"` // the most by which a sleep ends late
@@ -83,8 +91,15 @@ type Example struct {
 	Stack   string   `json:"stack,omitempty"`
 	Replay  string   `json:"replay"` // a command, which the caller fills in
 
+	Prints     string `json:"prints"`                // PrintsFree or PrintsStall
+	PrintLimit bool   `json:"print_limit,omitempty"` // it has printed so fast that later prints were not free
+	Schedule   string `json:"schedule,omitempty"`    // a hash of the order of goroutines, which free prints do not change
+
 	Interleaving []Step   `json:"interleaving,omitempty"`
 	ServerErrors []string `json:"server_errors,omitempty"`
+
+	Cluster *cluster.Report `json:"cluster,omitempty"`
+	Servers *cluster.Run    `json:"-"` // all that it is made from
 
 	Test Test `json:"-"`
 }
@@ -112,8 +127,8 @@ func count(tests []TestReport, result string) (n int) {
 }
 
 func (s *Sweep) reports(ctx context.Context, tallies []*tally, took time.Duration) (all []*Report, err error) {
-	to := s.To
 	for _, p := range s.Packages {
+		to := s.LastSeed(p)
 		r := &Report{Version: Version, Package: p.ImportPath, From: s.From, To: &to, Tests: []TestReport{}, Interrupted: ctx.Err() != nil, WallNS: int64(took)}
 		for _, t := range tallies {
 			if t.pkg == p {
@@ -122,12 +137,13 @@ func (s *Sweep) reports(ctx context.Context, tallies []*tally, took time.Duratio
 		}
 		for i, t := range r.Tests {
 			if t.Result == Skip && ctx.Err() == nil && err == nil {
-				r.Tests[i].Unset, err = p.unset(Test{Name: t.Name, Subtests: p.Tests[0].Subtests}, s.From)
+				r.Tests[i].Unset, err = p.unset(Test{Name: t.Name, Subtests: p.Tests[0].Subtests, traced: t.Tier == TierNative}, s.From)
 			}
 		}
 		if err = s.drop(p, err); p.Broken() {
 			r.Error = p.Err.Error()
 		}
+		r.Further = p.furtherRuns(r.Runs)
 		all = append(all, r)
 	}
 	return all, err
@@ -138,11 +154,12 @@ func (p *Package) ReportOf(o *Outcome, s Stalls) *Report {
 	t := newTally(o.Test, nil)
 	t.output = o.Output
 	t.add(o)
-	return &Report{Version: Version, Package: p.ImportPath, From: o.Seed, To: &o.Seed, Runs: 1, Tests: t.reports(s)}
+	return &Report{Version: Version, Package: p.ImportPath, From: o.Seed, To: &o.Seed, Runs: 1, Further: p.furtherRuns(1), Tests: t.reports(s)}
 }
 
 func (t *tally) reports(s Stalls) []TestReport {
 	test := t.report(s)
+	test.Warnings = t.reportWarnings(s)
 	if t.members != "" {
 		return t.split(test, s)
 	}
@@ -152,12 +169,17 @@ func (t *tally) reports(s Stalls) []TestReport {
 	if test.Subtests != nil {
 		test.addSubtests(t)
 	}
+	test.setLeaksApart()
 	return []TestReport{test}
 }
 
 func (t *tally) report(s Stalls) TestReport {
 	test := TestReport{Name: cmp.Or(t.subtest, t.Name), Runs: t.runs, Failed: t.failed, Failures: []Failure{}, Notes: t.notes, Output: t.output, Took: t.took}
 	test.Result, test.Reason = t.result()
+	test.Tier = t.Tier()
+	if t.traced && t.subtest == "" {
+		test.Notes = append(slices.Clip(test.Notes), "it ran as "+NativeLimits)
+	}
 	for _, g := range t.sorted() {
 		o := g.example
 		test.Failures = append(test.Failures, Failure{
@@ -221,7 +243,12 @@ func (s Stalls) Example(o *Outcome) Example {
 	e := Example{
 		Test: o.Test, Seed: o.Seed, Lines: append([]string{}, o.Stall.Lines...), StallNS: int64(o.Stall.By),
 		Hash: fmt.Sprintf("%016x", o.Hash), Output: append([]string{}, o.Output...), Stack: o.Stack,
+		Prints: o.prints(), PrintLimit: o.summary.Exhausted, Schedule: o.Schedule,
 		LateNS: int64(o.Late), Interleaving: o.Interleaving, ServerErrors: o.ServerErrors,
+	}
+	e.Tier = o.Test.Tier()
+	if o.servers != nil {
+		e.Cluster, e.Servers = o.servers.Report(), o.servers
 	}
 	if o.Stall.OneIn > 0 {
 		e.Lines, e.StallNS = nil, int64(s.Longest)

@@ -39,6 +39,9 @@ func Find(ctx context.Context, from string, patterns []string, opt Options) (all
 			return nil, fmt.Errorf("go list: %w", err)
 		}
 		s := &Selection{Package: &Package{ImportPath: src.ImportPath, Options: opt, from: from, source: src}}
+		if opt.Timeout == 0 {
+			s.Timeout, s.defaultTimeout = DefaultTimeout, true
+		}
 		switch {
 		case src.ImportPath == "command-line-arguments":
 			return nil, fmt.Errorf("%s is a file; name its folder, and select tests with --run", patterns[0])
@@ -76,6 +79,7 @@ func Build(ctx context.Context, all []*Selection, f Filter, workers int, progres
 	var mu sync.Mutex
 	done := uint64(len(all) - len(todo))
 	build := func(s *Selection) error {
+		s.tiers.filter = f
 		s.Err = s.build(ctx)
 		if s.Err == nil {
 			s.Tests, s.Err = s.Package.Tests(f)

@@ -13,7 +13,7 @@ import (
 
 // alone is the test with only one of its subtests.
 func (t Test) alone(subtest string) Test {
-	narrow := Test{Name: t.Name, Subtests: strings.TrimPrefix(shell.RunPattern(subtest), shell.RunPattern(t.Name))}
+	narrow := Test{Name: t.Name, traced: t.traced, Subtests: strings.TrimPrefix(shell.RunPattern(subtest), shell.RunPattern(t.Name))}
 	for rest, depth := t.Subtests, 0; rest != ""; depth++ { // what the user has selected below it
 		end := 1 + firstOutsideBrackets(rest[1:], '/')
 		if depth >= strings.Count(subtest, "/") {
@@ -178,7 +178,7 @@ func (o *Outcome) split() {
 		return
 	}
 	ender, suspects := "", []string(nil)
-	if o.after.Began && o.Kind != "" {
+	if o.after.Began && o.Kind != "" || o.Kind == safetyKind {
 		ender = o.Test.Name
 	} else if o.Kind != "" && o.Kind != "assertion" {
 		ender, suspects = t.ender(o.Kind, o.allStacks)
@@ -285,6 +285,7 @@ func (p *Package) narrow(ctx context.Context, g *group) error {
 		tries += otherSeeds
 	}
 	for work := uint64(0); a.Seed-found.Seed < tries && work < shrinkWork && ctx.Err() == nil; a.Seed++ {
+		p.further.shrink.Add(1)
 		o, err := p.Run(a)
 		if err != nil {
 			return err
@@ -301,7 +302,7 @@ func (p *Package) narrow(ctx context.Context, g *group) error {
 // passesSometimes reports whether a subtest passes with one of a few seeds.
 func (p *Package) passesSometimes(ctx context.Context, t Test, subtest string) (bool, error) {
 	for seed, work := uint64(1), uint64(0); seed <= otherSeeds && work < shrinkWork && ctx.Err() == nil; seed++ {
-		o, err := p.Run(Stalls{Longest: idleStall}.Attempt(t, seed))
+		o, err := p.probeSeed(Stalls{Longest: idleStall}.Attempt(t, seed))
 		if err != nil {
 			return false, err
 		}

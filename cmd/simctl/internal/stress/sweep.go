@@ -24,6 +24,8 @@ type Sweep struct {
 	CPUTime  time.Duration // likewise
 	Workers  int
 
+	DefaultSeeds bool // the user has chosen no range and no limit; see LastSeed
+
 	Progress  func(runs uint64)  // is called by one worker at a time; may be nil
 	Examining func(runs uint64)  // takes its place while failures are examined, with the further runs for that; may be nil
 	Shrinking func(failures int) // is called after the last seed, if there are any; may be nil
@@ -47,15 +49,18 @@ const maxFailedWork = 3 * hangWork
 // A tally is what the runs of a test have shown about the test itself, or about one of its subtests.
 type tally struct {
 	Test
-	pkg    *Selection
-	took   time.Duration
-	output []string // of the first seed
-	notes  []string // of all seeds, sorted
-	ends   map[memberResult]uint64
+	pkg      *Selection
+	took     time.Duration
+	output   []string  // of the first seed
+	notes    []string  // of all seeds, sorted
+	warnings []Warning // sorted by key
+	ends     map[memberResult]uint64
 
 	runs, failed, skipped, unmatched uint64
+	timeouts                         uint64
 	failedWork                       uint64            // of the slow runs that have failed
 	groups                           map[string]*group // by Outcome.key
+	atPrints                         []printFailure    // of the lowest seeds
 
 	settled string // why it gets no more seeds; if it fails on each, what is known about the cause
 	verdict string // then its result: Fail, Unsupported or Inconclusive
@@ -111,6 +116,9 @@ func (s *Sweep) Run(ctx context.Context) ([]*Report, error) {
 	if err := s.seeds(ctx, tallies, s.From, last); err != nil {
 		return nil, err
 	}
+	if err := s.fallBack(ctx, tallies, last); err != nil {
+		return nil, err
+	}
 	s.setExamining(true)
 	if err := s.examineAll(ctx, tallies, last); err != nil {
 		return nil, err
@@ -128,6 +136,9 @@ func (s *Sweep) Run(ctx context.Context) ([]*Report, error) {
 	}
 	if len(tallies) > 0 && !slices.ContainsFunc(tallies, func(t *tally) bool { return t.runs == 0 || t.unmatched < t.runs || t.leftOut != "" }) {
 		return nil, NoSubtest(tallies[0].Test)
+	}
+	for _, t := range tallies {
+		t.addPrintFailures()
 	}
 	if err := s.checkComputing(ctx, tallies); err != nil {
 		return nil, err
@@ -222,7 +233,7 @@ func (s *Sweep) seeds(ctx context.Context, tallies []*tally, from, to uint64) er
 	jobs := func(yield func(job) bool) {
 		open := slices.Clone(tallies)
 		for seed, more := from, true; more && len(open) > 0; seed, more = seed+1, seed < to {
-			open = slices.DeleteFunc(open, func(t *tally) bool { return s.over(ctx, t) })
+			open = slices.DeleteFunc(open, func(t *tally) bool { return seed > s.LastSeed(t.pkg) || s.over(ctx, t) })
 			for _, t := range open {
 				if !yield(job{t, seed}) {
 					return
@@ -235,10 +246,13 @@ func (s *Sweep) seeds(ctx context.Context, tallies []*tally, from, to uint64) er
 			return nil
 		}
 		start := time.Now()
-		o, err := j.pkg.Run(s.attempt(j.tally, j.seed))
+		o, err := j.pkg.runSeed(s.attempt(j.tally, j.seed))
 		if err == nil {
 			flaky := s.count(j.tally, o, time.Since(start))
 			err = s.failFast(ctx, flaky)
+		}
+		if err == nil && !s.over(ctx, j.tally) {
+			err = s.stallAtPrints(j.tally, o)
 		}
 		return s.drop(j.pkg, err)
 	})
@@ -264,7 +278,7 @@ func (s *Sweep) count(t *tally, o *Outcome, took time.Duration) (flaky []*group)
 		if x == nil || x.failed == 0 || x.failed == x.runs { // one that always fails may be unsupported
 			continue
 		}
-		if x.failedWork >= maxFailedWork && x.settled == "" {
+		if (x.failedWork >= maxFailedWork || x.timesOutOften()) && x.settled == "" {
 			t.settle(x, Fail, "it got no more seeds, because its failing runs take long")
 		}
 		flaky = append(flaky, x.sorted()...)
@@ -313,6 +327,7 @@ func (t *tally) add(o *Outcome) {
 	if o.Kind != "" {
 		t.anyFailed++
 	}
+	t.addWarnings(o)
 	for _, part := range o.judgements() {
 		if x := t.tallyOf(part); x != nil {
 			x.addPart(part)
@@ -339,6 +354,9 @@ func (t *tally) addPart(o *Outcome) {
 		t.groups[o.key] = g
 	}
 	t.failed++
+	if o.Kind == "timeout" {
+		t.timeouts++
+	}
 	if o.slow() {
 		t.failedWork += o.work
 	}

@@ -47,7 +47,7 @@ func (o *Outcome) readMembers() {
 	byStacks := o.Kind != "timeout" && o.Kind != "deadlock" || o.after.Began // those list all goroutines
 	byStacks = byStacks && slices.ContainsFunc(names, inStacks)
 	for _, name := range names {
-		if byStacks && inStacks(name) || !byStacks && running[name] || o.results[name] == Fail {
+		if byStacks && inStacks(name) || !byStacks && running[name] || o.results[name] == Fail || name == o.violator {
 			o.culprits = append(o.culprits, name)
 		}
 	}
@@ -73,7 +73,7 @@ func (o *Outcome) culprit() Test {
 
 // summaryOf is the first error of one test of a shared process.
 func (o *Outcome) summaryOf(name string) string {
-	if o.Kind != "assertion" {
+	if o.Kind != "assertion" && (o.Kind != safetyKind || name == o.violator || o.results[name] != Fail) {
 		return o.Summary
 	}
 	own, current := Outcome{Attempt: Attempt{Test: Test{Name: name}}}, ""
@@ -104,7 +104,7 @@ func (s *Sweep) unsupportedInMembers(ctx context.Context, t *tally, last uint64)
 		if len(failure.transcript(name).names) == 1 {
 			continue
 		}
-		alone := newTally(Test{Name: name, Subtests: t.Subtests, leftOut: t.leftOut}, t.pkg)
+		alone := newTally(Test{Name: name, Subtests: t.Subtests, leftOut: t.leftOut, traced: t.traced}, t.pkg)
 		if err := s.fill(ctx, alone, last); err != nil {
 			return nil, err
 		}
@@ -130,7 +130,7 @@ func (t *tally) split(whole TestReport, s Stalls) (all []TestReport) {
 		notes = append(notes, "leaks were not checked, as another test of the process fails on every seed")
 	}
 	for _, name := range append(names, t.Name) {
-		r := TestReport{Name: name, Failures: []Failure{}, Took: whole.Took / time.Duration(len(names))}
+		r := TestReport{Name: name, Tier: t.Tier(), Failures: []Failure{}, Took: whole.Took / time.Duration(len(names))}
 		for i, g := range t.sorted() {
 			if f := whole.Failures[i]; slices.Contains(g.example.culprits, name) {
 				f.Summary, f.Subtest = g.example.summaryOf(name), g.example.failedSubtest(name)
@@ -157,8 +157,10 @@ func (t *tally) split(whole TestReport, s Stalls) (all []TestReport) {
 				r.Subtests = append(r.Subtests, x.report(s))
 			}
 		}
+		r.setLeaksApart()
 		all = append(all, r)
 	}
 	all[len(all)-1].Output = whole.Output
+	all[len(all)-1].Warnings = whole.Warnings
 	return all
 }

@@ -3,11 +3,12 @@
 //
 // The overlay copies these packages into the guest's standard library. They start before package time,
 // so they may import only each other, package semantics, and packages that do not depend on it, such as syscall and slices.
+// Package watch is the exception: only tests that simctl stress has instrumented import it.
 package system
 
 import "embed"
 
 // Sources are the Go files of the packages below this one.
 //
-//go:embed hooks/*.go linux/*.go wire/*.go
+//go:embed hooks/*.go linux/*.go watch/*.go wire/*.go
 var Sources embed.FS

@@ -19,12 +19,13 @@ const shownSeeds, shownAlike, shownOutput, shownStack = 8, 8, 30, 60
 
 // Run prints the whole of a single run.
 func Run(out io.Writer, e *stress.Example, notes []string) {
-	fmt.Fprintf(out, "  stalls: %s\n", escape.Line(stallsOf(e)))
+	showTierOrStalls(out, e)
+	showPrints(out, e)
 	stack := stackLines(e.Stack)
 	showIndented(out, "output", e.Output, len(e.Output))
 	showIndented(out, "stacks", stack, len(stack))
 	showIndented(out, "server errors", e.ServerErrors, len(e.ServerErrors))
-	showInterleaving(out, e.Interleaving)
+	showSteps(out, e, true)
 	showIndented(out, "notes", notes, len(notes))
 	fmt.Fprintf(out, "  trace hash: %s\n", e.Hash)
 }
@@ -67,14 +68,19 @@ func showFailure(out io.Writer, t *stress.TestReport, f *stress.Failure) {
 		fmt.Fprintf(out, "  %s\n", f.Computing)
 	}
 	showAlike(out, f)
-	fmt.Fprintf(out, "  stalls: %s\n", escape.Line(stallsOf(e)))
+	showTierOrStalls(out, e)
+	showPrints(out, e)
 	showIndented(out, "output", e.Output, shownOutput)
 	showIndented(out, "output of go test", f.NativeOutput, len(f.NativeOutput))
 	showIndented(out, "stacks", stackLines(e.Stack), shownStack)
 	showIndented(out, "server errors", e.ServerErrors, shownOutput)
-	showInterleaving(out, e.Interleaving)
+	showSteps(out, e, false)
 	if f.Diverges {
 		fmt.Fprintf(out, "  warning: a second run had another trace hash, so the replay may differ; the test may depend on memory addresses\n")
+	}
+	if e.Tier == stress.TierNative {
+		fmt.Fprintf(out, "  replay: %s\n", e.Replay)
+		return
 	}
 	where := ""
 	if strings.Contains(e.Replay, " -args ") {

@@ -22,7 +22,8 @@ func Package(out io.Writer, rep *stress.Report, titled, verbose bool) {
 		fmt.Fprintf(out, "\npackage %s: %s\n", escape.Line(rep.Package), Counts(rep))
 		showIndented(out, "error", stackLines(rep.Error), len(rep.Error))
 	}
-	for _, t := range rep.Tests {
+	others, leaked := splitLeaks(rep.Tests)
+	for _, t := range slices.Concat(others, leaked) {
 		if own := ownPart(&t); own != nil {
 			showOnce(out, *own, verbose)
 		}
@@ -32,21 +33,45 @@ func Package(out io.Writer, rep *stress.Report, titled, verbose bool) {
 	}
 	showSkipped(out, rep)
 	showIdle(out, rep)
+	Warnings(out, rep.Tests...)
+}
+
+// splitLeaks sets the tests apart that fail only for leaks.
+func splitLeaks(tests []stress.TestReport) (others, leaked []stress.TestReport) {
+	for _, t := range tests {
+		if t.OnlyLeaks {
+			leaked = append(leaked, t)
+		} else {
+			others = append(others, t)
+		}
+	}
+	return others, leaked
 }
 
 // Counts is "1 of 5 tests failed, 3 passed, 1 skipped (500 runs)".
 func Counts(rep *stress.Report) string {
+	const leaked = "leaked"
+	counts := map[string]int{}
+	for _, t := range rep.Tests {
+		if t.OnlyLeaks {
+			t.Result = leaked
+		}
+		counts[t.Result]++
+	}
 	var parts []string
 	for _, c := range [][2]string{
-		{stress.Fail, "failed"}, {stress.Pass, "passed"}, {stress.Inconclusive, "inconclusive"},
+		{stress.Fail, "failed"}, {leaked, "leaked goroutines"}, {stress.Pass, "passed"}, {stress.Inconclusive, "inconclusive"},
 		{stress.Unsupported, "unsupported"}, {stress.Skip, "skipped"}, {stress.NotRun, "not run"},
 	} {
-		switch n := rep.Count(c[0]); {
+		switch n := counts[c[0]]; {
 		case n > 0 && parts == nil:
 			parts = append(parts, fmt.Sprintf("%d of %s %s", n, amount(len(rep.Tests), "test"), c[1]))
 		case n > 0:
 			parts = append(parts, fmt.Sprintf("%d %s", n, c[1]))
 		}
+	}
+	if n := len(warningsOf(rep.Tests)); n > 0 {
+		parts = append(parts, amount(n, "warning"))
 	}
 	return fmt.Sprintf("%s (%s)", cmp.Or(strings.Join(parts, ", "), "no test ran"), amount(rep.Runs, "run"))
 }

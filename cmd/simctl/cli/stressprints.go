@@ -1,0 +1,42 @@
+//go:build !js
+
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"distsim/cmd/simctl/internal/stress"
+)
+
+// checkPrints checks --prints and --schedule, after --stall-at was read.
+func (f *stressFlags) checkPrints(changed func(string) bool) error {
+	switch prints := f.stalls.Prints; {
+	case changed("prints") && prints != stress.PrintsFree && prints != stress.PrintsStall:
+		return fmt.Errorf("--prints %q: want free or stall", prints)
+	case prints == stress.PrintsStall && f.stalls.NamesByText():
+		return errors.New("--prints stall cannot name lines by their text; give --stall-at a file and a line number, such as store.go:41")
+	case changed("schedule") && !changed("seed"):
+		return errors.New("--schedule needs --seed; omit it to run many seeds")
+	case changed("schedule") && (len(f.schedule) != 8 || strings.Trim(f.schedule, "0123456789abcdef") != ""):
+		return fmt.Errorf("--schedule %q: want the 8 hexadecimal digits from a replay command", f.schedule)
+	}
+	if !f.isEarlierReplay(changed) {
+		return nil
+	}
+	f.stalls.Prints = stress.PrintsStall
+	if changed("timeout") || f.opt.Shares() {
+		return nil
+	}
+	return f.set.Set("timeout", "1m") // the default of those releases
+}
+
+const earlierReplayNote = "note: this is read as a replay command of an earlier release, with its rules for prints and its default --timeout; " +
+	"for the current ones, add --prints free"
+
+// isEarlierReplay recognizes the replay commands of the releases that had no --prints.
+func (f *stressFlags) isEarlierReplay(changed func(string) bool) bool {
+	isReplay := changed("seed") && (changed("stall-at") || changed("late"))
+	return isReplay && !changed("prints") && !changed("schedule") && !f.stalls.NamesByText()
+}

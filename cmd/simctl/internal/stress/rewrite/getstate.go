@@ -1,0 +1,67 @@
+package rewrite
+
+import (
+	"go/ast"
+	"go/token"
+	"slices"
+)
+
+// interfering are the names of library functions that wait, or that affect other goroutines.
+var interfering = []string{"Sleep", "Gosched", "Wait", "Signal", "Broadcast", "After", "AfterFunc", "NewTimer", "Reset", "Stop", "Go", "Done", "close"}
+
+// unreadable says why a further call of Raft.GetState could change the run, or returns "". It follows calls within
+// the package, by their names.
+func (s *source) unreadable(pkg string) string {
+	own := func(name string) []*function {
+		return slices.DeleteFunc(s.find(name), func(f *function) bool { return f.file.pkg != pkg })
+	}
+	reached := own("Raft.GetState")
+	if len(reached) == 0 {
+		return "the package has no method Raft.GetState"
+	}
+	for i := 0; i < len(reached); i++ {
+		for node := range ast.Preorder(reached[i].Body) {
+			name := callee(node)
+			if communicates(node) || slices.Contains(interfering, name) {
+				return "GetState waits for other goroutines or affects them, in " + reached[i].Name.Name
+			}
+			if name == "" {
+				continue
+			}
+			for _, f := range own(name) {
+				if !slices.Contains(reached, f) {
+					reached = append(reached, f)
+				}
+			}
+		}
+	}
+	return ""
+}
+
+func communicates(node ast.Node) bool {
+	switch n := node.(type) {
+	case *ast.SendStmt, *ast.SelectStmt, *ast.GoStmt:
+		return true
+	case *ast.UnaryExpr:
+		return n.Op == token.ARROW
+	}
+	return false
+}
+
+// callee is the last part of the name that a call has, or "".
+func callee(node ast.Node) string {
+	if call, ok := node.(*ast.CallExpr); ok {
+		return lastName(call.Fun)
+	}
+	return ""
+}
+
+func lastName(e ast.Expr) string {
+	switch e := e.(type) {
+	case *ast.Ident:
+		return e.Name
+	case *ast.SelectorExpr:
+		return e.Sel.Name
+	}
+	return ""
+}
