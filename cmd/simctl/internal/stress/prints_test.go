@@ -80,6 +80,11 @@ func TestSweepPrints(t *testing.T) {
 			t.Errorf("got %q, want a pass", o.Output)
 		}
 	})
+	t.Run("a fast ticker slows down", func(t *testing.T) {
+		if o := must(loud.Run(Attempt{Test: Test{Name: "TestFastTicker"}}))(t); o.Kind != "" || o.Unmatched {
+			t.Errorf("got %q, want a pass", o.Output)
+		}
+	})
 	t.Run("a String method keeps its scheduling points", func(t *testing.T) {
 		loud.process.Env = slices.Concat(loud.process.Env, []string{"STRINGER=1"})
 		a := Stalls{Lines: []string{"prints.(*hall).String+*"}}.Attempt(booking, 1)

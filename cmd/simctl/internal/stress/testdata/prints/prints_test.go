@@ -143,3 +143,13 @@ func TestClock(t *testing.T) {
 		}
 	}
 }
+
+func TestFastTicker(t *testing.T) {
+	ticks, start := time.Tick(time.Nanosecond), time.Now()
+	for range 2000 {
+		<-ticks
+	}
+	if took := time.Since(start); took < 90*time.Millisecond {
+		t.Fatalf("2,000 ticks take %v, so a long test would need too many", took)
+	}
+}
