@@ -26,13 +26,20 @@ func (f *stressFlags) checkPrints(changed func(string) bool) error {
 		return nil
 	}
 	f.stalls.Prints = stress.PrintsStall
-	if changed("timeout") || f.opt.Shares() {
-		return nil
+	defaults := map[string]string{"leaks": stress.LeaksOn, "unpaced": "true"} // of those releases
+	if !f.opt.Shares() {
+		defaults["timeout"] = "1m"
 	}
-	return f.set.Set("timeout", "1m") // the default of those releases
+	var err error
+	for name, value := range defaults {
+		if !changed(name) {
+			err = errors.Join(err, f.set.Set(name, value))
+		}
+	}
+	return err
 }
 
-const earlierReplayNote = "note: this is read as a replay command of an earlier release, with its rules for prints and its default --timeout; " +
+const earlierReplayNote = "note: this is read as a replay command of an earlier release, with its rules for prints and its defaults; " +
 	"for the current ones, add --prints free"
 
 // isEarlierReplay recognizes the replay commands of the releases that had no --prints.

@@ -155,7 +155,7 @@ func (a *app) stressReplay(pkg *stress.Package, e *stress.Example, f *stressFlag
 
 // shaping returns the arguments that all runs depend on. It keeps a default that was given, which may override GOFLAGS.
 func (f *stressFlags) shaping() (args []string) {
-	for _, name := range []string{"race", "tags", "short", "count", "shuffle", "failfast", "timeout", "leaks", "server", "rpc", "locale"} {
+	for _, name := range []string{"race", "tags", "short", "count", "shuffle", "failfast", "timeout", "leaks", "server", "rpc", "unpaced", "locale"} {
 		switch flag := f.set.Lookup(name); {
 		case !flag.Changed:
 		case flag.Value.Type() == "bool":

@@ -105,3 +105,15 @@ func TestSweepWorkOfALabIncludesComputing(t *testing.T) {
 		t.Errorf("got the work %d, of which %d is measured, want more than %d times %d", o.work, o.measured, labWorkFactor, counted)
 	}
 }
+
+func TestOnlyTheDefaultSeedsEndForTheirCPUTime(t *testing.T) {
+	for _, byDefault := range []bool{true, false} {
+		s, x := &Sweep{DefaultSeeds: byDefault}, newTally(Test{}, &Selection{})
+		s.spend(x, labTestCPU/2)
+		early := s.over(t.Context(), x)
+		s.spend(x, labTestCPU/2)
+		if early || s.over(t.Context(), x) != byDefault || (x.notes != nil) != byDefault {
+			t.Errorf("default seeds %t: over at half %t, then %+v", byDefault, early, x)
+		}
+	}
+}

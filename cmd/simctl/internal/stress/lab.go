@@ -20,6 +20,18 @@ func (s *Sweep) LastSeed(p *Selection) uint64 {
 	return s.To
 }
 
+// labTestCPU is after how much CPU time a test of a lab gets no more of the default seeds.
+const labTestCPU = 5 * time.Second
+
+// spend enters the CPU time of a seed, and says so if that was the test's last.
+func (s *Sweep) spend(t *tally, cpu time.Duration) {
+	t.labCPU += cpu
+	if s.DefaultSeeds && t.labCPU >= labTestCPU && !t.spent && t.runs < LabSeeds {
+		t.spent = true
+		t.notes = append(t.notes, "it got no more seeds after "+labTestCPU.String()+" of CPU time; --seeds has no such limit")
+	}
+}
+
 // labWorkFactor puts the work of a lab's light tests above their CPU time, so that they shrink alike on all machines.
 const labWorkFactor = 8
 
@@ -29,6 +41,7 @@ func (p *Package) correctWork(o *Outcome, cpu time.Duration) {
 	if !p.isLab() {
 		return
 	}
+	o.labCPU = cpu
 	estimate := labWorkFactor * o.work
 	o.work = max(estimate, uint64(cpu.Microseconds()))
 	o.measured = o.work - estimate

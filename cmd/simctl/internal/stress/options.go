@@ -22,6 +22,7 @@ type Options struct {
 	Args                  []string // for the test binary
 	Servers               []Server
 	Server                string // the type to watch, as TYPE or TYPE:FIELD; "": the Raft of a lab
+	Unpaced               bool   // the clerks and RPCs of a lab run as fast as they can
 	RPC                   string // the functions that send its RPCs; "": those of labrpc or net/rpc
 }
 
@@ -39,7 +40,7 @@ func (o *Options) Check() error {
 	if err := o.checkTier(); err != nil {
 		return err
 	}
-	if o.RPC != "" && (o.Server == "" || o.Server == NoServer) {
+	if o.RPC != "" && !o.namesServer() {
 		return fmt.Errorf("--rpc %s needs --server, with the type of the servers", o.RPC)
 	}
 	for _, arg := range o.Args {

@@ -69,6 +69,8 @@ type tally struct {
 	subtests  map[string]*tally // by name
 	anyFailed uint64            // the runs in which the test or a subtest has
 	goesOn    bool              // although it is settled, for the sake of its subtests
+	labCPU    time.Duration     // see Sweep.spend
+	spent     bool              // likewise
 	probed    bool              // further seeds have not helped another test that fails in the same way
 	givenUp   string            // why it gets no more seeds, although it is not settled
 }
@@ -221,7 +223,7 @@ func (s *Sweep) over(ctx context.Context, t *tally) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.stopped = s.stopped || s.CPUTime > 0 && s.budget.After(0, false) == hunt.BudgetSpent
-	return s.stopped || t.settled != "" && !t.goesOn || t.givenUp != "" || t.pkg.Err != nil || ctx.Err() != nil || s.For > 0 && time.Now().After(s.until)
+	return s.stopped || t.spent || t.settled != "" && !t.goesOn || t.givenUp != "" || t.pkg.Err != nil || ctx.Err() != nil || s.For > 0 && time.Now().After(s.until)
 }
 
 // seeds gives all tests one seed before the next, so that a limit of time is fair to them.
@@ -270,6 +272,7 @@ func (s *Sweep) count(t *tally, o *Outcome, took time.Duration) (flaky []*group)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	t.add(o)
+	s.spend(t, o.labCPU)
 	if t.took += took; o.Seed == s.From {
 		t.output = o.Output
 	}

@@ -25,7 +25,8 @@ const safetyKind = "safety"
 
 // watching is how the servers and RPCs of a package are observed.
 type watching struct {
-	overlay   string // see suite.Target; "": they are not
+	on        bool
+	overlay   string // see suite.Target
 	constants map[string]map[string]string
 	unchecked string // why Raft's safety is not checked, or ""
 }
@@ -33,12 +34,12 @@ type watching struct {
 // buildGuest compiles the tests with their servers watched. If that fails in a lab, it compiles them as they are.
 func (p *Package) buildGuest(ctx context.Context) (suite.Binary, error) {
 	problem := p.rewrite(ctx)
-	if problem != nil && p.Server != "" {
+	if problem != nil && p.namesServer() {
 		return nil, problem
 	}
 	if problem == nil {
 		binary, err := testbinary.Build(p.target(false))
-		if err == nil || p.watch.overlay == "" || p.Server != "" {
+		if err == nil || p.watch.overlay == "" || p.namesServer() {
 			return binary, err
 		}
 		problem = err
@@ -50,9 +51,11 @@ func (p *Package) buildGuest(ctx context.Context) (suite.Binary, error) {
 	return testbinary.Build(p.target(false))
 }
 
+func (o *Options) namesServer() bool { return o.Server != "" && o.Server != NoServer }
+
 // rewrite sets p.watch.
 func (p *Package) rewrite(ctx context.Context) error {
-	if p.Server == NoServer || p.Server == "" && !p.isLab() {
+	if !p.namesServer() && !p.isLab() {
 		return nil
 	}
 	packages, err := p.watchedPackages(ctx)
@@ -60,17 +63,21 @@ func (p *Package) rewrite(ctx context.Context) error {
 		return err
 	}
 	var r *rewrite.Result
-	if p.Server == "" {
-		r, err = rewrite.Lab(packages)
+	paced := p.ImportPath
+	if p.Unpaced {
+		paced = ""
+	}
+	if !p.namesServer() {
+		r, err = rewrite.Lab(packages, p.Server != NoServer, paced)
 	} else {
 		typeName, idField, _ := strings.Cut(p.Server, ":")
-		r, err = rewrite.Servers(packages, typeName, idField, p.RPC)
+		r, err = rewrite.Servers(packages, typeName, idField, p.RPC, paced)
 	}
 	if err != nil {
 		return err
 	}
 	overlay, err := json.Marshal(r.Files)
-	p.watch = watching{string(overlay), r.Constants, r.Unchecked}
+	p.watch = watching{p.Server != NoServer, string(overlay), r.Constants, r.Unchecked}
 	return err
 }
 
@@ -108,7 +115,7 @@ func (p *Package) observe(process *suite.Process) *cluster.Run {
 	_, idField, _ := strings.Cut(p.Server, ":")
 	r := &cluster.Run{IDField: idField, Constants: p.watch.constants}
 	process.ObservedDetail = process.Step != nil
-	if p.watch.overlay != "" && (process.ObservedDetail || p.watch.unchecked == "") {
+	if p.watch.on && (process.ObservedDetail || p.watch.unchecked == "") {
 		process.Observed = r.Add
 	}
 	return r
@@ -145,7 +152,7 @@ func (p *Package) noteUnchecked(o *Outcome) {
 }
 
 // Watches reports whether the runs of a test can show servers.
-func (p *Package) Watches(t Test) bool { return p.watch.overlay != "" && !t.traced }
+func (p *Package) Watches(t Test) bool { return p.watch.on && !t.traced }
 
 // AddServers repeats a run that lacks the details of its servers, as one that has passed does.
 func (p *Package) AddServers(o *Outcome) (err error) {

@@ -115,3 +115,15 @@ func TestSweepWatchingHidesNoRace(t *testing.T) {
 		}
 	}
 }
+
+func TestClerksAndFloodsArePaced(t *testing.T) {
+	for _, opt := range []Options{{}, {Server: NoServer}, {Unpaced: true}} {
+		p := openLab(t, "./raft", opt)
+		for _, test := range []string{"TestClerk", "TestFlood"} {
+			o := must(p.Run(Attempt{Test: Test{Name: test}}))(t)
+			if (o.Kind != "") != opt.Unpaced {
+				t.Errorf("%s with %+v: got %q", test, opt, o.Summary)
+			}
+		}
+	}
+}

@@ -79,8 +79,8 @@ func (s *source) methods(typeName string) []*function {
 	})
 }
 
-// Lab watches the Raft servers and the network of a 6.5840 lab.
-func Lab(packages []Package) (*Result, error) {
+// Lab can watch the Raft servers and the network of a 6.5840 lab. It paces the calls, and the clerks of a package, unless that is "".
+func Lab(packages []Package, watch bool, paced string) (*Result, error) {
 	s, err := parse(packages)
 	if err != nil {
 		return nil, err
@@ -92,7 +92,32 @@ func Lab(packages []Package) (*Result, error) {
 	if len(makers) > 1 {
 		return nil, errors.New("several packages have the course's Make")
 	}
-	maker := makers[0]
+	s.pace(paced)
+	if !watch {
+		return s.result("", ""), nil
+	}
+	return s.watchLab(makers[0])
+}
+
+func (s *source) pace(pkg string) {
+	if pkg == "" {
+		return
+	}
+	for _, f := range s.find(labCall) {
+		f.prepend("_watch.PaceCall(%s)", f.nameReceiver())
+	}
+	operations := slices.DeleteFunc(s.methods("Clerk"), func(f *function) bool {
+		return f.file.pkg != pkg || !slices.Contains([]string{"Get", "Put", "Append"}, f.Name.Name)
+	})
+	for _, f := range operations {
+		f.prepend("_watch.Pace(%s)", f.nameReceiver())
+	}
+	for _, f := range s.find("labrpc.MakeNetwork") {
+		f.prepend("_watch.ResetPace()")
+	}
+}
+
+func (s *source) watchLab(maker *function) (*Result, error) {
 	unchecked := s.unreadable(maker.file.pkg)
 	args := maker.nameParameters()
 	maker.prepend("defer _watch.Made(_watch.Making(%s), &%s, %t)", strings.Join(args[:3], ", "), maker.nameResult(), unchecked == "")
@@ -115,8 +140,8 @@ func Lab(packages []Package) (*Result, error) {
 
 const labCall = "labrpc.ClientEnd.Call"
 
-// Servers watches the values of a type, and the calls of an RPC function; "": those of labrpc or net/rpc.
-func Servers(packages []Package, typeName, idField, rpc string) (*Result, error) {
+// Servers watches the values of a type, and the calls of an RPC function; "": those of labrpc or net/rpc. paced is as for Lab.
+func Servers(packages []Package, typeName, idField, rpc, paced string) (*Result, error) {
 	s, err := parse(packages)
 	if err != nil {
 		return nil, err
@@ -124,6 +149,9 @@ func Servers(packages []Package, typeName, idField, rpc string) (*Result, error)
 	methods := slices.DeleteFunc(s.methods(typeName), (*function).isStandard)
 	if len(methods) == 0 {
 		return nil, fmt.Errorf("--server %s: the tested module has no such type with pointer methods; name the struct that holds a server's state", typeName)
+	}
+	if slices.ContainsFunc(s.find("Make"), (*function).isMake) {
+		s.pace(paced)
 	}
 	pkg := methods[0].file.pkg
 	for _, m := range methods {

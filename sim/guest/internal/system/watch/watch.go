@@ -2,6 +2,7 @@
 
 // Package watch reports the servers and RPCs of a test, without changing its run. simctl stress compiles the test
 // with calls of this package inserted. Unlike the system layer, it starts after the standard library.
+// It also paces the clerks and calls of a course lab.
 //
 // An event is a line of fields between tabs. Servers, calls, handlers and networks are numbered from 1.
 //
@@ -42,14 +43,14 @@ var (
 )
 
 func init() {
-	if hooks.Observed == nil {
-		return
+	if hooks.Observed != nil {
+		hooks.Locks = lockWatcher{hooks.Locks}
 	}
-	hooks.Locks = lockWatcher{hooks.Locks}
 	findLeaks := hooks.Runtime.FindLeaks
 	hooks.Runtime.FindLeaks = func() { // a goroutine has not leaked while something can reach what it waits for
 		ended = true
 		servers, numbers, sent = nil, nil, nil
+		ResetPace()
 		findLeaks()
 	}
 }

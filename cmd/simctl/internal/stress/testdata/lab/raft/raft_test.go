@@ -140,3 +140,33 @@ func TestLeak(*testing.T) {
 	unused := newCluster("a", &labrpc.Network{}).servers[0].unused
 	go func() { unused <- 1 }()
 }
+
+// A Clerk takes a millisecond for each operation.
+type Clerk struct{ operations int }
+
+func (ck *Clerk) Get() {
+	time.Sleep(time.Millisecond)
+	ck.operations++
+}
+
+func TestClerk(t *testing.T) {
+	ck := &Clerk{}
+	for start := time.Now(); time.Since(start) < 32*time.Second; {
+		ck.Get()
+	}
+	if ck.operations < 1000 || ck.operations > 1200 {
+		t.Fatalf("%d operations", ck.operations)
+	}
+}
+
+func TestFlood(t *testing.T) {
+	end, start := (&labrpc.Network{}).MakeEnd("a"), time.Now()
+	for range 300 {
+		go end.Call("Raft.Heartbeat", &Args{}, &Reply{})
+	}
+	time.Sleep(time.Millisecond)
+	end.Call("Raft.Heartbeat", &Args{}, &Reply{})
+	if took := time.Since(start); took < 100*time.Millisecond {
+		t.Fatalf("a call on a flooded end takes %v", took)
+	}
+}
