@@ -26,7 +26,7 @@ func (f *stressFlags) checkPrints(changed func(string) bool) error {
 		return nil
 	}
 	f.stalls.Prints = stress.PrintsStall
-	defaults := map[string]string{"leaks": stress.LeaksOn, "unpaced": "true"} // of those releases
+	defaults := map[string]string{"leaks": stress.LeaksOn, "unpaced": "true", "tier": stress.TierGuest} // of those releases
 	if !f.opt.Shares() {
 		defaults["timeout"] = "1m"
 	}

@@ -14,7 +14,7 @@ import (
 func (f *stressFlags) guestFlags() string {
 	var given []string
 	for _, name := range guestOnlyFlags {
-		if f.set.Changed(name) {
+		if f.set.Changed(name) && (name != "server" || f.opt.Server != stress.NoServer) {
 			given = append(given, "--"+name)
 		}
 	}

@@ -46,3 +46,6 @@ func (p *Package) correctWork(o *Outcome, cpu time.Duration) {
 	o.work = max(estimate, uint64(cpu.Microseconds()))
 	o.measured = o.work - estimate
 }
+
+// countedWork leaves out what was measured, and so is the same on every machine.
+func (o *Outcome) countedWork() uint64 { return o.work - min(o.work, o.measured) }

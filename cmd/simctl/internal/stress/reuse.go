@@ -47,7 +47,7 @@ func (r *seedRun) run(p *Package, a Attempt) error {
 		return err
 	}
 	r.outcome = o
-	r.left = &leftover{checked: o.Kind == "" && !o.after.Busy && o.Notes == nil, work: o.work - o.measured}
+	r.left = &leftover{checked: o.Kind == "" && !o.after.Busy && o.Notes == nil, work: o.countedWork()}
 	if a.Seed <= idleSeeds {
 		for _, w := range p.waits(o) {
 			r.left.waits = append(r.left.waits, w.what)

@@ -360,8 +360,8 @@ func (t *tally) addPart(o *Outcome) {
 	if o.Kind == "timeout" {
 		t.timeouts++
 	}
-	if o.slow() {
-		t.failedWork += o.work
+	if o.countedWork() >= hangWork {
+		t.failedWork += o.countedWork()
 	}
 	g.count++
 	g.mixed = g.mixed || !slices.Equal(o.errorPlaces(), g.example.errorPlaces())

@@ -62,7 +62,7 @@ func (p *Package) chooseTiers(ctx context.Context) (needsGuest bool) {
 	if p.isLab() && p.mayTrace() {
 		t.peers, t.starters = p.findPeers()
 	}
-	t.all = p.Tier == TierNative || p.allStartPeers() || p.requiresCgo(ctx) && p.mayTrace()
+	t.all = p.Tier == TierNative || p.allStartPeers() || p.mayTrace() && p.requiresCgo(ctx)
 	return !t.all
 }
 
@@ -104,19 +104,25 @@ const refusedFork = "starting a process"
 
 var lacksProgramOrCgo = lazyregexp.New(`executable file not found|requires cgo|CGO_ENABLED=0`)
 
-// wantsTracing reports whether a Go guest has failed after it was refused a process or cgo. A client of a real service
+// wantsTracing reports whether a Go guest has failed because it was refused a process or cgo. A client of a real service
 // would fail in the native tier too.
 func (o *Outcome) wantsTracing() bool {
 	if o.Test.traced || o.ran() || slices.ContainsFunc(o.Output, showsClient) {
+		return false
+	}
+	if len(o.culprits) < len(strings.Fields(o.Test.members)) { // the other tests of its process would lose their stalls
 		return false
 	}
 	output := o.Output
 	if o.Subtest != "" && o.printedLines != nil {
 		output = o.printedLines
 	}
+	if len(o.errors) > 0 { // what it has only logged, it may have done without
+		output = o.errors
+	}
 	text := o.Summary + "\n" + strings.Join(output, "\n")
 	refused := slices.Contains(o.unsupported, refusedFork)
-	return lacksProgramOrCgo.MatchString(text) || refused && (o.Subtest == "" || refusal.MatchString(text))
+	return lacksProgramOrCgo.MatchString(text) || refused && refusal.MatchString(text)
 }
 
 // wantsTracing reports whether the runs of a test have shown nothing else. If one of its subtests works in a Go guest,
@@ -148,7 +154,7 @@ func (p *Package) Fallback(o *Outcome) (Test, bool) {
 func (s *Sweep) fallBack(ctx context.Context, tallies []*tally, last uint64) error {
 	var moved []*tally
 	for _, t := range tallies {
-		if t.wantsTracing() && t.pkg.mayTrace() {
+		if t.wantsTracing() && t.pkg.mayTrace() && t.pkg.buildsTraced() {
 			s.mu.Lock()
 			s.runs -= t.runs
 			s.mu.Unlock()

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"distsim/internal/guests/suite"
 	"distsim/sim/guest/testbinary"
 	"distsim/sim/simtest/sweep"
 )
@@ -135,5 +136,17 @@ func TestSweepTierNativeRebuildsThePeersOfALab(t *testing.T) {
 	wantMatch(t, "after an edit", tiersOf(t, p, 1), `^TestServer \[native\] fail: .*the answer is wrong`)
 	if string(must(os.ReadFile(program))(t)) != stale {
 		t.Error("the real program was changed")
+	}
+}
+
+func TestAToleratedForkKeepsAFailureInTheGuest(t *testing.T) {
+	const missing = `exec: "git": executable file not found in $PATH`
+	o := &Outcome{Kind: "assertion", Output: []string{missing}, errors: []string{"the balance is -40"}, unsupported: []string{refusedFork}, after: &suite.After{}}
+	tolerated := o.wantsTracing()
+	o.errors = o.Output
+	needed := o.wantsTracing()
+	o.Test.members, o.culprits = "TestA TestB", []string{"TestA"}
+	if tolerated || !needed || o.wantsTracing() {
+		t.Errorf("it moves for a logged refusal: %t; for an error: %t; with a test that passes: %t", tolerated, needed, o.wantsTracing())
 	}
 }

@@ -82,6 +82,8 @@ func (o *Outcome) summaryOf(name string) string {
 			current = m[2]
 		} else if current == name && slices.Contains(o.errors, line) {
 			own.errors = append(own.errors, line)
+		} else if current == name {
+			own.Output = append(own.Output, line)
 		}
 	}
 	return own.firstError()

@@ -40,6 +40,12 @@ func (p *Package) buildTraced() (suite.Binary, error) {
 	return b.binary, nil
 }
 
+// buildsTraced reports whether a test can move to the native tier. If not, --tier native shows the error.
+func (p *Package) buildsTraced() bool {
+	_, err := p.buildTraced()
+	return err == nil
+}
+
 // tracedGrace is how long after its timeout a run ends. The timer of package testing does not cover TestMain.
 const tracedGrace = time.Minute
 
@@ -116,7 +122,7 @@ func (p *Package) tracedCause(o *Outcome, output string, calls bool) string {
 		return "it uses what a native program lacks in the simulator: " + strings.Join(o.unsupported, "; ")
 	case strings.Contains(output, "executable file not found"):
 		return "it runs a program that is not in the system's folders; for one below /usr, add --env PATH"
-	case file != "":
+	case file != "" && !strings.HasPrefix(file, p.source.moduleDir()+"/"):
 		return "a file is missing, " + file + ": of the real files, it sees only its modules, and the system's programs and libraries"
 	case noHost.MatchString(output):
 		return "it needs another host: a test can reach only its own listeners"

@@ -84,6 +84,9 @@ type change struct {
 // Add takes the next event.
 func (r *Run) Add(at time.Duration, event string) {
 	if r.over {
+		if strings.HasPrefix(event, "test\t") {
+			r.Unchecked = "the check ends with the first failure of a process"
+		}
 		return
 	}
 	if r.ends == nil {

@@ -15,14 +15,6 @@ func (s *system) observed(event []byte) {
 	s.emit(&wire.Message{Kind: wire.Observed, Time: hooks.Mono, Data: event[:min(len(event), wire.MaxData)]})
 }
 
-// observeError reports the first t.Error or the like.
-func (s *system) observeError() {
-	if hooks.Observed != nil && !s.alone.failed {
-		s.alone.failed = true
-		s.observed([]byte("failed"))
-	}
-}
-
 // send is mailbox.send, and puts a summary before a message that ends the process.
 func (s *system) send(m *wire.Message) {
 	switch m.Kind {
