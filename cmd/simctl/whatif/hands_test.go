@@ -26,7 +26,7 @@ func TestMovesEditThePlan(t *testing.T) {
 		"quiet;split n2 at 2s;heal at 4s;extend to 9s;split n1 at 1s":            "partition 1s+1s, partition 2s+2s",
 		"quiet;skew n1 rate 2 at 1s;skew n1 rate 0.5 at 2s;skew n1 rate 1 at 4s": "clock_drift 1s+1s, clock_drift 2s+2s",
 		"quiet;extend to 80s;skew c1 step -1s at 75s":                            "clock_step 1m15s+0s",
-		"heal at 600ms":                            "partition 500ms+100ms",
+		"heal at 600ms": "partition 500ms+100ms",
 		"heal at 600ms;against split-brain-quorum": "partition 500ms+100ms",
 	} {
 		run := must(t, strings.Split(changes, ";")...)
