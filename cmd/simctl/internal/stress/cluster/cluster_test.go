@@ -52,13 +52,14 @@ func TestSafety(t *testing.T) {
 func TestReport(t *testing.T) {
 	const call, twoHandlers = "call 1 0 a1 M {}; ", "start 1; start 2; call 1 0 x M {}; handle 2 1 M {}; handle 3 2 M {}; handled 2 {}; "
 	for script, want := range map[string]string{
-		pair + call + "return 1 false {}":                                         "s0 → s1  M{}: request lost",
-		pair + call + "handle 2 2 M {}; failed":                                   "s1 has not returned from M",
-		pair + "enable 1 b0 false; connect 1 x A; connect 1 y B; start 3 0 9 x y": "partition {s0} | {s1} [",
-		pair + "enable 1 a1 false":                                                "cut links s0→s1",
-		pair + "fields 1 commit=3; stop 2; fields 1 commit=2":                     "s0 goes back: commit 3 → 2",
-		twoHandlers + "return 1 true {}":                                          "client → s0",
-		twoHandlers + "handled 3 {}; return 1 true {}":                            "client → ?",
+		pair + call + "return 1 false {}":                                          "s0 → s1  M{}: request lost",
+		pair + call + "handle 2 2 M {}; failed":                                    "s1 has not returned from M",
+		pair + "enable 1 b0 false; connect 1 x A; connect 1 y B; start 3 0 9 x y":  "partition {s0} | {s1} [",
+		pair + "enable 1 a1 false":                                                 "cut links s0→s1",
+		pair + "fields 1 commit=3; stop 2; fields 1 commit=2":                      "s0 goes back: commit 3 → 2",
+		pair + "fields 2 commit=3; " + call + "handle 2 2 M {}; fields 2 commit=2": "3 → 2, during M{} from s0",
+		twoHandlers + "return 1 true {}":                                           "client → s0",
+		twoHandlers + "handled 3 {}; return 1 true {}":                             "client → ?",
 	} {
 		if got := fmt.Sprint(play(script).Report()); !strings.Contains(got, want) {
 			t.Errorf("%s: got %s, want %q", script, got, want)

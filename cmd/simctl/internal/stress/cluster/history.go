@@ -72,11 +72,26 @@ func (r *Run) history(changing map[string]bool) []Row {
 		}
 		for _, name := range s.order {
 			if goesBack(name, c.was.fields[name], c.state.fields[name]) && (isCounter(name) || !c.takesSnapshot()) {
-				rows = append(rows, c.row("%s goes back: %s, with %s", s.name, difference(name, c.was, c.state), strings.Join(s.counters(c.was), " ")))
+				rows = append(rows, c.row("%s goes back: %s%s; before that, %s", s.name, difference(name, c.was, c.state), r.during(c), strings.Join(s.counters(c.was), " ")))
 			}
 		}
 	}
 	return rows
+}
+
+// during names the call that a server was handling at a change, if there was exactly one.
+func (r *Run) during(x *change) (text string) {
+	for _, c := range r.calls {
+		h := c.handler
+		if h == nil || h.server != x.server || h.began.seq > x.seq || h.ended.seq > 0 && h.ended.seq < x.seq {
+			continue
+		}
+		if text != "" {
+			return ""
+		}
+		text = ", during " + c.method + c.args + " from " + c.sender()
+	}
+	return text
 }
 
 // takesSnapshot reports whether a field changes whose name is about one.

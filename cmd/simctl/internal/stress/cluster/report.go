@@ -147,6 +147,7 @@ func (r *Run) stuckHandlers() (warnings []string) {
 func (r *Run) callRows() (rows []Row) {
 	type fold struct {
 		row, more int
+		kind      string
 		last      time.Duration
 	}
 	type link struct{ from, to, method string }
@@ -154,9 +155,9 @@ func (r *Run) callRows() (rows []Row) {
 	folds, requests := map[link]map[string]*fold{}, map[link]string{}
 	for _, c := range r.calls {
 		l, outcome := link{c.sender(), cmp.Or(c.to, "?"), c.method}, c.outcome()
-		request := c.args
+		request, kind := c.args, "like it"
 		if c.obstacle != "" && c.handler == nil && !c.ok {
-			request = c.obstacle
+			request, kind = c.obstacle, "more lost"
 		}
 		if requests[l] != request {
 			requests[l], folds[l] = request, map[string]*fold{}
@@ -165,7 +166,7 @@ func (r *Run) callRows() (rows []Row) {
 			f.more++
 			f.last = c.sent.at
 		} else {
-			folds[l][outcome] = &fold{row: len(rows)}
+			folds[l][outcome] = &fold{row: len(rows), kind: kind}
 			all = append(all, folds[l][outcome])
 			rows = append(rows, c.arrival().row("%s → %s  %s%s: %s", l.from, l.to, c.method, c.args, outcome))
 		}
@@ -175,7 +176,7 @@ func (r *Run) callRows() (rows []Row) {
 	}
 	for _, f := range all {
 		if f.more > 0 {
-			rows[f.row].Text += fmt.Sprintf("  (and %d like it until %s)", f.more, seconds(f.last))
+			rows[f.row].Text += fmt.Sprintf("  (and %d %s until %s)", f.more, f.kind, seconds(f.last))
 		}
 	}
 	return rows
@@ -204,13 +205,19 @@ func (r *Run) changeRows() (rows []Row) {
 	const routine = 3
 	seen := map[string]int{}
 	for _, c := range r.changes {
-		differences := c.server.differences(c.was, c.state)
+		differences := slices.DeleteFunc(c.server.differences(c.was, c.state), countsTicks)
 		row := c.row("%s  %s", c.server.name, strings.Join(differences, ", "))
 		key := fmt.Sprint(c.state.term, strings.ReplaceAll(row.Text, "true", "false"))
 		seen[key]++
-		if c.was.fields != nil && differences != nil && seen[key] <= routine {
+		if c.was.fields != nil && len(differences) > 0 && seen[key] <= routine {
 			rows = append(rows, row)
 		}
 	}
 	return rows
+}
+
+// countsTicks reports whether a difference is that of a logical timer.
+func countsTicks(difference string) bool {
+	name, _, _ := strings.Cut(strings.ToLower(difference), " ")
+	return strings.HasSuffix(name, "elapsed") || strings.HasSuffix(name, "ticks")
 }

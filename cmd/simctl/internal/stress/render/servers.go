@@ -16,7 +16,7 @@ const shownLeaders, shownHistory, shownCalls = 8, 16, 40
 // showSteps prints what has led to a failure: the servers if they were watched, and else the goroutines. A failure
 // that is about goroutines gets both.
 func showSteps(out io.Writer, e *stress.Example, whole bool) {
-	if e.Cluster == nil || e.Stack != "" {
+	if e.Cluster == nil || e.Stack != "" && !strings.Contains(e.Stack, "\nos.Exit(") {
 		showInterleaving(out, e.Interleaving)
 	}
 	c := e.Cluster
