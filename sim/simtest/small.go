@@ -128,11 +128,14 @@ func (r *runner) analyze(t testing.TB, o *Outcome, file string, budget time.Dura
 	if f := o.Findings[0]; !f.Verdict.Broken() || f.Property == run.DeterministicProperty {
 		return
 	}
+	again := o.again
+	o.again = nil // stays so if the test ends one of the runs, which it would do again
 	apart(func() {
 		o.modified = run.ModifiedMessage(o.Result, func(opt run.Options) (*run.Result, error) { return r.candidate(t, o.Plan, opt) })
 		if file != "" && budget > 0 && (!o.Result.Guests.Any() || !o.hangsForGood()) {
 			o.small = r.small(t, o, file, budget)
 		}
+		o.again = again
 	})
 }
 

@@ -76,7 +76,7 @@ fails on every seed.
 
 A failing seed still fails after you add prints or turn on a log, and its replay says whether
 the schedule is still the same. With --seed and either --stall-at or --late, --prints defaults
-to stall and --timeout to 1m, so that the replay commands of earlier releases give their runs.
+to stall, and the other flags as in earlier releases, so that their replay commands give their runs.
 
 Each run is a new process with a simulated disk and network. It sees copies of the files of its
 Go modules, and no other real file or variable, except --env.
@@ -113,7 +113,7 @@ func (a *app) stress() *cobra.Command {
   simctl stress -race -short ./... --for 10m --junit stress.xml
   simctl stress ./store --for 10m --json
   simctl stress ./store --with redis --with postgres://app@localhost/shop --schema migrations
-  simctl stress ./store --run '^TestClose$' --seed 17 --stall-at store.go:41 --debug`,
+  simctl stress ./store --run '^TestClose$' --seed 17 --stall-at store.go:41 --prints free --debug`,
 		DisableFlagParsing: true,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			if f.Line, err = gotest.Parse(f.set, args); err != nil {
@@ -163,7 +163,7 @@ func (f *stressFlags) add(cmd *cobra.Command) {
 	flags.BoolVar(&f.opt.Unpaced, "unpaced", false, "let the clerks and RPCs of a course lab run as fast as they can, which can take hours")
 	flags.StringVar(&f.html, "html", "", "write the servers of the run, or of the first failure, to `FILE` as an HTML report with a player")
 	flags.StringVar(&f.run, "run", "", "only the tests that match this `REGEX`, as in go test")
-	flags.Var(&f.seeds, "seeds", "the seeds to run for each test; a course lab gets 1-8 without this flag")
+	flags.Var(&f.seeds, "seeds", "the seeds to run for each test; a course lab gets at most 1-8 without this flag")
 	flags.DurationVar(&f.limit, "for", 0, "stop after this much time, such as 30s or 10m; without --seeds, start at seed 1")
 	addCPUTime(flags, &f.cpuTime)
 	flags.IntVarP(&f.workers, "jobs", "j", defaultWorkers(), "the number of parallel runs")

@@ -16,6 +16,7 @@ func TestCanonicalKnowsEveryField(t *testing.T) {
 		"session.tx": "shown", "session.client": "a client's", "session.outcome": "shown",
 		"participant.cfg": "never changes", "participant.env": "the kernel's", "participant.bank": "shown by its hash and its queue",
 		"participant.live": "shown", "participant.ended": "shown", "participant.journal": "shown", "participant.changes": "for invariants",
+		"participant.refused":            "for Display",
 		"TimeoutParticipant.participant": "its fields are shown",
 		"journal.env":                    "the kernel's", "journal.log": "shown",
 	}

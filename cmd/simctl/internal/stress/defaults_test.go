@@ -112,7 +112,7 @@ func TestOnlyTheDefaultSeedsEndForTheirCPUTime(t *testing.T) {
 		s.spend(x, labTestCPU/2)
 		early := s.over(t.Context(), x)
 		s.spend(x, labTestCPU/2)
-		if early || s.over(t.Context(), x) != byDefault || (x.notes != nil) != byDefault {
+		if early || s.over(t.Context(), x) != byDefault || (x.allNotes() != nil) != byDefault {
 			t.Errorf("default seeds %t: over at half %t, then %+v", byDefault, early, x)
 		}
 	}

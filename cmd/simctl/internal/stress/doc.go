@@ -23,8 +23,14 @@
 //	outcome.go       what a run showed, and which failures are the same
 //	leaks.go         the goroutines that it has left
 //	interleaving.go  its last steps
-//	watch.go         its servers and RPCs, with the packages rewrite and cluster
 //	picker.go        chooses those that explain a failure
+//	watch.go         its servers and RPCs, with the packages rewrite and cluster
+//	prints.go        whether prints are scheduling points
+//	lab.go           the defaults of a course lab
+//	warnings.go      its leaks
+//	timeouts.go      the limits on a test that never ends
+//	reuse.go         shares the run of a seed between purposes
+//	counts.go        counts the runs by purpose
 //	sweep.go         many runs in parallel
 //	messages.go      the different messages of one failing line
 //	support.go       tells tests that cannot work in a guest from those that fail

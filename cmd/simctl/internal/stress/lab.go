@@ -1,6 +1,9 @@
 package stress
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // isLab reports whether the tests import, directly or not, the labrpc package of MIT's course 6.5840. It is known
 // after findModules, and so before they are compiled.
@@ -23,13 +26,18 @@ func (s *Sweep) LastSeed(p *Selection) uint64 {
 // labTestCPU is after how much CPU time a test of a lab gets no more of the default seeds.
 const labTestCPU = 5 * time.Second
 
-// spend enters the CPU time of a seed, and says so if that was the test's last.
+// spend enters the CPU time of a seed.
 func (s *Sweep) spend(t *tally, cpu time.Duration) {
 	t.labCPU += cpu
-	if s.DefaultSeeds && t.labCPU >= labTestCPU && !t.spent && t.runs < LabSeeds {
-		t.spent = true
-		t.notes = append(t.notes, "it got no more seeds after "+labTestCPU.String()+" of CPU time; --seeds has no such limit")
+	t.spent = s.DefaultSeeds && t.labCPU >= labTestCPU
+}
+
+// allNotes also says if a test has lost seeds to labTestCPU.
+func (t *tally) allNotes() []string {
+	if !t.spent || t.runs >= LabSeeds {
+		return t.notes
 	}
+	return append(slices.Clip(t.notes), "it got no more seeds after "+labTestCPU.String()+" of CPU time; --seeds has no such limit")
 }
 
 // labWorkFactor puts the work of a lab's light tests above their CPU time, so that they shrink alike on all machines.

@@ -47,7 +47,7 @@ type TestReport struct {
 	Reason   string    `json:"reason,omitempty"` // why it was not judged, or got no more seeds
 	Failures []Failure `json:"failures"`
 	Unset    []string  `json:"unset_env,omitempty"` // the variables that a skipped test has read and not got
-	Notes    []string  `json:"notes,omitempty"`     // about goroutines that it leaves, which are no failure
+	Notes    []string  `json:"notes,omitempty"`     // what is no failure, such as idle goroutines or a check that was off
 
 	OnlyLeaks bool      `json:"only_leaks,omitempty"` // it fails only for goroutines that it leaves after passing
 	Warnings  []Warning `json:"warnings,omitempty"`
@@ -174,7 +174,7 @@ func (t *tally) reports(s Stalls) []TestReport {
 }
 
 func (t *tally) report(s Stalls) TestReport {
-	test := TestReport{Name: cmp.Or(t.subtest, t.Name), Runs: t.runs, Failed: t.failed, Failures: []Failure{}, Notes: t.notes, Output: t.output, Took: t.took}
+	test := TestReport{Name: cmp.Or(t.subtest, t.Name), Runs: t.runs, Failed: t.failed, Failures: []Failure{}, Notes: t.allNotes(), Output: t.output, Took: t.took}
 	test.Result, test.Reason = t.result()
 	test.Tier = t.Tier()
 	if t.traced && t.subtest == "" {

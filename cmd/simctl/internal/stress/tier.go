@@ -113,6 +113,10 @@ func (o *Outcome) wantsTracing() bool {
 	if len(o.culprits) < len(strings.Fields(o.Test.members)) { // the other tests of its process would lose their stalls
 		return false
 	}
+	passed := func(line string) bool { return strings.Contains(line, "--- PASS: ") }
+	if o.Test.members != "" && slices.ContainsFunc(o.Output, passed) { // so would the subtests that work
+		return false
+	}
 	output := o.Output
 	if o.Subtest != "" && o.printedLines != nil {
 		output = o.printedLines

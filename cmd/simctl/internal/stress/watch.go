@@ -46,7 +46,7 @@ func (p *Package) buildGuest(ctx context.Context) (suite.Binary, error) {
 	}
 	p.watch = watching{}
 	if !errors.Is(problem, rewrite.ErrNoRaft) {
-		p.watch.unchecked = "its servers cannot be watched: " + strings.Join(strings.Fields(problem.Error()), " ")
+		p.watch.unchecked = "its servers can be neither watched nor paced: " + strings.Join(strings.Fields(problem.Error()), " ")
 	}
 	return testbinary.Build(p.target(false))
 }

@@ -79,7 +79,7 @@ func (s *source) methods(typeName string) []*function {
 	})
 }
 
-// Lab can watch the Raft servers and the network of a 6.5840 lab. It paces the calls, and the clerks of a package, unless that is "".
+// Lab can watch the Raft servers and the network of a 6.5840 lab. It paces all calls, and the clerks of the package paced; with "" it paces nothing.
 func Lab(packages []Package, watch bool, paced string) (*Result, error) {
 	s, err := parse(packages)
 	if err != nil {
