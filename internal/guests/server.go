@@ -15,6 +15,19 @@ type Server interface {
 	Wake()
 }
 
+// A HealthChecked is a Node that may have a health check.
+type HealthChecked interface {
+	// CheckHealth starts one try of the check, and must be called between steps. It returns nil if the node has no check.
+	// The result is filled in as the world runs on. It is never done if the node ends first.
+	CheckHealth() *Health
+}
+
+// Health is the result of one try of a health check.
+type Health struct {
+	Done    bool
+	Failure string // its status and its last line; "" if it has passed
+}
+
 // A Call is an HTTP request.
 type Call struct {
 	Line string // its method and path

@@ -390,3 +390,37 @@ const (
 	//  - since: covers them
 	FullProjectDigest Rule = 3
 )
+
+// The runner, since version 4.
+const (
+	// BaselineComparison: the [checks of recovery](runs.md#recovery)
+	//  - before: ask for one pass of the probe, and for one request of each kind that has a period of up to a minute
+	//  - since: compare passes in a row, health checks and successful requests with the baseline
+	BaselineComparison Rule = 4
+
+	// AuditAfterRecovery: a failed check of recovery
+	//  - before: ends the run
+	//  - since: is followed by the audit
+	AuditAfterRecovery Rule = 4
+
+	// AlwaysSettle: the wait of guests for late effects, if idle time is expensive
+	//  - before: is left out in most seeds
+	//  - since: is [shortened](runs.md#wait-for-late-effects) if need be
+	AlwaysSettle Rule = 4
+)
+
+// All guests, since version 4.
+const (
+	// Writeback: data that a program has written and not synced
+	//  - before: can be lost in a power loss at any later time
+	//  - since: is [written back with time](guest-reference.md#file-systems), as on Linux
+	Writeback Rule = 4
+)
+
+// Native programs, since version 4.
+const (
+	// IndependentRestarts: the random bytes and the schedule at a restart, in a plan with `boot_seed`
+	//  - before: at first follow the boot seed
+	//  - since: follow the plan's seed
+	IndependentRestarts Rule = 4
+)
