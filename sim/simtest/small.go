@@ -114,8 +114,11 @@ func (s *small) stack() string {
 // withSmall saves a failed run's plan, adds the shrunk counterexample to the outcome, and returns the
 // footer. The notes are lines about the failed run.
 func (r *runner) withSmall(t testing.TB, o *Outcome, notes string) string {
+	hadFailed := t.Failed()
 	saved := r.keep(o)
-	r.analyze(t, o, saved.plan, r.shrink)
+	if hadFailed || !t.Failed() { // a test that fails itself in the run for the HTML report would do so again
+		r.analyze(t, o, saved.plan, r.shrink)
+	}
 	if o.small != nil && !o.small.shrunk { // the explanation may point at another step
 		saved = r.filesOf(o, saved.plan)
 	}
@@ -128,14 +131,11 @@ func (r *runner) analyze(t testing.TB, o *Outcome, file string, budget time.Dura
 	if f := o.Findings[0]; !f.Verdict.Broken() || f.Property == run.DeterministicProperty {
 		return
 	}
-	again := o.again
-	o.again = nil // stays so if the test ends one of the runs, which it would do again
 	apart(func() {
 		o.modified = run.ModifiedMessage(o.Result, func(opt run.Options) (*run.Result, error) { return r.candidate(t, o.Plan, opt) })
 		if file != "" && budget > 0 && (!o.Result.Guests.Any() || !o.hangsForGood()) {
 			o.small = r.small(t, o, file, budget)
 		}
-		o.again = again
 	})
 }
 
