@@ -32,12 +32,12 @@ func restarted(f Fault, w *sim.World) []sim.NodeID {
 	})}
 }
 
-func budgetOf(w *sim.World) *startup.Boots { return &w.Internals().State().Boots }
+func budgetOf(w *sim.World) startup.Boots { return w.Internals().State().Boots }
 
 // bootCost is the part of the budget that a fault takes.
 func bootCost(f Fault, w *sim.World) (cost int) {
 	budget := budgetOf(w)
-	if budget.Restarts == nil {
+	if budget == nil {
 		return 0
 	}
 	for _, id := range restarted(f, w) {
@@ -90,10 +90,10 @@ func (s *scenes) affords(f Fault) bool {
 func (s *scenes) affordsBoots(f Fault) bool {
 	budget, released := budgetOf(s.w), s.released()
 	spent, total := s.spentOnBoots()
-	if total+budget.Supervised < released {
+	if total+s.w.Internals().State().Supervised < released {
 		return true
 	}
-	share := released / (2 * len(budget.Restarts))
+	share := released / (2 * len(budget))
 	return !slices.ContainsFunc(restarted(f, s.w), func(id sim.NodeID) bool { return spent[id]+budget.Cost(uint32(id)) > share })
 }
 

@@ -14,7 +14,7 @@ func budgeted(t *testing.T, seed uint64, budget map[uint32]int) (restarts map[si
 	m := patternsModel()
 	m.Kinds = append(m.Kinds, "wipe")
 	w := newClub(3, sim.Config{Seed: seed}).world
-	w.Internals().State().Boots.Restarts = budget
+	w.Internals().State().Boots = budget
 	in, err := faults.Generate(m, w, time.Duration(scenesPhase))
 	if err != nil {
 		t.Fatal(err)

@@ -15,6 +15,7 @@ import (
 // episodes is how far such a run has got.
 type episodes struct {
 	waiting []int    // the entries that are not scheduled yet, by their instants
+	playing []int    // the entries of the latest episode
 	planner *planner // nil: the faults are listed
 }
 
@@ -32,24 +33,31 @@ func InstallEpisodes(c *recovery.Checks, w *sim.World, listed []Entry, m Model, 
 	return install(w, listed, x)
 }
 
-// NextEpisode ends the previous one, and schedules the faults of the next. If its load is overdue, all later faults move.
+// NextEpisode schedules the faults of the next one. If its load is overdue, all later faults move. It first calls before with
+// the nodes that the episode restarts; that may run the world on, and reports whether the episode is still wanted.
 // A seed that has cost more work than its budget goes on with its last episode, or with none if it is far beyond. It is not part of the API.
-func (in *Installed) NextEpisode(c *recovery.Checks, work uint64) (e recovery.Episode, ok bool) {
-	x, lead := in.episodes, sim.Time(c.Lead)
-	earliest := in.stage.World.Now() + lead
-	if p := x.planner; p != nil {
-		switch {
-		case work > 3*c.Budget:
-			p.todo = nil
-		case work > c.Budget:
-			p.todo = p.todo[max(len(p.todo)-1, 0):]
-		}
-		for _, entry := range p.next((earliest/sim.Time(grain) + 1) * sim.Time(grain)) {
-			x.waiting = append(x.waiting, in.add(entry))
+func (in *Installed) NextEpisode(c *recovery.Checks, work uint64, before func(restarted []sim.NodeID) bool) (e recovery.Episode, ok bool) {
+	x, w := in.episodes, in.stage.World
+	lead := sim.Time(w.Internals().State().Lead)
+	var next []Entry
+	if x.planner != nil {
+		next = x.planner.next(c.Budget, work)
+	}
+	var end sim.Time
+	for _, i := range x.waiting {
+		if entry := in.entries[i]; next == nil || entry.At <= end+lead {
+			next, end = append(next, entry), max(end, entry.At+sim.Time(entry.For))
 		}
 	}
-	if len(x.waiting) == 0 {
+	if len(next) == 0 || !before(restartedBy(next)) {
 		return e, false
+	}
+	earliest := w.Now() + lead
+	if x.planner != nil {
+		for _, entry := range next {
+			entry.At += (earliest/sim.Time(grain) + 1) * sim.Time(grain)
+			x.waiting = append(x.waiting, in.add(entry))
+		}
 	}
 	delay := max(earliest-in.entries[x.waiting[0]].At, 0)
 	for _, i := range x.waiting {
@@ -57,29 +65,46 @@ func (in *Installed) NextEpisode(c *recovery.Checks, work uint64) (e recovery.Ep
 			entry.At += delay
 		}
 	}
-	e.From = max(in.entries[x.waiting[0]].At, earliest)
+	e.From, x.playing = max(in.entries[x.waiting[0]].At, earliest), nil
 	for e.To = e.From; len(x.waiting) > 0 && in.entries[x.waiting[0]].At <= e.To+lead; x.waiting = x.waiting[1:] {
 		entry := in.entries[x.waiting[0]]
 		e.Begins = append(e.Begins, max(entry.At, e.From))
 		e.To = max(e.To, entry.At+sim.Time(entry.For))
-		if kind := string(entry.Fault.Kind()); !slices.Contains(e.Kinds, kind) {
-			e.Kinds = append(e.Kinds, kind)
-		}
+		x.playing = append(x.playing, x.waiting[0])
 		in.arrange(x.waiting[0])
 	}
 	return e, true
 }
 
-// EndEpisode heals the faults that have no length of their own. It is not part of the API.
-func (in *Installed) EndEpisode(recovery.Episode) { in.suspend(0) }
+// restartedBy lists the nodes that some entries name for a restart.
+func restartedBy(entries []Entry) (nodes []sim.NodeID) {
+	for _, e := range entries {
+		switch e.Fault.(type) {
+		case Crash, Terminate, Recreate:
+			e.Fault.Fields(aims(func(t *Target) { nodes = append(nodes, t.Nodes...) }))
+		}
+	}
+	return nodes
+}
+
+// EndEpisode heals the faults that have no length of their own, and fills in the kinds. It is not part of the API.
+func (in *Installed) EndEpisode(e *recovery.Episode) {
+	in.suspend(0)
+	for _, i := range in.episodes.playing {
+		if kind := string(in.entries[i].Fault.Kind()); in.touched(i) && in.effects[i].occurred() && !slices.Contains(e.Kinds, kind) {
+			e.Kinds = append(e.Kinds, kind)
+		}
+	}
+}
 
 // A planner generates the episodes of one seed.
 type planner struct {
-	model   Model
-	w       *sim.World
-	rand    stream
-	longest time.Duration
-	turn    int // goes up with each episode of each seed
+	model      Model
+	w          *sim.World
+	rand       stream
+	longest    time.Duration
+	affordable time.Duration // the length of a long outage
+	turn       int           // goes up with each episode of each seed
 
 	timeouts []time.Duration
 	aims     []*recovery.Request // the requests at which faults are aimed
@@ -95,6 +120,7 @@ type planner struct {
 func newPlanner(c *recovery.Checks, m Model, w *sim.World, silent recovery.Silence) *planner {
 	m.ClientKinds, m.Long = nil, c.Longest
 	p := &planner{model: m, w: w, rand: stream{seed: w.Seed()}, longest: c.Longest, timeouts: c.Baseline.Timeouts}
+	p.affordable = cmp.Or(c.Baseline.Outage, c.Longest)
 	p.chooseAims(c.Baseline)
 	p.todo = treatmentsOf(c.Turn, p.outages())
 	if w.Internals().State().Probe != 0 { // a round of clients begins before its faults, so its steps cannot be counted
@@ -122,7 +148,7 @@ func (p *planner) outages() int {
 	const most = 4
 	n := min(len(p.aims), most)
 	for _, r := range p.aims {
-		if restarts := budgetOf(p.w).Restarts[uint32(r.To[0])]; restarts > 0 {
+		if restarts := budgetOf(p.w)[uint32(r.To[0])]; restarts > 0 {
 			n = min(n, restarts/2)
 		}
 	}
@@ -163,23 +189,29 @@ func (p *planner) chooseAims(b *recovery.Baseline) {
 	p.aims = distinct
 }
 
-// next plans the next episode of which the model allows any fault, from an instant on. It returns nil if there is none.
-func (p *planner) next(at sim.Time) []Entry {
+// next plans the next episode of which the model allows any fault, as if it began at 0. It returns nil if there is none.
+func (p *planner) next(budget, work uint64) []Entry {
+	switch {
+	case work > 3*budget:
+		p.todo = nil
+	case work > budget:
+		p.todo = p.todo[max(len(p.todo)-1, 0):]
+	}
 	for p.entries = nil; len(p.entries) == 0 && len(p.todo) > 0 && len(p.aims) > 0; p.todo = p.todo[1:] {
-		p.at = at
+		p.at = 0
 		p.rand.seek(len(p.todo), "episode")
 		p.todo[0](p, p.aims[p.turn%len(p.aims)])
 		p.turn++
 	}
 	slices.SortStableFunc(p.entries, func(a, b Entry) int { return cmp.Compare(a.At, b.At) })
-	closeGaps(p.entries, at)
+	closeGaps(p.entries)
 	return p.entries
 }
 
 // closeGaps moves the faults that follow one which the model has refused, so that all are one episode.
-func closeGaps(entries []Entry, from sim.Time) {
-	var moved sim.Time
-	for i, end := 0, from; i < len(entries); i++ {
+func closeGaps(entries []Entry) {
+	var moved, end sim.Time
+	for i := range entries {
 		e := &entries[i]
 		moved = max(moved, e.At-end)
 		e.At -= moved

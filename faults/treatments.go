@@ -180,7 +180,7 @@ func (p *planner) shortOutage(r *recovery.Request) {
 func (p *planner) minuteOutage(r *recovery.Request) { p.outage(r, 70*time.Second) }
 
 // longOutage outlasts the time after which a program gives up. No timer shows that, as it is mostly a deadline or a count.
-func (p *planner) longOutage(r *recovery.Request) { p.outage(r, p.longest) }
+func (p *planner) longOutage(r *recovery.Request) { p.outage(r, p.affordable) }
 
 // faultInRecovery restarts a caller in the middle of its work, and resets its connections at a later request of its recovery.
 func (p *planner) faultInRecovery(r *recovery.Request) {

@@ -38,6 +38,8 @@ func (k hostedKernel) Now() time.Duration { return time.Duration(k.e.w.now) }
 
 func (k hostedKernel) IsSetup() bool { return k.e.w.isSetup(k.e.m) }
 
+func (k hostedKernel) IsProbe() bool { return uint32(k.e.m.id) == k.e.w.startup.Probe }
+
 func (k hostedKernel) SettingUp() bool { return k.e.w.startup.Holding }
 
 func (k hostedKernel) Interrupt(key any) {

@@ -36,7 +36,7 @@ type Evidence struct {
 	// Due is when a periodic request that no longer comes should have come next; 0: it has never come.
 	Due time.Duration
 
-	Unconfirmed bool // timers were late in that time, or restarts had wrong clocks, as an earlier seed has the same cause
+	SuspectFrom, SuspectTo time.Duration
 
 	// Note says what has come of late work when the run went on. The detail ends with it; see WithNote.
 	Note string
@@ -102,6 +102,5 @@ type Shortcuts struct {
 	FirstViolation bool          // the audit does not go on past a violation
 	Hang           time.Duration // if positive, it bounds the CPU time of a step of any guest
 
-	Uncached    bool // the run does not even take the shortcut of all others, which is the cache of boots
-	Unconfirmed bool // it keeps its fast restarts even if it fails
+	Uncached bool // the run does not even take the shortcut of all others, which is the cache of boots
 }

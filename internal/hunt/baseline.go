@@ -15,7 +15,11 @@ type Baseline struct {
 func Measure(test Test, label string, keepGoing bool, notef func(string, ...any)) *Baseline {
 	notef("running %s without faults, to measure it", label)
 	control, cost := measure(test, time.Tick(15*time.Second), notef)
-	notef("%v", cost)
+	if control.Stored {
+		notef("its inputs are unchanged, so the baseline of an earlier command is used")
+	} else {
+		notef("%v", cost)
+	}
 	for _, w := range control.Warnings {
 		notef("warning: %s", w)
 	}

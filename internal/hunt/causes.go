@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"distsim/internal/cause"
-	"distsim/sim/run"
 )
 
 // Known counts the runs of each cause that a team has accepted.
@@ -62,20 +61,10 @@ func (k Known) Seen() bool {
 type Size struct {
 	Faults, Operations int
 	Seed               uint64
-
-	Unconfirmed bool // it has failed with late timers or fast restarts, so its plan may pass
 }
 
-// Unconfirmed reports whether a finding of a run is.
-func Unconfirmed(r *run.Result) bool {
-	return slices.ContainsFunc(r.Findings, func(f run.Finding) bool { return f.Evidence.Unconfirmed })
-}
-
-// Less reports whether a run has fewer faults, or else fewer operations, or else a lower seed. Confirmed ones come first.
+// Less reports whether a run has fewer faults, or else fewer operations, or else a lower seed.
 func (s Size) Less(other Size) bool {
-	if s.Unconfirmed != other.Unconfirmed {
-		return other.Unconfirmed
-	}
 	return cmp.Or(s.Faults-other.Faults, s.Operations-other.Operations, cmp.Compare(s.Seed, other.Seed)) < 0
 }
 

@@ -19,6 +19,9 @@ type Test interface {
 	// It calls watch, which may be nil, with how far it has got.
 	Control(watch func(progress string)) Control
 
+	// KeepIn gives the test a store for its baseline, or nil. It precedes all runs.
+	KeepIn(Store)
+
 	// Seeds is the default number of those.
 	Seeds() uint64
 
@@ -33,6 +36,7 @@ type Test interface {
 // Control is what the run that measures a test has shown.
 type Control struct {
 	Warnings []string
+	Stored   bool // an earlier command has made the run
 	Doubtful bool // something in it has gone wrong
 
 	Work map[string]time.Duration // the estimated CPU time of each guest, by name

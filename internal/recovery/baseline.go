@@ -14,8 +14,23 @@ type Baseline struct {
 	// Unfit says why the probe or the clients cannot run again and again; "": they can.
 	Unfit string
 
-	Round     time.Duration // the longest that one run of them has taken
-	RoundWork uint64        // of the last
+	// Ended says why the run has ended before its schedule has, if the load is not to blame; "": it has not.
+	Ended string
+
+	Round     time.Duration // the longest that one round of the load has taken
+	RoundWork uint64        // what the last round has cost
+
+	Idle     time.Duration // the length of each idle time, and so the longest period that is sure to be seen
+	IdleWork uint64        // what one idle time has cost
+	Pace     time.Duration // the pause between two rounds
+	Passes   int           // how many rounds have passed in a row after each idle time
+	Rounds   int           // how many there were in all
+	End      sim.Time      // when the schedule has ended
+	Outage   time.Duration // the longest that is affordable; 0: not measured
+
+	Routines []*Routine
+	Healthy  []sim.NodeID     // the servers whose health checks pass
+	Rates    map[string][]int // has each Request.Key; for those of servers, their number in the second half of each idle time
 
 	// Of clients, without a probe.
 	Reliable []string // the kinds of operations that have always succeeded
@@ -27,8 +42,6 @@ type Baseline struct {
 
 	CallsEnd bool // servers have had HTTP requests, and have ended each
 	Width    int  // how many connections to the back ends wait at once, at most; 0: no limit was found
-
-	known map[string]*Request // by Key
 }
 
 // A Request is a kind of request.
@@ -44,10 +57,49 @@ type Request struct {
 	Opening bool          // it only begins connections
 	Gap     time.Duration // the longest wait for one under load; 0: there was none
 
-	// If idle servers repeat it.
-	Period   time.Duration // the longest time between two
-	Repeats  []sim.NodeID  // the servers that do
-	Answered bool          // each has had a reply
+	Period time.Duration // the longest time between two, if idle servers repeat it often enough to aim faults at it
+
+	// Only baselines of semantics 3 have these.
+	Repeats  []sim.NodeID // the servers that repeat it
+	Answered bool         // each request has had a reply
+}
+
+// A Routine is a kind of request that the servers repeat without faults, and so must repeat after them.
+type Routine struct {
+	Request
+
+	Accepted bool          // a success is a reply that is no error; otherwise it has no such replies, and sending it counts
+	Periodic bool          // it needs no load
+	Every    time.Duration // the longest time between two successes
+	Last     sim.Time      // the last success
+
+	// In the second half of an idle time.
+	Count      int  // the successes
+	Tasks      int  // their distinct senders and receivers, and with FixedTexts their distinct texts
+	FixedTexts bool // both idle times have the same texts
+}
+
+// Lacks reports whether a routine of another baseline has ended in this one, or with partly whether some of its tasks have.
+func (b *Baseline) Lacks(r *Routine, partly bool) bool {
+	i := slices.IndexFunc(b.Routines, func(x *Routine) bool { return x.Key == r.Key })
+	if i < 0 {
+		return true
+	}
+	own := b.Routines[i]
+	needsLoad := r.Periodic && !own.Periodic && r.Every <= b.Idle/2
+	return needsLoad || r.Accepted && !own.Accepted || partly && own.Tasks < r.Tasks
+}
+
+// A Step is one place in a server's code that sends a request, as far as the network shows it.
+type Step struct {
+	Request *Request
+	From    sim.NodeID
+
+	// Contains and Skip select its packet, for a fault that begins with a round.
+	Contains string
+	Skip     int
+
+	At time.Duration // after the round has begun; of a periodic request, its period
 }
 
 // ByServer reports whether servers send it, and not clients.
@@ -56,11 +108,6 @@ func (r *Request) ByServer() bool { return r.From[0].IsServer() }
 // Periodic lists the requests that idle servers repeat.
 func (b *Baseline) Periodic() []*Request {
 	return slices.DeleteFunc(slices.Clone(b.Requests), func(r *Request) bool { return r.Period == 0 })
-}
-
-// StillSends reports whether idle servers repeat a request of another baseline.
-func (b *Baseline) StillSends(r *Request) bool {
-	return b.known[r.Key] != nil && b.known[r.Key].Period > 0
 }
 
 // Callers lists the servers that ask other servers.
@@ -89,8 +136,14 @@ func (b *Baseline) Backends() (all []sim.NodeID) {
 // String says what the checks compare with, in one line.
 func (b *Baseline) String() string {
 	parts := []string{fmt.Sprintf("one round of the load takes %v", b.Round.Round(time.Millisecond))}
-	if n := len(b.Periodic()); n > 0 {
-		parts = append(parts, "idle servers repeat "+count(n, "request"))
+	if b.Passes > 1 {
+		parts = append(parts, fmt.Sprintf("%d pass in a row, %v apart", b.Passes, b.Pace))
+	}
+	if n := len(b.Routines); n > 0 {
+		parts = append(parts, "the servers repeat "+count(n, "request"))
+	}
+	if n := len(b.Healthy); n > 0 {
+		parts = append(parts, count(n, "passing health check"))
 	}
 	if b.Width > 0 {
 		parts = append(parts, fmt.Sprintf("at most %d connections wait at once", b.Width))

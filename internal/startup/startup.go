@@ -4,34 +4,20 @@ package startup
 
 import (
 	"time"
-
-	"distsim/internal/semantics"
 )
-
-// AgeParam is the parameter under which a plan has State.Age.
-const AgeParam = "age"
 
 // LeastAge is the shortest that a seed has. It outlasts a timer of a minute.
 const LeastAge = 65 * time.Second
 
 // A State is how far a world has started.
 type State struct {
-	Rules semantics.Rules // of the plan, for a world's build function
+	Settings
 
 	Holding   bool   // the clients of the workload do not boot, and faults are not scheduled
 	Client    uint32 // the sim.NodeID of the setup client; 0: there is none
-	Probe     uint32 // likewise of the probe; a world's build function sets it
+	Probe     uint32 // the sim.NodeID of the probe, or 0; a world's build function sets it
 	ProbeName string // "": probe
-	Fatal     string // the reason that it gave when it last ended itself
-
-	// Age is for how long the servers run without clients and faults once the service is ready. A plan's start includes it.
-	Age time.Duration
-
-	// LateWork is for how long the fault phase goes on after the clients, since the servers have work left.
-	LateWork time.Duration
-
-	// SparesFirst has the scenes planner wait for the first operation that succeeds.
-	SparesFirst bool
+	Fatal     string // the reason that the setup client gave when it last ended itself
 
 	// BeforeFault, if set, is called just before each fault is injected.
 	BeforeFault func()
@@ -47,7 +33,8 @@ type State struct {
 	// Stops says, by node, how services are stopped. A world's build function sets it.
 	Stops map[uint32]Stop
 
-	Boots Boots // that the faults of the run may cause
+	// Supervised is the part of WholeBudget that nodes have used by exiting during the fault phase.
+	Supervised int
 
 	// Schedule schedules the faults that were installed while Holding was set. It moves them by a delay, and
 	// none begins before now.

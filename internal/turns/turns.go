@@ -12,7 +12,6 @@ const (
 	Settling  = 7
 	FirstBoot = 11
 	WarmUp    = 17
-	Clocks    = 19
 )
 
 // Theme is the index of a seed's theme.
@@ -65,7 +64,7 @@ func FileSystem(seed uint64, n int) int {
 	return int((seed%m + seed/Themes%m + seed/(Themes*Themes)%m + m - 1) % m)
 }
 
-// BootSeed is the first of the seeds that begin like one. Each boot seed costs a boot of every program, and more for restarts.
+// BootSeed is the first of the seeds that begin like one. Each boot seed costs a boot of every program.
 func BootSeed(seed uint64) uint64 {
 	const seeds = 48
 	return (seed-1)/seeds*seeds + 1
@@ -74,6 +73,6 @@ func BootSeed(seed uint64) uint64 {
 // WarmsUp reports whether the clients of a seed begin like those of others. About one in four has its own from the start.
 func WarmsUp(seed uint64) bool { return seed%WarmUp%4 != 3 }
 
-// HasTrueClocks reports whether the servers of a seed that begins like others restart with their true clocks, as a bug may
-// depend on how old they then find their data. About one in four does, among them the first with a long outage.
-func HasTrueClocks(seed uint64) bool { return seed%Clocks%4 == 1 }
+// BootsAlone reports whether a seed has a first boot of its own although that is expensive, as a bug may be a race in it.
+// Most tests get few seeds, so those come early.
+func BootsAlone(seed uint64) bool { return seed <= Themes && seed%3 == 2 }

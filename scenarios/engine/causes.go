@@ -60,7 +60,7 @@ func (r *HuntReport) Groups() *hunt.Groups {
 		for _, n := range namesOf(x.symptoms()) {
 			names = append(names, n.Narrow)
 		}
-		groups.Of(names...).AddSeed(hunt.Size{Faults: x.Faults, Operations: x.Operations, Seed: x.Seed, Unconfirmed: x.Unconfirmed})
+		groups.Of(names...).AddSeed(hunt.Size{Faults: x.Faults, Operations: x.Operations, Seed: x.Seed})
 	}
 	return &groups
 }
@@ -156,7 +156,6 @@ func (s *Scenario) failureOf(o outcome, r *Run, p PropertyReport) (*Failure, err
 	}
 	x := o.as(p)
 	x.Faults, x.Operations = len(o.plan.Faults), r.Report.History.Ops
-	x.Unconfirmed = hunt.Unconfirmed(r.Result)
 	if len(all) > 0 {
 		x.Cause, x.NarrowCause, x.Also = all[0].Cause, all[0].NarrowCause, all[1:]
 	}

@@ -72,7 +72,7 @@ type Failure struct {
 	Faults      int       `json:"faults,omitempty"`
 	Operations  int       `json:"operations,omitempty"`
 
-	// Unconfirmed says that it has had late timers or fast restarts, as an earlier seed has its cause. Its plan may pass.
+	// Unconfirmed is set only in results that an earlier release has stored. The plan of such a failure may pass.
 	Unconfirmed bool `json:"unconfirmed,omitempty"`
 
 	Plan   faults.Plan `json:"-"` // of a find from before a hunt was resumed only after Hunt.Again, and so is Report

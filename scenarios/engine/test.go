@@ -7,6 +7,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/hunt"
+	"distsim/internal/recovery"
 	"distsim/sim/run"
 )
 
@@ -57,9 +58,9 @@ func (h *Hunt) forecast() {
 	}
 }
 
-// mayNeedNoFault reports whether the run without faults is to follow a failure.
+// mayNeedNoFault reports whether the run without faults is to follow a failure. The checks of recovery have their own.
 func (h *Hunt) mayNeedNoFault(x Failure) bool {
-	return x.Seed == h.From && h.baseline.DueIfFirstSeedFails()
+	return x.Seed == h.From && h.baseline.DueIfFirstSeedFails() && !slices.Contains(recovery.Properties, x.Property)
 }
 
 // withoutFaults is runWithoutFaults. Its report is nil unless that fails the test.

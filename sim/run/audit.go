@@ -9,11 +9,10 @@ import (
 	"distsim/checker"
 	"distsim/internal/guests"
 	"distsim/internal/guests/guesttrace"
-	"distsim/internal/lazyregexp"
 	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/history"
-	"distsim/sim/history/ops"
+	"distsim/sim/run/internal/checks"
 )
 
 // AuditProperty is violated if a system's audit does not succeed in time.
@@ -36,7 +35,7 @@ type auditState struct {
 }
 
 // runAudit audits the system, lets it settle, and audits it again.
-func (t *Trial) runAudit() bool {
+func (t *attempt) runAudit() bool {
 	if !t.world.ClientsDone() && !t.awaitLateClients() {
 		t.audit.skipped = fmt.Sprintf("the audit did not start, as a client was still running at the end of the recovery phase (%v); "+
 			"let all clients end, or lengthen that phase", t.system.Quiet)
@@ -51,12 +50,12 @@ func (t *Trial) runAudit() bool {
 }
 
 // goesOnPastViolations reports whether the audit looks for further anomalies, which a known one would otherwise hide.
-func (t *Trial) goesOnPastViolations() bool {
+func (t *attempt) goesOnPastViolations() bool {
 	return t.rules.Has(semantics.AuditGoesOn) && !t.opt.Shortcuts.FirstViolation
 }
 
 // violations counts the anomalies that the checker has found after the latest attempt, and that no waiting can repair.
-func (t *Trial) violations() (n int) {
+func (t *attempt) violations() (n int) {
 	for _, r := range t.overtime.judged {
 		if r.Verdict == checker.Violated {
 			n++
@@ -66,7 +65,7 @@ func (t *Trial) violations() (n int) {
 }
 
 // awaitLateClients reports whether the clients end after all, where the recovery phase is no deadline.
-func (t *Trial) awaitLateClients() bool {
+func (t *attempt) awaitLateClients() bool {
 	w := t.world
 	return t.lenient(t.system.NoDeadline) && len(w.Violations()) == 0 && t.goOn(lateWork{ends: "the clients end", resume: func(until sim.Time) bool {
 		return w.RunClients(until) && w.ClientsDone()
@@ -75,7 +74,7 @@ func (t *Trial) awaitLateClients() bool {
 
 // auditInTime runs the auditor until another attempt would change nothing, or for as long as a recovery phase lasts.
 // It reports whether the run has passed so far.
-func (t *Trial) auditInTime() bool {
+func (t *attempt) auditInTime() bool {
 	w, limit := t.world, sim.Time(t.system.Quiet)
 	began := w.Now()
 	first, growth := limit/firstAuditPause, sim.Time(2)
@@ -102,10 +101,10 @@ func (t *Trial) auditInTime() bool {
 	}
 }
 
-func (t *Trial) beginAudit() {
+func (t *attempt) beginAudit() {
 	t.audit.first, t.audit.passed = t.world.Invoked(), false
 	t.guard.Account().Auditing = true
-	t.exactForAWhile()
+	t.checks.ExactForAWhile()
 	t.result.Auditor = t.world.Audit(t.system.Audit)
 }
 
@@ -113,15 +112,15 @@ func (t *Trial) beginAudit() {
 const mostLooks = 8
 
 // auditOverdue follows the last attempt for which there was time. It reports whether the run has passed so far.
-func (t *Trial) auditOverdue(began sim.Time, failure *sim.Violation) bool {
+func (t *attempt) auditOverdue(began sim.Time, failure *sim.Violation) bool {
 	w, before := t.world, t.audit
 	if failure != nil {
 		failure.Evidence.Symptom = "the audit has not succeeded … after it began: " + failure.Evidence.Symptom
 		failure.Detail = fmt.Sprintf("the audit has not succeeded %v after it began: %s", time.Duration(w.Now()-began).Round(time.Millisecond), failure.Detail)
 	}
 	again, passes := t.auditAgain(failure != nil)
-	if !again {
-		if failure != nil {
+	if !again || t.overtime.unrecovered {
+		if failure != nil && !t.overtime.unrecovered {
 			w.Report(*failure)
 		}
 		return passes
@@ -157,14 +156,14 @@ func (t *Trial) auditOverdue(began sim.Time, failure *sim.Violation) bool {
 
 // auditFailure describes the latest attempt if it has not ended, or has an operation that did not succeed.
 // Its words are in the names of causes.
-func (t *Trial) auditFailure() *sim.Violation {
+func (t *attempt) auditFailure() *sim.Violation {
 	attempt := t.world.PeekHistory()[t.audit.first:]
 	v := &sim.Violation{Property: AuditProperty, Stalled: true, Headline: "the audit never succeeds", Nodes: []sim.NodeID{t.result.Auditor}}
 	failed := slices.IndexFunc(attempt, func(op history.Op) bool { return op.Outcome != history.OK })
 	switch ended := t.world.ClientsDone(); {
 	case failed >= 0:
 		v.Detail = fmt.Sprintf("%s: %.300s", attempt[failed].Call(), cmp.Or(attempt[failed].Note, "it has not returned"))
-		v.Evidence.Fact, v.Evidence.Error = callKind(&attempt[failed]), cmp.Or(attempt[failed].Note, "it has not returned")
+		v.Evidence.Fact, v.Evidence.Error = checks.CallKind(&attempt[failed]), cmp.Or(attempt[failed].Note, "it has not returned")
 	case !ended:
 		v.Detail = "it is still running"
 	case t.world.Halted(t.result.Auditor):
@@ -179,19 +178,9 @@ func (t *Trial) auditFailure() *sim.Violation {
 	return v
 }
 
-// callKind is an operation without the arguments that differ between seeds.
-func callKind(op *history.Op) string {
-	if _, ok := op.Input.(ops.Effects); ok {
-		return op.Call()
-	}
-	return callName.FindString(op.Call())
-}
-
-var callName = lazyregexp.New(`^[\pL_-]*`)
-
 // auditAgain reports whether another attempt may change the verdict: the latest has failed, or a checker only misses something.
 // It also reports whether the run passes as it is.
-func (t *Trial) auditAgain(failed bool) (again, passes bool) {
+func (t *attempt) auditAgain(failed bool) (again, passes bool) {
 	if t.setup.Judge == nil {
 		return failed, !failed
 	}
@@ -207,7 +196,7 @@ func (t *Trial) auditAgain(failed bool) (again, passes bool) {
 }
 
 // judgeAudit enters the audit among the checked properties. A run that has violated another needs no word on it.
-func (t *Trial) judgeAudit() {
+func (t *attempt) judgeAudit() {
 	switch {
 	case t.audit.passed:
 		t.Find(checker.Result{Property: AuditProperty, Verdict: checker.Holds})
@@ -218,7 +207,7 @@ func (t *Trial) judgeAudit() {
 
 // withoutUnaudited drops the results that more of an audit might have changed: what is missing although its time was not
 // up, and after a violation or without an audit, what could not be checked.
-func (t *Trial) withoutUnaudited(results []checker.Result) []checker.Result {
+func (t *attempt) withoutUnaudited(results []checker.Result) []checker.Result {
 	violated := slices.ContainsFunc(results, func(r checker.Result) bool { return r.Verdict == checker.Violated })
 	if t.system.Audit == nil {
 		return results
@@ -231,7 +220,7 @@ func (t *Trial) withoutUnaudited(results []checker.Result) []checker.Result {
 
 // workload is a history without the operations of the setup and the audit, whose success says nothing about the other
 // clients'. If there is no other client, it has those of the audit.
-func (t *Trial) workload(h []history.Op) []history.Op {
+func (t *attempt) workload(h []history.Op) []history.Op {
 	for len(h) > 0 && h[0].Setup {
 		h = h[1:]
 	}
@@ -241,7 +230,7 @@ func (t *Trial) workload(h []history.Op) []history.Op {
 	return h
 }
 
-func (t *Trial) clientsBeforeAudit() int {
+func (t *attempt) clientsBeforeAudit() int {
 	n := t.result.Auditor.Ordinal() - 1
 	if t.result.SetupClient != 0 {
 		n--

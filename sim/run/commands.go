@@ -18,21 +18,21 @@ const commandEnds = "command-ends: "
 // setupSignalWait is for how long test commands wait for setup_complete.
 const setupSignalWait = sim.Time(time.Minute)
 
-func (t *Trial) commands() *startup.Commands { return &t.world.Internals().State().Commands }
+func (t *attempt) commands() *startup.Commands { return &t.world.Internals().State().Commands }
 
-func (t *Trial) hasCommands() bool { return t.commands().Scheduler != nil }
+func (t *attempt) hasCommands() bool { return t.commands().Scheduler != nil }
 
 // awaitsCommands is false in a run that has no recovery phase, such as one that only measures a system.
-func (t *Trial) awaitsCommands() bool { return t.hasCommands() && t.system.Quiet > 0 }
+func (t *attempt) awaitsCommands() bool { return t.hasCommands() && t.system.Quiet > 0 }
 
-func (t *Trial) enterStage(s startup.Stage) {
+func (t *attempt) enterStage(s startup.Stage) {
 	if t.hasCommands() {
 		t.commands().Scheduler.Enter(s)
 	}
 }
 
 // runFirstCommand boots the nodes that have test commands, and prepares them. It reports whether the run goes on.
-func (t *Trial) runFirstCommand() bool {
+func (t *attempt) runFirstCommand() bool {
 	w, c := t.world, t.commands()
 	for _, id := range c.Nodes {
 		w.Internals().StartServer(id)
@@ -45,7 +45,7 @@ func (t *Trial) runFirstCommand() bool {
 }
 
 // runLastCommand follows the audit, as the command may destroy what that reads.
-func (t *Trial) runLastCommand() bool {
+func (t *attempt) runLastCommand() bool {
 	if !t.awaitsCommands() || len(t.world.Violations()) > 0 || t.overtime.takenBack {
 		return true
 	}
@@ -55,7 +55,7 @@ func (t *Trial) runLastCommand() bool {
 
 // awaitCommands runs until those of the stage have ended. Each has a limit of time without faults. It reports whether
 // the run goes on.
-func (t *Trial) awaitCommands(limit sim.Time) bool {
+func (t *attempt) awaitCommands(limit sim.Time) bool {
 	w, c := t.world, t.commands()
 	for c.Busy {
 		command := c.Scheduler.Oldest()
@@ -76,7 +76,7 @@ func (t *Trial) awaitCommands(limit sim.Time) bool {
 }
 
 // endless is the violation by a command whose time is up.
-func (t *Trial) endless(c startup.Command) sim.Violation {
+func (t *attempt) endless(c startup.Command) sim.Violation {
 	since := max(t.overtime.healed, sim.Time(c.Due))
 	var stack string
 	for _, waiting := range guesttrace.WaitingClients(t.world) {

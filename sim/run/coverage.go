@@ -8,6 +8,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/advice"
+	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/guests/container"
 	"distsim/sim"
@@ -43,12 +44,16 @@ type Coverage struct {
 	Restarted int `json:"restarted,omitempty"`
 	Recovered int `json:"recovered,omitempty"`
 
+	SharedBoots int      `json:"shared_boots,omitempty"` // the runs whose first boot is that of a boot seed
+	BootSeeds   []uint64 `json:"boot_seeds,omitempty"`   // of those runs, each once
+
 	Started *Started `json:"started,omitempty"` // nil: no run has had a setup phase
 	Settled *Settled `json:"settled,omitempty"` // nil: no run has come to wait for late effects
 	Watched *Settled `json:"watched,omitempty"` // likewise for the restarted servers of runs without an audit
 	Late    *Late    `json:"late,omitempty"`    // nil: no work has ended after the recovery phase
 
-	Audience advice.Audience `json:"-"` // of the advice in its lines; it is not part of the API
+	Audience advice.Audience   `json:"-"` // of the advice in its lines; it is not part of the API
+	Attempts evidence.Attempts `json:"-"` // not part of the API
 
 	explained bool // a run has a violation, which may be why nothing has succeeded
 	abandoned bool // a run has ended at a limit of the simulation, so it is inconclusive even if nothing has succeeded
@@ -61,13 +66,13 @@ type Mark struct {
 }
 
 // coverage sums up the finished run.
-func (t *Trial) coverage(h []history.Op) *Coverage {
+func (t *attempt) coverage(h []history.Op) *Coverage {
 	n := history.Count(h)
-	c := &Coverage{Runs: 1, Operations: len(h), Outcomes: &Outcomes{n.OK, n.Failed, n.Unknown}, Audience: t.system.Audience}
+	c := &Coverage{Runs: 1, Operations: len(h), Outcomes: &Outcomes{n.OK, n.Failed, n.Unknown}, Audience: t.settings.Audience}
 	c.NeedsSuccess = !t.system.AllowNoSuccess && (t.setup.Judge != nil || len(h) > 0)
 	c.ofGuests(t.world, h, t.result.Auditor, t.result.SetupClient)
-	c.Episodes = len(t.checks.episodes)
-	if t.checks.worn || t.once {
+	c.Episodes = len(t.checks.Episodes)
+	if t.checks.Worn || t.once {
 		c.warn(Counted{"the clients fail even without faults once they have run often or long enough, so recovery was checked only in part", 1})
 	}
 	t.coverStart(c, h)
@@ -192,6 +197,13 @@ func (c *Coverage) Add(other *Coverage) {
 	c.Outcomes, c.NeedsSuccess = sumOutcomes(c, other), c.NeedsSuccess || other.NeedsSuccess
 	c.Audience = cmp.Or(c.Audience, other.Audience)
 	c.Runs += other.Runs
+	c.Attempts.Add(other.Attempts...)
+	c.SharedBoots += other.SharedBoots
+	for _, seed := range other.BootSeeds {
+		if i, known := slices.BinarySearch(c.BootSeeds, seed); !known {
+			c.BootSeeds = slices.Insert(slices.Clip(c.BootSeeds), i, seed)
+		}
+	}
 	c.Operations += other.Operations
 	c.Overlapped += other.Overlapped
 	c.Starved += other.Starved

@@ -20,13 +20,12 @@
 // while to finish. In audit, one more client reads the final state. Then the history and the
 // world are judged; invariants have been checked after every event.
 //
-// What holds: a Result is a function of system, plan and build, with one exception. Options
+// What holds: a Result is a function of system, plan and build. Options
 // change what is recorded or where a run ends early, never what happens until then. An error
 // means that the plan does not fit the system; whatever goes wrong inside a run is a Finding,
 // a panic included.
 //
-// The exception is a plan that leaves its faults to the seed, in a System with recovery
-// checks. A run that fails with shortcuts (the clocks of shared boots, or late timers) is
-// repeated without them, unless a lower seed of that System has already failed alike. Its
-// Result then depends on the order of the runs, and the seed may pass when it runs alone.
+// There are three layers. An attempt runs one world, and never starts another. A Trial makes
+// attempts until one counts; trial.go has the table of reasons to repeat. Only a hunt knows
+// of other seeds.
 package run

@@ -3,7 +3,7 @@ package run
 import "distsim/checker"
 
 // noteDropped adds to each liveness failure that a connection stays dropped, although the other faults have healed.
-func (t *Trial) noteDropped(findings []Finding) {
+func (t *attempt) noteDropped(findings []Finding) {
 	dropped := t.guard.Account().Dropped
 	for i := range findings {
 		if f := &findings[i]; f.Verdict == checker.Stalled && dropped != "" {

@@ -55,6 +55,9 @@ func (c *Coverage) Lines() []string {
 	}
 	add("errors", c.errorLines()...)
 	add("start", c.Started.lines(c.Runs)...)
+	if boots := c.Runs - c.SharedBoots + len(c.BootSeeds); boots < c.Runs {
+		add("boots", fmt.Sprintf("the %d runs had %s, since booting is expensive here", c.Runs, plural(boots, "distinct first boot")))
+	}
 	add("settling", c.Settled.lines(c.Audience)...)
 	add("settling", c.Watched.restartLines()...)
 	add("late", c.Late.lines(c.Runs, c.Audience)...)

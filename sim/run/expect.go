@@ -13,9 +13,6 @@ import (
 func (r *Result) Recorded() faults.Plan {
 	plan := r.Plan
 	plan.Expect = &faults.Expect{Verdict: r.Verdict().String(), Hash: r.hash(), Build: r.build(), Files: r.Files, Sealed: true}
-	if r.hasWrongClocks() && (len(r.Findings) > 0 || r.Coverage != nil && len(r.Coverage.Tolerated) > 0) { // a replay runs again with true ones
-		plan.Expect.Hash = ""
-	}
 	for _, p := range r.Properties {
 		if p.Verdict != checker.Holds {
 			plan.Expect.Properties = append(plan.Expect.Properties, faults.Property{Name: p.Name, Verdict: p.Verdict.String()})

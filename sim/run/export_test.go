@@ -13,5 +13,5 @@ const InVain = looks + 1
 func (s *System) RunWatched(plan faults.Plan, look <-chan time.Time) (*Result, error) {
 	t := s.Trial(plan, Options{})
 	t.look = look
-	return t.contained()
+	return t.contained(firstAttempt)
 }

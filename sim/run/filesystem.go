@@ -9,7 +9,7 @@ import (
 )
 
 // fileSystem is that of the run's guests.
-func (t *Trial) fileSystem() (guests.FileSystem, error) {
+func (t *attempt) fileSystem() (guests.FileSystem, error) {
 	name := t.plan.FileSystem
 	switch {
 	case !t.rules.Has(semantics.FileSystems) && name != "":

@@ -38,22 +38,22 @@ func (t *Trial) hung(p *pulse) error {
 	if again == nil {
 		return fmt.Errorf("seed %d hangs: no progress for %v\n%s", t.plan.Seed, limit, stack)
 	}
-	*t = *again
-	t.result.Findings = append(t.result.Findings, hanging(t.world, event, node, at.whole, limit, stack))
+	t.last = again
+	again.result.Findings = append(again.result.Findings, hanging(again.world, event, node, at.whole, limit, stack))
 	return nil
 }
 
 // prefix runs the plan again up to a cut, with records; nil if that fails.
-func (t *Trial) prefix(at cut) *Trial {
+func (t *Trial) prefix(at cut) *attempt {
 	opt := t.opt
 	opt.World, opt.Records, opt.Chooser, opt.Explore, opt.Observer = nil, true, nil, nil, nil
 	if t.opt.Chooser != nil { // it has decided already, and would not do it again
 		at = cut{}
 	}
-	again := t.system.Trial(t.plan, opt)
-	again.cut, again.look, again.start.measured = &at, t.look, t.start.measured
-	again.exact = t.exact
-	if end, _ := again.attempt(); end.hung || end.exited || end.signal != nil || end.err != nil {
+	r := t.request
+	r.opt, r.cut = opt, &at
+	again, end := t.attempt(&r, "up to the event that hangs")
+	if end.hung || end.exited || end.signal != nil || end.err != nil {
 		return nil
 	}
 	return again

@@ -10,7 +10,7 @@ import (
 
 // listing is what the clients asked, as a plan lists it. The setup client, the liveness probe and the auditor
 // are left out, as every run adds its own.
-func (t *Trial) listing() (*faults.Workload, error) {
+func (t *attempt) listing() (*faults.Workload, error) {
 	t.result.Clients = t.world.Clients()
 	clients := t.result.WorkloadClients()
 	list := &faults.Workload{}

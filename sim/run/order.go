@@ -29,7 +29,7 @@ type order struct {
 }
 
 // startInOrder starts each service once those that it needs are ready. It reports whether the run goes on.
-func (t *Trial) startInOrder() bool {
+func (t *attempt) startInOrder() bool {
 	w, world := t.world, t.world.Internals()
 	services := world.State().Order
 	o := order{w: w, services: services, started: make([]bool, len(services)), healthy: map[uint32]bool{}, checked: map[uint32]bool{}}
@@ -133,7 +133,7 @@ func (o *order) hadHeadStart(id uint32) bool {
 }
 
 // reportUnhealthy names a server that has started, and keeps others waiting.
-func (t *Trial) reportUnhealthy(o *order) {
+func (t *attempt) reportUnhealthy(o *order) {
 	v := sim.Violation{Property: SetupProperty, Stalled: true, Headline: "a service never becomes healthy"}
 	for i, s := range o.services {
 		need := o.unmet(i)

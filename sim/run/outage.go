@@ -18,7 +18,7 @@ type Outages struct {
 const outageEvery = 8 // seeds
 
 // scripted is the faults of a plan that lists none, or nil if a planner is to generate them.
-func (t *Trial) scripted() []faults.Entry {
+func (t *attempt) scripted() []faults.Entry {
 	s, seed := t.system, t.plan.Seed
 	if s.Outages == nil || len(s.Outages.Types) == 0 || !t.opt.Thorough || t.opt.Excerpt != nil || seed%outageEvery != 0 {
 		return s.scripted(seed)
@@ -44,7 +44,7 @@ func (o *Outages) of(seed uint64, most time.Duration) (plan []faults.Entry) {
 }
 
 // countProbes takes the coverage probes that are not in the trace.
-func (t *Trial) countProbes() {
+func (t *attempt) countProbes() {
 	if t.opt.Thorough && t.setup.Probes != nil {
 		t.result.probes = t.setup.Probes()
 	}

@@ -63,24 +63,26 @@ func pauseWorkload(w *sim.World, probe sim.NodeID) {
 
 // checkOverload runs a plan that stalled amid late replies again, without the workload in its
 // liveness phase. A run that a Chooser steered cannot be repeated, and stays a stall.
-func (t *Trial) checkOverload(plan faults.Plan) {
-	if t.late == "" || t.unloaded || t.cut != nil || t.opt.Chooser != nil || t.result.Liveness == nil || t.result.Liveness.Lasso != nil {
+func (t *Trial) checkOverload() {
+	a := t.last
+	if a.late == "" || t.unloaded || t.opt.Chooser != nil || a.result.Liveness == nil || a.result.Liveness.Lasso != nil {
 		return
 	}
-	second := t.system.Trial(plan, Options{Property: faults.ProgressProperty, Bound: t.opt.Bound, MinChaos: t.opt.MinChaos, Hang: t.opt.Hang})
+	second := t.system.Trial(t.plan, Options{Property: faults.ProgressProperty, Bound: t.opt.Bound, MinChaos: t.opt.MinChaos, Hang: t.opt.Hang})
 	second.unloaded = true
-	if _, err := second.run(); err != nil {
+	r := t.aside(second, "without the workload, to tell overload from a stall")
+	if r == nil {
 		return
 	}
-	if l := second.result.Liveness; l != nil && l.Answered {
-		t.overload = fmt.Sprintf("overload: the liveness request did not complete within %v, but completes after %.3fs if the other clients stop; %s. "+
-			"Use fewer clients or longer timeouts to check liveness", l.Bound, l.After.Seconds(), t.late)
+	if l := r.Liveness; l != nil && l.Answered {
+		a.overload = fmt.Sprintf("overload: the liveness request did not complete within %v, but completes after %.3fs if the other clients stop; %s. "+
+			"Use fewer clients or longer timeouts to check liveness", l.Bound, l.After.Seconds(), a.late)
 	}
 }
 
 // excuseOverload makes a stall that overload explains inconclusive. Unless the run violated
 // something else, it then lies outside the model.
-func (t *Trial) excuseOverload(r *Result) {
+func (t *attempt) excuseOverload(r *Result) {
 	if t.overload == "" {
 		return
 	}

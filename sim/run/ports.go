@@ -15,7 +15,7 @@ import (
 // listen, so it is enough that as many servers do as before.
 
 // watchPorts notes the servers that listen as the first fault strikes, or the first after any has begun to.
-func (t *Trial) watchPorts() {
+func (t *attempt) watchPorts() {
 	if !t.rules.Has(semantics.ListensAgain) || !t.checksStarts() {
 		return
 	}
@@ -35,7 +35,7 @@ func listens(w *sim.World, id sim.NodeID) bool {
 }
 
 // closed lists the servers that have ended, or have not listened since they restarted, unless others have taken their places.
-func (t *Trial) closed() []sim.NodeID {
+func (t *attempt) closed() []sim.NodeID {
 	if t.listening == nil {
 		return nil
 	}
@@ -55,7 +55,7 @@ func (t *Trial) closed() []sim.NodeID {
 }
 
 // awaitPorts runs until no server is closed, and otherwise reports those that are. It reports whether the run goes on.
-func (t *Trial) awaitPorts() bool {
+func (t *attempt) awaitPorts() bool {
 	w := t.world
 	opened := func(until sim.Time) bool {
 		for len(t.closed()) > 0 {
@@ -75,7 +75,7 @@ func (t *Trial) awaitPorts() bool {
 	return t.overdue(lateWork{violation: &v, ends: "all servers listen again", resume: opened})
 }
 
-func (t *Trial) closedViolation(closed []sim.NodeID) sim.Violation {
+func (t *attempt) closedViolation(closed []sim.NodeID) sim.Violation {
 	w, id := t.world, closed[0]
 	m := w.Internals().Guest(uint32(id))
 	state := "it is up, but has no port open"

@@ -23,12 +23,12 @@ type Liveness struct {
 }
 
 // asksForProgress reports whether the run has a core phase, which also decides what is left open at the end.
-func (t *Trial) asksForProgress() bool {
+func (t *attempt) asksForProgress() bool {
 	return t.system.Progress != nil && (t.matters(faults.ProgressProperty) || t.matters(RestProperty))
 }
 
 // core is the phase that asks for progress. It reports whether the run goes on.
-func (t *Trial) core() bool {
+func (t *attempt) core() bool {
 	promise := *t.system.Progress
 	if bound := t.opt.Bound; bound > 0 {
 		promise.Bound = bound
@@ -67,14 +67,14 @@ func (t *Trial) core() bool {
 }
 
 // awaitAnswer runs until the probe has an answer, or has given up.
-func (t *Trial) awaitAnswer(probe sim.NodeID, until sim.Time) bool {
+func (t *attempt) awaitAnswer(probe sim.NodeID, until sim.Time) bool {
 	w := t.world
 	w.RunWhile(until, func() bool { return w.Answers(probe) == 0 && !w.ClientsDone() })
 	return w.Answers(probe) > 0
 }
 
 // probe adds the client that asks for progress.
-func (t *Trial) probe(patience time.Duration) sim.NodeID {
+func (t *attempt) probe(patience time.Duration) sim.NodeID {
 	id := t.setup.Probe(patience)
 	if t.unloaded {
 		pauseWorkload(t.world, id)
@@ -84,7 +84,7 @@ func (t *Trial) probe(patience time.Duration) sim.NodeID {
 
 // judgeProgress is the verdict on progress where the run reported none itself: unknown, if
 // it never came to the question.
-func (t *Trial) judgeProgress() {
+func (t *attempt) judgeProgress() {
 	l := t.result.Liveness
 	if !t.asksForProgress() || l != nil && (l.Answered || l.Stalled) {
 		return
@@ -100,7 +100,7 @@ func (t *Trial) judgeProgress() {
 }
 
 // measure takes the figures of the run, once.
-func (t *Trial) measure() {
+func (t *attempt) measure() {
 	if t.result.Measures == nil && t.setup.Measures != nil {
 		t.result.Measures = t.setup.Measures()
 	}

@@ -8,8 +8,7 @@ import "distsim/sim"
 // of a trace, and is left out.
 func Repeat(first *Result, again func(Options) (*Result, error)) (*Result, sim.Divergence, error) {
 	recording := Options{Records: true, repeats: first}
-	recording.Shortcuts.Unconfirmed = first.hasWrongClocks()
-	recording.Shortcuts.Uncached = !first.hasWrongClocks() // or else it is only counted, and never reported
+	recording.Shortcuts.Uncached = true
 	second, err := again(recording)
 	if err != nil {
 		return nil, sim.Divergence{}, err

@@ -10,7 +10,7 @@ import (
 
 // recordSemantics names the semantics in the result's plan, if the first ones could give another run, and the file
 // system if there are guests.
-func (t *Trial) recordSemantics(r *Result) {
+func (t *attempt) recordSemantics(r *Result) {
 	lateRest := t.setup.Rest != nil && t.setup.Rest.NoDeadline
 	if !t.rules.AreFirst() && (r.Guests.Any() || t.system.Audit != nil || lateRest) {
 		r.Plan.Semantics = t.rules.Version()
@@ -23,14 +23,14 @@ func (t *Trial) recordSemantics(r *Result) {
 // Without the rule CoprimePeriods, one seed in so many has faults at the first boot, and one waits for late effects.
 const oldTurns = 8
 
-func (t *Trial) firstBootsTurn() bool {
+func (t *attempt) firstBootsTurn() bool {
 	if !t.rules.Has(semantics.CoprimePeriods) {
 		return t.plan.Seed%oldTurns == 7
 	}
 	return turns.HasFaultsAtFirstBoot(t.plan.Seed)
 }
 
-func (t *Trial) settlingsTurn() bool {
+func (t *attempt) settlingsTurn() bool {
 	if !t.rules.Has(semantics.CoprimePeriods) {
 		return t.plan.Seed%oldTurns == 2
 	}
@@ -38,7 +38,7 @@ func (t *Trial) settlingsTurn() bool {
 }
 
 // judged asks the checker. Without the rule AuditWork, the work of an audit is never missing.
-func (t *Trial) judged() ([]checker.Result, error) {
+func (t *attempt) judged() ([]checker.Result, error) {
 	results, err := t.setup.Judge()
 	if t.rules.Has(semantics.AuditWork) {
 		return results, err

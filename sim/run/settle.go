@@ -20,13 +20,16 @@ type Settled struct {
 	Runs    int   `json:"runs"`    // that waited
 	Skipped int   `json:"skipped"` // that did not, as it is expensive
 	ForNS   int64 `json:"for_ns"`  // the longest wait
+
+	ShortestNS int64 `json:"shortest_ns,omitempty"` // of the waits that their cost has shortened
 }
 
 func (s *Settled) plus(other *Settled) *Settled {
 	if s == nil || other == nil {
 		return cmp.Or(s, other)
 	}
-	return &Settled{s.Runs + other.Runs, s.Skipped + other.Skipped, max(s.ForNS, other.ForNS)}
+	shortest := cmp.Or(min(s.ShortestNS, other.ShortestNS), s.ShortestNS, other.ShortestNS)
+	return &Settled{s.Runs + other.Runs, s.Skipped + other.Skipped, max(s.ForNS, other.ForNS), shortest}
 }
 
 func (s *Settled) lines(who advice.Audience) []string {
@@ -36,6 +39,8 @@ func (s *Settled) lines(who advice.Audience) []string {
 	waited := fmt.Sprintf("the last audit waited %v for late effects", time.Duration(s.ForNS))
 	remedy := "idle time is expensive here" + advice.AlwaysSettle.After(", and ", who)
 	switch {
+	case s.ShortestNS != 0:
+		return []string{fmt.Sprintf("the last audit waited as little as %v for late effects; %s", time.Duration(s.ShortestNS), remedy)}
 	case s.Skipped == 0:
 		return []string{waited}
 	case s.Runs == 0:
@@ -54,7 +59,7 @@ func (s *Settled) restartLines() []string {
 
 // settle follows an audit that has passed: it waits for rest, and for the system's timers. It reports whether another
 // audit must follow.
-func (t *Trial) settle() (again bool) {
+func (t *attempt) settle() (again bool) {
 	w := t.world
 	if !t.rules.Has(semantics.LateEffects) && t.plan.Settle == 0 || t.opt.Chooser != nil || len(w.Violations()) > 0 {
 		return false
@@ -72,7 +77,7 @@ func (t *Trial) settle() (again bool) {
 }
 
 // awaitTimers counts the run, unless it is never to wait, and reports whether it has waited.
-func (t *Trial) awaitTimers() (count *Settled, waited bool) {
+func (t *attempt) awaitTimers() (count *Settled, waited bool) {
 	length, chosen := t.settleTime()
 	if length < 0 {
 		return nil, false
@@ -80,16 +85,33 @@ func (t *Trial) awaitTimers() (count *Settled, waited bool) {
 	if t.rules.Has(semantics.LateExits) {
 		t.settlingFrom = t.world.Now()
 	}
-	end := t.world.Now() + sim.Time(length)
-	if !chosen && !t.settlingsTurn() && !t.idlesCheaply(length) {
+	from, count := t.world.Now(), &Settled{Runs: 1}
+	switch {
+	case chosen || t.settlingsTurn():
+	case t.rules.Has(semantics.AlwaysSettle) && t.system.Audit != nil && len(t.programs) > 0:
+		if affordable := t.idleWithinBudget(length); affordable < length {
+			length, count.ShortestNS = affordable, int64(affordable)
+		}
+	case !t.idlesCheaply(length):
 		return &Settled{Skipped: 1}, false
 	}
-	t.plan.Settle = length
-	return &Settled{Runs: 1, ForNS: int64(length)}, t.world.RunUntil(end)
+	t.plan.Settle, count.ForNS = length, int64(length)
+	return count, t.world.RunUntil(from + sim.Time(length))
+}
+
+// idleWithinBudget waits for up to some time, while that has cost less than the run before it, or little. It returns the
+// time, rounded up to seconds.
+func (t *attempt) idleWithinBudget(length time.Duration) time.Duration {
+	const leastWork = 1_500_000
+	from, limit := t.world.Now(), t.Work()+max(t.Work(), leastWork)
+	if !t.world.RunWhile(from+sim.Time(length), func() bool { return t.Work() < limit }) {
+		return length
+	}
+	return time.Duration(t.world.Now() - from + sim.Time(time.Second)).Truncate(time.Second)
 }
 
 // settleTime is how long to wait, and whether the plan or the system says so.
-func (t *Trial) settleTime() (length time.Duration, chosen bool) {
+func (t *attempt) settleTime() (length time.Duration, chosen bool) {
 	switch length := cmp.Or(t.plan.Settle, t.system.Settle); {
 	case length != 0:
 		return length, true
@@ -100,7 +122,7 @@ func (t *Trial) settleTime() (length time.Duration, chosen bool) {
 }
 
 // idlesCheaply runs the first part of a wait. It reports false as soon as all of it would cost more than half as much as the run.
-func (t *Trial) idlesCheaply(length time.Duration) bool {
+func (t *attempt) idlesCheaply(length time.Duration) bool {
 	w, g := t.world, &t.guard
 	before := g.workOf(w)
 	cheap := func() bool { return g.workOf(w)-before <= before/2/settleTrial }

@@ -22,7 +22,7 @@ const (
 )
 
 // runSetup runs a setup client until it succeeds, and reports whether it has. most limits its attempts, unless it is 0.
-func (t *Trial) runSetup(build func() sim.Node, most int) bool {
+func (t *attempt) runSetup(build func() sim.Node, most int) bool {
 	w, world := t.world, t.world.Internals()
 	lastAttempt := w.Now() + setupRetries
 	var latest, earlier failedAttempt // the latest failure, and the latest that differs from it
@@ -53,7 +53,7 @@ func (t *Trial) runSetup(build func() sim.Node, most int) bool {
 }
 
 // awaitSetup gives an attempt as long as any late work gets. It reports whether the run goes on.
-func (t *Trial) awaitSetup() bool {
+func (t *attempt) awaitSetup() bool {
 	w := t.world
 	running := func() bool { return !w.ClientsDone() }
 	if !w.RunWhile(w.Now()+setupRetries, running) {
@@ -70,7 +70,7 @@ func (t *Trial) awaitSetup() bool {
 	return len(w.Violations()) == 0
 }
 
-func (t *Trial) setupStacks() (stacks string) {
+func (t *attempt) setupStacks() (stacks string) {
 	for _, c := range guesttrace.WaitingClients(t.world) {
 		stacks = c.Stacks()
 	}
@@ -85,7 +85,7 @@ type failedAttempt struct {
 
 // setupFailure says why an attempt with these operations has failed. Only its last operation counts, as it may
 // repeat one until that succeeds.
-func (t *Trial) setupFailure(attempt []history.Op) failedAttempt {
+func (t *attempt) setupFailure(attempt []history.Op) failedAttempt {
 	w := t.world
 	var operation string
 	if n := len(attempt); n > 0 && attempt[n-1].Outcome != history.OK {
@@ -106,7 +106,7 @@ func (t *Trial) setupFailure(attempt []history.Op) failedAttempt {
 	return failedAttempt{text: operation}
 }
 
-func (t *Trial) reportSetup(attempts int, failure, earlier failedAttempt) {
+func (t *attempt) reportSetup(attempts int, failure, earlier failedAttempt) {
 	w, id := t.world, t.result.SetupClient
 	v := sim.Violation{Property: SetupProperty, Stalled: true, Headline: "the setup never succeeds", Nodes: []sim.NodeID{id}, Stack: t.start.stacks}
 	v.Detail = fmt.Sprintf("the setup has not succeeded in %s and %v, without any fault: %s",

@@ -14,13 +14,13 @@ import (
 // The chain of waits of a liveness violation needs to know what the processes of guests wait for. Only a run that may
 // be shown asks them.
 
-func (t *Trial) takesSnapshots() bool {
-	return (t.opt.Records || t.records) && !t.opt.Brief && len(t.world.Internals().Guests()) > 0
+func (t *attempt) takesSnapshots() bool {
+	return (t.opt.Records || t.settings.KeepsRecords) && !t.opt.Brief && len(t.world.Internals().Guests()) > 0
 }
 
 // snapshot notes what all guests wait for as their time is up, before the run goes on.
-func (t *Trial) snapshot() {
-	if !t.takesSnapshots() || t.overtime.takenBack {
+func (t *attempt) snapshot() {
+	if !t.takesSnapshots() || t.overtime.takenBack || t.overtime.unrecovered {
 		return
 	}
 	trace := t.world.Trace()
@@ -30,7 +30,7 @@ func (t *Trial) snapshot() {
 }
 
 // snapshotIfStalled is snapshot for a violation after which the run has not gone on.
-func (t *Trial) snapshotIfStalled() {
+func (t *attempt) snapshotIfStalled() {
 	reported := slices.ContainsFunc(t.world.Violations(), waits.Explains)
 	found := slices.ContainsFunc(t.result.Findings, func(f Finding) bool { return f.Verdict == checker.Stalled })
 	if reported || found {
@@ -58,7 +58,7 @@ const mostBaselines = 16
 type baselines struct{ faults, taken int }
 
 // watchFaults lets a report compare the goroutines of a stuck guest with those that it had before.
-func (t *Trial) watchFaults() {
+func (t *attempt) watchFaults() {
 	if t.takesSnapshots() {
 		t.world.AddInvariant(new(baselines))
 	}

@@ -68,8 +68,11 @@ func startedAt(start sim.Time, age time.Duration) *Started {
 }
 
 // coverStart enters the setup phase. Without one and without faults, it warns of clients that have begun too early.
-func (t *Trial) coverStart(c *Coverage, h []history.Op) {
+func (t *attempt) coverStart(c *Coverage, h []history.Op) {
 	if t.plan.Start != 0 {
+		if seed := t.settings.BootSeed; seed != 0 {
+			c.SharedBoots, c.BootSeeds = 1, []uint64{seed}
+		}
 		if len(t.result.Phases) > 0 && t.result.Phases[0].Name != "setup" {
 			c.Started = startedAt(t.plan.Start, t.world.Internals().State().Age)
 		}

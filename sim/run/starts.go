@@ -26,7 +26,7 @@ const (
 )
 
 // runClients is the recovery phase up to its end. It goes on until the guests that have restarted stay up.
-func (t *Trial) runClients(end sim.Time) bool {
+func (t *attempt) runClients(end sim.Time) bool {
 	w := t.world
 	if !t.checksStarts() {
 		return w.RunClients(end)
@@ -55,13 +55,13 @@ func (t *Trial) runClients(end sim.Time) bool {
 	}
 }
 
-func (t *Trial) checksStarts() bool {
+func (t *attempt) checksStarts() bool {
 	return t.rules.Has(semantics.CrashLoops) && len(mayListen(t.world)) > 0
 }
 
 // loops reports whether a guest's latest failure may be followed by another: it has not yet lived twice as long as then.
 // A long life that began among faults was no failed start. After a failure in the settling time, it must live for that long.
-func (t *Trial) loops(m *guests.Machine) bool {
+func (t *attempt) loops(m *guests.Machine) bool {
 	id := sim.NodeID(m.ID)
 	if len(m.Exits) == 0 || !id.IsServer() {
 		return false
@@ -78,7 +78,7 @@ func (t *Trial) loops(m *guests.Machine) bool {
 }
 
 // lifeAfter is how long a server must live to have started, after a failure that ended a life of some length.
-func (t *Trial) lifeAfter(failure guests.Exit, life time.Duration) time.Duration {
+func (t *attempt) lifeAfter(failure guests.Exit, life time.Duration) time.Duration {
 	least := 2*life + leastLife
 	if t.settlingFrom > 0 && sim.Time(failure.At) >= t.settlingFrom {
 		return max(least, guestSettle)
@@ -87,13 +87,13 @@ func (t *Trial) lifeAfter(failure guests.Exit, life time.Duration) time.Duration
 }
 
 // allStarted reports whether no server is in a loop, or is still starting after a fault.
-func (t *Trial) allStarted() bool {
+func (t *attempt) allStarted() bool {
 	return !slices.ContainsFunc(t.world.Internals().Guests(), func(m *guests.Machine) bool { return t.loops(m) || t.starting(m) })
 }
 
 // starting reports whether it is too early to say if a server comes back from a fault: it has only just booted, or has
 // yet to open its port again, or is a database that is still recovering.
-func (t *Trial) starting(m *guests.Machine) bool {
+func (t *attempt) starting(m *guests.Machine) bool {
 	w, id := t.world, sim.NodeID(m.ID)
 	if !id.IsServer() || w.Halted(id) {
 		return false
@@ -113,7 +113,7 @@ func (t *Trial) starting(m *guests.Machine) bool {
 }
 
 // looping lists the servers that are in a loop, and have failed often enough since a time. Those that only wait come last.
-func (t *Trial) looping(since sim.Time) []*guests.Machine {
+func (t *attempt) looping(since sim.Time) []*guests.Machine {
 	var broken, waiting []*guests.Machine
 	for _, m := range t.world.Internals().Guests() {
 		switch {
@@ -128,7 +128,7 @@ func (t *Trial) looping(since sim.Time) []*guests.Machine {
 }
 
 // inARow lists a server's latest failures, back to a time or to a life in which it had started.
-func (t *Trial) inARow(m *guests.Machine, since sim.Time) []guests.Exit {
+func (t *attempt) inARow(m *guests.Machine, since sim.Time) []guests.Exit {
 	first := len(m.Exits)
 	for first > 0 && m.Exits[first-1].Booted >= time.Duration(since) {
 		first--
@@ -142,7 +142,7 @@ func (t *Trial) inARow(m *guests.Machine, since sim.Time) []guests.Exit {
 func lifeOf(e guests.Exit) time.Duration { return e.At - e.Booted }
 
 // othersUp is the time since which the faults have healed, and the servers that were in a loop and no longer are have been up.
-func (t *Trial) othersUp() sim.Time {
+func (t *attempt) othersUp() sim.Time {
 	since := t.overtime.healed
 	for _, m := range t.world.Internals().Guests() {
 		if n := len(m.Exits); n > 0 && sim.NodeID(m.ID).IsServer() && !t.loops(m) {
@@ -153,7 +153,7 @@ func (t *Trial) othersUp() sim.Time {
 }
 
 // startsLimit is the time that a server has to start.
-func (t *Trial) startsLimit() sim.Time {
+func (t *attempt) startsLimit() sim.Time {
 	if t.lenient(t.system.NoDeadline) {
 		return startsPatience
 	}
@@ -161,7 +161,7 @@ func (t *Trial) startsLimit() sim.Time {
 }
 
 // cannotStart reports whether some server has had its time.
-func (t *Trial) cannotStart() bool {
+func (t *attempt) cannotStart() bool {
 	patience, since := t.startsLimit(), t.othersUp()
 	return slices.ContainsFunc(t.looping(since), func(m *guests.Machine) bool {
 		exits, until := t.inARow(m, since), t.world.Now()
@@ -173,7 +173,7 @@ func (t *Trial) cannotStart() bool {
 }
 
 // judgeStarts reports the servers that cannot start, unless they do after all.
-func (t *Trial) judgeStarts() (started bool) {
+func (t *attempt) judgeStarts() (started bool) {
 	w, since := t.world, t.othersUp()
 	looping := t.looping(since)
 	v := sim.Violation{Property: StartsProperty, Stalled: true, Headline: fmt.Sprintf("%v cannot start", sim.NodeID(looping[0].ID))}
@@ -193,7 +193,7 @@ func (t *Trial) judgeStarts() (started bool) {
 }
 
 // describeLoops quotes the last failure of each server. If all of them only wait, it names those that they may be waiting for.
-func (t *Trial) describeLoops(looping []*guests.Machine, since sim.Time) string {
+func (t *attempt) describeLoops(looping []*guests.Machine, since sim.Time) string {
 	var texts []string
 	for _, m := range looping {
 		call := m.Exits[len(m.Exits)-1].FailedCall
@@ -223,7 +223,7 @@ var unreachable = lazyregexp.New(`(?i)refused|connect|unreachable|no route|unava
 func awaitsAnother(m *guests.Machine) bool { return unreachable.MatchString(lastFailure(m)) }
 
 // listStarts enters the property among those that were checked, if a supervisor has had anything to do.
-func (t *Trial) listStarts() {
+func (t *attempt) listStarts() {
 	exited := func(m *guests.Machine) bool { return sim.NodeID(m.ID).IsServer() && len(m.Exits) > 0 }
 	if t.checksStarts() && len(t.result.Phases) > 1 && slices.ContainsFunc(t.world.Internals().Guests(), exited) {
 		t.Find(checker.Result{Property: StartsProperty, Verdict: checker.Holds})
@@ -232,14 +232,14 @@ func (t *Trial) listStarts() {
 
 // watchesRestarts reports whether a run that has passed must go on to see if its restarted servers stay up. With an
 // audit, the wait for late effects does that.
-func (t *Trial) watchesRestarts() bool {
+func (t *attempt) watchesRestarts() bool {
 	restarted := func(id sim.NodeID) bool { return t.world.Incarnation(id) > 1 }
 	return t.rules.Has(semantics.LateExits) && t.system.Audit == nil && t.system.Quiet > 0 && t.matters(StartsProperty) && t.passedSoFar() &&
 		t.world.ClientsDone() && slices.ContainsFunc(mayListen(t.world), restarted)
 }
 
 // watchRestarts runs on for the settling time.
-func (t *Trial) watchRestarts() {
+func (t *attempt) watchRestarts() {
 	w, chosen := t.world, t.plan.Settle
 	if t.restarts, _ = t.awaitTimers(); len(w.Violations()) == 0 {
 		t.runClients(w.Now())

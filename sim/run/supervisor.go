@@ -12,7 +12,7 @@ import (
 // A supervisor keeps the restarts that follow from other faults within the run's budget of boots. A service that exits
 // while its database is down would otherwise boot every second of a long outage. One with a limit of restarts has Docker's delays instead.
 type supervisor struct {
-	budget *startup.Boots
+	state  *startup.State
 	slowed []slowedNode
 }
 
@@ -29,10 +29,10 @@ const (
 )
 
 // supervise begins to do so. The function that it returns ends that, and starts the nodes that are held back.
-func (t *Trial) supervise() (end func()) {
+func (t *attempt) supervise() (end func()) {
 	w, account := t.world, t.guard.Account()
-	s := &supervisor{budget: &w.Internals().State().Boots}
-	if s.budget.Restarts == nil || !t.rules.Has(semantics.BootBudget) {
+	s := &supervisor{state: w.Internals().State()}
+	if s.state.Boots == nil || !t.rules.Has(semantics.BootBudget) {
 		return func() {}
 	}
 	account.Supervise = func(node uint32, delay time.Duration) time.Duration { return s.delay(w, sim.NodeID(node), delay) }
@@ -48,9 +48,9 @@ func (t *Trial) supervise() (end func()) {
 
 // delay charges a restart, and says when it happens.
 func (s *supervisor) delay(w *sim.World, id sim.NodeID, usual time.Duration) time.Duration {
-	cost := s.budget.Cost(uint32(id))
-	s.budget.Supervised += cost
-	if cost == 0 || s.budget.Supervised <= freeSupervision {
+	cost := s.state.Boots.Cost(uint32(id))
+	s.state.Supervised += cost
+	if cost == 0 || s.state.Supervised <= freeSupervision {
 		return usual
 	}
 	i := slices.IndexFunc(s.slowed, func(n slowedNode) bool { return n.id == id })

@@ -12,12 +12,13 @@ import (
 	"distsim/internal/guests"
 	"distsim/internal/nodenames"
 	"distsim/internal/recovery"
+	"distsim/internal/startup"
 	"distsim/sim"
 	"distsim/sim/transcript/phrase"
 )
 
 // Tolerated is a failure that is only a warning, since many services are designed to have it: an uncaught exception in a
-// program that is restarted, or a wait on a connection that has gone silent.
+// program that is restarted, a wait on a connection that has gone silent, or a rate of requests that stays unusual.
 type Tolerated struct {
 	Cause string `json:"cause"`
 	Runs  int    `json:"runs"`
@@ -25,7 +26,7 @@ type Tolerated struct {
 	// Of the lowest seed that has it.
 	Seed   uint64       `json:"seed"`
 	Text   string       `json:"text"`
-	Plan   *faults.Plan `json:"-"`              // that fails with it; nil if the run was in another process
+	Plan   *faults.Plan `json:"-"`              // that fails with it; nil for a rate, or if the run was in another process
 	File   string       `json:"plan,omitempty"` // in which that has been saved
 	Replay string       `json:"-"`              // the command for that file
 }
@@ -55,14 +56,9 @@ func (x Tolerated) lines(runs int) []string {
 	return []string{text, "replay: " + x.Replay}
 }
 
-// exceptionsFail reports whether they are no mere warnings.
-func (t *Trial) exceptionsFail() bool {
-	return t.system.Recovery != nil && t.system.Recovery.Exceptions
-}
-
 // judgeExceptions enters those of the run, if they fail it.
-func (t *Trial) judgeExceptions() {
-	if !t.exceptionsFail() {
+func (t *attempt) judgeExceptions() {
+	if !t.settings.Exceptions {
 		return
 	}
 	t.Find(checker.Result{Property: recovery.Exception, Verdict: checker.Holds})
@@ -77,7 +73,7 @@ func (t *Trial) judgeExceptions() {
 }
 
 // exceptions has the first of each name. It leaves out those of a part of the run that was taken back.
-func (t *Trial) exceptions() (all []guests.Exception) {
+func (t *attempt) exceptions() (all []guests.Exception) {
 	for _, x := range t.guard.Account().Exceptions {
 		known := slices.ContainsFunc(all, func(first guests.Exception) bool { return first.Name == x.Name })
 		if !known && x.Record != 0 && x.Record <= t.world.Trace().Len && sim.Time(x.At) <= t.world.Now() {
@@ -100,8 +96,8 @@ func exceptionViolation(x guests.Exception) sim.Violation {
 }
 
 // tolerateExceptions warns of those of a seed.
-func (t *Trial) tolerateExceptions(r *Result) {
-	if !t.drawn || t.system.Recovery == nil || t.exceptionsFail() {
+func (t *attempt) tolerateExceptions(r *Result) {
+	if !t.drawn || t.system.Recovery.Longest == 0 || t.settings.Exceptions {
 		return
 	}
 	var causes []string
@@ -110,27 +106,28 @@ func (t *Trial) tolerateExceptions(r *Result) {
 	}
 	for i, x := range t.exceptions() {
 		plan := r.Plan.Clone()
-		plan.Params = append(plan.Params, faults.Param{Name: recovery.ExceptionsParam, Value: recovery.Fail})
+		plan.Params = append(plan.Params, faults.Param{Name: startup.ExceptionsParam, Value: startup.Fail})
 		if len(r.Findings) == 0 { // a replay then reports this one first
 			plan.Expect = &faults.Expect{Verdict: checker.Violated.String(), Causes: slices.Concat(causes[i:], causes[:i])}
 		}
 		_, where, _ := strings.Cut(x.Name, ", ")
 		text := fmt.Sprintf("at %s %s (%s)", phrase.Seconds(sim.Time(x.At)), nodenames.Of(r.Trace).In(exceptionViolation(x).Detail), cmp.Or(where, "no stack"))
-		text += advice.FailOnExceptions.After("; ", t.system.Audience)
+		text += advice.FailOnExceptions.After("; ", t.settings.Audience)
 		r.Coverage.tolerate(Tolerated{Cause: causes[i], Runs: 1, Seed: t.plan.Seed, Text: text, Plan: &plan})
 	}
 }
 
 // trySilence follows some seeds with runs in which connections go silent for good, unless the test has that fault anyway.
 // Most libraries have no timeout by default, so what they find is a warning.
-func (t *Trial) trySilence(seed faults.Plan) {
+func (t *Trial) trySilence() {
+	a, model := t.last, &t.system.Model
 	looks := t.opt.Records || t.opt.Property != "" || t.opt.Observer != nil
-	if !t.drawn || t.silence != recovery.NoSilence || looks || !t.hasEpisodes() || !t.system.Recovery.TriesSilence() || t.fails() ||
-		!t.mayHold() || t.system.Model.Allows("drop_connection") {
+	due := a.drawn && a.checks.HasEpisodes() && t.silence == recovery.NoSilence && t.system.Recovery.TriesSilence()
+	if !due || looks || a.fails() || !model.Allows("hold_connection") || model.Allows("drop_connection") {
 		return
 	}
-	t.runSilent(seed, recovery.AtPeriodic)
-	t.runSilent(seed, recovery.AtOthers)
+	t.runSilent(recovery.AtPeriodic)
+	t.runSilent(recovery.AtOthers)
 }
 
 // lastDropped names the connection of the last episode, since the service has recovered from the earlier ones.
@@ -146,26 +143,26 @@ func lastDropped(plan faults.Plan) string {
 	return "a connection"
 }
 
-func (t *Trial) runSilent(seed faults.Plan, at recovery.Silence) {
-	if at == recovery.AtPeriodic && len(t.baseline().Periodic()) == 0 {
+func (t *Trial) runSilent(at recovery.Silence) {
+	if at == recovery.AtPeriodic && len(t.system.Recovery.Baseline.Periodic()) == 0 {
 		return
 	}
 	system := *t.system
 	system.Audit, system.Settle = nil, -1
-	system.Sharing.FastRestarts = "" // these runs often fail, and would be made twice
-	second := system.Trial(seed, Options{Hang: t.opt.Hang})
+	system.Settings.KeepsRecords = false
+	second := system.Trial(t.plan, Options{Hang: t.opt.Hang})
 	second.silence = at
-	r, err := second.contained()
-	if err != nil {
+	r := t.aside(second, "with connections that go silent")
+	if r == nil {
 		return
 	}
-	t.guard.Account().Work += r.GuestWork
+	t.last.guard.Account().Work += r.GuestWork
 	for _, f := range r.Findings {
 		if f.Verdict == checker.Stalled && len(f.Ops) == 0 {
 			fact := strings.Replace(f.Evidence.Fact, " is never answered", ", or a path below that", 1) // the name of a cause has only its beginning
 			text := nodenames.Of(r.Trace).In("if "+lastDropped(r.Plan)+" goes silent for good, as behind a broken proxy, "+f.Headline) + ": " + fact
-			text = strings.TrimSuffix(text, ": ") + advice.FailOnSilence.After("; ", t.system.Audience)
-			t.checks.tolerated = append(t.checks.tolerated, Tolerated{Cause: f.Property + ": " + f.Evidence.Fact, Runs: 1, Seed: seed.Seed, Text: text, Plan: &r.Plan})
+			text = strings.TrimSuffix(text, ": ") + advice.FailOnSilence.After("; ", t.settings.Audience)
+			t.last.tolerated = append(t.last.tolerated, Tolerated{Cause: f.Property + ": " + f.Evidence.Fact, Runs: 1, Seed: t.plan.Seed, Text: text, Plan: &r.Plan})
 			return
 		}
 	}

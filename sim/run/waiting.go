@@ -27,7 +27,7 @@ type wait struct {
 
 // judgeWaiting follows a recovery phase that began at healed. A client must be held up for the whole length of
 // that, so the run goes on for one that has been for more than half.
-func (t *Trial) judgeWaiting(healed sim.Time) {
+func (t *attempt) judgeWaiting(healed sim.Time) {
 	w, limit := t.world, sim.Time(t.system.Quiet)
 	first, ok := t.longestWait(healed)
 	if !ok || w.Now()-first.since <= limit/2 || !w.RunClients(first.since+limit) {
@@ -42,7 +42,7 @@ func (t *Trial) judgeWaiting(healed sim.Time) {
 }
 
 // awaitClients runs until all clients have ended, or have had successes for the length of a recovery phase.
-func (t *Trial) awaitClients(healed, until sim.Time) bool {
+func (t *attempt) awaitClients(healed, until sim.Time) bool {
 	w, limit := t.world, sim.Time(t.system.Quiet)
 	heldUp := w.Now()
 	for w.Now() < until && w.RunClients(min(until, w.Now()+max(limit/8, 1))) {
@@ -57,7 +57,7 @@ func (t *Trial) awaitClients(healed, until sim.Time) bool {
 	return false
 }
 
-func (t *Trial) longestWait(healed sim.Time) (longest wait, ok bool) {
+func (t *attempt) longestWait(healed sim.Time) (longest wait, ok bool) {
 	for _, c := range guesttrace.WaitingClients(t.world) {
 		x := wait{Waiting: c, since: healed}
 		for _, op := range t.world.PeekHistory() {
@@ -78,7 +78,7 @@ func (t *Trial) longestWait(healed sim.Time) (longest wait, ok bool) {
 	return longest, ok
 }
 
-func (t *Trial) waitViolation(x wait, healed sim.Time) sim.Violation {
+func (t *attempt) waitViolation(x wait, healed sim.Time) sim.Violation {
 	w := t.world
 	after := time.Duration(w.Now() - healed).Round(time.Millisecond)
 	v := sim.Violation{Stalled: true, Nodes: []sim.NodeID{x.Client}, Stack: x.Stacks()}
@@ -111,7 +111,7 @@ func lastError(h []history.Op, x wait) string {
 }
 
 // listWaiting enters the two properties among those that were checked, if they apply.
-func (t *Trial) listWaiting() {
+func (t *attempt) listWaiting() {
 	judged := func(id sim.NodeID) bool { return t.isGuest(id) && id != t.result.SetupClient && id != t.result.Auditor }
 	if t.system.ClientsFinish && slices.ContainsFunc(t.world.Clients(), judged) {
 		t.Find(checker.Result{Property: operationsReturn, Verdict: checker.Holds, Vacuous: t.world.Invoked() == 0})

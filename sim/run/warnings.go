@@ -62,7 +62,7 @@ func commonest(list []Counted, n int) []Counted {
 	return list[:min(len(list), n)]
 }
 
-func (t *Trial) isGuest(id sim.NodeID) bool { return t.world.Internals().Guest(uint32(id)) != nil }
+func (t *attempt) isGuest(id sim.NodeID) bool { return t.world.Internals().Guest(uint32(id)) != nil }
 
 // ofGuests enters the warnings of guests, and the errors of those that are clients.
 func (c *Coverage) ofGuests(w *sim.World, h []history.Op, auditor, setup sim.NodeID) {

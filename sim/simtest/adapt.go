@@ -4,11 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"sync"
 	"time"
 
 	"distsim/faults"
-	"distsim/internal/recovery"
+	"distsim/internal/advice"
 	"distsim/internal/rounds"
 	"distsim/internal/semantics"
 	"distsim/internal/turns"
@@ -16,21 +15,6 @@ import (
 	"distsim/sim/run"
 	"distsim/sim/simtest/internal/timescale"
 )
-
-// measured holds the time scale of one test's protocol, once it is known.
-type measured struct {
-	once  sync.Once
-	scale timescale.Scale
-
-	control timescale.Control
-	warned  sync.Once
-
-	idle   timescale.Idle
-	memory recovery.Memory
-
-	calibrated sync.Once
-	essential  []string // see rounds.Options
-}
 
 // With clock drift, one seed in so many has a fast network. Drift moves a timeout by a few percent, and on the usual
 // network a failover takes longer than that. Seed 0 stands for all seeds, as in Weaken.
@@ -43,9 +27,9 @@ func isFast(seed uint64, scale timescale.Scale) bool {
 	return seed != 0 && seed%fastEvery == 0
 }
 
-// adapted fills in the durations of a Config that has Adapt set, and returns the parameters that stand
-// for them in a plan. The plan's own parameters count first.
-func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []faults.Param, error) {
+// adapted is the system of a Config that has Adapt set, with the parameters that stand
+// for its durations in a plan. The plan's own parameters count first.
+func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (*run.System, []faults.Param, error) {
 	scale, err := timescale.Of(plan.Params, func() timescale.Scale {
 		scale := c.withEpisodes(c.withBudget(c.measure(build), plan), plan, build)
 		if c.Faults.Patterns && c.Faults.Allows("clock_drift") && plan.Faults == nil && isFast(plan.Seed, scale) {
@@ -62,33 +46,39 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (Config, []f
 	if c.watches(plan) {
 		scale.Watch = watchTimeouts * scale.Timeout
 	}
-	scaled := c.scaled(scale)
-	if err == nil && scale.Quiet != 0 {
-		scaled.checks = c.checksOf(scale, plan, build)
+	if err != nil {
+		return nil, nil, err
 	}
-	scaled.Faults.Rounds = c.rounds(scale, plan, build)
-	scaled.sharing = scale.Sharing
-	scaled.age, scaled.boots, scaled.lateWork = scale.Age, scale.Boots, scale.LateWork
-	if plan.Faults == nil && c.Script == nil && scale.Quiet != 0 { // only guests have one of their own
+	scaled := c.scaled(scale)
+	rest := scaled.stated(scale.Timeout)
+	if rest == nil && scale.Watch > 0 {
+		rest = &run.Rest{Param: timescale.WatchParam, Bound: scale.Watch, Hold: 2 * scale.Timeout, Heartbeat: c.measure(build).idle.Sends}
+	}
+	var startup *run.Startup
+	hasGuests := scale.Quiet != 0
+	if plan.Faults == nil && c.Script == nil && hasGuests {
 		control := c.measure(build).control
-		scaled.startup, scale.Awaited = control.Startup, control.Awaited
-		scaled.sparesFirst = c.standard && c.Probe == nil && plan.Rules().Has(semantics.SpareFirstOperation) && control.SparesFirst(plan.Seed)
+		startup, scale.Awaited = control.Startup, control.Awaited
+		scale.SparesFirst = c.standard && c.Probe == nil && plan.Rules().Has(semantics.SpareFirstOperation) && control.SparesFirst(plan.Seed)
+		scale.KeepsRecords = c.audience == advice.Compose && (c.Probe != nil || control.Cost.SharesBoots())
 	} else if scale.Awaited != nil {
-		scaled.startup = &run.Startup{Servers: scale.Awaited}
+		startup = &run.Startup{Servers: scale.Awaited}
+	}
+	s := scaled.fixed(plan.Faults == nil, build, scale.Settings, rest)
+	s.Startup, s.Model.Rounds = startup, c.rounds(scale, plan, build)
+	if hasGuests {
+		s.Recovery = c.checksOf(scale, plan, build)
 	}
 	if plan.Faults == nil && c.Faults.Patterns && c.Faults.Messages == 0 {
-		scaled.Faults.Messages = c.messages(c.measure(build).control)
+		s.Model.Messages = c.messages(c.measure(build).control)
 	}
-	if scaled.rest = scaled.stated(scale.Timeout); scaled.rest == nil && scale.Watch > 0 {
-		scaled.rest = &run.Rest{Param: timescale.WatchParam, Bound: scale.Watch, Hold: 2 * scale.Timeout, Heartbeat: c.measure(build).idle.Sends}
-	}
-	return scaled, scale.List(), err
+	return s, scale.List(), nil
 }
 
 // rounds is what the test allows of the search for bugs of consensus. Guests have themes instead.
 func (c Config) rounds(scale timescale.Scale, plan faults.Plan, build func(w *sim.World)) (o rounds.Options) {
 	m := c.Faults
-	if !c.standard || c.listsFaults || !m.Scenes || len(m.Kinds) == 0 || scale.Quiet != 0 {
+	if !c.standard || c.listsFaults || !m.Scenes || len(m.Kinds) == 0 || c.noFaults || scale.Quiet != 0 {
 		return o
 	}
 	o.Omission = !c.noFilters && !c.Net.FIFO && m.Allows("loss") && m.LossPPM >= standardLoss && m.Allows("partition")
@@ -118,42 +108,19 @@ func (c Config) withBudget(m *measured, plan faults.Plan) timescale.Scale {
 	if !rules.Has(semantics.FaultsAfterClients) {
 		scale.Chaos, scale.LateWork = scale.Chaos-scale.LateWork, 0
 	}
-	if !c.standard || !rules.Has(semantics.BootBudget) || plan.Faults != nil || c.Script != nil || len(c.Faults.Kinds) == 0 {
+	if !c.standard || !rules.Has(semantics.BootBudget) || plan.Faults != nil || c.Script != nil || len(c.Faults.Kinds) == 0 || c.noFaults {
 		return scale
 	}
 	if plan.Start == 0 {
 		scale.Age = m.control.Cost.Age(plan.Seed)
 	}
 	if rules.Has(semantics.SharedBoots) && !c.listsFaults {
-		scale.Sharing = m.control.Sharing(plan.Seed)
+		scale.BootSeed, scale.WarmUp = m.control.Sharing(plan.Seed)
 	}
 	scale.Boots = m.control.Cost.Boots(scale.Age, func(id sim.NodeID) bool {
 		return id.IsServer() || slices.ContainsFunc(c.Faults.ClientKinds, func(k faults.Kind) bool { return k != "pause" })
 	})
 	return scale
-}
-
-// measure makes the runs without faults, once.
-func (c Config) measure(build func(w *sim.World)) *measured {
-	m := c.measured
-	m.once.Do(func() { m.scale, m.control = timescale.Measure(c.measurable(build), &m.idle) })
-	return m
-}
-
-// measurable is the test without its faults.
-func (c Config) measurable(build func(w *sim.World)) timescale.Test {
-	test := timescale.Test{
-		World: sim.Config{Net: c.Net, Disk: c.Disk, Date: c.Date},
-		Build: func(w *sim.World) {
-			add(build, w)
-			c.addProbe(w)
-		},
-		Setup: c.Setup, Audit: c.Audit, Hang: c.Hang, Scripted: c.Script != nil, AllowNoSuccess: c.AllowNoSuccess,
-	}
-	if c.Judge != nil {
-		test.Judge = c.judgeOf
-	}
-	return test
 }
 
 // warnOfControl says at once what is wrong with the run of guests that had no faults, as the seeds take long.

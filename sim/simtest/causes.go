@@ -39,7 +39,7 @@ type reportedRun struct {
 }
 
 func sizeOf(r *run.Result) hunt.Size {
-	return hunt.Size{Faults: len(r.Plan.Faults), Operations: r.History.Ops, Seed: r.Plan.Seed, Unconfirmed: hunt.Unconfirmed(r)}
+	return hunt.Size{Faults: len(r.Plan.Faults), Operations: r.History.Ops, Seed: r.Plan.Seed}
 }
 
 func (l *ledger) told(g *hunt.Group) bool {

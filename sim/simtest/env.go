@@ -20,11 +20,13 @@ type order struct {
 	cpuTime  time.Duration // SIM_CPU_TIME: the same in CPU time
 	shrink   time.Duration // SIM_SHRINK: how long to look for a smaller failure; 0: not at all
 
+	noFaults bool // SIM_NO_FAULTS: seed 1 or the chosen ones, without faults
+
 	keepGoing *bool // SIM_KEEP_GOING; nil: as Config says
 	known     *bool // SIM_KNOWN: false ignores the file of known causes
 }
 
-// fromEnvironment reads SIM_PLAN, SIM_BREAK, SIM_SEED, SIM_SEEDS, SIM_TIME, SIM_CPU_TIME, SIM_SHRINK, SIM_KEEP_GOING and SIM_KNOWN.
+// fromEnvironment reads the variables of an order.
 // An empty variable counts as unset; a bad one is an error that says what would be good.
 func fromEnvironment(getenv func(string) string, seeds int) (order, error) {
 	o := order{plan: getenv("SIM_PLAN"), from: 1, to: uint64(max(seeds, 1))}
@@ -55,7 +57,15 @@ func fromEnvironment(getenv func(string) string, seeds int) (order, error) {
 	if o.known, err = parseSwitch("SIM_KNOWN", getenv); err != nil {
 		return o, err
 	}
-	o.chosen = seed != "" || span != ""
+	noFaults, err := parseSwitch("SIM_NO_FAULTS", getenv)
+	if o.noFaults = noFaults != nil && *noFaults; o.noFaults {
+		o.to = 1
+		err = atMostOne("SIM_PLAN", o.plan, "SIM_NO_FAULTS", "1")
+	}
+	if err != nil {
+		return o, err
+	}
+	o.chosen = seed != "" || span != "" || o.noFaults
 	switch {
 	case seed != "":
 		o.from, err = number(seed)

@@ -16,6 +16,7 @@ import (
 	"distsim/internal/guests"
 	"distsim/internal/recovery"
 	"distsim/internal/semantics"
+	"distsim/internal/startup"
 	"distsim/internal/turns"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -42,7 +43,7 @@ func withoutProbe(h []history.Op) []history.Op {
 func (c Config) episodes(control timescale.Control) turns.Episodes {
 	m := c.Faults
 	switch {
-	case !c.standard || !m.Scenes || !m.Patterns || len(m.Kinds) == 0 || c.Script != nil || c.listsFaults || !control.UsesTCP || control.Awaited != nil:
+	case !c.standard || !m.Scenes || !m.Patterns || len(m.Kinds) == 0 || c.Script != nil || c.listsFaults || c.noFaults || !control.UsesTCP || control.Awaited != nil:
 		return 0
 	case c.Probe != nil && control.Clients == 1:
 		return turns.EpisodesOfProbe
@@ -59,41 +60,57 @@ func (c Config) withEpisodes(scale timescale.Scale, plan faults.Plan, build func
 	if _, has := c.episodes(c.measured.control).Of(plan.Seed); !has || !plan.Rules().Has(semantics.RecoveryChecks) || plan.Faults != nil {
 		return scale
 	}
-	if b := c.baseline(build); b.Unfit == "" && len(b.Requests) > 0 {
-		scale.Lead, scale.LateAfter = recovery.Lead, recovery.LateAfter
+	if b := c.baselines(build).Get(recovery.First(plan.Rules())); b.Unfit == "" && len(b.Requests) > 0 {
+		scale.Lead = recovery.Lead
 		scale.Age = 0 // its outages age the servers
 	}
 	return scale
 }
 
-// baseline makes the run that learns, once.
-func (c Config) baseline(build func(w *sim.World)) *recovery.Baseline {
-	return c.measured.memory.Baseline(recovery.First, c.learner(build))
-}
-
-func (c Config) learner(build func(w *sim.World)) func(recovery.Length) *recovery.Baseline {
-	return func(length recovery.Length) *recovery.Baseline {
+// baselines are those of the test. With a probe, the run that measures it has mostly made the first.
+func (c Config) baselines(build func(w *sim.World)) recovery.Baselines {
+	return recovery.Baselines{Cache: &c.measured.baselines, Learn: func(length recovery.Length) *recovery.Baseline {
 		m := c.measure(build)
-		learning := c.scaled(m.scale)
-		learning.startup = m.control.Startup
-		system, _, err := learning.system(faults.Plan{Faults: []faults.Entry{}}, build)
-		if err != nil {
-			return &recovery.Baseline{Unfit: err.Error()}
+		if b := m.baselines.Known(length); b != nil {
+			return b
 		}
-		return system.Learn(length, c.Hang)
-	}
+		b, _ := remembered(m.store, fmt.Sprint("baseline ", length), build, func(build func(*sim.World)) (*recovery.Baseline, bool) {
+			scaled := c.scaled(m.scale)
+			scaled.FailOnExceptions = false
+			system := scaled.fixed(false, build, startup.Settings{}, scaled.stated(0))
+			system.Startup = m.control.Startup
+			b := system.Learn(length, c.Hang)
+			return b, b.Ended == ""
+		})
+		return b
+	}}
 }
 
 // checksOf are those of a plan with a scale.
-func (c Config) checksOf(scale timescale.Scale, plan faults.Plan, build func(w *sim.World)) *recovery.Checks {
-	checks := &recovery.Checks{Params: scale.Params, Memory: &c.measured.memory, Learn: c.learner(build), Longest: c.longestOutage()}
-	checks.Exceptions = checks.Exceptions || c.FailOnExceptions
+func (c Config) checksOf(scale timescale.Scale, plan faults.Plan, build func(w *sim.World)) recovery.Checks {
+	checks := recovery.Checks{Longer: c.baselines(build), Longest: c.longestOutage()}
 	if c.Probe != nil || scale.Lead > 0 {
-		checks.Baseline = c.baseline(build)
+		checks.Baseline = checks.Longer.Get(recovery.First(plan.Rules()))
 		checks.Budget = c.measured.control.Cost.Episodes()
 		checks.Turn, _ = c.episodes(c.measured.control).Of(plan.Seed)
 	}
 	return checks
+}
+
+// recoveryLimits says what the checks compare with, and what they cannot see.
+func (c Config) recoveryLimits() string {
+	b := c.learned()
+	if b == nil || b.Unfit != "" {
+		return ""
+	}
+	if b.End == 0 {
+		return labelledLines("warning", []string{"background work was not checked, as the baseline is incomplete: without faults, " + b.Ended})
+	}
+	lines := []string{b.String(), fmt.Sprintf("idle servers were watched for %v at a time, so work with a longer period can stop unnoticed", b.Idle)}
+	if b.Outage < c.longestOutage() && b.Outage < recovery.LongOutage {
+		lines = append(lines, fmt.Sprintf("long outages were shortened to %v, since waiting is expensive here", b.Outage))
+	}
+	return labelledLines("baseline", lines)
 }
 
 // longestOutage keeps to the lengths that the test has set.
@@ -106,7 +123,7 @@ func (c Config) learned() *recovery.Baseline {
 	if c.measured == nil {
 		return nil
 	}
-	return c.measured.memory.Learned(recovery.First)
+	return c.measured.baselines.Known(recovery.Length{})
 }
 
 // unrecovered says why a test of guests has not checked that they recover, or only in part.
@@ -130,6 +147,9 @@ func (c Config) unrecovered() (lines []string) {
 func (r *runner) keepWarnings(t testing.TB) {
 	for i := range r.seen.coverage.Tolerated {
 		x := &r.seen.coverage.Tolerated[i]
+		if x.Plan == nil {
+			continue
+		}
 		plan := x.Plan.Clone()
 		plan.Scenario = r.site.scenario()
 		file, err := warningFile(plan, x.Cause)

@@ -116,9 +116,7 @@ func (s *sightings) covered(cfg Config) string {
 	for _, line := range coverage.Lines() {
 		fmt.Fprintf(&out, "  %s\n", line)
 	}
-	if b := cfg.learned(); b != nil && b.Unfit == "" {
-		out.WriteString(labelledLines("learned", []string{b.String()}))
-	}
+	out.WriteString(cfg.recoveryLimits())
 	s.ran(&out, cfg)
 	s.restless.warn(&out, cfg)
 	var stopped []string

@@ -35,7 +35,11 @@ func (a *app) showReport(r *scenarios.Report, v verdict, recorded *scenarios.Run
 	}
 	if a.verbose {
 		a.showProperties(r)
-		a.showFacts(facts(r), r.Coverage.Lines()...)
+		lines := r.Coverage.Lines()
+		if r.Coverage != nil {
+			lines = append(lines, r.Coverage.Attempts.Lines()...)
+		}
+		a.showFacts(facts(r), lines...)
 	}
 	a.out.printf("\n%s\n", statistics(r))
 	a.showCaveats(r)

@@ -36,6 +36,9 @@ func (a *app) describeTest(plans *failure.Finds, rep *scenarios.HuntReport, f *h
 	}
 	s, test := plans.Subject, plans.Hunt.Scenario.Test
 	t := &testReport{lines: rep.Test.Summary, summaries: map[uint64]string{}}
+	if a.verbose {
+		t.lines = append(t.lines, rep.Coverage.Attempts.Lines()...)
+	}
 	if rep.Exit() == exitOK {
 		for _, warning := range weakPass(rep, f) {
 			t.lines = append(t.lines, fmt.Sprintf("%-12s%s", "warning", warning))

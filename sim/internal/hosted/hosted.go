@@ -31,6 +31,9 @@ type Kernel interface {
 	// IsSetup reports whether the node is the setup client, which the runner starts again if it fails.
 	IsSetup() bool
 
+	// IsProbe reports whether the node is the probe, whose whole run is one operation, and whose failure is none of the run.
+	IsProbe() bool
+
 	// SettingUp reports whether the run is in its setup phase.
 	SettingUp() bool
 

@@ -9,6 +9,7 @@ import (
 	"distsim/faults"
 	"distsim/faults/shrink"
 	"distsim/internal/recovery"
+	"distsim/internal/startup"
 	"distsim/sim"
 	"distsim/sim/history/ops"
 	"distsim/sim/run"
@@ -28,7 +29,7 @@ func mustFinish(r *run.Result, f *run.Finding, id sim.NodeID) bool {
 	if r.Guests.Sockets() && expectsAllWork(r, f) && (len(f.Ops) == 0 && len(f.Nodes) == 0 || f.Property == run.RestProperty || isOfLocks(f)) {
 		return true
 	}
-	if _, reruns := r.Plan.Param(recovery.LeadParam); reruns || slices.Contains(recovery.Properties, f.Property) {
+	if _, reruns := r.Plan.Param(startup.LeadParam); reruns || slices.Contains(recovery.Properties, f.Property) {
 		return true
 	}
 	if r.World == nil {

@@ -122,7 +122,7 @@ func (n *node) beginCommand() {
 	}
 }
 
-func (n *node) isProbe() bool { return n.machine.ID == n.account.Probe }
+func (n *node) isProbe() bool { return n.kernel.IsProbe() }
 
 // endCommand follows an exit.
 func (n *node) endCommand(succeeded bool, how string) {

@@ -14,11 +14,8 @@ import (
 // bootsParam is the name of Scale.Boots in plans.
 const bootsParam = "boots"
 
-// Boots is the budget of a seed for restarts; see startup.Boots.Restarts.
-type Boots map[uint32]int
-
-// String is the value of the parameter, such as "n1=20 n2=3".
-func (b Boots) String() string {
+// formatBoots is the value of the parameter, such as "n1=20 n2=3".
+func formatBoots(b hold.Boots) string {
 	var words []string
 	for _, id := range slices.Sorted(maps.Keys(b)) {
 		words = append(words, fmt.Sprintf("%v=%d", sim.NodeID(id), b[id]))
@@ -26,10 +23,10 @@ func (b Boots) String() string {
 	return strings.Join(words, " ")
 }
 
-func parseBoots(text string) (Boots, error) {
+func parseBoots(text string) (hold.Boots, error) {
 	invalid := fmt.Errorf(`the plan's parameter %s is %q; it must give nodes, each once, with numbers of restarts from 1 to %d, such as "n1=20 n2=3"`,
 		bootsParam, text, hold.WholeBudget)
-	b := Boots{}
+	b := hold.Boots{}
 	for word := range strings.FieldsSeq(text) {
 		node, number, _ := strings.Cut(word, "=")
 		id, err := sim.ParseNodeID(node)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/recovery"
 	"distsim/internal/turns"
 	"distsim/sim"
 	"distsim/sim/history"
@@ -17,14 +18,16 @@ import (
 
 // Control is what the run without faults has shown.
 type Control struct {
-	Coverage *run.Coverage // only of guests
-	Startup  *run.Startup  // likewise
-	Cost     Cost          // likewise
-	Failed   bool          // likewise: it has a violation
-	Hopeless bool          // likewise: all its operations end with one error, also if they begin later
-	Awaited  Awaited       // the servers of Startup, if there are test commands
+	// Only a run of guests has these.
+	Coverage *run.Coverage
+	Startup  *run.Startup
+	Cost     Cost
+	Failed   bool    // it has a violation
+	Hopeless bool    // all its operations end with one error, also if they begin later
+	Awaited  Awaited // the servers of Startup, if there are test commands
 
-	warmUp time.Duration // see Sharing
+	Baseline *recovery.Baseline // nil: the run has not gone on to make it
+	WarmUp   time.Duration      // see Sharing
 
 	WatchedFor time.Duration // for late work, if its cost has ended that early
 
@@ -45,7 +48,7 @@ type Control struct {
 
 	// FollowsWall builds and runs guests again with their wall clocks off, and reports whether the history changes. It is nil
 	// without guests. Go's time.Now reads both clocks, so a reading alone says nothing there.
-	FollowsWall func(build func(w *sim.World)) bool
+	FollowsWall func(build func(w *sim.World)) bool `json:"-"`
 }
 
 // SparesFirst reports whether the faults of a seed wait for its first success. Three in four do, if the clients have so few
@@ -72,11 +75,7 @@ func controlOf(r *run.Result) (c Control) {
 		}
 		return ""
 	}
-	c.Work = map[string]uint64{}
-	for _, m := range w.Internals().Guests() {
-		id := sim.NodeID(m.ID)
-		c.Work[cmp.Or(r.Trace.NodeNames[id], id.String())] += m.Work
-	}
+	c.Work = workByName(w)
 	handler := func(id sim.NodeID) bool { return w.Internals().Guest(uint32(id)) == nil }
 	recent := r.Trace.Last(1 << 14)
 	c.ReadsWall = first(func(id sim.NodeID) bool { return handler(id) && w.Activity(id).WallReads > 0 })
@@ -95,6 +94,15 @@ func controlOf(r *run.Result) (c Control) {
 	c.Clients = r.WorkloadClients()
 	c.TakesLocks = slices.ContainsFunc(r.Operations, func(op history.Op) bool { _, is := op.Input.(ops.Lock); return is })
 	return c
+}
+
+func workByName(w *sim.World) map[string]uint64 {
+	work := map[string]uint64{}
+	for _, m := range w.Internals().Guests() {
+		id := sim.NodeID(m.ID)
+		work[cmp.Or(w.Trace().NodeNames[id], id.String())] += m.Work
+	}
+	return work
 }
 
 // followsWall reports whether the history of a run changes if the servers boot with their wall clocks ahead by different

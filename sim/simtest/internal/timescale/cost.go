@@ -15,16 +15,16 @@ import (
 
 // Cost is the work of a run of guests without faults; see guests.Account. The zero Cost has not been measured.
 type Cost struct {
-	run   uint64                // up to the end of the clients
-	idle  uint64                // of each second after that
-	boots map[sim.NodeID]uint64 // of one boot of each guest
+	Run     uint64                // up to the end of the clients
+	Idle    uint64                // of each second after that
+	OneBoot map[sim.NodeID]uint64 // of one boot of each guest
 
-	nativeBoots uint64 // of all native programs up to the start, with setup jobs
-	installed   uint64 // the part of run that the entrypoints of servers have done before the start
+	NativeBoots uint64 // of all native programs up to the start, with setup jobs
+	Installed   uint64 // the part of Run that the entrypoints of servers have done before the start
 }
 
 // usual is the work that budgets are multiples of. The cache of boots spares a seed most of the rest.
-func (c Cost) usual() uint64 { return c.run - min(c.installed, c.run) }
+func (c Cost) usual() uint64 { return c.Run - min(c.Installed, c.Run) }
 
 // The clients may leave work behind, so idle time is measured from a little after their end.
 const idleFrom, idleFor = time.Second, 4 * time.Second
@@ -35,7 +35,7 @@ const nativeBoot = sim.Time(100 * time.Millisecond)
 
 // watch has a run fill in the cost, and go on while it is watched for late work.
 func (c *Cost) watch(s *run.Setup, late *lateWork) {
-	*c = Cost{boots: map[sim.NodeID]uint64{}}
+	*c = Cost{OneBoot: map[sim.NodeID]uint64{}}
 	start, clientsEnd := sim.Never, sim.Never
 	s.World.AddInvariant(sim.Observe(func(w *sim.World, id sim.NodeID) {
 		if !w.Internals().State().Holding {
@@ -43,13 +43,13 @@ func (c *Cost) watch(s *run.Setup, late *lateWork) {
 		}
 		m := w.Internals().Guest(uint32(id))
 		if m != nil && len(m.Boots) > 0 && (w.Now() <= start || m.Native() && w.Now() <= start+nativeBoot) {
-			c.boots[id] = (m.Work - m.Installation) / uint64(len(m.Boots))
-			c.nativeBoots = nativeWorkOf(w)
-			c.installed = installationOf(w)
+			c.OneBoot[id] = (m.Work - m.Installation) / uint64(len(m.Boots))
+			c.NativeBoots = nativeWorkOf(w)
+			c.Installed = installationOf(w)
 		}
 		if clientsEnd == sim.Never { // the whole run stands for its idle time, in case the clients never end
-			c.run = workOf(w)
-			c.idle = c.run / uint64(w.Now()/sim.Time(time.Second)+1)
+			c.Run = workOf(w)
+			c.Idle = c.Run / uint64(w.Now()/sim.Time(time.Second)+1)
 		}
 	}))
 	var before uint64
@@ -65,12 +65,12 @@ func (c *Cost) watch(s *run.Setup, late *lateWork) {
 			before, from = workOf(w), w.Now()
 		}
 		if passed := (w.Now() - from + sim.Time(time.Second/2)) / sim.Time(time.Second); passed > 0 && idle <= idleFrom+idleFor { // a limit may end the run early
-			c.idle = (workOf(w) - before) / uint64(passed)
+			c.Idle = (workOf(w) - before) / uint64(passed)
 		}
 		if idle < idleFrom+idleFor {
 			return nil
 		}
-		if watching = watching && late.goesOn(w, workOf(w)-c.run, c.run); watching {
+		if watching = watching && late.goesOn(w, workOf(w)-c.Run, c.Run); watching {
 			return errWatching
 		}
 		return nil
@@ -119,7 +119,7 @@ const (
 // idleTime is for how long the servers can be idle for some work. Rare timers may have been missed, so it is finite.
 func (c Cost) idleTime(work uint64) time.Duration {
 	const leastRate = 250
-	return time.Duration(work/max(c.idle, leastRate)) * time.Second
+	return time.Duration(work/max(c.Idle, leastRate)) * time.Second
 }
 
 // longestIdle is the most that a seed spends on one wait for timers of a minute.
@@ -137,7 +137,7 @@ func (c Cost) long() time.Duration {
 // a little over the usual periods of timers, and get a shorter one if theirs is not affordable. Seed 0 stands for all seeds.
 func (c Cost) Age(seed uint64) time.Duration {
 	switch {
-	case seed == 0 || len(c.boots) == 0 || c.longestIdle() < hold.LeastAge:
+	case seed == 0 || len(c.OneBoot) == 0 || c.longestIdle() < hold.LeastAge:
 		return 0
 	case turns.AgesBriefly(seed):
 		return hold.LeastAge
@@ -159,22 +159,22 @@ func (c Cost) Age(seed uint64) time.Duration {
 // Episodes is the work that a seed may have cost before its last episode.
 func (c Cost) Episodes() uint64 {
 	const runs, least = 5, 5_000_000
-	return c.installed + max(runs*c.usual(), least)
+	return c.Installed + max(runs*c.usual(), least)
 }
 
 // Boots is the budget of a seed with an age, for the guests that may restart.
-func (c Cost) Boots(age time.Duration, mayRestart func(sim.NodeID) bool) (budget Boots) {
+func (c Cost) Boots(age time.Duration, mayRestart func(sim.NodeID) bool) (budget hold.Boots) {
 	work := c.usual() * 5 / 4
-	work -= min(c.idle*uint64(age/time.Second), work/2)
+	work -= min(c.Idle*uint64(age/time.Second), work/2)
 	work = max(work, leastBootWork)
-	for _, id := range slices.Sorted(maps.Keys(c.boots)) {
+	for _, id := range slices.Sorted(maps.Keys(c.OneBoot)) {
 		if !mayRestart(id) {
 			continue
 		}
 		if budget == nil {
-			budget = Boots{}
+			budget = hold.Boots{}
 		}
-		restarts := time.Duration(max(work/max(c.boots[id], guests.BootWork), leastRestarts))
+		restarts := time.Duration(max(work/max(c.OneBoot[id], guests.BootWork), leastRestarts))
 		budget[uint32(id)] = int(rounded(restarts*time.Microsecond) / time.Microsecond)
 	}
 	return budget

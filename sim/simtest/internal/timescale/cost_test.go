@@ -21,7 +21,7 @@ func TestBudgetFollowsTheCost(t *testing.T) {
 		"only a boot":        {4_000_000, 0, 4_000_000, "1m5s 2m5s 5m5s 10m5s 1m0s n1=2 n1=2"},
 		"a cluster's gossip": {2_000_000, 150_000, 80_000, "0s 0s 0s 0s 20s n1=30 n1=30"},
 	} {
-		cost := Cost{run: c.run, idle: c.idle, boots: map[sim.NodeID]uint64{sim.Server(1): c.boot, sim.Client(1): 1}}
+		cost := Cost{Run: c.Run, Idle: c.Idle, OneBoot: map[sim.NodeID]uint64{sim.Server(1): c.boot, sim.Client(1): 1}}
 		got := fmt.Sprint(cost.Age(5), cost.Age(10), cost.Age(20), cost.Age(35), cost.long(),
 			cost.Boots(0, sim.NodeID.IsServer), cost.Boots(cost.Age(5), sim.NodeID.IsServer))
 		if got != c.want {
@@ -33,7 +33,7 @@ func TestBudgetFollowsTheCost(t *testing.T) {
 // An entrypoint's first setup buys no restarts, and takes no episodes away.
 func TestBudgetLeavesOutTheInstallation(t *testing.T) {
 	const installation = 20_000_000
-	plain := Cost{run: 4_000_000, idle: 20_000, boots: map[sim.NodeID]uint64{sim.Server(1): 1_000_000}}
+	plain := Cost{Run: 4_000_000, Idle: 20_000, OneBoot: map[sim.NodeID]uint64{sim.Server(1): 1_000_000}}
 	image := plain
 	image.run += installation
 	image.installed = installation
@@ -52,7 +52,7 @@ func TestParametersOfTheBudget(t *testing.T) {
 	}
 	for _, text := range []string{"", "3", "n1", "n1=0", "n1=-2", "db=3", "n1=2 n1=3", "n1=2000000"} {
 		if _, err := Of([]faults.Param{{Name: "boots", Value: text}}, nil); err == nil || !strings.Contains(err.Error(), `such as "n1=20 n2=3"`) {
-			t.Errorf("boots: %q gives the error %v, want one with an example", text, err)
+			t.Errorf("OneBoot: %q gives the error %v, want one with an example", text, err)
 		}
 	}
 }

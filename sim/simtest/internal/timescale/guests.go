@@ -2,8 +2,12 @@ package timescale
 
 import (
 	"errors"
+	"slices"
 	"time"
 
+	"distsim/faults"
+	"distsim/internal/guests"
+	"distsim/internal/recovery"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run"
@@ -41,10 +45,26 @@ func measureGuests(test Test) (_ Scale, control Control) {
 		late.watch(s.World)
 		cost.watch(s, &late)
 	}}
-	system.Sharing.Cached = true
+	system.Settings.Cached = true
+	restore := func() {} // what was measured before the run went on
+	if m := test.Probed; m != nil && !test.Scripted {
+		baseline := new(recovery.Baseline)
+		system.Model = faults.Model{Kinds: m.Kinds, Protected: m.Protected}
+		system.Recovery.Learning = &recovery.Learning{Baseline: baseline, AfterRest: func(w *sim.World) bool {
+			passed := func(op history.Op) bool { return op.Input == guests.ProbeRun{} && op.Outcome == history.OK }
+			if !slices.ContainsFunc(w.PeekHistory(), passed) {
+				return false
+			}
+			*baseline = recovery.Baseline{} // an earlier attempt may have begun it
+			firstMessages, firstLate, work := messages, late, workByName(w)
+			restore = func() { messages, late, control.Work, control.Baseline = firstMessages, firstLate, work, baseline }
+			return true
+		}}
+	}
 	opt := run.Options{MaxRecords: controlRecords, Hang: test.Hang, Brief: true}
 	if r, startup, err := runWhenReady(&system, test, opt, &cost); err == nil && len(r.Phases) > 0 {
 		busy, control = time.Duration(r.Phases[0].To-r.Phases[0].From), controlOf(r)
+		restore()
 		control.Replicas = asked.areReplicas(r.World)
 		control.Failed = r.Verdict().Broken()
 		control.Hopeless = !test.AllowNoSuccess && !test.Scripted && !control.Failed && sameError(r.Operations)
@@ -60,7 +80,7 @@ func measureGuests(test Test) (_ Scale, control Control) {
 		if startup != nil && r.World.Internals().State().Commands.Scheduler != nil {
 			control.Awaited = append(Awaited{}, startup.Servers...)
 		} else {
-			control.warmUp = warmUpOf(r)
+			control.WarmUp = warmUpOf(r)
 		}
 		s.Long = cost.long()
 		control.Coverage = r.Coverage

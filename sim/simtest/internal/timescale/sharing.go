@@ -22,29 +22,25 @@ const controlSeed = 1
 const leastSharedWork = 1_000_000
 
 // SharesBoots reports whether seeds begin alike.
-func (c Cost) SharesBoots() bool { return c.nativeBoots >= leastSharedWork }
+func (c Cost) SharesBoots() bool { return c.NativeBoots >= leastSharedWork }
 
 // Shared is the work that the cache of boots then spares a seed.
 func (c Cost) Shared() uint64 {
 	if !c.SharesBoots() {
 		return 0
 	}
-	return guests.Spared(c.nativeBoots)
+	return guests.Spared(c.NativeBoots)
 }
 
 // Sharing is what a seed has in common with others. Seed 0 stands for all seeds.
-func (c Control) Sharing(seed uint64) hold.Sharing {
-	if seed == 0 || !c.Cost.SharesBoots() {
-		return hold.Sharing{}
-	}
-	s := hold.Sharing{BootSeed: turns.BootSeed(seed), FastRestarts: hold.AllNodes}
-	if turns.HasTrueClocks(seed) {
-		s.FastRestarts = hold.OnlyClients
+func (c Control) Sharing(seed uint64) (bootSeed uint64, warmUp time.Duration) {
+	if seed == 0 || !c.Cost.SharesBoots() || turns.BootsAlone(seed) {
+		return 0, 0
 	}
 	if turns.WarmsUp(seed) {
-		s.WarmUp = c.warmUp
+		warmUp = c.WarmUp
 	}
-	return s
+	return turns.BootSeed(seed), warmUp
 }
 
 // warmUpOf is when each client of a run has had a success. It is 0 if that would leave too few operations for the faults.

@@ -43,9 +43,10 @@ func runWhenReady(system *run.System, test Test, opt run.Options, cost *Cost) (*
 			return nil, nil, err
 		}
 	}
+	system.Model, system.Recovery.Learning = faults.Model{}, nil // a service that needs a later start gets a baseline of its own
 	listeners, latest := startup.Servers, latestStart
 	if !test.AllowNoSuccess && !first.Verdict().Broken() && sameError(first.Operations) { // one run tells whether waiting helps
-		latest = min(latestStart, max(sim.Time(cost.idleTime(max(cost.run/2, leastIdleWork))), 2*first.End))
+		latest = min(latestStart, max(sim.Time(cost.idleTime(max(cost.Run/2, leastIdleWork))), 2*first.End))
 		seed.Start = latest
 		if r, err := system.Run(seed, opt); err != nil || firstSuccess(r.Operations) == nil {
 			return first, &run.Startup{Servers: listeners}, err

@@ -21,7 +21,6 @@ import (
 
 	"distsim/checker"
 	"distsim/faults"
-	"distsim/internal/recovery"
 	hold "distsim/internal/startup"
 	"distsim/sim"
 	"distsim/sim/run"
@@ -38,14 +37,8 @@ type Scale struct {
 	Watch   time.Duration // for how long a healed run may go on after its clients; it is not measured
 
 	SyncTime time.Duration // of every sync, in a seed with fast disks; 0: it follows from Latency
-	LateWork time.Duration // the part of Chaos for the work that guests do after the clients
 
-	// Only seeds with guests have these; see Cost.
-	Age   time.Duration // for how long the servers run before the clients and faults begin
-	Boots Boots         // nil: no limit
-
-	recovery.Params
-	hold.Sharing
+	hold.Settings // only seeds with guests have any; LateWork is a part of Chaos
 
 	Awaited Awaited // only for test commands; nil: a run finds them itself
 }
@@ -88,7 +81,7 @@ type field struct {
 func (s *Scale) fields() []field {
 	return []field{{"latency", &s.Latency}, {"timeout", &s.Timeout}, {"fault_phase", &s.Chaos}, {"recovery_phase", &s.Quiet}, {"long_fault", &s.Long}, {WatchParam, &s.Watch},
 		{hold.AgeParam, &s.Age}, {"late_work", &s.LateWork},
-		{recovery.LeadParam, &s.Lead}, {recovery.LateParam, &s.LateAfter}, {hold.WarmUpParam, &s.WarmUp}, {"sync", &s.SyncTime}}
+		{hold.LeadParam, &s.Lead}, {hold.LateParam, &s.LateAfter}, {hold.WarmUpParam, &s.WarmUp}, {"sync", &s.SyncTime}}
 }
 
 // List is the scale as the parameters of a plan.
@@ -100,7 +93,7 @@ func (s Scale) List() []faults.Param {
 		}
 	}
 	if s.Boots != nil {
-		params = append(params, faults.Param{Name: bootsParam, Value: s.Boots.String()})
+		params = append(params, faults.Param{Name: bootsParam, Value: formatBoots(s.Boots)})
 	}
 	if s.Awaited != nil {
 		params = append(params, faults.Param{Name: awaitedParam, Value: s.Awaited.String()})
@@ -112,7 +105,7 @@ func (s Scale) List() []faults.Param {
 		params = append(params, faults.Param{Name: hold.FastRestartsParam, Value: s.FastRestarts})
 	}
 	if s.Exceptions {
-		params = append(params, faults.Param{Name: recovery.ExceptionsParam, Value: recovery.Fail})
+		params = append(params, faults.Param{Name: hold.ExceptionsParam, Value: hold.Fail})
 	}
 	return params
 }
@@ -129,8 +122,11 @@ func (s *Scale) set(p faults.Param) (err error) {
 	case bootsParam:
 		s.Boots, err = parseBoots(p.Value)
 		return err
-	case recovery.ExceptionsParam:
-		return s.SetExceptions(p.Value)
+	case hold.ExceptionsParam:
+		if s.Exceptions = p.Value == hold.Fail; !s.Exceptions {
+			return fmt.Errorf("the plan's parameter %s is %q; set it to %s, or remove it", p.Name, p.Value, hold.Fail)
+		}
+		return nil
 	case hold.BootSeedParam, hold.FastRestartsParam:
 		return s.setSharing(p)
 	case awaitedParam:
@@ -167,7 +163,7 @@ func Of(params []faults.Param, measure func() Scale) (Scale, error) {
 		if s.Boots == nil {
 			s.Boots = m.Boots
 		}
-		s.BootSeed, s.FastRestarts = cmp.Or(s.BootSeed, m.BootSeed), cmp.Or(s.FastRestarts, m.FastRestarts)
+		s.BootSeed = cmp.Or(s.BootSeed, m.BootSeed)
 	}
 	return s, nil
 }
@@ -182,6 +178,9 @@ type Test struct {
 	// These may be nil.
 	Audit func() sim.Node
 	Judge func(w *sim.World) func() ([]checker.Result, error)
+
+	// Probed is the fault model of a test with a probe, whose run goes on to become its baseline; nil for any other test.
+	Probed *faults.Model
 
 	Scripted       bool // its clients do not wait for the servers
 	AllowNoSuccess bool

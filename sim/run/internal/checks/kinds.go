@@ -1,4 +1,4 @@
-package recovery
+package checks
 
 import (
 	"bytes"
@@ -12,6 +12,7 @@ import (
 // A sample is one request.
 type sample struct {
 	text         string // "": it is not readable
+	number       int    // see guests.Part
 	housekeeping bool
 	undecoded    bool // so its text may have a password
 }
@@ -20,7 +21,7 @@ type sample struct {
 func samplesOf(p guests.Payload, data []byte) (all []sample) {
 	for _, part := range p.Parts {
 		if part.Role == guests.Request && !part.Continues {
-			all = append(all, sample{text: part.Text, housekeeping: part.Housekeeping})
+			all = append(all, sample{text: part.Text, number: part.Number, housekeeping: part.Housekeeping})
 		}
 	}
 	switch {
@@ -57,8 +58,8 @@ func selector(data []byte) string {
 	return guests.FirstWords(data)
 }
 
-// CallName is the method of an HTTP request and the beginning of its path, as the name of a cause has them.
-func CallName(line string) string {
+// pathName is the method of an HTTP request and the beginning of its path, as the name of a cause has them.
+func pathName(line string) string {
 	method, path, _ := strings.Cut(line, " /")
 	first, _, _ := strings.Cut(path, "/")
 	if strings.ContainsAny(first, "0123456789") {

@@ -1,51 +1,40 @@
-package recovery
+package checks
 
 import (
 	"cmp"
 	"slices"
 	"time"
 
+	"distsim/internal/recovery"
 	"distsim/sim"
 )
 
-// A Step is one place in a server's code that sends a request, as far as the network shows it.
-type Step struct {
-	Request *Request
-	From    sim.NodeID
-
-	// Contains and Skip select its packet, for a fault that begins with a round.
-	Contains string
-	Skip     int
-
-	At time.Duration // after the round has begun; of a periodic request, its period
-}
-
 // stepsOf has a step for each periodic request, for the first use of each other request in a round, and for a later use.
-func (x *Watch) stepsOf(b *Baseline, round Span) (steps []Step) {
+func (x *watch) stepsOf(b *recovery.Baseline, round span) (steps []recovery.Step) {
 	index := wordIndex{x.order, map[[2]string][]*kind{}}
-	for _, k := range x.order {
-		r := b.known[k.Key]
+	for _, r := range b.Requests {
+		k := x.kinds[r.Key]
 		if !r.ByServer() {
 			continue
 		}
 		word := index.rarest(k)
 		if r.Period > 0 {
-			steps = append(steps, Step{Request: r, From: k.sent[len(k.sent)-1].from, Contains: word, At: r.Period})
+			steps = append(steps, recovery.Step{Request: r, From: k.sent[len(k.sent)-1].from, Contains: word, At: r.Period})
 			continue
 		}
 		for _, use := range distinctUses(k.within(round)) {
 			skip := packetsBefore(use, r.To, index.having(k.Type, word), round)
-			steps = append(steps, Step{Request: r, From: use.from, Contains: word, Skip: skip, At: time.Duration(use.at - round.From)})
+			steps = append(steps, recovery.Step{Request: r, From: use.from, Contains: word, Skip: skip, At: time.Duration(use.at - round.From)})
 		}
 	}
-	slices.SortStableFunc(steps, func(a, b Step) int { return cmp.Compare(a.At, b.At) })
+	slices.SortStableFunc(steps, func(a, b recovery.Step) int { return cmp.Compare(a.At, b.At) })
 	return withoutRepeats(steps)
 }
 
 // withoutRepeats leaves one step of a packet, and none without a word after one with a word, such as the run of a
 // statement that has just been prepared.
-func withoutRepeats(steps []Step) (kept []Step) {
-	previous := map[sim.NodeID]Step{}
+func withoutRepeats(steps []recovery.Step) (kept []recovery.Step) {
+	previous := map[sim.NodeID]recovery.Step{}
 	for _, s := range steps {
 		if s.Request.Period == 0 {
 			before, follows := previous[s.From]
@@ -65,7 +54,7 @@ func distinctUses(all []sending) []sending {
 	const mostPauses = 2
 	var afterPauses []sending
 	for i := 1; i < len(all); i++ {
-		if all[i].at-all[i-1].at > sim.Time(Lead) {
+		if all[i].at-all[i-1].at > sim.Time(recovery.Lead) {
 			afterPauses = append(afterPauses, all[i])
 		}
 	}
@@ -76,10 +65,10 @@ func distinctUses(all []sending) []sending {
 }
 
 // packetsBefore counts those with requests of some kinds that the sender of a request has sent to some peers earlier in its round.
-func packetsBefore(use sending, peers []sim.NodeID, kinds []*kind, round Span) int {
+func packetsBefore(use sending, peers []sim.NodeID, kinds []*kind, round span) int {
 	packets := map[sending]bool{}
 	for _, k := range kinds {
-		for _, earlier := range k.within(Span{round.From, use.at - 1}) {
+		for _, earlier := range k.within(span{round.From, use.at - 1}) {
 			if earlier.from == use.from && slices.Contains(peers, earlier.to) {
 				packets[earlier] = true
 			}
@@ -97,7 +86,7 @@ type wordIndex struct {
 func (x wordIndex) having(typ, word string) []*kind {
 	key := [2]string{typ, word}
 	if _, known := x.found[key]; !known {
-		x.found[key] = slices.DeleteFunc(slices.Clone(x.all), func(k *kind) bool { return k.Type != typ || !k.has(word) })
+		x.found[key] = slices.DeleteFunc(slices.Clone(x.all), func(k *kind) bool { return k.pushed || k.Type != typ || !k.has(word) })
 	}
 	return x.found[key]
 }

@@ -1,4 +1,4 @@
-package recovery
+package checks
 
 import (
 	"bytes"
@@ -9,28 +9,32 @@ import (
 	"time"
 
 	"distsim/internal/guests"
+	"distsim/internal/recovery"
 	"distsim/sim"
 )
 
-// A Watch sees the requests of a run. The guests must decode their payloads.
-type Watch struct {
+// A watch sees the requests of a run. The guests must decode their payloads.
+type watch struct {
 	w        *sim.World
-	names    []string  // of the nodes
-	baseline *Baseline // nil: the watch keeps the time of each request, to learn one
+	names    []string           // of the nodes
+	baseline *recovery.Baseline // nil: the watch is to learn one
+
+	seesPushes bool
 
 	kinds map[string]*kind
 	order []*kind
 	conns map[end]*conn
 
-	opened   func(c *conn)             // may be nil; see Connections
-	timedOut func(after time.Duration) // may be nil; see Timeouts
+	opened   func(c *conn)             // may be nil; see connections
+	timedOut func(after time.Duration) // may be nil; see learnTimeouts
 }
 
 // A kind is what a run has had of one Request.
 type kind struct {
-	Request
+	recovery.Request
 	housekeeping bool
-	sent         []sending           // all of them if the watch keeps those, or else the latest few
+	pushed       bool // it stands for the data that callers get on a stream or a subscription
+	sent         []*ask
 	latest       map[sim.NodeID]*ask // by sender
 	unanswered   int
 
@@ -46,11 +50,13 @@ type sending struct {
 
 // An ask is one request.
 type ask struct {
-	kind     *kind
-	at       sim.Time
+	kind *kind
+	sending
 	end      end
-	peer     sim.NodeID
-	answered bool
+	text     string
+	number   int      // on its connection; 0: the protocol has none
+	answered sim.Time // 0: not yet
+	refusal  string   // the reply, if that is an error
 }
 
 // An end is the one that has opened a connection.
@@ -66,12 +72,13 @@ type conn struct {
 	segments int
 	waiting  []*ask   // since the latest data from the peer
 	asked    sim.Time // when it first sent anything since then; 0: it has not
-	replied  bool     // the peer has sent data
+	replied  sim.Time // when the peer last sent data; 0: never
+	recent   []*ask   // the latest requests, which a reply may still refuse
 }
 
 const (
 	mostKinds = 512
-	keptSends = 3
+	frequent  = 3 // requests of a kind
 	nameWords = 6
 
 	longestSample, shortestWord = 4 << 10, 3
@@ -80,15 +87,15 @@ const (
 	openingSegments, openingTime = 3, sim.Time(100 * time.Millisecond)
 )
 
-// NewWatch begins to watch a world. Without a baseline it can learn one.
-func NewWatch(w *sim.World, b *Baseline) *Watch {
-	x := &Watch{w: w, baseline: b, kinds: map[string]*kind{}, conns: map[end]*conn{}}
+// newWatch begins to watch a world. Without a baseline it can learn one.
+func newWatch(w *sim.World, b *recovery.Baseline) *watch {
+	x := &watch{w: w, baseline: b, kinds: map[string]*kind{}, conns: map[end]*conn{}}
 	x.names = slices.Collect(maps.Values(w.Trace().NodeNames))
 	w.AddInvariant(sim.ObserveSends(x.sent))
 	return x
 }
 
-func (x *Watch) sent(w *sim.World, from, to sim.NodeID, m sim.Message) {
+func (x *watch) sent(w *sim.World, from, to sim.NodeID, m sim.Message) {
 	segment, ok := m.(guests.Segment)
 	if !ok || from == to {
 		return
@@ -99,7 +106,7 @@ func (x *Watch) sent(w *sim.World, from, to sim.NodeID, m sim.Message) {
 	case source == 0:
 	case source%2 == 0:
 		if c := x.conns[end{to, target}]; c != nil && len(data) > 0 {
-			c.answer()
+			x.reply(c, segment)
 		}
 	case len(data) > 0:
 		x.request(x.connOf(end{from, source}, to), segment)
@@ -110,28 +117,56 @@ func (x *Watch) sent(w *sim.World, from, to sim.NodeID, m sim.Message) {
 	}
 }
 
-func (x *Watch) connOf(e end, peer sim.NodeID) *conn {
+func (x *watch) connOf(e end, peer sim.NodeID) *conn {
 	if x.conns[e] == nil {
 		x.conns[e] = &conn{end: e, peer: peer, opened: x.w.Now()}
 	}
 	return x.conns[e]
 }
 
-func (x *Watch) noteOpened(c *conn) {
+func (x *watch) noteOpened(c *conn) {
 	if x.opened != nil {
 		x.opened(c)
 	}
 }
 
-func (c *conn) answer() {
+// reply notes data from the peer.
+func (x *watch) reply(c *conn, segment guests.Segment) {
+	now, payload := x.w.Now(), segment.Payload()
+	pushed := x.seesPushes && payload.Protocol != "" && payload.Protocol != guests.TLS && !payload.Housekeeping
+	for _, part := range payload.Parts {
+		pushed = pushed && (part.Role == guests.Push || part.Continues)
+		for _, a := range c.recent {
+			if part.Failed && a.number == part.Number {
+				a.refusal = cmp.Or(part.Text, "an error")
+			}
+		}
+	}
+	if pushed && len(c.waiting) == 0 && now-c.replied > openingTime {
+		x.push(c, segment.TypeName())
+	}
 	for _, a := range c.waiting {
-		a.answered = true
+		a.answered = now
 		a.kind.unanswered--
 	}
-	c.waiting, c.asked, c.replied = c.waiting[:0], 0, true
+	c.waiting, c.asked, c.replied = c.waiting[:0], 0, now
 }
 
-func (x *Watch) close(e end) {
+// push notes data that a server gets without a new request, as if it had asked for that.
+func (x *watch) push(c *conn, typ string) {
+	if !c.node.IsServer() {
+		return
+	}
+	key, now := "pushed "+typ, x.w.Now()
+	if x.kinds[key] == nil {
+		request := recovery.Request{Key: key, Type: typ, Name: "streamed data from " + typ, From: []sim.NodeID{c.node}}
+		x.kinds[key] = &kind{Request: request, pushed: true}
+		x.order = append(x.order, x.kinds[key])
+	}
+	x.kinds[key].sent = append(x.kinds[key].sent, &ask{sending: sending{now, c.node, c.peer}, answered: now})
+}
+
+func (x *watch) close(e end) {
 	if c := x.conns[e]; c != nil && len(c.waiting) > 0 && x.timedOut != nil {
 		x.timedOut(time.Duration(x.w.Now() - c.waiting[0].at))
 	}
@@ -139,7 +174,7 @@ func (x *Watch) close(e end) {
 }
 
 // request notes the requests of a segment.
-func (x *Watch) request(c *conn, segment guests.Segment) {
+func (x *watch) request(c *conn, segment guests.Segment) {
 	const mostWaiting = 64 // a protocol may have no replies
 	now, data := x.w.Now(), segment.NewData()
 	c.segments++
@@ -150,13 +185,12 @@ func (x *Watch) request(c *conn, segment guests.Segment) {
 			continue
 		}
 		k.Opening = k.Opening && c.segments <= openingSegments && now-c.opened < openingTime
-		k.sent = append(k.sent, sending{now, c.node, c.peer})
+		a := &ask{kind: k, sending: sending{now, c.node, c.peer}, end: c.end, text: s.text, number: s.number}
+		k.sent = append(k.sent, a)
 		if x.baseline == nil {
 			k.note(c, data)
-		} else if len(k.sent) > keptSends {
-			k.sent = k.sent[1:]
 		}
-		a := &ask{kind: k, at: now, end: c.end, peer: c.peer}
+		c.recent = append(c.recent[max(len(c.recent)-mostWaiting, 0):], a)
 		k.latest[c.node] = a
 		k.unanswered++
 		c.waiting = append(c.waiting[:min(len(c.waiting), mostWaiting)], a)
@@ -165,14 +199,14 @@ func (x *Watch) request(c *conn, segment guests.Segment) {
 }
 
 // kindOf is nil if there are too many.
-func (x *Watch) kindOf(s sample, c *conn, segment guests.Segment) *kind {
+func (x *watch) kindOf(s sample, c *conn, segment guests.Segment) *kind {
 	sender := "client "
 	if c.node.IsServer() {
 		sender = "server "
 	}
 	key := sender + segment.TypeName() + " " + shape(s.text, x.names)
 	if x.kinds[key] == nil && (x.hasRoom() || x.isLearned(key)) {
-		request := Request{Key: key, Text: s.text, Type: segment.TypeName(), Contains: selector(segment.NewData()), Opening: true}
+		request := recovery.Request{Key: key, Text: s.text, Type: segment.TypeName(), Contains: selector(segment.NewData()), Opening: true}
 		k := &kind{Request: request, housekeeping: s.housekeeping, latest: map[sim.NodeID]*ask{}}
 		if k.words = strings.Fields(shape(s.text, x.names)); s.undecoded {
 			k.words = strings.Fields(request.Contains)
@@ -183,10 +217,10 @@ func (x *Watch) kindOf(s sample, c *conn, segment guests.Segment) *kind {
 	return x.kinds[key]
 }
 
-func (x *Watch) isLearned(key string) bool { return x.baseline != nil && x.baseline.known[key] != nil }
+func (x *watch) isLearned(key string) bool { return x.baseline != nil && x.baseline.Rates[key] != nil }
 
 // hasRoom forgets the older half of the kinds that have come only once, if there are too many. Their words may be random.
-func (x *Watch) hasRoom() bool {
+func (x *watch) hasRoom() bool {
 	if len(x.order) < mostKinds {
 		return true
 	}
@@ -222,13 +256,13 @@ func (k *kind) note(c *conn, data []byte) {
 func (k *kind) has(word string) bool { return bytes.Contains(k.sample, []byte(strings.ToLower(word))) }
 
 // selectorOf prefers a word that no other frequent kind has, if one has the same first words.
-func (x *Watch) selectorOf(k *kind) string {
+func (x *watch) selectorOf(k *kind) string {
 	inOthers := func(word string) bool {
 		return slices.ContainsFunc(x.order, func(other *kind) bool {
-			return other != k && other.Type == k.Type && len(other.sent) >= keptSends && !other.Opening && other.has(word)
+			return other != k && !other.pushed && other.Type == k.Type && len(other.sent) >= frequent && !other.Opening && other.has(word)
 		})
 	}
-	if len(k.sent) < keptSends || k.housekeeping || !inOthers(k.Contains) {
+	if len(k.sent) < frequent || k.housekeeping || !inOthers(k.Contains) {
 		return k.Contains
 	}
 	if i := slices.IndexFunc(k.words, func(word string) bool { return !inOthers(word) }); i >= 0 {
@@ -237,9 +271,9 @@ func (x *Watch) selectorOf(k *kind) string {
 	return k.Contains
 }
 
-// Connections counts those on which servers ask some peers from now on, or that they open to them. Those that a timer
+// connections counts those on which servers ask some peers from now on, or that they open to them. Those that a timer
 // causes do not count. Only the latest count goes on.
-func (x *Watch) Connections(peers []sim.NodeID) (count func() int) {
+func (x *watch) connections(peers []sim.NodeID) (count func() int) {
 	counted := map[end]bool{}
 	n := 0
 	x.opened = func(c *conn) {
@@ -254,8 +288,8 @@ func (x *Watch) Connections(peers []sim.NodeID) (count func() int) {
 	return func() int { return n }
 }
 
-// LearnTimeouts enters into a baseline after how long callers close a connection on which they wait, from now on.
-func (x *Watch) LearnTimeouts(b *Baseline) {
+// learnTimeouts enters into a baseline after how long callers close a connection on which they wait, from now on.
+func (x *watch) learnTimeouts(b *recovery.Baseline) {
 	const most, least = 4, 50 * time.Millisecond
 	x.timedOut = func(after time.Duration) {
 		similar := func(known time.Duration) bool { return (known - after).Abs() < known/4 }
@@ -264,4 +298,15 @@ func (x *Watch) LearnTimeouts(b *Baseline) {
 			slices.Sort(b.Timeouts)
 		}
 	}
+}
+
+// awaitsReply reports whether a request has had none, and its connection is still open.
+func (x *watch) awaitsReply(a *ask) bool { return a.answered == 0 && x.isOpen(a.end) }
+
+func (x *watch) isOpen(e end) bool {
+	node, up := x.w.Node(e.node).(guests.Connected)
+	return up && slices.ContainsFunc(node.Connections(), func(c guests.Connection) bool {
+		source, _ := c.Segment.Ends()
+		return source == e.number
+	})
 }

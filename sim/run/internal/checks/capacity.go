@@ -1,4 +1,4 @@
-package run
+package checks
 
 import (
 	"fmt"
@@ -18,15 +18,15 @@ const (
 )
 
 // width counts those connections, up to enough. It also reports whether the run goes on.
-func (t *Trial) width(b *recovery.Baseline, enough int) (n int, ok bool) {
-	w, account, backends := t.world, t.guard.Account(), b.Backends()
+func (c *Checker) width(b *recovery.Baseline, enough int) (n int, ok bool) {
+	w, account, backends := c.World, c.Account, b.Backends()
 	keeps := account.KeepsCalls
 	account.KeepsCalls = true
-	count := t.checks.watch.Connections(backends)
+	count := c.watch.connections(backends)
 	release := w.Disturb(sim.LinkRule{From: backends, To: w.Servers(), Hold: true})
 	ok = true
 	for misses := 0; ok && misses < missesOver && n < enough; n = count() {
-		t.beginRound()
+		c.beginRound()
 		ok = w.RunWhile(w.Now()+sim.Time(b.Round+50*time.Millisecond), func() bool { return count() == n })
 		if misses++; count() > n {
 			misses = 0
@@ -34,25 +34,25 @@ func (t *Trial) width(b *recovery.Baseline, enough int) (n int, ok bool) {
 	}
 	release()
 	account.KeepsCalls = keeps
-	ok = ok && t.awaitRound(t.probeLimit())
-	t.releaseCalls()
+	ok = ok && c.awaitRound(c.probeLimit())
+	c.releaseCalls()
 	return n, ok
 }
 
 // learnWidth enters a width that two measurements agree on. A probe that is expensive to start gets fewer starts.
-func (t *Trial) learnWidth(b *recovery.Baseline) bool {
+func (c *Checker) learnWidth(b *recovery.Baseline) bool {
 	const work, leastWidth, measurements = 2_000_000, 2, 4
 	const pause = sim.Time(437 * time.Millisecond) // no multiple of a usual period, so that no poll meets them all
 	enough := int(min(work/max(b.RoundWork, 1), widest))
-	if t.probeNode() == 0 || !t.mayHold() || len(b.Backends()) == 0 || enough <= leastWidth {
+	if c.probe == 0 || !c.mayHold() || len(b.Backends()) == 0 || enough <= leastWidth {
 		return true
 	}
 	var widths []int
 	for len(widths) < measurements {
-		if !t.world.RunUntil(t.world.Now() + pause) {
+		if !c.World.RunUntil(c.World.Now() + pause) {
 			return false
 		}
-		n, ok := t.width(b, enough)
+		n, ok := c.width(b, enough)
 		if !ok || n < leastWidth || n >= enough {
 			return ok
 		}
@@ -66,25 +66,25 @@ func (t *Trial) learnWidth(b *recovery.Baseline) bool {
 }
 
 // checkCapacity reports whether the run goes on.
-func (t *Trial) checkCapacity() bool {
-	b, most := t.baseline(), 0
+func (c *Checker) checkCapacity() bool {
+	b, most := c.baseline, 0
 	measure := func(sim.Time) bool {
-		t.exactForAWhile()
-		n, ok := t.width(b, b.Width)
+		c.ExactForAWhile()
+		n, ok := c.width(b, b.Width)
 		most = max(most, n)
 		return ok
 	}
 	narrows := func() (goOn, settled bool) {
-		return true, t.withoutFaults(t.overtime.healed, func(later *recovery.Baseline) bool { return later.Width < b.Width })
+		return true, c.withoutFaults(c.lengthUntil(c.since), func(later *recovery.Baseline) bool { return c.isWhole(later) && later.Width < b.Width })
 	}
 	violation := func() sim.Violation {
 		v := sim.Violation{Nodes: b.Callers(), Headline: "the service does not regain its capacity"}
 		v.Detail = fmt.Sprintf("%s, concurrent calls get at most %s to %v; without faults they get %d",
-			t.sinceFaults(t.world.Now()), plural(most, "connection"), b.Backends()[0], b.Width)
+			c.blame(&v, span{c.comparedAt, c.World.Now()}), plural(most, "connection"), b.Backends()[0], b.Width)
 		v.Evidence.Fact, v.Evidence.Symptom = "fewer connections at once", "fewer connections at once"
 		return v
 	}
-	return b.Width == 0 || t.await(promise{
+	return b.Width == 0 || c.await(promise{
 		property: recovery.Capacity, ends: "the service has its capacity again",
 		kept: func() bool { return most >= b.Width }, prompt: measure, overdue: narrows, violation: violation,
 	})

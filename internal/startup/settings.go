@@ -1,0 +1,60 @@
+package startup
+
+import (
+	"time"
+
+	"distsim/internal/advice"
+	"distsim/internal/semantics"
+)
+
+// Settings are the private settings of one run. A test derives them from its plan and its measurements, and the runner
+// hands copies to the world and its guests. Nothing changes them once the run has begun.
+type Settings struct {
+	Rules    semantics.Rules // of the plan; the runner fills them in
+	Audience advice.Audience // of the advice in messages
+
+	// Age is for how long the servers run without clients and faults once the service is ready. A plan's start includes it.
+	Age time.Duration
+
+	// LateWork is for how long the fault phase goes on after the clients, since the servers have work left.
+	LateWork time.Duration
+
+	// Lead is for how long the load runs before each episode. Faults that are further apart belong to different episodes.
+	// The run has none if it is 0.
+	Lead time.Duration
+
+	Boots       Boots // the restarts that the faults may cause
+	SparesFirst bool  // the scenes planner waits for the first operation that succeeds
+	Exceptions  bool  // an uncaught exception fails the run
+
+	// BootSeed takes the place of the plan's seed until the faults begin, so that the cache of boots can serve many seeds.
+	// The run has a boot of its own if it is 0.
+	BootSeed uint64
+
+	// WarmUp is for how long the clients run under BootSeed, before the first fault.
+	WarmUp time.Duration
+
+	// These change only the cost of a run, so no plan has them.
+	Cached       bool // the run may use the cache of boots
+	KeepsRecords bool // the run keeps its records unasked, which is cheaper than a second run to name a cause
+
+	// These are shortcuts that programs can observe. Only released plans have them, and a failure must also show without them.
+	LateAfter    time.Duration // after how much of a long outage the timers of servers may fire late; 0: never
+	FastRestarts string        // which nodes restart with the clocks of the run's start: AllNodes, OnlyClients or ""
+}
+
+// The values of FastRestarts. Probes and audits count as clients.
+const AllNodes, OnlyClients = "all", "clients"
+
+// The names of settings in plans.
+const (
+	AgeParam          = "age"
+	LeadParam         = "episodes"
+	ExceptionsParam   = "exceptions"
+	BootSeedParam     = "boot_seed"
+	WarmUpParam       = "warm_up"
+	LateParam         = "late_timers"
+	FastRestartsParam = "fast_restarts"
+
+	Fail = "fail" // the value of ExceptionsParam
+)

@@ -1,0 +1,104 @@
+package simtest
+
+import (
+	"bytes"
+	"encoding/json"
+	"sync"
+
+	"distsim/internal/hunt"
+	"distsim/internal/recovery"
+	"distsim/sim"
+	"distsim/sim/simtest/internal/timescale"
+)
+
+// measured holds the time scale of one test's protocol, once it is known.
+type measured struct {
+	once  sync.Once
+	scale timescale.Scale
+
+	control timescale.Control
+	warned  sync.Once
+
+	idle      timescale.Idle
+	baselines recovery.Cache
+
+	store  hunt.Store // keeps measurements between commands; may be nil
+	stored bool       // the scale and the control are from there
+
+	calibrated sync.Once
+	essential  []string // see rounds.Options
+}
+
+// measure makes the runs without faults, once.
+func (c Config) measure(build func(w *sim.World)) *measured {
+	m := c.measured
+	m.once.Do(func() {
+		type measurement struct {
+			Scale   timescale.Scale
+			Control timescale.Control
+		}
+		take := func(build func(*sim.World)) (x measurement, keep bool) {
+			x.Scale, x.Control = timescale.Measure(c.measurable(build), &m.idle)
+			return x, x.Control.Coverage != nil && !x.Control.Failed && (x.Control.Baseline == nil || x.Control.Baseline.Ended == "")
+		}
+		x, stored := remembered(m.store, "measurement", build, take)
+		m.scale, m.control, m.stored = x.Scale, x.Control, stored
+		if m.control.Baseline != nil {
+			m.baselines.Put(recovery.Length{}, m.control.Baseline)
+		}
+		if follows := x.Control.FollowsWall; follows != nil || stored {
+			m.control.FollowsWall = func(build func(*sim.World)) bool {
+				yes, _ := remembered(m.store, "wall clocks", build, func(build func(*sim.World)) (yes, keep bool) {
+					if stored {
+						again, _ := take(build)
+						follows = again.Control.FollowsWall
+					}
+					return follows != nil && follows(build), true
+				})
+				return yes
+			}
+		}
+	})
+	return m
+}
+
+// measurable is the test without its faults.
+func (c Config) measurable(build func(w *sim.World)) timescale.Test {
+	test := timescale.Test{
+		World: sim.Config{Net: c.Net, Disk: c.Disk, Date: c.Date},
+		Build: func(w *sim.World) {
+			add(build, w)
+			c.addProbe(w)
+		},
+		Setup: c.Setup, Audit: c.Audit, Hang: c.Hang, Scripted: c.Script != nil, AllowNoSuccess: c.AllowNoSuccess,
+	}
+	if c.Probe != nil {
+		test.Probed = &c.Faults
+	}
+	if c.Judge != nil {
+		test.Judge = c.judgeOf
+	}
+	return test
+}
+
+// remembered returns what an earlier command has stored under a name, if the inputs of its runs are unchanged. Otherwise it
+// makes those runs, and stores their result if they ask for that.
+func remembered[T any](store hunt.Store, name string, build func(*sim.World), runs func(build func(*sim.World)) (_ T, keep bool)) (x T, stored bool) {
+	if store == nil {
+		x, _ = runs(build)
+		return x, false
+	}
+	if data, ok := store.Load(name); ok && json.Unmarshal(data, &x) == nil {
+		return x, true
+	}
+	var worlds []*sim.World
+	x, keep := runs(func(w *sim.World) {
+		worlds = append(worlds, w)
+		build(w)
+	})
+	data, err := json.Marshal(x)
+	if lossy := bytes.Contains(data, []byte(`\ufffd`)); keep && err == nil && !lossy { // JSON has no invalid UTF-8
+		store.Save(name, data, worlds...)
+	}
+	return x, false
+}
