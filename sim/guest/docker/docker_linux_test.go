@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/guests"
 	"distsim/internal/oci/ocitest"
 	"distsim/sim"
 	"distsim/sim/guest"
@@ -153,6 +154,30 @@ func TestAHealthCheckNeedsNoShell(t *testing.T) {
 		}
 		if got = slices.Compact(got); !slices.Equal(got, want) {
 			t.Errorf("%s: got %q, want %q", command, got, want)
+		}
+	}
+}
+
+func TestTheHealthCheckRunsOnRequestAfterARestart(t *testing.T) {
+	for command, want := range map[string]string{
+		"sleep 1": "",
+		"sleep 9": "status 137, no result within 2s",
+		"curl":    "status 127, cannot start curl: no such file or directory",
+	} {
+		health := &ocitest.Health{Test: strings.Fields("CMD " + command), Timeout: 2 * time.Second}
+		p := open(t, docker.Image{}, ocitest.Config{Healthcheck: health})
+		var got *guests.Health
+		system := run.System{Chaos: time.Minute, Build: func(s *run.Setup) {
+			id := s.World.AddServer(p.Node("sleep", "1000000"))
+			s.World.At(sim.Time(45*time.Second), func(w *sim.World) { got = w.Node(id).(guests.HealthChecked).CheckHealth() })
+		}}
+		plan := faults.Plan{Version: faults.Version, Semantics: faults.Semantics, Seed: 1, Faults: []faults.Entry{at(35, faults.Crash{Target: n1})}}
+		r, err := system.Run(plan, run.Options{MinChaos: time.Minute})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if boots := r.World.Incarnation(sim.Server(1)); boots != 2 || got == nil || *got != (guests.Health{Done: true, Failure: want}) {
+			t.Errorf("%s: got %+v after %d boots, want the failure %q after 2", command, got, boots, want)
 		}
 	}
 }

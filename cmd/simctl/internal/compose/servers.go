@@ -26,13 +26,16 @@ func installedServer(p *project.Project, s *project.Service, options container.O
 	if s.Image == project.Postgres {
 		server, args = postgres(server, s), s.Command
 	}
-	if s.Health != nil && healthIsAwaited(p, s.Name) {
+	if s.Health != nil {
 		path, _ := lookUp(s.Env, "PATH")
 		path = filepath.Dir(server.Program.Internals().Executable()) + ":" + cmp.Or(path, "/usr/local/bin:/usr/bin:/bin")
-		options.Settings.Health = append([]string{"env", "PATH=" + path}, s.Health...)
+		options.Check = append([]string{"env", "PATH=" + path}, s.Health...)
+	}
+	if healthIsAwaited(p, s.Name) {
+		options.Settings.Health = options.Check
 	}
 	if s.Image == project.Postgres {
-		addSockets(&options.Settings, args)
+		addSockets(&options, args)
 	}
 	maps.Copy(server.Files, files)
 	server.Env = s.Env
@@ -53,21 +56,25 @@ func redisArguments(args []string) []string {
 var socketFolders = []string{"/var/run/postgresql", "/tmp"}
 
 // addSockets gives PostgreSQL the Unix socket that it has in its image, if a health check or its own configuration file may need that.
-func addSockets(settings *container.Settings, args []string) {
+func addSockets(options *container.Options, args []string) {
+	settings := &options.Settings
 	ownFile := slices.ContainsFunc(args, func(arg string) bool {
 		return strings.Contains(arg, "config_file=") || strings.Contains(arg, "config-file=")
 	})
 	switch {
 	case ownFile:
 		settings.Args = []string{"-c", "data_directory=/data"}
-	case settings.Health != nil:
+	case options.Check != nil:
 		settings.Args = []string{"-c", "unix_socket_directories=" + strings.Join(socketFolders, ",")}
 	default:
 		return
 	}
 	settings.ArgsRule = semantics.PostgresSocket
+	if !ownFile && settings.Health == nil { // only the checks of recovery need it
+		settings.ArgsRule = semantics.BaselineComparison
+	}
 	for _, folder := range socketFolders { // like postmaster.pid, a lock file that a power loss has emptied would keep it from starting
-		settings.AddFile(semantics.PostgresSocket, folder+"/.s.PGSQL.5432.lock", "100\n")
+		settings.AddFile(settings.ArgsRule, folder+"/.s.PGSQL.5432.lock", "100\n")
 	}
 }
 

@@ -1,7 +1,6 @@
 package host
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 
@@ -29,7 +28,7 @@ func (s Spec) inImage() Spec {
 	return s
 }
 
-// healthOfImage is the check that an incarnation runs; nil: none. That of a service runs only if another awaits it.
+// healthOfImage is the check that an incarnation runs from its boot; nil: none. That of a service runs only if another awaits it.
 func (s *Spec) healthOfImage(in Incarnation) []string {
 	switch {
 	case s.image() == nil || !in.SettingUp:
@@ -43,14 +42,11 @@ func (s *Spec) healthOfImage(in Incarnation) []string {
 }
 
 // startImage adapts an incarnation. The variables of the image have no placeholders.
-func (s *Spec) startImage(native *process.Native, in Incarnation) {
+func (s *Spec) startImage(native *process.Native) {
 	image := s.image()
 	native.Env = s.withDefaults(image.Environment(native.Env))
 	native.Layer, native.Beside = s.Tree.Layer, nil
-	native.Image = &tracer.Image{
-		Tree: image.Tree, Covered: s.Tree.MountPoints(), User: image.User, Init: image.Init,
-		Health: s.healthOfImage(in), HealthTimeout: cmp.Or(image.Health.Timeout, healthTimeout),
-	}
+	native.Image = &tracer.Image{Tree: image.Tree, Covered: s.Tree.MountPoints(), User: image.User, Init: image.Init}
 }
 
 // mountImage enters the image in the run, and gives the disk the files that Docker adds to one.

@@ -8,7 +8,7 @@ const lateShare = 16
 // putOff returns the time until the guest's next timer fires under guests.LateTimers, given the time until it is due.
 func (n *node) putOff(due time.Duration) time.Duration {
 	late, now := &n.account.Late, n.kernel.Now()
-	if late.Since == 0 || now < late.From || due < shortTimer || !n.proc.ID().IsServer() {
+	if late.Since == 0 || now < late.From || due < shortTimer || !n.proc.ID().IsServer() || len(n.checks.open) > 0 {
 		return due
 	}
 	least := (now - late.Since) / lateShare

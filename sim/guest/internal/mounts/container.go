@@ -45,6 +45,19 @@ func (t *Tree) asContainer(program string, c *container.Options) ([]string, erro
 	return []string{name}, nil
 }
 
+// withTools returns a copy of a tree with the programs that a command names, as far as the machine has them.
+func (t Tree) withTools(command []string) *Tree {
+	t.Mounts = slices.Clone(t.Mounts)
+	t.Bins = slices.Clone(t.Bins)
+	t.Code = slices.Clone(t.Code)
+	t.readOnly = slices.Clone(t.readOnly)
+	tools := toolFinder{tree: &t, seen: map[string]bool{}}
+	tools.scan(strings.Join(command, " "))
+	t.sortMounts()
+	t.Bases = t.bases()
+	return &t
+}
+
 func (t *Tree) bindAll(binds []container.Bind) error {
 	for _, b := range binds {
 		if err := t.bind(b.Source, b.Target); err != nil {

@@ -38,7 +38,7 @@
 //	exec.go          execve, and the loader of ELF files
 //	failed.go        the last failed call, for an exit without a message
 //	wait.go          wait4, waitid and SIGCHLD
-//	health.go        the health check of an image
+//	health.go        the health check of a container
 //	credentials.go   users, groups and capabilities
 //	attributes.go    process groups, priorities, prctl and resource limits
 //	ids.go           answers gettid and getpid without a stop

@@ -5,15 +5,17 @@ package tracer
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
 
 	"distsim/sim/guest/internal/system/hooks"
 	"distsim/sim/guest/internal/system/linux"
+	"distsim/sim/guest/internal/system/wire"
 )
 
-// A healthCheck repeats the command of an image until it succeeds. It needs no shell there.
+// A healthCheck runs Config.Health, one try at a time. It needs no shell.
 type healthCheck struct {
 	k      *tracer
 	env    []string
@@ -22,15 +24,25 @@ type healthCheck struct {
 	tries  int
 	output []byte // its end
 	timer  timer
+
+	id int64 // of the wire.CheckHealth that it answers; 0: it repeats until it succeeds
 }
 
 // healthPauses precede the tries. Computing takes no virtual time, so the first seldom fails.
 var healthPauses = [...]time.Duration{1e8, 2e8, 5e8, 1e9, 2e9, 5e9, 10e9}
 
-// startHealthCheck is called before the first process has run.
-func (k *tracer) startHealthCheck(first *process, env []string) {
-	h := &healthCheck{k: k, env: env, files: k.kernel.Fork(0), limits: first.limits}
-	h.pause()
+// initHealthCheck is called before the first process has run.
+func (k *tracer) initHealthCheck(first *process, env []string) {
+	k.health = healthCheck{k: k, env: env, files: k.kernel.Fork(0), limits: first.limits}
+	if k.Health.AtBoot {
+		k.health.pause()
+	}
+}
+
+// request starts a single try, which is independent of any other.
+func (h *healthCheck) request(id int64) {
+	single := &healthCheck{k: h.k, env: h.env, files: h.files, limits: h.limits, id: id}
+	single.after(time.Nanosecond, single.try)
 }
 
 func (h *healthCheck) after(d time.Duration, do func()) {
@@ -47,18 +59,36 @@ func (h *healthCheck) try() {
 	k := h.k
 	k.kernel.Enter(h.files)
 	p := k.newBeside(h.limits)
+	if h.id != 0 {
+		p.check = h
+	}
 	h.output = nil
 	k.kernel.Redirect(h.take)
 	p.onEnd = h.conclude
-	h.after(k.Image.HealthTimeout, func() {
-		h.output = fmt.Appendf(nil, "no result within %v", k.Image.HealthTimeout)
+	h.after(k.Health.Timeout, func() {
+		h.output = fmt.Appendf(nil, "no result within %v", k.Health.Timeout)
+		h.killDescendants(p)
 		p.end(int(syscall.SIGKILL))
 	})
-	if file, e := k.running.execInPath(k.Image.Health, h.env); e != 0 {
+	if file, e := k.running.execInPath(k.Health.Command, h.env); e != 0 {
 		const notFound = 127
 		h.output = fmt.Appendf(nil, "cannot start %s: %v", file, e)
 		k.running.dead = true // it has no real process yet
 		p.end(notFound << 8)
+	}
+}
+
+// killDescendants ends the other processes of a requested try. The node's first process does not inherit them, since it
+// might take their status for the crash of a child of its own.
+func (h *healthCheck) killDescendants(top *process) {
+	for _, p := range slices.Backward(slices.Clone(h.k.processes)) {
+		if p.check != h || p == top {
+			continue
+		}
+		p.parent = nil
+		if !p.ended() {
+			p.end(int(syscall.SIGKILL))
+		}
 	}
 }
 
@@ -68,17 +98,28 @@ func (h *healthCheck) take(b []byte) {
 	h.output = h.output[max(len(h.output)-most, 0):]
 }
 
-// conclude takes a status as wait4 reports it, and words it as a shell would.
+// conclude takes a status as wait4 reports it.
 func (h *healthCheck) conclude(status int) {
 	h.k.setTimer(&h.timer, 0, 0)
-	if status == 0 {
+	switch {
+	case h.id != 0:
+		h.k.kernel.Emit(wire.Message{Kind: wire.HealthChecked, ID: h.id, Name: h.failure(status)})
+	case status == 0:
 		h.k.kernel.Log(Healthy)
-		return
+	default:
+		h.k.kernel.Log(Unhealthy + h.failure(status))
+		h.pause()
 	}
-	text := fmt.Sprint(Unhealthy, "status ", cmp.Or(status>>8, 128+status&0x7f))
+}
+
+// failure words a status as a shell would, and adds the last line of output. It is "" for a success.
+func (h *healthCheck) failure(status int) string {
+	if status == 0 {
+		return ""
+	}
+	text := fmt.Sprint("status ", cmp.Or(status>>8, 128+status&0x7f))
 	if output := strings.TrimSpace(string(h.output)); output != "" {
 		text += ", " + output[strings.LastIndexByte(output, '\n')+1:]
 	}
-	h.k.kernel.Log(text)
-	h.pause()
+	return text
 }

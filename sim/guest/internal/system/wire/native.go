@@ -9,17 +9,19 @@ package wire
 //
 // A stack has a header such as "thread 101 (postgres) [futex]:", and two lines for each frame, as in Go.
 const (
-	Kill         Kind = iota + 192 // event: SIGKILL for one of the processes beside the first whose titles contain Name; N picks it
-	Killed                         // effect; ID: that process, or 0 if there is none; Name: its title
-	Crashed                        // effect; ID: a process; Name: its name, fatal signal and instruction, with NUL between them; Data: the stack; N: 1 if it is the first process
-	Hung                           // effect; Data: the stack. With N 1 the node lives on, but runs no more
-	Trouble                        // effect; Name completes a sentence about what the real machine has done to the program
-	HostFile                       // effect: the first use of the content of a mounted file or directory; Name: its path; Data: the real path
-	Load                           // effect; ID: a file; N: an offset. Ask follows, and Mailbox.Answer has the next Content from there on; none at the end
-	Shared                         // an event before Boot, and an effect after CollectShared; Data: a part of the encoded shared memory; N of the effect: its number
-	PreludeEnded                   // effect; see tracer.Prelude
-	Sought                         // effect: a program has looked for the path Name of a shared volume, or below it; N: how
-	HandedOver                     // effect: the first process of an image has executed another program, as an entrypoint does at its end
+	Kill          Kind = iota + 192 // event: SIGKILL for one of the processes beside the first whose titles contain Name; N picks it
+	Killed                          // effect; ID: that process, or 0 if there is none; Name: its title
+	Crashed                         // effect; ID: a process; Name: its name, fatal signal and instruction, with NUL between them; Data: the stack; N: 1 if it is the first process
+	Hung                            // effect; Data: the stack. With N 1 the node lives on, but runs no more
+	Trouble                         // effect; Name completes a sentence about what the real machine has done to the program
+	HostFile                        // effect: the first use of the content of a mounted file or directory; Name: its path; Data: the real path
+	Load                            // effect; ID: a file; N: an offset. Ask follows, and Mailbox.Answer has the next Content from there on; none at the end
+	Shared                          // an event before Boot, and an effect after CollectShared; Data: a part of the encoded shared memory; N of the effect: its number
+	PreludeEnded                    // effect; see tracer.Prelude
+	Sought                          // effect: a program has looked for the path Name of a shared volume, or below it; N: how
+	HandedOver                      // effect: the first process of an image has executed another program, as an entrypoint does at its end
+	CheckHealth                     // event: start one try of the health check; ID: its number
+	HealthChecked                   // effect; ID: that number; Name: why it has failed, or ""
 )
 
 // The values of N in Sought.
