@@ -36,8 +36,11 @@ func (c Cache) Folder(key []byte) Folder {
 }
 
 // Names lists the files.
-func (f *Folder) Names() (names []string) {
-	entries, _ := os.ReadDir(f.path)
+func (f *Folder) Names() []string { return List(f.path) }
+
+// List returns the names in a directory. One that is not readable looks empty.
+func List(dir string) (names []string) {
+	entries, _ := os.ReadDir(dir)
 	for _, e := range entries {
 		names = append(names, e.Name())
 	}

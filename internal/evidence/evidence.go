@@ -36,8 +36,6 @@ type Evidence struct {
 	// Due is when a periodic request that no longer comes should have come next; 0: it has never come.
 	Due time.Duration
 
-	SuspectFrom, SuspectTo time.Duration
-
 	// Note says what has come of late work when the run went on. The detail ends with it; see WithNote.
 	Note string
 }

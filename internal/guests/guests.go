@@ -19,6 +19,8 @@ type Machine struct {
 	// Files has the digests of its image, and of the mounted files that it has read, by their paths in the node.
 	Files map[string]uint64
 
+	Inputs any // the checkpoints.Inputs of all its incarnations; may be nil
+
 	Images map[string]string // the digests of the container images that it has run, by their names
 
 	Work         uint64 // its part of Account.Work
@@ -116,6 +118,9 @@ type Program struct {
 
 // A Node is an incarnation of a guest.
 type Node interface{ Program() Program }
+
+// An Identified is a Node that can describe what it starts from on this machine, apart from its arguments and variables.
+type Identified interface{ Identity() string }
 
 // A Process is what a Node shows of its program. Operations go by the numbers in their names.
 type Process interface {

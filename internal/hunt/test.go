@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/sim"
 	"distsim/sim/run"
 )
 
@@ -31,6 +32,16 @@ type Test interface {
 	// Report describes a run with its records as go test does without shrinking, but for the raw trace. It is the rerun of a plan
 	// that expects something.
 	Report(*run.Result, *faults.Expect) string
+}
+
+// A Store keeps the results of a test's runs between commands. Its methods may be called in parallel.
+type Store interface {
+	// Load returns what was saved under a name, if the test and all that its runs have looked at are unchanged.
+	Load(name string) (data []byte, ok bool)
+
+	// Save keeps data that was computed from some finished worlds, unless their inputs are not fully known.
+	// The name must cover what the caller has chosen for those runs, such as their seeds, semantics and options.
+	Save(name string, data []byte, worlds ...*sim.World)
 }
 
 // Control is what the run that measures a test has shown.

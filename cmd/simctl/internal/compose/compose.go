@@ -9,6 +9,7 @@ import (
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/internal/guests"
+	"distsim/internal/hunt"
 	"distsim/internal/oci"
 	"distsim/internal/semantics"
 	"distsim/sim"
@@ -21,6 +22,7 @@ type Test struct {
 	Build  func(*sim.World)
 	Notes  []string // on faults that stay on, and on the files of test templates that are not run
 	Images []*oci.Image
+	Store  hunt.Store // nil: the cache of boots is off, or is not writable
 }
 
 // Open finds the programs and images of a project, and prepares the disks of its databases. Its error joins all refusals.
@@ -57,7 +59,7 @@ func Open(ctx context.Context, p *project.Project, progress func(format string, 
 			cfg = cfg.Protect(n.id)
 		}
 	}
-	test := &Test{Config: cfg, Notes: notes, Images: images.found}
+	test := &Test{Config: cfg, Notes: notes, Images: images.found, Store: storeOf(p, nodes)}
 	jobs := &jobFinder{test: test, running: map[time.Duration]map[uint32]bool{}}
 	test.Build = func(w *sim.World) {
 		build(w, p, nodes, newScheduler(w, templates, p.Check == ""))

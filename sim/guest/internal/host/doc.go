@@ -59,6 +59,7 @@
 //	native.go    the effects that only a tracer sends
 //	container.go a service of a Compose file: its health check, and its command as an operation
 //	health.go    runs a health check on request
+//	inputs.go    what a service depends on outside the simulation
 //	shell.go     a service that starts the test commands of Antithesis on request
 //	alone.go     a guest that is the only node, such as a test binary
 //	observe.go   what a test binary reports or asks without a mark in the trace

@@ -22,6 +22,9 @@ func (n *node) collectStores() {
 	case n.ended || !n.disk.HasMappings():
 		return
 	}
+	if !n.ended && len(n.unapplied.Effects) > 0 { // the rest of the batch may have inputs
+		n.forbidSaving()
+	}
 	changes, shared := fileChanges(nil, n.unapplied.Effects), false
 	for reply, answer := n.unapplied, request; reply.End == nil; answer = 0 {
 		reply = n.answer(answer)

@@ -50,6 +50,7 @@ func asksTooMuch(printed string) bool {
 
 // abort ends the run with an error, which is no verdict on the program.
 func (n *node) abort(what string) {
+	n.forbidSaving()
 	n.ended = true
 	n.kernel.Abort(fmt.Sprintf("%s on %v %s", n.spec.Name, n.proc.ID(), what))
 }

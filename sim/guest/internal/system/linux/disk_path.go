@@ -91,6 +91,7 @@ func (s *system) walk(dir *inode, path string, follow following, budget *int) (l
 			return l, syscall.ENAMETOOLONG
 		}
 		l = location{dir: l.node, name: name, node: l.node.lookup(name)}
+		l.node.noteNamed()
 		how := follow
 		if path != "" {
 			how = followAlways
@@ -107,6 +108,16 @@ func (s *system) walk(dir *inode, path string, follow following, budget *int) (l
 		l.slash = l.slash || rest != ""
 	}
 	return l, 0
+}
+
+// noteNamed tells the provider of a file that a path has led to it. Without that, a program learns only its name and type.
+func (n *inode) noteNamed() {
+	if n == nil || !n.isRegular() {
+		return
+	}
+	if p, ok := n.provider.(interface{ named() }); ok {
+		p.named()
+	}
 }
 
 func skipSlashes(path string) string {

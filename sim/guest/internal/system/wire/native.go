@@ -22,6 +22,7 @@ const (
 	HandedOver                      // effect: the first process of an image has executed another program, as an entrypoint does at its end
 	CheckHealth                     // event: start one try of the health check; ID: its number
 	HealthChecked                   // effect; ID: that number; Name: why it has failed, or ""
+	Looked                          // effect: a checkpoints.Input; ID: the index of a mount; Name: the rest of the path; Time: the aspect; N: the fingerprint
 )
 
 // The values of N in Sought.
