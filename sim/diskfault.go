@@ -65,6 +65,7 @@ type diskRules struct {
 func (w *World) DisturbDisk(id NodeID, r DiskRule) (end func()) {
 	m, rule := w.mustMachine(id), &r
 	rule.world, rule.disk = w, &m.disk
+	m.disk.age(w.now)
 	m.disk.rules.list = append(m.disk.rules.list, rule)
 	w.diskRules++
 	w.watches.active = true // steps that a read error ends need the careful way
@@ -73,6 +74,7 @@ func (w *World) DisturbDisk(id NodeID, r DiskRule) (end func()) {
 		if !slices.Contains(rules.list, rule) {
 			return
 		}
+		m.disk.age(w.now)
 		rules.list = slices.DeleteFunc(rules.list, func(x *DiskRule) bool { return x == rule })
 		w.diskRules--
 		w.heals(m)

@@ -17,6 +17,7 @@ func (k hostedKernel) Mount(opt volume.Options) *volume.Volume {
 	if d.volume == nil || opt.Renew {
 		d.volume = volume.Renewed(d.volume, opt)
 	}
+	d.age(k.e.w.now)
 	d.volume.Mount(opt)
 	return d.volume
 }
@@ -39,11 +40,25 @@ func (k hostedKernel) ChangeFile(op volume.Op, mayFail bool) (written int, err e
 			c.Data, err = c.Data[:n], ErrNoSpace
 		}
 	}
+	d.age(w.now)
 	d.volume.Do(c)
 	File{e, c.Path, w.types.name(c.Path)}.record(&diskOp{kind: diskOpKind(c.Kind), data: c.Data}, c.Off)
 	w.trace.mix(uint64(c.Len) ^ uint64(c.Mode)<<48)
 	return len(c.Data), err
 }
+
+// age advances the time by which a volume's changes are written back. Call it before the rules or the volume change.
+func (d *disk) age(now Time) {
+	if !slices.ContainsFunc(d.rules.list, stopsWriteback) {
+		d.worked += time.Duration(now - d.agedAt)
+	}
+	d.agedAt = now
+	if d.volume != nil {
+		d.volume.SetTime(d.worked)
+	}
+}
+
+func stopsWriteback(r *DiskRule) bool { return r.Stall || r.SyncFail > 0 && r.File == "" }
 
 func fillsDisk(r *DiskRule) bool  { return r.Full }
 func failsReads(r *DiskRule) bool { return r.ReadError }
@@ -61,6 +76,8 @@ func (k hostedKernel) SyncFile(number int64, dataOnly bool) error {
 	if !e.effect() || !e.w.syncNears(e, typ) {
 		return nil
 	}
+	d.age(e.w.now)
+	d.volume.WriteBackOld()
 	scope := syncScope{hosted: d.volume.Sync(number, dataOnly)}
 	if e.w.syncFails(e, typ, scope) {
 		return ErrIO
@@ -88,6 +105,7 @@ func (k hostedKernel) DiskFaults() (full, unreadable bool) {
 }
 
 func (k hostedKernel) EvictPages(inUse func(file int64) bool) {
+	k.e.m.disk.age(k.e.w.now) // stores that only a crash collects date from the last step
 	k.e.m.disk.volume.Evict(int64(k.e.w.now), inUse)
 }
 
@@ -120,6 +138,8 @@ func (r *DiskRule) coversPath(path string) bool {
 // crashVolume leaves on a volume what the model keeps. The syncs up to number done have finished.
 func (w *World) crashVolume(m *machine, model CrashModel, done uint64) {
 	v := m.disk.volume
+	m.disk.age(w.now)
+	v.WriteBackOld()
 	pick := func(p Purpose) func(int64) int64 {
 		return func(n int64) int64 {
 			k := w.crashDraw(m, p, n)

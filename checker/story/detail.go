@@ -151,6 +151,9 @@ func (t *Teller) erased(boot *sim.Record) string {
 	if t.guests && len(lost) > mostFiles {
 		t.sortByImportance(lost, boot)
 	}
+	if i := slices.IndexFunc(lost, needsOldSemantics); i >= mostFiles {
+		lost[mostFiles-1] = lost[i]
+	}
 	if more := len(lost) - mostFiles; more > 0 {
 		lost = append(lost[:mostFiles], fmt.Sprintf("%d more", more))
 	}
@@ -160,6 +163,9 @@ func (t *Teller) erased(boot *sim.Record) string {
 	}
 	return words
 }
+
+// needsOldSemantics reports whether a loss has the note that newer semantics rule it out. A summary must show one such loss.
+func needsOldSemantics(loss string) bool { return strings.Contains(loss, "`semantics: ") }
 
 // effects says which files a step wrote and which types of message it sent.
 func (t *Teller) effects(step *sim.Record) string {

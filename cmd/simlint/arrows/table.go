@@ -85,7 +85,7 @@ func simArrows() []Arrow {
 			"a history is data that any checker can read"},
 		{"distsim/sim", []string{"std", "distsim/sim/history", role, hosted, volume, guests, kernel, startup, names, advice, evidence, display},
 			"the kernel knows no protocol, fault or checker"},
-		{volume, []string{"std", guests},
+		{volume, []string{"std", guests, semantics},
 			"the kernel imports it"},
 		{hosted, []string{"std", volume, guests, evidence},
 			"the kernel imports it"},

@@ -28,9 +28,10 @@ func (v *Volume) log(c *Change) {
 	v.clock++
 	c.moment = v.clock
 	for _, fs := range logging {
+		c.due[fs] = v.now + dirtyFor + commitEvery[fs]
 		switch {
 		case c.ofName() || c.Kind == Chmod:
-			c.joined[fs] = v.clock
+			v.join(fs, []*Change{c})
 		case c.Kind == Truncate: // it cannot overtake earlier writes
 			if changes := v.unlogged(fs, c.file); c.Off == 0 || len(changes) == 1 {
 				v.join(fs, changes)
@@ -73,6 +74,7 @@ func (v *Volume) unlogged(fs guests.FileSystem, n *inode) (changes []*Change) {
 func (v *Volume) join(fs guests.FileSystem, changes []*Change) {
 	for _, c := range changes {
 		c.joined[fs] = v.clock
+		c.due[fs] = min(c.due[fs], v.now+commitEvery[fs])
 	}
 }
 
@@ -124,10 +126,13 @@ func (v *Volume) growEarly(n *inode) bool {
 // as this one has.
 func (v *Volume) possibleOn(first *Change) (names []string) {
 	for _, fs := range logging {
+		if v.losesOverdue(fs, first) {
+			continue
+		}
 		excluded := v.settled(fs, first)
 		if !first.ofName() {
 			excluded = fs == guests.XFS && first.file.grewEarly || slices.ContainsFunc(v.journal, func(c *Change) bool {
-				return c.file == first.file && c.Kind < Chmod && c.left != kept && v.settled(fs, c)
+				return c.isLostFrom(first.file) && v.settled(fs, c)
 			})
 		}
 		if !excluded || fs == v.system && !v.strict {
@@ -136,3 +141,6 @@ func (v *Volume) possibleOn(first *Change) (names []string) {
 	}
 	return append(names, guests.POSIX.String())
 }
+
+// isLostFrom reports whether a change is of a file's content, and a crash has not kept it whole.
+func (c *Change) isLostFrom(n *inode) bool { return c.file == n && c.Kind < Chmod && c.left != kept }

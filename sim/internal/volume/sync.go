@@ -129,8 +129,13 @@ func (s *Sync) SaveSome(pick func(n int64) int64) {
 // Finish makes durable what the syncs up to a number cover.
 func (v *Volume) Finish(number uint64) {
 	v.finishCommits(number)
+	v.saveIf(func(c *Change) bool { return c.sync != 0 && c.sync <= number })
+}
+
+// saveIf makes the chosen changes durable, and removes them from the journal.
+func (v *Volume) saveIf(chosen func(*Change) bool) {
 	v.journal = slices.DeleteFunc(v.journal, func(c *Change) bool {
-		done := c.sync != 0 && c.sync <= number
+		done := chosen(c)
 		if done {
 			v.save(c)
 			v.unsynced -= c.weight()

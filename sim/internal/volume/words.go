@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distsim/internal/guests"
+	"distsim/internal/semantics"
 )
 
 // String describes a change for people.
@@ -64,10 +65,18 @@ func (v *Volume) Erased() []string {
 	for i, c := range firsts {
 		words[i] = v.loss(c, changes[c.file]) + ": " + c.whyUnsynced()
 		if v.system != guests.Unnamed {
-			words[i] += " [possible on " + strings.Join(v.possibleOn(c), ", ") + "]"
+			words[i] += " [possible on " + strings.Join(v.possibleOn(c), ", ") + v.writebackNote(c) + "]"
 		}
 	}
 	return words
+}
+
+// writebackNote points out a loss that only the semantics of an old plan allow.
+func (v *Volume) writebackNote(first *Change) string {
+	if v.strict || !v.losesOverdue(v.system, first) {
+		return ""
+	}
+	return fmt.Sprintf("; on %v, Linux would have written back so old a change, and `semantics: %d` does so", v.system, semantics.Writeback.Since())
 }
 
 // loss describes a lost change of a name, or n lost changes of a file's content by the first.
