@@ -4,12 +4,15 @@ use strict;
 use IO::Handle;
 use Socket;
 
-our @EXPORT = qw(has listener serve call slurp save op);
+our @EXPORT = qw(has mark_damage listener serve call slurp save op);
 our @ISA = qw(Exporter);
 my $PORT = 9100;
 $SIG{PIPE} = "IGNORE";
 
 sub has { grep { $_ eq $_[0] } split " ", $ENV{BUGS} }
+
+# Tells the laws that a bug has done lasting damage.
+sub mark_damage { syswrite STDOUT, "damage done\n" }
 
 sub set_timeouts {
     my ($socket) = @_;

@@ -8,6 +8,11 @@ def has(bug):
     return bug in os.environ.get("BUGS", "").split()
 
 
+def mark_damage():
+    """Tells the laws that a bug has done lasting damage."""
+    print("damage done", flush=True)
+
+
 def read(connection):
     line = connection.makefile().readline()
     if not line.endswith("\n"):

@@ -1,7 +1,7 @@
 #!/usr/bin/env -S python3 -S
 """Keeps each id once, in a journal. With the argument "buffered" it saves them only when it gets SIGINT."""
-import os, signal, sys, time
-from rpc import has, listen
+import json, os, signal, sys, time
+from rpc import has, listen, mark_damage
 
 FOLDER = os.environ.get("DATA", ".")
 JOURNAL = FOLDER + "/journal"
@@ -43,6 +43,8 @@ def handle(verb, id=""):
             buffer.append(id)
         else:
             save(journal, [id], sync=not has("no-sync"))
+        if ids.count(id) > 1:
+            mark_damage()
     return []
 
 
@@ -50,4 +52,6 @@ buffered, buffer = "buffered" in sys.argv, []
 if buffered:
     signal.signal(signal.SIGINT, drain)
 journal, ids = recover()
+if has("no-sync") or has("drops-buffer"):
+    print("recovered", json.dumps(ids), flush=True)  # the laws know which ids were acknowledged
 listen(handle)

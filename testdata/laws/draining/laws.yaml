@@ -1,3 +1,3 @@
 intolerant: [disk-errors, client-crashes]
 bugs:
-  - {name: drops-buffer, cause: "at-least-once: missing effect"}
+  - {name: drops-buffer, cause: "at-least-once: missing effect", derived: lost-submission}

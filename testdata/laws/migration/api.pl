@@ -2,6 +2,9 @@
 use strict;
 use Service;
 
-call("db", "ping") if has("needs-db");
+if (has("needs-db") && !eval { call("db", "ping") }) {
+    mark_damage();
+    die $@;
+}
 eval { call("db", "seed") } if has("seeds-at-boot");
 serve(listener(), sub { eval { call("db", "next") } });

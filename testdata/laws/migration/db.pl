@@ -23,6 +23,7 @@ sub handle {
     return "done" if $verb ne "next";
     my $id = slurp("tables/sequence") + 1;
     store($id);
+    mark_damage() if $id == 1;    # a crash has emptied the table
     return $id;
 }
 

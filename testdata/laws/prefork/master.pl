@@ -48,7 +48,10 @@ sub stop {
 # Only the lock shows that a master is running: after a restart, the number in the file may be this process's own.
 open my $pid_file, ">>", $PID_FILE or die "$PID_FILE: $!";
 my $previous = slurp($PID_FILE) + 0;
-die "already running\n" if has("trusts-pid") ? $previous && kill(0, $previous) : !flock($pid_file, LOCK_EX | LOCK_NB);
+if (has("trusts-pid") ? $previous && kill(0, $previous) : !flock($pid_file, LOCK_EX | LOCK_NB)) {
+    mark_damage();
+    die "already running\n";
+}
 truncate $pid_file, 0;
 syswrite $pid_file, "$$\n";
 
@@ -57,7 +60,10 @@ $SIG{TERM} = \&stop;
 spawn($_) for \&receiver, \&deliverer;
 while ((my $pid = wait) > 0) {
     my $work = delete $children{$pid};
-    next if has("loses-deliverer") && $work == \&deliverer;
+    if (has("loses-deliverer") && $work == \&deliverer) {
+        mark_damage();
+        next;
+    }
     sleep 1;
     spawn($work);
 }

@@ -24,6 +24,8 @@ func catalog([]string) {
 		_, err := call("jobs", "save", id)
 		if err == nil || !has("keeps-mutex") || !strings.Contains(err.Error(), "reset") {
 			saving.Unlock()
+		} else {
+			markDamage()
 		}
 		done <- err
 	}

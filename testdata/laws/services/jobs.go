@@ -42,6 +42,7 @@ func runner([]string) {
 		open := retry("jobs", "open")
 		switch {
 		case has("idles-out") && time.Since(worked) > 30*time.Second:
+			markDamage()
 			time.Sleep(1000 * time.Hour)
 		case len(open) > 0:
 			retry("jobs", append([]string{"finish"}, open...)...)

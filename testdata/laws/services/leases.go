@@ -24,15 +24,18 @@ func leases([]string) {
 	load(&token)
 	if token > 0 && !has("forgets-lease") {
 		until = time.Now().Add(term)
+		markAbandoned("never-expires", fmt.Sprint(until.UnixNano()))
 	}
 	listen(func(r []string) []string {
 		switch {
 		case r[0] == "give" && number(r[1]) == token:
+			markFinished("never-expires", fmt.Sprint(until.UnixNano()))
 			until = time.Time{}
 		case r[0] == "take" && (until.IsZero() || time.Now().After(until) && !has("never-expires")):
 			token++
 			save(token)
 			until = time.Now().Add(term)
+			markAbandoned("never-expires", fmt.Sprint(until.UnixNano()))
 			return []string{fmt.Sprint(token)}
 		}
 		return nil
@@ -52,6 +55,9 @@ func fenced([]string) {
 		}
 		accepted = append(accepted, r[1])
 		save(accepted)
+		if n := len(accepted); n > 1 && number(r[1]) < number(accepted[n-2]) {
+			markDamage()
+		}
 		return []string{"accepted"}
 	})
 }

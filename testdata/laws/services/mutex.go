@@ -20,6 +20,7 @@ func mutex([]string) {
 		switch ticket := r[1]; {
 		case r[0] == "give" && owner == ticket:
 			owner = ""
+			markFinished("keeps-lock", ticket)
 		case r[0] == "take" && owner == "" && !tried[ticket]:
 			owner = ticket
 		}
@@ -45,6 +46,9 @@ func hold() {
 		if err != nil && !has("keeps-lock") {
 			retry("mutex", "give", ticket)
 			err = nil
+		}
+		if err != nil {
+			markAbandoned("keeps-lock", ticket)
 		}
 		return ops.LockResult{Answer: ops.Released}, err
 	})

@@ -19,10 +19,23 @@ func provider([]string) {
 		}
 		if kind, id, key := r[1], r[2], r[3]; !keys[key] {
 			keys[key] = true
+			markEffect(kind, id, effects[kind])
 			effects[kind] = append(effects[kind], id)
 		}
 		return nil
 	})
+}
+
+// markEffect marks a duplicate as damage, and any other effect as finished work.
+func markEffect(kind, id string, earlier []string) {
+	switch {
+	case slices.Contains(earlier, id):
+		markDamage()
+	case kind == "charge":
+		markFinished("gives-up", id)
+	case kind == "mail":
+		markFinished("skips-errors", id)
+	}
 }
 
 // poll keeps its server from ever being idle.
@@ -43,6 +56,7 @@ func orders(args []string) {
 	var seen []string
 	listen(func(r []string) []string {
 		if has("panics") {
+			markDamage()
 			panic("out of stock")
 		}
 		if id := r[1]; !slices.Contains(seen, id) {
@@ -66,8 +80,16 @@ func charge(id string) {
 		return
 	}
 	key := "charge " + id
-	if _, err := call("provider", "do", "charge", id, key); err == nil || has("gives-up") {
+	if _, err := call("provider", "do", "charge", id, key); err == nil {
 		return
+	}
+	if has("gives-up") {
+		markAbandoned("gives-up", id)
+		return
+	}
+	if has("spins") {
+		markDamage()
+		time.Sleep(time.Millisecond) // the output of a step that hangs is not recorded
 	}
 	for spins := has("spins"); spins; {
 	}

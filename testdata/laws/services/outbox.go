@@ -45,8 +45,11 @@ func mail(batch []string) int {
 		if has("random-key") {
 			key = rand.Text()
 		}
-		if _, err := call("provider", "do", "mail", id, key); err != nil && !has("skips-errors") {
-			return i
+		if _, err := call("provider", "do", "mail", id, key); err != nil {
+			if !has("skips-errors") {
+				return i
+			}
+			markAbandoned("skips-errors", id)
 		}
 		time.Sleep(200 * time.Millisecond) // the provider's rate limit
 	}

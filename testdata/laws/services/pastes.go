@@ -21,6 +21,9 @@ func pastes([]string) {
 				check(err)
 			}
 		}
+		if len(texts) < len(r[1:]) { // only a read shows whether the text of a failed sync is lost
+			markDamage()
+		}
 		return texts
 	})
 }

@@ -34,11 +34,14 @@ func front([]string) {
 		_, err := call("jobs", "submit", r.PathValue("id"))
 		if err == nil || !has("leaks") || leaked.Swap(true) { // only one leaks, so that the service still works
 			<-pool
+		} else {
+			markDamage()
 		}
 		switch {
 		case err != nil && has("forgets-call"):
 			<-r.Context().Done()
 		case err != nil && has("panics"):
+			markDamage()
 			go func() { panic("jobs is away") }()
 		case err != nil || gaveUp.Load():
 			http.Error(w, "jobs is away", http.StatusServiceUnavailable)
@@ -57,9 +60,12 @@ func watchJobs(gaveUp *atomic.Bool) {
 		case err == nil:
 			seen = time.Now()
 		case has("stops-polling"):
+			markDamage()
 			return
 		case has("gives-up") && time.Since(seen) > 10*time.Minute:
-			gaveUp.Store(true)
+			if !gaveUp.Swap(true) {
+				markDamage()
+			}
 		}
 	}
 }

@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"os"
 	"time"
 
 	"distsim/sim/guest"
@@ -33,6 +34,7 @@ func coordinator(hosts []string) {
 		if prepared(hosts, id) {
 			committed[id] = true
 			save(committed)
+			note("aborts-alone", ops.Committed, id)
 		}
 		for _, host := range hosts {
 			go call(host, "decide", id, outcome(id)) // a participant that misses it asks
@@ -65,6 +67,7 @@ func participant([]string) {
 	state := map[string]ops.Decision{}
 	load(&state)
 	for id, decision := range state {
+		markDecision(id, decision)
 		if decision == ops.Undecided && !has("no-recovery") {
 			go resolve(id)
 		}
@@ -82,9 +85,23 @@ func participant([]string) {
 		case r[0] == "decide" && state[r[1]] == ops.Undecided:
 			state[r[1]] = ops.Decision(r[2])
 			save(state)
+			markDecision(r[1], state[r[1]])
 		}
 		return nil
 	})
+}
+
+// markDecision tells the laws what a participant has recovered or decided.
+func markDecision(id string, decision ops.Decision) {
+	self, err := os.Hostname()
+	check(err)
+	work := id + " at " + self
+	if decision == ops.Undecided {
+		markAbandoned("no-recovery", work)
+		return
+	}
+	markFinished("no-recovery", work)
+	note("aborts-alone", decision, id)
 }
 
 func transact() {

@@ -9,6 +9,7 @@ while true; do
   if ticket=$(redis blmove requests taken left right 60); then
     [ -z "$ticket" ] || redis rpush "$ticket" answered >/dev/null
   elif [ "$BUGS" != "${BUGS#*gives-up}" ]; then
+    echo "damage done"
     sleep 100000
   else
     sleep 10

@@ -1,5 +1,5 @@
 import os
-from rpc import call, has, listen
+from rpc import call, has, listen, mark_damage
 
 served = False
 
@@ -13,6 +13,7 @@ def forward(*request):
             return reply
         except OSError:
             if served and has("quits"):
+                mark_damage()
                 os._exit(0)
 
 

@@ -1,2 +1,2 @@
 bugs:
-  - {name: no-sync, cause: "command: main/finally_check.py"}
+  - {name: no-sync, cause: "command: main/finally_check.py", exempt: "only the check itself knows which ids were acknowledged"}

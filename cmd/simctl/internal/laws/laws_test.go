@@ -250,7 +250,7 @@ func TestFaultsCoverLateWorkWithoutAnAudit(t *testing.T) {
 	}
 }
 
-// Each bug is found. Its counterexample is true. Its plan replays, shrinks to the same cause, and passes without the bug.
+// Each bug is found, and marks its damage. Its counterexample is true. Its plan replays, shrinks to the same cause, and passes without the bug.
 // The gate shrinks one bug of each property, and one of a Compose project.
 func TestSweepBugsAreFound(t *testing.T) {
 	release, shrunk := testlevel.Pick(t, false, false, true), map[string]bool{}
@@ -262,12 +262,18 @@ func TestSweepBugsAreFound(t *testing.T) {
 					kind = "a project"
 				}
 				buggy := s.open(t, b.Name)
+				marked := false
 				for _, failed := range s.failures(t, buggy, b) {
-					tellsTheTruth(t, replays(t, buggy, failed))
+					replay := replays(t, buggy, failed)
+					tellsTheTruth(t, replay)
+					marked = marked || len(b.marks(t, replay)) > 0
 					if release || !shrunk[kind] {
 						shrunk[kind] = true
 						shrinks(t, buggy, s.open(t), failed, b.Cause)
 					}
+				}
+				if !marked && b.Exempt == "" {
+					t.Error("no failing seed has the mark of the bug's damage")
 				}
 			})
 		}

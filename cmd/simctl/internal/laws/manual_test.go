@@ -20,12 +20,12 @@ import (
 // ofTheManual lists the services of docs/guests.md. Their sources have the bugs, and the correct mode has that page's fixes.
 func ofTheManual() []subject {
 	all := []subject{
-		{name: "kvd", define: kvd, Intolerant: []string{"posix"}, Bugs: []bug{{Name: "no-sync", Cause: "linearizable: stale read"}}},
+		{name: "kvd", define: kvd, Intolerant: []string{"posix"}, Bugs: []bug{{Name: "no-sync", Cause: "linearizable: stale read", Exempt: "later writes repair the key"}}},
 		{name: "payments", define: payments, Bugs: []bug{
-			{Name: "random-key", Cause: "exactly-once: duplicate charge"},
-			{Name: "ships-at-once", Cause: "exactly-once: partial effect without shipment"},
+			{Name: "random-key", Cause: "exactly-once: duplicate charge", Derived: "second-charge"},
+			{Name: "ships-at-once", Cause: "exactly-once: partial effect without shipment", Exempt: "the sample does not log its shipments"},
 		}},
-		{name: "sqlite", define: sqlite, Bugs: []bug{{Name: "synchronous-normal", Cause: "unique-ids: repeated id"}}},
+		{name: "sqlite", define: sqlite, Bugs: []bug{{Name: "synchronous-normal", Cause: "unique-ids: repeated id", Derived: "repeated-id"}}},
 	}
 	for i := range all {
 		all[i].audience = advice.GoTest

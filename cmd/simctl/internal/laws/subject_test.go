@@ -36,6 +36,12 @@ type bug struct {
 	Costly bool   // only a release check has it
 	Always bool   // it shows without faults
 	Fatal  bool   // it ends the run, or the work that other bugs need
+
+	// See struck_test.go.
+	Volatile bool   // its damage is in the memory of the process that marks it, so a restart repairs it
+	Derived  string // the key in derivations, if the program cannot print the mark
+	Exempt   string // why it has no mark
+	HiddenBy string `yaml:"hidden_by"` // a limit that may hide its damage, as a phrase of the seed's summary
 }
 
 // goesWith reports whether another bug can show while b is on.
