@@ -18,9 +18,12 @@ func (f *fault) onConnection() bool { return strings.HasSuffix(f.Kind, "_connect
 // tookConnection reports whether it has found one.
 func (f *fault) tookConnection() bool { return f.onConnection() && len(f.Nodes) > 0 }
 
+// effect is the record at which a fault takes effect.
+func (f *fault) effect() uint64 { return cmp.Or(f.Send, f.Fault) }
+
 // taken tells a fault on a connection at the packet that it took, which may come long after its beginning.
 func (t *Teller) taken(f *fault) moment {
-	m := moment{seq: cmp.Or(f.Send, f.Fault), text: f.Words}
+	m := moment{seq: f.effect(), text: f.Words}
 	if send := t.trace.At(f.Send); send != nil {
 		m.from, m.to, m.lost = send.From(), send.To(), f.Kind != "hold_connection"
 	}
@@ -47,10 +50,10 @@ const nearby = 5 * time.Millisecond
 
 // connections are up to two faults that took a connection before the end of a story, which is its first moment. Those
 // that never heal come first, then those with most names of the violation, and then those closest to another of its moments.
-func (t *Teller) connections(moments []moment) (told []moment) {
+func (t *Teller) connections(moments []moment, suspect stretch) (told []moment) {
 	var took []*fault
 	for i := range t.faults {
-		if f := &t.faults[i]; f.tookConnection() && t.taken(f).seq <= moments[0].seq {
+		if f := &t.faults[i]; f.tookConnection() && f.effect() <= moments[0].seq && !suspect.excludes(f) {
 			took = append(took, f)
 		}
 	}

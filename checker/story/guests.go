@@ -50,9 +50,15 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 	if slices.ContainsFunc(trail, func(m moment) bool { return m.forgotten }) { // the work is gone, so no node is to blame for waiting
 		waits, faults = nil, nil
 	}
+	if len(ops) == 0 && v.Property != "starts" {
+		faults = append(faults, t.ownCrash(v)...)
+	} else if !slices.ContainsFunc(trail, t.isDecisiveFault) {
+		faults = append(faults, t.crashesOfHolders(v, ops)...)
+	}
+	suspect := t.suspectStretch(v)
 	moments = slices.Concat(moments, t.culprits(why, v, moments), faults, t.namedCrash(v.Seq), t.lastFaults(moments[0].seq))
 	if v.Stalled && len(ops) == 0 || v.Property == "check" { // found long after the last stall
-		moments = slices.Concat(moments, t.stillOpen(v), t.errorWhenDue(v), t.lastTaken(v))
+		moments = slices.Concat(moments, t.stillOpen(v), t.errorWhenDue(v))
 	} else {
 		moments = t.withDelays(moments)
 	}
@@ -60,8 +66,8 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 		m.weight = max(m.weight, nextFault+max(mostSteps/2-i, 0))
 		moments = append(moments, m)
 	}
-	moments = slices.Concat(t.withRestarts(moments), t.takeovers(cast), t.failover(ops))
-	moments = t.withRoomForAStall(append(moments, t.connections(moments)...))
+	moments = slices.Concat(t.withRestarts(t.withSuspects(moments, v, suspect), failingNodes(v, ops)), t.takeovers(cast), t.failover(ops))
+	moments = t.withRoomForAStall(append(moments, t.connections(moments, suspect)...))
 	if len(chosen(moments)) == 1 {
 		moments = t.beginning(v, ops, moments[0])
 	}
@@ -71,6 +77,18 @@ func (t *Teller) ofGuests(v sim.Violation, ops []history.Op, most int, why expla
 	s := t.story(v.Property, headline(v, ops), v.Detail, moments)
 	s.Waits = waits
 	return s
+}
+
+// isDecisiveFault reports whether a moment of a trail is a fault that explains the violation.
+func (t *Teller) isDecisiveFault(m moment) bool { return m.weight == decisive && t.faultOf(m.seq) >= 0 }
+
+// failingNodes are those whose own process has failed, as by a panic; nil for other violations.
+func failingNodes(v sim.Violation, ops []history.Op) []sim.NodeID {
+	_, ofProcess := guestHeadlines[strings.SplitAfter(v.Property, ":")[0]]
+	if len(ops) == 0 && (ofProcess || slices.Contains([]string{"panic", "exception", "starts"}, v.Property)) {
+		return v.Nodes
+	}
+	return nil
 }
 
 // nameTwins tells the first two operations of a verdict apart if they read alike, as those of two threads may.
@@ -125,23 +143,6 @@ func (t *Teller) lastFaults(end uint64) (moments []moment) {
 	return moments
 }
 
-// lastTaken is the last fault before a service has not recovered, if that was on a connection. In a run with episodes, the
-// service has recovered from those before.
-func (t *Teller) lastTaken(v sim.Violation) []moment {
-	for i := range slices.Backward(t.faults) {
-		switch f := &t.faults[i]; {
-		case f.Fault > v.Seq || f.onConnection() && !f.tookConnection():
-		case f.onConnection() && v.Property == "recovers":
-			m := t.taken(f)
-			m.weight = evidence
-			return []moment{m}
-		default:
-			return nil
-		}
-	}
-	return nil
-}
-
 // lastCrashes has, for each server that cannot start, the last crash before its failed starts, and what that has erased.
 func (t *Teller) lastCrashes(v sim.Violation) (moments []moment) {
 	for _, id := range v.Nodes {
@@ -149,9 +150,7 @@ func (t *Teller) lastCrashes(v sim.Violation) (moments []moment) {
 		if crash == nil {
 			continue
 		}
-		m := t.struck(crash, "")
-		m.weight = evidence
-		moments = append(moments, m)
+		moments = append(moments, t.weighted(crash, evidence))
 		if boot != nil {
 			moments = append(moments, moment{seq: boot.Seq, text: t.trigger(boot), note: t.erased(boot), weight: evidence})
 		}
@@ -201,9 +200,9 @@ func (t *Teller) lastLife(id sim.NodeID) (life sim.Time) {
 }
 
 // withRestarts adds the restart after each crash that erased something. Both outweigh all log lines.
-func (t *Teller) withRestarts(moments []moment) (out []moment) {
+func (t *Teller) withRestarts(moments []moment, failing []sim.NodeID) (out []moment) {
 	for _, m := range moments {
-		boot := t.lossyRestart(m.seq, moments[0].seq)
+		boot := t.lossyRestart(m.seq, moments[0].seq, failing)
 		if boot == nil {
 			out = append(out, m)
 			continue
@@ -215,23 +214,32 @@ func (t *Teller) withRestarts(moments []moment) (out []moment) {
 }
 
 // lossyRestart is the first boot before end of a node whose writes the fault at a record has erased, or nil.
-func (t *Teller) lossyRestart(fault, end uint64) *sim.Record {
+// If some nodes fail, their own boots come first, and that of another counts only if its messages reach a failing process.
+func (t *Teller) lossyRestart(fault, end uint64, failing []sim.NodeID) (other *sim.Record) {
 	i := t.faultOf(fault)
 	if i < 0 || t.faults[i].Kind != "crash" {
 		return nil
 	}
+	lossy := map[sim.NodeID]bool{}
 	for _, e := range t.trace.Erased {
-		crash := t.trace.At(e.Crash)
-		if f := &t.faults[i]; crash == nil || !f.inForce(crash.Seq) || !slices.Contains(f.Nodes, crash.Node) {
-			continue
-		}
-		for seq := crash.Seq; seq < end; seq++ {
-			if r := t.trace.At(seq); r.Kind == sim.KindBoot && r.Node == crash.Node {
-				return r
-			}
+		if f, crash := &t.faults[i], t.trace.At(e.Crash); crash != nil && f.inForce(crash.Seq) && slices.Contains(f.Nodes, crash.Node) {
+			lossy[crash.Node] = true
 		}
 	}
-	return nil
+	for seq := fault; seq < end && len(lossy) > 0; seq++ {
+		r := t.trace.At(seq)
+		if r.Kind != sim.KindBoot || !lossy[r.Node] {
+			continue
+		}
+		delete(lossy, r.Node)
+		if len(failing) == 0 || slices.Contains(failing, r.Node) {
+			return r
+		}
+		if other == nil && t.reaches(r, failing, end) {
+			other = r
+		}
+	}
+	return other
 }
 
 // stillOpen are the operations that the nodes of a violation wait for.

@@ -45,9 +45,7 @@ func (t *Teller) namedCrash(end uint64) []moment {
 			crash, complaints = r, t.complaints(r)
 		}
 		if f := t.stoppedBy(crash); f != nil && namesLoss(complaints, e.Words) {
-			m := t.struck(f, "")
-			m.weight = evidence
-			return []moment{m}
+			return []moment{t.weighted(f, evidence)}
 		}
 	}
 	return nil

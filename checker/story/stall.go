@@ -31,7 +31,7 @@ func (t *Teller) Stall(v sim.Violation, lasso *sim.Lasso) *Story {
 		end.text = fmt.Sprintf("the state is the same as at %s, apart from growing counters, so it repeats every %s",
 			phrase.Seconds(int64(lasso.From)), span(time.Duration(lasso.Period())))
 	}
-	moments = append(moments, t.connections(append([]moment{end}, moments...))...)
+	moments = append(moments, t.connections(append([]moment{end}, moments...), t.suspectStretch(v))...)
 	waits, faults := t.waits(v)
 	s := t.story(v.Property, short, v.Detail, slices.Concat(moments, faults, []moment{t.livenessFaults(), end}))
 	s.Waits = waits

@@ -47,16 +47,18 @@ func WaitLines(chain []Wait) []string {
 }
 
 // waits is the chain behind a liveness violation of guests, and a moment for each of the two faults nearest to its root.
+// A fault outside the suspect stretch counts only if a node still waits on a connection, or is down.
 func (t *Teller) waits(v sim.Violation) (chain []Wait, faults []moment) {
 	const mostFaults = 2
+	suspect := t.suspectStretch(v)
 	for _, w := range waits.Of(t.trace, v) {
 		chain = append(chain, Wait{
 			Node: t.names.In(w.Node.String()), SinceNS: int64(w.Since), Record: w.Record, Text: t.names.In(w.Text), Key: w.Key,
 			Aside: w.Aside, Hint: w.Hint(), Evidence: w.Proof,
 		})
-		if i := t.faultOf(w.Fault); i >= 0 {
-			m := t.struck(&t.faults[i], "")
-			m.weight = final - 1
+		lasting := slices.Contains([]facts.Claim{facts.Unanswered, facts.NoData, facts.Down}, w.Proof.Claim)
+		if i := t.faultOf(w.Fault); i >= 0 && (lasting || !suspect.excludes(&t.faults[i])) {
+			m := t.weighted(&t.faults[i], final-1)
 			faults = append(slices.DeleteFunc(faults, func(x moment) bool { return x.seq == m.seq }), m)
 		}
 	}

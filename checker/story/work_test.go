@@ -194,3 +194,19 @@ func TestSeveralLeadersAreNormal(t *testing.T) {
 		}
 	}
 }
+
+func TestLastCrashOfTheFailingNodeIsTold(t *testing.T) {
+	n1, n2 := sim.Server(1), sim.Server(2)
+	tracetest.Rule(t, "n1 crashes", func(given tracetest.Given) string {
+		s := tracetest.New()
+		for _, id := range []sim.NodeID{n1, n2, n2, n2} {
+			f := s.Fault("crash", id)
+			f.Words, s.Step = fmt.Sprint(id, " crashes at record ", f.Fault), f.Fault
+			s.Add(sim.KindHeal, 0, 0, "", "")
+			s.Restart(id)
+			s.Wait(id, time.Second)
+		}
+		v := sim.Violation{Property: "panic", Seq: s.Len(), Detail: "no index", Nodes: []sim.NodeID{tracetest.Either(given("it fails"), n1, n2)}}
+		return fmt.Sprint(New(s.Trace(), []sim.NodeID{n1, n2}, nil).Violation(v, nil).Steps)
+	})
+}

@@ -36,6 +36,11 @@ type Evidence struct {
 	// Due is when a periodic request that no longer comes should have come next; 0: it has never come.
 	Due time.Duration
 
+	// SuspectFrom and SuspectTo bound the stretch of the run in which the damage was done, in virtual time. For a failure
+	// to recover, it begins with the last episode that had an effect. Both are 0 if it is unknown; if only SuspectTo is,
+	// the stretch lasts until the finding.
+	SuspectFrom, SuspectTo time.Duration
+
 	// Note says what has come of late work when the run went on. The detail ends with it; see WithNote.
 	Note string
 }

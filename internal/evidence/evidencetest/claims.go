@@ -15,7 +15,7 @@ import (
 )
 
 var (
-	count     = regexp.MustCompile(`(\d+) times since|'s last (\d+) operations`)
+	count     = regexp.MustCompile(`(\d+) times (?:since|from)|'s last (\d+) operations`)
 	quotation = regexp.MustCompile("`([^`]*)`")
 	functions = regexp.MustCompile(`runs (.*) any more`)
 	releases  = regexp.MustCompile(`(?i)(^|; )(commit|rollback|end|abort)(;|$)`)
@@ -92,6 +92,12 @@ func (c *reader) sequel(w *story.Wait, first *sim.Record) string {
 	case evidence.NoData:
 		later := func(q packet) bool { return q.answers(p) && q.data && int64(q.At) > w.SinceNS }
 		return cmp.Or(unless(c.socketOf(p) != nil, "it has closed the connection"), c.none(p, later))
+	case evidence.Repeated:
+		last := c.packetAt(slices.Max(w.Evidence.Records))
+		return c.none(last, func(q packet) bool {
+			again := q.Node == last.Node && q.Peer == last.Peer && q.title == last.title && q.At > last.At && c.breaksSilence(q, last)
+			return again && strings.Contains(w.Text, "has not retried")
+		})
 	case evidence.NotSentAgain:
 		return c.none(p, func(q packet) bool { return q.Node == p.Node && q.data && q.Cause != p.Cause && repeats(q, p, w.Text) })
 	case evidence.LastRequest:

@@ -20,6 +20,7 @@ type Violation struct {
 	Nodes      []sim.NodeID // that it names
 	Operations []Operation  // likewise
 	End        uint64       // its record
+	Since      sim.Time     // the damage was not done before this; 0: unknown
 }
 
 // An Operation is one that a violation names.
@@ -47,6 +48,7 @@ func From(t *sim.Trace, events []*activity.Event, v Violation, n int) []*Event {
 	f.byDurability()
 	f.byHandover(v.Missing)
 	f.byID(v)
+	f.hideBefore(v)
 	for _, e := range f.events {
 		for _, c := range clues {
 			if !c.Small() && (c.Identifier() || strings.Contains(e.Content, `"`+c.Text+`"`)) {

@@ -160,6 +160,16 @@ func (f *follower) byViolation(v Violation) {
 	}
 }
 
+// hideBefore hides the events from before the damage, unless they are evidence, or about the operations of a violation.
+func (f *follower) hideBefore(v Violation) {
+	for i, e := range f.events {
+		related := e.Decisive || e.LastOfID || f.clued[e] && len(v.Operations) > 0
+		if e.At < v.Since && !related {
+			f.score[i] = 0
+		}
+	}
+}
+
 // byLastOperation favors the one that a final check has most likely seen.
 func (f *follower) byLastOperation() {
 	for i, e := range slices.Backward(f.events) {

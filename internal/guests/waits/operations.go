@@ -148,6 +148,20 @@ func (c *chain) fromOperation(invoke *sim.Record, s *guests.State, how step) {
 	c.deadEnd(invoke.Node, invoke.At)
 }
 
+// beyondOperation follows the requests of an open operation that belongs to no known thread, such as a run of a probe.
+// Users store the root of a chain in the name of a cause, so this runs last, and only adds asides while there is room.
+func (c *chain) beyondOperation() {
+	i := slices.IndexFunc(c.waits, func(w Wait) bool { return w.Proof.Claim == evidence.OperationOpen })
+	if i < 0 {
+		return
+	}
+	invoke, rest := c.trace.At(c.waits[i].Proof.Records[0]), slices.Clone(c.waits[i+1:])
+	c.waits, c.work, c.begun = c.waits[:i+1], []*sim.Record{invoke}, invoke.At
+	c.throughRequests(invoke.Node, invoke.At, true)
+	c.asides(i + 1)
+	c.waits = append(c.waits[:min(len(c.waits), mostWaits-len(rest))], rest...)
+}
+
 // fromFailures tells of failed operations. several is the format for their node, their number and the time of the first.
 func (c *chain) fromFailures(failed []*sim.Record, several string, how step) {
 	const longest = 110

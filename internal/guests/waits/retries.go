@@ -287,12 +287,39 @@ func (s *series) isOfKind(a attempt) bool {
 	return slices.Contains(a.request.kinds(), s.kind)
 }
 
+// pastTense rewords the formats of tellRetries.
+var pastTense = strings.NewReplacer("has tried", "tried", "has sent", "sent", "is refused", "was refused", "gets", "got", "keeps getting", "got")
+
+// sinceAttempt reports whether an attempt is outdated: it is from before the end of the faults, or its server has
+// long since restarted, so another might succeed. If there is no other, sequel says so.
+func (c *chain) sinceAttempt(a attempt) (sequel string, outdated bool) {
+	sent, server := a.sent(), a.conn.Server
+	boot := c.historyOf(server.Node).boot
+	restarted := c.state(server.Node) != nil && boot.Seq > sent.Seq && boot.At <= c.old
+	if !restarted && sent.At >= c.calm {
+		return "", false
+	}
+	again := func(s *series) bool { return s.server == server && s.isOfKind(a) && s.last().sent().Seq > sent.Seq }
+	if slices.ContainsFunc(c.seriesOf(sent.Node), again) {
+		return "", true
+	}
+	sequel = fmt.Sprintf("; it has not retried that with %v", server.Node)
+	if restarted {
+		sequel += ", which has been up since " + phrase.Seconds(boot.At)
+	}
+	return sequel, true
+}
+
 func (c *chain) tellRetries(id sim.NodeID, same []attempt) {
 	const longestAnswer = 110
 	first, last := same[0], same[len(same)-1]
 	c.told.retries[first.sent()] = true
 	server, since, x := last.conn.Server, first.sent().At, last.request
 	often := fmt.Sprintf("%d times since %s", len(same), phrase.Seconds(since))
+	sequel, outdated := c.sinceAttempt(last)
+	if outdated {
+		often = fmt.Sprintf("%d times from %s to %s", len(same), phrase.Seconds(since), phrase.Seconds(last.sent().At))
+	}
 	often += c.likewise(id, last)
 	var sent, arrivals []*sim.Record
 	for _, a := range same {
@@ -302,7 +329,10 @@ func (c *chain) tellRetries(id sim.NodeID, same []attempt) {
 		}
 	}
 	tell := func(key, format string, args ...any) {
-		c.add(id, since, key, format, args...).proves(evidence.Repeated, sent...).blame(c.faultBefore(id, since))
+		if outdated {
+			format = pastTense.Replace(format)
+		}
+		c.add(id, since, key, format, args...).extend("", "%s", sequel).proves(evidence.Repeated, sent...).blame(c.faultBefore(id, since))
 		c.reached(c.stepToAny(same))
 	}
 	switch outcome := last.outcome(); {

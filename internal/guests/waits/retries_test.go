@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/internal/guests"
+	"distsim/sim"
 )
 
 // poll sends a request every five seconds from one instant to another.
@@ -351,4 +352,48 @@ func TestLinkedRetriesComeFirst(t *testing.T) {
 			p.ask(either(s.given("they have the operation's id"), "GET c1.3", "GET c1.4")).reply("none")
 		})
 	})
+}
+
+func TestRefusalsFromBeforeARestartArePast(t *testing.T) {
+	const past = "n2 tried to connect to port 80 of n1 3 times from 1.000s to 41.000s, and was refused; " +
+		"it has not retried that with n1, which has been up since 45.000s"
+	rule(t, ofAudit, past, func(s *scene) {
+		s.exit(n1)
+		s.every(n2, 20*second, second, 41*second, func() { s.refuse(n2, n1) })
+		s.at(n3, 45*second)
+		if s.given("the server is back") {
+			s.start(n1)
+		}
+		if !s.given("no attempt is under way") {
+			s.at(n2, recent)
+			client, _ := s.Sockets(n2, n1)
+			client.Control("tcp.Syn")
+		}
+	})
+}
+
+func TestErrorsFromBeforeTheEndOfTheFaultsArePast(t *testing.T) {
+	rule(t, ofAudit, "and got `ERR no quorum`; it has not retried that with n1", func(s *scene) {
+		p := s.connect(n2, n1)
+		s.Fault("partition")
+		s.every(n2, 20*second, second, 41*second, func() { p.ask("READ group").reply("ERR no quorum") })
+		if s.given("a fault has healed since") {
+			s.Add(sim.KindHeal, 0, 0, "", "")
+		}
+	})
+}
+
+// The lines are asides, so the root stays. The long gap between the queries must not hide the silence.
+func TestOperationWithoutAThreadIsFollowedIntoItsServer(t *testing.T) {
+	trace := traceOf(nil, func(s *scene) {
+		p := s.connect(n2, n1)
+		s.every(n2, 30*second, second, 31*second, func() { p.ask("READ notes").reply("none") })
+		s.losePower(n1)
+		s.Call(n3, n2, "GET /health", "200 OK")
+		s.every(n2, second, 32*second, 35*second, func() { s.refuse(n2, n1) })
+		s.Invoke("run()")
+		s.connect(c1, n2).ask("GET /query")
+	})
+	want(t, linesOf(trace, ofClient), "path: c1's run()", "path: aside: c1 has waited", "`GET /query`, which n2 has read but not answered",
+		"aside: n2 last tried to connect to n1 at 35.000s, and was refused, like its 3 earlier attempts since 32.000s; it has sent no request since")
 }

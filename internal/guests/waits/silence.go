@@ -88,7 +88,7 @@ func latest(all []*series, sort func(attempt) bool) (last attempt) {
 func (c *chain) goesOn(s *series) bool {
 	at, gap := s.last().sent().At, longestGap(s.attempts[max(0, len(s.attempts)-3):])
 	recent := at > c.old || c.now-at < gap+gap/2
-	return recent && telling(s.last()) && !c.deadlock
+	return recent && at >= c.begun && telling(s.last()) && !c.deadlock
 }
 
 // listens reports whether an attempt is a request that a live server may still answer, such as a blocking read of a queue.

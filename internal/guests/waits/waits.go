@@ -42,6 +42,8 @@ type chain struct {
 	final     *guests.Snapshot
 	now       sim.Time
 	old       sim.Time // a wait that began before it is not just slow
+	calm      sim.Time // when the last fault began or healed
+	begun     sim.Time // of the operation that beyondOperation follows; a series without an attempt since then has ended
 	histories map[sim.NodeID]*history
 	healed    map[uint64]sim.Time // by the record of the fault
 
@@ -118,7 +120,11 @@ func Of(t *sim.Trace, v sim.Violation) []Wait {
 	if v.Stalled && !c.rooted {
 		c.suspects()
 	}
-	return shortened(c.waits)
+	c.waits = shortened(c.waits)
+	if v.Stalled {
+		c.beyondOperation()
+	}
+	return c.waits
 }
 
 // shortened cuts a chain to mostWaits lines: first its asides from the end, and then its middle, as the root matters more.
@@ -140,7 +146,6 @@ func newChain(t *sim.Trace, final *guests.Snapshot) *chain {
 		histories: map[sim.NodeID]*history{}, healed: map[uint64]sim.Time{}, entered: map[sim.NodeID]bool{}}
 	c.told = told{nodes: map[sim.NodeID]bool{}, conns: map[*connection]bool{}, threads: map[*guests.Thread]bool{},
 		retries: map[*sim.Record]bool{}, errors: map[string]bool{}}
-	var calm sim.Time
 	for i := range final.Record {
 		r := &t.Records()[i]
 		switch h := c.historyOf(r.Node); {
@@ -151,15 +156,15 @@ func newChain(t *sim.Trace, final *guests.Snapshot) *chain {
 		case r.Kind == sim.KindInvoke || r.Kind == sim.KindReturn:
 			h.operations = append(h.operations, r)
 		case r.Kind == sim.KindFault:
-			calm = r.At
+			c.calm = r.At
 		case r.Kind == sim.KindHeal:
-			calm = r.At
+			c.calm = r.At
 			c.healed[r.Cause] = r.At
 		case activity.Printed(r) && strings.TrimSpace(r.Text) != "" && !strings.HasPrefix(r.Text, "distsim: "):
 			h.printed(r)
 		}
 	}
-	c.old = c.now - min((c.now-calm)/4, longestPatience)
+	c.old = c.now - min((c.now-c.calm)/4, longestPatience)
 	return c
 }
 
