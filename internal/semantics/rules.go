@@ -395,7 +395,7 @@ const (
 const (
 	// BaselineComparison: the [checks of recovery](runs.md#recovery)
 	//  - before: ask for one pass of the probe, and for one request of each kind that has a period of up to a minute
-	//  - since: compare passes in a row, health checks and successful requests with the baseline
+	//  - since: compare passes in a row, health checks and successful requests with the baseline; so a health check that nobody awaits has its programs too
 	BaselineComparison Rule = 4
 
 	// AuditAfterRecovery: a failed check of recovery
@@ -407,6 +407,11 @@ const (
 	//  - before: is left out in most seeds
 	//  - since: is [shortened](runs.md#wait-for-late-effects) if need be
 	AlwaysSettle Rule = 4
+
+	// StandbyListens: a standby that takes the place of a server which never listens again
+	//  - before: may have closed its own port
+	//  - since: must have one open
+	StandbyListens Rule = 4
 )
 
 // All guests, since version 4.

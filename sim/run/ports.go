@@ -47,6 +47,9 @@ func (t *attempt) closed() []sim.NodeID {
 		return w.Internals().Guest(uint32(id)).ListenedAs == w.Incarnation(id) // if it has closed its port since, that was its choice
 	}
 	servers := mayListen(w)
+	if t.rules.Has(semantics.StandbyListens) {
+		servers = slices.DeleteFunc(servers, func(id sim.NodeID) bool { return !slices.Contains(*t.listening, id) && !listens(w, id) })
+	}
 	places := len(servers) - len(slices.DeleteFunc(slices.Clone(servers), excused))
 	if places >= len(*t.listening) {
 		return nil

@@ -135,8 +135,8 @@ func (c Config) unrecovered() (lines []string) {
 	case b == nil:
 	case b.Unfit != "" && c.Probe == nil:
 		lines = append(lines, "whether the service recovers, since the clients cannot run twice: "+b.Unfit+addProbe)
-	case b.Unfit == "" && c.Probe == nil && len(b.Backends()) > 0:
-		lines = append(lines, "leaks of pooled connections (capacity)"+addProbe)
+	case b.Unfit == "" && c.Probe == nil:
+		lines = append(lines, "whether the service recovers in the seeds without episodes, and leaks of pooled connections (capacity)"+addProbe)
 	case b.Unfit == "" && !c.Faults.Allows("hold_connection"):
 		lines = append(lines, "calls that never end, and leaks of pooled connections; those checks need the fault hold_connection")
 	}

@@ -398,3 +398,11 @@ func TestReplayOfAnOutcome(t *testing.T) {
 		t.Errorf("without its faults: %v, %v", calm, err)
 	}
 }
+
+func TestNoFaults(t *testing.T) {
+	m := newModule(t)
+	m.passes(t, "forgetful", "SIM_NO_FAULTS=1", "no violations in seed 1 without faults", "faults      none")
+	m.passes(t, "forgetful in a storm", "SIM_NO_FAULTS=1", "faults      none")
+	m.fails(t, "mute", "SIM_NO_FAULTS=1", "no operation succeeded")
+	m.fails(t, "forgetful", "SIM_NO_FAULTS=maybe", "want 1 or 0")
+}

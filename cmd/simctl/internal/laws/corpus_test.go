@@ -13,6 +13,9 @@ import (
 	"distsim/sim/simtest"
 )
 
+// noProbe is in the summary of a test whose seeds do not all have the checks of recovery.
+const noProbe = "whether the service recovers"
+
 func fromGo() []subject {
 	return []subject{
 		inGo("orders", orders("0s"),
@@ -40,8 +43,8 @@ func fromGo() []subject {
 			bug{Name: "panics", Cause: "exception: panic, in main.front.func1.1", Site: "error"},
 		),
 		inGo("browsed", fronts(false),
-			bug{Name: "stops-polling", Cause: "keeps-working: ping is no longer sent", Fatal: true, Volatile: true},
-			bug{Name: "gives-up", Cause: "recovers: submit: … Service Unavailable", Costly: true, Fatal: true, Volatile: true},
+			bug{Name: "stops-polling", Cause: "keeps-working: ping is no longer sent", Fatal: true, Volatile: true, HiddenBy: noProbe},
+			bug{Name: "gives-up", Cause: "recovers: submit: … Service Unavailable", Costly: true, Fatal: true, Volatile: true, HiddenBy: noProbe},
 		),
 		inGo("catalog", catalog, bug{Name: "keeps-mutex", Cause: "recovers: the probe fails: cannot submit: … Service Unavailable", Fatal: true, Volatile: true}),
 		{name: "journal", audience: advice.GoTest, define: journal, Bugs: []bug{

@@ -3,10 +3,12 @@
 package laws
 
 import (
+	"encoding/json"
 	"flag"
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -20,6 +22,8 @@ import (
 	"distsim/internal/evidence"
 	"distsim/internal/evidence/evidencetest"
 	"distsim/internal/hunt"
+	"distsim/internal/semantics"
+	"distsim/internal/semantics/semanticstest"
 	"distsim/internal/startup"
 	"distsim/internal/testlevel"
 	"distsim/scenarios/engine"
@@ -137,7 +141,7 @@ func TestSweepTheCacheOfBootsChangesNoRun(t *testing.T) {
 			for seed := from; seed <= to; seed++ {
 				plan := seeded(seed)
 				plan.Params = []faults.Param{
-					{Name: startup.BootSeedParam, Value: "1"}, {Name: startup.WarmUpParam, Value: "20ms"}, {Name: startup.FastRestartsParam, Value: startup.AllNodes},
+					{Name: startup.BootSeedParam, Value: "1"}, {Name: startup.WarmUpParam, Value: "20ms"},
 				}
 				cached := mustRun(t, test, plan) // the run that measures has recorded its boot
 				plain, err := test.Run(saved(t, cause.Recorded(cached)), run.Options{Shortcuts: evidence.Shortcuts{Uncached: true}})
@@ -155,16 +159,73 @@ func TestSweepTheCacheOfBootsChangesNoRun(t *testing.T) {
 	}
 }
 
-// A seed has the same run whether or not an earlier one has made the runs without faults that it needs.
-func TestSweepASeedDoesNotDependOnWhatWasLearned(t *testing.T) {
+// A run depends only on its plan. Failing seeds with shared boots have the same runs in order, in reverse and in parallel.
+func TestSweepASeedDoesNotDependOnOthers(t *testing.T) {
 	sweep.Only(t)
-	const needsALongerRun = 9
-	s := inGo("probed", fronts(true))
-	test := s.open(t)
-	first, again := mustRun(t, test, seeded(needsALongerRun)), mustRun(t, test, seeded(needsALongerRun))
-	if first.Hash != again.Hash {
-		t.Errorf("the first run has the parameters %v, and the second %v", first.Plan.Params, again.Plan.Params)
+	s := subject{audience: advice.Compose, define: projectIn("smoke")}
+	hash := func(test hunt.Test, seed int) uint64 {
+		plan := seeded(seed)
+		plan.Params = []faults.Param{{Name: startup.BootSeedParam, Value: "1"}}
+		r, err := test.Run(plan, run.Options{})
+		if err != nil || len(r.Findings) == 0 {
+			t.Errorf("seed %d does not fail: %v", seed, err)
+			return 0
+		}
+		return r.Hash
 	}
+	var inOrder, reversed, parallel [2]uint64
+	first, second, third := s.open(t, "gives-up"), s.open(t, "gives-up"), s.open(t, "gives-up")
+	var running sync.WaitGroup
+	for i := range 2 {
+		running.Go(func() { parallel[i] = hash(third, i+1) })
+	}
+	running.Wait()
+	for i := range 2 {
+		inOrder[i], reversed[1-i] = hash(first, i+1), hash(second, 2-i)
+	}
+	if inOrder != reversed || inOrder != parallel {
+		t.Errorf("the hashes are %x in order, %x in reverse, and %x in parallel", inOrder, reversed, parallel)
+	}
+}
+
+// Nor does the report of a hunt depend on the number of its workers, and each plan in it fails.
+func TestSweepAHuntDoesNotDependOnItsWorkers(t *testing.T) {
+	sweep.Only(t)
+	s := inGo("catalog", catalog)
+	var reports []string
+	for _, workers := range []int{1, 4} {
+		test := s.open(t, "keeps-mutex")
+		h := engine.Hunt{Scenario: &engine.Scenario{Name: "laws", Test: test, Elsewhere: test.Run}, From: 1, To: 4, Workers: workers, Keep: true}
+		report, err := h.Run(t.Context())
+		must(t, err)
+		h.Conclude(report)
+		if len(report.Failures) == 0 {
+			t.Fatal("no seed fails")
+		}
+		for _, f := range report.Failures {
+			if got := causesOf(mustRun(t, test, saved(t, f.Plan))); !slices.Contains(got, f.NarrowCause) {
+				t.Errorf("the plan of seed %d has the causes %q, want %q", f.Seed, got, f.NarrowCause)
+			}
+		}
+		text, err := json.Marshal([]any{report.Failures, report.Causes, report.Coverage, report.Test})
+		must(t, err)
+		reports = append(reports, string(text))
+	}
+	if reports[0] != reports[1] {
+		t.Errorf("one worker reports\n%s\nand four\n%s", reports[0], reports[1])
+	}
+}
+
+// A server that has closed its port is no standby.
+func TestARetiredServerHidesNoOther(t *testing.T) {
+	s := inGo("replica", replica)
+	test, plan := s.open(t, "never-listens"), withoutFaults()
+	plan.Start = sim.Time(5 * time.Second)
+	plan.Faults = []faults.Entry{{Fault: faults.Crash{Target: faults.On(sim.Server(2))}, At: plan.Start, For: time.Second}}
+	semanticstest.Sides(t, semantics.StandbyListens, 0, 1, func(version int) int {
+		plan.Semantics = version
+		return len(mustRun(t, test, plan).Findings)
+	})
 }
 
 // A correct program does not fail with the plans that rapid generates.
@@ -280,12 +341,12 @@ func TestSweepBugsAreFound(t *testing.T) {
 	}
 }
 
-// A costly seed that confirms a failure keeps its records, and they name its cause as another run would.
+// A seed of a project with a probe keeps its records, and they name its cause as another run would.
 func TestSweepKeptRecordsNameTheSameCause(t *testing.T) {
 	sweep.Only(t)
 	s := subject{audience: advice.Compose, define: projectIn("smoke")}
 	test, plan := s.open(t, "gives-up"), seeded(1)
-	plan.Params = []faults.Param{{Name: startup.BootSeedParam, Value: "1"}, {Name: startup.FastRestartsParam, Value: startup.AllNodes}}
+	plan.Params = []faults.Param{{Name: startup.BootSeedParam, Value: "1"}}
 	failed := mustRun(t, test, plan)
 	again, err := test.Run(saved(t, cause.Recorded(failed)), run.Options{Records: true})
 	if err != nil {
@@ -294,12 +355,6 @@ func TestSweepKeptRecordsNameTheSameCause(t *testing.T) {
 	kept, want := failed.Stories(), again.Stories()
 	if len(kept) == 0 || cause.Of(failed, kept)[0].Names != cause.Of(again, want)[0].Names {
 		t.Errorf("the seed has the stories %v, and its plan %v", kept, want)
-	}
-
-	plan.Seed = 2
-	next, alone := mustRun(t, test, plan), mustRun(t, s.open(t, ""), plan)
-	if next.Stories() == nil || alone.Stories() != nil {
-		t.Errorf("seed 2 has the stories %v after a failure, and %v in a correct service; want some, and none", next.Stories(), alone.Stories())
 	}
 }
 

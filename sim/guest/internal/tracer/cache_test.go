@@ -4,6 +4,7 @@ package tracer_test
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"hash/crc32"
 	"math/rand/v2"
@@ -18,7 +19,7 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/checkpoints"
-	"distsim/internal/recovery"
+	"distsim/internal/semantics"
 	"distsim/internal/startup"
 	"distsim/internal/testlevel"
 	"distsim/sim"
@@ -40,23 +41,24 @@ func cachedFiles(c *checkpoints.Cache, suffix string) []string {
 
 // A cachedRun has one server, which is killed after 2 s and after 4 s.
 type cachedRun struct {
-	node    func() sim.Node
-	seed    uint64
-	sharing startup.Sharing
-	probe   func() // is called after a second
+	node      func() sim.Node
+	seed      uint64
+	sharing   startup.Settings
+	semantics int    // 0: the current ones
+	probe     func() // is called after a second
 }
 
 func (c cachedRun) run(t *testing.T) (r *simrun.Result, logs []string) {
 	t.Helper()
 	const length = 6 * time.Second
-	system := simrun.System{Chaos: length, Sharing: c.sharing, Recovery: &recovery.Checks{}, Build: func(s *simrun.Setup) {
+	system := simrun.System{Chaos: length, Settings: c.sharing, Build: func(s *simrun.Setup) {
 		s.World.AddServer(c.node)
 		s.World.AddClient(func() sim.Node { return sim.NewProc(func(p *sim.Proc) { p.Sleep(length) }) })
 		if c.probe != nil {
 			s.World.At(sim.Time(time.Second), func(*sim.World) { c.probe() })
 		}
 	}}
-	plan := faults.Plan{Version: faults.Version, Seed: max(c.seed, 1), Semantics: faults.Semantics, Start: sim.Time(time.Second / 2)}
+	plan := faults.Plan{Version: faults.Version, Seed: max(c.seed, 1), Semantics: cmp.Or(c.semantics, faults.Semantics), Start: sim.Time(time.Second / 2)}
 	for _, at := range []time.Duration{2 * time.Second, 4 * time.Second} {
 		plan.Faults = append(plan.Faults, faults.Entry{At: sim.Time(at), For: time.Second, Fault: kill})
 	}
@@ -70,7 +72,7 @@ func (c cachedRun) run(t *testing.T) (r *simrun.Result, logs []string) {
 	return r, logs
 }
 
-var cached = startup.Sharing{Cached: true}
+var cached = startup.Settings{Cached: true}
 
 func supervised(p guest.Program, args ...string) func() sim.Node {
 	p.Restart = time.Hour
@@ -242,8 +244,9 @@ func TestAChangedProgramIsNotTakenFromTheCache(t *testing.T) {
 
 func TestSeedsOfOneBootDifferOnceTheyHaveParted(t *testing.T) {
 	node := shell(t, "random() { od -An -N8 -tx8 /dev/urandom; }; random; sleep 0.7; touch f; sync f; random; sleep 9")
+	version := semantics.IndependentRestarts.Before()
 	of := func(boot, seed uint64) []string {
-		_, logs := cachedRun{node: node, seed: seed, sharing: startup.Sharing{BootSeed: boot}}.run(t)
+		_, logs := cachedRun{node: node, seed: seed, semantics: version, sharing: startup.Settings{BootSeed: boot}}.run(t)
 		if distinct := slices.Compact(slices.Sorted(slices.Values(logs))); len(distinct) != 6 {
 			t.Fatalf("three boots print %q, want six different numbers", logs)
 		}
@@ -255,12 +258,19 @@ func TestSeedsOfOneBootDifferOnceTheyHaveParted(t *testing.T) {
 			t.Errorf("line %d: got %s and %s with one boot seed, and %s with another", i, first[i], second[i], otherBoot[i])
 		}
 	}
+	version = semantics.IndependentRestarts.Since()
+	first, second = of(1, 1), of(1, 2)
+	for i := range first {
+		if (first[i] == second[i]) != (i == 0) {
+			t.Errorf("line %d: got %s and %s, want only the first boot to be shared", i, first[i], second[i])
+		}
+	}
 }
 
 func TestAWrongClockFailsNoRun(t *testing.T) {
 	const script = "old=$(cat f 2>/dev/null || echo 0); now=$(date +%s); echo $now; sleep 1; sync /etc/hosts; date +%s >f; "
-	fast := startup.Sharing{BootSeed: 1, FastRestarts: startup.AllNodes}
-	_, exact := cachedRun{node: shell(t, script+"sleep 9"), sharing: startup.Sharing{BootSeed: 1}}.run(t)
+	fast := startup.Settings{BootSeed: 1, FastRestarts: startup.AllNodes}
+	_, exact := cachedRun{node: shell(t, script+"sleep 9"), sharing: startup.Settings{BootSeed: 1}}.run(t)
 	_, lagged := cachedRun{node: shell(t, script+"sleep 9"), sharing: fast}.run(t)
 	if exact[1] == exact[0] || lagged[1] != lagged[0] {
 		t.Fatalf("the boots read the times %q, and with fast restarts %q", exact, lagged)

@@ -159,7 +159,7 @@ func (x *watch) push(c *conn, typ string) {
 	}
 	key, now := "pushed "+typ, x.w.Now()
 	if x.kinds[key] == nil {
-		request := recovery.Request{Key: key, Type: typ, Name: "streamed data from " + typ, From: []sim.NodeID{c.node}}
+		request := recovery.Request{Key: key, Type: typ, Name: "streamed data", From: []sim.NodeID{c.node}}
 		x.kinds[key] = &kind{Request: request, pushed: true}
 		x.order = append(x.order, x.kinds[key])
 	}

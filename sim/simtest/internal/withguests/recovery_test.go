@@ -17,6 +17,7 @@ import (
 	"distsim/internal/advice"
 	"distsim/internal/cause"
 	"distsim/internal/hunt"
+	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/history/ops"
@@ -54,10 +55,17 @@ var gateway = guest.Func(func() {
 	if has("waits") {
 		timeout = 0
 	}
+	period := time.Second
+	switch {
+	case has("hurries"):
+		period = 200 * time.Millisecond
+	case has("races"):
+		period = 2 * time.Millisecond
+	}
 	var refusesUntil atomic.Int64
 	go func() {
 		for last := time.Now(); ; last = time.Now() {
-			time.Sleep(time.Second)
+			time.Sleep(period)
 			if has("watchdog") && time.Since(last) > 10*time.Second {
 				panic("the timers are late")
 			}
@@ -233,13 +241,19 @@ func TestALateRecoveryFailsOnlyUnderADeadline(t *testing.T) {
 	check(t, fmt.Sprint(r.Findings[0].Detail), "it is late, not lost")
 }
 
-func TestAFailureThatNeedsLateTimersDoesNotCount(t *testing.T) {
-	cheap := runSeed(t, gated(t, true, nil), seedWithLongOutage)
-	exact := runSeed(t, gated(t, true, nil, "watchdog"), seedWithLongOutage)
+func TestOnlyAReleasedPlanHasLateTimersAndTheyFailNoRun(t *testing.T) {
+	plan := withOutage(16 * time.Minute)
+	plan.Semantics = semantics.BaselineComparison.Before()
+	plan.Params = append(plan.Params, faults.Param{Name: "late_timers", Value: "15s"})
+	cheap, exact := runPlan(t, gated(t, true, nil), plan), runPlan(t, gated(t, true, nil, "watchdog"), plan)
+	wantCauses(t, exact)
 	_, late := cheap.Plan.Param("late_timers")
 	_, stillLate := exact.Plan.Param("late_timers")
 	if !late || stillLate || cheap.Events > exact.Events/2 {
 		t.Errorf("got the parameters %v with %d events, and %v with %d for the watchdog", cheap.Plan.Params, cheap.Events, exact.Plan.Params, exact.Events)
+	}
+	if _, late := runSeed(t, gated(t, true, nil), seedWithLongOutage).Plan.Param("late_timers"); late {
+		t.Error("a seed has late timers")
 	}
 }
 
@@ -271,20 +285,15 @@ func TestASlowAnswerMissesADeadline(t *testing.T) {
 	runSeed(t, strict, seedWithMinute, "recovers: the probe does not end")
 }
 
-func TestACauseThatWasSeenGetsCheapExtraTime(t *testing.T) {
-	const lapse = "keeps-working: GET poll is no longer sent"
+func TestAStoppedPollIsTold(t *testing.T) {
 	test := gated(t, true, nil, "stops")
-	alone, first, second := runSeed(t, test, 4, lapse), runSeed(t, test, seedWithMinute, lapse), runSeed(t, test, 4, lapse)
-	check(t, first.Findings[0].Detail, "after the end of the faults that began at ", "gateway has not sent `GET /poll` since ", "at least every 1.0")
-	check(t, second.Findings[0].Detail, "with late timers")
-	recorded, err := test.Run(first.Plan, run.Options{Records: true})
+	r := runSeed(t, test, seedWithMinute, "keeps-working: GET poll is no longer sent")
+	check(t, r.Findings[0].Detail, "after the end of the faults that began at ", "gateway has had no success with `GET /poll` since ", "at least every 1.0")
+	recorded, err := test.Run(r.Plan, run.Options{Records: true})
 	if err != nil {
 		t.Fatal(err)
 	}
 	check(t, fmt.Sprint(recorded.Stories()[0].Steps), "the poller gives up", "about when the request was next due")
-	if alone.Hash != second.Hash || strings.Contains(first.Findings[0].Detail, "late timers") {
-		t.Errorf("the runs differ, or the first had late timers: %s", first.Findings[0].Detail)
-	}
 }
 
 func TestWarningsHavePlansThatFail(t *testing.T) {
