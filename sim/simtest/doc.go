@@ -65,6 +65,7 @@
 //	                 per second; 3s by default, and with guests 20s, which pays for
 //	                 at least 60 reruns; 0 turns shrinking off
 //	SIM_KEEP_GOING=1 go on after a failure, as with Config.KeepGoing; 0 turns that off
+//	SIM_NO_FAULTS=1  run seed 1 without faults
 //	SIM_KNOWN=0      ignore the file of known causes
 //	SIM_CHECKPOINTS=off  do without the cache of boots; a size such as 8GiB is its limit
 //

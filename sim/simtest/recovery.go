@@ -107,6 +107,9 @@ func (c Config) recoveryLimits() string {
 		return labelledLines("warning", []string{"background work was not checked, as the baseline is incomplete: without faults, " + b.Ended})
 	}
 	lines := []string{b.String(), fmt.Sprintf("idle servers were watched for %v at a time, so work with a longer period can stop unnoticed", b.Idle)}
+	if c.Judge == nil {
+		lines = append(lines, "without a checker, data that is lost, wrong or stored twice is noticed only if the load fails")
+	}
 	if b.Outage < c.longestOutage() && b.Outage < recovery.LongOutage {
 		lines = append(lines, fmt.Sprintf("long outages were shortened to %v, since waiting is expensive here", b.Outage))
 	}

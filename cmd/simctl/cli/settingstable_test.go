@@ -43,6 +43,7 @@ var allSettings = []setting{
 	row("known causes", "known.txt beside its plans, unless ~SIM_KNOWN=0~", [4]string{"known.txt beside its plans, or ~--known FILE~", "~--known FILE~"}),
 	row("saved plans run first", "those in testdata/sim/TEST", [4]string{"those in testdata/sim/NAME, or ~--plans DIR~"}),
 	row("the steps of a checker", "~Config.Budget~", [4]string{"~--budget N~", "~--budget N~"}),
+	row("one run without faults", "~SIM_NO_FAULTS=1~", [4]string{"~--no-faults~"}),
 	row("no crashes", `~Config.Without("crash")~`, [4]string{"~x-sim.faults: [-crash, -terminate, -kill_child]~", 3: "no kill in ~--nemesis~"}),
 	row("crashes of clients", "~Config.WithClientCrashes~", [4]string{"~x-sim.crash_clients~"}),
 	row("the file system", "~Config.FileSystem~", [4]string{"~x-sim.file_system~"}),

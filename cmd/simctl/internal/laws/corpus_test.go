@@ -26,7 +26,7 @@ func fromGo() []subject {
 			bug{Name: "panics", Cause: "panic: out of stock, in main.orders, called by main.listen", Always: true, Fatal: true},
 		),
 		inGo("delayed orders", orders("12s"), bug{Name: "new-key", Cause: "exactly-once: duplicate charge"}),
-		inGo("jobs", jobs, bug{Name: "idles-out", Cause: "at-least-once: missing run", Volatile: true}),
+		inGo("jobs", jobs, bug{Name: "idles-out", Cause: "at-least-once: missing run", Volatile: true, HiddenBy: noProbe}),
 		inGo("replica", replica,
 			bug{Name: "never-listens", Cause: "starts: services does not listen again", Site: "boot", Derived: "replica-reboots"},
 			bug{Name: "quits", Cause: "starts: services exited with status …", Site: "boot", Derived: "replica-reboots"},

@@ -317,6 +317,9 @@ func TestSweepBugsAreFound(t *testing.T) {
 	release, shrunk := testlevel.Pick(t, false, false, true), map[string]bool{}
 	for _, s := range testlevel.Cases(t, 1, corpus(t)) {
 		for _, b := range s.bugs(t) {
+			if b.Cause == "" {
+				continue
+			}
 			t.Run(s.name+"/"+b.Name, func(t *testing.T) {
 				kind, _, _ := strings.Cut(b.Cause, ":")
 				if s.audience == advice.Compose {

@@ -29,7 +29,7 @@ type subject struct {
 // A bug is on if the variable BUGS has its name.
 type bug struct {
 	Name  string
-	Cause string // as known.txt would have it
+	Cause string // as known.txt would have it; "": no seed fails, for the reason in HiddenBy or Exempt
 
 	Site   string // bugs of one site exclude each other; "": a site of its own
 	From   int    // the first seed of the search for it, if the first rounds of the themes miss it
@@ -50,7 +50,7 @@ func (b bug) goesWith(other bug) bool {
 }
 
 func corpus(t *testing.T) []subject {
-	return slices.Concat(fromGo(), durable(), ofTheManual(), projects(t))
+	return slices.Concat(fromGo(), durable(), ofTheManual(), projects(t), ordinary(t))
 }
 
 // bugs are those that the level of the tests has.

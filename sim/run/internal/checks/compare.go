@@ -70,7 +70,7 @@ func (c *Checker) keepsRate(r *recovery.Routine, tasks int, s span) bool {
 func (x *watch) replaced(r *recovery.Request, since sim.Time) bool {
 	return slices.ContainsFunc(x.order, func(k *kind) bool {
 		repeats := len(k.sent) >= frequent && k.sent[len(k.sent)-frequent].at >= since
-		return repeats && !x.isLearned(k.Key) && k.Type == r.Type && k.sent[0].from.IsServer() && !k.housekeeping
+		return repeats && !x.isLearned(k.Key) && k.Type == r.Type && k.sent[0].from.IsServer() && !k.housekeeping && !k.pushed
 	})
 }
 
@@ -145,9 +145,10 @@ func (c *Checker) lapseViolation(r *recovery.Routine, l lapse) sim.Violation {
 	}
 	if len(l.failed) > 0 {
 		damage.To, latest = l.failed[0].at, l.failed[len(l.failed)-1]
+		v.Evidence.Due = cmp.Or(v.Evidence.Due, time.Duration(damage.To))
 	}
 	if len(c.watch.successes(r, span{c.since, sim.Never})) > 0 && c.compares && !l.partial { // its last success may be the load's too
-		damage, since, v.Evidence.Due = span{c.comparedAt, c.World.Now()}, "since the healing, except under load", 0
+		damage, since, v.Evidence.Due = span{c.comparedAt, c.World.Now()}, "outside the load since the healing", 0
 	}
 	what := fmt.Sprintf("no server has had a success with %s %s", quoted(r.Text, r.Name), since)
 	if l.partial {
@@ -160,7 +161,7 @@ func (c *Checker) lapseViolation(r *recovery.Routine, l lapse) sim.Violation {
 	}
 	switch {
 	case latest == nil:
-	case latest.kind == nil:
+	case latest.kind == nil: // see watch.push
 		what = fmt.Sprintf("%v has got no %s %s", latest.from, r.Name, since)
 	case len(l.failed) > 1 && latest.at >= c.healed:
 		what += ", although it still tries: " + quoted(cmp.Or(latest.refusal, l.failed[len(l.failed)-2].refusal), "no reply")
@@ -181,17 +182,17 @@ type Warning struct{ Cause, Text string }
 
 // oddRates compares the requests of idle servers in a span with those of the baseline, where that has a steady rate.
 func (c *Checker) oddRates(s span) (all []Warning) {
-	const factor, leastDifference = 2, 2
+	const leastDifference = 2
 	for _, k := range c.watch.order {
 		usual := c.baseline.Rates[k.Key]
 		if usual == nil && k.sent[0].from.IsServer() && !k.housekeeping {
 			usual = []int{0}
 		}
-		if len(usual) == 0 || 3*slices.Max(usual) > 4*slices.Min(usual)+3 || slices.Contains(c.ended, k.Key) {
+		if len(usual) == 0 || k.pushed || 3*slices.Max(usual) > 4*slices.Min(usual)+3 || slices.Contains(c.ended, k.Key) {
 			continue
 		}
 		got, want := len(k.within(s)), c.expected(usual[0], s)
-		if max(got, want) <= factor*min(got, want) || max(got, want)-min(got, want) < leastDifference {
+		if high, low := max(got, want), min(got, want); 4*high < 7*low || high-low < leastDifference { // a task that runs twice must count
 			continue
 		}
 		all = append(all, Warning{recovery.Rate + ": " + k.Name, fmt.Sprintf("%v after the faults healed, idle servers have %s %s in %v; without faults they have it %s",
@@ -200,9 +201,15 @@ func (c *Checker) oddRates(s span) (all []Warning) {
 	return all
 }
 
-// compareRates follows a load. If a rate was odd in a short idle time, it warns of those that still are in one of full length.
+// compareRates follows a load. If a rate was odd in a short idle time, it warns of those that are in one of full length. It
+// also waits that long if it is cheap, as a short time says little about a slow task.
 func (c *Checker) compareRates(short span) bool {
-	if len(c.oddRates(short.secondHalf())) == 0 || len(c.Warnings) > 0 {
+	const cheapWork = 250_000
+	isSlow := func(r *recovery.Routine) bool {
+		return r.Periodic && c.expected(r.Count, short.secondHalf()) < frequent
+	}
+	unclear := c.baseline.IdleWork <= cheapWork && slices.ContainsFunc(c.baseline.Routines, isSlow)
+	if !unclear && len(c.oddRates(short.secondHalf())) == 0 || len(c.Warnings) > 0 {
 		return true
 	}
 	long, ok := c.observe(c.baseline.Idle)

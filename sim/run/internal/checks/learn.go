@@ -58,7 +58,7 @@ func (c *Checker) Learn() bool {
 
 // A cycle is one half of the schedule.
 type cycle struct {
-	idle   span
+	idle   span   // with the round before it, whose late effects may come at any time
 	rounds []span // each with the pause after it
 }
 
@@ -82,7 +82,7 @@ func (c *Checker) learn(b *recovery.Baseline, length recovery.Length) bool {
 	}
 	var cycles [2]cycle
 	for i := range cycles {
-		cycles[i].idle.From = min(c.load.began+sim.Time(b.Round), w.Now())
+		cycles[i].idle.From = c.load.began
 		if !c.learnIdle(b, work) {
 			return false
 		}

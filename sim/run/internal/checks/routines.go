@@ -109,7 +109,7 @@ func (x *watch) learnRoutines(b *recovery.Baseline, cycles [2]cycle) {
 			b.Rates[r.Key] = append(b.Rates[r.Key], len(k.within(span{c.idle.To - sim.Time(b.Idle/2), c.idle.To})))
 		}
 		routine := cmp.Or(x.routineOf(r, true, b.Idle, cycles), x.routineOf(r, false, b.Idle, cycles))
-		if routine == nil {
+		if routine == nil || k.pushed && x.arePeers(k) {
 			return
 		}
 		b.Routines = append(b.Routines, routine)
@@ -119,6 +119,14 @@ func (x *watch) learnRoutines(b *recovery.Baseline, cycles [2]cycle) {
 		if routine.Periodic && slices.ContainsFunc(rounds, func(s span) bool { return len(k.within(s)) == 0 }) {
 			r.Gap = 0 // it has met a round by chance
 		}
+	})
+}
+
+// arePeers reports whether a server that pushes data also opens such connections, so that another run may have them reversed.
+func (x *watch) arePeers(pushed *kind) bool {
+	return slices.ContainsFunc(x.order, func(k *kind) bool {
+		opens := func(a *ask) bool { return slices.Contains(k.From, a.to) }
+		return !k.pushed && k.Type == pushed.Type && slices.ContainsFunc(pushed.sent, opens)
 	})
 }
 

@@ -67,7 +67,7 @@ func (c *Checker) awaitService(passes int) bool {
 	const callsPatience = 30 * time.Second
 	var failed *history.Op
 	c.passes, c.bestPasses = 0, 0
-	length := c.lengthUntil(c.since)
+	rounds := len(c.load.begins) + passes
 	kept := func() bool {
 		if c.servedAt >= c.since {
 			return true
@@ -103,25 +103,24 @@ func (c *Checker) awaitService(passes int) bool {
 	defer func() { c.Account.KeepsCalls = keeps }()
 	return c.await(promise{
 		property: recovery.Recovers, ends: "a try of the service succeeds", kept: kept, prompt: prompt, violation: violation,
-		overdue: func() (bool, bool) { return c.notServed(length) },
+		overdue: func() (bool, bool) { return c.notServed(rounds) },
 	})
 }
 
-// notServed leaves the matter to a property that says more, also if the load would fail in a run without faults of some length.
-func (c *Checker) notServed(length recovery.Length) (goOn, settled bool) {
+// notServed leaves the matter to a property that says more, also if the load would fail without faults too. The
+// probe has first failed the check within so many rounds.
+func (c *Checker) notServed(rounds int) (goOn, settled bool) {
 	w := c.World
 	c.CheckNodes(c.probe == 0 && c.inRound())
 	if len(w.Violations()) > 0 || !w.RunUntil(w.Now()) {
 		return false, true
 	}
-	switch {
-	case !c.compares:
-		length = c.lengthUntil(c.since)
-	case c.since > c.baseline.End:
-	case length.Rounds <= c.baseline.Rounds:
-		return true, false
-	default:
-		length = recovery.Length{Rounds: length.Rounds}
+	length := c.lengthUntil(c.since)
+	if c.compares && c.probe != 0 && c.since <= c.baseline.End {
+		if rounds <= c.baseline.Rounds {
+			return true, false
+		}
+		length = recovery.Length{Rounds: powerOfTwo(rounds)}
 	}
 	why := ""
 	worn := c.withoutFaults(length, func(later *recovery.Baseline) bool {

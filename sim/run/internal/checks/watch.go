@@ -133,7 +133,7 @@ func (x *watch) noteOpened(c *conn) {
 // reply notes data from the peer.
 func (x *watch) reply(c *conn, segment guests.Segment) {
 	now, payload := x.w.Now(), segment.Payload()
-	pushed := x.seesPushes && payload.Protocol != "" && payload.Protocol != guests.TLS && !payload.Housekeeping
+	pushed := x.seesPushes && !payload.Housekeeping
 	for _, part := range payload.Parts {
 		pushed = pushed && (part.Role == guests.Push || part.Continues)
 		for _, a := range c.recent {
@@ -142,7 +142,10 @@ func (x *watch) reply(c *conn, segment guests.Segment) {
 			}
 		}
 	}
-	if pushed && len(c.waiting) == 0 && now-c.replied > openingTime {
+	if x.baseline == nil { // it must not learn the rest of a reply
+		pushed = pushed && now-c.replied > openingTime
+	}
+	if pushed && len(c.waiting) == 0 {
 		x.push(c, segment.TypeName())
 	}
 	for _, a := range c.waiting {

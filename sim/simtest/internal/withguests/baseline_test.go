@@ -58,7 +58,7 @@ var chores = guest.Func(func() {
 	repeat := func(task func() bool) {
 		for !broken {
 			time.Sleep(period)
-			broken = !task() && bug
+			broken = !task() && bug || broken
 		}
 	}
 	task := func() bool { return ask("/sync/1") }
@@ -101,7 +101,7 @@ var chores = guest.Func(func() {
 	case "backfill":
 		time.AfterFunc(40*time.Minute, func() { broken = true })
 	case "expires":
-		time.AfterFunc(100*time.Minute, func() { panic("expired") })
+		time.AfterFunc(150*time.Minute, func() { panic("expired") })
 	}
 	go repeat(task)
 	http.ListenAndServe(":80", http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
@@ -169,7 +169,7 @@ func TestRecoveryIsComparedWithTheBaseline(t *testing.T) {
 	}{
 		{"rare", 16 * time.Minute, stopped, "at least every 15m"},
 		{"one of two", time.Minute, stopped, "gateway has had no success with `GET /sync/1` since 20."},
-		{"like the probe", time.Minute, "keeps-working: GET order is no longer sent", "except under load"},
+		{"like the probe", time.Minute, "keeps-working: GET order is no longer sent", "outside the load"},
 		{"after load", time.Minute, "keeps-working: GET flush is no longer sent", "it follows the load"},
 		{"refused", time.Minute, "keeps-working: GET renew no longer succeeds", "404 Not Found"},
 		{"stream", time.Minute, "keeps-working: streamed data is no longer sent", "gateway has got no streamed data"},

@@ -288,7 +288,7 @@ func TestASlowAnswerMissesADeadline(t *testing.T) {
 func TestAStoppedPollIsTold(t *testing.T) {
 	test := gated(t, true, nil, "stops")
 	r := runSeed(t, test, seedWithMinute, "keeps-working: GET poll is no longer sent")
-	check(t, r.Findings[0].Detail, "after the end of the faults that began at ", "gateway has had no success with `GET /poll` since ", "at least every 1.0")
+	check(t, r.Findings[0].Detail, "after the end of the faults that began at ", "gateway has had no success with `GET /poll` ", "at least every 1.0")
 	recorded, err := test.Run(r.Plan, run.Options{Records: true})
 	if err != nil {
 		t.Fatal(err)
