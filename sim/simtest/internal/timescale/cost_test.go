@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	hold "distsim/internal/startup"
 	"distsim/sim"
 )
 
@@ -21,9 +22,9 @@ func TestBudgetFollowsTheCost(t *testing.T) {
 		"only a boot":        {4_000_000, 0, 4_000_000, "1m5s 2m5s 5m5s 10m5s 1m0s n1=2 n1=2"},
 		"a cluster's gossip": {2_000_000, 150_000, 80_000, "0s 0s 0s 0s 20s n1=30 n1=30"},
 	} {
-		cost := Cost{Run: c.Run, Idle: c.Idle, OneBoot: map[sim.NodeID]uint64{sim.Server(1): c.boot, sim.Client(1): 1}}
+		cost := Cost{Run: c.run, Idle: c.idle, OneBoot: map[sim.NodeID]uint64{sim.Server(1): c.boot, sim.Client(1): 1}}
 		got := fmt.Sprint(cost.Age(5), cost.Age(10), cost.Age(20), cost.Age(35), cost.long(),
-			cost.Boots(0, sim.NodeID.IsServer), cost.Boots(cost.Age(5), sim.NodeID.IsServer))
+			" "+formatBoots(cost.Boots(0, sim.NodeID.IsServer)), " "+formatBoots(cost.Boots(cost.Age(5), sim.NodeID.IsServer)))
 		if got != c.want {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)
 		}
@@ -35,9 +36,9 @@ func TestBudgetLeavesOutTheInstallation(t *testing.T) {
 	const installation = 20_000_000
 	plain := Cost{Run: 4_000_000, Idle: 20_000, OneBoot: map[sim.NodeID]uint64{sim.Server(1): 1_000_000}}
 	image := plain
-	image.run += installation
-	image.installed = installation
-	if got, want := image.Boots(0, sim.NodeID.IsServer).String(), plain.Boots(0, sim.NodeID.IsServer).String(); got != want {
+	image.Run += installation
+	image.Installed = installation
+	if got, want := formatBoots(image.Boots(0, sim.NodeID.IsServer)), formatBoots(plain.Boots(0, sim.NodeID.IsServer)); got != want {
 		t.Errorf("got the boots %s, want %s", got, want)
 	}
 	if got, want := image.Episodes()-installation, plain.Episodes(); got != want {
@@ -46,13 +47,14 @@ func TestBudgetLeavesOutTheInstallation(t *testing.T) {
 }
 
 func TestParametersOfTheBudget(t *testing.T) {
-	want := Scale{Latency: time.Millisecond, Timeout: time.Second, Chaos: time.Minute, Age: time.Hour, Boots: Boots{uint32(sim.Server(2)): 3, uint32(sim.Client(1)): 20}}
+	want := Scale{Latency: time.Millisecond, Timeout: time.Second, Chaos: time.Minute}
+	want.Age, want.Boots = time.Hour, hold.Boots{uint32(sim.Server(2)): 3, uint32(sim.Client(1)): 20}
 	if got, err := Of(want.List(), nil); err != nil || fmt.Sprint(got) != fmt.Sprint(want) {
 		t.Errorf("%v is read as %v (%v)", want.List(), got, err)
 	}
 	for _, text := range []string{"", "3", "n1", "n1=0", "n1=-2", "db=3", "n1=2 n1=3", "n1=2000000"} {
 		if _, err := Of([]faults.Param{{Name: "boots", Value: text}}, nil); err == nil || !strings.Contains(err.Error(), `such as "n1=20 n2=3"`) {
-			t.Errorf("OneBoot: %q gives the error %v, want one with an example", text, err)
+			t.Errorf("boots: %q gives the error %v, want one with an example", text, err)
 		}
 	}
 }
