@@ -15,12 +15,13 @@ type Baseline struct {
 	Unfit string
 
 	// Ended says why the run has ended before its schedule has, if the load is not to blame; "": it has not.
-	Ended string
+	Ended    string
+	FailedAt sim.Time // of the violation that has ended it; 0: there is none
 
 	Round     time.Duration // the longest that one round of the load has taken
 	RoundWork uint64        // what the last round has cost
 
-	Idle     time.Duration // the length of each idle time, and so the longest period that is sure to be seen
+	Idle     time.Duration // the length of each idle time
 	IdleWork uint64        // what one idle time has cost
 	Pace     time.Duration // the pause between two rounds
 	Passes   int           // how many rounds have passed in a row after each idle time
@@ -79,13 +80,27 @@ type Routine struct {
 	FixedTexts bool // both idle times have the same texts
 }
 
+// Wait is how long healed servers are idle before the probe runs again. If the baseline has failed, they get to the age
+// at which it has, so that a seed shows that failure.
+func (b *Baseline) Wait() time.Duration {
+	const usual = 65 * time.Second // outlasts a timer of a minute
+	return min(b.Idle, usual) + time.Duration(b.FailedAt)
+}
+
+// Routine is that of a Request.Key, or nil.
+func (b *Baseline) Routine(key string) *Routine {
+	if i := slices.IndexFunc(b.Routines, func(r *Routine) bool { return r.Key == key }); i >= 0 {
+		return b.Routines[i]
+	}
+	return nil
+}
+
 // Lacks reports whether a routine of another baseline has ended in this one, or with partly whether some of its tasks have.
 func (b *Baseline) Lacks(r *Routine, partly bool) bool {
-	i := slices.IndexFunc(b.Routines, func(x *Routine) bool { return x.Key == r.Key })
-	if i < 0 {
+	own := b.Routine(r.Key)
+	if own == nil {
 		return true
 	}
-	own := b.Routines[i]
 	needsLoad := r.Periodic && !own.Periodic && r.Every <= b.Idle/2
 	return needsLoad || r.Accepted && !own.Accepted || partly && own.Tasks < r.Tasks
 }

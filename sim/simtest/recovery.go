@@ -104,9 +104,13 @@ func (c Config) recoveryLimits() string {
 		return ""
 	}
 	if b.End == 0 {
-		return labelledLines("warning", []string{"background work was not checked, as the baseline is incomplete: without faults, " + b.Ended})
+		return labelledLines("warning", []string{"background work and health checks were not compared, as the baseline is incomplete: without faults, " + b.Ended})
 	}
-	lines := []string{b.String(), fmt.Sprintf("idle servers were watched for %v at a time, so work with a longer period can stop unnoticed", b.Idle)}
+	lines := []string{
+		b.String(),
+		fmt.Sprintf("idle servers were watched for %v at a time, so work with a period above %v can stop unnoticed", b.Idle, b.Idle/2),
+		fmt.Sprintf("after faults they were watched for as little as %v, so damage that shows later can go unnoticed", b.Wait()),
+	}
 	if c.Judge == nil {
 		lines = append(lines, "without a checker, data that is lost, wrong or stored twice is noticed only if the load fails")
 	}

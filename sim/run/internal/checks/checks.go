@@ -11,7 +11,7 @@
 //	service.go   passes in a row, and calls that never end
 //	health.go    health checks
 //	routines.go  the requests that the baseline repeats
-//	compare.go   those requests after the healing
+//	compare.go   those requests after the healing; variants.go has what may differ
 //	capacity.go  pools of connections
 //	control.go   failures that need no fault
 //	watch.go     the requests of a run; kinds.go groups them, and steps.go finds them for faults
@@ -102,7 +102,7 @@ func (c *Checker) Begin(config Config) {
 	}
 	if c.Learning != nil || c.baseline != nil {
 		c.watch = newWatch(c.World, c.baseline)
-		c.watch.seesPushes = c.compares
+		c.watch.compares = c.compares
 		c.Account.Decodes = true
 		c.Account.KeepsCalls = c.HasEpisodes() && c.baseline.CallsEnd || c.Learning != nil && !c.compares && c.mayHold()
 	}
@@ -144,12 +144,17 @@ func (c *Checker) Compare() bool {
 	if c.probe == 0 && !c.awaitRound(c.probeLimit()) {
 		return false
 	}
-	idle, ok := c.observe(min(c.baseline.Idle, usualTimer))
-	c.since = c.World.Now()
-	ok = ok && (c.probe == 0 || c.awaitService(c.baseline.Passes))
-	ok = ok && c.awaitHealth() && c.awaitRoutines(&idle) && c.compareRates(idle) && c.checkCapacity()
+	idle, ok := c.observe(c.baseline.Wait())
+	ok = ok && c.stillServes(c.baseline.Passes) && c.awaitHealth()
+	ok = ok && c.awaitRoutines(&idle) && c.compareRates(idle) && c.checkCapacity()
 	c.comparedAt = c.World.Now()
 	return ok
+}
+
+// stillServes follows idle time. It waits until the probe has passed so often in a row, if there is one.
+func (c *Checker) stillServes(passes int) bool {
+	c.since = c.World.Now()
+	return c.probe == 0 || c.awaitService(passes)
 }
 
 // Finish makes the checks that are left once all faults have healed, at an instant. It reports whether the run goes on.

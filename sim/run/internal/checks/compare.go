@@ -43,7 +43,7 @@ func (c *Checker) lapseOf(r *recovery.Routine, since sim.Time, onlyIdle bool) (l
 		}
 	}
 	stillTries := len(l.failed) > 0 && l.failed[len(l.failed)-1].at >= since
-	return l, stillTries || !x.replaced(&r.Request, since)
+	return l, !x.moved(r, since) && (stillTries || !x.replaced(&r.Request, since))
 }
 
 // isBusy reports whether an instant is in a round of the load, or shortly after one.
@@ -64,14 +64,6 @@ func (c *Checker) keepsRate(r *recovery.Routine, tasks int, s span) bool {
 		return false
 	}
 	return 2*r.Tasks*len(c.watch.successes(r, s)) > (r.Tasks+tasks)*c.expected(r.Count, s)
-}
-
-// replaced reports whether servers repeat a request that the baseline lacks, as when they poll in place of a stream.
-func (x *watch) replaced(r *recovery.Request, since sim.Time) bool {
-	return slices.ContainsFunc(x.order, func(k *kind) bool {
-		repeats := len(k.sent) >= frequent && k.sent[len(k.sent)-frequent].at >= since
-		return repeats && !x.isLearned(k.Key) && k.Type == r.Type && k.sent[0].from.IsServer() && !k.housekeeping && !k.pushed
-	})
 }
 
 // awaitRoutines waits for those with a short period. Given the idle time of a comparison, it waits for all.
@@ -135,7 +127,7 @@ func (c *Checker) lapseViolation(r *recovery.Routine, l lapse) sim.Violation {
 	if l.last != nil {
 		since = "since " + phrase.Seconds(l.last.at)
 	}
-	usually := "it follows the load"
+	usually := fmt.Sprintf("it comes within %v of the load", c.baseline.Idle)
 	if r.Periodic {
 		usually = fmt.Sprintf("it comes at least every %v", r.Every)
 		damage.To = damage.From + sim.Time(r.Every)*sim.Time(max(r.Tasks, 1))
@@ -195,16 +187,27 @@ func (c *Checker) oddRates(s span) (all []Warning) {
 		if high, low := max(got, want), min(got, want); 4*high < 7*low || high-low < leastDifference { // a task that runs twice must count
 			continue
 		}
+		if slices.ContainsFunc(c.watch.onOtherPorts(&k.Request), func(other *kind) bool { return c.hasSwapped(other, s, got > want) }) {
+			continue
+		}
 		all = append(all, Warning{recovery.Rate + ": " + k.Name, fmt.Sprintf("%v after the faults healed, idle servers have %s %s in %v; without faults they have it %s",
 			time.Duration(s.To-c.healed).Round(time.Second), quoted(k.Text, k.Name), plural(got, "time"), time.Duration(s.To-s.From).Round(time.Second), plural(want, "time"))})
 	}
 	return all
 }
 
+// hasSwapped reports whether a kind is new in a span, or with gone whether it is a routine that the span lacks.
+func (c *Checker) hasSwapped(k *kind, s span, gone bool) bool {
+	return (c.baseline.Routine(k.Key) != nil) == gone && (len(k.within(s)) == 0) == gone
+}
+
 // compareRates follows a load. If a rate was odd in a short idle time, it warns of those that are in one of full length. It
 // also waits that long if it is cheap, as a short time says little about a slow task.
 func (c *Checker) compareRates(short span) bool {
 	const cheapWork = 250_000
+	if c.baseline.End == 0 { // it has no rates
+		return true
+	}
 	isSlow := func(r *recovery.Routine) bool {
 		return r.Periodic && c.expected(r.Count, short.secondHalf()) < frequent
 	}
@@ -216,13 +219,13 @@ func (c *Checker) compareRates(short span) bool {
 	if ok {
 		c.Warnings = c.oddRates(long.secondHalf())
 	}
-	return ok
+	return ok && c.stillServes(1)
 }
 
 // observe leaves the servers idle for some time. It ends early if that costs far more than in the baseline.
 func (c *Checker) observe(d time.Duration) (idle span, goOn bool) {
 	const factor, leastWork = 2, 2_000_000
 	from := c.World.Now()
-	goOn = c.idle(0, d, max(factor*c.baseline.IdleWork, leastWork))
+	goOn = c.idle(time.Duration(c.baseline.FailedAt), d, max(factor*c.baseline.IdleWork, leastWork))
 	return span{from, c.World.Now()}, goOn
 }

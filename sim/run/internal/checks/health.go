@@ -44,7 +44,8 @@ func (c *Checker) awaitHealth() bool {
 		return goOn
 	}
 	sickens := func() (goOn, settled bool) {
-		fewer := func(later *recovery.Baseline) bool { return c.isWhole(later) && len(later.Healthy) <= len(healthy) }
+		n := len(healthy) // the question may be answered after the run
+		fewer := func(later *recovery.Baseline) bool { return c.isWhole(later) && len(later.Healthy) <= n }
 		return true, c.withoutFaults(c.lengthUntil(c.since), fewer)
 	}
 	violation := func() sim.Violation {

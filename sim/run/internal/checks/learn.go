@@ -39,7 +39,8 @@ func (c *Checker) Learn() bool {
 		if b.Unfit != "" {
 			b.Ended = ""
 		} else if all := w.Violations(); len(all) > 0 {
-			b.Ended = fmt.Sprintf("%s then fails at %s", all[0].Property, phrase.Seconds(all[0].At))
+			b.FailedAt = all[0].At
+			b.Ended = fmt.Sprintf("%s then fails at %s", all[0].Property, phrase.Seconds(b.FailedAt))
 		}
 	}()
 	if !c.learn(b, length) {

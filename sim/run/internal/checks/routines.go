@@ -104,7 +104,11 @@ func (x *watch) learn(b *recovery.Baseline, rounds []span, more func(*kind, *rec
 // learnRoutines is learn for a baseline that has come to its end.
 func (x *watch) learnRoutines(b *recovery.Baseline, cycles [2]cycle) {
 	rounds := slices.Concat(cycles[0].rounds, cycles[1].rounds)
+	random := x.randomKinds(cycles)
 	x.learn(b, rounds, func(k *kind, r *recovery.Request) {
+		if random[k] {
+			return
+		}
 		for _, c := range cycles {
 			b.Rates[r.Key] = append(b.Rates[r.Key], len(k.within(span{c.idle.To - sim.Time(b.Idle/2), c.idle.To})))
 		}

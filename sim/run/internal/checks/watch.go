@@ -19,7 +19,7 @@ type watch struct {
 	names    []string           // of the nodes
 	baseline *recovery.Baseline // nil: the watch is to learn one
 
-	seesPushes bool
+	compares bool // the plan has the rule BaselineComparison
 
 	kinds map[string]*kind
 	order []*kind
@@ -133,7 +133,7 @@ func (x *watch) noteOpened(c *conn) {
 // reply notes data from the peer.
 func (x *watch) reply(c *conn, segment guests.Segment) {
 	now, payload := x.w.Now(), segment.Payload()
-	pushed := x.seesPushes && !payload.Housekeeping
+	pushed := x.compares && !payload.Housekeeping
 	for _, part := range payload.Parts {
 		pushed = pushed && (part.Role == guests.Push || part.Continues)
 		for _, a := range c.recent {

@@ -5,6 +5,7 @@ package withguests
 import (
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"net/http"
 	"os"
 	"slices"
@@ -22,6 +23,7 @@ import (
 	"distsim/sim"
 	"distsim/sim/guest"
 	"distsim/sim/history/ops"
+	"distsim/sim/run"
 	"distsim/sim/simtest"
 )
 
@@ -44,6 +46,7 @@ var depot = guest.Func(func() {
 			w.(http.Flusher).Flush()
 		}
 	})
+	go http.ListenAndServe(":81", nil)
 	http.ListenAndServe(":80", nil)
 })
 
@@ -98,6 +101,30 @@ var chores = guest.Func(func() {
 			}
 			return true
 		}
+	case "other port", "fallback":
+		path := "/sync/1"
+		task = func() bool {
+			switch {
+			case ask(path):
+			case bug:
+				path = "/renew" // which is refused
+			case work == "fallback":
+				path = "/status"
+			default:
+				path = ":81/sync/1"
+			}
+			return true
+		}
+	case "beside random requests":
+		task = func() bool { return ask("/sync/all") }
+		go func() {
+			for range time.Tick(30 * time.Second) {
+				ask(fmt.Sprintf("/sync/%c", 'a'+rand.IntN(26)))
+			}
+		}()
+	case "panics":
+		after, _ := time.ParseDuration(os.Args[2])
+		time.AfterFunc(after, func() { panic("too old") })
 	case "backfill":
 		time.AfterFunc(40*time.Minute, func() { broken = true })
 	case "expires":
@@ -170,11 +197,12 @@ func TestRecoveryIsComparedWithTheBaseline(t *testing.T) {
 		{"rare", 16 * time.Minute, stopped, "at least every 15m"},
 		{"one of two", time.Minute, stopped, "gateway has had no success with `GET /sync/1` since 20."},
 		{"like the probe", time.Minute, "keeps-working: GET order is no longer sent", "outside the load"},
-		{"after load", time.Minute, "keeps-working: GET flush is no longer sent", "it follows the load"},
+		{"after load", time.Minute, "keeps-working: GET flush is no longer sent", "it comes within 16m0s of the load"},
 		{"refused", time.Minute, "keeps-working: GET renew no longer succeeds", "404 Not Found"},
 		{"stream", time.Minute, "keeps-working: streamed data is no longer sent", "gateway has got no streamed data"},
 		{"rate limit", time.Minute, stopped, "the faults that began at 25.000s (crash)"},
 		{"every fourth", time.Minute, "recovers: the probe fails: … Service Unavailable", "at most 3 passing runs in a row"},
+		{"other port", time.Minute, stopped, "no longer sends it"},
 		{"expires", 70 * time.Minute, stopped, "no longer sends it"}, // the longer baseline ends early
 	} {
 		t.Run(c.work, func(t *testing.T) {
@@ -195,6 +223,32 @@ func TestARateThatStaysLowIsAWarning(t *testing.T) {
 		wantCauses(t, r)
 		check(t, strings.Join(r.Coverage.Lines(), "\n"), want)
 	}
+}
+
+func TestAFallbackThatSucceedsIsAWarning(t *testing.T) {
+	r := runPlan(t, withChores(t, "fallback"), withOutage(time.Minute))
+	wantCauses(t, r)
+	check(t, strings.Join(r.Coverage.Lines(), "\n"), "`GET /status` 48 times")
+}
+
+func TestRequestsWithARandomWordAreNotAwaited(t *testing.T) {
+	test, plan := withChores(t, "beside random requests"), withOutage(time.Minute)
+	for plan.Seed = 1; plan.Seed <= 3; plan.Seed++ {
+		wantCauses(t, runPlan(t, test, plan))
+	}
+	wantCauses(t, runPlan(t, withChores(t, "beside random requests", "bug"), plan), "keeps-working: GET sync all is no longer sent")
+}
+
+func TestASeedShowsWhatHasEndedTheBaseline(t *testing.T) {
+	check(t, fmt.Sprint(runPlan(t, withChores(t, "panics", "25m"), withOutage(time.Minute)).Findings), "too old")
+}
+
+func TestADebuggedRunGetsTheLongerBaselineToo(t *testing.T) {
+	r, err := withChores(t, "backfill").Run(withOutage(45*time.Minute), run.Options{Break: &sim.Breakpoint{Record: 1 << 62}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantCauses(t, r)
 }
 
 func TestWorkThatEndsInALongerBaselineTooHasNotStopped(t *testing.T) {
