@@ -2,6 +2,7 @@ package run
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -111,5 +112,16 @@ func TestPanicsOfOneLineAreOneWarning(t *testing.T) {
 	want := []Counted{{"a.go:1" + guests.Recovered + "x", 2}, {"a.go:2" + guests.Recovered + "x", 1}}
 	if !slices.Equal(all.Warnings, want) {
 		t.Errorf("got %v, want %v", all.Warnings, want)
+	}
+}
+
+func TestTheSummaryCountsDistinctBoots(t *testing.T) {
+	var c Coverage
+	c.Add(&Coverage{Runs: 1})
+	for _, bootSeed := range []uint64{49, 1, 1, 49} {
+		c.Add(&Coverage{Runs: 1, SharedBoots: 1, BootSeeds: []uint64{bootSeed}})
+	}
+	if got := strings.Join(c.Lines(), "\n"); !strings.Contains(got, "the 5 runs had 3 distinct first boots") {
+		t.Errorf("got the summary:\n%s", got)
 	}
 }

@@ -125,3 +125,25 @@ func TestARequestedHealthCheckGetsItsProgramsOnlyUnderItsRule(t *testing.T) {
 		return strings.Contains(logOf(runUnder(t, version, p)), tools)
 	})
 }
+
+func TestAHealthCheckMustPassAgainAfterFaults(t *testing.T) {
+	crash := faults.Entry{Fault: faults.Crash{Target: faults.On(sim.Server(1)), Model: sim.KeepAll}, At: sim.Time(2 * time.Second), For: time.Second}
+	plan := faults.Plan{Version: faults.Version, Semantics: faults.Semantics, Seed: 1, Faults: []faults.Entry{crash}}
+	for secondBoot, wantFailure := range map[string]bool{"sick": true, "well": false} {
+		test, err := Open(t.Context(), loaded(t, `
+  s:
+    command: sh -c 'test -e booted && echo >`+secondBoot+`; echo >booted; sleep infinity'
+    healthcheck: {test: test ! -e sick}
+  probe: {command: "true", x-sim: {role: probe}}`, nil), t.Logf)
+		if err != nil {
+			t.Fatal(err)
+		}
+		o, err := simtest.Replay(test.Config, plan, test.Build)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if o.Failed() != wantFailure || wantFailure && !strings.Contains(o.Findings[0].Detail, "the health check of s ends with status 1") {
+			t.Errorf("a server that is %s after its restart has the findings %v", secondBoot, o.Findings)
+		}
+	}
+}
