@@ -49,12 +49,8 @@ func (k hostedKernel) ChangeFile(op volume.Op, mayFail bool) (written int, err e
 
 // age advances the time by which a volume's changes are written back. Call it before the rules or the volume change.
 func (d *disk) age(now Time) {
-	if !slices.ContainsFunc(d.rules.list, stopsWriteback) {
-		d.worked += time.Duration(now - d.agedAt)
-	}
-	d.agedAt = now
 	if d.volume != nil {
-		d.volume.SetTime(d.worked)
+		d.volume.Age(time.Duration(now), slices.ContainsFunc(d.rules.list, stopsWriteback))
 	}
 }
 

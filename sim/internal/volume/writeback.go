@@ -17,8 +17,13 @@ type durations [guests.POSIX + 1]time.Duration
 // commitEvery has the defaults of ext4's option commit and of fs.xfs.xfssyncd_centisecs.
 var commitEvery = durations{guests.Ext4: 5 * time.Second, guests.XFS: 30 * time.Second}
 
-// SetTime tells the volume how long its disk has been able to write. Changes age by this time.
-func (v *Volume) SetTime(now time.Duration) { v.now = now }
+// Age lets the changes get older until an instant, unless the disk has been stuck since the last call.
+func (v *Volume) Age(until time.Duration, stuck bool) {
+	if !stuck {
+		v.now += until - v.agedAt
+	}
+	v.agedAt = until
+}
 
 // WriteBackOld makes the changes durable that Linux would have saved by now. Call it before a sync or a crash.
 func (v *Volume) WriteBackOld() {
