@@ -156,6 +156,9 @@ func (s *Scenario) failureOf(o outcome, r *Run, p PropertyReport) (*Failure, err
 	}
 	x := o.as(p)
 	x.Faults, x.Operations = len(o.plan.Faults), r.Report.History.Ops
+	if s.Test != nil {
+		x.Lookahead = r.Result.Lookahead()
+	}
 	if len(all) > 0 {
 		x.Cause, x.NarrowCause, x.Also = all[0].Cause, all[0].NarrowCause, all[1:]
 	}

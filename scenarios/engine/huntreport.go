@@ -9,6 +9,7 @@ import (
 	"distsim/faults/shrink"
 	"distsim/internal/advice"
 	"distsim/internal/hunt"
+	"distsim/internal/lookahead"
 	"distsim/sim/run"
 )
 
@@ -78,6 +79,8 @@ type Failure struct {
 	Plan   faults.Plan `json:"-"` // of a find from before a hunt was resumed only after Hunt.Again, and so is Report
 	Report *Report     `json:"-"`
 	Replay []string    `json:"-"` // how simctl is asked to repeat it without the plan: replay raft --seed 57
+
+	Lookahead *lookahead.Record `json:"-"` // of a test's seed that this process has run; it is not part of the API
 
 	hash uint64 // of its trace, if it came in a Batch
 }

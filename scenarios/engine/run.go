@@ -8,6 +8,7 @@ import (
 	"distsim/faults"
 	"distsim/internal/cause"
 	"distsim/internal/evidence"
+	"distsim/internal/lookahead"
 	"distsim/sim"
 	"distsim/sim/explore"
 	"distsim/sim/run"
@@ -31,6 +32,7 @@ type Options struct {
 	Break *sim.Breakpoint // see run.Options
 
 	Shortcuts evidence.Shortcuts // they are not part of the API
+	Repeats   *lookahead.Record  // see run.Options; it is not part of the API
 
 	explored *explore.Case // decides beside the seed, if set
 	listed   bool          // list in the plan what the clients asked
@@ -73,7 +75,7 @@ func (s *Scenario) runIn(w *sim.World, plan faults.Plan, opt Options) (*Run, err
 
 // resultIn is runIn without the report.
 func (s *Scenario) resultIn(w *sim.World, plan faults.Plan, opt Options) (*run.Result, error) {
-	o := run.Options{World: w, Shortcuts: opt.Shortcuts, Records: opt.Records, Fingerprint: opt.Fingerprint, FreezeCheck: opt.FreezeCheck, ListOperations: opt.listed, Budget: s.Budget, Hang: s.Hang,
+	o := run.Options{World: w, Shortcuts: opt.Shortcuts, Repeats: opt.Repeats, Records: opt.Records, Fingerprint: opt.Fingerprint, FreezeCheck: opt.FreezeCheck, ListOperations: opt.listed, Budget: s.Budget, Hang: s.Hang,
 		MaxRecords: opt.MaxRecords, Break: opt.Break, Fields: opt.Fields, Display: opt.Display}
 	if c := opt.explored; c != nil {
 		o.Chooser, o.Explore = c, c.Explore()

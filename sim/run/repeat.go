@@ -1,13 +1,19 @@
 package run
 
-import "distsim/sim"
+import (
+	"distsim/internal/lookahead"
+	"distsim/sim"
+)
+
+// Lookahead is for Options.Repeats. It is not part of the API.
+func (r *Result) Lookahead() *lookahead.Record { return &lookahead.Record{Looks: r.looks} }
 
 // Repeat runs a finished run's plan again, with every record kept, and says where that
 // parts from the first time. If it does, a third run is compared with the second, as two
 // recorded ones can name the record that differs. Extra time in which late work did not end is no part
 // of a trace, and is left out.
 func Repeat(first *Result, again func(Options) (*Result, error)) (*Result, sim.Divergence, error) {
-	recording := Options{Records: true, repeats: first}
+	recording := Options{Records: true, Repeats: first.Lookahead()}
 	recording.Shortcuts.Uncached = true
 	second, err := again(recording)
 	if err != nil {

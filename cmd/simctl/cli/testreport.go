@@ -68,7 +68,11 @@ func (a *app) describeTest(plans *failure.Finds, rep *scenarios.HuntReport, f *h
 		if err != nil {
 			return t, err
 		}
-		r, err := p.Run(scenarios.Options{Records: true, Shortcuts: evidence.Shortcuts{Uncached: true}}) // the report says whether it repeats
+		opt := scenarios.Options{Records: true, Shortcuts: evidence.Shortcuts{Uncached: true}} // the report says whether it repeats
+		if x.Small == nil {
+			opt.Repeats = x.Lookahead
+		}
+		r, err := p.Run(opt)
 		if err != nil {
 			return t, err
 		}

@@ -38,6 +38,7 @@ const (
 	rounds     = "distsim/internal/rounds"
 	reruns     = "distsim/internal/reruns"
 	recovery   = "distsim/internal/recovery"
+	lookahead  = "distsim/internal/lookahead"
 	uncaught   = "distsim/internal/guests/uncaught"
 	turns      = "distsim/internal/turns"
 	hunt       = "distsim/internal/hunt"
@@ -118,7 +119,7 @@ func simArrows() []Arrow {
 			"it has only tests"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", display, semantics, "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, wallClock, spelling, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, turns, cause, visualize, recovery},
+		{"distsim/sim/run/...", []string{"std", display, semantics, "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, wallClock, spelling, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, turns, cause, visualize, recovery, lookahead},
 			"a plan means one run, for every caller and every protocol"},
 		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/internal/...", input, porcupine, rapid},
 			"simtest drives any protocol, so it knows none"},
@@ -145,6 +146,8 @@ func internalArrows() []Arrow {
 			"it has only tests"},
 		{lazyRegexp, []string{"std"},
 			"it only defers work"},
+		{lookahead, []string{"distsim/sim", "distsim/checker"},
+			"it is a record that runs and hunts pass on"},
 		{recovery, []string{"std", "distsim/sim", semantics},
 			"planners and the runner both use it"},
 		{uncaught, []string{"std", lazyRegexp},
@@ -298,7 +301,7 @@ func scenariosArrows() []Arrow {
 			"scenarios put the parts together, and leave presentation to cmd"},
 		{"distsim/scenarios/protocoltest", []string{"std", "distsim/sim", "distsim/sim/simtest", history, "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/internal/kit"},
 			"it gives the parts of three scenarios to a user's go test"},
-		{"distsim/scenarios/engine", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/client", "distsim/checker/...", input, advice, cause, evidence, hunt},
+		{"distsim/scenarios/engine", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/client", "distsim/checker/...", input, advice, cause, evidence, hunt, lookahead, recovery},
 			"the engine knows no scenario and no protocol"},
 		{"distsim/scenarios/internal/...", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/engine", "distsim/scenarios/internal/kit"},
 			"what families share is in kit"},

@@ -102,9 +102,9 @@ func TestRuleSharedBoots(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	semanticstest.Sides(t, semantics.SharedBoots, 2, 1, func(version int) int {
+	semanticstest.Sides(t, semantics.SharedBoots, 3, 2, func(version int) int {
 		boots := map[string]bool{}
-		for _, seed := range []uint64{5, 10} { // these age the server, so its boot precedes the start
+		for _, seed := range []uint64{5, 10, 15} { // these age the server, so its boot precedes the start; seed 5 always boots alone
 			r, err := test.Run(faults.Plan{Version: faults.Version, Semantics: version, Seed: seed}, run.Options{Records: true})
 			if err != nil {
 				t.Fatal(err)
