@@ -30,6 +30,7 @@ type Baseline struct {
 	Outage   time.Duration // the longest that is affordable; 0: not measured
 
 	Routines []*Routine
+	Random   int              // how many kinds of requests are no routines because they seem to have a random word
 	Healthy  []sim.NodeID     // the servers whose health checks pass
 	Rates    map[string][]int // has each Request.Key; for those of servers, their number in the second half of each idle time
 
@@ -156,6 +157,9 @@ func (b *Baseline) String() string {
 	}
 	if n := len(b.Routines); n > 0 {
 		parts = append(parts, "the servers repeat "+count(n, "request"))
+	}
+	if b.Random > 0 {
+		parts = append(parts, count(b.Random, "request")+" with a random word can stop unnoticed")
 	}
 	if n := len(b.Healthy); n > 0 {
 		parts = append(parts, count(n, "passing health check"))

@@ -37,7 +37,7 @@ func (o *Outcome) step() uint64 {
 }
 
 // debug runs a plan up to the record of SIM_BREAK, and on to its end. It runs nothing else, so that the
-// user's own breakpoints see one run.
+// user's own breakpoints see one run. Only checks of recovery need runs before it, to get their baselines.
 func (r *runner) debug(t testing.TB, plan faults.Plan) error {
 	t.Helper()
 	if err := delve.Attached(); err != nil && guests.Linked {

@@ -43,7 +43,7 @@ func (c *Checker) lapseOf(r *recovery.Routine, since sim.Time, onlyIdle bool) (l
 		}
 	}
 	stillTries := len(l.failed) > 0 && l.failed[len(l.failed)-1].at >= since
-	return l, !x.moved(r, since) && (stillTries || !x.replaced(&r.Request, since))
+	return l, stillTries || !x.replaced(&r.Request, since, r.Accepted)
 }
 
 // isBusy reports whether an instant is in a round of the load, or shortly after one.
@@ -174,7 +174,6 @@ type Warning struct{ Cause, Text string }
 
 // oddRates compares the requests of idle servers in a span with those of the baseline, where that has a steady rate.
 func (c *Checker) oddRates(s span) (all []Warning) {
-	const leastDifference = 2
 	for _, k := range c.watch.order {
 		usual := c.baseline.Rates[k.Key]
 		if usual == nil && k.sent[0].from.IsServer() && !k.housekeeping {
@@ -183,11 +182,9 @@ func (c *Checker) oddRates(s span) (all []Warning) {
 		if len(usual) == 0 || k.pushed || 3*slices.Max(usual) > 4*slices.Min(usual)+3 || slices.Contains(c.ended, k.Key) {
 			continue
 		}
-		got, want := len(k.within(s)), c.expected(usual[0], s)
-		if high, low := max(got, want), min(got, want); 4*high < 7*low || high-low < leastDifference { // a task that runs twice must count
-			continue
-		}
-		if slices.ContainsFunc(c.watch.onOtherPorts(&k.Request), func(other *kind) bool { return c.hasSwapped(other, s, got > want) }) {
+		got, want, odd := c.rateOf(s, k)
+		gotAll, wantAll, _ := c.rateOf(s, append(c.watch.onOtherPorts(&k.Request), k)...)
+		if moved := 2*max(gotAll-wantAll, wantAll-gotAll) < max(got-want, want-got); !odd || moved {
 			continue
 		}
 		all = append(all, Warning{recovery.Rate + ": " + k.Name, fmt.Sprintf("%v after the faults healed, idle servers have %s %s in %v; without faults they have it %s",
@@ -196,9 +193,17 @@ func (c *Checker) oddRates(s span) (all []Warning) {
 	return all
 }
 
-// hasSwapped reports whether a kind is new in a span, or with gone whether it is a routine that the span lacks.
-func (c *Checker) hasSwapped(k *kind, s span, gone bool) bool {
-	return (c.baseline.Routine(k.Key) != nil) == gone && (len(k.within(s)) == 0) == gone
+// rateOf counts the requests of some kinds in a span, and reports whether that is far from the baseline.
+func (c *Checker) rateOf(s span, kinds ...*kind) (got, want int, odd bool) {
+	const leastDifference = 2
+	for _, k := range kinds {
+		got += len(k.within(s))
+		if usual := c.baseline.Rates[k.Key]; len(usual) > 0 {
+			want += c.expected(usual[0], s)
+		}
+	}
+	high, low := max(got, want), min(got, want)
+	return got, want, 4*high >= 7*low && high-low >= leastDifference // a task that runs twice must count
 }
 
 // compareRates follows a load. If a rate was odd in a short idle time, it warns of those that are in one of full length. It

@@ -88,7 +88,7 @@ func (x *watch) releasedLapse(r *recovery.Request, since sim.Time) (l lapse, lap
 		l.last = k.sent[len(k.sent)-1]
 	}
 	if k == nil || !k.cameSince(since) {
-		return l, !x.replaced(r, since)
+		return l, !x.replaced(r, since, false)
 	}
 	senders := 0
 	for _, a := range k.latest {

@@ -43,9 +43,11 @@ func successAt(r *recovery.Routine, a *ask) sim.Time {
 
 // successes lists those of a routine in a span.
 func (x *watch) successes(r *recovery.Routine, s span) (all []*ask) {
-	for _, a := range cmp.Or(x.kinds[r.Key], new(kind)).sent {
-		if s.has(successAt(r, a)) {
-			all = append(all, a)
+	for _, k := range x.kindsOf(r) {
+		for _, a := range k.sent {
+			if s.has(successAt(r, a)) {
+				all = append(all, a)
+			}
 		}
 	}
 	return all
@@ -105,6 +107,7 @@ func (x *watch) learn(b *recovery.Baseline, rounds []span, more func(*kind, *rec
 func (x *watch) learnRoutines(b *recovery.Baseline, cycles [2]cycle) {
 	rounds := slices.Concat(cycles[0].rounds, cycles[1].rounds)
 	random := x.randomKinds(cycles)
+	b.Random = len(random)
 	x.learn(b, rounds, func(k *kind, r *recovery.Request) {
 		if random[k] {
 			return
@@ -120,7 +123,7 @@ func (x *watch) learnRoutines(b *recovery.Baseline, cycles [2]cycle) {
 		if routine.Periodic && routine.Every <= usualTimer { // no fault waits for a rarer one
 			r.Period = routine.Every
 		}
-		if routine.Periodic && slices.ContainsFunc(rounds, func(s span) bool { return len(k.within(s)) == 0 }) {
+		if routine.Periodic && !k.isInEach(rounds) {
 			r.Gap = 0 // it has met a round by chance
 		}
 	})

@@ -1,6 +1,7 @@
 package checks
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -24,30 +25,23 @@ func (x *watch) onOtherPorts(r *recovery.Request) []*kind {
 	})
 }
 
-// moved reports whether a routine has succeeded on another port since an instant. Periodic work that the baseline has
-// on that port too does not count. Data without words must come twice, as it may be anything.
-func (x *watch) moved(r *recovery.Routine, since sim.Time) bool {
-	hasWords := shapeOf(&r.Request) != ""
-	return slices.ContainsFunc(x.onOtherPorts(&r.Request), func(k *kind) bool {
-		usual := x.baseline.Routine(k.Key)
-		there := *r
-		there.Key = k.Key
-		n := len(x.successes(&there, span{since, sim.Never}))
-		if hasWords {
-			return n > 0 && (usual == nil || !usual.Periodic)
-		}
-		return n > 1 && usual == nil
-	})
+// kindsOf lists those that count for a routine: its own, and in a seed those on ports where the baseline has no such routine.
+func (x *watch) kindsOf(r *recovery.Routine) (all []*kind) {
+	if x.compares && x.baseline != nil {
+		all = slices.DeleteFunc(x.onOtherPorts(&r.Request), func(k *kind) bool { return x.baseline.Routine(k.Key) != nil })
+	}
+	return append(all, cmp.Or(x.kinds[r.Key], new(kind)))
 }
 
-// replaced reports whether servers repeat a request that the baseline lacks, on the port of another one.
-func (x *watch) replaced(r *recovery.Request, since sim.Time) bool {
+// replaced reports whether servers repeat a request that the baseline lacks, on the port of another one. With accepted
+// it must get replies that are no errors.
+func (x *watch) replaced(r *recovery.Request, since sim.Time, accepted bool) bool {
 	return slices.ContainsFunc(x.order, func(k *kind) bool {
 		if x.isLearned(k.Key) || k.Type != r.Type || len(k.sent) < frequent {
 			return false
 		}
 		latest := k.sent[len(k.sent)-frequent:]
-		refused := x.compares && slices.ContainsFunc(latest, func(a *ask) bool { return a.refusal != "" })
+		refused := accepted && !slices.ContainsFunc(latest, func(a *ask) bool { return a.answered != 0 && a.refusal == "" })
 		return latest[0].at >= since && !refused && k.sent[0].from.IsServer() && !k.housekeeping && !k.pushed
 	})
 }
@@ -58,12 +52,10 @@ func (x *watch) randomKinds(cycles [2]cycle) map[*kind]bool {
 	families := map[string][]*kind{}
 	surplus := map[*kind]int{} // in the first cycle
 	for _, k := range x.order {
-		words := strings.Fields(shapeOf(&k.Request))
 		if !k.ByServer() {
 			continue
 		}
-		for i := range words {
-			family := strings.Join(slices.Concat([]string{k.Type}, words[:i], []string{"*"}, words[i+1:]), " ")
+		for _, family := range familiesOf(k) {
 			families[family] = append(families[family], k)
 		}
 		first, second := len(k.within(cycles[0].body())), len(k.within(cycles[1].body()))
@@ -76,10 +68,31 @@ func (x *watch) randomKinds(cycles [2]cycle) map[*kind]bool {
 		falls := slices.ContainsFunc(family, func(k *kind) bool { return surplus[k] > 0 })
 		rises := slices.ContainsFunc(family, func(k *kind) bool { return surplus[k] < 0 })
 		for _, k := range family {
-			random[k] = random[k] || falls && rises && !k.isSteady(span{cycles[0].idle.From, x.w.Now()})
+			if falls && rises && !k.isSteady(span{cycles[0].idle.From, x.w.Now()}) && !k.isInEach(slices.Concat(cycles[0].rounds, cycles[1].rounds)) {
+				random[k] = true
+			}
 		}
 	}
 	return random
+}
+
+// familiesOf has the words of a kind with a wildcard for any one of them, or for all that follow a few.
+func familiesOf(k *kind) (all []string) {
+	const leastPrefix = 2
+	words := strings.Fields(shapeOf(&k.Request))
+	for i := range words {
+		prefix := k.Type + " " + strings.Join(words[:i], " ")
+		all = append(all, prefix+" ? "+strings.Join(words[i+1:], " "))
+		if i >= leastPrefix {
+			all = append(all, prefix+" *")
+		}
+	}
+	return all
+}
+
+// isInEach reports whether none of some spans lacks a kind.
+func (k *kind) isInEach(spans []span) bool {
+	return !slices.ContainsFunc(spans, func(s span) bool { return len(k.within(s)) == 0 })
 }
 
 // isSteady reports whether a kind comes often in a span, and without a gap that is much longer than the average.

@@ -119,9 +119,11 @@ var chores = guest.Func(func() {
 		task = func() bool { return ask("/sync/all") }
 		go func() {
 			for range time.Tick(30 * time.Second) {
-				ask(fmt.Sprintf("/sync/%c", 'a'+rand.IntN(26)))
+				ask(fmt.Sprintf("/sync/%c-%[1]c", 'a'+rand.IntN(26)))
 			}
 		}()
+	case "mirror":
+		task = func() bool { return true }
 	case "panics":
 		after, _ := time.ParseDuration(os.Args[2])
 		time.AfterFunc(after, func() { panic("too old") })
@@ -133,6 +135,9 @@ var chores = guest.Func(func() {
 	go repeat(task)
 	http.ListenAndServe(":80", http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		hits++
+		if work == "mirror" && !broken {
+			broken = !ask(":81/order") && bug
+		}
 		limited := work == "rate limit" && time.Since(lastHit) < 3*time.Second
 		lastHit = time.Now()
 		if limited || work == "every fourth" && broken && hits%4 == 0 || !ask("/order") {
@@ -203,6 +208,7 @@ func TestRecoveryIsComparedWithTheBaseline(t *testing.T) {
 		{"rate limit", time.Minute, stopped, "the faults that began at 25.000s (crash)"},
 		{"every fourth", time.Minute, "recovers: the probe fails: … Service Unavailable", "at most 3 passing runs in a row"},
 		{"other port", time.Minute, stopped, "no longer sends it"},
+		{"mirror", time.Minute, "keeps-working: GET order is no longer sent", "of the load"},
 		{"expires", 70 * time.Minute, stopped, "no longer sends it"}, // the longer baseline ends early
 	} {
 		t.Run(c.work, func(t *testing.T) {
