@@ -1,6 +1,7 @@
 package faults
 
 import (
+	"distsim/internal/recovery"
 	"distsim/sim"
 )
 
@@ -92,6 +93,21 @@ func (in *Installed) count(t *Tally, i int, busy func(at sim.Time) bool) {
 			t.During++
 		}
 	}
+}
+
+// Spans has an episode for each fault that has had an effect. It is not part of the API.
+func (in *Installed) Spans() (all []recovery.Episode) {
+	for i, e := range in.entries {
+		if !in.touched(i) || !in.effects[i].occurred() {
+			continue
+		}
+		span := recovery.Episode{From: in.took[i], To: sim.Never, Kinds: []string{string(e.Fault.Kind())}}
+		if _, forGood := e.Fault.(DropConnection); e.For > 0 && !forGood {
+			span.To = span.From + sim.Time(e.For)
+		}
+		all = append(all, span)
+	}
+	return all
 }
 
 // touched reports whether a fault has struck, and what it names, if anything, has come its way.

@@ -24,6 +24,9 @@ var Properties = []string{Probe, Recovers, KeepsWorking, Capacity, CallsEnd}
 // Rate begins the cause of a warning about a request whose rate stays far from that of the baseline.
 const Rate = "rate"
 
+// LockWait is the cause of a warning about a long wait for a free lock.
+const LockWait = "lock-wait"
+
 // Checks are what the checks and the episodes of one run need to know of its test.
 type Checks struct {
 	Baseline *Baseline     // nil: there are no checks

@@ -14,11 +14,12 @@ import (
 	"distsim/internal/recovery"
 	"distsim/internal/startup"
 	"distsim/sim"
+	"distsim/sim/run/internal/lockwait"
 	"distsim/sim/transcript/phrase"
 )
 
 // Tolerated is a failure that is only a warning, since many services are designed to have it: an uncaught exception in a
-// program that is restarted, a wait on a connection that has gone silent, or a rate of requests that stays unusual.
+// program that is restarted, a wait on a connection that has gone silent or on a free lock, or a rate of requests that stays unusual.
 type Tolerated struct {
 	Cause string `json:"cause"`
 	Runs  int    `json:"runs"`
@@ -26,7 +27,7 @@ type Tolerated struct {
 	// Of the lowest seed that has it.
 	Seed   uint64       `json:"seed"`
 	Text   string       `json:"text"`
-	Plan   *faults.Plan `json:"-"`              // that fails with it; nil for a rate, or if the run was in another process
+	Plan   *faults.Plan `json:"-"`              // that shows it; nil for a rate, or if the run was in another process
 	File   string       `json:"plan,omitempty"` // in which that has been saved
 	Replay string       `json:"-"`              // the command for that file
 }
@@ -115,6 +116,24 @@ func (t *attempt) tolerateExceptions(r *Result) {
 		text += advice.FailOnExceptions.After("; ", t.settings.Audience)
 		r.Coverage.tolerate(Tolerated{Cause: causes[i], Runs: 1, Seed: t.plan.Seed, Text: text, Plan: &plan})
 	}
+}
+
+// tolerateLockWait warns of the longest wait for a free lock, in a run with guests that passes a checker of locks.
+func (t *attempt) tolerateLockWait(r *Result) {
+	ofLocks := func(p Property) bool {
+		return slices.Contains([]string{"tokens-increase", "lock-available", "exclusive-leases", "one-holder"}, p.Name)
+	}
+	if len(t.programs) == 0 || len(r.Findings) > 0 || !slices.ContainsFunc(r.Properties, ofLocks) {
+		return
+	}
+	wait, found := lockwait.Longest(r.Operations, t.installed.Spans())
+	if !found {
+		return
+	}
+	a, release, plan := wait.Acquire, wait.Release, r.Plan.Clone()
+	text := fmt.Sprintf("%v waited %s for a free lock while no fault was active: it asked at %s, %v released the lock at %s, and the call returned at %s; look for a missed wakeup",
+		sim.Client(a.ID.Client), phrase.Seconds(wait.Length), phrase.Seconds(a.InvokedAt), sim.Client(release.ID.Client), phrase.Seconds(release.ReturnedAt), phrase.Seconds(a.ReturnedAt))
+	r.Coverage.tolerate(Tolerated{Cause: recovery.LockWait, Runs: 1, Seed: t.plan.Seed, Text: nodenames.Of(r.Trace).In(text), Plan: &plan})
 }
 
 // trySilence follows some seeds with runs in which connections go silent for good, unless the test has that fault anyway.

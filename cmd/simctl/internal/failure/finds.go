@@ -63,7 +63,7 @@ func (f *Finds) Finish(rep *scenarios.HuntReport) (first error) {
 	return first
 }
 
-// saveWarning writes the plan that fails with what is only a warning, if that is at hand.
+// saveWarning writes the plan that shows a warning, if that is at hand.
 func (f *Finds) saveWarning(x *run.Tolerated) error {
 	if x.Plan == nil {
 		return nil
