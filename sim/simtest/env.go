@@ -58,7 +58,8 @@ func fromEnvironment(getenv func(string) string, seeds int) (order, error) {
 		return o, err
 	}
 	noFaults, err := parseSwitch("SIM_NO_FAULTS", getenv)
-	if o.noFaults = noFaults != nil && *noFaults; o.noFaults {
+	o.noFaults = noFaults != nil && *noFaults
+	if o.noFaults {
 		o.to = 1
 		err = atMostOne("SIM_PLAN", o.plan, "SIM_NO_FAULTS", "1")
 	}

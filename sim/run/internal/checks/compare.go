@@ -102,7 +102,8 @@ func (c *Checker) awaitRoutine(r *recovery.Routine, find func() (lapse, bool), e
 		return !lapsed
 	}
 	p.overdue = func() (goOn, settled bool) {
-		if settled = ended(l); settled {
+		settled = ended(l)
+		if settled {
 			c.ended = append(c.ended, r.Key)
 		}
 		return true, settled

@@ -145,7 +145,8 @@ func (x *watch) routineOf(request *recovery.Request, accepted bool, idle time.Du
 		return len(x.successes(r, part(cycles[0]))) >= least && len(x.successes(r, part(cycles[1]))) >= least
 	}
 	late := func(c cycle) span { return span{c.idle.To - sim.Time(idle/2), c.idle.To} }
-	switch r.Periodic = inBoth(1, late); {
+	r.Periodic = inBoth(1, late)
+	switch {
 	case r.Periodic:
 	case cycles[1].rounds == nil: // the rounds of clients differ
 		return nil

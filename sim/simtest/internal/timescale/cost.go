@@ -70,7 +70,8 @@ func (c *Cost) watch(s *run.Setup, late *lateWork) {
 		if idle < idleFrom+idleFor {
 			return nil
 		}
-		if watching = watching && late.goesOn(w, workOf(w)-c.Run, c.Run); watching {
+		watching = watching && late.goesOn(w, workOf(w)-c.Run, c.Run)
+		if watching {
 			return errWatching
 		}
 		return nil

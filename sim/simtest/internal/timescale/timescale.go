@@ -123,7 +123,8 @@ func (s *Scale) set(p faults.Param) (err error) {
 		s.Boots, err = parseBoots(p.Value)
 		return err
 	case hold.ExceptionsParam:
-		if s.Exceptions = p.Value == hold.Fail; !s.Exceptions {
+		s.Exceptions = p.Value == hold.Fail
+		if !s.Exceptions {
 			return fmt.Errorf("the plan's parameter %s is %q; set it to %s, or remove it", p.Name, p.Value, hold.Fail)
 		}
 		return nil
