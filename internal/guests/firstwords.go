@@ -1,9 +1,16 @@
 package guests
 
-import "bytes"
+import (
+	"bytes"
+	"slices"
+	"strings"
+)
+
+// beforePasswords are the commands of text protocols whose next word may be one.
+var beforePasswords = []string{"AUTH", "AUTHENTICATE", "LOGIN", "PASS", "PASSWORD"}
 
 // FirstWords returns the words with which a request begins, such as "COMMIT", "evalsha" or "POST /orders". It
-// returns at most two, and "" if the first bytes have none. Plans and reports show them, so they are never a password.
+// returns at most two, and "" if the first bytes have none. Plans and reports show them, so they end before the password of a known command.
 func FirstWords(data []byte) string {
 	const header, reach, least, most = 5, 16, 3, 24
 	if len(data) > header && data[1] == 0 && data[2] == 0 { // a tag and a length, whose last byte may look like a letter
@@ -21,7 +28,7 @@ func FirstWords(data []byte) string {
 	if end < least {
 		return ""
 	}
-	if bytes.EqualFold(data[:end], []byte("AUTH")) {
+	if slices.Contains(beforePasswords, strings.ToUpper(string(data[:end]))) {
 		return string(data[:end])
 	}
 	next := len(data) - len(bytes.TrimLeft(data[end:], " /"))
