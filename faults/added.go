@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"distsim/internal/turns"
 	"distsim/sim"
 )
 
@@ -40,10 +39,11 @@ func (m Model) kindsInTurn(w *sim.World) []Fault {
 // withAddedKind adds timed faults of the seed's kind, if it has one, to those that go with its scenes.
 func (m Model) withAddedKind(plan []Entry, w *sim.World, chaos time.Duration) []Entry {
 	added := m.kindsInTurn(w)
-	if len(added) == 0 {
+	recipe := recipeOf(w, w.Seed())
+	if len(added) == 0 || !recipe.AddsKind {
 		return plan
 	}
-	f := added[turns.Of(w.Seed(), len(added))]
+	f := added[recipe.AddedKind.Of(len(added))]
 	d := m.dice(w, min(chaos, cmp.Or(m.Busy, chaos)))
 	d.kind = f.Kind()
 	shortest, _ := m.lengths()

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"distsim/internal/guests"
+	"distsim/internal/sites"
 	"distsim/sim"
 )
 
@@ -16,6 +17,13 @@ type Connection struct {
 	Type     string       // the protocol and the server's port, such as tcp:5432; "": any
 	Contains string       // what the packet's payload must contain, ignoring ASCII case, such as COMMIT; "": anything
 	Skip     int64        // how many matching packets pass first
+
+	// Request, in place of Contains, selects a request that is sent while the fault is active. It is a name as the fault
+	// matrix shows it, with ? for values, or the beginning of one followed by "…".
+	Request string
+	Except  []string // names or beginnings that Request does not select after all
+	During  string   // "call": only while the servers work on a client's request; "background": only otherwise; "": at any time
+	Reply   bool     // the fault takes the first packet of the reply; From and To stay the direction of the request
 }
 
 func (c *Connection) fields(v Fields) {
@@ -24,10 +32,14 @@ func (c *Connection) fields(v Fields) {
 	v.Nodes("to", &c.To)
 	v.Name("contains", &c.Contains)
 	v.Int("skip", &c.Skip)
+	v.Name("request", &c.Request)
+	visitNames(v, "except", &c.Except)
+	v.Word("during", &c.During, sites.InCall, sites.InBackground)
+	v.Flag("reply", &c.Reply)
 }
 
 func (Connection) otherwise(field string) string {
-	return map[string]string{"type": "any port", "from": "all nodes", "to": "all nodes", "contains": "any data"}[field]
+	return map[string]string{"type": "any port", "from": "all nodes", "to": "all nodes", "contains": "any data", "request": "any data", "during": "at any time"}[field]
 }
 
 func (c Connection) check(all bool) error {
@@ -40,7 +52,7 @@ func (c Connection) check(all bool) error {
 	case c.Skip < 0:
 		return wrong("skip", "skip is %d; it is the number of matching packets that pass first, so it cannot be negative", c.Skip)
 	}
-	return firstError(checkName("type", c.Type), checkName("contains", c.Contains), distinct("from", c.From), distinct("to", c.To))
+	return firstError(checkName("type", c.Type), checkName("contains", c.Contains), distinct("from", c.From), distinct("to", c.To), c.checkRequest(all))
 }
 
 func (Connection) serversOnly() {}
@@ -52,6 +64,10 @@ func (c Connection) missed(all bool) string {
 		return "no matching connection was established at that time"
 	case c.Skip > 0:
 		return fmt.Sprintf("fewer than %d matching packets arrived while it was active", uint64(c.Skip)+1)
+	case c.Reply:
+		return fmt.Sprintf("no request %q was answered while it was active", c.Request)
+	case c.Request != "":
+		return fmt.Sprintf("no request %q was sent while it was active", c.Request)
 	case c.Contains != "":
 		return fmt.Sprintf("no matching packet with %q arrived while it was active", c.Contains)
 	}
@@ -63,34 +79,43 @@ func (c Connection) intercept(s *Stage, t guests.Treatment, all bool, took func(
 	met, hit, trace := s.met, s.hit(), s.World.Trace()
 	struck := len(trace.Struck) - 1
 	number := func(id sim.NodeID) uint32 { return uint32(id) }
-	return s.World.Internals().Intercept(guests.ConnectionRule{
+	rule := guests.ConnectionRule{
 		From: mapped(c.From, number), To: mapped(c.To, number), Type: c.Type, Contains: c.Contains, Skip: c.Skip, All: all, Treatment: t,
 		Took: func(taken guests.Taken) {
 			if hit != nil {
 				*met, *hit = true, true
 			}
 			if hit != nil && struck >= 0 {
-				retell(&trace.Struck[struck], t, taken)
+				c.retell(&trace.Struck[struck], t, taken)
 			}
 			took()
 		},
-	})
+	}
+	if c.Request != "" {
+		return c.interceptRequest(s.World, rule)
+	}
+	return s.World.Internals().Intercept(rule)
 }
 
 // retell makes the account of a fault name what it has taken.
-func retell(struck *sim.Struck, t guests.Treatment, taken guests.Taken) {
+func (c Connection) retell(struck *sim.Struck, t guests.Treatment, taken guests.Taken) {
 	from, to := sim.NodeID(taken.From), sim.NodeID(taken.To)
 	struck.Nodes = slices.Compact(sorted(append(struck.Nodes, from, to)))
 	if taken.Segment == nil {
 		return
 	}
 	what := quoted(taken.Segment.Title())
+	if c.Reply {
+		what = "the reply to " + quoted(c.Request)
+	}
 	struck.Send = taken.Send
 	switch t {
 	case guests.Hold:
 		struck.Words = fmt.Sprintf("%s from %v to %v is held, while other connections pass", what, from, to)
 	case guests.Reset:
 		struck.Words = fmt.Sprintf("%s from %v to %v is lost, and its connection is reset", what, from, to)
+	case guests.Truncate:
+		struck.Words = fmt.Sprintf("%s from %v to %v is cut short, and its connection is closed", what, from, to)
 	case guests.Drop:
 		struck.Words = fmt.Sprintf("%s from %v to %v is lost, and its connection is silently dropped for good", what, from, to)
 	case guests.Discard:
@@ -113,6 +138,9 @@ func quoted(title string) string {
 // waits says what the fault does until it has its packet; see retell.
 func (c Connection) waits(fault string) string {
 	what := either(c.Contains == "", "data ", fmt.Sprintf("%q ", c.Contains))
+	if c.Request != "" {
+		what = either(c.Reply, "the reply to ", "") + quoted(c.Request) + " "
+	}
 	text := strings.TrimSpace(fault + " of a connection waits for " + what + ends("from ", c.From) + ends("to ", c.To))
 	return text + either(c.Skip == 0, "", fmt.Sprintf(", after it has let %d pass", c.Skip))
 }

@@ -28,7 +28,7 @@ func (s *scenes) canHoldBroadcast(o occasion) bool { return o.broadcast && s.can
 func (s *scenes) hold(o occasion, length time.Duration) {
 	var f Fault = Straggler{Type: o.typ, From: []sim.NodeID{o.from}, To: []sim.NodeID{o.to}}
 	if s.holdsConnection(o) {
-		f = HoldConnection{o.connection()}
+		f = HoldConnection{Connection: o.connection()}
 		s.holdEnds = s.w.Now() + sim.Time(length)
 	}
 	s.then(0, Entry{Fault: f, For: length})
@@ -56,7 +56,7 @@ func (s *scenes) canReset(o occasion) bool { return o.segment && s.model.Allows(
 // nodes instead, which reaches the idle ones.
 func (s *scenes) reset(o occasion) {
 	c, all := s.connectionOrAll(o)
-	s.breakConnection(ResetConnection{c, all}, all)
+	s.breakConnection(ResetConnection{Connection: c, All: all}, all)
 }
 
 func (s *scenes) canDrop(o occasion) bool { return o.segment && s.model.Allows("drop_connection") }

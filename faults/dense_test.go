@@ -28,6 +28,7 @@ func (segment) TypeName() string                      { return "tcp:5432" }
 func (s segment) NewData() []byte                     { return []byte(s.data) }
 func (s segment) Ends() (source, target uint64)       { return s.source, s.target }
 func (segment) Resets() (onward, back guests.Segment) { return nil, nil }
+func (segment) Truncated() guests.Segment             { return nil }
 func (segment) Acknowledgement() guests.Segment       { return nil }
 
 // poller is a guest without a process. n2 polls n1 every 2ms, and commits every 40ms, each time on a new connection.

@@ -42,10 +42,12 @@
 // follows a step of a node, and a rare kind of step is chosen more often. A dense pattern (dense.go) takes the place
 // of those, and injects one mild fault many times.
 //
-// The episodes planner (episodes.go) aims a fault at one kind of request, and waits for the service to recover before
-// the next. Package run uses it instead of Generate for some seeds of a service, and for most if the test has only a probe.
+// A sequence (sequence.go) plays faults on replicas in a fixed order, and waits for progress between them.
 //
-// Guests that talk over TCP have few seeds, which take the themes of themes.go in turn. They also take in turn the
+// The episodes planner (episodes.go) aims a fault at one kind of request, and waits for the service to recover before
+// the next. Package run uses it instead of Generate for some seeds of a service, and for the cells of a fault matrix (cells.go).
+//
+// Guests that talk over TCP have few seeds, so the table in internal/schedule gives each a theme (themes.go). They also take in turn the
 // kinds that a test has added and no theme plays (added.go). In a world with guests, all planners also generate stalls
 // (stall_draw.go). Restarts have a budget (boots.go).
 //

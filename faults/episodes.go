@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"distsim/internal/recovery"
+	"distsim/internal/schedule"
 	"distsim/sim"
 )
 
@@ -45,14 +46,19 @@ func (in *Installed) NextEpisode(c *recovery.Checks, work uint64, before func(re
 	}
 	var end sim.Time
 	for _, i := range x.waiting {
-		if entry := in.entries[i]; next == nil || entry.At <= end+lead {
+		if entry := in.entries[i]; next == nil || entry.At <= end+lead && !areApart(next[0], entry) {
 			next, end = append(next, entry), max(end, entry.At+sim.Time(entry.For))
+		} else {
+			break
 		}
 	}
 	if len(next) == 0 || !before(restartedBy(next)) {
 		return e, false
 	}
 	earliest := w.Now() + lead
+	if e.Request = requestOfEntry(next[0]); e.Request != nil && (x.planner == nil || x.planner.atOnce) {
+		earliest = w.Now()
+	}
 	if x.planner != nil {
 		for _, entry := range next {
 			entry.At += (earliest/sim.Time(grain) + 1) * sim.Time(grain)
@@ -68,12 +74,32 @@ func (in *Installed) NextEpisode(c *recovery.Checks, work uint64, before func(re
 	e.From, x.playing = max(in.entries[x.waiting[0]].At, earliest), nil
 	for e.To = e.From; len(x.waiting) > 0 && in.entries[x.waiting[0]].At <= e.To+lead; x.waiting = x.waiting[1:] {
 		entry := in.entries[x.waiting[0]]
+		if len(x.playing) > 0 && areApart(next[0], entry) {
+			break
+		}
 		e.Begins = append(e.Begins, max(entry.At, e.From))
 		e.To = max(e.To, entry.At+sim.Time(entry.For))
 		x.playing = append(x.playing, x.waiting[0])
 		in.arrange(x.waiting[0])
 	}
 	return e, true
+}
+
+// areApart reports whether two faults belong to different episodes although they are close: one that names a request is alone.
+func areApart(a, b Entry) bool { return requestOfEntry(a) != nil || requestOfEntry(b) != nil }
+
+// FollowsAtOnce reports whether the next episode waits for a request, and is due. No checks precede such a one.
+// It is not part of the API.
+func (in *Installed) FollowsAtOnce() bool {
+	x := in.episodes
+	if x.planner != nil {
+		return len(x.planner.planned) > 0 && x.planner.atOnce
+	}
+	if len(x.waiting) == 0 {
+		return false
+	}
+	next := in.entries[x.waiting[0]]
+	return requestOfEntry(next) != nil && next.At <= in.stage.World.Now()+sim.Time(grain)
 }
 
 // restartedBy lists the nodes that some entries name for a restart.
@@ -90,11 +116,24 @@ func restartedBy(entries []Entry) (nodes []sim.NodeID) {
 // EndEpisode heals the faults that have no length of their own, and fills in the kinds. It is not part of the API.
 func (in *Installed) EndEpisode(e *recovery.Episode) {
 	in.suspend(0)
+	in.NoteKinds(e)
+}
+
+// NoteKinds fills in those of the faults of the latest episode that have had an effect. It is not part of the API.
+func (in *Installed) NoteKinds(e *recovery.Episode) {
 	for _, i := range in.episodes.playing {
-		if kind := string(in.entries[i].Fault.Kind()); in.touched(i) && in.effects[i].occurred() && !slices.Contains(e.Kinds, kind) {
+		if kind := string(in.entries[i].Fault.Kind()); in.hadEffect(i) && !slices.Contains(e.Kinds, kind) {
 			e.Kinds = append(e.Kinds, kind)
 		}
 	}
+}
+
+func (in *Installed) hadEffect(i int) bool { return in.touched(i) && in.effects[i].occurred() }
+
+// Progress says how far an episode with one fault is. It is not part of the API.
+func (in *Installed) Progress() recovery.Progress {
+	x := in.episodes
+	return recovery.Progress{InForce: len(in.force) > 0, Struck: len(x.playing) > 0 && in.struck[x.playing[0]] && in.effects[x.playing[0]].hit}
 }
 
 // A planner generates the episodes of one seed.
@@ -103,14 +142,19 @@ type planner struct {
 	w          *sim.World
 	rand       stream
 	longest    time.Duration
-	affordable time.Duration // the length of a long outage
-	turn       int           // goes up with each episode of each seed
+	affordable time.Duration     // the length of a long outage
+	turn       schedule.Rotation // goes up with each episode of each seed
 
 	timeouts []time.Duration
 	aims     []*recovery.Request // the requests at which faults are aimed
 	openings []*recovery.Request // those that begin connections
 
-	todo []treatment
+	baseline *recovery.Baseline
+	todo     []treatment
+
+	// Of a cell of the fault matrix, which takes the place of the next treatment.
+	planned []Entry
+	atOnce  bool
 
 	// Of the episode that is being planned.
 	entries []Entry
@@ -119,21 +163,20 @@ type planner struct {
 
 func newPlanner(c *recovery.Checks, m Model, w *sim.World, silent recovery.Silence) *planner {
 	m.ClientKinds, m.Long = nil, c.Longest
-	p := &planner{model: m, w: w, rand: stream{seed: w.Seed()}, longest: c.Longest, timeouts: c.Baseline.Timeouts}
+	p := &planner{model: m, w: w, rand: stream{seed: w.Seed()}, longest: c.Longest, timeouts: c.Baseline.Timeouts, baseline: c.Baseline}
 	p.affordable = cmp.Or(c.Baseline.Outage, c.Longest)
 	p.chooseAims(c.Baseline)
-	p.todo = treatmentsOf(c.Turn, p.outages())
-	if w.Internals().State().Probe != 0 { // a round of clients begins before its faults, so its steps cannot be counted
-		p.todo = slices.Insert(p.todo, 1, sweep(c)...)
-	}
-	if limited := p.limitedCallers(); len(limited) > 0 && c.Turn%4 == 0 {
-		d := limited[c.Turn/4%uint64(len(limited))]
+	recipe := recipeOf(w, w.Seed())
+	w.Internals().State().RecipeName = recipe.Name
+	p.todo = treatmentsOf(recipe, p.outages())
+	if limited := p.limitedCallers(); len(limited) > 0 && recipe.OutlastsRestarts {
+		d := limited[recipe.Limited.Of(len(limited))]
 		p.todo = slices.Insert(p.todo, 0, func(p *planner, _ *recovery.Request) { p.outlastRestarts(d) })
 	}
-	p.turn = int(c.Turn%1_000_000) * episodesPerRun
+	p.turn = recipe.Aim * episodesPerRun
 	if silent != recovery.NoSilence {
 		p.aims = slices.DeleteFunc(p.aims, func(r *recovery.Request) bool { return (r.Period > 0) != (silent == recovery.AtPeriodic) })
-		p.turn = int(c.SilentTurn()%1_000_000) * silentEpisodes
+		p.turn = recipe.SilentAim * silentEpisodes
 		p.model.Kinds = []Kind{"drop_connection"}
 		p.todo = slices.Repeat([]treatment{(*planner).silence}, min(len(p.aims), silentEpisodes))
 	}
@@ -191,7 +234,10 @@ func (p *planner) chooseAims(b *recovery.Baseline) {
 
 // next plans the next episode of which the model allows any fault, as if it began at 0. It returns nil if there is none.
 func (p *planner) next(budget, work uint64) []Entry {
-	switch {
+	switch planned := p.planned; {
+	case planned != nil:
+		p.planned = nil
+		return planned
 	case work > 3*budget:
 		p.todo = nil
 	case work > budget:
@@ -200,9 +246,14 @@ func (p *planner) next(budget, work uint64) []Entry {
 	for p.entries = nil; len(p.entries) == 0 && len(p.todo) > 0 && len(p.aims) > 0; p.todo = p.todo[1:] {
 		p.at = 0
 		p.rand.seek(len(p.todo), "episode")
-		p.todo[0](p, p.aims[p.turn%len(p.aims)])
+		p.todo[0](p, p.aims[p.turn.Of(len(p.aims))])
 		p.turn++
 	}
+	return p.finish()
+}
+
+// finish returns the faults of the episode that is being planned, in order.
+func (p *planner) finish() []Entry {
 	slices.SortStableFunc(p.entries, func(a, b Entry) int { return cmp.Compare(a.At, b.At) })
 	closeGaps(p.entries)
 	return p.entries

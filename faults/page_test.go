@@ -15,7 +15,6 @@ import (
 	"testing"
 
 	"distsim/faults"
-	"distsim/internal/turns"
 	"distsim/sim/simtest"
 	"distsim/sim/simtest/golden"
 )
@@ -138,13 +137,31 @@ The clients always finish their work. One in eight of the seeds without rounds i
 
 ### Themes
 
-A test of [guests](guests.md) has time for few seeds. If they talk over TCP, the seeds take *themes* in turn. A theme is one sort of
-trouble, such as slow connections, restarts or a long outage.
-There are {themes} themes, so it takes that many seeds to try them all. Some of them are [episodes](runs.md#episodes).
-Seed 2 crashes the servers that took part in an operation right after its acknowledgement, and later all servers.
+A test of [guests](guests.md) has time for few seeds. If they talk over TCP, each seed takes the next *recipe* of a table, which has the most productive ones first.
+A recipe is a series of [episodes](runs.md#episodes) or a *theme*: one sort of trouble for the whole fault phase. Servers are *replicas* if three or more run one program and talk to each other.
 
-The [default budget](runs.md#what-a-seed-costs) gives a real application only a few seeds, or one. The themes of the later seeds are then untested,
-such as crashes after a stall, and clock faults. To reach them, run ~simctl test --seeds 1-{themes}~, or set ~SIM_SEEDS~ for a Go test.
+{schedule}
+
+The summary of a single seed has a line ~recipe~, and ~coverage.recipes~ in JSON counts the runs of each. A PASS lists those that no seed has reached as ~not tested~.
+The [default budget](runs.md#what-a-seed-costs) gives a real application only a few seeds, or one. For more, run ~simctl test --seeds 1-12~, or set ~SIM_SEEDS~ for a Go test.
+
+- Later rounds repeat the themes in order, and take the other series of episodes in turn. They draw [the age and the faults at the first boot](runs.md#when-the-clients-begin) at random.
+- A row with episodes has a theme instead if the load cannot run again. A theme whose faults the test does not allow becomes ~random patterns~.
+- An own boot matters only where [seeds begin alike](runs.md#the-cache-of-boots). Silent connections are tried in extra runs, which give only [warnings](runs.md#warnings-with-a-plan).
+
+| theme | faults |
+|---|---|
+| long delays, brief delays | single requests or replies are held, for longer or shorter than a timeout |
+| crashes after acknowledgements | the servers that took part in an operation crash right after its acknowledgement, and later all servers |
+| resets | connections break before a request or its reply arrives |
+| pauses | a node stops before a message arrives; the first requests after it resumes are held |
+| partitions and clock offsets | the two ends of a message are separated, among brief delays; clocks are set back if the test allows it |
+| slow disks | syncs stall, among long delays |
+| crashes at syncs, crashes after disk stalls | servers restart during or right after a sync, or at the end of a stall |
+| long outages | a server is away for longer than its callers retry |
+| mixed faults | long delays, resets and restarts |
+| scenes | those that protocols of handlers get, or timed faults |
+| a member that misses a restart of all | the leader changes two or three times; one member is cut off; all restart and serve without it; it returns as the leader is cut off. Each stage waits for operations to succeed |
 
 Seeds also take in turn the kinds that a test has added, such as ~sync_fail~. If a test allows only a few kinds, that holds for all of them.
 The summary of a PASS of several seeds names each allowed kind that never took effect.
@@ -170,7 +187,7 @@ Coverage reports and required coverage count only the faults that had an effect:
 func faultsPage(t *testing.T) []byte {
 	docs := typeDocs(t)
 	var page bytes.Buffer
-	head := strings.NewReplacer("~", "`", "{standard kinds}", standardKinds(), "{themes}", fmt.Sprint(turns.Themes))
+	head := strings.NewReplacer("~", "`", "{standard kinds}", standardKinds(), "{schedule}", scheduleTable())
 	page.WriteString(head.Replace(pageHead))
 	for _, f := range faults.All() {
 		name := reflect.TypeOf(f).Name()

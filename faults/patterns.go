@@ -273,7 +273,7 @@ func (s *scenes) raceFailover(node sim.NodeID) {
 // its Long allows, and generates no more. It reports whether the run goes on.
 func (in *Installed) RunLongFaults(m Model) bool {
 	w, ok := in.stage.World, true
-	if s := in.scenes; s != nil && in.longFaultsEnd(m) > w.Now()+sim.Time(s.timeout()/16) {
+	if s := in.scenes; s != nil && (in.longFaultsEnd(m) > w.Now()+sim.Time(s.timeout()/16) || s.hasLongAbsence()) {
 		ok = s.endOpen()
 	}
 	for ok && in.longFaultsEnd(m) > w.Now() {

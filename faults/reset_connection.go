@@ -6,12 +6,16 @@ import "distsim/internal/guests"
 // `hold_connection` does. That packet is lost, with all that is in flight on its connection, and both ends get a
 // reset. If the packet is a reply, the server has done the work and the client cannot know it.
 //
+// With Truncate, the first half of the packet arrives, and its receiver then sees an orderly close, as if the sender had
+// died while writing. Of an HTTP/1 response, the header arrives with half of the body in that packet.
+//
 // The fault lasts while it waits for its packet, and is over once it has one. With All it waits for none: it resets
 // all established connections between From and To at once, in either direction, including idle ones such as
 // subscriptions. New connections work. Planners generate the fault only for guests that use sockets.
 type ResetConnection struct {
 	Connection
-	All bool
+	All      bool
+	Truncate bool
 }
 
 func (ResetConnection) Kind() Kind       { return "reset_connection" }
@@ -24,10 +28,17 @@ func (f ResetConnection) tells() string {
 func (f ResetConnection) Fields(v Fields) Fault {
 	f.fields(v)
 	v.Flag("all", &f.All)
+	v.Flag("truncate", &f.Truncate)
 	return f
 }
 
-func (f ResetConnection) Check() error       { return f.check(f.All) }
+func (f ResetConnection) Check() error {
+	if f.All && f.Truncate {
+		return wrong("truncate", "truncate cuts a packet short, but with all the fault waits for none; remove one of the two")
+	}
+	return f.check(f.All)
+}
+
 func (ResetConnection) Blocked(*Stage) error { return nil }
 func (f ResetConnection) missed() string     { return f.Connection.missed(f.All) }
 func (ResetConnection) Within(Model) error   { return nil }
@@ -38,7 +49,7 @@ func (f ResetConnection) Apply(s *Stage) func() {
 		return nil
 	}
 	over := s.over
-	return f.intercept(s, guests.Reset, false, func() {
+	return f.intercept(s, either(f.Truncate, guests.Truncate, guests.Reset), false, func() {
 		if over != nil {
 			over()
 		}
@@ -46,7 +57,7 @@ func (f ResetConnection) Apply(s *Stage) func() {
 }
 
 func (f ResetConnection) Weaker() []Fault {
-	if !f.All {
+	if !f.All && !f.Truncate {
 		return nil
 	}
 	return []Fault{ResetConnection{Connection: f.Connection}}
@@ -57,5 +68,5 @@ func (ResetConnection) draw(d *dice) Fault {
 	if !ok {
 		return nil
 	}
-	return ResetConnection{c, d.below("all", 4) == 3}
+	return ResetConnection{Connection: c, All: d.below("all", 4) == 3}
 }

@@ -43,7 +43,7 @@ func (c Scope) check() error {
 	return firstError(c.Target.Check(), distinct("peers", c.Peers))
 }
 
-func either(first bool, a, b string) string {
+func either[T any](first bool, a, b T) T {
 	if first {
 		return a
 	}

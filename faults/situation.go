@@ -72,6 +72,8 @@ func (s *scenes) next() {
 	case last:
 	case s.dense != nil || len(s.cued) > 0:
 		s.playDense(n)
+	case s.sequence != nil:
+		s.planStage(n)
 	case s.rounds != nil:
 		s.planRound(n)
 	case s.patterns != nil:

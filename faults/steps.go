@@ -1,6 +1,7 @@
 package faults
 
 import (
+	"math"
 	"slices"
 
 	"distsim/internal/guests/guesttrace"
@@ -63,6 +64,10 @@ func (c *stepCounter) guests() bool { return c.scale > 1 }
 func (c *stepCounter) newScene() {
 	if c.style.dense != nil { // until a pattern has chosen an occasion
 		c.left = 1
+		return
+	}
+	if c.style.sequence != nil { // until operations have succeeded
+		c.left = math.MaxInt
 		return
 	}
 	if st := c.style; st.patterns != nil {

@@ -12,7 +12,8 @@ import (
 // frequent restarts expose a vote that was not persisted, and hide a bug that needs a stable leader.
 // Chances are in percent.
 type style struct {
-	rand stream
+	rand  stream
+	theme string // its name; "": the world has no themes
 
 	steps      int   // in a scene, at most
 	cues       int   // that the first step of a kind ends a scene
@@ -40,6 +41,8 @@ type style struct {
 	pace  int            // scales their counts, in percent
 
 	singly bool // holds of different steps do not overlap, so that the other connections overtake at full speed
+
+	sequence *sequence // in place of situations and patterns; nil: none
 
 	rounds *roundStyle // nil: its scenes are no rounds
 	events uint64      // faults end after so many; 0: the run is a long one
@@ -141,7 +144,7 @@ func (st *style) usePatterns(m Model, w *sim.World, seed uint64) bool {
 	if !m.hasThemes(w) || !st.dealTheme(m, w, seed, r) {
 		st.drawTheme(m, w, r, share)
 	}
-	if st.patterns == nil && st.dense == nil {
+	if st.patterns == nil && st.dense == nil && st.sequence == nil {
 		return false
 	}
 	st.steps = oneOf(r, 4, 8, 8, 8, 24)

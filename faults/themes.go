@@ -4,18 +4,17 @@ import (
 	"slices"
 
 	"distsim/internal/guests"
-	"distsim/internal/turns"
+	"distsim/internal/schedule"
 	"distsim/sim"
 )
 
-// A theme is what one seed does to guests that talk through sockets. Their seeds are few, so they take the themes in
-// turn instead of drawing one.
+// A theme is the faults of a schedule.Theme: what one seed does to guests that talk through sockets.
 type theme struct {
-	needs   Kind // without which the seed draws patterns like one of any other world
+	name    schedule.Theme
 	dense   []densePattern
 	timings []timing // in place of dense patterns: restarts at these, and at times another pattern
 
-	services bool // replicas get scenes instead, which find more bugs of consensus
+	sequence bool // in place of all patterns; see sequence.go
 	backends bool // servers also crash right after an acknowledgement
 }
 
@@ -34,31 +33,48 @@ func resets(count int) densePattern { return densePattern{count, (*scenes).canRe
 
 func drops(count int) densePattern { return densePattern{count, (*scenes).canDrop, (*scenes).drop} }
 
-// themes are those that the seeds take in turn, from seed 1. A theme has only the faults that the model allows. The zero
-// theme leaves the seed to the other planners. Some give way to episodes, if the load can run again; see package turns.
-func themes() [turns.Themes]theme {
-	return [...]theme{
-		{needs: "hold_connection", dense: []densePattern{longHolds(30), drops(2)}},
-		{needs: "crash", timings: allTimings, backends: true},
-		{needs: "reset_connection", dense: []densePattern{resets(15), drops(4)}},
-		{needs: "crash", services: true, dense: []densePattern{{4, (*scenes).canTakeAway, (*scenes).takeAway}}},
-		{needs: "hold_connection", dense: []densePattern{briefHolds(70)}},
-		{needs: "crash", timings: afterStalls},
-		{needs: "pause", dense: []densePattern{
+// themes lists all but schedule.Scenes, which leaves the seed to the other planners. A theme has only the faults that the
+// model allows.
+func themes() []theme {
+	return []theme{
+		{name: schedule.LongDelays, dense: []densePattern{longHolds(30), drops(2)}},
+		{name: schedule.CrashesAfterAcks, timings: allTimings, backends: true},
+		{name: schedule.Resets, dense: []densePattern{resets(15), drops(4)}},
+		{name: schedule.LongOutages, dense: []densePattern{{4, (*scenes).canTakeAway, (*scenes).takeAway}}},
+		{name: schedule.BriefDelays, dense: []densePattern{briefHolds(70)}},
+		{name: schedule.CrashesAfterStalls, timings: afterStalls},
+		{name: schedule.Pauses, dense: []densePattern{
 			{always, (*scenes).canHoldBatch, (*scenes).holdForLong},
 			{20, (*scenes).canSuspend, (*scenes).suspend},
 		}},
-		{needs: "hold_connection", dense: []densePattern{
+		{name: schedule.PartitionsAndSkew, dense: []densePattern{
 			briefHolds(30),
 			{5, (*scenes).canCut, (*scenes).cutLink},
 			{8, (*scenes).canShiftClock, (*scenes).shiftClock},
 		}},
-		{needs: "hold_connection", dense: []densePattern{longHolds(15), resets(5), {8, (*scenes).canRestart, (*scenes).restartEnd}}},
-		{needs: "disk_stall", dense: []densePattern{{30, (*scenes).canSlowSync, (*scenes).slowSync}, longHolds(8)}},
-		{needs: "crash", timings: aroundSyncs},
-		{},
+		{name: schedule.MixedFaults, dense: []densePattern{longHolds(15), resets(5), {8, (*scenes).canRestart, (*scenes).restartEnd}}},
+		{name: schedule.SlowDisks, dense: []densePattern{{30, (*scenes).canSlowSync, (*scenes).slowSync}, longHolds(8)}},
+		{name: schedule.CrashesAtSyncs, timings: aroundSyncs},
+		{name: schedule.AbsentMember, sequence: true},
 	}
 }
+
+// recipeOf is that of a seed in the test of a world.
+func recipeOf(w *sim.World, seed uint64) schedule.Recipe {
+	return w.Internals().State().Test.Recipe(seed)
+}
+
+// scheduledTheme returns the theme of a seed.
+func scheduledTheme(w *sim.World, seed uint64) theme {
+	all, name := themes(), recipeOf(w, seed).Theme
+	if i := slices.IndexFunc(all, func(th theme) bool { return th.name == name }); i >= 0 {
+		return all[i]
+	}
+	return theme{name: schedule.Scenes}
+}
+
+// withoutTheme names the recipe of a seed whose theme the model does not allow.
+const withoutTheme = "random patterns"
 
 // leastMessages is how many a run must have for themes, most of which act on messages. An embedded store has none.
 const leastMessages = 16
@@ -68,16 +84,23 @@ func (m Model) hasThemes(w *sim.World) bool { return m.Messages >= leastMessages
 
 // dealTheme gives a style the theme of its seed. It reports false if the model does not allow that.
 func (st *style) dealTheme(m Model, w *sim.World, seed uint64, r *stream) bool {
-	all := themes()
-	th := all[turns.Theme(seed)]
+	th := scheduledTheme(w, seed)
 	if m.OnlyPatterns { // hunts give it to every eighth seed, which would miss most themes
-		th = oneOf(r, all[:len(all)-1]...)
+		th = oneOf(r, slices.DeleteFunc(themes(), func(th theme) bool { return th.sequence })...)
 	}
+	if th.name == schedule.LongOutages && hasReplicas(w) { // scenes find more bugs of consensus
+		th = theme{name: schedule.Scenes}
+	}
+	st.theme = string(th.name)
+	needs := Kind(th.name.Needs())
 	switch {
-	case th.needs == "" || th.services && hasReplicas(w):
+	case th.name == schedule.Scenes:
 		return !m.OnlyPatterns
-	case !m.Allows(th.needs) || th.timings != nil && m.MaxDown == 0:
+	case !m.Allows(needs) || th.dense == nil && m.MaxDown == 0:
+		st.theme = withoutTheme
 		return false
+	case th.sequence:
+		st.sequence = drawSequence(r)
 	case th.timings != nil:
 		others := slices.DeleteFunc(drawPatterns(m, w, r)[1:], (*pattern).isDense)
 		st.patterns = append(patterns()[:1], others...)

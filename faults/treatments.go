@@ -6,6 +6,7 @@ import (
 
 	"distsim/internal/guests"
 	"distsim/internal/recovery"
+	"distsim/internal/schedule"
 	"distsim/sim"
 )
 
@@ -13,24 +14,23 @@ import (
 // and its back end is one that gets it.
 type treatment func(p *planner, r *recovery.Request)
 
-// treatmentsOf deals the episodes of a seed, given how many earlier seeds have some. Restarts of callers come first, since
+// treatmentsOf lists the episodes of a recipe. Restarts of callers come first, since
 // they would hide what earlier faults have broken, and long outages last. Those between take turns at being the first, so
 // that a known failure in one does not hide the others.
-func treatmentsOf(turn uint64, outages int) []treatment {
+func treatmentsOf(recipe schedule.Recipe, outages int) []treatment {
 	first, last := treatment((*planner).faultInRecovery), treatment((*planner).minuteOutage)
 	middle := slices.Concat([]treatment{(*planner).resetTwice, (*planner).resets, (*planner).hold}, slices.Repeat([]treatment{(*planner).shortOutage}, outages))
-	switch turn % 4 {
-	case 1:
+	switch recipe.Episodes {
+	case schedule.WithLongOutage:
 		first, last = (*planner).restartAll, (*planner).longOutage
 		middle = []treatment{(*planner).cutOff, (*planner).resetAll, (*planner).resets, (*planner).anyFault}
-	case 3:
+	case schedule.WithBootInOutage:
 		first = (*planner).bootInOutage
 		middle = []treatment{(*planner).silence, (*planner).anyFault, (*planner).cutOff, (*planner).shortOutage}
-	}
-	if turn%8 == 2 { // the outage is early for once
+	case schedule.WithEarlyOutage:
 		middle[0], last = last, middle[0]
 	}
-	shift := int(turn / 4 % uint64(len(middle)))
+	shift := recipe.Order.Of(len(middle))
 	return slices.Concat([]treatment{first}, middle[shift:], middle[:shift], []treatment{last})
 }
 
@@ -39,11 +39,7 @@ const longestWindow = 35 * time.Second
 
 // window is for how long a fault must wait to meet a request.
 func window(r *recovery.Request) time.Duration {
-	wait := r.Gap
-	if r.Period > 0 && (wait == 0 || r.Period < wait) {
-		wait = r.Period
-	}
-	return min(wait+recovery.Lead, longestWindow).Truncate(time.Millisecond)
+	return min(r.Wait()+recovery.Lead, longestWindow).Truncate(time.Millisecond)
 }
 
 func requestOf(r *recovery.Request) Connection {
@@ -54,7 +50,7 @@ func replyTo(r *recovery.Request) Connection { return Connection{From: r.To, To:
 
 // await holds the next request of a kind, and goes on when one is likely to be held. What follows finds it under way.
 func (p *planner) await(r *recovery.Request) {
-	if p.add(HoldConnection{requestOf(r)}, window(r)) {
+	if p.add(HoldConnection{Connection: requestOf(r)}, window(r)) {
 		p.wait(window(r) - grain)
 	}
 }
@@ -78,8 +74,11 @@ func (p *planner) breakAt(r *recovery.Request) {
 }
 
 // resets fails a request once, or more often than most pools have connections.
-func (p *planner) resets(r *recovery.Request) {
-	times := oneOf(&p.rand, 3, 10)
+func (p *planner) resets(r *recovery.Request) { p.resetOften(r, oneOf(&p.rand, 3, moreThanAPool)) }
+
+const moreThanAPool = 10
+
+func (p *planner) resetOften(r *recovery.Request, times int) {
 	if window(r) > 2*time.Second {
 		times = 3
 	}
@@ -109,7 +108,7 @@ func (p *planner) failOpenings(r *recovery.Request, within time.Duration) {
 
 func (p *planner) resetAll(r *recovery.Request) {
 	p.await(r)
-	p.add(ResetConnection{Connection{From: r.From, To: r.To}, true}, grain)
+	p.add(ResetConnection{Connection: Connection{From: r.From, To: r.To}, All: true}, grain)
 	if p.rand.chance(60) {
 		p.failOpenings(r, 2*time.Second)
 	}
@@ -118,11 +117,11 @@ func (p *planner) resetAll(r *recovery.Request) {
 // hold delays a request or its reply until the caller has given up.
 func (p *planner) hold(r *recovery.Request) {
 	if p.rand.chance(30) {
-		p.add(HoldConnection{requestOf(r)}, window(r)+p.beyondTimeout())
+		p.add(HoldConnection{Connection: requestOf(r)}, window(r)+p.beyondTimeout())
 		return
 	}
 	p.await(r)
-	p.add(HoldConnection{replyTo(r)}, p.beyondTimeout())
+	p.add(HoldConnection{Connection: replyTo(r)}, p.beyondTimeout())
 }
 
 // cutOff keeps a caller from its back end for longer than a timeout, without any error from the network.
@@ -160,7 +159,7 @@ func (p *planner) outage(r *recovery.Request, length time.Duration) {
 	length = max(length, p.model.MinDowntime)
 	backend := p.stoppable(r.To)
 	for i := 0; i < len(p.aims) && backend == 0; i++ {
-		backend = p.stoppable(p.aims[(p.turn+i)%len(p.aims)].To)
+		backend = p.stoppable(p.aims[(p.turn + schedule.Rotation(i)).Of(len(p.aims))].To)
 	}
 	p.await(r)
 	switch {
@@ -245,13 +244,18 @@ func (p *planner) limitedCallers() (all []dependency) {
 // outlastRestarts is bootInOutage for as long as the caller needs to use up its restarts, if each start fails quickly.
 // Other outages around a boot are short, since a crash loop is costly.
 func (p *planner) outlastRestarts(d dependency) {
-	length, delay := guests.LongLife, time.Duration(0)
-	for i := 0; i < p.restartLimit(d.caller) && length < p.longest; i++ {
-		delay = guests.NextRestartDelay(delay)
-		length += delay + guests.LongLife
-	}
-	p.outage(d.request, length)
+	p.outage(d.request, p.outlastingRestarts(d.caller))
 	p.add(p.kill(d.caller), max(10*time.Millisecond, p.model.MinDowntime))
+}
+
+// outlastingRestarts is the length of such an outage; 0 for a server without a limit.
+func (p *planner) outlastingRestarts(id sim.NodeID) (length time.Duration) {
+	var delay time.Duration
+	for i := 0; i < p.restartLimit(id) && length < p.longest; i++ {
+		delay = guests.NextRestartDelay(delay)
+		length = max(length, guests.LongLife) + delay + guests.LongLife
+	}
+	return length
 }
 
 func (p *planner) restartAll(r *recovery.Request) {

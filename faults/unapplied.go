@@ -2,6 +2,7 @@ package faults
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"distsim/sim"
@@ -63,7 +64,7 @@ type nameReader struct {
 }
 
 func (r nameReader) Name(field string, v *string) {
-	if field != "contains" && *v != "" {
+	if !slices.Contains([]string{"contains", "request", "except"}, field) && *v != "" {
 		*r.names = append(*r.names, *v)
 	}
 }

@@ -10,6 +10,14 @@ import (
 
 func (s internals) Intercept(r guests.ConnectionRule) (end func()) { return s.w.intercept(r) }
 
+func (s internals) Decode() bool {
+	a := s.w.account()
+	if a != nil {
+		a.Decodes = true
+	}
+	return a != nil
+}
+
 // connections has the faults on single TCP connections of guests. They are looked at only when a segment arrives.
 type connections struct {
 	rules []*connectionRule        // in force, the oldest first
@@ -118,6 +126,7 @@ func (w *World) selecting(m *machine, ev *event, segment guests.Segment) *connec
 			lower = lowerASCII(data)
 		}
 		switch {
+		case r.Only != nil && !r.Only(segment):
 		case !bytes.Contains(lower, r.text) || slices.Contains(c.spent, segment) || slices.Contains(r.skipped, segment):
 		case int64(len(r.skipped)) < r.Skip:
 			r.skipped = append(r.skipped, segment)
@@ -150,6 +159,8 @@ func (w *World) take(r *connectionRule, from, to NodeID, segment guests.Segment)
 	case guests.Reset:
 		onward, _ := segment.Resets()
 		w.inject(r, from, to, onward)
+	case guests.Truncate:
+		w.inject(r, from, to, segment.Truncated())
 	case guests.Drop, guests.Discard:
 		if a := w.account(); a != nil && a.Dropped == "" {
 			a.Dropped = fmt.Sprintf("a connection between %v and %v was dropped for good at %s", from, to, seconds(w.now))
@@ -169,7 +180,7 @@ func (w *World) treat(r *connectionRule, m *machine, ev *event, segment guests.S
 	c.Peer, c.Cause, c.Cause2, c.Type, c.K, c.Copy, c.Fate = ev.from, ev.cause, r.fault, ev.typ, ev.k, ev.copy, Broken
 	w.seal(c)
 	switch r.Treatment {
-	case guests.Reset:
+	case guests.Reset, guests.Truncate:
 		_, back := segment.Resets()
 		w.inject(r, m.id, ev.from, back)
 	case guests.Discard:

@@ -24,6 +24,9 @@ type Segment interface {
 	// Resets returns the segments that reset its connection, for its receiver and for its sender. Both are nil if it is a reset.
 	Resets() (onward, back Segment)
 
+	// Truncated is a segment with the first part of its data, which also closes its direction of the connection.
+	Truncated() Segment
+
 	// Acknowledgement is what a proxy that discards the segment answers; nil if it needs no answer.
 	Acknowledgement() Segment
 }
@@ -45,10 +48,11 @@ type Connected interface{ Connections() []Connection }
 type Treatment int
 
 const (
-	Hold    Treatment = iota // one direction waits until the fault ends
-	Reset                    // both ends get a reset
-	Drop                     // all segments vanish, for good
-	Discard                  // likewise, but they are acknowledged
+	Hold     Treatment = iota // one direction waits until the fault ends
+	Reset                     // both ends get a reset
+	Drop                      // all segments vanish, for good
+	Discard                   // likewise, but they are acknowledged
+	Truncate                  // the receiver gets a part of the segment and a FIN, and the sender a reset
 )
 
 // A ConnectionRule takes the connection of the next matching segment with new data.
@@ -60,7 +64,8 @@ type ConnectionRule struct {
 	All       bool     // instead it takes all established connections between From and To, at once
 	Treatment Treatment
 
-	Took func(Taken) // is called for each connection
+	Only func(Segment) bool // narrows down the segments; nil: any
+	Took func(Taken)        // is called for each connection
 }
 
 // Taken is a connection that a rule has taken.

@@ -14,6 +14,9 @@ type Meter func() (now time.Time, cpu time.Duration)
 // RealMeter is that of the real machine.
 func RealMeter() (time.Time, time.Duration) { return time.Now(), CPUTime() }
 
+// LiveMeter is RealMeter for readings in the middle of a run: it includes the guests that are still running.
+func LiveMeter() (time.Time, time.Duration) { return time.Now(), CPUTime() + liveCPUTime() }
+
 // A CPULimit is the CPU time that the seeds of a hunt may take. The zero value is no limit.
 type CPULimit struct {
 	Time time.Duration

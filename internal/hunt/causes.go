@@ -11,8 +11,8 @@ import (
 // Known counts the runs of each cause that a team has accepted.
 type Known []cause.Tally
 
-// knownSeeds is how many seeds a known cause lists.
-const knownSeeds = 10
+// KnownSeeds is how many seeds a known cause lists.
+const KnownSeeds = 10
 
 // ReadKnown reads a file of known causes.
 func ReadKnown(file string) (Known, error) {
@@ -40,7 +40,7 @@ func (k Known) CountSeed(seed uint64, all []cause.Names) {
 		if t := &k[i]; t.Covers(all) {
 			t.Count++
 			t.Seeds = inserted(t.Seeds, seed)
-			t.Seeds = t.Seeds[:min(len(t.Seeds), knownSeeds)]
+			t.Seeds = t.Seeds[:min(len(t.Seeds), KnownSeeds)]
 		}
 	}
 }

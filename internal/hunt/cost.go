@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"distsim/internal/matrix"
 	"distsim/sim/transcript/phrase"
 )
 
@@ -22,7 +23,8 @@ type Cost struct {
 	cpu, wall time.Duration
 	work      map[string]time.Duration // see Control
 	shared    time.Duration            // likewise
-	episodes  time.Duration            // likewise
+	pace      Pace                     // likewise
+	matrix    *matrix.Matrix           // likewise
 }
 
 // measure makes the run without faults. At each tick it says how far that has got, since one boot can take minutes.
@@ -35,7 +37,7 @@ func measure(test Test, tick <-chan time.Time, notef func(string, ...any)) (Cont
 	for {
 		select {
 		case control := <-done:
-			return control, Cost{CPUTime() - before, time.Since(began), control.Work, control.Shared, control.Episodes}
+			return control, Cost{CPUTime() - before, time.Since(began), control.Work, control.Shared, control.Pace, control.Matrix}
 		case <-tick:
 			notef("still running after %v: %s", time.Since(began).Round(time.Second), progress.Load())
 		}
@@ -81,17 +83,21 @@ type Limits struct {
 	For     time.Duration // 0: none
 	Seeds   uint64        // likewise
 	Workers int
+
+	From     uint64 // the first seed
+	Shard    Shard
+	Prepared Spent // what the command has taken so far
 }
 
 // Forecast says what a seed will cost, and how far the limits of the command go.
 func (c Cost) Forecast(l Limits) string {
-	shares := c.shared > 0
-	further := c.episodes / 2 // a seed of a small service ends with its last episode before it has spent them
-	if shares {
-		further = max(c.episodes, c.allWork()) // restarts with true clocks, and their recoveries, are not cached
+	if c.HasMatrix() && l.From <= c.matrix.Seeds() {
+		return c.forecastMatrix(l)
 	}
-	if shares && c.episodes > 0 { // even a cheap seed has restarts that cost as much as the first boots
-		c, further = Cost{cpu: c.allWork(), wall: c.allWork()}, max(further-runsPerSeed*c.allWork(), 0)
+	shares := c.shared > 0
+	var further time.Duration
+	if shares {
+		further = c.allWork() // restarts, and their recoveries, are not cached
 	}
 	c = c.ofSeed()
 	text := fmt.Sprintf("a seed usually takes %v to %v", Roughly(c.cpu), Roughly(runsPerSeed*c.cpu+further))

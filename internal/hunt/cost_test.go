@@ -5,6 +5,11 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"distsim/internal/matrix"
+	"distsim/internal/recovery"
+	"distsim/internal/sites"
+	"distsim/sim"
 )
 
 func TestTheCostOfATestIsForecast(t *testing.T) {
@@ -27,15 +32,30 @@ func TestTheCostOfATestIsForecast(t *testing.T) {
 
 func TestTheForecastCountsWhatTheCacheDoesNotSpare(t *testing.T) {
 	cost := Cost{cpu: time.Second, work: map[string]time.Duration{"web": 8 * time.Second}, shared: 7 * time.Second}
-	for episodes, want := range map[time.Duration]string{
-		0:                "1s to 11s once its boots are cached, so --cpu-time 1m0s covers about 6 to 61 seeds",
-		40 * time.Second: "8s to 40s once its boots are cached, so --cpu-time 1m0s covers about 2 to 8 seeds",
-	} {
-		cost.episodes = episodes
-		if got := cost.Forecast(Limits{CPU: CPULimit{Time: time.Minute}, Workers: 1}); !strings.HasSuffix(got, want) {
+	const want = "1s to 11s once its boots are cached, so --cpu-time 1m0s covers about 6 to 61 seeds"
+	if got := cost.Forecast(Limits{CPU: CPULimit{Time: time.Minute}, Workers: 1}); !strings.HasSuffix(got, want) {
+		t.Errorf("got %q, want %q at its end", got, want)
+	}
+}
+
+func TestTheForecastOfAMatrixFollowsTheMachineAndThePreparation(t *testing.T) {
+	b := &recovery.Baseline{RoundWork: 1_000_000, Sites: make([]sites.Site, 40)}
+	allows := func(c matrix.Column, _ sim.NodeID) bool { return c == matrix.Reset }
+	cost := Cost{matrix: matrix.Build(matrix.Test{Baseline: b, Allows: allows})}
+	limits := Limits{CPU: CPULimit{Time: 30 * time.Second}, From: 1, Workers: 1}
+	wantForecast := func(want string) {
+		t.Helper()
+		if got := cost.Forecast(limits); !strings.HasSuffix(got, want) {
 			t.Errorf("got %q, want %q at its end", got, want)
 		}
 	}
+	wantForecast("40 cells in seed 1, and takes about 50s of CPU time; --cpu-time 30s covers about 25 of them")
+	cost.pace = Pace{CPU: 3 * time.Second, Work: 1_000_000}
+	wantForecast("about 1m40s of CPU time; --cpu-time 30s covers about 13 of them")
+	limits.Prepared.CPU = time.Minute
+	wantForecast("covers about 1 of them")
+	limits.CPU.Time = time.Hour
+	wantForecast("random seeds use the rest of --cpu-time 1h0m0s")
 }
 
 // slowTest is a test whose run without faults lasts until it has been asked for its progress.

@@ -11,11 +11,12 @@ import (
 // A Loop runs seeds in parallel, and enters their results in order. So what it has entered has no gaps and does not
 // depend on timing, and it keeps only the results that came early.
 //
-// It holds its lock while it calls Last, Enter, Enough and Ended. Others take the lock to read what those have written.
+// It holds its lock while it calls Last, Enter, Enough, Over and Ended. Others take the lock to read what those have written.
 type Loop[T any] struct {
 	sync.Mutex
 
 	From, To uint64 // inclusive
+	Step     uint64 // from one seed to the next; 0: 1
 	Workers  int
 	Owed     func() bool // reports whether From runs although the context has ended; may be nil
 
@@ -28,6 +29,7 @@ type Loop[T any] struct {
 	// These may be nil.
 	Last   func(result T) bool // is asked as soon as a seed has ended: true means that no later one counts
 	Enough func() bool         // is asked after results were entered: true lets no further seed begin
+	Over   func() bool         // likewise, but is asked before each seed except From
 	Ended  func()              // is told of each seed that has ended
 
 	next      uint64 // to begin
@@ -47,7 +49,7 @@ func (l *Loop[T]) Run(ctx context.Context) error {
 
 // Start begins the loop, and returns a channel that is closed at its end. The context only keeps seeds from beginning.
 func (l *Loop[T]) Start(ctx context.Context) <-chan struct{} {
-	l.next, l.due = l.From, l.From
+	l.next, l.due, l.Step = l.From, l.From, max(l.Step, 1)
 	l.running, l.early = map[uint64]bool{}, map[uint64]T{}
 	var workers sync.WaitGroup
 	for range max(1, l.Workers) {
@@ -88,7 +90,7 @@ func (l *Loop[T]) Abandon() (running []uint64, early []T) {
 func (l *Loop[T]) take(ctx context.Context) (seed uint64, ok bool) {
 	l.Lock()
 	defer l.Unlock()
-	if l.over || l.err != nil || l.next > l.To {
+	if l.over || l.err != nil || l.next > l.To || l.Over != nil && l.next != l.From && l.Over() {
 		return 0, false
 	}
 	owed := l.next == l.From && l.Owed != nil && l.Owed()
@@ -96,8 +98,8 @@ func (l *Loop[T]) take(ctx context.Context) (seed uint64, ok bool) {
 		return 0, false
 	}
 	seed = l.next
-	l.over = seed == l.To // next may wrap around
-	l.next++
+	l.over = l.To-seed < l.Step // next may wrap around
+	l.next += l.Step
 	l.running[seed] = true
 	return seed, true
 }
@@ -124,7 +126,7 @@ func (l *Loop[T]) done(seed uint64, result T, err error) {
 		if !l.Enter(l.due, result) {
 			l.To = l.due
 		}
-		l.due++
+		l.due += l.Step
 	}
 	if l.Enough != nil && l.due != due && !l.over {
 		l.over = l.Enough()

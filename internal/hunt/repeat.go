@@ -65,6 +65,25 @@ func sharesBoot(r *run.Result) bool {
 	return slices.ContainsFunc(r.Plan.Params, func(p faults.Param) bool { return p.Name == startup.BootSeedParam })
 }
 
+// LeastWork is that of the cheapest run that is kept; 0 if there is none.
+func (f *Repeats) LeastWork() (least uint64) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for _, r := range f.runs {
+		least = min(cmp.Or(least, r.GuestWork), r.GuestWork)
+	}
+	return least
+}
+
+// planToRepeat is the bare seed of a result, or its own plan if the test has a fault matrix. Such a seed may take
+// several runs, and a limit may have ended it early.
+func planToRepeat(r *run.Result) faults.Plan {
+	if r.Coverage != nil && r.Coverage.Matrix != nil {
+		return r.Plan
+	}
+	return faults.Plan{Version: faults.Version, Seed: r.Plan.Seed}
+}
+
 // A Repeat is what has come of running a seed again.
 type Repeat struct {
 	First    *run.Result
@@ -72,12 +91,12 @@ type Repeat struct {
 }
 
 // Run runs the seeds again, the last one first: what earlier runs have left behind then differs from the first time.
-func (f *Repeats) Run(again func(seed uint64, opt run.Options) (*run.Result, error)) iter.Seq2[Repeat, error] {
+func (f *Repeats) Run(again func(faults.Plan, run.Options) (*run.Result, error)) iter.Seq2[Repeat, error] {
 	slices.SortFunc(f.runs, func(a, b *run.Result) int { return cmp.Compare(b.Plan.Seed, a.Plan.Seed) })
 	return func(yield func(Repeat, error) bool) {
 		for _, first := range f.runs {
-			seed := first.Plan.Seed
-			unsteady, err := run.Retrace(first, func(opt run.Options) (*run.Result, error) { return again(seed, opt) }, seed == f.From)
+			plan := planToRepeat(first)
+			unsteady, err := run.Retrace(first, func(opt run.Options) (*run.Result, error) { return again(plan, opt) }, plan.Seed == f.From)
 			if !yield(Repeat{first, unsteady}, err) {
 				return
 			}

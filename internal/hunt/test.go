@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/matrix"
 	"distsim/sim"
 	"distsim/sim/run"
 )
@@ -22,6 +23,13 @@ type Test interface {
 
 	// KeepIn gives the test a store for its baseline, or nil. It precedes all runs.
 	KeepIn(Store)
+
+	// Baseline encodes what the run that measures the test has shown, for a process of the same build. It is nil unless the
+	// test has a fault matrix.
+	Baseline() []byte
+
+	// WithBaseline returns the same test with the Baseline of another process, so that it need not make that run.
+	WithBaseline(data []byte) Test
 
 	// Seeds is the default number of those.
 	Seeds() uint64
@@ -55,7 +63,8 @@ type Control struct {
 	// Shared is the part of that which the cache of boots will spare most seeds.
 	Shared time.Duration
 
-	Episodes time.Duration // what a seed may spend on those, if most seeds have them
+	Matrix *matrix.Matrix // nil: the test has none
+	Pace   Pace
 }
 
 // A SavedPlan is the result of a plan that a team keeps as a regression test.
@@ -84,12 +93,26 @@ func (p SavedPlan) Fails() bool { return p.Result == PlanFailed }
 // Undecided reports whether a checker could not decide it.
 func (p SavedPlan) Undecided() bool { return p.Result == PlanInconclusive }
 
+// A Pace is the CPU time that some work has taken on this machine. The zero Pace was not measured.
+type Pace struct {
+	CPU  time.Duration
+	Work uint64
+}
+
+// Spent is the time that something has taken.
+type Spent struct{ CPU, Wall time.Duration }
+
 // Options are what simctl adds to a hunt.
 type Options struct {
 	CPU   CPULimit
 	Plans []SavedPlan // that have run; one that fails ends the hunt before its seeds, unless it keeps going
 
 	Known Known // with what their plans have shown; the hunt counts in a copy
+
+	Shard      Shard
+	OnlyMatrix bool // a test with a fault matrix runs the seeds of that, in place of the default ones and their budget
+
+	Prepared Spent // by the command before its seeds
 
 	NoFaults bool // a test makes only its run without faults
 

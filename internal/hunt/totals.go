@@ -21,6 +21,8 @@ type Totals struct {
 	SpentNS   int64  `json:"spent_ns,omitempty"`   // of the budget of CPU time
 	StoppedBy string `json:"stopped_by,omitempty"` // what has ended the test before its last seed
 
+	Unrepeated bool `json:"unrepeated,omitempty"` // the limit has left no time to check that a seed repeats
+
 	NoFaults      bool     `json:"no_faults,omitempty"` // the user has asked for only that run
 	WithoutFaults bool     `json:"fails_without_faults,omitempty"`
 	Vacuous       string   `json:"vacuous,omitempty"` // why the runs prove nothing, which fails the test

@@ -28,6 +28,7 @@ type Sweep struct {
 	Stuck       bool // some seed was still running long after the time was up
 	Setback     bool // the code under test has killed its workers, or differs between them
 	Interrupted bool
+	IdleShard   bool // the test has more shards than seeds, and this one has none
 
 	Checker       bool // the test has one, so its clients must record operations
 	OneSeedCounts bool // a single run is all that the test has, and no replay of one that the user has chosen
@@ -96,7 +97,7 @@ func (s *Sweep) Reasons() (all []Reason) {
 		PlanUndecided:    slices.ContainsFunc(totals.Plans, SavedPlan.Undecided),
 		Stuck:            s.Stuck,
 		EndedEarly:       s.Known && s.Checker && totals.EndedEarly == s.Ran && s.enoughRuns(),
-		NoSeeds:          s.Ran == 0,
+		NoSeeds:          s.Ran == 0 && !s.IdleShard,
 		OnlyExpected:     s.Expected,
 		OnlyKnown:        s.Known,
 		NoViolations:     true,

@@ -19,6 +19,9 @@ type World[Node any] interface {
 	// Once end is called, the rule takes no connection, and what it has held arrives.
 	Intercept(guests.ConnectionRule) (end func())
 
+	// Decode has the guests that boot from now on decode their payloads. It reports false if the run keeps no guests.Account.
+	Decode() bool
+
 	// State is how far the world has started.
 	State() *startup.State
 

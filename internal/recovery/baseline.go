@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"distsim/internal/sites"
 	"distsim/sim"
 )
 
@@ -39,8 +40,12 @@ type Baseline struct {
 	Streak   int      // so many successes of those in a row show that the service works
 
 	Requests []*Request      // in the order of their first appearance
-	Steps    []Step          // in the order of a round
 	Timeouts []time.Duration // after which callers of a frozen back end have given up
+
+	// Of a probe, for the fault matrix.
+	Sites   []sites.Site
+	Servers []sim.NodeID // without the jobs that have completed
+	Names   map[sim.NodeID]string
 
 	CallsEnd bool // servers have had HTTP requests, and have ended each
 	Width    int  // how many connections to the back ends wait at once, at most; 0: no limit was found
@@ -88,6 +93,47 @@ func (b *Baseline) Wait() time.Duration {
 	return min(b.Idle, usual) + time.Duration(b.FailedAt)
 }
 
+// CheapRound is the most work of a round that can follow each fault several times.
+const CheapRound = 100_000
+
+// IsCheap reports whether a round is.
+func (b *Baseline) IsCheap() bool { return b.RoundWork <= CheapRound }
+
+// QuickPasses is how often the probe must pass in a row after each episode.
+func (b *Baseline) QuickPasses() int {
+	const cheapPasses = 3
+	if b.IsCheap() {
+		return min(b.Passes, cheapPasses)
+	}
+	return 1
+}
+
+// RoundLimit is after how long a probe is killed. It may have no timeout of its own.
+func (b *Baseline) RoundLimit() time.Duration { return max(LeastRoundLimit, 3*b.Round) }
+
+// LeastRoundLimit is that of a quick probe.
+const LeastRoundLimit = 10 * time.Second
+
+// FailedRounds is how many rounds may fail before they come to the request that a fault waits for.
+const FailedRounds = 3
+
+// SiteOf returns the site with a selector. For one that the baseline lacks, it assumes that each round sends the request.
+func (b *Baseline) SiteOf(s *sites.Selector) sites.Site {
+	if i := slices.IndexFunc(b.Sites, func(x sites.Site) bool { return x.Equal(s) }); i >= 0 {
+		return b.Sites[i]
+	}
+	return sites.Site{Selector: *s, Rounds: 1, After: b.Round}
+}
+
+// Window is for how long a fault waits for the request of a site.
+func (b *Baseline) Window(s *sites.Site) time.Duration {
+	const margin = 10 * time.Second
+	if s.Period > 0 {
+		return 2*s.Period + margin
+	}
+	return time.Duration(max(s.Rounds, 1)+FailedRounds)*(b.RoundLimit()+b.Pace) + 2*s.After + margin
+}
+
 // Routine is that of a Request.Key, or nil.
 func (b *Baseline) Routine(key string) *Routine {
 	if i := slices.IndexFunc(b.Routines, func(r *Routine) bool { return r.Key == key }); i >= 0 {
@@ -106,16 +152,12 @@ func (b *Baseline) Lacks(r *Routine, partly bool) bool {
 	return needsLoad || r.Accepted && !own.Accepted || partly && own.Tasks < r.Tasks
 }
 
-// A Step is one place in a server's code that sends a request, as far as the network shows it.
-type Step struct {
-	Request *Request
-	From    sim.NodeID
-
-	// Contains and Skip select its packet, for a fault that begins with a round.
-	Contains string
-	Skip     int
-
-	At time.Duration // after the round has begun; of a periodic request, its period
+// Wait is the longest time until the next one comes under load; 0 if that is not known.
+func (r *Request) Wait() time.Duration {
+	if r.Period > 0 && (r.Gap == 0 || r.Period < r.Gap) {
+		return r.Period
+	}
+	return r.Gap
 }
 
 // ByServer reports whether servers send it, and not clients.

@@ -5,6 +5,7 @@ package recovery
 import (
 	"time"
 
+	"distsim/internal/sites"
 	"distsim/sim"
 )
 
@@ -33,7 +34,6 @@ type Checks struct {
 	Longer   Baselines     // for runs that outlast Baseline
 	Longest  time.Duration // the limit of the test for the length of a fault
 	Budget   uint64        // of work, for all episodes of a seed but its last
-	Turn     uint64        // how many earlier seeds have episodes
 
 	Learning *Learning // if set, the run makes a baseline
 }
@@ -53,6 +53,14 @@ type Episode struct {
 	From, To sim.Time
 	Begins   []sim.Time // of its faults, in order
 	Kinds    []string   // of the faults that have had an effect, each once
+
+	Request *sites.Selector // that its only fault waits for; nil: its faults go by time
+}
+
+// Progress is that of an episode whose only fault waits for a request.
+type Progress struct {
+	InForce bool
+	Struck  bool // it has taken its packet
 }
 
 // Silence says at which requests a run has connections go silent for good, in place of other episodes.
@@ -70,24 +78,3 @@ const Lead = 300 * time.Millisecond
 
 // LongOutage is the longest fault of an episode. It outlasts a program that gives up after five minutes, several times.
 const LongOutage = 16 * time.Minute
-
-// TriesSilence reports whether the seed is followed by runs in which connections go silent.
-func (c *Checks) TriesSilence() bool {
-	period, first := c.silenceTurns()
-	return c.Turn%period == first
-}
-
-// SilentTurn is how many earlier seeds have been.
-func (c *Checks) SilentTurn() uint64 {
-	period, _ := c.silenceTurns()
-	return c.Turn / period
-}
-
-// silenceTurns are few in a costly test, which first spends its time on failures. Such runs give only warnings.
-func (c *Checks) silenceTurns() (period, first uint64) {
-	const costly = 40_000_000
-	if c.Budget >= costly {
-		return 16, 9
-	}
-	return 4, 1
-}

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"distsim/internal/advice"
+	"distsim/internal/schedule"
 	"distsim/internal/semantics"
 )
 
@@ -12,6 +13,7 @@ import (
 type Settings struct {
 	Rules    semantics.Rules // of the plan; the runner fills them in
 	Audience advice.Audience // of the advice in messages
+	Test     schedule.Test   // gives the recipe of a seed whose faults are generated
 
 	// Age is for how long the servers run without clients and faults once the service is ready. A plan's start includes it.
 	Age time.Duration

@@ -19,6 +19,9 @@ type State struct {
 	ProbeName string // "": probe
 	Fatal     string // the reason that the setup client gave when it last ended itself
 
+	// RecipeName names the recipe that the fault planner follows. It is "" if the faults are listed, or the world has no themes.
+	RecipeName string
+
 	// BeforeFault, if set, is called just before each fault is injected.
 	BeforeFault func()
 
@@ -32,6 +35,8 @@ type State struct {
 
 	// Stops says, by node, how services are stopped. A world's build function sets it.
 	Stops map[uint32]Stop
+
+	Sites any // the *sites.Watch of the world; nil: no fault has needed one
 
 	// Supervised is the part of WholeBudget that nodes have used by exiting during the fault phase.
 	Supervised int

@@ -31,6 +31,9 @@ type Symptom struct {
 	Detail   string `json:"detail"`
 
 	NarrowCause string `json:"narrow_cause,omitempty"` // see Cause.NarrowName
+
+	// OtherPlan is set if another cell of the seed's batch has shown it, so that the seed's plan lacks it.
+	OtherPlan bool `json:"other_plan,omitempty"`
 }
 
 // Names are those of its cause. It is for simctl, and not part of the API.
@@ -65,9 +68,9 @@ func (r *HuntReport) Groups() *hunt.Groups {
 	return &groups
 }
 
-// causes are the groups as JSON has them.
-func (r *HuntReport) causes() (all []Cause) {
-	for _, g := range r.Groups().All {
+// CausesOf returns the groups of the report as JSON has them. It is for simctl, and not part of the API.
+func (r *HuntReport) CausesOf(groups *hunt.Groups) (all []Cause) {
+	for _, g := range groups.All {
 		first := r.Failures[slices.IndexFunc(r.Failures, func(x Failure) bool { return x.Seed == g.Seeds[0] && x.Names().Narrow == g.Name })]
 		all = append(all, Cause{Property: first.Property, Like: cause.Likeness(first.Detail), Seeds: g.Seeds,
 			Name: first.Names().Released, NarrowName: g.Name, Smallest: g.Smallest.Seed})
@@ -92,7 +95,7 @@ func (x *Failure) hangsForGood() bool {
 
 // symptoms are all those of a failure. The store of an earlier build has no names of causes.
 func (x *Failure) symptoms() []Symptom {
-	first := Symptom{x.Cause, x.Property, x.Detail, x.NarrowCause}
+	first := Symptom{Cause: x.Cause, Property: x.Property, Detail: x.Detail, NarrowCause: x.NarrowCause}
 	if first.Cause == "" {
 		first.Cause = cause.OfText(x.Property, x.Detail)
 	}
@@ -112,7 +115,7 @@ func (s *Scenario) Symptoms(r *Run) ([]Symptom, error) {
 	}
 	var all []Symptom
 	for _, c := range cause.Of(r.Result, stories) {
-		x := Symptom{c.Released, c.Finding.Property, c.Finding.Detail, c.Narrow}
+		x := Symptom{Cause: c.Released, Property: c.Finding.Property, Detail: c.Finding.Detail, NarrowCause: c.Narrow}
 		reported := slices.ContainsFunc(r.Report.Properties, func(p PropertyReport) bool { return p.Name == x.Property }) // see Hunt.BlackBox
 		switch {
 		case x.Property == p.Name && c.Finding.Verdict.Broken() && (x.Detail == p.Detail || len(all) == 0 || all[0].Property != p.Name):
@@ -187,10 +190,15 @@ func (r *HuntReport) admit(x Failure) {
 	left := r.unknown(&x)
 	switch i := slices.IndexFunc(left, Symptom.violated); {
 	case i >= 0:
+		seed := x
 		x.Cause, x.Property, x.Detail = left[i].Cause, left[i].Property, left[i].Detail
 		x.NarrowCause = left[i].NarrowCause
-		x.Plan = cause.Put(x.Plan, x.NarrowCause)
+		otherPlan := left[i].OtherPlan
 		x.Also = slices.Delete(left, i, i+1)
+		if otherPlan {
+			x.takePlanOf(seed)
+		}
+		x.Plan = cause.Put(x.Plan, x.NarrowCause)
 		r.Failures = append(r.Failures, x)
 	case len(left) > 0:
 		r.Undecided++

@@ -1,10 +1,8 @@
 package engine
 
 import (
-	"cmp"
 	"context"
 	"fmt"
-	"runtime"
 	"slices"
 	"sync"
 	"time"
@@ -16,8 +14,9 @@ import (
 // chase is a hunt at work. The report covers the seeds from From without gaps, up to To, to the
 // lowest failure, or to where time was up.
 type chase struct {
-	hunt *Hunt
-	loop hunt.Loop[outcome] // its lock guards what follows
+	hunt   *Hunt
+	runner *Hunt              // of its seeds: hunt, or a copy that limits can stop between cells
+	loop   hunt.Loop[outcome] // its lock guards what follows
 
 	rep    *HuntReport
 	over   bool // no seed is left to run
@@ -44,7 +43,7 @@ type chase struct {
 }
 
 func (h *Hunt) newChase(rep *HuntReport, start time.Time) *chase {
-	c := &chase{hunt: h, rep: rep, start: start, theirs: map[uint64]*Report{}}
+	c := &chase{hunt: h, runner: h, rep: rep, start: start, theirs: map[uint64]*Report{}}
 	c.first.From, c.first.Count = h.From, hunt.RepeatedSeeds
 	c.over = h.From > h.To || h.endsWithPlans()
 	return c
@@ -93,8 +92,19 @@ func (c *chase) runHere(ctx context.Context, interrupted <-chan struct{}) {
 		}
 	}()
 	h, l := c.hunt, &c.loop
-	l.From, l.To, l.Workers = h.From+c.rep.Ran, h.To, h.Workers
-	l.Worker, l.Enter, l.Enough = c.worker, c.enter, c.budget()
+	l.Step = h.Simctl.Shard.Step()
+	l.From, l.To, l.Workers = h.From+c.rep.Ran*l.Step, h.To, h.Workers
+	l.Worker, l.Enter = c.worker, c.enter
+	limits := c.newLimits()
+	if limits.cpu != nil {
+		l.Enough = limits.enough
+	}
+	if h.hasMatrix() {
+		l.Over = limits.enough
+		steered := *h
+		steered.stop = limits.betweenCells
+		c.runner = &steered
+	}
 	l.Owed = func() bool { // on a busy machine a short hunt's time can be up before any worker has started
 		return l.From == h.From && h.For >= time.Millisecond && ctx.Err() == context.DeadlineExceeded
 	}
@@ -111,7 +121,7 @@ func (c *chase) runHere(ctx context.Context, interrupted <-chan struct{}) {
 func (c *chase) worker() func(uint64) (outcome, error) {
 	w := sim.New(sim.Config{})
 	return func(seed uint64) (o outcome, err error) {
-		o, w, err = c.hunt.try(w, seed)
+		o, w, err = c.runner.try(w, seed)
 		if err != nil {
 			return o, err
 		}
@@ -143,25 +153,6 @@ func (c *chase) ended(news chan<- struct{}) {
 		case news <- struct{}{}:
 		default: // it is known
 		}
-	}
-}
-
-// budget returns the function that tells when the CPU time is spent; nil if that has no limit.
-func (c *chase) budget() func() bool {
-	limit := c.hunt.Simctl.CPU
-	if limit.Time == 0 {
-		return nil
-	}
-	b := hunt.StartBudget(hunt.RealMeter, max(c.hunt.Workers, runtime.NumCPU())) // all of this process is the hunt's
-	b.CPU, b.Before = limit, c.spent
-	return func() bool {
-		totals := cmp.Or(c.rep.Test, &hunt.Totals{})
-		over := b.After(hunt.WorkTime(totals.Work), false) == hunt.BudgetSpent
-		c.spent, totals.SpentNS = b.Spent, int64(b.Spent)
-		if over {
-			totals.StoppedBy = limit.String()
-		}
-		return over
 	}
 }
 

@@ -53,7 +53,8 @@ type Hunt struct {
 
 	Simctl hunt.Options // it is not part of the API
 
-	baseline *hunt.Baseline // of a test, after Prepare
+	baseline *hunt.Baseline         // of a test, after Prepare
+	stop     func(seed uint64) bool // is asked between the cells of a fault matrix, while seeds run here; may be nil
 }
 
 // outcome is what the hunt keeps of one run.
@@ -124,10 +125,14 @@ func (h *Hunt) sweep(ctx context.Context) (*HuntReport, error) {
 	for i := range rep.Measures {
 		rep.Measures[i].settle()
 	}
-	rep.Causes = rep.causes()
+	rep.Causes = rep.CausesOf(rep.Groups())
 	rep.Covered = "none"
 	if rep.Ran > 0 {
 		rep.Covered = covered(h.From, h.From+rep.Ran-1)
+	}
+	if shard := h.Simctl.Shard; shard.IsValid() {
+		rep.Shards = hunt.ShardRuns{{Shard: shard, From: h.From, Ran: rep.Ran}}
+		rep.Covered = cmp.Or(rep.Shards.Seeds(), rep.Covered)
 	}
 	rep.WallNS = int64(c.wall())
 	return rep, nil
@@ -156,24 +161,34 @@ func (h *Hunt) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
 		in = nil
 	}
 	began := time.Now()
-	ran, err := h.Scenario.runIn(in, plan, Options{Drawn: h.Drawn, blackBox: h.BlackBox})
+	ran, err := h.Scenario.runIn(in, plan, Options{Drawn: h.Drawn, blackBox: h.BlackBox, cells: h.control(seed)})
 	if err != nil {
 		return outcome{}, w, err
 	}
-	o := outcome{seed: seed, hash: ran.Result.Hash, report: ran.Report}
-	if h.Scenario.Elsewhere != nil { // here the build cannot change, but it covers guests, which drawn parameters can choose
-		o.build = ran.Result.Build
-	}
+	took := time.Since(began)
+	o, err := h.outcomeOf(seed, ran)
 	if ran.Result.Guests.Any() {
-		o.took = time.Since(began)
-	}
-	if h.Scenario.Test != nil {
-		o.totals = hunt.TotalsOf(ran.Result)
+		o.took = took
 	}
 	if repeated {
 		o.first = ran.Result
 	} else if ran.World != nil {
 		w = ran.World
+	}
+	if err == nil && o.failure != nil {
+		err = h.addFurther(o.failure, ran.Result.Further)
+	}
+	return o, w, err
+}
+
+// outcomeOf sums up a finished run.
+func (h *Hunt) outcomeOf(seed uint64, ran *Run) (o outcome, err error) {
+	o = outcome{seed: seed, hash: ran.Result.Hash, report: ran.Report}
+	if h.Scenario.Elsewhere != nil { // here the build cannot change, but it covers guests, which drawn parameters can choose
+		o.build = ran.Result.Build
+	}
+	if h.Scenario.Test != nil {
+		o.totals = hunt.TotalsOf(ran.Result)
 	}
 	p, broken := o.report.Violated()
 	if broken {
@@ -183,7 +198,7 @@ func (h *Hunt) try(w *sim.World, seed uint64) (outcome, *sim.World, error) {
 	if p.Undeclared() {
 		o.failure, err = h.Scenario.failureOf(o, ran, p)
 	}
-	return o, w, err
+	return o, err
 }
 
 // shape is the parameters of a seed.

@@ -10,6 +10,7 @@ import (
 	"distsim/internal/advice"
 	"distsim/internal/hunt"
 	"distsim/internal/lookahead"
+	"distsim/internal/matrix"
 	"distsim/sim/run"
 )
 
@@ -49,6 +50,8 @@ type HuntReport struct {
 
 	Test *hunt.Totals `json:"test,omitempty"` // only for the JSON of simctl test; its type is not part of the API
 
+	Shards hunt.ShardRuns `json:"shards,omitempty"` // if it has only some shards' seeds; its type is not part of the API
+
 	known   hunt.Known
 	promise Promise
 	listed  int // how many Seen may be
@@ -81,6 +84,8 @@ type Failure struct {
 	Replay []string    `json:"-"` // how simctl is asked to repeat it without the plan: replay raft --seed 57
 
 	Lookahead *lookahead.Record `json:"-"` // of a test's seed that this process has run; it is not part of the API
+
+	Further matrix.Failures[Failure] `json:"-"` // of its batch of a fault matrix, if this process has run that; it is not part of the API
 
 	hash uint64 // of its trace, if it came in a Batch
 }
@@ -170,6 +175,7 @@ func (r *HuntReport) Sweep() *hunt.Sweep {
 		Failed: len(r.Failures) > 0, Expected: r.Declared > 0, Missing: r.Missing > 0,
 		Undecided: r.Undecided > 0, Stuck: len(r.Stuck) > 0, Setback: r.Setback != nil, Interrupted: r.Interrupted,
 	}
+	s.IdleShard = len(r.Shards) == 1 && r.To != nil && r.From > *r.To
 	s.Unseen = r.promise == SometimesFails && r.Declared == 0 && r.Ran > 0
 	s.Known = slices.ContainsFunc(r.Known, func(k KnownCause) bool { return k.Count > 0 })
 	if r.Test != nil {

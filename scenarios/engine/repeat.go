@@ -32,6 +32,10 @@ func (c *chase) repeat(ctx context.Context) {
 	if c.err != nil || interrupted || c.left || !c.repeats() {
 		return
 	}
+	if !c.affordsRepeat() {
+		c.rep.Test.Unrepeated = true
+		return
+	}
 	if c.hunt.Scenario.Test != nil {
 		c.first.DropExpensive()
 	}
@@ -51,12 +55,14 @@ func (c *chase) repeat(ctx context.Context) {
 }
 
 // again runs a seed once more, in a world of its own.
-func (h *Hunt) again(seed uint64, opt run.Options) (*run.Result, error) {
-	values, err := h.shape(seed)
-	if err != nil {
-		return nil, err
+func (h *Hunt) again(plan faults.Plan, opt run.Options) (*run.Result, error) {
+	if plan.Faults == nil {
+		values, err := h.shape(plan.Seed)
+		if err != nil {
+			return nil, err
+		}
+		plan.Params = planParams(values)
 	}
-	plan := faults.Plan{Version: faults.Version, Seed: seed, Params: planParams(values)}
 	return h.Scenario.resultIn(nil, plan, Options{Records: opt.Records, Fingerprint: opt.Fingerprint, Drawn: h.Drawn, blackBox: h.BlackBox, Shortcuts: opt.Shortcuts})
 }
 

@@ -141,7 +141,7 @@ func (c *chase) resume(from *HuntState) error {
 	c.spent = time.Duration(k.SpentNS)
 	c.build, c.buildSeed = k.Build, k.Seed
 	c.before, c.ran = time.Duration(r.WallNS), r.Ran
-	c.over = c.over || r.Ran > 0 && r.Ran-1 == h.To-h.From || len(r.Failures) > 0 && !h.Keep
+	c.over = c.over || r.Ran > 0 && r.Ran-1 == (h.To-h.From)/h.Simctl.Shard.Step() || len(r.Failures) > 0 && !h.Keep
 	return nil
 }
 
@@ -185,6 +185,9 @@ func (h *Hunt) Again(x *Failure) error {
 	}
 	if err == nil {
 		x.Plan, x.Report = o.plan, o.report
+	}
+	if err == nil && o.failure != nil && len(o.failure.Further) > 0 {
+		x.takePlanOf(*o.failure)
 	}
 	return err
 }

@@ -35,6 +35,9 @@ func (h *Hunt) Prepare(ctx context.Context, label string, o hunt.Options) (*Hunt
 	if o.NoFaults {
 		return h.onlyWithoutFaults(ctx)
 	}
+	if o.OnlyMatrix && h.hasMatrix() {
+		h.To, h.Simctl.CPU = h.baseline.Cost.MatrixSeeds(), hunt.CPULimit{}
+	}
 	if !h.baseline.DueBeforeSeeds() {
 		return nil, nil
 	}
@@ -53,8 +56,8 @@ func (h *Hunt) endsWithPlans() bool {
 
 // forecast says what the seeds of a test will cost.
 func (h *Hunt) forecast() {
-	if h.baseline != nil && h.Resume == nil {
-		h.Simctl.Notef("%s", h.baseline.Cost.Forecast(hunt.Limits{CPU: h.Simctl.CPU, For: h.For, Seeds: h.To - h.From + 1, Workers: h.Workers}))
+	if h.baseline != nil && h.Resume == nil && h.From <= h.To {
+		h.Simctl.Notef("%s", h.baseline.Cost.Forecast(hunt.Limits{CPU: h.Simctl.CPU, For: h.For, Seeds: h.To - h.From + 1, Workers: h.Workers, From: h.From, Shard: h.Simctl.Shard, Prepared: h.Simctl.Prepared}))
 	}
 }
 
@@ -104,6 +107,9 @@ func (h *Hunt) runWithoutFaults(ctx context.Context) (*HuntReport, error) {
 		return nil, ctx.Err()
 	}
 	rep.Test.WithoutFaults = true
+	if shard := h.Simctl.Shard; shard.IsValid() {
+		rep.Shards = hunt.ShardRuns{{Shard: shard, From: h.From}}
+	}
 	return rep, nil
 }
 

@@ -11,6 +11,7 @@ import (
 	"distsim/internal/evidence"
 	"distsim/internal/guests"
 	"distsim/internal/guests/container"
+	"distsim/internal/matrix"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -36,9 +37,14 @@ type Coverage struct {
 	Caveats  []Counted  `json:"caveats,omitempty"`  // how the runs differ from those under Docker; likewise
 	Starved  int        `json:"starved,omitempty"`  // runs in which operations began during the fault phase, and none succeeded before its end
 
+	Recipes []Counted `json:"recipes,omitempty"` // the rows of the schedule that the seeds have taken, with the number of runs
+
 	Episodes  int         `json:"episodes,omitempty"`   // in which the probe or the clients have run again
 	ProbeRuns int         `json:"probe_runs,omitempty"` // the operations that are whole runs of the probe
 	Tolerated []Tolerated `json:"tolerated,omitempty"`
+
+	Matrix  *matrix.Report `json:"matrix,omitempty"`        // of a test with only a probe; its JSON is stable, but its type is not part of the API
+	Partial []uint64       `json:"partial_seeds,omitempty"` // that a limit of time has ended between two episodes
 
 	// Of the runs in which a server that is a guest has restarted, those in which an operation succeeded afterwards.
 	Restarted int `json:"restarted,omitempty"`
@@ -72,6 +78,9 @@ func (t *attempt) coverage(h []history.Op) *Coverage {
 	c.NeedsSuccess = !t.system.AllowNoSuccess && (t.setup.Judge != nil || len(h) > 0)
 	c.ofGuests(t.world, h, t.result.Auditor, t.result.SetupClient)
 	c.Episodes = len(t.checks.Episodes)
+	if name := t.world.Internals().State().RecipeName; name != "" {
+		c.Recipes = []Counted{{name, 1}}
+	}
 	if t.checks.Worn || t.once {
 		c.warn(Counted{"the clients fail even without faults once they have run often or long enough, so recovery was checked only in part", 1})
 	}
@@ -208,6 +217,8 @@ func (c *Coverage) Add(other *Coverage) {
 	c.Overlapped += other.Overlapped
 	c.Starved += other.Starved
 	c.Episodes += other.Episodes
+	c.Matrix = c.Matrix.Plus(other.Matrix)
+	c.Partial = append(slices.Clip(c.Partial), other.Partial...)
 	c.ProbeRuns += other.ProbeRuns
 	c.Restarted += other.Restarted
 	c.Recovered += other.Recovered
@@ -217,14 +228,12 @@ func (c *Coverage) Add(other *Coverage) {
 	c.explained = c.explained || other.explained
 	c.abandoned = c.abandoned || other.abandoned
 	count(&c.Errors, other.Errors...)
+	count(&c.Recipes, other.Recipes...)
 	c.unserved(other.Unserved...)
 	c.warn(other.Warnings...)
 	c.tolerate(other.Tolerated...)
 	countWarnings(&c.Caveats, other.Caveats...)
-	for i := range other.Faults {
-		x := &other.Faults[i]
-		entry(&c.Faults, i, func(t *faults.Tally) bool { return t.Kind == x.Kind }, faults.Tally{Kind: x.Kind}).Add(*x)
-	}
+	c.addFaults(other.Faults)
 	for i := range other.Marks {
 		x := &other.Marks[i]
 		entry(&c.Marks, i, func(m *Mark) bool { return m.Name == x.Name }, Mark{Name: x.Name}).Times += x.Times
@@ -233,6 +242,23 @@ func (c *Coverage) Add(other *Coverage) {
 		x := &other.Demands[i]
 		d := entry(&c.Demands, i, func(d *Demanded) bool { return d.What == x.What }, Demanded{What: x.What})
 		d.Enough, d.Runs, d.Met = max(d.Enough, x.Enough), d.Runs+x.Runs, d.Met+x.Met
+	}
+}
+
+func (c *Coverage) addFaults(all []faults.Tally) {
+	for i, x := range all {
+		entry(&c.Faults, i, func(t *faults.Tally) bool { return t.Kind == x.Kind }, faults.Tally{Kind: x.Kind}).Add(x)
+	}
+}
+
+// addWithinSeed adds the faults and the new warnings of another run of the same seed.
+func (c *Coverage) addWithinSeed(other *Coverage) {
+	c.addFaults(other.Faults)
+	c.Episodes += other.Episodes
+	for _, x := range other.Tolerated {
+		if !slices.ContainsFunc(c.Tolerated, func(known Tolerated) bool { return known.Cause == x.Cause }) {
+			c.tolerate(x)
+		}
 	}
 }
 

@@ -39,6 +39,9 @@ func (c *Coverage) Lines() []string {
 			lines, label = append(lines, fmt.Sprintf("%-12s%s", label, text)), ""
 		}
 	}
+	if c.Runs == 1 && len(c.Recipes) == 1 {
+		add("recipe", c.Recipes[0].Text)
+	}
 	add("faults", cmp.Or(c.FaultSummary(), "none"))
 	add("", c.wasted()...)
 	if kinds := c.idleKinds(); len(kinds) > 0 {
@@ -50,7 +53,11 @@ func (c *Coverage) Lines() []string {
 	if c.Operations > 0 {
 		add("operations", c.operations())
 	}
-	if c.Episodes > 0 {
+	add("matrix", c.Matrix.Lines()...)
+	for _, seed := range c.Partial {
+		add("", fmt.Sprintf("the limit has ended seed %d early, after the checks of its faults so far", seed))
+	}
+	if c.Episodes > 0 && c.Matrix == nil {
 		add("episodes", phrase.Thousands(c.Episodes)+", each with its own load, faults and checks of recovery")
 	}
 	add("errors", c.errorLines()...)

@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"distsim/internal/guests"
+	"distsim/internal/schedule"
 	"distsim/internal/semantics"
-	"distsim/internal/turns"
 )
 
 // fileSystem is that of the run's guests.
@@ -15,7 +15,7 @@ func (t *attempt) fileSystem() (guests.FileSystem, error) {
 	case !t.rules.Has(semantics.FileSystems) && name != "":
 		return 0, fmt.Errorf("the plan has a file_system, but semantics %d; set semantics: %d, or remove file_system", t.rules.Version(), semantics.FileSystems.Since())
 	case t.rules.Has(semantics.FileSystems) && name == "" && len(t.system.FileSystems) > 0:
-		name = t.system.FileSystems[turns.FileSystem(t.plan.Seed, len(t.system.FileSystems))]
+		name = t.system.FileSystems[schedule.FileSystem(t.plan.Seed, len(t.system.FileSystems))]
 	}
 	return guests.ParseFileSystem(name)
 }

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"distsim/checker"
+	"distsim/internal/schedule"
 	"distsim/internal/semantics"
-	"distsim/internal/turns"
 )
 
 // recordSemantics names the semantics in the result's plan, if the first ones could give another run, and the file
@@ -20,6 +20,9 @@ func (t *attempt) recordSemantics(r *Result) {
 	}
 }
 
+// recipe is that of the plan's seed.
+func (t *attempt) recipe() schedule.Recipe { return t.settings.Test.Recipe(t.plan.Seed) }
+
 // Without the rule CoprimePeriods, one seed in so many has faults at the first boot, and one waits for late effects.
 const oldTurns = 8
 
@@ -27,14 +30,14 @@ func (t *attempt) firstBootsTurn() bool {
 	if !t.rules.Has(semantics.CoprimePeriods) {
 		return t.plan.Seed%oldTurns == 7
 	}
-	return turns.HasFaultsAtFirstBoot(t.plan.Seed)
+	return t.recipe().FirstBoot
 }
 
 func (t *attempt) settlingsTurn() bool {
 	if !t.rules.Has(semantics.CoprimePeriods) {
 		return t.plan.Seed%oldTurns == 2
 	}
-	return turns.Settles(t.plan.Seed)
+	return schedule.Settles(t.plan.Seed)
 }
 
 // judged asks the checker. Without the rule AuditWork, the work of an audit is never missing.

@@ -141,7 +141,7 @@ func (t *attempt) tolerateLockWait(r *Result) {
 func (t *Trial) trySilence() {
 	a, model := t.last, &t.system.Model
 	looks := t.opt.Records || t.opt.Property != "" || t.opt.Observer != nil
-	due := a.drawn && a.checks.HasEpisodes() && t.silence == recovery.NoSilence && t.system.Recovery.TriesSilence()
+	due := a.drawn && !a.batch.stopped && a.checks.HasEpisodes() && t.silence == recovery.NoSilence && a.recipe().Silence
 	if !due || looks || a.fails() || !model.Allows("hold_connection") || model.Allows("drop_connection") {
 		return
 	}

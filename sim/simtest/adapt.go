@@ -8,9 +8,10 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/advice"
+	"distsim/internal/recovery"
 	"distsim/internal/rounds"
+	"distsim/internal/schedule"
 	"distsim/internal/semantics"
-	"distsim/internal/turns"
 	"distsim/sim"
 	"distsim/sim/run"
 	"distsim/sim/simtest/internal/timescale"
@@ -20,9 +21,9 @@ import (
 // network a failover takes longer than that. Seed 0 stands for all seeds, as in Weaken.
 const fastEvery = 4
 
-func isFast(seed uint64, scale timescale.Scale) bool {
-	if scale.Quiet != 0 { // guests take themes in turn
-		return seed != 0 && turns.Of(seed, fastEvery) == fastEvery-1
+func isFast(seed uint64, scale timescale.Scale, recipe schedule.Recipe) bool {
+	if scale.Quiet != 0 { // only guests follow the schedule
+		return recipe.FastNetwork
 	}
 	return seed != 0 && seed%fastEvery == 0
 }
@@ -31,8 +32,13 @@ func isFast(seed uint64, scale timescale.Scale) bool {
 // for its durations in a plan. The plan's own parameters count first.
 func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (*run.System, []faults.Param, error) {
 	scale, err := timescale.Of(plan.Params, func() timescale.Scale {
-		scale := c.withEpisodes(c.withBudget(c.measure(build), plan), plan, build)
-		if c.Faults.Patterns && c.Faults.Allows("clock_drift") && plan.Faults == nil && isFast(plan.Seed, scale) {
+		recipe := c.scheduleOf(plan, build).Recipe(plan.Seed)
+		scale := c.withBudget(c.measure(build), plan, recipe)
+		if recipe.Episodes != "" || recipe.Batch != 0 {
+			scale.Lead = recovery.Lead
+			scale.Age = 0 // its outages age the servers
+		}
+		if c.Faults.Patterns && c.Faults.Allows("clock_drift") && plan.Faults == nil && isFast(plan.Seed, scale, recipe) {
 			return scale.Fast()
 		}
 		if c.Disk.Sync == (sim.Dist{}) && c.rounds(scale, plan, build).Has(plan.Seed) {
@@ -59,7 +65,9 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (*run.System
 	if plan.Faults == nil && c.Script == nil && hasGuests {
 		control := c.measure(build).control
 		startup, scale.Awaited = control.Startup, control.Awaited
-		scale.SparesFirst = c.standard && c.Probe == nil && plan.Rules().Has(semantics.SpareFirstOperation) && control.SparesFirst(plan.Seed)
+		scale.Test = c.scheduleOf(plan, build)
+		maySpare := c.standard && c.Probe == nil && plan.Rules().Has(semantics.SpareFirstOperation) && control.HasFewOperations()
+		scale.SparesFirst = maySpare && scale.Test.Recipe(plan.Seed).SparesFirst
 		scale.KeepsRecords = c.audience == advice.Compose && (c.Probe != nil || control.Cost.SharesBoots())
 	} else if scale.Awaited != nil {
 		startup = &run.Startup{Servers: scale.Awaited}
@@ -68,6 +76,7 @@ func (c Config) adapted(plan faults.Plan, build func(w *sim.World)) (*run.System
 	s.Startup, s.Model.Rounds = startup, c.rounds(scale, plan, build)
 	if hasGuests {
 		s.Recovery = c.checksOf(scale, plan, build)
+		s.Matrix, s.NameCauses = c.matrixOf(plan, build), nameCauses
 	}
 	if plan.Faults == nil && c.Faults.Patterns && c.Faults.Messages == 0 {
 		s.Model.Messages = c.messages(c.measure(build).control)
@@ -103,7 +112,7 @@ func (c Config) rounds(scale timescale.Scale, plan faults.Plan, build func(w *si
 }
 
 // withBudget is the measured scale with the age and the budget of boots of a seed of Standard.
-func (c Config) withBudget(m *measured, plan faults.Plan) timescale.Scale {
+func (c Config) withBudget(m *measured, plan faults.Plan, recipe schedule.Recipe) timescale.Scale {
 	scale, rules := m.scale, plan.Rules()
 	if !rules.Has(semantics.FaultsAfterClients) {
 		scale.Chaos, scale.LateWork = scale.Chaos-scale.LateWork, 0
@@ -112,10 +121,10 @@ func (c Config) withBudget(m *measured, plan faults.Plan) timescale.Scale {
 		return scale
 	}
 	if plan.Start == 0 {
-		scale.Age = m.control.Cost.Age(plan.Seed)
+		scale.Age = m.control.Cost.Age(recipe.Age)
 	}
 	if rules.Has(semantics.SharedBoots) && !c.listsFaults {
-		scale.BootSeed, scale.WarmUp = m.control.Sharing(plan.Seed)
+		scale.BootSeed, scale.WarmUp = m.control.Sharing(recipe)
 	}
 	scale.Boots = m.control.Cost.Boots(scale.Age, func(id sim.NodeID) bool {
 		return id.IsServer() || slices.ContainsFunc(c.Faults.ClientKinds, func(k faults.Kind) bool { return k != "pause" })

@@ -52,12 +52,12 @@ func (r *runner) repeat(t *testing.T, last uint64) (ok bool) {
 // retrace fails the test if a seed takes another course than the first time.
 func (r *runner) retrace(t *testing.T) {
 	t.Helper()
-	again := func(seed uint64, opt run.Options) (*run.Result, error) {
-		tr, err := r.cfg.trial(faults.Plan{Version: faults.Version, Seed: seed}, func(w *sim.World) { r.build(t, w) }, run.Options{})
+	again := func(plan faults.Plan, opt run.Options) (*run.Result, error) {
+		tr, err := r.cfg.trial(plan, func(w *sim.World) { r.build(t, w) }, run.Options{})
 		if err != nil {
 			return nil, err
 		}
-		return tr.again(opt)
+		return tr.again(nil, opt)
 	}
 	for x, err := range r.first.Run(again) {
 		switch seed := x.First.Plan.Seed; {

@@ -186,7 +186,7 @@ func (c *Cluster[Op]) World() *sim.World {
 
 // plan is that of the actions so far.
 func (c *Cluster[Op]) plan() faults.Plan {
-	text, _ := encode(schedule[Op]{Version: scheduleVersion, Calls: c.calls, End: c.now + actionTick}) // Start has tried each
+	text, _ := encode(timetable[Op]{Version: scheduleVersion, Calls: c.calls, End: c.now + actionTick}) // Start has tried each
 	plan := withParam(seedPlan(c.seed), actionsParam, text)
 	plan.Faults, plan.Semantics = slices.Clone(c.faults), faults.Semantics
 	return plan
@@ -203,7 +203,7 @@ func (c *Cluster[Op]) runSoFar(prepare func(w *sim.World, clients []*performer[O
 	cfg.Judge, cfg.Check, cfg.AtRest, cfg.Live, cfg.Audit = nil, nil, nil, nil, nil
 	plan.Params = nil
 	r, err := cfg.result(plan, func(w *sim.World) {
-		s, _ := decode[schedule[Op]](stored.Value)
+		s, _ := decode[timetable[Op]](stored.Value)
 		prepare(w, c.machine.populate(w, s))
 		w.At(c.now+1, (*sim.World).Stop)
 	}, run.Options{})

@@ -47,7 +47,7 @@ func (r *runner) reportCauses(t *testing.T, slowest time.Duration) {
 		reported++
 		t.Run(fmt.Sprintf("cause-%d", i+1), func(t *testing.T) {
 			t.Helper()
-			r.try(t, attempt{plan: faults.Plan{Version: faults.Version, Seed: g.Smallest.Seed}, again: true, tell: r.tellSeed(t)})
+			r.try(t, attempt{plan: faults.Plan{Version: faults.Version, Seed: g.Smallest.Seed}, again: true, cause: g.Name, tell: r.tellSeed(t)})
 			if !t.Failed() {
 				errorf(t, "deterministic violated, seed %d\n  it failed (%s), but passes when it runs again; see docs/design.md#determinism", g.Smallest.Seed, g.Name)
 			}

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"distsim/internal/hunt"
+	"distsim/internal/matrix"
 	"distsim/internal/recovery"
 	"distsim/sim"
 	"distsim/sim/simtest/internal/timescale"
@@ -22,26 +23,36 @@ type measured struct {
 	idle      timescale.Idle
 	baselines recovery.Cache
 
+	listed sync.Once
+	matrix *matrix.Matrix
+
 	store  hunt.Store // keeps measurements between commands; may be nil
+	given  []byte     // the measurement of another process; may be nil
 	stored bool       // the scale and the control are from there
 
 	calibrated sync.Once
 	essential  []string // see rounds.Options
 }
 
+// A measurement is what the run without faults has shown, as it is stored.
+type measurement struct {
+	Scale   timescale.Scale
+	Control timescale.Control
+}
+
 // measure makes the runs without faults, once.
 func (c Config) measure(build func(w *sim.World)) *measured {
 	m := c.measured
 	m.once.Do(func() {
-		type measurement struct {
-			Scale   timescale.Scale
-			Control timescale.Control
-		}
 		take := func(build func(*sim.World)) (x measurement, keep bool) {
 			x.Scale, x.Control = timescale.Measure(c.measurable(build), &m.idle)
 			return x, x.Control.Coverage != nil && !x.Control.Failed && (x.Control.Baseline == nil || x.Control.Baseline.Ended == "")
 		}
-		x, stored := remembered(m.store, "measurement", build, take)
+		var x measurement
+		stored := m.given != nil && json.Unmarshal(m.given, &x) == nil
+		if !stored {
+			x, stored = remembered(m.store, "measurement", build, take)
+		}
 		m.scale, m.control, m.stored = x.Scale, x.Control, stored
 		if m.control.Baseline != nil {
 			m.baselines.Put(recovery.Length{}, m.control.Baseline)
@@ -96,9 +107,17 @@ func remembered[T any](store hunt.Store, name string, build func(*sim.World), ru
 		worlds = append(worlds, w)
 		build(w)
 	})
-	data, err := json.Marshal(x)
-	if lossy := bytes.Contains(data, []byte(`\ufffd`)); keep && err == nil && !lossy { // JSON has no invalid UTF-8
+	if data := encoded(x); keep && data != nil {
 		store.Save(name, data, worlds...)
 	}
 	return x, false
+}
+
+// encoded is the JSON of a value; nil if that would lose anything, such as invalid UTF-8.
+func encoded(x any) []byte {
+	data, err := json.Marshal(x)
+	if err != nil || bytes.Contains(data, []byte(`\ufffd`)) {
+		return nil
+	}
+	return data
 }

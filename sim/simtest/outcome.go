@@ -127,7 +127,7 @@ func (o *Outcome) recorded(tr *trial) *Outcome {
 		o.record, o.stories = o.Result, o.Result.Stories()
 		return o
 	}
-	again, d, err := run.Repeat(o.Result, tr.again)
+	again, d, err := run.Repeat(o.Result, func(opt run.Options) (*run.Result, error) { return tr.again(o.Result, opt) })
 	switch {
 	case errors.As(err, new(guests.Trouble)): // the failure stands, without its records
 		o.troubled = true

@@ -15,9 +15,7 @@ import (
 	"distsim/internal/advice"
 	"distsim/internal/guests"
 	"distsim/internal/recovery"
-	"distsim/internal/semantics"
 	"distsim/internal/startup"
-	"distsim/internal/turns"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/simtest/internal/timescale"
@@ -37,34 +35,6 @@ func (c Config) addProbe(w *sim.World) {
 // withoutProbe is a history without the operations that stand for runs of the probe.
 func withoutProbe(h []history.Op) []history.Op {
 	return slices.DeleteFunc(h, func(op history.Op) bool { return op.Input == guests.ProbeRun{} })
-}
-
-// episodes lists the themes that have some, if the probe or the clients turn out fit for that.
-func (c Config) episodes(control timescale.Control) turns.Episodes {
-	m := c.Faults
-	switch {
-	case !c.standard || !m.Scenes || !m.Patterns || len(m.Kinds) == 0 || c.Script != nil || c.listsFaults || c.noFaults || !control.UsesTCP || control.Awaited != nil:
-		return 0
-	case c.Probe != nil && control.Clients == 1:
-		return turns.EpisodesOfProbe
-	case c.Probe == nil && (c.AllowNoSuccess || c.AllowWaiting || c.Chaos != 0 || c.Live != nil):
-		return 0
-	case control.Replicas:
-		return turns.EpisodesOfReplicas
-	}
-	return turns.EpisodesOfClients
-}
-
-// withEpisodes gives the scale of a seed their parameters, if it is its turn.
-func (c Config) withEpisodes(scale timescale.Scale, plan faults.Plan, build func(w *sim.World)) timescale.Scale {
-	if _, has := c.episodes(c.measured.control).Of(plan.Seed); !has || !plan.Rules().Has(semantics.RecoveryChecks) || plan.Faults != nil {
-		return scale
-	}
-	if b := c.baselines(build).Get(recovery.First(plan.Rules())); b.Unfit == "" && len(b.Requests) > 0 {
-		scale.Lead = recovery.Lead
-		scale.Age = 0 // its outages age the servers
-	}
-	return scale
 }
 
 // baselines are those of the test. With a probe, the run that measures it has mostly made the first.
@@ -92,7 +62,6 @@ func (c Config) checksOf(scale timescale.Scale, plan faults.Plan, build func(w *
 	if c.Probe != nil || scale.Lead > 0 {
 		checks.Baseline = checks.Longer.Get(recovery.First(plan.Rules()))
 		checks.Budget = c.measured.control.Cost.Episodes()
-		checks.Turn, _ = c.episodes(c.measured.control).Of(plan.Seed)
 	}
 	return checks
 }

@@ -31,7 +31,7 @@ import (
 //	cfg.Judge = simtest.Linearizable(spec.Register(0))
 //	simtest.Run(t, cfg, cluster)
 //
-// With guests, two seeds of five let the servers run for minutes before the clients and faults begin, and each seed
+// With guests, about one seed in three lets the servers run for minutes before the clients and faults begin, and each seed
 // has a budget for restarts, so that it costs at most about three runs without faults.
 //
 // It has 3,000 seeds, but stops after about 40 seconds of CPU time, or halfway to go test's timeout, unless

@@ -60,8 +60,8 @@ func CheckStateMachine[Op any](t *testing.T, cfg Config, m StateMachine[Op], act
 // scheduleVersion is that of the parameter actions.
 const scheduleVersion = 1
 
-// schedule is the operations of a state machine's run. Its faults are those of the plan.
-type schedule[Op any] struct {
+// timetable is the operations of a state machine's run. Its faults are those of the plan.
+type timetable[Op any] struct {
 	Version int        `json:"version"`
 	Calls   []call[Op] `json:"calls"`
 	End     sim.Time   `json:"end_ns"` // of the actions
@@ -74,7 +74,7 @@ type call[Op any] struct {
 	Op     Op       `json:"op"`
 }
 
-func (s schedule[Op]) check(clients int) error {
+func (s timetable[Op]) check(clients int) error {
 	if s.Version != scheduleVersion {
 		return fmt.Errorf("version is %d, and this build reads version %d", s.Version, scheduleVersion)
 	}
@@ -95,12 +95,12 @@ func (m StateMachine[Op]) input() *input {
 		return "", errors.New("only rapid generates the actions of a state machine; run go test, and use a plan that it saves")
 	}
 	in.bind = func(c Config, text string) (Config, func(w *sim.World), error) {
-		s, err := decode[schedule[Op]](text)
+		s, err := decode[timetable[Op]](text)
 		if err = firstError(err, s.check(m.Clients)); err != nil {
 			return c, nil, err
 		}
 		if c.Adapt { // without operations, so that a further action does not change the network of the earlier ones
-			c.measure(func(w *sim.World) { m.populate(w, schedule[Op]{}) })
+			c.measure(func(w *sim.World) { m.populate(w, timetable[Op]{}) })
 		}
 		c.Chaos = time.Duration(s.End + actionTick)
 		c.minChaos = c.Chaos // also while all clients are down
@@ -111,7 +111,7 @@ func (m StateMachine[Op]) input() *input {
 			c.Check = withDrained(c.Check, s.End+sim.Time(cmp.Or(c.drain, c.Quiet)))
 		}
 		return c, func(w *sim.World) {
-			own, _ := decode[schedule[Op]](text) // for each world, which may modify it
+			own, _ := decode[timetable[Op]](text) // for each world, which may modify it
 			m.populate(w, own)
 		}, nil
 	}
@@ -135,7 +135,7 @@ func withDrained(check func(*sim.World) error, deadline sim.Time) func(*sim.Worl
 }
 
 // populate builds a world whose clients follow a schedule.
-func (m StateMachine[Op]) populate(w *sim.World, s schedule[Op]) []*performer[Op] {
+func (m StateMachine[Op]) populate(w *sim.World, s timetable[Op]) []*performer[Op] {
 	clients := make([]*performer[Op], m.Clients)
 	for i := range clients {
 		clients[i] = &performer[Op]{perform: m.Perform}

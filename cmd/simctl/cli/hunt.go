@@ -28,7 +28,9 @@ const listedDeclared = 10
 
 // huntFlags are what a user says about a hunt.
 type huntFlags struct {
-	noFaults bool // only for a test
+	// Only a test has these.
+	noFaults bool
+	shard    hunt.Shard
 
 	seeds    seedRange
 	set      settings
@@ -250,6 +252,7 @@ func (a *app) huntHere(ctx context.Context, s *subject.Subject, h *scenarios.Hun
 	}
 	plans, identity := f.finds(s, h), f.identity(a, s)
 	o := hunt.Options{CPU: f.cpu, Plans: saved, Known: f.known, NoFaults: f.noFaults, Notef: a.env.Notef}
+	o.Shard, o.OnlyMatrix = f.shard, f.shard.IsValid() && f.cpu.Default
 	if f.resume {
 		o.Check = func() error { return plans.CheckTimeLeft(identity) }
 	}
@@ -261,6 +264,7 @@ func (a *app) huntHere(ctx context.Context, s *subject.Subject, h *scenarios.Hun
 		return a.reportHunt(ctx, plans, rep, f, func(bool) {})
 	}
 	h.Every = journalEvery
+	h.Simctl.Prepared = hunt.Spent{CPU: hunt.CPUTime() - a.beganCPU, Wall: time.Since(a.began)}
 	end, err := plans.OpenJournal(identity, f.resume)
 	if err != nil {
 		return err
@@ -271,6 +275,7 @@ func (a *app) huntHere(ctx context.Context, s *subject.Subject, h *scenarios.Hun
 // chase tries the seeds, writes the plans of those that fail, and reports. end is told whether something is left to resume.
 func (a *app) chase(ctx context.Context, plans *failure.Finds, f *huntFlags, end func(unfinished bool)) error {
 	plans.Hunt.Found = plans.Found
+	plans.Announce = plans.Hunt.Scenario.Test != nil
 	rep, err := a.sweep(ctx, plans.Subject, plans.Hunt, f)
 	if err != nil {
 		end(true)
@@ -300,7 +305,8 @@ func (a *app) reportHunt(ctx context.Context, plans *failure.Finds, rep *scenari
 }
 
 func (a *app) sweep(ctx context.Context, s *subject.Subject, h *scenarios.Hunt, f *huntFlags) (*scenarios.HuntReport, error) {
-	total := f.seeds.count()
+	step := f.shard.Step()
+	total := (f.seeds.count() + step - 1) / step
 	if f.cpu.Default {
 		total = 0
 	}
@@ -320,7 +326,7 @@ func (a *app) sweep(ctx context.Context, s *subject.Subject, h *scenarios.Hunt, 
 	if f.seeds.open {
 		rep.To = nil
 	}
-	all := rep.Ran > 0 && f.seeds.from+(rep.Ran-1) == f.seeds.to
+	all := rep.Ran > 0 && (h.To-h.From)/step == rep.Ran-1
 	cutShort := !all && (f.keep || len(rep.Failures) == 0)
 	rep.Interrupted = rep.Interrupted || ctx.Err() != nil && cutShort
 	return rep, nil
@@ -338,6 +344,9 @@ func (f *huntFlags) identity(a *app, s *subject.Subject) string {
 	words = append(words, parameters...)
 	if f.blackBox {
 		words = append(words, "--black-box")
+	}
+	if f.shard.IsValid() {
+		words = append(words, "--shard", f.shard.String())
 	}
 	if f.keep {
 		words = append(words, "--keep-going")

@@ -41,7 +41,7 @@ func (a *app) showStatistics(rep *scenarios.HuntReport, v verdict, f *huntFlags,
 		a.showMeasures(rep)
 	}
 	if !v.namesSeeds {
-		a.showFacts([]fact{{"seeds", seedsCovered(rep).String()}})
+		a.showFacts([]fact{{"seeds", seedsListed(rep)}})
 	}
 	a.showFacts(nil, lines...)
 	a.showFacts(facts, cause.Summary(f.known, rep.Ran)...)
@@ -76,6 +76,9 @@ func huntVerdict(rep *scenarios.HuntReport, why hunt.Reason) verdict {
 		v.missing = why == hunt.NeverViolated
 		v.reason, v.namesSeeds = violationsFound(rep, why)
 	}
+	if m := rep.Coverage.Matrix; m != nil && v.exit == exitOK {
+		v.reason += ", " + m.Headline()
+	}
 	if rep.Test != nil && rep.Test.StoppedBy != "" && v.exit == exitOK {
 		v.reason += " (" + rep.Test.StoppedBy + advice.RunMoreSeeds.After("; ", advice.Compose) + ")"
 	}
@@ -95,6 +98,8 @@ func violationsFound(rep *scenarios.HuntReport, why hunt.Reason) (text string, n
 		return "only expected violations in " + seedsRun(rep), true
 	case rep.Sweep().Known:
 		return "only known failures in " + seedsRun(rep), true
+	case rep.Sweep().IdleShard:
+		return "this shard has no seed, since the test has fewer seeds than shards", false
 	case rep.Ran == 0:
 		return "no seed was run", false
 	case rep.Test != nil && rep.Test.NoFaults:
@@ -112,7 +117,20 @@ func shareOfSeeds(n uint64, rep *scenarios.HuntReport) string {
 }
 
 // seedsRun is "seed 5" or "seeds 1-50".
-func seedsRun(rep *scenarios.HuntReport) string { return seedsCovered(rep).heading() }
+func seedsRun(rep *scenarios.HuntReport) string {
+	if rep.Ran == 1 {
+		return "seed " + seedsListed(rep)
+	}
+	return "seeds " + seedsListed(rep)
+}
+
+// seedsListed is "5" or "1-50". Shards have a list.
+func seedsListed(rep *scenarios.HuntReport) string {
+	if len(rep.Shards) > 0 {
+		return rep.Covered
+	}
+	return seedsCovered(rep).String()
+}
 
 func seedsCovered(rep *scenarios.HuntReport) *seedRange {
 	return &seedRange{from: rep.From, to: rep.From + rep.Ran - 1}
@@ -198,6 +216,9 @@ func (a *app) huntNextSteps(rep *scenarios.HuntReport, f *huntFlags) []string {
 	var shown []scenarios.Failure
 	for _, c := range rep.Causes {
 		shown = append(shown, *failure.SmallestOf(rep, c))
+	}
+	for _, further := range failure.FurtherCauses(rep) {
+		shown = append(shown, *further)
 	}
 	var out []string
 	for _, p := range failedPlans(rep) {

@@ -22,6 +22,7 @@ func notify(chan<- os.Signal)          {}
 func (*app) serve() *cobra.Command     { return nil }
 func (*app) stress() *cobra.Command    { return nil }
 func (*app) test() *cobra.Command      { return nil }
+func (*app) merge() *cobra.Command     { return nil }
 func (*app) try() *cobra.Command       { return nil }
 func (*app) maelstrom() *cobra.Command { return nil }
 

@@ -39,7 +39,7 @@ func (a *app) describeTest(plans *failure.Finds, rep *scenarios.HuntReport, f *h
 	if a.verbose {
 		t.lines = append(t.lines, rep.Coverage.Attempts.Lines()...)
 	}
-	if rep.Exit() == exitOK {
+	if rep.Exit() == exitOK && rep.Ran > 0 {
 		for _, warning := range weakPass(rep, f) {
 			t.lines = append(t.lines, fmt.Sprintf("%-12s%s", "warning", warning))
 			if f.json {
@@ -234,7 +234,7 @@ func weakPass(rep *scenarios.HuntReport, f *huntFlags) (warnings []string) {
 	default:
 		warnings = append(warnings, "no run had any fault; run more seeds with --for or --seeds, and keep the clients busy for some seconds")
 	}
-	if rep.Ran < fewSeeds && (f.cpu.Default || f.seeds.open) {
+	if rep.Ran < fewSeeds && rep.Coverage.Matrix == nil && (f.cpu.Default || f.seeds.open) {
 		warnings = append(warnings, fmt.Sprintf("only %s ran, and most bugs need more; use --seeds 1-50 or a longer --for, or make the services cheaper to boot", amount(rep.Ran, "seed")))
 	}
 	return warnings

@@ -13,7 +13,7 @@ var commandGroups = []struct {
 	title string
 	names []string
 }{
-	{"Find bugs", []string{"test", "list", "run", "hunt", "stress", "try", "maelstrom", "weaken", "check"}},
+	{"Find bugs", []string{"test", "merge", "list", "run", "hunt", "stress", "try", "maelstrom", "weaken", "check"}},
 	{"Debug a failure", []string{"replay", "shrink", "explain", "diff", "fixed", "export"}},
 	{"Learn", []string{"lesson", "exercise", "serve", "site", "zoo"}},
 }

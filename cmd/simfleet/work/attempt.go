@@ -48,6 +48,9 @@ func (w *Worker) attempt(ctx context.Context, it *item) error {
 
 func (w *Worker) run(ctx context.Context, it *item, r result) error {
 	var batch *scenarios.Batch
+	if it.Hunt.Baseline != "" {
+		it.Hunt.baseline, _ = w.Broker.Object(ctx, it.Hunt.Baseline) // without it, this worker makes the same one
+	}
 	start := time.Now()
 	hunt, err := it.Hunt.OpenWith(w.Scenarios, w.Projects)
 	if err == nil {

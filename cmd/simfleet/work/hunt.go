@@ -29,6 +29,10 @@ type Hunt struct {
 	// Guests identifies their executables. Each process compiles its own, so Build does not cover them.
 	Guests string `json:"guests,omitempty"`
 
+	// Baseline names the object with the baseline of a test that has a fault matrix, which its workers then need not make.
+	Baseline string `json:"baseline,omitempty"`
+	baseline []byte // the content of that object; nil: this process does not have it
+
 	Scenario string            `json:"scenario"`
 	Params   []scenarios.Value `json:"params"`
 	From     uint64            `json:"from"`
@@ -67,8 +71,15 @@ const (
 // NewHunt is the record of a hunt that has not begun.
 func NewHunt(h *scenarios.Hunt, build string) *Hunt {
 	guests, _ := guestbuild.Of(h) // the workers report an error
-	return &Hunt{ID: strings.ToLower(rand.Text()[:10]), Build: build, Guests: guests, Begun: time.Now(), Scenario: h.Scenario.Name, Params: h.Params,
+	record := &Hunt{ID: strings.ToLower(rand.Text()[:10]), Build: build, Guests: guests, Begun: time.Now(), Scenario: h.Scenario.Name, Params: h.Params,
 		From: h.From, To: h.To, For: h.For, Keep: h.Keep, Declared: h.Declared, Drawn: h.Drawn, BlackBox: h.BlackBox, Budget: h.Scenario.Budget}
+	if h.Scenario.Test != nil {
+		record.baseline = h.Scenario.Test.Baseline()
+	}
+	if record.baseline != nil {
+		record.Baseline = record.ID + "/baseline-1.json"
+	}
+	return record
 }
 
 // ErrOtherGuests is what Open returns where a hunt's guests compile to other executables, or not at all.
@@ -84,6 +95,10 @@ func (h *Hunt) OpenWith(all []*scenarios.Scenario, open projects.Opener) (*scena
 		return nil, err
 	}
 	hunt := h.of(*found)
+	if h.baseline != nil && found.Test != nil {
+		test := found.Test.WithBaseline(h.baseline)
+		hunt.Scenario.Test, hunt.Scenario.Elsewhere = test, test.Run
+	}
 	if h.Guests == "" {
 		return hunt, nil
 	}

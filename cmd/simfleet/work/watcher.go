@@ -79,6 +79,11 @@ func (w *Watcher) round(ctx context.Context) error {
 	if err := w.begin(ctx); err != nil {
 		return err
 	}
+	if h := w.Hunt; h.baseline != nil {
+		if err := w.Broker.PutObject(ctx, h.Baseline, h.baseline); err != nil {
+			return err
+		}
+	}
 	for !w.over {
 		if err := w.supply.refill(ctx); err != nil {
 			return err

@@ -38,9 +38,11 @@ const (
 	rounds     = "distsim/internal/rounds"
 	reruns     = "distsim/internal/reruns"
 	recovery   = "distsim/internal/recovery"
+	sites      = "distsim/internal/sites"
+	matrix     = "distsim/internal/matrix"
 	lookahead  = "distsim/internal/lookahead"
 	uncaught   = "distsim/internal/guests/uncaught"
-	turns      = "distsim/internal/turns"
+	schedule   = "distsim/internal/schedule"
 	hunt       = "distsim/internal/hunt"
 	advice     = "distsim/internal/advice"
 	evidence   = "distsim/internal/evidence"
@@ -119,7 +121,7 @@ func simArrows() []Arrow {
 			"it has only tests"},
 		{"distsim/sim/explore", []string{"std", "distsim/sim"},
 			"which runs there are is a matter of decisions alone"},
-		{"distsim/sim/run/...", []string{"std", display, semantics, "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, wallClock, spelling, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, turns, cause, visualize, recovery, lookahead},
+		{"distsim/sim/run/...", []string{"std", display, semantics, "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/faults/...", "distsim/checker/...", input, guests, guestTrace, container, activity, waits, guestConns, guestWords, guestWiden, wallClock, spelling, reruns, startup, lazyRegexp, advice, evidence, names, nodeNames, misuse, child, hunt, schedule, cause, visualize, recovery, sites, matrix, lookahead},
 			"a plan means one run, for every caller and every protocol"},
 		{"distsim/sim/simtest/...", []string{"std", "distsim/sim", history, phrase, "distsim/sim/run/...", "distsim/sim/transcript", "distsim/sim/simtest/...", "distsim/faults/...", "distsim/checker/...", "distsim/internal/...", input, porcupine, rapid},
 			"simtest drives any protocol, so it knows none"},
@@ -148,12 +150,16 @@ func internalArrows() []Arrow {
 			"it only defers work"},
 		{lookahead, []string{"distsim/sim", "distsim/checker"},
 			"it is a record that runs and hunts pass on"},
-		{recovery, []string{"std", "distsim/sim", semantics},
+		{recovery, []string{"std", "distsim/sim", semantics, sites},
 			"planners and the runner both use it"},
 		{uncaught, []string{"std", lazyRegexp},
 			"it only reads lines"},
-		{turns, []string{"std"},
-			"it is only the arithmetic of seeds"},
+		{sites, []string{"std", "distsim/sim", guests, lazyRegexp},
+			"it only names the requests that the network shows"},
+		{matrix, []string{"std", "distsim/sim", recovery, sites},
+			"it only lists cells and their results; the planners and the runner play them"},
+		{schedule, []string{"std"},
+			"it is only a table of seeds, which the planners and the runner read"},
 		{rounds, []string{"std", "distsim/sim"},
 			"it is what a test tells the fault planner, and plans nothing"},
 		{reruns, []string{"std"},
@@ -164,7 +170,7 @@ func internalArrows() []Arrow {
 			"the checker imports it"},
 		{evidence, []string{"std"},
 			"the kernel imports it"},
-		{startup, []string{"std", semantics, advice},
+		{startup, []string{"std", semantics, advice, schedule},
 			"the kernel imports it"},
 		{kernel, []string{guests, startup},
 			"package sim imports it"},
@@ -230,7 +236,7 @@ func internalArrows() []Arrow {
 			"it only decodes bytes"},
 		{cause, []string{"std", semantics, lazyRegexp, "distsim/sim", phrase, input, "distsim/sim/run/...", "distsim/faults", "distsim/checker/...", evidence, textFile},
 			"go test and hunts name a failure alike"},
-		{hunt, []string{"std", "distsim/sim", "distsim/sim/run", phrase, "distsim/faults", "distsim/checker", advice, cause, input, startup},
+		{hunt, []string{"std", "distsim/sim", matrix, "distsim/sim/run", phrase, "distsim/faults", "distsim/checker", advice, cause, input, startup},
 			"go test and simctl run, group and judge seeds alike"},
 		{"distsim/internal/analysis", []string{"std", "distsim/sim/run/...", "distsim/faults/...", "distsim/internal/shrunk", cause, reruns},
 			"go test and simctl analyze a failure alike"},
@@ -243,7 +249,7 @@ func internalArrows() []Arrow {
 
 func faultsArrows() []Arrow {
 	return []Arrow{
-		{"distsim/faults/...", []string{"std", semantics, "distsim/sim", history, role, guests, guestTrace, container, startup, names, reruns, spelling, evidence, turns, rounds, recovery, "distsim/faults"},
+		{"distsim/faults/...", []string{"std", semantics, "distsim/sim", history, role, guests, guestTrace, container, startup, names, reruns, spelling, evidence, schedule, rounds, recovery, sites, matrix, "distsim/faults"},
 			"faults are values; they strike whatever runs"},
 		{"distsim/faults/planfile", []string{"std", semantics, "distsim/sim", history, "distsim/faults", guests, input, textFile, spelling, yaml},
 			"the codec is the only part of faults that sees YAML"},
@@ -301,7 +307,7 @@ func scenariosArrows() []Arrow {
 			"scenarios put the parts together, and leave presentation to cmd"},
 		{"distsim/scenarios/protocoltest", []string{"std", "distsim/sim", "distsim/sim/simtest", history, "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/internal/kit"},
 			"it gives the parts of three scenarios to a user's go test"},
-		{"distsim/scenarios/engine", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/client", "distsim/checker/...", input, advice, cause, evidence, hunt, lookahead, recovery},
+		{"distsim/scenarios/engine", []string{"std", matrix, "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/client", "distsim/checker/...", input, advice, cause, evidence, hunt, lookahead, recovery},
 			"the engine knows no scenario and no protocol"},
 		{"distsim/scenarios/internal/...", []string{"std", "distsim/sim", "distsim/sim/explore", "distsim/sim/run/...", history, "distsim/faults/...", "distsim/nodes/...", "distsim/checker/...", "distsim/scenarios/engine", "distsim/scenarios/internal/kit"},
 			"what families share is in kit"},

@@ -31,7 +31,7 @@
   bug: {name: breaker-stuck, cause: "keeps-working: GET page is no longer sent", volatile: true}
 - name: notes
   servers: ["db kv", "notes notes", "traffic traffic 10s POST notes/save/"]
-  bug: {name: memory-fallback, exempt: no early seed boots it in so long an outage, volatile: true}
+  bug: {name: memory-fallback, cause: "keeps-working: POST put milk is no longer sent", volatile: true}
 - name: agent
   servers: ["fleet fleet", "agent agent"]
   bug: {name: reporter-leak, hidden_by: "idle servers have `POST /usage", volatile: true}
@@ -43,4 +43,4 @@
   bug: {name: ejected-for-ever, cause: "recovers: the probe fails: …/page/home: … Service Unavailable", volatile: true}
 - name: mailboxes
   servers: ["staff staff", "mailboxes mailboxes", "traffic traffic 30s POST mailboxes/deliver/alice/"]
-  bug: {name: error-as-empty, exempt: no early seed has an outage of a back end that is so rarely used}
+  bug: {name: error-as-empty, hidden_by: without a checker}

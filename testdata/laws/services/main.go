@@ -32,9 +32,18 @@ const port = ":9100"
 
 // listen answers one request on each connection, one at a time.
 func listen(handle func(request []string) []string) {
+	var mu sync.Mutex
+	serve(func(request []string) []string {
+		mu.Lock()
+		defer mu.Unlock()
+		return handle(request)
+	})
+}
+
+// serve answers one request on each connection, concurrently.
+func serve(handle func(request []string) []string) {
 	l, err := net.Listen("tcp", port)
 	check(err)
-	var mu sync.Mutex
 	for {
 		c, err := l.Accept()
 		check(err)
@@ -44,9 +53,7 @@ func listen(handle func(request []string) []string) {
 			if json.NewDecoder(c).Decode(&request) != nil {
 				return
 			}
-			mu.Lock()
 			reply := append([]string{}, handle(request)...)
-			mu.Unlock()
 			_ = json.NewEncoder(c).Encode(reply) // the caller has a timeout
 		}()
 	}

@@ -10,6 +10,7 @@ import (
 func init() {
 	roles["mutex"] = mutex
 	roles["holder"] = func([]string) { pace(hold) }
+	roles["waiter"] = func([]string) { pace(waitAndHold) }
 	roles["try-once"] = func([]string) { hold() }
 }
 
@@ -51,5 +52,29 @@ func hold() {
 			markAbandoned("keeps-lock", ticket)
 		}
 		return ops.LockResult{Answer: ops.Released}, err
+	})
+}
+
+// waitAndHold polls for the lock. With the bug, it sleeps through the release if a refusal has been slow to arrive.
+func waitAndHold() {
+	const usualReply = 20 * time.Millisecond
+	var ticket string
+	_, _ = guest.Do(ops.Lock{Kind: ops.Acquire}, func() (ops.LockResult, error) {
+		for {
+			asked := time.Now()
+			ticket = guest.Unique()
+			if retry("mutex", "take", ticket)[0] == ticket {
+				return ops.LockResult{Answer: ops.Granted}, nil
+			}
+			if has("oversleeps") && time.Since(asked) > usualReply {
+				time.Sleep(15 * time.Second)
+			}
+			time.Sleep(100 * time.Millisecond)
+		}
+	})
+	time.Sleep(100 * time.Millisecond)
+	_, _ = guest.Do(ops.Lock{Kind: ops.Release}, func() (ops.LockResult, error) {
+		retry("mutex", "give", ticket)
+		return ops.LockResult{Answer: ops.Released}, nil
 	})
 }

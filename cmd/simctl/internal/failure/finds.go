@@ -26,12 +26,14 @@ type Finds struct {
 	Dir      string
 	HTML     string // the folder for their reports; "": none
 	Declared int    // how many runs with declared violations get a plan, too
+	Announce bool   // the first failure of each cause gets a note at once, since the report takes long
 
 	mu      sync.Mutex
 	files   map[uint64]string // the plans that are written, by seed; guarded by mu
 	digests map[uint64]string // of those, and of the plans from before the hunt was resumed; guarded by mu
 	seen    int
-	trouble error // why a plan could not be written
+	noted   []string // the causes that Announce has told
+	trouble error    // why a plan could not be written
 }
 
 // Found takes the next find of the hunt.
@@ -45,6 +47,9 @@ func (f *Finds) Found(x scenarios.Failure, declared bool) {
 		f.trouble = err
 		f.Subject.Env.Notef("--out: %v; the hunt continues, and will retry when it ends", err)
 	}
+	if f.Announce {
+		f.announce(x)
+	}
 }
 
 // Finish names the plans in the report, and returns the first error: what a hunt found is
@@ -57,6 +62,7 @@ func (f *Finds) Finish(rep *scenarios.HuntReport) (first error) {
 			}
 		}
 	}
+	first = cmp.Or(first, f.saveCells(rep))
 	for i := range rep.Coverage.Tolerated {
 		first = cmp.Or(first, f.saveWarning(&rep.Coverage.Tolerated[i]))
 	}

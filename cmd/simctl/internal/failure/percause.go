@@ -59,6 +59,9 @@ func (f *Finds) Selected(rep *scenarios.HuntReport) []*scenarios.Failure {
 // Interrupted, it lists those that it has. One worker at a time calls progress.
 func (f *Finds) ProcessAll(ctx context.Context, rep *scenarios.HuntReport, shrink bool, workers int, progress func(done uint64)) error {
 	all := f.Selected(rep)
+	if f.HTML != "" {
+		all = append(all, FurtherCauses(rep)...)
+	}
 	entries, done := make([]page.Entry, len(all)), uint64(0)
 	var g errgroup.Group
 	g.SetLimit(workers)
@@ -83,7 +86,14 @@ func (f *Finds) ProcessAll(ctx context.Context, rep *scenarios.HuntReport, shrin
 	if f.HTML == "" {
 		return err
 	}
-	return cmp.Or(err, f.writeIndex(rep, slices.DeleteFunc(entries, func(e page.Entry) bool { return e.File == "" })))
+	for i, x := range all {
+		linkCells(rep.Coverage.Matrix, x, entries[i].File)
+	}
+	entries = slices.DeleteFunc(entries, func(e page.Entry) bool { return e.File == "" })
+	if m := rep.Coverage.Matrix; m != nil {
+		return cmp.Or(err, WriteMatrix(f.HTML, f.Subject.Title+": "+m.Headline(), m, entries))
+	}
+	return cmp.Or(err, f.writeIndex(rep, entries))
 }
 
 // entry runs a find again and processes it. It returns its line of the index, if it has a report.

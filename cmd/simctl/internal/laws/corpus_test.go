@@ -47,6 +47,12 @@ func fromGo() []subject {
 			bug{Name: "gives-up", Cause: "recovers: submit: … Service Unavailable", Costly: true, Fatal: true, Volatile: true, HiddenBy: noProbe},
 		),
 		inGo("catalog", catalog, bug{Name: "keeps-mutex", Cause: "recovers: the probe fails: cannot submit: … Service Unavailable", Fatal: true, Volatile: true}),
+		inGo("pricing", pricing,
+			bug{Name: "keeps-partial", Cause: "recovers: the probe fails: cannot submit: … Internal Server Error", Fatal: true, Volatile: true},
+			bug{Name: "loses-count", Cause: "recovers: the probe fails: cannot submit: … Conflict", Fatal: true, Exempt: "a restart of the journal repairs it"},
+			bug{Name: "runs-out", Cause: "recovers: the probe fails: cannot submit: … Service Unavailable", Fatal: true, Volatile: true},
+		),
+		inGo("queued", queued).without("client-crashes"),
 		{name: "journal", audience: advice.GoTest, define: journal, Bugs: []bug{
 			{Name: "no-sync", Cause: "at-least-once: missing effect", Derived: "lost-submission"},
 		}},
@@ -141,6 +147,29 @@ func catalog(p guest.Program) (simtest.Config, func(*sim.World)) {
 	return cfg, func(w *sim.World) {
 		w.AddNamedServer("jobs", p.Node("jobs"))
 		w.AddNamedServer("catalog", p.Node("catalog"))
+	}
+}
+
+// pricing has a spare back end, which it asks only after an error.
+func pricing(p guest.Program) (simtest.Config, func(*sim.World)) {
+	cfg := simtest.Standard()
+	cfg.Probe = p.Node("smoke", "pricing")
+	return cfg, func(w *sim.World) {
+		w.AddNamedServer("tariffs", p.Node("tariffs"))
+		w.AddNamedServer("spare", p.Node("tariffs"))
+		w.AddNamedServer("pricing", p.Node("pricing", "tariffs", "spare"))
+	}
+}
+
+// queued has three contenders that wait for a lock.
+func queued(p guest.Program) (simtest.Config, func(*sim.World)) {
+	cfg := simtest.Standard().Protect(sim.Server(1))
+	cfg.Judge = service.OneHolder(0)
+	return cfg, func(w *sim.World) {
+		w.AddNamedServer("mutex", p.Node("mutex"))
+		for range 3 {
+			w.AddClient(p.Node("waiter"))
+		}
 	}
 }
 

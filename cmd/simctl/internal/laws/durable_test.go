@@ -3,6 +3,7 @@
 package laws
 
 import (
+	"fmt"
 	"time"
 
 	"distsim/checker/service"
@@ -29,13 +30,14 @@ func durable() []subject {
 			bug{Name: "no-recovery", Cause: "atomic-commit: in doubt"},
 		),
 		inGo("outbox", outbox,
-			bug{Name: "skips-errors", From: 25, Cause: "exactly-once: missing mail"},
+			bug{Name: "skips-errors", Cause: "exactly-once: missing mail"},
 			bug{Name: "random-key", Cause: "exactly-once: duplicate mail"},
 		),
 		inGo("chain", chain,
 			bug{Name: "acks-alone", Cause: "linearizable: stale read", Exempt: "later writes repair the key"},
 			bug{Name: "forgets-versions", Cause: "linearizable: stale read", Exempt: "later writes repair the key"},
 		),
+		inGo("quorum", quorum, bug{Name: "forgets-ballot", Cause: "linearizable: stale read", Exempt: "later writes repair the key"}),
 	}
 }
 
@@ -93,5 +95,18 @@ func chain(p guest.Program) (simtest.Config, func(*sim.World)) {
 		w.AddNamedServer("backup", supervised(p).Node("backup"))
 		w.AddClient(p.Node("editor"))
 		w.AddClient(p.Node("editor"))
+	}
+}
+
+// quorum has three replicas.
+func quorum(p guest.Program) (simtest.Config, func(*sim.World)) {
+	cfg := simtest.Standard()
+	cfg.Judge = simtest.Linearizable(spec.KV())
+	return cfg, func(w *sim.World) {
+		for i := range 3 {
+			w.AddNamedServer(fmt.Sprint("m", i), supervised(p).Node("member", fmt.Sprint(i)))
+		}
+		w.AddClient(p.Node("voter"))
+		w.AddClient(p.Node("voter"))
 	}
 }

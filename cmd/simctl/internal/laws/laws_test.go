@@ -37,7 +37,7 @@ import (
 	"distsim/sim/simtest/sweep"
 )
 
-// findsWithin is the number of seeds in which each bug must show: two rounds of the themes.
+// findsWithin is the number of seeds in which each bug must show: two rounds of the schedule.
 const findsWithin = 24
 
 func mustRun(t *testing.T, test hunt.Test, plan faults.Plan) *run.Result {

@@ -32,7 +32,7 @@ type bug struct {
 	Cause string // as known.txt would have it; "": no seed fails, for the reason in HiddenBy or Exempt
 
 	Site   string // bugs of one site exclude each other; "": a site of its own
-	From   int    // the first seed of the search for it, if the first rounds of the themes miss it
+	From   int    // the first seed of the search for it, if the first rounds of the schedule miss it
 	Costly bool   // only a release check has it
 	Always bool   // it shows without faults
 	Fatal  bool   // it ends the run, or the work that other bugs need

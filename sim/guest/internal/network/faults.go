@@ -1,6 +1,7 @@
 package network
 
 import (
+	"bytes"
 	"maps"
 	"math"
 	"slices"
@@ -28,6 +29,18 @@ func (p *packet) Resets() (onward, back guests.Segment) {
 		return nil, nil
 	}
 	return &packet{name: rst, from: p.from, to: p.to, source: p.source, target: p.target, aside: asideOf(byFault{})}, p.answer(rst)
+}
+
+// Truncated implements guests.Segment. It keeps the header of an HTTP/1 response, without which a client would not even read the body.
+func (p *packet) Truncated() guests.Segment {
+	const headerEnd = "\r\n\r\n"
+	whole := 0
+	if i := bytes.Index(p.data, []byte(headerEnd)); i >= 0 && bytes.HasPrefix(p.data, []byte("HTTP/1")) {
+		whole = i + len(headerEnd)
+	}
+	short := *p
+	short.data, short.last, short.aside = p.data[:(whole+len(p.data))/2], true, asideOf(byFault{})
+	return &short
 }
 
 // Acknowledgement implements guests.Segment. It covers all earlier segments, and the window never closes.

@@ -122,6 +122,8 @@ func (p *packet) Payload() guests.Payload {
 		return guests.Payload{Title: titles[p.name]}
 	case p.aside == nil:
 		return guests.Payload{Title: plainTitle(p.data)}
+	case p.injected():
+		return guests.Payload{Title: "(cut short)", Fragment: true}
 	}
 	return *p.aside().(*guests.Payload)
 }

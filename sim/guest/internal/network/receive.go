@@ -48,7 +48,7 @@ func (c *conn) onNumbered(p *packet) {
 		}
 		c.early[p.seq] = p
 	}
-	for ; p != nil && p.seq == c.expected && c.state != closed; p = c.early[c.expected] {
+	for ; p != nil && p.seq == c.expected && c.state != closed && !c.finReceived; p = c.early[c.expected] {
 		delete(c.early, p.seq)
 		c.deliver(p)
 	}

@@ -14,7 +14,8 @@
 //	compare.go   those requests after the healing; variants.go has what may differ
 //	capacity.go  pools of connections
 //	control.go   failures that need no fault
-//	watch.go     the requests of a run; kinds.go groups them, and steps.go finds them for faults
+//	watch.go     the requests of a run; kinds.go groups them
+//	provoke.go   the load for a fault that waits for one request
 //	released.go  the rules of semantics 3
 package checks
 
@@ -27,6 +28,7 @@ import (
 	"distsim/internal/guests"
 	"distsim/internal/recovery"
 	"distsim/internal/semantics"
+	"distsim/internal/sites"
 	"distsim/sim"
 )
 
@@ -73,7 +75,9 @@ type Checker struct {
 	probe    sim.NodeID         // 0: the load is the clients
 	watch    *watch
 	load     loadState
-	learned  int // the rounds that a baseline has judged
+	uses     []sites.Use // of a baseline with a probe
+	checked  int         // the episodes that Quick has followed
+	learned  int         // the rounds that a baseline has judged
 
 	healed     sim.Time // the latest healing
 	since      sim.Time // from when the current checks count successes, and their time
@@ -104,6 +108,9 @@ func (c *Checker) Begin(config Config) {
 		c.watch = newWatch(c.World, c.baseline)
 		c.watch.compares = c.compares
 		c.Account.Decodes = true
+		if c.Learning != nil && c.probe != 0 {
+			c.watchSites()
+		}
 		c.Account.KeepsCalls = c.HasEpisodes() && c.baseline.CallsEnd || c.Learning != nil && !c.compares && c.mayHold()
 	}
 }
@@ -124,16 +131,13 @@ func (c *Checker) mayHold() bool { return c.Model.Allows("hold_connection") }
 
 // Quick makes the checks that take little time, after faults have healed at an instant. It reports whether the run goes on.
 func (c *Checker) Quick(healed sim.Time) bool {
-	const cheapRound, cheapPasses = 100_000, 3
 	c.healed, c.since = healed, healed
 	if !c.compares {
 		return c.awaitService(1) && c.awaitCalls() && c.awaitReleased(quickPeriod)
 	}
-	passes := 1
-	if c.baseline.RoundWork <= cheapRound {
-		passes = min(c.baseline.Passes, cheapPasses)
-	}
-	return c.awaitService(passes) && c.awaitCalls() && c.awaitRoutines(nil)
+	ok := c.awaitService(c.baseline.QuickPasses()) && c.awaitCalls() && c.awaitRoutines(nil)
+	c.checked = len(c.Episodes)
+	return ok
 }
 
 // Compare follows Quick with the other checks, unless it has done so. It reports whether the run goes on.

@@ -94,6 +94,9 @@ func (c *Checker) learn(b *recovery.Baseline, length recovery.Length) bool {
 	}
 	b.Rounds, b.End = len(c.load.begins), w.Now()
 	c.watch.learnRoutines(b, cycles)
+	if c.probe != 0 {
+		c.learnSites(b, cycles)
+	}
 	b.Healthy, _, ok = c.health()
 	return ok
 }

@@ -8,6 +8,7 @@ import (
 
 	"distsim/internal/guests"
 	"distsim/internal/lazyregexp"
+	"distsim/internal/recovery"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -72,11 +73,10 @@ func (c *Checker) OfferRound() {
 }
 
 func (c *Checker) probeLimit() sim.Time {
-	const least = 10 * time.Second
 	if b := c.baseline; b != nil {
-		return sim.Time(max(least, 3*b.Round))
+		return sim.Time(b.RoundLimit())
 	}
-	return sim.Time(least)
+	return sim.Time(recovery.LeastRoundLimit)
 }
 
 // RepeatProbe runs the probe while the faults of a run without episodes last, at growing intervals.

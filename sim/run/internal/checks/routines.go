@@ -100,7 +100,6 @@ func (x *watch) learn(b *recovery.Baseline, rounds []span, more func(*kind, *rec
 			b.Requests = append(b.Requests, &r)
 		}
 	}
-	b.Steps = x.stepsOf(b, rounds[len(rounds)-1])
 }
 
 // learnRoutines is learn for a baseline that has come to its end.

@@ -89,6 +89,9 @@ func (c *Checker) awaitService(passes int) bool {
 	}
 	violation := func() sim.Violation {
 		v, damage := c.unserved(failed), span{c.healed, c.World.Now()}
+		if c.compares && c.checked < len(c.Episodes) { // faults at requests may follow each other without checks
+			damage.From = min(damage.From, c.Episodes[c.checked].To)
+		}
 		if c.since > c.healed { // the shorter checks after the episodes would not have seen it
 			damage.From = c.comparedAt
 		}

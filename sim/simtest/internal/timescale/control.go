@@ -9,7 +9,6 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/recovery"
-	"distsim/internal/turns"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/history/ops"
@@ -51,12 +50,11 @@ type Control struct {
 	FollowsWall func(build func(w *sim.World)) bool `json:"-"`
 }
 
-// SparesFirst reports whether the faults of a seed wait for its first success. Three in four do, if the clients have so few
-// operations that one fault can fail them all, and enough to leave some for the faults.
-func (c Control) SparesFirst(seed uint64) bool {
-	const fewest, most, turn = 3, 6, 4
-	few := c.Coverage != nil && c.Coverage.Outcomes.OK >= fewest && c.Coverage.Operations <= most
-	return few && seed != 0 && turns.Of(seed, turn) != turn-1
+// HasFewOperations reports whether one fault can fail all operations of the clients, although enough of them would be left
+// for the faults after the first success.
+func (c Control) HasFewOperations() bool {
+	const fewest, most = 3, 6
+	return c.Coverage != nil && c.Coverage.Outcomes.OK >= fewest && c.Coverage.Operations <= most
 }
 
 // watch makes a world count what its nodes do with their clocks.

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"distsim/internal/guests"
+	"distsim/internal/schedule"
 	hold "distsim/internal/startup"
-	"distsim/internal/turns"
 	"distsim/sim"
 	"distsim/sim/run"
 )
@@ -134,24 +134,16 @@ func (c Cost) long() time.Duration {
 	return longFault
 }
 
-// Age is for how long a seed's servers run before the clients and faults begin, or 0. Seeds take turns over ages that are
-// a little over the usual periods of timers, and get a shorter one if theirs is not affordable. Seed 0 stands for all seeds.
-func (c Cost) Age(seed uint64) time.Duration {
-	switch {
-	case seed == 0 || len(c.OneBoot) == 0 || c.longestIdle() < hold.LeastAge:
-		return 0
-	case turns.AgesBriefly(seed):
-		return hold.LeastAge
-	case turns.Age(seed) < 0:
+// Age shortens that of a recipe to one that the test can afford, or to 0.
+func (c Cost) Age(wanted time.Duration) time.Duration {
+	if wanted == 0 || len(c.OneBoot) == 0 || c.longestIdle() < hold.LeastAge {
 		return 0
 	}
-	minutes := [turns.Ages]time.Duration{1, 2, 1, 5, 2, 1, 10, 1, 2, 1, 5, 2, 10}
-	turn := minutes[turns.Age(seed)]
 	affordable := c.idleTime(max(c.usual(), leastIdleWork))
 	longest := hold.LeastAge
-	for _, m := range minutes {
-		if age := m*time.Minute + 5*time.Second; m <= turn && age <= affordable {
-			longest = max(longest, age)
+	for _, age := range schedule.Ages {
+		if age <= min(wanted, affordable) {
+			longest = age
 		}
 	}
 	return longest
@@ -161,6 +153,12 @@ func (c Cost) Age(seed uint64) time.Duration {
 func (c Cost) Episodes() uint64 {
 	const runs, least = 5, 5_000_000
 	return c.Installed + max(runs*c.usual(), least)
+}
+
+// HasCostlyEpisodes reports whether a seed with episodes takes most of a CPU-minute, or more.
+func (c Cost) HasCostlyEpisodes() bool {
+	const costly = 40_000_000
+	return c.Episodes() >= costly
 }
 
 // Boots is the budget of a seed with an age, for the guests that may restart.

@@ -7,14 +7,16 @@ import (
 	"time"
 
 	"distsim/faults"
+	"distsim/internal/schedule"
 	hold "distsim/internal/startup"
 	"distsim/sim"
 )
 
 func TestBudgetFollowsTheCost(t *testing.T) {
+	ages := schedule.Ages
 	for name, c := range map[string]struct {
 		run, idle, boot uint64
-		want            string // the ages of seeds 5, 10, 20 and 35, the longest fault, and the boots without and with an age
+		want            string // what is left of each age, the longest fault, and the boots without and with an age
 	}{
 		"a quiet Go service": {100_000, 0, 11_000, "1m5s 2m5s 5m5s 10m5s 1m0s n1=30 n1=30"},
 		"one that polls":     {200_000, 7000, 11_000, "1m5s 1m5s 1m5s 1m5s 1m0s n1=30 n1=30"},
@@ -23,8 +25,8 @@ func TestBudgetFollowsTheCost(t *testing.T) {
 		"a cluster's gossip": {2_000_000, 150_000, 80_000, "0s 0s 0s 0s 20s n1=30 n1=30"},
 	} {
 		cost := Cost{Run: c.run, Idle: c.idle, OneBoot: map[sim.NodeID]uint64{sim.Server(1): c.boot, sim.Client(1): 1}}
-		got := fmt.Sprint(cost.Age(5), cost.Age(10), cost.Age(20), cost.Age(35), cost.long(),
-			" "+formatBoots(cost.Boots(0, sim.NodeID.IsServer)), " "+formatBoots(cost.Boots(cost.Age(5), sim.NodeID.IsServer)))
+		got := fmt.Sprint(cost.Age(ages[0]), cost.Age(ages[1]), cost.Age(ages[2]), cost.Age(ages[3]), cost.long(),
+			" "+formatBoots(cost.Boots(0, sim.NodeID.IsServer)), " "+formatBoots(cost.Boots(cost.Age(ages[0]), sim.NodeID.IsServer)))
 		if got != c.want {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)
 		}

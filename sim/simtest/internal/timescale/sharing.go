@@ -8,8 +8,8 @@ import (
 
 	"distsim/faults"
 	"distsim/internal/guests"
+	"distsim/internal/schedule"
 	hold "distsim/internal/startup"
-	"distsim/internal/turns"
 	"distsim/sim"
 	"distsim/sim/history"
 	"distsim/sim/run"
@@ -32,15 +32,15 @@ func (c Cost) Shared() uint64 {
 	return guests.Spared(c.NativeBoots)
 }
 
-// Sharing is what a seed has in common with others. Seed 0 stands for all seeds.
-func (c Control) Sharing(seed uint64) (bootSeed uint64, warmUp time.Duration) {
-	if seed == 0 || !c.Cost.SharesBoots() || turns.BootsAlone(seed) {
+// Sharing is what a seed with a recipe has in common with others.
+func (c Control) Sharing(r schedule.Recipe) (bootSeed uint64, warmUp time.Duration) {
+	if !c.Cost.SharesBoots() {
 		return 0, 0
 	}
-	if turns.WarmsUp(seed) {
+	if r.WarmUp {
 		warmUp = c.WarmUp
 	}
-	return turns.BootSeed(seed), warmUp
+	return r.BootSeed, warmUp
 }
 
 // warmUpOf is when each client of a run has had a success. It is 0 if that would leave too few operations for the faults.

@@ -17,6 +17,7 @@ import (
 	"distsim/internal/advice"
 	"distsim/internal/cause"
 	"distsim/internal/hunt"
+	"distsim/internal/matrix"
 	"distsim/internal/semantics"
 	"distsim/sim"
 	"distsim/sim/guest"
@@ -173,8 +174,20 @@ func wantCauses(t *testing.T, r *run.Result, want ...string) {
 	}
 }
 
-// The seeds of a test that has only a probe.
-const seedWithMinute, seedWithLongOutage = 1, 3
+// seedWith is the first seed that has a cell in a column of the test's fault matrix.
+func seedWith(column matrix.Column, test hunt.Test) uint64 {
+	cells := test.Control(nil).Matrix.Report().Cells
+	return cells[slices.IndexFunc(cells, func(e matrix.Entry) bool { return e.Column == column })].Seed
+}
+
+// runOutage is runSeed for the seed in which the registry is down for a minute.
+func runOutage(t *testing.T, test hunt.Test, want ...string) *run.Result {
+	t.Helper()
+	return runSeed(t, test, seedWith(matrix.Outage, test), want...)
+}
+
+// randomSeed is the seed that takes a row of the schedule, from 1 on.
+func randomSeed(row uint64, test hunt.Test) uint64 { return test.Control(nil).Matrix.Seeds() + row }
 
 func TestAProbeMustPassTwiceWithoutFaults(t *testing.T) {
 	for quirk, want := range map[string]string{
@@ -190,7 +203,7 @@ func TestAProbeMustPassTwiceWithoutFaults(t *testing.T) {
 
 func TestASlowProbeDoesNotDelayTheStart(t *testing.T) {
 	test := gated(t, true, func(cfg *simtest.Config) { cfg.Probe = smokeTest.Node("slow") })
-	r := runSeed(t, test, seedWithMinute)
+	r := runOutage(t, test)
 	if start := time.Duration(r.Plan.Start); start > time.Second || test.Control(nil).Doubtful {
 		t.Errorf("the probe begins at %v, want at once, and a control without doubts", start)
 	}
@@ -219,7 +232,7 @@ func TestEpisodesKeepToTheFaultsOfTheTest(t *testing.T) {
 		c.Faults.Kinds, c.Faults.Long = []faults.Kind{"crash", "partition"}, 20*time.Second
 		*c = c.Protect(sim.Server(1))
 	})
-	for _, seed := range []uint64{1, 3, 4, 5} {
+	for _, seed := range []uint64{1, randomSeed(1, test), randomSeed(3, test), randomSeed(5, test)} {
 		r := runSeed(t, test, seed)
 		for _, e := range r.Plan.Faults {
 			if kind := e.Fault.Kind(); kind != "crash" && kind != "partition" || e.For > 20*time.Second {
@@ -233,11 +246,11 @@ func TestEpisodesKeepToTheFaultsOfTheTest(t *testing.T) {
 }
 
 func TestALateRecoveryFailsOnlyUnderADeadline(t *testing.T) {
-	if r := runSeed(t, gated(t, true, nil, "sulks"), seedWithMinute); r.Coverage.Late == nil {
+	if r := runOutage(t, gated(t, true, nil, "sulks")); r.Coverage.Late == nil {
 		t.Error("the summary does not say that the service has recovered late")
 	}
 	strict := gated(t, true, func(c *simtest.Config) { c.Quiet = time.Minute }, "sulks")
-	r := runSeed(t, strict, seedWithMinute, "recovers: the probe fails: … Service Unavailable")
+	r := runOutage(t, strict, "recovers: the probe fails: … Service Unavailable")
 	check(t, fmt.Sprint(r.Findings[0].Detail), "it is late, not lost")
 }
 
@@ -252,14 +265,16 @@ func TestOnlyAReleasedPlanHasLateTimersAndTheyFailNoRun(t *testing.T) {
 	if !late || stillLate || cheap.Events > exact.Events/2 {
 		t.Errorf("got the parameters %v with %d events, and %v with %d for the watchdog", cheap.Plan.Params, cheap.Events, exact.Plan.Params, exact.Events)
 	}
-	if _, late := runSeed(t, gated(t, true, nil), seedWithLongOutage).Plan.Param("late_timers"); late {
+	test := gated(t, true, nil)
+	if _, late := runSeed(t, test, seedWith(matrix.LongOutage, test)).Plan.Param("late_timers"); late {
 		t.Error("a seed has late timers")
 	}
 }
 
 func TestWhatFailsWithoutFaultsTooIsNotBlamedOnThem(t *testing.T) {
 	protect := func(c *simtest.Config) { *c = c.Protect(sim.Server(2)) }
-	runSeed(t, gated(t, true, protect, "sells-out"), seedWithMinute, "probe: stops passing even without faults")
+	sellsOut := gated(t, true, protect, "sells-out")
+	runSeed(t, sellsOut, randomSeed(1, sellsOut), "probe: stops passing even without faults")
 	r := runSeed(t, gated(t, false, protect, "sells-out"), 4)
 	check(t, strings.Join(r.Coverage.Lines(), "\n"), "the clients fail even without faults")
 	counting := func(c *simtest.Config) {
@@ -275,19 +290,19 @@ func TestWhatFailsWithoutFaultsTooIsNotBlamedOnThem(t *testing.T) {
 }
 
 func TestAFailureOfTheRunThatLearnsLeavesTheSeedsTheirFaults(t *testing.T) {
-	if r := runSeed(t, gated(t, true, nil, "expires"), seedWithMinute, "panic: expired, in withguests.init"); len(r.Plan.Faults) == 0 {
+	if r := runSeed(t, gated(t, true, nil, "expires"), 1, "panic: expired, in withguests.init"); len(r.Plan.Faults) == 0 {
 		t.Error("the seed has no faults")
 	}
 }
 
 func TestASlowAnswerMissesADeadline(t *testing.T) {
 	strict := gated(t, true, func(c *simtest.Config) { c.Quiet = 2 * time.Second }, "dawdles")
-	runSeed(t, strict, seedWithMinute, "recovers: the probe does not end")
+	runOutage(t, strict, "recovers: the probe does not end")
 }
 
 func TestAStoppedPollIsTold(t *testing.T) {
 	test := gated(t, true, nil, "stops")
-	r := runSeed(t, test, seedWithMinute, "keeps-working: GET poll is no longer sent")
+	r := runSeed(t, test, randomSeed(1, test), "keeps-working: GET poll is no longer sent")
 	check(t, r.Findings[0].Detail, "after the end of the faults that began at ", "gateway has had no success with `GET /poll` ", "at least every 1.0")
 	recorded, err := test.Run(r.Plan, run.Options{Records: true})
 	if err != nil {
@@ -299,14 +314,13 @@ func TestAStoppedPollIsTold(t *testing.T) {
 func TestWarningsHavePlansThatFail(t *testing.T) {
 	for _, c := range []struct {
 		quirk string
-		seed  uint64
 		want  string
 	}{
-		{"panics", seedWithMinute, "exception: panic"},
-		{"waits", seedWithLongOutage, "keeps-working: GET poll is no longer sent"},
+		{"panics", "exception: panic"},
+		{"waits", "keeps-working: GET poll is no longer sent"},
 	} {
 		test := gated(t, true, nil, c.quirk)
-		warnings := runSeed(t, test, c.seed).Coverage.Tolerated
+		warnings := runSeed(t, test, randomSeed(1, test)).Coverage.Tolerated
 		if len(warnings) != 1 || warnings[0].Cause != c.want {
 			t.Fatalf("%s: got the warnings %+v, want only %q", c.quirk, warnings, c.want)
 		}
@@ -316,7 +330,8 @@ func TestWarningsHavePlansThatFail(t *testing.T) {
 
 func TestEarlySeedsRestartTheServersOfAnOperationAndThenAll(t *testing.T) {
 	var together []faults.Entry
-	r := runSeed(t, gated(t, true, nil), 2)
+	test := gated(t, true, nil)
+	r := runSeed(t, test, randomSeed(2, test))
 	for _, e := range r.Plan.Faults {
 		if crash, ok := e.Fault.(faults.Crash); ok && len(crash.Target.Nodes) == 2 {
 			together = append(together, e)

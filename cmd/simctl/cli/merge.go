@@ -1,0 +1,89 @@
+//go:build !js
+
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"distsim/cmd/simctl/internal/failure"
+	"distsim/scenarios"
+)
+
+func (a *app) merge() *cobra.Command {
+	var f huntFlags
+	cmd := &cobra.Command{
+		Use:   "merge REPORT...",
+		Short: "Add up the reports of the shards of a test",
+		Long: `Add up the reports that the CI jobs of one test have written with 'simctl test --shard K/N
+--json'. The result has the cells and the causes of all shards. Nothing runs again.
+
+The test is inconclusive if a shard is missing and no other has failed.
+
+--html draws the fault matrix. Its links work if the same folder has the files that the
+shards have written with --html.
+
+Exit status: 0 PASS, 1 a violation, 2 usage error or reports that do not belong together,
+3 inconclusive, 130 a shard was interrupted.`,
+		Example: `  simctl merge shard-1.json shard-2.json
+  simctl merge shard-*.json --html pages --json`,
+		Args: func(_ *cobra.Command, args []string) error {
+			if len(args) == 0 {
+				return errors.New("merge: name the reports of the shards, such as shard-1.json shard-2.json")
+			}
+			return nil
+		},
+		RunE: func(_ *cobra.Command, paths []string) error {
+			if err := checkDir("--html", f.html); err != nil {
+				return err
+			}
+			rep, err := failure.Merge(paths)
+			if err != nil {
+				return err
+			}
+			return a.reportMerged(rep, &f)
+		},
+	}
+	cmd.Flags().StringVar(&f.html, "html", "", "write an index.html with the fault matrix into this `DIR`")
+	cmd.Flags().BoolVar(&f.json, "json", false, "print one JSON document")
+	return cmd
+}
+
+func (a *app) reportMerged(rep *scenarios.HuntReport, f *huntFlags) error {
+	const title = "merged shards"
+	rep.Test.Vacuous = rep.Vacuous()
+	v := huntVerdict(rep, rep.Sweep().Verdict())
+	var lacking []string
+	for _, shard := range rep.Shards.Lacking() {
+		lacking = append(lacking, shard.String())
+	}
+	if len(lacking) > 0 && v.exit == exitOK {
+		v = verdict{exit: exitInconclusive, reason: "there is no report of shard " + strings.Join(lacking, ", ")}
+	}
+	if f.html != "" {
+		if err := failure.WriteMatrix(f.html, fmt.Sprintf("%s: %s, %s", title, v.word(), v.reason), rep.Coverage.Matrix, nil); err != nil {
+			return in("--html", err)
+		}
+	}
+	return a.conclude(title, v, f.json, rep, func() {
+		if findings := huntFindings(rep, v.word(), true); len(findings) > 0 {
+			a.out.printf("\n%s\n", strings.Join(findings, "\n"))
+		}
+		var facts []fact
+		for _, k := range rep.Known {
+			facts = append(facts, fact{"known", fmt.Sprintf("%s, in %s", printable(k.Name), amount(k.Count, "seed"))})
+		}
+		for _, line := range rep.Test.NotTested {
+			facts = append(facts, fact{"not tested", printable(line)})
+		}
+		a.showStatistics(rep, v, f, mapped(rep.Coverage.Lines(), printable), facts)
+		for _, c := range rep.Causes {
+			if x := failure.SmallestOf(rep, c); x.Artifact != "" {
+				a.out.printf("\nreplay: %s\n", printable(a.env.Replay(x.Artifact)))
+			}
+		}
+	})
+}

@@ -1,0 +1,79 @@
+package failure
+
+import (
+	"bytes"
+	"crypto/sha256"
+	_ "embed"
+	"encoding/base64"
+	"html/template"
+	"net/url"
+	"slices"
+
+	"distsim/cmd/simctl/internal/files"
+	"distsim/internal/matrix"
+	"distsim/sim/run/page"
+)
+
+var (
+	//go:embed matrix.html
+	matrixTemplate string
+
+	//go:embed matrix.css
+	matrixStyle string
+)
+
+// A table is the rows of requests or those of servers.
+type table struct {
+	Heading string
+	Columns []matrix.Column
+	Rows    []row
+}
+
+type row struct {
+	Name  string
+	After string          // see matrix.Entry
+	Cells []*matrix.Entry // by column; nil: the row has no such cell
+}
+
+// WriteMatrix writes the index of a test: the reports of its failures, and its fault matrix if it has one.
+func WriteMatrix(dir, title string, m *matrix.Report, entries []page.Entry) error {
+	functions := template.FuncMap{"link": func(file string) string { return "./" + url.PathEscape(file) }}
+	index, err := template.New("matrix").Funcs(functions).Parse(matrixTemplate)
+	if err != nil {
+		return err
+	}
+	digest := sha256.Sum256([]byte(matrixStyle))
+	data := map[string]any{
+		"Title": title, "Entries": entries, "Style": template.CSS(matrixStyle), "Policy": "sha256-" + base64.StdEncoding.EncodeToString(digest[:]),
+	}
+	if m != nil {
+		data["Summary"] = []string{m.Progress(), m.Rest()}
+		data["Tables"] = []table{tableOf(m, "Servers", matrix.ServerColumns), tableOf(m, "Requests", matrix.RequestColumns)}
+	}
+	var text bytes.Buffer
+	if err := index.Execute(&text, data); err != nil {
+		return err
+	}
+	return files.WriteInto(dir, "index.html", text.Bytes())
+}
+
+// tableOf has those of some columns in which the matrix has a cell.
+func tableOf(m *matrix.Report, heading string, columns []matrix.Column) table {
+	t := table{Heading: heading}
+	t.Columns = slices.DeleteFunc(slices.Clone(columns), func(c matrix.Column) bool {
+		return !slices.ContainsFunc(m.Cells, func(e matrix.Entry) bool { return e.Column == c })
+	})
+	for i, e := range m.Cells {
+		column := slices.Index(t.Columns, e.Column)
+		if column < 0 {
+			continue
+		}
+		at := slices.IndexFunc(t.Rows, func(r row) bool { return r.Name == e.Row })
+		if at < 0 {
+			at = len(t.Rows)
+			t.Rows = append(t.Rows, row{e.Row, e.After, make([]*matrix.Entry, len(t.Columns))})
+		}
+		t.Rows[at].Cells[column] = &m.Cells[i]
+	}
+	return t
+}

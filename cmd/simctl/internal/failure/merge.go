@@ -1,0 +1,119 @@
+package failure
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+
+	"distsim/internal/hunt"
+	"distsim/internal/matrix"
+	"distsim/internal/textfile"
+	"distsim/scenarios"
+)
+
+// Merge adds up the reports that the shards of one test have printed as JSON.
+func Merge(paths []string) (*scenarios.HuntReport, error) {
+	var sum *scenarios.HuntReport
+	for _, path := range paths {
+		rep, err := readShard(path)
+		if err == nil && sum != nil {
+			err = addShard(sum, rep)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", path, err)
+		}
+		sum = cmp.Or(sum, rep)
+	}
+	slices.SortFunc(sum.Shards, func(a, b hunt.ShardRun) int { return cmp.Compare(a.Index, b.Index) })
+	slices.SortStableFunc(sum.Failures, func(a, b scenarios.Failure) int { return cmp.Compare(a.Seed, b.Seed) })
+	sum.Covered = cmp.Or(sum.Shards.Seeds(), "none")
+	sum.Causes = sum.CausesOf(sum.Groups())
+	return sum, nil
+}
+
+func readShard(path string) (*scenarios.HuntReport, error) {
+	const version, howTo = 1, "write one with 'simctl test --shard K/N --json > FILE'"
+	data, err := os.ReadFile(path)
+	if err != nil {
+		return nil, cmp.Or(errors.Unwrap(err), err)
+	}
+	var rep scenarios.HuntReport
+	invalid := func(r hunt.ShardRun) bool { return !r.IsValid() }
+	switch err := json.Unmarshal(textfile.UTF8(data), &rep); {
+	case err != nil:
+		return nil, fmt.Errorf("it is no report (%w); %s", err, howTo)
+	case rep.Version > version:
+		return nil, fmt.Errorf("the report has version %d, and this simctl reads up to %d; use a newer one", rep.Version, version)
+	case rep.Test == nil || len(rep.Shards) == 0 || slices.ContainsFunc(rep.Shards, invalid):
+		return nil, errors.New("it is no report of a shard; " + howTo)
+	}
+	return &rep, nil
+}
+
+func addShard(sum, rep *scenarios.HuntReport) error {
+	for _, r := range rep.Shards {
+		switch {
+		case r.Count != sum.Shards[0].Count:
+			return fmt.Errorf("it is of shard %v, but an earlier report is of %v; merge the shards of one split", r.Shard, sum.Shards[0].Shard)
+		case slices.ContainsFunc(sum.Shards, func(other hunt.ShardRun) bool { return other.Index == r.Index }):
+			return fmt.Errorf("an earlier report is of shard %v too; name each once", r.Shard)
+		}
+	}
+	if !matrix.AreAlike(sum.Coverage.Matrix, rep.Coverage.Matrix) || sum.Ran > 0 && rep.Ran > 0 && !slices.Equal(sum.Test.Servers, rep.Test.Servers) {
+		return errors.New("it has other servers or cells than an earlier report; run all shards with one version of the project, its programs and simctl")
+	}
+	sum.Shards = append(sum.Shards, rep.Shards...)
+	sum.From = min(sum.From, rep.From)
+	if sum.To != nil && (rep.To == nil || *rep.To > *sum.To) {
+		sum.To = rep.To
+	}
+	sum.Events += rep.Events
+	sum.VirtualNS += rep.VirtualNS
+	sum.WallNS = max(sum.WallNS, rep.WallNS)
+	sum.Failures = append(sum.Failures, rep.Failures...)
+	sum.Stuck = append(sum.Stuck, rep.Stuck...)
+	sum.Interrupted = sum.Interrupted || rep.Interrupted
+	sum.Undecided += rep.Undecided
+	if sum.Doubtful == nil {
+		sum.Doubtful, sum.Reason = rep.Doubtful, rep.Reason
+	}
+	sum.Coverage.Add(&rep.Coverage)
+	addTotals(sum, rep)
+	addKnown(sum, rep.Known)
+	sum.Ran += rep.Ran
+	return nil
+}
+
+// addTotals keeps as not tested only what both reports say that of.
+func addTotals(sum, rep *scenarios.HuntReport) {
+	t, other := sum.Test, rep.Test
+	t.Add(other)
+	t.SpentNS += other.SpentNS
+	t.StoppedBy = cmp.Or(t.StoppedBy, other.StoppedBy)
+	t.WithoutFaults = t.WithoutFaults || other.WithoutFaults
+	t.Unrepeated = t.Unrepeated && other.Unrepeated
+	t.NotTested = slices.DeleteFunc(t.NotTested, func(line string) bool { return rep.Ran > 0 && !slices.Contains(other.NotTested, line) })
+	for _, plan := range other.Plans {
+		if !slices.Contains(t.Plans, plan) {
+			t.Plans = append(t.Plans, plan)
+		}
+	}
+}
+
+func addKnown(sum *scenarios.HuntReport, all []scenarios.KnownCause) {
+	for _, k := range all {
+		i := slices.IndexFunc(sum.Known, func(other scenarios.KnownCause) bool { return other.Name == k.Name })
+		if i < 0 {
+			sum.Known = append(sum.Known, k)
+			continue
+		}
+		known := &sum.Known[i]
+		known.Count += k.Count
+		known.Gone = known.Gone && k.Gone
+		known.Seeds = slices.Sorted(slices.Values(append(known.Seeds, k.Seeds...)))
+		known.Seeds = known.Seeds[:min(len(known.Seeds), hunt.KnownSeeds)]
+	}
+}

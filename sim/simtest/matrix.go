@@ -1,0 +1,94 @@
+package simtest
+
+import (
+	"cmp"
+	"slices"
+
+	"distsim/checker/story"
+	"distsim/faults"
+	"distsim/internal/cause"
+	"distsim/internal/guests"
+	"distsim/internal/hunt"
+	"distsim/internal/matrix"
+	"distsim/internal/recovery"
+	"distsim/internal/schedule"
+	"distsim/internal/semantics"
+	"distsim/sim"
+	"distsim/sim/run"
+)
+
+// matrixOf is the fault matrix that the seed of a plan sees, or nil.
+func (c Config) matrixOf(plan faults.Plan, build func(w *sim.World)) *matrix.Matrix {
+	if plan.Faults != nil || !plan.Rules().Has(semantics.BaselineComparison) {
+		return nil
+	}
+	return c.matrix(build)
+}
+
+// matrix is the fault matrix of a test that has only a probe; nil for any other.
+func (c Config) matrix(build func(w *sim.World)) *matrix.Matrix {
+	m := c.measure(build)
+	if test := c.scheduled(m.control); test.Kind != schedule.ProbeOnly || !test.Episodes {
+		return nil
+	}
+	m.listed.Do(func() {
+		b := c.baselines(build).Get(recovery.Length{})
+		if !fitsEpisodes(b) || b.End == 0 {
+			return
+		}
+		w := sim.New(sim.Config{})
+		defer w.Close()
+		add(build, w)
+		model, cost := c.scaled(m.scale).model(), m.control.Cost
+		built := matrix.Build(matrix.Test{
+			Baseline: b, Longest: c.longestOutage(), MaxDown: model.MaxDown, Boot: cost.OneBoot, Start: cost.NativeBoots - guests.Spared(cost.Shared()),
+			Allows: func(column matrix.Column, server sim.NodeID) bool { return model.AllowsCell(column, server, w) },
+		})
+		if built.Seeds() > 0 {
+			m.matrix = built
+		}
+	})
+	return m.matrix
+}
+
+// nameCauses lists those of a run that has failed.
+func nameCauses(r *run.Result) (names []matrix.Cause) {
+	var stories []*story.Story
+	if cause.NeedsStories(r) && len(r.Trace.Records()) > 0 {
+		stories = r.Stories()
+	}
+	for _, c := range cause.Of(r, stories) {
+		names = append(names, matrix.Cause(c.Narrow))
+	}
+	return names
+}
+
+// control is how a test steers the batches of its fault matrix. A known cause must not keep the other cells from running.
+func (r *runner) control(a attempt) matrix.Control {
+	c := matrix.Control{GoesOn: r.ledger.keepGoing || len(r.ledger.known) > 0}
+	if a.swept && r.budget != nil && r.cfg.Probe != nil && !r.cfg.Parallel {
+		c.Stop = func() bool { return r.budget.After(hunt.WorkTime(r.seen.Work), r.seen.awaitsDemand()) != hunt.GoesOn }
+	}
+	return c
+}
+
+// chooseFailure returns the one to report among the recorded first failure of a seed and the further ones of its batch.
+// That is the first with a new cause, or with the cause that the attempt is for. It counts the others.
+func (r *runner) chooseFailure(first *Outcome, tr *trial, a attempt) *Outcome {
+	all := []*Outcome{first}
+	for _, further := range first.Result.Further {
+		all = append(all, outcomeOf(further, tr.own).recorded(tr))
+	}
+	wanted := func(name cause.Names) bool {
+		r.ledger.mu.Lock()
+		defer r.ledger.mu.Unlock()
+		return name.Narrow != "" && r.ledger.known.Find(name) == nil && cmp.Or(a.cause, name.Narrow) == name.Narrow
+	}
+	chosen := max(slices.IndexFunc(all, func(o *Outcome) bool { return slices.ContainsFunc(o.causes(), wanted) }), 0)
+	for i, o := range all {
+		if i != chosen && (r.ledger.keepGoing || i < chosen) {
+			r.ledger.enter(o, a)
+		}
+	}
+	return all[chosen]
+}

@@ -1,0 +1,80 @@
+package simtest
+
+import (
+	"slices"
+
+	"distsim/faults"
+	"distsim/internal/recovery"
+	"distsim/internal/schedule"
+	"distsim/internal/semantics"
+	"distsim/sim"
+	"distsim/sim/run"
+	"distsim/sim/simtest/internal/timescale"
+)
+
+// scheduled describes the test to the schedule. It assumes that the load turns out fit for episodes.
+func (c Config) scheduled(control timescale.Control) schedule.Test {
+	test := schedule.Test{Episodes: c.allowsEpisodes(control), Costly: control.Cost.HasCostlyEpisodes()}
+	switch {
+	case c.Probe != nil && control.Clients == 1:
+		test.Kind = schedule.ProbeOnly
+	case control.Replicas:
+		test.Kind = schedule.Replicas
+	}
+	return test
+}
+
+// allowsEpisodes reports whether the settings of the test and its run without faults leave room for episodes.
+func (c Config) allowsEpisodes(control timescale.Control) bool {
+	m := c.Faults
+	plansFaults := c.standard && m.Scenes && m.Patterns && len(m.Kinds) > 0
+	fixedFaults := c.Script != nil || c.listsFaults || c.noFaults
+	if !plansFaults || fixedFaults || !control.UsesTCP || control.Awaited != nil {
+		return false
+	}
+	specialClients := c.AllowNoSuccess || c.AllowWaiting || c.Chaos != 0 || c.Live != nil
+	return c.Probe != nil || !specialClients
+}
+
+// scheduleOf is the test as the seed of a plan sees it. A baseline is expensive, so only a seed that is due for
+// episodes makes one, to learn whether the load is fit for them.
+func (c Config) scheduleOf(plan faults.Plan, build func(w *sim.World)) schedule.Test {
+	test := c.scheduled(c.measure(build).control)
+	test.Batches = c.matrixOf(plan, build).Seeds()
+	if test.Recipe(plan.Seed).Episodes == "" {
+		return test
+	}
+	rules := plan.Rules()
+	generated := plan.Faults == nil && rules.Has(semantics.RecoveryChecks)
+	test.Episodes = generated && fitsEpisodes(c.baselines(build).Get(recovery.First(rules)))
+	return test
+}
+
+func fitsEpisodes(b *recovery.Baseline) bool { return b.Unfit == "" && len(b.Requests) > 0 }
+
+// unreached names the recipes that the test allows, and that no run has taken. It is nil if the runs follow no schedule.
+func (c Config) unreached(taken []run.Counted) (names []string) {
+	if len(taken) == 0 || c.measured == nil {
+		return nil
+	}
+	test := c.scheduled(c.measured.control)
+	test.Batches = c.measured.matrix.Seeds()
+	if b := c.learned(); b != nil && !fitsEpisodes(b) {
+		test.Episodes = false
+	}
+	for _, r := range test.Recipes() {
+		reached := slices.ContainsFunc(taken, func(x run.Counted) bool { return x.Text == r.Name })
+		if !reached && (r.Episodes != "" || c.allowsTheme(r.Theme)) {
+			names = append(names, r.Name)
+		}
+	}
+	return names
+}
+
+func (c Config) allowsTheme(theme schedule.Theme) bool {
+	kind := faults.Kind(theme.Needs())
+	if kind == "crash" && c.Faults.MaxDown == 0 {
+		return false
+	}
+	return kind == "" || c.Faults.Allows(kind)
+}
