@@ -104,7 +104,7 @@ func (c *Coverage) operations() string {
 		text += " (" + c.Outcomes.Summary() + ")"
 	}
 	if c.ProbeRuns == c.Operations {
-		return text + ", all runs of the probe, which may fail while faults last"
+		return text + ", all runs of the probe" + c.excuseOfProbe()
 	}
 	share := fmt.Sprintf("%d%%", 100*int64(c.Overlapped)/int64(c.Operations))
 	switch {
@@ -114,6 +114,17 @@ func (c *Coverage) operations() string {
 		share = "under 1%"
 	}
 	return text + ", " + share + " concurrent with another on the same data"
+}
+
+// excuseOfProbe explains why some runs of the probe need not succeed.
+func (c *Coverage) excuseOfProbe() string {
+	switch {
+	case sum(c.Faults, anyKind).Struck > 0:
+		return ", which may fail while faults last"
+	case c.Outcomes != nil && c.Outcomes.Unknown > 0:
+		return "; distsim has ended the unknown ones early, as it does to measure a connection pool"
+	}
+	return ""
 }
 
 // Summary lists the outcomes that occurred: "198 ok, 3 unknown", or "all ok".
