@@ -5,8 +5,9 @@ package compose
 import (
 	"os"
 	"os/exec"
+	"runtime"
+	"syscall"
 	"testing"
-	"time"
 
 	"distsim/cmd/simctl/internal/compose/project"
 	"distsim/internal/checkpoints"
@@ -26,9 +27,21 @@ func openStore(t *testing.T, p *project.Project) hunt.Store {
 	return test.Store
 }
 
+// awaitStableFiles returns once the file system's clock has moved past all changes so far.
+func awaitStableFiles(t *testing.T) {
+	t.Helper()
+	var newest syscall.Stat_t
+	if err := syscall.Stat(t.TempDir(), &newest); err != nil {
+		t.Fatal(err)
+	}
+	for checkpoints.OfContent(&newest) == checkpoints.Unstable {
+		runtime.Gosched()
+	}
+}
+
 // settledWorld runs a project once its files are old enough to be stable.
 func settledWorld(t *testing.T, p *project.Project) *sim.World {
-	time.Sleep(30 * time.Millisecond)
+	awaitStableFiles(t)
 	return runOf(t, p).Result.World
 }
 
@@ -48,12 +61,13 @@ func saveRun(t *testing.T, p *project.Project) {
 // edit runs a shell command in the project's folder, and waits until its changes are stable.
 func edit(t *testing.T, p *project.Project, command string) {
 	t.Helper()
-	cmd := exec.Command("sh", "-ec", command+"; sleep 0.03")
+	cmd := exec.Command("sh", "-ec", command)
 	cmd.Dir = p.Dir
 	cmd.Env = append(os.Environ(), "CACHE="+checkpoints.Override.Dir)
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("%s: %v: %s", command, err, out)
 	}
+	awaitStableFiles(t)
 }
 
 func TestStoreDependsOnWhatTheGuestsLookedAt(t *testing.T) {
